@@ -33,6 +33,7 @@ func fences() []struct {
 		{"do", func(r *reader, f fenceBlock) { r.once(&r.step.Do, i18n.Pair{"do", " do "}, f.lines) }},
 		{"choose", (*reader).readChoose},
 		{"solution", (*reader).readSolution},
+		{"story", (*reader).readStory},
 		{"goal", (*reader).readGoal},
 		{"hint", (*reader).readHint},
 		{"mistake", (*reader).readMistake},

@@ -42,7 +42,7 @@ func (r *reader) completeDemo() {
 	good := l.Leads != "" && len(l.Steps) == 1
 	for i := range l.Steps {
 		s := &l.Steps[i]
-		good = good && s.Watched() && s.Question == nil && len(s.Solution) > 0 && r.whole(s.Explain)
+		good = good && s.Watched() && s.Question == nil && s.onlyTold() && r.whole(s.Explain)
 	}
 	r.need(good, 0, i18n.Text("fix.demo"))
 }

@@ -28,6 +28,7 @@ type stepRun struct {
 	metAt      moment
 	proved     bool // when the goal was reached, the question's verify held
 	failure    Failure
+	story      []ShotView
 }
 
 func newStepRun(s *Step) stepRun {

@@ -80,6 +80,7 @@ type Step struct {
 	Do       Text      // what to press or type
 	Choices  []Choice  // or the actions to choose from, again and again
 	Solution []Line    // reaches the goal; a step without Do and Choices plays it
+	Story    []Shot    // of a demo: its Solution, in parts that are told
 	Goal     Goal
 	Breaks   *Broken // the promise that this step is meant to break, or nil
 	Hints    []Hint

@@ -21,7 +21,8 @@ var (
 	reasonMeasure   = measure{2, 18, 34}
 	cardMeasure     = measure{3, 40, 70}
 	titleMeasure    = measure{1, 10, 18} // of a demo, and its answer
-	replyMeasure    = measure{2, 24, 44}
+	replyMeasure    = measure{2, 28, 50}
+	shotMeasure     = measure{2, 20, 36}
 )
 
 // maxLetters is how long the title of a lesson may be; a Chinese character is as wide as two letters.
@@ -94,6 +95,9 @@ func (w *writing) step(s *Step) {
 	w.text(s.At, i18n.Text("part.text"), s.Text, textMeasure)
 	w.text(s.At, i18n.Text("part.task"), s.Do, taskMeasure)
 	w.text(s.At, i18n.Text("part.explained"), s.Explain, textMeasure)
+	for _, shot := range s.Story {
+		w.text(shot.At, i18n.Text("part.text"), shot.Text, shotMeasure)
+	}
 	for _, c := range s.Choices {
 		w.text(c.At, i18n.Text("part.choice"), c.Text, optionMeasure)
 	}

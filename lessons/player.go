@@ -179,10 +179,14 @@ func (p *Player) begin() error {
 }
 
 // watch plays the solution of the step to a learner who only looks.
-func (p *Player) watch() error {
-	run := &p.runs[p.at]
+func (p *Player) watch() (err error) {
+	run, step := &p.runs[p.at], &p.lesson.Steps[p.at]
 	p.show(p.now())
-	err := p.carryOut(p.lesson.Steps[p.at].Solution)
+	if len(step.Story) > 0 {
+		run.story, err = p.tell(step.Story)
+	} else {
+		err = p.carryOut(step.Solution)
+	}
 	run.watched = err == nil
 	return errors.Join(err, p.Check())
 }

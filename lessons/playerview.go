@@ -12,6 +12,7 @@ type PlayerView struct {
 	Step      int    // from 1; Steps+1 at the end
 	Steps     int
 	Text      Text         // what to read
+	Story     []ShotView   // of a demo
 	Do        Text         // what to press or type
 	ShellLine string       // of a lesson with ports: what to type now, or ""
 	Choices   []OptionView // or the actions to choose from
@@ -143,6 +144,9 @@ func (p *Player) Explained() (out []Text) {
 func (v *PlayerView) conclude(step *Step, run *stepRun) {
 	if v.Since = run.start.event; step.Breaks != nil {
 		v.Breaks = step.Breaks.Promise
+	}
+	if v.Story = run.story; len(v.Story) > 0 {
+		v.Since = v.Story[len(v.Story)-1].From
 	}
 }
 

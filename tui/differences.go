@@ -29,13 +29,16 @@ func (m *Model) unlikeLine(w int) string {
 	return i18n.Unlike(l, u, 1)
 }
 
-// drawUnlike draws unlikeLine into the last row of r, and returns the room above.
+// drawUnlike draws unlikeLine into the last rows of r, and returns the room above.
 func (m *Model) drawUnlike(r frame.Rect) frame.Rect {
 	text := m.unlikeLine(r.W - 4)
 	if text == "" {
 		return r
 	}
-	rest, line := r.SplitBottom(1)
-	m.f.TextIn(line.Inset(1, 0), frame.Left, m.th.Banner, " "+text+" ")
+	lines := frame.Wrap(text, r.W-4)
+	rest, rows := r.SplitBottom(len(lines))
+	for i, line := range lines {
+		m.f.TextIn(rows.Row(i).Inset(1, 0), frame.Left, m.th.Banner, " "+line+" ")
+	}
 	return rest
 }

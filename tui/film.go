@@ -24,6 +24,7 @@ type film struct {
 	shown  clock.Time
 	to     clock.Time
 	pace   float64 // microseconds of virtual time a second; 0: as much as each moment needs
+	story  story
 }
 
 // filmTime is for how long the way to another moment is shown.
@@ -57,6 +58,27 @@ func (m *Model) playTo(move func()) {
 
 // roll plays the film on.
 func (m *Model) roll(wall time.Duration) {
+	if len(m.film.story.shots) > 0 {
+		m.rollStory(wall)
+	} else if m.wind(wall) {
+		m.endFilm()
+	}
+}
+
+// paneFilmTime is how long a film takes in a pane.
+const paneFilmTime = 4 * time.Second
+
+// aim lets the film go on to a time.
+func (m *Model) aim(to clock.Time) {
+	f := &m.film
+	f.to, f.pace, f.played = to, 0, 0
+	if !m.onStage() { // the panes tell nothing that has to be read
+		f.pace = float64(f.to-f.shown) / paneFilmTime.Seconds()
+	}
+}
+
+// wind moves the picture, and says whether it has come to the time at which the film aims.
+func (m *Model) wind(wall time.Duration) (over bool) {
 	f := &m.film
 	pace, most := f.pace, clock.Time(math.MaxInt64)
 	if pace == 0 {
@@ -66,18 +88,19 @@ func (m *Model) roll(wall time.Duration) {
 		if bored := f.pacer.Since() - i18n.ReadingTime(text); bored > 0 { // the sentence was read, and nothing new is said
 			pace *= 1 + 2*bored.Seconds()
 		}
+		if s := &f.story; len(s.shots) > 0 {
+			pace = max(pace, stage.StoryRate(f.ghost.View(), m.stage.Moment(), s.shots[s.at].From, m.quiet()))
+		}
 		f.played += wall
 		pace *= max(1, f.played.Seconds()/patientSeconds) // a long film hurries to its end
 	}
 	f.shown += min(most, clock.Time(pace*wall.Seconds()))
-	over := f.pace >= 0 && f.shown >= f.to || f.pace < 0 && f.shown <= f.to
+	over = f.pace >= 0 && f.shown >= f.to || f.pace < 0 && f.shown <= f.to
 	if !over {
 		_, err := m.forNow(f.show)
 		over = err != nil
 	}
-	if over {
-		m.endFilm()
-	}
+	return over
 }
 
 // patientSeconds is how long a film may take its time.
@@ -90,7 +113,7 @@ const quietSeconds = 3.0
 func (m *Model) quiet() clock.Time {
 	for id := m.film.ghost.Pos() + 1; id <= m.s.Pos(); id++ {
 		if e := m.s.Event(id); e != nil && e.Salience >= event.Story {
-			return e.At - m.film.shown
+			return min(e.At, m.film.to) - m.film.shown
 		}
 	}
 	return m.film.to - m.film.shown
@@ -114,7 +137,7 @@ func (m *Model) endFilm() {
 		return
 	}
 	err := m.film.ghost.Close()
-	m.film.ghost = nil
+	m.film.ghost, m.film.story = nil, story{}
 	m.report(err)
 	m.dirty = true
 }

@@ -59,13 +59,13 @@ func (m *Model) afterLesson() {
 	m.admit(time.Now()) // the ports follow into another world
 }
 
-// paneFilmTime is how long a film takes in a pane.
-const paneFilmTime = 4 * time.Second
-
 // showFilm plays to the learner what the lesson itself has let happen.
 func (m *Model) showFilm() {
 	if from, ok := m.lesson.Film(); ok && !m.opt.ReducedMotion {
 		m.filmFrom(from)
+	}
+	if shots := m.lesson.View().Story; len(shots) > 0 && m.film.ghost != nil {
+		m.beginShot(shots, 0)
 	}
 }
 
@@ -82,10 +82,8 @@ func (m *Model) filmFrom(from uint64) {
 		return
 	}
 	m.endFilm()
-	m.film.ghost, m.film.shown, m.film.to, m.film.pace, m.film.played = ghost, ghost.Now(), m.s.Now(), 0, 0
-	if !m.onStage() { // the panes tell nothing that has to be read
-		m.film.pace = float64(m.film.to-m.film.shown) / paneFilmTime.Seconds()
-	}
+	m.film.ghost, m.film.shown = ghost, ghost.Now()
+	m.aim(m.s.Now())
 }
 
 // watching says whether a lesson or a talk plays something.
@@ -386,6 +384,7 @@ func (m *Model) wantsReplay() bool {
 // drawLesson draws the lesson below the panes.
 func (m *Model) drawLesson(r frame.Rect) {
 	v, st := m.lesson.View(), m.lessonStyle()
+	_, st.Shot = m.Shot()
 	in := m.f.Box(r, m.th.BorderFocus, m.th.Glyph.BorderFocus, lessonpage.Title(&v, st), m.th.TitleFocus).Inset(1, 0)
 	page := lessonpage.At(&v, st)
 	page.Fit(in.W, in.H)

@@ -210,7 +210,7 @@ func (r robot) skip() {
 // longestFilm is how long the film of a lesson may be, and longestAnswer that of a demo that answers a question.
 const (
 	longestFilm   = 20 * time.Second
-	longestAnswer = 15 * time.Second
+	longestAnswer = 35 * time.Second
 )
 
 // watch lets a film play, and fails when it is too long.
@@ -242,7 +242,7 @@ func TestBricksAreExplained(t *testing.T) {
 	demo := lessons.Demos()
 	group := demo[len(demo)-1].Lessons
 	i := slices.IndexFunc(group, func(l *lessons.Lesson) bool { return l.ID == "fig8" })
-	s := open(t, Options{Lesson: group[i]}, 80, 24).want("Each row is a member's log.", "▏ ▕ not committed")
+	s := open(t, Options{Lesson: group[i]}, 80, 24).want("Each row is a log.", "▏ ▕ not committed")
 	s.m.endFilm()
 	s.want("▏seat=ben▕", "term 2", "▏ ▕ not committed")
 }

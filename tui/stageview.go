@@ -106,7 +106,7 @@ func (m *Model) stageInput() *stage.Input {
 	*d = stage.Input{
 		Instant: explain.Instant{View: v, Now: max(m.play.shown, v.At), Pos: s.Pos(), Event: s.Event, Still: !m.moves()},
 		Theme:   &m.th, Lang: i18n.Named(m.lang), Selected: m.selected, Quiet: m.opt.ReducedMotion, Picture: m.picture,
-		Wordless: m.wordless, Near: m.opt.Near && m.guide == nil, // a talk is for a hall
+		Wordless: m.wordless, Near: m.opt.Near && (m.guide == nil || m.lesson != nil), // a talk is for a hall
 	}
 	if m.film.ghost != nil {
 		d.Now, d.Still = max(m.film.shown, v.At), false
@@ -123,8 +123,10 @@ func (m *Model) stageInput() *stage.Input {
 		d.Side, d.Reads = m.drawLessonBeside, true
 		d.Picture = stage.PictureOf(m.lesson.View().Focus)
 		v := m.lesson.View()
-		d.Ends, d.Since = (v.Met || v.Finished) && d.Still, v.Since
+		d.Ends, d.Since, d.Brief = (v.Met || v.Finished) && d.Still, v.Since, len(v.Story) > 0
 		switch {
+		case len(m.film.story.shots) > 0:
+			m.film.story.cue(d, m.lang)
 		case m.watching() && m.covers(lessons.Headline):
 			words := i18n.Words{Head: m.word("screen.look"), Text: m.word("screen.look-then-bet")}
 			d.Cue = &stage.Cue{Words: words, Plain: true}

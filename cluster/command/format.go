@@ -27,16 +27,6 @@ func Text(c *event.Command) string {
 	return ""
 }
 
-// Untagged is Text as somebody would type it who asks no questions about the request later.
-func Untagged(c *event.Command) string {
-	if c.Ask == nil {
-		return Text(c)
-	}
-	plain, ask := *c, *c.Ask
-	ask.Tag, plain.Ask = "", &ask
-	return Text(&plain)
-}
-
 // format writes a call canonically: full names, members resolved, options last and in the order of the registry.
 func format(s *Spec, c *Call) string {
 	words := []string{s.Name}

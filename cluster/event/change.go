@@ -65,30 +65,25 @@ const (
 var deeds = [changeKinds]struct {
 	fault bool // it counts towards the faults that a lesson allows
 	chart bool // the chart of requests shows it: it disturbed them, or ended a disturbance
-	shows bool // its consequences are told, which need no command beside them
 }{
-	Killed:         {fault: true, chart: true, shows: true},
-	PowerLost:      {fault: true, chart: true, shows: true},
-	Started:        {chart: true, shows: true},
-	Paused:         {fault: true, chart: true, shows: true},
-	Resumed:        {chart: true, shows: true},
-	Retimed:        {shows: true},
-	Parted:         {fault: true, chart: true, shows: true},
-	Mended:         {chart: true, shows: true},
-	Delayed:        {fault: true, chart: true, shows: true},
-	Lossy:          {fault: true, chart: true, shows: true},
-	Held:           {fault: true, chart: true, shows: true},
-	Released:       {chart: true, shows: true},
-	MessageLost:    {fault: true, chart: true, shows: true},
-	MessageDoubled: {fault: true, shows: true},
+	Killed:         {fault: true, chart: true},
+	PowerLost:      {fault: true, chart: true},
+	Started:        {chart: true},
+	Paused:         {fault: true, chart: true},
+	Resumed:        {chart: true},
+	Parted:         {fault: true, chart: true},
+	Mended:         {chart: true},
+	Delayed:        {fault: true, chart: true},
+	Lossy:          {fault: true, chart: true},
+	Held:           {fault: true, chart: true},
+	Released:       {chart: true},
+	MessageLost:    {fault: true, chart: true},
+	MessageDoubled: {fault: true},
 	DiskFaulty:     {fault: true, chart: true},
 	DiskRepaired:   {fault: true, chart: true}, // a repair counts, too: it interferes with a disk
 	DiskSlowed:     {fault: true, chart: true},
 	Wiped:          {fault: true},
-	RuleOff:        {shows: true},
-	RuleOn:         {shows: true},
 	ClientPaused:   {fault: true},
-	StreamEnded:    {shows: true},
 }
 
 // Fault says whether a change counts towards the faults that a lesson allows.
@@ -96,9 +91,6 @@ func (k ChangeKind) Fault() bool { return deeds[k].fault }
 
 // Disturbs says whether a change disturbed requests, or ended a disturbance.
 func (k ChangeKind) Disturbs() bool { return deeds[k].chart }
-
-// Shows says whether the consequences of a change are told, so that its command need not be.
-func (k ChangeKind) Shows() bool { return deeds[k].shows }
 
 // Changed adds a change to the event.
 func (e *Event) Changed(x Change) { e.Changes = append(e.Changes, x) }

@@ -37,7 +37,9 @@ func (m *Server) View() *event.MemberView {
 			Name: d.name(), Size: d.file.Size(), Written: d.file.Size(), Synced: d.file.Size(),
 		})
 	}
-	v.Disk.Durable = v.Raft.DurableIndex
+	if len(v.Disk.Files) > 0 { // a member that is down keeps its last view of Raft, also when its disk is wiped
+		v.Disk.Durable = v.Raft.DurableIndex
+	}
 	for _, a := range m.inbox {
 		v.Inbox = append(v.Inbox, a.Msg)
 	}

@@ -65,10 +65,7 @@ func (a *app) answer(l *lessons.Lesson, play bool) error {
 	if o.Lesson, o.TakeOver = l, play; a.interactive() {
 		return a.screen(o)
 	}
-	text, err := plain.Answer(i18n.Named(o.Lang), l, o.Sessions)
-	if err == nil {
-		_, err = fmt.Fprint(a.out, text)
-	}
+	_, err = fmt.Fprint(a.out, plain.Answer(i18n.Named(o.Lang), l))
 	return err
 }
 

@@ -18,21 +18,26 @@ import (
 	"etcdscope/tui/present"
 )
 
-// shown is a demo as a talk: its question, and what happens then up to the answer.
+// shown is a demo as a talk: its question, a scene for every shot of its story, and the answer.
 func shown(l *lessons.Lesson) (*talk.Talk, error) {
-	step := &l.Steps[0]
 	lines := []string{"mark question"}
-	for _, line := range slices.Concat(step.Film, step.Solution) {
-		lines = append(lines, line.Text)
+	for i, shot := range l.Steps[0].Story {
+		for _, line := range shot.Commands {
+			lines = append(lines, line.Text)
+		}
+		lines = append(lines, fmt.Sprintf("mark shot-%d", i+1))
 	}
 	base := config.Config{Nodes: l.Scene.Nodes}
 	t, err := talk.ReadFor(base, l.ID, strings.Join(append(lines, "mark answer"), "\n"))
 	if err != nil {
 		return nil, err
 	}
-	t.Title, t.Scenes[0].Caption, t.Scenes[1].Caption = l.Title, l.Title, l.Reply()
-	if pane := cmp.Or(l.View.Zoom, strings.Join(l.View.Focus, " ")); slices.Contains(command.Screens(), pane) {
-		t.Scenes[0].Show, t.Scenes[1].Show = pane, pane
+	t.Title = l.Title
+	pane := cmp.Or(l.View.Zoom, strings.Join(l.View.Focus, " "))
+	for i, says := range slices.Concat([]lessons.Text{l.Title}, l.Story(), []lessons.Text{l.Reply()}) {
+		if t.Scenes[i].Caption = says; slices.Contains(command.Screens(), pane) {
+			t.Scenes[i].Show = pane
+		}
 	}
 	return t, nil
 }

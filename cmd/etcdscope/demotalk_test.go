@@ -21,9 +21,11 @@ func TestEveryDemoIsATalk(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for line := range read.Scenes[0].Play() {
-			if _, err := s.Exec(line.Text); err != nil {
-				t.Errorf("%s: %s: %v", name, line.Text, err)
+		for _, scene := range read.Scenes {
+			for line := range scene.Play() {
+				if _, err := s.Exec(line.Text); err != nil {
+					t.Errorf("%s: %s: %v", name, line.Text, err)
+				}
 			}
 		}
 		for _, l := range l.Steps[0].Observe {

@@ -20,6 +20,9 @@ func (r *Reader) Read(s *Instant) Moment {
 	if m, ok := r.conclusion(s); ok {
 		return g.counted(m)
 	}
+	if s.Ends && s.Brief && s.Broke.Name == "" { // what happened before it has been told
+		return r.Stands(s)
+	}
 	m, ok := r.broken(s)
 	if news, new := r.latest(s); new && (!ok || news.Event > m.Event && table[news.Kind].rank >= blow) {
 		m, ok = news, true
@@ -39,7 +42,11 @@ func (r *Reader) conclusion(s *Instant) (Moment, bool) {
 	if s.Broke.Name != "" && s.Broke.Event > s.Since {
 		return r.broken(s)
 	}
-	for _, least := range [...]uint8{table[Committed].rank, table[Answered].rank, 0} {
+	ranks := []uint8{table[Committed].rank, table[Answered].rank, 0}
+	if s.Brief {
+		ranks = ranks[1:]
+	}
+	for _, least := range ranks {
 		for i, n := range slices.Backward(r.notes) {
 			if n.Event > s.Since && table[n.Kind].rank >= least && r.holds(&n) && !r.outlived(i) {
 				return n, true

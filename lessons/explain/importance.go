@@ -15,7 +15,6 @@ type importance struct {
 	rank     uint8   // the highest of what has just happened is the headline; 0: only while time stands on it
 	decisive bool    // it changes what is true for good: it gets a band across the screen, and a film shows it longer
 	telling  Telling // when it is said aloud
-	ends     bool    // a story can end in it; other states are on their way to something
 }
 
 // blow is the rank of what takes members or links away.
@@ -25,17 +24,17 @@ const blow = 9
 var table = [kinds]importance{
 	Race:         {telling: AsState},
 	Campaign:     {telling: AsState},
-	SplitVote:    {telling: AsState, ends: true},
+	SplitVote:    {telling: AsState},
 	VoteUsed:     {rank: 4, telling: AsNews},
 	Elected:      {rank: 7, decisive: true, telling: AsNews},
 	GivesWay:     {rank: 3, telling: AsNews},
 	Resigns:      {rank: 6, telling: AsNews},
-	Powerless:    {telling: AsState, ends: true},
+	Powerless:    {telling: AsState},
 	SilentLeader: {telling: AsState},
-	TwoLeaders:   {telling: AsState, ends: true},
-	NoMajority:   {telling: AsState, ends: true},
-	Stuck:        {telling: AsState, ends: true},
-	OldTerm:      {telling: AsState, ends: true},
+	TwoLeaders:   {telling: AsState},
+	NoMajority:   {telling: AsState},
+	Stuck:        {telling: AsState},
+	OldTerm:      {telling: AsState},
 	Committed:    {rank: 6, decisive: true, telling: AsNews},
 	Answered:     {rank: 4, telling: AsNews},
 	NoAnswer:     {rank: 6, telling: AsNews},
@@ -44,7 +43,7 @@ var table = [kinds]importance{
 	Dropped:      {rank: 8, decisive: true, telling: AsNews},
 	Mismatch:     {rank: 4, telling: AsNews},
 	Stays:        {rank: 8, decisive: true, telling: AsNews},
-	Unheard:      {telling: AsState, ends: true},
+	Unheard:      {telling: AsState},
 	CutInTwo:     {rank: blow, decisive: true, telling: AsNews},
 	Healed:       {rank: 3, telling: AsNews},
 	Down:         {rank: blow, decisive: true, telling: AsNews},
@@ -85,7 +84,7 @@ var table = [kinds]importance{
 	Fenced:       {rank: 7, telling: AsNews},
 	Sleeps:       {rank: 7, telling: AsNews},
 	Wakes:        {rank: 7, telling: AsNews},
-	NoSpace:      {telling: AsState, ends: true},
+	NoSpace:      {telling: AsState},
 	DiskFails:    {rank: blow, telling: AsNews},
 	LostWrite:    {decisive: true},
 	BrokenRule:   {decisive: true},
@@ -98,6 +97,3 @@ func (k Kind) Decisive() bool { return table[k].decisive }
 
 // Telling says when the moment is said aloud.
 func (k Kind) Telling() Telling { return table[k].telling }
-
-// Ends says whether a story can end in the moment.
-func (k Kind) Ends() bool { return table[k].ends }

@@ -15,6 +15,7 @@ type Instant struct {
 	Still bool                         // time stands: what happened last is what is looked at
 	Ends  bool                         // what began behind the event Since is over: its conclusion stays
 	Since uint64                       // the last event before it
+	Brief bool                         // little has happened since: the last thing worth telling is its conclusion
 	Broke invariant.Violation          // the first promise that was broken, if one was
 	Asked *event.Change                // what the last event changed, where only that is asked about; nil: all it did
 }

@@ -23,6 +23,8 @@ type Style struct {
 	Shown bool   // to viewers without keys
 	Apart bool   // the page stands beside the picture, not in it
 	Shell Shell
+
+	Shot lessons.Text // of the story that the film tells, where no stage says it
 }
 
 // word is an entry of the book, with its arguments.
@@ -52,6 +54,7 @@ func At(v *lessons.PlayerView, s Style) *Page {
 		n.end(v)
 	case s.Film:
 		n.say(rankStays, screentext.Plain, v.Text.In(s.Lang))
+		n.say(rankStays, screentext.Strong, s.Shot.In(s.Lang))
 		n.given(v.Question)
 		if !v.Choice.Empty() {
 			n.mark(rankStays, screentext.Strong, string(n.Theme.Glyph.HeadRight), v.Choice.In(s.Lang))

@@ -25,6 +25,7 @@ type playerData struct {
 type filmMark struct {
 	At      int64    `json:"at"`
 	Name    string   `json:"name,omitempty"`
+	Shot    int      `json:"shot,omitempty"`
 	Says    string   `json:"says,omitempty"`
 	Answers []string `json:"answers,omitempty"`
 }
@@ -54,7 +55,8 @@ func (r *playerData) film(m *moment) playerFilm {
 func (r *playerData) add(m *moment) {
 	at := m.at.Milliseconds()
 	for _, mark := range m.marks {
-		says := filmMark{At: at, Name: r.chapter(mark.Name), Says: mark.In(r.lang)}
+		says := filmMark{At: at, Name: r.chapter(mark.Name), Shot: mark.Shot, Says: mark.In(r.lang)}
+		r.chapters = max(r.chapters, mark.Shot)
 		for _, answer := range mark.Answers {
 			says.Answers = append(says.Answers, answer.In(i18n.Named(r.lang)))
 		}

@@ -24,6 +24,7 @@ type Writer interface {
 // caption before it.
 type Caption struct {
 	Name string
+	Shot int // its number in the story of a demo, or 0: a player can go there, but does not stop
 	lessons.Text
 	Answers []i18n.Pair // of a question; where people can press something, they bet on one
 }

@@ -172,7 +172,7 @@ func (p *Stage) drawWish(s *Input, w *wish) {
 	over, under := w.box.SplitTop(1)
 	if w.named {
 		over, under = w.box.SplitTop(smallRows)
-		p.drawWordIn(over, plain(s.Theme.Stage.Dim), w.name)
+		p.drawWordIn(over, plain(s.Theme.Stage.Dim), tall(w.name))
 	} else {
 		p.b.f.TextIn(over, frame.Center, plain(s.Theme.Stage.Dim), w.name)
 	}

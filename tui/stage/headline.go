@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"cmp"
 	"strings"
 
 	"etcdscope/lessons/i18n"
@@ -13,6 +14,9 @@ type headline struct {
 	tail  string // behind it, in letters half as large
 	word  string // behind it: Chinese, in large signs where there is room and bold where not
 	k     int    // pixels a pixel
+
+	// Where the word has no room in large letters, it stands in narrow or usual ones behind the name, or below it.
+	narrow, usual, below string
 }
 
 // drawHead draws the headline, and the seats beside it. A decisive moment is a band across the screen.
@@ -22,7 +26,7 @@ func (p *Stage) drawHead(l layout, s *Input) {
 	r, band := l.head, p.band(s)
 	seats := 0
 	below := p.picture == Logs && s.Side == nil && writing(p.moment.Kind) // the logs show the copies of the write
-	if !band && !below {
+	if !band && !below && !p.crowded(r, s) {
 		seats = p.drawSeats(r, l.scale, r.W-6-p.wants(l, s), s)
 	}
 	letters, ground := tone, none
@@ -43,6 +47,31 @@ func (p *Stage) drawHead(l layout, s *Input) {
 	r.W -= seats
 	x := p.letters(r, h, letters, ground)
 	p.drawWord(r, x, h, letters, ground, s)
+	st := bold(p.tone(s))
+	if band {
+		st = solid(t, p.tone(s))
+	}
+	if h.large != "" {
+		x += 2
+	}
+	p.b.lowered(x, r.Y, 1, st, h.narrow)
+	p.b.f.Text(x, r.Y+2, st, h.usual)
+	p.b.f.Text(r.X+2, r.Bottom()-1, st, h.below)
+}
+
+// crowded says whether the seats have to give way on a narrow screen, where they would cut off the headline.
+func (p *Stage) crowded(r frame.Rect, s *Input) bool {
+	w := p.said(s)
+	least := textPixels(w.Name) + 3 + frame.Width(w.Head)
+	switch {
+	case s.Lang == i18n.Chinese:
+		least += len([]rune(w.Head))
+	case w.Name == "":
+		least = textPixels(w.Head)
+	case w.Head == "":
+		least = textPixels(w.Name)
+	}
+	return r.W < uprightW && least > r.W-8-p.seats.Rows[0].Of*(leastSeat+1)
 }
 
 // wants is how many cells the whole headline would like to have.
@@ -100,7 +129,7 @@ func (p *Stage) letters(r frame.Rect, h headline, letters, ground ink) int {
 	return x
 }
 
-// fitHead chooses what the headline says in the room it has: the name and its word, the name alone, a shorter name.
+// fitHead chooses what the headline says in the room it has: the name and its word, as large as they can be.
 func (p *Stage) fitHead(w *i18n.Words, room int, l layout, s *Input) headline {
 	if !hasLetters(w.Name) { // what a client wrote may have none: then only the word is large
 		w = &i18n.Words{Head: w.Head}
@@ -118,15 +147,26 @@ func (p *Stage) fitHead(w *i18n.Words, room int, l layout, s *Input) headline {
 			return headline{large: w.Name, tail: w.Head, k: k}
 		}
 	}
-	if w.Name == "" {
-		return headline{large: fitLetters(w.Head, room), k: 1}
+	return p.squeeze(w, room, p.band(s))
+}
+
+// squeeze is a headline that has no room in large letters. Its word stays: seat=ana alone does not say whether it is
+// done or lost.
+func (p *Stage) squeeze(w *i18n.Words, room int, band bool) headline {
+	whole, left := strings.TrimSpace(w.Name+" "+w.Head), room-textPixels(w.Name)-3
+	switch {
+	case p.b.ascii || !hasLetters(whole):
+	case w.Name == "" && smallWidth(whole) <= room:
+		return headline{narrow: whole, k: 1}
+	case w.Name == "":
+	case p.b.enlarges() && smallWidth(w.Head) <= left:
+		return headline{large: w.Name, narrow: w.Head, k: 1}
+	case len(w.Head) <= left || band:
+		return headline{large: fitLetters(w.Name, room-len(w.Head)-3), usual: w.Head, k: 1}
+	default:
+		return headline{large: fitLetters(w.Name, room), below: w.Head, k: 1}
 	}
-	for k := l.scale; k > 0; k-- {
-		if hasLetters(w.Name) && textPixels(w.Name)*k <= room {
-			return headline{large: w.Name, k: k}
-		}
-	}
-	return headline{large: fitLetters(w.Name, room), k: 1}
+	return headline{large: fitLetters(cmp.Or(w.Name, w.Head), room), k: 1}
 }
 
 // fitLetters is as much of a text as has letters and room.

@@ -117,13 +117,15 @@ func (p *Stage) columns(s *Input) columns {
 	return c
 }
 
-// newest is the last write in a member's log that was not refused; a member whose disk was wiped has none.
+// newest is the last write in a member's log that was not refused. A member whose disk was wiped has none, and one
+// without power only what its disk has.
 func (p *Stage) newest(s *Input, m *event.MemberView) (raft.Entry, bool) {
 	if !m.Up && len(m.Disk.Files) == 0 {
 		return raft.Entry{}, false
 	}
 	for i := m.Raft.Last; i > 0 && i+lookAt > m.Raft.Last; i-- {
-		if e, ok := m.Raft.Entry(i); ok && p.brick(s, m, &e) != "" && p.took(s, m, &e) {
+		kept := m.Up || m.Down != event.DownPower || p.reader.Connectivity().OnDisk(m, i)
+		if e, ok := m.Raft.Entry(i); ok && kept && p.brick(s, m, &e) != "" && p.took(s, m, &e) {
 			return e, true
 		}
 	}

@@ -1,12 +1,14 @@
 package stage
 
 import (
+	"slices"
 	"time"
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
 )
 
 // Pacer lets what matters take as long as its sentence takes to read, and cuts waiting short.
@@ -66,4 +68,26 @@ func waits(v *event.View) clock.Time {
 		}
 	}
 	return v.Config.Timing.Request / 4
+}
+
+// StoryRate is the least Rate of a shot that began behind the event since, when nothing will be told for the time
+// quiet. Its sentence is there from the beginning, so the picture has to follow soon: only timers are worth a wait.
+func StoryRate(v *event.View, m explain.Moment, since uint64, quiet clock.Time) float64 {
+	hop := float64(v.Config.Timing.LinkMax)
+	switch {
+	case m.Kind == explain.Race, m.Kind == explain.SilentLeader, m.Kind == explain.Sleeps:
+		return 0
+	case m.Event > since, busy(v):
+		return 1.3 * hop
+	}
+	return max(8*hop, 4*float64(quiet)) // nothing is new since the shot before
+}
+
+// busy says whether more than heartbeats is on its way.
+func busy(v *event.View) bool {
+	return slices.ContainsFunc(v.Flights, func(f event.Flight) bool {
+		return !f.Held && f.Type != raft.MsgHeartbeat && f.Type != raft.MsgHeartbeatResp
+	}) || slices.ContainsFunc(v.Ops, func(o *event.Op) bool {
+		return o.State == event.OpPending && v.At-o.Called < 4*v.Config.Timing.LinkMax
+	})
 }

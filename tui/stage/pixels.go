@@ -117,7 +117,10 @@ func smallWidth(s string) int {
 
 // small writes narrow letters three cells high: two pixels stand side by side in a cell. It returns the column behind
 // it.
-func (b *brush) small(x, y int, st frame.Style, s string) int {
+func (b *brush) small(x, y int, st frame.Style, s string) int { return b.lowered(x, y, 0, st, s) }
+
+// lowered is small, so many pixels further down. What then hangs out below is cut off.
+func (b *brush) lowered(x, y, down int, st frame.Style, s string) int {
 	bits, px := [smallRows]int{}, 0
 	flush := func() {
 		for row := range bits {
@@ -131,7 +134,7 @@ func (b *brush) small(x, y int, st frame.Style, s string) int {
 		g := letter(r)
 		for gx := range g.width + 1 {
 			for gy := range letterRows {
-				if g.pixel(gx, gy) {
+				if g.pixel(gx, gy-down) {
 					bits[gy/2] |= 1 << (px%2 + gy%2*2)
 				}
 			}

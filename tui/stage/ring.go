@@ -71,6 +71,9 @@ func (p *Stage) place(r frame.Rect, s *Input) {
 	}
 	p.ring.area, p.ring.cast, p.ring.count = r, cast, n
 	p.tear = tear{}
+	if below(s) {
+		r.H--
+	}
 	var at []vec
 	for _, rows := range []int{9, 7, 5, 3} {
 		p.ring.rows, p.ring.r = rows, float64(2*rows)
@@ -89,6 +92,9 @@ func (p *Stage) place(r frame.Rect, s *Input) {
 	p.ring.rim = rimDots(p.ring.r, min(3, p.ring.r/3))
 	p.ring.disc = discBlocks(p.ring.r)
 }
+
+// below says whether what a member holds stands below it: on its rim it takes no room, but cuts the circle off.
+func below(s *Input) bool { return s.Wordless && s.Reads }
 
 // apart is the least distance between two places.
 func apart(at []vec) float64 {
@@ -238,15 +244,34 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 	}
 	// The lowest members have one row below them. That of a file that fills up says how full it is.
 	yields := trouble != "" && trouble == space(s.Lang, m) && y+p.ring.rows/2+1 >= p.ring.area.Bottom()
-	if s.Reads && !yields { // the logs have given their place to the lesson
-		if e, ok := p.newest(s, m); ok {
-			p.onRim(s, x, y, p.copyStyle(s, m, &e), p.brick(s, m, &e))
-			y++
+	if s.Reads && (!yields || below(s)) { // the logs have given their place to the lesson
+		at := y
+		if below(s) {
+			at++
+		}
+		if text, st := p.holds(s, m); text != "" {
+			if p.onRim(s, x, at, st, text); at == y {
+				y++
+			}
 		}
 	}
 	if trouble != "" {
 		p.onRim(s, x, y, bold(t.Text), trouble)
 	}
+}
+
+// holds is the newest write of a member: that of its log, or of its data where a snapshot has taken the log's place.
+func (p *Stage) holds(s *Input, m *event.MemberView) (string, frame.Style) {
+	if e, ok := p.newest(s, m); ok {
+		return p.brick(s, m, &e), p.copyStyle(s, m, &e)
+	}
+	if m.Up && m.Store != nil && m.Raft.First > 1 {
+		for _, x := range m.Store.Recent(1) {
+			return write(s.Lang, explain.Value{Key: string(x.KV.Key), Value: string(x.KV.Value), Gone: x.Delete}),
+				bold(s.Theme.Stage.Safe)
+		}
+	}
+	return "", frame.Style{}
 }
 
 // onRim writes on the lower rim of a member, where any size has room for it.

@@ -55,7 +55,7 @@ func (p *Stage) seat(f fit) bool {
 		}
 		wide, high := frame.Width(w.name)+f.air, 1
 		if w.named = f.named && hasLetters(w.name); w.named {
-			wide, high = p.wordSize(w.name)
+			wide, high = p.wordSize(tall(w.name))
 		}
 		box, ok := p.middle(w, max(width, wide), height+high)
 		if !ok {

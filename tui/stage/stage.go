@@ -40,6 +40,7 @@ type Cue struct {
 	Back    raft.ID         // a member that has just come back
 	Rights  bool            // the votes for the leader are lit up
 	Hall    bool            // the last row of a hall shall read the sentence: the picture gives way to it
+	Story   bool            // sentences follow each other: where letters are large, all get two lines, and nothing jumps
 }
 
 // Stage draws pictures. It remembers the last one, so that the next costs little. The zero value is ready.
@@ -166,6 +167,10 @@ func (p *Stage) plan(r frame.Rect, s *Input) (l layout) {
 	}
 	if s.Wordless {
 		rows, l.small = 0, false
+	} else if s.Cue != nil && s.Cue.Story {
+		if l.small && rest.H >= least+2*smallRows+2 {
+			l.lines, rows = p.hallLines(r, s), 2*smallRows+2
+		}
 	} else if n := p.hallLines(r, s); n > 0 && rest.H >= least+smallRows*n {
 		l.lines, rows = n, smallRows*n+1
 		if l.small {

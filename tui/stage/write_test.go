@@ -50,9 +50,9 @@ func TestWriteLarge(t *testing.T) {
 	f := frame.New(16, 3)
 	WriteLarge(f, f.Bounds(), &th, frame.Style{}, "n1 大")
 	const want = `
-▄ ▟  ⣀⣀⣸⣀⣀⡀
-▌▌▐    ⡜⡄
-▘▘▝  ⠤⠊ ⠈⠢⠄
+▄ ▟   ⣀⣀⣸⣀⣀⡀
+▌▌▐     ⡜⡄
+▘▘▀▘  ⠤⠊ ⠈⠢⠄
 `
 	got := "\n"
 	for line := range strings.Lines(f.Plain()) {

@@ -3,6 +3,7 @@ package site
 import (
 	"bytes"
 	"errors"
+	"image"
 	"io"
 
 	"etcdscope/cluster/config"
@@ -16,8 +17,26 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// The size of a film: the letters can be read in the column of a page.
-const filmW, filmH = 80, 24
+// The size of a film: the letters can be read in the column of a page. That of a demo is a picture without sentences,
+// with so few cells that its names can be read on a phone.
+const (
+	filmW, filmH = 80, 24
+	demoW, demoH = 60, 22
+)
+
+// size is how many cells the film of a subject has.
+func (s *subject) size() (w, h int) {
+	if s.Kind == "demo" {
+		return demoW, demoH
+	}
+	return filmW, filmH
+}
+
+// Pixels is the size of its picture, which the page keeps free while it comes.
+func (s *subject) Pixels() image.Point {
+	w, h := s.size()
+	return image.Pt(w*8, h*16)
+}
 
 // parts are the files that are made of one showing: the film, and the picture that stands for it in the page and beside
 // links.
@@ -49,7 +68,7 @@ func (s *subject) show(lang string, to record.Writer) (err error) {
 	if err != nil {
 		return err
 	}
-	o := tui.Options{Theme: &dark, Lang: lang, Lesson: s.Lesson}
+	o := tui.Options{Theme: &dark, Lang: lang, Lesson: s.Lesson, Near: true}
 	var speaker *present.Presenter
 	if s.Talk != nil {
 		o.Lead = func(m *tui.Model) (err error) {
@@ -63,7 +82,7 @@ func (s *subject) show(lang string, to record.Writer) (err error) {
 	}
 	defer func() { err = errors.Join(err, m.Close()) }()
 	m.Wordless(s.Kind == "demo") // its captions have all the words, and a phone needs the room for the cluster
-	m.Resize(filmW, filmH)
+	m.Resize(s.size())
 	d := director.New(m, lang, to)
 	if speaker != nil {
 		return d.Talk(speaker)

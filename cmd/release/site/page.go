@@ -6,11 +6,9 @@ import (
 	"html/template"
 	"strings"
 
-	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/glossary"
-	"etcdscope/tui/plain"
 	"etcdscope/tui/record"
 )
 
@@ -117,11 +115,6 @@ func (p *page) Code(text string) template.HTML {
 func (p *page) Player() (template.HTML, error) {
 	player, err := record.NewPlayer(p.Title, p.Lang.Tag())
 	return player.Elements, err
-}
-
-// Story is what happens in a demo.
-func (p *page) Story() ([]string, error) {
-	return plain.Story(p.Lang, p.Subject.Lesson, session.Options{})
 }
 
 // Words are those of the field in a question and its answer, with what they mean.

@@ -151,7 +151,8 @@ func TestFilms(t *testing.T) {
 			Pictures           []any
 		}
 		err = json.Unmarshal(film, &has)
-		if err != nil || has.Width != filmW || has.Height != filmH || len(has.Pictures) < 10 {
+		w, h := (&subject{Kind: path.Base(path.Dir(name))}).size()
+		if err != nil || has.Width != w || has.Height != h || len(has.Pictures) < 10 {
 			t.Errorf("%s has %d pictures of %dx%d (%v)", name, len(has.Pictures), has.Width, has.Height, err)
 		}
 		preview, err := s[name+".png"]()

@@ -129,10 +129,20 @@ func (d *Director) caption(name string, t lessons.Text, answers ...lessons.Text)
 
 // follow makes the sentence of the stage the caption, once the one before has had its time.
 func (d *Director) follow() {
-	if d.now() >= d.stands {
+	if !d.shot() && d.now() >= d.stands {
 		d.caption("", d.sentence())
 		d.stands = min(d.stands, d.now()+leastCaption)
 	}
+}
+
+// shot makes the sentence of a story the caption, and says whether one is told.
+func (d *Director) shot() bool {
+	n, t := d.m.Shot()
+	if n > 0 && t != d.said && d.err == nil {
+		d.said = t
+		d.err = d.to.Mark(d.now(), record.Caption{Shot: n, Text: t})
+	}
+	return n > 0
 }
 
 // sentence is what the stage says.

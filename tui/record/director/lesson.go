@@ -18,12 +18,10 @@ func (d *Director) lesson() {
 			d.hold(lastPicture)
 			return
 		}
-		says := v.Text
-		if v.Kind == lessons.KindDemo {
-			says = v.Title
+		if !d.shot() {
+			d.caption("", v.Text)
+			d.since[v.Text.In(d.lang)] = d.n
 		}
-		d.caption("", says)
-		d.since[says.In(d.lang)] = d.n
 		d.roll()
 		if v, _ = d.m.Lesson(); !v.Met {
 			d.ask(&v)

@@ -5,7 +5,7 @@
 function playFilm(place, film) {
   const $ = id => document.getElementById(id);
   const { pictures, marks, end } = film;
-  const chapters = marks.filter(m => m.name);
+  const chapters = marks.filter(m => m.name || m.shot);
   const calm = matchMedia("(prefers-reduced-motion: reduce)");
 
   const canvas = $("picture"), cells = new Cells(canvas);
@@ -60,10 +60,14 @@ function playFilm(place, film) {
   // whole keeps words together: a browser would break a line behind a hyphen, and --rev is one word.
   const whole = text => text.replace(/-(?=\S)/g, "-\u2060");
 
+  // rich are the parts of a text in which backticks stand around code.
+  const rich = text => text.split("`").map((part, at) =>
+    at % 2 ? Object.assign(document.createElement("code"), { textContent: part }) : part);
+
   // tell says what belongs to the picture. A bet stands until what came of it has been told.
   function tell() {
     const at = marks.findLastIndex(m => m.at <= now), says = whole(marks[at]?.says || "");
-    if ($("caption").textContent !== says) $("caption").textContent = says;
+    if ($("caption").textContent !== says.replaceAll("`", "")) $("caption").replaceChildren(...rich(says));
     const question = marks.findLastIndex((m, i) => i <= at && m.answers);
     const told = marks.findIndex((m, i) => i > question && m.name);
     ask(told < 0 || at <= told ? question : -1);
@@ -71,7 +75,7 @@ function playFilm(place, film) {
     for (const [i, item] of [...$("chapters").children].entries()) {
       item.firstChild.ariaCurrent = i === here ? "step" : null;
       const { at } = chapters[i], to = i + 1 < chapters.length ? chapters[i + 1].at : end;
-      item.style.setProperty("--done", Math.min(1, Math.max(0, (now - at) / (to - at))));
+      item.style.setProperty("--done", over() ? 1 : Math.min(1, Math.max(0, (now - at) / (to - at))));
     }
   }
 
@@ -91,11 +95,13 @@ function playFilm(place, film) {
     if (!playing) $("play").textContent = over() ? words.again : words.play;
   }
 
-  // play goes on to the next chapter and stops there. Who goes on has read: the time in which all stands still is over.
+  // play goes on to the next chapter that has a name, and stops there.
+  // Who goes on has read: the time in which all stands still is over.
   function play() {
     if (over()) seek(0);
-    const stop = chapters[chapter() + 1]?.at ?? end;
-    const from = Math.min(pictures[seen]?.[0] ?? end, marks.find(m => m.at > now)?.at ?? end);
+    const stop = chapters.find(c => c.name && c.at > now)?.at ?? end;
+    const next = Math.min(pictures[seen]?.[0] ?? end, marks.find(m => m.at > now)?.at ?? end);
+    const from = chapters[chapter()]?.shot ? now : next; // a story leaves its own time to read
     let start;
     const go = clock => {
       start ??= clock;
@@ -145,8 +151,12 @@ function playFilm(place, film) {
   $("step").onclick = () => step(1);
   for (const c of chapters) {
     const item = document.createElement("li"), button = document.createElement("button");
-    button.textContent = c.name;
-    button.onclick = () => { pause(); seek(c.at); };
+    button.textContent = c.name ?? c.shot;
+    button.onclick = () => {
+      pause();
+      seek(c.at);
+      if (c.shot) play();
+    };
     item.append(button);
     $("chapters").append(item);
   }
