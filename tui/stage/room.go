@@ -62,6 +62,9 @@ func (p *Stage) seat(f fit) bool {
 			box, ok = p.beside(w.via, max(width, wide), height+high)
 		}
 		if w.box = box; ok {
+			if f.air > 0 { // or a name would stand right below what another client wants
+				box.Y, box.H = box.Y-1, box.H+2
+			}
 			p.taken = append(p.taken, box)
 		}
 		all = all && ok

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"embed"
 	"html/template"
+	"slices"
 	"strings"
 
 	"etcdscope/lessons"
@@ -117,9 +118,24 @@ func (p *page) Player() (template.HTML, error) {
 	return player.Elements, err
 }
 
-// Words are those of the field in a question and its answer, with what they mean.
+// Legend says how to read the picture of a demo. A pane has its own words.
+func (p *page) Legend() string {
+	switch focus := p.Subject.Lesson.View.Focus; {
+	case len(focus) == 0:
+		return p.Say("web.circles")
+	case slices.Contains(focus, "logs"):
+		return p.Say("web.in-logs")
+	}
+	return ""
+}
+
+// Words are those of the field in a question, its answer and its story, with what they mean.
 func (p *page) Words() (all []*glossary.Entry) {
-	for _, c := range glossary.Mentioned(p.Lang, p.Title+" "+p.About) {
+	said := p.Title + " " + p.About + " " + p.Legend()
+	for _, t := range p.Subject.Lesson.Story() {
+		said += " " + p.Text(t)
+	}
+	for _, c := range glossary.Mentioned(p.Lang, said) {
 		all = append(all, c.In(p.Lang))
 	}
 	return all
