@@ -156,7 +156,7 @@ func (a *explanation) told(l i18n.Lang) (i18n.Words, []i18n.ProofLine) {
 // cue lays the answer over the picture.
 func (a *explanation) cue(m *Model, sc *stage.Input) {
 	words, lines := a.told(sc.Lang)
-	a.shown = stage.Evidence{Lines: lines}
+	a.shown = stage.Evidence{Lines: lines, Near: sc.Near}
 	if a.past {
 		a.shown.Because = words.Because
 	} else {
@@ -178,7 +178,7 @@ func (a *explanation) Draw(s *dialog.Screen, r frame.Rect) {
 		return
 	}
 	words, lines := a.told(s.Lang)
-	a.shown = stage.Evidence{Because: words.Because, Lines: lines}
+	a.shown = stage.Evidence{Because: words.Because, Lines: lines, Near: a.m.opt.Near}
 	width := min(answerW, r.W)
 	says, because := frame.Wrap(words.Text, width-4), frame.Wrap(words.Because, width-4)
 	in := s.Box(r, width, len(says)+len(because)+2*len(lines)+3, a.m.word("screen.why")).Inset(1, 0)

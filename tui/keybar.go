@@ -27,6 +27,9 @@ var sparedKeys = []string{"run", "view", "help", "previous", "glossary", "select
 
 // drawBar draws the keys that do something now, each with what it does. A dialog says itself which keys it has.
 func (m *Model) drawBar(r frame.Rect) {
+	if m.opt.Buttons {
+		return
+	}
 	switch d := m.top().(type) {
 	case nil:
 	case *explanation:
@@ -53,7 +56,7 @@ func (m *Model) drawBar(r frame.Rect) {
 func (m *Model) offers() (keys []screentext.Offer) {
 	for _, name := range stageKeys {
 		k := keyNamed(name)
-		if k.barred(m) || k.why(m) != "" || name == "run" && !m.moves() && !m.wordless {
+		if k.barred(m) || k.why(m) != "" || name == "run" && !m.moves() && !m.wordless && !m.opt.Buttons {
 			continue
 		}
 		if (m.reading() || m.withPorts() && name != "replay-step") && !slices.Contains(readingKeys, name) ||

@@ -43,6 +43,7 @@ type Options struct {
 	ReducedMotion bool
 	ASCII         bool
 	Near          bool                 // the user sits right before the screen, as of a web page
+	Buttons       bool                 // the front makes buttons of ScreenText: the picture has no key bar
 	ProgressPath  string               // file of the learner's progress; empty keeps it in memory
 	SettingsPath  string               // file of what the next start remembers; empty: nothing
 	Page          string               // the address of the web pages, to which links lead; "": not known

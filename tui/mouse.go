@@ -31,7 +31,8 @@ func (m *Model) Click(x, y int) {
 	}
 	switch hit.ID {
 	case pane.RegionMember:
-		m.selected = raft.ID(hit.N)
+		m.choose(raft.ID(hit.N))
+		m.tellChosen()
 	case pane.RegionMessage:
 		m.message = uint64(hit.N)
 	case pane.RegionEvent:

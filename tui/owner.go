@@ -175,7 +175,7 @@ func (o *Owner) show() {
 		return
 	}
 	o.asked, o.seenAt = false, now
-	if f := o.m.Frame(); o.seen == nil || o.m.wordless || !f.Equal(o.seen) {
+	if f := o.m.Frame(); o.seen == nil || o.m.wordless || o.m.opt.Buttons || !f.Equal(o.seen) {
 		o.hand(f.Resized(f.Size()), now)
 	}
 }

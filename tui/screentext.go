@@ -2,13 +2,13 @@ package tui
 
 import (
 	"math"
-	"slices"
 	"strings"
 
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/tui/buttons"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/lessonpage"
 	"etcdscope/tui/pane"
@@ -23,6 +23,9 @@ func (m *Model) ScreenText() (p screentext.Page) {
 		return p
 	case m.top() != nil:
 		p = m.top().Says(&m.dialogs, m.paper())
+		if p.Covers(); m.home && len(m.dialogs) == 1 {
+			p.Offer(buttons.File(i18n.Named(m.lang)))
+		}
 	case m.guide != nil && m.guide.Choices != nil:
 		p.Choices = m.guide.Choices()
 	case m.watching():
@@ -39,6 +42,8 @@ func (m *Model) ScreenText() (p screentext.Page) {
 	}
 	if m.prompt.Open {
 		p.Prompt, p.Choices = m.prompt.Says(m.paper()), screentext.Keys(m.word("dialog.prompt-keys"))
+		p.More = nil
+		p.Covers()
 	}
 	p.Lines = append(p.Lines, m.noticeText()...)
 	return p
@@ -46,14 +51,9 @@ func (m *Model) ScreenText() (p screentext.Page) {
 
 // playText is a lesson or free play, with the keys that do something now.
 func (m *Model) playText() (p screentext.Page) {
-	offers := m.offers()
 	if !m.onStage() {
 		d := m.paneInput()
 		p.Title, p.Lines = m.panes[m.focus].Title(d), m.paneText(m.panes[m.focus])
-		offers = m.paneOffers()
-	}
-	if m.onStage() && m.lesson == nil && m.guide == nil && !m.twins() {
-		offers, p.Choices = nil, m.steadyChoices()
 	}
 	if m.lesson != nil {
 		v, st := m.lesson.View(), m.lessonStyle()
@@ -63,39 +63,29 @@ func (m *Model) playText() (p screentext.Page) {
 	if text := m.unlikeLine(math.MaxInt16); text != "" { // a small picture cuts it off
 		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Warning, Text: text})
 	}
-	for i := range offers {
-		o := &offers[i]
-		there := slices.ContainsFunc(p.Choices, func(c screentext.Choice) bool { return c.Key == o.Key })
-		if !there && !o.Off && screentext.IsKey(o.Key) {
-			p.Choices = append(p.Choices, screentext.Choice{Key: o.Key, Text: o.Text})
-		}
-	}
-	if m.lesson == nil {
-		p.Choices = append(p.Choices, screentext.Keys(m.word("screen.share"))...)
-	}
-	for _, c := range screentext.Keys(m.word("screen.everywhere")) {
-		if c.Key == "esc" && m.guide == nil { // the key lets go of other things first
-			c.Do = m.openMenu
-		}
-		p.Choices = append(p.Choices, c)
-	}
+	m.moment().Offer(&p)
 	return p
 }
 
-// steadyKeys are the buttons of free play. All are always there, so that none moves under a finger; one that does
-// nothing now says why.
-var steadyKeys = []string{
-	"put", "crash", "poweroff", "partition", "heal", "why", "next", "previous", "run", "view", "glossary", "help",
-}
-
-func (m *Model) steadyChoices() (all []screentext.Choice) {
-	for _, name := range steadyKeys {
-		o := m.offer(keyNamed(name))
-		if all = append(all, screentext.Choice{Key: o.Key, Text: o.Text}); name == "put" {
-			all = append(all, screentext.Choice{Text: m.word("screen.read"), Do: m.readNewest})
-		}
+// moment is what the buttons depend on.
+func (m *Model) moment() *buttons.Moment {
+	v := m.facing().View()
+	b := &buttons.Moment{
+		Lang: i18n.Named(m.lang), Lesson: m.lesson != nil, Steady: m.lesson == nil && m.guide == nil && !m.twins(),
+		Runs: m.moves(), Chosen: nameOf(m.picked()), Target: nameOf(m.target()), Powered: m.powered(),
+		Down: m.picked() != raft.None && !v.Members[m.picked()-1].Up, Write: m.writeWords(), Read: m.readNewest,
+		Key: func(name string) screentext.Offer { return m.offer(keyNamed(name)) },
 	}
-	return all
+	if m.guide == nil { // the key lets go of other things first
+		b.Menu = m.openMenu
+	}
+	switch {
+	case !m.onStage():
+		b.Offers, b.Leave = m.paneOffers(), m.showStage
+	case !b.Steady:
+		b.Offers = m.offers()
+	}
+	return b
 }
 
 // readNewest lets a client read the key that was written last.
@@ -150,15 +140,19 @@ func (m *Model) noticeText() (lines []screentext.Line) {
 // Choose does what ScreenText offers at a place, if it is still the same.
 func (m *Model) Choose(i int, text string) {
 	all := m.ScreenText().Choices
-	if i < 0 || i >= len(all) || all[i].Text != text {
+	if i < 0 || i >= len(all) || all[i].Text != text || all[i].File {
 		return
 	}
 	if m.dirty = true; all[i].Do != nil {
+		m.notice = notice{} // as after a key
 		all[i].Do()
 		return
 	}
 	m.Key(all[i].Key)
 }
+
+// HasButtons says whether the front makes buttons of the choices, so that the picture needs no keys.
+func (m *Model) HasButtons() bool { return m.opt.Buttons }
 
 // Wordless leaves the words out of the picture, because the front writes them itself.
 func (m *Model) Wordless(on bool) { m.wordless, m.dirty = on, true }

@@ -15,6 +15,7 @@ import (
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/pane"
 	"etcdscope/tui/screentext"
 )
 
@@ -23,11 +24,14 @@ import (
 //	open [nodes=5] [seed=7] [profile=paper] [w=120] [h=40]    a fresh sandbox, paused
 //	open files                                                the same, with a private directory for files
 //	open home|lesson=ID|demo=ID [lang=zh]                     what begins with the menu, or a lesson
+//	open … buttons                                            as in a web page
 //	do                         lines `key K...`, `type LINE`, `paste TEXT`, `pass DURATION`, `size W H`, `tap CHOICE`,
-//	                           `click TEXT`; each is answered
+//	                           `click TEXT`, `circle MEMBER`; each is answered
 //	                           with the time on screen, the line under the panes and whether something asks for an answer
+//	story seconds=N            lets them pass, and lists what the stage says
 //	rows from=N to=N           rows of the screen, without colours
-//	words                      what the screen says as text, and what can be chosen: a star answers what is asked
+//	words                      what the screen says as text, and what can be chosen: a star answers what is asked,
+//	                           a minus does nothing now
 func TestScripts(t *testing.T) {
 	datadriven.Walk(t, "testdata/play", func(t *testing.T, path string) {
 		var s *user
@@ -45,6 +49,10 @@ func TestScripts(t *testing.T) {
 				return b.String()
 			case "words":
 				return words(s.m)
+			case "story":
+				var seconds int
+				d.ScanArgs(t, "seconds", &seconds)
+				return s.story(seconds)
 			case "rows":
 				var from, to int
 				d.ScanArgs(t, "from", &from)
@@ -64,7 +72,7 @@ func openScript(t *testing.T, d *datadriven.TestData) *user {
 	d.MaybeScanArgs(t, "profile", &cfg.Profile)
 	d.MaybeScanArgs(t, "w", &w)
 	d.MaybeScanArgs(t, "h", &h)
-	o := Options{Config: cfg}
+	o := Options{Config: cfg, Buttons: d.HasArg("buttons")}
 	d.MaybeScanArgs(t, "lang", &o.Lang)
 	var id string
 	if d.MaybeScanArgs(t, "lesson", &id); id != "" {
@@ -82,7 +90,7 @@ func openScript(t *testing.T, d *datadriven.TestData) *user {
 		files = session.NewFiles(dir, dir)
 	}
 	s := sandboxWith(t, cfg, files, w, h)
-	s.m.lang = o.Lang
+	s.m.lang, s.m.opt.Buttons = o.Lang, o.Buttons
 	return s
 }
 
@@ -125,6 +133,8 @@ func (s *user) do(line string) {
 		s.m.Choose(i, rest)
 	case "click":
 		s.click(rest)
+	case "circle":
+		s.circle(rest)
 	case "size":
 		var w, h int
 		if _, err := fmt.Sscan(rest, &w, &h); err != nil {
@@ -148,6 +158,34 @@ func (s *user) click(text string) {
 	s.t.Fatalf("%q is not on the screen:\n%s", text, s.text())
 }
 
+// circle clicks on a member.
+func (s *user) circle(name string) {
+	s.t.Helper()
+	f := s.m.Frame()
+	for at := range s.m.w * s.m.h {
+		x, y := at%s.m.w, at/s.m.w
+		if hit, _ := f.HitAt(x, y); hit.ID == pane.RegionMember && fmt.Sprint("n", hit.N) == name {
+			s.m.Click(x, y)
+			return
+		}
+	}
+	s.t.Fatalf("%s is not on the screen:\n%s", name, s.text())
+}
+
+// story lets time pass, and writes each sentence of the stage with the second in which it comes.
+func (s *user) story(seconds int) string {
+	var b strings.Builder
+	last := ""
+	for tenth := range 10 * seconds {
+		if text := s.m.ScreenText().Text; text != last {
+			last = text
+			fmt.Fprintf(&b, "%2d s  %s\n", tenth/10, text)
+		}
+		s.pass(100 * time.Millisecond)
+	}
+	return b.String()
+}
+
 // words writes what the screen says as text.
 func words(m *Model) string {
 	p := m.ScreenText()
@@ -163,12 +201,26 @@ func words(m *Model) string {
 	for _, l := range p.Lines {
 		say(strings.TrimLeft(string(l.Kind)+": ", ": "), strings.TrimSpace(l.Mark+" "+l.Text))
 	}
+	var folded []string
 	for _, c := range p.Choices {
 		mark := "  "
 		if c.Main {
 			mark = "* "
 		}
+		if c.Place == screentext.Folded {
+			folded = append(folded, c.Text)
+			continue
+		}
+		if c.Off {
+			mark = "- "
+		}
+		if where := c.Group + string(c.Place); where != "" && c.Place != screentext.Drawn {
+			mark += where + ": "
+		}
 		say(mark, strings.TrimSpace(fmt.Sprintf("[%s] %s  %s", c.Key, c.Text, c.Note)))
+	}
+	if p.More != nil {
+		say("  "+p.More.Open+" ", strings.Join(folded, ", "))
 	}
 	if q := p.Prompt; q != nil {
 		say("> ", q.Label+q.Value+"  "+q.Help)

@@ -207,11 +207,17 @@ func (m *Model) drawStageFoot(r, bar frame.Rect) {
 			above.Y--
 			r.H--
 		}
+		if m.opt.Buttons { // the last row is free, and nothing is covered
+			above = bar
+		}
 		m.f.Clear(above, m.th.Text)
 		m.f.TextIn(above.Inset(2, 0), frame.Left, st, m.notice.text)
 	}
 	if !m.notice.echo {
 		m.drawNotice(r)
+	}
+	if m.opt.Buttons && m.notice.text != "" && !m.notice.echo {
+		return
 	}
 	room := m.drawPace(bar)
 	m.drawBar(frame.Rect{X: bar.X + 1, Y: bar.Y, W: room - bar.X - 2, H: 1})
@@ -220,9 +226,12 @@ func (m *Model) drawStageFoot(r, bar frame.Rect) {
 // drawPace says at the end of the last row whether time runs; it returns where that begins.
 func (m *Model) drawPace(r frame.Rect) int {
 	text, st := m.word("screen.space-goes-on"), m.th.Faint
+	if m.opt.Buttons { // one of them says it
+		text = ""
+	}
 	switch {
 	case m.top() != nil:
-	case m.away():
+	case m.away() && !m.opt.Buttons:
 		text = m.word("screen.esc-back-to-now") + text
 	case m.s.Pos() < m.s.End():
 		text = m.word("screen.in-the-past") + text

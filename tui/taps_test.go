@@ -49,7 +49,7 @@ func TestButtonsStay(t *testing.T) {
 			t.Errorf("after %s the buttons are %q, and before %q", line, keys(), before)
 		}
 	}
-	s.m.Choose(1, "read")
+	s.m.Choose(1, "read the value")
 	if got := s.m.s.Event(s.m.s.Pos()).Line(); got != `get "my seat"` {
 		t.Errorf("read gives %s", got)
 	}

@@ -32,13 +32,32 @@ func (m *Model) picked() raft.ID {
 // selectDigit selects a member; the same digit again lets go of it.
 func (m *Model) selectDigit() {
 	id := raft.ID(m.pressed[0] - '0')
-	switch {
-	case int(id) > len(m.facing().View().Members):
+	if int(id) > len(m.facing().View().Members) {
 		m.warn(m.word("notice.no-such-member", "n", id))
-	case id == m.selected:
-		m.selected = raft.None
+		return
+	}
+	if m.choose(id); m.opt.Buttons {
+		m.tellChosen()
+	}
+}
+
+// choose selects a member, or lets go of it if it is selected.
+func (m *Model) choose(id raft.ID) {
+	if id == m.selected {
+		id = raft.None
+	}
+	m.selected = id
+}
+
+// tellChosen says what it means that a member is selected, or that none is.
+func (m *Model) tellChosen() {
+	switch id := m.picked(); {
+	case id == raft.None:
+		m.say(m.word("notice.nobody-chosen"))
+	case m.facing().View().Members[id-1].Up:
+		m.say(m.word("notice.chosen", "who", nameOf(id)))
 	default:
-		m.selected = id
+		m.say(m.word("notice.chosen-down", "who", nameOf(id)))
 	}
 }
 
@@ -111,6 +130,9 @@ func (m *Model) noTarget() string {
 	}
 	if few := m.tooFew(); few != "" {
 		return few
+	}
+	if m.opt.Buttons { // there may be no digits
+		return m.word("notice.nobody-leads-circle")
 	}
 	return m.word("notice.nobody-leads", "n", len(m.facing().View().Members))
 }

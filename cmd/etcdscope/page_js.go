@@ -91,7 +91,7 @@ func aside() func() {
 
 // run shows the program until its user quits.
 func (terminal) run(o tui.Options) error {
-	o.Near = true
+	o.Near, o.Buttons = true, true
 	m, err := tui.New(o)
 	if err != nil {
 		return err

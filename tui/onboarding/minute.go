@@ -283,7 +283,7 @@ func (d *minute) choices() (all []screentext.Choice) {
 
 // drawFoot draws the key that is offered, and the way out. What lies over the picture has other keys.
 func (d *minute) drawFoot(f *frame.Frame, r frame.Rect) (rest frame.Rect) {
-	if _, covered := d.m.Asks(); covered {
+	if _, covered := d.m.Asks(); covered || d.m.HasButtons() {
 		return r
 	}
 	th, lang := d.m.Look()

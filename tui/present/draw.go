@@ -65,7 +65,7 @@ func (p *Presenter) drawFoot(f *frame.Frame, r frame.Rect) frame.Rect {
 		f.TextIn(frame.Rect{X: r.X + 2, Y: r.Y, W: x - r.X - 2, H: 1}, frame.Left, th.Warn, i18n.Refusal(l, p.fault))
 	case p.leaves:
 		f.Text(r.X+2, r.Y, th.Strong, i18n.Text("talk.leaves").In(l))
-	case p.plan.Leave != nil: // the user opened the talk from the menu
+	case p.plan.Leave != nil && !p.m.HasButtons(): // the user opened the talk from the menu
 		f.Text(r.X+2, r.Y, th.Faint, i18n.Text("talk.alone").In(l))
 	}
 	return frame.Rect{}

@@ -1,6 +1,9 @@
 package screentext
 
 import (
+	"slices"
+	"strings"
+
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
 )
@@ -13,6 +16,7 @@ type Page struct {
 	Lines   []Line   `json:"lines,omitempty"`
 	Choices []Choice `json:"choices,omitempty"` // all that can be done now
 	Prompt  *Prompt  `json:"prompt,omitempty"`  // nil: no text is taken
+	More    *More    `json:"more,omitempty"`    // nil: no choice is Folded
 }
 
 // Line is a paragraph, maybe behind a mark. `Backticks` stand around what is typed or shown as code.
@@ -29,7 +33,55 @@ type Choice struct {
 	Note string `json:"note,omitempty"` // what it means
 	Main bool   `json:"main,omitempty"` // it answers what is asked, or leads on
 
+	Place Place  `json:"place,omitempty"`
+	Group string `json:"group,omitempty"` // the heading over it and its neighbours, which keep their places
+	Off   bool   `json:"off,omitempty"`   // it only says why it does nothing now
+	File  bool   `json:"file,omitempty"`  // the front asks for a file, and opens it
+
 	Do func() `json:"-"` // nil: Key is pressed
+}
+
+// Place says where a choice stands, if not simply among the others.
+type Place string
+
+// The places of choices.
+const (
+	Folded Place = "folded" // behind the button More: a newcomer can do without it
+	Back   Place = "back"   // always at hand: it leads back to the picture
+	Drawn  Place = "drawn"  // in a list that the picture has, too, unless it leaves the words to the front
+)
+
+// More are the words of the buttons that show the Folded choices, and that put them away.
+type More struct {
+	Open  string `json:"open"`
+	Close string `json:"close"`
+}
+
+// Offer adds choices, but none whose key has a button already.
+func (p *Page) Offer(all ...Choice) {
+	for _, c := range all {
+		if c.Do != nil || c.File || !slices.ContainsFunc(p.Choices, func(o Choice) bool { return o.Key == c.Key }) {
+			p.Choices = append(p.Choices, c)
+		}
+	}
+}
+
+// Names says whether the words of the page speak of a key.
+func (p *Page) Names(key string) bool {
+	names := func(l Line) bool { return strings.Contains(l.Text, "`"+key+"`") }
+	return names(Line{Text: p.Text}) || slices.ContainsFunc(p.Lines, names)
+}
+
+// Covers gives their places to the choices of something that lies over the picture.
+func (p *Page) Covers() {
+	for i := range p.Choices {
+		switch c := &p.Choices[i]; c.Key {
+		case "esc":
+			c.Place, c.Main = Back, false
+		case "":
+			c.Place = Drawn
+		}
+	}
 }
 
 // Prompt is a text that the user writes.

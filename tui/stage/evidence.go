@@ -12,6 +12,7 @@ import (
 type Evidence struct {
 	Because string // the reason, where the sentence of the picture is another one
 	Lines   []i18n.ProofLine
+	Near    bool // the reader is: usual letters are read better than enlarged ones
 }
 
 // Draw draws the lines as large as all of them have room for.
@@ -22,7 +23,7 @@ func (e *Evidence) Draw(f *frame.Frame, r frame.Rect, t *theme.Theme) {
 		_, r = r.SplitTop(rows + 1)
 	}
 	n, high, named := max(1, len(e.Lines)), smallRows, e.named()
-	if b.ascii || r.H < max(n*smallRows, largeH) || !e.large(r.W) {
+	if b.ascii || e.Near || r.H < max(n*smallRows, largeH) || !e.large(r.W) {
 		high = 1
 	}
 	air := min(1, max(0, r.H/n-high))

@@ -30,6 +30,7 @@ func TestPlay(t *testing.T) {
 			"mend the network", "0", "play it backwards")
 	})
 
+	t.Run("buttons", func(t *testing.T) { buttons(browser, t, dir) })
 	t.Run("by taps", func(t *testing.T) { byTaps(browser, t, dir) })
 
 	// The language is chosen, a value is written, and the page loaded again.
@@ -114,17 +115,11 @@ func besideBrowser(browser context.Context, t *testing.T, dir string) {
 	p.text(fmt.Sprintf(hides, false))
 	p.until(`pictures > before + 5`)
 
-	var x, y float64
-	_, err := fmt.Sscan(p.text(`{
-		const rows = seen.split("\n"), row = rows.findLastIndex(text => text.includes("kill n5"));
-		const { x, y, width, height } = document.querySelector("canvas").getBoundingClientRect();
-		[x + (rows[row].indexOf("kill n5") + 2) / rows[row].length * width, y + (row + .5) / rows.length * height].join(" ");
-	}`), &x, &y)
-	must(t, err)
-	must(t, chromedp.Do(p.tab, chromedp.MouseClickXY(x, y)))
+	p.clicks("kill n5")
 	p.sees("down")
+	p.until(`document.activeElement.className === "play-keys"`)
 	p.press(kb.Escape, kb.Tab)
-	p.until(`document.activeElement.className === "play-open"`)
+	p.until(`document.activeElement.localName === "button"`)
 }
 
 func reload(p *page) {

@@ -1,5 +1,5 @@
-// Reads along what the program in a page draws, as text: window.seen. window.answers has the milliseconds between each key
-// and the picture after it, window.blocks those for which the page did not answer.
+// Reads along what the program in a page draws, as text, with its buttons below: window.seen. window.answers has the
+// milliseconds between each key and the picture after it, window.blocks those for which the page did not answer.
 {
   let pressed = 0;
   window.answers = [];
@@ -9,7 +9,8 @@
     new PerformanceObserver(list => blocks.push(...list.getEntries().map(task => task.duration)))
       .observe({ type: "longtask" });
   }
-  let width = 0, wide = [], cells = [];
+  let width = 0, wide = [], cells = [], buttons = "";
+  const say = ({ choices = [] }) => buttons = choices.map(({ key, text }) => `${key ?? ""} ${text}`).join("   ");
   const draw = ({ size, looks = [], runs = [] }) => {
     if (pressed) answers.push(performance.now() - pressed);
     pressed = 0;
@@ -25,13 +26,13 @@
       }
     }
     const rows = Array.from({ length: cells.length / width }, (_, y) => cells.slice(y * width, (y + 1) * width).join(""));
-    window.seen = rows.join("\n");
+    window.seen = [...rows, buttons].join("\n");
   };
   window.seen = "";
   window.Worker = class extends Worker {
     constructor(...how) {
       super(...how);
-      this.addEventListener("message", ({ data: [what, news] }) => what === "picture" && draw(JSON.parse(news)));
+      this.addEventListener("message", ({ data: [what, news] }) => ({ picture: draw, says: say })[what]?.(JSON.parse(news)));
     }
   };
 }

@@ -37,22 +37,26 @@ func phone(browser context.Context, t *testing.T, dir, path string) *page {
 func (p *page) taps(buttons ...string) {
 	p.t.Helper()
 	for _, text := range buttons {
-		p.until(fmt.Sprintf(`(() => {
-			const named = b => b.querySelector("span").textContent === %q;
-			const button = [...document.querySelectorAll(".play-says button")].find(named);
-			if (!button) return false;
-			button.scrollIntoView({ block: "nearest" });
-			const { x, y, width, height } = button.getBoundingClientRect();
-			window.aim = [x + width / 2, y + height / 2];
-			button.since ??= Date.now();
-			return height >= 44 && Date.now() - button.since > 300 && button.contains(document.elementFromPoint(...aim));
-		})()`, text))
-		var x, y float64
-		if _, err := fmt.Sscan(p.text(`aim.join(" ")`), &x, &y); err != nil {
-			p.t.Fatal(err)
-		}
-		p.touch(finger(x, y))
+		p.touch(finger(p.aim(text)))
 	}
+}
+
+// aim waits for such a button, and says where it is.
+func (p *page) aim(text string) (x, y float64) {
+	p.t.Helper()
+	p.until(fmt.Sprintf(`(() => {
+		const named = b => b.querySelector("span").textContent === %q && b.checkVisibility();
+		const button = [...document.querySelectorAll(".play-says button")].find(named);
+		if (!button) return false;
+		button.scrollIntoView({ block: "nearest" });
+		const { x, y, width, height } = button.getBoundingClientRect();
+		window.aim = [x + width / 2, y + height / 2];
+		button.since ??= Date.now();
+		return height >= 44 && Date.now() - button.since > 300 && button.contains(document.elementFromPoint(...aim));
+	})()`, text))
+	_, err := fmt.Sscan(p.text(`aim.join(" ")`), &x, &y)
+	must(p.t, err)
+	return x, y
 }
 
 func finger(x, y float64) []*input.TouchPoint { return []*input.TouchPoint{{X: x, Y: y}} }
@@ -76,7 +80,7 @@ func (p *page) touch(steps ...[]*input.TouchPoint) {
 }
 
 // tooSmall lists texts below 16 pixels, and buttons below 44.
-const tooSmall = `[...document.querySelectorAll(".play-says *, .play-open")].filter(e => e.checkVisibility())
+const tooSmall = `[...document.querySelectorAll(".play-says *")].filter(e => e.checkVisibility())
 	.filter(e => parseFloat(getComputedStyle(e).fontSize) < 16 ||
 		e.localName === "button" && Math.min(e.offsetWidth, e.offsetHeight) < 44)
 	.map(e => e.textContent).join()`
@@ -103,7 +107,7 @@ func byTaps(browser context.Context, t *testing.T, dir string) {
 		if p.text(`document.activeElement.matches(":read-write") + ""`) != "false" {
 			t.Error("the keyboard of the phone is open")
 		}
-		p.taps("command")
+		p.taps("more …", "command")
 		p.until(`document.activeElement.localName === "input"`)
 		p.press("save run.es\r")
 		p.until(`window.saved`)
@@ -117,7 +121,7 @@ func byTaps(browser context.Context, t *testing.T, dir string) {
 	t.Run("free play", func(t *testing.T) {
 		p := phone(browser, t, dir, alone)
 		p.text(`navigator.clipboard.writeText = async text => window.copied = text; ""`)
-		p.taps("free play", "run/pause", "kill n5", "run/pause", "copy link", "close", "menu")
+		p.taps("free play", "pause", "kill n5", "pause", "more …", "copy link", "close", "more …", "menu")
 		p.until(`document.querySelector(".play-title")?.textContent === "etcdscope" && copied.includes("/etcd/#es")`)
 	})
 

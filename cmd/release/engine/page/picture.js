@@ -2,7 +2,7 @@
 import { Cells } from "./cells.js";
 
 // wordless says whether the page writes the words. The picture then has as few columns as the program needs, and else
-// as many as a terminal.
+// as many columns and rows as a terminal.
 const wordless = box => box.closest(".play-words") !== null;
 
 export class Picture {
@@ -45,7 +45,7 @@ export class Picture {
   #measure() {
     const { clientWidth: width, clientHeight: height } = this.#box;
     if (!width || !height) return;
-    const widest = Math.min(10, width / (wordless(this.#box) ? 60 : 80));
+    const widest = Math.min(10, wordless(this.#box) ? width / 60 : Math.min(width / 80, Math.max(6, height / 2 / 24)));
     const pixels = Math.floor(widest * devicePixelRatio), cell = pixels / devicePixelRatio;
     this.#cells.zoom(pixels / 8);
     this.#fit();

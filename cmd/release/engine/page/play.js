@@ -60,7 +60,7 @@ class Program {
   #picture = new Picture(this.#box, this.#tell);
   #keyboard;
   #line = new Line(this.#tell);
-  #says = new Says(this.#tell, this.#line.place);
+  #says = new Says(this.#tell, this.#line.place, files => this.#open(files));
   #typing = false;
   #seen = () => this.#tell("hidden", document.hidden);
   #printed = "";
@@ -74,6 +74,10 @@ class Program {
     this.#loading.textContent = words[lang].loading;
     this.#box.append(this.#keyboard.field);
     this.#box.onclick = () => this.#keyboard.focus();
+    this.#says.place.addEventListener("click", ({ detail: byMouse, target }) => {
+      // Space and Enter stay the program's, and do not press the same button again.
+      if (byMouse && !small.matches && !target.closest("[aria-haspopup]")) this.#keyboard.focus();
+    });
     this.#place.onkeydown = event => this.#keyboard.press(event);
     this.#box.ondragover = event => event.preventDefault();
     this.#box.ondrop = event => {
@@ -131,7 +135,6 @@ class Program {
     const { classList } = this.#place;
     classList.toggle("play-words", small.matches);
     this.#tell("words", small.matches);
-    this.#says.offer(small.matches);
   };
 
   // say shows what the program says. The keys never belong to something that is gone.
@@ -145,14 +148,10 @@ class Program {
     this.#typing = typing;
   }
 
-  // appear takes the place of what was said about loading, with a button for files.
+  // appear takes the place of what was said about loading.
   #appear() {
-    const choose = element("input", ""), button = element("button", "play-open", words[this.#lang].open);
-    choose.type = "file";
-    choose.onchange = () => this.#open(choose.files);
-    button.onclick = () => choose.click();
     this.#place.querySelector(".play-poster")?.remove();
-    this.#loading.replaceWith(button);
+    this.#loading.remove();
     this.#box.classList.remove("play-coming");
   }
 
