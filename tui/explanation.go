@@ -147,10 +147,7 @@ func (a *explanation) told(l i18n.Lang) (i18n.Words, []i18n.ProofLine) {
 		words.Text, words.Because = a.hang.Words(l), cmp.Or(why, words.Text)
 		return words, []i18n.ProofLine{{Text: remedy}}
 	}
-	if a.m.lesson == nil {
-		return i18n.Explain(l, &a.why)
-	}
-	return a.m.lesson.Lesson().Clients.Explain(l, &a.why)
+	return a.m.names.Explain(l, &a.why)
 }
 
 // cue lays the answer over the picture.

@@ -37,7 +37,7 @@ func (m *Model) resumed(l *lessons.Lesson, step string) (*lessons.Player, error)
 
 func (m *Model) showLesson(p *lessons.Player) {
 	m.attach(p.Session(), p.Lesson().Title.In(m.lang))
-	m.lesson = p
+	m.lesson, m.names = p, p.Lesson().Clients
 	m.afterLesson()
 	m.openLessonDoor()
 }
@@ -175,9 +175,10 @@ func (m *Model) playOn() {
 		return
 	}
 	s.Written() // the user has done nothing yet that could be lost
+	names := m.names
 	m.leave()
 	m.attach(s, m.word("menu.sandbox-title"))
-	m.play.running = true
+	m.play.running, m.names = true, names
 	m.say(m.word("notice.cluster-is-yours"))
 }
 

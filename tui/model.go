@@ -76,6 +76,7 @@ type Model struct {
 	scene  string
 	s      *session.Session
 	lesson *lessons.Player // nil: free play
+	names  i18n.Names      // of the clients: those of the lesson, also when the user plays on with its cluster
 	play   playback
 	screen
 	wishes
@@ -212,7 +213,7 @@ func (m *Model) Ended() bool { return m.ended }
 // attach shows a session.
 func (m *Model) attach(s *session.Session, scene string) {
 	s.SetPatience(m.patience)
-	m.s, m.scene, m.stage = s, scene, stage.Stage{}
+	m.s, m.scene, m.stage, m.names = s, scene, stage.Stage{}, nil
 	m.play, m.acted = playback{shown: s.Now()}, 0
 	m.begin(false)
 	m.message, m.selected = 0, raft.None

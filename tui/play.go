@@ -152,7 +152,11 @@ func (m *Model) perSecond(wall time.Duration) float64 {
 			return 0
 		}
 		text := i18n.Moment(i18n.Named(m.lang), new(m.stage.Moment())).Text
-		return m.slowerOfBoth(m.film.pacer.Rate(m.s.View(), m.stage.Moment(), text, wall), wall)
+		rate := m.film.pacer.Rate(m.s.View(), m.stage.Moment(), text, wall)
+		if m.Own() != nil && m.door == nil {
+			rate = m.film.pacer.Hurry(m.s.View(), rate, wall)
+		}
+		return m.slowerOfBoth(rate, wall)
 	}
 	switch {
 	case m.door != nil:

@@ -111,10 +111,7 @@ func (m *Model) stageInput() *stage.Input {
 	if m.film.ghost != nil {
 		d.Now, d.Still = max(m.film.shown, v.At), false
 	}
-	d.Broke = m.told(s.Violations())
-	if m.lesson != nil {
-		d.Names = m.lesson.Lesson().Clients
-	}
+	d.Broke, d.Names = m.told(s.Violations()), m.names
 	a, asked := m.answering()
 	switch {
 	case asked && !a.right:

@@ -27,6 +27,9 @@ func (r *Reader) Read(s *Instant) Moment {
 	if !ok {
 		return r.Stands(s)
 	}
+	if late, ok := r.unaware(); ok && m.Kind == Healed {
+		m.Who, m.Other = late.Who, late.Other
+	}
 	return g.counted(m)
 }
 
@@ -184,6 +187,9 @@ func (r *Reader) late(n *Moment) bool {
 // going is what is on its way: an election, a write, a snapshot, a read.
 func (r *Reader) going(s *Instant) (Moment, bool) {
 	if m, ok := r.campaign(); ok {
+		if late, ok := r.unaware(); ok {
+			return late, true
+		}
 		return m, true
 	}
 	if m, ok := r.reach.Silent(); ok {
@@ -233,6 +239,19 @@ func (r *Reader) campaign() (Moment, bool) {
 		m.Kind, m.Other = SplitVote, rival
 	}
 	return m, true
+}
+
+// unaware is a member that still asks for votes when the network has just healed: that is no election, for the next
+// heartbeat of the leader ends it.
+func (r *Reader) unaware() (Moment, bool) {
+	g := &r.reach
+	star := g.candidate()
+	if star == nil || !g.Works || !g.whole() || star.Raft.Term > g.Lead.Raft.Term || g.mute(g.Lead, star) != Heard {
+		return Moment{}, false
+	}
+	fresh := slices.ContainsFunc(r.notes, func(n Moment) bool { return n.Kind == Healed })
+	unheard := !g.asking(star) && granted(star) == len(star.Raft.Votes) // what it asked was lost: nobody has said no
+	return Moment{Kind: Healed, Who: star.ID, Other: g.Lead.ID}, fresh || unheard
 }
 
 // candidate is the one with the best prospects: those that ask for votes go before those that only ask whether they
@@ -321,11 +340,23 @@ func (r *Reader) asked(s *Instant) (Moment, bool) {
 			m := Moment{Kind: Asked, Client: o.Client(), Who: o.Via, Value: v}
 			if r.unheard(o.Via) {
 				m.Kind = Unheard
+			} else if to := r.reach.astray(s, o); to != raft.None {
+				m.Kind, m.Other = Astray, to
 			}
 			return m, true
 		}
 	}
 	return Moment{}, false
+}
+
+// Unled is a write that gets nowhere while no leader works, whatever else the moment is about: it is Astray, or else
+// it waits for one.
+func (r *Reader) Unled(s *Instant) (Moment, bool) {
+	if r.follow(s); r.reach.Conf == nil || r.reach.Works {
+		return Moment{}, false
+	}
+	m, ok := r.asked(s)
+	return m, ok && r.reach.Runs(m.Who)
 }
 
 // unheard says whether a member that was asked does not reach the leader, so that it can pass nothing on.

@@ -45,6 +45,7 @@ var table = [kinds]importance{
 	Mismatch:     {rank: 4, telling: AsNews},
 	Stays:        {rank: 8, decisive: true, telling: AsNews},
 	Unheard:      {telling: AsState, ends: true},
+	Astray:       {telling: AsState, ends: true},
 	CutInTwo:     {rank: blow, decisive: true, telling: AsNews},
 	Healed:       {rank: 3, telling: AsNews},
 	Down:         {rank: blow, decisive: true, telling: AsNews},

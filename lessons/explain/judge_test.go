@@ -24,6 +24,7 @@ var judges = map[explain.Kind]func(w *witness, m *explain.Moment) string{
 	explain.TwoLeaders: (*witness).judgeTwo,
 	explain.NoMajority: (*witness).judgeNoMajority,
 	explain.Asked:      (*witness).judgeAsked,
+	explain.Astray:     (*witness).judgeAstray,
 	explain.Stored:     (*witness).judgeStored,
 	explain.Stuck:      (*witness).judgeStuck,
 	explain.OldTerm:    (*witness).judgeOldTerm,
@@ -232,6 +233,15 @@ func (w *witness) judgeAsked(m *explain.Moment) string {
 		}
 	}
 	return "no such client waits"
+}
+
+func (w *witness) judgeAstray(m *explain.Moment) string {
+	for _, o := range w.view.Ops {
+		if w.answers[o.ID] == nil && o.Client() == m.Client && explain.ValueOf(o) == m.Value && o.Index == 0 {
+			return ""
+		}
+	}
+	return "no client waits for such a write that is in no log"
 }
 
 func (w *witness) judgeStored(m *explain.Moment) string {

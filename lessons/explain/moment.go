@@ -44,10 +44,11 @@ const (
 	Mismatch  // Who refuses the entries of Other, because another one stands before them
 	Stays     // Instead took its place, and is committed
 	Unheard   // Client asks Who for Value, and Who knows no leader
+	Astray    // Who passed Value on to the leader Other, where it never arrived, and Client still waits
 
 	// Something happens to members and their links.
 	CutInTwo    // the members are in N groups that do not reach each other; the largest has Need members or more
-	Healed      // all members reach each other again
+	Healed      // all members reach each other again; Who may still ask for votes, until it hears the leader Other
 	Down        // Who was killed
 	PowerLost   // Who lost its power
 	Stopped     // Who stopped by itself: its disk or its membership is to blame

@@ -75,6 +75,15 @@ func lostAt(at *Instant, o *event.Op) raft.ID {
 	return raft.None
 }
 
+// astray is the member to which a write was passed on in vain, if no copy of it is left; else None.
+func (g *Connectivity) astray(at *Instant, o *event.Op) raft.ID {
+	awaits := func(m *event.MemberView) bool { return g.travels(o, m) }
+	if at.Event == nil || slices.ContainsFunc(g.View.Members, awaits) {
+		return raft.None
+	}
+	return lostAt(at, o)
+}
+
 // hinders looks at the leader that a member believes in.
 func (g *Connectivity) hinders(via *event.MemberView, o *event.Op) (Hindrance, raft.ID) {
 	lead := g.Member(via.Raft.Lead)

@@ -187,6 +187,7 @@ var proofs = [kinds]func(*answerer){
 	Race: (*answerer).nobodyLeads, SilentLeader: (*answerer).nobodyLeads,
 	PreVote: (*answerer).nobodyLeads, Campaign: (*answerer).nobodyLeads,
 	SplitVote: (*answerer).nobodyLeads, NoMajority: (*answerer).nobodyLeads, Resigns: (*answerer).nobodyLeads,
+	Astray: (*answerer).astray,
 	Unheard: (*answerer).nobodyLeads, TimedOut: (*answerer).silence, Waits: (*answerer).waits,
 	Elected: (*answerer).votes, Leading: (*answerer).votes, Follows: (*answerer).votes,
 	SaysYes: (*answerer).vote, SaysNo: (*answerer).vote, VoteUsed: (*answerer).vote,

@@ -52,6 +52,14 @@ func (q *answerer) asked() {
 	}
 }
 
+// astray shows where a write that was passed on has ended.
+func (q *answerer) astray() {
+	m, op := &q.a.Moment, q.op()
+	q.add(Plain, Asks, Proof{Client: m.Client, Who: m.Who})
+	q.add(Fails, InNoLog, Proof{Value: m.Value})
+	q.told(op)
+}
+
 // voters is how many of some members vote.
 func (q *answerer) voters(who *Members) (n int) {
 	for _, id := range who.All() {

@@ -111,6 +111,8 @@ func (n Names) Moment(l Lang, m *explain.Moment) Words {
 		w.text = strings.Replace(w.text, event.ErrDeadline, m.Said, 1)
 	case m.Kind == explain.GivesWay && m.Other == raft.None:
 		w.text = Text("moment.leaderless")[l]
+	case m.Kind == explain.Healed && m.Other != raft.None:
+		w.text = Text("moment.still-asks")[l]
 	case m.Kind == explain.Dropped && m.N > 1:
 		w.text = Text("moment.several-dropped")[l]
 	case m.Kind == explain.LeaseEnds && m.Client == 0:
@@ -131,6 +133,15 @@ func (n Names) Moment(l Lang, m *explain.Moment) Words {
 		}
 	}
 	return out
+}
+
+// Unled says behind the sentence of another moment what becomes of a write while no leader works.
+func (n Names) Unled(l Lang, m *explain.Moment) string {
+	text := Text("moment.waits-for-leader")
+	if m.Kind == explain.Astray {
+		text = Text("moment.went-astray")
+	}
+	return fill(text[l], n.arguments(l, m)...)
 }
 
 // keyOf is the key of a moment, or of a command its beginning, which says what it does.

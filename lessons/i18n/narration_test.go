@@ -44,6 +44,9 @@ func TestEveryMomentHasItsWords(t *testing.T) {
 	alone := example(explain.GivesWay)
 	alone.Other = raft.None
 	voice.Whole(t, Moment(English, alone).Text, Moment(Chinese, alone).Text)
+	healed := example(explain.Healed)
+	healed.Other = raft.None
+	voice.Whole(t, Moment(English, healed).Text, Moment(Chinese, healed).Text)
 	m := example(explain.LeaseEnds)
 	m.Client = 0
 	voice.Whole(t, Moment(English, m).Text, Moment(Chinese, m).Text)

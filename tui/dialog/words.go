@@ -9,25 +9,33 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// Words lists the words of the field: first those that stood on the screen when it opened, then all others. Typing
-// narrows it.
+// Words lists the words of the field: first a few that stood on the screen when it opened, and on request all others.
+// Typing searches all.
 type Words struct {
 	here, rest []*glossary.Concept
+	all        bool // the rest is shown, too
 	Typed      string
 	at         int // which of the shown words is chosen
 	first      int // which row stands at the top
 	page       int
 }
 
+// few is how many words it begins with at most.
+const few = 6
+
 // WordsOf lists the words that a text speaks of first.
 func WordsOf(l i18n.Lang, text string) *Words {
 	g := &Words{here: glossary.Mentioned(l, text)}
+	g.here, g.all = g.here[:min(len(g.here), few)], len(g.here) == 0
 	g.rest = slices.DeleteFunc(glossary.Concepts(), func(c *glossary.Concept) bool { return slices.Contains(g.here, c) })
 	return g
 }
 
 // Shown are the words that fit what was typed, or else the one that was probably meant.
 func (g *Words) Shown() []*glossary.Concept {
+	if g.folded() {
+		return g.here
+	}
 	if g.Typed == "" {
 		return slices.Concat(g.here, g.rest)
 	}
@@ -37,6 +45,9 @@ func (g *Words) Shown() []*glossary.Concept {
 	}
 	return found
 }
+
+// folded says whether one line behind the few words stands for all others.
+func (g *Words) folded() bool { return !g.all && g.Typed == "" }
 
 // nothing says that a search found no word, and which one may be meant; "" if it found some.
 func (g *Words) nothing(s *Screen) string {
@@ -55,6 +66,9 @@ func (g *Words) Stops() bool { return true }
 // Key moves in the list, or changes what is searched for.
 func (g *Words) Key(st *Stack, key string) bool {
 	n := max(len(g.Shown()), 1)
+	if g.folded() {
+		n++
+	}
 	switch key {
 	case "up", "shift+tab":
 		g.at = (g.at + n - 1) % n
@@ -115,11 +129,15 @@ func (g *Words) edit(key string) {
 // longestSearch is how many signs a search has at most; no word is longer.
 const longestSearch = 24
 
-// Click explains the word that was clicked.
+// Click explains the word that was clicked, or shows all others.
 func (g *Words) Click(st *Stack, region string, n int) {
-	if words := g.Shown(); region == regionConcept && n < len(words) {
+	switch words := g.Shown(); {
+	case region != regionConcept:
+	case n < len(words):
 		g.at = n
 		st.Open(&Meaning{Concept: words[n]})
+	case g.folded():
+		g.at, g.all = n, true
 	}
 }
 
@@ -156,15 +174,25 @@ func (g *Words) rows(s *Screen, width int) (rows []glossaryRow, names int) {
 			name = ""
 		}
 	}
+	if g.folded() {
+		rows = append(rows, glossaryRow{of: len(words), name: "...", means: g.others(s)})
+	}
 	return rows, names
 }
+
+func (g *Words) others(s *Screen) string { return s.word("dialog.words-all", "n", len(g.rest)) }
 
 // glossaryWidth is how wide the dialogs are at most: a meaning then fits into a line.
 const glossaryWidth = 90
 
-// Draw draws the list over the whole height.
+// Draw draws the list over the whole height, unless it has only the few words.
 func (g *Words) Draw(s *Screen, r frame.Rect) {
-	in := s.Box(r, glossaryWidth, r.H, s.word("dialog.words")).Inset(1, 0)
+	high := r.H
+	if g.folded() {
+		rows, _ := g.rows(s, min(glossaryWidth, r.W)-4)
+		high = len(rows) + 4 // and the border, the search and the keys
+	}
+	in := s.Box(r, glossaryWidth, high, s.word("dialog.words")).Inset(1, 0)
 	search, in := in.SplitTop(1)
 	in, foot := in.SplitBottom(1)
 	hint, st := s.word("dialog.search-help"), s.Theme.Faint
@@ -181,15 +209,19 @@ func (g *Words) Draw(s *Screen, r frame.Rect) {
 	screentext.DrawKeys(s.Frame, foot, s.Theme.Key, s.word("dialog.words-keys"))
 }
 
-// Says is the list: those that stood on the screen first.
+// Says is the list: those that stood on the screen first, with their meaning.
 func (g *Words) Says(st *Stack, s *Screen) screentext.Page {
 	p := screentext.Page{Title: s.word("dialog.words"), Choices: screentext.Keys(s.word("dialog.text-close"))}
-	for i := range p.Choices { // they are none of the words
-		p.Choices[i].Main = true
-	}
+	opens := func(i int) func() { return func() { g.Click(st, regionConcept, i) } }
 	for i, c := range g.Shown() {
-		opens := func() { g.Click(st, regionConcept, i) }
-		p.Choices = append(p.Choices, screentext.Choice{Text: c.In(s.Lang).Word, Do: opens})
+		word := screentext.Choice{Text: c.In(s.Lang).Word, Do: opens(i)}
+		if i < len(g.here) && g.Typed == "" {
+			word.Main, word.Note = true, c.In(s.Lang).Means
+		}
+		p.Choices = append(p.Choices, word)
+	}
+	if g.folded() {
+		p.Choices = append(p.Choices, screentext.Choice{Text: g.others(s), Do: opens(len(g.here))})
 	}
 	return p
 }

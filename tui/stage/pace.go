@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"math"
 	"time"
 
 	"etcdscope/cluster/clock"
@@ -13,6 +14,8 @@ import (
 type Pacer struct {
 	moment explain.Moment // that is on the screen
 	since  time.Duration  // for how long
+	waited time.Duration  // for how long a write has waited while moments of its kind were told
+	read   time.Duration  // how long its sentence takes
 	race   float64        // pace of the race that goes on
 }
 
@@ -20,12 +23,16 @@ type Pacer struct {
 // wall is how long ago it was asked before.
 func (f *Pacer) Rate(v *event.View, m explain.Moment, text string, wall time.Duration) float64 {
 	m.N = 0
+	if m.Kind != f.moment.Kind {
+		f.waited = 0
+	}
 	if m != f.moment {
 		f.moment, f.since, f.race = m, 0, 0
 	}
 	f.since += wall
 	hop := float64(v.Config.Timing.LinkMax)
-	read := i18n.ReadingTime(text).Seconds()
+	f.read = i18n.ReadingTime(text)
+	read := f.read.Seconds()
 	switch {
 	case m.Event != 0:
 		return 2 * hop / read // it is told for two flights: see package explain
@@ -50,20 +57,45 @@ func (f *Pacer) Rate(v *event.View, m explain.Moment, text string, wall time.Dur
 	return max(beat/beatSeconds, float64(waits(v))/raceSeconds)
 }
 
+// Hurry is a rate for a user who waits for the answer to his own write. Once the sentence is read and no other comes,
+// time goes faster and faster, and slows down where the client gives up, so that this is seen.
+func (f *Pacer) Hurry(v *event.View, rate float64, wall time.Duration) float64 {
+	left, pending := patience(v)
+	if f.waited += wall; !pending || f.moment.Event != 0 {
+		f.waited = 0
+	}
+	bored := (f.waited - f.read).Seconds()
+	if bored <= 0 {
+		return rate
+	}
+	return max(rate, min(rate*math.Exp2(min(bored/doubleSeconds, 32)), float64(left)/brakeSeconds))
+}
+
 // Since is for how long the same moment has been told.
 func (f *Pacer) Since() time.Duration { return f.since }
 
 const (
 	raceSeconds = 4.0 // how long a race takes
 	beatSeconds = 1.6 // from heartbeat to heartbeat
+
+	doubleSeconds = 0.4 // until time that hurries goes twice as fast
+	brakeSeconds  = 0.4 // that the rest of a wait takes at least
 )
 
 // waits is for how long nothing will happen that is worth a sentence: until a client gives up, at most.
 func waits(v *event.View) clock.Time {
-	for _, o := range v.Ops {
-		if o.State == event.OpPending && !explain.ValueOf(o).IsZero() {
-			return max(v.Config.Timing.Tick, o.Called+v.Config.Timing.Request-v.At)
-		}
+	if left, pending := patience(v); pending {
+		return left
 	}
 	return v.Config.Timing.Request / 4
+}
+
+// patience is for how long the client of the oldest write without an answer still waits.
+func patience(v *event.View) (left clock.Time, pending bool) {
+	for _, o := range v.Ops {
+		if o.State == event.OpPending && !explain.ValueOf(o).IsZero() {
+			return max(v.Config.Timing.Tick, o.Called+v.Config.Timing.Request-v.At), true
+		}
+	}
+	return 0, false
 }

@@ -12,7 +12,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// drawSide draws what the moment is about: without a leader the timers race to one line, otherwise the logs.
+// drawSide draws what the moment is about: without a leader the timers run down, otherwise the logs.
 func (p *Stage) drawSide(r frame.Rect, s *Input) {
 	r = p.drawWinners(r, s)
 	if p.racing(s) {
@@ -110,25 +110,14 @@ func tick(v *event.View) clock.Time {
 	return v.Config.Timing.Tick
 }
 
-// drawRace draws one bar for each timer; a member whose bar touches the line asks for votes.
+// drawRace draws one bar for each timer. It is as long as the time that is left, as the ring round the member is.
 func (p *Stage) drawRace(r frame.Rect, s *Input) {
-	t := &s.Theme.Stage
-	down := "▼"
-	if p.b.ascii {
-		down = "v"
+	title := i18n.Say(s.Lang, i18n.AsksForVotes)
+	if frame.Width(title) > r.W {
+		title = i18n.Say(s.Lang, i18n.Timers)
 	}
-	title := i18n.Say(s.Lang, i18n.AsksForVotes) + " " + down
-	if timers := i18n.Say(s.Lang, i18n.Timers); frame.Width(timers+title)+2 <= r.W {
-		p.b.f.TextIn(r.Row(0), frame.Left, plain(t.Dim), timers)
-	}
-	p.b.f.TextIn(r.Row(0), frame.Right, plain(t.Dim), title)
-	line := r.Right() - 1
+	p.b.f.TextIn(r.Row(0), frame.Left, plain(s.Theme.Stage.Dim), title)
 	_, body := r.SplitTop(1)
-	sign := '▌'
-	if p.b.ascii {
-		sign = '|'
-	}
-	p.b.f.VLine(line, body.Y, body.H, plain(t.Text), sign)
 	rows := min(5, max(1, body.H/max(1, p.ring.count)))
 	longest := 1
 	for _, m := range s.View.Members {
@@ -137,7 +126,7 @@ func (p *Stage) drawRace(r frame.Rect, s *Input) {
 	y := body.Y
 	for _, m := range s.View.Members {
 		if p.ring.cast[m.ID-1] && y < body.Bottom() {
-			p.drawRunner(frame.Rect{X: r.X, Y: y, W: line - r.X, H: rows}, m, longest, s)
+			p.drawRunner(frame.Rect{X: r.X, Y: y, W: r.W, H: rows}, m, longest, s)
 			y += rows
 		}
 	}
@@ -168,15 +157,15 @@ func (p *Stage) drawRunner(r frame.Rect, m *event.MemberView, longest int, s *In
 		left, c = p.race.left[m.ID-1], t.Past
 	}
 	if first || m.Raft.Role == raft.Candidate || m.Raft.Role == raft.PreCandidate {
-		left, c = 0, t.Asks
+		p.drawRunOut(x, mid, first, s)
+		return
 	}
 	if left == notThere && c == t.Past {
 		return
 	}
-	room := r.Right() - x
-	w := room - room*max(0, min(left, longest))/longest
-	p.drawBar(frame.Rect{X: x, Y: r.Y, W: max(w, 1), H: r.H}, mid, c, s)
-	text := p.runnerText(left, first, c == t.Asks, s)
+	w := max(1, (r.Right()-x)*max(0, min(left, longest))/longest)
+	p.drawBar(frame.Rect{X: x, Y: r.Y, W: w, H: r.H}, mid, c, s)
+	text := timeLeft(left, s)
 	ink := solid(t, c)
 	if c == t.Past {
 		ink = frame.Style{FG: t.Text, BG: c}
@@ -191,13 +180,17 @@ func (p *Stage) drawRunner(r frame.Rect, m *event.MemberView, longest int, s *In
 	}
 }
 
-func (p *Stage) runnerText(left int, first, asks bool, s *Input) string {
-	switch {
-	case first:
-		return i18n.Say(s.Lang, i18n.First)
-	case asks:
-		return i18n.Say(s.Lang, i18n.Asks)
+// drawRunOut draws a timer of which nothing is left: its member asks for votes.
+func (p *Stage) drawRunOut(x, y int, first bool, s *Input) {
+	t, word := &s.Theme.Stage, i18n.Asks
+	if first {
+		word = i18n.First
 	}
+	x = p.b.f.Text(x, y, bold(t.Asks), timeLeft(0, s))
+	p.b.f.Text(x+1, y, solid(t, t.Asks), " "+i18n.Say(s.Lang, word)+" ")
+}
+
+func timeLeft(left int, s *Input) string {
 	return strconv.FormatInt(int64(max(0, left))*int64(tick(s.View)/clock.Millisecond), 10) + " ms"
 }
 

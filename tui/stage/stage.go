@@ -72,6 +72,7 @@ type told struct {
 	moment explain.Moment
 	lang   i18n.Lang
 	reads  bool
+	unled  explain.Moment // the write that gets nowhere meanwhile
 }
 
 // Moment is what the picture that was drawn last is about.
@@ -88,8 +89,11 @@ func (p *Stage) Look(s *Input) explain.Moment {
 		subject = *s.Cue.Moment
 	}
 	p.seats = p.reader.Tally(&s.Instant, &subject)
-	if now := (told{p.moment, s.Lang, s.Reads}); p.told != now {
+	if now := (told{p.moment, s.Lang, s.Reads, p.unled(s)}); p.told != now {
 		p.told, p.words = now, words(s.Lang, s.Names, &p.moment)
+		if now.unled.Kind != explain.Nothing {
+			p.words.Text += s.Names.Unled(s.Lang, &now.unled)
+		}
 		if !s.Reads { // else the text beside says which keys to press
 			p.words.Text += p.words.Do
 		}
@@ -100,6 +104,20 @@ func (p *Stage) Look(s *Input) explain.Moment {
 	p.race.follow(s, &p.moment)
 	p.picture = p.pictureOf(s)
 	return p.moment
+}
+
+// unled is the write of a user that has no leader to go to, while the moment is about something else. Where a lesson or
+// a Guide speaks, that is their affair.
+func (p *Stage) unled(s *Input) (none explain.Moment) {
+	if s.Reads || s.Cue != nil || !p.moment.Value.IsZero() {
+		return none
+	}
+	m, ok := p.reader.Unled(&s.Instant)
+	if !ok {
+		return none
+	}
+	m.Value = shown(m.Value)
+	return m
 }
 
 // Picture is what the stage shows of the cluster.
