@@ -122,7 +122,7 @@ func (g *Words) edit(key string) {
 		g.Typed += key
 	}
 	if g.Typed != before {
-		g.at = 0
+		g.at, g.all = 0, true
 	}
 }
 

@@ -26,7 +26,7 @@ try {
 	const gold = (red, at, all) => at %% 4 === 0 && red > 240 && all[at + 2] < 120;
 	await until(() => seen.includes("kill n5") && pen.getImageData(0, 0, canvas.width, canvas.height).data.some(gold));
 	document.querySelector(".play-keys").dispatchEvent(new KeyboardEvent("keydown", { key: "x", bubbles: true }));
-	await until(() => seen.includes("who takes over?"));
+	await until(() => seen.includes("Who takes over?"));
 	report(await %s);
 } catch (error) {
 	report(error.message);

@@ -26,7 +26,7 @@ func TestPlay(t *testing.T) {
 
 	t.Run("the first minute by keys", func(t *testing.T) {
 		p := watch(browser, t, hosted(t, dir), alone)
-		p.plays("kill n5", "x", "who takes over?", "3", "why n4?", "w", "cut the network", "P", "write a=1", "c",
+		p.plays("kill n5", "x", "Who takes over?", "3", "why n4?", "w", "cut the network", "P", "write a=1", "c",
 			"mend the network", "0", "play it backwards")
 	})
 

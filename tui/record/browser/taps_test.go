@@ -121,8 +121,16 @@ func byTaps(browser context.Context, t *testing.T, dir string) {
 	t.Run("free play", func(t *testing.T) {
 		p := phone(browser, t, dir, alone)
 		p.text(`navigator.clipboard.writeText = async text => window.copied = text; ""`)
-		p.taps("free play", "pause", "kill n5", "pause", "more …", "copy link", "close", "more …", "menu")
+		p.taps("free play", "pause", "kill n5", "let it run", "more …", "copy link", "close", "more …", "menu")
 		p.until(`document.querySelector(".play-title")?.textContent === "etcdscope" && copied.includes("/etcd/#es")`)
+	})
+
+	// A sentence that names a key names its button instead, and can be tapped there.
+	t.Run("keys in sentences", func(t *testing.T) {
+		p := phone(browser, t, dir, alone+"#after=odd")
+		p.until(`document.querySelector(".play-key")?.textContent === "repair all" &&
+			!document.querySelector(".play-key").click()`)
+		p.until(`document.querySelector(".play-text").textContent.includes("come back")`)
 	})
 
 	// What strangers write is text, also where it is no picture.

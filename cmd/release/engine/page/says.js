@@ -25,9 +25,7 @@ export class Says {
     this.#choices = choices;
     const news = fill(this.#words, [...top.filter(({ text }) => text), ...lines], paragraph);
     this.#buttons.show(choices, more);
-    for (const code of this.#words.querySelectorAll("code")) {
-      code.classList.toggle("play-key", choices.some(({ key }) => isKey(code, key)));
-    }
+    for (const code of this.#words.querySelectorAll("code")) name(code, choices);
     if (news && this.#chose) this.#begin();
   }
 
@@ -50,7 +48,19 @@ export class Says {
 }
 
 // isKey says whether a sentence names a key there: it can be tapped, as if it were one.
-const isKey = (place, key) => place.localName === "code" && place.textContent === key;
+const isKey = (place, key) => place.localName === "code" && place.key === key;
+
+// keyless are screens whose buttons do not show their keys.
+const keyless = matchMedia("not (pointer: fine)");
+
+// name marks a key in a sentence. Who sees no keys finds there the words of the button that always stands for it.
+function name(code, choices) {
+  code.key ??= code.textContent;
+  const choice = choices.find(({ key }) => isKey(code, key));
+  const text = choice?.group && keyless.matches ? choice.text : code.key;
+  code.classList.toggle("play-key", Boolean(choice));
+  if (code.textContent !== text) code.textContent = text;
+}
 
 function paragraph({ name = "p", kind = "", mark, text }) {
   const made = element(name, `play-${kind || "plain"}`);
