@@ -77,7 +77,7 @@ func words() map[string]map[string]string {
 		all[lang] = map[string]string{
 			"loading": i18n.Text("play.loading")[l], "loaded": i18n.Text("play.loaded")[l],
 			"picture": i18n.Text("play.picture")[l],
-			"gone": i18n.Text("play.gone")[l], "questions": i18n.Text("play.questions")[l],
+			"gone":    i18n.Text("play.gone")[l], "questions": i18n.Text("play.questions")[l],
 			"cannot": i18n.Text("play.cannot")[l],
 		}
 	}

@@ -55,6 +55,11 @@ func buttons(browser context.Context, t *testing.T, dir string) {
 			if wrong := p.text(misfits); wrong != "" {
 				t.Error("these do not fit:", wrong)
 			}
+			high := p.text(`document.documentElement.scrollHeight + ""`)
+			p.clicks("more …", "menu")
+			if p.aim("close"); size[0] > 600 && p.text(`document.documentElement.scrollHeight + ""`) != high {
+				t.Error("a list that the picture shows makes the page longer")
+			}
 		})
 	}
 }

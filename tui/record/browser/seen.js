@@ -28,11 +28,12 @@
     const rows = Array.from({ length: cells.length / width }, (_, y) => cells.slice(y * width, (y + 1) * width).join(""));
     window.seen = [...rows, buttons].join("\n");
   };
+  const hears = { picture: draw, says: say };
   window.seen = "";
   window.Worker = class extends Worker {
     constructor(...how) {
       super(...how);
-      this.addEventListener("message", ({ data: [what, news] }) => ({ picture: draw, says: say })[what]?.(JSON.parse(news)));
+      this.addEventListener("message", ({ data: [what, news] }) => hears[what]?.(JSON.parse(news)));
     }
   };
 }
