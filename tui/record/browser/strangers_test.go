@@ -26,7 +26,7 @@ func strangers(browser context.Context, t *testing.T, dir string) {
 	t.Run("in a key, and in the name of a file", func(t *testing.T) {
 		const short = "<img src=x onerror=hit=1>"
 		p := phone(browser, t, dir, alone)
-		p.taps("free play", "command")
+		p.taps("free play", "more …", "command")
 		p.until(`document.activeElement.localName === "input"`)
 		p.press(`put "` + short + `" 1` + "\r")
 		p.until(shown)
