@@ -125,13 +125,7 @@ func byTaps(browser context.Context, t *testing.T, dir string) {
 		p.until(`document.querySelector(".play-title")?.textContent === "etcdscope" && copied.includes("/etcd/#es")`)
 	})
 
-	// A sentence that names a key names its button instead, and can be tapped there.
-	t.Run("keys in sentences", func(t *testing.T) {
-		p := phone(browser, t, dir, alone+"#after=odd")
-		p.until(`document.querySelector(".play-key")?.textContent === "repair all" &&
-			!document.querySelector(".play-key").click()`)
-		p.until(`document.querySelector(".play-text").textContent.includes("come back")`)
-	})
+	t.Run("keys in sentences", func(t *testing.T) { keysInSentences(browser, t, dir) })
 
 	// What strangers write is text, also where it is no picture.
 	t.Run("a lesson of a stranger", func(t *testing.T) {
@@ -149,22 +143,33 @@ func byTaps(browser context.Context, t *testing.T, dir string) {
 		}
 	})
 
-	t.Run("fingers on the picture", func(t *testing.T) {
-		p := phone(browser, t, dir, alone)
-		p.taps("free play")
-		p.press(kb.Escape)
-		p.until(`document.querySelectorAll(".play-main button").length > 5`)
-		p.touch(finger(200, 300), finger(200, 250), finger(200, 150), finger(200, 100))
-		p.until(`scrollY > 50`)
-		var pinch [][]*input.TouchPoint
-		for apart := 20.; apart < 150; apart += 20 {
-			pinch = append(pinch, []*input.TouchPoint{
-				{X: 200 - apart, Y: 200, ID: new(0.0)}, {X: 200 + apart, Y: 200, ID: new(1.0)},
-			})
-		}
-		p.touch(pinch...)
-		p.until(`visualViewport.scale > 1.5`)
-	})
+	t.Run("fingers on the picture", func(t *testing.T) { onPicture(browser, t, dir) })
+}
+
+// onPicture: fingers there scroll and zoom the page.
+func onPicture(browser context.Context, t *testing.T, dir string) {
+	p := phone(browser, t, dir, alone)
+	p.taps("free play")
+	p.press(kb.Escape)
+	p.until(`document.querySelectorAll(".play-main button").length > 5`)
+	p.touch(finger(200, 300), finger(200, 250), finger(200, 150), finger(200, 100))
+	p.until(`scrollY > 50`)
+	var pinch [][]*input.TouchPoint
+	for apart := 20.; apart < 150; apart += 20 {
+		pinch = append(pinch, []*input.TouchPoint{
+			{X: 200 - apart, Y: 200, ID: new(0.0)}, {X: 200 + apart, Y: 200, ID: new(1.0)},
+		})
+	}
+	p.touch(pinch...)
+	p.until(`visualViewport.scale > 1.5`)
+}
+
+// keysInSentences: a sentence that names a key names its button instead, and can be tapped there.
+func keysInSentences(browser context.Context, t *testing.T, dir string) {
+	p := phone(browser, t, dir, alone+"#after=odd")
+	p.until(`document.querySelector(".play-key")?.textContent === "repair all" &&
+		!document.querySelector(".play-key").click()`)
+	p.until(`document.querySelector(".play-text").textContent.includes("come back")`)
 }
 
 // saved is the session of a lesson that is played by keys.
