@@ -43,6 +43,7 @@ type Options struct {
 	ReducedMotion bool
 	ASCII         bool
 	Near          bool                 // the user sits right before the screen, as of a web page
+	Buttons       bool                 // the front makes buttons of ScreenText: the picture has no key bar
 	ProgressPath  string               // file of the learner's progress; empty keeps it in memory
 	SettingsPath  string               // file of what the next start remembers; empty: nothing
 	Page          string               // the address of the web pages, to which links lead; "": not known
@@ -75,6 +76,7 @@ type Model struct {
 	scene  string
 	s      *session.Session
 	lesson *lessons.Player // nil: free play
+	names  i18n.Names      // of the clients: those of the lesson, also when the user plays on with its cluster
 	play   playback
 	screen
 	wishes
@@ -211,7 +213,7 @@ func (m *Model) Ended() bool { return m.ended }
 // attach shows a session.
 func (m *Model) attach(s *session.Session, scene string) {
 	s.SetPatience(m.patience)
-	m.s, m.scene, m.stage = s, scene, stage.Stage{}
+	m.s, m.scene, m.stage, m.names = s, scene, stage.Stage{}, nil
 	m.play, m.acted = playback{shown: s.Now()}, 0
 	m.begin(false)
 	m.message, m.selected = 0, raft.None

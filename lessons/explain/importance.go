@@ -43,6 +43,7 @@ var table = [kinds]importance{
 	Dropped:      {rank: 8, decisive: true, telling: AsNews},
 	Mismatch:     {rank: 4, telling: AsNews},
 	Stays:        {rank: 8, decisive: true, telling: AsNews},
+	Astray:       {telling: AsState},
 	Unheard:      {telling: AsState},
 	CutInTwo:     {rank: blow, decisive: true, telling: AsNews},
 	Healed:       {rank: 3, telling: AsNews},
