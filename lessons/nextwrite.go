@@ -18,14 +18,11 @@ const writtenKey = "a"
 // of lessons, where p is nil, the client is one that does not wait for an answer: for every write there is a client
 // that got an answer or not.
 func NextPut(p *Player, v *event.View, via raft.ID) string {
-	line := NextValue(p, v)
-	if via != raft.None {
-		line += fmt.Sprintf(" --via n%d", via)
+	client := 1
+	if p == nil {
+		client = idleAfter(v, 0)
 	}
-	if c := freeClient(v); c > 1 && p == nil {
-		line += fmt.Sprintf(" --by c%d", c)
-	}
-	return line
+	return asks(NextValue(p, v), via, client)
 }
 
 // NextValue writes the first value of the lesson that no client has written yet. Without one it is one more than the
@@ -69,16 +66,4 @@ func PutsTo(p *Player, v *event.View, picked raft.ID) raft.ID {
 		return p.View().Client
 	}
 	return raft.ID(v.LeaderID())
-}
-
-// freeClient is the first client that does not wait for an answer.
-func freeClient(v *event.View) int {
-	const most = 9
-	waits := [most + 1]bool{}
-	for _, o := range v.Ops {
-		if c := o.Client(); o.State == event.OpPending && c <= most {
-			waits[c] = true
-		}
-	}
-	return max(1, 1+slices.Index(waits[1:], false))
 }

@@ -12,7 +12,11 @@ import (
 
 // noteAsked remembers the client operations that the command before began, if it did, so that their answers are told.
 func (m *Model) noteAsked() {
-	if a := m.etcdctl.Note(m.s.Event(m.s.Pos())); a != (event.Asked{}) {
+	switch a := m.etcdctl.Note(m.s.Event(m.s.Pos())); {
+	case a == event.Asked{}:
+	case m.byKey && m.opt.Buttons && m.Own() != nil && !m.twins(): // who pressed a button has never seen a command
+		m.pressedFor = m.s.Pos()
+	default:
 		m.asked = append(m.asked, a)
 	}
 }

@@ -176,8 +176,10 @@ func (m *Model) playOn() {
 	names := m.names
 	m.leave()
 	m.attach(s, m.word("menu.sandbox-title"))
-	m.play.running, m.names = true, names
-	m.say(m.word("notice.cluster-is-yours"))
+	m.play.running, m.names = true, lessons.Guests(names)
+	if m.say(m.word("notice.cluster-is-yours")); !m.whole() {
+		m.say(m.word("notice.broken-is-yours"))
+	}
 }
 
 func (m *Model) lessonPrevious() {

@@ -104,6 +104,7 @@ type Model struct {
 	acted      clock.Time // until when time runs on after an action in a lesson; 0: it does not
 	stage      stage.Stage
 	seen       stage.Input
+	pressedFor uint64 // the event in which a button made the last read or write
 	byKey      bool   // a key carries out a command, and the user did not type it
 	film       film   // how time is shown on the stage
 	guide      *Guide // of a recording, a talk or the first minute; nil: the user alone
@@ -162,6 +163,9 @@ func New(o Options) (*Model, error) {
 		}
 	case o.Session != nil:
 		m.attach(o.Session, o.Scene)
+		if o.Buttons && o.Session.View().WriteNamed(lessons.Seat) != nil { // a reload, or a link: no run keeps names
+			m.names = lessons.Guests(nil)
+		}
 		m.screen.show(o.Show)
 		if o.Twin != nil {
 			m.putBeside(o.Twin)
@@ -213,7 +217,7 @@ func (m *Model) Ended() bool { return m.ended }
 // attach shows a session.
 func (m *Model) attach(s *session.Session, scene string) {
 	s.SetPatience(m.patience)
-	m.s, m.scene, m.stage, m.names = s, scene, stage.Stage{}, nil
+	m.s, m.scene, m.stage, m.names, m.pressedFor = s, scene, stage.Stage{}, nil, 0
 	m.play, m.acted = playback{shown: s.Now()}, 0
 	m.begin(false)
 	m.message, m.selected = 0, raft.None

@@ -4,8 +4,6 @@ import (
 	"math"
 	"strings"
 
-	"etcdscope/cluster/command/shellwords"
-	"etcdscope/cluster/errdefs"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/buttons"
@@ -30,6 +28,12 @@ func (m *Model) ScreenText() (p screentext.Page) {
 		p.Choices = m.guide.Choices()
 	case m.watching():
 		p.Choices = []screentext.Choice{{Key: "enter", Text: m.word("screen.skip-film")}}
+		if n, shot := m.Shot(); n > 0 {
+			p.Title = m.lesson.Lesson().Title.In(m.lang)
+			if !m.onStage() {
+				p.Text = shot.In(m.lang)
+			}
+		}
 	default:
 		p = m.playText()
 	}
@@ -72,8 +76,9 @@ func (m *Model) moment() *buttons.Moment {
 	v := m.facing().View()
 	b := &buttons.Moment{
 		Lang: i18n.Named(m.lang), Lesson: m.lesson != nil, Steady: m.lesson == nil && m.guide == nil && !m.twins(),
-		Runs: m.moves(), Chosen: nameOf(m.picked()), Target: nameOf(m.target()), Powered: m.powered(),
+		Runs: m.moves(), Chosen: nameOf(m.picked()),
 		Down: m.picked() != raft.None && !v.Members[m.picked()-1].Up, Write: m.writeWords(), Read: m.readNewest,
+		Books: m.books(), PowerOff: func() { m.command("poweroff all") },
 		Key: func(name string) screentext.Offer { return m.offer(keyNamed(name)) },
 	}
 	if m.guide == nil { // the key lets go of other things first
@@ -86,20 +91,6 @@ func (m *Model) moment() *buttons.Moment {
 		b.Offers = m.offers()
 	}
 	return b
-}
-
-// readNewest lets a client read the key that was written last.
-func (m *Model) readNewest() {
-	writes := m.s.View().Writes()
-	if len(writes) == 0 || len(writes[len(writes)-1].Key()) == 0 {
-		m.report(&errdefs.Refusal{Reason: errdefs.NoWrites})
-		return
-	}
-	line := "get " + shellwords.Quote(string(writes[len(writes)-1].Key()))
-	if m.selected != raft.None {
-		line += " --via " + nameOf(m.selected)
-	}
-	m.command(line)
 }
 
 // paneText is what a pane says, line by line. While time runs nobody can read it.
@@ -127,6 +118,9 @@ func (m *Model) noticeText() (lines []screentext.Line) {
 		}
 		lines = append(lines, screentext.Line{Kind: kind, Text: text})
 	}
+	if text := m.outcome(); text != "" {
+		lines = append(lines, screentext.Line{Text: text})
+	}
 	for _, text := range m.notice.lines {
 		lines = append(lines, screentext.Line{Text: text})
 	}
@@ -144,7 +138,8 @@ func (m *Model) Choose(i int, text string) {
 		return
 	}
 	if m.dirty = true; all[i].Do != nil {
-		m.notice = notice{} // as after a key
+		m.notice, m.byKey = notice{}, true // as after a key
+		defer func() { m.byKey = false }()
 		all[i].Do()
 		return
 	}

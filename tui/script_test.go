@@ -28,7 +28,7 @@ import (
 //	do                         lines `key K...`, `type LINE`, `paste TEXT`, `pass DURATION`, `size W H`, `tap CHOICE`,
 //	                           `click TEXT`, `circle MEMBER`; each is answered
 //	                           with the time on screen, the line under the panes and whether something asks for an answer
-//	story seconds=N            lets them pass, and lists what the stage says
+//	story seconds=N            lets them pass, and lists what the stage says, and how far the last request is
 //	rows from=N to=N           rows of the screen, without colours
 //	words                      what the screen says as text, and what can be chosen: a star answers what is asked,
 //	                           a minus does nothing now
@@ -72,7 +72,7 @@ func openScript(t *testing.T, d *datadriven.TestData) *user {
 	d.MaybeScanArgs(t, "profile", &cfg.Profile)
 	d.MaybeScanArgs(t, "w", &w)
 	d.MaybeScanArgs(t, "h", &h)
-	o := Options{Config: cfg, Buttons: d.HasArg("buttons")}
+	o := Options{Config: cfg, Buttons: d.HasArg("buttons"), Near: d.HasArg("buttons")}
 	d.MaybeScanArgs(t, "lang", &o.Lang)
 	var id string
 	if d.MaybeScanArgs(t, "lesson", &id); id != "" {
@@ -90,7 +90,7 @@ func openScript(t *testing.T, d *datadriven.TestData) *user {
 		files = session.NewFiles(dir, dir)
 	}
 	s := sandboxWith(t, cfg, files, w, h)
-	s.m.lang, s.m.opt.Buttons = o.Lang, o.Buttons
+	s.m.lang, s.m.opt.Buttons, s.m.opt.Near = o.Lang, o.Buttons, o.Near
 	return s
 }
 
@@ -177,7 +177,11 @@ func (s *user) story(seconds int) string {
 	var b strings.Builder
 	last := ""
 	for tenth := range 10 * seconds {
-		if text := s.m.ScreenText().Text; text != last {
+		text := s.m.ScreenText().Text
+		if own := s.m.outcome(); own != "" {
+			text += " | " + own
+		}
+		if text != last {
 			last = text
 			fmt.Fprintf(&b, "%2d s  %s\n", tenth/10, text)
 		}

@@ -219,6 +219,7 @@ func (m *Model) drawStageFoot(r, bar frame.Rect) {
 		return
 	}
 	room := m.drawPace(bar)
+	m.f.TextIn(frame.Rect{X: bar.X + 2, Y: bar.Y, W: room - bar.X - 3, H: 1}, frame.Left, m.th.Text, m.outcome())
 	m.drawBar(frame.Rect{X: bar.X + 1, Y: bar.Y, W: room - bar.X - 2, H: 1})
 }
 

@@ -5,9 +5,13 @@ import (
 	"strings"
 
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/event"
 	"etcdscope/lessons"
+	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/tui/frame"
 )
 
 // writesTo is the member that the next write goes to.
@@ -24,14 +28,48 @@ func (m *Model) toPicked(line string, c *command.Call) string {
 
 // putNext lets a client write the next value.
 func (m *Model) putNext() {
+	if m.books() {
+		m.command(lessons.NextBooking(m.names, m.s.View(), m.writesTo()))
+		return
+	}
 	m.command(lessons.NextPut(m.lesson, m.s.View(), m.writesTo()))
 }
 
 // writeWords are the words of the key that writes. They name the member that is asked where it makes a difference.
 func (m *Model) writeWords() string {
 	id := m.writesTo()
-	if id == raft.None || m.picked() == raft.None && m.lesson == nil && !m.parted() {
+	switch anywhere := id == raft.None || m.picked() == raft.None && m.lesson == nil && !m.parted(); {
+	case anywhere && m.books():
+		return m.word("notice.book")
+	case anywhere:
 		return m.word("notice.write")
+	case m.books():
+		return m.word("notice.book-at", "who", nameOf(id))
 	}
 	return m.word("notice.write-to") + i18n.Member(id)
+}
+
+// books says whether the user plays on with the example of a demo.
+func (m *Model) books() bool { return m.lesson == nil && m.names != nil }
+
+// readNewest lets a client read the key that was written last.
+func (m *Model) readNewest() {
+	if len(m.s.View().Writes()) == 0 && !m.books() {
+		m.report(&errdefs.Refusal{Reason: errdefs.NoWrites})
+		return
+	}
+	m.command(lessons.NextRead(m.s.View(), m.picked()))
+}
+
+// outcome says how far the last read or write of a button has come, while nothing else is to be said.
+func (m *Model) outcome() string {
+	ops := m.s.View().Ops
+	i := slices.IndexFunc(ops, func(o *event.Op) bool {
+		return o.Asked == m.pressedFor && (o.Gets() || o.Kind() == event.ClientPut) // the past may have changed
+	})
+	if i < 0 || m.notice.text != "" && !m.notice.echo || m.top() != nil || m.film.ghost != nil {
+		return ""
+	}
+	o := explain.OutcomeOf(m.s.View(), ops[i])
+	return frame.Safe(m.names.Outcome(i18n.Named(m.lang), &o))
 }

@@ -240,7 +240,7 @@ func (r *Reader) campaign() (Moment, bool) {
 	m := Moment{Kind: Campaign, Who: star.ID, Term: star.Raft.Term}
 	if star.Raft.Role == raft.PreCandidate {
 		m.Kind, m.Term = PreVote, star.Raft.Term+1
-		return m, true
+		return m, g.Works || g.Best >= g.Need // where too few are left, that is the news, and not who asks in vain
 	}
 	if rival := g.rival(star); rival != raft.None && g.split(star.Raft.Term) {
 		m.Kind, m.Other = SplitVote, rival

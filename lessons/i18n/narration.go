@@ -144,6 +144,11 @@ func (n Names) Unled(l Lang, m *explain.Moment) string {
 	return fill(text[l], n.arguments(l, m)...)
 }
 
+// Outcome says how far the user's own read or write has come.
+func (n Names) Outcome(l Lang, o *explain.Outcome) string {
+	return fill(Text("outcome." + string(o.Fate))[l], n.arguments(l, &o.Moment)...)
+}
+
 // keyOf is the key of a moment, or of a command its beginning, which says what it does.
 func keyOf(m *explain.Moment) string {
 	if m.Kind == explain.Ordered {

@@ -18,18 +18,18 @@ type Moment struct {
 	Lesson bool // one is played
 	Steady bool // the user plays freely: all buttons are always there, so that none moves under a finger
 	Runs   bool // time does
+	Books  bool // the writes are bookings of one seat
 
-	Chosen  string // the member that the user has chosen; "": none
-	Down    bool   // that member is
-	Target  string // the member that a fault hits; "": none
-	Powered string // the members that a power cut hits
-	Write   string // what the key bar calls a write
+	Chosen string // the member that the user has chosen; "": none
+	Down   bool   // that member is
+	Write  string // what the key bar calls a write
 
-	Offers []screentext.Offer                 // the keys of a lesson or a pane for which there is a reason now
-	Key    func(name string) screentext.Offer // any key of the program
-	Read   func()                             // lets a client read
-	Menu   func()                             // opens it; nil: its key does
-	Leave  func()                             // leads back to the picture; nil: that is seen
+	Offers   []screentext.Offer                 // the keys of a lesson or a pane for which there is a reason now
+	Key      func(name string) screentext.Offer // any key of the program
+	Read     func()                             // lets a client read
+	PowerOff func()                             // cuts the power of all members
+	Menu     func()                             // opens it; nil: its key does
+	Leave    func()                             // leads back to the picture; nil: that is seen
 }
 
 // Offer adds the buttons of the moment to those that a page has.
@@ -65,15 +65,17 @@ func (m *Moment) steady() []screentext.Choice {
 	if m.Write == m.word("notice.write") { // it names no member
 		write.Text = m.word("buttons.write")
 	}
+	if m.Books {
+		read.Text = m.word("buttons.read-seat")
+	}
+	// Who has chosen nobody could not tell "kill n1" from "power off n1".
+	kill, power := m.button("crash", ""), screentext.Choice{Text: m.word("buttons.power-all"), Do: m.PowerOff}
 	if m.Chosen != "" {
 		read.Text = m.word("buttons.read-at", "who", m.Chosen)
+		power = m.button("poweroff", m.word("buttons.power", "who", m.Chosen))
 	}
-	kill, power := m.button("crash", ""), m.button("poweroff", m.word("buttons.power", "who", m.Powered))
 	if m.Down {
 		kill = m.button("restart", "")
-	}
-	if m.Powered != m.Target {
-		power.Text = m.word("buttons.power-all")
 	}
 	return slices.Concat(
 		group(m.word("buttons.ask"), write, read, m.button("why", "")),

@@ -92,10 +92,10 @@ func waits(v *event.View) clock.Time {
 	return v.Config.Timing.Request / 4
 }
 
-// patience is for how long the client of the oldest write without an answer still waits.
+// patience is for how long the client of the oldest read or write without an answer still waits.
 func patience(v *event.View) (left clock.Time, pending bool) {
 	for _, o := range v.Ops {
-		if o.State == event.OpPending && !explain.ValueOf(o).IsZero() {
+		if o.State == event.OpPending && (o.Gets() || !explain.ValueOf(o).IsZero()) {
 			return max(v.Config.Timing.Tick, o.Called+v.Config.Timing.Request-v.At), true
 		}
 	}

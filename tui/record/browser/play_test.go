@@ -90,7 +90,7 @@ func offline(browser context.Context, t *testing.T, dir string) {
 	reload(p)
 	p.until(`document.getElementById("poster").naturalWidth`)
 	p.click("#try")
-	p.sees("Can there be two leaders")
+	p.sees("The cluster is yours")
 	p.click("#home")
 	p.click(`a[href="demo/odd.html"]`)
 	p.arrives(alone + "?lang=en#demo=odd")

@@ -167,7 +167,7 @@ func onPicture(browser context.Context, t *testing.T, dir string) {
 // keysInSentences: a sentence that names a key names its button instead, and can be tapped there.
 func keysInSentences(browser context.Context, t *testing.T, dir string) {
 	p := phone(browser, t, dir, alone+"#after=odd")
-	p.until(`document.querySelector(".play-key")?.textContent === "repair all" &&
+	p.until(`document.querySelector(".play-key")?.textContent === "heal all" &&
 		!document.querySelector(".play-key").click()`)
 	p.until(`document.querySelector(".play-text").textContent.includes("come back")`)
 }

@@ -84,8 +84,8 @@
     }, { once: true });
     try {
       const { play } = await import(new URL("play/play.js", root));
-      // Who has watched the answer here wants the cluster, and not the same film again.
-      const open = $("player").hidden ? button.dataset.open : button.dataset.open.replace(/^demo=/, "after=");
+      // The film has its own button: this one gives the cluster, as the picture shows it.
+      const open = button.dataset.open.replace(/^demo=/, "after=");
       await play(stage, { open, lang: document.documentElement.lang });
       if ($("play").textContent === $("play").dataset.pause) $("play").click();
       swap(true);

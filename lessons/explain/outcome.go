@@ -1,0 +1,93 @@
+package explain
+
+import (
+	"etcdscope/cluster/event"
+	"etcdscope/raft"
+)
+
+// Outcome is how far one read or write has come, whatever else the moment is about. We see more than its client.
+type Outcome struct {
+	Moment // Client asked Who for Value; N members have the write, and it needs Need
+	Fate   Fate
+}
+
+// Fate is the kind of an Outcome; the book has a sentence of that name.
+type Fate string
+
+// The fates.
+const (
+	ReadWaits     Fate = "read-waits"
+	ReadFound     Fate = "read-found"
+	ReadNothing   Fate = "read-nothing"
+	ReadFailed    Fate = "read-failed"
+	WriteWaits    Fate = "waits"
+	WriteShort    Fate = "short" // of copies
+	WriteDone     Fate = "done"
+	WriteDropped  Fate = "dropped"
+	WriteRefused  Fate = "refused"
+	UntoldOpen    Fate = "untold" // its client has given up
+	UntoldDone    Fate = "untold-done"
+	UntoldDropped Fate = "untold-dropped"
+)
+
+// OutcomeOf follows a get or a put of one key.
+func OutcomeOf(v *event.View, o *event.Op) Outcome {
+	out := Outcome{Moment: Moment{Client: o.Client(), Who: o.Via, Value: ValueOf(o)}}
+	if o.Gets() {
+		out.Fate, out.Value = readFate(o)
+		return out
+	}
+	copies, committed, dropped := inLogs(v, o)
+	reach := Survey(v)
+	out.N, out.Need = copies, reach.Need
+	switch gaveUp := o.Unanswered(); {
+	case o.State == event.OpDone:
+		out.Fate = WriteDone
+	case gaveUp && committed:
+		out.Fate = UntoldDone
+	case gaveUp && dropped:
+		out.Fate = UntoldDropped
+	case gaveUp:
+		out.Fate = UntoldOpen
+	case o.State == event.OpFailed:
+		out.Fate = WriteRefused
+	case dropped:
+		out.Fate = WriteDropped
+	case !committed && copies > 0 && copies < out.Need && !reach.Reaches(o.Via):
+		out.Fate = WriteShort
+	default:
+		out.Fate = WriteWaits
+	}
+	return out
+}
+
+func readFate(o *event.Op) (Fate, Value) {
+	v := Value{Key: string(o.Key())}
+	switch {
+	case o.State == event.OpPending:
+		return ReadWaits, v
+	case o.State != event.OpDone:
+		return ReadFailed, v
+	case len(o.KVs) == 0:
+		return ReadNothing, v
+	}
+	v.Value = string(o.KVs[0].Value)
+	return ReadFound, v
+}
+
+// inLogs says how many voters have the entry of a write. It is dropped for good once nobody has it, and another
+// one is committed in its place.
+func inLogs(v *event.View, o *event.Op) (copies int, committed, dropped bool) {
+	if o.Index == 0 {
+		return 0, false, false
+	}
+	for _, id := range v.Voters() {
+		switch e, ok := v.Members[id-1].Raft.Entry(o.Index); {
+		case ok && e.Term == o.Term:
+			copies++
+		case ok && v.Committed(&e):
+			dropped = true
+		}
+	}
+	return copies, v.Committed(&raft.Entry{Index: o.Index, Term: o.Term}), dropped && copies == 0
+}
