@@ -3,6 +3,7 @@ package lessons
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"etcdscope/cluster/command/shellwords"
@@ -11,10 +12,14 @@ import (
 	"etcdscope/raft"
 )
 
-// Who plays on behind a demo goes on with its example: clients with names book one seat.
+// Who plays on behind a demo goes on with its example: clients with names book seats. Each gets one of its own: a
+// booking that replaces another looks to a newcomer like a seat that is sold twice.
 
-// Seat is the key that they write.
-const Seat = "seat"
+// seat is the key of the first one; the next is seat2.
+const seat = "seat"
+
+// IsSeat says whether a request is about a seat.
+func IsSeat(o *event.Op) bool { return strings.TrimRight(string(o.Key()), "0123456789") == seat }
 
 var guests = []string{"Ana", "Ben", "Carl", "Dora", "Eva", "Finn", "Gus", "Hana", "Ivo"}
 
@@ -29,23 +34,31 @@ func Guests(named i18n.Names) i18n.Names {
 	return all
 }
 
-// NextBooking is the line with which the next guest books the seat, through a member or through one of its choice.
+// NextBooking is the line with which the next guest books a seat, through a member or through one of its choice.
 func NextBooking(names i18n.Names, v *event.View, via raft.ID) string {
-	last := 0
-	if o := v.WriteNamed(Seat); o != nil {
-		last = o.Client()
+	last, n := 0, 0
+	for _, o := range v.Writes() {
+		if IsSeat(o) {
+			number, _ := strconv.Atoi(string(o.Key()[len(seat):])) // the first has none
+			last, n = o.Client(), max(n, 1, min(number, mostSeats))
+		}
 	}
-	c := idleAfter(v, last)
-	return asks("put "+Seat+" "+shellwords.Quote(strings.ToLower(names[c-1])), via, c)
+	key, c := seat, idleAfter(v, last)
+	if n > 0 {
+		key += strconv.Itoa(n + 1)
+	}
+	return asks("put "+key+" "+shellwords.Quote(strings.ToLower(names[c-1])), via, c)
 }
 
-// NextRead is the line with which a client reads the key that was written last, or the seat.
+const mostSeats = 1 << 30
+
+// NextRead is the line that reads the key that was written last, by the client that wrote it if that can.
 func NextRead(v *event.View, via raft.ID) string {
-	key := Seat
+	key, writer := seat, 1
 	if o := v.WriteNamed(""); o != nil && len(o.Key()) > 0 {
-		key = string(o.Key())
+		key, writer = string(o.Key()), o.Client()
 	}
-	return asks("get "+shellwords.Quote(key), via, idleAfter(v, 0))
+	return asks("get "+shellwords.Quote(key), via, idleAfter(v, writer-1))
 }
 
 func asks(line string, via raft.ID, client int) string {
@@ -61,7 +74,7 @@ func asks(line string, via raft.ID, client int) string {
 // idleAfter is the next client behind one that neither waits for something nor is frozen, or else the first.
 func idleAfter(v *event.View, last int) int {
 	for i := range guests {
-		c := (last+i)%len(guests) + 1
+		c := (max(0, last)+i)%len(guests) + 1
 		waits := slices.ContainsFunc(v.Ops, func(o *event.Op) bool { return o.Client() == c && o.State == event.OpPending })
 		if !waits && !slices.ContainsFunc(v.Clients, func(x *event.ClientView) bool { return x.ID == c && x.Paused }) {
 			return c

@@ -51,9 +51,17 @@ func (m *Model) askWhy() {
 	}
 	now := m.stageInput()
 	sc, subject := now.Instant, m.stage.Look(now)
+	if o := m.pressedOp(); o != nil && subject.Kind == explain.Leading { // nothing else is worth the question
+		a := &explanation{m: m, why: explain.Explanation{Cause: explain.Decided(&sc, o)}}
+		if m.report(a.deeper(m)); a.past {
+			m.open(a)
+			return
+		}
+	}
 	if f := m.flight(m.message); f != nil {
 		subject = explain.OfMessage(sc.View, f.Message)
-	} else if m.selected != raft.None && subject.Event == 0 { // what has just happened comes first
+	} else if m.selected != raft.None && subject.Event == 0 && (!m.opt.Buttons || subject.Kind == explain.Leading) {
+		// What has just happened comes first. With buttons a member is chosen to act on it, so the headline does, too.
 		subject = explain.OfMember(sc.View, m.selected)
 	}
 	m.open(&explanation{m: m, scene: sc, why: explain.Why(&sc, &subject)})

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"errors"
+	"slices"
 	"sync"
 
 	"etcdscope/cluster/clock"
@@ -163,7 +164,7 @@ func New(o Options) (*Model, error) {
 		}
 	case o.Session != nil:
 		m.attach(o.Session, o.Scene)
-		if o.Buttons && o.Session.View().WriteNamed(lessons.Seat) != nil { // a reload, or a link: no run keeps names
+		if o.Buttons && slices.ContainsFunc(o.Session.View().Ops, lessons.IsSeat) { // a reload, or a link: no run keeps names
 			m.names = lessons.Guests(nil)
 		}
 		m.screen.show(o.Show)

@@ -78,7 +78,7 @@ func (m *Model) moment() *buttons.Moment {
 		Lang: i18n.Named(m.lang), Lesson: m.lesson != nil, Steady: m.lesson == nil && m.guide == nil && !m.twins(),
 		Runs: m.moves(), Chosen: nameOf(m.picked()),
 		Down: m.picked() != raft.None && !v.Members[m.picked()-1].Up, Write: m.writeWords(), Read: m.readNewest,
-		Books: m.books(), PowerOff: func() { m.command("poweroff all") },
+		Books: m.books(), PowerOff: m.powerOff,
 		Key: func(name string) screentext.Offer { return m.offer(keyNamed(name)) },
 	}
 	if m.guide == nil { // the key lets go of other things first

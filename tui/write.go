@@ -15,7 +15,16 @@ import (
 )
 
 // writesTo is the member that the next write goes to.
-func (m *Model) writesTo() raft.ID { return lessons.PutsTo(m.lesson, m.facing().View(), m.picked()) }
+func (m *Model) writesTo() raft.ID { return lessons.PutsTo(m.lesson, m.facing().View(), m.serves()) }
+
+// serves is the selected member, to which requests go. Where there are buttons, one that is down was chosen to kill or
+// restart it.
+func (m *Model) serves() raft.ID {
+	if id := m.picked(); id != raft.None && (!m.opt.Buttons || m.facing().View().Members[id-1].Up) {
+		return id
+	}
+	return raft.None
+}
 
 // toPicked sends a typed request to the selected member, as the keys do, unless it names one itself.
 func (m *Model) toPicked(line string, c *command.Call) string {
@@ -38,7 +47,7 @@ func (m *Model) putNext() {
 // writeWords are the words of the key that writes. They name the member that is asked where it makes a difference.
 func (m *Model) writeWords() string {
 	id := m.writesTo()
-	switch anywhere := id == raft.None || m.picked() == raft.None && m.lesson == nil && !m.parted(); {
+	switch anywhere := id == raft.None || m.serves() == raft.None && m.lesson == nil && !m.parted(); {
 	case anywhere && m.books():
 		return m.word("notice.book")
 	case anywhere:
@@ -58,18 +67,32 @@ func (m *Model) readNewest() {
 		m.report(&errdefs.Refusal{Reason: errdefs.NoWrites})
 		return
 	}
-	m.command(lessons.NextRead(m.s.View(), m.picked()))
+	m.command(lessons.NextRead(m.s.View(), m.serves()))
 }
 
-// outcome says how far the last read or write of a button has come, while nothing else is to be said.
+// pressedOp is the last read or write that a button has made, or nil.
+func (m *Model) pressedOp() *event.Op {
+	for _, o := range slices.Backward(m.s.View().Ops) {
+		if o.Asked == m.pressedFor && (o.Gets() || o.Kind() == event.ClientPut) { // the past may have changed
+			return o
+		}
+	}
+	return nil
+}
+
+// outcome says how far that has come, while nothing else is to be said.
 func (m *Model) outcome() string {
-	ops := m.s.View().Ops
-	i := slices.IndexFunc(ops, func(o *event.Op) bool {
-		return o.Asked == m.pressedFor && (o.Gets() || o.Kind() == event.ClientPut) // the past may have changed
-	})
-	if i < 0 || m.notice.text != "" && !m.notice.echo || m.top() != nil || m.film.ghost != nil {
+	op := m.pressedOp()
+	if op == nil || m.notice.text != "" && !m.notice.echo || m.top() != nil || m.film.ghost != nil {
 		return ""
 	}
-	o := explain.OutcomeOf(m.s.View(), ops[i])
-	return frame.Safe(m.names.Outcome(i18n.Named(m.lang), &o))
+	o := explain.OutcomeOf(m.s.View(), op)
+	return frame.Safe(m.names.Outcome(i18n.Named(m.lang), &o, m.books() && lessons.IsSeat(op)))
+}
+
+// powerOff cuts the power of all members. Nothing moves then, so it says how to go on.
+func (m *Model) powerOff() {
+	if m.command("poweroff all"); !m.notice.bad {
+		m.say(m.word("notice.power-is-off"))
+	}
 }

@@ -124,6 +124,7 @@ type Moment struct {
 	Bare    bool                // what is else said of such a moment need not be so here: a rule is off, say
 	Broke   invariant.Violation // of BrokenRule
 	Broken  bool                // of NoAnswer: the connection broke, and no time was over
+	Parted  bool                // of NoMajority: the network is cut, and N is the largest side
 	Said    string              // of NoAnswer and Unread: the error that a real program got; "": what etcdctl says
 	Suspect Suspect             // what most likely broke the promise
 	Event   uint64              // what brought it about, where "why?" begins; 0 where it is a state that no event began

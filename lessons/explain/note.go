@@ -106,6 +106,9 @@ func (r *Reader) committed(s *Instant, e *event.Event, f *raft.Fact) {
 		if !ok {
 			return
 		}
+		if o := opOf(s.View, entry.Term, i); o != nil && o.State == event.OpDone && o.Ended < e.ID {
+			return // after a restart a leader commits again what is long done: that is no news
+		}
 		if v := r.Written(s.View, &entry); !v.IsZero() && !v.If {
 			r.note(e, Moment{Kind: Committed, Who: e.Member, Value: v, Term: entry.Term, Index: i, Of: f.Of})
 			return

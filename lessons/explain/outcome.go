@@ -1,6 +1,8 @@
 package explain
 
 import (
+	"slices"
+
 	"etcdscope/cluster/event"
 	"etcdscope/raft"
 )
@@ -17,6 +19,7 @@ type Fate string
 // The fates.
 const (
 	ReadWaits     Fate = "read-waits"
+	ReadUnled     Fate = "read-unled"
 	ReadFound     Fate = "read-found"
 	ReadNothing   Fate = "read-nothing"
 	ReadFailed    Fate = "read-failed"
@@ -26,6 +29,7 @@ const (
 	WriteDropped  Fate = "dropped"
 	WriteRefused  Fate = "refused"
 	UntoldOpen    Fate = "untold" // its client has given up
+	UntoldNowhere Fate = "untold-nowhere"
 	UntoldDone    Fate = "untold-done"
 	UntoldDropped Fate = "untold-dropped"
 )
@@ -33,12 +37,14 @@ const (
 // OutcomeOf follows a get or a put of one key.
 func OutcomeOf(v *event.View, o *event.Op) Outcome {
 	out := Outcome{Moment: Moment{Client: o.Client(), Who: o.Via, Value: ValueOf(o)}}
+	reach := Survey(v)
 	if o.Gets() {
-		out.Fate, out.Value = readFate(o)
+		if out.Fate, out.Value = readFate(o); out.Fate == ReadWaits && reach.Lead == nil {
+			out.Fate = ReadUnled
+		}
 		return out
 	}
 	copies, committed, dropped := inLogs(v, o)
-	reach := Survey(v)
 	out.N, out.Need = copies, reach.Need
 	switch gaveUp := o.Unanswered(); {
 	case o.State == event.OpDone:
@@ -47,6 +53,8 @@ func OutcomeOf(v *event.View, o *event.Op) Outcome {
 		out.Fate = UntoldDone
 	case gaveUp && dropped:
 		out.Fate = UntoldDropped
+	case gaveUp && o.Index == 0:
+		out.Fate = UntoldNowhere
 	case gaveUp:
 		out.Fate = UntoldOpen
 	case o.State == event.OpFailed:
@@ -90,4 +98,17 @@ func inLogs(v *event.View, o *event.Op) (copies int, committed, dropped bool) {
 		}
 	}
 	return copies, v.Committed(&raft.Entry{Index: o.Index, Term: o.Term}), dropped && copies == 0
+}
+
+// Decided is the event that settled a request: where its write was dropped last, or else where it ended. 0 is none.
+func Decided(at *Instant, o *event.Op) uint64 {
+	own := func(e raft.Entry) bool { return e.Index == o.Index && e.Term == o.Term }
+	if _, _, dropped := inLogs(at.View, o); dropped {
+		for id := at.Pos; id > o.Asked && id+lookBack > at.Pos; id-- {
+			if e := at.Event(id); e != nil && slices.ContainsFunc(e.Dropped, own) {
+				return id
+			}
+		}
+	}
+	return o.Ended
 }

@@ -105,6 +105,8 @@ func (n Names) Moment(l Lang, m *explain.Moment) Words {
 		w = missing[l]
 	case m.Kind == explain.TwoLeaders && m.Term != 0:
 		w.text, w.because = sameTerm[l].text, sameTerm[l].because
+	case m.Parted && !m.Joint:
+		w.text = Text("moment.parted")[l]
 	case m.Broken:
 		w.text, w.do = Text("moment.hung-up")[l], ""
 	case m.Said != "":
@@ -144,9 +146,13 @@ func (n Names) Unled(l Lang, m *explain.Moment) string {
 	return fill(text[l], n.arguments(l, m)...)
 }
 
-// Outcome says how far the user's own read or write has come.
-func (n Names) Outcome(l Lang, o *explain.Outcome) string {
-	return fill(Text("outcome." + string(o.Fate))[l], n.arguments(l, &o.Moment)...)
+// Outcome says how far the user's own read or write has come. That of a seat is told as a booking.
+func (n Names) Outcome(l Lang, o *explain.Outcome, seat bool) string {
+	text := Text("outcome." + string(o.Fate))[l]
+	if seat {
+		text = cmp.Or(Text("booking." + string(o.Fate))[l], text)
+	}
+	return fill(text, n.arguments(l, &o.Moment)...)
 }
 
 // keyOf is the key of a moment, or of a command its beginning, which says what it does.

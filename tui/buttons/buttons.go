@@ -18,7 +18,7 @@ type Moment struct {
 	Lesson bool // one is played
 	Steady bool // the user plays freely: all buttons are always there, so that none moves under a finger
 	Runs   bool // time does
-	Books  bool // the writes are bookings of one seat
+	Books  bool // the writes are bookings of seats
 
 	Chosen string // the member that the user has chosen; "": none
 	Down   bool   // that member is
@@ -65,13 +65,17 @@ func (m *Moment) steady() []screentext.Choice {
 	if m.Write == m.word("notice.write") { // it names no member
 		write.Text = m.word("buttons.write")
 	}
-	if m.Books {
+	switch asked := m.Chosen != "" && !m.Down; {
+	case asked && m.Books:
+		read.Text = m.word("buttons.read-seat-at", "who", m.Chosen)
+	case asked:
+		read.Text = m.word("buttons.read-at", "who", m.Chosen)
+	case m.Books:
 		read.Text = m.word("buttons.read-seat")
 	}
 	// Who has chosen nobody could not tell "kill n1" from "power off n1".
 	kill, power := m.button("crash", ""), screentext.Choice{Text: m.word("buttons.power-all"), Do: m.PowerOff}
 	if m.Chosen != "" {
-		read.Text = m.word("buttons.read-at", "who", m.Chosen)
 		power = m.button("poweroff", m.word("buttons.power", "who", m.Chosen))
 	}
 	if m.Down {

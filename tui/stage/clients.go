@@ -63,7 +63,7 @@ func (p *Stage) wishOf(s *Input, c *event.ClientView) (w wish, ok bool) {
 			w.via, w.text = c.Endpoint, lock(s, o)
 		case o.Kind() == event.ClientWatch && o.State == event.OpPending:
 			w.text = sight(s, o)
-		case o.State != event.OpPending && s.Near && !s.Reads && o != s.View.Ops[len(s.View.Ops)-1]:
+		case o.State != event.OpPending && s.byLink() && o != s.View.Ops[len(s.View.Ops)-1]:
 			// Beside the answer to what the user has asked, an older one looks like a contradiction.
 		case o.State == event.OpPending || s.Now-o.Returned <= toldFor*flight(s.View) && !outdated(s.View, o):
 			w.text, w.st = request(s, o)

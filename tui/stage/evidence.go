@@ -122,10 +122,10 @@ func (b *brush) drawLine(r frame.Rect, high int, l *i18n.ProofLine, named bool, 
 }
 
 // drawWinners says below the timers and logs which members can win now, and with whose votes, while there is no leader
-// and some cannot win. It returns the room that is left. Who sits near asks for it with why.
+// and some cannot win. It returns the room that is left.
 func (p *Stage) drawWinners(r frame.Rect, s *Input) frame.Rect {
 	g := p.reader.Connectivity()
-	if s.Cue != nil || s.Near || g.Lead != nil || g.Conf == nil || asking(p.moment.Kind) { // an election has its seats
+	if s.Cue != nil || s.byLink() || g.Lead != nil || g.Conf == nil || asking(p.moment.Kind) { // an election has its seats
 		return r
 	}
 	chances, all := g.Chances(), true

@@ -85,6 +85,13 @@ func (p *Stage) drawSideName(r frame.Rect, side int, s *Input) {
 		label, st = i18n.CanCommit, bold(t.Text)
 	}
 	text := i18n.Count(s.Lang, label, n, g.Of)
+	if s.byLink() {
+		words := i18n.Text("side.cannot-write")
+		if can {
+			words = i18n.Text("side.can-write")
+		}
+		text = words.In(s.Lang, "n", i18n.Number(n), "of", i18n.Number(g.Of))
+	}
 	if r.H >= smallRows && hasLetters(text) && smallWidth(text) <= r.W {
 		p.b.small(r.X, r.Y, st, text)
 		return
@@ -302,7 +309,7 @@ func (p *Stage) drawBrick(r frame.Rect, e *raft.Entry, m *event.MemberView, s *I
 		p.outline(r, loose, s)
 	case !s.View.Committed(e):
 		p.outline(r, loose, s)
-	case m.Raft.Applied >= e.Index:
+	case m.Raft.Applied >= e.Index, s.byLink():
 		st = solid(t, t.Safe)
 	default:
 		st = frame.Style{FG: t.Safe, BG: t.Ground, A: frame.Bold}

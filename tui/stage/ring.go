@@ -94,7 +94,7 @@ func (p *Stage) place(r frame.Rect, s *Input) {
 }
 
 // below says whether what a member holds stands below it: on its rim it takes no room, but cuts the circle off.
-func below(s *Input) bool { return s.Near }
+func below(s *Input) bool { return s.Near && s.Reads }
 
 // apart is the least distance between two places.
 func apart(at []vec) float64 {
@@ -244,8 +244,7 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 	}
 	// The lowest members have one row below them. That of a file that fills up says how full it is.
 	yields := trouble != "" && trouble == space(s.Lang, m) && y+p.ring.rows/2+1 >= p.ring.area.Bottom()
-	// The logs have given their place to the lesson, or to the timers: a newcomer takes what he does not see for lost.
-	if (s.Reads || s.Near && p.racing(s)) && (!yields || below(s)) {
+	if s.Reads && (!yields || below(s)) { // the logs have given their place to the lesson
 		at := y
 		if below(s) {
 			at++

@@ -24,6 +24,9 @@ func (p *Stage) drawSide(r frame.Rect, s *Input) {
 
 // racing says whether the timers are what to look at.
 func (p *Stage) racing(s *Input) bool {
+	if s.byLink() && (s.Names != nil || written(s.View)) {
+		return false // the rings show them, too, and a newcomer takes the writes for lost when they go out of sight
+	}
 	g := p.reader.Connectivity()
 	switch p.moment.Kind {
 	case explain.Race, explain.SilentLeader, explain.PreVote, explain.Campaign, explain.SplitVote, explain.Elected:

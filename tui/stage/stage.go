@@ -26,6 +26,9 @@ type Input struct {
 	Near     bool                               // the reader sits near: usual letters are read better than enlarged ones
 }
 
+// byLink says whether the user plays freely in a web page. No lesson has told such a user what a word or a shade means.
+func (s *Input) byLink() bool { return s.Near && !s.Reads && s.Cue == nil }
+
 // Cue is what a Guide changes of the picture. It adds no fact.
 type Cue struct {
 	Words   i18n.Words      // instead of the moment's own; a Text alone leaves it its headline
@@ -73,6 +76,7 @@ type told struct {
 	moment explain.Moment
 	lang   i18n.Lang
 	reads  bool
+	byLink bool
 	unled  explain.Moment // the write that gets nowhere meanwhile
 }
 
@@ -90,8 +94,11 @@ func (p *Stage) Look(s *Input) explain.Moment {
 		subject = *s.Cue.Moment
 	}
 	p.seats = p.reader.Tally(&s.Instant, &subject)
-	if now := (told{p.moment, s.Lang, s.Reads, p.unled(s)}); p.told != now {
+	if now := (told{p.moment, s.Lang, s.Reads, s.byLink(), p.unled(s)}); p.told != now {
 		p.told, p.words = now, words(s.Lang, s.Names, &p.moment)
+		if now.byLink && p.moment.Kind == explain.Leading && p.moment.Of > 1 {
+			p.words.Text = i18n.Text("moment.leads-plainly").In(s.Lang, "who", i18n.Member(p.moment.Who))
+		}
 		if now.unled.Kind != explain.Nothing {
 			p.words.Text += s.Names.Unled(s.Lang, &now.unled)
 		}

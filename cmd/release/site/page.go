@@ -118,6 +118,19 @@ func (p *page) Player() (template.HTML, error) {
 	return player.Elements, err
 }
 
+// Shows is what the picture of a demo shows: the last shot of its story.
+func (p *page) Shows() template.HTML {
+	if p.Subject.Kind != "demo" {
+		return ""
+	}
+	story := p.Subject.Lesson.Story()
+	shows := p.Text(story[len(story)-1])
+	if slices.ContainsFunc(story, func(t lessons.Text) bool { return strings.Contains(t.EN, "seat=ana") }) {
+		shows += p.Say("web.seat")
+	}
+	return p.Code(shows)
+}
+
 // Legend says how to read the picture of a demo. A pane has its own words.
 func (p *page) Legend() string {
 	switch focus := p.Subject.Lesson.View.Focus; {

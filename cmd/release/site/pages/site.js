@@ -57,6 +57,7 @@
       const film = await fetch($("poster").src.replace(/svg$/, "json"));
       playFilm($("player"), await film.json());
       $("poster").hidden = button.hidden = true;
+      $("shows")?.remove();
       $("player").hidden = false;
       $("play").click();
       $("play").focus({ preventScroll: true });
@@ -86,7 +87,8 @@
       const { play } = await import(new URL("play/play.js", root));
       // The film has its own button: this one gives the cluster, as the picture shows it.
       const open = button.dataset.open.replace(/^demo=/, "after=");
-      await play(stage, { open, lang: document.documentElement.lang });
+      const loading = () => self === top && $("begin").scrollIntoView({ block: "nearest" }); // below what says so
+      await play(stage, { open, lang: document.documentElement.lang, loading });
       if ($("play").textContent === $("play").dataset.pause) $("play").click();
       swap(true);
       stage.scrollIntoView({ block: "nearest" });
