@@ -146,6 +146,18 @@ func (n Names) Unled(l Lang, m *explain.Moment) string {
 	return fill(text[l], n.arguments(l, m)...)
 }
 
+// Plainly is the sentence of a moment for who has had no lesson, or "" where the usual one serves. That tells the
+// unusual cases, too.
+func (n Names) Plainly(l Lang, m *explain.Moment) string {
+	unusual := m.Joint || m.Memory || m.Bare || m.Broken || m.Value.If || m.Of < 2
+	if unusual || m.Kind == explain.TwoLeaders && m.Term != 0 {
+		return ""
+	}
+	return fill(plainly[m.Kind][l], n.arguments(l, m)...)
+}
+
+var plainly = Each("plainly.*", explain.Kind(explain.Kinds))
+
 // Outcome says how far the user's own read or write has come. That of a seat is told as a booking.
 func (n Names) Outcome(l Lang, o *explain.Outcome, seat bool) string {
 	text := Text("outcome." + string(o.Fate))[l]

@@ -19,7 +19,7 @@ var aboutLogs = [explain.Kinds]bool{
 // pictureOf is what is shown: what was asked for, or the logs while they are the story and nothing stands beside them.
 func (p *Stage) pictureOf(s *Input) Picture {
 	told := s.Cue == nil || s.Cue.Hall
-	if s.Picture == Ring && told && s.Side == nil && !s.Reads && aboutLogs[p.moment.Kind] {
+	if s.Picture == Ring && told && s.Side == nil && !s.Reads && !s.byLink() && aboutLogs[p.moment.Kind] {
 		return Logs
 	}
 	return s.Picture

@@ -55,6 +55,8 @@ func (p *Stage) drawLogs(r frame.Rect, s *Input) {
 	row := frame.Rect{X: r.X, Y: y, W: r.W, H: 1}
 	switch {
 	case y >= r.Bottom():
+	case cols.n == 0 && !written(s.View) && s.byLink():
+		p.b.f.TextIn(row, frame.Left, plain(s.Theme.Stage.Dim), i18n.Text("side.nothing-yet")[s.Lang])
 	case cols.n == 0 && !written(s.View):
 		p.b.f.TextIn(row, frame.Left, plain(s.Theme.Stage.Dim), i18n.Say(s.Lang, i18n.NothingYet))
 	case cols.n > 0 && !g.Syncs():

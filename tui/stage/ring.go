@@ -229,7 +229,9 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 	case !m.Up:
 		st, ws = plain(t.Dim), bold(t.Lost)
 	case word == i18n.Say(s.Lang, i18n.Asks):
-		ws = bold(t.Asks)
+		if ws = bold(t.Asks); s.Near && p.ring.rows >= 7 { // there is room to say for what
+			word = i18n.Text("side.wants-votes")[s.Lang]
+		}
 	}
 	if s.Selected == m.ID || p.chosen(s, m) {
 		st = solid(t, t.Text)
