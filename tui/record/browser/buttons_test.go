@@ -41,7 +41,7 @@ func buttons(browser context.Context, t *testing.T, dir string) {
 			p.click("#try")
 			p.aim("pause")
 			before := p.text(places)
-			for _, text := range []string{"pause", "write a value", "cut the network", "heal all"} {
+			for _, text := range []string{"pause", "book a seat", "cut the network", "heal all"} {
 				if p.clicks(text); p.text(places) != before {
 					t.Errorf("after %q things are at\n%s\nand before at\n%s", text, p.text(places), before)
 				}
