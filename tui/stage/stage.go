@@ -97,12 +97,12 @@ func (p *Stage) Look(s *Input) explain.Moment {
 	p.seats = p.reader.Tally(&s.Instant, &subject)
 	if now := (told{p.moment, s.Lang, s.Reads, s.byLink(), p.unled(s)}); p.told != now {
 		p.told, p.words = now, words(s.Lang, s.Names, &p.moment)
-		if now.unled.Kind != explain.Nothing {
-			p.words.Text += s.Names.Unled(s.Lang, &now.unled)
-		}
 		if safe := p.moment; now.byLink {
 			safe.Value = shown(safe.Value)
 			p.words.Text = cmp.Or(s.Names.Plainly(s.Lang, &safe), p.words.Text)
+		}
+		if now.unled.Kind != explain.Nothing {
+			p.words.Text += s.Names.Unled(s.Lang, &now.unled)
 		}
 		if !s.Reads { // else the text beside says which keys to press
 			p.words.Text += p.words.Do
