@@ -401,7 +401,7 @@ func (g *Connectivity) stands() Moment {
 	case len(g.Conf.VotersOutgoing) > 0 && g.Works:
 		return Moment{Kind: Joint, Who: g.Lead.ID}
 	case !g.Works && g.Best < g.Need:
-		return Moment{Kind: NoMajority, N: g.Best, Parted: g.Groups > 1}
+		return Moment{Kind: NoMajority, N: g.Best, Parted: g.Groups > 1 && g.Best > 0}
 	case !g.Works && g.Lead != nil && g.Runs(g.Lead.ID):
 		return Moment{Kind: Powerless, Who: g.Lead.ID}
 	case !g.Works && g.Old != nil && g.Runs(g.Old.ID):
