@@ -1,13 +1,17 @@
 package browser
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
 )
 
 // hostile is what a stranger may call things, to have it run or to break out of its place.
-const hostile = `</script><script>hit=1</script><img src=x onerror=hit=1>"'{{` + "`${hit=1}`"
+const hostile = `</script><script>hit=1</script><img src=x onerror=hit=1>"'{{` + "`${hit=1}<img src=x onerror=hit=1>`"
+
+// captioned is how it reads as a caption, where backticks only mark code.
+var captioned = strings.ReplaceAll(hostile, "`", "")
 
 func TestPage(t *testing.T) {
 	browser := start(t)
@@ -23,9 +27,9 @@ func TestPage(t *testing.T) {
 		p.press(",", ",")
 		p.wants("two pictures back", 3, "One.", "")
 		p.press(kb.ArrowRight, kb.ArrowRight)
-		p.wants("two chapters later", 8, hostile, "Yes"+hostile)
+		p.wants("two chapters later", 8, captioned, "Yes"+hostile)
 		p.press(" ")
-		p.wants("at the end", pictures-1, hostile, "Yes"+hostile)
+		p.wants("at the end", pictures-1, captioned, "Yes"+hostile)
 		p.press(kb.ArrowLeft, kb.ArrowLeft)
 		p.wants("a chapter back", 4, "Two?", "Yes"+hostile)
 		p.click("#chapters li")
@@ -40,7 +44,7 @@ func TestPage(t *testing.T) {
 		p.press(kb.ArrowRight)
 		p.wants("at the question", 4, "Two?", "Yes"+hostile)
 		p.press("a")
-		p.wants("after the answer", 8, hostile, "Yes"+hostile)
+		p.wants("after the answer", 8, captioned, "Yes"+hostile)
 		if got := p.text(`document.querySelector("#answers [aria-pressed=true]").textContent`); got != "Yes" {
 			t.Errorf("the bet is %q", got)
 		}
@@ -64,7 +68,7 @@ func TestPage(t *testing.T) {
 		for range pictures {
 			long.press(".")
 		}
-		long.wants("at the end", pictures-1, hostile, "Yes"+hostile)
+		long.wants("at the end", pictures-1, captioned, "Yes"+hostile)
 		if long.text(image) != short.text(image) {
 			t.Error("the last picture has traces of others")
 		}
