@@ -61,6 +61,23 @@ func NextRead(v *event.View, via raft.ID) string {
 	return asks("get "+shellwords.Quote(key), via, idleAfter(v, writer-1))
 }
 
+// Holder is the newest lock that a client has and can give back, or nil. used says whether there were locks at all.
+func Holder(v *event.View) (lock *event.Op, used bool) {
+	for _, o := range v.Claims() {
+		if o.Kind() != event.ClientLock {
+			continue
+		}
+		if used = true; o.Held() && o.By.Tag != "" && !frozen(v, o.Client()) {
+			lock = o
+		}
+	}
+	return lock, used
+}
+
+func frozen(v *event.View, client int) bool {
+	return slices.ContainsFunc(v.Clients, func(c *event.ClientView) bool { return c.ID == client && c.Paused })
+}
+
 func asks(line string, via raft.ID, client int) string {
 	if via != raft.None {
 		line += fmt.Sprintf(" --via n%d", via)
@@ -76,7 +93,7 @@ func idleAfter(v *event.View, last int) int {
 	for i := range guests {
 		c := (max(0, last)+i)%len(guests) + 1
 		waits := slices.ContainsFunc(v.Ops, func(o *event.Op) bool { return o.Client() == c && o.State == event.OpPending })
-		if !waits && !slices.ContainsFunc(v.Clients, func(x *event.ClientView) bool { return x.ID == c && x.Paused }) {
+		if !waits && !frozen(v, c) {
 			return c
 		}
 	}

@@ -3,6 +3,7 @@ package lessons
 import (
 	_ "embed"
 	"fmt"
+	"html"
 	"io/fs"
 	"slices"
 	"strings"
@@ -33,7 +34,7 @@ func CoursePage() string {
 
 // still is the picture of a lesson on a page of docs. Package tui/record/director makes them.
 func still(dir string, l *Lesson) string {
-	return fmt.Sprintf(`<img src="pictures/%s/%s.png" width="400" alt="%s">`, dir, l.ID, l.Title.EN)
+	return fmt.Sprintf(`<img src="pictures/%s/%s.png" width="400" alt="%s">`, dir, l.ID, html.EscapeString(l.Title.EN))
 }
 
 // DemoFS holds the files of the demos, for Verify.

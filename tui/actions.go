@@ -52,7 +52,7 @@ func (m *Model) healAll() {
 	for _, v := range m.s.View().Members {
 		switch name := i18n.Member(v.ID); {
 		case m.s.View().Expelled(v.ID):
-		case v.Waits():
+		case m.s.View().Waits(v):
 			down = append(down, name)
 		case v.Up && v.Paused:
 			paused = append(paused, name)

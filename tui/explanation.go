@@ -51,7 +51,7 @@ func (m *Model) askWhy() {
 	}
 	now := m.stageInput()
 	sc, subject := now.Instant, m.stage.Look(now)
-	if o := m.pressedOp(); o != nil && subject.Kind == explain.Leading { // nothing else is worth the question
+	if o := m.pressedOp(); o != nil && m.overshadows(o, &subject) {
 		a := &explanation{m: m, why: explain.Explanation{Cause: explain.Decided(&sc, o)}}
 		if m.report(a.deeper(m)); a.past {
 			m.open(a)
@@ -155,7 +155,14 @@ func (a *explanation) told(l i18n.Lang) (i18n.Words, []i18n.ProofLine) {
 		words.Text, words.Because = a.hang.Words(l), cmp.Or(why, words.Text)
 		return words, []i18n.ProofLine{{Text: remedy}}
 	}
-	return a.m.names.Explain(l, &a.why)
+	if !a.m.opt.Near || a.m.lesson != nil || a.m.guide != nil {
+		return a.m.names.Explain(l, &a.why)
+	}
+	words, lines := a.m.names.ExplainPlainly(l, &a.why)
+	if a.scene.Pos < a.m.s.Pos() && !a.right { // or who was healed since would seem to be down again
+		words.Text = i18n.Text("play.earlier")[l] + words.Text
+	}
+	return words, lines
 }
 
 // cue lays the answer over the picture.

@@ -122,6 +122,6 @@ func (m *Model) span(k *Key) string {
 // whole says whether there is nothing to heal: all members run and reach each other.
 func (m *Model) whole() bool {
 	v := m.facing().View()
-	out := func(a *event.MemberView) bool { return a.Paused || a.Waits() }
+	out := func(a *event.MemberView) bool { return a.Paused || v.Waits(a) }
 	return v.Links.Whole() && !slices.ContainsFunc(v.Members, out)
 }

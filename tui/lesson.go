@@ -61,10 +61,11 @@ func (m *Model) afterLesson() {
 
 // showFilm plays to the learner what the lesson itself has let happen.
 func (m *Model) showFilm() {
-	if from, ok := m.lesson.Film(); ok && !m.opt.ReducedMotion {
+	shots := m.lesson.View().Story
+	if from, ok := m.lesson.Film(); ok && (!m.opt.ReducedMotion || len(shots) > 0) {
 		m.filmFrom(from)
 	}
-	if shots := m.lesson.View().Story; len(shots) > 0 && m.film.ghost != nil {
+	if len(shots) > 0 && m.film.ghost != nil {
 		m.beginShot(shots, 0)
 	}
 }
@@ -179,6 +180,8 @@ func (m *Model) playOn() {
 	m.play.running, m.names = true, lessons.Guests(names)
 	if m.say(m.word("notice.cluster-is-yours")); !m.whole() {
 		m.say(m.word("notice.broken-is-yours"))
+	} else if holder, _ := lessons.Holder(s.View()); holder != nil && m.opt.Buttons {
+		m.say(m.word("play.locks-are-yours"))
 	}
 }
 

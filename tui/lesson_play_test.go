@@ -237,6 +237,29 @@ func TestDemosAnswerSoon(t *testing.T) {
 	}
 }
 
+// TestStoryInStills: who wants no motion is told the whole story all the same, with one picture for each sentence.
+func TestStoryInStills(t *testing.T) {
+	l, _ := lessons.Demo("power")
+	m := open(t, Options{Lesson: l, ReducedMotion: true}, 80, 24).m
+	shown := map[int]uint64{}
+	for m.watching() {
+		m.roll(m.frameTime())
+		shot, _ := m.Shot()
+		if shot == 0 || m.film.story.until == 0 {
+			continue
+		}
+		if before, ok := shown[shot]; ok && before != m.film.ghost.Pos() {
+			t.Fatalf("shot %d moves", shot)
+		}
+		if shown[shot] = m.film.ghost.Pos(); shown[shot] != m.film.story.shots[shot-1].To {
+			t.Fatalf("shot %d does not show what it tells", shot)
+		}
+	}
+	if len(shown) != len(l.Story()) {
+		t.Errorf("%d of %d shots were seen", len(shown), len(l.Story()))
+	}
+}
+
 // TestBricksAreExplained holds that a picture of logs says what its outlines mean.
 func TestBricksAreExplained(t *testing.T) {
 	demo := lessons.Demos()

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"etcdscope/lessons/i18n"
@@ -67,18 +68,18 @@ func (m *Model) playText() (p screentext.Page) {
 	if text := m.unlikeLine(math.MaxInt16); text != "" { // a small picture cuts it off
 		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Warning, Text: text})
 	}
-	m.moment().Offer(&p)
+	m.buttons().Offer(&p)
 	return p
 }
 
-// moment is what the buttons depend on.
-func (m *Model) moment() *buttons.Moment {
+// buttons is what the buttons depend on.
+func (m *Model) buttons() *buttons.State {
 	v := m.facing().View()
-	b := &buttons.Moment{
+	b := &buttons.State{
 		Lang: i18n.Named(m.lang), Lesson: m.lesson != nil, Steady: m.lesson == nil && m.guide == nil && !m.twins(),
 		Runs: m.moves(), Chosen: nameOf(m.picked()),
 		Down: m.picked() != raft.None && !v.Members[m.picked()-1].Up, Write: m.writeWords(), Read: m.readNewest,
-		Books: m.books(), PowerOff: m.powerOff,
+		Books: m.books(), PowerOff: m.powerOff, Deed: m.deed(),
 		Key: func(name string) screentext.Offer { return m.offer(keyNamed(name)) },
 	}
 	if m.guide == nil { // the key lets go of other things first
@@ -131,10 +132,13 @@ func (m *Model) noticeText() (lines []screentext.Line) {
 	return lines
 }
 
-// Choose does what ScreenText offers at a place, if it is still the same.
+// Choose does what ScreenText offered at a place, if it still offers that.
 func (m *Model) Choose(i int, text string) {
 	all := m.ScreenText().Choices
-	if i < 0 || i >= len(all) || all[i].Text != text || all[i].File {
+	if i < 0 || i >= len(all) || all[i].Text != text {
+		i = slices.IndexFunc(all, func(c screentext.Choice) bool { return c.Text == text && c.Group != "" })
+	}
+	if i < 0 || all[i].File {
 		return
 	}
 	if m.dirty = true; all[i].Do != nil {

@@ -121,6 +121,7 @@ func (m *Model) stageInput() *stage.Input {
 		d.Picture = stage.PictureOf(m.lesson.View().Focus)
 		v := m.lesson.View()
 		d.Ends, d.Since, d.Brief = (v.Met || v.Finished) && d.Still, v.Since, len(v.Story) > 0
+		d.Demo = d.Brief
 		switch {
 		case len(m.film.story.shots) > 0:
 			m.film.story.cue(d, m.lang)

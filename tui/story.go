@@ -26,12 +26,12 @@ func (m *Model) beginShot(shots []lessons.ShotView, at int) {
 	m.aim(shots[at].Ends)
 }
 
-// rollStory plays the story on.
+// rollStory plays the story on. With reduced motion it is a row of stills: the last picture of each shot.
 func (m *Model) rollStory(wall time.Duration) {
 	f, s := &m.film, &m.film.story
 	s.seen += wall
 	switch shot := &s.shots[s.at]; {
-	case s.until == 0 && m.wind(wall):
+	case s.until == 0 && (m.opt.ReducedMotion || m.wind(wall)):
 		// Not by time: the next shot begins at the very time at which this one ends.
 		m.report(f.ghost.Seek(shot.To))
 		f.shown, s.until = f.to, max(s.seen, i18n.ReadingTime(shot.Text.In(m.lang)))+leastStill

@@ -70,7 +70,7 @@ func (m *Model) selectLeader() {
 func (m *Model) fallen() []string {
 	var names []string
 	for _, v := range m.facing().View().Members {
-		if v.ID == m.selected || m.picked() == raft.None && v.Waits() {
+		if v.ID == m.selected || m.picked() == raft.None && m.facing().View().Waits(v) {
 			names = append(names, i18n.Member(v.ID))
 		}
 	}
@@ -203,7 +203,7 @@ func (m *Model) nobodyDown() string {
 // someDown says whether the key bar offers a restart.
 func (m *Model) someDown() bool {
 	return slices.ContainsFunc(m.facing().View().Members, func(v *event.MemberView) bool {
-		return v.Waits() && (m.picked() == raft.None || m.selected == v.ID)
+		return m.facing().View().Waits(v) && (m.picked() == raft.None || m.selected == v.ID)
 	})
 }
 

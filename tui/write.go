@@ -80,6 +80,20 @@ func (m *Model) pressedOp() *event.Op {
 	return nil
 }
 
+// overshadows says whether "why?" means that request rather than the headline: nothing else happens, or the network has
+// been cut since before it.
+func (m *Model) overshadows(o *event.Op, headline *explain.Moment) bool {
+	if headline.Kind != explain.CutInTwo {
+		return headline.Kind == explain.Leading
+	}
+	for at := m.s.Pos(); at > o.Asked; at-- {
+		if e := m.s.Event(at); e == nil || e.Kind == event.UserCommand {
+			return false
+		}
+	}
+	return true
+}
+
 // outcome says how far that has come, while nothing else is to be said.
 func (m *Model) outcome() string {
 	op := m.pressedOp()
@@ -87,7 +101,8 @@ func (m *Model) outcome() string {
 		return ""
 	}
 	o := explain.OutcomeOf(m.s.View(), op)
-	return frame.Safe(m.names.Outcome(i18n.Named(m.lang), &o, m.books() && lessons.IsSeat(op)))
+	own := o.Fate != explain.ReadFound || strings.EqualFold(o.Value.Value, m.names.Client(i18n.English, o.Client))
+	return frame.Safe(m.names.Outcome(i18n.Named(m.lang), &o, m.books() && lessons.IsSeat(op) && own))
 }
 
 // powerOff cuts the power of all members. Nothing moves then, so it says how to go on.

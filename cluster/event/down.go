@@ -11,8 +11,11 @@ const (
 	DownRestoring  = "being restored" // its data directory is being made of a snapshot file
 )
 
-// Waits says whether a member is down until a command starts it. One that is being restored starts by itself.
-func (m *MemberView) Waits() bool { return !m.Up && m.Down != DownRemoved && m.Down != DownRestoring }
+// Waits says whether a member is down until a command starts it. One that is being restored starts by itself, and
+// nobody waits for one that was removed, even if it never heard of that.
+func (v *View) Waits(m *MemberView) bool {
+	return !m.Up && m.Down != DownRestoring && !v.Expelled(m.ID)
+}
 
 // Refuses says whether a member is down because of what it found on its disk.
 func (m *MemberView) Refuses() bool {

@@ -123,7 +123,7 @@ func (r *Reader) latest(s *Instant) (Moment, bool) {
 		if told && (!found || table[n.Kind].rank > table[best.Kind].rank) {
 			best, found = *n, true
 		}
-		if table[n.Kind].rank == blow { // what was so before it is no news any more
+		if table[n.Kind].rank == blow || n.Kind == Back && r.reach.Belongs(n.Who) { // what was before it is no news now
 			break
 		}
 	}
@@ -420,6 +420,9 @@ func (g *Connectivity) stands() Moment {
 	}
 	if client, _ := RunsOut(g.View); client != 0 {
 		return Moment{Kind: Sleeps, Client: client}
+	}
+	if m, ok := g.deadlock(); ok {
+		return m
 	}
 	for _, m := range g.View.Members {
 		if g.stranger(m.ID) != raft.None {

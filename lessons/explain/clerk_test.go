@@ -2,6 +2,7 @@ package explain_test
 
 import (
 	"fmt"
+	"slices"
 
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/explain"
@@ -96,6 +97,20 @@ func (w *witness) judgeSleeps(m *explain.Moment) string {
 func (w *witness) judgeTwoHold(m *explain.Moment) string {
 	if m.Client == m.N || !w.believes(m.Client) || !w.believes(m.N) {
 		return fmt.Sprint("they do not both believe that they have it: ", w.locks)
+	}
+	return ""
+}
+
+func (w *witness) judgeDeadlock(m *explain.Moment) string {
+	has := func(client int, name string, held bool) bool {
+		return slices.ContainsFunc(w.view.Claims(), func(o *event.Op) bool {
+			return o.Client() == client && o.Name() == name && o.Claim.Live() && (w.locks[o.ID] == client) == held
+		})
+	}
+	a, b := m.Value.Key, m.Instead.Key
+	first, second := has(m.Client, a, true) && has(m.Client, b, false), has(m.N, b, true) && has(m.N, a, false)
+	if m.Client == m.N || !first || !second {
+		return fmt.Sprint("they do not wait for each other: ", w.locks)
 	}
 	return ""
 }

@@ -81,6 +81,7 @@ var table = [kinds]importance{
 	Overdue:      {rank: 6, telling: AsNews},
 	HasLock:      {rank: 4, telling: AsNews},
 	TwoHold:      {rank: 4, telling: AsNews},
+	Deadlock:     {telling: AsState},
 	LosesLock:    {rank: 6, telling: AsNews},
 	Fenced:       {rank: 7, telling: AsNews},
 	Sleeps:       {rank: 7, telling: AsNews},

@@ -59,6 +59,7 @@ var judges = map[explain.Kind]func(w *witness, m *explain.Moment) string{
 	explain.Seen:       (*witness).judgeSeen,
 	explain.Sleeps:     (*witness).judgeSleeps,
 	explain.Wakes:      (*witness).judgeSleeps,
+	explain.Deadlock:   (*witness).judgeDeadlock,
 	explain.TwoHold:    (*witness).judgeTwoHold,
 	explain.Overdue:    (*witness).judgeOverdue,
 }

@@ -47,6 +47,36 @@ func (g *Connectivity) rivals(o *event.Op) (Moment, bool) {
 	return Moment{}, false
 }
 
+// deadlock finds two clients of which each is next in line for a lock that the other one has.
+func (g *Connectivity) deadlock() (Moment, bool) {
+	for _, a := range g.View.Ops {
+		theirs := g.awaited(a)
+		if theirs == nil || theirs.Client() <= a.Client() {
+			continue
+		}
+		for _, b := range g.View.Ops {
+			if mine := g.awaited(b); mine != nil && b.Client() == theirs.Client() && mine.Client() == a.Client() {
+				return Moment{
+					Kind: Deadlock, Client: a.Client(), N: b.Client(),
+					Value: Value{Key: mine.Name()}, Instead: Value{Key: theirs.Name()},
+				}, true
+			}
+		}
+	}
+	return Moment{}, false
+}
+
+// awaited is the lock right before one that waits in line, if its client has it; else nil.
+func (g *Connectivity) awaited(o *event.Op) *event.Op {
+	if o.Kind() != event.ClientLock || o.Claim == nil || o.Claim.State != event.ClaimWaiting {
+		return nil
+	}
+	if before := g.View.WaitsFor(o); before != nil && holds(before) {
+		return before
+	}
+	return nil
+}
+
 // holds says whether an operation is a lock that its client believes to have.
 func holds(o *event.Op) bool { return o.Kind() == event.ClientLock && o.Held() }
 

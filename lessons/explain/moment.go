@@ -84,6 +84,7 @@ const (
 	Overdue     // the lease of Client ended, and the lock Value with it, which Client does not know
 	HasLock     // Client got the lock Value
 	TwoHold     // Client and client N both believe that they have the lock Value
+	Deadlock    // Client has the lock Value and client N the lock Instead, and each waits for the other one
 	LosesLock   // Client lost the lock Value
 	Fenced      // Client was told that Value is not done, because the lock is gone for which it writes
 	Sleeps      // Client stands still; without an event it does so while its lease runs out
@@ -111,7 +112,7 @@ type Moment struct {
 	Other   raft.ID
 	Client  int
 	Value   Value
-	Instead Value // of Stays, which Term and Index are about
+	Instead Value // of Stays, which Term and Index are about, and of Deadlock
 	Term    raft.Term
 	Index   raft.Index // of the entry that carries Value
 	N       int
@@ -124,6 +125,7 @@ type Moment struct {
 	Bare    bool                // what is else said of such a moment need not be so here: a rule is off, say
 	Broke   invariant.Violation // of BrokenRule
 	Broken  bool                // of NoAnswer: the connection broke, and no time was over
+	Joins   bool                // of Votes: Who was no member before, and so no learner
 	Parted  bool                // of NoMajority: the network is cut, and N is the largest side
 	Said    string              // of NoAnswer and Unread: the error that a real program got; "": what etcdctl says
 	Suspect Suspect             // what most likely broke the promise

@@ -75,30 +75,31 @@ func _() {
 	_ = x[Overdue-64]
 	_ = x[HasLock-65]
 	_ = x[TwoHold-66]
-	_ = x[LosesLock-67]
-	_ = x[Fenced-68]
-	_ = x[Sleeps-69]
-	_ = x[Wakes-70]
-	_ = x[NoSpace-71]
-	_ = x[DiskFails-72]
-	_ = x[LostWrite-73]
-	_ = x[BrokenRule-74]
-	_ = x[Unmet-75]
-	_ = x[TimedOut-76]
-	_ = x[Follows-77]
-	_ = x[Waits-78]
-	_ = x[SaysYes-79]
-	_ = x[SaysNo-80]
-	_ = x[Ordered-81]
-	_ = x[kinds-82]
+	_ = x[Deadlock-67]
+	_ = x[LosesLock-68]
+	_ = x[Fenced-69]
+	_ = x[Sleeps-70]
+	_ = x[Wakes-71]
+	_ = x[NoSpace-72]
+	_ = x[DiskFails-73]
+	_ = x[LostWrite-74]
+	_ = x[BrokenRule-75]
+	_ = x[Unmet-76]
+	_ = x[TimedOut-77]
+	_ = x[Follows-78]
+	_ = x[Waits-79]
+	_ = x[SaysYes-80]
+	_ = x[SaysNo-81]
+	_ = x[Ordered-82]
+	_ = x[kinds-83]
 }
 
-const _Kind_name = "NothingRacePreVoteCampaignSplitVoteVoteUsedElectedLeadingGivesWayResignsPowerlessSilentLeaderTwoLeadersNoMajorityAskedStoredStuckSlowDiskOldTermCommittedAppliedAnsweredNoAnswerUnreadRefusedDroppedMismatchStaysUnheardAstrayCutInTwoHealedDownPowerLostStoppedBackBlankLostFilesNobodyTellsNotAddedHalfWriteStrangerPausedSnapshotInstalledLearnsVotesLeavesNoJoinNoLeaveNotReadyJointReadingFreshReadLoneReadOldValueOverlapPastReadPastGoneSeenTooLateCompactedRestoredLeaseEndsOverdueHasLockTwoHoldLosesLockFencedSleepsWakesNoSpaceDiskFailsLostWriteBrokenRuleUnmetTimedOutFollowsWaitsSaysYesSaysNoOrderedkinds"
+const _Kind_name = "NothingRacePreVoteCampaignSplitVoteVoteUsedElectedLeadingGivesWayResignsPowerlessSilentLeaderTwoLeadersNoMajorityAskedStoredStuckSlowDiskOldTermCommittedAppliedAnsweredNoAnswerUnreadRefusedDroppedMismatchStaysUnheardAstrayCutInTwoHealedDownPowerLostStoppedBackBlankLostFilesNobodyTellsNotAddedHalfWriteStrangerPausedSnapshotInstalledLearnsVotesLeavesNoJoinNoLeaveNotReadyJointReadingFreshReadLoneReadOldValueOverlapPastReadPastGoneSeenTooLateCompactedRestoredLeaseEndsOverdueHasLockTwoHoldDeadlockLosesLockFencedSleepsWakesNoSpaceDiskFailsLostWriteBrokenRuleUnmetTimedOutFollowsWaitsSaysYesSaysNoOrderedkinds"
 
-var _Kind_index = [...]uint16{0, 7, 11, 18, 26, 35, 43, 50, 57, 65, 72, 81, 93, 103, 113, 118, 124, 129, 137, 144, 153, 160, 168, 176, 182, 189, 196, 204, 209, 216, 222, 230, 236, 240, 249, 256, 260, 265, 274, 285, 293, 302, 310, 316, 324, 333, 339, 344, 350, 356, 363, 371, 376, 383, 392, 400, 408, 415, 423, 431, 435, 442, 451, 459, 468, 475, 482, 489, 498, 504, 510, 515, 522, 531, 540, 550, 555, 563, 570, 575, 582, 588, 595, 600}
+var _Kind_index = [...]uint16{0, 7, 11, 18, 26, 35, 43, 50, 57, 65, 72, 81, 93, 103, 113, 118, 124, 129, 137, 144, 153, 160, 168, 176, 182, 189, 196, 204, 209, 216, 222, 230, 236, 240, 249, 256, 260, 265, 274, 285, 293, 302, 310, 316, 324, 333, 339, 344, 350, 356, 363, 371, 376, 383, 392, 400, 408, 415, 423, 431, 435, 442, 451, 459, 468, 475, 482, 489, 497, 506, 512, 518, 523, 530, 539, 548, 558, 563, 571, 578, 583, 590, 596, 603, 608}
 
 func (i Kind) String() string {
-	if i < 0 || i > 82 {
+	if i < 0 || i > 83 {
 		return "Kind(" + strconv.FormatInt(int64(i), 10) + ")"
 	}
 	idx := uint64(i) - 0
@@ -198,38 +199,40 @@ func _() {
 	_ = x[LeaseLives-44]
 	_ = x[KeyThere-45]
 	_ = x[FirstInLine-46]
-	_ = x[EngineSays-47]
-	_ = x[RuleOff-48]
-	_ = x[WereKilled-49]
-	_ = x[LostPower-50]
-	_ = x[CameBack-51]
-	_ = x[BecameLeader-52]
-	_ = x[InNoLog-53]
-	_ = x[StillOn-54]
-	_ = x[BeganHere-55]
-	_ = x[StillWaits-56]
-	_ = x[Gives-57]
-	_ = x[Asks-58]
-	_ = x[Hears-59]
-	_ = x[Writes-60]
-	_ = x[Stores-61]
-	_ = x[Applies-62]
-	_ = x[Answers-63]
-	_ = x[ForgotValue-64]
-	_ = x[ForgotEntries-65]
-	_ = x[InMemory-66]
-	_ = x[CompactedTo-67]
-	_ = x[InCluster-68]
-	_ = x[ClockRate-69]
-	_ = x[Facts-70]
+	_ = x[Locked-47]
+	_ = x[WantsLock-48]
+	_ = x[EngineSays-49]
+	_ = x[RuleOff-50]
+	_ = x[WereKilled-51]
+	_ = x[LostPower-52]
+	_ = x[CameBack-53]
+	_ = x[BecameLeader-54]
+	_ = x[InNoLog-55]
+	_ = x[StillOn-56]
+	_ = x[BeganHere-57]
+	_ = x[StillWaits-58]
+	_ = x[Gives-59]
+	_ = x[Asks-60]
+	_ = x[Hears-61]
+	_ = x[Writes-62]
+	_ = x[Stores-63]
+	_ = x[Applies-64]
+	_ = x[Answers-65]
+	_ = x[ForgotValue-66]
+	_ = x[ForgotEntries-67]
+	_ = x[InMemory-68]
+	_ = x[CompactedTo-69]
+	_ = x[InCluster-70]
+	_ = x[ClockRate-71]
+	_ = x[Facts-72]
 }
 
-const _Fact_name = "NoFactCanWinOldLogNewLogVotedForSpentLedByOtherNoTimerNoDiskIsLedOnlyVotesNextTimerVotesOfCopiesOfKnownOfMembersOfHaveItSendingCutOffAreDownAreFrozenOlderTermLeaderHasOtherEntryToldClientNeverToldSaidYesSaidNoReachedRunningAllReachedLastHeardSilentNotHeardWantedFoundFoundNumberNoSuchKeyNewestHasValueAloneReadTookWriteTookBelievesLeaseLivesKeyThereFirstInLineEngineSaysRuleOffWereKilledLostPowerCameBackBecameLeaderInNoLogStillOnBeganHereStillWaitsGivesAsksHearsWritesStoresAppliesAnswersForgotValueForgotEntriesInMemoryCompactedToInClusterClockRateFacts"
+const _Fact_name = "NoFactCanWinOldLogNewLogVotedForSpentLedByOtherNoTimerNoDiskIsLedOnlyVotesNextTimerVotesOfCopiesOfKnownOfMembersOfHaveItSendingCutOffAreDownAreFrozenOlderTermLeaderHasOtherEntryToldClientNeverToldSaidYesSaidNoReachedRunningAllReachedLastHeardSilentNotHeardWantedFoundFoundNumberNoSuchKeyNewestHasValueAloneReadTookWriteTookBelievesLeaseLivesKeyThereFirstInLineLockedWantsLockEngineSaysRuleOffWereKilledLostPowerCameBackBecameLeaderInNoLogStillOnBeganHereStillWaitsGivesAsksHearsWritesStoresAppliesAnswersForgotValueForgotEntriesInMemoryCompactedToInClusterClockRateFacts"
 
-var _Fact_index = [...]uint16{0, 6, 12, 18, 24, 32, 37, 47, 54, 60, 65, 74, 83, 90, 98, 105, 114, 120, 127, 133, 140, 149, 158, 167, 177, 187, 196, 203, 209, 216, 223, 233, 242, 248, 256, 262, 267, 278, 287, 293, 301, 306, 314, 323, 331, 341, 349, 360, 370, 377, 387, 396, 404, 416, 423, 430, 439, 449, 454, 458, 463, 469, 475, 482, 489, 500, 513, 521, 532, 541, 550, 555}
+var _Fact_index = [...]uint16{0, 6, 12, 18, 24, 32, 37, 47, 54, 60, 65, 74, 83, 90, 98, 105, 114, 120, 127, 133, 140, 149, 158, 167, 177, 187, 196, 203, 209, 216, 223, 233, 242, 248, 256, 262, 267, 278, 287, 293, 301, 306, 314, 323, 331, 341, 349, 360, 366, 375, 385, 392, 402, 411, 419, 431, 438, 445, 454, 464, 469, 473, 478, 484, 490, 497, 504, 515, 528, 536, 547, 556, 565, 570}
 
 func (i Fact) String() string {
-	if i < 0 || i > 70 {
+	if i < 0 || i > 72 {
 		return "Fact(" + strconv.FormatInt(int64(i), 10) + ")"
 	}
 	idx := uint64(i) - 0

@@ -165,7 +165,7 @@ func (r *Reader) applied(s *Instant, e *event.Event) {
 	switch {
 	case !ok || entry.Term != applied.Term:
 	case entry.Type != raft.EntryNormal:
-		r.changed(e, &entry)
+		r.changed(s, e, &entry)
 	case m.Leads():
 		if v := r.Written(s.View, &entry); !v.IsZero() {
 			if v.If {
@@ -197,14 +197,16 @@ func (r *Reader) cleaned(s *Instant, e *event.Event, entry *raft.Entry) {
 
 // changed notes what an applied change of the configuration means. Every member applies it, some much later or once
 // more after a restart: that counts which answers the client.
-func (r *Reader) changed(e *event.Event, entry *raft.Entry) {
+func (r *Reader) changed(s *Instant, e *event.Event, entry *raft.Entry) {
 	c, err := raft.DecodeConfChange(entry.Type, entry.Data)
 	if err != nil || e.Err != "" || e.Op == 0 {
 		return
 	}
 	for _, one := range c.Changes {
 		if int(one.Type) < len(changes) && changes[one.Type] != Nothing {
-			r.note(e, Moment{Kind: changes[one.Type], Who: one.Node, Index: entry.Index, Term: entry.Term})
+			m, o := Moment{Kind: changes[one.Type], Who: one.Node, Index: entry.Index, Term: entry.Term}, find(s.View, e.Op)
+			m.Joins = m.Kind == Votes && o != nil && o.Kind() == event.ClientMemberAdd
+			r.note(e, m)
 		}
 	}
 }

@@ -127,6 +127,8 @@ const (
 	LeaseLives         // its lease lives
 	KeyThere           // its key is there
 	FirstInLine        // no key is before it
+	Locked             // Client has the lock Value
+	WantsLock          // Client waits for the lock Value
 	EngineSays         // Text is what the member said itself
 	RuleOff            // the rule Text is off
 	WereKilled         // Members were killed
@@ -200,8 +202,8 @@ var proofs = [kinds]func(*answerer){
 	FreshRead: (*answerer).read, OldValue: (*answerer).read, LoneRead: (*answerer).read, Reading: (*answerer).read,
 	Overlap: (*answerer).read, Unread: (*answerer).read, Unmet: (*answerer).unmet, HasLock: (*answerer).lock,
 	LosesLock: (*answerer).lock, TwoHold: (*answerer).locks, Fenced: (*answerer).fenced,
-	Overdue: (*answerer).lease, LeaseEnds: (*answerer).lease, PastGone: (*answerer).compacted,
-	Back: (*answerer).back, Blank: (*answerer).rulesOff,
+	Deadlock: (*answerer).deadlock, Overdue: (*answerer).lease, LeaseEnds: (*answerer).lease,
+	PastGone: (*answerer).compacted, Back: (*answerer).back, Blank: (*answerer).rulesOff,
 	Refused: (*answerer).refused, HalfWrite: (*answerer).back, SlowDisk: (*answerer).copies,
 	Stranger: (*answerer).clusters, LostWrite: (*answerer).broken, BrokenRule: (*answerer).broken,
 }

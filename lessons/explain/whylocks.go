@@ -44,6 +44,15 @@ func (q *answerer) locks() {
 	}
 }
 
+// deadlock shows what each of two clients has, and what it waits for.
+func (q *answerer) deadlock() {
+	m := &q.a.Moment
+	q.add(Holds, Locked, Proof{Client: m.Client, Value: m.Value})
+	q.add(Fails, WantsLock, Proof{Client: m.Client, Value: m.Instead})
+	q.add(Holds, Locked, Proof{Client: m.N, Value: m.Instead})
+	q.add(Fails, WantsLock, Proof{Client: m.N, Value: m.Value})
+}
+
 // fenced shows the same for the lock under which a client wrote.
 func (q *answerer) fenced() {
 	for _, o := range q.g.View.Ops {

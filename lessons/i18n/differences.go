@@ -18,16 +18,16 @@ func Unlike(l Lang, u explain.Unlike, most int) string {
 	var does []string
 	for _, rule := range unlikes {
 		if slices.Contains(u.Off, rule) && len(does) < most {
-			does = append(does, unlikeDoes[rule][l])
+			does = append(does, Text("unlike-run.rule").In(l, "does", unlikeDoes[rule][l]))
 		}
 	}
 	switch {
 	case len(does) > 0:
-		text := strings.Join(does, Text("word.semicolon")[l])
+		text := strings.Join(does, Text("unlike-run.and")[l])
 		if rest := len(u.Off) - len(does); rest > 0 {
 			text += Text("unlike-run.more").In(l, "n", strconv.Itoa(rest))
 		}
-		return Text("unlike-run.off").In(l, "does", text)
+		return Text("unlike-run.off").In(l, "does", text, "n", strconv.Itoa(len(u.Off)))
 	case u.Hasty:
 		return Text("unlike-run.timers")[l]
 	}

@@ -50,14 +50,14 @@ func TestUnlikeMany(t *testing.T) {
 		en, zh string
 	}{
 		{
-			paper, 1, "Off here, on in etcd: a cut-off leader steps down; and 4 more.",
-			"这里关着，etcd 开着：联系不上大家的领导者会卸任；还有 4 条。",
+			paper, 1, `Rules of etcd are off: "a cut-off leader steps down" and 4 more.`,
+			"关掉了 etcd 的规则：联系不上大家的领导者会卸任；还有 4 条。",
 		},
 		{
 			explain.Unlike{Off: []string{"fsync", "prevote"}, Hasty: true},
 			2,
-			"Off here, on in etcd: members wait for their disks; a member first asks whether it can win.",
-			"这里关着，etcd 开着：成员会等磁盘存好；参选之前先问能不能赢。",
+			`Rules of etcd are off: "members wait for their disks", "a member first asks whether it can win".`,
+			"关掉了 etcd 的规则：成员会等磁盘存好；参选之前先问能不能赢。",
 		},
 		{explain.Unlike{Hasty: true}, 1, Text("unlike-run.timers")[English], Text("unlike-run.timers")[Chinese]},
 		{explain.Unlike{}, 1, "", ""},

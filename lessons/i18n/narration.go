@@ -71,6 +71,9 @@ func lineOf(key string) (both [2]line) {
 // missing are the words of a write that is lost where others still have it: the leader goes on without it.
 var missing = lineOf("moment.missing")
 
+// joins are the words of a member that votes from its first moment.
+var joins = lineOf("moment.joins")
+
 // sameTerm is what must never be: two leaders of one term.
 var sameTerm = lineOf("moment.same-term")
 
@@ -107,6 +110,8 @@ func (n Names) Moment(l Lang, m *explain.Moment) Words {
 		w.text, w.because = sameTerm[l].text, sameTerm[l].because
 	case m.Parted && !m.Joint:
 		w.text = Text("moment.parted")[l]
+	case m.Joins:
+		w.head, w.text = joins[l].head, joins[l].text
 	case m.Broken:
 		w.text, w.do = Text("moment.hung-up")[l], ""
 	case m.Said != "":
@@ -145,18 +150,6 @@ func (n Names) Unled(l Lang, m *explain.Moment) string {
 	}
 	return fill(text[l], n.arguments(l, m)...)
 }
-
-// Plainly is the sentence of a moment for who has had no lesson, or "" where the usual one serves. That tells the
-// unusual cases, too.
-func (n Names) Plainly(l Lang, m *explain.Moment) string {
-	unusual := m.Joint || m.Memory || m.Bare || m.Broken || m.Value.If || m.Of < 2
-	if unusual || m.Kind == explain.TwoLeaders && m.Term != 0 {
-		return ""
-	}
-	return fill(plainly[m.Kind][l], n.arguments(l, m)...)
-}
-
-var plainly = Each("plainly.*", explain.Kind(explain.Kinds))
 
 // Outcome says how far the user's own read or write has come. That of a seat is told as a booking.
 func (n Names) Outcome(l Lang, o *explain.Outcome, seat bool) string {

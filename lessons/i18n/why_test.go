@@ -52,7 +52,7 @@ func TestEveryProofCanBeSaid(t *testing.T) {
 // TestDeedsForBothHands: where something helps, the screen names its key and plain mode the word to type.
 func TestDeedsForBothHands(t *testing.T) {
 	for l, want := range map[Lang][2]string{
-		English: {" Press `0` to heal.", " Type `mend` to heal."}, Chinese: {"要恢复，就按 `0`。", "要恢复，就输入 `mend`。"},
+		English: {" Press `0` to recover.", " Type `mend` to recover."}, Chinese: {"要恢复，就按 `0`。", "要恢复，就输入 `mend`。"},
 	} {
 		pressed, typed := Moment(l, example(explain.NoMajority)).Do, Typed("moment.NoMajority.do")[l]
 		if pressed != want[0] || typed != want[1] {

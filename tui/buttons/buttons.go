@@ -1,7 +1,7 @@
 // Package buttons decides which buttons a web page shows below the picture, what they are called and where they stand:
 // first the few that a newcomer wants, in groups, and all others behind one button.
 //
-// It knows neither the program nor a session: a Moment tells it what matters.
+// It knows neither the program nor a session: a State tells it what matters.
 package buttons
 
 import (
@@ -12,8 +12,8 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// Moment is what the buttons depend on.
-type Moment struct {
+// State is what the buttons depend on.
+type State struct {
 	Lang   i18n.Lang
 	Lesson bool // one is played
 	Steady bool // the user plays freely: all buttons are always there, so that none moves under a finger
@@ -28,31 +28,32 @@ type Moment struct {
 	Key      func(name string) screentext.Offer // any key of the program
 	Read     func()                             // lets a client read
 	PowerOff func()                             // cuts the power of all members
+	Deed     *screentext.Choice                 // what the demo before did, and no other button does; nil: nothing
 	Menu     func()                             // opens it; nil: its key does
 	Leave    func()                             // leads back to the picture; nil: that is seen
 }
 
-// Offer adds the buttons of the moment to those that a page has.
-func (m *Moment) Offer(p *screentext.Page) {
-	if m.Steady {
-		p.Offer(m.steady()...)
+// Offer adds the buttons of this state to those that a page has.
+func (s *State) Offer(p *screentext.Page) {
+	if s.Steady {
+		p.Offer(s.steady()...)
 	}
-	for _, o := range m.Offers {
-		if o.Off || !screentext.IsKey(o.Key) || slices.Contains(folded, o.Name) || m.Steady && o.Name != "" {
+	for _, o := range s.Offers {
+		if o.Off || !screentext.IsKey(o.Key) || slices.Contains(folded, o.Name) || s.Steady && o.Name != "" {
 			continue
 		}
 		c := screentext.Choice{Key: o.Key, Text: o.Text}
 		if o.Name == "run" {
-			c.Text = m.pace()
+			c.Text = s.pace()
 		}
-		if m.Steady || m.Leave != nil && !p.Names(o.Key) && !slices.Contains(leading, o.Name) {
+		if s.Steady || s.Leave != nil && !p.Names(o.Key) && !slices.Contains(leading, o.Name) {
 			c.Place = screentext.Folded
 		}
 		p.Offer(c)
 	}
-	m.fold(p)
-	if m.Leave != nil {
-		p.Offer(screentext.Choice{Text: m.word("buttons.leave"), Place: screentext.Back, Do: m.Leave})
+	s.fold(p)
+	if s.Leave != nil {
+		p.Offer(screentext.Choice{Text: s.word("buttons.leave"), Place: screentext.Back, Do: s.Leave})
 	}
 }
 
@@ -60,47 +61,48 @@ func (m *Moment) Offer(p *screentext.Page) {
 var leading = []string{"continue", "hint", "show-me", "replay-step", "run", "next"}
 
 // steady are the buttons of free play. One that does nothing now says why.
-func (m *Moment) steady() []screentext.Choice {
-	write, read := m.button("put", m.Write), screentext.Choice{Text: m.word("buttons.read"), Do: m.Read}
-	if m.Write == m.word("notice.write") { // it names no member
-		write.Text = m.word("buttons.write")
+func (s *State) steady() []screentext.Choice {
+	write, read := s.button("put", s.Write), screentext.Choice{Text: s.word("buttons.read"), Do: s.Read}
+	if s.Write == s.word("notice.write") { // it names no member
+		write.Text = s.word("buttons.write")
 	}
-	switch asked := m.Chosen != "" && !m.Down; {
-	case asked && m.Books:
-		read.Text = m.word("buttons.read-seat-at", "who", m.Chosen)
+	switch asked := s.Chosen != "" && !s.Down; {
+	case asked && s.Books:
+		read.Text = s.word("buttons.read-seat-at", "who", s.Chosen)
 	case asked:
-		read.Text = m.word("buttons.read-at", "who", m.Chosen)
-	case m.Books:
-		read.Text = m.word("buttons.read-seat")
+		read.Text = s.word("buttons.read-at", "who", s.Chosen)
+	case s.Books:
+		read.Text = s.word("buttons.read-seat")
 	}
-	// Who has chosen nobody could not tell "kill n1" from "power off n1".
-	kill, power := m.button("crash", ""), screentext.Choice{Text: m.word("buttons.power-all"), Do: m.PowerOff}
-	if m.Chosen != "" {
-		power = m.button("poweroff", m.word("buttons.power", "who", m.Chosen))
+	// A newcomer could not tell "kill n1" from "power off n1".
+	kill, power := s.button("crash", ""), screentext.Choice{Text: s.word("buttons.power-all"), Do: s.PowerOff}
+	if s.Down {
+		kill = s.button("restart", "")
 	}
-	if m.Down {
-		kill = m.button("restart", "")
+	asks := []screentext.Choice{write, read, s.button("why", "")}
+	if s.Deed != nil {
+		asks = slices.Insert(asks, 2, *s.Deed)
 	}
 	return slices.Concat(
-		group(m.word("buttons.ask"), write, read, m.button("why", "")),
-		group(m.word("buttons.break"), kill, power,
-			m.button("partition", m.word("buttons.cut")), m.button("heal", m.word("buttons.heal"))),
-		group(m.word("buttons.time"), m.button("previous", m.word("buttons.previous")), m.button("run", m.pace()),
-			m.button("next", m.word("buttons.next"))),
+		group(s.word("buttons.ask"), asks...),
+		group(s.word("buttons.break"), kill, power,
+			s.button("partition", s.word("buttons.cut")), s.button("heal", s.word("buttons.heal"))),
+		group(s.word("buttons.time"), s.button("previous", s.word("buttons.previous")), s.button("run", s.pace()),
+			s.button("next", s.word("buttons.next"))),
 	)
 }
 
 // pace is what the key that runs and pauses does now.
-func (m *Moment) pace() string {
-	if m.Runs {
-		return m.word("buttons.pause")
+func (s *State) pace() string {
+	if s.Runs {
+		return s.word("buttons.pause")
 	}
-	return m.word("buttons.run")
+	return s.word("buttons.run")
 }
 
 // button is that of a key. Without a text it has that of the key bar.
-func (m *Moment) button(name, text string) screentext.Choice {
-	o := m.Key(name)
+func (s *State) button(name, text string) screentext.Choice {
+	o := s.Key(name)
 	if text == "" {
 		text = o.Text
 	}
@@ -120,23 +122,23 @@ var folded = []string{
 }
 
 // fold adds them. One whose key a lesson speaks of stays in sight, and so does the way out of a wrong choice.
-func (m *Moment) fold(p *screentext.Page) {
-	p.More = &screentext.More{Open: m.word("buttons.more"), Close: m.word("buttons.close")}
+func (s *State) fold(p *screentext.Page) {
+	p.More = &screentext.More{Open: s.word("buttons.more"), Close: s.word("buttons.close")}
 	for _, name := range folded {
-		offered := slices.ContainsFunc(m.Offers, func(o screentext.Offer) bool { return o.Name == name && !o.Off })
-		if m.Lesson && !offered && slices.Contains([]string{"undo", "share", "view", "follow"}, name) ||
-			name == "view" && m.Leave != nil || name == "panes" && m.Leave == nil {
+		offered := slices.ContainsFunc(s.Offers, func(o screentext.Offer) bool { return o.Name == name && !o.Off })
+		if s.Lesson && !offered && slices.Contains([]string{"undo", "share", "view", "follow"}, name) ||
+			name == "view" && s.Leave != nil || name == "panes" && s.Leave == nil {
 			continue
 		}
-		c := screentext.Choice{Text: m.word("more." + name), File: name == "file"}
+		c := screentext.Choice{Text: s.word("more." + name), File: name == "file"}
 		if !c.File {
-			c.Key = m.Key(name).Key
+			c.Key = s.Key(name).Key
 		}
 		if name == "escape" {
-			c.Do = m.Menu
+			c.Do = s.Menu
 		}
-		if !m.Lesson || name != "undo" && !p.Names(c.Key) {
-			c.Place, c.Note = screentext.Folded, m.word("more."+name+".note")
+		if !s.Lesson || name != "undo" && !p.Names(c.Key) {
+			c.Place, c.Note = screentext.Folded, s.word("more."+name+".note")
 		}
 		p.Offer(c)
 	}
@@ -147,4 +149,4 @@ func File(l i18n.Lang) screentext.Choice {
 	return screentext.Choice{Text: i18n.Text("more.file").In(l), File: true}
 }
 
-func (m *Moment) word(key string, args ...any) string { return i18n.Text(key).With(m.Lang, args...) }
+func (s *State) word(key string, args ...any) string { return i18n.Text(key).With(s.Lang, args...) }

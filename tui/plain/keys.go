@@ -122,7 +122,7 @@ func (t *talk) mend() {
 // down lists who is down and can come back.
 func down(v *event.View) (ids []raft.ID) {
 	for _, m := range v.Members {
-		if m.Waits() {
+		if v.Waits(m) {
 			ids = append(ids, m.ID)
 		}
 	}

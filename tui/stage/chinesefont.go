@@ -55,6 +55,13 @@ func (p *Stage) drawWord(r frame.Rect, x int, h headline, letters, ground ink, s
 	if ground != none {
 		st = solid(&s.Theme.Stage, p.tone(s))
 	}
+	if h.dotted {
+		if h.lead != "" {
+			x = p.b.f.Text(x, r.Y+2, st, h.lead) + 2
+		}
+		p.drawDotted(x, r.Y, st, h.word)
+		return
+	}
 	if h.large == "" && ground == none { // nothing else is large: the words stand on an area of their own
 		st = solid(&s.Theme.Stage, p.tone(s))
 		p.b.f.Fill(frame.Rect{X: x, Y: r.Y, W: frame.Width(spread(h.word)) + 4, H: min(3, r.H)}, st, ' ')

@@ -33,6 +33,7 @@ const toldFor = 20
 // drawClients puts each client beside the member that it talks to, with what it wants and what it was told.
 func (p *Stage) drawClients(s *Input) {
 	p.wishes = p.wishes[:0]
+	two := p.moment.Kind == explain.TwoHold || p.moment.Kind == explain.Deadlock
 	for _, c := range s.View.Clients {
 		w, ok := p.wishOf(s, c)
 		if !ok || w.via == raft.None || int(w.via) > len(p.ring.at) || !p.ring.cast[w.via-1] {
@@ -41,7 +42,7 @@ func (p *Stage) drawClients(s *Input) {
 		if w.name, w.frozen = s.Names.Client(s.Lang, c.ID), c.Paused; w.frozen {
 			w.name += i18n.Say(s.Lang, i18n.Asleep)
 		}
-		w.subject = c.ID == p.moment.Client || p.moment.Kind == explain.TwoHold && c.ID == p.moment.N
+		w.subject = c.ID == p.moment.Client || two && c.ID == p.moment.N
 		p.wishes = append(p.wishes, w)
 	}
 	p.seatAll()
@@ -95,17 +96,6 @@ func request(s *Input, o *event.Op) (string, frame.Style) {
 		text = i18n.Say(s.Lang, i18n.ToldNo)
 	}
 	return text, st
-}
-
-// lock is what a client says of a lock.
-func lock(s *Input, o *event.Op) string {
-	switch {
-	case o.Held():
-		return i18n.Say(s.Lang, i18n.MyLock)
-	case o.Claim.Live() && o.Claim.State != event.ClaimReleasing:
-		return i18n.Say(s.Lang, i18n.WantLock)
-	}
-	return ""
 }
 
 // outdated says whether a watch has told a client of something newer than the answer to its request.

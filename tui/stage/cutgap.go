@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 )
 
@@ -53,6 +54,28 @@ func (p *Stage) drawTear(s *Input) {
 				p.b.f.Rune(x, y, frame.Style{}, ' ')
 				p.b.cell(x, y, pick(cx, 2*cy), pick(cx, 2*cy+1))
 			}
+		}
+	}
+	if s.Near && (s.Demo || s.byLink()) {
+		p.nameTear(s, frame.Style{FG: t.Text, BG: t.Tear, A: frame.Bold})
+	}
+}
+
+// nameTear writes into the gap what it is, in the highest row that has room: it has been taken for a road.
+func (p *Stage) nameTear(s *Input, st frame.Style) {
+	text, area := i18n.Text("side.cut")[s.Lang], p.ring.area
+	for cy := 1; cy < area.H; cy++ {
+		run := 0
+		for cx := range p.tear.w {
+			if p.tear.in(cx, 2*cy) && p.tear.in(cx, 2*cy+1) {
+				run++
+				continue
+			}
+			if w := frame.Width(text); run >= w+2 {
+				p.b.f.Text(area.X-1+cx-(run+w+1)/2, area.Y+cy, st, text)
+				return
+			}
+			run = 0
 		}
 	}
 }

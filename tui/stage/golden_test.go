@@ -79,6 +79,10 @@ var reels = []reel{
 		{name: "twohold", kind: explain.TwoHold, lines: "campaign n1; run 200ms; lock desk --ttl 1; run 100ms; " +
 			"lock desk --ttl 1 --by c2 --via n3; run 100ms; client pause c1"},
 	}},
+	{14, "", []shot{
+		{name: "deadlock", kind: explain.Deadlock, lines: "campaign n1; run 200ms; lock desk; lock till --by c2; " +
+			"run 100ms; lock till; lock desk --by c2"},
+	}},
 	{14, "", []shot{ // client 1 writes with a lock that it has lost: no member shows seat=ana
 		{name: "fenced", reads: true, kind: explain.Leading, lines: "campaign n1; run 200ms; lock desk --ttl 1 --tag a; " +
 			"run 100ms; client pause c1; run 3s; put seat ben --by c2; run 100ms; client resume c1; " +

@@ -15,6 +15,9 @@ type headline struct {
 	word  string // behind it: Chinese, in large signs where there is room and bold where not
 	k     int    // pixels a pixel
 
+	dotted bool   // the Chinese word is made of dots
+	lead   string // before it, in usual letters
+
 	// Where the word has no room in large letters, it stands in narrow or usual ones behind the name, or below it.
 	narrow, usual, below string
 }
@@ -37,9 +40,11 @@ func (p *Stage) drawHead(l layout, s *Input) {
 			letters = none
 		}
 		p.b.fill(r, ground)
-		defer p.trimBand(r, ground)
 	}
 	h := p.fitHead(p.said(s), r.W-4-seats, l, s)
+	if band && !h.dotted { // dots stand on whole cells
+		defer p.trimBand(r, ground)
+	}
 	if p.b.ascii && l.scale == 1 && r.H < 2*letterRows {
 		p.asciiHead(r, h, band, s)
 		return
@@ -64,6 +69,8 @@ func (p *Stage) crowded(r frame.Rect, s *Input) bool {
 	w := p.said(s)
 	least := textPixels(w.Name) + 3 + frame.Width(w.Head)
 	switch {
+	case p.dotted(s):
+		least = dottedWants(w)
 	case s.Lang == i18n.Chinese:
 		least += len([]rune(w.Head))
 	case w.Name == "":
@@ -77,6 +84,9 @@ func (p *Stage) crowded(r frame.Rect, s *Input) bool {
 // wants is how many cells the whole headline would like to have.
 func (p *Stage) wants(l layout, s *Input) int {
 	w := p.said(s)
+	if p.dotted(s) && l.head.H <= hanRows {
+		return dottedWants(w)
+	}
 	if s.Lang == i18n.Chinese {
 		sign := 4
 		if l.head.H > hanRows {
@@ -133,6 +143,9 @@ func (p *Stage) letters(r frame.Rect, h headline, letters, ground ink) int {
 func (p *Stage) fitHead(w *i18n.Words, room int, l layout, s *Input) headline {
 	if !hasLetters(w.Name) { // what a client wrote may have none: then only the word is large
 		w = &i18n.Words{Head: w.Head}
+	}
+	if h, ok := p.dottedHead(w, room, l, s); ok {
+		return h
 	}
 	if s.Lang == i18n.Chinese {
 		return headline{large: fitLetters(w.Name, room/l.scale), word: w.Head, k: l.scale}

@@ -16,11 +16,16 @@ func TestANarrowHeadlineKeepsItsWord(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for lang, word := range []string{i18n.English: "IS DONE", i18n.Chinese: "写 好 了"} {
+	var dotted Stage // the Chinese word is the largest thing, and the write stands before it
+	signs := frame.New(60, 4)
+	dotted.b = brush{f: signs}
+	dotted.drawDotted(0, 0, frame.Style{}, "写好了")
+	chinese := "seat=ana  " + strings.TrimRight(strings.Split(signs.Plain(), "\n")[2], " ")
+	for lang, word := range []string{i18n.English: "IS DONE", i18n.Chinese: chinese} {
 		in, f := scene(s, "dark", false, i18n.Lang(lang)), frame.New(60, 22)
 		in.Near, in.Still = true, true
 		(&Stage{}).Draw(f, f.Bounds(), in)
-		if seen := f.Plain(); !strings.Contains(seen, word) || strings.Contains(seen, "more than half") {
+		if seen := f.Plain(); !strings.Contains(seen, word) || strings.Contains(seen, "needs 3 of 5") {
 			t.Errorf("no room for %q:\n%s", word, seen)
 		}
 	}

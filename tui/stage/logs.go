@@ -301,6 +301,8 @@ func (p *Stage) drawBrick(r frame.Rect, e *raft.Entry, m *event.MemberView, s *I
 	}
 	st, loose := bold(t.Text), !p.reader.Connectivity().OnDisk(m, e.Index)
 	switch {
+	case loose && m.Down == event.DownPower && s.byLink(): // nobody has explained a broken outline: it is gone
+		return
 	case m.Raft.Applied >= e.Index && !p.took(s, m, e): // it changed nothing
 		st = plain(t.Dim)
 		p.b.f.Rune(r.X, r.Y+r.H/2, st, p.vain())

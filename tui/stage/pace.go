@@ -53,7 +53,7 @@ func (f *Pacer) Rate(v *event.View, m explain.Moment, text string, wall time.Dur
 		return max(hop, float64(clock.Time(ttl)*clock.Second)/raceSeconds)
 	}
 	beat := float64(v.Config.Timing.Tick) * float64(v.Config.Timing.Heartbeat)
-	if f.since.Seconds() < read || m.Kind == explain.Leading || m.Kind == explain.TwoHold {
+	if f.since.Seconds() < read || m.Kind == explain.Leading || m.Kind == explain.TwoHold || m.Kind == explain.Deadlock {
 		return beat / beatSeconds
 	}
 	return max(beat/beatSeconds, float64(waits(v))/raceSeconds)

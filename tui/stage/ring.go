@@ -1,7 +1,10 @@
 package stage
 
 import (
+	"cmp"
 	"math"
+	"strconv"
+	"strings"
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
@@ -15,6 +18,7 @@ import (
 type ring struct {
 	area  frame.Rect
 	count int
+	below bool                  // a row is kept free below the lowest members
 	cast  [config.MaxNodes]bool // the members on the stage
 	at    [config.MaxNodes]vec  // centre of each member, in dots of the area
 	r     float64               // radius of a member, in dots
@@ -66,10 +70,10 @@ func (p *Stage) place(r frame.Rect, s *Input) {
 			n++
 		}
 	}
-	if p.ring.area == r && p.ring.cast == cast {
+	if p.ring.area == r && p.ring.cast == cast && p.ring.below == below(s) {
 		return
 	}
-	p.ring.area, p.ring.cast, p.ring.count = r, cast, n
+	p.ring.area, p.ring.cast, p.ring.count, p.ring.below = r, cast, n, below(s)
 	p.tear = tear{}
 	if below(s) {
 		r.H--
@@ -229,7 +233,7 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 	case !m.Up:
 		st, ws = plain(t.Dim), bold(t.Lost)
 	case word == i18n.Say(s.Lang, i18n.Asks):
-		if ws = bold(t.Asks); s.Near && p.ring.rows >= 7 { // there is room to say for what
+		if ws = bold(t.Asks); s.Near { // usual letters leave room to say for what
 			word = i18n.Text("side.wants-votes")[s.Lang]
 		}
 	}
@@ -240,7 +244,7 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 	place := frame.Rect{X: x - p.ring.rows, Y: y - p.ring.rows/2, W: 2 * p.ring.rows, H: p.ring.rows}
 	p.b.f.RegionN(RegionMember, int(m.ID), place)
 	p.writeName(x, y, st, ws, name, word)
-	trouble := space(s.Lang, m)
+	trouble := cmp.Or(p.revision(s, m), space(s.Lang, m), leaseLeft(s, m))
 	if disk := i18n.DiskLabel(s.Lang, m); disk != "" && m.Up {
 		trouble = disk
 	}
@@ -260,6 +264,14 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 	if trouble != "" {
 		p.onRim(s, x, y, bold(t.Text), trouble)
 	}
+}
+
+// revision is that of a member, while the moment is that their data differs.
+func (p *Stage) revision(s *Input, m *event.MemberView) string {
+	if p.moment.Kind != explain.BrokenRule || !p.moment.Broke.Splits() || m.Store == nil {
+		return ""
+	}
+	return i18n.Text("side.revision").In(s.Lang, "n", strconv.FormatInt(m.Store.Revision, 10))
 }
 
 // holds is the newest write of a member: that of its log, or of its data where a snapshot has taken the log's place.
@@ -305,6 +317,12 @@ func (p *Stage) writeName(x, y int, st, ws frame.Style, name, word string) {
 		}
 		p.b.small(x-smallWidth(name)/2, top, st, name)
 		p.b.f.Text(x-frame.Width(word)/2, top+3, ws, word)
+		return
+	}
+	if first, second, two := strings.Cut(word, " "); two && p.ring.rows > 3 { // in one row they would cross the rim
+		p.b.f.Text(x-frame.Width(name)/2, y-1, st, name)
+		p.b.f.Text(x-frame.Width(first)/2, y, ws, first)
+		p.b.f.Text(x-frame.Width(second)/2, y+1, ws, second)
 		return
 	}
 	p.b.f.Text(x-frame.Width(name)/2, y, st, name)

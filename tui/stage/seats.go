@@ -26,6 +26,9 @@ func (p *Stage) drawSeats(r frame.Rect, scale, room int, s *Input) int {
 		at := frame.Rect{X: r.Right() - 2 - all, Y: r.Y + i*(height+1), W: all, H: height}
 		if x := p.drawRow(at, row, w, line, p.tone(s), s); x > 0 && rows == 1 {
 			text := i18n.Say(s.Lang, i18n.MoreThanHalf)
+			if s.Demo || s.byLink() { // half of what?
+				text = i18n.Text("side.needs").With(s.Lang, "need", row.Need, "of", row.Of)
+			}
 			p.b.f.Text(x+1-frame.Width(text), at.Bottom(), plain(s.Theme.Stage.Dim), text)
 		}
 		width = max(width, all+2)

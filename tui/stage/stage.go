@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"cmp"
 	"slices"
 
 	"etcdscope/lessons/explain"
@@ -23,6 +22,7 @@ type Input struct {
 	Picture  Picture                            // what stands beside the lesson; the ring as a rule
 	Side     func(f *frame.Frame, r frame.Rect) // draws the right column instead of timers and logs; nil: the stage does
 	Reads    bool                               // the right column is text to read, and wants room
+	Demo     bool                               // it answers a question for somebody who has had no lesson
 	Wordless bool                               // others write the sentence, and what is to be read
 	Near     bool                               // the reader sits near: usual letters are read better than enlarged ones
 }
@@ -72,15 +72,6 @@ type Stage struct {
 	signs   map[rune]*sign
 }
 
-// told is what the words were made for.
-type told struct {
-	moment explain.Moment
-	lang   i18n.Lang
-	reads  bool
-	byLink bool
-	unled  explain.Moment // the write that gets nowhere meanwhile
-}
-
 // Moment is what the picture that was drawn last is about.
 func (p *Stage) Moment() explain.Moment { return p.moment }
 
@@ -95,18 +86,8 @@ func (p *Stage) Look(s *Input) explain.Moment {
 		subject = *s.Cue.Moment
 	}
 	p.seats = p.reader.Tally(&s.Instant, &subject)
-	if now := (told{p.moment, s.Lang, s.Reads, s.byLink(), p.unled(s)}); p.told != now {
-		p.told, p.words = now, words(s.Lang, s.Names, &p.moment)
-		if safe := p.moment; now.byLink {
-			safe.Value = shown(safe.Value)
-			p.words.Text = cmp.Or(s.Names.Plainly(s.Lang, &safe), p.words.Text)
-		}
-		if now.unled.Kind != explain.Nothing {
-			p.words.Text += s.Names.Unled(s.Lang, &now.unled)
-		}
-		if !s.Reads { // else the text beside says which keys to press
-			p.words.Text += p.words.Do
-		}
+	if now := (told{p.moment, s.Lang, s.Reads, s.byLink(), s.Demo, s.Wordless, p.unled(s)}); p.told != now {
+		p.told, p.words = now, now.words(s.Names)
 	}
 	if s.Cue != nil && s.Cue.Moment != nil {
 		p.moment = subject

@@ -133,25 +133,28 @@ func largeWidth(line string) (w int) {
 // dotted writes Chinese signs as high as small letters. They have too many strokes for blocks, so they are dots.
 func (b *brush) dotted(x, y int, st frame.Style, text string) int {
 	for _, r := range text {
-		area, mask, at, _, ok := bitmapfont.FaceSC.Glyph(fixed.P(0, 0), r)
-		for cx := range dottedCells {
-			for cy := range smallRows {
-				bits := uint8(0)
-				for i := range 8 {
-					px, py := 2*cx+i%2, 4*cy+i/2
-					if !ok || px >= area.Dx() {
-						continue
-					}
-					if _, _, _, a := mask.At(at.X+px, at.Y+py+hanTop).RGBA(); a > 0x7fff {
-						bits |= braille[i/2][i%2]
-					}
-				}
-				if bits != 0 {
-					b.f.Rune(x+cx, y+cy, st, 0x2800+rune(bits))
-				}
-			}
-		}
+		b.dottedSign(x, y, 0, st, r)
 		x += dottedCells
 	}
 	return x
+}
+
+// dottedSign writes one of them, so many dots further down.
+func (b *brush) dottedSign(x, y, down int, st frame.Style, r rune) {
+	area, mask, at, _, ok := bitmapfont.FaceSC.Glyph(fixed.P(0, 0), r)
+	var cells [smallRows + 1][dottedCells]uint8
+	for py := range hanPixels {
+		for px := 0; ok && px < min(hanPixels, area.Dx()); px++ {
+			if _, _, _, a := mask.At(at.X+px, at.Y+py+hanTop).RGBA(); a > 0x7fff {
+				cells[(py+down)/4][px/2] |= braille[(py+down)%4][px%2]
+			}
+		}
+	}
+	for cy := range cells {
+		for cx, bits := range cells[cy] {
+			if bits != 0 {
+				b.f.Rune(x+cx, y+cy, st, 0x2800+rune(bits))
+			}
+		}
+	}
 }

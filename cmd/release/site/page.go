@@ -124,11 +124,22 @@ func (p *page) Shows() template.HTML {
 		return ""
 	}
 	story := p.Subject.Lesson.Story()
-	shows := p.Text(story[len(story)-1])
-	if slices.ContainsFunc(story, func(t lessons.Text) bool { return strings.Contains(t.EN, "seat=ana") }) {
-		shows += p.Say("web.seat")
+	return p.Rich(story[len(story)-1])
+}
+
+// Seat says what the write in the picture of a demo means, if it is a booking.
+func (p *page) Seat() string {
+	if p.Subject.Kind != "demo" {
+		return ""
 	}
-	return p.Code(shows)
+	for _, t := range p.Subject.Lesson.Story() {
+		for _, name := range lessons.Guests(p.Subject.Lesson.Clients) {
+			if value := strings.ToLower(name); strings.Contains(t.EN, "seat="+value) {
+				return p.Say("web.seat", "value", value, "who", name)
+			}
+		}
+	}
+	return ""
 }
 
 // Legend says how to read the picture of a demo. A pane has its own words.
@@ -142,16 +153,26 @@ func (p *page) Legend() string {
 	return ""
 }
 
-// Words are those of the field in a question, its answer and its story, with what they mean.
+// Words are those of the field in a question, its answer and its story, with what they mean. One counts only if the
+// translation has it, too: a client that learns something is no learner, and Chinese calls a ticket as it does a vote.
 func (p *page) Words() (all []*glossary.Entry) {
+	translation := *p
+	translation.Lang = p.Other()
+	confirmed := translation.subject(p.Subject).mentioned()
+	for _, c := range p.mentioned() {
+		if slices.Contains(confirmed, c) {
+			all = append(all, c.In(p.Lang))
+		}
+	}
+	return all
+}
+
+func (p *page) mentioned() []*glossary.Concept {
 	said := p.Title + " " + p.About + " " + p.Legend()
 	for _, t := range p.Subject.Lesson.Story() {
 		said += " " + p.Text(t)
 	}
-	for _, c := range glossary.Mentioned(p.Lang, said) {
-		all = append(all, c.In(p.Lang))
-	}
-	return all
+	return glossary.Mentioned(p.Lang, said)
 }
 
 // Leads is the lesson that a demo is the beginning of.

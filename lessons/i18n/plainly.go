@@ -1,0 +1,65 @@
+package i18n
+
+import (
+	"cmp"
+
+	"etcdscope/cluster/invariant"
+	"etcdscope/lessons/explain"
+)
+
+// Who comes by a link has had no lesson, and does not know what a term is or what it means to commit. The usual words
+// of a moment serve where the book has no plainer ones.
+
+var (
+	plainly       = lines("plainly.*", explain.Kind(explain.Kinds))
+	plainlyBroken = Each("plainly.*.broken", invariant.Breaches)
+	plainlyButton = Each("plainly.*.button", explain.Kind(explain.Kinds))
+	plainlyUnset  = lineOf("plainly.not-found")
+	plainlyParted = lineOf("plainly.parted")
+	plainlyNobody = lineOf("plainly.nobody-runs")
+)
+
+// plainLine are the plainer words of a moment. They do not tell the unusual cases, which so keep the usual ones.
+func plainLine(l Lang, m *explain.Moment) line {
+	switch {
+	case m.Joint || m.Memory || m.Bare || m.Broken || m.Value.If || m.Of < 2, m.Kind == explain.TwoLeaders && m.Term != 0,
+		m.Kind == explain.Dropped && m.N > 1:
+		return line{}
+	case m.Kind == explain.FreshRead && m.Value.None:
+		return plainlyUnset[l]
+	case m.Parted:
+		return plainlyParted[l]
+	case m.Kind == explain.NoMajority && m.N == 0:
+		return plainlyNobody[l]
+	}
+	return plainly[m.Kind][l]
+}
+
+// PlainHead makes a headline say what happened, and not what that is called.
+func (n Names) PlainHead(l Lang, m *explain.Moment, w *Words) {
+	if m.Kind == explain.BrokenRule {
+		w.Head = cmp.Or(plainlyBroken[m.Broke.Breach][l], w.Head)
+	} else if plain := plainLine(l, m); plain.head != "" {
+		w.Name, w.Head = fill(plain.name, n.arguments(l, m)...), plain.head
+	}
+}
+
+// Plainly is the plainer sentence of a moment, or "".
+func (n Names) Plainly(l Lang, m *explain.Moment) string {
+	return fill(plainLine(l, m).text, n.arguments(l, m)...)
+}
+
+// ExplainPlainly is Explain with the plainer words.
+func (n Names) ExplainPlainly(l Lang, a *explain.Explanation) (Words, []ProofLine) {
+	w, proofs := n.Explain(l, a)
+	m := &a.Moment
+	n.PlainHead(l, m, &w)
+	w.Text = cmp.Or(n.Plainly(l, m), w.Text)
+	if a.Reason == explain.Usual {
+		w.Because = cmp.Or(fill(plainLine(l, m).because, n.arguments(l, m)...), w.Because)
+	}
+	return w, proofs
+}
+
+// ButtonToPress is Words.Do for who has buttons and does not look for keys.
+func ButtonToPress(l Lang, k explain.Kind) string { return plainlyButton[k][l] }

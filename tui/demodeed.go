@@ -1,0 +1,41 @@
+package tui
+
+import (
+	"slices"
+
+	"etcdscope/cluster/event"
+	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/screentext"
+)
+
+// deed is the button for what a demo did beside booking seats, or nil.
+func (m *Model) deed() *screentext.Choice {
+	v, l := m.s.View(), i18n.Named(m.lang)
+	switch holder, locks := lessons.Holder(v); {
+	case !m.books():
+	case holder != nil:
+		who := m.names.Client(l, holder.Client())
+		return &screentext.Choice{Text: m.word("buttons.unlock", "client", who), Do: func() { m.unlock(who, holder) }}
+	case locks:
+		nobody := func() { m.say(m.word("play.nobody-holds")) }
+		return &screentext.Choice{Text: m.word("buttons.no-lock"), Off: true, Do: nobody}
+	case slices.ContainsFunc(v.Ops, func(o *event.Op) bool { return o.Gets() && o.Way() == event.Alone }):
+		read := func() { m.command(lessons.NextRead(v, m.serves()) + " --serializable") }
+		if id := m.serves(); id != raft.None {
+			return &screentext.Choice{Text: m.word("buttons.quick-at", "who", nameOf(id)), Do: read}
+		}
+		return &screentext.Choice{Text: m.word("buttons.quick"), Do: read}
+	}
+	return nil
+}
+
+// unlock lets a client give its lock back.
+func (m *Model) unlock(who string, lock *event.Op) {
+	if m.command("unlock " + lock.By.Tag); !m.notice.bad {
+		m.pressedFor = 0
+		m.say(m.word("play.given-back", "client", who, "key", frame.Safe(lock.Name())))
+	}
+}

@@ -1,0 +1,57 @@
+package stage
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"etcdscope/cluster/event"
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
+)
+
+// lock is what a client says of a lock. Where the clients use several, it names the last two of its own.
+func lock(s *Input, o *event.Op) string {
+	other := func(x *event.Op) bool { return claims(x) && x.Name() != o.Name() }
+	switch {
+	case !claims(o):
+		return ""
+	case slices.ContainsFunc(s.View.Ops, other):
+		return namedLocks(s, o.Client())
+	case o.Held():
+		return i18n.Say(s.Lang, i18n.MyLock)
+	}
+	return i18n.Say(s.Lang, i18n.WantLock)
+}
+
+// claims says whether an operation is a lock that its client has or waits for.
+func claims(o *event.Op) bool {
+	return o.Kind() == event.ClientLock && (o.Held() || o.Claim.Live() && o.Claim.State != event.ClaimReleasing)
+}
+
+func namedLocks(s *Input, client int) string {
+	var said []string
+	for _, o := range s.View.Ops {
+		if o.Client() != client || !claims(o) {
+			continue
+		}
+		text := i18n.Text("side.wants-lock")
+		if o.Held() {
+			text = i18n.Text("side.has-lock")
+		}
+		said = append(said, text.In(s.Lang, "key", i18n.Key(shown(explain.Value{Key: o.Name()}))))
+	}
+	return strings.Join(said[max(0, len(said)-2):], i18n.Text("side.and")[s.Lang])
+}
+
+// leaseLeft is how long the only lease of a demo still lives. Only a leader counts that.
+func leaseLeft(s *Input, m *event.MemberView) string {
+	if !s.Demo || !m.Leads() {
+		return ""
+	}
+	all := m.LeaseList(s.View.At)
+	if len(all) != 1 || slices.ContainsFunc(s.View.Ops, claims) {
+		return ""
+	}
+	return i18n.Text("side.lease").In(s.Lang, "n", strconv.FormatInt(all[0].Remaining, 10))
+}
