@@ -1,12 +1,12 @@
 package tui
 
 import (
+	"cmp"
 	"slices"
 
 	"etcdscope/cluster/event"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
-	"etcdscope/raft"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/screentext"
 )
@@ -22,14 +22,23 @@ func (m *Model) deed() *screentext.Choice {
 	case locks:
 		nobody := func() { m.say(m.word("play.nobody-holds")) }
 		return &screentext.Choice{Text: m.word("buttons.no-lock"), Off: true, Do: nobody}
-	case slices.ContainsFunc(v.Ops, func(o *event.Op) bool { return o.Gets() && o.Way() == event.Alone }):
-		read := func() { m.command(lessons.NextRead(v, m.serves()) + " --serializable") }
-		if id := m.serves(); id != raft.None {
-			return &screentext.Choice{Text: m.word("buttons.quick-at", "who", nameOf(id)), Do: read}
-		}
-		return &screentext.Choice{Text: m.word("buttons.quick"), Do: read}
+	default:
+		return m.quickRead(v)
 	}
 	return nil
+}
+
+// quickRead is the button for a serializable read, if there was one: at the same member, until another is chosen.
+func (m *Model) quickRead(v *event.View) *screentext.Choice {
+	i := slices.IndexFunc(v.Ops, func(o *event.Op) bool { return o.Gets() && o.Way() == event.Alone })
+	if i < 0 {
+		return nil
+	}
+	at := cmp.Or(m.serves(), v.Ops[i].Via)
+	return &screentext.Choice{
+		Text: m.word("buttons.quick-at", "who", nameOf(at)),
+		Do:   func() { m.command(lessons.NextRead(v, at) + " --serializable") },
+	}
 }
 
 // unlock lets a client give its lock back.

@@ -51,7 +51,7 @@ func (m *Model) askWhy() {
 	}
 	now := m.stageInput()
 	sc, subject := now.Instant, m.stage.Look(now)
-	if o := m.pressedOp(); o != nil && m.overshadows(o, &subject) {
+	if o := m.pressedOp(); o != nil && m.overshadows(explain.Decided(&sc, o), &subject) {
 		a := &explanation{m: m, why: explain.Explanation{Cause: explain.Decided(&sc, o)}}
 		if m.report(a.deeper(m)); a.past {
 			m.open(a)

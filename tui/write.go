@@ -80,13 +80,13 @@ func (m *Model) pressedOp() *event.Op {
 	return nil
 }
 
-// overshadows says whether "why?" means that request rather than the headline: nothing else happens, or the network has
-// been cut since before it.
-func (m *Model) overshadows(o *event.Op, headline *explain.Moment) bool {
-	if headline.Kind != explain.CutInTwo {
-		return headline.Kind == explain.Leading
+// overshadows says whether "why?" means that request rather than the headline: that only says how things stand,
+// and the user has done nothing since the event that decided the request.
+func (m *Model) overshadows(decided uint64, headline *explain.Moment) bool {
+	if headline.Kind != explain.CutInTwo && headline.Kind != explain.Leading {
+		return false
 	}
-	for at := m.s.Pos(); at > o.Asked; at-- {
+	for at := m.s.Pos(); at > decided; at-- {
 		if e := m.s.Event(at); e == nil || e.Kind == event.UserCommand {
 			return false
 		}

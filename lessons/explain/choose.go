@@ -177,6 +177,8 @@ func (r *Reader) holds(n *Moment) bool {
 		return g.Voter(n.Who)
 	case Leaves:
 		return !g.Belongs(n.Who)
+	case HasLock:
+		return g.has(n.Client, n.Value.Key)
 	case Sleeps, Wakes:
 		return g.sleeps(n.Client) == (n.Kind == Sleeps)
 	}

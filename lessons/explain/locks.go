@@ -1,6 +1,10 @@
 package explain
 
-import "etcdscope/cluster/event"
+import (
+	"slices"
+
+	"etcdscope/cluster/event"
+)
 
 // turn notes which client gets a lock and which loses it. Elections among clients are left out.
 func (r *Reader) turn(s *Instant, e *event.Event) {
@@ -79,6 +83,13 @@ func (g *Connectivity) awaited(o *event.Op) *event.Op {
 
 // holds says whether an operation is a lock that its client believes to have.
 func holds(o *event.Op) bool { return o.Kind() == event.ClientLock && o.Held() }
+
+// has says whether a client believes that it has the lock of a name.
+func (g *Connectivity) has(client int, name string) bool {
+	return slices.ContainsFunc(g.View.Ops, func(o *event.Op) bool {
+		return holds(o) && o.Client() == client && o.Name() == name
+	})
+}
 
 // overdue is the client that loses a lock with a lease, without knowing it.
 func (g *Connectivity) overdue(lease int64) (Moment, bool) {

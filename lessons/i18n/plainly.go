@@ -55,7 +55,10 @@ func (n Names) ExplainPlainly(l Lang, a *explain.Explanation) (Words, []ProofLin
 	m := &a.Moment
 	n.PlainHead(l, m, &w)
 	w.Text = cmp.Or(n.Plainly(l, m), w.Text)
-	if a.Reason == explain.Usual {
+	if a.Reason == explain.LockHeld { // all holds: the last line is the place in the line, the others need a lesson
+		proofs = proofs[max(0, len(proofs)-1):]
+	}
+	if a.Reason == explain.Usual || a.Reason == explain.LockHeld {
 		w.Because = cmp.Or(fill(plainLine(l, m).because, n.arguments(l, m)...), w.Because)
 	}
 	return w, proofs

@@ -90,7 +90,7 @@ func fresh(row, before []frame.Cell, x int) bool {
 func (c *Cells) run(n *News, row, before []frame.Cell, x int) (look int, text string, end int) {
 	look = c.look(n, &row[x])
 	for end = x; end < len(row) && fresh(row, before, end) && c.look(n, &row[end]) == look; end += int(row[end].W) {
-		text += c.sign(n, row[end].R)
+		text += c.sign(n, &row[end])
 	}
 	return look, text, end
 }
@@ -117,7 +117,11 @@ func (c *Cells) look(n *News, of *frame.Cell) int {
 }
 
 // sign returns a sign as text, and tells its form if no font draws it.
-func (c *Cells) sign(n *News, r rune) string {
+func (c *Cells) sign(n *News, of *frame.Cell) string {
+	r := of.R
+	if boldDots(of) { // it has another form, so it needs another name
+		r += privateSigns
+	}
 	if r >= '░' && r <= '▓' {
 		return " " // a mixed ground
 	}
@@ -125,13 +129,16 @@ func (c *Cells) sign(n *News, r rune) string {
 	if c.formed[r] {
 		return s
 	}
-	if m, drawn := cell.shape(r); drawn {
+	if m, drawn := shapeOf(of); drawn {
 		n.Shapes[s], c.formed[r] = path(m, 1), true
 	} else if braille(r) {
 		n.Shapes[s], c.formed[r] = dots(r), true
 	}
 	return s
 }
+
+// privateSigns moves braille into the part of Unicode that is for private use.
+const privateSigns = 0xF0000
 
 // path draws what has ink, in each of some cells.
 func path(m mask, cells int) string {

@@ -94,11 +94,11 @@ const fonts = "ui-monospace,SFMono-Regular,Menlo,Consolas,'DejaVu Sans Mono','Li
 func (s *still) paint(x, y int, c *frame.Cell) {
 	ink, ground := s.paper.colors(c)
 	s.canvas.draw(x, y, cell.all(), ground)
-	if m, ok := cell.shape(c.R); ok {
+	if m, ok := shapeOf(c); ok {
 		s.canvas.draw(x, y, m, ink)
 	}
 	s.canvas.draw(x, y, cell.ruled(c.A), ink)
-	if !braille(c.R) {
+	if !braille(c.R) || boldDots(c) {
 		return
 	}
 	for i, at := range brailleDots {
@@ -113,6 +113,17 @@ func (s *still) paint(x, y int, c *frame.Cell) {
 var brailleDots = [8][2]int{{0, 0}, {0, 1}, {0, 2}, {1, 0}, {1, 1}, {1, 2}, {0, 3}, {1, 3}}
 
 func braille(r rune) bool { return r >= 0x2800 && r <= 0x28FF }
+
+// boldDots says whether the dots of a cell touch each other: they are the strokes of a Chinese sign.
+func boldDots(c *frame.Cell) bool { return braille(c.R) && c.A&frame.Bold != 0 }
+
+// shapeOf is the form of a cell that is made of areas.
+func shapeOf(c *frame.Cell) (m mask, ok bool) {
+	if boldDots(c) {
+		return cell.dots(c.R), true
+	}
+	return cell.shape(c.R)
+}
 
 // written says whether a cell is left to a font.
 func written(c *frame.Cell) bool {

@@ -25,7 +25,7 @@ func TestANarrowHeadlineKeepsItsWord(t *testing.T) {
 		in, f := scene(s, "dark", false, i18n.Lang(lang)), frame.New(60, 22)
 		in.Near, in.Still = true, true
 		(&Stage{}).Draw(f, f.Bounds(), in)
-		if seen := f.Plain(); !strings.Contains(seen, word) || strings.Contains(seen, "needs 3 of 5") {
+		if seen := f.Plain(); !strings.Contains(seen, word) || strings.Contains(seen, "needs 3 copies") {
 			t.Errorf("no room for %q:\n%s", word, seen)
 		}
 	}

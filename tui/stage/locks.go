@@ -12,7 +12,7 @@ import (
 
 // lock is what a client says of a lock. Where the clients use several, it names the last two of its own.
 func lock(s *Input, o *event.Op) string {
-	other := func(x *event.Op) bool { return claims(x) && x.Name() != o.Name() }
+	other := func(x *event.Op) bool { return x.Kind() == event.ClientLock && x.Name() != o.Name() }
 	switch {
 	case !claims(o):
 		return ""

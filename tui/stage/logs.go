@@ -154,6 +154,17 @@ func (p *Stage) took(s *Input, m *event.MemberView, e *raft.Entry) bool {
 	return slices.ContainsFunc(m.Store.Recent(lookAt), func(x mvcc.Event) bool { return v.Made(&x) })
 }
 
+// replaced says whether a member has applied a later write of the same key.
+func (p *Stage) replaced(s *Input, m *event.MemberView, e *raft.Entry) bool {
+	key := p.reader.Written(s.View, e).Key
+	for i := e.Index + 1; key != "" && i <= m.Raft.Applied && i < e.Index+lookAt; i++ {
+		if later, ok := m.Raft.Entry(i); ok && p.reader.Written(s.View, &later).Key == key && p.took(s, m, &later) {
+			return true
+		}
+	}
+	return false
+}
+
 // copyStyle is green for what is committed, and plain for what may still be lost. A member that is down keeps it.
 func (p *Stage) copyStyle(s *Input, m *event.MemberView, e *raft.Entry) frame.Style {
 	t := &s.Theme.Stage
@@ -314,12 +325,16 @@ func (p *Stage) drawBrick(r frame.Rect, e *raft.Entry, m *event.MemberView, s *I
 	case !s.View.Committed(e):
 		p.outline(r, loose, s)
 	case m.Raft.Applied >= e.Index, s.byLink():
-		st = solid(t, t.Safe)
+		if st = solid(t, t.Safe); s.byLink() && p.replaced(s, m, e) { // or one seat would seem to be sold twice
+			st.A |= frame.Strike
+		}
 	default:
 		st = frame.Style{FG: t.Safe, BG: t.Ground, A: frame.Bold}
 	}
 	if st.BG != 0 || st.A&frame.Reverse != 0 {
-		p.b.f.Fill(r, st, ' ')
+		ground := st
+		ground.A &^= frame.Strike
+		p.b.f.Fill(r, ground, ' ')
 		if above {
 			p.b.f.HLine(r.X, r.Y-1, r.W, plain(st.BG), '▄')
 		}

@@ -27,7 +27,7 @@ func (p *Stage) drawSeats(r frame.Rect, scale, room int, s *Input) int {
 		if x := p.drawRow(at, row, w, line, p.tone(s), s); x > 0 && rows == 1 {
 			text := i18n.Say(s.Lang, i18n.MoreThanHalf)
 			if s.Demo || s.byLink() { // half of what?
-				text = i18n.Text("side.needs").With(s.Lang, "need", row.Need, "of", row.Of)
+				text = p.needs().With(s.Lang, "need", row.Need)
 			}
 			p.b.f.Text(x+1-frame.Width(text), at.Bottom(), plain(s.Theme.Stage.Dim), text)
 		}
@@ -125,4 +125,15 @@ func (p *Stage) drawSeat(r frame.Rect, c frame.Color, taken bool, who raft.ID, s
 		return
 	}
 	p.b.f.Text(r.X+(r.W-frame.Width(name)+1)/2, r.Y+r.H/2, st, name)
+}
+
+// needs says what the seats count.
+func (p *Stage) needs() i18n.Pair {
+	switch p.moment.Kind {
+	case explain.PreVote, explain.Campaign, explain.SplitVote, explain.Elected:
+		return i18n.Text("side.needs-votes")
+	case explain.Reading:
+		return i18n.Text("side.needs-answers")
+	}
+	return i18n.Text("side.needs-copies")
 }

@@ -127,11 +127,19 @@ func (p *page) Shows() template.HTML {
 	return p.Rich(story[len(story)-1])
 }
 
-// Seat says what the write in the picture of a demo means, if it is a booking.
-func (p *page) Seat() string {
-	if p.Subject.Kind != "demo" {
+// Note stands above the picture of a demo: what has to be known before the first look at it.
+func (p *page) Note() string {
+	switch {
+	case p.Subject.Kind != "demo":
 		return ""
+	case len(p.Subject.Lesson.View.Focus) > 0:
+		return p.seat()
 	}
+	return p.Say("web.circle-is") + p.seat()
+}
+
+// seat says what the write in the picture means, if it is a booking.
+func (p *page) seat() string {
 	for _, t := range p.Subject.Lesson.Story() {
 		for _, name := range lessons.Guests(p.Subject.Lesson.Clients) {
 			if value := strings.ToLower(name); strings.Contains(t.EN, "seat="+value) {
