@@ -36,7 +36,7 @@ func (m *Model) quickRead(v *event.View) *screentext.Choice {
 	}
 	at := cmp.Or(m.serves(), v.Ops[i].Via)
 	return &screentext.Choice{
-		Text: m.word("buttons.quick-at", "who", nameOf(at)),
+		Text: m.word("buttons.only-at", "who", nameOf(at)),
 		Do:   func() { m.command(lessons.NextRead(v, at) + " --serializable") },
 	}
 }
