@@ -113,7 +113,7 @@ func (r *Reader) latest(s *Instant) (Moment, bool) {
 	best, found := Moment{}, false
 	for i := len(r.notes) - 1; i >= 0; i-- {
 		n := &r.notes[i]
-		if !r.holds(n) {
+		if !r.holds(n) || s.Brief && n.Event <= s.Since { // the shot before has told that
 			continue
 		}
 		if s.Still && n.Event == s.Pos {
@@ -242,7 +242,9 @@ func (r *Reader) campaign() (Moment, bool) {
 	m := Moment{Kind: Campaign, Who: star.ID, Term: star.Raft.Term}
 	if star.Raft.Role == raft.PreCandidate {
 		m.Kind, m.Term = PreVote, star.Raft.Term+1
-		return m, g.Works || g.Best >= g.Need // where too few are left, that is the news, and not who asks in vain
+		unheard := !g.asking(star) && len(star.Raft.Votes) <= 1 // what it asked was lost: the timers decide again
+		// Where too few are left, that is the news, and not who asks in vain.
+		return m, g.Works || g.Best >= g.Need && !unheard
 	}
 	if rival := g.rival(star); rival != raft.None && g.split(star.Raft.Term) {
 		m.Kind, m.Other = SplitVote, rival

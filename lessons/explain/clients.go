@@ -107,10 +107,16 @@ func (r *Reader) fresh(s *Instant, o *event.Op) Kind {
 	return FreshRead
 }
 
+// unseen says whether a write is later than what a read brought. A restore counts the revisions anew, so those of the
+// writes before it say nothing.
+func unseen(v *event.View, write, read *event.Op) bool {
+	return write.Rev > read.Rev && (write.Ended > v.Restore) == (read.Ended > v.Restore)
+}
+
 // newer is the first write of a key that a read did not see although it was done before the read was; nil is none.
 func newer(v *event.View, read *event.Op) *event.Op {
 	for _, w := range v.Ops {
-		done := w.State == event.OpDone && w.Ended < read.Ended && w.Rev > read.Rev
+		done := w.State == event.OpDone && w.Ended < read.Ended && unseen(v, w, read)
 		if done && !ValueTo(w, read.Key()).IsZero() {
 			return w
 		}

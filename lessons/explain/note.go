@@ -196,16 +196,17 @@ func (r *Reader) cleaned(s *Instant, e *event.Event, entry *raft.Entry) {
 }
 
 // changed notes what an applied change of the configuration means. Every member applies it, some much later or once
-// more after a restart: that counts which answers the client.
+// more after a restart: it is news until the client has its answer.
 func (r *Reader) changed(s *Instant, e *event.Event, entry *raft.Entry) {
 	c, err := raft.DecodeConfChange(entry.Type, entry.Data)
-	if err != nil || e.Err != "" || e.Op == 0 {
+	o := find(s.View, e.Op)
+	if err != nil || e.Err != "" || o == nil || o.State == event.OpDone && o.Ended < e.ID {
 		return
 	}
 	for _, one := range c.Changes {
 		if int(one.Type) < len(changes) && changes[one.Type] != Nothing {
-			m, o := Moment{Kind: changes[one.Type], Who: one.Node, Index: entry.Index, Term: entry.Term}, find(s.View, e.Op)
-			m.Joins = m.Kind == Votes && o != nil && o.Kind() == event.ClientMemberAdd
+			m := Moment{Kind: changes[one.Type], Who: one.Node, Index: entry.Index, Term: entry.Term}
+			m.Joins = m.Kind == Votes && o.Kind() == event.ClientMemberAdd
 			r.note(e, m)
 		}
 	}

@@ -15,14 +15,19 @@ var agreement = []string{
 	"votes-of-own-term", "acks-of-own-term", "wal-sync-vote", config.RuleWipedStaysOut,
 }
 
+// lasting are the rules without which a write that is committed may be lost.
+var lasting = []string{
+	config.RuleMajority, config.RuleFsync, "log-check-on-vote", "last-term-first", "one-at-a-time",
+	"commit-current-term-only",
+}
+
 // rests names for a moment the rules without which its usual reason is false, and all that is said of it beside what
 // one sees.
 var rests = [kinds][]string{
 	CutInTwo: agreement, TwoLeaders: agreement,
 	Elected: {config.RuleMajority, "vote-once", "persist-vote"}, Campaign: {"vote-once", "persist-vote"},
-	Leading: {config.RuleMajority}, FreshRead: {config.RuleMajority},
-	Committed: {config.RuleMajority, config.RuleFsync, "log-check-on-vote", "last-term-first", "one-at-a-time"},
-	Stored:    {config.RuleFsync}, Answered: {config.RuleFsync}, PowerLost: {config.RuleFsync},
+	Leading: {config.RuleMajority}, Stored: {config.RuleFsync}, PowerLost: {config.RuleFsync},
+	Committed: lasting, Answered: lasting, FreshRead: lasting, Dropped: lasting, Stays: lasting,
 	Back: {config.RuleFsync, "persist-vote", "persist-term"},
 }
 

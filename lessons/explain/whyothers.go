@@ -55,7 +55,7 @@ func (q *answerer) read() {
 	}
 	if m.Kind == OldValue {
 		for _, w := range slices.Backward(q.g.View.Ops) {
-			if v := ValueTo(w, o.Key()); w.State == event.OpDone && w.Rev > o.Rev && !v.IsZero() {
+			if v := ValueTo(w, o.Key()); w.State == event.OpDone && unseen(q.g.View, w, o) && !v.IsZero() {
 				q.add(mark, Newest, Proof{Value: v})
 				break
 			}

@@ -234,7 +234,7 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 		st, ws = plain(t.Dim), bold(t.Lost)
 	case word == i18n.Say(s.Lang, i18n.Asks):
 		if ws = bold(t.Asks); s.Near { // usual letters leave room to say for what
-			word = i18n.Text("side.wants-votes")[s.Lang]
+			word = i18n.Text("side.wants-to-lead")[s.Lang]
 		}
 	}
 	if s.Selected == m.ID || p.chosen(s, m) {

@@ -21,7 +21,7 @@ type told struct {
 // words are those of the moment, as plain as this reader needs them.
 func (t *told) words(names i18n.Names) i18n.Words {
 	w, safe := words(t.lang, names, &t.moment), t.moment
-	safe.Value = shown(safe.Value)
+	safe.Value, safe.Instead = shown(safe.Value), shown(safe.Instead)
 	if t.byLink || t.demo {
 		names.PlainHead(t.lang, &safe, &w)
 	}
