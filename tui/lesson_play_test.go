@@ -242,8 +242,11 @@ func TestStoryInStills(t *testing.T) {
 	l, _ := lessons.Demo("power")
 	m := open(t, Options{Lesson: l, ReducedMotion: true}, 80, 24).m
 	shown := map[int]uint64{}
-	for m.watching() {
-		m.roll(m.frameTime())
+	begin := time.Unix(1, 0)
+	for now := begin; m.watching(); now = now.Add(m.frameTime()) {
+		if m.tick(now); now.Sub(begin) > longestAnswer {
+			t.Fatal("the stills take longer than a film")
+		}
 		shot, _ := m.Shot()
 		if shot == 0 || m.film.story.until == 0 {
 			continue

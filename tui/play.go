@@ -95,7 +95,8 @@ func (m *Model) tick(now time.Time) {
 		return
 	}
 	if last := m.play.last; !last.IsZero() {
-		m.advance(m.admitWithin(min(now.Sub(last), longestGap), now))
+		gap := max(longestGap, 2*m.frameTime()) // with reduced motion, pictures are further apart than that
+		m.advance(m.admitWithin(min(now.Sub(last), gap), now))
 	}
 	m.admit(now)
 	m.play.last, m.dirty = now, true

@@ -36,7 +36,7 @@ func byLinks(browser context.Context, t *testing.T, dir string) {
 
 	t.Run("a question, and its cluster to play with", func(t *testing.T) {
 		p := calm(browser, t, hosted(t, dir), home+"#demo=two-leaders")
-		p.plays("play with this cluster", "p", "The cluster is yours")
+		p.plays("Five members keep", "\r", "play with this cluster", "p", "The cluster is yours")
 		p.arrives(alone)
 		reload(p)
 		p.sees("n1 and n5 both lead")
@@ -84,7 +84,7 @@ func twoEngines(browser context.Context, t *testing.T, first string) {
 
 	p.goes(h.URL + home + old + "?lang=en#demo=two-leaders")
 	p.arrives(alone + "?lang=en#demo=two-leaders")
-	p.sees("n1 and n5 both lead")
+	p.plays("Five members keep", "\r", "n1 and n5 both lead")
 	link := p.link()
 	if !strings.HasPrefix(link, h.URL+home+"#es"+next+"-") {
 		t.Fatalf("the newest engine makes the link %s", link)

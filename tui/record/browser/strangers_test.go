@@ -54,7 +54,7 @@ const breaches = `new Promise(done => {
 	const struck = new Set(), end = () => done([...struck].sort().join(" "));
 	addEventListener("securitypolicyviolation", e => struck.add(e.effectiveDirective).size === 7 && end());
 	setTimeout(end, 30000);
-	const markup = %q.replace("src=x", "src=data:,") + '<style>*{color:red}</style><p style="color:red">';
+	const markup = %q.replaceAll("src=x", "src=data:,") + '<style>*{color:red}</style><p style="color:red">';
 	document.body.append(document.createRange().createContextualFragment(markup));
 	document.head.append(Object.assign(document.createElement("base"), { href: "/elsewhere/" }));
 	setTimeout("hit=1");
