@@ -66,12 +66,14 @@ func savedAndDropped(browser context.Context, t *testing.T, dir string) {
 			if (!window.saved) return setTimeout(look, 5);
 			const dataTransfer = new DataTransfer();
 			dataTransfer.items.add(new File([saved], "my.es"));
-			seen = "";
-			document.querySelector(".play-program").dispatchEvent(new DragEvent("drop", { dataTransfer }));
+			window.old = document.querySelector(".play-program");
+			old.dispatchEvent(new DragEvent("drop", { dataTransfer }));
 			done("");
 		};
 		look();
 	})`)
+	// The old program draws until the file is read, and would take the key with it.
+	p.until(`!old.isConnected && document.querySelector(".play-program:not(.play-coming)")`)
 	p.plays("m=7", "q")
 	p.arrives(home)
 }
