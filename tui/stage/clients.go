@@ -61,7 +61,7 @@ func (p *Stage) wishOf(s *Input, c *event.ClientView) (w wish, ok bool) {
 		w = wish{id: o.ID, via: o.Via, st: bold(s.Theme.Stage.Text)}
 		switch {
 		case o.Kind() == event.ClientLock:
-			w.via, w.text = c.Endpoint, lock(s, o)
+			w.via, w.text = c.Endpoint, lock(s, o, p.ring.area.W)
 		case o.Kind() == event.ClientWatch && o.State == event.OpPending:
 			w.text = sight(s, o)
 		case o.State != event.OpPending && s.byLink() && o != s.View.Ops[len(s.View.Ops)-1]:

@@ -8,16 +8,18 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
+	"etcdscope/tui/frame"
 )
 
-// lock is what a client says of a lock. Where the clients use several, it names the last two of its own.
-func lock(s *Input, o *event.Op) string {
+// lock is what a client says of a lock. Where the clients use several, it names the last of its own, as many
+// as two clients have room for in a ring of a width.
+func lock(s *Input, o *event.Op, width int) string {
 	other := func(x *event.Op) bool { return x.Kind() == event.ClientLock && x.Name() != o.Name() }
 	switch {
 	case !claims(o):
 		return ""
 	case slices.ContainsFunc(s.View.Ops, other):
-		return namedLocks(s, o.Client())
+		return namedLocks(s, o.Client(), width/2)
 	case o.Held():
 		return i18n.Say(s.Lang, i18n.MyLock)
 	}
@@ -29,7 +31,7 @@ func claims(o *event.Op) bool {
 	return o.Kind() == event.ClientLock && (o.Held() || o.Claim.Live() && o.Claim.State != event.ClaimReleasing)
 }
 
-func namedLocks(s *Input, client int) string {
+func namedLocks(s *Input, client, room int) string {
 	var said []string
 	for _, o := range s.View.Ops {
 		if o.Client() != client || !claims(o) {
@@ -41,7 +43,10 @@ func namedLocks(s *Input, client int) string {
 		}
 		said = append(said, text.In(s.Lang, "key", i18n.Key(shown(explain.Value{Key: o.Name()}))))
 	}
-	return strings.Join(said[max(0, len(said)-2):], i18n.Text("side.and")[s.Lang])
+	if both := strings.Join(said[max(0, len(said)-2):], i18n.Text("side.and")[s.Lang]); frame.Width(both)+2 <= room {
+		return both
+	}
+	return said[len(said)-1]
 }
 
 // leaseLeft is how long the only lease of a demo still lives. Only a leader counts that.
