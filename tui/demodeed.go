@@ -18,7 +18,8 @@ func (m *Model) deed() *screentext.Choice {
 	case !m.books():
 	case holder != nil:
 		who := m.names.Client(l, holder.Client())
-		return &screentext.Choice{Text: m.word("buttons.unlock", "client", who), Do: func() { m.unlock(who, holder) }}
+		text := m.word("buttons.unlock", "key", frame.Safe(holder.Name()))
+		return &screentext.Choice{Text: text, Do: func() { m.unlock(who, holder) }}
 	case locks:
 		nobody := func() { m.say(m.word("play.nobody-holds")) }
 		return &screentext.Choice{Text: m.word("buttons.no-lock"), Off: true, Do: nobody}
