@@ -2,7 +2,6 @@ package tui
 
 import (
 	"math"
-	"slices"
 	"strings"
 
 	"etcdscope/lessons/i18n"
@@ -132,13 +131,10 @@ func (m *Model) noticeText() (lines []screentext.Line) {
 	return lines
 }
 
-// Choose does what ScreenText offered at a place, if it still offers that.
+// Choose does what ScreenText offers at a place, if it is still the same.
 func (m *Model) Choose(i int, text string) {
 	all := m.ScreenText().Choices
-	if i < 0 || i >= len(all) || all[i].Text != text {
-		i = slices.IndexFunc(all, func(c screentext.Choice) bool { return c.Text == text && c.Group != "" })
-	}
-	if i < 0 || all[i].File {
+	if i < 0 || i >= len(all) || all[i].Text != text || all[i].File {
 		return
 	}
 	if m.dirty = true; all[i].Do != nil {

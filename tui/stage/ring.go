@@ -244,12 +244,13 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 	place := frame.Rect{X: x - p.ring.rows, Y: y - p.ring.rows/2, W: 2 * p.ring.rows, H: p.ring.rows}
 	p.b.f.RegionN(RegionMember, int(m.ID), place)
 	p.writeName(x, y, st, ws, name, word)
-	trouble := cmp.Or(p.revision(s, m), space(s.Lang, m), leaseLeft(s, m))
+	figure := cmp.Or(p.revision(s, m), space(s.Lang, m), leaseLeft(s, m))
+	trouble := figure
 	if disk := i18n.DiskLabel(s.Lang, m); disk != "" && m.Up {
 		trouble = disk
 	}
-	// The lowest members have one row below them. That of a file that fills up says how full it is.
-	yields := trouble != "" && trouble == space(s.Lang, m) && y+p.ring.rows/2+1 >= p.ring.area.Bottom()
+	// The lowest members have one row below them. A figure is what the moment is about, so it gets that row.
+	yields := trouble != "" && trouble == figure && y+p.ring.rows/2+1 >= p.ring.area.Bottom()
 	if s.Reads && (!yields || below(s)) { // the logs have given their place to the lesson
 		at := y
 		if below(s) {
