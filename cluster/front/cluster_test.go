@@ -3,11 +3,14 @@ package front
 import (
 	"context"
 	"net"
+	"runtime/debug"
 	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
+	"time"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
@@ -32,9 +35,17 @@ type rig struct {
 	stop  func()   // lets time stand still
 }
 
+// patience is how long a test may take by the clock of synctest. The members tick for ever, so synctest sees no
+// deadlock in a test that waits in vain.
+const patience = 15 * time.Minute
+
 // inBubble runs a test with connections in memory and the clock of synctest.
 func inBubble(t *testing.T, test func(t *testing.T, r *rig)) {
 	synctest.Test(t, func(t *testing.T) {
+		defer time.AfterFunc(patience, func() {
+			debug.SetTraceback("all")
+			panic(t.Name() + " waits for something that does not come")
+		}).Stop()
 		r := &rig{t: t}
 		r.start(Options{Listen: func(id raft.ID) (net.Listener, error) {
 			l := bufconn.Listen(64 << 10)
@@ -150,6 +161,17 @@ func (r *rig) conn(member string) *grpc.ClientConn {
 		grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithInitialWindowSize(64<<10)))(r.t)
 	r.t.Cleanup(func() { c.Close() })
 	return c
+}
+
+// watch returns when the member has created the watch. Before that the stream may not have left the program, and gRPC
+// would take it along to the next connection without a word.
+func (r *rig) watch(member, key string) pb.Watch_WatchClient {
+	stream := must(pb.NewWatchClient(r.conn(member)).Watch(r.t.Context()))(r.t)
+	ok(r.t, stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{
+		CreateRequest: &pb.WatchCreateRequest{Key: []byte(key)},
+	}}))
+	must(stream.Recv())(r.t)
+	return stream
 }
 
 func ok(t *testing.T, err error) {

@@ -52,7 +52,7 @@ func TestRequestIsACommand(t *testing.T) {
 func TestKilledRefuses(t *testing.T) {
 	r := onLoopback(t)
 	member := r.follower()
-	watch := must(pb.NewWatchClient(r.conn(member)).Watch(t.Context()))(t)
+	watch := r.watch(member, "seat")
 	r.do("crash " + member)
 	_, err := watch.Recv()
 	fails(t, err, "Unavailable")
@@ -69,7 +69,7 @@ func TestKilledRefuses(t *testing.T) {
 // TestQuickRestartBreaks: a process that has died between two looks at it has lost its connections, too.
 func TestQuickRestartBreaks(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
-		watch := must(pb.NewWatchClient(r.conn("n1")).Watch(t.Context()))(t)
+		watch := r.watch("n1", "seat")
 		ok(t, r.Do(func(s *session.Session) error {
 			must(s.Exec("crash n1"))(t)
 			_, err := s.Exec("restart n1")
@@ -165,7 +165,7 @@ func TestTimeFollowsTheWallClock(t *testing.T) {
 			t.Errorf("in a minute %v have passed", passed)
 		}
 		r.stop()
-		time.Sleep(time.Hour)
+		time.Sleep(5 * time.Minute)
 		before = time.Duration(r.s.Now()) * time.Microsecond
 		r.run()
 		time.Sleep(time.Second)

@@ -153,11 +153,7 @@ func TestWatchOverDeaths(t *testing.T) {
 func TestSlowWatcher(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		const puts = 600
-		stream := must(pb.NewWatchClient(r.conn("n1")).Watch(t.Context()))(t)
-		ok(t, stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{
-			CreateRequest: &pb.WatchCreateRequest{Key: []byte("n")},
-		}}))
-		must(stream.Recv())(t)
+		stream := r.watch("n1", "n")
 		c := r.client()
 		for range puts {
 			must(c.Put(t.Context(), "n", strings.Repeat("v", 4096)))(t)
