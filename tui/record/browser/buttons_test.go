@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 )
 
@@ -62,4 +63,41 @@ func buttons(browser context.Context, t *testing.T, dir string) {
 			}
 		})
 	}
+}
+
+// underFinger: a button that has just come takes no tap. One that only loses its grey does, even while it is pressed.
+func underFinger(browser context.Context, t *testing.T, dir string) {
+	p := watch(browser, t, hosted(t, dir), "/empty")
+	p.text(`import("` + alone + `buttons.js").then(({ Buttons }) => {
+		const buttons = new Buttons(({ text }) => taken += text);
+		Object.assign(window, { taken: "", clock: 0, show: choice => buttons.show([choice]) });
+		performance.now = () => clock;
+		document.body.replaceChildren(...buttons.places);
+		return "";
+	})`)
+	for _, c := range []struct{ before, between, want string }{
+		{`show({ text: "a" }); clock += 100`, ``, ""},
+		{`clock += 200`, ``, "a"},
+		{`show({ text: "b", off: true }); clock += 300`, `show({ text: "b" })`, "ab"},
+		{``, `show({ text: "c" }); clock += 300`, "ab"},
+		{``, `show({ text: "c", off: true })`, "abc grey"},
+	} {
+		var x, y float64
+		_, err := fmt.Sscan(p.text(c.before+`; { const r = document.querySelector("button").getBoundingClientRect();
+			(r.x + r.width / 2) + " " + (r.y + r.height / 2) }`), &x, &y)
+		must(t, err)
+		p.mouse(input.DispatchMouseEventTypeMousePressed, x, y)
+		p.text(c.between + `; ""`)
+		p.mouse(input.DispatchMouseEventTypeMouseReleased, x, y)
+		if got := p.text(`taken + (document.querySelector("[aria-disabled=true]") ? " grey" : "")`); got != c.want {
+			t.Fatalf("%+v: got %q", c, got)
+		}
+	}
+}
+
+func (p *page) mouse(how input.DispatchMouseEventType, x, y float64) {
+	p.t.Helper()
+	event := input.DispatchMouseEventParams{Type: how, X: x, Y: y, Button: input.MouseButtonLeft, ClickCount: 1}
+	_, err := chromedp.Call(p.tab, input.DispatchMouseEvent, event)
+	must(p.t, err)
 }

@@ -31,6 +31,7 @@ func TestPlay(t *testing.T) {
 	})
 
 	t.Run("buttons", func(t *testing.T) { buttons(browser, t, dir) })
+	t.Run("under a finger", func(t *testing.T) { underFinger(browser, t, dir) })
 	t.Run("by taps", func(t *testing.T) { byTaps(browser, t, dir) })
 
 	// The language is chosen, a value is written, and the page loaded again.

@@ -30,7 +30,7 @@ export class Buttons {
   }
 
   show(choices, more) {
-    const put = (list, is) => fill(list, choices.filter(is), this.#button);
+    const put = (list, is) => this.#put(list, choices.filter(is));
     const inRow = ({ place, group }) => !group && (!place || place === "drawn");
     put(this.#main, choice => inRow(choice) && choice.main);
     put(this.#rest, choice => inRow(choice) && !choice.main);
@@ -45,6 +45,12 @@ export class Buttons {
     this.#close.firstChild.textContent = more.close;
   }
 
+  // put fills a list. A button that turns grey or comes back stays the same element: a new one would lose the tap.
+  #put(list, choices) {
+    fill(list, choices.map(({ off, ...lasting }) => lasting), this.#button);
+    for (const [at, { off }] of choices.entries()) list.children[at].ariaDisabled = off ?? null; // it still says why
+  }
+
   // press lets the keys that are written on the folded buttons do their work. Escape only closes.
   #press(event) {
     if (event.key === "Escape") event.stopPropagation();
@@ -52,9 +58,8 @@ export class Buttons {
   }
 
   #button = choice => {
-    const { key, text, note, place, off } = choice, since = performance.now();
+    const { key, text, note, place } = choice, since = performance.now();
     const made = element("button", place === "drawn" ? "play-drawn" : "");
-    if (off) made.ariaDisabled = true; // it still answers: it says why
     if (key) made.append(element("kbd", "", key), " ");
     made.append(rich("span", text));
     if (note) made.append(" ", rich("small", note));
