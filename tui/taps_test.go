@@ -2,6 +2,7 @@ package tui
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -52,5 +53,19 @@ func TestButtonsStay(t *testing.T) {
 	s.m.Choose(1, "read the value")
 	if got := s.m.s.Event(s.m.s.Pos()).Line(); got != `get "my seat"` {
 		t.Errorf("read gives %s", got)
+	}
+}
+
+// TestListSaysWhatItIs: in a page the logs have a title, also where the sides of a cut fill the room below.
+func TestListSaysWhatItIs(t *testing.T) {
+	s := open(t, Options{Sandbox: true, Near: true, Buttons: true}, 100, 28)
+	for _, step := range [][2]string{
+		{"partition n1 | n2", "No write yet."},
+		{"put seat ana", "The writes that each member has:"},
+	} {
+		s.m.command(step[0])
+		if s.m.command("run 3s"); !strings.Contains(s.text(), step[1]) {
+			t.Errorf("after %s there is no %q:\n%s", step[0], step[1], s.text())
+		}
 	}
 }

@@ -35,6 +35,10 @@ func (p *Stage) drawLogs(r frame.Rect, s *Input) {
 		}
 		headings = high * g.Groups
 	}
+	empty := cols.n == 0 && !written(s.View)
+	if s.byLink() && r.H > headings+p.ring.count {
+		r = p.drawLogsTitle(r, empty, s)
+	}
 	rows := min(4, max(1, (r.H-headings)/max(1, p.ring.count)))
 	for i := range cols.n {
 		cols.width[i] = p.brickWidth(cols.at[i], p.largeLogs(rows), s)
@@ -55,15 +59,24 @@ func (p *Stage) drawLogs(r frame.Rect, s *Input) {
 	row := frame.Rect{X: r.X, Y: y, W: r.W, H: 1}
 	switch {
 	case y >= r.Bottom():
-	case cols.n == 0 && !written(s.View) && s.byLink():
-		p.b.f.TextIn(row, frame.Left, plain(s.Theme.Stage.Dim), i18n.Text("side.nothing-yet")[s.Lang])
-	case cols.n == 0 && !written(s.View):
+	case empty && !s.byLink():
 		p.b.f.TextIn(row, frame.Left, plain(s.Theme.Stage.Dim), i18n.Say(s.Lang, i18n.NothingYet))
 	case cols.n > 0 && !g.Syncs():
 		left, right := p.sides(true)
 		text := string([]rune{left, ' ', right, ' '}) + i18n.Say(s.Lang, i18n.InMemory)
 		p.b.f.TextIn(row, frame.Left, plain(s.Theme.Stage.Text), text)
 	}
+}
+
+// drawLogsTitle says what the list is, and returns the room below.
+func (p *Stage) drawLogsTitle(r frame.Rect, empty bool, s *Input) frame.Rect {
+	title := i18n.Text("side.logs")
+	if empty {
+		title = i18n.Text("side.nothing-yet")
+	}
+	top, rest := r.SplitTop(1)
+	p.b.f.TextIn(top, frame.Left, plain(s.Theme.Stage.Dim), title[s.Lang])
+	return rest
 }
 
 // drawSideName says how many members run on a side, or are there if none runs, and whether they can commit.
