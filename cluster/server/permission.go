@@ -6,7 +6,6 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/server/rights"
-	"etcdscope/cluster/server/wire"
 	"etcdscope/mvcc/auth"
 )
 
@@ -20,66 +19,13 @@ func (m *Server) who(o *event.Request) (auth.Info, error) {
 	return m.auth.Who(o.Token, auth.Time(m.localNow()))
 }
 
-// admits checks the rights to a request where etcd's server does: some requests need an administrator, some any user.
-// Reads are checked in full; writes will be when they are applied.
+// admits checks the rights to a request when it arrives, and returns its user.
 func (m *Server) admits(o *event.Request) (auth.Info, error) {
 	who, err := m.who(o)
-	switch {
-	case err != nil || !m.auth.Enabled():
-	case forAdmins(o):
-		err = m.auth.MayAdminister(who)
-	case forNames(o) && who == auth.Info{}:
-		err = auth.ErrUserEmpty
-	default:
-		err = m.mayAsk(o, who)
+	if err == nil && m.auth.Enabled() {
+		err = m.access().MayAsk(o, who)
 	}
 	return who, err
-}
-
-// mayAsk checks the right to the keys that an answer would tell of.
-func (m *Server) mayAsk(o *event.Request, who auth.Info) error {
-	switch b := o.Body.(type) {
-	case *event.Get, *event.Watch:
-		return m.auth.MayRange(who, o.Key(), event.WireEnd(o.End()))
-	case *event.Txn:
-		if !o.Logged() {
-			return m.access().MayTxn(wire.Txn(&b.TxnRequest), who)
-		}
-	case *event.LeaseKeepAlive:
-		return m.access().MayLease(b.ID, who)
-	case *event.LeaseTimeToLive:
-		if b.Keys {
-			return m.access().MayRead(who, m.lessor.Keys(b.ID))
-		}
-	case *event.LeaseList:
-		for _, l := range m.lessor.Leases(0) {
-			if err := m.access().MayRead(who, l.Keys); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// forAdmins says whether a request needs an administrator.
-func forAdmins(o *event.Request) bool {
-	switch b := o.Body.(type) {
-	case *event.Compact, *event.Defrag, *event.EndpointHashKV, *event.Database, *event.HandOver:
-		return true
-	case *event.AlarmDisarm:
-		return b.Listed
-	}
-	return o.Way() == event.ByChange
-}
-
-// forNames says whether a request needs a user, whichever it is.
-func forNames(o *event.Request) bool {
-	switch o.Body.(type) {
-	case *event.LeaseGrant, *event.LeaseRevoke, *event.LeaseTimeToLive, *event.LeaseKeepAlive, *event.LeaseList,
-		*event.AlarmList, *event.AlarmDisarm, *event.EndpointStatus, *event.EndpointHealth, *event.MemberList:
-		return true
-	}
-	return false
 }
 
 // turnedAway refuses a request to which the client has no right; away says whether it did.

@@ -1,7 +1,7 @@
 // Package rights says what a user may do, as etcd's authApplierV3 does: a right to a request is a right to every key
 // that it reads, writes or deletes, also by way of a lease. It also carries out what changes users and roles.
 //
-// Start reading at Access.May, then Change.
+// Start reading at Access.May, then Access.MayAsk and Change.
 package rights
 
 import (
@@ -26,9 +26,9 @@ func (a Access) May(req *pb.InternalRaftRequest, who auth.Info) error {
 	case req.DeleteRange != nil:
 		return a.mayDelete(req.DeleteRange, who)
 	case req.Txn != nil:
-		return a.MayTxn(req.Txn, who)
+		return a.mayTxn(req.Txn, who)
 	case req.LeaseRevoke != nil:
-		return a.MayLease(lease.ID(req.LeaseRevoke.ID), who)
+		return a.mayLease(lease.ID(req.LeaseRevoke.ID), who)
 	case req.AuthUserGet != nil && req.AuthUserGet.Name == who.User:
 		return nil
 	case req.AuthRoleGet != nil && a.Users.HasRole(who.User, req.AuthRoleGet.Role):
@@ -42,7 +42,7 @@ func (a Access) May(req *pb.InternalRaftRequest, who auth.Info) error {
 func (a Access) mayPut(r *pb.PutRequest, who auth.Info) error {
 	err := a.Users.MayPut(who, r.Key)
 	if err == nil {
-		err = a.MayLease(lease.ID(r.Lease), who)
+		err = a.mayLease(lease.ID(r.Lease), who)
 	}
 	if err == nil && r.PrevKv {
 		err = a.Users.MayRange(who, r.Key, nil)
@@ -58,8 +58,8 @@ func (a Access) mayDelete(r *pb.DeleteRangeRequest, who auth.Info) error {
 	return err
 }
 
-// MayTxn checks both branches, whichever will be taken: the answer could reveal keys that the user may not read.
-func (a Access) MayTxn(r *pb.TxnRequest, who auth.Info) error {
+// mayTxn checks both branches, whichever will be taken: the answer could reveal keys that the user may not read.
+func (a Access) mayTxn(r *pb.TxnRequest, who auth.Info) error {
 	for _, x := range r.Compare {
 		if err := a.Users.MayRange(who, x.Key, x.RangeEnd); err != nil {
 			return err
@@ -85,14 +85,14 @@ func (a Access) mayOp(op *pb.RequestOp, who auth.Info) error {
 	case op.GetRequestDeleteRange() != nil:
 		return a.mayDelete(op.GetRequestDeleteRange(), who)
 	case op.GetRequestTxn() != nil:
-		return a.MayTxn(op.GetRequestTxn(), who)
+		return a.mayTxn(op.GetRequestTxn(), who)
 	}
 	return nil
 }
 
-// MayLease says whether a user may end or renew a lease, or attach a key to it: only a user that may write
+// mayLease says whether a user may end or renew a lease, or attach a key to it: only a user that may write
 // all of its keys, because a revoke deletes them.
-func (a Access) MayLease(id lease.ID, who auth.Info) error {
+func (a Access) mayLease(id lease.ID, who auth.Info) error {
 	if a.Users.MayAdminister(who) == nil {
 		return nil
 	}
@@ -104,8 +104,8 @@ func (a Access) MayLease(id lease.ID, who auth.Info) error {
 	return nil
 }
 
-// MayRead says whether a user may read all keys of a lease.
-func (a Access) MayRead(who auth.Info, keys []string) error {
+// mayRead says whether a user may read all keys of a lease.
+func (a Access) mayRead(who auth.Info, keys []string) error {
 	if a.Users.MayAdminister(who) == nil {
 		return nil
 	}
