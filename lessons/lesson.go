@@ -1,13 +1,13 @@
 package lessons
 
 import (
-	"etcdscope/cluster/command"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
 
 // Text is the same words in both languages.
-type Text = command.Words
+type Text = cue.Words
 
 // Line is one line of a file: a command, a predicate, a name.
 type Line struct {
@@ -179,4 +179,4 @@ type Link struct {
 const Headline = "headline"
 
 // Panes lists the panes that view and curtain may name.
-func Panes() []string { return command.Panes() }
+func Panes() []string { return cue.Panes() }

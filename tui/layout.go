@@ -3,7 +3,7 @@ package tui
 import (
 	"slices"
 
-	"etcdscope/cluster/command"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/pane"
@@ -11,7 +11,7 @@ import (
 )
 
 // paneMenu names the panes in the order of Model.panes.
-var paneMenu = command.PaneMenu()
+var paneMenu = cue.PaneMenu()
 
 // The panes that the screen itself places or opens, by their number there.
 var (

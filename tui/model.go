@@ -35,7 +35,7 @@ type Options struct {
 	TakeOver      bool             // Lesson is a demo that the user has seen: begin with free play at its end
 	Sandbox       bool             // begin with free play instead of the menu
 	Scene         string           // what the status bar calls the session
-	Show          string           // the stage, or the pane that Session begins with; see command.Screens
+	Show          string           // the stage, or the pane that Session begins with; see cue.Screens
 	Sessions      session.Options
 	Owner         *Owner       // whose Turn the sessions ask; nil: long work makes keys wait
 	Theme         *theme.Theme // nil: chosen by the terminal

@@ -3,27 +3,13 @@ package command
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/predicate"
 )
-
-// Words are what people read, in one language or in both.
-type Words struct{ EN, ZH string }
-
-// In returns the words in lang, "en" or "zh"; where a translation is missing it returns the other one.
-func (w Words) In(lang string) string {
-	if (lang == "zh" && w.ZH != "") || w.EN == "" {
-		return w.ZH
-	}
-	return w.EN
-}
-
-// Empty says whether there are no words in either language.
-func (w Words) Empty() bool { return w.EN == "" && w.ZH == "" }
 
 // The limits of what a line asks of those who watch.
 const (
@@ -49,19 +35,13 @@ var cueSpecs = []*Spec{
 		parse: parseRepeat, uncut: true,
 	},
 	{
-		Name: "show", Usage: "show " + strings.Join(Screens(), "|"), Example: "show logs", parse: parseShow,
-		slots: []slot{oneOf(Screens()...)},
+		Name: "show", Usage: "show " + strings.Join(cue.Screens(), "|"), Example: "show logs", parse: parseShow,
+		slots: []slot{oneOf(cue.Screens()...)},
 	},
 	{
 		Name: "wait", Usage: "wait SECONDS", Example: "wait 2.5", parse: parseWait, slots: []slot{anything},
 	},
 }
-
-// Stage is the picture of the whole cluster, that everybody sees first.
-const Stage = "stage"
-
-// Screens lists what show can show.
-func Screens() []string { return append([]string{Stage}, Panes()...) }
 
 // Cue says whether a call is only for those who watch: it moves nothing.
 func (c *Call) Cue() bool {
@@ -72,26 +52,21 @@ func (c *Call) Cue() bool {
 	return false
 }
 
-// isChinese says whether a text has a Chinese sign.
-func isChinese(text string) bool {
-	return strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) })
-}
-
 // said reads a text, and behind one that is not Chinese the same in Chinese.
-func (p *lineParser) said() Words {
+func (p *lineParser) said() cue.Words {
 	text := p.take().Text
-	if isChinese(text) {
-		return Words{ZH: text}
+	if cue.IsChinese(text) {
+		return cue.Words{ZH: text}
 	}
-	w := Words{EN: text}
-	if p.more() && isChinese(p.peek().Text) {
+	w := cue.Words{EN: text}
+	if p.more() && cue.IsChinese(p.peek().Text) {
 		w.ZH = p.take().Text
 	}
 	return w
 }
 
 // saidLast reads a text that ends the line. Whoever forgot the quotes sees where they belong.
-func (p *lineParser) saidLast() Words {
+func (p *lineParser) saidLast() cue.Words {
 	first := p.pos
 	w := p.said()
 	if p.more() && p.words[first].Bare {
@@ -132,15 +107,7 @@ func parseAsk(p *lineParser) *Call {
 	c := &Call{Action: Ask, Words: p.said()}
 	for p.more() {
 		w := p.take()
-		en, zh, both := strings.Cut(w.Text, "|")
-		switch {
-		case both:
-			c.Answers = append(c.Answers, Words{strings.TrimSpace(en), strings.TrimSpace(zh)})
-		case isChinese(w.Text):
-			c.Answers = append(c.Answers, Words{ZH: w.Text})
-		default:
-			c.Answers = append(c.Answers, Words{EN: w.Text})
-		}
+		c.Answers = append(c.Answers, cue.Split(w.Text))
 		if len(c.Answers) > maxAnswers {
 			p.refuse(w, &errdefs.Refusal{Reason: errdefs.TooManyWords, Text: w.Text, Write: p.spec.Usage})
 		}
@@ -153,8 +120,8 @@ func parseAsk(p *lineParser) *Call {
 
 func parseShow(p *lineParser) *Call {
 	w := p.take()
-	if !slices.Contains(Screens(), w.Text) && p.err == nil {
-		p.unknown(w, errdefs.Pane, Screens())
+	if !slices.Contains(cue.Screens(), w.Text) && p.err == nil {
+		p.unknown(w, errdefs.Pane, cue.Screens())
 	}
 	return &Call{Action: Show, Name: w.Text}
 }
@@ -235,11 +202,7 @@ func cueWords(c *Call) []string {
 		}
 	}
 	for _, a := range c.Answers {
-		text := a.EN + a.ZH
-		if a.EN != "" && a.ZH != "" {
-			text = a.EN + "|" + a.ZH
-		}
-		out = append(out, shellwords.Quote(text))
+		out = append(out, shellwords.Quote(a.Joined()))
 	}
 	return out
 }

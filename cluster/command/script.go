@@ -2,6 +2,7 @@ package command
 
 import (
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/predicate"
 )
@@ -67,8 +68,8 @@ type Call struct {
 	Anyway  bool        // RunUntil: it is no error when Until does not come to hold
 	Other   *Difference // of a Twin and of Renew
 
-	Words   Words   // what people read
-	Answers []Words // of an Ask
+	Words   cue.Words   // what people read
+	Answers []cue.Words // of an Ask
 	Lines   []string
 }
 

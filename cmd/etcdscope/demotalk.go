@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"etcdscope/cluster/command"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
@@ -35,7 +35,7 @@ func shown(l *lessons.Lesson) (*talk.Talk, error) {
 	t.Title = l.Title
 	pane := cmp.Or(l.View.Zoom, strings.Join(l.View.Focus, " "))
 	for i, says := range slices.Concat([]lessons.Text{l.Title}, l.Story(), []lessons.Text{l.Reply()}) {
-		if t.Scenes[i].Caption = says; slices.Contains(command.Screens(), pane) {
+		if t.Scenes[i].Caption = says; slices.Contains(cue.Screens(), pane) {
 			t.Scenes[i].Show = pane
 		}
 	}

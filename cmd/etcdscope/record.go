@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"etcdscope/cluster/command"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
@@ -62,7 +62,7 @@ func (a *app) recordCommand() *cobra.Command {
 	f.StringVar(&r.size, "size", "120x40", "columns and rows of the picture")
 	f.StringVar(&r.at, "at", "", "the mark that a picture shows")
 	f.StringVar(&r.show, "show", "", "the pane to film of a saved session or a code; a script has lines such as show disk")
-	completeFlag(c, "show", complete(command.Screens()))
+	completeFlag(c, "show", complete(cue.Screens()))
 	f.BoolVar(&r.replace, "replace", false, "replace files that are there")
 	completeFlag(c, "size", complete([]string{"80x24", "120x40", "200x60"}))
 	completeFlag(c, "at", cobra.NoFileCompletions)
@@ -128,8 +128,8 @@ func (r *recording) look() (tui.Options, error) {
 // find opens what is to be seen, and returns its title.
 func (r *recording) find(args []string, o *tui.Options) (title string, err error) {
 	what := args[len(args)-1]
-	if o.Show = r.show; !slices.Contains(command.Screens(), cmp.Or(r.show, command.Stage)) {
-		return "", fmt.Errorf("--show: %w", errdefs.NoSuch(errdefs.Pane, r.show, command.Screens()))
+	if o.Show = r.show; !slices.Contains(cue.Screens(), cmp.Or(r.show, cue.Stage)) {
+		return "", fmt.Errorf("--show: %w", errdefs.NoSuch(errdefs.Pane, r.show, cue.Screens()))
 	}
 	l, err := taught(args)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 )
@@ -28,7 +29,7 @@ func Read(name, text string) (*Talk, error) { return ReadFor(config.Config{}, na
 // ReadFor is Read for a cluster that the user has chosen, as far as the script's first lines do not: whether a line is
 // right depends on the members that there are.
 func ReadFor(base config.Config, name, text string) (*Talk, error) {
-	r := &reader{Talk: &Talk{File: name, Title: Words{EN: name}, Text: text, Body: 1}, shown: command.Stage}
+	r := &reader{Talk: &Talk{File: name, Title: Words{EN: name}, Text: text, Body: 1}, shown: cue.Stage}
 	var err error
 	if r.config, err = base.Complete(); err != nil {
 		return nil, err

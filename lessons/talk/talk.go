@@ -5,11 +5,12 @@ import (
 	"strings"
 
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
 )
 
 // Words are what people read, in one language or in both.
-type Words = command.Words
+type Words = cue.Words
 
 // Talk is a script to show to an audience.
 type Talk struct {
@@ -34,7 +35,7 @@ type Scene struct {
 	Caption  Words
 	Notes    []Words // for the speaker
 	Question *Question
-	Show     string // the stage or a pane, see command.Screens: what is on the screen when it begins
+	Show     string // the stage or a pane, see cue.Screens: what is on the screen when it begins
 	Lines    []Line // what happens then, up to the next scene
 }
 

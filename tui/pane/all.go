@@ -1,6 +1,6 @@
 package pane
 
-import "etcdscope/cluster/command"
+import "etcdscope/cluster/command/cue"
 
 // makers make each pane anew, by its name.
 var makers = map[string]func() Pane{}
@@ -10,7 +10,7 @@ func add[P Pane](anew func() P) { makers[anew().Name()] = func() Pane { return a
 
 // All returns every pane anew, in the order of the pane menu.
 func All() (all []Pane) {
-	for _, name := range command.PaneMenu() {
+	for _, name := range cue.PaneMenu() {
 		all = append(all, makers[name]())
 	}
 	return all

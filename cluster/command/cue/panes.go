@@ -1,4 +1,4 @@
-package command
+package cue
 
 import "slices"
 
@@ -23,3 +23,9 @@ func PaneMenu() []string { return slices.Clone(panes) }
 
 // Panes lists the panes in the order of the alphabet, as texts name them.
 func Panes() []string { return slices.Sorted(slices.Values(panes)) }
+
+// Stage is the picture of the whole cluster, that everybody sees first.
+const Stage = "stage"
+
+// Screens lists what the command show can show.
+func Screens() []string { return append([]string{Stage}, Panes()...) }
