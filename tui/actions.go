@@ -10,6 +10,7 @@ import (
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/dialog"
+	"etcdscope/tui/layout"
 	"etcdscope/tui/link"
 	"etcdscope/tui/settings"
 	"etcdscope/tui/theme"
@@ -153,9 +154,11 @@ func (m *Model) copyShare() {
 	m.copied = line
 }
 
-func (m *Model) nextPane() { m.cycleFocus(1) }
+func (m *Model) toggleZoom() { m.screen.ToggleZoom() }
 
-func (m *Model) previousPane() { m.cycleFocus(-1) }
+func (m *Model) nextPane() { m.screen.CycleFocus(1) }
+
+func (m *Model) previousPane() { m.screen.CycleFocus(-1) }
 
 // toggleLanguage changes the language, for the next start too.
 func (m *Model) toggleLanguage() {
@@ -176,16 +179,16 @@ func (m *Model) toggleLanguage() {
 // escape lets go of the nearest thing: a message, a member, a zoom, and at last the session.
 func (m *Model) escape() {
 	switch {
-	case m.below && m.zoomed && m.focus == paneFollow:
-		m.overlay(paneRequests)
-	case m.lies:
-		m.lift()
+	case m.screen.OverRequests():
+		m.screen.Overlay(layout.PaneRequests)
+	case m.screen.OverStage():
+		m.screen.Lift()
 	case m.message != 0:
 		m.message = 0
 	case m.selected != raft.None:
 		m.selected = raft.None
-	case m.zoomed:
-		m.lift()
+	case m.screen.Zoomed():
+		m.screen.Lift()
 	case m.guide != nil && m.guide.Home != nil:
 		m.guide.Home()
 		return
@@ -219,7 +222,7 @@ func (m *Model) away() bool {
 func (m *Model) suspend() { m.say(m.word("notice.no-shell")) }
 
 func (m *Model) quit() {
-	if !slices.ContainsFunc(m.dialogs, dialog.Asks) && !m.home && m.lesson == nil && m.s.Unsaved() {
+	if !slices.ContainsFunc(m.dialogs, dialog.Asks) && !m.screen.Home() && m.lesson == nil && m.s.Unsaved() {
 		m.prompt.Open = false
 		m.open(&dialog.Ask{Text: m.word("notice.quit-unsaved"), Yes: m.End})
 		return

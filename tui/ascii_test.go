@@ -44,7 +44,7 @@ func TestASCIIReachesEverything(t *testing.T) {
 		open(t, Options{ASCII: true}, 80, 24),
 	}
 	for i, s := range places {
-		s.m.machine = i == 0
+		seePanes(s.m, i == 0)
 		for n := range uint64(1500) {
 			draw := clock.Draw(uint64(i), 1001, 0, 0, n)
 			if key := stormKeys()[draw>>8%uint64(len(stormKeys()))]; key[0] < utf8.RuneSelf {

@@ -20,7 +20,7 @@ func benchmarkScreen(b *testing.B, panes bool) {
 	}{{"80x24", 80, 24}, {"120x40", 120, 40}, {"200x60", 200, 60}} {
 		b.Run(size.name, func(b *testing.B) {
 			s := sandbox(b, size.w, size.h).press("space", "+", "+", "+", "+", "+")
-			s.m.machine = panes
+			seePanes(s.m, panes)
 			s.pass(time.Second)
 			s.press("c", "c", "c")
 			s.pass(100 * time.Millisecond)

@@ -11,6 +11,7 @@ import (
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/manual"
 	"etcdscope/raft"
+	"etcdscope/tui/layout"
 	"etcdscope/tui/pane"
 	"etcdscope/tui/twin"
 )
@@ -29,9 +30,9 @@ func (m *Model) paneWish(r pane.Result) {
 	if r.Command == "" {
 		return
 	}
-	over := m.zoomed && (m.focus == paneFollow || m.focus == paneRequests)
+	over := m.screen.Alone(layout.PaneFollow) || m.screen.Alone(layout.PaneRequests)
 	if over && strings.HasPrefix(r.Command, "goto ") { // shows the moment
-		m.lift()
+		m.screen.Lift()
 	}
 	m.command(m.asLeft(r.Command))
 }
@@ -105,9 +106,9 @@ func (m *Model) obey(line string, call *command.Call) {
 	case call.Action == command.Glossary:
 		m.define(call.Name)
 	case call.Action == command.Requests:
-		m.overlay(paneRequests)
+		m.screen.Overlay(layout.PaneRequests)
 	case call.Action == command.Show:
-		m.screen.show(call.Name)
+		m.screen.Show(call.Name)
 	case call.Action == command.Help:
 		m.show(line, manual.Explain(i18n.Named(m.lang), call.Name))
 	default:
@@ -147,8 +148,8 @@ func (m *Model) followRequest(call *command.Call) {
 		m.report(err)
 		return
 	}
-	m.overlay(paneFollow)
-	m.panes[paneFollow].(*pane.Follow).Show(s.View().Named(brought.Text), m.paneInput())
+	m.screen.Overlay(layout.PaneFollow)
+	m.screen.Panes()[layout.PaneFollow].(*pane.Follow).Show(s.View().Named(brought.Text), m.paneInput())
 }
 
 // show puts the answer to a command where it fits: one line below, more in a dialog. A line without an answer is

@@ -47,7 +47,7 @@ func choice(name, note string, do func()) dialog.Choice {
 
 // unlessLost does what leaves the session behind, after a question if something in it would be lost.
 func (m *Model) unlessLost(do func()) {
-	if m.home || m.lesson != nil || !m.s.Unsaved() {
+	if m.screen.Home() || m.lesson != nil || !m.s.Unsaved() {
 		do()
 		return
 	}

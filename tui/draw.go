@@ -7,6 +7,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/layout"
 	"etcdscope/tui/pane"
 )
 
@@ -22,7 +23,8 @@ func (m *Model) draw() {
 		return
 	}
 	if m.tooSmall() {
-		m.f.TextWrap(all, m.th.Text, m.word("screen.too-small", "least", leastW, "high", leastH, "w", m.w, "h", m.h))
+		text := m.word("screen.too-small", "least", layout.LeastW, "high", layout.LeastH, "w", m.w, "h", m.h)
+		m.f.TextWrap(all, m.th.Text, text)
 		return
 	}
 	if m.onStage() {
@@ -36,13 +38,8 @@ func (m *Model) draw() {
 	m.drawCaption(frame.Rect{X: all.X + 1, Y: body.Y - captioned, W: all.W - 2, H: captioned})
 	body = m.drawBelow(body)
 	_, foot := all.SplitBottom(2)
-	lesson := m.place(m.guideColumn(body))
-	s := m.paneInput()
-	for _, slot := range m.slots {
-		s.Covered = m.covers(m.panes[slot.pane].Name())
-		m.drawPane(slot, s)
-	}
-	s.Covered = false
+	lesson := m.screen.Place(m.room(), m.guideColumn(body))
+	m.drawSlots()
 	if m.wordless {
 		return
 	}
@@ -54,15 +51,22 @@ func (m *Model) draw() {
 	m.dialogs.Draw(m.paper(), m.dialogRoom(body))
 }
 
-func (m *Model) drawPane(slot slot, s *pane.Input) {
-	pane.Framed(m.f, slot.r, m.panes[slot.pane], s, slot.pane == m.focus && m.top() == nil)
+// drawSlots draws the panes where they were placed.
+func (m *Model) drawSlots() {
+	in := m.paneInput()
+	for _, slot := range m.screen.Slots() {
+		p := m.screen.Panes()[slot.Pane]
+		in.Covered = m.covers(p.Name())
+		pane.Framed(m.f, slot.Rect, p, in, slot.Pane == m.screen.Focus() && m.top() == nil)
+	}
+	in.Covered = false
 }
 
 // menuRows is the room that the menu wants under the lanes, which it leaves in sight where it can.
 const menuRows = 13
 
 func (m *Model) dialogRoom(body frame.Rect) frame.Rect {
-	if _, rest := body.SplitTop(m.rowsOf(1)); m.home && rest.H >= menuRows {
+	if _, rest := body.SplitTop(m.room().RowsOf(1)); m.screen.Home() && rest.H >= menuRows {
 		return rest
 	}
 	return body
@@ -82,7 +86,7 @@ func (m *Model) paneInput() *pane.Input {
 	d.Branches, d.Marks = s.Branches(), s.Marks()
 	d.Event, d.Chain = s.Event, s.Chain
 	d.Theme, d.Lang, d.ReducedMotion = &m.th, m.lang, m.opt.ReducedMotion
-	d.Zoomed = m.zoomed
+	d.Zoomed = m.screen.Zoomed()
 	return d
 }
 

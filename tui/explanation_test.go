@@ -23,7 +23,7 @@ func asked(t *testing.T, lang string, w, h int, lines ...string) *user {
 	}
 	o.Session = s
 	out := open(t, o, w, h)
-	out.m.machine = false
+	seePanes(out.m, false)
 	out.text()
 	return out
 }

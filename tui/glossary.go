@@ -33,9 +33,10 @@ func (m *Model) screenText() string {
 	if m.onStage() {
 		words := m.stage.Says(&m.seen)
 		b.WriteString(words.Head + "\n" + words.Text + "\n")
-	} else if i := m.slotOf(m.focus); i >= 0 {
-		for y := range m.slots[i].r.H {
-			b.WriteString(m.textIn(m.slots[i].r.Row(y)) + "\n")
+	} else {
+		r := m.screen.FocusRect()
+		for y := range r.H {
+			b.WriteString(m.textIn(r.Row(y)) + "\n")
 		}
 	}
 	b.WriteString(m.f.Trimmed())

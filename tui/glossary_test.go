@@ -40,7 +40,7 @@ func TestLessonGlossary(t *testing.T) {
 // TestPaneGlossary begins with the words of the pane in focus.
 func TestPaneGlossary(t *testing.T) {
 	s := sandbox(t, 120, 40)
-	s.m.showPane(paneDisk)
+	s.m.showPane(s.m.screen.PaneNamed("disk"))
 	s.press("g")
 	if got := s.m.top().(*dialog.Words).Shown()[0].EN.Word; got != "power cut" {
 		t.Errorf("the disk speaks first of %s", got)

@@ -110,7 +110,7 @@ func (m *Model) guideTakes(key string) bool {
 func (m *Model) Open(s *session.Session, scene string) {
 	m.leave()
 	m.attach(s, scene)
-	m.showStage()
+	m.screen.ShowStage()
 	m.prompt.Open = false
 }
 
@@ -180,7 +180,7 @@ func (m *Model) Session() *session.Session { return m.s }
 
 // Own is the session of a user who plays freely; nil: another one is shown.
 func (m *Model) Own() *session.Session {
-	if m.home || m.lesson != nil || m.guide != nil {
+	if m.screen.Home() || m.lesson != nil || m.guide != nil {
 		return nil
 	}
 	return m.s

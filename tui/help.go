@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/layout"
 )
 
 // openHelp lists the keys of the present mode: first those of the stage, or of the focused pane.
@@ -19,7 +20,7 @@ func (m *Model) openHelp() {
 			}
 		}
 	} else {
-		for _, h := range m.panes[m.focus].Hints(m.paneInput()) {
+		for _, h := range m.screen.Focused().Hints(m.paneInput()) {
 			b.WriteString(pad(h.Key) + m.text(h.Text) + "\n")
 		}
 	}
@@ -47,12 +48,12 @@ func pad(key string) string { return key + strings.Repeat(" ", max(11-frame.Widt
 // openPanes is the menu of what stands in the free place.
 func (m *Model) openPanes() {
 	l := &dialog.List{Title: m.word("notice.panes"), Again: m.openPanes}
-	for i, p := range m.panes {
-		if i == paneLanes {
+	for i, p := range m.screen.Panes() {
+		if i == layout.PaneLanes {
 			continue
 		}
 		mark := "  "
-		if m.shows(i) {
+		if m.screen.Shows(i) {
 			mark = string(m.th.Glyph.Yes) + " "
 		}
 		show := func() {

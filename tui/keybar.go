@@ -7,6 +7,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/layout"
 	"etcdscope/tui/screentext"
 )
 
@@ -93,8 +94,8 @@ func (m *Model) paneOffers() (keys []screentext.Offer) {
 			keys = append(keys, m.offer(k))
 		}
 	}
-	if m.focus != paneLanes {
-		for _, h := range m.panes[m.focus].Hints(&m.data) {
+	if m.screen.Focus() != layout.PaneLanes {
+		for _, h := range m.screen.Focused().Hints(&m.data) {
 			if len(keys) < barKeys/2 {
 				keys = append(keys, screentext.Offer{Key: h.Key, Sign: h.Key, Text: m.text(h.Text), Off: h.Disabled != ""})
 			}

@@ -75,7 +75,7 @@ func (m *Model) pictureKey(key string) {
 		return
 	}
 	if !m.onStage() || m.beside() {
-		if r := m.panes[m.focus].Key(key, m.paneInput()); r.Handled {
+		if r := m.screen.Focused().Key(key, m.paneInput()); r.Handled {
 			m.paneWish(r)
 			return
 		}

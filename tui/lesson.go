@@ -53,7 +53,7 @@ func (m *Model) afterLesson() {
 	v := m.lesson.View()
 	m.goalMet = v.Met
 	m.play.running = false
-	m.showAsked(&v)
+	m.screen.ShowAsked(&v)
 	m.settle()
 	m.showFilm()
 	m.admit(time.Now()) // the ports follow into another world

@@ -24,7 +24,7 @@ func (m *Model) Menu() error {
 	}
 	m.leave()
 	m.attach(s, m.word("menu.home"))
-	m.begin(true)
+	m.screen.Begin(true)
 	m.play.running = true
 	m.openMenu()
 	return nil
@@ -32,14 +32,14 @@ func (m *Model) Menu() error {
 
 // takeOver makes the cluster behind the menu the user's own.
 func (m *Model) takeOver() {
-	m.leaveHome()
+	m.screen.LeaveHome()
 	m.scene = m.word("notice.sandbox")
 }
 
 // openMenu lays the menu over what is there: over the home cluster it stays, over a session esc goes back.
 func (m *Model) openMenu() {
-	l := &dialog.List{Title: "etcdscope", Live: m.home, Keep: m.home, Choices: m.menuChoices(), Again: m.openMenu}
-	if m.home {
+	l := &dialog.List{Title: "etcdscope", Live: m.screen.Home(), Keep: m.screen.Home(), Choices: m.menuChoices(), Again: m.openMenu}
+	if m.screen.Home() {
 		l.Above = []string{m.word("menu.what-runs")}
 	}
 	m.open(l)
@@ -47,7 +47,7 @@ func (m *Model) openMenu() {
 
 func (m *Model) menuChoices() []dialog.Choice {
 	var out []dialog.Choice
-	if !m.home {
+	if !m.screen.Home() {
 		out = append(out, choice(m.word("menu.go-on"), m.word("menu.go-on-where"), m.close))
 	}
 	if next := m.nextLesson(); next != nil && m.lesson == nil {
@@ -112,7 +112,7 @@ func (m *Model) questionsChoice() dialog.Choice {
 }
 
 func (m *Model) openQuestions() {
-	l := &dialog.List{Title: m.word("menu.questions-title"), Live: m.home, Again: m.openQuestions}
+	l := &dialog.List{Title: m.word("menu.questions-title"), Live: m.screen.Home(), Again: m.openQuestions}
 	for _, chapter := range lessons.Demos() {
 		for _, demo := range chapter.Lessons {
 			l.Choices = append(l.Choices, choice(demo.Title.In(m.lang), "", m.opens(demo)))
@@ -127,7 +127,7 @@ func (m *Model) scenesChoice() dialog.Choice {
 }
 
 func (m *Model) openScenes() {
-	l := &dialog.List{Title: m.word("menu.scenes-title"), Live: m.home, Again: m.openScenes}
+	l := &dialog.List{Title: m.word("menu.scenes-title"), Live: m.screen.Home(), Again: m.openScenes}
 	for _, scene := range m.opt.Scenes() {
 		l.Choices = append(l.Choices, choice(scene.Title.In(m.lang), "", func() {
 			m.unlessLost(func() {
@@ -151,7 +151,7 @@ func (m *Model) sandboxChoice() dialog.Choice {
 
 // openLessons lists the course with what is done, and begins at what comes next.
 func (m *Model) openLessons() {
-	l := &dialog.List{Title: m.word("menu.lessons-title"), Live: m.home, Again: m.openLessons}
+	l := &dialog.List{Title: m.word("menu.lessons-title"), Live: m.screen.Home(), Again: m.openLessons}
 	next := m.nextLesson()
 	for _, chapter := range m.course() {
 		for _, lesson := range chapter.Lessons {

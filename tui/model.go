@@ -16,6 +16,7 @@ import (
 	"etcdscope/raft"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/layout"
 	"etcdscope/tui/pane"
 	"etcdscope/tui/serving"
 	"etcdscope/tui/settings"
@@ -79,7 +80,7 @@ type Model struct {
 	lesson *lessons.Player // nil: free play
 	names  i18n.Names      // of the clients: those of the lesson, also when the user plays on with its cluster
 	play   playback
-	screen
+	screen layout.Screen
 	wishes
 	work
 
@@ -145,7 +146,7 @@ func New(o Options) (*Model, error) {
 		o.Env = func(string) string { return "" }
 	}
 	m := &Model{
-		opt: o, f: frame.New(0, 0), dirty: true, lang: o.Lang, screen: screen{panes: pane.All()},
+		opt: o, f: frame.New(0, 0), dirty: true, lang: o.Lang, screen: layout.New(),
 		progress: settings.LoadProgress(o.ProgressPath), course: sync.OnceValue(lessons.Course),
 		work: work{patience: patience},
 	}
@@ -167,7 +168,7 @@ func New(o Options) (*Model, error) {
 		if o.Buttons && slices.ContainsFunc(o.Session.View().Ops, lessons.IsSeat) { // a reload, or a link: no run keeps names
 			m.names = lessons.Guests(nil)
 		}
-		m.screen.show(o.Show)
+		m.screen.Show(o.Show)
 		if o.Twin != nil {
 			m.putBeside(o.Twin)
 		}
@@ -220,7 +221,7 @@ func (m *Model) attach(s *session.Session, scene string) {
 	s.SetPatience(m.patience)
 	m.s, m.scene, m.stage, m.names, m.pressedFor = s, scene, stage.Stage{}, nil, 0
 	m.play, m.acted = playback{shown: s.Now()}, 0
-	m.begin(false)
+	m.screen.Begin(false)
 	m.message, m.selected = 0, raft.None
 	m.violations = len(s.Violations())
 	m.batch, m.asked = batch{}, nil

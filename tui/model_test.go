@@ -44,7 +44,7 @@ func open(t testing.TB, o Options, w, h int) *user {
 			t.Error(err)
 		}
 	})
-	m.machine = o.Session != nil // the scripts are about the panes; stageview_test.go is about the stage
+	seePanes(m, o.Session != nil) // the scripts are about the panes; stageview_test.go is about the stage
 	s := &user{t: t, m: m, at: time.Unix(0, 0)}
 	s.size(w, h)
 	return s

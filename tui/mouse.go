@@ -42,7 +42,7 @@ func (m *Model) Click(x, y int) {
 			m.command("branch " + branches[hit.N].Name)
 		}
 	default:
-		m.focusOn(m.paneNamed(hit.ID))
+		m.screen.FocusOn(m.screen.PaneNamed(hit.ID))
 	}
 }
 
@@ -64,7 +64,7 @@ func (m *Model) wheel(up bool) {
 		case d != nil:
 			d.Key(&m.dialogs, key)
 		default:
-			m.panes[m.focus].Key(key, m.paneInput())
+			m.screen.Focused().Key(key, m.paneInput())
 		}
 	}
 	m.dirty = true

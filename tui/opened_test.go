@@ -24,7 +24,7 @@ func opened(t *testing.T, w, h int) *user {
 		}
 	}
 	out := open(t, Options{Session: s}, w, h)
-	out.m.machine = false
+	seePanes(out.m, false)
 	return out
 }
 
@@ -54,7 +54,7 @@ func TestGoingThereIsSeen(t *testing.T) {
 		s := opened(t, 120, 40)
 		end := s.m.s.End()
 		s.press(key, "up", "enter")
-		if !s.m.onStage() || s.m.zoomed || s.m.s.Pos() == end || !strings.Contains(s.text(), "esc: back to now") {
+		if !s.m.onStage() || s.m.screen.Zoomed() || s.m.s.Pos() == end || !strings.Contains(s.text(), "esc: back to now") {
 			t.Errorf("%s, enter shows event %d of %d:\n%s", key, s.m.s.Pos(), end, s.text())
 		}
 		if s.press("esc"); s.m.s.Pos() != end {

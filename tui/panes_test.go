@@ -26,19 +26,27 @@ func TestLessonsKnowThePanes(t *testing.T) {
 func TestEveryPaneOnce(t *testing.T) {
 	for _, size := range [][2]int{{60, 20}, {80, 24}, {120, 40}, {200, 60}} {
 		m := sandbox(t, size[0], size[1]).m
-		for p := range m.panes {
+		panes := m.screen.Panes()
+		for p := range panes {
 			m.showPane(p)
 			m.draw()
 			seen := map[int]bool{}
-			for _, s := range m.slots {
-				if seen[s.pane] {
-					t.Errorf("%v: with %s chosen, %s stands twice", size, m.panes[p].Name(), m.panes[s.pane].Name())
+			for _, s := range m.screen.Slots() {
+				if seen[s.Pane] {
+					t.Errorf("%v: with %s chosen, %s stands twice", size, panes[p].Name(), panes[s.Pane].Name())
 				}
-				seen[s.pane] = true
+				seen[s.Pane] = true
 			}
-			if !seen[p] || m.focus != p {
-				t.Errorf("%v: %s was chosen and is not there: %s", size, m.panes[p].Name(), fmt.Sprint(m.slots))
+			if !seen[p] || m.screen.Focus() != p {
+				t.Errorf("%v: %s was chosen and is not there: %s", size, panes[p].Name(), fmt.Sprint(m.screen.Slots()))
 			}
 		}
+	}
+}
+
+// seePanes turns to the panes, or to the stage.
+func seePanes(m *Model, panes bool) {
+	if m.screen.Machine() != panes {
+		m.screen.Turn()
 	}
 }

@@ -195,7 +195,7 @@ const autopilotEvery = 180 * clock.Millisecond
 // autopilot keeps the cluster behind the menu busy.
 func (m *Model) autopilot() {
 	v := m.s.View()
-	if !m.home || v.Leader() == nil || v.At < m.play.nextPut {
+	if !m.screen.Home() || v.Leader() == nil || v.At < m.play.nextPut {
 		return
 	}
 	m.play.nextPut = v.At + autopilotEvery

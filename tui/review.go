@@ -29,7 +29,7 @@ func (m *Model) openReview() {
 	}
 	r := due[0]
 	l := &dialog.List{
-		Title: r.Lesson.Title.In(m.lang), Live: m.home, Above: []string{r.Question.Text.In(m.lang), ""},
+		Title: r.Lesson.Title.In(m.lang), Live: m.screen.Home(), Above: []string{r.Question.Text.In(m.lang), ""},
 		Again: m.openReview,
 	}
 	for i, o := range r.Question.Options {
@@ -56,7 +56,7 @@ func (m *Model) askKnown(r lessons.Recall) {
 		}
 	}
 	m.open(&dialog.List{
-		Title: r.Lesson.Title.In(m.lang), Live: m.home, Above: []string{r.Question.Text.In(m.lang), right, ""},
+		Title: r.Lesson.Title.In(m.lang), Live: m.screen.Home(), Above: []string{r.Question.Text.In(m.lang), right, ""},
 		Again: m.openReview, Choices: []dialog.Choice{
 			{Name: m.word("review.knew-it"), Do: grade(right)}, {Name: m.word("review.did-not-know"), Do: grade("")},
 		},
@@ -73,7 +73,7 @@ func (m *Model) graded(r lessons.Recall, answer string) {
 	}
 	next := func() { m.close(); m.openReview() }
 	m.open(&dialog.List{
-		Title: r.Lesson.Title.In(m.lang), Live: m.home, Above: append(above, ""), Again: m.openReview,
+		Title: r.Lesson.Title.In(m.lang), Live: m.screen.Home(), Above: append(above, ""), Again: m.openReview,
 		Choices: []dialog.Choice{{Name: m.word("menu.go-on"), Do: next}},
 	})
 }

@@ -21,7 +21,7 @@ func (m *Model) ScreenText() (p screentext.Page) {
 		return p
 	case m.top() != nil:
 		p = m.top().Says(&m.dialogs, m.paper())
-		if p.Covers(); m.home && len(m.dialogs) == 1 {
+		if p.Covers(); m.screen.Home() && len(m.dialogs) == 1 {
 			p.Offer(buttons.File(i18n.Named(m.lang)))
 		}
 	case m.guide != nil && m.guide.Choices != nil:
@@ -37,7 +37,7 @@ func (m *Model) ScreenText() (p screentext.Page) {
 	default:
 		p = m.playText()
 	}
-	if _, answers := m.answering(); m.onStage() && p.Text == "" && (m.home || answers || m.top() == nil) {
+	if _, answers := m.answering(); m.onStage() && p.Text == "" && (m.screen.Home() || answers || m.top() == nil) {
 		words := m.stage.Says(&m.seen)
 		p.Head, p.Text = strings.TrimSpace(words.Name+" "+words.Head), words.Text
 	}
@@ -57,7 +57,7 @@ func (m *Model) ScreenText() (p screentext.Page) {
 func (m *Model) playText() (p screentext.Page) {
 	if !m.onStage() {
 		d := m.paneInput()
-		p.Title, p.Lines = m.panes[m.focus].Title(d), m.paneText(m.panes[m.focus])
+		p.Title, p.Lines = m.screen.Focused().Title(d), m.paneText(m.screen.Focused())
 	}
 	if m.lesson != nil {
 		v, st := m.lesson.View(), m.lessonStyle()
@@ -86,7 +86,7 @@ func (m *Model) buttons() *buttons.State {
 	}
 	switch {
 	case !m.onStage():
-		b.Offers, b.Leave = m.paneOffers(), m.showStage
+		b.Offers, b.Leave = m.paneOffers(), m.screen.ShowStage
 	case !b.Steady:
 		b.Offers = m.offers()
 	}

@@ -45,7 +45,7 @@ func (m *Model) orderDoor(call *command.Call) {
 		m.report(err)
 		return
 	}
-	if m.home {
+	if m.screen.Home() {
 		m.takeOver()
 	}
 	m.play.running, m.play.intro = true, false

@@ -22,23 +22,23 @@ const (
 
 // beside says whether the panes stand beside the stage. In lessons and shows there is one thing to look at.
 func (m *Model) beside() bool {
-	free := m.lesson == nil && m.guide == nil && !m.home
-	return m.w >= besideW && free && !m.zoomed && m.other.twin == nil
+	free := m.lesson == nil && m.guide == nil && !m.screen.Home()
+	return m.w >= besideW && free && !m.screen.Zoomed() && m.other.twin == nil
 }
 
 // toggleStage changes between the stage and the panes. Two runs have an inside each: the panes first show that of the
 // run in front, and then the other's.
 func (m *Model) toggleStage() {
-	if o := &m.other; o.twin != nil && !m.lies {
-		if o.turned = m.machine && !o.turned; o.turned {
+	if o := &m.other; o.twin != nil && !m.screen.OverStage() {
+		if o.turned = m.screen.Machine() && !o.turned; o.turned {
 			m.swapTwin()
 			return
 		}
-		if m.machine {
+		if m.screen.Machine() {
 			m.swapTwin()
 		}
 	}
-	m.turn()
+	m.screen.Turn()
 }
 
 // drawStage draws the stage, what lies over it, and the keys below it.
@@ -66,7 +66,7 @@ func (m *Model) drawStage(all frame.Rect) {
 		m.paneInput() // dialogs about events read it
 	}
 	over := m.dialogs
-	if m.home && len(over) > 0 { // the menu stands in the right column
+	if m.screen.Home() && len(over) > 0 { // the menu stands in the right column
 		over = over[1:]
 	}
 	over.Draw(m.paper(), m.stageRoom(body))
@@ -76,7 +76,7 @@ func (m *Model) drawStage(all frame.Rect) {
 // returns the room above.
 func (m *Model) drawPromise(r frame.Rect) frame.Rect {
 	_, asked := m.answering()
-	if captioned := m.guide != nil && m.guide.Text != ""; captioned || asked || m.home || m.lesson != nil {
+	if captioned := m.guide != nil && m.guide.Text != ""; captioned || asked || m.screen.Home() || m.lesson != nil {
 		return r
 	}
 	lines := m.promiseLines(r.W - 2)
@@ -105,7 +105,8 @@ func (m *Model) stageInput() *stage.Input {
 	v := s.View()
 	*d = stage.Input{
 		Instant: explain.Instant{View: v, Now: max(m.play.shown, v.At), Pos: s.Pos(), Event: s.Event, Still: !m.moves()},
-		Theme:   &m.th, Lang: i18n.Named(m.lang), Selected: m.selected, Quiet: m.opt.ReducedMotion, Picture: m.picture,
+		Theme:   &m.th, Lang: i18n.Named(m.lang), Selected: m.selected, Quiet: m.opt.ReducedMotion,
+		Picture:  m.screen.Picture(),
 		Wordless: m.wordless, Near: m.opt.Near && (m.guide == nil || m.lesson != nil), // a talk is for a hall
 	}
 	if m.film.ghost != nil {
@@ -139,7 +140,7 @@ func (m *Model) stageInput() *stage.Input {
 			words := i18n.Words{Head: m.word("screen.your-move"), Text: m.word("screen.waits-for-line")}
 			d.Cue = &stage.Cue{Words: words, Plain: true}
 		}
-	case m.home:
+	case m.screen.Home():
 		d.Side, d.Reads = m.drawMenu, m.wordless
 	}
 	if l := m.guide; l != nil {
@@ -170,14 +171,8 @@ func (m *Model) told(broken []session.Violation) (first session.Violation) {
 func (m *Model) drawPanes(r frame.Rect) {
 	status, body := r.SplitTop(1)
 	m.drawStatus(status)
-	m.slots = m.slots[:0]
-	m.placeColumn(body)
-	s := m.paneInput()
-	for _, slot := range m.slots {
-		s.Covered = m.covers(m.panes[slot.pane].Name())
-		m.drawPane(slot, s)
-	}
-	s.Covered = false
+	m.screen.PlaceColumn(m.room(), body)
+	m.drawSlots()
 }
 
 // drawStageFoot draws the last row: the keys, or what is typed. An answer stands over the row above it.

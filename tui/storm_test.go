@@ -41,7 +41,7 @@ func TestStorm(t *testing.T) {
 		{"panes", func(t testing.TB) *user { return sandbox(t, 100, 30) }, nil},
 		{"stage", func(t testing.TB) *user {
 			s := sandbox(t, 100, 30)
-			s.m.machine = false
+			seePanes(s.m, false)
 			return s
 		}, nil},
 		{"before anybody knows the members", func(t testing.TB) *user { return sandbox(t, 100, 30) }, []string{

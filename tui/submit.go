@@ -63,14 +63,14 @@ func (m *Model) submit() {
 // carryOut gives a typed line, whatever lies over the panes. A question was about the moment before, and the rest
 // closes when the line moves the world. The cluster behind the menu then belongs to the user.
 func (m *Model) carryOut(line string) {
-	s, pos, home, under := m.s, m.s.Pos(), m.home, slices.DeleteFunc(m.dialogs, dialog.Asks)
+	s, pos, home, under := m.s, m.s.Pos(), m.screen.Home(), slices.DeleteFunc(m.dialogs, dialog.Asks)
 	m.dialogs = nil
 	m.command(line)
 	switch {
-	case home && !m.home: // a second run is where the menu was
+	case home && !m.screen.Home(): // a second run is where the menu was
 	case m.s == s && s.Pos() == pos:
 		m.dialogs = append(under, m.dialogs...)
-	case m.home:
+	case m.screen.Home():
 		m.takeOver()
 	}
 }

@@ -57,10 +57,10 @@ func (m *Model) putBeside(t *twin.Twin) {
 		return
 	}
 	m.endFilm()
-	if m.home {
+	if m.screen.Home() {
 		m.takeOver()
 	}
-	m.showStage()
+	m.screen.ShowStage()
 	m.notice = notice{}
 	m.follow()
 }

@@ -20,7 +20,8 @@ func TestTwinsTellWhatIsLost(t *testing.T) {
 	for _, size := range sizes {
 		for _, lang := range []string{"en", "zh"} {
 			s := paused(t, config.Config{Seed: 3}, size.w, size.h)
-			s.m.machine, s.m.lang = false, lang
+			seePanes(s.m, false)
+			s.m.lang = lang
 			for _, line := range losing {
 				s.write(line)
 			}

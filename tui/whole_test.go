@@ -11,6 +11,7 @@ import (
 
 	"etcdscope/cluster/command"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/layout"
 	"etcdscope/tui/pane"
 )
 
@@ -44,9 +45,9 @@ func TestNothingIsCut(t *testing.T) {
 			_, _ = s.m.s.Exec(rapid.SampledFrom(breaking).Draw(rt, "line")) // what cannot be done now changes nothing
 		}
 		for range 12 {
-			p := rapid.IntRange(0, len(s.m.panes)-1).Draw(rt, "pane")
+			p := rapid.IntRange(0, len(s.m.screen.Panes())-1).Draw(rt, "pane")
 			s.m.lang = rapid.SampledFrom([]string{"en", "zh"}).Draw(rt, "language")
-			s.size(rapid.IntRange(leastW, 250).Draw(rt, "w"), rapid.IntRange(leastH, 80).Draw(rt, "h"))
+			s.size(rapid.IntRange(layout.LeastW, 250).Draw(rt, "w"), rapid.IntRange(layout.LeastH, 80).Draw(rt, "h"))
 			s.m.selected = 1
 			s.text()
 			s.m.showPane(p)
@@ -59,15 +60,15 @@ func TestNothingIsCut(t *testing.T) {
 func checkPane(t *rapid.T, s *user, p int) {
 	t.Helper()
 	shown := ""
-	for _, slot := range s.m.slots {
-		if slot.pane == p {
-			shown = inside(s.m.f, slot.r.Inset(1, 1))
+	for _, slot := range s.m.screen.Slots() {
+		if slot.Pane == p {
+			shown = inside(s.m.f, slot.Rect.Inset(1, 1))
 		}
 	}
 	if cutWord.MatchString(shown) {
-		t.Fatalf("%s is cut:\n%s", s.m.panes[p].Name(), s.m.f.Trimmed())
+		t.Fatalf("%s is cut:\n%s", s.m.screen.Panes()[p].Name(), s.m.f.Trimmed())
 	}
-	said := pane.Aloud(s.m.panes[p], s.m.paneInput())
+	said := pane.Aloud(s.m.screen.Panes()[p], s.m.paneInput())
 	for i, line := range said {
 		if !strings.HasSuffix(line, ".") && !strings.HasSuffix(line, "。") {
 			continue
@@ -76,7 +77,7 @@ func checkPane(t *rapid.T, s *user, p int) {
 		same := func(other string) bool { return other != line && strings.Contains(other, half) }
 		begins := !slices.ContainsFunc(said, same) && strings.Contains(shown, closed(half))
 		if (begins || i == 0) && !strings.Contains(shown, closed(line)) {
-			t.Fatalf("%s lacks %q:\n%s", s.m.panes[p].Name(), line, s.m.f.Trimmed())
+			t.Fatalf("%s lacks %q:\n%s", s.m.screen.Panes()[p].Name(), line, s.m.f.Trimmed())
 		}
 	}
 }

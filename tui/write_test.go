@@ -7,11 +7,12 @@ import (
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/layout"
 )
 
 // TestTheRowBelowThePictureIsWhole: what it says of a booking has one row, also at 80 columns.
 func TestTheRowBelowThePictureIsWhole(t *testing.T) {
-	const room = normalW - 4
+	const room = layout.NormalW - 4
 	m := explain.Moment{Client: 3, Who: 1, N: 2, Need: 3, Value: explain.Value{Key: "seat12", Value: "carl"}}
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		all := []string{i18n.Text("notice.cluster-is-yours")[l], i18n.Text("notice.broken-is-yours")[l]}
