@@ -12,8 +12,8 @@ import (
 // Of two runs it says what both have: their names say the rest.
 func (m *Model) unlikeLine(w int) string {
 	s := m.facing()
-	if m.film.ghost != nil {
-		s = m.film.ghost
+	if m.film.Playing() {
+		s = m.film.Ghost()
 	}
 	u := explain.UnlikeEtcd(s.View())
 	if t := m.other.twin; t != nil {

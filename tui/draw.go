@@ -77,7 +77,7 @@ func (m *Model) paneInput() *pane.Input {
 	s, d := m.facing(), &m.data
 	shown := m.play.shown
 	if m.watching() {
-		s, shown = m.film.ghost, m.film.shown
+		s, shown = m.film.Ghost(), m.film.Shown()
 	}
 	v := s.View()
 	d.View, d.Now, d.Running = v, max(shown, v.At), m.moves()

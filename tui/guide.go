@@ -124,17 +124,17 @@ func (m *Model) Asks() (typed, covered bool) {
 func (m *Model) Knows(key string) bool { return key == ":" || m.find(key) != nil }
 
 // Watching says whether a film is played.
-func (m *Model) Watching() bool { return m.film.ghost != nil }
+func (m *Model) Watching() bool { return m.film.Playing() }
 
 // Cut ends the film.
 func (m *Model) Cut() { m.endFilm() }
 
 // Halt ends the film where it is: the program stands at the moment that was seen last.
 func (m *Model) Halt() error {
-	if m.film.ghost == nil {
+	if !m.film.Playing() {
 		return nil
 	}
-	seen := m.film.ghost.Pos()
+	seen := m.film.Ghost().Pos()
 	m.endFilm()
 	err := m.s.Seek(seen)
 	m.settle()

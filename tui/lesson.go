@@ -65,8 +65,8 @@ func (m *Model) showFilm() {
 	if from, ok := m.lesson.Film(); ok && (!m.opt.ReducedMotion || len(shots) > 0) {
 		m.filmFrom(from)
 	}
-	if len(shots) > 0 && m.film.ghost != nil {
-		m.beginShot(shots, 0)
+	if len(shots) > 0 && m.film.Playing() {
+		m.film.Tell(m.viewer(), shots)
 	}
 }
 
@@ -83,12 +83,11 @@ func (m *Model) filmFrom(from uint64) {
 		return
 	}
 	m.endFilm()
-	m.film.ghost, m.film.shown = ghost, ghost.Now()
-	m.aim(m.s.Now())
+	m.film.Play(m.viewer(), ghost)
 }
 
 // watching says whether a lesson or a talk plays something.
-func (m *Model) watching() bool { return (m.lesson != nil || m.guide != nil) && m.film.ghost != nil }
+func (m *Model) watching() bool { return (m.lesson != nil || m.guide != nil) && m.film.Playing() }
 
 // reading says whether a lesson waits for an answer or a choice, or for the learner to have read.
 func (m *Model) reading() bool {

@@ -248,13 +248,14 @@ func TestStoryInStills(t *testing.T) {
 			t.Fatal("the stills take longer than a film")
 		}
 		shot, _ := m.Shot()
-		if shot == 0 || m.film.story.until == 0 {
+		if shot == 0 || !m.film.Waits() {
 			continue
 		}
-		if before, ok := shown[shot]; ok && before != m.film.ghost.Pos() {
+		if before, ok := shown[shot]; ok && before != m.film.Ghost().Pos() {
 			t.Fatalf("shot %d moves", shot)
 		}
-		if shown[shot] = m.film.ghost.Pos(); shown[shot] != m.film.story.shots[shot-1].To {
+		_, seen := m.film.Shot()
+		if shown[shot] = m.film.Ghost().Pos(); shown[shot] != seen.To {
 			t.Fatalf("shot %d does not show what it tells", shot)
 		}
 	}

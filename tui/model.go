@@ -15,6 +15,7 @@ import (
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/dialog"
+	"etcdscope/tui/film"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/layout"
 	"etcdscope/tui/pane"
@@ -106,10 +107,10 @@ type Model struct {
 	acted      clock.Time // until when time runs on after an action in a lesson; 0: it does not
 	stage      stage.Stage
 	seen       stage.Input
-	pressedFor uint64 // the event in which a button made the last read or write
-	byKey      bool   // a key carries out a command, and the user did not type it
-	film       film   // how time is shown on the stage
-	guide      *Guide // of a recording, a talk or the first minute; nil: the user alone
+	pressedFor uint64    // the event in which a button made the last read or write
+	byKey      bool      // a key carries out a command, and the user did not type it
+	film       film.Film // how time is shown on the stage
+	guide      *Guide    // of a recording, a talk or the first minute; nil: the user alone
 	other      besideRun
 	door       *serving.Door            // nil: closed
 	agreed     bool                     // the user knows that the line changes what programs were told

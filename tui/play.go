@@ -10,6 +10,7 @@ import (
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/tui/film"
 )
 
 // At 1× a second of the learner's time is 15 ms of virtual time: one message flight of the paper profile.
@@ -18,9 +19,8 @@ const (
 	slowest   = -3 // 1/8×
 	fastest   = 6  // 64×
 	introPace = 5  // until the first leader is there
-	// frameEvents bounds the work of one frame; what is left comes with the next.
-	frameEvents = 20_000
-	longestGap  = 100 * time.Millisecond
+
+	longestGap = 100 * time.Millisecond
 )
 
 // playback is the relation of the learner's time to virtual time.
@@ -52,7 +52,7 @@ func (m *Model) moves() bool {
 	if m.tooSmall() && !m.door.Connected() {
 		return false
 	}
-	return m.film.ghost != nil || m.flows() || m.guide != nil && m.guide.Busy
+	return m.film.Playing() || m.flows() || m.guide != nil && m.guide.Busy
 }
 
 // flows says whether the time of the cluster runs. A real program does not wait while the user reads.
@@ -106,7 +106,7 @@ func (m *Model) tick(now time.Time) {
 // advance lets time pass for whatever moves.
 func (m *Model) advance(wall time.Duration) {
 	switch {
-	case m.film.ghost != nil:
+	case m.film.Playing():
 		m.roll(m.paced(wall))
 	case m.flows():
 		m.flow(wall)
@@ -153,9 +153,9 @@ func (m *Model) perSecond(wall time.Duration) float64 {
 			return 0
 		}
 		text := i18n.Moment(i18n.Named(m.lang), new(m.stage.Moment())).Text
-		rate := m.film.pacer.Rate(m.s.View(), m.stage.Moment(), text, wall)
+		rate := m.film.Pacer.Rate(m.s.View(), m.stage.Moment(), text, wall)
 		if m.Own() != nil && m.door == nil {
-			rate = m.film.pacer.Hurry(m.s.View(), rate, wall)
+			rate = m.film.Pacer.Hurry(m.s.View(), rate, wall)
 		}
 		return m.slowerOfBoth(rate, wall)
 	}
@@ -172,9 +172,9 @@ func (m *Model) perSecond(wall time.Duration) float64 {
 func (m *Model) runTo(target clock.Time) (reached bool, err error) {
 	return m.forNow(func() (bool, error) {
 		if m.lesson != nil {
-			return m.lesson.RunTo(target, frameEvents)
+			return m.lesson.RunTo(target, film.FrameEvents)
 		}
-		return m.s.RunTo(target, frameEvents)
+		return m.s.RunTo(target, film.FrameEvents)
 	})
 }
 

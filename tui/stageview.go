@@ -99,8 +99,8 @@ func (m *Model) stageRoom(body frame.Rect) frame.Rect {
 // stageInput is what the stage shows, filled anew for every picture.
 func (m *Model) stageInput() *stage.Input {
 	s, d := m.s, &m.seen
-	if m.film.ghost != nil {
-		s = m.film.ghost
+	if m.film.Playing() {
+		s = m.film.Ghost()
 	}
 	v := s.View()
 	*d = stage.Input{
@@ -109,8 +109,8 @@ func (m *Model) stageInput() *stage.Input {
 		Picture:  m.screen.Picture(),
 		Wordless: m.wordless, Near: m.opt.Near && (m.guide == nil || m.lesson != nil), // a talk is for a hall
 	}
-	if m.film.ghost != nil {
-		d.Now, d.Still = max(m.film.shown, v.At), false
+	if m.film.Playing() {
+		d.Now, d.Still = max(m.film.Shown(), v.At), false
 	}
 	d.Broke, d.Names = m.told(s.Violations()), m.names
 	a, asked := m.answering()
@@ -124,8 +124,8 @@ func (m *Model) stageInput() *stage.Input {
 		d.Ends, d.Since, d.Brief = (v.Met || v.Finished) && d.Still, v.Since, len(v.Story) > 0
 		d.Demo = d.Brief
 		switch {
-		case len(m.film.story.shots) > 0:
-			m.film.story.cue(d, m.lang)
+		case m.film.Tells():
+			m.film.Cue(d, m.lang)
 		case m.watching() && m.covers(lessons.Headline):
 			words := i18n.Words{Head: m.word("screen.look"), Text: m.word("screen.look-then-bet")}
 			d.Cue = &stage.Cue{Words: words, Plain: true}
@@ -193,7 +193,7 @@ func (m *Model) drawStageFoot(r, bar frame.Rect) {
 		return
 	case m.withPorts() && len(m.notice.lines) > 0: // the next line to type stays in sight
 		r, _ = r.SplitBottom(lessonpage.ShellRows)
-	case m.notice.text != "" && !m.notice.echo && m.film.ghost == nil:
+	case m.notice.text != "" && !m.notice.echo && !m.film.Playing():
 		st := m.th.Text
 		if m.notice.bad {
 			st = m.th.Warn

@@ -25,7 +25,7 @@ type besideRun struct {
 	stage   stage.Stage
 	seen    stage.Input
 	pair    stage.Pair
-	film    film
+	pacer   stage.Pacer
 	versus  explain.Comparison
 	refused *event.Command // the newest that it refused, once that was told
 	turned  bool           // the panes show the run that was not in front on the stage
@@ -209,5 +209,5 @@ func (m *Model) slowerOfBoth(pace float64, wall time.Duration) float64 {
 	}
 	moment := o.stage.Moment()
 	text := i18n.Moment(i18n.Named(m.lang), &moment).Text
-	return min(pace, o.film.pacer.Rate(o.twin.Right().View(), moment, text, wall))
+	return min(pace, o.pacer.Rate(o.twin.Right().View(), moment, text, wall))
 }

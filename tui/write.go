@@ -97,7 +97,7 @@ func (m *Model) overshadows(decided uint64, headline *explain.Moment) bool {
 // outcome says how far that has come, while nothing else is to be said.
 func (m *Model) outcome() string {
 	op := m.pressedOp()
-	if op == nil || m.notice.text != "" && !m.notice.echo || m.top() != nil || m.film.ghost != nil {
+	if op == nil || m.notice.text != "" && !m.notice.echo || m.top() != nil || m.film.Playing() {
 		return ""
 	}
 	o := explain.OutcomeOf(m.s.View(), op)
