@@ -24,6 +24,11 @@ func (m *Model) paper() *dialog.Screen {
 	return &dialog.Screen{Frame: m.f, Theme: &m.th, Lang: i18n.Named(m.lang)}
 }
 
+// host is the program as lists see it that lead on to each other.
+func (m *Model) host() dialog.Host {
+	return dialog.Host{Open: m.open, Close: m.close, Say: m.say, Word: m.word, Look: m.Look}
+}
+
 // dialogKey gives a key to the dialog that has them. Some keys mean the same everywhere.
 func (m *Model) dialogKey(d dialog.Dialog, key string) {
 	taken := d.Key(&m.dialogs, key)
@@ -81,6 +86,12 @@ func (m *Model) noNeighbour() string {
 
 func (m *Model) openPartition() {
 	m.open(dialog.Cut(m.s.View(), max(int(m.target())-1, 0), m.command))
+}
+
+func (m *Model) openRules() {
+	on := func(rule string) bool { return m.s.View().Config.On(rule) }
+	menu := &dialog.RuleMenu{Host: m.host(), On: on, Command: m.command}
+	menu.Begin()
 }
 
 func (m *Model) openPrompt() {

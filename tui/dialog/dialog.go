@@ -1,5 +1,5 @@
 // Package dialog has what lies over the picture to ask something: a list to choose from, the words of the glossary, the
-// sides of a cut network, a yes or a no, and the command line.
+// sides of a cut network, the rules, the questions of a review, a yes or a no, and the command line.
 //
 // A dialog gets the keys first and knows neither the program nor a session: its caller says what a choice does.
 //

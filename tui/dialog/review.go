@@ -1,0 +1,81 @@
+package dialog
+
+import (
+	"fmt"
+
+	"etcdscope/lessons"
+)
+
+// Review asks questions of lessons again, one after the other.
+type Review struct {
+	Host
+	Due   func() []lessons.Recall // the questions that are left for today
+	Grade func(r lessons.Recall, answer string) lessons.Feedback
+	Live  func() bool // whether time goes on behind the questions
+}
+
+// Ask asks the next question that comes back, in the words of its lesson.
+func (v *Review) Ask() {
+	due := v.Due()
+	if len(due) == 0 {
+		v.Say(v.Word("review.all-done"))
+		return
+	}
+	r := due[0]
+	l := &List{
+		Title: r.Lesson.Title.In(v.langName()), Live: v.Live(), Above: []string{r.Question.Text.In(v.langName()), ""},
+		Again: v.Ask,
+	}
+	for i, o := range r.Question.Options {
+		answer := string(rune('a' + i))
+		grade := func() { v.graded(r, answer) }
+		l.Choices = append(l.Choices, Choice{Name: o.Text.In(v.langName()), Do: grade})
+	}
+	if len(l.Choices) == 0 {
+		show := func() { v.askKnown(r) }
+		l.Choices = []Choice{{Name: v.Word("review.show-answer"), Do: show}}
+	}
+	v.Open(l)
+}
+
+// askKnown shows the answer to a question without options: the learner knows best whether it was known.
+func (v *Review) askKnown(r lessons.Recall) {
+	v.Close()
+	right := r.Question.Answer.In(v.langName())
+	grade := func(answer string) func() {
+		return func() {
+			v.Grade(r, answer)
+			v.Close()
+			v.Ask()
+		}
+	}
+	v.Open(&List{
+		Title: r.Lesson.Title.In(v.langName()), Live: v.Live(), Above: []string{r.Question.Text.In(v.langName()), right, ""},
+		Again: v.Ask, Choices: []Choice{
+			{Name: v.Word("review.knew-it"), Do: grade(right)}, {Name: v.Word("review.did-not-know"), Do: grade("")},
+		},
+	})
+}
+
+// graded says whether the answer was right, and leads on.
+func (v *Review) graded(r lessons.Recall, answer string) {
+	f := v.Grade(r, answer)
+	v.Close()
+	above := []string{r.Question.Text.In(v.langName()), "", v.verdict(f.Right, f.Said, f.Reason)}
+	if !f.Right {
+		above = append(above, v.verdict(true, f.Was, f.Rule))
+	}
+	next := func() { v.Close(); v.Ask() }
+	v.Open(&List{
+		Title: r.Lesson.Title.In(v.langName()), Live: v.Live(), Above: append(above, ""), Again: v.Ask,
+		Choices: []Choice{{Name: v.Word("menu.go-on"), Do: next}},
+	})
+}
+
+func (v *Review) verdict(right bool, said, why lessons.Text) string {
+	mark := v.theme().Glyph.No
+	if right {
+		mark = v.theme().Glyph.Yes
+	}
+	return fmt.Sprintf("%c %s  %s", mark, said.In(v.langName()), why.In(v.langName()))
+}

@@ -1,0 +1,88 @@
+package dialog
+
+import (
+	"slices"
+
+	"etcdscope/cluster/config"
+	"etcdscope/lessons/i18n"
+)
+
+// RuleMenu lets the user switch rules off and on.
+type RuleMenu struct {
+	Host
+	On      func(rule string) bool
+	Command func(line string)
+}
+
+// Begin lists a handful of rules by what breaks without them, then those that are off, and leads on to all others.
+func (m *RuleMenu) Begin() {
+	all := config.Rules()
+	whole := func() { m.listAll("", "") }
+	l := &List{Title: m.Word("rules-menu.title"), Again: m.Begin, Whole: whole, Above: []string{
+		m.Word("rules-menu.first"),
+	}}
+	for i := range i18n.FirstRules {
+		l.Choices = append(l.Choices, m.firstRule(&i18n.FirstRules[i], m.On(i18n.FirstRules[i].Name)))
+	}
+	for _, r := range all {
+		first := slices.ContainsFunc(i18n.FirstRules, func(f i18n.FirstRule) bool { return f.Name == r.Name })
+		if !first && !m.On(r.Name) {
+			l.Choices = append(l.Choices, m.ruleOff(r.Name, r.Name))
+		}
+	}
+	name := m.Word("rules-menu.all", "n", len(all))
+	l.Choices = append(l.Choices, Choice{Mark: "  ", Name: name, Note: "/", Do: whole})
+	m.Open(l)
+}
+
+// firstRule switches a rule and says how to see what that means.
+func (m *RuleMenu) firstRule(r *i18n.FirstRule, on bool) Choice {
+	l := m.lang()
+	if !on {
+		return m.ruleOff(r.Name, r.Without.In(l))
+	}
+	return Choice{Mark: "  ", Name: r.Without.In(l), Note: r.Name, Do: func() {
+		m.Command("rule " + r.Name + " off")
+		m.Say(r.Press.In(l))
+	}}
+}
+
+// ruleOff switches a rule on again.
+func (m *RuleMenu) ruleOff(name, text string) Choice {
+	return Choice{
+		Mark: string(m.theme().Glyph.No) + " ", Name: text, Note: name + m.Word("rules-menu.off"),
+		Do: func() { m.Command("rule " + name + " on") },
+	}
+}
+
+// listAll opens the list at a rule, narrowed by what was searched for.
+func (m *RuleMenu) listAll(at, find string) {
+	l := &List{
+		Title: m.Word("rules-menu.title"), Above: []string{m.Word("rules-menu.what-for"), m.Word("rules-menu.twin")},
+	}
+	for _, r := range config.Rules() {
+		l.Choices = append(l.Choices, m.ruleChoice(l, r, m.On(r.Name)))
+	}
+	l.Searchable(find)
+	l.Again = func() { m.listAll(l.Current(), l.Find) }
+	l.At = max(0, slices.IndexFunc(l.Choices, func(c Choice) bool { return c.Name == at }))
+	m.Open(l)
+}
+
+// ruleChoice switches one rule and keeps the list open at its place.
+func (m *RuleMenu) ruleChoice(l *List, r config.Rule, on bool) Choice {
+	mark, line := string(m.theme().Glyph.Yes), "rule "+r.Name+" off"
+	if !on {
+		mark, line = string(m.theme().Glyph.No), "rule "+r.Name+" on"
+	}
+	danger := "  "
+	if r.Safety {
+		danger = string(m.theme().Glyph.Warn) + " "
+	}
+	whole := i18n.Rule(m.lang(), r.Name) + " (" + r.Source + ")"
+	return Choice{Mark: mark + " " + danger, Name: r.Name, Note: whole, Do: func() {
+		m.Close()
+		m.Command(line)
+		m.listAll(r.Name, l.Find)
+	}}
+}
