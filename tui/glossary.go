@@ -6,7 +6,6 @@ import (
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/glossary"
 	"etcdscope/tui/dialog"
-	"etcdscope/tui/frame"
 	"etcdscope/tui/pane"
 	"etcdscope/tui/stage"
 )
@@ -36,21 +35,10 @@ func (m *Model) screenText() string {
 	} else {
 		r := m.screen.FocusRect()
 		for y := range r.H {
-			b.WriteString(m.textIn(r.Row(y)) + "\n")
+			b.WriteString(m.f.PlainIn(r.Row(y)) + "\n")
 		}
 	}
 	b.WriteString(m.f.Trimmed())
-	return b.String()
-}
-
-// textIn is what can be read in a row of the screen, or in a part of it.
-func (m *Model) textIn(r frame.Rect) string {
-	var b strings.Builder
-	for x := r.X; x < r.Right(); x++ {
-		if c := m.f.Cell(x, r.Y); c.W > 0 { // not the second half of a wide sign
-			b.WriteRune(c.R)
-		}
-	}
 	return b.String()
 }
 
@@ -73,7 +61,7 @@ func (m *Model) clickWord(x, y int, region string) bool {
 	if acts(region) {
 		return false
 	}
-	c := m.wordAt(x, y)
+	c := m.paper().WordAt(x, y)
 	switch {
 	case c != nil:
 		m.open(&dialog.Meaning{Concept: c})
@@ -92,13 +80,4 @@ func acts(region string) bool {
 		return true
 	}
 	return dialog.Chooses(region)
-}
-
-// wordAt is the word of the glossary that stands in a cell of the screen, or nil.
-func (m *Model) wordAt(x, y int) *glossary.Concept {
-	if m.f.Cell(x, y).W == 0 { // the second half of a wide sign
-		x--
-	}
-	before := m.textIn(frame.Rect{Y: y, W: x, H: 1})
-	return glossary.MentionedAt(i18n.Named(m.lang), before+m.textIn(frame.Rect{X: x, Y: y, W: m.w - x, H: 1}), len(before))
 }

@@ -258,3 +258,12 @@ func (g *Words) drawRow(s *Screen, r frame.Rect, row glossaryRow, names int) {
 	}
 	s.RegionN(regionConcept, row.of, r)
 }
+
+// WordAt is the word of the glossary that stands in a cell of the screen, or nil.
+func (s *Screen) WordAt(x, y int) *glossary.Concept {
+	if s.Cell(x, y).W == 0 { // the second half of a wide sign
+		x--
+	}
+	before := s.PlainIn(frame.Rect{Y: y, W: x, H: 1})
+	return glossary.MentionedAt(s.Lang, s.PlainIn(s.Bounds().Row(y)), len(before))
+}

@@ -30,3 +30,14 @@ func (f *Frame) plain(trim bool) string {
 	}
 	return out.String()
 }
+
+// PlainIn is what can be read in a row of the frame, or in a part of it.
+func (f *Frame) PlainIn(r Rect) string {
+	var b strings.Builder
+	for x := r.X; x < r.Right(); x++ {
+		if c := f.Cell(x, r.Y); c.W > 0 { // not the second half of a wide sign
+			b.WriteRune(c.R)
+		}
+	}
+	return b.String()
+}
