@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
@@ -33,30 +33,8 @@ func (m *Model) openWhyOf(id uint64, entry raft.Index) {
 
 // whyEvent is the event that an unspoken "why?" is about.
 func (m *Model) whyEvent() uint64 {
-	for _, f := range m.facing().View().Flights {
-		if f.ID == m.message {
-			return f.SentBy
-		}
-	}
-	for _, level := range [...]event.Salience{event.Story, event.Protocol, event.Bytes} {
-		if id := m.lastEvent(m.selected, level); id != 0 {
-			return id
-		}
-	}
-	return m.facing().Pos()
-}
-
-// lookBack bounds how far a "why?" looks for the last event of a member that is worth a sentence.
-const lookBack = 1 << 18
-
-func (m *Model) lastEvent(id raft.ID, level event.Salience) uint64 {
-	pos := m.facing().Pos()
-	for at := pos; at > 0 && pos-at < lookBack; at-- {
-		if e := m.facing().Event(at); e != nil && (id == raft.None || e.Member == id) && e.Salience >= level {
-			return at
-		}
-	}
-	return 0
+	s := m.facing()
+	return explain.EventMeant(&explain.Instant{View: s.View(), Pos: s.Pos(), Event: s.Event}, m.message, m.selected)
 }
 
 // Stops says that time stands still.
