@@ -38,8 +38,9 @@ func (m *Model) takeOver() {
 
 // openMenu lays the menu over what is there: over the home cluster it stays, over a session esc goes back.
 func (m *Model) openMenu() {
-	l := &dialog.List{Title: "etcdscope", Live: m.screen.Home(), Keep: m.screen.Home(), Choices: m.menuChoices(), Again: m.openMenu}
-	if m.screen.Home() {
+	home := m.screen.Home()
+	l := &dialog.List{Title: "etcdscope", Live: home, Keep: home, Choices: m.menuChoices(), Again: m.openMenu}
+	if home {
 		l.Above = []string{m.word("menu.what-runs")}
 	}
 	m.open(l)

@@ -8,8 +8,11 @@ import (
 
 // The sizes at which a layout begins (screens of the design: stage, normal, wide, very wide).
 const (
-	LeastW, LeastH       = 60, 20
-	NormalW, NormalH     = 80, 24
+	LeastW  = 60
+	LeastH  = 20
+	NormalW = 80
+	NormalH = 24
+
 	wideW, wideH         = 120, 36
 	veryWideW, veryWideH = 180, 50
 )
