@@ -61,13 +61,20 @@ func NextRead(v *event.View, via raft.ID) string {
 	return asks("get "+shellwords.Quote(key), via, idleAfter(v, writer-1))
 }
 
-// Holder is the newest lock that a client has and can give back, or nil. used says whether there were locks at all.
+// Holder is the newest lock that a client has and can give back, or nil; one for which somebody waits comes first.
+// used says whether there were locks at all.
 func Holder(v *event.View) (lock *event.Op, used bool) {
-	for _, o := range v.Claims() {
+	all := v.Claims()
+	wanted := func(held *event.Op) bool {
+		return slices.ContainsFunc(all, func(o *event.Op) bool {
+			return o.Name() == held.Name() && o.Claim.State == event.ClaimWaiting
+		})
+	}
+	for _, o := range all {
 		if o.Kind() != event.ClientLock {
 			continue
 		}
-		if used = true; o.Held() && o.By.Tag != "" && !frozen(v, o.Client()) {
+		if used = true; o.Held() && o.By.Tag != "" && !frozen(v, o.Client()) && (lock == nil || wanted(o) || !wanted(lock)) {
 			lock = o
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/screentext"
 )
 
 // broken lists the promises that are broken at the present moment, each with what broke it first.
@@ -18,6 +19,21 @@ func (m *Model) broken() (all []session.Violation) {
 		}
 	}
 	return all
+}
+
+// foremost is the place of the broken promise to speak of: the first, unless the user plays on behind a lesson.
+func (m *Model) foremost(all []session.Violation) int {
+	if m.breaks == "" {
+		return 0
+	}
+	return max(0, slices.IndexFunc(all, func(v session.Violation) bool { return v.Name == m.breaks }))
+}
+
+// leadsToBroken lets a click on a line about a broken promise do what its key does.
+func (m *Model) leadsToBroken(r frame.Rect) {
+	if m.top() == nil && !m.prompt.Open {
+		screentext.Presses(m.f, r, keyNamed("broken").Keys[0])
+	}
 }
 
 // bannerLines say over the panes which promise is broken, as long as one is. On the stage the headline does.
@@ -40,7 +56,8 @@ func (m *Model) promiseLines(w int) []string {
 	if len(all) == 0 {
 		return nil
 	}
-	text := string(m.th.Glyph.No) + m.word("screen.broken-promise") + i18n.Promise(i18n.Named(m.lang), all[0].Name)
+	promise := i18n.Promise(i18n.Named(m.lang), all[m.foremost(all)].Name)
+	text := string(m.th.Glyph.No) + m.word("screen.broken-promise") + promise
 	if m.halted == m.s.Pos() && !m.moves() {
 		text += m.word("screen.time-stopped")
 	}
@@ -64,13 +81,14 @@ func (m *Model) halts(all []session.Violation) bool {
 func (m *Model) drawBanner(r frame.Rect) {
 	st := m.th.Error.With(frame.Reverse)
 	m.f.Fill(r, st, ' ')
+	m.leadsToBroken(r)
 	for i, line := range m.bannerLines() {
 		m.f.Text(r.X+1, r.Y+i, st, line)
 	}
 }
 
-// askBroken tells how the first promise was broken, and asked again how the next one was.
-func (m *Model) askBroken() { m.tellBroken(0) }
+// askBroken tells how a promise was broken, and asked again how the next one was.
+func (m *Model) askBroken() { m.tellBroken(m.foremost(m.broken())) }
 
 func (m *Model) tellBroken(n int) {
 	all := m.broken()

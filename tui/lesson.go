@@ -173,10 +173,10 @@ func (m *Model) playOn() {
 		return
 	}
 	s.Written() // the user has done nothing yet that could be lost
-	names := m.names
+	names, breaks := m.names, m.lesson.View().Breaks
 	m.leave()
 	m.attach(s, m.word("menu.sandbox-title"))
-	m.play.running, m.names = true, lessons.Guests(names)
+	m.play.running, m.names, m.breaks = true, lessons.Guests(names), breaks
 	if m.say(m.word("notice.cluster-is-yours")); !m.whole() {
 		m.say(m.word("notice.broken-is-yours"))
 	} else if holder, _ := lessons.Holder(s.View()); holder != nil && m.opt.Buttons {

@@ -80,6 +80,7 @@ type Model struct {
 	s      *session.Session
 	lesson *lessons.Player // nil: free play
 	names  i18n.Names      // of the clients: those of the lesson, also when the user plays on with its cluster
+	breaks string          // the promise that the lesson before was about: it is told before others that are broken
 	play   playback
 	screen layout.Screen
 	wishes
@@ -221,7 +222,7 @@ func (m *Model) Ended() bool { return m.ended }
 func (m *Model) attach(s *session.Session, scene string) {
 	s.SetPatience(m.patience)
 	m.s, m.scene, m.stage, m.names, m.pressedFor = s, scene, stage.Stage{}, nil, 0
-	m.play, m.acted = playback{shown: s.Now()}, 0
+	m.play, m.acted, m.breaks = playback{shown: s.Now()}, 0, ""
 	m.screen.Begin(false)
 	m.message, m.selected = 0, raft.None
 	m.violations = len(s.Violations())

@@ -125,7 +125,10 @@ func (m *Model) noticeText() (lines []screentext.Line) {
 		lines = append(lines, screentext.Line{Text: text})
 	}
 	if all := m.broken(); len(all) > 0 && m.lesson == nil {
-		text := i18n.BrokenPromise(i18n.Named(m.lang), &all[0])
+		text := i18n.BrokenPromise(i18n.Named(m.lang), &all[m.foremost(all)])
+		if m.top() == nil {
+			text += m.word("play.see-how")
+		}
 		lines = append(lines, screentext.Line{Kind: screentext.Bad, Mark: string(m.th.Glyph.No), Text: text})
 	}
 	return lines

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -30,6 +31,7 @@ import (
 //	                           with the time on screen, the line under the panes and whether something asks for an answer
 //	story seconds=N            lets them pass, and lists what the stage says, and how far the last request is
 //	rows from=N to=N           rows of the screen, without colours
+//	find text=WORD             the figures behind that word on the screen
 //	words                      what the screen says as text, and what can be chosen: a star answers what is asked,
 //	                           a minus does nothing now
 func TestScripts(t *testing.T) {
@@ -53,6 +55,10 @@ func TestScripts(t *testing.T) {
 				var seconds int
 				d.ScanArgs(t, "seconds", &seconds)
 				return s.story(seconds)
+			case "find":
+				var text string
+				d.ScanArgs(t, "text", &text)
+				return fmt.Sprintln(regexp.MustCompile(text+` \d+`).FindAllString(s.text(), -1))
 			case "rows":
 				var from, to int
 				d.ScanArgs(t, "from", &from)

@@ -81,6 +81,7 @@ func (m *Model) drawPromise(r frame.Rect) frame.Rect {
 	}
 	lines := m.promiseLines(r.W - 2)
 	rest, out := r.SplitBottom(len(lines))
+	m.leadsToBroken(out)
 	for i, line := range lines {
 		m.f.Fill(out.Row(i), m.th.Banner, ' ')
 		m.f.TextIn(out.Row(i).Inset(1, 0), frame.Left, m.th.Banner, line)
@@ -154,7 +155,7 @@ func (m *Model) stageInput() *stage.Input {
 func (m *Model) told(broken []session.Violation) (first session.Violation) {
 	if m.lesson == nil {
 		if len(broken) > 0 {
-			first = broken[0]
+			first = broken[m.foremost(broken)]
 		}
 		return first
 	}

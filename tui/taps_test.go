@@ -60,8 +60,8 @@ func TestButtonsStay(t *testing.T) {
 func TestListSaysWhatItIs(t *testing.T) {
 	s := open(t, Options{Sandbox: true, Near: true, Buttons: true}, 100, 28)
 	for _, step := range [][2]string{
-		{"partition n1 | n2", "No write yet."},
-		{"put seat ana", "The writes that each member has:"},
+		{"partition n1 | n2", "nothing written yet"},
+		{"put seat ana", "What each member has:"},
 	} {
 		s.m.command(step[0])
 		if s.m.command("run 3s"); !strings.Contains(s.text(), step[1]) {

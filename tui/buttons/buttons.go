@@ -118,7 +118,8 @@ func group(name string, all ...screentext.Choice) []screentext.Choice {
 
 // folded are the buttons behind "more", by the names of their keys.
 var folded = []string{
-	"glossary", "undo", "share", "view", "panes", "follow", "prompt", "help", "file", "escape", "language", "quit",
+	"broken", "glossary", "undo", "share", "view", "panes", "follow", "prompt", "help", "file", "escape", "language",
+	"quit",
 }
 
 // fold adds them. One whose key a lesson speaks of stays in sight, and so does the way out of a wrong choice.
@@ -127,7 +128,7 @@ func (s *State) fold(p *screentext.Page) {
 	for _, name := range folded {
 		offered := slices.ContainsFunc(s.Offers, func(o screentext.Offer) bool { return o.Name == name && !o.Off })
 		if s.Lesson && !offered && slices.Contains([]string{"undo", "share", "view", "follow"}, name) ||
-			name == "view" && s.Leave != nil || name == "panes" && s.Leave == nil {
+			name == "view" && s.Leave != nil || name == "panes" && s.Leave == nil || name == "broken" && s.Key(name).Off {
 			continue
 		}
 		c := screentext.Choice{Text: s.word("more." + name), File: name == "file"}

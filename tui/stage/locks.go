@@ -49,9 +49,9 @@ func namedLocks(s *Input, client, room int) string {
 	return said[len(said)-1]
 }
 
-// leaseLeft is how long the only lease of a demo still lives. Only a leader counts that.
+// leaseLeft is how long the only lease still lives, in a demo and behind it. Only a leader counts that.
 func leaseLeft(s *Input, m *event.MemberView) string {
-	if !s.Demo || !m.Leads() {
+	if !s.Demo && !s.byLink() || !m.Leads() {
 		return ""
 	}
 	all := m.LeaseList(s.View.At)

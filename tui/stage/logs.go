@@ -70,12 +70,14 @@ func (p *Stage) drawLogs(r frame.Rect, s *Input) {
 
 // drawLogsTitle says what the list is, and returns the room below.
 func (p *Stage) drawLogsTitle(r frame.Rect, empty bool, s *Input) frame.Rect {
-	title := i18n.Text("side.logs")
+	title := i18n.Text("side.logs")[s.Lang]
 	if empty {
-		title = i18n.Text("side.nothing-yet")
+		if title = i18n.Text("side.nothing-yet")[s.Lang]; frame.Width(title) > r.W {
+			title = i18n.Say(s.Lang, i18n.NothingYet)
+		}
 	}
 	top, rest := r.SplitTop(1)
-	p.b.f.TextIn(top, frame.Left, plain(s.Theme.Stage.Dim), title[s.Lang])
+	p.b.f.TextIn(top, frame.Left, plain(s.Theme.Stage.Dim), title)
 	return rest
 }
 

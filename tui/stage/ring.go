@@ -267,9 +267,10 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 	}
 }
 
-// revision is that of a member, while the moment is that their data differs.
+// revision is that of a member, while the moment is that their data differs. In a page it stays: the logs look alike.
 func (p *Stage) revision(s *Input, m *event.MemberView) string {
-	if p.moment.Kind != explain.BrokenRule || !p.moment.Broke.Splits() || m.Store == nil {
+	told := p.moment.Kind == explain.BrokenRule && p.moment.Broke.Splits()
+	if stays := s.byLink() && s.Broke.Splits() && m.Up; !told && !stays || m.Store == nil {
 		return ""
 	}
 	return i18n.Text("side.revision").In(s.Lang, "n", strconv.FormatInt(m.Store.Revision, 10))

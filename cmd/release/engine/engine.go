@@ -76,8 +76,8 @@ func words() map[string]map[string]string {
 	for l, lang := range []string{"en", "zh"} {
 		all[lang] = map[string]string{
 			"loading": i18n.Text("play.loading")[l], "loaded": i18n.Text("play.loaded")[l],
-			"picture": i18n.Text("play.picture")[l],
-			"gone":    i18n.Text("play.gone")[l], "questions": i18n.Text("play.questions")[l],
+			"starts": i18n.Text("play.starts")[l], "picture": i18n.Text("play.picture")[l],
+			"gone": i18n.Text("play.gone")[l], "questions": i18n.Text("play.questions")[l],
 			"cannot": i18n.Text("play.cannot")[l],
 		}
 	}

@@ -115,6 +115,7 @@ class Program {
     loaded: bytes => {
       this.#loading.textContent = words[this.#lang].loaded.replace("{n}", (bytes / 1e6).toFixed(1));
     },
+    starts: () => this.#loading.textContent = words[this.#lang].starts,
     picture: news => {
       if (this.#loading.isConnected) this.#appear();
       this.#picture.show(JSON.parse(news));

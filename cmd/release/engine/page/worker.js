@@ -68,6 +68,7 @@ async function load() {
       tell("loaded", loaded += part.length);
       to.enqueue(part);
     },
+    flush: () => tell("starts"), // a number that stands still looks as if nothing happened
   });
   const unpacked = response.body.pipeThrough(counted).pipeThrough(new DecompressionStream("gzip"));
   return WebAssembly.compileStreaming(new Response(unpacked, { headers: { "Content-Type": "application/wasm" } }));
