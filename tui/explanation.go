@@ -159,7 +159,8 @@ func (a *explanation) told(l i18n.Lang) (i18n.Words, []i18n.ProofLine) {
 		return a.m.names.Explain(l, &a.why)
 	}
 	words, lines := a.m.names.ExplainPlainly(l, &a.why)
-	if a.scene.Pos < a.m.s.Pos() && !a.right { // or who was healed since would seem to be down again
+	earlier := a.scene.Pos < a.m.s.Pos() || a.broken > 0 && a.scene.Broke.Event < a.m.s.Pos()
+	if earlier && !a.right { // or who was healed since would seem to be down again
 		words.Text = i18n.Text("play.earlier")[l] + words.Text
 	}
 	return words, lines

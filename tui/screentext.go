@@ -124,11 +124,10 @@ func (m *Model) noticeText() (lines []screentext.Line) {
 	for _, text := range m.notice.lines {
 		lines = append(lines, screentext.Line{Text: text})
 	}
-	if all := m.broken(); len(all) > 0 && m.lesson == nil {
-		text := i18n.BrokenPromise(i18n.Named(m.lang), &all[m.foremost(all)])
-		if m.top() == nil {
-			text += m.word("play.see-how")
-		}
+	if all := m.broken(); len(all) > 0 && m.lesson == nil && m.top() == nil {
+		// Not how it was broken: that was true of a moment that may be long gone.
+		promise := i18n.Promise(i18n.Named(m.lang), all[m.foremost(all)].Name)
+		text := m.word("play.broken", "promise", promise)
 		lines = append(lines, screentext.Line{Kind: screentext.Bad, Mark: string(m.th.Glyph.No), Text: text})
 	}
 	return lines

@@ -76,7 +76,8 @@ func (m *Model) drawStage(all frame.Rect) {
 // returns the room above.
 func (m *Model) drawPromise(r frame.Rect) frame.Rect {
 	_, asked := m.answering()
-	if captioned := m.guide != nil && m.guide.Text != ""; captioned || asked || m.screen.Home() || m.lesson != nil {
+	captioned := m.guide != nil && m.guide.Text != ""
+	if captioned || asked || m.screen.Home() || m.lesson != nil || m.wordless {
 		return r
 	}
 	lines := m.promiseLines(r.W - 2)

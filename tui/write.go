@@ -102,7 +102,11 @@ func (m *Model) outcome() string {
 	}
 	o := explain.OutcomeOf(m.s.View(), op)
 	own := o.Fate != explain.ReadFound || strings.EqualFold(o.Value.Value, m.names.Client(i18n.English, o.Client))
-	return frame.Safe(m.names.Outcome(i18n.Named(m.lang), &o, m.books() && lessons.IsSeat(op) && own))
+	text := frame.Safe(m.names.Outcome(i18n.Named(m.lang), &o, m.books() && lessons.IsSeat(op) && own))
+	if op.State == event.OpPending && !m.moves() { // or the user waits, too
+		text += m.word("play.paused")
+	}
+	return text
 }
 
 // powerOff cuts the power of all members. Nothing moves then, so it says how to go on.

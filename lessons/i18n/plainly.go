@@ -58,6 +58,9 @@ func (n Names) ExplainPlainly(l Lang, a *explain.Explanation) (Words, []ProofLin
 	if a.Reason == explain.LockHeld { // all holds: the last line is the place in the line, the others need a lesson
 		proofs = proofs[max(0, len(proofs)-1):]
 	}
+	if m.Kind == explain.BrokenRule && m.Suspect.Deed == explain.RuleWasOff { // the events that led there need a lesson
+		proofs = []ProofLine{{Text: Text("play.promised").In(l, "promise", Promise(l, m.Broke.Name))}}
+	}
 	if a.Reason == explain.Usual && m.Kind == explain.Unheard { // they say who can win, which nobody has asked
 		proofs = nil
 	}

@@ -118,8 +118,8 @@ func group(name string, all ...screentext.Choice) []screentext.Choice {
 
 // folded are the buttons behind "more", by the names of their keys.
 var folded = []string{
-	"broken", "glossary", "undo", "share", "view", "panes", "follow", "prompt", "help", "file", "escape", "language",
-	"quit",
+	"broken", "glossary", "undo", "share", "rules", "view", "panes", "follow", "prompt", "help", "file", "escape",
+	"language", "quit",
 }
 
 // fold adds them. One whose key a lesson speaks of stays in sight, and so does the way out of a wrong choice.
@@ -127,7 +127,7 @@ func (s *State) fold(p *screentext.Page) {
 	p.More = &screentext.More{Open: s.word("buttons.more"), Close: s.word("buttons.close")}
 	for _, name := range folded {
 		offered := slices.ContainsFunc(s.Offers, func(o screentext.Offer) bool { return o.Name == name && !o.Off })
-		if s.Lesson && !offered && slices.Contains([]string{"undo", "share", "view", "follow"}, name) ||
+		if s.Lesson && !offered && slices.Contains([]string{"undo", "share", "rules", "view", "follow"}, name) ||
 			name == "view" && s.Leave != nil || name == "panes" && s.Leave == nil || name == "broken" && s.Key(name).Off {
 			continue
 		}
