@@ -22,8 +22,9 @@ func (m *Model) broken() (all []session.Violation) {
 }
 
 // foremost is the place of the broken promise to speak of: the first, unless the user plays on behind a lesson.
+// The banner over the panes counts them, and always names the first.
 func (m *Model) foremost(all []session.Violation) int {
-	if m.breaks == "" {
+	if m.breaks == "" || !m.onStage() {
 		return 0
 	}
 	return max(0, slices.IndexFunc(all, func(v session.Violation) bool { return v.Name == m.breaks }))
