@@ -103,11 +103,15 @@ func (m *Model) outcome() string {
 	o := explain.OutcomeOf(m.s.View(), op)
 	own := o.Fate != explain.ReadFound || strings.EqualFold(o.Value.Value, m.names.Client(i18n.English, o.Client))
 	text := frame.Safe(m.names.Outcome(i18n.Named(m.lang), &o, m.books() && lessons.IsSeat(op) && own))
-	if op.State == event.OpPending && !m.moves() { // or the user waits, too
-		text += m.word("play.paused")
+	paused := text + m.word("play.paused") // or the user waits, too
+	if op.State == event.OpPending && !m.moves() && (m.wordless || frame.Width(paused) <= m.w-outcomeMargins) {
+		return paused
 	}
 	return text
 }
+
+// outcomeMargins are the cells of the last row that an outcome does not get.
+const outcomeMargins = 5
 
 // powerOff cuts the power of all members. Nothing moves then, so it says how to go on.
 func (m *Model) powerOff() {
