@@ -93,7 +93,7 @@ func (m *Model) obey(line string, call *command.Call) {
 		command.RunFor, command.RunUntil, command.Switch:
 		m.play.running = false // the moment that was asked for stands still
 	case command.Renew, command.Load: // it is another cluster
-		m.asked, m.batch, m.message, m.selected, m.play.until = nil, batch{}, 0, raft.None, nil
+		m.asked, m.batch, m.message, m.selected, m.play.until = nil, nil, 0, raft.None, nil
 		m.etcdctl = etcdctl.Screen{}
 	}
 	m.notice = notice{}

@@ -226,7 +226,7 @@ func (m *Model) attach(s *session.Session, scene string) {
 	m.screen.Begin(false)
 	m.message, m.selected = 0, raft.None
 	m.violations = len(s.Violations())
-	m.batch, m.asked = batch{}, nil
+	m.batch, m.asked = nil, nil
 	m.dialogs, m.notice, m.dirty = nil, notice{}, true
 }
 

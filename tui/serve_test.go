@@ -229,10 +229,18 @@ func TestUndoAsksFirst(t *testing.T) {
 		v.Key("u")
 		v.Key("y")
 		v.sees("restored at revision 1000")
+		synctest.Wait() // until the program knows that its connection is broken
 		revisions(1001)
 		v.types("crash n3")
-		v.Key("0")
-		revisions(1002)
+		synctest.Wait()
+		var answered sync.WaitGroup
+		v.asks(func(m *Model) { // a request comes in among the commands of one key
+			answered.Go(func() { _, _, _ = put() })
+			synctest.Wait()
+			m.Key("0")
+		})
+		answered.Wait()
+		revisions(1003)
 		for _, takes := range []string{"restart n3", "crash n3"} { // not the restore, and all that the key did
 			v.Key("u")
 			v.reads("This takes back: " + takes)

@@ -8,29 +8,33 @@ import (
 )
 
 // batch is the commands that one key gave, so that undo takes them back together: to the user they were one action.
-type batch struct {
-	first    uint64 // event of the first command; the others follow it without a gap
-	commands []*event.Command
+// Requests of real programs may stand among them.
+type batch []given
+
+// given is a command, and the event that it was.
+type given struct {
+	id      uint64
+	command *event.Command
 }
 
 // together makes one action of all commands given after event from.
 func (m *Model) together(from uint64) {
-	m.batch = batch{first: from + 1}
+	m.batch = nil
 	for id := from + 1; id <= m.s.Pos(); id++ {
 		if e := m.s.Event(id); e != nil && e.Command() != nil && !e.Command().Outside() {
-			m.batch.commands = append(m.batch.commands, e.Command())
+			m.batch = append(m.batch, given{id, e.Command()})
 		}
 	}
 }
 
 // holds says whether the commands stand in the history of the present branch, which another branch may have replaced.
-func (b *batch) holds(m *Model) bool {
-	for i, c := range b.commands {
-		if e := m.s.Event(b.first + uint64(i)); e == nil || e.Command() != c {
+func (b batch) holds(m *Model) bool {
+	for _, g := range b {
+		if e := m.s.Event(g.id); e == nil || e.Command() != g.command {
 			return false
 		}
 	}
-	return len(b.commands) > 1
+	return len(b) > 1
 }
 
 // undo takes back what the last key or line of the user did, which may have been several commands.
@@ -41,16 +45,16 @@ func (m *Model) undo() {
 	b := m.batch
 	whole := b.holds(m)
 	m.command("undo")
-	if n := len(b.commands); !whole || m.notice.bad || m.s.Pos()+2 != b.first+uint64(n) {
+	if !whole || m.notice.bad || m.s.Pos()+1 != b[len(b)-1].id {
 		return
 	}
-	m.batch = batch{}
-	for range len(b.commands) - 1 {
+	m.batch = nil
+	for range len(b) - 1 {
 		m.command("undo")
 	}
 	if !m.notice.bad {
 		m.say(i18n.Reply(i18n.Named(m.lang), &reply.Reply{
-			Code: reply.UndoneAll, N: int64(len(b.commands)), Branch: m.branchName(), Event: m.s.Pos(), At: m.s.Now(),
+			Code: reply.UndoneAll, N: int64(len(b)), Branch: m.branchName(), Event: m.s.Pos(), At: m.s.Now(),
 		}))
 	}
 }
