@@ -55,6 +55,7 @@ type Door struct {
 	used    bool           // somebody has asked
 	pace    pace
 	hang    Hang
+	last    event.Waiter // who waited last, until the session knows what became of the request
 	left    event.Waiter // who gave up on a write while time stood still, until the next one asks
 }
 
@@ -111,9 +112,8 @@ func (d *Door) Serve(s *session.Session, now time.Time) (restored int64, err err
 	d.woken.Store(false)
 	d.served, err = now, d.ports.Serve()
 	if !d.pace.busy(now) || now.Sub(d.looked) >= lookEvery {
-		before := d.waiting
 		d.looked, d.waiting = now, d.ports.Waiting()
-		d.seeWhoLeft(before)
+		d.seeWhoLeft()
 		d.used = d.used || len(d.waiting) > 0
 		d.pace.see(d.waiting, now)
 		d.hang.see(d.waiting, s, now)

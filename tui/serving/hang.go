@@ -85,16 +85,23 @@ func (h *Hang) Cause(at *explain.Instant, s *session.Session) uint64 {
 
 // seeWhoLeft notes a write that its program has given up on although the cluster has hardly had it: time stood still.
 // It is on its way all the same.
-func (d *Door) seeWhoLeft(before []event.Waiter) {
+func (d *Door) seeWhoLeft() {
 	if len(d.waiting) > 0 {
-		d.left = event.Waiter{}
+		d.left, d.last = event.Waiter{}, d.waiting[0]
 		return
 	}
-	if len(before) == 0 || d.hang.Event != 0 {
+	if d.last.Ask == nil {
 		return
 	}
-	unknown := func(o *event.Op) bool { return o.By.RPC == before[0].RPC && o.State == event.OpUnknown }
-	if slices.ContainsFunc(d.s.View().Ops, unknown) {
-		d.left = before[0]
+	is := func(state event.OpState) bool {
+		same := func(o *event.Op) bool { return o.By.RPC == d.last.RPC && o.State == state }
+		return slices.ContainsFunc(d.s.View().Ops, same)
 	}
+	if is(event.OpPending) { // the session hears a moment later than the port that a program has left
+		return
+	}
+	if is(event.OpUnknown) && d.hang.Event == 0 {
+		d.left = d.last
+	}
+	d.last = event.Waiter{}
 }
