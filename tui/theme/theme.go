@@ -19,6 +19,7 @@ type Theme struct {
 	Styles
 	Glyph    Glyphs
 	Stage    Stage   // the colours of the stage
+	Colors   Colors  // the palette of the views
 	Lipgloss *Source // the same styles for output without a frame
 }
 
@@ -61,6 +62,7 @@ func Named(name string) (Theme, error) {
 // build makes a theme. Its name must be one of themes.
 func build(name string, dark bool, profile colorprofile.Profile) Theme {
 	th := Theme{Name: name, Dark: dark, Glyph: Unicode(), Stage: stageOf(name, dark, profile)}
+	th.Colors = colorsOf(name, dark, profile)
 	for _, t := range themes {
 		if t.name == name {
 			th.Lipgloss = define(t.palette(dark))

@@ -12,7 +12,23 @@ func makeTwins() map[rune]rune {
 	twins := map[rune]rune{'×': 'x', '“': '"', '”': '"', '‘': '\'', '’': '\'', '–': '-', '—': '-', '§': '#'}
 	from, to := Unicode(), ASCII()
 	pair(reflect.ValueOf(from), reflect.ValueOf(to), twins)
+	for ascii, runes := range drawing { // order: no rune is listed twice
+		for _, r := range runes {
+			if twins[r] == 0 {
+				twins[r] = ascii
+			}
+		}
+	}
+	for r := rune(0x2801); r <= 0x28ff; r++ { // braille, with which the views draw slanted lines
+		twins[r] = '.'
+	}
 	return twins
+}
+
+// drawing lists the other runes that the views may use, by the ASCII character that replaces them.
+var drawing = map[rune]string{
+	'+': "╭╮╰╯├┤┬┴┼╪╫╤╧╟╢┣┫┳┻╋┿╂", '-': "╌┄╴╶", '=': "━╍", '|': "╎┆╏▌▐", '#': "█▀▄", '.': "□",
+	'>': "▶▷▹»", '<': "◀◁◃«", '^': "▴△", 'v': "▼▾▽", '*': "♥◆◉", '/': "↗↙", '\\': "↘↖╲", 'x': "✕", '~': "≈",
 }
 
 // pair joins the signs that stand in the same field; of several twins the first one stays.

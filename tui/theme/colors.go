@@ -1,0 +1,153 @@
+package theme
+
+import (
+	"charm.land/lipgloss/v2"
+	"github.com/charmbracelet/colorprofile"
+
+	"etcdscope/tui/frame"
+)
+
+// Colors is the palette of the views. Each hue has one meaning, which a view must repeat with a shape or a word,
+// because the mono theme has no colors.
+type Colors struct {
+	Text   frame.Style // ordinary text
+	Strong frame.Style // text that the banner is about
+	Dim    frame.Style // secondary text; still readable, with a contrast of at least 4.5:1
+	Line   frame.Style // borders and idle links; never the only carrier of information
+
+	Leader    Hue // gold
+	Candidate Hue // orange; also warnings
+	Follower  Hue // blue; also the Raft layer
+	Committed Hue // green; also success
+	Fault     Hue // red: faults, data loss and violated invariants
+	WAL       Hue // violet
+	MVCC      Hue // teal
+	Watch     Hue // cyan
+	Motion    Hue // white (black on a light background): what is happening now, and the selection
+	Neutral   Hue // gray: entries that are only in memory, empty slots
+}
+
+// Hue is one color in three strengths.
+type Hue struct {
+	Text  frame.Style // colored text on the terminal's background
+	Soft  frame.Style // text on a tinted background, for settled state
+	Solid frame.Style // bold text on the full color, for the one thing that matters now
+}
+
+// hueSpec holds the colors of a Hue in Lip Gloss notation. An empty soft leaves Hue.Soft without a background.
+type hueSpec struct{ text, soft, solid string }
+
+// colorSpec holds the colors of a palette. The hues are in the order of the fields of Colors.
+type colorSpec struct {
+	text, strong, dim, line string
+	onSolid, onMotion       string
+	hues                    [10]hueSpec
+}
+
+var (
+	darkColors = colorSpec{"#C8D0EC", "#FFFFFF", "#8C94B4", "#4A5070", "#10141C", "#10141C", [10]hueSpec{
+		{"#FFD75F", "#453A14", "#FFD75F"},
+		{"#FFA264", "#472B18", "#FFA264"},
+		{"#8AB0FF", "#212D4D", "#8AB0FF"},
+		{"#A5D672", "#26402A", "#A5D672"},
+		{"#FF8A9B", "#4A202A", "#FF7A8E"},
+		{"#CDB2FF", "#3A2F5E", "#BB9AF7"},
+		{"#73DACA", "#1A3E3C", "#73DACA"},
+		{"#7DCFFF", "#173850", "#7DCFFF"},
+		{"#FFFFFF", "#3B4261", "#F2F2F2"},
+		{"#B4BBD4", "#262A3B", "#9AA3C0"},
+	}}
+	lightColors = colorSpec{"#24283B", "#000000", "#596078", "#A3A9BD", "#10141C", "#FFFFFF", [10]hueSpec{
+		{"#755500", "#FFF0BF", "#FFD24D"},
+		{"#A33B00", "#FFE4CC", "#FFAE66"},
+		{"#1A4FB8", "#DDE8FF", "#9DBEFF"},
+		{"#24660F", "#D9F0C9", "#A5D672"},
+		{"#B00020", "#FFDFE3", "#FF9AA4"},
+		{"#6334B8", "#E9DEFF", "#C9AEFF"},
+		{"#00665A", "#CFF2EC", "#73DACA"},
+		{"#005F8C", "#D5EFFF", "#7DCFFF"},
+		{"#000000", "#D5D9E6", "#24283B"},
+		{"#454B61", "#ECEEF4", "#C4C9D9"},
+	}}
+	ansiDarkColors = colorSpec{"7", "15", "7", "8", "0", "0", [10]hueSpec{
+		{"11", "", "11"},
+		{"3", "", "3"},
+		{"12", "", "12"},
+		{"10", "", "10"},
+		{"9", "", "9"},
+		{"13", "", "13"},
+		{"6", "", "6"},
+		{"14", "", "14"},
+		{"15", "", "15"},
+		{"7", "", "7"},
+	}}
+	ansiLightColors = colorSpec{"0", "0", "8", "8", "0", "15", [10]hueSpec{
+		{"3", "", "11"},
+		{"1", "", "3"},
+		{"4", "", "12"},
+		{"2", "", "10"},
+		{"1", "", "9"},
+		{"5", "", "13"},
+		{"6", "", "6"},
+		{"4", "", "14"},
+		{"0", "", "0"},
+		{"8", "", "7"},
+	}}
+)
+
+// Hues returns the hues in the order of the fields.
+func (c *Colors) Hues() [10]*Hue {
+	return [...]*Hue{
+		&c.Leader, &c.Candidate, &c.Follower, &c.Committed, &c.Fault, &c.WAL, &c.MVCC, &c.Watch, &c.Motion, &c.Neutral,
+	}
+}
+
+// colorsOf returns the palette of the named theme for a background and a terminal's color profile.
+func colorsOf(name string, dark bool, profile colorprofile.Profile) Colors {
+	spec := lightColors
+	switch {
+	case name == "mono":
+		return monoColors()
+	case name == "ansi16" && dark:
+		spec = ansiDarkColors
+	case name == "ansi16":
+		spec = ansiLightColors
+	case dark:
+		spec = darkColors
+	}
+	if name == "contrast" {
+		spec.line, spec.dim, spec.text = spec.dim, spec.text, spec.strong
+	}
+	return spec.compile(profile)
+}
+
+func (s *colorSpec) compile(profile colorprofile.Profile) Colors {
+	color := func(spec string) frame.Color {
+		if spec == "" {
+			return 0
+		}
+		return toFrame(lipgloss.Color(spec), profile)
+	}
+	c := Colors{
+		Text: frame.Style{FG: color(s.text)}, Strong: frame.Style{FG: color(s.strong), A: frame.Bold},
+		Dim: frame.Style{FG: color(s.dim)}, Line: frame.Style{FG: color(s.line)},
+	}
+	for i, hue := range c.Hues() {
+		h := s.hues[i]
+		*hue = Hue{
+			Text:  frame.Style{FG: color(h.text)},
+			Soft:  frame.Style{FG: color(h.text), BG: color(h.soft)},
+			Solid: frame.Style{FG: color(s.onSolid), BG: color(h.solid), A: frame.Bold},
+		}
+	}
+	c.Motion.Solid.FG = color(s.onMotion)
+	return c
+}
+
+func monoColors() Colors {
+	c := Colors{Strong: frame.Style{A: frame.Bold}, Line: frame.Style{A: frame.Faint}}
+	for _, hue := range c.Hues() {
+		hue.Solid.A = frame.Bold | frame.Reverse
+	}
+	return c
+}

@@ -1,0 +1,66 @@
+package view
+
+import (
+	"etcdscope/cluster/event"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+)
+
+// Kind is the kind of thing that is selected.
+type Kind uint8
+
+// The kinds of selection, each with the fields of Selection that identify it.
+const (
+	Nothing   Kind = iota
+	Member         // Member
+	Entry          // Member, Index
+	Message        // Message; Event is the event that sent it, if known
+	WALRecord      // Member, File, Offset
+	Key            // Member, Key; with a Revision, the bbolt row of that version
+	Revision       // Member, Revision
+	Watcher        // Member; Op is the watch request
+	Lease          // Member, Lease
+	Request        // Op
+	Event          // Event
+)
+
+// Selection is the one selected thing that all views share. The inspector shows its details. The zero value selects
+// nothing. A selection may outlive the thing that it names.
+type Selection struct {
+	Kind     Kind
+	Member   raft.ID // the member that holds the thing, or raft.None; fault keys act on it
+	Index    raft.Index
+	Message  uint64 // message ID
+	File     string // name of a WAL segment
+	Offset   int64  // byte offset in File
+	Key      string
+	Revision int64
+	Lease    int64
+	Op       event.OpID
+	Event    uint64 // event ID
+}
+
+// targetRegion names the frame regions whose number is an index into Input.Targets.
+const targetRegion = "target"
+
+// Target is a selectable thing and the cells in which it was drawn.
+type Target struct {
+	Selection
+	Rect frame.Rect
+}
+
+// Selectable records that s is drawn in r, so that a click can select it, and reports whether s is selected.
+func (in *Input) Selectable(f *frame.Frame, r frame.Rect, s Selection) bool {
+	f.RegionN(targetRegion, len(in.Targets), r)
+	in.Targets = append(in.Targets, Target{s, r})
+	return in.Selection == s
+}
+
+// TargetAt returns the selectable thing that was drawn last at the cell (x, y).
+func (in *Input) TargetAt(f *frame.Frame, x, y int) (Selection, bool) {
+	hit, ok := f.HitAt(x, y)
+	if !ok || hit.ID != targetRegion || hit.N >= len(in.Targets) {
+		return Selection{}, false
+	}
+	return in.Targets[hit.N].Selection, true
+}

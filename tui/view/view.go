@@ -1,0 +1,47 @@
+// Package view defines what the five views (cluster, member, sequence, revisions and clients) have in common: the
+// [View] interface, the [Input] that they draw, the [Selection] that they share, and helpers for labels and boxes.
+//
+// A view draws plain data. It never calls a session and knows nothing about modes such as lessons or presentations;
+// it asks for changes by returning an [Action]. Each view is a subpackage.
+//
+// Views may use any rune that [theme.Twins] maps to ASCII. The caller replaces them on terminals that need it.
+package view
+
+import (
+	"etcdscope/tui/frame"
+)
+
+// View is one way to look at a run. It may keep scroll positions and caches, but otherwise the same Input must produce
+// the same picture, however the run got there: time also moves backward and to other branches.
+type View interface {
+	// Name returns the view's name in commands and flags, such as "cluster". Its tab is the message "view.NAME.tab".
+	Name() string
+
+	// Draw draws the view into r, which is blank. Any size is legal; from 38x14 cells on the view must be useful.
+	Draw(f *frame.Frame, r frame.Rect, in *Input)
+
+	// Key handles a key in Bubble Tea's spelling, such as "left". It returns the zero Action for any other key.
+	Key(key string, in *Input) Action
+
+	// Hints returns the keys that Key handles now, most useful first.
+	Hints(in *Input) []Hint
+
+	// Describe returns what the view shows as lines of text, for plain mode and screen readers.
+	Describe(in *Input) []string
+}
+
+// Action is what a view asks of the program in response to a key. Zero fields ask for nothing.
+type Action struct {
+	Handled bool       // whether the view consumed the key
+	Select  *Selection // the new selection
+	Seek    uint64     // ID of the event to move time to
+	Command string     // a line of the command language, such as "get /config --rev 5"
+	Copy    string     // text for the clipboard, such as a Mermaid diagram
+}
+
+// Hint describes a key for the key bar and the help.
+type Hint struct {
+	Key   string // in Bubble Tea's spelling; pressed when the hint is clicked
+	Label string // the key as displayed, such as "←→"; empty if it is Key
+	Text  string // what the key does, in the language of the Input
+}
