@@ -41,13 +41,13 @@ func (s surroundings) Leader() raft.ID { return s.world.leader() }
 
 // TimesOut is what the member says that holds the request.
 func (s surroundings) TimesOut(o *event.Op) string {
-	return s.world.member(o.Via).TimesOut(&o.Request, o.Called)
+	return s.world.member(o.Via).TimeoutError(&o.Request, o.Called)
 }
 
 // Forget tells all members: a request may wait at several, as a promotion does at the leader, whoever was asked.
 func (s surroundings) Forget(id event.OpID) {
 	for _, m := range s.world.members {
-		m.GiveUp(id)
+		m.Cancel(id)
 	}
 	s.world.sweep()
 }
@@ -56,7 +56,7 @@ func (s surroundings) Forget(id event.OpID) {
 func (s surroundings) Read(from raft.ID, e *event.Event) {
 	for _, m := range s.world.members {
 		if from == raft.None || from == m.ID() {
-			m.PushWatches(e)
+			m.FlushWatches(e)
 		}
 	}
 }

@@ -66,7 +66,7 @@ func (c *Cluster) found(by uint64) error {
 		m := c.newMember(raft.ID(i + 1))
 		c.members = append(c.members, m)
 		if m.Start(by); !m.Up() {
-			return fmt.Errorf("member n%d: %s", m.ID(), m.Down())
+			return fmt.Errorf("member n%d: %s", m.ID(), m.DownReason())
 		}
 	}
 	return nil
@@ -96,7 +96,7 @@ func (c *Cluster) Step(e *event.Event) bool {
 // dies looks whether the member of e has met what it cannot live with: a command or a look from outside may have been
 // the cause.
 func (c *Cluster) dies(e *event.Event) bool {
-	return e.Member != raft.None && c.member(e.Member).Dies(e)
+	return e.Member != raft.None && c.member(e.Member).StopOnFatalError(e)
 }
 
 // begin fills in what every event has.
@@ -139,7 +139,7 @@ func (c *Cluster) happen(it *event.Due, e *event.Event) bool {
 	}
 	m := c.member(it.Member)
 	switch {
-	case m.Sleeps(&it.Work): // Do puts it aside, whatever it is
+	case m.Defers(&it.Work): // Do puts it aside, whatever it is
 	case it.Kind == event.WatchEvent:
 		return c.clients.WatchEvent(it, e)
 	case it.From != raft.None: // it comes from another member
@@ -202,7 +202,7 @@ func (c *Cluster) asleep(it *event.Due) bool {
 	case event.Deliver, event.ClientResponse, event.ClientTimeout, event.KeepAliveDue:
 		return false
 	}
-	return c.member(it.Member).Sleeps(&it.Work)
+	return c.member(it.Member).Defers(&it.Work)
 }
 
 // ended says whether no client waits for the answer to an operation.
@@ -239,7 +239,7 @@ func (c *Cluster) stale(it *event.Due) bool {
 			return true
 		}
 	}
-	return !c.member(it.Member).Awaits(&it.Work, it.Inc)
+	return !c.member(it.Member).Expects(&it.Work, it.Inc)
 }
 
 // Events is the ID of the last event.

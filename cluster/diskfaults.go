@@ -16,7 +16,7 @@ func (c *Cluster) CheckDisks(ids []raft.ID, file *event.DiskSpec) error {
 		return err
 	}
 	for _, id := range ids {
-		if err := c.member(id).CheckFile(file); err != nil {
+		if err := c.member(id).ValidateDiskFault(file); err != nil {
 			return err
 		}
 	}
@@ -29,7 +29,7 @@ func (c *Cluster) CheckWipe(ids []raft.ID) error {
 		return err
 	}
 	for _, id := range ids {
-		if m := c.member(id); m.Up() || m.Down() == event.DownRestoring {
+		if m := c.member(id); m.Up() || m.DownReason() == event.DownRestoring {
 			return &errdefs.Refusal{Reason: errdefs.FilesInUse, Member: id}
 		}
 	}
@@ -44,7 +44,7 @@ func (c *Cluster) BreakDisks(ids []raft.ID, how event.DiskSpec, e *event.Event) 
 	}
 	c.changed(x, e)
 	for _, id := range ids {
-		c.member(id).BreakDisk(how, e)
+		c.member(id).InjectDiskFault(how, e)
 	}
 }
 
@@ -60,7 +60,7 @@ func (c *Cluster) SlowDisks(ids []raft.ID, file string, by clock.Time, e *event.
 func (c *Cluster) Wipe(ids []raft.ID, e *event.Event) {
 	c.changed(event.Change{Kind: event.Wiped, Members: ids}, e)
 	for _, id := range ids {
-		c.member(id).Belong(c.origin) // what the disk knew of another cluster is gone, too
+		c.member(id).SetOrigin(c.origin) // what the disk knew of another cluster is gone, too
 		c.member(id).Wipe(e)
 	}
 }

@@ -68,7 +68,7 @@ func stopAndLook(t *testing.T, c *Cluster, kind event.CommandKind, acked map[str
 	}
 	for _, m := range d.members {
 		if !m.Up() {
-			t.Fatalf("event %d: n%d refuses to start: %s", c.events, m.ID(), m.Down())
+			t.Fatalf("event %d: n%d refuses to start: %s", c.events, m.ID(), m.DownReason())
 		}
 	}
 	runUntil(t, d, 10*clock.Second, func() bool { return agreed(d) })

@@ -29,7 +29,7 @@ func (c *Cluster) another(token string, id raft.ID) *server.Origin {
 		}
 	}
 	slices.Sort(all)
-	return &server.Origin{Token: token, Founders: slices.Compact(all)}
+	return &server.Origin{Token: token, InitialMembers: slices.Compact(all)}
 }
 
 // checkToken refuses to let so many members found the same cluster that it could elect a leader: one cluster is looked
@@ -43,12 +43,12 @@ func (c *Cluster) checkToken(ids []raft.ID, how *event.Start) error {
 		founds := c.another(token, id)
 		with := 0
 		for _, m := range c.members {
-			next := m.Blank() && slices.Contains(ids, m.ID())
-			if slices.Contains(founds.Founders, m.ID()) && (next || m.ClusterID() == founds.ClusterID(c.config.Seed)) {
+			next := m.WALMissing() && slices.Contains(ids, m.ID())
+			if slices.Contains(founds.InitialMembers, m.ID()) && (next || m.ClusterID() == founds.ClusterID(c.config.Seed)) {
 				with++
 			}
 		}
-		if 2*with > len(founds.Founders) {
+		if 2*with > len(founds.InitialMembers) {
 			return &errdefs.Refusal{Reason: errdefs.TwoClusters, Member: id}
 		}
 	}

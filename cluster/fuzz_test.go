@@ -53,7 +53,7 @@ func startsOrRefuses(t *testing.T, c *Cluster, m *server.Server) {
 		t.Fatal(err)
 	}
 	if !m.Up() {
-		if m.Down() == "" {
+		if m.DownReason() == "" {
 			t.Fatal("the member is down and does not say why")
 		}
 		return

@@ -50,7 +50,7 @@ func (c *Cluster) makePlace(ids []raft.ID) {
 
 // concerns says whether anything in the world has to do with a member.
 func (c *Cluster) concerns(id raft.ID) bool {
-	found := c.member(id).Begun() || c.listed(id) || c.clients.Know(id)
+	found := c.member(id).Initialized() || c.listed(id) || c.clients.Know(id)
 	for _, m := range c.members {
 		conf := m.Raft().Conf // also of those that are down
 		all := slices.Concat(conf.Voters, conf.Learners, conf.VotersOutgoing, conf.LearnersNext)
@@ -65,7 +65,7 @@ func (c *Cluster) concerns(id raft.ID) bool {
 // nextMember is the lowest number that no member has had: numbers are never used twice.
 func (c *Cluster) nextMember() raft.ID {
 	for i, m := range c.members {
-		if !m.Begun() && !c.listed(m.ID()) {
+		if !m.Initialized() && !c.listed(m.ID()) {
 			return raft.ID(i + 1)
 		}
 	}
@@ -75,7 +75,7 @@ func (c *Cluster) nextMember() raft.ID {
 // listed says whether some running member knows id as a member or as removed.
 func (c *Cluster) listed(id raft.ID) bool {
 	for _, m := range c.members {
-		if m.Up() && (m.Member(id) != nil || m.Removed(id)) {
+		if m.Up() && (m.Member(id) != nil || m.IsIDRemoved(id)) {
 			return true
 		}
 	}

@@ -14,7 +14,7 @@ func (c *Cluster) StateHash() uint64 {
 	h.Num(uint64(c.now))
 	h.Num(c.events)
 	if c.origin != nil {
-		h.Num(c.origin.By)
+		h.Num(c.origin.EventID)
 	}
 	for _, it := range c.queue.Sorted() {
 		if !c.stale(&it.What) {

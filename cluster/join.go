@@ -15,16 +15,16 @@ import (
 // a data directory. founds says that it begins another cluster.
 func (c *Cluster) enter(how *event.Start, m *server.Server) (founds bool, err error) {
 	switch token := c.founding(how, m); {
-	case !m.Blank():
+	case !m.WALMissing():
 		return false, nil
 	case token != "":
-		m.Belong(c.another(token, m.ID()))
+		m.SetOrigin(c.another(token, m.ID()))
 		return true, nil
-	case m.Restores():
+	case m.NeedsRestore():
 		return false, nil
 	}
 	existing := c.stateOf(how, m.ID()) == event.StateExisting
-	if m.Join(existing); existing {
+	if m.SetJoinExisting(existing); existing {
 		return false, c.checkJoins(m.ID())
 	}
 	return false, c.checkFounds(m.ID())
@@ -43,7 +43,7 @@ func (c *Cluster) stateOf(how *event.Start, id raft.ID) string {
 // founder of this one: if it says that the cluster is new, it means another.
 func (c *Cluster) founding(how *event.Start, m *server.Server) string {
 	switch {
-	case !m.Blank():
+	case !m.WALMissing():
 		return ""
 	case how.Founds():
 		return how.Token
@@ -66,7 +66,7 @@ func (c *Cluster) answering(asks raft.ID) (out []*server.Server) {
 // checkFounds refuses a founder that says the cluster is new, if another member answers that it has heard of it (etcd
 // isMemberBootstrapped). Nobody else could know that it has lost its files.
 func (c *Cluster) checkFounds(id raft.ID) error {
-	knows := func(m *server.Server) bool { return m.Published(id) }
+	knows := func(m *server.Server) bool { return m.HasPublished(id) }
 	if c.config.On(config.RuleWipedStaysOut) && slices.ContainsFunc(c.answering(id), knows) {
 		return errors.New(event.Bootstrapped(id))
 	}
@@ -78,7 +78,7 @@ func (c *Cluster) checkFounds(id raft.ID) error {
 func (c *Cluster) checkJoins(id raft.ID) error {
 	tells := c.answering(id)
 	switch {
-	case slices.ContainsFunc(tells, func(m *server.Server) bool { return m.Removed(id) }):
+	case slices.ContainsFunc(tells, func(m *server.Server) bool { return m.IsIDRemoved(id) }):
 		return event.ErrNeverAdded
 	case slices.ContainsFunc(c.clients.Ops, func(o *event.Op) bool { return o.Adds(id) }):
 	case len(tells) == 0:

@@ -26,8 +26,8 @@ func (c *Cluster) newMember(id raft.ID) *server.Server {
 // Now is the true time.
 func (h *machine) Now() clock.Time { return h.world.now }
 
-// At plans work of the member. It is forgotten when the member dies before.
-func (h *machine) At(at clock.Time, w event.Work) {
+// Schedule plans work of the member. It is forgotten when the member dies before.
+func (h *machine) Schedule(at clock.Time, w event.Work) {
 	h.world.queue.Push(at, event.Due{Work: w, Member: h.member.ID(), Inc: h.member.Inc()})
 }
 
@@ -42,15 +42,15 @@ func (h *machine) Send(msg *event.Message, e *event.Event) {
 	c.launch(msg)
 }
 
-// Reply answers a client over its connection. One that breaks lets a watching client go elsewhere at once.
-func (h *machine) Reply(to event.OpID, r *event.Reply, by uint64) {
+// Respond answers a client over its connection. One that breaks lets a watching client go elsewhere at once.
+func (h *machine) Respond(to event.OpID, r *event.Reply, by uint64) {
 	c := h.world
 	if o, _ := c.clients.Op(to); r.Err == event.ErrReset && o != nil && o.Way() == event.ByStream {
 		c.clients.Reconnect(to, by)
 		return
 	}
 	r.Header = h.member.Header()
-	r.ByLease = r.Leader != raft.None && c.member(r.Leader).TrustsLease() && c.config.On(config.RuleReadIndex)
+	r.ByLease = r.Leader != raft.None && c.member(r.Leader).UsesLeaseReads() && c.config.On(config.RuleReadIndex)
 	it := event.Due{Work: event.Work{Kind: event.ClientResponse, Op: to, Cause: by, Reply: r}, Member: h.member.ID()}
 	takes := c.config.Timing.Client
 	switch {
@@ -62,24 +62,24 @@ func (h *machine) Reply(to event.OpID, r *event.Reply, by uint64) {
 	c.after(takes, it)
 }
 
-// Takes is false for a client that is paused or reads slowly.
-func (h *machine) Takes(op event.OpID) bool { return !h.world.clients.Slow(op) }
+// ClientReady is false for a client that is paused or reads slowly.
+func (h *machine) ClientReady(op event.OpID) bool { return !h.world.clients.Slow(op) }
 
-// Connected says whether both directions work and the other one runs, and have since a time.
-func (h *machine) Connected(to raft.ID, since clock.Time) bool {
+// ConnectedSince says whether both directions work and the other one runs, and have since a time.
+func (h *machine) ConnectedSince(to raft.ID, since clock.Time) bool {
 	c, self := h.world, h.member.ID()
-	return c.reaches(self, to) && c.member(to).Since() <= since && c.net.Whole(self, to) <= since &&
+	return c.reaches(self, to) && c.member(to).StartedAt() <= since && c.net.Whole(self, to) <= since &&
 		c.net.Whole(to, self) <= since
 }
 
-// Serves looks at what the newest proposals were made for.
-func (h *machine) Serves(term raft.Term, index raft.Index) event.OpID {
+// RequestOf looks at what the newest proposals were made for.
+func (h *machine) RequestOf(term raft.Term, index raft.Index) event.OpID {
 	op, _ := h.world.proposals.get(term, index)
 	return op
 }
 
-// Ask sends a question or an answer over a link, and hands a client's request on.
-func (h *machine) Ask(to raft.ID, w event.Work) bool {
+// SendToPeer sends a question or an answer over a link, and hands a client's request on.
+func (h *machine) SendToPeer(to raft.ID, w event.Work) bool {
 	c, self := h.world, h.member.ID()
 	w.From = self
 	switch {
@@ -103,8 +103,8 @@ func (h *machine) Ask(to raft.ID, w event.Work) bool {
 	return true
 }
 
-// Happened keeps what the observer of the world wants to know.
-func (h *machine) Happened(facts []raft.Fact, dropped []raft.Entry, e *event.Event) {
+// Trace keeps what the observer of the world wants to know.
+func (h *machine) Trace(facts []raft.Fact, dropped []raft.Entry, e *event.Event) {
 	c, m := h.world, h.member
 	e.Facts = c.keepFacts(e.Facts, facts)
 	c.takeDropped(m, dropped, e)

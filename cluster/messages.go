@@ -30,7 +30,7 @@ func (c *Cluster) deliver(it *event.Due, e *event.Event) bool {
 		return true
 	default: // the sender was removed
 		e.Err = event.ErrRemovedMember.Error()
-		m.Dismiss(msg.From, e.ID)
+		m.NotifyRemoved(msg.From, e.ID)
 	}
 	e.Kind = event.Lost
 	c.dropped++
@@ -127,9 +127,9 @@ func (c *Cluster) misaddressed(msg *event.Message) bool {
 
 // serves says whether clients choose the member by themselves: while some have just started, one that answers.
 func (c *Cluster) serves(id raft.ID) bool {
-	answers := func(m *server.Server) bool { return m.TakesClients() && m.Serving() }
+	answers := func(m *server.Server) bool { return m.AcceptsClients() && m.Serving() }
 	m := c.member(id)
-	return answers(m) || m.TakesClients() && !slices.ContainsFunc(c.members, answers)
+	return answers(m) || m.AcceptsClients() && !slices.ContainsFunc(c.members, answers)
 }
 
 // sendsAhead says whether the sender of a message still runs, and sends its receiver more before it hears of the last.
@@ -151,7 +151,7 @@ func (c *Cluster) unanswered(w *event.Work, from raft.ID) {
 func (c *Cluster) askAgain(op event.OpID, at raft.ID, by uint64) {
 	if o, _ := c.clients.Op(op); o != nil && o.State == event.OpPending {
 		c.after(
-			server.PeerRetry,
+			server.LeaseRetryInterval,
 			event.Due{Work: event.Work{Kind: event.ClientRequest, From: at, Op: op, Cause: by}, Member: at},
 		)
 	}

@@ -66,7 +66,7 @@ func strangeWorlds(t *testing.T) []*Cluster {
 	restoring.Step(&e)
 	runUntil(t, checking, 10*clock.Second, func() bool { return checking.leader() != raft.None })
 	order(t, checking, event.Restart, []raft.ID{2})
-	if restoring.member(1).Down() != event.DownRestoring || !checking.member(2).View().Checking {
+	if restoring.member(1).DownReason() != event.DownRestoring || !checking.member(2).View().Checking {
 		t.Fatal("the worlds are not what they are to be")
 	}
 	return []*Cluster{start(t, config.Config{Nodes: 3, Seed: 1}), restoring, checking}

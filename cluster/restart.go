@@ -23,19 +23,19 @@ func (c *Cluster) start(how *event.Start, m *server.Server, e *event.Event) {
 		m.Crash(e.ID)
 	}
 	if how.Data != nil {
-		own := m.SetAside()
+		own := m.DetachDataDir()
 		c.exchange(how.Data, m, e)
 		defer func() {
-			if err := m.Settle(own); err != nil {
+			if err := m.FinishDataDirSwap(own); err != nil {
 				e.Err = err.Error()
 			}
 		}()
 	}
-	m.Force(how.Force)
-	emptied := m.Emptied()
+	m.SetForceNewCluster(how.Force)
+	emptied := m.Wiped()
 	founds, err := c.enter(how, m)
 	if err != nil {
-		m.Abort(err.Error())
+		m.AbortStart(err.Error())
 	} else {
 		m.Start(e.ID)
 	}
@@ -47,11 +47,11 @@ func (c *Cluster) start(how *event.Start, m *server.Server, e *event.Event) {
 		e.Note = event.Note{Code: event.TokenIgnored, Member: m.ID()}
 	case emptied:
 		e.Note = event.Note{Code: event.StartsEmpty, Member: m.ID()}
-	case m.CutTail():
+	case m.RepairedWAL():
 		e.Note = event.Note{Code: event.TailCut, Member: m.ID()}
 	}
-	if m.Down() != "" {
-		e.Err = m.Down()
+	if m.DownReason() != "" {
+		e.Err = m.DownReason()
 	}
 }
 
@@ -84,8 +84,8 @@ func checkData(how *event.Start) error {
 func (c *Cluster) exchange(d *event.DataDir, m *server.Server, e *event.Event) {
 	files, err := d.Files() // they were looked at before
 	if err == nil {
-		m.Belong(c.origin)
-		err = m.TakeFiles(files)
+		m.SetOrigin(c.origin)
+		err = m.ImportFiles(files)
 	}
 	if err != nil {
 		e.Err = err.Error()

@@ -62,12 +62,12 @@ func (c *Cluster) Restore(r *event.Restore, e *event.Event) {
 	for _, m := range c.members {
 		m.Crash(e.ID)
 	}
-	c.config, c.clients.Config, c.origin = &next, &next, &server.Origin{Restore: r, By: e.ID}
+	c.config, c.clients.Config, c.origin = &next, &next, &server.Origin{Restore: r, EventID: e.ID}
 	c.forgetLog()
 	c.grow(raft.ID(next.Nodes))
 	for i, old := range c.members {
 		c.members[i] = c.newMember(old.ID())
-		c.members[i].Succeed(old, e)
+		c.members[i].Replace(old, e)
 	}
 }
 

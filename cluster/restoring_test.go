@@ -120,7 +120,7 @@ func restoreAgain(t *testing.T, c *Cluster, kind event.CommandKind, keys string)
 		if m.Up() {
 			continue
 		}
-		if refused[m.Down()]++; m.Down() != event.DownRestoring {
+		if refused[m.DownReason()]++; m.DownReason() != event.DownRestoring {
 			order(t, d, event.Wipe, []raft.ID{id})
 			order(t, d, event.Restart, []raft.ID{id})
 		}
@@ -145,11 +145,11 @@ func TestRestoreOnAFullDisk(t *testing.T) {
 	if err := c.Do(full, &e); err != nil {
 		t.Fatal(err)
 	}
-	for c.member(1).Down() == event.DownRestoring {
+	for c.member(1).DownReason() == event.DownRestoring {
 		c.Step(&e)
 	}
-	if m := c.member(1); m.Up() || !strings.Contains(m.Down(), "no space left on device") || !e.DiskFailed {
-		t.Fatalf("n1 is up: %v, down: %q", m.Up(), m.Down())
+	if m := c.member(1); m.Up() || !strings.Contains(m.DownReason(), "no space left on device") || !e.DiskFailed {
+		t.Fatalf("n1 is up: %v, down: %q", m.Up(), m.DownReason())
 	}
 	repair := Line("disk repair n1")
 	if err := c.Do(repair, &e); err != nil {

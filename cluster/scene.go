@@ -41,7 +41,7 @@ func (c *Cluster) BeginAnew(s *event.Scene, e *event.Event) {
 			e.Err = err.Error()
 		}
 	}
-	c.config, c.origin = &next, &server.Origin{Scene: &begin, By: e.ID}
+	c.config, c.origin = &next, &server.Origin{Scene: &begin, EventID: e.ID}
 	c.clients = c.clients.Anew(c.config)
 	c.queue, c.held = clock.Queue[event.Due]{}, nil
 	c.proposals, c.terms, c.news, c.view = ring{}, event.Terms{}, news{}, nil

@@ -118,7 +118,7 @@ func (r *stopRun) change() event.Command {
 
 // waits says whether a member was added and has never been started.
 func (c *Cluster) waits(m *server.Server) bool {
-	return !m.Begun() && slices.ContainsFunc(c.members, func(x *server.Server) bool {
+	return !m.Initialized() && slices.ContainsFunc(c.members, func(x *server.Server) bool {
 		return x.Up() && x.Member(m.ID()) != nil
 	})
 }
@@ -143,7 +143,7 @@ func (r *stopRun) startAgain(d *Cluster, kind event.CommandKind) error {
 		if m.Up() {
 			up = append(up, m.ID())
 		}
-		if m.Begun() || d.waits(m) {
+		if m.Initialized() || d.waits(m) {
 			all = append(all, m.ID())
 		}
 	}
@@ -154,8 +154,8 @@ func (r *stopRun) startAgain(d *Cluster, kind event.CommandKind) error {
 		}
 	}
 	for _, id := range all {
-		if m := d.member(id); !m.Up() && m.Down() != event.ErrRemovedMember.Error() {
-			return fmt.Errorf("n%d refuses to start: %s", m.ID(), m.Down())
+		if m := d.member(id); !m.Up() && m.DownReason() != event.ErrRemovedMember.Error() {
+			return fmt.Errorf("n%d refuses to start: %s", m.ID(), m.DownReason())
 		}
 	}
 	return nil

@@ -26,7 +26,7 @@ func (c *Cluster) Campaign(ids []raft.ID, e *event.Event) {
 func (c *Cluster) SetTimers(ids []raft.ID, ticks int, e *event.Event) {
 	c.changed(event.Change{Kind: event.Retimed, Members: ids}, e)
 	for _, id := range ids {
-		c.member(id).SetTimer(ticks)
+		c.member(id).SetElectionTimer(ticks)
 	}
 }
 
@@ -36,7 +36,7 @@ func (c *Cluster) Align(only []raft.ID, e *event.Event) {
 	c.changed(event.Change{Kind: event.Retimed, Members: only}, e)
 	ms, left := c.timers(only)
 	for _, m := range ms {
-		m.SetTimer(left)
+		m.SetElectionTimer(left)
 	}
 }
 
@@ -47,7 +47,7 @@ func (c *Cluster) Spread(only []raft.ID, e *event.Event) {
 	t := c.config.Timing
 	gap := int((2*t.LinkMax+2*t.Fsync)/t.Tick) + 2
 	for i, m := range ms {
-		m.SetTimer(left + i*gap)
+		m.SetElectionTimer(left + i*gap)
 	}
 }
 
@@ -55,7 +55,7 @@ func (c *Cluster) Spread(only []raft.ID, e *event.Event) {
 func (c *Cluster) SetClocks(ids []raft.ID, rate int64, e *event.Event) {
 	c.changed(event.Change{Kind: event.ClockChanged, Members: ids}, e)
 	for _, id := range ids {
-		c.member(id).SetClock(rate, e.ID)
+		c.member(id).SetClockRate(rate, e.ID)
 	}
 }
 

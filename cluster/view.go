@@ -38,7 +38,7 @@ func (c *Cluster) Brief() *event.View {
 		Dropped: c.dropped, Duplicated: c.duplicated, Delivered: c.delivered, Terms: c.terms,
 	}
 	if c.origin != nil {
-		v.Restore = c.origin.By
+		v.Restore = c.origin.EventID
 	}
 	v.Members = make([]*event.MemberView, len(c.members))
 	for i, m := range c.members {

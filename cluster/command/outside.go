@@ -16,12 +16,12 @@ import (
 )
 
 // ErrNoSuchRequest refuses a message that no member here could answer.
-var ErrNoSuchRequest = wire.ErrNoSuchRequest
+var ErrNoSuchRequest = wire.ErrUnsupportedRequest
 
 // FromOutside is the command by which a real program asks for what a message of etcd's API says. Its line is one that
 // somebody could type or, where none says as much, a call with the message itself.
 func FromOutside(by event.Asker, m proto.Message) (event.Command, error) {
-	body, err := wire.Read(m)
+	body, err := wire.ParseRequest(m)
 	if err != nil {
 		return event.Command{}, err
 	}
@@ -31,7 +31,7 @@ func FromOutside(by event.Asker, m proto.Message) (event.Command, error) {
 	if refused == nil && back != nil && reflect.DeepEqual(back.Command, &c) {
 		return c, nil
 	}
-	c.Ask.Call, err = wire.Call(m)
+	c.Ask.Call, err = wire.FormatCall(m)
 	c.Text = Text(&c)
 	return c, err
 }

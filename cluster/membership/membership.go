@@ -24,43 +24,43 @@ var (
 // maxLearners is etcd's --max-learners.
 const maxLearners = 1
 
-// List is the cluster's members, as one of them has applied it (etcd membership.RaftCluster). It is copy-on-write:
+// Cluster is the cluster's members, as one of them has applied it (etcd membership.RaftCluster). It is copy-on-write:
 // views and clones share its lists.
-type List struct {
+type Cluster struct {
 	Members []mvcc.Member // in order of ID
 	Removed []uint64      // sorted; they never come back
 }
 
-// Context is what etcd puts into a configuration change beside the numbers.
-type Context struct {
+// ConfigChangeContext is what etcd puts into a configuration change beside the numbers.
+type ConfigChangeContext struct {
 	mvcc.Member
 	IsPromote bool `json:"isPromote"`
 }
 
-func (s *List) find(id uint64) (int, bool) {
-	return slices.BinarySearchFunc(s.Members, id, func(m mvcc.Member, id uint64) int { return int(m.ID) - int(id) })
+func (c *Cluster) find(id uint64) (int, bool) {
+	return slices.BinarySearchFunc(c.Members, id, func(m mvcc.Member, id uint64) int { return int(m.ID) - int(id) })
 }
 
 // Member returns a member, or nil.
-func (s *List) Member(id uint64) *mvcc.Member {
-	if i, ok := s.find(id); ok {
-		return &s.Members[i]
+func (c *Cluster) Member(id uint64) *mvcc.Member {
+	if i, ok := c.find(id); ok {
+		return &c.Members[i]
 	}
 	return nil
 }
 
-// Learner says whether id is a learner.
-func (s *List) Learner(id raft.ID) bool {
-	m := s.Member(uint64(id))
+// IsLearner says whether id is a learner.
+func (c *Cluster) IsLearner(id raft.ID) bool {
+	m := c.Member(uint64(id))
 	return m != nil && m.IsLearner
 }
 
-// Gone says whether id was removed.
-func (s *List) Gone(id raft.ID) bool { return slices.Contains(s.Removed, uint64(id)) }
+// IsIDRemoved says whether id was removed.
+func (c *Cluster) IsIDRemoved(id raft.ID) bool { return slices.Contains(c.Removed, uint64(id)) }
 
-// Voters lists the members that vote.
-func (s *List) Voters() (out []mvcc.Member) {
-	for _, m := range s.Members {
+// VotingMembers lists the members that vote.
+func (c *Cluster) VotingMembers() (out []mvcc.Member) {
+	for _, m := range c.Members {
 		if !m.IsLearner {
 			out = append(out, m)
 		}
@@ -69,27 +69,27 @@ func (s *List) Voters() (out []mvcc.Member) {
 }
 
 // Put adds or replaces a member.
-func (s *List) Put(m mvcc.Member) {
-	i, ok := s.find(m.ID)
-	next := slices.Clone(s.Members)
+func (c *Cluster) Put(m mvcc.Member) {
+	i, ok := c.find(m.ID)
+	next := slices.Clone(c.Members)
 	if ok {
 		next[i] = m
 	} else {
 		next = slices.Insert(next, i, m)
 	}
-	s.Members = next
+	c.Members = next
 }
 
 // remove moves a member to the removed ones, which never come back.
-func (s *List) remove(id uint64) {
-	s.Members = slices.DeleteFunc(slices.Clone(s.Members), func(m mvcc.Member) bool { return m.ID == id })
-	s.Removed = append(slices.Clip(s.Removed), id)
-	slices.Sort(s.Removed)
+func (c *Cluster) remove(id uint64) {
+	c.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m mvcc.Member) bool { return m.ID == id })
+	c.Removed = append(slices.Clip(c.Removed), id)
+	slices.Sort(c.Removed)
 }
 
-// started counts the voters, one left out, and those of them that have told their name, because they have once run.
-func (s *List) started(without uint64) (members, started int) {
-	for _, m := range s.Voters() {
+// countStarted counts the voters, one left out, and those of them that have told their name, because they have once run.
+func (c *Cluster) countStarted(without uint64) (members, started int) {
+	for _, m := range c.VotingMembers() {
 		if m.ID == without {
 			continue
 		}
@@ -101,9 +101,9 @@ func (s *List) started(without uint64) (members, started int) {
 	return members, started
 }
 
-// MayAdd is etcd's IsReadyToAddVotingMember: with one voter more, those that have run must still be a majority.
-func (s *List) MayAdd() bool {
-	members, started := s.started(0)
+// IsReadyToAddVotingMember is etcd's IsReadyToAddVotingMember: with one voter more, those that have run must still be a majority.
+func (c *Cluster) IsReadyToAddVotingMember() bool {
+	members, started := c.countStarted(0)
 	members++
 	if started == 1 && members == 2 {
 		return true // a cluster of one may grow: how else would it
@@ -111,69 +111,69 @@ func (s *List) MayAdd() bool {
 	return started >= members/2+1
 }
 
-// MayRemove is etcd's IsReadyToRemoveVotingMember.
-func (s *List) MayRemove(id uint64) bool {
-	members, started := s.started(id)
+// IsReadyToRemoveVotingMember is etcd's IsReadyToRemoveVotingMember.
+func (c *Cluster) IsReadyToRemoveVotingMember(id uint64) bool {
+	members, started := c.countStarted(id)
 	return started >= members/2+1
 }
 
-// MaySet refuses voters none of which has ever run: the cluster would be without a leader from then on. An empty list
+// IsReadyToSetVoters refuses voters none of which has ever run: the cluster would be without a leader from then on. An empty list
 // leaves a joint configuration.
-func (s *List) MaySet(voters []raft.ID) bool {
+func (c *Cluster) IsReadyToSetVoters(voters []raft.ID) bool {
 	return len(voters) == 0 || slices.ContainsFunc(voters, func(id raft.ID) bool {
-		m := s.Member(uint64(id))
+		m := c.Member(uint64(id))
 		return m != nil && m.Name != ""
 	})
 }
 
-// MayPromote is etcd's IsReadyToPromoteMember: the learner counts, and as started.
-func (s *List) MayPromote() bool {
-	members, started := s.started(0)
+// IsReadyToPromoteMember is etcd's IsReadyToPromoteMember: the learner counts, and as started.
+func (c *Cluster) IsReadyToPromoteMember() bool {
+	members, started := c.countStarted(0)
 	return started+1 >= (members+1)/2+1
 }
 
 // validate is etcd's ValidateConfigurationChange: every member decides the same when it applies the change.
-func (s *List) validate(x raft.ConfChangeSingle, with *Context) error {
+func (c *Cluster) validate(x raft.ConfChangeSingle, ctx *ConfigChangeContext) error {
 	id := uint64(x.Node)
-	have := s.Member(id)
-	if s.Gone(x.Node) {
+	existing := c.Member(id)
+	if c.IsIDRemoved(x.Node) {
 		return ErrIDNotFound
 	}
 	switch x.Type {
 	case raft.ConfChangeAddNode, raft.ConfChangeAddLearnerNode:
-		return s.validateAdd(x, have, with)
+		return c.validateAdd(x, existing, ctx)
 	case raft.ConfChangeRemoveNode:
-		if have == nil {
+		if existing == nil {
 			return ErrIDNotFound
 		}
 	case raft.ConfChangeUpdateNode:
-		if have == nil {
+		if existing == nil {
 			return ErrIDNotFound
 		}
-		return s.freeURLs(id, with.PeerURLs)
+		return c.checkPeerURLs(id, ctx.PeerURLs)
 	}
 	return nil
 }
 
-func (s *List) validateAdd(x raft.ConfChangeSingle, have *mvcc.Member, with *Context) error {
+func (c *Cluster) validateAdd(x raft.ConfChangeSingle, existing *mvcc.Member, ctx *ConfigChangeContext) error {
 	switch {
-	case with.IsPromote && have == nil:
+	case ctx.IsPromote && existing == nil:
 		return ErrIDNotFound
-	case with.IsPromote && !have.IsLearner:
+	case ctx.IsPromote && !existing.IsLearner:
 		return errNotLearner
-	case with.IsPromote:
+	case ctx.IsPromote:
 		return nil
-	case have != nil:
+	case existing != nil:
 		return errIDExists
-	case x.Type == raft.ConfChangeAddLearnerNode && len(s.Members)-len(s.Voters()) >= maxLearners:
+	case x.Type == raft.ConfChangeAddLearnerNode && len(c.Members)-len(c.VotingMembers()) >= maxLearners:
 		return errTooManyLearners
 	}
-	return s.freeURLs(0, with.PeerURLs)
+	return c.checkPeerURLs(0, ctx.PeerURLs)
 }
 
-// freeURLs refuses addresses that another member has.
-func (s *List) freeURLs(id uint64, urls []string) error {
-	for _, m := range s.Members {
+// checkPeerURLs refuses addresses that another member has.
+func (c *Cluster) checkPeerURLs(id uint64, urls []string) error {
+	for _, m := range c.Members {
 		if m.ID == id {
 			continue
 		}
@@ -186,42 +186,42 @@ func (s *List) freeURLs(id uint64, urls []string) error {
 	return nil
 }
 
-// Settle removes the members that have no part in a configuration any more. It waits while that is joint.
-func (s *List) Settle(conf raft.ConfState) {
+// Prune removes the members that have no part in a configuration any more. It waits while that is joint.
+func (c *Cluster) Prune(conf raft.ConfState) {
 	if conf.Joint() {
 		return
 	}
-	for _, m := range s.Members {
+	for _, m := range c.Members {
 		id := raft.ID(m.ID)
 		if !slices.Contains(conf.Voters, id) && !slices.Contains(conf.Learners, id) {
-			s.remove(m.ID)
+			c.remove(m.ID)
 		}
 	}
 }
 
-// change does one valid change.
-func (s *List) change(x raft.ConfChangeSingle, with *Context) {
+// apply does one valid change.
+func (c *Cluster) apply(x raft.ConfChangeSingle, ctx *ConfigChangeContext) {
 	id := uint64(x.Node)
 	switch {
 	case x.Type == raft.ConfChangeRemoveNode:
-		s.remove(id)
+		c.remove(id)
 	case x.Type == raft.ConfChangeUpdateNode:
-		m := *s.Member(id)
-		m.PeerURLs = with.PeerURLs
-		s.Put(m)
-	case with.IsPromote:
-		m := *s.Member(id)
+		m := *c.Member(id)
+		m.PeerURLs = ctx.PeerURLs
+		c.Put(m)
+	case ctx.IsPromote:
+		m := *c.Member(id)
 		m.IsLearner = false
-		s.Put(m)
+		c.Put(m)
 	default:
-		m := with.Member
+		m := ctx.Member
 		m.ID, m.IsLearner = id, x.Type == raft.ConfChangeAddLearnerNode
-		s.Put(m)
+		c.Put(m)
 	}
 }
 
 // JSON is the context as etcd writes it into an entry.
-func (x *Context) JSON() []byte {
+func (x *ConfigChangeContext) JSON() []byte {
 	text, err := json.Marshal(x)
 	if err != nil {
 		panic(fmt.Sprintf("a member is plain data: %v", err))
@@ -229,50 +229,50 @@ func (x *Context) JSON() []byte {
 	return text
 }
 
-// After returns the membership after the changes of an entry, if all of them are valid, and the ID of the request.
-func (s List) After(change *raft.ConfChange) (next List, id uint64, err error) {
-	id, with := change.ID, Context{}
+// WithConfChange returns the membership after the changes of an entry, if all of them are valid, and the ID of the request.
+func (c Cluster) WithConfChange(change *raft.ConfChange) (next Cluster, id uint64, err error) {
+	id, ctx := change.ID, ConfigChangeContext{}
 	switch {
 	case change.V1 && change.Changes[0].Type == raft.ConfChangeRemoveNode: // etcd says no more than the ID
 	case change.V1:
-		if err := json.Unmarshal(change.Context, &with); err != nil {
-			return s, id, fmt.Errorf("member: %w", err)
+		if err := json.Unmarshal(change.Context, &ctx); err != nil {
+			return c, id, fmt.Errorf("member: %w", err)
 		}
 	case len(change.Context) > 0:
 		if _, err := fmt.Sscanf(string(change.Context), "%d", &id); err != nil {
-			return s, id, fmt.Errorf("request: %w", err)
+			return c, id, fmt.Errorf("request: %w", err)
 		}
 	}
-	next = s
+	next = c
 	for _, x := range change.Changes {
-		own := with
+		changeCtx := ctx
 		if !change.V1 {
-			own = next.promoted(x)
+			changeCtx = next.contextFor(x)
 		}
-		if err := next.validate(x, &own); err != nil {
-			return s, id, err
+		if err := next.validate(x, &changeCtx); err != nil {
+			return c, id, err
 		}
 		if !change.V1 && x.Type == raft.ConfChangeRemoveNode {
 			continue // it votes until the joint configuration ends: see settle
 		}
-		next.change(x, &own)
+		next.apply(x, &changeCtx)
 	}
 	return next, id, nil
 }
 
-// promoted returns the context of one member in a change of several: it is new, or a learner that votes from now on.
-func (s *List) promoted(x raft.ConfChangeSingle) Context {
+// contextFor returns the context of one member in a change of several: it is new, or a learner that votes from now on.
+func (c *Cluster) contextFor(x raft.ConfChangeSingle) ConfigChangeContext {
 	id := uint64(x.Node)
-	return Context{
+	return ConfigChangeContext{
 		Member:    mvcc.Member{ID: id, PeerURLs: []string{event.PeerURL(id)}},
-		IsPromote: x.Type == raft.ConfChangeAddNode && s.Learner(x.Node),
+		IsPromote: x.Type == raft.ConfChangeAddNode && c.IsLearner(x.Node),
 	}
 }
 
 // Mix folds the membership into a fingerprint.
-func (s *List) Mix(h *event.Fingerprint) {
-	for i := range s.Members {
-		x := &s.Members[i]
+func (c *Cluster) Mix(h *event.Fingerprint) {
+	for i := range c.Members {
+		x := &c.Members[i]
 		h.Num(x.ID)
 		h.Flag(x.IsLearner)
 		h.Text(x.Name)
@@ -280,7 +280,7 @@ func (s *List) Mix(h *event.Fingerprint) {
 			h.Text(url)
 		}
 	}
-	for _, id := range s.Removed {
+	for _, id := range c.Removed {
 		h.Num(id)
 	}
 }

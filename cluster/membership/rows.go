@@ -16,9 +16,9 @@ import (
 // memberKey is a member's number in the file: etcd writes hexadecimal text.
 func memberKey(id uint64) string { return strconv.FormatUint(id, 16) }
 
-// Save writes a member's row.
-func (s *List) Save(id uint64, store *mvcc.Store) error {
-	row, err := json.Marshal(s.Member(id))
+// SaveMember writes a member's row.
+func (c *Cluster) SaveMember(id uint64, store *mvcc.Store) error {
+	row, err := json.Marshal(c.Member(id))
 	if err != nil {
 		return fmt.Errorf("member %d: %w", id, err)
 	}
@@ -26,20 +26,20 @@ func (s *List) Save(id uint64, store *mvcc.Store) error {
 	return nil
 }
 
-// Keep writes what differs from the membership before, in the transaction of the entry that is applied.
-func (s *List) Keep(before *List, store *mvcc.Store) error {
+// SaveChanges writes what differs from the membership before, in the transaction of the entry that is applied.
+func (c *Cluster) SaveChanges(before *Cluster, store *mvcc.Store) error {
 	for i := range before.Members {
-		if id := before.Members[i].ID; s.Member(id) == nil {
+		if id := before.Members[i].ID; c.Member(id) == nil {
 			store.DeleteRow(mvcc.BucketMembers, memberKey(id))
 			store.SetRow(mvcc.BucketMembersRemoved, memberKey(id), []byte("removed"))
 		}
 	}
-	for i := range s.Members {
-		m := &s.Members[i]
+	for i := range c.Members {
+		m := &c.Members[i]
 		if old := before.Member(m.ID); old != nil && reflect.DeepEqual(*old, *m) {
 			continue
 		}
-		if err := s.Save(m.ID, store); err != nil {
+		if err := c.SaveMember(m.ID, store); err != nil {
 			return err
 		}
 	}
@@ -47,32 +47,32 @@ func (s *List) Keep(before *List, store *mvcc.Store) error {
 }
 
 // Load reads the members that a file has.
-func Load(store *mvcc.Store) (s List, err error) {
+func Load(store *mvcc.Store) (c Cluster, err error) {
 	err = store.Rows(mvcc.BucketMembers, func(key, value []byte) error {
 		var m mvcc.Member
 		if err := json.Unmarshal(value, &m); err != nil {
 			return fmt.Errorf("member %q: %w", key, err)
 		}
-		s.Put(m)
+		c.Put(m)
 		return nil
 	})
 	if err != nil {
-		return s, err
+		return c, err
 	}
 	err = store.Rows(mvcc.BucketMembersRemoved, func(key, _ []byte) error {
 		id, err := strconv.ParseUint(string(key), 16, 64)
 		if err != nil {
 			return fmt.Errorf("removed member %q: %w", key, err)
 		}
-		s.Removed = append(s.Removed, id)
+		c.Removed = append(c.Removed, id)
 		return nil
 	})
-	slices.Sort(s.Removed)
-	return s, err
+	slices.Sort(c.Removed)
+	return c, err
 }
 
-// confRow is the row of the meta bucket that holds the configuration, in the form of raftpb.ConfState.
-const confRow = "confState"
+// confStateKey is the row of the meta bucket that holds the configuration, in the form of raftpb.ConfState.
+const confStateKey = "confState"
 
 // confState is raftpb.ConfState as etcd writes it to its file.
 type confState struct {
@@ -83,19 +83,19 @@ type confState struct {
 	AutoLeave      bool      `json:"auto_leave"`
 }
 
-// SaveConf writes the configuration in force.
-func SaveConf(conf raft.ConfState, store *mvcc.Store) error {
+// SaveConfState writes the configuration in force.
+func SaveConfState(conf raft.ConfState, store *mvcc.Store) error {
 	row, err := json.Marshal(confState(conf))
 	if err != nil {
 		return fmt.Errorf("configuration: %w", err)
 	}
-	store.SetRow(mvcc.BucketMeta, confRow, row)
+	store.SetRow(mvcc.BucketMeta, confStateKey, row)
 	return nil
 }
 
-// LoadConf reads the configuration that a file has; nil when it has none.
-func LoadConf(store *mvcc.Store) (*raft.ConfState, error) {
-	row, ok, err := store.Row(mvcc.BucketMeta, confRow)
+// LoadConfState reads the configuration that a file has; nil when it has none.
+func LoadConfState(store *mvcc.Store) (*raft.ConfState, error) {
+	row, ok, err := store.Row(mvcc.BucketMeta, confStateKey)
 	if err != nil || !ok {
 		return nil, err
 	}
@@ -107,8 +107,8 @@ func LoadConf(store *mvcc.Store) (*raft.ConfState, error) {
 	return &out, nil
 }
 
-// CheckConf refuses a configuration of members that this world does not have: a file may come from elsewhere.
-func CheckConf(conf *raft.ConfState) error {
+// ValidateConfState refuses a configuration of members that this world does not have: a file may come from elsewhere.
+func ValidateConfState(conf *raft.ConfState) error {
 	if conf == nil {
 		return nil
 	}
@@ -121,9 +121,9 @@ func CheckConf(conf *raft.ConfState) error {
 }
 
 // Encode is the membership as a snapshot file holds it.
-func (s *List) Encode() []byte {
-	out := snap.Membership{Removed: s.Removed}
-	for _, m := range s.Members {
+func (c *Cluster) Encode() []byte {
+	out := snap.Membership{Removed: c.Removed}
+	for _, m := range c.Members {
 		out.Members = append(out.Members, snap.Member{
 			ID: m.ID, PeerURLs: m.PeerURLs, Learner: m.IsLearner, Name: m.Name, ClientURLs: m.ClientURLs,
 		})

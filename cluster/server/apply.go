@@ -14,7 +14,7 @@ func (m *Server) wantApply() {
 	}
 	m.applying = true
 	next := &m.committed[0]
-	w := event.Work{Kind: event.Apply, Op: m.host.Serves(next.Term, next.Index), Cause: m.knownBy}
+	w := event.Work{Kind: event.Apply, Op: m.host.RequestOf(next.Term, next.Index), Cause: m.knownBy}
 	m.after(m.config.Timing.Apply, w)
 }
 
@@ -102,7 +102,7 @@ func (m *Server) wantBatch(e *event.Event) {
 		at = m.host.Now()
 	}
 	m.batchDue = true
-	m.host.At(at, event.Work{Kind: event.BatchStart, Cause: e.ID})
+	m.host.Schedule(at, event.Work{Kind: event.BatchStart, Cause: e.ID})
 }
 
 // batchStart locks the batch transaction: nothing is applied until the commit is done.

@@ -9,7 +9,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
-	"etcdscope/cluster/server/rights"
+	"etcdscope/cluster/server/authz"
 	"etcdscope/cluster/server/wire"
 	"etcdscope/mvcc"
 	"etcdscope/mvcc/auth"
@@ -26,7 +26,7 @@ func (m *Server) authRequest(a *event.Auth, id uint64) (*pb.InternalRaftRequest,
 		}
 		password, hashed = "", base64.StdEncoding.EncodeToString(hash)
 	}
-	return wire.Auth(a, password, hashed), nil
+	return wire.AuthRequest(a, password, hashed), nil
 }
 
 // hash hashes a password with a salt of the member's own.
@@ -51,7 +51,7 @@ func (m *Server) authenticate(r *pb.InternalAuthenticateRequest, e *event.Event)
 func (m *Server) keep(req *pb.InternalRaftRequest, id uint64, e *event.Event) *event.Reply {
 	out := &event.Reply{Rev: m.store.Revision()}
 	hash := func(password string) ([]byte, error) { return m.hash(password, id) }
-	answer, rows, err := rights.Change(m.auth, req, hash)
+	answer, rows, err := authz.Apply(m.auth, req, hash)
 	if err != nil {
 		return m.refusal(err, e)
 	}

@@ -78,14 +78,14 @@ func (m *Server) founding() error {
 	if err != nil {
 		return err
 	}
-	var s membership.List
+	var s membership.Cluster
 	for _, id := range m.firstConf().Voters {
 		s.Put(event.Founder(id))
-		if err := s.Save(uint64(id), store); err != nil {
+		if err := s.SaveMember(uint64(id), store); err != nil {
 			return err
 		}
 	}
-	if err := membership.SaveConf(m.firstConf(), store); err != nil {
+	if err := membership.SaveConfState(m.firstConf(), store); err != nil {
 		return err
 	}
 	return store.Commit()
@@ -102,7 +102,7 @@ func (m *Server) firstConf() raft.ConfState {
 // founders returns the members that the cluster begins with, all as voters.
 func (m *Server) founders() (conf raft.ConfState) {
 	if m.foreign() {
-		return raft.ConfState{Voters: m.origin.Founders}
+		return raft.ConfState{Voters: m.origin.InitialMembers}
 	}
 	for i := range m.config.Nodes {
 		conf.Voters = append(conf.Voters, raft.ID(i+1))
@@ -138,9 +138,9 @@ func (m *Server) publish(e *event.Event) {
 	}
 }
 
-// Published says whether the server knows where another one serves clients: a server tells that as soon as it knows a
+// HasPublished says whether the server knows where another one serves clients: a server tells that as soon as it knows a
 // leader. Founders need no entry for that here: after the first election it counts as known.
-func (m *Server) Published(id raft.ID) bool {
+func (m *Server) HasPublished(id raft.ID) bool {
 	x, founding := m.Member(id), raft.Term(0)
 	if m.bootstraps() {
 		founding = 1
@@ -157,5 +157,5 @@ func (m *Server) published(r *membershippb.ClusterMemberAttrSetRequest) error {
 	x := *have
 	x.Name, x.ClientURLs = r.MemberAttributes.Name, r.MemberAttributes.ClientUrls
 	m.membership.Put(x)
-	return m.membership.Save(x.ID, m.store)
+	return m.membership.SaveMember(x.ID, m.store)
 }

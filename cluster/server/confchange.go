@@ -22,7 +22,7 @@ func (m *Server) askMember(o *event.Request, w waiter, e *event.Event) {
 			m.waitForLeader(w, e)
 			return
 		}
-		m.host.Ask(m.node.View().Lead, event.Work{Kind: event.ClientRequest, Op: o.ID, Request: o, Cause: e.ID})
+		m.host.SendToPeer(m.node.View().Lead, event.Work{Kind: event.ClientRequest, Op: o.ID, Request: o, Cause: e.ID})
 		e.Note.Code = event.HandedOn
 		return
 	}
@@ -43,11 +43,11 @@ func (m *Server) mayChange(o *event.Request) error {
 		if err := m.learnerReady(b.ID); err != nil || !strict {
 			return err
 		}
-		if !m.membership.MayPromote() {
+		if !m.membership.IsReadyToPromoteMember() {
 			return event.ErrNotEnough
 		}
 	case *event.MemberSet:
-		if strict && !m.membership.MaySet(b.Voters) {
+		if strict && !m.membership.IsReadyToSetVoters(b.Voters) {
 			return event.ErrNotEnough
 		}
 	}
@@ -55,9 +55,9 @@ func (m *Server) mayChange(o *event.Request) error {
 }
 
 func (m *Server) mayAdd(learner, strict bool, since clock.Time) error {
-	switch voters := m.membership.Voters(); {
+	switch voters := m.membership.VotingMembers(); {
 	case !strict:
-	case !learner && !m.membership.MayAdd():
+	case !learner && !m.membership.IsReadyToAddVotingMember():
 		return event.ErrNotEnough
 	case len(voters) == 1: // a cluster of one may grow
 	case m.connected(voters, since) < (len(voters)+1)/2+1: // the new one does not run yet
@@ -67,12 +67,12 @@ func (m *Server) mayAdd(learner, strict bool, since clock.Time) error {
 }
 
 func (m *Server) mayRemove(id raft.ID, strict bool, since clock.Time) error {
-	voters := m.membership.Voters()
+	voters := m.membership.VotingMembers()
 	switch {
-	case !strict || m.membership.Learner(id):
-	case !m.membership.MayRemove(uint64(id)):
+	case !strict || m.membership.IsLearner(id):
+	case !m.membership.IsReadyToRemoveVotingMember(uint64(id)):
 		return event.ErrNotEnough
-	case id != m.id && !m.host.Connected(id, m.host.Now()): // a member that is down is no part of the active quorum
+	case id != m.id && !m.host.ConnectedSince(id, m.host.Now()): // a member that is down is no part of the active quorum
 	case m.connected(voters, since)-1 < 1+(len(voters)-1)/2:
 		return event.ErrUnhealthy
 	}
@@ -109,7 +109,7 @@ func (m *Server) learnerReady(id raft.ID) error {
 // connected counts the members that this one has talked to since a time, itself included.
 func (m *Server) connected(members []mvcc.Member, since clock.Time) (n int) {
 	for _, v := range members {
-		if raft.ID(v.ID) == m.id || m.host.Connected(raft.ID(v.ID), since) {
+		if raft.ID(v.ID) == m.id || m.host.ConnectedSince(raft.ID(v.ID), since) {
 			n++
 		}
 	}
@@ -119,7 +119,7 @@ func (m *Server) connected(members []mvcc.Member, since clock.Time) (n int) {
 // confChange is the change as etcd proposes it: one member, with everything about it as JSON. Several at once go
 // through a joint configuration, which etcd's own server never asks for.
 func (m *Server) confChange(o *event.Request, id uint64) raft.ConfChange {
-	var with membership.Context
+	var with membership.ConfigChangeContext
 	change := raft.ConfChangeSingle{Type: raft.ConfChangeRemoveNode}
 	switch b := o.Body.(type) {
 	case *event.MemberSet:
@@ -171,7 +171,7 @@ func (m *Server) configure(entry *raft.Entry, e *event.Event) (uint64, *event.Re
 		e.Note = event.Note{Code: event.Unreadable, Text: err.Error()}
 		return 0, nil
 	}
-	next, id, err := m.membership.After(&change)
+	next, id, err := m.membership.WithConfChange(&change)
 	taken := change
 	if err != nil {
 		taken = raft.ConfChange{Changes: []raft.ConfChangeSingle{{Node: raft.None}}}
@@ -180,9 +180,9 @@ func (m *Server) configure(entry *raft.Entry, e *event.Event) (uint64, *event.Re
 	conf, impossible := m.node.ApplyConfChange(taken)
 	if err = cmp.Or(err, impossible); err == nil {
 		if !change.V1 {
-			next.Settle(conf)
+			next.Prune(conf)
 		}
-		err = errors.Join(next.Keep(&m.membership, m.store), membership.SaveConf(conf, m.store))
+		err = errors.Join(next.SaveChanges(&m.membership, m.store), membership.SaveConfState(conf, m.store))
 		m.membership = next
 	}
 	m.afterConf(before, e)
@@ -197,7 +197,7 @@ func (m *Server) configure(entry *raft.Entry, e *event.Event) (uint64, *event.Re
 // it live for a second, so that others hear what it has to say; mostly one of them tells it sooner that it is out.
 func (m *Server) afterConf(before []uint64, e *event.Event) {
 	m.partWith(before, e)
-	if m.membership.Gone(m.id) {
+	if m.membership.IsIDRemoved(m.id) {
 		t := m.config.Timing
 		m.leave(10*t.Ticks(t.Heartbeat), e.ID)
 	}
@@ -207,7 +207,7 @@ func (m *Server) afterConf(before []uint64, e *event.Event) {
 func (m *Server) partWith(before []uint64, e *event.Event) {
 	for _, id := range m.membership.Removed {
 		if !slices.Contains(before, id) && raft.ID(id) != m.id && m.shutsOut(raft.ID(id)) {
-			m.Dismiss(raft.ID(id), e.ID)
+			m.NotifyRemoved(raft.ID(id), e.ID)
 		}
 	}
 }

@@ -51,7 +51,7 @@ func (m *Server) plan(kind event.Kind, every clock.Time, which event.OpID, by ui
 	if !ok {
 		return 0
 	}
-	m.host.At(at, event.Work{Kind: kind, Cause: by, Op: which})
+	m.host.Schedule(at, event.Work{Kind: kind, Cause: by, Op: which})
 	return at
 }
 
@@ -111,7 +111,7 @@ func (m *Server) askHashes(own mvcc.RevisionHash, by uint64) *hashCheck {
 	for i := range m.membership.Members {
 		to := raft.ID(m.membership.Members[i].ID)
 		w := event.Work{Kind: event.PeerRequest, Cause: by, Reply: &event.Reply{Rev: own.Revision}}
-		if to != m.id && m.host.Ask(to, w) {
+		if to != m.id && m.host.SendToPeer(to, w) {
 			c.silent = append(c.silent, to)
 		}
 	}
@@ -126,7 +126,7 @@ func (m *Server) hashRequest(w *event.Work, e *event.Event) {
 		out.Err = event.WireError(err)
 	}
 	e.What, e.Err = &event.Revision{Rev: w.Reply.Rev}, out.Err
-	m.host.Ask(w.From, event.Work{Kind: event.PeerResponse, Cause: e.ID, Reply: out})
+	m.host.SendToPeer(w.From, event.Work{Kind: event.PeerResponse, Cause: e.ID, Reply: out})
 }
 
 // hashResponse takes in another member's hash, or that it has none, because it is behind or has compacted.
@@ -259,7 +259,7 @@ func (h *hashCheck) minority(self raft.ID, members int) (wrong []raft.ID) {
 func (m *Server) corrupted(id raft.ID, e *event.Event) {
 	e.Note = event.Note{Code: event.HashesDiffer, Member: id}
 	if !slices.Contains(m.alarms, event.Alarm{Member: id, Kind: event.Corrupt}) {
-		m.propose(wire.Activation(event.Alarm{Member: id, Kind: event.Corrupt}))
+		m.propose(wire.ActivateAlarmRequest(event.Alarm{Member: id, Kind: event.Corrupt}))
 		m.drain(e)
 	}
 }

@@ -64,9 +64,9 @@ func (m *Server) tornPages(torn bool, e *event.Event) func(i, n int) bool {
 	}
 }
 
-// Dies ends the server if its db file could not be read or written, or if it has lost its log. etcd's process ends at
+// StopOnFatalError ends the server if its db file could not be read or written, or if it has lost its log. etcd's process ends at
 // once; here the event ends first, so that the rest of it meets no server that is gone. Do calls it by itself.
-func (m *Server) Dies(e *event.Event) bool {
+func (m *Server) StopOnFatalError(e *event.Event) bool {
 	switch {
 	case !m.up:
 		return false
@@ -119,12 +119,12 @@ func (m *Server) leave(after clock.Time, by uint64) {
 	}
 }
 
-// Dismiss tells another server that it was removed (etcd answers 410 Gone). It stops as soon as it hears that.
-func (m *Server) Dismiss(id raft.ID, by uint64) {
-	m.host.Ask(id, event.Work{Kind: event.MemberStop, Cause: by})
+// NotifyRemoved tells another server that it was removed (etcd answers 410 Gone). It stops as soon as it hears that.
+func (m *Server) NotifyRemoved(id raft.ID, by uint64) {
+	m.host.SendToPeer(id, event.Work{Kind: event.MemberStop, Cause: by})
 }
 
 // shutsOut says whether the member ignores another one, because it knows that the other was removed.
 func (m *Server) shutsOut(id raft.ID) bool {
-	return m.membership.Gone(id) && m.config.On(config.RuleRemovedStaysOut)
+	return m.membership.IsIDRemoved(id) && m.config.On(config.RuleRemovedStaysOut)
 }

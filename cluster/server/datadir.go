@@ -21,8 +21,8 @@ type DataDir struct {
 	torn       bool
 }
 
-// SetAside leaves a server that is down without files, and returns its own.
-func (m *Server) SetAside() *DataDir {
+// DetachDataDir leaves a server that is down without files, and returns its own.
+func (m *Server) DetachDataDir() *DataDir {
 	own := &DataDir{
 		disk: m.disk, backend: m.backend, snapDBs: m.snapDBs, origin: m.origin,
 		ran: m.ran, joins: m.joins, torn: m.torn,
@@ -33,8 +33,8 @@ func (m *Server) SetAside() *DataDir {
 	return own
 }
 
-// Settle ends a start on another data directory. If that was refused the server gets its own files back, as in etcd.
-func (m *Server) Settle(own *DataDir) error {
+// FinishDataDirSwap ends a start on another data directory. If that was refused the server gets its own files back, as in etcd.
+func (m *Server) FinishDataDirSwap(own *DataDir) error {
 	if m.up {
 		if own.backend == nil {
 			return nil
@@ -47,8 +47,8 @@ func (m *Server) Settle(own *DataDir) error {
 	return err
 }
 
-// TakeFiles gives files to a server that has none. Its next start checks them, as on any disk.
-func (m *Server) TakeFiles(files []event.DataFile) (err error) {
+// ImportFiles gives files to a server that has none. Its next start checks them, as on any disk.
+func (m *Server) ImportFiles(files []event.DataFile) (err error) {
 	m.ran, m.dirty = true, true
 	for i := range files {
 		err = errors.Join(err, m.takeFile(&files[i]))

@@ -30,7 +30,7 @@ func (m *Server) copyTime() clock.Time {
 func (m *Server) startDefrag(o *event.Request, e *event.Event) {
 	rows, err := m.store.RowCount()
 	if err != nil {
-		m.host.Reply(o.ID, &event.Reply{Err: event.WireError(err)}, e.ID)
+		m.host.Respond(o.ID, &event.Reply{Err: event.WireError(err)}, e.ID)
 		return
 	}
 	rows += m.store.Pending()
@@ -74,7 +74,7 @@ func (m *Server) defragStep(e *event.Event) bool {
 func (m *Server) endDefrag(answer *event.Reply, e *event.Event) {
 	run := m.defrag
 	m.defrag = nil
-	m.host.Reply(run.ID, answer, e.ID)
+	m.host.Respond(run.ID, answer, e.ID)
 	for _, r := range run.stalled {
 		m.serve(r, e)
 	}

@@ -44,8 +44,8 @@ func (m *Server) mount() {
 	m.backend.On(unsynced{m.disk})
 }
 
-// CheckFile refuses files that the server does not have, and offsets outside of them.
-func (m *Server) CheckFile(d *event.DiskSpec) error {
+// ValidateDiskFault refuses files that the server does not have, and offsets outside of them.
+func (m *Server) ValidateDiskFault(d *event.DiskSpec) error {
 	name, size := m.file(d.File)
 	sorts := []string{"wal", snapFiles, mvcc.DeviceFile} // of files that will come, if there are none yet
 	if name == "" && d.File != "" && !slices.Contains(sorts, d.File) {
@@ -102,8 +102,8 @@ func (m *Server) SlowDisk(file string, by clock.Time) {
 	}
 }
 
-// BreakDisk does to a file what d says; CheckFile has accepted d.
-func (m *Server) BreakDisk(d event.DiskSpec, e *event.Event) {
+// InjectDiskFault does to a file what d says; CheckFile has accepted d.
+func (m *Server) InjectDiskFault(d event.DiskSpec, e *event.Event) {
 	m.dirty = true
 	d.File = m.fullName(d.File)
 	var err error
@@ -131,7 +131,7 @@ func (m *Server) Wipe(e *event.Event) {
 		return
 	}
 	err := m.backend.Close()
-	if err == nil && m.Restores() {
+	if err == nil && m.NeedsRestore() {
 		m.backend, m.down = nil, event.DownNotStarted
 	} else if err == nil {
 		m.backend, err = mvcc.NewBackend(m.dir)

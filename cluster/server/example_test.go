@@ -28,7 +28,7 @@ type host struct {
 
 func (h host) Now() clock.Time { return h.now }
 
-func (h host) At(at clock.Time, w event.Work) {
+func (h host) Schedule(at clock.Time, w event.Work) {
 	h.due.Push(at, func(e *event.Event) { h.servers[h.id].Do(&w, e) })
 }
 
@@ -36,18 +36,18 @@ func (h host) Send(msg *event.Message, _ *event.Event) {
 	h.due.Push(h.now+clock.Millisecond, func(e *event.Event) { h.servers[msg.To].Deliver(msg, e) })
 }
 
-func (h host) Ask(to raft.ID, w event.Work) bool {
+func (h host) SendToPeer(to raft.ID, w event.Work) bool {
 	w.From = h.id
 	h.due.Push(h.now+clock.Millisecond, func(e *event.Event) { h.servers[to].Do(&w, e) })
 	return true
 }
 
-func (h host) Reply(to event.OpID, r *event.Reply, _ uint64) { h.answers[to] = r }
+func (h host) Respond(to event.OpID, r *event.Reply, _ uint64) { h.answers[to] = r }
 
-func (host) Takes(event.OpID) bool                            { return true }
-func (host) Connected(raft.ID, clock.Time) bool               { return true }
-func (host) Serves(raft.Term, raft.Index) event.OpID          { return 0 }
-func (host) Happened([]raft.Fact, []raft.Entry, *event.Event) {}
+func (host) ClientReady(event.OpID) bool                   { return true }
+func (host) ConnectedSince(raft.ID, clock.Time) bool       { return true }
+func (host) RequestOf(raft.Term, raft.Index) event.OpID    { return 0 }
+func (host) Trace([]raft.Fact, []raft.Entry, *event.Event) {}
 
 // ask gives a server a request and lets things happen until the answer is there.
 func (r *room) ask(id raft.ID, o event.Request) *event.Reply {

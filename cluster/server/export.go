@@ -58,11 +58,11 @@ func (m *Server) sendBackup(o *event.Request, e *event.Event) {
 	b, err := m.Backup()
 	if err != nil {
 		e.Err = event.WireError(err)
-		m.host.Reply(o.ID, &event.Reply{Err: e.Err}, e.ID)
+		m.host.Respond(o.ID, &event.Reply{Err: e.Err}, e.ID)
 		return
 	}
 	m.backups = append(slices.Clip(m.backups), o)
-	m.host.Reply(o.ID, &event.Reply{Rev: b.Revision, Answer: event.Answer{Backup: b}}, e.ID)
+	m.host.Respond(o.ID, &event.Reply{Rev: b.Revision, Answer: event.Answer{Backup: b}}, e.ID)
 }
 
 // Backup commits the backend and returns a copy of the file.

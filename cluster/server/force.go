@@ -8,8 +8,8 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// Force says whether the next start makes a cluster of one out of what the disk holds: --force-new-cluster.
-func (m *Server) Force(alone bool) { m.forced = alone }
+// SetForceNewCluster says whether the next start makes a cluster of one out of what the disk holds: --force-new-cluster.
+func (m *Server) SetForceNewCluster(alone bool) { m.forced = alone }
 
 // forceNew drops the entries that are not known to be committed, and removes all other members in entries that only
 // this member has to store (etcd bootstrapWALFromSnapshot).

@@ -13,7 +13,7 @@ import (
 func (m *Server) initialCheck(by uint64) {
 	own, err := m.store.HashByRev(0)
 	if err != nil {
-		m.Refuse("initial corruption check: " + err.Error())
+		m.FailStart("initial corruption check: " + err.Error())
 		return
 	}
 	m.checking, m.checks[atNow] = true, m.askHashes(own, by)

@@ -95,7 +95,7 @@ func (m *Server) demote(e *event.Event) {
 	m.lessor.Demote()
 	m.revoking, m.leaseAt, m.asking, m.sure = nil, 0, 0, false
 	for _, q := range m.takeQuestions(func(*question) bool { return true }) {
-		m.host.Ask(q.from, event.Work{Kind: event.PeerResponse, Op: q.ID, Cause: e.ID})
+		m.host.SendToPeer(q.from, event.Work{Kind: event.PeerResponse, Op: q.ID, Cause: e.ID})
 	}
 	m.wantLeaseCheck(e.ID) // with that rule off every member goes on counting
 }
@@ -118,7 +118,7 @@ func (m *Server) wantLeaseCheck(by uint64) {
 		return
 	}
 	m.leaseAt = at
-	m.host.At(at, event.Work{Kind: event.LeaseCheck, Cause: by})
+	m.host.Schedule(at, event.Work{Kind: event.LeaseCheck, Cause: by})
 }
 
 // leaseCheck looks for what has expired and for checkpoints that are due.
@@ -135,7 +135,7 @@ func (m *Server) leaseCheck(e *event.Event) bool {
 	}
 	e.What = event.Count(len(ids))
 	if len(due) > 0 {
-		m.propose(wire.Checkpoints(due))
+		m.propose(wire.LeaseCheckpointRequest(due))
 	}
 	if !m.config.On(config.RuleLeaseByLeader) {
 		m.revokeAlone(ids, e)

@@ -29,7 +29,7 @@ func (m *Server) askLeader(o *event.Request, e *event.Event) {
 			checked := *l
 			checked.Checked, asked.Body = m.auth.Revision(), &checked
 		}
-		m.host.Ask(m.lead, event.Work{Kind: event.PeerRequest, Op: o.ID, Request: &asked, Cause: e.ID})
+		m.host.SendToPeer(m.lead, event.Work{Kind: event.PeerRequest, Op: o.ID, Request: &asked, Cause: e.ID})
 	case renews(o) && !m.active():
 		m.notNow(o, m.id, e) // it may have been replaced without knowing
 	default:
@@ -52,10 +52,10 @@ func (m *Server) aboutLease(q *question, e *event.Event) {
 // tell sends an answer about a lease to the client, or to the member whose client asked.
 func (m *Server) tell(q *question, r *event.Reply, e *event.Event) {
 	if q.from == m.id {
-		m.host.Reply(q.ID, r, e.ID)
+		m.host.Respond(q.ID, r, e.ID)
 		return
 	}
-	m.host.Ask(q.from, event.Work{Kind: event.PeerResponse, Op: q.ID, Request: q.Request, Cause: e.ID, Reply: r})
+	m.host.SendToPeer(q.from, event.Work{Kind: event.PeerResponse, Op: q.ID, Request: q.Request, Cause: e.ID, Reply: r})
 }
 
 // leaseAnswer is the leader's answer about a lease; nil when it comes later.
@@ -84,7 +84,7 @@ func (m *Server) leaseAnswer(q *question, e *event.Event) *event.Reply {
 		m.wantLeaseCheck(e.ID)
 	}
 	if clearIt {
-		m.propose(wire.Checkpoints([]lease.Checkpoint{{ID: q.LeaseID()}}))
+		m.propose(wire.LeaseCheckpointRequest([]lease.Checkpoint{{ID: q.LeaseID()}}))
 		m.drain(e)
 	}
 	return r

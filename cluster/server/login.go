@@ -35,7 +35,7 @@ func (m *Server) proveWho(o *event.Request, e *event.Event) {
 	}
 	if err != nil {
 		e.Err = event.WireError(err)
-		m.host.Reply(o.ID, &event.Reply{Err: e.Err}, e.ID)
+		m.host.Respond(o.ID, &event.Reply{Err: e.Err}, e.ID)
 	} else {
 		m.waiting = append(m.waiting, waiter{Request: o, id: id, checked: revision})
 	}

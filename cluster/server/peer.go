@@ -7,13 +7,13 @@ import (
 	"etcdscope/raft"
 )
 
-// PeerRetry is how long a member waits before it asks the leader about a lease again (etcd).
-const PeerRetry = 50 * clock.Millisecond
+// LeaseRetryInterval is how long a member waits before it asks the leader about a lease again (etcd).
+const LeaseRetryInterval = 50 * clock.Millisecond
 
 // notNow lets the member that asked about a lease ask again: the leader cannot answer for the moment.
 func (m *Server) notNow(r *event.Request, from raft.ID, e *event.Event) {
 	e.Note.Code = event.NotSure
-	m.host.Ask(from, event.Work{Kind: event.PeerResponse, Op: r.ID, Cause: e.ID})
+	m.host.SendToPeer(from, event.Work{Kind: event.PeerResponse, Op: r.ID, Cause: e.ID})
 }
 
 // peerRequest answers a question of another member.
@@ -35,9 +35,9 @@ func (m *Server) peerResponse(w *event.Work, e *event.Event) bool {
 	l, ok := w.Request.Body.(*event.LeaseTimeToLive)
 	if ok && l.Checked != 0 && l.Checked != m.auth.Revision() && m.auth.Enabled() {
 		e.Err = auth.ErrAuthOldRevision.Error() // the client may not see these keys any more
-		m.host.Reply(w.Op, &event.Reply{Rev: w.Reply.Rev, Err: e.Err}, e.ID)
+		m.host.Respond(w.Op, &event.Reply{Rev: w.Reply.Rev, Err: e.Err}, e.ID)
 		return true
 	}
-	m.host.Reply(w.Op, w.Reply, e.ID)
+	m.host.Respond(w.Op, w.Reply, e.ID)
 	return true
 }

@@ -5,11 +5,11 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
-	"etcdscope/cluster/server/rights"
+	"etcdscope/cluster/server/authz"
 	"etcdscope/mvcc/auth"
 )
 
-func (m *Server) access() rights.Access { return rights.Access{Users: m.auth, Leases: m.lessor} }
+func (m *Server) access() authz.Checker { return authz.Checker{Users: m.auth, Leases: m.lessor} }
 
 // who returns the user of the token that a client shows; without a token that is no user.
 func (m *Server) who(o *event.Request) (auth.Info, error) {
@@ -23,7 +23,7 @@ func (m *Server) who(o *event.Request) (auth.Info, error) {
 func (m *Server) admits(o *event.Request) (auth.Info, error) {
 	who, err := m.who(o)
 	if err == nil && m.auth.Enabled() {
-		err = m.access().MayAsk(o, who)
+		err = m.access().CheckRequest(o, who)
 	}
 	return who, err
 }
@@ -35,7 +35,7 @@ func (m *Server) turnedAway(o *event.Request, e *event.Event) (who auth.Info, aw
 		return who, false
 	}
 	e.Err = event.WireError(err)
-	m.host.Reply(o.ID, &event.Reply{Rev: m.store.Revision(), Err: e.Err}, e.ID)
+	m.host.Respond(o.ID, &event.Reply{Rev: m.store.Revision(), Err: e.Err}, e.ID)
 	return who, true
 }
 
@@ -52,7 +52,7 @@ func (m *Server) mayAt(at place, req *pb.InternalRaftRequest, who auth.Info) err
 	if !m.auth.Enabled() || at != place(m.config.On(config.RuleAuthAtApply)) {
 		return nil
 	}
-	return m.access().May(req, who)
+	return m.access().CheckApply(req, who)
 }
 
 // self returns the user in whose name a member revokes leases that have expired.

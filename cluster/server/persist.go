@@ -63,7 +63,7 @@ func (m *Server) write(e *event.Event) bool {
 	saved := p.saved()
 	e.Causes[0], e.What = p.by, saved
 	if saved.Last > 0 {
-		e.Op = m.host.Serves(saved.Term, saved.Last)
+		e.Op = m.host.RequestOf(saved.Term, saved.Last)
 	}
 	mustSync, err := m.save(p)
 	if err != nil {

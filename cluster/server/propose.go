@@ -71,7 +71,7 @@ func (m *Server) proposeAs(req *pb.InternalRaftRequest, who auth.Info) uint64 {
 // full refuses a request for which the member's file has no room, and raises the alarm; the client is told when the
 // alarm stands.
 func (m *Server) full(o *event.Request, w waiter) bool {
-	id := m.propose(wire.Activation(event.Alarm{Member: m.id, Kind: event.NoSpace}))
+	id := m.propose(wire.ActivateAlarmRequest(event.Alarm{Member: m.id, Kind: event.NoSpace}))
 	if id == 0 {
 		return false
 	}

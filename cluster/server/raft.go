@@ -13,7 +13,7 @@ func (m *Server) scheduleTick() {
 	at, ok := m.clock.NextBeat(m.host.Now(), m.config.Timing.Tick)
 	if m.tickAt = 0; ok {
 		m.tickAt = at
-		m.host.At(at, event.Work{Kind: event.Tick})
+		m.host.Schedule(at, event.Work{Kind: event.Tick})
 	}
 }
 
@@ -138,5 +138,5 @@ func (m *Server) takeFacts(e *event.Event) {
 			m.beats = 0
 		}
 	}
-	m.host.Happened(facts, m.node.TakeDropped(), e)
+	m.host.Trace(facts, m.node.TakeDropped(), e)
 }

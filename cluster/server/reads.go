@@ -101,7 +101,7 @@ func (m *Server) serveReads(e *event.Event) {
 		}
 		answer := m.readNow(o)
 		answer.Leader = r.leader
-		m.host.Reply(o.ID, answer, e.ID)
+		m.host.Respond(o.ID, answer, e.ID)
 	}
 	for _, o := range logins {
 		m.proveWho(o, e)
@@ -132,7 +132,7 @@ func (m *Server) askAnew(e *event.Event) {
 		return
 	}
 	for _, o := range m.endRound() {
-		m.host.Reply(o.ID, &event.Reply{Err: event.ErrLeaderChanged}, e.ID)
+		m.host.Respond(o.ID, &event.Reply{Err: event.ErrLeaderChanged}, e.ID)
 	}
 	m.beginRound()
 }

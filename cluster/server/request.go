@@ -19,15 +19,15 @@ func (m *Server) serve(o *event.Request, e *event.Event) {
 		return
 	case m.refuses(o):
 		e.Err = event.ErrLearner
-		m.host.Reply(o.ID, &event.Reply{Err: event.ErrLearner}, e.ID)
+		m.host.Respond(o.ID, &event.Reply{Err: event.ErrLearner}, e.ID)
 		return
 	case o.By.RequireLeader && m.lead == raft.None:
 		e.Err = event.ErrNoLeader
-		m.host.Reply(o.ID, &event.Reply{Err: event.ErrNoLeader}, e.ID)
+		m.host.Respond(o.ID, &event.Reply{Err: event.ErrNoLeader}, e.ID)
 		return
 	case err != nil:
 		e.Err = event.WireError(err)
-		m.host.Reply(o.ID, &event.Reply{Err: e.Err}, e.ID)
+		m.host.Respond(o.ID, &event.Reply{Err: e.Err}, e.ID)
 		return
 	case m.stall(o):
 		e.Note.Code = event.WaitsForDefrag
@@ -64,7 +64,7 @@ func (m *Server) requestID() uint64 {
 
 // ask hands a request to Raft. What the member can refuse by itself it refuses at once, also while nobody leads.
 func (m *Server) ask(o *event.Request, w waiter, e *event.Event) {
-	if o.Logged() && !m.room(wire.CostOf(o)) && m.config.On(config.RuleQuotaByAlarm) {
+	if o.Logged() && !m.room(wire.RequestCost(o)) && m.config.On(config.RuleQuotaByAlarm) {
 		if !m.led() { // the alarm has to wait, too
 			m.waitForLeader(w, e)
 			return
@@ -111,7 +111,7 @@ func (m *Server) hand(w waiter, err error, e *event.Event) {
 	}
 	if err != nil {
 		e.Err = event.WireError(err)
-		m.host.Reply(w.ID, &event.Reply{Err: e.Err}, e.ID)
+		m.host.Respond(w.ID, &event.Reply{Err: e.Err}, e.ID)
 		return
 	}
 	w.data, w.change = nil, nil
@@ -158,14 +158,14 @@ func (m *Server) answer(id uint64, r *event.Reply, e *event.Event) {
 				m.proveWho(w.Request, e) // users have changed since the password was checked
 				return
 			}
-			m.host.Reply(w.ID, r, e.ID)
+			m.host.Respond(w.ID, r, e.ID)
 			return
 		}
 	}
 }
 
-// GiveUp drops what the server holds for a request whose client has stopped waiting, and ends a watch.
-func (m *Server) GiveUp(id event.OpID) {
+// Cancel drops what the server holds for a request whose client has stopped waiting, and ends a watch.
+func (m *Server) Cancel(id event.OpID) {
 	before := len(m.waiting) + len(m.unled) + len(m.reads) + len(m.earlier)
 	m.waiting = slices.DeleteFunc(m.waiting, func(w waiter) bool { return w.ID == id })
 	m.unled = slices.DeleteFunc(m.unled, func(w waiter) bool { return w.ID == id })
@@ -197,7 +197,7 @@ func (m *Server) encode(o *event.Request, id uint64, who auth.Info) ([]byte, err
 	if a, ok := o.Body.(*event.Auth); ok {
 		req, err = m.authRequest(a, id)
 	} else {
-		req = wire.Request(o, id, m.store.Revision())
+		req = wire.InternalRequest(o, id, m.store.Revision())
 	}
 	if err == nil {
 		err = m.mayAt(proposed, req, who)

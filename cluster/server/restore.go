@@ -46,8 +46,8 @@ var restoreSteps = [event.RestoreParts]struct {
 	{snapFiles, (*Server).restoreRecord},
 }
 
-// Restores says whether the member's data directory comes from the snapshot: it is a founder that never ran.
-func (m *Server) Restores() bool {
+// NeedsRestore says whether the member's data directory comes from the snapshot: it is a founder that never ran.
+func (m *Server) NeedsRestore() bool {
 	return m.restored() && int(m.id) <= m.config.Nodes && !m.ran
 }
 
@@ -146,24 +146,24 @@ func (m *Server) restoreRecord() error {
 // cluster. It never changes.
 type Origin struct {
 	*event.Restore
-	Scene    *event.Scene
-	By       uint64    // the event that asked for it
-	Token    string    // --initial-cluster-token of a cluster beside the main one
-	Founders []raft.ID // of that cluster, by --initial-cluster: the same addresses
+	Scene          *event.Scene
+	EventID        uint64    // the event that asked for it
+	Token          string    // --initial-cluster-token of a cluster beside the main one
+	InitialMembers []raft.ID // of that cluster, by --initial-cluster: the same addresses
 }
 
 // restored says whether the cluster comes from a snapshot.
 func (m *Server) restored() bool { return m.origin != nil && m.origin.Restore != nil }
 
-// Succeed puts a new server on the machine of an old one, whose cluster is over. It gets the clock and the wiped disk,
+// Replace puts a new server on the machine of an old one, whose cluster is over. It gets the clock and the wiped disk,
 // and begins to restore the snapshot that its own cluster comes from.
-func (m *Server) Succeed(old *Server, e *event.Event) {
+func (m *Server) Replace(old *Server, e *event.Event) {
 	m.inc, m.disk, m.clock, m.dirty = old.inc, old.disk, old.clock, true
 	m.disk.Wipe()
 	if err := old.Close(); err != nil {
 		e.Err = err.Error()
 	}
-	if m.Restores() {
+	if m.NeedsRestore() {
 		m.beginRestore(e.ID)
 	}
 }
@@ -174,10 +174,10 @@ func (o *Origin) ClusterID(seed uint64) uint64 {
 		return seed
 	}
 	h := event.Fingerprint(seed)
-	h.Num(o.By)
+	h.Num(o.EventID)
 	if o.Token != "" {
 		h.Text(o.Token)
-		for _, id := range o.Founders {
+		for _, id := range o.InitialMembers {
 			h.Num(uint64(id))
 		}
 	}
@@ -199,7 +199,7 @@ func (m *Server) Header() event.Header {
 // restoredSnapshot is the snapshot that the log of a restored cluster begins with: its founders, at the last of their
 // entries.
 func (m *Server) restoredSnapshot() *raft.Snapshot {
-	var s membership.List
+	var s membership.Cluster
 	conf := m.founders()
 	for _, id := range conf.Voters {
 		s.Put(event.Founder(id))

@@ -129,7 +129,7 @@ func (m *Server) wantPurge(by uint64) {
 		return
 	}
 	m.purgeDue = true
-	m.host.At((m.host.Now()/purgeEvery+1)*purgeEvery, event.Work{Kind: event.FilePurge, Cause: by})
+	m.host.Schedule((m.host.Now()/purgeEvery+1)*purgeEvery, event.Work{Kind: event.FilePurge, Cause: by})
 }
 
 // purge removes old files.

@@ -67,7 +67,7 @@ type process struct {
 	checking   bool             // it compares its keys with the others' before it takes part
 	installing bool             // a received database is about to replace the member's own
 
-	membership membership.List
+	membership membership.Cluster
 	leaving    bool // removed: it stops soon
 	entrance   entrance
 	lead       raft.ID // the leader that heed has learnt
@@ -143,7 +143,7 @@ func (m *Server) Resume(e *event.Event) {
 // wake schedules the work that was put aside.
 func (m *Server) wake() {
 	for _, it := range m.stash {
-		m.host.At(max(m.host.Now(), it.At), it.What)
+		m.host.Schedule(max(m.host.Now(), it.At), it.What)
 	}
 	m.stash = nil
 }
@@ -161,7 +161,7 @@ func (m *Server) Do(w *event.Work, e *event.Event) bool {
 	}
 	done := m.work(w, e)
 	m.dirty = true
-	return m.Dies(e) || done
+	return m.StopOnFatalError(e) || done
 }
 
 // work is Do for a server that is not paused.
@@ -217,7 +217,7 @@ func (m *Server) work(w *event.Work, e *event.Event) bool {
 }
 
 // after plans work for a while from now.
-func (m *Server) after(d clock.Time, w event.Work) { m.host.At(m.host.Now()+d, w) }
+func (m *Server) after(d clock.Time, w event.Work) { m.host.Schedule(m.host.Now()+d, w) }
 
 // Clone copies the server for another host. It is copy-on-write, like the store, the log and the watchers in it.
 func (m *Server) Clone(h Host) (*Server, error) {

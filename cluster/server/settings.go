@@ -39,8 +39,8 @@ func (m *Server) SetFlags(c *config.Config, by uint64) {
 	}
 }
 
-// SetClock lets the server's clock run at another rate.
-func (m *Server) SetClock(rate int64, by uint64) {
+// SetClockRate lets the server's clock run at another rate.
+func (m *Server) SetClockRate(rate int64, by uint64) {
 	m.clock.Set(m.host.Now(), rate)
 	m.dirty = true
 	if !m.up {
@@ -53,8 +53,8 @@ func (m *Server) SetClock(rate int64, by uint64) {
 	}
 }
 
-// SetTimer sets how many ticks the election timer has left.
-func (m *Server) SetTimer(ticks int) {
+// SetElectionTimer sets how many ticks the election timer has left.
+func (m *Server) SetElectionTimer(ticks int) {
 	m.node.SetTimer(ticks)
 	m.dirty = true
 }
@@ -68,7 +68,7 @@ func (m *Server) Campaign(e *event.Event) {
 
 // MoveLeader asks the server, which leads, to hand over; it does when the other has its whole log (thesis §3.10).
 func (m *Server) MoveLeader(to raft.ID, e *event.Event) {
-	if m.Member(to) == nil || m.membership.Learner(to) {
+	if m.Member(to) == nil || m.membership.IsLearner(to) {
 		e.Err = event.ErrTransferee
 		return
 	}
@@ -87,7 +87,7 @@ func (m *Server) handOver(o *event.Request, to raft.ID, e *event.Event) {
 		m.MoveLeader(to, e)
 	}
 	if e.Err != "" || to == m.id {
-		m.host.Reply(o.ID, &event.Reply{Err: e.Err}, e.ID)
+		m.host.Respond(o.ID, &event.Reply{Err: e.Err}, e.ID)
 		return
 	}
 	m.waiting = append(m.waiting, waiter{Request: o, id: m.requestID()})

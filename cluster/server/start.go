@@ -17,29 +17,29 @@ import (
 func (m *Server) Start(by uint64) {
 	m.torn, m.dirty = false, true
 	if m.backend == nil {
-		if m.Restores() {
+		if m.NeedsRestore() {
 			m.beginRestore(by)
 			return
 		}
 		if err := m.format(); err != nil {
-			m.Refuse(err.Error())
+			m.FailStart(err.Error())
 			return
 		}
 	}
 	m.boot(by)
 }
 
-// Emptied says whether the server has run, but its disk has no log any more.
-func (m *Server) Emptied() bool { return m.ran && !wal.Exist(m.disk) }
+// Wiped says whether the server has run, but its disk has no log any more.
+func (m *Server) Wiped() bool { return m.ran && !wal.Exist(m.disk) }
 
-// Abort ends the server's process before it has done anything.
-func (m *Server) Abort(why string) {
+// AbortStart ends the server's process before it has done anything.
+func (m *Server) AbortStart(why string) {
 	m.inc++
-	m.Refuse(why)
+	m.FailStart(why)
 }
 
-// CutTail says whether the server runs on a log whose end was half written when it started.
-func (m *Server) CutTail() bool { return m.up && m.cutTail }
+// RepairedWAL says whether the server runs on a log whose end was half written when it started.
+func (m *Server) RepairedWAL() bool { return m.up && m.cutTail }
 
 // boot boots the member from its disk, as etcd does: WAL, then backend, then Raft from where the store is.
 // A disk that cannot be trusted leaves the member down with the reason.
@@ -49,33 +49,33 @@ func (m *Server) boot(by uint64) {
 	m.process = process{began: m.host.Now()}
 	again := m.ran && wal.Exist(m.disk)
 	if !wal.Exist(m.disk) {
-		if m.Restores() {
-			m.Refuse(unfinished(m.id, "there is no WAL"))
+		if m.NeedsRestore() {
+			m.FailStart(unfinished(m.id, "there is no WAL"))
 			return
 		}
 		if err := m.formatAgain(); err != nil {
-			m.Refuse(err.Error())
+			m.FailStart(err.Error())
 			return
 		}
 	}
 	log, found, err := m.openLog()
 	if err != nil {
-		m.Refuse("WAL: " + err.Error())
+		m.FailStart("WAL: " + err.Error())
 		return
 	}
 	m.cutTail = found.Repaired != nil
 	if found.Metadata != m.metadata() {
-		m.Refuse(
+		m.FailStart(
 			fmt.Sprintf("WAL: it is that of member %x in cluster %x", found.Metadata.NodeID, found.Metadata.ClusterID),
 		)
 		return
 	}
 	if err := m.recoverStore(found.Snapshot.Index); err != nil {
-		m.Refuse("backend: " + err.Error())
+		m.FailStart("backend: " + err.Error())
 		return
 	}
-	if m.membership.Gone(m.id) {
-		m.Refuse(event.ErrRemovedMember.Error())
+	if m.membership.IsIDRemoved(m.id) {
+		m.FailStart(event.ErrRemovedMember.Error())
 		return
 	}
 	if found.Snapshot.Index == 0 {
@@ -84,13 +84,13 @@ func (m *Server) boot(by uint64) {
 	forced := m.forced && again
 	if m.forced = false; forced {
 		if err := m.forceNew(log, &found); err != nil {
-			m.Refuse(err.Error())
+			m.FailStart(err.Error())
 			return
 		}
 	}
 	conf, err := m.storedConf()
 	if err != nil {
-		m.Refuse("backend: " + err.Error())
+		m.FailStart("backend: " + err.Error())
 		return
 	}
 	m.applied = max(m.startsAt(&found), found.Snapshot.Index)
@@ -104,7 +104,7 @@ func (m *Server) boot(by uint64) {
 		Conf:      conf,
 	})
 	if err != nil {
-		m.Refuse(m.unfitLog(log, err))
+		m.FailStart(m.unfitLog(log, err))
 		return
 	}
 	m.node, m.wal, m.ran, m.byLease = node, log, true, m.config.Flags.ReadOnly() == raft.ReadOnlyLease
@@ -118,9 +118,9 @@ func (m *Server) boot(by uint64) {
 
 // storedConf returns the configuration that the database holds.
 func (m *Server) storedConf() (*raft.ConfState, error) {
-	conf, err := membership.LoadConf(m.store)
+	conf, err := membership.LoadConfState(m.store)
 	if err == nil {
-		err = membership.CheckConf(conf)
+		err = membership.ValidateConfState(conf)
 	}
 	return conf, err
 }
@@ -128,7 +128,7 @@ func (m *Server) storedConf() (*raft.ConfState, error) {
 // newNode starts Raft on what the disk has. Switched-off rules excuse an impossible log only if the member has run
 // before: else the cause is a restore that did not end.
 func (m *Server) newNode(found raft.Persisted) (*raft.Node, error) {
-	if m.Restores() {
+	if m.NeedsRestore() {
 		if err := found.Validate(); err != nil {
 			return nil, err
 		}
@@ -140,7 +140,7 @@ func (m *Server) newNode(found raft.Persisted) (*raft.Node, error) {
 func (m *Server) unfitLog(log *wal.WAL, err error) string {
 	file, _ := log.Tail()
 	why := fmt.Sprintf("raft: %s: %v", file, err)
-	if m.Restores() {
+	if m.NeedsRestore() {
 		return unfinished(m.id, why)
 	}
 	return why
@@ -165,8 +165,8 @@ func (m *Server) recoverStore(snapshot raft.Index) error {
 	return m.takeDB(snapshot)
 }
 
-// Refuse leaves the server down, for the reason that Down tells.
-func (m *Server) Refuse(why string) {
+// FailStart leaves the server down, for the reason that Down tells.
+func (m *Server) FailStart(why string) {
 	m.up, m.torn, m.down, m.process, m.dirty = false, false, why, process{}, true
 }
 

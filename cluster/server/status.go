@@ -21,17 +21,17 @@ func (m *Server) serveLocal(o *event.Request, e *event.Event) bool {
 	}
 	switch b := o.Body.(type) {
 	case *event.Get, *event.MemberList:
-		m.host.Reply(o.ID, m.readNow(o), e.ID)
+		m.host.Respond(o.ID, m.readNow(o), e.ID)
 	case *event.LeaseList:
 		r := &event.Reply{Rev: m.store.Revision()}
 		for _, l := range m.lessor.Leases(m.localNow()) {
 			r.Leases = append(r.Leases, l.ID)
 		}
-		m.host.Reply(o.ID, r, e.ID)
+		m.host.Respond(o.ID, r, e.ID)
 	case *event.EndpointStatus:
-		m.host.Reply(o.ID, &event.Reply{Rev: m.store.Revision(), Answer: event.Answer{Status: m.status()}}, e.ID)
+		m.host.Respond(o.ID, &event.Reply{Rev: m.store.Revision(), Answer: event.Answer{Status: m.status()}}, e.ID)
 	case *event.EndpointHashKV:
-		m.host.Reply(o.ID, m.hashKV(b), e.ID)
+		m.host.Respond(o.ID, m.hashKV(b), e.ID)
 	case *event.HandOver:
 		m.handOver(o, b.To, e)
 	case *event.Database:
@@ -56,7 +56,7 @@ func (m *Server) status() *event.Status {
 	v := m.node.View()
 	s := &event.Status{
 		ID: m.id, Size: m.backend.Size(), SizeInUse: m.backend.SizeInUse(), Quota: m.config.Flags.Quota(),
-		Leader: m.lead, Learner: m.membership.Learner(m.id), Term: v.Term, Commit: v.Commit, Applied: m.applied,
+		Leader: m.lead, Learner: m.membership.IsLearner(m.id), Term: v.Term, Commit: v.Commit, Applied: m.applied,
 	}
 	if m.lead == raft.None {
 		s.Errors = append(s.Errors, "etcdserver: no leader")

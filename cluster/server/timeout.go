@@ -34,9 +34,9 @@ func (m *Server) requestTimeout(w *event.Work, e *event.Event) bool {
 		return false
 	}
 	proposed := !slices.ContainsFunc(m.unled, func(w waiter) bool { return w.ID == o.ID })
-	e.Err = m.TimesOut(o, m.host.Now()-m.config.Timing.Request)
-	m.GiveUp(o.ID)
-	m.host.Reply(o.ID, &event.Reply{Err: e.Err, Unknown: proposed && o.Changes()}, e.ID)
+	e.Err = m.TimeoutError(o, m.host.Now()-m.config.Timing.Request)
+	m.Cancel(o.ID)
+	m.host.Respond(o.ID, &event.Reply{Err: e.Err, Unknown: proposed && o.Changes()}, e.ID)
 	return true
 }
 
@@ -51,7 +51,7 @@ func (m *Server) roundTimeout(o *event.Request, e *event.Event) bool {
 	if over {
 		e.Err = event.ErrTimeout
 		for _, r := range m.endRound() {
-			m.host.Reply(r.ID, &event.Reply{Err: event.ErrTimeout}, e.ID)
+			m.host.Respond(r.ID, &event.Reply{Err: event.ErrTimeout}, e.ID)
 		}
 		m.beginRound()
 		m.drain(e)
@@ -62,9 +62,9 @@ func (m *Server) roundTimeout(o *event.Request, e *event.Event) bool {
 	return over
 }
 
-// TimesOut returns the error of a request that came at a time, and has taken as long as etcd's server gives it. If the
+// TimeoutError returns the error of a request that came at a time, and has taken as long as etcd's server gives it. If the
 // server does not watch that time, or cannot answer, the client meets its own deadline.
-func (m *Server) TimesOut(o *event.Request, since clock.Time) string {
+func (m *Server) TimeoutError(o *event.Request, since clock.Time) string {
 	held := func(w waiter) bool { return w.ID == o.ID }
 	asks := func(r read) bool { return r.ID == o.ID && r.asks }
 	asksLeader := o.Way() == event.ByLeader
@@ -91,7 +91,7 @@ func (m *Server) lateWrite(since clock.Time) string {
 	switch lead := m.node.Lead(); {
 	case since > m.elected-2*t.Ticks(t.ElectionMin) && since < m.elected:
 		return event.ErrLeaderFailed
-	case lead == m.id && !m.quorumSince(since), lead != m.id && lead != raft.None && !m.host.Connected(lead, since):
+	case lead == m.id && !m.quorumSince(since), lead != m.id && lead != raft.None && !m.host.ConnectedSince(lead, since):
 		return event.ErrConnectionLost
 	}
 	return event.ErrTimeout

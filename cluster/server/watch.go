@@ -25,7 +25,7 @@ func (m *Server) createWatch(o *event.Request, e *event.Event) {
 		e.Err = "mvcc: watcher range is empty"
 	}
 	if refusal.Err = e.Err; e.Err != "" {
-		m.host.Reply(o.ID, refusal, e.ID)
+		m.host.Respond(o.ID, refusal, e.ID)
 		return
 	}
 	id := m.hub.Open(watch.Options{
@@ -33,7 +33,7 @@ func (m *Server) createWatch(o *event.Request, e *event.Event) {
 		AtOnce: o.By.Outside(),
 	})
 	m.streams = append(m.streams, stream{Request: o, id: id})
-	m.host.Reply(o.ID, &event.Reply{Created: id, Rev: m.store.Revision()}, e.ID)
+	m.host.Respond(o.ID, &event.Reply{Created: id, Rev: m.store.Revision()}, e.ID)
 	m.pushWatches(e)
 	if w.Notify {
 		m.notifyLater(o.ID, e.ID)
@@ -50,7 +50,7 @@ func (m *Server) notifyLater(op event.OpID, by uint64) {
 // hangUp breaks all connections of a member that dies: its clients cannot know what became of their writes.
 func (m *Server) hangUp(by uint64) {
 	broken := func(r *event.Request, unknown bool) {
-		m.host.Reply(r.ID, &event.Reply{Err: event.ErrReset, Unknown: unknown}, by)
+		m.host.Respond(r.ID, &event.Reply{Err: event.ErrReset, Unknown: unknown}, by)
 	}
 	for _, w := range slices.Concat(m.waiting, m.unled) {
 		broken(w.Request, true)
@@ -100,7 +100,7 @@ func (m *Server) monitorLeader(e *event.Event) {
 			continue
 		}
 		m.hub.Cancel(s.id)
-		m.host.Reply(s.ID, &event.Reply{Err: event.ErrNoLeader}, e.ID)
+		m.host.Respond(s.ID, &event.Reply{Err: event.ErrNoLeader}, e.ID)
 	}
 	m.streams = keep
 }
@@ -132,7 +132,7 @@ func (m *Server) progress(w *event.Work, e *event.Event) bool {
 	}
 	e.What = &event.Revision{Rev: rev}
 	batch := watch.Response{Watcher: about, Revision: rev}
-	m.host.Reply(s.ID, &event.Reply{Batches: []watch.Response{batch}}, e.ID)
+	m.host.Respond(s.ID, &event.Reply{Batches: []watch.Response{batch}}, e.ID)
 	return true
 }
 
@@ -157,8 +157,8 @@ func (m *Server) watchSync(e *event.Event) bool {
 	return true
 }
 
-// PushWatches sends what the server holds back for clients that have begun to read again.
-func (m *Server) PushWatches(e *event.Event) {
+// FlushWatches sends what the server holds back for clients that have begun to read again.
+func (m *Server) FlushWatches(e *event.Event) {
 	if m.up && !m.paused {
 		m.pushWatches(e)
 		m.dirty = true
@@ -169,15 +169,15 @@ func (m *Server) PushWatches(e *event.Event) {
 func (m *Server) pushWatches(e *event.Event) {
 	for _, id := range m.hub.Waiting() {
 		s := m.stream(id)
-		if s == nil || !m.host.Takes(s.ID) {
+		if s == nil || !m.host.ClientReady(s.ID) {
 			continue
 		}
 		for batches := m.hub.Take(id); batches != nil; batches = m.hub.Take(id) {
 			if last := len(batches) - 1; last > 0 && batches[last].CompactRevision != 0 { // the end is an answer of its own
-				m.host.Reply(s.ID, &event.Reply{Batches: batches[:last]}, e.ID)
+				m.host.Respond(s.ID, &event.Reply{Batches: batches[:last]}, e.ID)
 				batches = batches[last:]
 			}
-			m.host.Reply(s.ID, &event.Reply{Batches: batches}, e.ID)
+			m.host.Respond(s.ID, &event.Reply{Batches: batches}, e.ID)
 			s.busy = true
 		}
 	}

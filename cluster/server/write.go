@@ -55,7 +55,7 @@ func (m *Server) dispatch(req *pb.InternalRaftRequest, id uint64, e *event.Event
 	who := auth.Info{User: req.Header.GetUsername(), Revision: req.Header.GetAuthRevision()}
 	switch {
 	case len(m.alarms) == 0:
-	case m.alarmed(event.Corrupt) && wire.ChangesStore(req):
+	case m.alarmed(event.Corrupt) && wire.ModifiesStore(req):
 		return m.refusal(errCorrupt, e)
 	case m.alarmed(event.NoSpace) && price > 0:
 		return m.refusal(event.ErrNoSpace, e)
@@ -80,7 +80,7 @@ func (m *Server) noRoom(id uint64) {
 	if m.alarmed(event.NoSpace) {
 		return
 	}
-	raised := m.propose(wire.Activation(event.Alarm{Member: m.id, Kind: event.NoSpace}))
+	raised := m.propose(wire.ActivateAlarmRequest(event.Alarm{Member: m.id, Kind: event.NoSpace}))
 	for i := range m.waiting {
 		if w := &m.waiting[i]; w.id == id && raised != 0 {
 			w.id, w.err = raised, event.ErrNoSpace.Error()
@@ -119,7 +119,7 @@ func (m *Server) carryOut(req *pb.InternalRaftRequest, txn *mvcc.TxnRequest, id 
 		}
 	case req.Authenticate != nil:
 		return m.authenticate(req.Authenticate, e)
-	case wire.AboutAuth(req):
+	case wire.IsAuthRequest(req):
 		return m.keep(req, id, e)
 	}
 	return &event.Reply{Rev: m.store.Revision()}

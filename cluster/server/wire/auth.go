@@ -8,8 +8,8 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// Auth is a request about users and roles. A new password comes as it is or hashed, and the other one is empty.
-func Auth(a *event.Auth, password, hashed string) *pb.InternalRaftRequest {
+// AuthRequest is a request about users and roles. A new password comes as it is or hashed, and the other one is empty.
+func AuthRequest(a *event.Auth, password, hashed string) *pb.InternalRaftRequest {
 	req := &pb.InternalRaftRequest{}
 	switch a.Verb {
 	case event.AuthEnable:
@@ -65,8 +65,8 @@ func roleRequest(req *pb.InternalRaftRequest, a *event.Auth) {
 	}
 }
 
-// AboutAuth says whether a request is one about users and roles; a login is none.
-func AboutAuth(r *pb.InternalRaftRequest) bool {
+// IsAuthRequest says whether a request is one about users and roles; a login is none.
+func IsAuthRequest(r *pb.InternalRaftRequest) bool {
 	return r.AuthEnable != nil || r.AuthDisable != nil || r.AuthStatus != nil ||
 		r.AuthUserAdd != nil || r.AuthUserDelete != nil || r.AuthUserGet != nil || r.AuthUserList != nil ||
 		r.AuthUserChangePassword != nil || r.AuthUserGrantRole != nil || r.AuthUserRevokeRole != nil ||

@@ -12,16 +12,16 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// Call writes a message of etcd's API as words: the method, and what it is given, in base64.
-func Call(m proto.Message) (string, error) {
+// FormatCall writes a message of etcd's API as words: the method, and what it is given, in base64.
+func FormatCall(m proto.Message) (string, error) {
 	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(m)
 	method := strings.TrimSuffix(string(m.ProtoReflect().Descriptor().Name()), "Request")
 	return strings.TrimSpace(method + " " + base64.StdEncoding.EncodeToString(data)), err
 }
 
 // ParseCall reads what Call writes.
-func ParseCall(words string) (event.Body, error) {
-	method, text, _ := strings.Cut(words, " ")
+func ParseCall(call string) (event.Body, error) {
+	method, text, _ := strings.Cut(call, " ")
 	kind, err := protoregistry.GlobalTypes.FindMessageByName(protoreflect.FullName("etcdserverpb." + method + "Request"))
 	if err != nil {
 		return nil, err
@@ -31,5 +31,5 @@ func ParseCall(words string) (event.Body, error) {
 	if err = cmp.Or(err, proto.Unmarshal(data, m)); err != nil {
 		return nil, err
 	}
-	return Read(m)
+	return ParseRequest(m)
 }

@@ -18,23 +18,23 @@ import (
 
 // The refusals of messages that reach no member.
 var (
-	ErrNoSuchRequest = errors.New("no member can answer this request")
-	errSort          = errors.New("etcdserver: invalid sort option")
+	ErrUnsupportedRequest = errors.New("no member can answer this request")
+	errSort               = errors.New("etcdserver: invalid sort option")
 )
 
-// Read is what a message of etcd's API asks for.
-func Read(m proto.Message) (event.Body, error) {
-	if err := names(m.ProtoReflect()); err != nil {
+// ParseRequest is what a message of etcd's API asks for.
+func ParseRequest(m proto.Message) (event.Body, error) {
+	if err := validateEnums(m.ProtoReflect()); err != nil {
 		return nil, err
 	}
-	if b := read(m); b != nil {
+	if b := parseBody(m); b != nil {
 		return b, nil
 	}
-	return nil, ErrNoSuchRequest
+	return nil, ErrUnsupportedRequest
 }
 
-// names refuses numbers for which the API has no names.
-func names(m protoreflect.Message) (err error) {
+// validateEnums refuses numbers for which the API has no names.
+func validateEnums(m protoreflect.Message) (err error) {
 	m.Range(func(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
 		all := []protoreflect.Value{v}
 		if f.IsList() {
@@ -46,12 +46,12 @@ func names(m protoreflect.Message) (err error) {
 		for _, v := range all {
 			switch {
 			case f.Message() != nil:
-				err = cmp.Or(err, names(v.Message()))
+				err = cmp.Or(err, validateEnums(v.Message()))
 			case f.Enum() == nil || f.Enum().Values().ByNumber(v.Enum()) != nil:
 			case strings.HasPrefix(string(f.Name()), "sort_"):
 				err = errSort
 			default:
-				err = ErrNoSuchRequest
+				err = ErrUnsupportedRequest
 			}
 		}
 		return err == nil
@@ -59,7 +59,7 @@ func names(m protoreflect.Message) (err error) {
 	return err
 }
 
-func read(m proto.Message) event.Body {
+func parseBody(m proto.Message) event.Body {
 	switch r := m.(type) {
 	case *pb.RangeRequest:
 		return &event.Get{RangeOp: *fromRange(r), Serializable: r.Serializable}
@@ -74,7 +74,7 @@ func read(m proto.Message) event.Body {
 	case *pb.CompactionRequest:
 		return &event.Compact{Rev: r.Revision, Physical: r.Physical}
 	case *pb.WatchCreateRequest:
-		return readWatch(r)
+		return parseWatch(r)
 	case *pb.LeaseGrantRequest:
 		return &event.LeaseGrant{TTL: r.TTL, ID: lease.ID(r.ID)}
 	case *pb.LeaseRevokeRequest:
@@ -86,13 +86,13 @@ func read(m proto.Message) event.Body {
 	case *pb.LeaseLeasesRequest:
 		return &event.LeaseList{}
 	}
-	if b := readMember(m); b != nil {
+	if b := parseMember(m); b != nil {
 		return b
 	}
-	if b := readUpkeep(m); b != nil {
+	if b := parseMaintenance(m); b != nil {
 		return b
 	}
-	if a := readAuth(m); a.Verb != 0 {
+	if a := parseAuth(m); a.Verb != 0 {
 		return &a
 	}
 	return nil
@@ -106,8 +106,8 @@ func leaseName(id int64) string {
 	return strconv.FormatInt(id, 16)
 }
 
-// readWatch takes an empty key for the first one there can be, as etcd does.
-func readWatch(r *pb.WatchCreateRequest) event.Body {
+// parseWatch takes an empty key for the first one there can be, as etcd does.
+func parseWatch(r *pb.WatchCreateRequest) event.Body {
 	w := &event.Watch{
 		Key: r.Key, End: event.RangeEnd(r.RangeEnd), Rev: r.StartRevision, PrevKV: r.PrevKv, Notify: r.ProgressNotify,
 	}
@@ -121,7 +121,7 @@ func readWatch(r *pb.WatchCreateRequest) event.Body {
 	return w
 }
 
-func readMember(m proto.Message) event.Body {
+func parseMember(m proto.Message) event.Body {
 	switch r := m.(type) {
 	case *pb.MemberAddRequest:
 		return &event.MemberAdd{Addr: strings.Join(r.PeerURLs, ","), Learner: r.IsLearner}
@@ -137,7 +137,7 @@ func readMember(m proto.Message) event.Body {
 	return nil
 }
 
-func readUpkeep(m proto.Message) event.Body {
+func parseMaintenance(m proto.Message) event.Body {
 	switch r := m.(type) {
 	case *pb.AlarmRequest:
 		if r.Action == pb.AlarmRequest_GET {
@@ -163,8 +163,8 @@ func readUpkeep(m proto.Message) event.Body {
 	return nil
 }
 
-// readAuth reads a request about users and roles; one without a Verb is none.
-func readAuth(m proto.Message) event.Auth {
+// parseAuth reads a request about users and roles; one without a Verb is none.
+func parseAuth(m proto.Message) event.Auth {
 	switch r := m.(type) {
 	case *pb.AuthenticateRequest:
 		return event.Auth{Verb: event.Authenticate, User: r.Name, Password: r.Password}
@@ -191,10 +191,10 @@ func readAuth(m proto.Message) event.Auth {
 	case *pb.AuthUserRevokeRoleRequest:
 		return event.Auth{Verb: event.UserRevokeRole, User: r.Name, Role: r.Role}
 	}
-	return readRole(m)
+	return parseRole(m)
 }
 
-func readRole(m proto.Message) event.Auth {
+func parseRole(m proto.Message) event.Auth {
 	switch r := m.(type) {
 	case *pb.AuthRoleAddRequest:
 		return event.Auth{Verb: event.RoleAdd, Role: r.Name}

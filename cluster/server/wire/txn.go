@@ -7,8 +7,8 @@ import (
 	"etcdscope/mvcc"
 )
 
-// Txn is a transaction as etcd's protocol has it.
-func Txn(r *mvcc.TxnRequest) *pb.TxnRequest {
+// TxnRequest is a transaction as etcd's protocol has it.
+func TxnRequest(r *mvcc.TxnRequest) *pb.TxnRequest {
 	out := &pb.TxnRequest{Success: toOps(r.Success), Failure: toOps(r.Failure)}
 	for i := range r.Compare {
 		out.Compare = append(out.Compare, toCompare(&r.Compare[i]))
@@ -59,7 +59,7 @@ func toOp(op *mvcc.Op) *pb.RequestOp {
 	case op.Delete != nil:
 		return &pb.RequestOp{Request: &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: toDelete(op.Delete)}}
 	}
-	return &pb.RequestOp{Request: &pb.RequestOp_RequestTxn{RequestTxn: Txn(op.Txn)}}
+	return &pb.RequestOp{Request: &pb.RequestOp_RequestTxn{RequestTxn: TxnRequest(op.Txn)}}
 }
 
 func toPut(p *mvcc.PutOp) *pb.PutRequest {

@@ -1,4 +1,4 @@
-package rights
+package authz
 
 import (
 	"encoding/base64"
@@ -10,12 +10,12 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// Hasher hashes a password with a salt of the member's own.
-type Hasher func(password string) ([]byte, error)
+// PasswordHasher hashes a password with a salt of the member's own.
+type PasswordHasher func(password string) ([]byte, error)
 
-// Change does what a request wants of users and roles. It returns the answer, and the rows that differ afterwards.
-func Change(s *auth.Store, req *pb.InternalRaftRequest, own Hasher) (*event.AuthAnswer, []auth.Row, error) {
-	answer, rows, err := &event.AuthAnswer{}, []auth.Row(nil), error(nil)
+// Apply does what a request wants of users and roles. It returns the answer, and the rows that differ afterwards.
+func Apply(s *auth.Store, req *pb.InternalRaftRequest, hasher PasswordHasher) (*event.AuthAnswer, []auth.Row, error) {
+	resp, rows, err := &event.AuthAnswer{}, []auth.Row(nil), error(nil)
 	switch {
 	case req.AuthEnable != nil:
 		rows, err = s.Enable()
@@ -24,42 +24,42 @@ func Change(s *auth.Store, req *pb.InternalRaftRequest, own Hasher) (*event.Auth
 	case req.AuthUserAdd != nil:
 		r := req.AuthUserAdd
 		var hash []byte
-		if hash, err = own.take(r.Password, r.HashedPassword); err == nil {
+		if hash, err = hasher.selectPassword(r.Password, r.HashedPassword); err == nil {
 			rows, err = s.UserAdd(r.Name, hash, r.Options.GetNoPassword())
 		}
 	case req.AuthUserChangePassword != nil:
 		r := req.AuthUserChangePassword
 		var hash []byte
-		if hash, err = own.take(r.Password, r.HashedPassword); err == nil {
+		if hash, err = hasher.selectPassword(r.Password, r.HashedPassword); err == nil {
 			rows, err = s.UserChangePassword(r.Name, hash)
 		}
 	case req.AuthUserDelete != nil:
 		rows, err = s.UserDelete(req.AuthUserDelete.Name)
 	case req.AuthUserGet != nil:
-		answer.Names, err = s.UserGet(req.AuthUserGet.Name)
+		resp.Names, err = s.UserGet(req.AuthUserGet.Name)
 	case req.AuthUserList != nil:
-		answer.Names = s.UserList()
+		resp.Names = s.UserList()
 	case req.AuthUserGrantRole != nil:
 		rows, err = s.UserGrantRole(req.AuthUserGrantRole.User, req.AuthUserGrantRole.Role)
 	case req.AuthUserRevokeRole != nil:
 		rows, err = s.UserRevokeRole(req.AuthUserRevokeRole.Name, req.AuthUserRevokeRole.Role)
 	default:
-		rows, err = changeRoles(s, req, answer)
+		rows, err = applyRole(s, req, resp)
 	}
-	return answer, rows, err
+	return resp, rows, err
 }
 
-// changeRoles is the part of Change about roles.
-func changeRoles(s *auth.Store, req *pb.InternalRaftRequest, answer *event.AuthAnswer) (rows []auth.Row, err error) {
+// applyRole is the part of Change about roles.
+func applyRole(s *auth.Store, req *pb.InternalRaftRequest, resp *event.AuthAnswer) (rows []auth.Row, err error) {
 	switch {
 	case req.AuthRoleAdd != nil:
 		rows, err = s.RoleAdd(req.AuthRoleAdd.Name)
 	case req.AuthRoleDelete != nil:
 		rows, err = s.RoleDelete(req.AuthRoleDelete.Role)
 	case req.AuthRoleGet != nil:
-		answer.Permissions, err = s.RoleGet(req.AuthRoleGet.Role)
+		resp.Permissions, err = s.RoleGet(req.AuthRoleGet.Role)
 	case req.AuthRoleList != nil:
-		answer.Names = s.RoleList()
+		resp.Names = s.RoleList()
 	case req.AuthRoleGrantPermission != nil:
 		r := req.AuthRoleGrantPermission
 		rows, err = s.RoleGrantPermission(r.Name, wire.ParsePermission(r.Perm))
@@ -70,11 +70,11 @@ func changeRoles(s *auth.Store, req *pb.InternalRaftRequest, answer *event.AuthA
 	return rows, err
 }
 
-// take returns the hash that a request brings. If it brings the password itself, as servers before 3.5 wrote it, every
+// selectPassword returns the hash that a request brings. If it brings the password itself, as servers before 3.5 wrote it, every
 // member hashes that now on its own.
-func (own Hasher) take(password, hashed string) ([]byte, error) {
+func (hasher PasswordHasher) selectPassword(password, hashed string) ([]byte, error) {
 	if password != "" && hashed == "" {
-		return own(password)
+		return hasher(password)
 	}
 	hash, err := base64.StdEncoding.DecodeString(hashed)
 	if err != nil {

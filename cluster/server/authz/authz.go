@@ -1,0 +1,118 @@
+// Package authz says what a user may do, as etcd's authApplierV3 does: a right to a request is a right to every key
+// that it reads, writes or deletes, also by way of a lease. It also carries out what changes users and roles.
+//
+// Start reading at Access.May, then Access.MayAsk and Change.
+package authz
+
+import (
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
+	"etcdscope/cluster/server/wire"
+	"etcdscope/mvcc/auth"
+	"etcdscope/mvcc/lease"
+)
+
+// Checker is what a member knows of users, and of the keys that hang on leases.
+type Checker struct {
+	Users  *auth.Store
+	Leases *lease.Lessor
+}
+
+// CheckApply says whether a request is allowed (etcd authApplierV3). It must say the same on every member.
+func (c Checker) CheckApply(req *pb.InternalRaftRequest, user auth.Info) error {
+	switch {
+	case req.Put != nil:
+		return c.checkPut(req.Put, user)
+	case req.DeleteRange != nil:
+		return c.checkDelete(req.DeleteRange, user)
+	case req.Txn != nil:
+		return c.checkTxn(req.Txn, user)
+	case req.LeaseRevoke != nil:
+		return c.checkLeasePuts(lease.ID(req.LeaseRevoke.ID), user)
+	case req.AuthUserGet != nil && req.AuthUserGet.Name == user.User:
+		return nil
+	case req.AuthRoleGet != nil && c.Users.HasRole(user.User, req.AuthRoleGet.Role):
+		return nil
+	case wire.IsAuthRequest(req) && req.AuthStatus == nil:
+		return c.Users.MayAdminister(user)
+	}
+	return nil
+}
+
+func (c Checker) checkPut(r *pb.PutRequest, user auth.Info) error {
+	err := c.Users.MayPut(user, r.Key)
+	if err == nil {
+		err = c.checkLeasePuts(lease.ID(r.Lease), user)
+	}
+	if err == nil && r.PrevKv {
+		err = c.Users.MayRange(user, r.Key, nil)
+	}
+	return err
+}
+
+func (c Checker) checkDelete(r *pb.DeleteRangeRequest, user auth.Info) error {
+	err := c.Users.MayDelete(user, r.Key, r.RangeEnd)
+	if err == nil && r.PrevKv {
+		err = c.Users.MayRange(user, r.Key, r.RangeEnd)
+	}
+	return err
+}
+
+// checkTxn checks both branches, whichever will be taken: the answer could reveal keys that the user may not read.
+func (c Checker) checkTxn(r *pb.TxnRequest, user auth.Info) error {
+	for _, x := range r.Compare {
+		if err := c.Users.MayRange(user, x.Key, x.RangeEnd); err != nil {
+			return err
+		}
+	}
+	for _, branch := range [][]*pb.RequestOp{r.Success, r.Failure} {
+		for _, op := range branch {
+			if err := c.checkOp(op, user); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (c Checker) checkOp(op *pb.RequestOp, user auth.Info) error {
+	switch {
+	case op.GetRequestRange() != nil:
+		r := op.GetRequestRange()
+		return c.Users.MayRange(user, r.Key, r.RangeEnd)
+	case op.GetRequestPut() != nil:
+		return c.checkPut(op.GetRequestPut(), user)
+	case op.GetRequestDeleteRange() != nil:
+		return c.checkDelete(op.GetRequestDeleteRange(), user)
+	case op.GetRequestTxn() != nil:
+		return c.checkTxn(op.GetRequestTxn(), user)
+	}
+	return nil
+}
+
+// checkLeasePuts says whether a user may end or renew a lease, or attach a key to it: only a user that may write
+// all of its keys, because a revoke deletes them.
+func (c Checker) checkLeasePuts(id lease.ID, user auth.Info) error {
+	if c.Users.MayAdminister(user) == nil {
+		return nil
+	}
+	for _, key := range c.Leases.Keys(id) {
+		if err := c.Users.MayPut(user, []byte(key)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkLeaseReads says whether a user may read all keys of a lease.
+func (c Checker) checkLeaseReads(user auth.Info, keys []string) error {
+	if c.Users.MayAdminister(user) == nil {
+		return nil
+	}
+	for _, key := range keys {
+		if err := c.Users.MayRange(user, []byte(key), nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
