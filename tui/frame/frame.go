@@ -10,6 +10,10 @@ type Frame struct {
 	// Ellipsis is the rune that stands for text that was cut off; 0 means '…'. Reset keeps it.
 	Ellipsis rune
 
+	// OnOverlap, if not nil, is called before text is drawn over a letter or a digit. Tests use it to find labels that
+	// collide.
+	OnOverlap func(x, y int, text string)
+
 	w, h  int
 	cells []Cell // row by row, w*h of them
 	clip  Rect   // always inside the frame

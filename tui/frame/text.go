@@ -1,8 +1,13 @@
 package frame
 
+import "unicode"
+
 // Text draws s on one line from (x, y) and returns the column after it. It is the one way in for words, the
 // program's own and a stranger's alike: what is not plainly visible is drawn as an escape (see [Safe]).
 func (f *Frame) Text(x, y int, st Style, s string) int {
+	if f.OnOverlap != nil {
+		f.reportOverlap(x, y, s)
+	}
 	for i := 0; i < len(s); {
 		if n := f.ascii(x, y, st, s[i:]); n > 0 {
 			x, i = x+n, i+n
@@ -22,6 +27,16 @@ func (f *Frame) Text(x, y int, st Style, s string) int {
 		i += size
 	}
 	return x
+}
+
+func (f *Frame) reportOverlap(x, y int, s string) {
+	r := Rect{x, y, Width(s), 1}.Intersect(f.clip)
+	for x := r.X; x < r.Right() && !r.Empty(); x++ {
+		if c := f.Cell(x, y).R; unicode.IsLetter(c) || unicode.IsDigit(c) {
+			f.OnOverlap(x, y, s)
+			return
+		}
+	}
 }
 
 // ascii draws the visible ASCII that s begins with and returns how many bytes, which are cells, it took.

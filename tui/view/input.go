@@ -70,3 +70,10 @@ func (in *Input) Member() *event.MemberView {
 	}
 	return in.View.Member(1)
 }
+
+// Read fills in Situation, Tally and Connectivity from the Instant.
+func (in *Input) Read(r *explain.Reader) {
+	in.Situation = r.Read(&in.Instant)
+	in.Tally = r.Tally(&in.Instant, &in.Situation)
+	in.Connectivity = r.Connectivity()
+}

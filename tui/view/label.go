@@ -1,0 +1,151 @@
+package view
+
+import (
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"etcdscope/cluster/event"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+)
+
+const ellipsis = "…"
+
+// Shorten returns a key, escaped, in at most width cells. It drops the beginning, because keys tend to share a prefix:
+// "/services/web/1" becomes "…/web/1". Its cost does not depend on the length of the key.
+func Shorten(key string, width int) string {
+	if width <= 0 {
+		return ""
+	}
+	if len(key) <= utf8.UTFMax*width && frame.Width(key) <= width {
+		return frame.Safe(key)
+	}
+	start := len(key)
+	for used := 1; start > 0; {
+		_, size := utf8.DecodeLastRuneInString(key[:start])
+		if used += frame.Width(key[start-size : start]); used > width {
+			break
+		}
+		start -= size
+	}
+	return ellipsis + frame.Safe(key[start:])
+}
+
+// Clip returns a value, escaped, in at most width cells. It drops the end. Its cost does not depend on the length of
+// the value.
+func Clip[S ~string | ~[]byte](value S, width int) string {
+	if width <= 0 {
+		return ""
+	}
+	return frame.Truncate(string(value[:min(len(value), utf8.UTFMax*(width+1))]), width, ellipsis)
+}
+
+// KeyValue returns "key=value" in at most width cells. If both are too long, each gets half.
+func KeyValue(key, value []byte, width int) string {
+	k, v := Shorten(string(key), width), Clip(value, width)
+	room := width - len("=")
+	if frame.Width(k)+frame.Width(v) <= room {
+		return k + "=" + v
+	}
+	if room < 2 {
+		return k
+	}
+	k = Shorten(string(key), max(room/2, room-frame.Width(v)))
+	return k + "=" + Clip(value, room-frame.Width(k))
+}
+
+// EntryLabel returns what a log entry does in at most width cells, such as "seat=ana", "del seat" or "no-op". The words
+// are etcdctl's and are not translated.
+func EntryLabel(e *raft.Entry, width int) string {
+	info := event.ReadEntry(e)
+	text := entryNames[info.Kind]
+	switch info.Kind {
+	case event.EntryPut:
+		if !info.Keeps {
+			return KeyValue(info.Key, info.Value, width)
+		}
+		text += Shorten(string(info.Key), width-len(text))
+	case event.EntryDelete:
+		suffix := ""
+		if len(info.End) > 0 {
+			suffix = ".."
+		}
+		text += Shorten(string(info.Key), width-len(text)-len(suffix)) + suffix
+	case event.EntryConf:
+		text = confLabel(&info.Conf)
+	case event.EntryCompact:
+		text += strconv.FormatInt(info.Number, 10)
+	case event.EntryAlarmRaise, event.EntryAlarmEnd:
+		text += info.Alarm.String()
+	case event.EntryLogin:
+		text += Clip(info.Key, width)
+	case event.EntryAuth:
+		text = strings.TrimSpace(info.Auth.String() + " " + Clip(info.Key, width) + " " + Clip(info.Value, width))
+	case event.EntryUnreadable:
+		text = strconv.Itoa(len(e.Data)) + " bytes"
+	}
+	return Clip(text, width)
+}
+
+var entryNames = [...]string{
+	event.EntryOther: "request", event.EntryNoop: "no-op", event.EntryPut: "put ", event.EntryDelete: "del ",
+	event.EntryTxn: "txn", event.EntryCompact: "compact ", event.EntryLeaseGrant: "lease grant",
+	event.EntryLeaseRevoke: "lease revoke", event.EntryLeaseCheckpoint: "lease checkpoint",
+	event.EntryAlarmList: "alarm list", event.EntryAlarmRaise: "alarm ", event.EntryAlarmEnd: "disarm ",
+	event.EntryLogin: "login ", event.EntryAttributes: "member attributes",
+}
+
+// confLabel describes a configuration change, such as "add n4, remove n1".
+func confLabel(c *raft.ConfChange) string {
+	if len(c.Changes) == 0 {
+		return "leave joint"
+	}
+	parts := make([]string, len(c.Changes))
+	for i, change := range c.Changes {
+		verb := "change "
+		if int(change.Type) < len(confVerbs) {
+			verb = confVerbs[change.Type]
+		}
+		parts[i] = verb + event.Name(change.Node)
+	}
+	return strings.Join(parts, ", ")
+}
+
+var confVerbs = [...]string{
+	raft.ConfChangeAddNode: "add ", raft.ConfChangeRemoveNode: "remove ",
+	raft.ConfChangeUpdateNode: "update ", raft.ConfChangeAddLearnerNode: "learner ",
+}
+
+// MessageName returns the name that the Raft paper or dissertation gives to a message type. A response has the name of
+// its request; see [IsResponse]. The type's String method returns etcd's name.
+func MessageName(t raft.MessageType) string {
+	switch t {
+	case raft.MsgApp, raft.MsgAppResp:
+		return "AppendEntries"
+	case raft.MsgVote, raft.MsgVoteResp:
+		return "RequestVote"
+	case raft.MsgPreVote, raft.MsgPreVoteResp:
+		return "PreVote"
+	case raft.MsgHeartbeat, raft.MsgHeartbeatResp:
+		return "heartbeat"
+	case raft.MsgReadIndex, raft.MsgReadIndexResp:
+		return "ReadIndex"
+	case raft.MsgSnap:
+		return "InstallSnapshot"
+	case raft.MsgProp:
+		return "proposal"
+	}
+	return strings.TrimPrefix(t.String(), "Msg")
+}
+
+// IsResponse reports whether messages of type t respond to another message.
+func IsResponse(t raft.MessageType) bool { return strings.HasSuffix(t.String(), "Resp") }
+
+// ClientName returns a client's short name: the one that a lesson gave it, or "c1", "c2" and so on.
+func (in *Input) ClientName(id int) string {
+	if id < 1 || id > len(in.Names) {
+		return "c" + strconv.Itoa(id)
+	}
+	return frame.Safe(in.Names[id-1])
+}
