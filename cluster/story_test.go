@@ -125,7 +125,7 @@ func (w *world) line(line string) {
 	}
 	call, err := command.Parse(line, len(w.c.View().Members), lead)
 	if err != nil {
-		fmt.Fprintln(&w.out, "error:", i18n.Refusal(i18n.English, err))
+		fmt.Fprintln(&w.out, "error:", i18n.Error(i18n.English, err))
 		return
 	}
 	call.Resolve(w.c.View().Config.Timing.Tick)
@@ -133,7 +133,7 @@ func (w *world) line(line string) {
 	case call.Command != nil:
 		var e event.Event
 		if err := w.c.Do(*call.Command, &e); err != nil {
-			fmt.Fprintln(&w.out, "error:", i18n.Refusal(i18n.English, err))
+			fmt.Fprintln(&w.out, "error:", i18n.Error(i18n.English, err))
 			return
 		}
 		w.print(&e)

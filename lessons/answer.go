@@ -1,9 +1,12 @@
 package lessons
 
 import (
+	"slices"
 	"strings"
 
 	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/locale"
+	"etcdscope/lessons/i18n"
 )
 
 // ErrUnanswered says that the question of the step comes first.
@@ -58,32 +61,32 @@ func (q *Question) right() string {
 			return letter(i)
 		}
 	}
-	return q.Answer.EN
+	return q.Answer.In(i18n.English)
 }
 
 func (q *Question) isRight(answer string) bool {
 	if len(q.Options) > 0 {
 		return answer == q.right()
 	}
-	return strings.EqualFold(answer, q.Answer.EN) || strings.EqualFold(answer, q.Answer.ZH)
+	return slices.ContainsFunc(q.Answer[:], func(right string) bool { return right != "" && strings.EqualFold(answer, right) })
 }
 
 // words are an answer's words in both languages.
-func (q *Question) words(answer string) Text {
+func (q *Question) words(answer string) i18n.String {
 	for i, o := range q.Options {
 		if answer == letter(i) {
 			return o.Text
 		}
 	}
-	return Text{EN: answer, ZH: answer}
+	return locale.Same(answer)
 }
 
 // reason is why an option is right or wrong, or empty.
-func (q *Question) reason(answer string) Text {
+func (q *Question) reason(answer string) i18n.String {
 	for i, o := range q.Options {
 		if answer == letter(i) {
 			return o.Reason
 		}
 	}
-	return Text{}
+	return i18n.String{}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 
 	"etcdscope/cluster/command/shellwords"
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/i18n"
 )
 
@@ -30,7 +31,7 @@ func fences() []struct {
 		{"film", (*reader).readFilm},
 		{"predict", (*reader).readPredict},
 		{"ask", (*reader).readAsk},
-		{"do", func(r *reader, f fenceBlock) { r.once(&r.step.Do, i18n.Pair{"do", " do "}, f.lines) }},
+		{"do", func(r *reader, f fenceBlock) { r.once(&r.step.Do, padded("do"), f.lines) }},
 		{"choose", (*reader).readChoose},
 		{"solution", (*reader).readSolution},
 		{"story", (*reader).readStory},
@@ -38,7 +39,7 @@ func fences() []struct {
 		{"hint", (*reader).readHint},
 		{"mistake", (*reader).readMistake},
 		{"observe", (*reader).readObserve},
-		{"explain", func(r *reader, f fenceBlock) { r.once(&r.step.Explain, i18n.Pair{"explain", " explain "}, f.lines) }},
+		{"explain", func(r *reader, f fenceBlock) { r.once(&r.step.Explain, padded("explain"), f.lines) }},
 		{"note", (*reader).readNote},
 		{"pause", (*reader).readPause},
 		{"curtain", (*reader).readCurtain},
@@ -332,4 +333,9 @@ func (r *reader) readLink(f fenceBlock) {
 		}
 		r.step.Links = append(r.step.Links, link)
 	}
+}
+
+// padded returns the name of a block for use between two words of a message.
+func padded(name string) i18n.String {
+	return locale.Build(func(l i18n.Lang) string { return l.Pad() + name + l.Pad() })
 }

@@ -49,8 +49,8 @@ func compile(l *Lesson) (*program, Problems) {
 	return p, c.problems.sorted()
 }
 
-func (c *compiler) problem(at int, words i18n.Pair, args ...any) {
-	c.problems = append(c.problems, Problem{c.lesson.File, at, words.Both(args...)})
+func (c *compiler) problem(at int, words i18n.String, args ...any) {
+	c.problems = append(c.problems, Problem{c.lesson.File, at, i18n.FormatAll(words, args...)})
 }
 
 func (c *compiler) step(s *Step) stepProgram {

@@ -39,7 +39,7 @@ func (r *reader) complete() {
 	}
 }
 
-func (r *reader) need(ok bool, at int, words i18n.Pair, args ...any) {
+func (r *reader) need(ok bool, at int, words i18n.String, args ...any) {
 	if !ok {
 		r.problem(at, words, args...)
 	}

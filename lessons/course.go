@@ -5,6 +5,9 @@ import (
 	"fmt"
 	"io/fs"
 	"strings"
+
+	"etcdscope/cluster/locale"
+	"etcdscope/lessons/i18n"
 )
 
 //go:embed course/order course/*.md demos/order demos/*.md
@@ -12,7 +15,7 @@ var courseFS embed.FS
 
 // Chapter is a group of lessons that belong together.
 type Chapter struct {
-	Title   Text
+	Title   i18n.String
 	Lessons []*Lesson
 }
 
@@ -28,8 +31,7 @@ func chapters(dir string) []Chapter {
 	for line := range strings.Lines(string(order)) {
 		line = strings.TrimSpace(line)
 		if title, isTitle := strings.CutPrefix(line, "# "); isTitle {
-			en, zh := cutBar(title)
-			out = append(out, Chapter{Title: Text{EN: en, ZH: zh}})
+			out = append(out, Chapter{Title: locale.Split(title)})
 			continue
 		}
 		if line == "" {
@@ -82,10 +84,9 @@ func CourseNames() []string {
 	return names
 }
 
-// Find returns the lesson of the course with this ID, in large or small letters, or with this file name. Old names do,
-// too.
+// Find returns the lesson of the course with this ID, in large or small letters, or with this file name.
 func Find(id string) (*Lesson, bool) {
-	id = Renamed(strings.ToLower(strings.TrimSuffix(id, ".md")))
+	id = strings.ToLower(strings.TrimSuffix(id, ".md"))
 	for _, c := range Course() {
 		for _, l := range c.Lessons {
 			if l.ID == id {

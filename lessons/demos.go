@@ -34,7 +34,7 @@ func Demo(name string) (*Lesson, bool) {
 }
 
 // Reply is the answer to the question in the title of a demo.
-func (l *Lesson) Reply() Text { return l.Steps[len(l.Steps)-1].Explain }
+func (l *Lesson) Reply() i18n.String { return l.Steps[len(l.Steps)-1].Explain }
 
 // completeDemo wants of a demo what it is: an answer that is seen.
 func (r *reader) completeDemo() {

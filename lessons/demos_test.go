@@ -21,7 +21,7 @@ func TestDemos(t *testing.T) {
 		t.Errorf("demos/order names %d of %d files", n, len(files))
 	}
 	for _, name := range DemoNames() {
-		if l, ok := Demo(name); !ok || l.ID != name || l.Kind != KindDemo || l.Title.EN == "" || l.Title.ZH == "" {
+		if l, ok := Demo(name); !ok || l.ID != name || l.Kind != KindDemo || l.Title[i18n.English] == "" || l.Title[i18n.Chinese] == "" {
 			t.Errorf("demos/%s.md is no demo of this name in both languages", name)
 		} else if _, ok := Find(l.Leads); !ok {
 			t.Errorf("demos/%s.md leads to a lesson %q that does not exist", name, l.Leads)

@@ -4,6 +4,8 @@ import (
 	_ "embed"
 	"regexp"
 	"strings"
+
+	"etcdscope/lessons/i18n"
 )
 
 //go:embed example.md
@@ -16,23 +18,22 @@ var chineseParts = regexp.MustCompile(`(?m)^ *zh:.*\n| *\| zh:.*$|, zh: [^}]*[^ 
 var englishParts = regexp.MustCompile(`(?m)^en:.*\n|\| en:[^|\n]*|en: [^}]*, `)
 
 // NewLesson is the example under another name, to begin one's own lesson with.
-func NewLesson(id, lang string) string {
-	return strings.Replace(Example(lang), "id: dead-member", "id: "+id, 1)
+func NewLesson(id string, lang i18n.Lang) string {
+	return strings.Replace(exampleIn(lang), "id: dead-member", "id: "+id, 1)
 }
 
 // IsID says whether a word may name a lesson.
 func IsID(id string) bool { return lessonID.MatchString(id) }
 
-// Example is a whole lesson to begin one's own with, in one language, "en" or "zh", or in both, "". docs/lessons.md
-// explains it.
-func Example(lang string) string {
-	switch lang {
-	case "en":
-		return chineseParts.ReplaceAllString(example, "")
-	case "zh":
+// Example returns a complete lesson in English and Chinese, which docs/lessons.md explains.
+func Example() string { return example }
+
+// exampleIn returns the example in one language. It falls back to English.
+func exampleIn(lang i18n.Lang) string {
+	if lang == i18n.Chinese {
 		return englishParts.ReplaceAllString(inChineseOnly(example), "")
 	}
-	return example
+	return chineseParts.ReplaceAllString(example, "")
 }
 
 // inChineseOnly puts the Chinese half of an option that has two lines into the place of the English one.

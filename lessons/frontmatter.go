@@ -14,6 +14,7 @@ import (
 	yamlparser "github.com/goccy/go-yaml/parser"
 
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
@@ -74,7 +75,7 @@ type field struct {
 }
 
 // fields lists the fields of a mapping whose keys are known; the others are problems.
-func (r *reader) fields(m *ast.MappingNode, above int, what i18n.Pair, known []string) []field {
+func (r *reader) fields(m *ast.MappingNode, above int, what i18n.String, known []string) []field {
 	var out []field
 	for _, v := range m.Values {
 		key := v.Key.GetToken()
@@ -118,11 +119,8 @@ func (r *reader) frontMatter(m *ast.MappingNode, above int) {
 			l.Minutes = int(r.number(f, 1, 120))
 		case "needs":
 			l.Needs = r.matchingList(f, above, lessonID, i18n.Text("form.ids"))
-			for i := range l.Needs {
-				l.Needs[i].Text = Renamed(l.Needs[i].Text)
-			}
 		case "lesson":
-			l.Leads = Renamed(r.matching(f, lessonID, i18n.Text("form.id")))
+			l.Leads = r.matching(f, lessonID, i18n.Text("form.id"))
 		case "clients":
 			for _, name := range r.matchingList(f, above, personName, i18n.Text("form.clients")) {
 				l.Clients = append(l.Clients, name.Text)
@@ -139,23 +137,20 @@ func (r *reader) frontMatter(m *ast.MappingNode, above int) {
 	}
 }
 
-func (r *reader) title(f field, above int) Text {
-	var t Text
+func (r *reader) title(f field, above int) i18n.String {
+	var t i18n.String
 	m, ok := f.value.(*ast.MappingNode)
 	if !ok {
 		r.problem(f.at, i18n.Text("fix.title"))
 		return t
 	}
-	fields := r.fields(m, above, i18n.Text("part.language"), []string{"en", "zh"})
-	for _, g := range fields {
-		if g.key == "en" {
-			t.EN = r.word(g)
-		} else {
-			t.ZH = r.word(g)
-		}
+	var langs []i18n.Lang
+	for _, g := range r.fields(m, above, i18n.Text("part.language"), locale.Tags()) {
+		l, _ := locale.Parse(g.key)
+		t[l], langs = r.word(g), append(langs, l)
 	}
-	if len(fields) == 1 {
-		r.only = fields[0].key
+	if len(langs) > 0 {
+		r.langs = slices.Sorted(slices.Values(langs))
 	}
 	return t
 }
@@ -274,12 +269,12 @@ func (r *reader) word(f field) string {
 func (r *reader) oneOf(f field, known []string) string {
 	w := r.word(f)
 	if w != "" && !slices.Contains(known, w) {
-		r.problem(f.at, unlisted(i18n.Pair{f.key, " " + f.key}, w, known))
+		r.problem(f.at, unlisted(i18n.Literal(f.key), w, known))
 	}
 	return w
 }
 
-func (r *reader) matching(f field, pattern *regexp.Regexp, want i18n.Pair) string {
+func (r *reader) matching(f field, pattern *regexp.Regexp, want i18n.String) string {
 	w := r.word(f)
 	if w != "" && !pattern.MatchString(w) {
 		r.problem(f.at, i18n.Text("fix.misfit"), "key", f.key, "word", short(w), "form", want)
@@ -307,7 +302,7 @@ func (r *reader) member(f field) raft.ID {
 }
 
 // list reads a sequence of plain values.
-func (r *reader) list(f field, above int, want i18n.Pair) []Line {
+func (r *reader) list(f field, above int, want i18n.String) []Line {
 	seq, ok := f.value.(*ast.SequenceNode)
 	if !ok {
 		r.problem(f.at, i18n.Text("fix.list"), "key", f.key, "form", want)
@@ -326,7 +321,7 @@ func (r *reader) list(f field, above int, want i18n.Pair) []Line {
 	return out
 }
 
-func (r *reader) matchingList(f field, above int, pattern *regexp.Regexp, want i18n.Pair) []Line {
+func (r *reader) matchingList(f field, above int, pattern *regexp.Regexp, want i18n.String) []Line {
 	lines := r.list(f, above, want)
 	for _, l := range lines {
 		if !pattern.MatchString(l.Text) {

@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/locale"
 	"etcdscope/cluster/predicate"
 	"etcdscope/lessons/i18n"
 )
@@ -12,9 +13,9 @@ import (
 // stepRun is how far the learner is in one step.
 type stepRun struct {
 	begun      bool
-	film       moment   // where the film of the step begins
-	chosen     []moment // before each of the learner's choices
-	choice     Text     // the last of them
+	film       moment      // where the film of the step begins
+	chosen     []moment    // before each of the learner's choices
+	choice     i18n.String // the last of them
 	start      moment
 	startAt    clock.Time
 	commands   int    // of the world, on the branch, at the start
@@ -37,7 +38,7 @@ func newStepRun(s *Step) stepRun {
 
 // Failure is why a step cannot succeed any more without going back.
 type Failure struct {
-	Text  Text
+	Text  i18n.String
 	Line  int
 	event uint64
 }
@@ -95,7 +96,7 @@ func (j *judge) holds(c *predicate.Predicate, at Line) bool {
 	}
 	ok, err := c.Eval(j.w)
 	if err != nil {
-		j.err = Problems{{j.p.lesson.File, at.At, i18n.Text("fix.because").Both("why", err)}}
+		j.err = Problems{{j.p.lesson.File, at.At, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 	}
 	return ok && err == nil
 }
@@ -108,7 +109,7 @@ func (j *judge) rules(step *Step, run *stepRun, prog *stepProgram) {
 	g := &step.Goal
 	fail := func(line int, key string, what any) {
 		words := i18n.Text(key)
-		text := Text{EN: words.With(i18n.English, "what", what), ZH: words.With(i18n.Chinese, "what", what)}
+		text := locale.Build(func(l i18n.Lang) string { return words.With(l, "what", what) })
 		run.failure = Failure{Text: text, Line: line, event: j.p.Session().Pos()}
 	}
 	for i, c := range prog.never {

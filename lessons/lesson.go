@@ -6,9 +6,6 @@ import (
 	"etcdscope/raft"
 )
 
-// Text is the same words in both languages.
-type Text = cue.Words
-
 // Line is one line of a file: a command, a predicate, a name.
 type Line struct {
 	Text string
@@ -19,7 +16,7 @@ type Line struct {
 type Lesson struct {
 	File    string // as given to Parse; stands in errors
 	ID      string // "election"
-	Title   Text
+	Title   i18n.String
 	TitleAt int    // its line
 	Kind    string // one of kinds
 	Form    string // one of forms: what the learner is asked to do most
@@ -32,9 +29,9 @@ type Lesson struct {
 	BuiltIn bool       // it comes with the program, and not from a stranger
 	Scene   Scene
 	View    View
-	Goal    Text // what the learner can do afterwards
-	End     Text // what the learner can explain now, and the next question
-	Work    Text // how one does it with a real etcd: a command, a flag, a metric
+	Goal    i18n.String // what the learner can do afterwards
+	End     i18n.String // what the learner can explain now, and the next question
+	Work    i18n.String // how one does it with a real etcd: a command, a flag, a metric
 	Steps   []Step
 	Review  []Question // they come back days later
 }
@@ -75,19 +72,19 @@ type Step struct {
 	ID       string
 	At       int
 	Film     []Line // commands that are carried out before the learner reads and acts
-	Text     Text
-	Question *Question // asked before anything else goes on, or nil
-	Do       Text      // what to press or type
-	Choices  []Choice  // or the actions to choose from, again and again
-	Solution []Line    // reaches the goal; a step without Do and Choices plays it
-	Story    []Shot    // of a demo: its Solution, in parts that are told
+	Text     i18n.String
+	Question *Question   // asked before anything else goes on, or nil
+	Do       i18n.String // what to press or type
+	Choices  []Choice    // or the actions to choose from, again and again
+	Solution []Line      // reaches the goal; a step without Do and Choices plays it
+	Story    []Shot      // of a demo: its Solution, in parts that are told
 	Goal     Goal
 	Breaks   *Broken // the promise that this step is meant to break, or nil
 	Hints    []Hint
 	Mistakes []Mistake
-	Observe  []Line // predicates on which the text relies, true after the solution
-	Explain  Text   // shown once the goal is reached
-	Note     string // for the speaker
+	Observe  []Line      // predicates on which the text relies, true after the solution
+	Explain  i18n.String // shown once the goal is reached
+	Note     string      // for the speaker
 	Links    []Link
 	Pause    bool     // a class stops here: time does not run by itself
 	Curtain  []string // panes, or the Headline, that stay covered until the question is answered
@@ -103,7 +100,7 @@ func (s *Step) Watched() bool { return s.Do.Empty() && len(s.Choices) == 0 }
 // Choice is something that the learner can do by pressing its letter.
 type Choice struct {
 	At       int
-	Text     Text
+	Text     i18n.String
 	Commands []Line
 }
 
@@ -117,18 +114,18 @@ type Broken struct {
 type Question struct {
 	ID      string // of the step, or "review-1"
 	At      int
-	Text    Text
-	Options []Option // empty: the answer is typed
-	Answer  Text     // what to type, when there are no options
-	Verify  Line     // the predicate that proves the right answer from the state after the step, or empty
+	Text    i18n.String
+	Options []Option    // empty: the answer is typed
+	Answer  i18n.String // what to type, when there are no options
+	Verify  Line        // the predicate that proves the right answer from the state after the step, or empty
 }
 
 // Option is one answer to choose.
 type Option struct {
 	At     int
 	Right  bool
-	Text   Text
-	Reason Text
+	Text   i18n.String
+	Reason i18n.String
 }
 
 // Goal is what a step wants of the world.
@@ -158,7 +155,7 @@ type Hint struct {
 	Kind  HintKind
 	When  Line // predicate of HintWhen
 	After int  // commands of HintAfter
-	Text  Text
+	Text  i18n.String
 }
 
 // Mistake is a wrong way: it must miss the goal and bring up a hint.

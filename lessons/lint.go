@@ -75,8 +75,8 @@ type writing struct {
 	problems Problems
 }
 
-func (w *writing) problem(at int, words i18n.Pair, args ...any) {
-	w.problems = append(w.problems, Problem{w.file, at, words.Both(args...)})
+func (w *writing) problem(at int, words i18n.String, args ...any) {
+	w.problems = append(w.problems, Problem{w.file, at, i18n.FormatAll(words, args...)})
 }
 
 // title checks that the title of a lesson stands in one row, in the list and beside the smallest stage.
@@ -84,7 +84,7 @@ func (w *writing) title(l *Lesson) {
 	for _, t := range []struct {
 		text string
 		most int
-	}{{l.Title.EN, maxLetters}, {l.Title.ZH, maxLetters / 2}} {
+	}{{l.Title[i18n.English], maxLetters}, {l.Title[i18n.Chinese], maxLetters / 2}} {
 		if n := utf8.RuneCountInString(t.text); n > t.most {
 			w.problem(l.TitleAt, i18n.Text("fix.long-title"), "title", t.text, "n", n, "of", t.most)
 		}
@@ -121,7 +121,7 @@ func (w *writing) step(s *Step) {
 // secretive reports a hint that tells a whole command of the solution before the last level.
 func (w *writing) secretive(h Hint, s *Step) {
 	for _, l := range s.Solution {
-		if strings.Contains(l.Text, " ") && strings.Contains(h.Text.EN+"\n"+h.Text.ZH, l.Text) {
+		if strings.Contains(l.Text, " ") && strings.Contains(h.Text[i18n.English]+"\n"+h.Text[i18n.Chinese], l.Text) {
 			w.problem(h.At, i18n.Text("fix.hint-tells"), "command", short(l.Text))
 		}
 	}
@@ -137,15 +137,15 @@ func (w *writing) question(q *Question, m measure) {
 }
 
 // text checks one text in both languages.
-func (w *writing) text(at int, what i18n.Pair, t Text, m measure) {
+func (w *writing) text(at int, what i18n.String, t i18n.String, m measure) {
 	for _, c := range []struct {
 		n, most int
-		words   i18n.Pair
+		words   i18n.String
 	}{
-		{sentences(t.EN), m.sentences, i18n.Text("fix.sentences-en")},
-		{sentences(t.ZH), m.sentences, i18n.Text("fix.sentences-zh")},
-		{len(englishWords(t.EN)), m.words, i18n.Text("fix.words-en")},
-		{chinese(t.ZH), m.chinese, i18n.Text("fix.words-zh")},
+		{sentences(t[i18n.English]), m.sentences, i18n.Text("fix.sentences-en")},
+		{sentences(t[i18n.Chinese]), m.sentences, i18n.Text("fix.sentences-zh")},
+		{len(englishWords(t[i18n.English])), m.words, i18n.Text("fix.words-en")},
+		{chinese(t[i18n.Chinese]), m.chinese, i18n.Text("fix.words-zh")},
 	} {
 		if c.n > c.most {
 			w.problem(at, c.words, "what", what, "n", c.n, "of", c.most)
@@ -158,11 +158,11 @@ func (w *writing) text(at int, what i18n.Pair, t Text, m measure) {
 	}
 }
 
-func says(t Text, word string) bool {
+func says(t i18n.String, word string) bool {
 	if word[0] >= 0x80 {
-		return strings.Contains(t.ZH, word)
+		return strings.Contains(t[i18n.Chinese], word)
 	}
-	for _, w := range englishWords(t.EN) {
+	for _, w := range englishWords(t[i18n.English]) {
 		if strings.EqualFold(strings.TrimFunc(w, unicode.IsPunct), word) {
 			return true
 		}

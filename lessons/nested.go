@@ -16,9 +16,9 @@ func (r *reader) unnested() bool {
 	if at == nil {
 		return true
 	}
-	what := i18n.Pair{"list", " list"}
+	what := i18n.Literal("list")
 	if r.src[at[2]] == '>' {
-		what = i18n.Pair{"blockquote", " blockquote"}
+		what = i18n.Literal("blockquote")
 	}
 	r.problem(r.line(at[0]), i18n.Text("fix.block"), "what", what)
 	return false

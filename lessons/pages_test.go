@@ -17,7 +17,7 @@ func CoursePage() string {
 	b.WriteString("# The course\n\nMade from lessons/course/order by `go test ./lessons -rewrite`; do not edit by hand.\n")
 	b.WriteString("\n" + bothLines("page.course"))
 	for _, c := range Course() {
-		fmt.Fprintf(&b, "\n## %s · %s\n\n", c.Title.EN, c.Title.ZH)
+		fmt.Fprintf(&b, "\n## %s · %s\n\n", c.Title[i18n.English], c.Title[i18n.Chinese])
 		b.WriteString("| lesson | | what you can do afterwards | minutes | after |\n|---|---|---|---|---|\n")
 		for _, l := range c.Lessons {
 			needs := joinLines(l.Needs)
@@ -25,7 +25,7 @@ func CoursePage() string {
 				needs = "–"
 			}
 			fmt.Fprintf(&b, "| %s<br>[%s](../lessons/course/%s) | %s · %s | %s<br>%s | %d | %s |\n",
-				still("lessons", l), l.ID, l.File, l.Title.EN, l.Title.ZH, l.Goal.EN, l.Goal.ZH, l.Minutes, needs)
+				still("lessons", l), l.ID, l.File, l.Title[i18n.English], l.Title[i18n.Chinese], l.Goal[i18n.English], l.Goal[i18n.Chinese], l.Minutes, needs)
 		}
 	}
 	b.WriteString("\nOpen one with `etcdscope lesson ID`. How lessons are written stands in [lessons.md](lessons.md).\n")
@@ -34,7 +34,7 @@ func CoursePage() string {
 
 // still is the picture of a lesson on a page of docs. Package tui/record/director makes them.
 func still(dir string, l *Lesson) string {
-	return fmt.Sprintf(`<img src="pictures/%s/%s.png" width="400" alt="%s">`, dir, l.ID, html.EscapeString(l.Title.EN))
+	return fmt.Sprintf(`<img src="pictures/%s/%s.png" width="400" alt="%s">`, dir, l.ID, html.EscapeString(l.Title[i18n.English]))
 }
 
 // DemoFS holds the files of the demos, for Verify.
@@ -48,11 +48,11 @@ func DemosPage() string {
 		"`etcdscope demo NAME` answers a question in half a minute, with a cluster that does what the answer says.\n" +
 		"`etcdscope demo NAME --plain` prints the answer, to paste it where somebody has asked.\n")
 	for _, c := range Demos() {
-		fmt.Fprintf(&b, "\n## %s · %s\n\n| | question | answer | lesson |\n|---|---|---|---|\n", c.Title.EN, c.Title.ZH)
+		fmt.Fprintf(&b, "\n## %s · %s\n\n| | question | answer | lesson |\n|---|---|---|---|\n", c.Title[i18n.English], c.Title[i18n.Chinese])
 		for _, l := range c.Lessons {
 			a := l.Reply()
 			fmt.Fprintf(&b, "| %s<br>[%s](../lessons/demos/%s) | %s<br>%s | %s<br>%s | %s |\n",
-				still("demos", l), l.ID, l.File, l.Title.EN, l.Title.ZH, a.EN, a.ZH, l.Leads)
+				still("demos", l), l.ID, l.File, l.Title[i18n.English], l.Title[i18n.Chinese], a[i18n.English], a[i18n.Chinese], l.Leads)
 		}
 	}
 	return b.String()
@@ -73,9 +73,9 @@ func NotesPage() string {
 			for i, s := range n.Shown {
 				links[i] = shownLink(s)
 			}
-			idea := n.Idea.EN + "<br>" + n.Idea.ZH
-			if n.Idea.ZH == sameLeft {
-				idea = n.Idea.EN
+			idea := n.Idea[i18n.English] + "<br>" + n.Idea[i18n.Chinese]
+			if n.Idea[i18n.Chinese] == sameLeft {
+				idea = n.Idea[i18n.English]
 			}
 			fmt.Fprintf(&b, "| %s | %s | %s |\n", n.ID, idea, strings.Join(links, ", "))
 		}
@@ -83,11 +83,11 @@ func NotesPage() string {
 	return b.String()
 }
 
-func oneTitle(t Text) string {
-	if t.EN == t.ZH {
-		return t.EN
+func oneTitle(t i18n.String) string {
+	if t[i18n.English] == t[i18n.Chinese] {
+		return t[i18n.English]
 	}
-	return t.EN + " · " + t.ZH
+	return t[i18n.English] + " · " + t[i18n.Chinese]
 }
 
 // shownLink leads to what shows an idea.
@@ -125,14 +125,14 @@ var notesFile string
 
 // Note is one idea of the notes with which the project began.
 type Note struct {
-	ID    string   // "EL01"
-	Idea  Text     // in our own words
-	Shown []string // by what: a kind and a name, such as "command put"
+	ID    string      // "EL01"
+	Idea  i18n.String // in our own words
+	Shown []string    // by what: a kind and a name, such as "command put"
 }
 
 // NoteGroup is a heading of the notes.
 type NoteGroup struct {
-	Title Text
+	Title i18n.String
 	Notes []Note
 }
 
@@ -155,7 +155,7 @@ func Notes() []NoteGroup {
 		line = strings.TrimSpace(line)
 		if title, isTitle := strings.CutPrefix(line, "# "); isTitle {
 			en, zh, _ := strings.Cut(title, " · ")
-			groups = append(groups, NoteGroup{Title: Text{EN: en, ZH: zh}})
+			groups = append(groups, NoteGroup{Title: i18n.String{i18n.English: en, i18n.Chinese: zh}})
 			continue
 		}
 		if line == "" {
@@ -170,7 +170,7 @@ func Notes() []NoteGroup {
 			}
 		}
 		g := &groups[len(groups)-1]
-		g.Notes = append(g.Notes, Note{cells[0], Text{EN: cells[1], ZH: cells[2]}, shown})
+		g.Notes = append(g.Notes, Note{cells[0], i18n.String{i18n.English: cells[1], i18n.Chinese: cells[2]}, shown})
 	}
 	return groups
 }

@@ -38,9 +38,9 @@ type reader struct {
 	endAt    int
 	workAt   int
 	reviewAt int
-	lost     bool     // a heading was unknown, so what is missing may stand below it
-	only     string   // the language of a lesson that has one: its title has no other
-	meta     []string // the fields of the front matter that are there
+	lost     bool        // a heading was unknown, so what is missing may stand below it
+	langs    []i18n.Lang // languages of the title, which every text must have
+	meta     []string    // the fields of the front matter that are there
 	problems Problems
 }
 
@@ -50,7 +50,7 @@ const lost = "?"
 // Parse reads a lesson. The error is of type Problems and names everything that is wrong, with file and line.
 func Parse(file string, src []byte) (*Lesson, error) {
 	r := &reader{lesson: &Lesson{File: file}}
-	if at, msg := damaged(src); msg != (i18n.Pair{}) {
+	if at, msg := damaged(src); msg != (i18n.String{}) {
 		r.problem(at, msg)
 		return nil, r.problems.Err()
 	}
@@ -70,9 +70,9 @@ func Parse(file string, src []byte) (*Lesson, error) {
 }
 
 // damaged says at which line src is no text of bearable size, and why.
-func damaged(src []byte) (int, i18n.Pair) {
+func damaged(src []byte) (int, i18n.String) {
 	if len(src) > MaxBytes {
-		return 0, i18n.Text("fix.bytes").Both("n", len(src), "of", MaxBytes)
+		return 0, i18n.FormatAll(i18n.Text("fix.bytes"), "n", len(src), "of", MaxBytes)
 	}
 	line := 1
 	for i := 0; i < len(src); {
@@ -83,11 +83,11 @@ func damaged(src []byte) (int, i18n.Pair) {
 		case c == '\n':
 			line++
 		case c < ' ' && c != '\t' && c != '\r', c == 0x7f, c >= 0x80 && c < 0xa0:
-			return line, i18n.Text("fix.control").Both("sign", fmt.Sprintf("%U", c))
+			return line, i18n.FormatAll(i18n.Text("fix.control"), "sign", fmt.Sprintf("%U", c))
 		}
 		i += size
 	}
-	return 0, i18n.Pair{}
+	return 0, i18n.String{}
 }
 
 func lineStarts(src []byte) []int {
@@ -117,8 +117,8 @@ func (r *reader) lineText(n int) string {
 	return string(r.src[r.starts[n-1]:end])
 }
 
-func (r *reader) problem(line int, words i18n.Pair, args ...any) {
-	r.problems = append(r.problems, Problem{r.lesson.File, line, words.Both(args...)})
+func (r *reader) problem(line int, words i18n.String, args ...any) {
+	r.problems = append(r.problems, Problem{r.lesson.File, line, i18n.FormatAll(words, args...)})
 }
 
 // body reads everything below the front matter, which ends at offset from.
@@ -147,7 +147,7 @@ func (r *reader) body(from int) {
 	}
 }
 
-func blockName(n ast.Node) i18n.Pair {
+func blockName(n ast.Node) i18n.String {
 	switch n.Kind() {
 	case ast.KindHTMLBlock:
 		return i18n.Text("fix.html")
@@ -157,7 +157,7 @@ func blockName(n ast.Node) i18n.Pair {
 		return i18n.Text("fix.line")
 	}
 	name := strings.ToLower(n.Kind().String())
-	return i18n.Pair{name, " " + name}
+	return i18n.Literal(name)
 }
 
 // segment returns the lines of a block as they stand in the file, indentation included.
@@ -272,7 +272,7 @@ func (r *reader) paragraph(lines []Line) {
 }
 
 // once fills t from a pair of lines, which may come once in a section.
-func (r *reader) once(t *Text, what i18n.Pair, lines []Line) {
+func (r *reader) once(t *i18n.String, what i18n.String, lines []Line) {
 	if !t.Empty() {
 		r.problem(lines[0].At, i18n.Text("fix.two-texts"), "what", what)
 		return

@@ -60,7 +60,7 @@ func TestPresetOfRules(t *testing.T) {
 // TestNestedWithoutEnd refuses a lesson of nothing but nested lists or quotes, as large as one may be, at once: the
 // square of their number is minutes of work.
 func TestNestedWithoutEnd(t *testing.T) {
-	base := NewLesson("evil", "en")
+	base := NewLesson("evil", i18n.English)
 	for _, mark := range []string{">", "> ", "- ", "1. ", "1) > ", "*\t"} {
 		text := base + "\n" + strings.Repeat(mark, (MaxBytes-len(base)-1)/len(mark))
 		began := time.Now()
@@ -81,7 +81,7 @@ var argument = regexp.MustCompile(`\{[a-z]+\}`)
 // inChinese holds that an author who reads Chinese gets each problem in Chinese.
 func inChinese(t *testing.T, err error) {
 	t.Helper()
-	for line := range strings.SplitSeq(i18n.Refusal(i18n.Chinese, err), "\n") {
+	for line := range strings.SplitSeq(i18n.Error(i18n.Chinese, err), "\n") {
 		if chinese(line) == 0 || argument.MatchString(line) || argument.MatchString(err.Error()) {
 			t.Errorf("in Chinese it is %q", line)
 		}
@@ -112,10 +112,10 @@ func change(t *testing.T, d *datadriven.TestData, base string) string {
 func describe(l *Lesson) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s %s / %s, %s %s, %d min, needs %v covers %v\n",
-		l.ID, l.Title.EN, l.Title.ZH, l.Kind, l.Form, l.Minutes, joinLines(l.Needs), joinLines(l.Covers))
+		l.ID, l.Title[i18n.English], l.Title[i18n.Chinese], l.Kind, l.Form, l.Minutes, joinLines(l.Needs), joinLines(l.Covers))
 	describeScene(&b, "scene", &l.Scene)
 	fmt.Fprintf(&b, "view %v zoom %q\ngoal %s / %s\nend %s / %s\n",
-		l.View.Focus, l.View.Zoom, l.Goal.EN, l.Goal.ZH, l.End.EN, l.End.ZH)
+		l.View.Focus, l.View.Zoom, l.Goal[i18n.English], l.Goal[i18n.Chinese], l.End[i18n.English], l.End[i18n.Chinese])
 	for i := range l.Steps {
 		describeStep(&b, &l.Steps[i])
 	}
@@ -132,7 +132,7 @@ func describeScene(b *strings.Builder, name string, s *Scene) {
 }
 
 func describeStep(b *strings.Builder, s *Step) {
-	fmt.Fprintf(b, "step %s at %d: %s / %s\n", s.ID, s.At, s.Text.EN, s.Text.ZH)
+	fmt.Fprintf(b, "step %s at %d: %s / %s\n", s.ID, s.At, s.Text[i18n.English], s.Text[i18n.Chinese])
 	if s.Scene != nil {
 		describeScene(b, "  scene", s.Scene)
 	}
@@ -149,24 +149,24 @@ func describeStep(b *strings.Builder, s *Step) {
 	}
 	show("film", joinLines(s.Film))
 	for _, c := range s.Choices {
-		show("choose", joinLines(c.Commands)+": "+c.Text.EN+" / "+c.Text.ZH)
+		show("choose", joinLines(c.Commands)+": "+c.Text[i18n.English]+" / "+c.Text[i18n.Chinese])
 	}
 	if b := s.Breaks; b != nil {
 		show("breaks", strings.TrimSuffix(b.Promise+" without "+b.Rule, " without "))
 	}
 	show("curtain", strings.Join(s.Curtain, " "))
-	show("do", strings.TrimSuffix(s.Do.EN+" / "+s.Do.ZH, " / "))
+	show("do", strings.TrimSuffix(s.Do[i18n.English]+" / "+s.Do[i18n.Chinese], " / "))
 	show("solution", joinLines(s.Solution))
 	fmt.Fprintf(b, "  goal %s; keep %s; never %s; within %d; budget %d; par %d\n", joinLines(s.Goal.Conditions),
 		joinLines(s.Goal.Keep), joinLines(s.Goal.Never), s.Goal.Within, s.Goal.Budget, s.Goal.Par)
 	for _, h := range s.Hints {
-		fmt.Fprintf(b, "  hint %d %q %d: %s / %s\n", h.Kind, h.When.Text, h.After, h.Text.EN, h.Text.ZH)
+		fmt.Fprintf(b, "  hint %d %q %d: %s / %s\n", h.Kind, h.When.Text, h.After, h.Text[i18n.English], h.Text[i18n.Chinese])
 	}
 	for _, m := range s.Mistakes {
 		fmt.Fprintf(b, "  mistake %s brings up hint %d\n", joinLines(m.Commands), m.Hint)
 	}
 	show("observe", joinLines(s.Observe))
-	show("explain", strings.TrimSuffix(s.Explain.EN+" / "+s.Explain.ZH, " / "))
+	show("explain", strings.TrimSuffix(s.Explain[i18n.English]+" / "+s.Explain[i18n.Chinese], " / "))
 	show("note", fmt.Sprintf("%q", s.Note))
 	show("allow", joinLines(s.Allow))
 	show("deny", joinLines(s.Deny))
@@ -180,9 +180,9 @@ func describeStep(b *strings.Builder, s *Step) {
 
 func describeQuestion(b *strings.Builder, q *Question) {
 	fmt.Fprintf(b, "  question %s at %d: %s / %s = %s / %s; verify %s\n",
-		q.ID, q.At, q.Text.EN, q.Text.ZH, q.Answer.EN, q.Answer.ZH, q.Verify.Text)
+		q.ID, q.At, q.Text[i18n.English], q.Text[i18n.Chinese], q.Answer[i18n.English], q.Answer[i18n.Chinese], q.Verify.Text)
 	for _, o := range q.Options {
-		fmt.Fprintf(b, "    %t %s / %s: %s / %s\n", o.Right, o.Text.EN, o.Text.ZH, o.Reason.EN, o.Reason.ZH)
+		fmt.Fprintf(b, "    %t %s / %s: %s / %s\n", o.Right, o.Text[i18n.English], o.Text[i18n.Chinese], o.Reason[i18n.English], o.Reason[i18n.Chinese])
 	}
 }
 

@@ -123,7 +123,7 @@ func (p *Player) project(film []Line) error {
 	for _, l := range film {
 		p.jump()
 		if err := carry(p.Session(), l.Text, p.Session().Exec); err != nil {
-			return Problems{{p.lesson.File, l.At, i18n.Text("fix.because").Both("why", err)}}
+			return Problems{{p.lesson.File, l.At, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 		}
 	}
 	return nil
@@ -158,7 +158,7 @@ func (p *Player) openStage(i int) error {
 	}
 	s, at, err := openScene(scene, p.options)
 	if err != nil {
-		return Problems{{p.lesson.File, at, i18n.Text("fix.scene").Both("why", err)}}
+		return Problems{{p.lesson.File, at, i18n.FormatAll(i18n.Text("fix.scene"), "why", err)}}
 	}
 	p.stages = append(p.stages, &stage{i, scene, s})
 	return nil
@@ -477,12 +477,12 @@ func (p *Player) carryOut(lines []Line) error {
 	for _, l := range lines {
 		if option, picks := strings.CutPrefix(l.Text, "pick "); picks {
 			if err := p.Choose(option); err != nil {
-				return Problems{{p.lesson.File, l.At, i18n.Text("fix.because").Both("why", err)}}
+				return Problems{{p.lesson.File, l.At, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 			}
 			continue
 		}
 		if err := p.act(l); err != nil {
-			return Problems{{p.lesson.File, l.At, i18n.Text("fix.because").Both("why", err)}}
+			return Problems{{p.lesson.File, l.At, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 		}
 	}
 	return nil

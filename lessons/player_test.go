@@ -144,7 +144,7 @@ func press(t *testing.T, p *Player, d *datadriven.TestData) string {
 		d.Fatalf(t, "unknown command %s", d.Cmd)
 	}
 	if err != nil {
-		word += "error: " + i18n.Refusal(i18n.English, err) + "\n"
+		word += "error: " + i18n.Error(i18n.English, err) + "\n"
 	}
 	return word
 }
@@ -153,9 +153,9 @@ func press(t *testing.T, p *Player, d *datadriven.TestData) string {
 func show(v PlayerView) string {
 	var b strings.Builder
 	if v.Finished {
-		fmt.Fprintf(&b, "the end: %s\n", v.End.EN)
+		fmt.Fprintf(&b, "the end: %s\n", v.End[i18n.English])
 	} else {
-		fmt.Fprintf(&b, "step %d/%d %s: %s\n", v.Step, v.Steps, v.StepID, v.Text.EN)
+		fmt.Fprintf(&b, "step %d/%d %s: %s\n", v.Step, v.Steps, v.StepID, v.Text[i18n.English])
 	}
 	line := func(name string, ok bool, format string, args ...any) {
 		if ok {
@@ -166,20 +166,20 @@ func show(v PlayerView) string {
 	line("covered", len(v.Covered) > 0, "%v", v.Covered)
 	showQuestion(v.Question, line)
 	line("waiting", v.Waiting, "for an answer")
-	line("do", !v.Do.Empty(), "%s", v.Do.EN)
+	line("do", !v.Do.Empty(), "%s", v.Do[i18n.English])
 	for _, c := range v.Choices {
-		line("choose "+c.Letter, true, "%s", c.Text.EN)
+		line("choose "+c.Letter, true, "%s", c.Text[i18n.English])
 	}
 	line("par", v.Par > 0, "%d, used %d", v.Par, v.Used)
 	for _, c := range v.Goal {
 		line("goal", true, "%t %s", c.Met, c.Source)
 	}
-	line("failed", v.Failure.Failed(), "line %d: %s / %s", v.Failure.Line, v.Failure.Text.EN, v.Failure.Text.ZH)
+	line("failed", v.Failure.Failed(), "line %d: %s / %s", v.Failure.Line, v.Failure.Text[i18n.English], v.Failure.Text[i18n.Chinese])
 	for _, h := range v.Hints {
-		line("hint", true, "%s", h.EN)
+		line("hint", true, "%s", h[i18n.English])
 	}
 	line("hints", v.MoreHints > 0, "%d more", v.MoreHints)
-	line("met", v.Met, "%s", v.Explain.EN)
+	line("met", v.Met, "%s", v.Explain[i18n.English])
 	line("pause", v.Pause, "here")
 	line("note", v.Note != "", "%q", v.Note)
 	return b.String()
@@ -189,13 +189,13 @@ func showQuestion(q *QuestionView, line func(string, bool, string, ...any)) {
 	if q == nil {
 		return
 	}
-	line("asks", true, "%s", q.Text.EN)
+	line("asks", true, "%s", q.Text[i18n.English])
 	for _, o := range q.Options {
-		line("  "+o.Letter, true, "%s", o.Text.EN)
+		line("  "+o.Letter, true, "%s", o.Text[i18n.English])
 	}
 	line("said", q.Answer != "", "%q told %t", q.Answer, q.Told)
 	if f := q.Feedback; f != nil {
 		line("you said", true, "%q, it was %q, right %t, proved %t; %s; %s",
-			f.Said.EN, f.Was.EN, f.Right, f.Proved, f.Reason.EN, f.Rule.EN)
+			f.Said[i18n.English], f.Was[i18n.English], f.Right, f.Proved, f.Reason[i18n.English], f.Rule[i18n.English])
 	}
 }

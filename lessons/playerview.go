@@ -1,45 +1,48 @@
 package lessons
 
-import "etcdscope/raft"
+import (
+	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
+)
 
 // PlayerView is everything that is drawn of a lesson, as plain values in both languages.
 type PlayerView struct {
 	ID        string
-	Title     Text
-	Objective Text
+	Title     i18n.String
+	Objective i18n.String
 	Kind      string
 	StepID    string // "" at the end
 	Step      int    // from 1; Steps+1 at the end
 	Steps     int
-	Text      Text         // what to read
+	Text      i18n.String  // what to read
 	Story     []ShotView   // of a demo
-	Do        Text         // what to press or type
+	Do        i18n.String  // what to press or type
 	ShellLine string       // of a lesson with ports: what to type now, or ""
 	Choices   []OptionView // or the actions to choose from
-	Choice    Text         // what was chosen last
+	Choice    i18n.String  // what was chosen last
 	Chosen    bool         // one was chosen, and can be taken back
 	Question  *QuestionView
 	Goal      []Condition
-	Used, Par int     // commands of the learner in this step, and how few would do; Par 0: not counted
-	Met       bool    // the goal was reached; Next goes on
-	Since     uint64  // the last event before the learner's part: what the film of the step ended with
-	Failure   Failure // why the step cannot succeed without going back
-	Explain   Text    // once the goal is reached
-	Hints     []Text  // those on the screen
-	MoreHints int     // how many the learner may still ask for
-	Waiting   bool    // the question comes first: time stands still and commands are refused
-	Pause     bool    // a class stops here
+	Used, Par int           // commands of the learner in this step, and how few would do; Par 0: not counted
+	Met       bool          // the goal was reached; Next goes on
+	Since     uint64        // the last event before the learner's part: what the film of the step ended with
+	Failure   Failure       // why the step cannot succeed without going back
+	Explain   i18n.String   // once the goal is reached
+	Hints     []i18n.String // those on the screen
+	MoreHints int           // how many the learner may still ask for
+	Waiting   bool          // the question comes first: time stands still and commands are refused
+	Pause     bool          // a class stops here
 	Covered   []string
 	Focus     []string // panes to show
 	Zoom      string
 	Client    raft.ID // the member that the client of key c asks; 0 lets it choose
 	Links     []Link
-	Note      string // for the speaker
-	Breaks    string // the promise that this step is meant to break, or ""
-	Writes    []Line // what the client of key c writes, in turn
-	Finished  bool   // every step is done
-	End       Text   // what can be explained now, and the next question
-	Work      Text   // how one does it with a real etcd
+	Note      string      // for the speaker
+	Breaks    string      // the promise that this step is meant to break, or ""
+	Writes    []Line      // what the client of key c writes, in turn
+	Finished  bool        // every step is done
+	End       i18n.String // what can be explained now, and the next question
+	Work      i18n.String // how one does it with a real etcd
 }
 
 // Condition is one line of the goal.
@@ -51,7 +54,7 @@ type Condition struct {
 // QuestionView is a question with what was answered.
 type QuestionView struct {
 	ID       string
-	Text     Text
+	Text     i18n.String
 	Options  []OptionView // empty: the answer is typed
 	Answer   string       // a letter or what was typed; "" is unanswered
 	Told     bool         // ShowMe answered it
@@ -61,17 +64,17 @@ type QuestionView struct {
 // OptionView is an answer to choose.
 type OptionView struct {
 	Letter string
-	Text   Text
+	Text   i18n.String
 }
 
 // Feedback compares a prediction with the outcome.
 type Feedback struct {
-	Said   Text
-	Was    Text
+	Said   i18n.String
+	Was    i18n.String
 	Right  bool
-	Proved bool // the state of the world proved Was; if not, this run went another way than the lesson's
-	Reason Text // why what was said is right or wrong
-	Rule   Text // why what was is right, when something else was said
+	Proved bool        // the state of the world proved Was; if not, this run went another way than the lesson's
+	Reason i18n.String // why what was said is right or wrong
+	Rule   i18n.String // why what was is right, when something else was said
 }
 
 // View is the lesson at the present moment.
@@ -131,7 +134,7 @@ func (v *PlayerView) TriesBet() bool {
 }
 
 // Explained is what the steps have explained so far, the newest first.
-func (p *Player) Explained() (out []Text) {
+func (p *Player) Explained() (out []i18n.String) {
 	for i := min(p.at, len(p.runs)-1); i >= 0; i-- {
 		if text := p.lesson.Steps[i].Explain; p.runs[i].met && !text.Empty() {
 			out = append(out, text)

@@ -14,7 +14,7 @@ import (
 type Problem struct {
 	File string
 	Line int // from 1; 0 concerns the whole file
-	Msg  i18n.Pair
+	Msg  i18n.String
 }
 
 // In renders the problem as "file:line: what to do".
@@ -28,12 +28,12 @@ func (p Problem) In(l i18n.Lang) string {
 func (p Problem) Error() string { return p.In(i18n.English) }
 
 // told is an error in both languages, without a place.
-type told struct{ i18n.Pair }
+type told struct{ text i18n.String }
 
-func (t told) Error() string { return t.Pair[i18n.English] }
+func (t told) Error() string { return t.text[i18n.English] }
 
 // In is the error in a language.
-func (t told) In(l i18n.Lang) string { return t.Pair[l] }
+func (t told) In(l i18n.Lang) string { return t.text[l] }
 
 // Problems is everything that is wrong at once, sorted by file and line.
 type Problems []Problem
@@ -50,11 +50,11 @@ func (ps Problems) In(l i18n.Lang) string {
 func (ps Problems) Error() string { return ps.In(i18n.English) }
 
 // unlisted says that a word is not in a list, and which one was probably meant.
-func unlisted(what i18n.Pair, word string, known []string) i18n.Pair {
+func unlisted(what i18n.String, word string, known []string) i18n.String {
 	if near := suggest.Word(word, known); near != "" {
-		return i18n.Text("fix.near").Both("what", what, "word", short(word), "near", near)
+		return i18n.FormatAll(i18n.Text("fix.near"), "what", what, "word", short(word), "near", near)
 	}
-	return i18n.Text("fix.unlisted").Both("what", what, "word", short(word), "known", known)
+	return i18n.FormatAll(i18n.Text("fix.unlisted"), "what", what, "word", short(word), "known", known)
 }
 
 // Err returns the problems as an error, sorted and each once, or nil when there are none.

@@ -110,7 +110,6 @@ func (p *Progress) read(text string) error {
 		return nil
 	}
 	if len(fields) > 1 && progressID.MatchString(fields[1]) {
-		renamed(fields)
 		switch {
 		case fields[0] == "lesson" && (len(fields) == 3 || len(fields) == 4):
 			return p.readLesson(fields)
@@ -121,18 +120,6 @@ func (p *Progress) read(text string) error {
 		}
 	}
 	return fmt.Errorf("%q: want lesson ID done, answer ID STEP \"a\" or card ID QUESTION 1 2026-01-31", short(text))
-}
-
-// renamed puts the present names of a lesson and its step into the fields of a line.
-func renamed(fields []string) {
-	step := 2 // answer ID STEP "a"
-	if fields[0] == "lesson" {
-		step = 3 // lesson ID begun STEP
-	}
-	if len(fields) > step {
-		_, fields[step], _ = strings.Cut(Renamed(fields[1]+"/"+fields[step]), "/")
-	}
-	fields[1] = Renamed(fields[1])
 }
 
 func (p *Progress) readLesson(fields []string) error {

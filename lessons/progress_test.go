@@ -1,12 +1,12 @@
 package lessons
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
 )
 
 // monday is the day on which these tests happen.
@@ -114,7 +114,7 @@ func TestProgress(t *testing.T) {
 	if f := loaded.Grade(due[0], "2", monday.AddDate(0, 0, 1)); !f.Right {
 		t.Fatalf("2 is not right: %+v", f)
 	}
-	if f := loaded.Grade(due[1], "b", monday.AddDate(0, 0, 1)); f.Right || f.Reason.EN != "Yes." {
+	if f := loaded.Grade(due[1], "b", monday.AddDate(0, 0, 1)); f.Right || f.Reason[i18n.English] != "Yes." {
 		t.Fatalf("no is right: %+v", f)
 	}
 	wantSaved(t, loaded, strings.ReplaceAll(strings.ReplaceAll(want, "review-1 1 2026-03-03", "review-1 2 2026-03-05"),
@@ -153,29 +153,6 @@ func TestNothingLearntIsLost(t *testing.T) {
 	for _, text := range []string{"", "etcdscope progress 2\n", "hello"} {
 		if _, err := LoadProgress("p", strings.NewReader(text)); err == nil || !strings.HasPrefix(err.Error(), "p:1: ") {
 			t.Errorf("%q is read: %v", text, err)
-		}
-	}
-}
-
-// TestOldNames: what was learnt under the old name of a lesson or a step stands under the present one, and each old
-// name leads to something that is there.
-func TestOldNames(t *testing.T) {
-	p, err := LoadProgress("p", strings.NewReader(progressHeader+"\nlesson cut begun crowns\nanswer cut crowns \"a\"\n"+
-		"lesson race done\ncard race review-1 1 2026-03-03\n"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	wantSaved(t, p, "lesson election done\ncard election review-1 1 2026-03-03\n"+
-		"lesson network-cut begun two-leaders\nanswer network-cut two-leaders \"a\"\n")
-	for old := range oldNames {
-		now := Renamed(old)
-		lesson, step, _ := strings.Cut(now, "/")
-		l, ok := Find(lesson)
-		if !ok || step != "" && !slices.ContainsFunc(l.Steps, func(s Step) bool { return s.ID == step }) {
-			t.Errorf("%s is called %s now, which is not there", old, now)
-		}
-		if Renamed(now) != now || Renamed(old+"/x") == old+"/x" && step == "" {
-			t.Errorf("%s has several names", old)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/i18n"
 )
 
@@ -59,9 +60,9 @@ func (r *reader) option(lines []Line) Option {
 		}
 		texts = append(texts, Line{t, l.At})
 	}
-	both := r.pair(texts)
-	o.Text.EN, o.Reason.EN = cutBar(both.EN)
-	o.Text.ZH, o.Reason.ZH = cutBar(both.ZH)
+	for l, text := range r.pair(texts) {
+		o.Text[l], o.Reason[l] = cutBar(text)
+	}
 	return o
 }
 
@@ -76,14 +77,11 @@ func (r *reader) shortOption(o *Option, line string, more []Line) {
 	}
 	parts := strings.Split(line, "|")
 	word := strings.TrimSpace(parts[0])
-	o.Text = Text{EN: word, ZH: word}
+	o.Text = locale.Same(word)
 	for _, p := range parts[1:] {
-		switch lang, reason, _ := cutLang(strings.TrimSpace(p)); lang {
-		case "en":
-			o.Reason.EN = reason
-		case "zh":
-			o.Reason.ZH = reason
-		default:
+		if lang, reason, found := cutLang(strings.TrimSpace(p)); found {
+			o.Reason[lang] = reason
+		} else {
 			r.problem(o.At, i18n.Text("fix.short-option"), "text", short(strings.TrimSpace(p)))
 		}
 	}
@@ -96,7 +94,7 @@ func (r *reader) readAsk(f fenceBlock) {
 	for _, l := range f.lines {
 		if rest, ok := strings.CutPrefix(l.Text, "answer:"); ok {
 			word := strings.TrimSpace(rest)
-			q.Answer = Text{EN: word, ZH: word}
+			q.Answer = locale.Same(word)
 		} else if rest, ok := strings.CutPrefix(l.Text, "verify:"); ok {
 			q.Verify = Line{strings.TrimSpace(rest), l.At}
 		} else {
@@ -128,10 +126,13 @@ func (r *reader) addQuestion(q Question) {
 func (r *reader) cards(lines []Line) {
 	for _, pair := range r.pairs(r.spoken(lines)) {
 		q := Question{At: pair.at}
-		var okEN, okZH bool
-		q.Text.EN, q.Answer.EN, okEN = cutAnswer(pair.EN)
-		q.Text.ZH, q.Answer.ZH, okZH = cutAnswer(pair.ZH)
-		if !okEN && r.only != "zh" || !okZH && r.only != "en" {
+		valid := true
+		for _, l := range r.languages() {
+			var ok bool
+			q.Text[l], q.Answer[l], ok = cutAnswer(pair.Text[l])
+			valid = valid && ok
+		}
+		if !valid {
 			r.problem(pair.at, i18n.Text("fix.card"))
 		}
 		r.addQuestion(q)

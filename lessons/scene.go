@@ -65,7 +65,7 @@ func carry(s *session.Session, line string, exec func(string) (reply.Reply, erro
 // bounded stops a lesson, which may come from a stranger, before it fills the memory.
 func bounded(s *session.Session) error {
 	if s.End() > MaxEvents {
-		return told{i18n.Text("fix.many-events").Both("n", s.End(), "of", MaxEvents)}
+		return told{i18n.FormatAll(i18n.Text("fix.many-events"), "n", s.End(), "of", MaxEvents)}
 	}
 	return nil
 }
@@ -84,7 +84,7 @@ func crown(s *session.Session, id raft.ID) error {
 			return fmt.Errorf("tick %d: %w", n, err)
 		}
 	}
-	return told{i18n.Text("fix.scene-leader").Both("member", i18n.Member(id), "n", setupTicks)}
+	return told{i18n.FormatAll(i18n.Text("fix.scene-leader"), "member", i18n.Member(id), "n", setupTicks)}
 }
 
 // setupTicks is how long a scene may wait for its leader.

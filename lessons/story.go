@@ -12,12 +12,12 @@ import (
 type Shot struct {
 	At       int    // line of the sentence
 	Commands []Line // at least one of them is an expect, which holds the sentence to the run
-	Text     Text
+	Text     i18n.String
 }
 
 // ShotView is a shot that has happened.
 type ShotView struct {
-	Text     Text
+	Text     i18n.String
 	From, To uint64     // the last event before it, and its own last one
 	Ends     clock.Time // time may have passed behind that event
 }
@@ -71,7 +71,7 @@ func (p *Player) tell(story []Shot) (seen []ShotView, err error) {
 }
 
 // Story is what happens in a demo, sentence by sentence.
-func (l *Lesson) Story() (all []Text) {
+func (l *Lesson) Story() (all []i18n.String) {
 	for _, shot := range l.Steps[0].Story {
 		all = append(all, shot.Text)
 	}

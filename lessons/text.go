@@ -1,6 +1,7 @@
 package lessons
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -10,7 +11,7 @@ import (
 
 // spoken is one en: or zh: line with its continuation.
 type spoken struct {
-	lang string
+	lang i18n.Lang
 	text string
 	at   int
 }
@@ -39,20 +40,20 @@ func (r *reader) spoken(lines []Line) []spoken {
 }
 
 // cutLang cuts "en:" or "zh:" off a line that is not indented.
-func cutLang(line string) (lang, rest string, found bool) {
-	for _, lang := range []string{"en", "zh"} {
-		if rest, ok := strings.CutPrefix(line, lang+":"); ok {
+func cutLang(line string) (lang i18n.Lang, rest string, found bool) {
+	for _, lang := range i18n.Langs() {
+		if rest, ok := strings.CutPrefix(line, lang.Tag()+":"); ok {
 			return lang, strings.TrimSpace(rest), true
 		}
 	}
-	return "", "", false
+	return i18n.English, "", false
 }
 
 // pair makes one Text of exactly one en: and one zh:.
-func (r *reader) pair(lines []Line) Text {
+func (r *reader) pair(lines []Line) i18n.String {
 	pairs := r.pairs(r.spoken(lines))
 	if len(pairs) == 0 {
-		return Text{}
+		return i18n.String{}
 	}
 	if len(pairs) > 1 {
 		r.problem(pairs[1].at, i18n.Text("fix.two-lines"))
@@ -61,47 +62,50 @@ func (r *reader) pair(lines []Line) Text {
 }
 
 type textAt struct {
-	Text
-	at int
+	Text i18n.String
+	at   int
 }
 
-// inOne is a text in one language.
-func inOne(lang, text string) Text {
-	if lang == "zh" {
-		return Text{ZH: text}
+// languages returns the languages of the lesson: those of its title, or English and Chinese if it has no valid title.
+func (r *reader) languages() []i18n.Lang {
+	if r.langs == nil {
+		return []i18n.Lang{i18n.English, i18n.Chinese}
 	}
-	return Text{EN: text}
+	return r.langs
 }
 
-// whole says whether a text is there in every language of the lesson.
-func (r *reader) whole(t Text) bool {
-	return (t.EN != "" || r.only == "zh") && (t.ZH != "" || r.only == "en")
+// whole reports whether t is present in every language of the lesson.
+func (r *reader) whole(t i18n.String) bool {
+	return !slices.ContainsFunc(r.languages(), func(l i18n.Lang) bool { return t[l] == "" })
 }
 
-// pairs groups texts as en, zh, en, zh, …; what misses its other half is a problem, unless the lesson has one language.
+// pairs groups consecutive lines into texts. A text has one line for each language of the lesson, in the order of
+// locale.Langs; an incomplete group is reported as a problem.
 func (r *reader) pairs(texts []spoken) []textAt {
 	var out []textAt
-	for i := 0; i < len(texts); i++ {
-		s := texts[i]
-		if s.text == "" {
-			r.problem(s.at, i18n.Text("fix.empty-line"), "lang", s.lang)
+	langs := r.languages()
+	for len(texts) > 0 {
+		first, n := texts[0], 0
+		var text i18n.String
+		for ; n < min(len(langs), len(texts)) && texts[n].lang == langs[n]; n++ {
+			text[langs[n]] = texts[n].text
 		}
-		switch {
-		case r.only != "" && s.lang != r.only:
-			r.problem(s.at, i18n.Text("fix.other-language"), "lang", s.lang, "only", r.only)
-		case r.only != "":
-			out = append(out, textAt{inOne(s.lang, s.text), s.at})
-		case s.lang == "zh":
-			r.problem(s.at, i18n.Text("fix.no-english"))
-		case i+1 >= len(texts) || texts[i+1].lang != "zh":
-			r.problem(s.at, i18n.Text("fix.no-chinese"))
-		default:
-			out = append(out, textAt{Text{EN: s.text, ZH: texts[i+1].text}, s.at})
-			i++
-			if texts[i].text == "" {
-				r.problem(texts[i].at, i18n.Text("fix.empty-line"), "lang", "zh")
+		for _, s := range texts[:max(n, 1)] {
+			if s.text == "" {
+				r.problem(s.at, i18n.Text("fix.empty-line"), "lang", s.lang)
 			}
 		}
+		switch {
+		case n == len(langs):
+			out = append(out, textAt{text, first.at})
+		case !slices.Contains(langs, first.lang):
+			r.problem(first.at, i18n.Text("fix.other-language"), "lang", first.lang, "only", langs[0])
+		case n == 0:
+			r.problem(first.at, i18n.Text("fix.no-line-before"), "lang", first.lang, "missing", langs[0])
+		default:
+			r.problem(texts[n-1].at, i18n.Text("fix.no-line-after"), "lang", langs[n-1], "missing", langs[n])
+		}
+		texts = texts[max(n, 1):]
 	}
 	return out
 }

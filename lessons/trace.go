@@ -30,7 +30,7 @@ type tracer struct {
 }
 
 func (t *tracer) lesson() error {
-	fmt.Fprintf(&t.text, "# %s %s\n\nscene\n----\n", t.p.lesson.ID, t.p.lesson.Title.EN)
+	fmt.Fprintf(&t.text, "# %s %s\n\nscene\n----\n", t.p.lesson.ID, t.p.lesson.Title[i18n.English])
 	t.events(0)
 	for i := range t.p.lesson.Steps {
 		if err := t.step(&t.p.lesson.Steps[i]); err != nil {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/locale"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 )
@@ -37,7 +38,7 @@ func (r Report) OK() bool { return len(r.Problems) == 0 }
 func (r Report) In(l i18n.Lang) string {
 	var b strings.Builder
 	for _, v := range r.Lessons {
-		words := i18n.Text("fix.played-well").Both(
+		words := i18n.FormatAll(i18n.Text("fix.played-well"),
 			"id", v.ID, "file", v.File, "steps", v.Steps, "ticks", v.Ticks, "events", v.Events)
 		b.WriteString(words[l] + "\n")
 	}
@@ -57,7 +58,7 @@ func Verify(files fs.FS, names []string) Report {
 	for _, name := range names {
 		src, err := read(files, name)
 		if err != nil {
-			r.Problems = append(r.Problems, Problem{name, 0, i18n.Text("fix.unread").Both("why", reason(err))})
+			r.Problems = append(r.Problems, Problem{name, 0, i18n.FormatAll(i18n.Text("fix.unread"), "why", reason(err))})
 			continue
 		}
 		l, err := Parse(name, src)
@@ -90,7 +91,7 @@ func read(files fs.FS, name string) ([]byte, error) {
 	}
 	src, err := io.ReadAll(io.LimitReader(f, maxSource+1))
 	if err = errors.Join(err, f.Close()); err == nil && len(src) > maxSource {
-		err = told{i18n.Text("fix.endless").Both("of", maxSource)}
+		err = told{i18n.FormatAll(i18n.Text("fix.endless"), "of", maxSource)}
 	}
 	return src, err
 }
@@ -107,7 +108,7 @@ func reason(err error) error {
 func (r *Report) add(file string, err error) {
 	var ps Problems
 	if !errors.As(err, &ps) {
-		ps = Problems{{file, 0, i18n.Text("fix.because").Both("why", err)}}
+		ps = Problems{{file, 0, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 	}
 	r.Problems = append(r.Problems, ps...)
 }
@@ -124,7 +125,7 @@ func order(lessons []*Lesson) Problems {
 	seen := map[string]string{}
 	for _, l := range lessons {
 		if other, ok := seen[l.ID]; ok {
-			ps = append(ps, Problem{l.File, 1, i18n.Text("fix.two-ids").Both("id", l.ID, "file", other)})
+			ps = append(ps, Problem{l.File, 1, i18n.FormatAll(i18n.Text("fix.two-ids"), "id", l.ID, "file", other)})
 		}
 		seen[l.ID], needs[l.ID] = l.File, l.Needs
 	}
@@ -132,9 +133,9 @@ func order(lessons []*Lesson) Problems {
 		for _, n := range l.Needs {
 			switch _, known := needs[n.Text]; {
 			case !known:
-				ps = append(ps, Problem{l.File, n.At, i18n.Text("fix.no-need").Both("id", n.Text)})
+				ps = append(ps, Problem{l.File, n.At, i18n.FormatAll(i18n.Text("fix.no-need"), "id", n.Text)})
 			case reaches(needs, n.Text, l.ID, nil):
-				ps = append(ps, Problem{l.File, n.At, i18n.Text("fix.circle").Both("other", n.Text, "id", l.ID)})
+				ps = append(ps, Problem{l.File, n.At, i18n.FormatAll(i18n.Text("fix.circle"), "other", n.Text, "id", l.ID)})
 			}
 		}
 	}
@@ -179,15 +180,15 @@ func (r *Report) play(l *Lesson) {
 	r.Lessons = append(r.Lessons, h.verified)
 }
 
-func (h *rehearsal) problem(at int, words i18n.Pair, args ...any) {
-	h.problems = append(h.problems, Problem{h.lesson.File, at, words.Both(args...)})
+func (h *rehearsal) problem(at int, words i18n.String, args ...any) {
+	h.problems = append(h.problems, Problem{h.lesson.File, at, i18n.FormatAll(words, args...)})
 }
 
 // take keeps the problems of an error; another error becomes a problem at the line.
 func (h *rehearsal) take(err error, at int) {
 	var ps Problems
 	if !errors.As(err, &ps) {
-		ps = Problems{{h.lesson.File, at, i18n.Text("fix.because").Both("why", err)}}
+		ps = Problems{{h.lesson.File, at, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 	}
 	h.problems = append(h.problems, ps...)
 }
@@ -200,7 +201,7 @@ func (h *rehearsal) steps() error {
 			return err
 		}
 		if _, err := h.player.Next(); err != nil {
-			return told{i18n.Text("fix.at-step").Both("step", step.ID, "why", err)}
+			return told{i18n.FormatAll(i18n.Text("fix.at-step"), "step", step.ID, "why", err)}
 		}
 	}
 	if h.loose > DefaultTicks {
@@ -258,7 +259,7 @@ func (h *rehearsal) solve(step *Step, run *stepRun) bool {
 	}
 	if run.failure.Failed() {
 		h.problem(run.failure.Line, i18n.Text("fix.solved-loses"), "step", step.ID,
-			"why", i18n.Pair{run.failure.Text.EN, run.failure.Text.ZH})
+			"why", run.failure.Text)
 		return false
 	}
 	if run.met {
@@ -318,7 +319,7 @@ func (h *rehearsal) promises(step *Step, i int) {
 	}
 	for _, v := range h.player.Session().Violations() {
 		h.problem(step.At, i18n.Text("fix.breaks"), "step", step.ID, "name", v.Name, "event", v.Event,
-			"how", i18n.Pair{i18n.Broken(i18n.English, &v), i18n.Broken(i18n.Chinese, &v)})
+			"how", locale.Build(func(l i18n.Lang) string { return i18n.Violation(l, &v) }))
 	}
 }
 

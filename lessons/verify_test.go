@@ -58,7 +58,7 @@ func TestCourse(t *testing.T) {
 			t.Errorf("the chapter of %s has no title", c.Lessons[0].ID)
 		}
 		for _, l := range c.Lessons {
-			if l.Title.EN == "" || l.Title.ZH == "" || l.End.Empty() {
+			if l.Title[i18n.English] == "" || l.Title[i18n.Chinese] == "" || l.End.Empty() {
 				t.Errorf("%s: the course speaks both languages, and every lesson has an end", l.ID)
 			}
 			if l.Form == form || l.Form == "" {
@@ -129,13 +129,15 @@ func TestFormatPage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(string(page), "````markdown\n"+Example("")+"````\n") {
+	if !strings.Contains(string(page), "````markdown\n"+Example()+"````\n") {
 		t.Error("docs/lessons.md does not show lessons/example.md")
 	}
-	for _, lang := range []string{"", "en", "zh"} {
-		report := Verify(fstest.MapFS{"example.md": {Data: []byte(Example(lang))}}, []string{"example.md"})
+	for lang, src := range map[string]string{
+		"both": Example(), "en": exampleIn(i18n.English), "zh": exampleIn(i18n.Chinese),
+	} {
+		report := Verify(fstest.MapFS{"example.md": {Data: []byte(src)}}, []string{"example.md"})
 		if !report.OK() {
-			t.Errorf("the example in %q:\n%s\n%s", lang, report.In(i18n.English), Example(lang))
+			t.Errorf("the example in %q:\n%s\n%s", lang, report.In(i18n.English), src)
 		}
 	}
 	for _, f := range fences() {

@@ -19,7 +19,7 @@ func judge(t testing.TB, s *session.Session) {
 	told := map[string]bool{}
 	for _, v := range s.Violations() {
 		if !told[v.Name] {
-			t.Errorf("scopetest: at event %d, %s", v.Event, i18n.BrokenPromise(i18n.English, &v))
+			t.Errorf("scopetest: at event %d, %s", v.Event, i18n.ViolationWithInvariant(i18n.English, &v))
 		}
 		told[v.Name] = true
 	}

@@ -168,7 +168,7 @@ func (c *Cluster) Leader() (name string) {
 }
 
 func explain(err error) string {
-	text := i18n.Refusal(i18n.English, err)
+	text := i18n.Error(i18n.English, err)
 	if errors.Is(err, errdefs.NoJump) {
 		text += ". Call time.Sleep: inside synctest.Test it takes almost no time"
 	}

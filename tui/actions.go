@@ -79,7 +79,7 @@ func (m *Model) nextMessage() {
 func (m *Model) chooseMessage(id uint64) {
 	m.message = id
 	if f := m.flight(id); f != nil {
-		what := i18n.Message(i18n.Named(m.lang), f.Message)
+		what := i18n.Message(m.lang, f.Message)
 		m.say(fmt.Sprintf("#%d %s %c %s", f.ID, what, m.th.Glyph.Request, i18n.Member(f.To)))
 	}
 }
@@ -162,18 +162,14 @@ func (m *Model) previousPane() { m.screen.CycleFocus(-1) }
 
 // toggleLanguage changes the language, for the next start too.
 func (m *Model) toggleLanguage() {
-	why := theme.NoChinese(m.opt.Env, m.opt.ASCII)
-	switch {
-	case m.zh():
-		m.lang = "en"
-	case why != "":
+	next := m.lang.Next()
+	if why := theme.NoChinese(m.opt.Env, m.opt.ASCII); why != "" && next == i18n.Chinese {
 		m.warn(why)
 		return
-	default:
-		m.lang = "zh"
 	}
+	m.lang = next
 	m.dialogs.Translate()
-	m.Remember(func(s *settings.Settings) { s.Lang = m.lang })
+	m.Remember(func(s *settings.Settings) { s.Lang = new(m.lang) })
 }
 
 // escape lets go of the nearest thing: a message, a member, a zoom, and at last the session.

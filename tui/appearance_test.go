@@ -3,6 +3,8 @@ package tui
 import (
 	"strings"
 	"testing"
+
+	"etcdscope/lessons/i18n"
 )
 
 // TestAvoidSigns looks for signs on the screen of a terminal that draws them too wide.
@@ -13,7 +15,7 @@ func TestAvoidSigns(t *testing.T) {
 		if strings.ContainsAny(s.text(), "★○◐▓→·…─│█⣿") {
 			t.Errorf("the screen is\n%s", s.text())
 		}
-		if lang.name == "zh" {
+		if lang.name == i18n.Chinese {
 			s.press("space").want("画得太宽", "她会听到什么")
 		}
 	}

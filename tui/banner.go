@@ -47,7 +47,7 @@ func (m *Model) bannerLines() []string {
 	if len(all) > 1 {
 		text += m.word("screen.promises-broken", "n", len(all))
 	}
-	text += i18n.BrokenPromise(i18n.Named(m.lang), &all[0]) + m.word("screen.see-how")
+	text += i18n.ViolationWithInvariant(m.lang, &all[0]) + m.word("screen.see-how")
 	return frame.Wrap(text, m.w-2)
 }
 
@@ -57,7 +57,7 @@ func (m *Model) promiseLines(w int) []string {
 	if len(all) == 0 {
 		return nil
 	}
-	promise := i18n.Promise(i18n.Named(m.lang), all[m.foremost(all)].Name)
+	promise := i18n.Invariant(m.lang, all[m.foremost(all)].Name)
 	text := string(m.th.Glyph.No) + m.word("screen.broken-promise") + promise
 	if m.halted == m.s.Pos() && !m.moves() {
 		text += m.word("screen.time-stopped")
@@ -98,8 +98,8 @@ func (m *Model) tellBroken(n int) {
 	if right {
 		sc = m.rightInput(&m.seen).Instant
 	}
-	sc.Broke = v
-	subject := explain.Moment{Kind: explain.BrokenRule, Broke: v, Event: v.Event}
+	sc.Violation = v
+	subject := explain.Situation{Kind: explain.InvariantViolated, Violation: v, Event: v.Event}
 	why := explain.Why(&sc, &subject)
 	m.open(&explanation{m: m, scene: sc, why: why, broken: n%len(all) + 1, past: true, right: right})
 }

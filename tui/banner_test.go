@@ -6,6 +6,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
 )
 
 // lostWrite is a run in which a power cut breaks several promises, because the disks lie.
@@ -16,7 +17,7 @@ var lostWrite = []string{
 }
 
 // lostRun opens the panes behind that run.
-func lostRun(t *testing.T, lang string, w, h int) *user {
+func lostRun(t *testing.T, lang i18n.Lang, w, h int) *user {
 	t.Helper()
 	o := Options{Config: config.Config{Seed: 3, Nodes: 3}, Lang: lang, Sessions: session.Options{Dir: t.TempDir()}}
 	var err error
@@ -37,17 +38,17 @@ func TestBrokenPromise(t *testing.T) {
 		name string
 		w, h int
 	}{{"stage", 60, 20}, {"normal", 80, 24}, {"wide", 120, 40}} {
-		for _, lang := range []string{"en", "zh"} {
+		for _, lang := range i18n.Langs() {
 			s := lostRun(t, lang, size.w, size.h)
-			golden(t, "broken_"+lang+"_"+size.name, s.text())
-			golden(t, "broken_how_"+lang+"_"+size.name, s.press("!").text())
+			golden(t, "broken_"+lang.Tag()+"_"+size.name, s.text())
+			golden(t, "broken_how_"+lang.Tag()+"_"+size.name, s.press("!").text())
 		}
 	}
 }
 
 // TestBannerStays holds that the banner is there exactly while a promise is broken at the present moment.
 func TestBannerStays(t *testing.T) {
-	s := lostRun(t, "en", 80, 24)
+	s := lostRun(t, i18n.English, 80, 24)
 	banner := func() bool { return strings.Contains(s.text(), "promises are broken") }
 	before := s.text()
 	if s.press("!", "!", "!", "esc"); !banner() || s.text() != before {
@@ -66,14 +67,14 @@ func TestBannerStays(t *testing.T) {
 
 // TestEveryStoryOfBrokenPromises goes round all promises that are broken.
 func TestEveryStoryOfBrokenPromises(t *testing.T) {
-	s := lostRun(t, "en", 80, 24)
+	s := lostRun(t, i18n.English, 80, 24)
 	all, told := len(s.m.broken()), map[string]bool{}
 	if all < 2 {
 		t.Fatalf("%d promises are broken", all)
 	}
 	for range all {
 		s.press("!")
-		told[s.m.top().(*explanation).why.Moment.Broke.Name] = true
+		told[s.m.top().(*explanation).why.Situation.Violation.Name] = true
 	}
 	if len(told) != all {
 		t.Errorf("%d promises are broken, and %d are told of", all, len(told))

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"etcdscope/cluster/event"
-	"etcdscope/lessons/i18n"
 	"etcdscope/tui/answerline"
 	"etcdscope/tui/frame"
 )
@@ -45,7 +44,7 @@ func (m *Model) tellAnswers() {
 // tell says the answers to one command: as a table where that says more, as lines where one is too short for them.
 func (m *Model) tell(ops []*event.Op) {
 	o := ops[len(ops)-1]
-	w := answerline.Writer{Lang: i18n.Named(m.lang), Word: m.word, Ellipsis: m.th.Glyph.Ellipsis}
+	w := answerline.Writer{Lang: m.lang, Word: m.word, Ellipsis: m.th.Glyph.Ellipsis}
 	if table := event.AnswerTable(ops); table != nil {
 		m.say(w.Name(ops[0]))
 		m.notice.lines = frame.Columns(table)

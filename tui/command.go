@@ -110,9 +110,9 @@ func (m *Model) obey(line string, call *command.Call) {
 	case call.Action == command.Show:
 		m.screen.Show(call.Name)
 	case call.Action == command.Help:
-		m.show(line, manual.Explain(i18n.Named(m.lang), call.Name))
+		m.show(line, manual.Explain(m.lang, call.Name))
 	default:
-		m.show(line, i18n.Reply(i18n.Named(m.lang), &brought))
+		m.show(line, i18n.Result(m.lang, &brought))
 		if e := m.s.Event(m.s.Pos()); e != nil && e.Brought(event.PowerLost) {
 			m.tellLuck(before)
 		}
@@ -135,7 +135,7 @@ func (m *Model) run(call *command.Call) (reply.Reply, error) {
 func (m *Model) refuse(line string, err error) {
 	m.report(err)
 	if m.byKey && m.facing() != m.s {
-		m.warn(i18n.RefusedThere(i18n.Named(m.lang), line, false) + m.notice.text)
+		m.warn(i18n.RejectedOnSide(m.lang, line, false) + m.notice.text)
 	}
 }
 

@@ -6,14 +6,13 @@ import (
 
 	"etcdscope/cluster/event"
 	"etcdscope/lessons"
-	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/screentext"
 )
 
 // deed is the button for what a demo did beside booking seats, or nil.
 func (m *Model) deed() *screentext.Choice {
-	v, l := m.s.View(), i18n.Named(m.lang)
+	v, l := m.s.View(), m.lang
 	switch holder, locks := lessons.Holder(v); {
 	case !m.books():
 	case holder != nil:

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"etcdscope/lessons/explain"
-	"etcdscope/lessons/i18n"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
 )
@@ -21,7 +20,7 @@ func (m *Model) close() { m.dialogs.Close() }
 
 // paper is what dialogs are drawn on.
 func (m *Model) paper() *dialog.Screen {
-	return &dialog.Screen{Frame: m.f, Theme: &m.th, Lang: i18n.Named(m.lang)}
+	return &dialog.Screen{Frame: m.f, Theme: &m.th, Lang: m.lang}
 }
 
 // host is the program as lists see it that lead on to each other.
@@ -119,7 +118,7 @@ func (m *Model) promptKey(name string) {
 		m.prompt.Set("")
 		return
 	}
-	m.prompt.Key(i18n.Named(m.lang), m.s.View(), name)
+	m.prompt.Key(m.lang, m.s.View(), name)
 }
 
 // paste puts the first line of a text into the prompt; it is never carried out by itself. Terminals end a line with \r.

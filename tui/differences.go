@@ -15,18 +15,18 @@ func (m *Model) unlikeLine(w int) string {
 	if m.film.Playing() {
 		s = m.film.Ghost()
 	}
-	u := explain.UnlikeEtcd(s.View())
+	u := explain.DeviationFromEtcd(s.View())
 	if t := m.other.twin; t != nil {
 		left, right := m.s.View().Config, t.Right().View().Config
 		u.Off = slices.DeleteFunc(u.Off, func(rule string) bool { return left.On(rule) || right.On(rule) })
 	}
-	l := i18n.Named(m.lang)
+	l := m.lang
 	for most := len(u.Off); most > 1; most-- {
-		if text := i18n.Unlike(l, u, most); frame.Width(text) <= w {
+		if text := i18n.Deviation(l, u, most); frame.Width(text) <= w {
 			return text
 		}
 	}
-	return i18n.Unlike(l, u, 1)
+	return i18n.Deviation(l, u, 1)
 }
 
 // drawUnlike draws unlikeLine into the last rows of r, and returns the room above.

@@ -188,7 +188,7 @@ func (m *Model) drawFoot(r frame.Rect) {
 	if m.notice.text == "" && m.top() == nil { // the panes are full of words, and the key bar has no room for all keys
 		hint := m.word("screen.help-line")
 		if front := m.other.pair.Front; m.other.twin != nil {
-			hint = i18n.Inside(i18n.Named(m.lang), front == 1, m.sideNames()[front], m.other.turned)
+			hint = i18n.ShownSide(m.lang, front == 1, m.sideNames()[front], m.other.turned)
 		}
 		m.f.TextIn(line.Inset(1, 0), frame.Left, st, hint)
 	}

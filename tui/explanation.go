@@ -79,7 +79,7 @@ func (a *explanation) Key(_ *dialog.Stack, key string) bool {
 	case "W":
 		m.close()
 		if a.opens(m) {
-			m.openWhyOf(cmp.Or(a.why.Moment.Event, m.whyEvent()), 0)
+			m.openWhyOf(cmp.Or(a.why.Situation.Event, m.whyEvent()), 0)
 		}
 	case "f":
 		m.close()
@@ -111,11 +111,11 @@ func (a *explanation) opens(m *Model) bool { return a.right == (m.facing() != m.
 
 // write is the write that the answer is about, or nil: its whole way can be followed.
 func (a *explanation) write(m *Model) *event.Op {
-	if a.why.Moment.Value.IsZero() || !a.opens(m) {
+	if a.why.Situation.Value.IsZero() || !a.opens(m) {
 		return nil
 	}
 	for _, o := range slices.Backward(m.facing().View().Writes()) {
-		if explain.ValueOf(o) == a.why.Moment.Value {
+		if explain.ValueOf(o) == a.why.Situation.Value {
 			return o
 		}
 	}
@@ -140,26 +140,26 @@ func (a *explanation) deeper(m *Model) error {
 	}
 	if err = ghost.Seek(a.why.Cause); err == nil {
 		v := ghost.View()
-		a.scene = explain.Instant{View: v, Now: v.At, Pos: ghost.Pos(), Event: s.Event, Still: true, Asked: a.why.Blamed}
-		subject := explain.Told(&a.scene)
+		a.scene = explain.Instant{View: v, Now: v.At, Pos: ghost.Pos(), Event: s.Event, Paused: true, Asked: a.why.Blamed}
+		subject := explain.AfterEvent(&a.scene)
 		a.why, a.past, a.hang = explain.Why(&a.scene, &subject), true, nil
 	}
 	return errors.Join(err, ghost.Close())
 }
 
 // told is the answer in words. The clients of a lesson have names in it.
-func (a *explanation) told(l i18n.Lang) (i18n.Words, []i18n.ProofLine) {
+func (a *explanation) told(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine) {
 	if a.hang != nil {
 		words, _ := i18n.Explain(l, &a.why)
 		why, remedy := a.hang.Because(l, &a.scene)
 		words.Text, words.Because = a.hang.Words(l), cmp.Or(why, words.Text)
-		return words, []i18n.ProofLine{{Text: remedy}}
+		return words, []i18n.EvidenceLine{{Text: remedy}}
 	}
 	if !a.m.opt.Near || a.m.lesson != nil || a.m.guide != nil {
 		return a.m.names.Explain(l, &a.why)
 	}
 	words, lines := a.m.names.ExplainPlainly(l, &a.why)
-	earlier := a.scene.Pos < a.m.s.Pos() || a.broken > 0 && a.scene.Broke.Event < a.m.s.Pos()
+	earlier := a.scene.Pos < a.m.s.Pos() || a.broken > 0 && a.scene.Violation.Event < a.m.s.Pos()
 	if earlier && !a.right { // or who was healed since would seem to be down again
 		words.Text = i18n.Text("play.earlier")[l] + words.Text
 	}
@@ -176,7 +176,7 @@ func (a *explanation) cue(m *Model, sc *stage.Input) {
 		words.Text = words.Because
 	}
 	sc.Instant, sc.Selected = a.scene, raft.None
-	sc.Cue = &stage.Cue{Words: words, Moment: &a.why.Moment, Plain: true}
+	sc.Cue = &stage.Cue{Words: words, Moment: &a.why.Situation, Plain: true}
 	if len(lines) > 0 || a.past {
 		sc.Reads, sc.Side = true, func(f *frame.Frame, r frame.Rect) { a.shown.Draw(f, r, &m.th) }
 	}

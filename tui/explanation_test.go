@@ -6,10 +6,11 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
 )
 
 // asked leads a cluster on the stage to a moment that raises questions.
-func asked(t *testing.T, lang string, w, h int, lines ...string) *user {
+func asked(t *testing.T, lang i18n.Lang, w, h int, lines ...string) *user {
 	t.Helper()
 	o := Options{Config: config.Config{Seed: 7}, Lang: lang, Sessions: session.Options{Dir: t.TempDir()}}
 	s, err := session.New(o.Config, o.Sessions)
@@ -44,17 +45,17 @@ func TestAnswers(t *testing.T) {
 		name string
 		w, h int
 	}{{"normal", 80, 24}, {"wide", 120, 40}} {
-		for _, lang := range []string{"en", "zh"} {
-			golden(t, "why_write_"+lang+"_"+size.name, asked(t, lang, size.w, size.h, wrongSide...).press("w").text())
-			golden(t, "why_read_"+lang+"_"+size.name, asked(t, lang, size.w, size.h, overlap...).press("w").text())
-			golden(t, "why_leader_"+lang+"_"+size.name, asked(t, lang, size.w, size.h, oldLog...).press("w").text())
+		for _, lang := range i18n.Langs() {
+			golden(t, "why_write_"+lang.Tag()+"_"+size.name, asked(t, lang, size.w, size.h, wrongSide...).press("w").text())
+			golden(t, "why_read_"+lang.Tag()+"_"+size.name, asked(t, lang, size.w, size.h, overlap...).press("w").text())
+			golden(t, "why_leader_"+lang.Tag()+"_"+size.name, asked(t, lang, size.w, size.h, oldLog...).press("w").text())
 		}
 	}
 }
 
 // TestWhyGoesBackAndReturns follows the causes to the root, where time and place of the learner have not changed.
 func TestWhyGoesBackAndReturns(t *testing.T) {
-	s := asked(t, "en", 80, 24, oldLog...)
+	s := asked(t, i18n.English, 80, 24, oldLog...)
 	pos, at, before := s.m.s.Pos(), s.m.s.Now(), s.text()
 	shows := func(want string) {
 		t.Helper()
@@ -78,7 +79,7 @@ func TestWhyGoesBackAndReturns(t *testing.T) {
 
 // TestAnswerMakesWay closes the answer when another key is pressed, and opens the events on request.
 func TestAnswerMakesWay(t *testing.T) {
-	s := asked(t, "en", 80, 24, wrongSide...).press("w")
+	s := asked(t, i18n.English, 80, 24, wrongSide...).press("w")
 	if _, ok := s.m.top().(*explanation); !ok {
 		t.Fatal("there is no answer")
 	}

@@ -3,8 +3,8 @@ package tui
 import (
 	"time"
 
-	"etcdscope/lessons"
 	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/film"
 )
@@ -51,7 +51,7 @@ func (m *Model) roll(wall time.Duration) {
 }
 
 // Shot is the number and the sentence of the shot that is seen; 0: no story is told.
-func (m *Model) Shot() (int, lessons.Text) {
+func (m *Model) Shot() (int, i18n.String) {
 	n, shot := m.film.Shot()
 	return n, shot.Text
 }
@@ -87,8 +87,8 @@ func (m *Model) toNews(move func()) {
 // headline is what a still of the present moment is about.
 func (m *Model) headline() (kind explain.Kind, who raft.ID, value explain.Value) {
 	now := m.stageInput()
-	now.Still = true
-	told := explain.Told(&now.Instant)
+	now.Paused = true
+	told := explain.AfterEvent(&now.Instant)
 	return told.Kind, told.Who, told.Value
 }
 

@@ -3,7 +3,6 @@ package tui
 import (
 	"strings"
 
-	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/glossary"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/pane"
@@ -13,7 +12,7 @@ import (
 // openGlossary explains the words on the screen.
 func (m *Model) openGlossary() {
 	m.draw() // the last frame may be older than the moment
-	m.open(dialog.WordsOf(i18n.Named(m.lang), m.screenText()))
+	m.open(dialog.WordsOf(m.lang, m.screenText()))
 }
 
 // screenText is all that can be read now, what matters most in front: what the lesson says, then the headline and its
@@ -31,7 +30,7 @@ func (m *Model) screenText() string {
 	}
 	if m.onStage() {
 		words := m.stage.Says(&m.seen)
-		b.WriteString(words.Head + "\n" + words.Text + "\n")
+		b.WriteString(words.Headline + "\n" + words.Text + "\n")
 	} else {
 		r := m.screen.FocusRect()
 		for y := range r.H {

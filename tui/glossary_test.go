@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/dialog"
 )
 
@@ -13,10 +14,10 @@ func TestGlossary(t *testing.T) {
 		name string
 		w, h int
 	}{{"stage", 60, 20}, {"normal", 80, 24}, {"wide", 120, 40}} {
-		for _, lang := range []string{"en", "zh"} {
+		for _, lang := range i18n.Langs() {
 			s := asked(t, lang, size.w, size.h, wrongSide...).press("g")
-			golden(t, "glossary_"+lang+"_"+size.name, s.text())
-			golden(t, "meaning_"+lang+"_"+size.name, s.press("enter").text())
+			golden(t, "glossary_"+lang.Tag()+"_"+size.name, s.text())
+			golden(t, "meaning_"+lang.Tag()+"_"+size.name, s.press("enter").text())
 		}
 	}
 }
@@ -24,7 +25,7 @@ func TestGlossary(t *testing.T) {
 // opened is the word that is explained, or "".
 func (s *user) opened() string {
 	if d, ok := s.m.top().(*dialog.Meaning); ok {
-		return d.Concept.EN.Word
+		return d.Concept.In(i18n.English).Word
 	}
 	return ""
 }
@@ -42,7 +43,7 @@ func TestPaneGlossary(t *testing.T) {
 	s := sandbox(t, 120, 40)
 	s.m.showPane(s.m.screen.PaneNamed("disk"))
 	s.press("g")
-	if got := s.m.top().(*dialog.Words).Shown()[0].EN.Word; got != "power cut" {
+	if got := s.m.top().(*dialog.Words).Shown()[0].In(i18n.English).Word; got != "power cut" {
 		t.Errorf("the disk speaks first of %s", got)
 	}
 }
@@ -52,7 +53,7 @@ func TestGlossaryEverywhere(t *testing.T) {
 	for _, way := range [][]string{
 		{}, {"w"}, {"v"}, {"v", "W"}, {"?"}, {"B"}, {"V"}, {"P", "P"}, {"esc"}, {"tab", "tab"}, {"v", "z", "tab"}, {"v", "m"},
 	} {
-		s := asked(t, "en", 120, 40, wrongSide...).press(way...)
+		s := asked(t, i18n.English, 120, 40, wrongSide...).press(way...)
 		s.m.notice = notice{} // it ends with the next key
 		before := s.text()
 		s.press("g")
@@ -93,7 +94,7 @@ func TestGlossaryClick(t *testing.T) {
 	if s.opened() != "leader" {
 		t.Errorf("a click on a word beside it explains %q", s.opened())
 	}
-	large := asked(t, "en", 120, 40, wrongSide...)
+	large := asked(t, i18n.English, 120, 40, wrongSide...)
 	large.m.Click(9, 3)
 	if _, ok := large.m.top().(*dialog.Words); !ok {
 		t.Error("a click on the headline does not explain its words")

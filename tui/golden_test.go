@@ -56,9 +56,9 @@ func TestScreens(t *testing.T) {
 			home := open(t, Options{}, size.w, size.h)
 			golden(t, "home_"+size.name, home.text())
 			golden(t, "sandbox_"+size.name, busy(sandbox(t, size.w, size.h)).text())
-			for _, lang := range []string{"en", "zh"} {
+			for _, lang := range i18n.Langs() {
 				lesson := open(t, Options{Lesson: exampleLesson(t), Lang: lang}, size.w, size.h)
-				golden(t, "lesson_"+lang+"_"+size.name, lesson.text())
+				golden(t, "lesson_"+lang.Tag()+"_"+size.name, lesson.text())
 			}
 		})
 	}

@@ -35,7 +35,7 @@ type Guide struct {
 // cue lays the Guide's text and column over the picture.
 func (l *Guide) cue(d *stage.Input) {
 	if l.Text != "" {
-		d.Cue = &stage.Cue{Words: i18n.Words{Text: l.Text}, Hall: true}
+		d.Cue = &stage.Cue{Words: i18n.Narration{Text: l.Text}, Hall: true}
 	}
 	if l.Side != nil {
 		d.Side, d.Reads = l.Side, true
@@ -148,7 +148,7 @@ func (m *Model) Run() { m.play.running, m.play.shown = true, m.s.Now() }
 func (m *Model) Report(err error) { m.report(err) }
 
 // Look is in which colours and in which language the program speaks.
-func (m *Model) Look() (*theme.Theme, string) { return &m.th, m.lang }
+func (m *Model) Look() (*theme.Theme, i18n.Lang) { return &m.th, m.lang }
 
 // Resize gives the picture another size.
 func (m *Model) Resize(w, h int) { m.w, m.h, m.dirty = w, h, true }

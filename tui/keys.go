@@ -124,7 +124,7 @@ func keyNamed(name string) *Key {
 func (k *Key) why(m *Model) string {
 	switch {
 	case k.World && m.questioned():
-		return i18n.Refusal(i18n.Named(m.lang), lessons.ErrUnanswered)
+		return i18n.Error(m.lang, lessons.ErrUnanswered)
 	case k.off == nil:
 		return ""
 	}
@@ -133,7 +133,7 @@ func (k *Key) why(m *Model) string {
 
 // barred says whether the key bar leaves the key out now, although it would do something.
 func (k *Key) barred(m *Model) bool {
-	return k.short == i18n.Pair{} || k.Lesson && m.lesson == nil || k.Twin && !m.twins() || k.bar != nil && !k.bar(m)
+	return k.short == i18n.String{} || k.Lesson && m.lesson == nil || k.Twin && !m.twins() || k.bar != nil && !k.bar(m)
 }
 
 // press carries out an entry, or says why it does nothing.

@@ -17,9 +17,9 @@ type Key struct {
 	off     func(m *Model) string // why it does nothing now, or ""
 	bar     func(m *Model) bool   // whether the key bar has room for it now; nil is always
 
-	sign  string    // as written for people: key.NAME.sign
-	help  i18n.Pair // one sentence: the entry key.NAME of the book
-	short i18n.Pair // in the key bar, with {member} or {down} for the members that it acts on; empty: only in the help
+	sign  string      // as written for people: key.NAME.sign
+	help  i18n.String // one sentence: the entry key.NAME of the book
+	short i18n.String // in the key bar, with {member} or {down} for the members that it acts on; empty: only in the help
 }
 
 // table is every key outside panes and dialogs. Order is the order of the help; the key bar takes the first that fit.

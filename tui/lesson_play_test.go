@@ -11,17 +11,21 @@ import (
 
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/lessonpage"
 )
 
 // langs are the languages of the course.
-var langs = []struct{ name, goesOn string }{{"en", "go on"}, {"zh", "继续"}}
+var langs = []struct {
+	name   i18n.Lang
+	goesOn string
+}{{i18n.English, "go on"}, {i18n.Chinese, "继续"}}
 
 // exampleLesson is the one that docs/lessons.md explains: two steps, one to bet on and one to choose in.
 func exampleLesson(t testing.TB) *lessons.Lesson {
 	t.Helper()
-	l, err := lessons.Parse("example.md", []byte(lessons.Example("")))
+	l, err := lessons.Parse("example.md", []byte(lessons.Example()))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +39,7 @@ func courseLesson(t testing.TB, id string) *lessons.Lesson {
 		return exampleLesson(t)
 	case "typed": // its first question wants an answer that is typed
 		l := exampleLesson(t)
-		l.Steps[0].Question.Options, l.Steps[0].Question.Answer = nil, lessons.Text{EN: "3", ZH: "3"}
+		l.Steps[0].Question.Options, l.Steps[0].Question.Answer = nil, i18n.String{i18n.English: "3", i18n.Chinese: "3"}
 		return l
 	}
 	l, ok := lessons.Find(id)
@@ -283,7 +287,7 @@ func (r robot) answer(q *lessons.Question) {
 		}
 	}
 	r.press("enter")
-	for _, c := range q.Answer.EN {
+	for _, c := range q.Answer[i18n.English] {
 		r.press(string(c))
 	}
 	r.press("enter")

@@ -42,7 +42,7 @@ type Options struct {
 	Owner         *Owner       // whose Turn the sessions ask; nil: long work makes keys wait
 	Theme         *theme.Theme // nil: chosen by the terminal
 	Env           func(string) string
-	Lang          string // "en" or "zh"
+	Lang          i18n.Lang
 	ReducedMotion bool
 	ASCII         bool
 	Near          bool                 // the user sits right before the screen, as of a web page
@@ -63,7 +63,7 @@ type Options struct {
 
 // Scene is something to look at that others lead the program through.
 type Scene struct {
-	Title lessons.Text
+	Title i18n.String
 	Open  func(m *Model) error
 }
 
@@ -75,7 +75,7 @@ type Model struct {
 	f      *frame.Frame
 	dirty  bool
 	th     theme.Theme
-	lang   string
+	lang   i18n.Lang
 	scene  string
 	s      *session.Session
 	lesson *lessons.Player // nil: free play
@@ -254,17 +254,15 @@ func (m *Model) report(err error) {
 		m.warn(m.word("notice.nothing-happens"))
 		return
 	}
-	m.warn(i18n.Refusal(i18n.Named(m.lang), err))
+	m.warn(i18n.Error(m.lang, err))
 }
-
-func (m *Model) zh() bool { return m.lang == "zh" }
 
 // word is an entry of the book, with its arguments.
 func (m *Model) word(key string, args ...any) string { return m.text(i18n.Text(key), args...) }
 
 // text is a pair in the language of the screen. Where that is English, signs may be all ASCII.
-func (m *Model) text(p i18n.Pair, args ...any) string {
-	l := i18n.Named(m.lang)
+func (m *Model) text(p i18n.String, args ...any) string {
+	l := m.lang
 	if m.ASCII() && (l == i18n.English || p[i18n.English] == p[i18n.Chinese]) {
 		p[l] = i18n.ASCII(p[l])
 	}

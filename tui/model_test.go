@@ -10,6 +10,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/theme"
 )
 
@@ -30,9 +31,6 @@ func open(t testing.TB, o Options, w, h int) *user {
 	o.Theme = &dark
 	if o.Sessions.Dir == "" {
 		o.Sessions.Dir = t.TempDir()
-	}
-	if o.Lang == "" {
-		o.Lang = "en"
 	}
 	o.First = (*Model).Menu
 	m, err := New(o)
@@ -176,7 +174,7 @@ func splitLines(s string) []string {
 func TestLessonsOfTheCourseOpen(t *testing.T) {
 	for _, chapter := range lessons.Course() {
 		for _, l := range chapter.Lessons {
-			for _, lang := range []string{"en", "zh"} {
+			for _, lang := range i18n.Langs() {
 				s := open(t, Options{Lesson: l, Lang: lang}, 80, 24)
 				if text := s.text(); text == "" {
 					t.Fatalf("%s shows nothing", l.ID)

@@ -10,6 +10,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
 )
@@ -44,7 +45,7 @@ func owned(t testing.TB, front func(v *viewer) Front) *viewer {
 	if err != nil {
 		t.Fatal(err)
 	}
-	o := Options{Theme: &dark, Lang: "en", Config: config.Config{Seed: 7}, Scene: "sandbox"}
+	o := Options{Theme: &dark, Lang: i18n.English, Config: config.Config{Seed: 7}, Scene: "sandbox"}
 	o.Sessions = session.Options{Dir: t.TempDir(), Stop: v.Turn, Progress: v.Progress}
 	if o.Session, err = session.New(o.Config, o.Sessions); err != nil {
 		t.Fatal(err)

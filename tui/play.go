@@ -152,7 +152,7 @@ func (m *Model) perSecond(wall time.Duration) float64 {
 		if !m.onStage() {
 			return 0
 		}
-		text := i18n.Moment(i18n.Named(m.lang), new(m.stage.Moment())).Text
+		text := i18n.Situation(m.lang, new(m.stage.Moment())).Text
 		rate := m.film.Pacer.Rate(m.s.View(), m.stage.Moment(), text, wall)
 		if m.Own() != nil && m.door == nil {
 			rate = m.film.Pacer.Hurry(m.s.View(), rate, wall)

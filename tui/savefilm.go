@@ -15,7 +15,7 @@ type Souvenir struct {
 	From  uint64 // the event from which on it is seen
 	W, H  int
 	Theme theme.Theme
-	Lang  string
+	Lang  i18n.Lang
 }
 
 // keepFilm makes a film of what was just seen, while the program goes on.
@@ -35,7 +35,7 @@ func (m *Model) keepFilm() {
 // filmed says where the film is.
 func (m *Model) filmed(file string, err error) {
 	if err != nil {
-		m.warn(i18n.Refusal(i18n.Named(m.lang), err))
+		m.warn(i18n.Error(m.lang, err))
 		return
 	}
 	m.say(m.word("notice.film-is-in", "file", file))

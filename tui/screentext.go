@@ -22,7 +22,7 @@ func (m *Model) ScreenText() (p screentext.Page) {
 	case m.top() != nil:
 		p = m.top().Says(&m.dialogs, m.paper())
 		if p.Covers(); m.screen.Home() && len(m.dialogs) == 1 {
-			p.Offer(buttons.File(i18n.Named(m.lang)))
+			p.Offer(buttons.File(m.lang))
 		}
 	case m.guide != nil && m.guide.Choices != nil:
 		p.Choices = m.guide.Choices()
@@ -39,7 +39,7 @@ func (m *Model) ScreenText() (p screentext.Page) {
 	}
 	if _, answers := m.answering(); m.onStage() && p.Text == "" && (m.screen.Home() || answers || m.top() == nil) {
 		words := m.stage.Says(&m.seen)
-		p.Head, p.Text = strings.TrimSpace(words.Name+" "+words.Head), words.Text
+		p.Head, p.Text = strings.TrimSpace(words.Name+" "+words.Headline), words.Text
 	}
 	if m.guide != nil && p.Text == "" {
 		p.Text = m.guide.Text
@@ -75,7 +75,7 @@ func (m *Model) playText() (p screentext.Page) {
 func (m *Model) buttons() *buttons.State {
 	v := m.facing().View()
 	b := &buttons.State{
-		Lang: i18n.Named(m.lang), Lesson: m.lesson != nil, Steady: m.lesson == nil && m.guide == nil && !m.twins(),
+		Lang: m.lang, Lesson: m.lesson != nil, Steady: m.lesson == nil && m.guide == nil && !m.twins(),
 		Runs: m.moves(), Chosen: nameOf(m.picked()),
 		Down: m.picked() != raft.None && !v.Members[m.picked()-1].Up, Write: m.writeWords(), Read: m.readNewest,
 		Books: m.books(), PowerOff: m.powerOff, Deed: m.deed(),
@@ -126,7 +126,7 @@ func (m *Model) noticeText() (lines []screentext.Line) {
 	}
 	if all := m.broken(); len(all) > 0 && m.lesson == nil && m.top() == nil {
 		// Not how it was broken: that was true of a moment that may be long gone.
-		promise := i18n.Promise(i18n.Named(m.lang), all[m.foremost(all)].Name)
+		promise := i18n.Invariant(m.lang, all[m.foremost(all)].Name)
 		text := m.word("play.broken", "promise", promise)
 		lines = append(lines, screentext.Line{Kind: screentext.Bad, Mark: string(m.th.Glyph.No), Text: text})
 	}

@@ -256,7 +256,7 @@ func (s *user) says() string {
 	case *dialog.Words:
 		out += fmt.Sprintf(" | glossary %q of %d words", d.Typed, len(d.Shown()))
 	case *dialog.Meaning:
-		out += " | " + d.Concept.EN.Word + " = " + d.Concept.EN.Means
+		out += " | " + d.Concept.In(i18n.English).Word + " = " + d.Concept.In(i18n.English).Means
 	case *dialog.Partition:
 		out += " | " + d.Command()
 	case *explanation:
@@ -274,7 +274,7 @@ func (s *user) says() string {
 		out += fmt.Sprintf(" | why event %d: %s", at, i18n.Event(i18n.English, m.s.Event(at)))
 	}
 	if m.prompt.Open {
-		help, _ := m.prompt.Help(i18n.Named(m.lang))
+		help, _ := m.prompt.Help(m.lang)
 		return out + " | prompt " + m.prompt.Value() + " | " + help
 	}
 	return out + " | " + m.notice.text

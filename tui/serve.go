@@ -5,7 +5,6 @@ import (
 
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/lessons/i18n"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/lessonpage"
@@ -49,7 +48,7 @@ func (m *Model) orderDoor(call *command.Call) {
 		m.takeOver()
 	}
 	m.play.running, m.play.intro = true, false
-	m.openText(m.word("serve.title"), m.door.Welcome(i18n.Named(m.lang)))
+	m.openText(m.word("serve.title"), m.door.Welcome(m.lang))
 }
 
 // admit lets the session hear what programs have asked.
@@ -94,7 +93,7 @@ func (m *Model) asksFirst(call *command.Call, do func()) bool {
 		before = a.Yes
 		m.close()
 	}
-	text := serving.Question(i18n.Named(m.lang), m.s, call, m.door.Connected())
+	text := serving.Question(m.lang, m.s, call, m.door.Connected())
 	m.open(&dialog.Ask{Grants: true, Text: text, Yes: func() {
 		before()
 		m.agreed = true
@@ -109,9 +108,9 @@ func (m *Model) asksFirst(call *command.Call, do func()) bool {
 func (m *Model) drawBelow(r frame.Rect) frame.Rect {
 	if m.withPorts() && !m.wordless {
 		if m.shell().Line == "" {
-			m.door.Draw(m.f, r, &m.th, i18n.Named(m.lang), true)
+			m.door.Draw(m.f, r, &m.th, m.lang, true)
 		}
 		return lessonpage.DrawShell(m.f, r, m.lessonStyle())
 	}
-	return m.drawUnlike(m.door.Draw(m.f, r, &m.th, i18n.Named(m.lang), m.flows()))
+	return m.drawUnlike(m.door.Draw(m.f, r, &m.th, m.lang, m.flows()))
 }

@@ -20,6 +20,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/front"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/serving"
@@ -35,7 +36,7 @@ type served struct {
 func serve(t *testing.T, c config.Config, window int) *served {
 	v := &served{viewer: &viewer{Owner: &Owner{}, t: t, newest: make(chan *frame.Frame, 1), ended: make(chan error, 1)}}
 	dark, _ := theme.Named("dark")
-	o := Options{Theme: &dark, Lang: "en", Owner: v.Owner, Serve: true, Ports: &serving.Offer{Open: v.open}}
+	o := Options{Theme: &dark, Lang: i18n.English, Owner: v.Owner, Serve: true, Ports: &serving.Offer{Open: v.open}}
 	s, err := session.New(c, session.Options{Dir: t.TempDir(), Stop: v.Turn, Window: window})
 	if err == nil {
 		o.Session, err = s, s.AwaitLeader(10*clock.Second)

@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/settings"
 )
 
@@ -14,11 +15,11 @@ func TestLanguageIsRemembered(t *testing.T) {
 		t.Fatalf("no file gives %+v", got)
 	}
 	s := open(t, Options{SettingsPath: path}, 80, 24).press("L")
-	if got := settings.LoadSettings(path).Lang; got != "zh" {
+	if got := settings.LoadSettings(path).Lang; got == nil || *got != i18n.Chinese {
 		t.Fatalf("after L the file says %q", got)
 	}
 	s.press("7").want("Language")
-	if got := settings.LoadSettings(path).Lang; got != "en" {
+	if got := settings.LoadSettings(path).Lang; got == nil || *got != i18n.English {
 		t.Fatalf("after the choice of the menu the file says %q", got)
 	}
 }

@@ -106,15 +106,15 @@ func (m *Model) stageInput() *stage.Input {
 	}
 	v := s.View()
 	*d = stage.Input{
-		Instant: explain.Instant{View: v, Now: max(m.play.shown, v.At), Pos: s.Pos(), Event: s.Event, Still: !m.moves()},
-		Theme:   &m.th, Lang: i18n.Named(m.lang), Selected: m.selected, Quiet: m.opt.ReducedMotion,
+		Instant: explain.Instant{View: v, Now: max(m.play.shown, v.At), Pos: s.Pos(), Event: s.Event, Paused: !m.moves()},
+		Theme:   &m.th, Lang: m.lang, Selected: m.selected, Quiet: m.opt.ReducedMotion,
 		Picture:  m.screen.Picture(),
 		Wordless: m.wordless, Near: m.opt.Near && (m.guide == nil || m.lesson != nil), // a talk is for a hall
 	}
 	if m.film.Playing() {
-		d.Now, d.Still = max(m.film.Shown(), v.At), false
+		d.Now, d.Paused = max(m.film.Shown(), v.At), false
 	}
-	d.Broke, d.Names = m.told(s.Violations()), m.names
+	d.Violation, d.Names = m.told(s.Violations()), m.names
 	a, asked := m.answering()
 	switch {
 	case asked && !a.right:
@@ -123,23 +123,23 @@ func (m *Model) stageInput() *stage.Input {
 		d.Side, d.Reads = m.drawLessonBeside, true
 		d.Picture = stage.PictureOf(m.lesson.View().Focus)
 		v := m.lesson.View()
-		d.Ends, d.Since, d.Brief = (v.Met || v.Finished) && d.Still, v.Since, len(v.Story) > 0
+		d.Ends, d.Since, d.Brief = (v.Met || v.Finished) && d.Paused, v.Since, len(v.Story) > 0
 		d.Demo = d.Brief
 		switch {
 		case m.film.Tells():
 			m.film.Cue(d, m.lang)
 		case m.watching() && m.covers(lessons.Headline):
-			words := i18n.Words{Head: m.word("screen.look"), Text: m.word("screen.look-then-bet")}
+			words := i18n.Narration{Headline: m.word("screen.look"), Text: m.word("screen.look-then-bet")}
 			d.Cue = &stage.Cue{Words: words, Plain: true}
 		case m.watching():
 		case v.Waiting: // the headline would answer it
-			words := i18n.Words{Head: m.word("screen.your-bet"), Text: v.Question.Text.In(m.lang)}
+			words := i18n.Narration{Headline: m.word("screen.your-bet"), Text: v.Question.Text.In(m.lang)}
 			d.Cue = &stage.Cue{Words: words, Plain: true}
 		case len(v.Choices) > 0 && !v.Chosen && !v.Met:
-			words := i18n.Words{Head: m.word("screen.your-move"), Text: m.word("screen.choose")}
+			words := i18n.Narration{Headline: m.word("screen.your-move"), Text: m.word("screen.choose")}
 			d.Cue = &stage.Cue{Words: words, Plain: true}
 		case v.ShellLine != "" && v.Used == 0:
-			words := i18n.Words{Head: m.word("screen.your-move"), Text: m.word("screen.waits-for-line")}
+			words := i18n.Narration{Headline: m.word("screen.your-move"), Text: m.word("screen.waits-for-line")}
 			d.Cue = &stage.Cue{Words: words, Plain: true}
 		}
 	case m.screen.Home():

@@ -97,7 +97,7 @@ func (m *Model) submitBreak(source string) {
 	source = fullwidth.Predicate(source)
 	pred, err := command.CompilePredicate(source)
 	if err != nil {
-		m.prompt.Message = i18n.Refusal(i18n.Named(m.lang), err)
+		m.prompt.Message = i18n.Error(m.lang, err)
 		return
 	}
 	m.prompt.Open = false

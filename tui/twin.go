@@ -34,7 +34,7 @@ type besideRun struct {
 // orderTwin carries out the command twin.
 func (m *Model) orderTwin(call *command.Call) {
 	if call.Other == nil && call.Name == "" {
-		m.openText(call.Text, manual.Explain(i18n.Named(m.lang), call.Spec.Name))
+		m.openText(call.Text, manual.Explain(m.lang, call.Spec.Name))
 		return
 	}
 	next, err := twin.Order(m.other.twin, m.s, call)
@@ -106,7 +106,7 @@ func (m *Model) follow() {
 	}
 	if c, err := o.twin.Refused(); err != nil && c != o.refused {
 		o.refused = c
-		m.warn(i18n.RefusedThere(i18n.Named(m.lang), c.Text, true) + i18n.Refusal(i18n.Named(m.lang), err))
+		m.warn(i18n.RejectedOnSide(m.lang, c.Text, true) + i18n.Error(m.lang, err))
 	}
 	lost := o.versus.Lost
 	if o.versus = o.twin.Compare(); o.versus.Lost.Kind != explain.Nothing && lost.Kind == explain.Nothing {
@@ -159,7 +159,7 @@ func (m *Model) asLeft(line string) string {
 // sideNames are what the two runs do not have in common.
 func (m *Model) sideNames() [2]string {
 	d := m.other.twin.Difference()
-	return i18n.Sides(i18n.Named(m.lang), d.Change, d.Orders(), m.s.View().Config, m.other.twin.Right().View().Config)
+	return i18n.Sides(m.lang, d.Change, d.Orders(), m.s.View().Config, m.other.twin.Right().View().Config)
 }
 
 // rightInput is what the right stage shows while the left one shows a scene.
@@ -169,7 +169,7 @@ func (m *Model) rightInput(left *stage.Input) *stage.Input {
 	v := s.View()
 	*d = stage.Input{
 		Instant: explain.Instant{
-			View: v, Now: max(m.play.shown, v.At), Pos: s.Pos(), Event: s.Event, Still: !m.moves(), Broke: o.twin.Broke(true),
+			View: v, Now: max(m.play.shown, v.At), Pos: s.Pos(), Event: s.Event, Paused: !m.moves(), Violation: o.twin.Broke(true),
 		},
 		Theme: left.Theme, Lang: left.Lang, Selected: m.selected, Quiet: left.Quiet,
 	}
@@ -181,15 +181,15 @@ func (m *Model) rightInput(left *stage.Input) *stage.Input {
 
 // drawTwins draws both runs.
 func (m *Model) drawTwins(r frame.Rect) {
-	o, l := &m.other, i18n.Named(m.lang)
+	o, l := &m.other, m.lang
 	left := m.stageInput()
-	left.Broke = o.twin.Broke(false)
+	left.Violation = o.twin.Broke(false)
 	right := m.rightInput(left)
 	c := &o.versus
 	o.pair.Names = m.sideNames()
-	o.pair.Text, o.pair.Parted, o.pair.Lost = i18n.Parting(l, c), c.Parting.Kind != explain.Nothing, ""
+	o.pair.Text, o.pair.Parted, o.pair.Lost = i18n.Divergence(l, c), c.Divergence.Kind != explain.Nothing, ""
 	if c.Lost.Kind != explain.Nothing {
-		o.pair.Lost = i18n.LostThere(l, &c.Lost, c.InRight)
+		o.pair.Lost = i18n.LostOnSide(l, &c.Lost, c.InRight)
 	}
 	if o.pair.Says = ""; m.guide != nil { // about both
 		o.pair.Says = m.guide.Text
@@ -208,6 +208,6 @@ func (m *Model) slowerOfBoth(pace float64, wall time.Duration) float64 {
 		return pace
 	}
 	moment := o.stage.Moment()
-	text := i18n.Moment(i18n.Named(m.lang), &moment).Text
+	text := i18n.Situation(m.lang, &moment).Text
 	return min(pace, o.pacer.Rate(o.twin.Right().View(), moment, text, wall))
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/config"
+	"etcdscope/lessons/i18n"
 )
 
 // losing leads two runs, one of them without fsync, through a power cut: only the other keeps what it answered.
@@ -18,7 +19,7 @@ func TestTwinsTellWhatIsLost(t *testing.T) {
 		w, h int
 	}{{"normal", 80, 24}, {"wide", 120, 40}, {"verywide", 200, 60}}
 	for _, size := range sizes {
-		for _, lang := range []string{"en", "zh"} {
+		for _, lang := range i18n.Langs() {
 			s := paused(t, config.Config{Seed: 3}, size.w, size.h)
 			seePanes(s.m, false)
 			s.m.lang = lang
@@ -26,9 +27,9 @@ func TestTwinsTellWhatIsLost(t *testing.T) {
 				s.write(line)
 			}
 			s.m.notice = notice{}
-			golden(t, "twin_"+lang+"_"+size.name, s.text())
+			golden(t, "twin_"+lang.Tag()+"_"+size.name, s.text())
 			if size.name != "verywide" {
-				golden(t, "twin_why_"+lang+"_"+size.name, s.press("w").text())
+				golden(t, "twin_why_"+lang.Tag()+"_"+size.name, s.press("w").text())
 			}
 		}
 	}

@@ -53,7 +53,7 @@ func (m *Model) undo() {
 		m.command("undo")
 	}
 	if !m.notice.bad {
-		m.say(i18n.Reply(i18n.Named(m.lang), &reply.Reply{
+		m.say(i18n.Result(m.lang, &reply.Reply{
 			Code: reply.UndoneAll, N: int64(len(b)), Branch: m.branchName(), Event: m.s.Pos(), At: m.s.Now(),
 		}))
 	}

@@ -27,7 +27,7 @@ func (m *Model) forgetting() []*event.MemberView {
 // tellLuck says after a power cut which disks have kept everything, though some of it was not synced.
 func (m *Model) tellLuck(before []*event.MemberView) {
 	if lucky := explain.Lucky(before, m.forgetting()); len(lucky) > 0 {
-		l := i18n.Named(m.lang)
+		l := m.lang
 		m.say(i18n.Text("reply-more.lucky-disk").In(l, "members", i18n.Members(l, lucky)))
 	}
 }

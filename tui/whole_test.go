@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"etcdscope/cluster/command"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/layout"
 	"etcdscope/tui/pane"
@@ -46,7 +47,7 @@ func TestNothingIsCut(t *testing.T) {
 		}
 		for range 12 {
 			p := rapid.IntRange(0, len(s.m.screen.Panes())-1).Draw(rt, "pane")
-			s.m.lang = rapid.SampledFrom([]string{"en", "zh"}).Draw(rt, "language")
+			s.m.lang = rapid.SampledFrom(i18n.Langs()).Draw(rt, "language")
 			s.size(rapid.IntRange(layout.LeastW, 250).Draw(rt, "w"), rapid.IntRange(layout.LeastH, 80).Draw(rt, "h"))
 			s.m.selected = 1
 			s.text()

@@ -82,8 +82,8 @@ func (m *Model) pressedOp() *event.Op {
 
 // overshadows says whether "why?" means that request rather than the headline: that only says how things stand,
 // and the user has done nothing since the event that decided the request.
-func (m *Model) overshadows(decided uint64, headline *explain.Moment) bool {
-	if headline.Kind != explain.CutInTwo && headline.Kind != explain.Leading {
+func (m *Model) overshadows(decided uint64, headline *explain.Situation) bool {
+	if headline.Kind != explain.Partitioned && headline.Kind != explain.Leading {
 		return false
 	}
 	for at := m.s.Pos(); at > decided; at-- {
@@ -101,8 +101,8 @@ func (m *Model) outcome() string {
 		return ""
 	}
 	o := explain.OutcomeOf(m.s.View(), op)
-	own := o.Fate != explain.ReadFound || strings.EqualFold(o.Value.Value, m.names.Client(i18n.English, o.Client))
-	text := frame.Safe(m.names.Outcome(i18n.Named(m.lang), &o, m.books() && lessons.IsSeat(op) && own))
+	own := o.Result != explain.ReadFound || strings.EqualFold(o.Value.Value, m.names.Client(i18n.English, o.Client))
+	text := frame.Safe(m.names.Outcome(m.lang, &o, m.books() && lessons.IsSeat(op) && own))
 	paused := text + m.word("play.paused") // or the user waits, too
 	if op.State == event.OpPending && !m.moves() && (m.wordless || frame.Width(paused) <= m.w-outcomeMargins) {
 		return paused

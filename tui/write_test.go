@@ -13,11 +13,11 @@ import (
 // TestTheRowBelowThePictureIsWhole: what it says of a booking has one row, also at 80 columns.
 func TestTheRowBelowThePictureIsWhole(t *testing.T) {
 	const room = layout.NormalW - 4
-	m := explain.Moment{Client: 3, Who: 1, N: 2, Need: 3, Value: explain.Value{Key: "seat12", Value: "carl"}}
+	m := explain.Situation{Client: 3, Who: 1, N: 2, Quorum: 3, Value: explain.Value{Key: "seat12", Value: "carl"}}
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		all := []string{i18n.Text("notice.cluster-is-yours")[l], i18n.Text("notice.broken-is-yours")[l]}
 		for _, fate := range i18n.Keys("outcome.*") {
-			o := explain.Outcome{Moment: m, Fate: explain.Fate(fate)}
+			o := explain.Outcome{Situation: m, Result: explain.OutcomeKind(fate)}
 			all = append(all, lessons.Guests(nil).Outcome(l, &o, true), i18n.Names(nil).Outcome(l, &o, false))
 		}
 		for _, text := range all {

@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/locale"
 	"etcdscope/cluster/predicate"
 )
 
@@ -52,21 +53,20 @@ func (c *Call) Cue() bool {
 	return false
 }
 
-// said reads a text, and behind one that is not Chinese the same in Chinese.
-func (p *lineParser) said() cue.Words {
+// said parses a text and, if it is English, an optional Chinese translation. The texts carry no language tag, so a
+// translation is recognized by its script.
+func (p *lineParser) said() (s locale.String) {
 	text := p.take().Text
-	if cue.IsChinese(text) {
-		return cue.Words{ZH: text}
+	first := locale.Detect(text)
+	s[first] = text
+	if first == locale.English && p.more() && locale.Detect(p.peek().Text) == locale.Chinese {
+		s[locale.Chinese] = p.take().Text
 	}
-	w := cue.Words{EN: text}
-	if p.more() && cue.IsChinese(p.peek().Text) {
-		w.ZH = p.take().Text
-	}
-	return w
+	return s
 }
 
 // saidLast reads a text that ends the line. Whoever forgot the quotes sees where they belong.
-func (p *lineParser) saidLast() cue.Words {
+func (p *lineParser) saidLast() locale.String {
 	first := p.pos
 	w := p.said()
 	if p.more() && p.words[first].Bare {
@@ -107,7 +107,7 @@ func parseAsk(p *lineParser) *Call {
 	c := &Call{Action: Ask, Words: p.said()}
 	for p.more() {
 		w := p.take()
-		c.Answers = append(c.Answers, cue.Split(w.Text))
+		c.Answers = append(c.Answers, locale.Split(w.Text))
 		if len(c.Answers) > maxAnswers {
 			p.refuse(w, &errdefs.Refusal{Reason: errdefs.TooManyWords, Text: w.Text, Write: p.spec.Usage})
 		}
@@ -196,7 +196,7 @@ func cueWords(c *Call) []string {
 	if c.Name != "" {
 		out = append(out, c.Name)
 	}
-	for _, text := range []string{c.Words.EN, c.Words.ZH} {
+	for _, text := range c.Words {
 		if text != "" {
 			out = append(out, shellwords.Quoted(text))
 		}

@@ -17,6 +17,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/i18n"
 )
 
@@ -27,12 +28,13 @@ func TestParse(t *testing.T) {
 			nodes, leader := 5, 2
 			d.MaybeScanArgs(t, "nodes", &nodes)
 			d.MaybeScanArgs(t, "leader", &leader)
-			lang := "en"
-			d.MaybeScanArgs(t, "lang", &lang)
+			tag := "en"
+			d.MaybeScanArgs(t, "lang", &tag)
+			lang, _ := locale.Parse(tag)
 			var b strings.Builder
 			for _, line := range strings.Split(d.Input, "\n") {
 				call, err := Parse(line, nodes, uint64(leader))
-				b.WriteString(describe(i18n.Named(lang), call, err) + "\n")
+				b.WriteString(describe(lang, call, err) + "\n")
 			}
 			return b.String()
 		})
@@ -42,7 +44,7 @@ func TestParse(t *testing.T) {
 func describe(l i18n.Lang, c *Call, err error) string {
 	switch {
 	case err != nil:
-		return i18n.Refusal(l, err)
+		return i18n.Error(l, err)
 	case c == nil:
 		return "(nothing)"
 	case c.Command == nil:
@@ -168,7 +170,7 @@ func checkError(t failer, line string, err error) {
 		t.Fatalf("%q: wrong place in %v", line, e)
 	}
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
-		if text := i18n.Refusal(l, err); strings.HasSuffix(text, ": ") || !strings.ContainsAny(text, ":：") {
+		if text := i18n.Error(l, err); strings.HasSuffix(text, ": ") || !strings.ContainsAny(text, ":：") {
 			t.Fatalf("%q: %q does not say what to write instead", line, text)
 		}
 	}

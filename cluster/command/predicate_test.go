@@ -40,11 +40,11 @@ func TestPredicate(t *testing.T) {
 func evaluate(source string, w predicate.World) string {
 	p, err := CompilePredicate(source)
 	if err != nil {
-		return "ERROR " + i18n.Refusal(i18n.English, err)
+		return "ERROR " + i18n.Error(i18n.English, err)
 	}
 	holds, err := p.Eval(w)
 	if err != nil {
-		return "FAULT " + i18n.Refusal(i18n.English, err)
+		return "FAULT " + i18n.Error(i18n.English, err)
 	}
 	return fmt.Sprint(holds)
 }

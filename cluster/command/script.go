@@ -2,8 +2,8 @@ package command
 
 import (
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/locale"
 	"etcdscope/cluster/predicate"
 )
 
@@ -68,8 +68,8 @@ type Call struct {
 	Anyway  bool        // RunUntil: it is no error when Until does not come to hold
 	Other   *Difference // of a Twin and of Renew
 
-	Words   cue.Words   // what people read
-	Answers []cue.Words // of an Ask
+	Words   locale.String   // what people read
+	Answers []locale.String // of an Ask
 	Lines   []string
 }
 

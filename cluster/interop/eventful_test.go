@@ -31,7 +31,7 @@ func (r run) lead() { r.do("run until size(leaders()) == 1 max 20s", "run 500ms"
 func (r run) fine() {
 	r.t.Helper()
 	for _, v := range r.Violations() {
-		r.t.Fatalf("violated: %s: %s", v.Name, i18n.Broken(i18n.English, &v))
+		r.t.Fatalf("violated: %s: %s", v.Name, i18n.Violation(i18n.English, &v))
 	}
 }
 

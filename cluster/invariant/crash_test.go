@@ -87,7 +87,7 @@ func (d *driver) do(cmd event.Command) {
 func (d *driver) look(e *event.Event) {
 	d.t.Helper()
 	for _, v := range d.checker.Check(e, d.c) {
-		d.t.Fatalf("event %d, %s: %s\n%s", e.ID, v.Name, i18n.Broken(i18n.English, &v), i18n.Event(i18n.English, e))
+		d.t.Fatalf("event %d, %s: %s\n%s", e.ID, v.Name, i18n.Violation(i18n.English, &v), i18n.Event(i18n.English, e))
 	}
 }
 

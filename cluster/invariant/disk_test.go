@@ -107,7 +107,7 @@ func (d *driver) order(cmd event.Command) {
 		d.t.Fatalf("seed %d, %v: %v", d.seed, cmd.Kind, err)
 	}
 	for _, v := range d.checker.Check(&e, d.c) {
-		d.t.Fatalf("seed %d, event %d, %s: %s\n%s", d.seed, e.ID, v.Name, i18n.Broken(i18n.English, &v),
+		d.t.Fatalf("seed %d, event %d, %s: %s\n%s", d.seed, e.ID, v.Name, i18n.Violation(i18n.English, &v),
 			i18n.Event(i18n.English, &e))
 	}
 }

@@ -41,7 +41,7 @@ func (x *contest) one(e *event.Event, cmd *event.Command) {
 		x.t.Fatal("nothing happens any more")
 	}
 	for _, v := range x.checker.Check(e, x.c) {
-		x.t.Fatalf("event %d, %s: %s", e.ID, v.Name, i18n.Broken(i18n.English, &v))
+		x.t.Fatalf("event %d, %s: %s", e.ID, v.Name, i18n.Violation(i18n.English, &v))
 	}
 }
 

@@ -96,7 +96,7 @@ func (x *contest) step() {
 	}
 	for _, v := range x.checker.Check(&e, x.c) {
 		if v.Name != "lock_fencing" && !x.lenient {
-			x.t.Fatalf("seed %d, event %d, %s: %s", x.seed, e.ID, v.Name, i18n.Broken(i18n.English, &v))
+			x.t.Fatalf("seed %d, event %d, %s: %s", x.seed, e.ID, v.Name, i18n.Violation(i18n.English, &v))
 		}
 		x.violated++
 	}

@@ -64,7 +64,7 @@ func (x *tenants) do(cmd *event.Command) {
 		return
 	}
 	for _, v := range x.checker.Check(&e, x.c) {
-		x.t.Fatalf("seed %d, event %d, %s: %s", x.seed, e.ID, v.Name, i18n.Broken(i18n.English, &v))
+		x.t.Fatalf("seed %d, event %d, %s: %s", x.seed, e.ID, v.Name, i18n.Violation(i18n.English, &v))
 	}
 	if e.Kind == event.ClientResponse {
 		x.said[e.Err]++

@@ -74,7 +74,7 @@ func TestWatchesUnderFaults(t *testing.T) {
 				delivered += e.Told().N
 			}
 			for _, v := range checker.Check(&e, c) {
-				t.Errorf("seed %d, event %d: %s: %s", seed, e.ID, v.Name, i18n.Broken(i18n.English, &v))
+				t.Errorf("seed %d, event %d: %s: %s", seed, e.ID, v.Name, i18n.Violation(i18n.English, &v))
 			}
 		}
 		if err := c.Close(); err != nil {

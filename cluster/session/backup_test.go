@@ -56,7 +56,7 @@ func TestBackup(t *testing.T) {
 			t.Errorf("%d members", n)
 		}
 		for _, v := range s.Violations() {
-			t.Errorf("%s: %s", v.Name, i18n.Broken(i18n.English, &v))
+			t.Errorf("%s: %s", v.Name, i18n.Violation(i18n.English, &v))
 		}
 	}
 	if s.StateHash() != back.StateHash() {

@@ -69,10 +69,10 @@ func act(t *testing.T, s *Session, d *datadriven.TestData) string {
 			}
 		}
 	case "branches":
-		return i18n.Reply(i18n.English, &reply.Reply{Code: reply.Listed, Branches: s.Branches()}) + "\n"
+		return i18n.Result(i18n.English, &reply.Reply{Code: reply.Listed, Branches: s.Branches()}) + "\n"
 	case "violations":
 		for _, v := range s.Violations() {
-			fmt.Fprintf(&b, "%s at event %d: %s\n", v.Name, v.Event, i18n.Broken(i18n.English, &v))
+			fmt.Fprintf(&b, "%s at event %d: %s\n", v.Name, v.Event, i18n.Violation(i18n.English, &v))
 		}
 	case "why":
 		id := s.Pos()

@@ -257,10 +257,10 @@ func TestStop(t *testing.T) {
 }
 
 // told returns an error as the user reads it.
-func told(err error) string { return i18n.Refusal(i18n.English, err) }
+func told(err error) string { return i18n.Error(i18n.English, err) }
 
 // said is what a line brings, in words.
-func said(r reply.Reply, err error) (string, error) { return i18n.Reply(i18n.English, &r), err }
+func said(r reply.Reply, err error) (string, error) { return i18n.Result(i18n.English, &r), err }
 
 // TestLessonTouchesNoFiles lets a lesson, which the user has not written, read and write everywhere: what it names lies
 // in the session alone. Commands that the user types afterwards find it there, and write to the disk.

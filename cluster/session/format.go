@@ -24,9 +24,6 @@ const (
 // the same only to an engine that behaves the same: raise it with every change that alters what a run does.
 const EngineVersion = "8"
 
-// engineBefore behaved alike in most runs: its recordings are played, and refused only if something else comes out.
-const engineBefore = "7"
-
 // header is the first line.
 type header struct {
 	Format  string        `json:"format"`

@@ -55,7 +55,7 @@ func TestLinearizable(t *testing.T) {
 			}
 		}
 		for _, v := range s.Violations() {
-			t.Errorf("seed %d: %s at event %d: %s", seed, v.Name, v.Event, i18n.Broken(i18n.English, &v))
+			t.Errorf("seed %d: %s at event %d: %s", seed, v.Name, v.Event, i18n.Violation(i18n.English, &v))
 		}
 		sometimes(s, met)
 	}

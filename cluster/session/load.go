@@ -41,9 +41,6 @@ func load(name, text string, o Options, l limits) (*Session, error) {
 		return nil, fmt.Errorf("%s:1: %w", name, err)
 	}
 	if err := s.play(r); err != nil {
-		if r.old && !r.stopped {
-			err = r.errorAt(1, &errdefs.Refusal{Reason: errdefs.OtherVersion})
-		}
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil

@@ -19,7 +19,6 @@ type recording struct {
 	config   config.Config
 	branches []*plan
 	present  savedPresent
-	old      bool // made by engineBefore
 	stopped  bool // the caller or the lack of memory ended the reading
 	at       int  // the line of the present
 	events   uint64
@@ -97,8 +96,7 @@ func (r *reader) readHeader(text string) error {
 	if err := json.Unmarshal([]byte(text), &found); err != nil || found.Format != formatName {
 		return r.refuse(&errdefs.Refusal{Reason: errdefs.NoSession})
 	}
-	r.old = found.Engine == engineBefore
-	if found.Version != formatVersion || found.Engine != EngineVersion && !r.old {
+	if found.Version != formatVersion || found.Engine != EngineVersion {
 		return r.refuse(&errdefs.Refusal{Reason: errdefs.OtherVersion})
 	}
 	var h header

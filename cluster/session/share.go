@@ -10,7 +10,6 @@ import (
 	"hash/crc32"
 	"io"
 	"regexp"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -20,9 +19,6 @@ import (
 // sharePrefix begins every share code; it names the engine, so that a page can tell which one to load without reading
 // the rest. Another frame needs another engine, too.
 const sharePrefix = "es" + EngineVersion + "-"
-
-// prefixes are those that are read. The last one stood before the codes of every engine, before they named it.
-var prefixes = []string{sharePrefix, "es" + engineBefore + "-", "es2-"}
 
 // shareWords is what nearly every recording contains: codes get much shorter when both sides know it. Another text
 // needs another prefix.
@@ -99,7 +95,7 @@ func unpack(code string) (string, error) {
 		return r
 	}, address.ReplaceAllString(code, ""))
 	prefix, body, _ := strings.Cut(code, "-")
-	ok := slices.Contains(prefixes, prefix+"-")
+	ok := prefix+"-" == sharePrefix
 	switch {
 	case len(code) > maxCode:
 		return "", &errdefs.Refusal{Reason: errdefs.CodeTooLong, N: maxCode}

@@ -19,7 +19,7 @@ func TestVoteRequestsWaitForTheDisk(t *testing.T) {
 		s := begin(t, config.Config{Seed: seed, Off: []string{"prevote"}}, Options{})
 		loseTheCampaign(t, s)
 		for _, v := range s.Violations() {
-			t.Errorf("seed %d: %s at event %d: %s", seed, v.Name, v.Event, i18n.Broken(i18n.English, &v))
+			t.Errorf("seed %d: %s at event %d: %s", seed, v.Name, v.Event, i18n.Violation(i18n.English, &v))
 		}
 	}
 }

@@ -111,7 +111,7 @@ func (a *app) lessonNew() *cobra.Command {
 			}
 			name := filepath.Join(filepath.Dir(args[0]), id+".md")
 			if l, taken := lessons.Find(id); taken { // they would share the progress of learners
-				why := i18n.Text("fix.two-ids").Both("id", id, "file", "lessons/course/"+l.File)
+				why := i18n.FormatAll(i18n.Text("fix.two-ids"), "id", id, "file", "lessons/course/"+l.File)
 				return lessons.Problems{{File: name, Msg: why}}
 			}
 			f, err := os.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o644) // what is there stays

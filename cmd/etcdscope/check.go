@@ -80,7 +80,7 @@ func (k *checking) start() error {
 func excuses(l i18n.Lang) string {
 	text := i18n.Text("check.excuses").In(l) + "\n"
 	for _, x := range fuzz.Excuses() {
-		fault, why := i18n.Excuse(l, x.Code)
+		fault, why := i18n.Exemption(l, x.Code)
 		excused := i18n.Text("check.excused-promises").In(l, "promises", x.Promises)
 		text += "\n" + fault + "\n" + indented([]string{why, excused})
 	}

@@ -18,7 +18,7 @@ func (a *app) showCopies() error {
 	if err != nil {
 		return err
 	}
-	l := i18n.Named(o.Lang)
+	l := o.Lang
 	if !a.interactive() {
 		table := strings.Join(frame.Columns(i18n.CopiesTable(l)), "\n")
 		_, err := fmt.Fprintf(a.out, "%s\n\n%s\n\n%s\n", i18n.Text("copies.intro")[l], table, i18n.Text("copies.try")[l])

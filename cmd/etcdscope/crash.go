@@ -15,9 +15,9 @@ import (
 type crashes struct {
 	shown *session.Session // what a panic outside of any session would lose
 	once  sync.Once
-	why   string    // the first panic says most; "": there was none
-	file  string    // with its report
-	kept  i18n.Pair // what that is good for
+	why   string      // the first panic says most; "": there was none
+	file  string      // with its report
+	kept  i18n.String // what that is good for
 }
 
 // caught turns a panic into an error.

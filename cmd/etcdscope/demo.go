@@ -50,7 +50,7 @@ func completeDemos() []cobra.Completion {
 func completeQuestions() (out []cobra.Completion) {
 	for _, c := range lessons.Demos() {
 		for _, l := range c.Lessons {
-			out = append(out, cobra.CompletionWithDesc(l.ID, l.Title.EN))
+			out = append(out, cobra.CompletionWithDesc(l.ID, l.Title[i18n.English]))
 		}
 	}
 	return out
@@ -65,7 +65,7 @@ func (a *app) answer(l *lessons.Lesson, play bool) error {
 	if o.Lesson, o.TakeOver = l, play; a.interactive() {
 		return a.screen(o)
 	}
-	_, err = fmt.Fprint(a.out, plain.Answer(i18n.Named(o.Lang), l))
+	_, err = fmt.Fprint(a.out, plain.Answer(o.Lang, l))
 	return err
 }
 
@@ -87,7 +87,7 @@ func (a *app) listDemos() error {
 		}
 		b.WriteString("\n")
 	}
-	fmt.Fprintf(&b, "  %-*s  %s\n\n", width, copiesDemo, i18n.Text("copies.title").In(i18n.Named(o.Lang)))
-	_, err = fmt.Fprintln(a.out, b.String()+i18n.DemoList(i18n.Named(o.Lang)))
+	fmt.Fprintf(&b, "  %-*s  %s\n\n", width, copiesDemo, i18n.Text("copies.title").In(o.Lang))
+	_, err = fmt.Fprintln(a.out, b.String()+i18n.DemoList(o.Lang))
 	return err
 }

@@ -34,7 +34,7 @@ func shown(l *lessons.Lesson) (*talk.Talk, error) {
 	}
 	t.Title = l.Title
 	pane := cmp.Or(l.View.Zoom, strings.Join(l.View.Focus, " "))
-	for i, says := range slices.Concat([]lessons.Text{l.Title}, l.Story(), []lessons.Text{l.Reply()}) {
+	for i, says := range slices.Concat([]i18n.String{l.Title}, l.Story(), []i18n.String{l.Reply()}) {
 		if t.Scenes[i].Caption = says; slices.Contains(cue.Screens(), pane) {
 			t.Scenes[i].Show = pane
 		}

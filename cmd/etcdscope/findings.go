@@ -74,7 +74,7 @@ func (p *brokenPromise) breaks(b *fuzz.Broken) (sooner bool) {
 }
 
 // say prints a sentence, which begins with its line breaks.
-func (f *findings) say(space string, words i18n.Pair, args ...string) {
+func (f *findings) say(space string, words i18n.String, args ...string) {
 	_, _ = fmt.Fprintln(f.out, space+words.In(f.lang, args...))
 }
 
@@ -93,7 +93,7 @@ func (f *findings) end(all bool) error {
 	for _, p := range f.broken {
 		slices.SortStableFunc(p.stories, shorter)
 	}
-	f.say("", i18n.Text("check.breaks"), "promises", i18n.BrokenPromises(f.lang, len(f.broken)), "runs", runs)
+	f.say("", i18n.Text("check.breaks"), "promises", i18n.ViolationCount(f.lang, len(f.broken)), "runs", runs)
 	f.summary()
 	for _, p := range f.broken {
 		f.tell(p, all)
@@ -145,7 +145,7 @@ func (f *findings) counts() {
 	_ = w.Flush() // as every line of the output
 	f.say("\n", i18n.Text("check.faults"))
 	for _, code := range fuzz.Signs() {
-		_, _ = fmt.Fprintf(f.out, "%8d %s\n", f.Acts[code], i18n.Sign(f.lang, code))
+		_, _ = fmt.Fprintf(f.out, "%8d %s\n", f.Acts[code], i18n.FaultEffect(f.lang, code))
 	}
 	f.say("\n", i18n.Text("check.excused"), "n", i18n.Number(f.excused))
 }
@@ -163,7 +163,7 @@ func (f *findings) untried() {
 	}
 	for _, code := range fuzz.Signs() {
 		if f.Acts[code] == 0 {
-			never = append(never, i18n.Sign(f.lang, code))
+			never = append(never, i18n.FaultEffect(f.lang, code))
 		}
 	}
 	if len(never) > 0 {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/errdefs"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/record"
 )
 
@@ -42,7 +43,7 @@ func formatList() string {
 type file struct {
 	format
 	name string
-	lang string // of its captions; empty: the one of the film
+	lang i18n.Lang // language of its captions
 }
 
 // files are those that --out names. Captions have one for each language.
@@ -64,9 +65,11 @@ func (r *recording) files() (files []file, err error) {
 			files = append(files, r.videoFile(formats[at], name))
 		case ends[at] == ".srt":
 			stem := strings.TrimSuffix(name, end)
-			files = append(files, file{formats[at], stem + ".en" + end, "en"}, file{formats[at], stem + ".zh" + end, "zh"})
+			for _, l := range i18n.Langs() {
+				files = append(files, file{formats[at], stem + "." + l.Tag() + end, l})
+			}
 		default:
-			files = append(files, file{formats[at], name, ""})
+			files = append(files, file{formats[at], name, r.app.words()})
 		}
 	}
 	return files, nil

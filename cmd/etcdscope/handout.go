@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"etcdscope/cluster/errdefs"
-	"etcdscope/lessons/i18n"
 	"etcdscope/tui/record/handout"
 )
 
@@ -47,7 +46,7 @@ func (a *app) handOut(name string, answers bool, file string, replace bool) erro
 		return err
 	}
 	sheet, err := handout.New(l, handout.Options{
-		Lang: i18n.Named(o.Lang), Answers: answers, Name: name, Sessions: o.Sessions,
+		Lang: o.Lang, Answers: answers, Name: name, Sessions: o.Sessions,
 	})
 	if err != nil {
 		return err

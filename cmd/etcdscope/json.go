@@ -130,7 +130,7 @@ func printJSON(s *session.Session, out *bufio.Writer, l i18n.Lang) {
 	sums := sumsJSON{Events: s.Pos()}
 	sums.EventHash, sums.StateHash = fmt.Sprintf("0x%016x", s.EventHash()), fmt.Sprintf("0x%016x", s.StateHash())
 	for _, v := range s.Violations() {
-		sums.Violations = append(sums.Violations, violationJSON{v.Name, v.Event, i18n.BrokenPromise(l, &v)})
+		sums.Violations = append(sums.Violations, violationJSON{v.Name, v.Event, i18n.ViolationWithInvariant(l, &v)})
 	}
 	line(sums)
 }
@@ -144,7 +144,7 @@ func makeEvent(e *event.Event, l i18n.Lang) *eventJSON {
 	}
 	j.Rule, _ = e.Reason()
 	if e.Turn != nil {
-		j.Turn = &turnJSON{uint64(e.Turn.Op), e.Turn.State.String(), i18n.Turn(l, e.Turn)}
+		j.Turn = &turnJSON{uint64(e.Turn.Op), e.Turn.State.String(), i18n.LockTransition(l, e.Turn)}
 	}
 	for _, id := range e.Causes {
 		if id != 0 {

@@ -58,7 +58,7 @@ func (a *app) lessonFor(args []string) (l *lessons.Lesson, step string, err erro
 // findStep takes what findLesson takes, or a step of the course, such as election/tie.
 func findStep(name string) (l *lessons.Lesson, step string, err error) {
 	if !strings.HasSuffix(name, ".md") {
-		name, step, _ = strings.Cut(lessons.Renamed(strings.ToLower(name)), "/")
+		name, step, _ = strings.Cut(strings.ToLower(name), "/")
 	}
 	if l, err = findLesson(name); err != nil || step == "" {
 		return l, "", err
@@ -134,9 +134,9 @@ func (a *app) lessonList() *cobra.Command {
 }
 
 // courseTable is the list of lessons, one line each.
-func courseTable(lang string, progress *lessons.Progress) string {
+func courseTable(lang i18n.Lang, progress *lessons.Progress) string {
 	var b strings.Builder
-	l := i18n.Named(lang)
+	l := lang
 	for _, chapter := range lessons.Course() {
 		b.WriteString(chapter.Title.In(lang) + "\n")
 		for _, x := range chapter.Lessons {

@@ -18,6 +18,7 @@ import (
 
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/serving"
@@ -56,7 +57,7 @@ func learn(t *testing.T, lesson *lessons.Lesson) *learner {
 	dark, err := theme.Named("dark")
 	l.must(err)
 	m, err := tui.New(tui.Options{
-		Lesson: lesson, Owner: l.Owner, Theme: &dark, Lang: "en",
+		Lesson: lesson, Owner: l.Owner, Theme: &dark, Lang: i18n.English,
 		Sessions: session.Options{Dir: t.TempDir(), Stop: l.Turn, Progress: l.Progress},
 		Ports:    &serving.Offer{ForLessons: lessonPorts(other.Addr().(*net.TCPAddr).Port)},
 	})

@@ -49,7 +49,7 @@ func main() {
 
 // linger keeps the window open that a double click has opened: it would vanish with the reason on it.
 func (t terminal) linger() {
-	l := i18n.Named(localeLang(t.env))
+	l := localeLang(t.env)
 	_, _ = fmt.Fprintln(t.err, "\n"+i18n.Text("program.window")[l]) // an error here cannot be reported
 	_, _ = bufio.NewReader(t.in).ReadString('\n')
 }
@@ -72,7 +72,7 @@ func run(args []string, t terminal) int {
 	root.SetErr(t.err)
 	err := errors.Join(a.caught(func() error { return execute(root, t.colours() && wantsHelp(args)) }), a.close())
 	if err = a.told(t.err, a.speech(), err); err != nil {
-		complain(t.err, i18n.Refusal(a.speech(), err))
+		complain(t.err, i18n.Error(a.speech(), err))
 	}
 	if a.why != "" {
 		return exitFailed

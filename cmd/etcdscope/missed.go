@@ -48,12 +48,12 @@ func (a *app) missRules() error {
 // missed says what the rule of a story saves, or else what goes wrong without it.
 func missed(l i18n.Lang, m *fuzz.Missed) (lines []string) {
 	if by := m.Config.Off; len(by) > 0 {
-		lines = append(lines, i18n.Covered(l, by[0]))
+		lines = append(lines, i18n.RuleCoveredBy(l, by[0]))
 	}
 	if m.With.Count != "" {
-		return append(lines, i18n.Counted(l, m.With.Count, m.With.N, m.Without.N))
+		return append(lines, i18n.RuleBenefit(l, m.With.Count, m.With.N, m.Without.N))
 	}
-	return append(lines, i18n.Without(l, m.Rule, m.Breaks()))
+	return append(lines, i18n.RuleViolation(l, m.Rule, m.Breaks()))
 }
 
 // indented breaks lines where they are too long.

@@ -34,7 +34,7 @@ func (a *app) playCommand() *cobra.Command {
 				return err
 			}
 			if err != nil { // the session shows why
-				o.Notice = i18n.Refusal(a.speech(), err)
+				o.Notice = i18n.Error(a.speech(), err)
 			}
 			if err != nil && !a.interactive() {
 				complain(a.err, o.Notice)

@@ -116,7 +116,7 @@ func (r *recording) measure(files []file) error {
 func (r *recording) look() (tui.Options, error) {
 	o, err := r.app.options()
 	o.ProgressPath, o.SettingsPath, o.Notice = "", "", "" // a film shows no learner's progress, and changes none
-	o.Lang = cmp.Or(r.app.lang, "en")
+	o.Lang = r.app.words()
 	if err == nil && o.Theme == nil {
 		var dark theme.Theme
 		dark, err = theme.Named("dark")
@@ -202,7 +202,7 @@ func (r *recording) film(left []file, open record.All, m *tui.Model, o record.Op
 		return known(d.Play())
 	}
 	f, of := left[0], o
-	of.Lang = cmp.Or(f.lang, o.Lang)
+	of.Lang = f.lang
 	next := func(w record.Writer) error { return r.film(left[1:], append(open, w), m, o) }
 	if f.make == nil {
 		return r.pictures(f.name, of, next)

@@ -12,6 +12,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/locale"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui"
@@ -23,7 +24,7 @@ import (
 // looks are the flags that every way of showing something shares.
 type looks struct {
 	theme   string
-	lang    string
+	langTag string
 	page    string
 	plain   bool
 	ascii   bool
@@ -50,14 +51,14 @@ func newRoot(a *app) *cobra.Command {
 	}
 	flags := root.PersistentFlags()
 	flags.StringVar(&a.theme, "theme", "", "colours: "+strings.Join(theme.Names(), ", ")+"; else what suits the terminal")
-	flags.StringVar(&a.lang, "lang", "", "language: en or zh; else the one chosen last, or the locale's")
+	flags.StringVar(&a.langTag, "lang", "", "language: en or zh; else the one chosen last, or the locale's")
 	flags.StringVar(&a.page, "page", "", "address of the web pages, for the links that y copies; remembered until none")
 	flags.BoolVar(&a.plain, "plain", false, "text, one sentence per event: for screen readers and pipes")
 	flags.BoolVar(&a.ascii, "ascii", false, "ASCII glyphs only")
 	flags.BoolVar(&a.reduced, "reduced-motion", false, "no moving glyphs")
 	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error { return flagError(c, err) })
 	completeFlag(root, "theme", complete(theme.Names()))
-	completeFlag(root, "lang", complete([]string{"en", "zh"}))
+	completeFlag(root, "lang", complete(locale.Tags()))
 	root.AddCommand(a.firstCommand(), a.playCommand(), a.lessonCommand(), a.demoCommand(), a.runCommand(),
 		a.openCommand(), a.recordCommand(), a.presentCommand(), a.handoutCommand(), a.checkCommand(), a.rulesCommand(),
 		a.dumpCommand())
@@ -86,8 +87,8 @@ func (a *app) options() (tui.Options, error) {
 		ProgressPath: settings.ProgressPath(), SettingsPath: settings.SettingsPath(),
 		Config: config.Config{Seed: clearSeed}, Page: a.pages(""),
 	}
-	if a.lang != "" && a.lang != "en" && a.lang != "zh" {
-		return o, fmt.Errorf("--lang: %w", errdefs.NoSuch(errdefs.Value, a.lang, []string{"en", "zh"}))
+	if _, known := locale.Parse(a.langTag); !known && a.langTag != "" {
+		return o, fmt.Errorf("--lang: %w", errdefs.NoSuch(errdefs.Value, a.langTag, locale.Tags()))
 	}
 	o.Lang, o.Notice = a.language(settings.LoadSettings(o.SettingsPath).Lang)
 	if o.Notice != "" && !a.interactive() {
@@ -155,7 +156,7 @@ func (a *app) show(s *session.Session, o tui.Options, scene string) error {
 
 // language is what the flag says, else what was chosen last, else what the locale says. Chinese that cannot be shown
 // gives way to English, and the line about it is for the user who asked for Chinese.
-func (a *app) language(chosen string) (lang, notice string) {
+func (a *app) language(chosen *i18n.Lang) (lang i18n.Lang, notice string) {
 	env, shown := a.env, isTerminal(a.out)
 	if !shown {
 		env = func(name string) string {
@@ -166,38 +167,40 @@ func (a *app) language(chosen string) (lang, notice string) {
 		}
 	}
 	why := theme.NoChinese(env, a.ascii)
-	lang = cmp.Or(a.lang, chosen)
-	switch {
-	case lang == "" && why == "":
-		return localeLang(a.env), ""
-	case lang == "":
-		return "en", ""
-	case lang == "zh" && why != "" && shown:
-		return "en", why
+	if a.langTag != "" {
+		chosen = new(a.words())
 	}
-	return lang, ""
+	switch {
+	case chosen == nil && why == "":
+		return localeLang(a.env), ""
+	case chosen == nil:
+		return i18n.English, ""
+	case *chosen == i18n.Chinese && why != "" && shown:
+		return i18n.English, why
+	}
+	return *chosen, ""
 }
 
 // words is the language of what is printed for files and programs: that of the flag, whatever the locale says.
-func (a *app) words() i18n.Lang { return i18n.Named(a.lang) }
+func (a *app) words() i18n.Lang {
+	l, _ := locale.Parse(a.langTag)
+	return l
+}
 
 // speech is the language of messages on the terminal: the one of everything else there.
 func (a *app) speech() i18n.Lang {
 	lang, _ := a.language(settings.LoadSettings(settings.SettingsPath()).Lang)
-	return i18n.Named(lang)
+	return lang
 }
 
-// localeLang follows the locale.
-func localeLang(env func(string) string) string {
-	for _, name := range []string{"LC_ALL", "LC_MESSAGES", "LANG"} {
-		if v := env(name); v != "" {
-			if strings.HasPrefix(v, "zh") {
-				return "zh"
-			}
-			return "en"
-		}
+// localeLang returns the language of the user's POSIX locale, such as zh_CN.UTF-8, or English if it is not supported.
+func localeLang(env func(string) string) i18n.Lang {
+	name := cmp.Or(env("LC_ALL"), env("LC_MESSAGES"), env("LANG"))
+	if i := strings.IndexAny(name, "_-.@"); i >= 0 {
+		name = name[:i]
 	}
-	return "en"
+	l, _ := locale.Parse(name)
+	return l
 }
 
 // version is what the build knows about itself.

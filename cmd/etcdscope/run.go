@@ -207,7 +207,7 @@ func (h *headless) answer(out *bufio.Writer, s *session.Session, c *command.Call
 	case command.Help:
 		text = manual.Explain(h.app.words(), c.Name)
 	case command.Mark, command.Ask:
-		if words := c.Words.In(h.app.lang); words != "" {
+		if words := c.Words.In(h.app.words()); words != "" {
 			h.printed[s.Pos()] += "— " + words + "\n"
 		}
 		return
@@ -215,7 +215,7 @@ func (h *headless) answer(out *bufio.Writer, s *session.Session, c *command.Call
 	case command.Glossary:
 		var err error
 		if text, err = glossary.Explain(h.app.words(), c.Name); err != nil {
-			text = i18n.Refusal(h.app.words(), err)
+			text = i18n.Error(h.app.words(), err)
 		}
 	default:
 		return
@@ -270,7 +270,7 @@ func (h *headless) report(s *session.Session, out *bufio.Writer) error {
 		"events", fmt.Sprintf("0x%016x", s.EventHash()), "state", fmt.Sprintf("0x%016x", s.StateHash())))
 	for _, v := range s.Violations() {
 		say(out, "%s", i18n.Text("program.broke").In(l, "name", v.Name, "n", i18n.Number(v.Event),
-			"text", frame.Safe(i18n.BrokenPromise(l, &v))))
+			"text", frame.Safe(i18n.ViolationWithInvariant(l, &v))))
 	}
 	return nil
 }

@@ -15,7 +15,7 @@ import (
 func completeScenes() []cobra.Completion {
 	var out []cobra.Completion
 	for _, t := range talk.Scenes() {
-		out = append(out, cobra.CompletionWithDesc(t.Name(), t.Title.EN))
+		out = append(out, cobra.CompletionWithDesc(t.Name(), t.Title[i18n.English]))
 	}
 	return out
 }
@@ -31,6 +31,6 @@ func (a *app) listScenes() error {
 		rows = append(rows, []string{t.Name(), t.Title.In(o.Lang)})
 	}
 	list := strings.Join(frame.Columns(rows), "\n")
-	_, err = fmt.Fprintf(a.out, "%s\n\n%s\n", list, i18n.Text("demo.scene-list").In(i18n.Named(o.Lang)))
+	_, err = fmt.Fprintf(a.out, "%s\n\n%s\n", list, i18n.Text("demo.scene-list").In(o.Lang))
 	return err
 }

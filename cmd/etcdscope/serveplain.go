@@ -9,7 +9,6 @@ import (
 
 	"etcdscope/cluster/front"
 	"etcdscope/cluster/session"
-	"etcdscope/lessons/i18n"
 	"etcdscope/tui"
 	"etcdscope/tui/plain"
 	"etcdscope/tui/serving"
@@ -27,7 +26,7 @@ func (a *app) plainServe(s *session.Session, o tui.Options) error {
 	go l.listen(a.in)
 	p := a.plainOptions(o)
 	p.Session, p.Twin, p.Live = s, o.Twin, l
-	p.Welcome = serving.Welcome(i18n.Named(o.Lang), ports.Endpoints(), o.Ports)
+	p.Welcome = serving.Welcome(o.Lang, ports.Endpoints(), o.Ports)
 	return plain.Run(p, l, a.out)
 }
 

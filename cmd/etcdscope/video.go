@@ -20,9 +20,9 @@ import (
 func (r *recording) videoFile(f format, name string) file {
 	if ffmpeg, err := exec.LookPath("ffmpeg"); err == nil {
 		f.make = video.New(ffmpeg, r.app.dir.Path, func(done, of time.Duration) { r.app.tell(uint64(done), uint64(of)+1) })
-		return file{f, name, ""}
+		return file{f, name, r.app.words()}
 	}
-	return file{f, strings.TrimSuffix(name, filepath.Ext(name)) + "-pictures", ""}
+	return file{f, strings.TrimSuffix(name, filepath.Ext(name)) + "-pictures", r.app.words()}
 }
 
 // pictures fills a new folder with the pictures of a video, or leaves none: when a signal ends the program, too.

@@ -55,7 +55,7 @@ func main() {
 		*address, err = link.Page(*address)
 	}
 	if err != nil {
-		err = errors.New("-address: " + i18n.Refusal(i18n.English, err))
+		err = errors.New("-address: " + i18n.Error(i18n.English, err))
 	} else if !*pages && !*show {
 		err = release("etcdscope/cmd/etcdscope", *address, filepath.Join(*dir, downloads), targets, os.Stdout)
 	}

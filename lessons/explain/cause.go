@@ -11,25 +11,25 @@ import (
 // cause is the event that explains the moment, as a teacher would name it: an election, a commit, a timer that ran out,
 // a command. It is 0 where that is the moment itself.
 func (q *answerer) cause() uint64 {
-	m := &q.a.Moment
+	m := &q.a.Situation
 	e := q.event(m.Event)
-	if m.Kind == LostWrite || m.Kind == BrokenRule {
+	if m.Kind == LostWrite || m.Kind == InvariantViolated {
 		if cut := q.robbed(); cut != 0 {
 			return cut
 		}
 	}
 	switch {
-	case e == nil && m.Kind == Stranger:
+	case e == nil && m.Kind == ClusterIDMismatch:
 		return q.begun()
-	case e == nil, m.Kind == NoAnswer, m.Kind == Unread:
+	case e == nil, m.Kind == WriteTimedOut, m.Kind == ReadTimedOut:
 		return q.state()
 	case e.Kind == event.UserCommand:
 		return 0
-	case m.Kind == TimedOut:
+	case m.Kind == ElectionTimeout:
 		return q.silenced()
-	case m.Kind == Stranger:
+	case m.Kind == ClusterIDMismatch:
 		return q.begun()
-	case (m.Kind == Dropped || m.Kind == Stays) && q.g.Lead != nil:
+	case (m.Kind == LogTruncated || m.Kind == EntryReplaced) && q.g.Lead != nil:
 		return q.newest(q.g.Lead, raft.FactElected)
 	}
 	return q.origin(e)
@@ -38,7 +38,7 @@ func (q *answerer) cause() uint64 {
 // origin follows the causes of an event to the nearest that is worth a moment of its own.
 func (q *answerer) origin(e *event.Event) uint64 {
 	for e = q.before(e); e != nil; e = q.before(e) {
-		if Tells(e) {
+		if IsNotable(e) {
 			return e.ID
 		}
 	}
@@ -57,8 +57,8 @@ func (q *answerer) before(e *event.Event) *event.Event {
 	return next
 }
 
-// Tells says whether an event is worth a moment of its own when it is told why something happened.
-func Tells(e *event.Event) bool {
+// IsNotable says whether an event is worth a moment of its own when it is told why something happened.
+func IsNotable(e *event.Event) bool {
 	if e.Kind == event.UserCommand || e.Kind == event.SnapshotInstall || e.Kind == event.MemberStop {
 		return true
 	}
@@ -68,25 +68,25 @@ func Tells(e *event.Event) bool {
 	})
 }
 
-// Told is the moment that the last event of a scene brought.
-func Told(s *Instant) Moment {
+// AfterEvent is the moment that the last event of a scene brought.
+func AfterEvent(s *Instant) Situation {
 	var r Reader
 	still := *s
-	still.Still, still.Broke = true, invariant.Violation{}
+	still.Paused, still.Violation = true, invariant.Violation{}
 	m := r.Read(&still)
 	e := s.Event(s.Pos)
 	if e == nil || m.Event == e.ID {
 		return m
 	}
-	out := Moment{Event: e.ID, At: e.At, Need: m.Need, Of: m.Of, Who: e.Member}
+	out := Situation{Event: e.ID, At: e.At, Quorum: m.Quorum, Voters: m.Voters, Who: e.Member}
 	switch {
 	case e.Kind == event.UserCommand:
-		out.Kind, out.Value = Ordered, Value{Key: e.Command().Text}
+		out.Kind, out.Value = UserCommand, Value{Key: e.Command().Text}
 		if o := find(s.View, e.Op); o != nil && !ValueOf(o).IsZero() {
-			out.Kind, out.Value, out.Client, out.Who = Asked, ValueOf(o), o.Client(), o.Via
+			out.Kind, out.Value, out.Client, out.Who = WriteRequested, ValueOf(o), o.Client(), o.Via
 		}
 	case slices.ContainsFunc(e.Facts, func(f raft.Fact) bool { return f.Kind == raft.FactTimeout }):
-		out.Kind = TimedOut
+		out.Kind = ElectionTimeout
 	default:
 		return m
 	}
@@ -96,15 +96,15 @@ func Told(s *Instant) Moment {
 // state is the command to which a state goes back: members are missing since a command took them away, and a write
 // waits since a client asked for it.
 func (q *answerer) state() uint64 {
-	m := q.g.Member(q.a.Moment.Who)
-	if q.a.Moment.Kind == Follows || q.a.Moment.Kind == Waits {
-		m = q.g.Member(q.a.Moment.Other)
+	m := q.g.Member(q.a.Situation.Who)
+	if q.a.Situation.Kind == Following || q.a.Situation.Kind == AwaitingHeartbeat {
+		m = q.g.Member(q.a.Situation.Other)
 	}
 	switch {
 	case m == nil:
-	case !q.g.Runs(m.ID), q.a.Moment.Kind == SilentLeader:
+	case !q.g.Runs(m.ID), q.a.Situation.Kind == SilentLeader:
 		return q.blame(func(id raft.ID) bool { return id == m.ID })
-	case m.Leads() && q.a.Moment.Value.IsZero():
+	case m.Leads() && q.a.Situation.Value.IsZero():
 		return q.newest(m, raft.FactElected)
 	}
 	if q.g.Best < q.g.Need || q.g.Groups > 1 || q.g.Lead == nil {
@@ -137,13 +137,13 @@ func (q *answerer) newest(m *event.MemberView, did raft.FactKind) uint64 {
 
 // silenced is the command for which a member does not hear its leader any more, or which set its timer.
 func (q *answerer) silenced() uint64 {
-	for _, id := range q.event(q.a.Moment.Event).Causes {
+	for _, id := range q.event(q.a.Situation.Event).Causes {
 		if e := q.event(id); e != nil && e.Kind == event.UserCommand {
 			return id
 		}
 	}
-	lead := q.lastHeard(q.a.Moment.Event)
-	if lead == raft.None || q.g.Runs(lead) && q.g.Hears(q.g.Member(q.a.Moment.Who), q.g.Member(lead)) {
+	lead := q.lastHeard(q.a.Situation.Event)
+	if lead == raft.None || q.g.Runs(lead) && q.g.Hears(q.g.Member(q.a.Situation.Who), q.g.Member(lead)) {
 		return 0
 	}
 	return q.blame(func(id raft.ID) bool { return id == lead })
@@ -152,7 +152,7 @@ func (q *answerer) silenced() uint64 {
 // silences says whether a change is why a member in question is not heard now.
 func (q *answerer) silences(x *event.Change, about func(raft.ID) bool) bool {
 	caused, may := map[event.ChangeKind]Silence{
-		event.DiskSlowed: DiskHangs, event.ClockChanged: ClockStops, event.Lossy: BeatsLost, event.Held: BeatsHeld,
+		event.DiskSlowed: DiskHangs, event.ClockChanged: ClockStopped, event.Lossy: HeartbeatsLost, event.Held: HeartbeatsHeld,
 	}[x.Kind]
 	if !may {
 		return false

@@ -11,24 +11,24 @@ import (
 
 // Read says what the run is about at a moment. The order is that in which a teacher would point at things: a broken
 // promise, what has just happened, what is going on, and how things stand.
-func (r *Reader) Read(s *Instant) Moment {
+func (r *Reader) Read(s *Instant) Situation {
 	r.follow(s)
 	g := &r.reach
 	if g.Conf == nil {
-		return Moment{}
+		return Situation{}
 	}
 	if m, ok := r.conclusion(s); ok {
 		return g.counted(m)
 	}
-	if s.Ends && s.Brief && s.Broke.Name == "" { // what happened before it has been told
-		return r.Stands(s)
+	if s.Ends && s.Brief && s.Violation.Name == "" { // what happened before it has been told
+		return r.Steady(s)
 	}
 	m, ok := r.broken(s)
 	if news, new := r.latest(s); new && (!ok || news.Event > m.Event && table[news.Kind].rank >= blow) {
 		m, ok = news, true
 	}
 	if !ok {
-		return r.Stands(s)
+		return r.Steady(s)
 	}
 	if late, ok := r.unaware(); ok && m.Kind == Healed {
 		m.Who, m.Other = late.Who, late.Other
@@ -38,14 +38,14 @@ func (r *Reader) Read(s *Instant) Moment {
 
 // conclusion is what something led to that is over now: a broken promise, or the last thing that changed much, or
 // else the last one worth telling, or the last of all.
-func (r *Reader) conclusion(s *Instant) (Moment, bool) {
+func (r *Reader) conclusion(s *Instant) (Situation, bool) {
 	if !s.Ends {
-		return Moment{}, false
+		return Situation{}, false
 	}
-	if s.Broke.Name != "" && s.Broke.Event > s.Since {
+	if s.Violation.Name != "" && s.Violation.Event > s.Since {
 		return r.broken(s)
 	}
-	ranks := []uint8{table[Committed].rank, table[Answered].rank, 0}
+	ranks := []uint8{table[Committed].rank, table[WriteAcknowledged].rank, 0}
 	if s.Brief {
 		ranks = ranks[1:]
 	}
@@ -56,20 +56,20 @@ func (r *Reader) conclusion(s *Instant) (Moment, bool) {
 			}
 		}
 	}
-	return Moment{}, false
+	return Situation{}, false
 }
 
 // outlived says whether the client of a note has heard something else since.
 func (r *Reader) outlived(i int) bool {
 	c := r.notes[i].Client
-	return c != 0 && slices.ContainsFunc(r.notes[i+1:], func(n Moment) bool { return n.Client == c })
+	return c != 0 && slices.ContainsFunc(r.notes[i+1:], func(n Situation) bool { return n.Client == c })
 }
 
-// Stands says how things are, whatever has just happened: what is on its way, or else how the members stand.
-func (r *Reader) Stands(s *Instant) Moment {
+// Steady says how things are, whatever has just happened: what is on its way, or else how the members stand.
+func (r *Reader) Steady(s *Instant) Situation {
 	r.follow(s)
 	if r.reach.Conf == nil {
-		return Moment{}
+		return Situation{}
 	}
 	m, ok := r.going(s)
 	if !ok {
@@ -79,51 +79,51 @@ func (r *Reader) Stands(s *Instant) Moment {
 }
 
 // counted adds to a moment how many members decide.
-func (g *Connectivity) counted(m Moment) Moment {
+func (g *Connectivity) counted(m Situation) Situation {
 	conf := g.confOf(&m)
-	if m.Joint = len(conf.VotersOutgoing) > 0; m.Joint || m.Of == 0 { // else it was decided by those of then
-		m.Of = len(conf.Voters)
+	if m.Joint = len(conf.VotersOutgoing) > 0; m.Joint || m.Voters == 0 { // else it was decided by those of then
+		m.Voters = len(conf.Voters)
 	}
-	m.Need, m.Memory, m.Bare = g.enough(m.Of), !g.Syncs(), m.Bare || g.unguarded(m.Kind) != ""
+	m.Quorum, m.NoFsync, m.Uncertain = g.enough(m.Voters), !g.Syncs(), m.Uncertain || g.unguarded(m.Kind) != ""
 	return m
 }
 
 // broken is the promise that was broken first, for as long as a decisive moment is told: after that, a learner who
 // broke it wants to see the consequences. A write that is lost says more than the name of a promise, and says it for
 // good; only a blow that comes later is told before it.
-func (r *Reader) broken(s *Instant) (Moment, bool) {
-	if s.Broke.Name == "" {
-		return Moment{}, false
+func (r *Reader) broken(s *Instant) (Situation, bool) {
+	if s.Violation.Name == "" {
+		return Situation{}, false
 	}
 	if m, ok := r.gone(s); ok {
-		m.Broke, m.Event = s.Broke, s.Broke.Event
+		m.Violation, m.Event = s.Violation, s.Violation.Event
 		m.Suspect = r.blames(s, &m)
 		return m, true
 	}
-	m := Moment{Kind: BrokenRule, Broke: s.Broke, Event: s.Broke.Event}
+	m := Situation{Kind: InvariantViolated, Violation: s.Violation, Event: s.Violation.Event}
 	if e := s.Event(m.Event); e != nil && !s.Ends && s.Now-e.At > r.stays(s, &m) {
-		return Moment{}, false
+		return Situation{}, false
 	}
 	m.Suspect = r.blames(s, &m)
 	return m, true
 }
 
 // latest is the most telling of what has just happened, as far as it is still so.
-func (r *Reader) latest(s *Instant) (Moment, bool) {
-	best, found := Moment{}, false
+func (r *Reader) latest(s *Instant) (Situation, bool) {
+	best, found := Situation{}, false
 	for i := len(r.notes) - 1; i >= 0; i-- {
 		n := &r.notes[i]
 		if !r.holds(n) || s.Brief && n.Event <= s.Since { // the shot before has told that
 			continue
 		}
-		if s.Still && n.Event == s.Pos {
+		if s.Paused && n.Event == s.Pos {
 			return *n, true
 		}
 		told := s.Now-n.At <= r.stays(s, n) && table[n.Kind].rank > 0
 		if told && (!found || table[n.Kind].rank > table[best.Kind].rank) {
 			best, found = *n, true
 		}
-		if table[n.Kind].rank == blow || n.Kind == Back && r.reach.Belongs(n.Who) { // what was before it is no news now
+		if table[n.Kind].rank == blow || n.Kind == Restarted && r.reach.Belongs(n.Who) { // what was before it is no news now
 			break
 		}
 	}
@@ -132,34 +132,34 @@ func (r *Reader) latest(s *Instant) (Moment, bool) {
 
 // stays is for how long something that happened is told: what lost against a more telling moment gets its turn behind
 // it.
-func (r *Reader) stays(s *Instant, n *Moment) clock.Time {
+func (r *Reader) stays(s *Instant, n *Situation) clock.Time {
 	switch {
 	case n.Kind.Decisive():
 		return linger * flight(s.View)
-	case n.Kind == Seen: // it comes right behind the commit
+	case n.Kind == WatchEvent: // it comes right behind the commit
 		return horizon(s.View)
 	}
 	return linger * flight(s.View) * 3 / 2
 }
 
 // holds says whether what happened is still so.
-func (r *Reader) holds(n *Moment) bool {
+func (r *Reader) holds(n *Situation) bool {
 	g := &r.reach
 	switch n.Kind {
 	case Elected:
 		m := g.Member(n.Who)
 		return m != nil && m.Leads() && m.Raft.Term == n.Term &&
 			granted(m) >= g.Need // the voters may have changed since
-	case Down:
+	case Crashed:
 		m := g.Member(n.Who)
 		return m != nil && !m.Up && len(m.Disk.Files) > 0 // a member with a wiped disk has kept nothing
-	case PowerLost, Stopped, LostFiles, NobodyTells, NotAdded:
+	case PowerLost, Stopped, AlreadyBootstrapped, PeersUnreachable, NotAMember:
 		return !g.Runs(n.Who)
-	case VoteUsed:
+	case AlreadyVoted:
 		return r.late(n)
-	case Back, Blank, HalfWrite:
+	case Restarted, RestartedEmpty, WALRepaired:
 		return g.Runs(n.Who) && g.Member(n.Who).Raft.Role == raft.Follower
-	case Stranger:
+	case ClusterIDMismatch:
 		return n.Who != raft.None && g.stranger(n.Who) == n.Who
 	case Paused:
 		m := g.Member(n.Who)
@@ -167,34 +167,34 @@ func (r *Reader) holds(n *Moment) bool {
 	case Committed:
 		l := g.keeper(n)
 		return l == nil || copies(l, n.Index) >= g.enough(len(l.Raft.Conf.Voters)) // the voters may have changed since
-	case CutInTwo:
+	case Partitioned:
 		return g.Groups > 1
 	case Healed:
 		return g.whole()
-	case Learns:
+	case LearnerAdded:
 		return g.Learner(n.Who)
-	case Votes:
+	case VoterAdded:
 		return g.Voter(n.Who)
-	case Leaves:
+	case MemberRemoved:
 		return !g.Belongs(n.Who)
-	case HasLock:
+	case LockAcquired:
 		return g.has(n.Client, n.Value.Key)
-	case Sleeps, Wakes:
-		return g.sleeps(n.Client) == (n.Kind == Sleeps)
+	case ClientPaused, ClientResumed:
+		return g.sleeps(n.Client) == (n.Kind == ClientPaused)
 	}
 	return true
 }
 
 // late says whether a vote was asked for in a term that had its leader already. Before that, the candidates matter.
-func (r *Reader) late(n *Moment) bool {
+func (r *Reader) late(n *Situation) bool {
 	lead := r.reach.Lead
-	return lead != nil && lead.Raft.Term == n.Term && !slices.ContainsFunc(r.notes, func(m Moment) bool {
+	return lead != nil && lead.Raft.Term == n.Term && !slices.ContainsFunc(r.notes, func(m Situation) bool {
 		return m.Kind == Elected && m.Term == n.Term && m.Event > n.Event
 	})
 }
 
 // going is what is on its way: an election, a write, a snapshot, a read.
-func (r *Reader) going(s *Instant) (Moment, bool) {
+func (r *Reader) going(s *Instant) (Situation, bool) {
 	if m, ok := r.campaign(); ok {
 		if late, ok := r.unaware(); ok {
 			return late, true
@@ -214,7 +214,7 @@ func (r *Reader) going(s *Instant) (Moment, bool) {
 }
 
 // waitsForDisk is a committed write whose client has no answer yet, because the member that it asked has a slow disk.
-func (r *Reader) waitsForDisk(s *Instant) (Moment, bool) {
+func (r *Reader) waitsForDisk(s *Instant) (Situation, bool) {
 	for _, o := range slices.Backward(s.View.Ops) {
 		if o.State != event.OpPending || o.Index == 0 || !r.reach.Runs(o.Via) {
 			continue
@@ -224,22 +224,22 @@ func (r *Reader) waitsForDisk(s *Instant) (Moment, bool) {
 			continue
 		}
 		if m.Disk.Slow() && m.Raft.DurableIndex < o.Index && !v.IsZero() {
-			return Moment{Kind: SlowDisk, Who: m.ID, Client: o.Client(), Value: v, Term: o.Term, Index: o.Index}, true
+			return Situation{Kind: SlowDisk, Who: m.ID, Client: o.Client(), Value: v, Term: o.Term, Index: o.Index}, true
 		}
 	}
-	return Moment{}, false
+	return Situation{}, false
 }
 
 // campaign is the election that can change the leader. Beside a leader that works, two kinds of members campaign in
 // vain: those that are cut from it, and those that have not heard yet that the term is won.
-func (r *Reader) campaign() (Moment, bool) {
+func (r *Reader) campaign() (Situation, bool) {
 	g := &r.reach
 	star := g.candidate()
 	if star == nil || g.Works && (!g.Talk(star.ID, g.Lead.ID) ||
 		star.Raft.Role == raft.Candidate && star.Raft.Term <= g.Lead.Raft.Term) {
-		return Moment{}, false
+		return Situation{}, false
 	}
-	m := Moment{Kind: Campaign, Who: star.ID, Term: star.Raft.Term}
+	m := Situation{Kind: Campaign, Who: star.ID, Term: star.Raft.Term}
 	if star.Raft.Role == raft.PreCandidate {
 		m.Kind, m.Term = PreVote, star.Raft.Term+1
 		unheard := !g.asking(star) && len(star.Raft.Votes) <= 1 // what it asked was lost: the timers decide again
@@ -254,15 +254,15 @@ func (r *Reader) campaign() (Moment, bool) {
 
 // unaware is a member that still asks for votes when the network has just healed: that is no election, for the next
 // heartbeat of the leader ends it.
-func (r *Reader) unaware() (Moment, bool) {
+func (r *Reader) unaware() (Situation, bool) {
 	g := &r.reach
 	star := g.candidate()
 	if star == nil || !g.Works || !g.whole() || star.Raft.Term > g.Lead.Raft.Term || g.mute(g.Lead, star) != Heard {
-		return Moment{}, false
+		return Situation{}, false
 	}
-	fresh := slices.ContainsFunc(r.notes, func(n Moment) bool { return n.Kind == Healed })
+	fresh := slices.ContainsFunc(r.notes, func(n Situation) bool { return n.Kind == Healed })
 	unheard := !g.asking(star) && granted(star) == len(star.Raft.Votes) // what it asked was lost: nobody has said no
-	return Moment{Kind: Healed, Who: star.ID, Other: g.Lead.ID}, fresh || unheard
+	return Situation{Kind: Healed, Who: star.ID, Other: g.Lead.ID}, fresh || unheard
 }
 
 // candidate is the one with the best prospects: those that ask for votes go before those that only ask whether they
@@ -303,14 +303,14 @@ func granted(m *event.MemberView) (n int) {
 
 // write is the newest write of a client that the leader has and that is not committed, or that has not reached a
 // leader.
-func (r *Reader) write(s *Instant) (Moment, bool) {
+func (r *Reader) write(s *Instant) (Situation, bool) {
 	g := &r.reach
 	if g.Lead == nil {
-		return Moment{}, false
+		return Situation{}, false
 	}
 	leader := g.Lead
 	if g.Old != nil && leader.Raft.Last == leader.Raft.Commit {
-		return Moment{}, false
+		return Situation{}, false
 	}
 	for i := leader.Raft.Last; i > leader.Raft.Commit; i-- {
 		entry, ok := leader.Raft.Entry(i)
@@ -321,12 +321,12 @@ func (r *Reader) write(s *Instant) (Moment, bool) {
 		if v.IsZero() {
 			continue
 		}
-		m := Moment{Kind: Stored, Who: leader.ID, Value: v, Term: entry.Term, Index: i}
+		m := Situation{Kind: Replicating, Who: leader.ID, Value: v, Term: entry.Term, Index: i}
 		switch {
 		case !g.Works:
-			m.Kind = Stuck
+			m.Kind = CommitBlocked
 		case entry.Term < leader.Raft.Term && copies(leader, i) >= g.Need:
-			m.Kind = OldTerm
+			m.Kind = PriorTermEntry
 		}
 		return m, true
 	}
@@ -344,27 +344,27 @@ func copies(leader *event.MemberView, i raft.Index) (n int) {
 }
 
 // asked is a client's write that no leader has in its log yet.
-func (r *Reader) asked(s *Instant) (Moment, bool) {
+func (r *Reader) asked(s *Instant) (Situation, bool) {
 	for i := len(s.View.Ops) - 1; i >= 0; i-- {
 		o := s.View.Ops[i]
 		if v := ValueOf(o); o.State == event.OpPending && o.Index == 0 && o.Part == 0 && !v.IsZero() {
-			m := Moment{Kind: Asked, Client: o.Client(), Who: o.Via, Value: v}
+			m := Situation{Kind: WriteRequested, Client: o.Client(), Who: o.Via, Value: v}
 			if r.unheard(o.Via) {
-				m.Kind = Unheard
+				m.Kind = AwaitingLeader
 			} else if to := r.reach.astray(s, o); to != raft.None {
-				m.Kind, m.Other = Astray, to
+				m.Kind, m.Other = ProposalLost, to
 			}
 			return m, true
 		}
 	}
-	return Moment{}, false
+	return Situation{}, false
 }
 
-// Unled is a write that gets nowhere while no leader works, whatever else the moment is about: it is Astray, or else
+// LeaderlessWrite is a write that gets nowhere while no leader works, whatever else the moment is about: it is Astray, or else
 // it waits for one.
-func (r *Reader) Unled(s *Instant) (Moment, bool) {
+func (r *Reader) LeaderlessWrite(s *Instant) (Situation, bool) {
 	if r.follow(s); r.reach.Conf == nil || r.reach.Works {
-		return Moment{}, false
+		return Situation{}, false
 	}
 	m, ok := r.asked(s)
 	return m, ok && r.reach.Runs(m.Who)
@@ -377,63 +377,63 @@ func (r *Reader) unheard(via raft.ID) bool {
 }
 
 // transfer is a snapshot on its way, or a read whose leader asks whether it still leads.
-func (r *Reader) transfer(s *Instant) (Moment, bool) {
+func (r *Reader) transfer(s *Instant) (Situation, bool) {
 	for i := range s.View.Flights {
 		if f := &s.View.Flights[i]; f.Type == raft.MsgSnap {
-			return Moment{Kind: Snapshot, Who: f.To, Other: f.From}, true
+			return Situation{Kind: SnapshotSending, Who: f.To, Other: f.From}, true
 		}
 	}
 	lead := r.reach.Lead
 	for i := len(s.View.Ops) - 1; lead != nil && lead.Raft.Reads.Asked > 0 && i >= 0; i-- {
 		if o := s.View.Ops[i]; o.Kind() == event.ClientGet && o.State == event.OpPending && o.Part == 0 {
 			key := Value{Key: string(o.Key()), Range: o.End() != nil}
-			return Moment{Kind: Reading, Who: lead.ID, Client: o.Client(), Value: key}, true
+			return Situation{Kind: ReadIndexPending, Who: lead.ID, Client: o.Client(), Value: key}, true
 		}
 	}
-	return Moment{}, false
+	return Situation{}, false
 }
 
 // stands is how things are while nothing happens.
-func (g *Connectivity) stands() Moment {
+func (g *Connectivity) stands() Situation {
 	switch {
 	case g.Works && g.Old != nil:
-		m := Moment{Kind: TwoLeaders, Who: g.Lead.ID, Other: g.Old.ID}
+		m := Situation{Kind: TwoLeaders, Who: g.Lead.ID, Other: g.Old.ID}
 		if g.Old.Raft.Term == g.Lead.Raft.Term { // which only happens where a rule is off
 			m.Term = g.Lead.Raft.Term
 		}
 		return m
 	case len(g.Conf.VotersOutgoing) > 0 && g.Works:
-		return Moment{Kind: Joint, Who: g.Lead.ID}
+		return Situation{Kind: JointConsensus, Who: g.Lead.ID}
 	case !g.Works && g.Best < g.Need:
-		return Moment{Kind: NoMajority, N: g.Best, Parted: g.Groups > 1 && g.Best > 0}
+		return Situation{Kind: NoQuorum, N: g.Best, Partitioned: g.Groups > 1 && g.Best > 0}
 	case !g.Works && g.Lead != nil && g.Runs(g.Lead.ID):
-		return Moment{Kind: Powerless, Who: g.Lead.ID}
+		return Situation{Kind: LeaderWithoutQuorum, Who: g.Lead.ID}
 	case !g.Works && g.Old != nil && g.Runs(g.Old.ID):
-		return Moment{Kind: Powerless, Who: g.Old.ID}
+		return Situation{Kind: LeaderWithoutQuorum, Who: g.Old.ID}
 	case !g.Works && g.Groups > 1:
-		return Moment{Kind: CutInTwo, N: g.Groups}
+		return Situation{Kind: Partitioned, N: g.Groups}
 	case !g.Works:
-		return Moment{Kind: Race}
+		return Situation{Kind: NoLeader}
 	case g.Groups > 1:
-		return Moment{Kind: CutInTwo, N: g.Groups, Who: g.Lead.ID}
+		return Situation{Kind: Partitioned, N: g.Groups, Who: g.Lead.ID}
 	case g.full():
-		return Moment{Kind: NoSpace, Who: g.Lead.ID}
+		return Situation{Kind: NoSpace, Who: g.Lead.ID}
 	}
 	if m, ok := g.twoHold(); ok {
 		return m
 	}
 	if client, _ := RunsOut(g.View); client != 0 {
-		return Moment{Kind: Sleeps, Client: client}
+		return Situation{Kind: ClientPaused, Client: client}
 	}
 	if m, ok := g.deadlock(); ok {
 		return m
 	}
 	for _, m := range g.View.Members {
 		if g.stranger(m.ID) != raft.None {
-			return Moment{Kind: Stranger, Who: m.ID}
+			return Situation{Kind: ClusterIDMismatch, Who: m.ID}
 		}
 	}
-	return Moment{Kind: Leading, Who: g.Lead.ID}
+	return Situation{Kind: Leading, Who: g.Lead.ID}
 }
 
 // full says whether the cluster takes no new data because a member reached its limit.

@@ -55,7 +55,7 @@ func (c *clerk) believes(client int) bool {
 }
 
 // judgePast compares what a read of the past brought with what the key held then.
-func (w *witness) judgePast(m *explain.Moment) string {
+func (w *witness) judgePast(m *explain.Situation) string {
 	want := explain.Value{Key: m.Value.Key, None: true}
 	for rev := int64(1); rev <= int64(m.N); rev++ {
 		if v, ok := w.written[rev]; ok && v.Key == m.Value.Key {
@@ -69,9 +69,9 @@ func (w *witness) judgePast(m *explain.Moment) string {
 }
 
 // judgeDeleted holds that history is deleted further than what a client asks for.
-func (w *witness) judgeDeleted(m *explain.Moment) string {
+func (w *witness) judgeDeleted(m *explain.Situation) string {
 	gone := int64(m.N)
-	if m.Kind == explain.TooLate { // it says what is left
+	if m.Kind == explain.WatchCompacted { // it says what is left
 		gone--
 	}
 	if gone >= w.compacted {
@@ -80,28 +80,28 @@ func (w *witness) judgeDeleted(m *explain.Moment) string {
 	return ""
 }
 
-func (w *witness) judgeSeen(m *explain.Moment) string {
+func (w *witness) judgeSeen(m *explain.Situation) string {
 	if w.events[m.Event].Kind != event.WatchEvent {
 		return "no watch brought it"
 	}
 	return ""
 }
 
-func (w *witness) judgeSleeps(m *explain.Moment) string {
-	if w.asleep[m.Client] != (m.Kind == explain.Sleeps) {
+func (w *witness) judgeSleeps(m *explain.Situation) string {
+	if w.asleep[m.Client] != (m.Kind == explain.ClientPaused) {
 		return "it does not"
 	}
 	return ""
 }
 
-func (w *witness) judgeTwoHold(m *explain.Moment) string {
+func (w *witness) judgeTwoHold(m *explain.Situation) string {
 	if m.Client == m.N || !w.believes(m.Client) || !w.believes(m.N) {
 		return fmt.Sprint("they do not both believe that they have it: ", w.locks)
 	}
 	return ""
 }
 
-func (w *witness) judgeDeadlock(m *explain.Moment) string {
+func (w *witness) judgeDeadlock(m *explain.Situation) string {
 	has := func(client int, name string, held bool) bool {
 		return slices.ContainsFunc(w.view.Claims(), func(o *event.Op) bool {
 			return o.Client() == client && o.Name() == name && o.Claim.Live() && (w.locks[o.ID] == client) == held
@@ -115,7 +115,7 @@ func (w *witness) judgeDeadlock(m *explain.Moment) string {
 	return ""
 }
 
-func (w *witness) judgeOverdue(m *explain.Moment) string {
+func (w *witness) judgeOverdue(m *explain.Situation) string {
 	if e := w.events[m.Event]; !e.Applied().Expires || !w.believes(m.Client) {
 		return fmt.Sprint("no lease ended, or the client has no lock: ", w.locks)
 	}

@@ -14,26 +14,26 @@ func (r *Reader) answer(s *Instant, e *event.Event) {
 	if o == nil || o.Part != 0 || o.State == event.OpPending || o.Returned != e.At { // it asked again after this answer
 		return
 	}
-	m := Moment{Client: o.Client(), Who: o.Via, Value: ValueOf(o), Index: o.Index, Term: o.Term}
+	m := Situation{Client: o.Client(), Who: o.Via, Value: ValueOf(o), Index: o.Index, Term: o.Term}
 	switch {
 	case o.Kind() == event.ClientGet:
 		r.hasRead(s, o, &m)
 	case o.Txn != nil && o.Txn.Unmet != nil:
-		m.Kind, m.Value = Unmet, Value{Key: string(o.Txn.Unmet.Compare.Key)}
+		m.Kind, m.Value = CompareFailed, Value{Key: string(o.Txn.Unmet.Compare.Key)}
 	case o.Way() == event.ByChange && o.State == event.OpFailed:
 		m.Kind, m.Who = declined(o)
 	case m.Value.IsZero():
 	case o.State == event.OpDone:
-		m.Kind = Answered
+		m.Kind = WriteAcknowledged
 	case o.Err == event.ErrNotOwner:
 		m.Kind = Fenced
 	case o.State == event.OpFailed:
-		m.Kind = Refused
+		m.Kind = RequestRejected
 	default:
-		m.Kind, m.Broken = NoAnswer, o.Err == event.ErrReset
+		m.Kind, m.Disconnected = WriteTimedOut, o.Err == event.ErrReset
 	}
-	if (m.Kind == NoAnswer || m.Kind == Unread) && o.By.Outside() {
-		m.Said, _, _ = strings.Cut(o.Err, ",")
+	if (m.Kind == WriteTimedOut || m.Kind == ReadTimedOut) && o.By.Outside() {
+		m.Err, _, _ = strings.Cut(o.Err, ",")
 	}
 	if m.Kind != Nothing {
 		r.note(e, m)
@@ -46,31 +46,31 @@ func declined(o *event.Op) (Kind, raft.ID) {
 	switch b := o.Body.(type) {
 	case *event.MemberPromote:
 		if o.Err == event.ErrLearnerNotReady.Error() {
-			return NotReady, b.ID
+			return LearnerNotReady, b.ID
 		}
 	case *event.MemberAdd:
 		if few {
-			return NoJoin, b.ID
+			return AddRejected, b.ID
 		}
 	case *event.MemberRemove:
 		if few {
-			return NoLeave, b.ID
+			return RemoveRejected, b.ID
 		}
 	}
 	return Nothing, raft.None
 }
 
 // hasRead says what became of a read.
-func (r *Reader) hasRead(s *Instant, o *event.Op, m *Moment) {
+func (r *Reader) hasRead(s *Instant, o *event.Op, m *Situation) {
 	rev := int(o.Does().Range.Options.Rev)
 	m.Value = Value{Key: string(o.Key())}
 	switch {
 	case o.Unanswered():
-		m.Kind = Unread
+		m.Kind = ReadTimedOut
 	case o.Err == event.ErrCompacted:
-		m.Kind, m.N = PastGone, rev
+		m.Kind, m.N = ReadCompacted, rev
 	case o.ReadsPast():
-		m.Kind, m.N, m.Value = PastRead, rev, found(o)
+		m.Kind, m.N, m.Value = HistoricalRead, rev, found(o)
 	case o.ReadsNewest() && o.State == event.OpDone:
 		m.Kind, m.Value = r.fresh(s, o), found(o)
 	}
@@ -98,11 +98,11 @@ func (r *Reader) fresh(s *Instant, o *event.Op) Kind {
 	w := newer(s.View, o)
 	switch {
 	case w != nil && w.Precedes(o):
-		return OldValue
+		return StaleRead
 	case o.Way() == event.Alone || o.ByLease:
-		return LoneRead
+		return LocalRead
 	case w != nil:
-		return Overlap
+		return ConcurrentRead
 	}
 	return FreshRead
 }
@@ -131,11 +131,11 @@ func (r *Reader) seen(s *Instant, e *event.Event) {
 		return
 	}
 	if e.Err == event.ErrCompacted {
-		r.note(e, Moment{Kind: TooLate, Client: o.Client(), Value: Value{Key: string(o.Key())}, N: int(o.Compacted)})
+		r.note(e, Situation{Kind: WatchCompacted, Client: o.Client(), Value: Value{Key: string(o.Key())}, N: int(o.Compacted)})
 		return
 	}
 	if v, ok := change(o, e.Told().Rev); ok {
-		r.note(e, Moment{Kind: Seen, Client: o.Client(), Value: v})
+		r.note(e, Situation{Kind: WatchEvent, Client: o.Client(), Value: v})
 	}
 }
 
@@ -153,7 +153,7 @@ func change(o *event.Op, rev int64) (Value, bool) {
 func (r *Reader) intervened(e *event.Event, x *event.Change) {
 	switch x.Kind {
 	case event.Killed:
-		r.befell(e, x, Down)
+		r.befell(e, x, Crashed)
 	case event.PowerLost:
 		r.befell(e, x, PowerLost)
 	case event.Paused:
@@ -161,22 +161,22 @@ func (r *Reader) intervened(e *event.Event, x *event.Change) {
 	case event.Started:
 		r.back(e, x)
 	case event.Restored:
-		r.note(e, Moment{Kind: Restored, N: int(x.Rev)})
+		r.note(e, Situation{Kind: Restored, N: int(x.Rev)})
 	case event.ClientPaused:
-		r.note(e, Moment{Kind: Sleeps, Client: x.Client})
+		r.note(e, Situation{Kind: ClientPaused, Client: x.Client})
 	case event.ClientResumed:
-		r.note(e, Moment{Kind: Wakes, Client: x.Client})
+		r.note(e, Situation{Kind: ClientResumed, Client: x.Client})
 	case event.Parted: // whether that is so still is seen when it is told
-		r.note(e, Moment{Kind: CutInTwo})
+		r.note(e, Situation{Kind: Partitioned})
 	case event.Mended:
-		r.note(e, Moment{Kind: Healed})
+		r.note(e, Situation{Kind: Healed})
 	}
 }
 
 // befell notes what happened to members.
 func (r *Reader) befell(e *event.Event, x *event.Change, kind Kind) {
 	if len(x.Members) > 0 {
-		r.note(e, Moment{Kind: kind, Who: x.Members[0], N: len(x.Members), All: crowd(x.Members)})
+		r.note(e, Situation{Kind: kind, Who: x.Members[0], N: len(x.Members), All: crowd(x.Members)})
 	}
 }
 
@@ -188,10 +188,10 @@ func (r *Reader) back(e *event.Event, x *event.Change) {
 		switch o := r.reach.Member(id); {
 		case o == nil:
 		case o.KeptOut():
-			r.note(e, Moment{Kind: fallen(o), Who: id})
+			r.note(e, Situation{Kind: fallen(o), Who: id})
 			return
 		case o.Refuses():
-			r.note(e, Moment{Kind: Stopped, Who: id, Bare: x.Other}) // its own disk is as it was
+			r.note(e, Situation{Kind: Stopped, Who: id, Uncertain: x.Other}) // its own disk is as it was
 			return
 		case o.Inc < 2:
 		default:
@@ -200,7 +200,7 @@ func (r *Reader) back(e *event.Event, x *event.Change) {
 	}
 	switch {
 	case e.Note.Code == event.FoundsAnother:
-		r.note(e, Moment{Kind: Stranger, Who: e.Note.Member})
+		r.note(e, Situation{Kind: ClusterIDMismatch, Who: e.Note.Member})
 	case len(again) > 0:
 		r.returned(e, again)
 	}
@@ -210,25 +210,25 @@ func (r *Reader) back(e *event.Event, x *event.Change) {
 func fallen(m *event.MemberView) Kind {
 	switch {
 	case m.Bootstrapped():
-		return LostFiles
+		return AlreadyBootstrapped
 	case m.Down == event.ErrNobodyTells.Error():
-		return NobodyTells
+		return PeersUnreachable
 	case m.Down == event.ErrNeverAdded.Error():
-		return NotAdded
+		return NotAMember
 	}
-	return Down
+	return Crashed
 }
 
 // returned notes that members run again, and what one of them found on its disk.
 func (r *Reader) returned(e *event.Event, again []raft.ID) {
-	m := Moment{Kind: Back, Who: again[0]}
+	m := Situation{Kind: Restarted, Who: again[0]}
 	switch {
 	case len(again) > 1:
 		m.N, m.All = len(again), crowd(again)
 	case e.Note.Code == event.StartsEmpty:
-		m.Kind = Blank
+		m.Kind = RestartedEmpty
 	case e.Note.Code == event.TailCut:
-		m.Kind = HalfWrite
+		m.Kind = WALRepaired
 	default:
 		m.N = 1
 	}

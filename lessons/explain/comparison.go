@@ -11,7 +11,7 @@ import (
 
 // Milestones holds what mattered in a run and when, so that two runs can be compared. The zero value is empty.
 type Milestones struct {
-	Founders int // how many members the run began with
+	InitialMembers int // how many members the run began with
 
 	deeds  []entry
 	first  map[deed]int                    // where it stands in deeds
@@ -58,7 +58,7 @@ func (d *Milestones) Read(history func(id uint64) *event.Event, to uint64) {
 	if d.last != nil {
 		from = d.last.ID + 1
 		if history(d.last.ID) != d.last {
-			*d, from = Milestones{Founders: d.Founders}, 1
+			*d, from = Milestones{InitialMembers: d.InitialMembers}, 1
 		}
 	}
 	if d.first == nil {
@@ -109,7 +109,7 @@ func (d *Milestones) join(id raft.ID, at clock.Time) {
 // has says whether the run had a member at a time: what others do elsewhere is no difference, also when it gets a
 // member of that name later.
 func (d *Milestones) has(id raft.ID, at clock.Time) bool {
-	return int(id) <= d.Founders || d.joined[id] > 0 && d.joined[id] <= at
+	return int(id) <= d.InitialMembers || d.joined[id] > 0 && d.joined[id] <= at
 }
 
 func (d *Milestones) read(e *event.Event) {
@@ -134,14 +134,14 @@ func (d *Milestones) read(e *event.Event) {
 		}
 	case event.FsyncDone:
 		for _, w := range d.behind[e.Member] {
-			d.add(e, deed{Stored, e.Member, w.value, w.n})
+			d.add(e, deed{Replicating, e.Member, w.value, w.n})
 		}
 		d.behind[e.Member] = nil
 	case event.ClientResponse, event.ClientTimeout:
 		d.answer(e)
 	}
 	if e.DiskFailed {
-		d.add(e, deed{kind: DiskFails, who: e.Member})
+		d.add(e, deed{kind: DiskError, who: e.Member})
 	}
 }
 
@@ -179,7 +179,7 @@ func (d *Milestones) intervened(e *event.Event, x *event.Change) {
 	switch x.Kind {
 	case event.Killed, event.PowerLost:
 		for _, id := range x.Members {
-			d.fault(e, deed{kind: Down, who: id})
+			d.fault(e, deed{kind: Crashed, who: id})
 			if x.Kind == event.PowerLost {
 				d.behind[id] = nil
 			}
@@ -191,7 +191,7 @@ func (d *Milestones) intervened(e *event.Event, x *event.Change) {
 			}
 		}
 	case event.Parted:
-		d.fault(e, deed{kind: CutInTwo})
+		d.fault(e, deed{kind: Partitioned})
 	}
 }
 
@@ -219,18 +219,18 @@ func (d *Milestones) answer(e *event.Event) {
 	if w == nil {
 		return
 	}
-	kind := Answered
+	kind := WriteAcknowledged
 	switch {
 	case e.Kind == event.ClientTimeout, e.Err == event.ErrReset:
-		kind = NoAnswer
+		kind = WriteTimedOut
 	case e.Err != "":
-		kind = Refused
+		kind = RequestRejected
 	}
 	d.add(e, deed{kind: kind, value: w.value, n: w.n})
 }
 
-// Parting is where two runs part: something happened in one of them and not in the other.
-type Parting struct {
+// Divergence is where two runs part: something happened in one of them and not in the other.
+type Divergence struct {
 	Kind  Kind // Nothing: they have not parted
 	Who   raft.ID
 	Value Value
@@ -239,9 +239,9 @@ type Parting struct {
 	Other raft.ID // of Elected: the leader of the other run by then
 }
 
-// Part finds where two runs part, as far as that can be said at a time. What the other run does too, only a little
+// FindDivergence finds where two runs part, as far as that can be said at a time. What the other run does too, only a little
 // earlier or later, is no difference: patience is how much that may be.
-func Part(left, right *Milestones, now, patience clock.Time) Parting {
+func FindDivergence(left, right *Milestones, now, patience clock.Time) Divergence {
 	p := left.without(right, now, patience)
 	if q := right.without(left, now, patience); p.Kind == Nothing || q.Kind != Nothing && q.At < p.At {
 		p, p.Right = q, q.Kind != Nothing
@@ -250,7 +250,7 @@ func Part(left, right *Milestones, now, patience clock.Time) Parting {
 }
 
 // without is the first thing that the other run does not do as well.
-func (d *Milestones) without(other *Milestones, now, patience clock.Time) Parting {
+func (d *Milestones) without(other *Milestones, now, patience clock.Time) Divergence {
 	past := d.past()
 	for i := range past {
 		x := &past[i]
@@ -258,7 +258,7 @@ func (d *Milestones) without(other *Milestones, now, patience clock.Time) Partin
 			break
 		}
 		until := x.at + patience
-		if x.kind == Down || x.kind == CutInTwo { // commands reach both at the same time
+		if x.kind == Crashed || x.kind == Partitioned { // commands reach both at the same time
 			until = x.at
 		}
 		at, also := other.when(x.deed)
@@ -270,10 +270,10 @@ func (d *Milestones) without(other *Milestones, now, patience clock.Time) Partin
 			rival = other.leader(x.n, min(until, now))
 		}
 		if rival != raft.None && rival != x.who || now > until || until == x.at {
-			return Parting{Kind: x.kind, Who: x.who, Value: x.value, At: x.at, Other: rival}
+			return Divergence{Kind: x.kind, Who: x.who, Value: x.value, At: x.at, Other: rival}
 		}
 	}
-	return Parting{}
+	return Divergence{}
 }
 
 // leader returns the winner of the n-th election, if there was one by then.
@@ -288,9 +288,9 @@ func (d *Milestones) leader(n int, by clock.Time) raft.ID {
 
 // Comparison is what two runs are about at the same time: the left one and the right one.
 type Comparison struct {
-	Moments [2]Moment
-	Broken  [2]string // the promise that is broken, by its name, or nothing
-	Parting Parting
-	Lost    Moment // a write that is done in both and gone in one; Nothing: there is none
-	InRight bool   // it is gone in the right one
+	Situations [2]Situation
+	Violated   [2]string // the promise that is broken, by its name, or nothing
+	Divergence Divergence
+	Lost       Situation // a write that is done in both and gone in one; Nothing: there is none
+	InRight    bool      // it is gone in the right one
 }

@@ -6,7 +6,7 @@ import (
 
 // confOf is the configuration by which a moment counts: a candidate counts by its own, which may be older than the
 // leader's.
-func (g *Connectivity) confOf(m *Moment) *raft.ConfState {
+func (g *Connectivity) confOf(m *Situation) *raft.ConfState {
 	switch m.Kind {
 	case PreVote, Campaign, SplitVote, Elected:
 		if c := g.Member(m.Who); c != nil && len(c.Raft.Conf.Voters) > 0 {

@@ -16,7 +16,7 @@ func TestDeedsOfOneCommand(t *testing.T) {
 	dark := event.Change{Kind: event.PowerLost, Members: []raft.ID{2}}
 	apart := event.Change{Kind: event.Parted}
 	for want, deeds := range map[explain.Kind][]event.Change{
-		explain.PowerLost: {dark, apart}, explain.CutInTwo: {apart, dark},
+		explain.PowerLost: {dark, apart}, explain.Partitioned: {apart, dark},
 	} {
 		unplug := event.Event{ID: s.Pos(), At: s.Now(), Kind: event.UserCommand, Changes: deeds}
 		sc := forged(s, &unplug)
@@ -34,9 +34,9 @@ func TestBlameOfOneDeed(t *testing.T) {
 	unplug := event.Event{ID: s.Pos(), At: s.Now(), Kind: event.UserCommand, Changes: []event.Change{
 		{Kind: event.PowerLost, Members: []raft.ID{2, 3}}, {Kind: event.Parted, Members: []raft.ID{2, 3}},
 	}}
-	for _, want := range []explain.Kind{explain.PowerLost, explain.CutInTwo} {
+	for _, want := range []explain.Kind{explain.PowerLost, explain.Partitioned} {
 		now := forged(s, &unplug)
-		why := explain.Why(now, &explain.Moment{Kind: explain.NoMajority})
+		why := explain.Why(now, &explain.Situation{Kind: explain.NoQuorum})
 		if why.Cause != unplug.ID {
 			t.Fatalf("event %d is to blame, want %d", why.Cause, unplug.ID)
 		}
@@ -46,7 +46,7 @@ func TestBlameOfOneDeed(t *testing.T) {
 		}
 		then := forged(s, &unplug)
 		then.Asked = why.Blamed
-		if m := explain.Told(then); m.Kind != want || m.Event != unplug.ID {
+		if m := explain.AfterEvent(then); m.Kind != want || m.Event != unplug.ID {
 			t.Errorf("%v of event %d is to blame, want %v", m.Kind, m.Event, want)
 		}
 		if err := s.Seek(present); err != nil {

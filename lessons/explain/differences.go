@@ -5,18 +5,18 @@ import (
 	"etcdscope/raft"
 )
 
-// Unlike is by what a run may end otherwise than it would in etcd.
-type Unlike struct {
-	Off   []string // rules that are off here and on in etcd
-	Hasty bool     // a leader that is only slow is replaced: etcd would wait longer for it
+// Deviation is by what a run may end otherwise than it would in etcd.
+type Deviation struct {
+	Off          []string // rules that are off here and on in etcd
+	ShortTimeout bool     // a leader that is only slow is replaced: etcd would wait longer for it
 }
 
-// UnlikeEtcd reads it from how things stand.
-func UnlikeEtcd(v *event.View) Unlike {
-	u := Unlike{Off: v.Config.Unlike()}
+// DeviationFromEtcd reads it from how things stand.
+func DeviationFromEtcd(v *event.View) Deviation {
+	u := Deviation{Off: v.Config.Unlike()}
 	if v.Config.Hasty() {
 		for _, m := range v.Members {
-			u.Hasty = u.Hasty || m.Leads() && heldUp(v, m)
+			u.ShortTimeout = u.ShortTimeout || m.Leads() && heldUp(v, m)
 		}
 	}
 	return u

@@ -8,4 +8,4 @@
 // Start reading at moment.go, then choose.go.
 package explain
 
-//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Kind,Reason,Fact,Deed,Silence -output names_string.go
+//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Kind,Reason,Statement,Cause,Silence -output names_string.go

@@ -36,9 +36,9 @@ func (r *Reader) Dropped(s *Instant) (out []DroppedEntry) {
 
 // Waiting is the write that is stored and may still be committed: of several the one that most voters have. It needs no
 // leader.
-func (r *Reader) Waiting(s *Instant) (Moment, bool) {
+func (r *Reader) Waiting(s *Instant) (Situation, bool) {
 	r.follow(s)
-	best, most := Moment{}, 0
+	best, most := Situation{}, 0
 	for _, m := range s.View.Members {
 		if !r.reach.Belongs(m.ID) {
 			continue
@@ -52,8 +52,8 @@ func (r *Reader) Waiting(s *Instant) (Moment, bool) {
 			if v.IsZero() || opOf(s.View, e.Term, i) == nil { // no client waits for it
 				continue
 			}
-			w := Moment{Kind: Stored, Value: v, Term: e.Term, Index: i}
-			row := r.Copies(&w).Rows[0]
+			w := Situation{Kind: Replicating, Value: v, Term: e.Term, Index: i}
+			row := r.Replicas(&w).Rows[0]
 			if n := row.Yes.Len(); n > most || n == most && n > 0 && e.Term > best.Term {
 				best, most = w, n
 			}
@@ -74,8 +74,8 @@ func (r *Reader) decided(i raft.Index) bool {
 	})
 }
 
-// Copies are the voters that store a write, in order, whether the leader knows that or not.
-func (r *Reader) Copies(m *Moment) Tally {
+// Replicas are the voters that store a write, in order, whether the leader knows that or not.
+func (r *Reader) Replicas(m *Situation) Tally {
 	g := &r.reach
 	if g.Conf == nil {
 		return Tally{}

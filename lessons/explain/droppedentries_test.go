@@ -23,7 +23,7 @@ func TestWhoStoresWhatWaits(t *testing.T) {
 		}
 	})
 	var r explain.Reader
-	look := func(lines string) (*explain.Instant, explain.Moment, []raft.ID) {
+	look := func(lines string) (*explain.Instant, explain.Situation, []raft.ID) {
 		t.Helper()
 		for line := range strings.SplitSeq(lines, "; ") {
 			if _, err := s.Exec(line); err != nil {
@@ -32,7 +32,7 @@ func TestWhoStoresWhatWaits(t *testing.T) {
 		}
 		sc := &explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event}
 		m, _ := r.Waiting(sc)
-		seats := r.Copies(&m)
+		seats := r.Replicas(&m)
 		return sc, m, seats.Rows[0].Yes.All()
 	}
 	_, m, who := look("campaign n1; run 200ms; partition n1,n2; put x 1 --via n1; run 60ms")
@@ -74,7 +74,7 @@ func TestNoOldNewsBehindABlow(t *testing.T) {
 			t.Fatal(line, err)
 		}
 		sc := &explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event}
-		if m := r.Read(sc); i > 4 && m.Kind == explain.Answered {
+		if m := r.Read(sc); i > 4 && m.Kind == explain.WriteAcknowledged {
 			t.Fatalf("%v after the power was lost it is told that x=1 is done", s.Now())
 		}
 	}

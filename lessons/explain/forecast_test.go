@@ -30,7 +30,7 @@ func TestWhoCanWinDoes(t *testing.T) {
 	if testing.Short() {
 		runs /= 10
 	}
-	seen := map[explain.Hurdle]int{}
+	seen := map[explain.VoteBlocker]int{}
 	for sentence, p := range keptPlots(t, "testdata/forecast") {
 		if err := p.foretell(t.TempDir(), seen); err != nil {
 			t.Errorf("%s\n%v", sentence, err)
@@ -39,11 +39,11 @@ func TestWhoCanWinDoes(t *testing.T) {
 	for i := 0; i < runs && !t.Failed(); i++ {
 		p := foretold(*forecastFrom + uint64(i))
 		if err := p.foretell(t.TempDir(), seen); err != nil {
-			p.shrink(err, func(p *plot) error { return p.foretell(t.TempDir(), map[explain.Hurdle]int{}) })
+			p.shrink(err, func(p *plot) error { return p.foretell(t.TempDir(), map[explain.VoteBlocker]int{}) })
 			t.Errorf("%v\nwrite what is wrong above it, and keep it in testdata/forecast:\n%s", err, p.text())
 		}
 	}
-	for h := explain.NoHurdle; h <= explain.OutOfReach; h++ {
+	for h := explain.NotBlocked; h <= explain.VoterUnreachable; h++ {
 		if seen[h] == 0 {
 			t.Errorf("hurdle %d never came up, or something else always changed first", h)
 		}
@@ -109,13 +109,13 @@ func foretold(seed uint64) plot {
 }
 
 // foretell plays a run and compares every answer.
-func (p *plot) foretell(dir string, seen map[explain.Hurdle]int) (err error) {
+func (p *plot) foretell(dir string, seen map[explain.VoteBlocker]int) (err error) {
 	c, err := cluster.New(p.Config, dir)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
-	s := stand{c: c, eye: newWitness(), told: new([explain.Kinds]int), blind: true}
+	s := stand{c: c, eye: newWitness(), told: new([explain.NumKinds]int), blind: true}
 	for _, line := range p.lines {
 		if line != "ask" {
 			err = s.line(line)
@@ -130,16 +130,16 @@ func (p *plot) foretell(dir string, seen map[explain.Hurdle]int) (err error) {
 }
 
 // compare holds every chance against what a clone does.
-func compare(c *cluster.Cluster, seen map[explain.Hurdle]int) error {
+func compare(c *cluster.Cluster, seen map[explain.VoteBlocker]int) error {
 	v := c.View()
 	g := explain.Survey(v)
 	for _, chance := range g.Chances() {
 		f := future{chance: chance, start: v, stood: v.Members[chance.Who-1].Raft.Term}
 		if err := f.live(c); err != nil {
-			return fmt.Errorf("hurdle %d: event %d at %v: %w\n%+v", chance.Short, v.Event, v.At, err, chance)
+			return fmt.Errorf("hurdle %d: event %d at %v: %w\n%+v", chance.Blocker, v.Event, v.At, err, chance)
 		}
 		if f.changed == "" {
-			seen[chance.Short]++
+			seen[chance.Blocker]++
 		}
 	}
 	return nil
@@ -147,7 +147,7 @@ func compare(c *cluster.Cluster, seen map[explain.Hurdle]int) error {
 
 // future is what becomes of a member that is said to win, or not to.
 type future struct {
-	chance  explain.Chance
+	chance  explain.Electability
 	start   *event.View
 	won     bool
 	over    bool
@@ -228,7 +228,7 @@ func (f *future) look(e *event.Event) {
 		switch x := &e.Facts[i]; {
 		case x.Kind == raft.FactCandidate && e.Member == f.chance.Who:
 			f.refusal, f.stood = raft.None, x.Term
-			if f.chance.Short == explain.VoteSpent {
+			if f.chance.Blocker == explain.VoterAlreadyVoted {
 				f.over = true // the votes that were meant are those of the term before
 			}
 		case x.Kind == raft.FactVoteRefused && x.Peer == f.chance.Who && f.breaks(e.Member, x):
@@ -269,5 +269,5 @@ func (f *future) breaks(who raft.ID, x *raft.Fact) bool {
 
 // grows says whether another log than before may decide: the member's own, if that is too old, or a voter's.
 func (f *future) grows(who raft.ID) bool {
-	return who == f.chance.Who && f.chance.Short == explain.LogTooOld || who != f.chance.Who && f.chance.Votes.Has(who)
+	return who == f.chance.Who && f.chance.Blocker == explain.LogTooOld || who != f.chance.Who && f.chance.Votes.Has(who)
 }

@@ -10,62 +10,62 @@ import (
 )
 
 // judges say what is false about a moment, or "".
-var judges = map[explain.Kind]func(w *witness, m *explain.Moment) string{
-	explain.Race:       (*witness).judgeRace,
-	explain.PreVote:    (*witness).judgeCampaign,
-	explain.Campaign:   (*witness).judgeCampaign,
-	explain.SplitVote:  (*witness).judgeSplit,
-	explain.VoteUsed:   (*witness).judgeVoteUsed,
-	explain.Elected:    (*witness).judgeElected,
-	explain.Leading:    (*witness).judgeLeading,
-	explain.GivesWay:   (*witness).judgeFollows,
-	explain.Resigns:    (*witness).judgeFollows,
-	explain.Powerless:  (*witness).judgePowerless,
-	explain.TwoLeaders: (*witness).judgeTwo,
-	explain.NoMajority: (*witness).judgeNoMajority,
-	explain.Asked:      (*witness).judgeAsked,
-	explain.Astray:     (*witness).judgeAstray,
-	explain.Stored:     (*witness).judgeStored,
-	explain.Stuck:      (*witness).judgeStuck,
-	explain.OldTerm:    (*witness).judgeOldTerm,
-	explain.Committed:  (*witness).judgeCommitted,
-	explain.Applied:    (*witness).judgeApplied,
-	explain.Answered:   (*witness).judgeAnswer,
-	explain.NoAnswer:   (*witness).judgeAnswer,
-	explain.Refused:    (*witness).judgeAnswer,
-	explain.Unread:     (*witness).judgeAnswer,
-	explain.Dropped:    (*witness).judgeDropped,
-	explain.Stays:      (*witness).judgeStays,
-	explain.CutInTwo:   (*witness).judgeCut,
-	explain.Healed:     (*witness).judgeHealed,
-	explain.Down:       (*witness).judgeDown,
-	explain.PowerLost:  (*witness).judgeDown,
-	explain.Back:       (*witness).judgeBack,
-	explain.Paused:     (*witness).judgePaused,
-	explain.Snapshot:   (*witness).judgeSnapshot,
-	explain.Installed:  (*witness).judgeInstalled,
-	explain.Learns:     (*witness).judgeMember,
-	explain.Votes:      (*witness).judgeMember,
-	explain.Leaves:     (*witness).judgeMember,
-	explain.Reading:    (*witness).judgeReading,
-	explain.FreshRead:  (*witness).judgeRead,
-	explain.LoneRead:   (*witness).judgeRead,
-	explain.OldValue:   (*witness).judgeRead,
-	explain.Overlap:    (*witness).judgeRead,
-	explain.Fenced:     (*witness).judgeAnswer,
-	explain.PastRead:   (*witness).judgePast,
-	explain.PastGone:   (*witness).judgeDeleted,
-	explain.TooLate:    (*witness).judgeDeleted,
-	explain.Seen:       (*witness).judgeSeen,
-	explain.Sleeps:     (*witness).judgeSleeps,
-	explain.Wakes:      (*witness).judgeSleeps,
-	explain.Deadlock:   (*witness).judgeDeadlock,
-	explain.TwoHold:    (*witness).judgeTwoHold,
-	explain.Overdue:    (*witness).judgeOverdue,
+var judges = map[explain.Kind]func(w *witness, m *explain.Situation) string{
+	explain.NoLeader:            (*witness).judgeRace,
+	explain.PreVote:             (*witness).judgeCampaign,
+	explain.Campaign:            (*witness).judgeCampaign,
+	explain.SplitVote:           (*witness).judgeSplit,
+	explain.AlreadyVoted:        (*witness).judgeVoteUsed,
+	explain.Elected:             (*witness).judgeElected,
+	explain.Leading:             (*witness).judgeLeading,
+	explain.SteppedDown:         (*witness).judgeFollows,
+	explain.CheckQuorumFailed:   (*witness).judgeFollows,
+	explain.LeaderWithoutQuorum: (*witness).judgePowerless,
+	explain.TwoLeaders:          (*witness).judgeTwo,
+	explain.NoQuorum:            (*witness).judgeNoMajority,
+	explain.WriteRequested:      (*witness).judgeAsked,
+	explain.ProposalLost:        (*witness).judgeAstray,
+	explain.Replicating:         (*witness).judgeStored,
+	explain.CommitBlocked:       (*witness).judgeStuck,
+	explain.PriorTermEntry:      (*witness).judgeOldTerm,
+	explain.Committed:           (*witness).judgeCommitted,
+	explain.Applied:             (*witness).judgeApplied,
+	explain.WriteAcknowledged:   (*witness).judgeAnswer,
+	explain.WriteTimedOut:       (*witness).judgeAnswer,
+	explain.RequestRejected:     (*witness).judgeAnswer,
+	explain.ReadTimedOut:        (*witness).judgeAnswer,
+	explain.LogTruncated:        (*witness).judgeDropped,
+	explain.EntryReplaced:       (*witness).judgeStays,
+	explain.Partitioned:         (*witness).judgeCut,
+	explain.Healed:              (*witness).judgeHealed,
+	explain.Crashed:             (*witness).judgeDown,
+	explain.PowerLost:           (*witness).judgeDown,
+	explain.Restarted:           (*witness).judgeBack,
+	explain.Paused:              (*witness).judgePaused,
+	explain.SnapshotSending:     (*witness).judgeSnapshot,
+	explain.SnapshotInstalled:   (*witness).judgeInstalled,
+	explain.LearnerAdded:        (*witness).judgeMember,
+	explain.VoterAdded:          (*witness).judgeMember,
+	explain.MemberRemoved:       (*witness).judgeMember,
+	explain.ReadIndexPending:    (*witness).judgeReading,
+	explain.FreshRead:           (*witness).judgeRead,
+	explain.LocalRead:           (*witness).judgeRead,
+	explain.StaleRead:           (*witness).judgeRead,
+	explain.ConcurrentRead:      (*witness).judgeRead,
+	explain.Fenced:              (*witness).judgeAnswer,
+	explain.HistoricalRead:      (*witness).judgePast,
+	explain.ReadCompacted:       (*witness).judgeDeleted,
+	explain.WatchCompacted:      (*witness).judgeDeleted,
+	explain.WatchEvent:          (*witness).judgeSeen,
+	explain.ClientPaused:        (*witness).judgeSleeps,
+	explain.ClientResumed:       (*witness).judgeSleeps,
+	explain.Deadlock:            (*witness).judgeDeadlock,
+	explain.TwoLockHolders:      (*witness).judgeTwoHold,
+	explain.LockExpired:         (*witness).judgeOverdue,
 }
 
 // judge says what is false about a moment and its seats, or "".
-func (w *witness) judge(m *explain.Moment, seats *explain.Tally) string {
+func (w *witness) judge(m *explain.Situation, seats *explain.Tally) string {
 	if w.wrong != "" {
 		return w.wrong
 	}
@@ -90,7 +90,7 @@ func (w *witness) judge(m *explain.Moment, seats *explain.Tally) string {
 }
 
 // judgeRow holds what is true of all seats: no member sits twice, and the line stands behind the majority.
-func (w *witness) judgeRow(m *explain.Moment, row *explain.Row, rows int) string {
+func (w *witness) judgeRow(m *explain.Situation, row *explain.Row, rows int) string {
 	taken := slices.Concat(row.Yes.All(), row.Coming.All(), row.Rival.All())
 	slices.Sort(taken)
 	switch {
@@ -98,20 +98,20 @@ func (w *witness) judgeRow(m *explain.Moment, row *explain.Row, rows int) string
 		return "somebody has two seats, or none"
 	case row.Need != row.Of/2+1:
 		return "the line is not behind the majority"
-	case rows == 1 && (row.Of != m.Of || row.Need != m.Need):
+	case rows == 1 && (row.Of != m.Voters || row.Need != m.Quorum):
 		return "the seats say another majority than the words"
 	}
 	switch m.Kind {
 	case explain.PreVote, explain.Campaign, explain.SplitVote, explain.Elected:
 		return w.judgeVotes(m, row, rows)
-	case explain.Stored, explain.Stuck, explain.OldTerm, explain.Committed, explain.Applied, explain.Answered:
+	case explain.Replicating, explain.CommitBlocked, explain.PriorTermEntry, explain.Committed, explain.Applied, explain.WriteAcknowledged:
 		return w.judgeCopies(m, row)
 	}
 	return ""
 }
 
 // judgeVotes compares seats with votes: each was counted, in this order, or is on its way.
-func (w *witness) judgeVotes(m *explain.Moment, row *explain.Row, rows int) string {
+func (w *witness) judgeVotes(m *explain.Situation, row *explain.Row, rows int) string {
 	b := ballot{m.Who, m.Term, m.Kind == explain.PreVote}
 	at := 0
 	for _, v := range w.votes[b] {
@@ -141,7 +141,7 @@ func (w *witness) judgeVotes(m *explain.Moment, row *explain.Row, rows int) stri
 }
 
 // judgeCopies holds that a member with a seat has the entry on its disk.
-func (w *witness) judgeCopies(m *explain.Moment, row *explain.Row) string {
+func (w *witness) judgeCopies(m *explain.Situation, row *explain.Row) string {
 	for _, id := range slices.Concat(row.Yes.All(), row.Coming.All()) {
 		if !w.keeps(id, m.Index, m.Term) {
 			return fmt.Sprintf("the disk of n%d does not have the entry", id)
@@ -153,7 +153,7 @@ func (w *witness) judgeCopies(m *explain.Moment, row *explain.Row) string {
 	return ""
 }
 
-func (w *witness) judgeRace(*explain.Moment) string {
+func (w *witness) judgeRace(*explain.Situation) string {
 	for id := range w.leads {
 		if !w.view.Members[id-1].Paused {
 			return fmt.Sprint("somebody leads: ", w.leads)
@@ -162,40 +162,40 @@ func (w *witness) judgeRace(*explain.Moment) string {
 	return ""
 }
 
-func (w *witness) judgeCampaign(m *explain.Moment) string {
+func (w *witness) judgeCampaign(m *explain.Situation) string {
 	if want := (ballot{m.Who, m.Term, m.Kind == explain.PreVote}); w.stands[m.Who] != want {
 		return fmt.Sprint("it does not ask for that: ", w.stands[m.Who])
 	}
 	return ""
 }
 
-func (w *witness) judgeSplit(m *explain.Moment) string {
+func (w *witness) judgeSplit(m *explain.Situation) string {
 	w.split[m.Term] = true
 	return w.judgeCampaign(m)
 }
 
-func (w *witness) judgeElected(m *explain.Moment) string {
+func (w *witness) judgeElected(m *explain.Situation) string {
 	if w.leads[m.Who] != m.Term {
 		return fmt.Sprint("it does not lead that term: ", w.leads)
 	}
 	return ""
 }
 
-func (w *witness) judgeLeading(m *explain.Moment) string {
+func (w *witness) judgeLeading(m *explain.Situation) string {
 	if !w.leader(m.Who) || !w.decides(m.Who) {
 		return fmt.Sprint("it does not lead a majority: ", w.leads)
 	}
 	return ""
 }
 
-func (w *witness) judgeFollows(m *explain.Moment) string {
+func (w *witness) judgeFollows(m *explain.Situation) string {
 	if w.leader(m.Who) {
 		return "it leads again"
 	}
 	return ""
 }
 
-func (w *witness) judgePowerless(m *explain.Moment) string {
+func (w *witness) judgePowerless(m *explain.Situation) string {
 	if !w.leader(m.Who) || w.obeyed(m.Who) {
 		return "it does not lead, or a majority follows it"
 	}
@@ -213,21 +213,21 @@ func (w *witness) obeyed(id raft.ID) bool {
 	return 2*n > len(voters)
 }
 
-func (w *witness) judgeTwo(m *explain.Moment) string {
+func (w *witness) judgeTwo(m *explain.Situation) string {
 	if !w.leader(m.Who) || !w.leader(m.Other) || !w.decides(m.Who) || w.obeyed(m.Other) {
 		return fmt.Sprint("they do not both lead, or another of them can commit: ", w.leads)
 	}
 	return ""
 }
 
-func (w *witness) judgeNoMajority(m *explain.Moment) string {
-	if w.works() || m.N >= m.Need {
+func (w *witness) judgeNoMajority(m *explain.Situation) string {
+	if w.works() || m.N >= m.Quorum {
 		return "a majority is there"
 	}
 	return ""
 }
 
-func (w *witness) judgeAsked(m *explain.Moment) string {
+func (w *witness) judgeAsked(m *explain.Situation) string {
 	for _, o := range w.view.Ops {
 		if w.answers[o.ID] == nil && o.Client() == m.Client && string(o.Key()) == m.Value.Key {
 			return ""
@@ -236,7 +236,7 @@ func (w *witness) judgeAsked(m *explain.Moment) string {
 	return "no such client waits"
 }
 
-func (w *witness) judgeAstray(m *explain.Moment) string {
+func (w *witness) judgeAstray(m *explain.Situation) string {
 	for _, o := range w.view.Ops {
 		if w.answers[o.ID] == nil && o.Client() == m.Client && explain.ValueOf(o) == m.Value && o.Index == 0 {
 			return ""
@@ -245,7 +245,7 @@ func (w *witness) judgeAstray(m *explain.Moment) string {
 	return "no client waits for such a write that is in no log"
 }
 
-func (w *witness) judgeStored(m *explain.Moment) string {
+func (w *witness) judgeStored(m *explain.Situation) string {
 	switch {
 	case !w.leader(m.Who) || !w.decides(m.Who):
 		return "its leader does not lead a majority"
@@ -255,7 +255,7 @@ func (w *witness) judgeStored(m *explain.Moment) string {
 	return ""
 }
 
-func (w *witness) judgeStuck(m *explain.Moment) string {
+func (w *witness) judgeStuck(m *explain.Situation) string {
 	switch {
 	case !w.leader(m.Who) || w.decides(m.Who):
 		return "its leader reaches a majority"
@@ -265,15 +265,15 @@ func (w *witness) judgeStuck(m *explain.Moment) string {
 	return ""
 }
 
-func (w *witness) judgeOldTerm(m *explain.Moment) string {
-	if n := w.copies(m); w.leads[m.Who] <= m.Term || w.committed[m.Index] == m.Term || n < m.Need {
+func (w *witness) judgeOldTerm(m *explain.Situation) string {
+	if n := w.copies(m); w.leads[m.Who] <= m.Term || w.committed[m.Index] == m.Term || n < m.Quorum {
 		return fmt.Sprintf("it is of this term, or committed, or has %d copies", n)
 	}
 	return ""
 }
 
 // copies is on how many disks the entry of a moment is.
-func (w *witness) copies(m *explain.Moment) (n int) {
+func (w *witness) copies(m *explain.Situation) (n int) {
 	for _, o := range w.view.Members {
 		if w.keeps(o.ID, m.Index, m.Term) {
 			n++
@@ -282,14 +282,14 @@ func (w *witness) copies(m *explain.Moment) (n int) {
 	return n
 }
 
-func (w *witness) judgeCommitted(m *explain.Moment) string {
-	if n := w.copies(m); w.committed[m.Index] != m.Term || n < m.Need {
+func (w *witness) judgeCommitted(m *explain.Situation) string {
+	if n := w.copies(m); w.committed[m.Index] != m.Term || n < m.Quorum {
 		return fmt.Sprintf("no leader has committed it, or %d copies are too few", n)
 	}
 	return ""
 }
 
-func (w *witness) judgeApplied(m *explain.Moment) string {
+func (w *witness) judgeApplied(m *explain.Situation) string {
 	if !w.applied[holding{m.Who, m.Index, m.Term}] {
 		return "it has not applied it"
 	}
@@ -297,19 +297,19 @@ func (w *witness) judgeApplied(m *explain.Moment) string {
 }
 
 // judgeAnswer compares a moment with the answer that its event brought.
-func (w *witness) judgeAnswer(m *explain.Moment) string {
+func (w *witness) judgeAnswer(m *explain.Situation) string {
 	e := w.events[m.Event]
 	answer := w.answers[e.Op]
 	switch {
 	case answer == nil:
 		return "the client was told nothing"
-	case (*answer == "") != (m.Kind == explain.Answered):
+	case (*answer == "") != (m.Kind == explain.WriteAcknowledged):
 		return fmt.Sprintf("the client was told %q", *answer)
 	}
 	return ""
 }
 
-func (w *witness) judgeStays(m *explain.Moment) string {
+func (w *witness) judgeStays(m *explain.Situation) string {
 	switch {
 	case w.committed[m.Index] != m.Term:
 		return "what stays was not committed"
@@ -319,7 +319,7 @@ func (w *witness) judgeStays(m *explain.Moment) string {
 	return ""
 }
 
-func (w *witness) judgeDropped(m *explain.Moment) string {
+func (w *witness) judgeDropped(m *explain.Situation) string {
 	x, ok := w.view.Members[m.Who-1].Raft.Entry(m.Index)
 	switch {
 	case !w.had[holding{m.Who, m.Index, m.Term}]:
@@ -357,7 +357,7 @@ func (w *witness) cuts() (n int) {
 	return n
 }
 
-func (w *witness) judgeCut(*explain.Moment) string {
+func (w *witness) judgeCut(*explain.Situation) string {
 	for _, a := range w.view.Members {
 		for _, b := range w.view.Members {
 			if a != b && w.view.Links.At(a.ID, b.ID).Cut {
@@ -368,21 +368,21 @@ func (w *witness) judgeCut(*explain.Moment) string {
 	return "no link is cut"
 }
 
-func (w *witness) judgeHealed(*explain.Moment) string {
+func (w *witness) judgeHealed(*explain.Situation) string {
 	if n := w.cuts(); n > 0 {
 		return fmt.Sprintf("%d links are cut", n)
 	}
 	return ""
 }
 
-func (w *witness) judgeDown(m *explain.Moment) string {
+func (w *witness) judgeDown(m *explain.Situation) string {
 	if w.view.Members[m.Who-1].Up {
 		return "it is up"
 	}
 	return ""
 }
 
-func (w *witness) judgeBack(m *explain.Moment) string {
+func (w *witness) judgeBack(m *explain.Situation) string {
 	if o := w.view.Members[m.Who-1]; !o.Up || w.leader(m.Who) || w.stands[m.Who] != (ballot{}) {
 		return "it is down, or no follower any more"
 	} else if o.Inc < 2 {
@@ -391,21 +391,21 @@ func (w *witness) judgeBack(m *explain.Moment) string {
 	return ""
 }
 
-func (w *witness) judgeVoteUsed(m *explain.Moment) string {
+func (w *witness) judgeVoteUsed(m *explain.Situation) string {
 	if v := w.view.Members[m.Who-1].Raft; v.Term == m.Term && (v.Vote == m.Other || v.Vote == raft.None) {
 		return "its vote was free, or is that candidate's"
 	}
 	return ""
 }
 
-func (w *witness) judgePaused(m *explain.Moment) string {
+func (w *witness) judgePaused(m *explain.Situation) string {
 	if o := w.view.Members[m.Who-1]; !o.Up || !o.Paused {
 		return "it runs, or is down"
 	}
 	return ""
 }
 
-func (w *witness) judgeSnapshot(m *explain.Moment) string {
+func (w *witness) judgeSnapshot(m *explain.Situation) string {
 	flies := func(f event.Flight) bool { return f.Type == raft.MsgSnap && f.To == m.Who }
 	if !slices.ContainsFunc(w.view.Flights, flies) {
 		return "no snapshot is on its way"
@@ -413,23 +413,23 @@ func (w *witness) judgeSnapshot(m *explain.Moment) string {
 	return ""
 }
 
-func (w *witness) judgeInstalled(m *explain.Moment) string {
+func (w *witness) judgeInstalled(m *explain.Situation) string {
 	if w.installed[m.Who] == 0 {
 		return "it has installed nothing"
 	}
 	return ""
 }
 
-func (w *witness) judgeMember(m *explain.Moment) string {
+func (w *witness) judgeMember(m *explain.Situation) string {
 	c := w.conf()
 	votes, learns := slices.Contains(c.Voters, m.Who), slices.Contains(c.Learners, m.Who)
-	if votes != (m.Kind == explain.Votes) || learns != (m.Kind == explain.Learns) {
+	if votes != (m.Kind == explain.VoterAdded) || learns != (m.Kind == explain.LearnerAdded) {
 		return fmt.Sprintf("the configuration is %+v", *c)
 	}
 	return ""
 }
 
-func (w *witness) judgeReading(m *explain.Moment) string {
+func (w *witness) judgeReading(m *explain.Situation) string {
 	if !w.leader(m.Who) {
 		return "it does not lead"
 	}
@@ -437,7 +437,7 @@ func (w *witness) judgeReading(m *explain.Moment) string {
 }
 
 // judgeRead compares what a read brought with what was written before it was asked for.
-func (w *witness) judgeRead(m *explain.Moment) string {
+func (w *witness) judgeRead(m *explain.Situation) string {
 	e := w.events[m.Event]
 	i := slices.IndexFunc(w.view.Ops, func(o *event.Op) bool { return o.ID == e.Op })
 	if i < 0 {
@@ -448,9 +448,9 @@ func (w *witness) judgeRead(m *explain.Moment) string {
 		return "it did not ask for the newest value of a key"
 	}
 	switch old := o.Rev < w.asked[o.ID]; {
-	case old != (m.Kind == explain.OldValue):
+	case old != (m.Kind == explain.StaleRead):
 		return fmt.Sprintf("revision %d was read when %d was written", o.Rev, w.asked[o.ID])
-	case !old && (o.Way() == event.Alone || o.ByLease) != (m.Kind == explain.LoneRead):
+	case !old && (o.Way() == event.Alone || o.ByLease) != (m.Kind == explain.LocalRead):
 		return "nobody was asked whether it is the newest value"
 	case m.Kind == explain.FreshRead && slices.ContainsFunc(w.view.Ops, func(p *event.Op) bool {
 		return p.Kind() == event.ClientPut && p.State == event.OpDone && p.Ended < e.ID && p.Rev > o.Rev &&

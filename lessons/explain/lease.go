@@ -22,7 +22,7 @@ func (r *Reader) Changes(v *event.View, log *raft.View, e *raft.Entry) Value {
 		x, _ := log.Entry(i)
 		value := r.Written(v, &x)
 		switch {
-		case value.IsZero() || slices.Contains(later, value.Key) || !r.Took(v, &x):
+		case value.IsZero() || slices.Contains(later, value.Key) || !r.TookEffect(v, &x):
 		case r.carries(&x).lease == end.lease:
 			return Value{Key: value.Key, Gone: true}
 		default:

@@ -12,15 +12,15 @@ func (r *Reader) turn(s *Instant, e *event.Event) {
 	if o == nil || e.Turn.Election {
 		return
 	}
-	m := Moment{Client: o.Client(), Value: Value{Key: o.Name()}}
+	m := Situation{Client: o.Client(), Value: Value{Key: o.Name()}}
 	switch e.Turn.State {
 	case event.ClaimHeld:
-		m.Kind = HasLock
+		m.Kind = LockAcquired
 		if both, ok := r.reach.rivals(o); ok {
 			m = both
 		}
 	case event.ClaimLost:
-		m.Kind = LosesLock
+		m.Kind = LockLost
 	default:
 		return
 	}
@@ -28,31 +28,31 @@ func (r *Reader) turn(s *Instant, e *event.Event) {
 }
 
 // twoHold finds a lock that two clients believe to have.
-func (g *Connectivity) twoHold() (Moment, bool) {
+func (g *Connectivity) twoHold() (Situation, bool) {
 	for _, o := range g.View.Ops {
 		if m, ok := g.rivals(o); ok {
 			return m, true
 		}
 	}
-	return Moment{}, false
+	return Situation{}, false
 }
 
 // rivals says whether another client, too, believes that it has the lock of a client.
-func (g *Connectivity) rivals(o *event.Op) (Moment, bool) {
+func (g *Connectivity) rivals(o *event.Op) (Situation, bool) {
 	if !holds(o) {
-		return Moment{}, false
+		return Situation{}, false
 	}
 	for _, x := range g.View.Ops {
 		if holds(x) && x.Client() != o.Client() && x.Name() == o.Name() {
 			a, b := min(o.Client(), x.Client()), max(o.Client(), x.Client())
-			return Moment{Kind: TwoHold, Client: a, N: b, Value: Value{Key: o.Name()}}, true
+			return Situation{Kind: TwoLockHolders, Client: a, N: b, Value: Value{Key: o.Name()}}, true
 		}
 	}
-	return Moment{}, false
+	return Situation{}, false
 }
 
 // deadlock finds two clients of which each is next in line for a lock that the other one has.
-func (g *Connectivity) deadlock() (Moment, bool) {
+func (g *Connectivity) deadlock() (Situation, bool) {
 	for _, a := range g.View.Ops {
 		theirs := g.awaited(a)
 		if theirs == nil || theirs.Client() <= a.Client() {
@@ -60,14 +60,14 @@ func (g *Connectivity) deadlock() (Moment, bool) {
 		}
 		for _, b := range g.View.Ops {
 			if mine := g.awaited(b); mine != nil && b.Client() == theirs.Client() && mine.Client() == a.Client() {
-				return Moment{
+				return Situation{
 					Kind: Deadlock, Client: a.Client(), N: b.Client(),
 					Value: Value{Key: mine.Name()}, Instead: Value{Key: theirs.Name()},
 				}, true
 			}
 		}
 	}
-	return Moment{}, false
+	return Situation{}, false
 }
 
 // awaited is the lock right before one that waits in line, if its client has it; else nil.
@@ -92,13 +92,13 @@ func (g *Connectivity) has(client int, name string) bool {
 }
 
 // overdue is the client that loses a lock with a lease, without knowing it.
-func (g *Connectivity) overdue(lease int64) (Moment, bool) {
+func (g *Connectivity) overdue(lease int64) (Situation, bool) {
 	for _, o := range g.View.Ops {
 		if holds(o) && int64(o.Claim.Lease) == lease {
-			return Moment{Kind: Overdue, Client: o.Client(), Value: Value{Key: o.Name()}}, true
+			return Situation{Kind: LockExpired, Client: o.Client(), Value: Value{Key: o.Name()}}, true
 		}
 	}
-	return Moment{}, false
+	return Situation{}, false
 }
 
 // sleeps says whether a client stands still.

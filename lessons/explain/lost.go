@@ -8,12 +8,12 @@ import (
 )
 
 // Lost is the newest write that is done and gone, or that the leader does not have, if there is one.
-func (r *Reader) Lost(s *Instant) (Moment, bool) {
+func (r *Reader) Lost(s *Instant) (Situation, bool) {
 	r.follow(s)
 	return r.gone(s)
 }
 
-func (r *Reader) gone(s *Instant) (Moment, bool) {
+func (r *Reader) gone(s *Instant) (Situation, bool) {
 	for _, o := range slices.Backward(s.View.Ops) {
 		v := ValueOf(o)
 		if o.State != event.OpDone || v.IsZero() || o.Index == 0 {
@@ -21,10 +21,10 @@ func (r *Reader) gone(s *Instant) (Moment, bool) {
 		}
 		who, lost := r.lost(o)
 		if lost {
-			return Moment{Kind: LostWrite, Who: who, Value: v, Client: o.Client()}, true
+			return Situation{Kind: LostWrite, Who: who, Value: v, Client: o.Client()}, true
 		}
 	}
-	return Moment{}, false
+	return Situation{}, false
 }
 
 // lost says whether a write that is done is lost: no member has it any more, or a leader that can commit goes on

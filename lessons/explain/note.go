@@ -31,23 +31,23 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 		r.seen(s, e)
 	case event.Lost:
 		if e.Err == event.ErrClusterID {
-			r.note(e, Moment{Kind: Stranger, Who: r.reach.stranger(e.Msg.From, e.Msg.To)})
+			r.note(e, Situation{Kind: ClusterIDMismatch, Who: r.reach.stranger(e.Msg.From, e.Msg.To)})
 		}
 	case event.SnapshotInstall:
-		r.note(e, Moment{Kind: Installed, Who: e.Member})
+		r.note(e, Situation{Kind: SnapshotInstalled, Who: e.Member})
 	case event.MemberStop:
-		r.note(e, Moment{Kind: Leaves, Who: e.Member})
+		r.note(e, Situation{Kind: MemberRemoved, Who: e.Member})
 	}
 	if e.Turn != nil {
 		r.turn(s, e)
 	}
 	if e.DiskFailed {
-		r.note(e, Moment{Kind: DiskFails, Who: e.Member})
+		r.note(e, Situation{Kind: DiskError, Who: e.Member})
 	}
 }
 
 // note remembers a moment that an event brought.
-func (r *Reader) note(e *event.Event, m Moment) {
+func (r *Reader) note(e *event.Event, m Situation) {
 	m.Event, m.At = e.ID, e.At
 	r.notes = append(r.notes, m)
 }
@@ -56,14 +56,14 @@ func (r *Reader) note(e *event.Event, m Moment) {
 func (r *Reader) fact(s *Instant, e *event.Event, f *raft.Fact) {
 	switch f.Kind {
 	case raft.FactElected:
-		r.note(e, Moment{Kind: Elected, Who: e.Member, Term: f.Term, Of: f.Of})
+		r.note(e, Situation{Kind: Elected, Who: e.Member, Term: f.Term, Voters: f.Of})
 	case raft.FactVoteRefused:
 		if !f.PreVote && f.Rule.ID == "vote-once" {
-			r.note(e, Moment{Kind: VoteUsed, Who: e.Member, Other: f.Peer, Term: f.Term})
+			r.note(e, Situation{Kind: AlreadyVoted, Who: e.Member, Other: f.Peer, Term: f.Term})
 		}
 	case raft.FactAppendRefused:
 		if f.Rule.ID != "append-entry-missing" { // a member that is only behind refuses, too: that is normal
-			r.note(e, Moment{Kind: Mismatch, Who: e.Member, Other: f.Peer})
+			r.note(e, Situation{Kind: LogMismatch, Who: e.Member, Other: f.Peer})
 		}
 	case raft.FactCommit:
 		if f.Of > 0 {
@@ -80,7 +80,7 @@ func (r *Reader) fact(s *Instant, e *event.Event, f *raft.Fact) {
 func (r *Reader) stepsDown(e *event.Event, f *raft.Fact) {
 	for i := range e.Facts {
 		if e.Facts[i].Kind == raft.FactQuorumLost {
-			r.note(e, Moment{Kind: Resigns, Who: e.Member, Term: f.Term})
+			r.note(e, Situation{Kind: CheckQuorumFailed, Who: e.Member, Term: f.Term})
 			return
 		}
 	}
@@ -90,7 +90,7 @@ func (r *Reader) stepsDown(e *event.Event, f *raft.Fact) {
 			term = e.Facts[i].Term
 		}
 	}
-	m := Moment{Kind: GivesWay, Who: e.Member, Term: term}
+	m := Situation{Kind: SteppedDown, Who: e.Member, Term: term}
 	if lead := r.reach.Lead; lead != nil && lead.ID != e.Member && lead.Raft.Term >= term {
 		m.Other = lead.ID
 	}
@@ -110,7 +110,7 @@ func (r *Reader) committed(s *Instant, e *event.Event, f *raft.Fact) {
 			return // after a restart a leader commits again what is long done: that is no news
 		}
 		if v := r.Written(s.View, &entry); !v.IsZero() && !v.If {
-			r.note(e, Moment{Kind: Committed, Who: e.Member, Value: v, Term: entry.Term, Index: i, Of: f.Of})
+			r.note(e, Situation{Kind: Committed, Who: e.Member, Value: v, Term: entry.Term, Index: i, Voters: f.Of})
 			return
 		}
 	}
@@ -130,9 +130,9 @@ func (r *Reader) dropped(s *Instant, e *event.Event) {
 		if v.IsZero() {
 			continue
 		}
-		m := Moment{Kind: Dropped, Who: e.Member, Value: v, Term: gone.Term, Index: gone.Index, N: writes}
+		m := Situation{Kind: LogTruncated, Who: e.Member, Value: v, Term: gone.Term, Index: gone.Index, N: writes}
 		if kept, ok := r.kept(s, e, gone.Index); ok {
-			m.Kind, m.N, m.Instead = Stays, 0, r.Written(s.View, &kept)
+			m.Kind, m.N, m.Instead = EntryReplaced, 0, r.Written(s.View, &kept)
 			m.Term, m.Index = kept.Term, kept.Index
 		}
 		r.note(e, m)
@@ -171,7 +171,7 @@ func (r *Reader) applied(s *Instant, e *event.Event) {
 			if v.If {
 				return
 			}
-			r.note(e, Moment{Kind: Applied, Who: e.Member, Value: v, Index: entry.Index, Term: entry.Term})
+			r.note(e, Situation{Kind: Applied, Who: e.Member, Value: v, Index: entry.Index, Term: entry.Term})
 			return
 		}
 		r.cleaned(s, e, &entry)
@@ -185,11 +185,11 @@ func (r *Reader) cleaned(s *Instant, e *event.Event, entry *raft.Entry) {
 	switch {
 	case e.Err != "":
 	case info.Kind == event.EntryCompact:
-		r.note(e, Moment{Kind: Compacted, Who: e.Member, N: int(info.Number)})
+		r.note(e, Situation{Kind: Compacted, Who: e.Member, N: int(info.Number)})
 	case e.Applied().Expires && opOf(s.View, entry.Term, entry.Index) == nil:
 		m, ok := r.reach.overdue(info.Number)
 		if !ok {
-			m = Moment{Kind: LeaseEnds, Who: e.Member, Client: r.reach.owner(info.Number)}
+			m = Situation{Kind: LeaseExpired, Who: e.Member, Client: r.reach.owner(info.Number)}
 		}
 		r.note(e, m)
 	}
@@ -205,8 +205,8 @@ func (r *Reader) changed(s *Instant, e *event.Event, entry *raft.Entry) {
 	}
 	for _, one := range c.Changes {
 		if int(one.Type) < len(changes) && changes[one.Type] != Nothing {
-			m := Moment{Kind: changes[one.Type], Who: one.Node, Index: entry.Index, Term: entry.Term}
-			m.Joins = m.Kind == Votes && o.Kind() == event.ClientMemberAdd
+			m := Situation{Kind: changes[one.Type], Who: one.Node, Index: entry.Index, Term: entry.Term}
+			m.Joins = m.Kind == VoterAdded && o.Kind() == event.ClientMemberAdd
 			r.note(e, m)
 		}
 	}
@@ -214,6 +214,6 @@ func (r *Reader) changed(s *Instant, e *event.Event, entry *raft.Entry) {
 
 // changes are the moments that changes of the configuration bring.
 var changes = [...]Kind{
-	raft.ConfChangeAddNode: Votes, raft.ConfChangeRemoveNode: Leaves, raft.ConfChangeUpdateNode: Nothing,
-	raft.ConfChangeAddLearnerNode: Learns,
+	raft.ConfChangeAddNode: VoterAdded, raft.ConfChangeRemoveNode: MemberRemoved, raft.ConfChangeUpdateNode: Nothing,
+	raft.ConfChangeAddLearnerNode: LearnerAdded,
 }

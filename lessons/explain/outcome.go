@@ -9,67 +9,67 @@ import (
 
 // Outcome is how far one read or write has come, whatever else the moment is about. We see more than its client.
 type Outcome struct {
-	Moment // Client asked Who for Value; N members have the write, and it needs Need
-	Fate   Fate
+	Situation // Client asked Who for Value; N members have the write, and it needs Need
+	Result    OutcomeKind
 }
 
-// Fate is the kind of an Outcome; the book has a sentence of that name.
-type Fate string
+// OutcomeKind is the kind of an Outcome; the book has a sentence of that name.
+type OutcomeKind string
 
 // The fates.
 const (
-	ReadWaits     Fate = "read-waits"
-	ReadUnled     Fate = "read-unled"
-	ReadFound     Fate = "read-found"
-	ReadNothing   Fate = "read-nothing"
-	ReadFailed    Fate = "read-failed"
-	WriteWaits    Fate = "waits"
-	WriteShort    Fate = "short" // of copies
-	WriteDone     Fate = "done"
-	WriteDropped  Fate = "dropped"
-	WriteRefused  Fate = "refused"
-	UntoldOpen    Fate = "untold" // its client has given up
-	UntoldNowhere Fate = "untold-nowhere"
-	UntoldDone    Fate = "untold-done"
-	UntoldDropped Fate = "untold-dropped"
+	ReadWaits           OutcomeKind = "read-waits"
+	ReadNoLeader        OutcomeKind = "read-unled"
+	ReadFound           OutcomeKind = "read-found"
+	ReadNothing         OutcomeKind = "read-nothing"
+	ReadFailed          OutcomeKind = "read-failed"
+	WriteWaits          OutcomeKind = "waits"
+	WriteLacksQuorum    OutcomeKind = "short" // of copies
+	WriteDone           OutcomeKind = "done"
+	WriteDropped        OutcomeKind = "dropped"
+	WriteRejected       OutcomeKind = "refused"
+	AbandonedPending    OutcomeKind = "untold" // its client has given up
+	AbandonedUnproposed OutcomeKind = "untold-nowhere"
+	AbandonedCommitted  OutcomeKind = "untold-done"
+	AbandonedTruncated  OutcomeKind = "untold-dropped"
 )
 
 // OutcomeOf follows a get or a put of one key.
 func OutcomeOf(v *event.View, o *event.Op) Outcome {
-	out := Outcome{Moment: Moment{Client: o.Client(), Who: o.Via, Value: ValueOf(o)}}
+	out := Outcome{Situation: Situation{Client: o.Client(), Who: o.Via, Value: ValueOf(o)}}
 	reach := Survey(v)
 	if o.Gets() {
-		if out.Fate, out.Value = readFate(o); out.Fate == ReadWaits && reach.Lead == nil {
-			out.Fate = ReadUnled
+		if out.Result, out.Value = readFate(o); out.Result == ReadWaits && reach.Lead == nil {
+			out.Result = ReadNoLeader
 		}
 		return out
 	}
 	copies, committed, dropped := inLogs(v, o)
-	out.N, out.Need = copies, reach.Need
+	out.N, out.Quorum = copies, reach.Need
 	switch gaveUp := o.Unanswered(); {
 	case o.State == event.OpDone:
-		out.Fate = WriteDone
+		out.Result = WriteDone
 	case gaveUp && committed:
-		out.Fate = UntoldDone
+		out.Result = AbandonedCommitted
 	case gaveUp && dropped:
-		out.Fate = UntoldDropped
+		out.Result = AbandonedTruncated
 	case gaveUp && o.Index == 0:
-		out.Fate = UntoldNowhere
+		out.Result = AbandonedUnproposed
 	case gaveUp:
-		out.Fate = UntoldOpen
+		out.Result = AbandonedPending
 	case o.State == event.OpFailed:
-		out.Fate = WriteRefused
+		out.Result = WriteRejected
 	case dropped:
-		out.Fate = WriteDropped
-	case !committed && copies > 0 && copies < out.Need && !reach.Reaches(o.Via):
-		out.Fate = WriteShort
+		out.Result = WriteDropped
+	case !committed && copies > 0 && copies < out.Quorum && !reach.Reaches(o.Via):
+		out.Result = WriteLacksQuorum
 	default:
-		out.Fate = WriteWaits
+		out.Result = WriteWaits
 	}
 	return out
 }
 
-func readFate(o *event.Op) (Fate, Value) {
+func readFate(o *event.Op) (OutcomeKind, Value) {
 	v := Value{Key: string(o.Key())}
 	switch {
 	case o.State == event.OpPending:

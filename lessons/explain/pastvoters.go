@@ -12,10 +12,10 @@ func (q *answerer) asDecided(is func(f *raft.Fact) bool) int {
 		}
 		for i := range e.Facts {
 			if f := &e.Facts[i]; f.Of > 0 && is(f) {
-				if q.a.Moment.Joint || len(q.g.Conf.VotersOutgoing) > 0 {
+				if q.a.Situation.Joint || len(q.g.Conf.VotersOutgoing) > 0 {
 					return 0
 				}
-				q.a.Moment.Of, q.a.Moment.Need = f.Of, q.g.enough(f.Of)
+				q.a.Situation.Voters, q.a.Situation.Quorum = f.Of, q.g.enough(f.Of)
 				return f.N
 			}
 		}

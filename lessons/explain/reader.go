@@ -8,22 +8,22 @@ import (
 
 // Instant is what a moment is read from: the cluster at one time, with the events that led there.
 type Instant struct {
-	View  *event.View
-	Now   clock.Time                   // what is shown: at or after View.At
-	Pos   uint64                       // the last event that has happened
-	Event func(id uint64) *event.Event // the history; nil: none
-	Still bool                         // time stands: what happened last is what is looked at
-	Ends  bool                         // what began behind the event Since is over: its conclusion stays
-	Since uint64                       // the last event before it
-	Brief bool                         // little has happened since: the last thing worth telling is its conclusion
-	Broke invariant.Violation          // the first promise that was broken, if one was
-	Asked *event.Change                // what the last event changed, where only that is asked about; nil: all it did
+	View      *event.View
+	Now       clock.Time                   // what is shown: at or after View.At
+	Pos       uint64                       // the last event that has happened
+	Event     func(id uint64) *event.Event // the history; nil: none
+	Paused    bool                         // time stands: what happened last is what is looked at
+	Ends      bool                         // what began behind the event Since is over: its conclusion stays
+	Since     uint64                       // the last event before it
+	Brief     bool                         // little has happened since: the last thing worth telling is its conclusion
+	Violation invariant.Violation          // the first promise that was broken, if one was
+	Asked     *event.Change                // what the last event changed, where only that is asked about; nil: all it did
 }
 
 // Reader reads moments one after the other. What it says depends on nothing but the instant; it remembers only what
 // would cost something to work out again. The zero value is ready.
 type Reader struct {
-	notes  []Moment     // what the newest events brought about, as the view of reach shows it
+	notes  []Situation  // what the newest events brought about, as the view of reach shows it
 	last   *event.Event // the newest of them
 	ends   bool         // they reach further back
 	order  copyOrder

@@ -15,15 +15,15 @@ type Silence uint8
 
 // The silences. The last ends by itself.
 const (
-	Heard      Silence = iota
-	Frozen             // its process is paused
-	ClockStops         // its clock stands still, so no heartbeat is ever due
-	OneWay             // the link from it is cut, the one to it is not
-	Cut                // the link is cut
-	BeatsLost          // the link loses its heartbeats
-	BeatsHeld          // the link holds them back
-	DiskHangs          // it waits for its disk and does nothing else
-	Silences
+	Heard          Silence = iota
+	ProcessPaused          // its process is paused
+	ClockStopped           // its clock stands still, so no heartbeat is ever due
+	OneWayCut              // the link from it is cut, the one to it is not
+	LinkCut                // the link is cut
+	HeartbeatsLost         // the link loses its heartbeats
+	HeartbeatsHeld         // the link holds them back
+	DiskHangs              // it waits for its disk and does nothing else
+	NumSilences
 )
 
 // never is a time that does not come.
@@ -35,17 +35,17 @@ func (g *Connectivity) mute(lead, to *event.MemberView) Silence {
 	l := g.Link(lead.ID, to.ID)
 	switch {
 	case lead.Paused:
-		return Frozen
+		return ProcessPaused
 	case g.after(lead, g.View.At, 1) == never:
-		return ClockStops
+		return ClockStopped
 	case l.Cut && !g.Link(to.ID, lead.ID).Cut:
-		return OneWay
+		return OneWayCut
 	case l.Cut:
-		return Cut
+		return LinkCut
 	case l.Loss == 100, l.Loss > 0 && g.misses(to):
-		return BeatsLost
+		return HeartbeatsLost
 	case l.Holds(raft.MsgHeartbeat):
-		return BeatsHeld
+		return HeartbeatsHeld
 	case lead.Disk.Busy > g.View.At:
 		return DiskHangs
 	}
@@ -60,7 +60,7 @@ func (g *Connectivity) Hears(m, lead *event.MemberView) bool {
 	switch g.mute(lead, m) {
 	case Heard:
 		return true
-	case Frozen, Cut, OneWay:
+	case ProcessPaused, LinkCut, OneWayCut:
 		return false
 	}
 	return !g.misses(m) // nothing is missing yet
@@ -135,9 +135,9 @@ func (g *Connectivity) after(m *event.MemberView, from clock.Time, ticks int) cl
 func (g *Connectivity) timing() *config.Timing { return &g.View.Config.Timing }
 
 // Silent is the leader that a majority of the voters does not hear, so that they can elect another one, and why.
-func (g *Connectivity) Silent() (Moment, bool) {
+func (g *Connectivity) Silent() (Situation, bool) {
 	if g.Lead == nil {
-		return Moment{}, false
+		return Situation{}, false
 	}
 	why, deaf, others := Heard, Members{}, 0
 	for _, m := range g.View.Members {
@@ -145,13 +145,13 @@ func (g *Connectivity) Silent() (Moment, bool) {
 			continue
 		}
 		others++
-		if s := g.mute(g.Lead, m); s == Frozen || s != Heard && g.misses(m) {
+		if s := g.mute(g.Lead, m); s == ProcessPaused || s != Heard && g.misses(m) {
 			deaf.add(m.ID)
 			why = s
 		}
 	}
-	if why == Heard || why == Cut || deaf.Len() < others && !g.decides(g.Conf, &deaf) {
-		return Moment{}, false
+	if why == Heard || why == LinkCut || deaf.Len() < others && !g.decides(g.Conf, &deaf) {
+		return Situation{}, false
 	}
-	return Moment{Kind: SilentLeader, Who: g.Lead.ID, Silence: why}, true
+	return Situation{Kind: SilentLeader, Who: g.Lead.ID, Silence: why}, true
 }

@@ -9,29 +9,29 @@ import (
 
 // Stall is what keeps one request from being answered, whatever else the moment is about.
 type Stall struct {
-	Why      Hindrance
+	Why      StallReason
 	Via, Who raft.ID // the member that was asked, and the one that it waits for
 }
 
-// Hindrance is the kind of a Stall; the book has a sentence of that name. "" is none that can be seen.
-type Hindrance string
+// StallReason is the kind of a Stall; the book has a sentence of that name. "" is none that can be seen.
+type StallReason string
 
 // The hindrances.
 const (
-	ViaPaused     Hindrance = "paused"
-	ViaStarts     Hindrance = "starts"
-	ViaDefrags    Hindrance = "defrags"
-	ViaAlone      Hindrance = "alone" // it knows no leader, and reaches too few to get one
-	ViaUnled      Hindrance = "unled"
-	PassedToDown  Hindrance = "passed-to-down"
-	PassedIntoCut Hindrance = "passed-into-cut"
-	LeaderDown    Hindrance = "leader-down"
-	LeaderPaused  Hindrance = "leader-paused"
-	LeaderCut     Hindrance = "leader-cut"
-	LeaderAlone   Hindrance = "leader-alone"
-	DiskIsSlow    Hindrance = "slow-disk"
-	PassedAndLost Hindrance = "passed-and-lost"
-	EntryIsGone   Hindrance = "entry-gone"
+	ViaPaused                StallReason = "paused"
+	ViaStarts                StallReason = "starts"
+	ViaDefrags               StallReason = "defrags"
+	ViaWithoutQuorum         StallReason = "alone" // it knows no leader, and reaches too few to get one
+	ViaWithoutLeader         StallReason = "unled"
+	ForwardedToDown          StallReason = "passed-to-down"
+	ForwardedAcrossPartition StallReason = "passed-into-cut"
+	LeaderDown               StallReason = "leader-down"
+	LeaderPaused             StallReason = "leader-paused"
+	LeaderUnreachable        StallReason = "leader-cut"
+	LeaderIsolated           StallReason = "leader-alone"
+	DiskIsSlow               StallReason = "slow-disk"
+	ForwardedAndLost         StallReason = "passed-and-lost"
+	EntryIsGone              StallReason = "entry-gone"
 )
 
 // StallOf finds out what the call of a real program waits for at a member.
@@ -48,17 +48,17 @@ func StallOf(at *Instant, via raft.ID, call event.RPC) Stall {
 	case m.Defrag.Total > 0:
 		s.Why = ViaDefrags
 	case m.Raft.Lead == raft.None && !g.Reaches(via):
-		s.Why = ViaAlone
+		s.Why = ViaWithoutQuorum
 	case m.Raft.Lead == raft.None:
-		s.Why = ViaUnled
+		s.Why = ViaWithoutLeader
 	case !m.Serving:
 		s.Why = ViaStarts
 	default:
 		s.Why, s.Who = g.hinders(m, v.Ops[i])
 	}
-	if s.Why == PassedAndLost {
+	if s.Why == ForwardedAndLost {
 		if to := g.Member(lostAt(at, v.Ops[i])); to != nil && !to.Up {
-			s.Why, s.Who = PassedToDown, to.ID
+			s.Why, s.Who = ForwardedToDown, to.ID
 		}
 	}
 	return s
@@ -85,7 +85,7 @@ func (g *Connectivity) astray(at *Instant, o *event.Op) raft.ID {
 }
 
 // hinders looks at the leader that a member believes in.
-func (g *Connectivity) hinders(via *event.MemberView, o *event.Op) (Hindrance, raft.ID) {
+func (g *Connectivity) hinders(via *event.MemberView, o *event.Op) (StallReason, raft.ID) {
 	lead := g.Member(via.Raft.Lead)
 	if lead == nil {
 		return "", raft.None
@@ -93,17 +93,17 @@ func (g *Connectivity) hinders(via *event.MemberView, o *event.Op) (Hindrance, r
 	nowhere := o.Logged() && !o.Login && o.Index == 0 && !g.travels(o, lead)
 	switch {
 	case !lead.Up && nowhere:
-		return PassedToDown, lead.ID
+		return ForwardedToDown, lead.ID
 	case !lead.Up:
 		return LeaderDown, lead.ID
 	case lead.Paused:
 		return LeaderPaused, lead.ID
 	case lead != via && !g.Talk(via.ID, lead.ID) && nowhere:
-		return PassedIntoCut, lead.ID
+		return ForwardedAcrossPartition, lead.ID
 	case lead != via && !g.Talk(via.ID, lead.ID):
-		return LeaderCut, lead.ID
+		return LeaderUnreachable, lead.ID
 	case !g.Reaches(lead.ID):
-		return LeaderAlone, lead.ID
+		return LeaderIsolated, lead.ID
 	}
 	for _, m := range append([]*event.MemberView{via, lead}, g.View.Members...) {
 		if m.Up && m.Disk.Slow() {
@@ -114,7 +114,7 @@ func (g *Connectivity) hinders(via *event.MemberView, o *event.Op) (Hindrance, r
 		return EntryIsGone, lead.ID
 	}
 	if nowhere && lead != via {
-		return PassedAndLost, lead.ID
+		return ForwardedAndLost, lead.ID
 	}
 	return "", raft.None
 }

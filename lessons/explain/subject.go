@@ -6,17 +6,17 @@ import (
 )
 
 // OfMember is the moment that describes one member, as "why?" explains it.
-func OfMember(v *event.View, id raft.ID) Moment {
+func OfMember(v *event.View, id raft.ID) Situation {
 	g := Survey(v)
 	m := g.Member(id)
 	if m == nil || g.Conf == nil {
-		return Moment{}
+		return Situation{}
 	}
-	out := Moment{Who: id, Term: m.Raft.Term, Need: g.Need, Of: g.Of}
+	out := Situation{Who: id, Term: m.Raft.Term, Quorum: g.Need, Voters: g.Of}
 	switch {
 	case !m.Up:
 		out.Kind = fallen(m)
-		out.Bare = out.Kind == Down && (m.Refuses() || len(m.Disk.Files) == 0) // its disk may have kept nothing
+		out.Uncertain = out.Kind == Crashed && (m.Refuses() || len(m.Disk.Files) == 0) // its disk may have kept nothing
 	case m.Paused:
 		out.Kind = Paused
 	case m.Leads():
@@ -29,21 +29,21 @@ func OfMember(v *event.View, id raft.ID) Moment {
 	case m.Raft.Role == raft.PreCandidate:
 		out.Kind = PreVote
 	case g.Learner(id):
-		out.Kind = Learns
+		out.Kind = LearnerAdded
 	default:
-		out.Kind, out.Other = Waits, m.Raft.Lead
+		out.Kind, out.Other = AwaitingHeartbeat, m.Raft.Lead
 		if lead := g.Member(out.Other); lead != nil && g.Hears(m, lead) {
-			out.Kind = Follows
+			out.Kind = Following
 		}
 	}
 	return out
 }
 
 // OfMessage is the moment that explains why a message was sent.
-func OfMessage(v *event.View, m *event.Message) Moment {
+func OfMessage(v *event.View, m *event.Message) Situation {
 	g := Survey(v)
-	out := Moment{
-		Kind: Leading, Who: m.From, Other: m.To, Term: m.Term, Event: m.SentBy, At: m.SentAt, Need: g.Need, Of: g.Of,
+	out := Situation{
+		Kind: Leading, Who: m.From, Other: m.To, Term: m.Term, Event: m.SentBy, At: m.SentAt, Quorum: g.Need, Voters: g.Of,
 	}
 	switch m.Type {
 	case raft.MsgVote:
@@ -51,19 +51,19 @@ func OfMessage(v *event.View, m *event.Message) Moment {
 	case raft.MsgPreVote:
 		out.Kind = PreVote
 	case raft.MsgVoteResp, raft.MsgPreVoteResp:
-		if out.Kind = SaysYes; m.Reject {
-			out.Kind = SaysNo
+		if out.Kind = VoteGranted; m.Reject {
+			out.Kind = VoteRejected
 		}
 	case raft.MsgHeartbeatResp:
-		out.Kind = Follows
+		out.Kind = Following
 	case raft.MsgSnap:
-		out.Kind, out.Who = Snapshot, m.To
+		out.Kind, out.Who = SnapshotSending, m.To
 	case raft.MsgApp:
 		for i := range m.Entries {
 			out.carries(v, &m.Entries[i])
 		}
 	case raft.MsgAppResp:
-		out.Kind = Follows
+		out.Kind = Following
 		if from := g.Member(m.From); from != nil {
 			if e, ok := from.Raft.Entry(m.Index); ok {
 				out.carries(v, &e)
@@ -74,13 +74,13 @@ func OfMessage(v *event.View, m *event.Message) Moment {
 }
 
 // carries makes the moment one about the write of an entry, if a client wrote it.
-func (m *Moment) carries(v *event.View, e *raft.Entry) {
+func (m *Situation) carries(v *event.View, e *raft.Entry) {
 	value := new(Reader).Written(v, e)
 	if value.IsZero() {
 		return
 	}
-	if m.Kind == Follows {
+	if m.Kind == Following {
 		m.Who = m.Other // the leader, which wants to know
 	}
-	m.Kind, m.Value, m.Index, m.Term = Stored, value, e.Index, e.Term
+	m.Kind, m.Value, m.Index, m.Term = Replicating, value, e.Index, e.Term
 }

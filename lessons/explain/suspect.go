@@ -11,37 +11,37 @@ import (
 
 // Suspect is what most likely broke a promise. The zero value means that it was not looked for.
 type Suspect struct {
-	Deed     Deed
+	Cause    Cause
 	Who      raft.ID
 	Rule     string
 	From, To int64  // revisions
 	Event    uint64 // that brought it; 0: the run began so
 }
 
-// Deed is what may break a promise.
-type Deed uint8
+// Cause is what may break a promise.
+type Cause uint8
 
 // The deeds, those first that explain most where they explain anything.
 const (
-	Unsought      Deed = iota
-	WentBack           // a restore took the revision back from From to To
-	RestoredApart      // it gave members different data
-	CameTwice          // a command doubled a request on its way
-	RuleWasOff         // Rule was off
-	DiskLied           // the disk of Who said that it had stored what it had not
-	DiskSpoilt         // it damaged what it had stored
-	SyncFailed         // an fsync of Who failed
-	WasWiped           // Who started again with an empty disk
-	OldData            // Who started on other data than it had left
-	WasForced          // Who was made a cluster of its own
-	LeaseRead          // leaders answer reads by their lease
-	Unexplained        // nothing that happened explains it
-	Deeds              // how many there are
+	NoCause             Cause = iota
+	RevisionRolledBack        // a restore took the revision back from From to To
+	InconsistentRestore       // it gave members different data
+	RequestDuplicated         // a command doubled a request on its way
+	RuleDisabled              // Rule was off
+	FsyncIgnored              // the disk of Who said that it had stored what it had not
+	DiskCorrupted             // it damaged what it had stored
+	SyncFailed                // an fsync of Who failed
+	DataWiped                 // Who started again with an empty disk
+	DataReplaced              // Who started on other data than it had left
+	ForcedNewCluster          // Who was made a cluster of its own
+	LeaseRead                 // leaders answer reads by their lease
+	Unexplained               // nothing that happened explains it
+	NumCauses                 // how many there are
 )
 
 // only are the deeds that break certain promises and no others.
-var only = [Deeds]string{
-	WentBack: "watch_ordered watch_complete", CameTwice: "write_once", LeaseRead: "linearizable",
+var only = [NumCauses]string{
+	RevisionRolledBack: "watch_ordered watch_complete", RequestDuplicated: "write_once", LeaseRead: "linearizable",
 }
 
 // reach says what rules can break that keep one service of the store, by how their names begin. All others reach far.
@@ -56,7 +56,7 @@ var reach = []struct{ rules, promises string }{
 
 // mayBreak says whether a suspect can have broken a promise.
 func (x *Suspect) mayBreak(promise string) bool {
-	promises := only[x.Deed]
+	promises := only[x.Cause]
 	for _, r := range reach {
 		if strings.HasPrefix(x.Rule, r.rules) {
 			promises = r.promises
@@ -66,15 +66,15 @@ func (x *Suspect) mayBreak(promise string) bool {
 }
 
 // suspect searches what happened in a run up to an event for what broke a promise there.
-func (s *Instant) suspect(promise string, m *Moment) Suspect {
+func (s *Instant) suspect(promise string, m *Situation) Suspect {
 	var best suspicion
-	for _, x := range s.charges(m.Broke.Event) { // the newest of those that weigh the same
-		if x.worked && x.mayBreak(promise) && (best.Deed == Unsought || x.compare(&best, m) >= 0) {
+	for _, x := range s.charges(m.Violation.Event) { // the newest of those that weigh the same
+		if x.worked && x.mayBreak(promise) && (best.Cause == NoCause || x.compare(&best, m) >= 0) {
 			best = x
 		}
 	}
-	if best.Deed == Unsought {
-		return Suspect{Deed: Unexplained}
+	if best.Cause == NoCause {
+		return Suspect{Cause: Unexplained}
 	}
 	return best.Suspect
 }
@@ -84,7 +84,7 @@ func (s *Instant) charges(until uint64) (all []suspicion) {
 	newest := int64(0)
 	if c := s.View.Config; c != nil {
 		for _, rule := range c.Off {
-			all = append(all, suspicion{Suspect: Suspect{Deed: RuleWasOff, Rule: rule}, worked: true})
+			all = append(all, suspicion{Suspect: Suspect{Cause: RuleDisabled, Rule: rule}, worked: true})
 		}
 	}
 	for id := uint64(1); id <= s.Pos; id++ {
@@ -105,7 +105,7 @@ func (s *Instant) charges(until uint64) (all []suspicion) {
 			all = append(all, suspicious(e, &e.Changes[i], newest)...)
 		}
 	}
-	return slices.DeleteFunc(all, func(x suspicion) bool { return x.Deed == RuleWasOff && !safety(x.Rule) })
+	return slices.DeleteFunc(all, func(x suspicion) bool { return x.Cause == RuleDisabled && !safety(x.Rule) })
 }
 
 // safety says whether a cluster may break its promises without a rule.
@@ -118,29 +118,29 @@ func suspicious(e *event.Event, c *event.Change, newest int64) (out []suspicion)
 	x := Suspect{Event: e.ID}
 	switch c.Kind {
 	case event.RuleOff:
-		x.Deed, x.Rule = RuleWasOff, c.Rule
+		x.Cause, x.Rule = RuleDisabled, c.Rule
 	case event.Restored:
 		if c.Apart {
-			out = append(out, suspicion{Suspect: Suspect{Deed: RestoredApart, Event: e.ID}, worked: true})
+			out = append(out, suspicion{Suspect: Suspect{Cause: InconsistentRestore, Event: e.ID}, worked: true})
 		}
 		if c.Rev < newest {
-			x.Deed, x.From, x.To = WentBack, newest, c.Rev
+			x.Cause, x.From, x.To = RevisionRolledBack, newest, c.Rev
 		}
 	case event.MessageDoubled:
-		x.Deed = CameTwice
+		x.Cause = RequestDuplicated
 	case event.DiskFaulty:
-		x.Deed = spoils[c.Disk]
+		x.Cause = spoils[c.Disk]
 	case event.Wiped:
-		x.Deed = WasWiped
+		x.Cause = DataWiped
 	case event.Started:
-		x.Deed = startsOtherwise(c)
+		x.Cause = startsOtherwise(c)
 	case event.ReadsByLease:
-		x.Deed = LeaseRead
+		x.Cause = LeaseRead
 	}
-	if x.Deed == Unsought {
+	if x.Cause == NoCause {
 		return out
 	}
-	worked := !later[x.Deed] || c.Kind == event.Started && e.Err == ""
+	worked := !later[x.Cause] || c.Kind == event.Started && e.Err == ""
 	for _, id := range c.Members {
 		x.Who = id
 		out = append(out, suspicion{Suspect: x, worked: worked})
@@ -152,32 +152,32 @@ func suspicious(e *event.Event, c *event.Change, newest int64) (out []suspicion)
 }
 
 // spoils says what a disk may be blamed for that was made to fail.
-var spoils = map[event.DiskVerb]Deed{
-	event.DiskLoseFsync: DiskLied, event.DiskMisdirect: DiskSpoilt, event.DiskFlip: DiskSpoilt,
+var spoils = map[event.DiskVerb]Cause{
+	event.DiskLoseFsync: FsyncIgnored, event.DiskMisdirect: DiskCorrupted, event.DiskFlip: DiskCorrupted,
 	event.DiskFsyncError: SyncFailed,
 }
 
 // startsOtherwise is what a start may be blamed for.
-func startsOtherwise(c *event.Change) Deed {
+func startsOtherwise(c *event.Change) Cause {
 	switch {
 	case c.Forced:
-		return WasForced
+		return ForcedNewCluster
 	case c.Other:
-		return OldData
+		return DataReplaced
 	}
-	return Unsought
+	return NoCause
 }
 
 // blames finds the suspect of a broken promise, once: looking for it costs a look at the whole run.
-func (r *Reader) blames(s *Instant, m *Moment) Suspect {
-	if m.Broke.Name == "" {
+func (r *Reader) blames(s *Instant, m *Situation) Suspect {
+	if m.Violation.Name == "" {
 		return Suspect{}
 	}
-	promise := m.Broke.Name
+	promise := m.Violation.Name
 	if m.Kind == LostWrite {
 		promise = lostWrites
 	}
-	b := blamed{s.Event(m.Broke.Event), promise, Suspect{}}
+	b := blamed{s.Event(m.Violation.Event), promise, Suspect{}}
 	if b.event != r.blamed.event || promise != r.blamed.promise {
 		b.suspect = s.suspect(promise, m)
 		r.blamed = b

@@ -17,19 +17,19 @@ type suspicion struct {
 }
 
 // later are the deeds that may have no effect.
-var later = [Deeds]bool{DiskLied: true, SyncFailed: true, WasWiped: true, WasForced: true, OldData: true}
+var later = [NumCauses]bool{FsyncIgnored: true, SyncFailed: true, DataWiped: true, ForcedNewCluster: true, DataReplaced: true}
 
 // follow looks for the effect of a deed in an event after it.
 func (x *suspicion) follow(e *event.Event) {
 	own := e.Member == x.Who && e.Kind != event.UserCommand
-	switch x.Deed {
-	case RuleWasOff:
+	switch x.Cause {
+	case RuleDisabled:
 		x.over = x.over || e.Brought(event.RulesChosen) || switches(e, event.RuleOn, x.Rule)
-	case DiskLied:
+	case FsyncIgnored:
 		x.lies(e, own)
 	case SyncFailed:
 		x.worked = x.worked || own && e.DiskFailed
-	case WasWiped, WasForced, OldData: // a start may be refused
+	case DataWiped, ForcedNewCluster, DataReplaced: // a start may be refused
 		x.worked = x.worked || own && e.Kind != event.Lost || e.Err == "" && e.Hit(x.Who, event.Started)
 	}
 }
@@ -54,18 +54,18 @@ func (x *suspicion) lies(e *event.Event, own bool) {
 
 // compare says which of two suspects explains a broken promise better: one that broke it on the spot, then one that was
 // not over, then one whose member is concerned. Only then does the kind of deed count.
-func (x *suspicion) compare(o *suspicion, m *Moment) int {
+func (x *suspicion) compare(o *suspicion, m *Situation) int {
 	score := func(x *suspicion) (n int) {
-		if x.Event == m.Broke.Event {
+		if x.Event == m.Violation.Event {
 			n += 4
 		}
-		if x.Deed != RuleWasOff || !x.over {
+		if x.Cause != RuleDisabled || !x.over {
 			n += 2
 		}
-		if x.Who == raft.None || x.Who == m.Broke.Member || x.Who == m.Broke.Peer || x.Who == m.Who {
+		if x.Who == raft.None || x.Who == m.Violation.Member || x.Who == m.Violation.Peer || x.Who == m.Who {
 			n++
 		}
 		return n
 	}
-	return cmp.Or(cmp.Compare(score(x), score(o)), cmp.Compare(o.Deed, x.Deed))
+	return cmp.Or(cmp.Compare(score(x), score(o)), cmp.Compare(o.Cause, x.Cause))
 }

@@ -24,13 +24,13 @@ type Row struct {
 }
 
 // Tally counts for a moment that this reader has read last.
-func (r *Reader) Tally(s *Instant, m *Moment) Tally {
+func (r *Reader) Tally(s *Instant, m *Situation) Tally {
 	switch m.Kind {
 	case PreVote, Campaign, SplitVote, Elected:
 		return r.voteSeats(m)
-	case Stored, Stuck, OldTerm, Committed, Applied, Answered, Stays:
+	case Replicating, CommitBlocked, PriorTermEntry, Committed, Applied, WriteAcknowledged, EntryReplaced:
 		return r.copySeats(s, m)
-	case Reading:
+	case ReadIndexPending:
 		return r.readSeats()
 	}
 	return Tally{}
@@ -56,7 +56,7 @@ func (g *Connectivity) rows(conf *raft.ConfState, order []raft.ID, pick func(row
 }
 
 // voteSeats are the votes for a member: while it stands for election, and after it has won.
-func (r *Reader) voteSeats(m *Moment) Tally {
+func (r *Reader) voteSeats(m *Situation) Tally {
 	g := &r.reach
 	c := g.Member(m.Who)
 	if c == nil {
@@ -83,7 +83,7 @@ func (r *Reader) voteSeats(m *Moment) Tally {
 
 // coming says whether a yes to a candidate is on its way: on the link, in the candidate's inbox, or at the voter, whose
 // disk has to store it first.
-func (g *Connectivity) coming(from *event.MemberView, m *Moment) bool {
+func (g *Connectivity) coming(from *event.MemberView, m *Situation) bool {
 	kind := raft.MsgVoteResp
 	if m.Kind == PreVote {
 		kind = raft.MsgPreVoteResp
@@ -111,7 +111,7 @@ func byArrival(votes []raft.Vote) []raft.ID {
 }
 
 // copySeats are the members that store a write, as its leader knows, in the order in which it heard of them.
-func (r *Reader) copySeats(s *Instant, m *Moment) Tally {
+func (r *Reader) copySeats(s *Instant, m *Situation) Tally {
 	g := &r.reach
 	leader := g.keeper(m)
 	if leader == nil {
@@ -139,7 +139,7 @@ func (g *Connectivity) entry(id raft.ID, i raft.Index) (raft.Entry, bool) {
 }
 
 // keeper is the leader whose log has the write of a moment, the newest first.
-func (g *Connectivity) keeper(m *Moment) *event.MemberView {
+func (g *Connectivity) keeper(m *Situation) *event.MemberView {
 	for _, l := range [...]*event.MemberView{g.Lead, g.Old} {
 		if l == nil {
 			continue

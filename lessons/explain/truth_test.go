@@ -49,7 +49,7 @@ func TestMomentsAreTrue(t *testing.T) {
 		runs /= 10
 	}
 	const workers = 4
-	told := make([][explain.Kinds]int, workers)
+	told := make([][explain.NumKinds]int, workers)
 	t.Run("runs", func(t *testing.T) {
 		for w := range workers {
 			t.Run(strconv.Itoa(w), func(t *testing.T) {
@@ -57,7 +57,7 @@ func TestMomentsAreTrue(t *testing.T) {
 				for i := w; i < runs && !t.Failed(); i += workers {
 					p := invent(*truthFrom + uint64(i))
 					if err := p.play(t.TempDir(), &told[w]); err != nil {
-						p.shrink(err, func(p *plot) error { return p.play(t.TempDir(), new([explain.Kinds]int)) })
+						p.shrink(err, func(p *plot) error { return p.play(t.TempDir(), new([explain.NumKinds]int)) })
 						t.Fatalf("%v\nwrite what is wrong above it, and keep it in testdata/truth:\n%s", err, p.text())
 					}
 				}
@@ -69,7 +69,7 @@ func TestMomentsAreTrue(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	for kind := explain.Nothing + 1; int(kind) < explain.Kinds && runs >= 500; kind++ {
+	for kind := explain.Nothing + 1; int(kind) < explain.NumKinds && runs >= 500; kind++ {
 		n := 0
 		for w := range told {
 			n += told[w][kind]
@@ -107,7 +107,7 @@ func keptPlots(t *testing.T, dir string) map[string]plot {
 func TestKeptRuns(t *testing.T) {
 	for sentence, p := range keptPlots(t, "testdata/truth") {
 		t.Run(sentence, func(t *testing.T) {
-			if err := p.play(t.TempDir(), new([explain.Kinds]int)); err != nil {
+			if err := p.play(t.TempDir(), new([explain.NumKinds]int)); err != nil {
 				t.Error(err)
 			}
 		})
@@ -134,12 +134,12 @@ type stand struct {
 	events []*event.Event
 	reader explain.Reader
 	eye    witness
-	told   *[explain.Kinds]int
+	told   *[explain.NumKinds]int
 	blind  bool // the moments are not checked
 }
 
 // play lets the run happen and returns the first falsehood.
-func (p *plot) play(dir string, told *[explain.Kinds]int) (err error) {
+func (p *plot) play(dir string, told *[explain.NumKinds]int) (err error) {
 	c, err := cluster.New(p.Config, dir)
 	if err != nil {
 		return err
@@ -190,7 +190,7 @@ func (s *stand) after(e *event.Event) error {
 	s.events = append(s.events, e)
 	v := s.c.View()
 	s.eye.see(e, v)
-	sc := explain.Instant{View: v, Now: v.At, Pos: e.ID, Still: e.ID%3 == 0, Event: func(id uint64) *event.Event {
+	sc := explain.Instant{View: v, Now: v.At, Pos: e.ID, Paused: e.ID%3 == 0, Event: func(id uint64) *event.Event {
 		if id == 0 || id > uint64(len(s.events)) {
 			return nil
 		}

@@ -42,9 +42,9 @@ func (r *Reader) Written(v *event.View, e *raft.Entry) Value {
 	return value
 }
 
-// Took says whether the write of an entry that a member has applied changed anything: it may hang on a condition, such
+// TookEffect says whether the write of an entry that a member has applied changed anything: it may hang on a condition, such
 // as a lock that its client has. Until the client has its answer, the keys tell.
-func (r *Reader) Took(v *event.View, e *raft.Entry) bool {
+func (r *Reader) TookEffect(v *event.View, e *raft.Entry) bool {
 	value, data, o := r.Written(v, e), v.Data(), opOf(v, e.Term, e.Index)
 	full := o != nil && o.Err == event.ErrNoSpace.Error() // the write that finds no room is still done, the next is not
 	switch {

@@ -29,7 +29,7 @@ func TestARefusedWriteTookNothing(t *testing.T) {
 		for i := m.Raft.Last; i > 0; i-- {
 			e, ok := m.Raft.Entry(i)
 			if ok && r.Written(v, &e).Key == "price" {
-				if r.Took(v, &e) {
+				if r.TookEffect(v, &e) {
 					t.Errorf("entry %d of n%d changed the price, though Ana may not", i, m.ID)
 				}
 				return

@@ -11,37 +11,37 @@ import (
 	"etcdscope/raft"
 )
 
-// Chance is whether a member can win the next election that it stands for, and with whose votes, if no other member
+// Electability is whether a member can win the next election that it stands for, and with whose votes, if no other member
 // stands and nothing else changes. A member that asks for votes already is judged by the votes of its term.
-type Chance struct {
-	Who   raft.ID
-	Wins  bool
-	Votes Members // the members whose votes it has or can get, itself included
-	Short Hurdle  // why it cannot win
+type Electability struct {
+	Who     raft.ID
+	Wins    bool
+	Votes   Members     // the members whose votes it has or can get, itself included
+	Blocker VoteBlocker // why it cannot win
 }
 
-// Hurdle is why a member does not vote for another, or why that does not even ask.
-type Hurdle uint8
+// VoteBlocker is why a member does not vote for another, or why that does not even ask.
+type VoteBlocker uint8
 
 // The hurdles: first those of the candidate alone, then those of the voters, and first what says most.
 const (
-	NoHurdle    Hurdle = iota
-	TimerStands        // its clock stands still, so its timer never runs out
-	DiskStands         // its disk is so slow that its requests leave too late
-	HearsLeader        // it hears a leader before its timer runs out
-	VoteSpent          // the voter has voted for another in this term, or the term is over
-	LogTooOld          // the voter's log has entries that the candidate's log has not
-	HearsOther         // the voter still hears another leader
-	OutOfReach         // the voter is down or hangs, or cannot be reached
+	NotBlocked         VoteBlocker = iota
+	BlockedByClock                 // its clock stands still, so its timer never runs out
+	BlockedByDisk                  // its disk is so slow that its requests leave too late
+	CandidateHasLeader             // it hears a leader before its timer runs out
+	VoterAlreadyVoted              // the voter has voted for another in this term, or the term is over
+	LogTooOld                      // the voter's log has entries that the candidate's log has not
+	VoterHasLeader                 // the voter still hears another leader
+	VoterUnreachable               // the voter is down or hangs, or cannot be reached
 	hurdles
 )
 
 // Chances says for each voter that runs, and does not lead, whether it can win an election.
-func (g *Connectivity) Chances() []Chance {
+func (g *Connectivity) Chances() []Electability {
 	if g.Conf == nil {
 		return nil
 	}
-	var out []Chance
+	var out []Electability
 	for _, c := range g.View.Members {
 		if g.Runs(c.ID) && !c.Leads() && votes(&c.Raft.Conf, c.ID) && !g.View.Expelled(c.ID) {
 			out = append(out, g.chance(c))
@@ -50,20 +50,20 @@ func (g *Connectivity) Chances() []Chance {
 	return out
 }
 
-func (g *Connectivity) chance(c *event.MemberView) Chance {
+func (g *Connectivity) chance(c *event.MemberView) Electability {
 	term, stands := c.Raft.Term+1, c.Raft.Role == raft.Candidate
 	if stands {
 		term = c.Raft.Term
 	}
 	out := g.attempt(c, term, 0)
-	if out.Wins || stands && out.Short == VoteSpent {
+	if out.Wins || stands && out.Blocker == VoterAlreadyVoted {
 		return out
 	}
 	for _, m := range g.View.Members { // it hears of newer terms
 		term = max(term, m.Raft.Term+1)
 	}
 	out = g.attempt(c, term, 1)
-	for try := 2; out.Short == HearsOther && try < mostTries; try++ {
+	for try := 2; out.Blocker == VoterHasLeader && try < mostTries; try++ {
 		out = g.attempt(c, term, try)
 	}
 	return out
@@ -73,8 +73,8 @@ func (g *Connectivity) chance(c *event.MemberView) Chance {
 const mostTries = 10
 
 // attempt is whether a member wins a term when it asks for votes, after it has done so in vain a few times.
-func (g *Connectivity) attempt(c *event.MemberView, term raft.Term, vain int) Chance {
-	out := Chance{Who: c.ID}
+func (g *Connectivity) attempt(c *event.MemberView, term raft.Term, vain int) Electability {
+	out := Electability{Who: c.ID}
 	asks := g.asksAt(c)
 	var against [hurdles]int
 	for _, v := range g.View.Members {
@@ -82,36 +82,36 @@ func (g *Connectivity) attempt(c *event.MemberView, term raft.Term, vain int) Ch
 			continue
 		}
 		h := g.hurdle(c, v, term, asks, vain)
-		if h == NoHurdle {
+		if h == NotBlocked {
 			out.Votes.add(v.ID)
 		}
 		against[h]++
 	}
-	if out.Short = g.keptFromAsking(c, asks); out.Short != NoHurdle {
+	if out.Blocker = g.keptFromAsking(c, asks); out.Blocker != NotBlocked {
 		return out
 	}
 	if out.Wins = g.decides(&c.Raft.Conf, &out.Votes); out.Wins {
 		return out
 	}
-	out.Short = OutOfReach
-	for h := VoteSpent; h < OutOfReach; h++ {
+	out.Blocker = VoterUnreachable
+	for h := VoterAlreadyVoted; h < VoterUnreachable; h++ {
 		if out.Votes.Len()+against[h] >= g.enough(len(c.Raft.Conf.Voters)) {
-			out.Short = h // but for this it would win
+			out.Blocker = h // but for this it would win
 			break
 		}
 	}
 	return out
 }
 
-// Proof is a chance as a line of an answer.
-func (c *Chance) Proof() Proof {
-	p := Proof{Mark: Holds, Fact: CanWin, Who: c.Who, Members: c.Votes}
+// Evidence is a chance as a line of an answer.
+func (c *Electability) Evidence() Evidence {
+	p := Evidence{Mark: Holds, Statement: CanWin, Who: c.Who, Members: c.Votes}
 	if !c.Wins {
 		p.Mark = Fails
-		p.Fact = [hurdles]Fact{
-			TimerStands: NoTimer, DiskStands: NoDisk, HearsLeader: IsLed,
-			LogTooOld: OldLog, VoteSpent: Spent, HearsOther: LedByOther, OutOfReach: OnlyVotes,
-		}[c.Short]
+		p.Statement = [hurdles]Statement{
+			BlockedByClock: TimerStopped, BlockedByDisk: DiskStalled, CandidateHasLeader: HasLeader,
+			LogTooOld: LogBehind, VoterAlreadyVoted: VotesTaken, VoterHasLeader: VotersHaveLeader, VoterUnreachable: TooFewVotes,
+		}[c.Blocker]
 	}
 	return p
 }
@@ -154,16 +154,16 @@ func (g *Connectivity) asksAt(c *event.MemberView) clock.Time {
 }
 
 // keptFromAsking is why a member does not get to ask for votes.
-func (g *Connectivity) keptFromAsking(c *event.MemberView, asks clock.Time) Hurdle {
+func (g *Connectivity) keptFromAsking(c *event.MemberView, asks clock.Time) VoteBlocker {
 	switch {
 	case asks == never, g.after(c, g.View.At, 1) == never && !g.asking(c):
-		return TimerStands
+		return BlockedByClock
 	case g.tooSlow(c) && !(c.Raft.Role == raft.Candidate && g.asking(c)):
-		return DiskStands
+		return BlockedByDisk
 	case c.Raft.Role != raft.Candidate && g.hears(c) <= asks && !g.handed(c):
-		return HearsLeader
+		return CandidateHasLeader
 	}
-	return NoHurdle
+	return NotBlocked
 }
 
 // asking says whether a member's requests for votes, or answers to them, are on their way.
@@ -212,22 +212,22 @@ func (g *Connectivity) held(c, v *event.MemberView) bool {
 
 // hurdle is why v does not vote for c, which asks for votes of a term at a time or later (Raft §5.2, §5.4.1):
 // its log, its one vote a term, or a leader that it hears.
-func (g *Connectivity) hurdle(c, v *event.MemberView, term raft.Term, asks clock.Time, vain int) Hurdle {
+func (g *Connectivity) hurdle(c, v *event.MemberView, term raft.Term, asks clock.Time, vain int) VoteBlocker {
 	stands := c.Raft.Role == raft.Candidate
 	o := &v.Raft
 	switch {
 	case v == c, stands && g.given(c, v):
-		return NoHurdle
+		return NotBlocked
 	case !g.Talk(c.ID, v.ID) && !g.asked(c, v), g.tooSlow(v), gone(v, c), g.held(c, v):
-		return OutOfReach
+		return VoterUnreachable
 	case g.behind(&c.Raft, o):
 		return LogTooOld
 	case term < o.Term, term == o.Term && o.Vote != c.ID && (o.Vote != raft.None || o.Lead != raft.None):
-		return VoteSpent
+		return VoterAlreadyVoted
 	case term > o.Term && g.listens(c, v, asks, vain):
-		return HearsOther
+		return VoterHasLeader
 	}
-	return NoHurdle
+	return NotBlocked
 }
 
 // given says whether a candidate has the vote of a member, or that is on its way.

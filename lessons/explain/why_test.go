@@ -46,13 +46,13 @@ func TestWhy(t *testing.T) {
 				var r explain.Reader
 				m := r.Read(scene(s))
 				for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
-					w := i18n.Moment(l, &m)
-					fmt.Fprintf(&out, "%s | %s\n", strings.TrimSpace(w.Name+" "+w.Head), w.Text)
+					w := i18n.Situation(l, &m)
+					fmt.Fprintf(&out, "%s | %s\n", strings.TrimSpace(w.Name+" "+w.Headline), w.Text)
 				}
 			case "winners":
 				g := explain.Survey(s.View())
 				for _, c := range g.Chances() {
-					fmt.Fprintf(&out, "n%d wins %v, votes %v, hurdle %d\n", c.Who, c.Wins, c.Votes.All(), c.Short)
+					fmt.Fprintf(&out, "n%d wins %v, votes %v, hurdle %d\n", c.Who, c.Wins, c.Votes.All(), c.Blocker)
 				}
 			default:
 				t.Fatalf("%s: unknown command %q", d.Pos, d.Cmd)
@@ -87,26 +87,26 @@ func begin(t *testing.T, d *datadriven.TestData) *session.Session {
 
 // scene is the present of a session, as the stage sees it when time stands.
 func scene(s *session.Session) *explain.Instant {
-	out := &explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Still: true}
+	out := &explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true}
 	if broken := s.Violations(); len(broken) > 0 {
-		out.Broke = broken[0]
+		out.Violation = broken[0]
 	}
 	return out
 }
 
 func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *strings.Builder) {
-	lang := "en"
+	lang := i18n.English
 	d.MaybeScanArgs(t, "lang", &lang)
 	present := s.Pos()
 	now := scene(s)
 	if d.HasArg("unbroken") {
-		now.Broke = invariant.Violation{}
+		now.Violation = invariant.Violation{}
 	}
 	if who := raft.None; d.MaybeScanArgs(t, "broken", &who) {
 		at := slices.IndexFunc(s.Violations(), func(v session.Violation) bool {
 			return v.Member == who && v.Breach != invariant.EntriesUnstored
 		})
-		now.Broke = s.Violations()[at]
+		now.Violation = s.Violations()[at]
 	}
 	var reader explain.Reader
 	m := reader.Read(now)
@@ -114,11 +114,11 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 		m = explain.OfMember(now.View, who)
 	}
 	if (d.HasArg("promise") || d.HasArg("broken")) && m.Kind != explain.LostWrite {
-		m = explain.Moment{Kind: explain.BrokenRule, Broke: now.Broke, Event: now.Broke.Event}
+		m = explain.Situation{Kind: explain.InvariantViolated, Violation: now.Violation, Event: now.Violation.Event}
 	}
 	for {
 		a := explain.Why(now, &m)
-		write(out, i18n.Named(lang), &a)
+		write(out, lang, &a)
 		if a.Cause == 0 || !d.HasArg("deep") {
 			break
 		}
@@ -127,7 +127,7 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 		}
 		now = scene(s)
 		now.Asked = a.Blamed
-		m = explain.Told(now)
+		m = explain.AfterEvent(now)
 	}
 	if err := s.Seek(present); err != nil {
 		t.Fatal(err)
@@ -136,7 +136,7 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 
 func write(out *strings.Builder, l i18n.Lang, a *explain.Explanation) {
 	w, lines := i18n.Explain(l, a)
-	fmt.Fprintf(out, "%s | %s\n  %s\n", strings.TrimSpace(w.Name+" "+w.Head), w.Text, w.Because)
+	fmt.Fprintf(out, "%s | %s\n  %s\n", strings.TrimSpace(w.Name+" "+w.Headline), w.Text, w.Because)
 	for _, line := range lines {
 		fmt.Fprintf(out, "  %s %s", strings.TrimSpace(line.Name+" "+[...]string{"·", "✓", "✗"}[line.Mark]), line.Text)
 		if line.Span != (explain.Span{}) {

@@ -12,23 +12,23 @@ import (
 // broken tells in a few steps how a promise came to be broken. A write is lost because of what happened after it; any
 // other promise because of what led to the event that broke it.
 func (q *answerer) broken() {
-	if q.a.Moment.Broke.Name == "" {
-		q.a.Moment.Broke = q.s.Broke
+	if q.a.Situation.Violation.Name == "" {
+		q.a.Situation.Violation = q.s.Violation
 	}
-	q.a.Moment.Suspect = q.r.blames(q.s, &q.a.Moment)
+	q.a.Situation.Suspect = q.r.blames(q.s, &q.a.Situation)
 	q.rulesOff()
-	ordered := q.ordered(&q.a.Moment.Suspect)
+	ordered := q.ordered(&q.a.Situation.Suspect)
 	if op := q.lostOp(); op != nil {
 		q.told(op)
 		q.since(op)
 		if have := q.r.holders(op); have.Len() > 0 {
-			q.add(Plain, StillOn, Proof{Value: q.a.Moment.Value, Members: have})
+			q.add(Plain, StillStoredOn, Evidence{Value: q.a.Situation.Value, Members: have})
 			return
 		}
-		q.add(Fails, InNoLog, Proof{Value: q.a.Moment.Value})
+		q.add(Fails, InNoLog, Evidence{Value: q.a.Situation.Value})
 		return
 	}
-	b := &q.a.Moment.Broke
+	b := &q.a.Situation.Violation
 	if b.Breach == invariant.FewVotes {
 		q.fewVotes(b)
 		return
@@ -46,7 +46,7 @@ func (q *answerer) rulesOff() {
 	}
 	for _, r := range config.Rules() {
 		if r.Safety && slices.Contains(c.Off, r.Name) {
-			q.add(Fails, RuleOff, Proof{Text: r.Name})
+			q.add(Fails, RuleOff, Evidence{Text: r.Name})
 		}
 	}
 }
@@ -54,10 +54,10 @@ func (q *answerer) rulesOff() {
 // ordered shows the command that is to blame, if there is one; a rule that is off is shown already.
 func (q *answerer) ordered(x *Suspect) bool {
 	e := q.event(x.Event)
-	if e == nil || e.Command() == nil || x.Deed == RuleWasOff {
+	if e == nil || e.Command() == nil || x.Cause == RuleDisabled {
 		return false
 	}
-	q.add(Fails, Gives, Proof{Text: e.Command().Text})
+	q.add(Fails, CommandIssued, Evidence{Text: e.Command().Text})
 	return true
 }
 
@@ -69,9 +69,9 @@ func (q *answerer) fewVotes(b *invariant.Violation) {
 			yes.add(id)
 		}
 	}
-	q.group(Plain, SaidYes, &yes)
-	q.add(Fails, VotesOf, Proof{N: b.N, Need: b.Of/2 + 1})
-	q.add(Fails, BecameLeader, Proof{Who: b.Member})
+	q.group(Plain, GrantedBy, &yes)
+	q.add(Fails, VoteCount, Evidence{N: b.N, Need: b.Of/2 + 1})
+	q.add(Fails, BecameLeader, Evidence{Who: b.Member})
 }
 
 // stepsMost is how many steps tell how a promise was broken.
@@ -79,29 +79,29 @@ const stepsMost = 4
 
 // since lists the falls and elections after a write, the newest ones.
 func (q *answerer) since(op *event.Op) {
-	var steps []Proof
+	var steps []Evidence
 	for id := q.began(op.ID) + 1; id <= q.s.Pos; id++ {
 		e := q.event(id)
 		if e == nil {
 			break
 		}
-		if p := fall(e); p.Fact != NoFact {
+		if p := fall(e); p.Statement != NoStatement {
 			steps = append(steps, p)
 		}
 	}
-	q.a.Proofs = append(q.a.Proofs, steps[max(0, len(steps)-stepsMost+1):]...)
+	q.a.Evidence = append(q.a.Evidence, steps[max(0, len(steps)-stepsMost+1):]...)
 }
 
 // falls are the changes that are steps of the story of a lost write.
-var falls = map[event.ChangeKind]Fact{
-	event.Killed: WereKilled, event.PowerLost: LostPower, event.Started: CameBack,
+var falls = map[event.ChangeKind]Statement{
+	event.Killed: WereKilled, event.PowerLost: LostPower, event.Started: WereRestarted,
 }
 
 // fall is an event as a step of that story, if it is one.
-func fall(e *event.Event) Proof {
+func fall(e *event.Event) Evidence {
 	for i := range e.Changes {
-		p := Proof{Fact: falls[e.Changes[i].Kind]}
-		if p.Fact == NoFact {
+		p := Evidence{Statement: falls[e.Changes[i].Kind]}
+		if p.Statement == NoStatement {
 			continue
 		}
 		for _, id := range e.Changes[i].Members {
@@ -110,22 +110,22 @@ func fall(e *event.Event) Proof {
 		return p
 	}
 	if slices.ContainsFunc(e.Facts, func(f raft.Fact) bool { return f.Kind == raft.FactElected }) {
-		return Proof{Fact: BecameLeader, Who: e.Member}
+		return Evidence{Statement: BecameLeader, Who: e.Member}
 	}
-	return Proof{}
+	return Evidence{}
 }
 
 // deeds are the events that are steps towards another.
-var deeds = map[event.Kind]Fact{
-	event.UserCommand: Gives, event.ClientRequest: Asks, event.Handle: Hears, event.WALWrite: Writes,
-	event.FsyncDone: Stores, event.Apply: Applies, event.ClientResponse: Answers,
+var deeds = map[event.Kind]Statement{
+	event.UserCommand: CommandIssued, event.ClientRequest: RequestSent, event.Handle: MessageReceived, event.WALWrite: WALWritten,
+	event.FsyncDone: WALSynced, event.Apply: EntryApplied, event.ClientResponse: ResponseReceived,
 }
 
 // led lists the events that led to the one that broke the promise, oldest first.
 func (q *answerer) led() {
-	var steps []Proof
-	for e := q.event(q.a.Moment.Event); e != nil && len(steps) < stepsMost; e = q.before(e) {
-		if fact := deeds[e.Did()]; fact != NoFact {
+	var steps []Evidence
+	for e := q.event(q.a.Situation.Event); e != nil && len(steps) < stepsMost; e = q.before(e) {
+		if fact := deeds[e.Did()]; fact != NoStatement {
 			steps = append(steps, q.deed(e, fact))
 		}
 	}
@@ -133,11 +133,11 @@ func (q *answerer) led() {
 		steps[0].Mark = Fails
 	}
 	slices.Reverse(steps)
-	q.a.Proofs = append(q.a.Proofs, steps...)
+	q.a.Evidence = append(q.a.Evidence, steps...)
 }
 
-func (q *answerer) deed(e *event.Event, fact Fact) Proof {
-	p := Proof{Fact: fact, Who: e.Member}
+func (q *answerer) deed(e *event.Event, fact Statement) Evidence {
+	p := Evidence{Statement: fact, Who: e.Member}
 	if o := find(q.g.View, e.Op); o != nil {
 		p.Client = o.Client()
 	}
@@ -152,7 +152,7 @@ func (q *answerer) deed(e *event.Event, fact Fact) Proof {
 
 // lostOp is the write that was lost, or nil.
 func (q *answerer) lostOp() *event.Op {
-	m := &q.a.Moment
+	m := &q.a.Situation
 	if m.Kind != LostWrite {
 		return nil
 	}

@@ -16,7 +16,7 @@ func (q *answerer) clusters() {
 		seen = append(seen, m.Cluster)
 		who := q.pick(func(o *event.MemberView) bool { return o.Cluster == m.Cluster })
 		if who.Len() > 0 {
-			q.add(Plain, InCluster, Proof{Members: who, Text: short(event.ClusterName(m.Cluster))})
+			q.add(Plain, InCluster, Evidence{Members: who, Text: short(event.ClusterName(m.Cluster))})
 		}
 	}
 }
@@ -37,7 +37,7 @@ func (q *answerer) begun() uint64 {
 		if e == nil {
 			return 0
 		}
-		if e.Kind == event.UserCommand && e.Note.Code == event.FoundsAnother && e.Note.Member == q.a.Moment.Who {
+		if e.Kind == event.UserCommand && e.Note.Code == event.FoundsAnother && e.Note.Member == q.a.Situation.Who {
 			return id
 		}
 	}

@@ -9,7 +9,7 @@ import (
 
 // lock shows what holds and what is missing for the lock of a client.
 func (q *answerer) lock() {
-	if m := &q.a.Moment; q.claims(m.Client, m.Value.Key) {
+	if m := &q.a.Situation; q.claims(m.Client, m.Value.Key) {
 		q.a.Reason = LockHeld
 	}
 }
@@ -19,25 +19,25 @@ const renewals = 3
 
 // lease shows why a lease has ended: it was not renewed, or the clock of the leader ended it all the same.
 func (q *answerer) lease() {
-	if q.a.Moment.Kind == Overdue {
+	if q.a.Situation.Kind == LockExpired {
 		q.lock()
 	}
-	e := q.event(q.a.Moment.Event)
+	e := q.event(q.a.Situation.Event)
 	if e == nil {
 		return
 	}
 	if m := q.g.Member(e.Member); m != nil && m.Clock.Rate > clock.TrueRate {
 		if m.Clock.Rate >= renewals*clock.TrueRate {
-			q.a.Reason, q.a.Moment.Who = FastClock, m.ID
+			q.a.Reason, q.a.Situation.Who = FastClock, m.ID
 		}
 		rate := strconv.FormatFloat(float64(m.Clock.Rate)/clock.TrueRate, 'f', -1, 64)
-		q.add(Fails, ClockRate, Proof{Who: m.ID, Text: rate})
+		q.add(Fails, ClockRate, Evidence{Who: m.ID, Text: rate})
 	}
 }
 
 // locks shows the same for each of two clients that believe that they have the lock.
 func (q *answerer) locks() {
-	m := &q.a.Moment
+	m := &q.a.Situation
 	a, b := q.claims(m.Client, m.Value.Key), q.claims(m.N, m.Value.Key)
 	if a && b {
 		q.a.Reason = BothHold
@@ -46,17 +46,17 @@ func (q *answerer) locks() {
 
 // deadlock shows what each of two clients has, and what it waits for.
 func (q *answerer) deadlock() {
-	m := &q.a.Moment
-	q.add(Holds, Locked, Proof{Client: m.Client, Value: m.Value})
-	q.add(Fails, WantsLock, Proof{Client: m.Client, Value: m.Instead})
-	q.add(Holds, Locked, Proof{Client: m.N, Value: m.Instead})
-	q.add(Fails, WantsLock, Proof{Client: m.N, Value: m.Value})
+	m := &q.a.Situation
+	q.add(Holds, HoldsLock, Evidence{Client: m.Client, Value: m.Value})
+	q.add(Fails, WantsLock, Evidence{Client: m.Client, Value: m.Instead})
+	q.add(Holds, HoldsLock, Evidence{Client: m.N, Value: m.Instead})
+	q.add(Fails, WantsLock, Evidence{Client: m.N, Value: m.Value})
 }
 
 // fenced shows the same for the lock under which a client wrote.
 func (q *answerer) fenced() {
 	for _, o := range q.g.View.Ops {
-		if o.Client() == q.a.Moment.Client && o.Err == event.ErrNotOwner {
+		if o.Client() == q.a.Situation.Client && o.Err == event.ErrNotOwner {
 			if l := q.g.View.OpTagged(o.Body.(*event.Put).Lock); l != nil {
 				q.claims(l.Client(), l.Name())
 				return
@@ -76,14 +76,14 @@ func (q *answerer) claims(client int, name string) (all bool) {
 	if o == nil {
 		return false
 	}
-	facts := [...]Fact{Believes, LeaseLives, KeyThere, FirstInLine} // in the order of WhyNotHeld
+	facts := [...]Statement{AssumesLock, LeaseAlive, KeyExists, FirstInLine} // in the order of WhyNotHeld
 	all = true
 	for i, c := range q.g.View.WhyNotHeld(o) {
 		mark := Holds
 		if !c.Holds {
 			mark, all = Fails, false
 		}
-		q.add(mark, facts[min(i, len(facts)-1)], Proof{Client: client})
+		q.add(mark, facts[min(i, len(facts)-1)], Evidence{Client: client})
 		if i > 0 && !c.Holds {
 			break // without a lease there is no key, and without a key no place in the line
 		}
@@ -94,6 +94,6 @@ func (q *answerer) claims(client int, name string) (all bool) {
 // compacted shows how far the history is deleted.
 func (q *answerer) compacted() {
 	if lead := q.g.Lead; lead != nil && lead.Store != nil {
-		q.add(Fails, CompactedTo, Proof{N: int(lead.Store.CompactRevision)})
+		q.add(Fails, CompactedTo, Evidence{N: int(lead.Store.CompactRevision)})
 	}
 }

@@ -24,11 +24,11 @@ var lasting = []string{
 // rests names for a moment the rules without which its usual reason is false, and all that is said of it beside what
 // one sees.
 var rests = [kinds][]string{
-	CutInTwo: agreement, TwoLeaders: agreement,
+	Partitioned: agreement, TwoLeaders: agreement,
 	Elected: {config.RuleMajority, "vote-once", "persist-vote"}, Campaign: {"vote-once", "persist-vote"},
-	Leading: {config.RuleMajority}, Stored: {config.RuleFsync}, PowerLost: {config.RuleFsync},
-	Committed: lasting, Answered: lasting, FreshRead: lasting, Dropped: lasting, Stays: lasting,
-	Back: {config.RuleFsync, "persist-vote", "persist-term"},
+	Leading: {config.RuleMajority}, Replicating: {config.RuleFsync}, PowerLost: {config.RuleFsync},
+	Committed: lasting, WriteAcknowledged: lasting, FreshRead: lasting, LogTruncated: lasting, EntryReplaced: lasting,
+	Restarted: {config.RuleFsync, "persist-vote", "persist-term"},
 }
 
 // unguarded is the first rule that is off and on which rests what is said of a kind of moment, or "".
@@ -47,16 +47,16 @@ func (g *Connectivity) unguarded(k Kind) string {
 func (q *answerer) without(k Kind) Reason {
 	rule := q.g.unguarded(k)
 	if rule == "" {
-		return Usual
+		return DefaultReason
 	}
-	q.add(Fails, RuleOff, Proof{Text: rule})
+	q.add(Fails, RuleOff, Evidence{Text: rule})
 	switch rule {
 	case config.RuleMajority:
-		return HalfDecides
+		return QuorumRuleOff
 	case config.RuleFsync:
-		return MemoryCounts
+		return FsyncRuleOff
 	}
-	return Unguarded
+	return OtherRuleOff
 }
 
 // loss is what a member did not find on its disk when it started again.
@@ -119,11 +119,11 @@ func (q *answerer) newestOf(from, to raft.Index) (best Value) {
 
 // back shows what a member lost that started again.
 func (q *answerer) back() {
-	l := q.forgot(q.a.Moment.Who)
+	l := q.forgot(q.a.Situation.Who)
 	if l.to == 0 {
 		return
 	}
-	q.a.Reason, q.a.Moment.Value, q.a.Moment.N = LostValue, l.value, int(l.to-l.from)
+	q.a.Reason, q.a.Situation.Value, q.a.Situation.N = LostValue, l.value, int(l.to-l.from)
 	if l.value.IsZero() {
 		q.a.Reason = LostEntries
 	}
@@ -137,26 +137,26 @@ func (q *answerer) back() {
 // lost with it.
 func (q *answerer) emptied(who raft.ID) bool {
 	l := q.forgot(who)
-	if l.to == 0 || l.cut > q.a.Moment.Event {
+	if l.to == 0 || l.cut > q.a.Situation.Event {
 		return false
 	}
 	one := Members{}
 	one.add(who)
 	q.group(Plain, LostPower, &one)
-	fact := ForgotValue
+	fact := ValueMissing
 	if l.value.IsZero() {
-		fact = ForgotEntries
+		fact = EntriesMissing
 	}
-	q.add(Fails, fact, Proof{Who: who, Value: l.value, N: int(l.to - l.from)})
+	q.add(Fails, fact, Evidence{Who: who, Value: l.value, N: int(l.to - l.from)})
 	return true
 }
 
 // robbed is the newest power cut that took entries from a member whose log matters to a broken promise; 0: none did.
 func (q *answerer) robbed() (cut uint64) {
-	b := &q.a.Moment
+	b := &q.a.Situation
 	for _, m := range q.g.View.Members {
 		l := q.forgot(m.ID)
-		if l.to > 0 && (b.Kind == LostWrite || m.ID == b.Broke.Member && l.cut < b.Event) {
+		if l.to > 0 && (b.Kind == LostWrite || m.ID == b.Violation.Member && l.cut < b.Event) {
 			cut = max(cut, l.cut)
 		}
 	}

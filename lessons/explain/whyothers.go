@@ -11,7 +11,7 @@ import (
 
 // down shows why a member does not run.
 func (q *answerer) down() {
-	m := q.g.Member(q.a.Moment.Who)
+	m := q.g.Member(q.a.Situation.Who)
 	if m == nil || m.Up {
 		return
 	}
@@ -21,8 +21,8 @@ func (q *answerer) down() {
 	case event.DownPower:
 		q.a.Reason = PowerCut
 		if !q.g.Syncs() {
-			q.a.Reason = PowerTook
-			q.add(Fails, RuleOff, Proof{Text: config.RuleFsync})
+			q.a.Reason = UnsyncedDataLost
+			q.add(Fails, RuleOff, Evidence{Text: config.RuleFsync})
 		}
 	case event.DownNotStarted:
 		q.a.Reason = NotStarted
@@ -32,16 +32,16 @@ func (q *answerer) down() {
 		if !m.KeptOut() {
 			q.a.Reason = CannotStart
 		}
-		q.add(Fails, EngineSays, Proof{Text: m.Down})
+		q.add(Fails, ServerMessage, Evidence{Text: m.Down})
 	}
 	up := q.pick(func(o *event.MemberView) bool { return q.g.Voter(o.ID) && q.g.Runs(o.ID) })
 	q.group(Holds, Running, &up)
-	q.enough(MembersOf, q.g.Best)
+	q.enough(ConnectedCount, q.g.Best)
 }
 
 // read shows how a read found its value, and whether there is a newer one.
 func (q *answerer) read() {
-	m := &q.a.Moment
+	m := &q.a.Situation
 	o := q.lastRead()
 	if o == nil {
 		return
@@ -51,46 +51,46 @@ func (q *answerer) read() {
 		mark = Plain
 	}
 	if o.State == event.OpDone {
-		q.add(Plain, HasValue, Proof{Who: o.Via, Value: m.Value})
+		q.add(Plain, HasValue, Evidence{Who: o.Via, Value: m.Value})
 	}
-	if m.Kind == OldValue {
+	if m.Kind == StaleRead {
 		for _, w := range slices.Backward(q.g.View.Ops) {
 			if v := ValueTo(w, o.Key()); w.State == event.OpDone && unseen(q.g.View, w, o) && !v.IsZero() {
-				q.add(mark, Newest, Proof{Value: v})
+				q.add(mark, Newest, Evidence{Value: v})
 				break
 			}
 		}
 	}
-	if w := newer(q.g.View, o); w != nil && m.Kind == Overlap {
+	if w := newer(q.g.View, o); w != nil && m.Kind == ConcurrentRead {
 		q.add(
 			Plain,
-			WriteTook,
-			Proof{Client: w.Client(), Value: ValueTo(w, o.Key()), Span: Span{w.Called, w.Returned}},
+			WriteInterval,
+			Evidence{Client: w.Client(), Value: ValueTo(w, o.Key()), Span: Span{w.Called, w.Returned}},
 		)
-		q.add(Plain, ReadTook, Proof{Client: o.Client(), Value: m.Value, Span: Span{o.Called, o.Returned}})
+		q.add(Plain, ReadInterval, Evidence{Client: o.Client(), Value: m.Value, Span: Span{o.Called, o.Returned}})
 	}
 	if o.Way() == event.Alone {
-		q.add(Plain, Alone, Proof{Who: o.Via})
+		q.add(Plain, ServedLocally, Evidence{Who: o.Via})
 	}
 	switch {
-	case m.Kind == OldValue && allowed:
-		q.a.Reason = OldAllowed
-	case m.Kind == OldValue, o.Way() == event.Alone:
-		q.a.Reason = AskedNobody
+	case m.Kind == StaleRead && allowed:
+		q.a.Reason = SerializableRead
+	case m.Kind == StaleRead, o.Way() == event.Alone:
+		q.a.Reason = UnconfirmedRead
 	case o.ByLease:
 		q.a.Reason = TrustedLease
 	}
 	if lead := q.g.Lead; q.g.Member(o.Via) != nil && lead != nil && o.Via != lead.ID && !q.g.Talk(o.Via, lead.ID) {
 		one := Members{}
 		one.add(o.Via)
-		q.group(mark, CutOff, &one)
+		q.group(mark, Unreachable, &one)
 	}
 }
 
 // lastRead is the newest read of the moment's client.
 func (q *answerer) lastRead() *event.Op {
 	for _, o := range slices.Backward(q.g.View.Ops) {
-		if o.Kind() == event.ClientGet && o.Client() == q.a.Moment.Client {
+		if o.Kind() == event.ClientGet && o.Client() == q.a.Situation.Client {
 			return o
 		}
 	}
@@ -100,18 +100,18 @@ func (q *answerer) lastRead() *event.Op {
 // unmet shows which condition of a transaction did not hold, and what was found.
 func (q *answerer) unmet() {
 	for _, o := range slices.Backward(q.g.View.Ops) {
-		if o.Txn == nil || o.Txn.Unmet == nil || o.Client() != q.a.Moment.Client {
+		if o.Txn == nil || o.Txn.Unmet == nil || o.Client() != q.a.Situation.Client {
 			continue
 		}
 		u := o.Txn.Unmet
-		q.add(Plain, Wanted, Proof{Text: condition(&u.Compare)})
+		q.add(Plain, Compared, Evidence{Text: condition(&u.Compare)})
 		switch {
 		case u.Found == nil:
-			q.add(Fails, NoSuchKey, Proof{Value: Value{Key: string(u.Compare.Key)}})
+			q.add(Fails, NoSuchKey, Evidence{Value: Value{Key: string(u.Compare.Key)}})
 		case u.Compare.Target == mvcc.CompareValue:
-			q.add(Fails, Found, Proof{Value: Value{Key: string(u.Found.Key), Value: string(u.Found.Value)}})
+			q.add(Fails, Found, Evidence{Value: Value{Key: string(u.Found.Key), Value: string(u.Found.Value)}})
 		default:
-			q.add(Fails, FoundNumber, Proof{Text: fmt.Sprint(number(&u.Compare, u.Found))})
+			q.add(Fails, FoundNumber, Evidence{Text: fmt.Sprint(number(&u.Compare, u.Found))})
 		}
 		return
 	}
@@ -120,8 +120,8 @@ func (q *answerer) unmet() {
 // refused shows the error that a client got.
 func (q *answerer) refused() {
 	for _, o := range slices.Backward(q.g.View.Ops) {
-		if o.State == event.OpFailed && o.Client() == q.a.Moment.Client && o.Err != "" {
-			q.add(Fails, EngineSays, Proof{Text: o.Err})
+		if o.State == event.OpFailed && o.Client() == q.a.Situation.Client && o.Err != "" {
+			q.add(Fails, ServerMessage, Evidence{Text: o.Err})
 			return
 		}
 	}

@@ -11,26 +11,26 @@ import (
 // nobodyLeads shows which members can win now, and when the next timer runs out.
 func (q *answerer) nobodyLeads() {
 	chances := q.g.Chances()
-	wins := slices.ContainsFunc(chances, func(c Chance) bool { return c.Wins })
-	switch kind := q.a.Moment.Kind; {
+	wins := slices.ContainsFunc(chances, func(c Electability) bool { return c.Wins })
+	switch kind := q.a.Situation.Kind; {
 	case q.g.Best < q.g.Need:
-		q.a.Reason, q.a.Moment.N = TooFewTalk, q.g.Best
+		q.a.Reason, q.a.Situation.N = TooFewConnected, q.g.Best
 	case !wins && kind != SplitVote && !q.g.Works:
 		q.a.Reason = NobodyWins
-	case kind == Race:
+	case kind == NoLeader:
 		q.a.Reason = TimersRun
 	}
 	silent := raft.None
 	if quiet, ok := q.g.Silent(); ok {
 		silent = quiet.Who
-		q.add(Fails, NotHeard, Proof{Who: quiet.Who, Silence: quiet.Silence})
+		q.add(Fails, NotHeard, Evidence{Who: quiet.Who, Silence: quiet.Silence})
 	}
 	for i := range chances {
-		q.a.Proofs = append(q.a.Proofs, chances[i].Proof())
+		q.a.Evidence = append(q.a.Evidence, chances[i].Evidence())
 	}
 	q.absent(func(id raft.ID) bool { return id != silent })
 	if who, left := q.nextTimer(); who != raft.None && len(chances) < 6 {
-		q.add(Plain, NextTimer, Proof{Who: who, N: left})
+		q.add(Plain, NextTimer, Evidence{Who: who, N: left})
 	}
 }
 
@@ -39,7 +39,7 @@ func (q *answerer) absent(of func(id raft.ID) bool) {
 	down := q.pick(func(m *event.MemberView) bool { return !m.Up && of(m.ID) })
 	frozen := q.pick(func(m *event.MemberView) bool { return m.Up && m.Paused && of(m.ID) })
 	q.group(Fails, AreDown, &down)
-	q.group(Fails, AreFrozen, &frozen)
+	q.group(Fails, ArePaused, &frozen)
 }
 
 // nextTimer is the voter whose timer runs out first, and how many milliseconds it has left.
@@ -65,9 +65,9 @@ func (q *answerer) millis(ticks int) int {
 
 // votes shows the members that voted for the leader.
 func (q *answerer) votes() {
-	who := q.a.Moment.Who
-	if q.a.Moment.Kind == Follows {
-		who = q.a.Moment.Other
+	who := q.a.Situation.Who
+	if q.a.Situation.Kind == Following {
+		who = q.a.Situation.Other
 	}
 	lead := q.g.Member(who)
 	if lead == nil {
@@ -81,21 +81,21 @@ func (q *answerer) votes() {
 		return slices.ContainsFunc(lead.Raft.Votes, func(v raft.Vote) bool { return v.ID == m.ID && !v.Granted })
 	})
 	q.asDecided(elects(lead.Raft.Term))
-	q.group(Holds, SaidYes, &yes)
-	q.group(Fails, SaidNo, &no)
+	q.group(Holds, GrantedBy, &yes)
+	q.group(Fails, RejectedBy, &no)
 	if yes.Len() > 0 {
-		q.enough(VotesOf, yes.Len())
+		q.enough(VoteCount, yes.Len())
 	}
-	won := yes.Len() >= q.a.Moment.Need && len(q.g.Conf.VotersOutgoing) == 0
-	if q.a.Moment.Kind != Follows && won && q.ranFirst(lead) {
-		q.a.Reason = FirstToAsk
+	won := yes.Len() >= q.a.Situation.Quorum && len(q.g.Conf.VotersOutgoing) == 0
+	if q.a.Situation.Kind != Following && won && q.ranFirst(lead) {
+		q.a.Reason = FirstTimedOut
 	}
 	with := q.pick(func(m *event.MemberView) bool { return m.ID == who || q.g.Talk(m.ID, who) })
 	mark := Holds
 	if !q.g.Reaches(who) {
 		mark = Fails
 	}
-	if q.a.Moment.Kind != Elected {
+	if q.a.Situation.Kind != Elected {
 		q.together(mark, who, &with)
 	}
 }
@@ -117,49 +117,49 @@ func (q *answerer) ranFirst(lead *event.MemberView) bool {
 
 // vote shows why a member votes for another, or does not.
 func (q *answerer) vote() {
-	c, v := q.g.Member(q.a.Moment.Other), q.g.Member(q.a.Moment.Who)
+	c, v := q.g.Member(q.a.Situation.Other), q.g.Member(q.a.Situation.Who)
 	if c == nil || v == nil {
 		return
 	}
 	if q.g.behind(&c.Raft, &v.Raft) {
-		q.add(Fails, OldLog, Proof{Who: c.ID})
+		q.add(Fails, LogBehind, Evidence{Who: c.ID})
 	} else {
-		q.add(Holds, NewLog, Proof{Who: c.ID})
+		q.add(Holds, LogUpToDate, Evidence{Who: c.ID})
 	}
 	if v.Raft.Vote != raft.None && v.Raft.Vote != c.ID {
 		one := Members{}
 		one.add(v.Raft.Vote)
-		q.add(Fails, VotedFor, Proof{Who: v.ID, Members: one})
+		q.add(Fails, VotedFor, Evidence{Who: v.ID, Members: one})
 	}
 }
 
 // silence shows the member that another one heard last before its timer ran out.
 func (q *answerer) silence() {
-	m := q.g.Member(q.a.Moment.Who)
+	m := q.g.Member(q.a.Situation.Who)
 	if m == nil {
 		return
 	}
-	if e := q.event(q.a.Moment.Event); e != nil && len(e.Facts) > 0 {
+	if e := q.event(q.a.Situation.Event); e != nil && len(e.Facts) > 0 {
 		for i := range e.Facts {
 			if e.Facts[i].Kind == raft.FactTimeout {
-				q.add(Plain, Silent, Proof{N: q.millis(int(e.Facts[i].N))})
+				q.add(Plain, Silent, Evidence{N: q.millis(int(e.Facts[i].N))})
 			}
 		}
 	}
-	q.lost(q.lastHeard(q.a.Moment.Event))
+	q.lost(q.lastHeard(q.a.Situation.Event))
 }
 
 // waits shows when a member will ask for votes, and whether it can win.
 func (q *answerer) waits() {
-	m := q.g.Member(q.a.Moment.Who)
+	m := q.g.Member(q.a.Situation.Who)
 	if m == nil {
 		return
 	}
-	q.lost(q.a.Moment.Other)
-	q.add(Plain, NextTimer, Proof{Who: m.ID, N: q.millis(m.Raft.Timeout - m.Raft.Elapsed)})
+	q.lost(q.a.Situation.Other)
+	q.add(Plain, NextTimer, Evidence{Who: m.ID, N: q.millis(m.Raft.Timeout - m.Raft.Elapsed)})
 	if q.g.Voter(m.ID) {
 		chance := q.g.chance(m)
-		q.a.Proofs = append(q.a.Proofs, chance.Proof())
+		q.a.Evidence = append(q.a.Evidence, chance.Evidence())
 	}
 }
 
@@ -171,13 +171,13 @@ func (q *answerer) lost(lead raft.ID) {
 	one := Members{}
 	one.add(lead)
 	q.group(Plain, LastHeard, &one)
-	l, m := q.g.Member(lead), q.g.Member(q.a.Moment.Who)
+	l, m := q.g.Member(lead), q.g.Member(q.a.Situation.Who)
 	if !l.Up {
 		q.group(Fails, AreDown, &one)
-	} else if why := q.g.mute(l, m); why == Cut {
-		q.group(Fails, CutOff, &one)
+	} else if why := q.g.mute(l, m); why == LinkCut {
+		q.group(Fails, Unreachable, &one)
 	} else if why != Heard && q.g.misses(m) {
-		q.add(Fails, NotHeard, Proof{Who: lead, Silence: why})
+		q.add(Fails, NotHeard, Evidence{Who: lead, Silence: why})
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 
 // copies shows the members that store a write, and why the others do not.
 func (q *answerer) copies() {
-	m := &q.a.Moment
+	m := &q.a.Situation
 	op := q.op()
 	if m.Index == 0 && op != nil {
 		m.Index, m.Term = op.Index, op.Term
@@ -23,40 +23,40 @@ func (q *answerer) copies() {
 	late := !done && n >= q.g.Need && known < q.g.Need && q.g.keeper(m) != nil
 	switch {
 	case late:
-		q.a.Reason, m.Who = NotHeardYet, q.g.keeper(m).ID
-	case q.g.keeper(m) == nil && !done && m.Kind != NoAnswer:
+		q.a.Reason, m.Who = AcksPending, q.g.keeper(m).ID
+	case q.g.keeper(m) == nil && !done && m.Kind != WriteTimedOut:
 		m.Value, q.a.Reason = q.value(op), NoLeaderHas
-	case m.Kind == Stored:
-		q.a.Reason = TooFewCopies
+	case m.Kind == Replicating:
+		q.a.Reason = TooFewReplicas
 	}
 	memory := q.pick(func(o *event.MemberView) bool { return have.Has(o.ID) && !q.g.OnDisk(o, m.Index) })
 	disks := q.pick(func(o *event.MemberView) bool { return have.Has(o.ID) && !memory.Has(o.ID) })
-	q.group(Holds, HaveIt, &disks)
+	q.group(Holds, ReplicatedOn, &disks)
 	q.group(Fails, InMemory, &memory)
-	if !done || n < m.Need {
+	if !done || n < m.Quorum {
 		q.missing(&have)
 	}
-	if q.enough(CopiesOf, n); late {
-		q.add(Fails, KnownOf, Proof{Who: m.Who, N: known})
+	if q.enough(ReplicaCount, n); late {
+		q.add(Fails, AckCount, Evidence{Who: m.Who, N: known})
 	}
 	if e, lead := q.g.keeperEntry(m); lead != nil && !done && e.Term < lead.Raft.Term {
-		q.add(Fails, OlderTerm, Proof{})
+		q.add(Fails, OlderTerm, Evidence{})
 	}
 	q.told(op)
 }
 
 // asked shows why a write is in no log. The moment in which a client asks for it needs no proof.
 func (q *answerer) asked() {
-	if e := q.event(q.a.Moment.Event); e == nil || e.Kind != event.UserCommand {
+	if e := q.event(q.a.Situation.Event); e == nil || e.Kind != event.UserCommand {
 		q.copies()
 	}
 }
 
 // astray shows where a write that was passed on has ended.
 func (q *answerer) astray() {
-	m, op := &q.a.Moment, q.op()
-	q.add(Plain, Asks, Proof{Client: m.Client, Who: m.Who})
-	q.add(Fails, InNoLog, Proof{Value: m.Value})
+	m, op := &q.a.Situation, q.op()
+	q.add(Plain, RequestSent, Evidence{Client: m.Client, Who: m.Who})
+	q.add(Fails, InNoLog, Evidence{Value: m.Value})
 	q.told(op)
 }
 
@@ -71,7 +71,7 @@ func (q *answerer) voters(who *Members) (n int) {
 }
 
 // known is how many voters store a write as far as its leader has heard.
-func (q *answerer) known(m *Moment) (n int) {
+func (q *answerer) known(m *Situation) (n int) {
 	l := q.g.keeper(m)
 	if l == nil {
 		return 0
@@ -86,16 +86,16 @@ func (q *answerer) known(m *Moment) (n int) {
 
 // value is what the moment says was written, or what the operation asks for.
 func (q *answerer) value(op *event.Op) Value {
-	if q.a.Moment.Value.IsZero() && op != nil {
+	if q.a.Situation.Value.IsZero() && op != nil {
 		return ValueOf(op)
 	}
-	return q.a.Moment.Value
+	return q.a.Situation.Value
 }
 
 // missing says why those that do not store a write do not.
 func (q *answerer) missing(have *Members) {
-	from := q.a.Moment.Who
-	if l := q.g.keeper(&q.a.Moment); l != nil {
+	from := q.a.Situation.Who
+	if l := q.g.keeper(&q.a.Situation); l != nil {
 		from = l.ID
 	}
 	rest := func(is func(id raft.ID) bool) *Members {
@@ -103,14 +103,14 @@ func (q *answerer) missing(have *Members) {
 		return &out
 	}
 	q.absent(func(id raft.ID) bool { return !have.Has(id) })
-	q.group(Fails, CutOff, rest(func(id raft.ID) bool { return q.g.Runs(id) && id != from && !q.g.Talk(from, id) }))
-	if q.g.keeper(&q.a.Moment) != nil {
-		q.group(Plain, Sending, rest(func(id raft.ID) bool { return id == from || q.g.Talk(from, id) }))
+	q.group(Fails, Unreachable, rest(func(id raft.ID) bool { return q.g.Runs(id) && id != from && !q.g.Talk(from, id) }))
+	if q.g.keeper(&q.a.Situation) != nil {
+		q.group(Plain, InFlightTo, rest(func(id raft.ID) bool { return id == from || q.g.Talk(from, id) }))
 	}
 }
 
 // stores says whether a member has the entry of a moment on its disk, or a snapshot that holds it.
-func (q *answerer) stores(o *event.MemberView, m *Moment) bool {
+func (q *answerer) stores(o *event.MemberView, m *Situation) bool {
 	e, ok := o.Raft.Entry(m.Index)
 	if !ok {
 		return m.Index > 0 && m.Index < o.Raft.First
@@ -119,12 +119,12 @@ func (q *answerer) stores(o *event.MemberView, m *Moment) bool {
 }
 
 // committed says whether the entry of a moment is committed.
-func (q *answerer) committed(m *Moment) bool {
+func (q *answerer) committed(m *Situation) bool {
 	return m.Index > 0 && q.g.View.Committed(&raft.Entry{Term: m.Term, Index: m.Index})
 }
 
 // keeperEntry is the entry of a moment in the log of a leader that has it, and that leader.
-func (g *Connectivity) keeperEntry(m *Moment) (raft.Entry, *event.MemberView) {
+func (g *Connectivity) keeperEntry(m *Situation) (raft.Entry, *event.MemberView) {
 	l := g.keeper(m)
 	if l == nil {
 		return raft.Entry{}, nil
@@ -135,7 +135,7 @@ func (g *Connectivity) keeperEntry(m *Moment) (raft.Entry, *event.MemberView) {
 
 // op is the operation that a moment is about, or nil.
 func (q *answerer) op() *event.Op {
-	m := &q.a.Moment
+	m := &q.a.Situation
 	if m.Index > 0 {
 		return opOf(q.g.View, m.Term, m.Index)
 	}
@@ -152,27 +152,27 @@ func (q *answerer) told(o *event.Op) {
 	switch {
 	case o == nil:
 	case o.State == event.OpPending:
-		q.add(Plain, StillWaits, Proof{Client: o.Client()})
+		q.add(Plain, ResponsePending, Evidence{Client: o.Client()})
 	case o.State == event.OpDone:
-		q.add(Holds, ToldClient, Proof{Client: o.Client()})
+		q.add(Holds, ClientAcknowledged, Evidence{Client: o.Client()})
 	default:
-		q.add(Plain, NeverTold, Proof{Client: o.Client()})
+		q.add(Plain, ClientNotAcknowledged, Evidence{Client: o.Client()})
 	}
 }
 
 // dropped shows why an entry had to go: too few copies, another one in its place, and a client that was promised
 // nothing.
 func (q *answerer) dropped() {
-	m := &q.a.Moment
+	m := &q.a.Situation
 	have := q.pick(func(o *event.MemberView) bool { return q.stores(o, m) })
-	q.group(Plain, HaveIt, &have)
+	q.group(Plain, ReplicatedOn, &have)
 	if q.g.Lead != nil {
 		if e, ok := q.g.Lead.Raft.Entry(m.Index); ok && e.Term != m.Term {
 			fact, v := LeaderHas, q.r.Written(q.g.View, &e)
 			if v.IsZero() {
 				fact = OtherEntry
 			}
-			q.add(Holds, fact, Proof{Who: q.g.Lead.ID, Value: v})
+			q.add(Holds, fact, Evidence{Who: q.g.Lead.ID, Value: v})
 		}
 	}
 	q.told(opOf(q.g.View, m.Term, m.Index))
@@ -201,5 +201,5 @@ func (q *answerer) sides() {
 		}
 		q.together(mark, leads, &with)
 	}
-	q.enough(MembersOf, q.g.Best)
+	q.enough(ConnectedCount, q.g.Best)
 }

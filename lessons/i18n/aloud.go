@@ -4,13 +4,14 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 )
 
 // proofs are the lines that show why, as whole sentences for a screen reader. Where a line does not hold there may be
 // another one.
-var proofs = conditionWordsOf("fact.*.aloud", explain.Facts)
+var proofs = conditionWordsOf("fact.*.aloud", explain.NumStatements)
 
 // alone is said of a member that reaches no other.
 var alone = conditionWords{
@@ -21,18 +22,18 @@ var alone = conditionWords{
 // noCopy is said of a write that no member stores.
 var noCopy = conditionWords{holds: Text("fact.no-copy")}
 
-// ProofAloud says one line that shows why as a sentence, for a reader that does not see its place and its mark.
-func (n Names) ProofAloud(l Lang, p *explain.Proof) string {
-	words := proofs[p.Fact]
+// EvidenceAloud says one line that shows why as a sentence, for a reader that does not see its place and its mark.
+func (n Names) EvidenceAloud(l Lang, p *explain.Evidence) string {
+	words := proofs[p.Statement]
 	switch {
-	case p.Fact == explain.NotHeard && p.Silence != explain.Heard:
+	case p.Statement == explain.NotHeard && p.Silence != explain.Heard:
 		words.holds[l] = silences[p.Silence][l].text
-	case p.Fact == explain.Reached && p.Members.Len() == 1:
+	case p.Statement == explain.Reached && p.Members.Len() == 1:
 		words = alone
-	case p.Fact == explain.CopiesOf && p.N == 0:
+	case p.Statement == explain.ReplicaCount && p.N == 0:
 		words = noCopy
 	}
-	return fill(words.words(l, p.Mark != explain.Fails),
+	return locale.Format(words.words(l, p.Mark != explain.Fails),
 		"who", Member(p.Who), "members", MembersAloud(l, p.Members.All()), "client", n.Client(l, p.Client),
 		"value", Value(l, p.Value), "key", short(p.Value.Key, keyRunes),
 		"n", strconv.Itoa(p.N), "need", strconv.Itoa(p.Need), "text", p.Text,

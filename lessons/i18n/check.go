@@ -5,25 +5,26 @@ import (
 	"strconv"
 
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/locale"
 )
 
 // Runs is a number of runs.
 func Runs(l Lang, n int) string { return Text("count.runs").In(l, "n", Number(n)) }
 
-// BrokenPromises says how many promises are broken, in the middle of a sentence.
-func BrokenPromises(l Lang, n int) string { return Text("count.promises").In(l, "n", Number(n)) }
+// ViolationCount says how many promises are broken, in the middle of a sentence.
+func ViolationCount(l Lang, n int) string { return Text("count.promises").In(l, "n", Number(n)) }
 
 // signs say what a fault has done in a run.
 var signs = Texts("sign.*")
 
-// Sign says what a fault has done, by its code in package fuzz.
-func Sign(l Lang, code string) string { return signs[code][l] }
+// FaultEffect says what a fault has done, by its code in package fuzz.
+func FaultEffect(l Lang, code string) string { return signs[code][l] }
 
 // excuses are faults that may break promises, and excuseReasons say why.
 var excuses, excuseReasons = Texts("excuse.*.fault"), Texts("excuse.*.why")
 
-// Excuse says which fault may break promises, by its code in package fuzz, and why.
-func Excuse(l Lang, code string) (fault, why string) {
+// Exemption says which fault may break promises, by its code in package fuzz, and why.
+func Exemption(l Lang, code string) (fault, why string) {
 	return excuses[code][l], excuseReasons[code][l]
 }
 
@@ -36,8 +37,8 @@ var (
 	inMillis = []string{"answer", "leader", "told"}
 )
 
-// Counted says what a rule is worth: what a story counts with it and without. Below 0 is never.
-func Counted(l Lang, name string, with, without int64) string {
+// RuleBenefit says what a rule is worth: what a story counts with it and without. Below 0 is never.
+func RuleBenefit(l Lang, name string, with, without int64) string {
 	unit := ""
 	if slices.Contains(inMillis, name) {
 		unit = Text("missed.ms")[l]
@@ -46,27 +47,27 @@ func Counted(l Lang, name string, with, without int64) string {
 		if n < 0 {
 			return Text("missed.never")[l]
 		}
-		return [2]string{"", " "}[l] + strconv.FormatInt(n, 10) + unit
+		return l.Pad() + strconv.FormatInt(n, 10) + unit
 	}
-	return fill(Text("missed.compared")[l],
+	return locale.Format(Text("missed.compared")[l],
 		"what", counted[name][l], "with", number(with), "without", number(without))
 }
 
 // without says what a story without its rule ends with, where that is no promise that is watched.
 var without = Texts("without.*")
 
-// Without says what goes wrong without a rule: v is the promise that its story breaks, or nil.
-func Without(l Lang, rule string, v *invariant.Violation) string {
+// RuleViolation says what goes wrong without a rule: v is the promise that its story breaks, or nil.
+func RuleViolation(l Lang, rule string, v *invariant.Violation) string {
 	text := without[rule][l]
 	if v != nil {
-		text = Broken(l, v)
+		text = Violation(l, v)
 	}
 	return Text("missed.without")[l] + text
 }
 
-// Covered says that a rule makes a difference only where another one is off.
-func Covered(l Lang, by string) string {
-	return fill(Text("missed.covered")[l], "rule", by)
+// RuleCoveredBy says that a rule makes a difference only where another one is off.
+func RuleCoveredBy(l Lang, by string) string {
+	return locale.Format(Text("missed.covered")[l], "rule", by)
 }
 
 // RuleKind says what is lost without a rule that is for safety, or without another one.

@@ -27,11 +27,11 @@ func TestEveryExcuseHasItsWords(t *testing.T) {
 // TestPromisesAreCounted agrees a verb with its number.
 func TestPromisesAreCounted(t *testing.T) {
 	for n, want := range map[int]string{1: "1 promise is", 2: "2 promises are"} {
-		if got := BrokenPromises(English, n); got != want {
+		if got := ViolationCount(English, n); got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
-	if got := Text("check.breaks").In(Chinese, "promises", BrokenPromises(Chinese, 2), "runs", Runs(Chinese, 6)); got !=
+	if got := Text("check.breaks").In(Chinese, "promises", ViolationCount(Chinese, 2), "runs", Runs(Chinese, 6)); got !=
 		"6 次运行，2 个承诺落空：" {
 		t.Errorf("%q", got)
 	}

@@ -11,13 +11,13 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
 )
 
 // clean fails where a place in a sentence was not filled, or Chinese has signs or spaces of English.
-func clean(t *testing.T, what string, text [2]string) {
+func clean(t *testing.T, what string, text String) {
 	t.Helper()
 	for _, s := range text {
 		if s == "" || strings.ContainsAny(s, "{}") || strings.Contains(s, "  ") || strings.TrimSpace(s) != s {
@@ -27,7 +27,7 @@ func clean(t *testing.T, what string, text [2]string) {
 	if zh := text[Chinese]; strings.ContainsAny(zh, ",;?“”") || strings.Contains(zh, " ，") || strings.Contains(zh, " ：") {
 		t.Errorf("%s has a sign of English in %q", what, text[Chinese])
 	}
-	voice.Apart(t, text[Chinese])
+	i18ntest.CheckSpacing(t, text[Chinese])
 }
 
 // stale finds sentences that nothing leads to.
@@ -79,7 +79,7 @@ func TestEveryEventHasItsWords(t *testing.T) {
 			}
 			if key := eventKey(&e); !used[key] {
 				used[key] = true
-				clean(t, key, [2]string{Event(English, &e), Event(Chinese, &e)})
+				clean(t, key, String{Event(English, &e), Event(Chinese, &e)})
 			}
 		}
 	}
@@ -91,7 +91,7 @@ func TestEveryFactHasItsWords(t *testing.T) {
 	used := map[string]bool{}
 	for _, f := range scenarioFacts(t) {
 		used[deedKey(&f)] = true
-		clean(t, f.String(), [2]string{Fact(English, 2, &f), Fact(Chinese, 2, &f)})
+		clean(t, f.String(), String{TraceEvent(English, 2, &f), TraceEvent(Chinese, 2, &f)})
 	}
 	stale(t, deeds, used)
 }
@@ -183,7 +183,7 @@ func TestEveryRuleHasItsWords(t *testing.T) {
 	}
 	used := map[string]bool{}
 	for _, name := range names {
-		voice.Whole(t, Rule(English, name), Rule(Chinese, name))
+		i18ntest.CheckSentence(t, Rule(English, name), Rule(Chinese, name))
 		if same, ok := sameRules[name]; ok {
 			used[name], name = true, same
 		}
@@ -199,12 +199,12 @@ func TestEveryConditionHasItsWords(t *testing.T) {
 		for c := raft.Condition(1); c < raft.Conditions; c++ {
 			list := []raft.Conjunct{{If: c, Holds: holds, Peer: 2, Term: 3, Index: 4, Old: 2, N: 2, Of: 5, Need: 3}}
 			en, zh := Conditions(English, list)[0], Conditions(Chinese, list)[0]
-			clean(t, fmt.Sprint("condition ", c), [2]string{en.Text, zh.Text})
+			clean(t, fmt.Sprint("condition ", c), String{en.Text, zh.Text})
 		}
 		for c := event.LockCondition(1); c < event.LockConditions; c++ {
 			list := []event.LockConjunct{{If: c, Holds: holds, Client: 2, Key: "l/1", Token: 4, Left: 3, TTL: 5, Paused: true}}
 			en, zh := LockConditions(English, list)[0], LockConditions(Chinese, list)[0]
-			clean(t, fmt.Sprint("lock condition ", c), [2]string{en.Text, zh.Text})
+			clean(t, fmt.Sprint("lock condition ", c), String{en.Text, zh.Text})
 		}
 	}
 }
@@ -214,7 +214,7 @@ func TestEveryTurnHasItsWords(t *testing.T) {
 	for kind := event.TurnKind(1); kind < event.TurnKinds; kind++ {
 		for _, election := range []bool{false, true} {
 			turn := event.Turn{Kind: kind, Client: 1, Election: election, Name: "l", Token: 4, Text: "l/1"}
-			clean(t, fmt.Sprint("turn ", kind), [2]string{Turn(English, &turn), Turn(Chinese, &turn)})
+			clean(t, fmt.Sprint("turn ", kind), String{LockTransition(English, &turn), LockTransition(Chinese, &turn)})
 		}
 	}
 }

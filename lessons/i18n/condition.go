@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/locale"
 	"etcdscope/raft"
 )
 
@@ -26,10 +27,10 @@ func (c *Condition) Sentence(l Lang) string {
 }
 
 // conditionWords is how a condition is told where it holds, and where it does not; one sentence may serve for both.
-type conditionWords struct{ holds, fails [2]string }
+type conditionWords struct{ holds, fails String }
 
 // conditionWordsOf are the conditions of an enumeration.
-func conditionWordsOf[K value](pattern string, values K) []conditionWords {
+func conditionWordsOf[K enum](pattern string, values K) []conditionWords {
 	holds, fails := Each(pattern, values), Each(pattern+".not", values)
 	all := make([]conditionWords, values)
 	for i := range all {
@@ -55,7 +56,7 @@ func Conditions(l Lang, list []raft.Conjunct) []Condition {
 		if c.If == raft.IfTimeout {
 			c.N = c.Of - c.N // what is left says more than what is over
 		}
-		out[i] = Condition{Holds: c.Holds, Text: fill(conditionTexts[c.If].words(l, c.Holds),
+		out[i] = Condition{Holds: c.Holds, Text: locale.Format(conditionTexts[c.If].words(l, c.Holds),
 			"peer", Member(c.Peer), "term", strconv.FormatUint(uint64(c.Term), 10),
 			"index", strconv.FormatUint(uint64(c.Index), 10), "old", strconv.FormatUint(c.Old, 10),
 			"n", strconv.Itoa(c.N), "need", strconv.Itoa(c.Need),
@@ -72,7 +73,7 @@ func LockConditions(l Lang, list []event.LockConjunct) []Condition {
 	out := make([]Condition, len(list))
 	for i := range list {
 		c := &list[i]
-		out[i] = Condition{Holds: c.Holds, Text: fill(lockGrounds[c.If].words(l, c.Holds),
+		out[i] = Condition{Holds: c.Holds, Text: locale.Format(lockGrounds[c.If].words(l, c.Holds),
 			"client", Client(l, c.Client), "left", strconv.FormatInt(c.Left, 10), "ttl", strconv.FormatInt(c.TTL, 10),
 			"key", c.Key, "token", strconv.FormatInt(c.Token, 10), "paused", pausedClient(l, c), "owner", owner(l, c),
 		)}

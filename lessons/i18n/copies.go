@@ -41,21 +41,21 @@ func CopyNews(l Lang, n copies.News) string {
 
 // CopyKeys are the keys of the model with what they do: those that let something happen, and those that begin again.
 func CopyKeys(l Lang, w *copies.Model) [2][]string {
-	act := []Pair{
+	act := []String{
 		Text("copies-key.book"),
 		Text("copies-key.next"),
 		Text("copies-key.stop-start"),
 		Text("copies-key.read"),
 		Text("copies-key.quit"),
 	}
-	begin := []Pair{
+	begin := []String{
 		Text("copies-key.another-way"), Text("copies-key.more"), Text("copies-key.fewer"), Text("copies-key.again"),
 	}
 	if w.Kind == copies.Votes {
 		begin = append(begin, Text("copies-key.change"))
 	}
 	var keys [2][]string
-	for i, all := range [][]Pair{act, begin} {
+	for i, all := range [][]String{act, begin} {
 		for _, p := range all {
 			keys[i] = append(keys[i], p.In(l, "n", Number(len(w.Copies))))
 		}

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"etcdscope/lessons/copies"
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 )
 
 // TestCopies: the model speaks as the rest of the program does.
@@ -13,11 +13,11 @@ func TestCopies(t *testing.T) {
 		w := copies.New(k, 3, 2, 2)
 		_, rule, try := CopyKind(English, w)
 		_, ruleZH, tryZH := CopyKind(Chinese, w)
-		voice.Whole(t, rule, ruleZH)
-		voice.Whole(t, try, tryZH)
+		i18ntest.CheckSentence(t, rule, ruleZH)
+		i18ntest.CheckSentence(t, try, tryZH)
 	}
 	for c := range copies.Codes {
 		n := copies.News{Code: c, Copy: 2, Write: 1}
-		voice.Whole(t, CopyNews(English, n), CopyNews(Chinese, n))
+		i18ntest.CheckSentence(t, CopyNews(English, n), CopyNews(Chinese, n))
 	}
 }

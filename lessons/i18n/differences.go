@@ -12,9 +12,9 @@ import (
 // said where one has room.
 var unlikes, unlikeDoes = Keys("unlike.*"), Texts("unlike.*")
 
-// Unlike says by what a run may end otherwise than in etcd, with at most so many rules by what they do; it is "" where
+// Deviation says by what a run may end otherwise than in etcd, with at most so many rules by what they do; it is "" where
 // nothing matters.
-func Unlike(l Lang, u explain.Unlike, most int) string {
+func Deviation(l Lang, u explain.Deviation, most int) string {
 	var does []string
 	for _, rule := range unlikes {
 		if slices.Contains(u.Off, rule) && len(does) < most {
@@ -28,7 +28,7 @@ func Unlike(l Lang, u explain.Unlike, most int) string {
 			text += Text("unlike-run.more").In(l, "n", strconv.Itoa(rest))
 		}
 		return Text("unlike-run.off").In(l, "does", text, "n", strconv.Itoa(len(u.Off)))
-	case u.Hasty:
+	case u.ShortTimeout:
 		return Text("unlike-run.timers")[l]
 	}
 	return ""

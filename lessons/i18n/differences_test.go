@@ -6,7 +6,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/lessons/explain"
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 )
 
 // badgeCells is the room that a small terminal has for one rule: 80 cells without the margins.
@@ -18,8 +18,8 @@ func TestUnlikeEtcd(t *testing.T) {
 	c := config.Config{Flags: config.Flags{LeaseCheckpoint: true}}
 	for _, r := range config.Rules() {
 		c.Off = []string{r.Name}
-		u := explain.Unlike{Off: c.Unlike()}
-		en, zh := Unlike(English, u, 1), Unlike(Chinese, u, 1)
+		u := explain.Deviation{Off: c.Unlike()}
+		en, zh := Deviation(English, u, 1), Deviation(Chinese, u, 1)
 		if !c.FollowedByEtcd(r.Name) {
 			if en != "" || zh != "" {
 				t.Errorf("etcd does not follow %s: %q, %q", r.Name, en, zh)
@@ -32,7 +32,7 @@ func TestUnlikeEtcd(t *testing.T) {
 		if len(en) > badgeCells || len([]rune(zh))*2 > badgeCells {
 			t.Errorf("%s does not fit: %q (%d), %q", r.Name, en, len(en), zh)
 		}
-		voice.Apart(t, zh)
+		i18ntest.CheckSpacing(t, zh)
 	}
 	for _, rule := range unlikes {
 		if config.KnownRule(rule) != nil {
@@ -43,9 +43,9 @@ func TestUnlikeEtcd(t *testing.T) {
 
 // TestUnlikeMany: where there is no room for all rules, it is said how many there are.
 func TestUnlikeMany(t *testing.T) {
-	paper := explain.Unlike{Off: config.OffInPaper}
+	paper := explain.Deviation{Off: config.OffInPaper}
 	for _, c := range []struct {
-		u      explain.Unlike
+		u      explain.Deviation
 		most   int
 		en, zh string
 	}{
@@ -54,15 +54,15 @@ func TestUnlikeMany(t *testing.T) {
 			"关掉了 etcd 的规则：联系不上大家的领导者会卸任；还有 4 条。",
 		},
 		{
-			explain.Unlike{Off: []string{"fsync", "prevote"}, Hasty: true},
+			explain.Deviation{Off: []string{"fsync", "prevote"}, ShortTimeout: true},
 			2,
 			`Rules of etcd are off: "members wait for their disks", "a member first asks whether it can win".`,
 			"关掉了 etcd 的规则：成员会等磁盘存好；参选之前先问能不能赢。",
 		},
-		{explain.Unlike{Hasty: true}, 1, Text("unlike-run.timers")[English], Text("unlike-run.timers")[Chinese]},
-		{explain.Unlike{}, 1, "", ""},
+		{explain.Deviation{ShortTimeout: true}, 1, Text("unlike-run.timers")[English], Text("unlike-run.timers")[Chinese]},
+		{explain.Deviation{}, 1, "", ""},
 	} {
-		if en, zh := Unlike(English, c.u, c.most), Unlike(Chinese, c.u, c.most); en != c.en || zh != c.zh {
+		if en, zh := Deviation(English, c.u, c.most), Deviation(Chinese, c.u, c.most); en != c.en || zh != c.zh {
 			t.Errorf("%v: %q, %q", c.u, en, zh)
 		}
 	}

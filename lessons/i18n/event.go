@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/locale"
 	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
 )
@@ -39,7 +40,7 @@ func Event(l Lang, e *event.Event) string {
 		text = goOn(l, text, Note(l, e.Note))
 	}
 	if e.Turn != nil {
-		text = goOn(l, text, Turn(l, e.Turn))
+		text = goOn(l, text, LockTransition(l, e.Turn))
 	}
 	return text
 }
@@ -75,7 +76,7 @@ func deedsOf(l Lang, e *event.Event) (did []string) {
 	}
 	for _, f := range facts {
 		if f.Kind != raft.FactForwarded || e.Note.Code != event.ServesSoon { // else no client has asked
-			did = append(did, Fact(l, e.Member, f))
+			did = append(did, TraceEvent(l, e.Member, f))
 		}
 	}
 	return slices.Compact(did) // several requests may leave at once
@@ -98,7 +99,7 @@ func list(l Lang, did []string) string {
 // eventKey finds the words of an event.
 func eventKey(e *event.Event) string {
 	kind := e.Kind.String()
-	if key := kind + "." + shade(e); events[key] != [2]string{} {
+	if key := kind + "." + shade(e); !events[key].Empty() {
 		return key
 	}
 	if e.DiskFailed {
@@ -179,7 +180,7 @@ func happened(l Lang, e *event.Event, words string) string {
 		}
 	}
 	n := e.Numbers()
-	return fill(words,
+	return locale.Format(words,
 		"who", who(l, e.Member), "peer", Member(n.Peer), "message", message, "command", command,
 		"op", strconv.FormatUint(uint64(e.Op), 10), "n", strconv.Itoa(n.N), "rev", strconv.FormatInt(n.Rev, 10),
 		"index", strconv.FormatUint(uint64(n.Index), 10), "snapshot", strconv.FormatUint(uint64(n.Snapshot), 10),
@@ -205,7 +206,7 @@ var notes = Each[event.NoteCode]("note.*", event.NoteCodes)
 
 // Note says what came of an event beside its kind; empty when nothing did.
 func Note(l Lang, n event.Note) string {
-	return fill(notes[n.Code][l],
+	return locale.Format(notes[n.Code][l],
 		"alarm", event.AlarmKind(n.N).String(), "member", Member(n.Member), "n", strconv.FormatInt(n.N, 10),
 		"text", n.Text,
 	)

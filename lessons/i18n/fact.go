@@ -3,6 +3,7 @@ package i18n
 import (
 	"strconv"
 
+	"etcdscope/cluster/locale"
 	"etcdscope/raft"
 )
 
@@ -10,13 +11,13 @@ import (
 // distinguishes it (variant), then alone.
 var deeds = Texts("did.*")
 
-// Fact says what the member self did, behind its name: "votes for n3 in term 4".
-func Fact(l Lang, self raft.ID, f *raft.Fact) string {
+// TraceEvent says what the member self did, behind its name: "votes for n3 in term 4".
+func TraceEvent(l Lang, self raft.ID, f *raft.Fact) string {
 	vote, refuses := Text("event-more.vote"), Text("event-more.does-not-vote")
 	if f.PreVote {
 		vote, refuses = Text("event-more.pre-vote"), Text("event-more.would-not-vote")
 	}
-	return fill(deeds[deedKey(f)][l],
+	return locale.Format(deeds[deedKey(f)][l],
 		"peer", Member(f.Peer), "known", Member(raft.ID(f.Old)), "voted", votedFor(l, self, raft.ID(f.Old)),
 		"term", strconv.FormatUint(uint64(f.Term), 10), "index", strconv.FormatUint(uint64(f.Index), 10),
 		"next", strconv.FormatUint(uint64(f.Index+1), 10), "old", strconv.FormatUint(f.Old, 10),
@@ -33,7 +34,7 @@ func deedKey(f *raft.Fact) string {
 		rule = f.Rule.ID
 	}
 	for _, key := range []string{kind + "." + rule, kind + "." + variant(f, rule)} {
-		if deeds[key] != [2]string{} {
+		if !deeds[key].Empty() {
 			return key
 		}
 	}
@@ -66,7 +67,7 @@ func votedFor(l Lang, self, id raft.ID) string {
 	if id == self {
 		return Text("event-more.itself")[l]
 	}
-	return [2]string{"", " "}[l] + Member(id)
+	return l.Pad() + Member(id)
 }
 
 // entriesOf are the entries that a fact is about.

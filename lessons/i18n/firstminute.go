@@ -44,9 +44,9 @@ var (
 type Cast struct{ Who, Other, Bet raft.ID }
 
 // Minute says a step of the first minute, and what its key does.
-func Minute(l Lang, s Step, c Cast) (w Words, key string) {
+func Minute(l Lang, s Step, c Cast) (w Narration, key string) {
 	say := &minute[s][l]
 	fill := strings.NewReplacer("{who}", Member(c.Who), "{other}", Member(c.Other), "{bet}", Member(c.Bet))
-	w = Words{Name: fill.Replace(say.name), Head: say.head, Text: fill.Replace(say.text)}
+	w = Narration{Name: fill.Replace(say.name), Headline: say.head, Text: fill.Replace(say.text)}
 	return w, fill.Replace(minuteKeys[s][l])
 }

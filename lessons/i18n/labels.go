@@ -6,6 +6,7 @@ import (
 
 	"etcdscope/cluster/disk"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 )
@@ -93,7 +94,7 @@ func LeadsTerm(l Lang, t raft.Term) string {
 }
 
 // diskLabels are for the faults of a disk that last until a command mends it.
-var diskLabels = map[disk.FaultKind]Pair{
+var diskLabels = map[disk.FaultKind]String{
 	disk.Slow: Text("disk-label.slow"), disk.Full: Text("disk-label.full"), disk.LostSync: Text("disk-label.lies"),
 }
 
@@ -109,11 +110,11 @@ func DiskLabel(l Lang, m *event.MemberView) string {
 
 // Full says how much of the file of a member is used, in percent of its limit.
 func Full(l Lang, percent int) string {
-	return fill(Text("disk-label.percent")[l], "n", strconv.Itoa(percent))
+	return locale.Format(Text("disk-label.percent")[l], "n", strconv.Itoa(percent))
 }
 
 // roles are what members are, in a word.
-var roles = Each("role.*", explain.Kind(explain.Kinds))
+var roles = Each("role.*", explain.Kind(explain.NumKinds))
 
 // HandoutRole says in a word what a member is, by its moment.
 func HandoutRole(l Lang, k explain.Kind) string { return roles[k][l] }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/locale"
 )
 
 // turns say what becomes of a lock.
@@ -12,24 +13,24 @@ var turns = Each("turn.*", event.TurnKinds)
 // electionTurns say it of an election, where that is something else.
 var electionTurns = Each("turn.*.election", event.TurnKinds)
 
-// Turn says what an event means for a lock or an election, in the middle of a sentence.
-func Turn(l Lang, t *event.Turn) string { return turn(l, t, Client(l, t.Client)) }
+// LockTransition says what an event means for a lock or an election, in the middle of a sentence.
+func LockTransition(l Lang, t *event.Turn) string { return turn(l, t, Client(l, t.Client)) }
 
-// Turn says it as a sentence, and calls the client by its name.
-func (n Names) Turn(l Lang, t *event.Turn) string {
-	return turn(l, t, fill("{Client}", "client", n.Client(l, t.Client))) + Text("word.full-stop")[l]
+// LockTransition says it as a sentence, and calls the client by its name.
+func (n Names) LockTransition(l Lang, t *event.Turn) string {
+	return turn(l, t, locale.Format("{Client}", "client", n.Client(l, t.Client))) + Text("word.full-stop")[l]
 }
 
 func turn(l Lang, t *event.Turn, client string) string {
 	words, it := turns[t.Kind], Text("word.lock")
 	if t.Election {
 		it = Text("word.election")
-		if w := electionTurns[t.Kind]; w != (Pair{}) {
+		if w := electionTurns[t.Kind]; w != (String{}) {
 			words = w
 		}
 	}
-	return fill(words[l],
-		"client", client, "it", it[l]+t.Name+[2]string{"", " "}[l], "text", t.Text,
+	return locale.Format(words[l],
+		"client", client, "it", it[l]+t.Name+l.Pad(), "text", t.Text,
 		"token", strconv.FormatInt(t.Token, 10),
 	)
 }
@@ -37,5 +38,5 @@ func turn(l Lang, t *event.Turn, client string) string {
 // claims say what a client does with a lock or an election that it asked for; its name stands before them.
 var claims = Texts("claim.*")
 
-// Claim is what a client does with a lock or an election, such as "waits".
-func Claim(l Lang, state string) string { return claims[state][l] }
+// ContenderState is what a client does with a lock or an election, such as "waits".
+func ContenderState(l Lang, state string) string { return claims[state][l] }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/locale"
 	"etcdscope/raft"
 )
 
@@ -25,7 +26,7 @@ func Message(l Lang, m *event.Message) string {
 	if m.Snapshot != nil {
 		snapshot = m.Snapshot.Meta.Index
 	}
-	return fill(brings[key][l],
+	return locale.Format(brings[key][l],
 		"who", Member(m.From), "term", strconv.FormatUint(uint64(m.Term), 10), "entries", span(l, first, last),
 		"index", strconv.FormatUint(uint64(m.Index), 10), "commit", strconv.FormatUint(uint64(m.Commit), 10),
 		"snapshot", strconv.FormatUint(uint64(snapshot), 10),

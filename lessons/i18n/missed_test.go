@@ -5,17 +5,17 @@ import "testing"
 // TestMissedWords: whatever a story shows is a whole sentence in both languages.
 func TestMissedWords(t *testing.T) {
 	both := func(what string, say func(Lang) string) {
-		clean(t, what, [2]string{say(English), say(Chinese)})
+		clean(t, what, String{say(English), say(Chinese)})
 	}
 	for name := range counted {
 		for _, without := range []int64{-1, 3} {
-			both(name, func(l Lang) string { return Counted(l, name, 2, without) })
+			both(name, func(l Lang) string { return RuleBenefit(l, name, 2, without) })
 		}
 	}
 	for rule := range without {
-		both(rule, func(l Lang) string { return Without(l, rule, nil) })
+		both(rule, func(l Lang) string { return RuleViolation(l, rule, nil) })
 	}
-	both("covered", func(l Lang) string { return Covered(l, "vote-once") })
+	both("covered", func(l Lang) string { return RuleCoveredBy(l, "vote-once") })
 	both("safety", func(l Lang) string { return RuleKind(l, true) })
 	both("progress", func(l Lang) string { return RuleKind(l, false) })
 }

@@ -6,37 +6,18 @@ import (
 	"strings"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 )
 
-// Lang is a language.
-type Lang uint8
-
-// The languages.
-const (
-	English Lang = iota
-	Chinese
-)
-
-// Named is the language with an IETF tag; whatever is not known is English.
-func Named(tag string) Lang {
-	if tag == "zh" {
-		return Chinese
-	}
-	return English
-}
-
-// Tag is what Named finds the language by.
-func (l Lang) Tag() string { return [...]string{"en", "zh"}[l] }
-
-// Words are what is said of a moment.
-type Words struct {
-	Name    string // what it is about, such as "n5" or "a=1"; may be empty
-	Head    string // the word behind the name, such as "LEADS"; in Chinese at most four characters
-	Text    string // one sentence
-	Because string // why that is so: one sentence more
-	Do      string // behind Text, where a key helps: what to press
+// Narration are what is said of a moment.
+type Narration struct {
+	Name     string // what it is about, such as "n5" or "a=1"; may be empty
+	Headline string // the word behind the name, such as "LEADS"; in Chinese at most four characters
+	Text     string // one sentence
+	Because  string // why that is so: one sentence more
+	Hint     string // behind Text, where a key helps: what to press
 }
 
 // line is one moment in one language. {who}, {other}, {client}, {value}, {seen}, {instead}, {term}, {n}, {need}, {of}
@@ -44,11 +25,11 @@ type Words struct {
 type line struct{ name, head, text, because, do string }
 
 // moments has every moment in both languages.
-var moments = lines("moment.*", explain.Kind(explain.Kinds))
+var moments = lines("moment.*", explain.Kind(explain.NumKinds))
 
 // lines are the entries of an enumeration that have a headline.
-func lines[K value](pattern string, values K) [][2]line {
-	all := make([][2]line, values)
+func lines[K enum](pattern string, values K) [][locale.NumLangs]line {
+	all := make([][locale.NumLangs]line, values)
 	for value := range values {
 		all[value] = lineOf(strings.Replace(pattern, "*", value.String(), 1))
 	}
@@ -56,7 +37,7 @@ func lines[K value](pattern string, values K) [][2]line {
 }
 
 // lineOf is an entry that has a headline: what stands before its bar is what it is about.
-func lineOf(key string) (both [2]line) {
+func lineOf(key string) (both [locale.NumLangs]line) {
 	heads, texts, reasons, deeds := Text(key+".head"), Text(key), Text(key+".because"), Text(key+".do")
 	for l := range both {
 		name, head, about := strings.Cut(heads[l], "|")
@@ -77,25 +58,25 @@ var joins = lineOf("moment.joins")
 // sameTerm is what must never be: two leaders of one term.
 var sameTerm = lineOf("moment.same-term")
 
-// Moment says what a moment is about.
-func Moment(l Lang, m *explain.Moment) Words { return Names(nil).Moment(l, m) }
+// Situation says what a moment is about.
+func Situation(l Lang, m *explain.Situation) Narration { return Names(nil).Situation(l, m) }
 
-// Moment says what a moment is about, and calls clients by their names.
-func (n Names) Moment(l Lang, m *explain.Moment) Words {
-	if int(m.Kind) >= explain.Kinds {
-		return Words{}
+// Situation says what a moment is about, and calls clients by their names.
+func (n Names) Situation(l Lang, m *explain.Situation) Narration {
+	if int(m.Kind) >= explain.NumKinds {
+		return Narration{}
 	}
 	w := moments[m.Kind][l]
 	if text := provided[m.Kind][l]; text != "" && m.Value.If {
 		w.head, w.text = cmp.Or(w.head, "?"), text
 	}
-	if memory := loose[m.Kind][l]; memory.text != "" && m.Memory {
+	if memory := loose[m.Kind][l]; memory.text != "" && m.NoFsync {
 		w.head, w.text = cmp.Or(memory.head, w.head), memory.text
 	}
 	if both := joint[m.Kind][l]; both.text != "" && m.Joint {
 		w.text, w.do = both.text, both.do
 	}
-	if text := bare[m.Kind][l]; text != "" && m.Bare {
+	if text := bare[m.Kind][l]; text != "" && m.Uncertain {
 		w.text = text
 	}
 	if many := crowds[m.Kind][l]; many.text != "" && m.All != 0 {
@@ -108,74 +89,74 @@ func (n Names) Moment(l Lang, m *explain.Moment) Words {
 		w = missing[l]
 	case m.Kind == explain.TwoLeaders && m.Term != 0:
 		w.text, w.because = sameTerm[l].text, sameTerm[l].because
-	case m.Parted && !m.Joint:
+	case m.Partitioned && !m.Joint:
 		w.text = Text("moment.parted")[l]
 	case m.Joins:
 		w.head, w.text = joins[l].head, joins[l].text
-	case m.Broken:
+	case m.Disconnected:
 		w.text, w.do = Text("moment.hung-up")[l], ""
-	case m.Said != "":
-		w.text = strings.Replace(w.text, event.ErrDeadline, m.Said, 1)
-	case m.Kind == explain.GivesWay && m.Other == raft.None:
+	case m.Err != "":
+		w.text = strings.Replace(w.text, event.ErrDeadline, m.Err, 1)
+	case m.Kind == explain.SteppedDown && m.Other == raft.None:
 		w.text = Text("moment.leaderless")[l]
 	case m.Kind == explain.Healed && m.Other != raft.None:
 		w.text = Text("moment.still-asks")[l]
-	case m.Kind == explain.Dropped && m.N > 1:
+	case m.Kind == explain.LogTruncated && m.N > 1:
 		w.text = Text("moment.several-dropped")[l]
-	case m.Kind == explain.LeaseEnds && m.Client == 0:
+	case m.Kind == explain.LeaseExpired && m.Client == 0:
 		w.text = Text("moment.ownerless")[l]
 	}
 	args := n.arguments(l, m)
-	out := Words{
-		Name: fill(w.name, args...), Head: fill(w.head, args...), Text: fill(w.text, args...),
-		Because: fill(w.because, args...), Do: w.do,
+	out := Narration{
+		Name: locale.Format(w.name, args...), Headline: locale.Format(w.head, args...), Text: locale.Format(w.text, args...),
+		Because: locale.Format(w.because, args...), Hint: w.do,
 	}
-	if m.Kind == explain.BrokenRule {
-		out.Text = n.broken(l, &m.Broke)
+	if m.Kind == explain.InvariantViolated {
+		out.Text = n.broken(l, &m.Violation)
 	}
 	if who := suspect(l, &m.Suspect); who != "" {
 		out.Because = who
-		if m.Kind == explain.BrokenRule {
-			out.Text += [2]string{" ", ""}[l] + who
+		if m.Kind == explain.InvariantViolated {
+			out.Text += l.Space() + who
 		}
 	}
 	return out
 }
 
-// Unled says behind the sentence of another moment what becomes of a write while no leader works.
-func (n Names) Unled(l Lang, m *explain.Moment) string {
+// LeaderlessWrite says behind the sentence of another moment what becomes of a write while no leader works.
+func (n Names) LeaderlessWrite(l Lang, m *explain.Situation) string {
 	text := Text("moment.waits-for-leader")
-	if m.Kind == explain.Astray {
+	if m.Kind == explain.ProposalLost {
 		text = Text("moment.went-astray")
 	}
-	return fill(text[l], n.arguments(l, m)...)
+	return locale.Format(text[l], n.arguments(l, m)...)
 }
 
 // Outcome says how far the user's own read or write has come. That of a seat is told as a booking.
 func (n Names) Outcome(l Lang, o *explain.Outcome, seat bool) string {
-	text := Text("outcome." + string(o.Fate))[l]
+	text := Text("outcome." + string(o.Result))[l]
 	if seat {
-		text = cmp.Or(Text("booking." + string(o.Fate))[l], text)
+		text = cmp.Or(Text("booking." + string(o.Result))[l], text)
 	}
-	return fill(text, n.arguments(l, &o.Moment)...)
+	return locale.Format(text, n.arguments(l, &o.Situation)...)
 }
 
 // keyOf is the key of a moment, or of a command its beginning, which says what it does.
-func keyOf(m *explain.Moment) string {
-	if m.Kind == explain.Ordered {
+func keyOf(m *explain.Situation) string {
+	if m.Kind == explain.UserCommand {
 		return short(m.Value.Key, keyRunes)
 	}
 	return Key(m.Value)
 }
 
 // arguments puts the arguments of a moment into its words.
-func (n Names) arguments(l Lang, m *explain.Moment) []string {
+func (n Names) arguments(l Lang, m *explain.Situation) []string {
 	return []string{
 		"who", Member(m.Who), "all", crowd(l, m.All.Members()), "other", Member(m.Other),
 		"client", n.Client(l, m.Client), "rival", n.Client(l, m.N), "c", n.short(m.Client),
 		"value", Value(l, m.Value), "seen", seen(l, m.Value), "instead", Value(l, m.Instead), "key", keyOf(m),
 		"term", strconv.FormatUint(uint64(m.Term), 10), "n", strconv.Itoa(m.N),
-		"need", strconv.Itoa(m.Need), "of", strconv.Itoa(m.Of), "gone", pick(m.Value.Gone, "1"),
+		"need", strconv.Itoa(m.Quorum), "of", strconv.Itoa(m.Voters), "gone", pick(m.Value.Gone, "1"),
 	}
 }
 
@@ -193,19 +174,19 @@ func Client(l Lang, n int) string { return Say(l, ClientLabel) + " " + strconv.I
 
 // joint are the sentences of moments that name a number of members, for the time in which the voters change: then two
 // majorities have to agree, and one number would be wrong.
-var joint = lines("moment.*.joint", explain.Kind(explain.Kinds))
+var joint = lines("moment.*.joint", explain.Kind(explain.NumKinds))
 
 // bare are the sentences of moments of which only what one sees is certain: a rule is off on which the rest depends.
-var bare = Each("moment.*.bare", explain.Kind(explain.Kinds))
+var bare = Each("moment.*.bare", explain.Kind(explain.NumKinds))
 
 // provided are the sentences of a write that depends on a condition, which was not checked yet.
-var provided = Each("moment.*.if", explain.Kind(explain.Kinds))
+var provided = Each("moment.*.if", explain.Kind(explain.NumKinds))
 
 // loose are the sentences of moments that speak of storing, for members that do not wait for their disks.
-var loose = lines("moment.*.memory", explain.Kind(explain.Kinds))
+var loose = lines("moment.*.memory", explain.Kind(explain.NumKinds))
 
 // silences are the words of a leader that too few members hear: they name the cause.
-var silences = lines("silence.*", explain.Silences)
+var silences = lines("silence.*", explain.NumSilences)
 
 // quiet puts the cause of a silence into the words of its moment.
 func quiet(l Lang, s explain.Silence, w line) line {
@@ -216,26 +197,26 @@ func quiet(l Lang, s explain.Silence, w line) line {
 }
 
 // silent is a silence as a line that shows why.
-var silent = Each("silence.*.short", explain.Silences)
+var silent = Each("silence.*.short", explain.NumSilences)
 
 // crowds are the headlines and sentences of what one command does to several members.
-var crowds = lines("moment.*.several", explain.Kind(explain.Kinds))
+var crowds = lines("moment.*.several", explain.Kind(explain.NumKinds))
 
 // crowd names some members, or says how many they are: more than three names are no sentence.
 func crowd(l Lang, ids []raft.ID) string {
 	if len(ids) > 3 {
 		return Text("count.crowd").In(l, "n", Number(len(ids)))
 	}
-	return MembersAloud(l, ids) + Text("word.behind-names")[l]
+	return MembersAloud(l, ids) + l.Pad()
 }
 
 // Change is a headline about the newest revision, for a picture that shows changes and no member.
-func Change(l Lang, what string, deleted bool, revision int64) Words {
+func Change(l Lang, what string, deleted bool, revision int64) Narration {
 	heads := Text("newest.set")
 	if deleted {
 		heads = Text("newest.deleted")
 	}
 	texts := Text("newest.revision")
 	ends := Text("word.full-stop")
-	return Words{Name: what, Head: heads[l], Text: texts[l] + strconv.FormatInt(revision, 10) + ends[l]}
+	return Narration{Name: what, Headline: heads[l], Text: texts[l] + strconv.FormatInt(revision, 10) + ends[l]}
 }

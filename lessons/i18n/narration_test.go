@@ -7,7 +7,7 @@ import (
 
 	"etcdscope/cluster/invariant"
 	"etcdscope/lessons/explain"
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 	"etcdscope/raft"
 )
 
@@ -18,46 +18,46 @@ const (
 )
 
 // example is a moment with every argument set to what is usual.
-func example(kind explain.Kind) *explain.Moment {
-	return &explain.Moment{
-		Kind: kind, Who: 4, Other: 5, Client: 1, Term: 2, N: 2, Need: 3, Of: 5, Broke: invariant.Violation{Member: 4},
+func example(kind explain.Kind) *explain.Situation {
+	return &explain.Situation{
+		Kind: kind, Who: 4, Other: 5, Client: 1, Term: 2, N: 2, Quorum: 3, Voters: 5, Violation: invariant.Violation{Member: 4},
 		Value: explain.Value{Key: "a", Value: "1"}, Instead: explain.Value{Key: "a", Value: "2"},
 	}
 }
 
 // TestEveryMomentHasItsWords holds the rules of the voice for every moment.
 func TestEveryMomentHasItsWords(t *testing.T) {
-	for kind := explain.Nothing + 1; int(kind) < explain.Kinds; kind++ {
-		en, zh := Moment(English, example(kind)), Moment(Chinese, example(kind))
-		if n := utf8.RuneCountInString(strings.TrimSpace(en.Name + " " + en.Head)); n == 0 || n > headMost {
-			t.Errorf("moment %d: the headline %q %q has %d characters", kind, en.Name, en.Head, n)
+	for kind := explain.Nothing + 1; int(kind) < explain.NumKinds; kind++ {
+		en, zh := Situation(English, example(kind)), Situation(Chinese, example(kind))
+		if n := utf8.RuneCountInString(strings.TrimSpace(en.Name + " " + en.Headline)); n == 0 || n > headMost {
+			t.Errorf("moment %d: the headline %q %q has %d characters", kind, en.Name, en.Headline, n)
 		}
-		if n := utf8.RuneCountInString(zh.Head); n == 0 || n > headMostZH {
-			t.Errorf("moment %d: the headline %q has %d characters", kind, zh.Head, n)
+		if n := utf8.RuneCountInString(zh.Headline); n == 0 || n > headMostZH {
+			t.Errorf("moment %d: the headline %q has %d characters", kind, zh.Headline, n)
 		}
-		voice.Whole(t, en.Text, zh.Text)
-		voice.Whole(t, en.Because, zh.Because)
+		i18ntest.CheckSentence(t, en.Text, zh.Text)
+		i18ntest.CheckSentence(t, en.Because, zh.Because)
 	}
 	gone := example(explain.LostWrite)
 	gone.Who = raft.None
-	voice.Whole(t, Moment(English, gone).Text, Moment(Chinese, gone).Text)
-	alone := example(explain.GivesWay)
+	i18ntest.CheckSentence(t, Situation(English, gone).Text, Situation(Chinese, gone).Text)
+	alone := example(explain.SteppedDown)
 	alone.Other = raft.None
-	voice.Whole(t, Moment(English, alone).Text, Moment(Chinese, alone).Text)
+	i18ntest.CheckSentence(t, Situation(English, alone).Text, Situation(Chinese, alone).Text)
 	healed := example(explain.Healed)
 	healed.Other = raft.None
-	voice.Whole(t, Moment(English, healed).Text, Moment(Chinese, healed).Text)
-	m := example(explain.LeaseEnds)
+	i18ntest.CheckSentence(t, Situation(English, healed).Text, Situation(Chinese, healed).Text)
+	m := example(explain.LeaseExpired)
 	m.Client = 0
-	voice.Whole(t, Moment(English, m).Text, Moment(Chinese, m).Text)
-	for kind := explain.Nothing + 1; int(kind) < explain.Kinds; kind++ {
+	i18ntest.CheckSentence(t, Situation(English, m).Text, Situation(Chinese, m).Text)
+	for kind := explain.Nothing + 1; int(kind) < explain.NumKinds; kind++ {
 		m := example(kind)
-		m.Memory = true
-		voice.Whole(t, Moment(English, m).Text, Moment(Chinese, m).Text)
+		m.NoFsync = true
+		i18ntest.CheckSentence(t, Situation(English, m).Text, Situation(Chinese, m).Text)
 		m.Value.If = true
-		voice.Whole(t, Moment(English, m).Text, Moment(Chinese, m).Text)
+		i18ntest.CheckSentence(t, Situation(English, m).Text, Situation(Chinese, m).Text)
 		m.Joint = true
-		voice.Whole(t, Moment(English, m).Text, Moment(Chinese, m).Text)
+		i18ntest.CheckSentence(t, Situation(English, m).Text, Situation(Chinese, m).Text)
 		if text := joint[kind][English].text; text != "" && text == moments[kind][English].text {
 			t.Errorf("moment %v says the same while the voters change", kind)
 		}
@@ -67,22 +67,22 @@ func TestEveryMomentHasItsWords(t *testing.T) {
 // TestEverySilenceNamesItsCause holds the rules of the voice for a leader that too few members hear.
 func TestEverySilenceNamesItsCause(t *testing.T) {
 	said := map[string]bool{}
-	for why := explain.Heard; why < explain.Silences; why++ {
+	for why := explain.Heard; why < explain.NumSilences; why++ {
 		m := example(explain.SilentLeader)
 		m.Silence = why
-		en, zh := Moment(English, m), Moment(Chinese, m)
-		voice.Whole(t, en.Text, zh.Text)
-		n, nzh := utf8.RuneCountInString(en.Name+" "+en.Head), utf8.RuneCountInString(zh.Head)
+		en, zh := Situation(English, m), Situation(Chinese, m)
+		i18ntest.CheckSentence(t, en.Text, zh.Text)
+		n, nzh := utf8.RuneCountInString(en.Name+" "+en.Headline), utf8.RuneCountInString(zh.Headline)
 		if n > headMost || nzh > headMostZH {
-			t.Errorf("silence %d: the headline %q or %q is too long", why, en.Head, zh.Head)
+			t.Errorf("silence %d: the headline %q or %q is too long", why, en.Headline, zh.Headline)
 		}
-		p := explain.Proof{Fact: explain.NotHeard, Who: 4, Silence: why}
-		line := Proof(English, &p).Text + Proof(Chinese, &p).Text
+		p := explain.Evidence{Statement: explain.NotHeard, Who: 4, Silence: why}
+		line := Evidence(English, &p).Text + Evidence(Chinese, &p).Text
 		if said[en.Text] || said[zh.Text] || said[line] || line == "" {
 			t.Errorf("silence %d is told as another one: %q %q %q", why, en.Text, zh.Text, line)
 		}
 		said[en.Text], said[zh.Text], said[line] = true, true, true
-		voice.Whole(t, Names(nil).ProofAloud(English, &p), Names(nil).ProofAloud(Chinese, &p))
+		i18ntest.CheckSentence(t, Names(nil).EvidenceAloud(English, &p), Names(nil).EvidenceAloud(Chinese, &p))
 	}
 }
 
@@ -101,11 +101,11 @@ func TestStrangersWordsStayShort(t *testing.T) {
 // TestAMajorityOfOne holds that a cluster of one member is spoken of in the singular.
 func TestAMajorityOfOne(t *testing.T) {
 	for kind, want := range map[explain.Kind]string{
-		explain.Committed: "counts 1 copy ", explain.Stored: "It needs 1 copy.", explain.Elected: "1 of 1 vote.",
+		explain.Committed: "counts 1 copy ", explain.Replicating: "It needs 1 copy.", explain.Elected: "1 of 1 vote.",
 	} {
 		m := example(kind)
-		m.Need, m.Of = 1, 1
-		if got := Moment(English, m).Text; !strings.Contains(got, want) {
+		m.Quorum, m.Voters = 1, 1
+		if got := Situation(English, m).Text; !strings.Contains(got, want) {
 			t.Errorf("%q has no %q", got, want)
 		}
 	}

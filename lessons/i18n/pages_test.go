@@ -59,7 +59,7 @@ func rulesPage() string {
 	b.WriteString(promiseIntro + i18n.Text("page.promises")[i18n.English] + "\n|---|---|---|---|\n")
 	for _, p := range invariant.Names() {
 		fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n",
-			p.Name, i18n.Promise(i18n.English, p.Name), i18n.Promise(i18n.Chinese, p.Name), p.Source)
+			p.Name, i18n.Invariant(i18n.English, p.Name), i18n.Invariant(i18n.Chinese, p.Name), p.Source)
 	}
 	return b.String()
 }

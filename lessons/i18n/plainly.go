@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/explain"
 )
 
@@ -11,61 +12,61 @@ import (
 // of a moment serve where the book has no plainer ones.
 
 var (
-	plainly       = lines("plainly.*", explain.Kind(explain.Kinds))
+	plainly       = lines("plainly.*", explain.Kind(explain.NumKinds))
 	plainlyBroken = Each("plainly.*.broken", invariant.Breaches)
-	plainlyButton = Each("plainly.*.button", explain.Kind(explain.Kinds))
+	plainlyButton = Each("plainly.*.button", explain.Kind(explain.NumKinds))
 	plainlyUnset  = lineOf("plainly.not-found")
 	plainlyParted = lineOf("plainly.parted")
 	plainlyNobody = lineOf("plainly.nobody-runs")
 )
 
 // plainLine are the plainer words of a moment. They do not tell the unusual cases, which so keep the usual ones.
-func plainLine(l Lang, m *explain.Moment) line {
+func plainLine(l Lang, m *explain.Situation) line {
 	switch {
-	case m.Joint || m.Memory || m.Bare || m.Broken || m.Value.If || m.Of < 2, m.Kind == explain.TwoLeaders && m.Term != 0,
-		m.Kind == explain.Dropped && m.N > 1:
+	case m.Joint || m.NoFsync || m.Uncertain || m.Disconnected || m.Value.If || m.Voters < 2, m.Kind == explain.TwoLeaders && m.Term != 0,
+		m.Kind == explain.LogTruncated && m.N > 1:
 		return line{}
 	case m.Kind == explain.FreshRead && m.Value.None:
 		return plainlyUnset[l]
-	case m.Parted:
+	case m.Partitioned:
 		return plainlyParted[l]
-	case m.Kind == explain.NoMajority && m.N == 0:
+	case m.Kind == explain.NoQuorum && m.N == 0:
 		return plainlyNobody[l]
 	}
 	return plainly[m.Kind][l]
 }
 
 // PlainHead makes a headline say what happened, and not what that is called.
-func (n Names) PlainHead(l Lang, m *explain.Moment, w *Words) {
-	if m.Kind == explain.BrokenRule {
-		w.Head = cmp.Or(plainlyBroken[m.Broke.Breach][l], w.Head)
+func (n Names) PlainHead(l Lang, m *explain.Situation, w *Narration) {
+	if m.Kind == explain.InvariantViolated {
+		w.Headline = cmp.Or(plainlyBroken[m.Violation.Breach][l], w.Headline)
 	} else if plain := plainLine(l, m); plain.head != "" {
-		w.Name, w.Head = fill(plain.name, n.arguments(l, m)...), plain.head
+		w.Name, w.Headline = locale.Format(plain.name, n.arguments(l, m)...), plain.head
 	}
 }
 
 // Plainly is the plainer sentence of a moment, or "".
-func (n Names) Plainly(l Lang, m *explain.Moment) string {
-	return fill(plainLine(l, m).text, n.arguments(l, m)...)
+func (n Names) Plainly(l Lang, m *explain.Situation) string {
+	return locale.Format(plainLine(l, m).text, n.arguments(l, m)...)
 }
 
 // ExplainPlainly is Explain with the plainer words.
-func (n Names) ExplainPlainly(l Lang, a *explain.Explanation) (Words, []ProofLine) {
+func (n Names) ExplainPlainly(l Lang, a *explain.Explanation) (Narration, []EvidenceLine) {
 	w, proofs := n.Explain(l, a)
-	m := &a.Moment
+	m := &a.Situation
 	n.PlainHead(l, m, &w)
 	w.Text = cmp.Or(n.Plainly(l, m), w.Text)
 	if a.Reason == explain.LockHeld { // all holds: the last line is the place in the line, the others need a lesson
 		proofs = proofs[max(0, len(proofs)-1):]
 	}
-	if m.Kind == explain.BrokenRule && m.Suspect.Deed == explain.RuleWasOff { // the events that led there need a lesson
-		proofs = []ProofLine{{Text: Text("play.promised").In(l, "promise", Promise(l, m.Broke.Name))}}
+	if m.Kind == explain.InvariantViolated && m.Suspect.Cause == explain.RuleDisabled { // the events that led there need a lesson
+		proofs = []EvidenceLine{{Text: Text("play.promised").In(l, "promise", Invariant(l, m.Violation.Name))}}
 	}
-	if a.Reason == explain.Usual && m.Kind == explain.Unheard { // they say who can win, which nobody has asked
+	if a.Reason == explain.DefaultReason && m.Kind == explain.AwaitingLeader { // they say who can win, which nobody has asked
 		proofs = nil
 	}
-	if a.Reason == explain.Usual || a.Reason == explain.LockHeld {
-		w.Because = cmp.Or(fill(plainLine(l, m).because, n.arguments(l, m)...), w.Because)
+	if a.Reason == explain.DefaultReason || a.Reason == explain.LockHeld {
+		w.Because = cmp.Or(locale.Format(plainLine(l, m).because, n.arguments(l, m)...), w.Because)
 	}
 	return w, proofs
 }

@@ -5,22 +5,23 @@ import (
 
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/locale"
 	"etcdscope/raft"
 )
 
 // breaches say what happened when a promise was broken. {other} is the number that the one before does not fit.
 var breaches = Each("broken.*", invariant.Breaches)
 
-// Broken says how a promise was broken.
-func Broken(l Lang, v *invariant.Violation) string { return Names(nil).broken(l, v) }
+// Violation says how a promise was broken.
+func Violation(l Lang, v *invariant.Violation) string { return Names(nil).broken(l, v) }
 
 func (n Names) broken(l Lang, v *invariant.Violation) string {
 	number := func(n uint64) string { return strconv.FormatUint(n, 10) }
 	fact := ""
 	if v.Breach == invariant.Impossible {
-		fact = Fact(l, v.Member, &v.Fact)
+		fact = TraceEvent(l, v.Member, &v.Fact)
 	}
-	return fill(breaches[v.Breach][l],
+	return locale.Format(breaches[v.Breach][l],
 		"member", Member(v.Member), "peer", Member(v.Peer), "first", Member(raft.ID(v.Other)),
 		"client", n.Client(l, v.Client),
 		"term", number(uint64(v.Term)), "index", number(uint64(v.Index)), "rev", strconv.FormatInt(v.Rev, 10),
@@ -29,13 +30,13 @@ func (n Names) broken(l Lang, v *invariant.Violation) string {
 	)
 }
 
-// BrokenPromise says how a promise was broken, and behind it which one.
-func BrokenPromise(l Lang, v *invariant.Violation) string {
-	return Broken(l, v) + Text("broken-promise.which")[l] + Promise(l, v.Name)
+// ViolationWithInvariant says how a promise was broken, and behind it which one.
+func ViolationWithInvariant(l Lang, v *invariant.Violation) string {
+	return Violation(l, v) + Text("broken-promise.which")[l] + Invariant(l, v.Name)
 }
 
 // whyDown says why a member is down that no error has stopped, and what it waits for.
-var whyDown = map[string]Pair{
+var whyDown = map[string]String{
 	event.DownCrashed:   Text("down.killed"),
 	event.DownPower:     Text("down.power-cut"),
 	event.DownRestoring: Text("down.restoring"),
@@ -52,5 +53,5 @@ func Down(l Lang, why string) string {
 // promises say what holds whatever breaks, by the name of the invariant that watches it.
 var promises = Texts("promise.*")
 
-// Promise says what an invariant watches over, by its name.
-func Promise(l Lang, name string) string { return promises[name][l] }
+// Invariant says what an invariant watches over, by its name.
+func Invariant(l Lang, name string) string { return promises[name][l] }

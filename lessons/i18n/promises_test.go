@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/invariant"
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 	"etcdscope/raft"
 )
 
@@ -20,7 +20,7 @@ func TestEveryPromiseHasItsWords(t *testing.T) {
 		used[found] = true
 	}
 	for name := range used {
-		voice.Whole(t, Promise(English, name), Promise(Chinese, name))
+		i18ntest.CheckSentence(t, Invariant(English, name), Invariant(Chinese, name))
 	}
 	stale(t, promises, used)
 }
@@ -57,6 +57,6 @@ func TestEveryBreachHasItsWords(t *testing.T) {
 		}
 	}
 	for i := range seen {
-		voice.Whole(t, Broken(English, &seen[i]), Broken(Chinese, &seen[i]))
+		i18ntest.CheckSentence(t, Violation(English, &seen[i]), Violation(Chinese, &seen[i]))
 	}
 }

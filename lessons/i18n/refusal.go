@@ -7,14 +7,15 @@ import (
 	"strings"
 
 	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/locale"
 )
 
 // refusals say why a command makes no sense, and what to write instead. Like all errors they begin small.
 var refusals = Texts("refusal.*")
 
-// Refusal is the text of an error for the user who gave the command. Other errors stay as they are, and so does text
+// Error is the text of an error for the user who gave the command. Other errors stay as they are, and so does text
 // around a refusal, such as the line of a script.
-func Refusal(l Lang, err error) string {
+func Error(l Lang, err error) string {
 	text := err.Error()
 	var own interface {
 		error
@@ -45,11 +46,11 @@ func refused(err error) (all []*errdefs.Refusal) {
 }
 
 func reason(l Lang, r *errdefs.Refusal) string {
-	return fill(placed(l, refusals[string(r.Reason)][l], r),
+	return locale.Format(placed(l, refusals[string(r.Reason)][l], r),
 		"member", Member(r.Member), "client", "c"+strconv.Itoa(r.Client),
 		"n", strconv.FormatInt(r.N, 10), "of", strconv.FormatInt(r.Of, 10), "for", r.For.String(),
 		"text", r.Text, "known", either(l, r.Known), "flag", flags[r.Text][l],
-		"state", Claim(l, r.State), "why", r.Why, "said", bracket(l, r.Why),
+		"state", ContenderState(l, r.State), "why", r.Why, "said", bracket(l, r.Why),
 		"word", word(l, r.Text), "what", things[string(r.What)][l], "write", r.Write, "range", numbers(l, r),
 		"instead", instead(l, r), "so", so(l, r.Write),
 	)
@@ -121,18 +122,18 @@ func instead(l Lang, r *errdefs.Refusal) string {
 	if r.Near != "" { // that was a question
 		quoted = Text("refusal-more.quotes-behind-question")
 	}
-	return write + fill(quoted[l], "text", r.Text)
+	return write + locale.Format(quoted[l], "text", r.Text)
 }
 
 // meant names the word that was probably meant, or all that would do, or where they are listed.
 func meant(l Lang, r *errdefs.Refusal) string {
 	switch {
 	case r.Near != "":
-		return fill(Text("refusal-more.did-you-mean")[l], "near", r.Near)
+		return locale.Format(Text("refusal-more.did-you-mean")[l], "near", r.Near)
 	case len(r.Known) > 0:
-		return fill(Text("refusal-more.want")[l], "known", either(l, r.Known))
+		return locale.Format(Text("refusal-more.want")[l], "known", either(l, r.Known))
 	}
-	return fill(Text("refusal-more.page")[l], "page", r.Write)
+	return locale.Format(Text("refusal-more.page")[l], "page", r.Write)
 }
 
 // numbers say which ones would do.

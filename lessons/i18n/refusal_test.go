@@ -64,7 +64,7 @@ func TestEveryRefusalHasItsWords(t *testing.T) {
 			Reason: errdefs.Reason(code), Member: 2, Client: 3, N: 4, Of: 5, Text: "max-txn-ops", Why: "session expired",
 			State: event.ClaimLost.String(), Known: []string{"y"}, What: errdefs.Command, Write: "z",
 		}
-		clean(t, code, [2]string{Refusal(English, r), Refusal(Chinese, r)})
+		clean(t, code, String{Error(English, r), Error(Chinese, r)})
 	}
 	stale(t, refusals, codes)
 }
@@ -73,7 +73,7 @@ func TestEveryRefusalHasItsWords(t *testing.T) {
 func TestEveryFlagHasItsWords(t *testing.T) {
 	names := config.FlagNames()
 	for _, name := range names {
-		if flags[name] == [2]string{} {
+		if flags[name] == (String{}) {
 			t.Errorf("nothing says what %s takes", name)
 		}
 	}
@@ -96,7 +96,7 @@ func TestRefusalKeepsWhatIsAround(t *testing.T) {
 		{errdefs.NoSuch(errdefs.Rule, "a b", []string{"x", "y"}), `没有规则 "a b"：应为 x 或 y`},
 		{errors.Join(down, &errdefs.Refusal{Reason: errdefs.MemberAwake, Member: 3}), "n2 没有暂停\nn3 没有暂停"},
 	} {
-		if got := Refusal(Chinese, c.err); got != c.want {
+		if got := Error(Chinese, c.err); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)
 		}
 	}

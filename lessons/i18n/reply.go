@@ -5,13 +5,14 @@ import (
 	"strings"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/locale"
 	"etcdscope/cluster/reply"
 )
 
 // replies say what a command brings, and places where the session is then.
 var (
 	replies = Each("reply.*", reply.Codes)
-	places  = map[reply.Code]Pair{}
+	places  = map[reply.Code]String{}
 )
 
 func init() {
@@ -23,13 +24,13 @@ func init() {
 	}
 }
 
-// Reply says what a command brings, and where the session is now: one line, several for a list, or nothing.
-func Reply(l Lang, a *reply.Reply) string {
+// Result says what a command brings, and where the session is now: one line, several for a list, or nothing.
+func Result(l Lang, a *reply.Reply) string {
 	return inReply(l, a, replies[a.Code][l]+places[a.Code][l])
 }
 
-// News is Reply without the place, for callers that say the place in other words.
-func News(l Lang, a *reply.Reply) string {
+// ResultSummary is Reply without the place, for callers that say the place in other words.
+func ResultSummary(l Lang, a *reply.Reply) string {
 	if a.Code == reply.Moment || a.Code == reply.OnBranch {
 		return ""
 	}
@@ -41,18 +42,18 @@ func inReply(l Lang, a *reply.Reply, words string) string {
 		words += Text("reply-more.risk-of-two")[l]
 	}
 	s := &a.Snapshot
-	return fill(words,
+	return locale.Format(words,
 		"event", Number(a.Event), "at", a.At.String(), "branch", a.Branch,
 		"text", a.Text, "n", Number(a.N), "member", Member(a.Member),
-		"asked", Asked(l, &a.Asked), "via", strings.Join(MemberNames(a.Asked.Via), " "),
+		"asked", Request(l, &a.Asked), "via", strings.Join(MemberNames(a.Asked.Via), " "),
 		"branches", branches(l, a.Branches), "members", Text("count.members").In(l, "n", Number(a.N)),
 		"hash", fmt.Sprintf("%x", s.Hash), "revision", Number(s.Revision), "keys", Number(s.Keys),
 		"size", event.BytesText(s.Size), "version", s.Version,
 	)
 }
 
-// Asked names a request with the words of its command, with which also its answer begins.
-func Asked(l Lang, r *reply.Request) string {
+// Request names a request with the words of its command, with which also its answer begins.
+func Request(l Lang, r *reply.Request) string {
 	words := Text("reply-more.asked-once")
 	if r.Last != r.First {
 		words = Text("reply-more.asked-often")
@@ -76,7 +77,7 @@ func branches(l Lang, all []reply.Branch) string {
 		if b.Current {
 			star = "*"
 		}
-		lines[i] = fill(words,
+		lines[i] = locale.Format(words,
 			"star", star, "name", fmt.Sprintf("%-8s", b.Name), "end", Number(b.End), "at", b.EndAt.String(),
 			"commands", Text("count.commands").In(l, "n", Number(b.Commands)), "parent", b.Parent, "fork", Number(b.ForkAt),
 		)

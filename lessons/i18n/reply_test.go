@@ -19,9 +19,9 @@ func TestEveryReplyHasItsWords(t *testing.T) {
 			Snapshot: reply.Snapshot{Hash: 10, Revision: 4, Keys: 1, Size: 2000, Version: "3.7.0"},
 			Branches: []reply.Branch{{Name: "branch-A", Commands: 1, Current: true}},
 		}
-		clean(t, fmt.Sprint("reply ", code), [2]string{Reply(English, a), Reply(Chinese, a)})
+		clean(t, fmt.Sprint("reply ", code), String{Result(English, a), Result(Chinese, a)})
 	}
-	if nothing := Reply(English, &reply.Reply{}); nothing != "" {
+	if nothing := Result(English, &reply.Reply{}); nothing != "" {
 		t.Errorf("nothing is told as %q", nothing)
 	}
 }
@@ -60,12 +60,12 @@ func TestReply(t *testing.T) {
 			"  A        到事件 9（0.0ms）为止，1 条命令\n* B        到事件 0（0.0ms）为止，0 条命令，从 A 的事件 7 分出",
 		},
 	} {
-		if en, zh := Reply(English, c.a), Reply(Chinese, c.a); en != c.en || zh != c.zh {
+		if en, zh := Result(English, c.a), Result(Chinese, c.a); en != c.en || zh != c.zh {
 			t.Errorf("%q and %q, want %q and %q", en, zh, c.en, c.zh)
 		}
 	}
 	stopped := with(reply.Interrupted, func(a *reply.Reply) { a.N = 500 })
-	if got := News(Chinese, stopped); !strings.HasSuffix(got, "再输入同一行就继续") {
+	if got := ResultSummary(Chinese, stopped); !strings.HasSuffix(got, "再输入同一行就继续") {
 		t.Errorf("without the place it is %q", got)
 	}
 }

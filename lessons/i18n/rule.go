@@ -36,8 +36,8 @@ func Rule(l Lang, id string) string {
 // all to see.
 type FirstRule struct {
 	Name    string
-	Without Pair // what breaks
-	Press   Pair // how to see it
+	Without String // what breaks
+	Press   String // how to see it
 }
 
 // FirstRules are those to begin with, the plainest in front.

@@ -3,7 +3,7 @@ package i18n
 import (
 	"testing"
 
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 )
 
 // TestFirstRulesAreRules holds that the short list has words and names that the long one knows, too.
@@ -14,7 +14,7 @@ func TestFirstRulesAreRules(t *testing.T) {
 			t.Errorf("there is no rule %s", r.Name)
 		}
 		clean(t, r.Name, r.Without)
-		voice.Whole(t, r.Without.In(English), r.Without.In(Chinese))
+		i18ntest.CheckSentence(t, r.Without.In(English), r.Without.In(Chinese))
 		clean(t, r.Name, r.Press)
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 )
@@ -12,24 +13,24 @@ import (
 // Two runs stand side by side: left the one that was there, right the one with a difference.
 
 // partings say what happened on one side only. {This} and {this} are that side, {other} is the other one.
-var partings = Each("parting.*", explain.Kind(explain.Kinds))
+var partings = Each("parting.*", explain.Kind(explain.NumKinds))
 
 // sides are the sides of the screen, in the middle of a sentence and at its beginning.
 var (
-	sides      = map[bool]Pair{false: Text("twin.left"), true: Text("twin.right")}
-	firstSides = map[bool]Pair{false: Text("twin.first-left"), true: Text("twin.first-right")}
+	sides      = map[bool]String{false: Text("twin.left"), true: Text("twin.right")}
+	firstSides = map[bool]String{false: Text("twin.first-left"), true: Text("twin.first-right")}
 )
 
 func aside(l Lang, text string, right bool, more ...string) string {
-	return fill(text, append(more,
+	return locale.Format(text, append(more,
 		"This", firstSides[right][l], "this", sides[right][l],
 		"Other", firstSides[!right][l], "other", sides[!right][l])...)
 }
 
-// Parting says when two runs parted and how, or that they did not. Where one of them has lost something and the rest
+// Divergence says when two runs parted and how, or that they did not. Where one of them has lost something and the rest
 // can still turn out alike, it says nothing.
-func Parting(l Lang, c *explain.Comparison) string {
-	p := &c.Parting
+func Divergence(l Lang, c *explain.Comparison) string {
+	p := &c.Divergence
 	switch {
 	case p.Kind == explain.Nothing && c.Lost.Kind != explain.Nothing:
 		return ""
@@ -37,33 +38,33 @@ func Parting(l Lang, c *explain.Comparison) string {
 		return Text("parting.none")[l]
 	}
 	ms := strconv.FormatInt(int64(p.At/clock.Millisecond), 10)
-	return fill(Text("parting.first")[l], "ms", ms) + parted(l, p)
+	return locale.Format(Text("parting.first")[l], "ms", ms) + parted(l, p)
 }
 
-func parted(l Lang, p *explain.Parting) string {
+func parted(l Lang, p *explain.Divergence) string {
 	if p.Kind == explain.Elected && p.Other != raft.None {
 		left, right := p.Who, p.Other
 		if p.Right {
 			left, right = right, left
 		}
-		return fill(Text("parting.both-lead")[l], "left", Member(left), "right", Member(right))
+		return locale.Format(Text("parting.both-lead")[l], "left", Member(left), "right", Member(right))
 	}
 	return aside(l, partings[p.Kind][l], p.Right, "who", Member(p.Who), "value", Value(l, p.Value))
 }
 
-// LostThere says that one side lost a write that the other still has.
-func LostThere(l Lang, m *explain.Moment, right bool) string {
+// LostOnSide says that one side lost a write that the other still has.
+func LostOnSide(l Lang, m *explain.Situation, right bool) string {
 	return aside(l, Text("parting.lost")[l], right, "value", Value(l, m.Value))
 }
 
-// RefusedThere comes before the reason for which one side refused a command.
-func RefusedThere(l Lang, command string, right bool) string {
+// RejectedOnSide comes before the reason for which one side refused a command.
+func RejectedOnSide(l Lang, command string, right bool) string {
 	return aside(l, Text("parting.refused")[l], right, "command", command)
 }
 
-// Inside says which side's members the panes show, and where the key v leads: to the other side's, or after both to the
+// ShownSide says which side's members the panes show, and where the key v leads: to the other side's, or after both to the
 // stage.
-func Inside(l Lang, right bool, name string, both bool) string {
+func ShownSide(l Lang, right bool, name string, both bool) string {
 	next := Text("twin.press-other")
 	if both {
 		next = Text("twin.press-stage")
@@ -85,7 +86,7 @@ func Sides(l Lang, x config.Change, command string, left, right *config.Config) 
 	values := [2]string{"", x.Value}
 	switch x.What {
 	case config.ChangeRule:
-		onOff := map[bool][2]string{true: Text("twin.on"), false: Text("twin.off")}
+		onOff := map[bool]String{true: Text("twin.on"), false: Text("twin.off")}
 		return [2]string{x.Name + onOff[left.On(x.Name)][l], x.Name + onOff[right.On(x.Name)][l]}
 	case config.ChangeNodes:
 		values[0] = strconv.Itoa(left.Nodes)
@@ -94,7 +95,7 @@ func Sides(l Lang, x config.Change, command string, left, right *config.Config) 
 	case config.ChangeProfile:
 		values[0] = left.Profile
 	case config.ChangeFlag:
-		return [2]string{asItWas, fill(changes[x.What][l], "name", x.Name, "value", x.Value)}
+		return [2]string{asItWas, locale.Format(changes[x.What][l], "name", x.Name, "value", x.Value)}
 	default:
 		if command == "" {
 			return [2]string{asItWas, asItWas}
@@ -102,7 +103,7 @@ func Sides(l Lang, x config.Change, command string, left, right *config.Config) 
 		return [2]string{asItWas, "+ " + command}
 	}
 	for i := range names {
-		names[i] = fill(changes[x.What][l], "value", values[i])
+		names[i] = locale.Format(changes[x.What][l], "value", values[i])
 	}
 	return names
 }
@@ -110,19 +111,19 @@ func Sides(l Lang, x config.Change, command string, left, right *config.Config) 
 // Comparison says in a few lines what two runs are about and where they parted.
 func Comparison(l Lang, names [2]string, c *explain.Comparison) (lines []string) {
 	for i := range names {
-		said := Moment(l, &c.Moments[i])
+		said := Situation(l, &c.Situations[i])
 		lines = append(lines, aside(l, Text("twin.side")[l], i == 1, "name", names[i], "text", said.Text))
 	}
-	for i, name := range c.Broken {
+	for i, name := range c.Violated {
 		if name != "" {
 			words := Text("twin.broke-promise")[l]
-			lines = append(lines, aside(l, words, i == 1, "promise", Promise(l, name)))
+			lines = append(lines, aside(l, words, i == 1, "promise", Invariant(l, name)))
 		}
 	}
 	if c.Lost.Kind != explain.Nothing {
-		lines = append(lines, LostThere(l, &c.Lost, c.InRight))
+		lines = append(lines, LostOnSide(l, &c.Lost, c.InRight))
 	}
-	if text := Parting(l, c); text != "" {
+	if text := Divergence(l, c); text != "" {
 		lines = append(lines, text)
 	}
 	return lines

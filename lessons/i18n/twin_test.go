@@ -5,38 +5,38 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/lessons/explain"
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 	"etcdscope/raft"
 )
 
 // TestEveryPartingHasItsWords tells all that can happen on one side only, on either side.
 func TestEveryPartingHasItsWords(t *testing.T) {
 	value := explain.Value{Key: "a", Value: "1"}
-	for kind := range explain.Kind(explain.Kinds) {
-		if partings[kind] == (Pair{}) {
+	for kind := range explain.Kind(explain.NumKinds) {
+		if partings[kind] == (String{}) {
 			continue
 		}
 		for _, right := range []bool{false, true} {
 			for _, other := range []raft.ID{raft.None, 3} {
-				p := &explain.Parting{Kind: kind, Who: 2, Value: value, Right: right, Other: other}
-				c := &explain.Comparison{Parting: *p}
-				voice.Whole(t, parted(English, p), parted(Chinese, p))
-				clean(t, "a parting", [2]string{Parting(English, c), Parting(Chinese, c)})
+				p := &explain.Divergence{Kind: kind, Who: 2, Value: value, Right: right, Other: other}
+				c := &explain.Comparison{Divergence: *p}
+				i18ntest.CheckSentence(t, parted(English, p), parted(Chinese, p))
+				clean(t, "a parting", String{Divergence(English, c), Divergence(Chinese, c)})
 			}
-			m := &explain.Moment{Value: value}
-			voice.Whole(t, LostThere(English, m, right), LostThere(Chinese, m, right))
+			m := &explain.Situation{Value: value}
+			i18ntest.CheckSentence(t, LostOnSide(English, m, right), LostOnSide(Chinese, m, right))
 		}
 	}
-	voice.Whole(t, Parting(English, &explain.Comparison{}), Parting(Chinese, &explain.Comparison{}))
+	i18ntest.CheckSentence(t, Divergence(English, &explain.Comparison{}), Divergence(Chinese, &explain.Comparison{}))
 }
 
 // TestLossIsNoSameOutcome holds that no text says both that one side lost a write and that the sides are the same.
 func TestLossIsNoSameOutcome(t *testing.T) {
-	lost := explain.Moment{Kind: explain.LostWrite, Value: explain.Value{Key: "a", Value: "1"}}
+	lost := explain.Situation{Kind: explain.LostWrite, Value: explain.Value{Key: "a", Value: "1"}}
 	c := &explain.Comparison{Lost: lost, InRight: true}
 	for _, l := range []Lang{English, Chinese} {
-		if text := Parting(l, c); text != "" {
-			t.Errorf("%s, and yet: %s", LostThere(l, &c.Lost, true), text)
+		if text := Divergence(l, c); text != "" {
+			t.Errorf("%s, and yet: %s", LostOnSide(l, &c.Lost, true), text)
 		}
 	}
 }
@@ -64,7 +64,7 @@ func TestSidesAreNamedApart(t *testing.T) {
 			t.Errorf("%+v is named %q, want %q", c.x, got, c.want)
 		}
 		for _, name := range Sides(Chinese, c.x, c.command, left, right) {
-			clean(t, name, [2]string{name, name})
+			clean(t, name, String{name, name})
 		}
 	}
 }

@@ -17,7 +17,7 @@ const (
 // Key is the key of a value; of a range, its beginning.
 func Key(v explain.Value) string {
 	if !v.Range {
-		return Ends(harmless.Replace(v.Key), keyRunes)
+		return ElideMiddle(harmless.Replace(v.Key), keyRunes)
 	}
 	key := short(v.Key, keyRunes)
 	if !strings.HasSuffix(key, "…") {
@@ -26,9 +26,9 @@ func Key(v explain.Value) string {
 	return key
 }
 
-// Ends is a text of so many runes at most, without its middle where it is longer: names that begin alike differ at
+// ElideMiddle is a text of so many runes at most, without its middle where it is longer: names that begin alike differ at
 // their end.
-func Ends(s string, most int) string {
+func ElideMiddle(s string, most int) string {
 	at, head := 0, 0
 	for n := 0; n < most && at < len(s); n++ {
 		if n == most/2 {
@@ -105,8 +105,8 @@ func KeyOf(o *event.Op) string {
 	return Key(explain.Value{Key: string(o.Key()), Range: o.End() != nil})
 }
 
-// Brought is what a request writes, or what it read: a=1. A read without an answer is called by its key.
-func Brought(l Lang, o *event.Op) string {
+// OpValue is what a request writes, or what it read: a=1. A read without an answer is called by its key.
+func OpValue(l Lang, o *event.Op) string {
 	v, read := explain.ValueOf(o), o.Does().Range
 	switch {
 	case read == nil:

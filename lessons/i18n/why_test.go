@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"etcdscope/lessons/explain"
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 )
 
 // lineMost is how many characters a line of proof has, members and values counted as they stand.
@@ -14,21 +14,21 @@ const lineMost = 28
 // TestEveryAnswerHasItsWords holds the rules of the voice for every reason, and lines of proof to what can be seen at
 // once.
 func TestEveryAnswerHasItsWords(t *testing.T) {
-	for r := explain.Usual + 1; r < explain.Reasons; r++ {
-		a := explain.Explanation{Moment: *example(explain.Race), Reason: r}
+	for r := explain.DefaultReason + 1; r < explain.NumReasons; r++ {
+		a := explain.Explanation{Situation: *example(explain.NoLeader), Reason: r}
 		en, _ := Explain(English, &a)
 		zh, _ := Explain(Chinese, &a)
-		voice.Whole(t, en.Because, zh.Because)
-		a.Moment.All = 1<<1 | 1<<2 | 1<<3
+		i18ntest.CheckSentence(t, en.Because, zh.Because)
+		a.Situation.All = 1<<1 | 1<<2 | 1<<3
 		en, _ = Explain(English, &a)
 		zh, _ = Explain(Chinese, &a)
-		voice.Whole(t, en.Because, zh.Because)
+		i18ntest.CheckSentence(t, en.Because, zh.Because)
 	}
 	value := explain.Value{Key: "a", Value: "1"}
-	for fact := explain.NoFact + 1; fact < explain.Facts; fact++ {
-		p := explain.Proof{Fact: fact, Who: 1, Client: 1, Value: value, N: 2, Need: 3, Text: "x"}
+	for fact := explain.NoStatement + 1; fact < explain.NumStatements; fact++ {
+		p := explain.Evidence{Statement: fact, Who: 1, Client: 1, Value: value, N: 2, Need: 3, Text: "x"}
 		for _, l := range []Lang{English, Chinese} {
-			line := Proof(l, &p)
+			line := Evidence(l, &p)
 			known := line.Text != "" || strings.Contains(facts[fact][l], "{members}")
 			if !known || strings.ContainsAny(line.Text, "{}") || len([]rune(line.Text)) > lineMost {
 				t.Errorf("fact %d is told as %q", fact, line.Text)
@@ -39,12 +39,12 @@ func TestEveryAnswerHasItsWords(t *testing.T) {
 
 // TestEveryProofCanBeSaid holds the lines that show why to the rules of the voice, as sentences for a screen reader.
 func TestEveryProofCanBeSaid(t *testing.T) {
-	for fact := explain.NoFact + 1; fact < explain.Facts; fact++ {
-		for _, mark := range []explain.ProofMark{explain.Holds, explain.Fails} {
-			p := explain.Proof{
-				Mark: mark, Fact: fact, Who: 1, Client: 1, Value: explain.Value{Key: "a", Value: "1"}, N: 2, Need: 3, Text: "x",
+	for fact := explain.NoStatement + 1; fact < explain.NumStatements; fact++ {
+		for _, mark := range []explain.Mark{explain.Holds, explain.Fails} {
+			p := explain.Evidence{
+				Mark: mark, Statement: fact, Who: 1, Client: 1, Value: explain.Value{Key: "a", Value: "1"}, N: 2, Need: 3, Text: "x",
 			}
-			voice.Whole(t, Names(nil).ProofAloud(English, &p), Names(nil).ProofAloud(Chinese, &p))
+			i18ntest.CheckSentence(t, Names(nil).EvidenceAloud(English, &p), Names(nil).EvidenceAloud(Chinese, &p))
 		}
 	}
 }
@@ -54,7 +54,7 @@ func TestDeedsForBothHands(t *testing.T) {
 	for l, want := range map[Lang][2]string{
 		English: {" Press `0` to recover.", " Type `mend` to recover."}, Chinese: {"要恢复，就按 `0`。", "要恢复，就输入 `mend`。"},
 	} {
-		pressed, typed := Moment(l, example(explain.NoMajority)).Do, Typed("moment.NoMajority.do")[l]
+		pressed, typed := Situation(l, example(explain.NoQuorum)).Hint, Typed("moment.NoQuorum.do")[l]
 		if pressed != want[0] || typed != want[1] {
 			t.Errorf("%q is typed as %q", pressed, typed)
 		}

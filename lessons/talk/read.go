@@ -10,6 +10,8 @@ import (
 	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/locale"
+	"etcdscope/lessons/i18n"
 )
 
 // reader reads a script from its first line to its last.
@@ -29,7 +31,7 @@ func Read(name, text string) (*Talk, error) { return ReadFor(config.Config{}, na
 // ReadFor is Read for a cluster that the user has chosen, as far as the script's first lines do not: whether a line is
 // right depends on the members that there are.
 func ReadFor(base config.Config, name, text string) (*Talk, error) {
-	r := &reader{Talk: &Talk{File: name, Title: Words{EN: name}, Text: text, Body: 1}, shown: cue.Stage}
+	r := &reader{Talk: &Talk{File: name, Title: i18n.String{i18n.English: name}, Text: text, Body: 1}, shown: cue.Stage}
 	var err error
 	if r.config, err = base.Complete(); err != nil {
 		return nil, err
@@ -40,7 +42,7 @@ func ReadFor(base config.Config, name, text string) (*Talk, error) {
 		n++
 		text = strings.TrimSuffix(text, "\r")
 		if title, ok := strings.CutPrefix(text, "# "); ok && n == 1 {
-			r.Title = bilingual(title)
+			r.Title = locale.Split(title)
 		}
 		call, err := r.parse(text)
 		if err != nil {
@@ -54,11 +56,6 @@ func ReadFor(base config.Config, name, text string) (*Talk, error) {
 		r.Scenes = r.Scenes[1:]
 	}
 	return r.Talk, errors.Join(r.problems...)
-}
-
-func bilingual(text string) Words {
-	en, zh, _ := strings.Cut(text, "|")
-	return Words{EN: strings.TrimSpace(en), ZH: strings.TrimSpace(zh)}
 }
 
 // parse reads a line without a run: any member may lead when it is carried out, and which have joined is not known.

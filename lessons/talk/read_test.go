@@ -17,7 +17,7 @@ func TestRead(t *testing.T) {
 		datadriven.RunTest(t, path, func(_ *testing.T, d *datadriven.TestData) string {
 			read, err := Read("a.txt", d.Input)
 			if err != nil {
-				return i18n.Refusal(i18n.English, err) + "\n"
+				return i18n.Error(i18n.English, err) + "\n"
 			}
 			return describe(read)
 		})
@@ -53,4 +53,4 @@ func describe(t *Talk) string {
 	return b.String()
 }
 
-func both(w Words) string { return fmt.Sprintf("%s|%s", w.EN, w.ZH) }
+func both(w i18n.String) string { return fmt.Sprintf("%s|%s", w[i18n.English], w[i18n.Chinese]) }

@@ -16,7 +16,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 )
 
 // TestScenes plays every talk that comes with the program: its captions are proved by what it expects.
@@ -28,7 +28,7 @@ func TestScenes(t *testing.T) {
 	for _, talk := range Scenes() {
 		t.Run(talk.File, func(t *testing.T) {
 			if err := play(t, talk); err != nil {
-				t.Errorf("%s", i18n.Refusal(i18n.English, err))
+				t.Errorf("%s", i18n.Error(i18n.English, err))
 			}
 			judge(t, talk)
 		})
@@ -57,9 +57,9 @@ func play(t *testing.T, talk *Talk) (err error) {
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
 	for i := range talk.Scenes {
-		if who := leads.FindStringSubmatch(talk.Scenes[i].Caption.EN); who != nil {
+		if who := leads.FindStringSubmatch(talk.Scenes[i].Caption[i18n.English]); who != nil {
 			if _, err := s.Exec("expect leader == " + who[1]); err != nil {
-				return errors.Join(fmt.Errorf("%q is not so", talk.Scenes[i].Caption.EN), err)
+				return errors.Join(fmt.Errorf("%q is not so", talk.Scenes[i].Caption[i18n.English]), err)
 			}
 		}
 		for l := range talk.Scenes[i].Play() {
@@ -79,7 +79,7 @@ func judge(t *testing.T, talk *Talk) {
 	marks, questions, notes, proofs := 0, 0, 0, 0
 	for i := range talk.Scenes {
 		s := &talk.Scenes[i]
-		texts := append([]Words{}, s.Notes...)
+		texts := append([]i18n.String{}, s.Notes...)
 		notes += len(s.Notes)
 		if s.Question != nil {
 			questions++
@@ -87,17 +87,17 @@ func judge(t *testing.T, talk *Talk) {
 		}
 		if s.Name != "" {
 			marks++
-			voice.Whole(t, s.Caption.EN, s.Caption.ZH)
+			i18ntest.CheckSentence(t, s.Caption[i18n.English], s.Caption[i18n.Chinese])
 			if proofs == 0 {
 				t.Errorf("line %d: no expect proves this caption", s.At)
 			}
 			proofs = 0
 		}
 		for _, w := range texts {
-			if w.EN == "" || w.ZH == "" {
+			if w[i18n.English] == "" || w[i18n.Chinese] == "" {
 				t.Errorf("line %d: %v is not in both languages", s.At, w)
 			}
-			voice.Apart(t, w.ZH)
+			i18ntest.CheckSpacing(t, w[i18n.Chinese])
 		}
 		for _, l := range s.Lines {
 			if l.Cue != nil && l.Cue.Action == command.Expect {
@@ -105,7 +105,7 @@ func judge(t *testing.T, talk *Talk) {
 			}
 		}
 	}
-	if marks < 2 || marks > 5 || questions == 0 || notes == 0 || talk.Title.ZH == "" {
+	if marks < 2 || marks > 5 || questions == 0 || notes == 0 || talk.Title[i18n.Chinese] == "" {
 		t.Errorf("%v has %d marks, %d questions and %d notes", talk.Title, marks, questions, notes)
 	}
 }
@@ -123,7 +123,7 @@ func TestPage(t *testing.T) {
 		err = play(t, talk)
 	}
 	if err != nil {
-		t.Errorf("the example: %s", i18n.Refusal(i18n.English, err))
+		t.Errorf("the example: %s", i18n.Error(i18n.English, err))
 	}
 	intro, _, _ := strings.Cut(string(page), tableHead)
 	if want := intro + tableHead + table(); string(page) != want {
@@ -142,14 +142,14 @@ const tableHead = "| scene | | the decisive moment |\n|---|---|---|\n"
 func table() string {
 	var b strings.Builder
 	for _, talk := range Scenes() {
-		last := Words{}
+		last := i18n.String{}
 		for _, s := range talk.Scenes {
 			if s.Name != "" {
 				last = s.Caption
 			}
 		}
 		fmt.Fprintf(&b, "| [%s](../talk/scenes/%s) | %s<br>%s | %s<br>%s |\n",
-			talk.Name(), talk.File, talk.Title.EN, talk.Title.ZH, last.EN, last.ZH)
+			talk.Name(), talk.File, talk.Title[i18n.English], talk.Title[i18n.Chinese], last[i18n.English], last[i18n.Chinese])
 	}
 	return b.String()
 }

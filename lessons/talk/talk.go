@@ -5,18 +5,15 @@ import (
 	"strings"
 
 	"etcdscope/cluster/command"
-	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
+	"etcdscope/lessons/i18n"
 )
-
-// Words are what people read, in one language or in both.
-type Words = cue.Words
 
 // Talk is a script to show to an audience.
 type Talk struct {
-	File  string // as given to Read; stands in errors
-	Title Words  // a comment in the first line; without one, File
-	Text  string // all of it
+	File  string      // as given to Read; stands in errors
+	Title i18n.String // a comment in the first line; without one, File
+	Text  string      // all of it
 
 	// Body is the line behind those that say which cluster it is. A caller that carries out the text itself begins there.
 	Body int
@@ -32,8 +29,8 @@ type Talk struct {
 type Scene struct {
 	Name     string // of the mark
 	At       int    // the line where it begins
-	Caption  Words
-	Notes    []Words // for the speaker
+	Caption  i18n.String
+	Notes    []i18n.String // for the speaker
 	Question *Question
 	Show     string // the stage or a pane, see cue.Screens: what is on the screen when it begins
 	Lines    []Line // what happens then, up to the next scene
@@ -42,8 +39,8 @@ type Scene struct {
 // Question is asked before the lines of its scene give the answer.
 type Question struct {
 	At      int
-	Text    Words
-	Answers []Words // none: people think
+	Text    i18n.String
+	Answers []i18n.String // none: people think
 }
 
 // Line is a line that does something.

@@ -21,7 +21,7 @@ func TestTeachingPage(t *testing.T) {
 		err = play(t, read)
 	}
 	if err != nil {
-		t.Errorf("%s", i18n.Refusal(i18n.English, err))
+		t.Errorf("%s", i18n.Error(i18n.English, err))
 	}
 	named := regexp.MustCompile("`etcdscope present ([a-z0-9 -]+)`").FindAllSubmatch(page, -1)
 	for _, line := range named {

@@ -23,7 +23,7 @@ type Writer struct {
 
 // Name is how the line of an answer begins: the number of the operation and the words of its command.
 func (w Writer) Name(o *event.Op) string {
-	return i18n.Asked(w.Lang, &reply.Request{
+	return i18n.Request(w.Lang, &reply.Request{
 		First: uint64(o.ID), Last: uint64(o.ID), Command: event.RequestName(o.Body), Key: frame.Safe(string(o.Key())),
 	})
 }

@@ -94,7 +94,7 @@ func (m *Model) Press(key string) {
 	case "r":
 		m.news = m.world.Read()
 	case "L":
-		m.lang = 1 - m.lang
+		m.lang = m.lang.Next()
 	default:
 		if n := strings.Index("1234567", key) + 1; len(key) == 1 && n > 0 && n <= len(m.world.Copies) {
 			m.news = m.world.Toggle(n)

@@ -14,7 +14,7 @@ import (
 // TestScreens plays testdata/screens. press opens the model (w=, h=, lang=), gives it keys and shows the screen.
 func TestScreens(t *testing.T) {
 	datadriven.RunTest(t, "testdata/screens", func(t *testing.T, d *datadriven.TestData) string {
-		w, h, lang := 80, 24, "en"
+		w, h, lang := 80, 24, i18n.English
 		d.MaybeScanArgs(t, "w", &w)
 		d.MaybeScanArgs(t, "h", &h)
 		d.MaybeScanArgs(t, "lang", &lang)
@@ -22,7 +22,7 @@ func TestScreens(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		m := New(i18n.Named(lang), &th)
+		m := New(lang, &th)
 		m.Update(tea.WindowSizeMsg{Width: w, Height: h})
 		for _, key := range d.Input {
 			if key != '\n' {

@@ -12,7 +12,7 @@ type Host struct {
 	Close func()
 	Say   func(text string) // in the line below the picture
 	Word  func(key string, args ...any) string
-	Look  func() (t *theme.Theme, lang string)
+	Look  func() (t *theme.Theme, lang i18n.Lang)
 }
 
 func (h *Host) theme() *theme.Theme {
@@ -20,9 +20,7 @@ func (h *Host) theme() *theme.Theme {
 	return t
 }
 
-func (h *Host) langName() string {
+func (h *Host) lang() i18n.Lang {
 	_, lang := h.Look()
 	return lang
 }
-
-func (h *Host) lang() i18n.Lang { return i18n.Named(h.langName()) }

@@ -43,8 +43,8 @@ func (d *Meaning) Click(st *Stack, region string, n int) {
 func (d *Meaning) Draw(s *Screen, r frame.Rect) {
 	l := s.Lang
 	e, title := d.Concept.In(l), d.Concept.In(l).Word
-	if s.Lang == i18n.Chinese && title != d.Concept.EN.Word { // the word that books and documents use
-		title += "  " + d.Concept.EN.Word
+	if s.Lang == i18n.Chinese && title != d.Concept.In(i18n.English).Word { // the word that books and documents use
+		title += "  " + d.Concept.In(i18n.English).Word
 	}
 	width := min(glossaryWidth, r.W) - 4
 	type line struct {
@@ -53,7 +53,7 @@ func (d *Meaning) Draw(s *Screen, r frame.Rect) {
 	}
 	var lines []line
 	for _, p := range []line{
-		{s.Theme.Strong, e.Means}, {s.Theme.Text, e.Example}, {s.Theme.Faint, glossary.InsteadOf(l, d.Concept)},
+		{s.Theme.Strong, e.Means}, {s.Theme.Text, e.Example},
 	} {
 		if p.text == "" {
 			continue
@@ -82,11 +82,7 @@ func (d *Meaning) Draw(s *Screen, r frame.Rect) {
 func (d *Meaning) Says(st *Stack, s *Screen) screentext.Page {
 	e := d.Concept.In(s.Lang)
 	p := screentext.Page{Title: e.Word, Text: e.Means}
-	for _, text := range []string{e.Example, glossary.InsteadOf(s.Lang, d.Concept)} {
-		if text != "" {
-			p.Lines = append(p.Lines, screentext.Line{Text: text})
-		}
-	}
+	p.Lines = append(p.Lines, screentext.Line{Text: e.Example})
 	for i, c := range d.Concept.Related() {
 		opens := func() { d.Click(st, regionConcept, i) }
 		p.Choices = append(p.Choices, screentext.Choice{Text: c.In(s.Lang).Word, Do: opens})

@@ -268,7 +268,7 @@ func (p *Prompt) DrawHelp(s *Screen, r frame.Rect) {
 func (p *Prompt) Help(l i18n.Lang) (text string, bad bool) {
 	switch {
 	case p.err != nil:
-		return i18n.Refusal(l, p.err), true
+		return i18n.Error(l, p.err), true
 	case p.Message != "":
 		return p.Message, true
 	case p.full:

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 )
 
 // Review asks questions of lessons again, one after the other.
@@ -23,13 +24,13 @@ func (v *Review) Ask() {
 	}
 	r := due[0]
 	l := &List{
-		Title: r.Lesson.Title.In(v.langName()), Live: v.Live(), Above: []string{r.Question.Text.In(v.langName()), ""},
+		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Above: []string{r.Question.Text.In(v.lang()), ""},
 		Again: v.Ask,
 	}
 	for i, o := range r.Question.Options {
 		answer := string(rune('a' + i))
 		grade := func() { v.graded(r, answer) }
-		l.Choices = append(l.Choices, Choice{Name: o.Text.In(v.langName()), Do: grade})
+		l.Choices = append(l.Choices, Choice{Name: o.Text.In(v.lang()), Do: grade})
 	}
 	if len(l.Choices) == 0 {
 		show := func() { v.askKnown(r) }
@@ -41,7 +42,7 @@ func (v *Review) Ask() {
 // askKnown shows the answer to a question without options: the learner knows best whether it was known.
 func (v *Review) askKnown(r lessons.Recall) {
 	v.Close()
-	right := r.Question.Answer.In(v.langName())
+	right := r.Question.Answer.In(v.lang())
 	grade := func(answer string) func() {
 		return func() {
 			v.Grade(r, answer)
@@ -50,7 +51,7 @@ func (v *Review) askKnown(r lessons.Recall) {
 		}
 	}
 	v.Open(&List{
-		Title: r.Lesson.Title.In(v.langName()), Live: v.Live(), Above: []string{r.Question.Text.In(v.langName()), right, ""},
+		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Above: []string{r.Question.Text.In(v.lang()), right, ""},
 		Again: v.Ask, Choices: []Choice{
 			{Name: v.Word("review.knew-it"), Do: grade(right)}, {Name: v.Word("review.did-not-know"), Do: grade("")},
 		},
@@ -61,21 +62,21 @@ func (v *Review) askKnown(r lessons.Recall) {
 func (v *Review) graded(r lessons.Recall, answer string) {
 	f := v.Grade(r, answer)
 	v.Close()
-	above := []string{r.Question.Text.In(v.langName()), "", v.verdict(f.Right, f.Said, f.Reason)}
+	above := []string{r.Question.Text.In(v.lang()), "", v.verdict(f.Right, f.Said, f.Reason)}
 	if !f.Right {
 		above = append(above, v.verdict(true, f.Was, f.Rule))
 	}
 	next := func() { v.Close(); v.Ask() }
 	v.Open(&List{
-		Title: r.Lesson.Title.In(v.langName()), Live: v.Live(), Above: append(above, ""), Again: v.Ask,
+		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Above: append(above, ""), Again: v.Ask,
 		Choices: []Choice{{Name: v.Word("menu.go-on"), Do: next}},
 	})
 }
 
-func (v *Review) verdict(right bool, said, why lessons.Text) string {
+func (v *Review) verdict(right bool, said, why i18n.String) string {
 	mark := v.theme().Glyph.No
 	if right {
 		mark = v.theme().Glyph.Yes
 	}
-	return fmt.Sprintf("%c %s  %s", mark, said.In(v.langName()), why.In(v.langName()))
+	return fmt.Sprintf("%c %s  %s", mark, said.In(v.lang()), why.In(v.lang()))
 }

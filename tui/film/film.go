@@ -34,11 +34,11 @@ type Film struct {
 
 // Viewer is who watches, as things are now.
 type Viewer struct {
-	Session *session.Session // stands where the film ends
-	Moment  explain.Moment   // that the stage tells
+	Session *session.Session  // stands where the film ends
+	Moment  explain.Situation // that the stage tells
 	OnStage bool
 	Stills  bool // the viewer wants no motion
-	Lang    string
+	Lang    i18n.Lang
 
 	// ForNow does work of which the rest may come with the next picture.
 	ForNow func(run func() (bool, error)) (reached bool, err error)
@@ -99,7 +99,7 @@ func (f *Film) wind(v *Viewer, wall time.Duration) (over bool) {
 	pace, most := f.pace, clock.Time(math.MaxInt64)
 	if pace == 0 {
 		most = max(f.quiet(v.Session), clock.Microsecond) // no picture leaps over what is told, however fast the network is
-		text := i18n.Moment(i18n.Named(v.Lang), &v.Moment).Text
+		text := i18n.Situation(v.Lang, &v.Moment).Text
 		pace = max(f.Pacer.Rate(f.ghost.View(), v.Moment, text, wall), float64(f.quiet(v.Session))/quietSeconds)
 		if bored := f.Pacer.Since() - i18n.ReadingTime(text); bored > 0 { // the sentence was read, and nothing new is said
 			pace *= 1 + 2*bored.Seconds()

@@ -62,9 +62,9 @@ func (f *Film) Tells() bool { return len(f.story.shots) > 0 }
 func (f *Film) Waits() bool { return f.story.until > 0 }
 
 // Cue lets the stage say the sentence of the shot. While the picture waits, the headline is what the shot led to.
-func (f *Film) Cue(d *stage.Input, lang string) {
+func (f *Film) Cue(d *stage.Input, lang i18n.Lang) {
 	s := &f.story
 	shot := &s.shots[s.at]
-	d.Cue = &stage.Cue{Words: i18n.Words{Text: shot.Text.In(lang)}, Hall: true, Story: true}
-	d.Since, d.Ends, d.Still = shot.From, f.Waits(), f.Waits()
+	d.Cue = &stage.Cue{Words: i18n.Narration{Text: shot.Text.In(lang)}, Hall: true, Story: true}
+	d.Since, d.Ends, d.Paused = shot.From, f.Waits(), f.Waits()
 }

@@ -23,7 +23,7 @@ func TestTyped(t *testing.T) {
 			typed := Line(line, 5, 2)
 			b.WriteString(typed)
 			if _, err := command.Parse(typed, 5, 2); err != nil {
-				b.WriteString("\n  " + i18n.Refusal(i18n.English, err))
+				b.WriteString("\n  " + i18n.Error(i18n.English, err))
 			}
 			b.WriteByte('\n')
 		}

@@ -16,7 +16,7 @@ import (
 // Style is in which colours and in which language a lesson speaks.
 type Style struct {
 	Theme *theme.Theme
-	Lang  string // "en" or "zh"
+	Lang  i18n.Lang
 	Film  bool   // something is being played: what comes after it is not said yet
 	Asked bool   // the open question stands over the picture
 	Next  string // the title of the next lesson
@@ -24,12 +24,12 @@ type Style struct {
 	Apart bool   // the page stands beside the picture, not in it
 	Shell Shell
 
-	Shot lessons.Text // of the story that the film tells, where no stage says it
+	Shot i18n.String // of the story that the film tells, where no stage says it
 }
 
 // word is an entry of the book, with its arguments.
 func (m Style) word(key string, args ...any) string {
-	return i18n.Text(key).With(i18n.Named(m.Lang), args...)
+	return i18n.Text(key).With(m.Lang, args...)
 }
 
 // Title is the lesson's title, and how far one is in it.
@@ -198,7 +198,7 @@ func (n *Page) sentence(answer, reason string) string {
 	case reason == "":
 		return answer
 	case strings.ContainsAny(answer[len(answer)-1:], ".!?") || strings.HasSuffix(answer, "。"):
-		return answer + n.word("lesson-page.behind-answer") + reason
+		return answer + n.Lang.Space() + reason
 	}
 	return answer + n.word("lesson-page.behind-word") + reason
 }

@@ -60,7 +60,7 @@ func (d *minute) begin() error {
 		return err
 	}
 	_, lang := d.m.Look()
-	d.m.Open(s, i18n.Text("minute.scene").In(i18n.Named(lang)))
+	d.m.Open(s, i18n.Text("minute.scene").In(lang))
 	d.lead = tui.Guide{Scene: d.draw, Foot: d.drawFoot, Choices: d.choices, Key: d.key, Pass: d.pass, Busy: true}
 	d.m.GuidedBy(&d.lead)
 	_, err = s.RunTo(begins, 0)
@@ -86,7 +86,7 @@ func (d *minute) must(err error) {
 func (d *minute) scene() *scene { return &scenes[d.at] }
 
 // says is what the scene says now, and what its key does.
-func (d *minute) says(l i18n.Lang) (words i18n.Words, key string) {
+func (d *minute) says(l i18n.Lang) (words i18n.Narration, key string) {
 	sc, v := d.scene(), d.m.Session().View()
 	step := sc.says
 	if sc.then != 0 && (sc.turns == nil && sc.over(v) || sc.turns != nil && sc.turns(d, v)) {
@@ -129,7 +129,7 @@ func (d *minute) play(wall time.Duration) error {
 	}
 	d.done += wall
 	_, lang := d.m.Look()
-	words, _ := d.says(i18n.Named(lang))
+	words, _ := d.says(lang)
 	if sc.key == "" && d.since >= i18n.ReadingTime(words.Text) && d.done >= sc.hold {
 		return d.next()
 	}
@@ -248,7 +248,7 @@ func (d *minute) draw(s *stage.Input) {
 	if sc.set != nil {
 		sc.set(s.Cue)
 	}
-	s.Now, s.Still, s.Selected = d.m.Session().Now(), false, raft.None
+	s.Now, s.Paused, s.Selected = d.m.Session().Now(), false, raft.None
 }
 
 // offers are the keys that the scene waits for, and what they do.
@@ -267,7 +267,7 @@ func (d *minute) offers(l i18n.Lang) (keys []string, what string) {
 // choices are the same for who has no keys.
 func (d *minute) choices() (all []screentext.Choice) {
 	_, lang := d.m.Look()
-	l := i18n.Named(lang)
+	l := lang
 	keys, what := d.offers(l)
 	for _, key := range keys {
 		if d.scene().bets {
@@ -287,7 +287,7 @@ func (d *minute) drawFoot(f *frame.Frame, r frame.Rect) (rest frame.Rect) {
 		return r
 	}
 	th, lang := d.m.Look()
-	l, x := i18n.Named(lang), r.X+2
+	l, x := lang, r.X+2
 	write := func(st frame.Style, text, key string) {
 		end := f.Text(x, r.Y, st, text)
 		screentext.Presses(f, frame.Rect{X: x, Y: r.Y, W: end - x, H: 1}, key)

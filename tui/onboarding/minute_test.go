@@ -8,7 +8,9 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"pgregory.net/rapid"
 
+	"etcdscope/cluster/locale"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui"
 	"etcdscope/tui/theme"
 )
@@ -59,7 +61,8 @@ func TestMinute(t *testing.T) {
 	var m *tui.Model
 	datadriven.RunTest(t, "testdata/minute", func(t *testing.T, d *datadriven.TestData) string {
 		if d.Cmd == "begin" {
-			m = begin(t, tui.Options{Lang: d.CmdArgs[0].Key})
+			lang, _ := locale.Parse(d.CmdArgs[0].Key)
+			m = begin(t, tui.Options{Lang: lang})
 		}
 		for _, key := range d.CmdArgs {
 			if d.Cmd == "press" {
@@ -72,7 +75,7 @@ func TestMinute(t *testing.T) {
 
 // TestQuitIsAsked holds that the question before the end hears its answer.
 func TestQuitIsAsked(t *testing.T) {
-	m := begin(t, tui.Options{Lang: "en"})
+	m := begin(t, tui.Options{Lang: i18n.English})
 	m.Key("x")
 	m.Key("q")
 	if _, asks := m.Asks(); !asks {
@@ -88,7 +91,7 @@ func TestQuitIsAsked(t *testing.T) {
 func TestAnyKey(t *testing.T) {
 	keys := strings.Fields("x 1 2 3 4 5 w P c 0 N n enter enter enter space esc L q y z g ? : tab up")
 	rapid.Check(t, func(rt *rapid.T) {
-		m := begin(t, tui.Options{Lang: "en", ASCII: true})
+		m := begin(t, tui.Options{Lang: i18n.English, ASCII: true})
 		for range rapid.IntRange(1, 30).Draw(rt, "presses") {
 			m.Resize(rapid.IntRange(0, 230).Draw(rt, "w"), rapid.IntRange(0, 70).Draw(rt, "h"))
 			m.Key(rapid.SampledFrom(keys).Draw(rt, "key"))
@@ -113,7 +116,7 @@ func TestAnyKey(t *testing.T) {
 // of them lead when the network is mended.
 func TestWhenever(t *testing.T) {
 	for wait := range 12 {
-		m := begin(t, tui.Options{Lang: "en"})
+		m := begin(t, tui.Options{Lang: i18n.English})
 		for range wait * 7 { // while the first leader leads
 			m.Pass(time.Second / 30)
 		}

@@ -26,9 +26,9 @@ type scene struct {
 	who    raft.ID                  // the member that it speaks of
 	other  raft.ID
 	says   i18n.Step
-	then   i18n.Step                           // what it says instead, once that turns
-	turns  func(d *minute, v *event.View) bool // nil: when the scene is over
-	about  func(v *event.View) *explain.Moment // for the colour and the seats
+	then   i18n.Step                              // what it says instead, once that turns
+	turns  func(d *minute, v *event.View) bool    // nil: when the scene is over
+	about  func(v *event.View) *explain.Situation // for the colour and the seats
 	set    func(c *stage.Cue)
 }
 
@@ -53,86 +53,104 @@ var scenes = []scene{
 	{
 		key: "x", do: "crash n5", pace: 32, who: firstLeader, says: i18n.StepLeads,
 		until: func(*event.View) bool { return false }, // a leader that stands still shows no pulse
-		about: func(*event.View) *explain.Moment { return &explain.Moment{Kind: explain.Leading, Who: firstLeader} },
-		set:   func(c *stage.Cue) { c.Pulse = true },
+		about: func(*event.View) *explain.Situation {
+			return &explain.Situation{Kind: explain.Leading, Who: firstLeader}
+		},
+		set: func(c *stage.Cue) { c.Pulse = true },
 	},
 	{
 		key: "1", bets: true, band: true, who: firstLeader, says: i18n.StepDown,
-		about: func(*event.View) *explain.Moment { return &explain.Moment{Kind: explain.Down, Who: firstLeader} },
-		set:   func(c *stage.Cue) { c.Curtain, c.Choose = true, true },
+		about: func(*event.View) *explain.Situation {
+			return &explain.Situation{Kind: explain.Crashed, Who: firstLeader}
+		},
+		set: func(c *stage.Cue) { c.Curtain, c.Choose = true, true },
 	},
 	{
 		lasts: 4, who: secondLeader, says: i18n.StepRace,
 		until: func(v *event.View) bool { return is(v, secondLeader, raft.Candidate) },
-		about: func(*event.View) *explain.Moment { return &explain.Moment{Kind: explain.Race} },
+		about: func(*event.View) *explain.Situation { return &explain.Situation{Kind: explain.NoLeader} },
 	},
 	{
 		pace: 11, who: secondLeader, says: i18n.StepVotes,
 		until: func(v *event.View) bool { return is(v, secondLeader, raft.Leader) },
-		about: func(v *event.View) *explain.Moment { return vote(v, explain.Campaign, secondLeader) },
+		about: func(v *event.View) *explain.Situation { return vote(v, explain.Campaign, secondLeader) },
 	},
 	{
 		key: "w", band: true, who: secondLeader, says: i18n.StepWon, then: i18n.StepRight,
 		turns: func(d *minute, _ *event.View) bool { return d.bet == secondLeader },
-		about: func(v *event.View) *explain.Moment { return vote(v, explain.Elected, secondLeader) },
+		about: func(v *event.View) *explain.Situation { return vote(v, explain.Elected, secondLeader) },
 	},
 	{
 		key: "P", do: "partition n4,n5 / n1,n2,n3", begin: "restart n5", pace: 28,
 		who: secondLeader, says: i18n.StepWhy,
 		until: heard,
-		about: func(v *event.View) *explain.Moment { return vote(v, explain.Elected, secondLeader) },
+		about: func(v *event.View) *explain.Situation { return vote(v, explain.Elected, secondLeader) },
 		set:   func(c *stage.Cue) { c.Rights, c.Back = true, firstLeader },
 	},
 	{
 		key: "c", do: "put a 1 --via n4", band: true, who: secondLeader, says: i18n.StepCut,
-		about: func(*event.View) *explain.Moment { return &explain.Moment{Kind: explain.CutInTwo} },
+		about: func(*event.View) *explain.Situation { return &explain.Situation{Kind: explain.Partitioned} },
 	},
 	{
 		pace: 16, who: secondLeader, says: i18n.StepFlies, then: i18n.StepStuck, hold: 2400 * time.Millisecond,
 		until: func(v *event.View) bool { return stored(v, secondLeader, firstWrite) >= 2 },
-		about: func(v *event.View) *explain.Moment { return write(v, explain.Stored, secondLeader, firstWrite, "1") },
+		about: func(v *event.View) *explain.Situation {
+			return write(v, explain.Replicating, secondLeader, firstWrite, "1")
+		},
 	},
 	{
 		lasts: 3, who: thirdLeader, says: i18n.StepRace,
 		until: func(v *event.View) bool { return is(v, thirdLeader, raft.Candidate) },
-		about: func(*event.View) *explain.Moment { return &explain.Moment{Kind: explain.Race} },
+		about: func(*event.View) *explain.Situation { return &explain.Situation{Kind: explain.NoLeader} },
 	},
 	{
 		pace: 16, who: thirdLeader, says: i18n.StepOthers, hold: 800 * time.Millisecond,
 		until: func(v *event.View) bool { return is(v, thirdLeader, raft.Leader) },
-		about: func(v *event.View) *explain.Moment { return vote(v, explain.Campaign, thirdLeader) },
+		about: func(v *event.View) *explain.Situation { return vote(v, explain.Campaign, thirdLeader) },
 	},
 	{
 		begin: "put a 2 --via n3 --by c2", pace: 18, who: thirdLeader, says: i18n.StepSecond,
 		until: func(v *event.View) bool { return v.Members[thirdLeader-1].Raft.Commit >= secondWrite },
-		about: func(v *event.View) *explain.Moment { return write(v, explain.Stored, thirdLeader, secondWrite, "2") },
+		about: func(v *event.View) *explain.Situation {
+			return write(v, explain.Replicating, thirdLeader, secondWrite, "2")
+		},
 	},
 	{
 		pace: 8, band: true, who: thirdLeader, says: i18n.StepSafe, hold: 800 * time.Millisecond,
 		until: func(v *event.View) bool { return len(v.Ops) > 1 && v.Ops[1].State == event.OpDone },
-		about: func(v *event.View) *explain.Moment { return write(v, explain.Committed, thirdLeader, secondWrite, "2") },
+		about: func(v *event.View) *explain.Situation {
+			return write(v, explain.Committed, thirdLeader, secondWrite, "2")
+		},
 	},
 	{
 		key: "0", do: "heal", says: i18n.StepBoth,
-		about: func(*event.View) *explain.Moment { return &explain.Moment{Kind: explain.TwoLeaders} },
+		about: func(*event.View) *explain.Situation { return &explain.Situation{Kind: explain.TwoLeaders} },
 	},
 	{
 		pace: 16, who: secondLeader, other: thirdLeader, says: i18n.StepWhole, then: i18n.StepMends, until: agreed,
 		turns: func(_ *minute, v *event.View) bool { return !is(v, secondLeader, raft.Leader) },
-		about: func(v *event.View) *explain.Moment { return write(v, explain.Committed, thirdLeader, secondWrite, "2") },
+		about: func(v *event.View) *explain.Situation {
+			return write(v, explain.Committed, thirdLeader, secondWrite, "2")
+		},
 	},
 	{
 		pace: 8, band: true, says: i18n.StepStays, hold: 2500 * time.Millisecond, until: agreed, goesOn: true,
-		about: func(v *event.View) *explain.Moment { return write(v, explain.Committed, thirdLeader, secondWrite, "2") },
+		about: func(v *event.View) *explain.Situation {
+			return write(v, explain.Committed, thirdLeader, secondWrite, "2")
+		},
 	},
 	{
 		pace: 600, says: i18n.StepWaits, then: i18n.StepTold, hold: 1500 * time.Millisecond,
 		until: func(v *event.View) bool { return v.Ops[0].State != event.OpPending },
-		about: func(v *event.View) *explain.Moment { return write(v, explain.Committed, thirdLeader, secondWrite, "2") },
+		about: func(v *event.View) *explain.Situation {
+			return write(v, explain.Committed, thirdLeader, secondWrite, "2")
+		},
 	},
 	{
 		key: "N", last: true, says: i18n.StepEnd,
-		about: func(v *event.View) *explain.Moment { return write(v, explain.Committed, thirdLeader, secondWrite, "2") },
+		about: func(v *event.View) *explain.Situation {
+			return write(v, explain.Committed, thirdLeader, secondWrite, "2")
+		},
 	},
 }
 
@@ -169,12 +187,12 @@ func is(v *event.View, id raft.ID, role raft.Role) bool {
 }
 
 // write is the moment of a write, for its seats.
-func write(v *event.View, kind explain.Kind, leader raft.ID, i raft.Index, value string) *explain.Moment {
+func write(v *event.View, kind explain.Kind, leader raft.ID, i raft.Index, value string) *explain.Situation {
 	e, _ := v.Members[leader-1].Raft.Entry(i)
-	return &explain.Moment{Kind: kind, Who: leader, Value: explain.Value{Key: "a", Value: value}, Index: i, Term: e.Term}
+	return &explain.Situation{Kind: kind, Who: leader, Value: explain.Value{Key: "a", Value: value}, Index: i, Term: e.Term}
 }
 
 // vote is the moment of an election.
-func vote(v *event.View, kind explain.Kind, who raft.ID) *explain.Moment {
-	return &explain.Moment{Kind: kind, Who: who, Term: v.Members[who-1].Raft.Term}
+func vote(v *event.View, kind explain.Kind, who raft.ID) *explain.Situation {
+	return &explain.Situation{Kind: kind, Who: who, Term: v.Members[who-1].Raft.Term}
 }

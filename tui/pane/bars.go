@@ -127,7 +127,7 @@ func endOf(o *event.Op, now clock.Time) clock.Time {
 // barStyle is the colour of a verdict.
 func barStyle(t *theme.Theme, b *trace.Bar) frame.Style {
 	switch {
-	case b.Verdict == trace.Broken:
+	case b.Verdict == trace.NotLinearizable:
 		return t.Error
 	case b.Verdict > trace.Fresh:
 		return t.Warn

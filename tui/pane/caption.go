@@ -18,7 +18,7 @@ type caption struct {
 	pos    uint64
 	end    uint64
 	detail event.Salience
-	lang   string
+	lang   i18n.Lang
 
 	last, next         *event.Event
 	lastText, nextText string

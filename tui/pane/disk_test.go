@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/disk"
+	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/raft/wal"
 	"etcdscope/tui/frame"
@@ -112,6 +113,6 @@ func TestDiskFaults(t *testing.T) {
 	}
 	golden(t, "disk-faults", draw(NewDisk(), s, 80, 22))
 	golden(t, "disk-faults-logs", draw(NewLogs(), s, 100, 20))
-	s.Lang = "zh"
+	s.Lang = i18n.Chinese
 	golden(t, "disk-faults-zh", draw(NewDisk(), s, 60, 22))
 }

@@ -30,8 +30,9 @@ type eventRow struct {
 }
 
 type rowsOf struct {
-	detail       event.Salience
-	branch, lang string
+	detail event.Salience
+	branch string
+	lang   i18n.Lang
 }
 
 const (

@@ -27,7 +27,7 @@ func (p *Events) Name() string { return "events" }
 func (p *Events) Title(s *Input) string { return s.say("events.title") }
 
 // eventColumns are those of every list of events: when, what, by which rule.
-func eventColumns(s *Input, what i18n.Pair) []block.Column {
+func eventColumns(s *Input, what i18n.String) []block.Column {
 	return []block.Column{
 		{Head: s.say("events.millis"), Right: true},
 		{Head: s.tell(what), Grow: true, Least: 50},

@@ -19,7 +19,7 @@ type Follow struct {
 	view  *event.View  // for which the way was read
 	last  *event.Event // the last one that was recorded then
 
-	reading *trace.Reading // of a read; nil: a write is shown
+	reading *trace.ReadPath // of a read; nil: a write is shown
 
 	moved bool // the cursor stays where it was put
 	all   stages
@@ -68,7 +68,7 @@ func (p *Follow) Blocks(l *block.List, s *Input) {
 		return
 	}
 	w, point := p.all.way, t.Strong
-	if !w.Slow.Usual || w.Refuses != raft.None {
+	if !w.Slow.Usual || w.RejectedBy != raft.None {
 		point = t.Warn
 	}
 	l.Say(block.Point, point, panes.Slow(s.lang(), w))
@@ -79,7 +79,7 @@ func (p *Follow) Blocks(l *block.List, s *Input) {
 	if stage, ok := p.stage(); ok {
 		l.Say(block.Proof, t.Text, panes.StageAt(s.lang(), w, p.all.who, stage))
 		l.Say(block.Detail, t.Faint, panes.StageRule(s.lang(), w.Span(p.all.who, stage)))
-		if stage == trace.Gate {
+		if stage == trace.Admission {
 			l.Say(block.Legend, t.Faint, s.say("way.gate"))
 		}
 	} else {
@@ -114,7 +114,7 @@ func (p *Follow) read(s *Input) bool {
 	}
 	run := trace.Run{View: s.View, End: s.End, Event: s.Event}
 	if p.reading = nil; o.Gets() {
-		p.reading, p.all.way = trace.Read(&run, o), &trace.Way{ID: o.ID}
+		p.reading, p.all.way = trace.Read(&run, o), &trace.WritePath{ID: o.ID}
 	} else {
 		p.all.way = trace.Follow(&run, o)
 	}
@@ -144,7 +144,7 @@ func (p *Follow) Key(key string, s *Input) Result {
 	case "up", "k":
 		p.all.row, p.moved = max(0, p.all.row-1), true
 	case "down", "j":
-		p.all.row, p.moved = min(int(trace.Stages), p.all.row+1), true
+		p.all.row, p.moved = min(int(trace.NumStages), p.all.row+1), true
 	case "left":
 		p.across(s, -1)
 	case "right":

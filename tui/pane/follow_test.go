@@ -7,6 +7,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
 )
 
 // recorded is a scene of a session of five members to which lines were given.
@@ -42,7 +43,7 @@ func TestFollow(t *testing.T) {
 	_, s := recorded(t, slowDisk...)
 	golden(t, "follow-slow-80x24", draw(NewFollow(), s, 80, 21))
 	golden(t, "follow-slow-120x40", draw(NewFollow(), s, 120, 37))
-	s.Lang = "zh"
+	s.Lang = i18n.Chinese
 	golden(t, "follow-slow-zh", draw(NewFollow(), s, 80, 21))
 }
 
@@ -51,12 +52,12 @@ func TestFollow(t *testing.T) {
 func TestFollowNamesTheSlowOne(t *testing.T) {
 	_, s := recorded(t, "put x 0", "run 300ms", "crash n1", "slow-disk leader 180ms", "put x 1 --via leader", "run 400ms",
 		"slow-disk n1 n2 n3 n4 n5 0", "restart n1", "run 300ms", "put y 1 --via leader", "run 200ms")
-	for _, lang := range []string{"en", "zh"} {
+	for _, lang := range i18n.Langs() {
 		p := NewFollow()
 		s.Lang = lang
-		golden(t, "follow-beside-"+lang, draw(p, s, 80, 21))
+		golden(t, "follow-beside-"+lang.Tag(), draw(p, s, 80, 21))
 		p.Key("s", s)
-		golden(t, "follow-down-"+lang, draw(p, s, 80, 21))
+		golden(t, "follow-down-"+lang.Tag(), draw(p, s, 80, 21))
 	}
 }
 
@@ -90,7 +91,7 @@ func TestRequests(t *testing.T) {
 		"get x --by c2", "run 100ms", "put x 3", "run 30ms", "get x --by c2", "run 30ms")
 	golden(t, "requests-reads-80x24", draw(NewRequests(), s, 80, 21))
 	golden(t, "requests-reads-120x40", draw(NewRequests(), s, 120, 37))
-	s.Lang = "zh"
+	s.Lang = i18n.Chinese
 	golden(t, "requests-reads-zh", draw(NewRequests(), s, 80, 21))
 }
 
@@ -114,7 +115,7 @@ func TestAnyRun(t *testing.T) {
 		}
 		defer func() { _ = s.Close() }()
 		sc := newWorld(t, 1).scene()
-		sc.Lang = rapid.SampledFrom([]string{"en", "zh"}).Draw(rt, "lang")
+		sc.Lang = rapid.SampledFrom(i18n.Langs()).Draw(rt, "lang")
 		panes := []Pane{NewFollow(), NewRequests()}
 		for range rapid.IntRange(3, 14).Draw(rt, "lines") {
 			_, _ = s.Exec(rapid.SampledFrom(wishes).Draw(rt, "line")) // some make no sense at that moment

@@ -88,7 +88,7 @@ func waitsFor(s *Input, m *event.MemberView) string {
 func some[N ~int | ~int64 | ~uint64](n N) string { return strings.TrimPrefix(i18n.Number(n), "0") }
 
 // fact adds a detail with its label, if there is something to say.
-func fact(l *block.List, s *Input, label i18n.Pair, text string) {
+func fact(l *block.List, s *Input, label i18n.String, text string) {
 	if text != "" {
 		l.Fact(block.Detail, s.Theme.Text, s.tell(label), text)
 	}

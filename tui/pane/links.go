@@ -16,7 +16,7 @@ import (
 type linkText struct {
 	of    *event.Links
 	theme *theme.Theme
-	lang  string
+	lang  i18n.Lang
 	n     int
 	list  []string
 }
@@ -56,7 +56,7 @@ func (t *linkText) get(s *Input) []string {
 	return t.list
 }
 
-func (t *linkText) add(s *Input, words i18n.Pair, one, other raft.ID, n int64) {
+func (t *linkText) add(s *Input, words i18n.String, one, other raft.ID, n int64) {
 	text := s.tell(words, "one", i18n.Member(one), "other", i18n.Member(other), "n", i18n.Number(n))
 	t.list = append(t.list, text)
 }

@@ -130,7 +130,7 @@ const (
 )
 
 // byKind picks the words for a lock or for an election.
-func byKind(c *claim, lock, election i18n.Pair) i18n.Pair {
+func byKind(c *claim, lock, election i18n.String) i18n.String {
 	if c.Kind() == event.ClientLock {
 		return lock
 	}
@@ -192,7 +192,7 @@ func (p *Locks) rows(s *Input) {
 
 // state is what a client believes, with what it was told or stands for.
 func (p *Locks) state(s *Input, c *claim) line {
-	b := p.buf[:0].text(i18n.Claim(s.lang(), c.Claim.State.String()))
+	b := p.buf[:0].text(i18n.ContenderState(s.lang(), c.Claim.State.String()))
 	if i := slices.IndexFunc(s.View.Clients, func(v *event.ClientView) bool { return v.ID == c.Client() }); i >= 0 &&
 		s.View.Clients[i].Paused {
 		b = b.text(i18n.Say(s.lang(), i18n.Asleep))

@@ -22,7 +22,7 @@ type note struct {
 type notes struct {
 	view  *event.View
 	theme *theme.Theme
-	lang  string
+	lang  i18n.Lang
 	moved int64 // how far all snapshots on their way are, together
 	list  []note
 }
@@ -69,7 +69,7 @@ func (n *notes) get(s *Input) []note {
 }
 
 // add adds a sentence about a member.
-func (n *notes) add(s *Input, who raft.ID, words i18n.Pair, args ...string) {
+func (n *notes) add(s *Input, who raft.ID, words i18n.String, args ...string) {
 	n.list = append(n.list, note{member: who, text: s.tell(words, append(args, "who", i18n.Member(who))...)})
 }
 

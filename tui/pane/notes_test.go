@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/event"
+	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
 
@@ -81,7 +82,7 @@ func TestNotes(t *testing.T) {
 			golden(t, "notes-"+c.name+"-logs-"+z.name, draw(NewLogs(), s, z.w, z.h*3/4))
 			golden(t, "notes-"+c.name+"-inspect-"+z.name, draw(NewInspector(), s, z.w, z.h))
 		}
-		s.Lang = "zh"
+		s.Lang = i18n.Chinese
 		golden(t, "notes-"+c.name+"-zh", draw(NewLogs(), s, 110, 18))
 	}
 }

@@ -26,12 +26,12 @@ type Input struct {
 	Branches      []session.Branch
 	Marks         []session.Mark
 	Theme         *theme.Theme
-	Lang          string // "zh" is Chinese, anything else English
-	ReducedMotion bool   // no moving glyph: counters
-	Focused       bool   // the keys go to the pane that is asked now
-	Zoomed        bool   // the pane has all the room there is
-	Covered       bool   // a prediction is open: what would give it away stays hidden
-	Heard         bool   // in plain mode: no sentence names a key
+	Lang          i18n.Lang
+	ReducedMotion bool // no moving glyph: counters
+	Focused       bool // the keys go to the pane that is asked now
+	Zoomed        bool // the pane has all the room there is
+	Covered       bool // a prediction is open: what would give it away stays hidden
+	Heard         bool // in plain mode: no sentence names a key
 
 	list block.List // of the pane that is drawn, so that its memory is used again
 }
@@ -59,8 +59,8 @@ type Result struct {
 // Hint is one key of the key bar.
 type Hint struct {
 	Key      string
-	Text     i18n.Pair // what it does
-	Disabled string    // why it does nothing at the moment, or empty
+	Text     i18n.String // what it does
+	Disabled string      // why it does nothing at the moment, or empty
 }
 
 // The regions that panes name for the mouse; the number of a region says which one. A pane's whole rectangle is named

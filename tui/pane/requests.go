@@ -12,7 +12,7 @@ import (
 
 // Requests shows the requests of all clients as bars on one axis with the faults, and why an old value is allowed.
 type Requests struct {
-	charter trace.Charter
+	charter trace.ChartBuilder
 	view    *event.View
 	id      event.OpID // the request at the cursor; 0: the one that tells most
 	bars    bars
@@ -38,7 +38,7 @@ func (p *Requests) Blocks(l *block.List, s *Input) {
 	}
 	b := p.bars.chosen()
 	point := t.Strong
-	if b.Verdict == trace.Broken {
+	if b.Verdict == trace.NotLinearizable {
 		point = t.Error
 	}
 	l.Say(block.Point, point, panes.Verdict(s.lang(), b))
@@ -55,7 +55,7 @@ func (p *Requests) Blocks(l *block.List, s *Input) {
 // GotOld says whether one of the newest requests brought an old value.
 func GotOld(v *event.View) bool {
 	const newest = 16
-	old := func(o *event.Op) bool { return trace.Judge(v, o) >= trace.Lone }
+	old := func(o *event.Op) bool { return trace.Classify(v, o) >= trace.StaleSerializable }
 	return slices.ContainsFunc(v.Ops[max(0, len(v.Ops)-newest):], old)
 }
 

@@ -12,6 +12,7 @@ import (
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -79,7 +80,7 @@ func randomWorld(t *rapid.T, tb testing.TB) *Input {
 	s.Selected = raft.ID(rapid.IntRange(0, n+1).Draw(t, "selected"))
 	s.Message = uint64(rapid.IntRange(0, 150).Draw(t, "message"))
 	s.ReducedMotion, s.Covered = rapid.Bool().Draw(t, "reduced"), rapid.IntRange(0, 9).Draw(t, "covered") == 0
-	s.Lang = rapid.SampledFrom([]string{"en", "zh"}).Draw(t, "lang")
+	s.Lang = rapid.SampledFrom(i18n.Langs()).Draw(t, "lang")
 	return s
 }
 

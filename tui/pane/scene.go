@@ -12,7 +12,7 @@ import (
 func (s *Input) say(key string, args ...string) string { return i18n.Text(key).In(s.lang(), args...) }
 
 // tell returns what package i18n says in the scene's language.
-func (s *Input) tell(p i18n.Pair, args ...string) string { return p.In(s.lang(), args...) }
+func (s *Input) tell(p i18n.String, args ...string) string { return p.In(s.lang(), args...) }
 
 // press returns a sentence that names a key; nothing in plain mode, which has none.
 func (s *Input) press(key string, args ...string) string {
@@ -31,7 +31,7 @@ func (s *Input) selectedName() string {
 }
 
 // lang is the scene's language for package i18n.
-func (s *Input) lang() i18n.Lang { return i18n.Named(s.Lang) }
+func (s *Input) lang() i18n.Lang { return s.Lang }
 
 // member returns the member with the ID, or nil.
 func (s *Input) member(id raft.ID) *event.MemberView {

@@ -13,7 +13,7 @@ import (
 // stages is the picture of a way: a row for each stage, a column for each member. How long a stage took is a number
 // and a bar, so that the slow one is seen before it is read.
 type stages struct {
-	way *trace.Way
+	way *trace.WritePath
 	row int     // of the cursor: 0 is the request, then the stages
 	who raft.ID // the member at the cursor
 
@@ -33,7 +33,7 @@ const (
 
 // Rows is what the picture needs.
 func (p *stages) Rows(int) (least, good, most int) {
-	all := headRows + int(trace.Stages)
+	all := headRows + int(trace.NumStages)
 	return headRows + 3, all, all + 1 // the last row says what the colours mean
 }
 
@@ -48,18 +48,18 @@ func (p *stages) Draw(f *frame.Frame, r frame.Rect) {
 	shown := max(1, min(members, (r.W-stageName)/stageLeast))
 	width := max(1, min(stageMost, (r.W-stageName)/shown))
 	first := window(0, int(p.who)-1, shown, members)
-	rows := max(0, min(r.H-headRows, int(trace.Stages)))
+	rows := max(0, min(r.H-headRows, int(trace.NumStages)))
 	if bright := p.s.say("way.bright"); r.H > headRows+rows && frame.Width(bright) <= r.W {
 		f.Text(r.X, r.Bottom()-1, p.s.Theme.Faint, bright)
 	}
-	p.top = window(p.top, p.row-1, rows, int(trace.Stages))
-	for i := range min(rows, int(trace.Stages)-p.top) {
+	p.top = window(p.top, p.row-1, rows, int(trace.NumStages))
+	for i := range min(rows, int(trace.NumStages)-p.top) {
 		p.drawName(f, frame.Rect{X: r.X, Y: r.Y + headRows + i, W: stageName, H: 1}, trace.Stage(p.top+i))
 	}
 	for i := range shown {
 		id, x := raft.ID(first+i+1), r.X+stageName+i*width
 		p.drawMember(f, frame.Rect{X: x, Y: r.Y + 1, W: width, H: 1}, id)
-		for k := range min(rows, int(trace.Stages)-p.top) {
+		for k := range min(rows, int(trace.NumStages)-p.top) {
 			p.drawCell(f, frame.Rect{X: x, Y: r.Y + headRows + k, W: width - 1, H: 1}, id, trace.Stage(p.top+k))
 		}
 	}

@@ -9,7 +9,7 @@ import (
 // storage says what is below the keys: what of them is on disk, and how much room and history there is.
 func (p *MVCC) storage(l *block.List, s *Input, m *event.MemberView) {
 	t, v := s.Theme, m.Store
-	fact := func(label, words i18n.Pair, args ...string) {
+	fact := func(label, words i18n.String, args ...string) {
 		l.Fact(block.Detail, t.Text, s.tell(label), s.tell(words, args...))
 	}
 	for _, a := range m.Alarms {

@@ -88,7 +88,7 @@ func (p *Timeline) marks(s *Input) string {
 	case before == "" || behind == "":
 		return before + behind
 	default:
-		return before + s.say("word.blank") + behind
+		return before + s.Lang.Space() + behind
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"
 
+	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc/auth"
 	"etcdscope/raft"
 )
@@ -33,7 +34,7 @@ func TestInspectorUsers(t *testing.T) {
 	s := w.scene()
 	s.Selected = 1
 	golden(t, "inspect-users", draw(NewInspector(), s, 110, 24))
-	s.Lang = "zh"
+	s.Lang = i18n.Chinese
 	golden(t, "inspect-users-zh", draw(NewInspector(), s, 60, 34))
 }
 

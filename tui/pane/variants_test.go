@@ -40,7 +40,7 @@ func TestASCIIHasNoOtherSign(t *testing.T) {
 
 func TestChinese(t *testing.T) {
 	s := classroom(t).everything()
-	s.Lang = "zh"
+	s.Lang = i18n.Chinese
 	for _, p := range ofClassroom() {
 		golden(t, p.Name()+"-zh", draw(p, s, 100, 14))
 	}

@@ -23,7 +23,7 @@ var advices = []advice{
 	{2, true, func(_ *explain.Connectivity, v *event.View) bool { return v.At == 0 }, "advice.time-stands-still"},
 	{2, true, func(_ *explain.Connectivity, v *event.View) bool { return frozen(v) }, "advice.mend"},
 	{2, true, func(_ *explain.Connectivity, v *event.View) bool { return restoring(v) }, "advice.restoring"},
-	{2, true, func(g *explain.Connectivity, _ *event.View) bool { return g.Best < g.Need }, "moment.NoMajority.do"},
+	{2, true, func(g *explain.Connectivity, _ *event.View) bool { return g.Best < g.Need }, "moment.NoQuorum.do"},
 	{1, true, func(g *explain.Connectivity, v *event.View) bool { return g.Groups > 1 && !waits(v) }, "advice.one-side"},
 	{3, true, func(g *explain.Connectivity, v *event.View) bool { return !g.Works || waits(v) }, "advice.next"},
 	{1, false, func(_ *explain.Connectivity, v *event.View) bool { return len(v.Ops) == 0 }, "advice.why-or-put"},
@@ -57,7 +57,7 @@ var plainWord = regexp.MustCompile(`^\w{1,12}$`)
 // findOut says, after a write without an answer, what tells whether it is done.
 func (t *talk) findOut() bool {
 	m := &t.topic.moment
-	if m.Kind != explain.NoAnswer || !t.spoke || t.unsure == 2 || !plainWord.MatchString(m.Value.Key) {
+	if m.Kind != explain.WriteTimedOut || !t.spoke || t.unsure == 2 || !plainWord.MatchString(m.Value.Key) {
 		return false
 	}
 	t.unsure++

@@ -91,7 +91,7 @@ func (t *talk) quiet(c *command.Call, was string) bool {
 
 // about is what the present moment is about.
 func (t *talk) about() string {
-	m := explain.Told(t.scene())
+	m := explain.AfterEvent(t.scene())
 	return t.moment(&m)
 }
 
@@ -139,7 +139,7 @@ func (t *talk) run(call *command.Call) (reply.Reply, error) {
 
 // brief is what of the session's answer is worth hearing: the new moment is told in words.
 func (t *talk) brief(call *command.Call, brought *reply.Reply) string {
-	out := i18n.Reply(t.lang(), brought)
+	out := i18n.Result(t.lang(), brought)
 	switch {
 	case call.Action == command.Help:
 		out = manual.Explain(t.lang(), call.Name)
@@ -153,7 +153,7 @@ func (t *talk) brief(call *command.Call, brought *reply.Reply) string {
 	case brought.Code == reply.Moment:
 		return ""
 	case brought.Code == reply.Interrupted, brought.Code == reply.NeverHeld:
-		return i18n.News(t.lang(), brought) + t.pick("word.full-stop")
+		return i18n.ResultSummary(t.lang(), brought) + t.pick("word.full-stop")
 	}
 	t.spoke = true
 	return out
@@ -180,23 +180,23 @@ func (t *talk) given(call *command.Call) *event.Event {
 // present ends a turn that brought no news: it says what the command did, how things stand, or that nothing is new.
 func (t *talk) present(call *command.Call) {
 	sc, e, changes := t.scene(), t.s.Event(t.s.Pos()), t.given(call).Changes
-	m := t.reader.Stands(sc)
+	m := t.reader.Steady(sc)
 	switch {
 	case call.Cue():
 		t.say("plain.ok", "text", call.Text)
 	case call.Action == command.Previous:
-		if m = explain.Told(sc); t.s.Pos() == 0 {
+		if m = explain.AfterEvent(sc); t.s.Pos() == 0 {
 			t.say("plain.beginning")
 		}
 		text := t.moment(&m)
-		if m.Kind == explain.Ordered { // the picture has no room for the whole command
+		if m.Kind == explain.UserCommand { // the picture has no room for the whole command
 			text = i18n.Event(t.lang(), e) + t.pick("word.full-stop")
 		}
 		t.utter(text, &m)
 	case len(changes) == 1 && changes[0].Rule != "":
 		t.rule(changes[0].Rule)
 	case call.Command != nil && e.Op != 0:
-		if m = explain.Told(sc); m.Kind != explain.Asked {
+		if m = explain.AfterEvent(sc); m.Kind != explain.WriteRequested {
 			if t.sent = t.lesson == nil; t.sent { // in a lesson time runs by itself
 				t.say("plain.request-sent-next")
 			} else {

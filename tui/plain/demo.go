@@ -8,10 +8,9 @@ import (
 
 // Answer is a demo as text, to paste where its question was asked.
 func Answer(l i18n.Lang, d *lessons.Lesson) string {
-	lang := l.Tag()
 	var story []string
 	for _, t := range d.Story() {
-		story = append(story, t.In(lang))
+		story = append(story, t.In(l))
 	}
-	return frame.SafeLines(i18n.Demo(l, d.Title.In(lang), story, d.Reply().In(lang), "`etcdscope demo "+d.ID+"`"))
+	return frame.SafeLines(i18n.Demo(l, d.Title.In(l), story, d.Reply().In(l), "`etcdscope demo "+d.ID+"`"))
 }

@@ -10,7 +10,7 @@ const mostRules = 2
 
 // differs says by what the run may end otherwise than in etcd, once that changes.
 func (t *talk) differs() {
-	now := i18n.Unlike(t.lang(), explain.UnlikeEtcd(t.s.View()), mostRules)
+	now := i18n.Deviation(t.lang(), explain.DeviationFromEtcd(t.s.View()), mostRules)
 	if now != t.unlike && now != "" {
 		t.print(now)
 	}

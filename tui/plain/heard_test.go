@@ -9,11 +9,12 @@ import (
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 )
 
 // heard finds what cannot be heard: all but letters, digits and ordinary punctuation. English is ASCII, too, as a dumb
 // terminal has nothing else.
-func heard(t *testing.T, lang, text string) {
+func heard(t *testing.T, lang i18n.Lang, text string) {
 	t.Helper()
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(line, `{"header":`) { // the learner has asked etcdctl for JSON
@@ -21,7 +22,7 @@ func heard(t *testing.T, lang, text string) {
 		}
 		for _, r := range line {
 			known := strings.ContainsRune(" \n.,:;?!'\"()[]<>|/=-+_#@%&*，。：；？！、（）", r)
-			if !known && !unicode.IsDigit(r) && !unicode.IsLetter(r) || lang == "en" && r > unicode.MaxASCII {
+			if !known && !unicode.IsDigit(r) && !unicode.IsLetter(r) || lang == i18n.English && r > unicode.MaxASCII {
 				t.Errorf("%q cannot be heard in %q", r, line)
 				break
 			}
@@ -31,7 +32,7 @@ func heard(t *testing.T, lang, text string) {
 
 // TestEverythingCanBeHeard listens to all words, to every lesson, and to a cluster to which everything happens.
 func TestEverythingCanBeHeard(t *testing.T) {
-	for _, lang := range []string{"en", "zh"} {
+	for _, lang := range i18n.Langs() {
 		o := Options{Lang: lang, Config: config.Config{Seed: 7, Nodes: 5}}
 		lines := []string{"play", "help", "help all", "lesson list"}
 		for _, w := range words() {

@@ -146,7 +146,7 @@ func (t *talk) afterRequest() {
 }
 
 // paragraph prints a text without its marks for what is typed.
-func (t *talk) paragraph(lead string, text lessons.Text) {
+func (t *talk) paragraph(lead string, text i18n.String) {
 	if !text.Empty() {
 		t.print(lead + i18n.Aloud(text.In(t.opt.Lang)))
 	}
@@ -186,8 +186,8 @@ func (t *talk) feedback(f *lessons.Feedback) {
 }
 
 // remark prints a sentence and what explains it, if anything does.
-func (t *talk) remark(sentence string, text lessons.Text) {
-	t.print(strings.TrimSpace(sentence + t.pick("plain.blank") + i18n.Aloud(text.In(t.opt.Lang))))
+func (t *talk) remark(sentence string, text i18n.String) {
+	t.print(strings.TrimSpace(sentence + t.lang().Space() + i18n.Aloud(text.In(t.opt.Lang))))
 }
 
 // lessonLine answers the lines that mean something else in a lesson than elsewhere, and says whether it was one.
@@ -274,7 +274,7 @@ func (t *talk) pickAction(letter string) {
 }
 
 // brings says the hints that a move has brought up.
-func (t *talk) brings(v *lessons.PlayerView, known []lessons.Text) {
+func (t *talk) brings(v *lessons.PlayerView, known []i18n.String) {
 	for _, h := range v.Hints {
 		if !slices.Contains(known, h) {
 			t.paragraph(t.pick("plain.hint"), h)

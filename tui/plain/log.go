@@ -47,7 +47,7 @@ func (t *talk) entry(r *raft.View, e *raft.Entry) {
 	}
 	state := t.pick("entry.stored")
 	switch {
-	case e.Index <= r.Applied && !t.reader.Took(t.s.View(), e):
+	case e.Index <= r.Applied && !t.reader.TookEffect(t.s.View(), e):
 		state = t.pick("entry.changed-nothing")
 	case e.Index <= r.Applied:
 		state = t.pick("entry.applied")

@@ -14,6 +14,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 )
 
 // converse gives lines to a talk and returns what it says.
@@ -24,9 +25,6 @@ func converse(t testing.TB, o Options, lines ...string) string {
 		o.Sessions.Files = session.NewFiles(dir, dir)
 	}
 	o.Sessions.Dir = t.TempDir()
-	if o.Lang == "" {
-		o.Lang = "en"
-	}
 	var out strings.Builder
 	if err := Run(o, strings.NewReader(strings.Join(lines, "\n")+"\n"), &out); err != nil {
 		t.Fatal(err)
@@ -69,7 +67,7 @@ func TestTalks(t *testing.T) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			o := Options{Config: config.Config{Seed: 7, Nodes: 3}}
 			if d.HasArg("zh") {
-				o.Lang = "zh"
+				o.Lang = i18n.Chinese
 			}
 			d.MaybeScanArgs(t, "nodes", &o.Config.Nodes)
 			d.MaybeScanArgs(t, "seed", &o.Config.Seed)
@@ -156,7 +154,7 @@ func answerTo(q *lessons.Question) string {
 			return string(rune('a' + i))
 		}
 	}
-	return "answer " + q.Answer.EN
+	return "answer " + q.Answer[i18n.English]
 }
 
 // TestCurtainsCannotBeHeard keeps what would answer a question hidden from who asks for it by name, too.
@@ -215,7 +213,7 @@ func TestAnyLinesDoNoHarm(t *testing.T) {
 	}
 	rapid.Check(t, func(r *rapid.T) {
 		lines := rapid.SliceOfN(rapid.SampledFrom(pieces), 1, 25).Draw(r, "lines")
-		lang := rapid.SampledFrom([]string{"en", "zh"}).Draw(r, "lang")
+		lang := rapid.SampledFrom(i18n.Langs()).Draw(r, "lang")
 		o := Options{Config: config.Config{Seed: 7, Nodes: 3}, Lang: lang, Sessions: session.Options{Dir: t.TempDir()}}
 		var out strings.Builder
 		if err := Run(o, strings.NewReader(strings.Join(lines, "\n")), &out); err != nil {

@@ -25,7 +25,7 @@ func Way(l i18n.Lang, s *session.Session, title string) []string {
 
 // Requests tells of all requests and faults, in the order in which they began.
 func Requests(l i18n.Lang, s *session.Session) []string {
-	var c trace.Charter
+	var c trace.ChartBuilder
 	chart := c.Chart(recorded(s), s.Pos())
 	return panes.ChartLines(l, &chart)
 }
@@ -34,7 +34,7 @@ func Requests(l i18n.Lang, s *session.Session) []string {
 func (t *talk) lately() bool {
 	v := t.s.View()
 	write, read := v.Named(""), v.Named("get")
-	var c trace.Charter
+	var c trace.ChartBuilder
 	chart := c.Chart(recorded(t.s), t.s.Pos())
 	for i := range chart.Bars {
 		if b := &chart.Bars[i]; b.Op == write || b.Op == read {

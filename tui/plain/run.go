@@ -29,8 +29,8 @@ type Options struct {
 	Twin         *twin.Twin       // that runs beside Session, or nil; the talk closes it
 	Lesson       *lessons.Lesson  // begin with this lesson
 	Step         string           // at which Lesson begins; "": the first
-	Lang         string           // "en" or "zh"
-	Prompt       bool             // a user types: show where
+	Lang         i18n.Lang
+	Prompt       bool // a user types: show where
 	Progress     *lessons.Progress
 	SaveProgress func(*lessons.Progress) error // called when something was learnt; may be nil
 	Today        time.Time                     // questions of a lesson come back some days later
@@ -227,7 +227,7 @@ func (t *talk) say(key string, args ...any) {
 }
 
 // lang is the language for package i18n.
-func (t *talk) lang() i18n.Lang { return i18n.Named(t.opt.Lang) }
+func (t *talk) lang() i18n.Lang { return t.opt.Lang }
 
 // fail says what cannot be done.
 func (t *talk) fail(key string, args ...any) { t.complain(errors.New(t.pick(key, args...))) }
@@ -235,6 +235,6 @@ func (t *talk) fail(key string, args ...any) { t.complain(errors.New(t.pick(key,
 // complain says what went wrong, if anything did.
 func (t *talk) complain(err error) {
 	if err != nil {
-		t.print(t.pick("plain.error") + i18n.Refusal(t.lang(), err))
+		t.print(t.pick("plain.error") + i18n.Error(t.lang(), err))
 	}
 }

@@ -17,15 +17,15 @@ import (
 // groups are the members by what they do, in the order in which they are named.
 var groups = []struct {
 	kinds []explain.Kind
-	words i18n.Pair
+	words i18n.String
 }{
 	{[]explain.Kind{explain.Leading, explain.SilentLeader}, i18n.Text("plain.leader")},
-	{[]explain.Kind{explain.Follows}, i18n.Text("plain.followers")},
+	{[]explain.Kind{explain.Following}, i18n.Text("plain.followers")},
 	{[]explain.Kind{explain.Campaign, explain.PreVote}, i18n.Text("plain.candidates")},
-	{[]explain.Kind{explain.Waits}, i18n.Text("plain.no-heartbeat")},
-	{[]explain.Kind{explain.Learns}, i18n.Text("plain.learners")},
+	{[]explain.Kind{explain.AwaitingHeartbeat}, i18n.Text("plain.no-heartbeat")},
+	{[]explain.Kind{explain.LearnerAdded}, i18n.Text("plain.learners")},
 	{[]explain.Kind{explain.Paused}, i18n.Text("plain.frozen")},
-	{[]explain.Kind{explain.Down}, i18n.Text("plain.down")},
+	{[]explain.Kind{explain.Crashed}, i18n.Text("plain.down")},
 }
 
 // status says how the cluster is: what each member does, which links are not whole, and what is wrong.
@@ -65,7 +65,7 @@ func (t *talk) status() {
 		t.print(t.moment(&m))
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.broken)) {
-		t.say("plain.broken-promise", "promise", i18n.Promise(t.lang(), name))
+		t.say("plain.broken-promise", "promise", i18n.Invariant(t.lang(), name))
 	}
 }
 

@@ -11,15 +11,15 @@ import (
 type narrator struct {
 	reader  explain.Reader
 	said    map[toldWrite]bool
-	stood   string          // how things stood when that was said last
-	unheard explain.Moment  // the silent leader that was told last
-	split   bool            // no candidate could win then
-	spoke   bool            // since the last line was typed
-	ends    bool            // what was said since then can end the word next; a request for votes cannot
-	warned  bool            // of a broken promise, since then
-	sent    bool            // it was said what to type now
-	broken  map[string]bool // promises that are known to be broken
-	lost    explain.Moment  // the lost write that was told last
+	stood   string            // how things stood when that was said last
+	unheard explain.Situation // the silent leader that was told last
+	split   bool              // no candidate could win then
+	spoke   bool              // since the last line was typed
+	ends    bool              // what was said since then can end the word next; a request for votes cannot
+	warned  bool              // of a broken promise, since then
+	sent    bool              // it was said what to type now
+	broken  map[string]bool   // promises that are known to be broken
+	lost    explain.Situation // the lost write that was told last
 	topic   topic
 	last    *event.Event // up to here everything was said
 }
@@ -34,7 +34,7 @@ type toldWrite struct {
 
 // topic is what "why" is about: a moment, where it can be explained.
 type topic struct {
-	moment explain.Moment
+	moment explain.Situation
 	at     uint64        // the event behind which it is so
 	blamed *event.Change // what of that event is meant; nil: all of it
 	aside  bool          // something else was asked since: say the moment again
@@ -51,7 +51,7 @@ func (t *talk) elsewhere() {
 // scene is the present as package explain reads it.
 func (t *talk) scene() *explain.Instant {
 	v := t.s.View()
-	return &explain.Instant{View: v, Now: v.At, Pos: t.s.Pos(), Event: t.s.Event, Still: true}
+	return &explain.Instant{View: v, Now: v.At, Pos: t.s.Pos(), Event: t.s.Event, Paused: true}
 }
 
 // narrate tells what has happened behind an event.
@@ -79,25 +79,25 @@ func (t *talk) relive(before uint64, look func(*event.Event)) {
 // happened says what an event has brought, and how things stand since.
 func (t *talk) happened(e *event.Event) {
 	sc := t.scene()
-	if m := t.reader.Read(sc); m.Event == e.ID && m.Kind.Telling() == explain.AsNews {
+	if m := t.reader.Read(sc); m.Event == e.ID && m.Kind.Telling() == explain.AnnounceOnEvent {
 		t.once(&m)
-		if m.Kind == explain.CutInTwo {
+		if m.Kind == explain.Partitioned {
 			t.sides()
 		}
 	}
 	t.answers() // now, or what happens later would be heard before them
 	if e.Turn != nil && e.Turn.Election {
 		t.spoke, t.ends = true, true
-		t.sentence(i18n.Aloud(t.names().Turn(t.lang(), e.Turn)))
+		t.sentence(i18n.Aloud(t.names().LockTransition(t.lang(), e.Turn)))
 	}
 	t.warn(sc)
 	if quiet, ok := t.reader.Connectivity().Silent(); ok && quiet != t.unheard {
 		t.unheard = quiet
 		t.utter(t.moment(&quiet), &quiet)
 	}
-	switch m := t.reader.Stands(sc); {
+	switch m := t.reader.Steady(sc); {
 	case m.Kind == explain.SilentLeader: // it was said
-	case m.Kind.Telling() == explain.AsState:
+	case m.Kind.Telling() == explain.AnnounceOnChange:
 		t.stands(&m)
 	case m.Kind == explain.Leading: // the election was told before
 		t.stood = t.moment(&m)
@@ -105,7 +105,7 @@ func (t *talk) happened(e *event.Event) {
 }
 
 // once says a moment, and of a write only once what becomes of it.
-func (t *talk) once(m *explain.Moment) {
+func (t *talk) once(m *explain.Situation) {
 	if m.Index > 0 {
 		e := toldWrite{m.Kind, m.Value, m.Term, m.Index}
 		if t.said[e] {
@@ -117,8 +117,8 @@ func (t *talk) once(m *explain.Moment) {
 }
 
 // stands says how things stand, if they stood otherwise when that was said last.
-func (t *talk) stands(m *explain.Moment) {
-	text, again := t.moment(m), t.split && m.Kind == explain.Race // that they try again was said
+func (t *talk) stands(m *explain.Situation) {
+	text, again := t.moment(m), t.split && m.Kind == explain.NoLeader // that they try again was said
 	if text != t.stood && !again {
 		t.utter(text, m)
 	}
@@ -126,8 +126,8 @@ func (t *talk) stands(m *explain.Moment) {
 }
 
 // moment is the sentence about a moment.
-func (t *talk) moment(m *explain.Moment) string {
-	return i18n.Aloud(t.names().Moment(t.lang(), m).Text)
+func (t *talk) moment(m *explain.Situation) string {
+	return i18n.Aloud(t.names().Situation(t.lang(), m).Text)
 }
 
 // names are what the clients of the lesson are called.
@@ -139,20 +139,20 @@ func (t *talk) names() i18n.Names {
 }
 
 // utter says what a moment is about; the next "why?" is about that.
-func (t *talk) utter(text string, m *explain.Moment) {
+func (t *talk) utter(text string, m *explain.Situation) {
 	t.sentence(i18n.Aloud(text))
 	t.spoke, t.ends = true, t.ends || m.Kind != explain.Campaign
-	if !t.warned || m.Kind == explain.LostWrite || m.Kind == explain.BrokenRule { // a broken promise is what matters
+	if !t.warned || m.Kind == explain.LostWrite || m.Kind == explain.InvariantViolated { // a broken promise is what matters
 		t.topic = topic{moment: *m, at: t.s.Pos()}
 	}
 }
 
 // sides says which members are on which side of a cut network, and which side can go on.
 func (t *talk) sides() {
-	cut := explain.Why(t.scene(), &explain.Moment{Kind: explain.CutInTwo})
-	for i := range cut.Proofs {
-		if p := &cut.Proofs[i]; p.Fact == explain.Reached {
-			t.sentence(t.names().ProofAloud(t.lang(), p))
+	cut := explain.Why(t.scene(), &explain.Situation{Kind: explain.Partitioned})
+	for i := range cut.Evidence {
+		if p := &cut.Evidence[i]; p.Statement == explain.Reached {
+			t.sentence(t.names().EvidenceAloud(t.lang(), p))
 		}
 	}
 }
@@ -165,7 +165,7 @@ func (t *talk) warn(sc *explain.Instant) {
 		return
 	}
 	loud := *sc
-	loud.Broke = all[0]
+	loud.Violation = all[0]
 	m := t.reader.Read(&loud)
 	newly := m.Value != t.lost.Value || m.Who == raft.None && t.lost.Who != raft.None // now the others lose it too
 	if m.Kind == explain.LostWrite && newly {
@@ -176,14 +176,14 @@ func (t *talk) warn(sc *explain.Instant) {
 		if v := &all[i]; !t.broken[v.Name] {
 			t.broken[v.Name] = true
 			if !t.warned {
-				t.breach(&explain.Moment{Kind: explain.BrokenRule, Broke: *v, Event: v.Event})
+				t.breach(&explain.Situation{Kind: explain.InvariantViolated, Violation: *v, Event: v.Event})
 			}
 		}
 	}
 }
 
 // breach tells of one broken promise.
-func (t *talk) breach(m *explain.Moment) {
+func (t *talk) breach(m *explain.Situation) {
 	t.warned = true
 	t.utter(t.pick("plain.promise-broken")+t.moment(m), m)
 }

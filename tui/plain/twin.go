@@ -48,7 +48,7 @@ func (t *talk) beside() {
 	}
 	if c, err := t.twin.Refused(); err != nil && c != t.refused {
 		t.refused = c
-		t.print(i18n.RefusedThere(t.lang(), c.Text, true) + i18n.Refusal(t.lang(), err))
+		t.print(i18n.RejectedOnSide(t.lang(), c.Text, true) + i18n.Error(t.lang(), err))
 	}
 	lines := Compare(t.lang(), t.twin)
 	if !slices.Equal(lines, t.compared) {

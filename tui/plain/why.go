@@ -37,7 +37,7 @@ func (t *talk) why(which string) {
 			t.print(t.moment(&t.topic.moment))
 		}
 		sc := t.scene()
-		if now := t.reader.Stands(sc); now.Kind == t.topic.moment.Kind { // it is still so
+		if now := t.reader.Steady(sc); now.Kind == t.topic.moment.Kind { // it is still so
 			t.reason(sc, &now)
 			return
 		}
@@ -61,8 +61,8 @@ func (t *talk) whyNoLeader(m *event.MemberView) {
 	ground := explain.Survey(t.s.View())
 	for _, c := range ground.Chances() {
 		if c.Who == m.ID && !m.Leads() {
-			p := c.Proof()
-			t.print(t.names().ProofAloud(t.lang(), &p))
+			p := c.Evidence()
+			t.print(t.names().EvidenceAloud(t.lang(), &p))
 			return
 		}
 	}
@@ -111,8 +111,8 @@ func (t *talk) lookBack(about topic) {
 	t.complain(t.s.Relive(about.at, func() error {
 		sc := t.scene()
 		sc.Asked = about.blamed
-		if about.moment == (explain.Moment{}) {
-			about.moment = explain.Told(sc)
+		if about.moment == (explain.Situation{}) {
+			about.moment = explain.AfterEvent(sc)
 			t.sentence(t.moment(&about.moment))
 		}
 		t.reason(sc, &about.moment)
@@ -147,12 +147,12 @@ func (t *talk) stillAway(about topic) (away []raft.ID) {
 }
 
 // reason says why a moment is as it is, and what shows it. The next "why?" is about the cause.
-func (t *talk) reason(sc *explain.Instant, m *explain.Moment) {
+func (t *talk) reason(sc *explain.Instant, m *explain.Situation) {
 	a := explain.Why(sc, m)
 	words, _ := t.names().Explain(t.lang(), &a)
 	t.sentence(words.Because)
-	for i := range a.Proofs {
-		t.sentence(t.names().ProofAloud(t.lang(), &a.Proofs[i]))
+	for i := range a.Evidence {
+		t.sentence(t.names().EvidenceAloud(t.lang(), &a.Evidence[i]))
 	}
 	t.topic = topic{at: a.Cause, blamed: a.Blamed}
 }
@@ -162,13 +162,13 @@ func (t *talk) whyNot() {
 	sc := t.scene()
 	for _, o := range slices.Backward(sc.View.Ops) {
 		if v := explain.ValueOf(o); o.State == event.OpPending && o.Part == 0 && !v.IsZero() {
-			t.reason(sc, &explain.Moment{
-				Kind: explain.Stored, Who: o.Via, Client: o.Client(), Value: v, Index: o.Index, Term: o.Term,
+			t.reason(sc, &explain.Situation{
+				Kind: explain.Replicating, Who: o.Via, Client: o.Client(), Value: v, Index: o.Index, Term: o.Term,
 			})
 			return
 		}
 	}
-	if m := t.reader.Stands(sc); !t.reader.Connectivity().Works {
+	if m := t.reader.Steady(sc); !t.reader.Connectivity().Works {
 		t.reason(sc, &m)
 		return
 	}
@@ -176,8 +176,8 @@ func (t *talk) whyNot() {
 	for _, o := range sc.View.Claims() {
 		if o.Claim.Live() && !o.Held() {
 			waits = true
-			t.reason(sc, &explain.Moment{
-				Kind: explain.HasLock, Client: o.Client(), Value: explain.Value{Key: o.Name()},
+			t.reason(sc, &explain.Situation{
+				Kind: explain.LockAcquired, Client: o.Client(), Value: explain.Value{Key: o.Name()},
 			})
 		}
 	}

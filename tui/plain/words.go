@@ -137,7 +137,7 @@ func (t *talk) open() {
 	v := t.s.View()
 	t.say("plain.cluster", "n", len(v.Members))
 	t.differs()
-	m := t.reader.Stands(t.scene())
+	m := t.reader.Steady(t.scene())
 	if l := v.Leader(); l != nil && m.Kind != explain.Leading {
 		t.say("plain.leads", "who", i18n.Member(l.ID))
 	}

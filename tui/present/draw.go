@@ -39,7 +39,7 @@ func (p *Presenter) choices() (all []screentext.Choice) {
 			all = append(all, screentext.Choice{Key: string(rune('a' + i)), Text: text.In(lang), Main: true})
 		}
 	}
-	keys := screentext.Keys(i18n.Text("talk.keys").In(i18n.Named(lang)))
+	keys := screentext.Keys(i18n.Text("talk.keys").In(lang))
 	keys[0].Main = true
 	return append(all, keys...)
 }
@@ -48,7 +48,7 @@ func (p *Presenter) choices() (all []screentext.Choice) {
 // key leads back; the program's keys have the rest.
 func (p *Presenter) drawFoot(f *frame.Frame, r frame.Rect) frame.Rect {
 	th, lang := p.m.Look()
-	l, x := i18n.Named(lang), r.Right()-1
+	l, x := lang, r.Right()-1
 	put := func(st frame.Style, text string) {
 		x -= frame.Width(text)
 		f.Text(x, r.Y, st, text)
@@ -62,7 +62,7 @@ func (p *Presenter) drawFoot(f *frame.Frame, r frame.Rect) frame.Rect {
 	put(th.Faint, fmt.Sprintf("%d/%d", p.at+1, len(p.stops)))
 	switch {
 	case p.fault != nil:
-		f.TextIn(frame.Rect{X: r.X + 2, Y: r.Y, W: x - r.X - 2, H: 1}, frame.Left, th.Warn, i18n.Refusal(l, p.fault))
+		f.TextIn(frame.Rect{X: r.X + 2, Y: r.Y, W: x - r.X - 2, H: 1}, frame.Left, th.Warn, i18n.Error(l, p.fault))
 	case p.leaves:
 		f.Text(r.X+2, r.Y, th.Strong, i18n.Text("talk.leaves").In(l))
 	case p.plan.Leave != nil && !p.m.HasButtons(): // the user opened the talk from the menu

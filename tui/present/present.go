@@ -50,14 +50,14 @@ func (s stop) get() *talk.Scene { return &s.talk.Scenes[s.scene] }
 func (s stop) prepares() bool { return s.scene < s.talk.Start() }
 
 // caption is what the stop says: what stands before the first mark stands under the title.
-func (s stop) caption() talk.Words {
+func (s stop) caption() i18n.String {
 	if now := s.get(); s.scene > 0 || now.Name != "" || now.Question != nil {
 		return now.Caption
 	}
-	if title := s.talk.Title; title.EN != s.talk.File { // its author wrote one
+	if title := s.talk.Title; title[i18n.English] != s.talk.File { // its author wrote one
 		return title
 	}
-	return talk.Words{}
+	return i18n.String{}
 }
 
 // place is where the talk stands.

@@ -12,6 +12,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/talk"
 	"etcdscope/tui"
 	"etcdscope/tui/present/speaker"
@@ -26,7 +27,7 @@ type hall struct {
 }
 
 // begin begins a talk of several files.
-func begin(t testing.TB, lang string, files ...string) *hall {
+func begin(t testing.TB, lang i18n.Lang, files ...string) *hall {
 	t.Helper()
 	plan := Plan{}
 	for _, name := range files {
@@ -99,11 +100,11 @@ func TestTalk(t *testing.T) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
 			case "begin":
-				lang := "en"
+				lang := i18n.English
 				var files []string
 				for _, arg := range d.CmdArgs {
 					if arg.Key == "zh" {
-						lang = "zh"
+						lang = i18n.Chinese
 					} else {
 						files = append(files, "testdata/"+arg.Key)
 					}
@@ -133,7 +134,7 @@ func TestTalk(t *testing.T) {
 
 // TestWhatIfNow: a key in the middle of a film acts on what is seen then, not on how the film ends.
 func TestWhatIfNow(t *testing.T) {
-	h := begin(t, "en", "testdata/election.txt")
+	h := begin(t, i18n.English, "testdata/election.txt")
 	end := func() clock.Time { return h.m.Session().Now() }
 	for !h.m.Watching() || end() < clock.Second/2 { // the leader has died, and another one is elected
 		if !h.Next() {

@@ -5,12 +5,13 @@ import (
 	"io"
 	"strings"
 
+	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/talk"
 	"etcdscope/tui/frame"
 )
 
 // Print writes the talks as the speaker needs them on paper: captions, notes and questions.
-func Print(to io.Writer, lang string, talks []*talk.Talk) error {
+func Print(to io.Writer, lang i18n.Lang, talks []*talk.Talk) error {
 	var b strings.Builder
 	n := 0
 	for _, t := range talks {
@@ -23,7 +24,7 @@ func Print(to io.Writer, lang string, talks []*talk.Talk) error {
 	return err
 }
 
-func printScene(b *strings.Builder, n int, at stop, lang string) {
+func printScene(b *strings.Builder, n int, at stop, lang i18n.Lang) {
 	s, caption := at.get(), at.caption().In(lang)
 	if caption == "" {
 		caption = s.Name

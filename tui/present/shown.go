@@ -1,6 +1,8 @@
 package present
 
-import "etcdscope/lessons/talk"
+import (
+	"etcdscope/lessons/i18n"
+)
 
 // The methods below show a talk without a clicker, as a recording does.
 
@@ -16,11 +18,11 @@ func (p *Presenter) Far() (done, of int) { return p.at, len(p.stops) }
 
 // Stop is where the talk stands: the mark, what is said there, and whether people think about a question, with its
 // answers.
-func (p *Presenter) Stop() (mark string, says talk.Words, asks bool, answers []talk.Words) {
+func (p *Presenter) Stop() (mark string, says i18n.String, asks bool, answers []i18n.String) {
 	s := p.scene()
 	switch {
 	case p.over:
-		return "", talk.Words{}, false, nil
+		return "", i18n.String{}, false, nil
 	case p.asked:
 		return "", s.Question.Text, true, s.Question.Answers
 	}

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/talk"
 )
 
@@ -27,7 +28,7 @@ var typed = []string{
 
 // TestPlanIsKept presses random keys. At every stop the talk is the same as without them.
 func TestPlanIsKept(t *testing.T) {
-	h := begin(t, "en", "testdata/election.txt")
+	h := begin(t, i18n.English, "testdata/election.txt")
 	want := map[string]string{}
 	check := func(t *rapid.T) {
 		where := fmt.Sprintf("stop %d, over %v", h.at, h.over)
@@ -80,7 +81,7 @@ func TestPlanIsKept(t *testing.T) {
 
 // TestNoWayBack: where the plan cannot be opened, what was tried out stays, and the next press tries again.
 func TestNoWayBack(t *testing.T) {
-	h := begin(t, "en", "testdata/election.txt")
+	h := begin(t, i18n.English, "testdata/election.txt")
 	h.m.Key("pgdown")
 	h.film(time.Minute)
 	before, opens := h.where(), h.plan.Open
@@ -97,7 +98,7 @@ func TestNoWayBack(t *testing.T) {
 
 // TestMouse: a click on a member chooses it while the speaker tries something out, and does nothing to the plan.
 func TestMouse(t *testing.T) {
-	h := begin(t, "en", "testdata/election.txt")
+	h := begin(t, i18n.English, "testdata/election.txt")
 	click := func() string {
 		before := h.m.Frame().Plain()
 		for y := range 24 {

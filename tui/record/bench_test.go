@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/record"
@@ -48,7 +49,7 @@ func BenchmarkGIF(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	o := tui.Options{Lesson: demo, Theme: &dark, Lang: "en"}
+	o := tui.Options{Lesson: demo, Theme: &dark, Lang: i18n.English}
 	o.Sessions.Dir = b.TempDir()
 	m, err := tui.New(o)
 	if err != nil {
@@ -56,7 +57,7 @@ func BenchmarkGIF(b *testing.B) {
 	}
 	m.Resize(120, 40)
 	var film takes
-	if err := director.New(m, "en", &film).Play(); err != nil {
+	if err := director.New(m, i18n.English, &film).Play(); err != nil {
 		b.Fatal(err)
 	}
 	if err := m.Close(); err != nil {

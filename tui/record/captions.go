@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 )
 
@@ -16,7 +17,7 @@ const captionWidth = 42
 // captions writes SubRip, which every video player reads.
 type captions struct {
 	out   *bufio.Writer
-	lang  string
+	lang  i18n.Lang
 	n     int
 	words string // that stand there now, since a time
 	since time.Duration
@@ -31,7 +32,7 @@ func (c *captions) moment(m *moment) error {
 	if len(m.marks) == 0 {
 		return nil
 	}
-	if words := m.marks[len(m.marks)-1].In(c.lang); words != c.words { // or they would flicker
+	if words := m.marks[len(m.marks)-1].Text.In(c.lang); words != c.words { // or they would flicker
 		c.close(m.at)
 		c.words, c.since = words, m.at
 	}

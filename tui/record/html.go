@@ -6,8 +6,6 @@ import (
 	"encoding/base64"
 	"html/template"
 	"io"
-
-	"etcdscope/lessons/i18n"
 )
 
 // The page around a film. The program in it is the same in every file.
@@ -43,7 +41,7 @@ func (p *page) end(m *moment) error {
 	script := player.Script + start
 	hash := sha256.Sum256([]byte(script))
 	return pageTemplate.Execute(p.out, map[string]any{
-		"Title": p.o.Title, "Lang": i18n.Named(p.o.Lang).Tag(),
+		"Title": p.o.Title, "Lang": p.o.Lang.Tag(),
 		"Hash": base64.StdEncoding.EncodeToString(hash[:]), "Player": player.Elements,
 		"Style": template.CSS(pageStyle + player.Style), "Script": template.JS(script),
 		"Film": template.JS(quoted(p.reel.film(m))),

@@ -33,8 +33,7 @@ type Player struct {
 }
 
 // NewPlayer returns the player of a film with this title and language.
-func NewPlayer(title, lang string) (Player, error) {
-	l := i18n.Named(lang)
+func NewPlayer(title string, l i18n.Lang) (Player, error) {
 	var elements strings.Builder
 	err := playerTemplate.Execute(&elements, map[string]string{
 		"Title": title, "Again": i18n.Text("player.again").In(l),

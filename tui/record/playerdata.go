@@ -15,9 +15,9 @@ type playerData struct {
 	cells    *Cells
 	looks    []look
 	shapes   map[string]string
-	lang     string // of everything that is said
-	chapters int    // so far: a question and its answer are one
-	about    string // the name of the last one
+	lang     i18n.Lang // of everything that is said
+	chapters int       // so far: a question and its answer are one
+	about    string    // the name of the last one
 	pictures []json.RawMessage
 	marks    []filmMark
 }
@@ -42,7 +42,7 @@ type playerFilm struct {
 	Pictures []json.RawMessage `json:"pictures"`
 }
 
-func newPlayerData(paper Paper, lang string) *playerData {
+func newPlayerData(paper Paper, lang i18n.Lang) *playerData {
 	return &playerData{cells: NewCells(paper), shapes: map[string]string{}, lang: lang, marks: []filmMark{}}
 }
 
@@ -55,10 +55,10 @@ func (r *playerData) film(m *moment) playerFilm {
 func (r *playerData) add(m *moment) {
 	at := m.at.Milliseconds()
 	for _, mark := range m.marks {
-		says := filmMark{At: at, Name: r.chapter(mark.Name), Shot: mark.Shot, Says: mark.In(r.lang)}
+		says := filmMark{At: at, Name: r.chapter(mark.Name), Shot: mark.Shot, Says: mark.Text.In(r.lang)}
 		r.chapters = max(r.chapters, mark.Shot)
 		for _, answer := range mark.Answers {
-			says.Answers = append(says.Answers, answer.In(i18n.Named(r.lang)))
+			says.Answers = append(says.Answers, answer.In(r.lang))
 		}
 		r.marks = append(r.marks, says)
 	}
@@ -71,7 +71,7 @@ func (r *playerData) add(m *moment) {
 
 // chapter is what a chapter is called. Names are English words, so in Chinese it has a number.
 func (r *playerData) chapter(name string) string {
-	if name == "" || i18n.Named(r.lang) == i18n.English {
+	if name == "" || r.lang == i18n.English {
 		return name
 	}
 	about, asks := strings.CutSuffix(name, "?")

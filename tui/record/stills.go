@@ -47,7 +47,7 @@ func (s *one) moment(m *moment) error {
 		if !s.found && mark.Name != "" && mark.Name == s.o.At {
 			s.found = true
 			s.kept.CopyFrom(&m.frame)
-			if words := mark.In(s.o.Lang); words != "" {
+			if words := mark.Text.In(s.o.Lang); words != "" {
 				s.o.Title = words
 			}
 		}

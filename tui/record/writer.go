@@ -3,7 +3,6 @@ package record
 import (
 	"time"
 
-	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 )
@@ -23,16 +22,16 @@ type Writer interface {
 // Caption is a sentence under the picture, and the beginning of a chapter if it has a name. Without words it ends the
 // caption before it.
 type Caption struct {
-	Name string
-	Shot int // its number in the story of a demo, or 0: a player can go there, but does not stop
-	lessons.Text
-	Answers []i18n.Pair // of a question; where people can press something, they bet on one
+	Name    string
+	Shot    int // its number in the story of a demo, or 0: a player can go there, but does not stop
+	Text    i18n.String
+	Answers []i18n.String // of a question; where people can press something, they bet on one
 }
 
 // Options are what a file should be like.
 type Options struct {
 	Paper Paper
-	Title string // one sentence: what is seen
-	Lang  string // en or zh: of captions that are shown, where a file holds one language
-	At    string // the mark whose picture a still holds; empty: the last one
+	Title string    // one sentence: what is seen
+	Lang  i18n.Lang // en or zh: of captions that are shown, where a file holds one language
+	At    string    // the mark whose picture a still holds; empty: the last one
 }

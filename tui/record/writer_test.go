@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 )
 
@@ -74,7 +74,7 @@ func play(t *testing.T, w Writer, film string) error {
 			err = w.Show(at, f)
 		case "mark":
 			words := strings.SplitN(rest+"||", "|", 4)
-			err = w.Mark(at, Caption{Name: words[0], Text: lessons.Text{EN: words[1], ZH: words[2]}})
+			err = w.Mark(at, Caption{Name: words[0], Text: i18n.String{i18n.English: words[1], i18n.Chinese: words[2]}})
 		case "end":
 			err = w.End(at)
 		default:

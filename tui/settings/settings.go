@@ -12,14 +12,15 @@ import (
 	"path/filepath"
 	"strings"
 
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons"
 )
 
 // Settings is what one start of the program remembers for the next.
 type Settings struct {
-	Lang string // "en" or "zh"; "" was never chosen
-	Page string // the address of the web pages, as the user has named it
-	Seen bool   // the first minute
+	Lang *locale.Lang // nil if the user never chose one
+	Page string       // the address of the web pages, as the user has named it
+	Seen bool         // the first minute
 }
 
 // seenFirst is the line that says that the first minute was seen.
@@ -45,13 +46,15 @@ func LoadSettings(path string) (s Settings) {
 	defer f.Close() //nolint:errcheck // nothing was written
 	for lines := bufio.NewScanner(io.LimitReader(f, mostSettings)); lines.Scan(); {
 		switch line := strings.TrimSpace(lines.Text()); line {
-		case "lang en", "lang zh":
-			s.Lang = strings.TrimPrefix(line, "lang ")
 		case seenFirst:
 			s.Seen = true
 		default:
 			if page, ok := strings.CutPrefix(line, "page "); ok {
 				s.Page = page
+			} else if tag, ok := strings.CutPrefix(line, "lang "); ok {
+				if l, ok := locale.Parse(tag); ok {
+					s.Lang = &l
+				}
 			}
 		}
 	}
@@ -64,8 +67,8 @@ func SaveSettings(path string, s Settings) error {
 		return nil
 	}
 	text := ""
-	if s.Lang != "" {
-		text = "lang " + s.Lang + "\n"
+	if s.Lang != nil {
+		text = "lang " + s.Lang.Tag() + "\n"
 	}
 	if s.Page != "" {
 		text += "page " + s.Page + "\n"

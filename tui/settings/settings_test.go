@@ -20,7 +20,11 @@ func TestSettingsOfAnotherTime(t *testing.T) {
 		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if got := LoadSettings(path).Lang; got != want {
+		got := ""
+		if lang := LoadSettings(path).Lang; lang != nil {
+			got = lang.Tag()
+		}
+		if got != want {
 			t.Errorf("%.20q gives %q, want %q", text, got, want)
 		}
 	}

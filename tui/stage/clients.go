@@ -33,7 +33,7 @@ const toldFor = 20
 // drawClients puts each client beside the member that it talks to, with what it wants and what it was told.
 func (p *Stage) drawClients(s *Input) {
 	p.wishes = p.wishes[:0]
-	two := p.moment.Kind == explain.TwoHold || p.moment.Kind == explain.Deadlock
+	two := p.moment.Kind == explain.TwoLockHolders || p.moment.Kind == explain.Deadlock
 	for _, c := range s.View.Clients {
 		w, ok := p.wishOf(s, c)
 		if !ok || w.via == raft.None || int(w.via) > len(p.ring.at) || !p.ring.cast[w.via-1] {
@@ -143,7 +143,7 @@ func flight(v *event.View) clock.Time {
 func wanted(s *Input, o *event.Op) string {
 	if o.Kind() == event.ClientGet {
 		if o.State == event.OpDone && !o.ReadsNewest() {
-			return frame.Safe(i18n.Brought(s.Lang, o))
+			return frame.Safe(i18n.OpValue(s.Lang, o))
 		}
 		text := write(s.Lang, explain.Value{Key: string(o.Key()), Value: "?", Range: o.End() != nil})
 		if len(o.KVs) > 0 {

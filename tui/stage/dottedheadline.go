@@ -9,12 +9,12 @@ import (
 )
 
 // dottedHead is a Chinese headline in a web page. Its word is the largest thing: that reader may not read seat=ana.
-func (p *Stage) dottedHead(w *i18n.Words, room int, l layout, s *Input) (h headline, ok bool) {
+func (p *Stage) dottedHead(w *i18n.Narration, room int, l layout, s *Input) (h headline, ok bool) {
 	if !p.dotted(s) || l.head.H > hanRows {
 		return h, false
 	}
-	h = headline{word: w.Head, dotted: true, k: 1}
-	if room -= dottedWidth(w.Head); shortName(w.Name) && textPixels(w.Name)+2 <= room {
+	h = headline{word: w.Headline, dotted: true, k: 1}
+	if room -= dottedWidth(w.Headline); shortName(w.Name) && textPixels(w.Name)+2 <= room {
 		h.large = w.Name
 		return h, true
 	}
@@ -31,11 +31,11 @@ func (p *Stage) dotted(s *Input) bool {
 func shortName(name string) bool { return len(name) <= len("carl") && !strings.Contains(name, "=") }
 
 // dottedWants is how many cells a headline of dots takes.
-func dottedWants(w *i18n.Words) int {
+func dottedWants(w *i18n.Narration) int {
 	if shortName(w.Name) {
-		return textPixels(w.Name) + 2 + dottedWidth(w.Head)
+		return textPixels(w.Name) + 2 + dottedWidth(w.Headline)
 	}
-	return frame.Width(w.Name) + 2 + dottedWidth(w.Head)
+	return frame.Width(w.Name) + 2 + dottedWidth(w.Headline)
 }
 
 // dottedWidth is how many cells the word takes, with air behind each sign.

@@ -11,7 +11,7 @@ import (
 // Evidence is what the right column shows instead of timers and logs after the question "why?".
 type Evidence struct {
 	Because string // the reason, where the sentence of the picture is another one
-	Lines   []i18n.ProofLine
+	Lines   []i18n.EvidenceLine
 	Near    bool // the reader is: usual letters are read better than enlarged ones
 }
 
@@ -91,7 +91,7 @@ func (e *Evidence) large(w int) bool {
 
 // drawLine draws a member, a mark and what is said of it at the top of r, in letters of a height. It returns how many
 // rows that takes.
-func (b *brush) drawLine(r frame.Rect, high int, l *i18n.ProofLine, named bool, t *theme.Theme) int {
+func (b *brush) drawLine(r frame.Rect, high int, l *i18n.EvidenceLine, named bool, t *theme.Theme) int {
 	if r.H < high {
 		return r.H
 	}
@@ -138,8 +138,8 @@ func (p *Stage) drawWinners(r frame.Rect, s *Input) frame.Rect {
 	}
 	p.b.f.TextIn(table.Row(0), frame.Left, plain(s.Theme.Stage.Dim), i18n.Say(s.Lang, i18n.WhoCanWin))
 	for i := range chances {
-		proof := chances[i].Proof()
-		line := i18n.Proof(s.Lang, &proof)
+		proof := chances[i].Evidence()
+		line := i18n.Evidence(s.Lang, &proof)
 		p.b.drawLine(table.Row(i+1), 1, &line, true, s.Theme)
 	}
 	return rest

@@ -37,27 +37,27 @@ type reel struct {
 // reels are the first minute, and what a lesson shows later.
 var reels = []reel{
 	{14, "prevote checkquorum noop vote-lease", []shot{
-		{name: "race", lines: "run 120ms", kind: explain.Race},
+		{name: "race", lines: "run 120ms", kind: explain.NoLeader},
 		{name: "leads", kind: explain.Leading, more: "run 60ms"},
-		{name: "down", lines: "crash leader", kind: explain.Down},
-		{name: "next", kind: explain.Race, more: "run 60ms"},
+		{name: "down", lines: "crash leader", kind: explain.Crashed},
+		{name: "next", kind: explain.NoLeader, more: "run 60ms"},
 		{name: "votes", kind: explain.Campaign, more: "run 25ms"},
 		{name: "won", kind: explain.Elected},
 		{name: "why", kind: explain.Leading, cue: &Cue{Rights: true}},
-		{name: "cut", lines: "restart n5; run 100ms; partition n4,n5", kind: explain.CutInTwo},
-		{name: "flying", lines: "run 20ms; put a 1 --via n4", kind: explain.Stuck, more: "run 8ms"},
-		{name: "stuck", lines: "run 30ms", kind: explain.Stuck},
+		{name: "cut", lines: "restart n5; run 100ms; partition n4,n5", kind: explain.Partitioned},
+		{name: "flying", lines: "run 20ms; put a 1 --via n4", kind: explain.CommitBlocked, more: "run 8ms"},
+		{name: "stuck", lines: "run 30ms", kind: explain.CommitBlocked},
 		{name: "others", kind: explain.Elected},
-		{name: "second", lines: "run 100ms; put a 2 --via n3 --by c2", kind: explain.Stored, more: "run 20ms"},
+		{name: "second", lines: "run 100ms; put a 2 --via n3 --by c2", kind: explain.Replicating, more: "run 20ms"},
 		{name: "safe", kind: explain.Committed},
 		{name: "both", kind: explain.TwoLeaders},
-		{name: "mend", lines: "heal", kind: explain.GivesWay},
-		{name: "stays", kind: explain.Stays},
+		{name: "mend", lines: "heal", kind: explain.SteppedDown},
+		{name: "stays", kind: explain.EntryReplaced},
 		{name: "end", kind: explain.Leading, more: "run 60ms"},
 	}},
 	{8, "prevote checkquorum noop vote-lease", []shot{{name: "split", kind: explain.SplitVote}}},
 	{14, "prevote checkquorum noop vote-lease", []shot{
-		{name: "oldterm", kind: explain.OldTerm, lines: "campaign n1; run 200ms; partition n1,n2; put x 1 --via n1; " +
+		{name: "oldterm", kind: explain.PriorTermEntry, lines: "campaign n1; run 200ms; partition n1,n2; put x 1 --via n1; " +
 			"run 60ms; crash n1; heal; campaign n2"},
 	}},
 	{14, "log-check-on-vote prevote checkquorum vote-lease", []shot{
@@ -65,18 +65,18 @@ var reels = []reel{
 			"run 200ms; crash n1; heal; campaign n4; run 200ms; restart n1; run 300ms"},
 	}},
 	{14, "", []shot{
-		{name: "slowdisk", kind: explain.Stored, lines: "campaign n1; run 200ms; slow-disk n1,n3 90ms; put x 1 --via n1"},
+		{name: "slowdisk", kind: explain.Replicating, lines: "campaign n1; run 200ms; slow-disk n1,n3 90ms; put x 1 --via n1"},
 	}},
 	{14, "", []shot{
-		{name: "sees", kind: explain.Seen, lines: "campaign n1; run 200ms; put seat free; run 100ms; " +
+		{name: "sees", kind: explain.WatchEvent, lines: "campaign n1; run 200ms; put seat free; run 100ms; " +
 			"watch seat --by c3 --via n3 --tag door; run 50ms; put seat ana"},
-		{name: "past", kind: explain.PastRead, lines: "run 500ms; put seat ben; run 100ms; get seat --rev 3 --by c2"},
-		{name: "late", kind: explain.TooLate, lines: "run 500ms; compact 4; run 100ms; watch seat --rev 3 --by c4 --via n4"},
+		{name: "past", kind: explain.HistoricalRead, lines: "run 500ms; put seat ben; run 100ms; get seat --rev 3 --by c2"},
+		{name: "late", kind: explain.WatchCompacted, lines: "run 500ms; compact 4; run 100ms; watch seat --rev 3 --by c4 --via n4"},
 		{name: "still", kind: explain.Leading, lines: "run 500ms; unwatch door; watch seat --by c3 --tag again --via n2; " +
 			"run 100ms"},
 	}},
 	{14, "", []shot{
-		{name: "twohold", kind: explain.TwoHold, lines: "campaign n1; run 200ms; lock desk --ttl 1; run 100ms; " +
+		{name: "twohold", kind: explain.TwoLockHolders, lines: "campaign n1; run 200ms; lock desk --ttl 1; run 100ms; " +
 			"lock desk --ttl 1 --by c2 --via n3; run 100ms; client pause c1"},
 	}},
 	{14, "", []shot{
@@ -94,35 +94,35 @@ var reels = []reel{
 		{name: "held", kind: explain.Leading, lines: "hold n1->n3 append; put seat eve; run 1s"},
 	}},
 	{14, "", []shot{ // whether it changes anything is not known yet
-		{name: "condition", reads: true, kind: explain.Stored, lines: "campaign n1; run 200ms; put seat ana; run 300ms; " +
+		{name: "condition", reads: true, kind: explain.Replicating, lines: "campaign n1; run 200ms; put seat ana; run 300ms; " +
 			"txn if value(seat) = free then put seat ben --by c2 --via n2"},
-		{name: "nomatch", reads: true, kind: explain.Unmet},
+		{name: "nomatch", reads: true, kind: explain.CompareFailed},
 	}},
 	{14, "", []shot{ // the key is gone from all members; of the clients at n2 not all have room
-		{name: "ended", reads: true, kind: explain.LeaseEnds, lines: "campaign n1; run 200ms; watch taxi --by c2 --via n2; " +
+		{name: "ended", reads: true, kind: explain.LeaseExpired, lines: "campaign n1; run 200ms; watch taxi --by c2 --via n2; " +
 			"lease grant 3 --tag l; run 100ms; put taxi tom --lease l --by c4; run 500ms"},
-		{name: "gone", reads: true, kind: explain.Seen, lines: "watch taxi --by c3 --via n2; client pause c3; " +
+		{name: "gone", reads: true, kind: explain.WatchEvent, lines: "watch taxi --by c3 --via n2; client pause c3; " +
 			"watch taxi --by c4 --via n2; watch taxi --by c5 --via n2; watch taxi --by c6 --via n2; " +
 			"watch taxi --by c7 --via n2; watch taxi --by c8 --via n2"},
 	}},
 	{14, "", []shot{
 		{
-			name: "removed", kind: explain.Leaves, more: "run 50ms; restart n3; run 5ms",
+			name: "removed", kind: explain.MemberRemoved, more: "run 50ms; restart n3; run 5ms",
 			lines: "campaign n1; run 200ms; crash n3; run 10ms; member remove n3",
 		},
 	}},
 	{14, "", []shot{
 		{
-			name: "wiped", kind: explain.LostFiles,
+			name: "wiped", kind: explain.AlreadyBootstrapped,
 			lines: "campaign n1; run 200ms; put seat ana; run 100ms; crash n3; wipe n3; run 100ms; restart n3",
 		},
 	}},
 	{14, "", []shot{
-		{name: "stranger", kind: explain.Stranger, lines: "campaign n1; run 200ms; put seat ana; run 100ms; crash n3; " +
+		{name: "stranger", kind: explain.ClusterIDMismatch, lines: "campaign n1; run 200ms; put seat ana; run 100ms; crash n3; " +
 			"wipe n3; run 100ms; restart n3 --token other; run 400ms"},
 	}},
 	{14, "", []shot{
-		{name: "memory", kind: explain.BrokenRule, more: "run 15ms", lines: "campaign n1; run 200ms; rule fsync off; " +
+		{name: "memory", kind: explain.InvariantViolated, more: "run 15ms", lines: "campaign n1; run 200ms; rule fsync off; " +
 			"put x 1 --via n1"},
 	}},
 }

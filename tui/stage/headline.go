@@ -67,15 +67,15 @@ func (p *Stage) drawHead(l layout, s *Input) {
 // crowded says whether the seats have to give way on a narrow screen, where they would cut off the headline.
 func (p *Stage) crowded(r frame.Rect, s *Input) bool {
 	w := p.said(s)
-	least := textPixels(w.Name) + 3 + frame.Width(w.Head)
+	least := textPixels(w.Name) + 3 + frame.Width(w.Headline)
 	switch {
 	case p.dotted(s):
 		least = dottedWants(w)
 	case s.Lang == i18n.Chinese:
-		least += len([]rune(w.Head))
+		least += len([]rune(w.Headline))
 	case w.Name == "":
-		least = textPixels(w.Head)
-	case w.Head == "":
+		least = textPixels(w.Headline)
+	case w.Headline == "":
 		least = textPixels(w.Name)
 	}
 	return r.W < uprightW && least > r.W-8-p.seats.Rows[0].Of*(leastSeat+1)
@@ -92,11 +92,11 @@ func (p *Stage) wants(l layout, s *Input) int {
 		if l.head.H > hanRows {
 			sign = hanPixels + 1
 		}
-		return textPixels(w.Name)*l.scale + 2 + len([]rune(w.Head))*sign
+		return textPixels(w.Name)*l.scale + 2 + len([]rune(w.Headline))*sign
 	}
-	whole := textPixels(strings.TrimSpace(w.Name + " " + w.Head))
+	whole := textPixels(strings.TrimSpace(w.Name + " " + w.Headline))
 	if l.scale > 1 && w.Name != "" { // the word behind the name may be smaller
-		return min(whole*l.scale, (textPixels(w.Name)+1)*l.scale+2+textPixels(w.Head))
+		return min(whole*l.scale, (textPixels(w.Name)+1)*l.scale+2+textPixels(w.Headline))
 	}
 	return whole * l.scale
 }
@@ -140,24 +140,24 @@ func (p *Stage) letters(r frame.Rect, h headline, letters, ground ink) int {
 }
 
 // fitHead chooses what the headline says in the room it has: the name and its word, as large as they can be.
-func (p *Stage) fitHead(w *i18n.Words, room int, l layout, s *Input) headline {
+func (p *Stage) fitHead(w *i18n.Narration, room int, l layout, s *Input) headline {
 	if !hasLetters(w.Name) { // what a client wrote may have none: then only the word is large
-		w = &i18n.Words{Head: w.Head}
+		w = &i18n.Narration{Headline: w.Headline}
 	}
 	if h, ok := p.dottedHead(w, room, l, s); ok {
 		return h
 	}
 	if s.Lang == i18n.Chinese {
-		return headline{large: fitLetters(w.Name, room/l.scale), word: w.Head, k: l.scale}
+		return headline{large: fitLetters(w.Name, room/l.scale), word: w.Headline, k: l.scale}
 	}
-	whole := strings.TrimSpace(w.Name + " " + w.Head)
+	whole := strings.TrimSpace(w.Name + " " + w.Headline)
 	for k := l.scale; k > 0; k-- {
 		switch {
 		case !hasLetters(whole):
 		case textPixels(whole)*k <= room:
 			return headline{large: whole, k: k}
-		case w.Name != "" && k > 1 && (textPixels(w.Name)+1)*k+2+textPixels(w.Head) <= room:
-			return headline{large: w.Name, tail: w.Head, k: k}
+		case w.Name != "" && k > 1 && (textPixels(w.Name)+1)*k+2+textPixels(w.Headline) <= room:
+			return headline{large: w.Name, tail: w.Headline, k: k}
 		}
 	}
 	return p.squeeze(w, room, p.band(s))
@@ -165,21 +165,21 @@ func (p *Stage) fitHead(w *i18n.Words, room int, l layout, s *Input) headline {
 
 // squeeze is a headline that has no room in large letters. Its word stays: seat=ana alone does not say whether it is
 // done or lost.
-func (p *Stage) squeeze(w *i18n.Words, room int, band bool) headline {
-	whole, left := strings.TrimSpace(w.Name+" "+w.Head), room-textPixels(w.Name)-3
+func (p *Stage) squeeze(w *i18n.Narration, room int, band bool) headline {
+	whole, left := strings.TrimSpace(w.Name+" "+w.Headline), room-textPixels(w.Name)-3
 	switch {
 	case p.b.ascii || !hasLetters(whole):
 	case w.Name == "" && smallWidth(whole) <= room:
 		return headline{narrow: whole, k: 1}
 	case w.Name == "":
-	case p.b.enlarges() && smallWidth(w.Head) <= left:
-		return headline{large: w.Name, narrow: w.Head, k: 1}
-	case len(w.Head) <= left || band:
-		return headline{large: fitLetters(w.Name, room-len(w.Head)-3), usual: w.Head, k: 1}
+	case p.b.enlarges() && smallWidth(w.Headline) <= left:
+		return headline{large: w.Name, narrow: w.Headline, k: 1}
+	case len(w.Headline) <= left || band:
+		return headline{large: fitLetters(w.Name, room-len(w.Headline)-3), usual: w.Headline, k: 1}
 	default:
-		return headline{large: fitLetters(w.Name, room), below: w.Head, k: 1}
+		return headline{large: fitLetters(w.Name, room), below: w.Headline, k: 1}
 	}
-	return headline{large: fitLetters(cmp.Or(w.Name, w.Head), room), k: 1}
+	return headline{large: fitLetters(cmp.Or(w.Name, w.Headline), room), k: 1}
 }
 
 // fitLetters is as much of a text as has letters and room.

@@ -23,7 +23,7 @@ func TestANarrowHeadlineKeepsItsWord(t *testing.T) {
 	chinese := "seat=ana  " + strings.TrimRight(strings.Split(signs.Plain(), "\n")[2], " ")
 	for lang, word := range []string{i18n.English: "IS DONE", i18n.Chinese: chinese} {
 		in, f := scene(s, "dark", false, i18n.Lang(lang)), frame.New(60, 22)
-		in.Near, in.Still = true, true
+		in.Near, in.Paused = true, true
 		(&Stage{}).Draw(f, f.Bounds(), in)
 		if seen := f.Plain(); !strings.Contains(seen, word) || strings.Contains(seen, "needs 3 copies") {
 			t.Errorf("no room for %q:\n%s", word, seen)

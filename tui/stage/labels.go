@@ -54,7 +54,7 @@ func (p *Stage) label(s *Input, f *event.Flight) string {
 		return i18n.Member(f.From) + " " + i18n.Say(s.Lang, i18n.Leads)
 	}
 	word := p.word(s, f.Message)
-	if word == "" && (f.Held || s.Quiet && s.Still) {
+	if word == "" && (f.Held || s.Quiet && s.Paused) {
 		word = p.meaning(s, f.Message)
 	}
 	return word
@@ -62,7 +62,7 @@ func (p *Stage) label(s *Input, f *event.Flight) string {
 
 // drawSettled shows, while time stands, the message that has just arrived and settled the moment, and no other word.
 func (p *Stage) drawSettled(s *Input, st frame.Style) bool {
-	if !s.Still || s.Event == nil {
+	if !s.Paused || s.Event == nil {
 		return false
 	}
 	e := s.Event(s.Pos)

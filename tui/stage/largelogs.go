@@ -12,8 +12,8 @@ import (
 // took its place.
 
 // aboutLogs are the moments that the ring cannot show.
-var aboutLogs = [explain.Kinds]bool{
-	explain.Mismatch: true, explain.Dropped: true, explain.Stays: true, explain.OldTerm: true,
+var aboutLogs = [explain.NumKinds]bool{
+	explain.LogMismatch: true, explain.LogTruncated: true, explain.EntryReplaced: true, explain.PriorTermEntry: true,
 }
 
 // pictureOf is what is shown: what was asked for, or the logs while they are the story and nothing stands beside them.

@@ -54,7 +54,7 @@ func (p *Stage) explained(waits bool) (out []state) {
 	return out
 }
 
-func (p *Stage) legendWidth(high int, waits bool, of *explain.Moment, q *grid, s *Input) (w int) {
+func (p *Stage) legendWidth(high int, waits bool, of *explain.Situation, q *grid, s *Input) (w int) {
 	if waits {
 		w = p.waitingWidth(high, of, s) + noteGap
 	}
@@ -76,13 +76,13 @@ func seatCells(high int) (seat, line int) {
 	return leastSeat, 3
 }
 
-func (p *Stage) waitingWidth(high int, of *explain.Moment, s *Input) int {
+func (p *Stage) waitingWidth(high int, of *explain.Situation, s *Input) int {
 	return lineWidth(high, p.waits(high, of, s)) + 3 + p.copiesWidth(high, of) + 1 +
 		lineWidth(high, i18n.Say(s.Lang, i18n.Uncommitted))
 }
 
-func (p *Stage) copiesWidth(high int, of *explain.Moment) (w int) {
-	seats := p.reader.Copies(of)
+func (p *Stage) copiesWidth(high int, of *explain.Situation) (w int) {
+	seats := p.reader.Replicas(of)
 	for _, row := range seats.Rows[:seats.N] {
 		seat, line := seatCells(high)
 		w += row.Of*(seat+1) + line
@@ -91,7 +91,7 @@ func (p *Stage) copiesWidth(high int, of *explain.Moment) (w int) {
 }
 
 // waits is the write that waits, in the signs of its letters.
-func (p *Stage) waits(high int, of *explain.Moment, s *Input) string {
+func (p *Stage) waits(high int, of *explain.Situation, s *Input) string {
 	text := write(s.Lang, of.Value)
 	if high > 1 {
 		return tall(text)
@@ -101,7 +101,7 @@ func (p *Stage) waits(high int, of *explain.Moment, s *Input) string {
 
 // drawWaiting draws the write that waits for its majority, and the voters that store it. It returns the column behind
 // that.
-func (p *Stage) drawWaiting(r frame.Rect, of *explain.Moment, s *Input) int {
+func (p *Stage) drawWaiting(r frame.Rect, of *explain.Situation, s *Input) int {
 	x := p.drawWrite(r.X, r.Y, r.H, of, s)
 	x = p.drawCopies(x, r.Y, r.H, of, s)
 	if word := i18n.Say(s.Lang, i18n.Uncommitted); x+lineWidth(r.H, word) <= r.Right() {
@@ -110,15 +110,15 @@ func (p *Stage) drawWaiting(r frame.Rect, of *explain.Moment, s *Input) int {
 	return x
 }
 
-func (p *Stage) drawWrite(x, y, high int, of *explain.Moment, s *Input) int {
+func (p *Stage) drawWrite(x, y, high int, of *explain.Situation, s *Input) int {
 	text := p.waits(high, of, s)
 	box := frame.Rect{X: x, Y: y, W: lineWidth(high, text) + 2, H: high}
 	p.b.line(x+1, y, high, p.drawState(box, open, s), text)
 	return box.Right() + 1
 }
 
-func (p *Stage) drawCopies(x, y, high int, of *explain.Moment, s *Input) int {
-	seats := p.reader.Copies(of)
+func (p *Stage) drawCopies(x, y, high int, of *explain.Situation, s *Input) int {
+	seats := p.reader.Replicas(of)
 	for i := range seats.N {
 		w, line := seatCells(high)
 		all := seats.Rows[i].Of*(w+1) + line

@@ -161,9 +161,9 @@ func (p *Stage) newest(s *Input, m *event.MemberView) (raft.Entry, bool) {
 func (p *Stage) took(s *Input, m *event.MemberView, e *raft.Entry) bool {
 	v := p.reader.Written(s.View, e)
 	switch {
-	case !p.reader.Took(s.View, e):
+	case !p.reader.TookEffect(s.View, e):
 		return false
-	case !s.Broke.Splits() || m.Store == nil || v.IsZero() || m.Raft.Applied < e.Index:
+	case !s.Violation.Splits() || m.Store == nil || v.IsZero() || m.Raft.Applied < e.Index:
 		return true
 	}
 	return slices.ContainsFunc(m.Store.Recent(lookAt), func(x mvcc.Event) bool { return v.Made(&x) })

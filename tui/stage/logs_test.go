@@ -49,9 +49,9 @@ func TestHistoryHasAHeadlineOfItsOwn(t *testing.T) {
 	do(t, s, "campaign n1; run 200ms; put seat ana; run 2000ms")
 	sc := scene(s, "dark", false, i18n.English)
 	sc.Picture = History
-	for _, want := range []i18n.Words{
-		{Name: "seat=ana", Head: "IS SET", Text: "That is the newest change, revision 2."},
-		{Name: "seat", Head: "IS DELETED", Text: "That is the newest change, revision 3."},
+	for _, want := range []i18n.Narration{
+		{Name: "seat=ana", Headline: "IS SET", Text: "That is the newest change, revision 2."},
+		{Name: "seat", Headline: "IS DELETED", Text: "That is the newest change, revision 3."},
 	} {
 		f, p := frame.New(80, 24), &Stage{}
 		p.Draw(f, f.Bounds(), sc)

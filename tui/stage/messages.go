@@ -36,13 +36,13 @@ func (p *Stage) word(s *Input, m *event.Message) string {
 		return say(i18n.AllData)
 	case raft.MsgHeartbeat:
 		switch {
-		case of.Kind == explain.Reading && m.Context != 0:
+		case of.Kind == explain.ReadIndexPending && m.Context != 0:
 			return say(i18n.StillLead)
 		case s.Cue != nil && s.Cue.Pulse:
 			return say(i18n.ILead)
 		}
 	case raft.MsgHeartbeatResp:
-		if of.Kind == explain.Reading && m.Context != 0 {
+		if of.Kind == explain.ReadIndexPending && m.Context != 0 {
 			return say(i18n.Yes)
 		}
 	}
@@ -61,11 +61,11 @@ func asking(k explain.Kind) bool {
 }
 
 func writing(k explain.Kind) bool {
-	return k == explain.Stored || k == explain.Stuck || k == explain.OldTerm
+	return k == explain.Replicating || k == explain.CommitBlocked || k == explain.PriorTermEntry
 }
 
 // carries says whether a message brings the write of a moment.
-func carries(m *event.Message, of *explain.Moment) bool {
+func carries(m *event.Message, of *explain.Situation) bool {
 	if !writing(of.Kind) || m.From != of.Who {
 		return false
 	}

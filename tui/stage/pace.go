@@ -14,16 +14,16 @@ import (
 
 // Pacer lets what matters take as long as its sentence takes to read, and cuts waiting short.
 type Pacer struct {
-	moment explain.Moment // that is on the screen
-	since  time.Duration  // for how long
-	waited time.Duration  // for how long a write has waited while moments of its kind were told
-	read   time.Duration  // how long its sentence takes
-	race   float64        // pace of the race that goes on
+	moment explain.Situation // that is on the screen
+	since  time.Duration     // for how long
+	waited time.Duration     // for how long a write has waited while moments of its kind were told
+	read   time.Duration     // how long its sentence takes
+	race   float64           // pace of the race that goes on
 }
 
 // Rate is how much virtual time, in microseconds, passes in a second of the viewer's, while a moment is told in a text.
 // wall is how long ago it was asked before.
-func (f *Pacer) Rate(v *event.View, m explain.Moment, text string, wall time.Duration) float64 {
+func (f *Pacer) Rate(v *event.View, m explain.Situation, text string, wall time.Duration) float64 {
 	m.N = 0
 	if m.Kind != f.moment.Kind {
 		f.waited = 0
@@ -40,20 +40,20 @@ func (f *Pacer) Rate(v *event.View, m explain.Moment, text string, wall time.Dur
 		return 2 * hop / read // it is told for two flights: see package explain
 	case m.Kind == explain.PreVote, m.Kind == explain.Campaign, m.Kind == explain.SplitVote:
 		return 0.55 * hop
-	case m.Kind == explain.Asked, m.Kind == explain.Stored, m.Kind == explain.OldTerm, m.Kind == explain.Reading,
-		m.Kind == explain.Snapshot:
+	case m.Kind == explain.WriteRequested, m.Kind == explain.Replicating, m.Kind == explain.PriorTermEntry, m.Kind == explain.ReadIndexPending,
+		m.Kind == explain.SnapshotSending:
 		return 0.85 * hop
-	case m.Kind == explain.Race, m.Kind == explain.SilentLeader:
+	case m.Kind == explain.NoLeader, m.Kind == explain.SilentLeader:
 		if f.race == 0 {
 			f.race = max(hop, float64(explain.FirstTimeout(v))/raceSeconds)
 		}
 		return f.race
-	case m.Kind == explain.Sleeps:
+	case m.Kind == explain.ClientPaused:
 		_, ttl := explain.RunsOut(v)
 		return max(hop, float64(clock.Time(ttl)*clock.Second)/raceSeconds)
 	}
 	beat := float64(v.Config.Timing.Tick) * float64(v.Config.Timing.Heartbeat)
-	if f.since.Seconds() < read || m.Kind == explain.Leading || m.Kind == explain.TwoHold || m.Kind == explain.Deadlock {
+	if f.since.Seconds() < read || m.Kind == explain.Leading || m.Kind == explain.TwoLockHolders || m.Kind == explain.Deadlock {
 		return beat / beatSeconds
 	}
 	return max(beat/beatSeconds, float64(waits(v))/raceSeconds)
@@ -104,10 +104,10 @@ func patience(v *event.View) (left clock.Time, pending bool) {
 
 // StoryRate is the least Rate of a shot that began behind the event since, when nothing will be told for the time
 // quiet. Its sentence is there from the beginning, so the picture has to follow soon: only timers are worth a wait.
-func StoryRate(v *event.View, m explain.Moment, since uint64, quiet clock.Time) float64 {
+func StoryRate(v *event.View, m explain.Situation, since uint64, quiet clock.Time) float64 {
 	hop := float64(v.Config.Timing.LinkMax)
 	switch {
-	case m.Kind == explain.Race, m.Kind == explain.SilentLeader, m.Kind == explain.Sleeps:
+	case m.Kind == explain.NoLeader, m.Kind == explain.SilentLeader, m.Kind == explain.ClientPaused:
 		return 0
 	case m.Event > since, busy(v):
 		return 1.3 * hop

@@ -55,7 +55,7 @@ func (q *Pair) drawFront(f *frame.Frame, r frame.Rect, stages [2]*Stage, scenes 
 	s := scenes[back]
 	stages[back].Look(s)
 	said := stages[back].said(s)
-	head := strings.TrimSpace(said.Name + " " + said.Head)
+	head := strings.TrimSpace(said.Name + " " + said.Headline)
 	half := [2]frame.Rect{}
 	half[0], half[1] = names.SplitLeft(names.W / 2)
 	q.drawName(half[q.Front], q.Front, stages[q.Front], scenes[q.Front])

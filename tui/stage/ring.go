@@ -269,8 +269,8 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 
 // revision is that of a member, while the moment is that their data differs. In a page it stays: the logs look alike.
 func (p *Stage) revision(s *Input, m *event.MemberView) string {
-	told := p.moment.Kind == explain.BrokenRule && p.moment.Broke.Splits()
-	if stays := s.byLink() && s.Broke.Splits() && m.Up; !told && !stays || m.Store == nil {
+	told := p.moment.Kind == explain.InvariantViolated && p.moment.Violation.Splits()
+	if stays := s.byLink() && s.Violation.Splits() && m.Up; !told && !stays || m.Store == nil {
 		return ""
 	}
 	return i18n.Text("side.revision").In(s.Lang, "n", strconv.FormatInt(m.Store.Revision, 10))

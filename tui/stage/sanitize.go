@@ -10,13 +10,13 @@ import (
 
 // words are what is said of a moment. What a client wrote is made safe before it is shortened, so that it is as long
 // on the screen as the sentence has room for.
-func words(l i18n.Lang, n i18n.Names, m *explain.Moment) i18n.Words {
+func words(l i18n.Lang, n i18n.Names, m *explain.Situation) i18n.Narration {
 	safe := *m
 	safe.Value, safe.Instead = shown(m.Value), shown(m.Instead)
-	if m.Kind == explain.Ordered { // a command, which begins with what it does
+	if m.Kind == explain.UserCommand { // a command, which begins with what it does
 		safe.Value.Key = clean(m.Value.Key)
 	}
-	return n.Moment(l, &safe)
+	return n.Situation(l, &safe)
 }
 
 // write is what a client writes, in a few characters.
@@ -47,4 +47,4 @@ func clean(s string) string {
 }
 
 // cleanKey is a key as it may stand in a sentence: with its end, for many keys begin alike.
-func cleanKey(key string) string { return clean(i18n.Ends(key, looked)) }
+func cleanKey(key string) string { return clean(i18n.ElideMiddle(key, looked)) }

@@ -128,11 +128,11 @@ func (p *Stage) drawSeat(r frame.Rect, c frame.Color, taken bool, who raft.ID, s
 }
 
 // needs says what the seats count.
-func (p *Stage) needs() i18n.Pair {
+func (p *Stage) needs() i18n.String {
 	switch p.moment.Kind {
 	case explain.PreVote, explain.Campaign, explain.SplitVote, explain.Elected:
 		return i18n.Text("side.needs-votes")
-	case explain.Reading:
+	case explain.ReadIndexPending:
 		return i18n.Text("side.needs-answers")
 	}
 	return i18n.Text("side.needs-copies")

@@ -29,7 +29,7 @@ func (p *Stage) racing(s *Input) bool {
 	}
 	g := p.reader.Connectivity()
 	switch p.moment.Kind {
-	case explain.Race, explain.SilentLeader, explain.PreVote, explain.Campaign, explain.SplitVote, explain.Elected:
+	case explain.NoLeader, explain.SilentLeader, explain.PreVote, explain.Campaign, explain.SplitVote, explain.Elected:
 		return true
 	case explain.Leading:
 		return !written(s.View)
@@ -74,7 +74,7 @@ const notThere = -1
 const watched = 3
 
 // follow remembers the timers of the race that has just ended.
-func (q *race) follow(s *Input, m *explain.Moment) {
+func (q *race) follow(s *Input, m *explain.Situation) {
 	over := m.Kind == explain.Campaign || m.Kind == explain.PreVote || m.Kind == explain.Elected ||
 		m.Kind == explain.SplitVote
 	switch {

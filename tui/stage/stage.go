@@ -32,30 +32,30 @@ func (s *Input) byLink() bool { return s.Near && !s.Reads && s.Cue == nil }
 
 // Cue is what a Guide changes of the picture. It adds no fact.
 type Cue struct {
-	Words   i18n.Words      // instead of the moment's own; a Text alone leaves it its headline
-	Moment  *explain.Moment // what the seats and the colour are about; nil: what the run is about
-	Band    bool            // the headline is a band
-	Plain   bool            // it is none
-	Blink   bool            // the offered keys stand out
-	Curtain bool            // nothing may give away the next leader: no timers
-	Choose  bool            // every member that runs can be chosen by its digit
-	Bet     raft.ID         // the member that the learner bet on
-	Pulse   bool            // heartbeats carry words
-	Back    raft.ID         // a member that has just come back
-	Rights  bool            // the votes for the leader are lit up
-	Hall    bool            // the last row of a hall shall read the sentence: the picture gives way to it
-	Story   bool            // sentences follow each other: where letters are large, all get two lines, and nothing jumps
+	Words   i18n.Narration     // instead of the moment's own; a Text alone leaves it its headline
+	Moment  *explain.Situation // what the seats and the colour are about; nil: what the run is about
+	Band    bool               // the headline is a band
+	Plain   bool               // it is none
+	Blink   bool               // the offered keys stand out
+	Curtain bool               // nothing may give away the next leader: no timers
+	Choose  bool               // every member that runs can be chosen by its digit
+	Bet     raft.ID            // the member that the learner bet on
+	Pulse   bool               // heartbeats carry words
+	Back    raft.ID            // a member that has just come back
+	Rights  bool               // the votes for the leader are lit up
+	Hall    bool               // the last row of a hall shall read the sentence: the picture gives way to it
+	Story   bool               // sentences follow each other: where letters are large, all get two lines, and nothing jumps
 }
 
 // Stage draws pictures. It remembers the last one, so that the next costs little. The zero value is ready.
 type Stage struct {
 	reader explain.Reader
-	moment explain.Moment
+	moment explain.Situation
 	seats  explain.Tally
-	words  i18n.Words
+	words  i18n.Narration
 	told   told
 
-	caption i18n.Words // the headline of words with a sentence of the Cue
+	caption i18n.Narration // the headline of words with a sentence of the Cue
 
 	b       brush
 	dots    dots
@@ -73,13 +73,13 @@ type Stage struct {
 }
 
 // Moment is what the picture that was drawn last is about.
-func (p *Stage) Moment() explain.Moment { return p.moment }
+func (p *Stage) Moment() explain.Situation { return p.moment }
 
 // Connectivity is how the members stood to each other in the picture that was drawn last.
 func (p *Stage) Connectivity() *explain.Connectivity { return p.reader.Connectivity() }
 
 // Look reads what the run is about, without drawing it.
-func (p *Stage) Look(s *Input) explain.Moment {
+func (p *Stage) Look(s *Input) explain.Situation {
 	p.moment = p.reader.Read(&s.Instant)
 	subject := p.moment
 	if s.Cue != nil && s.Cue.Moment != nil {
@@ -99,11 +99,11 @@ func (p *Stage) Look(s *Input) explain.Moment {
 
 // unled is the write of a user that has no leader to go to, while the moment is about something else. Where a lesson or
 // a Guide speaks, that is their affair.
-func (p *Stage) unled(s *Input) (none explain.Moment) {
+func (p *Stage) unled(s *Input) (none explain.Situation) {
 	if s.Reads || s.Cue != nil || !p.moment.Value.IsZero() {
 		return none
 	}
-	m, ok := p.reader.Unled(&s.Instant)
+	m, ok := p.reader.LeaderlessWrite(&s.Instant)
 	if !ok {
 		return none
 	}
@@ -262,20 +262,20 @@ func (p *Stage) Sentence(l i18n.Lang, n i18n.Names) string {
 }
 
 // Says are the words over the picture of a scene that was drawn last.
-func (p *Stage) Says(s *Input) i18n.Words { return *p.said(s) }
+func (p *Stage) Says(s *Input) i18n.Narration { return *p.said(s) }
 
 // changes says whether the picture shows changes while the moment is about members, which are not drawn.
 func (p *Stage) changes() bool { return p.picture == History && p.moment.Kind == explain.Leading }
 
 // said are the words of the picture.
-func (p *Stage) said(s *Input) *i18n.Words {
+func (p *Stage) said(s *Input) *i18n.Narration {
 	switch c := s.Cue; {
-	case c == nil || c.Words == (i18n.Words{}):
+	case c == nil || c.Words == (i18n.Narration{}):
 		if p.changes() && p.newestChange(s) {
 			return &p.caption
 		}
 		return &p.words
-	case c.Words.Name == "" && c.Words.Head == "":
+	case c.Words.Name == "" && c.Words.Headline == "":
 		if !p.changes() || !p.newestChange(s) {
 			p.caption = p.words
 		}
@@ -287,15 +287,15 @@ func (p *Stage) said(s *Input) *i18n.Words {
 }
 
 // tones are the colours of the moments; what has none here is on its way, and white.
-var tones = [explain.Kinds]func(*theme.Stage) frame.Color{
-	explain.Race: asks, explain.PreVote: asks, explain.Campaign: asks, explain.SplitVote: asks,
-	explain.Elected: leads, explain.Leading: leads, explain.Committed: safe, explain.Applied: safe, explain.Answered: safe,
-	explain.Stays: safe, explain.Healed: safe, explain.Installed: safe, explain.FreshRead: safe, explain.Seen: safe,
-	explain.HasLock: safe, explain.Back: safe, explain.Votes: safe, explain.Down: lost, explain.PowerLost: lost,
-	explain.Stopped:   lost,
-	explain.LostFiles: lost, explain.NobodyTells: lost, explain.NotAdded: lost,
-	explain.SilentLeader: lost, explain.DiskFails: lost, explain.LostWrite: lost,
-	explain.BrokenRule: lost, explain.NoMajority: lost,
+var tones = [explain.NumKinds]func(*theme.Stage) frame.Color{
+	explain.NoLeader: asks, explain.PreVote: asks, explain.Campaign: asks, explain.SplitVote: asks,
+	explain.Elected: leads, explain.Leading: leads, explain.Committed: safe, explain.Applied: safe, explain.WriteAcknowledged: safe,
+	explain.EntryReplaced: safe, explain.Healed: safe, explain.SnapshotInstalled: safe, explain.FreshRead: safe, explain.WatchEvent: safe,
+	explain.LockAcquired: safe, explain.Restarted: safe, explain.VoterAdded: safe, explain.Crashed: lost, explain.PowerLost: lost,
+	explain.Stopped:             lost,
+	explain.AlreadyBootstrapped: lost, explain.PeersUnreachable: lost, explain.NotAMember: lost,
+	explain.SilentLeader: lost, explain.DiskError: lost, explain.LostWrite: lost,
+	explain.InvariantViolated: lost, explain.NoQuorum: lost,
 }
 
 func asks(t *theme.Stage) frame.Color  { return t.Asks }

@@ -53,9 +53,9 @@ func TestSentencesAreWhole(t *testing.T) {
 		}
 		sc := scene(s, theme.Names()[draw(3, uint64(len(theme.Names())))], draw(4, 4) == 0, i18n.Lang(draw(5, 2)))
 		if draw(6, 4) > 0 { // any moment, with any text
-			m := explain.Moment{
-				Kind: explain.Kind(1 + draw(7, uint64(explain.Kinds-1))), Who: raft.ID(1 + draw(8, 3)), Other: 3,
-				Client: 1, Need: 3, Of: 5, N: 2, Broke: invariant.Violation{Text: "x"},
+			m := explain.Situation{
+				Kind: explain.Kind(1 + draw(7, uint64(explain.NumKinds-1))), Who: raft.ID(1 + draw(8, 3)), Other: 3,
+				Client: 1, Quorum: 3, Voters: 5, N: 2, Violation: invariant.Violation{Text: "x"},
 				Value: explain.Value{
 					Key: strange[draw(9, uint64(len(strange)))], Value: strange[draw(10, uint64(len(strange)))],
 					Gone: draw(11, 5) == 0,
@@ -181,7 +181,7 @@ func scene(s *session.Session, name string, ascii bool, lang i18n.Lang) *Input {
 	sc := &Input{Theme: &th, Lang: lang}
 	sc.Instant = explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event}
 	if v := s.Violations(); len(v) > 0 {
-		sc.Broke = v[0]
+		sc.Violation = v[0]
 	}
 	return sc
 }

@@ -133,15 +133,15 @@ func (t *Twin) Refused() (*event.Command, error) {
 
 // Compare says what both runs are about, and where they parted as far as that can be said by now.
 func (t *Twin) Compare() (c explain.Comparison) {
-	var lost [2]explain.Moment
+	var lost [2]explain.Situation
 	var gone [2]bool
 	for i, s := range t.sides() {
-		t.milestones[i].Founders = s.Config().Nodes
+		t.milestones[i].InitialMembers = s.Config().Nodes
 		t.milestones[i].Read(s.Event, s.Pos())
-		sc := explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Still: true, Broke: t.Broke(i == 1)}
-		c.Broken[i] = sc.Broke.Name
-		if c.Moments[i] = t.readers[i].Read(&sc); c.Moments[i].Kind == explain.Nothing {
-			c.Moments[i] = founding(sc.View)
+		sc := explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true, Violation: t.Broke(i == 1)}
+		c.Violated[i] = sc.Violation.Name
+		if c.Situations[i] = t.readers[i].Read(&sc); c.Situations[i].Kind == explain.Nothing {
+			c.Situations[i] = founding(sc.View)
 		}
 		lost[i], gone[i] = t.readers[i].Lost(&sc)
 	}
@@ -155,21 +155,21 @@ func (t *Twin) Compare() (c explain.Comparison) {
 		}
 	}
 	timing := t.base.Timing
-	c.Parting = explain.Part(&t.milestones[0], &t.milestones[1], t.left.Now(), clock.Time(timing.ElectionMin)*timing.Tick)
+	c.Divergence = explain.FindDivergence(&t.milestones[0], &t.milestones[1], t.left.Now(), clock.Time(timing.ElectionMin)*timing.Tick)
 	return c
 }
 
 // founding is what a run is about before any member has applied the list of members. With etcd's times that takes a
 // while.
-func founding(v *event.View) explain.Moment {
-	m := explain.Moment{Kind: explain.Race, Of: len(v.Members), Need: v.Config.Majority(len(v.Members))}
+func founding(v *event.View) explain.Situation {
+	m := explain.Situation{Kind: explain.NoLeader, Voters: len(v.Members), Quorum: v.Config.Majority(len(v.Members))}
 	for _, member := range v.Members {
 		if member.Up {
 			m.N++
 		}
 	}
-	if m.N < m.Need {
-		m.Kind = explain.NoMajority
+	if m.N < m.Quorum {
+		m.Kind = explain.NoQuorum
 	}
 	return m
 }

@@ -114,7 +114,7 @@ func TestWithoutDifferenceBothAreTheSame(t *testing.T) {
 	} {
 		p.do(line)
 		p.same(line)
-		if part := p.twin.Compare().Parting; part.Kind != explain.Nothing {
+		if part := p.twin.Compare().Divergence; part.Kind != explain.Nothing {
 			t.Fatalf("%s: they part: %+v", line, part)
 		}
 	}
@@ -182,7 +182,7 @@ func TestATwinIsWhatANewOneWouldBe(t *testing.T) {
 			r.Errorf("left is at %v, right at %v (event %d), and a new one at %v (event %d)",
 				p.s.Now(), old.Now(), old.Pos(), new.Now(), new.Pos())
 		}
-		if got, want := p.twin.Compare().Parting, fresh.Compare().Parting; got != want {
+		if got, want := p.twin.Compare().Divergence, fresh.Compare().Divergence; got != want {
 			r.Errorf("they part by %+v, and for a new one by %+v", got, want)
 		}
 		if err := fresh.Close(); err != nil {
@@ -216,7 +216,7 @@ func TestEveryWayLeadsToTheSameDifference(t *testing.T) {
 		jump.do(fmt.Sprintf("goto %dms", at))
 		want := jump.twin.Compare()
 		for _, p := range ways[1:] {
-			if got := p.twin.Compare(); got.Parting != want.Parting || got.Lost.Value != want.Lost.Value {
+			if got := p.twin.Compare(); got.Divergence != want.Divergence || got.Lost.Value != want.Lost.Value {
 				t.Fatalf("%d ms: %+v, and on another way %+v", at, got, want)
 			}
 			if got := p.twin.Right().StateHash(); got != jump.twin.Right().StateHash() {
@@ -291,7 +291,7 @@ func TestRuns(t *testing.T) {
 			for line := range strings.SplitSeq(d.Input, "\n") {
 				if line != "compare" {
 					if err := p.line(line); err != nil {
-						fmt.Fprintf(&b, "%s: %s\n", line, i18n.Refusal(i18n.English, err))
+						fmt.Fprintf(&b, "%s: %s\n", line, i18n.Error(i18n.English, err))
 					}
 					continue
 				}
@@ -299,7 +299,7 @@ func TestRuns(t *testing.T) {
 				names := i18n.Sides(i18n.English, x.Change, x.Orders(), p.s.View().Config, p.twin.Right().View().Config)
 				fmt.Fprintf(&b, "%v\n%s\n", p.s.Now(), strings.Join(i18n.Comparison(i18n.English, names, &compared), "\n"))
 				if c, err := p.twin.Refused(); err != nil {
-					fmt.Fprintln(&b, i18n.RefusedThere(i18n.English, c.Text, true)+i18n.Refusal(i18n.English, err))
+					fmt.Fprintln(&b, i18n.RejectedOnSide(i18n.English, c.Text, true)+i18n.Error(i18n.English, err))
 				}
 			}
 			return b.String()

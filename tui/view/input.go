@@ -28,7 +28,7 @@ type Input struct {
 	End    uint64 // ID of the last recorded event on this branch; greater than Pos when time was moved back
 	Oldest uint64 // events up to this ID have been discarded
 
-	Situation    explain.Moment        // what the banner is about; views highlight what it mentions
+	Situation    explain.Situation     // what the banner is about; views highlight what it mentions
 	Tally        explain.Tally         // the votes or replicas that the situation counts
 	Connectivity *explain.Connectivity // which members reach each other
 	Causes       []uint64              // IDs of the events in the causal chain that "why" found, ascending

@@ -5,6 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui"
 )
 
@@ -15,7 +16,7 @@ func TestWideSignsBecomeLetters(t *testing.T) {
 		column int
 		ascii  bool
 	}{{true, 4, false}, {true, 8, true}, {true, 12, true}, {false, 8, false}} {
-		o := tui.Options{Lang: "en", Env: func(string) string { return "" }}
+		o := tui.Options{Lang: i18n.English, Env: func(string) string { return "" }}
 		m, err := tui.New(o)
 		if err != nil {
 			t.Fatal(err)

@@ -145,7 +145,7 @@ func TestLessonByKeys(t *testing.T) {
 	t.Parallel()
 	env := environment(t)
 	file := filepath.Join(t.TempDir(), "example.md")
-	if err := os.WriteFile(file, []byte(lessons.Example("")), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(lessons.Example()), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	s := start(t, 80, 24, env, program, "lesson", file)

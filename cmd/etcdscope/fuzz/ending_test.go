@@ -16,7 +16,7 @@ func (end *Ending) String() string {
 	worst := slices.Clone(end.Refused)
 	for i := range end.Broken {
 		v := &end.Broken[i]
-		worst = append(worst, fmt.Sprintf("%s violated: %s", v.Name, i18n.Broken(i18n.English, v)))
+		worst = append(worst, fmt.Sprintf("%s violated: %s", v.Name, i18n.Violation(i18n.English, v)))
 	}
 	if len(worst) > mostTold {
 		worst = append(worst[:mostTold], "and so on")

@@ -25,8 +25,8 @@ type Broken struct {
 // Text is the story of a broken promise as a scenario: all that is no command begins with #.
 func (b *Broken) Text(l i18n.Lang) string {
 	c := &b.Story.Config
-	about := i18n.Text("story.promise").In(l, "promise", i18n.Promise(l, b.Name)) + "\n" +
-		i18n.Text("story.broken").In(l, "how", i18n.Broken(l, &b.Violation)) + "\n"
+	about := i18n.Text("story.promise").In(l, "promise", i18n.Invariant(l, b.Name)) + "\n" +
+		i18n.Text("story.broken").In(l, "how", i18n.Violation(l, &b.Violation)) + "\n"
 	if !slices.ContainsFunc(invariant.Names(), func(i invariant.Info) bool { return i.Name == b.Name }) {
 		about += i18n.Text("story.of-check").In(l) + "\n"
 	}

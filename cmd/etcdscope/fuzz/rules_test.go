@@ -36,7 +36,7 @@ func TestRules(t *testing.T) {
 			if on == off {
 				t.Errorf("%s: %s makes no difference:\n%s", d.Pos, s.Rule, on)
 			}
-			if m.With.Count == "" && strings.HasSuffix(i18n.Without(i18n.English, s.Rule, m.Breaks()), " ") {
+			if m.With.Count == "" && strings.HasSuffix(i18n.RuleViolation(i18n.English, s.Rule, m.Breaks()), " ") {
 				t.Errorf("%s: package i18n does not say what goes wrong without %s", d.Pos, s.Rule)
 			}
 			return "with it:\n" + on + "without it:\n" + off

@@ -52,7 +52,7 @@ func (w *telling) tell(line string) error {
 	}
 	call, err := w.line(line)
 	if err != nil && call != nil {
-		w.refused = append(w.refused, line+": "+i18n.Refusal(i18n.English, err))
+		w.refused = append(w.refused, line+": "+i18n.Error(i18n.English, err))
 		return nil
 	}
 	return err

@@ -73,8 +73,8 @@ func pageFiles() (map[string][]byte, error) {
 // words are the sentences of the page, by language.
 func words() map[string]map[string]string {
 	all := map[string]map[string]string{}
-	for l, lang := range []string{"en", "zh"} {
-		all[lang] = map[string]string{
+	for _, l := range i18n.Langs() {
+		all[l.Tag()] = map[string]string{
 			"loading": i18n.Text("play.loading")[l], "loaded": i18n.Text("play.loaded")[l],
 			"starts": i18n.Text("play.starts")[l], "picture": i18n.Text("play.picture")[l],
 			"gone": i18n.Text("play.gone")[l], "questions": i18n.Text("play.questions")[l],

@@ -51,10 +51,10 @@ var parts = []struct {
 func (s *subject) film(l i18n.Lang) ([][]byte, error) {
 	files, writers := make([]bytes.Buffer, len(parts)), record.All{}
 	for i, part := range parts {
-		o := record.Options{Paper: record.Dark, Title: s.Title.In(l.Tag()), Lang: l.Tag(), At: s.mark}
+		o := record.Options{Paper: record.Dark, Title: s.Title.In(l), Lang: l, At: s.mark}
 		writers = append(writers, part.make(&files[i], o))
 	}
-	err := s.show(l.Tag(), writers)
+	err := s.show(l, writers)
 	var made [][]byte
 	for i := range files {
 		made = append(made, files[i].Bytes())
@@ -63,7 +63,7 @@ func (s *subject) film(l i18n.Lang) ([][]byte, error) {
 }
 
 // show lets the program play a subject by itself.
-func (s *subject) show(lang string, to record.Writer) (err error) {
+func (s *subject) show(lang i18n.Lang, to record.Writer) (err error) {
 	dark, err := theme.Named("dark")
 	if err != nil {
 		return err

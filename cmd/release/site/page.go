@@ -46,13 +46,13 @@ func (p page) download() *page {
 	return &p
 }
 
-var languages = []i18n.Lang{i18n.English, i18n.Chinese}
+var languages = i18n.Langs()
 
 // Languages are those in which the page can be had.
 func (p *page) Languages() []i18n.Lang { return languages }
 
 // Other is the language that the page is not in.
-func (p *page) Other() i18n.Lang { return i18n.Chinese - p.Lang }
+func (p *page) Other() i18n.Lang { return p.Lang.Next() }
 
 // Home is the way to the questions in the same language, and Root to the beginning of the whole site.
 func (p *page) Home() string { return strings.Repeat("../", strings.Count(p.Path, "/")) }
@@ -74,12 +74,21 @@ func (p *page) link(file string) string {
 }
 
 // home is the folder of a language.
-func home(l i18n.Lang) string { return [...]string{"", "zh/"}[l] }
+func home(l i18n.Lang) string {
+	if l == i18n.English {
+		return ""
+	}
+	return l.Tag() + "/"
+}
 
 // HowToStart is the part of Start in the language of the page: they follow each other, and all begin with the name.
 func (p *page) HowToStart() string {
 	const name = "etcdscope"
-	return name + strings.TrimRight(strings.Split("\n"+p.Start, "\n"+name)[p.Lang+1], "\n")
+	parts := strings.Split("\n"+p.Start, "\n"+name)[1:]
+	if int(p.Lang) < len(parts) {
+		parts = parts[p.Lang:]
+	}
+	return name + strings.TrimRight(parts[0], "\n")
 }
 
 // Picture is what is seen beside a link to the page.
@@ -95,10 +104,10 @@ func (p *page) Picture() string {
 func (p *page) Say(key string, args ...any) string { return i18n.Text(key).With(p.Lang, args...) }
 
 // Text is a text in the language of the page, and Rich has its code marked.
-func (p *page) Text(t lessons.Text) string { return t.In(p.Lang.Tag()) }
+func (p *page) Text(t i18n.String) string { return t.In(p.Lang) }
 
 // Rich is a text with its code marked.
-func (p *page) Rich(t lessons.Text) template.HTML { return p.Code(p.Text(t)) }
+func (p *page) Rich(t i18n.String) template.HTML { return p.Code(p.Text(t)) }
 
 // Code marks as code what stands between backquotes.
 func (p *page) Code(text string) template.HTML {
@@ -114,7 +123,7 @@ func (p *page) Code(text string) template.HTML {
 
 // Player is what plays the film of the page.
 func (p *page) Player() (template.HTML, error) {
-	player, err := record.NewPlayer(p.Title, p.Lang.Tag())
+	player, err := record.NewPlayer(p.Title, p.Lang)
 	return player.Elements, err
 }
 
@@ -142,7 +151,7 @@ func (p *page) Note() string {
 func (p *page) seat() string {
 	for _, t := range p.Subject.Lesson.Story() {
 		for _, name := range lessons.Guests(p.Subject.Lesson.Clients) {
-			if value := strings.ToLower(name); strings.Contains(t.EN, "seat="+value) {
+			if value := strings.ToLower(name); strings.Contains(t[i18n.English], "seat="+value) {
 				return p.Say("web.seat", "value", value, "who", name)
 			}
 		}

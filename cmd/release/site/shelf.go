@@ -9,21 +9,21 @@ import (
 // shelf is a page that lists others.
 type shelf struct {
 	File               string
-	Name, Title, About i18n.Pair
+	Name, Title, About i18n.String
 	Chapters           []*chapter
 }
 
 // chapter has subjects that belong together.
 type chapter struct {
-	Title    lessons.Text
+	Title    i18n.String
 	Subjects []*subject
 }
 
 // subject is what a page is about, and its film.
 type subject struct {
 	Kind, ID string // as in the commands: demo two-leaders
-	Title    lessons.Text
-	Says     lessons.Text // the answer, or what one learns
+	Title    i18n.String
+	Says     i18n.String // the answer, or what one learns
 	Lesson   *lessons.Lesson
 	Talk     *talk.Talk // of a scene, which has no Lesson
 	Chapter  *chapter
@@ -72,11 +72,11 @@ func taught(kind string, all []lessons.Chapter) (chapters []*chapter) {
 // scenes lists the talks. What the last caption says is what a talk shows.
 func scenes() *chapter {
 	title := i18n.Text("menu.scenes")
-	c := &chapter{Title: lessons.Text{EN: title[i18n.English], ZH: title[i18n.Chinese]}}
+	c := &chapter{Title: i18n.String{i18n.English: title[i18n.English], i18n.Chinese: title[i18n.Chinese]}}
 	for _, t := range talk.Scenes() {
 		last := t.Scenes[len(t.Scenes)-1]
 		c.Subjects = append(c.Subjects, &subject{
-			Kind: "scene", ID: t.Name(), Title: lessons.Text(t.Title), Says: last.Caption, Talk: t, Chapter: c, mark: last.Name,
+			Kind: "scene", ID: t.Name(), Title: i18n.String(t.Title), Says: last.Caption, Talk: t, Chapter: c, mark: last.Name,
 		})
 	}
 	return c

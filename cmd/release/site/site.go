@@ -21,6 +21,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/record"
 )
 
@@ -47,7 +48,7 @@ type Site map[string]func() ([]byte, error)
 
 // New returns the files of a site.
 func New(o Options) (Site, error) {
-	player, err := record.NewPlayer("", "")
+	player, err := record.NewPlayer("", i18n.English)
 	s := Site{
 		"site.css": text(player.Style + style), "site.js": text(player.Script + script), "icon.svg": text(icon),
 		"offline.js": text(offline),

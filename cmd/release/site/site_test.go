@@ -17,7 +17,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"golang.org/x/net/html"
 
-	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/record"
 )
 
@@ -114,7 +114,7 @@ func TestLinks(t *testing.T) {
 // TestHostile: a text stays text, whatever it looks like.
 func TestHostile(t *testing.T) {
 	const hostile = "</title></textarea><script>hit()</script><img src=x onerror=hit()>\"'`<b>`{{.}}"
-	both := lessons.Text{EN: hostile, ZH: hostile}
+	both := i18n.String{i18n.English: hostile, i18n.Chinese: hostile}
 	for _, shelf := range shelves() {
 		about := *shelf.Chapters[0].Subjects[0]
 		about.Title, about.Says = both, both

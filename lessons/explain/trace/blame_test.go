@@ -17,14 +17,14 @@ func TestTheGuiltyIsNamed(t *testing.T) {
 		name  string
 		lines string // {lead} and {via} are the leader and the member that is asked
 		via   bool   // another one than the leader
-		why   trace.Why
+		why   trace.Delay
 		who   string // the member to blame
 	}{
 		{"the leader's disk", "slow-disk {lead} 150ms\nput x 1 --via {lead}\nrun 900ms", false, trace.Disk, "{lead}"},
 		{"the asked member's disk", "slow-disk {via} 150ms\nput x 1 --via {via}\nrun 900ms", true, trace.Disk, "{via}"},
 		{"a link", "delay {lead} {via} 90ms\nput x 1 --via {via}\nrun 1900ms", true, trace.Link, "{via}"},
 		{"a pause", "pause {via}\nput x 1 --via {via}\nrun 300ms\nresume {via}\nrun 500ms", true, trace.Paused, "{via}"},
-		{"a cut", "isolate {lead}\nput x 1 --via {lead}\nrun 1500ms", false, trace.TooFew, "{lead}"},
+		{"a cut", "isolate {lead}\nput x 1 --via {lead}\nrun 1500ms", false, trace.NoQuorum, "{lead}"},
 		{"a crash", "put x 1 --via {via}\nrun 4ms\ncrash {via}\nrun 200ms", true, trace.Down, "{via}"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 // blocked is a time in which a member could not go on.
 type blocked struct {
 	who      raft.ID
-	why      Why
+	why      Delay
 	from, to clock.Time
 }
 
@@ -53,12 +53,12 @@ func (f *finder) changed(id raft.ID, how event.ChangeKind, at clock.Time) {
 	}
 }
 
-func (f *finder) begins(id raft.ID, why Why, at clock.Time) {
+func (f *finder) begins(id raft.ID, why Delay, at clock.Time) {
 	f.holds = append(f.holds, blocked{id, why, at, forever})
 }
 
 // ends closes the newest hold of a member, or one that began before the request.
-func (f *finder) ends(id raft.ID, why Why, at clock.Time) {
+func (f *finder) ends(id raft.ID, why Delay, at clock.Time) {
 	for i := len(f.holds) - 1; i >= 0; i-- {
 		if h := &f.holds[i]; h.who == id && h.why == why && h.to == forever {
 			h.to = at
@@ -69,8 +69,8 @@ func (f *finder) ends(id raft.ID, why Why, at clock.Time) {
 }
 
 // held says which of some reasons kept a member from its work for most of a time, if one did.
-func (f *finder) held(id raft.ID, from, to clock.Time, reasons ...Why) (Why, bool) {
-	var sums [Whys]clock.Time
+func (f *finder) held(id raft.ID, from, to clock.Time, reasons ...Delay) (Delay, bool) {
+	var sums [NumDelays]clock.Time
 	for _, h := range f.holds {
 		if h.who == id {
 			sums[h.why] += max(0, min(to, h.to)-max(from, h.from))
@@ -86,7 +86,7 @@ func (f *finder) held(id raft.ID, from, to clock.Time, reasons ...Why) (Why, boo
 
 // until says whether a member was held to the very end of a wait. If the member was free before the end, it waited for
 // another one: a new leader sends a member nothing more until it has answered once.
-func (f *finder) until(id raft.ID, why Why, end clock.Time) bool {
+func (f *finder) until(id raft.ID, why Delay, end clock.Time) bool {
 	return slices.ContainsFunc(f.holds, func(h blocked) bool {
 		return h.who == id && h.why == why && h.from < end && h.to >= end-clock.Millisecond
 	})

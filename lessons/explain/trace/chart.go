@@ -35,25 +35,25 @@ type Verdict uint8
 
 // The verdicts.
 const (
-	Unjudged Verdict = iota // it is no read of one key, or it has no answer
-	Tied                    // it is a write, and Newer was under way at the same time: their revisions have an order
-	Fresh                   // nothing newer was there
-	Overlaps                // Newer was under way at the same time: either value is right
-	Lone                    // Newer was done before, but only one member was asked: it may be behind
-	Leased                  // likewise, but the leader trusted its lease
-	Broken                  // Newer was done before, and the read had to see it
-	Verdicts
+	Unclassified      Verdict = iota // it is no read of one key, or it has no answer
+	ConcurrentWrite                  // it is a write, and Newer was under way at the same time: their revisions have an order
+	Fresh                            // nothing newer was there
+	ConcurrentRead                   // Newer was under way at the same time: either value is right
+	StaleSerializable                // Newer was done before, but only one member was asked: it may be behind
+	StaleLeaseRead                   // likewise, but the leader trusted its lease
+	NotLinearizable                  // Newer was done before, and the read had to see it
+	NumVerdicts
 )
 
-// Charter draws up charts, one after the other. The zero value is ready.
-type Charter struct {
+// ChartBuilder draws up charts, one after the other. The zero value is ready.
+type ChartBuilder struct {
 	faults []Fault
 	next   uint64       // the first event that was not read for faults
 	last   *event.Event // the one before it
 }
 
 // Chart lists what the present knows of requests, and the faults since shortly before the first of them.
-func (c *Charter) Chart(r *Run, pos uint64) Chart {
+func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 	c.read(r, pos)
 	var out Chart
 	for _, o := range r.View.Ops {
@@ -82,9 +82,9 @@ func Charted(o *event.Op) bool {
 }
 
 // read goes on with the events where it stopped, unless the past is another one now.
-func (c *Charter) read(r *Run, pos uint64) {
+func (c *ChartBuilder) read(r *Run, pos uint64) {
 	if c.next == 0 || c.next > pos+1 || c.last != nil && r.Event(c.last.ID) != c.last {
-		*c = Charter{next: 1, faults: c.faults[:0:0]}
+		*c = ChartBuilder{next: 1, faults: c.faults[:0:0]}
 	}
 	for ; c.next <= pos; c.next++ {
 		e := r.Event(c.next)
@@ -99,8 +99,8 @@ func (c *Charter) read(r *Run, pos uint64) {
 	}
 }
 
-// Judge is the verdict on one request.
-func Judge(v *event.View, o *event.Op) Verdict {
+// Classify is the verdict on one request.
+func Classify(v *event.View, o *event.Op) Verdict {
 	verdict, _ := judge(v, o)
 	return verdict
 }
@@ -111,7 +111,7 @@ func judge(v *event.View, o *event.Op) (Verdict, *event.Op) {
 		return tied(v, o)
 	}
 	if o.State != event.OpDone || !o.ReadsNewest() {
-		return Unjudged, nil
+		return Unclassified, nil
 	}
 	var beside *event.Op
 	for _, w := range v.Ops {
@@ -126,7 +126,7 @@ func judge(v *event.View, o *event.Op) (Verdict, *event.Op) {
 		}
 	}
 	if beside != nil {
-		return Overlaps, beside
+		return ConcurrentRead, beside
 	}
 	return Fresh, nil
 }
@@ -141,10 +141,10 @@ func tied(v *event.View, o *event.Op) (Verdict, *event.Op) {
 	for _, w := range v.Ops {
 		beside := w.Asked < o.Ended && o.Asked < w.Ended
 		if w != o && Charted(w) && beside && changes(w) && version(w) > 0 && (meet(w, o) || meet(o, w)) {
-			return Tied, w
+			return ConcurrentWrite, w
 		}
 	}
-	return Unjudged, nil
+	return Unclassified, nil
 }
 
 // meet says whether an operation writes a key that another one writes, too, or with which its range begins.
@@ -170,11 +170,11 @@ func found(o, w *event.Op) bool {
 func missed(o *event.Op) Verdict {
 	switch {
 	case o.Way() == event.Alone:
-		return Lone
+		return StaleSerializable
 	case o.ByLease:
-		return Leased
+		return StaleLeaseRead
 	}
-	return Broken
+	return NotLinearizable
 }
 
 // changes says whether an operation may have changed keys: one that was refused did not.

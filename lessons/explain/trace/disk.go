@@ -32,16 +32,16 @@ func (f *finder) disk(e *event.Event) {
 			f.reach(id, Apply, f.span(id, Commit).To, e).Rev = a.Rev
 			f.reach(id, Revision, e.At, e).Rev = a.Rev
 			if e.Err != "" && id == f.w.Via {
-				f.w.Refuses = id
+				f.w.RejectedBy = id
 			}
 		}
 	case event.BatchStart:
-		if s := f.span(id, Batch); applied.Done() && s.From == 0 {
+		if s := f.span(id, BackendCommit); applied.Done() && s.From == 0 {
 			s.From = e.At
 		}
 	case event.BatchDone:
-		if s := f.span(id, Batch); s.From > 0 {
-			f.reach(id, Batch, s.From, e)
+		if s := f.span(id, BackendCommit); s.From > 0 {
+			f.reach(id, BackendCommit, s.From, e)
 		}
 	case event.WatchEvent:
 		told := e.Told()

@@ -7,4 +7,4 @@
 // Start reading at requestpath.go, then path.go; chart.go has the requests on their axis.
 package trace
 
-//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Why,Stage,Step,Verdict -output names_string.go
+//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Delay,Stage,Step,Verdict -output names_string.go

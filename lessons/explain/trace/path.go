@@ -10,29 +10,29 @@ import (
 	"etcdscope/raft"
 )
 
-// Why is what an answer can wait for.
-type Why uint8
+// Delay is what an answer can wait for.
+type Delay uint8
 
 // What an answer waits for.
 const (
-	Work       Why = iota // Who works on it, which takes hardly any time
-	Client                // it is between the client and Who
-	Disk                  // the disk of Who
-	Link                  // messages between Who and Other
-	Unreached             // the same, and some of them were lost
-	TooFew                // Who leads and reaches too few members
-	Leaderless            // Who knows no leader
-	Paused                // Who stands still
-	Down                  // Who is down
-	Ousted                // Who led and does not any more, for no reason that is known
-	Whys
+	Work           Delay = iota // Who works on it, which takes hardly any time
+	Client                      // it is between the client and Who
+	Disk                        // the disk of Who
+	Link                        // messages between Who and Other
+	LossyLink                   // the same, and some of them were lost
+	NoQuorum                    // Who leads and reaches too few members
+	Leaderless                  // Who knows no leader
+	Paused                      // Who stands still
+	Down                        // Who is down
+	LeadershipLost              // Who led and does not any more, for no reason that is known
+	NumDelays
 )
 
 // Leg is a part of the way for which the answer waited. The next one begins where it ends.
 type Leg struct {
 	Stage      Stage
 	Member     raft.ID // whose stage it is
-	Why        Why
+	Why        Delay
 	Who, Other raft.ID // the members that Why is about
 	From, To   clock.Time
 	Open       bool // it did not end before the client's wait did
@@ -70,8 +70,8 @@ func (f *finder) path() {
 // majority.
 func (f *finder) plan() []Leg {
 	w := f.w
-	plan := []Leg{{Stage: Ask, Member: w.Via, Why: Client}, {Stage: Gate, Member: w.Via, Why: Leaderless}}
-	answer := Leg{Stage: Answer, Member: w.Via, Why: Client}
+	plan := []Leg{{Stage: Request, Member: w.Via, Why: Client}, {Stage: Admission, Member: w.Via, Why: Leaderless}}
+	answer := Leg{Stage: Response, Member: w.Via, Why: Client}
 	if w.Leader == raft.None && w.State == event.OpFailed {
 		return append(plan, answer)
 	}
@@ -82,10 +82,10 @@ func (f *finder) plan() []Leg {
 		return plan
 	}
 	if w.Successor != raft.None {
-		return append(plan, Leg{Stage: Commit, Member: w.Leader, Why: Ousted, Other: w.Successor})
+		return append(plan, Leg{Stage: Commit, Member: w.Leader, Why: LeadershipLost, Other: w.Successor})
 	}
 	if f.decided != raft.None && f.decided != w.Leader {
-		plan = append(plan, Leg{Stage: Commit, Member: w.Leader, Why: Ousted, Other: f.successor, To: f.crowned})
+		plan = append(plan, Leg{Stage: Commit, Member: w.Leader, Why: LeadershipLost, Other: f.successor, To: f.crowned})
 	}
 	last, judge := cmp.Or(f.by, f.decided), f.decided // by is empty if the leader's own copy made the majority
 	if judge == raft.None {
@@ -108,7 +108,7 @@ func (f *finder) plan() []Leg {
 // walk adds a leg, and says what was behind it. A message may have waited at its sender before it left.
 func (f *finder) walk(l Leg, s *Span) {
 	l.Who = l.Member
-	if l.Why == Ousted {
+	if l.Why == LeadershipLost {
 		if why, ok := f.ousted(); ok {
 			l.Why, l.Other = why, raft.None
 		}
@@ -116,7 +116,7 @@ func (f *finder) walk(l Leg, s *Span) {
 		return
 	}
 	if l.Why != Link {
-		reasons := []Why{Down, Paused, Disk}
+		reasons := []Delay{Down, Paused, Disk}
 		if l.Why == Client {
 			reasons = reasons[:2]
 		}
@@ -136,16 +136,16 @@ func (f *finder) walk(l Leg, s *Span) {
 		if why, ok := f.held(from, first.From, first.To, Down, Paused, Disk); ok && f.until(from, why, first.To) {
 			first.Why, first.Who, first.Other = why, from, raft.None
 		} else if s.lost {
-			first.Why = Unreached
+			first.Why = LossyLink
 		}
 		f.w.Path = append(f.w.Path, first)
 	}
 	if why, ok := f.held(to, l.From, l.To, Down, Paused); ok { // it reads messages while its disk works
 		l.Why, l.Who, l.Other = why, to, raft.None
 	} else if s.lost && s.sent == 0 {
-		l.Why = Unreached
+		l.Why = LossyLink
 		if l.Stage == Append && !f.w.Committed { // the nearest of those that are missing
-			l.Why, l.Who, l.Other = TooFew, from, raft.None
+			l.Why, l.Who, l.Other = NoQuorum, from, raft.None
 		}
 	}
 	f.w.Path = append(f.w.Path, l)

@@ -12,7 +12,7 @@ import (
 // finder reads the events of a run for one write.
 type finder struct {
 	r   *Run
-	w   *Way
+	w   *WritePath
 	key []byte
 
 	handed    clock.Time            // when the asked member passed it on
@@ -79,11 +79,11 @@ func (f *finder) client(e *event.Event) {
 	switch e.Kind {
 	case event.ClientRequest:
 		w.Via = e.Member
-		*f.span(w.Via, Ask) = Span{}
-		f.reach(w.Via, Ask, w.Begin, e)
+		*f.span(w.Via, Request) = Span{}
+		f.reach(w.Via, Request, w.Begin, e)
 		if e.Err != "" {
-			f.reach(w.Via, Gate, e.At, e)
-			w.Refuses, w.Index = w.Via, 0 // what may stand in the log is an alarm
+			f.reach(w.Via, Admission, e.At, e)
+			w.RejectedBy, w.Index = w.Via, 0 // what may stand in the log is an alarm
 		}
 	case event.ClientResponse:
 		if w.State != event.OpPending || e.Note.Code == event.AsksAgain {
@@ -95,11 +95,11 @@ func (f *finder) client(e *event.Event) {
 		} else if e.Err != "" {
 			w.State = event.OpFailed
 		}
-		from := f.since(w.Via, Gate+1)
+		from := f.since(w.Via, Admission+1)
 		if applied := f.span(w.Via, Apply); applied.Done() {
 			from = applied.To
 		}
-		f.reach(w.Via, Answer, from, e)
+		f.reach(w.Via, Response, from, e)
 	case event.ClientTimeout:
 		if w.State == event.OpPending {
 			w.End, w.Err, w.State = e.At, e.Err, event.OpUnknown
@@ -147,7 +147,7 @@ func (f *finder) fact(e *event.Event, x *raft.Fact) {
 	switch x.Kind {
 	case raft.FactForwarded:
 		if e.Op == w.ID {
-			f.reach(id, Gate, f.since(id, Gate), e)
+			f.reach(id, Admission, f.since(id, Admission), e)
 			f.handed, f.target = e.At, x.Peer
 		}
 	case raft.FactProposed:
@@ -189,7 +189,7 @@ func (f *finder) proposed(e *event.Event) {
 	w.Leader = id
 	from := e.At
 	if id == w.Via {
-		f.reach(id, Gate, f.since(id, Gate), e)
+		f.reach(id, Admission, f.since(id, Admission), e)
 	} else if f.handed > 0 {
 		s := f.reach(w.Via, Forward, f.handed, e)
 		if e.Msg != nil {
@@ -203,7 +203,7 @@ func (f *finder) proposed(e *event.Event) {
 func (f *finder) committed(e *event.Event, x *raft.Fact) {
 	from := e.At
 	if x.Of > 0 && f.decided == raft.None {
-		f.decided, f.w.Committed, f.w.Settled = e.Member, true, e.At
+		f.decided, f.w.Committed, f.w.CommittedAt = e.Member, true, e.At
 	} else if f.decided != raft.None {
 		from = f.span(f.decided, Commit).To
 	}

@@ -13,15 +13,15 @@ type Step uint8
 
 // The steps, in their order. Who does them; Other is of the same sentence.
 const (
-	Arrives    Step = iota // the request reaches Who
-	AsksNobody             // Who answers by itself: the client asked for that
-	HandsOn                // Who asks the leader Other, which gets the question
-	Confirms               // a majority tells Who that it still leads
-	Trusts                 // Who trusts its lease and does not ask whether it still leads
-	Learns                 // Who hears from Other that the entry Index is enough
-	CatchesUp              // Who has applied that entry
-	Brings                 // the client has its answer
-	Steps
+	RequestArrives    Step = iota // the request reaches Who
+	ServeLocally                  // Who answers by itself: the client asked for that
+	ForwardReadIndex              // Who asks the leader Other, which gets the question
+	ConfirmLeadership             // a majority tells Who that it still leads
+	TrustLease                    // Who trusts its lease and does not ask whether it still leads
+	ReceiveReadIndex              // Who hears from Other that the entry Index is enough
+	WaitForApply                  // Who has applied that entry
+	Respond                       // the client has its answer
+	NumSteps
 )
 
 // Hop is one step of a read, and what it waited for.
@@ -37,8 +37,8 @@ type Hop struct {
 // Took is how long the step lasted.
 func (h *Hop) Took() clock.Time { return h.To - h.From }
 
-// Reading is what became of one read.
-type Reading struct {
+// ReadPath is what became of one read.
+type ReadPath struct {
 	Op         *event.Op
 	Begin, End clock.Time
 	Hops       []Hop
@@ -49,8 +49,8 @@ type Reading struct {
 }
 
 // Read follows a read from the call to the answer, or as far as it has come.
-func Read(r *Run, o *event.Op) *Reading {
-	x := &Reading{Op: o, Begin: o.Called, End: o.Called}
+func Read(r *Run, o *event.Op) *ReadPath {
+	x := &ReadPath{Op: o, Begin: o.Called, End: o.Called}
 	for id := o.Asked; id <= r.End; id++ {
 		e := r.Event(id)
 		if e == nil {
@@ -70,28 +70,28 @@ func Read(r *Run, o *event.Op) *Reading {
 }
 
 // waits adds the step that has not come to its end.
-func (x *Reading) waits() {
+func (x *ReadPath) waits() {
 	if len(x.Hops) == 0 {
 		return
 	}
 	last := x.Hops[len(x.Hops)-1]
-	open := Hop{Step: HandsOn, Who: x.Op.Via, From: last.To, To: x.End}
+	open := Hop{Step: ForwardReadIndex, Who: x.Op.Via, From: last.To, To: x.End}
 	switch {
-	case last.Step >= Confirms && last.Who == x.Op.Via:
-		open.Step, open.Index = CatchesUp, last.Index
-	case last.Step >= Confirms:
-		open.Step = Learns
+	case last.Step >= ConfirmLeadership && last.Who == x.Op.Via:
+		open.Step, open.Index = WaitForApply, last.Index
+	case last.Step >= ConfirmLeadership:
+		open.Step = ReceiveReadIndex
 	case x.lead != raft.None:
-		open.Step, open.Who = Confirms, x.lead
+		open.Step, open.Who = ConfirmLeadership, x.lead
 	}
 	x.Hops = append(x.Hops, open)
 }
 
 // read takes in one event on the way.
-func (x *Reading) read(e *event.Event) {
+func (x *ReadPath) read(e *event.Event) {
 	o := x.Op
 	if e.Kind == event.ClientRequest && e.Op == o.ID {
-		x.hop(e, Hop{Step: Arrives, Who: e.Member})
+		x.hop(e, Hop{Step: RequestArrives, Who: e.Member})
 	}
 	if e.Member == raft.None || len(x.Hops) == 0 {
 		return
@@ -103,7 +103,7 @@ func (x *Reading) read(e *event.Event) {
 	}
 	about := e.Msg != nil && slices.Contains(x.asked, e.Msg.Context)
 	if about && e.Kind == event.Handle && e.Msg.Type == raft.MsgReadIndex {
-		x.hop(e, Hop{Step: HandsOn, Who: o.Via, Other: e.Member})
+		x.hop(e, Hop{Step: ForwardReadIndex, Who: o.Via, Other: e.Member})
 	}
 	for i := range e.Facts {
 		if f := &e.Facts[i]; f.Kind == raft.FactReadIndex && (f.Peer == o.Via || about) {
@@ -113,45 +113,45 @@ func (x *Reading) read(e *event.Event) {
 }
 
 // index takes in what a leader finds out about the index of the read, or what its member hears of it.
-func (x *Reading) index(e *event.Event, f *raft.Fact) {
+func (x *ReadPath) index(e *event.Event, f *raft.Fact) {
 	last := x.Hops[len(x.Hops)-1].Step
 	mine := x.lead == e.Member && f.N == x.round
 	switch f.Rule.ID {
 	case "read-waits", "read-round":
-		if last == Arrives || last == HandsOn {
+		if last == RequestArrives || last == ForwardReadIndex {
 			x.lead, x.round = e.Member, f.N
 		}
 	case "read-confirmed":
-		if mine && (last == Arrives || last == HandsOn) {
-			x.hop(e, Hop{Step: Confirms, Who: e.Member, Rule: "read-index", Index: f.Index})
+		if mine && (last == RequestArrives || last == ForwardReadIndex) {
+			x.hop(e, Hop{Step: ConfirmLeadership, Who: e.Member, Rule: "read-index", Index: f.Index})
 		}
 	case "read-answered":
-		if last == Confirms || last == Trusts {
-			x.hop(e, Hop{Step: Learns, Who: e.Member, Other: f.Peer, Index: f.Index})
+		if last == ConfirmLeadership || last == TrustLease {
+			x.hop(e, Hop{Step: ReceiveReadIndex, Who: e.Member, Other: f.Peer, Index: f.Index})
 		}
 	default: // by lease, alone, or with the rule off
-		if last == Arrives || last == HandsOn {
-			x.hop(e, Hop{Step: Trusts, Who: e.Member, Rule: f.Rule.ID, Index: f.Index})
+		if last == RequestArrives || last == ForwardReadIndex {
+			x.hop(e, Hop{Step: TrustLease, Who: e.Member, Rule: f.Rule.ID, Index: f.Index})
 		}
 	}
 }
 
 // ends adds what was left: the member that answers may have had to apply something first.
-func (x *Reading) ends(r *Run, e *event.Event) {
+func (x *ReadPath) ends(r *Run, e *event.Event) {
 	if len(x.Hops) == 0 || e.Kind == event.ClientTimeout {
 		return
 	}
 	last := x.Hops[len(x.Hops)-1]
 	if by := r.Event(e.Causes[0]); by != nil && by.Kind == event.Apply && by.At > last.To {
-		x.hop(by, Hop{Step: CatchesUp, Who: by.Member, Rule: "read-after-apply", Index: by.Applied().Index})
-	} else if last.Step == Arrives {
-		x.hop(r.Event(last.Event), Hop{Step: AsksNobody, Who: last.Who})
+		x.hop(by, Hop{Step: WaitForApply, Who: by.Member, Rule: "read-after-apply", Index: by.Applied().Index})
+	} else if last.Step == RequestArrives {
+		x.hop(r.Event(last.Event), Hop{Step: ServeLocally, Who: last.Who})
 	}
-	x.hop(e, Hop{Step: Brings, Who: x.Op.Via})
+	x.hop(e, Hop{Step: Respond, Who: x.Op.Via})
 }
 
 // hop adds a step that begins where the one before ended.
-func (x *Reading) hop(e *event.Event, h Hop) {
+func (x *ReadPath) hop(e *event.Event, h Hop) {
 	h.From, h.To, h.Event = x.Begin, e.At, e.ID
 	if n := len(x.Hops); n > 0 {
 		h.From = x.Hops[n-1].To

@@ -20,20 +20,20 @@ type Stage uint8
 
 // The stages.
 const (
-	Ask      Stage = iota // the request reaches the member that its client asks
-	Gate                  // that member lets it in: it may refuse it, or know no leader
-	Forward               // a follower passes it on to the leader
-	Append                // it is in the member's log, in memory
-	Write                 // in the member's WAL, not yet on disk
-	Sync                  // on disk
-	Ack                   // the leader knows that
-	Commit                // the member knows that a majority has it
-	Apply                 // the member's data has changed
-	Revision              // and has this revision now
-	Batch                 // the change is in the db file
-	Watch                 // a client that watches the key knows
-	Answer                // the client that asked knows
-	Stages
+	Request       Stage = iota // the request reaches the member that its client asks
+	Admission                  // that member lets it in: it may refuse it, or know no leader
+	Forward                    // a follower passes it on to the leader
+	Append                     // it is in the member's log, in memory
+	Write                      // in the member's WAL, not yet on disk
+	Sync                       // on disk
+	Ack                        // the leader knows that
+	Commit                     // the member knows that a majority has it
+	Apply                      // the member's data has changed
+	Revision                   // and has this revision now
+	BackendCommit              // the change is in the db file
+	Watch                      // a client that watches the key knows
+	Response                   // the client that asked knows
+	NumStages
 )
 
 // Span is a stage at one member.
@@ -53,40 +53,40 @@ func (s *Span) Done() bool { return s.Event != 0 }
 // Took is how long the stage lasted.
 func (s *Span) Took() clock.Time { return max(0, s.To-s.From) }
 
-// Way is what became of one write.
-type Way struct {
-	ID         event.OpID
-	Title      string // c1#3
-	Client     int
-	Value      explain.Value // what it writes; zero for one that writes no key
-	Via        raft.ID       // the member that was asked
-	Leader     raft.ID       // the first that put it into its log
-	Index      raft.Index    // of its entry; 0: it has none
-	Term       raft.Term
-	Begin, End clock.Time // of the client's wait, as far as it is known
-	State      event.OpState
-	Err        string  // in etcd's words
-	Refuses    raft.ID // the member that refused it, at the gate or when it was applied; 0: none
-	Committed  bool    // it will stay, whatever the client heard
-	Drops      raft.ID // the first member that dropped it from its log; 0: none
-	Successor  raft.ID // the next leader, if Leader could not commit it; 0: none
-	Replaced   bool    // another entry is committed in its place: it will never take effect
-	Spans      [config.MaxNodes][Stages]Span
-	Settled    clock.Time           // when a leader found it committed; 0: not yet
-	Spared     raft.ID              // a member whose slow disk did not delay the answer; 0: none
-	Held       [config.MaxNodes]Why // Down or Paused: what a member was for most of the client's wait
-	Path       []Leg                // what the answer waited for, without a gap
-	Slow       Slow
+// WritePath is what became of one write.
+type WritePath struct {
+	ID          event.OpID
+	Title       string // c1#3
+	Client      int
+	Value       explain.Value // what it writes; zero for one that writes no key
+	Via         raft.ID       // the member that was asked
+	Leader      raft.ID       // the first that put it into its log
+	Index       raft.Index    // of its entry; 0: it has none
+	Term        raft.Term
+	Begin, End  clock.Time // of the client's wait, as far as it is known
+	State       event.OpState
+	Err         string  // in etcd's words
+	RejectedBy  raft.ID // the member that refused it, at the gate or when it was applied; 0: none
+	Committed   bool    // it will stay, whatever the client heard
+	TruncatedBy raft.ID // the first member that dropped it from its log; 0: none
+	Successor   raft.ID // the next leader, if Leader could not commit it; 0: none
+	Replaced    bool    // another entry is committed in its place: it will never take effect
+	Spans       [config.MaxNodes][NumStages]Span
+	CommittedAt clock.Time             // when a leader found it committed; 0: not yet
+	Spared      raft.ID                // a member whose slow disk did not delay the answer; 0: none
+	Held        [config.MaxNodes]Delay // Down or Paused: what a member was for most of the client's wait
+	Path        []Leg                  // what the answer waited for, without a gap
+	Slow        Bottleneck
 }
 
 // Span is a stage at a member.
-func (w *Way) Span(id raft.ID, s Stage) *Span { return &w.Spans[id-1][s] }
+func (w *WritePath) Span(id raft.ID, s Stage) *Span { return &w.Spans[id-1][s] }
 
 // Total is how long the client waited, or has waited so far.
-func (w *Way) Total() clock.Time { return max(0, w.End-w.Begin) }
+func (w *WritePath) Total() clock.Time { return max(0, w.End-w.Begin) }
 
 // OnPath says whether the answer waited for a stage of a member.
-func (w *Way) OnPath(id raft.ID, s Stage) bool {
+func (w *WritePath) OnPath(id raft.ID, s Stage) bool {
 	for i := range w.Path {
 		if w.Path[i].Member == id && w.Path[i].Stage == s {
 			return true
@@ -96,8 +96,8 @@ func (w *Way) OnPath(id raft.ID, s Stage) bool {
 }
 
 // Follow reads the way of a write. Its operation may be one of an earlier view.
-func Follow(r *Run, o *event.Op) *Way {
-	w := &Way{
+func Follow(r *Run, o *event.Op) *WritePath {
+	w := &WritePath{
 		ID: o.ID, Title: o.Title(), Client: o.Client(), Value: explain.ValueOf(o), Via: o.Via, Begin: o.Called,
 		End:   r.View.At,
 		Index: o.Index, Term: o.Term,

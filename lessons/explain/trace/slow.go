@@ -7,9 +7,9 @@ import (
 	"etcdscope/raft"
 )
 
-// Slow is what an answer waited for longest, compared with how long that usually takes.
-type Slow struct {
-	Why        Why
+// Bottleneck is what an answer waited for longest, compared with how long that usually takes.
+type Bottleneck struct {
+	Why        Delay
 	Who, Other raft.ID
 	Took       clock.Time // in all legs together
 	Stage      Stage      // where it shows best, and whose
@@ -24,18 +24,18 @@ func (f *finder) blame() {
 	if len(w.Path) == 0 {
 		return
 	}
-	if w.Refuses != raft.None {
-		w.Slow = Slow{Who: w.Refuses, Member: w.Refuses, Stage: Gate}
+	if w.RejectedBy != raft.None {
+		w.Slow = Bottleneck{Who: w.RejectedBy, Member: w.RejectedBy, Stage: Admission}
 		if w.Index > 0 {
 			w.Slow.Stage = Apply
 		}
 		return
 	}
 	if w.State == event.OpUnknown && w.Err == event.ErrReset { // it died before it could answer
-		w.Slow = Slow{Why: Down, Who: w.Via, Took: w.Total(), Stage: Answer, Member: w.Via, Open: true}
+		w.Slow = Bottleneck{Why: Down, Who: w.Via, Took: w.Total(), Stage: Response, Member: w.Via, Open: true}
 		return
 	}
-	var worst, longest Slow
+	var worst, longest Bottleneck
 	most := clock.Time(-1)
 	for i := range w.Path {
 		s, extra := f.sum(i)
@@ -53,9 +53,9 @@ func (f *finder) blame() {
 }
 
 // sum adds up the legs with the same reason as leg i.
-func (f *finder) sum(i int) (s Slow, extra clock.Time) {
+func (f *finder) sum(i int) (s Bottleneck, extra clock.Time) {
 	one := &f.w.Path[i]
-	s = Slow{Why: one.Why, Who: one.Who, Other: one.Other}
+	s = Bottleneck{Why: one.Why, Who: one.Who, Other: one.Other}
 	longest := clock.Time(-1)
 	for k := range f.w.Path {
 		l := &f.w.Path[k]
@@ -119,13 +119,13 @@ func (f *finder) spared() (who raft.ID) {
 
 // Own says whether the disk that is slow had to finish though the write was committed: a member that works on its disk
 // neither applies nor tells others.
-func (w *Way) Own() bool {
+func (w *WritePath) Own() bool {
 	s := &w.Slow
-	if s.Usual || s.Why != Disk || w.Settled == 0 {
+	if s.Usual || s.Why != Disk || w.CommittedAt == 0 {
 		return false
 	}
 	for i := range w.Path {
-		if l := &w.Path[i]; l.Why == Disk && l.Who == s.Who && l.From >= w.Settled {
+		if l := &w.Path[i]; l.Why == Disk && l.Who == s.Who && l.From >= w.CommittedAt {
 			return 2*l.Took() >= s.Took
 		}
 	}

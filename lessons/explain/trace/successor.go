@@ -21,8 +21,8 @@ func (f *finder) noteSuccessor(e *event.Event, x *raft.Fact) {
 // dropped notes that a member takes another entry instead.
 func (f *finder) dropped(e *event.Event) {
 	f.gone[e.Member-1] = true
-	if f.w.Drops == raft.None {
-		f.w.Drops = e.Member
+	if f.w.TruncatedBy == raft.None {
+		f.w.TruncatedBy = e.Member
 	}
 	if e.Msg == nil {
 		return
@@ -50,7 +50,7 @@ func (f *finder) setSuccessor() {
 }
 
 // ousted says what cost the leader that took the write its lead, if that is known: what held it until another one led.
-func (f *finder) ousted() (Why, bool) {
+func (f *finder) ousted() (Delay, bool) {
 	until := f.crowned
 	if until == 0 {
 		until = max(f.left, f.w.End)
@@ -67,5 +67,5 @@ func (f *finder) ousted() (Why, bool) {
 			lost++
 		}
 	}
-	return TooFew, len(conf.Voters)-lost <= len(conf.Voters)/2
+	return NoQuorum, len(conf.Voters)-lost <= len(conf.Voters)/2
 }

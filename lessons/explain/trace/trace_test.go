@@ -16,15 +16,15 @@ import (
 	"etcdscope/raft"
 )
 
-var stages = [trace.Stages]string{
+var stages = [trace.NumStages]string{
 	"ask", "gate", "forward", "append", "write", "sync", "ack", "commit", "apply", "revision", "batch", "watch", "answer",
 }
 
-var whys = [trace.Whys]string{
+var whys = [trace.NumDelays]string{
 	"work", "client", "disk", "link", "unreached", "too-few", "leaderless", "paused", "down", "ousted",
 }
 
-var verdicts = [trace.Verdicts]string{"", "tied", "fresh", "overlaps", "lone", "leased", "broken"}
+var verdicts = [trace.NumVerdicts]string{"", "tied", "fresh", "overlaps", "lone", "leased", "broken"}
 
 // TestRuns plays the files of testdata.
 //
@@ -58,7 +58,7 @@ func TestRuns(t *testing.T) {
 					writeWay(&out, len(s.View().Members), trace.Follow(run(s), o))
 				}
 			case "chart":
-				var c trace.Charter
+				var c trace.ChartBuilder
 				writeChart(&out, c.Chart(run(s), s.Pos()))
 			default:
 				t.Fatalf("%s: unknown command %q", d.Pos, d.Cmd)
@@ -112,13 +112,13 @@ func choose(v *event.View, tag string) *event.Op {
 	return v.WriteNamed("")
 }
 
-func writeWay(out *strings.Builder, members int, w *trace.Way) {
+func writeWay(out *strings.Builder, members int, w *trace.WritePath) {
 	fmt.Fprintf(out, "c%d asks n%d, state %d after %v %s\n", w.Client, w.Via, w.State, w.Total(), w.Err)
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		fmt.Fprintln(out, strings.TrimSpace(panes.Slow(l, w)+" "+panes.SlowBecause(l, w)+panes.Outcome(l, w)))
 	}
-	if w.Refuses != 0 || w.Drops != 0 || !w.Committed {
-		fmt.Fprintf(out, "refused by n%d, dropped by n%d, committed %v\n", w.Refuses, w.Drops, w.Committed)
+	if w.RejectedBy != 0 || w.TruncatedBy != 0 || !w.Committed {
+		fmt.Fprintf(out, "refused by n%d, dropped by n%d, committed %v\n", w.RejectedBy, w.TruncatedBy, w.Committed)
 	}
 	slow := &w.Slow
 	fmt.Fprintf(out, "slow: %s n%d n%d took %v, seen at n%d %s, usual %v, open %v\n",
@@ -136,7 +136,7 @@ func writeWay(out *strings.Builder, members int, w *trace.Way) {
 	for i := range members {
 		id := raft.ID(i + 1)
 		fmt.Fprintf(out, "n%d", id)
-		for stage := range trace.Stages {
+		for stage := range trace.NumStages {
 			if x := w.Span(id, stage); x.Done() {
 				fmt.Fprintf(out, " | %s %v+%v %s", stages[stage], x.To-w.Begin, x.Took(), x.Rule)
 			}
@@ -156,7 +156,7 @@ func writeChart(out *strings.Builder, c trace.Chart) {
 		}
 		fmt.Fprintln(out)
 		fmt.Fprintln(out, "   ", panes.Verdict(i18n.English, b), panes.Verdict(i18n.Chinese, b))
-		if b.Verdict == trace.Tied {
+		if b.Verdict == trace.ConcurrentWrite {
 			fmt.Fprintln(out, "   ", panes.VerdictBecause(i18n.English, b), panes.VerdictBecause(i18n.Chinese, b))
 		}
 	}

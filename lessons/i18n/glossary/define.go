@@ -23,9 +23,6 @@ func Explain(l i18n.Lang, word string) (string, error) {
 func Define(l i18n.Lang, c *Concept) string {
 	e := c.In(l)
 	lines := []string{e.Word + " = " + e.Means, e.Typed}
-	if e.Never != "" {
-		lines = append(lines, InsteadOf(l, c))
-	}
 	var see []string
 	for _, other := range c.Related() {
 		see = append(see, other.In(l).Word)
@@ -36,18 +33,8 @@ func Define(l i18n.Lang, c *Concept) string {
 // What stands before the related words and before those that are not used, and between the words of a list.
 var (
 	seeAlso = i18n.Text("glossary-more.see-also")
-	saidFor = i18n.Text("glossary-more.said-for")
 	comma   = i18n.Text("word.list-comma")
 )
-
-// InsteadOf says which words the program does not use for a concept, for readers that know it by one of them; "" if
-// there is none.
-func InsteadOf(l i18n.Lang, c *Concept) string {
-	if never := c.In(l).Never; never != "" {
-		return saidFor[l] + never
-	}
-	return ""
-}
 
 // List lists all words with their meanings.
 func List(l i18n.Lang) string {
@@ -63,10 +50,10 @@ func Reference() string {
 	var b strings.Builder
 	b.WriteString(intro)
 	for _, part := range parts {
-		fmt.Fprintf(&b, "\n## %s\n\n%s\n|---|---|---|---|---|---|\n", part.title, i18n.Text("page.glossary")[i18n.English])
+		fmt.Fprintf(&b, "\n## %s\n\n%s\n|---|---|---|---|\n", part.title, i18n.Text("page.glossary")[i18n.English])
 		for i := range part.concepts {
-			en, zh := &part.concepts[i].EN, &part.concepts[i].ZH
-			fmt.Fprintf(&b, "| %s | %s | %s | %s | %s | %s |\n", en.Word, en.Means, en.Never, zh.Word, zh.Means, zh.Never)
+			en, zh := part.concepts[i].In(i18n.English), part.concepts[i].In(i18n.Chinese)
+			fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", en.Word, en.Means, zh.Word, zh.Means)
 		}
 	}
 	return b.String()
@@ -76,7 +63,4 @@ const intro = `# Glossary
 
 This page is generated from its tables; go test ./lessons/i18n -rewrite renews it. The key g and the command glossary
 show the same, with an example and the words to go on to.
-
-One word stands for one thing, in every sentence. The words under "never" stand for it elsewhere or are easily taken for
-it: a search finds the entry by them too.
 `

@@ -11,14 +11,14 @@ import (
 	"strings"
 
 	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/i18n"
 )
 
 // Entry is what the glossary says of a word in one language.
 type Entry struct {
 	Word    string // as sentences write it
-	Means   string // in at most twelve words, or twenty-four characters
-	Never   string // words that no sentence uses for it, parted by commas; a search finds it by them
+	Means   string // definition
 	Example string // a sentence with it
 	Typed   string // Example for readers who type words
 	Also    string // other forms of it that stand on the screen, parted by commas
@@ -27,8 +27,8 @@ type Entry struct {
 
 // Concept is a word of the field that a newcomer cannot know.
 type Concept struct {
-	EN, ZH Entry
-	See    string // the English words of those to go on to, parted by commas
+	entries [locale.NumLangs]Entry
+	See     string // the English words of those to go on to, parted by commas
 }
 
 // parts are the parts of the glossary, what is needed first in front.
@@ -47,15 +47,15 @@ var concepts = slices.Concat(parts[0].concepts, parts[1].concepts, parts[2].conc
 // read finds the concepts of one part in the book.
 func read(part string) (all []Concept) {
 	for _, name := range i18n.Keys(part + "*.means") {
-		var both [2]Entry
+		var both [locale.NumLangs]Entry
 		for l := range both {
 			text := func(field string) string { return i18n.Text(part + name + field)[l] }
 			both[l] = Entry{
-				Word: text(""), Means: text(".means"), Never: text(".never"), Also: text(".also"), Sought: text(".sought"),
+				Word: text(""), Means: text(".means"), Also: text(".also"), Sought: text(".sought"),
 				Example: text(".example"), Typed: i18n.Typed(part + name + ".example")[l],
 			}
 		}
-		all = append(all, Concept{both[i18n.English], both[i18n.Chinese], i18n.Text(part + name + ".see")[i18n.English]})
+		all = append(all, Concept{both, i18n.Text(part + name + ".see")[i18n.English]})
 	}
 	return all
 }
@@ -69,13 +69,8 @@ func Concepts() []*Concept {
 	return all
 }
 
-// In is what is said of the concept in a language.
-func (c *Concept) In(l i18n.Lang) *Entry {
-	if l == i18n.Chinese {
-		return &c.ZH
-	}
-	return &c.EN
-}
+// In returns the entry in the given language.
+func (c *Concept) In(l i18n.Lang) *Entry { return &c.entries[l] }
 
 // Related are the concepts to go on to.
 func (c *Concept) Related() (all []*Concept) {
@@ -87,7 +82,7 @@ func (c *Concept) Related() (all []*Concept) {
 
 // concept is the one with an English word, or nil.
 func concept(word string) *Concept {
-	if i := slices.IndexFunc(concepts, func(c Concept) bool { return c.EN.Word == word }); i >= 0 {
+	if i := slices.IndexFunc(concepts, func(c Concept) bool { return c.In(i18n.English).Word == word }); i >= 0 {
 		return &concepts[i]
 	}
 	return nil
@@ -98,18 +93,22 @@ func listed(list string) []string {
 	return strings.FieldsFunc(strings.ReplaceAll(list, ", ", ","), func(r rune) bool { return r == ',' || r == '、' })
 }
 
-// names are the words by which a reader may ask for the concept in a language, its own in front.
-func (e *Entry) names() []string { return slices.Concat(e.forms(), listed(e.Never)) }
-
 // names are all the words by which a reader may ask for the concept, its own in front.
 func (c *Concept) names() []string {
-	return slices.Concat(c.EN.names(), c.ZH.names(), c.sought())
+	return slices.Concat(c.collect((*Entry).forms), c.collect((*Entry).aliases))
 }
 
-// sought are the words of both languages that lead to the concept and stand nowhere on the screen.
-func (c *Concept) sought() []string {
-	return slices.Concat(listed(c.EN.Sought), listed(c.ZH.Sought))
+// collect concatenates the names of the entries in all languages.
+func (c *Concept) collect(names func(*Entry) []string) (all []string) {
+	for l := range c.entries {
+		all = append(all, names(&c.entries[l])...)
+	}
+	return all
 }
+
+func (e *Entry) headword() []string { return []string{e.Word} }
+
+func (e *Entry) aliases() []string { return listed(e.Sought) }
 
 // FoundBy is the name that begins with what was typed, or holds it, where the concept's own word does not; else "".
 func (c *Concept) FoundBy(l i18n.Lang, typed string) string {
@@ -133,30 +132,18 @@ func holds(name, typed string) bool { return strings.Contains(strings.ToLower(na
 // forms are the words that stand for the concept in sentences.
 func (e *Entry) forms() []string { return append([]string{e.Word}, listed(e.Also)...) }
 
-// stand are the words that may stand for the concept on the screen: lessons and what comes from etcd use others too.
-func (e *Entry) stand() []string {
-	return slices.DeleteFunc(e.names(), func(w string) bool { return w != e.Word && isWord(w) })
-}
-
-// isWord says whether a word has an entry of its own, as a version has although a revision is none.
-func isWord(word string) bool {
-	return slices.ContainsFunc(concepts, func(c Concept) bool { return c.EN.Word == word || c.ZH.Word == word })
-}
-
 // Lookup finds the concept that a word names in either language, even if it is one that the program never uses. The
 // error names the word that was probably meant.
 func Lookup(word string) (*Concept, error) {
 	word = strings.ToLower(strings.TrimSpace(word))
 	var known []string
-	for rank := range 4 { // the word itself before its other forms, and those before what is never said
+	for _, rank := range []func(*Entry) []string{(*Entry).headword, (*Entry).forms, (*Entry).aliases} {
 		for i := range concepts {
-			for _, e := range []*Entry{&concepts[i].EN, &concepts[i].ZH} {
-				names := [][]string{{e.Word}, listed(e.Also), listed(e.Never), concepts[i].sought()}[rank]
-				if slices.ContainsFunc(names, func(name string) bool { return same(strings.ToLower(name), word) }) {
-					return &concepts[i], nil
-				}
-				known = append(known, names...)
+			names := concepts[i].collect(rank)
+			if slices.ContainsFunc(names, func(name string) bool { return same(strings.ToLower(name), word) }) {
+				return &concepts[i], nil
 			}
+			known = append(known, names...)
 		}
 	}
 	r := errdefs.NoSuch(errdefs.Word, word, known)
@@ -201,7 +188,7 @@ func Mentioned(l i18n.Lang, text string) (found []*Concept) {
 	first := map[*Concept]int{}
 	for i := range concepts {
 		c := &concepts[i]
-		for _, form := range c.In(l).stand() {
+		for _, form := range c.In(l).forms() {
 			for _, at := range s.find(form) {
 				if before, ok := first[c]; !ok || at.from < before {
 					first[c] = at.from
@@ -220,7 +207,7 @@ func Mentioned(l i18n.Lang, text string) (found []*Concept) {
 func MentionedAt(l i18n.Lang, text string, at int) (found *Concept) {
 	s, longest := newScan(text), 0
 	for i := range concepts {
-		for _, form := range concepts[i].In(l).stand() {
+		for _, form := range concepts[i].In(l).forms() {
 			for _, p := range s.find(form) {
 				if p.from <= at && at < p.to && p.to-p.from > longest {
 					found, longest = &concepts[i], p.to-p.from

@@ -12,7 +12,7 @@ import (
 )
 
 // Help says in one sentence what a command does.
-func Help(s *command.Spec) i18n.Pair {
+func Help(s *command.Spec) i18n.String {
 	return i18n.Text("command." + strings.ReplaceAll(s.Name, " ", "-"))
 }
 

@@ -3,8 +3,3 @@
 //
 // Start reading at requestpath.go.
 package panes
-
-import "etcdscope/lessons/i18n"
-
-// Pair is a sentence or a word in both languages.
-type Pair = i18n.Pair

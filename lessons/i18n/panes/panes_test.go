@@ -6,13 +6,13 @@ import (
 	"testing"
 
 	"etcdscope/lessons/i18n"
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 )
 
 // TestPanesSpeakPlainly holds the sentences about members and disks to the voice: they are short, and Chinese has its
 // own signs.
 func TestPanesSpeakPlainly(t *testing.T) {
-	var list []Pair
+	var list []i18n.String
 	for _, key := range []string{
 		"disk.safe", "disk.trace", "disk.risk", "disk.rule", "disk.lie", "disk.down", "disk.cache", "disk.torn", "disk.kill",
 		"member.lost",
@@ -29,7 +29,7 @@ func TestPanesSpeakPlainly(t *testing.T) {
 		zh := place.ReplaceAllString(strings.ReplaceAll(p[i18n.Chinese], "{file}", "文件"), "1")
 		for _, one := range end.Split(place.ReplaceAllString(p.In(i18n.English), "n1")+" ", -1) {
 			if one != "" {
-				voice.Whole(t, one+".", zh)
+				i18ntest.CheckSentence(t, one+".", zh)
 			}
 		}
 	}

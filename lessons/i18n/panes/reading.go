@@ -9,13 +9,13 @@ import (
 )
 
 // hops say the steps of a read.
-var hops = i18n.Each("hop.*", trace.Steps)
+var hops = i18n.Each("hop.*", trace.NumSteps)
 
 // hopless say what a client waits for, or has waited for in vain.
-var hopless = i18n.Each("hop.*.waits", trace.Steps)
+var hopless = i18n.Each("hop.*.waits", trace.NumSteps)
 
 // ReadLines tells the way of a read: how long each step took, what it was, and the rule that asks for it.
-func ReadLines(l i18n.Lang, r *trace.Reading) []string {
+func ReadLines(l i18n.Lang, r *trace.ReadPath) []string {
 	o, words := r.Op, i18n.Text("read.took")
 	switch o.State {
 	case event.OpPending:
@@ -34,7 +34,7 @@ func ReadLines(l i18n.Lang, r *trace.Reading) []string {
 		}
 		text := strings.Repeat(" ", max(0, 6-len(took))) + took + " ms  " + words.In(l,
 			"client", client, "who", i18n.Member(h.Who), "other", i18n.Member(h.Other), "index", i18n.Number(h.Index),
-			"value", i18n.Brought(l, o), "rev", i18n.Number(o.Rev))
+			"value", i18n.OpValue(l, o), "rev", i18n.Number(o.Rev))
 		switch h.Rule {
 		case "":
 		case "rule-switched-off":

@@ -15,17 +15,17 @@ import (
 
 // slow says what an answer waited for: when that is over, while it lasts, and where the client stopped waiting for it.
 var (
-	slow       = i18n.Each("slow.*", trace.Whys)
-	slowSoFar  = i18n.Each("slow.*.waits", trace.Whys)
-	slowInVain = i18n.Each("slow.*.unanswered", trace.Whys)
+	slow       = i18n.Each("slow.*", trace.NumDelays)
+	slowSoFar  = i18n.Each("slow.*.waits", trace.NumDelays)
+	slowInVain = i18n.Each("slow.*.unanswered", trace.NumDelays)
 )
 
 // ousted says why the leader that took a write could not commit it: another one leads now. Where that has no known
 // reason, slow says it.
-var ousted = i18n.Each("slow.*.ousted", trace.Whys)
+var ousted = i18n.Each("slow.*.ousted", trace.NumDelays)
 
 // wayDenials say why a member refuses a write, by the rule that it follows.
-var wayDenials = map[string]Pair{
+var wayDenials = map[string]i18n.String{
 	config.RuleQuotaByAlarm: i18n.Text("way.no-space-left"),
 	config.RuleBackpressure: i18n.Text("way.too-much-do"),
 	config.RuleAuthAtApply:  i18n.Text("way.no-right"),
@@ -34,7 +34,7 @@ var wayDenials = map[string]Pair{
 // What else is said of a way.
 var (
 	// WayHeld are the reasons why a member had no part in it, to stand behind its name.
-	WayHeld = [trace.Whys]Pair{trace.Down: i18n.Text("way.down"), trace.Paused: i18n.Text("way.still")}
+	WayHeld = [trace.NumDelays]i18n.String{trace.Down: i18n.Text("way.down"), trace.Paused: i18n.Text("way.still")}
 )
 
 // Millis writes a time in milliseconds, short ones with a digit behind the point.
@@ -47,26 +47,26 @@ func Millis(t clock.Time) string {
 }
 
 // Slow says in one sentence what the answer to a write waited for.
-func Slow(l i18n.Lang, w *trace.Way) string {
+func Slow(l i18n.Lang, w *trace.WritePath) string {
 	s := &w.Slow
 	who, words := s.Who, i18n.Text("way.usual")
 	switch {
-	case w.Refuses != raft.None:
+	case w.RejectedBy != raft.None:
 		return deniedBy(l, w)
 	case w.State == event.OpUnknown && w.Err == event.ErrReset:
 		words = i18n.Text("way.died")
 	case w.Successor != raft.None:
-		if words = ousted[s.Why]; words == (Pair{}) {
-			words = slowSoFar[trace.Ousted]
+		if words = ousted[s.Why]; words == (i18n.String{}) {
+			words = slowSoFar[trace.LeadershipLost]
 		}
-		who, s = w.Leader, &trace.Slow{Other: w.Successor}
+		who, s = w.Leader, &trace.Bottleneck{Other: w.Successor}
 	case s.Usual && w.State == event.OpPending:
 		words = i18n.Text("way.starts")
 	case w.Spared != raft.None:
 		who, words = w.Spared, i18n.Text("way.spared")
 	case s.Usual && s.Why == trace.Link:
 		words = i18n.Text("way.links")
-		s = &trace.Slow{Took: messages(w)}
+		s = &trace.Bottleneck{Took: messages(w)}
 	case s.Usual:
 	case s.Open && w.State == event.OpUnknown:
 		words = slowInVain[s.Why]
@@ -88,7 +88,7 @@ func SlowAloud(l i18n.Lang, v *event.View, o *event.Op) string {
 	return tookLong(l, i18n.Text("way.type"), v, o)
 }
 
-func tookLong(l i18n.Lang, then Pair, v *event.View, o *event.Op) string {
+func tookLong(l i18n.Lang, then i18n.String, v *event.View, o *event.Op) string {
 	value, words := ReadTitle(o), i18n.Text("way.long")
 	if o.State == event.OpPending || o.State == event.OpUnknown {
 		words = i18n.Text("way.silent")
@@ -100,29 +100,29 @@ func tookLong(l i18n.Lang, then Pair, v *event.View, o *event.Op) string {
 }
 
 // SlowBecause says why an answer waited for a disk though enough others had stored the write; empty where it did not.
-func SlowBecause(l i18n.Lang, w *trace.Way) string {
-	if !w.Own() || w.Refuses != raft.None {
+func SlowBecause(l i18n.Lang, w *trace.WritePath) string {
+	if !w.Own() || w.RejectedBy != raft.None {
 		return ""
 	}
 	words := i18n.Text("way.own")
 	if w.Slow.Who != w.Via {
 		words = i18n.Text("way.tells")
 	}
-	return words.In(l, "value", WrittenBy(l, w), "who", i18n.Member(w.Slow.Who), "at", Millis(w.Settled-w.Begin))
+	return words.In(l, "value", WrittenBy(l, w), "who", i18n.Member(w.Slow.Who), "at", Millis(w.CommittedAt-w.Begin))
 }
 
 // deniedBy says which member refused a write, and why.
-func deniedBy(l i18n.Lang, w *trace.Way) string {
-	at := w.Span(w.Refuses, trace.Gate)
+func deniedBy(l i18n.Lang, w *trace.WritePath) string {
+	at := w.Span(w.RejectedBy, trace.Admission)
 	if w.Index > 0 {
-		at = w.Span(w.Refuses, trace.Apply)
+		at = w.Span(w.RejectedBy, trace.Apply)
 	}
 	why := wayDenials[at.Rule].In(l, "client", i18n.Client(l, w.Client))
-	return i18n.Text("way.refused").In(l, "who", i18n.Member(w.Refuses), "value", WrittenBy(l, w), "why", why)
+	return i18n.Text("way.refused").In(l, "who", i18n.Member(w.RejectedBy), "value", WrittenBy(l, w), "why", why)
 }
 
 // messages is how long the answer waited for messages between members.
-func messages(w *trace.Way) (sum clock.Time) {
+func messages(w *trace.WritePath) (sum clock.Time) {
 	for i := range w.Path {
 		if w.Path[i].Why == trace.Link {
 			sum += w.Path[i].Took()
@@ -132,12 +132,12 @@ func messages(w *trace.Way) (sum clock.Time) {
 }
 
 // Outcome says what became of a write whose client does not know it; empty if the client does, or if it is still open.
-func Outcome(l i18n.Lang, w *trace.Way) string {
+func Outcome(l i18n.Lang, w *trace.WritePath) string {
 	words := i18n.Text("way.open")
 	switch {
 	case w.State == event.OpDone || w.State == event.OpFailed:
 		return ""
-	case w.Replaced && w.Drops != raft.None:
+	case w.Replaced && w.TruncatedBy != raft.None:
 		words = i18n.Text("way.dropped")
 	case w.Replaced:
 		words = i18n.Text("way.lost")
@@ -146,17 +146,17 @@ func Outcome(l i18n.Lang, w *trace.Way) string {
 	case w.Committed:
 		words = i18n.Text("way.stays")
 	}
-	return aboutWay(l, words, w, w.Drops, &w.Slow)
+	return aboutWay(l, words, w, w.TruncatedBy, &w.Slow)
 }
 
-func aboutWay(l i18n.Lang, words Pair, w *trace.Way, who raft.ID, s *trace.Slow) string {
+func aboutWay(l i18n.Lang, words i18n.String, w *trace.WritePath, who raft.ID, s *trace.Bottleneck) string {
 	return words.In(l,
 		"who", i18n.Member(who), "other", i18n.Member(s.Other), "client", i18n.Client(l, w.Client), "value", WrittenBy(l, w),
 		"took", Millis(s.Took), "all", Millis(w.Total()))
 }
 
 // WrittenBy is what a write asks for; one without a key is called by its name.
-func WrittenBy(l i18n.Lang, w *trace.Way) string {
+func WrittenBy(l i18n.Lang, w *trace.WritePath) string {
 	if w.Value.IsZero() {
 		return w.Title
 	}

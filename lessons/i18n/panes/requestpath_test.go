@@ -9,7 +9,7 @@ import (
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
-	"etcdscope/lessons/i18n/voice"
+	"etcdscope/lessons/i18n/i18ntest"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -17,24 +17,24 @@ import (
 // whole holds the rules of the voice for a sentence in both languages.
 func whole(t *testing.T, say func(i18n.Lang) string) {
 	t.Helper()
-	voice.Whole(t, say(i18n.English), say(i18n.Chinese))
+	i18ntest.CheckSentence(t, say(i18n.English), say(i18n.Chinese))
 }
 
 // TestEveryWayHasItsWords tells of everything that an answer can wait for, in every state of its client.
 func TestEveryWayHasItsWords(t *testing.T) {
-	for why := range trace.Whys {
+	for why := range trace.NumDelays {
 		for bits := range 1 << 5 {
 			is := func(n int) bool { return bits>>n&1 == 1 }
-			w := &trace.Way{
+			w := &trace.WritePath{
 				ID: 3, Title: "c1#3", Client: 1, Value: explain.Value{Key: "a", Value: "1"}, Via: 2, End: 120 * clock.Millisecond,
 				State: event.OpState(bits & 3), Committed: is(2),
-				Slow: trace.Slow{Why: why, Who: 3, Other: 2, Usual: is(3), Open: is(4)},
+				Slow: trace.Bottleneck{Why: why, Who: 3, Other: 2, Usual: is(3), Open: is(4)},
 			}
 			w.Slow.Took = 80 * clock.Millisecond
 			w.Path = []trace.Leg{{Why: trace.Link, To: w.Slow.Took}}
 			whole(t, func(l i18n.Lang) string { return Slow(l, w) })
-			if w.Slow.Who, w.Settled = 2+raft.ID(bits&1), 20*clock.Millisecond; why == trace.Disk && !w.Slow.Usual {
-				w.Path[0] = trace.Leg{Why: trace.Disk, Who: w.Slow.Who, From: w.Settled, To: w.Slow.Took}
+			if w.Slow.Who, w.CommittedAt = 2+raft.ID(bits&1), 20*clock.Millisecond; why == trace.Disk && !w.Slow.Usual {
+				w.Path[0] = trace.Leg{Why: trace.Disk, Who: w.Slow.Who, From: w.CommittedAt, To: w.Slow.Took}
 				whole(t, func(l i18n.Lang) string { return SlowBecause(l, w) })
 			}
 			if w.State == event.OpUnknown {
@@ -46,10 +46,10 @@ func TestEveryWayHasItsWords(t *testing.T) {
 			whole(t, func(l i18n.Lang) string { return Slow(l, w) })
 			if w.Replaced = true; w.State == event.OpUnknown {
 				whole(t, func(l i18n.Lang) string { return Outcome(l, w) })
-				w.Drops = 3
+				w.TruncatedBy = 3
 				whole(t, func(l i18n.Lang) string { return Outcome(l, w) })
 			}
-			w.Refuses, w.Drops = 2, 3
+			w.RejectedBy, w.TruncatedBy = 2, 3
 			whole(t, func(l i18n.Lang) string { return Slow(l, w) })
 		}
 	}
@@ -63,7 +63,7 @@ func TestEveryVerdictHasItsWords(t *testing.T) {
 		put, &event.Get{RangeOp: mvcc.RangeOp{Key: key}}, &event.Delete{DeleteOp: mvcc.DeleteOp{Key: key}}, &event.Txn{},
 	} {
 		for state := event.OpPending; state <= event.OpUnknown; state++ {
-			for v := range trace.Verdicts {
+			for v := range trace.NumVerdicts {
 				o := &event.Op{Request: event.Request{ID: 4, By: &event.Asker{}, Body: body}, Via: 3, State: state}
 				if v > trace.Fresh {
 					o.KVs = []mvcc.KeyValue{{Key: []byte("a"), Value: []byte("1")}}
@@ -90,16 +90,16 @@ func TestMillis(t *testing.T) {
 // TestEveryReadHasItsWords tells of every step that a read can take, and of those that it can wait for.
 func TestEveryReadHasItsWords(t *testing.T) {
 	o := &event.Op{Request: event.Request{ID: 3, By: &event.Asker{}, Body: &event.Get{}}}
-	for step := range trace.Steps {
+	for step := range trace.NumSteps {
 		for _, end := range []uint64{0, 7} {
-			r := &trace.Reading{Op: o, Hops: []trace.Hop{{Step: step, Who: 2, Other: 1, Event: end, Index: 3}}}
+			r := &trace.ReadPath{Op: o, Hops: []trace.Hop{{Step: step, Who: 2, Other: 1, Event: end, Index: 3}}}
 			whole(t, func(l i18n.Lang) string { return ReadLines(l, r)[0] })
-			if end == 0 && hopless[step] == (Pair{}) {
+			if end == 0 && hopless[step] == (i18n.String{}) {
 				continue
 			}
 			whole(t, func(l i18n.Lang) string {
 				_, text, _ := strings.Cut(ReadLines(l, r)[1], "ms  ")
-				return text + Pair{".", "。"}.In(l)
+				return text + i18n.String{".", "。"}.In(l)
 			})
 		}
 	}

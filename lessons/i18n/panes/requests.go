@@ -14,10 +14,10 @@ import (
 )
 
 // verdicts say why a read brought what it brought.
-var verdicts = i18n.Each("verdict.*", trace.Verdicts)
+var verdicts = i18n.Each("verdict.*", trace.NumVerdicts)
 
 // outcomes say what a client knows of its request, by its state.
-var outcomes = [...]Pair{
+var outcomes = [...]i18n.String{
 	event.OpPending: i18n.Text("outcome.still-waits"),
 	event.OpDone:    i18n.Text("outcome.told-done"),
 	event.OpFailed:  i18n.Text("outcome.told-no-never"),
@@ -29,7 +29,7 @@ func Verdict(l i18n.Lang, b *trace.Bar) string {
 	o := b.Op
 	words, reads := outcomes[o.State], o.Does().Range != nil
 	switch {
-	case b.Verdict > trace.Tied:
+	case b.Verdict > trace.ConcurrentWrite:
 		words = verdicts[b.Verdict]
 	case reads && o.State == event.OpDone:
 		words = i18n.Text("read.got")
@@ -40,26 +40,26 @@ func Verdict(l i18n.Lang, b *trace.Bar) string {
 	}
 	newer := ""
 	if b.Newer != nil {
-		newer = cmp.Or(i18n.Value(l, explain.ValueTo(b.Newer, o.Key())), i18n.Brought(l, b.Newer))
+		newer = cmp.Or(i18n.Value(l, explain.ValueTo(b.Newer, o.Key())), i18n.OpValue(l, b.Newer))
 	}
 	return words.In(l,
-		"value", i18n.Brought(l, o), "reason", o.Err, "newer", newer, "who", i18n.Member(o.Via),
+		"value", i18n.OpValue(l, o), "reason", o.Err, "newer", newer, "who", i18n.Member(o.Via),
 		"client", i18n.Client(l, o.Client()))
 }
 
 // becauses say why an old value may be an answer, or may not.
-var becauses = i18n.Each("verdict.*.because", trace.Verdicts)
+var becauses = i18n.Each("verdict.*.because", trace.NumVerdicts)
 
 // VerdictBecause is the rule behind a verdict; empty where nothing needs one.
 func VerdictBecause(l i18n.Lang, b *trace.Bar) string {
-	if b.Verdict != trace.Tied {
+	if b.Verdict != trace.ConcurrentWrite {
 		return becauses[b.Verdict][l]
 	}
 	first := b.Op
 	if b.Newer.Rev < first.Rev {
 		first = b.Newer
 	}
-	return becauses[b.Verdict].In(l, "first", i18n.Brought(l, first))
+	return becauses[b.Verdict].In(l, "first", i18n.OpValue(l, first))
 }
 
 // Question is what a client asked for, in a few characters: c1 put x=1.
@@ -83,7 +83,7 @@ func Result(l i18n.Lang, o *event.Op) string {
 	case o.State == event.OpFailed:
 		return i18n.Say(l, i18n.ToldNo)
 	case o.Does().Range != nil:
-		return i18n.Brought(l, o)
+		return i18n.OpValue(l, o)
 	case o.Rev > 0 && o.MadeRevision():
 		return i18n.Text("read.revision").In(l, "rev", i18n.Number(o.Rev))
 	}

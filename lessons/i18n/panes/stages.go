@@ -11,8 +11,8 @@ import (
 
 // stageNames stand before the rows of a way, and stageDeeds say what has happened when a stage is over.
 var (
-	stageNames = i18n.Each("stage.*", trace.Stages)
-	stageDeeds = i18n.Each("stage.*.did", trace.Stages)
+	stageNames = i18n.Each("stage.*", trace.NumStages)
+	stageDeeds = i18n.Each("stage.*.did", trace.NumStages)
 )
 
 // Stage is the name of a stage.
@@ -27,15 +27,15 @@ func StageRule(l i18n.Lang, x *trace.Span) string {
 }
 
 // StageAt says what a stage of a member was, how long it took and when: times count from the call.
-func StageAt(l i18n.Lang, w *trace.Way, who raft.ID, s trace.Stage) string {
+func StageAt(l i18n.Lang, w *trace.WritePath, who raft.ID, s trace.Stage) string {
 	x := w.Span(who, s)
 	words := i18n.Text("stage.when")
 	switch {
-	case !x.Done() && (w.Replaced || w.Refuses != raft.None && !w.Committed):
+	case !x.Done() && (w.Replaced || w.RejectedBy != raft.None && !w.Committed):
 		words = i18n.Text("stage.none")
 	case !x.Done():
 		words = i18n.Text("stage.left")
-	case w.Refuses == who && s == w.Slow.Stage:
+	case w.RejectedBy == who && s == w.Slow.Stage:
 		words = i18n.Text("stage.no")
 	}
 	deed := stageDeeds[s].In(l, "who", i18n.Member(who), "rev", i18n.Number(x.Rev))
@@ -46,14 +46,14 @@ func StageAt(l i18n.Lang, w *trace.Way, who raft.ID, s trace.Stage) string {
 
 // What the way of a write says for the ear.
 var (
-	wayHeld = [trace.Whys]Pair{
+	wayHeld = [trace.NumDelays]i18n.String{
 		trace.Down:   i18n.Text("way.down-meanwhile"),
 		trace.Paused: i18n.Text("way.stood-still-meanwhile"),
 	}
 )
 
 // wayError is what etcd answered, in its own words; empty where the write went well.
-func wayError(l i18n.Lang, w *trace.Way) string {
+func wayError(l i18n.Lang, w *trace.WritePath) string {
 	if w.Err == "" {
 		return ""
 	}
@@ -61,7 +61,7 @@ func wayError(l i18n.Lang, w *trace.Way) string {
 }
 
 // WayLines says the way of a write: what its answer waited for, then every stage of every member.
-func WayLines(l i18n.Lang, w *trace.Way, members int) []string {
+func WayLines(l i18n.Lang, w *trace.WritePath, members int) []string {
 	out := []string{Slow(l, w)}
 	for _, more := range []string{SlowBecause(l, w), Outcome(l, w), wayError(l, w)} {
 		if more != "" {
@@ -85,7 +85,7 @@ func WayLines(l i18n.Lang, w *trace.Way, members int) []string {
 	return out
 }
 
-func legLine(l i18n.Lang, w *trace.Way, leg *trace.Leg) string {
+func legLine(l i18n.Lang, w *trace.WritePath, leg *trace.Leg) string {
 	words, at := i18n.Text("way.leg"), w.Span(leg.Member, leg.Stage)
 	switch {
 	case leg.Open:
@@ -100,9 +100,9 @@ func legLine(l i18n.Lang, w *trace.Way, leg *trace.Leg) string {
 }
 
 // stagesOf lists when a member was done with each stage.
-func stagesOf(l i18n.Lang, w *trace.Way, id raft.ID) string {
+func stagesOf(l i18n.Lang, w *trace.WritePath, id raft.ID) string {
 	var parts []string
-	for s := range trace.Stages {
+	for s := range trace.NumStages {
 		if x := w.Span(id, s); x.Done() && s != trace.Revision {
 			parts = append(parts, Stage(l, s)+" "+Millis(x.To-w.Begin))
 		}

@@ -26,7 +26,7 @@ func (m *Model) draw() {
 	if all.Empty() {
 		return
 	}
-	if l := i18n.Named(m.lang); m.from == "" {
+	if l := m.lang; m.from == "" {
 		says := i18n.Text("talk.waits")
 		if m.seen {
 			says = i18n.Text("talk.over")
@@ -72,7 +72,7 @@ func (m *Model) drawClock(r frame.Rect) int {
 
 // blocks are the paragraphs of the page.
 func (m *Model) blocks() (all []block) {
-	p, l := &m.page, i18n.Named(m.page.Lang)
+	p, l := &m.page, m.page.Lang
 	add := func(st frame.Style, dim int, text string) {
 		if text != "" {
 			all = append(all, block{text: text, st: st, large: true, dim: dim})

@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"etcdscope/cluster/tempdir"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/terminal"
 	"etcdscope/tui/theme"
@@ -17,7 +18,7 @@ import (
 // Model is the speaker's screen. It is a tea.Model.
 type Model struct {
 	th   theme.Theme
-	lang string // before any talk says which
+	lang i18n.Lang // before any talk says which
 	f    *frame.Frame
 	now  time.Time
 	from string // the file that is read; "": no talk runs
@@ -27,7 +28,7 @@ type Model struct {
 }
 
 // New returns the screen at a time. Without a theme it has the one that suits the terminal.
-func New(th *theme.Theme, lang string, ascii bool, env func(string) string, now time.Time) *Model {
+func New(th *theme.Theme, lang i18n.Lang, ascii bool, env func(string) string, now time.Time) *Model {
 	if th == nil {
 		suits := theme.Choose(env, terminal.Profile(env), true)
 		th = &suits

@@ -8,13 +8,15 @@ import (
 	"path/filepath"
 	"slices"
 	"time"
+
+	"etcdscope/lessons/i18n"
 )
 
 // Page is what the speaker knows and the audience does not.
 type Page struct {
 	Title    string
-	Lang     string // "en" or "zh"
-	At, Of   int    // the stop
+	Lang     i18n.Lang
+	At, Of   int // the stop
 	Caption  string
 	Notes    []string
 	Question string // also before it is asked

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/theme"
 )
 
@@ -18,21 +19,21 @@ func TestScreen(t *testing.T) {
 	pages := map[string]Page{
 		"asks": {
 			Title: "One leader", Caption: "What if the leader dies?",
-			Lang: "en", At: 3, Of: 12, Began: began, Question: "Who leads next?", Answers: []string{"n1", "n2", "nobody"},
+			Lang: i18n.English, At: 3, Of: 12, Began: began, Question: "Who leads next?", Answers: []string{"n1", "n2", "nobody"},
 			Notes: []string{"Let them think for a moment.", "Nobody sees this."},
 			Votes: []int{4, 11, 0}, Next: "Three are enough.",
 		},
 		"zh": {
-			Lang: "zh", At: 12, Of: 12, Began: began, Notes: []string{"让大家先想一想，再继续。"}, Last: true, Aside: true,
+			Lang: i18n.Chinese, At: 12, Of: 12, Began: began, Notes: []string{"让大家先想一想，再继续。"}, Last: true, Aside: true,
 		},
-		"dark": {Lang: "en", At: 1, Of: 12, Began: began, Dark: true, Next: "Who asks for votes?"},
+		"dark": {Lang: i18n.English, At: 1, Of: 12, Began: began, Dark: true, Next: "Who asks for votes?"},
 	}
 	th, err := theme.Named("dark")
 	if err != nil {
 		t.Fatal(err)
 	}
 	datadriven.RunTest(t, "testdata/screens", func(t *testing.T, d *datadriven.TestData) string {
-		m := New(&th, "en", d.HasArg("ascii"), nil, began.Add(7*time.Minute+5*time.Second))
+		m := New(&th, i18n.English, d.HasArg("ascii"), nil, began.Add(7*time.Minute+5*time.Second))
 		var w, h int
 		d.ScanArgs(t, "w", &w)
 		d.ScanArgs(t, "h", &h)

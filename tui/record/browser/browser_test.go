@@ -15,7 +15,6 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
-	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/record"
@@ -60,11 +59,11 @@ func film(t *testing.T, first int) (path string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, f := record.NewHTML(file, record.Options{Paper: record.Dark, Title: hostile, Lang: "en"}), frame.New(30, 4)
+	w, f := record.NewHTML(file, record.Options{Paper: record.Dark, Title: hostile, Lang: i18n.English}), frame.New(30, 4)
 	marks := [...]record.Caption{
-		{Name: "one", Text: lessons.Text{EN: "One.", ZH: "一。"}},
-		{Name: "two", Text: lessons.Text{EN: "Two?", ZH: "二？"}, Answers: []i18n.Pair{{"Yes", "是"}, {hostile, hostile}}},
-		{Name: hostile, Text: lessons.Text{EN: hostile, ZH: hostile}},
+		{Name: "one", Text: i18n.String{i18n.English: "One.", i18n.Chinese: "一。"}},
+		{Name: "two", Text: i18n.String{i18n.English: "Two?", i18n.Chinese: "二？"}, Answers: []i18n.String{{"Yes", "是"}, {hostile, hostile}}},
+		{Name: hostile, Text: i18n.String{i18n.English: hostile, i18n.Chinese: hostile}},
 	}
 	for n := range pictures {
 		draw(f, max(n, first))

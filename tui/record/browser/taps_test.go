@@ -14,6 +14,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui"
 	"etcdscope/tui/theme"
 )
@@ -132,7 +133,7 @@ func byTaps(browser context.Context, t *testing.T, dir string) {
 		p := phone(browser, t, dir, alone)
 		p.taps("free play")
 		text := strings.NewReplacer("How many may die?", strconv.Quote(hostile), "Ana asks for a seat.", hostile,
-			"What does she hear?", hostile, "nothing |", hostile+" |").Replace(lessons.Example("en"))
+			"What does she hear?", hostile, "nothing |", hostile+" |").Replace(lessons.NewLesson("dead-member", i18n.English))
 		p.withoutFilms()
 		p.drops("hostile.md", text)
 		p.until(`document.querySelector(".play-title")?.textContent.includes("hit=1")`)
@@ -181,7 +182,7 @@ func saved(t *testing.T, lesson, keys string) string {
 	if !ok || err != nil {
 		t.Fatal(ok, err)
 	}
-	m, err := tui.New(tui.Options{Lesson: l, Theme: &dark, Lang: "en"})
+	m, err := tui.New(tui.Options{Lesson: l, Theme: &dark, Lang: i18n.English})
 	if err != nil {
 		t.Fatal(err)
 	}

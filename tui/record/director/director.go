@@ -9,7 +9,7 @@ package director
 import (
 	"time"
 
-	"etcdscope/lessons"
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui"
 	"etcdscope/tui/frame"
@@ -22,11 +22,11 @@ const Rate = 30
 // Director plays what a program has open.
 type Director struct {
 	m      *tui.Model
-	lang   string
+	lang   i18n.Lang
 	to     record.Writer
 	n      int            // pictures so far
 	shown  *frame.Frame   // the last one
-	said   lessons.Text   // the last caption
+	said   i18n.String    // the last caption
 	stands time.Duration  // until when it stays
 	since  map[string]int // when a text was first on the screen
 	err    error          // of the writer: the first one ends everything
@@ -35,7 +35,7 @@ type Director struct {
 }
 
 // New returns a Director that plays what the model has open. The model belongs to the caller, who has given it a size.
-func New(m *tui.Model, lang string, to record.Writer) *Director {
+func New(m *tui.Model, lang i18n.Lang, to record.Writer) *Director {
 	return &Director{m: m, lang: lang, to: to, shown: frame.New(0, 0), since: map[string]int{}}
 }
 
@@ -98,7 +98,7 @@ func (d *Director) hold(wall time.Duration) {
 
 // read lets the picture stand until viewers have read a text, and thought for a moment. A text that was on the screen
 // before needs less.
-func (d *Director) read(texts ...lessons.Text) {
+func (d *Director) read(texts ...i18n.String) {
 	var need time.Duration
 	for _, t := range texts {
 		text := t.In(d.lang)
@@ -116,12 +116,12 @@ func (d *Director) read(texts ...lessons.Text) {
 
 // caption says in both languages what is told from now on. A name begins a chapter. To a
 // question there may be answers to bet on.
-func (d *Director) caption(name string, t lessons.Text, answers ...lessons.Text) {
+func (d *Director) caption(name string, t i18n.String, answers ...i18n.String) {
 	if d.err == nil && (name != "" || t != d.said) {
-		d.said, d.stands = t, d.now()+i18n.ReadingTime(t.EN)
+		d.said, d.stands = t, d.now()+i18n.ReadingTime(t[i18n.English])
 		m := record.Caption{Name: name, Text: t}
 		for _, a := range answers {
-			m.Answers = append(m.Answers, i18n.Pair{a.In("en"), a.In("zh")})
+			m.Answers = append(m.Answers, locale.Build(func(l i18n.Lang) string { return a.In(l) }))
 		}
 		d.err = d.to.Mark(d.now(), m)
 	}
@@ -146,8 +146,8 @@ func (d *Director) shot() bool {
 }
 
 // sentence is what the stage says.
-func (d *Director) sentence() lessons.Text {
-	return lessons.Text{EN: d.m.Says(i18n.English), ZH: d.m.Says(i18n.Chinese)}
+func (d *Director) sentence() i18n.String {
+	return locale.Build(d.m.Says)
 }
 
 // leastCaption is how long a sentence stands that the film itself says: the picture says it, too.

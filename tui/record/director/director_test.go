@@ -13,6 +13,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/talk"
 	"etcdscope/tui"
 	"etcdscope/tui/frame"
@@ -42,7 +43,7 @@ func (t *tape) Show(at time.Duration, f *frame.Frame) error {
 }
 
 func (t *tape) Mark(at time.Duration, m record.Caption) error {
-	_, err := fmt.Fprintf(t, "%5.1f  %-8s %s\n%16s%s\n", at.Seconds(), m.Name, m.EN, "", m.ZH)
+	_, err := fmt.Fprintf(t, "%5.1f  %-8s %s\n%16s%s\n", at.Seconds(), m.Name, m.Text[i18n.English], "", m.Text[i18n.Chinese])
 	return err
 }
 
@@ -58,7 +59,7 @@ func open(t *testing.T, o tui.Options) *tui.Model {
 	if err != nil {
 		t.Fatal(err)
 	}
-	o.Theme, o.Lang, o.Sessions.Dir = &dark, "en", t.TempDir()
+	o.Theme, o.Lang, o.Sessions.Dir = &dark, i18n.English, t.TempDir()
 	m, err := tui.New(o)
 	if err != nil {
 		t.Fatal(err)
@@ -128,12 +129,12 @@ func TestCaptions(t *testing.T) {
 		var err error
 		switch d.Cmd {
 		case "lesson":
-			err = New(open(t, lesson(t, d.CmdArgs[0].Key)), "en", &to).Play()
+			err = New(open(t, lesson(t, d.CmdArgs[0].Key)), i18n.English, &to).Play()
 		case "run":
-			err = New(open(t, run(t, d.Input)), "en", &to).Play()
+			err = New(open(t, run(t, d.Input)), i18n.English, &to).Play()
 		case "talk":
 			m := open(t, tui.Options{})
-			err = New(m, "en", &to).Talk(presenter(t, m, d.Input))
+			err = New(m, i18n.English, &to).Talk(presenter(t, m, d.Input))
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -146,7 +147,7 @@ func TestCaptions(t *testing.T) {
 func TestSamePictures(t *testing.T) {
 	var tapes [2]tape
 	for i := range tapes {
-		if err := New(open(t, lesson(t, "two-leaders")), "en", &tapes[i]).Play(); err != nil {
+		if err := New(open(t, lesson(t, "two-leaders")), i18n.English, &tapes[i]).Play(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -158,7 +159,7 @@ func TestSamePictures(t *testing.T) {
 // TestFullDisk: the first error of a file ends the recording, and comes back.
 func TestFullDisk(t *testing.T) {
 	to := tape{breaks: 5}
-	if err := New(open(t, lesson(t, "two-leaders")), "en", &to).Play(); !errors.Is(err, errFull) || to.pictures != 5 {
+	if err := New(open(t, lesson(t, "two-leaders")), i18n.English, &to).Play(); !errors.Is(err, errFull) || to.pictures != 5 {
 		t.Fatalf("%v after %d pictures", err, to.pictures)
 	}
 }

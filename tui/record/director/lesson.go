@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 )
 
 // lesson plays a lesson as a user does who knows the answers: films, questions, and the time that each takes to read.
@@ -46,14 +47,14 @@ const thinking = 3 * time.Second
 // ask waits until viewers have read what there is to do, or to answer.
 func (d *Director) ask(v *lessons.PlayerView) {
 	says, options := v.Do, v.Choices
-	var bets []lessons.Text
+	var bets []i18n.String
 	if v.Waiting {
 		says, options = v.Question.Text, v.Question.Options
 		for _, o := range options {
 			bets = append(bets, o.Text)
 		}
 	}
-	if says.EN == "" {
+	if says[i18n.English] == "" {
 		says = v.Text
 	}
 	d.caption(v.StepID+"?", says, bets...)

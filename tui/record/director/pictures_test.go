@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/talk"
 	"etcdscope/tui"
 	"etcdscope/tui/record"
@@ -38,14 +39,14 @@ func TestReadmePictures(t *testing.T) {
 			var file bytes.Buffer
 			m := open(t, tui.Options{})
 			m.Resize(100, 34)
-			says := script.Title.EN
+			says := script.Title[i18n.English]
 			for _, s := range script.Scenes {
 				if s.Name == p.mark && p.mark != "" {
-					says = s.Caption.EN
+					says = s.Caption[i18n.English]
 				}
 			}
-			w := p.make(&file, record.Options{Paper: record.Dark, Title: says, Lang: "en", At: p.mark})
-			if err := New(m, "en", w).Talk(presenter(t, m, script.Text)); err != nil {
+			w := p.make(&file, record.Options{Paper: record.Dark, Title: says, Lang: i18n.English, At: p.mark})
+			if err := New(m, i18n.English, w).Talk(presenter(t, m, script.Text)); err != nil {
 				t.Fatal(err)
 			}
 			same(t, filepath.Join(pictures, p.file), file.Bytes())
@@ -100,7 +101,7 @@ func still(t *testing.T, l *lessons.Lesson) []byte {
 	if l.Kind != lessons.KindDemo {
 		at += "?"
 	}
-	if err := New(m, "en", record.NewPNG(&file, record.Options{Paper: record.Dark, At: at})).Play(); err != nil {
+	if err := New(m, i18n.English, record.NewPNG(&file, record.Options{Paper: record.Dark, At: at})).Play(); err != nil {
 		t.Fatal(err)
 	}
 	return file.Bytes()

@@ -3,7 +3,7 @@ package director
 import (
 	"time"
 
-	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/present"
 )
 
@@ -15,7 +15,7 @@ func (d *Director) Talk(p *present.Presenter) error {
 		d.reach(p.Far())
 		d.roll()
 		mark, words, asks, answers := p.Stop()
-		says := lessons.Text(words)
+		says := i18n.String(words)
 		if says.Empty() {
 			d.picture() // the stage may say something new, now that time stands
 			says = d.sentence()

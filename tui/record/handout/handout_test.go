@@ -9,6 +9,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"pgregory.net/rapid"
 
+	"etcdscope/cluster/locale"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
@@ -31,7 +32,8 @@ func TestSheets(t *testing.T) {
 			}
 			return ""
 		}
-		s, err := sheet(t, l, i18n.Named(d.Cmd), d.HasArg("answers"))
+		lang, _ := locale.Parse(d.Cmd)
+		s, err := sheet(t, l, lang, d.HasArg("answers"))
 		if err != nil {
 			return err.Error()
 		}
@@ -64,10 +66,10 @@ func TestTheCourseOnPaper(t *testing.T) {
 				if asked := step.Question != nil || !step.Watched(); !asked {
 					continue
 				}
-				if strings.Contains(asks, escape(step.Explain.ZH)) || !strings.Contains(answers, escape(step.Explain.EN)) {
+				if strings.Contains(asks, escape(step.Explain[i18n.Chinese])) || !strings.Contains(answers, escape(step.Explain[i18n.English])) {
 					t.Errorf("%s, step %s: the explanation belongs on the teacher's sheet alone", l.ID, step.ID)
 				}
-				if q := step.Question; q != nil && !strings.Contains(asks, escape(q.Text.ZH)) {
+				if q := step.Question; q != nil && !strings.Contains(asks, escape(q.Text[i18n.Chinese])) {
 					t.Errorf("%s, step %s: the question is missing", l.ID, step.ID)
 				}
 			}

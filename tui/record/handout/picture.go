@@ -33,7 +33,7 @@ func (w *writer) look(p *lessons.Player) {
 	here.before += w.differs(s.View())
 	th, _ := theme.Named("light") // there is one
 	sc := stage.Input{
-		Instant: explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Still: true},
+		Instant: explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true},
 		Theme:   &th, Lang: w.Lang, Quiet: true, Names: w.lesson.Clients, Picture: stage.PictureOf(p.View().Focus),
 		Side: func(*frame.Frame, frame.Rect) {},
 	}
@@ -61,7 +61,7 @@ func (w *writer) look(p *lessons.Player) {
 // differs says by what a lesson may end otherwise than in etcd, once that changes.
 func (w *writer) differs(v *event.View) string {
 	before := w.unlike
-	if w.unlike = i18n.Unlike(w.Lang, explain.UnlikeEtcd(v), len(v.Config.Off)); w.unlike == before || w.unlike == "" {
+	if w.unlike = i18n.Deviation(w.Lang, explain.DeviationFromEtcd(v), len(v.Config.Off)); w.unlike == before || w.unlike == "" {
 		return ""
 	}
 	return "*" + escape(w.unlike) + "*\n\n"
@@ -135,7 +135,7 @@ func (w *writer) log(v *event.View, m *event.MemberView, terms bool) (out []stri
 			continue
 		}
 		text := i18n.Value(w.Lang, value)
-		if applied >= i && !r.Took(v, &e) {
+		if applied >= i && !r.TookEffect(v, &e) {
 			text = i18n.Text("handout.vain").In(w.Lang, "value", text)
 		}
 		if terms {

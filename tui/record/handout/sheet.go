@@ -19,7 +19,7 @@ type Options struct {
 
 // Sheet is a lesson on paper.
 type Sheet struct {
-	lang  string // en or zh
+	lang  i18n.Lang // en or zh
 	title string
 	parts []part
 }
@@ -97,6 +97,6 @@ func solve(p *lessons.Player, step *lessons.Step) error {
 	if moved, err := p.Next(); err != nil || moved {
 		return err
 	}
-	why := i18n.Text("handout.unsolved").Both("step", step.ID)
+	why := i18n.FormatAll(i18n.Text("handout.unsolved"), "step", step.ID)
 	return lessons.Problems{{File: p.Lesson().File, Line: step.At, Msg: why}}
 }

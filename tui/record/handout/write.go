@@ -18,7 +18,7 @@ type writer struct {
 }
 
 func newWriter(l *lessons.Lesson, o Options) *writer {
-	lang := o.Lang.Tag()
+	lang := o.Lang
 	return &writer{Options: o, lesson: l, Sheet: Sheet{lang: lang, title: l.Title.In(lang)}}
 }
 
@@ -26,10 +26,10 @@ func newWriter(l *lessons.Lesson, o Options) *writer {
 func (w *writer) say(format string, args ...any) { fmt.Fprintf(&w.text, format+"\n\n", args...) }
 
 // word is one of the sheet's own words.
-func (w *writer) word(p i18n.Pair) string { return p.In(w.Lang) }
+func (w *writer) word(p i18n.String) string { return p.In(w.Lang) }
 
 // words are a text of the lesson.
-func (w *writer) words(t lessons.Text) string { return escape(t.In(w.lang)) }
+func (w *writer) words(t i18n.String) string { return escape(t.In(w.lang)) }
 
 // line is to be written on.
 const line = "________________________________________________________________"
@@ -107,7 +107,7 @@ func (w *writer) question(q *lessons.Question) {
 }
 
 // option is one box, with the letter that the program gives it.
-func (w *writer) option(i int, t lessons.Text, ticked bool) {
+func (w *writer) option(i int, t i18n.String, ticked bool) {
 	box := "[ ]"
 	if ticked {
 		box = "[x]"

@@ -70,7 +70,7 @@ var dark, _ = theme.Named("dark")
 func (r *Run) Input() *view.Input {
 	th := dark
 	in := &view.Input{
-		Instant: explain.Instant{View: r.View(), Now: r.Now(), Pos: r.Pos(), Event: r.Event, Still: true},
+		Instant: explain.Instant{View: r.View(), Now: r.Now(), Pos: r.Pos(), Event: r.Event, Paused: true},
 		End:     r.End(), Oldest: r.Oldest(), Theme: &th,
 	}
 	in.Read(&r.reader)

@@ -9,6 +9,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui"
 	"etcdscope/tui/window"
 )
@@ -29,7 +30,7 @@ func lead(m *tui.Model) error {
 }
 
 func main() {
-	err := window.Run(tui.Options{Lang: "en", Lead: lead}, os.Stdin, os.Stdout, os.Environ())
+	err := window.Run(tui.Options{Lang: i18n.English, Lead: lead}, os.Stdin, os.Stdout, os.Environ())
 	var crash *session.Crash
 	if errors.As(err, &crash) && session.IsSaved(crash.Report) {
 		fmt.Fprintln(os.Stderr, crash)

@@ -1,0 +1,69 @@
+package i18n
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"etcdscope/cluster/locale"
+	"etcdscope/raft"
+)
+
+// FormatAll substitutes args, which are alternating names and values, into every translation of s. A value that is a
+// String, an error or a []string is localized; any other is formatted with fmt.Sprint.
+func FormatAll(s String, args ...any) String {
+	return locale.Build(func(l Lang) string {
+		texts := make([]string, len(args))
+		for i, arg := range args {
+			switch arg := arg.(type) {
+			case String:
+				texts[i] = arg.In(l)
+			case error:
+				texts[i] = Error(l, arg)
+			case []string:
+				texts[i] = List(l, arg)
+			default:
+				texts[i] = fmt.Sprint(arg)
+			}
+		}
+		return locale.Format(s[l], texts...)
+	})
+}
+
+// Literal returns a String for an untranslated identifier, such as a keyword, that follows a word of a message.
+func Literal(name string) String {
+	return locale.Build(func(l Lang) string { return l.Pad() + name })
+}
+
+// ASCII is an English text that names the other language by an English word, for terminals that cannot draw it.
+func ASCII(text string) string {
+	name := Text("language.chinese")
+	return strings.ReplaceAll(text, name[Chinese], name[English])
+}
+
+// Number writes a number as an argument.
+func Number[N ~int | ~int64 | ~uint32 | ~uint64](n N) string { return strconv.FormatInt(int64(n), 10) }
+
+// Members writes some members: n1, n2.
+func Members(l Lang, ids []raft.ID) string {
+	var b []byte
+	for i, id := range ids {
+		if i > 0 {
+			b = append(b, Text("word.list-comma")[l]...)
+		}
+		b = strconv.AppendUint(append(b, 'n'), uint64(id), 10)
+	}
+	return string(b)
+}
+
+// MemberNames are some members as commands name them.
+func MemberNames(ids []raft.ID) []string {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = Member(id)
+	}
+	return names
+}
+
+// List puts texts into a row: x=1, x=2.
+func List(l Lang, texts []string) string { return strings.Join(texts, Text("word.list-comma")[l]) }
