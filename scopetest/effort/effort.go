@@ -1,0 +1,60 @@
+// Package effort scales this repository's randomized and exhaustive tests with one setting.
+//
+// The environment variable ETCDSCOPE_EFFORT selects a level:
+//
+//	quick  the default: a sample small enough to run after every edit
+//	gate   what .ci/run uses to accept a change
+//	full   what .ci/run full uses for the nightly soak tests
+//
+// Seeded tests start from the seed in ETCDSCOPE_SEED, or from 0 if it is not set. Both variables are read on every
+// call, so that the go command's test cache sees that a result depends on them.
+package effort
+
+import (
+	"fmt"
+	"os"
+	"strconv"
+)
+
+// Pick returns the argument for the current level. It panics if ETCDSCOPE_EFFORT names no level, so that a typo cannot
+// turn a soak test into a quick one.
+func Pick[T any](quick, gate, full T) T {
+	switch level := os.Getenv("ETCDSCOPE_EFFORT"); level {
+	case "", "quick":
+		return quick
+	case "gate":
+		return gate
+	case "full":
+		return full
+	default:
+		panic(fmt.Sprintf("ETCDSCOPE_EFFORT is %q; want quick, gate or full", level))
+	}
+}
+
+// Quick reports whether the level is quick.
+func Quick() bool { return Pick(true, false, false) }
+
+// Sample returns every nth item, starting with the first, at the quick level, and all items at the other levels.
+func Sample[S ~[]E, E any](items S, n int) S {
+	if !Quick() {
+		return items
+	}
+	var sample S
+	for i := 0; i < len(items); i += n {
+		sample = append(sample, items[i])
+	}
+	return sample
+}
+
+// Seed returns the first seed that a seeded test should use. It panics if ETCDSCOPE_SEED is not an unsigned integer.
+func Seed() uint64 {
+	text := os.Getenv("ETCDSCOPE_SEED")
+	if text == "" {
+		return 0
+	}
+	seed, err := strconv.ParseUint(text, 10, 64)
+	if err != nil {
+		panic(fmt.Sprintf("ETCDSCOPE_SEED is %q; want an unsigned integer", text))
+	}
+	return seed
+}
