@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"errors"
-	"flag"
 	"fmt"
 	"strings"
 	"testing"
@@ -12,11 +11,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
-)
-
-var (
-	stopRuns   = flag.Int("stop-runs", 200, "seeded runs that are stopped at every event")
-	stopEvents = flag.Int("stop-events", 40, "events of each run at which everything is stopped; 0: every one")
+	"etcdscope/scopetest/effort"
 )
 
 // stopWhole is how many events a run has that is stopped at every one.
@@ -29,16 +24,15 @@ const stopWhole = 480
 // database that was saved begins another cluster.
 func TestStopAtEveryEvent(t *testing.T) {
 	const shards = 4
+	runs, events := effort.Pick(8, 200, 200), effort.Pick(20, 40, stopWhole)
 	var met [shards]map[string]int
 	for shard := range shards {
 		met[shard] = map[string]int{}
 		t.Run(fmt.Sprint(shard), func(t *testing.T) {
 			t.Parallel()
-			for seed := shard; seed < *stopRuns; seed += shards {
-				r := newStopRun(t, uint64(seed), nil)
-				events := stopWhole
-				if *stopEvents > 0 {
-					events = *stopEvents
+			for seed := shard; seed < runs; seed += shards {
+				r := newStopRun(t, effort.Seed()+uint64(seed), nil)
+				if events < stopWhole {
 					for range r.draw(300) { // so that the stops find everything in the middle of something
 						r.step()
 					}
@@ -48,7 +42,7 @@ func TestStopAtEveryEvent(t *testing.T) {
 					r.tally(met[shard])
 					for _, kind := range []event.CommandKind{event.Crash, event.Poweroff} {
 						if err := r.stop(kind); err != nil {
-							t.Fatalf("seed %d, event %d, %v: %v", seed, r.c.events, kind, err)
+							t.Fatalf("seed %d, event %d, %v: %v", effort.Seed()+uint64(seed), r.c.events, kind, err)
 						}
 					}
 				}
@@ -64,7 +58,7 @@ func TestStopAtEveryEvent(t *testing.T) {
 			for _, m := range met {
 				n += m[what]
 			}
-			if n == 0 {
+			if n == 0 && !effort.Quick() {
 				t.Errorf("nothing was ever stopped in a %s: the runs show less than they say", what)
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"etcdscope/cluster/server"
 	"etcdscope/mvcc/auth"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // TestReasons: what an event notes about a refusal names a rule that can be switched off.
@@ -42,13 +43,13 @@ func TestWithoutAnyRule(t *testing.T) {
 	for _, r := range config.Rules() {
 		seeds, without := uint64(1), config.Config{Off: []string{r.Name}}
 		if without.RuleSet().Raft != (raft.Switches{}) {
-			seeds = 3
+			seeds = effort.Pick[uint64](1, 3, 3)
 		}
 		for seed := uint64(1); seed <= seeds; seed++ {
 			c := start(t, config.Config{Seed: seed, Off: []string{r.Name}, Flags: frequent})
 			x := chaos{writer: writer{c: c}, seed: seed}
 			var e event.Event
-			for range 5000 {
+			for range effort.Pick(400, 5000, 5000) {
 				if !slices.ContainsFunc(c.members, up) {
 					if err := c.Do(ToMembers(event.Restart, everybody(c)...), &e); err != nil {
 						t.Fatalf("without %s, seed %d: %v", r.Name, seed, err)

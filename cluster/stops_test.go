@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // election steps until somebody is elected and counts the stops on the way, the election itself included, and the terms
@@ -38,7 +39,7 @@ func election(t *testing.T, c *Cluster) (stops, rounds int, leader raft.ID) {
 // for each round that nobody wins.
 func TestFewStopsToALeader(t *testing.T) {
 	dir, runs, over := t.TempDir(), 0, 0
-	for seed := uint64(1); seed <= 200; seed++ {
+	for seed := uint64(1); seed <= effort.Pick[uint64](20, 200, 200); seed++ {
 		for _, off := range [][]string{nil, {"prevote", "noop", "checkquorum"}} {
 			cfg := config.Config{Seed: seed, Nodes: 3 + int(seed%7), Profile: config.ProfileNames()[seed/7%2], Off: off}
 			what := fmt.Sprintf("seed %d, %d members, profile %s, without %v", seed, cfg.Nodes, cfg.Profile, off)

@@ -4,7 +4,9 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
+	"slices"
 	"strings"
+	"sync"
 
 	"etcdscope/cluster/locale"
 	"etcdscope/lessons/i18n"
@@ -19,8 +21,14 @@ type Chapter struct {
 	Lessons []*Lesson
 }
 
-// Course returns the lessons that come with the program, in their order. A test holds that they parse.
-func Course() []Chapter { return chapters("course") }
+// Parsing all built-in lessons takes about 100 ms, so it is done once.
+var (
+	builtInCourse = sync.OnceValue(func() []Chapter { return chapters("course") })
+	builtInDemos  = sync.OnceValue(func() []Chapter { return chapters("demos") })
+)
+
+// Course returns the built-in lessons in order. The result is shared between callers and must not be modified.
+func Course() []Chapter { return slices.Clip(builtInCourse()) }
 
 // chapters reads the lessons of a directory as its file "order" lists them: names, and above each group its title in
 // both languages.

@@ -1,14 +1,14 @@
 package lessons
 
 import (
+	"slices"
 	"strings"
 
 	"etcdscope/lessons/i18n"
 )
 
-// Demos returns the questions that people ask, each a lesson of one step that answers it, in groups that belong
-// together. A test holds that they parse.
-func Demos() []Chapter { return chapters("demos") }
+// Demos returns the built-in demos in order. The result is shared between callers and must not be modified.
+func Demos() []Chapter { return slices.Clip(builtInDemos()) }
 
 // DemoNames lists the demos in their order.
 func DemoNames() []string {

@@ -3,15 +3,16 @@ package mvcc
 import (
 	"bytes"
 	"errors"
-	"flag"
 	"fmt"
 	"testing"
 
 	bolt "go.etcd.io/bbolt"
+
+	"etcdscope/scopetest/effort"
 )
 
-// crashImages is how many images the tests of this file try.
-var crashImages = flag.Int("crash-images", 1200, "crash images to try; the long gate tries 50000")
+// crashImages returns the number of images that each test in this file tries.
+func crashImages() int { return effort.Pick(200, 1200, 50_000) }
 
 // chance is a sequence of numbers that is the same in every run (splitmix64).
 type chance uint64
@@ -166,8 +167,8 @@ func (l *life) meta(m, before, after *image) (whole bool) {
 // TestLegalCrashImages: whatever subset of its pages and sectors a commit has written when the power goes, the file
 // can be read and holds the commit before, or this one if its meta page is whole.
 func TestLegalCrashImages(t *testing.T) {
-	l := &life{t: t, r: 1, dir: t.TempDir()}
-	ended, left := 0, *crashImages
+	l := &life{t: t, r: chance(effort.Seed() + 1), dir: t.TempDir()}
+	ended, left := 0, crashImages()
 	for left > 0 {
 		photos := l.live()
 		for i, after := range photos[1:] {
@@ -226,8 +227,8 @@ func (l *life) damage(before, after *image) (*image, string) {
 
 // TestDamagedImagesAreRefused: what a disk leaves that breaks its promises is refused before bbolt opens it.
 func TestDamagedImagesAreRefused(t *testing.T) {
-	l := &life{t: t, r: 2, dir: t.TempDir()}
-	for left := *crashImages; left > 0; {
+	l := &life{t: t, r: chance(effort.Seed() + 2), dir: t.TempDir()}
+	for left := crashImages(); left > 0; {
 		photos := l.live()
 		for i, after := range photos[1:] {
 			for range 8 {

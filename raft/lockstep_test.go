@@ -2,9 +2,7 @@ package raft_test
 
 import (
 	"fmt"
-	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -12,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // lockstep is a cluster of ours with a shadow beside every member: messages are lost, doubled and
@@ -369,22 +368,10 @@ func (s *lockstep) fail(m *lockMember, diff string) {
 		strings.Join(s.history[max(0, len(s.history)-25):], "\n  "), diff)
 }
 
-// seedsFor returns how many seeds a random test plays, and from which on: for long runs RAFT_SEEDS and RAFT_FIRST
-// say so.
-func seedsFor(standard int) (first, seeds int) {
-	number := func(name string, otherwise int) int {
-		if n, err := strconv.Atoi(os.Getenv(name)); err == nil {
-			return n
-		}
-		return otherwise
-	}
-	return number("RAFT_FIRST", 0), number("RAFT_SEEDS", standard)
-}
-
 // TestLockstepWithEtcd gives go.etcd.io/raft the same inputs and expects the same state after each of
-// them, the same messages, and the same effects. RAFT_SEEDS says how many seeds of 500 steps.
+// them, the same messages, and the same effects. Each seed runs for 500 steps.
 func TestLockstepWithEtcd(t *testing.T) {
-	first, seeds := seedsFor(500)
+	first, seeds := int(effort.Seed()), effort.Pick(25, 500, 2000)
 	total, seen := 0, map[string]int{}
 	for seed := first; seed < first+seeds; seed++ {
 		s := newLockstep(t, seed)
@@ -452,6 +439,10 @@ func TestLockstepNotices(t *testing.T) {
 		} else if !late {
 			continue
 		}
+		noticed[s.Name] = true
+		if effort.Quick() && len(noticed)%8 != 0 {
+			continue
+		}
 		seed := first
 		for seed < first+60 && !hunt(t, seed, s.Off) {
 			seed++
@@ -459,7 +450,6 @@ func TestLockstepNotices(t *testing.T) {
 		if seed == first+60 {
 			t.Errorf("nothing differs without the rule %s", s.Name)
 		}
-		noticed[s.Name] = true
 	}
 	if len(names) > 0 {
 		t.Errorf("no rules are called %v", names)

@@ -7,6 +7,7 @@ import (
 
 	"etcdscope/cluster/config/rule"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // mutation is a way to break Raft that the tests must notice.
@@ -81,7 +82,7 @@ func TestMutations(t *testing.T) {
 
 // TestGeneratorsFindMutations checks that the random schedules notice by chance what the table says.
 func TestGeneratorsFindMutations(t *testing.T) {
-	for _, m := range mutations {
+	for _, m := range effort.Sample(mutations, 6) {
 		off := m.ending(t).off
 		for _, g := range generators {
 			if !strings.Contains(m.found, g.name) {

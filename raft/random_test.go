@@ -5,9 +5,11 @@ import (
 	"maps"
 	"slices"
 	"testing"
+
+	"etcdscope/scopetest/effort"
 )
 
-// schedules is how many random schedules a run of the tests plays, half of them with each generator.
+// schedules is the number of random schedules that the gate runs, half of them with each generator.
 const schedules = 10000
 
 // sometimes is what must happen in some of the schedules, or they are too tame to test anything.
@@ -45,13 +47,12 @@ func (s *sim) report(g generator, seed int) string {
 	return fmt.Sprintf("%s seed %d: %s\n%s", g.name, seed, s.guard.broken[0], script(shrink(s.lines, name, s.off...)))
 }
 
-// TestRandomSchedules looks for a schedule that breaks a guarantee of Raft. RAFT_SEEDS says how many.
+// TestRandomSchedules looks for a schedule that breaks a guarantee of Raft.
 func TestRandomSchedules(t *testing.T) {
-	count := schedules
+	first, seeds := int(effort.Seed()), effort.Pick(150, schedules, 2*schedules)
 	if testing.Short() || raceDetector {
-		count /= 20
+		seeds = min(seeds, schedules/20)
 	}
-	first, seeds := seedsFor(count)
 	often := map[string]int{}
 	for _, g := range generators {
 		elections, commits, reads, lines := 0, 0, 0, 0
@@ -87,7 +88,7 @@ func TestRandomSchedules(t *testing.T) {
 // TestNothingCrashesWithoutRules plays random schedules with rules switched off, some of them in the middle of
 // everything: whatever breaks, the node goes on.
 func TestNothingCrashesWithoutRules(t *testing.T) {
-	first, seeds := seedsFor(4 * len(switches))
+	first, seeds := int(effort.Seed()), effort.Pick(1, 4, 16)*len(switches)
 	broken := 0
 	for seed := first; seed < first+seeds; seed++ {
 		luck := chance(seed)

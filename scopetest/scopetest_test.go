@@ -14,6 +14,7 @@ import (
 
 	"etcdscope/cluster/session"
 	"etcdscope/scopetest"
+	"etcdscope/scopetest/effort"
 )
 
 func must[T any](v T, err error) func(testing.TB) T {
@@ -30,7 +31,7 @@ func must[T any](v T, err error) func(testing.TB) T {
 // one gets it when the lease has run out.
 func TestLockForHours(t *testing.T) {
 	hour := time.Hour
-	if testing.Short() {
+	if testing.Short() || effort.Quick() {
 		hour = time.Minute
 	}
 	synctest.Test(t, func(t *testing.T) {

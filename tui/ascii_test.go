@@ -8,6 +8,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/lessons"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui/pane"
 )
 
@@ -24,8 +25,8 @@ func TestASCIIReachesEverything(t *testing.T) {
 			s.press("j", "enter").ascii(t)
 		}
 	})
-	for _, chapter := range lessons.Course() {
-		for i, l := range chapter.Lessons {
+	for _, chapter := range effort.Sample(lessons.Course(), 3) {
+		for i, l := range effort.Sample(chapter.Lessons, 9) {
 			if testing.Short() && i > 0 { // one of each chapter
 				break
 			}
@@ -45,7 +46,7 @@ func TestASCIIReachesEverything(t *testing.T) {
 	}
 	for i, s := range places {
 		seePanes(s.m, i == 0)
-		for n := range uint64(1500) {
+		for n := range effort.Pick[uint64](150, 1500, 1500) {
 			draw := clock.Draw(uint64(i), 1001, 0, 0, n)
 			if key := stormKeys()[draw>>8%uint64(len(stormKeys()))]; key[0] < utf8.RuneSelf {
 				s.press(key)

@@ -4,6 +4,8 @@ import (
 	"runtime"
 	"testing"
 	"time"
+
+	"etcdscope/scopetest/effort"
 )
 
 // TestHeldKeysKeepUp holds keys for half a minute: the work of their repeats takes less time than they take to come.
@@ -50,13 +52,13 @@ func TestHeldStepNeedsLittleMemory(t *testing.T) {
 		runtime.ReadMemStats(&m)
 		return m.HeapAlloc >> 20
 	}
-	before := heap()
+	before, steps := heap(), effort.Pick[uint64](300, 1800, 1800)
 	var visited []uint64
-	for range 1800 {
+	for range steps {
 		visited = append(visited, s.m.s.Pos())
 		s.press(".")
 	}
-	if grown := heap() - before; grown > 300 {
+	if grown := heap() - before; grown > steps/6 {
 		t.Errorf("%d events take %d MB", s.m.s.Pos(), grown)
 	}
 	for i := range 20 {

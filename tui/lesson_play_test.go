@@ -12,6 +12,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/lessonpage"
 )
@@ -130,11 +131,11 @@ func TestLessonSaysWhy(t *testing.T) {
 // whatever there is to say finds its room.
 func TestTheCourseCanBePlayed(t *testing.T) {
 	sizes := [][2]int{{80, 24}, {120, 40}}
-	if testing.Short() {
+	if testing.Short() || effort.Quick() {
 		sizes = sizes[:1]
 	}
-	for _, chapter := range lessons.Course() {
-		for _, l := range chapter.Lessons {
+	for _, chapter := range effort.Sample(lessons.Course(), 2) {
+		for _, l := range effort.Sample(chapter.Lessons, 9) {
 			t.Run(l.ID, func(t *testing.T) {
 				t.Parallel()
 				for i, lang := range langs {
@@ -233,7 +234,7 @@ func (r robot) watch(longest time.Duration) {
 // TestDemosAnswerSoon holds that the film of every demo is short.
 func TestDemosAnswerSoon(t *testing.T) {
 	for _, group := range lessons.Demos() {
-		for _, l := range group.Lessons {
+		for _, l := range effort.Sample(group.Lessons, 9) {
 			for _, lang := range langs {
 				robot{user: open(t, Options{Lesson: l, Lang: lang.name}, 80, 24), where: l.ID}.watch(longestAnswer)
 			}

@@ -22,6 +22,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/serving"
 	"etcdscope/tui/theme"
@@ -107,7 +108,7 @@ func (v *served) reads(want string) {
 }
 
 func TestOnePutIsShownAndMoreAreNot(t *testing.T) {
-	for _, keys := range []string{"", "v", "?", "w", "- - -", "+ + + + + +"} {
+	for _, keys := range effort.Sample([]string{"", "v", "?", "w", "- - -", "+ + + + + +"}, 5) {
 		whileServing(t, func(t *testing.T, v *served) {
 			v.sees("In another terminal: etcdctl --endpoints")
 			for key := range strings.FieldsSeq(keys) {
@@ -272,13 +273,14 @@ func TestKeysInACrowd(t *testing.T) {
 			}
 		})
 	}
+	between := effort.Pick(200, 300, 300) // puts between two keys
 	var took []time.Duration
-	puts := 0
-	for key := range strings.FieldsSeq(strings.Repeat("? esc w w W esc v tab f esc C esc v g esc ", 2)) {
-		for range 300 {
+	puts, rounds := 0, effort.Pick(1, 2, 2)
+	for key := range strings.FieldsSeq(strings.Repeat("? esc w w W esc v tab f esc C esc v g esc ", rounds)) {
+		for range between {
 			<-answered
 		}
-		puts += 300
+		puts += between
 		pressed, shown := time.Now(), make(chan struct{})
 		v.Key(key)
 		v.hear("", func(*Model) { close(shown) }) // behind the picture for the key

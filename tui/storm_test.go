@@ -1,13 +1,13 @@
 package tui
 
 import (
-	"flag"
 	"runtime"
 	"sync"
 	"testing"
 	"time"
 
 	"etcdscope/cluster/clock"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui/dialog"
 )
 
@@ -22,8 +22,6 @@ var stormKeys = sync.OnceValue(func() []string {
 	}
 	return keys
 })
-
-var stormSteps = flag.Int("storm", 30_000, "random keys and resizes that the program has to live through")
 
 // stormHeap is how much memory a program may hold after its storm.
 const stormHeap = 64 << 20
@@ -56,12 +54,13 @@ func TestStorm(t *testing.T) {
 		{"lesson", func(t testing.TB) *user { return open(t, Options{Lesson: lesson}, 100, 30) }, nil},
 		{"home", func(t testing.TB) *user { return open(t, Options{}, 100, 30) }, nil},
 	}
-	const rounds = 4 // each round begins anew, as the keys may have led to the menu
+	rounds := effort.Pick(1, 4, 4) // each round begins anew, as the keys may have led to the menu
+	steps := effort.Pick(1400, 30_000, 100_000)
 	for i, place := range places {
 		t.Run(place.name, func(t *testing.T) {
 			for round := range rounds {
 				before, s := heap(), place.open(t)
-				storm(t, s, uint64(rounds*i+round), *stormSteps/len(places)/rounds, place.lines)
+				storm(t, s, effort.Seed()+uint64(rounds*i+round), steps/len(places)/rounds, place.lines)
 				if grown := heap() - before; grown > stormHeap {
 					t.Errorf("%d MiB are held after the storm", grown>>20)
 				}

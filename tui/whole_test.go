@@ -11,6 +11,7 @@ import (
 
 	"etcdscope/cluster/command"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/layout"
 	"etcdscope/tui/pane"
@@ -39,6 +40,7 @@ var cutWord = regexp.MustCompile(`\pL…`)
 // TestNothingIsCut shows every pane of random runs in windows of any size, in both languages: the point of a pane is
 // there and whole, every other sentence is whole or absent, and nothing ends in an ellipsis.
 func TestNothingIsCut(t *testing.T) {
+	effort.QuickChecks(t, 10)
 	rapid.Check(t, func(rt *rapid.T) {
 		s := sandbox(t, 120, 40)
 		defer func() { _ = s.m.s.Close() }()

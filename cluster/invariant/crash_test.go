@@ -9,6 +9,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // work is what a cluster does while it is watched, one line after the other.
@@ -26,6 +27,7 @@ func TestCrashAtEveryEvent(t *testing.T) {
 	for d.c.View().Leader() == nil || d.c.Now() < clock.Second/2 {
 		d.next()
 	}
+	events := 0
 	for _, line := range work {
 		call, err := command.Parse(line, 3, uint64(d.c.View().Leader().ID))
 		if err != nil {
@@ -34,7 +36,9 @@ func TestCrashAtEveryEvent(t *testing.T) {
 		d.do(*call.Command)
 		for end := d.c.Now() + 70*clock.Millisecond; d.c.Now() < end; {
 			d.next()
-			d.crashTwin()
+			if events++; events%effort.Pick(7, 1, 1) == 0 {
+				d.crashTwin()
+			}
 		}
 	}
 	if ops := d.c.View().Ops; len(ops) < len(work) || ops[len(ops)-1].State != event.OpDone {

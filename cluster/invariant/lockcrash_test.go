@@ -9,6 +9,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // queue lets c1 hold a lock for a while, which c2 gets then.
@@ -65,7 +66,9 @@ func TestLockCrashPoints(t *testing.T) {
 				points[tag+" "+o.Claim.State.String()]++
 			}
 		}
-		x.survives(raft.ID(at/4%3 + 1))
+		if at%effort.Pick[uint64](28, 4, 4) == 0 {
+			x.survives(raft.ID(at/4%3 + 1))
+		}
 	}
 	for _, state := range []string{
 		"c1 session", "c1 queueing", "c1 held", "c1 releasing", "c1 released", "c2 session", "c2 queueing", "c2 looking",

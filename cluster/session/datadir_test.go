@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/config"
+	"etcdscope/scopetest/effort"
 )
 
 func must(t *testing.T, s *Session, line string) {
@@ -73,7 +74,7 @@ func TestOldCopyTravels(t *testing.T) {
 // the run goes on.
 func TestDamagedCopyIsJudged(t *testing.T) {
 	for _, name := range []string{"member/snap/db", "member/wal/0000000000000000-0000000000000000.wal"} {
-		for _, at := range []int{0, 9, 40, 200, 700, 4097, 8200, 12400, 20500} {
+		for _, at := range effort.Sample([]int{0, 9, 40, 200, 700, 4097, 8200, 12400, 20500}, 5) {
 			s := oldCopy(t, func(dir string) {
 				path := filepath.Join(dir, name)
 				data, err := os.ReadFile(path)

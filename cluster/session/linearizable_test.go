@@ -13,6 +13,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 )
 
 // register is one key as clients see it: what a put stores, the next gets find.
@@ -59,13 +60,14 @@ func TestLinearizable(t *testing.T) {
 		}
 		sometimes(s, met)
 	}
-	if judged < 1000 && !testing.Short() {
+	complete := seeds(40) == 40
+	if judged < 1000 && complete {
 		t.Errorf("only %d operations were judged: the runs show less than they say", judged)
 	}
 	for _, name := range []string{
 		"snapshot_install", "snapshot_done", "conf_changed", "member_stop", "elected", "truncate", "peer_report",
 	} {
-		if met[name] == 0 && !testing.Short() {
+		if met[name] == 0 && complete {
 			t.Errorf("no run has met %s: the runs show less than they say", name)
 		}
 	}
@@ -73,7 +75,7 @@ func TestLinearizable(t *testing.T) {
 
 // seeds is how many runs a test makes: a quarter of them in a short run.
 func seeds(n uint64) uint64 {
-	if testing.Short() {
+	if testing.Short() || effort.Quick() {
 		return (n + 3) / 4
 	}
 	return n

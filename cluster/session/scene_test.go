@@ -13,12 +13,14 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/raft"
 	"etcdscope/raft/reachable"
+	"etcdscope/scopetest/effort"
 )
 
 // TestSceneOfAnyRun writes where random runs lead as scene logs. It must never be refused, and a new world has the same
 // on its disks and keeps every promise.
 func TestSceneOfAnyRun(t *testing.T) {
 	dir := t.TempDir()
+	effort.QuickChecks(t, 15)
 	rapid.Check(t, func(t *rapid.T) {
 		cfg := config.Config{
 			Seed: rapid.Uint64Max(1000).Draw(t, "seed"), Nodes: rapid.SampledFrom([]int{3, 5, 4, 1}).Draw(t, "nodes"),

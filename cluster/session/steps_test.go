@@ -8,6 +8,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/scopetest/effort"
 )
 
 // seen is what a learner sees of the session's position.
@@ -17,6 +18,7 @@ func seen(s *Session) string { return fmt.Sprintf("%s @%d %v", s.cur.name, s.Pos
 // anywhere some steps one way and as many the other way lead to the same moment, and on the way back one meets every
 // moment of the way there.
 func TestStepsLeadBack(t *testing.T) {
+	effort.QuickChecks(t, 15)
 	rapid.Check(t, func(t *rapid.T) {
 		cfg := config.Config{Seed: rapid.Uint64Range(1, 50).Draw(t, "seed"), Nodes: 3}
 		s, err := New(cfg, Options{NoCheck: true})

@@ -10,16 +10,19 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"etcdscope/scopetest/effort"
 )
 
-// TestRelease builds this little program for this system, from two directories: it must run, say the same bytes twice
-// and have the checksum that stands beside it.
+// TestRelease builds a program for this system twice. The binary must run, be reproducible and match the published
+// checksum.
 func TestRelease(t *testing.T) {
 	here := []target{{runtime.GOOS, runtime.GOARCH, "me.exe"}}
+	program := effort.Pick("./testdata/tiny", "./testdata/tiny", ".") // release flags recompile every dependency
 	var files [2][]byte
 	for i := range files {
 		dir := filepath.Join(t.TempDir(), "new")
-		if err := release("etcdscope/cmd/release", "https://example.org/", dir, here, t.Output()); err != nil {
+		if err := release(program, "https://example.org/", dir, here, t.Output()); err != nil {
 			t.Fatal(err)
 		}
 		files[i] = read(t, dir, "me.exe")

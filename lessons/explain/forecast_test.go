@@ -2,7 +2,6 @@ package explain_test
 
 import (
 	"errors"
-	"flag"
 	"fmt"
 	"strconv"
 	"strings"
@@ -15,18 +14,14 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
-)
-
-var (
-	forecastRuns = flag.Int("forecast-runs", 1000, "random runs in which \"who can win?\" is asked")
-	forecastFrom = flag.Uint64("forecast-from", 0, "seed of the first of them")
+	"etcdscope/scopetest/effort"
 )
 
 // TestWhoCanWinDoes asks in random runs which members can win an election. Then a clone of the world goes on, in which
 // only the member in question stands for election. One that is said to be unable to win must not win before something
 // else changes; one that is said to be able to must win when its messages get through.
 func TestWhoCanWinDoes(t *testing.T) {
-	runs := *forecastRuns
+	runs := effort.Pick(30, 1000, 4000)
 	if testing.Short() {
 		runs /= 10
 	}
@@ -37,14 +32,14 @@ func TestWhoCanWinDoes(t *testing.T) {
 		}
 	}
 	for i := 0; i < runs && !t.Failed(); i++ {
-		p := foretold(*forecastFrom + uint64(i))
+		p := foretold(effort.Seed() + uint64(i))
 		if err := p.foretell(t.TempDir(), seen); err != nil {
 			p.shrink(err, func(p *plot) error { return p.foretell(t.TempDir(), map[explain.VoteBlocker]int{}) })
 			t.Errorf("%v\nwrite what is wrong above it, and keep it in testdata/forecast:\n%s", err, p.text())
 		}
 	}
 	for h := explain.NotBlocked; h <= explain.VoterUnreachable; h++ {
-		if seen[h] == 0 {
+		if seen[h] == 0 && !effort.Quick() {
 			t.Errorf("hurdle %d never came up, or something else always changed first", h)
 		}
 	}

@@ -3,7 +3,6 @@ package explain_test
 import (
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -19,11 +18,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/explain"
-)
-
-var (
-	truthRuns = flag.Int("truth-runs", 500, "random runs whose moments are compared with the events")
-	truthFrom = flag.Uint64("truth-from", 0, "seed of the first of them")
+	"etcdscope/scopetest/effort"
 )
 
 // plot is a run as text: its configuration, and lines of the command language; "step N" lets N events happen.
@@ -44,7 +39,7 @@ func (p *plot) text() string {
 // TestMomentsAreTrue lets random runs go through trouble. After every event a witness, which knows nothing but events
 // and view, judges what package explain says.
 func TestMomentsAreTrue(t *testing.T) {
-	runs := *truthRuns
+	runs := effort.Pick(20, 500, 2000)
 	if testing.Short() {
 		runs /= 10
 	}
@@ -55,7 +50,7 @@ func TestMomentsAreTrue(t *testing.T) {
 			t.Run(strconv.Itoa(w), func(t *testing.T) {
 				t.Parallel()
 				for i := w; i < runs && !t.Failed(); i += workers {
-					p := invent(*truthFrom + uint64(i))
+					p := invent(effort.Seed() + uint64(i))
 					if err := p.play(t.TempDir(), &told[w]); err != nil {
 						p.shrink(err, func(p *plot) error { return p.play(t.TempDir(), new([explain.NumKinds]int)) })
 						t.Fatalf("%v\nwrite what is wrong above it, and keep it in testdata/truth:\n%s", err, p.text())

@@ -1,23 +1,18 @@
 package reachable
 
 import (
-	"flag"
 	"slices"
 	"testing"
 
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
-
-var deep = flag.Bool("deep", false, "compare with larger models too, which takes ten minutes")
 
 // TestFindAgainstModel asks about every state that three members can be written to have. Find and Check must let pass
 // exactly those which the model reaches.
 func TestFindAgainstModel(t *testing.T) {
-	limits := []bounds{{terms: 1, log: 3}, {terms: 2, log: 2}}
-	if *deep {
-		limits = append(limits, bounds{terms: 2, log: 3}, bounds{terms: 3, log: 2})
-	}
-	for _, b := range limits {
+	limits := []bounds{{terms: 1, log: 3}, {terms: 2, log: 1}, {terms: 2, log: 2}, {terms: 2, log: 3}, {terms: 3, log: 2}}
+	for _, b := range limits[:effort.Pick(2, 3, 5)] { // the last two take ten minutes
 		found, states := reachable(b)
 		disks := b.disks(modelLog{})
 		asked, yes := 0, 0

@@ -11,9 +11,11 @@
 package effort
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"strconv"
+	"testing"
 )
 
 // Pick returns the argument for the current level. It panics if ETCDSCOPE_EFFORT names no level, so that a typo cannot
@@ -57,4 +59,26 @@ func Seed() uint64 {
 		panic(fmt.Sprintf("ETCDSCOPE_SEED is %q; want an unsigned integer", text))
 	}
 	return seed
+}
+
+// QuickChecks limits rapid.Check to n cases, instead of its usual 100, until t ends. It has an effect only at the quick
+// level, and only if the number of cases was not set explicitly. The limit applies to the whole process, so t must not
+// be a parallel test.
+func QuickChecks(t testing.TB, n int) {
+	t.Helper()
+	checks := flag.Lookup("rapid.checks")
+	if checks == nil {
+		t.Fatal("effort.QuickChecks: the test does not import pgregory.net/rapid")
+	}
+	before := checks.Value.String()
+	if !Quick() || before != "100" {
+		return
+	}
+	set := func(value string) {
+		if err := checks.Value.Set(value); err != nil {
+			t.Fatal(err)
+		}
+	}
+	set(strconv.Itoa(n))
+	t.Cleanup(func() { set(before) })
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"etcdscope/scopetest/effort"
 )
 
@@ -52,5 +54,25 @@ func TestInvalidSettingsPanic(t *testing.T) {
 			}()
 			read()
 		})
+	}
+}
+
+func TestQuickChecks(t *testing.T) {
+	count := func(t *testing.T) (n int) {
+		rapid.Check(t, func(*rapid.T) { n++ })
+		return n
+	}
+	usual := count(t)
+	for level, want := range map[string]int{"quick": usual / 10, "gate": usual} {
+		t.Run(level, func(t *testing.T) {
+			t.Setenv("ETCDSCOPE_EFFORT", level)
+			effort.QuickChecks(t, 10)
+			if got := count(t); got != want {
+				t.Errorf("rapid ran %d cases, want %d", got, want)
+			}
+		})
+	}
+	if got := count(t); got != usual {
+		t.Errorf("rapid ran %d cases after the limit ended, want %d", got, usual)
 	}
 }

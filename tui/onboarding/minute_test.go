@@ -11,6 +11,7 @@ import (
 	"etcdscope/cluster/locale"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui"
 	"etcdscope/tui/theme"
 )
@@ -90,6 +91,7 @@ func TestQuitIsAsked(t *testing.T) {
 // and esc leads to free play.
 func TestAnyKey(t *testing.T) {
 	keys := strings.Fields("x 1 2 3 4 5 w P c 0 N n enter enter enter space esc L q y z g ? : tab up")
+	effort.QuickChecks(t, 8)
 	rapid.Check(t, func(rt *rapid.T) {
 		m := begin(t, tui.Options{Lang: i18n.English, ASCII: true})
 		for range rapid.IntRange(1, 30).Draw(rt, "presses") {
@@ -115,7 +117,7 @@ func TestAnyKey(t *testing.T) {
 // TestWhenever holds that the minute tells its story whenever its keys are pressed: the leaders come in turn, and two
 // of them lead when the network is mended.
 func TestWhenever(t *testing.T) {
-	for wait := range 12 {
+	for wait := 0; wait < 12; wait += effort.Pick(7, 1, 1) {
 		m := begin(t, tui.Options{Lang: i18n.English})
 		for range wait * 7 { // while the first leader leads
 			m.Pass(time.Second / 30)

@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 )
 
 // recorded is a scene of a session of five members to which lines were given.
@@ -107,6 +108,7 @@ var wishes = []string{
 // TestAnyRun draws both panes after any lines, in any rectangle and behind any keys.
 func TestAnyRun(t *testing.T) {
 	dir := t.TempDir()
+	effort.QuickChecks(t, 10)
 	rapid.Check(t, func(rt *rapid.T) {
 		cfg := config.Config{Seed: rapid.Uint64Range(1, 99).Draw(rt, "seed"), Nodes: 3}
 		s, err := session.New(cfg, session.Options{Dir: dir})

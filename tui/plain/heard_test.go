@@ -10,6 +10,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 )
 
 // heard finds what cannot be heard: all but letters, digits and ordinary punctuation. English is ASCII, too, as a dumb
@@ -57,7 +58,7 @@ func TestEverythingCanBeHeard(t *testing.T) {
 		}
 		heard(t, lang, converse(t, o, lines...))
 		for _, chapter := range lessons.Course() {
-			for _, l := range chapter.Lessons {
+			for _, l := range effort.Sample(chapter.Lessons, 9) {
 				lines := append([]string{"hint", "hint", "hint"}, typed(l)...)
 				heard(t, lang, converse(t, Options{Lang: lang, Lesson: l}, lines...))
 			}

@@ -15,6 +15,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 )
 
 // converse gives lines to a talk and returns what it says.
@@ -211,6 +212,7 @@ func TestAnyLinesDoNoHarm(t *testing.T) {
 		"a", "b", "continue", "hint", "show", "replay", "earlier", "answer 3", "reset", "seed 9", "fork", "branch A",
 		"goto 100ms", "run until size(leaders()) == 1 max 1s", "\x9b31m", "\x00", strings.Repeat("y", 99999),
 	}
+	effort.QuickChecks(t, 10)
 	rapid.Check(t, func(r *rapid.T) {
 		lines := rapid.SliceOfN(rapid.SampledFrom(pieces), 1, 25).Draw(r, "lines")
 		lang := rapid.SampledFrom(i18n.Langs()).Draw(r, "lang")

@@ -11,6 +11,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
+	"etcdscope/scopetest/effort"
 )
 
 // TestTellingChangesNothing gives the same lines to a talk and to a session alone: looking back to tell what happened
@@ -21,6 +22,7 @@ func TestTellingChangesNothing(t *testing.T) {
 		"get x", "crash n2", "restart n2", "partition n1 / n2,n3", "heal", "rule fsync off", "poweroff n1 n2 n3",
 		"goto 300ms", "run until count(elected) > 0 max 1s anyway", "fork", "lock l", "reset",
 	}
+	effort.QuickChecks(t, 10)
 	rapid.Check(t, func(r *rapid.T) {
 		lines := rapid.SliceOfN(rapid.SampledFrom(pieces), 1, 20).Draw(r, "lines")
 		told, alone := begin(r, t), begin(r, t)

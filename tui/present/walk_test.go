@@ -11,6 +11,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/talk"
+	"etcdscope/scopetest/effort"
 )
 
 // free are keys of free play, with some that open what has keys of its own.
@@ -45,6 +46,7 @@ func TestPlanIsKept(t *testing.T) {
 		h.m.Key("pgdown")
 		h.film(time.Minute)
 	}
+	effort.QuickChecks(t, 8)
 	rapid.Check(t, func(t *rapid.T) {
 		for range rapid.IntRange(1, 6).Draw(t, "presses") {
 			h.m.Key(rapid.SampledFrom([]string{"pgdown", "pgup", "pgdown", "."}).Draw(t, "clicker"))

@@ -14,6 +14,7 @@ import (
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
 )
@@ -37,7 +38,7 @@ const pictures = 1500
 func TestSentencesAreWhole(t *testing.T) {
 	s := begin(t, 14, 5)
 	p := &Stage{}
-	for i := range uint64(pictures) {
+	for i := range effort.Pick[uint64](120, pictures, pictures) {
 		draw := func(purpose, n uint64) uint64 { return clock.Draw(i, 800, 0, 0, purpose) % n }
 		if i%60 == 0 {
 			s = begin(t, i, int(3+draw(0, 7)))

@@ -17,6 +17,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 )
 
 // judge is a test, or one check of a random one.
@@ -145,6 +146,7 @@ var anything = []string{
 
 // TestRandomCommandsKeepStep wants both sides the same after random commands.
 func TestRandomCommandsKeepStep(t *testing.T) {
+	effort.QuickChecks(t, 15)
 	rapid.Check(t, func(r *rapid.T) {
 		p := open(r, config.Config{Seed: rapid.Uint64Range(0, 50).Draw(r, "seed")}, "")
 		defer p.close()
@@ -162,6 +164,7 @@ func TestATwinIsWhatANewOneWouldBe(t *testing.T) {
 	differences := []string{
 		"rule fsync off", "rule prevote off", "rule noop on", "nodes 4", "nodes 7", "seed 9", "profile etcd", "crash n4",
 	}
+	effort.QuickChecks(t, 15)
 	rapid.Check(t, func(r *rapid.T) {
 		p := open(r, config.Config{Seed: rapid.Uint64Range(10, 60).Draw(r, "seed"), Off: []string{"noop"}}, "")
 		defer p.close()

@@ -7,14 +7,16 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 )
 
 // TestEverythingIsTried wants a check to have done everything: what it never does it says nothing about.
 func TestEverythingIsTried(t *testing.T) {
 	var all Tally
 	c := Check{First: 1, Last: 400, Profile: Chaos, Dir: t.TempDir()}
-	if testing.Short() {
-		c.Last = 40
+	sampled := testing.Short() || effort.Quick()
+	if sampled {
+		c.Last = effort.Pick[uint64](10, 40, 40)
 	}
 	for v, err := range c.Verdicts(t.Context()) {
 		if err != nil {
@@ -23,12 +25,12 @@ func TestEverythingIsTried(t *testing.T) {
 		all.Add(&v.Tally)
 	}
 	for _, name := range Commands() {
-		if all.Commands[name] == 0 && !testing.Short() {
+		if all.Commands[name] == 0 && !sampled {
 			t.Errorf("%s was never accepted", name)
 		}
 	}
 	for _, name := range Signs() {
-		if all.Acts[name] == 0 && !testing.Short() {
+		if all.Acts[name] == 0 && !sampled {
 			t.Errorf("never: %s", name)
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
+
+	"etcdscope/scopetest/effort"
 )
 
 // TestDrawnRunsStay shows a few runs, and a sum over a thousand: what they do is compared between versions, so they
@@ -36,7 +38,7 @@ func TestDrawnRunsStay(t *testing.T) {
 
 // TestPlayedAgain plays what was accepted of a run once more: nothing is refused and all happens as before.
 func TestPlayedAgain(t *testing.T) {
-	for seed := range uint64(40) {
+	for seed := range effort.Pick[uint64](6, 40, 40) {
 		r := Draw(seed, Chaos, 0)
 		first, err := r.Play()
 		if err != nil {

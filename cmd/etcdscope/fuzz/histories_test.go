@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/session"
+	"etcdscope/scopetest/effort"
 )
 
 // TestHistories plays a thousand random runs and compares their hashes with the recorded ones. A saved session holds
@@ -24,8 +25,8 @@ func TestHistories(t *testing.T) {
 	}
 	before := strings.Split(strings.TrimSpace(string(data)), "\n")
 	runs, rewrite := 1000, flag.Lookup("rewrite").Value.String() == "true"
-	if testing.Short() && !rewrite { // the race detector wants to see the workers, not every run
-		runs = 100
+	if (testing.Short() || effort.Quick()) && !rewrite {
+		runs = effort.Pick(60, 100, 100)
 		before = before[:min(len(before), runs+1)]
 	}
 	now := append([]string{"engine " + session.EngineVersion}, histories(runs)...)

@@ -9,6 +9,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // TestTheGuiltyIsNamed breaks one thing at a time, in clusters of any size and seed, and wants it named.
@@ -28,7 +29,7 @@ func TestTheGuiltyIsNamed(t *testing.T) {
 		{"a crash", "put x 1 --via {via}\nrun 4ms\ncrash {via}\nrun 200ms", true, trace.Down, "{via}"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			for seed := range uint64(40) {
+			for seed := range effort.Pick[uint64](4, 40, 40) {
 				s, err := session.New(config.Config{Nodes: 3 + 2*int(seed%2), Seed: seed + 1}, session.Options{Dir: t.TempDir()})
 				if err != nil {
 					t.Fatal(err)

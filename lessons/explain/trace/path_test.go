@@ -9,6 +9,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain/trace"
+	"etcdscope/scopetest/effort"
 )
 
 // troubles are lines that make writes wait, or that let them go on.
@@ -22,6 +23,7 @@ var troubles = []string{
 // the call to the answer, and that none of them ends before it begins.
 func TestPathsAreWhole(t *testing.T) {
 	dir := t.TempDir()
+	effort.QuickChecks(t, 20)
 	rapid.Check(t, func(t *rapid.T) {
 		cfg := config.Config{Seed: rapid.Uint64Range(1, 99).Draw(t, "seed"), Nodes: 3}
 		s, err := session.New(cfg, session.Options{Dir: dir})

@@ -13,6 +13,7 @@ import (
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/talk"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui"
 	"etcdscope/tui/record"
 )
@@ -69,7 +70,7 @@ func TestLessonPictures(t *testing.T) {
 			known := map[string]bool{}
 			for _, c := range of.chapters {
 				for i, l := range c.Lessons {
-					if known[l.ID+".png"] = true; testing.Short() && i > 0 {
+					if known[l.ID+".png"] = true; (testing.Short() || effort.Quick()) && i > 0 {
 						continue
 					}
 					t.Run(l.ID, func(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui/frame"
 )
 
@@ -50,8 +51,8 @@ func TestSheets(t *testing.T) {
 // needs no other file.
 func TestTheCourseOnPaper(t *testing.T) {
 	outside := regexp.MustCompile(`(?i)<(script|link|img|iframe|a)\b|\b(src|href)=|url\(|@import`)
-	for _, c := range lessons.Course() {
-		for _, l := range c.Lessons {
+	for _, c := range effort.Sample(lessons.Course(), 2) {
+		for _, l := range effort.Sample(c.Lessons, 9) {
 			learner, err := sheet(t, l, i18n.Chinese, false)
 			if err != nil {
 				t.Fatal(err)
