@@ -45,11 +45,8 @@ func chapters(dir string) []Chapter {
 		if line == "" {
 			continue
 		}
-		src, err := courseFS.ReadFile(dir + "/" + line + ".md")
-		must(err == nil && len(out) > 0, "%s/order names %s: %v", dir, line, err)
-		l, err := Parse(line+".md", src)
-		must(err == nil, "%v", err)
-		l.BuiltIn = true
+		l, ok := parseBuiltIn(dir, line)
+		must(ok && len(out) > 0, "%s/order lists %s, which is missing or has no chapter", dir, line)
 		out[len(out)-1].Lessons = append(out[len(out)-1].Lessons, l)
 	}
 	return out
@@ -95,12 +92,17 @@ func CourseNames() []string {
 // Find returns the lesson of the course with this ID, in large or small letters, or with this file name.
 func Find(id string) (*Lesson, bool) {
 	id = strings.ToLower(strings.TrimSuffix(id, ".md"))
-	for _, c := range Course() {
-		for _, l := range c.Lessons {
-			if l.ID == id {
-				return l, true
-			}
-		}
+	return parseBuiltIn("course", id)
+}
+
+// parseBuiltIn parses one embedded lesson. The caller owns the result.
+func parseBuiltIn(dir, id string) (*Lesson, bool) {
+	src, err := courseFS.ReadFile(dir + "/" + id + ".md")
+	if err != nil {
+		return nil, false
 	}
-	return nil, false
+	l, err := Parse(id+".md", src)
+	must(err == nil, "%v", err)
+	l.BuiltIn = true
+	return l, true
 }

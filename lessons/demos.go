@@ -22,16 +22,7 @@ func DemoNames() []string {
 }
 
 // Demo returns the demo of this name, in large or small letters.
-func Demo(name string) (*Lesson, bool) {
-	for _, c := range Demos() {
-		for _, l := range c.Lessons {
-			if strings.EqualFold(l.ID, name) {
-				return l, true
-			}
-		}
-	}
-	return nil, false
-}
+func Demo(name string) (*Lesson, bool) { return parseBuiltIn("demos", strings.ToLower(name)) }
 
 // Reply is the answer to the question in the title of a demo.
 func (l *Lesson) Reply() i18n.String { return l.Steps[len(l.Steps)-1].Explain }

@@ -21,8 +21,8 @@ func (s *Session) SetPatience(events int) { s.patience = events }
 // looksPerEvent is how many looks of the world that come to nothing take as long as an event.
 const looksPerEvent = 10
 
-// effort is what one line may take and has taken.
-type effort struct {
+// workBudget tracks how much work one command may do and has done.
+type workBudget struct {
 	left int    // events, or as much other work; 0: no limit
 	went int64  // events that it has gone through or looked at
 	seen uint64 // looks of the world before
@@ -60,12 +60,12 @@ func (s *Session) yield() {
 
 // patiently carries out what one line asks for. Where that takes too long it ends early, and the same line goes on.
 func (s *Session) patiently(do func() error) (went int64, long bool, err error) {
-	s.effort = effort{seen: s.live.Looks(), horizon: s.outside.horizon}
+	s.effort = workBudget{seen: s.live.Looks(), horizon: s.outside.horizon}
 	if s.patience > 0 {
 		s.effort.left = s.patience + 1
 	}
 	err = do()
-	went, s.effort = s.effort.went, effort{}
+	went, s.effort = s.effort.went, workBudget{}
 	if errors.Is(err, errdefs.BrokenOff) {
 		return went, true, nil
 	}

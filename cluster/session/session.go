@@ -55,7 +55,7 @@ type Session struct {
 	detail   event.Salience
 	unsaved  bool
 	patience int         // events that one line may take; 0: as many as it wants
-	effort   effort      // of the line that is carried out now
+	effort   workBudget  // of the line that is carried out now
 	scratch  event.Event // what a replay produces again
 	scout    *scout      // nil: StoryAhead was not called since the last change
 	steps    steps

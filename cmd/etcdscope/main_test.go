@@ -1,11 +1,14 @@
 package main
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"etcdscope/scopetest/effort"
 )
 
 func TestMain(m *testing.M) {
@@ -26,6 +29,12 @@ func TestScripts(t *testing.T) {
 			e.Setenv("LANG", "C.UTF-8")
 			e.Setenv("REPO", repo) // its testdata holds files of real members
 			return nil
+		},
+		Condition: func(name string) (bool, error) { // [quick] marks what the default effort leaves to the gate
+			if name != "quick" {
+				return false, fmt.Errorf("unknown condition %q", name)
+			}
+			return effort.Quick(), nil
 		},
 		Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
 			"exits": exits, "noescape": noEscape,

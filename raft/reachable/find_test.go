@@ -75,11 +75,8 @@ type five [5]string
 // TestFindAgainstTerms has more members, and asks only which logs they can have. Here the oracle goes from term to
 // term, as Find does, but forwards, and with every leader, vote and copy that there can be.
 func TestFindAgainstTerms(t *testing.T) {
-	limits := []bounds{{terms: 4, log: 2}}
-	if *deep {
-		limits = append(limits, bounds{terms: 7, log: 2}, bounds{terms: 5, log: 3})
-	}
-	for _, b := range limits {
+	limits := []bounds{{terms: 4, log: 2}, {terms: 7, log: 2}, {terms: 5, log: 3}}
+	for _, b := range limits[:effort.Pick(1, 1, 3)] {
 		now := map[five]bool{{}: true}
 		for term := range b.terms {
 			next := map[five]bool{}
