@@ -40,11 +40,11 @@ linters:
     depguard:
       rules:
         core: # a run is a function of seed, configuration and commands
-          files: ["!$test", "!**/cmd/**", "!**/tui/**", "!**/interop/**", "!**/session/*.go", "!**/auth/memo.go", "!**/fuzz/**", "!**/front/*.go", "!**/scopetest/*.go"]
+          files: ["!$test", "!**/cmd/**", "!**/tui/**", "!**/interop/**", "!**/session/*.go", "!**/auth/memo.go", "!**/fuzz/**", "!**/grpcserver/*.go", "!**/scopetest/*.go"]
           deny:
             - {pkg: sync, desc: "the core has one goroutine: whoever calls it"}
-            - &chance {pkg: math/rand, desc: "chance is keyed: clock.Draw, or a function in the Config"}
-            - &secret {pkg: crypto/rand, desc: "chance is keyed: clock.Draw, or a function in the Config"}
+            - &chance {pkg: math/rand, desc: "chance is keyed: clock.Rand, or a function in the Config"}
+            - &secret {pkg: crypto/rand, desc: "chance is keyed: clock.Rand, or a function in the Config"}
             - &net {pkg: net$, desc: "the core talks to nobody"}
             - &exec {pkg: os/exec, desc: "the core starts nothing"}
             - &log {pkg: log, desc: "the core returns values and errors"}
@@ -86,9 +86,9 @@ linters:
         client:
           files: ["**/cluster/client/*.go", "!$test"]
           deny: [*world, {pkg: etcdscope/cluster/server, desc: "a client knows no server's code"}]
-        front:
-          files: ["**/cluster/front/*.go", "!$test"]
-          deny: [*world, {pkg: etcdscope/cluster/server, desc: "the front asks members by commands, as anybody does"}]
+        grpcserver:
+          files: ["**/cluster/grpcserver/*.go", "!$test"]
+          deny: [*world, {pkg: etcdscope/cluster/server, desc: "the gRPC server asks members by commands, as anybody does"}]
         invariant:
           files: ["**/cluster/invariant/*.go", "!$test"]
           deny: [*world, *remembers, {pkg: etcdscope/cluster/server, desc: "who judges reads events"}]
@@ -103,9 +103,9 @@ linters:
           deny:
             - *cmd
             - *world
-            - {pkg: etcdscope/cluster/server, desc: "a screen draws event.View, never a member"}
-            - {pkg: etcdscope/cluster/front, desc: "the screen runs in browsers, too, and gRPC does not"}
-            - {pkg: go.etcd.io/bbolt, desc: "a screen draws event.View, never a store"}
+            - {pkg: etcdscope/cluster/server, desc: "a screen draws state.View, never a member"}
+            - {pkg: etcdscope/cluster/grpcserver, desc: "the screen runs in browsers, too, and gRPC does not"}
+            - {pkg: go.etcd.io/bbolt, desc: "a screen draws state.View, never a store"}
         oracle: # nobody runs a real etcd, and nobody but a test speaks to another Raft
           files: ["!$test", "!**/interop/**"]
           deny:
@@ -115,7 +115,7 @@ linters:
             - {pkg: github.com/cockroachdb/datadriven, desc: "for tests"}
         tests:
           files: [$test, "!**/interop/**"]
-          deny: [*etcd, {pkg: math/rand, desc: "use rapid, or a seed and clock.Draw: a failure must come again"}]
+          deny: [*etcd, {pkg: math/rand, desc: "use rapid, or a seed and clock.Rand: a failure must come again"}]
 
     errcheck:
       exclude-functions: # a bufio.Writer keeps its first error for Flush
@@ -136,7 +136,7 @@ linters:
           msg: time is virtual here; ask cluster/clock, or let the caller say what time it is
         - pattern: ^(rand|maphash)\.
           pkg: ^(math/rand|math/rand/v2|crypto/rand|hash/maphash)$
-          msg: chance is keyed by the seed, use clock.Draw
+          msg: chance is keyed by the seed, use clock.Rand
         - pattern: ^os\.(Getenv|LookupEnv|Environ|Hostname|Getpid|UserHomeDir|Exit)$
           pkg: ^os$
           msg: the machine must not reach a run; only cmd asks it
@@ -189,9 +189,9 @@ linters:
       # The picture moves in real time, and the program asks the terminal who it is.
       - {path: "^tui/(window/)?[^/]*\\.go$", linters: [forbidigo], text: "time is virtual"}
       # Real programs live by the wall clock. In their tests that is synctest's, and to sleep is how time passes.
-      - {path: "^(cluster/front|scopetest)/", linters: [forbidigo], text: "time is virtual"}
+      - {path: "^(cluster/grpcserver|scopetest)/", linters: [forbidigo], text: "time is virtual"}
       - {path: "^cmd/", linters: [forbidigo], text: "time is virtual|the machine must not|only cmd prints"}
-      - {path: "^(cmd/etcdscope/cert|cluster/front/call).go$", linters: [forbidigo], text: "chance is keyed"} # secrets
+      - {path: "^(cmd/etcdscope/cert|cluster/grpcserver/call).go$", linters: [forbidigo], text: "chance is keyed"} # secrets
       - {path: "(^|/)ratio/main.go$", linters: [forbidigo], text: "the machine must not|only cmd prints"} # a program of cluster/interop
       - {path: "(^|/)suites/(etcd|standin)/", linters: [forbidigo]} # they stand in for a program of the real world
       # Tests measure, read their environment and print examples; a failing Close fails nothing that they show.

@@ -31,7 +31,7 @@ const module = "etcdscope"
 // edge names the packages that may have goroutines: they meet the terminal, the wall clock or the network.
 // Every other package is the core, also one that is added later.
 var edge = []string{
-	"tui", "tui/window", "tui/mailbox", "tui/serving", "cmd", "cmd/etcdscope/fuzz", "cluster/front", "scopetest",
+	"tui", "tui/window", "tui/mailbox", "tui/serving", "cmd", "cluster/fuzz", "cluster/grpcserver", "scopetest",
 }
 
 // goPackage is one line of go list.

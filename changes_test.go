@@ -15,7 +15,7 @@ var (
 	typists = regexp.MustCompile(`^(lessons/compile|lessons/talk/read)\.go$`)
 )
 
-// TestChanges: who tells, judges, counts or draws reads event.Change, so that a command that is added needs no place
+// TestChanges: who tells, judges, counts or draws reads fault.Change, so that a command that is added needs no place
 // there. What a client asks for is no such command.
 func TestChanges(t *testing.T) {
 	checked := 0
@@ -28,7 +28,7 @@ func TestChanges(t *testing.T) {
 			ast.Inspect(f, func(n ast.Node) bool {
 				if why := commanded(n, p.info); why != "" {
 					file, line := p.at(n)
-					t.Errorf("%s:%d: %s: read event.Change", file, line, why)
+					t.Errorf("%s:%d: %s: read fault.Change", file, line, why)
 				}
 				return true
 			})
@@ -44,7 +44,7 @@ func commanded(n ast.Node, info *types.Info) string {
 	switch n := n.(type) {
 	case *ast.Ident:
 		c, ok := info.Uses[n].(*types.Const)
-		if !ok || !isOfEvent(c.Type(), "CommandKind") {
+		if !ok || !isNamed(c.Type(), "opcode", "Code") {
 			return ""
 		}
 		if !strings.HasPrefix(c.Name(), "Client") { // what a client asks for
@@ -52,18 +52,18 @@ func commanded(n ast.Node, info *types.Info) string {
 		}
 	case *ast.SelectorExpr:
 		of := info.TypeOf(n.X)
-		if of != nil && isOfEvent(of, "Command") && n.Sel.Name != "Text" {
+		if of != nil && isNamed(of, "control", "Command") && n.Sel.Name != "Text" {
 			return "it reads " + n.Sel.Name + " of a command"
 		}
 	}
 	return ""
 }
 
-// isOfEvent says whether a type, or what it points to, is that of package event with a name.
-func isOfEvent(t types.Type, name string) bool {
+// isNamed reports whether t, or the type it points to, is cluster/pkg.name.
+func isNamed(t types.Type, pkg, name string) bool {
 	if p, ok := t.(*types.Pointer); ok {
 		t = p.Elem()
 	}
 	named, ok := t.(*types.Named)
-	return ok && named.Obj().Name() == name && named.Obj().Pkg().Path() == module+"/cluster/event"
+	return ok && named.Obj().Name() == name && named.Obj().Pkg().Path() == module+"/cluster/"+pkg
 }

@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 )
 
@@ -61,15 +64,15 @@ func BenchmarkClone(b *testing.B) {
 type writer struct {
 	c    *Cluster
 	n    int
-	busy event.OpID
+	busy api.OpID
 }
 
 func (w *writer) step(tb testing.TB, e *event.Event) {
 	if w.busy == 0 && w.c.leader() != 0 {
 		w.n++
-		put := &event.Put{PutOp: mvcc.PutOp{Key: fmt.Appendf(nil, "k%d", w.n%100), Value: fmt.Appendf(nil, "%d", w.n)}}
+		put := &api.Put{PutOp: mvcc.PutOp{Key: fmt.Appendf(nil, "k%d", w.n%100), Value: fmt.Appendf(nil, "%d", w.n)}}
 		text := fmt.Sprintf("put %s %s", put.Key, put.Value)
-		cmd := event.Command{Kind: event.ClientPut, Text: text, Ask: &event.Ask{Body: put}}
+		cmd := control.Command{Kind: opcode.ClientPut, Text: text, ClientAction: &control.ClientAction{Body: put}}
 		if err := w.c.Do(cmd, e); err != nil {
 			tb.Fatal(err)
 		}

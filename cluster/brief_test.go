@@ -21,14 +21,14 @@ func TestBriefIsTheView(t *testing.T) {
 	if err := c.Do(Line("put x 1"), &event.Event{}); err != nil {
 		t.Fatal(err)
 	}
-	brief, v := c.Brief(), c.View()
-	if len(v.Calls) == 0 || len(brief.Calls) > 0 {
-		t.Errorf("calls: %d, and briefly %d", len(v.Calls), len(brief.Calls))
+	brief, v := c.PartialView(), c.View()
+	if len(v.ClientMessages) == 0 || len(brief.ClientMessages) > 0 {
+		t.Errorf("calls: %d, and briefly %d", len(v.ClientMessages), len(brief.ClientMessages))
 	}
 	if len(brief.Ops) != 1 || &brief.Ops[0] != &v.Ops[0] || &brief.Members[0] != &v.Members[0] {
 		t.Error("they do not share members and requests")
 	}
-	if c.Brief() != v {
+	if c.PartialView() != v {
 		t.Error("the view is there, and another one is made")
 	}
 }

@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/client"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
@@ -20,9 +22,9 @@ func (s surroundings) Now() clock.Time { return s.world.now }
 func (s surroundings) Event() uint64 { return s.world.events + 1 }
 
 // After plans what clients do or send. A question about a watch goes over the connection that stands.
-func (s surroundings) After(d clock.Time, it event.Due) {
+func (s surroundings) After(d clock.Time, it event.ScheduledEvent) {
 	if it.Kind == event.ProgressRequest {
-		it.Inc = s.world.member(it.Member).Inc()
+		it.Incarnation = s.world.member(it.Member).Inc()
 	}
 	s.world.after(d, it)
 }
@@ -40,12 +42,12 @@ func (s surroundings) Serves(id raft.ID) bool { return s.world.serves(id) }
 func (s surroundings) Leader() raft.ID { return s.world.leader() }
 
 // TimesOut is what the member says that holds the request.
-func (s surroundings) TimesOut(o *event.Op) string {
+func (s surroundings) TimesOut(o *api.Op) string {
 	return s.world.member(o.Via).TimeoutError(&o.Request, o.Called)
 }
 
 // Forget tells all members: a request may wait at several, as a promotion does at the leader, whoever was asked.
-func (s surroundings) Forget(id event.OpID) {
+func (s surroundings) Forget(id api.OpID) {
 	for _, m := range s.world.members {
 		m.Cancel(id)
 	}
@@ -62,18 +64,18 @@ func (s surroundings) Read(from raft.ID, e *event.Event) {
 }
 
 // clientRequest is the arrival of a request at a member.
-func (c *Cluster) clientRequest(it *event.Due, e *event.Event) bool {
+func (c *Cluster) clientRequest(it *event.ScheduledEvent, e *event.Event) bool {
 	o, _ := c.clients.Op(it.Op)
-	if o == nil || o.State != event.OpPending || o.Way() == event.ByStream && o.Via != it.Member {
+	if o == nil || o.State != api.OpPending || o.Mode() == api.Streaming && o.Via != it.Member {
 		return false
 	}
 	m := c.member(it.Member)
-	e.Inc = m.Inc()
+	e.Incarnation = m.Inc()
 	if !m.Up() {
-		e.Err = event.ErrRefused
+		e.Err = apierr.ErrConnRefused
 		c.clients.Refused(o, e)
 		return true
 	}
 	it.Request = &o.Request
-	return m.Do(&it.Work, e)
+	return m.Do(&it.Task, e)
 }

@@ -4,12 +4,15 @@ import (
 	"fmt"
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/client"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/network"
 	"etcdscope/cluster/server"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -22,24 +25,24 @@ type Cluster struct {
 	events    uint64 // ID of the last event
 	looks     uint64 // that came to nothing
 	hash      uint64 // of all events so far
-	queue     clock.Queue[event.Due]
+	queue     clock.Queue[event.ScheduledEvent]
 	answered  int // operations that have ended since the last sweep
 	net       *network.Network
-	members   []*server.Server // members[i] has ID i+1
-	held      []event.Flight   // messages that links hold back, in order of message ID
+	members   []*server.Server     // members[i] has ID i+1
+	held      []transport.InFlight // messages that links hold back, in order of message ID
 	clients   *client.Clients
 	lastMsg   uint64
-	proposals ring        // which operation an entry serves
-	terms     event.Terms // of the committed entries
+	proposals ring                 // which operation an entry serves
+	terms     state.CommittedTerms // of the committed entries
 	news      news
 	given     [config.MaxNodes + 1]string // the addresses under which real programs have added members
 
 	dropped, duplicated, delivered uint64
 
-	facts []raft.Fact      // arena of the facts of events: handed out in pieces, never reused
-	sent  []*event.Message // arena of the messages of events
-	view  *event.View
-	brief *event.View // the same without what is on its way
+	facts []raft.TraceEvent    // arena of the facts of events: handed out in pieces, never reused
+	sent  []*transport.Message // arena of the messages of events
+	view  *state.View
+	brief *state.View // the same without what is on its way
 }
 
 // New starts a cluster at time 0 with all members up and nothing happened yet. Members' backends live in
@@ -100,20 +103,20 @@ func (c *Cluster) dies(e *event.Event) bool {
 }
 
 // begin fills in what every event has.
-func (c *Cluster) begin(e *event.Event, it *event.Due) {
-	*e = event.Event{ID: c.events + 1, At: c.now, Kind: it.Kind, Member: it.Member, Inc: it.Inc, Op: it.Op, Msg: it.Msg}
+func (c *Cluster) begin(e *event.Event, it *event.ScheduledEvent) {
+	*e = event.Event{ID: c.events + 1, At: c.now, Kind: it.Kind, Member: it.Member, Incarnation: it.Incarnation, Op: it.Op, Msg: it.Msg}
 	e.Causes[0] = it.Cause
 }
 
 // finish makes e part of history.
 func (c *Cluster) finish(e *event.Event) {
-	e.Salience, e.Stop = e.Judge(), c.stops(e)
+	e.Level, e.Milestone = e.ComputeLevel(), c.stops(e)
 	c.events = e.ID
-	c.hash = e.Mix(c.hash)
+	c.hash = e.ChainHash(c.hash)
 }
 
 // happen dispatches; it is false when the item is stale and nothing happened.
-func (c *Cluster) happen(it *event.Due, e *event.Event) bool {
+func (c *Cluster) happen(it *event.ScheduledEvent, e *event.Event) bool {
 	if cl := c.clients.Sleeper(it); cl != nil {
 		if !c.stale(it) { // else Next may have dropped it already
 			cl.Keep(c.now, it)
@@ -139,7 +142,7 @@ func (c *Cluster) happen(it *event.Due, e *event.Event) bool {
 	}
 	m := c.member(it.Member)
 	switch {
-	case m.Defers(&it.Work): // Do puts it aside, whatever it is
+	case m.Defers(&it.Task): // Do puts it aside, whatever it is
 	case it.Kind == event.WatchEvent:
 		return c.clients.WatchEvent(it, e)
 	case it.From != raft.None: // it comes from another member
@@ -147,7 +150,7 @@ func (c *Cluster) happen(it *event.Due, e *event.Event) bool {
 			return false
 		}
 	}
-	done := m.Do(&it.Work, e)
+	done := m.Do(&it.Task, e)
 	if done && it.Kind == event.SnapshotReceived {
 		c.report(it.Msg, true, e.ID)
 	}
@@ -158,13 +161,13 @@ func (c *Cluster) happen(it *event.Due, e *event.Event) bool {
 func (c *Cluster) member(id raft.ID) *server.Server { return c.members[id-1] }
 
 // after schedules it after a delay.
-func (c *Cluster) after(d clock.Time, it event.Due) { c.queue.Push(c.now+d, it) }
+func (c *Cluster) after(d clock.Time, it event.ScheduledEvent) { c.queue.Push(c.now+d, it) }
 
 // Now is the time of the last event.
 func (c *Cluster) Now() clock.Time { return c.now }
 
-// Looks is how often something that was planned came to nothing: that is no event, but it takes time.
-func (c *Cluster) Looks() uint64 { return c.looks }
+// SkippedEvents is how often something that was planned came to nothing: that is no event, but it takes time.
+func (c *Cluster) SkippedEvents() uint64 { return c.looks }
 
 // Next is when something is planned. Nothing happens before, and what is planned may come to nothing.
 func (c *Cluster) Next() (clock.Time, bool) {
@@ -185,7 +188,7 @@ func (c *Cluster) Next() (clock.Time, bool) {
 
 // nextAwake looks behind what paused members will leave undone.
 func (c *Cluster) nextAwake() (at clock.Time, ok bool) {
-	c.queue.Each(func(it *clock.Item[event.Due]) {
+	c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
 		if (!ok || it.At < at) && !c.stale(&it.What) && !c.asleep(&it.What) {
 			at, ok = it.At, true
 		}
@@ -194,7 +197,7 @@ func (c *Cluster) nextAwake() (at clock.Time, ok bool) {
 }
 
 // asleep says whether an item waits for a member or a client that is paused.
-func (c *Cluster) asleep(it *event.Due) bool {
+func (c *Cluster) asleep(it *event.ScheduledEvent) bool {
 	if c.clients.Sleeper(it) != nil {
 		return true
 	}
@@ -202,13 +205,13 @@ func (c *Cluster) asleep(it *event.Due) bool {
 	case event.Deliver, event.ClientResponse, event.ClientTimeout, event.KeepAliveDue:
 		return false
 	}
-	return c.member(it.Member).Defers(&it.Work)
+	return c.member(it.Member).Defers(&it.Task)
 }
 
 // ended says whether no client waits for the answer to an operation.
-func (c *Cluster) ended(op event.OpID) bool {
+func (c *Cluster) ended(op api.OpID) bool {
 	o, _ := c.clients.Op(op)
-	return o == nil || o.State != event.OpPending
+	return o == nil || o.State != api.OpPending
 }
 
 // sweep takes time limits out of the queue whose operations were answered in time: every copy of the world has one of
@@ -218,7 +221,7 @@ func (c *Cluster) sweep() {
 		return
 	}
 	c.answered = 0
-	c.queue.RemoveIf(func(it *clock.Item[event.Due]) bool {
+	c.queue.RemoveIf(func(it *clock.Item[event.ScheduledEvent]) bool {
 		ends := it.What.Kind == event.ClientTimeout || it.What.Kind == event.RequestTimeout
 		return ends && c.ended(it.What.Op)
 	})
@@ -228,7 +231,7 @@ func (c *Cluster) sweep() {
 const sweepAt = 64
 
 // stale says whether nothing will come of an item: its process is gone, or its client has been answered.
-func (c *Cluster) stale(it *event.Due) bool {
+func (c *Cluster) stale(it *event.ScheduledEvent) bool {
 	switch it.Kind {
 	case event.Deliver:
 		return false
@@ -239,7 +242,7 @@ func (c *Cluster) stale(it *event.Due) bool {
 			return true
 		}
 	}
-	return !c.member(it.Member).Expects(&it.Work, it.Inc)
+	return !c.member(it.Member).Expects(&it.Task, it.Incarnation)
 }
 
 // Events is the ID of the last event.
@@ -296,18 +299,18 @@ type ring struct {
 	slots [512]struct {
 		term  raft.Term
 		index raft.Index
-		op    event.OpID
+		op    api.OpID
 		event uint64
 	}
 }
 
-func (r *ring) put(term raft.Term, index raft.Index, op event.OpID, event uint64) {
+func (r *ring) put(term raft.Term, index raft.Index, op api.OpID, event uint64) {
 	s := &r.slots[index%raft.Index(len(r.slots))]
 	s.term, s.index, s.op, s.event = term, index, op, event
 }
 
 // get returns the operation of an entry and the event that proposed it, or zeros.
-func (r *ring) get(term raft.Term, index raft.Index) (event.OpID, uint64) {
+func (r *ring) get(term raft.Term, index raft.Index) (api.OpID, uint64) {
 	s := &r.slots[index%raft.Index(len(r.slots))]
 	if s.term == term && s.index == index {
 		return s.op, s.event

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"strconv"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/membership"
@@ -11,7 +13,7 @@ import (
 
 // Do carries out a command now, as one event of kind UserCommand. A command that makes no sense (an unknown
 // member, a message that has arrived) changes nothing and says why.
-func (c *Cluster) Do(cmd event.Command, e *event.Event) error {
+func (c *Cluster) Do(cmd control.Command, e *event.Event) error {
 	before := len(c.members)
 	if err := c.check(&cmd); err != nil {
 		c.resize(before)
@@ -19,7 +21,7 @@ func (c *Cluster) Do(cmd event.Command, e *event.Event) error {
 	}
 	c.now = max(c.now, cmd.At)
 	kept := cmd
-	*e = event.Event{ID: c.events + 1, At: c.now, Kind: event.UserCommand, What: &kept}
+	*e = event.Event{ID: c.events + 1, At: c.now, Kind: event.UserCommand, Payload: &kept}
 	c.carryOut(&kept, e)
 	c.dies(e)
 	c.finish(e)
@@ -30,37 +32,37 @@ func (c *Cluster) Do(cmd event.Command, e *event.Event) error {
 const maxClients = 99
 
 // check refuses what cannot be carried out.
-func (c *Cluster) check(cmd *event.Command) error {
-	switch o, ok := cmd.Order.(Order); {
+func (c *Cluster) check(cmd *control.Command) error {
+	switch o, ok := cmd.Action.(Action); {
 	case ok:
 		return o.Check(c)
-	case cmd.Ask == nil || cmd.Ask.Body == nil:
-		return &errdefs.Refusal{Reason: errdefs.AsksNothing, Text: cmd.Kind.String()}
+	case cmd.ClientAction == nil || cmd.ClientAction.Body == nil:
+		return &errdefs.CommandError{Reason: errdefs.EmptyCommand, Text: cmd.Kind.String()}
 	}
-	return c.checkAsk(cmd.Ask)
+	return c.checkAsk(cmd.ClientAction)
 }
 
 // checkAsk refuses requests that cannot even be sent: a file may name members and clients that do not exist.
-func (c *Cluster) checkAsk(a *event.Ask) error {
+func (c *Cluster) checkAsk(a *control.ClientAction) error {
 	if a.Client > maxClients {
-		return &errdefs.Refusal{Reason: errdefs.NoSuchClient, Text: "c" + strconv.Itoa(a.Client), N: maxClients}
+		return &errdefs.CommandError{Reason: errdefs.NoSuchClient, Text: "c" + strconv.Itoa(a.Client), N: maxClients}
 	}
-	if err := cmp.Or(c.CheckMembers(a.Each), c.knows(a.Via), c.clients.Check(a)); err != nil {
+	if err := cmp.Or(c.CheckMembers(a.Endpoints), c.knows(a.Via), c.clients.Check(a)); err != nil {
 		return err
 	}
 	err := c.checkChange(a.Body)
-	if _, adds := a.Body.(*event.MemberAdd); err != nil && !adds && a.Outside() {
+	if _, adds := a.Body.(*api.MemberAdd); err != nil && !adds && a.External() {
 		return membership.ErrIDNotFound // a member would say that, but there is no place for such a number
 	}
 	return err
 }
 
 // carryOut does what makes sense.
-func (c *Cluster) carryOut(cmd *event.Command, e *event.Event) {
-	if o, ok := cmd.Order.(Order); ok {
+func (c *Cluster) carryOut(cmd *control.Command, e *event.Event) {
+	if o, ok := cmd.Action.(Action); ok {
 		o.Do(c, e)
 		return
 	}
-	c.meets(cmd.Ask.Each, e)
-	c.ask(cmd.Ask, e)
+	c.meets(cmd.ClientAction.Endpoints, e)
+	c.ask(cmd.ClientAction, e)
 }

@@ -6,9 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 	"etcdscope/scopetest/effort"
@@ -40,7 +43,7 @@ func TestStopAtEveryEvent(t *testing.T) {
 				for range events {
 					r.step()
 					r.tally(met[shard])
-					for _, kind := range []event.CommandKind{event.Crash, event.Poweroff} {
+					for _, kind := range []opcode.Code{opcode.Crash, opcode.Poweroff} {
 						if err := r.stop(kind); err != nil {
 							t.Fatalf("seed %d, event %d, %v: %v", effort.Seed()+uint64(seed), r.c.events, kind, err)
 						}
@@ -69,8 +72,8 @@ func TestStopAtEveryEvent(t *testing.T) {
 func (r *stopRun) tally(met map[string]int) {
 	met["judged history"], met["restored database"] = met["judged history"]+r.judged, met["restored database"]+r.restored
 	r.judged, r.restored = 0, 0
-	r.c.queue.Each(func(it *clock.Item[event.Due]) {
-		if it.What.Reply != nil && it.What.Reply.Backup != nil {
+	r.c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
+		if it.What.Response != nil && it.What.Response.Backup != nil {
 			met["stream of a database"]++
 		}
 	})
@@ -83,8 +86,8 @@ func (r *stopRun) tally(met map[string]int) {
 		}
 		v, self := m.View(), m.Member(m.ID())
 		for what, is := range map[string]bool{
-			"batch commit": v.Batch, "compaction": m.Store().Compacting(), "defragmentation": v.Defrag.Total > 0,
-			"snapshot": v.Saving > 0, "fsync": v.Disk.Syncing, "lease": v.Leases.Len > 0,
+			"batch commit": v.BackendBusy, "compaction": m.Store().Compacting(), "defragmentation": v.Defrag.Total > 0,
+			"snapshot": v.PendingSnapshot > 0, "fsync": v.Disk.Syncing, "lease": v.Leases.Len > 0,
 			"learner": self != nil && self.IsLearner, "removal": len(v.Removed) > 0,
 		} {
 			if is {
@@ -99,7 +102,7 @@ func TestStopFindsLostWrites(t *testing.T) {
 	r := newStopRun(t, 4, []string{"apply-after-fsync", "ack-after-fsync", "own-ack-after-fsync"})
 	for range 2000 {
 		r.step()
-		if err := r.stop(event.Poweroff); err != nil {
+		if err := r.stop(opcode.Poweroff); err != nil {
 			t.Log(err)
 			return
 		}
@@ -116,8 +119,8 @@ func TestStopJudges(t *testing.T) {
 	if err := errors.Join(r.judge(r.c), r.restore()); err != nil {
 		t.Fatal(err)
 	}
-	r.seen.add(&event.Op{
-		Request: event.Request{Body: &event.Get{RangeOp: mvcc.RangeOp{Key: []byte("k1")}}}, State: event.OpDone,
+	r.seen.add(&api.Op{
+		Request: api.Request{Body: &api.Get{RangeOp: mvcc.RangeOp{Key: []byte("k1")}}}, State: api.OpDone,
 		KVs: []mvcc.KeyValue{{Value: []byte("of nobody")}},
 	})
 	if err := r.judge(r.c); err == nil {
@@ -167,7 +170,7 @@ func newStopRun(t *testing.T, seed uint64, off []string) *stopRun {
 
 func (r *stopRun) draw(n int) int {
 	r.draws++
-	return int(clock.Draw(r.seed, 77, 0, 0, r.draws) % uint64(n))
+	return int(clock.Rand(r.seed, 77, 0, 0, r.draws) % uint64(n))
 }
 
 // step makes one event happen: a request while few are on their way, else the next one.
@@ -192,26 +195,26 @@ func (r *stopRun) step() {
 	r.busy--
 	if o, _ := r.c.clients.Op(e.Op); o != nil {
 		r.seen.add(o)
-		if o.State == event.OpDone {
+		if o.State == api.OpDone {
 			r.note(o)
 		}
 	}
 }
 
-func (r *stopRun) note(o *event.Op) {
+func (r *stopRun) note(o *api.Op) {
 	switch b := o.Body.(type) {
-	case *event.Put:
+	case *api.Put:
 		r.acks = append(r.acks, told{o.Rev, string(b.Key), string(b.Value)})
-	case *event.Txn:
+	case *api.Txn:
 		for _, op := range b.Success {
 			r.acks = append(r.acks, told{o.Rev, string(op.Put.Key), string(op.Put.Value)})
 		}
-	case *event.Database:
+	case *api.SnapshotSave:
 		r.keep(o)
 	}
 }
 
-func (r *stopRun) request() event.Command {
+func (r *stopRun) request() control.Command {
 	r.n++
 	write := fmt.Sprintf("k%d %d", r.draw(5), r.n)
 	key, value, _ := strings.Cut(write, " ")
@@ -243,7 +246,7 @@ func (r *stopRun) request() event.Command {
 }
 
 // stop stops a copy of the world, starts it again and looks.
-func (r *stopRun) stop(kind event.CommandKind) error {
+func (r *stopRun) stop(kind opcode.Code) error {
 	r.t.Helper()
 	d, err := r.c.Clone()
 	if err != nil {

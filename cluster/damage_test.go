@@ -8,9 +8,12 @@ import (
 
 	"pgregory.net/rapid"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/disk"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 )
 
 // atWork are commands that read or write the files of n1.
@@ -26,7 +29,7 @@ var deaths = []string{"crash n1", "poweroff n1"}
 // or stops, and if it stops it names a file that is damaged. Nothing panics, nothing stands still, nobody waits for
 // ever.
 func TestDamagedFiles(t *testing.T) {
-	first := world{t: t, level: event.Story}
+	first := world{t: t, level: event.LevelSummary}
 	first.start(config.Config{Nodes: 3, Seed: 1, Flags: config.Flags{SnapshotCount: 4, WALSegmentBytes: 1500}})
 	first.play("until elected", "put a 1", "put b 1", "put a 2", "lease grant 60", "run 1s")
 	first.play("put c 3", "put a 4", "put d 5", "run 1s")
@@ -36,7 +39,7 @@ func TestDamagedFiles(t *testing.T) {
 		if err != nil {
 			r.Fatal(err)
 		}
-		w := world{t: t, c: c, level: event.Story}
+		w := world{t: t, c: c, level: event.LevelSummary}
 		defer func() {
 			if err := c.Close(); err != nil {
 				r.Error(err)
@@ -74,7 +77,7 @@ func (w *world) damage(r *rapid.T, met map[string]int) {
 		r.Fatalf("n1 runs on a damaged db file:\n%s", w.out.String())
 	}
 	for _, o := range w.c.View().Ops {
-		if o.State == event.OpPending && o.Kind() != event.ClientWatch {
+		if o.State == api.OpPending && o.Kind() != opcode.ClientWatch {
 			r.Fatalf("op %d, %v, still waits:\n%s", o.ID, o.Kind(), w.out.String())
 		}
 	}
@@ -98,11 +101,11 @@ func (w *world) names(r *rapid.T, file, when string, met map[string]int) {
 	switch m := w.c.View().Members[0]; {
 	case file == "snap" && slices.ContainsFunc(m.Disk.Files, putAside):
 		met[file+" "+when]++ // an older one serves
-	case m.Up || m.Down == event.DownCrashed || m.Down == event.DownPower:
-	case strings.Contains(m.Down, map[string]string{"db": "db", "wal": ".wal", "snap": ".snap"}[file]):
+	case m.Up || m.DownReason == state.DownCrashed || m.DownReason == state.DownPowerOff:
+	case strings.Contains(m.DownReason, map[string]string{"db": "db", "wal": ".wal", "snap": ".snap"}[file]):
 		met[file+" "+when]++
 	default:
-		r.Fatalf("%s is damaged, and n1 says %q:\n%s", file, m.Down, w.out.String())
+		r.Fatalf("%s is damaged, and n1 says %q:\n%s", file, m.DownReason, w.out.String())
 	}
 }
 

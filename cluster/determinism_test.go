@@ -6,7 +6,10 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -23,7 +26,7 @@ type deed struct {
 	do      func(*event.Event)
 }
 
-func (d *deed) Words() []string               { return nil }
+func (d *deed) Args() []string               { return nil }
 func (d *deed) Check(*Cluster) error          { return d.refused }
 func (d *deed) Do(_ *Cluster, e *event.Event) { d.do(e) }
 
@@ -36,10 +39,10 @@ func (x *chaos) step(t testing.TB, e *event.Event) {
 		x.writer.step(t, e)
 		return
 	}
-	draw := clock.Draw(x.seed, 99, 0, 0, x.steps)
+	draw := clock.Rand(x.seed, 99, 0, 0, x.steps)
 	n := uint64(len(x.c.members))
 	a, b := raft.ID(draw>>8%n+1), raft.ID(draw>>16%n+1)
-	var cmd event.Command
+	var cmd control.Command
 	switch draw % 12 {
 	case 8:
 		cmd = Line([]string{"member add --learner", "member add"}[draw>>24%2])
@@ -48,25 +51,25 @@ func (x *chaos) step(t testing.TB, e *event.Event) {
 	case 10:
 		cmd = Line(fmt.Sprintf("member promote n%d", n))
 	case 11:
-		cmd = ToMembers(event.Restart, raft.ID(n))
+		cmd = ToMembers(opcode.Restart, raft.ID(n))
 	case 0:
-		cmd = ToMembers(event.Crash, a)
+		cmd = ToMembers(opcode.Crash, a)
 	case 1:
-		cmd = ToMembers(event.Poweroff, a)
+		cmd = ToMembers(opcode.Poweroff, a)
 	case 2, 3:
-		cmd = ToMembers(event.Restart, everybody(x.c)[:n-1]...)
+		cmd = ToMembers(opcode.Restart, everybody(x.c)[:n-1]...)
 	case 4:
 		groups := [][]raft.ID{{a, b}}
-		cmd.Kind = event.Partition
-		cmd.Order = &deed{x.c.CheckGroups(groups), func(e *event.Event) { x.c.Divide(groups, e) }}
+		cmd.Kind = opcode.Partition
+		cmd.Action = &deed{x.c.CheckGroups(groups), func(e *event.Event) { x.c.Partition(groups, e) }}
 	case 5:
-		cmd.Kind, cmd.Order = event.Heal, &deed{do: func(e *event.Event) { x.c.Mend(event.Between{}, e) }}
+		cmd.Kind, cmd.Action = opcode.Heal, &deed{do: func(e *event.Event) { x.c.Heal(transport.LinkSelector{}, e) }}
 	case 6:
-		which := event.Messages{Between: event.Between{From: a, To: b}}
-		cmd.Kind, cmd.Order = event.Hold, &deed{do: func(e *event.Event) { x.c.Hold(which, e) }}
+		which := transport.MessageSelector{LinkSelector: transport.LinkSelector{From: a, To: b}}
+		cmd.Kind, cmd.Action = opcode.Hold, &deed{do: func(e *event.Event) { x.c.Hold(which, e) }}
 	case 7:
-		which := event.Messages{Between: event.Between{From: a}}
-		cmd.Kind, cmd.Order = event.Duplicate, &deed{do: func(e *event.Event) { x.c.Duplicate(which, e) }}
+		which := transport.MessageSelector{LinkSelector: transport.LinkSelector{From: a}}
+		cmd.Kind, cmd.Action = opcode.Duplicate, &deed{do: func(e *event.Event) { x.c.Duplicate(which, e) }}
 	}
 	if x.c.Do(cmd, e) != nil {
 		x.writer.step(t, e)
@@ -74,8 +77,8 @@ func (x *chaos) step(t testing.TB, e *event.Event) {
 }
 
 // storeCommand is one about leases, compaction, watches, files, clocks or flags; some make no sense and are refused.
-func (x *chaos) storeCommand() event.Command {
-	draw := clock.Draw(x.seed, 98, 0, 0, x.steps)
+func (x *chaos) storeCommand() control.Command {
+	draw := clock.Rand(x.seed, 98, 0, 0, x.steps)
 	a := raft.ID(draw>>8%uint64(len(x.c.members)) + 1)
 	key, other := fmt.Sprintf("k%d", draw>>16%100), draw>>32%2
 	switch draw % 16 {
@@ -92,7 +95,7 @@ func (x *chaos) storeCommand() event.Command {
 	case 7:
 		return Line(fmt.Sprintf("defrag n%d", a))
 	case 8:
-		return Line(fmt.Sprintf("clock n%d %g", a, float64(draw>>32%3*750+500)/clock.TrueRate))
+		return Line(fmt.Sprintf("clock n%d %g", a, float64(draw>>32%3*750+500)/clock.NominalRate))
 	case 9:
 		return Line("alarm disarm")
 	case 10:
@@ -109,7 +112,7 @@ func (x *chaos) storeCommand() event.Command {
 		return Line("progress w")
 	case 15:
 		if !x.c.config.On(config.RuleWipedStaysOut) {
-			return ToMembers(event.Wipe, a)
+			return ToMembers(opcode.Wipe, a)
 		}
 	}
 	return Line("txn then put " + key + " t")

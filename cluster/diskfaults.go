@@ -4,13 +4,15 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
 // CheckDisks refuses files that members do not have.
-func (c *Cluster) CheckDisks(ids []raft.ID, file *event.DiskSpec) error {
+func (c *Cluster) CheckDisks(ids []raft.ID, file *fault.DiskSpec) error {
 	if len(ids) == 0 {
-		return &errdefs.Refusal{Reason: errdefs.WhoseDisk}
+		return &errdefs.CommandError{Reason: errdefs.DiskMemberRequired}
 	}
 	if err := c.CheckMembers(ids); err != nil {
 		return err
@@ -25,22 +27,22 @@ func (c *Cluster) CheckDisks(ids []raft.ID, file *event.DiskSpec) error {
 
 // CheckWipe refuses members that use their files.
 func (c *Cluster) CheckWipe(ids []raft.ID) error {
-	if err := c.CheckDisks(ids, &event.DiskSpec{}); err != nil {
+	if err := c.CheckDisks(ids, &fault.DiskSpec{}); err != nil {
 		return err
 	}
 	for _, id := range ids {
-		if m := c.member(id); m.Up() || m.DownReason() == event.DownRestoring {
-			return &errdefs.Refusal{Reason: errdefs.FilesInUse, Member: id}
+		if m := c.member(id); m.Up() || m.DownReason() == state.DownRestoring {
+			return &errdefs.CommandError{Reason: errdefs.FilesInUse, Member: id}
 		}
 	}
 	return nil
 }
 
-// BreakDisks makes disks fail, or repairs them.
-func (c *Cluster) BreakDisks(ids []raft.ID, how event.DiskSpec, e *event.Event) {
-	x := event.Change{Kind: event.DiskFaulty, Members: ids, Disk: how.Verb}
-	if how.Verb == event.DiskRepair {
-		x = event.Change{Kind: event.DiskRepaired, Members: ids}
+// InjectDiskFault makes disks fail, or repairs them.
+func (c *Cluster) InjectDiskFault(ids []raft.ID, how fault.DiskSpec, e *event.Event) {
+	x := fault.Change{Kind: fault.DiskFaulty, Members: ids, Disk: how.Verb}
+	if how.Verb == fault.DiskRepair {
+		x = fault.Change{Kind: fault.DiskRepaired, Members: ids}
 	}
 	c.changed(x, e)
 	for _, id := range ids {
@@ -50,7 +52,7 @@ func (c *Cluster) BreakDisks(ids []raft.ID, how event.DiskSpec, e *event.Event) 
 
 // SlowDisks lets every fsync of a file take so long; 0 is as long as before.
 func (c *Cluster) SlowDisks(ids []raft.ID, file string, by clock.Time, e *event.Event) {
-	c.changed(event.Change{Kind: event.DiskSlowed, Members: ids}, e)
+	c.changed(fault.Change{Kind: fault.DiskSlowed, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).SlowDisk(file, by)
 	}
@@ -58,7 +60,7 @@ func (c *Cluster) SlowDisks(ids []raft.ID, file string, by clock.Time, e *event.
 
 // Wipe deletes the files of members that are down.
 func (c *Cluster) Wipe(ids []raft.ID, e *event.Event) {
-	c.changed(event.Change{Kind: event.Wiped, Members: ids}, e)
+	c.changed(fault.Change{Kind: fault.Wiped, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).SetOrigin(c.origin) // what the disk knew of another cluster is gone, too
 		c.member(id).Wipe(e)

@@ -4,16 +4,18 @@ import (
 	"fmt"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/raft"
 )
 
 // TestNothingAcknowledgedIsLost stops the whole cluster at every single event of a run, once by kill -9 and once
 // by cutting the power, starts it again, and looks for every write that a client had been told is safe.
 func TestNothingAcknowledgedIsLost(t *testing.T) {
-	for _, kind := range []event.CommandKind{event.Crash, event.Poweroff} {
+	for _, kind := range []opcode.Code{opcode.Crash, opcode.Poweroff} {
 		for _, nodes := range []int{1, 3, 5} {
 			t.Run(fmt.Sprintf("%v/nodes=%d", kind, nodes), func(t *testing.T) {
 				t.Parallel()
@@ -23,7 +25,7 @@ func TestNothingAcknowledgedIsLost(t *testing.T) {
 	}
 }
 
-func stopEverywhere(t *testing.T, cfg config.Config, kind event.CommandKind) {
+func stopEverywhere(t *testing.T, cfg config.Config, kind opcode.Code) {
 	c := start(t, cfg)
 	w := writer{c: c}
 	var e event.Event
@@ -44,16 +46,16 @@ func stopEverywhere(t *testing.T, cfg config.Config, kind event.CommandKind) {
 // note remembers an acknowledged write.
 func note(acked map[string]string, c *Cluster, e *event.Event) {
 	o, _ := c.clients.Op(e.Op)
-	if e.Kind != event.ClientResponse || o == nil || o.State != event.OpDone {
+	if e.Kind != event.ClientResponse || o == nil || o.State != api.OpDone {
 		return
 	}
-	if put := o.Does().Put; put != nil {
+	if put := o.KVOp().Put; put != nil {
 		acked[string(put.Key)] = string(put.Value)
 	}
 }
 
 // stopAndLook stops a clone of c, starts it again and checks every acknowledged write on every member.
-func stopAndLook(t *testing.T, c *Cluster, kind event.CommandKind, acked map[string]string) {
+func stopAndLook(t *testing.T, c *Cluster, kind opcode.Code, acked map[string]string) {
 	t.Helper()
 	d, err := c.Clone()
 	if err != nil {
@@ -61,7 +63,7 @@ func stopAndLook(t *testing.T, c *Cluster, kind event.CommandKind, acked map[str
 	}
 	defer closeCluster(t, d)
 	var e event.Event
-	for _, k := range []event.CommandKind{kind, event.Restart} {
+	for _, k := range []opcode.Code{kind, opcode.Restart} {
 		if err := d.Do(ToMembers(k, everybody(d)...), &e); err != nil {
 			t.Fatal(err)
 		}

@@ -6,7 +6,8 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/logentry"
 	"etcdscope/raft"
 )
 
@@ -20,13 +21,13 @@ func TestReadEntry(t *testing.T) {
 		t.Fatal(err)
 	}
 	put := raft.Entry{Data: data}
-	if i := event.ReadEntry(&put); i.Kind != event.EntryPut || string(i.Key) != "x" || string(i.Value) != "1" {
+	if i := logentry.Decode(&put); i.Kind != logentry.Put || string(i.Key) != "x" || string(i.Value) != "1" {
 		t.Errorf("a put of x=1 says %+v", i)
 	}
-	if cost := testing.AllocsPerRun(100, func() { event.ReadEntry(&put) }); cost != 0 {
+	if cost := testing.AllocsPerRun(100, func() { logentry.Decode(&put) }); cost != 0 {
 		t.Errorf("to read a put costs %v allocations", cost)
 	}
-	if i := event.ReadEntry(&raft.Entry{Data: data[:5]}); i.Kind != event.EntryUnreadable {
+	if i := logentry.Decode(&raft.Entry{Data: data[:5]}); i.Kind != logentry.Invalid {
 		t.Errorf("the beginning of a put says %+v", i)
 	}
 }
@@ -39,8 +40,8 @@ func TestReadEntryKeepsPasswords(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	i := event.ReadEntry(&raft.Entry{Data: data})
-	if i.Kind != event.EntryAuth || i.Auth != event.UserAdd || string(i.Key) != "alice" || i.Value != nil {
+	i := logentry.Decode(&raft.Entry{Data: data})
+	if i.Kind != logentry.Auth || i.Auth != api.UserAdd || string(i.Key) != "alice" || i.Value != nil {
 		t.Errorf("user add alice says %+v", i)
 	}
 }

@@ -19,7 +19,7 @@ func (c *Cluster) Export(id raft.ID, dir string) error {
 		return c.noMember(id)
 	}
 	if !c.HasFiles(id) {
-		return &errdefs.Refusal{Reason: errdefs.NoFiles, Member: id}
+		return &errdefs.CommandError{Reason: errdefs.NoFiles, Member: id}
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
@@ -46,7 +46,7 @@ func (c *Cluster) WriteSnapshot(w io.Writer) (revision int64, err error) {
 		}
 	}
 	if best == nil {
-		return 0, &errdefs.Refusal{Reason: errdefs.MemberDown, Member: 1}
+		return 0, &errdefs.CommandError{Reason: errdefs.MemberDown, Member: 1}
 	}
 	b, err := best.Backup()
 	if err != nil {
@@ -64,7 +64,7 @@ func (c *Cluster) HasFiles(id raft.ID) bool { return c.member(id).HasFiles() }
 func (c *Cluster) ExportInto(id raft.ID, root *os.Root) error {
 	err := root.Mkdir("member", 0o700)
 	if errors.Is(err, fs.ErrExist) {
-		return &errdefs.Refusal{Reason: errdefs.DirectoryTaken, Text: root.Name()}
+		return &errdefs.CommandError{Reason: errdefs.DirectoryExists, Text: root.Name()}
 	}
 	if err == nil {
 		err = errors.Join(root.Mkdir("member/wal", 0o700), root.Mkdir("member/snap", 0o700))

@@ -3,6 +3,7 @@ package cluster
 import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 )
 
 // CheckFlag refuses flags that there are not, and values that they cannot have.
@@ -18,7 +19,7 @@ func (c *Cluster) SetFlag(name, value string, e *event.Event) {
 		return // CheckFlag has refused it
 	}
 	if value == config.ReadsByLease {
-		e.Changed(event.Change{Kind: event.ReadsByLease})
+		e.AddChange(fault.Change{Kind: fault.LeaseReadsEnabled})
 	}
 	next := *c.config // views hold the old one
 	next.Flags = flags

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/server"
 	"etcdscope/raft"
 )
@@ -34,7 +34,7 @@ func (c *Cluster) another(token string, id raft.ID) *server.Origin {
 
 // checkToken refuses to let so many members found the same cluster that it could elect a leader: one cluster is looked
 // at, and two that work would be none that anybody could follow.
-func (c *Cluster) checkToken(ids []raft.ID, how *event.Start) error {
+func (c *Cluster) checkToken(ids []raft.ID, how *control.StartOptions) error {
 	for _, id := range ids {
 		token := c.founding(how, c.member(id))
 		if token == "" {
@@ -49,7 +49,7 @@ func (c *Cluster) checkToken(ids []raft.ID, how *event.Start) error {
 			}
 		}
 		if 2*with > len(founds.InitialMembers) {
-			return &errdefs.Refusal{Reason: errdefs.TwoClusters, Member: id}
+			return &errdefs.CommandError{Reason: errdefs.TwoClusters, Member: id}
 		}
 	}
 	return nil

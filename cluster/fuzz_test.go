@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/server"
 	"etcdscope/mvcc"
 )
@@ -49,7 +50,7 @@ func FuzzMemberRows(f *testing.F) {
 // startsOrRefuses restarts the member and lets it live for a while.
 func startsOrRefuses(t *testing.T, c *Cluster, m *server.Server) {
 	var e event.Event
-	if err := c.Do(ToMembers(event.Restart, 1), &e); err != nil {
+	if err := c.Do(ToMembers(opcode.Restart, 1), &e); err != nil {
 		t.Fatal(err)
 	}
 	if !m.Up() {

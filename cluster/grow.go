@@ -3,10 +3,13 @@ package cluster
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -20,8 +23,8 @@ func (c *Cluster) grow(id raft.ID) {
 
 // shrink takes back the places that an operation had made for new members, if it was refused and nothing else has to do
 // with them.
-func (c *Cluster) shrink(id event.OpID) {
-	if o, _ := c.clients.Op(id); o == nil || o.State != event.OpFailed || o.Way() != event.ByChange {
+func (c *Cluster) shrink(id api.OpID) {
+	if o, _ := c.clients.Op(id); o == nil || o.State != api.OpFailed || o.Mode() != api.ConfChange {
 		return
 	}
 	last := len(c.members)
@@ -56,10 +59,10 @@ func (c *Cluster) concerns(id raft.ID) bool {
 		all := slices.Concat(conf.Voters, conf.Learners, conf.VotersOutgoing, conf.LearnersNext)
 		found = found || slices.Contains(all, id)
 	}
-	c.queue.Each(func(it *clock.Item[event.Due]) {
+	c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
 		found = found || it.What.Member == id || it.What.Msg != nil && it.What.Msg.To == id
 	})
-	return found || slices.ContainsFunc(c.held, func(f event.Flight) bool { return f.To == id })
+	return found || slices.ContainsFunc(c.held, func(f transport.InFlight) bool { return f.To == id })
 }
 
 // nextMember is the lowest number that no member has had: numbers are never used twice.
@@ -83,39 +86,39 @@ func (c *Cluster) listed(id raft.ID) bool {
 }
 
 // checkChange refuses a change of members that there are not, or that there cannot be.
-func (c *Cluster) checkChange(b event.Body) error {
-	asked := event.TraitsOf(b)
-	if asked.Way != event.ByChange {
+func (c *Cluster) checkChange(b api.Body) error {
+	asked := api.TraitsOf(b)
+	if asked.Mode != api.ConfChange {
 		return nil
 	}
 	for _, id := range asked.Members {
 		if id > config.MaxNodes {
-			return &errdefs.Refusal{Reason: errdefs.NoRoomFor, Member: id, N: config.MaxNodes}
+			return &errdefs.CommandError{Reason: errdefs.MemberIDTooLarge, Member: id, N: config.MaxNodes}
 		}
 	}
 	switch b := b.(type) {
-	case *event.MemberAdd:
+	case *api.MemberAdd:
 		if b.ID == raft.None && c.nextMember() > config.MaxNodes {
-			return &errdefs.Refusal{Reason: errdefs.NoRoom, N: config.MaxNodes}
+			return &errdefs.CommandError{Reason: errdefs.TooManyMembers, N: config.MaxNodes}
 		}
 		return nil
-	case *event.MemberSet:
+	case *api.MemberSet:
 		return nil
 	}
 	return c.CheckMembers(asked.Members)
 }
 
 // ask lets a client ask for something. A member that is added gets its number and its place now.
-func (c *Cluster) ask(a *event.Ask, e *event.Event) {
-	if add, ok := a.Body.(*event.MemberAdd); ok && add.ID == raft.None {
+func (c *Cluster) ask(a *control.ClientAction, e *event.Event) {
+	if add, ok := a.Body.(*api.MemberAdd); ok && add.ID == raft.None {
 		numbered, next := *add, *a
 		numbered.ID = c.nextMember()
 		next.Body, a = &numbered, &next
-		if a.Outside() { // a program knows nothing of the simulated network: the machine stands where it says
+		if a.External() { // a program knows nothing of the simulated network: the machine stands where it says
 			c.given[numbered.ID] = add.Addr
 		}
 	}
-	for _, id := range event.TraitsOf(a.Body).Members {
+	for _, id := range api.TraitsOf(a.Body).Members {
 		c.grow(id)
 	}
 	c.clients.Ask(a, e)
@@ -124,5 +127,5 @@ func (c *Cluster) ask(a *event.Ask, e *event.Event) {
 
 // noMember refuses a member that does not exist.
 func (c *Cluster) noMember(id raft.ID) error {
-	return &errdefs.Refusal{Reason: errdefs.NoSuchMember, Member: id, N: int64(len(c.members))}
+	return &errdefs.CommandError{Reason: errdefs.NoSuchMember, Member: id, N: int64(len(c.members))}
 }

@@ -3,6 +3,7 @@ package cluster
 import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/hashing"
 )
 
 // EventHash is a fingerprint of the whole history of events so far, the same on every machine.
@@ -10,11 +11,11 @@ func (c *Cluster) EventHash() uint64 { return c.hash }
 
 // StateHash is a fingerprint of the whole present state.
 func (c *Cluster) StateHash() uint64 {
-	h := event.Fingerprint(c.config.Seed)
-	h.Num(uint64(c.now))
-	h.Num(c.events)
+	h := hashing.Hasher(c.config.Seed)
+	h.Uint(uint64(c.now))
+	h.Uint(c.events)
 	if c.origin != nil {
-		h.Num(c.origin.EventID)
+		h.Uint(c.origin.EventID)
 	}
 	for _, it := range c.queue.Sorted() {
 		if !c.stale(&it.What) {
@@ -24,7 +25,7 @@ func (c *Cluster) StateHash() uint64 {
 	for i := range c.held {
 		h.Message(c.held[i].Message)
 	}
-	c.net.Mix(h.Num)
+	c.net.Mix(h.Uint)
 	for _, m := range c.members {
 		m.Mix(&h)
 		if at := c.given[m.ID()]; at != "" {
@@ -32,18 +33,18 @@ func (c *Cluster) StateHash() uint64 {
 		}
 	}
 	c.clients.Mix(&h)
-	h.Num(c.dropped ^ c.duplicated<<20 ^ c.delivered<<40)
+	h.Uint(c.dropped ^ c.duplicated<<20 ^ c.delivered<<40)
 	return uint64(h)
 }
 
 // mixItem leaves sequence numbers out: only the order counts, and Sorted has put them in it.
-func mixItem(h *event.Fingerprint, it *clock.Item[event.Due]) {
-	h.Num(uint64(it.At))
+func mixItem(h *hashing.Hasher, it *clock.Item[event.ScheduledEvent]) {
+	h.Uint(uint64(it.At))
 	w := &it.What
-	h.Num(uint64(w.Kind) | uint64(w.Member)<<8 | uint64(w.Inc)<<16 | uint64(w.Fate)<<48)
-	h.Num(uint64(w.Op))
-	h.Num(w.Cause)
-	h.Flag(w.Late)
+	h.Uint(uint64(w.Kind) | uint64(w.Member)<<8 | uint64(w.Incarnation)<<16 | uint64(w.Delivery)<<48)
+	h.Uint(uint64(w.Op))
+	h.Uint(w.Cause)
+	h.Bool(w.Late)
 	if w.Msg != nil {
 		h.Message(w.Msg)
 	}

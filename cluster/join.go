@@ -5,15 +5,17 @@ import (
 	"errors"
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/server"
 	"etcdscope/raft"
 )
 
 // enter decides what a member begins with that has no log, and whether it may, as etcd's bootstrap does before it makes
 // a data directory. founds says that it begins another cluster.
-func (c *Cluster) enter(how *event.Start, m *server.Server) (founds bool, err error) {
+func (c *Cluster) enter(how *control.StartOptions, m *server.Server) (founds bool, err error) {
 	switch token := c.founding(how, m); {
 	case !m.WALMissing():
 		return false, nil
@@ -23,7 +25,7 @@ func (c *Cluster) enter(how *event.Start, m *server.Server) (founds bool, err er
 	case m.NeedsRestore():
 		return false, nil
 	}
-	existing := c.stateOf(how, m.ID()) == event.StateExisting
+	existing := c.stateOf(how, m.ID()) == control.ClusterStateExisting
 	if m.SetJoinExisting(existing); existing {
 		return false, c.checkJoins(m.ID())
 	}
@@ -31,24 +33,24 @@ func (c *Cluster) enter(how *event.Start, m *server.Server) (founds bool, err er
 }
 
 // stateOf is the --initial-cluster-state of a member: who was added later has the flags with which it joined.
-func (c *Cluster) stateOf(how *event.Start, id raft.ID) string {
-	usual := event.StateNew
+func (c *Cluster) stateOf(how *control.StartOptions, id raft.ID) string {
+	usual := control.ClusterStateNew
 	if int(id) > c.config.Nodes {
-		usual = event.StateExisting
+		usual = control.ClusterStateExisting
 	}
 	return cmp.Or(how.State, usual)
 }
 
 // founding is the token of the other cluster that a member without a log would found, or "". Who was added later is no
 // founder of this one: if it says that the cluster is new, it means another.
-func (c *Cluster) founding(how *event.Start, m *server.Server) string {
+func (c *Cluster) founding(how *control.StartOptions, m *server.Server) string {
 	switch {
 	case !m.WALMissing():
 		return ""
-	case how.Founds():
+	case how.BootstrapsNewCluster():
 		return how.Token
-	case how.State == event.StateNew && int(m.ID()) > c.config.Nodes:
-		return event.UsualToken
+	case how.State == control.ClusterStateNew && int(m.ID()) > c.config.Nodes:
+		return control.DefaultClusterToken
 	}
 	return ""
 }
@@ -56,7 +58,7 @@ func (c *Cluster) founding(how *event.Start, m *server.Server) string {
 // answering are the members that tell another one who belongs to the cluster.
 func (c *Cluster) answering(asks raft.ID) (out []*server.Server) {
 	for _, m := range c.members {
-		if v := m.View(); m.ID() != asks && v.Up && !v.Paused && !v.Checking && c.reaches(asks, m.ID()) {
+		if v := m.View(); m.ID() != asks && v.Up && !v.Paused && !v.InitialCheck && c.reaches(asks, m.ID()) {
 			out = append(out, m)
 		}
 	}
@@ -68,7 +70,7 @@ func (c *Cluster) answering(asks raft.ID) (out []*server.Server) {
 func (c *Cluster) checkFounds(id raft.ID) error {
 	knows := func(m *server.Server) bool { return m.HasPublished(id) }
 	if c.config.On(config.RuleWipedStaysOut) && slices.ContainsFunc(c.answering(id), knows) {
-		return errors.New(event.Bootstrapped(id))
+		return errors.New(apierr.AlreadyBootstrapped(id))
 	}
 	return nil
 }
@@ -79,12 +81,12 @@ func (c *Cluster) checkJoins(id raft.ID) error {
 	tells := c.answering(id)
 	switch {
 	case slices.ContainsFunc(tells, func(m *server.Server) bool { return m.IsIDRemoved(id) }):
-		return event.ErrNeverAdded
-	case slices.ContainsFunc(c.clients.Ops, func(o *event.Op) bool { return o.Adds(id) }):
+		return apierr.ErrMemberCountUnequal
+	case slices.ContainsFunc(c.clients.Ops, func(o *api.Op) bool { return o.AddsMember(id) }):
 	case len(tells) == 0:
-		return event.ErrNobodyTells
+		return apierr.ErrNoClusterInfo
 	case !slices.ContainsFunc(tells, func(m *server.Server) bool { return m.Member(id) != nil }):
-		return event.ErrNeverAdded
+		return apierr.ErrMemberCountUnequal
 	}
 	return nil
 }

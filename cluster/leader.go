@@ -4,12 +4,13 @@ import (
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/server"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
 // leader is the ID of the leader, or None.
 func (c *Cluster) leader() raft.ID {
-	m := event.TheLeader(c.members, func(m *server.Server) (raft.Term, bool) {
+	m := state.FindLeader(c.members, func(m *server.Server) (raft.Term, bool) {
 		if !m.Up() {
 			return 0, false
 		}
@@ -22,19 +23,19 @@ func (c *Cluster) leader() raft.ID {
 	return m.ID()
 }
 
-// CheckMove refuses what etcd's leader would refuse: there must be one, and another member to follow it.
-func (c *Cluster) CheckMove(to []raft.ID) error {
+// CheckMoveLeader refuses what etcd's leader would refuse: there must be one, and another member to follow it.
+func (c *Cluster) CheckMoveLeader(to []raft.ID) error {
 	if err := c.CheckMembers(to); err != nil {
 		return err
 	}
 	lead := c.leader()
 	switch {
 	case len(to) != 1:
-		return &errdefs.Refusal{Reason: errdefs.WhichLeader}
+		return &errdefs.CommandError{Reason: errdefs.TransfereeRequired}
 	case lead == raft.None:
-		return &errdefs.Refusal{Reason: errdefs.NoLeader}
+		return &errdefs.CommandError{Reason: errdefs.NoLeader}
 	case lead == to[0]:
-		return &errdefs.Refusal{Reason: errdefs.LeadsAlready, Member: lead}
+		return &errdefs.CommandError{Reason: errdefs.AlreadyLeader, Member: lead}
 	}
 	return nil
 }
@@ -42,6 +43,6 @@ func (c *Cluster) CheckMove(to []raft.ID) error {
 // MoveLeader asks the leader to hand over to a member; it does when that has its whole log.
 func (c *Cluster) MoveLeader(to []raft.ID, e *event.Event) {
 	m := c.member(c.leader())
-	e.Member, e.Inc = m.ID(), m.Inc() // what happens is the leader's doing
+	e.Member, e.Incarnation = m.ID(), m.Inc() // what happens is the leader's doing
 	m.MoveLeader(to[0], e)
 }

@@ -3,67 +3,70 @@ package cluster
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/server"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
 // deliver brings a message to its receiver, or loses it.
-func (c *Cluster) deliver(it *event.Due, e *event.Event) bool {
+func (c *Cluster) deliver(it *event.ScheduledEvent, e *event.Event) bool {
 	msg := it.Msg
 	m := c.member(msg.To)
-	e.Member, e.Inc, e.Op, e.Causes[0] = m.ID(), m.Inc(), msg.Op, msg.SentBy
+	e.Member, e.Incarnation, e.Op, e.Causes[0] = m.ID(), m.Inc(), msg.Op, msg.SentBy
 	switch {
-	case it.Fate == event.LostCut || c.net.At(msg.From, msg.To).Cut:
+	case it.Delivery == transport.DroppedByCut || c.net.At(msg.From, msg.To).Cut:
 		e.Note.Code = event.LinkCut
-	case it.Fate == event.LostLuck:
+	case it.Delivery == transport.DroppedByLoss:
 		e.Note.Code = event.LinkLossy
-	case it.Fate == event.LostAddress:
-		e.Note.Code = event.ReceiverMoved
+	case it.Delivery == transport.DroppedMisaddressed:
+		e.Note.Code = event.WrongAddress
 	case !m.Up():
 		e.Note.Code = event.ReceiverDown
-	case c.apart(msg.Cluster, m.ClusterID()):
-		e.Err = event.ErrClusterID
+	case c.apart(msg.ClusterID, m.ClusterID()):
+		e.Err = apierr.ErrClusterIDMismatch
 	case m.Deliver(msg, e):
 		c.delivered++
 		return true
 	default: // the sender was removed
-		e.Err = event.ErrRemovedMember.Error()
+		e.Err = apierr.ErrMemberRemoved.Error()
 		m.NotifyRemoved(msg.From, e.ID)
 	}
 	e.Kind = event.Lost
 	c.dropped++
-	c.lost(msg, !m.Up() || e.Err == event.ErrClusterID, e.ID)
+	c.lost(msg, !m.Up() || e.Err == apierr.ErrClusterIDMismatch, e.ID)
 	return true
 }
 
 // route decides when a message arrives, and what becomes of it.
-func (c *Cluster) route(msg *event.Message) (at clock.Time, fate event.Fate) {
+func (c *Cluster) route(msg *transport.Message) (at clock.Time, fate transport.Delivery) {
 	if msg.Type == raft.MsgSnap {
 		at, fate = c.net.Stream(msg.From, msg.To, msg.Type, c.now, c.streamTime(msg.Size))
 	} else {
 		at, fate = c.net.Route(msg.From, msg.To, msg.Type, c.now)
 	}
 	if c.misaddressed(msg) {
-		fate = event.LostAddress
+		fate = transport.DroppedMisaddressed
 	}
 	return at, fate
 }
 
 // launch routes one message.
-func (c *Cluster) launch(msg *event.Message) {
+func (c *Cluster) launch(msg *transport.Message) {
 	at, fate := c.route(msg)
-	if fate == event.Waits {
-		c.held = append(c.held, event.Flight{Message: msg, DeliverAt: at, Held: true})
+	if fate == transport.Held {
+		c.held = append(c.held, transport.InFlight{Message: msg, DeliverAt: at, Held: true})
 		return
 	}
-	c.queue.Push(at, event.Due{Work: event.Work{Kind: event.Deliver, Msg: msg}, Member: msg.To, Fate: fate})
+	c.queue.Push(at, event.ScheduledEvent{Task: event.Task{Kind: event.Deliver, Msg: msg}, Member: msg.To, Delivery: fate})
 }
 
-func (c *Cluster) keepSent(e *event.Event, msg *event.Message) {
+func (c *Cluster) keepSent(e *event.Event, msg *transport.Message) {
 	if len(c.sent)+len(e.Sent)+1 > cap(c.sent) {
-		c.sent = make([]*event.Message, 0, 512+len(e.Sent))
+		c.sent = make([]*transport.Message, 0, 512+len(e.Sent))
 	}
 	start := len(c.sent)
 	if len(e.Sent) > 0 && start >= len(e.Sent) && &c.sent[start-len(e.Sent)] == &e.Sent[0] {
@@ -76,7 +79,7 @@ func (c *Cluster) keepSent(e *event.Event, msg *event.Message) {
 }
 
 // opOf is the client operation that a message serves: that of its newest entry, or of what it answers.
-func (c *Cluster) opOf(msg *raft.Message) event.OpID {
+func (c *Cluster) opOf(msg *raft.Message) api.OpID {
 	switch {
 	case len(msg.Entries) > 0 && msg.Type == raft.MsgApp:
 		last := msg.Entries[len(msg.Entries)-1]
@@ -85,7 +88,7 @@ func (c *Cluster) opOf(msg *raft.Message) event.OpID {
 	case msg.Type == raft.MsgHeartbeat, msg.Type == raft.MsgHeartbeatResp:
 		return 0
 	}
-	return event.OpID(msg.Origin.Op)
+	return api.OpID(msg.Origin.Op)
 }
 
 // streamTime is how long a link needs for a database.
@@ -94,15 +97,15 @@ func (c *Cluster) streamTime(bytes int64) clock.Time {
 }
 
 // report tells the sender of a message what became of it, as its connection does.
-func (c *Cluster) report(msg *event.Message, arrived bool, by uint64) {
+func (c *Cluster) report(msg *transport.Message, arrived bool, by uint64) {
 	delay := (c.config.Timing.LinkMin + c.config.Timing.LinkMax) / 2
-	w := event.Work{Kind: event.PeerReport, Msg: msg, Arrived: arrived, Cause: by}
-	c.after(delay, event.Due{Work: w, Member: msg.From, Inc: msg.SenderInc})
+	w := event.Task{Kind: event.PeerReport, Msg: msg, Arrived: arrived, Cause: by}
+	c.after(delay, event.ScheduledEvent{Task: w, Member: msg.From, Incarnation: msg.SenderIncarnation})
 }
 
 // lost reports what a sender notices: a broken stream, and that nobody takes its connection or what it sends. A cut or
 // lossy link swallows messages in silence.
-func (c *Cluster) lost(msg *event.Message, refused bool, by uint64) {
+func (c *Cluster) lost(msg *transport.Message, refused bool, by uint64) {
 	switch {
 	case msg.Type == raft.MsgSnap:
 		c.report(msg, false, by)
@@ -112,16 +115,16 @@ func (c *Cluster) lost(msg *event.Message, refused bool, by uint64) {
 }
 
 // misaddressed says whether the sender believes that the receiver listens elsewhere: what it sends arrives nowhere.
-func (c *Cluster) misaddressed(msg *event.Message) bool {
+func (c *Cluster) misaddressed(msg *transport.Message) bool {
 	m := c.member(msg.From)
 	if !m.Up() {
 		return false
 	}
 	to := m.Member(msg.To)
-	if to == nil || len(to.PeerURLs) == 0 || slices.Contains(to.PeerURLs, event.PeerURL(uint64(msg.To))) {
+	if to == nil || len(to.PeerURLs) == 0 || slices.Contains(to.PeerURLs, api.PeerURL(uint64(msg.To))) {
 		return false
 	}
-	listens := func(url string) bool { return slices.Contains(event.URLs(c.given[msg.To], msg.To), url) }
+	listens := func(url string) bool { return slices.Contains(api.PeerURLs(c.given[msg.To], msg.To), url) }
 	return !slices.ContainsFunc(to.PeerURLs, listens)
 }
 
@@ -133,38 +136,38 @@ func (c *Cluster) serves(id raft.ID) bool {
 }
 
 // sendsAhead says whether the sender of a message still runs, and sends its receiver more before it hears of the last.
-func (c *Cluster) sendsAhead(msg *event.Message) bool {
+func (c *Cluster) sendsAhead(msg *transport.Message) bool {
 	m := c.member(msg.From)
-	return m.Up() && m.Inc() == msg.SenderInc && slices.ContainsFunc(m.Raft().Progress, func(p raft.Progress) bool {
+	return m.Up() && m.Inc() == msg.SenderIncarnation && slices.ContainsFunc(m.Raft().Progress, func(p raft.Progress) bool {
 		return p.ID == msg.To && p.State == raft.Replicate
 	})
 }
 
 // unanswered is what becomes of a question that reaches nobody: who asked for a client asks again.
-func (c *Cluster) unanswered(w *event.Work, from raft.ID) {
+func (c *Cluster) unanswered(w *event.Task, from raft.ID) {
 	if w.Kind == event.PeerRequest {
 		c.askAgain(w.Op, from, w.Cause)
 	}
 }
 
 // askAgain lets a member take up a client's request once more a little later.
-func (c *Cluster) askAgain(op event.OpID, at raft.ID, by uint64) {
-	if o, _ := c.clients.Op(op); o != nil && o.State == event.OpPending {
+func (c *Cluster) askAgain(op api.OpID, at raft.ID, by uint64) {
+	if o, _ := c.clients.Op(op); o != nil && o.State == api.OpPending {
 		c.after(
 			server.LeaseRetryInterval,
-			event.Due{Work: event.Work{Kind: event.ClientRequest, From: at, Op: op, Cause: by}, Member: at},
+			event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, From: at, Op: op, Cause: by}, Member: at},
 		)
 	}
 }
 
 // peerArrives says whether a question or an answer still finds its way.
-func (c *Cluster) peerArrives(it *event.Due) bool {
+func (c *Cluster) peerArrives(it *event.ScheduledEvent) bool {
 	if c.net.At(it.From, it.Member).Cut {
-		c.unanswered(&it.Work, it.From)
+		c.unanswered(&it.Task, it.From)
 		return false
 	}
 	if o, _ := c.clients.Op(it.Op); it.Kind == event.PeerRequest && it.Op != 0 {
-		return o != nil && o.State == event.OpPending
+		return o != nil && o.State == api.OpPending
 	}
 	return true
 }

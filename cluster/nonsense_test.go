@@ -3,9 +3,13 @@ package cluster
 import (
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -19,38 +23,38 @@ func TestNonsense(t *testing.T) {
 	}
 	for _, c := range strangeWorlds(t) {
 		for i, list := range members {
-			for kind := range event.CommandKind(80) {
-				orders := []event.Command{ToMembers(kind, list...), {Kind: kind}, {Kind: kind, Ask: &event.Ask{Each: list}}}
+			for kind := range opcode.Code(80) {
+				orders := []control.Command{ToMembers(kind, list...), {Kind: kind}, {Kind: kind, ClientAction: &control.ClientAction{Endpoints: list}}}
 				for j := range orders {
 					nonsense(t, c, &orders[j])
 				}
 			}
 			for _, body := range senseless(ids[i%6]) {
-				by := event.Asker{Via: ids[i/6], Client: i%3 - 1}
-				nonsense(t, c, &event.Command{Ask: &event.Ask{Asker: by, Body: body}})
-				nonsense(t, c, &event.Command{Ask: &event.Ask{Asker: event.Asker{User: "x"}, Body: body, Each: list}})
+				by := api.Caller{Via: ids[i/6], Client: i%3 - 1}
+				nonsense(t, c, &control.Command{ClientAction: &control.ClientAction{Caller: by, Body: body}})
+				nonsense(t, c, &control.Command{ClientAction: &control.ClientAction{Caller: api.Caller{User: "x"}, Body: body, Endpoints: list}})
 			}
 		}
 	}
 }
 
 // senseless are requests of every kind with values that mean nothing.
-func senseless(id raft.ID) []event.Body {
-	all := []event.Body{
-		&event.Put{}, &event.Put{LeaseName: "x"}, &event.Put{Lock: "x"}, &event.Put{PutOp: mvcc.PutOp{Lease: -1}},
-		&event.Get{}, &event.Get{RangeOp: mvcc.RangeOp{Key: []byte("k"), Options: mvcc.RangeOptions{Rev: -1, Limit: -1}}},
-		&event.Delete{}, &event.Txn{}, &event.Watch{}, &event.Watch{Key: []byte("k"), Rev: -1},
-		&event.Compact{}, &event.Compact{Rev: -1},
-		&event.LeaseGrant{}, &event.LeaseGrant{TTL: -1}, &event.LeaseRevoke{}, &event.LeaseKeepAlive{}, &event.LeaseList{},
-		&event.LeaseTimeToLive{LeaseRef: event.LeaseRef{ID: -1}, Keys: true},
-		&event.AlarmList{}, &event.AlarmDisarm{}, &event.Defrag{}, &event.Database{},
-		&event.EndpointStatus{}, &event.EndpointHashKV{Rev: -1}, &event.EndpointHealth{},
-		&event.MemberAdd{ID: id}, &event.MemberRemove{ID: id}, &event.MemberPromote{ID: id}, &event.MemberUpdate{ID: id},
-		&event.MemberSet{}, &event.MemberSet{Voters: []raft.ID{id}}, &event.MemberList{},
-		&event.Lock{}, &event.Elect{TTL: -1}, &event.Observe{},
+func senseless(id raft.ID) []api.Body {
+	all := []api.Body{
+		&api.Put{}, &api.Put{LeaseName: "x"}, &api.Put{LockTag: "x"}, &api.Put{PutOp: mvcc.PutOp{Lease: -1}},
+		&api.Get{}, &api.Get{RangeOp: mvcc.RangeOp{Key: []byte("k"), Options: mvcc.RangeOptions{Rev: -1, Limit: -1}}},
+		&api.Delete{}, &api.Txn{}, &api.Watch{}, &api.Watch{Key: []byte("k"), Rev: -1},
+		&api.Compact{}, &api.Compact{Rev: -1},
+		&api.LeaseGrant{}, &api.LeaseGrant{TTL: -1}, &api.LeaseRevoke{}, &api.LeaseKeepAlive{}, &api.LeaseList{},
+		&api.LeaseTimeToLive{LeaseRef: api.LeaseRef{ID: -1}, Keys: true},
+		&api.AlarmList{}, &api.AlarmDisarm{}, &api.Defrag{}, &api.SnapshotSave{},
+		&api.EndpointStatus{}, &api.EndpointHashKV{Rev: -1}, &api.EndpointHealth{},
+		&api.MemberAdd{ID: id}, &api.MemberRemove{ID: id}, &api.MemberPromote{ID: id}, &api.MemberUpdate{ID: id},
+		&api.MemberSet{}, &api.MemberSet{Voters: []raft.ID{id}}, &api.MemberList{},
+		&api.Lock{}, &api.Elect{TTL: -1}, &api.Observe{},
 	}
-	for verb := range event.AuthVerb(20) {
-		all = append(all, &event.Auth{Verb: verb, User: "root"})
+	for verb := range api.AuthVerb(20) {
+		all = append(all, &api.Auth{Verb: verb, User: "root"})
 	}
 	return all
 }
@@ -60,20 +64,20 @@ func senseless(id raft.ID) []event.Body {
 func strangeWorlds(t *testing.T) []*Cluster {
 	t.Helper()
 	file, _ := savedFile(t)
-	restoring := restored(t, config.Config{Nodes: 3, Seed: 1}, &event.Restore{Snapshot: file})
+	restoring := restored(t, config.Config{Nodes: 3, Seed: 1}, &control.Restore{Snapshot: file})
 	checking := start(t, config.Config{Nodes: 3, Seed: 1, Flags: config.Flags{InitialCorruptCheck: true}})
 	var e event.Event
 	restoring.Step(&e)
 	runUntil(t, checking, 10*clock.Second, func() bool { return checking.leader() != raft.None })
-	order(t, checking, event.Restart, []raft.ID{2})
-	if restoring.member(1).DownReason() != event.DownRestoring || !checking.member(2).View().Checking {
+	order(t, checking, opcode.Restart, []raft.ID{2})
+	if restoring.member(1).DownReason() != state.DownRestoring || !checking.member(2).View().InitialCheck {
 		t.Fatal("the worlds are not what they are to be")
 	}
 	return []*Cluster{start(t, config.Config{Nodes: 3, Seed: 1}), restoring, checking}
 }
 
 // nonsense gives a command to a clone, and lets a little happen.
-func nonsense(t *testing.T, c *Cluster, cmd *event.Command) {
+func nonsense(t *testing.T, c *Cluster, cmd *control.Command) {
 	t.Helper()
 	defer func() {
 		if r := recover(); r != nil {

@@ -4,14 +4,18 @@ import (
 	"slices"
 
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
-// Order is a command that knows when it makes sense and what it does.
-type Order interface {
-	event.Order
+// Action is a command that knows when it makes sense and what it does.
+type Action interface {
+	control.ClusterAction
 	Check(*Cluster) error      // why it cannot be carried out; it changes nothing
 	Do(*Cluster, *event.Event) // changes the world by what faults.go and its neighbours offer
 }
@@ -28,10 +32,10 @@ func (c *Cluster) CheckMembers(ids []raft.ID) error {
 	return c.knows(ids...)
 }
 
-// Able refuses what cannot be done to each of some members. Who names all means those to whom it can.
-func (c *Cluster) Able(ids []raft.ID, refuse func(*event.MemberView) errdefs.Reason) (able []raft.ID, err error) {
+// Eligible refuses what cannot be done to each of some members. Who names all means those to whom it can.
+func (c *Cluster) Eligible(ids []raft.ID, refuse func(*state.MemberView) errdefs.Reason) (able []raft.ID, err error) {
 	if len(ids) == 0 {
-		return nil, &errdefs.Refusal{Reason: errdefs.WhichMember}
+		return nil, &errdefs.CommandError{Reason: errdefs.MemberRequired}
 	}
 	if err := c.CheckMembers(ids); err != nil {
 		return nil, err
@@ -40,7 +44,7 @@ func (c *Cluster) Able(ids []raft.ID, refuse func(*event.MemberView) errdefs.Rea
 		if why := refuse(c.member(id).View()); why == "" {
 			able = append(able, id)
 		} else if err == nil {
-			err = &errdefs.Refusal{Reason: why, Member: id}
+			err = &errdefs.CommandError{Reason: why, Member: id}
 		}
 	}
 	if len(able) > 0 && len(ids) == len(c.members) {
@@ -60,7 +64,9 @@ func (c *Cluster) knows(ids ...raft.ID) error {
 }
 
 // CheckLinks refuses links of members that there are not.
-func (c *Cluster) CheckLinks(links event.Between) error { return c.knows(links.From, links.To) }
+func (c *Cluster) CheckLinks(links transport.LinkSelector) error {
+	return c.knows(links.From, links.To)
+}
 
 // CheckGroups refuses members that there are not, or that are in two groups.
 func (c *Cluster) CheckGroups(groups [][]raft.ID) error {
@@ -70,10 +76,10 @@ func (c *Cluster) CheckGroups(groups [][]raft.ID) error {
 	seen := make([]bool, len(c.members)+1)
 	for _, id := range slices.Concat(groups...) {
 		if id == raft.None {
-			return &errdefs.Refusal{Reason: errdefs.EmptyGroup}
+			return &errdefs.CommandError{Reason: errdefs.EmptyGroup}
 		}
 		if seen[id] {
-			return &errdefs.Refusal{Reason: errdefs.NamedTwice, Member: id}
+			return &errdefs.CommandError{Reason: errdefs.Duplicate, Member: id}
 		}
 		seen[id] = true
 	}
@@ -81,14 +87,14 @@ func (c *Cluster) CheckGroups(groups [][]raft.ID) error {
 }
 
 // CheckMessages refuses a message that is not on its way, and says whether it is held.
-func (c *Cluster) CheckMessages(which event.Messages) (held bool, err error) {
-	if which.Msg == 0 {
-		return false, c.CheckLinks(which.Between)
+func (c *Cluster) CheckMessages(which transport.MessageSelector) (held bool, err error) {
+	if which.MsgID == 0 {
+		return false, c.CheckLinks(which.LinkSelector)
 	}
 	flights, _ := c.underway()
-	i := slices.IndexFunc(flights, func(f event.Flight) bool { return f.ID == which.Msg })
+	i := slices.IndexFunc(flights, func(f transport.InFlight) bool { return f.ID == which.MsgID })
 	if i < 0 {
-		return false, &errdefs.Refusal{Reason: errdefs.MessageGone, N: int64(which.Msg)}
+		return false, &errdefs.CommandError{Reason: errdefs.MessageGone, N: int64(which.MsgID)}
 	}
 	return flights[i].Held, nil
 }
@@ -96,20 +102,20 @@ func (c *Cluster) CheckMessages(which event.Messages) (held bool, err error) {
 // CheckDuration refuses what nothing can last: it may be a day.
 func CheckDuration(t clock.Time) error {
 	if t < 0 || t > 24*3600*clock.Second {
-		return &errdefs.Refusal{Reason: errdefs.BadDuration, For: t}
+		return &errdefs.CommandError{Reason: errdefs.BadDuration, Duration: t}
 	}
 	return nil
 }
 
 // changed notes what somebody does to members.
-func (c *Cluster) changed(x event.Change, e *event.Event) {
+func (c *Cluster) changed(x fault.Change, e *event.Event) {
 	c.meets(x.Members, e)
-	e.Changed(x)
+	e.AddChange(x)
 }
 
 // meets makes an event that of the member whom it meets, if that is one alone.
 func (c *Cluster) meets(ids []raft.ID, e *event.Event) {
 	if len(ids) == 1 {
-		e.Member, e.Inc = ids[0], c.member(ids[0]).Inc()
+		e.Member, e.Incarnation = ids[0], c.member(ids[0]).Inc()
 	}
 }

@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -13,7 +16,7 @@ import (
 // TestAnswersLeaveNothingBehind: what ends a request that takes too long is not in the queue any more when the request
 // was answered. Every copy of the world has a copy of the queue.
 func TestAnswersLeaveNothingBehind(t *testing.T) {
-	for _, rpc := range []event.RPC{{}, {Number: 1}} {
+	for _, rpc := range []api.RPC{{}, {ID: 1}} {
 		c, err := New(config.Config{Nodes: 1, Seed: 1, Profile: "etcd"}, t.TempDir())
 		if err != nil {
 			t.Fatal(err)
@@ -24,9 +27,9 @@ func TestAnswersLeaveNothingBehind(t *testing.T) {
 			c.Step(&e)
 		}
 		for i := range 1000 {
-			put := &event.Put{PutOp: mvcc.PutOp{Key: []byte("x"), Value: fmt.Append(nil, i)}}
-			ask := &event.Ask{Asker: event.Asker{Via: raft.ID(1), RPC: rpc}, Body: put}
-			if err := c.Do(event.Command{Kind: event.ClientPut, Ask: ask}, &e); err != nil {
+			put := &api.Put{PutOp: mvcc.PutOp{Key: []byte("x"), Value: fmt.Append(nil, i)}}
+			ask := &control.ClientAction{Caller: api.Caller{Via: raft.ID(1), RPC: rpc}, Body: put}
+			if err := c.Do(control.Command{Kind: opcode.ClientPut, ClientAction: ask}, &e); err != nil {
 				t.Fatal(err)
 			}
 			for op := e.Op; !c.ended(op); {

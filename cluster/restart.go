@@ -3,22 +3,26 @@ package cluster
 import (
 	"cmp"
 
+	"etcdscope/cluster/attachment"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/server"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
 // Start starts members from their disks; those that run are killed before.
-func (c *Cluster) Start(ids []raft.ID, how *event.Start, e *event.Event) {
-	c.changed(event.Change{Kind: event.Started, Members: ids, Forced: how.Force, Other: how.Data != nil}, e)
+func (c *Cluster) Start(ids []raft.ID, how *control.StartOptions, e *event.Event) {
+	c.changed(fault.Change{Kind: fault.Started, Members: ids, ForceNewCluster: how.Force, ReplacedData: how.Data != nil}, e)
 	for _, id := range ids {
 		c.start(how, c.member(id), e)
 	}
 }
 
 // start starts one member from its disk; if it runs, it is killed before.
-func (c *Cluster) start(how *event.Start, m *server.Server, e *event.Event) {
+func (c *Cluster) start(how *control.StartOptions, m *server.Server, e *event.Event) {
 	if m.Up() {
 		m.Crash(e.ID)
 	}
@@ -42,13 +46,13 @@ func (c *Cluster) start(how *event.Start, m *server.Server, e *event.Event) {
 	switch {
 	case !m.Up():
 	case founds:
-		e.Note = event.Note{Code: event.FoundsAnother, Member: m.ID()}
+		e.Note = event.Note{Code: event.NewClusterBootstrapped, Member: m.ID()}
 	case how.Token != "" && !emptied:
 		e.Note = event.Note{Code: event.TokenIgnored, Member: m.ID()}
 	case emptied:
-		e.Note = event.Note{Code: event.StartsEmpty, Member: m.ID()}
+		e.Note = event.Note{Code: event.StartedEmpty, Member: m.ID()}
 	case m.RepairedWAL():
-		e.Note = event.Note{Code: event.TailCut, Member: m.ID()}
+		e.Note = event.Note{Code: event.WALTailRepaired, Member: m.ID()}
 	}
 	if m.DownReason() != "" {
 		e.Err = m.DownReason()
@@ -57,11 +61,11 @@ func (c *Cluster) start(how *event.Start, m *server.Server, e *event.Event) {
 
 // CheckStart refuses members that cannot start so, and says who can. One that is being restored would keep half of its
 // files. The next machine of all gets a place, which Do takes back if the command is refused.
-func (c *Cluster) CheckStart(ids []raft.ID, how *event.Start) (able []raft.ID, err error) {
+func (c *Cluster) CheckStart(ids []raft.ID, how *control.StartOptions) (able []raft.ID, err error) {
 	c.makePlace(ids)
-	able, err = c.Able(ids, func(m *event.MemberView) errdefs.Reason {
-		if !m.Up && m.Down == event.DownRestoring {
-			return errdefs.MemberRestore
+	able, err = c.Eligible(ids, func(m *state.MemberView) errdefs.Reason {
+		if !m.Up && m.DownReason == state.DownRestoring {
+			return errdefs.MemberRestoring
 		}
 		return ""
 	})
@@ -72,7 +76,7 @@ func (c *Cluster) CheckStart(ids []raft.ID, how *event.Start) (able []raft.ID, e
 }
 
 // checkData refuses a data directory that is none.
-func checkData(how *event.Start) error {
+func checkData(how *control.StartOptions) error {
 	if how.Data == nil {
 		return nil
 	}
@@ -81,7 +85,7 @@ func checkData(how *event.Start) error {
 }
 
 // exchange gives a member without files those of another directory.
-func (c *Cluster) exchange(d *event.DataDir, m *server.Server, e *event.Event) {
+func (c *Cluster) exchange(d *attachment.DataDir, m *server.Server, e *event.Event) {
 	files, err := d.Files() // they were looked at before
 	if err == nil {
 		m.SetOrigin(c.origin)

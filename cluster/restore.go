@@ -3,38 +3,42 @@ package cluster
 import (
 	"errors"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/server"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
 
 // CheckRestore refuses a snapshot that cannot be restored, before anything happens to the members.
-func (c *Cluster) CheckRestore(r *event.Restore) error {
+func (c *Cluster) CheckRestore(r *control.Restore) error {
 	switch {
 	case r == nil || r.Snapshot == nil:
-		return &errdefs.Refusal{Reason: errdefs.NoSnapshot}
+		return &errdefs.CommandError{Reason: errdefs.NoSnapshot}
 	case r.Nodes < 0 || r.Nodes > config.MaxNodes:
 		return config.WrongSize(r.Nodes)
 	}
 	_, err := c.tryRestore(r, 1)
-	for i := range r.Own {
+	for i := range r.PerMember {
 		if err == nil {
-			_, err = c.tryRestore(r, r.Own[i].Member)
+			_, err = c.tryRestore(r, r.PerMember[i].Member)
 		}
 	}
 	return err
 }
 
-// RestoresTo is the revision at which a restored cluster would begin.
-func (c *Cluster) RestoresTo(r *event.Restore) (int64, error) { return c.tryRestore(r, 1) }
+// RestoredRevision is the revision at which a restored cluster would begin.
+func (c *Cluster) RestoredRevision(r *control.Restore) (int64, error) { return c.tryRestore(r, 1) }
 
 // tryRestore makes the database of a member and looks at which revision it begins.
-func (c *Cluster) tryRestore(r *event.Restore, id raft.ID) (revision int64, err error) {
-	b, err := mvcc.OpenBytes(c.dir, r.Of(id))
+func (c *Cluster) tryRestore(r *control.Restore, id raft.ID) (revision int64, err error) {
+	b, err := mvcc.OpenBytes(c.dir, r.SnapshotFor(id))
 	if err != nil {
 		return 0, err
 	}
@@ -51,9 +55,9 @@ func (c *Cluster) tryRestore(r *event.Restore, id raft.ID) (revision int64, err 
 
 // Restore ends the cluster and lets the tool begin on every machine of the new one. Machines stay as
 // they are: their clocks, their links, and what is wrong with their disks.
-func (c *Cluster) Restore(r *event.Restore, e *event.Event) {
+func (c *Cluster) Restore(r *control.Restore, e *event.Event) {
 	revision, _ := c.tryRestore(r, 1) // it was tried before
-	e.Changed(event.Change{Kind: event.Restored, Rev: revision, Bump: r.BumpRevision, Apart: r.Apart()})
+	e.AddChange(fault.Change{Kind: fault.Restored, Rev: revision, Bump: r.BumpRevision, Divergent: r.Divergent()})
 	next := *c.config
 	next.Nodes = r.Nodes
 	if r.Nodes == 0 {
@@ -74,13 +78,13 @@ func (c *Cluster) Restore(r *event.Restore, e *event.Event) {
 // forgetLog drops what is known of entries: those of the new cluster have the same numbers. What members had sent each
 // other is lost with their connections.
 func (c *Cluster) forgetLog() {
-	c.proposals, c.terms, c.news = ring{}, event.Terms{}, news{}
-	lost := c.queue.RemoveIf(func(it *clock.Item[event.Due]) bool { return it.What.Kind == event.Deliver })
+	c.proposals, c.terms, c.news = ring{}, state.CommittedTerms{}, news{}
+	lost := c.queue.RemoveIf(func(it *clock.Item[event.ScheduledEvent]) bool { return it.What.Kind == event.Deliver })
 	c.dropped += uint64(len(lost) + len(c.held))
 	c.held = nil
 	for i, o := range c.clients.Ops {
 		if o.Index != 0 {
-			c.clients.Update(i, func(o *event.Op) { o.Term, o.Index = 0, 0 })
+			c.clients.Update(i, func(o *api.Op) { o.Term, o.Index = 0, 0 })
 		}
 	}
 }

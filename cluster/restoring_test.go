@@ -8,9 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -32,7 +36,7 @@ func savedFile(t *testing.T) (file []byte, keys string) {
 		t.Fatal(err)
 	}
 	var out bytes.Buffer
-	if _, err := (&event.Backup{File: db}).WriteTo(&out); err != nil {
+	if _, err := (&api.Backup{File: db}).WriteTo(&out); err != nil {
 		t.Fatal(err)
 	}
 	if keys, err = keysAt(lead.Store(), 0); err != nil || keys == "" {
@@ -42,7 +46,7 @@ func savedFile(t *testing.T) (file []byte, keys string) {
 }
 
 // restored is a cluster at the moment at which a restore begins.
-func restored(t *testing.T, cfg config.Config, how *event.Restore) *Cluster {
+func restored(t *testing.T, cfg config.Config, how *control.Restore) *Cluster {
 	t.Helper()
 	c := start(t, cfg)
 	var e event.Event
@@ -52,10 +56,10 @@ func restored(t *testing.T, cfg config.Config, how *event.Restore) *Cluster {
 	return c
 }
 
-func restoring(c *Cluster, how *event.Restore) event.Command {
-	return event.Command{
-		Kind:  event.SnapshotRestore,
-		Order: &deed{c.CheckRestore(how), func(e *event.Event) { c.Restore(how, e) }},
+func restoring(c *Cluster, how *control.Restore) control.Command {
+	return control.Command{
+		Kind:   opcode.SnapshotRestore,
+		Action: &deed{c.CheckRestore(how), func(e *event.Event) { c.Restore(how, e) }},
 	}
 }
 
@@ -67,18 +71,18 @@ func TestRestoreStopped(t *testing.T) {
 	refused := map[string]int{}
 	for _, x := range []struct {
 		config.Config
-		event.Restore
+		control.Restore
 	}{
-		{config.Config{Seed: 1, Nodes: 1}, event.Restore{}},
-		{config.Config{Seed: 2, Nodes: 3}, event.Restore{BumpRevision: 1000, MarkCompacted: true}},
-		{config.Config{Seed: 3, Nodes: 2, Profile: config.ProfileEtcd}, event.Restore{Nodes: 3}},
+		{config.Config{Seed: 1, Nodes: 1}, control.Restore{}},
+		{config.Config{Seed: 2, Nodes: 3}, control.Restore{BumpRevision: 1000, MarkCompacted: true}},
+		{config.Config{Seed: 3, Nodes: 2, Profile: config.ProfileEtcd}, control.Restore{Nodes: 3}},
 	} {
 		cfg, how := x.Config, x.Restore
 		how.Snapshot = file
 		c := restored(t, cfg, &how)
 		steps := 0
 		for ; !settled(c); steps++ {
-			for _, kind := range []event.CommandKind{event.Crash, event.Poweroff} {
+			for _, kind := range []opcode.Code{opcode.Crash, opcode.Poweroff} {
 				reasons, err := restoreAgain(t, c, kind, keys)
 				if err != nil {
 					t.Fatal(err)
@@ -104,7 +108,7 @@ func TestRestoreStopped(t *testing.T) {
 
 // restoreAgain stops a copy of the world, mends it as an operator would, and looks at the keys. It returns how many
 // members refused to start on what they found, by reason.
-func restoreAgain(t *testing.T, c *Cluster, kind event.CommandKind, keys string) (refused map[string]int, err error) {
+func restoreAgain(t *testing.T, c *Cluster, kind opcode.Code, keys string) (refused map[string]int, err error) {
 	t.Helper()
 	d, err := c.Clone()
 	if err != nil {
@@ -113,16 +117,16 @@ func restoreAgain(t *testing.T, c *Cluster, kind event.CommandKind, keys string)
 	defer closeCluster(t, d)
 	members := everybody(d)[:d.config.Nodes] // a machine of the cluster before may be left over
 	order(t, d, kind, members)
-	order(t, d, event.Restart, members)
+	order(t, d, opcode.Restart, members)
 	refused = map[string]int{}
 	for _, id := range members {
 		m := d.member(id)
 		if m.Up() {
 			continue
 		}
-		if refused[m.DownReason()]++; m.DownReason() != event.DownRestoring {
-			order(t, d, event.Wipe, []raft.ID{id})
-			order(t, d, event.Restart, []raft.ID{id})
+		if refused[m.DownReason()]++; m.DownReason() != state.DownRestoring {
+			order(t, d, opcode.Wipe, []raft.ID{id})
+			order(t, d, opcode.Restart, []raft.ID{id})
 		}
 	}
 	runUntil(t, d, 30*clock.Second, func() bool { return settled(d) })
@@ -139,13 +143,13 @@ func restoreAgain(t *testing.T, c *Cluster, kind event.CommandKind, keys string)
 // TestRestoreOnAFullDisk: the tool stops when the disk is full, and says so; with room again another try succeeds.
 func TestRestoreOnAFullDisk(t *testing.T) {
 	file, _ := savedFile(t)
-	c := restored(t, config.Config{Seed: 1, Nodes: 1}, &event.Restore{Snapshot: file})
+	c := restored(t, config.Config{Seed: 1, Nodes: 1}, &control.Restore{Snapshot: file})
 	var e event.Event
 	full := Line("disk fill n1 300")
 	if err := c.Do(full, &e); err != nil {
 		t.Fatal(err)
 	}
-	for c.member(1).DownReason() == event.DownRestoring {
+	for c.member(1).DownReason() == state.DownRestoring {
 		c.Step(&e)
 	}
 	if m := c.member(1); m.Up() || !strings.Contains(m.DownReason(), "no space left on device") || !e.DiskFailed {
@@ -155,34 +159,34 @@ func TestRestoreOnAFullDisk(t *testing.T) {
 	if err := c.Do(repair, &e); err != nil {
 		t.Fatal(err)
 	}
-	order(t, c, event.Wipe, []raft.ID{1})
-	order(t, c, event.Restart, []raft.ID{1})
+	order(t, c, opcode.Wipe, []raft.ID{1})
+	order(t, c, opcode.Restart, []raft.ID{1})
 	runUntil(t, c, 30*clock.Second, func() bool { return settled(c) })
 }
 
 // TestRestoringIsNoMember: what only a process can do is refused until there is one.
 func TestRestoringIsNoMember(t *testing.T) {
 	file, _ := savedFile(t)
-	c := restored(t, config.Config{Seed: 1, Nodes: 1}, &event.Restore{Snapshot: file})
-	for _, kind := range []event.CommandKind{event.Pause, event.Campaign, event.Wipe} {
+	c := restored(t, config.Config{Seed: 1, Nodes: 1}, &control.Restore{Snapshot: file})
+	for _, kind := range []opcode.Code{opcode.Pause, opcode.Campaign, opcode.Wipe} {
 		var e event.Event
 		if err := c.Do(ToMembers(kind, 1), &e); err == nil {
 			t.Errorf("%v of a member that is being restored is carried out", kind)
 		}
 	}
-	if why := c.View().Member(1).Down; why != event.DownRestoring {
+	if why := c.View().Member(1).DownReason; why != state.DownRestoring {
 		t.Errorf("it is down because it is %q", why)
 	}
 }
 
 // What package command has for these tests, which cannot import it: it uses this one.
 var (
-	ToMembers func(event.CommandKind, ...raft.ID) event.Command
-	Line      func(string) event.Command // what a line gives
+	ToMembers func(opcode.Code, ...raft.ID) control.Command
+	Line      func(string) control.Command // what a line gives
 )
 
 // order gives members a command that must be carried out.
-func order(t *testing.T, c *Cluster, kind event.CommandKind, members []raft.ID) {
+func order(t *testing.T, c *Cluster, kind opcode.Code, members []raft.ID) {
 	t.Helper()
 	var e event.Event
 	if err := c.Do(ToMembers(kind, members...), &e); err != nil {

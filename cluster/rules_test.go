@@ -5,9 +5,12 @@ import (
 	"slices"
 	"testing"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/server"
 	"etcdscope/mvcc/auth"
 	"etcdscope/raft"
@@ -30,7 +33,7 @@ func TestReasons(t *testing.T) {
 	if got, _ := denied.Reason(); got == config.RuleAuthAtApply {
 		t.Error("a request is denied as if it were an entry")
 	}
-	e := event.Event{Kind: event.UserCommand, Err: event.Bootstrapped(3)}
+	e := event.Event{Kind: event.UserCommand, Err: apierr.AlreadyBootstrapped(3)}
 	if got, _ := e.Reason(); got != config.RuleWipedStaysOut {
 		t.Errorf("%q is because of %s", e.Err, got)
 	}
@@ -51,7 +54,7 @@ func TestWithoutAnyRule(t *testing.T) {
 			var e event.Event
 			for range effort.Pick(400, 5000, 5000) {
 				if !slices.ContainsFunc(c.members, up) {
-					if err := c.Do(ToMembers(event.Restart, everybody(c)...), &e); err != nil {
+					if err := c.Do(ToMembers(opcode.Restart, everybody(c)...), &e); err != nil {
 						t.Fatalf("without %s, seed %d: %v", r.Name, seed, err)
 					}
 					if !slices.ContainsFunc(c.members, up) {
@@ -84,11 +87,11 @@ func TestBackpressure(t *testing.T) {
 			t.Fatal(err)
 		}
 		late := e.Op
-		for o, _ := c.clients.Op(late); o.State == event.OpPending; o, _ = c.clients.Op(late) {
+		for o, _ := c.clients.Op(late); o.State == api.OpPending; o, _ = c.clients.Op(late) {
 			c.Step(&e)
 		}
 		o, _ := c.clients.Op(late)
-		if refused := o.Err == event.ErrTooManyRequests.Error(); refused != (off == nil) {
+		if refused := o.Err == apierr.ErrTooManyRequests.Error(); refused != (off == nil) {
 			t.Errorf("without %v the late put ends with %q", off, o.Err)
 		}
 	}

@@ -5,23 +5,24 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 )
 
-// SwitchRule puts a rule into force or out of it, in every member and in those that start later.
-func (c *Cluster) SwitchRule(name string, on bool, e *event.Event) {
-	kind := event.RuleOn
+// SetRule puts a rule into force or out of it, in every member and in those that start later.
+func (c *Cluster) SetRule(name string, on bool, e *event.Event) {
+	kind := fault.RuleOn
 	off := slices.DeleteFunc(slices.Clone(c.config.Off), func(s string) bool { return s == name })
 	if !on {
-		kind, off = event.RuleOff, append(off, name)
+		kind, off = fault.RuleOff, append(off, name)
 		slices.Sort(off)
 	}
-	e.Changed(event.Change{Kind: kind, Rule: name})
+	e.AddChange(fault.Change{Kind: kind, Rule: name})
 	c.setOff(off)
 }
 
-// ChooseRules puts the rules of a preset into force, and no others.
-func (c *Cluster) ChooseRules(preset string, e *event.Event) {
-	e.Changed(event.Change{Kind: event.RulesChosen})
+// ApplyPreset puts the rules of a preset into force, and no others.
+func (c *Cluster) ApplyPreset(preset string, e *event.Event) {
+	e.AddChange(fault.Change{Kind: fault.PresetApplied})
 	off, _ := config.Preset(preset) // it was looked up before
 	c.setOff(off)
 }

@@ -4,17 +4,21 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/server"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 	"etcdscope/raft/reachable"
 )
 
-// CheckScene refuses logs that no run of Raft leads to.
-func CheckScene(s *event.Scene) error {
+// CheckInitialState refuses logs that no run of Raft leads to.
+func CheckInitialState(s *control.InitialState) error {
 	if len(s.Members) < 1 || len(s.Members) > config.MaxNodes {
 		return config.WrongSize(len(s.Members))
 	}
@@ -26,13 +30,13 @@ func CheckScene(s *event.Scene) error {
 	return noRun(s)
 }
 
-// BeginAnew ends this world and begins another one, in which the members start on the disks of a scene. Time goes on.
-func (c *Cluster) BeginAnew(s *event.Scene, e *event.Event) {
-	e.Changed(event.Change{Kind: event.BegunAnew})
+// Reinitialize ends this world and begins another one, in which the members start on the disks of a scene. Time goes on.
+func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
+	e.AddChange(fault.Change{Kind: fault.Reinitialized})
 	begin := *s
 	answer, members := reachable.Find(s.Members)
 	if begin.Members = members; answer == reachable.Unsure {
-		e.Note.Code = event.WithoutProof
+		e.Note.Code = event.ReachabilityUnknown
 	}
 	next := *c.config
 	next.Nodes = len(s.Members)
@@ -43,8 +47,8 @@ func (c *Cluster) BeginAnew(s *event.Scene, e *event.Event) {
 	}
 	c.config, c.origin = &next, &server.Origin{Scene: &begin, EventID: e.ID}
 	c.clients = c.clients.Anew(c.config)
-	c.queue, c.held = clock.Queue[event.Due]{}, nil
-	c.proposals, c.terms, c.news, c.view = ring{}, event.Terms{}, news{}, nil
+	c.queue, c.held = clock.Queue[event.ScheduledEvent]{}, nil
+	c.proposals, c.terms, c.news, c.view = ring{}, state.CommittedTerms{}, news{}, nil
 	if err := c.found(e.ID); err != nil {
 		e.Err = err.Error()
 	}
@@ -55,32 +59,32 @@ func (c *Cluster) BeginAnew(s *event.Scene, e *event.Event) {
 
 // reasons are what package reachable finds, as people hear it.
 var reasons = [...]errdefs.Reason{
-	reachable.None: errdefs.NoRun, reachable.TermsFall: errdefs.SceneTermsFall,
-	reachable.TermAhead: errdefs.SceneTermAhead,
-	reachable.BeyondLog: errdefs.SceneBeyondLog, reachable.Mismatch: errdefs.SceneMismatch,
-	reachable.TwoLeaders: errdefs.SceneTwoLeaders, reachable.CommitsApart: errdefs.SceneCommitApart,
-	reachable.TooFewStore: errdefs.SceneTooFew, reachable.NoVote: errdefs.SceneVote, reachable.NoTerm: errdefs.SceneTerm,
-	reachable.NoCommit: errdefs.SceneCommit, reachable.NoLeader: errdefs.SceneLeader,
+	reachable.None: errdefs.StateUnreachable, reachable.TermsFall: errdefs.StateTermsDecrease,
+	reachable.TermAhead: errdefs.StateTermAhead,
+	reachable.BeyondLog: errdefs.StateCommitBeyondLog, reachable.Mismatch: errdefs.StateLogMismatch,
+	reachable.TwoLeaders: errdefs.StateTwoLeaders, reachable.CommitsApart: errdefs.StateCommitConflict,
+	reachable.TooFewStore: errdefs.StateNoQuorum, reachable.NoVote: errdefs.StateBadVote, reachable.NoTerm: errdefs.StateBadTerm,
+	reachable.NoCommit: errdefs.StateBadCommit, reachable.NoLeader: errdefs.StateNoLeader,
 }
 
 // noRun says why no run leads to a scene, and what to write instead: the words that another scene near by has.
-func noRun(s *event.Scene) error {
+func noRun(s *control.InitialState) error {
 	f, near := reachable.Why(s.Members)
-	r := &errdefs.Refusal{Reason: reasons[f.Kind], Member: f.Member, N: int64(f.Index), Of: int64(f.Term)}
+	r := &errdefs.CommandError{Reason: reasons[f.Kind], Member: f.Member, N: int64(f.Index), Of: int64(f.Term)}
 	if f.Kind == reachable.BeyondLog {
 		r.Of = int64(len(s.Members[f.Member-1].Log))
 	}
 	if f.Other != raft.None {
-		r.Text = event.Name(f.Other)
+		r.Text = api.MemberName(f.Other)
 		if f.Kind == reachable.NoCommit {
-			r.Reason = errdefs.SceneLacks
+			r.Reason = errdefs.StateMissingEntry
 		}
 	}
 	if near == nil {
 		return r
 	}
-	asked, instead := s.Words(), (&event.Scene{Members: near, Values: s.Values}).Words()
+	asked, instead := s.Args(), (&control.InitialState{Members: near, Values: s.Values}).Args()
 	instead = slices.DeleteFunc(instead, func(w string) bool { return slices.Contains(asked, w) })
-	r.Write = strings.Join(instead, " ")
+	r.Hint = strings.Join(instead, " ")
 	return r
 }

@@ -9,7 +9,11 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/server"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
@@ -37,15 +41,15 @@ var cell = porcupine.Model{
 type histories map[string][]porcupine.Operation
 
 // add takes in a request. One without an answer may take effect at any time; a refused one never does.
-func (h *histories) add(o *event.Op) {
+func (h *histories) add(o *api.Op) {
 	if *h == nil {
 		*h = histories{}
 	}
 	end := int64(o.Returned)
 	switch o.State {
-	case event.OpFailed:
+	case api.OpFailed:
 		return
-	case event.OpPending, event.OpUnknown:
+	case api.OpPending, api.OpUnknown:
 		end = math.MaxInt64
 	}
 	note := func(key []byte, a access) {
@@ -53,7 +57,7 @@ func (h *histories) add(o *event.Op) {
 			ClientId: int(o.ID), Input: a, Call: int64(o.Called), Return: end,
 		})
 	}
-	switch does := o.Does(); {
+	switch does := o.KVOp(); {
 	case does.Put != nil && does.Put.Lease == 0:
 		note(does.Put.Key, access{true, string(does.Put.Value)})
 	case does.Delete != nil:
@@ -62,7 +66,7 @@ func (h *histories) add(o *event.Op) {
 		for _, op := range does.Txn.Success {
 			note(op.Put.Key, access{true, string(op.Put.Value)})
 		}
-	case does.Range != nil && o.State == event.OpDone:
+	case does.Range != nil && o.State == api.OpDone:
 		a := access{}
 		if len(o.KVs) > 0 {
 			a.value = string(o.KVs[0].Value)
@@ -79,7 +83,7 @@ func (r *stopRun) judge(d *Cluster) error {
 		all[key] = slices.Clip(history)
 	}
 	for _, o := range r.c.clients.Ops {
-		if o.State == event.OpPending {
+		if o.State == api.OpPending {
 			all.add(o)
 		}
 	}
@@ -103,7 +107,7 @@ func (r *stopRun) judge(d *Cluster) error {
 }
 
 // change is a change of the membership that makes sense: learners come and are promoted, voters go.
-func (r *stopRun) change() event.Command {
+func (r *stopRun) change() control.Command {
 	members := r.c.member(r.c.leader()).View().Members
 	for _, m := range members {
 		if m.IsLearner {
@@ -130,14 +134,14 @@ func (r *stopRun) startNew(d *Cluster) {
 		if !d.waits(m) {
 			continue
 		}
-		if err := d.Do(ToMembers(event.Restart, m.ID()), &e); err != nil {
+		if err := d.Do(ToMembers(opcode.Restart, m.ID()), &e); err != nil {
 			r.t.Fatal(err)
 		}
 	}
 }
 
 // startAgain stops everybody and starts who has data and who was to be started. Only who was removed may refuse.
-func (r *stopRun) startAgain(d *Cluster, kind event.CommandKind) error {
+func (r *stopRun) startAgain(d *Cluster, kind opcode.Code) error {
 	var up, all []raft.ID
 	for _, m := range d.members {
 		if m.Up() {
@@ -148,13 +152,13 @@ func (r *stopRun) startAgain(d *Cluster, kind event.CommandKind) error {
 		}
 	}
 	var e event.Event
-	for _, cmd := range []event.Command{ToMembers(kind, up...), ToMembers(event.Restart, all...)} {
+	for _, cmd := range []control.Command{ToMembers(kind, up...), ToMembers(opcode.Restart, all...)} {
 		if err := d.Do(cmd, &e); err != nil {
 			return err
 		}
 	}
 	for _, id := range all {
-		if m := d.member(id); !m.Up() && m.DownReason() != event.ErrRemovedMember.Error() {
+		if m := d.member(id); !m.Up() && m.DownReason() != apierr.ErrMemberRemoved.Error() {
 			return fmt.Errorf("n%d refuses to start: %s", m.ID(), m.DownReason())
 		}
 	}
@@ -190,7 +194,7 @@ type savedDB struct {
 }
 
 // keep remembers the answer of snapshot save, with the keys as the leader has them at that revision.
-func (r *stopRun) keep(o *event.Op) {
+func (r *stopRun) keep(o *api.Op) {
 	lead := r.c.leader()
 	if lead == raft.None {
 		return
@@ -231,13 +235,13 @@ func (r *stopRun) restore() error {
 	}
 	defer closeCluster(r.t, c)
 	var e event.Event
-	if err := c.Do(restoring(c, &event.Restore{Snapshot: r.saved.file}), &e); err != nil {
+	if err := c.Do(restoring(c, &control.Restore{Snapshot: r.saved.file}), &e); err != nil {
 		return err
 	}
 	for range r.draw(60) {
 		c.Step(&e)
 	}
 	r.restored++
-	_, err = restoreAgain(r.t, c, []event.CommandKind{event.Crash, event.Poweroff}[r.draw(2)], r.saved.keys)
+	_, err = restoreAgain(r.t, c, []opcode.Code{opcode.Crash, opcode.Poweroff}[r.draw(2)], r.saved.keys)
 	return err
 }

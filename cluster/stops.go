@@ -27,14 +27,14 @@ type campaigns struct {
 // stops says whether somebody who follows the story stops at e. It sees every event once, after factStops has seen what
 // members did in it.
 func (c *Cluster) stops(e *event.Event) bool {
-	stop := e.Stop || e.Turn != nil || e.DiskFailed
+	stop := e.Milestone || e.Lock != nil || e.DiskFailed
 	switch e.Kind {
 	case event.UserCommand, event.SnapshotInstall, event.MemberStop:
 		stop = true
 	case event.InitialCheck:
 		stop = stop || e.Err != "" // the member does not start
 	case event.AutoCompact, event.LeaseExpire:
-		stop = stop || e.Proposes()
+		stop = stop || e.HasProposal()
 	case event.Apply:
 		stop = c.firstApplied(e) || stop
 	case event.ClientResponse:
@@ -42,7 +42,7 @@ func (c *Cluster) stops(e *event.Event) bool {
 	case event.ClientTimeout:
 		stop = stop || c.asked(e)
 	case event.WatchEvent:
-		stop = stop || c.asked(e) && (e.Told().N > 0 || e.Err != "")
+		stop = stop || c.asked(e) && (e.ClientResult().N > 0 || e.Err != "")
 	}
 	return stop
 }
@@ -50,7 +50,7 @@ func (c *Cluster) stops(e *event.Event) bool {
 // asked says whether e serves a request that somebody made, and not a step that a client takes towards a lock.
 func (c *Cluster) asked(e *event.Event) bool {
 	o, _ := c.clients.Op(e.Op)
-	return e.Op != 0 && (o == nil || o.Part == 0)
+	return e.Op != 0 && (o == nil || o.Parent == 0)
 }
 
 // firstApplied says whether e is the first time that its entry takes effect, and the entry is no routine: a request,
@@ -64,32 +64,32 @@ func (c *Cluster) firstApplied(e *event.Event) bool {
 	if c.news.applied = applied.Index; c.news.term == 0 {
 		return false
 	}
-	changes := func(f raft.Fact) bool { return f.Kind == raft.FactConfig }
-	return c.asked(e) || applied.Expires || slices.ContainsFunc(e.Facts, changes) || e.Alarms()
+	changes := func(f raft.TraceEvent) bool { return f.Kind == raft.TraceConfig }
+	return c.asked(e) || applied.LeasesExpired || slices.ContainsFunc(e.Trace, changes) || e.ChangesAlarm()
 }
 
 // factStops says whether one thing that m did is a stop. A command may make several members do something.
-func (c *Cluster) factStops(m *server.Server, e *event.Event, f *raft.Fact) bool {
-	if when := event.FactStop(f.Kind); when != event.AsNews {
-		return when == event.Always
+func (c *Cluster) factStops(m *server.Server, e *event.Event, f *raft.TraceEvent) bool {
+	if when := event.MilestonePolicyOf(f.Kind); when != event.MilestoneIfNew {
+		return when == event.MilestoneAlways
 	}
 	switch f.Kind {
-	case raft.FactProposed:
+	case raft.TraceProposed:
 		return c.asked(e)
-	case raft.FactCommit:
+	case raft.TraceCommit:
 		return f.Of > 0 && c.commits(f)
-	case raft.FactPreCandidate, raft.FactCandidate:
+	case raft.TracePreCandidate, raft.TraceCandidate:
 		return c.stands(m, f)
-	case raft.FactStepDown:
+	case raft.TraceStepDown:
 		return f.Old == uint64(raft.Leader) || f.Old == uint64(raft.Candidate) && c.undecided(m, f.Term)
-	case raft.FactWaits:
+	case raft.TraceCandidateWaiting:
 		return c.undecided(m, f.Term)
 	}
 	return false
 }
 
 // commits says whether a leader's commit is the first of its term or holds a request of a client.
-func (c *Cluster) commits(f *raft.Fact) bool {
+func (c *Cluster) commits(f *raft.TraceEvent) bool {
 	if f.Term > c.news.term {
 		c.news.term = f.Term
 		return true
@@ -104,20 +104,20 @@ func (c *Cluster) commits(f *raft.Fact) bool {
 
 // stands says whether a campaign is news: it is the first one for its term, or the first that gets beyond pre-votes,
 // and that member's has not been told already.
-func (c *Cluster) stands(m *server.Server, f *raft.Fact) bool {
+func (c *Cluster) stands(m *server.Server, f *raft.TraceEvent) bool {
 	if more := len(c.members) - len(c.news.campaigns); more > 0 {
 		c.news.campaigns = append(c.news.campaigns, make([]campaigns, more)...)
 	}
 	mine, first := &c.news.campaigns[m.ID()-1], true
 	for _, o := range c.news.campaigns {
-		if f.Kind == raft.FactCandidate {
+		if f.Kind == raft.TraceCandidate {
 			first = first && o.stood != f.Term
 		} else {
 			first = first && o.asked < f.Term
 		}
 	}
 	mine.asked = f.Term
-	if f.Kind == raft.FactCandidate {
+	if f.Kind == raft.TraceCandidate {
 		mine.stood = f.Term
 	}
 	if !first || mine.told == f.Term {

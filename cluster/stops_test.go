@@ -7,6 +7,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/raft"
 	"etcdscope/scopetest/effort"
 )
@@ -22,11 +23,11 @@ func election(t *testing.T, c *Cluster) (stops, rounds int, leader raft.ID) {
 	}
 	var e event.Event
 	for end := c.Now() + 60*clock.Second; c.Now() < end && c.Step(&e); {
-		if e.Stop {
+		if e.Milestone {
 			stops++
 		}
-		for i := range e.Facts {
-			if f := &e.Facts[i]; f.Kind == raft.FactElected {
+		for i := range e.Trace {
+			if f := &e.Trace[i]; f.Kind == raft.TraceElected {
 				return stops, int(f.Term - before), e.Member
 			}
 		}
@@ -66,7 +67,7 @@ func twoElections(t *testing.T, cfg config.Config, dir, what string) bool {
 	var e event.Event
 	for end := c.Now() + 3*c.config.Timing.Tick; c.Now() < end && c.Step(&e); {
 	}
-	if err := c.Do(ToMembers(event.Crash, leader), &e); err != nil {
+	if err := c.Do(ToMembers(opcode.Crash, leader), &e); err != nil {
 		t.Fatal(err)
 	}
 	second, rounds, _ := election(t, c)

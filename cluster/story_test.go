@@ -11,13 +11,15 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/logentry"
 	"etcdscope/lessons/i18n"
 )
 
 func init() {
 	cluster.ToMembers = command.ToMembers
-	cluster.Line = func(line string) event.Command {
+	cluster.Line = func(line string) control.Command {
 		call, err := command.Parse(line, config.MaxNodes, 0)
 		if err != nil {
 			panic(err)
@@ -42,15 +44,15 @@ func TestStories(t *testing.T) {
 	})
 }
 
-var levels = map[string]event.Salience{
-	"story": event.Story, "protocol": event.Protocol, "bytes": event.Bytes,
+var levels = map[string]event.Level{
+	"story": event.LevelSummary, "protocol": event.LevelProtocol, "bytes": event.LevelBytes,
 }
 
 type world struct {
 	t     *testing.T
 	c     *cluster.Cluster
 	out   strings.Builder
-	level event.Salience
+	level event.Level
 	lost  []string // what members have dropped since it was printed
 	stops bool     // only these
 }
@@ -172,14 +174,14 @@ func (w *world) until(name string) {
 }
 
 func (w *world) print(e *event.Event) {
-	for i := range e.Dropped {
-		x := event.ReadEntry(&e.Dropped[i])
+	for i := range e.DroppedEntries {
+		x := logentry.Decode(&e.DroppedEntries[i])
 		w.lost = append(
 			w.lost,
-			fmt.Sprintf("n%d dropped entry %d: %s=%s", e.Member, e.Dropped[i].Index, x.Key, x.Value),
+			fmt.Sprintf("n%d dropped entry %d: %s=%s", e.Member, e.DroppedEntries[i].Index, x.Key, x.Value),
 		)
 	}
-	if e.Salience >= w.level && (e.Stop || !w.stops) {
+	if e.Level >= w.level && (e.Milestone || !w.stops) {
 		fmt.Fprintf(&w.out, "%8v %s\n", e.At, i18n.Event(i18n.English, e))
 	}
 }
@@ -199,11 +201,11 @@ func (w *world) stage() {
 			)
 		}
 	}
-	for _, call := range v.Calls {
+	for _, call := range v.ClientMessages {
 		fmt.Fprintf(&w.out, "op %d: c%d with n%d, answer %v, %v to %v\n",
-			call.Op, call.Client, call.Member, call.Answer, call.SentAt, call.ArriveAt)
+			call.Op, call.Client, call.Member, call.IsResponse, call.SentAt, call.ArriveAt)
 	}
-	for _, f := range v.Flights {
+	for _, f := range v.InFlight {
 		if f.Lost {
 			fmt.Fprintf(&w.out, "%v of n%d will not reach n%d\n", f.Type, f.From, f.To)
 		}
@@ -214,7 +216,7 @@ func (w *world) stage() {
 
 func (w *world) files() {
 	for _, m := range w.c.View().Members {
-		fmt.Fprintf(&w.out, "n%d saved %d\n", m.ID, m.Saved)
+		fmt.Fprintf(&w.out, "n%d saved %d\n", m.ID, m.SnapshotIndex)
 		for _, f := range m.Disk.Files {
 			fmt.Fprintf(&w.out, "   %s %d of %d synced\n", f.Name, f.Synced, f.Written)
 		}
@@ -224,13 +226,13 @@ func (w *world) files() {
 func (w *world) state() {
 	for _, m := range w.c.View().Members {
 		if !m.Up {
-			fmt.Fprintf(&w.out, "n%d down (%s)\n", m.ID, m.Down)
+			fmt.Fprintf(&w.out, "n%d down (%s)\n", m.ID, m.DownReason)
 			continue
 		}
 		r := &m.Raft
 		fmt.Fprintf(&w.out, "n%d %v term %d vote %d lead %d log %d..%d durable %d commit %d applied %d ",
 			m.ID, r.Role, r.Term, r.Vote, r.Lead, r.First, r.Last, r.DurableIndex, r.Commit, r.Applied)
-		fmt.Fprintf(&w.out, "rev %d inbox %d waiting %d\n", m.Store.Revision, len(m.Inbox), m.Waiting)
+		fmt.Fprintf(&w.out, "rev %d inbox %d waiting %d\n", m.Store.Revision, len(m.Inbox), m.PendingRequests)
 		for _, kv := range m.Store.Keys(10) {
 			v, ok := m.Store.Get(kv.Key, 0)
 			fmt.Fprintf(&w.out, "   %s = %q (%v)\n", kv.Key, v.Value, ok)
@@ -238,6 +240,6 @@ func (w *world) state() {
 	}
 	for _, o := range w.c.View().Ops {
 		fmt.Fprintf(&w.out, "op %d %v %s via n%d: state %d rev %d %s seen %d\n",
-			o.ID, o.Kind(), o.Key(), o.Via, o.State, o.Rev, o.Err, len(o.Seen))
+			o.ID, o.Kind(), o.Key(), o.Via, o.State, o.Rev, o.Err, len(o.Received))
 	}
 }

@@ -4,13 +4,14 @@ import (
 	"slices"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/server"
 	"etcdscope/raft"
 )
 
 // Campaign lets the election timers of members run out now.
 func (c *Cluster) Campaign(ids []raft.ID, e *event.Event) {
-	c.changed(event.Change{Kind: event.Retimed, Members: ids}, e)
+	c.changed(fault.Change{Kind: fault.TimersChanged, Members: ids}, e)
 	for _, id := range ids {
 		m := c.member(id)
 		if len(ids) == 1 {
@@ -18,31 +19,31 @@ func (c *Cluster) Campaign(ids []raft.ID, e *event.Event) {
 			continue
 		}
 		// an event tells what one member does
-		c.after(0, event.Due{Work: event.Work{Kind: event.Obey, Cause: e.ID}, Member: id, Inc: m.Inc()})
+		c.after(0, event.ScheduledEvent{Task: event.Task{Kind: event.DeferredCommand, Cause: e.ID}, Member: id, Incarnation: m.Inc()})
 	}
 }
 
 // SetTimers leaves the election timers of members so many ticks.
 func (c *Cluster) SetTimers(ids []raft.ID, ticks int, e *event.Event) {
-	c.changed(event.Change{Kind: event.Retimed, Members: ids}, e)
+	c.changed(fault.Change{Kind: fault.TimersChanged, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).SetElectionTimer(ticks)
 	}
 }
 
-// Align lets election timers run out in the same tick, the earliest of them: a split vote is likely. It is about those
+// AlignTimers lets election timers run out in the same tick, the earliest of them: a split vote is likely. It is about those
 // of some members, or of all if it is given none.
-func (c *Cluster) Align(only []raft.ID, e *event.Event) {
-	c.changed(event.Change{Kind: event.Retimed, Members: only}, e)
+func (c *Cluster) AlignTimers(only []raft.ID, e *event.Event) {
+	c.changed(fault.Change{Kind: fault.TimersChanged, Members: only}, e)
 	ms, left := c.timers(only)
 	for _, m := range ms {
 		m.SetElectionTimer(left)
 	}
 }
 
-// Spread lets election timers run out far apart: one candidate will be alone.
-func (c *Cluster) Spread(only []raft.ID, e *event.Event) {
-	c.changed(event.Change{Kind: event.Retimed, Members: only}, e)
+// SpreadTimers lets election timers run out far apart: one candidate will be alone.
+func (c *Cluster) SpreadTimers(only []raft.ID, e *event.Event) {
+	c.changed(fault.Change{Kind: fault.TimersChanged, Members: only}, e)
 	ms, left := c.timers(only)
 	t := c.config.Timing
 	gap := int((2*t.LinkMax+2*t.Fsync)/t.Tick) + 2
@@ -51,18 +52,18 @@ func (c *Cluster) Spread(only []raft.ID, e *event.Event) {
 	}
 }
 
-// SetClocks lets the clocks of members run at a rate, in thousandths of the true one.
-func (c *Cluster) SetClocks(ids []raft.ID, rate int64, e *event.Event) {
-	c.changed(event.Change{Kind: event.ClockChanged, Members: ids}, e)
+// SetClockRate lets the clocks of members run at a rate, in thousandths of the true one.
+func (c *Cluster) SetClockRate(ids []raft.ID, rate int64, e *event.Event) {
+	c.changed(fault.Change{Kind: fault.ClockChanged, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).SetClockRate(rate, e.ID)
 	}
 }
 
-// SetTime lets machines show another time of day. Nothing else changes: etcd does not look at it.
-func (c *Cluster) SetTime(ids []raft.ID, e *event.Event) {
-	c.changed(event.Change{Kind: event.ClockChanged, Members: ids, Jump: true}, e)
-	e.Note.Code = event.WallClock
+// SetWallClock lets machines show another time of day. Nothing else changes: etcd does not look at it.
+func (c *Cluster) SetWallClock(ids []raft.ID, e *event.Event) {
+	c.changed(fault.Change{Kind: fault.ClockChanged, Members: ids, Jump: true}, e)
+	e.Note.Code = event.WallClockSet
 }
 
 // timers returns the members that can time out, with their ticks left.

@@ -4,43 +4,46 @@ import (
 	"cmp"
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
 
 // View returns the present as an immutable value.
-func (c *Cluster) View() *event.View {
+func (c *Cluster) View() *state.View {
 	if c.shows(c.view) {
 		return c.view
 	}
-	v := *c.Brief()
-	v.Flights, v.Calls = c.underway()
+	v := *c.PartialView()
+	v.InFlight, v.ClientMessages = c.underway()
 	c.view = &v
 	return c.view
 }
 
 // shows says whether a view is of the present.
-func (c *Cluster) shows(v *event.View) bool { return v != nil && v.Event == c.events && v.At == c.now }
+func (c *Cluster) shows(v *state.View) bool { return v != nil && v.Event == c.events && v.At == c.now }
 
-// Brief is the View for who does not ask what is on its way: that costs the more the more clients wait. It may lack
+// PartialView is the View for who does not ask what is on its way: that costs the more the more clients wait. It may lack
 // Flights and Calls.
-func (c *Cluster) Brief() *event.View {
+func (c *Cluster) PartialView() *state.View {
 	switch {
 	case c.shows(c.view):
 		return c.view
 	case c.shows(c.brief):
 		return c.brief
 	}
-	v := &event.View{
-		Event: c.events, At: c.now, Config: c.config, Cluster: c.origin.ClusterID(c.config.Seed), Links: c.net.View(),
+	v := &state.View{
+		Event: c.events, At: c.now, Config: c.config, ClusterID: c.origin.ClusterID(c.config.Seed), Links: c.net.View(),
 		Dropped: c.dropped, Duplicated: c.duplicated, Delivered: c.delivered, Terms: c.terms,
 	}
 	if c.origin != nil {
-		v.Restore = c.origin.EventID
+		v.RestoreEvent = c.origin.EventID
 	}
-	v.Members = make([]*event.MemberView, len(c.members))
+	v.Members = make([]*state.MemberView, len(c.members))
 	for i, m := range c.members {
 		v.Members[i] = m.View()
 	}
@@ -59,8 +62,8 @@ func (c *Cluster) Raft(id raft.ID) *raft.View {
 }
 
 // Processes are the members as their ports show them. That costs much less than a view.
-func (c *Cluster) Processes() []event.Process {
-	all := make([]event.Process, len(c.members))
+func (c *Cluster) Processes() []state.Process {
+	all := make([]state.Process, len(c.members))
 	for i, m := range c.members {
 		all[i] = m.Process()
 	}
@@ -68,7 +71,7 @@ func (c *Cluster) Processes() []event.Process {
 }
 
 // Op is a client's request, or nil when it is forgotten.
-func (c *Cluster) Op(id event.OpID) *event.Op {
+func (c *Cluster) Op(id api.OpID) *api.Op {
 	o, _ := c.clients.Op(id)
 	return o
 }
@@ -79,14 +82,14 @@ func (c *Cluster) Changes(id raft.ID, first, last int64) []mvcc.Event {
 }
 
 // underway lists what is on its way: between members in order of message, to and from clients in order of operation.
-func (c *Cluster) underway() (flights []event.Flight, calls []event.Call) {
+func (c *Cluster) underway() (flights []transport.InFlight, calls []state.ClientMessage) {
 	flights = slices.Clone(c.held)
-	c.queue.Each(func(it *clock.Item[event.Due]) {
+	c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
 		switch w := &it.What; w.Kind {
 		case event.Deliver:
-			lost := w.Fate != event.Arrives || c.net.At(w.Msg.From, w.Msg.To).Cut ||
-				c.apart(w.Msg.Cluster, c.member(w.Msg.To).ClusterID())
-			flights = append(flights, event.Flight{Message: w.Msg, DeliverAt: it.At, Lost: lost})
+			lost := w.Delivery != transport.Delivered || c.net.At(w.Msg.From, w.Msg.To).Cut ||
+				c.apart(w.Msg.ClusterID, c.member(w.Msg.To).ClusterID())
+			flights = append(flights, transport.InFlight{Message: w.Msg, DeliverAt: it.At, Lost: lost})
 		case event.ClientRequest, event.ClientResponse, event.WatchEvent:
 			if call, ok := c.calls(it); ok {
 				calls = append(calls, call)
@@ -94,30 +97,30 @@ func (c *Cluster) underway() (flights []event.Flight, calls []event.Call) {
 		}
 	})
 	slices.SortFunc(flights, byMessage)
-	slices.SortFunc(calls, func(a, b event.Call) int {
+	slices.SortFunc(calls, func(a, b state.ClientMessage) int {
 		return cmp.Or(cmp.Compare(a.Op, b.Op), cmp.Compare(a.ArriveAt, b.ArriveAt), cmp.Compare(a.Member, b.Member))
 	})
 	return flights, calls
 }
 
 // calls is false for what a client has not sent yet, and for what nobody waits for any more.
-func (c *Cluster) calls(it *clock.Item[event.Due]) (event.Call, bool) {
+func (c *Cluster) calls(it *clock.Item[event.ScheduledEvent]) (state.ClientMessage, bool) {
 	w := &it.What
 	o, _ := c.clients.Op(w.Op)
 	if o == nil || w.From != raft.None || c.stale(w) {
-		return event.Call{}, false
+		return state.ClientMessage{}, false
 	}
 	takes := c.config.Timing.Client
-	if w.Reply != nil && w.Reply.Backup != nil {
-		takes += c.streamTime(w.Reply.Backup.Size)
+	if w.Response != nil && w.Response.Backup != nil {
+		takes += c.streamTime(w.Response.Backup.Size)
 	}
 	sent := it.At - takes
-	return event.Call{
-		Op:       o.ID,
-		Client:   o.Client(),
-		Member:   w.Member,
-		Answer:   w.Kind != event.ClientRequest,
-		SentAt:   sent,
-		ArriveAt: it.At,
+	return state.ClientMessage{
+		Op:         o.ID,
+		Client:     o.Client(),
+		Member:     w.Member,
+		IsResponse: w.Kind != event.ClientRequest,
+		SentAt:     sent,
+		ArriveAt:   it.At,
 	}, sent <= c.now
 }

@@ -10,21 +10,21 @@ import (
 )
 
 // ErrUnanswered says that the question of the step comes first.
-var ErrUnanswered error = &errdefs.Refusal{Reason: errdefs.AnswerFirst}
+var ErrUnanswered error = &errdefs.CommandError{Reason: errdefs.AnswerRequired}
 
 // Answer takes the learner's answer to the question of the step: the letter of an option, or what was typed. Where
 // there is nothing to do but to look, what follows is played at once.
 func (p *Player) Answer(option string) error {
 	step, run, _, ok := p.step()
 	if !ok || step.Question == nil {
-		return &errdefs.Refusal{Reason: errdefs.NoQuestion}
+		return &errdefs.CommandError{Reason: errdefs.NoQuestion}
 	}
 	given, err := step.Question.parse(option)
 	switch {
 	case err != nil:
 		return err
 	case run.answer != "":
-		return &errdefs.Refusal{Reason: errdefs.Answered, Text: run.answer}
+		return &errdefs.CommandError{Reason: errdefs.Answered, Text: run.answer}
 	}
 	run.answer = given
 	p.Session().SetAnswer(step.ID, given)
@@ -39,7 +39,7 @@ func (q *Question) parse(option string) (string, error) {
 	given := strings.TrimSpace(option)
 	if len(q.Options) == 0 {
 		if given == "" {
-			return "", &errdefs.Refusal{Reason: errdefs.EmptyAnswer}
+			return "", &errdefs.CommandError{Reason: errdefs.EmptyAnswer}
 		}
 		return given, nil
 	}
@@ -49,7 +49,7 @@ func (q *Question) parse(option string) (string, error) {
 			return given, nil
 		}
 	}
-	return "", &errdefs.Refusal{Reason: errdefs.NoOption, Text: given, Write: letter(len(q.Options) - 1)}
+	return "", &errdefs.CommandError{Reason: errdefs.NoSuchOption, Text: given, Hint: letter(len(q.Options) - 1)}
 }
 
 func letter(i int) string { return string(rune('a' + i)) }

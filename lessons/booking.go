@@ -6,8 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
@@ -19,7 +21,7 @@ import (
 const seat = "seat"
 
 // IsSeat says whether a request is about a seat.
-func IsSeat(o *event.Op) bool { return strings.TrimRight(string(o.Key()), "0123456789") == seat }
+func IsSeat(o *api.Op) bool { return strings.TrimRight(string(o.Key()), "0123456789") == seat }
 
 var guests = []string{"Ana", "Ben", "Carl", "Dora", "Eva", "Finn", "Gus", "Hana", "Ivo"}
 
@@ -35,7 +37,7 @@ func Guests(named i18n.Names) i18n.Names {
 }
 
 // NextBooking is the line with which the next guest books a seat, through a member or through one of its choice.
-func NextBooking(names i18n.Names, v *event.View, via raft.ID) string {
+func NextBooking(names i18n.Names, v *state.View, via raft.ID) string {
 	last, n := 0, 0
 	for _, o := range v.Writes() {
 		if IsSeat(o) {
@@ -53,9 +55,9 @@ func NextBooking(names i18n.Names, v *event.View, via raft.ID) string {
 const mostSeats = 1 << 30
 
 // NextRead is the line that reads the key that was written last, by the client that wrote it if that can.
-func NextRead(v *event.View, via raft.ID) string {
+func NextRead(v *state.View, via raft.ID) string {
 	key, writer := seat, 1
-	if o := v.WriteNamed(""); o != nil && len(o.Key()) > 0 {
+	if o := v.FindWrite(""); o != nil && len(o.Key()) > 0 {
 		key, writer = string(o.Key()), o.Client()
 	}
 	return asks("get "+shellwords.Quote(key), via, idleAfter(v, writer-1))
@@ -63,26 +65,26 @@ func NextRead(v *event.View, via raft.ID) string {
 
 // Holder is the newest lock that a client has and can give back, or nil; one for which somebody waits comes first.
 // used says whether there were locks at all.
-func Holder(v *event.View) (lock *event.Op, used bool) {
-	all := v.Claims()
-	wanted := func(held *event.Op) bool {
-		return slices.ContainsFunc(all, func(o *event.Op) bool {
-			return o.Name() == held.Name() && o.Claim.State == event.ClaimWaiting
+func Holder(v *state.View) (lock *api.Op, used bool) {
+	all := v.Contenders()
+	wanted := func(held *api.Op) bool {
+		return slices.ContainsFunc(all, func(o *api.Op) bool {
+			return o.LockName() == held.LockName() && o.Contender.State == api.LockWaiting
 		})
 	}
 	for _, o := range all {
-		if o.Kind() != event.ClientLock {
+		if o.Kind() != opcode.ClientLock {
 			continue
 		}
-		if used = true; o.Held() && o.By.Tag != "" && !frozen(v, o.Client()) && (lock == nil || wanted(o) || !wanted(lock)) {
+		if used = true; o.HoldsLock() && o.Caller.Tag != "" && !frozen(v, o.Client()) && (lock == nil || wanted(o) || !wanted(lock)) {
 			lock = o
 		}
 	}
 	return lock, used
 }
 
-func frozen(v *event.View, client int) bool {
-	return slices.ContainsFunc(v.Clients, func(c *event.ClientView) bool { return c.ID == client && c.Paused })
+func frozen(v *state.View, client int) bool {
+	return slices.ContainsFunc(v.Clients, func(c *state.ClientView) bool { return c.ID == client && c.Paused })
 }
 
 func asks(line string, via raft.ID, client int) string {
@@ -96,10 +98,10 @@ func asks(line string, via raft.ID, client int) string {
 }
 
 // idleAfter is the next client behind one that neither waits for something nor is frozen, or else the first.
-func idleAfter(v *event.View, last int) int {
+func idleAfter(v *state.View, last int) int {
 	for i := range guests {
 		c := (max(0, last)+i)%len(guests) + 1
-		waits := slices.ContainsFunc(v.Ops, func(o *event.Op) bool { return o.Client() == c && o.State == event.OpPending })
+		waits := slices.ContainsFunc(v.Ops, func(o *api.Op) bool { return o.Client() == c && o.State == api.OpPending })
 		if !waits && !frozen(v, c) {
 			return c
 		}

@@ -4,10 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/predicate"
 	"etcdscope/lessons/i18n"
 )
@@ -150,11 +151,11 @@ func (c *compiler) lines(lines []Line) {
 }
 
 // join notes the members that commands bring in: later lines may name them.
-func (c *compiler) join(w *event.Command) {
-	if w == nil || w.Ask == nil {
+func (c *compiler) join(w *control.Command) {
+	if w == nil || w.ClientAction == nil {
 		return
 	}
-	for _, id := range event.TraitsOf(w.Ask.Body).Members {
+	for _, id := range api.TraitsOf(w.ClientAction.Body).Members {
 		c.joined = max(c.joined, int(id))
 	}
 }

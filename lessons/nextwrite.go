@@ -6,7 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -17,7 +18,7 @@ const writtenKey = "a"
 // NextPut is the line with which a client writes the next value through a member, or through one of its choice. Outside
 // of lessons, where p is nil, the client is one that does not wait for an answer: for every write there is a client
 // that got an answer or not.
-func NextPut(p *Player, v *event.View, via raft.ID) string {
+func NextPut(p *Player, v *state.View, via raft.ID) string {
 	client := 1
 	if p == nil {
 		client = idleAfter(v, 0)
@@ -27,7 +28,7 @@ func NextPut(p *Player, v *event.View, via raft.ID) string {
 
 // NextValue writes the first value of the lesson that no client has written yet. Without one it is one more than the
 // largest so far.
-func NextValue(p *Player, v *event.View) string {
+func NextValue(p *Player, v *state.View) string {
 	if p != nil {
 		for _, l := range p.View().Writes {
 			if key, value, _ := strings.Cut(l.Text, "="); !wrote(v, key, value) {
@@ -38,7 +39,7 @@ func NextValue(p *Player, v *event.View) string {
 	const most = 1 << 30 // after a larger value it begins again
 	n := 0
 	for _, o := range v.Ops {
-		put := o.Does().Put
+		put := o.KVOp().Put
 		if put == nil || string(put.Key) != writtenKey {
 			continue
 		}
@@ -49,16 +50,16 @@ func NextValue(p *Player, v *event.View) string {
 	return fmt.Sprintf("put %s %d", writtenKey, n+1)
 }
 
-func wrote(v *event.View, key, value string) bool {
-	return slices.ContainsFunc(v.Ops, func(o *event.Op) bool {
-		put := o.Does().Put
+func wrote(v *state.View, key, value string) bool {
+	return slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
+		put := o.KVOp().Put
 		return put != nil && string(put.Key) == key && string(put.Value) == value
 	})
 }
 
 // PutsTo is the member that the next write goes to: the one that the user picked, in a lesson the one that its client
 // talks to, else the leader of the newest term.
-func PutsTo(p *Player, v *event.View, picked raft.ID) raft.ID {
+func PutsTo(p *Player, v *state.View, picked raft.ID) raft.ID {
 	switch {
 	case picked != raft.None:
 		return picked

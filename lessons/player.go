@@ -333,19 +333,19 @@ func (p *Player) Prev() (bool, error) {
 }
 
 // Exec carries out one typed line and judges the step.
-func (p *Player) Exec(line string) (reply.Reply, error) {
+func (p *Player) Exec(line string) (reply.Result, error) {
 	s := p.Session()
 	call, err := command.Parse(line, len(s.View().Members), s.View().LeaderID())
 	if err != nil || call == nil {
-		return reply.Reply{}, err
+		return reply.Result{}, err
 	}
 	return p.Run(call)
 }
 
 // Run carries out a parsed line, unless the step forbids it, and judges the step.
-func (p *Player) Run(c *command.Call) (reply.Reply, error) {
+func (p *Player) Run(c *command.Call) (reply.Result, error) {
 	if err := p.mayRun(c); err != nil {
-		return reply.Reply{}, err
+		return reply.Result{}, err
 	}
 	s := p.Session()
 	out, err := s.Run(c)
@@ -370,13 +370,13 @@ func (p *Player) mayRun(c *command.Call) error {
 	case run.waits(step):
 		return ErrUnanswered
 	case slices.ContainsFunc(step.Deny, named):
-		return &errdefs.Refusal{Reason: errdefs.NotInStep, Text: name}
+		return &errdefs.CommandError{Reason: errdefs.NotInStep, Text: name}
 	case len(step.Allow) > 0 && !slices.ContainsFunc(step.Allow, named):
-		return &errdefs.Refusal{Reason: errdefs.OnlyInStep, Known: texts(step.Allow)}
+		return &errdefs.CommandError{Reason: errdefs.OnlyInStep, Known: texts(step.Allow)}
 	case c.Action == command.Undo && !p.mayUndo(run):
-		return &errdefs.Refusal{Reason: errdefs.NothingHere}
+		return &errdefs.CommandError{Reason: errdefs.NothingToUndoInStep}
 	case slices.Contains(restarts(), c.Action):
-		return &errdefs.Refusal{Reason: errdefs.LeavesLesson, Text: name}
+		return &errdefs.CommandError{Reason: errdefs.LeavesLesson, Text: name}
 	}
 	return nil
 }
@@ -430,7 +430,7 @@ func (p *Player) ShowMe() error {
 func (p *Player) Choose(option string) error {
 	step, run, _, ok := p.step()
 	if !ok || len(step.Choices) == 0 {
-		return &errdefs.Refusal{Reason: errdefs.NothingHere}
+		return &errdefs.CommandError{Reason: errdefs.NothingToUndoInStep}
 	}
 	for i, c := range step.Choices {
 		if letter(i) != option {
@@ -454,7 +454,7 @@ func (p *Player) Choose(option string) error {
 		}
 		return nil
 	}
-	return &errdefs.Refusal{Reason: errdefs.NoOption, Text: option, Write: letter(len(step.Choices) - 1)}
+	return &errdefs.CommandError{Reason: errdefs.NoSuchOption, Text: option, Hint: letter(len(step.Choices) - 1)}
 }
 
 // TakeBack undoes the learner's last choice with all that came of it, and says whether there was one.

@@ -6,9 +6,9 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/reply"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
@@ -51,7 +51,7 @@ func (scene *Scene) prepare(s *session.Session) (int, error) {
 }
 
 // carry carries out a line of the lesson itself: the files that it names are none of the learner's.
-func carry(s *session.Session, line string, exec func(string) (reply.Reply, error)) error {
+func carry(s *session.Session, line string, exec func(string) (reply.Result, error)) error {
 	err := s.Scripted(func() error {
 		_, err := exec(line)
 		return err
@@ -90,7 +90,7 @@ func crown(s *session.Session, id raft.ID) error {
 // setupTicks is how long a scene may wait for its leader.
 const setupTicks = 500
 
-func leads(v *event.View, id raft.ID) bool {
+func leads(v *state.View, id raft.ID) bool {
 	for _, m := range v.Members {
 		if m.Raft.Lead != id || (m.ID == id && !isLeader(m)) {
 			return false
@@ -99,4 +99,4 @@ func leads(v *event.View, id raft.ID) bool {
 	return true
 }
 
-func isLeader(m *event.MemberView) bool { return m.Raft.Role == raft.Leader }
+func isLeader(m *state.MemberView) bool { return m.Raft.Role == raft.Leader }

@@ -72,7 +72,7 @@ func (t *tracer) events(from uint64) {
 	s := t.p.Session()
 	tick := s.Config().Timing.Tick
 	for id := from + 1; id <= s.Pos(); id++ {
-		if e := s.Event(id); e != nil && e.Salience >= event.Story {
+		if e := s.Event(id); e != nil && e.Level >= event.LevelSummary {
 			at := int64(e.At) * 10 / int64(tick)
 			fmt.Fprintf(&t.text, "  %4d.%d  %s\n", at/10, at%10, i18n.Event(i18n.English, e))
 		}

@@ -27,8 +27,8 @@ func (n *Node) handleAppend(m *Message) {
 	if n.cfg.Rules.KeepConflicts {
 		why = ruleSwitchedOff
 	}
-	n.record(Fact{
-		Kind: FactAppended, Rule: why, Peer: m.From, Term: n.term, Index: last, N: fresh,
+	n.record(TraceEvent{
+		Kind: TraceAppended, Rule: why, Peer: m.From, Term: n.term, Index: last, N: fresh,
 		Old: uint64(n.log.lastIndex() - last),
 	})
 	commit := min(m.Commit, last)
@@ -60,12 +60,12 @@ func (n *Node) answerBelowCommit(m *Message) {
 		known = known[1:]
 	}
 	if first := n.log.conflict(known); first != 0 && first <= n.log.committed {
-		n.violate(Fact{
+		n.violate(TraceEvent{
 			Rule: ruleCommittedStays, Peer: m.From, Term: n.term, Index: first, Old: uint64(n.log.committed),
 		})
 	}
-	n.record(Fact{
-		Kind: FactAppended, Rule: ruleAppendBelowCommit, Peer: m.From, Term: n.term, Index: n.log.committed,
+	n.record(TraceEvent{
+		Kind: TraceAppended, Rule: ruleAppendBelowCommit, Peer: m.From, Term: n.term, Index: n.log.committed,
 	})
 	n.promise(&Message{Type: MsgAppResp, To: m.From, Index: n.log.committed})
 }
@@ -98,8 +98,8 @@ func (n *Node) appendFrom(first Index, m *Message) {
 func (n *Node) removeBehind(keep Index, leader ID, why *Rule) {
 	last := n.log.lastIndex()
 	n.truncate(keep)
-	n.record(Fact{
-		Kind: FactTruncated, Rule: why, Peer: leader, Term: n.term, Index: keep, Old: uint64(last),
+	n.record(TraceEvent{
+		Kind: TraceTruncated, Rule: why, Peer: leader, Term: n.term, Index: keep, Old: uint64(last),
 	})
 }
 
@@ -118,8 +118,8 @@ func (n *Node) refuseAppend(m *Message) {
 	if t, ok := n.log.term(m.Index); ok {
 		why, have = ruleAppendTermDiffers, t
 	}
-	n.record(Fact{
-		Kind: FactAppendRefused, Rule: why, Peer: m.From, Term: n.term, Index: m.Index,
+	n.record(TraceEvent{
+		Kind: TraceAppendRejected, Rule: why, Peer: m.From, Term: n.term, Index: m.Index,
 		Old: uint64(have), N: int(m.LogTerm), Of: int(n.log.lastIndex()),
 	})
 	hint, hintTerm := n.log.backtrack(m.Index, m.LogTerm)

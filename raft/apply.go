@@ -38,7 +38,7 @@ func (n *Node) Applied(index Index) {
 		return
 	}
 	if index < n.log.applied || index > n.log.applying {
-		n.violate(Fact{
+		n.violate(TraceEvent{
 			Rule: ruleAppliedRange, Term: n.term, Index: index, Old: uint64(n.log.applied), N: int(n.log.applying),
 		})
 		return

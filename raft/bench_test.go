@@ -32,7 +32,7 @@ func (l *loop) run() {
 	for moved := true; moved; {
 		moved = false
 		for _, node := range l.nodes {
-			node.TakeFacts()
+			node.TakeTrace()
 			rd, ok := node.Ready()
 			if !ok {
 				continue

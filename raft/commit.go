@@ -17,14 +17,14 @@ func (n *Node) maybeCommit() bool {
 	if index <= n.log.committed || index > n.log.lastIndex() {
 		return false
 	}
-	stored := Fact{
-		Kind: FactCommit, Rule: ruleCommitMajority, Term: n.term, Index: index,
+	stored := TraceEvent{
+		Kind: TraceCommit, Rule: ruleCommitMajority, Term: n.term, Index: index,
 		Old: uint64(n.log.committed), N: n.copies(index), Of: n.electorate,
 	}
 	if t, _ := n.log.term(index); t != n.term && !n.cfg.Rules.CommitOldTerms {
 		if index > n.held {
 			n.held = index
-			stored.Kind, stored.Rule, stored.Old = FactCommitHeld, ruleCommitOldTerm, uint64(t)
+			stored.Kind, stored.Rule, stored.Old = TraceCommitHeld, ruleCommitOldTerm, uint64(t)
 			n.record(stored)
 		}
 		return false
@@ -68,11 +68,11 @@ func (n *Node) followCommit(commit Index, leader ID) {
 		return
 	}
 	if last := n.log.lastIndex(); commit > last {
-		n.violate(Fact{Rule: ruleCommitRange, Peer: leader, Term: n.term, Index: commit, Old: uint64(last)})
+		n.violate(TraceEvent{Rule: ruleCommitRange, Peer: leader, Term: n.term, Index: commit, Old: uint64(last)})
 		return
 	}
-	n.record(Fact{
-		Kind: FactCommit, Rule: ruleCommitFollows, Peer: leader, Term: n.term,
+	n.record(TraceEvent{
+		Kind: TraceCommit, Rule: ruleCommitFollows, Peer: leader, Term: n.term,
 		Index: commit, Old: uint64(n.log.committed),
 	})
 	n.log.committed = commit

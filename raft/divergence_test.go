@@ -139,8 +139,8 @@ func impossibleMessage(t *testing.T) {
 	if !panics(func() { p.step(heartbeat(1, 9)) }) {
 		t.Error("etcd does not panic")
 	}
-	facts := p.node.TakeFacts()
-	if last := facts[len(facts)-1]; last.Kind != raft.FactViolation || p.node.View().Commit != 0 {
+	facts := p.node.TakeTrace()
+	if last := facts[len(facts)-1]; last.Kind != raft.TraceViolation || p.node.View().Commit != 0 {
 		t.Errorf("commit %d after %s", p.node.View().Commit, last)
 	}
 }
@@ -275,12 +275,12 @@ func preVoteByHand(t *testing.T) {
 func transferPassedOn(t *testing.T) {
 	p := newPair(t, raft.Persisted{}, nil)
 	p.step(heartbeat(1, 0))
-	m := raft.Message{Type: raft.MsgTransfer, From: 3, To: 1, Term: 1}
+	m := raft.Message{Type: raft.MsgTransferLeader, From: 3, To: 1, Term: 1}
 	if !panics(func() { _ = p.shadow.node.Step(asShadowMessage(m)) }) {
 		t.Error("etcd does not panic")
 	}
 	p.check(p.node.Step(m))
-	if rd, _ := p.node.Ready(); len(rd.Msgs) != 1 || rd.Msgs[0].Type != raft.MsgTransfer || rd.Msgs[0].To != 2 {
+	if rd, _ := p.node.Ready(); len(rd.Msgs) != 1 || rd.Msgs[0].Type != raft.MsgTransferLeader || rd.Msgs[0].To != 2 {
 		t.Errorf("passed on: %v", rd.Msgs)
 	}
 }

@@ -24,13 +24,13 @@ func (n *Node) startElection() {
 // becomePreCandidate changes neither term nor vote: a pre-vote promises nothing.
 func (n *Node) becomePreCandidate() {
 	n.role, n.lead, n.votes = PreCandidate, None, nil
-	n.record(Fact{Kind: FactPreCandidate, Rule: rulePreVoteFirst, Term: n.term + 1})
+	n.record(TraceEvent{Kind: TracePreCandidate, Rule: rulePreVoteFirst, Term: n.term + 1})
 }
 
 func (n *Node) becomeCandidate() {
 	n.reset(n.term + 1)
 	n.role, n.vote = Candidate, n.cfg.ID
-	n.record(Fact{Kind: FactCandidate, Rule: ruleCandidateTerm, Term: n.term})
+	n.record(TraceEvent{Kind: TraceCandidate, Rule: ruleCandidateTerm, Term: n.term})
 	n.resetTimer(ruleTimerCampaign, None)
 }
 
@@ -54,11 +54,11 @@ func (n *Node) requestVotes(kind MessageType, term Term, transfer bool) {
 // The caller records why the election timer starts again.
 func (n *Node) becomeFollower(term Term, why *Rule, peer ID) {
 	if n.role != Follower {
-		n.record(Fact{Kind: FactStepDown, Rule: why, Peer: peer, Term: n.term, Old: uint64(n.role)})
+		n.record(TraceEvent{Kind: TraceStepDown, Rule: why, Peer: peer, Term: n.term, Old: uint64(n.role)})
 	}
 	n.loseReads()
 	if term > n.term {
-		n.record(Fact{Kind: FactTerm, Rule: ruleHigherTerm, Peer: peer, Term: term, Old: uint64(n.term)})
+		n.record(TraceEvent{Kind: TraceTerm, Rule: ruleHigherTerm, Peer: peer, Term: term, Old: uint64(n.term)})
 	}
 	n.reset(term)
 	n.role = Follower
@@ -82,10 +82,10 @@ func (n *Node) learnLeader(id ID) {
 		return
 	}
 	if n.lead != None {
-		n.violate(Fact{Rule: ruleTwoLeaders, Peer: id, Term: n.term, Old: uint64(n.lead)})
+		n.violate(TraceEvent{Rule: ruleTwoLeaders, Peer: id, Term: n.term, Old: uint64(n.lead)})
 	}
 	n.lead = id
-	n.record(Fact{Kind: FactLeaderKnown, Rule: ruleLeaderKnown, Peer: id, Term: n.term})
+	n.record(TraceEvent{Kind: TraceLeaderKnown, Rule: ruleLeaderKnown, Peer: id, Term: n.term})
 }
 
 // stepHigherTerm adopts the higher term of m where the rules ask for it. False means that m needs no further work.
@@ -133,7 +133,7 @@ func (n *Node) stepLowerTerm(m *Message) {
 // until its timer runs out.
 func (n *Node) loseCampaign() {
 	if n.cfg.Rules.StayCandidate {
-		n.record(Fact{Kind: FactWaits, Rule: ruleLostWaits, Term: n.campaignTerm()})
+		n.record(TraceEvent{Kind: TraceCandidateWaiting, Rule: ruleLostWaits, Term: n.campaignTerm()})
 		return
 	}
 	n.becomeFollower(n.term, ruleLostElection, None)
@@ -187,9 +187,9 @@ func (n *Node) becomeLeader() {
 	votes := n.votes
 	n.reset(n.term)
 	n.role, n.lead, n.votes = Leader, n.cfg.ID, votes
-	n.record(Fact{Kind: FactElected, Rule: ruleMajorityElects, Term: n.term, N: n.grants(), Of: n.electorate})
+	n.record(TraceEvent{Kind: TraceElected, Rule: ruleMajorityElects, Term: n.term, N: n.grants(), Of: n.electorate})
 	if n.cfg.Rules.DropTail && n.log.committed < n.log.lastIndex() {
-		n.violate(Fact{Rule: ruleLeaderAppendOnly, Term: n.term, Index: n.log.committed, Old: uint64(n.log.lastIndex())})
+		n.violate(TraceEvent{Rule: ruleLeaderAppendOnly, Term: n.term, Index: n.log.committed, Old: uint64(n.log.lastIndex())})
 		n.truncate(n.log.committed)
 	}
 	if !n.cfg.Rules.ChangeBeforeOwnCommit {
@@ -239,7 +239,7 @@ func (n *Node) checkQuorum() bool {
 		}
 	}
 	if n.voters.Vote(active) != quorum.Won {
-		n.record(Fact{Kind: FactQuorumLost, Rule: ruleCheckQuorum, Term: n.term, N: heard, Of: n.electorate})
+		n.record(TraceEvent{Kind: TraceQuorumLost, Rule: ruleCheckQuorum, Term: n.term, N: heard, Of: n.electorate})
 		n.becomeFollower(n.term, ruleCheckQuorum, None)
 		n.resetTimer(ruleTimerTerm, None)
 		return false

@@ -101,10 +101,10 @@ func (e *env) drain(m *member) bool {
 	return ok
 }
 
-func (e *env) printFacts(m *member) { e.told(m, m.node.TakeFacts()) }
+func (e *env) printFacts(m *member) { e.told(m, m.node.TakeTrace()) }
 
 // told hands facts to the guard and prints them.
-func (e *env) told(m *member, facts []raft.Fact) {
+func (e *env) told(m *member, facts []raft.TraceEvent) {
 	e.guard.observe(m, facts)
 	if e.mute {
 		return
@@ -204,7 +204,7 @@ func (e *env) deliver(i int) {
 	if err := to.node.Step(msg); err != nil {
 		e.printf("n%d: %v", to.cfg.ID, err)
 	}
-	facts := to.node.TakeFacts()
+	facts := to.node.TakeTrace()
 	e.guard.reasons(to, &before, msg, facts)
 	e.told(to, facts)
 	e.effects(to)

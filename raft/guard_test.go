@@ -130,12 +130,12 @@ func (g *guard) crashed(m *member) {
 }
 
 // observe compares the view after an input with the one before.
-func (g *guard) observe(m *member, facts []raft.Fact) {
+func (g *guard) observe(m *member, facts []raft.TraceEvent) {
 	v := m.node.View()
 	before := g.seen[v.ID]
 	g.seen[v.ID] = &v
 	for i := range facts {
-		if facts[i].Kind == raft.FactViolation {
+		if facts[i].Kind == raft.TraceViolation {
 			g.breaks("Fact", "n%d %v", v.ID, facts[i])
 		}
 	}
@@ -225,13 +225,13 @@ func (g *guard) vote(term raft.Term, voter, candidate raft.ID) {
 }
 
 // reasons compares the reasons for and against a vote with what the node did.
-func (g *guard) reasons(m *member, before *raft.View, msg raft.Message, facts []raft.Fact) {
+func (g *guard) reasons(m *member, before *raft.View, msg raft.Message, facts []raft.TraceEvent) {
 	if msg.Type != raft.MsgVote && msg.Type != raft.MsgPreVote || m.cfg.Rules != (raft.Switches{}) {
 		return
 	}
 	why := raft.WhyVoteRefused(before, msg)
 	want := !slices.ContainsFunc(why, func(c raft.Conjunct) bool { return !c.Holds })
-	got := slices.ContainsFunc(facts, func(f raft.Fact) bool { return f.Kind == raft.FactVoteGranted })
+	got := slices.ContainsFunc(facts, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceVoteGranted })
 	if got != want {
 		g.breaks("Reasons", "n%d: %v: granted %v, but %v", m.cfg.ID, msg, got, why)
 	}

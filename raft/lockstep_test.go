@@ -194,10 +194,10 @@ func (s *lockstep) deliver() {
 		return
 	}
 	s.note("deliver %v", msg)
-	if m.node.View().Lead == raft.None && (msg.Type == raft.MsgTransfer || msg.Type == raft.MsgReadIndex) {
+	if m.node.View().Lead == raft.None && (msg.Type == raft.MsgTransferLeader || msg.Type == raft.MsgReadIndex) {
 		return
 	}
-	if msg.Type == raft.MsgTransfer && m.node.View().Role != raft.Leader {
+	if msg.Type == raft.MsgTransferLeader && m.node.View().Role != raft.Leader {
 		return // etcd panics when it passes it on a second time
 	}
 	_ = m.node.Step(msg)
@@ -331,9 +331,9 @@ func (s *lockstep) drain(m *lockMember) {
 			s.seen["read-answered"]++
 		}
 	}
-	for _, f := range m.node.TakeFacts() {
+	for _, f := range m.node.TakeTrace() {
 		s.seen["rule:"+f.Rule.ID]++
-		if f.Kind == raft.FactViolation {
+		if f.Kind == raft.TraceViolation {
 			s.fail(m, f.String())
 		}
 	}

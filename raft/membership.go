@@ -27,8 +27,8 @@ func (n *Node) checkConfChanges(entries []Entry) []Entry {
 			n.pendingConf = index
 			continue
 		}
-		n.record(Fact{
-			Kind: FactConfRefused, Rule: why, Term: n.term, Index: index, Old: uint64(n.pendingConf), N: int(n.log.applied),
+		n.record(TraceEvent{
+			Kind: TraceConfRejected, Rule: why, Term: n.term, Index: index, Old: uint64(n.pendingConf), N: int(n.log.applied),
 		})
 		entries = slices.Clone(entries) // they belong to the message
 		entries[i] = Entry{}
@@ -67,7 +67,7 @@ func (n *Node) ApplyConfChange(c ConfChange) (ConfState, error) {
 	}
 	next, err := n.conf.change(&c, n.cfg.Rules.OneStepChanges)
 	if err != nil {
-		n.record(Fact{Kind: FactConfRefused, Rule: ruleConfImpossible, Term: n.term, Index: n.nextConf()})
+		n.record(TraceEvent{Kind: TraceConfRejected, Rule: ruleConfImpossible, Term: n.term, Index: n.nextConf()})
 		return n.conf, err
 	}
 	if len(n.progress) > 0 {
@@ -100,10 +100,10 @@ func (n *Node) nextConf() Index {
 func (n *Node) switchConf(c ConfState, why *Rule, index Index) {
 	n.setConf(c)
 	if why == ruleConfRefused {
-		n.record(Fact{Kind: FactConfRefused, Rule: why, Term: n.term, Index: index})
+		n.record(TraceEvent{Kind: TraceConfRejected, Rule: why, Term: n.term, Index: index})
 	} else {
-		n.record(Fact{
-			Kind: FactConfig, Rule: why, Term: n.term, Index: index,
+		n.record(TraceEvent{
+			Kind: TraceConfig, Rule: why, Term: n.term, Index: index,
 			Old: uint64(len(c.Learners)), N: len(c.Voters), Of: len(c.VotersOutgoing),
 		})
 	}

@@ -335,7 +335,7 @@ func (r *mirror) compare(env *rafttest.InteractionEnv) (lines []string) {
 		if limit := int(theirs.field("randomizedElectionTimeout").Int()); limit != v.Timeout {
 			m.node.SetTimer(limit - v.Elapsed)
 		}
-		m.node.TakeFacts()
+		m.node.TakeTrace()
 		for _, line := range theirs.differences(&v) {
 			lines = append(lines, fmt.Sprintf("n%d %s", i+1, line))
 		}

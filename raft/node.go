@@ -67,7 +67,7 @@ type Node struct {
 	afterSync   outbox // promises: leave when everything that the node knows is durable
 	readStates  []ReadState
 
-	facts   []Fact
+	facts   []TraceEvent
 	dropped []Entry // entries that the log lost last, for TakeDropped
 }
 
@@ -91,7 +91,7 @@ func New(c Config, p Persisted) (*Node, error) {
 		saved: p.HardState, offered: p.Snapshot,
 	}
 	if commit > last { // only with a rule off: Persisted was checked
-		n.violate(Fact{Rule: ruleDiskKeeps, Term: n.term, Index: last, Old: uint64(commit)})
+		n.violate(TraceEvent{Rule: ruleDiskKeeps, Term: n.term, Index: last, Old: uint64(commit)})
 	}
 	n.setFirstConf(&p)
 	n.termTimeout = n.cfg.timeout(n.term)
@@ -181,7 +181,7 @@ func (n *Node) stepTerm(m *Message) {
 		n.handleHeartbeatResponse(m)
 	case MsgReadIndexResp:
 		n.handleReadIndexResponse(m)
-	case MsgTransfer:
+	case MsgTransferLeader:
 		n.handleTransfer(m)
 	case MsgTimeoutNow:
 		n.handleTimeoutNow(m)
@@ -193,7 +193,7 @@ func (n *Node) stepTerm(m *Message) {
 // handleFromLeader handles a message that only the leader of the node's term sends.
 func (n *Node) handleFromLeader(m *Message) {
 	if n.role == Leader {
-		n.violate(Fact{Rule: ruleTwoLeaders, Peer: m.From, Term: n.term})
+		n.violate(TraceEvent{Rule: ruleTwoLeaders, Peer: m.From, Term: n.term})
 		return
 	}
 	if n.role != Follower {

@@ -61,9 +61,9 @@ func (n *Node) promise(m *Message) {
 	n.afterSync.add(m)
 }
 
-// Sign sets the origin of the messages that were made since the last call. A driver that saves one Ready at a time
+// SetOrigin sets the origin of the messages that were made since the last call. A driver that saves one Ready at a time
 // needs that: it takes these messages with a later Ready.
-func (n *Node) Sign(by Origin) {
+func (n *Node) SetOrigin(by Origin) {
 	n.msgs.sign(by)
 	n.afterSync.sign(by)
 }

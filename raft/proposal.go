@@ -56,7 +56,7 @@ func (n *Node) proposalObstacle(bytes uint64) *Rule {
 
 // drop refuses a proposal or a read.
 func (n *Node) drop(why *Rule) error {
-	n.record(Fact{Kind: FactDropped, Rule: why, Term: n.term})
+	n.record(TraceEvent{Kind: TraceDropped, Rule: why, Term: n.term})
 	return ErrProposalDropped
 }
 
@@ -64,14 +64,14 @@ func (n *Node) drop(why *Rule) error {
 func (n *Node) forward(m *Message) error {
 	switch {
 	case n.lead == None:
-		n.record(Fact{Kind: FactDropped, Rule: ruleNoLeader, Peer: m.From, Term: n.term})
+		n.record(TraceEvent{Kind: TraceDropped, Rule: ruleNoLeader, Peer: m.From, Term: n.term})
 		return ErrProposalDropped
 	case m.Type == MsgProp && n.cfg.Rules.NoForwarding:
 		return n.drop(ruleSwitchedOff)
 	}
 	m.To = n.lead
 	n.send(m)
-	n.record(Fact{Kind: FactForwarded, Rule: ruleForward, Peer: n.lead, Term: n.term})
+	n.record(TraceEvent{Kind: TraceForwarded, Rule: ruleForward, Peer: n.lead, Term: n.term})
 	return nil
 }
 
@@ -79,7 +79,7 @@ func (n *Node) forward(m *Message) error {
 func (n *Node) appendOwn(t EntryType, data []byte, why *Rule) {
 	index := n.log.lastIndex() + 1
 	n.log.append(Entry{Term: n.term, Index: index, Type: t, Data: data})
-	n.record(Fact{Kind: FactProposed, Rule: why, Term: n.term, Index: index})
+	n.record(TraceEvent{Kind: TraceProposed, Rule: why, Term: n.term, Index: index})
 	if n.cfg.MaxUncommittedSize > 0 {
 		n.uncommitted += uint64(len(data))
 	}

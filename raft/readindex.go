@@ -65,7 +65,7 @@ func (n *Node) handleReadIndex(m *Message) error {
 // know everything that is committed, so the read waits.
 func (n *Node) startRead(r readRequest) {
 	r.index = n.log.committed
-	fact := Fact{Kind: FactReadIndex, Rule: ruleReadWaits, Peer: r.from, Term: n.term, Index: r.index}
+	fact := TraceEvent{Kind: TraceReadIndex, Rule: ruleReadWaits, Peer: r.from, Term: n.term, Index: r.index}
 	if n.cfg.SingletonReads && len(n.conf.Voters) == 1 && !n.conf.Joint() {
 		n.answerRead(r, ruleReadSingle)
 		return
@@ -131,8 +131,8 @@ func (n *Node) confirmReads() {
 }
 
 func (n *Node) answerRead(r readRequest, why *Rule) {
-	n.record(Fact{
-		Kind: FactReadIndex, Rule: why, Peer: r.from, Term: n.term, Index: r.index, N: int(r.round),
+	n.record(TraceEvent{
+		Kind: TraceReadIndex, Rule: why, Peer: r.from, Term: n.term, Index: r.index, N: int(r.round),
 	})
 	if r.from == n.cfg.ID {
 		n.readStates = append(n.readStates, ReadState{Index: r.index, Context: r.context})
@@ -147,13 +147,13 @@ func (n *Node) handleReadIndexResponse(m *Message) {
 		n.ignore(m, ruleWrongRole)
 		return
 	}
-	n.record(Fact{Kind: FactReadIndex, Rule: ruleReadAnswered, Peer: m.From, Term: n.term, Index: m.Index})
+	n.record(TraceEvent{Kind: TraceReadIndex, Rule: ruleReadAnswered, Peer: m.From, Term: n.term, Index: m.Index})
 	n.readStates = append(n.readStates, ReadState{Index: m.Index, Context: m.Context})
 }
 
 // loseReads notes that the reads of a leader that steps down are never answered.
 func (n *Node) loseReads() {
 	if lost := len(n.reads.asked) + len(n.reads.waiting); lost > 0 {
-		n.record(Fact{Kind: FactDropped, Rule: ruleReadLost, Term: n.term, N: lost})
+		n.record(TraceEvent{Kind: TraceDropped, Rule: ruleReadLost, Term: n.term, N: lost})
 	}
 }

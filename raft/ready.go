@@ -87,7 +87,7 @@ func (n *Node) hardState() HardState {
 // the driver has replaced the state machine, too. Repeating an old seq has no effect.
 func (n *Node) Durable(seq uint64) {
 	if seq > n.seq {
-		n.violate(Fact{Rule: ruleDurableRange, Term: n.term, N: int(seq), Of: int(n.seq)})
+		n.violate(TraceEvent{Rule: ruleDurableRange, Term: n.term, N: int(seq), Of: int(n.seq)})
 		return
 	}
 	done, synced := 0, false
@@ -100,7 +100,7 @@ func (n *Node) Durable(seq uint64) {
 		done++
 	}
 	if synced {
-		n.record(Fact{Kind: FactDurable, Rule: ruleDurable, Term: n.term, Index: n.log.durable})
+		n.record(TraceEvent{Kind: TraceDurable, Rule: ruleDurable, Term: n.term, Index: n.log.durable})
 	}
 	for i := range done {
 		n.countOwnVote(n.outstanding[i].vote)

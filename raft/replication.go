@@ -130,8 +130,8 @@ func (n *Node) backtrack(p *progress, m *Message) {
 	if rules.StayOptimistic && state == Replicate {
 		p.becomeReplicate()
 	}
-	n.record(Fact{
-		Kind: FactBacktrack, Rule: ruleBacktrack, Peer: p.id, Term: n.term, Index: p.next, Old: uint64(old),
+	n.record(TraceEvent{
+		Kind: TraceBacktrack, Rule: ruleBacktrack, Peer: p.id, Term: n.term, Index: p.next, Old: uint64(old),
 	})
 	n.maybeSendAppend(p, true)
 }
@@ -144,7 +144,7 @@ func (n *Node) acknowledged(p *progress, index Index) {
 		return
 	}
 	if updated {
-		n.record(Fact{Kind: FactMatch, Rule: ruleMatch, Peer: p.id, Term: n.term, Index: index, Old: uint64(old)})
+		n.record(TraceEvent{Kind: TraceMatch, Rule: ruleMatch, Peer: p.id, Term: n.term, Index: index, Old: uint64(old)})
 	}
 	switch {
 	case p.state == Probe:
@@ -183,8 +183,8 @@ func (n *Node) countOwn(index Index) {
 	if !p.maybeUpdate(index) {
 		return
 	}
-	n.record(Fact{
-		Kind: FactMatch, Rule: ruleMatchOwn, Peer: p.id, Term: n.term, Index: p.match, Old: uint64(old),
+	n.record(TraceEvent{
+		Kind: TraceMatch, Rule: ruleMatchOwn, Peer: p.id, Term: n.term, Index: p.match, Old: uint64(old),
 	})
 	n.commitAndTell()
 }

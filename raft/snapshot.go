@@ -14,7 +14,7 @@ func (n *Node) OfferSnapshot(meta SnapshotMeta) {
 	switch term, ok := n.log.term(meta.Index); {
 	case meta.Index < n.offered.Index:
 	case meta.Index > n.log.applying || ok && term != meta.Term:
-		n.violate(Fact{
+		n.violate(TraceEvent{
 			Rule: ruleSnapshotOfApplied, Term: n.term, Index: meta.Index, Old: uint64(n.log.applying), N: int(meta.Term),
 		})
 	default:
@@ -29,11 +29,11 @@ func (n *Node) Compact(index Index) {
 		return
 	}
 	if limit := min(n.log.applied, n.log.durable, n.offered.Index); index > limit {
-		n.violate(Fact{Rule: ruleCompactRange, Term: n.term, Index: index, Old: uint64(limit)})
+		n.violate(TraceEvent{Rule: ruleCompactRange, Term: n.term, Index: index, Old: uint64(limit)})
 		return
 	}
-	n.record(Fact{
-		Kind: FactCompacted, Rule: ruleCompact, Term: n.term, Index: index, Old: uint64(n.log.prevIndex + 1),
+	n.record(TraceEvent{
+		Kind: TraceCompacted, Rule: ruleCompact, Term: n.term, Index: index, Old: uint64(n.log.prevIndex + 1),
 	})
 	n.log.compact(index)
 	n.forgetConfsBefore(index)
@@ -43,15 +43,15 @@ func (n *Node) Compact(index Index) {
 func (n *Node) sendSnapshot(p *progress) bool {
 	switch {
 	case !p.active && !n.cfg.Rules.SnapshotToSilent:
-		n.record(Fact{Kind: FactIgnored, Rule: ruleSnapshotActive, Peer: p.id, Term: n.term, Index: p.next - 1})
+		n.record(TraceEvent{Kind: TraceIgnored, Rule: ruleSnapshotActive, Peer: p.id, Term: n.term, Index: p.next - 1})
 		return false
 	case n.offered.Index == 0:
-		n.record(Fact{Kind: FactIgnored, Rule: ruleNeedsSnapshot, Peer: p.id, Term: n.term, Index: p.next - 1})
+		n.record(TraceEvent{Kind: TraceIgnored, Rule: ruleNeedsSnapshot, Peer: p.id, Term: n.term, Index: p.next - 1})
 		return false
 	}
 	p.becomeSnapshot(n.offered.Index)
-	n.record(Fact{
-		Kind: FactSnapshotSent, Rule: ruleNeedsSnapshot, Peer: p.id, Term: n.term,
+	n.record(TraceEvent{
+		Kind: TraceSnapshotSent, Rule: ruleNeedsSnapshot, Peer: p.id, Term: n.term,
 		Index: n.offered.Index, Old: uint64(p.match), N: int(n.log.prevIndex + 1),
 	})
 	n.send(&Message{Type: MsgSnap, To: p.id, Snapshot: &Snapshot{Meta: n.offered}})
@@ -74,8 +74,8 @@ func (n *Node) handleSnapshot(m *Message) {
 // restore installs the snapshot of m if the node needs it, and says whether it did.
 func (n *Node) restore(m *Message) bool {
 	meta := &m.Snapshot.Meta
-	took := Fact{
-		Kind: FactSnapshotRefused, Peer: m.From, Term: n.term, Index: meta.Index, Old: uint64(n.log.committed),
+	took := TraceEvent{
+		Kind: TraceSnapshotRejected, Peer: m.From, Term: n.term, Index: meta.Index, Old: uint64(n.log.committed),
 	}
 	switch {
 	case meta.Index <= n.log.committed && !n.cfg.Rules.InstallOldSnapshot:
@@ -88,7 +88,7 @@ func (n *Node) restore(m *Message) bool {
 		n.followCommit(meta.Index, m.From)
 		return false
 	default:
-		took.Kind, took.Rule, took.N = FactSnapshotInstalled, ruleSnapshotInstalled, int(n.log.lastIndex())
+		took.Kind, took.Rule, took.N = TraceSnapshotInstalled, ruleSnapshotInstalled, int(n.log.lastIndex())
 		n.record(took)
 		n.install(m.Snapshot)
 		return true
@@ -100,7 +100,7 @@ func (n *Node) restore(m *Message) bool {
 // install replaces log and configuration. The driver replaces the state machine before it calls Durable.
 func (n *Node) install(s *Snapshot) {
 	if s.Meta.Index < n.log.committed {
-		n.violate(Fact{Rule: ruleCommitBack, Term: n.term, Index: s.Meta.Index, Old: uint64(n.log.committed)})
+		n.violate(TraceEvent{Rule: ruleCommitBack, Term: n.term, Index: s.Meta.Index, Old: uint64(n.log.committed)})
 	}
 	n.limitOutstanding(min(n.log.committed, s.Meta.Index))
 	n.dropped = n.log.slice(max(min(n.log.committed, s.Meta.Index), n.log.prevIndex)+1, n.log.lastIndex())
@@ -149,8 +149,8 @@ func (n *Node) ReportUnreachable(id ID) {
 }
 
 func (n *Node) recordState(p *progress, old ProgressState, why *Rule) {
-	n.record(Fact{
-		Kind: FactProgress, Rule: why, Peer: p.id, Term: n.term, Index: p.next, Old: uint64(old), N: int(p.state),
+	n.record(TraceEvent{
+		Kind: TraceProgress, Rule: why, Peer: p.id, Term: n.term, Index: p.next, Old: uint64(old), N: int(p.state),
 	})
 }
 

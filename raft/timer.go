@@ -14,7 +14,7 @@ func (n *Node) Tick() {
 		n.elapsed = 0
 		return
 	}
-	n.record(Fact{Kind: FactTimeout, Rule: ruleElectionTimeout, Term: n.term, N: n.elapsed, Of: n.timeout})
+	n.record(TraceEvent{Kind: TraceTimeout, Rule: ruleElectionTimeout, Term: n.term, N: n.elapsed, Of: n.timeout})
 	n.startElection()
 }
 
@@ -39,14 +39,14 @@ func (n *Node) tickLeader() {
 // instead: a leader, a learner, a member outside the configuration, and one with a committed change to apply first.
 func (n *Node) Campaign() {
 	if n.mayCampaign() {
-		n.record(Fact{Kind: FactTimeout, Rule: ruleCampaignAsked, Term: n.term, N: n.elapsed, Of: n.timeout})
+		n.record(TraceEvent{Kind: TraceTimeout, Rule: ruleCampaignAsked, Term: n.term, N: n.elapsed, Of: n.timeout})
 		n.startElection()
 	}
 }
 
 func (n *Node) mayCampaign() bool {
 	if n.role == Leader || !n.electable() {
-		n.record(Fact{Kind: FactIgnored, Rule: ruleNotElectable, Term: n.term})
+		n.record(TraceEvent{Kind: TraceIgnored, Rule: ruleNotElectable, Term: n.term})
 		return false
 	}
 	return !n.waitsForConf()
@@ -58,8 +58,8 @@ func (n *Node) waitsForConf() bool {
 	if n.cfg.Rules.CampaignBeforeConfig || !n.hasUnappliedConf() {
 		return false
 	}
-	n.record(Fact{
-		Kind: FactIgnored, Rule: ruleConfUnapplied, Term: n.term, Index: n.log.committed, Old: uint64(n.log.applied),
+	n.record(TraceEvent{
+		Kind: TraceIgnored, Rule: ruleConfUnapplied, Term: n.term, Index: n.log.committed, Old: uint64(n.log.applied),
 	})
 	return true
 }
@@ -74,5 +74,5 @@ func (n *Node) electable() bool { return n.log.snapshot == nil && n.isVoter(n.cf
 // resetTimer starts the election timer again. peer is the member that caused it, or None.
 func (n *Node) resetTimer(why *Rule, peer ID) {
 	n.elapsed, n.timeout = 0, n.termTimeout
-	n.record(Fact{Kind: FactTimerReset, Rule: why, Peer: peer, Term: n.term, N: n.timeout})
+	n.record(TraceEvent{Kind: TraceTimerReset, Rule: why, Peer: peer, Term: n.term, N: n.timeout})
 }

@@ -4,7 +4,7 @@ package raft
 // that. ErrProposalDropped means that no leader is known. There is no answer whether it worked: the
 // leader gives up after an election timeout.
 func (n *Node) TransferLeader(to ID) error {
-	m := &Message{Type: MsgTransfer, From: to, To: n.cfg.ID}
+	m := &Message{Type: MsgTransferLeader, From: to, To: n.cfg.ID}
 	if n.role != Leader {
 		return n.forward(m)
 	}
@@ -35,8 +35,8 @@ func (n *Node) handleTransfer(m *Message) {
 		return
 	}
 	n.elapsed, n.transferee = 0, m.From // it must be done within one election timeout
-	n.record(Fact{
-		Kind: FactTransfer, Rule: ruleTransfer, Peer: m.From, Term: n.term, Index: p.match, Old: uint64(n.log.lastIndex()),
+	n.record(TraceEvent{
+		Kind: TraceTransfer, Rule: ruleTransfer, Peer: m.From, Term: n.term, Index: p.match, Old: uint64(n.log.lastIndex()),
 	})
 	if !n.maybeTimeoutNow(p) {
 		n.maybeSendAppend(p, true)
@@ -48,13 +48,13 @@ func (n *Node) maybeTimeoutNow(p *progress) bool {
 	if p.id != n.transferee || p.match != n.log.lastIndex() && !n.cfg.Rules.TransferToLagging {
 		return false
 	}
-	n.record(Fact{Kind: FactTransfer, Rule: ruleTimeoutNow, Peer: p.id, Term: n.term, Index: p.match})
+	n.record(TraceEvent{Kind: TraceTransfer, Rule: ruleTimeoutNow, Peer: p.id, Term: n.term, Index: p.match})
 	n.send(&Message{Type: MsgTimeoutNow, To: p.id})
 	return true
 }
 
 func (n *Node) abortTransfer(why *Rule) {
-	n.record(Fact{Kind: FactTransfer, Rule: why, Peer: n.transferee, Term: n.term})
+	n.record(TraceEvent{Kind: TraceTransfer, Rule: why, Peer: n.transferee, Term: n.term})
 	n.transferee = None
 }
 
@@ -64,8 +64,8 @@ func (n *Node) handleTimeoutNow(m *Message) {
 	case n.role != Follower:
 		n.ignore(m, ruleWrongRole)
 	case n.mayCampaign():
-		n.record(Fact{
-			Kind: FactTimeout, Rule: ruleTimeoutNow, Peer: m.From, Term: n.term, N: n.elapsed, Of: n.timeout,
+		n.record(TraceEvent{
+			Kind: TraceTimeout, Rule: ruleTimeoutNow, Peer: m.From, Term: n.term, N: n.elapsed, Of: n.timeout,
 		})
 		n.becomeCandidate()
 		n.requestVotes(MsgVote, n.term, true)
@@ -76,9 +76,9 @@ func (n *Node) handleTimeoutNow(m *Message) {
 // has run out. It has no effect on a leader, nor where reads rely on the lease.
 func (n *Node) ForgetLeader() {
 	if n.role == Leader || n.lead == None || n.cfg.ReadOnly == ReadOnlyLease {
-		n.record(Fact{Kind: FactIgnored, Rule: ruleForgetNothing, Term: n.term})
+		n.record(TraceEvent{Kind: TraceIgnored, Rule: ruleForgetNothing, Term: n.term})
 		return
 	}
-	n.record(Fact{Kind: FactLeaderKnown, Rule: ruleForgetLeader, Peer: n.lead, Term: n.term})
+	n.record(TraceEvent{Kind: TraceLeaderKnown, Rule: ruleForgetLeader, Peer: n.lead, Term: n.term})
 	n.lead = None
 }

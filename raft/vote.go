@@ -25,7 +25,7 @@ func (n *Node) handleVote(m *Message) {
 		n.promise(&Message{Type: response, To: m.From, Reject: true})
 		return
 	}
-	granted := Fact{Kind: FactVoteGranted, Rule: ruleVoteGranted, Peer: m.From, Term: m.Term, Index: m.Index}
+	granted := TraceEvent{Kind: TraceVoteGranted, Rule: ruleVoteGranted, Peer: m.From, Term: m.Term, Index: m.Index}
 	if m.Type == MsgPreVote {
 		granted.Rule, granted.PreVote = rulePreVoteGranted, true
 	} else {
@@ -61,8 +61,8 @@ func (n *Node) voteObstacle(m *Message) (why *Rule, num int, old uint64) {
 }
 
 func (n *Node) refuseVote(m *Message, why *Rule, num int, old uint64) {
-	n.record(Fact{
-		Kind: FactVoteRefused, Rule: why, Peer: m.From, Term: m.Term, Index: m.Index,
+	n.record(TraceEvent{
+		Kind: TraceVoteRejected, Rule: why, Peer: m.From, Term: m.Term, Index: m.Index,
 		PreVote: m.Type == MsgPreVote, N: num, Old: old, Of: n.cfg.ElectionTick,
 	})
 }
@@ -94,8 +94,8 @@ func (n *Node) countVote(from ID, granted bool, why *Rule) {
 	if !known {
 		n.votes = slices.Insert(slices.Clip(n.votes), at, Vote{ID: from, Granted: granted, Nth: len(n.votes) + 1})
 	}
-	fact := Fact{
-		Kind: FactVoteCounted, Rule: why, Peer: from, Term: n.campaignTerm(), N: n.grants(), Of: n.electorate,
+	fact := TraceEvent{
+		Kind: TraceVoteCounted, Rule: why, Peer: from, Term: n.campaignTerm(), N: n.grants(), Of: n.electorate,
 		PreVote: n.role == PreCandidate,
 	}
 	if !granted {

@@ -7,7 +7,7 @@ import (
 
 	"google.golang.org/grpc/test/bufconn"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/raft"
 )
 
@@ -21,7 +21,7 @@ type port struct {
 const socketBytes = 256 << 10
 
 func (c *Cluster) listen(id raft.ID) (net.Listener, error) {
-	p := &port{bufconn.Listen(socketBytes), addressOf(event.Name(id))}
+	p := &port{bufconn.Listen(socketBytes), addressOf(api.MemberName(id))}
 	c.lock.Lock()
 	defer c.lock.Unlock()
 	c.ports[string(p.at)] = p

@@ -39,8 +39,8 @@ func story(s *session.Session) string {
 	}
 	var all []line
 	for _, e := range s.Given() {
-		if !e.Command().Outside() {
-			all = append(all, line{e.At, e.Line()})
+		if !e.Command().External() {
+			all = append(all, line{e.At, e.CommandLine()})
 		}
 	}
 	for _, m := range s.Marks() {

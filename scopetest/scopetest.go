@@ -34,7 +34,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/front"
+	"etcdscope/cluster/grpcserver"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -43,7 +43,7 @@ import (
 // Cluster is members with etcd's default timers, called n1, n2 and so on. Any goroutine may use it.
 type Cluster struct {
 	t     testing.TB
-	front *front.Front
+	front *grpcserver.Server
 	lock  sync.Mutex
 	ports map[string]*port // by address
 }
@@ -68,7 +68,7 @@ func New(t testing.TB, lines ...string) *Cluster {
 	}
 	c := &Cluster{t: t, ports: map[string]*port{}}
 	if err = s.AwaitLeader(10 * clock.Second); err == nil {
-		c.front, err = front.New(s, front.Options{Listen: c.listen})
+		c.front, err = grpcserver.New(s, grpcserver.Options{Listen: c.listen})
 	}
 	if err != nil {
 		t.Fatalf("scopetest: %s", explain(err))
@@ -169,7 +169,7 @@ func (c *Cluster) Leader() (name string) {
 
 func explain(err error) string {
 	text := i18n.Error(i18n.English, err)
-	if errors.Is(err, errdefs.NoJump) {
+	if errors.Is(err, errdefs.TimeTravelDisabled) {
 		text += ". Call time.Sleep: inside synctest.Test it takes almost no time"
 	}
 	return text

@@ -138,7 +138,7 @@ func TestLongRunLeavesAFile(t *testing.T) {
 	}
 	s := must(session.Load("run", strings.NewReader(string(must(os.ReadFile(name[1]))(t))), session.Options{}))(t)
 	defer s.Close()
-	if got := s.View().Data().Revision; got != 501 {
+	if got := s.View().Store().Revision; got != 501 {
 		t.Errorf("the file plays to revision %d", got)
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/dialog"
@@ -39,8 +40,8 @@ func (m *Model) setPace(pace int) {
 // nextDetail cycles through the levels of detail.
 func (m *Model) nextDetail() {
 	next := m.s.Detail() + 1
-	if next > event.Story {
-		next = event.Bytes
+	if next > event.LevelSummary {
+		next = event.LevelBytes
 	}
 	m.s.SetDetail(next)
 	m.say(m.word("notice.detail") + m.word("detail."+next.String()))
@@ -52,8 +53,8 @@ func (m *Model) healAll() {
 	var down, paused []string
 	for _, v := range m.s.View().Members {
 		switch name := i18n.Member(v.ID); {
-		case m.s.View().Expelled(v.ID):
-		case m.s.View().Waits(v):
+		case m.s.View().IsRemoved(v.ID):
+		case m.s.View().AwaitsRestart(v):
 			down = append(down, name)
 		case v.Up && v.Paused:
 			paused = append(paused, name)
@@ -70,8 +71,8 @@ func (m *Model) healAll() {
 
 // nextMessage chooses the next message in flight, in order of arrival on the list.
 func (m *Model) nextMessage() {
-	flights := m.s.View().Flights
-	i := slices.IndexFunc(flights, func(f event.Flight) bool { return f.ID > m.message })
+	flights := m.s.View().InFlight
+	i := slices.IndexFunc(flights, func(f transport.InFlight) bool { return f.ID > m.message })
 	m.chooseMessage(flights[max(i, 0)].ID)
 }
 
@@ -85,8 +86,8 @@ func (m *Model) chooseMessage(id uint64) {
 }
 
 // flight is a message in flight, or nil.
-func (m *Model) flight(id uint64) *event.Flight {
-	flights := m.s.View().Flights
+func (m *Model) flight(id uint64) *transport.InFlight {
+	flights := m.s.View().InFlight
 	for i := range flights {
 		if flights[i].ID == id {
 			return &flights[i]
@@ -229,7 +230,7 @@ func (m *Model) quit() {
 // Why a key does nothing now.
 
 func (m *Model) noFlights() string {
-	if len(m.s.View().Flights) == 0 {
+	if len(m.s.View().InFlight) == 0 {
 		return m.word("notice.no-message")
 	}
 	return ""
@@ -248,7 +249,7 @@ func (m *Model) noMessage() string {
 
 func (m *Model) nothingHeld() string {
 	v := m.s.View()
-	held := slices.ContainsFunc(v.Flights, func(f event.Flight) bool { return f.Held })
+	held := slices.ContainsFunc(v.InFlight, func(f transport.InFlight) bool { return f.Held })
 	for _, a := range v.Members {
 		for _, b := range v.Members {
 			held = held || a.ID != b.ID && v.Links.At(a.ID, b.ID).Hold

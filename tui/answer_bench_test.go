@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 )
 
 // BenchmarkAnswer is how long a user waits for the picture that answers a key, nine times of ten, and how long the
@@ -70,7 +70,7 @@ func (m *meter) presses(key, shows string) {
 func (m *meter) write(p *Model) {
 	waiting := 0
 	for _, o := range p.s.View().Ops {
-		if o.State == event.OpPending {
+		if o.State == api.OpPending {
 			waiting++
 		}
 	}

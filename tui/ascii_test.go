@@ -47,7 +47,7 @@ func TestASCIIReachesEverything(t *testing.T) {
 	for i, s := range places {
 		seePanes(s.m, i == 0)
 		for n := range effort.Pick[uint64](150, 1500, 1500) {
-			draw := clock.Draw(uint64(i), 1001, 0, 0, n)
+			draw := clock.Rand(uint64(i), 1001, 0, 0, n)
 			if key := stormKeys()[draw>>8%uint64(len(stormKeys()))]; key[0] < utf8.RuneSelf {
 				s.press(key)
 			}

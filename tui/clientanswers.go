@@ -3,7 +3,9 @@ package tui
 import (
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
+	"etcdscope/cluster/opcode"
 	"etcdscope/tui/answerline"
 	"etcdscope/tui/frame"
 )
@@ -11,7 +13,7 @@ import (
 // noteAsked remembers the client operations that the command before began, if it did, so that their answers are told.
 func (m *Model) noteAsked() {
 	switch a := m.etcdctl.Note(m.s.Event(m.s.Pos())); {
-	case a == event.Asked{}:
+	case a == api.OpRange{}:
 	case m.byKey && m.opt.Buttons && m.Own() != nil && !m.twins(): // who pressed a button has never seen a command
 		m.pressedFor = m.s.Pos()
 	default:
@@ -31,7 +33,7 @@ func (m *Model) tellAnswers() {
 	}
 	waiting := m.asked[:0]
 	for _, a := range m.asked {
-		switch ops, all := m.s.View().Answers(a); {
+		switch ops, all := m.s.View().OpsInRange(a); {
 		case !all:
 			waiting = append(waiting, a)
 		case len(ops) > 0:
@@ -42,18 +44,18 @@ func (m *Model) tellAnswers() {
 }
 
 // tell says the answers to one command: as a table where that says more, as lines where one is too short for them.
-func (m *Model) tell(ops []*event.Op) {
+func (m *Model) tell(ops []*api.Op) {
 	o := ops[len(ops)-1]
 	w := answerline.Writer{Lang: m.lang, Word: m.word, Ellipsis: m.th.Glyph.Ellipsis}
-	if table := event.AnswerTable(ops); table != nil {
+	if table := apitext.Table(ops); table != nil {
 		m.say(w.Name(ops[0]))
 		m.notice.lines = frame.Columns(table)
 		return
 	}
 	text := w.Line(o)
 	m.say(text)
-	m.notice.bad = o.State != event.OpDone
-	m.notice.echo = o.Kind() == event.ClientPut
+	m.notice.bad = o.State != api.OpDone
+	m.notice.echo = o.Kind() == opcode.ClientPut
 	if !m.fits(text) {
 		m.notice.lines = frame.Wrap(text, m.w-4)
 	}

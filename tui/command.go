@@ -6,7 +6,7 @@ import (
 
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/etcdctl"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/reply"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/manual"
@@ -113,7 +113,7 @@ func (m *Model) obey(line string, call *command.Call) {
 		m.show(line, manual.Explain(m.lang, call.Name))
 	default:
 		m.show(line, i18n.Result(m.lang, &brought))
-		if e := m.s.Event(m.s.Pos()); e != nil && e.Brought(event.PowerLost) {
+		if e := m.s.Event(m.s.Pos()); e != nil && e.HasChange(fault.PowerLost) {
 			m.tellLuck(before)
 		}
 		m.noteAsked()
@@ -122,7 +122,7 @@ func (m *Model) obey(line string, call *command.Call) {
 }
 
 // run gives a call to the lesson, or to the session.
-func (m *Model) run(call *command.Call) (reply.Reply, error) {
+func (m *Model) run(call *command.Call) (reply.Result, error) {
 	if m.lesson == nil {
 		return m.s.Run(call)
 	}
@@ -149,7 +149,7 @@ func (m *Model) followRequest(call *command.Call) {
 		return
 	}
 	m.screen.Overlay(layout.PaneFollow)
-	m.screen.Panes()[layout.PaneFollow].(*pane.Follow).Show(s.View().Named(brought.Text), m.paneInput())
+	m.screen.Panes()[layout.PaneFollow].(*pane.Follow).Show(s.View().FindOp(brought.Text), m.paneInput())
 }
 
 // show puts the answer to a command where it fits: one line below, more in a dialog. A line without an answer is

@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/screentext"
@@ -17,7 +18,7 @@ func (m *Model) deed() *screentext.Choice {
 	case !m.books():
 	case holder != nil:
 		who := m.names.Client(l, holder.Client())
-		text := m.word("buttons.unlock", "key", frame.Safe(holder.Name()))
+		text := m.word("buttons.unlock", "key", frame.Safe(holder.LockName()))
 		return &screentext.Choice{Text: text, Do: func() { m.unlock(who, holder) }}
 	case locks:
 		nobody := func() { m.say(m.word("play.nobody-holds")) }
@@ -29,8 +30,8 @@ func (m *Model) deed() *screentext.Choice {
 }
 
 // quickRead is the button for a serializable read, if there was one: at the same member, until another is chosen.
-func (m *Model) quickRead(v *event.View) *screentext.Choice {
-	i := slices.IndexFunc(v.Ops, func(o *event.Op) bool { return o.Gets() && o.Way() == event.Alone })
+func (m *Model) quickRead(v *state.View) *screentext.Choice {
+	i := slices.IndexFunc(v.Ops, func(o *api.Op) bool { return o.IsGet() && o.Mode() == api.Local })
 	if i < 0 {
 		return nil
 	}
@@ -42,9 +43,9 @@ func (m *Model) quickRead(v *event.View) *screentext.Choice {
 }
 
 // unlock lets a client give its lock back.
-func (m *Model) unlock(who string, lock *event.Op) {
-	if m.command("unlock " + lock.By.Tag); !m.notice.bad {
+func (m *Model) unlock(who string, lock *api.Op) {
+	if m.command("unlock " + lock.Caller.Tag); !m.notice.bad {
 		m.pressedFor = 0
-		m.say(m.word("play.given-back", "client", who, "key", frame.Safe(lock.Name())))
+		m.say(m.word("play.given-back", "client", who, "key", frame.Safe(lock.LockName())))
 	}
 }

@@ -67,7 +67,7 @@ func (m *Model) drawMenu(_ *frame.Frame, r frame.Rect) {
 
 // cutNetwork cuts a minority off, the leader among them; a network that is cut already opens the editor.
 func (m *Model) cutNetwork() {
-	if m.s.View().Links.Cut() {
+	if m.s.View().Links.AnyCut() {
 		m.openPartition()
 		return
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -84,7 +84,7 @@ func (a *explanation) Key(_ *dialog.Stack, key string) bool {
 	case "f":
 		m.close()
 		if o := a.write(m); o != nil {
-			m.command("follow " + o.Title())
+			m.command("follow " + o.Label())
 		} else {
 			m.Key(key)
 		}
@@ -110,7 +110,7 @@ func (a *explanation) Key(_ *dialog.Stack, key string) bool {
 func (a *explanation) opens(m *Model) bool { return a.right == (m.facing() != m.s) }
 
 // write is the write that the answer is about, or nil: its whole way can be followed.
-func (a *explanation) write(m *Model) *event.Op {
+func (a *explanation) write(m *Model) *api.Op {
 	if a.why.Situation.Value.IsZero() || !a.opens(m) {
 		return nil
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/layout"
@@ -123,6 +123,6 @@ func (m *Model) span(k *Key) string {
 // whole says whether there is nothing to heal: all members run and reach each other.
 func (m *Model) whole() bool {
 	v := m.facing().View()
-	out := func(a *event.MemberView) bool { return a.Paused || v.Waits(a) }
-	return v.Links.Whole() && !slices.ContainsFunc(v.Members, out)
+	out := func(a *state.MemberView) bool { return a.Paused || v.AwaitsRestart(a) }
+	return v.Links.Healthy() && !slices.ContainsFunc(v.Members, out)
 }

@@ -22,7 +22,7 @@ func TestLoadOfASmallerCluster(t *testing.T) {
 	}
 	big.press("x", "p", "r", "w", "esc", "v", "4")
 	big.text()
-	if big.view().Members[4].Down != "" {
-		t.Fatalf("n5 is down after its restart: %s", big.view().Members[4].Down)
+	if big.view().Members[4].DownReason != "" {
+		t.Fatalf("n5 is down after its restart: %s", big.view().Members[4].DownReason)
 	}
 }

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"sync"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/etcdctl"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
@@ -95,7 +95,7 @@ type Model struct {
 	answered   string  // the key that has just answered a question: once more it does nothing
 	message    uint64
 	batch      batch
-	asked      []event.Asked // operations of the user that have no answer yet
+	asked      []api.OpRange // operations of the user that have no answer yet
 	violations int
 	etcdctl    etcdctl.Screen // what was typed as for etcdctl
 	halted     uint64         // the event at which time stopped for a broken promise
@@ -250,7 +250,7 @@ func (m *Model) report(err error) {
 		return
 	}
 	m.refused = err
-	if errors.Is(err, errdefs.Quiet) {
+	if errors.Is(err, errdefs.NoActivity) {
 		m.warn(m.word("notice.nothing-happens"))
 		return
 	}

@@ -7,8 +7,8 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/theme"
@@ -98,7 +98,7 @@ func (s *user) text() string {
 	return s.m.Frame().Trimmed()
 }
 
-func (s *user) view() *event.View { return s.m.s.View() }
+func (s *user) view() *state.View { return s.m.s.View() }
 
 func TestHomeHasALeader(t *testing.T) {
 	if s := open(t, Options{}, 120, 40); s.view().Leader() == nil {

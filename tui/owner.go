@@ -226,14 +226,14 @@ func (o *Owner) Turn() error {
 	case o.m == nil:
 		return nil
 	case o.quits.Load():
-		return &errdefs.Refusal{Reason: errdefs.BrokenOff}
+		return &errdefs.CommandError{Reason: errdefs.Aborted}
 	case !o.rest():
 		return nil
 	case o.m.brief && o.mail.User():
-		return &errdefs.Refusal{Reason: errdefs.BrokenOff}
+		return &errdefs.CommandError{Reason: errdefs.Aborted}
 	case o.m.line != "" && slices.ContainsFunc(o.mail.Keys(), mailbox.Ends):
 		o.job.broken = true
-		return &errdefs.Refusal{Reason: errdefs.BrokenOff}
+		return &errdefs.CommandError{Reason: errdefs.Aborted}
 	}
 	o.showJob()
 	return nil

@@ -183,7 +183,7 @@ func (m *Model) forNow(run func() (bool, error)) (reached bool, err error) {
 	m.brief = true
 	reached, err = run()
 	m.brief = false
-	if errors.Is(err, errdefs.BrokenOff) {
+	if errors.Is(err, errdefs.Aborted) {
 		err = nil
 	}
 	return reached, err

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/lessons/i18n"
 )
 
@@ -14,7 +14,7 @@ import (
 func TestFirstRulesBreakWhatTheySay(t *testing.T) {
 	leaders := func(s *user) (n int) {
 		for _, m := range s.m.s.View().Members {
-			if m.Leads() {
+			if m.IsLeader() {
 				n++
 			}
 		}
@@ -39,7 +39,7 @@ func TestFirstRulesBreakWhatTheySay(t *testing.T) {
 		"vote-once":   {[]string{"x", "A", " "}, broken("election_safety")},
 		"checkquorum": {[]string{"P", " "}, func(s *user) bool { return leaders(s) == 2 }},
 		"forward-proposals": {[]string{"follower", "c", " "}, func(s *user) bool {
-			return s.m.s.View().Ops[0].State != event.OpDone
+			return s.m.s.View().Ops[0].State != api.OpDone
 		}},
 	}
 	for i := range i18n.FirstRules {

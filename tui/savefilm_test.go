@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/session"
 )
 
@@ -40,7 +41,7 @@ func TestSouvenir(t *testing.T) {
 	}
 	fell := uint64(0)
 	for id := got.From; id < s.m.s.Pos() && fell == 0; id++ {
-		if e := s.m.s.Event(id); e.Kind == event.UserCommand && e.Command().Kind == event.Crash {
+		if e := s.m.s.Event(id); e.Kind == event.UserCommand && e.Command().Kind == opcode.Crash {
 			fell = id
 		}
 	}

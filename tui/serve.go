@@ -14,7 +14,7 @@ import (
 // openDoor lets real programs talk to the session, n1 at a port; 0 is the usual one.
 func (m *Model) openDoor(port int) (err error) {
 	if m.opt.Ports == nil || m.opt.Owner == nil {
-		return &errdefs.Refusal{Reason: errdefs.NoPorts}
+		return &errdefs.CommandError{Reason: errdefs.NotServing}
 	}
 	if m.door != nil && port == 0 {
 		return nil

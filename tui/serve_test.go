@@ -18,7 +18,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/front"
+	"etcdscope/cluster/grpcserver"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -56,7 +56,7 @@ func serve(t *testing.T, c config.Config, window int) *served {
 }
 
 func (v *served) open(s *session.Session, _ int, wake func()) (serving.Ports, error) {
-	return front.New(s, front.Options{Wake: wake, Listen: func(id raft.ID) (net.Listener, error) {
+	return grpcserver.New(s, grpcserver.Options{Wake: wake, Listen: func(id raft.ID) (net.Listener, error) {
 		l := bufconn.Listen(64 << 10)
 		v.ports.Store(fmt.Sprint("n", id), l)
 		return l, nil

@@ -81,7 +81,7 @@ func storm(t *testing.T, s *user, seed uint64, steps int, lines []string) {
 	t.Helper()
 	keys := stormKeys()
 	for i := range uint64(steps) {
-		draw := clock.Draw(seed, 1000, 0, 0, i)
+		draw := clock.Rand(seed, 1000, 0, 0, i)
 		switch draw % 16 {
 		case 0:
 			s.size(int(draw>>8%230), int(draw>>16%70))

@@ -40,7 +40,7 @@ func (m *Model) submit() {
 		m.quit()
 		return
 	}
-	var wrong *errdefs.Refusal
+	var wrong *errdefs.CommandError
 	call, err := twin.Parse(m.other.twin, m.s, line)
 	if errors.As(err, &wrong) {
 		if utf8.RuneCountInString(line) == 1 && m.find(line) != nil {

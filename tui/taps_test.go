@@ -51,7 +51,7 @@ func TestButtonsStay(t *testing.T) {
 		}
 	}
 	s.m.Choose(1, "read the value")
-	if got := s.m.s.Event(s.m.s.Pos()).Line(); got != `get "my seat"` {
+	if got := s.m.s.Event(s.m.s.Pos()).CommandLine(); got != `get "my seat"` {
 		t.Errorf("read gives %s", got)
 	}
 }

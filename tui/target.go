@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -70,7 +71,7 @@ func (m *Model) selectLeader() {
 func (m *Model) fallen() []string {
 	var names []string
 	for _, v := range m.facing().View().Members {
-		if v.ID == m.selected || m.picked() == raft.None && m.facing().View().Waits(v) {
+		if v.ID == m.selected || m.picked() == raft.None && m.facing().View().AwaitsRestart(v) {
 			names = append(names, i18n.Member(v.ID))
 		}
 	}
@@ -116,7 +117,7 @@ func (m *Model) tooFew() string {
 
 // restoring says that members are not to be started, because they are being restored, or "".
 func (m *Model) restoring() string {
-	restores := func(v *event.MemberView) bool { return v.Down == event.DownRestoring }
+	restores := func(v *state.MemberView) bool { return v.DownReason == state.DownRestoring }
 	if !slices.ContainsFunc(m.facing().View().Members, restores) {
 		return ""
 	}
@@ -142,7 +143,7 @@ func (m *Model) memberDown() string {
 		return why
 	}
 	switch v := m.facing().View().Members[m.target()-1]; {
-	case v.Down == event.DownRestoring:
+	case v.DownReason == state.DownRestoring:
 		return m.word("notice.member-restoring", "n", v.ID)
 	case !v.Up:
 		return m.word("notice.member-down", "n", v.ID)
@@ -187,7 +188,7 @@ func (m *Model) noCampaign() string {
 	if why := m.memberDown(); why != "" {
 		return why
 	}
-	if v := m.facing().View().Members[m.target()-1]; v.Leads() {
+	if v := m.facing().View().Members[m.target()-1]; v.IsLeader() {
 		return m.word("notice.leads-already", "n", v.ID)
 	}
 	return ""
@@ -202,8 +203,8 @@ func (m *Model) nobodyDown() string {
 
 // someDown says whether the key bar offers a restart.
 func (m *Model) someDown() bool {
-	return slices.ContainsFunc(m.facing().View().Members, func(v *event.MemberView) bool {
-		return m.facing().View().Waits(v) && (m.picked() == raft.None || m.selected == v.ID)
+	return slices.ContainsFunc(m.facing().View().Members, func(v *state.MemberView) bool {
+		return m.facing().View().AwaitsRestart(v) && (m.picked() == raft.None || m.selected == v.ID)
 	})
 }
 
@@ -217,8 +218,8 @@ func (m *Model) noLeader() string {
 // awaits says whether a write has no answer yet, or waited long for it: then the key bar offers to show for what.
 func (m *Model) awaits() bool {
 	v := m.facing().View()
-	o := v.WriteNamed("")
-	return o != nil && (o.State == event.OpPending || v.Slow(o) || v.SlowBeside(o) != nil)
+	o := v.FindWrite("")
+	return o != nil && (o.State == api.OpPending || v.IsSlow(o) || v.SlowOutlier(o) != nil)
 }
 
 // readsOld says whether a client got an old value lately: the requests show why that is allowed, or is not.

@@ -9,7 +9,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
@@ -27,8 +27,8 @@ type besideRun struct {
 	pair    stage.Pair
 	pacer   stage.Pacer
 	versus  explain.Comparison
-	refused *event.Command // the newest that it refused, once that was told
-	turned  bool           // the panes show the run that was not in front on the stage
+	refused *control.Command // the newest that it refused, once that was told
+	turned  bool             // the panes show the run that was not in front on the stage
 }
 
 // orderTwin carries out the command twin.

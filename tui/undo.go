@@ -2,7 +2,7 @@ package tui
 
 import (
 	"etcdscope/cluster/command"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/reply"
 	"etcdscope/lessons/i18n"
 )
@@ -14,14 +14,14 @@ type batch []given
 // given is a command, and the event that it was.
 type given struct {
 	id      uint64
-	command *event.Command
+	command *control.Command
 }
 
 // together makes one action of all commands given after event from.
 func (m *Model) together(from uint64) {
 	m.batch = nil
 	for id := from + 1; id <= m.s.Pos(); id++ {
-		if e := m.s.Event(id); e != nil && e.Command() != nil && !e.Command().Outside() {
+		if e := m.s.Event(id); e != nil && e.Command() != nil && !e.Command().External() {
 			m.batch = append(m.batch, given{id, e.Command()})
 		}
 	}
@@ -53,7 +53,7 @@ func (m *Model) undo() {
 		m.command("undo")
 	}
 	if !m.notice.bad {
-		m.say(i18n.Result(m.lang, &reply.Reply{
+		m.say(i18n.Result(m.lang, &reply.Result{
 			Code: reply.UndoneAll, N: int64(len(b)), Branch: m.branchName(), Event: m.s.Pos(), At: m.s.Now(),
 		}))
 	}

@@ -3,8 +3,8 @@ package tui
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 )
@@ -17,7 +17,7 @@ import (
 func (m *Model) forgetful() *session.Session { return m.other.twin.Forgetful(m.s) }
 
 // forgetting are the members of that run as they are now.
-func (m *Model) forgetting() []*event.MemberView {
+func (m *Model) forgetting() []*state.MemberView {
 	if s := m.forgetful(); s != nil {
 		return slices.Clone(s.View().Members)
 	}
@@ -25,7 +25,7 @@ func (m *Model) forgetting() []*event.MemberView {
 }
 
 // tellLuck says after a power cut which disks have kept everything, though some of it was not synced.
-func (m *Model) tellLuck(before []*event.MemberView) {
+func (m *Model) tellLuck(before []*state.MemberView) {
 	if lucky := explain.Lucky(before, m.forgetting()); len(lucky) > 0 {
 		l := m.lang
 		m.say(i18n.Text("reply-more.lucky-disk").In(l, "members", i18n.Members(l, lucky)))

@@ -4,9 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
@@ -64,16 +66,16 @@ func (m *Model) books() bool { return m.lesson == nil && m.names != nil }
 // readNewest lets a client read the key that was written last.
 func (m *Model) readNewest() {
 	if len(m.s.View().Writes()) == 0 && !m.books() {
-		m.report(&errdefs.Refusal{Reason: errdefs.NoWrites})
+		m.report(&errdefs.CommandError{Reason: errdefs.NoWrites})
 		return
 	}
 	m.command(lessons.NextRead(m.s.View(), m.serves()))
 }
 
 // pressedOp is the last read or write that a button has made, or nil.
-func (m *Model) pressedOp() *event.Op {
+func (m *Model) pressedOp() *api.Op {
 	for _, o := range slices.Backward(m.s.View().Ops) {
-		if o.Asked == m.pressedFor && (o.Gets() || o.Kind() == event.ClientPut) { // the past may have changed
+		if o.CallEvent == m.pressedFor && (o.IsGet() || o.Kind() == opcode.ClientPut) { // the past may have changed
 			return o
 		}
 	}
@@ -104,7 +106,7 @@ func (m *Model) outcome() string {
 	own := o.Result != explain.ReadFound || strings.EqualFold(o.Value.Value, m.names.Client(i18n.English, o.Client))
 	text := frame.Safe(m.names.Outcome(m.lang, &o, m.books() && lessons.IsSeat(op) && own))
 	paused := text + m.word("play.paused") // or the user waits, too
-	if op.State == event.OpPending && !m.moves() && (m.wordless || frame.Width(paused) <= m.w-outcomeMargins) {
+	if op.State == api.OpPending && !m.moves() && (m.wordless || frame.Width(paused) <= m.w-outcomeMargins) {
 		return paused
 	}
 	return text

@@ -3,79 +3,83 @@ package client
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/raft"
 )
 
 // ClientResponse is the arrival of an answer at a client. One that comes after the client gave up is lost.
-func (c *Clients) ClientResponse(it *event.Due, e *event.Event) bool {
+func (c *Clients) ClientResponse(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
-	if o == nil || o.State != event.OpPending {
+	if o == nil || o.State != api.OpPending {
 		return false
 	}
-	r := it.Reply
-	told := &event.Told{Rev: r.Rev}
-	e.What, e.Err = told, r.Err
+	r := it.Response
+	told := &event.ClientResult{Rev: r.Rev}
+	e.Payload, e.Err = told, r.Err
 	switch {
-	case o.By.Outside() && o.Way() == event.ByStream && r.Err == "":
+	case o.Caller.External() && o.Mode() == api.Streaming && r.Err == "":
 		return c.watchCreated(it, i, e)
-	case o.By.Outside():
+	case o.Caller.External():
 		c.loggedInOutside(o, r.Token)
 	case o.Login:
 		return c.loggedIn(it, i, e)
 	case c.loginAgain(i, r, e):
 		return true
-	case o.Way() == event.ByStream:
+	case o.Mode() == api.Streaming:
 		return c.watchCreated(it, i, e)
-	case o.Streams():
+	case o.IsStreaming():
 		return c.renewed(it, i, e)
 	case c.disarmNext(i, r, e), c.enableNext(i, r, e), c.detailNext(i, r, e):
 		return true
-	case r.Unknown && !c.Config.On(config.RuleNoBlindRetry):
+	case r.OutcomeUnknown && !c.Config.On(config.RuleNoBlindRetry):
 		c.repeat(i, raft.None, 0, e)
 		return true
 	case repeats(o, r.Err):
-		c.Update(i, func(o *event.Op) { o.Warned = r.Err })
-		c.repeat(i, o.By.Via, reconnectDelay, e)
+		c.Update(i, func(o *api.Op) { o.RetriedErr = r.Err })
+		c.repeat(i, o.Caller.Via, reconnectDelay, e)
 		return true
 	}
-	r = o.FenceAnswer(r)
+	r = o.UnwrapFenced(r)
 	e.Err = r.Err
 	c.Client(o.Client()).Pending--
-	done := c.Update(i, func(o *event.Op) {
-		o.Returned, o.Rev, o.KVs, o.Count, o.Prev, o.Err = c.world.Now(), r.Rev, r.Kvs, r.Count, r.Prev, r.Err
+	done := c.Update(i, func(o *api.Op) {
+		o.Returned, o.Rev, o.KVs, o.Count, o.Prev, o.Err = c.world.Now(), r.Rev, r.KVs, r.Count, r.Prev, r.Err
 		o.Members = r.Members
-		o.ByLease = r.ByLease
+		o.LeaseRead = r.LeaseRead
 		before := o.Alarms
-		o.Answer = r.Answer
-		o.Granted, o.Password, o.Fresh = r.Token, "", nil
-		if a, ok := o.Body.(*event.Auth); ok && a.Known != nil {
-			o.Auth = a.Known
+		o.Result = r.Result
+		o.IssuedToken, o.Password, o.LatestBatches = r.Token, "", nil
+		if a, ok := o.Body.(*api.Auth); ok && a.Partial != nil {
+			o.Auth = a.Partial
 		}
 		o.Alarms = append(slices.Clip(before), r.Alarms...)
 		switch {
 		case r.Err == "":
-			o.State = event.OpDone
-		case r.Unknown:
-			o.State = event.OpUnknown
+			o.State = api.OpDone
+		case r.OutcomeUnknown:
+			o.State = api.OpUnknown
 		default:
-			o.State = event.OpFailed
+			o.State = api.OpFailed
 		}
 	})
-	told.Text = done.Text()
-	told.Reads = done.Kind() == event.ClientGet && done.State == event.OpDone
-	told.Alone = told.Reads && done.Way() == event.Alone
+	told.Text = apitext.Summary(done)
+	told.ReadOnly = done.Kind() == opcode.ClientGet && done.State == api.OpDone
+	told.Serializable = told.ReadOnly && done.Mode() == api.Local
 	c.stepped(done, e)
 	return true
 }
 
 // repeats says whether a client sends a request again by itself, as etcd's does with all that only reads. When the
 // connection broke, only the steps of a lock or an election are repeated: of other requests the user shall see that.
-func repeats(o *event.Op, err string) bool {
-	broken := err == event.ErrRefused || err == event.ErrReset
-	return !o.Changes() && (err == event.ErrLeaderChanged || broken && o.Part != 0)
+func repeats(o *api.Op, err string) bool {
+	broken := err == apierr.ErrConnRefused || err == apierr.ErrConnReset
+	return !o.Mutates() && (err == apierr.ErrLeaderChanged || broken && o.Parent != 0)
 }
 
 // repeat sends the same request again after a while, as if the one before had had no effect.
@@ -83,8 +87,8 @@ func (c *Clients) repeat(i int, via raft.ID, delay clock.Time, e *event.Event) {
 	o := c.Ops[i]
 	cl := c.Client(o.Client())
 	cl.endpoint = c.choose(cl, via)
-	c.Update(i, func(o *event.Op) { o.Via = cl.endpoint })
-	e.Note.Code = event.AsksAgain
+	c.Update(i, func(o *api.Op) { o.Via = cl.endpoint })
+	e.Note.Code = event.RequestRetried
 	c.post(o.ID, cl.endpoint, delay+c.Config.Timing.Client, e.ID)
 }
 
@@ -93,7 +97,7 @@ func (c *Clients) fails(i int, why string, e *event.Event) {
 	c.Client(c.Ops[i].Client()).Pending--
 	done := c.Update(
 		i,
-		func(o *event.Op) { o.State, o.Returned, o.Err, o.Password = event.OpFailed, c.world.Now(), why, "" },
+		func(o *api.Op) { o.State, o.Returned, o.Err, o.Password = api.OpFailed, c.world.Now(), why, "" },
 	)
 	c.stepped(done, e)
 }

@@ -3,13 +3,15 @@ package client
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 )
 
 // claim returns the newest lock, election or observation with a tag, or nil.
-func (c *Clients) claim(tag string) (*event.Op, int) {
+func (c *Clients) claim(tag string) (*api.Op, int) {
 	for i, o := range slices.Backward(c.Ops) {
-		if o.Claim != nil && o.By.Tag == tag {
+		if o.Contender != nil && o.Caller.Tag == tag {
 			return o, i
 		}
 	}
@@ -17,25 +19,25 @@ func (c *Clients) claim(tag string) (*event.Op, int) {
 }
 
 // turn notes in the event how far a claim is now.
-func (c *Clients) turn(i int, e *event.Event, rule string, kind event.TurnKind, text string) {
+func (c *Clients) turn(i int, e *event.Event, rule string, kind event.TransitionKind, text string) {
 	o := c.Ops[i]
-	e.Turn = &event.Turn{
+	e.Lock = &event.LockTransition{
 		Op:       o.ID,
-		State:    o.Claim.State,
+		State:    o.Contender.State,
 		Kind:     kind,
 		Client:   o.Client(),
-		Election: o.Kind() != event.ClientLock,
-		Name:     o.Name(),
-		Token:    o.Claim.Token,
+		Election: o.Kind() != opcode.ClientLock,
+		Name:     o.LockName(),
+		Token:    o.Contender.Token,
 		Text:     text,
 		Rule:     rule,
 	}
 }
 
 // reclaim replaces the claim of an operation by a changed copy.
-func (c *Clients) reclaim(i int, change func(*event.Claim)) *event.Claim {
-	next := *c.Ops[i].Claim
+func (c *Clients) reclaim(i int, change func(*api.Contender)) *api.Contender {
+	next := *c.Ops[i].Contender
 	change(&next)
-	c.Update(i, func(o *event.Op) { o.Claim = &next })
+	c.Update(i, func(o *api.Op) { o.Contender = &next })
 	return &next
 }

@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
 	"etcdscope/raft"
 )
@@ -15,8 +18,8 @@ type client struct {
 	endpoint raft.ID
 	Pending  int
 	paused   bool
-	stash    []clock.Item[event.Due] // what would have happened while it was paused
-	logins   []login                 // in the order in which they were first used
+	stash    []clock.Item[event.ScheduledEvent] // what would have happened while it was paused
+	logins   []login                            // in the order in which they were first used
 }
 
 func (cl *client) clone() *client {
@@ -65,42 +68,42 @@ func (c *Clients) choose(cl *client, via raft.ID) raft.ID {
 }
 
 // Ask lets a client ask for something: the request leaves it now.
-func (c *Clients) Ask(a *event.Ask, e *event.Event) {
-	op := &event.Op{Request: event.Request{By: &a.Asker, Body: a.Body}}
-	put, _ := a.Body.(*event.Put)
+func (c *Clients) Ask(a *control.ClientAction, e *event.Event) {
+	op := &api.Op{Request: api.Request{Caller: &a.Caller, Body: a.Body}}
+	put, _ := a.Body.(*api.Put)
 	switch {
-	case a.Outside():
+	case a.External():
 		c.relay(op, e)
-	case len(a.Each) > 0:
+	case len(a.Endpoints) > 0:
 		c.askEach(a, e)
-	case op.Way() == event.ByClient:
+	case op.Mode() == api.ClientSide:
 		c.beginClaim(op, e)
-	case put != nil && put.Lock != "":
-		c.putUnder(&a.Asker, *put, e)
+	case put != nil && put.LockTag != "":
+		c.putUnder(&a.Caller, *put, e)
 	default:
 		c.ask(op, e)
 	}
 }
 
 // Check refuses what makes no sense to ask for. What real programs ask, the members refuse.
-func (c *Clients) Check(a *event.Ask) error {
-	if a.Outside() {
+func (c *Clients) Check(a *control.ClientAction) error {
+	if a.External() {
 		return nil
 	}
 	var unknown error
-	if l, ok := a.Body.(event.Leased); ok {
+	if l, ok := a.Body.(api.LeaseResolver); ok {
 		_, unknown = l.Resolve(c.lease)
 	}
-	if put, ok := a.Body.(*event.Put); ok && put.Lock != "" {
-		return cmp.Or(c.checkUser(&a.Asker), unknown, c.checkFence(&a.Asker, put.Lock))
+	if put, ok := a.Body.(*api.Put); ok && put.LockTag != "" {
+		return cmp.Or(c.checkUser(&a.Caller), unknown, c.checkFence(&a.Caller, put.LockTag))
 	}
-	return cmp.Or(c.checkUser(&a.Asker), c.CheckAwake(a.Number()), unknown)
+	return cmp.Or(c.checkUser(&a.Caller), c.CheckAwake(a.ClientID()), unknown)
 }
 
 // request sends what an operation asks for, because of the event by; at once, unless it waits for another one.
-func (c *Clients) request(op *event.Op, by uint64) event.OpID {
+func (c *Clients) request(op *api.Op, by uint64) api.OpID {
 	cl := c.Client(op.Client())
-	cl.endpoint = c.choose(cl, op.By.Via)
+	cl.endpoint = c.choose(cl, op.Caller.Via)
 	c.register(op, cl)
 	if op.After == 0 {
 		c.send(op, by)
@@ -109,37 +112,37 @@ func (c *Clients) request(op *event.Op, by uint64) event.OpID {
 }
 
 // send lets an operation begin.
-func (c *Clients) send(op *event.Op, by uint64) {
+func (c *Clients) send(op *api.Op, by uint64) {
 	c.post(op.ID, op.Via, c.Config.Timing.Client, by)
 	switch {
-	case op.Streams():
+	case op.IsStreaming():
 		c.renewAgain(op.ID, renewRetry, by)
-	case op.Way() != event.ByStream:
+	case op.Mode() != api.Streaming:
 		c.world.After(
 			c.Config.Timing.Request,
-			event.Due{Work: event.Work{Kind: event.ClientTimeout, Op: op.ID, Cause: by}},
+			event.ScheduledEvent{Task: event.Task{Kind: event.ClientTimeout, Op: op.ID, Cause: by}},
 		)
 	}
 }
 
 // Refused answers for a member that is down: a watch tries the next member, everything else fails for certain.
-func (c *Clients) Refused(o *event.Op, e *event.Event) {
+func (c *Clients) Refused(o *api.Op, e *event.Event) {
 	switch {
-	case o.By.Outside():
-	case o.Way() == event.ByStream:
+	case o.Caller.External():
+	case o.Mode() == api.Streaming:
 		c.Reconnect(o.ID, e.ID)
 		return
-	case o.Streams():
+	case o.IsStreaming():
 		return // it asks again soon, and then another member
 	}
-	c.respond(o.ID, o.Via, &event.Reply{Err: event.ErrRefused}, e.ID)
+	c.respond(o.ID, o.Via, &api.Response{Err: apierr.ErrConnRefused}, e.ID)
 }
 
 // respond sends an answer to a client.
-func (c *Clients) respond(op event.OpID, from raft.ID, r *event.Reply, by uint64) {
+func (c *Clients) respond(op api.OpID, from raft.ID, r *api.Response, by uint64) {
 	c.world.After(
 		c.Config.Timing.Client,
-		event.Due{Work: event.Work{Kind: event.ClientResponse, Op: op, Cause: by, Reply: r}, Member: from},
+		event.ScheduledEvent{Task: event.Task{Kind: event.ClientResponse, Op: op, Cause: by, Response: r}, Member: from},
 	)
 }
 

@@ -3,9 +3,12 @@ package client
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/hashing"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -13,9 +16,9 @@ import (
 type Clients struct {
 	world  World
 	Config *config.Config
-	list   []*client   // in order of ID
-	Ops    []*event.Op // those that are shown, oldest first
-	lastOp event.OpID
+	list   []*client // in order of ID
+	Ops    []*api.Op // those that are shown, oldest first
+	lastOp api.OpID
 	tokens []login // those that real programs were given; shared with clones
 	opsNew bool    // ops changed since the last view
 	owner  *int    // marks the operations whose lists may be appended to in place; a clone gets its own
@@ -28,7 +31,7 @@ type World interface {
 	// Event is the ID of the event that happens.
 	Event() uint64
 	// After lets something happen later: a request that arrives, or a moment at which a client asks again or gives up.
-	After(d clock.Time, it event.Due)
+	After(d clock.Time, it event.ScheduledEvent)
 	// Size is how many members there are, running or not.
 	Size() int
 	// Runs says whether a member runs.
@@ -38,9 +41,9 @@ type World interface {
 	// Leader is the leader, or None.
 	Leader() raft.ID
 	// TimesOut returns the error of a request that has taken too long.
-	TimesOut(o *event.Op) string
+	TimesOut(o *api.Op) string
 	// Forget tells all members that a client waits for an answer no more.
-	Forget(id event.OpID)
+	Forget(id api.OpID)
 	// Read lets members deliver what they hold back for watches: one of them, or, for None, all.
 	Read(from raft.ID, e *event.Event)
 }
@@ -70,11 +73,11 @@ func (c *Clients) Clone(w World) *Clients {
 }
 
 // Mix folds the clients into a fingerprint.
-func (c *Clients) Mix(h *event.Fingerprint) {
+func (c *Clients) Mix(h *hashing.Hasher) {
 	for _, cl := range c.list {
-		h.Num(uint64(cl.id)<<32 | uint64(cl.endpoint)<<16 | uint64(cl.Pending))
+		h.Uint(uint64(cl.id)<<32 | uint64(cl.endpoint)<<16 | uint64(cl.Pending))
 		if cl.paused {
-			h.Num(uint64(len(cl.stash)))
+			h.Uint(uint64(len(cl.stash)))
 		}
 		for _, l := range cl.logins {
 			h.Text(l.user + " " + l.password + " " + l.token)
@@ -86,11 +89,11 @@ func (c *Clients) Mix(h *event.Fingerprint) {
 }
 
 // Show puts the clients into a view; before is the last view, whose operations may still be true.
-func (c *Clients) Show(v, before *event.View) {
+func (c *Clients) Show(v, before *state.View) {
 	for _, cl := range c.list {
 		v.Clients = append(
 			v.Clients,
-			&event.ClientView{ID: cl.id, Endpoint: cl.endpoint, Pending: cl.Pending, Paused: cl.paused},
+			&state.ClientView{ID: cl.id, Endpoint: cl.endpoint, Pending: cl.Pending, Paused: cl.paused},
 		)
 	}
 	if before != nil && !c.opsNew {

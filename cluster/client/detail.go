@@ -3,32 +3,33 @@ package client
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
 )
 
 // detailNext lets a client that wants to know all about a user ask for its next role, as etcdctl does; it is
 // false when nothing is left to ask.
-func (c *Clients) detailNext(i int, r *event.Reply, e *event.Event) bool {
+func (c *Clients) detailNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
-	asked, ok := o.Body.(*event.Auth)
+	asked, ok := o.Body.(*api.Auth)
 	if !ok || !asked.Detail || r.Err != "" {
 		return false
 	}
-	next, known := *asked, event.AuthAnswer{}
-	if asked.Verb == event.UserGet {
+	next, known := *asked, api.AuthResult{}
+	if asked.Verb == api.UserGet {
 		known = *r.Auth
 	} else {
-		known = *asked.Known
-		known.Roles = append(slices.Clip(known.Roles), event.RoleAnswer{Name: asked.Role, Permissions: r.Auth.Permissions})
+		known = *asked.Partial
+		known.Roles = append(slices.Clip(known.Roles), api.RoleResult{Name: asked.Role, Permissions: r.Auth.Permissions})
 	}
 	more := len(known.Roles) < len(known.Names)
-	next.Verb, next.Role, next.Known = event.UserGet, "", &known
+	next.Verb, next.Role, next.Partial = api.UserGet, "", &known
 	if more {
-		next.Verb, next.Role = event.RoleGet, known.Names[len(known.Roles)]
+		next.Verb, next.Role = api.RoleGet, known.Names[len(known.Roles)]
 	}
-	c.Update(i, func(o *event.Op) { o.Body = &next })
+	c.Update(i, func(o *api.Op) { o.Body = &next })
 	if more {
-		e.What.(*event.Told).Text = "next role: " + next.Role
+		e.Payload.(*event.ClientResult).Text = "next role: " + next.Role
 		c.post(o.ID, o.Via, c.Config.Timing.Client, e.ID)
 	}
 	return more

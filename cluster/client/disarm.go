@@ -3,31 +3,33 @@ package client
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/event"
 )
 
 // disarmNext lets a client that takes all alarms back send its next request; it is false when none is left. As
 // etcdctl does, it asks which alarms stand, and then takes back one after the other.
-func (c *Clients) disarmNext(i int, r *event.Reply, e *event.Event) bool {
+func (c *Clients) disarmNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
-	asked, ok := o.Body.(*event.AlarmDisarm)
+	asked, ok := o.Body.(*api.AlarmDisarm)
 	if !ok || r.Err != "" {
 		return false
 	}
 	rest := r.Alarms
 	if asked.Listed {
-		rest = asked.Standing[1:]
+		rest = asked.Remaining[1:]
 	}
 	if len(rest) == 0 {
 		return false
 	}
-	c.Update(i, func(o *event.Op) {
+	c.Update(i, func(o *api.Op) {
 		if asked.Listed {
 			o.Alarms = append(slices.Clip(o.Alarms), r.Alarms...)
 		}
-		o.Body = &event.AlarmDisarm{Listed: true, Standing: rest}
+		o.Body = &api.AlarmDisarm{Listed: true, Remaining: rest}
 	})
-	e.What.(*event.Told).Text = "left to disarm: " + event.AlarmsText(rest)
+	e.Payload.(*event.ClientResult).Text = "left to disarm: " + apitext.Alarms(rest)
 	c.post(o.ID, o.Via, c.Config.Timing.Client, e.ID)
 	return true
 }

@@ -1,33 +1,35 @@
 package client
 
 import (
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/event"
 	"etcdscope/mvcc/auth"
 )
 
 // enableNext lets a client that enables authentication send its next request; it is false when none is left. Where only
 // the role root is missing, the client makes it, gives it to the user root and tries again, as etcdctl does.
-func (c *Clients) enableNext(i int, r *event.Reply, e *event.Event) bool {
+func (c *Clients) enableNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
-	asked, ok := o.Body.(*event.Auth)
-	if !ok || asked.Verb != event.AuthEnable && !asked.Enables {
+	asked, ok := o.Body.(*api.Auth)
+	if !ok || asked.Verb != api.AuthEnable && !asked.PartOfEnable {
 		return false
 	}
-	next := event.Auth{Verb: event.AuthEnable}
+	next := api.Auth{Verb: api.AuthEnable}
 	switch verb := asked.Verb; {
-	case verb == event.AuthEnable && r.Err == auth.ErrRootRoleNotExist.Error():
-		next = event.Auth{Verb: event.RoleAdd, Role: auth.Root, Enables: true}
-	case verb == event.AuthEnable || r.Err != "":
+	case verb == api.AuthEnable && r.Err == auth.ErrRootRoleNotExist.Error():
+		next = api.Auth{Verb: api.RoleAdd, Role: auth.Root, PartOfEnable: true}
+	case verb == api.AuthEnable || r.Err != "":
 		return false
-	case verb == event.RoleAdd:
-		next = event.Auth{Verb: event.UserGrantRole, User: auth.Root, Role: auth.Root, Enables: true}
+	case verb == api.RoleAdd:
+		next = api.Auth{Verb: api.UserGrantRole, User: auth.Root, Role: auth.Root, PartOfEnable: true}
 	}
 	if r.Err == "" {
 		step := *o
-		step.State, step.Auth = event.OpDone, r.Auth
-		e.What.(*event.Told).Text = step.Text()
+		step.State, step.Auth = api.OpDone, r.Auth
+		e.Payload.(*event.ClientResult).Text = apitext.Summary(&step)
 	}
-	c.Update(i, func(o *event.Op) { o.Body = &next })
+	c.Update(i, func(o *api.Op) { o.Body = &next })
 	c.post(o.ID, o.Via, c.Config.Timing.Client, e.ID)
 	return true
 }

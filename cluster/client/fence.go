@@ -3,31 +3,33 @@ package client
 import (
 	"cmp"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 )
 
 // checkFence refuses to write under a lock that the client does not believe it holds.
-func (c *Clients) checkFence(by *event.Asker, tag string) error {
+func (c *Clients) checkFence(by *api.Caller, tag string) error {
 	o, _ := c.claim(tag)
 	switch {
-	case o == nil || o.Kind() == event.ClientObserve:
-		return &errdefs.Refusal{Reason: errdefs.NoSuchClaim, Text: tag}
+	case o == nil || o.Kind() == opcode.ClientObserve:
+		return &errdefs.CommandError{Reason: errdefs.NoSuchLock, Text: tag}
 	case by.Client != 0 && by.Client != o.Client():
-		return &errdefs.Refusal{Reason: errdefs.ClaimOfOther, Client: o.Client(), Text: tag}
-	case !o.Held():
-		return o.NotHeld()
+		return &errdefs.CommandError{Reason: errdefs.LockOfOtherClient, Client: o.Client(), Text: tag}
+	case !o.HoldsLock():
+		return o.NotHeldError()
 	}
 	return c.CheckAwake(o.Client())
 }
 
 // putUnder asks for a put under a lock. The token goes with the write, so that the store can refuse it: until the write
 // arrives any time may pass, and another client may hold the lock.
-func (c *Clients) putUnder(asked *event.Asker, put event.Put, e *event.Event) {
-	held, _ := c.claim(put.Lock)
+func (c *Clients) putUnder(asked *api.Caller, put api.Put, e *event.Event) {
+	held, _ := c.claim(put.LockTag)
 	by := *asked
-	by.Client, by.User = held.By.Client, cmp.Or(by.User, held.By.User)
-	put.Under, put.Fenced = held.Claim, c.Config.On(config.RuleLockFencing)
-	c.ask(&event.Op{Request: event.Request{By: &by, Body: &put}}, e)
+	by.Client, by.User = held.Caller.Client, cmp.Or(by.User, held.Caller.User)
+	put.Holder, put.Fenced = held.Contender, c.Config.On(config.RuleLockFencing)
+	c.ask(&api.Op{Request: api.Request{Caller: &by, Body: &put}}, e)
 }

@@ -3,6 +3,8 @@ package client
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
 )
@@ -14,40 +16,40 @@ const renewRetry = 500 * clock.Millisecond
 const errLeaseGone = "lease expired or revoked."
 
 // renewAgain plans the next request of a keep-alive.
-func (c *Clients) renewAgain(id event.OpID, after clock.Time, by uint64) {
+func (c *Clients) renewAgain(id api.OpID, after clock.Time, by uint64) {
 	o, i := c.Op(id)
 	if o == nil {
 		return
 	}
-	c.Update(i, func(o *event.Op) {
-		o.Due = c.world.Now() + after
+	c.Update(i, func(o *api.Op) {
+		o.NextKeepAlive = c.world.Now() + after
 		if o.Deadline == 0 {
 			o.Deadline = c.world.Now() + c.Config.Timing.Request
 		}
 	})
-	c.world.After(after, event.Due{Work: event.Work{Kind: event.KeepAliveDue, Op: id, Cause: by}})
+	c.world.After(after, event.ScheduledEvent{Task: event.Task{Kind: event.KeepAliveDue, Op: id, Cause: by}})
 }
 
 // KeepAliveDue lets a client ask again: a third of the lease's time is over, or no answer has come. When the lease
 // must be over by the client's own clock, it gives up.
-func (c *Clients) KeepAliveDue(it *event.Due, e *event.Event) bool {
+func (c *Clients) KeepAliveDue(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
-	if o == nil || o.State != event.OpPending || c.world.Now() < o.Due {
+	if o == nil || o.State != api.OpPending || c.world.Now() < o.NextKeepAlive {
 		return false
 	}
 	cl := c.Client(o.Client())
 	if c.world.Now() > o.Deadline {
 		cl.Pending--
-		e.Note.Code = event.ClientGivesUp
+		e.Note.Code = event.KeepAliveExpired
 		c.stepped(
-			c.Update(i, func(o *event.Op) { o.Returned, o.State, o.Err = c.world.Now(), event.OpFailed, errLeaseGone }),
+			c.Update(i, func(o *api.Op) { o.Returned, o.State, o.Err = c.world.Now(), api.OpFailed, errLeaseGone }),
 			e,
 		)
 		return true
 	}
-	via := c.choose(cl, o.By.Via)
+	via := c.choose(cl, o.Caller.Via)
 	cl.endpoint = via
-	c.Update(i, func(o *event.Op) { o.Via = via })
+	c.Update(i, func(o *api.Op) { o.Via = via })
 	c.post(o.ID, via, c.Config.Timing.Client, e.ID)
 	c.renewAgain(o.ID, renewRetry, e.ID)
 	return true
@@ -55,8 +57,8 @@ func (c *Clients) KeepAliveDue(it *event.Due, e *event.Event) bool {
 
 // renewed is the answer to one request of a keep-alive. A broken connection or a refusal is no end: the client asks
 // again.
-func (c *Clients) renewed(it *event.Due, i int, e *event.Event) bool {
-	r, o := it.Reply, c.Ops[i]
+func (c *Clients) renewed(it *event.ScheduledEvent, i int, e *event.Event) bool {
+	r, o := it.Response, c.Ops[i]
 	if r.Err != "" {
 		return true
 	}
@@ -64,16 +66,16 @@ func (c *Clients) renewed(it *event.Due, i int, e *event.Event) bool {
 	if r.Lease.TTL <= 0 {
 		e.Err = errLeaseGone
 		c.Client(o.Client()).Pending--
-		c.stepped(c.Update(i, func(o *event.Op) {
-			o.Returned, o.State, o.Err, o.Answer, o.Rev = c.world.Now(), event.OpFailed, errLeaseGone, r.Answer, r.Rev
+		c.stepped(c.Update(i, func(o *api.Op) {
+			o.Returned, o.State, o.Err, o.Result, o.Rev = c.world.Now(), api.OpFailed, errLeaseGone, r.Result, r.Rev
 		}), e)
 		return true
 	}
 	ttl := clock.Time(r.Lease.TTL) * clock.Second
-	done := c.Update(i, func(o *event.Op) {
-		o.Answer, o.Rev, o.Deadline, o.Batches = r.Answer, r.Rev, c.world.Now()+ttl, o.Batches+1
+	done := c.Update(i, func(o *api.Op) {
+		o.Result, o.Rev, o.Deadline, o.Batches = r.Result, r.Rev, c.world.Now()+ttl, o.Batches+1
 	})
-	e.What.(*event.Told).Text = done.Text()
+	e.Payload.(*event.ClientResult).Text = apitext.Summary(done)
 	c.renewAgain(o.ID, ttl/3, e.ID)
 	return true
 }

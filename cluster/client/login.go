@@ -3,6 +3,7 @@ package client
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
@@ -24,35 +25,35 @@ func (cl *client) login(user string) *login {
 }
 
 // checkUser refuses a request in the name of a user whose password the client does not know.
-func (c *Clients) checkUser(s *event.Asker) error {
+func (c *Clients) checkUser(s *api.Caller) error {
 	if s.User == "" || s.Password != "" {
 		return nil
 	}
-	id := s.Number()
+	id := s.ClientID()
 	for _, cl := range c.list {
 		if cl.id == id && slices.ContainsFunc(cl.logins, func(l login) bool { return l.user == s.User }) {
 			return nil
 		}
 	}
-	return &errdefs.Refusal{Reason: errdefs.NoPassword, Client: id, Text: s.User}
+	return &errdefs.CommandError{Reason: errdefs.NoPassword, Client: id, Text: s.User}
 }
 
 // post sends the next request of an operation: the one that it is about or, while its client has no token, the
 // login before it. A watch logs in whenever it connects, as etcd's client does for every stream.
-func (c *Clients) post(id event.OpID, to raft.ID, delay clock.Time, by uint64) {
-	if o, i := c.Op(id); o != nil && o.By.User != "" {
-		l := c.Client(o.Client()).login(o.By.User)
-		if o.By.Password != "" && o.By.Password != l.password {
-			l.password, l.token = o.By.Password, ""
+func (c *Clients) post(id api.OpID, to raft.ID, delay clock.Time, by uint64) {
+	if o, i := c.Op(id); o != nil && o.Caller.User != "" {
+		l := c.Client(o.Client()).login(o.Caller.User)
+		if o.Caller.Password != "" && o.Caller.Password != l.password {
+			l.password, l.token = o.Caller.Password, ""
 		}
-		c.Update(i, func(o *event.Op) {
+		c.Update(i, func(o *api.Op) {
 			o.Token, o.Password = l.token, ""
-			if o.Login = l.token == "" || o.Way() == event.ByStream; o.Login {
+			if o.Login = l.token == "" || o.Mode() == api.Streaming; o.Login {
 				o.Password = l.password
 			}
 		})
 	}
-	it := event.Due{Work: event.Work{Kind: event.ClientRequest, Op: id, Cause: by}, Member: to}
+	it := event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, Op: id, Cause: by}, Member: to}
 	if o, _ := c.Op(id); o != nil {
 		if cl := c.pausedClient(o); cl != nil {
 			cl.Keep(c.world.Now()+delay, &it)
@@ -64,13 +65,13 @@ func (c *Clients) post(id event.OpID, to raft.ID, delay clock.Time, by uint64) {
 
 // loggedIn is the answer to a login. Now the request itself leaves; without a token if authentication is off. If the
 // login fails, the request was never sent, so it has had no effect.
-func (c *Clients) loggedIn(it *event.Due, i int, e *event.Event) bool {
-	o, r := c.Ops[i], it.Reply
+func (c *Clients) loggedIn(it *event.ScheduledEvent, i int, e *event.Event) bool {
+	o, r := c.Ops[i], it.Response
 	switch {
-	case o.Way() != event.ByStream:
+	case o.Mode() != api.Streaming:
 	case o.Via != it.Member:
 		return false
-	case r.Unknown:
+	case r.OutcomeUnknown:
 		c.Reconnect(o.ID, e.ID)
 		return true
 	}
@@ -78,32 +79,32 @@ func (c *Clients) loggedIn(it *event.Due, i int, e *event.Event) bool {
 		c.fails(i, r.Err, e)
 		return true
 	}
-	c.Client(o.Client()).login(o.By.User).token = r.Token
-	c.Update(i, func(o *event.Op) { o.Login, o.Token, o.Password = false, r.Token, "" })
+	c.Client(o.Client()).login(o.Caller.User).token = r.Token
+	c.Update(i, func(o *api.Op) { o.Login, o.Token, o.Password = false, r.Token, "" })
 	if r.Err == "" {
-		e.What.(*event.Told).Text = "logged in as " + o.By.User
+		e.Payload.(*event.ClientResult).Text = "logged in as " + o.Caller.User
 	}
 	c.world.After(
 		c.Config.Timing.Client,
-		event.Due{Work: event.Work{Kind: event.ClientRequest, Op: o.ID, Cause: e.ID}, Member: it.Member},
+		event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, Op: o.ID, Cause: e.ID}, Member: it.Member},
 	)
 	return true
 }
 
 // loginAgain gets another token, and then sends the same request again, when a member has refused the old token: such a
 // request has had no effect. It is false for every other answer.
-func (c *Clients) loginAgain(i int, r *event.Reply, e *event.Event) bool {
+func (c *Clients) loginAgain(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
 	switch r.Err {
 	case auth.ErrInvalidAuthToken.Error(), auth.ErrAuthOldRevision.Error(), auth.ErrUserEmpty.Error():
 	default:
 		return false
 	}
-	if o.By.User == "" {
+	if o.Caller.User == "" {
 		return false
 	}
-	c.Client(o.Client()).login(o.By.User).token = ""
-	if !o.Streams() { // a keep-alive is sent again anyway
+	c.Client(o.Client()).login(o.Caller.User).token = ""
+	if !o.IsStreaming() { // a keep-alive is sent again anyway
 		c.post(o.ID, o.Via, c.Config.Timing.Client, e.ID)
 	}
 	return true

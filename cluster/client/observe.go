@@ -1,72 +1,75 @@
 package client
 
 import (
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
 	"etcdscope/mvcc"
 )
 
 // askWhoLeads is the first step of an observation, and the step after a leader is gone.
-func (c *Clients) askWhoLeads(id event.OpID, e *event.Event) {
+func (c *Clients) askWhoLeads(id api.OpID, e *event.Event) {
 	o, i := c.Op(id)
-	c.reclaim(i, func(l *event.Claim) { l.State, l.Behind = event.ClaimObserving, "" })
+	c.reclaim(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockObserving, "" })
 	first := c.firstOf(o)
-	c.part(id, event.AsksLeader, &event.Get{RangeOp: *first}, e)
+	c.part(id, api.StepGetLeader, &api.Get{RangeOp: *first}, e)
 }
 
 // toldLeader follows the leader's key, or the whole queue until there is one.
-func (c *Clients) toldLeader(i int, step *event.Op, e *event.Event) {
+func (c *Clients) toldLeader(i int, step *api.Op, e *event.Event) {
 	switch {
-	case step.State != event.OpDone:
+	case step.State != api.OpDone:
 		c.failClaim(i, step.Err, e)
 	case len(step.KVs) == 0:
-		key, end := queueOf(c.Ops[i].Name())
-		c.follow(i, &event.Watch{Key: key, End: end, Rev: max(step.Rev, 1)}, e)
+		key, end := queueOf(c.Ops[i].LockName())
+		c.follow(i, &api.Watch{Key: key, End: end, Rev: max(step.Rev, 1)}, e)
 	default:
 		c.told(i, &step.KVs[0], e)
-		c.follow(i, &event.Watch{Key: step.KVs[0].Key, Rev: step.Rev + 1}, e)
+		c.follow(i, &api.Watch{Key: step.KVs[0].Key, Rev: step.Rev + 1}, e)
 	}
 }
 
-func (c *Clients) follow(i int, w *event.Watch, e *event.Event) {
+func (c *Clients) follow(i int, w *api.Watch, e *event.Event) {
 	id := c.Ops[i].ID
-	watch := c.part(id, event.FollowsLeader, w, e)
+	watch := c.part(id, api.StepWatchLeader, w, e)
 	_, i = c.Op(id)
-	c.reclaim(i, func(l *event.Claim) { l.Awaited = watch })
+	c.reclaim(i, func(l *api.Contender) { l.WatchOp = watch })
 }
 
 // told notes which client leads, and with which value.
 func (c *Clients) told(i int, kv *mvcc.KeyValue, e *event.Event) {
 	c.reclaim(
 		i,
-		func(l *event.Claim) { l.Behind, l.Token, l.Value = string(kv.Key), kv.CreateRevision, string(kv.Value) },
+		func(l *api.Contender) {
+			l.Predecessor, l.Token, l.Value = string(kv.Key), kv.CreateRevision, string(kv.Value)
+		},
 	)
-	c.Update(i, func(o *event.Op) {
+	c.Update(i, func(o *api.Op) {
 		o.Rev, o.KVs = kv.ModRevision, []mvcc.KeyValue{*kv}
-		o.Seen, o.Batches = append(o.Seen[:len(o.Seen):len(o.Seen)], mvcc.Event{KV: *kv}), o.Batches+1
+		o.Received, o.Batches = append(o.Received[:len(o.Received):len(o.Received)], mvcc.Event{KV: *kv}), o.Batches+1
 	})
-	c.turn(i, e, "", event.TurnHearsLeader, string(kv.Value))
+	c.turn(i, e, "", event.ElectionLeaderObserved, string(kv.Value))
 }
 
 // followed: another value of the leader, the first key of a queue that was empty, or the end of the leader.
-func (c *Clients) followed(i int, step *event.Op, e *event.Event) {
-	if step.State != event.OpPending {
+func (c *Clients) followed(i int, step *api.Op, e *event.Event) {
+	if step.State != api.OpPending {
 		c.failClaim(i, step.Err, e)
 		return
 	}
 	id := c.Ops[i].ID
-	for k := len(step.Seen) - e.Told().N; k < len(step.Seen); k++ {
-		x := &step.Seen[k]
+	for k := len(step.Received) - e.ClientResult().N; k < len(step.Received); k++ {
+		x := &step.Received[k]
 		switch {
 		case x.Delete && step.End() == nil:
 			c.cancel(step.ID)
-			c.turn(i, e, "", event.TurnHearsNobody, "")
+			c.turn(i, e, "", event.ElectionLeaderGone, "")
 			c.askWhoLeads(id, e)
 			return
 		case x.Delete:
 		case step.End() != nil:
 			c.cancel(step.ID)
 			c.told(i, &x.KV, e)
-			c.follow(i, &event.Watch{Key: x.KV.Key, Rev: x.KV.ModRevision + 1}, e)
+			c.follow(i, &api.Watch{Key: x.KV.Key, Rev: x.KV.ModRevision + 1}, e)
 			return
 		default:
 			c.told(i, &x.KV, e)

@@ -4,8 +4,11 @@ import (
 	"slices"
 	"strconv"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
 )
@@ -14,29 +17,29 @@ import (
 func (c *Clients) lease(name string) (lease.ID, error) {
 	for _, o := range slices.Backward(c.Ops) {
 		switch {
-		case o.By.Tag != name || name == "": // a grant without a tag is not meant
-		case o.Claim != nil && o.Claim.Lease != 0:
-			return o.Claim.Lease, nil
-		case o.Kind() == event.ClientLeaseGrant && o.Lease != nil:
+		case o.Caller.Tag != name || name == "": // a grant without a tag is not meant
+		case o.Contender != nil && o.Contender.Lease != 0:
+			return o.Contender.Lease, nil
+		case o.Kind() == opcode.ClientLeaseGrant && o.Lease != nil:
 			return o.Lease.ID, nil
 		}
 	}
 	if id, err := strconv.ParseInt(name, 16, 64); err == nil && id != 0 {
 		return lease.ID(id), nil
 	}
-	return 0, &errdefs.Refusal{Reason: errdefs.NoSuchLease, Text: name}
+	return 0, &errdefs.CommandError{Reason: errdefs.NoSuchLease, Text: name}
 }
 
 // askEach asks several members the same, one after the other, or all at once how healthy they are, as etcdctl does.
 // Each answers for itself. The client stays connected where it was.
-func (c *Clients) askEach(a *event.Ask, e *event.Event) {
-	cl := c.Client(a.Number())
+func (c *Clients) askEach(a *control.ClientAction, e *event.Event) {
+	cl := c.Client(a.ClientID())
 	before := cl.endpoint
-	for i, id := range a.Each {
-		by := a.Asker
+	for i, id := range a.Endpoints {
+		by := a.Caller
 		by.Via = id
-		op := event.Op{Request: event.Request{By: &by, Body: a.Body}}
-		if i > 0 && op.Kind() != event.ClientEndpointHealth {
+		op := api.Op{Request: api.Request{Caller: &by, Body: a.Body}}
+		if i > 0 && op.Kind() != opcode.ClientEndpointHealth {
 			op.After = e.Op
 		}
 		e.Op = c.request(&op, e.ID)
@@ -45,26 +48,26 @@ func (c *Clients) askEach(a *event.Ask, e *event.Event) {
 }
 
 // askNext sends the operation that has waited for the end of another one.
-func (c *Clients) askNext(ended event.OpID, by uint64) {
-	if o, i := c.Op(ended + 1); o != nil && o.After == ended && o.State == event.OpPending {
-		c.send(c.Update(i, func(o *event.Op) { o.Called = c.world.Now() }), by)
+func (c *Clients) askNext(ended api.OpID, by uint64) {
+	if o, i := c.Op(ended + 1); o != nil && o.After == ended && o.State == api.OpPending {
+		c.send(c.Update(i, func(o *api.Op) { o.Called = c.world.Now() }), by)
 	}
 }
 
 // register gives a new operation of a client its number.
-func (c *Clients) register(op *event.Op, cl *client) {
+func (c *Clients) register(op *api.Op, cl *client) {
 	cl.Pending++
 	c.lastOp++
-	op.ID, op.Via, op.Called, op.Asked = c.lastOp, cl.endpoint, c.world.Now(), c.world.Event()
+	op.ID, op.Via, op.Called, op.CallEvent = c.lastOp, cl.endpoint, c.world.Now(), c.world.Event()
 	switch b := op.Body.(type) {
-	case event.Leased:
+	case api.LeaseResolver:
 		find := c.lease
-		if op.By.Outside() {
+		if op.Caller.External() {
 			find = leaseOutside
 		}
 		op.Body, _ = b.Resolve(find) // Check has refused names that mean none
-	case *event.Watch:
-		op.Next = b.Rev
+	case *api.Watch:
+		op.NextRev = b.Rev
 	}
 	c.Ops = append(c.Ops, op)
 	c.opsNew = true
@@ -72,8 +75,8 @@ func (c *Clients) register(op *event.Op, cl *client) {
 }
 
 // Op finds an operation that is still shown, or nil.
-func (c *Clients) Op(id event.OpID) (*event.Op, int) {
-	i, ok := slices.BinarySearchFunc(c.Ops, id, func(o *event.Op, id event.OpID) int { return int(o.ID) - int(id) })
+func (c *Clients) Op(id api.OpID) (*api.Op, int) {
+	i, ok := slices.BinarySearchFunc(c.Ops, id, func(o *api.Op, id api.OpID) int { return int(o.ID) - int(id) })
 	if !ok {
 		return nil, 0
 	}
@@ -83,18 +86,18 @@ func (c *Clients) Op(id event.OpID) (*event.Op, int) {
 // Know says whether a client talks to a member, has talked to it, or has asked for it.
 func (c *Clients) Know(id raft.ID) bool {
 	return slices.ContainsFunc(c.list, func(cl *client) bool { return cl.endpoint == id }) ||
-		slices.ContainsFunc(c.Ops, func(o *event.Op) bool { return o.Via == id || o.Adds(id) })
+		slices.ContainsFunc(c.Ops, func(o *api.Op) bool { return o.Via == id || o.AddsMember(id) })
 }
 
 // Update replaces an operation by a changed copy, because views share the old one.
-func (c *Clients) Update(i int, change func(*event.Op)) *event.Op {
+func (c *Clients) Update(i int, change func(*api.Op)) *api.Op {
 	before, next := c.Ops[i], *c.Ops[i]
 	if change(&next); next.State != before.State {
-		next.Ended = c.world.Event()
+		next.ReturnEvent = c.world.Event()
 	}
 	c.Ops[i] = &next
 	c.opsNew = true
-	if before.State == event.OpPending && next.State != event.OpPending {
+	if before.State == api.OpPending && next.State != api.OpPending {
 		c.world.Forget(next.ID)
 	}
 	return &next
@@ -110,12 +113,12 @@ func (c *Clients) trimOps() {
 	}
 	done := 0
 	for _, o := range c.Ops {
-		if o.Forgettable() {
+		if o.Evictable() {
 			done++
 		}
 	}
-	c.Ops = slices.DeleteFunc(slices.Clone(c.Ops), func(o *event.Op) bool {
-		if done > opsShown && o.Forgettable() {
+	c.Ops = slices.DeleteFunc(slices.Clone(c.Ops), func(o *api.Op) bool {
+		if done > opsShown && o.Evictable() {
 			done--
 			return true
 		}
@@ -124,8 +127,8 @@ func (c *Clients) trimOps() {
 }
 
 // Carried notes which entry carries an operation.
-func (c *Clients) Carried(id event.OpID, term raft.Term, index raft.Index) {
-	if o, i := c.Op(id); o != nil && o.State == event.OpPending && o.Logged() {
-		c.Update(i, func(o *event.Op) { o.Term, o.Index = term, index })
+func (c *Clients) Carried(id api.OpID, term raft.Term, index raft.Index) {
+	if o, i := c.Op(id); o != nil && o.State == api.OpPending && o.IsProposal() {
+		c.Update(i, func(o *api.Op) { o.Term, o.Index = term, index })
 	}
 }

@@ -3,9 +3,11 @@ package client
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/raft"
 )
 
@@ -14,11 +16,11 @@ func (c *Clients) CheckPause(id int, pause bool) error {
 	i := slices.IndexFunc(c.list, func(cl *client) bool { return cl.id == id })
 	switch {
 	case i < 0:
-		return &errdefs.Refusal{Reason: errdefs.ClientNew, Client: id}
+		return &errdefs.CommandError{Reason: errdefs.ClientNotStarted, Client: id}
 	case pause && c.list[i].paused:
-		return &errdefs.Refusal{Reason: errdefs.ClientPausedBefore, Client: id}
+		return &errdefs.CommandError{Reason: errdefs.ClientAlreadyPaused, Client: id}
 	case !pause && !c.list[i].paused:
-		return &errdefs.Refusal{Reason: errdefs.ClientAwake, Client: id}
+		return &errdefs.CommandError{Reason: errdefs.ClientNotPaused, Client: id}
 	}
 	return nil
 }
@@ -26,20 +28,20 @@ func (c *Clients) CheckPause(id int, pause bool) error {
 // CheckAwake refuses requests of a client that is paused.
 func (c *Clients) CheckAwake(id int) error {
 	if slices.ContainsFunc(c.list, func(cl *client) bool { return cl.id == id && cl.paused }) {
-		return &errdefs.Refusal{Reason: errdefs.ClientPaused, Client: id}
+		return &errdefs.CommandError{Reason: errdefs.ClientPaused, Client: id}
 	}
 	return nil
 }
 
 // Pause stops a client as SIGSTOP does: it renews nothing and takes nothing, and what comes for it waits.
 func (c *Clients) Pause(id int, e *event.Event) {
-	e.Changed(event.Change{Kind: event.ClientPaused, Client: id})
+	e.AddChange(fault.Change{Kind: fault.ClientPaused, Client: id})
 	c.Client(id).paused = true
 }
 
 // Resume lets a client go on. What fell due meanwhile happens at once.
 func (c *Clients) Resume(id int, e *event.Event) {
-	e.Changed(event.Change{Kind: event.ClientResumed, Client: id})
+	e.AddChange(fault.Change{Kind: fault.ClientResumed, Client: id})
 	cl := c.Client(id)
 	cl.paused = false
 	for _, it := range cl.stash {
@@ -50,7 +52,7 @@ func (c *Clients) Resume(id int, e *event.Event) {
 }
 
 // Sleeper returns the paused client that an item waits for, or nil.
-func (c *Clients) Sleeper(it *event.Due) *client {
+func (c *Clients) Sleeper(it *event.ScheduledEvent) *client {
 	switch it.Kind {
 	case event.ClientResponse, event.ClientTimeout, event.KeepAliveDue, event.WatchEvent:
 		if o, _ := c.Op(it.Op); o != nil {
@@ -61,7 +63,7 @@ func (c *Clients) Sleeper(it *event.Due) *client {
 }
 
 // pausedClient is the client of an operation if it is paused.
-func (c *Clients) pausedClient(o *event.Op) *client {
+func (c *Clients) pausedClient(o *api.Op) *client {
 	for _, cl := range c.list {
 		if cl.id == o.Client() && cl.paused {
 			return cl
@@ -71,6 +73,6 @@ func (c *Clients) pausedClient(o *event.Op) *client {
 }
 
 // Keep puts aside what falls due for a paused client.
-func (cl *client) Keep(at clock.Time, it *event.Due) {
-	cl.stash = append(cl.stash, clock.Item[event.Due]{At: at, What: *it})
+func (cl *client) Keep(at clock.Time, it *event.ScheduledEvent) {
+	cl.stash = append(cl.stash, clock.Item[event.ScheduledEvent]{At: at, What: *it})
 }

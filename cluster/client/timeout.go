@@ -1,19 +1,22 @@
 package client
 
-import "etcdscope/cluster/event"
+import (
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/event"
+)
 
 // ClientTimeout is the moment at which a client stops waiting. A write may still take effect.
-func (c *Clients) ClientTimeout(it *event.Due, e *event.Event) bool {
+func (c *Clients) ClientTimeout(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
-	if o == nil || o.State != event.OpPending {
+	if o == nil || o.State != api.OpPending {
 		return false
 	}
 	why := c.world.TimesOut(o)
 	c.Client(o.Client()).Pending--
-	done := c.Update(i, func(o *event.Op) {
-		o.Returned, o.Err, o.State = c.world.Now(), why, event.OpUnknown
-		if !o.Changes() || o.Login {
-			o.State = event.OpFailed
+	done := c.Update(i, func(o *api.Op) {
+		o.Returned, o.Err, o.State = c.world.Now(), why, api.OpUnknown
+		if !o.Mutates() || o.Login {
+			o.State = api.OpFailed
 		}
 	})
 	e.Err = why
@@ -22,15 +25,15 @@ func (c *Clients) ClientTimeout(it *event.Due, e *event.Event) bool {
 }
 
 // cancel ends a watch, a keep-alive or an observation, unless it has ended.
-func (c *Clients) cancel(id event.OpID) {
+func (c *Clients) cancel(id api.OpID) {
 	o, i := c.Op(id)
 	if o == nil || !o.Cancellable() {
 		return
 	}
-	if o.Claim != nil {
-		c.cancel(o.Claim.Awaited)
-		c.reclaim(i, func(l *event.Claim) { l.State = event.ClaimReleased })
+	if o.Contender != nil {
+		c.cancel(o.Contender.WatchOp)
+		c.reclaim(i, func(l *api.Contender) { l.State = api.LockReleased })
 	}
 	c.Client(o.Client()).Pending--
-	c.Update(i, func(o *event.Op) { o.State, o.Returned = event.OpDone, c.world.Now() })
+	c.Update(i, func(o *api.Op) { o.State, o.Returned = api.OpDone, c.world.Now() })
 }

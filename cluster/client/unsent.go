@@ -7,6 +7,8 @@ import (
 	"net/url"
 	"strings"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/event"
 )
 
@@ -14,16 +16,16 @@ import (
 const maxSend = 2 << 20
 
 // unsent says why etcd's client refuses a request by itself, in its words.
-func unsent(o *event.Request) error {
+func unsent(o *api.Request) error {
 	switch b := o.Body.(type) {
-	case *event.Put:
-		if size, most := b.Size(), cmp.Or(b.MaxSend, maxSend); size > most {
-			return fmt.Errorf("%strying to send message larger than max (%d vs. %d)", event.Exhausted, size, most)
+	case *api.Put:
+		if size, most := b.Size(), cmp.Or(b.MaxSendSize, maxSend); size > most {
+			return fmt.Errorf("%strying to send message larger than max (%d vs. %d)", apierr.ResourceExhaustedPrefix, size, most)
 		}
-	case *event.MemberAdd:
-		return checkURLs(event.URLs(b.Addr, b.ID))
-	case *event.MemberUpdate:
-		return checkURLs(event.URLs(b.Addr, b.ID))
+	case *api.MemberAdd:
+		return checkURLs(api.PeerURLs(b.Addr, b.ID))
+	case *api.MemberUpdate:
+		return checkURLs(api.PeerURLs(b.Addr, b.ID))
 	}
 	return nil
 }
@@ -60,14 +62,14 @@ func checkURL(address string) error {
 }
 
 // ask begins an operation that a command wants, unless its client refuses it by itself.
-func (c *Clients) ask(op *event.Op, e *event.Event) {
+func (c *Clients) ask(op *api.Op, e *event.Event) {
 	why := unsent(&op.Request)
 	if why == nil {
 		e.Op = c.request(op, e.ID)
 		return
 	}
 	cl := c.Client(op.Client())
-	cl.endpoint = c.choose(cl, op.By.Via)
+	cl.endpoint = c.choose(cl, op.Caller.Via)
 	c.register(op, cl)
 	_, i := c.Op(op.ID)
 	c.fails(i, why.Error(), e)

@@ -3,19 +3,23 @@ package client
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 	"etcdscope/watch"
 )
 
 // watch returns the watch with a tag that goes on, or nil.
-func (c *Clients) watch(tag string) (*event.Op, int) {
+func (c *Clients) watch(tag string) (*api.Op, int) {
 	for i, o := range c.Ops {
-		if o.Way() == event.ByStream && o.State == event.OpPending && o.By.Tag == tag {
+		if o.Mode() == api.Streaming && o.State == api.OpPending && o.Caller.Tag == tag {
 			return o, i
 		}
 	}
@@ -25,7 +29,7 @@ func (c *Clients) watch(tag string) (*event.Op, int) {
 // CheckWatch refuses a tag that no watch has.
 func (c *Clients) CheckWatch(tag string) error {
 	if o, _ := c.watch(tag); o == nil {
-		return &errdefs.Refusal{Reason: errdefs.NoSuchWatch, Text: tag}
+		return &errdefs.CommandError{Reason: errdefs.NoSuchWatch, Text: tag}
 	}
 	return nil
 }
@@ -36,10 +40,10 @@ func (c *Clients) AskProgress(tag string, e *event.Event) {
 	c.askProgress(o, e)
 }
 
-func (c *Clients) askProgress(o *event.Op, e *event.Event) {
+func (c *Clients) askProgress(o *api.Op, e *event.Event) {
 	e.Op = o.ID
-	c.world.After(c.Config.Timing.Client, event.Due{
-		Work: event.Work{Kind: event.ProgressRequest, Op: o.ID, Cause: e.ID}, Member: o.Via,
+	c.world.After(c.Config.Timing.Client, event.ScheduledEvent{
+		Task: event.Task{Kind: event.ProgressRequest, Op: o.ID, Cause: e.ID}, Member: o.Via,
 	})
 }
 
@@ -52,13 +56,13 @@ func (c *Clients) Read(tag string, e *event.Event) { c.pace(tag, false, e) }
 func (c *Clients) pace(tag string, slow bool, e *event.Event) {
 	o, i := c.watch(tag)
 	e.Op = o.ID
-	c.Update(i, func(o *event.Op) { o.Slow = slow })
+	c.Update(i, func(o *api.Op) { o.Slow = slow })
 	c.world.Read(o.Via, e)
 }
 
 // Slow says whether the client of a watch takes nothing, or is paused: what comes for it fills the buffer of its
 // watcher.
-func (c *Clients) Slow(op event.OpID) bool {
+func (c *Clients) Slow(op api.OpID) bool {
 	o, _ := c.Op(op)
 	return o != nil && (o.Slow || c.pausedClient(o) != nil)
 }
@@ -67,55 +71,55 @@ func (c *Clients) Slow(op event.OpID) bool {
 // request goes elsewhere.
 func (c *Clients) watchRefused(i int, why string, e *event.Event) {
 	o := c.Ops[i]
-	if o.By.Via == raft.None && (why == event.ErrNoLeader || why == event.ErrLearner) {
+	if o.Caller.Via == raft.None && (why == apierr.ErrNoLeader || why == apierr.ErrNotSupportedForLearner) {
 		c.Client(o.Client()).endpoint = c.next(o.Via)
 	}
 	c.fails(i, why, e)
 }
 
 // watchCreated tells a client that its watch stands, and from which revision it follows.
-func (c *Clients) watchCreated(it *event.Due, i int, e *event.Event) bool {
+func (c *Clients) watchCreated(it *event.ScheduledEvent, i int, e *event.Event) bool {
 	if c.Ops[i].Via != it.Member || !c.world.Runs(it.Member) {
 		return false
 	}
-	if it.Reply.Err != "" {
-		c.watchRefused(i, it.Reply.Err, e)
+	if it.Response.Err != "" {
+		c.watchRefused(i, it.Response.Err, e)
 		return true
 	}
 	e.Note.Code = event.WatchCreated
-	c.Update(i, func(o *event.Op) {
-		o.Watch, o.Rev, o.Header = it.Reply.Created, it.Reply.Rev, it.Reply.Header
-		if o.Next == 0 {
-			o.Next = it.Reply.Rev + 1
+	c.Update(i, func(o *api.Op) {
+		o.Watch, o.Rev, o.Header = it.Response.Created, it.Response.Rev, it.Response.Header
+		if o.NextRev == 0 {
+			o.NextRev = it.Response.Rev + 1
 		}
 	})
 	return true
 }
 
 // WatchEvent is the arrival of batches at a watching client.
-func (c *Clients) WatchEvent(it *event.Due, e *event.Event) bool {
+func (c *Clients) WatchEvent(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
-	if o == nil || o.State != event.OpPending {
+	if o == nil || o.State != api.OpPending {
 		return false
 	}
-	if o.By.Outside() && o.Holds(largeAnswer) { // the program has them
-		c.Update(i, func(o *event.Op) { o.Seen = nil })
+	if o.Caller.External() && o.LargerThan(largeAnswer) { // the program has them
+		c.Update(i, func(o *api.Op) { o.Received = nil })
 	}
 	var events []mvcc.Event
-	told := &event.Told{}
-	for _, b := range it.Reply.Batches {
+	told := &event.ClientResult{}
+	for _, b := range it.Response.Batches {
 		events = append(events, b.Events...)
 		told.Rev = b.Revision
-		c.Update(i, func(o *event.Op) { c.receive(o, &b) })
+		c.Update(i, func(o *api.Op) { c.receive(o, &b) })
 		if b.CompactRevision != 0 {
-			e.Err, told.Rev = event.ErrCompacted, b.CompactRevision
+			e.Err, told.Rev = apierr.ErrCompacted, b.CompactRevision
 		}
 	}
-	if o.By.Outside() {
-		c.Update(i, func(o *event.Op) { o.Fresh = it.Reply.Batches })
+	if o.Caller.External() {
+		c.Update(i, func(o *api.Op) { o.LatestBatches = it.Response.Batches })
 	}
-	told.N, told.Text = len(events), event.ChangesText(events)
-	e.What = told
+	told.N, told.Text = len(events), apitext.WatchEvents(events)
+	e.Payload = told
 	c.stepped(c.Ops[i], e)
 	return true
 }
@@ -125,32 +129,32 @@ const seenMax = 4096
 
 // receive adds one batch to what the client has seen. The list may be shared with views and clones, so only
 // its owner appends in place.
-func (c *Clients) receive(o *event.Op, b *watch.Response) {
+func (c *Clients) receive(o *api.Op, b *watch.Response) {
 	if o.Owner != c.owner {
-		o.Seen, o.Owner = append(o.Seen[:len(o.Seen):len(o.Seen)], b.Events...), c.owner
+		o.Received, o.Owner = append(o.Received[:len(o.Received):len(o.Received)], b.Events...), c.owner
 	} else {
-		o.Seen = append(o.Seen, b.Events...)
+		o.Received = append(o.Received, b.Events...)
 	}
-	if len(o.Seen) > seenMax {
-		o.Seen = o.Seen[len(o.Seen)-seenMax/2:]
+	if len(o.Received) > seenMax {
+		o.Received = o.Received[len(o.Received)-seenMax/2:]
 	}
 	o.Batches++
 	o.Rev = b.Revision
 	switch n := len(b.Events); {
 	case n > 0:
-		o.Next = b.Events[n-1].KV.ModRevision + 1
+		o.NextRev = b.Events[n-1].KV.ModRevision + 1
 	case b.CompactRevision == 0:
-		o.Next = max(o.Next, b.Revision+1) // progress
+		o.NextRev = max(o.NextRev, b.Revision+1) // progress
 	}
 	if b.CompactRevision != 0 {
-		o.State, o.Err, o.Returned = event.OpFailed, event.ErrCompacted, c.world.Now()
+		o.State, o.Err, o.Returned = api.OpFailed, apierr.ErrCompacted, c.world.Now()
 		o.Compacted = b.CompactRevision
 	}
 }
 
 // stream returns the watch, the keep-alive or the observation with a tag that goes on, or nil.
-func (c *Clients) stream(tag string) *event.Op {
-	i := slices.IndexFunc(c.Ops, func(o *event.Op) bool { return o.Cancellable() && o.By.Tag == tag })
+func (c *Clients) stream(tag string) *api.Op {
+	i := slices.IndexFunc(c.Ops, func(o *api.Op) bool { return o.Cancellable() && o.Caller.Tag == tag })
 	if i < 0 {
 		return nil
 	}
@@ -160,7 +164,7 @@ func (c *Clients) stream(tag string) *event.Op {
 // CheckStream refuses a tag of nothing that goes on until it is cancelled.
 func (c *Clients) CheckStream(tag string) error {
 	if c.stream(tag) == nil {
-		return &errdefs.Refusal{Reason: errdefs.NoSuchStream, Text: tag}
+		return &errdefs.CommandError{Reason: errdefs.NoSuchStream, Text: tag}
 	}
 	return nil
 }
@@ -168,7 +172,7 @@ func (c *Clients) CheckStream(tag string) error {
 // Cancel ends what goes on under a tag.
 func (c *Clients) Cancel(tag string, e *event.Event) {
 	o := c.stream(tag)
-	e.Changed(event.Change{Kind: event.StreamEnded, Client: o.Client()})
+	e.AddChange(fault.Change{Kind: fault.StreamCanceled, Client: o.Client()})
 	c.cancel(o.ID)
 }
 
@@ -176,29 +180,29 @@ func (c *Clients) Cancel(tag string, e *event.Event) {
 const reconnectDelay = 100 * clock.Millisecond
 
 // Reconnect lets a watching client try the next member, from where it stopped.
-func (c *Clients) Reconnect(id event.OpID, by uint64) {
+func (c *Clients) Reconnect(id api.OpID, by uint64) {
 	o, i := c.Op(id)
-	if o == nil || o.State != event.OpPending {
+	if o == nil || o.State != api.OpPending {
 		return
 	}
-	if o.By.Outside() {
-		c.respond(o.ID, o.Via, &event.Reply{Err: event.ErrReset}, by)
+	if o.Caller.External() {
+		c.respond(o.ID, o.Via, &api.Response{Err: apierr.ErrConnReset}, by)
 		return
 	}
 	if cl := c.pausedClient(o); cl != nil { // it notices when it goes on
-		c.Update(i, func(o *event.Op) { o.Watch = 0 })
-		again := event.Due{Work: event.Work{Kind: event.ClientRequest, Op: id, Cause: by}, Member: o.Via}
+		c.Update(i, func(o *api.Op) { o.Watch = 0 })
+		again := event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, Op: id, Cause: by}, Member: o.Via}
 		cl.Keep(c.world.Now(), &again)
 		return
 	}
 	cl := c.Client(o.Client())
 	via := c.next(o.Via)
-	if o.By.Via == raft.None {
+	if o.Caller.Via == raft.None {
 		cl.endpoint = via
 	}
-	c.Update(i, func(o *event.Op) {
+	c.Update(i, func(o *api.Op) {
 		if o.Via, o.Watch = via, 0; !c.Config.On(config.RuleWatchResume) {
-			o.Next = 0
+			o.NextRev = 0
 		}
 	})
 	c.post(id, via, reconnectDelay, by)

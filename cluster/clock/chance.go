@@ -16,9 +16,9 @@ const (
 	ForRun                         // what happens in a run that package fuzz invents
 )
 
-// Draw returns 64 evenly distributed bits for one use of chance: seed and purpose, a member (in a) or the two ends of a
+// Rand returns 64 evenly distributed bits for one use of chance: seed and purpose, a member (in a) or the two ends of a
 // link (in a and b), and the counter of that use.
-func Draw(seed uint64, p Purpose, a, b, counter uint64) uint64 {
+func Rand(seed uint64, p Purpose, a, b, counter uint64) uint64 {
 	h := mix(seed ^ 0x9e3779b97f4a7c15)
 	h = mix(h ^ uint64(p)*0xbf58476d1ce4e5b9)
 	h = mix(h ^ a*0x94d049bb133111eb)
@@ -26,8 +26,8 @@ func Draw(seed uint64, p Purpose, a, b, counter uint64) uint64 {
 	return mix(h ^ counter*0xa0761d6478bd642f)
 }
 
-// Between maps a draw to lo <= x <= hi; hi below lo counts as lo.
-func Between(draw uint64, lo, hi int64) int64 {
+// InRange maps a draw to lo <= x <= hi; hi below lo counts as lo.
+func InRange(draw uint64, lo, hi int64) int64 {
 	if hi <= lo {
 		return lo
 	}

@@ -15,7 +15,7 @@ func TestDrawIsFixed(t *testing.T) {
 		{7, ForLink, 1, 2, 3, 0x553f55456ba81bba},
 		{8, ForLink, 1, 2, 3, 0xcd6da508eec12b9e},
 	} {
-		if got := Draw(c.seed, c.p, c.a, c.b, c.n); got != c.want {
+		if got := Rand(c.seed, c.p, c.a, c.b, c.n); got != c.want {
 			t.Errorf("Draw(%d, %d, %d, %d, %d) = %#x, want %#x", c.seed, c.p, c.a, c.b, c.n, got, c.want)
 		}
 	}
@@ -26,7 +26,7 @@ func TestDrawIsEven(t *testing.T) {
 	var boxes [10]int
 	const draws = 100_000
 	for n := range uint64(draws) {
-		boxes[Between(Draw(1, ForLink, 1, 2, n), 0, 9)]++
+		boxes[InRange(Rand(1, ForLink, 1, 2, n), 0, 9)]++
 	}
 	for i, n := range boxes {
 		if n < draws/10*95/100 || n > draws/10*105/100 {
@@ -41,7 +41,7 @@ func TestBetween(t *testing.T) {
 		lo, hi int64
 		want   int64
 	}{{0, 5, 9, 5}, {4, 5, 9, 9}, {5, 5, 9, 5}, {3, 5, 5, 5}, {3, 5, 2, 5}} {
-		if got := Between(c.draw, c.lo, c.hi); got != c.want {
+		if got := InRange(c.draw, c.lo, c.hi); got != c.want {
 			t.Errorf("Between(%d, %d, %d) = %d, want %d", c.draw, c.lo, c.hi, got, c.want)
 		}
 	}

@@ -43,9 +43,9 @@ func IsDecimal(s string) bool {
 	return digits(whole) && (!point || digits(fraction))
 }
 
-// Times multiplies a decimal such as "1.5" by a unit, exactly, cutting what is below a microsecond. It is false for
+// ParseDecimal multiplies a decimal such as "1.5" by a unit, exactly, cutting what is below a microsecond. It is false for
 // what is no decimal, or longer than most.
-func Times(number string, unit, most Time) (Time, bool) {
+func ParseDecimal(number string, unit, most Time) (Time, bool) {
 	whole, fraction, _ := strings.Cut(number, ".")
 	n, err := strconv.ParseInt(whole, 10, 64)
 	if err != nil || !IsDecimal(number) || n > int64(most/unit) {

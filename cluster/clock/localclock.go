@@ -1,7 +1,7 @@
 package clock
 
-// TrueRate is the rate of a clock that runs as time does, in thousandths.
-const TrueRate = 1000
+// NominalRate is the rate of a clock that runs as time does, in thousandths.
+const NominalRate = 1000
 
 // LocalClock is the clock of a member's machine: it may run fast or slow, or stand still. It goes on when the member
 // is paused or dead. The zero value is not a clock; see TrueClock.
@@ -11,12 +11,12 @@ type LocalClock struct {
 	Base Time  // what the clock showed then
 }
 
-// TrueClock shows the true time.
-func TrueClock() LocalClock { return LocalClock{Rate: TrueRate} }
+// NominalClock shows the true time.
+func NominalClock() LocalClock { return LocalClock{Rate: NominalRate} }
 
 // At is what the clock shows at a true time.
 func (l LocalClock) At(now Time) Time {
-	return l.Base + (now-l.From)*Time(l.Rate)/TrueRate
+	return l.Base + (now-l.From)*Time(l.Rate)/NominalRate
 }
 
 // When is the first true time at which the clock shows local; ok is false when that is never.
@@ -28,11 +28,11 @@ func (l LocalClock) When(local Time) (at Time, ok bool) {
 		return 0, false
 	}
 	rate := Time(l.Rate)
-	return l.From + ((local-l.Base)*TrueRate+rate-1)/rate, true
+	return l.From + ((local-l.Base)*NominalRate+rate-1)/rate, true
 }
 
-// NextBeat is the next true time at which the clock shows a multiple of beat.
-func (l LocalClock) NextBeat(now, beat Time) (at Time, ok bool) {
+// NextTick is the next true time at which the clock shows a multiple of beat.
+func (l LocalClock) NextTick(now, beat Time) (at Time, ok bool) {
 	return l.When((l.At(now)/beat + 1) * beat)
 }
 

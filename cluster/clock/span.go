@@ -36,7 +36,7 @@ func ParseSpan(text string) (t Time, ticks int, ok bool) {
 		switch {
 		case unit != u.name:
 		case u.time > 0:
-			t, ok = Times(number, u.time, MaxSpan)
+			t, ok = ParseDecimal(number, u.time, MaxSpan)
 			return t, 0, ok
 		default:
 			n, err := strconv.Atoi(number)

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 	"etcdscope/mvcc/auth"
 )
 
@@ -15,15 +15,15 @@ import (
 var accesses = []string{auth.Read: "read", auth.Write: "write", auth.ReadWrite: "readwrite"}
 
 // onAuth reads a command about users and roles.
-func onAuth(verb event.AuthVerb) func(*lineParser) *Call {
+func onAuth(verb api.AuthVerb) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
-		a := &event.Auth{Verb: verb}
+		a := &api.Auth{Verb: verb}
 		switch verb {
-		case event.RoleGrantPermission:
+		case api.RoleGrantPermission:
 			return p.asks(a, 3).permission(a, 2)
-		case event.RoleRevokePermission:
+		case api.RoleRevokePermission:
 			return p.asks(a, 2).permission(a, 1)
-		case event.UserAdd, event.UserPasswd:
+		case api.UserAdd, api.UserPasswd:
 			return p.asks(a, 1).newUser(a)
 		}
 		names := authNames(a)
@@ -39,13 +39,13 @@ func onAuth(verb event.AuthVerb) func(*lineParser) *Call {
 }
 
 // authNames lists where the names go that a command takes.
-func authNames(a *event.Auth) []*string {
+func authNames(a *api.Auth) []*string {
 	switch a.Verb {
-	case event.UserDelete, event.UserGet:
+	case api.UserDelete, api.UserGet:
 		return []*string{&a.User}
-	case event.UserGrantRole, event.UserRevokeRole:
+	case api.UserGrantRole, api.UserRevokeRole:
 		return []*string{&a.User, &a.Role}
-	case event.RoleAdd, event.RoleDelete, event.RoleGet:
+	case api.RoleAdd, api.RoleDelete, api.RoleGet:
 		return []*string{&a.Role}
 	}
 	return nil
@@ -74,13 +74,13 @@ func (r *request) password(w shellwords.Word, password string) string {
 	case password == "" || !utf8.ValidString(password):
 		r.misfit(w, r.spec.Usage)
 	case len(password) > auth.LongestPassword:
-		r.refuse(w, errdefs.Exceeds(password, auth.LongestPassword))
+		r.refuse(w, errdefs.TooLongError(password, auth.LongestPassword))
 	}
 	return password
 }
 
 // newUser reads a user with the password that he shall have.
-func (r *request) newUser(a *event.Auth) *Call {
+func (r *request) newUser(a *api.Auth) *Call {
 	if r.wants(1, 1); r.err != nil {
 		return nil
 	}
@@ -97,7 +97,7 @@ func (r *request) newUser(a *event.Auth) *Call {
 }
 
 // permission reads a role, what it may do if that is said, and the keys.
-func (r *request) permission(a *event.Auth, before int) *Call {
+func (r *request) permission(a *api.Auth, before int) *Call {
 	if len(r.words) <= before {
 		r.missing()
 		return nil
@@ -117,15 +117,15 @@ func (r *request) permission(a *event.Auth, before int) *Call {
 }
 
 // authWords writes a command about users and roles.
-func authWords(a *event.Auth) (words []string) {
+func authWords(a *api.Auth) (words []string) {
 	switch a.Verb {
-	case event.UserAdd, event.UserPasswd:
+	case api.UserAdd, api.UserPasswd:
 		if words = []string{shellwords.Quote(a.User + ":" + a.Password)}; a.NoPassword {
 			words = []string{shellwords.Quote(a.User)}
 		}
-	case event.RoleGrantPermission:
+	case api.RoleGrantPermission:
 		words = append([]string{shellwords.Quote(a.Role), accesses[a.Access]}, rangeWords(a)...)
-	case event.RoleRevokePermission:
+	case api.RoleRevokePermission:
 		words = append([]string{shellwords.Quote(a.Role)}, rangeWords(a)...)
 	}
 	for _, name := range authNames(a) {

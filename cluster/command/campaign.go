@@ -3,22 +3,23 @@ package command
 import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 )
 
 var campaignSpec = &Spec{
-	Name: "campaign", Usage: "campaign " + memberList, Example: "campaign n2", parse: onMembers(event.Campaign),
+	Name: "campaign", Usage: "campaign " + memberList, Example: "campaign n2", parse: onMembers(opcode.Campaign),
 	slots: []slot{aMemberOf},
 }
 
 // campaign lets members time out now.
 var campaign = &deed{
-	kind: event.Campaign,
+	kind: opcode.Campaign,
 	do:   (*cluster.Cluster).Campaign,
-	refuse: func(m *event.MemberView) errdefs.Reason {
+	refuse: func(m *state.MemberView) errdefs.Reason {
 		switch {
-		case m.Checking:
-			return errdefs.MemberChecks
+		case m.InitialCheck:
+			return errdefs.MemberInInitialCheck
 		case m.Up && m.Paused:
 			return errdefs.MemberPaused
 		}

@@ -9,8 +9,10 @@ import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command/shellwords"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/raft"
 )
 
@@ -30,14 +32,14 @@ func parseClock(p *lineParser) *Call {
 	ids := p.firstMembers()
 	rate := p.take()
 	if strings.HasPrefix(rate.Text, "+") || strings.HasPrefix(rate.Text, "-") {
-		return order(event.SetClock, &Clock{Members: ids, For: p.jump(rate)})
+		return order(opcode.SetClock, &Clock{Members: ids, For: p.jump(rate)})
 	}
 	value, err := strconv.ParseFloat(rate.Text, 64)
-	thousandths := math.Round(value * clock.TrueRate)
-	if p.err == nil && (err != nil || !clock.IsDecimal(rate.Text) || thousandths > maxRate*clock.TrueRate) {
+	thousandths := math.Round(value * clock.NominalRate)
+	if p.err == nil && (err != nil || !clock.IsDecimal(rate.Text) || thousandths > maxRate*clock.NominalRate) {
 		p.misfit(rate, clockUsage)
 	}
-	return order(event.SetClock, &Clock{Members: ids, Rate: int64(thousandths)})
+	return order(opcode.SetClock, &Clock{Members: ids, Rate: int64(thousandths)})
 }
 
 // jump reads by how much somebody sets the time: +1h or -30s.
@@ -59,9 +61,9 @@ const clockUsage = "0, 0.5, 1, 2, 100, +1h, -30s"
 // maxRate is how much faster than true a clock may run.
 const maxRate = 100
 
-// Words implements event.Order.
-func (o *Clock) Words() []string {
-	rate := strconv.FormatFloat(float64(o.Rate)/clock.TrueRate, 'f', -1, 64)
+// Args implements control.Order.
+func (o *Clock) Args() []string {
+	rate := strconv.FormatFloat(float64(o.Rate)/clock.NominalRate, 'f', -1, 64)
 	switch {
 	case o.For > 0:
 		rate = "+" + o.For.Short()
@@ -71,24 +73,24 @@ func (o *Clock) Words() []string {
 	return []string{strings.Join(memberWords(o.Members), ","), rate}
 }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Clock) Check(w *cluster.Cluster) error {
 	if len(o.Members) == 0 {
-		return &errdefs.Refusal{Reason: errdefs.WhichMembers}
+		return &errdefs.CommandError{Reason: errdefs.MembersRequired}
 	}
 	return cmp.Or(w.CheckMembers(o.Members), cluster.CheckDuration(max(o.For, -o.For)))
 }
 
-// Do implements cluster.Order.
+// Do implements cluster.Action.
 func (o *Clock) Do(w *cluster.Cluster, e *event.Event) {
 	if o.For != 0 {
-		w.SetTime(o.Members, e)
+		w.SetWallClock(o.Members, e)
 		return
 	}
-	w.SetClocks(o.Members, o.Rate, e)
+	w.SetClockRate(o.Members, o.Rate, e)
 }
 
 // Fit implements Fitting.
-func (o *Clock) Fit(had, have int) event.Order {
+func (o *Clock) Fit(had, have int) control.ClusterAction {
 	return &Clock{fitMembers(o.Members, had, have), o.For, o.Rate}
 }

@@ -9,16 +9,17 @@ import (
 
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/predicate"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc/auth"
 )
 
 // Complete lists what could stand in place of the last word of line, sorted: commands, flags, members, messages,
 // tags, and in predicates functions and events. A word that is done gives itself. v may be nil.
-func Complete(line string, v *event.View) []string {
+func Complete(line string, v *state.View) []string {
 	if v == nil {
-		v = &event.View{}
+		v = &state.View{}
 	}
 	words := strings.FieldsFunc(line, shellwords.IsBlank)
 	last := ""
@@ -36,7 +37,7 @@ func Complete(line string, v *event.View) []string {
 // completion is a line that is cut before its last word.
 type completion struct {
 	table []*Spec
-	view  *event.View
+	view  *state.View
 	words []string
 	last  string
 }
@@ -133,7 +134,7 @@ var (
 	aLink     slot = func(c *completion) []string { return append(c.messages(false), c.arrows()...) }
 	aHeld     slot = func(c *completion) []string { return append(c.messages(true), c.arrows()...) }
 	aKind     slot = (*completion).kinds
-	aTag      slot = func(c *completion) []string { return c.tags(event.ClientWatch) }
+	aTag      slot = func(c *completion) []string { return c.tags(opcode.ClientWatch) }
 	aWrite    slot = (*completion).writes
 	aCommand  slot = func(c *completion) []string { return names(c.table) }
 	aRuleName slot = func(*completion) []string { return predicate.RuleNames() }
@@ -142,7 +143,7 @@ var (
 	anUntil        = oneOf("until")
 	aDiskVerb slot = func(*completion) []string { return diskVerbNames() }
 	aDiskFile      = oneOf(diskFiles...)
-	aLease    slot = func(c *completion) []string { return append(c.tags(event.ClientLeaseGrant), c.claims()...) }
+	aLease    slot = func(c *completion) []string { return append(c.tags(opcode.ClientLeaseGrant), c.claims()...) }
 	aFlag     slot = func(*completion) []string { return config.FlagNames() }
 	aClient   slot = (*completion).clients
 	aClaim    slot = (*completion).claims
@@ -162,7 +163,7 @@ func (c *completion) list(s slot) []string {
 
 // users lists the users that the first member knows that is up; roles its roles.
 func (c *completion) users() (names []string) {
-	for _, u := range c.view.Users().Users {
+	for _, u := range c.view.Auth().Users {
 		names = append(names, u.Name)
 	}
 	return names
@@ -170,7 +171,7 @@ func (c *completion) users() (names []string) {
 
 func (c *completion) roles() []string {
 	names := []string{auth.Root}
-	for _, r := range c.view.Users().Roles {
+	for _, r := range c.view.Auth().Roles {
 		names = append(names, r.Name)
 	}
 	return names
@@ -238,8 +239,8 @@ func (c *completion) nameOf(word string) string {
 
 func (c *completion) messages(held bool) []string {
 	var out []string
-	for i := range c.view.Flights {
-		if f := &c.view.Flights[i]; f.Held || !held {
+	for i := range c.view.InFlight {
+		if f := &c.view.InFlight[i]; f.Held || !held {
 			out = append(out, "#"+strconv.FormatUint(f.ID, 10))
 		}
 	}
@@ -254,11 +255,11 @@ func (c *completion) kinds() []string {
 }
 
 // tags lists the tags of operations; kind 0 is all of them.
-func (c *completion) tags(kind event.CommandKind) []string {
+func (c *completion) tags(kind opcode.Code) []string {
 	var out []string
 	for _, op := range c.view.Ops {
-		if op.By.Tag != "" && (kind == 0 || op.Kind() == kind) {
-			out = append(out, op.By.Tag)
+		if op.Caller.Tag != "" && (kind == 0 || op.Kind() == kind) {
+			out = append(out, op.Caller.Tag)
 		}
 	}
 	return out
@@ -268,14 +269,14 @@ func (c *completion) tags(kind event.CommandKind) []string {
 func (c *completion) writes() []string {
 	var out []string
 	for _, o := range c.view.Writes() {
-		out = append(out, o.Title())
+		out = append(out, o.Label())
 	}
 	return out
 }
 
 // claims lists the tags of locks and elections.
 func (c *completion) claims() []string {
-	return append(c.tags(event.ClientLock), c.tags(event.ClientElect)...)
+	return append(c.tags(opcode.ClientLock), c.tags(opcode.ClientElect)...)
 }
 
 // predicate completes the name at the end of the last word; what stands before it stays.
@@ -324,9 +325,9 @@ func (c *completion) texts(f *predicate.Function) []string {
 	case "resp":
 		return c.tags(0)
 	case "claim", "holds", "waits_for":
-		return append(c.claims(), c.tags(event.ClientObserve)...)
+		return append(c.claims(), c.tags(opcode.ClientObserve)...)
 	case "watch":
-		return c.tags(event.ClientWatch)
+		return c.tags(opcode.ClientWatch)
 	}
 	return nil
 }

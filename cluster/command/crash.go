@@ -3,21 +3,22 @@ package command
 import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 )
 
 var crashSpec = &Spec{
 	Name: "crash", Aliases: []string{"kill"}, Usage: "crash " + memberList, Example: "crash leader",
-	parse: onMembers(event.Crash),
+	parse: onMembers(opcode.Crash),
 	slots: []slot{aMemberOf},
 }
 
 // crash kills members as kill -9 does: memory is lost, written bytes stay.
 var crash = &deed{
-	kind: event.Crash,
+	kind: opcode.Crash,
 	do:   (*cluster.Cluster).Kill,
-	refuse: func(m *event.MemberView) errdefs.Reason {
-		if m.Down == event.DownRestoring {
+	refuse: func(m *state.MemberView) errdefs.Reason {
+		if m.DownReason == state.DownRestoring {
 			return ""
 		}
 		return rests(m)

@@ -109,7 +109,7 @@ func parseAsk(p *lineParser) *Call {
 		w := p.take()
 		c.Answers = append(c.Answers, locale.Split(w.Text))
 		if len(c.Answers) > maxAnswers {
-			p.refuse(w, &errdefs.Refusal{Reason: errdefs.TooManyWords, Text: w.Text, Write: p.spec.Usage})
+			p.refuse(w, &errdefs.CommandError{Reason: errdefs.TooManyArguments, Text: w.Text, Hint: p.spec.Usage})
 		}
 	}
 	if len(c.Answers) == 1 {
@@ -135,7 +135,7 @@ func parseWait(p *lineParser) *Call {
 	c := &Call{Action: Wait}
 	var ticks int
 	if c.For, ticks = p.durationOf(w); ticks > 0 || c.For > maxWait*clock.Second {
-		p.refuse(w, &errdefs.Refusal{Reason: errdefs.BadNumber, Text: w.Text, N: 0, Of: maxWait})
+		p.refuse(w, &errdefs.CommandError{Reason: errdefs.BadNumber, Text: w.Text, N: 0, Of: maxWait})
 	}
 	return c
 }
@@ -153,7 +153,7 @@ func parseExpect(p *lineParser) *Call {
 func (p *lineParser) predicate(source string, col int) *predicate.Predicate {
 	compiled, err := predicate.Compile(source, commandNames(p.table))
 	if err != nil {
-		p.refuse(shellwords.Word{Col: err.Col + col - 1}, err)
+		p.refuse(shellwords.Word{Col: err.Column + col - 1}, err)
 	}
 	return compiled
 }
@@ -177,7 +177,7 @@ func parseRepeat(p *lineParser) *Call {
 			err = inner.err
 		}
 		if err != nil {
-			p.refuse(shellwords.Word{Col: piece.Col + err.Col - 1}, err)
+			p.refuse(shellwords.Word{Col: piece.Col + err.Column - 1}, err)
 		}
 		c.Lines = append(c.Lines, piece.Text)
 	}

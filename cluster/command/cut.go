@@ -3,6 +3,8 @@ package command
 import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 )
 
 var cutSpec = &Spec{
@@ -11,15 +13,15 @@ var cutSpec = &Spec{
 }
 
 // Cut parts two members, or one direction between them.
-type Cut struct{ event.Between }
+type Cut struct{ transport.LinkSelector }
 
-func parseCut(p *lineParser) *Call { return order(event.Cut, &Cut{p.links(false)}) }
+func parseCut(p *lineParser) *Call { return order(opcode.Cut, &Cut{p.links(false)}) }
 
-// Words implements event.Order.
-func (o *Cut) Words() []string { return []string{linkWords(o.Between)} }
+// Args implements control.Order.
+func (o *Cut) Args() []string { return []string{linkWords(o.LinkSelector)} }
 
-// Check implements cluster.Order.
-func (o *Cut) Check(w *cluster.Cluster) error { return w.CheckLinks(o.Between) }
+// Check implements cluster.Action.
+func (o *Cut) Check(w *cluster.Cluster) error { return w.CheckLinks(o.LinkSelector) }
 
-// Do implements cluster.Order.
-func (o *Cut) Do(w *cluster.Cluster, e *event.Event) { w.Cut(o.Between, e) }
+// Do implements cluster.Action.
+func (o *Cut) Do(w *cluster.Cluster, e *event.Event) { w.Cut(o.LinkSelector, e) }

@@ -5,7 +5,10 @@ import (
 
 	"etcdscope/cluster"
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 )
 
 var delaySpec = &Spec{
@@ -15,7 +18,7 @@ var delaySpec = &Spec{
 
 // Delay makes links slower until somebody heals them: by For, or by so many Ticks before it is resolved.
 type Delay struct {
-	event.Between
+	transport.LinkSelector
 	For   clock.Time
 	Ticks int
 }
@@ -23,26 +26,26 @@ type Delay struct {
 func parseDelay(p *lineParser) *Call {
 	l := p.links(false)
 	t, ticks := p.duration()
-	return order(event.Delay, &Delay{l, t, ticks})
+	return order(opcode.Delay, &Delay{l, t, ticks})
 }
 
-// Words implements event.Order.
-func (o *Delay) Words() []string {
-	return []string{linkWords(o.Between), clock.SpanText(o.For, o.Ticks)}
+// Args implements control.Order.
+func (o *Delay) Args() []string {
+	return []string{linkWords(o.LinkSelector), clock.SpanText(o.For, o.Ticks)}
 }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Delay) Check(w *cluster.Cluster) error {
-	return cmp.Or(w.CheckLinks(o.Between), cluster.CheckDuration(o.For))
+	return cmp.Or(w.CheckLinks(o.LinkSelector), cluster.CheckDuration(o.For))
 }
 
-// Do implements cluster.Order.
-func (o *Delay) Do(w *cluster.Cluster, e *event.Event) { w.Delay(o.Between, o.For, e) }
+// Do implements cluster.Action.
+func (o *Delay) Do(w *cluster.Cluster, e *event.Event) { w.Delay(o.LinkSelector, o.For, e) }
 
 // resolve implements ticking.
-func (o *Delay) resolve(tick clock.Time) event.Order {
+func (o *Delay) resolve(tick clock.Time) control.ClusterAction {
 	if o.For != 0 {
 		return o
 	}
-	return &Delay{Between: o.Between, For: clock.Time(o.Ticks) * tick}
+	return &Delay{LinkSelector: o.LinkSelector, For: clock.Time(o.Ticks) * tick}
 }

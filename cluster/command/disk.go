@@ -5,8 +5,11 @@ import (
 	"strconv"
 
 	"etcdscope/cluster"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/opcode"
 	"etcdscope/raft"
 )
 
@@ -18,7 +21,7 @@ var diskSpec = &Spec{
 // Disk makes the disks of members fail, or repairs them.
 type Disk struct {
 	Members []raft.ID
-	Disk    event.DiskSpec
+	Disk    fault.DiskSpec
 }
 
 func parseDisk(p *lineParser) *Call {
@@ -39,69 +42,71 @@ func parseDisk(p *lineParser) *Call {
 	o.Members = p.firstMembers()
 	o.Disk.File = p.diskFile()
 	p.diskNumbers(&o.Disk)
-	return order(event.Disk, o)
+	return order(opcode.Disk, o)
 }
 
 // diskNumbers reads what stands behind the file.
-func (p *lineParser) diskNumbers(d *event.DiskSpec) {
+func (p *lineParser) diskNumbers(d *fault.DiskSpec) {
 	switch d.Verb {
-	case event.DiskFill:
+	case fault.DiskFill:
 		if p.more() {
 			d.N = p.number(0, maxOffset)
 		}
-	case event.DiskTear:
+	case fault.DiskTear:
 		if d.N = -1; p.more() {
 			d.N = p.number(0, maxOffset)
 		}
-	case event.DiskFsyncError:
-		d.Kept = p.accept("kept")
-	case event.DiskMisdirect, event.DiskFlip:
+	case fault.DiskFsyncError:
+		d.Persisted = p.accept("kept")
+	case fault.DiskMisdirect, fault.DiskFlip:
 		if d.File == "" {
 			p.misfit(p.peek(), "disk "+diskVerbName(d.Verb)+" n1 wal 100")
 		}
 		d.N = p.number(0, maxOffset)
-		if d.Verb == event.DiskFlip && p.more() {
+		if d.Verb == fault.DiskFlip && p.more() {
 			d.Bit = uint8(p.number(0, 7))
 		}
 	}
 }
 
-// Words implements event.Order.
-func (o *Disk) Words() []string {
+// Args implements control.Order.
+func (o *Disk) Args() []string {
 	d := &o.Disk
 	words := append([]string{diskVerbName(d.Verb)}, memberWords(o.Members)...)
 	if d.File != "" {
 		words = append(words, d.File)
 	}
 	switch {
-	case d.Verb == event.DiskFlip && d.Bit != 0:
+	case d.Verb == fault.DiskFlip && d.Bit != 0:
 		return append(words, strconv.FormatInt(d.N, 10), strconv.Itoa(int(d.Bit)))
-	case d.Verb == event.DiskMisdirect, d.Verb == event.DiskFlip, d.Verb == event.DiskFill && d.N > 0,
-		d.Verb == event.DiskTear && d.N >= 0:
+	case d.Verb == fault.DiskMisdirect, d.Verb == fault.DiskFlip, d.Verb == fault.DiskFill && d.N > 0,
+		d.Verb == fault.DiskTear && d.N >= 0:
 		return append(words, strconv.FormatInt(d.N, 10))
-	case d.Kept:
+	case d.Persisted:
 		return append(words, "kept")
 	}
 	return words
 }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Disk) Check(w *cluster.Cluster) error {
 	d := &o.Disk
 	if err := w.CheckDisks(o.Members, d); err != nil {
 		return err
 	}
 	switch {
-	case d.Verb > event.DiskRepair || d.Verb == 0:
-		return &errdefs.Refusal{Reason: errdefs.WhichDiskFault}
-	case d.N < 0 && (d.Verb != event.DiskTear || d.N < -1), d.Bit > 7:
-		return &errdefs.Refusal{Reason: errdefs.BadPlace}
+	case d.Verb > fault.DiskRepair || d.Verb == 0:
+		return &errdefs.CommandError{Reason: errdefs.DiskFaultRequired}
+	case d.N < 0 && (d.Verb != fault.DiskTear || d.N < -1), d.Bit > 7:
+		return &errdefs.CommandError{Reason: errdefs.BadOffset}
 	}
 	return nil
 }
 
-// Do implements cluster.Order.
-func (o *Disk) Do(w *cluster.Cluster, e *event.Event) { w.BreakDisks(o.Members, o.Disk, e) }
+// Do implements cluster.Action.
+func (o *Disk) Do(w *cluster.Cluster, e *event.Event) { w.InjectDiskFault(o.Members, o.Disk, e) }
 
 // Fit implements Fitting.
-func (o *Disk) Fit(had, have int) event.Order { return &Disk{fitMembers(o.Members, had, have), o.Disk} }
+func (o *Disk) Fit(had, have int) control.ClusterAction {
+	return &Disk{fitMembers(o.Members, had, have), o.Disk}
+}

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/predicate"
 	"etcdscope/raft"
 )
@@ -13,15 +13,15 @@ import (
 // diskVerbs are the words for what can happen to a disk, in order of name.
 var diskVerbs = []struct {
 	name string
-	verb event.DiskVerb
+	verb fault.DiskVerb
 }{
-	{"fill", event.DiskFill},
-	{"flip", event.DiskFlip},
-	{"fsync-error", event.DiskFsyncError},
-	{"lose-fsync", event.DiskLoseFsync},
-	{"misdirect", event.DiskMisdirect},
-	{"repair", event.DiskRepair},
-	{"tear", event.DiskTear},
+	{"fill", fault.DiskFill},
+	{"flip", fault.DiskFlip},
+	{"fsync-error", fault.DiskFsyncError},
+	{"lose-fsync", fault.DiskLoseFsync},
+	{"misdirect", fault.DiskMisdirect},
+	{"repair", fault.DiskRepair},
+	{"tear", fault.DiskTear},
 }
 
 // diskSlow is the word for what is a command of its own too.
@@ -36,7 +36,7 @@ func diskVerbNames() []string {
 	return out
 }
 
-func diskVerbName(verb event.DiskVerb) string {
+func diskVerbName(verb fault.DiskVerb) string {
 	for _, v := range diskVerbs {
 		if v.verb == verb {
 			return v.name

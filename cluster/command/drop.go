@@ -7,6 +7,8 @@ import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 )
 
 var dropSpec = &Spec{
@@ -16,48 +18,50 @@ var dropSpec = &Spec{
 }
 
 // Drop loses messages that are on their way.
-type Drop struct{ event.Messages }
+type Drop struct{ transport.MessageSelector }
 
 // Loss lets links lose so many percent of their messages from now on.
 type Loss struct {
-	event.Between
+	transport.LinkSelector
 	Percent int
 }
 
 func parseDrop(p *lineParser) *Call {
 	if id, ok := p.message(); ok || p.err != nil {
-		return order(event.Drop, &Drop{event.Messages{Msg: id}})
+		return order(opcode.Drop, &Drop{transport.MessageSelector{MsgID: id}})
 	}
 	l := p.links(true)
 	if w := p.peek(); strings.HasSuffix(w.Text, "%") && p.more() {
 		p.take()
-		return order(event.Loss, &Loss{l, int(p.numberIn(w, strings.TrimSuffix(w.Text, "%"), 0, 100))})
+		return order(opcode.Loss, &Loss{l, int(p.numberIn(w, strings.TrimSuffix(w.Text, "%"), 0, 100))})
 	}
-	return order(event.Drop, &Drop{event.Messages{Between: l, Types: p.kinds()}})
+	return order(opcode.Drop, &Drop{transport.MessageSelector{LinkSelector: l, Types: p.kinds()}})
 }
 
-// Words implements event.Order.
-func (o *Drop) Words() []string { return messageWords(o.Messages) }
+// Args implements control.Order.
+func (o *Drop) Args() []string { return messageWords(o.MessageSelector) }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Drop) Check(w *cluster.Cluster) error {
-	_, err := w.CheckMessages(o.Messages)
+	_, err := w.CheckMessages(o.MessageSelector)
 	return err
 }
 
-// Do implements cluster.Order.
-func (o *Drop) Do(w *cluster.Cluster, e *event.Event) { w.Drop(o.Messages, e) }
+// Do implements cluster.Action.
+func (o *Drop) Do(w *cluster.Cluster, e *event.Event) { w.Drop(o.MessageSelector, e) }
 
-// Words implements event.Order.
-func (o *Loss) Words() []string { return []string{linkWords(o.Between), strconv.Itoa(o.Percent) + "%"} }
-
-// Check implements cluster.Order.
-func (o *Loss) Check(w *cluster.Cluster) error {
-	if o.Percent < 0 || o.Percent > 100 {
-		return &errdefs.Refusal{Reason: errdefs.BadLoss, N: int64(o.Percent)}
-	}
-	return w.CheckLinks(o.Between)
+// Args implements control.Order.
+func (o *Loss) Args() []string {
+	return []string{linkWords(o.LinkSelector), strconv.Itoa(o.Percent) + "%"}
 }
 
-// Do implements cluster.Order.
-func (o *Loss) Do(w *cluster.Cluster, e *event.Event) { w.Lose(o.Between, o.Percent, e) }
+// Check implements cluster.Action.
+func (o *Loss) Check(w *cluster.Cluster) error {
+	if o.Percent < 0 || o.Percent > 100 {
+		return &errdefs.CommandError{Reason: errdefs.BadLoss, N: int64(o.Percent)}
+	}
+	return w.CheckLinks(o.LinkSelector)
+}
+
+// Do implements cluster.Action.
+func (o *Loss) Do(w *cluster.Cluster, e *event.Event) { w.SetLoss(o.LinkSelector, o.Percent, e) }

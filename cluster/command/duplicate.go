@@ -3,6 +3,8 @@ package command
 import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 )
 
 var duplicateSpec = &Spec{
@@ -10,7 +12,7 @@ var duplicateSpec = &Spec{
 }
 
 // Duplicate lets messages arrive once more.
-type Duplicate struct{ event.Messages }
+type Duplicate struct{ transport.MessageSelector }
 
 func parseDuplicate(p *lineParser) *Call {
 	id, ok := p.message()
@@ -19,17 +21,17 @@ func parseDuplicate(p *lineParser) *Call {
 	} else if !ok {
 		p.missing()
 	}
-	return order(event.Duplicate, &Duplicate{event.Messages{Msg: id}})
+	return order(opcode.Duplicate, &Duplicate{transport.MessageSelector{MsgID: id}})
 }
 
-// Words implements event.Order.
-func (o *Duplicate) Words() []string { return messageWords(o.Messages) }
+// Args implements control.Order.
+func (o *Duplicate) Args() []string { return messageWords(o.MessageSelector) }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Duplicate) Check(w *cluster.Cluster) error {
-	_, err := w.CheckMessages(o.Messages)
+	_, err := w.CheckMessages(o.MessageSelector)
 	return err
 }
 
-// Do implements cluster.Order.
-func (o *Duplicate) Do(w *cluster.Cluster, e *event.Event) { w.Duplicate(o.Messages, e) }
+// Do implements cluster.Action.
+func (o *Duplicate) Do(w *cluster.Cluster, e *event.Event) { w.Duplicate(o.MessageSelector, e) }

@@ -28,7 +28,7 @@ func (p *lineParser) durationOf(w shellwords.Word) (t clock.Time, ticks int) {
 }
 
 func (p *lineParser) noDuration(w shellwords.Word) {
-	p.refuse(w, &errdefs.Refusal{Reason: errdefs.NoDuration, Text: w.Text})
+	p.refuse(w, &errdefs.CommandError{Reason: errdefs.NotADuration, Text: w.Text})
 }
 
 // isTime says whether the target of goto is a time: no mark begins with a digit.

@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 )
 
 var flagSpec = &Spec{
@@ -23,14 +24,14 @@ func parseFlag(p *lineParser) *Call {
 	if p.err == nil && !slices.Contains(config.FlagNames(), name.Text) {
 		p.unknown(name, errdefs.Flag, config.FlagNames())
 	}
-	return order(event.SetFlag, &SetFlag{name.Text, value.Text})
+	return order(opcode.SetFlag, &SetFlag{name.Text, value.Text})
 }
 
-// Words implements event.Order.
-func (o *SetFlag) Words() []string { return []string{o.Flag, shellwords.Quote(o.Value)} }
+// Args implements control.Order.
+func (o *SetFlag) Args() []string { return []string{o.Flag, shellwords.Quote(o.Value)} }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *SetFlag) Check(w *cluster.Cluster) error { return w.CheckFlag(o.Flag, o.Value) }
 
-// Do implements cluster.Order.
+// Do implements cluster.Action.
 func (o *SetFlag) Do(w *cluster.Cluster, e *event.Event) { w.SetFlag(o.Flag, o.Value, e) }

@@ -6,10 +6,11 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/etcdctl"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/predicate"
 	"etcdscope/raft"
 )
@@ -24,14 +25,14 @@ type Flag struct {
 	offer slot
 }
 
-type command = event.Command
+type command = control.Command
 
 // part finds the T of which flags are fields: an order, or the asker or the body of a request. Where there is none, all
 // is as usual.
 func part[T any](c *command) *T {
-	parts := []any{c.Order}
-	if c.Ask != nil {
-		parts = append(parts, &c.Ask.Asker, c.Ask.Body)
+	parts := []any{c.Action}
+	if c.ClientAction != nil {
+		parts = append(parts, &c.ClientAction.Caller, c.ClientAction.Body)
 	}
 	for _, p := range parts {
 		if t, ok := p.(*T); ok {
@@ -44,23 +45,25 @@ func part[T any](c *command) *T {
 // Flags that any request takes.
 var (
 	viaFlag = field("via", "MEMBER", "ask this member; the client chooses otherwise",
-		func(a *event.Asker) *raft.ID { return &a.Via },
+		func(a *api.Caller) *raft.ID { return &a.Via },
 		func(r *request, v shellwords.Word) raft.ID { return r.memberOf(v, v.Text) }, endName, (*completion).members)
-	byFlag = field("by", "cN", "the client that asks; c1 otherwise", func(a *event.Asker) *int { return &a.Client },
+	byFlag = field("by", "cN", "the client that asks; c1 otherwise", func(a *api.Caller) *int { return &a.Client },
 		func(r *request, v shellwords.Word) int { return r.client(v) }, clientName, aClient)
 	userFlag = Flag{
 		"user", "NAME[:PASSWORD]", "who asks; the client remembers the password",
-		func(r *request, v shellwords.Word) { r.command.Ask.User, r.command.Ask.Password = r.credentials(v) },
+		func(r *request, v shellwords.Word) {
+			r.command.ClientAction.User, r.command.ClientAction.Password = r.credentials(v)
+		},
 		func(c *command) string {
-			return given(c.Ask.User, func(string) string { return userWord(&c.Ask.Asker) })
+			return given(c.ClientAction.User, func(string) string { return userWord(&c.ClientAction.Caller) })
 		},
 		aUser,
 	}
 	tagFlag = field("tag", "NAME", "a name for predicates: resp(NAME), watch(NAME)",
-		func(a *event.Asker) *string { return &a.Tag }, (*request).tagOf, asIs, nil)
+		func(a *api.Caller) *string { return &a.Tag }, (*request).tagOf, asIs, nil)
 	writeOutFlag = field("write-out", "FORMAT", "as etcdctl prints it: simple, json, table, fields",
-		func(a *event.Asker) *string { return &a.WriteOut }, among(etcdctl.Formats), asIs, oneOf(etcdctl.Formats...))
-	hexFlag = toggle("hex", "etcdctl prints keys and values in hex", func(a *event.Asker) *bool { return &a.Hex })
+		func(a *api.Caller) *string { return &a.WriteOut }, among(etcdctl.Formats), asIs, oneOf(etcdctl.Formats...))
+	hexFlag = toggle("hex", "etcdctl prints keys and values in hex", func(a *api.Caller) *bool { return &a.Hex })
 
 	claimFlags  = []Flag{viaFlag, byFlag, userFlag, tagFlag}
 	memberFlags = []Flag{byFlag, userFlag, tagFlag, writeOutFlag} // of requests that name their members
@@ -73,14 +76,14 @@ func withAsk(flags ...Flag) []Flag { return append(flags, askFlags...) }
 var (
 	prefixFlag = Flag{
 		"prefix", "", "all keys that begin with KEY", func(r *request, v shellwords.Word) { r.prefix = v.Text == "true" },
-		func(c *command) string { return mark(event.TraitsOf(c.Ask.Body).Prefix()) }, nil,
+		func(c *command) string { return mark(api.TraitsOf(c.ClientAction.Body).Prefix()) }, nil,
 	}
 	fromKeyFlag = Flag{
 		"from-key",
 		"",
 		"all keys from KEY on, in byte order",
 		func(r *request, v shellwords.Word) { r.fromKey = v.Text == "true" },
-		func(c *command) string { return mark(event.TraitsOf(c.Ask.Body).FromKey()) },
+		func(c *command) string { return mark(api.TraitsOf(c.ClientAction.Body).FromKey()) },
 		nil,
 	}
 )

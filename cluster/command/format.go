@@ -4,22 +4,23 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command/shellwords"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/predicate"
 	"etcdscope/raft"
 )
 
 // Text writes a command of the world as the line that Parse reads back to the same command.
-func Text(c *event.Command) string {
+func Text(c *control.Command) string {
 	name := c.Kind.Name()
 	switch {
-	case c.Ask == nil:
-	case c.Ask.Call != "":
+	case c.ClientAction == nil:
+	case c.ClientAction.RawRequest != "":
 		name = callSpec.Name
 	default:
-		name = event.RequestName(c.Ask.Body)
+		name = api.RequestName(c.ClientAction.Body)
 	}
 	if s := find(specs, name); s != nil {
 		return format(s, &Call{Command: c})
@@ -94,25 +95,25 @@ func actionWords(c *Call) []string {
 }
 
 // worldWords writes what stands between the name of a command and its flags.
-func (s *Spec) worldWords(c *event.Command) []string {
+func (s *Spec) worldWords(c *control.Command) []string {
 	switch {
-	case c.Order != nil:
-		return c.Order.Words()
-	case c.Ask.Call != "":
-		return []string{c.Ask.Call}
+	case c.Action != nil:
+		return c.Action.Args()
+	case c.ClientAction.RawRequest != "":
+		return []string{c.ClientAction.RawRequest}
 	case s.words != nil:
-		return s.words(c.Ask.Body)
+		return s.words(c.ClientAction.Body)
 	}
-	return memberWords(c.Ask.Each)
+	return memberWords(c.ClientAction.Endpoints)
 }
 
 // says is how the words of one type of request are written.
-func says[B event.Body](words func(B) []string) func(event.Body) []string {
-	return func(b event.Body) []string { return words(b.(B)) }
+func says[B api.Body](words func(B) []string) func(api.Body) []string {
+	return func(b api.Body) []string { return words(b.(B)) }
 }
 
 // worded lets the words of several requests be written alike.
-func worded(words func(event.Body) []string, list []*Spec) []*Spec {
+func worded(words func(api.Body) []string, list []*Spec) []*Spec {
 	for _, s := range list {
 		s.words = words
 	}
@@ -128,8 +129,8 @@ func memberWords(ids []raft.ID) []string {
 }
 
 // rangeWords writes a key or a range of keys; --prefix and --from-key stand among the flags.
-func rangeWords(b event.Body) []string {
-	keys := event.TraitsOf(b)
+func rangeWords(b api.Body) []string {
+	keys := api.TraitsOf(b)
 	words := []string{shellwords.Quote(string(keys.Key))}
 	if keys.End != nil && !keys.FromKey() && !keys.Prefix() {
 		words = append(words, shellwords.Quote(string(keys.End)))
@@ -140,7 +141,7 @@ func rangeWords(b event.Body) []string {
 func clientName(id int) string { return "c" + strconv.Itoa(id) }
 
 // userWord writes who asks.
-func userWord(a *event.Asker) string {
+func userWord(a *api.Caller) string {
 	if a.Password == "" {
 		return shellwords.Quote(a.User)
 	}

@@ -3,8 +3,8 @@ package command
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
-	"etcdscope/cluster/event"
 	"etcdscope/mvcc"
 )
 
@@ -14,31 +14,31 @@ var getSpec = &Spec{
 }
 
 var getFlags = slices.Concat([]Flag{
-	prefixFlag, fromKeyFlag, revFlag(func(g *event.Get) *int64 { return &g.Options.Rev }),
-	number("limit", "N", "at most N keys; 0 is all", func(g *event.Get) *int64 { return &g.Options.Limit }),
-	toggle("keys-only", "answer without values", func(g *event.Get) *bool { return &g.Options.KeysOnly }),
-	toggle("print-value-only", "etcdctl prints no keys", func(g *event.Get) *bool { return &g.ValueOnly }),
+	prefixFlag, fromKeyFlag, revFlag(func(g *api.Get) *int64 { return &g.Options.Rev }),
+	number("limit", "N", "at most N keys; 0 is all", func(g *api.Get) *int64 { return &g.Options.Limit }),
+	toggle("keys-only", "answer without values", func(g *api.Get) *bool { return &g.Options.KeysOnly }),
+	toggle("print-value-only", "etcdctl prints no keys", func(g *api.Get) *bool { return &g.ValueOnly }),
 	hexFlag,
-	toggle("count-only", "answer with the number of keys only", func(g *event.Get) *bool { return &g.Options.CountOnly }),
-}, readFlags(func(g *event.Get) *bool { return &g.Serializable }), []Flag{
+	toggle("count-only", "answer with the number of keys only", func(g *api.Get) *bool { return &g.Options.CountOnly }),
+}, readFlags(func(g *api.Get) *bool { return &g.Serializable }), []Flag{
 	choice("sort-by", "FIELD", "CREATE, KEY, MODIFY, VALUE or VERSION", []string{
 		mvcc.SortByKey: "KEY", mvcc.SortByVersion: "VERSION", mvcc.SortByCreate: "CREATE", mvcc.SortByMod: "MODIFY",
 		mvcc.SortByValue: "VALUE",
-	}, func(g *event.Get) *mvcc.SortTarget { return &g.Options.Target }),
+	}, func(g *api.Get) *mvcc.SortTarget { return &g.Options.Target }),
 	choice("order", "ORDER", "ASCEND or DESCEND", []string{mvcc.SortAscend: "ASCEND", mvcc.SortDescend: "DESCEND"},
-		func(g *event.Get) *mvcc.SortOrder { return &g.Options.Order }),
+		func(g *api.Get) *mvcc.SortOrder { return &g.Options.Order }),
 	number("min-mod-rev", "N", "only keys changed at revision N or later",
-		func(g *event.Get) *int64 { return &g.Options.MinMod }),
+		func(g *api.Get) *int64 { return &g.Options.MinMod }),
 	number("max-mod-rev", "N", "only keys changed at revision N or before",
-		func(g *event.Get) *int64 { return &g.Options.MaxMod }),
+		func(g *api.Get) *int64 { return &g.Options.MaxMod }),
 	number("min-create-rev", "N", "only keys created at revision N or later",
-		func(g *event.Get) *int64 { return &g.Options.MinCreate }),
+		func(g *api.Get) *int64 { return &g.Options.MinCreate }),
 	number("max-create-rev", "N", "only keys created at revision N or before",
-		func(g *event.Get) *int64 { return &g.Options.MaxCreate }),
+		func(g *api.Get) *int64 { return &g.Options.MaxCreate }),
 }, askFlags)
 
 func parseGet(p *lineParser) *Call {
-	o := &event.Get{}
+	o := &api.Get{}
 	r := p.asks(o, 1)
 	o.Key, o.End = r.keyRange()
 	if r.err == nil && o.Options.KeysOnly && o.Options.CountOnly {
@@ -50,11 +50,11 @@ func parseGet(p *lineParser) *Call {
 var deleteSpec = &Spec{
 	Name: "del", Aliases: []string{"delete"}, Usage: "del KEY [RANGE_END] [flags]", Example: "del job/ --prefix",
 	parse: parseDelete, words: rangeWords,
-	Flags: withAsk(prefixFlag, fromKeyFlag, prevFlag(func(d *event.Delete) *bool { return &d.PrevKV }), hexFlag),
+	Flags: withAsk(prefixFlag, fromKeyFlag, prevFlag(func(d *api.Delete) *bool { return &d.PrevKV }), hexFlag),
 }
 
 func parseDelete(p *lineParser) *Call {
-	o := &event.Delete{}
+	o := &api.Delete{}
 	r := p.asks(o, 1)
 	o.Key, o.End = r.keyRange()
 	return r.call()

@@ -3,6 +3,8 @@ package command
 import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -11,30 +13,30 @@ var healSpec = &Spec{
 }
 
 // Heal makes links as good as new: all of them if From is nobody.
-type Heal struct{ event.Between }
+type Heal struct{ transport.LinkSelector }
 
 func parseHeal(p *lineParser) *Call {
 	if !p.more() {
-		return order(event.Heal, &Heal{})
+		return order(opcode.Heal, &Heal{})
 	}
 	first := p.peek()
 	l := p.links(false)
 	if p.err == nil && l.OneWay && l.From == 0 {
 		p.misfit(first, "heal, heal n1 any")
 	}
-	return order(event.Heal, &Heal{l})
+	return order(opcode.Heal, &Heal{l})
 }
 
-// Words implements event.Order.
-func (o *Heal) Words() []string {
+// Args implements control.Order.
+func (o *Heal) Args() []string {
 	if o.From == raft.None {
 		return nil
 	}
-	return []string{linkWords(o.Between)}
+	return []string{linkWords(o.LinkSelector)}
 }
 
-// Check implements cluster.Order.
-func (o *Heal) Check(w *cluster.Cluster) error { return w.CheckLinks(o.Between) }
+// Check implements cluster.Action.
+func (o *Heal) Check(w *cluster.Cluster) error { return w.CheckLinks(o.LinkSelector) }
 
-// Do implements cluster.Order.
-func (o *Heal) Do(w *cluster.Cluster, e *event.Event) { w.Mend(o.Between, e) }
+// Do implements cluster.Action.
+func (o *Heal) Do(w *cluster.Cluster, e *event.Event) { w.Heal(o.LinkSelector, e) }

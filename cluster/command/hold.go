@@ -4,6 +4,8 @@ import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 )
 
 var holdSpec = &Spec{
@@ -12,26 +14,26 @@ var holdSpec = &Spec{
 }
 
 // Hold lets a message wait until it is released, or all that links are given from now on.
-type Hold struct{ event.Messages }
+type Hold struct{ transport.MessageSelector }
 
 func parseHold(p *lineParser) *Call {
 	if id, ok := p.message(); ok || p.err != nil {
-		return order(event.Hold, &Hold{event.Messages{Msg: id}})
+		return order(opcode.Hold, &Hold{transport.MessageSelector{MsgID: id}})
 	}
-	return order(event.Hold, &Hold{event.Messages{Between: p.links(true), Types: p.kinds()}})
+	return order(opcode.Hold, &Hold{transport.MessageSelector{LinkSelector: p.links(true), Types: p.kinds()}})
 }
 
-// Words implements event.Order.
-func (o *Hold) Words() []string { return messageWords(o.Messages) }
+// Args implements control.Order.
+func (o *Hold) Args() []string { return messageWords(o.MessageSelector) }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Hold) Check(w *cluster.Cluster) error {
-	held, err := w.CheckMessages(o.Messages)
+	held, err := w.CheckMessages(o.MessageSelector)
 	if held {
-		return &errdefs.Refusal{Reason: errdefs.MessageHeld, N: int64(o.Msg)}
+		return &errdefs.CommandError{Reason: errdefs.MessageHeld, N: int64(o.MsgID)}
 	}
 	return err
 }
 
-// Do implements cluster.Order.
-func (o *Hold) Do(w *cluster.Cluster, e *event.Event) { w.Hold(o.Messages, e) }
+// Do implements cluster.Action.
+func (o *Hold) Do(w *cluster.Cluster, e *event.Event) { w.Hold(o.MessageSelector, e) }

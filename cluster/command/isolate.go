@@ -2,13 +2,13 @@ package command
 
 import (
 	"etcdscope/cluster"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 )
 
 var isolateSpec = &Spec{
-	Name: "isolate", Usage: "isolate " + memberList, Example: "isolate leader", parse: onMembers(event.Isolate),
+	Name: "isolate", Usage: "isolate " + memberList, Example: "isolate leader", parse: onMembers(opcode.Isolate),
 	slots: []slot{aMemberOf},
 }
 
 // isolate cuts all links of each of its members.
-var isolate = &deed{kind: event.Isolate, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).Isolate}
+var isolate = &deed{kind: opcode.Isolate, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).Isolate}

@@ -7,8 +7,8 @@ import (
 
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/predicate"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -25,16 +25,16 @@ func (p *lineParser) atArrow() bool {
 
 // links reads "A->B" or "A B". Both ways are only allowed where arrow is false; they are then written with the lower
 // member first, because the order says nothing.
-func (p *lineParser) links(arrow bool) event.Between {
+func (p *lineParser) links(arrow bool) transport.LinkSelector {
 	first := p.peek()
 	if !p.atArrow() && arrow {
 		if p.more() {
 			p.misfit(first, p.spec.Usage)
 		}
 		p.missing()
-		return event.Between{}
+		return transport.LinkSelector{}
 	}
-	l := event.Between{OneWay: p.atArrow()}
+	l := transport.LinkSelector{OneWay: p.atArrow()}
 	if l.OneWay {
 		l.From, l.To = p.arrow()
 	} else {
@@ -44,7 +44,7 @@ func (p *lineParser) links(arrow bool) event.Between {
 		}
 	}
 	if p.err == nil && l.From == l.To && l.From != 0 {
-		p.refuse(first, &errdefs.Refusal{Reason: errdefs.NamedTwice, Member: l.From})
+		p.refuse(first, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: l.From})
 	}
 	return l
 }
@@ -101,7 +101,7 @@ func (p *lineParser) kinds() []raft.MessageType {
 	return out
 }
 
-func linkWords(l event.Between) string {
+func linkWords(l transport.LinkSelector) string {
 	from, to := endName(l.From), endName(l.To)
 	if l.OneWay {
 		return from + "->" + to
@@ -117,9 +117,9 @@ func endName(id raft.ID) string {
 }
 
 // messageWords writes a message, or a direction with the types of those that are meant.
-func messageWords(which event.Messages) []string {
-	if which.Msg != 0 {
-		return []string{"#" + strconv.FormatUint(which.Msg, 10)}
+func messageWords(which transport.MessageSelector) []string {
+	if which.MsgID != 0 {
+		return []string{"#" + strconv.FormatUint(which.MsgID, 10)}
 	}
 	words := []string{endName(which.From) + "->" + endName(which.To)}
 	for _, t := range which.Types {

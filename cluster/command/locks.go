@@ -5,9 +5,11 @@ import (
 	"math"
 
 	"etcdscope/cluster"
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/client"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 )
 
 // The seconds that a session lives without its client: etcdctl's --ttl of lock, and the library's default.
@@ -23,12 +25,12 @@ var lockSpecs = []*Spec{
 		Name: "elect", Usage: "elect NAME PROPOSAL [flags] | elect NAME --listen [flags]",
 		Example: "elect e first --by c2 --tag a", parse: parseElect, words: electWords,
 		slots: []slot{anything, anything},
-		Flags: append([]Flag{listenFlag, ttlFlag(electTTL, func(o *event.Elect) *int64 { return &o.TTL })}, claimFlags...),
+		Flags: append([]Flag{listenFlag, ttlFlag(electTTL, func(o *api.Elect) *int64 { return &o.TTL })}, claimFlags...),
 	},
 	{
 		Name: "lock", Usage: "lock NAME [flags]", Example: "lock l --by c2 --tag b", parse: parseLock,
-		words: says(func(o *event.Lock) []string { return []string{shellwords.Quote(string(o.Key))} }),
-		Flags: append([]Flag{ttlFlag(lockTTL, func(o *event.Lock) *int64 { return &o.TTL })}, claimFlags...),
+		words: says(func(o *api.Lock) []string { return []string{shellwords.Quote(string(o.Key))} }),
+		Flags: append([]Flag{ttlFlag(lockTTL, func(o *api.Lock) *int64 { return &o.TTL })}, claimFlags...),
 	},
 	{
 		Name: "proclaim", Usage: "proclaim TAG VALUE", Example: "proclaim a second", parse: parseProclaim,
@@ -48,7 +50,7 @@ var lockSpecs = []*Spec{
 var listenFlag = Flag{
 	"listen", "", "follow who leads, without standing for election",
 	func(r *request, v shellwords.Word) { r.listen = v.Text == "true" },
-	func(c *command) string { return mark(c.Kind == event.ClientObserve) }, nil,
+	func(c *command) string { return mark(c.Kind == opcode.ClientObserve) }, nil,
 }
 
 // ttlFlag is how long a session lives without its client.
@@ -64,7 +66,7 @@ func ttlFlag[T any](usual int64, at func(*T) *int64) Flag {
 }
 
 func parseLock(p *lineParser) *Call {
-	o := &event.Lock{TTL: lockTTL}
+	o := &api.Lock{TTL: lockTTL}
 	r := p.asks(o, 1)
 	if r.wants(1, 1); r.err == nil {
 		o.Key = r.key(r.words[0])
@@ -73,7 +75,7 @@ func parseLock(p *lineParser) *Call {
 }
 
 func parseElect(p *lineParser) *Call {
-	o := &event.Elect{TTL: electTTL}
+	o := &api.Elect{TTL: electTTL}
 	r := p.asks(o, 1)
 	if r.listen {
 		return r.observe()
@@ -86,25 +88,25 @@ func parseElect(p *lineParser) *Call {
 
 // observe makes another request of elect --listen.
 func (r *request) observe() *Call {
-	o := &event.Observe{}
+	o := &api.Observe{}
 	if r.wants(1, 1); r.err == nil {
 		o.Key = r.key(r.words[0])
 	}
-	r.command.Kind, r.command.Ask.Body = event.ClientObserve, o
+	r.command.Kind, r.command.ClientAction.Body = opcode.ClientObserve, o
 	return r.call()
 }
 
-func electWords(b event.Body) []string {
-	words := []string{shellwords.Quote(string(event.TraitsOf(b).Key))}
-	if o, ok := b.(*event.Elect); ok {
+func electWords(b api.Body) []string {
+	words := []string{shellwords.Quote(string(api.TraitsOf(b).Key))}
+	if o, ok := b.(*api.Elect); ok {
 		words = append(words, shellwords.Quote(string(o.Value)))
 	}
 	return words
 }
 
 var (
-	resign = &tagDeed{event.Resign, (*client.Clients).CheckElection, (*client.Clients).Release}
-	unlock = &tagDeed{event.Unlock, (*client.Clients).CheckLock, (*client.Clients).Release}
+	resign = &tagDeed{opcode.Resign, (*client.Clients).CheckElection, (*client.Clients).Release}
+	unlock = &tagDeed{opcode.Unlock, (*client.Clients).CheckLock, (*client.Clients).Release}
 )
 
 // Proclaim lets the leader of an election stand for another value.
@@ -118,14 +120,14 @@ func parseProclaim(p *lineParser) *Call {
 	if w := p.take(); p.err == nil {
 		o.Value = p.bytes(w)
 	}
-	return order(event.Proclaim, o)
+	return order(opcode.Proclaim, o)
 }
 
-// Words implements event.Order.
-func (o *Proclaim) Words() []string { return []string{o.Tag, shellwords.Quote(string(o.Value))} }
+// Args implements control.Order.
+func (o *Proclaim) Args() []string { return []string{o.Tag, shellwords.Quote(string(o.Value))} }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Proclaim) Check(w *cluster.Cluster) error { return w.Clients().CheckLeads(o.Tag) }
 
-// Do implements cluster.Order.
+// Do implements cluster.Action.
 func (o *Proclaim) Do(w *cluster.Cluster, e *event.Event) { w.Clients().Proclaim(o.Tag, o.Value, e) }

@@ -7,7 +7,7 @@ import (
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/predicate"
 	"etcdscope/raft"
 )
@@ -16,7 +16,7 @@ import (
 func (p *lineParser) memberOf(w shellwords.Word, text string, also ...string) raft.ID {
 	if text == "leader" {
 		if p.leader == 0 {
-			p.refuse(w, &errdefs.Refusal{Reason: errdefs.NobodyLeads})
+			p.refuse(w, &errdefs.CommandError{Reason: errdefs.LeaderUnknown})
 		}
 		return p.leader
 	}
@@ -30,9 +30,9 @@ func (p *lineParser) memberOf(w shellwords.Word, text string, also ...string) ra
 	r := errdefs.NoSuch(errdefs.Member, text, append(append(valid, "leader"), also...))
 	switch number := strings.TrimPrefix(text, "n"); {
 	case slices.Contains(valid, "n"+text):
-		r.Near = "n" + text
+		r.Suggestion = "n" + text
 	case predicate.IsDigits(number): // it is not there, whatever looks like it
-		r.Near = ""
+		r.Suggestion = ""
 	}
 	p.refuse(w, r)
 	return 0
@@ -91,12 +91,12 @@ func appendNew(ids []raft.ID, more ...raft.ID) []raft.ID {
 }
 
 // onMembers reads a command that names at least one member.
-func onMembers(kind event.CommandKind) func(*lineParser) *Call {
+func onMembers(kind opcode.Code) func(*lineParser) *Call {
 	return func(p *lineParser) *Call { return world(ToMembers(kind, p.someMembers()...)) }
 }
 
 // onTimers reads align and spread: no member means all of them.
-func onTimers(kind event.CommandKind) func(*lineParser) *Call {
+func onTimers(kind opcode.Code) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		ids := p.members()
 		if len(ids) == p.nodes {

@@ -3,9 +3,9 @@ package command
 import (
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/raft"
 )
 
@@ -16,27 +16,27 @@ var memberSpecs = []*Spec{
 		parse: parseMemberAdd, words: aboutMembers, slots: []slot{anything},
 		Flags: withAsk(
 			toggle("learner", "as a learner: it gets the log and does not count",
-				func(m *event.MemberAdd) *bool { return &m.Learner }),
+				func(m *api.MemberAdd) *bool { return &m.Learner }),
 			urlFlag("where the others will look for it; its own address otherwise",
-				func(m *event.MemberAdd) *string { return &m.Addr }),
+				func(m *api.MemberAdd) *string { return &m.Addr }),
 		),
 	},
 	{
-		Name: event.LeaveJoint, Usage: "member leave-joint [flags]", Example: "member leave-joint",
-		parse: onNothing[event.MemberSet], Flags: askFlags,
+		Name: api.LeaveJoint, Usage: "member leave-joint [flags]", Example: "member leave-joint",
+		parse: onNothing[api.MemberSet], Flags: askFlags,
 	},
 	{
-		Name: "member list", Usage: "member list [flags]", Example: "member list", parse: onNothing[event.MemberList],
-		Flags: append(readFlags(func(m *event.MemberList) *bool { return &m.Serializable }), askFlags...),
+		Name: "member list", Usage: "member list [flags]", Example: "member list", parse: onNothing[api.MemberList],
+		Flags: append(readFlags(func(m *api.MemberList) *bool { return &m.Serializable }), askFlags...),
 	},
 	{
 		Name: "member promote", Usage: "member promote MEMBER [flags]", Example: "member promote n4",
-		parse: func(p *lineParser) *Call { o := &event.MemberPromote{}; return p.onMember(o, &o.ID).call() },
+		parse: func(p *lineParser) *Call { o := &api.MemberPromote{}; return p.onMember(o, &o.ID).call() },
 		words: aboutMembers, slots: []slot{aMemberOf}, Flags: askFlags,
 	},
 	{
 		Name: "member remove", Usage: "member remove MEMBER [flags]", Example: "member remove n3",
-		parse: func(p *lineParser) *Call { o := &event.MemberRemove{}; return p.onMember(o, &o.ID).call() },
+		parse: func(p *lineParser) *Call { o := &api.MemberRemove{}; return p.onMember(o, &o.ID).call() },
 		words: aboutMembers, slots: []slot{aMemberOf}, Flags: askFlags,
 	},
 	{
@@ -45,14 +45,14 @@ var memberSpecs = []*Spec{
 		Flags: withAsk(choice("transition", "HOW",
 			"auto (joint if several change), implicit (always joint), explicit (until member leave-joint)",
 			[]string{"auto", "implicit", "explicit"}, // raftpb's, by number
-			func(m *event.MemberSet) *raft.ConfChangeTransition { return &m.Transition })),
+			func(m *api.MemberSet) *raft.ConfChangeTransition { return &m.Transition })),
 	},
 	{
 		Name: "member update", Usage: "member update MEMBER --peer-urls URL [flags]",
 		Example: "member update n4 --peer-urls http://10.0.0.4:2380",
 		parse:   parseMemberUpdate, words: aboutMembers, slots: []slot{aMemberOf},
 		Flags: withAsk(urlFlag("where the others look for it from now on",
-			func(m *event.MemberUpdate) *string { return &m.Addr })),
+			func(m *api.MemberUpdate) *string { return &m.Addr })),
 	},
 }
 
@@ -63,7 +63,7 @@ func urlFlag[T any](help string, at func(*T) *string) Flag {
 }
 
 // onMember reads a request about a member that there is.
-func (p *lineParser) onMember(o event.Body, id *raft.ID) *request {
+func (p *lineParser) onMember(o api.Body, id *raft.ID) *request {
 	r := p.asks(o, 0)
 	if r.wants(1, 1); r.err == nil {
 		*id = r.memberOf(r.words[0], r.words[0].Text)
@@ -73,7 +73,7 @@ func (p *lineParser) onMember(o event.Body, id *raft.ID) *request {
 
 // parseMemberAdd reads the name of a member that may not exist yet.
 func parseMemberAdd(p *lineParser) *Call {
-	o := &event.MemberAdd{}
+	o := &api.MemberAdd{}
 	r := p.asks(o, 0)
 	if r.wants(0, 1); r.err == nil && len(r.words) > 0 {
 		o.ID = r.anyMember(r.words[0], r.words[0].Text)
@@ -82,7 +82,7 @@ func parseMemberAdd(p *lineParser) *Call {
 }
 
 func parseMemberUpdate(p *lineParser) *Call {
-	o := &event.MemberUpdate{}
+	o := &api.MemberUpdate{}
 	r := p.onMember(o, &o.ID)
 	if r.err == nil && o.Addr == "" {
 		r.missing()
@@ -101,7 +101,7 @@ func (p *lineParser) anyMember(w shellwords.Word, text string) raft.ID {
 
 // parseMemberSet reads who shall vote.
 func parseMemberSet(p *lineParser) *Call {
-	o := &event.MemberSet{}
+	o := &api.MemberSet{}
 	r := p.asks(o, 0)
 	r.wants(1, config.MaxNodes)
 	for _, w := range r.words {
@@ -118,8 +118,8 @@ func parseMemberSet(p *lineParser) *Call {
 }
 
 // aboutMembers writes whom a change is about: nobody, if the next free number is meant.
-func aboutMembers(b event.Body) []string {
-	members := event.TraitsOf(b).Members
+func aboutMembers(b api.Body) []string {
+	members := api.TraitsOf(b).Members
 	if members[0] == raft.None {
 		return nil
 	}

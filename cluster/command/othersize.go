@@ -1,23 +1,23 @@
 package command
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/raft"
 )
 
 // Fitting is a command that means others where there are more or fewer members.
 type Fitting interface {
-	Fit(had, have int) event.Order
+	Fit(had, have int) control.ClusterAction
 }
 
 // Fit is a command for another number of members: who meant everybody means everybody there too.
-func Fit(c event.Command, had, have int) event.Command {
-	if c.Ask != nil {
-		ask := *c.Ask
-		ask.Each, c.Ask = fitMembers(ask.Each, had, have), &ask
+func Fit(c control.Command, had, have int) control.Command {
+	if c.ClientAction != nil {
+		ask := *c.ClientAction
+		ask.Endpoints, c.ClientAction = fitMembers(ask.Endpoints, had, have), &ask
 	}
-	if o, ok := c.Order.(Fitting); ok {
-		c.Order = o.Fit(had, have)
+	if o, ok := c.Action.(Fitting); ok {
+		c.Action = o.Fit(had, have)
 	}
 	c.Text = Text(&c)
 	return c

@@ -8,10 +8,13 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"etcdscope/cluster"
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/client"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/server/wire"
 )
 
@@ -20,33 +23,33 @@ var ErrNoSuchRequest = wire.ErrUnsupportedRequest
 
 // FromOutside is the command by which a real program asks for what a message of etcd's API says. Its line is one that
 // somebody could type or, where none says as much, a call with the message itself.
-func FromOutside(by event.Asker, m proto.Message) (event.Command, error) {
+func FromOutside(by api.Caller, m proto.Message) (control.Command, error) {
 	body, err := wire.ParseRequest(m)
 	if err != nil {
-		return event.Command{}, err
+		return control.Command{}, err
 	}
-	c := event.Command{Kind: event.TraitsOf(body).Kind, Ask: &event.Ask{Asker: by, Body: body}}
+	c := control.Command{Kind: api.TraitsOf(body).Kind, ClientAction: &control.ClientAction{Caller: by, Body: body}}
 	c.Text = Text(&c)
 	back, refused := Parse(c.Text, config.MaxNodes, 0)
 	if refused == nil && back != nil && reflect.DeepEqual(back.Command, &c) {
 		return c, nil
 	}
-	c.Ask.Call, err = wire.FormatCall(m)
+	c.ClientAction.RawRequest, err = wire.FormatCall(m)
 	c.Text = Text(&c)
 	return c, err
 }
 
 // outsideFlags are those of real programs. No list shows them: only journals need them.
 var outsideFlags = []Flag{
-	field("outside", "CALL", "", func(a *event.Asker) *event.RPC { return &a.RPC }, (*request).rpc, event.RPC.String, nil),
-	field("token", "TEXT", "", func(a *event.Asker) *string { return &a.Token },
+	field("outside", "CALL", "", func(a *api.Caller) *api.RPC { return &a.RPC }, (*request).rpc, api.RPC.String, nil),
+	field("token", "TEXT", "", func(a *api.Caller) *string { return &a.Token },
 		func(_ *request, v shellwords.Word) string { return v.Text }, shellwords.Quote, nil),
-	toggle("needs-leader", "", func(a *event.Asker) *bool { return &a.RequireLeader }),
+	toggle("needs-leader", "", func(a *api.Caller) *bool { return &a.RequireLeader }),
 }
 
 // rpc reads the number of a call, or of a watch in it.
-func (p *lineParser) rpc(w shellwords.Word) event.RPC {
-	r, ok := event.ParseRPC(w.Text)
+func (p *lineParser) rpc(w shellwords.Word) api.RPC {
+	r, ok := api.ParseRPC(w.Text)
 	if !ok {
 		p.misfit(w, "7, 7/2")
 	}
@@ -59,19 +62,19 @@ var callSpec = &Spec{
 }
 
 func parseCall(p *lineParser) *Call {
-	r := p.flagged(event.Command{Ask: &event.Ask{}}, 1)
+	r := p.flagged(control.Command{ClientAction: &control.ClientAction{}}, 1)
 	if r.wants(1, 2); r.err != nil {
 		return nil
 	}
-	a := r.command.Ask
+	a := r.command.ClientAction
 	for _, w := range r.words {
-		a.Call = strings.TrimSpace(a.Call + " " + w.Text)
+		a.RawRequest = strings.TrimSpace(a.RawRequest + " " + w.Text)
 	}
-	if a.Body, _ = wire.ParseCall(a.Call); a.Body == nil || !a.Outside() {
+	if a.Body, _ = wire.ParseCall(a.RawRequest); a.Body == nil || !a.External() {
 		r.misfit(r.words[0], r.spec.Example)
 		return nil
 	}
-	r.command.Kind = event.TraitsOf(a.Body).Kind
+	r.command.Kind = api.TraitsOf(a.Body).Kind
 	return r.call()
 }
 
@@ -83,7 +86,7 @@ var outsideSpec = &Spec{
 // Outside is what a real program does about calls that have not ended.
 type Outside struct {
 	Deed  string
-	Calls []event.RPC // none: all
+	Calls []api.RPC // none: all
 }
 
 func parseOutside(p *lineParser) *Call {
@@ -94,11 +97,11 @@ func parseOutside(p *lineParser) *Call {
 	for all := p.accept("all"); p.more() || !all && len(o.Calls) == 0; {
 		o.Calls = append(o.Calls, p.rpc(p.take()))
 	}
-	return order(event.OutsideCall, o)
+	return order(opcode.ExternalCall, o)
 }
 
-// Words implements event.Order.
-func (o *Outside) Words() []string {
+// Args implements control.Order.
+func (o *Outside) Args() []string {
 	words := []string{o.Deed}
 	for _, c := range o.Calls {
 		words = append(words, c.String())
@@ -109,8 +112,8 @@ func (o *Outside) Words() []string {
 	return words
 }
 
-// Check implements cluster.Order. A call may have ended before its program knew.
+// Check implements cluster.Action. A call may have ended before its program knew.
 func (*Outside) Check(*cluster.Cluster) error { return nil }
 
-// Do implements cluster.Order.
+// Do implements cluster.Action.
 func (o *Outside) Do(w *cluster.Cluster, e *event.Event) { w.Clients().Outside(o.Deed, o.Calls, e) }

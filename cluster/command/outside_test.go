@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"pgregory.net/rapid"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/raft"
 )
 
@@ -41,9 +41,9 @@ func TestWhatProgramsAskIsRecorded(t *testing.T) {
 		if err := proto.Unmarshal(wire, m); err != nil {
 			t.Fatal(err)
 		}
-		by := event.Asker{
+		by := api.Caller{
 			Via: raft.ID(rapid.IntRange(1, 9).Draw(t, "via")), Client: rapid.IntRange(0, 99).Draw(t, "client"),
-			RPC:   event.RPC{Number: rapid.IntRange(1, 1000).Draw(t, "call"), Watch: rapid.IntRange(0, 3).Draw(t, "watch")},
+			RPC:   api.RPC{ID: rapid.IntRange(1, 1000).Draw(t, "call"), Watch: rapid.IntRange(0, 3).Draw(t, "watch")},
 			Token: rapid.SampledFrom([]string{"", "abc.7", `a "b`, "-x"}).Draw(t, "token"),
 
 			RequireLeader: rapid.Bool().Draw(t, "leader"),
@@ -57,7 +57,7 @@ func TestWhatProgramsAskIsRecorded(t *testing.T) {
 			t.Fatalf("%s: %v", c.Text, err)
 		}
 		if !reflect.DeepEqual(back.Command, &c) {
-			t.Fatalf("%s means\n%#v, not\n%#v", c.Text, back.Command.Ask.Body, c.Ask.Body)
+			t.Fatalf("%s means\n%#v, not\n%#v", c.Text, back.Command.ClientAction.Body, c.ClientAction.Body)
 		}
 	})
 }

@@ -8,8 +8,9 @@ import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/predicate"
 	"etcdscope/raft"
 )
@@ -19,17 +20,17 @@ const maxSteps = 1_000_000
 
 // Parse reads one line. nodes is the size of the cluster (for members that do not exist); leader resolves the
 // word "leader" now (0: there is none, an error). A blank line or a comment (#) is a nil call without error.
-// The error is always a *errdefs.Refusal with its column.
+// The error is always a *errdefs.CommandError with its column.
 func Parse(line string, nodes int, leader uint64) (*Call, error) {
 	if strings.HasPrefix(strings.TrimLeftFunc(line, shellwords.IsBlank), "#") {
 		return nil, nil
 	}
 	if len(line) > shellwords.MaxLine {
-		return nil, errdefs.At(shellwords.MaxLine, errdefs.Exceeds(line, shellwords.MaxLine))
+		return nil, errdefs.AtColumn(shellwords.MaxLine, errdefs.TooLongError(line, shellwords.MaxLine))
 	}
 	call, err := parse(line, nodes, leader)
 	if call != nil && len(call.Text) > shellwords.MaxLine {
-		return nil, errdefs.At(1, errdefs.Exceeds(call.Text, shellwords.MaxLine))
+		return nil, errdefs.AtColumn(1, errdefs.TooLongError(call.Text, shellwords.MaxLine))
 	}
 	return call, err
 }
@@ -66,7 +67,7 @@ type lineParser struct {
 	leader raft.ID
 	table  []*Spec // the registry: passed in, because the registry names the functions that read
 	spec   *Spec
-	err    *errdefs.Refusal
+	err    *errdefs.CommandError
 
 	raw     bool   // behind --, where no word is an option
 	program string // of a shell, whose name stands before the command
@@ -125,7 +126,7 @@ func (p *lineParser) command(first shellwords.Word) *Spec {
 	}
 	w, ok := p.read()
 	if !ok {
-		p.refuse(w, &errdefs.Refusal{Reason: errdefs.Missing, Write: first.Text + " " + strings.Join(second, "|")})
+		p.refuse(w, &errdefs.CommandError{Reason: errdefs.Missing, Hint: first.Text + " " + strings.Join(second, "|")})
 		return nil
 	}
 	s := find(p.table, first.Text+" "+w.Text)
@@ -185,7 +186,7 @@ func (p *lineParser) accept(text string) bool {
 
 // missing complains that the command is not complete here.
 func (p *lineParser) missing() {
-	p.refuse(p.peek(), &errdefs.Refusal{Reason: errdefs.Missing, Write: p.spec.Usage})
+	p.refuse(p.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: p.spec.Usage})
 }
 
 // noMore complains about a word too many.
@@ -197,22 +198,22 @@ func (p *lineParser) noMore() {
 
 // misfit complains about a word that cannot stand where it does.
 func (p *lineParser) misfit(w shellwords.Word, write string) {
-	p.refuse(w, &errdefs.Refusal{Reason: errdefs.Misfit, Text: w.Text, Write: write})
+	p.refuse(w, &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: w.Text, Hint: write})
 }
 
 // unknown complains about a word that is not in the closed list of its place.
-func (p *lineParser) unknown(w shellwords.Word, what errdefs.Thing, valid []string) {
+func (p *lineParser) unknown(w shellwords.Word, what errdefs.Noun, valid []string) {
 	page := "help"
 	if p.spec != nil && p.spec.names != nil {
 		page += " " + p.spec.Name
 	}
-	p.refuse(w, errdefs.Unlisted(what, w.Text, valid, page))
+	p.refuse(w, errdefs.NoSuchSeeDocs(what, w.Text, valid, page))
 }
 
 // refuse keeps the first refusal, with its place.
-func (p *lineParser) refuse(w shellwords.Word, r *errdefs.Refusal) {
+func (p *lineParser) refuse(w shellwords.Word, r *errdefs.CommandError) {
 	if p.err == nil {
-		p.err, r.Col = r, w.Col
+		p.err, r.Column = r, w.Col
 	}
 }
 
@@ -225,7 +226,7 @@ func (p *lineParser) number(lo, hi int64) int64 {
 func (p *lineParser) numberIn(w shellwords.Word, text string, lo, hi int64) int64 {
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || n < lo || n > hi {
-		p.refuse(w, &errdefs.Refusal{Reason: errdefs.BadNumber, Text: text, N: lo, Of: hi})
+		p.refuse(w, &errdefs.CommandError{Reason: errdefs.BadNumber, Text: text, N: lo, Of: hi})
 		return 0
 	}
 	return n
@@ -247,7 +248,7 @@ func (p *lineParser) tag() string { return p.called(p.take(), predicate.IsTag) }
 
 func (p *lineParser) called(w shellwords.Word, fits func(string) bool) string {
 	if !fits(w.Text) {
-		p.refuse(w, &errdefs.Refusal{Reason: errdefs.BadName, Text: w.Text})
+		p.refuse(w, &errdefs.CommandError{Reason: errdefs.BadName, Text: w.Text})
 	}
 	return w.Text
 }
@@ -265,10 +266,10 @@ func action(a Action) func(*lineParser) *Call {
 	return func(*lineParser) *Call { return &Call{Action: a} }
 }
 
-func world(c event.Command) *Call { return &Call{Command: &c} }
+func world(c control.Command) *Call { return &Call{Command: &c} }
 
-func order(kind event.CommandKind, o cluster.Order) *Call {
-	return world(event.Command{Kind: kind, Order: o})
+func order(kind opcode.Code, o cluster.Action) *Call {
+	return world(control.Command{Kind: kind, Action: o})
 }
 
 const maxSeed = math.MaxInt64

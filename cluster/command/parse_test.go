@@ -13,11 +13,13 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"pgregory.net/rapid"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/locale"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 )
 
@@ -53,15 +55,15 @@ func describe(l i18n.Lang, c *Call, err error) string {
 	w := c.Command
 	head := []string{fmt.Sprintf("Kind=%v", w.Kind)}
 	switch {
-	case w.Ask != nil:
-		if len(w.Ask.Each) > 0 {
-			head = append(head, fmt.Sprintf("Members=%v", w.Ask.Each))
+	case w.ClientAction != nil:
+		if len(w.ClientAction.Endpoints) > 0 {
+			head = append(head, fmt.Sprintf("Members=%v", w.ClientAction.Endpoints))
 		}
-		return c.Text + "  " + braced(head) + braced(asked(w.Ask))
+		return c.Text + "  " + braced(head) + braced(asked(w.ClientAction))
 	case c.Spec.Group == "clients": // what a client is told stands apart
-		return c.Text + "  " + braced(head) + braced(list(reflect.ValueOf(w.Order).Elem()))
+		return c.Text + "  " + braced(head) + braced(list(reflect.ValueOf(w.Action).Elem()))
 	}
-	return c.Text + "  " + braced(append(head, list(reflect.ValueOf(w.Order).Elem())...))
+	return c.Text + "  " + braced(append(head, list(reflect.ValueOf(w.Action).Elem())...))
 }
 
 func braced(fields []string) string { return "{" + strings.Join(fields, " ") + "}" }
@@ -72,12 +74,12 @@ var filed = strings.Fields(`Key End Value Piece Via Client Tag Rev Limit Seriali
 	WriteOut`)
 
 // asked lists the fields of what a client asks for. The canonical text says enough of users, members and transactions.
-func asked(a *event.Ask) (out []string) {
-	body, t := a.Body, event.TraitsOf(a.Body)
-	if t.Kind == event.ClientAuth || t.Way == event.ByChange || t.Does.Txn != nil {
-		body = &event.Watch{Key: t.Key, End: t.End}
+func asked(a *control.ClientAction) (out []string) {
+	body, t := a.Body, api.TraitsOf(a.Body)
+	if t.Kind == opcode.ClientAuth || t.Mode == api.ConfChange || t.KVOp.Txn != nil {
+		body = &api.Watch{Key: t.Key, End: t.End}
 	}
-	all := append(list(reflect.ValueOf(body).Elem()), list(reflect.ValueOf(&a.Asker).Elem())...)
+	all := append(list(reflect.ValueOf(body).Elem()), list(reflect.ValueOf(&a.Caller).Elem())...)
 	for _, name := range filed {
 		name, old, _ := strings.Cut(name, "=")
 		for _, f := range all {
@@ -162,11 +164,11 @@ func roundTrip(t failer, line string, nodes int, leader uint64) {
 
 func checkError(t failer, line string, err error) {
 	t.Helper()
-	var e *errdefs.Refusal
+	var e *errdefs.CommandError
 	if !errors.As(err, &e) {
 		t.Fatalf("%q: no refusal: %v", line, err)
 	}
-	if e.Col < 1 || len(line) <= shellwords.MaxLine && e.Col > utf8.RuneCountInString(line)+1 {
+	if e.Column < 1 || len(line) <= shellwords.MaxLine && e.Column > utf8.RuneCountInString(line)+1 {
 		t.Fatalf("%q: wrong place in %v", line, e)
 	}
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
@@ -185,8 +187,8 @@ func inspect(c *Call) string {
 		panic(err)
 	}
 	end := "none"
-	if c.Command != nil && c.Command.Ask != nil && event.TraitsOf(c.Command.Ask.Body).End != nil {
-		end = fmt.Sprintf("%q", event.TraitsOf(c.Command.Ask.Body).End)
+	if c.Command != nil && c.Command.ClientAction != nil && api.TraitsOf(c.Command.ClientAction.Body).End != nil {
+		end = fmt.Sprintf("%q", api.TraitsOf(c.Command.ClientAction.Body).End)
 	}
 	until := ""
 	if c.Until != nil {
@@ -233,7 +235,7 @@ func TestRoundTripOfBytes(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", line.String(), err)
 		}
-		if put := call.Command.Ask.Body.(*event.Put); string(put.Key) != string(key) || string(put.Value) != string(value) {
+		if put := call.Command.ClientAction.Body.(*api.Put); string(put.Key) != string(key) || string(put.Value) != string(value) {
 			t.Fatalf("%s: got %q %q", line.String(), put.Key, put.Value)
 		}
 		roundTrip(t, line.String(), 3, 0)

@@ -6,8 +6,10 @@ import (
 
 	"etcdscope/cluster"
 	"etcdscope/cluster/command/shellwords"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/raft"
 )
 
@@ -40,7 +42,7 @@ func parsePartition(p *lineParser) *Call {
 			case part != ",":
 				id := p.memberOf(at, part)
 				if p.err == nil && slices.Contains(seen, id) {
-					p.refuse(at, &errdefs.Refusal{Reason: errdefs.NamedTwice, Member: id})
+					p.refuse(at, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: id})
 				}
 				seen = append(seen, id)
 				last := &groups[len(groups)-1]
@@ -48,7 +50,7 @@ func parsePartition(p *lineParser) *Call {
 			}
 		}
 	}
-	return order(event.Partition, &Partition{p.parted(groups, len(seen), start)})
+	return order(opcode.Partition, &Partition{p.parted(groups, len(seen), start)})
 }
 
 // splitGroups cuts "n1,n2/n3" into "n1" "," "n2" "/" "n3".
@@ -79,8 +81,8 @@ func (p *lineParser) parted(groups [][]raft.ID, named int, start shellwords.Word
 	return groups
 }
 
-// Words implements event.Order.
-func (o *Partition) Words() []string {
+// Args implements control.Order.
+func (o *Partition) Args() []string {
 	out := make([]string, len(o.Groups))
 	for i, g := range o.Groups {
 		out[i] = strings.Join(memberWords(g), ",")
@@ -88,14 +90,14 @@ func (o *Partition) Words() []string {
 	return []string{strings.Join(out, " / ")}
 }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Partition) Check(w *cluster.Cluster) error { return w.CheckGroups(o.Groups) }
 
-// Do implements cluster.Order.
-func (o *Partition) Do(w *cluster.Cluster, e *event.Event) { w.Divide(o.Groups, e) }
+// Do implements cluster.Action.
+func (o *Partition) Do(w *cluster.Cluster, e *event.Event) { w.Partition(o.Groups, e) }
 
 // Fit implements Fitting: a side keeps those that are there, and who is new joins the largest.
-func (o *Partition) Fit(had, have int) event.Order {
+func (o *Partition) Fit(had, have int) control.ClusterAction {
 	var out [][]raft.ID
 	largest := 0
 	for _, g := range o.Groups {

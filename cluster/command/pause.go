@@ -3,21 +3,22 @@ package command
 import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 )
 
 var pauseSpec = &Spec{
-	Name: "pause", Usage: "pause " + memberList, Example: "pause n3", parse: onMembers(event.Pause),
+	Name: "pause", Usage: "pause " + memberList, Example: "pause n3", parse: onMembers(opcode.Pause),
 	slots: []slot{aMemberOf},
 }
 
 // pause stops members as SIGSTOP does; their clocks go on.
 var pause = &deed{
-	kind: event.Pause,
+	kind: opcode.Pause,
 	do:   (*cluster.Cluster).Pause,
-	refuse: func(m *event.MemberView) errdefs.Reason {
+	refuse: func(m *state.MemberView) errdefs.Reason {
 		if m.Up && m.Paused {
-			return errdefs.PausedBefore
+			return errdefs.MemberAlreadyPaused
 		}
 		return rests(m)
 	},

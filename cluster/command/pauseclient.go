@@ -3,6 +3,7 @@ package command
 import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 )
 
 var (
@@ -23,22 +24,22 @@ type PauseClient struct {
 }
 
 func onPause(pause bool) func(*lineParser) *Call {
-	kind := event.ResumeClient
+	kind := opcode.ResumeClient
 	if pause {
-		kind = event.PauseClient
+		kind = opcode.PauseClient
 	}
 	return func(p *lineParser) *Call { return order(kind, &PauseClient{p.client(p.take()), pause}) }
 }
 
-// Words implements event.Order.
-func (o *PauseClient) Words() []string { return []string{clientName(o.Client)} }
+// Args implements control.Order.
+func (o *PauseClient) Args() []string { return []string{clientName(o.Client)} }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *PauseClient) Check(w *cluster.Cluster) error {
 	return w.Clients().CheckPause(o.Client, o.pause)
 }
 
-// Do implements cluster.Order.
+// Do implements cluster.Action.
 func (o *PauseClient) Do(w *cluster.Cluster, e *event.Event) {
 	if o.pause {
 		w.Clients().Pause(o.Client, e)

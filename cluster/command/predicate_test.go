@@ -10,10 +10,12 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"pgregory.net/rapid"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/predicate"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 )
 
@@ -63,7 +65,7 @@ func TestFunctionExamples(t *testing.T) {
 		if !strings.Contains(f.Example, f.Name+"(") || f.Help == "" {
 			t.Errorf("%s: no help, or an example without it: %q", f.Name, f.Example)
 		}
-		for _, w := range []predicate.World{fiveMembers(t), leaderless(t), dark(t), &fakeWorld{view: &event.View{}}} {
+		for _, w := range []predicate.World{fiveMembers(t), leaderless(t), dark(t), &fakeWorld{view: &state.View{}}} {
 			if _, err := p.Eval(w); err != nil {
 				t.Errorf("%s: %v", f.Name, err)
 			}
@@ -82,13 +84,13 @@ func TestInvariantNames(t *testing.T) {
 
 // TestCommandNames holds the commands of the language against those of the world.
 func TestCommandNames(t *testing.T) {
-	for k := event.Crash; k.String() != "?"; k++ {
-		if _, ok := Lookup(k.Name()); !ok && k != event.ClientAuth {
+	for k := opcode.Crash; k.String() != "?"; k++ {
+		if _, ok := Lookup(k.Name()); !ok && k != opcode.ClientAuth {
 			t.Errorf("no command gives %v", k)
 		}
 	}
-	for verb := event.AuthEnable; verb.String() != "?"; verb++ {
-		if _, ok := Lookup(verb.String()); !ok && verb != event.Authenticate { // only real programs ask for that
+	for verb := api.AuthEnable; verb.String() != "?"; verb++ {
+		if _, ok := Lookup(verb.String()); !ok && verb != api.Authenticate { // only real programs ask for that
 			t.Errorf("no command gives %v", verb)
 		}
 	}

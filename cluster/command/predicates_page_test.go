@@ -27,8 +27,8 @@ func PredicateReference() string {
 	fmt.Fprintf(&b, "\nFrom expr itself: %s. In them # is the element: `all(members(), term(#) >= 2)`.\n",
 		predicate.CodeList(predicate.ExprFunctions))
 	b.WriteString(filterIntro)
-	for _, g := range event.AllEventNames() {
-		fmt.Fprintf(&b, "| %s | %s |\n", g.What, predicate.CodeList(g.Names))
+	for _, g := range event.NameGroups() {
+		fmt.Fprintf(&b, "| %s | %s |\n", g.Title, predicate.CodeList(g.Names))
 	}
 	fmt.Fprintf(&b, "\n## Invariants\n\n%s\n\nThe rules that can be switched off stand in [rules.md](rules.md).\n",
 		predicate.CodeList(predicate.InvariantNames()))

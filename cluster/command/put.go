@@ -6,8 +6,8 @@ import (
 	"math"
 	"strconv"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
-	"etcdscope/cluster/event"
 )
 
 var putSpec = &Spec{
@@ -17,29 +17,29 @@ var putSpec = &Spec{
 
 var putFlags = withAsk(
 	field("lease", "LEASE", "the key dies with this lease: the tag of its grant, or its ID in hex",
-		func(p *event.Put) *string { return &p.LeaseName }, (*request).lease, asIs, aLease),
+		func(p *api.Put) *string { return &p.LeaseName }, (*request).lease, asIs, aLease),
 	toggle("ignore-value", "keep the value that the key has; none is given",
-		func(p *event.Put) *bool { return &p.IgnoreValue }),
-	toggle("ignore-lease", "keep the lease that the key has", func(p *event.Put) *bool { return &p.IgnoreLease }),
+		func(p *api.Put) *bool { return &p.IgnoreValue }),
+	toggle("ignore-lease", "keep the lease that the key has", func(p *api.Put) *bool { return &p.IgnoreLease }),
 	field("lock", "TAG", "only while the client holds the lock, or the election, with this tag",
-		func(p *event.Put) *string { return &p.Lock }, (*request).tagOf, asIs, aClaim),
+		func(p *api.Put) *string { return &p.LockTag }, (*request).tagOf, asIs, aClaim),
 	Flag{
 		"val-size", "BYTES", "repeat the value until it is so long; etcd takes requests of 1.5 MiB, or max-request-bytes",
 		func(r *request, v shellwords.Word) { r.size = int(r.numberIn(v, v.Text, 1, maxFill)) },
 		func(c *command) string {
-			if p := part[event.Put](c); p.Piece != 0 {
+			if p := part[api.Put](c); p.PatternLen != 0 {
 				return strconv.Itoa(len(p.Value))
 			}
 			return ""
 		}, nil,
 	},
 	field("max-request-bytes", "BYTES", "how much the client sends at once, whatever the servers take; 2 MiB otherwise",
-		func(p *event.Put) *int { return &p.MaxSend }, between[int](0, math.MaxInt32), decimal, nil),
-	prevFlag(func(p *event.Put) *bool { return &p.PrevKV }), hexFlag,
+		func(p *api.Put) *int { return &p.MaxSendSize }, between[int](0, math.MaxInt32), decimal, nil),
+	prevFlag(func(p *api.Put) *bool { return &p.PrevKV }), hexFlag,
 )
 
 func parsePut(p *lineParser) *Call {
-	o := &event.Put{}
+	o := &api.Put{}
 	r := p.asks(o, 2)
 	least := 2
 	if o.IgnoreValue {
@@ -67,20 +67,20 @@ func parsePut(p *lineParser) *Call {
 const maxFill = 10 << 20
 
 // fill repeats a value until it is as long as --val-size says.
-func (r *request) fill(o *event.Put) {
+func (r *request) fill(o *api.Put) {
 	switch n := len(o.Value); {
 	case r.size == 0 || n == 0:
 	case r.size <= n:
 		o.Value = o.Value[:r.size]
 	default:
-		o.Value, o.Piece = bytes.Repeat(o.Value, r.size/n+1)[:r.size], n
+		o.Value, o.PatternLen = bytes.Repeat(o.Value, r.size/n+1)[:r.size], n
 	}
 }
 
-func putWords(o *event.Put) []string {
+func putWords(o *api.Put) []string {
 	words := []string{shellwords.Quote(string(o.Key))}
 	if !o.IgnoreValue || len(o.Value) > 0 {
-		words = append(words, shellwords.Quote(string(o.Value[:cmp.Or(o.Piece, len(o.Value))])))
+		words = append(words, shellwords.Quote(string(o.Value[:cmp.Or(o.PatternLen, len(o.Value))])))
 	}
 	return words
 }

@@ -61,8 +61,8 @@ func TestCompletedLines(t *testing.T) {
 		for _, word := range offered {
 			whole := line[:strings.LastIndexByte(line, ' ')+1] + word
 			_, err := Parse(whole, 5, 1)
-			var wrong *errdefs.Refusal
-			if errors.As(err, &wrong) && wrong.Col <= len(line) && !strings.HasSuffix(word, "->") && word != "/" {
+			var wrong *errdefs.CommandError
+			if errors.As(err, &wrong) && wrong.Column <= len(line) && !strings.HasSuffix(word, "->") && word != "/" {
 				t.Errorf("%q was offered: %v", whole, err)
 			}
 		}

@@ -4,6 +4,8 @@ import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -12,36 +14,36 @@ var releaseSpec = &Spec{
 }
 
 // Release lets messages go that are held: all of them if it names none.
-type Release struct{ event.Messages }
+type Release struct{ transport.MessageSelector }
 
 func parseRelease(p *lineParser) *Call {
 	if !p.more() {
-		return order(event.Release, &Release{})
+		return order(opcode.Release, &Release{})
 	}
 	if id, ok := p.message(); ok || p.err != nil {
-		return order(event.Release, &Release{event.Messages{Msg: id}})
+		return order(opcode.Release, &Release{transport.MessageSelector{MsgID: id}})
 	}
 	l := p.links(true)
 	l.OneWay = l.From != 0 || l.To != 0 // any->any is everything that is held
-	return order(event.Release, &Release{event.Messages{Between: l}})
+	return order(opcode.Release, &Release{transport.MessageSelector{LinkSelector: l}})
 }
 
-// Words implements event.Order.
-func (o *Release) Words() []string {
-	if o.Msg == 0 && o.From == raft.None && o.To == raft.None {
+// Args implements control.Order.
+func (o *Release) Args() []string {
+	if o.MsgID == 0 && o.From == raft.None && o.To == raft.None {
 		return nil
 	}
-	return messageWords(o.Messages)
+	return messageWords(o.MessageSelector)
 }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Release) Check(w *cluster.Cluster) error {
-	held, err := w.CheckMessages(o.Messages)
-	if err == nil && o.Msg != 0 && !held {
-		return &errdefs.Refusal{Reason: errdefs.MessageMoves, N: int64(o.Msg)}
+	held, err := w.CheckMessages(o.MessageSelector)
+	if err == nil && o.MsgID != 0 && !held {
+		return &errdefs.CommandError{Reason: errdefs.MessageNotHeld, N: int64(o.MsgID)}
 	}
 	return err
 }
 
-// Do implements cluster.Order.
-func (o *Release) Do(w *cluster.Cluster, e *event.Event) { w.Release(o.Messages, e) }
+// Do implements cluster.Action.
+func (o *Release) Do(w *cluster.Cluster, e *event.Event) { w.Release(o.MessageSelector, e) }

@@ -3,9 +3,10 @@ package command
 import (
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/predicate"
 )
 
@@ -18,7 +19,7 @@ const maxClient = 99
 // request is a client's request, or another command with flags, while it is read.
 type request struct {
 	*lineParser
-	command event.Command     // flags write into it
+	command control.Command   // flags write into it
 	needs   int               // words before options without dashes may come
 	words   []shellwords.Word // what flags leave
 	prefix  bool
@@ -29,12 +30,12 @@ type request struct {
 }
 
 // asks reads the flags of a request for body, and leaves the other words.
-func (p *lineParser) asks(body event.Body, needs int) *request {
-	return p.flagged(event.Command{Kind: event.TraitsOf(body).Kind, Ask: &event.Ask{Body: body}}, needs)
+func (p *lineParser) asks(body api.Body, needs int) *request {
+	return p.flagged(control.Command{Kind: api.TraitsOf(body).Kind, ClientAction: &control.ClientAction{Body: body}}, needs)
 }
 
 // flagged reads the flags of a command.
-func (p *lineParser) flagged(c event.Command, needs int) *request {
+func (p *lineParser) flagged(c control.Command, needs int) *request {
 	r := &request{lineParser: p, command: c, needs: needs}
 	r.read()
 	return r
@@ -46,7 +47,7 @@ func (r *request) call() *Call { return world(r.command) }
 // bodyOf is what points to a type of request.
 type bodyOf[B any] interface {
 	*B
-	event.Body
+	api.Body
 }
 
 // onNothing reads a request that has flags only.
@@ -83,7 +84,7 @@ func (r *request) set(f *Flag, w shellwords.Word, value string, hasValue bool) {
 	v := shellwords.Word{Text: value, Col: w.Col + len([]rune(w.Text)) - len([]rune(value))}
 	switch {
 	case f.Value != "" && !hasValue && !r.more():
-		r.refuse(r.peek(), &errdefs.Refusal{Reason: errdefs.Missing, Write: "--" + f.Name + " " + f.Value})
+		r.refuse(r.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: "--" + f.Name + " " + f.Value})
 	case f.Value != "" && !hasValue:
 		v = r.take()
 	case f.Value == "" && !hasValue:
@@ -100,7 +101,7 @@ func (r *request) set(f *Flag, w shellwords.Word, value string, hasValue bool) {
 func (p *lineParser) client(v shellwords.Word) int {
 	id, ok := predicate.ClientNumber(v.Text)
 	if !ok {
-		p.refuse(v, &errdefs.Refusal{Reason: errdefs.NoSuchClient, Text: v.Text, N: maxClient})
+		p.refuse(v, &errdefs.CommandError{Reason: errdefs.NoSuchClient, Text: v.Text, N: maxClient})
 	}
 	return id
 }
@@ -130,11 +131,11 @@ func (r *request) keyRange() (key, end []byte) {
 	key = r.key(first)
 	switch {
 	case r.prefix:
-		end = event.PrefixEnd(key)
+		end = api.PrefixEnd(key)
 	case r.fromKey:
 		end = []byte{}
 	case len(r.words) == 2:
-		end = event.RangeEnd(r.bytes(r.words[1]))
+		end = api.DecodeRangeEnd(r.bytes(r.words[1]))
 	}
 	return key, end
 }
@@ -148,20 +149,20 @@ func (r *request) wants(least, most int) {
 		r.misfit(r.words[0], r.spec.Usage)
 	case len(r.words) > most:
 		w := r.words[most]
-		r.refuse(w, &errdefs.Refusal{Reason: errdefs.TooManyWords, Text: w.Text, Write: r.spec.Usage})
+		r.refuse(w, &errdefs.CommandError{Reason: errdefs.TooManyArguments, Text: w.Text, Hint: r.spec.Usage})
 	}
 }
 
 // apart refuses what etcdctl refuses together.
 func (r *request) apart(w shellwords.Word, other string) {
-	r.refuse(w, &errdefs.Refusal{Reason: errdefs.Apart, Text: w.Text, Write: other})
+	r.refuse(w, &errdefs.CommandError{Reason: errdefs.MutuallyExclusive, Text: w.Text, Hint: other})
 }
 
 func (r *request) key(w shellwords.Word) []byte {
 	switch {
 	case w.Text != "":
 	case r.spec.takes("--prefix"):
-		r.refuse(w, &errdefs.Refusal{Reason: errdefs.EmptyKey})
+		r.refuse(w, &errdefs.CommandError{Reason: errdefs.EmptyKey})
 	default:
 		r.misfit(w, r.spec.Usage)
 	}
@@ -170,7 +171,7 @@ func (r *request) key(w shellwords.Word) []byte {
 
 func (p *lineParser) bytes(w shellwords.Word) []byte {
 	if len(w.Text) > MaxValue {
-		p.refuse(w, errdefs.Exceeds(w.Text, MaxValue))
+		p.refuse(w, errdefs.TooLongError(w.Text, MaxValue))
 	}
 	if w.Text == "" {
 		return nil // as in etcd's messages

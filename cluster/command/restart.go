@@ -2,8 +2,11 @@ package command
 
 import (
 	"etcdscope/cluster"
+	"etcdscope/cluster/attachment"
 	"etcdscope/cluster/command/shellwords"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/predicate"
 	"etcdscope/raft"
 )
@@ -14,13 +17,13 @@ var restartSpec = &Spec{
 }
 
 // clusterStates are the values of --initial-cluster-state.
-var clusterStates = []string{event.StateExisting, event.StateNew}
+var clusterStates = []string{control.ClusterStateExisting, control.ClusterStateNew}
 
 var restartFlags = []Flag{
 	{
 		"data-dir", "DIR", "start on a copy of this data directory, such as export has written",
 		func(r *request, v shellwords.Word) {
-			if part[Restart](&r.command).Data = (&event.DataDir{Name: v.Text}); v.Text == "" {
+			if part[Restart](&r.command).Data = (&attachment.DataDir{Name: v.Text}); v.Text == "" {
 				r.misfit(v, r.spec.Usage)
 			}
 		},
@@ -46,51 +49,51 @@ var restartFlags = []Flag{
 // Restart starts members again from their disks; those that are up are killed first.
 type Restart struct {
 	Members []raft.ID
-	event.Start
+	control.StartOptions
 }
 
 func parseRestart(p *lineParser) *Call {
 	o := &Restart{}
-	r := p.flagged(event.Command{Kind: event.Restart, Order: o}, 1)
+	r := p.flagged(control.Command{Kind: opcode.Restart, Action: o}, 1)
 	r.wants(1, p.nodes+1)
 	p.spare = len(r.words) // machines that are no members: etcd itself refuses them
 	o.Members = r.named()
 	return r.call()
 }
 
-// Words implements event.Order. Flags write the rest.
-func (o *Restart) Words() []string { return memberWords(o.Members) }
+// Args implements control.Order. Flags write the rest.
+func (o *Restart) Args() []string { return memberWords(o.Members) }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Restart) Check(w *cluster.Cluster) error {
-	_, err := w.CheckStart(o.Members, &o.Start)
+	_, err := w.CheckStart(o.Members, &o.StartOptions)
 	return err
 }
 
-// Do implements cluster.Order.
+// Do implements cluster.Action.
 func (o *Restart) Do(w *cluster.Cluster, e *event.Event) {
-	able, _ := w.CheckStart(o.Members, &o.Start)
-	e.Command().Order = &Restart{able, o.Start} // history knows who started
-	w.Start(able, &o.Start, e)
+	able, _ := w.CheckStart(o.Members, &o.StartOptions)
+	e.Command().Action = &Restart{able, o.StartOptions} // history knows who started
+	w.Start(able, &o.StartOptions, e)
 }
 
 // Fit implements Fitting.
-func (o *Restart) Fit(had, have int) event.Order {
-	return &Restart{fitMembers(o.Members, had, have), o.Start}
+func (o *Restart) Fit(had, have int) control.ClusterAction {
+	return &Restart{fitMembers(o.Members, had, have), o.StartOptions}
 }
 
 // DataDir is the directory on which a command starts members, or nil.
-func DataDir(c *event.Command) *event.DataDir {
-	if o, ok := c.Order.(*Restart); ok {
+func DataDir(c *control.Command) *attachment.DataDir {
+	if o, ok := c.Action.(*Restart); ok {
 		return o.Data
 	}
 	return nil
 }
 
 // WithDataDir is a command that starts members, on another directory.
-func WithDataDir(c event.Command, data *event.DataDir) event.Command {
-	o := *c.Order.(*Restart)
+func WithDataDir(c control.Command, data *attachment.DataDir) control.Command {
+	o := *c.Action.(*Restart)
 	o.Data = data
-	c.Order = &o
+	c.Action = &o
 	return c
 }

@@ -3,21 +3,22 @@ package command
 import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 )
 
 var resumeSpec = &Spec{
-	Name: "resume", Usage: "resume " + memberList, Example: "resume n3", parse: onMembers(event.Resume),
+	Name: "resume", Usage: "resume " + memberList, Example: "resume n3", parse: onMembers(opcode.Resume),
 	slots: []slot{aMemberOf},
 }
 
 // resume lets members that were paused go on.
 var resume = &deed{
-	kind: event.Resume,
+	kind: opcode.Resume,
 	do:   (*cluster.Cluster).Resume,
-	refuse: func(m *event.MemberView) errdefs.Reason {
+	refuse: func(m *state.MemberView) errdefs.Reason {
 		if m.Up && !m.Paused {
-			return errdefs.MemberAwake
+			return errdefs.MemberNotPaused
 		}
 		return rests(m)
 	},

@@ -7,6 +7,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/predicate"
 )
 
@@ -41,7 +42,7 @@ func parseRule(p *lineParser) *Call {
 	case state.Text != "on" && state.Text != "off":
 		p.unknown(state, errdefs.Value, []string{"on", "off"})
 	}
-	return order(event.SetRule, &Rule{name.Text, state.Text == "off"})
+	return order(opcode.SetRule, &Rule{name.Text, state.Text == "off"})
 }
 
 // Value is "on" or "off".
@@ -52,14 +53,14 @@ func (o *Rule) Value() string {
 	return "on"
 }
 
-// Words implements event.Order.
-func (o *Rule) Words() []string { return []string{o.Name, o.Value()} }
+// Args implements control.Order.
+func (o *Rule) Args() []string { return []string{o.Name, o.Value()} }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Rule) Check(*cluster.Cluster) error { return config.KnownRule(o.Name) }
 
-// Do implements cluster.Order.
-func (o *Rule) Do(w *cluster.Cluster, e *event.Event) { w.SwitchRule(o.Name, !o.Off, e) }
+// Do implements cluster.Action.
+func (o *Rule) Do(w *cluster.Cluster, e *event.Event) { w.SetRule(o.Name, !o.Off, e) }
 
 // Rules puts the rules of a preset into force, and no others.
 type Rules struct{ Preset string }
@@ -73,17 +74,17 @@ func parseRules(p *lineParser) *Call {
 	if !slices.Contains(config.PresetNames(), name.Text) {
 		p.unknown(name, errdefs.Value, config.PresetNames())
 	}
-	return order(event.SetRules, &Rules{name.Text})
+	return order(opcode.SetRules, &Rules{name.Text})
 }
 
-// Words implements event.Order.
-func (o *Rules) Words() []string { return []string{o.Preset} }
+// Args implements control.Order.
+func (o *Rules) Args() []string { return []string{o.Preset} }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Rules) Check(*cluster.Cluster) error {
 	_, err := config.Preset(o.Preset)
 	return err
 }
 
-// Do implements cluster.Order.
-func (o *Rules) Do(w *cluster.Cluster, e *event.Event) { w.ChooseRules(o.Preset, e) }
+// Do implements cluster.Action.
+func (o *Rules) Do(w *cluster.Cluster, e *event.Event) { w.ApplyPreset(o.Preset, e) }

@@ -5,10 +5,13 @@ import (
 	"strings"
 
 	"etcdscope/cluster"
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/predicate"
 	"etcdscope/raft"
 	"etcdscope/raft/reachable"
@@ -25,18 +28,18 @@ var sceneSpecs = []*Spec{
 }
 
 // Scene begins another world, in which members start with these logs.
-type Scene struct{ Begin *event.Scene }
+type Scene struct{ Begin *control.InitialState }
 
 // sceneParser reads the words of scene logs.
 type sceneParser struct {
 	*lineParser
-	scene *event.Scene
+	scene *control.InitialState
 	given []bool // members that were named
 }
 
 // parseScene reads the logs, and then what else is said of members: their number is known only then.
 func parseScene(p *lineParser) *Call {
-	s := &sceneParser{lineParser: p, scene: &event.Scene{}}
+	s := &sceneParser{lineParser: p, scene: &control.InitialState{}}
 	var rest []shellwords.Word
 	for first := true; first || p.more(); first = false {
 		w := p.take()
@@ -52,7 +55,7 @@ func parseScene(p *lineParser) *Call {
 		}
 	}
 	if i := slices.Index(s.given, false); i >= 0 {
-		p.refuse(p.peek(), &errdefs.Refusal{Reason: errdefs.Missing, Write: event.Name(raft.ID(i+1)) + "="})
+		p.refuse(p.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: api.MemberName(raft.ID(i+1)) + "="})
 	}
 	for _, w := range rest {
 		name, text, _ := strings.Cut(w.Text, "=")
@@ -65,7 +68,7 @@ func parseScene(p *lineParser) *Call {
 			s.votes(w, text)
 		}
 	}
-	return order(event.SceneLogs, &Scene{s.scene})
+	return order(opcode.SetInitialState, &Scene{s.scene})
 }
 
 // member finds one of the members that a scene can have.
@@ -89,7 +92,7 @@ func (s *sceneParser) log(w shellwords.Word, name, text string) {
 		s.scene.Members = append(s.scene.Members, reachable.Member{AnyTerm: true, AnyVote: true})
 	}
 	if s.given[i] {
-		s.refuse(w, &errdefs.Refusal{Reason: errdefs.NamedTwice, Member: raft.ID(i + 1)})
+		s.refuse(w, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: raft.ID(i + 1)})
 		return
 	}
 	s.given[i] = true
@@ -101,7 +104,7 @@ func (s *sceneParser) log(w shellwords.Word, name, text string) {
 		term := raft.Term(s.numberIn(w, number, 1, MaxTerm))
 		s.scene.Members[i].Log = append(s.scene.Members[i].Log, term)
 		if said {
-			s.value(w, event.SceneValue{Term: term, Index: raft.Index(j + 1)}, value)
+			s.value(w, control.InitialEntry{Term: term, Index: raft.Index(j + 1)}, value)
 		}
 	}
 }
@@ -110,20 +113,20 @@ func (s *sceneParser) log(w shellwords.Word, name, text string) {
 const MaxTerm = 1_000_000
 
 // value reads y=5 or noop behind the term of an entry. The same entry says the same in all logs.
-func (s *sceneParser) value(w shellwords.Word, v event.SceneValue, text string) {
+func (s *sceneParser) value(w shellwords.Word, v control.InitialEntry, text string) {
 	var ok bool
-	if v.Key, v.Value, ok = strings.Cut(text, "="); text == event.Noop {
+	if v.Key, v.Value, ok = strings.Cut(text, "="); text == control.Noop {
 		v.Key = ""
 	} else if !ok || v.Key == "" {
 		s.misfit(shellwords.Word{Text: text, Col: w.Col}, "y=5")
 		return
 	}
 	all := &s.scene.Values
-	i, found := slices.BinarySearchFunc(*all, v, event.SceneValue.Compare)
+	i, found := slices.BinarySearchFunc(*all, v, control.InitialEntry.Compare)
 	if !found {
 		*all = slices.Insert(*all, i, v)
 	} else if (*all)[i] != v {
-		s.refuse(w, &errdefs.Refusal{Reason: errdefs.SameEntry, N: int64(v.Index), Of: int64(v.Term)})
+		s.refuse(w, &errdefs.CommandError{Reason: errdefs.ConflictingEntry, N: int64(v.Index), Of: int64(v.Term)})
 	}
 }
 
@@ -169,7 +172,7 @@ func (s *sceneParser) votes(w shellwords.Word, text string) {
 		}
 		i := s.member(w, name, len(s.scene.Members))
 		whom := -1
-		if vote != event.NoVote {
+		if vote != control.NoVote {
 			whom = s.member(w, vote, len(s.scene.Members))
 		}
 		if s.err != nil {
@@ -179,9 +182,9 @@ func (s *sceneParser) votes(w shellwords.Word, text string) {
 	}
 }
 
-// Words implements event.Order. They are read back to the same scene.
-func (o *Scene) Words() []string {
-	words := o.Begin.Words()
+// Args implements control.Order. They are read back to the same scene.
+func (o *Scene) Args() []string {
+	words := o.Begin.Args()
 	for i, w := range words {
 		if !shellwords.IsPlain(w) {
 			words[i] = shellwords.Quoted(w)
@@ -190,8 +193,8 @@ func (o *Scene) Words() []string {
 	return words
 }
 
-// Check implements cluster.Order.
-func (o *Scene) Check(*cluster.Cluster) error { return cluster.CheckScene(o.Begin) }
+// Check implements cluster.Action.
+func (o *Scene) Check(*cluster.Cluster) error { return cluster.CheckInitialState(o.Begin) }
 
-// Do implements cluster.Order.
-func (o *Scene) Do(w *cluster.Cluster, e *event.Event) { w.BeginAnew(o.Begin, e) }
+// Do implements cluster.Action.
+func (o *Scene) Do(w *cluster.Cluster, e *event.Event) { w.Reinitialize(o.Begin, e) }

@@ -1,8 +1,9 @@
 package command
 
 import (
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/locale"
 	"etcdscope/cluster/predicate"
 )
@@ -58,8 +59,8 @@ const (
 // stands in N (RunFor, RunUntil, Goto) or in an order's Ticks with For 0 until Resolve is called.
 type Call struct {
 	Spec    *Spec
-	Text    string         // canonical: parsing it again gives the same call
-	Command *event.Command // nil: it is an action
+	Text    string           // canonical: parsing it again gives the same call
+	Command *control.Command // nil: it is an action
 	Action  Action
 	N       int
 	For     clock.Time
@@ -78,8 +79,8 @@ type Call struct {
 func (c *Call) Resolve(tick clock.Time) {
 	switch {
 	case c.Command != nil:
-		if o, ok := c.Command.Order.(ticking); ok {
-			c.Command.Order = o.resolve(tick)
+		if o, ok := c.Command.Action.(ticking); ok {
+			c.Command.Action = o.resolve(tick)
 		}
 	case c.For == 0 && (c.Action == RunFor || c.Action == RunUntil || c.Action == Goto && isTime(c.Name)):
 		c.For, c.N = clock.Time(c.N)*tick, 0
@@ -88,7 +89,7 @@ func (c *Call) Resolve(tick clock.Time) {
 
 // ticking is an order that may name a number of ticks.
 type ticking interface {
-	resolve(tick clock.Time) event.Order
+	resolve(tick clock.Time) control.ClusterAction
 }
 
 // Target says where a Goto leads: to a mark, or after an event (mark is "", isEvent), or to a time. Resolve
@@ -115,7 +116,7 @@ type Spec struct {
 
 	names func() []string // that the first argument may be, where somebody has to look them up; or nil
 	parse func(*lineParser) *Call
-	words func(event.Body) []string // of a request, behind its name; nil: only the members that are asked
-	slots []slot                    // what may stand at each place; the last one repeats
-	uncut bool                      // parse cuts the rest of the line into words itself
+	words func(api.Body) []string // of a request, behind its name; nil: only the members that are asked
+	slots []slot                  // what may stand at each place; the last one repeats
+	uncut bool                    // parse cuts the rest of the line into words itself
 }

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/predicate"
 	"etcdscope/raft"
 )
@@ -149,7 +149,7 @@ func (p *lineParser) at(address string) raft.ID {
 	}
 	for id := raft.ID(1); int(id) <= p.nodes; id++ {
 		name, _, _ := strings.Cut(host, ":")
-		if host == strings.TrimPrefix(event.ClientURL(uint64(id)), "http://") || name == predicate.MemberName(id) {
+		if host == strings.TrimPrefix(api.ClientURL(uint64(id)), "http://") || name == predicate.MemberName(id) {
 			return id
 		}
 	}

@@ -5,7 +5,10 @@ import (
 
 	"etcdscope/cluster"
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/opcode"
 	"etcdscope/raft"
 )
 
@@ -19,18 +22,18 @@ type SlowDisk struct {
 	Members []raft.ID
 	For     clock.Time
 	Ticks   int
-	Disk    event.DiskSpec // its file
+	Disk    fault.DiskSpec // its file
 }
 
 func parseSlowDisk(p *lineParser) *Call {
 	o := &SlowDisk{Members: p.firstMembers()}
 	o.For, o.Ticks = p.duration()
 	o.Disk.File = p.diskFile()
-	return order(event.SlowDisk, o)
+	return order(opcode.SlowDisk, o)
 }
 
-// Words implements event.Order.
-func (o *SlowDisk) Words() []string {
+// Args implements control.Order.
+func (o *SlowDisk) Args() []string {
 	words := append(memberWords(o.Members), clock.SpanText(o.For, o.Ticks))
 	if o.Disk.File != "" {
 		words = append(words, o.Disk.File)
@@ -38,23 +41,23 @@ func (o *SlowDisk) Words() []string {
 	return words
 }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *SlowDisk) Check(w *cluster.Cluster) error {
 	return cmp.Or(w.CheckDisks(o.Members, &o.Disk), cluster.CheckDuration(o.For))
 }
 
-// Do implements cluster.Order.
+// Do implements cluster.Action.
 func (o *SlowDisk) Do(w *cluster.Cluster, e *event.Event) {
 	w.SlowDisks(o.Members, o.Disk.File, o.For, e)
 }
 
 // Fit implements Fitting.
-func (o *SlowDisk) Fit(had, have int) event.Order {
+func (o *SlowDisk) Fit(had, have int) control.ClusterAction {
 	return &SlowDisk{fitMembers(o.Members, had, have), o.For, o.Ticks, o.Disk}
 }
 
 // resolve implements ticking.
-func (o *SlowDisk) resolve(tick clock.Time) event.Order {
+func (o *SlowDisk) resolve(tick clock.Time) control.ClusterAction {
 	if o.For != 0 {
 		return o
 	}

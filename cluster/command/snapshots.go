@@ -6,10 +6,13 @@ import (
 	"strings"
 
 	"etcdscope/cluster"
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/predicate"
 )
 
@@ -30,7 +33,7 @@ var snapshotSpecs = []*Spec{
 	},
 	{
 		Name: "snapshot save", Usage: "snapshot save FILE [flags]", Example: "snapshot save backup.db --via n2",
-		parse: parseBackup, words: says(func(o *event.Database) []string { return []string{shellwords.Quote(o.File)} }),
+		parse: parseBackup, words: says(func(o *api.SnapshotSave) []string { return []string{shellwords.Quote(o.File)} }),
 		slots: []slot{anything}, Flags: askFlags,
 	},
 	{
@@ -41,7 +44,7 @@ var snapshotSpecs = []*Spec{
 
 // parseBackup reads where a database goes: a request to the world, and a file for the session.
 func parseBackup(p *lineParser) *Call {
-	o := &event.Database{}
+	o := &api.SnapshotSave{}
 	r := p.asks(o, 1)
 	if r.wants(1, 1); r.err == nil {
 		if o.File = r.words[0].Text; o.File == "" {
@@ -52,21 +55,21 @@ func parseBackup(p *lineParser) *Call {
 }
 
 // Backup is how a command asks for the database, or nil.
-func Backup(c *event.Command) *event.Database {
-	if c.Ask != nil {
-		o, _ := c.Ask.Body.(*event.Database)
+func Backup(c *control.Command) *api.SnapshotSave {
+	if c.ClientAction != nil {
+		o, _ := c.ClientAction.Body.(*api.SnapshotSave)
 		return o
 	}
 	return nil
 }
 
 // Restore asks for another cluster that begins with the data of snapshot files. The session puts their content in.
-type Restore struct{ How *event.Restore }
+type Restore struct{ How *control.Restore }
 
 // parseRestore reads a file, or one for each member.
 func parseRestore(p *lineParser) *Call {
-	how := &event.Restore{}
-	r := p.flagged(event.Command{Kind: event.SnapshotRestore, Order: &Restore{how}}, 1)
+	how := &control.Restore{}
+	r := p.flagged(control.Command{Kind: opcode.SnapshotRestore, Action: &Restore{how}}, 1)
 	r.wants(1, p.nodes+1)
 	if r.err != nil {
 		return nil
@@ -76,10 +79,10 @@ func parseRestore(p *lineParser) *Call {
 		switch {
 		case own && isMemberList(id):
 			member := r.memberOf(w, id)
-			if slices.ContainsFunc(how.Own, func(o event.OwnFile) bool { return o.Member == member }) {
-				r.refuse(w, &errdefs.Refusal{Reason: errdefs.NamedTwice, Member: member})
+			if slices.ContainsFunc(how.PerMember, func(o control.MemberFile) bool { return o.Member == member }) {
+				r.refuse(w, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: member})
 			}
-			how.Own = append(how.Own, event.OwnFile{Member: member, File: file})
+			how.PerMember = append(how.PerMember, control.MemberFile{Member: member, File: file})
 		case i == 0:
 			how.File, file = w.Text, w.Text
 		default:
@@ -91,37 +94,37 @@ func parseRestore(p *lineParser) *Call {
 	}
 	if how.MarkCompacted != (how.BumpRevision > 0) {
 		r.refuse(r.words[0],
-			&errdefs.Refusal{Reason: errdefs.Together, Text: "--bump-revision", Write: "--mark-compacted"})
+			&errdefs.CommandError{Reason: errdefs.RequiresOther, Text: "--bump-revision", Hint: "--mark-compacted"})
 	}
 	return r.call()
 }
 
-// Words implements event.Order. Flags write the rest.
-func (o *Restore) Words() (words []string) {
+// Args implements control.Order. Flags write the rest.
+func (o *Restore) Args() (words []string) {
 	if o.How.File != "" {
 		words = append(words, shellwords.Quote(o.How.File))
 	}
-	for _, own := range o.How.Own {
+	for _, own := range o.How.PerMember {
 		words = append(words, predicate.MemberName(own.Member)+"="+shellwords.Quote(own.File))
 	}
 	return words
 }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Restore) Check(w *cluster.Cluster) error { return w.CheckRestore(o.How) }
 
-// Do implements cluster.Order.
+// Do implements cluster.Action.
 func (o *Restore) Do(w *cluster.Cluster, e *event.Event) { w.Restore(o.How, e) }
 
 // PastFile names the snapshot that is restored when somebody has changed what real programs were told.
 const PastFile = "the past"
 
-// Outside says whether it is such a restore, which the user has not asked for and cannot take back.
-func (o *Restore) Outside() bool { return o.How.File == PastFile }
+// External says whether it is such a restore, which the user has not asked for and cannot take back.
+func (o *Restore) External() bool { return o.How.File == PastFile }
 
 // Restoring is how a command restores snapshots, or nil.
-func Restoring(c *event.Command) *event.Restore {
-	if o, ok := c.Order.(*Restore); ok {
+func Restoring(c *control.Command) *control.Restore {
+	if o, ok := c.Action.(*Restore); ok {
 		return o.How
 	}
 	return nil

@@ -6,8 +6,11 @@ import (
 
 	"etcdscope/cluster"
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -23,36 +26,36 @@ type Timer struct {
 }
 
 func parseTimer(p *lineParser) *Call {
-	return order(event.SetTimer, &Timer{p.firstMembers(), int(p.number(1, clock.MaxTicks))})
+	return order(opcode.SetTimer, &Timer{p.firstMembers(), int(p.number(1, clock.MaxTicks))})
 }
 
-// Words implements event.Order.
-func (o *Timer) Words() []string {
+// Args implements control.Order.
+func (o *Timer) Args() []string {
 	return []string{strings.Join(memberWords(o.Members), ","), strconv.Itoa(o.Ticks)}
 }
 
-// Check implements cluster.Order.
+// Check implements cluster.Action.
 func (o *Timer) Check(w *cluster.Cluster) error {
-	_, err := w.Able(o.Members, untimed)
+	_, err := w.Eligible(o.Members, untimed)
 	return err
 }
 
-// Do implements cluster.Order.
+// Do implements cluster.Action.
 func (o *Timer) Do(w *cluster.Cluster, e *event.Event) {
-	able, _ := w.Able(o.Members, untimed)
-	e.Command().Order = &Timer{able, o.Ticks} // history knows whom it was done to
+	able, _ := w.Eligible(o.Members, untimed)
+	e.Command().Action = &Timer{able, o.Ticks} // history knows whom it was done to
 	w.SetTimers(able, o.Ticks, e)
 }
 
 // Fit implements Fitting.
-func (o *Timer) Fit(had, have int) event.Order {
+func (o *Timer) Fit(had, have int) control.ClusterAction {
 	return &Timer{fitMembers(o.Members, had, have), o.Ticks}
 }
 
 // untimed refuses members without an election timer.
-func untimed(m *event.MemberView) errdefs.Reason {
-	if m.Checking {
-		return errdefs.MemberChecks
+func untimed(m *state.MemberView) errdefs.Reason {
+	if m.InitialCheck {
+		return errdefs.MemberInInitialCheck
 	}
 	return rests(m)
 }

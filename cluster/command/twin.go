@@ -5,15 +5,15 @@ import (
 
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/predicate"
 )
 
 // Difference is the one thing that a twin does otherwise: its configuration, or a command that it alone is given.
 type Difference struct {
 	config.Change
-	Command *event.Command // nil: none
+	Command *control.Command // nil: none
 }
 
 // words writes the difference as the command twin has it.
@@ -61,7 +61,7 @@ func parseTwin(p *lineParser) *Call {
 
 // possible refuses what no configuration has, whatever the present one is.
 func (p *lineParser) possible(x config.Change, name, value shellwords.Word) {
-	among := func(w shellwords.Word, what errdefs.Thing, valid []string) {
+	among := func(w shellwords.Word, what errdefs.Noun, valid []string) {
 		if !slices.Contains(valid, w.Text) {
 			p.unknown(w, what, valid)
 		}

@@ -6,23 +6,25 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command/shellwords"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 )
 
 var txnSpec = &Spec{
 	Name: "txn", Usage: "txn [if COMPARE [and COMPARE]...] [then OP [; OP]...] [else OP [; OP]...] [flags]",
 	Example: `txn if mod(x) = 2 then put x 3; get y else get x --tag t`, parse: parseTxn,
-	words: says(func(o *event.Txn) []string { return []string{txnText(&o.TxnRequest)} }), Flags: withAsk(hexFlag),
+	words: says(func(o *api.Txn) []string { return []string{txnText(&o.TxnRequest)} }), Flags: withAsk(hexFlag),
 }
 
 // parseTxn reads "if CONDITION and ... then OP; ... else OP; ...", with etcdctl's conditions and operations. A nested
 // transaction stands in parentheses.
 func parseTxn(p *lineParser) *Call {
-	o := &event.Txn{}
-	t := &txnParser{request{lineParser: p, command: event.Command{Kind: event.ClientTxn, Ask: &event.Ask{Body: o}}}}
+	o := &api.Txn{}
+	t := &txnParser{request{lineParser: p, command: control.Command{Kind: opcode.ClientTxn, ClientAction: &control.ClientAction{Body: o}}}}
 	t.options()
 	o.TxnRequest = *t.txn()
 	if t.more() {
@@ -155,7 +157,7 @@ func (t *txnParser) oneOp() mvcc.Op {
 		t.accept("txn") // who writes the command's name once more means the same
 		inner := t.txn()
 		if !t.accept(")") {
-			t.refuse(t.peek(), &errdefs.Refusal{Reason: errdefs.Missing, Write: ")"})
+			t.refuse(t.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: ")"})
 		}
 		return mvcc.Op{Txn: inner}
 	}
@@ -181,10 +183,10 @@ func (t *txnParser) operation(spec *Spec) mvcc.Op {
 	if t.err = sub.err; t.err != nil {
 		return mvcc.Op{}
 	}
-	if put, ok := call.Command.Ask.Body.(*event.Put); ok && put.LeaseName != "" {
+	if put, ok := call.Command.ClientAction.Body.(*api.Put); ok && put.LeaseName != "" {
 		put.Lease = t.leaseID(shellwords.Word{Text: put.LeaseName, Col: 1})
 	}
-	return event.TraitsOf(call.Command.Ask.Body).Does
+	return api.TraitsOf(call.Command.ClientAction.Body).KVOp
 }
 
 // txnText writes a transaction as parseTxn reads it.
@@ -227,22 +229,22 @@ func opsText(ops []mvcc.Op) string {
 }
 
 func opText(op *mvcc.Op) string {
-	spec, body := getSpec, event.Body(nil)
+	spec, body := getSpec, api.Body(nil)
 	switch {
 	case op.Txn != nil:
 		return "(" + txnText(op.Txn) + ")"
 	case op.Put != nil:
-		put := &event.Put{PutOp: *op.Put}
+		put := &api.Put{PutOp: *op.Put}
 		if op.Put.Lease != 0 {
 			put.LeaseName = strconv.FormatInt(op.Put.Lease, 16)
 		}
 		spec, body = putSpec, put
 	case op.Delete != nil:
-		spec, body = deleteSpec, &event.Delete{DeleteOp: *op.Delete}
+		spec, body = deleteSpec, &api.Delete{DeleteOp: *op.Delete}
 	case op.Range != nil:
-		body = &event.Get{RangeOp: *op.Range}
+		body = &api.Get{RangeOp: *op.Range}
 	}
-	words := append(spec.words(body), spec.flagWords(&command{Ask: &event.Ask{Body: body}})...)
+	words := append(spec.words(body), spec.flagWords(&command{ClientAction: &control.ClientAction{Body: body}})...)
 	for i, w := range words {
 		if !strings.HasPrefix(w, `"`) && !strings.HasPrefix(w, "--") {
 			words[i] = txnQuote(w)

@@ -3,7 +3,7 @@ package command
 import (
 	"math"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/raft"
 )
 
@@ -11,10 +11,10 @@ import (
 var upkeepSpecs = []*Spec{
 	{
 		Name: "alarm disarm", Usage: "alarm disarm [flags]", Example: "alarm disarm --by c2",
-		parse: onNothing[event.AlarmDisarm], Flags: askFlags,
+		parse: onNothing[api.AlarmDisarm], Flags: askFlags,
 	},
 	{
-		Name: "alarm list", Usage: "alarm list [flags]", Example: "alarm list", parse: onNothing[event.AlarmList],
+		Name: "alarm list", Usage: "alarm list [flags]", Example: "alarm list", parse: onNothing[api.AlarmList],
 		Flags: askFlags,
 	},
 	clockSpec,
@@ -22,40 +22,40 @@ var upkeepSpecs = []*Spec{
 		Name: "compact", Aliases: []string{"compaction"}, Usage: "compact REVISION|now [flags]",
 		Example: "compact 10 --physical", parse: parseCompact, words: says(compactWords),
 		Flags: withAsk(toggle("physical", "answer when the old revisions are deleted from the file",
-			func(o *event.Compact) *bool { return &o.Physical })),
+			func(o *api.Compact) *bool { return &o.Physical })),
 	},
 	{
 		Name: "defrag", Usage: "defrag " + memberList + " [flags]", Example: "defrag n2",
-		parse: onEndpoints[event.Defrag](1), slots: []slot{aMemberOf}, Flags: memberFlags,
+		parse: onEndpoints[api.Defrag](1), slots: []slot{aMemberOf}, Flags: memberFlags,
 	},
 	{
 		Name: "endpoint hashkv", Usage: "endpoint hashkv [MEMBER...] [flags]", Example: "endpoint hashkv n1 n2 --rev 7",
-		parse: onEndpoints[event.EndpointHashKV](0), slots: []slot{aMemberOf},
-		Flags: append([]Flag{revFlag(func(o *event.EndpointHashKV) *int64 { return &o.Rev })}, memberFlags...),
+		parse: onEndpoints[api.EndpointHashKV](0), slots: []slot{aMemberOf},
+		Flags: append([]Flag{revFlag(func(o *api.EndpointHashKV) *int64 { return &o.Rev })}, memberFlags...),
 	},
 	{
 		Name: "endpoint health", Usage: "endpoint health [MEMBER...] [flags]", Example: "endpoint health",
-		parse: onEndpoints[event.EndpointHealth](0), slots: []slot{aMemberOf}, Flags: memberFlags,
+		parse: onEndpoints[api.EndpointHealth](0), slots: []slot{aMemberOf}, Flags: memberFlags,
 	},
 	{
 		Name: "endpoint status", Usage: "endpoint status [MEMBER...] [flags]", Example: "endpoint status",
-		parse: onEndpoints[event.EndpointStatus](0), slots: []slot{aMemberOf}, Flags: memberFlags,
+		parse: onEndpoints[api.EndpointStatus](0), slots: []slot{aMemberOf}, Flags: memberFlags,
 	},
 	flagSpec,
 }
 
 func parseCompact(p *lineParser) *Call {
-	o := &event.Compact{}
+	o := &api.Compact{}
 	r := p.asks(o, 1)
 	if r.wants(1, 1); r.err == nil && !(r.words[0].Bare && r.words[0].Text == "now") {
 		o.Rev = r.numberIn(r.words[0], r.words[0].Text, 1, math.MaxInt64)
 	}
-	o.Now = o.Rev == 0
+	o.AtCurrent = o.Rev == 0
 	return r.call()
 }
 
-func compactWords(o *event.Compact) []string {
-	if o.Now {
+func compactWords(o *api.Compact) []string {
+	if o.AtCurrent {
 		return []string{"now"}
 	}
 	return []string{decimal(o.Rev)}
@@ -66,9 +66,9 @@ func onEndpoints[B any, P bodyOf[B]](least int) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		r := p.asks(P(new(B)), least)
 		r.wants(least, p.nodes+1)
-		r.command.Ask.Each = r.named()
+		r.command.ClientAction.Endpoints = r.named()
 		if len(r.words) == 0 && r.err == nil {
-			r.command.Ask.Each = everyone(p.nodes)
+			r.command.ClientAction.Endpoints = everyone(p.nodes)
 		}
 		return r.call()
 	}

@@ -1,8 +1,9 @@
 package command
 
 import (
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/client"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 )
 
 var watchSpec = &Spec{
@@ -10,17 +11,17 @@ var watchSpec = &Spec{
 	words: rangeWords,
 	Flags: withAsk(
 		prefixFlag, fromKeyFlag, hexFlag,
-		number("rev", "N", "from revision N on; 0 is from now on", func(w *event.Watch) *int64 { return &w.Rev }),
-		prevFlag(func(w *event.Watch) *bool { return &w.PrevKV }),
+		number("rev", "N", "from revision N on; 0 is from now on", func(w *api.Watch) *int64 { return &w.Rev }),
+		prevFlag(func(w *api.Watch) *bool { return &w.PrevKV }),
 		toggle("progress-notify", "tell every ten minutes how far the watch is",
-			func(w *event.Watch) *bool { return &w.Notify }),
+			func(w *api.Watch) *bool { return &w.ProgressNotify }),
 		toggle("require-leader", "end when the member has known no leader for three election timeouts",
-			func(w *event.Watch) *bool { return &w.RequireLeader }),
+			func(w *api.Watch) *bool { return &w.RequireLeader }),
 	),
 }
 
 func parseWatch(p *lineParser) *Call {
-	o := &event.Watch{}
+	o := &api.Watch{}
 	r := p.asks(o, 1)
 	o.Key, o.End = r.keyRange()
 	return r.call()
@@ -47,8 +48,8 @@ var (
 
 // What is done to a watch, or to what goes on like one.
 var (
-	fast     = &tagDeed{event.FastWatch, (*client.Clients).CheckWatch, (*client.Clients).Read}
-	progress = &tagDeed{event.WatchProgress, (*client.Clients).CheckWatch, (*client.Clients).AskProgress}
-	slow     = &tagDeed{event.SlowWatch, (*client.Clients).CheckWatch, (*client.Clients).StopReading}
-	unwatch  = &tagDeed{event.Unwatch, (*client.Clients).CheckStream, (*client.Clients).Cancel}
+	fast     = &tagDeed{opcode.FastWatch, (*client.Clients).CheckWatch, (*client.Clients).Read}
+	progress = &tagDeed{opcode.WatchProgress, (*client.Clients).CheckWatch, (*client.Clients).AskProgress}
+	slow     = &tagDeed{opcode.SlowWatch, (*client.Clients).CheckWatch, (*client.Clients).StopReading}
+	unwatch  = &tagDeed{opcode.Unwatch, (*client.Clients).CheckStream, (*client.Clients).Cancel}
 )

@@ -2,13 +2,13 @@ package command
 
 import (
 	"etcdscope/cluster"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 )
 
 var wipeSpec = &Spec{
-	Name: "wipe", Usage: "wipe " + memberList, Example: "wipe n1", parse: onMembers(event.Wipe),
+	Name: "wipe", Usage: "wipe " + memberList, Example: "wipe n1", parse: onMembers(opcode.Wipe),
 	slots: []slot{aMemberOf},
 }
 
 // wipe deletes the files of members that are down.
-var wipe = &deed{kind: event.Wipe, check: (*cluster.Cluster).CheckWipe, do: (*cluster.Cluster).Wipe}
+var wipe = &deed{kind: opcode.Wipe, check: (*cluster.Cluster).CheckWipe, do: (*cluster.Cluster).Wipe}

@@ -6,9 +6,15 @@ import (
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/mvcc"
 	"etcdscope/mvcc/auth"
 	"etcdscope/raft"
@@ -17,14 +23,14 @@ import (
 
 // fakeWorld is a World whose parts are set by hand.
 type fakeWorld struct {
-	view     *event.View
+	view     *state.View
 	events   []*event.Event
 	commands map[string]int
 	answers  map[string]string
 	broken   []string
 }
 
-func (w *fakeWorld) View() *event.View { return w.view }
+func (w *fakeWorld) View() *state.View { return w.view }
 
 func (w *fakeWorld) Count(name string) int {
 	n := 0
@@ -130,9 +136,9 @@ func fiveMembers(t testing.TB) *fakeWorld {
 	conflict := []raft.Entry{log[0], log[1], putEntry(t, 3, 2, "lost", "v")}
 	logs := [][]raft.Entry{log, log, log[:2], conflict, log[:2]}
 	store := storeView(t)
-	v := &event.View{At: 500 * clock.Millisecond, Config: &config, Event: 77}
+	v := &state.View{At: 500 * clock.Millisecond, Config: &config, Event: 77}
 	for i, entries := range logs {
-		m := &event.MemberView{ID: raft.ID(i + 1), Up: i != 4, Raft: raftView(t, raft.ID(i+1), entries...)}
+		m := &state.MemberView{ID: raft.ID(i + 1), Up: i != 4, Raft: raftView(t, raft.ID(i+1), entries...)}
 		m.Auth = &auth.View{Revision: 1}
 		m.Raft.Term, m.Raft.Vote, m.Raft.Lead, m.Raft.Conf = 3, 1, 1, fiveVoters
 		m.Raft.Commit, m.Raft.Applied, m.Raft.Timeout, m.Raft.Elapsed = 2, 2, 20, 4+i
@@ -163,43 +169,43 @@ func fiveMembers(t testing.TB) *fakeWorld {
 }
 
 // addTraffic adds messages in flight and client operations.
-func addTraffic(t testing.TB, v *event.View) {
+func addTraffic(t testing.TB, v *state.View) {
 	t.Helper()
 	for i, kind := range []raft.MessageType{raft.MsgApp, raft.MsgApp, raft.MsgVote} {
-		m := &event.Message{ID: uint64(11 + i), Message: raft.Message{Type: kind, From: 1, To: raft.ID(i + 2)}}
-		v.Flights = append(v.Flights, event.Flight{Message: m, Held: i == 1})
+		m := &transport.Message{ID: uint64(11 + i), Message: raft.Message{Type: kind, From: 1, To: raft.ID(i + 2)}}
+		v.InFlight = append(v.InFlight, transport.InFlight{Message: m, Held: i == 1})
 	}
-	request := func(id event.OpID, tag string, body event.Body) event.Request {
-		return event.Request{ID: id, By: &event.Asker{Tag: tag}, Body: body}
+	request := func(id api.OpID, tag string, body api.Body) api.Request {
+		return api.Request{ID: id, Caller: &api.Caller{Tag: tag}, Body: body}
 	}
-	put, get := &event.Put{PutOp: mvcc.PutOp{Key: []byte("x")}}, &event.Get{RangeOp: mvcc.RangeOp{Key: []byte("x")}}
-	watch := &event.Watch{Key: []byte("x")}
-	v.Ops = []*event.Op{
+	put, get := &api.Put{PutOp: mvcc.PutOp{Key: []byte("x")}}, &api.Get{RangeOp: mvcc.RangeOp{Key: []byte("x")}}
+	watch := &api.Watch{Key: []byte("x")}
+	v.Ops = []*api.Op{
 		{
 			Request: request(1, "failed", put),
-			State:   event.OpFailed,
+			State:   api.OpFailed,
 			Err:     "etcdserver: no leader",
 		},
-		{Request: request(1, "w", put), State: event.OpUnknown},
+		{Request: request(1, "w", put), State: api.OpUnknown},
 		{
 			Request: request(2, "w", put),
-			State:   event.OpDone, Called: 100_000, Returned: 250_000, Rev: 3,
+			State:   api.OpDone, Called: 100_000, Returned: 250_000, Rev: 3,
 		},
 		{
 			Request: request(3, "g", get),
-			State:   event.OpDone, KVs: []mvcc.KeyValue{{Value: []byte("2")}}, Count: 1,
+			State:   api.OpDone, KVs: []mvcc.KeyValue{{Value: []byte("2")}}, Count: 1,
 		},
 		{
 			Request: request(4, "p", put),
-			State:   event.OpPending,
+			State:   api.OpPending,
 			Called:  400_000,
 		},
-		{Request: request(5, "u", put), State: event.OpUnknown},
+		{Request: request(5, "u", put), State: api.OpUnknown},
 		{
 			Request: request(6, "wx", watch),
-			Via:     1, Watch: 6, State: event.OpPending, Seen: make([]mvcc.Event, 2), Batches: 1,
+			Via:     1, Watch: 6, State: api.OpPending, Received: make([]mvcc.Event, 2), Batches: 1,
 		},
-		{Request: request(7, "new", watch), Via: 2, State: event.OpPending},
+		{Request: request(7, "new", watch), Via: 2, State: api.OpPending},
 	}
 }
 
@@ -216,45 +222,45 @@ func fiveEvents(t testing.TB) []*event.Event {
 		t.Fatalf("no rule %s", id)
 		return nil
 	}
-	app := func(to raft.ID) *event.Message {
-		return &event.Message{Message: raft.Message{
+	app := func(to raft.ID) *transport.Message {
+		return &transport.Message{Message: raft.Message{
 			Type: raft.MsgApp, From: 1, To: to, Term: 3, Entries: []raft.Entry{putEntry(t, 3, 3, "x", "2")},
 		}}
 	}
 	return []*event.Event{
 		{
-			ID: 1, At: 100_000, Kind: event.UserCommand, What: &event.Command{Kind: event.Crash, Text: "crash n5"},
-			Changes: []event.Change{{Kind: event.Killed, Members: []raft.ID{5}}},
+			ID: 1, At: 100_000, Kind: event.UserCommand, Payload: &control.Command{Kind: opcode.Crash, Text: "crash n5"},
+			Changes: []fault.Change{{Kind: fault.Killed, Members: []raft.ID{5}}},
 		},
 		{
 			ID: 2, At: 150_000, Kind: event.Handle, Member: 3,
-			Msg:   &event.Message{Message: raft.Message{Type: raft.MsgVote, From: 4, To: 3}},
-			Facts: []raft.Fact{{Kind: raft.FactVoteRefused, Peer: 4, Term: 4, Rule: rule("vote-log-length")}},
+			Msg:   &transport.Message{Message: raft.Message{Type: raft.MsgVote, From: 4, To: 3}},
+			Trace: []raft.TraceEvent{{Kind: raft.TraceVoteRejected, Peer: 4, Term: 4, Rule: rule("vote-log-length")}},
 		},
 		{
-			ID: 3, At: 460_000, Kind: event.ClientRequest, Member: 1, Facts: []raft.Fact{{
-				Kind: raft.FactProposed,
+			ID: 3, At: 460_000, Kind: event.ClientRequest, Member: 1, Trace: []raft.TraceEvent{{
+				Kind: raft.TraceProposed,
 				Term: 3, Index: 3,
 			}},
-			Sent: []*event.Message{app(2), app(3)},
+			Sent: []*transport.Message{app(2), app(3)},
 		},
 		{
 			ID: 4, At: 480_000, Kind: event.Handle, Member: 2, Msg: app(2),
-			Facts: []raft.Fact{{Kind: raft.FactAppended, Peer: 1, Index: 3, Term: 3}},
+			Trace: []raft.TraceEvent{{Kind: raft.TraceAppended, Peer: 1, Index: 3, Term: 3}},
 		},
-		{ID: 5, At: 490_000, Kind: event.UserCommand, What: &event.Command{
-			Kind: event.ClientPut,
-			Text: "put x 1", Ask: &event.Ask{Asker: event.Asker{Via: 1}},
+		{ID: 5, At: 490_000, Kind: event.UserCommand, Payload: &control.Command{
+			Kind: opcode.ClientPut,
+			Text: "put x 1", ClientAction: &control.ClientAction{Caller: api.Caller{Via: 1}},
 		}},
 	}
 }
 
-func links(n int, cut [][2]int) *event.Links {
-	all := make([]event.Link, n*n)
+func links(n int, cut [][2]int) *transport.Links {
+	all := make([]transport.Link, n*n)
 	for _, c := range cut {
 		all[(c[0]-1)*n+c[1]-1].Cut = true
 	}
-	return event.NewLinks(n, all)
+	return transport.NewLinks(n, all)
 }
 
 // leaderless is fiveMembers without n1, n4: n2 and n3 are candidates of term 5 and nobody else can vote.

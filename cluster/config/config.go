@@ -183,7 +183,7 @@ func (t Timing) validate() error {
 	} {
 		if f.is < f.least {
 			problems = append(problems, fmt.Errorf("%s: %w", f.name,
-				&errdefs.Refusal{Reason: errdefs.BadNumber, Text: strconv.FormatInt(f.is, 10), N: f.least, Of: math.MaxInt64}))
+				&errdefs.CommandError{Reason: errdefs.BadNumber, Text: strconv.FormatInt(f.is, 10), N: f.least, Of: math.MaxInt64}))
 		}
 	}
 	return errors.Join(problems...)
@@ -191,5 +191,5 @@ func (t Timing) validate() error {
 
 // WrongSize refuses a cluster of n members.
 func WrongSize(n int) error {
-	return &errdefs.Refusal{Reason: errdefs.BadSize, N: int64(n), Of: MaxNodes}
+	return &errdefs.CommandError{Reason: errdefs.BadSize, N: int64(n), Of: MaxNodes}
 }

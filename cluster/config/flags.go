@@ -234,7 +234,7 @@ func (f *Flags) validate() error {
 	return nil
 }
 
-func badFlag(name string) error { return &errdefs.Refusal{Reason: errdefs.BadFlag, Text: name} }
+func badFlag(name string) error { return &errdefs.CommandError{Reason: errdefs.BadFlag, Text: name} }
 
 // etcd's numbers of the auto-compactor (v3compactor).
 const (

@@ -83,7 +83,7 @@ func KnownRule(name string) error {
 	for i, r := range allRules {
 		names[i] = r.Name
 	}
-	return errdefs.Unlisted(errdefs.Rule, name, names, "etcdscope rules")
+	return errdefs.NoSuchSeeDocs(errdefs.Rule, name, names, "etcdscope rules")
 }
 
 // RuleSet is the configuration's rules as the parts of a member know them.

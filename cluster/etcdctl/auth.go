@@ -6,55 +6,55 @@ import (
 	"go.etcd.io/etcd/api/v3/authpb"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 )
 
-func authResponse(verb event.AuthVerb, a *event.AuthAnswer, h *pb.ResponseHeader) proto.Message {
+func authResponse(verb api.AuthVerb, a *api.AuthResult, h *pb.ResponseHeader) proto.Message {
 	switch verb {
-	case event.AuthEnable:
+	case api.AuthEnable:
 		return &pb.AuthEnableResponse{Header: h}
-	case event.AuthDisable:
+	case api.AuthDisable:
 		return &pb.AuthDisableResponse{Header: h}
-	case event.AuthStatus:
+	case api.AuthStatus:
 		return &pb.AuthStatusResponse{Header: h, Enabled: a.Enabled, AuthRevision: a.Revision}
-	case event.UserAdd:
+	case api.UserAdd:
 		return &pb.AuthUserAddResponse{Header: h}
-	case event.UserDelete:
+	case api.UserDelete:
 		return &pb.AuthUserDeleteResponse{Header: h}
-	case event.UserGet:
+	case api.UserGet:
 		return &pb.AuthUserGetResponse{Header: h, Roles: a.Names}
-	case event.UserList:
+	case api.UserList:
 		return &pb.AuthUserListResponse{Header: h, Users: a.Names}
-	case event.UserPasswd:
+	case api.UserPasswd:
 		return &pb.AuthUserChangePasswordResponse{Header: h}
-	case event.UserGrantRole:
+	case api.UserGrantRole:
 		return &pb.AuthUserGrantRoleResponse{Header: h}
-	case event.UserRevokeRole:
+	case api.UserRevokeRole:
 		return &pb.AuthUserRevokeRoleResponse{Header: h}
-	case event.RoleAdd:
+	case api.RoleAdd:
 		return &pb.AuthRoleAddResponse{Header: h}
-	case event.RoleDelete:
+	case api.RoleDelete:
 		return &pb.AuthRoleDeleteResponse{Header: h}
-	case event.RoleGet:
+	case api.RoleGet:
 		return &pb.AuthRoleGetResponse{Header: h, Perm: permissions(a.Permissions)}
-	case event.RoleList:
+	case api.RoleList:
 		return &pb.AuthRoleListResponse{Header: h, Roles: a.Names}
-	case event.RoleGrantPermission:
+	case api.RoleGrantPermission:
 		return &pb.AuthRoleGrantPermissionResponse{Header: h}
-	case event.RoleRevokePermission:
+	case api.RoleRevokePermission:
 		return &pb.AuthRoleRevokePermissionResponse{Header: h}
 	}
 	return nil
 }
 
 // details prints a user with all that his roles may do: one answer behind the other.
-func (p *page) details(o *event.Op, user string) {
+func (p *page) details(o *api.Op, user string) {
 	p.line("User: " + user)
 	for _, r := range o.Auth.Roles {
 		p.line()
 		one := *o
-		one.Body = &event.Auth{Verb: event.RoleGet, Role: r.Name}
-		one.Auth = &event.AuthAnswer{Permissions: r.Permissions}
+		one.Body = &api.Auth{Verb: api.RoleGet, Role: r.Name}
+		one.Auth = &api.AuthResult{Permissions: r.Permissions}
 		p.answer(&one, Response(&one))
 	}
 }
@@ -98,7 +98,7 @@ func keysOf(key, end string) string {
 	if end == "\x00" {
 		text = "[" + key + ", <open ended>"
 	}
-	if key != "" && end == string(event.WireEnd(event.PrefixEnd([]byte(key)))) {
+	if key != "" && end == string(api.EncodeRangeEnd(api.PrefixEnd([]byte(key)))) {
 		text += " (prefix " + key + ")"
 	}
 	return text

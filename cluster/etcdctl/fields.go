@@ -9,7 +9,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/apitext"
 )
 
 // field prints one line; text stands in quotes.
@@ -123,7 +123,7 @@ func (p *page) keyValue(prefix string, kv *mvccpb.KeyValue) {
 	p.field(prefix+"Version", kv.GetVersion())
 	p.field(prefix+"Value", string(kv.GetValue()))
 	if p.hex {
-		p.linef("%q : %s", prefix+"Lease", event.LeaseName(kv.GetLease()))
+		p.linef("%q : %s", prefix+"Lease", apitext.LeaseID(kv.GetLease()))
 		return
 	}
 	p.field(prefix+"Lease", kv.GetLease())

@@ -3,11 +3,12 @@ package etcdctl
 import (
 	"fmt"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
 )
 
 // healths prints which members are healthy. That one is not is an error.
-func (p *page) healths(form string, ops []*event.Op) {
+func (p *page) healths(form string, ops []*api.Op) {
 	type health struct {
 		Endpoint string `json:"endpoint"`
 		Health   bool   `json:"health"`
@@ -18,13 +19,13 @@ func (p *page) healths(form string, ops []*event.Op) {
 	rows := make([][]string, len(ops))
 	failed := false
 	for i, o := range ops {
-		why := o.Unhealthy()
+		why := apitext.HealthError(o)
 		all[i] = health{endpoint(o), why == "", took(o), why}
 		rows[i] = []string{endpoint(o), fmt.Sprint(why == ""), took(o), why}
 		failed = failed || why != ""
 		switch form {
 		case "simple":
-			p.line(endpoint(o), o.HealthText())
+			p.line(endpoint(o), apitext.Health(o))
 		case "fields":
 			p.field("Endpoint", endpoint(o))
 			p.linef("%q : %v\n%q : %v\n%q : %v\n", "Health", why == "", "Took", took(o), "Error", why)

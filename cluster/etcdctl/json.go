@@ -8,7 +8,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 )
 
 // json prints a response on one line, with the names that etcd's client library gives to the fields.
@@ -114,7 +114,7 @@ func shapedTxn(r *pb.TxnResponse) *txnJSON {
 }
 
 // shapedEndpoints are the answers of several members with their addresses.
-func shapedEndpoints(ops []*event.Op) any {
+func shapedEndpoints(ops []*api.Op) any {
 	type answer struct {
 		Endpoint string
 		Status   *pb.StatusResponse `json:",omitempty"`

@@ -5,26 +5,26 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 )
 
 // Answer is the message that a real program gets for a request. It is Response, and where etcdctl prints no message,
 // what it reads.
-func Answer(o *event.Op) proto.Message {
+func Answer(o *api.Op) proto.Message {
 	switch b := o.Body.(type) {
-	case *event.Compact:
+	case *api.Compact:
 		return &pb.CompactionResponse{Header: Header(o)}
-	case *event.Defrag:
+	case *api.Defrag:
 		return &pb.DefragmentResponse{}
-	case *event.HandOver:
+	case *api.MoveLeader:
 		return &pb.MoveLeaderResponse{}
-	case *event.EndpointHashKV:
-		if b.File {
+	case *api.EndpointHashKV:
+		if b.Backend {
 			return &pb.HashResponse{Header: Header(o), Hash: o.HashKV.Hash}
 		}
-	case *event.Auth:
-		if b.Verb == event.Authenticate {
-			return &pb.AuthenticateResponse{Header: Header(o), Token: o.Granted}
+	case *api.Auth:
+		if b.Verb == api.Authenticate {
+			return &pb.AuthenticateResponse{Header: Header(o), Token: o.IssuedToken}
 		}
 	}
 	return Response(o)
@@ -35,13 +35,13 @@ const wholeStream = -1
 
 // WatchAnswers are the messages that a real program gets in the event after which o is its watch. Their watch ID is 0,
 // which is the caller's to set, or -1.
-func WatchAnswers(o *event.Op) (out []*pb.WatchResponse) {
-	if len(o.Fresh) == 0 {
+func WatchAnswers(o *api.Op) (out []*pb.WatchResponse) {
+	if len(o.LatestBatches) == 0 {
 		last := &pb.WatchResponse{Header: Header(o), Created: o.Watch == 0, Canceled: o.Err != "", CancelReason: o.Err}
 		return []*pb.WatchResponse{last}
 	}
-	for i := range o.Fresh {
-		b := &o.Fresh[i]
+	for i := range o.LatestBatches {
+		b := &o.LatestBatches[i]
 		r := &pb.WatchResponse{
 			Header: Header(o), Events: changes(b.Events), CompactRevision: b.CompactRevision, Canceled: b.CompactRevision != 0,
 		}

@@ -10,7 +10,10 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
+	"etcdscope/cluster/apitext"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 	"etcdscope/mvcc/lease"
 )
@@ -30,44 +33,44 @@ func (p *page) line(words ...any) { p.WriteString(fmt.Sprintln(words...)) }
 func (p *page) linef(format string, args ...any) { p.line(fmt.Sprintf(format, args...)) }
 
 // Text is what etcdctl prints of the answers to one command: of one operation, or of one for each member asked.
-func Text(ops []*event.Op) string {
+func Text(ops []*api.Op) string {
 	p := &page{}
-	form := ops[0].By.WriteOut
+	form := ops[0].Caller.WriteOut
 	switch b := ops[0].Body.(type) {
-	case *event.Get:
+	case *api.Get:
 		if b.Options.CountOnly && form != "fields" {
 			return "Error: --count-only is only for `--write-out=fields`\n"
 		}
-	case *event.LeaseKeepAlive:
+	case *api.LeaseKeepAlive:
 		if l := ops[0].Lease; b.Once && l != nil && l.TTL <= 0 {
 			return "Error: " + lease.ErrNotFound.Error() + "\n"
 		}
-	case *event.EndpointHealth:
+	case *api.EndpointHealth:
 		p.healths(form, ops)
 		return p.String()
 	}
-	var answered []*event.Op
+	var answered []*api.Op
 	for _, o := range ops {
 		switch {
-		case o.State == event.OpDone, o.State == event.OpPending: // of a watch or a keep-alive: what came by now
+		case o.State == api.OpDone, o.State == api.OpPending: // of a watch or a keep-alive: what came by now
 			answered = append(answered, o)
-		case o.NotLetIn(): // it asks nobody else
+		case o.AuthFailed(): // it asks nobody else
 			return Complaint(o)
 		}
-		if o.Kind() == event.ClientDefrag || !slices.Contains(answered, o) {
+		if o.Kind() == opcode.ClientDefrag || !slices.Contains(answered, o) {
 			p.outcome(o)
 		}
 	}
 	if len(answered) > 0 {
 		p.answers(answered)
 	}
-	if last := ops[len(ops)-1]; last.Kind() == event.ClientEndpointHashKV && len(answered) < len(ops) {
+	if last := ops[len(ops)-1]; last.Kind() == opcode.ClientEndpointHashKV && len(answered) < len(ops) {
 		p.WriteString(Complaint(lastFailed(ops)))
 	}
 	return p.String()
 }
 
-func lastFailed(ops []*event.Op) *event.Op {
+func lastFailed(ops []*api.Op) *api.Op {
 	for _, o := range slices.Backward(ops) {
 		if o.Err != "" {
 			return o
@@ -77,33 +80,33 @@ func lastFailed(ops []*event.Op) *event.Op {
 }
 
 // took is how long etcdctl waited for an answer: 5 s at most.
-func took(o *event.Op) string {
-	if o.EtcdctlError() == event.ErrDeadline {
+func took(o *api.Op) string {
+	if apitext.EtcdctlError(o) == apierr.ErrDeadlineExceeded {
 		return "5.0s"
 	}
 	return fmt.Sprint(o.Returned - o.Called)
 }
 
 // outcome prints the line that one member gets for itself.
-func (p *page) outcome(o *event.Op) {
-	why := o.EtcdctlError()
+func (p *page) outcome(o *api.Op) {
+	why := apitext.EtcdctlError(o)
 	switch b := o.Body.(type) {
-	case *event.EndpointStatus:
+	case *api.EndpointStatus:
 		p.linef("Failed to get the status of endpoint %s (%s)", endpoint(o), why)
 		return
-	case *event.EndpointHashKV:
+	case *api.EndpointHashKV:
 		p.linef("Failed to get the hash of endpoint %s (%s)", endpoint(o), why)
 		return
-	case *event.Defrag:
-		if o.State == event.OpDone {
-			p.line(strings.Replace(o.Text(), "member["+event.Name(o.Via)+"]", "member["+endpoint(o)+"]", 1))
+	case *api.Defrag:
+		if o.State == api.OpDone {
+			p.line(strings.Replace(apitext.Summary(o), "member["+api.MemberName(o.Via)+"]", "member["+endpoint(o)+"]", 1))
 			return
 		}
 		p.linef("Failed to defragment etcd member[%s]. took %s. (%s)", endpoint(o), took(o), why)
 		return
-	case *event.LeaseKeepAlive:
+	case *api.LeaseKeepAlive:
 		if !b.Once {
-			p.linef("lease %s expired or revoked.", event.LeaseName(b.ID))
+			p.linef("lease %s expired or revoked.", apitext.LeaseID(b.ID))
 			return
 		}
 	}
@@ -111,24 +114,24 @@ func (p *page) outcome(o *event.Op) {
 }
 
 // answers prints what a command got.
-func (p *page) answers(answered []*event.Op) {
+func (p *page) answers(answered []*api.Op) {
 	first := answered[0]
-	p.hex = first.By.Hex
+	p.hex = first.Caller.Hex
 	switch b := first.Body.(type) {
-	case *event.Database:
+	case *api.SnapshotSave:
 		p.linef("Snapshot saved at %s\nServer version %s", b.File, mvcc.StorageVersion)
 		return
-	case *event.Compact: // one line, whatever form is asked for
-		p.line(first.Text())
+	case *api.Compact: // one line, whatever form is asked for
+		p.line(apitext.Summary(first))
 		return
-	case *event.Defrag: // each member has its line
+	case *api.Defrag: // each member has its line
 		return
-	case *event.EndpointStatus, *event.EndpointHashKV:
-		p.endpoints(first.By.WriteOut, answered)
+	case *api.EndpointStatus, *api.EndpointHashKV:
+		p.endpoints(first.Caller.WriteOut, answered)
 		return
-	case *event.Get:
+	case *api.Get:
 		p.valueOnly = b.ValueOnly
-	case *event.Auth:
+	case *api.Auth:
 		if b.Detail {
 			p.details(first, b.User)
 			return
@@ -138,13 +141,13 @@ func (p *page) answers(answered []*event.Op) {
 }
 
 // Complaint is the last line that etcdctl prints of an operation that failed.
-func Complaint(o *event.Op) string { return "Error: " + o.EtcdctlError() + "\n" }
+func Complaint(o *api.Op) string { return "Error: " + apitext.EtcdctlError(o) + "\n" }
 
 // answer prints the response to one operation.
-func (p *page) answer(o *event.Op, r proto.Message) {
-	switch form := o.By.WriteOut; {
+func (p *page) answer(o *api.Op, r proto.Message) {
+	switch form := o.Caller.WriteOut; {
 	case r == nil:
-		p.line(cmp.Or(o.Text(), "OK"))
+		p.line(cmp.Or(apitext.Summary(o), "OK"))
 	case form == "json":
 		p.json(r)
 	case form == "fields" && hasFields(r):
@@ -162,6 +165,6 @@ func (p *page) answer(o *event.Op, r proto.Message) {
 }
 
 // endpoint is how a member is named on etcdctl's command line.
-func endpoint(o *event.Op) string {
-	return strings.TrimPrefix(event.ClientURL(uint64(o.Via)), "http://")
+func endpoint(o *api.Op) string {
+	return strings.TrimPrefix(api.ClientURL(uint64(o.Via)), "http://")
 }

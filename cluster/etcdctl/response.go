@@ -7,7 +7,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc"
 	"etcdscope/mvcc/auth"
 )
@@ -16,7 +16,7 @@ import (
 const version = "3.7.3"
 
 // Response is the message with which a server answered an operation; nil for one that has no message of its own.
-func Response(o *event.Op) proto.Message {
+func Response(o *api.Op) proto.Message {
 	h := Header(o)
 	if o.Txn != nil {
 		r := txnResponse(o.Txn)
@@ -24,31 +24,31 @@ func Response(o *event.Op) proto.Message {
 		return r
 	}
 	switch b := o.Body.(type) {
-	case *event.Put:
+	case *api.Put:
 		return &pb.PutResponse{Header: h, PrevKv: first(o.Prev)}
-	case *event.Get:
+	case *api.Get:
 		return &pb.RangeResponse{Header: h, Kvs: keyValues(o.KVs), More: o.More, Count: o.Count}
-	case *event.Delete:
+	case *api.Delete:
 		return &pb.DeleteRangeResponse{Header: h, Deleted: o.Count, PrevKvs: keyValues(o.Prev)}
-	case *event.Watch:
-		if o.State == event.OpFailed {
+	case *api.Watch:
+		if o.State == api.OpFailed {
 			return lastOfWatch(o, h)
 		}
-		return &pb.WatchResponse{Header: h, Events: changes(o.Seen)}
-	case *event.AlarmList, *event.AlarmDisarm:
+		return &pb.WatchResponse{Header: h, Events: changes(o.Received)}
+	case *api.AlarmList, *api.AlarmDisarm:
 		r := &pb.AlarmResponse{Header: h}
 		for _, a := range o.Alarms {
 			r.Alarms = append(r.Alarms, &pb.AlarmMember{MemberID: uint64(a.Member), Alarm: pb.AlarmType(a.Kind)})
 		}
 		return r
-	case *event.EndpointStatus:
+	case *api.EndpointStatus:
 		return status(h, o.Status)
-	case *event.EndpointHashKV:
+	case *api.EndpointHashKV:
 		x := o.HashKV
 		return &pb.HashKVResponse{Header: h, Hash: x.Hash, CompactRevision: x.CompactRevision, HashRevision: x.Revision}
-	case *event.Auth:
+	case *api.Auth:
 		return authResponse(b.Verb, o.Auth, h)
-	case *event.LeaseGrant, *event.LeaseRevoke, *event.LeaseKeepAlive, *event.LeaseTimeToLive, *event.LeaseList:
+	case *api.LeaseGrant, *api.LeaseRevoke, *api.LeaseKeepAlive, *api.LeaseTimeToLive, *api.LeaseList:
 		return leaseResponse(o, h)
 	}
 	h.Revision = 0 // etcd's answers about members have none
@@ -57,7 +57,7 @@ func Response(o *event.Op) proto.Message {
 
 // lastOfWatch is what ends a watch. When compaction does, it names the revision from which on a new one works; else
 // etcd's client makes it up.
-func lastOfWatch(o *event.Op, h *pb.ResponseHeader) proto.Message {
+func lastOfWatch(o *api.Op, h *pb.ResponseHeader) proto.Message {
 	if h.Revision = 0; o.Compacted == 0 {
 		h = &pb.ResponseHeader{}
 	}
@@ -65,13 +65,13 @@ func lastOfWatch(o *event.Op, h *pb.ResponseHeader) proto.Message {
 }
 
 // Header is what stands before the answer to an operation.
-func Header(o *event.Op) *pb.ResponseHeader {
+func Header(o *api.Op) *pb.ResponseHeader {
 	return &pb.ResponseHeader{
-		ClusterId: o.Header.Cluster, MemberId: uint64(o.Via), Revision: o.Rev, RaftTerm: uint64(o.Header.Term),
+		ClusterId: o.Header.ClusterID, MemberId: uint64(o.Via), Revision: o.Rev, RaftTerm: uint64(o.Header.Term),
 	}
 }
 
-func status(h *pb.ResponseHeader, s *event.Status) *pb.StatusResponse {
+func status(h *pb.ResponseHeader, s *api.Status) *pb.StatusResponse {
 	return &pb.StatusResponse{
 		Header: h, Version: version, StorageVersion: mvcc.StorageVersion, DowngradeInfo: &pb.DowngradeInfo{},
 		DbSize: s.Size, DbSizeInUse: s.SizeInUse, DbSizeQuota: s.Quota, Leader: uint64(s.Leader), IsLearner: s.Learner,
@@ -79,22 +79,22 @@ func status(h *pb.ResponseHeader, s *event.Status) *pb.StatusResponse {
 	}
 }
 
-func leaseResponse(o *event.Op, h *pb.ResponseHeader) proto.Message {
+func leaseResponse(o *api.Op, h *pb.ResponseHeader) proto.Message {
 	l := o.Lease
 	switch o.Body.(type) {
-	case *event.LeaseGrant:
+	case *api.LeaseGrant:
 		return &pb.LeaseGrantResponse{Header: h, ID: int64(l.ID), TTL: l.TTL}
-	case *event.LeaseRevoke:
+	case *api.LeaseRevoke:
 		return &pb.LeaseRevokeResponse{Header: h}
-	case *event.LeaseKeepAlive:
+	case *api.LeaseKeepAlive:
 		return &pb.LeaseKeepAliveResponse{Header: h, ID: int64(l.ID), TTL: l.TTL}
-	case *event.LeaseTimeToLive:
-		r := &pb.LeaseTimeToLiveResponse{Header: h, ID: int64(l.ID), TTL: l.TTL, GrantedTTL: l.Granted}
+	case *api.LeaseTimeToLive:
+		r := &pb.LeaseTimeToLiveResponse{Header: h, ID: int64(l.ID), TTL: l.TTL, GrantedTTL: l.GrantedTTL}
 		for _, key := range l.Keys {
 			r.Keys = append(r.Keys, []byte(key))
 		}
 		return r
-	case *event.LeaseList:
+	case *api.LeaseList:
 		r := &pb.LeaseLeasesResponse{Header: h}
 		for _, id := range o.Leases {
 			r.Leases = append(r.Leases, &pb.LeaseStatus{ID: int64(id)})
@@ -104,7 +104,7 @@ func leaseResponse(o *event.Op, h *pb.ResponseHeader) proto.Message {
 	return nil
 }
 
-func memberResponse(o *event.Op, h *pb.ResponseHeader) proto.Message {
+func memberResponse(o *api.Op, h *pb.ResponseHeader) proto.Message {
 	var all []*pb.Member
 	for i := range o.Members {
 		m := &o.Members[i]
@@ -113,7 +113,7 @@ func memberResponse(o *event.Op, h *pb.ResponseHeader) proto.Message {
 		})
 	}
 	switch b := o.Body.(type) {
-	case *event.MemberAdd:
+	case *api.MemberAdd:
 		r := &pb.MemberAddResponse{Header: h, Members: all}
 		for _, m := range all {
 			if m.ID == uint64(b.ID) {
@@ -121,13 +121,13 @@ func memberResponse(o *event.Op, h *pb.ResponseHeader) proto.Message {
 			}
 		}
 		return r
-	case *event.MemberRemove:
+	case *api.MemberRemove:
 		return &pb.MemberRemoveResponse{Header: h, Members: all}
-	case *event.MemberUpdate:
+	case *api.MemberUpdate:
 		return &pb.MemberUpdateResponse{Header: h, Members: all}
-	case *event.MemberPromote:
+	case *api.MemberPromote:
 		return &pb.MemberPromoteResponse{Header: h, Members: all}
-	case *event.MemberList:
+	case *api.MemberList:
 		return &pb.MemberListResponse{Header: h, Members: all}
 	}
 	return nil
@@ -199,7 +199,7 @@ func changes(events []mvcc.Event) (out []*mvccpb.Event) {
 func permissions(list []auth.Permission) (out []*authpb.Permission) {
 	for _, p := range list {
 		out = append(out, &authpb.Permission{
-			PermType: authpb.Permission_Type(p.Access), Key: p.Key, RangeEnd: event.WireEnd(p.End),
+			PermType: authpb.Permission_Type(p.Access), Key: p.Key, RangeEnd: api.EncodeRangeEnd(p.End),
 		})
 	}
 	return out

@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 )
 
 // Screen remembers the commands that were typed as for etcdctl until all their output is printed. The zero value is
@@ -16,27 +18,27 @@ type Screen struct {
 
 // running is one command without its last answer.
 type running struct {
-	event.Asked
+	api.OpRange
 	command string
 	seen    int // events of a watch, renewals of a lease that were printed
 }
 
 // Note takes note of a command, once. It returns what that asks for whose answer etcdctl does not print.
-func (s *Screen) Note(e *event.Event) event.Asked {
-	a := e.Asked()
+func (s *Screen) Note(e *event.Event) api.OpRange {
+	a := e.StartedOps()
 	if e == s.noted {
-		return event.Asked{}
+		return api.OpRange{}
 	}
 	s.noted = e
-	if a == (event.Asked{}) {
+	if a == (api.OpRange{}) {
 		return a
 	}
 	c := e.Command()
-	if c.Ask == nil || c.Ask.WriteOut == "" {
+	if c.ClientAction == nil || c.ClientAction.WriteOut == "" {
 		return a
 	}
-	s.running = append(s.running, running{Asked: a, command: typed(c.Text)})
-	return event.Asked{}
+	s.running = append(s.running, running{OpRange: a, command: typed(c.Text)})
+	return api.OpRange{}
 }
 
 // Output is what a command prints, and the event that brought it.
@@ -51,10 +53,10 @@ func typed(command string) string {
 }
 
 // Print returns what has come since its last call.
-func (s *Screen) Print(v *event.View) (out []Output) {
+func (s *Screen) Print(v *state.View) (out []Output) {
 	left := s.running[:0]
 	for _, r := range s.running {
-		ops, all := v.Answers(r.Asked)
+		ops, all := v.OpsInRange(r.OpRange)
 		if len(ops) == 0 { // the user went back to before it
 			continue
 		}
@@ -65,7 +67,7 @@ func (s *Screen) Print(v *event.View) (out []Output) {
 		if text != "" {
 			by := uint64(0)
 			for _, o := range ops {
-				by = max(by, o.Ended)
+				by = max(by, o.ReturnEvent)
 			}
 			if !all {
 				by = v.Event
@@ -78,27 +80,27 @@ func (s *Screen) Print(v *event.View) (out []Output) {
 }
 
 // news is what a command prints now.
-func (r *running) news(ops []*event.Op, all bool) string {
+func (r *running) news(ops []*api.Op, all bool) string {
 	o := ops[0]
 	switch {
-	case o.Way() == event.ByStream:
+	case o.Mode() == api.Streaming:
 		fresh := *o
-		fresh.Seen = o.Seen[min(r.seen, len(o.Seen)):]
-		r.seen = len(o.Seen)
+		fresh.Received = o.Received[min(r.seen, len(o.Received)):]
+		r.seen = len(o.Received)
 		text := ""
-		if len(fresh.Seen) > 0 {
-			fresh.State = event.OpPending
-			text = Text([]*event.Op{&fresh})
+		if len(fresh.Received) > 0 {
+			fresh.State = api.OpPending
+			text = Text([]*api.Op{&fresh})
 		}
-		if o.State == event.OpFailed {
+		if o.State == api.OpFailed {
 			p := &page{}
 			p.linef("watch was canceled (%s)", o.Err)
 			p.answer(o, Response(o))
 			text += p.String() + Complaint(o)
 		}
 		return text
-	case o.Streams():
-		if r.seen == o.Batches && o.State != event.OpFailed {
+	case o.IsStreaming():
+		if r.seen == o.Batches && o.State != api.OpFailed {
 			return ""
 		}
 		r.seen = o.Batches
@@ -110,9 +112,9 @@ func (r *running) news(ops []*event.Op, all bool) string {
 }
 
 // Waits says whether a command still runs that will end by itself: until then a shell shows no prompt.
-func (s *Screen) Waits(v *event.View) bool {
+func (s *Screen) Waits(v *state.View) bool {
 	return slices.ContainsFunc(s.running, func(r running) bool {
-		ops, all := v.Answers(r.Asked)
+		ops, all := v.OpsInRange(r.OpRange)
 		return !all && !ops[0].Cancellable()
 	})
 }

@@ -9,11 +9,12 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
 )
 
 // simple prints what etcdctl prints when no form is asked for.
-func (p *page) simple(o *event.Op, r proto.Message) {
+func (p *page) simple(o *api.Op, r proto.Message) {
 	switch r := r.(type) {
 	case *pb.PutResponse, *pb.RangeResponse, *pb.DeleteRangeResponse, *pb.TxnResponse:
 		p.keys(r)
@@ -28,7 +29,7 @@ func (p *page) simple(o *event.Op, r proto.Message) {
 	case *pb.LeaseLeasesResponse:
 		p.linef("found %d leases", len(r.GetLeases()))
 		for _, l := range r.GetLeases() {
-			p.line(event.LeaseName(l.GetID()))
+			p.line(apitext.LeaseID(l.GetID()))
 		}
 	case *pb.AlarmResponse:
 		for _, a := range r.GetAlarms() {
@@ -44,19 +45,19 @@ func (p *page) simple(o *event.Op, r proto.Message) {
 		p.line("Authentication Status:", r.GetEnabled())
 		p.line("AuthRevision:", r.GetAuthRevision())
 	case *pb.AuthUserGetResponse:
-		p.line("User: " + o.Body.(*event.Auth).User)
+		p.line("User: " + o.Body.(*api.Auth).User)
 		p.line(strings.Join(append([]string{"Roles:"}, r.GetRoles()...), " "))
 	case *pb.AuthUserListResponse:
 		p.list(r.GetUsers())
 	case *pb.AuthRoleListResponse:
 		p.list(r.GetRoles())
 	case *pb.AuthRoleGetResponse:
-		p.rights(o.Body.(*event.Auth).Role, r.GetPerm())
+		p.rights(o.Body.(*api.Auth).Role, r.GetPerm())
 	case *pb.AuthRoleRevokePermissionResponse:
-		a := o.Body.(*event.Auth)
-		p.line(revoked(string(a.Key), string(event.WireEnd(a.End))) + " is revoked from role " + a.Role)
+		a := o.Body.(*api.Auth)
+		p.line(revoked(string(a.Key), string(api.EncodeRangeEnd(a.End))) + " is revoked from role " + a.Role)
 	default: // one line, which operations know
-		p.line(o.Text())
+		p.line(apitext.Summary(o))
 	}
 }
 
@@ -134,8 +135,8 @@ func (p *page) list(names []string) {
 }
 
 // membership prints a change, and the flags with which a new member starts.
-func (p *page) membership(o *event.Op, r proto.Message) {
-	member, cluster := event.TraitsOf(o.Body).Members[0], o.Header.Cluster
+func (p *page) membership(o *api.Op, r proto.Message) {
+	member, cluster := api.TraitsOf(o.Body).Members[0], o.Header.ClusterID
 	id := uint64(member)
 	switch r := r.(type) {
 	case *pb.MemberRemoveResponse:
@@ -150,7 +151,7 @@ func (p *page) membership(o *event.Op, r proto.Message) {
 			as = " as learner "
 		}
 		p.linef("Member %16x added%sto cluster %16x", id, as, cluster)
-		p.flags(event.Name(member), r)
+		p.flags(api.MemberName(member), r)
 	}
 }
 

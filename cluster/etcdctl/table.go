@@ -8,7 +8,8 @@ import (
 
 	"github.com/clipperhouse/displaywidth"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
 )
 
 // Columns of etcdctl's tables.
@@ -23,7 +24,7 @@ var (
 )
 
 // endpoints prints what members say of themselves.
-func (p *page) endpoints(form string, ops []*event.Op) {
+func (p *page) endpoints(form string, ops []*api.Op) {
 	columns := statusColumns
 	rows := make([][]string, len(ops))
 	for i, o := range ops {
@@ -54,8 +55,8 @@ func (p *page) endpoints(form string, ops []*event.Op) {
 func statusRow(r *pb.StatusResponse) []string {
 	return []string{
 		fmt.Sprintf("%x", r.GetHeader().GetMemberId()), r.GetVersion(), r.GetStorageVersion(),
-		event.BytesText(r.GetDbSize()), event.BytesText(r.GetDbSizeInUse()),
-		fmt.Sprintf("%d%%", 100-r.GetDbSizeInUse()*100/r.GetDbSize()), event.BytesText(r.GetDbSizeQuota()),
+		apitext.Bytes(r.GetDbSize()), apitext.Bytes(r.GetDbSizeInUse()),
+		fmt.Sprintf("%d%%", 100-r.GetDbSizeInUse()*100/r.GetDbSize()), apitext.Bytes(r.GetDbSizeQuota()),
 		fmt.Sprint(r.GetLeader() == r.GetHeader().GetMemberId()), fmt.Sprint(r.GetIsLearner()),
 		fmt.Sprint(r.GetRaftTerm()), fmt.Sprint(r.GetRaftIndex()), fmt.Sprint(r.GetRaftAppliedIndex()),
 		strings.Join(r.GetErrors(), ", "), r.GetDowngradeInfo().GetTargetVersion(),
@@ -63,7 +64,7 @@ func statusRow(r *pb.StatusResponse) []string {
 	}
 }
 
-func (p *page) endpointFields(o *event.Op) {
+func (p *page) endpointFields(o *api.Op) {
 	switch r := Response(o).(type) {
 	case *pb.StatusResponse:
 		p.header(r.GetHeader())

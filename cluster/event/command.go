@@ -1,103 +1,56 @@
 package event
 
 import (
-	"etcdscope/cluster/clock"
+	"cmp"
+	"slices"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/fault"
 	"etcdscope/raft"
 )
 
-// CommandKind is what a command asks of the world.
-type CommandKind uint8
-
-// The commands: orders to the world, which types of cluster/command carry out, and what a client can ask for, whose
-// names begin with Client. Numbers are part of event hashes.
-const (
-	Crash CommandKind = iota + 1
-	Poweroff
-	Restart
-	Pause
-	Resume
-	Campaign
-	Cut
-	Heal
-	Partition
-	Isolate
-	Delay
-	Drop
-	Loss
-	Duplicate
-	Hold
-	Release
-	SetTimer
-	Align
-	Spread
-	ClientPut
-	ClientGet
-	ClientDelete
-	ClientWatch
-	Unwatch
-	SetRule
-	MoveLeader
-	ClientTxn
-	ClientCompact
-	ClientLeaseGrant
-	ClientLeaseRevoke
-	ClientLeaseKeepAlive
-	ClientLeaseTimeToLive
-	ClientLeaseList
-	ClientAlarmList
-	ClientAlarmDisarm
-	ClientDefrag
-	ClientEndpointStatus
-	ClientEndpointHashKV
-	SetClock
-	SetFlag
-	ClientMemberAdd
-	ClientMemberRemove
-	ClientMemberPromote
-	ClientMemberUpdate
-	ClientMemberSet
-	ClientMemberList
-	Disk
-	SlowDisk
-	Wipe
-	ClientSnapshot
-	SlowWatch
-	FastWatch
-	WatchProgress
-	ClientLock
-	Unlock
-	ClientElect
-	Proclaim
-	Resign
-	ClientObserve
-	PauseClient
-	ResumeClient
-	ClientAuth
-	SnapshotRestore
-	SceneLogs
-	SetRules
-	ClientEndpointHealth
-	OutsideCall
-)
-
-// Command is what a user wants, as a plain value: an order to the world, or that a client asks for something.
-type Command struct {
-	Kind  CommandKind
-	Order Order
-	Ask   *Ask
-	Text  string     // the line as it would be typed; journals keep it
-	At    clock.Time // when it is given; 0, and all that is before the last event, is now
+// StartedOps says which operations a command began; the zero value is none.
+func (e *Event) StartedOps() api.OpRange {
+	if e == nil || e.Kind != UserCommand || e.Op == 0 {
+		return api.OpRange{}
+	}
+	a := api.OpRange{First: e.Op, Last: e.Op}
+	if ask := e.Command().ClientAction; ask != nil && len(ask.Endpoints) > 0 {
+		a.First -= api.OpID(len(ask.Endpoints) - 1)
+	}
+	return a
 }
 
-// Order is what is to be done to the world. It never changes: histories and clones share it.
-type Order interface {
-	Words() []string // behind its name, as its line has them
+// CommandLine is the command that was given with e, as it was typed. A program gives commands without a line: then it is their
+// name.
+func (e *Event) CommandLine() string {
+	c := e.Command()
+	return cmp.Or(c.Text, c.Kind.String())
 }
 
-// Ask is what a client is to ask for. It never changes either.
-type Ask struct {
-	Asker
-	Body Body
-	Each []raft.ID // asks these members, one after the other; none: one that the client chooses
-	Call string    // of a real program: its message as words, where no other line says as much
+// Request is what the command given with e lets its client ask for. Without a Body it was about something else.
+func (e *Event) Request() api.Request {
+	c := e.Command()
+	if c == nil || c.ClientAction == nil {
+		return api.Request{}
+	}
+	return api.Request{ID: e.Op, Caller: &c.ClientAction.Caller, Body: c.ClientAction.Body}
+}
+
+// AddChange adds a change to the event.
+func (e *Event) AddChange(x fault.Change) { e.Changes = append(e.Changes, x) }
+
+// HasMemberChange says whether a member has met a change of some kind in e.
+func (e *Event) HasMemberChange(who raft.ID, kind fault.Kind) bool {
+	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool { return x.Kind == kind && slices.Contains(x.Members, who) })
+}
+
+// HasChange says whether e brought a change of some kind.
+func (e *Event) HasChange(kind fault.Kind) bool {
+	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool { return x.Kind == kind })
+}
+
+// InjectsFault says whether the command behind e counts as a fault. It counts as one, however much it changed.
+func (e *Event) InjectsFault() bool {
+	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool { return x.Kind.IsFault() })
 }

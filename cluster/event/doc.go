@@ -1,10 +1,8 @@
-// Package event is the plain data of a run: commands that go down, events and views that come up, and the requests,
-// answers and messages between clients and servers.
+// Package event defines the events of a simulation. An [Event] records one atomic step: which member took it, when,
+// what caused it and what resulted. A [ScheduledEvent] is a step that has yet to happen.
 //
-// Nothing here decides anything or changes the world. A view and an event are immutable: callers may keep them.
-//
-// Start reading at event.go, then payload.go (what an event tells of its kind), change.go (what a command did to the
-// world), view.go, op.go (what a client asked) and command.go.
+// Events are immutable once recorded. Commands are defined in package control, client requests in package api, and the
+// state between two events in package state.
 package event
 
-//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type LockCondition,TurnKind -output names_string.go
+//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type TransitionKind -output names_string.go

@@ -3,8 +3,10 @@ package event
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
-	"etcdscope/mvcc"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/transport"
 	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
 )
@@ -49,85 +51,45 @@ const (
 	ProgressRequest                  // a watching client's question how far its watch is reached a member
 	RestoreStep                      // a part of a data directory was made of a snapshot file, or the member on it started
 	InitialCheck                     // a member compared its keys with the others' before it took part
-	Obey                             // a member did what a command told several at once
+	DeferredCommand                  // a member did what a command told several at once
 	RequestTimeout                   // a member gave a request up that had taken too long
 )
 
-// RestoreParts is how many steps a restore has before the member starts, which is one more.
-const RestoreParts = 7
-
-// Salience is how much an event matters to a learner; a level shows itself and all above it.
-type Salience uint8
-
-// The levels of detail, finest first.
-const (
-	Bytes    Salience = iota // idle ticks, folded heartbeats, disk bookkeeping
-	Protocol                 // messages, writes, applies
-	Story                    // elections, commits, client answers, faults
-)
-
-// String is the word that the command detail takes.
-func (s Salience) String() string { return [...]string{"bytes", "protocol", "story"}[s] }
-
-// OpID numbers client operations from 1; 0 is none.
-type OpID uint64
+// RestoreSteps is how many steps a restore has before the member starts, which is one more.
+const RestoreSteps = 7
 
 // Event is one atomic step of the world: who did it, when and why, and what came of it. It is immutable once recorded.
 // Salience and Stop are judgements about it, and no part of its hash.
 type Event struct {
-	ID         uint64 // position in the history of its branch, from 1
-	At         clock.Time
-	Member     raft.ID // the member that did it; 0: the world or a client
-	Inc        uint32  // that member's incarnation: 1, then one more with every restart
-	Kind       Kind
-	Salience   Salience
-	Stop       bool      // a moment of the story at which the commands next and prev stop: judgement, as Salience is
-	DiskFailed bool      // the disk refused what this was to do, and Err says why
-	Causes     [2]uint64 // IDs of the events without which it would not have happened; 0 is none
-	Op         OpID      // the client operation that it serves, if any
-	Msg        *Message  // that arrived, was handled or lost, or whose fate the sender learnt
-	Sent       []*Message
-	Facts      []raft.Fact  // what the member did in it, with the rules it followed
-	Dropped    []raft.Entry // what the member's log lost for good: a leader's entries, or its snapshot, took the place
-	Leases     []lease.ID   // that were renewed, checkpointed or ended in it, or that the member wants to end
-	Changes    []Change     // what a command did to the world
-	Err        string       // an error or a refusal in etcd's words; empty: it went well
-	Note       Note         // what else came of it
-	Turn       *Turn        // what it means for a lock or an election, or nil
-	What       What         // what it tells beside that, such as the entry that was applied; nil for most events
+	ID             uint64 // position in the history of its branch, from 1
+	At             clock.Time
+	Member         raft.ID // the member that did it; 0: the world or a client
+	Incarnation    uint32  // that member's incarnation: 1, then one more with every restart
+	Kind           Kind
+	Level          Level
+	Milestone      bool               // a moment of the story at which the commands next and prev stop: judgement, as Salience is
+	DiskFailed     bool               // the disk refused what this was to do, and Err says why
+	Causes         [2]uint64          // IDs of the events without which it would not have happened; 0 is none
+	Op             api.OpID           // the client operation that it serves, if any
+	Msg            *transport.Message // that arrived, was handled or lost, or whose fate the sender learnt
+	Sent           []*transport.Message
+	Trace          []raft.TraceEvent // what the member did in it, with the rules it followed
+	DroppedEntries []raft.Entry      // what the member's log lost for good: a leader's entries, or its snapshot, took the place
+	Leases         []lease.ID        // that were renewed, checkpointed or ended in it, or that the member wants to end
+	Changes        []fault.Change    // what a command did to the world
+	Err            string            // an error or a refusal in etcd's words; empty: it went well
+	Note           Note              // what else came of it
+	Lock           *LockTransition   // what it means for a lock or an election, or nil
+	Payload        Payload           // what it tells beside that, such as the entry that was applied; nil for most events
 }
 
-// Message is a raft message on its way. It is immutable once sent.
-type Message struct {
-	raft.Message
-	ID        uint64 // counts up over the whole run
-	SenderInc uint32 // incarnation of the sender
-	Cluster   uint64 // the cluster ID of the sender
-	SentAt    clock.Time
-	SentBy    uint64 // ID of the event to which it is due: a promise to that which made it durable
-	Op        OpID   // the client operation that it serves, if any
-	Copy      bool   // made by the command dup
-	Size      int64  // of MsgSnap: bytes of the database that it brings
-	Fold      bool   // a heartbeat, or its answer, after the first two of a leader: shown only at level Bytes
-
-	Database *mvcc.Backend // of MsgSnap: that database; it is never opened, only cloned
+// HasProposal says whether the member put an entry into its log.
+func (e *Event) HasProposal() bool {
+	return slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceProposed })
 }
 
-// Flight is a message that has been sent and not yet delivered.
-type Flight struct {
-	*Message
-	DeliverAt clock.Time // when it will arrive; of a held message: when it would have
-	Held      bool
-	Lost      bool // as things are it will not arrive: link cut or lossy, wrong address or wrong cluster
-}
-
-// Proposes says whether the member put an entry into its log.
-func (e *Event) Proposes() bool {
-	return slices.ContainsFunc(e.Facts, func(f raft.Fact) bool { return f.Kind == raft.FactProposed })
-}
-
-// Did is the kind of what was done: 0 where the disk refused it. A command was carried out in any case.
-func (e *Event) Did() Kind {
+// EffectiveKind is the kind of what was done: 0 where the disk refused it. A command was carried out in any case.
+func (e *Event) EffectiveKind() Kind {
 	if e.DiskFailed && e.Kind != UserCommand {
 		return 0
 	}

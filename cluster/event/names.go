@@ -2,8 +2,10 @@ package event
 
 import (
 	"slices"
-	"strings"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -20,40 +22,13 @@ var kindNames = [...]string{
 	PeerReport: "peer_report", MemberStop: "member_stop", SnapshotSave: "snapshot_file", SnapshotDone: "snapshot_done",
 	FilePurge: "file_purge", ProgressRequest: "progress_request",
 	RestoreStep: "restore_step", InitialCheck: "initial_check",
-	Obey: "obey", RequestTimeout: "request_timeout",
-}
-
-// commandNames are the names of commands in the command language; predicates count them under the same names.
-var commandNames = [...]string{
-	Crash: "crash", Poweroff: "poweroff", Restart: "restart", Pause: "pause",
-	Resume: "resume", Campaign: "campaign", Cut: "cut", Heal: "heal",
-	Partition: "partition", Isolate: "isolate", Delay: "delay", Drop: "drop",
-	Loss: "drop", Duplicate: "dup", Hold: "hold", Release: "release",
-	SetTimer: "timer", Align: "align", Spread: "spread", ClientPut: "put",
-	ClientGet: "get", ClientDelete: "del", ClientWatch: "watch",
-	Unwatch: "unwatch", SetRule: "rule", SetRules: "rules",
-	MoveLeader: "move-leader", ClientMemberAdd: "member add",
-	ClientMemberRemove: "member remove", ClientMemberPromote: "member promote",
-	ClientMemberUpdate: "member update", ClientMemberSet: "member set",
-	ClientMemberList: "member list", Disk: "disk", SlowDisk: "slow-disk", Wipe: "wipe",
-	ClientTxn: "txn", ClientSnapshot: "snapshot save", ClientCompact: "compact",
-	ClientLeaseGrant: "lease grant", ClientLeaseRevoke: "lease revoke", ClientLeaseKeepAlive: "lease keep-alive",
-	ClientLeaseTimeToLive: "lease timetolive", ClientLeaseList: "lease list", ClientAlarmList: "alarm list",
-	ClientAlarmDisarm: "alarm disarm", ClientDefrag: "defrag", ClientEndpointStatus: "endpoint status",
-	ClientEndpointHashKV: "endpoint hashkv", SetClock: "clock", SetFlag: "flag", ClientEndpointHealth: "endpoint health",
-	OutsideCall: "outside",
-	SlowWatch:   "slow", FastWatch: "fast", WatchProgress: "progress",
-	ClientLock: "lock", Unlock: "unlock", ClientElect: "elect",
-	Proclaim: "proclaim", Resign: "resign", ClientObserve: "elect",
-	PauseClient: "client pause", ResumeClient: "client resume",
-	SceneLogs:       "scene logs",
-	SnapshotRestore: "snapshot restore", ClientAuth: "auth", // what it is for has a name of its own: AuthVerb
+	DeferredCommand: "obey", RequestTimeout: "request_timeout",
 }
 
 // turnNames are the names of events that bring a lock or an election into a state; empty means that it is not counted.
 var turnNames = [...]string{
-	ClaimWaiting: "lock_waits", ClaimHeld: "lock_held", ClaimReleased: "lock_released", ClaimLost: "lock_lost",
-	ClaimFailed: "lock_refused", ClaimObserving: "",
+	api.LockWaiting: "lock_waits", api.LockHeld: "lock_held", api.LockReleased: "lock_released", api.LockLost: "lock_lost",
+	api.LockFailed: "lock_refused", api.LockObserving: "",
 }
 
 // String is the name of the kind, such as "fsync_done".
@@ -64,41 +39,22 @@ func (k Kind) String() string {
 	return "?"
 }
 
-// Name is the command's name in the command language, such as "member add".
-func (k CommandKind) Name() string {
-	if int(k) < len(commandNames) {
-		return commandNames[k]
-	}
-	return "?"
-}
-
-// String is the name under which predicates count the command, such as "member_add".
-func (k CommandKind) String() string {
-	switch k {
-	case ClientObserve:
-		return "observe" // elect --listen stands for nothing
-	case WatchProgress:
-		return "watch_progress" // the progress of a follower is Raft's
-	}
-	return strings.NewReplacer(" ", "_", "-", "_").Replace(k.Name())
-}
-
-// EventNames are the names of events that tell of the same thing.
-type EventNames struct {
-	What  string
+// NameGroup are the names of events that tell of the same thing.
+type NameGroup struct {
+	Title string
 	Names []string
 }
 
-// AllEventNames lists every name that an event can have.
-func AllEventNames() []EventNames {
+// NameGroups lists every name that an event can have.
+func NameGroups() []NameGroup {
 	var facts, commands []string
-	for k := raft.FactTimeout; k <= raft.FactWaits; k++ {
+	for k := raft.TraceTimeout; k <= raft.TraceCandidateWaiting; k++ {
 		facts = append(facts, k.String())
 	}
-	for k := Crash; int(k) < len(commandNames); k++ {
+	for _, k := range opcode.All() {
 		commands = append(commands, k.String())
 	}
-	groups := []EventNames{
+	groups := []NameGroup{
 		{"what a member did", facts},
 		{"what a member sent", sentNames[:]},
 		{"what happened in the world", kindNames[:]},
@@ -125,14 +81,14 @@ func (e *Event) Names(dst []string) []string {
 	if c := e.Command(); c != nil {
 		dst = append(dst, c.Kind.String())
 	}
-	if e.Turn != nil && turnNames[e.Turn.State] != "" {
-		dst = append(dst, turnNames[e.Turn.State])
+	if e.Lock != nil && turnNames[e.Lock.State] != "" {
+		dst = append(dst, turnNames[e.Lock.State])
 	}
-	for i := range e.Facts {
-		dst = append(dst, e.Facts[i].Kind.String())
+	for i := range e.Trace {
+		dst = append(dst, e.Trace[i].Kind.String())
 	}
 	for _, m := range e.Sent {
-		if name := m.SentName(); name != "" {
+		if name := SentName(m); name != "" {
 			dst = append(dst, name)
 		}
 	}
@@ -146,7 +102,7 @@ var sentNames = [...]string{
 }
 
 // SentName is the name under which the sending of m is counted; an append without entries has none.
-func (m *Message) SentName() string {
+func SentName(m *transport.Message) string {
 	if int(m.Type) >= len(sentNames) || m.Type == raft.MsgApp && len(m.Entries) == 0 {
 		return ""
 	}

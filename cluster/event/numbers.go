@@ -1,6 +1,8 @@
 package event
 
-import "etcdscope/raft"
+import (
+	"etcdscope/raft"
+)
 
 // Numbers are the numbers of an event by names that all kinds share, for hashes, for JSON, and for predicates and
 // sentences that name them; 0 where an event has none.
@@ -15,8 +17,8 @@ type Numbers struct {
 
 // Numbers returns the numbers of e.
 func (e *Event) Numbers() (n Numbers) {
-	if e.What != nil {
-		n = e.What.numbers()
+	if p, ok := e.Payload.(interface{ numbers() Numbers }); ok {
+		n = p.numbers()
 	}
 	for i := range e.Changes { // a restore begins with a revision
 		n.Rev += e.Changes[i].Rev
@@ -24,19 +26,18 @@ func (e *Event) Numbers() (n Numbers) {
 	return n
 }
 
-func (s *Saved) numbers() Numbers {
-	return Numbers{Term: s.Term, Index: s.Last, Snapshot: s.Snapshot, N: int(s.Last - s.Behind)}
+func (s *WALSave) numbers() Numbers {
+	return Numbers{Term: s.Term, Index: s.Last, Snapshot: s.Snapshot, N: int(s.Last - s.PrevIndex)}
 }
 
-func (i Synced) numbers() Numbers { return Numbers{Index: raft.Index(i)} }
+func (i SyncedIndex) numbers() Numbers { return Numbers{Index: raft.Index(i)} }
 
 func (a *Applied) numbers() Numbers {
 	return Numbers{Term: a.Term, Index: a.Index, N: a.N, Rev: a.Rev, Hash: a.Hash, Auth: a.Auth}
 }
 
-func (s *Snapshot) numbers() Numbers { return Numbers{Term: s.Term, Index: s.Index, Rev: s.Rev} }
-func (t *Told) numbers() Numbers     { return Numbers{Rev: t.Rev, N: t.N} }
-func (r *Reported) numbers() Numbers { return Numbers{Peer: r.Peer, Index: r.Snapshot} }
-func (r *Revision) numbers() Numbers { return Numbers{Rev: r.Rev, Hash: r.Hash, N: r.N} }
-func (n Count) numbers() Numbers     { return Numbers{N: int(n)} }
-func (*Command) numbers() Numbers    { return Numbers{} }
+func (s *Snapshot) numbers() Numbers     { return Numbers{Term: s.Term, Index: s.Index, Rev: s.Rev} }
+func (t *ClientResult) numbers() Numbers { return Numbers{Rev: t.Rev, N: t.N} }
+func (r *PeerStatus) numbers() Numbers   { return Numbers{Peer: r.Peer, Index: r.Snapshot} }
+func (r *Revision) numbers() Numbers     { return Numbers{Rev: r.Rev, Hash: r.Hash, N: r.N} }
+func (n Count) numbers() Numbers         { return Numbers{N: int(n)} }

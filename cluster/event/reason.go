@@ -2,12 +2,15 @@ package event
 
 import (
 	"cmp"
-	"strings"
 
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/config"
 	"etcdscope/mvcc/auth"
 	"etcdscope/raft"
 )
+
+// diskErrorRule is the rule by which a member stops when its disk fails.
+var diskErrorRule = raft.Rule{ID: config.StopOnFsyncError, Source: config.DiskRules[0].Source}
 
 // kindRules are the rules that an event follows when no fact in it tells a better one.
 var kindRules = [...]raft.Rule{
@@ -35,7 +38,7 @@ var kindRules = [...]raft.Rule{
 	RestoreStep:      {ID: "snapshot-restore", Source: "etcdutl snapshot restore"},
 	SnapshotDone:     {ID: "snapshot-before-record", Source: "etcd storage.SaveSnap"},
 	ProgressRequest:  {ID: "watch-progress-synced", Source: "etcd RequestProgressAll; issue 15220"},
-	Obey:             {ID: "command", Source: "the prompt"},
+	DeferredCommand:  {ID: "command", Source: "the prompt"},
 	UserCommand:      {ID: "command", Source: "the prompt"},
 	LeaseCheck:       {ID: "lease-only-leader-expires", Source: "etcd lessor.runLoop"},
 	LeaseExpire:      {ID: "lease-expires-through-log", Source: "etcd revokeExpiredLeases"},
@@ -65,30 +68,30 @@ func (e *Event) Reason() (rule, source string) {
 		return r.Name, r.Source
 	}
 	best := &kindRules[e.Kind]
-	switch told := e.Told(); {
+	switch told := e.ClientResult(); {
 	case e.DiskFailed:
 		best = &diskErrorRule
-	case told.Alone:
+	case told.Serializable:
 		best = &aloneRule
-	case told.Reads:
+	case told.ReadOnly:
 		best = &readRule
 	}
-	if told := e.Telling(); len(told) > 0 && told[0].Rule != nil {
+	if told := e.PrimaryTrace(); len(told) > 0 && told[0].Rule != nil {
 		best = told[0].Rule
 	}
 	return best.ID, best.Source
 }
 
-// Telling are the facts of e that matter most. Bookkeeping never does: then there are none.
-func (e *Event) Telling() (facts []*raft.Fact) {
-	level := Protocol
-	for i := range e.Facts {
-		l := factLevel(&e.Facts[i])
+// PrimaryTrace are the facts of e that matter most. Bookkeeping never does: then there are none.
+func (e *Event) PrimaryTrace() (facts []*raft.TraceEvent) {
+	level := LevelProtocol
+	for i := range e.Trace {
+		l := factLevel(&e.Trace[i])
 		if l > level {
 			level, facts = l, facts[:0]
 		}
 		if l == level {
-			facts = append(facts, &e.Facts[i])
+			facts = append(facts, &e.Trace[i])
 		}
 	}
 	return facts
@@ -96,28 +99,28 @@ func (e *Event) Telling() (facts []*raft.Fact) {
 
 // ErrorRules are the rules that speak through an event's error.
 var ErrorRules = map[string]string{
-	ErrNotEnough.Error():       config.RuleStrictReconfig,
-	ErrUnhealthy.Error():       config.RuleStrictReconfig,
-	ErrLearnerNotReady.Error(): config.RuleLearnerReady,
-	ErrRemovedMember.Error():   config.RuleRemovedStaysOut,
-	ErrTooManyRequests.Error(): config.RuleBackpressure,
-	WireError(ErrNoSpace):      config.RuleQuotaByAlarm,
-	ErrClusterID:               config.RuleClusterID,
-	ErrReset:                   config.RuleNoBlindRetry,
-	ErrNotOwner:                config.RuleLockFencing,
-	ErrNoLeader:                config.RuleWatchRequiresLeader,
+	apierr.ErrNotEnoughStartedMembers.Error(): config.RuleStrictReconfig,
+	apierr.ErrUnhealthy.Error():               config.RuleStrictReconfig,
+	apierr.ErrLearnerNotReady.Error():         config.RuleLearnerReady,
+	apierr.ErrMemberRemoved.Error():           config.RuleRemovedStaysOut,
+	apierr.ErrTooManyRequests.Error():         config.RuleBackpressure,
+	apierr.Message(apierr.ErrNoSpace):         config.RuleQuotaByAlarm,
+	apierr.ErrClusterIDMismatch:               config.RuleClusterID,
+	apierr.ErrConnReset:                       config.RuleNoBlindRetry,
+	apierr.ErrNotOwner:                        config.RuleLockFencing,
+	apierr.ErrNoLeader:                        config.RuleWatchRequiresLeader,
 
 	auth.ErrAuthOldRevision.Error(): config.RuleAuthAtApply,
 }
 
 // noteRules are the rules that speak through an event's note.
 var noteRules = map[NoteCode]string{
-	RevokesNothing: config.RuleRevokeByLeader,
-	AsksMajority:   config.RuleRevokeByLeader,
-	WatchBehind:    "watch-progress-synced",
-	IndexBefore:    config.RuleIndexInTransaction,
-	IndexEarly:     config.RuleIndexInTransaction,
-	RowsFirst:      "one-transaction-in-file",
+	RevokeSkipped:         config.RuleRevokeByLeader,
+	ConfirmingLeadership:  config.RuleRevokeByLeader,
+	WatcherUnsynced:       "watch-progress-synced",
+	IndexAlreadyCommitted: config.RuleIndexInTransaction,
+	IndexAheadOfData:      config.RuleIndexInTransaction,
+	PartialCommit:         "one-transaction-in-file",
 }
 
 // denials are what an entry is refused with for want of rights.
@@ -131,7 +134,7 @@ func (e *Event) refusedBy() *config.Rule {
 	switch {
 	case e.Kind == Apply && denials[e.Err]:
 		name = config.RuleAuthAtApply
-	case strings.HasSuffix(e.Err, endsBootstrapped):
+	case apierr.IsAlreadyBootstrapped(e.Err):
 		name = config.RuleWipedStaysOut
 	case name == "":
 		return nil
@@ -141,8 +144,8 @@ func (e *Event) refusedBy() *config.Rule {
 
 // turnedBy is the rule by which an event matters for a lock or an election, or nil.
 func (e *Event) turnedBy() *config.Rule {
-	if e.Turn == nil || e.Turn.Rule == "" {
+	if e.Lock == nil || e.Lock.Rule == "" {
 		return nil
 	}
-	return config.RuleNamed(e.Turn.Rule)
+	return config.RuleNamed(e.Lock.Rule)
 }

@@ -12,8 +12,9 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 )
 
 // apiCase is one request in our words and with etcd's client.
@@ -175,11 +176,11 @@ func (r run) asks(line string, who [2]string) string {
 		if o.ID != id {
 			continue
 		}
-		if o.State == event.OpPending && o.Kind() != event.ClientWatch {
+		if o.State == api.OpPending && o.Kind() != opcode.ClientWatch {
 			r.t.Errorf("%s: no answer", line)
 		}
-		if o.Kind() == event.ClientWatch && o.State == event.OpPending {
-			r.do("unwatch " + o.By.Tag)
+		if o.Kind() == opcode.ClientWatch && o.State == api.OpPending {
+			r.do("unwatch " + o.Caller.Tag)
 		}
 		return o.Err
 	}

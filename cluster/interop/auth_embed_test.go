@@ -16,8 +16,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/server/v3/embed"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 )
 
 // TestEtcdKnowsOurUsers lets a real etcd start on the files of a run with users: real clients log in with the passwords
@@ -156,7 +156,7 @@ func TestOursKnowsEtcdsUsers(t *testing.T) {
 		"mine": "", "root": "", "other": rpctypes.ErrorDesc(rpctypes.ErrGRPCPermissionDenied),
 		"wrong": rpctypes.ErrorDesc(rpctypes.ErrGRPCAuthFailed),
 	} {
-		if o := r.View().OpTagged(tag); o == nil || o.State == event.OpPending || o.Err != want {
+		if o := r.View().OpByTag(tag); o == nil || o.State == api.OpPending || o.Err != want {
 			t.Errorf("%s: %+v, want %q", tag, o, want)
 		}
 	}

@@ -13,9 +13,9 @@ import (
 	"go.etcd.io/etcd/server/v3/storage/backend"
 	"go.etcd.io/etcd/server/v3/storage/schema"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/mvcc"
 )
@@ -51,7 +51,7 @@ func TestEtcdAllowsTheSame(t *testing.T) {
 			} {
 				sameText(t, name, fmt.Sprintf("%q", rowsOf(t, e, bucket)), fmt.Sprintf("%q", ours[name]))
 			}
-			if asked[event.OpDone] < 20 || asked[event.OpFailed] < 20 {
+			if asked[api.OpDone] < 20 || asked[api.OpFailed] < 20 {
 				t.Errorf("%d requests were allowed and %d refused: the run shows little", asked[1], asked[2])
 			}
 		})
@@ -63,7 +63,7 @@ func askAtRandom(r run, seed uint64) (states [4]int) {
 	drawn := uint64(0)
 	chance := func(n int) int {
 		drawn++
-		return int(clock.Draw(seed, 77, 0, 0, drawn) % uint64(n))
+		return int(clock.Rand(seed, 77, 0, 0, drawn) % uint64(n))
 	}
 	r.do(
 		"user add root:r", "user grant-role root root", "user add alice:a", "user add bob:b", "role add one",

@@ -17,7 +17,7 @@ import (
 	"go.etcd.io/etcd/server/v3/etcdserver/api/v3client"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 )
 
@@ -92,7 +92,7 @@ func startEtcdAt(t *testing.T, dir string, alone bool) *embed.Etcd {
 }
 
 // compareWithEtcd reads all keys at every revision from both, compares the hashes, and lets etcd go on.
-func compareWithEtcd(t *testing.T, ours *event.MemberView, server *etcdserver.EtcdServer) {
+func compareWithEtcd(t *testing.T, ours *state.MemberView, server *etcdserver.EtcdServer) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()

@@ -13,7 +13,9 @@ import (
 	"google.golang.org/grpc/codes"
 	rpcstatus "google.golang.org/grpc/status"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
+	"etcdscope/cluster/apitext"
 )
 
 // answers are all errors that etcd's servers have for clients, behind "etcdserver: ", with their codes on the wire, and
@@ -112,9 +114,9 @@ func TestErrors(t *testing.T) {
 		if a.absent != "" || strings.HasPrefix(a.text, "request timed out") {
 			continue // etcdctl gives up before a server does
 		}
-		o := event.Op{Request: event.Request{Body: &event.Put{}}, State: event.OpFailed, Err: text}
-		if theirs := rpctypes.Error(rpcstatus.Error(a.code, text)).Error(); o.EtcdctlError() != theirs {
-			t.Errorf("etcdctl prints %q, ours says %q", theirs, o.EtcdctlError())
+		o := api.Op{Request: api.Request{Body: &api.Put{}}, State: api.OpFailed, Err: text}
+		if theirs := rpctypes.Error(rpcstatus.Error(a.code, text)).Error(); apitext.EtcdctlError(&o) != theirs {
+			t.Errorf("etcdctl prints %q, ours says %q", theirs, apitext.EtcdctlError(&o))
 		}
 	}
 	for text := range etcd {
@@ -172,7 +174,7 @@ func literals(t *testing.T, dirs ...string) map[string]bool {
 			text, err := os.ReadFile(path)
 			for _, m := range quoted.FindAllStringSubmatch(string(text), -1) {
 				if !inside.MatchString(m[1]) && !ofWatches.MatchString(m[1]) {
-					out[event.WireError(errors.New(m[1]))] = true
+					out[apierr.Message(errors.New(m[1]))] = true
 				}
 			}
 			return err

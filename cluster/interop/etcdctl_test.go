@@ -12,9 +12,11 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/etcdctl/v3/ctlv3/command"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/etcdctl"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 )
 
 // asked are requests of every kind whose answers etcdctl prints.
@@ -46,13 +48,13 @@ func TestEtcdctlPrints(t *testing.T) {
 	}
 	printed := map[string]int{}
 	for _, o := range r.View().Ops {
-		if o.State == event.OpFailed {
+		if o.State == api.OpFailed {
 			continue
 		}
 		for _, form := range etcdctl.Formats {
-			by, op := *o.By, *o
-			by.WriteOut, op.By = form, &by
-			ours, _, _ := strings.Cut(etcdctl.Text([]*event.Op{&op}), "\nETCD_NAME") // printed by member add itself
+			by, op := *o.Caller, *o
+			by.WriteOut, op.Caller = form, &by
+			ours, _, _ := strings.Cut(etcdctl.Text([]*api.Op{&op}), "\nETCD_NAME") // printed by member add itself
 			if strings.HasSuffix(ours, "not supported as output format\n") {
 				continue // etcdctl's printer would end the test
 			}
@@ -91,10 +93,10 @@ func method(r any) string {
 }
 
 // printedByEtcdctl is what etcdctl itself prints of an answer; false where its commands do so without its printer.
-func printedByEtcdctl(t *testing.T, o *event.Op, form string) (string, bool) {
+func printedByEtcdctl(t *testing.T, o *api.Op, form string) (string, bool) {
 	t.Helper()
 	switch o.Kind() {
-	case event.ClientCompact, event.ClientDefrag, event.ClientSnapshot:
+	case opcode.ClientCompact, opcode.ClientDefrag, opcode.ClientSnapshot:
 		return "", false
 	}
 	old := os.Stdout
@@ -104,10 +106,10 @@ func printedByEtcdctl(t *testing.T, o *event.Op, form string) (string, bool) {
 	defer func() { os.Stdout = old }()
 	r := etcdctl.Response(o)
 	name := "EndpointHealth" // which no server answers with a message of its own
-	if o.Kind() != event.ClientEndpointHealth {
+	if o.Kind() != opcode.ClientEndpointHealth {
 		name = method(r)
 	}
-	call := reflect.ValueOf(command.NewPrinter(form, o.By.Hex)).MethodByName(name)
+	call := reflect.ValueOf(command.NewPrinter(form, o.Caller.Hex)).MethodByName(name)
 	if !call.IsValid() {
 		os.Stdout = old
 		t.Fatalf("etcdctl's printer has no method for %T", r)
@@ -126,15 +128,15 @@ func printedByEtcdctl(t *testing.T, o *event.Op, form string) (string, bool) {
 var spaced = strings.NewReplacer("  alarm:", " alarm:")
 
 // arguments are what a method of the printer wants: the answer in the type of etcd's client, and what was asked.
-func arguments(call reflect.Type, o *event.Op, r any) []reflect.Value {
+func arguments(call reflect.Type, o *api.Op, r any) []reflect.Value {
 	var words []string
-	if a, ok := o.Body.(*event.Auth); ok {
+	if a, ok := o.Body.(*api.Auth); ok {
 		for _, w := range []string{a.User, a.Role} {
 			if w != "" {
 				words = append(words, w)
 			}
 		}
-		words = append(words, string(a.Key), string(event.WireEnd(a.End)))
+		words = append(words, string(a.Key), string(api.EncodeRangeEnd(a.End)))
 	}
 	out := make([]reflect.Value, call.NumIn())
 	for i := range out {
@@ -142,16 +144,16 @@ func arguments(call reflect.Type, o *event.Op, r any) []reflect.Value {
 		case reflect.String:
 			out[i], words = reflect.ValueOf(words[0]), words[1:]
 		case reflect.Bool:
-			out[i] = reflect.ValueOf(o.Body.(*event.LeaseTimeToLive).Keys)
+			out[i] = reflect.ValueOf(o.Body.(*api.LeaseTimeToLive).Keys)
 		case reflect.Int64:
 			out[i] = reflect.ValueOf(clientv3.LeaseID(o.Lease.ID))
 		case reflect.Uint64:
-			out[i] = reflect.ValueOf(uint64(event.TraitsOf(o.Body).Members[0]))
+			out[i] = reflect.ValueOf(uint64(api.TraitsOf(o.Body).Members[0]))
 		case reflect.Slice:
 			one := reflect.New(in.Elem()).Elem()
-			one.Field(0).SetString(strings.TrimPrefix(event.ClientURL(uint64(o.Via)), "http://"))
-			if o.Kind() == event.ClientEndpointHealth {
-				one.Field(1).SetBool(o.Unhealthy() == "")
+			one.Field(0).SetString(strings.TrimPrefix(api.ClientURL(uint64(o.Via)), "http://"))
+			if o.Kind() == opcode.ClientEndpointHealth {
+				one.Field(1).SetBool(apitext.HealthError(o) == "")
 				one.Field(2).SetString(fmt.Sprint(o.Returned - o.Called))
 			} else {
 				one.Field(1).Set(reflect.ValueOf(r).Convert(one.Field(1).Type()))

@@ -14,7 +14,9 @@ import (
 	"etcdscope/cluster"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 	"etcdscope/raft/wal"
@@ -115,7 +117,7 @@ type world struct {
 	rounds int
 }
 
-func (w *world) do(t *testing.T, cmd event.Command) {
+func (w *world) do(t *testing.T, cmd control.Command) {
 	t.Helper()
 	var e event.Event
 	check(t, w.Do(cmd, &e))
@@ -156,9 +158,9 @@ func TestExport(t *testing.T) {
 		victim := raft.ID(round%3 + 1)
 		switch round % 4 {
 		case 1:
-			w.do(t, command.ToMembers(event.Crash, victim))
+			w.do(t, command.ToMembers(opcode.Crash, victim))
 		case 2:
-			w.do(t, command.ToMembers(event.Poweroff, 1, 2, 3))
+			w.do(t, command.ToMembers(opcode.Poweroff, 1, 2, 3))
 		}
 		for id := raft.ID(1); id <= 3; id++ {
 			what := fmt.Sprintf("event %d, member %d", c.Events(), id)
@@ -175,7 +177,7 @@ func TestExport(t *testing.T) {
 			read += compareAll(t, r.ours, r.etcd)
 			r.close(t)
 		}
-		w.do(t, command.ToMembers(event.Restart, 1, 2, 3))
+		w.do(t, command.ToMembers(opcode.Restart, 1, 2, 3))
 	}
 	check(t, c.Close())
 	t.Logf("%d reads, %d torn tails", read, repaired)

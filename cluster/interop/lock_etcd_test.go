@@ -17,9 +17,10 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 )
 
 // record is what one client asks for, in order. Keep-alives are left out, which etcd's client sends beside everything
@@ -186,9 +187,9 @@ func ourRequests(r run, client int) string {
 	out := &record{}
 	v := r.View()
 	var leases []int64
-	for _, o := range v.Claims() {
-		if o.Claim.Lease != 0 {
-			leases = append(leases, int64(o.Claim.Lease))
+	for _, o := range v.Contenders() {
+		if o.Contender.Lease != 0 {
+			leases = append(leases, int64(o.Contender.Lease))
 		}
 	}
 	for _, o := range v.Ops {
@@ -200,11 +201,11 @@ func ourRequests(r run, client int) string {
 }
 
 // wireOf is one request; nil for those that are left out.
-func wireOf(r run, v *event.View, o *event.Op) proto.Message {
+func wireOf(r run, v *state.View, o *api.Op) proto.Message {
 	switch b := o.Body.(type) {
-	case *event.Get:
+	case *api.Get:
 		return toRange(&b.RangeOp)
-	case *event.Watch:
+	case *api.Watch:
 		return &pb.WatchCreateRequest{Key: b.Key, RangeEnd: toEnd(b.End), StartRevision: b.Rev}
 	}
 	if o.Index == 0 {

@@ -22,7 +22,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/front"
+	"etcdscope/cluster/grpcserver"
 	"etcdscope/cluster/session"
 )
 
@@ -32,7 +32,7 @@ var (
 )
 
 // glassCluster is three members behind ports that the system chooses, with the judge on.
-func glassCluster(tb testing.TB, lines ...string) *front.Front {
+func glassCluster(tb testing.TB, lines ...string) *grpcserver.Server {
 	s, err := session.New(config.OneMachine(3, 1), session.Options{})
 	check(tb, err)
 	for _, line := range lines {
@@ -40,7 +40,7 @@ func glassCluster(tb testing.TB, lines ...string) *front.Front {
 		check(tb, err)
 	}
 	check(tb, s.AwaitLeader(10*clock.Second))
-	f, err := front.New(s, front.Options{Listen: front.Ports("127.0.0.1", 0)})
+	f, err := grpcserver.New(s, grpcserver.Options{Listen: grpcserver.Ports("127.0.0.1", 0)})
 	check(tb, err)
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error)
@@ -183,7 +183,7 @@ var layers = [][2]string{
 	{"network, clients, events", "etcdscope/cluster."},
 	{"history", "etcdscope/cluster/session"},
 	{"request as a line", "etcdscope/cluster/command"},
-	{"front", "etcdscope/cluster/front.(*Front)"},
+	{"front", "etcdscope/cluster/grpcserver.(*Server)"},
 	{"gRPC on both sides, and the test", ""},
 }
 

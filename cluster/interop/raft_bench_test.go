@@ -78,7 +78,7 @@ func (l *oursLoop) run() error {
 	for moved := true; moved; {
 		moved = false
 		for i, node := range l.nodes {
-			node.TakeFacts()
+			node.TakeTrace()
 			rd, ok := node.Ready()
 			if !ok {
 				continue

@@ -15,7 +15,7 @@ import (
 	"go.etcd.io/etcd/tests/v3/robustness/validate"
 
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/front"
+	"etcdscope/cluster/grpcserver"
 	"etcdscope/cluster/session"
 )
 
@@ -84,7 +84,7 @@ func underTrouble(t *testing.T) validate.RobustnessResult {
 }
 
 // makeTrouble gives a line in the present, once there is a leader if the line needs one.
-func makeTrouble(t *testing.T, f *front.Front, line string) {
+func makeTrouble(t *testing.T, f *grpcserver.Server, line string) {
 	for end := time.Now().Add(time.Minute); ; {
 		err := f.Do(func(s *session.Session) error {
 			if s.Pos() < s.End() {
@@ -106,7 +106,7 @@ func makeTrouble(t *testing.T, f *front.Front, line string) {
 func work(ctx context.Context, c *client.RecordingClient, done chan<- error) {
 	var revision int64
 	for i := uint64(0); ctx.Err() == nil; i++ {
-		draw := clock.Draw(1, 0, uint64(c.ID), i, 0)
+		draw := clock.Rand(1, 0, uint64(c.ID), i, 0)
 		key, value := fmt.Sprint("k", draw>>8%4), fmt.Sprint(c.ID, "-", i)
 		one, cancel := context.WithTimeout(ctx, 400*time.Millisecond)
 		var err error
@@ -132,7 +132,7 @@ func work(ctx context.Context, c *client.RecordingClient, done chan<- error) {
 	}
 }
 
-func validated(t *testing.T, f *front.Front, clients []*client.RecordingClient) validate.RobustnessResult {
+func validated(t *testing.T, f *grpcserver.Server, clients []*client.RecordingClient) validate.RobustnessResult {
 	var reports []etcdreport.ClientReport
 	for _, c := range clients {
 		c.Close()

@@ -20,7 +20,7 @@ import (
 	"go.etcd.io/etcd/server/v3/etcdserver/api/membership"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/front"
+	"etcdscope/cluster/grpcserver"
 	"etcdscope/cluster/session"
 	"etcdscope/raft"
 )
@@ -136,14 +136,14 @@ func (c *realCluster) close() {
 
 // ourCluster is a session behind its front.
 type ourCluster struct {
-	*front.Front
+	*grpcserver.Server
 	end func()
 }
 
 func startOurs(t *testing.T, places []place, size int) served {
 	s, err := session.New(config.OneMachine(size, 1), session.Options{})
 	check(t, err)
-	f, err := front.New(s, front.Options{
+	f, err := grpcserver.New(s, grpcserver.Options{
 		Listen: func(id raft.ID) (net.Listener, error) {
 			return net.Listen("tcp", strings.TrimPrefix(places[id-1].client, "http://"))
 		},

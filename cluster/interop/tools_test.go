@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -51,7 +51,7 @@ func exported(r run, id raft.ID) string {
 }
 
 // checkHistory fails when the incidents did not leave what they are for.
-func checkHistory(t *testing.T, v *event.View, nodes int, said string) {
+func checkHistory(t *testing.T, v *state.View, nodes int, said string) {
 	t.Helper()
 	kinds := []string{
 		"put:<",
@@ -72,8 +72,8 @@ func checkHistory(t *testing.T, v *event.View, nodes int, said string) {
 		}
 	}
 	m := v.Members[0]
-	if m.Store.CompactRevision < 30 || m.Store.Revision < 60 || m.Saved == 0 {
-		t.Errorf("n1 is at revision %d, compacted %d, snapshot %d", m.Store.Revision, m.Store.CompactRevision, m.Saved)
+	if m.Store.CompactRevision < 30 || m.Store.Revision < 60 || m.SnapshotIndex == 0 {
+		t.Errorf("n1 is at revision %d, compacted %d, snapshot %d", m.Store.Revision, m.Store.CompactRevision, m.SnapshotIndex)
 	}
 	if nodes == 1 {
 		return
@@ -89,7 +89,7 @@ func checkHistory(t *testing.T, v *event.View, nodes int, said string) {
 
 // checkFiles lets every tool read a data directory, and returns what one said of the log. The member, if it is given,
 // has committed all that it applied.
-func checkFiles(t *testing.T, dir string, m *event.MemberView) (said string) {
+func checkFiles(t *testing.T, dir string, m *state.MemberView) (said string) {
 	t.Helper()
 	said = checkDumpLogs(t, dir)
 	checkDumpDB(t, dbOf(dir))

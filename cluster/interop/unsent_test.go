@@ -5,8 +5,8 @@ import (
 
 	"go.etcd.io/etcd/client/pkg/v3/types"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 )
 
 // TestAddresses gives new members addresses of all kinds: our clients refuse those that etcd's client refuses, in its
@@ -20,7 +20,7 @@ func TestAddresses(t *testing.T) {
 		r.lead()
 		r.do("member add n4 --peer-urls "+address, "run 300ms")
 		want := ""
-		if _, err := types.NewURLs(event.URLs(address, 4)); err != nil {
+		if _, err := types.NewURLs(api.PeerURLs(address, 4)); err != nil {
 			want = err.Error()
 		}
 		ops := r.View().Ops

@@ -21,8 +21,8 @@ type Violation struct {
 	Rev    int64
 	Other  uint64 // what Peer, Term, Index or Rev does not fit: another number of that kind
 	N, Of  int
-	Text   string    // the name of a key, a lock or a lease; what a disk said
-	Fact   raft.Fact // what Raft itself found impossible
+	Text   string          // the name of a key, a lock or a lease; what a disk said
+	Fact   raft.TraceEvent // what Raft itself found impossible
 }
 
 // Splits says whether members that have applied the same entries have different keys now.

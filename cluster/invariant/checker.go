@@ -4,6 +4,9 @@ import (
 	"slices"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -104,7 +107,7 @@ func (c *Checker) Check(e *event.Event, w World) []Violation {
 	for i := range e.Changes {
 		c.intervened(&e.Changes[i])
 	}
-	switch e.Did() {
+	switch e.EffectiveKind() {
 	case event.UserCommand:
 		c.writesUnderLock()
 		c.givesUp()
@@ -137,8 +140,8 @@ func (c *Checker) Check(e *event.Event, w World) []Violation {
 	if e.DiskFailed {
 		c.diskFails()
 	}
-	for i := range e.Facts {
-		c.fact(&e.Facts[i])
+	for i := range e.Trace {
+		c.fact(&e.Trace[i])
 	}
 	for _, m := range e.Sent {
 		c.sends(m)
@@ -151,49 +154,49 @@ func (c *Checker) Check(e *event.Event, w World) []Violation {
 }
 
 // fact dispatches one thing that the acting member did.
-func (c *Checker) fact(f *raft.Fact) {
+func (c *Checker) fact(f *raft.TraceEvent) {
 	m := c.member(c.e.Member)
 	switch f.Kind {
-	case raft.FactElected:
+	case raft.TraceElected:
 		c.elect(m, f)
-	case raft.FactStepDown:
+	case raft.TraceStepDown:
 		m.leading = 0
-	case raft.FactTerm, raft.FactCandidate:
+	case raft.TraceTerm, raft.TraceCandidate:
 		m.disk.promise(c.e.ID, f.Term, self(f, c.e.Member))
-		if f.Kind == raft.FactCandidate {
+		if f.Kind == raft.TraceCandidate {
 			c.campaigns()
 		}
-	case raft.FactVoteGranted:
+	case raft.TraceVoteGranted:
 		if c.e.Msg == nil || c.e.Msg.Type != raft.MsgPreVote {
 			m.disk.promise(c.e.ID, f.Term, f.Peer)
 		}
-	case raft.FactProposed:
+	case raft.TraceProposed:
 		c.proposed(m, f)
-	case raft.FactTruncated:
+	case raft.TraceTruncated:
 		c.truncated(m, f)
-	case raft.FactAppended:
+	case raft.TraceAppended:
 		c.appended(m, f)
-	case raft.FactCommit:
+	case raft.TraceCommit:
 		c.committed(m, f)
-	case raft.FactSnapshotInstalled:
+	case raft.TraceSnapshotInstalled:
 		c.installed(m, f)
-	case raft.FactConfig:
+	case raft.TraceConfig:
 		c.configured(m, f)
-	case raft.FactViolation:
+	case raft.TraceViolation:
 		c.contract(m, f)
 	}
 }
 
 // self returns the member that gets a vote by f: a candidate votes for itself, adopting a term votes for none.
-func self(f *raft.Fact, id raft.ID) raft.ID {
-	if f.Kind == raft.FactCandidate {
+func self(f *raft.TraceEvent, id raft.ID) raft.ID {
+	if f.Kind == raft.TraceCandidate {
 		return id
 	}
 	return raft.None
 }
 
 // sends looks at a message that leaves.
-func (c *Checker) sends(msg *event.Message) {
+func (c *Checker) sends(msg *transport.Message) {
 	if msg.Reject || c.e.Member != msg.From {
 		return
 	}
@@ -206,53 +209,53 @@ func (c *Checker) sends(msg *event.Message) {
 }
 
 // intervened takes in what a command did to disks, clocks and rules, and meets members that start again.
-func (c *Checker) intervened(x *event.Change) {
+func (c *Checker) intervened(x *fault.Change) {
 	switch x.Kind {
-	case event.ClockChanged:
+	case fault.ClockChanged:
 		c.clocksDiffer = c.clocksDiffer || !x.Jump
-	case event.RuleOff, event.RuleOn, event.RulesChosen:
-		if x.Rule == configOnApply || x.Kind == event.RulesChosen {
+	case fault.RuleOff, fault.RuleOn, fault.PresetApplied:
+		if x.Rule == configOnApply || x.Kind == fault.PresetApplied {
 			c.forgetConfs()
 		}
 		c.listens()
-	case event.Restored:
+	case fault.Restored:
 		c.restored(x)
-	case event.BegunAnew:
+	case fault.Reinitialized:
 		c.begins()
-	case event.PowerLost:
+	case fault.PowerLost:
 		for _, id := range x.Members {
 			c.member(id).disk.powerCut()
 		}
-	case event.DiskFaulty, event.DiskRepaired:
+	case fault.DiskFaulty, fault.DiskRepaired:
 		for _, id := range x.Members {
-			c.member(id).damaged = c.member(id).damaged || x.Disk != event.DiskTear
+			c.member(id).damaged = c.member(id).damaged || x.Disk != fault.DiskTear
 		}
-	case event.Wiped:
+	case fault.Wiped:
 		for _, id := range x.Members {
 			d := &c.member(id).disk
 			*d = platter{wiped: max(d.holds(), d.wiped), blank: true}
 		}
-	case event.Started:
+	case fault.Started:
 		c.started(x)
 	}
 }
 
 // started takes in members that a command started.
-func (c *Checker) started(x *event.Change) {
+func (c *Checker) started(x *fault.Change) {
 	for _, id := range x.Members {
 		m := c.member(id)
-		other := x.Other && c.view().Member(uint64(id)).Up // else it refused that, and keeps its own
-		m.stranger = m.stranger || other || x.Forced && !m.blank()
+		other := x.ReplacedData && c.view().Member(uint64(id)).Up // else it refused that, and keeps its own
+		m.stranger = m.stranger || other || x.ForceNewCluster && !m.blank()
 	}
 	for _, v := range c.view().Members {
 		switch m := c.member(v.ID); {
-		case v.Inc == m.inc:
-		case v.Up && x.Forced && !m.blank() && !c.view().Stranger(v):
+		case v.Incarnation == m.inc:
+		case v.Up && x.ForceNewCluster && !m.blank() && !c.view().IsForeign(v):
 			c.forced(v)
 		case v.Up:
 			c.comesBack(m, v)
-		case x.Other && slices.Contains(x.Members, v.ID):
-			m.inc = v.Inc
+		case x.ReplacedData && slices.Contains(x.Members, v.ID):
+			m.inc = v.Incarnation
 		default:
 			c.staysDown(m, v)
 		}
@@ -263,7 +266,7 @@ func (c *Checker) started(x *event.Change) {
 // off.
 func (c *Checker) listens() {
 	for _, v := range c.view().Members {
-		if m := c.member(v.ID); m.foreign && !m.former && !c.view().Stranger(v) {
+		if m := c.member(v.ID); m.foreign && !m.former && !c.view().IsForeign(v) {
 			m.foreign = false
 			c.meets(m, v)
 		}
@@ -271,11 +274,11 @@ func (c *Checker) listens() {
 }
 
 // comesBack takes in a member that runs again. What the disk of another cluster's member holds is not known.
-func (c *Checker) comesBack(m *member, v *event.MemberView) {
+func (c *Checker) comesBack(m *member, v *state.MemberView) {
 	m.leading, m.impossible = 0, nil
-	m.stranger = m.stranger || v.Cluster != c.view().Cluster
-	if m.foreign = m.former || c.view().Stranger(v); m.foreign {
-		m.inc = v.Inc
+	m.stranger = m.stranger || v.ClusterID != c.view().ClusterID
+	if m.foreign = m.former || c.view().IsForeign(v); m.foreign {
+		m.inc = v.Incarnation
 		return
 	}
 	c.restarted(m, v)
@@ -283,7 +286,7 @@ func (c *Checker) comesBack(m *member, v *event.MemberView) {
 }
 
 // restarted takes in a member that started again: a new incarnation knows only what its disk told it.
-func (c *Checker) restarted(m *member, v *event.MemberView) {
+func (c *Checker) restarted(m *member, v *state.MemberView) {
 	if founds := m.disk.wiped > 0 && v.Raft.Last > 0; m.stranger || founds {
 		c.meets(m, v)
 		return
@@ -292,7 +295,7 @@ func (c *Checker) restarted(m *member, v *event.MemberView) {
 	c.recoveredState(v)
 	c.attached(v)
 	c.sameConf(v.ID, v.Raft.Applied)
-	m.inc, m.leading, m.impossible = v.Inc, 0, nil
+	m.inc, m.leading, m.impossible = v.Incarnation, 0, nil
 	m.knows(&v.Raft)
 	m.last, m.commit, m.applied = v.Raft.Last, v.Raft.Commit, v.Raft.Applied
 	m.disk = c.reread(&m.disk, &v.Raft)
@@ -308,7 +311,7 @@ func (c *Checker) member(id raft.ID) *member {
 }
 
 // contract reports what Raft itself found impossible: once, though a leader may say it again with every heartbeat.
-func (c *Checker) contract(m *member, f *raft.Fact) {
+func (c *Checker) contract(m *member, f *raft.TraceEvent) {
 	if !slices.Contains(m.impossible, f.Rule) {
 		m.impossible = append(slices.Clip(m.impossible), f.Rule)
 		c.violate(Impossible, Violation{Fact: *f})

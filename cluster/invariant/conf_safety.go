@@ -9,12 +9,12 @@ import (
 // configured checks a configuration that comes into force on a member. One message may bring several, if they count
 // when they are appended. One that came with a snapshot may be many changes away from the one before, and one that
 // counts again, because the log lost what came after it, was left in the other direction.
-func (c *Checker) configured(m *member, f *raft.Fact) {
+func (c *Checker) configured(m *member, f *raft.TraceEvent) {
 	old, next := m.conf, c.raft(c.e.Member).ConfAt(f.Index)
 	m.conf = &next
-	snapshot := func(f raft.Fact) bool { return f.Kind == raft.FactSnapshotInstalled }
+	snapshot := func(f raft.TraceEvent) bool { return f.Kind == raft.TraceSnapshotInstalled }
 	again := f.Rule != nil && f.Rule.ID == "config-truncated"
-	if old == nil || again || slices.ContainsFunc(c.e.Facts, snapshot) {
+	if old == nil || again || slices.ContainsFunc(c.e.Trace, snapshot) {
 		return
 	}
 	switch {
@@ -50,7 +50,7 @@ func (c *Checker) campaigns() {
 }
 
 // proposesConf checks that a leader has applied its last change of the configuration before it proposes the next.
-func (c *Checker) proposesConf(log *raft.View, f *raft.Fact) {
+func (c *Checker) proposesConf(log *raft.View, f *raft.TraceEvent) {
 	e, ok := log.Entry(f.Index)
 	if !ok || e.Type == raft.EntryNormal || !c.onApply() {
 		return

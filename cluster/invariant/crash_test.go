@@ -3,10 +3,14 @@ package invariant_test
 import (
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/scopetest/effort"
@@ -41,7 +45,7 @@ func TestCrashAtEveryEvent(t *testing.T) {
 			}
 		}
 	}
-	if ops := d.c.View().Ops; len(ops) < len(work) || ops[len(ops)-1].State != event.OpDone {
+	if ops := d.c.View().Ops; len(ops) < len(work) || ops[len(ops)-1].State != api.OpDone {
 		t.Errorf("the work was not done: %d operations", len(ops))
 	}
 }
@@ -65,13 +69,13 @@ func (d *driver) crashTwin() {
 	}
 	x := *d
 	x.c, x.checker = twin, d.checker.Clone()
-	kind := event.Crash
+	kind := opcode.Crash
 	if d.c.Events()%2 == 0 {
-		kind = event.Poweroff
+		kind = opcode.Poweroff
 	}
 	everybody := []raft.ID{1, 2, 3}
 	x.do(command.ToMembers(kind, everybody...))
-	x.do(command.ToMembers(event.Restart, everybody...))
+	x.do(command.ToMembers(opcode.Restart, everybody...))
 	x.settle()
 	if err := twin.Close(); err != nil {
 		d.t.Fatal(err)
@@ -79,7 +83,7 @@ func (d *driver) crashTwin() {
 }
 
 // do gives a command and checks it.
-func (d *driver) do(cmd event.Command) {
+func (d *driver) do(cmd control.Command) {
 	d.t.Helper()
 	var e event.Event
 	if err := d.c.Do(cmd, &e); err != nil {
@@ -108,7 +112,7 @@ func (d *driver) settle() {
 }
 
 // same says whether all members have applied what the leader has committed in its own term, and have the same keys.
-func same(v *event.View) bool {
+func same(v *state.View) bool {
 	lead := v.Leader()
 	for _, m := range v.Members {
 		last, _ := lead.Raft.Entry(lead.Raft.Last)

@@ -3,61 +3,65 @@ package invariant_test
 import (
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
 
 // diskFault draws what goes wrong next with a member's disk, and repairs as often as it breaks.
-func (d *driver) diskFault() []event.Command {
-	draw := clock.Draw(d.seed, 98, 0, 0, d.steps)
+func (d *driver) diskFault() []control.Command {
+	draw := clock.Rand(d.seed, 98, 0, 0, d.steps)
 	id := []raft.ID{raft.ID(draw>>8%uint64(d.nodes) + 1)}
 	file := []string{"", "wal", "db"}[draw>>16%3]
-	spec := event.DiskSpec{File: file}
+	spec := fault.DiskSpec{File: file}
 	switch draw % 8 {
 	case 0:
-		spec.Verb, spec.N = event.DiskFill, int64(draw>>20%20000)
+		spec.Verb, spec.N = fault.DiskFill, int64(draw>>20%20000)
 	case 1:
-		spec.Verb, spec.Kept = event.DiskFsyncError, draw>>20%2 == 0
+		spec.Verb, spec.Persisted = fault.DiskFsyncError, draw>>20%2 == 0
 	case 2:
-		if d.c.View().Member(uint64(id[0])).Down == "power off" {
+		if d.c.View().Member(uint64(id[0])).DownReason == "power off" {
 			return nil
 		}
-		spec.Verb, spec.N = event.DiskTear, int64(draw>>20%5)-1
-		return []event.Command{
-			{Kind: event.Disk, Order: &command.Disk{Members: id, Disk: spec}}, command.ToMembers(event.Poweroff, id...),
+		spec.Verb, spec.N = fault.DiskTear, int64(draw>>20%5)-1
+		return []control.Command{
+			{Kind: opcode.Disk, Action: &command.Disk{Members: id, Disk: spec}}, command.ToMembers(opcode.Poweroff, id...),
 		}
 	case 3:
-		return []event.Command{{
-			Kind: event.SlowDisk, Order: &command.SlowDisk{
-				Members: id, Disk: event.DiskSpec{File: file}, For: clock.Time(draw>>20%400) * clock.Millisecond,
+		return []control.Command{{
+			Kind: opcode.SlowDisk, Action: &command.SlowDisk{
+				Members: id, Disk: fault.DiskSpec{File: file}, For: clock.Time(draw>>20%400) * clock.Millisecond,
 			},
 		}}
 	default:
 		return d.recovery()
 	}
-	return []event.Command{{Kind: event.Disk, Order: &command.Disk{Members: id, Disk: spec}}}
+	return []control.Command{{Kind: opcode.Disk, Action: &command.Disk{Members: id, Disk: spec}}}
 }
 
 // recovery repairs every disk and starts those again that are down. Their power is cut first: after a failed fsync the
 // page cache holds what the platter does not, and a restart would believe it.
-func (d *driver) recovery() []event.Command {
-	var cmds []event.Command
+func (d *driver) recovery() []control.Command {
+	var cmds []control.Command
 	for _, m := range d.c.View().Members {
 		id := []raft.ID{m.ID}
-		cmds = append(cmds, event.Command{
-			Kind: event.Disk, Order: &command.Disk{Members: id, Disk: event.DiskSpec{Verb: event.DiskRepair}},
+		cmds = append(cmds, control.Command{
+			Kind: opcode.Disk, Action: &command.Disk{Members: id, Disk: fault.DiskSpec{Verb: fault.DiskRepair}},
 		})
 		if m.Up {
 			continue
 		}
-		if m.Down != "power off" {
-			cmds = append(cmds, command.ToMembers(event.Poweroff, id...))
+		if m.DownReason != "power off" {
+			cmds = append(cmds, command.ToMembers(opcode.Poweroff, id...))
 		}
-		cmds = append(cmds, command.ToMembers(event.Restart, id...))
+		cmds = append(cmds, command.ToMembers(opcode.Restart, id...))
 	}
 	return cmds
 }
@@ -80,7 +84,7 @@ func TestBadDisksLoseNothing(t *testing.T) {
 				d.order(cmd)
 			}
 			for _, m := range d.c.View().Members {
-				if !m.Up && m.Down != "power off" {
+				if !m.Up && m.DownReason != "power off" {
 					stopped++
 				}
 			}
@@ -90,7 +94,7 @@ func TestBadDisksLoseNothing(t *testing.T) {
 		}
 		for _, m := range d.c.View().Members {
 			if !m.Up {
-				t.Errorf("seed %d: n%d does not start: %s", seed, m.ID, m.Down)
+				t.Errorf("seed %d: n%d does not start: %s", seed, m.ID, m.DownReason)
 			}
 		}
 	}
@@ -100,7 +104,7 @@ func TestBadDisksLoseNothing(t *testing.T) {
 }
 
 // order gives a command and checks the event.
-func (d *driver) order(cmd event.Command) {
+func (d *driver) order(cmd control.Command) {
 	d.t.Helper()
 	var e event.Event
 	if err := d.c.Do(cmd, &e); err != nil {
@@ -129,12 +133,12 @@ func TestRetriedFsync(t *testing.T) {
 		}
 		follow(clock.Second)
 		n1 := []raft.ID{1}
-		fault := &command.Disk{Members: n1, Disk: event.DiskSpec{Verb: event.DiskFsyncError}}
-		d.order(event.Command{Kind: event.Disk, Order: fault})
+		fault := &command.Disk{Members: n1, Disk: fault.DiskSpec{Verb: fault.DiskFsyncError}}
+		d.order(control.Command{Kind: opcode.Disk, Action: fault})
 		d.order(typed("put x 1"))
 		follow(1050 * clock.Millisecond) // before the backend commits it
-		acked := d.c.View().Ops[0].State == event.OpDone
-		for _, kind := range []event.CommandKind{event.Poweroff, event.Restart} {
+		acked := d.c.View().Ops[0].State == api.OpDone
+		for _, kind := range []opcode.Code{opcode.Poweroff, opcode.Restart} {
 			d.order(command.ToMembers(kind, n1...))
 		}
 		follow(3 * clock.Second)

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -24,15 +24,15 @@ func (c *Checker) answers() {
 		return
 	}
 	op := c.operation(c.e.Op)
-	if op == nil || op.State != event.OpDone || op.Way() == event.Alone || op.Does() == (mvcc.Op{}) {
+	if op == nil || op.State != api.OpDone || op.Mode() == api.Local || op.KVOp() == (mvcc.Op{}) {
 		return
 	}
-	if op.Does().Range == nil {
+	if op.KVOp().Range == nil {
 		c.acknowledged(op)
 	}
 	c.fresh(op)
 	if n := len(c.acks); n == 0 || c.acks[n-1].rev < op.Rev {
-		c.acks = append(c.acks, ack{op.Ended, op.Rev})
+		c.acks = append(c.acks, ack{op.ReturnEvent, op.Rev})
 	}
 	if n := len(c.acks) - keptAcks; n >= keptAcks {
 		c.acks = slices.Clone(c.acks[n:])
@@ -41,12 +41,12 @@ func (c *Checker) answers() {
 
 // acknowledged checks that a committed entry made the revision of an acknowledged write, if the write changed anything
 // its own entry, and remembers it.
-func (c *Checker) acknowledged(op *event.Op) {
+func (c *Checker) acknowledged(op *api.Op) {
 	if c.revs.forgot(c.written.place(op.Rev)) {
 		return
 	}
 	index := raft.Index(*c.maker(op.Rev))
-	if index == 0 && op.Rev > 1 || op.MadeRevision() && index < raft.Index(c.done.get(uint64(op.ID))) {
+	if index == 0 && op.Rev > 1 || op.CreatedRevision() && index < raft.Index(c.done.get(uint64(op.ID))) {
 		c.violate(DoneByNothing, Violation{Client: op.Client(), Rev: op.Rev})
 		return
 	}
@@ -77,8 +77,8 @@ func (c *Checker) gone(i raft.Index) bool {
 }
 
 // toldBefore returns the highest revision that a client knew when op was asked for.
-func (c *Checker) toldBefore(op *event.Op) int64 {
-	i := sort.Search(len(c.acks), func(i int) bool { return c.acks[i].event > op.Asked })
+func (c *Checker) toldBefore(op *api.Op) int64 {
+	i := sort.Search(len(c.acks), func(i int) bool { return c.acks[i].event > op.CallEvent })
 	if i == 0 {
 		return 0
 	}

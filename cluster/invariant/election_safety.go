@@ -14,7 +14,7 @@ type leadership struct {
 
 // elect checks the victory of a member. Two leaders of different terms at one time are normal; two of the same term,
 // however far apart in time, are not.
-func (c *Checker) elect(m *member, f *raft.Fact) {
+func (c *Checker) elect(m *member, f *raft.TraceEvent) {
 	m.leading = f.Term
 	switch other := c.leaderOf(f.Term); other {
 	case raft.None:

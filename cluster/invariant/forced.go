@@ -3,13 +3,13 @@ package invariant
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
 // forced begins to watch the cluster that a member makes of its own disk (--force-new-cluster). Its log goes on with
 // entries that no leader has made, in terms that others may have led. It owes clients what they were told before.
-func (c *Checker) forced(v *event.MemberView) {
+func (c *Checker) forced(v *state.MemberView) {
 	shared := c.shared(&v.Raft)
 	kept := c.written.seen
 	for kept > c.written.born && raft.Index(c.revs.get(c.written.place(kept))) > shared {
@@ -33,7 +33,7 @@ func (c *Checker) forced(v *event.MemberView) {
 			m.rival = true
 		default:
 			*m = member{
-				inc: other.Inc, damaged: old.damaged, stranger: true,
+				inc: other.Incarnation, damaged: old.damaged, stranger: true,
 				foreign: other.Up, former: old.former || !other.Up,
 			}
 		}

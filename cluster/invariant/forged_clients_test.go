@@ -3,8 +3,10 @@ package invariant_test
 import (
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/mvcc"
 	"etcdscope/mvcc/auth"
 	"etcdscope/raft"
@@ -36,24 +38,24 @@ func (f *forger) changed(t *testing.T) {
 // watched lets a watch from revision 2 on deliver these revisions of k.
 func (f *forger) watched(t *testing.T, revs ...int64) {
 	f.changed(t)
-	op := event.Op{
-		Request: event.Request{ID: 9, By: &event.Asker{}, Body: &event.Watch{Key: []byte("k"), Rev: 2}}, Watch: 1,
+	op := api.Op{
+		Request: api.Request{ID: 9, Caller: &api.Caller{}, Body: &api.Watch{Key: []byte("k"), Rev: 2}}, Watch: 1,
 	}
 	f.view.Ops = append(f.view.Ops, &op)
 	f.happen(event.Event{Kind: event.ClientResponse, Op: 9, Err: "told"})
 	for _, rev := range revs {
-		op.Seen = append(op.Seen, mvcc.Event{KV: mvcc.KeyValue{Key: []byte("k"), ModRevision: rev}})
+		op.Received = append(op.Received, mvcc.Event{KV: mvcc.KeyValue{Key: []byte("k"), ModRevision: rev}})
 	}
-	f.happen(event.Event{Kind: event.WatchEvent, Op: 9, What: &event.Told{N: len(revs)}})
+	f.happen(event.Event{Kind: event.WatchEvent, Op: 9, Payload: &event.ClientResult{N: len(revs)}})
 }
 
 // reads lets a client that asks for k at a revision (0: now) get what it had at another one (0: nothing).
 func (f *forger) reads(t *testing.T, at, got int64) {
 	f.changed(t)
-	get := &event.Get{RangeOp: mvcc.RangeOp{Key: []byte("k"), Options: mvcc.RangeOptions{Rev: at}}}
-	op := event.Op{
-		Request: event.Request{ID: 9, By: &event.Asker{}, Body: get},
-		State:   event.OpDone, Rev: 3, Asked: 21,
+	get := &api.Get{RangeOp: mvcc.RangeOp{Key: []byte("k"), Options: mvcc.RangeOptions{Rev: at}}}
+	op := api.Op{
+		Request: api.Request{ID: 9, Caller: &api.Caller{}, Body: get},
+		State:   api.OpDone, Rev: 3, CallEvent: 21,
 	}
 	if got > 0 {
 		op.KVs = []mvcc.KeyValue{{Key: []byte("k"), ModRevision: got}}
@@ -68,17 +70,17 @@ func del(key, end string) mvcc.Op {
 	return mvcc.Op{Delete: &mvcc.DeleteOp{Key: []byte(key), End: []byte(end)}}
 }
 
-func txn(ops ...mvcc.Op) *event.Txn { return &event.Txn{TxnRequest: mvcc.TxnRequest{Success: ops}} }
+func txn(ops ...mvcc.Op) *api.Txn { return &api.Txn{TxnRequest: mvcc.TxnRequest{Success: ops}} }
 
 // puts lets entries do what one request asks for: alice, who may write only the key mine, wants to put another one.
 func (f *forger) puts(key string, entries ...raft.Index) {
-	f.writes(&event.Put{PutOp: *put(key).Put}, entries...)
+	f.writes(&api.Put{PutOp: *put(key).Put}, entries...)
 }
 
 // writes is puts for any request of alice.
-func (f *forger) writes(body event.Body, entries ...raft.Index) {
-	f.view.Ops = append(f.view.Ops, &event.Op{Request: event.Request{
-		ID: 9, By: &event.Asker{User: "alice"}, Body: body,
+func (f *forger) writes(body api.Body, entries ...raft.Index) {
+	f.view.Ops = append(f.view.Ops, &api.Op{Request: api.Request{
+		ID: 9, Caller: &api.Caller{User: "alice"}, Body: body,
 	}})
 	v := *f.view.Members[0]
 	v.Auth = &auth.View{
@@ -93,7 +95,7 @@ func (f *forger) writes(body event.Body, entries ...raft.Index) {
 	f.store(2, 1, 1, 2, 3)
 	f.commit(1, 1, 3, 3)
 	for _, i := range entries {
-		f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 9, What: &event.Applied{
+		f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 9, Payload: &event.Applied{
 			Term: 1, Index: i, Rev: int64(i) + 1, N: 1, Auth: 1,
 		}})
 	}
@@ -101,38 +103,38 @@ func (f *forger) writes(body event.Body, entries ...raft.Index) {
 
 // transacts lets a client be told that its transaction, which wrote, has a revision.
 func (f *forger) transacts(called, returned clock.Time, rev int64, does mvcc.Op, did mvcc.OpResult) {
-	op := &event.Op{
-		Request: event.Request{ID: 2, By: &event.Asker{}, Body: txn(does)}, State: event.OpDone,
-		Asked: uint64(called), Ended: uint64(returned), Rev: rev,
-		Answer: event.Answer{Txn: &mvcc.TxnResult{Succeeded: true, Results: []mvcc.OpResult{did}}},
+	op := &api.Op{
+		Request: api.Request{ID: 2, Caller: &api.Caller{}, Body: txn(does)}, State: api.OpDone,
+		CallEvent: uint64(called), ReturnEvent: uint64(returned), Rev: rev,
+		Result: api.Result{Txn: &mvcc.TxnResult{Succeeded: true, Results: []mvcc.OpResult{did}}},
 	}
 	f.view.Ops = append(f.view.Ops, op)
-	f.happen(event.Event{Kind: event.ClientResponse, At: returned, Op: op.ID, What: &event.Told{Rev: rev}})
+	f.happen(event.Event{Kind: event.ClientResponse, At: returned, Op: op.ID, Payload: &event.ClientResult{Rev: rev}})
 }
 
 // removed lets a client be told that n3 has left, and then ask for a list of so many members.
 func (f *forger) removed(members uint64) {
-	list := &event.Op{
-		Request: event.Request{ID: 10, By: &event.Asker{}, Body: &event.MemberList{}}, State: event.OpDone, Asked: 50,
+	list := &api.Op{
+		Request: api.Request{ID: 10, Caller: &api.Caller{}, Body: &api.MemberList{}}, State: api.OpDone, CallEvent: 50,
 	}
 	for id := range members {
 		list.Members = append(list.Members, mvcc.Member{ID: id + 1})
 	}
-	f.view.Ops = append(f.view.Ops, &event.Op{
-		Request: event.Request{ID: 9, By: &event.Asker{}, Body: &event.MemberRemove{ID: 3}}, State: event.OpDone, Ended: 40,
+	f.view.Ops = append(f.view.Ops, &api.Op{
+		Request: api.Request{ID: 9, Caller: &api.Caller{}, Body: &api.MemberRemove{ID: 3}}, State: api.OpDone, ReturnEvent: 40,
 	}, list)
 	f.happen(event.Event{Kind: event.ClientResponse, Op: 9})
 	f.happen(event.Event{Kind: event.ClientResponse, Op: 10})
 }
 
 // refuses lets n3 not start again, though its disk has an entry; if damage is a fault, its disk has had it.
-func (f *forger) refuses(damage event.DiskVerb) {
+func (f *forger) refuses(damage fault.DiskVerb) {
 	f.log(3, 1)
 	f.store(3, 1, 1, 1, 1)
 	n3 := []raft.ID{3}
-	f.intervene(event.Change{Kind: event.DiskFaulty, Members: n3, Disk: damage})
+	f.intervene(fault.Change{Kind: fault.DiskFaulty, Members: n3, Disk: damage})
 	v := *f.view.Members[2]
-	v.Inc, v.Up, v.Down = v.Inc+1, false, "WAL: it is empty"
+	v.Incarnation, v.Up, v.DownReason = v.Incarnation+1, false, "WAL: it is empty"
 	f.view.Members[2] = &v
-	f.intervene(event.Change{Kind: event.Started, Members: n3})
+	f.intervene(fault.Change{Kind: fault.Started, Members: n3})
 }

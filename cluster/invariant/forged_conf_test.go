@@ -7,7 +7,7 @@ func (f *forger) configure(id raft.ID, conf raft.ConfState) {
 	v := *f.view.Members[id-1]
 	v.Raft.Conf = conf
 	f.view.Members[id-1] = &v
-	f.fact(id, raft.Fact{Kind: raft.FactConfig})
+	f.fact(id, raft.TraceEvent{Kind: raft.TraceConfig})
 }
 
 // confLog gives a member a log of n changes of the configuration, committed and not applied.

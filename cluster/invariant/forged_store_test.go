@@ -3,9 +3,11 @@ package invariant_test
 import (
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/mvcc"
 	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
@@ -27,7 +29,7 @@ func (f *forger) leases(id raft.ID, ttls ...int64) *lease.Lessor {
 func (f *forger) holds(id raft.ID, r *lease.Lessor) {
 	v := *f.view.Members[id-1]
 	v.Leases = r.View()
-	v.Clock.Rate = clock.TrueRate
+	v.Clock.Rate = clock.NominalRate
 	f.view.Members[id-1] = &v
 }
 
@@ -52,9 +54,9 @@ func (f *forger) leasedKey(t *testing.T, id raft.ID, key string, of int64) {
 
 // told lets a client be told at a time that lease 1 lives so many seconds.
 func (f *forger) told(at clock.Time, seconds int64) {
-	op := &event.Op{
-		Request: event.Request{ID: event.OpID(len(f.view.Ops) + 1), By: &event.Asker{}, Body: &event.LeaseKeepAlive{}},
-		State:   event.OpDone, Answer: event.Answer{Lease: &event.LeaseAnswer{ID: 1, TTL: seconds, Renewed: at}},
+	op := &api.Op{
+		Request: api.Request{ID: api.OpID(len(f.view.Ops) + 1), Caller: &api.Caller{}, Body: &api.LeaseKeepAlive{}},
+		State:   api.OpDone, Result: api.Result{Lease: &api.LeaseResult{ID: 1, TTL: seconds, RenewedAt: at}},
 	}
 	f.view.Ops = append(f.view.Ops, op)
 	f.happen(event.Event{Kind: event.ClientResponse, At: at, Op: op.ID, Err: "told"})
@@ -62,18 +64,18 @@ func (f *forger) told(at clock.Time, seconds int64) {
 
 // applied lets a member apply an entry.
 func (f *forger) applied(id raft.ID, a event.Applied) {
-	f.happen(event.Event{Kind: event.Apply, Member: id, What: &a})
+	f.happen(event.Event{Kind: event.Apply, Member: id, Payload: &a})
 }
 
 // second applies entry 2 on n1.
 func (f *forger) second(at clock.Time, a event.Applied, leases ...lease.ID) {
 	f.secondEntry()
 	a.Term, a.Index, a.Rev = 1, 2, 2
-	f.happen(event.Event{Kind: event.Apply, At: at, Member: 1, Leases: leases, What: &a})
+	f.happen(event.Event{Kind: event.Apply, At: at, Member: 1, Leases: leases, Payload: &a})
 }
 
 // ends is the end of lease 1.
-func (f *forger) ends(at clock.Time) { f.second(at, event.Applied{Expires: true}, 1) }
+func (f *forger) ends(at clock.Time) { f.second(at, event.Applied{LeasesExpired: true}, 1) }
 
 // storeForgeries break what must be true of the store and of leases; those that want nothing are honest.
 var storeForgeries = []struct {
@@ -112,13 +114,13 @@ var storeForgeries = []struct {
 		f.told(clock.Second, 2)
 		f.view.Ops = append(
 			f.view.Ops,
-			&event.Op{Request: event.Request{ID: 9, By: &event.Asker{}, Body: &event.LeaseRevoke{}}},
+			&api.Op{Request: api.Request{ID: 9, Caller: &api.Caller{}, Body: &api.LeaseRevoke{}}},
 		)
 		f.ends(3 * clock.Second / 2)
 	}},
 	{"a lease that ends early by a fast clock", "", func(_ *testing.T, f *forger) {
 		f.told(clock.Second, 2)
-		f.intervene(event.Change{Kind: event.ClockChanged})
+		f.intervene(fault.Change{Kind: fault.ClockChanged})
 		f.ends(3 * clock.Second / 2)
 	}},
 	{"keys of a lease that lives", "", func(t *testing.T, f *forger) {
@@ -134,8 +136,8 @@ var storeForgeries = []struct {
 		f.holds(1, r)
 		f.leasedKey(t, 1, "k", 1)
 		f.secondEntry()
-		applied := event.Applied{Term: 1, Index: 2, Rev: 3, N: 1, Expires: true}
-		f.happen(event.Event{Kind: event.Apply, Member: 1, Leases: []lease.ID{1}, What: &applied})
+		applied := event.Applied{Term: 1, Index: 2, Rev: 3, N: 1, LeasesExpired: true}
+		f.happen(event.Event{Kind: event.Apply, Member: 1, Leases: []lease.ID{1}, Payload: &applied})
 	}},
 	{"what a checkpoint left", "", func(_ *testing.T, f *forger) { f.checkpointed(100, 100) }},
 	{"a write under a lock whose token is newer", "", func(_ *testing.T, f *forger) { f.guarded(4, 5) }},
@@ -154,13 +156,13 @@ var storeForgeries = []struct {
 		f.writes(txn(put("mine"), del("mine", "yours")), 2)
 	}},
 	{"a delete without the right", "write_rights", func(_ *testing.T, f *forger) {
-		f.writes(&event.Delete{DeleteOp: mvcc.DeleteOp{Key: []byte("yours")}}, 2)
+		f.writes(&api.Delete{DeleteOp: mvcc.DeleteOp{Key: []byte("yours")}}, 2)
 	}},
 	{"a write that two entries do", "write_once", func(_ *testing.T, f *forger) { f.puts("mine", 2, 3) }},
 	{"a list without who has left", "", func(_ *testing.T, f *forger) { f.removed(2) }},
 	{"a list with who has left", "linearizable", func(_ *testing.T, f *forger) { f.removed(3) }},
-	{"a member with a damaged disk that does not start", "", func(_ *testing.T, f *forger) { f.refuses(event.DiskFlip) }},
-	{"a member that does not start", "wal_recovery", func(_ *testing.T, f *forger) { f.refuses(event.DiskTear) }},
+	{"a member with a damaged disk that does not start", "", func(_ *testing.T, f *forger) { f.refuses(fault.DiskFlip) }},
+	{"a member that does not start", "wal_recovery", func(_ *testing.T, f *forger) { f.refuses(fault.DiskTear) }},
 }
 
 func TestForgedStore(t *testing.T) {
@@ -194,5 +196,5 @@ func (f *forger) checkpointed(left, seconds int64) {
 	f.store(2, 1, 1, 3, 3)
 	f.commit(1, 1, 3, 3)
 	f.holds(1, again)
-	f.applied(1, event.Applied{Term: 1, Index: 3, Rev: 2, Promoted: true})
+	f.applied(1, event.Applied{Term: 1, Index: 3, Rev: 2, LessorPromoted: true})
 }

@@ -5,10 +5,14 @@ import (
 	"slices"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -17,7 +21,7 @@ import (
 type forger struct {
 	t     *testing.T
 	c     *invariant.Checker
-	view  event.View
+	view  state.View
 	id    uint64
 	found []string // names of what was broken so far
 }
@@ -27,7 +31,7 @@ func newForger(t *testing.T) *forger {
 	f := &forger{t: t, c: invariant.New(3)}
 	f.view.Config = &config.Config{}
 	for i := range 3 {
-		f.view.Members = append(f.view.Members, &event.MemberView{ID: raft.ID(i + 1), Up: true, Inc: 1})
+		f.view.Members = append(f.view.Members, &state.MemberView{ID: raft.ID(i + 1), Up: true, Incarnation: 1})
 		f.log(raft.ID(i + 1))
 	}
 	return f
@@ -63,44 +67,44 @@ func (f *forger) happen(e event.Event) uint64 {
 	return f.id
 }
 
-func (f *forger) fact(id raft.ID, facts ...raft.Fact) uint64 {
-	return f.happen(event.Event{Kind: event.Handle, Member: id, Facts: facts})
+func (f *forger) fact(id raft.ID, facts ...raft.TraceEvent) uint64 {
+	return f.happen(event.Event{Kind: event.Handle, Member: id, Trace: facts})
 }
 
 // write puts what event by made on a member into the WAL.
-func (f *forger) write(id raft.ID, by uint64, saved event.Saved) {
-	f.happen(event.Event{Kind: event.WALWrite, Member: id, Causes: [2]uint64{by}, What: &saved})
+func (f *forger) write(id raft.ID, by uint64, saved event.WALSave) {
+	f.happen(event.Event{Kind: event.WALWrite, Member: id, Causes: [2]uint64{by}, Payload: &saved})
 }
 
 // persist writes and syncs what event by made on a member; promises leave with the sync.
-func (f *forger) persist(id raft.ID, by uint64, last raft.Index, n int, leave ...*event.Message) {
-	f.write(id, by, event.Saved{Behind: last - raft.Index(n), Last: last})
+func (f *forger) persist(id raft.ID, by uint64, last raft.Index, n int, leave ...*transport.Message) {
+	f.write(id, by, event.WALSave{PrevIndex: last - raft.Index(n), Last: last})
 	f.happen(event.Event{Kind: event.FsyncStart, Member: id})
-	f.happen(event.Event{Kind: event.FsyncDone, Member: id, What: event.Synced(last), Sent: leave})
+	f.happen(event.Event{Kind: event.FsyncDone, Member: id, Payload: event.SyncedIndex(last), Sent: leave})
 }
 
-func (f *forger) send(k event.Kind, id raft.ID, m *event.Message) {
-	f.happen(event.Event{Kind: k, Member: id, Sent: []*event.Message{m}})
+func (f *forger) send(k event.Kind, id raft.ID, m *transport.Message) {
+	f.happen(event.Event{Kind: k, Member: id, Sent: []*transport.Message{m}})
 }
 
-func message(t raft.MessageType, from, to raft.ID, term raft.Term, index raft.Index) *event.Message {
-	return &event.Message{Message: raft.Message{Type: t, From: from, To: to, Term: term, Index: index}}
+func message(t raft.MessageType, from, to raft.ID, term raft.Term, index raft.Index) *transport.Message {
+	return &transport.Message{Message: raft.Message{Type: t, From: from, To: to, Term: term, Index: index}}
 }
 
 func (f *forger) vote(from, to raft.ID, term raft.Term) {
-	by := f.fact(from, raft.Fact{Kind: raft.FactVoteGranted, Peer: to, Term: term})
+	by := f.fact(from, raft.TraceEvent{Kind: raft.TraceVoteGranted, Peer: to, Term: term})
 	f.persist(from, by, 0, 0, message(raft.MsgVoteResp, from, to, term, 0))
 }
 
 // elect is an honest election: id becomes leader with the vote of another member.
 func (f *forger) elect(id, voter raft.ID, term raft.Term) {
 	f.vote(voter, id, term)
-	f.fact(id, raft.Fact{Kind: raft.FactElected, Term: term})
+	f.fact(id, raft.TraceEvent{Kind: raft.TraceElected, Term: term})
 }
 
 // propose lets a leader append the entry at index of its log and sync it.
 func (f *forger) propose(id raft.ID, term raft.Term, index raft.Index) {
-	f.persist(id, f.fact(id, raft.Fact{Kind: raft.FactProposed, Term: term, Index: index}), index, 1)
+	f.persist(id, f.fact(id, raft.TraceEvent{Kind: raft.TraceProposed, Term: term, Index: index}), index, 1)
 }
 
 // store lets a follower append and sync entries up to index of its log, and acknowledge them.
@@ -109,13 +113,13 @@ func (f *forger) store(id, leader raft.ID, term raft.Term, from, to raft.Index) 
 	msg.Entries = make([]raft.Entry, to-from+1)
 	by := f.happen(event.Event{
 		Kind: event.Handle, Member: id, Msg: msg,
-		Facts: []raft.Fact{{Kind: raft.FactAppended, Term: term, Index: to, Peer: leader}},
+		Trace: []raft.TraceEvent{{Kind: raft.TraceAppended, Term: term, Index: to, Peer: leader}},
 	})
 	f.persist(id, by, to, len(msg.Entries), message(raft.MsgAppResp, id, leader, term, to))
 }
 
 func (f *forger) commit(id raft.ID, term raft.Term, index raft.Index, of int) {
-	f.fact(id, raft.Fact{Kind: raft.FactCommit, Term: term, Index: index, N: of, Of: of})
+	f.fact(id, raft.TraceEvent{Kind: raft.TraceCommit, Term: term, Index: index, N: of, Of: of})
 }
 
 func (f *forger) apply(id raft.ID, term raft.Term, index raft.Index, rev int64, changes int) {
@@ -125,22 +129,22 @@ func (f *forger) apply(id raft.ID, term raft.Term, index raft.Index, rev int64, 
 // install gives n3 a snapshot up to entry 1.
 func (f *forger) install(term raft.Term, rev int64) {
 	snapshot := &event.Snapshot{Term: term, Index: 1, Rev: rev}
-	f.happen(event.Event{Kind: event.SnapshotInstall, Member: 3, What: snapshot})
+	f.happen(event.Event{Kind: event.SnapshotInstall, Member: 3, Payload: snapshot})
 }
 
 // answer lets an operation end.
-func (f *forger) answer(body event.Body, called, returned clock.Time, rev int64) {
-	op := &event.Op{
-		Request:  event.Request{ID: event.OpID(len(f.view.Ops) + 1), By: &event.Asker{}, Body: body},
-		State:    event.OpDone,
-		Called:   called,
-		Returned: returned,
-		Asked:    uint64(called),
-		Ended:    uint64(returned),
-		Rev:      rev,
+func (f *forger) answer(body api.Body, called, returned clock.Time, rev int64) {
+	op := &api.Op{
+		Request:     api.Request{ID: api.OpID(len(f.view.Ops) + 1), Caller: &api.Caller{}, Body: body},
+		State:       api.OpDone,
+		Called:      called,
+		Returned:    returned,
+		CallEvent:   uint64(called),
+		ReturnEvent: uint64(returned),
+		Rev:         rev,
 	}
 	f.view.Ops = append(f.view.Ops, op)
-	f.happen(event.Event{Kind: event.ClientResponse, At: returned, Op: op.ID, What: &event.Told{Rev: rev}})
+	f.happen(event.Event{Kind: event.ClientResponse, At: returned, Op: op.ID, Payload: &event.ClientResult{Rev: rev}})
 }
 
 // watch lets a batch of revisions reach a watching client.
@@ -148,26 +152,26 @@ func (f *forger) watch(revs ...int64) {
 	if len(f.view.Ops) == 0 {
 		f.view.Ops = append(
 			f.view.Ops,
-			&event.Op{Request: event.Request{ID: 1, By: &event.Asker{}, Body: &event.Watch{}}},
+			&api.Op{Request: api.Request{ID: 1, Caller: &api.Caller{}, Body: &api.Watch{}}},
 		)
 	}
 	op := *f.view.Ops[0]
 	for _, rev := range revs {
-		op.Seen = append(slices.Clone(op.Seen), mvcc.Event{KV: mvcc.KeyValue{Key: []byte("k"), ModRevision: rev}})
+		op.Received = append(slices.Clone(op.Received), mvcc.Event{KV: mvcc.KeyValue{Key: []byte("k"), ModRevision: rev}})
 	}
 	f.view.Ops[0] = &op
-	f.happen(event.Event{Kind: event.WatchEvent, Op: 1, What: &event.Told{N: len(revs)}})
+	f.happen(event.Event{Kind: event.WatchEvent, Op: 1, Payload: &event.ClientResult{N: len(revs)}})
 }
 
 // intervene feeds the checker a change that a command made.
-func (f *forger) intervene(x event.Change) {
-	f.happen(event.Event{Kind: event.UserCommand, Changes: []event.Change{x}})
+func (f *forger) intervene(x fault.Change) {
+	f.happen(event.Event{Kind: event.UserCommand, Changes: []fault.Change{x}})
 }
 
-func (f *forger) restart(id raft.ID, after event.ChangeKind) {
-	f.intervene(event.Change{Kind: after, Members: []raft.ID{id}})
-	f.view.Members[id-1].Inc++
-	f.intervene(event.Change{Kind: event.Started, Members: []raft.ID{id}})
+func (f *forger) restart(id raft.ID, after fault.Kind) {
+	f.intervene(fault.Change{Kind: after, Members: []raft.ID{id}})
+	f.view.Members[id-1].Incarnation++
+	f.intervene(fault.Change{Kind: fault.Started, Members: []raft.ID{id}})
 }
 
 // committedWrite is an honest history: n1 leads term 1; a write stands at index 1 on n1 and n2, is committed,
@@ -180,7 +184,7 @@ func (f *forger) committedWrite() {
 	f.store(2, 1, 1, 1, 1)
 	f.commit(1, 1, 1, 3)
 	f.apply(1, 1, 1, 2, 1)
-	f.answer(&event.Put{}, 10, 20, 2)
+	f.answer(&api.Put{}, 10, 20, 2)
 	f.commit(2, 1, 1, 0)
 	f.apply(2, 1, 1, 2, 1)
 }
@@ -194,24 +198,24 @@ var forgeries = []struct {
 	{"two leaders of different terms", nil, func(f *forger) { f.elect(2, 3, 2) }},
 	{"two leaders of a term", []string{"election_safety", "vote_quorum"}, func(f *forger) {
 		f.log(3, 1)
-		f.fact(3, raft.Fact{Kind: raft.FactElected, Term: 1})
+		f.fact(3, raft.TraceEvent{Kind: raft.TraceElected, Term: 1})
 	}},
 	{"a vote for another", []string{"vote_once"}, func(f *forger) { f.vote(2, 3, 1) }},
 	{"the same vote again", nil, func(f *forger) { f.vote(2, 1, 1) }},
 	{"a vote after a restart", []string{"wal_recovery", "vote_once"}, func(f *forger) {
-		f.restart(2, event.Killed)
+		f.restart(2, fault.Killed)
 		f.vote(2, 3, 1)
 	}},
 	{"a leader without votes", []string{"vote_quorum"}, func(f *forger) {
-		f.fact(1, raft.Fact{Kind: raft.FactElected, Term: 2})
+		f.fact(1, raft.TraceEvent{Kind: raft.TraceElected, Term: 2})
 	}},
 	{"a leader that cuts its log", []string{"leader_append_only", "commit_monotonic"}, func(f *forger) {
-		f.fact(1, raft.Fact{Kind: raft.FactTruncated, Index: 0, Old: 1})
+		f.fact(1, raft.TraceEvent{Kind: raft.TraceTruncated, Index: 0, Old: 1})
 	}},
 	{"a follower that cuts its tail", nil, func(f *forger) {
 		f.log(2, 1, 1)
 		f.store(2, 1, 1, 2, 2)
-		f.fact(2, raft.Fact{Kind: raft.FactTruncated, Index: 1, Old: 2})
+		f.fact(2, raft.TraceEvent{Kind: raft.TraceTruncated, Index: 1, Old: 2})
 	}},
 	{"a leader that appends over its log", []string{"leader_append_only"}, func(f *forger) { f.propose(1, 1, 1) }},
 	{"logs that differ below an entry", []string{"log_matching"}, func(f *forger) {
@@ -232,9 +236,9 @@ var forgeries = []struct {
 		f.log(3, 1, 3)
 		f.store(3, 2, 3, 1, 2)
 		f.commit(2, 3, 2, 3)
-		f.fact(1, raft.Fact{Kind: raft.FactStepDown})
+		f.fact(1, raft.TraceEvent{Kind: raft.TraceStepDown})
 		f.vote(3, 1, 2) // superseded: the disk of n3 is ahead
-		f.fact(1, raft.Fact{Kind: raft.FactElected, Term: 2})
+		f.fact(1, raft.TraceEvent{Kind: raft.TraceElected, Term: 2})
 	}},
 	{"an old leader commits behind a newer one's back", []string{"leader_completeness"}, func(f *forger) {
 		f.log(2, 1)
@@ -266,7 +270,7 @@ var forgeries = []struct {
 	}},
 	{"a commit before the leader's own fsync", []string{"durable_quorum"}, func(f *forger) {
 		f.log(1, 1, 1)
-		f.fact(1, raft.Fact{Kind: raft.FactProposed, Term: 1, Index: 2})
+		f.fact(1, raft.TraceEvent{Kind: raft.TraceProposed, Term: 1, Index: 2})
 		f.log(2, 1, 1)
 		f.store(2, 1, 1, 2, 2)
 		f.commit(1, 1, 2, 3)
@@ -280,38 +284,38 @@ var forgeries = []struct {
 	}},
 	{"a vote before the fsync", []string{"persist_before_send"}, func(f *forger) {
 		f.happen(event.Event{
-			Kind: event.Handle, Member: 2, Facts: []raft.Fact{{Kind: raft.FactVoteGranted, Peer: 3, Term: 4}},
-			Sent: []*event.Message{message(raft.MsgVoteResp, 2, 3, 4, 0)},
+			Kind: event.Handle, Member: 2, Trace: []raft.TraceEvent{{Kind: raft.TraceVoteGranted, Peer: 3, Term: 4}},
+			Sent: []*transport.Message{message(raft.MsgVoteResp, 2, 3, 4, 0)},
 		})
 	}},
 	{"an fsync that began before the vote was written", []string{"persist_before_send"}, func(f *forger) {
 		f.happen(event.Event{Kind: event.FsyncStart, Member: 2})
-		by := f.fact(2, raft.Fact{Kind: raft.FactVoteGranted, Peer: 3, Term: 4})
-		f.write(2, by, event.Saved{})
+		by := f.fact(2, raft.TraceEvent{Kind: raft.TraceVoteGranted, Peer: 3, Term: 4})
+		f.write(2, by, event.WALSave{})
 		f.send(event.FsyncDone, 2, message(raft.MsgVoteResp, 2, 3, 4, 0))
 	}},
 	{"a synced entry is gone after a power cut", []string{"wal_recovery", "wal_recovery"}, func(f *forger) {
 		f.log(2)
-		f.restart(2, event.PowerLost)
+		f.restart(2, fault.PowerLost)
 	}},
 	{"an entry that was never written", []string{"wal_recovery"}, func(f *forger) {
 		f.view.Members[1].Raft.Vote = 1
 		f.log(2, 1, 1)
 		f.view.Members[1].Raft.Vote = 1
-		f.restart(2, event.Killed)
+		f.restart(2, fault.Killed)
 	}},
 	{
 		"a member that goes on after a failed fsync",
 		[]string{"stop_on_disk_error", "persist_before_send"},
 		func(f *forger) {
 			f.log(2, 1, 1)
-			by := f.happen(event.Event{Kind: event.Handle, Member: 2, Facts: []raft.Fact{
-				{Kind: raft.FactAppended, Term: 1, Index: 2, Peer: 1},
+			by := f.happen(event.Event{Kind: event.Handle, Member: 2, Trace: []raft.TraceEvent{
+				{Kind: raft.TraceAppended, Term: 1, Index: 2, Peer: 1},
 			}})
-			f.write(2, by, event.Saved{Behind: 1, Last: 2})
+			f.write(2, by, event.WALSave{PrevIndex: 1, Last: 2})
 			f.happen(event.Event{Kind: event.FsyncStart, Member: 2})
 			f.happen(
-				event.Event{Kind: event.FsyncDone, Member: 2, Inc: 1, DiskFailed: true, Err: "sync: input/output error"},
+				event.Event{Kind: event.FsyncDone, Member: 2, Incarnation: 1, DiskFailed: true, Err: "sync: input/output error"},
 			)
 			f.send(event.FsyncDone, 2, message(raft.MsgAppResp, 2, 1, 1, 2))
 		},
@@ -320,7 +324,7 @@ var forgeries = []struct {
 		down := *f.view.Members[1]
 		down.Up, f.view.Members[1] = false, &down
 		full := "write: no space left on device"
-		f.happen(event.Event{Kind: event.WALWrite, Member: 2, Inc: 1, DiskFailed: true, Err: full})
+		f.happen(event.Event{Kind: event.WALWrite, Member: 2, Incarnation: 1, DiskFailed: true, Err: full})
 	}},
 	{"another revision on another member", []string{"revision_dense"}, func(f *forger) {
 		f.log(3, 1)
@@ -337,12 +341,12 @@ var forgeries = []struct {
 		f.apply(1, 1, 2, 3, 0)
 	}},
 	{"an acknowledged write that nobody applied", []string{"durability"}, func(f *forger) {
-		f.answer(&event.Put{}, 30, 40, 9)
+		f.answer(&api.Put{}, 30, 40, 9)
 	}},
-	{"a stale read", []string{"linearizable"}, func(f *forger) { f.answer(&event.Get{}, 30, 40, 1) }},
-	{"an overlapping old read", nil, func(f *forger) { f.answer(&event.Get{}, 15, 40, 1) }},
+	{"a stale read", []string{"linearizable"}, func(f *forger) { f.answer(&api.Get{}, 30, 40, 1) }},
+	{"an overlapping old read", nil, func(f *forger) { f.answer(&api.Get{}, 15, 40, 1) }},
 	{"a put at a revision that was known", []string{"linearizable"}, func(f *forger) {
-		f.answer(&event.Put{}, 30, 40, 2)
+		f.answer(&api.Put{}, 30, 40, 2)
 	}},
 	{"a transaction that deletes at a revision that was known", []string{"linearizable"}, func(f *forger) {
 		f.transacts(30, 40, 2, del("k", "l"), mvcc.OpResult{Delete: &mvcc.DeleteResult{Deleted: 1}})
@@ -353,7 +357,7 @@ var forgeries = []struct {
 	{"a transaction with the revision of an earlier entry", []string{"durability"}, func(f *forger) {
 		f.secondEntry()
 		applied := &event.Applied{Term: 1, Index: 2, Rev: 3, N: 1}
-		f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 2, What: applied})
+		f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 2, Payload: applied})
 		f.transacts(15, 40, 2, put("k"), mvcc.OpResult{Put: &mvcc.PutResult{}})
 	}},
 	{"a watch in order", nil, func(f *forger) { f.view.Ops = nil; f.watch(2, 3); f.watch(4) }},
@@ -365,11 +369,11 @@ var forgeries = []struct {
 	{"a watch out of order", []string{"watch_ordered"}, func(f *forger) { f.view.Ops = nil; f.watch(3, 2) }},
 	{"a watch that repeats", []string{"watch_ordered"}, func(f *forger) { f.view.Ops = nil; f.watch(3, 3) }},
 	{"a snapshot of what others applied", nil, func(f *forger) {
-		f.fact(3, raft.Fact{Kind: raft.FactSnapshotInstalled, Index: 1, Term: 1})
+		f.fact(3, raft.TraceEvent{Kind: raft.TraceSnapshotInstalled, Index: 1, Term: 1})
 		f.install(1, 2)
 	}},
 	{"a snapshot of another entry", []string{"snapshot_safety"}, func(f *forger) {
-		f.fact(3, raft.Fact{Kind: raft.FactSnapshotInstalled, Index: 1, Term: 1})
+		f.fact(3, raft.TraceEvent{Kind: raft.TraceSnapshotInstalled, Index: 1, Term: 1})
 		f.install(2, 2)
 	}},
 	{"a snapshot at another revision", []string{"snapshot_safety"}, func(f *forger) {
@@ -380,7 +384,7 @@ var forgeries = []struct {
 		f.happen(event.Event{Kind: event.SnapshotInstall, Member: 3, DiskFailed: true})
 	}},
 	{"an old snapshot", []string{"snapshot_safety"}, func(f *forger) {
-		f.fact(2, raft.Fact{Kind: raft.FactSnapshotInstalled, Index: 1, Term: 1})
+		f.fact(2, raft.TraceEvent{Kind: raft.TraceSnapshotInstalled, Index: 1, Term: 1})
 	}},
 	{"one voter more", nil, func(f *forger) {
 		f.configure(1, raft.ConfState{Voters: []raft.ID{1, 2, 3}})
@@ -405,7 +409,7 @@ var forgeries = []struct {
 	}},
 	{"a candidate that has not applied a configuration", []string{"conf_safety"}, func(f *forger) {
 		f.confLog(2, 1)
-		f.fact(2, raft.Fact{Kind: raft.FactCandidate, Term: 9})
+		f.fact(2, raft.TraceEvent{Kind: raft.TraceCandidate, Term: 9})
 	}},
 	{"a configuration behind one that is not applied", []string{"conf_safety"}, func(f *forger) {
 		f.confLog(1, 2)
@@ -419,10 +423,10 @@ var forgeries = []struct {
 	}},
 	{"another configuration after a restart", []string{"same_conf"}, func(f *forger) {
 		f.view.Members[2].Raft.Conf.Voters = []raft.ID{1, 2}
-		f.restart(3, event.Killed)
+		f.restart(3, fault.Killed)
 	}},
 	{"what Raft finds impossible", []string{"raft_contract"}, func(f *forger) {
-		f.fact(1, raft.Fact{Kind: raft.FactViolation, Rule: &raft.Rule{ID: "x"}})
+		f.fact(1, raft.TraceEvent{Kind: raft.TraceViolation, Rule: &raft.Rule{ID: "x"}})
 	}},
 }
 
@@ -430,7 +434,7 @@ var forgeries = []struct {
 func (f *forger) restartHonestly(id raft.ID) {
 	f.view.Members[id-1].Raft.Vote = 1
 	f.view.Members[id-1].Raft.Commit = 0
-	f.restart(id, event.Killed)
+	f.restart(id, fault.Killed)
 }
 
 // secondEntry commits another entry of n1.

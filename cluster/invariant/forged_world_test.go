@@ -3,15 +3,16 @@ package invariant_test
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
 
 // forged is a world that consists of a view.
-type forged struct{ view *event.View }
+type forged struct{ view *state.View }
 
-func (w forged) Brief() *event.View { return w.view }
+func (w forged) PartialView() *state.View { return w.view }
 
 func (w forged) Raft(id raft.ID) *raft.View {
 	if m := w.view.Member(uint64(id)); m != nil {
@@ -20,8 +21,8 @@ func (w forged) Raft(id raft.ID) *raft.View {
 	return nil
 }
 
-func (w forged) Op(id event.OpID) *event.Op {
-	i := slices.IndexFunc(w.view.Ops, func(o *event.Op) bool { return o.ID == id })
+func (w forged) Op(id api.OpID) *api.Op {
+	i := slices.IndexFunc(w.view.Ops, func(o *api.Op) bool { return o.ID == id })
 	if i < 0 {
 		return nil
 	}

@@ -3,7 +3,8 @@ package invariant
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -35,7 +36,7 @@ func (c *Checker) begins() {
 
 // restored begins to watch another cluster. What bound the members of the old one is over, and a restore gives up what
 // was acknowledged behind the snapshot.
-func (c *Checker) restored(x *event.Change) {
+func (c *Checker) restored(x *fault.Change) {
 	next := c.another(x.Rev-x.Bump, x.Rev)
 	next.found = nil // what the members of before had to show was asked of an empty log
 	for i := range c.view().Config.Nodes {
@@ -66,9 +67,9 @@ func (c *Checker) appears() {
 }
 
 // meets takes in the disk of one member that runs for the first time.
-func (c *Checker) meets(m *member, v *event.MemberView) {
+func (c *Checker) meets(m *member, v *state.MemberView) {
 	log := &v.Raft
-	m.inc, m.stranger = v.Inc, false
+	m.inc, m.stranger = v.Incarnation, false
 	m.knows(log)
 	m.last, m.commit, m.applied = log.Last, log.Commit, log.Applied
 	m.disk = platter{written: log.Last, most: log.Last, durable: log.Last, term: log.Term, vote: log.Vote}
@@ -101,7 +102,7 @@ func (c *Checker) startsBehind(log *raft.View) {
 
 // startsAt takes in the keys that a member has, and as of which entry. A store that nothing was ever applied to makes
 // its revisions itself.
-func (c *Checker) startsAt(v *event.MemberView) {
+func (c *Checker) startsAt(v *state.MemberView) {
 	if v.Store != nil && v.Store.Revision > c.written.seen {
 		c.learns(v.Store.Changes(c.written.seen+1, v.Store.Revision))
 		c.written.seen = v.Store.Revision

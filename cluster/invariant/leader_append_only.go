@@ -3,7 +3,7 @@ package invariant
 import "etcdscope/raft"
 
 // truncated checks a member that cuts its log behind f.Index.
-func (c *Checker) truncated(m *member, f *raft.Fact) {
+func (c *Checker) truncated(m *member, f *raft.TraceEvent) {
 	if m.leading != 0 {
 		c.violate(LeaderDeletes, Violation{Index: f.Index})
 	}
@@ -15,7 +15,7 @@ func (c *Checker) truncated(m *member, f *raft.Fact) {
 }
 
 // proposed checks a leader that appends an entry of its own.
-func (c *Checker) proposed(m *member, f *raft.Fact) {
+func (c *Checker) proposed(m *member, f *raft.TraceEvent) {
 	if m.leading != 0 && f.Index != m.last+1 {
 		c.violate(LeaderSkips, Violation{Index: f.Index, Other: uint64(m.last)})
 	}

@@ -67,7 +67,7 @@ func (c *Checker) holds(log *raft.View, i raft.Index) bool {
 }
 
 // committed checks a commit index that moves on member m.
-func (c *Checker) committed(m *member, f *raft.Fact) {
+func (c *Checker) committed(m *member, f *raft.TraceEvent) {
 	c.forward(m, f)
 	if f.Of == 0 {
 		return

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -66,10 +68,10 @@ func (c *Checker) promised() {
 	}
 	from := op.Called
 	switch op.Body.(type) {
-	case *event.LeaseKeepAlive:
+	case *api.LeaseKeepAlive:
 		t := &c.view().Config.Timing
-		from = op.Lease.Renewed - clock.Time(t.ElectionMin)*t.Tick
-	case *event.LeaseGrant:
+		from = op.Lease.RenewedAt - clock.Time(t.ElectionMin)*t.Tick
+	case *api.LeaseGrant:
 	default:
 		return
 	}
@@ -80,14 +82,14 @@ func (c *Checker) promised() {
 // leased looks at an entry about leases.
 func (c *Checker) leased() {
 	e, applied := c.e, c.e.Applied()
-	if !applied.Promoted && len(e.Leases) == 0 {
+	if !applied.LessorPromoted && len(e.Leases) == 0 {
 		return
 	}
 	v := c.view().Members[e.Member-1]
 	switch {
-	case applied.Promoted:
+	case applied.LessorPromoted:
 		c.counted(v)
-	case applied.Expires:
+	case applied.LeasesExpired:
 		for _, id := range e.Leases {
 			c.ends(int64(id))
 			c.outlives(v, c.lease(int64(id)))
@@ -118,7 +120,7 @@ func (c *Checker) ends(id int64) {
 // givesUp notes that a real program asks for the end of a lease.
 func (c *Checker) givesUp() {
 	op := c.operation(c.e.Op)
-	if op == nil || !op.By.Outside() || op.Kind() != event.ClientLeaseRevoke {
+	if op == nil || !op.Caller.External() || op.Kind() != opcode.ClientLeaseRevoke {
 		return
 	}
 	if i := slices.IndexFunc(c.leases, func(g leaseGhost) bool { return g.id == int64(op.LeaseID()) }); i >= 0 {
@@ -128,14 +130,14 @@ func (c *Checker) givesUp() {
 
 // revokedByClient says whether the entry is, or may be, the request of a client.
 func (c *Checker) revokedByClient() bool {
-	return slices.ContainsFunc(c.view().Ops, func(o *event.Op) bool {
-		return o.Kind() == event.ClientLeaseRevoke && (o.ID == c.e.Op || o.State != event.OpDone)
+	return slices.ContainsFunc(c.view().Ops, func(o *api.Op) bool {
+		return o.Kind() == opcode.ClientLeaseRevoke && (o.ID == c.e.Op || o.State != api.OpDone)
 	})
 }
 
 // counted checks that a leader which begins to count gives no lease more than the last checkpoint has left of it, and
 // the time of an election.
-func (c *Checker) counted(v *event.MemberView) {
+func (c *Checker) counted(v *state.MemberView) {
 	t := &c.view().Config.Timing
 	grace := int64(clock.Time(t.ElectionMin)*t.Tick/clock.Second) + 2
 	for _, l := range v.LeaseList(c.e.At) {
@@ -149,7 +151,7 @@ func (c *Checker) counted(v *event.MemberView) {
 }
 
 // attached checks that no key of a member that begins with what it found has a lease that is gone: it would never die.
-func (c *Checker) attached(v *event.MemberView) {
+func (c *Checker) attached(v *state.MemberView) {
 	if v.Store == nil {
 		return
 	}
@@ -166,7 +168,7 @@ func (c *Checker) attached(v *event.MemberView) {
 }
 
 // outlives checks that the keys of a lease which a member has just ended are gone there.
-func (c *Checker) outlives(v *event.MemberView, g *leaseGhost) {
+func (c *Checker) outlives(v *state.MemberView, g *leaseGhost) {
 	m := c.member(v.ID)
 	for _, key := range g.keys {
 		kv, ok := v.Store.Get(string(key), 0)

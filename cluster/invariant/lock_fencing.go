@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 )
 
 // guardedWrite is a write that a client made because it believed that it held a lock.
 type guardedWrite struct {
-	op    event.OpID
+	op    api.OpID
 	lock  string
 	token int64
 }
@@ -23,16 +23,16 @@ type lockGhost struct {
 
 // writesUnderLock remembers with which token a client writes.
 func (c *Checker) writesUnderLock() {
-	if c.e.Asked() == (event.Asked{}) {
+	if c.e.StartedOps() == (api.OpRange{}) {
 		return
 	}
 	op := c.operation(c.e.Op)
 	if op == nil {
 		return
 	}
-	if put, ok := op.Body.(*event.Put); ok && put.Under != nil {
-		lock := put.Under.Key[:strings.LastIndexByte(put.Under.Key, '/')]
-		c.guarded = append(c.guarded, guardedWrite{op.ID, lock, put.Under.Token})
+	if put, ok := op.Body.(*api.Put); ok && put.Holder != nil {
+		lock := put.Holder.Key[:strings.LastIndexByte(put.Holder.Key, '/')]
+		c.guarded = append(c.guarded, guardedWrite{op.ID, lock, put.Holder.Token})
 	}
 }
 
@@ -43,7 +43,7 @@ func (c *Checker) guards() {
 	if c.e.Op == 0 || applied.N == 0 {
 		return
 	}
-	i, ok := slices.BinarySearchFunc(c.guarded, c.e.Op, func(w guardedWrite, op event.OpID) int {
+	i, ok := slices.BinarySearchFunc(c.guarded, c.e.Op, func(w guardedWrite, op api.OpID) int {
 		return cmp.Compare(w.op, op)
 	})
 	if !ok {

@@ -3,17 +3,20 @@ package invariant_test
 import (
 	"testing"
 
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/scopetest/effort"
 )
 
 // queue lets c1 hold a lock for a while, which c2 gets then.
-func (x *contest) queue(at uint64) (event.Command, bool) {
+func (x *contest) queue(at uint64) (control.Command, bool) {
 	switch at {
 	case 150:
 		return lockAs("c1"), true
@@ -26,13 +29,15 @@ func (x *contest) queue(at uint64) (event.Command, bool) {
 	case 800:
 		return writeUnder("c2"), true
 	}
-	return event.Command{}, false
+	return control.Command{}, false
 }
 
-func lockAs(client string) event.Command { return typed("lock l --by %s --tag %[1]s --ttl 2", client) }
+func lockAs(client string) control.Command {
+	return typed("lock l --by %s --tag %[1]s --ttl 2", client)
+}
 
 // one makes one event happen and lets the checker see it.
-func (x *contest) one(e *event.Event, cmd *event.Command) {
+func (x *contest) one(e *event.Event, cmd *control.Command) {
 	switch {
 	case cmd != nil:
 		if err := x.c.Do(*cmd, e); err != nil {
@@ -62,8 +67,8 @@ func TestLockCrashPoints(t *testing.T) {
 			continue
 		}
 		for _, tag := range []string{"c1", "c2"} {
-			if o := x.c.View().OpTagged(tag); o != nil {
-				points[tag+" "+o.Claim.State.String()]++
+			if o := x.c.View().OpByTag(tag); o != nil {
+				points[tag+" "+o.Contender.State.String()]++
 			}
 		}
 		if at%effort.Pick[uint64](28, 4, 4) == 0 {
@@ -93,22 +98,22 @@ func (x *contest) survives(victim raft.ID) {
 	}()
 	y := contest{driver: &driver{t: x.t, c: world, checker: x.checker.Clone(), nodes: x.nodes}}
 	var e event.Event
-	killed := command.ToMembers(event.Crash, victim)
+	killed := command.ToMembers(opcode.Crash, victim)
 	y.one(&e, &killed)
 	y.run(clock.Second)
 	for _, client := range []string{"c1", "c2"} { // clients that still wait for or hold the lock leave
-		if o := world.View().OpTagged(client); o != nil && o.Claim.Live() {
+		if o := world.View().OpByTag(client); o != nil && o.Contender.Active() {
 			leaves := typed("client pause %s", client)
 			y.one(&e, &leaves)
 		}
 	}
-	started := command.ToMembers(event.Restart, victim)
+	started := command.ToMembers(opcode.Restart, victim)
 	y.one(&e, &started)
 	comes := lockAs("c3")
 	y.one(&e, &comes)
-	for end := y.c.Now() + 20*clock.Second; !y.c.View().OpTagged("c3").Held(); {
+	for end := y.c.Now() + 20*clock.Second; !y.c.View().OpByTag("c3").HoldsLock(); {
 		if y.c.Now() > end {
-			x.t.Fatalf("n%d died behind event %d, and c3 is %s", victim, x.c.Events(), y.c.View().OpTagged("c3").Text())
+			x.t.Fatalf("n%d died behind event %d, and c3 is %s", victim, x.c.Events(), apitext.Summary(y.c.View().OpByTag("c3")))
 		}
 		y.one(&e, nil)
 	}

@@ -4,34 +4,37 @@ import (
 	"fmt"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 )
 
 // guarded lets two writes under lock l with these tokens take effect.
 func (f *forger) guarded(tokens ...int64) {
 	for i, token := range tokens {
-		id := event.OpID(100 + i)
-		put := &event.Put{Lock: "a", Under: &event.Claim{Key: "l/7", Token: token}}
-		f.view.Ops = append(f.view.Ops, &event.Op{Request: event.Request{ID: id, By: &event.Asker{}, Body: put}})
+		id := api.OpID(100 + i)
+		put := &api.Put{LockTag: "a", Holder: &api.Contender{Key: "l/7", Token: token}}
+		f.view.Ops = append(f.view.Ops, &api.Op{Request: api.Request{ID: id, Caller: &api.Caller{}, Body: put}})
 		f.happen(event.Event{
-			Kind: event.UserCommand, Op: id, What: &event.Command{Kind: event.ClientPut, Ask: &event.Ask{Body: put}},
+			Kind: event.UserCommand, Op: id, Payload: &control.Command{Kind: opcode.ClientPut, ClientAction: &control.ClientAction{Body: put}},
 		})
 	}
 	f.secondEntry()
-	f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 100, What: &event.Applied{Term: 1, Index: 2, Rev: 3, N: 1}})
+	f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 100, Payload: &event.Applied{Term: 1, Index: 2, Rev: 3, N: 1}})
 	f.log(1, 1, 1, 1)
 	f.propose(1, 1, 3)
 	f.log(2, 1, 1, 1)
 	f.store(2, 1, 1, 3, 3)
 	f.commit(1, 1, 3, 3)
-	f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 101, What: &event.Applied{Term: 1, Index: 3, Rev: 4, N: 1}})
+	f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 101, Payload: &event.Applied{Term: 1, Index: 3, Rev: 4, N: 1}})
 	f.commit(2, 1, 3, 0)
-	f.happen(event.Event{Kind: event.Apply, Member: 2, Op: 100, What: &event.Applied{Term: 1, Index: 2, Rev: 3, N: 1}})
-	f.happen(event.Event{Kind: event.Apply, Member: 2, Op: 101, What: &event.Applied{Term: 1, Index: 3, Rev: 4, N: 1}})
+	f.happen(event.Event{Kind: event.Apply, Member: 2, Op: 100, Payload: &event.Applied{Term: 1, Index: 2, Rev: 3, N: 1}})
+	f.happen(event.Event{Kind: event.Apply, Member: 2, Op: 101, Payload: &event.Applied{Term: 1, Index: 3, Rev: 4, N: 1}})
 }
 
 // contest is a cluster under faults whose clients want one lock and write under it, and are paused now and then.
@@ -44,10 +47,10 @@ type contest struct {
 }
 
 // turn lets one client do what its state suggests, or what is drawn.
-func (x *contest) turn() event.Command {
-	draw := clock.Draw(x.seed, 98, 0, 0, x.steps)
+func (x *contest) turn() control.Command {
+	draw := clock.Rand(x.seed, 98, 0, 0, x.steps)
 	tag := fmt.Sprintf("c%d", draw>>8%4+1)
-	o := x.c.View().OpTagged(tag)
+	o := x.c.View().OpByTag(tag)
 	switch draw % 40 {
 	case 0, 1, 2:
 		return typed("client pause %s", tag)
@@ -56,7 +59,7 @@ func (x *contest) turn() event.Command {
 		return typed("client resume %s", tag)
 	}
 	switch {
-	case o == nil || !o.Claim.Live():
+	case o == nil || !o.Contender.Active():
 		return typed("lock l --by %s --tag %[1]s --ttl 1", tag)
 	case draw>>16%5 == 0:
 		return typed("unlock %s", tag)
@@ -64,7 +67,7 @@ func (x *contest) turn() event.Command {
 	return writeUnder(tag)
 }
 
-func writeUnder(tag string) event.Command { return typed("put x %s --lock %[1]s", tag) }
+func writeUnder(tag string) control.Command { return typed("put x %s --lock %[1]s", tag) }
 
 // step makes one event happen and counts what it means.
 func (x *contest) step() {
@@ -80,7 +83,7 @@ func (x *contest) step() {
 		_ = x.c.Do(x.turn(), &e)
 	}
 	if e.ID == 0 && !x.c.Step(&e) { // all members are down
-		if err := x.c.Do(command.ToMembers(event.Restart, 1, 2, 3), &e); err != nil {
+		if err := x.c.Do(command.ToMembers(opcode.Restart, 1, 2, 3), &e); err != nil {
 			x.t.Fatal(err)
 		}
 	}
@@ -104,7 +107,7 @@ func (x *contest) step() {
 		return
 	}
 	for _, op := range x.c.View().Ops {
-		if put, ok := op.Body.(*event.Put); ok && op.ID == e.Op && put.Under != nil && op.State == event.OpDone {
+		if put, ok := op.Body.(*api.Put); ok && op.ID == e.Op && put.Holder != nil && op.State == api.OpDone {
 			x.written++
 		}
 	}

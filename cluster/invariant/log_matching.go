@@ -32,7 +32,7 @@ func (c column) hash(term raft.Term) (uint64, bool) {
 }
 
 // appended checks a follower that stores entries up to f.Index; those before the message's were there.
-func (c *Checker) appended(m *member, f *raft.Fact) {
+func (c *Checker) appended(m *member, f *raft.TraceEvent) {
 	m.last = max(m.last, f.Index)
 	if c.e.Msg == nil || len(c.e.Msg.Entries) == 0 {
 		return

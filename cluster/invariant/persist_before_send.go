@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -46,7 +47,7 @@ func (p *platter) promise(by uint64, term raft.Term, vote raft.ID) {
 // write notes that a Ready reaches the page cache; the event's first cause made it. Entries replace what stood behind
 // them.
 func (p *platter) write(e *event.Event) {
-	saved := e.Saved()
+	saved := e.WALSave()
 	p.by = max(p.by, e.Causes[0])
 	if e.Causes[0] >= p.cutBy {
 		p.cutBy = 0
@@ -56,7 +57,7 @@ func (p *platter) write(e *event.Event) {
 		p.replace(saved.Snapshot, saved.Snapshot)
 	}
 	if saved.Last > 0 {
-		p.replace(saved.Behind, saved.Last)
+		p.replace(saved.PrevIndex, saved.Last)
 	}
 }
 
@@ -125,7 +126,7 @@ func (p *platter) powerCut() { p.written = p.durable }
 
 // promisedVote checks that a vote is on disk when it leaves. A disk that has moved on to a later term is fine:
 // the vote is superseded, the candidate of the old term can no longer lose to it.
-func (c *Checker) promisedVote(m *member, msg *event.Message) {
+func (c *Checker) promisedVote(m *member, msg *transport.Message) {
 	if d := &m.disk; d.term < msg.Term || d.term == msg.Term && d.vote != msg.To {
 		c.violate(VoteUnstored, Violation{Peer: msg.To})
 	}
@@ -133,7 +134,7 @@ func (c *Checker) promisedVote(m *member, msg *event.Message) {
 
 // acknowledges checks that an acknowledged log is on disk, or that the disk has left that term. What is said to the
 // leader of an earlier term is about the log of then.
-func (c *Checker) acknowledges(msg *event.Message) {
+func (c *Checker) acknowledges(msg *transport.Message) {
 	m := c.member(msg.From)
 	d := &m.disk
 	held := d.holds()

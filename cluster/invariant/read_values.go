@@ -1,7 +1,7 @@
 package invariant
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc"
 )
 
@@ -9,11 +9,11 @@ import (
 // the one that it asked for.
 func (c *Checker) readsRight() {
 	op := c.operation(c.e.Op)
-	if op == nil || op.State != event.OpDone || !op.ReadsNewest() && !op.ReadsPast() {
+	if op == nil || op.State != api.OpDone || !op.ReadsLatest() && !op.ReadsHistorical() {
 		return
 	}
 	at := op.Rev
-	if asked := op.Does().Range.Options.Rev; asked > 0 {
+	if asked := op.KVOp().Range.Options.Rev; asked > 0 {
 		at = asked
 	}
 	last, known := c.written.last(op.Key(), at)

@@ -8,8 +8,11 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
@@ -96,7 +99,7 @@ func (d *driver) step(chaos bool) {
 	}
 }
 
-func (d *driver) request() event.Command {
+func (d *driver) request() control.Command {
 	d.writes++
 	key, by := fmt.Sprintf("k%d", d.writes%7), fmt.Sprintf(" --by c%d", d.writes%3+1)
 	if d.writes%5 == 0 {
@@ -148,7 +151,7 @@ func (d *driver) storeRequest(key string) string {
 }
 
 // typed is the command that a line gives.
-func typed(format string, args ...any) event.Command {
+func typed(format string, args ...any) control.Command {
 	call, err := command.Parse(fmt.Sprintf(format, args...), config.MaxNodes, 0)
 	if err != nil {
 		panic(err)
@@ -158,17 +161,17 @@ func typed(format string, args ...any) event.Command {
 
 // granted says whether the lease with the tag l is known.
 func (d *driver) granted() bool {
-	o := d.c.View().OpTagged("l")
+	o := d.c.View().OpByTag("l")
 	return o != nil && o.Lease != nil
 }
 
 // between are all messages between two members.
-func between(a, b raft.ID) event.Messages {
-	return event.Messages{Between: event.Between{From: a, To: b}}
+func between(a, b raft.ID) transport.MessageSelector {
+	return transport.MessageSelector{LinkSelector: transport.LinkSelector{From: a, To: b}}
 }
 
-func (d *driver) fault() event.Command {
-	draw := clock.Draw(d.seed, 99, 0, 0, d.steps)
+func (d *driver) fault() control.Command {
+	draw := clock.Rand(d.seed, 99, 0, 0, d.steps)
 	n := uint64(d.nodes)
 	a, b := raft.ID(draw>>8%n+1), raft.ID(draw>>16%n+1)
 	var all []raft.ID
@@ -177,25 +180,25 @@ func (d *driver) fault() event.Command {
 	}
 	switch draw % 11 {
 	case 0:
-		return command.ToMembers(event.Crash, a)
+		return command.ToMembers(opcode.Crash, a)
 	case 1:
-		return command.ToMembers(event.Poweroff, a)
+		return command.ToMembers(opcode.Poweroff, a)
 	case 2:
-		return command.ToMembers(event.Restart, all...)
+		return command.ToMembers(opcode.Restart, all...)
 	case 3:
-		return command.ToMembers(event.Restart, a)
+		return command.ToMembers(opcode.Restart, a)
 	case 4:
-		return event.Command{Kind: event.Partition, Order: &command.Partition{Groups: [][]raft.ID{{a, b}}}}
+		return control.Command{Kind: opcode.Partition, Action: &command.Partition{Groups: [][]raft.ID{{a, b}}}}
 	case 5, 6:
-		return event.Command{Kind: event.Heal, Order: &command.Heal{}}
+		return control.Command{Kind: opcode.Heal, Action: &command.Heal{}}
 	case 7:
-		return event.Command{Kind: event.Hold, Order: &command.Hold{Messages: between(a, b)}}
+		return control.Command{Kind: opcode.Hold, Action: &command.Hold{MessageSelector: between(a, b)}}
 	case 8:
-		return event.Command{Kind: event.Release, Order: &command.Release{}}
+		return control.Command{Kind: opcode.Release, Action: &command.Release{}}
 	case 9:
-		return command.ToMembers(event.Campaign, a)
+		return command.ToMembers(opcode.Campaign, a)
 	}
-	return event.Command{Kind: event.Duplicate, Order: &command.Duplicate{Messages: between(a, raft.None)}}
+	return control.Command{Kind: opcode.Duplicate, Action: &command.Duplicate{MessageSelector: between(a, raft.None)}}
 }
 
 // TestCorrectRunsAreSilent runs many seeds with faults: no invariant may cry wolf.

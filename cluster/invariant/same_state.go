@@ -1,12 +1,12 @@
 package invariant
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
 // recoveredState compares what a member found in its database with what others had at that place.
-func (c *Checker) recoveredState(v *event.MemberView) {
+func (c *Checker) recoveredState(v *state.MemberView) {
 	if v.Store == nil || v.Store.ConsistentIndex == 0 || c.commits.get(v.Store.ConsistentIndex).rev == 0 {
 		return
 	}

@@ -3,7 +3,7 @@ package invariant
 import "etcdscope/raft"
 
 // installed checks a member that gives up its log for a snapshot.
-func (c *Checker) installed(m *member, f *raft.Fact) {
+func (c *Checker) installed(m *member, f *raft.TraceEvent) {
 	if f.Index <= m.commit {
 		c.violate(SnapshotTooOld, Violation{Index: f.Index, Other: uint64(m.commit)})
 	}

@@ -10,7 +10,7 @@ func (c *Checker) diskFails() {
 		p.write(c.e) // how much of it is not known
 	}
 	p.marked, p.markedBy = p.durable, 0
-	if v := c.view().Members[c.e.Member-1]; v.Up && v.Inc == c.e.Inc {
+	if v := c.view().Members[c.e.Member-1]; v.Up && v.Incarnation == c.e.Incarnation {
 		c.violate(GoesOn, Violation{Text: c.e.Err})
 	}
 }

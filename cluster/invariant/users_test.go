@@ -5,10 +5,13 @@ import (
 	"slices"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 )
 
@@ -54,7 +57,7 @@ func (x *tenants) happen(line string) {
 	x.do(call.Command)
 }
 
-func (x *tenants) do(cmd *event.Command) {
+func (x *tenants) do(cmd *control.Command) {
 	var e event.Event
 	if cmd != nil {
 		_ = x.c.Do(*cmd, &e) // may make no sense while all members are down
@@ -73,13 +76,13 @@ func (x *tenants) do(cmd *event.Command) {
 }
 
 // honest fails if a put of another user than alice succeeded: only she has the right to these keys.
-func (x *tenants) honest(id event.OpID) {
+func (x *tenants) honest(id api.OpID) {
 	ops := x.c.View().Ops
-	i := slices.IndexFunc(ops, func(o *event.Op) bool { return o.ID == id })
-	if i < 0 || ops[i].State != event.OpDone || ops[i].Kind() != event.ClientPut {
+	i := slices.IndexFunc(ops, func(o *api.Op) bool { return o.ID == id })
+	if i < 0 || ops[i].State != api.OpDone || ops[i].Kind() != opcode.ClientPut {
 		return
 	}
-	if who := ops[i].By.User; who != "alice" {
+	if who := ops[i].Caller.User; who != "alice" {
 		x.t.Fatalf("seed %d: %q was let put %s", x.seed, who, ops[i].Key())
 	}
 }
@@ -87,7 +90,7 @@ func (x *tenants) honest(id event.OpID) {
 // step makes a fault, a request or the next event happen.
 func (x *tenants) step() {
 	x.steps++
-	draw := clock.Draw(x.seed, 97, 0, 0, x.steps)
+	draw := clock.Rand(x.seed, 97, 0, 0, x.steps)
 	key, member := draw>>8%3, draw>>16%3+1
 	switch {
 	case x.steps%2400 == 0:

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -127,7 +127,7 @@ func (c *Checker) sameEffect(a, b *version) bool {
 
 // finds takes in a member that begins with what its database holds, and says what differs from what all others had at
 // that entry.
-func (c *Checker) finds(v *event.MemberView, index raft.Index) (keys, users bool) {
+func (c *Checker) finds(v *state.MemberView, index raft.Index) (keys, users bool) {
 	m, k := c.member(v.ID), c.commits.at(uint64(index))
 	now := version{line: m.line, rev: v.Store.Revision, state: v.Store.Digest, auth: v.AuthDigest(), first: v.ID}
 	if alike := k.find(now.is); alike != nil {

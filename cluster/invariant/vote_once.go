@@ -3,7 +3,7 @@ package invariant
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -15,7 +15,7 @@ type vote struct {
 }
 
 // grants checks a granted vote that leaves.
-func (c *Checker) grants(msg *event.Message) {
+func (c *Checker) grants(msg *transport.Message) {
 	m := c.member(msg.From)
 	c.promisedVote(m, msg)
 	switch to := m.votedFor(msg.Term); to {

@@ -1,9 +1,11 @@
 package invariant
 
-import "etcdscope/cluster/event"
+import (
+	"etcdscope/cluster/state"
+)
 
 // recovered compares what a restart found with what the observer saw being written and synced.
-func (c *Checker) recovered(m *member, v *event.MemberView) {
+func (c *Checker) recovered(m *member, v *state.MemberView) {
 	d := &m.disk
 	if v.Raft.Last < d.durable {
 		c.violate(LosesEntries, Violation{Member: v.ID, Index: v.Raft.Last, Other: uint64(d.durable)})
@@ -21,9 +23,9 @@ func (c *Checker) recovered(m *member, v *event.MemberView) {
 
 // staysDown checks that a member that does not start has a reason: a disk that was wiped or damaged, or no place in the
 // cluster any more.
-func (c *Checker) staysDown(m *member, v *event.MemberView) {
-	m.inc = v.Inc
-	if m.disk.durable > 0 && !m.damaged && !m.stranger && !c.view().Expelled(v.ID) {
-		c.violate(CannotStart, Violation{Member: v.ID, Text: v.Down})
+func (c *Checker) staysDown(m *member, v *state.MemberView) {
+	m.inc = v.Incarnation
+	if m.disk.durable > 0 && !m.damaged && !m.stranger && !c.view().IsRemoved(v.ID) {
+		c.violate(CannotStart, Violation{Member: v.ID, Text: v.DownReason})
 	}
 }

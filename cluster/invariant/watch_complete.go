@@ -3,7 +3,7 @@ package invariant
 import (
 	"bytes"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc"
 )
 
@@ -19,18 +19,18 @@ func (c *Checker) beginsWatch() {
 		return
 	}
 	w.begun, w.rev = true, op.Rev
-	if from := op.Body.(*event.Watch).Rev; from > 0 {
+	if from := op.Body.(*api.Watch).Rev; from > 0 {
 		w.rev = from - 1
 	}
 }
 
 // misses looks for changes behind those that a watch had delivered, up to a revision, that are not among the newest.
-func (c *Checker) misses(op *event.Op, w *watchGhost, upTo int64) {
+func (c *Checker) misses(op *api.Op, w *watchGhost, upTo int64) {
 	if !w.begun {
 		return
 	}
-	fresh := op.Seen[len(op.Seen)-c.e.Told().N:]
-	at, wants := 0, op.Body.(*event.Watch)
+	fresh := op.Received[len(op.Received)-c.e.ClientResult().N:]
+	at, wants := 0, op.Body.(*api.Watch)
 	for _, x := range c.written.changes(op, w.rev+1, upTo) {
 		if x.Delete && wants.NoDelete || !x.Delete && wants.NoPut {
 			continue

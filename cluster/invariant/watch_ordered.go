@@ -5,13 +5,13 @@ import (
 	"cmp"
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc"
 )
 
 // watchGhost is how far a watch has delivered.
 type watchGhost struct {
-	op    event.OpID
+	op    api.OpID
 	rev   int64
 	begun bool // it is known from where on it is to deliver everything
 
@@ -23,7 +23,7 @@ func (c *Checker) misleads() {
 	if c.e.Op == 0 {
 		return
 	}
-	if op := c.operation(c.e.Op); op != nil && op.Way() == event.ByStream {
+	if op := c.operation(c.e.Op); op != nil && op.Mode() == api.Streaming {
 		c.watch(op.ID).misled = true
 	}
 }
@@ -31,8 +31,8 @@ func (c *Checker) misleads() {
 // delivers checks a batch that reaches a watching client: everything in it is newer than what came before, ordered, and
 // no change comes twice. A batch ends with a whole revision, so the next one begins with a later revision.
 func (c *Checker) delivers() {
-	op, told := c.operation(c.e.Op), c.e.Told()
-	if op == nil || len(op.Seen) < told.N || told.N == 0 && c.e.Err != "" {
+	op, told := c.operation(c.e.Op), c.e.ClientResult()
+	if op == nil || len(op.Received) < told.N || told.N == 0 && c.e.Err != "" {
 		return
 	}
 	w := c.watch(op.ID)
@@ -41,7 +41,7 @@ func (c *Checker) delivers() {
 	}
 	upTo := told.Rev // without events this is progress: all up to here has come
 	if told.N > 0 {
-		fresh := op.Seen[len(op.Seen)-told.N:]
+		fresh := op.Received[len(op.Received)-told.N:]
 		if first := fresh[0].KV.ModRevision; first <= w.rev {
 			c.violate(WatchGoesBack, Violation{Client: op.Client(), Rev: first, Other: uint64(w.rev)})
 		}
@@ -54,7 +54,7 @@ func (c *Checker) delivers() {
 	w.rev = max(w.rev, upTo)
 }
 
-func (c *Checker) follows(op *event.Op, a, b *mvcc.Event) {
+func (c *Checker) follows(op *api.Op, a, b *mvcc.Event) {
 	switch {
 	case a.KV.ModRevision > b.KV.ModRevision:
 		c.violate(WatchGoesBack, Violation{
@@ -66,9 +66,9 @@ func (c *Checker) follows(op *event.Op, a, b *mvcc.Event) {
 }
 
 // watch returns the ghost of a watch. Ghosts are in order of their requests, and go when those are forgotten.
-func (c *Checker) watch(id event.OpID) *watchGhost {
+func (c *Checker) watch(id api.OpID) *watchGhost {
 	find := func() (int, bool) {
-		return slices.BinarySearchFunc(c.watches, id, func(w watchGhost, id event.OpID) int { return cmp.Compare(w.op, id) })
+		return slices.BinarySearchFunc(c.watches, id, func(w watchGhost, id api.OpID) int { return cmp.Compare(w.op, id) })
 	}
 	i, ok := find()
 	if !ok {

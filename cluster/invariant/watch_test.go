@@ -8,8 +8,10 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
@@ -22,10 +24,10 @@ type watching struct {
 
 func (w *watching) draw(n uint64) uint64 {
 	w.step++
-	return clock.Draw(w.seed, 77, 0, 0, w.step) % n
+	return clock.Rand(w.seed, 77, 0, 0, w.step) % n
 }
 
-func (w *watching) command() event.Command {
+func (w *watching) command() control.Command {
 	one := []raft.ID{raft.ID(w.draw(3) + 1)}
 	key, tag := fmt.Sprintf("k%d", w.draw(4)), fmt.Sprintf("w%d", w.draw(6))
 	switch kind := w.draw(24); kind {
@@ -40,17 +42,17 @@ func (w *watching) command() event.Command {
 	case 6:
 		return typed("del %s", key)
 	case 7:
-		return command.ToMembers(event.Crash, one...)
+		return command.ToMembers(opcode.Crash, one...)
 	case 8, 9:
-		return command.ToMembers(event.Restart, one...)
+		return command.ToMembers(opcode.Restart, one...)
 	case 10:
-		return command.ToMembers(event.Isolate, one...)
+		return command.ToMembers(opcode.Isolate, one...)
 	case 11, 12:
-		return event.Command{Kind: event.Heal, Order: &command.Heal{}}
+		return control.Command{Kind: opcode.Heal, Action: &command.Heal{}}
 	case 13:
-		return command.ToMembers(event.Pause, one...)
+		return command.ToMembers(opcode.Pause, one...)
 	case 14, 15:
-		return command.ToMembers(event.Resume, one...)
+		return command.ToMembers(opcode.Resume, one...)
 	}
 	return typed("put %s v", key)
 }
@@ -71,7 +73,7 @@ func TestWatchesUnderFaults(t *testing.T) {
 				continue // it made no sense
 			}
 			if e.Kind == event.WatchEvent {
-				delivered += e.Told().N
+				delivered += e.ClientResult().N
 			}
 			for _, v := range checker.Check(&e, c) {
 				t.Errorf("seed %d, event %d: %s: %s", seed, e.ID, v.Name, i18n.Violation(i18n.English, &v))

@@ -1,6 +1,8 @@
 package invariant
 
-import "etcdscope/cluster/event"
+import (
+	"etcdscope/cluster/api"
+)
 
 // does checks an entry that does what a client has asked for, when the first member applies it: it must be the only one
 // that does, and the client must have the right to it at this place of the log.
@@ -29,14 +31,14 @@ func (c *Checker) permitted() {
 	if op == nil || users == nil {
 		return
 	}
-	for w := range op.KeyWrites() {
+	for w := range op.Mutations() {
 		var key, end []byte
 		if w.Put != nil {
 			key = w.Put.Key
 		} else {
-			key, end = w.Delete.Key, event.WireEnd(w.Delete.End)
+			key, end = w.Delete.Key, api.EncodeRangeEnd(w.Delete.End)
 		}
-		if !users.MayWrite(op.By.User, key, end) {
+		if !users.MayWrite(op.Caller.User, key, end) {
 			c.violate(NoRight, Violation{Client: op.Client(), Text: string(key)})
 			return
 		}

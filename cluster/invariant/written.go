@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/btree"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc"
 )
 
@@ -81,7 +81,7 @@ func (w *written) last(key []byte, upTo int64) (found mvcc.Event, ok bool) {
 }
 
 // changes lists what the revisions first to last changed in the range of a request.
-func (w *written) changes(o *event.Op, first, last int64) (out []mvcc.Event) {
+func (w *written) changes(o *api.Op, first, last int64) (out []mvcc.Event) {
 	for at := max(w.place(first), w.revs.first()); at <= w.place(min(last, w.seen)); at++ {
 		for _, x := range w.revs.get(at) {
 			if x.KV.ModRevision >= first && x.KV.ModRevision <= last && within(x.KV.Key, o) {
@@ -93,7 +93,7 @@ func (w *written) changes(o *event.Op, first, last int64) (out []mvcc.Event) {
 }
 
 // within says whether a key lies in the range of a request.
-func within(key []byte, o *event.Op) bool {
+func within(key []byte, o *api.Op) bool {
 	first, end := o.Key(), o.End()
 	if end == nil {
 		return bytes.Equal(key, first)

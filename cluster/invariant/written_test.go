@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc"
 )
 
@@ -32,7 +32,7 @@ func TestWritten(t *testing.T) {
 				t.Fatalf("%s at %d: %v, want %v", x.KV.Key, x.KV.ModRevision, got, *x)
 			}
 		}
-		o := &event.Op{Request: event.Request{Body: &event.Get{RangeOp: mvcc.RangeOp{Key: []byte("k0")}}}}
+		o := &api.Op{Request: api.Request{Body: &api.Get{RangeOp: mvcc.RangeOp{Key: []byte("k0")}}}}
 		want := slices.DeleteFunc(slices.Clone(known), func(x mvcc.Event) bool { return string(x.KV.Key) != "k0" })
 		if got := clone.changes(o, newest-int64(len(known))+1, newest+5); !reflect.DeepEqual(got, want) {
 			t.Errorf("%d changes of k0, want %d", len(got), len(want))

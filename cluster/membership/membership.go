@@ -6,7 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/hashing"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -264,23 +265,23 @@ func (c Cluster) WithConfChange(change *raft.ConfChange) (next Cluster, id uint6
 func (c *Cluster) contextFor(x raft.ConfChangeSingle) ConfigChangeContext {
 	id := uint64(x.Node)
 	return ConfigChangeContext{
-		Member:    mvcc.Member{ID: id, PeerURLs: []string{event.PeerURL(id)}},
+		Member:    mvcc.Member{ID: id, PeerURLs: []string{api.PeerURL(id)}},
 		IsPromote: x.Type == raft.ConfChangeAddNode && c.IsLearner(x.Node),
 	}
 }
 
 // Mix folds the membership into a fingerprint.
-func (c *Cluster) Mix(h *event.Fingerprint) {
+func (c *Cluster) Mix(h *hashing.Hasher) {
 	for i := range c.Members {
 		x := &c.Members[i]
-		h.Num(x.ID)
-		h.Flag(x.IsLearner)
+		h.Uint(x.ID)
+		h.Bool(x.IsLearner)
 		h.Text(x.Name)
 		for _, url := range x.PeerURLs {
 			h.Text(url)
 		}
 	}
 	for _, id := range c.Removed {
-		h.Num(id)
+		h.Uint(id)
 	}
 }

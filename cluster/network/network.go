@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -18,18 +18,18 @@ type Network struct {
 	seed     uint64
 	min, max clock.Time
 	n        int
-	links    []event.Link
+	links    []transport.Link
 	sent     []uint64     // messages ever sent per link: the counter of its chance
 	last     []clock.Time // when the newest message of the link arrives
 	whole    []clock.Time // since when the link is whole again after a cut
-	view     *event.Links
+	view     *transport.Links
 }
 
 // New returns n members' links, all whole, with latencies between min and max.
 func New(seed uint64, n int, min, max clock.Time) *Network {
 	return &Network{
 		seed: seed, min: min, max: max, n: n,
-		links: make([]event.Link, n*n), sent: make([]uint64, n*n), last: make([]clock.Time, n*n),
+		links: make([]transport.Link, n*n), sent: make([]uint64, n*n), last: make([]clock.Time, n*n),
 		whole: make([]clock.Time, n*n),
 	}
 }
@@ -59,7 +59,7 @@ func (x *Network) Clone() *Network {
 }
 
 // Route decides when a message of type t that is sent now arrives, and what becomes of it.
-func (x *Network) Route(from, to raft.ID, t raft.MessageType, now clock.Time) (clock.Time, event.Fate) {
+func (x *Network) Route(from, to raft.ID, t raft.MessageType, now clock.Time) (clock.Time, transport.Delivery) {
 	i := x.index(from, to)
 	at := x.latency(from, to, i, now)
 	if at <= x.last[i] {
@@ -73,7 +73,7 @@ func (x *Network) Route(from, to raft.ID, t raft.MessageType, now clock.Time) (c
 // nothing and holds nothing up (etcd sends snapshots so).
 func (x *Network) Stream(
 	from, to raft.ID, t raft.MessageType, now, takes clock.Time,
-) (clock.Time, event.Fate) {
+) (clock.Time, transport.Delivery) {
 	i := x.index(from, to)
 	return x.latency(from, to, i, now) + takes, x.fate(from, to, i, t)
 }
@@ -81,37 +81,37 @@ func (x *Network) Stream(
 // latency draws when what is sent now arrives.
 func (x *Network) latency(from, to raft.ID, i int, now clock.Time) clock.Time {
 	x.sent[i]++
-	draw := clock.Draw(x.seed, clock.ForLink, uint64(from), uint64(to), x.sent[i])
-	return now + x.links[i].Delay + clock.Time(clock.Between(draw, int64(x.min), int64(x.max)))
+	draw := clock.Rand(x.seed, clock.ForLink, uint64(from), uint64(to), x.sent[i])
+	return now + x.links[i].Delay + clock.Time(clock.InRange(draw, int64(x.min), int64(x.max)))
 }
 
 // fate is what the link does to a message that is sent now.
-func (x *Network) fate(from, to raft.ID, i int, t raft.MessageType) event.Fate {
+func (x *Network) fate(from, to raft.ID, i int, t raft.MessageType) transport.Delivery {
 	l := x.links[i]
 	switch {
 	case l.Cut:
-		return event.LostCut
+		return transport.DroppedByCut
 	case l.Loss > 0 && x.unlucky(from, to, i, l.Loss):
-		return event.LostLuck
+		return transport.DroppedByLoss
 	case l.Holds(t):
-		return event.Waits
+		return transport.Held
 	}
-	return event.Arrives
+	return transport.Delivered
 }
 
 func (x *Network) unlucky(from, to raft.ID, i, percent int) bool {
-	draw := clock.Draw(x.seed, clock.ForLoss, uint64(from), uint64(to), x.sent[i])
-	return clock.Between(draw, 1, 100) <= int64(percent)
+	draw := clock.Rand(x.seed, clock.ForLoss, uint64(from), uint64(to), x.sent[i])
+	return clock.InRange(draw, 1, 100) <= int64(percent)
 }
 
 // At returns the link from one member to another.
-func (x *Network) At(from, to raft.ID) event.Link { return x.links[x.index(from, to)] }
+func (x *Network) At(from, to raft.ID) transport.Link { return x.links[x.index(from, to)] }
 
 // Whole returns since when a link has not been cut.
 func (x *Network) Whole(from, to raft.ID) clock.Time { return x.whole[x.index(from, to)] }
 
 // Set changes the link from one member to another now.
-func (x *Network) Set(from, to raft.ID, l event.Link, now clock.Time) {
+func (x *Network) Set(from, to raft.ID, l transport.Link, now clock.Time) {
 	i := x.index(from, to)
 	if x.links[i].Cut && !l.Cut {
 		x.whole[i] = now
@@ -121,9 +121,9 @@ func (x *Network) Set(from, to raft.ID, l event.Link, now clock.Time) {
 }
 
 // View returns the links as an immutable value.
-func (x *Network) View() *event.Links {
+func (x *Network) View() *transport.Links {
 	if x.view == nil {
-		x.view = event.NewLinks(x.n, slices.Clone(x.links))
+		x.view = transport.NewLinks(x.n, slices.Clone(x.links))
 	}
 	return x.view
 }

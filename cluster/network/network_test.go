@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -20,7 +20,7 @@ func TestRouteKeepsOrder(t *testing.T) {
 	for i := range 500 {
 		now := clock.Time(i) * clock.Millisecond
 		at, fate := x.Route(1, 2, raft.MsgApp, now)
-		if fate != event.Arrives || at <= before || at < now+shortest ||
+		if fate != transport.Delivered || at <= before || at < now+shortest ||
 			at > max(now+longest, before+clock.Microsecond) {
 			t.Fatalf("message %d sent at %v arrives at %v (%v) after %v", i, now, at, fate, before)
 		}
@@ -34,7 +34,7 @@ func TestLinksShareNoLuck(t *testing.T) {
 	for range 10 {
 		x.Route(2, 3, raft.MsgApp, 0)
 	}
-	x.Set(2, 1, event.Link{Loss: 50}, 0)
+	x.Set(2, 1, transport.Link{Loss: 50}, 0)
 	a, _ := x.Route(1, 2, raft.MsgApp, 0)
 	b, _ := y.Route(1, 2, raft.MsgApp, 0)
 	if a != b {
@@ -45,16 +45,16 @@ func TestLinksShareNoLuck(t *testing.T) {
 func TestFates(t *testing.T) {
 	x := New(1, 2, shortest, longest)
 	for _, c := range []struct {
-		link event.Link
+		link transport.Link
 		t    raft.MessageType
-		want event.Fate
+		want transport.Delivery
 	}{
-		{event.Link{}, raft.MsgApp, event.Arrives},
-		{event.Link{Cut: true}, raft.MsgApp, event.LostCut},
-		{event.Link{Loss: 100}, raft.MsgApp, event.LostLuck},
-		{event.Link{Hold: true}, raft.MsgApp, event.Waits},
-		{event.Link{Hold: true, Types: []raft.MessageType{raft.MsgVote}}, raft.MsgApp, event.Arrives},
-		{event.Link{Hold: true, Types: []raft.MessageType{raft.MsgVote}}, raft.MsgVote, event.Waits},
+		{transport.Link{}, raft.MsgApp, transport.Delivered},
+		{transport.Link{Cut: true}, raft.MsgApp, transport.DroppedByCut},
+		{transport.Link{Loss: 100}, raft.MsgApp, transport.DroppedByLoss},
+		{transport.Link{Hold: true}, raft.MsgApp, transport.Held},
+		{transport.Link{Hold: true, Types: []raft.MessageType{raft.MsgVote}}, raft.MsgApp, transport.Delivered},
+		{transport.Link{Hold: true, Types: []raft.MessageType{raft.MsgVote}}, raft.MsgVote, transport.Held},
 	} {
 		x.Set(1, 2, c.link, 0)
 		if _, got := x.Route(1, 2, c.t, 0); got != c.want {
@@ -66,10 +66,10 @@ func TestFates(t *testing.T) {
 // TestLossIsAboutRight counts what a lossy link loses.
 func TestLossIsAboutRight(t *testing.T) {
 	x := New(9, 2, shortest, longest)
-	x.Set(1, 2, event.Link{Loss: 30}, 0)
+	x.Set(1, 2, transport.Link{Loss: 30}, 0)
 	lost := 0
 	for range 10_000 {
-		if _, fate := x.Route(1, 2, raft.MsgApp, 0); fate == event.LostLuck {
+		if _, fate := x.Route(1, 2, raft.MsgApp, 0); fate == transport.DroppedByLoss {
 			lost++
 		}
 	}
@@ -83,7 +83,7 @@ func TestViewStays(t *testing.T) {
 	x := New(1, 2, shortest, longest)
 	v := x.View()
 	clone := x.Clone()
-	x.Set(1, 2, event.Link{Cut: true}, 0)
+	x.Set(1, 2, transport.Link{Cut: true}, 0)
 	if v.At(1, 2).Cut || clone.At(1, 2).Cut {
 		t.Fatal("a view or a clone felt a later cut")
 	}

@@ -164,7 +164,7 @@ func (r *resolver) text(n ast.Node) ast.Node {
 }
 
 // closed resolves a name out of a closed list.
-func (r *resolver) closed(n ast.Node, what errdefs.Thing, valid []string) ast.Node {
+func (r *resolver) closed(n ast.Node, what errdefs.Noun, valid []string) ast.Node {
 	n = r.text(n)
 	if s, ok := n.(*ast.StringNode); !ok {
 		r.unknown(n, what, written(n), valid)
@@ -199,39 +199,39 @@ var tokenName = regexp.MustCompile(`unexpected token \w+\("(.*)"\)`)
 var internalCall = regexp.MustCompile(`too (many|few) arguments|not enough arguments|cannot use`)
 
 // foreign turns an error of expr into ours.
-func (r *resolver) foreign(err error) *errdefs.Refusal {
+func (r *resolver) foreign(err error) *errdefs.CommandError {
 	var e *file.Error
 	if !errors.As(err, &e) {
-		return errdefs.At(1, &errdefs.Refusal{Reason: errdefs.NoPredicate, Why: err.Error()})
+		return errdefs.AtColumn(1, &errdefs.CommandError{Reason: errdefs.BadPredicate, Detail: err.Error()})
 	}
 	out := r.meaning(strings.TrimSpace(e.Message))
-	out.Row, out.Col = position(r.source, e.From)
+	out.Line, out.Column = position(r.source, e.From)
 	return out
 }
 
 // meaning says in our words what expr does not understand.
-func (r *resolver) meaning(message string) *errdefs.Refusal {
+func (r *resolver) meaning(message string) *errdefs.CommandError {
 	has := func(part string) bool { return strings.Contains(message, part) }
 	token := tokenName.FindStringSubmatch(message)
 	switch {
 	case strings.TrimSpace(r.source) == "":
-		return &errdefs.Refusal{Reason: errdefs.Missing, Write: "size(leaders()) == 1"}
+		return &errdefs.CommandError{Reason: errdefs.Missing, Hint: "size(leaders()) == 1"}
 	case has("operation: not"), has("operation: !"):
-		return &errdefs.Refusal{Reason: errdefs.Misfit, Text: "not", Write: "not (term(n1) == 2)"}
+		return &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: "not", Hint: "not (term(n1) == 2)"}
 	case has("mismatched types"), internalCall.MatchString(message):
-		return &errdefs.Refusal{Reason: errdefs.NoComparison}
+		return &errdefs.CommandError{Reason: errdefs.NotComparable}
 	case has("exceeds maximum allowed nodes"):
-		return &errdefs.Refusal{Reason: errdefs.TooComplex}
+		return &errdefs.CommandError{Reason: errdefs.TooComplex}
 	case (has("EOF") || has("end of expression")) && strings.Count(r.source, "(") > strings.Count(r.source, ")"):
-		return &errdefs.Refusal{Reason: errdefs.Missing, Write: ")"}
+		return &errdefs.CommandError{Reason: errdefs.Missing, Hint: ")"}
 	case has("EOF"), has("end of expression"):
-		return &errdefs.Refusal{Reason: errdefs.Missing, Write: "term(n1) == 2"}
+		return &errdefs.CommandError{Reason: errdefs.Missing, Hint: "term(n1) == 2"}
 	case strings.Contains(r.source, "{"):
-		return &errdefs.Refusal{Reason: errdefs.Misfit, Text: "{}", Write: "[n1, n2]"}
+		return &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: "{}", Hint: "[n1, n2]"}
 	case token != nil && (token[1] == "=" || token[1] == "^"):
-		return &errdefs.Refusal{Reason: errdefs.Misfit, Text: "=", Write: "=="}
+		return &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: "=", Hint: "=="}
 	case token != nil:
-		return &errdefs.Refusal{Reason: errdefs.Misfit, Text: token[1], Write: "term(n1) == 2 and up(n1)"}
+		return &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: token[1], Hint: "term(n1) == 2 and up(n1)"}
 	}
-	return &errdefs.Refusal{Reason: errdefs.NoPredicate, Why: message}
+	return &errdefs.CommandError{Reason: errdefs.BadPredicate, Detail: message}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
 )
 
@@ -18,12 +19,12 @@ var askedFunction = Function{
 			if e.Op == 0 || !hasWords(e, wanted) {
 				continue
 			}
-			ops, _ := s.view.Answers(e.Asked())
+			ops, _ := s.view.OpsInRange(e.StartedOps())
 			if len(ops) == 0 { // it is so old that its answer is forgotten
 				break
 			}
 			// Of several members, the one that has not agreed says more.
-			i := slices.IndexFunc(ops, func(o *event.Op) bool { return o.State != event.OpDone })
+			i := slices.IndexFunc(ops, func(o *api.Op) bool { return o.State != api.OpDone })
 			return s.response(ops[max(i, 0)])
 		}
 		return nil, errMissing
@@ -32,10 +33,10 @@ var askedFunction = Function{
 
 // hasWords looks at the name and the key of a request, too: the line of a real program may hold only its message.
 func hasWords(e *event.Event, wanted []string) bool {
-	words := strings.Fields(e.Line())
+	words := strings.Fields(e.CommandLine())
 	if r := e.Request(); r.Body != nil {
-		words = append(words, string(event.TraitsOf(r.Body).Key))
-		words = append(words, strings.Fields(event.RequestName(r.Body))...)
+		words = append(words, string(api.TraitsOf(r.Body).Key))
+		words = append(words, strings.Fields(api.RequestName(r.Body))...)
 	}
 	return !slices.ContainsFunc(wanted, func(w string) bool { return !slices.Contains(words, w) })
 }

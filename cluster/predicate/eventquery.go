@@ -10,13 +10,15 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
 // EventNames lists the names of events that count and ticks_since know, sorted.
 func EventNames() []string {
 	var out []string
-	for _, group := range event.AllEventNames() {
+	for _, group := range event.NameGroups() {
 		out = append(out, group.Names...)
 	}
 	slices.Sort(out)
@@ -210,15 +212,15 @@ func (q *eventQuery) count(s *scene, e *event.Event) int {
 	if c := e.Command(); c != nil && c.Kind.String() == q.name {
 		n += q.countCommand(s, e)
 	}
-	for i := range e.Facts {
-		if f := &e.Facts[i]; f.Kind.String() == q.name {
+	for i := range e.Trace {
+		if f := &e.Trace[i]; f.Kind.String() == q.name {
 			add(&occurrence{
 				by: e.Member, peer: f.Peer, term: f.Term, index: f.Index, rule: f.Rule, texts: textAt(s, e, f.Index),
 			})
 		}
 	}
 	for _, m := range e.Sent {
-		if q.matches(s, ofMessage(m, m.From)) && m.SentName() == q.name {
+		if q.matches(s, ofMessage(m, m.From)) && event.SentName(m) == q.name {
 			n++
 		}
 	}
@@ -239,7 +241,7 @@ func ofKind(e *event.Event) *occurrence {
 	return o
 }
 
-func ofMessage(m *event.Message, by raft.ID) *occurrence {
+func ofMessage(m *transport.Message, by raft.ID) *occurrence {
 	texts := func(text string) bool {
 		return slices.ContainsFunc(m.Entries, func(e raft.Entry) bool { return strings.Contains(entryText(&e), text) })
 	}
@@ -261,7 +263,7 @@ func textAt(s *scene, e *event.Event, index raft.Index) func(string) bool {
 // countCommand counts a command once, whatever number of members it meets.
 func (q *eventQuery) countCommand(s *scene, e *event.Event) int {
 	c := e.Command()
-	x := event.Change{}
+	x := fault.Change{}
 	if len(e.Changes) > 0 {
 		x = e.Changes[0]
 	}
@@ -269,8 +271,8 @@ func (q *eventQuery) countCommand(s *scene, e *event.Event) int {
 	if len(by) == 0 {
 		by = []raft.ID{x.From}
 	}
-	if c.Ask != nil {
-		by = []raft.ID{c.Ask.Via}
+	if c.ClientAction != nil {
+		by = []raft.ID{c.ClientAction.Via}
 	}
 	for _, id := range by {
 		o := occurrence{

@@ -7,7 +7,7 @@ import (
 	"github.com/expr-lang/expr/vm"
 
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -120,7 +120,7 @@ func (a *atom) over(s *scene, i int) (Truth, error) {
 }
 
 // covers says whether m is one of the members that the word stands for.
-func (s *scene) covers(w *nodeWord, m *event.MemberView) bool {
+func (s *scene) covers(w *nodeWord, m *state.MemberView) bool {
 	switch w.text {
 	case "followers":
 		return m.Up && m.Raft.Role == raft.Follower
@@ -187,14 +187,14 @@ func (a *atom) result(s *scene) (any, error) {
 }
 
 func realFault(err error) error {
-	var ours *fault
+	var ours *panicError
 	switch {
 	case errors.Is(err, errMissing):
 		return nil
 	case errors.As(err, &ours):
 		return ours
 	case strings.Contains(err.Error(), "memory budget"):
-		return &errdefs.Refusal{Reason: errdefs.TooComplex}
+		return &errdefs.CommandError{Reason: errdefs.TooComplex}
 	}
 	return nil
 }

@@ -145,16 +145,16 @@ func FunctionNames() []string {
 	return out
 }
 
-// fault is a panic of ours or of the World, which must not pass for something that is missing.
-type fault struct{ reason any }
+// panicError is a panic of ours or of the World, which must not pass for something that is missing.
+type panicError struct{ reason any }
 
-func (f *fault) Error() string { return fmt.Sprint(f.reason) }
+func (f *panicError) Error() string { return fmt.Sprint(f.reason) }
 
 // guarded calls the function and keeps its panics apart from those of expr's machine.
 func (f *Function) guarded(s *scene, args []any) (out any, err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			out, err = nil, &fault{fmt.Errorf("%s: %v", f.Name, r)}
+			out, err = nil, &panicError{fmt.Errorf("%s: %v", f.Name, r)}
 		}
 	}()
 	return f.call(s, args)

@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 )
 
@@ -27,8 +29,8 @@ var leaseFunctions = []Function{
 			if kind < 0 {
 				return nil, errMissing
 			}
-			return slices.ContainsFunc(s.view.Members, func(m *event.MemberView) bool {
-				return m.Up && slices.ContainsFunc(m.Alarms, func(x event.Alarm) bool {
+			return slices.ContainsFunc(s.view.Members, func(m *state.MemberView) bool {
+				return m.Up && slices.ContainsFunc(m.Alarms, func(x api.Alarm) bool {
 					return x.Kind.String() == alarmNames[kind]
 				})
 			}), nil
@@ -64,7 +66,7 @@ func (s *scene) lease(name string) (any, error) {
 		return nil, errMissing
 	}
 	id, err := strconv.ParseInt(name, 16, 64)
-	if op := s.view.OpTagged(name); op != nil && op.Kind() == event.ClientLeaseGrant && op.Lease != nil {
+	if op := s.view.OpByTag(name); op != nil && op.Kind() == opcode.ClientLeaseGrant && op.Lease != nil {
 		id, err = int64(op.Lease.ID), nil
 	}
 	if err != nil {

@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 )
 
@@ -43,7 +44,7 @@ var claimFunctions = []Function{
 		Params:    []param{AText},
 		result:    (*claimObject)(nil),
 		Example:   "claim(a).token < claim(b).token",
-		partWords: map[string][]string{"state": event.ClaimStates()},
+		partWords: map[string][]string{"state": api.LockStateNames()},
 		Help: "The lock, the election or the observation with this tag, as its client sees it: state, key, token (create " +
 			"revision of the key), behind (the key that it waits for), waits_for (the tag of that key's owner), value, " +
 			"client, over (it knows that its session has ended), requests; and exists: the cluster's leader has its key.",
@@ -65,7 +66,7 @@ var claimFunctions = []Function{
 		Help: "Whether the client of the lock, or of the election, with this tag believes that it holds it.",
 		call: func(s *scene, a []any) (any, error) {
 			o := s.claim(a[0].(string))
-			return o != nil && o.Held(), nil
+			return o != nil && o.HoldsLock(), nil
 		},
 	},
 	{
@@ -82,7 +83,7 @@ var claimFunctions = []Function{
 		Help:    "The tag of the lock or the election whose key the one with this tag waits for; missing when it does not.",
 		call: func(s *scene, a []any) (any, error) {
 			o := s.claim(a[0].(string))
-			if o == nil || o.Claim.Behind == "" {
+			if o == nil || o.Contender.Predecessor == "" {
 				return nil, errMissing
 			}
 			return s.claimOf(o).WaitsFor, nil
@@ -91,21 +92,21 @@ var claimFunctions = []Function{
 }
 
 // claim is the newest lock, election or observation with a tag, or nil.
-func (s *scene) claim(tag string) *event.Op {
-	if o := s.view.OpTagged(tag); o != nil && o.Claim != nil {
+func (s *scene) claim(tag string) *api.Op {
+	if o := s.view.OpByTag(tag); o != nil && o.Contender != nil {
 		return o
 	}
 	return nil
 }
 
-func (s *scene) claimOf(o *event.Op) *claimObject {
-	l := o.Claim
+func (s *scene) claimOf(o *api.Op) *claimObject {
+	l := o.Contender
 	out := &claimObject{
-		State: l.State.String(), Key: l.Key, Token: int(l.Token), Behind: l.Behind, Value: l.Value,
-		Client: o.Client(), Over: l.Over, Requests: l.Asked,
+		State: l.State.String(), Key: l.Key, Token: int(l.Token), Behind: l.Predecessor, Value: l.Value,
+		Client: o.Client(), Over: l.SessionExpired, Requests: l.Requests,
 	}
-	if other := s.view.WaitsFor(o); other != nil && other != o {
-		out.WaitsFor = other.By.Tag
+	if other := s.view.Predecessor(o); other != nil && other != o {
+		out.WaitsFor = other.Caller.Tag
 	}
 	if lead := s.view.Leader(); lead != nil && lead.Store != nil {
 		_, out.Exists = lead.Store.Get(l.Key, 0)
@@ -128,8 +129,8 @@ func (s *scene) queue(name string) (any, error) {
 			out.Holder, out.Leader, out.Token, out.Value = client, client, int(kv.CreateRevision), string(kv.Value)
 		}
 	}
-	for _, o := range s.view.Claims() {
-		if o.Held() && o.Name() == name {
+	for _, o := range s.view.Contenders() {
+		if o.HoldsLock() && o.LockName() == name {
 			out.Believers = append(out.Believers, o.Client())
 		}
 	}
@@ -152,8 +153,8 @@ func keysUnder(v *mvcc.View, prefix string) (out []mvcc.KeyValue) {
 
 // owner returns the client that a key belongs to, or -1 if none is known.
 func (s *scene) owner(key []byte) int {
-	for _, o := range s.view.Claims() {
-		if o.Kind() != event.ClientObserve && o.Claim.Key == string(key) {
+	for _, o := range s.view.Contenders() {
+		if o.Kind() != opcode.ClientObserve && o.Contender.Key == string(key) {
 			return o.Client()
 		}
 	}

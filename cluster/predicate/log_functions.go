@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -71,7 +71,7 @@ var logFunctions = []Function{
 		Name: "on", Params: []param{AText}, result: []int(nil), members: true,
 		Help:    "The members that are up and have an entry with this text.",
 		Example: `on("x 1") == [n1, n2]`, call: func(s *scene, a []any) (any, error) {
-			return s.list(func(m *event.MemberView) bool { return m.Up && hasEntry(m, a[0].(string)) }), nil
+			return s.list(func(m *state.MemberView) bool { return m.Up && hasEntry(m, a[0].(string)) }), nil
 		},
 	},
 	{
@@ -141,7 +141,7 @@ func ofProgress(get func(*raft.Progress) any) func(*scene, []any) (any, error) {
 	}
 }
 
-func entryAt(m *event.MemberView, index any) (*entryObject, error) {
+func entryAt(m *state.MemberView, index any) (*entryObject, error) {
 	n, _ := index.(int)
 	e, ok := m.Raft.Entry(raft.Index(n))
 	if !ok || n < 0 {
@@ -157,7 +157,7 @@ func entryAt(m *event.MemberView, index any) (*entryObject, error) {
 	return &entryObject{Term: int(e.Term), Index: n, Type: kind, Data: entryText(&e)}, nil
 }
 
-func hasEntry(m *event.MemberView, text string) bool {
+func hasEntry(m *state.MemberView, text string) bool {
 	for i := m.Raft.First; i <= m.Raft.Last; i++ {
 		if e, ok := m.Raft.Entry(i); ok && strings.Contains(entryText(&e), text) {
 			return true
@@ -214,7 +214,7 @@ func sameLog(a, b *raft.View) bool {
 
 // logsMatch compares every pair of members that are up.
 func (s *scene) logsMatch() (any, error) {
-	var first *event.MemberView
+	var first *state.MemberView
 	for _, m := range s.view.Members {
 		switch {
 		case !m.Up:

@@ -2,7 +2,7 @@ package predicate
 
 import (
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -25,7 +25,7 @@ var roleFunctions = []Function{
 		Name: "leaders", result: []int(nil), members: true,
 		Help:    "The members that are up and believe that they lead, also one that stands still.",
 		Example: "leaders() == [n1]",
-		call:    func(s *scene, _ []any) (any, error) { return s.list((*event.MemberView).Leads), nil },
+		call:    func(s *scene, _ []any) (any, error) { return s.list((*state.MemberView).IsLeader), nil },
 	},
 	{
 		Name: "role", Params: []param{ANode}, result: "", words: roleWords, Example: "role(any) == candidate",
@@ -73,7 +73,7 @@ var roleFunctions = []Function{
 			if err != nil {
 				return nil, errMissing
 			}
-			left, runs := m.Timer()
+			left, runs := m.ElectionTimer()
 			if !runs {
 				return nil, errMissing
 			}
@@ -103,7 +103,7 @@ func ofRaft(get func(*raft.View) int) func(*scene, []any) (any, error) {
 	}
 }
 
-func (s *scene) role(m *event.MemberView) string {
+func (s *scene) role(m *state.MemberView) string {
 	switch {
 	case !m.Up:
 		return "down"
@@ -133,10 +133,10 @@ func (s *scene) maxTerm() int {
 }
 
 func (s *scene) firstTimer() (any, error) {
-	var best *event.MemberView
+	var best *state.MemberView
 	least := 0
 	for _, m := range s.view.Members {
-		if left, runs := m.Timer(); runs && (best == nil || left < least) {
+		if left, runs := m.ElectionTimer(); runs && (best == nil || left < least) {
 			best, least = m, left
 		}
 	}
@@ -178,13 +178,13 @@ var quorumFunctions = []Function{
 	{
 		Name: "members", result: []int(nil), members: true, Help: "All members, up or down.", Example: "size(members()) == 3",
 		call: func(s *scene, _ []any) (any, error) {
-			return s.list(func(*event.MemberView) bool { return true }), nil
+			return s.list(func(*state.MemberView) bool { return true }), nil
 		},
 	},
 	{
 		Name: "voters", result: []int(nil), members: true, Help: "The members that vote.", Example: "size(voters()) == 3",
 		call: func(s *scene, _ []any) (any, error) {
-			return s.list(func(m *event.MemberView) bool { return s.votes(m.ID) }), nil
+			return s.list(func(m *state.MemberView) bool { return s.votes(m.ID) }), nil
 		},
 	},
 	{
@@ -208,7 +208,7 @@ var quorumFunctions = []Function{
 		Name: "has_quorum", result: false,
 		Help: "Whether some group of members that are up and can talk is a majority.", Example: "not has_quorum()",
 		call: func(s *scene, _ []any) (any, error) {
-			group, n := s.groups(func(m *event.MemberView) bool { return m.Up })
+			group, n := s.groups(func(m *state.MemberView) bool { return m.Up })
 			for g := 1; g <= n; g++ {
 				if s.isQuorum(func(id raft.ID) bool { return id <= config.MaxNodes && group[id] == g }) {
 					return true, nil
@@ -221,22 +221,22 @@ var quorumFunctions = []Function{
 		Name: "partitions", result: 0,
 		Help:    "The number of groups of members that can talk both ways; a whole network is one.",
 		Example: "partitions() == 2", call: func(s *scene, _ []any) (any, error) {
-			_, n := s.groups(func(*event.MemberView) bool { return true })
+			_, n := s.groups(func(*state.MemberView) bool { return true })
 			return n, nil
 		},
 	},
 	{
 		Name: "inflight", result: 0, Help: "The number of messages in flight, held ones included.",
 		Example: "inflight() == 0",
-		call:    func(s *scene, _ []any) (any, error) { return len(s.view.Flights), nil },
+		call:    func(s *scene, _ []any) (any, error) { return len(s.view.InFlight), nil },
 	},
 	{
 		Name: "inflight_kind", Params: []param{AKindName}, result: 0,
 		Help:    "The number of messages of this kind in flight.",
 		Example: "inflight_kind(append) >= 2", call: func(s *scene, a []any) (any, error) {
 			n := 0
-			for i := range s.view.Flights {
-				if int(s.view.Flights[i].Type) == a[0].(int) {
+			for i := range s.view.InFlight {
+				if int(s.view.InFlight[i].Type) == a[0].(int) {
 					n++
 				}
 			}

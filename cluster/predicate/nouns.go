@@ -40,7 +40,7 @@ var MessageKinds = []struct {
 	{"readindexresp", "MsgReadIndexResp", raft.MsgReadIndexResp},
 	{"snapshot", "MsgSnap", raft.MsgSnap},
 	{"timeoutnow", "MsgTimeoutNow", raft.MsgTimeoutNow},
-	{"transfer", "MsgTransferLeader", raft.MsgTransfer},
+	{"transfer", "MsgTransferLeader", raft.MsgTransferLeader},
 	{"vote", "MsgVote", raft.MsgVote},
 	{"voteresp", "MsgVoteResp", raft.MsgVoteResp},
 }

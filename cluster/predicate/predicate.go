@@ -7,6 +7,7 @@ import (
 
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 )
 
 // MaxPredicate is the longest predicate in bytes.
@@ -22,7 +23,7 @@ type Predicate struct {
 
 // World is what a predicate may ask.
 type World interface {
-	View() *event.View
+	View() *state.View
 	// Count is how many events up to now carry the name (event.Event.Names).
 	Count(name string) int
 	// EventsNamed returns up to now the events that carry the name, oldest first, for filters.
@@ -41,9 +42,9 @@ type Commands map[string]string
 func (c Commands) names() []string { return slices.Sorted(maps.Keys(c)) }
 
 // Compile checks and compiles source. Commands are those that it may ask for.
-func Compile(source string, table Commands) (*Predicate, *errdefs.Refusal) {
+func Compile(source string, table Commands) (*Predicate, *errdefs.CommandError) {
 	if len(source) > MaxPredicate {
-		return nil, errdefs.At(1, errdefs.Exceeds(source, MaxPredicate))
+		return nil, errdefs.AtColumn(1, errdefs.TooLongError(source, MaxPredicate))
 	}
 	r := &resolver{source: source, table: table, config: newConfig()}
 	root := r.parse()

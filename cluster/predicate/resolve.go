@@ -33,7 +33,7 @@ type resolver struct {
 	source string
 	table  Commands
 	config *conf.Config
-	err    *errdefs.Refusal
+	err    *errdefs.CommandError
 
 	lets   []string   // names declared with let
 	words  []nodeWord // of the atom at hand
@@ -95,7 +95,7 @@ func (r *resolver) atom(n ast.Node) formula {
 		return nil
 	}
 	if k := got.Kind(); k != reflect.Bool && k != reflect.Interface {
-		r.refuseAt(at, &errdefs.Refusal{Reason: errdefs.NotTrueOrFalse})
+		r.refuseAt(at, &errdefs.CommandError{Reason: errdefs.NotBoolean})
 		return nil
 	}
 	return a
@@ -389,24 +389,24 @@ func located(n, at ast.Node) ast.Node {
 	return n
 }
 
-func (r *resolver) unknown(n ast.Node, what errdefs.Thing, got string, valid []string) {
-	r.refuseAt(n.Location(), errdefs.Unlisted(what, got, valid, "docs/predicates.md"))
+func (r *resolver) unknown(n ast.Node, what errdefs.Noun, got string, valid []string) {
+	r.refuseAt(n.Location(), errdefs.NoSuchSeeDocs(what, got, valid, "docs/predicates.md"))
 }
 
 // misfit complains about what cannot stand where it does.
 func (r *resolver) misfit(n ast.Node, text, write string) {
-	r.refuseAt(n.Location(), &errdefs.Refusal{Reason: errdefs.Misfit, Text: text, Write: write})
+	r.refuseAt(n.Location(), &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: text, Hint: write})
 }
 
 func (r *resolver) refuse(n ast.Node, why errdefs.Reason) {
-	r.refuseAt(n.Location(), &errdefs.Refusal{Reason: why})
+	r.refuseAt(n.Location(), &errdefs.CommandError{Reason: why})
 }
 
 // refuseAt keeps the first refusal, with its place.
-func (r *resolver) refuseAt(at file.Location, why *errdefs.Refusal) {
+func (r *resolver) refuseAt(at file.Location, why *errdefs.CommandError) {
 	if r.err == nil {
 		r.err = why
-		why.Row, why.Col = position(r.source, at.From)
+		why.Line, why.Column = position(r.source, at.From)
 	}
 }
 

@@ -7,7 +7,8 @@ import (
 	"github.com/expr-lang/expr/vm"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/logentry"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -15,15 +16,15 @@ import (
 // scene is what one evaluation sees. The functions of the predicate language get it as their first argument.
 type scene struct {
 	world   World
-	view    *event.View
+	view    *state.View
 	machine vm.VM
 	bound   [maxWords]raft.ID // what the node words of the atom stand for at the moment
 }
 
 // member looks up a node argument: a member's number, the leader, or a node word.
-func (s *scene) member(arg any) (*event.MemberView, error) {
+func (s *scene) member(arg any) (*state.MemberView, error) {
 	n, _ := arg.(int)
-	var m *event.MemberView
+	var m *state.MemberView
 	switch {
 	case n == leaderNode:
 		m = s.view.Leader()
@@ -39,7 +40,7 @@ func (s *scene) member(arg any) (*event.MemberView, error) {
 }
 
 // running is member, but a member that is down has nothing to ask about.
-func (s *scene) running(arg any) (*event.MemberView, error) {
+func (s *scene) running(arg any) (*state.MemberView, error) {
 	m, err := s.member(arg)
 	if err == nil && !m.Up {
 		return nil, errMissing
@@ -64,13 +65,13 @@ func (s *scene) voters() []raft.ID {
 	if conf := s.view.Conf(); conf != nil {
 		return conf.Voters
 	}
-	return s.ids(func(*event.MemberView) bool { return true })
+	return s.ids(func(*state.MemberView) bool { return true })
 }
 
 func (s *scene) votes(id raft.ID) bool { return slices.Contains(s.voters(), id) }
 
 // ids lists the members that pass, in order.
-func (s *scene) ids(pass func(*event.MemberView) bool) []raft.ID {
+func (s *scene) ids(pass func(*state.MemberView) bool) []raft.ID {
 	var out []raft.ID
 	for _, m := range s.view.Members {
 		if pass(m) {
@@ -81,7 +82,7 @@ func (s *scene) ids(pass func(*event.MemberView) bool) []raft.ID {
 }
 
 // list lists the members that pass as numbers, which is what expressions compare.
-func (s *scene) list(pass func(*event.MemberView) bool) []int {
+func (s *scene) list(pass func(*state.MemberView) bool) []int {
 	out := make([]int, 0, len(s.view.Members))
 	for _, m := range s.view.Members {
 		if pass(m) {
@@ -109,9 +110,9 @@ func (s *scene) isQuorum(in func(raft.ID) bool) bool {
 
 // groups gives every member the number of its group: members are in one group when messages can go both ways
 // between them, over others if need be.
-func (s *scene) groups(take func(*event.MemberView) bool) (group [config.MaxNodes + 1]int, n int) {
-	var join func(m *event.MemberView)
-	join = func(m *event.MemberView) {
+func (s *scene) groups(take func(*state.MemberView) bool) (group [config.MaxNodes + 1]int, n int) {
+	var join func(m *state.MemberView)
+	join = func(m *state.MemberView) {
 		group[m.ID] = n
 		for _, peer := range s.view.Members {
 			if group[peer.ID] == 0 && take(peer) && s.connected(m, peer) {
@@ -128,9 +129,9 @@ func (s *scene) groups(take func(*event.MemberView) bool) (group [config.MaxNode
 	return group, n
 }
 
-func (s *scene) connected(a, b *event.MemberView) bool {
+func (s *scene) connected(a, b *state.MemberView) bool {
 	links := s.view.Links
-	return !s.view.Strangers(a, b) && (links == nil || a == b || !links.At(a.ID, b.ID).Cut && !links.At(b.ID, a.ID).Cut)
+	return !s.view.ClusterIDMismatch(a, b) && (links == nil || a == b || !links.At(a.ID, b.ID).Cut && !links.At(b.ID, a.ID).Cut)
 }
 
 // ticks is how many ticks of virtual time passed between two moments.
@@ -144,10 +145,10 @@ func (s *scene) ticks(from, to int64) (int, error) {
 // entryText shows the request in an entry as it was typed: "put x 1" or "delete x"; an entry without a
 // request is empty, and every other shows its bytes.
 func entryText(e *raft.Entry) string {
-	switch info := event.ReadEntry(e); info.Kind {
-	case event.EntryPut:
+	switch info := logentry.Decode(e); info.Kind {
+	case logentry.Put:
 		return "put " + string(info.Key) + " " + string(info.Value)
-	case event.EntryDelete:
+	case logentry.Delete:
 		if len(info.End) > 0 {
 			return "delete " + string(info.Key) + " " + string(info.End)
 		}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/raft"
 )
 
@@ -105,7 +105,7 @@ func valueText(v any, members bool) string {
 	case v == nil:
 		return "missing"
 	case members && isNumber && number == 0:
-		return event.NoVote
+		return control.NoVote
 	case members && isNumber:
 		return MemberName(raft.ID(number))
 	case !members || !isList:

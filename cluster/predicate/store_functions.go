@@ -3,7 +3,8 @@ package predicate
 import (
 	"cmp"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
 	"etcdscope/mvcc"
 )
 
@@ -148,7 +149,7 @@ var clientFunctions = []Function{
 			"etcdctl (the error that etcdctl prints with default flags), rev, count, " +
 			"took (ticks).",
 		call: func(s *scene, a []any) (any, error) {
-			op := s.view.OpTagged(a[0].(string))
+			op := s.view.OpByTag(a[0].(string))
 			if op == nil {
 				return nil, errMissing
 			}
@@ -163,8 +164,8 @@ var clientFunctions = []Function{
 			"seen (events that reached the client), batches, " +
 			"next (revision that it has not been given), lag (revisions behind its member).",
 		call: func(s *scene, a []any) (any, error) {
-			op := s.view.OpTagged(a[0].(string))
-			if op == nil || op.Way() != event.ByStream {
+			op := s.view.OpByTag(a[0].(string))
+			if op == nil || op.Mode() != api.Streaming {
 				return nil, errMissing
 			}
 			return s.watch(op), nil
@@ -172,20 +173,20 @@ var clientFunctions = []Function{
 	},
 }
 
-func (s *scene) response(op *event.Op) (any, error) {
+func (s *scene) response(op *api.Op) (any, error) {
 	until := op.Returned
-	if op.State == event.OpPending {
+	if op.State == api.OpPending {
 		until = s.view.At
 	}
 	took, err := s.ticks(int64(op.Called), int64(until))
 	if err != nil {
 		return nil, err
 	}
-	said := cmp.Or(op.Err, op.Warned)
+	said := cmp.Or(op.Err, op.RetriedErr)
 	r := &respObject{
-		OK: op.State == event.OpDone, Failed: op.State == event.OpFailed, Pending: op.State == event.OpPending,
-		Unknown: op.State == event.OpUnknown, Err: said, Error: said, Rev: int(op.Rev),
-		Count: int(op.Count), Took: took, Etcdctl: op.EtcdctlError(),
+		OK: op.State == api.OpDone, Failed: op.State == api.OpFailed, Pending: op.State == api.OpPending,
+		Unknown: op.State == api.OpUnknown, Err: said, Error: said, Rev: int(op.Rev),
+		Count: int(op.Count), Took: took, Etcdctl: apitext.EtcdctlError(op),
 	}
 	for _, kvs := range [][]mvcc.KeyValue{op.Prev, op.KVs} {
 		if len(kvs) > 0 {
@@ -196,13 +197,13 @@ func (s *scene) response(op *event.Op) (any, error) {
 }
 
 // watch joins what the client saw with the watcher on the member that serves it.
-func (s *scene) watch(op *event.Op) *watchObject {
-	w := &watchObject{State: "ended", Seen: len(op.Seen), Batches: op.Batches}
+func (s *scene) watch(op *api.Op) *watchObject {
+	w := &watchObject{State: "ended", Seen: len(op.Received), Batches: op.Batches}
 	m := s.view.Member(uint64(op.Via))
 	switch {
-	case op.State == event.OpFailed:
+	case op.State == api.OpFailed:
 		w.State = "cancelled"
-	case op.State == event.OpPending && op.Watch == 0:
+	case op.State == api.OpPending && op.Watch == 0:
 		w.State = "pending"
 	}
 	if m == nil || !m.Up {

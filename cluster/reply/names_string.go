@@ -8,18 +8,18 @@ func _() {
 	// An "invalid array index" compiler error signifies that the constant values have changed.
 	// Re-run the stringer command to generate them again.
 	var x [1]struct{}
-	_ = x[Nothing-0]
+	_ = x[None-0]
 	_ = x[Sent-1]
-	_ = x[Moment-2]
+	_ = x[Moved-2]
 	_ = x[Interrupted-3]
-	_ = x[NeverHeld-4]
+	_ = x[ConditionNotMet-4]
 	_ = x[Marked-5]
 	_ = x[Undone-6]
 	_ = x[UndoneAll-7]
-	_ = x[OnBranch-8]
-	_ = x[Dropped-9]
-	_ = x[Listed-10]
-	_ = x[Renewed-11]
+	_ = x[SwitchedBranch-8]
+	_ = x[BranchDeleted-9]
+	_ = x[BranchesListed-10]
+	_ = x[Reset-11]
 	_ = x[Saved-12]
 	_ = x[Loaded-13]
 	_ = x[Shared-14]
@@ -29,12 +29,12 @@ func _() {
 	_ = x[ExportedAll-18]
 	_ = x[Inspected-19]
 	_ = x[Restored-20]
-	_ = x[Codes-21]
+	_ = x[NumCodes-21]
 }
 
-const _Code_name = "NothingSentMomentInterruptedNeverHeldMarkedUndoneUndoneAllOnBranchDroppedListedRenewedSavedLoadedSharedFollowedShownExportedExportedAllInspectedRestoredCodes"
+const _Code_name = "NoneSentMovedInterruptedConditionNotMetMarkedUndoneUndoneAllSwitchedBranchBranchDeletedBranchesListedResetSavedLoadedSharedFollowedShownExportedExportedAllInspectedRestoredNumCodes"
 
-var _Code_index = [...]uint8{0, 7, 11, 17, 28, 37, 43, 49, 58, 66, 73, 79, 86, 91, 97, 103, 111, 116, 124, 135, 144, 152, 157}
+var _Code_index = [...]uint8{0, 4, 8, 13, 24, 39, 45, 51, 60, 74, 87, 101, 106, 111, 117, 123, 131, 136, 144, 155, 164, 172, 180}
 
 func (i Code) String() string {
 	if i < 0 || i > 21 {

@@ -6,9 +6,9 @@ import (
 	"etcdscope/raft"
 )
 
-// Reply is what a command brings. Every reply knows the moment at which it is given; beyond that, each code sets only
+// Result is what a command brings. Every reply knows the moment at which it is given; beyond that, each code sets only
 // what its sentence in package i18n needs.
-type Reply struct {
+type Result struct {
 	Code   Code
 	Event  uint64     // the last one that has happened
 	At     clock.Time // the present
@@ -17,7 +17,7 @@ type Reply struct {
 	Text     string // a name, or a line of the language
 	N        int64
 	Member   raft.ID
-	Asked    Request
+	Request  Request
 	Snapshot Snapshot
 	Branches []Branch
 }
@@ -29,37 +29,37 @@ type Code uint8
 
 // The codes.
 const (
-	Nothing     Code = iota // the session has nothing to say; the program may have
-	Sent                    // a client has Asked
-	Moment                  // the session went to another moment
-	Interrupted             // after N events; the same line goes on
-	NeverHeld               // the predicate that was waited for
-	Marked                  // as Text
-	Undone                  // the command Text
-	UndoneAll               // N commands that one key gave
-	OnBranch                // the session went to a branch, or made it
-	Dropped                 // the branch Text
-	Listed                  // the Branches
-	Renewed                 // by the line Text
-	Saved                   // to the file Text
-	Loaded                  // from the file Text
-	Shared                  // the code Text
-	Followed                // the write with the title Text
-	Shown                   // the stage, or the pane Text
-	Exported                // the data directory of Member to Text
-	ExportedAll             // N data directories to Text
-	Inspected               // a Snapshot
-	Restored                // N members from the Snapshot in the file Text
-	Codes                   // how many there are
+	None            Code = iota // the session has nothing to say; the program may have
+	Sent                        // a client has Asked
+	Moved                       // the session went to another moment
+	Interrupted                 // after N events; the same line goes on
+	ConditionNotMet             // the predicate that was waited for
+	Marked                      // as Text
+	Undone                      // the command Text
+	UndoneAll                   // N commands that one key gave
+	SwitchedBranch              // the session went to a branch, or made it
+	BranchDeleted               // the branch Text
+	BranchesListed              // the Branches
+	Reset                       // by the line Text
+	Saved                       // to the file Text
+	Loaded                      // from the file Text
+	Shared                      // the code Text
+	Followed                    // the write with the title Text
+	Shown                       // the stage, or the pane Text
+	Exported                    // the data directory of Member to Text
+	ExportedAll                 // N data directories to Text
+	Inspected                   // a Snapshot
+	Restored                    // N members from the Snapshot in the file Text
+	NumCodes                    // how many there are
 )
 
 // Request is what a command lets clients ask: one operation, or several in a row.
 type Request struct {
-	First, Last uint64 // operations
-	Command     string
-	Key         string // what cannot be drawn is escaped
-	Via         []raft.ID
-	OfTwo       bool // it removes one of two voters
+	First, Last     uint64 // operations
+	Command         string
+	Key             string // what cannot be drawn is escaped
+	Via             []raft.ID
+	RemovesOneOfTwo bool // it removes one of two voters
 }
 
 // Snapshot is what a snapshot file holds.

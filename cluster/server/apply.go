@@ -1,6 +1,7 @@
 package server
 
 import (
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/mvcc"
@@ -14,7 +15,7 @@ func (m *Server) wantApply() {
 	}
 	m.applying = true
 	next := &m.committed[0]
-	w := event.Work{Kind: event.Apply, Op: m.host.RequestOf(next.Term, next.Index), Cause: m.knownBy}
+	w := event.Task{Kind: event.Apply, Op: m.host.RequestOf(next.Term, next.Index), Cause: m.knownBy}
 	m.after(m.config.Timing.Apply, w)
 }
 
@@ -42,7 +43,7 @@ func (m *Server) apply(e *event.Event) bool {
 	entry := m.committed[0]
 	m.committed = m.committed[1:]
 	applied := &event.Applied{Term: entry.Term, Index: entry.Index}
-	e.What = applied
+	e.Payload = applied
 	m.store.SetConsistentIndex(uint64(entry.Index), uint64(entry.Term))
 	id, r := m.carry(&entry, e)
 	if m.store.Err() != nil {
@@ -79,7 +80,7 @@ func (m *Server) overtake() {
 }
 
 // carry applies an entry: a change of the configuration, or a request to the store.
-func (m *Server) carry(entry *raft.Entry, e *event.Event) (uint64, *event.Reply) {
+func (m *Server) carry(entry *raft.Entry, e *event.Event) (uint64, *api.Response) {
 	if entry.Type != raft.EntryNormal {
 		return m.configure(entry, e)
 	}
@@ -102,7 +103,7 @@ func (m *Server) wantBatch(e *event.Event) {
 		at = m.host.Now()
 	}
 	m.batchDue = true
-	m.host.Schedule(at, event.Work{Kind: event.BatchStart, Cause: e.ID})
+	m.host.Schedule(at, event.Task{Kind: event.BatchStart, Cause: e.ID})
 }
 
 // batchStart locks the batch transaction: nothing is applied until the commit is done.
@@ -112,8 +113,8 @@ func (m *Server) batchStart(e *event.Event) bool {
 		return false
 	}
 	m.batch, m.commitNow = true, false
-	e.What = event.Count(m.store.Pending())
-	m.after(m.fsyncTime(mvcc.DeviceFile), event.Work{Kind: event.BatchDone, Cause: e.ID})
+	e.Payload = event.Count(m.store.Pending())
+	m.after(m.fsyncTime(mvcc.DeviceFile), event.Task{Kind: event.BatchDone, Cause: e.ID})
 	return true
 }
 
@@ -121,23 +122,23 @@ func (m *Server) batchStart(e *event.Event) bool {
 // rule in force one transaction holds the whole batch.
 func (m *Server) batchDone(e *event.Event) bool {
 	pending := m.store.Pending()
-	e.What = event.Count(pending)
+	e.Payload = event.Count(pending)
 	saved := m.store.SavedIndex() == m.store.ConsistentIndex()
 	done, err := m.store.CommitStep()
 	if err != nil {
 		return true
 	}
-	e.What = event.Count(pending - m.store.Pending())
+	e.Payload = event.Count(pending - m.store.Pending())
 	switch {
 	case done && saved:
-		e.Note.Code = event.IndexBefore
+		e.Note.Code = event.IndexAlreadyCommitted
 	case !done && m.store.SavedIndex() == m.store.ConsistentIndex():
-		e.Note.Code = event.IndexEarly
+		e.Note.Code = event.IndexAheadOfData
 	case !done:
-		e.Note.Code = event.RowsFirst
+		e.Note.Code = event.PartialCommit
 	}
 	if !done {
-		m.after(m.config.Timing.Fsync, event.Work{Kind: event.BatchDone, Cause: e.ID})
+		m.after(m.config.Timing.Fsync, event.Task{Kind: event.BatchDone, Cause: e.ID})
 		return true
 	}
 	m.batch = false
@@ -148,7 +149,7 @@ func (m *Server) batchDone(e *event.Event) bool {
 
 // waiter is a client request that a member holds until its entry is applied or a leader is known.
 type waiter struct {
-	*event.Request
+	*api.Request
 	id  uint64 // the header of the entry
 	err string // what the client is told when the entry is applied; empty: the result
 

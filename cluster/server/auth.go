@@ -6,6 +6,7 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
@@ -17,7 +18,7 @@ import (
 
 // authRequest is a request about users and roles. A password is hashed before it is proposed: all members then keep the
 // same hash, and no WAL has the password.
-func (m *Server) authRequest(a *event.Auth, id uint64) (*pb.InternalRaftRequest, error) {
+func (m *Server) authRequest(a *api.Auth, id uint64) (*pb.InternalRaftRequest, error) {
 	password, hashed := a.Password, ""
 	if password != "" && m.config.On(config.RulePasswordHashed) {
 		hash, err := m.hash(password, id)
@@ -33,23 +34,23 @@ func (m *Server) authRequest(a *event.Auth, id uint64) (*pb.InternalRaftRequest,
 func (m *Server) hash(password string, request uint64) ([]byte, error) {
 	var salt [auth.SaltBytes]byte
 	for i := range salt {
-		salt[i] = byte(clock.Draw(m.config.Seed, clock.ForSalt, uint64(m.id), request, uint64(i)))
+		salt[i] = byte(clock.Rand(m.config.Seed, clock.ForSalt, uint64(m.id), request, uint64(i)))
 	}
 	return auth.HashPassword(password, salt, m.config.Flags.HashCost())
 }
 
 // authenticate applies a login: the member that proposed it has checked the password, and all members keep the token.
-func (m *Server) authenticate(r *pb.InternalAuthenticateRequest, e *event.Event) *event.Reply {
+func (m *Server) authenticate(r *pb.InternalAuthenticateRequest, e *event.Event) *api.Response {
 	token, err := m.auth.Authenticate(r.Name, r.SimpleToken, m.store.ConsistentIndex(), auth.Time(m.localNow()))
 	if err != nil {
 		return m.refusal(err, e)
 	}
-	return &event.Reply{Rev: m.store.Revision(), Token: token}
+	return &api.Response{Rev: m.store.Revision(), Token: token}
 }
 
 // keep applies a request about users and roles.
-func (m *Server) keep(req *pb.InternalRaftRequest, id uint64, e *event.Event) *event.Reply {
-	out := &event.Reply{Rev: m.store.Revision()}
+func (m *Server) keep(req *pb.InternalRaftRequest, id uint64, e *event.Event) *api.Response {
+	out := &api.Response{Rev: m.store.Revision()}
 	hash := func(password string) ([]byte, error) { return m.hash(password, id) }
 	answer, rows, err := authz.Apply(m.auth, req, hash)
 	if err != nil {

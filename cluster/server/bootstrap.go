@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/api/v3/membershippb"
 	"google.golang.org/protobuf/proto"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/membership"
@@ -57,7 +58,7 @@ func (m *Server) bootstrap(log *wal.WAL) error {
 func (m *Server) writeFounders(log *wal.WAL) error {
 	var entries []raft.Entry
 	for i, id := range m.founders().Voters {
-		x := event.Founder(id)
+		x := api.InitialMember(id)
 		text, err := json.Marshal(x)
 		if err != nil {
 			return fmt.Errorf("member %d: %w", x.ID, err)
@@ -80,7 +81,7 @@ func (m *Server) founding() error {
 	}
 	var s membership.Cluster
 	for _, id := range m.firstConf().Voters {
-		s.Put(event.Founder(id))
+		s.Put(api.InitialMember(id))
 		if err := s.SaveMember(uint64(id), store); err != nil {
 			return err
 		}
@@ -127,14 +128,14 @@ func (m *Server) publish(e *event.Event) {
 		ClusterMemberAttrSet: &membershippb.ClusterMemberAttrSetRequest{
 			Member_ID: uint64(m.id),
 			MemberAttributes: &membershippb.Attributes{
-				Name: event.Name(m.id), ClientUrls: []string{event.ClientURL(uint64(m.id))},
+				Name: api.MemberName(m.id), ClientUrls: []string{api.ClientURL(uint64(m.id))},
 			},
 		},
 	}
 	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(req)
 	if err == nil {
 		_ = m.node.Propose(data) // a dropped one is proposed again
-		e.Note.Code = event.PublishesName
+		e.Note.Code = event.AttributesPublished
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
@@ -15,7 +16,7 @@ const compactSleep = 10 * clock.Millisecond
 
 // compact gives up the history before a revision. The mark is in the file before anything is deleted; the rows go
 // in batches behind it, and a client that has asked for a physical compaction waits for the last.
-func (m *Server) compact(r *pb.CompactionRequest, id uint64, e *event.Event) *event.Reply {
+func (m *Server) compact(r *pb.CompactionRequest, id uint64, e *event.Event) *api.Response {
 	if err := m.store.Compact(r.Revision); err != nil {
 		return m.refusal(err, e)
 	}
@@ -27,8 +28,8 @@ func (m *Server) compact(r *pb.CompactionRequest, id uint64, e *event.Event) *ev
 	return m.compacted(r.Revision)
 }
 
-func (m *Server) compacted(rev int64) *event.Reply {
-	return &event.Reply{Rev: m.store.Revision(), Answer: event.Answer{Compacted: rev}}
+func (m *Server) compacted(rev int64) *api.Response {
+	return &api.Response{Rev: m.store.Revision(), Result: api.Result{Compacted: rev}}
 }
 
 // wantCompact schedules the next batch of a compaction, if one is left to do.
@@ -36,7 +37,7 @@ func (m *Server) wantCompact(by uint64) {
 	if !m.compacting && m.store.Compacting() {
 		m.compacting = true
 		at := m.config.Timing.Fsync + compactSleep
-		m.after(at, event.Work{Kind: event.CompactBatch, Cause: by})
+		m.after(at, event.Task{Kind: event.CompactBatch, Cause: by})
 	}
 }
 
@@ -55,7 +56,7 @@ func (m *Server) compactBatch(e *event.Event) bool {
 		return true
 	}
 	rev := m.store.CompactRevision()
-	e.What = &event.Revision{Rev: rev}
+	e.Payload = &event.Revision{Rev: rev}
 	m.wantCompact(e.ID)
 	if !done {
 		return true
@@ -99,7 +100,7 @@ func (m *Server) autoCompact(e *event.Event) bool {
 		return false
 	}
 	m.auto.warm, m.auto.last, m.auto.success = true, rev, m.clock.At(m.host.Now())
-	e.What = &event.Revision{Rev: rev}
+	e.Payload = &event.Revision{Rev: rev}
 	m.propose(&pb.InternalRaftRequest{Compaction: &pb.CompactionRequest{Revision: rev}})
 	m.drain(e)
 	return true

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
@@ -16,14 +18,14 @@ import (
 
 // askMember checks a change of the membership as etcd's server does, and proposes it. Only the leader can judge a
 // promotion: other members hand the request on to it.
-func (m *Server) askMember(o *event.Request, w waiter, e *event.Event) {
-	if _, ok := o.Body.(*event.MemberPromote); ok && m.node.View().Role != raft.Leader {
+func (m *Server) askMember(o *api.Request, w waiter, e *event.Event) {
+	if _, ok := o.Body.(*api.MemberPromote); ok && m.node.View().Role != raft.Leader {
 		if !m.led() {
 			m.waitForLeader(w, e)
 			return
 		}
-		m.host.SendToPeer(m.node.View().Lead, event.Work{Kind: event.ClientRequest, Op: o.ID, Request: o, Cause: e.ID})
-		e.Note.Code = event.HandedOn
+		m.host.SendToPeer(m.node.View().Lead, event.Task{Kind: event.ClientRequest, Op: o.ID, Request: o, Cause: e.ID})
+		e.Note.Code = event.ForwardedToLeader
 		return
 	}
 	change := m.confChange(o, w.id)
@@ -32,23 +34,23 @@ func (m *Server) askMember(o *event.Request, w waiter, e *event.Event) {
 }
 
 // mayChange is etcd's strict reconfiguration check (--strict-reconfig-check).
-func (m *Server) mayChange(o *event.Request) error {
-	strict, since := m.config.On(config.RuleStrictReconfig), m.host.Now()-o.By.Steady(&m.config.Timing)
+func (m *Server) mayChange(o *api.Request) error {
+	strict, since := m.config.On(config.RuleStrictReconfig), m.host.Now()-o.Caller.HealthInterval(&m.config.Timing)
 	switch b := o.Body.(type) {
-	case *event.MemberAdd:
+	case *api.MemberAdd:
 		return m.mayAdd(b.Learner, strict, since)
-	case *event.MemberRemove:
+	case *api.MemberRemove:
 		return m.mayRemove(b.ID, strict, since)
-	case *event.MemberPromote:
+	case *api.MemberPromote:
 		if err := m.learnerReady(b.ID); err != nil || !strict {
 			return err
 		}
 		if !m.membership.IsReadyToPromoteMember() {
-			return event.ErrNotEnough
+			return apierr.ErrNotEnoughStartedMembers
 		}
-	case *event.MemberSet:
+	case *api.MemberSet:
 		if strict && !m.membership.IsReadyToSetVoters(b.Voters) {
-			return event.ErrNotEnough
+			return apierr.ErrNotEnoughStartedMembers
 		}
 	}
 	return nil
@@ -58,10 +60,10 @@ func (m *Server) mayAdd(learner, strict bool, since clock.Time) error {
 	switch voters := m.membership.VotingMembers(); {
 	case !strict:
 	case !learner && !m.membership.IsReadyToAddVotingMember():
-		return event.ErrNotEnough
+		return apierr.ErrNotEnoughStartedMembers
 	case len(voters) == 1: // a cluster of one may grow
 	case m.connected(voters, since) < (len(voters)+1)/2+1: // the new one does not run yet
-		return event.ErrUnhealthy
+		return apierr.ErrUnhealthy
 	}
 	return nil
 }
@@ -71,10 +73,10 @@ func (m *Server) mayRemove(id raft.ID, strict bool, since clock.Time) error {
 	switch {
 	case !strict || m.membership.IsLearner(id):
 	case !m.membership.IsReadyToRemoveVotingMember(uint64(id)):
-		return event.ErrNotEnough
+		return apierr.ErrNotEnoughStartedMembers
 	case id != m.id && !m.host.ConnectedSince(id, m.host.Now()): // a member that is down is no part of the active quorum
 	case m.connected(voters, since)-1 < 1+(len(voters)-1)/2:
-		return event.ErrUnhealthy
+		return apierr.ErrUnhealthy
 	}
 	return nil
 }
@@ -101,7 +103,7 @@ func (m *Server) learnerReady(id raft.ID) error {
 	case !known:
 		return membership.ErrIDNotFound
 	case float64(learner) < learnerShare*float64(own):
-		return event.ErrLearnerNotReady
+		return apierr.ErrLearnerNotReady
 	}
 	return nil
 }
@@ -118,32 +120,32 @@ func (m *Server) connected(members []mvcc.Member, since clock.Time) (n int) {
 
 // confChange is the change as etcd proposes it: one member, with everything about it as JSON. Several at once go
 // through a joint configuration, which etcd's own server never asks for.
-func (m *Server) confChange(o *event.Request, id uint64) raft.ConfChange {
+func (m *Server) confChange(o *api.Request, id uint64) raft.ConfChange {
 	var with membership.ConfigChangeContext
 	change := raft.ConfChangeSingle{Type: raft.ConfChangeRemoveNode}
 	switch b := o.Body.(type) {
-	case *event.MemberSet:
+	case *api.MemberSet:
 		return m.confSet(b, id)
-	case *event.MemberAdd:
-		with.PeerURLs, with.IsLearner = event.URLs(b.Addr, b.ID), b.Learner
+	case *api.MemberAdd:
+		with.PeerURLs, with.IsLearner = api.PeerURLs(b.Addr, b.ID), b.Learner
 		change.Type = raft.ConfChangeAddNode
 		if b.Learner {
 			change.Type = raft.ConfChangeAddLearnerNode
 		}
-	case *event.MemberPromote:
+	case *api.MemberPromote:
 		with.IsPromote = true
 		change.Type = raft.ConfChangeAddNode
-	case *event.MemberUpdate:
-		with.PeerURLs = event.URLs(b.Addr, b.ID)
+	case *api.MemberUpdate:
+		with.PeerURLs = api.PeerURLs(b.Addr, b.ID)
 		change.Type = raft.ConfChangeUpdateNode
 	}
-	change.Node = event.TraitsOf(o.Body).Members[0]
+	change.Node = api.TraitsOf(o.Body).Members[0]
 	with.ID = uint64(change.Node)
 	return raft.ConfChange{V1: true, ID: id, Changes: []raft.ConfChangeSingle{change}, Context: with.JSON()}
 }
 
 // confSet is the change from the current voters to others, or the end of a joint configuration.
-func (m *Server) confSet(s *event.MemberSet, id uint64) raft.ConfChange {
+func (m *Server) confSet(s *api.MemberSet, id uint64) raft.ConfChange {
 	change := raft.ConfChange{Context: fmt.Appendf(nil, "%d", id)}
 	if len(s.Voters) == 0 {
 		return change
@@ -165,10 +167,10 @@ func (m *Server) confSet(s *event.MemberSet, id uint64) raft.ConfChange {
 
 // configure applies a committed configuration change. All members refuse the same changes: Raft then applies a change
 // of node None, which has no effect. Only a change that Raft has taken as a whole reaches membership and database.
-func (m *Server) configure(entry *raft.Entry, e *event.Event) (uint64, *event.Reply) {
+func (m *Server) configure(entry *raft.Entry, e *event.Event) (uint64, *api.Response) {
 	change, err := raft.DecodeConfChange(entry.Type, entry.Data)
 	if err != nil {
-		e.Note = event.Note{Code: event.Unreadable, Text: err.Error()}
+		e.Note = event.Note{Code: event.EntryUndecodable, Text: err.Error()}
 		return 0, nil
 	}
 	next, id, err := m.membership.WithConfChange(&change)
@@ -186,7 +188,7 @@ func (m *Server) configure(entry *raft.Entry, e *event.Event) (uint64, *event.Re
 		m.membership = next
 	}
 	m.afterConf(before, e)
-	out := &event.Reply{Rev: m.store.Revision(), Members: m.membership.Members}
+	out := &api.Response{Rev: m.store.Revision(), Members: m.membership.Members}
 	if err != nil {
 		e.Err, out.Err = err.Error(), err.Error()
 	}

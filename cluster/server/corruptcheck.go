@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/server/wire"
@@ -43,7 +45,7 @@ func (m *Server) planChecks(by uint64) {
 }
 
 // plan schedules work by the member's own clock and returns when it is due; 0 is never.
-func (m *Server) plan(kind event.Kind, every clock.Time, which event.OpID, by uint64) clock.Time {
+func (m *Server) plan(kind event.Kind, every clock.Time, which api.OpID, by uint64) clock.Time {
 	if every == 0 {
 		return 0
 	}
@@ -51,7 +53,7 @@ func (m *Server) plan(kind event.Kind, every clock.Time, which event.OpID, by ui
 	if !ok {
 		return 0
 	}
-	m.host.Schedule(at, event.Work{Kind: kind, Cause: by, Op: which})
+	m.host.Schedule(at, event.Task{Kind: kind, Cause: by, Op: which})
 	return at
 }
 
@@ -65,7 +67,7 @@ func due(at *clock.Time, now clock.Time) bool {
 }
 
 // corruptCheck begins a comparison, if this member leads, or ends the wait for members that do not answer.
-func (m *Server) corruptCheck(w *event.Work, e *event.Event) bool {
+func (m *Server) corruptCheck(w *event.Task, e *event.Event) bool {
 	which := int(w.Op) % comparisons
 	e.Op = 0
 	if int(w.Op) >= comparisons {
@@ -86,9 +88,9 @@ func (m *Server) corruptCheck(w *event.Work, e *event.Event) bool {
 	if !ok {
 		return false
 	}
-	e.What = &event.Revision{Rev: own.Revision, Hash: uint64(own.Hash)}
+	e.Payload = &event.Revision{Rev: own.Revision, Hash: uint64(own.Hash)}
 	m.checks[which] = m.askHashes(own, e.ID)
-	m.after(m.config.Timing.Request, event.Work{Kind: event.CorruptCheck, Op: w.Op + comparisons, Cause: e.ID})
+	m.after(m.config.Timing.Request, event.Task{Kind: event.CorruptCheck, Op: w.Op + comparisons, Cause: e.ID})
 	m.checkOn(which, e)
 	return true
 }
@@ -110,7 +112,7 @@ func (m *Server) askHashes(own mvcc.RevisionHash, by uint64) *hashCheck {
 	c := &hashCheck{own: own, by: by}
 	for i := range m.membership.Members {
 		to := raft.ID(m.membership.Members[i].ID)
-		w := event.Work{Kind: event.PeerRequest, Cause: by, Reply: &event.Reply{Rev: own.Revision}}
+		w := event.Task{Kind: event.PeerRequest, Cause: by, Response: &api.Response{Rev: own.Revision}}
 		if to != m.id && m.host.SendToPeer(to, w) {
 			c.silent = append(c.silent, to)
 		}
@@ -119,20 +121,20 @@ func (m *Server) askHashes(own mvcc.RevisionHash, by uint64) *hashCheck {
 }
 
 // hashRequest answers another member with the hash at a revision.
-func (m *Server) hashRequest(w *event.Work, e *event.Event) {
-	out := &event.Reply{Rev: m.store.Revision(), Count: w.Reply.Rev}
+func (m *Server) hashRequest(w *event.Task, e *event.Event) {
+	out := &api.Response{Rev: m.store.Revision(), Count: w.Response.Rev}
 	var err error
-	if out.Hash, err = m.store.HashByRev(w.Reply.Rev); err != nil {
-		out.Err = event.WireError(err)
+	if out.Hash, err = m.store.HashByRev(w.Response.Rev); err != nil {
+		out.Err = apierr.Message(err)
 	}
-	e.What, e.Err = &event.Revision{Rev: w.Reply.Rev}, out.Err
-	m.host.SendToPeer(w.From, event.Work{Kind: event.PeerResponse, Cause: e.ID, Reply: out})
+	e.Payload, e.Err = &event.Revision{Rev: w.Response.Rev}, out.Err
+	m.host.SendToPeer(w.From, event.Task{Kind: event.PeerResponse, Cause: e.ID, Response: out})
 }
 
 // hashResponse takes in another member's hash, or that it has none, because it is behind or has compacted.
-func (m *Server) hashResponse(w *event.Work, e *event.Event) bool {
-	r := w.Reply
-	e.What, e.Err = &event.Revision{Rev: r.Count}, r.Err
+func (m *Server) hashResponse(w *event.Task, e *event.Event) bool {
+	r := w.Response
+	e.Payload, e.Err = &event.Revision{Rev: r.Count}, r.Err
 	for which, c := range m.checks {
 		if c == nil || c.own.Revision != r.Count || !slices.Contains(c.silent, w.From) {
 			continue
@@ -168,7 +170,7 @@ func (m *Server) checkLate(which int, by uint64, e *event.Event) bool {
 	next := *c
 	next.silent = nil
 	m.checks[which] = &next
-	m.after(m.config.Timing.Request, event.Work{Kind: event.CorruptCheck, Op: event.OpID(which + comparisons), Cause: by})
+	m.after(m.config.Timing.Request, event.Task{Kind: event.CorruptCheck, Op: api.OpID(which + comparisons), Cause: by})
 	m.checkOn(which, e)
 	return true
 }
@@ -257,9 +259,9 @@ func (h *hashCheck) minority(self raft.ID, members int) (wrong []raft.ID) {
 
 // corrupted raises the alarm about a member.
 func (m *Server) corrupted(id raft.ID, e *event.Event) {
-	e.Note = event.Note{Code: event.HashesDiffer, Member: id}
-	if !slices.Contains(m.alarms, event.Alarm{Member: id, Kind: event.Corrupt}) {
-		m.propose(wire.ActivateAlarmRequest(event.Alarm{Member: id, Kind: event.Corrupt}))
+	e.Note = event.Note{Code: event.HashMismatch, Member: id}
+	if !slices.Contains(m.alarms, api.Alarm{Member: id, Kind: api.AlarmCorrupt}) {
+		m.propose(wire.ActivateAlarmRequest(api.Alarm{Member: id, Kind: api.AlarmCorrupt}))
 		m.drain(e)
 	}
 }

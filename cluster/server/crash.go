@@ -3,17 +3,19 @@ package server
 import (
 	"math"
 
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/disk"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
 
 // Crash ends the process and leaves the machine: what was written is still there (kill -9).
 func (m *Server) Crash(by uint64) {
-	m.kill(event.DownCrashed, by)
+	m.kill(state.DownCrashed, by)
 	m.disk.Crash()
 }
 
@@ -26,7 +28,7 @@ func (m *Server) Poweroff(e *event.Event) {
 			e.Err = err.Error() // the file was damaged already: the next start finds that
 		}
 	}
-	m.kill(event.DownPower, e.ID)
+	m.kill(state.DownPowerOff, e.ID)
 	m.torn, m.dirty = m.disk.Poweroff(tear), true
 	if m.backend == nil {
 		return
@@ -44,7 +46,7 @@ func (m *Server) tear(e *event.Event) func(n int) int {
 	counter := (e.ID - 1) << 8
 	draw := func(n int) int {
 		counter++
-		return int(clock.Draw(m.config.Seed, clock.ForTear, uint64(m.id), uint64(m.inc), counter) % uint64(n))
+		return int(clock.Rand(m.config.Seed, clock.ForTear, uint64(m.id), uint64(m.inc), counter) % uint64(n))
 	}
 	if draw(tearOneIn) != 0 {
 		return nil
@@ -60,7 +62,7 @@ func (m *Server) tornPages(torn bool, e *event.Event) func(i, n int) bool {
 	}
 	return func(i, _ int) bool {
 		counter := math.MaxUint64 - (e.ID-1)<<8 - uint64(i)
-		return torn && clock.Draw(m.config.Seed, clock.ForTear, uint64(m.id), uint64(m.inc), counter)%2 == 0
+		return torn && clock.Rand(m.config.Seed, clock.ForTear, uint64(m.id), uint64(m.inc), counter)%2 == 0
 	}
 }
 
@@ -106,8 +108,8 @@ func (m *Server) Close() error {
 
 // stop ends a member that was removed.
 func (m *Server) stop(e *event.Event) bool {
-	e.Err = event.ErrRemovedMember.Error()
-	m.kill(event.DownRemoved, e.ID)
+	e.Err = apierr.ErrMemberRemoved.Error()
+	m.kill(state.DownRemoved, e.ID)
 	return true
 }
 
@@ -115,13 +117,13 @@ func (m *Server) stop(e *event.Event) bool {
 func (m *Server) leave(after clock.Time, by uint64) {
 	if !m.leaving {
 		m.leaving = true
-		m.after(after, event.Work{Kind: event.MemberStop, Cause: by})
+		m.after(after, event.Task{Kind: event.MemberStop, Cause: by})
 	}
 }
 
 // NotifyRemoved tells another server that it was removed (etcd answers 410 Gone). It stops as soon as it hears that.
 func (m *Server) NotifyRemoved(id raft.ID, by uint64) {
-	m.host.SendToPeer(id, event.Work{Kind: event.MemberStop, Cause: by})
+	m.host.SendToPeer(id, event.Task{Kind: event.MemberStop, Cause: by})
 }
 
 // shutsOut says whether the member ignores another one, because it knows that the other was removed.

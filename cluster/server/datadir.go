@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/attachment"
 	"etcdscope/cluster/disk"
-	"etcdscope/cluster/event"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -48,7 +48,7 @@ func (m *Server) FinishDataDirSwap(own *DataDir) error {
 }
 
 // ImportFiles gives files to a server that has none. Its next start checks them, as on any disk.
-func (m *Server) ImportFiles(files []event.DataFile) (err error) {
+func (m *Server) ImportFiles(files []attachment.DataFile) (err error) {
 	m.ran, m.dirty = true, true
 	for i := range files {
 		err = errors.Join(err, m.takeFile(&files[i]))
@@ -59,7 +59,7 @@ func (m *Server) ImportFiles(files []event.DataFile) (err error) {
 	return errors.Join(err, m.disk.SyncDir())
 }
 
-func (m *Server) takeFile(f *event.DataFile) error {
+func (m *Server) takeFile(f *attachment.DataFile) error {
 	index, inTransit := strings.CutSuffix(f.Name, ".snap.db")
 	switch {
 	case f.Name == mvcc.DeviceFile:

@@ -1,6 +1,8 @@
 package server
 
 import (
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
 	"etcdscope/mvcc"
@@ -8,10 +10,10 @@ import (
 
 // defragRun is a defragmentation between two steps.
 type defragRun struct {
-	*event.Request                  // the client's request for it
-	done, total    int              // rows copied, and how many there are
-	limit          int              // rows in a step
-	stalled        []*event.Request // that came meanwhile
+	*api.Request                // the client's request for it
+	done, total  int            // rows copied, and how many there are
+	limit        int            // rows in a step
+	stalled      []*api.Request // that came meanwhile
 }
 
 // defragSteps is in how many steps a small file is copied at least, so that something can happen in between.
@@ -27,17 +29,17 @@ func (m *Server) copyTime() clock.Time {
 }
 
 // startDefrag stops the work on the store and begins to copy it.
-func (m *Server) startDefrag(o *event.Request, e *event.Event) {
+func (m *Server) startDefrag(o *api.Request, e *event.Event) {
 	rows, err := m.store.RowCount()
 	if err != nil {
-		m.host.Respond(o.ID, &event.Reply{Err: event.WireError(err)}, e.ID)
+		m.host.Respond(o.ID, &api.Response{Err: apierr.Message(err)}, e.ID)
 		return
 	}
 	rows += m.store.Pending()
 	limit := min(mvcc.DefragBatch, rows/defragSteps+1)
 	m.defrag = &defragRun{Request: o, total: rows, limit: limit}
-	e.Note.Code = event.DefragBegins
-	m.after(m.fsyncTime(mvcc.DeviceFile), event.Work{Kind: event.DefragStep, Op: o.ID, Cause: e.ID})
+	e.Note.Code = event.DefragStarted
+	m.after(m.fsyncTime(mvcc.DeviceFile), event.Task{Kind: event.DefragStep, Op: o.ID, Cause: e.ID})
 }
 
 // defragStep copies rows; with the last ones the copy takes the place of the file, and the work goes on.
@@ -46,23 +48,23 @@ func (m *Server) defragStep(e *event.Event) bool {
 		return false
 	}
 	if m.batch { // a commit that was running has the lock
-		m.after(m.copyTime(), event.Work{Kind: event.DefragStep, Op: e.Op, Cause: e.Causes[0]})
+		m.after(m.copyTime(), event.Task{Kind: event.DefragStep, Op: e.Op, Cause: e.Causes[0]})
 		return false
 	}
 	done, err := m.store.DefragStep(m.defrag.limit)
 	if m.store.Err() != nil {
 		return true
 	}
-	answer := &event.Reply{Rev: m.store.Revision()}
+	answer := &api.Response{Rev: m.store.Revision()}
 	if err != nil {
-		e.Note.Code, e.Err, answer.Err = event.CopyRefused, err.Error(), err.Error()
+		e.Note.Code, e.Err, answer.Err = event.DefragNoSpace, err.Error(), err.Error()
 		m.endDefrag(answer, e)
 		return true
 	}
 	m.defrag.done = min(m.defrag.done+m.defrag.limit, m.defrag.total)
-	e.What = event.Count(m.defrag.done)
+	e.Payload = event.Count(m.defrag.done)
 	if !done {
-		m.after(m.copyTime(), event.Work{Kind: event.DefragStep, Op: e.Op, Cause: e.ID})
+		m.after(m.copyTime(), event.Task{Kind: event.DefragStep, Op: e.Op, Cause: e.ID})
 		return true
 	}
 	e.Note.Code = event.DefragDone
@@ -71,7 +73,7 @@ func (m *Server) defragStep(e *event.Event) bool {
 }
 
 // endDefrag answers the client, and goes on with what has waited.
-func (m *Server) endDefrag(answer *event.Reply, e *event.Event) {
+func (m *Server) endDefrag(answer *api.Response, e *event.Event) {
 	run := m.defrag
 	m.defrag = nil
 	m.host.Respond(run.ID, answer, e.ID)

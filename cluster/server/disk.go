@@ -9,18 +9,20 @@ import (
 	"etcdscope/cluster/disk"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 )
 
 // diskFaults are the faults that stay on the disk, by the verb that asks for them; 0: the verb acts at once.
 var diskFaults = [...]disk.FaultKind{
-	event.DiskFill:       disk.Full,
-	event.DiskFsyncError: disk.SyncError,
-	event.DiskLoseFsync:  disk.LostSync,
-	event.DiskTear:       disk.Torn,
-	event.DiskMisdirect:  disk.Misdirect,
-	event.DiskFlip:       0,
-	event.DiskRepair:     0,
+	fault.DiskFill:       disk.Full,
+	fault.DiskFsyncError: disk.SyncError,
+	fault.DiskLoseFsync:  disk.LostSync,
+	fault.DiskTear:       disk.Torn,
+	fault.DiskMisdirect:  disk.Misdirect,
+	fault.DiskFlip:       0,
+	fault.DiskRepair:     0,
 }
 
 // snapFiles is the word for all snapshot files.
@@ -45,21 +47,21 @@ func (m *Server) mount() {
 }
 
 // ValidateDiskFault refuses files that the server does not have, and offsets outside of them.
-func (m *Server) ValidateDiskFault(d *event.DiskSpec) error {
+func (m *Server) ValidateDiskFault(d *fault.DiskSpec) error {
 	name, size := m.file(d.File)
 	sorts := []string{"wal", snapFiles, mvcc.DeviceFile} // of files that will come, if there are none yet
 	if name == "" && d.File != "" && !slices.Contains(sorts, d.File) {
 		known := append(sorts, m.disk.Names()...)
-		return &errdefs.Refusal{Reason: errdefs.NoSuchFile, Member: m.id, Text: d.File, Known: known}
+		return &errdefs.CommandError{Reason: errdefs.NoSuchFile, Member: m.id, Text: d.File, Known: known}
 	}
-	if d.Verb != event.DiskFlip {
+	if d.Verb != fault.DiskFlip {
 		return nil
 	}
 	if name == "" {
-		return &errdefs.Refusal{Reason: errdefs.NothingToFlip, Member: m.id}
+		return &errdefs.CommandError{Reason: errdefs.NothingToFlip, Member: m.id}
 	}
 	if d.N >= size {
-		return &errdefs.Refusal{Reason: errdefs.BeyondFile, Member: m.id, N: d.N, Of: size, Text: name}
+		return &errdefs.CommandError{Reason: errdefs.OffsetBeyondEOF, Member: m.id, N: d.N, Of: size, Text: name}
 	}
 	return nil
 }
@@ -103,16 +105,16 @@ func (m *Server) SlowDisk(file string, by clock.Time) {
 }
 
 // InjectDiskFault does to a file what d says; CheckFile has accepted d.
-func (m *Server) InjectDiskFault(d event.DiskSpec, e *event.Event) {
+func (m *Server) InjectDiskFault(d fault.DiskSpec, e *event.Event) {
 	m.dirty = true
 	d.File = m.fullName(d.File)
 	var err error
 	name, _ := m.file(d.File)
 	switch {
-	case d.Verb == event.DiskRepair:
+	case d.Verb == fault.DiskRepair:
 		m.disk.Repair(d.File)
-	case d.Verb != event.DiskFlip:
-		m.disk.Break(disk.Fault{Kind: diskFaults[d.Verb], File: d.File, N: d.N, Kept: d.Kept})
+	case d.Verb != fault.DiskFlip:
+		m.disk.Break(disk.Fault{Kind: diskFaults[d.Verb], File: d.File, N: d.N, Kept: d.Persisted})
 	case name == mvcc.DeviceFile:
 		err = m.backend.FlipBit(d.N, uint(d.Bit))
 	default:
@@ -132,7 +134,7 @@ func (m *Server) Wipe(e *event.Event) {
 	}
 	err := m.backend.Close()
 	if err == nil && m.NeedsRestore() {
-		m.backend, m.down = nil, event.DownNotStarted
+		m.backend, m.down = nil, state.DownNotStarted
 	} else if err == nil {
 		m.backend, err = mvcc.NewBackend(m.dir)
 	}
@@ -170,6 +172,6 @@ func (m *Server) fsyncFailed(e *event.Event, err error) bool {
 		return true
 	}
 	m.mark = m.disk.Begin()
-	m.afterSync(m.tail(), event.Work{Kind: event.FsyncDone, Cause: e.ID, Op: e.Op})
+	m.afterSync(m.tail(), event.Task{Kind: event.FsyncDone, Cause: e.ID, Op: e.Op})
 	return true
 }

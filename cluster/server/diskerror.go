@@ -20,7 +20,7 @@ const commitBeyondLog = "commit-within-log"
 
 // losesLog ends a member that has lost entries which it had acknowledged, in the words of etcd's panic. In the paper,
 // and in that profile, it goes on.
-func (m *Server) losesLog(f *raft.Fact) {
+func (m *Server) losesLog(f *raft.TraceEvent) {
 	if f.Rule.ID == commitBeyondLog && m.config.Profile == config.ProfileEtcd {
 		m.lastWords = fmt.Sprintf(
 			"tocommit(%d) is out of range [lastIndex(%d)]. Was the raft log corrupted, truncated, or lost?",

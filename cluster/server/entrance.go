@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
@@ -46,7 +47,7 @@ func (m *Server) enter(e *event.Event) {
 		m.openDoor(e)
 	case !n.sure && (n.term != v.Term || m.host.Now()-n.asked >= readRetry):
 		if n.term != v.Term { // the question may come again and again
-			e.Note.Code = cmp.Or(e.Note.Code, event.ServesSoon)
+			e.Note.Code = cmp.Or(e.Note.Code, event.ReadinessPending)
 		}
 		n.proof, n.asked, n.term = m.requestID(), m.host.Now(), v.Term
 		_ = m.node.ReadIndex(n.proof) // one that is dropped is asked again
@@ -68,14 +69,14 @@ func (m *Server) openDoor(e *event.Event) {
 }
 
 // outside keeps a request until the member serves clients: the client is connected, but gets no answer yet.
-func (m *Server) outside(o *event.Request, e *event.Event) bool {
+func (m *Server) outside(o *api.Request, e *event.Event) bool {
 	if m.entrance.open {
 		return false
 	}
 	m.earlier = append(slices.Clip(m.earlier), o)
-	e.Note.Code = event.WaitsForStart
+	e.Note.Code = event.WaitingForReady
 	if m.node.View().Lead == raft.None {
-		e.Note.Code = event.WaitsForLeader
+		e.Note.Code = event.WaitingForLeader
 	}
 	return true
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/event"
 )
 
@@ -54,22 +56,22 @@ func (m *Server) Files() (files []File) {
 
 // sendBackup commits the backend and streams the file to a client (etcd Maintenance.Snapshot). A member that dies
 // meanwhile breaks the stream.
-func (m *Server) sendBackup(o *event.Request, e *event.Event) {
+func (m *Server) sendBackup(o *api.Request, e *event.Event) {
 	b, err := m.Backup()
 	if err != nil {
-		e.Err = event.WireError(err)
-		m.host.Respond(o.ID, &event.Reply{Err: e.Err}, e.ID)
+		e.Err = apierr.Message(err)
+		m.host.Respond(o.ID, &api.Response{Err: e.Err}, e.ID)
 		return
 	}
 	m.backups = append(slices.Clip(m.backups), o)
-	m.host.Respond(o.ID, &event.Reply{Rev: b.Revision, Answer: event.Answer{Backup: b}}, e.ID)
+	m.host.Respond(o.ID, &api.Response{Rev: b.Revision, Result: api.Result{Backup: b}}, e.ID)
 }
 
 // Backup commits the backend and returns a copy of the file.
-func (m *Server) Backup() (*event.Backup, error) {
+func (m *Server) Backup() (*api.Backup, error) {
 	file, err := m.store.Snapshot()
 	if err != nil {
 		return nil, err
 	}
-	return &event.Backup{Revision: m.store.Revision(), Size: file.Size(), File: file}, nil
+	return &api.Backup{Revision: m.store.Revision(), Size: file.Size(), File: file}, nil
 }

@@ -21,11 +21,11 @@ func (m *Server) initialCheck(by uint64) {
 	if len(m.checks[atNow].silent) == 0 {
 		wait = 0
 	}
-	m.after(wait, event.Work{Kind: event.InitialCheck, Cause: by})
+	m.after(wait, event.Task{Kind: event.InitialCheck, Cause: by})
 }
 
 // defers says whether the member puts work aside, because it is paused or still compares its keys.
-func (m *Server) defers(w *event.Work) bool {
+func (m *Server) defers(w *event.Task) bool {
 	return m.paused && (w.Kind != event.Tick || w.Late) ||
 		m.checking && w.Kind != event.PeerResponse && w.Kind != event.InitialCheck
 }
@@ -33,7 +33,7 @@ func (m *Server) defers(w *event.Work) bool {
 // initialAnswer ends the comparison when all have answered.
 func (m *Server) initialAnswer(e *event.Event) {
 	if len(m.checks[atNow].silent) == 0 {
-		m.after(0, event.Work{Kind: event.InitialCheck, Cause: e.ID})
+		m.after(0, event.Task{Kind: event.InitialCheck, Cause: e.ID})
 	}
 }
 
@@ -46,7 +46,7 @@ func (m *Server) initialCheckDone(e *event.Event) bool {
 	alike := slices.DeleteFunc(slices.Clone(check.answers), func(p peerHash) bool {
 		return p.hash.CompactRevision != check.own.CompactRevision
 	})
-	e.What = &event.Revision{Rev: check.own.Revision, Hash: uint64(check.own.Hash), N: len(alike)}
+	e.Payload = &event.Revision{Rev: check.own.Revision, Hash: uint64(check.own.Hash), N: len(alike)}
 	if slices.ContainsFunc(alike, func(p peerHash) bool { return p.hash.Hash != check.own.Hash }) {
 		e.Err = inconsistent(m.id)
 		m.kill(e.Err, e.ID)

@@ -6,6 +6,7 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
@@ -23,7 +24,7 @@ const (
 )
 
 // grant adds a lease.
-func (m *Server) grant(r *pb.LeaseGrantRequest, e *event.Event) *event.Reply {
+func (m *Server) grant(r *pb.LeaseGrantRequest, e *event.Event) *api.Response {
 	id := lease.ID(r.ID)
 	if !m.config.On(config.RuleDeterministic) {
 		id = lease.ID(m.requestID() & math.MaxInt64)
@@ -34,12 +35,12 @@ func (m *Server) grant(r *pb.LeaseGrantRequest, e *event.Event) *event.Reply {
 	}
 	m.store.SetRow(mvcc.BucketLease, string(row.Key), row.Value)
 	m.wantLeaseCheck(e.ID)
-	answer := &event.LeaseAnswer{ID: id, TTL: ttl, Granted: ttl}
-	return &event.Reply{Rev: m.store.Revision(), Answer: event.Answer{Lease: answer}}
+	answer := &api.LeaseResult{ID: id, TTL: ttl, GrantedTTL: ttl}
+	return &api.Response{Rev: m.store.Revision(), Result: api.Result{Lease: answer}}
 }
 
 // revoke ends a lease: its keys and its row leave the store as one revision and in one transaction of the file.
-func (m *Server) revoke(id lease.ID, e *event.Event) *event.Reply {
+func (m *Server) revoke(id lease.ID, e *event.Event) *api.Response {
 	keys, row, err := m.lessor.Revoke(id)
 	m.revokes = slices.DeleteFunc(m.revokes, func(r lease.ID) bool { return r == id })
 	m.revoking = slices.DeleteFunc(m.revoking, func(r lease.ID) bool { return r == id })
@@ -54,13 +55,13 @@ func (m *Server) revoke(id lease.ID, e *event.Event) *event.Reply {
 	m.store.DeleteRow(mvcc.BucketLease, string(row.Key))
 	m.follow(txn.End(), e)
 	e.Leases = append(e.Leases, id)
-	e.What.(*event.Applied).Expires = true
+	e.Payload.(*event.Applied).LeasesExpired = true
 	m.answerQuestions(func(q *question) bool { return q.LeaseID() == id }, e)
-	return &event.Reply{Rev: m.store.Revision(), Answer: event.Answer{Lease: &event.LeaseAnswer{ID: id}}}
+	return &api.Response{Rev: m.store.Revision(), Result: api.Result{Lease: &api.LeaseResult{ID: id}}}
 }
 
 // checkpoint notes how much is left of leases, so that the next leader knows.
-func (m *Server) checkpoint(r *pb.LeaseCheckpointRequest, e *event.Event) *event.Reply {
+func (m *Server) checkpoint(r *pb.LeaseCheckpointRequest, e *event.Event) *api.Response {
 	for _, cp := range r.Checkpoints {
 		at := lease.Checkpoint{ID: lease.ID(cp.ID), Remaining: cp.Remaining_TTL}
 		row, err := m.lessor.Checkpoint(at, m.localNow())
@@ -71,7 +72,7 @@ func (m *Server) checkpoint(r *pb.LeaseCheckpointRequest, e *event.Event) *event
 		e.Leases = append(e.Leases, at.ID)
 	}
 	m.wantLeaseCheck(e.ID)
-	return &event.Reply{Rev: m.store.Revision()}
+	return &api.Response{Rev: m.store.Revision()}
 }
 
 // promote lets the leader count the time of leases, now that it has applied an empty entry and so knows all that
@@ -83,9 +84,9 @@ func (m *Server) promote(e *event.Event) {
 	t := m.config.Timing
 	m.lessor.Promote(lease.Time(t.ElectionMin)*lease.Time(t.Tick), m.localNow())
 	m.wantLeaseCheck(e.ID)
-	e.What.(*event.Applied).Promoted = true
+	e.Payload.(*event.Applied).LessorPromoted = true
 	if m.lessor.Len() > 0 {
-		e.Note = event.Note{Code: event.CountsLeases, N: int64(m.lessor.Len())}
+		e.Note = event.Note{Code: event.LessorPromoted, N: int64(m.lessor.Len())}
 	}
 }
 
@@ -95,7 +96,7 @@ func (m *Server) demote(e *event.Event) {
 	m.lessor.Demote()
 	m.revoking, m.leaseAt, m.asking, m.sure = nil, 0, 0, false
 	for _, q := range m.takeQuestions(func(*question) bool { return true }) {
-		m.host.SendToPeer(q.from, event.Work{Kind: event.PeerResponse, Op: q.ID, Cause: e.ID})
+		m.host.SendToPeer(q.from, event.Task{Kind: event.PeerResponse, Op: q.ID, Cause: e.ID})
 	}
 	m.wantLeaseCheck(e.ID) // with that rule off every member goes on counting
 }
@@ -109,7 +110,7 @@ func (m *Server) wantLeaseCheck(by uint64) {
 	if !ok || next > math.MaxInt64/4 {
 		return
 	}
-	soonest, runs := m.clock.NextBeat(m.host.Now(), leaseBeat)
+	soonest, runs := m.clock.NextTick(m.host.Now(), leaseBeat)
 	at, reached := m.clock.When((clock.Time(next) + leaseBeat - 1) / leaseBeat * leaseBeat)
 	if !runs || !reached {
 		return
@@ -118,7 +119,7 @@ func (m *Server) wantLeaseCheck(by uint64) {
 		return
 	}
 	m.leaseAt = at
-	m.host.Schedule(at, event.Work{Kind: event.LeaseCheck, Cause: by})
+	m.host.Schedule(at, event.Task{Kind: event.LeaseCheck, Cause: by})
 }
 
 // leaseCheck looks for what has expired and for checkpoints that are due.
@@ -133,7 +134,7 @@ func (m *Server) leaseCheck(e *event.Event) bool {
 	if len(ids)+len(due) == 0 {
 		return false
 	}
-	e.What = event.Count(len(ids))
+	e.Payload = event.Count(len(ids))
 	if len(due) > 0 {
 		m.propose(wire.LeaseCheckpointRequest(due))
 	}
@@ -155,7 +156,7 @@ func (m *Server) leaseCheck(e *event.Event) bool {
 // revokeAlone deletes expired leases by the member's own clock and without the log: the rule against that is off.
 func (m *Server) revokeAlone(ids []lease.ID, e *event.Event) {
 	alone := &event.Applied{N: len(ids)}
-	e.What = alone
+	e.Payload = alone
 	for _, id := range ids {
 		m.revoke(id, e)
 	}
@@ -167,7 +168,7 @@ func (m *Server) revokeAlone(ids []lease.ID, e *event.Event) {
 // wantExpire schedules the proposals for what was found expired.
 func (m *Server) wantExpire(by uint64) {
 	if len(m.revokes) > 0 && len(m.revoking) < revokesOpen {
-		m.after(m.config.Timing.Handle, event.Work{Kind: event.LeaseExpire, Cause: by})
+		m.after(m.config.Timing.Handle, event.Task{Kind: event.LeaseExpire, Cause: by})
 	}
 }
 
@@ -190,7 +191,7 @@ func (m *Server) leaseExpire(e *event.Event) bool {
 			m.revoking, e.Leases = append(m.revoking, id), append(e.Leases, id)
 		}
 	}
-	e.What = event.Count(len(e.Leases))
+	e.Payload = event.Count(len(e.Leases))
 	m.drain(e)
 	return true
 }
@@ -200,14 +201,14 @@ func (m *Server) leaseExpire(e *event.Event) bool {
 func (m *Server) leadsForSure(e *event.Event) bool {
 	switch {
 	case !m.leads():
-		m.revokes, e.Note.Code = nil, event.RevokesNothing
+		m.revokes, e.Note.Code = nil, event.RevokeSkipped
 		return false
 	case m.active() || m.sure:
 		m.sure = false
 		return true
 	case m.asking == 0:
 		m.asking = m.requestID()
-		e.Note.Code = event.AsksMajority
+		e.Note.Code = event.ConfirmingLeadership
 		_ = m.node.ReadIndex(m.asking) // one that is dropped is asked again when the leases come up again
 		m.drain(e)
 	}

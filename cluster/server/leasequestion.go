@@ -3,6 +3,7 @@ package server
 import (
 	"errors"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/server/wire"
 	"etcdscope/mvcc/lease"
@@ -12,24 +13,24 @@ import (
 // question is a request about a lease that waits at the leader: until the leader has applied all that it knows to be
 // committed, or until a lease is revoked that was renewed too late.
 type question struct {
-	*event.Request
+	*api.Request
 	from    raft.ID
 	index   raft.Index // that must be applied before the answer
 	expired bool
 }
 
 // askLeader brings a request about a lease to the leader, which alone counts time. In etcd it goes there over HTTP.
-func (m *Server) askLeader(o *event.Request, e *event.Event) {
+func (m *Server) askLeader(o *api.Request, e *event.Event) {
 	switch {
 	case m.lead == raft.None:
 		m.notNow(o, m.id, e)
 	case !m.leads():
 		asked := *o
-		if l, ok := o.Body.(*event.LeaseTimeToLive); ok && l.Keys && m.auth.Enabled() {
+		if l, ok := o.Body.(*api.LeaseTimeToLive); ok && l.Keys && m.auth.Enabled() {
 			checked := *l
-			checked.Checked, asked.Body = m.auth.Revision(), &checked
+			checked.AuthRevision, asked.Body = m.auth.Revision(), &checked
 		}
-		m.host.SendToPeer(m.lead, event.Work{Kind: event.PeerRequest, Op: o.ID, Request: &asked, Cause: e.ID})
+		m.host.SendToPeer(m.lead, event.Task{Kind: event.PeerRequest, Op: o.ID, Request: &asked, Cause: e.ID})
 	case renews(o) && !m.active():
 		m.notNow(o, m.id, e) // it may have been replaced without knowing
 	default:
@@ -37,8 +38,8 @@ func (m *Server) askLeader(o *event.Request, e *event.Event) {
 	}
 }
 
-func renews(o *event.Request) bool {
-	_, ok := o.Body.(*event.LeaseKeepAlive)
+func renews(o *api.Request) bool {
+	_, ok := o.Body.(*api.LeaseKeepAlive)
 	return ok
 }
 
@@ -50,16 +51,16 @@ func (m *Server) aboutLease(q *question, e *event.Event) {
 }
 
 // tell sends an answer about a lease to the client, or to the member whose client asked.
-func (m *Server) tell(q *question, r *event.Reply, e *event.Event) {
+func (m *Server) tell(q *question, r *api.Response, e *event.Event) {
 	if q.from == m.id {
 		m.host.Respond(q.ID, r, e.ID)
 		return
 	}
-	m.host.SendToPeer(q.from, event.Work{Kind: event.PeerResponse, Op: q.ID, Request: q.Request, Cause: e.ID, Reply: r})
+	m.host.SendToPeer(q.from, event.Task{Kind: event.PeerResponse, Op: q.ID, Request: q.Request, Cause: e.ID, Response: r})
 }
 
 // leaseAnswer is the leader's answer about a lease; nil when it comes later.
-func (m *Server) leaseAnswer(q *question, e *event.Event) *event.Reply {
+func (m *Server) leaseAnswer(q *question, e *event.Event) *api.Response {
 	switch {
 	case m.waitsForApply(q):
 		m.park(q)
@@ -68,7 +69,7 @@ func (m *Server) leaseAnswer(q *question, e *event.Event) *event.Reply {
 		m.notNow(q.Request, q.from, e)
 		return nil
 	}
-	if l, ok := q.Body.(*event.LeaseTimeToLive); ok {
+	if l, ok := q.Body.(*api.LeaseTimeToLive); ok {
 		return m.timeToLive(l)
 	}
 	ttl, clearIt, err := m.lessor.Renew(q.LeaseID(), m.localNow())
@@ -79,7 +80,7 @@ func (m *Server) leaseAnswer(q *question, e *event.Event) *event.Reply {
 	}
 	r := m.unknownLease(q.LeaseID())
 	if err == nil {
-		r.Lease.TTL, r.Lease.Granted, r.Lease.Renewed = ttl, ttl, m.host.Now()
+		r.Lease.TTL, r.Lease.GrantedTTL, r.Lease.RenewedAt = ttl, ttl, m.host.Now()
 		e.Leases = append(e.Leases, q.LeaseID())
 		m.wantLeaseCheck(e.ID)
 	}
@@ -109,18 +110,18 @@ func (m *Server) park(q *question) {
 	m.questions = append(m.questions, *q)
 }
 
-func (m *Server) unknownLease(id lease.ID) *event.Reply {
-	return &event.Reply{Rev: m.store.Revision(), Answer: event.Answer{Lease: &event.LeaseAnswer{ID: id}}}
+func (m *Server) unknownLease(id lease.ID) *api.Response {
+	return &api.Response{Rev: m.store.Revision(), Result: api.Result{Lease: &api.LeaseResult{ID: id}}}
 }
 
-func (m *Server) timeToLive(o *event.LeaseTimeToLive) *event.Reply {
+func (m *Server) timeToLive(o *api.LeaseTimeToLive) *api.Response {
 	r := m.unknownLease(o.ID)
 	l, ok := m.lessor.TimeToLive(o.ID, m.localNow())
 	if !ok {
 		r.Lease.TTL = -1
 		return r
 	}
-	r.Lease.TTL, r.Lease.Granted = l.Remaining, l.TTL
+	r.Lease.TTL, r.Lease.GrantedTTL = l.Remaining, l.TTL
 	if o.Keys {
 		r.Lease.Keys = l.Keys
 	}

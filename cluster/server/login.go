@@ -5,6 +5,8 @@ import (
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/server/wire"
@@ -13,14 +15,14 @@ import (
 
 // proveWho goes on with a login once the member knows all that was committed before: if the password is right, it
 // proposes a token.
-func (m *Server) proveWho(o *event.Request, e *event.Event) {
-	revision, err := m.auth.CheckPassword(o.By.User, o.Password)
+func (m *Server) proveWho(o *api.Request, e *event.Event) {
+	revision, err := m.auth.CheckPassword(o.Caller.User, o.Password)
 	id := m.requestID()
 	var data []byte
 	if err == nil {
 		data, err = wire.Marshal(
 			&etcdserverpb.InternalRaftRequest{Authenticate: &etcdserverpb.InternalAuthenticateRequest{
-				Name: o.By.User, SimpleToken: m.tokenPrefix(id ^ o.By.Salt()),
+				Name: o.Caller.User, SimpleToken: m.tokenPrefix(id ^ o.Caller.Salt()),
 			}},
 			id,
 			auth.Info{},
@@ -34,8 +36,8 @@ func (m *Server) proveWho(o *event.Request, e *event.Event) {
 		err = m.node.Propose(data)
 	}
 	if err != nil {
-		e.Err = event.WireError(err)
-		m.host.Respond(o.ID, &event.Reply{Err: e.Err}, e.ID)
+		e.Err = apierr.Message(err)
+		m.host.Respond(o.ID, &api.Response{Err: e.Err}, e.ID)
 	} else {
 		m.waiting = append(m.waiting, waiter{Request: o, id: id, checked: revision})
 	}
@@ -47,12 +49,12 @@ func (m *Server) proveWho(o *event.Request, e *event.Event) {
 
 func (m *Server) tokenPrefix(request uint64) string {
 	return auth.TokenPrefix(func(i int) uint64 {
-		return clock.Draw(m.config.Seed, clock.ForToken, uint64(m.id), request, uint64(i))
+		return clock.Rand(m.config.Seed, clock.ForToken, uint64(m.id), request, uint64(i))
 	})
 }
 
 // early keeps a request whose token the member does not know yet: the entry that made it is not applied here.
-func (m *Server) early(o *event.Request) bool {
+func (m *Server) early(o *api.Request) bool {
 	if o.Token == "" || !m.auth.Enabled() {
 		return false
 	}

@@ -3,6 +3,8 @@ package server
 import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/server/authz"
@@ -12,7 +14,7 @@ import (
 func (m *Server) access() authz.Checker { return authz.Checker{Users: m.auth, Leases: m.lessor} }
 
 // who returns the user of the token that a client shows; without a token that is no user.
-func (m *Server) who(o *event.Request) (auth.Info, error) {
+func (m *Server) who(o *api.Request) (auth.Info, error) {
 	if !m.auth.Enabled() || o.Token == "" {
 		return auth.Info{}, nil
 	}
@@ -20,7 +22,7 @@ func (m *Server) who(o *event.Request) (auth.Info, error) {
 }
 
 // admits checks the rights to a request when it arrives, and returns its user.
-func (m *Server) admits(o *event.Request) (auth.Info, error) {
+func (m *Server) admits(o *api.Request) (auth.Info, error) {
 	who, err := m.who(o)
 	if err == nil && m.auth.Enabled() {
 		err = m.access().CheckRequest(o, who)
@@ -29,13 +31,13 @@ func (m *Server) admits(o *event.Request) (auth.Info, error) {
 }
 
 // turnedAway refuses a request to which the client has no right; away says whether it did.
-func (m *Server) turnedAway(o *event.Request, e *event.Event) (who auth.Info, away bool) {
+func (m *Server) turnedAway(o *api.Request, e *event.Event) (who auth.Info, away bool) {
 	who, err := m.admits(o)
 	if err == nil {
 		return who, false
 	}
-	e.Err = event.WireError(err)
-	m.host.Respond(o.ID, &event.Reply{Rev: m.store.Revision(), Err: e.Err}, e.ID)
+	e.Err = apierr.Message(err)
+	m.host.Respond(o.ID, &api.Response{Rev: m.store.Revision(), Err: e.Err}, e.ID)
 	return who, true
 }
 

@@ -3,6 +3,7 @@ package server
 import (
 	"errors"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/raft"
@@ -19,7 +20,7 @@ type pending struct {
 	entries   []raft.Entry
 	afterSync []raft.Message
 	by        uint64 // the event that made it, then the one that wrote it
-	op        event.OpID
+	op        api.OpID
 	filed     bool // the file of the snapshot is durable
 	durable   bool // and so is the rest; the snapshot is still to be installed
 }
@@ -36,13 +37,13 @@ func (p *pending) lastIndex() raft.Index {
 }
 
 // saved describes what of it goes to the WAL.
-func (p *pending) saved() *event.Saved {
-	var s event.Saved
+func (p *pending) saved() *event.WALSave {
+	var s event.WALSave
 	if p.hard != nil {
 		s.Term = p.hard.Term
 	}
 	if n := len(p.entries); n > 0 {
-		s.Term, s.Behind, s.Last = p.entries[n-1].Term, p.entries[0].Index-1, p.entries[n-1].Index
+		s.Term, s.PrevIndex, s.Last = p.entries[n-1].Term, p.entries[0].Index-1, p.entries[n-1].Index
 	}
 	if p.snapshot != nil {
 		s.Snapshot = p.snapshot.Meta.Index
@@ -61,7 +62,7 @@ func (m *Server) write(e *event.Event) bool {
 		return m.fileSnapshot(e)
 	}
 	saved := p.saved()
-	e.Causes[0], e.What = p.by, saved
+	e.Causes[0], e.Payload = p.by, saved
 	if saved.Last > 0 {
 		e.Op = m.host.RequestOf(saved.Term, saved.Last)
 	}
@@ -73,7 +74,7 @@ func (m *Server) write(e *event.Event) bool {
 	p.by, p.op = e.ID, e.Op
 	if mustSync && m.config.On(config.RuleFsync) {
 		m.syncing = true
-		m.after(0, event.Work{Kind: event.FsyncStart, Cause: e.ID, Op: e.Op})
+		m.after(0, event.Task{Kind: event.FsyncStart, Cause: e.ID, Op: e.Op})
 	} else {
 		m.stored(e)
 	}
@@ -93,14 +94,14 @@ func (m *Server) save(p *pending) (mustSync bool, err error) {
 
 // fsyncStart fixes what this fsync will make durable: everything written until now.
 func (m *Server) fsyncStart(e *event.Event) bool {
-	e.What = event.Synced(m.ready.lastIndex())
+	e.Payload = event.SyncedIndex(m.ready.lastIndex())
 	m.mark = m.disk.Begin()
-	m.afterSync(m.tail(), event.Work{Kind: event.FsyncDone, Cause: e.ID, Op: e.Op})
+	m.afterSync(m.tail(), event.Task{Kind: event.FsyncDone, Cause: e.ID, Op: e.Op})
 	return true
 }
 
 // afterSync plans work that follows the fsync of a file, and for which Raft waits.
-func (m *Server) afterSync(file string, w event.Work) {
+func (m *Server) afterSync(file string, w event.Task) {
 	takes := m.fsyncTime(file)
 	m.storing = m.host.Now() + takes
 	m.after(takes, w)
@@ -112,7 +113,7 @@ func (m *Server) fsyncDone(e *event.Event) bool {
 		return m.fsyncFailed(e, err)
 	}
 	m.syncing = false
-	e.What = event.Synced(m.ready.lastIndex())
+	e.Payload = event.SyncedIndex(m.ready.lastIndex())
 	m.stored(e)
 	return true
 }
@@ -137,7 +138,7 @@ func (m *Server) finish(e *event.Event) {
 	m.node.Durable(p.seq)
 	m.send(p.afterSync, p.records(), e)
 	if m.late {
-		m.after(0, event.Work{Kind: event.Tick, Late: true, Cause: e.ID})
+		m.after(0, event.Task{Kind: event.Tick, Late: true, Cause: e.ID})
 	}
 }
 

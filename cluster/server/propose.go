@@ -6,8 +6,9 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/server/wire"
 	"etcdscope/mvcc"
 	"etcdscope/mvcc/auth"
@@ -24,18 +25,18 @@ var (
 const maxGap = 5000
 
 // invalid returns the error of a request that every member refuses, whatever its state.
-func invalid(o *event.Request, f *config.Flags) error {
+func invalid(o *api.Request, f *config.Flags) error {
 	switch b := o.Body.(type) {
-	case *event.Put:
+	case *api.Put:
 		if size, most := b.Size(), f.MaxMessage(); size > most {
-			return fmt.Errorf("%sgrpc: received message larger than max (%d vs. %d)", event.Exhausted, size, most)
+			return fmt.Errorf("%sgrpc: received message larger than max (%d vs. %d)", apierr.ResourceExhaustedPrefix, size, most)
 		}
-	case *event.LeaseGrant:
+	case *api.LeaseGrant:
 		if b.TTL > lease.TTLMax {
 			return lease.ErrTTLTooLarge
 		}
 	}
-	return o.Does().Validate(f.MaxTxnOps)
+	return o.KVOp().Validate(f.MaxTxnOps)
 }
 
 // room says whether the member's own file has room for a request. Members may differ.
@@ -48,7 +49,7 @@ func (m *Server) admit(data []byte) error {
 	gap := int64(m.node.View().Commit) - int64(m.applied)
 	switch {
 	case gap > maxGap && m.config.On(config.RuleBackpressure):
-		return event.ErrTooManyRequests
+		return apierr.ErrTooManyRequests
 	case len(data) > m.config.Flags.MaxRequest():
 		return errTooLarge
 	}
@@ -70,12 +71,12 @@ func (m *Server) proposeAs(req *pb.InternalRaftRequest, who auth.Info) uint64 {
 
 // full refuses a request for which the member's file has no room, and raises the alarm; the client is told when the
 // alarm stands.
-func (m *Server) full(o *event.Request, w waiter) bool {
-	id := m.propose(wire.ActivateAlarmRequest(event.Alarm{Member: m.id, Kind: event.NoSpace}))
+func (m *Server) full(o *api.Request, w waiter) bool {
+	id := m.propose(wire.ActivateAlarmRequest(api.Alarm{Member: m.id, Kind: api.AlarmNoSpace}))
 	if id == 0 {
 		return false
 	}
-	w.id, w.err = id, event.ErrNoSpace.Error()
+	w.id, w.err = id, apierr.ErrNoSpace.Error()
 	m.waiting = append(m.waiting, w)
 	return true
 }

@@ -10,22 +10,22 @@ import (
 // scheduleTick lets the clock tick next on a multiple of the tick: clocks that run true agree. A tick that was planned
 // before is void.
 func (m *Server) scheduleTick() {
-	at, ok := m.clock.NextBeat(m.host.Now(), m.config.Timing.Tick)
+	at, ok := m.clock.NextTick(m.host.Now(), m.config.Timing.Tick)
 	if m.tickAt = 0; ok {
 		m.tickAt = at
-		m.host.Schedule(at, event.Work{Kind: event.Tick})
+		m.host.Schedule(at, event.Task{Kind: event.Tick})
 	}
 }
 
 // tick advances the member's clock. A paused member misses its ticks, and one that saves a Ready all but one.
-func (m *Server) tick(w *event.Work, e *event.Event) bool {
+func (m *Server) tick(w *event.Task, e *event.Event) bool {
 	if !w.Late {
 		if m.paused || m.tickAt == 0 || m.host.Now() < m.tickAt {
 			return false // planned before the clock got another rate, or before a pause
 		}
 		m.scheduleTick()
 		if m.busy() {
-			m.late, e.Note.Code = true, event.WaitsForDisk
+			m.late, e.Note.Code = true, event.WaitingForDisk
 			return true
 		}
 	}
@@ -60,7 +60,7 @@ func (m *Server) handle(e *event.Event) bool {
 func (m *Server) drain(e *event.Event) {
 	m.takeFacts(e)
 	for {
-		m.node.Sign(raft.Origin{Event: e.ID, Op: uint64(e.Op)})
+		m.node.SetOrigin(raft.Origin{Event: e.ID, Op: uint64(e.Op)})
 		if m.busy() || m.lastWords != "" {
 			break
 		}
@@ -90,7 +90,7 @@ func (m *Server) accept(rd *raft.Ready, e *event.Event) {
 		by: e.ID, op: e.Op,
 	}
 	if m.ready.records() {
-		m.after(0, event.Work{Kind: event.WALWrite, Op: e.Op, Cause: e.ID})
+		m.after(0, event.Task{Kind: event.WALWrite, Op: e.Op, Cause: e.ID})
 	} else {
 		m.finish(e)
 	}
@@ -124,17 +124,17 @@ func promises(msgs []raft.Message) (now, later []raft.Message) {
 
 // takeFacts reports to the host what the node did, and reacts to some of it.
 func (m *Server) takeFacts(e *event.Event) {
-	facts := m.node.TakeFacts()
+	facts := m.node.TakeTrace()
 	if len(facts) == 0 {
 		return
 	}
 	for i := range facts {
 		switch facts[i].Kind {
-		case raft.FactTimerReset:
+		case raft.TraceTimerReset:
 			m.reset = e.ID
-		case raft.FactViolation:
+		case raft.TraceViolation:
 			m.losesLog(&facts[i])
-		case raft.FactElected:
+		case raft.TraceElected:
 			m.beats = 0
 		}
 	}

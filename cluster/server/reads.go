@@ -3,6 +3,8 @@ package server
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
@@ -14,7 +16,7 @@ const readRetry = 500 * clock.Millisecond
 
 // read is a linearizable read. It waits for a round to ask for it, then for that round to end.
 type read struct {
-	*event.Request
+	*api.Request
 	asks bool // the round under way is for it
 }
 
@@ -31,7 +33,7 @@ type readRound struct {
 
 // read takes in a linearizable read, or a login, which begins with one. If the rule read-opens-round is off, a read
 // that comes late joins the round under way.
-func (m *Server) read(o *event.Request, e *event.Event) {
+func (m *Server) read(o *api.Request, e *event.Event) {
 	late := m.round.id != 0 && !m.config.On(config.RuleReadOpens)
 	m.reads = append(m.reads, read{Request: o, asks: late})
 	m.beginRound()
@@ -93,7 +95,7 @@ func (m *Server) serveReads(e *event.Event) {
 	if !r.confirmed || m.applied < r.index && m.config.On(config.RuleReadAfterApply) || m.defrag != nil {
 		return
 	}
-	var logins []*event.Request
+	var logins []*api.Request
 	for _, o := range m.endRound() {
 		if o.Login {
 			logins = append(logins, o)
@@ -112,7 +114,7 @@ func (m *Server) serveReads(e *event.Event) {
 }
 
 // endRound ends the round, and returns its reads.
-func (m *Server) endRound() (done []*event.Request) {
+func (m *Server) endRound() (done []*api.Request) {
 	keep := m.reads[:0:0]
 	for _, r := range m.reads {
 		if r.asks {
@@ -132,7 +134,7 @@ func (m *Server) askAnew(e *event.Event) {
 		return
 	}
 	for _, o := range m.endRound() {
-		m.host.Respond(o.ID, &event.Reply{Err: event.ErrLeaderChanged}, e.ID)
+		m.host.Respond(o.ID, &api.Response{Err: apierr.ErrLeaderChanged}, e.ID)
 	}
 	m.beginRound()
 }

@@ -5,6 +5,8 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/server/wire"
@@ -13,38 +15,38 @@ import (
 )
 
 // serve takes a request in: writes become proposals, linearizable reads ask for a read index.
-func (m *Server) serve(o *event.Request, e *event.Event) {
+func (m *Server) serve(o *api.Request, e *event.Event) {
 	switch err := invalid(o, &m.config.Flags); {
 	case m.outside(o, e):
 		return
 	case m.refuses(o):
-		e.Err = event.ErrLearner
-		m.host.Respond(o.ID, &event.Reply{Err: event.ErrLearner}, e.ID)
+		e.Err = apierr.ErrNotSupportedForLearner
+		m.host.Respond(o.ID, &api.Response{Err: apierr.ErrNotSupportedForLearner}, e.ID)
 		return
-	case o.By.RequireLeader && m.lead == raft.None:
-		e.Err = event.ErrNoLeader
-		m.host.Respond(o.ID, &event.Reply{Err: event.ErrNoLeader}, e.ID)
+	case o.Caller.RequireLeader && m.lead == raft.None:
+		e.Err = apierr.ErrNoLeader
+		m.host.Respond(o.ID, &api.Response{Err: apierr.ErrNoLeader}, e.ID)
 		return
 	case err != nil:
-		e.Err = event.WireError(err)
-		m.host.Respond(o.ID, &event.Reply{Err: e.Err}, e.ID)
+		e.Err = apierr.Message(err)
+		m.host.Respond(o.ID, &api.Response{Err: e.Err}, e.ID)
 		return
 	case m.stall(o):
-		e.Note.Code = event.WaitsForDefrag
+		e.Note.Code = event.WaitingForDefrag
 		return
 	case o.Login:
 	case m.early(o):
-		e.Note.Code = event.WaitsForToken
+		e.Note.Code = event.WaitingForToken
 		return
-	case o.Way() == event.ByStream:
+	case o.Mode() == api.Streaming:
 		m.createWatch(o, e)
 		return
 	case m.serveLocal(o, e):
 		return
 	}
-	if o.Login || o.Way() == event.ByMajority {
+	if o.Login || o.Mode() == api.Linearizable {
 		if !m.led() {
-			e.Note.Code = event.WaitsForLeader
+			e.Note.Code = event.WaitingForLeader
 		}
 		m.read(o, e)
 		return
@@ -63,14 +65,14 @@ func (m *Server) requestID() uint64 {
 }
 
 // ask hands a request to Raft. What the member can refuse by itself it refuses at once, also while nobody leads.
-func (m *Server) ask(o *event.Request, w waiter, e *event.Event) {
-	if o.Logged() && !m.room(wire.RequestCost(o)) && m.config.On(config.RuleQuotaByAlarm) {
+func (m *Server) ask(o *api.Request, w waiter, e *event.Event) {
+	if o.IsProposal() && !m.room(wire.RequestCost(o)) && m.config.On(config.RuleQuotaByAlarm) {
 		if !m.led() { // the alarm has to wait, too
 			m.waitForLeader(w, e)
 			return
 		}
 		if m.full(o, w) {
-			e.Err = event.WireError(event.ErrNoSpace)
+			e.Err = apierr.Message(apierr.ErrNoSpace)
 			return
 		}
 	}
@@ -78,10 +80,10 @@ func (m *Server) ask(o *event.Request, w waiter, e *event.Event) {
 	switch {
 	case away:
 		return
-	case o.Way() == event.ByChange:
+	case o.Mode() == api.ConfChange:
 		m.askMember(o, w, e)
 		return
-	case o.Way() == event.ByLeader:
+	case o.Mode() == api.LeaderOnly:
 		if !m.led() {
 			m.waitForLeader(w, e)
 			return
@@ -110,8 +112,8 @@ func (m *Server) hand(w waiter, err error, e *event.Event) {
 		err = m.node.Propose(w.data)
 	}
 	if err != nil {
-		e.Err = event.WireError(err)
-		m.host.Respond(w.ID, &event.Reply{Err: e.Err}, e.ID)
+		e.Err = apierr.Message(err)
+		m.host.Respond(w.ID, &api.Response{Err: e.Err}, e.ID)
 		return
 	}
 	w.data, w.change = nil, nil
@@ -119,7 +121,7 @@ func (m *Server) hand(w waiter, err error, e *event.Event) {
 }
 
 func (m *Server) waitForLeader(w waiter, e *event.Event) {
-	e.Note.Code = event.WaitsForLeader
+	e.Note.Code = event.WaitingForLeader
 	m.unled = append(m.unled, w)
 }
 
@@ -146,13 +148,13 @@ func (m *Server) serveUnled(e *event.Event) {
 }
 
 // answer sends the result of an applied entry to the client that waits for it here, if any does.
-func (m *Server) answer(id uint64, r *event.Reply, e *event.Event) {
+func (m *Server) answer(id uint64, r *api.Response, e *event.Event) {
 	for i, w := range m.waiting {
 		if w.id == id {
 			m.waiting = slices.Delete(m.waiting, i, i+1)
 			e.Op = w.ID
 			if w.err != "" {
-				r = &event.Reply{Rev: r.Rev, Err: w.err}
+				r = &api.Response{Rev: r.Rev, Err: w.err}
 			}
 			if r.Token != "" && w.checked != m.auth.Revision() {
 				m.proveWho(w.Request, e) // users have changed since the password was checked
@@ -165,7 +167,7 @@ func (m *Server) answer(id uint64, r *event.Reply, e *event.Event) {
 }
 
 // Cancel drops what the server holds for a request whose client has stopped waiting, and ends a watch.
-func (m *Server) Cancel(id event.OpID) {
+func (m *Server) Cancel(id api.OpID) {
 	before := len(m.waiting) + len(m.unled) + len(m.reads) + len(m.earlier)
 	m.waiting = slices.DeleteFunc(m.waiting, func(w waiter) bool { return w.ID == id })
 	m.unled = slices.DeleteFunc(m.unled, func(w waiter) bool { return w.ID == id })
@@ -183,18 +185,18 @@ func (m *Server) Cancel(id event.OpID) {
 	m.dirty = m.dirty || len(m.waiting)+len(m.unled)+len(m.reads)+len(m.earlier) != before
 }
 
-func without(list []*event.Request, id event.OpID) []*event.Request {
-	if !slices.ContainsFunc(list, func(r *event.Request) bool { return r.ID == id }) {
+func without(list []*api.Request, id api.OpID) []*api.Request {
+	if !slices.ContainsFunc(list, func(r *api.Request) bool { return r.ID == id }) {
 		return list
 	}
-	return slices.DeleteFunc(slices.Clone(list), func(r *event.Request) bool { return r.ID == id })
+	return slices.DeleteFunc(slices.Clone(list), func(r *api.Request) bool { return r.ID == id })
 }
 
 // encode makes the entry data that etcd would: an InternalRaftRequest, in the name of a user.
-func (m *Server) encode(o *event.Request, id uint64, who auth.Info) ([]byte, error) {
+func (m *Server) encode(o *api.Request, id uint64, who auth.Info) ([]byte, error) {
 	var req *pb.InternalRaftRequest
 	var err error
-	if a, ok := o.Body.(*event.Auth); ok {
+	if a, ok := o.Body.(*api.Auth); ok {
 		req, err = m.authRequest(a, id)
 	} else {
 		req = wire.InternalRequest(o, id, m.store.Revision())

@@ -3,9 +3,13 @@ package server
 import (
 	"fmt"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/hashing"
 	"etcdscope/cluster/membership"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 	"etcdscope/raft/snap"
@@ -33,7 +37,7 @@ func (r *restoring) clone(d wal.Disk) *restoring {
 
 // restoreSteps are what etcdutl does, in its order. One transaction makes the database that of the new cluster: etcdutl
 // needs four, the last of them behind the WAL.
-var restoreSteps = [event.RestoreParts]struct {
+var restoreSteps = [event.RestoreSteps]struct {
 	file string // whose fsync the step waits for
 	do   func(*Server) error
 }{
@@ -53,7 +57,7 @@ func (m *Server) NeedsRestore() bool {
 
 // beginRestore starts the tool in an empty directory. Which members there will be is known already.
 func (m *Server) beginRestore(by uint64) {
-	m.restoring, m.down = &restoring{by: by}, event.DownRestoring
+	m.restoring, m.down = &restoring{by: by}, state.DownRestoring
 	m.last = raft.View{ID: m.id, Conf: m.founders()}
 	m.nextRestoreStep(by)
 }
@@ -63,17 +67,17 @@ func (m *Server) nextRestoreStep(by uint64) {
 	if at := m.restoring.step; at < len(restoreSteps) {
 		after = m.fsyncTime(restoreSteps[at].file)
 	}
-	m.after(after, event.Work{Kind: event.RestoreStep, Which: m.restoring.by, Cause: by})
+	m.after(after, event.Task{Kind: event.RestoreStep, Generation: m.restoring.by, Cause: by})
 }
 
 // restoreStep does what is next; when nothing is left the member starts.
 func (m *Server) restoreStep(e *event.Event) bool {
 	r := m.restoring
-	e.What = event.Count(r.step)
+	e.Payload = event.Count(r.step)
 	if r.step == len(restoreSteps) {
 		m.restoring = nil
 		m.boot(e.ID)
-		e.Inc, e.Err = m.inc, m.down
+		e.Incarnation, e.Err = m.inc, m.down
 		return true
 	}
 	if err := restoreSteps[r.step].do(m); err != nil {
@@ -89,11 +93,11 @@ func (m *Server) restoreStep(e *event.Event) bool {
 func (m *Server) stopRestore(why string, by uint64) {
 	copied := m.restoring.step
 	m.restoring = nil
-	if copied > 1 || copied == 1 && why != event.DownPower {
+	if copied > 1 || copied == 1 && why != state.DownPowerOff {
 		return
 	}
-	whole := m.origin.Of(m.id)
-	draw := clock.Draw(m.config.Seed, clock.ForTear, uint64(m.id), uint64(m.inc), by)
+	whole := m.origin.SnapshotFor(m.id)
+	draw := clock.Rand(m.config.Seed, clock.ForTear, uint64(m.id), uint64(m.inc), by)
 	short, err := mvcc.AsFound(m.dir, whole[:draw%uint64(len(whole))])
 	if err == nil && m.backend != nil {
 		err = m.backend.Close()
@@ -105,11 +109,11 @@ func (m *Server) stopRestore(why string, by uint64) {
 
 // unfinished returns why a member does not start on what a stopped restore left.
 func unfinished(id raft.ID, found string) string {
-	return fmt.Sprintf("the restore did not end (%s): wipe %s and restart it", found, event.Name(id))
+	return fmt.Sprintf("the restore did not end (%s): wipe %s and restart it", found, api.MemberName(id))
 }
 
 func (m *Server) restoreCopy() (err error) {
-	m.backend, err = mvcc.OpenBytes(m.dir, m.origin.Of(m.id))
+	m.backend, err = mvcc.OpenBytes(m.dir, m.origin.SnapshotFor(m.id))
 	if err == nil {
 		m.backend.On(m.disk)
 	}
@@ -145,8 +149,8 @@ func (m *Server) restoreRecord() error {
 // Origin is what a cluster began with: a snapshot, a scene, or the token and the founders of a start beside the main
 // cluster. It never changes.
 type Origin struct {
-	*event.Restore
-	Scene          *event.Scene
+	*control.Restore
+	Scene          *control.InitialState
 	EventID        uint64    // the event that asked for it
 	Token          string    // --initial-cluster-token of a cluster beside the main one
 	InitialMembers []raft.ID // of that cluster, by --initial-cluster: the same addresses
@@ -173,12 +177,12 @@ func (o *Origin) ClusterID(seed uint64) uint64 {
 	if o == nil {
 		return seed
 	}
-	h := event.Fingerprint(seed)
-	h.Num(o.EventID)
+	h := hashing.Hasher(seed)
+	h.Uint(o.EventID)
 	if o.Token != "" {
 		h.Text(o.Token)
 		for _, id := range o.InitialMembers {
-			h.Num(uint64(id))
+			h.Uint(uint64(id))
 		}
 	}
 	return uint64(h)
@@ -188,8 +192,8 @@ func (o *Origin) ClusterID(seed uint64) uint64 {
 func (m *Server) ClusterID() uint64 { return m.origin.ClusterID(m.config.Seed) }
 
 // Header is what every answer begins with; a member that is down has no term.
-func (m *Server) Header() event.Header {
-	h := event.Header{Cluster: m.ClusterID()}
+func (m *Server) Header() api.ResponseHeader {
+	h := api.ResponseHeader{ClusterID: m.ClusterID()}
 	if m.node != nil {
 		h.Term = m.node.View().Term
 	}
@@ -202,7 +206,7 @@ func (m *Server) restoredSnapshot() *raft.Snapshot {
 	var s membership.Cluster
 	conf := m.founders()
 	for _, id := range conf.Voters {
-		s.Put(event.Founder(id))
+		s.Put(api.InitialMember(id))
 	}
 	meta := raft.SnapshotMeta{Index: raft.Index(len(conf.Voters)), Term: 1, Conf: conf}
 	return &raft.Snapshot{Meta: meta, Data: s.Encode()}

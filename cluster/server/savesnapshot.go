@@ -16,21 +16,21 @@ func (m *Server) wantSnapshot(e *event.Event) {
 		return
 	}
 	m.saving.Index = m.applied
-	m.after(0, event.Work{Kind: event.SnapshotSave, Cause: e.ID})
+	m.after(0, event.Task{Kind: event.SnapshotSave, Cause: e.ID})
 }
 
 // snapshotSave commits the backend, so that the database is at least as new as the snapshot, and writes the snapshot
 // file.
 func (m *Server) snapshotSave(e *event.Event) bool {
 	if m.batch || m.installing || m.defrag != nil { // they come first
-		m.after(m.config.Timing.Fsync, event.Work{Kind: event.SnapshotSave, Cause: e.Causes[0]})
+		m.after(m.config.Timing.Fsync, event.Task{Kind: event.SnapshotSave, Cause: e.Causes[0]})
 		return false
 	}
 	if err := m.store.Commit(); err != nil {
 		return true
 	}
 	m.saving = m.snapshotNow()
-	e.What = &event.Snapshot{Term: m.saving.Term, Index: m.saving.Index}
+	e.Payload = &event.Snapshot{Term: m.saving.Term, Index: m.saving.Index}
 	if !m.writeSnapshot(&raft.Snapshot{Meta: m.saving, Data: m.membership.Encode()}, e) {
 		return true
 	}
@@ -43,7 +43,7 @@ func (m *Server) snapshotSave(e *event.Event) bool {
 			return true
 		}
 	}
-	m.after(m.fsyncTime(snapFiles), event.Work{Kind: event.SnapshotDone, Cause: e.ID})
+	m.after(m.fsyncTime(snapFiles), event.Task{Kind: event.SnapshotDone, Cause: e.ID})
 	return true
 }
 
@@ -69,7 +69,7 @@ func (m *Server) writeSnapshot(s *raft.Snapshot, e *event.Event) bool {
 func (m *Server) snapshotDone(e *event.Event) bool {
 	meta := m.saving
 	m.saving = raft.SnapshotMeta{}
-	e.What = &event.Snapshot{Term: meta.Term, Index: meta.Index}
+	e.Payload = &event.Snapshot{Term: meta.Term, Index: meta.Index}
 	if meta.Index <= m.saved { // a leader's was newer
 		return true
 	}
@@ -96,10 +96,10 @@ func (m *Server) nameSnapshot(meta raft.SnapshotMeta) error {
 // fileSnapshot writes the file of a leader's snapshot; the WAL is written when that is durable.
 func (m *Server) fileSnapshot(e *event.Event) bool {
 	s := m.ready.snapshot
-	e.Kind, e.What = event.SnapshotSave, &event.Snapshot{Term: s.Meta.Term, Index: s.Meta.Index}
+	e.Kind, e.Payload = event.SnapshotSave, &event.Snapshot{Term: s.Meta.Term, Index: s.Meta.Index}
 	if m.writeSnapshot(s, e) {
 		m.ready.filed = true
-		m.afterSync(snapFiles, event.Work{Kind: event.WALWrite, Cause: e.ID})
+		m.afterSync(snapFiles, event.Task{Kind: event.WALWrite, Cause: e.ID})
 	}
 	return true
 }
@@ -129,7 +129,7 @@ func (m *Server) wantPurge(by uint64) {
 		return
 	}
 	m.purgeDue = true
-	m.host.Schedule((m.host.Now()/purgeEvery+1)*purgeEvery, event.Work{Kind: event.FilePurge, Cause: by})
+	m.host.Schedule((m.host.Now()/purgeEvery+1)*purgeEvery, event.Task{Kind: event.FilePurge, Cause: by})
 }
 
 // purge removes old files.
@@ -146,7 +146,7 @@ func (m *Server) purge(e *event.Event) bool {
 		return true
 	}
 	gone := append(segments, files...)
-	e.What = event.Count(len(gone))
-	e.Note = event.Note{Code: event.FilesNamed, Text: strings.Join(gone, ", ")}
+	e.Payload = event.Count(len(gone))
+	e.Note = event.Note{Code: event.FilesChanged, Text: strings.Join(gone, ", ")}
 	return len(gone) > 0
 }

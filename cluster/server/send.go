@@ -2,6 +2,7 @@ package server
 
 import (
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -9,7 +10,7 @@ import (
 // sends them. The others were sent by the event in which Raft made them, however long the member was busy since.
 func (m *Server) send(msgs []raft.Message, promises bool, e *event.Event) {
 	for i := range msgs {
-		msg := &event.Message{Message: msgs[i], SenderInc: m.inc, SentBy: msgs[i].Origin.Event}
+		msg := &transport.Message{Message: msgs[i], SenderIncarnation: m.inc, SentBy: msgs[i].Origin.Event}
 		if promises {
 			msg.SentBy = e.ID
 		}
@@ -19,13 +20,13 @@ func (m *Server) send(msgs []raft.Message, promises bool, e *event.Event) {
 				continue
 			}
 		}
-		msg.Fold = m.folds(msg, e)
+		msg.Routine = m.folds(msg, e)
 		m.host.Send(msg, e)
 	}
 }
 
 // folds says whether a heartbeat or its answer is one too many to be shown: the first two of a leadership are.
-func (m *Server) folds(msg *event.Message, e *event.Event) bool {
+func (m *Server) folds(msg *transport.Message, e *event.Event) bool {
 	switch msg.Type {
 	case raft.MsgHeartbeat:
 		if len(e.Sent) == 0 {
@@ -33,7 +34,7 @@ func (m *Server) folds(msg *event.Message, e *event.Event) bool {
 		}
 		return m.beats > 2 && msg.Context == 0
 	case raft.MsgHeartbeatResp:
-		return e.Msg != nil && e.Msg.Fold
+		return e.Msg != nil && e.Msg.Routine
 	}
 	return false
 }

@@ -3,11 +3,14 @@ package server
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/disk"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/membership"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 	"etcdscope/raft/wal"
@@ -30,7 +33,7 @@ type Server struct {
 	backend *mvcc.Backend
 	torn    bool
 	last    raft.View                // while down: the view from before
-	stash   []clock.Item[event.Work] // what would have happened while paused
+	stash   []clock.Item[event.Task] // what would have happened while paused
 	tickAt  clock.Time               // when its clock ticks next; 0: it stands still
 	clock   clock.LocalClock
 	snapDBs []snapDB // databases that came from leaders and are not in use yet
@@ -42,7 +45,7 @@ type Server struct {
 	byLease   bool       // as leader it trusts its lease, and answers reads without asking a majority
 	process
 
-	view  *event.MemberView
+	view  *state.MemberView
 	dirty bool // view is of before: Do, Deliver and every other method that changes the server say so
 }
 
@@ -63,9 +66,9 @@ type process struct {
 	cutTail   bool   // its log ended in half a write when it started
 	lastWords string // etcd's panic, which ends the process after the event
 
-	receiving  []*event.Message // snapshots whose database is being written
-	checking   bool             // it compares its keys with the others' before it takes part
-	installing bool             // a received database is about to replace the member's own
+	receiving  []*transport.Message // snapshots whose database is being written
+	checking   bool                 // it compares its keys with the others' before it takes part
+	installing bool                 // a received database is about to replace the member's own
 
 	membership membership.Cluster
 	leaving    bool // removed: it stops soon
@@ -78,8 +81,8 @@ type process struct {
 	saved   raft.Index // newest snapshot file
 	saving  raft.SnapshotMeta
 
-	backups  []*event.Request // databases on their way to clients
-	purgeDue bool             // a round that removes files is scheduled
+	backups  []*api.Request // databases on their way to clients
+	purgeDue bool           // a round that removes files is scheduled
 
 	committed []raft.Entry // to apply
 	confAfter uint64       // the Ready that brought the newest configuration change of them
@@ -109,7 +112,7 @@ type process struct {
 
 // arrival is a message in the inbox with the event that brought it.
 type arrival struct {
-	Msg *event.Message
+	Msg *transport.Message
 	By  uint64
 }
 
@@ -122,8 +125,8 @@ func New(id raft.ID, h Host, cfg *config.Config, dir string, o *Origin) *Server 
 		dir:    dir,
 		origin: o,
 		disk:   disk.New(),
-		clock:  clock.TrueClock(),
-		down:   event.DownNotStarted,
+		clock:  clock.NominalClock(),
+		down:   state.DownNotStarted,
 	}
 }
 
@@ -149,14 +152,14 @@ func (m *Server) wake() {
 }
 
 // Serve takes a client's request in. The host gets the answer for the client, now or later.
-func (m *Server) Serve(r *event.Request, e *event.Event) bool {
-	return m.Do(&event.Work{Kind: event.ClientRequest, Op: r.ID, Request: r}, e)
+func (m *Server) Serve(r *api.Request, e *event.Event) bool {
+	return m.Do(&event.Task{Kind: event.ClientRequest, Op: r.ID, Request: r}, e)
 }
 
 // Do does what is due and notes in e what came of it; it is false when nothing did. A paused server does it later.
-func (m *Server) Do(w *event.Work, e *event.Event) bool {
+func (m *Server) Do(w *event.Task, e *event.Event) bool {
 	if m.defers(w) {
-		m.stash = append(m.stash, clock.Item[event.Work]{At: m.host.Now(), What: *w})
+		m.stash = append(m.stash, clock.Item[event.Task]{At: m.host.Now(), What: *w})
 		return false
 	}
 	done := m.work(w, e)
@@ -165,7 +168,7 @@ func (m *Server) Do(w *event.Work, e *event.Event) bool {
 }
 
 // work is Do for a server that is not paused.
-func (m *Server) work(w *event.Work, e *event.Event) bool {
+func (m *Server) work(w *event.Task, e *event.Event) bool {
 	switch w.Kind {
 	case event.ClientRequest:
 		m.limit(w, e)
@@ -209,7 +212,7 @@ func (m *Server) work(w *event.Work, e *event.Event) bool {
 		return m.snapshotDone(e)
 	case event.RestoreStep:
 		return m.restoreStep(e)
-	case event.Obey:
+	case event.DeferredCommand:
 		m.Campaign(e)
 		return true
 	}
@@ -217,7 +220,7 @@ func (m *Server) work(w *event.Work, e *event.Event) bool {
 }
 
 // after plans work for a while from now.
-func (m *Server) after(d clock.Time, w event.Work) { m.host.Schedule(m.host.Now()+d, w) }
+func (m *Server) after(d clock.Time, w event.Task) { m.host.Schedule(m.host.Now()+d, w) }
 
 // Clone copies the server for another host. It is copy-on-write, like the store, the log and the watchers in it.
 func (m *Server) Clone(h Host) (*Server, error) {

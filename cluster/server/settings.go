@@ -3,6 +3,8 @@ package server
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/raft"
@@ -69,7 +71,7 @@ func (m *Server) Campaign(e *event.Event) {
 // MoveLeader asks the server, which leads, to hand over; it does when the other has its whole log (thesis §3.10).
 func (m *Server) MoveLeader(to raft.ID, e *event.Event) {
 	if m.Member(to) == nil || m.membership.IsLearner(to) {
-		e.Err = event.ErrTransferee
+		e.Err = apierr.ErrBadLeaderTransferee
 		return
 	}
 	m.dirty = true
@@ -80,14 +82,14 @@ func (m *Server) MoveLeader(to raft.ID, e *event.Event) {
 }
 
 // handOver is MoveLeader for a real program, which is answered when the other one leads.
-func (m *Server) handOver(o *event.Request, to raft.ID, e *event.Event) {
+func (m *Server) handOver(o *api.Request, to raft.ID, e *event.Event) {
 	if !m.leads() {
-		e.Err = event.ErrNotLeader
+		e.Err = apierr.ErrNotLeader
 	} else if to != m.id {
 		m.MoveLeader(to, e)
 	}
 	if e.Err != "" || to == m.id {
-		m.host.Respond(o.ID, &event.Reply{Err: e.Err}, e.ID)
+		m.host.Respond(o.ID, &api.Response{Err: e.Err}, e.ID)
 		return
 	}
 	m.waiting = append(m.waiting, waiter{Request: o, id: m.requestID()})
@@ -96,8 +98,8 @@ func (m *Server) handOver(o *event.Request, to raft.ID, e *event.Event) {
 // handedOver answers those who wanted the member to lead that does now.
 func (m *Server) handedOver(e *event.Event) {
 	for _, w := range slices.Clone(m.waiting) {
-		if h, ok := w.Body.(*event.HandOver); ok && h.To == m.lead {
-			m.answer(w.id, &event.Reply{}, e)
+		if h, ok := w.Body.(*api.MoveLeader); ok && h.To == m.lead {
+			m.answer(w.id, &api.Response{}, e)
 		}
 	}
 }

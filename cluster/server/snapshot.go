@@ -7,6 +7,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/membership"
+	"etcdscope/cluster/transport"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 	"etcdscope/raft/snap"
@@ -48,7 +49,7 @@ func (m *Server) offer() {
 
 // attach puts the state machine into a snapshot message: not as of the index that Raft offered, but as of now (etcd
 // createMergedSnapshotMessage).
-func (m *Server) attach(msg *event.Message) error {
+func (m *Server) attach(msg *transport.Message) error {
 	if m.defrag != nil {
 		return mvcc.ErrDefragmenting // Raft tries again
 	}
@@ -66,7 +67,7 @@ func (m *Server) attach(msg *event.Message) error {
 }
 
 // Deliver brings a message of Raft. It is false when the server ignores the sender, because that member was removed.
-func (m *Server) Deliver(msg *event.Message, e *event.Event) bool {
+func (m *Server) Deliver(msg *transport.Message, e *event.Event) bool {
 	switch {
 	case m.shutsOut(msg.From):
 		return false
@@ -80,21 +81,21 @@ func (m *Server) Deliver(msg *event.Message, e *event.Event) bool {
 }
 
 // arrives puts a message into the inbox.
-func (m *Server) arrives(msg *event.Message, e *event.Event) {
+func (m *Server) arrives(msg *transport.Message, e *event.Event) {
 	m.inbox = append(m.inbox, arrival{msg, e.ID})
-	m.after(m.config.Timing.Handle, event.Work{Kind: event.Handle, Cause: e.ID})
+	m.after(m.config.Timing.Handle, event.Task{Kind: event.Handle, Cause: e.ID})
 }
 
 // receive takes in a snapshot: its database goes to a file of its own first.
-func (m *Server) receive(msg *event.Message, e *event.Event) {
+func (m *Server) receive(msg *transport.Message, e *event.Event) {
 	m.receiving = append(m.receiving, msg)
-	m.after(m.fsyncTime(snapFiles), event.Work{Kind: event.SnapshotReceived, Msg: msg, Cause: e.ID})
+	m.after(m.fsyncTime(snapFiles), event.Task{Kind: event.SnapshotReceived, Msg: msg, Cause: e.ID})
 }
 
 // snapshotReceived is the moment at which that file is durable: only now Raft gets the message.
-func (m *Server) snapshotReceived(w *event.Work, e *event.Event) bool {
+func (m *Server) snapshotReceived(w *event.Task, e *event.Event) bool {
 	msg := w.Msg
-	m.receiving = slices.DeleteFunc(m.receiving, func(x *event.Message) bool { return x == msg })
+	m.receiving = slices.DeleteFunc(m.receiving, func(x *transport.Message) bool { return x == msg })
 	db := snapDB{msg.Snapshot.Meta.Index, msg.Database}
 	at := slices.IndexFunc(m.snapDBs, func(d snapDB) bool { return d.index == db.index })
 	if at >= 0 {
@@ -103,21 +104,21 @@ func (m *Server) snapshotReceived(w *event.Work, e *event.Event) bool {
 	} else {
 		m.snapDBs = append(slices.Clip(m.snapDBs), db)
 	}
-	e.What, e.Note = &event.Snapshot{Index: db.index}, event.Note{Code: event.FilesNamed, Text: db.name()}
+	e.Payload, e.Note = &event.Snapshot{Index: db.index}, event.Note{Code: event.FilesChanged, Text: db.name()}
 	m.arrives(msg, e)
 	return true
 }
 
 // peerReport tells Raft what became of a message that the server sent.
-func (m *Server) peerReport(w *event.Work, e *event.Event) bool {
-	report := &event.Reported{Peer: w.Msg.To}
-	e.What = report
+func (m *Server) peerReport(w *event.Task, e *event.Event) bool {
+	report := &event.PeerStatus{Peer: w.Msg.To}
+	e.Payload = report
 	if w.Msg.Type == raft.MsgSnap {
 		report.Snapshot = w.Msg.Snapshot.Meta.Index
 		m.node.ReportSnapshot(w.Msg.To, w.Arrived)
 		e.Note.Code = event.SnapshotArrived
 		if !w.Arrived {
-			e.Note.Code = event.SnapshotBroken
+			e.Note.Code = event.SnapshotStreamFailed
 		}
 	} else {
 		m.node.ReportUnreachable(w.Msg.To)
@@ -135,7 +136,7 @@ func (m *Server) wantInstall(by uint64) {
 		return
 	}
 	m.installing = true
-	m.after(m.config.Timing.Apply, event.Work{Kind: event.SnapshotInstall, Cause: by})
+	m.after(m.config.Timing.Apply, event.Task{Kind: event.SnapshotInstall, Cause: by})
 }
 
 // install replaces the state machine (etcd applySnapshot): the file is renamed, index, watchers and membership are read
@@ -147,7 +148,7 @@ func (m *Server) install(e *event.Event) bool {
 	}
 	meta, removed := m.ready.snapshot.Meta, m.membership.Removed
 	snapshot := &event.Snapshot{Term: meta.Term, Index: meta.Index}
-	e.What = snapshot
+	e.Payload = snapshot
 	if err := m.takeDB(meta.Index); err != nil {
 		m.fail("backend: ", err, e)
 		return true

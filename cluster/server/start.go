@@ -3,9 +3,9 @@ package server
 import (
 	"fmt"
 
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/membership"
 	"etcdscope/raft"
 	"etcdscope/raft/wal"
@@ -75,7 +75,7 @@ func (m *Server) boot(by uint64) {
 		return
 	}
 	if m.membership.IsIDRemoved(m.id) {
-		m.FailStart(event.ErrRemovedMember.Error())
+		m.FailStart(apierr.ErrMemberRemoved.Error())
 		return
 	}
 	if found.Snapshot.Index == 0 {
@@ -179,8 +179,8 @@ func (m *Server) raftConfig() raft.Config {
 	return raft.Config{
 		ID: m.id, ElectionTick: t.ElectionMin, HeartbeatTick: t.Heartbeat,
 		Timeout: func(id raft.ID, term raft.Term) int {
-			draw := clock.Draw(seed, clock.ForElection, uint64(id), uint64(term), 0)
-			return int(clock.Between(draw, int64(t.ElectionMin), int64(t.ElectionMax)))
+			draw := clock.Rand(seed, clock.ForElection, uint64(id), uint64(term), 0)
+			return int(clock.InRange(draw, int64(t.ElectionMin), int64(t.ElectionMax)))
 		},
 		PreVote: true, CheckQuorum: true, ReadOnly: m.config.Flags.ReadOnly(), MaxSizePerMsg: maxSizePerMsg,
 		Rules: m.config.RuleSet().Raft,

@@ -3,6 +3,7 @@ package server
 import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -17,8 +18,8 @@ func (m *Server) Up() bool { return m.up }
 func (m *Server) DownReason() string { return m.down }
 
 // Process is the server as a program finds it at its port.
-func (m *Server) Process() event.Process {
-	p := event.Process{Up: m.up, Paused: m.paused, Inc: m.inc}
+func (m *Server) Process() state.Process {
+	p := state.Process{Up: m.up, Paused: m.paused, Incarnation: m.inc}
 	if m.up {
 		p.Header, p.Revision = m.Header(), m.store.Revision()
 	}
@@ -61,12 +62,12 @@ func (m *Server) Raft() raft.View {
 func (m *Server) Store() *mvcc.Store { return m.store }
 
 // Expects says whether the server still wants what it planned in an incarnation: a process that is gone wants nothing.
-func (m *Server) Expects(w *event.Work, inc uint32) bool {
+func (m *Server) Expects(w *event.Task, inc uint32) bool {
 	if w.Kind == event.RestoreStep {
-		return m.restoring != nil && m.restoring.by == w.Which
+		return m.restoring != nil && m.restoring.by == w.Generation
 	}
 	return m.up && m.inc == inc
 }
 
 // Defers says whether nothing comes of work for now: the server is paused, or compares its keys before it takes part.
-func (m *Server) Defers(w *event.Work) bool { return m.paused || m.defers(w) }
+func (m *Server) Defers(w *event.Task) bool { return m.paused || m.defers(w) }

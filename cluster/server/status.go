@@ -4,47 +4,50 @@ import (
 	"fmt"
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
 
 // serveLocal answers what a member can answer alone; it is false for requests that need Raft or the leader.
-func (m *Server) serveLocal(o *event.Request, e *event.Event) bool {
-	_, lists := o.Body.(*event.MemberList)
-	if o.Way() != event.Alone && !(lists && !m.config.On(config.RuleMemberListLinearizable)) {
+func (m *Server) serveLocal(o *api.Request, e *event.Event) bool {
+	_, lists := o.Body.(*api.MemberList)
+	if o.Mode() != api.Local && !(lists && !m.config.On(config.RuleMemberListLinearizable)) {
 		return false
 	}
 	if _, away := m.turnedAway(o, e); away {
 		return true
 	}
 	switch b := o.Body.(type) {
-	case *event.Get, *event.MemberList:
+	case *api.Get, *api.MemberList:
 		m.host.Respond(o.ID, m.readNow(o), e.ID)
-	case *event.LeaseList:
-		r := &event.Reply{Rev: m.store.Revision()}
+	case *api.LeaseList:
+		r := &api.Response{Rev: m.store.Revision()}
 		for _, l := range m.lessor.Leases(m.localNow()) {
 			r.Leases = append(r.Leases, l.ID)
 		}
 		m.host.Respond(o.ID, r, e.ID)
-	case *event.EndpointStatus:
-		m.host.Respond(o.ID, &event.Reply{Rev: m.store.Revision(), Answer: event.Answer{Status: m.status()}}, e.ID)
-	case *event.EndpointHashKV:
+	case *api.EndpointStatus:
+		m.host.Respond(o.ID, &api.Response{Rev: m.store.Revision(), Result: api.Result{Status: m.status()}}, e.ID)
+	case *api.EndpointHashKV:
 		m.host.Respond(o.ID, m.hashKV(b), e.ID)
-	case *event.HandOver:
+	case *api.MoveLeader:
 		m.handOver(o, b.To, e)
-	case *event.Database:
+	case *api.SnapshotSave:
 		m.sendBackup(o, e)
-	case *event.Defrag:
+	case *api.Defrag:
 		m.startDefrag(o, e)
 	}
 	return true
 }
 
 // stall keeps a request that needs the store until a defragmentation is over.
-func (m *Server) stall(o *event.Request) bool {
-	if m.defrag == nil || o.Kind() == event.ClientEndpointStatus || o.Logged() {
+func (m *Server) stall(o *api.Request) bool {
+	if m.defrag == nil || o.Kind() == opcode.ClientEndpointStatus || o.IsProposal() {
 		return false
 	}
 	m.defrag.stalled = append(slices.Clip(m.defrag.stalled), o)
@@ -52,9 +55,9 @@ func (m *Server) stall(o *event.Request) bool {
 }
 
 // status is how the member describes itself.
-func (m *Server) status() *event.Status {
+func (m *Server) status() *api.Status {
 	v := m.node.View()
-	s := &event.Status{
+	s := &api.Status{
 		ID: m.id, Size: m.backend.Size(), SizeInUse: m.backend.SizeInUse(), Quota: m.config.Flags.Quota(),
 		Leader: m.lead, Learner: m.membership.IsLearner(m.id), Term: v.Term, Commit: v.Commit, Applied: m.applied,
 	}
@@ -69,16 +72,16 @@ func (m *Server) status() *event.Status {
 
 // hashKV returns the hash of the keys at a revision; at a compacted one, the hash that the compaction left. Or it is
 // that of the whole file.
-func (m *Server) hashKV(o *event.EndpointHashKV) *event.Reply {
-	r := &event.Reply{Rev: m.store.Revision()}
+func (m *Server) hashKV(o *api.EndpointHashKV) *api.Response {
+	r := &api.Response{Rev: m.store.Revision()}
 	hash, err := mvcc.RevisionHash{}, error(nil)
-	if !o.File {
+	if !o.Backend {
 		hash, err = m.store.HashByRev(o.Rev)
 	} else if err = m.store.Commit(); err == nil {
 		hash.Hash, err = m.backend.Hash()
 	}
 	if err != nil {
-		r.Err = event.WireError(err)
+		r.Err = apierr.Message(err)
 		return r
 	}
 	r.HashKV = &hash
@@ -86,25 +89,25 @@ func (m *Server) hashKV(o *event.EndpointHashKV) *event.Reply {
 }
 
 // readNow reads the local store, if the client has the right to.
-func (m *Server) readNow(o *event.Request) *event.Reply {
+func (m *Server) readNow(o *api.Request) *api.Response {
 	if _, err := m.admits(o); err != nil {
-		return &event.Reply{Err: event.WireError(err), Rev: m.store.Revision()}
+		return &api.Response{Err: apierr.Message(err), Rev: m.store.Revision()}
 	}
 	switch b := o.Body.(type) {
-	case *event.MemberList:
-		return &event.Reply{Rev: m.store.Revision(), Members: m.membership.Members}
-	case *event.EndpointHealth:
-		return &event.Reply{Rev: m.store.Revision(), Answer: event.Answer{Alarms: m.alarms}}
-	case *event.Get:
+	case *api.MemberList:
+		return &api.Response{Rev: m.store.Revision(), Members: m.membership.Members}
+	case *api.EndpointHealth:
+		return &api.Response{Rev: m.store.Revision(), Result: api.Result{Alarms: m.alarms}}
+	case *api.Get:
 		res, err := m.store.Range(b.Key, b.End, b.Options)
 		if err != nil {
-			return &event.Reply{Err: event.WireError(err), Rev: res.Rev}
+			return &api.Response{Err: apierr.Message(err), Rev: res.Rev}
 		}
-		return &event.Reply{Rev: res.Rev, Kvs: res.KVs, Count: res.Count, Answer: event.Answer{More: res.More}}
+		return &api.Response{Rev: res.Rev, KVs: res.KVs, Count: res.Count, Result: api.Result{More: res.More}}
 	}
-	res, _, err := m.store.Apply(o.Does().Txn, m.hasLease)
+	res, _, err := m.store.Apply(o.KVOp().Txn, m.hasLease)
 	if err != nil {
-		return &event.Reply{Err: event.WireError(err), Rev: m.store.Revision()}
+		return &api.Response{Err: apierr.Message(err), Rev: m.store.Revision()}
 	}
-	return &event.Reply{Rev: res.Rev, Answer: event.Answer{Txn: &res}}
+	return &api.Response{Rev: res.Rev, Result: api.Result{Txn: &res}}
 }

@@ -3,9 +3,11 @@ package server
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/mvcc/auth"
 	"etcdscope/mvcc/lease"
@@ -23,11 +25,11 @@ type upkeep struct {
 	asking    uint64     // the ReadIndex that asks whether the member still leads; 0: none
 	sure      bool       // it is answered: the member leads
 
-	alarms []event.Alarm // in order of kind, then member
+	alarms []api.Alarm // in order of kind, then member
 
 	auth      *auth.Store
-	earlier   []*event.Request // that came before the member served clients, or before their tokens
-	commitNow bool             // users or roles have changed: the batch ends at once
+	earlier   []*api.Request // that came before the member served clients, or before their tokens
+	commitNow bool           // users or roles have changed: the batch ends at once
 
 	compacting bool       // the next batch is scheduled
 	physical   []uint64   // requests that wait for the end of a compaction
@@ -107,20 +109,20 @@ func (u *upkeep) clone() upkeep {
 func (m *Server) localNow() lease.Time { return lease.Time(m.clock.At(m.host.Now())) }
 
 // upkeepView returns the upkeep as an immutable value.
-func (m *Server) upkeepView() event.UpkeepView {
-	v := event.UpkeepView{Clock: m.clock, Alarms: slices.Clone(m.alarms), Quota: m.config.Flags.Quota()}
+func (m *Server) upkeepView() state.MaintenanceView {
+	v := state.MaintenanceView{Clock: m.clock, Alarms: slices.Clone(m.alarms), Quota: m.config.Flags.Quota()}
 	if m.up {
 		v.Leases, v.Auth = m.lessor.View(), m.auth.View()
 		v.Expiring = slices.Concat(m.revoking, m.revokes)
 	}
 	if m.defrag != nil {
-		v.Defrag = event.DefragView{Rows: m.defrag.done, Total: m.defrag.total}
+		v.Defrag = state.DefragView{Rows: m.defrag.done, Total: m.defrag.total}
 	}
 	return v
 }
 
 // doUpkeep does the work that belongs neither to Raft nor to a client's request.
-func (m *Server) doUpkeep(w *event.Work, e *event.Event) bool {
+func (m *Server) doUpkeep(w *event.Task, e *event.Event) bool {
 	switch w.Kind {
 	case event.LeaseCheck:
 		return m.leaseCheck(e)

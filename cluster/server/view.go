@@ -4,32 +4,32 @@ import (
 	"slices"
 
 	"etcdscope/cluster/disk"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 )
 
 // recordsShown is how many of the newest WAL records a view describes.
 const recordsShown = 48
 
 // View returns the server as an immutable value, the one of before while nothing has changed.
-func (m *Server) View() *event.MemberView {
+func (m *Server) View() *state.MemberView {
 	if m.view != nil && !m.dirty {
 		return m.view
 	}
-	v := &event.MemberView{ID: m.id, Up: m.up, Paused: m.paused, Down: m.down, Inc: m.inc, Raft: m.last}
-	v.Cluster = m.ClusterID()
-	v.Disk = event.DiskView{Files: m.disk.Files(), Syncing: m.syncing, Torn: m.torn, Faults: m.disk.Faults()}
+	v := &state.MemberView{ID: m.id, Up: m.up, Paused: m.paused, DownReason: m.down, Incarnation: m.inc, Raft: m.last}
+	v.ClusterID = m.ClusterID()
+	v.Disk = state.DiskView{Files: m.disk.Files(), Syncing: m.syncing, Torn: m.torn, Faults: m.disk.Faults()}
 	if m.up {
 		v.Raft = m.node.View()
 		v.Disk.Tail, _ = m.wal.Tail()
 		v.Disk.Saving = m.ready.seq != 0
-		v.Disk.Busy, v.Disk.Sync = m.storing, m.fsyncTime(v.Disk.Tail)
+		v.Disk.BusyUntil, v.Disk.FsyncLatency = m.storing, m.fsyncTime(v.Disk.Tail)
 		v.Disk.Records = m.wal.Records(recordsShown)
 		v.Store = m.store.View()
 		v.Watchers = m.hub.View()
 		v.Members, v.Removed = m.membership.Members, m.membership.Removed
-		v.Checking, v.Serving = m.checking, m.Serving()
+		v.InitialCheck, v.Serving = m.checking, m.Serving()
 		v.Receiving, v.Installing = slices.Clone(m.receiving), m.installing
-		v.Saving, v.Saved = m.saving.Index, m.saved
+		v.PendingSnapshot, v.SnapshotIndex = m.saving.Index, m.saved
 	}
 	for i := range m.snapDBs {
 		d := &m.snapDBs[i]
@@ -43,9 +43,9 @@ func (m *Server) View() *event.MemberView {
 	for _, a := range m.inbox {
 		v.Inbox = append(v.Inbox, a.Msg)
 	}
-	v.ToApply, v.Batch = len(m.committed), m.batch
-	v.Waiting = len(m.waiting) + len(m.unled) + len(m.reads) + len(m.earlier)
-	v.UpkeepView = m.upkeepView()
+	v.PendingApplies, v.BackendBusy = len(m.committed), m.batch
+	v.PendingRequests = len(m.waiting) + len(m.unled) + len(m.reads) + len(m.earlier)
+	v.MaintenanceView = m.upkeepView()
 	m.view, m.dirty = v, false
 	return v
 }

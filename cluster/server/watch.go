@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/raft"
@@ -11,17 +13,17 @@ import (
 )
 
 // createWatch starts a watcher for a client. The client's rights are checked now, and not again.
-func (m *Server) createWatch(o *event.Request, e *event.Event) {
+func (m *Server) createWatch(o *api.Request, e *event.Event) {
 	if _, away := m.turnedAway(o, e); away {
 		return
 	}
-	w, refusal := o.Body.(*event.Watch), &event.Reply{Rev: m.store.Revision()}
+	w, refusal := o.Body.(*api.Watch), &api.Response{Rev: m.store.Revision()}
 	switch {
 	case m.lead == raft.None && m.wantsLeader(o):
-		e.Err, refusal.Rev = event.ErrNoLeader, 0 // the stream ends, and that has no header
-	case o.Next < 0:
-		e.Err = event.ErrCompacted
-	case o.By.Outside() && len(w.End) > 0 && bytes.Compare(w.Key, w.End) >= 0: // a simulated client waits for nothing
+		e.Err, refusal.Rev = apierr.ErrNoLeader, 0 // the stream ends, and that has no header
+	case o.NextRev < 0:
+		e.Err = apierr.ErrCompacted
+	case o.Caller.External() && len(w.End) > 0 && bytes.Compare(w.Key, w.End) >= 0: // a simulated client waits for nothing
 		e.Err = "mvcc: watcher range is empty"
 	}
 	if refusal.Err = e.Err; e.Err != "" {
@@ -29,13 +31,13 @@ func (m *Server) createWatch(o *event.Request, e *event.Event) {
 		return
 	}
 	id := m.hub.Open(watch.Options{
-		Key: w.Key, End: w.End, StartRev: o.Next, PrevKV: w.PrevKV, NoPut: w.NoPut, NoDelete: w.NoDelete,
-		AtOnce: o.By.Outside(),
+		Key: w.Key, End: w.End, StartRev: o.NextRev, PrevKV: w.PrevKV, NoPut: w.NoPut, NoDelete: w.NoDelete,
+		AtOnce: o.Caller.External(),
 	})
 	m.streams = append(m.streams, stream{Request: o, id: id})
-	m.host.Respond(o.ID, &event.Reply{Created: id, Rev: m.store.Revision()}, e.ID)
+	m.host.Respond(o.ID, &api.Response{Created: id, Rev: m.store.Revision()}, e.ID)
 	m.pushWatches(e)
-	if w.Notify {
+	if w.ProgressNotify {
 		m.notifyLater(o.ID, e.ID)
 	}
 }
@@ -43,14 +45,14 @@ func (m *Server) createWatch(o *event.Request, e *event.Event) {
 // byItself marks the progress that nobody asks for.
 const byItself = 1
 
-func (m *Server) notifyLater(op event.OpID, by uint64) {
-	m.after(m.config.Flags.ProgressEvery(), event.Work{Kind: event.ProgressRequest, Op: op, Which: byItself, Cause: by})
+func (m *Server) notifyLater(op api.OpID, by uint64) {
+	m.after(m.config.Flags.ProgressEvery(), event.Task{Kind: event.ProgressRequest, Op: op, Generation: byItself, Cause: by})
 }
 
 // hangUp breaks all connections of a member that dies: its clients cannot know what became of their writes.
 func (m *Server) hangUp(by uint64) {
-	broken := func(r *event.Request, unknown bool) {
-		m.host.Respond(r.ID, &event.Reply{Err: event.ErrReset, Unknown: unknown}, by)
+	broken := func(r *api.Request, unknown bool) {
+		m.host.Respond(r.ID, &api.Response{Err: apierr.ErrConnReset, OutcomeUnknown: unknown}, by)
 	}
 	for _, w := range slices.Concat(m.waiting, m.unled) {
 		broken(w.Request, true)
@@ -79,8 +81,8 @@ func (m *Server) hangUp(by uint64) {
 const noLeaderMost = 3
 
 // wantsLeader says whether a watch is not to be served by a member that knows no leader.
-func (m *Server) wantsLeader(r *event.Request) bool {
-	return (r.Body.(*event.Watch).RequireLeader || r.By.RequireLeader) && m.config.On(config.RuleWatchRequiresLeader)
+func (m *Server) wantsLeader(r *api.Request) bool {
+	return (r.Body.(*api.Watch).RequireLeader || r.Caller.RequireLeader) && m.config.On(config.RuleWatchRequiresLeader)
 }
 
 // monitorLeader counts the ticks without a leader, and cancels the watches that ask for one when there are too many: a
@@ -100,7 +102,7 @@ func (m *Server) monitorLeader(e *event.Event) {
 			continue
 		}
 		m.hub.Cancel(s.id)
-		m.host.Respond(s.ID, &event.Reply{Err: event.ErrNoLeader}, e.ID)
+		m.host.Respond(s.ID, &api.Response{Err: apierr.ErrNoLeader}, e.ID)
 	}
 	m.streams = keep
 }
@@ -108,7 +110,7 @@ func (m *Server) monitorLeader(e *event.Event) {
 // progress answers how far a watch is, or not at all: an answer ahead of events would make the client go on behind
 // them. A real program asks for all watches of its stream at once. The member itself tells a watch now and then, if it
 // had nothing else to tell.
-func (m *Server) progress(w *event.Work, e *event.Event) bool {
+func (m *Server) progress(w *event.Task, e *event.Event) bool {
 	i := slices.IndexFunc(m.streams, func(s stream) bool { return s.ID == w.Op })
 	if i < 0 {
 		return false
@@ -116,30 +118,30 @@ func (m *Server) progress(w *event.Work, e *event.Event) bool {
 	s := &m.streams[i]
 	about, ids := s.id, []watch.ID{s.id}
 	switch {
-	case w.Which == byItself:
+	case w.Generation == byItself:
 		m.notifyLater(w.Op, e.ID)
 		if s.busy {
 			s.busy = false
 			return false
 		}
-	case s.By.Outside():
-		about, ids = 0, m.together(s.By.RPC)
+	case s.Caller.External():
+		about, ids = 0, m.together(s.Caller.RPC)
 	}
 	rev, ok := m.hub.RequestProgressAll(ids)
 	if !ok {
-		e.Note.Code = event.WatchBehind
+		e.Note.Code = event.WatcherUnsynced
 		return true
 	}
-	e.What = &event.Revision{Rev: rev}
+	e.Payload = &event.Revision{Rev: rev}
 	batch := watch.Response{Watcher: about, Revision: rev}
-	m.host.Respond(s.ID, &event.Reply{Batches: []watch.Response{batch}}, e.ID)
+	m.host.Respond(s.ID, &api.Response{Batches: []watch.Response{batch}}, e.ID)
 	return true
 }
 
 // together are the watchers of the stream to which a watch belongs.
-func (m *Server) together(one event.RPC) (ids []watch.ID) {
+func (m *Server) together(one api.RPC) (ids []watch.ID) {
 	for i := range m.streams {
-		if m.streams[i].By.RPC.Number == one.Number {
+		if m.streams[i].Caller.RPC.ID == one.ID {
 			ids = append(ids, m.streams[i].id)
 		}
 	}
@@ -174,22 +176,22 @@ func (m *Server) pushWatches(e *event.Event) {
 		}
 		for batches := m.hub.Take(id); batches != nil; batches = m.hub.Take(id) {
 			if last := len(batches) - 1; last > 0 && batches[last].CompactRevision != 0 { // the end is an answer of its own
-				m.host.Respond(s.ID, &event.Reply{Batches: batches[:last]}, e.ID)
+				m.host.Respond(s.ID, &api.Response{Batches: batches[:last]}, e.ID)
 				batches = batches[last:]
 			}
-			m.host.Respond(s.ID, &event.Reply{Batches: batches}, e.ID)
+			m.host.Respond(s.ID, &api.Response{Batches: batches}, e.ID)
 			s.busy = true
 		}
 	}
 	if !m.syncDue && m.hub.NeedsSync() {
 		m.syncDue = true
-		m.after(m.config.Timing.WatchSync, event.Work{Kind: event.WatchSync, Cause: e.ID})
+		m.after(m.config.Timing.WatchSync, event.Task{Kind: event.WatchSync, Cause: e.ID})
 	}
 }
 
 // stream is a client's watch on this member.
 type stream struct {
-	*event.Request
+	*api.Request
 	id   watch.ID
 	busy bool // it was told something since it was told how far it is
 }

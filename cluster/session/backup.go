@@ -9,7 +9,10 @@ import (
 	"path/filepath"
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/attachment"
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/reply"
@@ -29,7 +32,7 @@ type backup struct {
 func (s *Session) expectBackup(name string) {
 	if e := s.Event(s.pos); e != nil && e.Op != 0 {
 		if s.backups == nil {
-			s.backups = map[event.OpID]backup{}
+			s.backups = map[api.OpID]backup{}
 		}
 		s.backups[e.Op] = backup{name, s.options.Files.asNow(), s.insists}
 	}
@@ -56,18 +59,18 @@ func (s *Session) arrived(e *event.Event) error {
 // snapshotFile finds what a snapshot file holds: one that a snapshot save wrote, or the database of a real etcd. A data
 // directory stands for its database.
 func (s *Session) snapshotFile(name string) ([]byte, error) {
-	data, err := s.options.Files.read(name, event.MaxContent)
-	if errors.Is(err, errdefs.NoFileButDirectory) {
-		data, err = s.options.Files.read(filepath.Join(name, "member", "snap", "db"), event.MaxContent)
+	data, err := s.options.Files.read(name, attachment.MaxSize)
+	if errors.Is(err, errdefs.IsDirectory) {
+		data, err = s.options.Files.read(filepath.Join(name, "member", "snap", "db"), attachment.MaxSize)
 		if errors.Is(err, fs.ErrNotExist) {
-			err = &errdefs.Refusal{Reason: errdefs.NoDatabase, Text: name}
+			err = &errdefs.CommandError{Reason: errdefs.NotADatabase, Text: name}
 		}
 	}
 	return data, err
 }
 
 // backupStatus finds out what etcdutl snapshot status does.
-func (s *Session) backupStatus(name string) (a reply.Reply, err error) {
+func (s *Session) backupStatus(name string) (a reply.Result, err error) {
 	data, err := s.snapshotFile(name)
 	if err != nil {
 		return a, err
@@ -88,31 +91,31 @@ func (s *Session) backupStatus(name string) (a reply.Reply, err error) {
 }
 
 // restore gives the command to restore snapshots with the content of the files in it: history needs them no more.
-func (s *Session) restore(c event.Command) (a reply.Reply, err error) {
+func (s *Session) restore(c control.Command) (a reply.Result, err error) {
 	how := *command.Restoring(&c)
-	how.Snapshot, how.Own = nil, slices.Clone(how.Own)
+	how.Snapshot, how.PerMember = nil, slices.Clone(how.PerMember)
 	if how.File != "" {
 		if how.Snapshot, err = s.snapshotFile(how.File); err != nil {
 			return a, err
 		}
 	}
 	name := how.File
-	for i := range how.Own {
-		own := &how.Own[i]
+	for i := range how.PerMember {
+		own := &how.PerMember[i]
 		data, err := s.snapshotFile(own.File)
 		if err != nil {
 			return a, err
 		}
-		if name = cmp.Or(name, own.File); len(how.Snapshot)+len(data) > event.MaxContent {
-			return a, &errdefs.Refusal{Reason: errdefs.FileTooLong, Text: own.File, N: event.MaxContent}
+		if name = cmp.Or(name, own.File); len(how.Snapshot)+len(data) > attachment.MaxSize {
+			return a, &errdefs.CommandError{Reason: errdefs.FileTooLong, Text: own.File, N: attachment.MaxSize}
 		}
 		own.Size, how.Snapshot = len(data), append(how.Snapshot, data...)
 	}
-	c.Order = &command.Restore{How: &how}
+	c.Action = &command.Restore{How: &how}
 	if err := s.Do(c); err != nil {
 		return a, fmt.Errorf("%s: %w", name, err)
 	}
-	a = reply.Reply{Code: reply.Restored, N: int64(s.View().Config.Nodes), Text: visible([]byte(name))}
+	a = reply.Result{Code: reply.Restored, N: int64(s.View().Config.Nodes), Text: visible([]byte(name))}
 	a.Snapshot.Revision = s.Event(s.pos).Numbers().Rev
 	return a, nil
 }

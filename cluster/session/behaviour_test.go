@@ -7,9 +7,9 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/reply"
 	"etcdscope/lessons/i18n"
 )
@@ -60,16 +60,16 @@ func act(t *testing.T, s *Session, d *datadriven.TestData) string {
 		}
 	case "answers":
 		for _, o := range s.View().Ops {
-			if o.By.Tag != "" && o.State == event.OpDone {
-				fmt.Fprintf(&b, "%s: revision %d", o.By.Tag, o.Rev)
+			if o.Caller.Tag != "" && o.State == api.OpDone {
+				fmt.Fprintf(&b, "%s: revision %d", o.Caller.Tag, o.Rev)
 				for i := range o.KVs {
 					fmt.Fprintf(&b, ", %s=%s", o.KVs[i].Key, o.KVs[i].Value)
 				}
-				fmt.Fprintf(&b, "%s\n", map[bool]string{true: ", by lease"}[o.ByLease])
+				fmt.Fprintf(&b, "%s\n", map[bool]string{true: ", by lease"}[o.LeaseRead])
 			}
 		}
 	case "branches":
-		return i18n.Result(i18n.English, &reply.Reply{Code: reply.Listed, Branches: s.Branches()}) + "\n"
+		return i18n.Result(i18n.English, &reply.Result{Code: reply.BranchesListed, Branches: s.Branches()}) + "\n"
 	case "violations":
 		for _, v := range s.Violations() {
 			fmt.Fprintf(&b, "%s at event %d: %s\n", v.Name, v.Event, i18n.Violation(i18n.English, &v))

@@ -24,7 +24,7 @@ func BenchmarkSeek(b *testing.B) {
 	n := uint64(0)
 	for b.Loop() {
 		n++
-		id := clock.Draw(5, 5, 0, 0, n) % s.End()
+		id := clock.Rand(5, 5, 0, 0, n) % s.End()
 		start := time.Now()
 		if err := s.Seek(id); err != nil {
 			b.Fatal(err)
@@ -41,7 +41,7 @@ func BenchmarkRecord(b *testing.B) {
 	for _, o := range []Options{{}, {NoCheck: true}} {
 		b.Run(fmt.Sprintf("checked=%v", !o.NoCheck), func(b *testing.B) {
 			s := begin(b, config.Config{Seed: 1}, o)
-			s.SetDetail(event.Bytes)
+			s.SetDetail(event.LevelBytes)
 			for b.Loop() {
 				if s.Pos()%100 == 0 {
 					if _, err := s.Exec("put x 1"); err != nil {
@@ -59,7 +59,7 @@ func BenchmarkRecord(b *testing.B) {
 // BenchmarkBack is one step back, again and again.
 func BenchmarkBack(b *testing.B) {
 	s := begin(b, config.Config{Seed: 1}, Options{})
-	s.SetDetail(event.Bytes)
+	s.SetDetail(event.LevelBytes)
 	f := faults{s: s, seed: 1}
 	for s.Pos() < 20_000 {
 		f.step(b, 100)

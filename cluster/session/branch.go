@@ -130,7 +130,7 @@ func (b *branch) commandsOf(dst []*event.Event, id uint64) []*event.Event {
 func (b *branch) lastCommand(id uint64, users bool) uint64 {
 	for ; b != nil; b = b.parent {
 		for _, at := range slices.Backward(b.commands) {
-			if at <= id && !(users && b.event(at).Command().Outside()) {
+			if at <= id && !(users && b.event(at).Command().External()) {
 				return at
 			}
 		}
@@ -161,7 +161,7 @@ func (s *Session) Fork(name string) error {
 			return err
 		}
 		if s.named(name) != nil {
-			return &errdefs.Refusal{Reason: errdefs.BranchTaken, Text: name}
+			return &errdefs.CommandError{Reason: errdefs.BranchExists, Text: name}
 		}
 	}
 	if err := s.fork(name); err != nil {
@@ -198,7 +198,7 @@ func (s *Session) fork(name string) error {
 
 func (s *Session) roomForBranch() error {
 	if len(s.branches) >= maxBranches {
-		return &errdefs.Refusal{Reason: errdefs.NoRoomForBranch, N: maxBranches}
+		return &errdefs.CommandError{Reason: errdefs.TooManyBranches, N: maxBranches}
 	}
 	return nil
 }
@@ -271,9 +271,9 @@ func (s *Session) DropBranch(name string) error {
 	case b == nil:
 		return errdefs.NoSuch(errdefs.Branch, name, s.branchNames())
 	case b == s.cur:
-		return &errdefs.Refusal{Reason: errdefs.BranchInUse, Text: name}
+		return &errdefs.CommandError{Reason: errdefs.BranchInUse, Text: name}
 	case s.hasChildren(b):
-		return &errdefs.Refusal{Reason: errdefs.BranchHasOthers, Text: name}
+		return &errdefs.CommandError{Reason: errdefs.BranchHasChildren, Text: name}
 	}
 	s.forget(b)
 	return nil
@@ -283,13 +283,13 @@ func (s *Session) DropBranch(name string) error {
 func (s *Session) Undo() error {
 	id := s.cur.lastCommand(s.pos, true)
 	if id == 0 {
-		return cmp.Or(s.atOldest(), error(&errdefs.Refusal{Reason: errdefs.NothingToUndo}))
+		return cmp.Or(s.atOldest(), error(&errdefs.CommandError{Reason: errdefs.NothingToUndo}))
 	}
 	if err := s.roomForBranch(); err != nil {
 		return err
 	}
 	e := s.Event(id)
-	s.count(command.SpecOf(e.Command().Text).Name, e.Faulty(), -1)
+	s.count(command.SpecOf(e.Command().Text).Name, e.InjectsFault(), -1)
 	left := s.pos
 	if err := s.Seek(id - 1); err != nil {
 		return err
@@ -345,7 +345,7 @@ func checkName(name string) error {
 		ok = ok && (unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r) || strings.ContainsRune("-_.", r))
 	}
 	if !ok {
-		return &errdefs.Refusal{Reason: errdefs.BadName, Text: name}
+		return &errdefs.CommandError{Reason: errdefs.BadName, Text: name}
 	}
 	return nil
 }

@@ -45,9 +45,9 @@ func (s *Session) earlier(e *event.Event, i int) *event.Event {
 func weight(e *event.Event) int {
 	switch {
 	case e.Kind == event.Deliver:
-		return int(event.Story)
-	case e.Kind == event.Tick && len(e.Facts) == 0:
+		return int(event.LevelSummary)
+	case e.Kind == event.Tick && len(e.Trace) == 0:
 		return -1
 	}
-	return int(e.Salience)
+	return int(e.Level)
 }

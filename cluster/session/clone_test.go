@@ -51,7 +51,7 @@ func TestCloneRunsAhead(t *testing.T) {
 
 // future gives a command and records 1000 events; zero hashes stand for an error.
 func future(s *Session, line string) hashes {
-	s.SetDetail(event.Bytes)
+	s.SetDetail(event.LevelBytes)
 	if _, err := s.Exec(line); err != nil {
 		return hashes{}
 	}

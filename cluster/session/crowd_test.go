@@ -6,8 +6,10 @@ import (
 	"runtime"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
 	"etcdscope/mvcc"
 )
@@ -17,23 +19,23 @@ var loopback = config.OneMachine(3, 7)
 // crowd is a number of clients that each have one request on its way, all the time.
 type crowd struct {
 	s    *Session
-	ask  func(n int) event.Body // the n-th request
-	busy map[event.OpID]int     // clients by what they wait for
-	n    int                    // requests so far
+	ask  func(n int) api.Body // the n-th request
+	busy map[api.OpID]int     // clients by what they wait for
+	n    int                  // requests so far
 	done int
 }
 
 // write puts another value of 256 bytes under one of so many keys.
-func write(keys int) func(n int) event.Body {
-	return func(n int) event.Body {
+func write(keys int) func(n int) api.Body {
+	return func(n int) api.Body {
 		value := bytes.Repeat(fmt.Appendf(nil, "%08x", n), 32)
-		return &event.Put{PutOp: mvcc.PutOp{Key: fmt.Appendf(nil, "key-%d", n%keys), Value: value}}
+		return &api.Put{PutOp: mvcc.PutOp{Key: fmt.Appendf(nil, "key-%d", n%keys), Value: value}}
 	}
 }
 
 // begin lets so many clients ask at the same time.
 func (c *crowd) begin(tb testing.TB, clients int) {
-	c.busy = map[event.OpID]int{}
+	c.busy = map[api.OpID]int{}
 	if _, err := c.s.RunTo(c.s.Now()+3*clock.Second, 0); err != nil {
 		tb.Fatal(err)
 	}
@@ -45,8 +47,8 @@ func (c *crowd) begin(tb testing.TB, clients int) {
 func (c *crowd) give(tb testing.TB, client int) {
 	c.n++
 	body := c.ask(c.n)
-	ask := event.Ask{Asker: event.Asker{Client: client}, Body: body}
-	if err := c.s.Do(event.Command{Text: fmt.Sprintf("request %d", c.n), Ask: &ask}); err != nil {
+	ask := control.ClientAction{Caller: api.Caller{Client: client}, Body: body}
+	if err := c.s.Do(control.Command{Text: fmt.Sprintf("request %d", c.n), ClientAction: &ask}); err != nil {
 		tb.Fatal(err)
 	}
 	c.busy[c.s.Event(c.s.Pos()).Op] = client

@@ -6,24 +6,25 @@ import (
 	"io/fs"
 	"os"
 
+	"etcdscope/cluster/attachment"
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/reply"
 )
 
 // restartOn gives the command to start a member on another data directory with what is in that: history needs the
 // directory no more.
-func (s *Session) restartOn(c event.Command) (a reply.Reply, err error) {
+func (s *Session) restartOn(c control.Command) (a reply.Result, err error) {
 	data := *command.DataDir(&c)
 	dir, err := s.options.Files.directory(data.Name)
 	if err != nil {
 		return a, unnamed(errdefs.CannotRead, data.Name, err)
 	}
-	data.Archive, err = event.PackDir(dir.FS())
+	data.Archive, err = attachment.PackDir(dir.FS())
 	err = errors.Join(err, dir.Close())
 	if errors.Is(err, fs.ErrNotExist) {
-		return a, &errdefs.Refusal{Reason: errdefs.NoDataDir, Text: data.Name}
+		return a, &errdefs.CommandError{Reason: errdefs.NotADataDir, Text: data.Name}
 	}
 	if err != nil {
 		return a, fmt.Errorf("%s: %w", data.Name, err)

@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strconv"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/reply"
@@ -15,7 +17,7 @@ import (
 
 // Do gives a command of the world at the present moment. In the past it forks: the old future stays as a
 // branch.
-func (s *Session) Do(c event.Command) error {
+func (s *Session) Do(c control.Command) error {
 	past := s.pos < s.End()
 	if past {
 		if err := s.roomForBranch(); err != nil {
@@ -39,7 +41,7 @@ func (s *Session) Do(c event.Command) error {
 	s.cur.broken, s.cur.next = nil, 0
 	*s.cur.events.next() = e
 	s.unsaved = true
-	s.count(command.SpecOf(c.Text).Name, e.Faulty(), 1)
+	s.count(command.SpecOf(c.Text).Name, e.InjectsFault(), 1)
 	err := s.happened(s.cur.events.next())
 	s.steps = steps{s.cur, s.detail, before, s.present()} // a step back leads to where the command was given
 	return err
@@ -47,7 +49,7 @@ func (s *Session) Do(c event.Command) error {
 
 // refused handles a command that the world did not carry out: mostly it made no sense; rarely the program
 // failed.
-func (s *Session) refused(err error, c *event.Command) error {
+func (s *Session) refused(err error, c *control.Command) error {
 	broken := s.cur.broken
 	err = s.stopped(err, fmt.Sprintf("the command %q was carried out", c.Text))
 	s.cur.broken = broken // the command failed, not the future without it
@@ -63,30 +65,30 @@ func (s *Session) forkUnder() error {
 }
 
 // Exec carries out one line of the language and returns what it brings.
-func (s *Session) Exec(line string) (reply.Reply, error) {
-	call, err := command.Parse(line, len(s.live.Brief().Members), s.live.Brief().LeaderID())
+func (s *Session) Exec(line string) (reply.Result, error) {
+	call, err := command.Parse(line, len(s.live.PartialView().Members), s.live.PartialView().LeaderID())
 	if err != nil || call == nil {
-		return reply.Reply{}, err
+		return reply.Result{}, err
 	}
 	return s.Run(call)
 }
 
 // Run carries out a parsed call, as Exec does with a line. One that would replace a file does so only when it is given
 // twice.
-func (s *Session) Run(c *command.Call) (reply.Reply, error) {
+func (s *Session) Run(c *command.Call) (reply.Result, error) {
 	s.insists, s.taken = c.Text == s.taken, ""
 	a, err := s.call(c)
-	if errors.Is(err, errdefs.FileTaken) {
+	if errors.Is(err, errdefs.FileExists) {
 		s.taken = c.Text
 	}
 	if err != nil {
-		return reply.Reply{}, err
+		return reply.Result{}, err
 	}
 	a.Event, a.At, a.Branch = s.pos, s.at, s.cur.name
 	return a, nil
 }
 
-func (s *Session) call(c *command.Call) (reply.Reply, error) {
+func (s *Session) call(c *command.Call) (reply.Result, error) {
 	c.Resolve(s.config.Timing.Tick)
 	if c.Command != nil {
 		switch {
@@ -98,11 +100,11 @@ func (s *Session) call(c *command.Call) (reply.Reply, error) {
 		backup := command.Backup(c.Command)
 		if backup != nil {
 			if err := s.options.Files.MayWrite(backup.File, s.insists); err != nil {
-				return reply.Reply{}, err
+				return reply.Result{}, err
 			}
 		}
 		if err := s.Do(*c.Command); err != nil {
-			return reply.Reply{}, err
+			return reply.Result{}, err
 		}
 		if backup != nil {
 			s.expectBackup(backup.File)
@@ -123,26 +125,26 @@ func (s *Session) call(c *command.Call) (reply.Reply, error) {
 }
 
 // commanded is what the command that was just given lets clients ask.
-func (s *Session) commanded() reply.Reply {
-	asked, _ := s.live.Brief().Answers(s.Event(s.pos).Asked())
+func (s *Session) commanded() reply.Result {
+	asked, _ := s.live.PartialView().OpsInRange(s.Event(s.pos).StartedOps())
 	if len(asked) == 0 {
-		return reply.Reply{}
+		return reply.Result{}
 	}
 	first, last := asked[0], asked[len(asked)-1]
-	a := reply.Reply{Code: reply.Sent, Asked: reply.Request{
-		First: uint64(first.ID), Last: uint64(last.ID), Command: event.RequestName(first.Body), Key: visible(first.Key()),
+	a := reply.Result{Code: reply.Sent, Request: reply.Request{
+		First: uint64(first.ID), Last: uint64(last.ID), Command: api.RequestName(first.Body), Key: visible(first.Key()),
 	}}
-	a.Asked.OfTwo = s.ofTwo(first)
+	a.Request.RemovesOneOfTwo = s.ofTwo(first)
 	for _, op := range asked {
-		a.Asked.Via = append(a.Asked.Via, op.Via)
+		a.Request.Via = append(a.Request.Via, op.Via)
 	}
 	return a
 }
 
 // ofTwo says whether an operation removes one of two voters.
-func (s *Session) ofTwo(op *event.Op) bool {
-	conf := s.live.Brief().Conf()
-	leaves, ok := op.Body.(*event.MemberRemove)
+func (s *Session) ofTwo(op *api.Op) bool {
+	conf := s.live.PartialView().Conf()
+	leaves, ok := op.Body.(*api.MemberRemove)
 	return ok && conf != nil && len(conf.Voters) == 2 && slices.Contains(conf.Voters, leaves.ID)
 }
 
@@ -156,8 +158,8 @@ func visible(key []byte) string {
 }
 
 // travel carries out the actions that move through time.
-func (s *Session) travel(c *command.Call) (reply.Reply, error) {
-	a := reply.Reply{Code: reply.Moment}
+func (s *Session) travel(c *command.Call) (reply.Result, error) {
+	a := reply.Result{Code: reply.Moved}
 	went, long, err := s.patiently(func() error { return s.move(c, &a) })
 	if long {
 		a.Code, a.N = reply.Interrupted, went
@@ -166,7 +168,7 @@ func (s *Session) travel(c *command.Call) (reply.Reply, error) {
 }
 
 // move is travel without an end to patience.
-func (s *Session) move(c *command.Call, a *reply.Reply) (err error) {
+func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 	n := max(c.N, 1)
 	switch c.Action {
 	case command.Step:
@@ -186,7 +188,7 @@ func (s *Session) move(c *command.Call, a *reply.Reply) (err error) {
 	case command.RunUntil:
 		var holds bool
 		if holds, err = s.RunUntil(c.Until, c.For); err == nil && !holds {
-			if a.Code = reply.NeverHeld; !c.Anyway {
+			if a.Code = reply.ConditionNotMet; !c.Anyway {
 				err = s.unmet(c)
 			}
 		}
@@ -198,8 +200,8 @@ func (s *Session) move(c *command.Call, a *reply.Reply) (err error) {
 
 // unmet says what was missing.
 func (s *Session) unmet(c *command.Call) error {
-	return &errdefs.Refusal{
-		Reason: errdefs.Unmet, Text: c.Until.Source, For: cmp.Or(c.For, defaultRun), Why: c.Until.State(s.World()),
+	return &errdefs.CommandError{
+		Reason: errdefs.ConditionTimeout, Text: c.Until.Source, Duration: cmp.Or(c.For, defaultRun), Detail: c.Until.State(s.World()),
 	}
 }
 
@@ -223,7 +225,7 @@ func (s *Session) goTarget(c *command.Call) error {
 	if !ok {
 		names := s.markNames()
 		if len(names) == 0 {
-			return &errdefs.Refusal{Reason: errdefs.NoMarks, Text: name}
+			return &errdefs.CommandError{Reason: errdefs.NoMarks, Text: name}
 		}
 		return errdefs.NoSuch(errdefs.Mark, name, names)
 	}
@@ -238,23 +240,23 @@ func (s *Session) markNames() (names []string) {
 }
 
 // arrange carries out the actions on marks and branches.
-func (s *Session) arrange(c *command.Call) (reply.Reply, error) {
-	here := reply.Reply{Code: reply.OnBranch}
+func (s *Session) arrange(c *command.Call) (reply.Result, error) {
+	here := reply.Result{Code: reply.SwitchedBranch}
 	switch c.Action {
 	case command.Mark:
-		return reply.Reply{Code: reply.Marked, Text: s.SetMark(c.Name, "")}, nil
+		return reply.Result{Code: reply.Marked, Text: s.SetMark(c.Name, "")}, nil
 	case command.Undo:
 		last := s.Event(s.cur.lastCommand(s.pos, true))
 		if err := s.Undo(); err != nil {
-			return reply.Reply{}, err
+			return reply.Result{}, err
 		}
-		return reply.Reply{Code: reply.Undone, Text: last.Line()}, nil
+		return reply.Result{Code: reply.Undone, Text: last.CommandLine()}, nil
 	case command.Fork:
 		return here, s.Fork(c.Name)
 	case command.Switch:
 		return here, s.Switch(c.Name)
 	case command.DropBranch:
-		return reply.Reply{Code: reply.Dropped, Text: c.Name}, s.DropBranch(c.Name)
+		return reply.Result{Code: reply.BranchDeleted, Text: c.Name}, s.DropBranch(c.Name)
 	}
-	return reply.Reply{Code: reply.Listed, Branches: s.Branches()}, nil
+	return reply.Result{Code: reply.BranchesListed, Branches: s.Branches()}, nil
 }

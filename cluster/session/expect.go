@@ -13,11 +13,11 @@ func (s *Session) expect(p *predicate.Predicate) error {
 	if holds || err != nil {
 		return err
 	}
-	return &errdefs.Refusal{Reason: errdefs.Untrue, Text: p.Source, Why: p.State(s.World())}
+	return &errdefs.CommandError{Reason: errdefs.AssertionFailed, Text: p.Source, Detail: p.State(s.World())}
 }
 
 // doOften carries out the same lines several times. All of them together have the patience of one line.
-func (s *Session) doOften(c *command.Call) (a reply.Reply, err error) {
+func (s *Session) doOften(c *command.Call) (a reply.Result, err error) {
 	patience := s.patience
 	defer func() { s.patience = patience }()
 	for range c.N {

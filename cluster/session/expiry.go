@@ -32,7 +32,7 @@ func (s *Session) Expiries() (all []Expiry) {
 // noteExpiries sees a leader find that leases have run out, and then the first member end them.
 func (s *Session) noteExpiries(e *event.Event) {
 	finds := e.Kind == event.LeaseExpire
-	if len(e.Leases) == 0 || !finds && !e.Applied().Expires {
+	if len(e.Leases) == 0 || !finds && !e.Applied().LeasesExpired {
 		return
 	}
 	o := &s.outside
@@ -42,7 +42,7 @@ func (s *Session) noteExpiries(e *event.Event) {
 		case i >= 0 && !finds:
 			o.expiries[i].Event, o.expiries[i].At = e.ID, e.At
 		case i < 0 && finds:
-			if leases := s.live.Brief().Members[e.Member-1].Leases; leases != nil {
+			if leases := s.live.PartialView().Members[e.Member-1].Leases; leases != nil {
 				l, _ := leases.TimeToLive(id, 0)
 				o.expiries = append(o.expiries[max(0, len(o.expiries)+1-keptExpiries):], Expiry{Lease: l})
 			}

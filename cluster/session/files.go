@@ -130,7 +130,7 @@ func (f *Files) MayWrite(name string, replace bool) error {
 		return unnamed(errdefs.CannotWrite, name, err)
 	}
 	err = vacant(dir, filepath.Base(name), replace || f.private())
-	var taken *errdefs.Refusal
+	var taken *errdefs.CommandError
 	if errors.As(err, &taken) {
 		taken.Text = name // with its directory
 	}
@@ -187,9 +187,9 @@ func vacant(dir *os.Root, name string, replace bool) error {
 	case err != nil:
 		return err
 	case !info.Mode().IsRegular():
-		return &errdefs.Refusal{Reason: errdefs.PlaceTaken, Text: name}
+		return &errdefs.CommandError{Reason: errdefs.NotRegularFile, Text: name}
 	case !replace:
-		return &errdefs.Refusal{Reason: errdefs.FileTaken, Text: name}
+		return &errdefs.CommandError{Reason: errdefs.FileExists, Text: name}
 	}
 	return nil
 }
@@ -221,7 +221,7 @@ func (f *Files) readOwn(name string, most int64) ([]byte, error) {
 
 func (f *Files) readBeside(name string, most int64) ([]byte, error) {
 	if !filepath.IsLocal(name) {
-		return nil, &errdefs.Refusal{Reason: errdefs.NotBeside, Text: name}
+		return nil, &errdefs.CommandError{Reason: errdefs.OutsideScriptDir, Text: name}
 	}
 	dir, err := os.OpenRoot(f.beside)
 	if err != nil {
@@ -240,16 +240,16 @@ func readRegular(open func(string, int, fs.FileMode) (*os.File, error), name str
 	info, err := file.Stat()
 	var data []byte
 	if err == nil && !info.Mode().IsRegular() {
-		err = &errdefs.Refusal{Reason: errdefs.NoFile, Text: name}
+		err = &errdefs.CommandError{Reason: errdefs.FileNotFound, Text: name}
 		if info.IsDir() {
-			err = &errdefs.Refusal{Reason: errdefs.NoFileButDirectory, Text: name}
+			err = &errdefs.CommandError{Reason: errdefs.IsDirectory, Text: name}
 		}
 	}
 	if err == nil {
 		data, err = io.ReadAll(io.LimitReader(file, most+1))
 	}
 	if err == nil && int64(len(data)) > most {
-		err = &errdefs.Refusal{Reason: errdefs.FileTooLong, Text: name, N: most}
+		err = &errdefs.CommandError{Reason: errdefs.FileTooLong, Text: name, N: most}
 	}
 	return data, errors.Join(err, file.Close())
 }
@@ -266,7 +266,7 @@ func unnamed(what errdefs.Reason, name string, err error) error {
 	default:
 		return err
 	}
-	return fmt.Errorf("%w: %w", &errdefs.Refusal{Reason: what, Text: name}, err)
+	return fmt.Errorf("%w: %w", &errdefs.CommandError{Reason: what, Text: name}, err)
 }
 
 // Wrote lists what the script has written, as it named it.

@@ -140,7 +140,7 @@ func TestKeyboardReplacesNothingUnasked(t *testing.T) {
 		}
 	}
 	for _, line := range []string{"save .profile", "snapshot save .profile", "save ../outside/secret"} {
-		if _, err := s.Exec(line); !errors.Is(err, errdefs.FileTaken) {
+		if _, err := s.Exec(line); !errors.Is(err, errdefs.FileExists) {
 			t.Errorf("%s: %v", line, err)
 		}
 	}
@@ -148,7 +148,7 @@ func TestKeyboardReplacesNothingUnasked(t *testing.T) {
 		t.Errorf("something changed:\n%s\nbefore:\n%s", after, before)
 	}
 	give(t, s, "save new", "load new")
-	if _, err := s.Exec("save .profile"); !errors.Is(err, errdefs.FileTaken) {
+	if _, err := s.Exec("save .profile"); !errors.Is(err, errdefs.FileExists) {
 		t.Errorf("the line was not given twice in a row: %v", err)
 	}
 	give(t, s, "save .profile", "load .profile")
@@ -260,7 +260,7 @@ func TestStop(t *testing.T) {
 func told(err error) string { return i18n.Error(i18n.English, err) }
 
 // said is what a line brings, in words.
-func said(r reply.Reply, err error) (string, error) { return i18n.Result(i18n.English, &r), err }
+func said(r reply.Result, err error) (string, error) { return i18n.Result(i18n.English, &r), err }
 
 // TestLessonTouchesNoFiles lets a lesson, which the user has not written, read and write everywhere: what it names lies
 // in the session alone. Commands that the user types afterwards find it there, and write to the disk.
@@ -272,7 +272,7 @@ func TestLessonTouchesNoFiles(t *testing.T) {
 	if err := s.Scripted(func() error {
 		_, err := s.Exec("snapshot status " + filepath.Join(b.dir, "outside", "secret"))
 		return err
-	}); !errors.Is(err, errdefs.NotBeside) {
+	}); !errors.Is(err, errdefs.OutsideScriptDir) {
 		t.Errorf("the lesson reads somebody's file: %v", err)
 	}
 	for _, name := range append(b.targets(), "kept") {

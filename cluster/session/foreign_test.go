@@ -18,8 +18,8 @@ func TestAnotherClusterIsHistory(t *testing.T) {
 		}
 	}
 	end, want, stranger := s.Pos(), now(s), s.View().Members[2]
-	if !s.View().Stranger(stranger) || !stranger.Up {
-		t.Fatalf("n3 belongs to the cluster %x, as the others do", stranger.Cluster)
+	if !s.View().IsForeign(stranger) || !stranger.Up {
+		t.Fatalf("n3 belongs to the cluster %x, as the others do", stranger.ClusterID)
 	}
 	l, err := Load("f", strings.NewReader(saved(t, s)), Options{Dir: t.TempDir()})
 	if err != nil {
@@ -28,7 +28,7 @@ func TestAnotherClusterIsHistory(t *testing.T) {
 	closing(t, l)
 	for _, x := range []*Session{s, l} {
 		seek(t, x, 1)
-		if v := x.View(); v.Stranger(v.Members[2]) {
+		if v := x.View(); v.IsForeign(v.Members[2]) {
 			t.Error("n3 was a stranger from the beginning")
 		}
 		if seek(t, x, end); now(x) != want {

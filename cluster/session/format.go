@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/attachment"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 )
 
 // A saved session is lines of JSON. The first says what the file is, and begins the run; each of the others has one
@@ -53,12 +53,12 @@ type savedBranch struct {
 
 // savedCommand is a line of the command language, and the event that it was.
 type savedCommand struct {
-	Event    uint64       `json:"event"`
-	TimeUs   clock.Time   `json:"timeUs"`
-	Text     string       `json:"text"`
-	Snapshot event.Packed `json:"snapshot,omitempty"` // what the file held that snapshot restore names
-	Sizes    []int        `json:"sizes,omitempty"`    // of the parts of snapshot that are files of single members
-	DataDir  event.Packed `json:"dataDir,omitempty"`  // likewise the directory of restart
+	Event    uint64             `json:"event"`
+	TimeUs   clock.Time         `json:"timeUs"`
+	Text     string             `json:"text"`
+	Snapshot attachment.Encoded `json:"snapshot,omitempty"` // what the file held that snapshot restore names
+	Sizes    []int              `json:"sizes,omitempty"`    // of the parts of snapshot that are files of single members
+	DataDir  attachment.Encoded `json:"dataDir,omitempty"`  // likewise the directory of restart
 }
 
 type savedMark struct {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/invariant"
@@ -52,7 +53,7 @@ func step(c *cluster.Cluster, e *event.Event) (ok bool, err error) {
 }
 
 // do is Cluster.Do that survives a panic.
-func do(c *cluster.Cluster, cmd event.Command, e *event.Event) (err error) {
+func do(c *cluster.Cluster, cmd control.Command, e *event.Event) (err error) {
 	defer rescue(&err)
 	return c.Do(cmd, e)
 }
@@ -67,7 +68,7 @@ func clone(c *cluster.Cluster) (copied *cluster.Cluster, err error) {
 // what says what was being done.
 func (s *Session) panicked(c *Crash, id uint64, what string) error {
 	s.addViolation(Violation{Name: "panic", Breach: invariant.Panicked, Event: s.pos, Text: firstLine(c.Cause)})
-	var err error = &errdefs.Refusal{Reason: errdefs.ProgramFailed, N: int64(id), Why: firstLine(c.Cause)}
+	var err error = &errdefs.CommandError{Reason: errdefs.InternalError, N: int64(id), Detail: firstLine(c.Cause)}
 	c.Report = s.saved(fmt.Sprintf("%s while %s after event %d\n%s", c.Cause, what, s.pos, c.stack))
 	if s.options.Crashed != nil {
 		s.options.Crashed(c)

@@ -7,9 +7,11 @@ import (
 
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/opcode"
 )
 
 // TestPanic breaks the program on purpose and expects a violation, a report that loads, and a session that
@@ -25,9 +27,9 @@ func TestPanic(t *testing.T) {
 		t.Fatalf("after a panic: %v, %x, want %x", err, now(s), good)
 	}
 	v := s.Violations()
-	var told *errdefs.Refusal
+	var told *errdefs.CommandError
 	if len(v) != 1 || v[0].Name != "panic" || v[0].Text != "index out of range" ||
-		!errors.As(err, &told) || told.Reason != errdefs.ProgramFailed || told.N != int64(s.Pos()+1) {
+		!errors.As(err, &told) || told.Reason != errdefs.InternalError || told.N != int64(s.Pos()+1) {
 		t.Errorf("violations %v", v)
 	}
 	if err := s.Forward(1); err == nil {
@@ -36,7 +38,7 @@ func TestPanic(t *testing.T) {
 	if err := s.Back(3); err != nil {
 		t.Error(err)
 	}
-	if err := s.Do(event.Command{Kind: event.Heal, Order: &command.Heal{}, Text: "heal"}); err != nil {
+	if err := s.Do(control.Command{Kind: opcode.Heal, Action: &command.Heal{}, Text: "heal"}); err != nil {
 		t.Error(err)
 	}
 	if err := s.Forward(10); err != nil {
@@ -56,7 +58,7 @@ func TestPanic(t *testing.T) {
 func TestGuards(t *testing.T) {
 	var e event.Event
 	_, stepped := step(nil, &e)
-	for _, err := range []error{stepped, do(nil, event.Command{}, &e)} {
+	for _, err := range []error{stepped, do(nil, control.Command{}, &e)} {
 		var c *Crash
 		if !errors.As(err, &c) || !strings.Contains(c.Cause, "nil pointer") || !strings.Contains(c.stack, "session.") {
 			t.Errorf("%v", err)

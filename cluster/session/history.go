@@ -30,7 +30,7 @@ type block struct {
 	whole  *chunk              // nil: packed
 	packed *packed             // nil: whole
 	again  weak.Pointer[chunk] // of a packed one: the chunk, while a caller still has a pointer into it
-	most   event.Salience      // of its events
+	most   event.Level         // of its events
 }
 
 func (h *history) len() int { return h.n }
@@ -82,7 +82,7 @@ func (h *history) next() *event.Event {
 
 func (h *history) commit() {
 	b, e := &h.blocks[(h.before+h.n)/chunkEvents], h.at(h.n)
-	b.most = max(b.most, e.Salience)
+	b.most = max(b.most, e.Level)
 	h.n++
 }
 
@@ -99,17 +99,17 @@ type search struct {
 }
 
 // atLeast looks for what matters at least as much as level.
-func atLeast(level event.Salience) search {
+func atLeast(level event.Level) search {
 	return search{
 		in: func(b *block) bool { return b.most >= level },
-		is: func(e *event.Event) bool { return e.Salience >= level },
+		is: func(e *event.Event) bool { return e.Level >= level },
 	}
 }
 
 // stops looks for the stops of the story. A packed chunk keeps them whole.
 var stops = search{
 	in: func(b *block) bool { return b.packed == nil || len(b.packed.whole) > 0 },
-	is: func(e *event.Event) bool { return e.Stop },
+	is: func(e *event.Event) bool { return e.Milestone },
 }
 
 // last returns the last of the first n events that what matches, or -1.

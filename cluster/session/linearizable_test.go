@@ -9,9 +9,11 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 	"etcdscope/scopetest/effort"
 )
@@ -20,16 +22,16 @@ import (
 var register = porcupine.Model{
 	Init: func() any { return "" },
 	Step: func(state, input, output any) (bool, any) {
-		in, out := input.(*event.Op), output.(answer)
+		in, out := input.(*api.Op), output.(answer)
 		if out.put {
-			return true, string(in.Does().Put.Value)
+			return true, string(in.KVOp().Put.Value)
 		}
 		return out.value == state, state
 	},
 	DescribeOperation: func(input, output any) string {
-		in, out := input.(*event.Op), output.(answer)
+		in, out := input.(*api.Op), output.(answer)
 		if out.put {
-			return fmt.Sprintf("put %s %s", in.Key(), in.Does().Put.Value)
+			return fmt.Sprintf("put %s %s", in.Key(), in.KVOp().Put.Value)
 		}
 		return fmt.Sprintf("get %s: %q", in.Key(), out.value)
 	},
@@ -122,7 +124,7 @@ func TestLinearizableCanFail(t *testing.T) {
 		do("run 300ms")
 		do(fmt.Sprintf("get x --via n%d", old))
 		do("run 3s")
-		collect(s, map[event.OpID]bool{}, histories)
+		collect(s, map[api.OpID]bool{}, histories)
 		if got := porcupine.CheckOperationsTimeout(register, histories["x"], 20*time.Second); got != c.want {
 			t.Errorf("without %v the history is %s, want %s", c.off, got, c.want)
 		}
@@ -133,9 +135,9 @@ func TestLinearizableCanFail(t *testing.T) {
 func trouble(t *testing.T, s *Session, seed uint64) map[string][]porcupine.Operation {
 	t.Helper()
 	histories := map[string][]porcupine.Operation{}
-	seen := map[event.OpID]bool{}
+	seen := map[api.OpID]bool{}
 	for round := range uint64(60) {
-		draw := clock.Draw(seed, 500, 0, 0, round)
+		draw := clock.Rand(seed, 500, 0, 0, round)
 		for _, line := range oneRound(draw, round) {
 			_, err := s.Exec(line)
 			_ = err // a fault that makes no sense now is no fault
@@ -239,21 +241,21 @@ func oneChange(draw, a uint64) []string {
 
 // collect takes the operations that have ended since the last time. A put without an answer may take effect at any
 // time after its call; a refused one and an unanswered get say nothing.
-func collect(s *Session, seen map[event.OpID]bool, histories map[string][]porcupine.Operation) {
+func collect(s *Session, seen map[api.OpID]bool, histories map[string][]porcupine.Operation) {
 	for _, o := range s.View().Ops {
-		if seen[o.ID] || o.State == event.OpPending || o.Kind() == event.ClientGet && o.State != event.OpDone {
+		if seen[o.ID] || o.State == api.OpPending || o.Kind() == opcode.ClientGet && o.State != api.OpDone {
 			continue
 		}
 		seen[o.ID] = true
-		if o.State == event.OpFailed || o.Kind() != event.ClientPut && o.Kind() != event.ClientGet {
+		if o.State == api.OpFailed || o.Kind() != opcode.ClientPut && o.Kind() != opcode.ClientGet {
 			continue
 		}
 		op := porcupine.Operation{ClientId: int(o.ID), Input: o, Call: int64(o.Called), Return: int64(o.Returned)}
-		out := answer{put: o.Kind() == event.ClientPut}
+		out := answer{put: o.Kind() == opcode.ClientPut}
 		if len(o.KVs) > 0 {
 			out.value = string(o.KVs[0].Value)
 		}
-		if o.State == event.OpUnknown {
+		if o.State == api.OpUnknown {
 			op.Return = math.MaxInt64
 		}
 		op.Output = out

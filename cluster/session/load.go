@@ -48,7 +48,7 @@ func load(name, text string, o Options, l limits) (*Session, error) {
 
 // comesOut refuses a recording of which event id comes out differently here.
 func comesOut(id uint64) error {
-	return &errdefs.Refusal{Reason: errdefs.PlaysDifferently, N: int64(id)}
+	return &errdefs.CommandError{Reason: errdefs.ReplayDiverged, N: int64(id)}
 }
 
 // play makes a recording happen in a new session.
@@ -156,12 +156,12 @@ func (s *Session) repeat(g *given) error {
 	}
 	if before := command.Restoring(&c); err == nil && before != nil {
 		how := *before
-		how.Snapshot, err = g.packed.Unpack()
-		c.Order = &command.Restore{How: &how}
+		how.Snapshot, err = g.packed.Decode()
+		c.Action = &command.Restore{How: &how}
 	}
 	if dir := command.DataDir(&c); err == nil && dir != nil {
 		data := *dir
-		data.Archive, err = g.packed.Unpack()
+		data.Archive, err = g.packed.Decode()
 		c = command.WithDataDir(c, &data)
 	}
 	if err == nil {

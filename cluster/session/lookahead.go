@@ -35,14 +35,14 @@ func (s *Session) StoryAhead() (event *event.Event, at clock.Time, ok bool, err 
 		switch e := s.cur.event(id); {
 		case e.At > limit:
 			return nil, 0, false, nil
-		case e.Stop:
+		case e.Milestone:
 			return e, e.At, true, nil
 		}
 	}
 	if err := s.sendScout(); err != nil {
 		return nil, 0, false, fmt.Errorf("look ahead: %w", err)
 	}
-	if err := s.look(limit); errors.Is(err, errdefs.BrokenOff) { // the same line goes on
+	if err := s.look(limit); errors.Is(err, errdefs.Aborted) { // the same line goes on
 		return nil, 0, false, err
 	} else if err != nil {
 		return nil, 0, false, errors.Join(fmt.Errorf("look ahead: %w", err), s.recall())
@@ -108,7 +108,7 @@ func (s *Session) look(limit clock.Time) error {
 		if err != nil {
 			return err
 		}
-		if e.Stop = e.Stop || broken; e.Stop {
+		if e.Milestone = e.Milestone || broken; e.Milestone {
 			x.stop = &e
 		}
 	}
@@ -145,9 +145,9 @@ func (s *Session) NextStory() error {
 		_, err = s.Approach(e.ID, e.At, 0)
 		return err
 	case s.pos == s.End() && s.scout.silent:
-		return &errdefs.Refusal{Reason: errdefs.Silent}
+		return &errdefs.CommandError{Reason: errdefs.NoEvents}
 	}
-	return &errdefs.Refusal{Reason: errdefs.Quiet}
+	return &errdefs.CommandError{Reason: errdefs.NoActivity}
 }
 
 // PreviousStory goes to the stop before the present moment, or to the oldest moment.

@@ -28,7 +28,7 @@ func TestStoryAhead(t *testing.T) {
 		give(t, s, line)
 		before, state := s.Pos(), now(s)
 		e, at, ok, err := s.StoryAhead()
-		if err != nil || !ok || !e.Stop || at != e.At || e.ID <= before || s.Pos() != before || now(s) != state {
+		if err != nil || !ok || !e.Milestone || at != e.At || e.ID <= before || s.Pos() != before || now(s) != state {
 			t.Fatalf("after %q: %+v at %v, %v, %v; from event %d to %d", line, e, at, ok, err, before, s.Pos())
 		}
 		for film := s.Now() + 1; ; film += 7 * clock.Millisecond {
@@ -44,7 +44,7 @@ func TestStoryAhead(t *testing.T) {
 				break
 			}
 		}
-		if got := s.Event(s.Pos()); got.ID != e.ID || got.Kind != e.Kind || !got.Stop || s.Now() != at {
+		if got := s.Event(s.Pos()); got.ID != e.ID || got.Kind != e.Kind || !got.Milestone || s.Now() != at {
 			t.Fatalf("the way to event %d, %v, ended at event %d, %v", e.ID, e.Kind, got.ID, got.Kind)
 		}
 	}
@@ -56,13 +56,13 @@ func TestNoStoryAhead(t *testing.T) {
 	give(t, s, "run 3s", "goto 2s")
 	for range 3 {
 		before := s.Pos()
-		if err := s.NextStory(); !errors.Is(err, errdefs.Quiet) || s.Pos() != before {
+		if err := s.NextStory(); !errors.Is(err, errdefs.NoActivity) || s.Pos() != before {
 			t.Fatalf("next in a quiet cluster: %v, from event %d to %d", err, before, s.Pos())
 		}
 		give(t, s, "run 400ms")
 	}
 	give(t, s, "crash n1 n2 n3", "run 1s")
-	if err := s.NextStory(); err == nil || errors.Is(err, errdefs.Quiet) {
+	if err := s.NextStory(); err == nil || errors.Is(err, errdefs.NoActivity) {
 		t.Errorf("next in a dead cluster: %v, want to hear that nothing happens by itself", err)
 	}
 	give(t, s, "restart n1 n2 n3", "next")

@@ -14,69 +14,69 @@ import (
 )
 
 // manage carries out the actions on the session as a whole.
-func (s *Session) manage(c *command.Call) (reply.Reply, error) {
+func (s *Session) manage(c *command.Call) (reply.Result, error) {
 	switch c.Action {
 	case command.Renew:
-		return reply.Reply{Code: reply.Renewed, Text: c.Text}, s.renew(c.Other.Change)
+		return reply.Result{Code: reply.Reset, Text: c.Text}, s.renew(c.Other.Change)
 	case command.Reset:
 		return s.reset()
 	case command.Save:
-		return reply.Reply{Code: reply.Saved, Text: c.Name}, s.saveFile(c.Name)
+		return reply.Result{Code: reply.Saved, Text: c.Name}, s.saveFile(c.Name)
 	case command.BackupStatus:
 		return s.backupStatus(c.Name)
 	case command.Export:
 		return s.exportTo(s.options.Files, raft.ID(c.N), c.Name)
 	case command.Load:
-		return reply.Reply{Code: reply.Loaded, Text: c.Name}, s.loadFile(c.Name)
+		return reply.Result{Code: reply.Loaded, Text: c.Name}, s.loadFile(c.Name)
 	case command.Share:
 		code, err := s.ShareCode()
-		return reply.Reply{Code: reply.Shared, Text: code}, err
+		return reply.Result{Code: reply.Shared, Text: code}, err
 	case command.Follow:
 		return s.followed(c.Name)
 	case command.Expect:
-		return reply.Reply{}, s.expect(c.Until)
+		return reply.Result{}, s.expect(c.Until)
 	case command.Repeat:
 		return s.doOften(c)
 	case command.Serve: // the screen does that for its user, and no file may
-		return reply.Reply{}, &errdefs.Refusal{Reason: errdefs.NoPorts}
+		return reply.Result{}, &errdefs.CommandError{Reason: errdefs.NotServing}
 	case command.Show:
-		return reply.Reply{Code: reply.Shown, Text: c.Name}, nil
+		return reply.Result{Code: reply.Shown, Text: c.Name}, nil
 	case command.Requests, command.Help, command.Glossary, // package tui answers these
 		command.Note, command.Ask, command.Wait, command.Slower, command.Faster:
-		return reply.Reply{}, nil
+		return reply.Result{}, nil
 	}
-	return reply.Reply{}, fmt.Errorf("the session does not know the action of %q", c.Text)
+	return reply.Result{}, fmt.Errorf("the session does not know the action of %q", c.Text)
 }
 
 // followed finds the request that a word means. Package tui then shows its way.
-func (s *Session) followed(word string) (reply.Reply, error) {
-	if o := s.View().Named(word); o != nil {
-		return reply.Reply{Code: reply.Followed, Text: o.Title()}, nil
+func (s *Session) followed(word string) (reply.Result, error) {
+	if o := s.View().FindOp(word); o != nil {
+		return reply.Result{Code: reply.Followed, Text: o.Label()}, nil
 	}
 	var known []string
 	for _, o := range s.View().Writes() {
-		known = append(known, o.Title())
+		known = append(known, o.Label())
 	}
 	if len(known) == 0 {
-		return reply.Reply{}, &errdefs.Refusal{Reason: errdefs.NoWrites}
+		return reply.Result{}, &errdefs.CommandError{Reason: errdefs.NoWrites}
 	}
-	return reply.Reply{}, errdefs.NoSuch(errdefs.Write, word, known)
+	return reply.Result{}, errdefs.NoSuch(errdefs.Write, word, known)
 }
 
 // reset starts again with the same seed. What was recorded stays as a branch, unless its beginning is forgotten.
-func (s *Session) reset() (reply.Reply, error) {
+func (s *Session) reset() (reply.Result, error) {
 	if s.Oldest() > 0 {
 		fresh, err := New(s.config, s.options)
 		if err == nil {
 			err = s.replaceBy(fresh)
 		}
-		return reply.Reply{Code: reply.OnBranch}, err
+		return reply.Result{Code: reply.SwitchedBranch}, err
 	}
 	err := s.Seek(0)
 	if err == nil && s.End() > 0 {
 		err = s.fork("")
 	}
-	return reply.Reply{Code: reply.OnBranch}, err
+	return reply.Result{Code: reply.SwitchedBranch}, err
 }
 
 // renew replaces the session by a fresh one whose configuration has the change x.
@@ -109,19 +109,19 @@ func (s *Session) Export(dir string) error {
 }
 
 // exportTo writes the data directory of one member, or those of all that have one (id 0), each under its name.
-func (s *Session) exportTo(f *Files, id raft.ID, name string) (a reply.Reply, err error) {
+func (s *Session) exportTo(f *Files, id raft.ID, name string) (a reply.Result, err error) {
 	members := len(s.View().Members)
 	if int(id) > members {
-		return a, &errdefs.Refusal{Reason: errdefs.NoSuchMember, Member: id, N: int64(members)}
+		return a, &errdefs.CommandError{Reason: errdefs.NoSuchMember, Member: id, N: int64(members)}
 	}
 	if id != raft.None && !s.live.HasFiles(id) {
-		return a, &errdefs.Refusal{Reason: errdefs.NoFiles, Member: id}
+		return a, &errdefs.CommandError{Reason: errdefs.NoFiles, Member: id}
 	}
 	dir, err := f.folder(name, true)
 	if err != nil {
 		return a, unnamed(errdefs.CannotWrite, name, err)
 	}
-	a = reply.Reply{Code: reply.Exported, Member: id, Text: visible([]byte(name))}
+	a = reply.Result{Code: reply.Exported, Member: id, Text: visible([]byte(name))}
 	if id == raft.None {
 		a.Code = reply.ExportedAll
 	}

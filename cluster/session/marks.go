@@ -7,6 +7,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/raft"
 )
 
@@ -90,20 +91,20 @@ func (s *Session) markNamed(name string) (Mark, bool) {
 
 // noteMarks finds the moments that the timeline shows.
 func (b *branch) noteMarks(e *event.Event) {
-	for i := range e.Facts {
-		if f := &e.Facts[i]; f.Kind == raft.FactElected {
+	for i := range e.Trace {
+		if f := &e.Trace[i]; f.Kind == raft.TraceElected {
 			b.mark(e, fmt.Sprintf("E%d", f.Term), "election")
 		}
 	}
 	for i := range e.Changes {
 		switch x := &e.Changes[i]; x.Kind {
-		case event.Killed:
+		case fault.Killed:
 			b.mark(e, "x"+memberNumbers(x.Members), "crash")
-		case event.PowerLost:
+		case fault.PowerLost:
 			b.mark(e, "X"+memberNumbers(x.Members), "crash")
-		case event.Parted:
+		case fault.Partitioned:
 			b.mark(e, "P", "partition")
-		case event.Mended:
+		case fault.Healed:
 			b.mark(e, "0", "heal")
 		}
 	}

@@ -5,27 +5,31 @@ import (
 	"errors"
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 )
 
 // outside is what the session knows of real programs. They ask by commands: see command.FromOutside.
 type outside struct {
-	hear    func(*event.Op) // nil: nobody is there
-	on      *branch         // that holds the newest event in which one asked or was told something; nil: none was
-	last    uint64          // that event
-	known   int64           // the highest revision of which one has heard, in any past
-	calls   int             // the highest number of a call, likewise
-	horizon clock.Time      // 0: none
+	hear    func(*api.Op) // nil: nobody is there
+	on      *branch       // that holds the newest event in which one asked or was told something; nil: none was
+	last    uint64        // that event
+	known   int64         // the highest revision of which one has heard, in any past
+	calls   int           // the highest number of a call, likewise
+	horizon clock.Time    // 0: none
 
 	expiries []Expiry
 }
 
 // Hear lets f hear what real programs are told: once and in order, in the event that brings it to them, and not when
 // that is played again. It gets the request as it is then, and must not call the session.
-func (s *Session) Hear(f func(*event.Op)) { s.outside.hear = f }
+func (s *Session) Hear(f func(*api.Op)) { s.outside.hear = f }
 
 // Deafen ends Hear. If programs may come back, Told goes on to watch over what they know.
 func (s *Session) Deafen(comeBack bool) {
@@ -37,8 +41,8 @@ func (s *Session) Deafen(comeBack bool) {
 
 // Calls is the highest number that a call of a program has had, as far as anything remembers it.
 func (s *Session) Calls() int {
-	for _, o := range s.live.Brief().Ops {
-		s.outside.calls = max(s.outside.calls, o.By.RPC.Number)
+	for _, o := range s.live.PartialView().Ops {
+		s.outside.calls = max(s.outside.calls, o.Caller.RPC.ID)
 	}
 	return s.outside.calls
 }
@@ -54,7 +58,7 @@ func (s *Session) beyondHorizon(t clock.Time) error {
 		return nil
 	}
 	s.at = max(s.at, h)
-	return &errdefs.Refusal{Reason: errdefs.NoJump}
+	return &errdefs.CommandError{Reason: errdefs.TimeTravelDisabled}
 }
 
 // Next is when the next event may happen at the earliest; it is false if none can without a command.
@@ -67,7 +71,7 @@ func (s *Session) Next() (clock.Time, bool) {
 }
 
 // Processes are the members as their ports show them.
-func (s *Session) Processes() []event.Process { return s.live.Processes() }
+func (s *Session) Processes() []state.Process { return s.live.Processes() }
 
 // Told says whether everything that real programs have asked and were told is still part of history. It is false once
 // after somebody has changed the past behind that: then their connections must break.
@@ -93,7 +97,7 @@ func (s *Session) Untells(c *command.Call) bool {
 	switch {
 	case o.hear == nil:
 		return false
-	case c.Command != nil && c.Command.Kind == event.SceneLogs:
+	case c.Command != nil && c.Command.Kind == opcode.SetInitialState:
 		return o.on != nil
 	case c.Command != nil, c.Action == command.Fork:
 		return o.on != nil && s.pos < o.last
@@ -110,7 +114,7 @@ func (s *Session) Untells(c *command.Call) bool {
 // tell lets real programs hear what a new event brings them, and notes that they know of it.
 func (s *Session) tell(e *event.Event) {
 	o := &s.outside
-	if o.on != nil && e.Kind == event.UserCommand && e.Command().Kind == event.SceneLogs {
+	if o.on != nil && e.Kind == event.UserCommand && e.Command().Kind == opcode.SetInitialState {
 		o.on = &branch{} // another world: what they know is in no history
 	}
 	if o.hear == nil {
@@ -118,12 +122,12 @@ func (s *Session) tell(e *event.Event) {
 	}
 	s.noteExpiries(e)
 	told := s.live.Clients().Told(e)
-	asks := e.Kind == event.UserCommand && e.Command().Outside()
+	asks := e.Kind == event.UserCommand && e.Command().External()
 	if (asks || len(told) > 0) && o.partOf(s.cur) { // to be wrong about an older event comes first
 		o.on, o.last = s.cur, e.ID
 	}
 	for _, op := range told {
-		o.known, o.calls = max(o.known, op.Rev), max(o.calls, op.By.RPC.Number)
+		o.known, o.calls = max(o.known, op.Rev), max(o.calls, op.Caller.RPC.ID)
 		o.hear(op)
 	}
 }
@@ -142,18 +146,18 @@ func (s *Session) RestoreAbove() (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	how := &event.Restore{
+	how := &control.Restore{
 		File: command.PastFile, Snapshot: file.Bytes(), Nodes: s.lastVoter(), BumpRevision: 1, MarkCompacted: true,
 	}
-	least, err := s.live.RestoresTo(how) // the tool counts from the newest row, which may be older than the revision
+	least, err := s.live.RestoredRevision(how) // the tool counts from the newest row, which may be older than the revision
 	if err != nil {
 		return 0, err
 	}
 	above := (max(s.outside.known, revision)/roundRevision + 1) * roundRevision
 	how.BumpRevision += above - least
-	for _, c := range []event.Command{
-		{Kind: event.OutsideCall, Order: &command.Outside{Deed: "cancel"}},
-		{Kind: event.SnapshotRestore, Order: &command.Restore{How: how}},
+	for _, c := range []control.Command{
+		{Kind: opcode.ExternalCall, Action: &command.Outside{Deed: "cancel"}},
+		{Kind: opcode.SnapshotRestore, Action: &command.Restore{How: how}},
 	} {
 		c.Text = command.Text(&c)
 		if err := s.Do(c); err != nil {
@@ -165,7 +169,7 @@ func (s *Session) RestoreAbove() (int64, error) {
 
 // lastVoter is how many members a restored cluster needs, so that programs find one wherever they found a voter.
 func (s *Session) lastVoter() int {
-	v := s.live.Brief()
+	v := s.live.PartialView()
 	if conf := v.Conf(); conf != nil && len(conf.Voters) > 0 {
 		return int(slices.Max(conf.Voters))
 	}
@@ -175,12 +179,12 @@ func (s *Session) lastVoter() int {
 // AwaitLeader lets time pass until a leader serves clients, at most for a while.
 func (s *Session) AwaitLeader(most clock.Time) (err error) {
 	for end := s.at + most; s.at < end && err == nil; {
-		if l := s.live.Brief().Leader(); l != nil && l.Serving {
+		if l := s.live.PartialView().Leader(); l != nil && l.Serving {
 			break
 		}
 		_, err = s.RunTo(s.at+s.config.Timing.Tick, 0)
 	}
-	if errors.Is(err, errdefs.BrokenOff) {
+	if errors.Is(err, errdefs.Aborted) {
 		return nil
 	}
 	return err

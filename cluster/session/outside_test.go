@@ -12,10 +12,10 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/etcdctl"
-	"etcdscope/cluster/event"
 	"etcdscope/raft"
 )
 
@@ -25,7 +25,7 @@ func TestOutside(t *testing.T) {
 	datadriven.Walk(t, "testdata/outside", func(t *testing.T, path string) {
 		s := begin(t, config.Config{Seed: 1, Nodes: 3, Profile: "etcd"}, Options{})
 		var heard strings.Builder
-		s.Hear(func(o *event.Op) { heard.WriteString(heardAs(t, s, o)) })
+		s.Hear(func(o *api.Op) { heard.WriteString(heardAs(t, s, o)) })
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			heard.Reset()
 			for line := range strings.Lines(d.Input) {
@@ -68,25 +68,25 @@ func say(t *testing.T, s *Session, line string, out *strings.Builder) error {
 	if len(words) > 4 {
 		err = protojson.Unmarshal([]byte(words[4]), m)
 	}
-	rpc, ok := event.ParseRPC(words[2])
+	rpc, ok := api.ParseRPC(words[2])
 	if err != nil || !ok {
 		t.Fatalf("%s: %v", line, err)
 	}
-	c, err := command.FromOutside(event.Asker{Via: raft.ID(words[1][1] - '0'), RPC: rpc}, m)
+	c, err := command.FromOutside(api.Caller{Via: raft.ID(words[1][1] - '0'), RPC: rpc}, m)
 	if err == nil {
 		err = s.Do(c)
 	}
 	if err == nil {
-		fmt.Fprintf(out, "  %s\n", s.Event(s.Pos()).Line())
+		fmt.Fprintf(out, "  %s\n", s.Event(s.Pos()).CommandLine())
 	}
 	return err
 }
 
 // heardAs writes what a program is told as JSON, in which nothing depends on the version of a library.
-func heardAs(t *testing.T, s *Session, o *event.Op) string {
+func heardAs(t *testing.T, s *Session, o *api.Op) string {
 	t.Helper()
-	out := fmt.Sprintf("%v %v: ", s.Now(), o.By.RPC)
-	if o.Way() != event.ByStream {
+	out := fmt.Sprintf("%v %v: ", s.Now(), o.Caller.RPC)
+	if o.Mode() != api.Streaming {
 		if o.Err != "" {
 			return out + o.Err + "\n"
 		}

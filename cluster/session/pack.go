@@ -4,8 +4,10 @@ import (
 	"math"
 	"reflect"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -17,7 +19,7 @@ import (
 type packed struct {
 	first    uint64 // ID of the first event
 	brief    [chunkEvents]brief
-	messages []*event.Message
+	messages []*transport.Message
 	works    []work
 	whole    []event.Event
 }
@@ -29,7 +31,7 @@ type brief struct {
 	inc      uint32
 	member   uint8
 	kind     event.Kind
-	salience event.Salience
+	salience event.Level
 	form     form
 }
 
@@ -45,11 +47,11 @@ const (
 
 // work is what a member does with a message, its disk or its store, or on a tick that matters.
 type work struct {
-	op    event.OpID
-	msg   *event.Message
-	sent  []*event.Message
-	facts []raft.Fact
-	what  event.What
+	op    api.OpID
+	msg   *transport.Message
+	sent  []*transport.Message
+	facts []raft.TraceEvent
+	what  event.Payload
 }
 
 func newPacked(c *chunk) *packed {
@@ -65,10 +67,10 @@ func newPacked(c *chunk) *packed {
 		case message:
 			p.messages = append(p.messages, e.Msg)
 		case working:
-			p.works = append(p.works, work{e.Op, e.Msg, e.Sent, e.Facts, e.What})
+			p.works = append(p.works, work{e.Op, e.Msg, e.Sent, e.Trace, e.Payload})
 		}
 		b.causes = [2]uint32{uint32(e.Causes[0]), uint32(e.Causes[1])}
-		b.inc, b.member, b.kind, b.salience = e.Inc, uint8(e.Member), e.Kind, e.Salience
+		b.inc, b.member, b.kind, b.salience = e.Incarnation, uint8(e.Member), e.Kind, e.Level
 	}
 	return p
 }
@@ -79,12 +81,12 @@ func formOf(e *event.Event) form {
 		return other
 	}
 	rest := *e
-	rest.ID, rest.At, rest.Kind, rest.Salience, rest.Member, rest.Inc = 0, 0, 0, 0, 0, 0
-	rest.Causes, rest.Op, rest.Msg, rest.Sent, rest.Facts, rest.What = [2]uint64{}, 0, nil, nil, nil, nil
+	rest.ID, rest.At, rest.Kind, rest.Level, rest.Member, rest.Incarnation = 0, 0, 0, 0, 0, 0
+	rest.Causes, rest.Op, rest.Msg, rest.Sent, rest.Trace, rest.Payload = [2]uint64{}, 0, nil, nil, nil, nil
 	switch {
 	case !reflect.ValueOf(&rest).Elem().IsZero():
 		return other
-	case e.Op != 0 || e.Sent != nil || e.Facts != nil || e.What != nil:
+	case e.Op != 0 || e.Sent != nil || e.Trace != nil || e.Payload != nil:
 		return working
 	case e.Msg != nil:
 		return message
@@ -101,15 +103,15 @@ func (p *packed) unpack() *chunk {
 			*e, whole = whole[0], whole[1:]
 			continue
 		}
-		e.ID, e.At, e.Kind, e.Salience = p.first+uint64(i), b.at, b.kind, b.salience
-		e.Member, e.Inc = raft.ID(b.member), b.inc
+		e.ID, e.At, e.Kind, e.Level = p.first+uint64(i), b.at, b.kind, b.salience
+		e.Member, e.Incarnation = raft.ID(b.member), b.inc
 		e.Causes = [2]uint64{uint64(b.causes[0]), uint64(b.causes[1])}
 		switch b.form {
 		case message:
 			e.Msg, messages = messages[0], messages[1:]
 		case working:
 			w := &works[0]
-			e.Op, e.Msg, e.Sent, e.Facts, e.What, works = w.op, w.msg, w.sent, w.facts, w.what, works[1:]
+			e.Op, e.Msg, e.Sent, e.Trace, e.Payload, works = w.op, w.msg, w.sent, w.facts, w.what, works[1:]
 		}
 	}
 	return c

@@ -46,7 +46,7 @@ type reader struct {
 func parseSave(name, text string, l limits) (*recording, error) {
 	r := &reader{recording: &recording{name: name}, limits: l, line: 1}
 	if len(text) > maxText {
-		return nil, r.refuse(&errdefs.Refusal{Reason: errdefs.FileTooLong, Text: name, N: maxText})
+		return nil, r.refuse(&errdefs.CommandError{Reason: errdefs.FileTooLong, Text: name, N: maxText})
 	}
 	text = strings.ReplaceAll(strings.TrimPrefix(text, byteOrderMark), "\r\n", "\n")
 	first, rest, _ := strings.Cut(text, "\n")
@@ -77,16 +77,16 @@ func (r *reader) refuse(err error) error { return r.errorAt(r.line, contradicts(
 // contradicts turns err into a Refusal, if it is none yet. Only a file written by hand comes so far, checksum and all,
 // so the details are for programmers.
 func contradicts(err error) error {
-	if refused := (*errdefs.Refusal)(nil); errors.As(err, &refused) {
+	if refused := (*errdefs.CommandError)(nil); errors.As(err, &refused) {
 		return err
 	}
-	return &errdefs.Refusal{Reason: errdefs.Contradiction, Why: err.Error()}
+	return &errdefs.CommandError{Reason: errdefs.InconsistentFile, Detail: err.Error()}
 }
 
 // readHeader looks at the versions before anything else: what else a later version writes is not known.
 func (r *reader) readHeader(text string) error {
 	if strings.HasPrefix(text, formatName) {
-		return r.refuse(&errdefs.Refusal{Reason: errdefs.OtherVersion})
+		return r.refuse(&errdefs.CommandError{Reason: errdefs.VersionMismatch})
 	}
 	var found struct {
 		Format  string
@@ -94,10 +94,10 @@ func (r *reader) readHeader(text string) error {
 		Engine  string
 	}
 	if err := json.Unmarshal([]byte(text), &found); err != nil || found.Format != formatName {
-		return r.refuse(&errdefs.Refusal{Reason: errdefs.NoSession})
+		return r.refuse(&errdefs.CommandError{Reason: errdefs.NotASession})
 	}
 	if found.Version != formatVersion || found.Engine != EngineVersion {
-		return r.refuse(&errdefs.Refusal{Reason: errdefs.OtherVersion})
+		return r.refuse(&errdefs.CommandError{Reason: errdefs.VersionMismatch})
 	}
 	var h header
 	if err := strictly(text, &h); err != nil {
@@ -135,10 +135,10 @@ func (r *reader) checkSum(text string) error {
 	last := strings.Count(body, "\n") + 1
 	var end line
 	if err := strictly(text[len(body):], &end); err != nil || end.Sum == nil {
-		return r.errorAt(last, &errdefs.Refusal{Reason: errdefs.FileCutOff})
+		return r.errorAt(last, &errdefs.CommandError{Reason: errdefs.FileTruncated})
 	}
 	if want := sumOf(body); *end.Sum != want {
-		return r.errorAt(last, &errdefs.Refusal{Reason: errdefs.FileChanged, Text: *end.Sum, Write: want})
+		return r.errorAt(last, &errdefs.CommandError{Reason: errdefs.ChecksumMismatch, Text: *end.Sum, Hint: want})
 	}
 	return nil
 }

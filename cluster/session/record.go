@@ -66,7 +66,7 @@ func (s *Session) stopped(err error, what string) error {
 // prepare makes sure that one more event may be recorded here, with the ghost state of the invariants at hand.
 func (s *Session) prepare() error {
 	if s.options.Window < 0 && s.pos >= maxEvents {
-		return &errdefs.Refusal{Reason: errdefs.BranchFull, N: maxEvents}
+		return &errdefs.CommandError{Reason: errdefs.BranchFull, N: maxEvents}
 	}
 	return s.prepareAt(s.pos)
 }
@@ -107,7 +107,7 @@ func (s *Session) judge(e *event.Event) error {
 		return nil
 	}
 	found, err := check(s.cur.checker, e, s.judged())
-	e.Stop = e.Stop || len(found) > 0
+	e.Milestone = e.Milestone || len(found) > 0
 	for _, v := range found {
 		s.addViolation(v)
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // errEnough ends a line that takes more events than there is patience for, as Options.Stop may.
-var errEnough = &errdefs.Refusal{Reason: errdefs.BrokenOff}
+var errEnough = &errdefs.CommandError{Reason: errdefs.Aborted}
 
 // SetPatience bounds the events that one line of the language may take, so that the user gets an answer: the line then
 // stops and says so. 0, the default, sets no bound.
@@ -38,7 +38,7 @@ func (s *Session) spend(world *cluster.Cluster) error {
 			return err
 		}
 	}
-	f, looks := &s.effort, world.Looks()
+	f, looks := &s.effort, world.SkippedEvents()
 	f.last = 1 + int(looks-min(looks, f.seen))/looksPerEvent
 	f.seen = looks
 	if f.left > 0 {
@@ -60,13 +60,13 @@ func (s *Session) yield() {
 
 // patiently carries out what one line asks for. Where that takes too long it ends early, and the same line goes on.
 func (s *Session) patiently(do func() error) (went int64, long bool, err error) {
-	s.effort = workBudget{seen: s.live.Looks(), horizon: s.outside.horizon}
+	s.effort = workBudget{seen: s.live.SkippedEvents(), horizon: s.outside.horizon}
 	if s.patience > 0 {
 		s.effort.left = s.patience + 1
 	}
 	err = do()
 	went, s.effort = s.effort.went, workBudget{}
-	if errors.Is(err, errdefs.BrokenOff) {
+	if errors.Is(err, errdefs.Aborted) {
 		return went, true, nil
 	}
 	return went, false, err

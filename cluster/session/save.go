@@ -8,19 +8,20 @@ import (
 	"reflect"
 	"strings"
 
+	"etcdscope/cluster/attachment"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 )
 
 // given is a command, the event that it was, and when.
 type given struct {
 	event   uint64
 	at      clock.Time
-	command event.Command // its At is 0: the field at has the time
-	packed  event.Packed  // what command.Restore or Data lacks, if it comes from a text
+	command control.Command    // its At is 0: the field at has the time
+	packed  attachment.Encoded // what command.Restore or Data lacks, if it comes from a text
 }
 
 // Save writes the session (configuration, journals of all branches, marks, position) as readable text.
@@ -30,7 +31,7 @@ func (s *Session) Save(w io.Writer) error {
 	}
 	text := s.saved("")
 	if len(text) > maxText {
-		return &errdefs.Refusal{Reason: errdefs.TooLongToSave, N: int64(len(text)), Of: maxText}
+		return &errdefs.CommandError{Reason: errdefs.TooLongToSave, N: int64(len(text)), Of: maxText}
 	}
 	if _, err := io.WriteString(w, text); err != nil {
 		return err
@@ -47,7 +48,7 @@ func (s *Session) savable() error {
 		events += uint64(b.events.len())
 	}
 	if commands > allowed.commands || !s.cur.root().past.whole() || events+s.Oldest() > allowed.events {
-		return &errdefs.Refusal{Reason: errdefs.TooMuchToSave, N: int64(commands), Of: int64(allowed.commands)}
+		return &errdefs.CommandError{Reason: errdefs.TooManyCommands, N: int64(commands), Of: int64(allowed.commands)}
 	}
 	return nil
 }
@@ -128,14 +129,14 @@ func (w *writer) journal(commands []given) {
 		g := &commands[i]
 		c := savedCommand{Event: g.event, TimeUs: g.at, Text: g.command.Text}
 		if how := command.Restoring(&g.command); how != nil {
-			c.Snapshot = how.Snapshot.Pack()
-			for _, own := range how.Own {
+			c.Snapshot = how.Snapshot.Encode()
+			for _, own := range how.PerMember {
 				c.Sizes = append(c.Sizes, own.Size)
 			}
 		}
 		data := command.DataDir(&g.command)
 		if data != nil {
-			c.DataDir = data.Archive.Pack()
+			c.DataDir = data.Archive.Encode()
 		}
 		back, err := c.command(w.config)
 		if how := command.Restoring(&back); err == nil && how != nil && command.Restoring(&g.command) != nil {
@@ -184,16 +185,16 @@ func withoutDefaults(c config.Config) config.Config {
 }
 
 // command reads the line. What a file held is not unpacked yet.
-func (c *savedCommand) command(cfg config.Config) (event.Command, error) {
+func (c *savedCommand) command(cfg config.Config) (control.Command, error) {
 	if strings.TrimSpace(c.Text) != c.Text || strings.ContainsAny(c.Text, "\r\n") {
-		return event.Command{}, fmt.Errorf("want one line without blanks around it")
+		return control.Command{}, fmt.Errorf("want one line without blanks around it")
 	}
 	call, err := command.Recorded(c.Text)
 	if err != nil {
-		return event.Command{}, err
+		return control.Command{}, err
 	}
 	if call == nil || call.Command == nil {
-		return event.Command{}, fmt.Errorf(
+		return control.Command{}, fmt.Errorf(
 			"%q is no command of the world: want one like `put x 1` or `crash n1`",
 			c.Text,
 		)
@@ -202,8 +203,8 @@ func (c *savedCommand) command(cfg config.Config) (event.Command, error) {
 	given := *call.Command
 	given.Text = c.Text
 	if how := command.Restoring(&given); how != nil {
-		for i := range min(len(c.Sizes), len(how.Own)) {
-			how.Own[i].Size = c.Sizes[i]
+		for i := range min(len(c.Sizes), len(how.PerMember)) {
+			how.PerMember[i].Size = c.Sizes[i]
 		}
 	}
 	return given, nil

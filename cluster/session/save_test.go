@@ -9,10 +9,13 @@ import (
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/attachment"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 )
 
@@ -32,8 +35,8 @@ func forked(t testing.TB) *Session {
 	run("put x 1")
 	run("run 100ms")
 	run("mark before")
-	odd := event.Command{Kind: event.ClientPut, Text: "typed by nobody"}
-	odd.Ask = &event.Ask{Body: &event.Put{PutOp: mvcc.PutOp{Key: []byte("\x00\xff\n"), Value: []byte{}}}}
+	odd := control.Command{Kind: opcode.ClientPut, Text: "typed by nobody"}
+	odd.ClientAction = &control.ClientAction{Body: &api.Put{PutOp: mvcc.PutOp{Key: []byte("\x00\xff\n"), Value: []byte{}}}}
 	if err := s.Do(odd); err != nil {
 		t.Fatal(err)
 	}
@@ -324,7 +327,7 @@ func TestCodeThatUnpacksToMuch(t *testing.T) {
 	const files = 90
 	var text strings.Builder
 	fmt.Fprintf(&text, "%s"+`{"branch":{"name":"A","end":%d}}`+"\n", head, files)
-	zeros := event.Content(make([]byte, event.MaxContent)).Pack()
+	zeros := attachment.Content(make([]byte, attachment.MaxSize)).Encode()
 	for i := range files {
 		const line = `{"command":{"event":%d,"timeUs":0,"text":"snapshot restore a.db","snapshot":%q}}` + "\n"
 		fmt.Fprintf(&text, line, i+1, zeros)
@@ -340,7 +343,7 @@ func TestCodeThatUnpacksToMuch(t *testing.T) {
 		t.Errorf("%v; want the line of the first file", err)
 	}
 	runtime.ReadMemStats(&after)
-	if took := after.TotalAlloc - before.TotalAlloc; took > 16*event.MaxContent {
+	if took := after.TotalAlloc - before.TotalAlloc; took > 16*attachment.MaxSize {
 		t.Errorf("%d MiB were taken before the code was refused", took>>20)
 	}
 }
@@ -381,7 +384,7 @@ func FuzzLoad(f *testing.F) {
 				err = s.Close()
 			}
 			if err != nil &&
-				(!strings.HasPrefix(err.Error(), "f:") || errors.Is(err, errdefs.ProgramFailed)) {
+				(!strings.HasPrefix(err.Error(), "f:") || errors.Is(err, errdefs.InternalError)) {
 				t.Fatal(err)
 			}
 		}

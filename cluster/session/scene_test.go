@@ -10,7 +10,10 @@ import (
 
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
+	"etcdscope/cluster/logentry"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 	"etcdscope/raft/reachable"
 	"etcdscope/scopetest/effort"
@@ -45,7 +48,7 @@ func TestSceneOfAnyRun(t *testing.T) {
 			_, _ = s.Exec(line) // a member that is down cannot crash
 		}
 		scene := sceneOf(s.View())
-		text := command.Text(&event.Command{Kind: event.SceneLogs, Order: &command.Scene{Begin: scene}})
+		text := command.Text(&control.Command{Kind: opcode.SetInitialState, Action: &command.Scene{Begin: scene}})
 		mustExec(t, s, text)
 		for i, m := range s.View().Members {
 			want := &scene.Members[i]
@@ -54,7 +57,7 @@ func TestSceneOfAnyRun(t *testing.T) {
 			}
 		}
 		again := &command.Scene{Begin: sceneOf(s.View())}
-		if got := command.Text(&event.Command{Kind: event.SceneLogs, Order: again}); got != text {
+		if got := command.Text(&control.Command{Kind: opcode.SetInitialState, Action: again}); got != text {
 			t.Fatalf("%s\nbecame %s", text, got)
 		}
 		mustExec(t, s, "run 1s")
@@ -71,16 +74,16 @@ func mustExec(t *rapid.T, s *Session, line string) {
 }
 
 // sceneOf is the present as a scene.
-func sceneOf(v *event.View) *event.Scene {
-	s := &event.Scene{}
+func sceneOf(v *state.View) *control.InitialState {
+	s := &control.InitialState{}
 	for _, m := range v.Members {
 		log := reachable.Member{Term: m.Raft.Term, Vote: m.Raft.Vote, Commit: m.Raft.Commit}
 		for i := raft.Index(1); i <= m.Raft.Last; i++ {
 			e, _ := m.Raft.Entry(i)
-			info := event.ReadEntry(&e)
+			info := logentry.Decode(&e)
 			log.Log = append(log.Log, e.Term)
-			said := event.SceneValue{Term: e.Term, Index: i, Key: string(info.Key), Value: string(info.Value)}
-			if at, found := slices.BinarySearchFunc(s.Values, said, event.SceneValue.Compare); !found {
+			said := control.InitialEntry{Term: e.Term, Index: i, Key: string(info.Key), Value: string(info.Value)}
+			if at, found := slices.BinarySearchFunc(s.Values, said, control.InitialEntry.Compare); !found {
 				s.Values = slices.Insert(s.Values, at, said)
 			}
 		}

@@ -25,7 +25,7 @@ func (s *Session) Seek(id uint64) error {
 		return s.forgotten("")
 	}
 	if id > s.End() {
-		return &errdefs.Refusal{Reason: errdefs.NotYet, N: int64(id), Of: int64(s.End()), Text: s.cur.name}
+		return &errdefs.CommandError{Reason: errdefs.FutureEvent, N: int64(id), Of: int64(s.End()), Text: s.cur.name}
 	}
 	if err := s.moveTo(id); err != nil {
 		return err

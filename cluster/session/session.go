@@ -4,10 +4,12 @@ import (
 	"errors"
 
 	"etcdscope/cluster"
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/state"
 )
 
 // Options of a session; the zero value is good.
@@ -52,7 +54,7 @@ type Session struct {
 	weight   int       // bytes of the commands since the last heavy checkpoint
 	lost     []string  // names of marks and branches that are forgotten
 	stock    stock
-	detail   event.Salience
+	detail   event.Level
 	unsaved  bool
 	patience int         // events that one line may take; 0: as many as it wants
 	effort   workBudget  // of the line that is carried out now
@@ -63,9 +65,9 @@ type Session struct {
 
 	outside outside
 
-	backups map[event.OpID]backup // files that wait for a database to arrive
-	taken   string                // the last line, if it would have replaced a file
-	insists bool                  // the present line is that line again
+	backups map[api.OpID]backup // files that wait for a database to arrive
+	taken   string              // the last line, if it would have replaced a file
+	insists bool                // the present line is that line again
 
 	counted map[string]count // commands since BeginStep, by name
 	answers map[string]string
@@ -85,7 +87,7 @@ func New(c config.Config, o Options) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Session{config: c, options: o, home: h, detail: event.Protocol}
+	s := &Session{config: c, options: o, home: h, detail: event.LevelProtocol}
 	s.stock.budget = o.Budget
 	if o.Budget <= 0 {
 		s.stock.budget = defaultBudget
@@ -122,7 +124,7 @@ func (s *Session) Close() error {
 func (s *Session) Config() config.Config { return s.config }
 
 // View is the present.
-func (s *Session) View() *event.View { return s.live.View() }
+func (s *Session) View() *state.View { return s.live.View() }
 
 // Pos is the ID of the last event that has happened at the present moment; End is the last one recorded on
 // this branch.
@@ -143,10 +145,10 @@ func (s *Session) Event(id uint64) *event.Event { return s.cur.event(id) }
 func (s *Session) Given() []*event.Event { return s.cur.commandsOf(nil, s.pos) }
 
 // Detail is the level at which Forward and Back step; SetDetail changes it. The default is Protocol.
-func (s *Session) Detail() event.Salience { return s.detail }
+func (s *Session) Detail() event.Level { return s.detail }
 
 // SetDetail changes the level at which Forward and Back step.
-func (s *Session) SetDetail(l event.Salience) { s.detail = l }
+func (s *Session) SetDetail(l event.Level) { s.detail = l }
 
 // Violations lists the invariants broken up to the present moment.
 func (s *Session) Violations() []Violation { return s.cur.violationsUpTo(nil, s.pos) }

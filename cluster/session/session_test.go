@@ -42,12 +42,12 @@ type faults struct {
 
 func (f *faults) step(t testing.TB, events int) {
 	t.Helper()
-	f.s.SetDetail(event.Bytes)
+	f.s.SetDetail(event.LevelBytes)
 	if err := f.s.Forward(events); err != nil {
 		t.Fatal(err)
 	}
 	f.n++
-	draw := clock.Draw(f.seed, 77, 0, 0, f.n)
+	draw := clock.Rand(f.seed, 77, 0, 0, f.n)
 	a, b, c := draw>>8%5+1, draw>>16%5+1, draw>>24%5+1
 	line := fmt.Sprintf("put k%d v%d", draw>>32%9, f.n)
 	switch draw % 30 {
@@ -230,7 +230,7 @@ func TestPatience(t *testing.T) {
 		}
 		before = s.Pos()
 	}
-	if r, err := s.Exec("run 50ms"); err != nil || r.Code != reply.Moment {
+	if r, err := s.Exec("run 50ms"); err != nil || r.Code != reply.Moved {
 		t.Fatalf("run 50ms: %v, %v", r, err)
 	}
 }
@@ -245,7 +245,7 @@ func TestPatienceWithLooks(t *testing.T) {
 		}
 	}
 	for _, line := range []string{"run 1h", "next", "goto 1h", "step 1000000"} {
-		before, looks := s.Pos(), s.live.Looks()
+		before, looks := s.Pos(), s.live.SkippedEvents()
 		r, err := s.Exec(line)
 		if err != nil || r.Code != reply.Interrupted || r.N < 1 || r.N > 100 {
 			t.Errorf("%s: %v, %v", line, r, err)
@@ -253,7 +253,7 @@ func TestPatienceWithLooks(t *testing.T) {
 		if went := s.Pos() - before; line != "next" && went != uint64(r.N) {
 			t.Errorf("%s: it went through %d events and says %d", line, went, r.N)
 		}
-		if took := s.live.Looks() - looks; took > 100_000 {
+		if took := s.live.SkippedEvents() - looks; took > 100_000 {
 			t.Errorf("%s took %d looks", line, took)
 		}
 	}

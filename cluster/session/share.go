@@ -46,7 +46,7 @@ func (s *Session) ShareCode() (string, error) {
 	if code := pack(text); len(text) <= maxText && len(code) <= maxCode {
 		return code, nil
 	}
-	return "", &errdefs.Refusal{Reason: errdefs.TooLongToShare, N: maxCode}
+	return "", &errdefs.CommandError{Reason: errdefs.TooLongToShare, N: maxCode}
 }
 
 // pack puts a text into the frame of a code.
@@ -98,11 +98,11 @@ func unpack(code string) (string, error) {
 	ok := prefix+"-" == sharePrefix
 	switch {
 	case len(code) > maxCode:
-		return "", &errdefs.Refusal{Reason: errdefs.CodeTooLong, N: maxCode}
+		return "", &errdefs.CommandError{Reason: errdefs.CodeTooLong, N: maxCode}
 	case !ok && strings.HasPrefix(code, "es") && strings.Contains(code, "-"):
-		return "", &errdefs.Refusal{Reason: errdefs.CodeOfOtherVersion, Text: sharePrefix}
+		return "", &errdefs.CommandError{Reason: errdefs.CodeVersionMismatch, Text: sharePrefix}
 	case !ok:
-		return "", &errdefs.Refusal{Reason: errdefs.NoCode, Text: sharePrefix}
+		return "", &errdefs.CommandError{Reason: errdefs.NotAShareCode, Text: sharePrefix}
 	}
 	frame, err := base64.RawURLEncoding.DecodeString(body)
 	if err != nil {
@@ -115,8 +115,8 @@ func unpack(code string) (string, error) {
 }
 
 var (
-	errTruncated = &errdefs.Refusal{Reason: errdefs.CodeCutOff}
-	errDamaged   = &errdefs.Refusal{Reason: errdefs.CodeDamaged}
+	errTruncated = &errdefs.CommandError{Reason: errdefs.CodeTruncated}
+	errDamaged   = &errdefs.CommandError{Reason: errdefs.CodeCorrupt}
 )
 
 func inflate(frame []byte) (string, error) {
@@ -128,7 +128,7 @@ func inflate(frame []byte) (string, error) {
 	case have < want:
 		return "", errTruncated
 	case have > want:
-		return "", &errdefs.Refusal{Reason: errdefs.CodeContinued}
+		return "", &errdefs.CommandError{Reason: errdefs.CodeTrailingData}
 	}
 	deflated := frame[8:]
 	if crc32.ChecksumIEEE(deflated) != binary.BigEndian.Uint32(frame[4:]) {

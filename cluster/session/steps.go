@@ -17,7 +17,7 @@ const quietStep = clock.Second
 // steps remembers where stepping began and where the last step ended: a session that is elsewhere begins to step anew.
 type steps struct {
 	branch     *branch
-	level      event.Salience
+	level      event.Level
 	from, here instant
 }
 
@@ -61,7 +61,7 @@ func (s *Session) forward() (*event.Event, error) {
 	before, last := s.timeOf(s.pos), s.timeOf(s.cur.last(s.pos, atLeast(s.detail)))
 	for {
 		e, err := s.advance(never)
-		if err != nil || e == nil || e.Salience >= s.detail || e.ID == s.steps.from.pos || rests(last, before, e.At) {
+		if err != nil || e == nil || e.Level >= s.detail || e.ID == s.steps.from.pos || rests(last, before, e.At) {
 			return e, err
 		}
 		before = e.At

@@ -14,7 +14,7 @@ func TestBrokenOff(t *testing.T) {
 	asked, most := 0, 100
 	s := begin(t, config.Config{}, Options{Stop: func() error {
 		if asked++; asked > most {
-			return &errdefs.Refusal{Reason: errdefs.BrokenOff}
+			return &errdefs.CommandError{Reason: errdefs.Aborted}
 		}
 		return nil
 	}})

@@ -6,9 +6,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 )
 
 // idler gives the commands after which nothing may happen for long: members, their clocks and clients stand still.
@@ -91,8 +92,8 @@ func TestTimePasses(t *testing.T) {
 		x.must(t, "clock all 1")
 		x.must(t, "run 3s")
 		x.must(t, "put x 2 --by c9 --tag last")
-		if x.must(t, "run until resp(last).ok max 10s"); s.View().OpTagged("last").State != event.OpDone {
-			t.Fatalf("at %v the write is %s", s.Now(), s.View().OpTagged("last").Text())
+		if x.must(t, "run until resp(last).ok max 10s"); s.View().OpByTag("last").State != api.OpDone {
+			t.Fatalf("at %v the write is %s", s.Now(), apitext.Summary(s.View().OpByTag("last")))
 		}
 	})
 	if silent == 0 {

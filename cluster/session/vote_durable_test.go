@@ -47,7 +47,7 @@ func loseTheCampaign(t *testing.T, s *Session) {
 	do("run 200ms")
 	before := s.View().Members[late-1].Raft.Last
 	do("release n%d->n%d", lead, late)
-	s.SetDetail(event.Bytes)
+	s.SetDetail(event.LevelBytes)
 	for s.View().Members[late-1].Raft.Last == before {
 		do("step")
 	}

@@ -54,9 +54,9 @@ func (s *Session) atOldest() error {
 // forgotten refuses to go where nothing is remembered; name is that of a mark or branch that was there, or empty.
 func (s *Session) forgotten(name string) error {
 	kept := min(s.window, s.End()-s.Oldest())
-	why := &errdefs.Refusal{Reason: errdefs.Forgotten, N: int64(kept), Of: int64(s.Oldest()), Text: name}
+	why := &errdefs.CommandError{Reason: errdefs.HistoryTrimmed, N: int64(kept), Of: int64(s.Oldest()), Text: name}
 	if name != "" {
-		why.Reason = errdefs.ForgottenName
+		why.Reason = errdefs.MarkTrimmed
 	}
 	return why
 }

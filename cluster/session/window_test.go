@@ -6,9 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 )
 
@@ -49,7 +52,7 @@ func TestWindowEdge(t *testing.T) {
 	s := begin(t, config.Config{Seed: 3, Nodes: 3}, Options{Window: 2000})
 	give(t, s, "run 1s", "put a 1", "mark early", "run 1s", "fork second", "put b 2", "run 60s")
 	for _, line := range []string{"goto 5", "goto 10ms", "goto early", "switch A", "undo"} {
-		if _, err := s.Exec(line); !errors.Is(err, errdefs.Forgotten) && !errors.Is(err, errdefs.ForgottenName) {
+		if _, err := s.Exec(line); !errors.Is(err, errdefs.HistoryTrimmed) && !errors.Is(err, errdefs.MarkTrimmed) {
 			t.Errorf("%s: %v", line, err)
 		}
 	}
@@ -58,7 +61,7 @@ func TestWindowEdge(t *testing.T) {
 		t.Errorf("the way back ends at event %d, not %d", s.Pos(), s.Oldest())
 	}
 	for _, line := range []string{"back", "tickback", "previous"} {
-		if _, err := s.Exec(line); !errors.Is(err, errdefs.Forgotten) {
+		if _, err := s.Exec(line); !errors.Is(err, errdefs.HistoryTrimmed) {
 			t.Errorf("%s at the oldest moment: %v", line, err)
 		}
 	}
@@ -113,8 +116,8 @@ func TestWindowSaved(t *testing.T) {
 func TestWindowOfLargeCommands(t *testing.T) {
 	s := begin(t, config.OneMachine(1, 1), Options{})
 	give(t, s, "run 3s")
-	put := &event.Put{PutOp: mvcc.PutOp{Key: []byte("x"), Value: make([]byte, 3<<20)}}
-	large := event.Command{Kind: event.ClientPut, Ask: &event.Ask{Body: put}, Text: strings.Repeat("x", 3<<20)}
+	put := &api.Put{PutOp: mvcc.PutOp{Key: []byte("x"), Value: make([]byte, 3<<20)}}
+	large := control.Command{Kind: opcode.ClientPut, ClientAction: &control.ClientAction{Body: put}, Text: strings.Repeat("x", 3<<20)}
 	for range 100 {
 		if err := s.Do(large); err != nil {
 			t.Fatal(err)

@@ -6,6 +6,7 @@ import (
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/predicate"
+	"etcdscope/cluster/state"
 )
 
 // nameIndex knows which events of a branch's whole line carry which name. It grows when a predicate asks, so that runs
@@ -62,7 +63,7 @@ type world struct{ s *Session }
 // World is the session as predicates see it.
 func (s *Session) World() predicate.World { return world{s} }
 
-func (w world) View() *event.View { return w.s.View() }
+func (w world) View() *state.View { return w.s.View() }
 
 func (w world) Count(name string) int { return len(w.EventsNamed(name)) }
 

@@ -107,7 +107,7 @@ func (a *app) lessonNew() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			id := strings.TrimSuffix(filepath.Base(args[0]), ".md")
 			if !lessons.IsID(id) {
-				return &errdefs.Refusal{Reason: errdefs.LessonName, Text: id}
+				return &errdefs.CommandError{Reason: errdefs.BadLessonName, Text: id}
 			}
 			name := filepath.Join(filepath.Dir(args[0]), id+".md")
 			if l, taken := lessons.Find(id); taken { // they would share the progress of learners

@@ -139,7 +139,7 @@ func writeCertificates(dir string, hosts []string) error {
 		return fmt.Errorf("--host: %w", err)
 	}
 	if err := os.Mkdir(dir, 0o700); errors.Is(err, fs.ErrExist) {
-		return &errdefs.Refusal{Reason: errdefs.CertsThere, Text: dir}
+		return &errdefs.CommandError{Reason: errdefs.CertsExist, Text: dir}
 	} else if err != nil {
 		return readError(dir, err)
 	}
@@ -163,7 +163,7 @@ func loadCertificates(dir string) (*tls.Config, error) {
 		err = unread
 	}
 	if err != nil {
-		return nil, &errdefs.Refusal{Reason: errdefs.NoCerts, Text: dir, Why: err.Error()}
+		return nil, &errdefs.CommandError{Reason: errdefs.NoCerts, Text: dir, Detail: err.Error()}
 	}
 	return &tls.Config{
 		Certificates: []tls.Certificate{own}, ClientCAs: trusted, ClientAuth: tls.RequireAndVerifyClientCert,

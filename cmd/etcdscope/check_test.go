@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"etcdscope/cmd/etcdscope/fuzz"
+	"etcdscope/cluster/fuzz"
 )
 
 // TestStoryIsCopiedWhole saves all that check prints behind its table, as a reader would, and gives it to run and play

@@ -21,7 +21,7 @@ func (a *app) dumpCommand() *cobra.Command {
 			"A member may be running on them.",
 		Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return &errdefs.Refusal{Reason: errdefs.Missing, Write: "etcdscope dump wal|db DIR"}
+			return &errdefs.CommandError{Reason: errdefs.Missing, Hint: "etcdscope dump wal|db DIR"}
 		},
 	}
 	c.AddCommand(a.dumpWALCommand(), a.dumpDBCommand())

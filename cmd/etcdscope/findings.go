@@ -9,7 +9,7 @@ import (
 	"text/tabwriter"
 
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cmd/etcdscope/fuzz"
+	"etcdscope/cluster/fuzz"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 )
@@ -98,7 +98,7 @@ func (f *findings) end(all bool) error {
 	for _, p := range f.broken {
 		f.tell(p, all)
 	}
-	return failed{&errdefs.Refusal{Reason: errdefs.PromisesBroken, N: int64(len(f.broken))}}
+	return failed{&errdefs.CommandError{Reason: errdefs.InvariantsViolated, N: int64(len(f.broken))}}
 }
 
 // shorter compares stories by what there is to read.

@@ -99,7 +99,7 @@ func rulesOff(off, settings []string) ([]string, error) {
 			return nil, fmt.Errorf("--rule: %w", config.KnownRule(name))
 		case value != "off" && value != "on":
 			return nil, fmt.Errorf("--rule: %w",
-				&errdefs.Refusal{Reason: errdefs.Misfit, Text: text, Write: name + "=off, " + name + "=on"})
+				&errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: text, Hint: name + "=off, " + name + "=on"})
 		}
 		state[at] = value == "off"
 	}

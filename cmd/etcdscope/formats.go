@@ -53,7 +53,7 @@ func (r *recording) files() (files []file, err error) {
 		ends = append(ends, f.end)
 	}
 	if len(r.out) == 0 {
-		return nil, &errdefs.Refusal{Reason: errdefs.Missing, Write: "-o NAME" + strings.Join(ends, "|")}
+		return nil, &errdefs.CommandError{Reason: errdefs.Missing, Hint: "-o NAME" + strings.Join(ends, "|")}
 	}
 	for _, name := range r.out {
 		end := filepath.Ext(name)

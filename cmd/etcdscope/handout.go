@@ -35,7 +35,7 @@ func (a *app) handoutCommand() *cobra.Command {
 func (a *app) handOut(name string, answers bool, file string, replace bool) error {
 	kind := strings.ToLower(filepath.Ext(file))
 	if file != "" && kind != ".html" && kind != ".md" {
-		return fmt.Errorf("--out: %w", &errdefs.Refusal{Reason: errdefs.Misfit, Text: file, Write: "FILE.html, FILE.md"})
+		return fmt.Errorf("--out: %w", &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: file, Hint: "FILE.html, FILE.md"})
 	}
 	l, err := findLesson(name)
 	if err != nil {

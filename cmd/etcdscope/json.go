@@ -7,9 +7,12 @@ import (
 	"fmt"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -138,13 +141,13 @@ func printJSON(s *session.Session, out *bufio.Writer, l i18n.Lang) {
 func makeEvent(e *event.Event, l i18n.Lang) *eventJSON {
 	n := e.Numbers()
 	j := &eventJSON{
-		Event: e.ID, TimeUS: int64(e.At), Kind: e.Kind.String(), Level: e.Salience.String(), Member: uint64(e.Member),
-		Incarnation: e.Inc, Op: uint64(e.Op), Term: uint64(n.Term), Index: uint64(n.Index), Revision: n.Rev, N: n.N,
+		Event: e.ID, TimeUS: int64(e.At), Kind: e.Kind.String(), Level: e.Level.String(), Member: uint64(e.Member),
+		Incarnation: e.Incarnation, Op: uint64(e.Op), Term: uint64(n.Term), Index: uint64(n.Index), Revision: n.Rev, N: n.N,
 		Error: e.Err, Note: e.Note.String(), Sentence: i18n.Event(l, e), Command: makeCommand(e.Command()),
 	}
 	j.Rule, _ = e.Reason()
-	if e.Turn != nil {
-		j.Turn = &turnJSON{uint64(e.Turn.Op), e.Turn.State.String(), i18n.LockTransition(l, e.Turn)}
+	if e.Lock != nil {
+		j.Turn = &turnJSON{uint64(e.Lock.Op), e.Lock.State.String(), i18n.LockTransition(l, e.Lock)}
 	}
 	for _, id := range e.Causes {
 		if id != 0 {
@@ -158,18 +161,18 @@ func makeEvent(e *event.Event, l i18n.Lang) *eventJSON {
 	for _, m := range e.Sent {
 		j.Sent = append(j.Sent, makeMessage(m))
 	}
-	for i := range e.Facts {
-		j.Facts = append(j.Facts, makeFact(&e.Facts[i]))
+	for i := range e.Trace {
+		j.Facts = append(j.Facts, makeFact(&e.Trace[i]))
 	}
 	return j
 }
 
-func makeMessage(m *event.Message) messageJSON {
+func makeMessage(m *transport.Message) messageJSON {
 	j := messageJSON{
 		ID: m.ID, Type: m.Type.String(), From: uint64(m.From), To: uint64(m.To), Term: uint64(m.Term),
 		LogTerm: uint64(m.LogTerm), Index: uint64(m.Index), Commit: uint64(m.Commit), Reject: m.Reject,
-		RejectHint: uint64(m.RejectHint), Context: m.Context, SenderIncarnation: m.SenderInc,
-		SentAtUS: int64(m.SentAt), SentBy: m.SentBy, Op: uint64(m.Op), Copy: m.Copy,
+		RejectHint: uint64(m.RejectHint), Context: m.Context, SenderIncarnation: m.SenderIncarnation,
+		SentAtUS: int64(m.SentAt), SentBy: m.SentBy, Op: uint64(m.Op), Copy: m.Duplicate,
 	}
 	for i := range m.Entries {
 		x := &m.Entries[i]
@@ -178,7 +181,7 @@ func makeMessage(m *event.Message) messageJSON {
 	return j
 }
 
-func makeFact(f *raft.Fact) factJSON {
+func makeFact(f *raft.TraceEvent) factJSON {
 	j := factJSON{
 		Kind: f.Kind.String(), PreVote: f.PreVote, Peer: uint64(f.Peer), Term: uint64(f.Term), Index: uint64(f.Index),
 		Old: f.Old, N: f.N, Of: f.Of,
@@ -189,23 +192,23 @@ func makeFact(f *raft.Fact) factJSON {
 	return j
 }
 
-func makeCommand(c *event.Command) *commandJSON {
+func makeCommand(c *control.Command) *commandJSON {
 	if c == nil {
 		return nil
 	}
 	j := &commandJSON{Name: c.Kind.String(), Text: c.Text}
-	if c.Ask != nil {
-		asked := event.TraitsOf(c.Ask.Body)
-		j.Client, j.Via, j.Tag = c.Ask.Number(), uint64(c.Ask.Via), c.Ask.Tag
+	if c.ClientAction != nil {
+		asked := api.TraitsOf(c.ClientAction.Body)
+		j.Client, j.Via, j.Tag = c.ClientAction.ClientID(), uint64(c.ClientAction.Via), c.ClientAction.Tag
 		j.Key, j.End = valid(asked.Key), valid(asked.End)
-		switch b := c.Ask.Body.(type) {
-		case *event.Put:
+		switch b := c.ClientAction.Body.(type) {
+		case *api.Put:
 			j.Value = valid(b.Value)
-		case *event.Elect:
+		case *api.Elect:
 			j.Value = valid(b.Value)
 		}
 	}
-	switch o := c.Order.(type) { // to a client: c1, where the tag alone says which
+	switch o := c.Action.(type) { // to a client: c1, where the tag alone says which
 	case *command.Tagged:
 		j.Client, j.Tag = 1, o.Tag
 	case *command.Proclaim:

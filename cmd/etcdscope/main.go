@@ -82,13 +82,13 @@ func run(args []string, t terminal) int {
 
 // exitCode tells a script how it went. A broken promise weighs more than what did not become true: it may be why.
 func exitCode(err error) int {
-	missed := errors.Is(err, errdefs.NeverTrue) || errors.Is(err, errdefs.Unmet) || errors.Is(err, errdefs.Untrue)
+	missed := errors.Is(err, errdefs.NeverTrue) || errors.Is(err, errdefs.ConditionTimeout) || errors.Is(err, errdefs.AssertionFailed)
 	switch {
 	case err == nil:
 		return exitOK
 	case !errors.As(err, new(failed)):
 		return exitUsage
-	case missed && !errors.Is(err, errdefs.PromisesBroken):
+	case missed && !errors.Is(err, errdefs.InvariantsViolated):
 		return exitNever
 	}
 	return exitFailed

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cmd/etcdscope/fuzz"
+	"etcdscope/cluster/fuzz"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 )

@@ -107,7 +107,7 @@ func (r *recording) measure(files []file) error {
 	_, err := fmt.Sscanf(r.size+".", "%dx%d.", &r.w, &r.h)
 	if err != nil || r.w < leastW || r.h < leastH || r.w > mostW || r.h > mostH {
 		write := fmt.Sprintf("%dx%d … %dx%d", leastW, leastH, mostW, mostH)
-		return fmt.Errorf("--size: %w", &errdefs.Refusal{Reason: errdefs.Misfit, Text: r.size, Write: write})
+		return fmt.Errorf("--size: %w", &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: r.size, Hint: write})
 	}
 	return nil
 }
@@ -160,7 +160,7 @@ func (r *recording) ownScreen(what string) error {
 	if r.show == "" {
 		return nil
 	}
-	return fmt.Errorf("--show: %w", &errdefs.Refusal{Reason: errdefs.Misfit, Text: what, Write: "FILE.es, CODE"})
+	return fmt.Errorf("--show: %w", &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: what, Hint: "FILE.es, CODE"})
 }
 
 // taught finds a lesson or a demo, or nothing. Where both have the same name, the word lesson or demo stands before it.
@@ -177,9 +177,9 @@ func taught(args []string) (*lessons.Lesson, error) {
 	case len(args) == 2 && args[0] == "lesson", strings.HasSuffix(name, ".md"):
 		return findLesson(name)
 	case len(args) == 2:
-		return nil, &errdefs.Refusal{Reason: errdefs.Misfit, Text: args[0], Write: "lesson " + name + ", demo " + name}
+		return nil, &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: args[0], Hint: "lesson " + name + ", demo " + name}
 	case isDemo && isLesson:
-		return nil, &errdefs.Refusal{Reason: errdefs.Misfit, Text: name, Write: "lesson " + name + ", demo " + name}
+		return nil, &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: name, Hint: "lesson " + name + ", demo " + name}
 	case isDemo:
 		return demo, nil
 	}
@@ -239,8 +239,8 @@ func writeFile(name string, replace bool, data []byte) error {
 
 // inTheWay says what a command of the shell can do about a name that is taken.
 func inTheWay(name string, err error) error {
-	if errors.Is(err, errdefs.FileTaken) {
-		return &errdefs.Refusal{Reason: errdefs.FileInTheWay, Text: name}
+	if errors.Is(err, errdefs.FileExists) {
+		return &errdefs.CommandError{Reason: errdefs.FileExistsNoReplace, Text: name}
 	}
 	return err
 }
@@ -256,7 +256,7 @@ func (a *app) souvenir(o session.Options) func(tui.Souvenir) (string, error) {
 	return func(of tui.Souvenir) (file string, err error) {
 		defer func() { // it runs beside the program, which goes on
 			if cause := recover(); cause != nil {
-				err = &errdefs.Refusal{Reason: errdefs.FilmFailed, Why: session.Caught(nil, cause).Error()}
+				err = &errdefs.CommandError{Reason: errdefs.RecordingFailed, Detail: session.Caught(nil, cause).Error()}
 			}
 		}()
 		s, err := session.Load("", bytes.NewReader(of.Saved), o)
@@ -281,7 +281,7 @@ func (a *app) souvenir(o session.Options) func(tui.Souvenir) (string, error) {
 func writeNext(pattern string, data []byte) (string, error) {
 	for n := 1; ; n++ {
 		name := fmt.Sprintf(pattern, n)
-		if err := writeFile(name, false, data); !errors.Is(err, errdefs.FileInTheWay) {
+		if err := writeFile(name, false, data); !errors.Is(err, errdefs.FileExistsNoReplace) {
 			return name, err
 		}
 	}

@@ -97,7 +97,7 @@ func (h *headless) run(name string, out *bufio.Writer) error {
 	}
 	limit, err := command.Parse("run "+h.max, 1, 0)
 	if err != nil || limit == nil || limit.Action != command.RunFor {
-		return fmt.Errorf("--max: %w", &errdefs.Refusal{Reason: errdefs.NoDuration, Text: h.max})
+		return fmt.Errorf("--max: %w", &errdefs.CommandError{Reason: errdefs.NotADuration, Text: h.max})
 	}
 	if err := h.roomForFiles(); err != nil {
 		return err
@@ -127,7 +127,7 @@ func (h *headless) run(name string, out *bufio.Writer) error {
 		err = h.keepFiles()
 	}
 	if err == nil && missed {
-		err = failed{&errdefs.Refusal{Reason: errdefs.NeverTrue, Text: h.until}}
+		err = failed{&errdefs.CommandError{Reason: errdefs.NeverTrue, Text: h.until}}
 	}
 	return errors.Join(closing(s, errors.Join(judged(s, err), h.endTwin())), out.Flush())
 }
@@ -138,7 +138,7 @@ func judged(s *session.Session, err error) error {
 	if n == 0 || err != nil && !errors.As(err, new(failed)) {
 		return err
 	}
-	return errors.Join(failed{&errdefs.Refusal{Reason: errdefs.PromisesBroken, N: int64(n)}}, err)
+	return errors.Join(failed{&errdefs.CommandError{Reason: errdefs.InvariantsViolated, N: int64(n)}}, err)
 }
 
 // reportTwin prints how the run is that the lines have put beside this one, and where the two parted.
@@ -163,7 +163,7 @@ func (h *headless) roomForFiles() error {
 	case err != nil:
 		return fmt.Errorf("--out %w", readError(h.out, err))
 	case len(there) > 0:
-		return fmt.Errorf("--out: %w", &errdefs.Refusal{Reason: errdefs.NotEmpty, Text: h.out})
+		return fmt.Errorf("--out: %w", &errdefs.CommandError{Reason: errdefs.NotEmpty, Text: h.out})
 	}
 	return nil
 }
@@ -282,7 +282,7 @@ func say(out *bufio.Writer, format string, args ...any) { _, _ = fmt.Fprintf(out
 func (h *headless) printStory(s *session.Session, out *bufio.Writer) {
 	say(out, "%s", frame.SafeLines(h.printed[0]))
 	for id := uint64(1); id <= s.Pos(); id++ {
-		if e := s.Event(id); e.Salience >= event.Story {
+		if e := s.Event(id); e.Level >= event.LevelSummary {
 			say(out, "%10v  %s\n", e.At, frame.Safe(i18n.Event(h.app.words(), e)))
 		}
 		say(out, "%s", frame.SafeLines(h.printed[id]))

@@ -14,7 +14,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/front"
+	"etcdscope/cluster/grpcserver"
 	"etcdscope/cluster/session"
 	"etcdscope/tui/serving"
 )
@@ -30,7 +30,7 @@ const loopback = "127.0.0.1"
 
 // usualPorts are those of the command serve in a sandbox.
 func usualPorts() *serving.Offer {
-	o, _ := (&listening{host: loopback, port: front.EtcdPort}).offer() // only certificates can be wrong
+	o, _ := (&listening{host: loopback, port: grpcserver.EtcdPort}).offer() // only certificates can be wrong
 	return o
 }
 
@@ -59,7 +59,7 @@ func (a *app) serveCommand() *cobra.Command {
 		flag.DefValue, _ = value, flag.Value.Set(value) // these are values that it takes
 	}
 	f.StringVar(&l.host, "listen", loopback, "the address to listen on; 0.0.0.0 lets other computers in")
-	f.IntVar(&l.port, "port", front.EtcdPort,
+	f.IntVar(&l.port, "port", grpcserver.EtcdPort,
 		"of n1; the others take the next ones, or 22379 and 32379; 0: any that is free")
 	f.StringVar(&l.tls, "tls", "", "the folder that etcdscope cert has made: only who has its client.pem gets in")
 	f.BoolVar(&fast, "fast", false, "links and disks take microseconds, not milliseconds: for programs that ask much")
@@ -121,7 +121,7 @@ func (w *setup) served(args []string) (*session.Session, error) {
 func (l *listening) offer() (*serving.Offer, error) {
 	if most := 65535 - config.MaxNodes; l.port < 0 || l.port > most {
 		return nil, fmt.Errorf("--port: %w",
-			&errdefs.Refusal{Reason: errdefs.BadNumber, Text: fmt.Sprint(l.port), Of: int64(most)})
+			&errdefs.CommandError{Reason: errdefs.BadNumber, Text: fmt.Sprint(l.port), Of: int64(most)})
 	}
 	if l.host == "localhost" {
 		l.host = loopback
@@ -129,9 +129,9 @@ func (l *listening) offer() (*serving.Offer, error) {
 	address, err := netip.ParseAddr(l.host)
 	if err != nil {
 		return nil, fmt.Errorf("--listen: %w",
-			&errdefs.Refusal{Reason: errdefs.Misfit, Text: l.host, Write: "127.0.0.1, 0.0.0.0"})
+			&errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: l.host, Hint: "127.0.0.1, 0.0.0.0"})
 	}
-	o, options := &serving.Offer{Public: !address.IsLoopback(), ForLessons: lessonPorts(front.EtcdPort)}, front.Options{}
+	o, options := &serving.Offer{Public: !address.IsLoopback(), ForLessons: lessonPorts(grpcserver.EtcdPort)}, grpcserver.Options{}
 	if l.tls != "" {
 		if options.TLS, err = loadCertificates(l.tls); err != nil {
 			return nil, fmt.Errorf("--tls: %w", err)
@@ -139,10 +139,10 @@ func (l *listening) offer() (*serving.Offer, error) {
 		o.Flags = clientFlags(l.tls)
 	}
 	o.Open = func(s *session.Session, first int, wake func()) (serving.Ports, error) {
-		options.Listen, options.Wake = front.Ports(l.host, cmp.Or(first, l.port)), wake
-		f, err := front.New(s, options)
+		options.Listen, options.Wake = grpcserver.Ports(l.host, cmp.Or(first, l.port)), wake
+		f, err := grpcserver.New(s, options)
 		if at, ok := errors.AsType[*net.OpError](err); ok && at.Addr != nil {
-			return nil, &errdefs.Refusal{Reason: errdefs.PortTaken, Text: at.Addr.String(), Why: causeOf(at).Error()}
+			return nil, &errdefs.CommandError{Reason: errdefs.PortInUse, Text: at.Addr.String(), Detail: causeOf(at).Error()}
 		} else if err != nil {
 			return nil, err
 		}
@@ -157,8 +157,8 @@ func lessonPorts(usual int) *serving.Offer {
 	return &serving.Offer{Lesson: true, Open: func(s *session.Session, first int, wake func()) (serving.Ports, error) {
 		var err error
 		for _, port := range []int{cmp.Or(first, usual), usual + 100, usual + 200, 0} {
-			var f *front.Front
-			if f, err = front.New(s, front.Options{Listen: front.Ports(loopback, port), Wake: wake}); err == nil {
+			var f *grpcserver.Server
+			if f, err = grpcserver.New(s, grpcserver.Options{Listen: grpcserver.Ports(loopback, port), Wake: wake}); err == nil {
 				return f, nil
 			}
 		}

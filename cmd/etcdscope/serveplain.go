@@ -7,7 +7,7 @@ import (
 	"io"
 	"time"
 
-	"etcdscope/cluster/front"
+	"etcdscope/cluster/grpcserver"
 	"etcdscope/cluster/session"
 	"etcdscope/tui"
 	"etcdscope/tui/plain"
@@ -22,7 +22,7 @@ func (a *app) plainServe(s *session.Session, o tui.Options) error {
 		return err
 	}
 	defer ports.Close()
-	l := &live{Front: ports.(*front.Front), s: s, typed: make(chan []byte)}
+	l := &live{Server: ports.(*grpcserver.Server), s: s, typed: make(chan []byte)}
 	go l.listen(a.in)
 	p := a.plainOptions(o)
 	p.Session, p.Twin, p.Live = s, o.Twin, l
@@ -32,7 +32,7 @@ func (a *app) plainServe(s *session.Session, o tui.Options) error {
 
 // live is the keyboard of a talk in which time passes by itself.
 type live struct {
-	*front.Front
+	*grpcserver.Server
 	s     *session.Session
 	typed chan []byte
 	next  []byte // what was typed and is not read yet

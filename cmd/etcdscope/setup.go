@@ -86,7 +86,7 @@ func (w *setup) begin(name string) (*session.Session, *talk.Talk, error) {
 func (w *setup) bringsOwn(name string) error {
 	for _, flag := range setupFlags {
 		if w.cmd.Flags().Changed(flag) {
-			return &errdefs.Refusal{Reason: errdefs.OwnConfig, Text: name, Write: "--" + flag}
+			return &errdefs.CommandError{Reason: errdefs.ConfigConflict, Text: name, Hint: "--" + flag}
 		}
 	}
 	return nil
@@ -128,7 +128,7 @@ func (w *setup) tryOut(s *session.Session, t *talk.Talk) error {
 func (w *setup) configOf(t *talk.Talk) (config.Config, error) {
 	for _, flag := range setupFlags {
 		if w.cmd.Flags().Changed(flag) && (t.Says(flag) || flag == "rule" && t.Says("rules")) {
-			return config.Config{}, &errdefs.Refusal{Reason: errdefs.OwnConfig, Text: t.File, Write: "--" + flag}
+			return config.Config{}, &errdefs.CommandError{Reason: errdefs.ConfigConflict, Text: t.File, Hint: "--" + flag}
 		}
 	}
 	c, err := w.config()
@@ -158,7 +158,7 @@ func readFile(name string) (string, error) {
 		return "", readError(name, err)
 	}
 	if len(text) > readLimit {
-		return "", &errdefs.Refusal{Reason: errdefs.FileTooLong, Text: name, N: readLimit}
+		return "", &errdefs.CommandError{Reason: errdefs.FileTooLong, Text: name, N: readLimit}
 	}
 	return strings.TrimPrefix(string(text), byteOrderMark), nil
 }
@@ -186,9 +186,9 @@ func (w *setup) carryOut(
 		}
 		err := w.line(s, strings.TrimSuffix(line, "\r"), reply)
 		switch {
-		case errors.Is(err, errdefs.Unmet):
-			return failed{fmt.Errorf("%s:%d: %w %w", t.File, n, err, &errdefs.Refusal{Reason: errdefs.Anyway})}
-		case errors.Is(err, errdefs.Untrue):
+		case errors.Is(err, errdefs.ConditionTimeout):
+			return failed{fmt.Errorf("%s:%d: %w %w", t.File, n, err, &errdefs.CommandError{Reason: errdefs.OverrideHint})}
+		case errors.Is(err, errdefs.AssertionFailed):
 			return failed{fmt.Errorf("%s:%d: %w", t.File, n, err)}
 		case err != nil:
 			return fmt.Errorf("%s:%d: %w", t.File, n, err)

@@ -6,6 +6,7 @@ import (
 
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -25,7 +26,7 @@ func printTape(s *session.Session, out *bufio.Writer, l i18n.Lang) error {
 	}
 	for id := uint64(1); id <= last; id++ {
 		e := s.Event(id)
-		if e.Salience < event.Protocol {
+		if e.Level < event.LevelProtocol {
 			continue
 		}
 		if err := s.Seek(id); err != nil {
@@ -68,7 +69,7 @@ func voteColumn(id raft.ID) string {
 	return fmt.Sprint(uint64(id))
 }
 
-func nodesColumn(v *event.View) string {
+func nodesColumn(v *state.View) string {
 	text := make([]byte, len(v.Members))
 	for i, m := range v.Members {
 		text[i] = nodeChar(v, m)
@@ -77,7 +78,7 @@ func nodesColumn(v *event.View) string {
 }
 
 // nodeChar is one character for a member.
-func nodeChar(v *event.View, m *event.MemberView) byte {
+func nodeChar(v *state.View, m *state.MemberView) byte {
 	switch {
 	case !m.Up:
 		return 'x'
@@ -94,7 +95,7 @@ func nodeChar(v *event.View, m *event.MemberView) byte {
 }
 
 // cutOff says whether a member cannot speak with a majority of the members, itself included.
-func cutOff(v *event.View, id raft.ID) bool {
+func cutOff(v *state.View, id raft.ID) bool {
 	reached := 1
 	for _, other := range v.Members {
 		if other.ID != id && !v.Links.At(id, other.ID).Cut && !v.Links.At(other.ID, id).Cut {
@@ -114,17 +115,17 @@ var tapeKinds = [...]byte{
 
 // tapeChar is the character of an event; what a member did counts more than what made it work.
 func tapeChar(e *event.Event) byte {
-	for i := range e.Facts {
-		switch f := &e.Facts[i]; {
-		case f.Kind == raft.FactElected:
+	for i := range e.Trace {
+		switch f := &e.Trace[i]; {
+		case f.Kind == raft.TraceElected:
 			return '*'
-		case f.Kind == raft.FactTimeout, f.Kind == raft.FactCandidate, f.Kind == raft.FactPreCandidate:
+		case f.Kind == raft.TraceTimeout, f.Kind == raft.TraceCandidate, f.Kind == raft.TracePreCandidate:
 			return '?'
-		case f.Kind == raft.FactStepDown, f.Kind == raft.FactQuorumLost:
+		case f.Kind == raft.TraceStepDown, f.Kind == raft.TraceQuorumLost:
 			return 'v'
-		case f.Kind == raft.FactTruncated:
+		case f.Kind == raft.TraceTruncated:
 			return 'X'
-		case f.Kind == raft.FactCommit && f.Of > 0:
+		case f.Kind == raft.TraceCommit && f.Of > 0:
 			return 'c'
 		}
 	}

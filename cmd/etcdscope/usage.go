@@ -21,7 +21,7 @@ func noArgs(c *cobra.Command, args []string) error {
 		return nil
 	}
 	if line := strings.Join(args, " "); !c.HasParent() && command.Begins(args[0]) {
-		return &errdefs.Refusal{Reason: errdefs.OfCluster, Text: line}
+		return &errdefs.CommandError{Reason: errdefs.SimulatorCommand, Text: line}
 	}
 	return errdefs.NoSuch(errdefs.Command, args[0], commandNames(c))
 }
@@ -32,14 +32,14 @@ func atMost(n int) cobra.PositionalArgs {
 		if len(args) <= n {
 			return nil
 		}
-		return &errdefs.Refusal{Reason: errdefs.Misfit, Text: args[n], Write: c.UseLine()}
+		return &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: args[n], Hint: c.UseLine()}
 	}
 }
 
 // exactlyOne wants one argument that the usage names.
 func exactlyOne(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
-		return &errdefs.Refusal{Reason: errdefs.Missing, Write: c.UseLine()}
+		return &errdefs.CommandError{Reason: errdefs.Missing, Hint: c.UseLine()}
 	}
 	return atMost(1)(c, args)
 }
@@ -86,7 +86,7 @@ func flagError(c *cobra.Command, err error) error {
 	name := "--" + missing.GetSpecifiedName()
 	switch {
 	case c.Flags().Lookup(missing.GetSpecifiedName()) != nil:
-		return &errdefs.Refusal{Reason: errdefs.Missing, Write: name + " VALUE"}
+		return &errdefs.CommandError{Reason: errdefs.Missing, Hint: name + " VALUE"}
 	case missing.GetSpecifiedShortnames() != "":
 		name = "-" + missing.GetSpecifiedShortnames()
 	}
@@ -113,7 +113,7 @@ func wrongValue(of, quoted string) error {
 	if of == "bool" {
 		return errdefs.NoSuch(errdefs.Value, text, []string{"true", "false"})
 	}
-	return &errdefs.Refusal{Reason: errdefs.BadNumber, Text: text, Of: math.MaxInt64}
+	return &errdefs.CommandError{Reason: errdefs.BadNumber, Text: text, Of: math.MaxInt64}
 }
 
 var flagInUsage = regexp.MustCompile(`(?m)^ *(?:-\w, )?(--[a-z-]+)`)

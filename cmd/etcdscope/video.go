@@ -61,9 +61,9 @@ func (r *recording) vacate(folder string) error {
 	}
 	switch {
 	case err != nil:
-		return &errdefs.Refusal{Reason: errdefs.PlaceTaken, Text: folder}
+		return &errdefs.CommandError{Reason: errdefs.NotRegularFile, Text: folder}
 	case !r.replace:
-		return &errdefs.Refusal{Reason: errdefs.FileInTheWay, Text: folder}
+		return &errdefs.CommandError{Reason: errdefs.FileExistsNoReplace, Text: folder}
 	}
 	return os.RemoveAll(folder)
 }

@@ -52,7 +52,7 @@ func (w *workspace) files(beside string) (*session.Files, error) {
 // error, so that a stranger's file cannot bring the machine to a standstill.
 const mostMemory = 1 << 30
 
-var errMemory = &errdefs.Refusal{Reason: errdefs.NoMemory, N: mostMemory >> 20}
+var errMemory = &errdefs.CommandError{Reason: errdefs.OutOfMemory, N: mostMemory >> 20}
 
 // turn is asked before every event.
 func (w *workspace) turn() error { return cmp.Or(w.bounded(), w.owner.Turn()) }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -19,7 +20,7 @@ type copyOrder struct {
 }
 
 // arrivals are all members of a leader's, first those that store an entry, in the order in which it heard of that.
-func (r *Reader) arrivals(s *Instant, leader *event.MemberView, i raft.Index) []raft.ID {
+func (r *Reader) arrivals(s *Instant, leader *state.MemberView, i raft.Index) []raft.ID {
 	yes := uint32(0)
 	for k := range leader.Raft.Progress {
 		if leader.Raft.Progress[k].Match >= i {
@@ -51,11 +52,11 @@ func (r *Reader) heard(s *Instant) {
 		if e == nil {
 			return
 		}
-		for k := len(e.Facts) - 1; k >= 0 && e.Member == o.leader; k-- {
-			switch f := &e.Facts[k]; {
-			case f.Kind == raft.FactMatch && raft.Index(f.Old) < o.index && f.Index >= o.index:
+		for k := len(e.Trace) - 1; k >= 0 && e.Member == o.leader; k-- {
+			switch f := &e.Trace[k]; {
+			case f.Kind == raft.TraceMatch && raft.Index(f.Old) < o.index && f.Index >= o.index:
 				o.add(f.Peer)
-			case f.Kind == raft.FactElected:
+			case f.Kind == raft.TraceElected:
 				return
 			}
 		}

@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -30,7 +32,7 @@ func (q *answerer) cause() uint64 {
 	case m.Kind == ClusterIDMismatch:
 		return q.begun()
 	case (m.Kind == LogTruncated || m.Kind == EntryReplaced) && q.g.Lead != nil:
-		return q.newest(q.g.Lead, raft.FactElected)
+		return q.newest(q.g.Lead, raft.TraceElected)
 	}
 	return q.origin(e)
 }
@@ -48,7 +50,7 @@ func (q *answerer) origin(e *event.Event) uint64 {
 // before is the cause of an event that says more, or nil at the root.
 func (q *answerer) before(e *event.Event) *event.Event {
 	next, other := q.event(e.Causes[0]), q.event(e.Causes[1])
-	if other != nil && (next == nil || next.Kind == event.Tick && len(next.Facts) == 0) {
+	if other != nil && (next == nil || next.Kind == event.Tick && len(next.Trace) == 0) {
 		next = other
 	}
 	if next == nil || next.ID >= e.ID {
@@ -62,9 +64,9 @@ func IsNotable(e *event.Event) bool {
 	if e.Kind == event.UserCommand || e.Kind == event.SnapshotInstall || e.Kind == event.MemberStop {
 		return true
 	}
-	return slices.ContainsFunc(e.Facts, func(f raft.Fact) bool {
-		return f.Kind == raft.FactTimeout || f.Kind == raft.FactElected ||
-			f.Kind == raft.FactCommit && f.Of > 0 && e.Op != 0
+	return slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool {
+		return f.Kind == raft.TraceTimeout || f.Kind == raft.TraceElected ||
+			f.Kind == raft.TraceCommit && f.Of > 0 && e.Op != 0
 	})
 }
 
@@ -85,7 +87,7 @@ func AfterEvent(s *Instant) Situation {
 		if o := find(s.View, e.Op); o != nil && !ValueOf(o).IsZero() {
 			out.Kind, out.Value, out.Client, out.Who = WriteRequested, ValueOf(o), o.Client(), o.Via
 		}
-	case slices.ContainsFunc(e.Facts, func(f raft.Fact) bool { return f.Kind == raft.FactTimeout }):
+	case slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceTimeout }):
 		out.Kind = ElectionTimeout
 	default:
 		return m
@@ -104,8 +106,8 @@ func (q *answerer) state() uint64 {
 	case m == nil:
 	case !q.g.Runs(m.ID), q.a.Situation.Kind == SilentLeader:
 		return q.blame(func(id raft.ID) bool { return id == m.ID })
-	case m.Leads() && q.a.Situation.Value.IsZero():
-		return q.newest(m, raft.FactElected)
+	case m.IsLeader() && q.a.Situation.Value.IsZero():
+		return q.newest(m, raft.TraceElected)
 	}
 	if q.g.Best < q.g.Need || q.g.Groups > 1 || q.g.Lead == nil {
 		if id := q.blame(func(raft.ID) bool { return true }); id != 0 {
@@ -116,19 +118,19 @@ func (q *answerer) state() uint64 {
 		return q.began(o.ID)
 	}
 	if m != nil && (m.Raft.Role == raft.Candidate || m.Raft.Role == raft.PreCandidate) {
-		return q.newest(m, raft.FactTimeout)
+		return q.newest(m, raft.TraceTimeout)
 	}
 	return 0
 }
 
 // newest is the last event in which a member did something.
-func (q *answerer) newest(m *event.MemberView, did raft.FactKind) uint64 {
+func (q *answerer) newest(m *state.MemberView, did raft.TraceKind) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
 		if e == nil {
 			return 0
 		}
-		if e.Member == m.ID && slices.ContainsFunc(e.Facts, func(f raft.Fact) bool { return f.Kind == did }) {
+		if e.Member == m.ID && slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == did }) {
 			return id
 		}
 	}
@@ -150,9 +152,9 @@ func (q *answerer) silenced() uint64 {
 }
 
 // silences says whether a change is why a member in question is not heard now.
-func (q *answerer) silences(x *event.Change, about func(raft.ID) bool) bool {
-	caused, may := map[event.ChangeKind]Silence{
-		event.DiskSlowed: DiskHangs, event.ClockChanged: ClockStopped, event.Lossy: HeartbeatsLost, event.Held: HeartbeatsHeld,
+func (q *answerer) silences(x *fault.Change, about func(raft.ID) bool) bool {
+	caused, may := map[fault.Kind]Silence{
+		fault.DiskSlowed: DiskHangs, fault.ClockChanged: ClockStopped, fault.Lossy: HeartbeatsLost, fault.Held: HeartbeatsHeld,
 	}[x.Kind]
 	if !may {
 		return false
@@ -160,7 +162,7 @@ func (q *answerer) silences(x *event.Change, about func(raft.ID) bool) bool {
 	for _, from := range q.g.View.Members {
 		for _, to := range q.g.View.Members {
 			named := slices.Contains(x.Members, from.ID) || len(x.Members) == 0 && x.Covers(from.ID, to.ID)
-			if from != to && from.Leads() && about(from.ID) && named && q.g.mute(from, to) == caused {
+			if from != to && from.IsLeader() && about(from.ID) && named && q.g.mute(from, to) == caused {
 				return true
 			}
 		}
@@ -187,11 +189,11 @@ func (q *answerer) blame(about func(raft.ID) bool) uint64 {
 }
 
 // lasts says whether a change still keeps a member in question away, or the network apart.
-func (q *answerer) lasts(x *event.Change, about func(raft.ID) bool) bool {
+func (q *answerer) lasts(x *fault.Change, about func(raft.ID) bool) bool {
 	switch x.Kind {
-	case event.Killed, event.PowerLost, event.Paused:
+	case fault.Killed, fault.PowerLost, fault.Paused:
 		return slices.ContainsFunc(x.Members, func(m raft.ID) bool { return about(m) && !q.g.Runs(m) })
-	case event.Parted:
+	case fault.Partitioned:
 		return q.g.Groups > 1
 	}
 	return q.silences(x, about)

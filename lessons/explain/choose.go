@@ -3,9 +3,11 @@ package explain
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -148,7 +150,7 @@ func (r *Reader) holds(n *Situation) bool {
 	switch n.Kind {
 	case Elected:
 		m := g.Member(n.Who)
-		return m != nil && m.Leads() && m.Raft.Term == n.Term &&
+		return m != nil && m.IsLeader() && m.Raft.Term == n.Term &&
 			granted(m) >= g.Need // the voters may have changed since
 	case Crashed:
 		m := g.Member(n.Who)
@@ -216,7 +218,7 @@ func (r *Reader) going(s *Instant) (Situation, bool) {
 // waitsForDisk is a committed write whose client has no answer yet, because the member that it asked has a slow disk.
 func (r *Reader) waitsForDisk(s *Instant) (Situation, bool) {
 	for _, o := range slices.Backward(s.View.Ops) {
-		if o.State != event.OpPending || o.Index == 0 || !r.reach.Runs(o.Via) {
+		if o.State != api.OpPending || o.Index == 0 || !r.reach.Runs(o.Via) {
 			continue
 		}
 		m, v := r.reach.Member(o.Via), ValueOf(o)
@@ -267,10 +269,10 @@ func (r *Reader) unaware() (Situation, bool) {
 
 // candidate is the one with the best prospects: those that ask for votes go before those that only ask whether they
 // could win.
-func (g *Connectivity) candidate() (star *event.MemberView) {
+func (g *Connectivity) candidate() (star *state.MemberView) {
 	for _, m := range g.View.Members {
 		asks := m.Raft.Role == raft.Candidate || m.Raft.Role == raft.PreCandidate
-		if asks && g.Runs(m.ID) && !g.View.Stranger(m) && (star == nil || g.prospects(m) > g.prospects(star)) {
+		if asks && g.Runs(m.ID) && !g.View.IsForeign(m) && (star == nil || g.prospects(m) > g.prospects(star)) {
 			star = m
 		}
 	}
@@ -279,7 +281,7 @@ func (g *Connectivity) candidate() (star *event.MemberView) {
 
 // prospects are compared by term, then by votes, also those that the candidate has not heard of; of equals the first
 // counts.
-func (g *Connectivity) prospects(m *event.MemberView) int {
+func (g *Connectivity) prospects(m *state.MemberView) int {
 	votes, term := granted(m), 0
 	if m.Raft.Role == raft.Candidate {
 		votes, term = 0, 1+int(m.Raft.Term)
@@ -292,7 +294,7 @@ func (g *Connectivity) prospects(m *event.MemberView) int {
 	return (term*(config.MaxNodes+1)+votes)<<10 + min(m.Raft.Elapsed, 1<<10-1)
 }
 
-func granted(m *event.MemberView) (n int) {
+func granted(m *state.MemberView) (n int) {
 	for _, v := range m.Raft.Votes {
 		if v.Granted {
 			n++
@@ -334,7 +336,7 @@ func (r *Reader) write(s *Instant) (Situation, bool) {
 }
 
 // copies is how many voters store an entry, as far as the leader knows.
-func copies(leader *event.MemberView, i raft.Index) (n int) {
+func copies(leader *state.MemberView, i raft.Index) (n int) {
 	for _, p := range leader.Raft.Progress {
 		if p.Match >= i && !p.Learner {
 			n++
@@ -347,7 +349,7 @@ func copies(leader *event.MemberView, i raft.Index) (n int) {
 func (r *Reader) asked(s *Instant) (Situation, bool) {
 	for i := len(s.View.Ops) - 1; i >= 0; i-- {
 		o := s.View.Ops[i]
-		if v := ValueOf(o); o.State == event.OpPending && o.Index == 0 && o.Part == 0 && !v.IsZero() {
+		if v := ValueOf(o); o.State == api.OpPending && o.Index == 0 && o.Parent == 0 && !v.IsZero() {
 			m := Situation{Kind: WriteRequested, Client: o.Client(), Who: o.Via, Value: v}
 			if r.unheard(o.Via) {
 				m.Kind = AwaitingLeader
@@ -378,14 +380,14 @@ func (r *Reader) unheard(via raft.ID) bool {
 
 // transfer is a snapshot on its way, or a read whose leader asks whether it still leads.
 func (r *Reader) transfer(s *Instant) (Situation, bool) {
-	for i := range s.View.Flights {
-		if f := &s.View.Flights[i]; f.Type == raft.MsgSnap {
+	for i := range s.View.InFlight {
+		if f := &s.View.InFlight[i]; f.Type == raft.MsgSnap {
 			return Situation{Kind: SnapshotSending, Who: f.To, Other: f.From}, true
 		}
 	}
 	lead := r.reach.Lead
 	for i := len(s.View.Ops) - 1; lead != nil && lead.Raft.Reads.Asked > 0 && i >= 0; i-- {
-		if o := s.View.Ops[i]; o.Kind() == event.ClientGet && o.State == event.OpPending && o.Part == 0 {
+		if o := s.View.Ops[i]; o.Kind() == opcode.ClientGet && o.State == api.OpPending && o.Parent == 0 {
 			key := Value{Key: string(o.Key()), Range: o.End() != nil}
 			return Situation{Kind: ReadIndexPending, Who: lead.ID, Client: o.Client(), Value: key}, true
 		}
@@ -437,4 +439,4 @@ func (g *Connectivity) stands() Situation {
 }
 
 // full says whether the cluster takes no new data because a member reached its limit.
-func (g *Connectivity) full() bool { return g.Lead.Alarmed(event.NoSpace) }
+func (g *Connectivity) full() bool { return g.Lead.HasAlarm(api.AlarmNoSpace) }

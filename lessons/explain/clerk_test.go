@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 )
 
@@ -14,15 +17,15 @@ type clerk struct {
 	last      int64
 	compacted int64
 	asleep    map[int]bool
-	locks     map[event.OpID]int // which client believes that it has a lock
+	locks     map[api.OpID]int // which client believes that it has a lock
 }
 
 func newClerk() clerk {
-	return clerk{written: map[int64]explain.Value{}, asleep: map[int]bool{}, locks: map[event.OpID]int{}}
+	return clerk{written: map[int64]explain.Value{}, asleep: map[int]bool{}, locks: map[api.OpID]int{}}
 }
 
 // note remembers what an event did to data and clients.
-func (c *clerk) note(e *event.Event, v *event.View) {
+func (c *clerk) note(e *event.Event, v *state.View) {
 	switch e.Kind {
 	case event.Apply:
 		store := v.Members[e.Member-1].Store
@@ -32,13 +35,13 @@ func (c *clerk) note(e *event.Event, v *event.View) {
 		c.last, c.compacted = max(c.last, store.Revision), max(c.compacted, store.CompactRevision)
 	case event.UserCommand:
 		for _, x := range e.Changes {
-			if x.Kind == event.ClientPaused || x.Kind == event.ClientResumed {
-				c.asleep[x.Client] = x.Kind == event.ClientPaused
+			if x.Kind == fault.ClientPaused || x.Kind == fault.ClientResumed {
+				c.asleep[x.Client] = x.Kind == fault.ClientPaused
 			}
 		}
 	}
-	if t := e.Turn; t != nil && !t.Election {
-		if delete(c.locks, t.Op); t.State == event.ClaimHeld {
+	if t := e.Lock; t != nil && !t.Election {
+		if delete(c.locks, t.Op); t.State == api.LockHeld {
 			c.locks[t.Op] = t.Client
 		}
 	}
@@ -103,8 +106,8 @@ func (w *witness) judgeTwoHold(m *explain.Situation) string {
 
 func (w *witness) judgeDeadlock(m *explain.Situation) string {
 	has := func(client int, name string, held bool) bool {
-		return slices.ContainsFunc(w.view.Claims(), func(o *event.Op) bool {
-			return o.Client() == client && o.Name() == name && o.Claim.Live() && (w.locks[o.ID] == client) == held
+		return slices.ContainsFunc(w.view.Contenders(), func(o *api.Op) bool {
+			return o.Client() == client && o.LockName() == name && o.Contender.Active() && (w.locks[o.ID] == client) == held
 		})
 	}
 	a, b := m.Value.Key, m.Instead.Key
@@ -116,7 +119,7 @@ func (w *witness) judgeDeadlock(m *explain.Situation) string {
 }
 
 func (w *witness) judgeOverdue(m *explain.Situation) string {
-	if e := w.events[m.Event]; !e.Applied().Expires || !w.believes(m.Client) {
+	if e := w.events[m.Event]; !e.Applied().LeasesExpired || !w.believes(m.Client) {
 		return fmt.Sprint("no lease ended, or the client has no lock: ", w.locks)
 	}
 	return ""

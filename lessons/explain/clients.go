@@ -4,35 +4,40 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
 // answer notes what a client was told, or that it stopped waiting.
 func (r *Reader) answer(s *Instant, e *event.Event) {
 	o := find(s.View, e.Op)
-	if o == nil || o.Part != 0 || o.State == event.OpPending || o.Returned != e.At { // it asked again after this answer
+	if o == nil || o.Parent != 0 || o.State == api.OpPending || o.Returned != e.At { // it asked again after this answer
 		return
 	}
 	m := Situation{Client: o.Client(), Who: o.Via, Value: ValueOf(o), Index: o.Index, Term: o.Term}
 	switch {
-	case o.Kind() == event.ClientGet:
+	case o.Kind() == opcode.ClientGet:
 		r.hasRead(s, o, &m)
 	case o.Txn != nil && o.Txn.Unmet != nil:
 		m.Kind, m.Value = CompareFailed, Value{Key: string(o.Txn.Unmet.Compare.Key)}
-	case o.Way() == event.ByChange && o.State == event.OpFailed:
+	case o.Mode() == api.ConfChange && o.State == api.OpFailed:
 		m.Kind, m.Who = declined(o)
 	case m.Value.IsZero():
-	case o.State == event.OpDone:
+	case o.State == api.OpDone:
 		m.Kind = WriteAcknowledged
-	case o.Err == event.ErrNotOwner:
+	case o.Err == apierr.ErrNotOwner:
 		m.Kind = Fenced
-	case o.State == event.OpFailed:
+	case o.State == api.OpFailed:
 		m.Kind = RequestRejected
 	default:
-		m.Kind, m.Disconnected = WriteTimedOut, o.Err == event.ErrReset
+		m.Kind, m.Disconnected = WriteTimedOut, o.Err == apierr.ErrConnReset
 	}
-	if (m.Kind == WriteTimedOut || m.Kind == ReadTimedOut) && o.By.Outside() {
+	if (m.Kind == WriteTimedOut || m.Kind == ReadTimedOut) && o.Caller.External() {
 		m.Err, _, _ = strings.Cut(o.Err, ",")
 	}
 	if m.Kind != Nothing {
@@ -41,18 +46,18 @@ func (r *Reader) answer(s *Instant, e *event.Event) {
 }
 
 // declined says which change of the members etcd did not make, because it could cost the cluster its majority.
-func declined(o *event.Op) (Kind, raft.ID) {
-	few := o.Err == event.ErrNotEnough.Error() || o.Err == event.ErrUnhealthy.Error()
+func declined(o *api.Op) (Kind, raft.ID) {
+	few := o.Err == apierr.ErrNotEnoughStartedMembers.Error() || o.Err == apierr.ErrUnhealthy.Error()
 	switch b := o.Body.(type) {
-	case *event.MemberPromote:
-		if o.Err == event.ErrLearnerNotReady.Error() {
+	case *api.MemberPromote:
+		if o.Err == apierr.ErrLearnerNotReady.Error() {
 			return LearnerNotReady, b.ID
 		}
-	case *event.MemberAdd:
+	case *api.MemberAdd:
 		if few {
 			return AddRejected, b.ID
 		}
-	case *event.MemberRemove:
+	case *api.MemberRemove:
 		if few {
 			return RemoveRejected, b.ID
 		}
@@ -61,23 +66,23 @@ func declined(o *event.Op) (Kind, raft.ID) {
 }
 
 // hasRead says what became of a read.
-func (r *Reader) hasRead(s *Instant, o *event.Op, m *Situation) {
-	rev := int(o.Does().Range.Options.Rev)
+func (r *Reader) hasRead(s *Instant, o *api.Op, m *Situation) {
+	rev := int(o.KVOp().Range.Options.Rev)
 	m.Value = Value{Key: string(o.Key())}
 	switch {
-	case o.Unanswered():
+	case o.NoResponse():
 		m.Kind = ReadTimedOut
-	case o.Err == event.ErrCompacted:
+	case o.Err == apierr.ErrCompacted:
 		m.Kind, m.N = ReadCompacted, rev
-	case o.ReadsPast():
+	case o.ReadsHistorical():
 		m.Kind, m.N, m.Value = HistoricalRead, rev, found(o)
-	case o.ReadsNewest() && o.State == event.OpDone:
+	case o.ReadsLatest() && o.State == api.OpDone:
 		m.Kind, m.Value = r.fresh(s, o), found(o)
 	}
 }
 
 // found is what a read of one key brought.
-func found(o *event.Op) Value {
+func found(o *api.Op) Value {
 	if len(o.KVs) == 0 {
 		return Value{Key: string(o.Key()), None: true}
 	}
@@ -85,8 +90,8 @@ func found(o *event.Op) Value {
 }
 
 // find is an operation of the view, or nil.
-func find(v *event.View, id event.OpID) *event.Op {
-	i, ok := slices.BinarySearchFunc(v.Ops, id, func(o *event.Op, id event.OpID) int { return int(o.ID) - int(id) })
+func find(v *state.View, id api.OpID) *api.Op {
+	i, ok := slices.BinarySearchFunc(v.Ops, id, func(o *api.Op, id api.OpID) int { return int(o.ID) - int(id) })
 	if !ok {
 		return nil
 	}
@@ -94,12 +99,12 @@ func find(v *event.View, id event.OpID) *event.Op {
 }
 
 // fresh says whether a read brought what was the newest value when it was asked for.
-func (r *Reader) fresh(s *Instant, o *event.Op) Kind {
+func (r *Reader) fresh(s *Instant, o *api.Op) Kind {
 	w := newer(s.View, o)
 	switch {
 	case w != nil && w.Precedes(o):
 		return StaleRead
-	case o.Way() == event.Alone || o.ByLease:
+	case o.Mode() == api.Local || o.LeaseRead:
 		return LocalRead
 	case w != nil:
 		return ConcurrentRead
@@ -109,14 +114,14 @@ func (r *Reader) fresh(s *Instant, o *event.Op) Kind {
 
 // unseen says whether a write is later than what a read brought. A restore counts the revisions anew, so those of the
 // writes before it say nothing.
-func unseen(v *event.View, write, read *event.Op) bool {
-	return write.Rev > read.Rev && (write.Ended > v.Restore) == (read.Ended > v.Restore)
+func unseen(v *state.View, write, read *api.Op) bool {
+	return write.Rev > read.Rev && (write.ReturnEvent > v.RestoreEvent) == (read.ReturnEvent > v.RestoreEvent)
 }
 
 // newer is the first write of a key that a read did not see although it was done before the read was; nil is none.
-func newer(v *event.View, read *event.Op) *event.Op {
+func newer(v *state.View, read *api.Op) *api.Op {
 	for _, w := range v.Ops {
-		done := w.State == event.OpDone && w.Ended < read.Ended && unseen(v, w, read)
+		done := w.State == api.OpDone && w.ReturnEvent < read.ReturnEvent && unseen(v, w, read)
 		if done && !ValueTo(w, read.Key()).IsZero() {
 			return w
 		}
@@ -127,21 +132,21 @@ func newer(v *event.View, read *event.Op) *event.Op {
 // seen notes that a watching client got a change, or that there is none for it any more.
 func (r *Reader) seen(s *Instant, e *event.Event) {
 	o := find(s.View, e.Op)
-	if o == nil || o.Part != 0 {
+	if o == nil || o.Parent != 0 {
 		return
 	}
-	if e.Err == event.ErrCompacted {
+	if e.Err == apierr.ErrCompacted {
 		r.note(e, Situation{Kind: WatchCompacted, Client: o.Client(), Value: Value{Key: string(o.Key())}, N: int(o.Compacted)})
 		return
 	}
-	if v, ok := change(o, e.Told().Rev); ok {
+	if v, ok := change(o, e.ClientResult().Rev); ok {
 		r.note(e, Situation{Kind: WatchEvent, Client: o.Client(), Value: v})
 	}
 }
 
 // change is the newest change up to a revision that a watch has brought.
-func change(o *event.Op, rev int64) (Value, bool) {
-	for _, x := range slices.Backward(o.Seen) {
+func change(o *api.Op, rev int64) (Value, bool) {
+	for _, x := range slices.Backward(o.Received) {
 		if x.KV.ModRevision <= rev {
 			return Value{Key: string(x.KV.Key), Value: string(x.KV.Value), Gone: x.Delete}, true
 		}
@@ -150,31 +155,31 @@ func change(o *event.Op, rev int64) (Value, bool) {
 }
 
 // intervened notes what a command did to the world.
-func (r *Reader) intervened(e *event.Event, x *event.Change) {
+func (r *Reader) intervened(e *event.Event, x *fault.Change) {
 	switch x.Kind {
-	case event.Killed:
+	case fault.Killed:
 		r.befell(e, x, Crashed)
-	case event.PowerLost:
+	case fault.PowerLost:
 		r.befell(e, x, PowerLost)
-	case event.Paused:
+	case fault.Paused:
 		r.befell(e, x, Paused)
-	case event.Started:
+	case fault.Started:
 		r.back(e, x)
-	case event.Restored:
+	case fault.Restored:
 		r.note(e, Situation{Kind: Restored, N: int(x.Rev)})
-	case event.ClientPaused:
+	case fault.ClientPaused:
 		r.note(e, Situation{Kind: ClientPaused, Client: x.Client})
-	case event.ClientResumed:
+	case fault.ClientResumed:
 		r.note(e, Situation{Kind: ClientResumed, Client: x.Client})
-	case event.Parted: // whether that is so still is seen when it is told
+	case fault.Partitioned: // whether that is so still is seen when it is told
 		r.note(e, Situation{Kind: Partitioned})
-	case event.Mended:
+	case fault.Healed:
 		r.note(e, Situation{Kind: Healed})
 	}
 }
 
 // befell notes what happened to members.
-func (r *Reader) befell(e *event.Event, x *event.Change, kind Kind) {
+func (r *Reader) befell(e *event.Event, x *fault.Change, kind Kind) {
 	if len(x.Members) > 0 {
 		r.note(e, Situation{Kind: kind, Who: x.Members[0], N: len(x.Members), All: crowd(x.Members)})
 	}
@@ -182,24 +187,24 @@ func (r *Reader) befell(e *event.Event, x *event.Change, kind Kind) {
 
 // back notes the members that started again: one that was added has never run before, and one whose disk is damaged or
 // has forgotten its promises does not run.
-func (r *Reader) back(e *event.Event, x *event.Change) {
+func (r *Reader) back(e *event.Event, x *fault.Change) {
 	var again []raft.ID
 	for _, id := range x.Members {
 		switch o := r.reach.Member(id); {
 		case o == nil:
-		case o.KeptOut():
+		case o.JoinRejected():
 			r.note(e, Situation{Kind: fallen(o), Who: id})
 			return
-		case o.Refuses():
-			r.note(e, Situation{Kind: Stopped, Who: id, Uncertain: x.Other}) // its own disk is as it was
+		case o.DownWithError():
+			r.note(e, Situation{Kind: Stopped, Who: id, Uncertain: x.ReplacedData}) // its own disk is as it was
 			return
-		case o.Inc < 2:
+		case o.Incarnation < 2:
 		default:
 			again = append(again, id)
 		}
 	}
 	switch {
-	case e.Note.Code == event.FoundsAnother:
+	case e.Note.Code == event.NewClusterBootstrapped:
 		r.note(e, Situation{Kind: ClusterIDMismatch, Who: e.Note.Member})
 	case len(again) > 0:
 		r.returned(e, again)
@@ -207,13 +212,13 @@ func (r *Reader) back(e *event.Event, x *event.Change) {
 }
 
 // fallen is how a member comes to be down: the others may not have let it in.
-func fallen(m *event.MemberView) Kind {
+func fallen(m *state.MemberView) Kind {
 	switch {
-	case m.Bootstrapped():
+	case m.AlreadyBootstrapped():
 		return AlreadyBootstrapped
-	case m.Down == event.ErrNobodyTells.Error():
+	case m.DownReason == apierr.ErrNoClusterInfo.Error():
 		return PeersUnreachable
-	case m.Down == event.ErrNeverAdded.Error():
+	case m.DownReason == apierr.ErrMemberCountUnequal.Error():
 		return NotAMember
 	}
 	return Crashed
@@ -225,9 +230,9 @@ func (r *Reader) returned(e *event.Event, again []raft.ID) {
 	switch {
 	case len(again) > 1:
 		m.N, m.All = len(again), crowd(again)
-	case e.Note.Code == event.StartsEmpty:
+	case e.Note.Code == event.StartedEmpty:
 		m.Kind = RestartedEmpty
-	case e.Note.Code == event.TailCut:
+	case e.Note.Code == event.WALTailRepaired:
 		m.Kind = WALRepaired
 	default:
 		m.N = 1

@@ -3,9 +3,12 @@ package explain
 import (
 	"sort"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/raft"
 )
 
@@ -18,7 +21,7 @@ type Milestones struct {
 	last   *event.Event                    // that was read
 	to     uint64                          // the present: what was read behind it has not happened yet
 	joined [config.MaxNodes + 1]clock.Time // when a member that is no founder came to life; 0: it has not
-	writes map[event.OpID]*write
+	writes map[api.OpID]*write
 	logged map[raft.Index][]logged
 	behind [config.MaxNodes + 1][]*write // what a member has written and its disk has not
 	asked  map[Value]int
@@ -63,7 +66,7 @@ func (d *Milestones) Read(history func(id uint64) *event.Event, to uint64) {
 	}
 	if d.first == nil {
 		d.first, d.asked, d.faults = map[deed]int{}, map[Value]int{}, map[deed]int{}
-		d.writes, d.logged = map[event.OpID]*write{}, map[raft.Index][]logged{}
+		d.writes, d.logged = map[api.OpID]*write{}, map[raft.Index][]logged{}
 	}
 	d.to = to
 	for id := from; id <= to; id++ {
@@ -113,21 +116,21 @@ func (d *Milestones) has(id raft.ID, at clock.Time) bool {
 }
 
 func (d *Milestones) read(e *event.Event) {
-	if e.Inc > 0 {
+	if e.Incarnation > 0 {
 		d.join(e.Member, e.At)
 	}
-	for i := range e.Facts {
-		d.fact(e, &e.Facts[i])
+	for i := range e.Trace {
+		d.fact(e, &e.Trace[i])
 	}
 	for i := range e.Changes {
 		d.intervened(e, &e.Changes[i])
 	}
-	switch e.Did() {
+	switch e.EffectiveKind() {
 	case event.UserCommand:
 		d.asks(e)
 	case event.WALWrite:
-		saved := e.Saved()
-		for i := saved.Last; i > saved.Behind; i-- {
+		saved := e.WALSave()
+		for i := saved.Last; i > saved.PrevIndex; i-- {
 			if w := d.at(saved.Term, i); w != nil {
 				d.behind[e.Member] = append(d.behind[e.Member], w)
 			}
@@ -145,16 +148,16 @@ func (d *Milestones) read(e *event.Event) {
 	}
 }
 
-func (d *Milestones) fact(e *event.Event, f *raft.Fact) {
+func (d *Milestones) fact(e *event.Event, f *raft.TraceEvent) {
 	switch f.Kind {
-	case raft.FactElected:
+	case raft.TraceElected:
 		d.leads++
 		d.add(e, deed{kind: Elected, who: e.Member, n: d.leads})
-	case raft.FactProposed:
+	case raft.TraceProposed:
 		if w := d.writes[e.Op]; w != nil {
 			d.logged[f.Index] = append(d.logged[f.Index], logged{f.Term, w})
 		}
-	case raft.FactCommit:
+	case raft.TraceCommit:
 		for i := raft.Index(f.Old) + 1; f.Of > 0 && i <= f.Index; i++ {
 			if w := d.at(f.Term, i); w != nil {
 				d.add(e, deed{kind: Committed, value: w.value, n: w.n})
@@ -175,22 +178,22 @@ func (d *Milestones) at(term raft.Term, i raft.Index) *write {
 }
 
 // intervened notes the members that a command takes away or starts.
-func (d *Milestones) intervened(e *event.Event, x *event.Change) {
+func (d *Milestones) intervened(e *event.Event, x *fault.Change) {
 	switch x.Kind {
-	case event.Killed, event.PowerLost:
+	case fault.Killed, fault.PowerLost:
 		for _, id := range x.Members {
 			d.fault(e, deed{kind: Crashed, who: id})
-			if x.Kind == event.PowerLost {
+			if x.Kind == fault.PowerLost {
 				d.behind[id] = nil
 			}
 		}
-	case event.Started:
+	case fault.Started:
 		for _, id := range x.Members {
 			if e.Err == "" {
 				d.join(id, e.At)
 			}
 		}
-	case event.Parted:
+	case fault.Partitioned:
 		d.fault(e, deed{kind: Partitioned})
 	}
 }
@@ -201,7 +204,7 @@ func (d *Milestones) asks(e *event.Event) {
 	if asked.ID == 0 || asked.Body == nil {
 		return
 	}
-	v := ValueOf(&event.Op{Request: asked})
+	v := ValueOf(&api.Op{Request: asked})
 	if !v.IsZero() && !v.If { // no event says whether a condition held
 		d.asked[v]++
 		d.writes[e.Op] = &write{value: v, n: d.asked[v]}
@@ -221,7 +224,7 @@ func (d *Milestones) answer(e *event.Event) {
 	}
 	kind := WriteAcknowledged
 	switch {
-	case e.Kind == event.ClientTimeout, e.Err == event.ErrReset:
+	case e.Kind == event.ClientTimeout, e.Err == apierr.ErrConnReset:
 		kind = WriteTimedOut
 	case e.Err != "":
 		kind = RequestRejected

@@ -4,16 +4,17 @@ import (
 	"slices"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
 // Connectivity is how the members stand to each other at a moment.
 type Connectivity struct {
-	View     *event.View
+	View     *state.View
 	Conf     *raft.ConfState   // the leader's configuration, or else that of the member that has applied most; nil: none
-	Lead     *event.MemberView // the leader, or nil
-	Old      *event.MemberView // another member that believes that it leads, or nil
+	Lead     *state.MemberView // the leader, or nil
+	Old      *state.MemberView // another member that believes that it leads, or nil
 	Works    bool              // Lead reaches a majority and is heard, so that it can commit
 	Need, Of int               // how many voters decide, of how many
 	Up       int               // voters that run
@@ -23,10 +24,10 @@ type Connectivity struct {
 }
 
 // Survey looks at a view.
-func Survey(v *event.View) Connectivity {
+func Survey(v *state.View) Connectivity {
 	g := Connectivity{View: v, Lead: v.Leader()}
 	for _, m := range v.Members {
-		if m.Leads() && m != g.Lead {
+		if m.IsLeader() && m != g.Lead {
 			g.Old = m
 		}
 	}
@@ -68,7 +69,7 @@ func (g *Connectivity) Runs(id raft.ID) bool {
 }
 
 // Member is the member with the ID, or nil.
-func (g *Connectivity) Member(id raft.ID) *event.MemberView {
+func (g *Connectivity) Member(id raft.ID) *state.MemberView {
 	if id == raft.None || int(id) > len(g.View.Members) {
 		return nil
 	}
@@ -76,17 +77,17 @@ func (g *Connectivity) Member(id raft.ID) *event.MemberView {
 }
 
 // Link is the link from one member to another; where a view has no links they are whole.
-func (g *Connectivity) Link(from, to raft.ID) event.Link {
+func (g *Connectivity) Link(from, to raft.ID) transport.Link {
 	l := g.View.Links
-	if l == nil || from == to || from == raft.None || to == raft.None || int(max(from, to)) > l.Nodes() {
-		return event.Link{}
+	if l == nil || from == to || from == raft.None || to == raft.None || int(max(from, to)) > l.Size() {
+		return transport.Link{}
 	}
 	return l.At(from, to)
 }
 
 // Talk says whether two members that run hear each other.
 func (g *Connectivity) Talk(a, b raft.ID) bool {
-	return g.Runs(a) && g.Runs(b) && g.open(a, b) && g.open(b, a) && !g.View.Strangers(g.Member(a), g.Member(b))
+	return g.Runs(a) && g.Runs(b) && g.open(a, b) && g.open(b, a) && !g.View.ClusterIDMismatch(g.Member(a), g.Member(b))
 }
 
 // open says whether anything that one member sends can reach another.
@@ -98,7 +99,7 @@ func (g *Connectivity) open(from, to raft.ID) bool {
 // stranger returns the first of some members that runs and belongs to another cluster, or raft.None.
 func (g *Connectivity) stranger(of ...raft.ID) raft.ID {
 	for _, id := range of {
-		if g.Runs(id) && g.View.Stranger(g.Member(id)) {
+		if g.Runs(id) && g.View.IsForeign(g.Member(id)) {
 			return id
 		}
 	}
@@ -164,7 +165,7 @@ func (g *Connectivity) whole() bool {
 }
 
 func (g *Connectivity) count() {
-	runs := func(id raft.ID) bool { return g.Runs(id) && !g.View.Stranger(g.Member(id)) }
+	runs := func(id raft.ID) bool { return g.Runs(id) && !g.View.IsForeign(g.Member(id)) }
 	for _, id := range g.Conf.Voters {
 		if !runs(id) {
 			continue

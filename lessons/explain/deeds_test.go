@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
@@ -13,9 +14,9 @@ import (
 // TestDeedsOfOneCommand: of several deeds the first is told, whatever the command is called.
 func TestDeedsOfOneCommand(t *testing.T) {
 	s := played(t, 5, "run 500ms", "isolate n2", "poweroff n2")
-	dark := event.Change{Kind: event.PowerLost, Members: []raft.ID{2}}
-	apart := event.Change{Kind: event.Parted}
-	for want, deeds := range map[explain.Kind][]event.Change{
+	dark := fault.Change{Kind: fault.PowerLost, Members: []raft.ID{2}}
+	apart := fault.Change{Kind: fault.Partitioned}
+	for want, deeds := range map[explain.Kind][]fault.Change{
 		explain.PowerLost: {dark, apart}, explain.Partitioned: {apart, dark},
 	} {
 		unplug := event.Event{ID: s.Pos(), At: s.Now(), Kind: event.UserCommand, Changes: deeds}
@@ -31,8 +32,8 @@ func TestDeedsOfOneCommand(t *testing.T) {
 // that the same command brought.
 func TestBlameOfOneDeed(t *testing.T) {
 	s := played(t, 3, "run 500ms", "isolate n2,n3", "poweroff n2,n3")
-	unplug := event.Event{ID: s.Pos(), At: s.Now(), Kind: event.UserCommand, Changes: []event.Change{
-		{Kind: event.PowerLost, Members: []raft.ID{2, 3}}, {Kind: event.Parted, Members: []raft.ID{2, 3}},
+	unplug := event.Event{ID: s.Pos(), At: s.Now(), Kind: event.UserCommand, Changes: []fault.Change{
+		{Kind: fault.PowerLost, Members: []raft.ID{2, 3}}, {Kind: fault.Partitioned, Members: []raft.ID{2, 3}},
 	}}
 	for _, want := range []explain.Kind{explain.PowerLost, explain.Partitioned} {
 		now := forged(s, &unplug)

@@ -1,7 +1,7 @@
 package explain
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -12,21 +12,21 @@ type Deviation struct {
 }
 
 // DeviationFromEtcd reads it from how things stand.
-func DeviationFromEtcd(v *event.View) Deviation {
+func DeviationFromEtcd(v *state.View) Deviation {
 	u := Deviation{Off: v.Config.Unlike()}
 	if v.Config.Hasty() {
 		for _, m := range v.Members {
-			u.ShortTimeout = u.ShortTimeout || m.Leads() && heldUp(v, m)
+			u.ShortTimeout = u.ShortTimeout || m.IsLeader() && heldUp(v, m)
 		}
 	}
 	return u
 }
 
 // heldUp says whether something keeps a member's heartbeats back for so long that others may give it up.
-func heldUp(v *event.View, m *event.MemberView) bool {
+func heldUp(v *state.View, m *state.MemberView) bool {
 	t := &v.Config.Timing
 	patience := t.Ticks(t.ElectionMin - t.Heartbeat)
-	late := m.Paused || m.Disk.Slower(patience)
+	late := m.Paused || m.Disk.SlowerBy(patience)
 	for id := raft.ID(1); int(id) <= len(v.Members); id++ {
 		if id != m.ID {
 			l := v.Links.At(m.ID, id)

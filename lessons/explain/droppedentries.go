@@ -3,7 +3,8 @@ package explain
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -21,10 +22,10 @@ type DroppedEntry struct {
 func (r *Reader) Dropped(s *Instant) (out []DroppedEntry) {
 	for id := s.Pos; s.Event != nil && id > 0 && s.Pos-id < lookBack; id-- {
 		e := s.Event(id)
-		if e == nil || e.Brought(event.Restored) || e.Brought(event.BegunAnew) { // other logs stand there now
+		if e == nil || e.HasChange(fault.Restored) || e.HasChange(fault.Reinitialized) { // other logs stand there now
 			break
 		}
-		for _, gone := range e.Dropped {
+		for _, gone := range e.DroppedEntries {
 			known := func(t DroppedEntry) bool { return t.Who == e.Member && t.Index == gone.Index }
 			if !slices.ContainsFunc(out, known) {
 				out = append(out, DroppedEntry{e.Member, id, gone})
@@ -68,7 +69,7 @@ const newest = 64
 // decided says whether an entry is committed at a place, so that no other one ever will be.
 func (r *Reader) decided(i raft.Index) bool {
 	v := r.reach.View
-	return slices.ContainsFunc(v.Members, func(m *event.MemberView) bool {
+	return slices.ContainsFunc(v.Members, func(m *state.MemberView) bool {
 		e, ok := m.Raft.Entry(i)
 		return ok && v.Committed(&e)
 	})

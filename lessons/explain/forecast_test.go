@@ -11,7 +11,11 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 	"etcdscope/scopetest/effort"
@@ -86,14 +90,14 @@ move-leader %a`), "\n")
 
 // foretold makes a run of a seed.
 func foretold(seed uint64) plot {
-	draw := clock.Draw(seed, 702, 0, 0, 0)
+	draw := clock.Rand(seed, 702, 0, 0, 0)
 	p := plot{Config: config.Config{Seed: seed, Nodes: int(2 + draw%4), Profile: config.ProfileNames()[draw>>8%2]}}
 	if draw>>16%4 == 0 {
 		p.Off = paperRules
 	}
 	p.lines = append(p.lines, "step "+strconv.Itoa(int(100+draw>>24%200)))
 	for i := range uint64(5) {
-		draw := clock.Draw(seed, 703, 0, 0, i)
+		draw := clock.Rand(seed, 703, 0, 0, i)
 		wait := int(1<<(draw>>50%8) + draw>>40%20)
 		p.lines = append(p.lines, fill(silencers, draw, uint64(p.Nodes)), "step "+strconv.Itoa(wait))
 		if i > 0 {
@@ -143,7 +147,7 @@ func compare(c *cluster.Cluster, seen map[explain.VoteBlocker]int) error {
 // future is what becomes of a member that is said to win, or not to.
 type future struct {
 	chance  explain.Electability
-	start   *event.View
+	start   *state.View
 	won     bool
 	over    bool
 	stood   raft.Term // the term for which it asked for votes last
@@ -191,21 +195,21 @@ func (f *future) limit() clock.Time {
 // prepare keeps the others from standing for election. A forecast assumes good links: none loses a message by chance,
 // and none that lost some brings a leader's heartbeats.
 func (f *future) prepare(w *cluster.Cluster) error {
-	var commands []event.Command
+	var commands []control.Command
 	for _, m := range f.start.Members {
 		if m.Up && m.ID != f.chance.Who {
 			never := &command.Timer{Members: []raft.ID{m.ID}, Ticks: 1 << 20}
-			commands = append(commands, event.Command{Kind: event.SetTimer, Order: never})
+			commands = append(commands, control.Command{Kind: opcode.SetTimer, Action: never})
 		}
 		for _, o := range f.start.Members {
 			if loss := f.start.Links.At(m.ID, o.ID).Loss; loss == 0 || loss == 100 || !f.chance.Wins {
 				continue
 			}
-			link := event.Between{From: m.ID, To: o.ID, OneWay: true}
-			commands = append(commands, event.Command{Kind: event.Loss, Order: &command.Loss{Between: link}})
-			if m.Leads() {
-				beats := event.Messages{Between: link, Types: []raft.MessageType{raft.MsgHeartbeat, raft.MsgApp}}
-				commands = append(commands, event.Command{Kind: event.Hold, Order: &command.Hold{Messages: beats}})
+			link := transport.LinkSelector{From: m.ID, To: o.ID, OneWay: true}
+			commands = append(commands, control.Command{Kind: opcode.Loss, Action: &command.Loss{LinkSelector: link}})
+			if m.IsLeader() {
+				beats := transport.MessageSelector{LinkSelector: link, Types: []raft.MessageType{raft.MsgHeartbeat, raft.MsgApp}}
+				commands = append(commands, control.Command{Kind: opcode.Hold, Action: &command.Hold{MessageSelector: beats}})
 			}
 		}
 	}
@@ -219,31 +223,31 @@ func (f *future) prepare(w *cluster.Cluster) error {
 
 // look sees whether an event decides the matter.
 func (f *future) look(e *event.Event) {
-	for i := range e.Facts {
-		switch x := &e.Facts[i]; {
-		case x.Kind == raft.FactCandidate && e.Member == f.chance.Who:
+	for i := range e.Trace {
+		switch x := &e.Trace[i]; {
+		case x.Kind == raft.TraceCandidate && e.Member == f.chance.Who:
 			f.refusal, f.stood = raft.None, x.Term
 			if f.chance.Blocker == explain.VoterAlreadyVoted {
 				f.over = true // the votes that were meant are those of the term before
 			}
-		case x.Kind == raft.FactVoteRefused && x.Peer == f.chance.Who && f.breaks(e.Member, x):
+		case x.Kind == raft.TraceVoteRejected && x.Peer == f.chance.Who && f.breaks(e.Member, x):
 			f.refusal = e.Member
-		case x.Kind == raft.FactElected && e.Member == f.chance.Who:
+		case x.Kind == raft.TraceElected && e.Member == f.chance.Who:
 			f.won = true
-		case x.Kind == raft.FactElected:
+		case x.Kind == raft.TraceElected:
 			f.changed = "another wins"
-		case x.Kind == raft.FactQuorumLost && !f.chance.Wins,
-			x.Kind == raft.FactStepDown && raft.Role(x.Old) == raft.Leader && x.Peer != f.chance.Who:
+		case x.Kind == raft.TraceQuorumLost && !f.chance.Wins,
+			x.Kind == raft.TraceStepDown && raft.Role(x.Old) == raft.Leader && x.Peer != f.chance.Who:
 			f.changed = "a leader steps down"
-		case (x.Kind == raft.FactCandidate || x.Kind == raft.FactPreCandidate) && e.Member != f.chance.Who:
+		case (x.Kind == raft.TraceCandidate || x.Kind == raft.TracePreCandidate) && e.Member != f.chance.Who:
 			f.changed = "another asks"
-		case x.Kind == raft.FactStepDown && raft.Role(x.Old) == raft.PreCandidate && x.Peer != raft.None && !f.won:
+		case x.Kind == raft.TraceStepDown && raft.Role(x.Old) == raft.PreCandidate && x.Peer != raft.None && !f.won:
 			f.changed = "it hears a leader again"
-		case x.Kind == raft.FactAppended && f.grows(e.Member):
+		case x.Kind == raft.TraceAppended && f.grows(e.Member):
 			f.changed = "a log grows"
-		case x.Kind == raft.FactProposed && !f.won && e.Member != f.chance.Who:
+		case x.Kind == raft.TraceProposed && !f.won && e.Member != f.chance.Who:
 			f.changed = "a leader gets something to store"
-		case x.Kind == raft.FactConfig:
+		case x.Kind == raft.TraceConfig:
 			f.changed = "the members change"
 		}
 	}
@@ -256,7 +260,7 @@ func (f *future) look(e *event.Event) {
 }
 
 // breaks says whether a member refuses a vote that it is said to give, and not because a rival has been faster.
-func (f *future) breaks(who raft.ID, x *raft.Fact) bool {
+func (f *future) breaks(who raft.ID, x *raft.TraceEvent) bool {
 	was := &f.start.Members[who-1].Raft
 	faster := x.Rule.ID == "vote-once" && (was.Term < x.Term || was.Vote == raft.None)
 	return f.chance.Votes.Has(who) && !x.PreVote && !faster && x.Term == f.stood

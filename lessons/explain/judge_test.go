@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 )
@@ -385,7 +387,7 @@ func (w *witness) judgeDown(m *explain.Situation) string {
 func (w *witness) judgeBack(m *explain.Situation) string {
 	if o := w.view.Members[m.Who-1]; !o.Up || w.leader(m.Who) || w.stands[m.Who] != (ballot{}) {
 		return "it is down, or no follower any more"
-	} else if o.Inc < 2 {
+	} else if o.Incarnation < 2 {
 		return "it never ran before"
 	}
 	return ""
@@ -406,8 +408,8 @@ func (w *witness) judgePaused(m *explain.Situation) string {
 }
 
 func (w *witness) judgeSnapshot(m *explain.Situation) string {
-	flies := func(f event.Flight) bool { return f.Type == raft.MsgSnap && f.To == m.Who }
-	if !slices.ContainsFunc(w.view.Flights, flies) {
+	flies := func(f transport.InFlight) bool { return f.Type == raft.MsgSnap && f.To == m.Who }
+	if !slices.ContainsFunc(w.view.InFlight, flies) {
 		return "no snapshot is on its way"
 	}
 	return ""
@@ -439,21 +441,21 @@ func (w *witness) judgeReading(m *explain.Situation) string {
 // judgeRead compares what a read brought with what was written before it was asked for.
 func (w *witness) judgeRead(m *explain.Situation) string {
 	e := w.events[m.Event]
-	i := slices.IndexFunc(w.view.Ops, func(o *event.Op) bool { return o.ID == e.Op })
+	i := slices.IndexFunc(w.view.Ops, func(o *api.Op) bool { return o.ID == e.Op })
 	if i < 0 {
 		return ""
 	}
 	o := w.view.Ops[i]
-	if s := o.Does().Range.Options; s.Rev != 0 && s.Rev != o.Rev || o.End() != nil || s.KeysOnly || s.CountOnly {
+	if s := o.KVOp().Range.Options; s.Rev != 0 && s.Rev != o.Rev || o.End() != nil || s.KeysOnly || s.CountOnly {
 		return "it did not ask for the newest value of a key"
 	}
 	switch old := o.Rev < w.asked[o.ID]; {
 	case old != (m.Kind == explain.StaleRead):
 		return fmt.Sprintf("revision %d was read when %d was written", o.Rev, w.asked[o.ID])
-	case !old && (o.Way() == event.Alone || o.ByLease) != (m.Kind == explain.LocalRead):
+	case !old && (o.Mode() == api.Local || o.LeaseRead) != (m.Kind == explain.LocalRead):
 		return "nobody was asked whether it is the newest value"
-	case m.Kind == explain.FreshRead && slices.ContainsFunc(w.view.Ops, func(p *event.Op) bool {
-		return p.Kind() == event.ClientPut && p.State == event.OpDone && p.Ended < e.ID && p.Rev > o.Rev &&
+	case m.Kind == explain.FreshRead && slices.ContainsFunc(w.view.Ops, func(p *api.Op) bool {
+		return p.Kind() == opcode.ClientPut && p.State == api.OpDone && p.ReturnEvent < e.ID && p.Rev > o.Rev &&
 			string(p.Key()) == string(o.Key())
 	}):
 		return "a newer value was written meanwhile"

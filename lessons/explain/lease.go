@@ -3,13 +3,14 @@ package explain
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
 // Changes is what an entry of a log does to the keys, as its picture shows it: a client's write, or the end of a lease
 // that takes a key with it.
-func (r *Reader) Changes(v *event.View, log *raft.View, e *raft.Entry) Value {
+func (r *Reader) Changes(v *state.View, log *raft.View, e *raft.Entry) Value {
 	if value := r.Written(v, e); !value.IsZero() {
 		return value
 	}
@@ -38,8 +39,8 @@ const leaseWrites = 64
 // owner is the client that asked for a lease or renews it; 0: the view has forgotten it.
 func (g *Connectivity) owner(lease int64) int {
 	for _, o := range g.View.Ops {
-		granted := o.Kind() == event.ClientLeaseGrant && o.Lease != nil && int64(o.Lease.ID) == lease
-		if granted || o.Kind() == event.ClientLeaseKeepAlive && int64(o.LeaseID()) == lease {
+		granted := o.Kind() == opcode.ClientLeaseGrant && o.Lease != nil && int64(o.Lease.ID) == lease
+		if granted || o.Kind() == opcode.ClientLeaseKeepAlive && int64(o.LeaseID()) == lease {
 			return o.Client()
 		}
 	}

@@ -3,23 +3,26 @@ package explain
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 )
 
 // turn notes which client gets a lock and which loses it. Elections among clients are left out.
 func (r *Reader) turn(s *Instant, e *event.Event) {
-	o := find(s.View, e.Turn.Op)
-	if o == nil || e.Turn.Election {
+	o := find(s.View, e.Lock.Op)
+	if o == nil || e.Lock.Election {
 		return
 	}
-	m := Situation{Client: o.Client(), Value: Value{Key: o.Name()}}
-	switch e.Turn.State {
-	case event.ClaimHeld:
+	m := Situation{Client: o.Client(), Value: Value{Key: o.LockName()}}
+	switch e.Lock.State {
+	case api.LockHeld:
 		m.Kind = LockAcquired
 		if both, ok := r.reach.rivals(o); ok {
 			m = both
 		}
-	case event.ClaimLost:
+	case api.LockLost:
 		m.Kind = LockLost
 	default:
 		return
@@ -38,14 +41,14 @@ func (g *Connectivity) twoHold() (Situation, bool) {
 }
 
 // rivals says whether another client, too, believes that it has the lock of a client.
-func (g *Connectivity) rivals(o *event.Op) (Situation, bool) {
+func (g *Connectivity) rivals(o *api.Op) (Situation, bool) {
 	if !holds(o) {
 		return Situation{}, false
 	}
 	for _, x := range g.View.Ops {
-		if holds(x) && x.Client() != o.Client() && x.Name() == o.Name() {
+		if holds(x) && x.Client() != o.Client() && x.LockName() == o.LockName() {
 			a, b := min(o.Client(), x.Client()), max(o.Client(), x.Client())
-			return Situation{Kind: TwoLockHolders, Client: a, N: b, Value: Value{Key: o.Name()}}, true
+			return Situation{Kind: TwoLockHolders, Client: a, N: b, Value: Value{Key: o.LockName()}}, true
 		}
 	}
 	return Situation{}, false
@@ -62,7 +65,7 @@ func (g *Connectivity) deadlock() (Situation, bool) {
 			if mine := g.awaited(b); mine != nil && b.Client() == theirs.Client() && mine.Client() == a.Client() {
 				return Situation{
 					Kind: Deadlock, Client: a.Client(), N: b.Client(),
-					Value: Value{Key: mine.Name()}, Instead: Value{Key: theirs.Name()},
+					Value: Value{Key: mine.LockName()}, Instead: Value{Key: theirs.LockName()},
 				}, true
 			}
 		}
@@ -71,31 +74,31 @@ func (g *Connectivity) deadlock() (Situation, bool) {
 }
 
 // awaited is the lock right before one that waits in line, if its client has it; else nil.
-func (g *Connectivity) awaited(o *event.Op) *event.Op {
-	if o.Kind() != event.ClientLock || o.Claim == nil || o.Claim.State != event.ClaimWaiting {
+func (g *Connectivity) awaited(o *api.Op) *api.Op {
+	if o.Kind() != opcode.ClientLock || o.Contender == nil || o.Contender.State != api.LockWaiting {
 		return nil
 	}
-	if before := g.View.WaitsFor(o); before != nil && holds(before) {
+	if before := g.View.Predecessor(o); before != nil && holds(before) {
 		return before
 	}
 	return nil
 }
 
 // holds says whether an operation is a lock that its client believes to have.
-func holds(o *event.Op) bool { return o.Kind() == event.ClientLock && o.Held() }
+func holds(o *api.Op) bool { return o.Kind() == opcode.ClientLock && o.HoldsLock() }
 
 // has says whether a client believes that it has the lock of a name.
 func (g *Connectivity) has(client int, name string) bool {
-	return slices.ContainsFunc(g.View.Ops, func(o *event.Op) bool {
-		return holds(o) && o.Client() == client && o.Name() == name
+	return slices.ContainsFunc(g.View.Ops, func(o *api.Op) bool {
+		return holds(o) && o.Client() == client && o.LockName() == name
 	})
 }
 
 // overdue is the client that loses a lock with a lease, without knowing it.
 func (g *Connectivity) overdue(lease int64) (Situation, bool) {
 	for _, o := range g.View.Ops {
-		if holds(o) && int64(o.Claim.Lease) == lease {
-			return Situation{Kind: LockExpired, Client: o.Client(), Value: Value{Key: o.Name()}}, true
+		if holds(o) && int64(o.Contender.Lease) == lease {
+			return Situation{Kind: LockExpired, Client: o.Client(), Value: Value{Key: o.LockName()}}, true
 		}
 	}
 	return Situation{}, false
@@ -113,7 +116,7 @@ func (g *Connectivity) sleeps(client int) bool {
 
 // RunsOut finds a client that stands still and so does not renew its lease, and how many seconds the lease has in all;
 // 0: there is none.
-func RunsOut(v *event.View) (client int, ttl int64) {
+func RunsOut(v *state.View) (client int, ttl int64) {
 	lead := v.Leader()
 	for _, c := range v.Clients {
 		if !c.Paused || lead == nil {
@@ -124,12 +127,12 @@ func RunsOut(v *event.View) (client int, ttl int64) {
 			switch {
 			case o.Client() != c.ID:
 				continue
-			case o.Claim != nil:
-				id = o.Claim.Lease
-			case o.Kind() != event.ClientLeaseKeepAlive || o.State != event.OpPending:
+			case o.Contender != nil:
+				id = o.Contender.Lease
+			case o.Kind() != opcode.ClientLeaseKeepAlive || o.State != api.OpPending:
 				continue
 			}
-			if _, ttl, lives := lead.LeaseLeft(v, id); lives && id != 0 {
+			if _, ttl, lives := lead.LeaseTTL(v, id); lives && id != 0 {
 				return c.ID, ttl
 			}
 		}

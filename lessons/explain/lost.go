@@ -3,7 +3,8 @@ package explain
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -16,7 +17,7 @@ func (r *Reader) Lost(s *Instant) (Situation, bool) {
 func (r *Reader) gone(s *Instant) (Situation, bool) {
 	for _, o := range slices.Backward(s.View.Ops) {
 		v := ValueOf(o)
-		if o.State != event.OpDone || v.IsZero() || o.Index == 0 {
+		if o.State != api.OpDone || v.IsZero() || o.Index == 0 {
 			continue
 		}
 		who, lost := r.lost(o)
@@ -30,7 +31,7 @@ func (r *Reader) gone(s *Instant) (Situation, bool) {
 // lost says whether a write that is done is lost: no member has it any more, or a leader that can commit goes on
 // without it. That leader is named, since the write may still come back from those that have it. A leader of an older
 // term is only late.
-func (r *Reader) lost(o *event.Op) (without raft.ID, lost bool) {
+func (r *Reader) lost(o *api.Op) (without raft.ID, lost bool) {
 	have := r.holders(o)
 	g := &r.reach
 	switch {
@@ -44,7 +45,7 @@ func (r *Reader) lost(o *event.Op) (without raft.ID, lost bool) {
 
 // holders are the members that have a write in their log, a snapshot in its place, or what it wrote in their data.
 // Where terms are lost too, another write may stand in the same place.
-func (r *Reader) holders(o *event.Op) (have Members) {
+func (r *Reader) holders(o *api.Op) (have Members) {
 	v := ValueOf(o)
 	for _, m := range r.reach.View.Members {
 		e, ok := m.Raft.Entry(o.Index)
@@ -58,7 +59,7 @@ func (r *Reader) holders(o *event.Op) (have Members) {
 }
 
 // shows says whether what a write wrote is in a member's data.
-func shows(m *event.MemberView, o *event.Op) bool {
+func shows(m *state.MemberView, o *api.Op) bool {
 	v := ValueOf(o)
 	if m.Store == nil || v.Gone {
 		return false

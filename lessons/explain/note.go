@@ -3,16 +3,20 @@ package explain
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/logentry"
+	"etcdscope/cluster/opcode"
 	"etcdscope/raft"
 )
 
 // read notes what an event brought about.
 func (r *Reader) read(s *Instant, e *event.Event) {
-	for i := range e.Facts {
-		r.fact(s, e, &e.Facts[i])
+	for i := range e.Trace {
+		r.fact(s, e, &e.Trace[i])
 	}
-	if len(e.Dropped) > 0 {
+	if len(e.DroppedEntries) > 0 {
 		r.dropped(s, e)
 	}
 	if s.Asked != nil && e.ID == s.Pos {
@@ -22,7 +26,7 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 			r.intervened(e, &e.Changes[i])
 		}
 	}
-	switch e.Did() {
+	switch e.EffectiveKind() {
 	case event.Apply:
 		r.applied(s, e)
 	case event.ClientResponse, event.ClientTimeout:
@@ -30,7 +34,7 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 	case event.WatchEvent:
 		r.seen(s, e)
 	case event.Lost:
-		if e.Err == event.ErrClusterID {
+		if e.Err == apierr.ErrClusterIDMismatch {
 			r.note(e, Situation{Kind: ClusterIDMismatch, Who: r.reach.stranger(e.Msg.From, e.Msg.To)})
 		}
 	case event.SnapshotInstall:
@@ -38,7 +42,7 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 	case event.MemberStop:
 		r.note(e, Situation{Kind: MemberRemoved, Who: e.Member})
 	}
-	if e.Turn != nil {
+	if e.Lock != nil {
 		r.turn(s, e)
 	}
 	if e.DiskFailed {
@@ -53,23 +57,23 @@ func (r *Reader) note(e *event.Event, m Situation) {
 }
 
 // fact notes what a member did in Raft.
-func (r *Reader) fact(s *Instant, e *event.Event, f *raft.Fact) {
+func (r *Reader) fact(s *Instant, e *event.Event, f *raft.TraceEvent) {
 	switch f.Kind {
-	case raft.FactElected:
+	case raft.TraceElected:
 		r.note(e, Situation{Kind: Elected, Who: e.Member, Term: f.Term, Voters: f.Of})
-	case raft.FactVoteRefused:
+	case raft.TraceVoteRejected:
 		if !f.PreVote && f.Rule.ID == "vote-once" {
 			r.note(e, Situation{Kind: AlreadyVoted, Who: e.Member, Other: f.Peer, Term: f.Term})
 		}
-	case raft.FactAppendRefused:
+	case raft.TraceAppendRejected:
 		if f.Rule.ID != "append-entry-missing" { // a member that is only behind refuses, too: that is normal
 			r.note(e, Situation{Kind: LogMismatch, Who: e.Member, Other: f.Peer})
 		}
-	case raft.FactCommit:
+	case raft.TraceCommit:
 		if f.Of > 0 {
 			r.committed(s, e, f)
 		}
-	case raft.FactStepDown:
+	case raft.TraceStepDown:
 		if raft.Role(f.Old) == raft.Leader {
 			r.stepsDown(e, f)
 		}
@@ -77,17 +81,17 @@ func (r *Reader) fact(s *Instant, e *event.Event, f *raft.Fact) {
 }
 
 // stepsDown notes why a member does not lead any more.
-func (r *Reader) stepsDown(e *event.Event, f *raft.Fact) {
-	for i := range e.Facts {
-		if e.Facts[i].Kind == raft.FactQuorumLost {
+func (r *Reader) stepsDown(e *event.Event, f *raft.TraceEvent) {
+	for i := range e.Trace {
+		if e.Trace[i].Kind == raft.TraceQuorumLost {
 			r.note(e, Situation{Kind: CheckQuorumFailed, Who: e.Member, Term: f.Term})
 			return
 		}
 	}
 	term := f.Term
-	for i := range e.Facts {
-		if e.Facts[i].Kind == raft.FactTerm {
-			term = e.Facts[i].Term
+	for i := range e.Trace {
+		if e.Trace[i].Kind == raft.TraceTerm {
+			term = e.Trace[i].Term
 		}
 	}
 	m := Situation{Kind: SteppedDown, Who: e.Member, Term: term}
@@ -99,14 +103,14 @@ func (r *Reader) stepsDown(e *event.Event, f *raft.Fact) {
 
 // committed notes the newest write of a client among the entries that a leader committed. Whether the condition of a
 // write holds is known later, so there the answer is told instead.
-func (r *Reader) committed(s *Instant, e *event.Event, f *raft.Fact) {
+func (r *Reader) committed(s *Instant, e *event.Event, f *raft.TraceEvent) {
 	m := r.reach.Member(e.Member)
 	for i := f.Index; m != nil && i > raft.Index(f.Old); i-- {
 		entry, ok := m.Raft.Entry(i)
 		if !ok {
 			return
 		}
-		if o := opOf(s.View, entry.Term, i); o != nil && o.State == event.OpDone && o.Ended < e.ID {
+		if o := opOf(s.View, entry.Term, i); o != nil && o.State == api.OpDone && o.ReturnEvent < e.ID {
 			return // after a restart a leader commits again what is long done: that is no news
 		}
 		if v := r.Written(s.View, &entry); !v.IsZero() && !v.If {
@@ -119,13 +123,13 @@ func (r *Reader) committed(s *Instant, e *event.Event, f *raft.Fact) {
 // dropped notes the newest write that a log lost, and how many it lost.
 func (r *Reader) dropped(s *Instant, e *event.Event) {
 	writes := 0
-	for i := range e.Dropped {
-		if !r.Written(s.View, &e.Dropped[i]).IsZero() {
+	for i := range e.DroppedEntries {
+		if !r.Written(s.View, &e.DroppedEntries[i]).IsZero() {
 			writes++
 		}
 	}
-	for i := len(e.Dropped) - 1; i >= 0; i-- {
-		gone := &e.Dropped[i]
+	for i := len(e.DroppedEntries) - 1; i >= 0; i-- {
+		gone := &e.DroppedEntries[i]
 		v := r.Written(s.View, gone)
 		if v.IsZero() {
 			continue
@@ -166,7 +170,7 @@ func (r *Reader) applied(s *Instant, e *event.Event) {
 	case !ok || entry.Term != applied.Term:
 	case entry.Type != raft.EntryNormal:
 		r.changed(s, e, &entry)
-	case m.Leads():
+	case m.IsLeader():
 		if v := r.Written(s.View, &entry); !v.IsZero() {
 			if v.If {
 				return
@@ -181,12 +185,12 @@ func (r *Reader) applied(s *Instant, e *event.Event) {
 // cleaned notes that data went without a client's delete: old values, or the keys of a lease whose time ran out.
 // A lease that a client ended is no such thing.
 func (r *Reader) cleaned(s *Instant, e *event.Event, entry *raft.Entry) {
-	info := event.ReadEntry(entry)
+	info := logentry.Decode(entry)
 	switch {
 	case e.Err != "":
-	case info.Kind == event.EntryCompact:
+	case info.Kind == logentry.Compact:
 		r.note(e, Situation{Kind: Compacted, Who: e.Member, N: int(info.Number)})
-	case e.Applied().Expires && opOf(s.View, entry.Term, entry.Index) == nil:
+	case e.Applied().LeasesExpired && opOf(s.View, entry.Term, entry.Index) == nil:
 		m, ok := r.reach.overdue(info.Number)
 		if !ok {
 			m = Situation{Kind: LeaseExpired, Who: e.Member, Client: r.reach.owner(info.Number)}
@@ -200,13 +204,13 @@ func (r *Reader) cleaned(s *Instant, e *event.Event, entry *raft.Entry) {
 func (r *Reader) changed(s *Instant, e *event.Event, entry *raft.Entry) {
 	c, err := raft.DecodeConfChange(entry.Type, entry.Data)
 	o := find(s.View, e.Op)
-	if err != nil || e.Err != "" || o == nil || o.State == event.OpDone && o.Ended < e.ID {
+	if err != nil || e.Err != "" || o == nil || o.State == api.OpDone && o.ReturnEvent < e.ID {
 		return
 	}
 	for _, one := range c.Changes {
 		if int(one.Type) < len(changes) && changes[one.Type] != Nothing {
 			m := Situation{Kind: changes[one.Type], Who: one.Node, Index: entry.Index, Term: entry.Term}
-			m.Joins = m.Kind == VoterAdded && o.Kind() == event.ClientMemberAdd
+			m.Joins = m.Kind == VoterAdded && o.Kind() == opcode.ClientMemberAdd
 			r.note(e, m)
 		}
 	}

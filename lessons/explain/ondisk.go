@@ -2,20 +2,20 @@ package explain
 
 import (
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
 // OnDisk says whether a power cut spares an entry that a member has. Without the rule fsync the member itself takes
 // its memory for the disk.
-func (g *Connectivity) OnDisk(m *event.MemberView, i raft.Index) bool {
+func (g *Connectivity) OnDisk(m *state.MemberView, i raft.Index) bool {
 	switch {
 	case i > m.Raft.DurableIndex:
 		return false
 	case !m.Up:
-		return m.Down != event.DownPower || g.Syncs()
+		return m.DownReason != state.DownPowerOff || g.Syncs()
 	}
-	return m.Disk.Keeps(i)
+	return m.Disk.Persisted(i)
 }
 
 // Syncs says whether members wait for their disks before they count on what they wrote.
@@ -24,9 +24,9 @@ func (g *Connectivity) Syncs() bool {
 }
 
 // Powered are the members that a power cut can still harm: those that run, and those whose machine outlived them.
-func Powered(v *event.View) (ids []raft.ID) {
+func Powered(v *state.View) (ids []raft.ID) {
 	for _, m := range v.Members {
-		if m.Up || m.Down == event.DownCrashed {
+		if m.Up || m.DownReason == state.DownCrashed {
 			ids = append(ids, m.ID)
 		}
 	}
@@ -35,7 +35,7 @@ func Powered(v *event.View) (ids []raft.ID) {
 
 // Lucky returns the members whose disk kept everything in a power cut, though some of it was not synced: a disk may
 // write without an fsync. The arguments are the members before the cut and after it.
-func Lucky(before, after []*event.MemberView) (lucky []raft.ID) {
+func Lucky(before, after []*state.MemberView) (lucky []raft.ID) {
 	for i, m := range after {
 		if i >= len(before) || m.Up || m.Disk.Torn {
 			continue
@@ -50,7 +50,7 @@ func Lucky(before, after []*event.MemberView) (lucky []raft.ID) {
 }
 
 // written is how much of a file a member has written, and how much of that its disk has stored.
-func written(m *event.MemberView, file string) (all, stored int64) {
+func written(m *state.MemberView, file string) (all, stored int64) {
 	for _, f := range m.Disk.Files {
 		if f.Name == file {
 			return f.Written, f.Synced

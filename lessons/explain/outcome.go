@@ -3,7 +3,8 @@ package explain
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -35,10 +36,10 @@ const (
 )
 
 // OutcomeOf follows a get or a put of one key.
-func OutcomeOf(v *event.View, o *event.Op) Outcome {
+func OutcomeOf(v *state.View, o *api.Op) Outcome {
 	out := Outcome{Situation: Situation{Client: o.Client(), Who: o.Via, Value: ValueOf(o)}}
 	reach := Survey(v)
-	if o.Gets() {
+	if o.IsGet() {
 		if out.Result, out.Value = readFate(o); out.Result == ReadWaits && reach.Lead == nil {
 			out.Result = ReadNoLeader
 		}
@@ -46,8 +47,8 @@ func OutcomeOf(v *event.View, o *event.Op) Outcome {
 	}
 	copies, committed, dropped := inLogs(v, o)
 	out.N, out.Quorum = copies, reach.Need
-	switch gaveUp := o.Unanswered(); {
-	case o.State == event.OpDone:
+	switch gaveUp := o.NoResponse(); {
+	case o.State == api.OpDone:
 		out.Result = WriteDone
 	case gaveUp && committed:
 		out.Result = AbandonedCommitted
@@ -57,7 +58,7 @@ func OutcomeOf(v *event.View, o *event.Op) Outcome {
 		out.Result = AbandonedUnproposed
 	case gaveUp:
 		out.Result = AbandonedPending
-	case o.State == event.OpFailed:
+	case o.State == api.OpFailed:
 		out.Result = WriteRejected
 	case dropped:
 		out.Result = WriteDropped
@@ -69,12 +70,12 @@ func OutcomeOf(v *event.View, o *event.Op) Outcome {
 	return out
 }
 
-func readFate(o *event.Op) (OutcomeKind, Value) {
+func readFate(o *api.Op) (OutcomeKind, Value) {
 	v := Value{Key: string(o.Key())}
 	switch {
-	case o.State == event.OpPending:
+	case o.State == api.OpPending:
 		return ReadWaits, v
-	case o.State != event.OpDone:
+	case o.State != api.OpDone:
 		return ReadFailed, v
 	case len(o.KVs) == 0:
 		return ReadNothing, v
@@ -85,7 +86,7 @@ func readFate(o *event.Op) (OutcomeKind, Value) {
 
 // inLogs says how many voters have the entry of a write. It is dropped for good once nobody has it, and another
 // one is committed in its place.
-func inLogs(v *event.View, o *event.Op) (copies int, committed, dropped bool) {
+func inLogs(v *state.View, o *api.Op) (copies int, committed, dropped bool) {
 	if o.Index == 0 {
 		return 0, false, false
 	}
@@ -101,14 +102,14 @@ func inLogs(v *event.View, o *event.Op) (copies int, committed, dropped bool) {
 }
 
 // Decided is the event that settled a request: where its write was dropped last, or else where it ended. 0 is none.
-func Decided(at *Instant, o *event.Op) uint64 {
+func Decided(at *Instant, o *api.Op) uint64 {
 	own := func(e raft.Entry) bool { return e.Index == o.Index && e.Term == o.Term }
 	if _, _, dropped := inLogs(at.View, o); dropped {
-		for id := at.Pos; id > o.Asked && id+lookBack > at.Pos; id-- {
-			if e := at.Event(id); e != nil && slices.ContainsFunc(e.Dropped, own) {
+		for id := at.Pos; id > o.CallEvent && id+lookBack > at.Pos; id-- {
+			if e := at.Event(id); e != nil && slices.ContainsFunc(e.DroppedEntries, own) {
 				return id
 			}
 		}
 	}
-	return o.Ended
+	return o.ReturnEvent
 }

@@ -3,12 +3,14 @@ package explain
 import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/state"
 )
 
 // Instant is what a moment is read from: the cluster at one time, with the events that led there.
 type Instant struct {
-	View      *event.View
+	View      *state.View
 	Now       clock.Time                   // what is shown: at or after View.At
 	Pos       uint64                       // the last event that has happened
 	Event     func(id uint64) *event.Event // the history; nil: none
@@ -17,7 +19,7 @@ type Instant struct {
 	Since     uint64                       // the last event before it
 	Brief     bool                         // little has happened since: the last thing worth telling is its conclusion
 	Violation invariant.Violation          // the first promise that was broken, if one was
-	Asked     *event.Change                // what the last event changed, where only that is asked about; nil: all it did
+	Asked     *fault.Change                // what the last event changed, where only that is asked about; nil: all it did
 }
 
 // Reader reads moments one after the other. What it says depends on nothing but the instant; it remembers only what
@@ -43,10 +45,10 @@ const farewell = 30
 const lookBack = 5000
 
 // horizon is for how long anything is told: see stays.
-func horizon(v *event.View) clock.Time { return 2 * linger * flight(v) }
+func horizon(v *state.View) clock.Time { return 2 * linger * flight(v) }
 
 // flight is how long a message is on its way.
-func flight(v *event.View) clock.Time {
+func flight(v *state.View) clock.Time {
 	if v.Config == nil {
 		return 20 * clock.Millisecond
 	}

@@ -6,7 +6,8 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -31,7 +32,7 @@ const never = clock.Time(math.MaxInt64)
 
 // mute is why nothing that a leader says from now on reaches another member. A disk that hangs is one reason as long as
 // it does, and a lossy link as soon as a heartbeat is late.
-func (g *Connectivity) mute(lead, to *event.MemberView) Silence {
+func (g *Connectivity) mute(lead, to *state.MemberView) Silence {
 	l := g.Link(lead.ID, to.ID)
 	switch {
 	case lead.Paused:
@@ -46,15 +47,15 @@ func (g *Connectivity) mute(lead, to *event.MemberView) Silence {
 		return HeartbeatsLost
 	case l.Holds(raft.MsgHeartbeat):
 		return HeartbeatsHeld
-	case lead.Disk.Busy > g.View.At:
+	case lead.Disk.BusyUntil > g.View.At:
 		return DiskHangs
 	}
 	return Heard
 }
 
 // Hears says whether a member that runs hears another one that leads.
-func (g *Connectivity) Hears(m, lead *event.MemberView) bool {
-	if !lead.Leads() || g.View.Strangers(lead, m) {
+func (g *Connectivity) Hears(m, lead *state.MemberView) bool {
+	if !lead.IsLeader() || g.View.ClusterIDMismatch(lead, m) {
 		return false
 	}
 	switch g.mute(lead, m) {
@@ -67,13 +68,13 @@ func (g *Connectivity) Hears(m, lead *event.MemberView) bool {
 }
 
 // misses says whether a member has heard no leader for longer than heartbeats are apart.
-func (g *Connectivity) misses(m *event.MemberView) bool {
+func (g *Connectivity) misses(m *state.MemberView) bool {
 	t := g.timing()
 	return m.Raft.Role != raft.Follower || m.Raft.Elapsed > t.Heartbeat+int(t.LinkMax/t.Tick)
 }
 
 // hears is when a member hears again what a leader says from now on, if everything stays as it is.
-func (g *Connectivity) hears(m *event.MemberView) clock.Time {
+func (g *Connectivity) hears(m *state.MemberView) clock.Time {
 	next, t := never, g.timing()
 	for _, lead := range g.View.Members {
 		if !g.leads(lead, m) {
@@ -84,7 +85,7 @@ func (g *Connectivity) hears(m *event.MemberView) clock.Time {
 		case Heard:
 			says = g.after(lead, g.View.At, t.Heartbeat-lead.Raft.HeartbeatElapsed)
 		case DiskHangs:
-			says = lead.Disk.Busy
+			says = lead.Disk.BusyUntil
 		}
 		if says != never {
 			next = min(next, says+g.Link(lead.ID, m.ID).Delay+t.LinkMax)
@@ -94,24 +95,24 @@ func (g *Connectivity) hears(m *event.MemberView) clock.Time {
 }
 
 // leads says whether a member leads and another one would follow it.
-func (g *Connectivity) leads(lead, m *event.MemberView) bool {
-	return lead != m && lead.Leads() && lead.Raft.Term >= m.Raft.Term && !g.View.Strangers(lead, m) && !gone(m, lead)
+func (g *Connectivity) leads(lead, m *state.MemberView) bool {
+	return lead != m && lead.IsLeader() && lead.Raft.Term >= m.Raft.Term && !g.View.ClusterIDMismatch(lead, m) && !gone(m, lead)
 }
 
 // gone says whether a member takes nothing from another one any more, because it knows that the cluster removed it.
-func gone(m, from *event.MemberView) bool { return slices.Contains(m.Removed, uint64(from.ID)) }
+func gone(m, from *state.MemberView) bool { return slices.Contains(m.Removed, uint64(from.ID)) }
 
 // wound returns when the last message that a leader has sent arrives and resets the timer once more; 0: there is none.
-func (g *Connectivity) wound(m *event.MemberView) (last clock.Time) {
-	says := func(x *event.Message) bool {
+func (g *Connectivity) wound(m *state.MemberView) (last clock.Time) {
+	says := func(x *transport.Message) bool {
 		return x.To == m.ID && (x.Type == raft.MsgHeartbeat || x.Type == raft.MsgApp || x.Type == raft.MsgSnap) &&
 			x.Term >= m.Raft.Term
 	}
 	if slices.ContainsFunc(m.Inbox, says) {
 		last = g.View.At
 	}
-	for i := range g.View.Flights {
-		if f := &g.View.Flights[i]; !f.Lost && !f.Held && says(f.Message) {
+	for i := range g.View.InFlight {
+		if f := &g.View.InFlight[i]; !f.Lost && !f.Held && says(f.Message) {
 			last = max(last, f.DeliverAt)
 		}
 	}
@@ -119,7 +120,7 @@ func (g *Connectivity) wound(m *event.MemberView) (last clock.Time) {
 }
 
 // after is when the clock of a member will have ticked so many times after a moment.
-func (g *Connectivity) after(m *event.MemberView, from clock.Time, ticks int) clock.Time {
+func (g *Connectivity) after(m *state.MemberView, from clock.Time, ticks int) clock.Time {
 	if ticks <= 0 {
 		return from
 	}

@@ -4,7 +4,8 @@ import (
 	"slices"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -24,7 +25,7 @@ func (g *Connectivity) split(term raft.Term) bool {
 }
 
 // rival returns the member with most votes in the term of a candidate besides that one, whether or not it still hopes.
-func (g *Connectivity) rival(star *event.MemberView) (best raft.ID) {
+func (g *Connectivity) rival(star *state.MemberView) (best raft.ID) {
 	var votes [config.MaxNodes + 1]int
 	for _, m := range g.View.Members {
 		if v := m.Raft.Vote; m.Raft.Term == star.Raft.Term && v != star.ID && v != raft.None {
@@ -38,13 +39,13 @@ func (g *Connectivity) rival(star *event.MemberView) (best raft.ID) {
 }
 
 // voted says whether a member can give no vote in a term any more.
-func voted(m *event.MemberView, term raft.Term) bool {
+func voted(m *state.MemberView, term raft.Term) bool {
 	return m.Raft.Term > term || m.Raft.Term == term && m.Raft.Vote != raft.None
 }
 
 // canWin says whether a candidate has or may still get a majority: of votes that are given, and of members that have
 // not voted in its term and are still to be asked.
-func (g *Connectivity) canWin(c *event.MemberView) bool {
+func (g *Connectivity) canWin(c *state.MemberView) bool {
 	n := 0
 	for _, id := range c.Raft.Conf.Voters {
 		m := g.Member(id)
@@ -61,10 +62,10 @@ func (g *Connectivity) canWin(c *event.MemberView) bool {
 }
 
 // asks says whether a candidate's request is on its way to a member, or leaves together with its own vote.
-func (g *Connectivity) asks(c, m *event.MemberView) bool {
-	ask := func(x *event.Message) bool {
+func (g *Connectivity) asks(c, m *state.MemberView) bool {
+	ask := func(x *transport.Message) bool {
 		return x.Type == raft.MsgVote && x.From == c.ID && x.To == m.ID && x.Term == c.Raft.Term
 	}
 	return len(c.Raft.Votes) == 0 || slices.ContainsFunc(m.Inbox, ask) ||
-		slices.ContainsFunc(g.View.Flights, func(f event.Flight) bool { return ask(f.Message) })
+		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return ask(f.Message) })
 }

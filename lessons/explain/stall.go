@@ -3,7 +3,10 @@ package explain
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -35,11 +38,11 @@ const (
 )
 
 // StallOf finds out what the call of a real program waits for at a member.
-func StallOf(at *Instant, via raft.ID, call event.RPC) Stall {
+func StallOf(at *Instant, via raft.ID, call api.RPC) Stall {
 	v := at.View
 	g, s := Survey(v), Stall{Via: via}
 	m := g.Member(via)
-	i := slices.IndexFunc(v.Ops, func(o *event.Op) bool { return o.By.RPC == call && o.State == event.OpPending })
+	i := slices.IndexFunc(v.Ops, func(o *api.Op) bool { return o.Caller.RPC == call && o.State == api.OpPending })
 	switch {
 	case m == nil || !m.Up || g.Conf == nil:
 	case m.Paused:
@@ -65,9 +68,9 @@ func StallOf(at *Instant, via raft.ID, call event.RPC) Stall {
 }
 
 // lostAt is the member to which a write was passed on in vain, or None if that is not among the newest events.
-func lostAt(at *Instant, o *event.Op) raft.ID {
+func lostAt(at *Instant, o *api.Op) raft.ID {
 	const looked = 10_000
-	for id := o.Asked; id <= min(at.Pos, o.Asked+looked); id++ {
+	for id := o.CallEvent; id <= min(at.Pos, o.CallEvent+looked); id++ {
 		if e := at.Event(id); e != nil && e.Kind == event.Lost && e.Msg.Type == raft.MsgProp && e.Msg.Op == o.ID {
 			return e.Msg.To
 		}
@@ -76,8 +79,8 @@ func lostAt(at *Instant, o *event.Op) raft.ID {
 }
 
 // astray is the member to which a write was passed on in vain, if no copy of it is left; else None.
-func (g *Connectivity) astray(at *Instant, o *event.Op) raft.ID {
-	awaits := func(m *event.MemberView) bool { return g.travels(o, m) }
+func (g *Connectivity) astray(at *Instant, o *api.Op) raft.ID {
+	awaits := func(m *state.MemberView) bool { return g.travels(o, m) }
 	if at.Event == nil || slices.ContainsFunc(g.View.Members, awaits) {
 		return raft.None
 	}
@@ -85,12 +88,12 @@ func (g *Connectivity) astray(at *Instant, o *event.Op) raft.ID {
 }
 
 // hinders looks at the leader that a member believes in.
-func (g *Connectivity) hinders(via *event.MemberView, o *event.Op) (StallReason, raft.ID) {
+func (g *Connectivity) hinders(via *state.MemberView, o *api.Op) (StallReason, raft.ID) {
 	lead := g.Member(via.Raft.Lead)
 	if lead == nil {
 		return "", raft.None
 	}
-	nowhere := o.Logged() && !o.Login && o.Index == 0 && !g.travels(o, lead)
+	nowhere := o.IsProposal() && !o.Login && o.Index == 0 && !g.travels(o, lead)
 	switch {
 	case !lead.Up && nowhere:
 		return ForwardedToDown, lead.ID
@@ -105,7 +108,7 @@ func (g *Connectivity) hinders(via *event.MemberView, o *event.Op) (StallReason,
 	case !g.Reaches(lead.ID):
 		return LeaderIsolated, lead.ID
 	}
-	for _, m := range append([]*event.MemberView{via, lead}, g.View.Members...) {
+	for _, m := range append([]*state.MemberView{via, lead}, g.View.Members...) {
 		if m.Up && m.Disk.Slow() {
 			return DiskIsSlow, m.ID
 		}
@@ -120,8 +123,8 @@ func (g *Connectivity) hinders(via *event.MemberView, o *event.Op) (StallReason,
 }
 
 // travels says whether a write is on its way to the leader, or lies there unread.
-func (g *Connectivity) travels(o *event.Op, lead *event.MemberView) bool {
-	carries := func(m *event.Message) bool { return m.Op == o.ID }
+func (g *Connectivity) travels(o *api.Op, lead *state.MemberView) bool {
+	carries := func(m *transport.Message) bool { return m.Op == o.ID }
 	return slices.ContainsFunc(lead.Inbox, carries) ||
-		slices.ContainsFunc(g.View.Flights, func(f event.Flight) bool { return carries(f.Message) && !f.Lost })
+		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return carries(f.Message) && !f.Lost })
 }

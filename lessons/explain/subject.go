@@ -1,12 +1,13 @@
 package explain
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
 // OfMember is the moment that describes one member, as "why?" explains it.
-func OfMember(v *event.View, id raft.ID) Situation {
+func OfMember(v *state.View, id raft.ID) Situation {
 	g := Survey(v)
 	m := g.Member(id)
 	if m == nil || g.Conf == nil {
@@ -16,10 +17,10 @@ func OfMember(v *event.View, id raft.ID) Situation {
 	switch {
 	case !m.Up:
 		out.Kind = fallen(m)
-		out.Uncertain = out.Kind == Crashed && (m.Refuses() || len(m.Disk.Files) == 0) // its disk may have kept nothing
+		out.Uncertain = out.Kind == Crashed && (m.DownWithError() || len(m.Disk.Files) == 0) // its disk may have kept nothing
 	case m.Paused:
 		out.Kind = Paused
-	case m.Leads():
+	case m.IsLeader():
 		if quiet, ok := g.Silent(); ok && quiet.Who == id {
 			return g.counted(quiet)
 		}
@@ -40,7 +41,7 @@ func OfMember(v *event.View, id raft.ID) Situation {
 }
 
 // OfMessage is the moment that explains why a message was sent.
-func OfMessage(v *event.View, m *event.Message) Situation {
+func OfMessage(v *state.View, m *transport.Message) Situation {
 	g := Survey(v)
 	out := Situation{
 		Kind: Leading, Who: m.From, Other: m.To, Term: m.Term, Event: m.SentBy, At: m.SentAt, Quorum: g.Need, Voters: g.Of,
@@ -74,7 +75,7 @@ func OfMessage(v *event.View, m *event.Message) Situation {
 }
 
 // carries makes the moment one about the write of an entry, if a client wrote it.
-func (m *Situation) carries(v *event.View, e *raft.Entry) {
+func (m *Situation) carries(v *state.View, e *raft.Entry) {
 	value := new(Reader).Written(v, e)
 	if value.IsZero() {
 		return

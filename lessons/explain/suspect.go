@@ -6,6 +6,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/raft"
 )
 
@@ -93,7 +94,7 @@ func (s *Instant) charges(until uint64) (all []suspicion) {
 		case e == nil: // it is forgotten
 			continue
 		case id > until: // it only tells which rules were on then
-			all = slices.DeleteFunc(all, func(x suspicion) bool { return x.Event == 0 && switches(e, event.RuleOff, x.Rule) })
+			all = slices.DeleteFunc(all, func(x suspicion) bool { return x.Event == 0 && switches(e, fault.RuleOff, x.Rule) })
 			continue
 		case e.Kind == event.Apply:
 			newest = max(newest, e.Applied().Rev)
@@ -114,33 +115,33 @@ func safety(rule string) bool {
 }
 
 // suspicious is what a change may be blamed for, when the newest revision was so.
-func suspicious(e *event.Event, c *event.Change, newest int64) (out []suspicion) {
+func suspicious(e *event.Event, c *fault.Change, newest int64) (out []suspicion) {
 	x := Suspect{Event: e.ID}
 	switch c.Kind {
-	case event.RuleOff:
+	case fault.RuleOff:
 		x.Cause, x.Rule = RuleDisabled, c.Rule
-	case event.Restored:
-		if c.Apart {
+	case fault.Restored:
+		if c.Divergent {
 			out = append(out, suspicion{Suspect: Suspect{Cause: InconsistentRestore, Event: e.ID}, worked: true})
 		}
 		if c.Rev < newest {
 			x.Cause, x.From, x.To = RevisionRolledBack, newest, c.Rev
 		}
-	case event.MessageDoubled:
+	case fault.MessageDuplicated:
 		x.Cause = RequestDuplicated
-	case event.DiskFaulty:
+	case fault.DiskFaulty:
 		x.Cause = spoils[c.Disk]
-	case event.Wiped:
+	case fault.Wiped:
 		x.Cause = DataWiped
-	case event.Started:
+	case fault.Started:
 		x.Cause = startsOtherwise(c)
-	case event.ReadsByLease:
+	case fault.LeaseReadsEnabled:
 		x.Cause = LeaseRead
 	}
 	if x.Cause == NoCause {
 		return out
 	}
-	worked := !later[x.Cause] || c.Kind == event.Started && e.Err == ""
+	worked := !later[x.Cause] || c.Kind == fault.Started && e.Err == ""
 	for _, id := range c.Members {
 		x.Who = id
 		out = append(out, suspicion{Suspect: x, worked: worked})
@@ -152,17 +153,17 @@ func suspicious(e *event.Event, c *event.Change, newest int64) (out []suspicion)
 }
 
 // spoils says what a disk may be blamed for that was made to fail.
-var spoils = map[event.DiskVerb]Cause{
-	event.DiskLoseFsync: FsyncIgnored, event.DiskMisdirect: DiskCorrupted, event.DiskFlip: DiskCorrupted,
-	event.DiskFsyncError: SyncFailed,
+var spoils = map[fault.DiskVerb]Cause{
+	fault.DiskLoseFsync: FsyncIgnored, fault.DiskMisdirect: DiskCorrupted, fault.DiskFlip: DiskCorrupted,
+	fault.DiskFsyncError: SyncFailed,
 }
 
 // startsOtherwise is what a start may be blamed for.
-func startsOtherwise(c *event.Change) Cause {
+func startsOtherwise(c *fault.Change) Cause {
 	switch {
-	case c.Forced:
+	case c.ForceNewCluster:
 		return ForcedNewCluster
-	case c.Other:
+	case c.ReplacedData:
 		return DataReplaced
 	}
 	return NoCause

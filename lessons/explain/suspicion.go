@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/raft"
 )
 
@@ -24,25 +25,25 @@ func (x *suspicion) follow(e *event.Event) {
 	own := e.Member == x.Who && e.Kind != event.UserCommand
 	switch x.Cause {
 	case RuleDisabled:
-		x.over = x.over || e.Brought(event.RulesChosen) || switches(e, event.RuleOn, x.Rule)
+		x.over = x.over || e.HasChange(fault.PresetApplied) || switches(e, fault.RuleOn, x.Rule)
 	case FsyncIgnored:
 		x.lies(e, own)
 	case SyncFailed:
 		x.worked = x.worked || own && e.DiskFailed
 	case DataWiped, ForcedNewCluster, DataReplaced: // a start may be refused
-		x.worked = x.worked || own && e.Kind != event.Lost || e.Err == "" && e.Hit(x.Who, event.Started)
+		x.worked = x.worked || own && e.Kind != event.Lost || e.Err == "" && e.HasMemberChange(x.Who, fault.Started)
 	}
 }
 
 // switches says whether an event switches a rule off, or on.
-func switches(e *event.Event, how event.ChangeKind, rule string) bool {
-	return slices.ContainsFunc(e.Changes, func(x event.Change) bool { return x.Kind == how && x.Rule == rule })
+func switches(e *event.Event, how fault.Kind, rule string) bool {
+	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool { return x.Kind == how && x.Rule == rule })
 }
 
 // lies follows a disk that stores nothing. That costs data if the power fails before an honest fsync.
 func (x *suspicion) lies(e *event.Event, own bool) {
-	x.over = x.over || e.Hit(x.Who, event.DiskRepaired)
-	x.worked = x.worked || x.owes != 0 && e.Hit(x.Who, event.PowerLost)
+	x.over = x.over || e.HasMemberChange(x.Who, fault.DiskRepaired)
+	x.worked = x.worked || x.owes != 0 && e.HasMemberChange(x.Who, fault.PowerLost)
 	switch {
 	case !own || e.Kind != event.FsyncDone && e.Kind != event.BatchDone && e.Kind != event.SnapshotDone:
 	case x.over:

@@ -4,7 +4,8 @@ import (
 	"slices"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -83,18 +84,18 @@ func (r *Reader) voteSeats(m *Situation) Tally {
 
 // coming says whether a yes to a candidate is on its way: on the link, in the candidate's inbox, or at the voter, whose
 // disk has to store it first.
-func (g *Connectivity) coming(from *event.MemberView, m *Situation) bool {
+func (g *Connectivity) coming(from *state.MemberView, m *Situation) bool {
 	kind := raft.MsgVoteResp
 	if m.Kind == PreVote {
 		kind = raft.MsgPreVoteResp
 	}
-	yes := func(x *event.Message) bool {
+	yes := func(x *transport.Message) bool {
 		return x.Type == kind && x.From == from.ID && x.To == m.Who && x.Term == m.Term && !x.Reject
 	}
 	gave := from.Up && from.Raft.Term == m.Term && from.Raft.Vote == m.Who
 	stores := gave && from.Raft.Lead == raft.None && !from.Disk.Synced() // a follower stores entries, not the vote
 	return stores || slices.ContainsFunc(g.Member(m.Who).Inbox, yes) ||
-		slices.ContainsFunc(g.View.Flights, func(f event.Flight) bool { return yes(f.Message) })
+		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return yes(f.Message) })
 }
 
 // byArrival are the members that said yes, in the order in which their answers came.
@@ -139,8 +140,8 @@ func (g *Connectivity) entry(id raft.ID, i raft.Index) (raft.Entry, bool) {
 }
 
 // keeper is the leader whose log has the write of a moment, the newest first.
-func (g *Connectivity) keeper(m *Situation) *event.MemberView {
-	for _, l := range [...]*event.MemberView{g.Lead, g.Old} {
+func (g *Connectivity) keeper(m *Situation) *state.MemberView {
+	for _, l := range [...]*state.MemberView{g.Lead, g.Old} {
 		if l == nil {
 			continue
 		}

@@ -217,7 +217,7 @@ var paperRules = []string{"prevote", "checkquorum", "lost-election", "noop", "vo
 
 // invent makes a run of a seed.
 func invent(seed uint64) plot {
-	draw := clock.Draw(seed, 700, 0, 0, 0)
+	draw := clock.Rand(seed, 700, 0, 0, 0)
 	p := plot{Config: config.Config{Seed: seed, Nodes: int(3 + draw%7), Profile: config.ProfileNames()[draw>>8%2]}}
 	if draw>>16%2 == 0 {
 		p.Off = paperRules
@@ -227,7 +227,7 @@ func invent(seed uint64) plot {
 	}
 	p.lines = append(p.lines, "step "+strconv.Itoa(int(100+draw>>24%600)))
 	for i := range uint64(16) {
-		draw := clock.Draw(seed, 701, 0, 0, i)
+		draw := clock.Rand(seed, 701, 0, 0, i)
 		p.lines = append(
 			p.lines,
 			fill(troubles, draw, uint64(p.Nodes)),

@@ -6,7 +6,10 @@ import (
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
+	"etcdscope/cluster/logentry"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
@@ -31,12 +34,12 @@ func (v Value) Made(x *mvcc.Event) bool {
 }
 
 // Written is what a client wrote with an entry; steps of locks and elections are no writes to speak of.
-func (r *Reader) Written(v *event.View, e *raft.Entry) Value {
+func (r *Reader) Written(v *state.View, e *raft.Entry) Value {
 	value := r.carries(e).Value
 	if value.IsZero() {
 		return value
 	}
-	if o := opOf(v, e.Term, e.Index); o != nil && o.Part != 0 {
+	if o := opOf(v, e.Term, e.Index); o != nil && o.Parent != 0 {
 		return Value{}
 	}
 	return value
@@ -44,16 +47,16 @@ func (r *Reader) Written(v *event.View, e *raft.Entry) Value {
 
 // TookEffect says whether the write of an entry that a member has applied changed anything: it may hang on a condition, such
 // as a lock that its client has. Until the client has its answer, the keys tell.
-func (r *Reader) TookEffect(v *event.View, e *raft.Entry) bool {
-	value, data, o := r.Written(v, e), v.Data(), opOf(v, e.Term, e.Index)
-	full := o != nil && o.Err == event.ErrNoSpace.Error() // the write that finds no room is still done, the next is not
+func (r *Reader) TookEffect(v *state.View, e *raft.Entry) bool {
+	value, data, o := r.Written(v, e), v.Store(), opOf(v, e.Term, e.Index)
+	full := o != nil && o.Err == apierr.ErrNoSpace.Error() // the write that finds no room is still done, the next is not
 	switch {
-	case o != nil && o.State == event.OpFailed && !o.Unanswered() && !full: // such as a client that may not write the key
+	case o != nil && o.State == api.OpFailed && !o.NoResponse() && !full: // such as a client that may not write the key
 		return false
 	case !value.If && !full || data == nil:
 		return true
 	}
-	if o != nil && (o.Txn != nil || o.Err == event.ErrNotOwner) {
+	if o != nil && (o.Txn != nil || o.Err == apierr.ErrNotOwner) {
 		return (o.Txn != nil && o.Txn.Unmet == nil) != value.Else
 	}
 	return slices.ContainsFunc(data.Recent(lookBack), func(x mvcc.Event) bool { return value.Made(&x) })
@@ -86,7 +89,7 @@ func (r *Reader) carries(e *raft.Entry) content {
 const contentsKept = 512
 
 // opOf is the operation that an entry carries, or nil.
-func opOf(v *event.View, term raft.Term, index raft.Index) *event.Op {
+func opOf(v *state.View, term raft.Term, index raft.Index) *api.Op {
 	for i := len(v.Ops) - 1; i >= 0; i-- {
 		if o := v.Ops[i]; o.Index == index && o.Term == term {
 			return o
@@ -97,15 +100,15 @@ func opOf(v *event.View, term raft.Term, index raft.Index) *event.Op {
 
 // contentOf decodes an entry; what the cluster writes for itself is no Value.
 func contentOf(e *raft.Entry) content {
-	switch info := event.ReadEntry(e); info.Kind {
-	case event.EntryPut:
-		v := Value{Key: string(info.Key), Value: string(info.Value), Unsaid: info.Keeps}
+	switch info := logentry.Decode(e); info.Kind {
+	case logentry.Put:
+		v := Value{Key: string(info.Key), Value: string(info.Value), Unsaid: info.IgnoreValue}
 		return content{Value: v, lease: info.Number}
-	case event.EntryDelete:
+	case logentry.Delete:
 		return content{Value: Value{Key: string(info.Key), Gone: true, Range: len(info.End) > 0}}
-	case event.EntryLeaseRevoke:
+	case logentry.LeaseRevoke:
 		return content{lease: info.Number, ends: true}
-	case event.EntryTxn:
+	case logentry.Txn:
 		var req etcdserverpb.InternalRaftRequest
 		if proto.Unmarshal(e.Data, &req) == nil {
 			t := req.Txn
@@ -160,12 +163,12 @@ func asked(op mvcc.Op) content {
 
 // ValueOf is what an operation asks to write, zero for one that writes no key: also for a transaction that is known to
 // have left the key alone, because of its condition.
-func ValueOf(o *event.Op) Value {
-	t := o.Does().Txn
+func ValueOf(o *api.Op) Value {
+	t := o.KVOp().Txn
 	switch {
 	case t == nil:
-		return asked(o.Does()).Value
-	case o.Part != 0: // steps of locks and elections are no writes to speak of
+		return asked(o.KVOp()).Value
+	case o.Parent != 0: // steps of locks and elections are no writes to speak of
 		return Value{}
 	}
 	v := firstWrite(len(t.Compare) > 0, t.Success, t.Failure, asked).Value
@@ -176,9 +179,9 @@ func ValueOf(o *event.Op) Value {
 }
 
 // ValueTo is what an operation asks to write to one key; zero is nothing. Steps of locks are no writes here either.
-func ValueTo(o *event.Op, key []byte) Value {
-	if o.Part != 0 {
+func ValueTo(o *api.Op, key []byte) Value {
+	if o.Parent != 0 {
 		return Value{}
 	}
-	return asked(o.WriteTo(key)).Value
+	return asked(o.MutationOf(key)).Value
 }

@@ -7,7 +7,8 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/disk"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -43,14 +44,14 @@ func (g *Connectivity) Chances() []Electability {
 	}
 	var out []Electability
 	for _, c := range g.View.Members {
-		if g.Runs(c.ID) && !c.Leads() && votes(&c.Raft.Conf, c.ID) && !g.View.Expelled(c.ID) {
+		if g.Runs(c.ID) && !c.IsLeader() && votes(&c.Raft.Conf, c.ID) && !g.View.IsRemoved(c.ID) {
 			out = append(out, g.chance(c))
 		}
 	}
 	return out
 }
 
-func (g *Connectivity) chance(c *event.MemberView) Electability {
+func (g *Connectivity) chance(c *state.MemberView) Electability {
 	term, stands := c.Raft.Term+1, c.Raft.Role == raft.Candidate
 	if stands {
 		term = c.Raft.Term
@@ -73,7 +74,7 @@ func (g *Connectivity) chance(c *event.MemberView) Electability {
 const mostTries = 10
 
 // attempt is whether a member wins a term when it asks for votes, after it has done so in vain a few times.
-func (g *Connectivity) attempt(c *event.MemberView, term raft.Term, vain int) Electability {
+func (g *Connectivity) attempt(c *state.MemberView, term raft.Term, vain int) Electability {
 	out := Electability{Who: c.ID}
 	asks := g.asksAt(c)
 	var against [hurdles]int
@@ -139,13 +140,13 @@ func (g *Connectivity) decides(conf *raft.ConfState, m *Members) bool {
 
 // asksAt is when a member asks for votes: now, if it does already, or when its timer runs out. A pre-candidate follows
 // again when it hears a leader.
-func (g *Connectivity) asksAt(c *event.MemberView) clock.Time {
+func (g *Connectivity) asksAt(c *state.MemberView) clock.Time {
 	if c.Raft.Role == raft.Candidate || g.handed(c) {
 		return g.View.At
 	}
 	asks := g.View.At
 	if c.Raft.Role == raft.Follower {
-		asks = g.after(c, max(asks, c.Disk.Busy), max(1, c.Raft.Timeout-c.Raft.Elapsed))
+		asks = g.after(c, max(asks, c.Disk.BusyUntil), max(1, c.Raft.Timeout-c.Raft.Elapsed))
 	}
 	if last := g.wound(c); last > 0 && (last <= asks || c.Raft.Role == raft.PreCandidate) {
 		return g.after(c, last, c.Raft.Timeout)
@@ -154,7 +155,7 @@ func (g *Connectivity) asksAt(c *event.MemberView) clock.Time {
 }
 
 // keptFromAsking is why a member does not get to ask for votes.
-func (g *Connectivity) keptFromAsking(c *event.MemberView, asks clock.Time) VoteBlocker {
+func (g *Connectivity) keptFromAsking(c *state.MemberView, asks clock.Time) VoteBlocker {
 	switch {
 	case asks == never, g.after(c, g.View.At, 1) == never && !g.asking(c):
 		return BlockedByClock
@@ -167,8 +168,8 @@ func (g *Connectivity) keptFromAsking(c *event.MemberView, asks clock.Time) Vote
 }
 
 // asking says whether a member's requests for votes, or answers to them, are on their way.
-func (g *Connectivity) asking(c *event.MemberView) bool {
-	about := func(m *event.Message) bool {
+func (g *Connectivity) asking(c *state.MemberView) bool {
+	about := func(m *transport.Message) bool {
 		switch m.Type {
 		case raft.MsgVote, raft.MsgPreVote:
 			return m.From == c.ID
@@ -177,20 +178,20 @@ func (g *Connectivity) asking(c *event.MemberView) bool {
 		}
 		return false
 	}
-	waits := func(m *event.MemberView) bool { return slices.ContainsFunc(m.Inbox, about) || stores(m, c) }
+	waits := func(m *state.MemberView) bool { return slices.ContainsFunc(m.Inbox, about) || stores(m, c) }
 	return c.Raft.Role != raft.Follower && (c.Disk.Saving || slices.ContainsFunc(g.View.Members, waits) ||
-		slices.ContainsFunc(g.View.Flights, func(f event.Flight) bool { return about(f.Message) }))
+		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return about(f.Message) }))
 }
 
 // tooSlow says whether a member's disk takes longer to store a vote than an election lasts, or fails, which ends the
 // member.
-func (g *Connectivity) tooSlow(m *event.MemberView) bool {
+func (g *Connectivity) tooSlow(m *state.MemberView) bool {
 	t := g.timing()
-	return max(m.Disk.Sync, m.Disk.Busy-g.View.At) > t.Ticks(t.ElectionMin) || g.breaks(m)
+	return max(m.Disk.FsyncLatency, m.Disk.BusyUntil-g.View.At) > t.Ticks(t.ElectionMin) || g.breaks(m)
 }
 
 // breaks says whether the next thing that a member writes to its log ends it.
-func (g *Connectivity) breaks(m *event.MemberView) bool {
+func (g *Connectivity) breaks(m *state.MemberView) bool {
 	return g.View.Config.On(config.StopOnFsyncError) && slices.ContainsFunc(m.Disk.Faults, func(f disk.Fault) bool {
 		return (f.File == "" || f.File == "wal") && (f.Kind == disk.SyncError || f.Kind == disk.Full && f.N == 0)
 	})
@@ -198,7 +199,7 @@ func (g *Connectivity) breaks(m *event.MemberView) bool {
 
 // held says whether a link keeps back what a member needs to get another one's vote, or its answer comes too late for
 // the longest election. What has been asked is not asked again.
-func (g *Connectivity) held(c, v *event.MemberView) bool {
+func (g *Connectivity) held(c, v *state.MemberView) bool {
 	there, back := g.Link(c.ID, v.ID), g.Link(v.ID, c.ID)
 	takes := back.Delay
 	if c.Raft.Role != raft.Candidate {
@@ -212,7 +213,7 @@ func (g *Connectivity) held(c, v *event.MemberView) bool {
 
 // hurdle is why v does not vote for c, which asks for votes of a term at a time or later (Raft §5.2, §5.4.1):
 // its log, its one vote a term, or a leader that it hears.
-func (g *Connectivity) hurdle(c, v *event.MemberView, term raft.Term, asks clock.Time, vain int) VoteBlocker {
+func (g *Connectivity) hurdle(c, v *state.MemberView, term raft.Term, asks clock.Time, vain int) VoteBlocker {
 	stands := c.Raft.Role == raft.Candidate
 	o := &v.Raft
 	switch {
@@ -231,41 +232,41 @@ func (g *Connectivity) hurdle(c, v *event.MemberView, term raft.Term, asks clock
 }
 
 // given says whether a candidate has the vote of a member, or that is on its way.
-func (g *Connectivity) given(c, v *event.MemberView) bool {
-	yes := func(m *event.Message) bool {
+func (g *Connectivity) given(c, v *state.MemberView) bool {
+	yes := func(m *transport.Message) bool {
 		return m.Type == raft.MsgVoteResp && m.From == v.ID && m.To == c.ID && m.Term == c.Raft.Term && !m.Reject
 	}
 	return slices.ContainsFunc(c.Raft.Votes, func(x raft.Vote) bool { return x.ID == v.ID && x.Granted }) ||
 		g.Runs(v.ID) && stores(v, c) && g.open(v.ID, c.ID) && !g.Link(v.ID, c.ID).Holds(raft.MsgVoteResp) ||
 		slices.ContainsFunc(c.Inbox, yes) ||
-		slices.ContainsFunc(g.View.Flights, func(f event.Flight) bool { return !f.Lost && !f.Held && yes(f.Message) })
+		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return !f.Lost && !f.Held && yes(f.Message) })
 }
 
 // stores says whether a member's vote for a candidate leaves as soon as its disk has it.
-func stores(v, c *event.MemberView) bool {
+func stores(v, c *state.MemberView) bool {
 	return v.Up && v != c && v.Raft.Vote == c.ID && v.Raft.Term == c.Raft.Term && v.Disk.Saving
 }
 
 // asked says whether a candidate's request has reached a member that can still answer.
-func (g *Connectivity) asked(c, v *event.MemberView) bool {
-	return g.Runs(v.ID) && g.open(v.ID, c.ID) && slices.ContainsFunc(v.Inbox, func(m *event.Message) bool {
+func (g *Connectivity) asked(c, v *state.MemberView) bool {
+	return g.Runs(v.ID) && g.open(v.ID, c.ID) && slices.ContainsFunc(v.Inbox, func(m *transport.Message) bool {
 		return m.Type == raft.MsgVote && m.From == c.ID && m.Term == c.Raft.Term
 	})
 }
 
 // listens says whether a member ignores a candidate, because it has heard a leader within the election timeout.
-func (g *Connectivity) listens(c, v *event.MemberView, asks clock.Time, vain int) bool {
+func (g *Connectivity) listens(c, v *state.MemberView, asks clock.Time, vain int) bool {
 	switch {
 	case v.Raft.Lease == 0, g.handed(c):
 		return false
-	case v.Leads():
+	case v.IsLeader():
 		return true
 	}
 	free := g.View.At
 	if last := g.wound(v); last > 0 {
 		free = g.after(v, last, v.Raft.Lease)
 	} else if v.Raft.Lead != raft.None {
-		free = g.after(v, max(g.View.At, v.Disk.Busy), v.Raft.Lease-v.Raft.Elapsed)
+		free = g.after(v, max(g.View.At, v.Disk.BusyUntil), v.Raft.Lease-v.Raft.Elapsed)
 	}
 	if free > g.View.At && free != never {
 		free += g.timing().Tick // a tick that is due at this moment may still come
@@ -279,24 +280,24 @@ func (g *Connectivity) listens(c, v *event.MemberView, asks clock.Time, vain int
 
 // handed says whether a leader hands its leadership to a member, so that the others do not ignore its requests for
 // votes.
-func (g *Connectivity) handed(to *event.MemberView) bool {
-	told := func(m *event.Message) bool {
+func (g *Connectivity) handed(to *state.MemberView) bool {
+	told := func(m *transport.Message) bool {
 		return m.Type == raft.MsgTimeoutNow && m.To == to.ID || m.Type == raft.MsgVote && m.Transfer && m.From == to.ID
 	}
 	return slices.ContainsFunc(to.Inbox, told) ||
-		slices.ContainsFunc(g.View.Flights, func(f event.Flight) bool { return !f.Lost && !f.Held && told(f.Message) }) ||
-		slices.ContainsFunc(g.View.Members, func(m *event.MemberView) bool { return m.Leads() && g.willHand(m, to) })
+		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return !f.Lost && !f.Held && told(f.Message) }) ||
+		slices.ContainsFunc(g.View.Members, func(m *state.MemberView) bool { return m.IsLeader() && g.willHand(m, to) })
 }
 
 // willHand says whether a leader has still to tell a member to take over: as soon as that has all of its log.
-func (g *Connectivity) willHand(lead, to *event.MemberView) bool {
+func (g *Connectivity) willHand(lead, to *state.MemberView) bool {
 	if lead.Raft.Transferee != to.ID {
 		return false
 	}
 	lags := slices.ContainsFunc(lead.Raft.Progress, func(p raft.Progress) bool {
 		return p.ID == to.ID && p.Match < lead.Raft.Last
 	})
-	return to.Raft.Role == raft.Candidate || g.Talk(lead.ID, to.ID) && (lags || lead.Disk.Busy > g.View.At)
+	return to.Raft.Role == raft.Candidate || g.Talk(lead.ID, to.ID) && (lags || lead.Disk.BusyUntil > g.View.At)
 }
 
 // behind says whether a log is behind another one: its last term is lower, or that is the same and it is shorter.
@@ -312,10 +313,10 @@ func (g *Connectivity) behind(a, b *raft.View) bool {
 }
 
 // FirstTimeout is when the first timer runs out, from now.
-func FirstTimeout(v *event.View) clock.Time {
+func FirstTimeout(v *state.View) clock.Time {
 	least := math.MaxInt32
 	for _, m := range v.Members {
-		if m.Up && !m.Paused && m.Raft.Timeout > 0 && !m.Leads() {
+		if m.Up && !m.Paused && m.Raft.Timeout > 0 && !m.IsLeader() {
 			least = min(least, m.Raft.Timeout-m.Raft.Elapsed)
 		}
 	}

@@ -2,7 +2,8 @@ package explain
 
 import (
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -12,7 +13,7 @@ type Explanation struct {
 	Reason    Reason        // a sentence of its own; Usual: the moment's
 	Evidence  []Evidence    // what shows it, in a few short lines
 	Cause     uint64        // the event that the next "why?" is about; 0: it began here
-	Blamed    *event.Change // what of it is to blame, where that is one of its changes; nil: all of it
+	Blamed    *fault.Change // what of it is to blame, where that is one of its changes; nil: all of it
 }
 
 // Reason is why something is so, where that depends on how the members stand.
@@ -240,7 +241,7 @@ func (q *answerer) enough(fact Statement, n int) {
 }
 
 // pick are the members of which something is true.
-func (q *answerer) pick(is func(m *event.MemberView) bool) (out Members) {
+func (q *answerer) pick(is func(m *state.MemberView) bool) (out Members) {
 	for _, m := range q.g.View.Members {
 		if q.g.Belongs(m.ID) && is(m) {
 			out.add(m.ID)

@@ -3,8 +3,10 @@ package explain
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/invariant"
 	"etcdscope/raft"
 )
@@ -78,7 +80,7 @@ func (q *answerer) fewVotes(b *invariant.Violation) {
 const stepsMost = 4
 
 // since lists the falls and elections after a write, the newest ones.
-func (q *answerer) since(op *event.Op) {
+func (q *answerer) since(op *api.Op) {
 	var steps []Evidence
 	for id := q.began(op.ID) + 1; id <= q.s.Pos; id++ {
 		e := q.event(id)
@@ -93,8 +95,8 @@ func (q *answerer) since(op *event.Op) {
 }
 
 // falls are the changes that are steps of the story of a lost write.
-var falls = map[event.ChangeKind]Statement{
-	event.Killed: WereKilled, event.PowerLost: LostPower, event.Started: WereRestarted,
+var falls = map[fault.Kind]Statement{
+	fault.Killed: WereKilled, fault.PowerLost: LostPower, fault.Started: WereRestarted,
 }
 
 // fall is an event as a step of that story, if it is one.
@@ -109,7 +111,7 @@ func fall(e *event.Event) Evidence {
 		}
 		return p
 	}
-	if slices.ContainsFunc(e.Facts, func(f raft.Fact) bool { return f.Kind == raft.FactElected }) {
+	if slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceElected }) {
 		return Evidence{Statement: BecameLeader, Who: e.Member}
 	}
 	return Evidence{}
@@ -125,7 +127,7 @@ var deeds = map[event.Kind]Statement{
 func (q *answerer) led() {
 	var steps []Evidence
 	for e := q.event(q.a.Situation.Event); e != nil && len(steps) < stepsMost; e = q.before(e) {
-		if fact := deeds[e.Did()]; fact != NoStatement {
+		if fact := deeds[e.EffectiveKind()]; fact != NoStatement {
 			steps = append(steps, q.deed(e, fact))
 		}
 	}
@@ -151,13 +153,13 @@ func (q *answerer) deed(e *event.Event, fact Statement) Evidence {
 }
 
 // lostOp is the write that was lost, or nil.
-func (q *answerer) lostOp() *event.Op {
+func (q *answerer) lostOp() *api.Op {
 	m := &q.a.Situation
 	if m.Kind != LostWrite {
 		return nil
 	}
 	for _, o := range slices.Backward(q.g.View.Ops) {
-		if o.State != event.OpDone || o.Index == 0 || ValueOf(o) != m.Value || o.Client() != m.Client {
+		if o.State != api.OpDone || o.Index == 0 || ValueOf(o) != m.Value || o.Client() != m.Client {
 			continue
 		}
 		if _, lost := q.r.lost(o); lost {
@@ -168,7 +170,7 @@ func (q *answerer) lostOp() *event.Op {
 }
 
 // began is the command that began an operation.
-func (q *answerer) began(op event.OpID) uint64 {
+func (q *answerer) began(op api.OpID) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		if e := q.event(id); e == nil || e.Kind == event.UserCommand && e.Op == op {
 			return id

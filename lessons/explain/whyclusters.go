@@ -3,20 +3,22 @@ package explain
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 )
 
 // clusters shows which members belong together.
 func (q *answerer) clusters() {
 	var seen []uint64
 	for _, m := range q.g.View.Members {
-		if slices.Contains(seen, m.Cluster) {
+		if slices.Contains(seen, m.ClusterID) {
 			continue
 		}
-		seen = append(seen, m.Cluster)
-		who := q.pick(func(o *event.MemberView) bool { return o.Cluster == m.Cluster })
+		seen = append(seen, m.ClusterID)
+		who := q.pick(func(o *state.MemberView) bool { return o.ClusterID == m.ClusterID })
 		if who.Len() > 0 {
-			q.add(Plain, InCluster, Evidence{Members: who, Text: short(event.ClusterName(m.Cluster))})
+			q.add(Plain, InCluster, Evidence{Members: who, Text: short(api.FormatClusterID(m.ClusterID))})
 		}
 	}
 }
@@ -37,7 +39,7 @@ func (q *answerer) begun() uint64 {
 		if e == nil {
 			return 0
 		}
-		if e.Kind == event.UserCommand && e.Note.Code == event.FoundsAnother && e.Note.Member == q.a.Situation.Who {
+		if e.Kind == event.UserCommand && e.Note.Code == event.NewClusterBootstrapped && e.Note.Member == q.a.Situation.Who {
 			return id
 		}
 	}

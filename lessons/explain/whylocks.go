@@ -3,8 +3,9 @@ package explain
 import (
 	"strconv"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
 )
 
 // lock shows what holds and what is missing for the lock of a client.
@@ -26,11 +27,11 @@ func (q *answerer) lease() {
 	if e == nil {
 		return
 	}
-	if m := q.g.Member(e.Member); m != nil && m.Clock.Rate > clock.TrueRate {
-		if m.Clock.Rate >= renewals*clock.TrueRate {
+	if m := q.g.Member(e.Member); m != nil && m.Clock.Rate > clock.NominalRate {
+		if m.Clock.Rate >= renewals*clock.NominalRate {
 			q.a.Reason, q.a.Situation.Who = FastClock, m.ID
 		}
-		rate := strconv.FormatFloat(float64(m.Clock.Rate)/clock.TrueRate, 'f', -1, 64)
+		rate := strconv.FormatFloat(float64(m.Clock.Rate)/clock.NominalRate, 'f', -1, 64)
 		q.add(Fails, ClockRate, Evidence{Who: m.ID, Text: rate})
 	}
 }
@@ -56,9 +57,9 @@ func (q *answerer) deadlock() {
 // fenced shows the same for the lock under which a client wrote.
 func (q *answerer) fenced() {
 	for _, o := range q.g.View.Ops {
-		if o.Client() == q.a.Situation.Client && o.Err == event.ErrNotOwner {
-			if l := q.g.View.OpTagged(o.Body.(*event.Put).Lock); l != nil {
-				q.claims(l.Client(), l.Name())
+		if o.Client() == q.a.Situation.Client && o.Err == apierr.ErrNotOwner {
+			if l := q.g.View.OpByTag(o.Body.(*api.Put).LockTag); l != nil {
+				q.claims(l.Client(), l.LockName())
 				return
 			}
 		}
@@ -67,9 +68,9 @@ func (q *answerer) fenced() {
 
 // claims shows what a lock of a client needs, up to what is missing, and says whether all of it is there.
 func (q *answerer) claims(client int, name string) (all bool) {
-	var o *event.Op
-	for _, x := range q.g.View.Claims() {
-		if x.Client() == client && x.Name() == name {
+	var o *api.Op
+	for _, x := range q.g.View.Contenders() {
+		if x.Client() == client && x.LockName() == name {
 			o = x
 		}
 	}
@@ -78,7 +79,7 @@ func (q *answerer) claims(client int, name string) (all bool) {
 	}
 	facts := [...]Statement{AssumesLock, LeaseAlive, KeyExists, FirstInLine} // in the order of WhyNotHeld
 	all = true
-	for i, c := range q.g.View.WhyNotHeld(o) {
+	for i, c := range q.g.View.LockChecks(o) {
 		mark := Holds
 		if !c.Holds {
 			mark, all = Fails, false

@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/raft"
 )
 
@@ -80,16 +81,16 @@ func (q *answerer) forgot(who raft.ID) loss {
 		if e == nil || !back && truncates(e, who) {
 			return loss{}
 		}
-		switch saved := e.Saved(); {
-		case e.Hit(who, event.Started):
+		switch saved := e.WALSave(); {
+		case e.HasMemberChange(who, fault.Started):
 			back = true
-		case e.Hit(who, event.PowerLost):
+		case e.HasMemberChange(who, fault.PowerLost):
 			if back && out.cut == 0 {
 				out.cut = id
 			}
 		case saved.Last == 0 || e.Member != who:
 		case !back:
-			out.from = saved.Behind
+			out.from = saved.PrevIndex
 		case out.cut == 0 || saved.Last <= out.from:
 			return loss{}
 		default:
@@ -103,7 +104,7 @@ func (q *answerer) forgot(who raft.ID) loss {
 
 // truncates says whether a member threw away a part of its log, after which its length says nothing.
 func truncates(e *event.Event, who raft.ID) bool {
-	return e.Member == who && slices.ContainsFunc(e.Facts, func(f raft.Fact) bool { return f.Kind == raft.FactTruncated })
+	return e.Member == who && slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceTruncated })
 }
 
 // newestOf is the newest write of a client behind one entry and up to another.

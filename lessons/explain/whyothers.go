@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 )
 
@@ -15,26 +17,26 @@ func (q *answerer) down() {
 	if m == nil || m.Up {
 		return
 	}
-	switch m.Down {
-	case event.DownCrashed:
+	switch m.DownReason {
+	case state.DownCrashed:
 		q.a.Reason = Killed
-	case event.DownPower:
+	case state.DownPowerOff:
 		q.a.Reason = PowerCut
 		if !q.g.Syncs() {
 			q.a.Reason = UnsyncedDataLost
 			q.add(Fails, RuleOff, Evidence{Text: config.RuleFsync})
 		}
-	case event.DownNotStarted:
+	case state.DownNotStarted:
 		q.a.Reason = NotStarted
-	case event.DownRemoved:
+	case state.DownRemoved:
 		q.a.Reason = Removed
 	default:
-		if !m.KeptOut() {
+		if !m.JoinRejected() {
 			q.a.Reason = CannotStart
 		}
-		q.add(Fails, ServerMessage, Evidence{Text: m.Down})
+		q.add(Fails, ServerMessage, Evidence{Text: m.DownReason})
 	}
-	up := q.pick(func(o *event.MemberView) bool { return q.g.Voter(o.ID) && q.g.Runs(o.ID) })
+	up := q.pick(func(o *state.MemberView) bool { return q.g.Voter(o.ID) && q.g.Runs(o.ID) })
 	q.group(Holds, Running, &up)
 	q.enough(ConnectedCount, q.g.Best)
 }
@@ -46,16 +48,16 @@ func (q *answerer) read() {
 	if o == nil {
 		return
 	}
-	allowed, mark := o.Way() == event.Alone || o.ByLease, Fails
+	allowed, mark := o.Mode() == api.Local || o.LeaseRead, Fails
 	if allowed { // nothing went wrong
 		mark = Plain
 	}
-	if o.State == event.OpDone {
+	if o.State == api.OpDone {
 		q.add(Plain, HasValue, Evidence{Who: o.Via, Value: m.Value})
 	}
 	if m.Kind == StaleRead {
 		for _, w := range slices.Backward(q.g.View.Ops) {
-			if v := ValueTo(w, o.Key()); w.State == event.OpDone && unseen(q.g.View, w, o) && !v.IsZero() {
+			if v := ValueTo(w, o.Key()); w.State == api.OpDone && unseen(q.g.View, w, o) && !v.IsZero() {
 				q.add(mark, Newest, Evidence{Value: v})
 				break
 			}
@@ -69,15 +71,15 @@ func (q *answerer) read() {
 		)
 		q.add(Plain, ReadInterval, Evidence{Client: o.Client(), Value: m.Value, Span: Span{o.Called, o.Returned}})
 	}
-	if o.Way() == event.Alone {
+	if o.Mode() == api.Local {
 		q.add(Plain, ServedLocally, Evidence{Who: o.Via})
 	}
 	switch {
 	case m.Kind == StaleRead && allowed:
 		q.a.Reason = SerializableRead
-	case m.Kind == StaleRead, o.Way() == event.Alone:
+	case m.Kind == StaleRead, o.Mode() == api.Local:
 		q.a.Reason = UnconfirmedRead
-	case o.ByLease:
+	case o.LeaseRead:
 		q.a.Reason = TrustedLease
 	}
 	if lead := q.g.Lead; q.g.Member(o.Via) != nil && lead != nil && o.Via != lead.ID && !q.g.Talk(o.Via, lead.ID) {
@@ -88,9 +90,9 @@ func (q *answerer) read() {
 }
 
 // lastRead is the newest read of the moment's client.
-func (q *answerer) lastRead() *event.Op {
+func (q *answerer) lastRead() *api.Op {
 	for _, o := range slices.Backward(q.g.View.Ops) {
-		if o.Kind() == event.ClientGet && o.Client() == q.a.Situation.Client {
+		if o.Kind() == opcode.ClientGet && o.Client() == q.a.Situation.Client {
 			return o
 		}
 	}
@@ -120,7 +122,7 @@ func (q *answerer) unmet() {
 // refused shows the error that a client got.
 func (q *answerer) refused() {
 	for _, o := range slices.Backward(q.g.View.Ops) {
-		if o.State == event.OpFailed && o.Client() == q.a.Situation.Client && o.Err != "" {
+		if o.State == api.OpFailed && o.Client() == q.a.Situation.Client && o.Err != "" {
 			q.add(Fails, ServerMessage, Evidence{Text: o.Err})
 			return
 		}

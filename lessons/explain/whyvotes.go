@@ -5,6 +5,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -36,8 +37,8 @@ func (q *answerer) nobodyLeads() {
 
 // absent names those of some members that are down or frozen.
 func (q *answerer) absent(of func(id raft.ID) bool) {
-	down := q.pick(func(m *event.MemberView) bool { return !m.Up && of(m.ID) })
-	frozen := q.pick(func(m *event.MemberView) bool { return m.Up && m.Paused && of(m.ID) })
+	down := q.pick(func(m *state.MemberView) bool { return !m.Up && of(m.ID) })
+	frozen := q.pick(func(m *state.MemberView) bool { return m.Up && m.Paused && of(m.ID) })
 	q.group(Fails, AreDown, &down)
 	q.group(Fails, ArePaused, &frozen)
 }
@@ -47,7 +48,7 @@ func (q *answerer) nextTimer() (who raft.ID, left int) {
 	best := 0
 	for _, m := range q.g.View.Members {
 		ticks := m.Raft.Timeout - m.Raft.Elapsed
-		if q.g.Voter(m.ID) && q.g.Runs(m.ID) && !m.Leads() && (who == raft.None || ticks < best) {
+		if q.g.Voter(m.ID) && q.g.Runs(m.ID) && !m.IsLeader() && (who == raft.None || ticks < best) {
 			who, best = m.ID, ticks
 		}
 	}
@@ -77,7 +78,7 @@ func (q *answerer) votes() {
 	for _, id := range byArrival(lead.Raft.Votes) {
 		yes.add(id)
 	}
-	no := q.pick(func(m *event.MemberView) bool {
+	no := q.pick(func(m *state.MemberView) bool {
 		return slices.ContainsFunc(lead.Raft.Votes, func(v raft.Vote) bool { return v.ID == m.ID && !v.Granted })
 	})
 	q.asDecided(elects(lead.Raft.Term))
@@ -90,7 +91,7 @@ func (q *answerer) votes() {
 	if q.a.Situation.Kind != Following && won && q.ranFirst(lead) {
 		q.a.Reason = FirstTimedOut
 	}
-	with := q.pick(func(m *event.MemberView) bool { return m.ID == who || q.g.Talk(m.ID, who) })
+	with := q.pick(func(m *state.MemberView) bool { return m.ID == who || q.g.Talk(m.ID, who) })
 	mark := Holds
 	if !q.g.Reaches(who) {
 		mark = Fails
@@ -101,14 +102,14 @@ func (q *answerer) votes() {
 }
 
 // ranFirst says whether a leader's timer was the first to run out since the election before.
-func (q *answerer) ranFirst(lead *event.MemberView) bool {
+func (q *answerer) ranFirst(lead *state.MemberView) bool {
 	first := raft.None
-	for id := q.newest(lead, raft.FactElected); id > 1; id-- {
+	for id := q.newest(lead, raft.TraceElected); id > 1; id-- {
 		e := q.event(id - 1)
-		if e == nil || slices.ContainsFunc(e.Facts, func(f raft.Fact) bool { return f.Kind == raft.FactElected }) {
+		if e == nil || slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceElected }) {
 			break
 		}
-		if slices.ContainsFunc(e.Facts, func(f raft.Fact) bool { return f.Kind == raft.FactTimeout }) {
+		if slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceTimeout }) {
 			first = e.Member
 		}
 	}
@@ -139,10 +140,10 @@ func (q *answerer) silence() {
 	if m == nil {
 		return
 	}
-	if e := q.event(q.a.Situation.Event); e != nil && len(e.Facts) > 0 {
-		for i := range e.Facts {
-			if e.Facts[i].Kind == raft.FactTimeout {
-				q.add(Plain, Silent, Evidence{N: q.millis(int(e.Facts[i].N))})
+	if e := q.event(q.a.Situation.Event); e != nil && len(e.Trace) > 0 {
+		for i := range e.Trace {
+			if e.Trace[i].Kind == raft.TraceTimeout {
+				q.add(Plain, Silent, Evidence{N: q.millis(int(e.Trace[i].N))})
 			}
 		}
 	}

@@ -3,7 +3,9 @@ package explain
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -14,7 +16,7 @@ func (q *answerer) copies() {
 	if m.Index == 0 && op != nil {
 		m.Index, m.Term = op.Index, op.Term
 	}
-	have := q.pick(func(o *event.MemberView) bool { return q.stores(o, m) })
+	have := q.pick(func(o *state.MemberView) bool { return q.stores(o, m) })
 	n, done := q.voters(&have), q.committed(m)
 	if done {
 		n = max(n, q.asDecided(commits(m.Index)))
@@ -29,8 +31,8 @@ func (q *answerer) copies() {
 	case m.Kind == Replicating:
 		q.a.Reason = TooFewReplicas
 	}
-	memory := q.pick(func(o *event.MemberView) bool { return have.Has(o.ID) && !q.g.OnDisk(o, m.Index) })
-	disks := q.pick(func(o *event.MemberView) bool { return have.Has(o.ID) && !memory.Has(o.ID) })
+	memory := q.pick(func(o *state.MemberView) bool { return have.Has(o.ID) && !q.g.OnDisk(o, m.Index) })
+	disks := q.pick(func(o *state.MemberView) bool { return have.Has(o.ID) && !memory.Has(o.ID) })
 	q.group(Holds, ReplicatedOn, &disks)
 	q.group(Fails, InMemory, &memory)
 	if !done || n < m.Quorum {
@@ -85,7 +87,7 @@ func (q *answerer) known(m *Situation) (n int) {
 }
 
 // value is what the moment says was written, or what the operation asks for.
-func (q *answerer) value(op *event.Op) Value {
+func (q *answerer) value(op *api.Op) Value {
 	if q.a.Situation.Value.IsZero() && op != nil {
 		return ValueOf(op)
 	}
@@ -99,7 +101,7 @@ func (q *answerer) missing(have *Members) {
 		from = l.ID
 	}
 	rest := func(is func(id raft.ID) bool) *Members {
-		out := q.pick(func(o *event.MemberView) bool { return !have.Has(o.ID) && is(o.ID) })
+		out := q.pick(func(o *state.MemberView) bool { return !have.Has(o.ID) && is(o.ID) })
 		return &out
 	}
 	q.absent(func(id raft.ID) bool { return !have.Has(id) })
@@ -110,7 +112,7 @@ func (q *answerer) missing(have *Members) {
 }
 
 // stores says whether a member has the entry of a moment on its disk, or a snapshot that holds it.
-func (q *answerer) stores(o *event.MemberView, m *Situation) bool {
+func (q *answerer) stores(o *state.MemberView, m *Situation) bool {
 	e, ok := o.Raft.Entry(m.Index)
 	if !ok {
 		return m.Index > 0 && m.Index < o.Raft.First
@@ -124,7 +126,7 @@ func (q *answerer) committed(m *Situation) bool {
 }
 
 // keeperEntry is the entry of a moment in the log of a leader that has it, and that leader.
-func (g *Connectivity) keeperEntry(m *Situation) (raft.Entry, *event.MemberView) {
+func (g *Connectivity) keeperEntry(m *Situation) (raft.Entry, *state.MemberView) {
 	l := g.keeper(m)
 	if l == nil {
 		return raft.Entry{}, nil
@@ -134,7 +136,7 @@ func (g *Connectivity) keeperEntry(m *Situation) (raft.Entry, *event.MemberView)
 }
 
 // op is the operation that a moment is about, or nil.
-func (q *answerer) op() *event.Op {
+func (q *answerer) op() *api.Op {
 	m := &q.a.Situation
 	if m.Index > 0 {
 		return opOf(q.g.View, m.Term, m.Index)
@@ -148,12 +150,12 @@ func (q *answerer) op() *event.Op {
 }
 
 // told says what the client of a write knows.
-func (q *answerer) told(o *event.Op) {
+func (q *answerer) told(o *api.Op) {
 	switch {
 	case o == nil:
-	case o.State == event.OpPending:
+	case o.State == api.OpPending:
 		q.add(Plain, ResponsePending, Evidence{Client: o.Client()})
-	case o.State == event.OpDone:
+	case o.State == api.OpDone:
 		q.add(Holds, ClientAcknowledged, Evidence{Client: o.Client()})
 	default:
 		q.add(Plain, ClientNotAcknowledged, Evidence{Client: o.Client()})
@@ -164,7 +166,7 @@ func (q *answerer) told(o *event.Op) {
 // nothing.
 func (q *answerer) dropped() {
 	m := &q.a.Situation
-	have := q.pick(func(o *event.MemberView) bool { return q.stores(o, m) })
+	have := q.pick(func(o *state.MemberView) bool { return q.stores(o, m) })
 	q.group(Plain, ReplicatedOn, &have)
 	if q.g.Lead != nil {
 		if e, ok := q.g.Lead.Raft.Entry(m.Index); ok && e.Term != m.Term {
@@ -181,13 +183,13 @@ func (q *answerer) dropped() {
 // sides shows the members that each side of a cut network reaches.
 func (q *answerer) sides() {
 	for side := range q.g.Groups {
-		with := q.pick(func(m *event.MemberView) bool { return q.g.Side(m.ID) == side })
+		with := q.pick(func(m *state.MemberView) bool { return q.g.Side(m.ID) == side })
 		up, speaker, leads := 0, raft.None, raft.None
 		for _, id := range with.All() {
 			if q.g.Voter(id) && q.g.Runs(id) {
 				up++
 				speaker = id
-				if q.g.Member(id).Leads() {
+				if q.g.Member(id).IsLeader() {
 					leads = id
 				}
 			}

@@ -3,14 +3,17 @@ package explain_test
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
 // witness has seen every event and remembers all of it: leaders, votes, what is on which disk, what clients were told.
 // It works all of that out from what happened, where package explain looks at how things are.
 type witness struct {
-	view      *event.View
+	view      *state.View
 	events    map[uint64]*event.Event
 	lives     map[raft.ID]uint32 // incarnations
 	leads     map[raft.ID]raft.Term
@@ -23,10 +26,10 @@ type witness struct {
 	committed map[raft.Index]raft.Term
 	last      raft.Index // of committed
 	applied   map[holding]bool
-	acked     map[string]int64       // newest revision of a key that a client knows to be written
-	asked     map[event.OpID]int64   // that revision, when a read was asked for
-	answers   map[event.OpID]*string // what clients were told, "" is done
-	split     map[raft.Term]bool     // terms of which it was said that no candidate can win them
+	acked     map[string]int64     // newest revision of a key that a client knows to be written
+	asked     map[api.OpID]int64   // that revision, when a read was asked for
+	answers   map[api.OpID]*string // what clients were told, "" is done
+	split     map[raft.Term]bool   // terms of which it was said that no candidate can win them
 	wrong     string
 	clerk
 }
@@ -57,27 +60,27 @@ func newWitness() witness {
 		votes:  map[ballot][]vote{}, logs: map[raft.ID]map[raft.Index]raft.Term{}, had: map[holding]bool{},
 		disks: map[raft.ID]map[raft.Index]raft.Term{}, installed: map[raft.ID]raft.Index{},
 		committed: map[raft.Index]raft.Term{}, applied: map[holding]bool{}, acked: map[string]int64{},
-		asked: map[event.OpID]int64{}, answers: map[event.OpID]*string{}, split: map[raft.Term]bool{},
+		asked: map[api.OpID]int64{}, answers: map[api.OpID]*string{}, split: map[raft.Term]bool{},
 		clerk: newClerk(),
 	}
 }
 
 // see remembers what an event brought about.
-func (w *witness) see(e *event.Event, v *event.View) {
+func (w *witness) see(e *event.Event, v *state.View) {
 	w.view, w.events[e.ID] = v, e
 	w.note(e, v)
 	for _, m := range v.Members {
-		if !m.Up || m.Inc != w.lives[m.ID] {
-			if w.lives[m.ID] != m.Inc {
+		if !m.Up || m.Incarnation != w.lives[m.ID] {
+			if w.lives[m.ID] != m.Incarnation {
 				w.store(m, m.Raft.Last) // it has read back what its files have
 			}
-			w.lives[m.ID] = m.Inc
+			w.lives[m.ID] = m.Incarnation
 			delete(w.leads, m.ID)
 			delete(w.stands, m.ID)
 		}
 	}
-	for i := range e.Facts {
-		w.fact(e, &e.Facts[i])
+	for i := range e.Trace {
+		w.fact(e, &e.Trace[i])
 	}
 	if m := v.Member(uint64(e.Member)); m != nil {
 		w.log(m)
@@ -97,23 +100,23 @@ func (w *witness) see(e *event.Event, v *event.View) {
 		w.told(e)
 	}
 	for _, o := range v.Ops {
-		if _, known := w.asked[o.ID]; !known && o.Kind() == event.ClientGet {
+		if _, known := w.asked[o.ID]; !known && o.Kind() == opcode.ClientGet {
 			w.asked[o.ID] = w.acked[string(o.Key())]
 		}
 	}
 }
 
 // fact remembers what a member did in Raft.
-func (w *witness) fact(e *event.Event, f *raft.Fact) {
+func (w *witness) fact(e *event.Event, f *raft.TraceEvent) {
 	switch f.Kind {
-	case raft.FactElected:
+	case raft.TraceElected:
 		w.leads[e.Member] = f.Term
 		delete(w.stands, e.Member)
 		if w.split[f.Term] {
 			w.wrong = "somebody wins a term of which it was said that nobody can"
 		}
-	case raft.FactCandidate, raft.FactPreCandidate:
-		b := ballot{e.Member, f.Term, f.Kind == raft.FactPreCandidate}
+	case raft.TraceCandidate, raft.TracePreCandidate:
+		b := ballot{e.Member, f.Term, f.Kind == raft.TracePreCandidate}
 		w.stands[e.Member] = b
 		for i := range w.votes[b] {
 			w.votes[b][i].counted = false // it asks once more whether it could win the same term
@@ -121,19 +124,19 @@ func (w *witness) fact(e *event.Event, f *raft.Fact) {
 		if w.vote(b, e.Member) == nil {
 			w.votes[b] = append(w.votes[b], vote{from: e.Member})
 		}
-	case raft.FactStepDown:
+	case raft.TraceStepDown:
 		delete(w.leads, e.Member)
 		delete(w.stands, e.Member)
-	case raft.FactVoteGranted:
+	case raft.TraceVoteGranted:
 		b := ballot{f.Peer, f.Term, f.PreVote}
 		if w.vote(b, e.Member) == nil {
 			w.votes[b] = append(w.votes[b], vote{from: e.Member})
 		}
-	case raft.FactVoteCounted:
+	case raft.TraceVoteCounted:
 		if b := (ballot{e.Member, f.Term, f.PreVote}); f.Old == 0 && f.N > w.counted(b) { // the first answer counts
 			w.count(b, f.Peer)
 		}
-	case raft.FactCommit:
+	case raft.TraceCommit:
 		if f.Of > 0 {
 			w.commit(e, f)
 		}
@@ -172,7 +175,7 @@ func (w *witness) lose(b ballot, from raft.ID) {
 	}
 }
 
-func (w *witness) commit(e *event.Event, f *raft.Fact) {
+func (w *witness) commit(e *event.Event, f *raft.TraceEvent) {
 	m := w.view.Members[e.Member-1]
 	for i := raft.Index(f.Old) + 1; i <= f.Index; i++ {
 		if x, ok := m.Raft.Entry(i); ok {
@@ -183,7 +186,7 @@ func (w *witness) commit(e *event.Event, f *raft.Fact) {
 }
 
 // log remembers what a member's log has had, from the end to what is known.
-func (w *witness) log(m *event.MemberView) {
+func (w *witness) log(m *state.MemberView) {
 	known := w.logs[m.ID]
 	if known == nil {
 		known = map[raft.Index]raft.Term{}
@@ -200,7 +203,7 @@ func (w *witness) log(m *event.MemberView) {
 }
 
 // store remembers what has reached a disk: the log up to an index.
-func (w *witness) store(m *event.MemberView, last raft.Index) {
+func (w *witness) store(m *state.MemberView, last raft.Index) {
 	on := w.disks[m.ID]
 	if on == nil {
 		on = map[raft.Index]raft.Term{}
@@ -217,8 +220,8 @@ func (w *witness) store(m *event.MemberView, last raft.Index) {
 
 // told remembers the answer to a client.
 func (w *witness) told(e *event.Event) {
-	i := slices.IndexFunc(w.view.Ops, func(o *event.Op) bool { return o.ID == e.Op })
-	if i < 0 || w.view.Ops[i].State == event.OpPending {
+	i := slices.IndexFunc(w.view.Ops, func(o *api.Op) bool { return o.ID == e.Op })
+	if i < 0 || w.view.Ops[i].State == api.OpPending {
 		return
 	}
 	o, text := w.view.Ops[i], e.Err
@@ -226,7 +229,7 @@ func (w *witness) told(e *event.Event) {
 		text = "timeout"
 	}
 	w.answers[o.ID] = &text
-	if text == "" && (o.Kind() == event.ClientPut || o.Kind() == event.ClientDelete) {
+	if text == "" && (o.Kind() == opcode.ClientPut || o.Kind() == opcode.ClientDelete) {
 		w.acked[string(o.Key())] = max(w.acked[string(o.Key())], e.Numbers().Rev)
 	}
 }

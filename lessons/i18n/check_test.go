@@ -5,7 +5,7 @@ import "testing"
 // TestEverySignHasItsWords finds what package fuzz counts, and what it excuses.
 func TestEverySignHasItsWords(t *testing.T) {
 	used := map[string]bool{}
-	for _, code := range inSource(t, "../../cmd/etcdscope/fuzz", `\n\t\{"(\w+)", (?:lost\(|func\(e )`) {
+	for _, code := range inSource(t, "../../cluster/fuzz", `\n\t\{"(\w+)", (?:lost\(|func\(e )`) {
 		used[code] = true
 		clean(t, "sign "+code, signs[code])
 	}
@@ -15,7 +15,7 @@ func TestEverySignHasItsWords(t *testing.T) {
 // TestEveryExcuseHasItsWords finds what package fuzz excuses.
 func TestEveryExcuseHasItsWords(t *testing.T) {
 	used := map[string]bool{}
-	for _, code := range inSource(t, "../../cmd/etcdscope/fuzz",
+	for _, code := range inSource(t, "../../cluster/fuzz",
 		`\n\t\{\s*"(\w+)",\s*(?:forgotten,|"(?:\w+ ?)+"(?: \+\s|,\s*func\(t ))`) {
 		used[code] = true
 		clean(t, "excuse "+code, excuses[code])

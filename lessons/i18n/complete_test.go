@@ -10,7 +10,11 @@ import (
 	"testing"
 
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n/i18ntest"
 	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
@@ -47,7 +51,7 @@ func TestEveryEventHasItsWords(t *testing.T) {
 		for bits := range 1 << 11 {
 			is := func(n int) bool { return bits>>n&1 == 1 }
 			e := event.Event{Kind: kind, Member: 2, DiskFailed: is(3)}
-			e.Msg = &event.Message{Message: raft.Message{Type: raft.MsgVote, From: 3}}
+			e.Msg = &transport.Message{Message: raft.Message{Type: raft.MsgVote, From: 3}}
 			var index, snapshot raft.Index
 			if is(5) {
 				e.Err = "etcdserver: no leader"
@@ -58,18 +62,18 @@ func TestEveryEventHasItsWords(t *testing.T) {
 			if is(7) {
 				snapshot = 4
 			}
-			e.What = map[event.Kind]event.What{
-				event.UserCommand: &event.Command{Kind: event.Crash},
-				event.WALWrite:    &event.Saved{Last: index, Snapshot: snapshot},
-				event.FsyncDone:   event.Synced(index),
-				event.Apply:       &event.Applied{Index: 7, N: bits & 7, Rev: 5, Expires: is(4)},
-				event.WatchEvent:  &event.Told{N: bits & 7, Rev: 5},
-				event.PeerReport:  &event.Reported{Peer: 3},
+			e.Payload = map[event.Kind]event.Payload{
+				event.UserCommand: &control.Command{Kind: opcode.Crash},
+				event.WALWrite:    &event.WALSave{Last: index, Snapshot: snapshot},
+				event.FsyncDone:   event.SyncedIndex(index),
+				event.Apply:       &event.Applied{Index: 7, N: bits & 7, Rev: 5, LeasesExpired: is(4)},
+				event.WatchEvent:  &event.ClientResult{N: bits & 7, Rev: 5},
+				event.PeerReport:  &event.PeerStatus{Peer: 3},
 				event.LeaseCheck:  event.Count(bits & 7),
 				event.RestoreStep: event.Count(bits & 7),
 			}[kind]
 			if is(8) {
-				e.Sent = []*event.Message{{Message: raft.Message{Type: raft.MsgVoteResp}}}
+				e.Sent = []*transport.Message{{Message: raft.Message{Type: raft.MsgVoteResp}}}
 			}
 			if is(9) {
 				e.Leases = []lease.ID{1}
@@ -108,10 +112,10 @@ n2 violation commit-never-moves-back term=2 index=3 old=5
 n2 vote_rejected rule-switched-off peer=1 term=2`
 
 // scenarioFacts reads the facts in the scenarios of package raft, such as "n2 vote_granted vote-granted peer=3 term=2".
-func scenarioFacts(t *testing.T) (facts []raft.Fact) {
+func scenarioFacts(t *testing.T) (facts []raft.TraceEvent) {
 	t.Helper()
-	kinds, rules := map[string]raft.FactKind{}, map[string]*raft.Rule{}
-	for k := raft.FactTimeout; !strings.HasPrefix(k.String(), "FactKind"); k++ {
+	kinds, rules := map[string]raft.TraceKind{}, map[string]*raft.Rule{}
+	for k := raft.TraceTimeout; !strings.HasPrefix(k.String(), "TraceKind"); k++ {
 		kinds[k.String()] = k
 	}
 	for _, r := range raft.AllRules() {
@@ -122,7 +126,7 @@ func scenarioFacts(t *testing.T) (facts []raft.Fact) {
 		if len(words) < 3 || kinds[words[1]] == 0 || rules[words[2]] == nil {
 			continue
 		}
-		f := raft.Fact{Kind: kinds[words[1]], Rule: rules[words[2]]}
+		f := raft.TraceEvent{Kind: kinds[words[1]], Rule: rules[words[2]]}
 		for _, word := range words[3:] {
 			readFact(t, &f, word)
 		}
@@ -146,7 +150,7 @@ func scenarios(t *testing.T) (all string) {
 }
 
 // readFact puts one word of a written fact into it.
-func readFact(t *testing.T, f *raft.Fact, word string) {
+func readFact(t *testing.T, f *raft.TraceEvent, word string) {
 	t.Helper()
 	if word == "pre" {
 		f.PreVote = true
@@ -178,7 +182,7 @@ func TestEveryRuleHasItsWords(t *testing.T) {
 		names = append(names, name)
 	}
 	for _, alone := range []bool{false, true} {
-		name, _ := (&event.Event{Kind: event.ClientResponse, What: &event.Told{Reads: true, Alone: alone}}).Reason()
+		name, _ := (&event.Event{Kind: event.ClientResponse, Payload: &event.ClientResult{ReadOnly: true, Serializable: alone}}).Reason()
 		names = append(names, name)
 	}
 	used := map[string]bool{}
@@ -201,8 +205,8 @@ func TestEveryConditionHasItsWords(t *testing.T) {
 			en, zh := Conditions(English, list)[0], Conditions(Chinese, list)[0]
 			clean(t, fmt.Sprint("condition ", c), String{en.Text, zh.Text})
 		}
-		for c := event.LockCondition(1); c < event.LockConditions; c++ {
-			list := []event.LockConjunct{{If: c, Holds: holds, Client: 2, Key: "l/1", Token: 4, Left: 3, TTL: 5, Paused: true}}
+		for c := state.LockCondition(1); c < state.NumLockConditions; c++ {
+			list := []state.LockCheck{{Condition: c, Holds: holds, Client: 2, Key: "l/1", Token: 4, Remaining: 3, TTL: 5, Paused: true}}
 			en, zh := LockConditions(English, list)[0], LockConditions(Chinese, list)[0]
 			clean(t, fmt.Sprint("lock condition ", c), String{en.Text, zh.Text})
 		}
@@ -211,9 +215,9 @@ func TestEveryConditionHasItsWords(t *testing.T) {
 
 // TestEveryTurnHasItsWords tells what becomes of locks and elections.
 func TestEveryTurnHasItsWords(t *testing.T) {
-	for kind := event.TurnKind(1); kind < event.TurnKinds; kind++ {
+	for kind := event.TransitionKind(1); kind < event.NumTransitionKinds; kind++ {
 		for _, election := range []bool{false, true} {
-			turn := event.Turn{Kind: kind, Client: 1, Election: election, Name: "l", Token: 4, Text: "l/1"}
+			turn := event.LockTransition{Kind: kind, Client: 1, Election: election, Name: "l", Token: 4, Text: "l/1"}
 			clean(t, fmt.Sprint("turn ", kind), String{LockTransition(English, &turn), LockTransition(Chinese, &turn)})
 		}
 	}

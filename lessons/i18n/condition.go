@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/locale"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -66,22 +66,22 @@ func Conditions(l Lang, list []raft.Conjunct) []Condition {
 }
 
 // lockGrounds are the conditions of a lock or an election.
-var lockGrounds = conditionWordsOf("lock-condition.*", event.LockConditions)
+var lockGrounds = conditionWordsOf("lock-condition.*", state.NumLockConditions)
 
 // LockConditions says what must be so for a client to have a lock or to lead an election.
-func LockConditions(l Lang, list []event.LockConjunct) []Condition {
+func LockConditions(l Lang, list []state.LockCheck) []Condition {
 	out := make([]Condition, len(list))
 	for i := range list {
 		c := &list[i]
-		out[i] = Condition{Holds: c.Holds, Text: locale.Format(lockGrounds[c.If].words(l, c.Holds),
-			"client", Client(l, c.Client), "left", strconv.FormatInt(c.Left, 10), "ttl", strconv.FormatInt(c.TTL, 10),
+		out[i] = Condition{Holds: c.Holds, Text: locale.Format(lockGrounds[c.Condition].words(l, c.Holds),
+			"client", Client(l, c.Client), "left", strconv.FormatInt(c.Remaining, 10), "ttl", strconv.FormatInt(c.TTL, 10),
 			"key", c.Key, "token", strconv.FormatInt(c.Token, 10), "paused", pausedClient(l, c), "owner", owner(l, c),
 		)}
 	}
 	return out
 }
 
-func pausedClient(l Lang, c *event.LockConjunct) string {
+func pausedClient(l Lang, c *state.LockCheck) string {
 	if !c.Paused {
 		return ""
 	}
@@ -89,13 +89,13 @@ func pausedClient(l Lang, c *event.LockConjunct) string {
 }
 
 // owner names the client that has the lock's key, and how long it may still have it.
-func owner(l Lang, c *event.LockConjunct) string {
+func owner(l Lang, c *state.LockCheck) string {
 	if c.Client == 0 {
 		return ""
 	}
 	text := Text("lock-client.has-it").With(l, "client", Client(l, c.Client))
 	if c.TTL > 0 {
-		text += Text("lock-client.left").With(l, "left", c.Left, "ttl", c.TTL)
+		text += Text("lock-client.left").With(l, "left", c.Remaining, "ttl", c.TTL)
 	}
 	return text + pausedClient(l, c)
 }

@@ -6,8 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/locale"
+	"etcdscope/cluster/transport"
 	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
 )
@@ -25,22 +27,22 @@ func Event(l Lang, e *event.Event) string {
 	text := happened(l, e, words)
 	switch {
 	case len(did) == 0:
-	case e.Kind == event.Tick || e.Kind == event.Handle || e.Kind == event.Obey:
+	case e.Kind == event.Tick || e.Kind == event.Handle || e.Kind == event.DeferredCommand:
 		text = who(l, e.Member) + " " + list(l, did)
 	case strings.HasPrefix(words, "{who} "):
 		text = list(l, append([]string{text}, did...))
 	default:
 		text = goOn(l, text, who(l, e.Member)+" "+list(l, did))
 	}
-	text = goOn(l, text, e.Told().Text)
-	if e.Turn == nil || e.Turn.Text != e.Err {
+	text = goOn(l, text, e.ClientResult().Text)
+	if e.Lock == nil || e.Lock.Text != e.Err {
 		text = goOn(l, text, e.Err)
 	}
-	if e.Err == "" || e.Note.Code != event.ServesSoon { // a member that ends there serves no client
+	if e.Err == "" || e.Note.Code != event.ReadinessPending { // a member that ends there serves no client
 		text = goOn(l, text, Note(l, e.Note))
 	}
-	if e.Turn != nil {
-		text = goOn(l, text, LockTransition(l, e.Turn))
+	if e.Lock != nil {
+		text = goOn(l, text, LockTransition(l, e.Lock))
 	}
 	return text
 }
@@ -70,12 +72,12 @@ func deedsOf(l Lang, e *event.Event) (did []string) {
 	if e.Kind == event.FsyncDone && slices.ContainsFunc(e.Sent, answers) {
 		did = append(did, Text("event-more.sends-answers")[l])
 	}
-	facts := e.Telling()
-	if len(facts) > 1 && facts[0].Kind == raft.FactTimeout {
+	facts := e.PrimaryTrace()
+	if len(facts) > 1 && facts[0].Kind == raft.TraceTimeout {
 		facts = facts[1:]
 	}
 	for _, f := range facts {
-		if f.Kind != raft.FactForwarded || e.Note.Code != event.ServesSoon { // else no client has asked
+		if f.Kind != raft.TraceForwarded || e.Note.Code != event.ReadinessPending { // else no client has asked
 			did = append(did, TraceEvent(l, e.Member, f))
 		}
 	}
@@ -83,7 +85,7 @@ func deedsOf(l Lang, e *event.Event) (did []string) {
 }
 
 // answers says whether a message answers another member.
-func answers(m *event.Message) bool {
+func answers(m *transport.Message) bool {
 	return m.Type == raft.MsgAppResp || m.Type == raft.MsgVoteResp || m.Type == raft.MsgPreVoteResp
 }
 
@@ -157,7 +159,7 @@ func written(n event.Numbers) string {
 // applied distinguishes what an entry did.
 func applied(e *event.Event) string {
 	switch a := e.Applied(); {
-	case len(e.Leases) > 0 && a.Expires:
+	case len(e.Leases) > 0 && a.LeasesExpired:
 		return "expires"
 	case len(e.Leases) > 0:
 		return "checkpoint"
@@ -175,7 +177,7 @@ func happened(l Lang, e *event.Event, words string) string {
 		message = Message(l, e.Msg)
 	}
 	if e.Command() != nil {
-		if command = e.Line(); len(command) > longCommand { // a value may be as long as a page
+		if command = e.CommandLine(); len(command) > longCommand { // a value may be as long as a page
 			command = short(command, longCommand)
 		}
 	}
@@ -202,12 +204,12 @@ func leaseName(l Lang, id lease.ID) string {
 }
 
 // notes say what came of an event beside its kind. {member}, {n} and {text} stand for what the note holds.
-var notes = Each[event.NoteCode]("note.*", event.NoteCodes)
+var notes = Each[event.NoteCode]("note.*", event.NumNoteCodes)
 
 // Note says what came of an event beside its kind; empty when nothing did.
 func Note(l Lang, n event.Note) string {
 	return locale.Format(notes[n.Code][l],
-		"alarm", event.AlarmKind(n.N).String(), "member", Member(n.Member), "n", strconv.FormatInt(n.N, 10),
+		"alarm", api.AlarmKind(n.N).String(), "member", Member(n.Member), "n", strconv.FormatInt(n.N, 10),
 		"text", n.Text,
 	)
 }

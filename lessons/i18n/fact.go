@@ -12,7 +12,7 @@ import (
 var deeds = Texts("did.*")
 
 // TraceEvent says what the member self did, behind its name: "votes for n3 in term 4".
-func TraceEvent(l Lang, self raft.ID, f *raft.Fact) string {
+func TraceEvent(l Lang, self raft.ID, f *raft.TraceEvent) string {
 	vote, refuses := Text("event-more.vote"), Text("event-more.does-not-vote")
 	if f.PreVote {
 		vote, refuses = Text("event-more.pre-vote"), Text("event-more.would-not-vote")
@@ -28,7 +28,7 @@ func TraceEvent(l Lang, self raft.ID, f *raft.Fact) string {
 }
 
 // deedKey finds the words of a fact.
-func deedKey(f *raft.Fact) string {
+func deedKey(f *raft.TraceEvent) string {
 	kind, rule := f.Kind.String(), ""
 	if f.Rule != nil {
 		rule = f.Rule.ID
@@ -42,21 +42,21 @@ func deedKey(f *raft.Fact) string {
 }
 
 // variant is what distinguishes facts of one kind beside their rule.
-func variant(f *raft.Fact, rule string) string {
+func variant(f *raft.TraceEvent, rule string) string {
 	switch {
-	case f.Kind == raft.FactStepDown && raft.Role(f.Old) == raft.Leader:
+	case f.Kind == raft.TraceStepDown && raft.Role(f.Old) == raft.Leader:
 		return "leader"
-	case f.Kind == raft.FactVoteCounted && f.Old != 0:
+	case f.Kind == raft.TraceVoteCounted && f.Old != 0:
 		return "no"
-	case f.Kind == raft.FactAppended && f.N == 0 && f.Old > 0 && rule != "rule-switched-off":
+	case f.Kind == raft.TraceAppended && f.N == 0 && f.Old > 0 && rule != "rule-switched-off":
 		return "kept"
-	case f.Kind == raft.FactAppended && f.N == 0:
+	case f.Kind == raft.TraceAppended && f.N == 0:
 		return "same"
-	case f.Kind == raft.FactConfig && f.Of > 0:
+	case f.Kind == raft.TraceConfig && f.Of > 0:
 		return "joint"
-	case f.Kind == raft.FactConfig && f.Old > 0:
+	case f.Kind == raft.TraceConfig && f.Old > 0:
 		return "learners"
-	case f.Kind == raft.FactProgress && raft.ProgressState(f.N) == raft.Probe:
+	case f.Kind == raft.TraceProgress && raft.ProgressState(f.N) == raft.Probe:
 		return "probe"
 	}
 	return "-"
@@ -71,13 +71,13 @@ func votedFor(l Lang, self, id raft.ID) string {
 }
 
 // entriesOf are the entries that a fact is about.
-func entriesOf(l Lang, f *raft.Fact) string {
+func entriesOf(l Lang, f *raft.TraceEvent) string {
 	switch f.Kind {
-	case raft.FactAppended:
+	case raft.TraceAppended:
 		return span(l, f.Index-raft.Index(f.N)+1, f.Index)
-	case raft.FactCompacted:
+	case raft.TraceCompacted:
 		return span(l, raft.Index(f.Old), f.Index)
-	case raft.FactCommit:
+	case raft.TraceCommit:
 		return span(l, raft.Index(f.Old)+1, f.Index)
 	}
 	return span(l, f.Index+1, raft.Index(f.Old))

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"etcdscope/cluster/disk"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/locale"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 )
@@ -99,7 +99,7 @@ var diskLabels = map[disk.FaultKind]String{
 }
 
 // DiskLabel says in two words what is wrong with a member's disk; empty where nothing is.
-func DiskLabel(l Lang, m *event.MemberView) string {
+func DiskLabel(l Lang, m *state.MemberView) string {
 	for i := range m.Disk.Faults {
 		if label := diskLabels[m.Disk.Faults[i].Kind][l]; label != "" {
 			return label

@@ -8,20 +8,20 @@ import (
 )
 
 // turns say what becomes of a lock.
-var turns = Each("turn.*", event.TurnKinds)
+var turns = Each("turn.*", event.NumTransitionKinds)
 
 // electionTurns say it of an election, where that is something else.
-var electionTurns = Each("turn.*.election", event.TurnKinds)
+var electionTurns = Each("turn.*.election", event.NumTransitionKinds)
 
 // LockTransition says what an event means for a lock or an election, in the middle of a sentence.
-func LockTransition(l Lang, t *event.Turn) string { return turn(l, t, Client(l, t.Client)) }
+func LockTransition(l Lang, t *event.LockTransition) string { return turn(l, t, Client(l, t.Client)) }
 
 // LockTransition says it as a sentence, and calls the client by its name.
-func (n Names) LockTransition(l Lang, t *event.Turn) string {
+func (n Names) LockTransition(l Lang, t *event.LockTransition) string {
 	return turn(l, t, locale.Format("{Client}", "client", n.Client(l, t.Client))) + Text("word.full-stop")[l]
 }
 
-func turn(l Lang, t *event.Turn, client string) string {
+func turn(l Lang, t *event.LockTransition, client string) string {
 	words, it := turns[t.Kind], Text("word.lock")
 	if t.Election {
 		it = Text("word.election")

@@ -3,8 +3,8 @@ package i18n
 import (
 	"strconv"
 
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/locale"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
 
@@ -12,7 +12,7 @@ import (
 var letters, brings = Texts("message.*"), Texts("brings.*")
 
 // Message names a message by its sender and what it brings: "n2's entry 7 (term 3)".
-func Message(l Lang, m *event.Message) string {
+func Message(l Lang, m *transport.Message) string {
 	key := m.Type.String()
 	var first, last, snapshot raft.Index
 	switch n := len(m.Entries); {

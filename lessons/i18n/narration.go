@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/locale"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
@@ -96,7 +96,7 @@ func (n Names) Situation(l Lang, m *explain.Situation) Narration {
 	case m.Disconnected:
 		w.text, w.do = Text("moment.hung-up")[l], ""
 	case m.Err != "":
-		w.text = strings.Replace(w.text, event.ErrDeadline, m.Err, 1)
+		w.text = strings.Replace(w.text, apierr.ErrDeadlineExceeded, m.Err, 1)
 	case m.Kind == explain.SteppedDown && m.Other == raft.None:
 		w.text = Text("moment.leaderless")[l]
 	case m.Kind == explain.Healed && m.Other != raft.None:

@@ -3,9 +3,9 @@ package i18n
 import (
 	"strconv"
 
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/invariant"
 	"etcdscope/cluster/locale"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 )
 
@@ -37,9 +37,9 @@ func ViolationWithInvariant(l Lang, v *invariant.Violation) string {
 
 // whyDown says why a member is down that no error has stopped, and what it waits for.
 var whyDown = map[string]String{
-	event.DownCrashed:   Text("down.killed"),
-	event.DownPower:     Text("down.power-cut"),
-	event.DownRestoring: Text("down.restoring"),
+	state.DownCrashed:   Text("down.killed"),
+	state.DownPowerOff:  Text("down.power-cut"),
+	state.DownRestoring: Text("down.restoring"),
 }
 
 // Down says why a member is down; an error that stopped it speaks for itself.

@@ -16,7 +16,7 @@ func TestEveryPromiseHasItsWords(t *testing.T) {
 	for _, info := range invariant.Names() {
 		used[info.Name] = true
 	}
-	for _, found := range inSource(t, "../../cmd/etcdscope/fuzz", `breaks\("(\w+)"`) {
+	for _, found := range inSource(t, "../../cluster/fuzz", `breaks\("(\w+)"`) {
 		used[found] = true
 	}
 	for name := range used {
@@ -52,7 +52,7 @@ func TestEveryBreachHasItsWords(t *testing.T) {
 		}
 	}
 	for _, f := range scenarioFacts(t) {
-		if f.Kind == raft.FactViolation {
+		if f.Kind == raft.TraceViolation {
 			seen = append(seen, invariant.Violation{Breach: invariant.Impossible, Member: 2, Fact: f})
 		}
 	}

@@ -31,10 +31,10 @@ func Error(l Lang, err error) string {
 }
 
 // refused finds the refusals in an error.
-func refused(err error) (all []*errdefs.Refusal) {
+func refused(err error) (all []*errdefs.CommandError) {
 	switch e := err.(type) { //nolint:errorlint // it unwraps itself
-	case *errdefs.Refusal:
-		return []*errdefs.Refusal{e}
+	case *errdefs.CommandError:
+		return []*errdefs.CommandError{e}
 	case interface{ Unwrap() error }:
 		return refused(e.Unwrap())
 	case interface{ Unwrap() []error }:
@@ -45,14 +45,14 @@ func refused(err error) (all []*errdefs.Refusal) {
 	return all
 }
 
-func reason(l Lang, r *errdefs.Refusal) string {
+func reason(l Lang, r *errdefs.CommandError) string {
 	return locale.Format(placed(l, refusals[string(r.Reason)][l], r),
 		"member", Member(r.Member), "client", "c"+strconv.Itoa(r.Client),
-		"n", strconv.FormatInt(r.N, 10), "of", strconv.FormatInt(r.Of, 10), "for", r.For.String(),
+		"n", strconv.FormatInt(r.N, 10), "of", strconv.FormatInt(r.Of, 10), "for", r.Duration.String(),
 		"text", r.Text, "known", either(l, r.Known), "flag", flags[r.Text][l],
-		"state", ContenderState(l, r.State), "why", r.Why, "said", bracket(l, r.Why),
-		"word", word(l, r.Text), "what", things[string(r.What)][l], "write", r.Write, "range", numbers(l, r),
-		"instead", instead(l, r), "so", so(l, r.Write),
+		"state", ContenderState(l, r.State), "why", r.Detail, "said", bracket(l, r.Detail),
+		"word", word(l, r.Text), "what", things[string(r.Noun)][l], "write", r.Hint, "range", numbers(l, r),
+		"instead", instead(l, r), "so", so(l, r.Hint),
 	)
 }
 
@@ -68,15 +68,15 @@ func bracket(l Lang, why string) string {
 var things = Texts("thing.*")
 
 // placed puts the place of a mistake behind what is wrong, before what to write instead.
-func placed(l Lang, words string, r *errdefs.Refusal) string {
+func placed(l Lang, words string, r *errdefs.CommandError) string {
 	at := ""
 	switch {
-	case r.Col == 0:
+	case r.Column == 0:
 		return words
-	case r.Row > 1:
-		at = Text("refusal-more.line-column").With(l, "line", r.Row, "column", r.Col)
+	case r.Line > 1:
+		at = Text("refusal-more.line-column").With(l, "line", r.Line, "column", r.Column)
 	default:
-		at = Text("refusal-more.column").With(l, "column", r.Col)
+		at = Text("refusal-more.column").With(l, "column", r.Column)
 	}
 	colon := Text("refusal-more.colon")[l]
 	fact, advice, more := strings.Cut(words, colon)
@@ -114,30 +114,30 @@ func either(l Lang, words []string) string {
 }
 
 // instead says what to write. A user who compares with a text may only have forgotten its quotes.
-func instead(l Lang, r *errdefs.Refusal) string {
+func instead(l Lang, r *errdefs.CommandError) string {
 	write, quoted := meant(l, r), Text("refusal-more.quotes")
-	if r.What != errdefs.Name {
+	if r.Noun != errdefs.Name {
 		return write
 	}
-	if r.Near != "" { // that was a question
+	if r.Suggestion != "" { // that was a question
 		quoted = Text("refusal-more.quotes-behind-question")
 	}
 	return write + locale.Format(quoted[l], "text", r.Text)
 }
 
 // meant names the word that was probably meant, or all that would do, or where they are listed.
-func meant(l Lang, r *errdefs.Refusal) string {
+func meant(l Lang, r *errdefs.CommandError) string {
 	switch {
-	case r.Near != "":
-		return locale.Format(Text("refusal-more.did-you-mean")[l], "near", r.Near)
+	case r.Suggestion != "":
+		return locale.Format(Text("refusal-more.did-you-mean")[l], "near", r.Suggestion)
 	case len(r.Known) > 0:
 		return locale.Format(Text("refusal-more.want")[l], "known", either(l, r.Known))
 	}
-	return locale.Format(Text("refusal-more.page")[l], "page", r.Write)
+	return locale.Format(Text("refusal-more.page")[l], "page", r.Hint)
 }
 
 // numbers say which ones would do.
-func numbers(l Lang, r *errdefs.Refusal) string {
+func numbers(l Lang, r *errdefs.CommandError) string {
 	if r.Of > math.MaxInt32 {
 		return Text("refusal-more.from").With(l, "from", r.N)
 	}

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
 )
 
 // refusing are the folders whose code refuses.
 var refusing = []string{
-	"../../cluster", "../../cluster/client", "../../cluster/config", "../../cluster/event", "../../cluster/predicate",
+	"../../cluster", "../../cluster/client", "../../cluster/config", "../../cluster/api", "../../cluster/predicate",
 	"../../cluster/command", "../../cluster/command/shellwords", "../../cluster/server", "../../cluster/session",
 	"../../tui/twin", "../../tui/link", "../../cmd/etcdscope",
 	"..",
@@ -28,7 +28,7 @@ func TestEveryThingHasItsWords(t *testing.T) {
 			used[name] = true
 		}
 	}
-	all := inSource(t, "../../cluster/errdefs", `(\w+ +Thing = "[a-z-]+")`)
+	all := inSource(t, "../../cluster/errdefs", `(\w+ +Noun = "[a-z-]+")`)
 	for _, line := range all {
 		name, rest, _ := strings.Cut(line, " ")
 		if !used[name] {
@@ -60,9 +60,9 @@ func TestEveryRefusalHasItsWords(t *testing.T) {
 		if !used[name] {
 			t.Errorf("nothing is refused as %s", name)
 		}
-		r := &errdefs.Refusal{
-			Reason: errdefs.Reason(code), Member: 2, Client: 3, N: 4, Of: 5, Text: "max-txn-ops", Why: "session expired",
-			State: event.ClaimLost.String(), Known: []string{"y"}, What: errdefs.Command, Write: "z",
+		r := &errdefs.CommandError{
+			Reason: errdefs.Reason(code), Member: 2, Client: 3, N: 4, Of: 5, Text: "max-txn-ops", Detail: "session expired",
+			State: api.LockLost.String(), Known: []string{"y"}, Noun: errdefs.Command, Hint: "z",
 		}
 		clean(t, code, String{Error(English, r), Error(Chinese, r)})
 	}
@@ -84,17 +84,17 @@ func TestEveryFlagHasItsWords(t *testing.T) {
 
 // TestRefusalKeepsWhatIsAround wants the place of a mistake in a script, and other errors as they are.
 func TestRefusalKeepsWhatIsAround(t *testing.T) {
-	down := &errdefs.Refusal{Reason: errdefs.MemberAwake, Member: 2}
+	down := &errdefs.CommandError{Reason: errdefs.MemberNotPaused, Member: 2}
 	for _, c := range []struct {
 		err  error
 		want string
 	}{
 		{fmt.Errorf("a.txt:3: %w", down), "a.txt:3: n2 没有暂停"},
 		{fmt.Errorf("a.txt:3: no such command"), "a.txt:3: no such command"},
-		{&errdefs.Refusal{Reason: errdefs.BadNumber, Text: "9", Of: 7, Col: 5}, "不能是 9（第 5 列）：应为 0 到 7 的整数"},
-		{&errdefs.Refusal{Reason: errdefs.Missing, Write: "x", Row: 2, Col: 3}, "没写完（第 2 行第 3 列）：请写 x"},
+		{&errdefs.CommandError{Reason: errdefs.BadNumber, Text: "9", Of: 7, Column: 5}, "不能是 9（第 5 列）：应为 0 到 7 的整数"},
+		{&errdefs.CommandError{Reason: errdefs.Missing, Hint: "x", Line: 2, Column: 3}, "没写完（第 2 行第 3 列）：请写 x"},
 		{errdefs.NoSuch(errdefs.Rule, "a b", []string{"x", "y"}), `没有规则 "a b"：应为 x 或 y`},
-		{errors.Join(down, &errdefs.Refusal{Reason: errdefs.MemberAwake, Member: 3}), "n2 没有暂停\nn3 没有暂停"},
+		{errors.Join(down, &errdefs.CommandError{Reason: errdefs.MemberNotPaused, Member: 3}), "n2 没有暂停\nn3 没有暂停"},
 	} {
 		if got := Error(Chinese, c.err); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)

@@ -4,19 +4,19 @@ import (
 	"fmt"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/locale"
 	"etcdscope/cluster/reply"
 )
 
 // replies say what a command brings, and places where the session is then.
 var (
-	replies = Each("reply.*", reply.Codes)
+	replies = Each("reply.*", reply.NumCodes)
 	places  = map[reply.Code]String{}
 )
 
 func init() {
-	for _, c := range []reply.Code{reply.Interrupted, reply.NeverHeld, reply.Marked} {
+	for _, c := range []reply.Code{reply.Interrupted, reply.ConditionNotMet, reply.Marked} {
 		places[c] = Text("reply-more.at-event")
 	}
 	for _, c := range []reply.Code{reply.Undone, reply.UndoneAll, reply.Loaded} {
@@ -25,30 +25,30 @@ func init() {
 }
 
 // Result says what a command brings, and where the session is now: one line, several for a list, or nothing.
-func Result(l Lang, a *reply.Reply) string {
+func Result(l Lang, a *reply.Result) string {
 	return inReply(l, a, replies[a.Code][l]+places[a.Code][l])
 }
 
 // ResultSummary is Reply without the place, for callers that say the place in other words.
-func ResultSummary(l Lang, a *reply.Reply) string {
-	if a.Code == reply.Moment || a.Code == reply.OnBranch {
+func ResultSummary(l Lang, a *reply.Result) string {
+	if a.Code == reply.Moved || a.Code == reply.SwitchedBranch {
 		return ""
 	}
 	return inReply(l, a, replies[a.Code][l])
 }
 
-func inReply(l Lang, a *reply.Reply, words string) string {
-	if a.Asked.OfTwo {
+func inReply(l Lang, a *reply.Result, words string) string {
+	if a.Request.RemovesOneOfTwo {
 		words += Text("reply-more.risk-of-two")[l]
 	}
 	s := &a.Snapshot
 	return locale.Format(words,
 		"event", Number(a.Event), "at", a.At.String(), "branch", a.Branch,
 		"text", a.Text, "n", Number(a.N), "member", Member(a.Member),
-		"asked", Request(l, &a.Asked), "via", strings.Join(MemberNames(a.Asked.Via), " "),
+		"asked", Request(l, &a.Request), "via", strings.Join(MemberNames(a.Request.Via), " "),
 		"branches", branches(l, a.Branches), "members", Text("count.members").In(l, "n", Number(a.N)),
 		"hash", fmt.Sprintf("%x", s.Hash), "revision", Number(s.Revision), "keys", Number(s.Keys),
-		"size", event.BytesText(s.Size), "version", s.Version,
+		"size", apitext.Bytes(s.Size), "version", s.Version,
 	)
 }
 

@@ -12,24 +12,24 @@ import (
 
 // TestEveryReplyHasItsWords tells what every kind of command brings. A session has nothing to say of Nothing.
 func TestEveryReplyHasItsWords(t *testing.T) {
-	for code := reply.Nothing + 1; code < reply.Codes; code++ {
-		a := &reply.Reply{
+	for code := reply.None + 1; code < reply.NumCodes; code++ {
+		a := &reply.Result{
 			Code: code, Event: 206, At: 400 * clock.Millisecond, Branch: "B", Text: "x", N: 2, Member: 3,
-			Asked:    reply.Request{First: 1, Last: 2, Command: "put", Key: "a", Via: []raft.ID{1, 3}},
+			Request:  reply.Request{First: 1, Last: 2, Command: "put", Key: "a", Via: []raft.ID{1, 3}},
 			Snapshot: reply.Snapshot{Hash: 10, Revision: 4, Keys: 1, Size: 2000, Version: "3.7.0"},
 			Branches: []reply.Branch{{Name: "branch-A", Commands: 1, Current: true}},
 		}
 		clean(t, fmt.Sprint("reply ", code), String{Result(English, a), Result(Chinese, a)})
 	}
-	if nothing := Result(English, &reply.Reply{}); nothing != "" {
+	if nothing := Result(English, &reply.Result{}); nothing != "" {
 		t.Errorf("nothing is told as %q", nothing)
 	}
 }
 
 // TestReply reads some answers in both languages.
 func TestReply(t *testing.T) {
-	here := reply.Reply{Event: 206, At: 400 * clock.Millisecond, Branch: "B"}
-	with := func(code reply.Code, change func(*reply.Reply)) *reply.Reply {
+	here := reply.Result{Event: 206, At: 400 * clock.Millisecond, Branch: "B"}
+	with := func(code reply.Code, change func(*reply.Result)) *reply.Result {
 		a := here
 		a.Code = code
 		change(&a)
@@ -37,23 +37,23 @@ func TestReply(t *testing.T) {
 	}
 	one := reply.Request{First: 1, Last: 1, Command: "put", Key: "a", Via: []raft.ID{3}}
 	for _, c := range []struct {
-		a      *reply.Reply
+		a      *reply.Result
 		en, zh string
 	}{
-		{with(reply.Sent, func(a *reply.Reply) { a.Asked = one }), "op 1: put a → n3", "请求 1：put a → n3"},
+		{with(reply.Sent, func(a *reply.Result) { a.Request = one }), "op 1: put a → n3", "请求 1：put a → n3"},
 		{
-			with(reply.Sent, func(a *reply.Reply) {
-				a.Asked = reply.Request{First: 1, Last: 2, Command: "alarm list", Via: []raft.ID{1, 2}}
+			with(reply.Sent, func(a *reply.Result) {
+				a.Request = reply.Request{First: 1, Last: 2, Command: "alarm list", Via: []raft.ID{1, 2}}
 			}),
 			"op 1 to 2: alarm list → n1 n2", "请求 1 到 2：alarm list → n1 n2",
 		},
-		{with(reply.Moment, func(*reply.Reply) {}), "event 206 at 400.0ms", "事件 206，时刻 400.0ms"},
+		{with(reply.Moved, func(*reply.Result) {}), "event 206 at 400.0ms", "事件 206，时刻 400.0ms"},
 		{
-			with(reply.Undone, func(a *reply.Reply) { a.Text = "put {n} 1" }),
+			with(reply.Undone, func(a *reply.Result) { a.Text = "put {n} 1" }),
 			"undone: put {n} 1; branch B, event 206 at 400.0ms", "已撤销：put {n} 1；分支 B，事件 206，时刻 400.0ms",
 		},
 		{
-			with(reply.Listed, func(a *reply.Reply) {
+			with(reply.BranchesListed, func(a *reply.Result) {
 				a.Branches = []reply.Branch{{Name: "A", End: 9, Commands: 1}, {Name: "B", Parent: "A", ForkAt: 7, Current: true}}
 			}),
 			"  A        to event 9 at 0.0ms, 1 command\n* B        to event 0 at 0.0ms, 0 commands, forked from A at event 7",
@@ -64,7 +64,7 @@ func TestReply(t *testing.T) {
 			t.Errorf("%q and %q, want %q and %q", en, zh, c.en, c.zh)
 		}
 	}
-	stopped := with(reply.Interrupted, func(a *reply.Reply) { a.N = 500 })
+	stopped := with(reply.Interrupted, func(a *reply.Result) { a.N = 500 })
 	if got := ResultSummary(Chinese, stopped); !strings.HasSuffix(got, "再输入同一行就继续") {
 		t.Errorf("without the place it is %q", got)
 	}

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/lessons/explain"
 )
 
@@ -101,16 +101,16 @@ func short(s string, most int) string {
 }
 
 // KeyOf is the key that a request names, or where its range begins.
-func KeyOf(o *event.Op) string {
+func KeyOf(o *api.Op) string {
 	return Key(explain.Value{Key: string(o.Key()), Range: o.End() != nil})
 }
 
 // OpValue is what a request writes, or what it read: a=1. A read without an answer is called by its key.
-func OpValue(l Lang, o *event.Op) string {
-	v, read := explain.ValueOf(o), o.Does().Range
+func OpValue(l Lang, o *api.Op) string {
+	v, read := explain.ValueOf(o), o.KVOp().Range
 	switch {
 	case read == nil:
-	case o.State != event.OpDone:
+	case o.State != api.OpDone:
 		return KeyOf(o)
 	case o.Count > 1 || read.Options.CountOnly:
 		return Text("word.keys-read").In(l, "n", Number(o.Count))
@@ -122,7 +122,7 @@ func OpValue(l Lang, o *event.Op) string {
 		v = explain.Value{Key: string(o.KVs[0].Key), Value: string(o.KVs[0].Value)}
 	}
 	if v.IsZero() {
-		return o.Title()
+		return o.Label()
 	}
 	return Value(l, v)
 }

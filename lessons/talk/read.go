@@ -6,11 +6,12 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/locale"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 )
 
@@ -131,7 +132,7 @@ func isHead(c *command.Call) bool {
 	if c.Command == nil {
 		return c.Action == command.Renew
 	}
-	switch c.Command.Order.(type) {
+	switch c.Command.Action.(type) {
 	case *command.Rule, *command.Rules:
 		return true
 	}
@@ -143,11 +144,11 @@ func with(c config.Config, call *command.Call) (config.Config, error) {
 	if call.Action == command.Renew {
 		return c.With(call.Other.Change)
 	}
-	if o, ok := call.Command.Order.(*command.Rule); ok {
+	if o, ok := call.Command.Action.(*command.Rule); ok {
 		return c.With(config.Change{What: config.ChangeRule, Name: o.Name, Value: o.Value()})
 	}
 	var err error
-	c.Off, err = config.Preset(call.Command.Order.(*command.Rules).Preset)
+	c.Off, err = config.Preset(call.Command.Action.(*command.Rules).Preset)
 	return c, err
 }
 
@@ -166,8 +167,8 @@ func (r *reader) join(at int, c *command.Call) {
 		r.build(at, c)
 		r.open = false
 	case c.Action == command.Load, c.Action == command.Twin, c.Action == command.Repeat,
-		c.Command != nil && (c.Command.Kind == event.SceneLogs || c.Command.Kind == event.SnapshotRestore ||
-			c.Command.Ask != nil && event.TraitsOf(c.Command.Ask.Body).Way == event.ByChange):
+		c.Command != nil && (c.Command.Kind == opcode.SetInitialState || c.Command.Kind == opcode.SnapshotRestore ||
+			c.Command.ClientAction != nil && api.TraitsOf(c.Command.ClientAction.Body).Mode == api.ConfChange):
 		r.open = true
 	}
 }

@@ -8,7 +8,9 @@ import (
 	"cmp"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
+	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/reply"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
@@ -22,28 +24,28 @@ type Writer struct {
 }
 
 // Name is how the line of an answer begins: the number of the operation and the words of its command.
-func (w Writer) Name(o *event.Op) string {
+func (w Writer) Name(o *api.Op) string {
 	return i18n.Request(w.Lang, &reply.Request{
-		First: uint64(o.ID), Last: uint64(o.ID), Command: event.RequestName(o.Body), Key: frame.Safe(string(o.Key())),
+		First: uint64(o.ID), Last: uint64(o.ID), Command: api.RequestName(o.Body), Key: frame.Safe(string(o.Key())),
 	})
 }
 
 // Line is the answer to an operation as one line.
-func (w Writer) Line(o *event.Op) string {
+func (w Writer) Line(o *api.Op) string {
 	start := w.Name(o) + w.Word("word.colon")
 	switch o.State {
-	case event.OpFailed:
+	case api.OpFailed:
 		return start + o.Err
-	case event.OpUnknown:
-		return start + w.Word("answer.none") + note(o.EtcdctlError())
+	case api.OpUnknown:
+		return start + w.Word("answer.none") + note(apitext.EtcdctlError(o))
 	}
 	switch o.Kind() {
-	case event.ClientGet:
+	case opcode.ClientGet:
 		start += w.found(o)
-	case event.ClientDelete:
+	case opcode.ClientDelete:
 		start += w.Word("answer.keys-deleted", "n", o.Count)
 	default:
-		start += cmp.Or(frame.Safe(o.Text()), "OK")
+		start += cmp.Or(frame.Safe(apitext.Summary(o)), "OK")
 	}
 	return start + w.Word("answer.revision", "rev", o.Rev)
 }
@@ -56,18 +58,18 @@ func note(text string) string {
 }
 
 // found is what a get brought: one value, several keys with theirs, or how many there are.
-func (w Writer) found(o *event.Op) string {
+func (w Writer) found(o *api.Op) string {
 	switch {
 	case o.Count == 0:
 		return w.Word("answer.no-such-key")
 	case len(o.KVs) == 0:
 		return w.Word("answer.keys", "n", o.Count)
-	case len(o.KVs) == 1 && o.End() == nil && !o.Does().Range.Options.KeysOnly:
+	case len(o.KVs) == 1 && o.End() == nil && !o.KVOp().Range.Options.KeysOnly:
 		return w.value(o.KVs[0].Value)
 	}
 	pairs := make([]string, len(o.KVs))
 	for i := range o.KVs {
-		if pairs[i] = frame.Safe(string(o.KVs[i].Key)); !o.Does().Range.Options.KeysOnly {
+		if pairs[i] = frame.Safe(string(o.KVs[i].Key)); !o.KVOp().Range.Options.KeysOnly {
 			pairs[i] += "=" + w.value(o.KVs[i].Value)
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -28,7 +28,7 @@ const (
 )
 
 // Cut lets the user cut the network, beginning with the sides that there are. do carries out the command.
-func Cut(v *event.View, at int, do func(line string)) *Partition {
+func Cut(v *state.View, at int, do func(line string)) *Partition {
 	p := &Partition{group: make([]int, len(v.Members)), at: at, voters: v.Voters(), do: do}
 	p.need = v.Config.Majority(len(p.voters))
 	islands := 0
@@ -45,7 +45,7 @@ func Cut(v *event.View, at int, do func(line string)) *Partition {
 }
 
 // CutOff is the command that parts some members from all others.
-func CutOff(v *event.View, some []raft.ID) string {
+func CutOff(v *state.View, some []raft.ID) string {
 	p := &Partition{group: make([]int, len(v.Members)), groups: 2}
 	for i := range p.group {
 		if !slices.Contains(some, raft.ID(i+1)) {
@@ -56,7 +56,7 @@ func CutOff(v *event.View, some []raft.ID) string {
 }
 
 // firstInReach is the first member, by its place, that member i reaches over whole links, itself at the latest.
-func firstInReach(v *event.View, i int) int {
+func firstInReach(v *state.View, i int) int {
 	members, links := v.Members, v.Links
 	seen, first := make([]bool, len(members)), i
 	seen[i] = true

@@ -10,7 +10,7 @@ import (
 
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/errdefs"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/manual"
 	"etcdscope/tui/frame"
@@ -30,7 +30,7 @@ type Prompt struct {
 	picked  int
 	stem    string // the line that options complete
 	Label   string // "" is the command language; "break" completes "run until"
-	err     *errdefs.Refusal
+	err     *errdefs.CommandError
 	Message string // what is wrong with the line
 	full    bool   // the last text had no room in it
 }
@@ -64,7 +64,7 @@ func (p *Prompt) Set(line string) {
 func (p *Prompt) changed() { p.options, p.err, p.Message, p.full = nil, nil, "", false }
 
 // Key edits the line, whose commands may name what the view holds.
-func (p *Prompt) Key(l i18n.Lang, v *event.View, name string) {
+func (p *Prompt) Key(l i18n.Lang, v *state.View, name string) {
 	switch name {
 	case "esc":
 		p.Open = false
@@ -154,10 +154,10 @@ func (p *Prompt) Keep(line string) {
 func (p *Prompt) Refused() bool { return p.err != nil }
 
 // Refuse leaves the line there with what is wrong in it, and the cursor at that place.
-func (p *Prompt) Refuse(line string, wrong *errdefs.Refusal) {
+func (p *Prompt) Refuse(line string, wrong *errdefs.CommandError) {
 	p.Set(line)
 	p.err = wrong
-	p.SetCursor(wrong.Col - 1)
+	p.SetCursor(wrong.Column - 1)
 }
 
 // remember walks through the history and keeps the line being written.
@@ -178,7 +178,7 @@ func (p *Prompt) remember(by int) {
 }
 
 // complete cycles through what could stand at the end of the line.
-func (p *Prompt) complete(l i18n.Lang, v *event.View, by int) {
+func (p *Prompt) complete(l i18n.Lang, v *state.View, by int) {
 	if p.Label == "answer" {
 		return
 	}
@@ -205,7 +205,7 @@ func (p *Prompt) complete(l i18n.Lang, v *event.View, by int) {
 	p.CursorEnd()
 }
 
-func (p *Prompt) complements(v *event.View, stem string) []string {
+func (p *Prompt) complements(v *state.View, stem string) []string {
 	if p.Label == "break" {
 		stem = "run until " + stem
 	}

@@ -128,7 +128,7 @@ const quietSeconds = 3.0
 // quiet is how long nothing will be told in the film: it knows what comes.
 func (f *Film) quiet(s *session.Session) clock.Time {
 	for id := f.ghost.Pos() + 1; id <= s.Pos(); id++ {
-		if e := s.Event(id); e != nil && e.Salience >= event.Story {
+		if e := s.Event(id); e != nil && e.Level >= event.LevelSummary {
 			return min(e.At, f.to) - f.shown
 		}
 	}

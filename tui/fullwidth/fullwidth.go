@@ -37,11 +37,11 @@ func Narrow(r rune) rune {
 func Line(line string, nodes int, leader uint64) string {
 	runs := narrowQuotes([]rune(line))
 	for {
-		var wrong *errdefs.Refusal
+		var wrong *errdefs.CommandError
 		if _, err := command.Parse(string(runs), nodes, leader); !errors.As(err, &wrong) {
 			return string(runs)
 		}
-		if !narrowWord(runs, wrong.Col-1) {
+		if !narrowWord(runs, wrong.Column-1) {
 			break
 		}
 	}

@@ -26,7 +26,7 @@ const longest = 500
 func Page(text string) (string, error) {
 	u, err := url.Parse(strings.TrimSpace(text))
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || len(text) > longest {
-		return "", &errdefs.Refusal{Reason: errdefs.NoPage}
+		return "", &errdefs.CommandError{Reason: errdefs.NoSiteURL}
 	}
 	path := strings.TrimSuffix(strings.TrimSuffix(u.Path, "index.html"), "/")
 	path = strings.TrimSuffix(path, "/play") // where a browser shows the program

@@ -1,8 +1,10 @@
 package pane
 
 import (
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n/panes"
 	"etcdscope/tui/frame"
@@ -102,13 +104,13 @@ func (p *bars) drawBar(f *frame.Frame, r frame.Rect, b *trace.Bar, name, result 
 	}
 	f.TextIn(frame.Rect{X: r.X, Y: r.Y, W: name - 1, H: 1}, frame.Left, label, panes.Question(p.s.lang(), o))
 	from, sign := p.scale.column(o.Called), t.Glyph.Thumb
-	if o.Kind() == event.ClientGet {
+	if o.Kind() == opcode.ClientGet {
 		sign = t.Glyph.Committed
 	}
 	to := p.scale.column(endOf(o, p.s.Now))
 	f.HLine(from, r.Y, to-from+1, st, sign)
-	f.RegionN(RegionEvent, int(max(o.Asked, o.Ended)), frame.Rect{X: from, Y: r.Y, W: to - from + 1, H: 1})
-	if end := p.scale.x + p.scale.width - 1; o.State == event.OpPending || o.State == event.OpUnknown {
+	f.RegionN(RegionEvent, int(max(o.CallEvent, o.ReturnEvent)), frame.Rect{X: from, Y: r.Y, W: to - from + 1, H: 1})
+	if end := p.scale.x + p.scale.width - 1; o.State == api.OpPending || o.State == api.OpUnknown {
 		f.HLine(to+1, r.Y, end-to, st, t.Glyph.Rail)
 		f.Rune(end, r.Y, st, t.Glyph.HeadRight)
 	}
@@ -117,8 +119,8 @@ func (p *bars) drawBar(f *frame.Frame, r frame.Rect, b *trace.Bar, name, result 
 }
 
 // endOf is when a client stopped waiting, or now.
-func endOf(o *event.Op, now clock.Time) clock.Time {
-	if o.State == event.OpPending {
+func endOf(o *api.Op, now clock.Time) clock.Time {
+	if o.State == api.OpPending {
 		return max(o.Called, now)
 	}
 	return o.Returned
@@ -138,21 +140,21 @@ func barStyle(t *theme.Theme, b *trace.Bar) frame.Style {
 }
 
 // faultSign is the key that brings such a change, or a letter.
-func faultSign(k event.ChangeKind) rune {
+func faultSign(k fault.Kind) rune {
 	switch k {
-	case event.Killed:
+	case fault.Killed:
 		return 'x'
-	case event.PowerLost:
+	case fault.PowerLost:
 		return 'X'
-	case event.Started:
+	case fault.Started:
 		return 'r'
-	case event.Paused, event.Resumed:
+	case fault.Paused, fault.Resumed:
 		return 'p'
-	case event.Mended:
+	case fault.Healed:
 		return '0'
-	case event.Parted:
+	case fault.Partitioned:
 		return 'P'
-	case event.DiskFaulty, event.DiskRepaired, event.DiskSlowed:
+	case fault.DiskFaulty, fault.DiskRepaired, fault.DiskSlowed:
 		return 's'
 	}
 	return 'd'

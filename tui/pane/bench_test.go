@@ -3,7 +3,7 @@ package pane
 import (
 	"testing"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/tui/frame"
 )
 
@@ -35,7 +35,7 @@ func (c *screen) draw(s *Input) {
 // TestScreenAllocatesLittle holds the number of allocations of a picture whose view is another one than before.
 func TestScreenAllocatesLittle(t *testing.T) {
 	s := classroom(t).everything()
-	views := [2]*event.View{s.View, new(event.View)}
+	views := [2]*state.View{s.View, new(state.View)}
 	*views[1] = *views[0]
 	c, i := newScreen(), 0
 	got := testing.AllocsPerRun(100, func() {
@@ -60,7 +60,7 @@ func BenchmarkScreen120x40(b *testing.B) {
 		}
 		b.Run(name, func(b *testing.B) {
 			s := classroom(b).everything()
-			views := [2]*event.View{s.View, new(event.View)}
+			views := [2]*state.View{s.View, new(state.View)}
 			*views[1] = *views[0]
 			c := newScreen()
 			b.ReportAllocs()

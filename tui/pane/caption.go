@@ -2,6 +2,7 @@ package pane
 
 import (
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 )
 
@@ -14,10 +15,10 @@ const (
 
 // caption keeps the two sentences under the lanes: what happened last, and what happens next.
 type caption struct {
-	view   *event.View
+	view   *state.View
 	pos    uint64
 	end    uint64
-	detail event.Salience
+	detail event.Level
 	lang   i18n.Lang
 
 	last, next         *event.Event
@@ -60,7 +61,7 @@ func findEvent(s *Input, id, until uint64, dir, most int) *event.Event {
 			return nil
 		}
 		e := s.event(id)
-		if e == nil || e.Salience >= s.Detail {
+		if e == nil || e.Level >= s.Detail {
 			return e
 		}
 		id += uint64(dir)
@@ -71,9 +72,9 @@ func findEvent(s *Input, id, until uint64, dir, most int) *event.Event {
 // fromFlights says which message arrives next, where the future is not recorded. Other things may happen before.
 func (c *caption) fromFlights(s *Input) {
 	best := -1
-	for i := range s.View.Flights {
-		fl := &s.View.Flights[i]
-		if !fl.Held && (best < 0 || fl.DeliverAt < s.View.Flights[best].DeliverAt) {
+	for i := range s.View.InFlight {
+		fl := &s.View.InFlight[i]
+		if !fl.Held && (best < 0 || fl.DeliverAt < s.View.InFlight[best].DeliverAt) {
 			best = i
 		}
 	}
@@ -81,7 +82,7 @@ func (c *caption) fromFlights(s *Input) {
 	if best < 0 {
 		return
 	}
-	fl, words := &s.View.Flights[best], i18n.Text("message.arrives")
+	fl, words := &s.View.InFlight[best], i18n.Text("message.arrives")
 	if doomed(s, fl) {
 		words = i18n.Text("message.lost")
 	}

@@ -5,7 +5,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/disk"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/raft/wal"
@@ -73,7 +73,7 @@ var (
 )
 
 // danger says what a power cut can take from a member that runs, and whether others rely on it.
-func danger(s *Input, m *event.MemberView) string {
+func danger(s *Input, m *state.MemberView) string {
 	what, lied := lostEntries(s, m)
 	var rules []string
 	if len(what) > 0 {
@@ -101,7 +101,7 @@ func danger(s *Input, m *event.MemberView) string {
 }
 
 // lostEntries lists the entries that are not on the disk. lied is whether the member takes one of them for stored.
-func lostEntries(s *Input, m *event.MemberView) (what []string, lied bool) {
+func lostEntries(s *Input, m *state.MemberView) (what []string, lied bool) {
 	v, from := &m.Raft, m.Disk.Durable+1
 	for i := range m.Disk.Records {
 		if r := &m.Disk.Records[i]; r.Type == wal.EntryType && !stored(&m.Disk, r) {
@@ -121,7 +121,7 @@ func lostEntries(s *Input, m *event.MemberView) (what []string, lied bool) {
 }
 
 // lostVote is the vote that is not on the disk, or else the term; empty if both are. lied is as of lostEntries.
-func lostVote(s *Input, m *event.MemberView) (what string, lied bool) {
+func lostVote(s *Input, m *state.MemberView) (what string, lied bool) {
 	v := &m.Raft
 	term, vote := vow(m, false)
 	if v.Term == term && v.Vote == vote {
@@ -137,7 +137,7 @@ func lostVote(s *Input, m *event.MemberView) (what string, lied bool) {
 
 // vow is the newest term and vote on the disk, or, if it is believed, of what the disk says that it has. Every segment
 // of the log begins with them, if there are any.
-func vow(m *event.MemberView, believed bool) (raft.Term, raft.ID) {
+func vow(m *state.MemberView, believed bool) (raft.Term, raft.ID) {
 	for i := range slices.Backward(m.Disk.Records) {
 		switch r := &m.Disk.Records[i]; {
 		case !stored(&m.Disk, r) && (m.Disk.Syncing || !believed):
@@ -151,7 +151,7 @@ func vow(m *event.MemberView, believed bool) (raft.Term, raft.ID) {
 }
 
 // promised is what others may rely on.
-func promised(s *Input, m *event.MemberView) string {
+func promised(s *Input, m *state.MemberView) string {
 	var what []string
 	if n := m.Disk.Durable; n > 0 {
 		what = append(what, s.say("disk.keeps", "n", i18n.Number(n)))
@@ -166,8 +166,8 @@ func promised(s *Input, m *event.MemberView) string {
 }
 
 // atRest says what the disk of a member holds that is down. One that does not start tells why.
-func atRest(s *Input, m *event.MemberView) string {
-	if m.Down != event.DownCrashed && m.Down != event.DownPower {
+func atRest(s *Input, m *state.MemberView) string {
+	if m.DownReason != state.DownCrashed && m.DownReason != state.DownPowerOff {
 		return does(s, m)
 	}
 	cached, says := int64(0), i18n.Text("disk.down")

@@ -22,7 +22,7 @@ func TestDiskOfADownMember(t *testing.T) {
 	golden(t, "disk-killed", draw(NewDisk(), s, 80, 8))
 	d.Torn, d.Files[0].Synced = true, 1000
 	golden(t, "disk-torn", draw(NewDisk(), s, 80, 8))
-	d.Torn, w.member(5).Down = false, "WAL: 0-0.wal:88: corrupt: the checksum does not match"
+	d.Torn, w.member(5).DownReason = false, "WAL: 0-0.wal:88: corrupt: the checksum does not match"
 	golden(t, "disk-damaged", draw(NewDisk(), s, 80, 8))
 }
 

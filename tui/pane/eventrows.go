@@ -30,7 +30,7 @@ type eventRow struct {
 }
 
 type rowsOf struct {
-	detail event.Salience
+	detail event.Level
 	branch string
 	lang   i18n.Lang
 }
@@ -67,12 +67,12 @@ func (t *eventRows) sync(s *Input, cursor uint64) {
 }
 
 // beginning is the event with which the rows around another one begin.
-func beginning(s *Input, at uint64, detail event.Salience) uint64 {
+func beginning(s *Input, at uint64, detail event.Level) uint64 {
 	first := at
 	for rows := 0; first > 1 && at-first < readBack && rows < 2*rowsBefore; first-- {
 		if e := s.event(first); e == nil {
 			break
-		} else if e.Salience >= detail && !quiet(e) {
+		} else if e.Level >= detail && !quiet(e) {
 			rows++
 		}
 	}
@@ -101,7 +101,7 @@ func currentBranch(s *Input) string {
 // add makes a row of an event, or adds it to that of the quiet or equal ones before it, and says which: true is a new
 // row.
 func (t *eventRows) add(s *Input, e *event.Event) bool {
-	if e.Salience < t.of.detail {
+	if e.Level < t.of.detail {
 		return false
 	}
 	row := eventRow{id: e.ID, last: e.ID, at: e.At}
@@ -133,7 +133,7 @@ func repeats(s *Input, a, b *event.Event) bool {
 
 // quiet says whether an event is one of many like it: an idle tick, a heartbeat or its answer.
 func quiet(e *event.Event) bool {
-	if e.Salience == event.Story {
+	if e.Level == event.LevelSummary {
 		return false
 	}
 	if e.Msg != nil {

@@ -3,7 +3,9 @@ package pane
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/panes"
@@ -13,10 +15,10 @@ import (
 
 // Follow shows the way of one write through every layer of every member, and what its answer waited for.
 type Follow struct {
-	op    *event.Op    // the write to show; nil: the newest
-	shown *event.Op    // the write that is shown
+	op    *api.Op      // the write to show; nil: the newest
+	shown *api.Op      // the write that is shown
 	asked *event.Event // in which it was called: another history has another one
-	view  *event.View  // for which the way was read
+	view  *state.View  // for which the way was read
 	last  *event.Event // the last one that was recorded then
 
 	reading *trace.ReadPath // of a read; nil: a write is shown
@@ -34,8 +36,8 @@ func NewFollow() *Follow { return &Follow{} }
 func (p *Follow) Name() string { return "follow" }
 
 // Show chooses the write to follow, and lets the cursor stand where it waited longest.
-func (p *Follow) Show(o *event.Op, s *Input) {
-	p.op, p.asked, p.view, p.moved = o, s.event(o.Asked), nil, false
+func (p *Follow) Show(o *api.Op, s *Input) {
+	p.op, p.asked, p.view, p.moved = o, s.event(o.CallEvent), nil, false
 }
 
 // Title says which write is followed.
@@ -44,7 +46,7 @@ func (p *Follow) Title(s *Input) string {
 		return s.say("way.nobody")
 	}
 	if p.reading != nil {
-		return s.say("way.title", "title", p.shown.Title(), "value", panes.ReadTitle(p.shown))
+		return s.say("way.title", "title", p.shown.Label(), "value", panes.ReadTitle(p.shown))
 	}
 	return s.say("way.title", "title", p.all.way.Title, "value", panes.WrittenBy(s.lang(), p.all.way))
 }
@@ -56,7 +58,7 @@ func (p *Follow) Blocks(l *block.List, s *Input) {
 		l.Say(block.Point, t.Text, s.say("way.none"))
 		return
 	}
-	if o := s.View.SlowBeside(p.shown); o != nil {
+	if o := s.View.SlowOutlier(p.shown); o != nil {
 		l.Say(block.Point, t.Warn, panes.SlowBeside(s.lang(), s.View, o))
 	}
 	if p.reading != nil {
@@ -92,7 +94,7 @@ func (p *Follow) read(s *Input) bool {
 	if s.View == nil || s.Event == nil {
 		return false
 	}
-	if p.op != nil && s.event(p.op.Asked) != p.asked {
+	if p.op != nil && s.event(p.op.CallEvent) != p.asked {
 		p.op = nil // it belongs to a future that was left
 	}
 	last := s.event(s.End)
@@ -101,8 +103,8 @@ func (p *Follow) read(s *Input) bool {
 	}
 	o := p.op
 	if o == nil {
-		o = s.View.WriteNamed("")
-	} else if now := s.View.Named(o.Title()); now != nil {
+		o = s.View.FindWrite("")
+	} else if now := s.View.FindOp(o.Label()); now != nil {
 		o = now
 	}
 	if o == nil {
@@ -113,14 +115,14 @@ func (p *Follow) read(s *Input) bool {
 		p.moved = false
 	}
 	run := trace.Run{View: s.View, End: s.End, Event: s.Event}
-	if p.reading = nil; o.Gets() {
+	if p.reading = nil; o.IsGet() {
 		p.reading, p.all.way = trace.Read(&run, o), &trace.WritePath{ID: o.ID}
 	} else {
 		p.all.way = trace.Follow(&run, o)
 	}
 	p.shown, p.view, p.last = o, s.View, last
-	all := s.View.Alike(o)
-	p.all.nth, p.all.of = 1+slices.IndexFunc(all, func(w *event.Op) bool { return w.ID == o.ID }), len(all)
+	all := s.View.SimilarOps(o)
+	p.all.nth, p.all.of = 1+slices.IndexFunc(all, func(w *api.Op) bool { return w.ID == o.ID }), len(all)
 	if !p.moved {
 		p.all.row, p.all.who = int(p.all.way.Slow.Stage)+1, p.all.way.Slow.Member
 	}
@@ -154,7 +156,7 @@ func (p *Follow) Key(key string, s *Input) Result {
 	case "pgdown":
 		p.other(s, 1)
 	case "s":
-		if o := s.View.Slower(p.shown); o != nil { // the past may know none
+		if o := s.View.SlowerOp(p.shown); o != nil { // the past may know none
 			p.Show(o, s)
 		}
 	case "enter":
@@ -178,8 +180,8 @@ func (p *Follow) across(s *Input, by int) {
 
 // other goes to the write before or after, if there is one, and to where that waited longest.
 func (p *Follow) other(s *Input, by int) bool {
-	all := s.View.Alike(p.shown)
-	at := slices.IndexFunc(all, func(o *event.Op) bool { return o.ID == p.all.way.ID })
+	all := s.View.SimilarOps(p.shown)
+	at := slices.IndexFunc(all, func(o *api.Op) bool { return o.ID == p.all.way.ID })
 	next := at + by
 	if at < 0 || next < 0 || next >= len(all) {
 		return false
@@ -195,7 +197,7 @@ func (p *Follow) goThere(s *Input) Result {
 		return handled()
 	}
 	if x := p.all.way.Span(p.all.who, stage); x.Done() {
-		p.op, p.asked = p.shown, s.event(p.shown.Asked) // the past may know of no write, or of another newest
+		p.op, p.asked = p.shown, s.event(p.shown.CallEvent) // the past may know of no write, or of another newest
 		return Result{Handled: true, Command: string(line(nil).text("goto @").num(x.Event))}
 	}
 	return handled()

@@ -143,7 +143,7 @@ func TestFollowOfReads(t *testing.T) {
 	_, s := recorded(t, "put x 1", "run 300ms", "get x --via n3", "run 200ms", "get x --via n4 --consistency s",
 		"run 50ms")
 	p := NewFollow()
-	p.Show(s.View.Named("get x"), s)
+	p.Show(s.View.FindOp("get x"), s)
 	draw(p, s, 80, 21)
 	p.Key("pgup", s)
 	golden(t, "follow-read-80x24", draw(p, s, 80, 21))

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"unicode"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/mvcc"
@@ -28,17 +30,17 @@ func poison(t testing.TB, text string) *Input {
 	w := classroom(t)
 	s := w.everything()
 	data := w.put([]byte(text), []byte(text))
-	for i := range w.view.Flights {
-		m := *w.view.Flights[i].Message
+	for i := range w.view.InFlight {
+		m := *w.view.InFlight[i].Message
 		for j := range m.Entries {
 			m.Entries = []raft.Entry{{Term: 3, Index: m.Entries[j].Index, Data: data}}
 		}
-		w.view.Flights[i].Message = &m
+		w.view.InFlight[i].Message = &m
 	}
-	w.member(5).Down = text
-	w.view.Ops[0].Body = &event.Lock{Key: []byte(text)}
-	w.view.Ops[1].By.Tag, w.view.Ops[1].Err = text, text
-	w.view.Ops[2].Claim.Behind, w.view.Ops[7].Claim.Value = text, text
+	w.member(5).DownReason = text
+	w.view.Ops[0].Body = &api.Lock{Key: []byte(text)}
+	w.view.Ops[1].Caller.Tag, w.view.Ops[1].Err = text, text
+	w.view.Ops[2].Contender.Predecessor, w.view.Ops[7].Contender.Value = text, text
 	w.member(2).Watchers = []watch.Watcher{{ID: 1, Key: []byte(text), End: []byte(text + "\x00"), NextRev: 2}}
 	w.member(2).Disk.Files[0].Name = text
 	w.member(2).Store = hostileStore(t, text)
@@ -52,7 +54,7 @@ func poison(t testing.TB, text string) *Input {
 		}
 		poisoned := *e
 		poisoned.Err, poisoned.Kind = text, event.UserCommand
-		poisoned.What = &event.Command{Text: text}
+		poisoned.Payload = &control.Command{Text: text}
 		return &poisoned
 	}
 	return s

@@ -3,7 +3,8 @@ package pane
 import (
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/apitext"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/panes"
 	"etcdscope/mvcc/auth"
@@ -45,7 +46,7 @@ func (p *Inspector) Blocks(l *block.List, s *Input) {
 	}
 	l.Space()
 	raftFacts(l, s, m)
-	if m.Leads() {
+	if m.IsLeader() {
 		beliefs(&p.peers, s, &m.Raft)
 		l.Space()
 		l.Show(block.Proof, &p.peers)
@@ -56,7 +57,7 @@ func (p *Inspector) Blocks(l *block.List, s *Input) {
 }
 
 // does says what a member does now.
-func does(s *Input, m *event.MemberView) string {
+func does(s *Input, m *state.MemberView) string {
 	is, lead := roleOf(m), m.Raft.Lead
 	says := "member-does." + [...]string{
 		"follows", "asks-first", "asks", "leads", "learns", "frozen", "down", "new", "left",
@@ -65,11 +66,11 @@ func does(s *Input, m *event.MemberView) string {
 		says = "member.lost"
 	}
 	return s.say(says, "who", i18n.Member(m.ID), "lead", i18n.Member(lead), "term", i18n.Number(m.Raft.Term),
-		"why", i18n.Down(s.lang(), m.Down))
+		"why", i18n.Down(s.lang(), m.DownReason))
 }
 
 // waitsFor says what a member waits for, or nothing.
-func waitsFor(s *Input, m *event.MemberView) string {
+func waitsFor(s *Input, m *state.MemberView) string {
 	v := &m.Raft
 	switch {
 	case !m.Up || m.Paused:
@@ -95,13 +96,13 @@ func fact(l *block.List, s *Input, label i18n.String, text string) {
 }
 
 // raftFacts adds term, timer, log and configuration.
-func raftFacts(l *block.List, s *Input, m *event.MemberView) {
+func raftFacts(l *block.List, s *Input, m *state.MemberView) {
 	v, vote, counts := &m.Raft, i18n.Text("member.voted"), i18n.Text("member.timer")
 	if v.Vote == raft.None {
 		vote = i18n.Text("member.free")
 	}
 	fact(l, s, i18n.Text("member.term"), s.tell(vote, "term", i18n.Number(v.Term), "who", i18n.Member(v.Vote)))
-	if m.Leads() {
+	if m.IsLeader() {
 		counts = i18n.Text("member.heartbeat")
 	}
 	if left, all := timer(s, m); all > 0 {
@@ -119,24 +120,24 @@ func raftFacts(l *block.List, s *Input, m *event.MemberView) {
 }
 
 // storeFacts adds arriving messages, waiting requests, and the data.
-func storeFacts(l *block.List, s *Input, m *event.MemberView) {
+func storeFacts(l *block.List, s *Input, m *state.MemberView) {
 	b := line(nil).text(some(len(m.Inbox)))
 	for _, msg := range m.Inbox[:min(3, len(m.Inbox))] {
 		b = appendLabel(b.text("  "), msg, full, &s.Theme.Glyph, s.lang())
 	}
 	fact(l, s, i18n.Text("member.inbox"), string(b))
-	fact(l, s, i18n.Text("member.requests"), some(m.Waiting))
+	fact(l, s, i18n.Text("member.requests"), some(m.PendingRequests))
 	fact(l, s, i18n.Text("member.watches"), some(len(m.Watchers)))
 	if v := m.Store; v != nil {
 		fact(l, s, i18n.Text("member.data"), s.say("member.data-is",
 			"rev", i18n.Number(v.Revision), "index", i18n.Number(v.ConsistentIndex), "file", i18n.Number(v.CommittedRevision)))
 		fact(l, s, i18n.Text("member.compacted"), some(max(0, v.CompactRevision)))
 	}
-	fact(l, s, i18n.Text("member.restarts"), some(max(0, int(m.Inc)-1)))
+	fact(l, s, i18n.Text("member.restarts"), some(max(0, int(m.Incarnation)-1)))
 }
 
 // authFacts adds users and their roles, as far as the member has applied them; nothing before their first change.
-func authFacts(l *block.List, s *Input, m *event.MemberView) {
+func authFacts(l *block.List, s *Input, m *state.MemberView) {
 	if m.AuthDigest() == 0 {
 		return
 	}
@@ -149,7 +150,7 @@ func authFacts(l *block.List, s *Input, m *event.MemberView) {
 		fact(l, s, i18n.Text("auth.user"), frame.Safe(u.Name+": "+strings.Join(u.Roles, ", ")))
 	}
 	for _, r := range v.Roles {
-		may := event.PermissionsText(r.Permissions)
+		may := apitext.Permissions(r.Permissions)
 		if r.Name == auth.Root {
 			may = s.say("auth.all")
 		}

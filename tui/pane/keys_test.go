@@ -153,7 +153,7 @@ func TestWordQuotesAnything(t *testing.T) {
 // applies is an event that applies the entry of the same number.
 func applies(id uint64) *event.Event {
 	applied := &event.Applied{Index: raft.Index(id)}
-	return &event.Event{ID: id, At: clock.Time(id), Kind: event.Apply, Member: 1, What: applied}
+	return &event.Event{ID: id, At: clock.Time(id), Kind: event.Apply, Member: 1, Payload: applied}
 }
 
 // TestEventsOfALongRun looks at a history of a million events, at its end, in its middle and while scrolling up.
@@ -164,7 +164,7 @@ func TestEventsOfALongRun(t *testing.T) {
 		looked++
 		e := applies(id)
 		if id%7 == 0 {
-			e.Salience = event.Protocol
+			e.Level = event.LevelProtocol
 		}
 		return e
 	}
@@ -202,13 +202,13 @@ func TestCaptionsKeepTheLastStory(t *testing.T) {
 		if events[id] == nil {
 			e := applies(id)
 			if id%5000 == 1 {
-				e.Salience = event.Story
+				e.Level = event.LevelSummary
 			}
 			events[id] = e
 		}
 		return events[id]
 	}
-	s.Detail = event.Story
+	s.Detail = event.LevelSummary
 	p := NewLanes()
 	see := func(pos uint64, want string) {
 		t.Helper()
@@ -230,7 +230,7 @@ func TestCaptionsKeepTheLastStory(t *testing.T) {
 // TestMessageKeyWithoutMessages leaves the key to the shell, which says why there is nothing to choose.
 func TestMessageKeyWithoutMessages(t *testing.T) {
 	w := classroom(t)
-	w.view.Flights = nil
+	w.view.InFlight = nil
 	if got := NewLanes().Key("m", w.scene()); got.Handled {
 		t.Errorf("m is handled without a message in flight: %+v", got)
 	}

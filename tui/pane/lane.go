@@ -3,6 +3,8 @@ package pane
 import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/tui/frame"
 )
 
@@ -23,14 +25,14 @@ type lane struct {
 }
 
 // collect fills the lane with the flights toward one member.
-func (l *lane) collect(s *Input, m *event.MemberView) {
+func (l *lane) collect(s *Input, m *state.MemberView) {
 	l.n, l.more = 0, 0
-	for i := range s.View.Flights {
-		fl := &s.View.Flights[i]
+	for i := range s.View.InFlight {
+		fl := &s.View.InFlight[i]
 		if fl.To != m.ID {
 			continue
 		}
-		at := slot{flight: i, gone: progress(s, fl), folded: fl.Fold && s.Detail > event.Bytes}
+		at := slot{flight: i, gone: progress(s, fl), folded: fl.Routine && s.Detail > event.LevelBytes}
 		if l.n == len(l.slots) {
 			l.more++
 			if at.gone <= l.slots[l.n-1].gone {
@@ -53,7 +55,7 @@ const inboxWidth = 2
 const progressUnit = 1 << 20
 
 // progress is how far a flight is, from 0 to progressUnit.
-func progress(s *Input, fl *event.Flight) int64 {
+func progress(s *Input, fl *transport.InFlight) int64 {
 	way := int64(fl.DeliverAt - fl.SentAt)
 	if way <= 0 {
 		return progressUnit
@@ -126,7 +128,7 @@ func (l *lane) spread(room int) {
 }
 
 // drawLane draws the lane of m from x on, width cells with its end and its inbox.
-func (p *Lanes) drawLane(f *frame.Frame, x, y, width int, s *Input, m *event.MemberView) {
+func (p *Lanes) drawLane(f *frame.Frame, x, y, width int, s *Input, m *state.MemberView) {
 	t := s.Theme
 	room := width - 1 - inboxWidth
 	if room < 1 {
@@ -159,7 +161,7 @@ func (p *Lanes) drawLane(f *frame.Frame, x, y, width int, s *Input, m *event.Mem
 // drawMessage draws one label and its head, which says how it will end.
 func (p *Lanes) drawMessage(f *frame.Frame, x, y int, s *Input, at *slot) {
 	t := s.Theme
-	fl := &s.View.Flights[at.flight]
+	fl := &s.View.InFlight[at.flight]
 	lb := &p.labels.current[at.flight]
 	st, head := hue(t, fl.Term), t.Glyph.ArrowRight
 	switch {
@@ -180,18 +182,18 @@ func (p *Lanes) drawMessage(f *frame.Frame, x, y int, s *Input, at *slot) {
 }
 
 // doomed reports whether the message will be lost as things are.
-func doomed(s *Input, fl *event.Flight) bool {
+func doomed(s *Input, fl *transport.InFlight) bool {
 	to := s.member(fl.To)
 	return to == nil || !to.Up || s.link(fl.From, fl.To).Cut
 }
 
 // drawCount draws what is on its way as numbers that change only with events.
-func (p *Lanes) drawCount(f *frame.Frame, x, y, room int, s *Input, m *event.MemberView) {
+func (p *Lanes) drawCount(f *frame.Frame, x, y, room int, s *Input, m *state.MemberView) {
 	t := s.Theme
 	var from [config.MaxNodes + 1]int
 	total := 0
-	for i := range s.View.Flights {
-		if fl := &s.View.Flights[i]; fl.To == m.ID {
+	for i := range s.View.InFlight {
+		if fl := &s.View.InFlight[i]; fl.To == m.ID {
 			from[min(int(fl.From), config.MaxNodes)]++
 			total++
 		}

@@ -1,7 +1,8 @@
 package pane
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/block"
@@ -66,9 +67,9 @@ func (p *Lanes) Blocks(l *block.List, s *Input) {
 }
 
 // sayDown says why a member is down. An error matters more than a command that stopped it.
-func (p *Lanes) sayDown(l *block.List, s *Input, m *event.MemberView) {
-	switch m.Down {
-	case event.DownCrashed, event.DownPower, event.DownRestoring:
+func (p *Lanes) sayDown(l *block.List, s *Input, m *state.MemberView) {
+	switch m.DownReason {
+	case state.DownCrashed, state.DownPowerOff, state.DownRestoring:
 		l.Say(block.Detail, s.Theme.Text, does(s, m))
 	default:
 		l.Say(block.Point, s.Theme.Warn, does(s, m))
@@ -119,7 +120,7 @@ const timerLow = 5
 
 // timer returns what is left and what there was of the timer that will make the member act: the election timer,
 // and of a leader that of the next heartbeat. total is 0 where no timer runs.
-func timer(s *Input, m *event.MemberView) (left, total int) {
+func timer(s *Input, m *state.MemberView) (left, total int) {
 	switch {
 	case !m.Up:
 		return 0, 0
@@ -132,7 +133,7 @@ func timer(s *Input, m *event.MemberView) (left, total int) {
 
 // timerStyle is how a timer looks: a leader's, which restarts the others' by a heartbeat, or one that may start an
 // election, above all when it soon will.
-func timerStyle(s *Input, m *event.MemberView) frame.Style {
+func timerStyle(s *Input, m *state.MemberView) frame.Style {
 	left, total := timer(s, m)
 	switch {
 	case m.Raft.Role == raft.Leader:
@@ -151,8 +152,8 @@ func (p *Lanes) DrawCell(f *frame.Frame, r frame.Rect, row int) {
 // Words names the messages on their way to a member.
 func (p *Lanes) Words(row int) string {
 	m, b := p.scene.View.Members[row], line(nil)
-	for i := range p.scene.View.Flights {
-		if fl := &p.scene.View.Flights[i]; fl.To == m.ID {
+	for i := range p.scene.View.InFlight {
+		if fl := &p.scene.View.InFlight[i]; fl.To == m.ID {
 			if len(b) > 0 {
 				b = b.text(", ")
 			}
@@ -183,24 +184,24 @@ func (p *Lanes) Key(key string, s *Input) Result {
 
 // nextMessage returns the message after the selected one, the first one after the last.
 func nextMessage(s *Input) uint64 {
-	if s.View == nil || len(s.View.Flights) == 0 {
+	if s.View == nil || len(s.View.InFlight) == 0 {
 		return 0
 	}
-	for i := range s.View.Flights {
-		if s.View.Flights[i].ID > s.Message {
-			return s.View.Flights[i].ID
+	for i := range s.View.InFlight {
+		if s.View.InFlight[i].ID > s.Message {
+			return s.View.InFlight[i].ID
 		}
 	}
-	return s.View.Flights[0].ID
+	return s.View.InFlight[0].ID
 }
 
-func flightOf(s *Input, id uint64) *event.Flight {
+func flightOf(s *Input, id uint64) *transport.InFlight {
 	if s.View == nil || id == 0 {
 		return nil
 	}
-	for i := range s.View.Flights {
-		if s.View.Flights[i].ID == id {
-			return &s.View.Flights[i]
+	for i := range s.View.InFlight {
+		if s.View.InFlight[i].ID == id {
+			return &s.View.InFlight[i]
 		}
 	}
 	return nil
@@ -209,7 +210,7 @@ func flightOf(s *Input, id uint64) *event.Flight {
 // Hints lists the keys of the pane.
 func (p *Lanes) Hints(s *Input) []Hint {
 	message := Hint{Key: "m", Text: i18n.Text("hint.message")}
-	if s.View == nil || len(s.View.Flights) == 0 {
+	if s.View == nil || len(s.View.InFlight) == 0 {
 		message.Disabled = s.say("off.no-message-flight")
 	}
 	why := Hint{Key: "w", Text: i18n.Text("hint.why")}

@@ -3,13 +3,14 @@ package pane
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
 
 // leading tells what a leader is in the middle of.
-func (n *notes) leading(s *Input, m *event.MemberView) {
+func (n *notes) leading(s *Input, m *state.MemberView) {
 	v := &m.Raft
 	if v.Transferee != raft.None {
 		n.transfer(s, v)
@@ -71,9 +72,9 @@ func (n *notes) snapshot(s *Input, v *raft.View, p *raft.Progress) {
 }
 
 // snapshotTo is the snapshot that is on its way from one member to another, or nil.
-func snapshotTo(s *Input, from, to raft.ID) *event.Flight {
-	for i := range s.View.Flights {
-		if f := &s.View.Flights[i]; f.Type == raft.MsgSnap && f.From == from && f.To == to {
+func snapshotTo(s *Input, from, to raft.ID) *transport.InFlight {
+	for i := range s.View.InFlight {
+		if f := &s.View.InFlight[i]; f.Type == raft.MsgSnap && f.From == from && f.To == to {
 			return f
 		}
 	}
@@ -82,8 +83,8 @@ func snapshotTo(s *Input, from, to raft.ID) *event.Flight {
 
 // snapshotsMoved tells two moments apart between which a snapshot on its way has moved by a percent.
 func snapshotsMoved(s *Input) (sum int64) {
-	for i := range s.View.Flights {
-		if f := &s.View.Flights[i]; f.Type == raft.MsgSnap {
+	for i := range s.View.InFlight {
+		if f := &s.View.InFlight[i]; f.Type == raft.MsgSnap {
 			sum += progress(s, f) * 100 / progressUnit
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc/lease"
 	"etcdscope/tui/block"
@@ -47,8 +47,8 @@ func (p *Leases) Blocks(l *block.List, s *Input) {
 		return
 	}
 	l.Say(block.Point, t.Text, p.point(s, m, who))
-	if r := m.Clock.Rate; r != clock.TrueRate {
-		rate := string(line(nil).int(r / clock.TrueRate).text(".").int(r % clock.TrueRate / 100))
+	if r := m.Clock.Rate; r != clock.NominalRate {
+		rate := string(line(nil).int(r / clock.NominalRate).text(".").int(r % clock.NominalRate / 100))
 		l.Say(block.Proof, t.Warn, s.say("leases.fast", "who", who, "rate", rate))
 	}
 	p.rows(s, m)
@@ -58,7 +58,7 @@ func (p *Leases) Blocks(l *block.List, s *Input) {
 }
 
 // point is what will happen next to a lease of m.
-func (p *Leases) point(s *Input, m *event.MemberView, who string) string {
+func (p *Leases) point(s *Input, m *state.MemberView, who string) string {
 	if !m.Leases.Primary {
 		if s.leader() == nil {
 			return s.say("leases.nobody")
@@ -77,7 +77,7 @@ func (p *Leases) point(s *Input, m *event.MemberView, who string) string {
 }
 
 // rows fills the table.
-func (p *Leases) rows(s *Input, m *event.MemberView) {
+func (p *Leases) rows(s *Input, m *state.MemberView) {
 	t, all := s.Theme, &p.table
 	all.Begin(t, s.Focused,
 		block.Column{Head: s.say("lease.id")},
@@ -123,14 +123,14 @@ func shown(keys []string, most int) []string {
 }
 
 // sync works the list out anew if the leases are others.
-func (p *Leases) sync(m *event.MemberView, at clock.Time) {
+func (p *Leases) sync(m *state.MemberView, at clock.Time) {
 	if p.of != m.Leases {
 		p.of, p.list = m.Leases, m.LeaseList(at)
 	}
 }
 
 // leaseLeft is what a lease has left by the clock of a member that counts: not below 0.
-func leaseLeft(m *event.MemberView, l *lease.Lease, now clock.Time) clock.Time {
+func leaseLeft(m *state.MemberView, l *lease.Lease, now clock.Time) clock.Time {
 	if l.Expiry == lease.Forever {
 		return clock.Time(l.TTL) * clock.Second
 	}

@@ -36,7 +36,7 @@ func (w *world) leases() *lease.Lessor {
 		r.Assign("b", 7)
 		lessors[i] = r
 		m := w.member(i + 1)
-		m.Leases, m.Clock, m.Quota = r.View(), clock.LocalClock{Rate: clock.TrueRate}, 2<<30
+		m.Leases, m.Clock, m.Quota = r.View(), clock.LocalClock{Rate: clock.NominalRate}, 2<<30
 	}
 	_, err := lessors[0].Checkpoint(lease.Checkpoint{ID: 0x694d9f8e1c0a2b3c, Remaining: 3300}, now)
 	must(err)
@@ -83,7 +83,7 @@ func TestManyLeases(t *testing.T) {
 		r.Assign(fmt.Sprintf("key%d", id+1), id+1)
 	}
 	m := w.member(2)
-	m.Leases, m.Clock = r.View(), clock.LocalClock{Rate: clock.TrueRate}
+	m.Leases, m.Clock = r.View(), clock.LocalClock{Rate: clock.NominalRate}
 	p, s := NewLeases(), w.scene()
 	p.Key("end", s)
 	golden(t, "leases-end", draw(p, s, 80, 9))

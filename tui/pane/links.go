@@ -6,7 +6,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/theme"
@@ -14,7 +14,7 @@ import (
 
 // linkText is what is wrong with the network, or nothing. It is made again when the links are another value.
 type linkText struct {
-	of    *event.Links
+	of    *transport.Links
 	theme *theme.Theme
 	lang  i18n.Lang
 	n     int
@@ -62,7 +62,7 @@ func (t *linkText) add(s *Input, words i18n.String, one, other raft.ID, n int64)
 }
 
 // one tells what is wrong with one direction of a link.
-func (t *linkText) one(s *Input, from, to raft.ID, l event.Link) {
+func (t *linkText) one(s *Input, from, to raft.ID, l transport.Link) {
 	if l.Cut {
 		t.add(s, i18n.Text("standing.link-broken-one"), from, to, 0)
 	}

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc"
 	"etcdscope/tui/block"
@@ -15,7 +17,7 @@ import (
 // What clients believe is compared with the newest store of a running member.
 type Locks struct {
 	table, needs block.Table
-	of           *event.View
+	of           *state.View
 	list         []claim // by name, then in the order of their tokens
 	dark         bool    // no member runs
 	buf          line
@@ -23,7 +25,7 @@ type Locks struct {
 
 // claim is a client that wants a lock or an election, with the place of its key in the line.
 type claim struct {
-	*event.Op
+	*api.Op
 	place place
 }
 
@@ -37,7 +39,7 @@ const (
 )
 
 // wrong says whether the client believes to have what it does not have.
-func (c *claim) wrong() bool { return c.Held() && (c.place == gone || c.place == inLine) }
+func (c *claim) wrong() bool { return c.HoldsLock() && (c.place == gone || c.place == inLine) }
 
 func (c *claim) who() string { return string(append(line(nil), 'c').int(int64(c.Client()))) }
 
@@ -53,30 +55,30 @@ func (p *Locks) Name() string { return "locks" }
 func (p *Locks) Title(s *Input) string { return s.say("locks.title") }
 
 // sync works the list out anew if the moment is another one. What was given up is not listed any more.
-func (p *Locks) sync(v *event.View) {
+func (p *Locks) sync(v *state.View) {
 	if v == nil || p.of == v {
 		return
 	}
 	p.of, p.list = v, p.list[:0]
-	for _, o := range v.Claims() {
-		if o.Claim.State != event.ClaimReleased {
+	for _, o := range v.Contenders() {
+		if o.Contender.State != api.LockReleased {
 			p.list = append(p.list, claim{Op: o})
 		}
 	}
 	slices.SortStableFunc(p.list, func(a, b claim) int { // claims without a token come last
-		return cmp.Or(cmp.Compare(a.Name(), b.Name()), cmp.Compare(uint64(a.Claim.Token-1), uint64(b.Claim.Token-1)))
+		return cmp.Or(cmp.Compare(a.LockName(), b.LockName()), cmp.Compare(uint64(a.Contender.Token-1), uint64(b.Contender.Token-1)))
 	})
 	store, taken := newestStore(v), false
 	p.dark = store == nil
 	for i := range p.list {
 		c := &p.list[i]
-		taken = taken && c.Name() == p.list[i-1].Name()
-		if store == nil || c.Claim.Token == 0 || c.Kind() == event.ClientObserve {
+		taken = taken && c.LockName() == p.list[i-1].LockName()
+		if store == nil || c.Contender.Token == 0 || c.Kind() == opcode.ClientObserve {
 			continue
 		}
-		kv, ok := store.Get(c.Claim.Key, 0)
+		kv, ok := store.Get(c.Contender.Key, 0)
 		switch {
-		case !ok || kv.CreateRevision != c.Claim.Token:
+		case !ok || kv.CreateRevision != c.Contender.Token:
 			c.place = gone
 		case taken:
 			c.place = inLine
@@ -87,7 +89,7 @@ func (p *Locks) sync(v *event.View) {
 }
 
 // newestStore is the store that knows most of those that are open, or nil.
-func newestStore(v *event.View) (best *mvcc.View) {
+func newestStore(v *state.View) (best *mvcc.View) {
 	for _, m := range v.Members {
 		if m.Store != nil && (best == nil || m.Store.Revision > best.Revision) {
 			best = m.Store
@@ -116,7 +118,7 @@ func (p *Locks) Blocks(l *block.List, s *Input) {
 	}
 	p.rows(s)
 	l.Show(block.Proof, &p.table)
-	if list := s.View.WhyNotHeld(at.Op); len(list) > 0 {
+	if list := s.View.LockChecks(at.Op); len(list) > 0 {
 		l.Space()
 		l.Show(block.Detail, conditions(&p.needs, s, i18n.LockConditions(s.lang(), list)))
 	}
@@ -131,7 +133,7 @@ const (
 
 // byKind picks the words for a lock or for an election.
 func byKind(c *claim, lock, election i18n.String) i18n.String {
-	if c.Kind() == event.ClientLock {
+	if c.Kind() == opcode.ClientLock {
 		return lock
 	}
 	return election
@@ -145,10 +147,10 @@ func (p *Locks) point(s *Input, at *claim) string {
 	words, who, next := byKind(at, i18n.Text("lock.free"), i18n.Text("lock.vacant")), "", ""
 	for i := range p.list {
 		switch c := &p.list[i]; {
-		case c.Name() != at.Name():
-		case c.Held() && c.place == oldest:
+		case c.LockName() != at.LockName():
+		case c.HoldsLock() && c.place == oldest:
 			words, who = byKind(at, i18n.Text("lock.has"), i18n.Text("lock.leads")), c.who()
-		case next == "" && !c.Held() && c.place >= inLine && c.Claim.Live():
+		case next == "" && !c.HoldsLock() && c.place >= inLine && c.Contender.Active():
 			next = s.say("lock.next", "who", c.who())
 		}
 	}
@@ -172,32 +174,32 @@ func (p *Locks) rows(s *Input) {
 	for i := range p.list {
 		c := &p.list[i]
 		all.Row(i)
-		if i == 0 || p.list[i-1].Name() != c.Name() {
+		if i == 0 || p.list[i-1].LockName() != c.LockName() {
 			all.Text(t.Text, short(c.Key()))
 		} else {
 			all.Text(t.Text, "")
 		}
-		all.Bytes(t.Text, p.buf[:0].text(c.who()).text(" ").text(short([]byte(c.By.Tag))))
+		all.Bytes(t.Text, p.buf[:0].text(c.who()).text(" ").text(short([]byte(c.Caller.Tag))))
 		st, sign := lockLook(s, c)
 		all.Sign(st, sign, "")
 		all.Bytes(st, p.state(s, c))
 		all.Text(t.Text, s.say([...]string{"", "lock.gone", "lock.in-line", "lock.first"}[c.place]))
-		if c.Claim.Token == 0 {
+		if c.Contender.Token == 0 {
 			all.Text(t.Text, "")
 		} else {
-			all.Bytes(t.Text, p.buf[:0].int(c.Claim.Token))
+			all.Bytes(t.Text, p.buf[:0].int(c.Contender.Token))
 		}
 	}
 }
 
 // state is what a client believes, with what it was told or stands for.
 func (p *Locks) state(s *Input, c *claim) line {
-	b := p.buf[:0].text(i18n.ContenderState(s.lang(), c.Claim.State.String()))
-	if i := slices.IndexFunc(s.View.Clients, func(v *event.ClientView) bool { return v.ID == c.Client() }); i >= 0 &&
+	b := p.buf[:0].text(i18n.ContenderState(s.lang(), c.Contender.State.String()))
+	if i := slices.IndexFunc(s.View.Clients, func(v *state.ClientView) bool { return v.ID == c.Client() }); i >= 0 &&
 		s.View.Clients[i].Paused {
 		b = b.text(i18n.Say(s.lang(), i18n.Asleep))
 	}
-	if more := cmp.Or(c.Err, c.Claim.Value); more != "" {
+	if more := cmp.Or(c.Err, c.Contender.Value); more != "" {
 		b = b.text(s.say("lock.more")).text(clip([]byte(more)))
 	}
 	return b
@@ -209,9 +211,9 @@ func lockLook(s *Input, c *claim) (frame.Style, rune) {
 	switch {
 	case c.wrong():
 		return t.Warn, t.Glyph.Warn
-	case c.Held():
+	case c.HoldsLock():
 		return t.Leader, t.Glyph.Leader
-	case !c.Claim.Live():
+	case !c.Contender.Active():
 		return t.Faint, t.Glyph.Down
 	}
 	return t.Follower, t.Glyph.Follower
@@ -221,7 +223,7 @@ func lockLook(s *Input, c *claim) (frame.Style, rune) {
 func (p *Locks) Key(key string, s *Input) Result {
 	p.sync(s.View)
 	if key == "enter" && len(p.list) > 0 {
-		name := p.list[min(p.table.At, len(p.list)-1)].Name()
+		name := p.list[min(p.table.At, len(p.list)-1)].LockName()
 		return Result{Handled: true, Command: "get " + word(name+"/") + " --prefix --sort-by CREATE --order ASCEND"}
 	}
 	return Result{Handled: p.table.Key(key, len(p.list))}

@@ -6,39 +6,41 @@ import (
 	"testing"
 
 	"etcdscope/cluster"
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/tui/frame"
 )
 
 // claim adds an operation that wants a name.
-func (w *world) claim(body event.Body, tag string, client int, c event.Claim) *event.Op {
-	o := &event.Op{
-		Request: event.Request{
-			ID: event.OpID(len(w.view.Ops) + 1), By: &event.Asker{Tag: tag, Client: client}, Body: body,
+func (w *world) claim(body api.Body, tag string, client int, c api.Contender) *api.Op {
+	o := &api.Op{
+		Request: api.Request{
+			ID: api.OpID(len(w.view.Ops) + 1), Caller: &api.Caller{Tag: tag, Client: client}, Body: body,
 		},
-		Claim: &c,
+		Contender: &c,
 	}
 	w.view.Ops = append(w.view.Ops, o)
-	w.view.Clients = append(w.view.Clients, &event.ClientView{ID: client})
+	w.view.Clients = append(w.view.Clients, &state.ClientView{ID: client})
 	return o
 }
 
 // claims lets clients want the locks a and b, whose keys are those of the store, and one observe an election. Of lock a
 // two clients believe that they hold it.
 func (w *world) claims() {
-	held, waits := event.ClaimHeld, event.ClaimWaiting
-	w.claim(&event.Lock{Key: []byte("a")}, "old", 1, event.Claim{State: held, Key: "c", Token: 3, Over: true})
+	held, waits := api.LockHeld, api.LockWaiting
+	w.claim(&api.Lock{Key: []byte("a")}, "old", 1, api.Contender{State: held, Key: "c", Token: 3, SessionExpired: true})
 	w.view.Clients[len(w.view.Clients)-1].Paused = true
-	w.claim(&event.Lock{Key: []byte("a")}, "new", 2, event.Claim{State: held, Key: "b", Token: 4})
-	w.claim(&event.Lock{Key: []byte("a")}, "next", 3, event.Claim{State: waits, Key: "d", Token: 9, Behind: "b"})
-	w.claim(&event.Lock{Key: []byte("a")}, "", 4, event.Claim{State: waits, Key: "x", Token: 10, Behind: "\x1b[2J"})
-	w.claim(&event.Lock{Key: []byte("a")}, "late", 5, event.Claim{State: event.ClaimSession})
-	w.claim(&event.Lock{Key: []byte("a")}, "gone", 6, event.Claim{State: event.ClaimReleased, Key: "g", Token: 2})
-	lost := w.claim(&event.Elect{Key: []byte("b")}, "e", 2, event.Claim{State: event.ClaimLost, Key: "y", Token: 5})
+	w.claim(&api.Lock{Key: []byte("a")}, "new", 2, api.Contender{State: held, Key: "b", Token: 4})
+	w.claim(&api.Lock{Key: []byte("a")}, "next", 3, api.Contender{State: waits, Key: "d", Token: 9, Predecessor: "b"})
+	w.claim(&api.Lock{Key: []byte("a")}, "", 4, api.Contender{State: waits, Key: "x", Token: 10, Predecessor: "\x1b[2J"})
+	w.claim(&api.Lock{Key: []byte("a")}, "late", 5, api.Contender{State: api.LockGrantingLease})
+	w.claim(&api.Lock{Key: []byte("a")}, "gone", 6, api.Contender{State: api.LockReleased, Key: "g", Token: 2})
+	lost := w.claim(&api.Elect{Key: []byte("b")}, "e", 2, api.Contender{State: api.LockLost, Key: "y", Token: 5})
 	lost.Err = "session expired"
-	w.claim(&event.Observe{Key: []byte("b")}, "o", 7, event.Claim{State: event.ClaimObserving, Behind: "y", Value: "one"})
+	w.claim(&api.Observe{Key: []byte("b")}, "o", 7, api.Contender{State: api.LockObserving, Predecessor: "y", Value: "one"})
 }
 
 // TestLocks draws claims where their keys are known, where they are not, in little room, and none.
@@ -66,8 +68,8 @@ func TestManyLocks(t *testing.T) {
 	w.store(2)
 	for i := range 300 {
 		name := fmt.Sprintf("a/long/name/of/a/lock/%d", i/100)
-		c := event.Claim{State: event.ClaimHeld, Key: "gone", Token: int64(i + 1)}
-		w.claim(&event.Lock{Key: []byte(name)}, "and-a-long-name-of-a-client", i+1, c)
+		c := api.Contender{State: api.LockHeld, Key: "gone", Token: int64(i + 1)}
+		w.claim(&api.Lock{Key: []byte(name)}, "and-a-long-name-of-a-client", i+1, c)
 	}
 	p, s := NewLocks(), w.scene()
 	p.Key("end", s)
@@ -86,7 +88,7 @@ func TestLocksWarn(t *testing.T) {
 	if got := styleOf(t, f, 1, "c1 still believes", 0); got != s.Theme.Warn {
 		t.Errorf("the warning is drawn as %+v", got)
 	}
-	w.view.Ops[0].Claim.State = event.ClaimLost
+	w.view.Ops[0].Contender.State = api.LockLost
 	next := *w.view
 	s.View = &next
 	if got := draw(NewLocks(), s, 110, 12); strings.Contains(got, "still believes") {

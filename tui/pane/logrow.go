@@ -1,7 +1,7 @@
 package pane
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/block"
@@ -105,7 +105,7 @@ func (p *Logs) width(column int) int {
 
 // drawEntry draws an entry in the colour of its term: solid once the member knows that it is committed, hollow before.
 // It has no right end as long as the member's own disk does not have it.
-func (p *Logs) drawEntry(f *frame.Frame, r frame.Rect, m *event.MemberView, e *raft.Entry) {
+func (p *Logs) drawEntry(f *frame.Frame, r frame.Rect, m *state.MemberView, e *raft.Entry) {
 	t := p.scene.Theme
 	st, sign := hue(t, e.Term), t.Glyph.Stored
 	in := st

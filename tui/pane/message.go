@@ -1,7 +1,8 @@
 package pane
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -20,7 +21,7 @@ const (
 
 // label is how a message is written in each detail.
 type label struct {
-	msg   *event.Message
+	msg   *transport.Message
 	text  [details]string
 	width [details]int
 }
@@ -28,7 +29,7 @@ type label struct {
 // labels keeps the labels of the messages in flight, in the order of the view's flights. A message is
 // immutable, so its label is made once.
 type labels struct {
-	view    *event.View
+	view    *state.View
 	glyphs  *theme.Glyphs
 	lang    i18n.Lang
 	current []label
@@ -37,7 +38,7 @@ type labels struct {
 }
 
 // sync makes current parallel to v.Flights.
-func (l *labels) sync(v *event.View, g *theme.Glyphs, lang i18n.Lang) {
+func (l *labels) sync(v *state.View, g *theme.Glyphs, lang i18n.Lang) {
 	if l.view == v && l.glyphs == g && l.lang == lang {
 		return
 	}
@@ -47,8 +48,8 @@ func (l *labels) sync(v *event.View, g *theme.Glyphs, lang i18n.Lang) {
 		old = nil
 	}
 	l.view, l.glyphs, l.lang = v, g, lang
-	for i := range v.Flights {
-		m := v.Flights[i].Message
+	for i := range v.InFlight {
+		m := v.InFlight[i].Message
 		for len(old) > 0 && old[0].msg.ID < m.ID {
 			old = old[1:]
 		}
@@ -60,7 +61,7 @@ func (l *labels) sync(v *event.View, g *theme.Glyphs, lang i18n.Lang) {
 	}
 }
 
-func (l *labels) make(m *event.Message, g *theme.Glyphs) label {
+func (l *labels) make(m *transport.Message, g *theme.Glyphs) label {
 	out := label{msg: m}
 	for d := full; d < details; d++ {
 		l.buf = appendLabel(l.buf[:0], m, d, g, l.lang)
@@ -81,22 +82,22 @@ func isReply(t raft.MessageType) bool {
 
 // messageWords say what a message wants, in the words of the stage. What an append brings says itself.
 var messageWords = [...]i18n.Label{
-	raft.MsgAppResp:       i18n.Got,
-	raft.MsgVote:          i18n.VoteAsked,
-	raft.MsgVoteResp:      i18n.Yes,
-	raft.MsgSnap:          i18n.AllData,
-	raft.MsgHeartbeat:     i18n.ILead,
-	raft.MsgHeartbeatResp: i18n.Here,
-	raft.MsgTransfer:      i18n.HandOver,
-	raft.MsgTimeoutNow:    i18n.LeadNow,
-	raft.MsgReadIndex:     i18n.ReadAsked,
-	raft.MsgReadIndexResp: i18n.ReadAt,
-	raft.MsgPreVote:       i18n.WinAsked,
-	raft.MsgPreVoteResp:   i18n.Yes,
+	raft.MsgAppResp:        i18n.Got,
+	raft.MsgVote:           i18n.VoteAsked,
+	raft.MsgVoteResp:       i18n.Yes,
+	raft.MsgSnap:           i18n.AllData,
+	raft.MsgHeartbeat:      i18n.ILead,
+	raft.MsgHeartbeatResp:  i18n.Here,
+	raft.MsgTransferLeader: i18n.HandOver,
+	raft.MsgTimeoutNow:     i18n.LeadNow,
+	raft.MsgReadIndex:      i18n.ReadAsked,
+	raft.MsgReadIndexResp:  i18n.ReadAt,
+	raft.MsgPreVote:        i18n.WinAsked,
+	raft.MsgPreVoteResp:    i18n.Yes,
 }
 
 // appendLabel appends the label of m: its sender, its direction, and what it wants or brings.
-func appendLabel(b line, m *event.Message, d detail, g *theme.Glyphs, l i18n.Lang) line {
+func appendLabel(b line, m *transport.Message, d detail, g *theme.Glyphs, l i18n.Lang) line {
 	if d == full {
 		b = b.member(m.From)
 	}
@@ -124,7 +125,7 @@ func appendLabel(b line, m *event.Message, d detail, g *theme.Glyphs, l i18n.Lan
 	if m.Type == raft.MsgAppResp || m.Type == raft.MsgReadIndexResp {
 		b = b.text(" ").num(uint64(m.Index))
 	}
-	if m.Copy {
+	if m.Duplicate {
 		b = b.text(" ×2")
 	}
 	return b

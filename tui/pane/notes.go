@@ -3,7 +3,8 @@ package pane
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
@@ -20,7 +21,7 @@ type note struct {
 
 // notes keeps the facts of one view.
 type notes struct {
-	view  *event.View
+	view  *state.View
 	theme *theme.Theme
 	lang  i18n.Lang
 	moved int64 // how far all snapshots on their way are, together
@@ -57,8 +58,8 @@ func (n *notes) get(s *Input) []note {
 		default:
 			n.add(s, m.ID, i18n.Text("standing.removed-stands"))
 		}
-		if s.View.Stranger(m) {
-			n.add(s, m.ID, i18n.Text("standing.other-cluster"), "id", event.ClusterName(m.Cluster))
+		if s.View.IsForeign(m) {
+			n.add(s, m.ID, i18n.Text("standing.other-cluster"), "id", api.FormatClusterID(m.ClusterID))
 		}
 		if m.Raft.Role == raft.Leader {
 			n.leading(s, m)
@@ -81,7 +82,7 @@ func outside(v *raft.View) bool {
 }
 
 // joins is whether a member that is outside has never belonged to a configuration that it knows: it is new.
-func joins(m *event.MemberView) bool {
+func joins(m *state.MemberView) bool {
 	is := func(x mvcc.Member) bool { return x.ID == uint64(m.ID) }
 	return !slices.ContainsFunc(m.Members, is) && !slices.Contains(m.Removed, uint64(m.ID))
 }
@@ -89,22 +90,22 @@ func joins(m *event.MemberView) bool {
 // files tells what a member does with the files of snapshots: it takes one from the network, puts its database in the
 // place of its own, or writes a snapshot itself. A member that has started again may have to catch up before it serves
 // clients.
-func (n *notes) files(s *Input, m *event.MemberView) {
+func (n *notes) files(s *Input, m *state.MemberView) {
 	for _, msg := range m.Receiving {
 		if msg.Snapshot != nil {
 			n.add(s, m.ID, i18n.Text("snapshot.saved"))
 		}
 	}
 	switch {
-	case m.Checking:
+	case m.InitialCheck:
 		n.add(s, m.ID, i18n.Text("standing.compares-data"))
 	case m.Installing || m.Raft.Snapshot > 0:
 		n.add(s, m.ID, i18n.Text("snapshot.taken"))
-	case !m.Serving && m.Inc > 1:
+	case !m.Serving && m.Incarnation > 1:
 		n.add(s, m.ID, i18n.Text("standing.not-serving"))
 	}
-	if m.Saving > 0 {
-		n.add(s, m.ID, i18n.Text("snapshot.writes"), "n", i18n.Number(int64(m.Saving)))
+	if m.PendingSnapshot > 0 {
+		n.add(s, m.ID, i18n.Text("snapshot.writes"), "n", i18n.Number(int64(m.PendingSnapshot)))
 	}
 }
 
@@ -121,7 +122,7 @@ func (n *notes) alarms(s *Input) {
 	}
 	for _, a := range from.Alarms {
 		words := i18n.Text("standing.no-space-stands")
-		if a.Kind == event.Corrupt {
+		if a.Kind == api.AlarmCorrupt {
 			words = i18n.Text("standing.corrupt-stands")
 		}
 		n.add(s, a.Member, words)
@@ -130,7 +131,7 @@ func (n *notes) alarms(s *Input) {
 }
 
 // votes tells how far a candidate is.
-func (n *notes) votes(s *Input, m *event.MemberView) {
+func (n *notes) votes(s *Input, m *state.MemberView) {
 	v, words := &m.Raft, i18n.Text("standing.votes-counted")
 	if v.Role == raft.PreCandidate {
 		words = i18n.Text("standing.pre-votes")

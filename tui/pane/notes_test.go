@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
@@ -59,11 +60,11 @@ func electing(t testing.TB) *world {
 	four.Conf.VotersOutgoing = []raft.ID{3, 4, 5}
 	w.member(3).Raft.Conf.Voters, w.member(3).Removed = []raft.ID{1, 2, 4}, []uint64{3}
 	w.member(5).Raft.Snapshot, w.member(5).Installing = 9, true
-	got := &event.Message{Message: raft.Message{Type: raft.MsgSnap, Snapshot: &raft.Snapshot{}}}
+	got := &transport.Message{Message: raft.Message{Type: raft.MsgSnap, Snapshot: &raft.Snapshot{}}}
 	got.Snapshot.Meta.Index = 8
-	w.member(4).Checking = true
-	w.member(3).Receiving, w.member(3).Saving = []*event.Message{got}, 2
-	w.member(1).Alarms = []event.Alarm{{Member: 3, Kind: event.NoSpace}, {Member: 4, Kind: event.Corrupt}}
+	w.member(4).InitialCheck = true
+	w.member(3).Receiving, w.member(3).PendingSnapshot = []*transport.Message{got}, 2
+	w.member(1).Alarms = []api.Alarm{{Member: 3, Kind: api.AlarmNoSpace}, {Member: 4, Kind: api.AlarmCorrupt}}
 	w.send(raft.Message{Type: raft.MsgVoteResp, From: 5, To: 2, Term: 6}, 60)
 	w.send(raft.Message{Type: raft.MsgVoteResp, From: 3, To: 4, Term: 6, Reject: true}, 30)
 	return w

@@ -4,6 +4,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/block"
@@ -14,7 +15,7 @@ import (
 // Input is everything that a pane may draw. Panes read it and keep nothing of it but what they cache by the
 // identity of View, so an input may be reused from picture to picture.
 type Input struct {
-	View          *event.View
+	View          *state.View
 	Now           clock.Time // what is shown: at or after View.At, before the next event; places moving things
 	Running       bool
 	Selected      raft.ID
@@ -22,7 +23,7 @@ type Input struct {
 	Pos, End      uint64 // the present event and the last one recorded on this branch
 	Event         func(id uint64) *event.Event
 	Chain         func(id uint64, limit int) []*event.Event
-	Detail        event.Salience
+	Detail        event.Level
 	Branches      []session.Branch
 	Marks         []session.Mark
 	Theme         *theme.Theme

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/logentry"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
 )
@@ -12,7 +12,7 @@ import (
 // payload says in a few cells what an entry does to the store: "x=9", "del x", "no-op". The text is a
 // stranger's: each part is cut to most cells (0: not at all), and it must be drawn with frame.Text.
 func payload(e *raft.Entry, most int, tail string) string {
-	info := event.ReadEntry(e)
+	info := logentry.Decode(e)
 	cut := func(b []byte) string {
 		if most == 0 {
 			return frame.Safe(string(b))
@@ -20,24 +20,24 @@ func payload(e *raft.Entry, most int, tail string) string {
 		return frame.Truncate(string(b), most, tail)
 	}
 	switch info.Kind {
-	case event.EntryPut:
-		if info.Keeps {
+	case logentry.Put:
+		if info.IgnoreValue {
 			return cut(info.Key) + "=?"
 		}
 		return cut(info.Key) + "=" + cut(info.Value)
-	case event.EntryDelete:
+	case logentry.Delete:
 		return "del " + cut(info.Key) + rangeTail(info.End)
-	case event.EntryConf:
+	case logentry.ConfChange:
 		return confText(&info.Conf)
-	case event.EntryCompact:
+	case logentry.Compact:
 		return "compact " + strconv.FormatInt(info.Number, 10)
-	case event.EntryAlarmRaise, event.EntryAlarmEnd:
+	case logentry.AlarmActivate, logentry.AlarmDeactivate:
 		return entryNames[info.Kind] + " " + info.Alarm.String()
-	case event.EntryLogin:
+	case logentry.Authenticate:
 		return "login " + frame.Safe(string(info.Key))
-	case event.EntryAuth:
+	case logentry.Auth:
 		return strings.TrimSpace(info.Auth.String() + " " + cut(info.Key) + " " + cut(info.Value))
-	case event.EntryUnreadable:
+	case logentry.Invalid:
 		if e.Type == raft.EntryNormal {
 			return strconv.Itoa(len(e.Data)) + " bytes"
 		}
@@ -48,11 +48,11 @@ func payload(e *raft.Entry, most int, tail string) string {
 
 // entryNames are the entries of which the kind says enough, or the beginning.
 var entryNames = [...]string{
-	event.EntryOther: "request", event.EntryNoop: "no-op", event.EntryTxn: "txn",
-	event.EntryLeaseGrant: "lease grant", event.EntryLeaseRevoke: "lease revoke",
-	event.EntryLeaseCheckpoint: "lease checkpoint", event.EntryAlarmList: "alarm list",
-	event.EntryAlarmRaise: "alarm activate", event.EntryAlarmEnd: "alarm deactivate",
-	event.EntryAttributes: "member attributes",
+	logentry.Other: "request", logentry.Noop: "no-op", logentry.Txn: "txn",
+	logentry.LeaseGrant: "lease grant", logentry.LeaseRevoke: "lease revoke",
+	logentry.LeaseCheckpoint: "lease checkpoint", logentry.AlarmList: "alarm list",
+	logentry.AlarmActivate: "alarm activate", logentry.AlarmDeactivate: "alarm deactivate",
+	logentry.Attributes: "member attributes",
 }
 
 // rangeTail marks a request for more than one key.

@@ -8,7 +8,7 @@ import (
 	"go.etcd.io/etcd/api/v3/membershippb"
 	"google.golang.org/protobuf/proto"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/theme"
@@ -107,7 +107,7 @@ func TestLabels(t *testing.T) {
 		arrow := []rune(c.want)[2]
 		want := [details]string{c.want, strings.TrimPrefix(c.want, "n3"), string(arrow)}
 		for d := full; d < details; d++ {
-			got := string(appendLabel(nil, &event.Message{Message: c.m, Copy: c.copy}, d, &g, i18n.English))
+			got := string(appendLabel(nil, &transport.Message{Message: c.m, Duplicate: c.copy}, d, &g, i18n.English))
 			if got != want[d] {
 				t.Errorf("type %d in detail %d is %q, want %q", c.m.Type, d, got, want[d])
 			}

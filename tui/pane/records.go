@@ -2,7 +2,7 @@ package pane
 
 import (
 	"etcdscope/cluster/disk"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/raft/wal"
@@ -15,7 +15,7 @@ func (s *Input) value(e *raft.Entry) string { return payload(e, 16, string(s.The
 
 // fillRecords fills the table of the log's newest records, the newest first: what is not on the disk yet stands on top,
 // and above it what is not even written.
-func (p *Disk) fillRecords(s *Input, m *event.MemberView) {
+func (p *Disk) fillRecords(s *Input, m *state.MemberView) {
 	t, all := s.Theme, &p.records
 	all.Begin(t, s.Focused,
 		block.Column{Head: s.say("record.head")},
@@ -64,7 +64,7 @@ func (p *Disk) fillRecords(s *Input, m *event.MemberView) {
 }
 
 // stored says whether a record would survive a power cut. The file of an old one may be gone.
-func stored(d *event.DiskView, r *wal.RecordInfo) bool {
+func stored(d *state.DiskView, r *wal.RecordInfo) bool {
 	for i := range d.Files {
 		if d.Files[i].Name == r.File {
 			return r.Offset+r.Length <= d.Files[i].Synced
@@ -74,13 +74,13 @@ func stored(d *event.DiskView, r *wal.RecordInfo) bool {
 }
 
 // replaced says whether a record only tells of an older commit than the next one.
-func replaced(d *event.DiskView, r, next *wal.RecordInfo) bool {
+func replaced(d *state.DiskView, r, next *wal.RecordInfo) bool {
 	return r.Type == wal.StateType && next.Type == wal.StateType && r.Term == next.Term && r.Vote == next.Vote &&
 		stored(d, r) == stored(d, next)
 }
 
 // record is the name of a record, and what it holds.
-func record(s *Input, m *event.MemberView, r *wal.RecordInfo) (name, holds string) {
+func record(s *Input, m *state.MemberView, r *wal.RecordInfo) (name, holds string) {
 	n := i18n.Number(r.Index)
 	switch r.Type {
 	case wal.EntryType:
@@ -103,7 +103,7 @@ func record(s *Input, m *event.MemberView, r *wal.RecordInfo) (name, holds strin
 }
 
 // fillFiles fills the table of the files, the database at its end. Where it is short it shows the file that is written.
-func (p *Disk) fillFiles(s *Input, m *event.MemberView) {
+func (p *Disk) fillFiles(s *Input, m *state.MemberView) {
 	t, all := s.Theme, &p.files
 	all.Begin(t, false,
 		block.Column{Head: s.say("file.head")}, block.Column{Head: s.say("file.size"), Right: true},

@@ -3,7 +3,8 @@ package pane
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/panes"
@@ -13,8 +14,8 @@ import (
 // Requests shows the requests of all clients as bars on one axis with the faults, and why an old value is allowed.
 type Requests struct {
 	charter trace.ChartBuilder
-	view    *event.View
-	id      event.OpID // the request at the cursor; 0: the one that tells most
+	view    *state.View
+	id      api.OpID // the request at the cursor; 0: the one that tells most
 	bars    bars
 }
 
@@ -53,9 +54,9 @@ func (p *Requests) Blocks(l *block.List, s *Input) {
 }
 
 // GotOld says whether one of the newest requests brought an old value.
-func GotOld(v *event.View) bool {
+func GotOld(v *state.View) bool {
 	const newest = 16
-	old := func(o *event.Op) bool { return trace.Classify(v, o) >= trace.StaleSerializable }
+	old := func(o *api.Op) bool { return trace.Classify(v, o) >= trace.StaleSerializable }
 	return slices.ContainsFunc(v.Ops[max(0, len(v.Ops)-newest):], old)
 }
 
@@ -104,9 +105,9 @@ func (p *Requests) Key(key string, s *Input) Result {
 	case "down", "j":
 		p.id = all[min(len(all)-1, p.bars.at+1)].Op.ID
 	case "enter":
-		return Result{Handled: true, Command: string(line(nil).text("goto @").num(max(o.Asked, o.Ended)))}
+		return Result{Handled: true, Command: string(line(nil).text("goto @").num(max(o.CallEvent, o.ReturnEvent)))}
 	case "f":
-		return Result{Handled: true, Command: "follow " + o.Title()}
+		return Result{Handled: true, Command: "follow " + o.Label()}
 	default:
 		return none()
 	}
@@ -124,7 +125,7 @@ func (p *Requests) Hints(s *Input) []Hint {
 		for i := range list {
 			list[i].Disabled = s.say("off.no-request-yet")
 		}
-	} else if o := p.bars.chosen().Op; !o.Writes() && !o.Gets() {
+	} else if o := p.bars.chosen().Op; !o.IsWrite() && !o.IsGet() {
 		list[2].Disabled = s.say("off.no-write-no")
 	}
 	return list

@@ -11,7 +11,9 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
@@ -110,7 +112,7 @@ func randomMember(
 	}
 	m := w.member(id)
 	m.Up, m.Paused = rapid.IntRange(0, 4).Draw(t, "up") > 0, rapid.IntRange(0, 4).Draw(t, "paused") == 0
-	m.Down = rapid.SampledFrom([]string{"", "crashed", "damaged: record 7\x1b[2J at offset 900"}).Draw(t, "down")
+	m.DownReason = rapid.SampledFrom([]string{"", "crashed", "damaged: record 7\x1b[2J at offset 900"}).Draw(t, "down")
 }
 
 // furnish adds a past, branches and, where there is a second member, its store and disk.
@@ -154,7 +156,7 @@ func TestAnySceneInAnyRectangle(t *testing.T) {
 }
 
 // given is the command that a line gives.
-func given(t *testing.T, line string) event.Command {
+func given(t *testing.T, line string) control.Command {
 	t.Helper()
 	call, err := command.Parse(line, config.MaxNodes, 0)
 	if err != nil {
@@ -182,7 +184,7 @@ func TestRealRun(t *testing.T) {
 		}
 		return past[id-1]
 	}
-	do := func(cmd event.Command) {
+	do := func(cmd control.Command) {
 		e := new(event.Event)
 		if err := c.Do(cmd, e); err == nil {
 			past = append(past, e)
@@ -197,9 +199,9 @@ func TestRealRun(t *testing.T) {
 		case 100:
 			do(given(t, fmt.Sprintf("put x %d", i)))
 		case 300:
-			do(command.ToMembers(event.Poweroff, raft.ID(1+i%5)))
+			do(command.ToMembers(opcode.Poweroff, raft.ID(1+i%5)))
 		case 600:
-			do(command.ToMembers(event.Restart, 1, 2, 3, 4, 5))
+			do(command.ToMembers(opcode.Restart, 1, 2, 3, 4, 5))
 		}
 		if i%30 != 0 {
 			continue

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
@@ -34,7 +36,7 @@ func (s *Input) selectedName() string {
 func (s *Input) lang() i18n.Lang { return s.Lang }
 
 // member returns the member with the ID, or nil.
-func (s *Input) member(id raft.ID) *event.MemberView {
+func (s *Input) member(id raft.ID) *state.MemberView {
 	if s.View == nil || id == raft.None || int(id) > len(s.View.Members) {
 		return nil
 	}
@@ -42,7 +44,7 @@ func (s *Input) member(id raft.ID) *event.MemberView {
 }
 
 // selected returns the selected member; with nothing selected the leader, on which the keys then act, or the first one.
-func (s *Input) selected() *event.MemberView {
+func (s *Input) selected() *state.MemberView {
 	if m := s.member(s.Selected); m != nil {
 		return m
 	}
@@ -61,7 +63,7 @@ func (s *Input) row() int {
 }
 
 // leader returns the leader, or nil.
-func (s *Input) leader() *event.MemberView {
+func (s *Input) leader() *state.MemberView {
 	if s.View == nil {
 		return nil
 	}
@@ -69,10 +71,10 @@ func (s *Input) leader() *event.MemberView {
 }
 
 // link returns the link between two members; a view without links has only whole ones.
-func (s *Input) link(from, to raft.ID) event.Link {
+func (s *Input) link(from, to raft.ID) transport.Link {
 	l := s.View.Links
-	if l == nil || from == raft.None || to == raft.None || int(max(from, to)) > l.Nodes() {
-		return event.Link{}
+	if l == nil || from == raft.None || to == raft.None || int(max(from, to)) > l.Size() {
+		return transport.Link{}
 	}
 	return l.At(from, to)
 }
@@ -117,11 +119,11 @@ const (
 	removed    // it does not belong to the cluster any more
 )
 
-func roleOf(m *event.MemberView) role {
+func roleOf(m *state.MemberView) role {
 	switch {
-	case !m.Up && m.Down == event.DownNotStarted:
+	case !m.Up && m.DownReason == state.DownNotStarted:
 		return notStarted
-	case !m.Up && m.Down == event.DownRemoved:
+	case !m.Up && m.DownReason == state.DownRemoved:
 		return removed
 	case !m.Up:
 		return down

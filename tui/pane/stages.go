@@ -1,8 +1,8 @@
 package pane
 
 import (
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/panes"
@@ -174,7 +174,7 @@ func (p *stages) drawTime(f *frame.Frame, r frame.Rect, st frame.Style, from, to
 // waits is for how long the answer has waited for a stage that is not over.
 func (p *stages) waits(id raft.ID, stage trace.Stage) clock.Time {
 	for i := range p.way.Path {
-		if l := &p.way.Path[i]; l.Open && l.Member == id && l.Stage == stage && p.way.State != event.OpDone {
+		if l := &p.way.Path[i]; l.Open && l.Member == id && l.Stage == stage && p.way.State != api.OpDone {
 			return l.Took()
 		}
 	}

@@ -1,13 +1,13 @@
 package pane
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/block"
 )
 
 // storage says what is below the keys: what of them is on disk, and how much room and history there is.
-func (p *MVCC) storage(l *block.List, s *Input, m *event.MemberView) {
+func (p *MVCC) storage(l *block.List, s *Input, m *state.MemberView) {
 	t, v := s.Theme, m.Store
 	fact := func(label, words i18n.String, args ...string) {
 		l.Fact(block.Detail, t.Text, s.tell(label), s.tell(words, args...))
@@ -18,7 +18,7 @@ func (p *MVCC) storage(l *block.List, s *Input, m *event.MemberView) {
 	}
 	words := i18n.Text("store.has")
 	switch {
-	case m.Batch:
+	case m.BackendBusy:
 		words = i18n.Text("store.writes")
 	case v.Pending > 0:
 		words = i18n.Text("store.waits")

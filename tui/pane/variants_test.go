@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
@@ -157,10 +158,10 @@ func TestStorage(t *testing.T) {
 	note("written")
 	store.SetRow(mvcc.BucketLease, "one", []byte("1"))
 	note("a lease is granted")
-	w.member(2).Batch = true
+	w.member(2).BackendBusy = true
 	w.member(2).Quota = 24 << 10
 	note("a commit runs, and the quota is small")
-	w.member(2).Batch, w.member(2).Quota = false, -1
+	w.member(2).BackendBusy, w.member(2).Quota = false, -1
 	must(store.Compact(9))
 	note("compaction at 9")
 	for store.Compacting() {
@@ -174,8 +175,8 @@ func TestStorage(t *testing.T) {
 		must(err)
 		note("defragmentation")
 	}
-	w.member(2).Quota, w.member(2).Alarms = 16<<10, []event.Alarm{{Member: 2, Kind: event.NoSpace}}
-	w.member(2).Defrag = event.DefragView{Rows: 40, Total: 120}
+	w.member(2).Quota, w.member(2).Alarms = 16<<10, []api.Alarm{{Member: 2, Kind: api.AlarmNoSpace}}
+	w.member(2).Defrag = state.DefragView{Rows: 40, Total: 120}
 	note("no space")
 	golden(t, "mvcc-storage", text)
 }
@@ -211,7 +212,7 @@ func TestNothingThere(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, v := range []*event.View{nil, {}} {
+	for _, v := range []*state.View{nil, {}} {
 		s := &Input{View: v, Theme: &dark}
 		for _, p := range all() {
 			draw(p, s, 80, 12)

@@ -3,7 +3,7 @@ package pane
 import (
 	"bytes"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/block"
 	"etcdscope/tui/frame"
@@ -17,7 +17,7 @@ var watchStates = [...]string{
 }
 
 // follow fills the table of watchers: what each follows, and how much of it it has.
-func (p *MVCC) follow(s *Input, m *event.MemberView) {
+func (p *MVCC) follow(s *Input, m *state.MemberView) {
 	t, all := s.Theme, &p.watchers
 	all.Plain = true
 	all.Begin(t, false, block.Column{}, block.Column{}, block.Column{}, block.Column{Grow: true})

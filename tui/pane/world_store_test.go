@@ -5,6 +5,7 @@ import (
 	"etcdscope/cluster/disk"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/transport"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 	"etcdscope/raft/wal"
@@ -102,26 +103,26 @@ func (w *world) past(s *Input) {
 		}
 		list = append(list, &e)
 	}
-	add(95_000, event.Event{Kind: event.Tick, Member: 2, Salience: event.Story, Facts: []raft.Fact{{
-		Kind: raft.FactCandidate, Term: 3,
+	add(95_000, event.Event{Kind: event.Tick, Member: 2, Level: event.LevelSummary, Trace: []raft.TraceEvent{{
+		Kind: raft.TraceCandidate, Term: 3,
 		Rule: rule("election-timeout", "Raft §5.2"),
 	}}})
-	vote := &event.Message{ID: 7, Message: raft.Message{Type: raft.MsgVoteResp, From: 3, To: 2, Term: 3}}
-	add(118_000, event.Event{Kind: event.Handle, Member: 2, Msg: vote, Salience: event.Story, Facts: []raft.Fact{{
-		Kind: raft.FactElected, Term: 3, N: 3, Of: 5,
+	vote := &transport.Message{ID: 7, Message: raft.Message{Type: raft.MsgVoteResp, From: 3, To: 2, Term: 3}}
+	add(118_000, event.Event{Kind: event.Handle, Member: 2, Msg: vote, Level: event.LevelSummary, Trace: []raft.TraceEvent{{
+		Kind: raft.TraceElected, Term: 3, N: 3, Of: 5,
 		Rule: rule("majority-elects", "Raft §5.2"),
 	}}})
 	for i := range clock.Time(14) {
-		beat := &event.Message{ID: uint64(10 + i)}
+		beat := &transport.Message{ID: uint64(10 + i)}
 		beat.Message = raft.Message{Type: raft.MsgHeartbeat, From: 2, To: 1, Term: 3}
-		add(120_000+i*1000, event.Event{Kind: event.Deliver, Member: 1, Msg: beat, Salience: event.Protocol})
+		add(120_000+i*1000, event.Event{Kind: event.Deliver, Member: 1, Msg: beat, Level: event.LevelProtocol})
 	}
-	saved := event.Event{Kind: event.WALWrite, Member: 2, What: &event.Saved{Term: 3, Behind: 7, Last: 8}}
-	saved.Salience = event.Protocol
+	saved := event.Event{Kind: event.WALWrite, Member: 2, Payload: &event.WALSave{Term: 3, PrevIndex: 7, Last: 8}}
+	saved.Level = event.LevelProtocol
 	add(140_000, saved)
-	add(148_300, event.Event{Kind: event.FsyncDone, Member: 1, What: event.Synced(7), Salience: event.Protocol})
-	apply := event.Event{Kind: event.Apply, Member: 2, What: &event.Applied{Term: 3, Index: 7, Rev: 13, N: 1}}
-	apply.Salience = event.Protocol
+	add(148_300, event.Event{Kind: event.FsyncDone, Member: 1, Payload: event.SyncedIndex(7), Level: event.LevelProtocol})
+	apply := event.Event{Kind: event.Apply, Member: 2, Payload: &event.Applied{Term: 3, Index: 7, Rev: 13, N: 1}}
+	apply.Level = event.LevelProtocol
 	add(152_000, apply)
 	s.End, s.Pos = uint64(len(list)), uint64(len(list)-1)
 	s.Event = func(id uint64) *event.Event {
@@ -160,7 +161,7 @@ func (w *world) everything() *Input {
 	w.disk(2)
 	w.leases()
 	w.claims()
-	w.member(2).Inbox = []*event.Message{w.view.Flights[1].Message}
+	w.member(2).Inbox = []*transport.Message{w.view.InFlight[1].Message}
 	s := w.scene()
 	w.past(s)
 	w.history(s)

@@ -9,6 +9,8 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 	"etcdscope/tui/theme"
 )
@@ -16,8 +18,8 @@ import (
 // world builds a view by hand, so that what a test draws is known to the last cell.
 type world struct {
 	t     testing.TB
-	view  *event.View
-	links []event.Link
+	view  *state.View
+	links []transport.Link
 
 	change raft.Index // the entry that changes the configuration, in every log that follows
 }
@@ -27,17 +29,19 @@ func newWorld(t testing.TB, n int) *world {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &world{t: t, view: &event.View{Config: &conf, At: 148_300}, links: make([]event.Link, n*n)}
+	w := &world{t: t, view: &state.View{Config: &conf, At: 148_300}, links: make([]transport.Link, n*n)}
 	for id := range n {
-		w.view.Members = append(w.view.Members, &event.MemberView{ID: raft.ID(id + 1), Up: true, Inc: 1})
+		w.view.Members = append(w.view.Members, &state.MemberView{ID: raft.ID(id + 1), Up: true, Incarnation: 1})
 	}
-	w.view.Links = event.NewLinks(n, w.links)
+	w.view.Links = transport.NewLinks(n, w.links)
 	return w
 }
 
-func (w *world) link(from, to int) *event.Link { return &w.links[(from-1)*len(w.view.Members)+to-1] }
+func (w *world) link(from, to int) *transport.Link {
+	return &w.links[(from-1)*len(w.view.Members)+to-1]
+}
 
-func (w *world) member(id int) *event.MemberView { return w.view.Members[id-1] }
+func (w *world) member(id int) *state.MemberView { return w.view.Members[id-1] }
 
 // log gives a member a real raft log behind the index first-1 with these terms; entry 3 puts k3=3, and
 // entries that begin a term are empty.
@@ -82,15 +86,15 @@ func (w *world) put(key, value []byte) []byte {
 }
 
 // send puts a message in flight that has gone the given part (percent) of its way of 20 ms.
-func (w *world) send(m raft.Message, percent int) *event.Flight {
+func (w *world) send(m raft.Message, percent int) *transport.InFlight {
 	way := 20 * clock.Millisecond
 	sent := w.view.At - way*clock.Time(percent)/100
-	id := uint64(len(w.view.Flights) + 101)
-	w.view.Flights = append(w.view.Flights, event.Flight{
-		Message:   &event.Message{Message: m, ID: id, SentAt: sent, SentBy: id - 100, SenderInc: 1},
+	id := uint64(len(w.view.InFlight) + 101)
+	w.view.InFlight = append(w.view.InFlight, transport.InFlight{
+		Message:   &transport.Message{Message: m, ID: id, SentAt: sent, SentBy: id - 100, SenderIncarnation: 1},
 		DeliverAt: sent + way,
 	})
-	return &w.view.Flights[len(w.view.Flights)-1]
+	return &w.view.InFlight[len(w.view.InFlight)-1]
 }
 
 // scene returns a scene of the world in the dark theme.
@@ -99,7 +103,7 @@ func (w *world) scene() *Input {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return &Input{View: w.view, Now: w.view.At, Theme: &dark, Selected: 2, Detail: event.Protocol}
+	return &Input{View: w.view, Now: w.view.At, Theme: &dark, Selected: 2, Detail: event.LevelProtocol}
 }
 
 // timers sets what is left of a member's timer, and what there was.
@@ -132,7 +136,7 @@ func classroom(t testing.TB) *world {
 	w.timers(1, 11, 18)
 	w.timers(3, 17, 19)
 	w.timers(4, 8, 20)
-	w.member(5).Up, w.member(5).Down = false, "power off"
+	w.member(5).Up, w.member(5).DownReason = false, "power off"
 	w.traffic()
 	return w
 }

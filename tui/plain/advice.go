@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 )
@@ -14,40 +16,40 @@ import (
 type advice struct {
 	times int
 	alone bool // where it fits, nothing else is worth a try
-	fits  func(g *explain.Connectivity, v *event.View) bool
+	fits  func(g *explain.Connectivity, v *state.View) bool
 	key   string // of its words in the book; {who} are the members that are down
 }
 
 // advices are looked at in this order; the first that fits is given.
 var advices = []advice{
-	{2, true, func(_ *explain.Connectivity, v *event.View) bool { return v.At == 0 }, "advice.time-stands-still"},
-	{2, true, func(_ *explain.Connectivity, v *event.View) bool { return frozen(v) }, "advice.mend"},
-	{2, true, func(_ *explain.Connectivity, v *event.View) bool { return restoring(v) }, "advice.restoring"},
-	{2, true, func(g *explain.Connectivity, _ *event.View) bool { return g.Best < g.Need }, "moment.NoQuorum.do"},
-	{1, true, func(g *explain.Connectivity, v *event.View) bool { return g.Groups > 1 && !waits(v) }, "advice.one-side"},
-	{3, true, func(g *explain.Connectivity, v *event.View) bool { return !g.Works || waits(v) }, "advice.next"},
-	{1, false, func(_ *explain.Connectivity, v *event.View) bool { return len(v.Ops) == 0 }, "advice.why-or-put"},
-	{1, false, func(g *explain.Connectivity, _ *event.View) bool { return g.Up == g.Of && g.Groups == 1 }, "advice.crash"},
-	{1, false, func(g *explain.Connectivity, _ *event.View) bool { return g.Up < g.Of }, "advice.restart"},
-	{1, false, func(g *explain.Connectivity, _ *event.View) bool { return g.Groups == 1 && g.Of > 2 }, "advice.cut"},
-	{1, false, func(g *explain.Connectivity, _ *event.View) bool { return g.Groups > 1 }, "advice.heal"},
-	{1, false, func(g *explain.Connectivity, _ *event.View) bool { return g.Groups == 1 }, "advice.help"},
+	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return v.At == 0 }, "advice.time-stands-still"},
+	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return frozen(v) }, "advice.mend"},
+	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return restoring(v) }, "advice.restoring"},
+	{2, true, func(g *explain.Connectivity, _ *state.View) bool { return g.Best < g.Need }, "moment.NoQuorum.do"},
+	{1, true, func(g *explain.Connectivity, v *state.View) bool { return g.Groups > 1 && !waits(v) }, "advice.one-side"},
+	{3, true, func(g *explain.Connectivity, v *state.View) bool { return !g.Works || waits(v) }, "advice.next"},
+	{1, false, func(_ *explain.Connectivity, v *state.View) bool { return len(v.Ops) == 0 }, "advice.why-or-put"},
+	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Up == g.Of && g.Groups == 1 }, "advice.crash"},
+	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Up < g.Of }, "advice.restart"},
+	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Groups == 1 && g.Of > 2 }, "advice.cut"},
+	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Groups > 1 }, "advice.heal"},
+	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Groups == 1 }, "advice.help"},
 }
 
 // frozen says whether a member stands still that is not down.
-func frozen(v *event.View) bool {
-	return slices.ContainsFunc(v.Members, func(m *event.MemberView) bool { return m.Up && m.Paused })
+func frozen(v *state.View) bool {
+	return slices.ContainsFunc(v.Members, func(m *state.MemberView) bool { return m.Up && m.Paused })
 }
 
 // restoring says whether a member is being restored: it starts by itself.
-func restoring(v *event.View) bool {
-	return slices.ContainsFunc(v.Members, func(m *event.MemberView) bool { return m.Down == event.DownRestoring })
+func restoring(v *state.View) bool {
+	return slices.ContainsFunc(v.Members, func(m *state.MemberView) bool { return m.DownReason == state.DownRestoring })
 }
 
 // waits says whether a client waits for the answer to a write or a read.
-func waits(v *event.View) bool {
-	return slices.ContainsFunc(v.Ops, func(o *event.Op) bool {
-		return o.State == event.OpPending && (o.Gets() || !explain.ValueOf(o).IsZero())
+func waits(v *state.View) bool {
+	return slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
+		return o.State == api.OpPending && (o.IsGet() || !explain.ValueOf(o).IsZero())
 	})
 }
 
@@ -67,7 +69,7 @@ func (t *talk) findOut() bool {
 
 // advise says what to type next, where a newcomer would be lost. Lessons say that themselves.
 func (t *talk) advise() {
-	if t.lesson != nil || t.detail < event.Story || t.sent {
+	if t.lesson != nil || t.detail < event.LevelSummary || t.sent {
 		return
 	}
 	if t.warned {

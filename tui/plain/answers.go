@@ -6,8 +6,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/command"
-	"etcdscope/cluster/event"
 	"etcdscope/lessons/explain"
 	"etcdscope/mvcc"
 	"etcdscope/tui/frame"
@@ -15,7 +17,7 @@ import (
 
 // noteAsked remembers what the command before asked of the cluster, if it asked.
 func (t *talk) noteAsked() {
-	if a := t.screen.Note(t.s.Event(t.s.Pos())); a != (event.Asked{}) {
+	if a := t.screen.Note(t.s.Event(t.s.Pos())); a != (api.OpRange{}) {
 		t.asked = append(t.asked, a)
 	}
 }
@@ -38,12 +40,12 @@ func (t *talk) shell() error {
 func (t *talk) answers() {
 	waiting := t.asked[:0]
 	for _, a := range t.asked {
-		ops, all := t.s.View().Answers(a)
+		ops, all := t.s.View().OpsInRange(a)
 		if !all {
 			waiting = append(waiting, a)
 			continue
 		}
-		table := frame.Columns(event.AnswerTable(ops))
+		table := frame.Columns(apitext.Table(ops))
 		for _, line := range table {
 			t.print("  " + line)
 			t.spoke = true
@@ -58,25 +60,25 @@ func (t *talk) answers() {
 }
 
 // told says whether the story tells how an operation ends, and all that it brought.
-func told(o *event.Op) bool {
-	switch does := o.Does(); {
+func told(o *api.Op) bool {
+	switch does := o.KVOp(); {
 	case does.Put != nil || does.Delete != nil:
 		return true
 	case does.Txn != nil:
 		return toldTxn(o)
-	case o.Way() == event.ByStream:
-		return o.Err == event.ErrCompacted
+	case o.Mode() == api.Streaming:
+		return o.Err == apierr.ErrCompacted
 	case does.Range != nil:
-		return o.Unanswered() || o.Err == event.ErrCompacted ||
-			(o.ReadsNewest() || o.ReadsPast()) && o.State == event.OpDone &&
+		return o.NoResponse() || o.Err == apierr.ErrCompacted ||
+			(o.ReadsLatest() || o.ReadsHistorical()) && o.State == api.OpDone &&
 				(len(o.KVs) == 0 || utf8.RuneCount(o.KVs[0].Key) < 12 && utf8.RuneCount(o.KVs[0].Value) < 8)
 	}
-	return o.Claim != nil
+	return o.Contender != nil
 }
 
 // toldTxn is told for a transaction: the story has its writes, or that a condition does not hold, but nothing that is
 // read or done instead.
-func toldTxn(o *event.Op) bool {
+func toldTxn(o *api.Op) bool {
 	switch t := o.Txn; {
 	case t == nil:
 		return !explain.ValueOf(o).IsZero()
@@ -89,14 +91,14 @@ func toldTxn(o *event.Op) bool {
 }
 
 // reply says how an operation ended.
-func (t *talk) reply(o *event.Op) {
+func (t *talk) reply(o *api.Op) {
 	client := t.names().Client(t.lang(), o.Client())
 	switch {
-	case o.State == event.OpDone:
-		t.say("plain.gets-answer", "client", client, "answer", cmp.Or(o.Text(), "OK"))
-	case o.State == event.OpFailed:
+	case o.State == api.OpDone:
+		t.say("plain.gets-answer", "client", client, "answer", cmp.Or(apitext.Summary(o), "OK"))
+	case o.State == api.OpFailed:
 		t.say("plain.refused", "client", client, "why", o.Err)
-	case !o.Changes():
+	case !o.Mutates():
 		t.say("plain.stops-waiting", "client", client)
 	default:
 		t.say("plain.stops-waiting-for-write", "client", client)

@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/reply"
 	"etcdscope/cluster/suggest"
 	"etcdscope/lessons/explain"
@@ -54,9 +55,9 @@ func (t *talk) obey(line string) bool {
 	}
 	t.answers()
 	switch {
-	case errors.Is(err, errdefs.Quiet) && t.lesson != nil && !t.lesson.View().Met:
+	case errors.Is(err, errdefs.NoActivity) && t.lesson != nil && !t.lesson.View().Met:
 		t.say("plain.no-news")
-	case errors.Is(err, errdefs.Quiet):
+	case errors.Is(err, errdefs.NoActivity):
 		t.say("plain.nothing-happens")
 	case err != nil:
 		t.complain(err)
@@ -65,7 +66,7 @@ func (t *talk) obey(line string) bool {
 	}
 	t.beside()
 	t.differs()
-	if t.given(call).Brought(event.PowerLost) {
+	if t.given(call).HasChange(fault.PowerLost) {
 		t.luck(before)
 	}
 	t.afterMove()
@@ -104,7 +105,7 @@ func (t *talk) carryOut(call *command.Call) error {
 		if t.s.Event(t.s.Pos()) != t.last {
 			t.elsewhere()
 		}
-	case t.detail < event.Story:
+	case t.detail < event.LevelSummary:
 		t.protocol(before)
 	default:
 		t.narrate(before)
@@ -124,7 +125,7 @@ func (t *talk) carryOut(call *command.Call) error {
 }
 
 // run gives a call to the lesson, or to the session.
-func (t *talk) run(call *command.Call) (reply.Reply, error) {
+func (t *talk) run(call *command.Call) (reply.Result, error) {
 	if t.lesson == nil {
 		return t.s.Run(call)
 	}
@@ -138,7 +139,7 @@ func (t *talk) run(call *command.Call) (reply.Reply, error) {
 }
 
 // brief is what of the session's answer is worth hearing: the new moment is told in words.
-func (t *talk) brief(call *command.Call, brought *reply.Reply) string {
+func (t *talk) brief(call *command.Call, brought *reply.Result) string {
 	out := i18n.Result(t.lang(), brought)
 	switch {
 	case call.Action == command.Help:
@@ -147,12 +148,12 @@ func (t *talk) brief(call *command.Call, brought *reply.Reply) string {
 		out = call.Words.In(t.opt.Lang)
 	case call.Command != nil || out == "":
 		return ""
-	case t.detail < event.Story:
+	case t.detail < event.LevelSummary:
 	case brought.Code == reply.Undone:
 		return t.pick("plain.taken-back") + brought.Text + t.pick("word.full-stop")
-	case brought.Code == reply.Moment:
+	case brought.Code == reply.Moved:
 		return ""
-	case brought.Code == reply.Interrupted, brought.Code == reply.NeverHeld:
+	case brought.Code == reply.Interrupted, brought.Code == reply.ConditionNotMet:
 		return i18n.ResultSummary(t.lang(), brought) + t.pick("word.full-stop")
 	}
 	t.spoke = true
@@ -229,21 +230,21 @@ func (t *talk) rule(name string) {
 
 // suggestWord lets a refusal of an unknown command name a word of the text mode, when no command is near.
 func suggestWord(line string, err error) error {
-	var wrong *errdefs.Refusal
+	var wrong *errdefs.CommandError
 	first, _, _ := strings.Cut(strings.TrimSpace(line), " ")
-	if errors.As(err, &wrong) && wrong.Near == "" && !command.Begins(first) {
+	if errors.As(err, &wrong) && wrong.Suggestion == "" && !command.Begins(first) {
 		var names []string
 		for _, w := range words() {
 			names = append(names, w.name)
 		}
-		wrong.Near = suggest.Word(first, names)
+		wrong.Suggestion = suggest.Word(first, names)
 	}
 	return err
 }
 
 // setDetail shows or changes how much is told, and how far step goes.
 func (t *talk) setDetail(level string) {
-	for l := event.Bytes; l <= event.Story; l++ {
+	for l := event.LevelBytes; l <= event.LevelSummary; l++ {
 		if l.String() == level {
 			t.detail = l
 			t.s.SetDetail(l)

@@ -11,9 +11,9 @@ import (
 // glossary says what a word of the field means, or what all of them do. It needs no cluster.
 func (t *talk) glossary(word string) bool {
 	text, err := glossary.Explain(t.lang(), word)
-	var unknown *errdefs.Refusal
+	var unknown *errdefs.CommandError
 	if errors.As(err, &unknown) {
-		unknown.Write = "glossary"
+		unknown.Hint = "glossary"
 	}
 	if err != nil {
 		t.complain(err)

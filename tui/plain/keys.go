@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
@@ -120,9 +120,9 @@ func (t *talk) mend() {
 }
 
 // down lists who is down and can come back.
-func down(v *event.View) (ids []raft.ID) {
+func down(v *state.View) (ids []raft.ID) {
 	for _, m := range v.Members {
-		if v.Waits(m) {
+		if v.AwaitsRestart(m) {
 			ids = append(ids, m.ID)
 		}
 	}

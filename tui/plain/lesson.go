@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
 )
@@ -127,8 +127,8 @@ func (t *talk) shellLine(v *lessons.PlayerView) {
 // notePrinted remembers a line for etcdctl before the lesson lets time run on. A table that a lesson asks for comes
 // without its rules, which cannot be heard.
 func (t *talk) notePrinted() {
-	if e := t.s.Event(t.s.Pos()); e.Asked() != (event.Asked{}) && e.Request().By.WriteOut == "table" {
-		t.asked = append(t.asked, e.Asked())
+	if e := t.s.Event(t.s.Pos()); e.StartedOps() != (api.OpRange{}) && e.Request().Caller.WriteOut == "table" {
+		t.asked = append(t.asked, e.StartedOps())
 	} else {
 		t.screen.Note(e)
 	}

@@ -5,7 +5,7 @@ import (
 	"etcdscope/tui/serving"
 )
 
-// Live is a session that real programs talk to, so that its time passes by itself. Package cluster/front says what the
+// Live is a session that real programs talk to, so that its time passes by itself. Package cluster/grpcserver says what the
 // methods do.
 type Live interface {
 	// Pass lets time pass for a short while, or until something is typed.
@@ -47,7 +47,7 @@ func (t *talk) listen() error {
 		}
 		switch n := t.s.Pos() - before; {
 		case n > mostTold:
-			if data := t.s.View().Data(); !crowded && data != nil {
+			if data := t.s.View().Store(); !crowded && data != nil {
 				t.say("serve.too-much", "n", data.Revision)
 			}
 			crowded = true

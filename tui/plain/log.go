@@ -14,7 +14,7 @@ func (t *talk) log(of string) {
 	if of == "" && t.selected != raft.None {
 		of = i18n.Member(t.selected)
 	}
-	if of == "" || t.detail < event.Story {
+	if of == "" || t.detail < event.LevelSummary {
 		t.look("logs " + of)
 		return
 	}

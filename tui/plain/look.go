@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"strconv"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
 
 // messages lists what is on its way, so that drop, dup and hold have something to name.
 func (t *talk) messages(string) {
-	flights := t.s.View().Flights
+	flights := t.s.View().InFlight
 	if len(flights) == 0 {
 		t.say("plain.no-message")
 	}
@@ -26,7 +26,7 @@ func (t *talk) messages(string) {
 }
 
 // which is the member that a line names, or the one that keys act on, or n1; nil after a complaint.
-func (t *talk) which(name string) *event.MemberView {
+func (t *talk) which(name string) *state.MemberView {
 	id := max(t.target(), 1)
 	if name != "" {
 		var n uint64

@@ -58,7 +58,7 @@ func (t *talk) read(p pane.Pane, member string) {
 		Branches: s.Branches(), Marks: s.Marks(),
 		Selected: of, Theme: &signs, Lang: t.opt.Lang,
 	}) {
-		if said == firstLines && t.detail == event.Story {
+		if said == firstLines && t.detail == event.LevelSummary {
 			t.say("plain.more-in-detail")
 			return
 		}

@@ -9,15 +9,15 @@ import (
 
 // Way tells the way of a write, what its answer waited for first, or that of a read.
 func Way(l i18n.Lang, s *session.Session, title string) []string {
-	o := s.View().Named(title)
+	o := s.View().FindOp(title)
 	if o == nil {
 		return nil
 	}
 	var lines []string
-	if slow := s.View().SlowBeside(o); slow != nil {
+	if slow := s.View().SlowOutlier(o); slow != nil {
 		lines = append(lines, panes.SlowAloud(l, s.View(), slow))
 	}
-	if o.Gets() {
+	if o.IsGet() {
 		return append(lines, panes.ReadLines(l, trace.Read(recorded(s), o))...)
 	}
 	return append(lines, panes.WayLines(l, trace.Follow(recorded(s), o), len(s.View().Members))...)
@@ -33,7 +33,7 @@ func Requests(l i18n.Lang, s *session.Session) []string {
 // lately says what came of the newest write and the newest read before the talk began, and whether an answer was slow.
 func (t *talk) lately() bool {
 	v := t.s.View()
-	write, read := v.Named(""), v.Named("get")
+	write, read := v.FindOp(""), v.FindOp("get")
 	var c trace.ChartBuilder
 	chart := c.Chart(recorded(t.s), t.s.Pos())
 	for i := range chart.Bars {
@@ -44,8 +44,8 @@ func (t *talk) lately() bool {
 	if write == nil {
 		return read != nil
 	}
-	slow := v.SlowBeside(write)
-	if v.Slow(write) {
+	slow := v.SlowOutlier(write)
+	if v.IsSlow(write) {
 		slow = write
 	}
 	if slow != nil {

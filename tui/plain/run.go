@@ -8,8 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/etcdctl"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
@@ -47,16 +49,16 @@ type talk struct {
 	s        *session.Session // nil: the menu
 	owned    bool             // s is closed by the talk
 	lesson   *lessons.Player  // nil: free play
-	detail   event.Salience   // how much is told
+	detail   event.Level      // how much is told
 	selected raft.ID          // None: words alone mean the leader
 	met      bool             // the goal of the step has been announced
-	asked    []event.Asked    // what has no answer yet
+	asked    []api.OpRange    // what has no answer yet
 	screen   etcdctl.Screen   // what was typed as for etcdctl
 	advised  map[int]int      // how often which advice was given
 	unsure   int              // how often it was said how to find out about a write without an answer
 	twin     *twin.Twin       // a run beside s, or nil
 	compared []string         // what was said of both last
-	refused  *event.Command   // the newest that the twin refused, once that was told
+	refused  *control.Command // the newest that the twin refused, once that was told
 	unlike   string           // by what the run differs from etcd, as it was said last
 	breaking string           // the line before, if it would have changed what programs were told
 	done     bool
@@ -72,7 +74,7 @@ func Run(o Options, in io.Reader, out io.Writer) (err error) {
 	if o.Progress == nil {
 		o.Progress = &lessons.Progress{}
 	}
-	t := &talk{opt: o, in: bufio.NewReaderSize(in, longestLine), out: bufio.NewWriter(out), detail: event.Story}
+	t := &talk{opt: o, in: bufio.NewReaderSize(in, longestLine), out: bufio.NewWriter(out), detail: event.LevelSummary}
 	t.advised = map[int]int{}
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -183,7 +185,7 @@ func typedCommand(line string) bool {
 func (t *talk) attach(s *session.Session, owned bool) {
 	known := t.s == s && s.Event(s.Pos()) == t.last // a lesson goes on where it was
 	t.s, t.owned, t.selected, t.asked, t.screen = s, owned, raft.None, nil, etcdctl.Screen{}
-	if t.detail < event.Story {
+	if t.detail < event.LevelSummary {
 		s.SetDetail(t.detail)
 	}
 	if !known {

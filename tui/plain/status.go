@@ -9,6 +9,8 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -31,7 +33,7 @@ var groups = []struct {
 // status says how the cluster is: what each member does, which links are not whole, and what is wrong.
 func (t *talk) status() {
 	v := t.s.View()
-	if t.detail < event.Story {
+	if t.detail < event.LevelSummary {
 		t.figures(v)
 	}
 	for _, g := range groups {
@@ -70,11 +72,11 @@ func (t *talk) status() {
 }
 
 // timers says what time it is, and if all is set, how long every timer has left.
-func (t *talk) timers(v *event.View, all bool) {
+func (t *talk) timers(v *state.View, all bool) {
 	var left []string
 	var out []raft.ID
 	for _, m := range v.Members {
-		ticks, runs := m.Timer()
+		ticks, runs := m.ElectionTimer()
 		switch r := m.Raft.Role; {
 		case !all || !runs:
 		case r == raft.Candidate || r == raft.PreCandidate: // its timer runs again, for the next attempt
@@ -94,7 +96,7 @@ func (t *talk) timers(v *event.View, all bool) {
 }
 
 // figures say where the run is, and the numbers of every member.
-func (t *talk) figures(v *event.View) {
+func (t *talk) figures(v *state.View) {
 	branch := ""
 	for _, b := range t.s.Branches() {
 		if b.Current {
@@ -102,7 +104,7 @@ func (t *talk) figures(v *event.View) {
 		}
 	}
 	t.say("plain.place",
-		"event", t.s.Pos(), "at", t.s.Now(), "branch", branch, "seed", t.s.Config().Seed, "n", len(v.Flights))
+		"event", t.s.Pos(), "at", t.s.Now(), "branch", branch, "seed", t.s.Config().Seed, "n", len(v.InFlight))
 	for _, m := range v.Members {
 		if m.Up {
 			t.member(m)
@@ -111,14 +113,14 @@ func (t *talk) figures(v *event.View) {
 }
 
 // member says the numbers of one member.
-func (t *talk) member(m *event.MemberView) {
+func (t *talk) member(m *state.MemberView) {
 	r := &m.Raft
 	vote := t.pick("plain.nobody")
 	if r.Vote != raft.None {
 		vote = i18n.Member(r.Vote)
 	}
 	timer := ""
-	if ticks, runs := m.Timer(); runs {
+	if ticks, runs := m.ElectionTimer(); runs {
 		timer = t.pick("plain.member-timer", "ticks", ticks)
 	}
 	t.say("plain.member",
@@ -127,7 +129,7 @@ func (t *talk) member(m *event.MemberView) {
 }
 
 // links names the links that are not whole, but for those between the sides of a cut network.
-func (t *talk) links(v *event.View) {
+func (t *talk) links(v *state.View) {
 	ground := explain.Survey(v)
 	for _, a := range v.Members {
 		for _, b := range v.Members {
@@ -142,7 +144,7 @@ func (t *talk) links(v *event.View) {
 }
 
 // trouble says what is wrong with a link, or nothing.
-func (t *talk) trouble(l event.Link) string {
+func (t *talk) trouble(l transport.Link) string {
 	var what []string
 	if l.Cut {
 		what = append(what, t.pick("plain.cut"))

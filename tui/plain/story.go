@@ -2,6 +2,7 @@ package plain
 
 import (
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -36,7 +37,7 @@ type toldWrite struct {
 type topic struct {
 	moment explain.Situation
 	at     uint64        // the event behind which it is so
-	blamed *event.Change // what of that event is meant; nil: all of it
+	blamed *fault.Change // what of that event is meant; nil: all of it
 	aside  bool          // something else was asked since: say the moment again
 }
 
@@ -65,7 +66,7 @@ func (t *talk) relive(before uint64, look func(*event.Event)) {
 	pos, before := t.s.Pos(), max(before, t.s.Oldest())
 	t.complain(t.s.Relive(before, func() error {
 		for id := before + 1; id <= pos; id++ {
-			if e := t.s.Event(id); e.Salience >= event.Story || e.Stop {
+			if e := t.s.Event(id); e.Level >= event.LevelSummary || e.Milestone {
 				if _, err := t.s.Approach(id, e.At, 0); err != nil {
 					return err
 				}
@@ -86,9 +87,9 @@ func (t *talk) happened(e *event.Event) {
 		}
 	}
 	t.answers() // now, or what happens later would be heard before them
-	if e.Turn != nil && e.Turn.Election {
+	if e.Lock != nil && e.Lock.Election {
 		t.spoke, t.ends = true, true
-		t.sentence(i18n.Aloud(t.names().LockTransition(t.lang(), e.Turn)))
+		t.sentence(i18n.Aloud(t.names().LockTransition(t.lang(), e.Lock)))
 	}
 	t.warn(sc)
 	if quiet, ok := t.reader.Connectivity().Silent(); ok && quiet != t.unheard {
@@ -191,7 +192,7 @@ func (t *talk) breach(m *explain.Situation) {
 // protocol tells every event behind one, with its number and time, so that the user can go there.
 func (t *talk) protocol(before uint64) {
 	for id := max(before, t.s.Oldest()) + 1; id <= t.s.Pos(); id++ {
-		if e := t.s.Event(id); e.Salience >= t.detail {
+		if e := t.s.Event(id); e.Level >= t.detail {
 			t.sentence(t.event(e))
 		}
 	}

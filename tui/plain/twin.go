@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"etcdscope/cluster/command"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/twin"
@@ -70,7 +70,7 @@ func (t *talk) endTwin() error {
 }
 
 // forgetting are the members that go on without fsync, as they are now.
-func (t *talk) forgetting() []*event.MemberView {
+func (t *talk) forgetting() []*state.MemberView {
 	if s := t.twin.Forgetful(t.s); s != nil {
 		return slices.Clone(s.View().Members)
 	}
@@ -78,7 +78,7 @@ func (t *talk) forgetting() []*event.MemberView {
 }
 
 // luck says after a power cut which disks kept what was not synced: a user who wants to see a loss tries again.
-func (t *talk) luck(before []*event.MemberView) {
+func (t *talk) luck(before []*state.MemberView) {
 	if lucky := explain.Lucky(before, t.forgetting()); len(lucky) > 0 {
 		t.sentence(i18n.Text("reply-more.lucky-disk").In(t.lang(), "members", i18n.MembersAloud(t.lang(), lucky)))
 	}

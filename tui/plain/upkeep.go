@@ -3,13 +3,13 @@ package plain
 import (
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
 
 // facts tells what the cluster is in the middle of: alarms, a hand-over, voters that change, failing disks.
-func (t *talk) facts(v *event.View) {
+func (t *talk) facts(v *state.View) {
 	if m := v.Leader(); m != nil {
 		t.leading(m)
 	}
@@ -19,14 +19,14 @@ func (t *talk) facts(v *event.View) {
 }
 
 // faults says what is wrong with the disk of a member.
-func (t *talk) faults(m *event.MemberView) {
+func (t *talk) faults(m *state.MemberView) {
 	for i := range m.Disk.Faults {
 		t.say("plain.disk", "who", i18n.Member(m.ID), "fault", &m.Disk.Faults[i])
 	}
 }
 
 // leading says what the leader is busy with.
-func (t *talk) leading(m *event.MemberView) {
+func (t *talk) leading(m *state.MemberView) {
 	r, who := &m.Raft, i18n.Member(m.ID)
 	for _, a := range m.Alarms {
 		t.say("plain.alarm", "who", i18n.Member(a.Member), "kind", a.Kind)

@@ -5,7 +5,10 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
@@ -57,10 +60,10 @@ func (t *talk) whyMember(id raft.ID) {
 }
 
 // whyNoLeader says what a member lacks to be elected.
-func (t *talk) whyNoLeader(m *event.MemberView) {
+func (t *talk) whyNoLeader(m *state.MemberView) {
 	ground := explain.Survey(t.s.View())
 	for _, c := range ground.Chances() {
-		if c.Who == m.ID && !m.Leads() {
+		if c.Who == m.ID && !m.IsLeader() {
 			p := c.Evidence()
 			t.print(t.names().EvidenceAloud(t.lang(), &p))
 			return
@@ -77,7 +80,7 @@ func (t *talk) whyEvent(number string) {
 	switch {
 	case err != nil || e == nil && (id == 0 || id >= t.s.Oldest()):
 		t.fail("plain.no-such-event", "number", number)
-	case t.detail == event.Story || e == nil: // the way back says what is forgotten
+	case t.detail == event.LevelSummary || e == nil: // the way back says what is forgotten
 		t.lookBack(topic{at: id})
 	default:
 		t.because(e, "")
@@ -122,16 +125,16 @@ func (t *talk) lookBack(about topic) {
 
 // stillAway returns the members that a command killed or froze and that do not run, if others that it met run again.
 func (t *talk) stillAway(about topic) (away []raft.ID) {
-	var changes []event.Change
+	var changes []fault.Change
 	if e := t.s.Event(about.at); about.blamed != nil {
-		changes = []event.Change{*about.blamed}
+		changes = []fault.Change{*about.blamed}
 	} else if e != nil {
 		changes = e.Changes
 	}
 	var met []raft.ID
 	for _, x := range changes {
 		switch x.Kind {
-		case event.Killed, event.PowerLost, event.Paused:
+		case fault.Killed, fault.PowerLost, fault.Paused:
 			met = append(met, x.Members...)
 		}
 	}
@@ -161,7 +164,7 @@ func (t *talk) reason(sc *explain.Instant, m *explain.Situation) {
 func (t *talk) whyNot() {
 	sc := t.scene()
 	for _, o := range slices.Backward(sc.View.Ops) {
-		if v := explain.ValueOf(o); o.State == event.OpPending && o.Part == 0 && !v.IsZero() {
+		if v := explain.ValueOf(o); o.State == api.OpPending && o.Parent == 0 && !v.IsZero() {
 			t.reason(sc, &explain.Situation{
 				Kind: explain.Replicating, Who: o.Via, Client: o.Client(), Value: v, Index: o.Index, Term: o.Term,
 			})
@@ -173,26 +176,26 @@ func (t *talk) whyNot() {
 		return
 	}
 	waits := false
-	for _, o := range sc.View.Claims() {
-		if o.Claim.Live() && !o.Held() {
+	for _, o := range sc.View.Contenders() {
+		if o.Contender.Active() && !o.HoldsLock() {
 			waits = true
 			t.reason(sc, &explain.Situation{
-				Kind: explain.LockAcquired, Client: o.Client(), Value: explain.Value{Key: o.Name()},
+				Kind: explain.LockAcquired, Client: o.Client(), Value: explain.Value{Key: o.LockName()},
 			})
 		}
 	}
-	switch o := sc.View.WriteNamed(""); {
+	switch o := sc.View.FindWrite(""); {
 	case waits:
-	case o != nil && o.State == event.OpUnknown: // its client has given up, but what became of it?
+	case o != nil && o.State == api.OpUnknown: // its client has given up, but what became of it?
 		w := trace.Follow(recorded(t.s), o)
 		for _, line := range []string{panes.Slow(t.lang(), w), panes.Outcome(t.lang(), w)} {
 			if line != "" {
 				t.sentence(line)
 			}
 		}
-	case o != nil && o.State != event.OpDone: // it was refused
-		about := topic{at: o.Ended}
-		if t.topic.at == o.Ended { // that was just said
+	case o != nil && o.State != api.OpDone: // it was refused
+		about := topic{at: o.ReturnEvent}
+		if t.topic.at == o.ReturnEvent { // that was just said
 			about = t.topic
 		}
 		t.lookBack(about)

@@ -12,15 +12,15 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/session"
 )
 
-// Ports let real programs in. Package cluster/front has them, and says what each method does.
+// Ports let real programs in. Package cluster/grpcserver has them, and says what each method does.
 type Ports interface {
 	Attach(*session.Session)
 	Serve() error
-	Waiting() []event.Waiter
+	Waiting() []control.PendingCall
 	Connected() bool
 	Connections() int
 	Endpoints() []string
@@ -49,14 +49,14 @@ type Door struct {
 	s     *session.Session
 	woken atomic.Bool
 
-	served  time.Time      // when last
-	looked  time.Time      // at who waits
-	waiting []event.Waiter // then
-	used    bool           // somebody has asked
+	served  time.Time             // when last
+	looked  time.Time             // at who waits
+	waiting []control.PendingCall // then
+	used    bool                  // somebody has asked
 	pace    pace
 	hang    Hang
-	last    event.Waiter // who waited last, until the session knows what became of the request
-	left    event.Waiter // who gave up on a write while time stood still, until the next one asks
+	last    control.PendingCall // who waited last, until the session knows what became of the request
+	left    control.PendingCall // who gave up on a write while time stood still, until the next one asks
 }
 
 // Open opens the ports of a session. wake is called, by any goroutine, when Due has become now.

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain"
@@ -14,12 +16,12 @@ import (
 
 // Hang is a request that had to wait for the cluster. When its user looks up, that is over: so it is remembered.
 type Hang struct {
-	event.Waiter
+	control.PendingCall
 	Event uint64 // at which it had been waiting for a while; 0: there is no such request
 
 	at    *event.Event // that one, to know it again
 	since clock.Time   // when the request was first seen
-	next  event.RPC    // the oldest one that waits now
+	next  api.RPC      // the oldest one that waits now
 	seen  time.Time    // when it was last seen waiting
 }
 
@@ -28,7 +30,7 @@ const remembered = 30 * time.Second
 
 // see notes the oldest request once it has waited longer than any does in a cluster that is well. Of several in a row
 // the first one is kept: it met the trouble when that began.
-func (h *Hang) see(waiting []event.Waiter, s *session.Session, now time.Time) {
+func (h *Hang) see(waiting []control.PendingCall, s *session.Session, now time.Time) {
 	if h.Event != 0 && (now.Sub(h.seen) > remembered || s.Event(h.Event) != h.at) {
 		*h = Hang{}
 	}
@@ -42,9 +44,9 @@ func (h *Hang) see(waiting []event.Waiter, s *session.Session, now time.Time) {
 	switch long := s.Now()-h.since >= t.Ticks(t.ElectionMin)/4+10*t.LinkMax; {
 	case !long:
 	case h.Event != 0 && w.RPC == h.RPC:
-		h.Waiter, h.seen = w, now
+		h.PendingCall, h.seen = w, now
 	case h.Event == 0 || now.Sub(h.seen) > quiet:
-		h.Waiter, h.Event, h.at, h.seen = w, s.Pos(), s.Event(s.Pos()), now
+		h.PendingCall, h.Event, h.at, h.seen = w, s.Pos(), s.Event(s.Pos()), now
 	}
 }
 
@@ -60,7 +62,7 @@ func (d *Door) Hung() *Hang {
 	return &h
 }
 
-func (d *Door) waits(call event.RPC) bool { return len(d.waiting) > 0 && d.waiting[0].RPC == call }
+func (d *Door) waits(call api.RPC) bool { return len(d.waiting) > 0 && d.waiting[0].RPC == call }
 
 var hindrances, remedies = i18n.Texts("stall.*"), i18n.Texts("remedy.*")
 
@@ -76,7 +78,7 @@ func (h *Hang) Because(l i18n.Lang, at *explain.Instant) (why, remedy string) {
 func (h *Hang) Cause(at *explain.Instant, s *session.Session) uint64 {
 	stall := explain.StallOf(at, h.Via, h.RPC)
 	for _, e := range slices.Backward(s.Given()) {
-		if stall.Why != "" && e.ID <= h.Event && e.Faulty() && e.Member == cmp.Or(stall.Who, stall.Via) {
+		if stall.Why != "" && e.ID <= h.Event && e.InjectsFault() && e.Member == cmp.Or(stall.Who, stall.Via) {
 			return e.ID
 		}
 	}
@@ -87,21 +89,21 @@ func (h *Hang) Cause(at *explain.Instant, s *session.Session) uint64 {
 // It is on its way all the same.
 func (d *Door) seeWhoLeft() {
 	if len(d.waiting) > 0 {
-		d.left, d.last = event.Waiter{}, d.waiting[0]
+		d.left, d.last = control.PendingCall{}, d.waiting[0]
 		return
 	}
-	if d.last.Ask == nil {
+	if d.last.ClientAction == nil {
 		return
 	}
-	is := func(state event.OpState) bool {
-		same := func(o *event.Op) bool { return o.By.RPC == d.last.RPC && o.State == state }
+	is := func(state api.OpState) bool {
+		same := func(o *api.Op) bool { return o.Caller.RPC == d.last.RPC && o.State == state }
 		return slices.ContainsFunc(d.s.View().Ops, same)
 	}
-	if is(event.OpPending) { // the session hears a moment later than the port that a program has left
+	if is(api.OpPending) { // the session hears a moment later than the port that a program has left
 		return
 	}
-	if is(event.OpUnknown) && d.hang.Event == 0 {
+	if is(api.OpUnknown) && d.hang.Event == 0 {
 		d.left = d.last
 	}
-	d.last = event.Waiter{}
+	d.last = control.PendingCall{}
 }

@@ -9,9 +9,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -55,7 +56,7 @@ func (d *Door) news(l i18n.Lang, flows bool) string {
 		return d.whoWaits(l) + i18n.Text("serve.ask-why")[l]
 	case d.hang.Event != 0 && !past:
 		return d.hang.Words(l) + i18n.Text("serve.ask-why")[l]
-	case d.left.Ask != nil:
+	case d.left.ClientAction != nil:
 		return tell("serve.gave-up", d.left, l)
 	case len(d.waiting) > 0 && !d.hurried():
 		return d.whoWaits(l) + i18n.Text("serve.slowly")[l]
@@ -80,12 +81,12 @@ func (d *Door) whoWaits(l i18n.Lang) string {
 }
 
 // Words say who waited where, and for how long.
-func (h *Hang) Words(l i18n.Lang) string { return tell("serve.waited", h.Waiter, l) }
+func (h *Hang) Words(l i18n.Lang) string { return tell("serve.waited", h.PendingCall, l) }
 
 // Question is what the user is asked before a call changes the past.
 func Question(l i18n.Lang, s *session.Session, c *command.Call, connected bool) (text string) {
 	if e := s.Undoes(); c.Action == command.Undo && c.Command == nil && e != nil {
-		text = i18n.Text("serve.undoes").With(l, "line", frame.Truncate(frame.Safe(e.Line()), 3*keyCells, "...")) + "\n"
+		text = i18n.Text("serve.undoes").With(l, "line", frame.Truncate(frame.Safe(e.CommandLine()), 3*keyCells, "...")) + "\n"
 	}
 	if connected {
 		return text + i18n.Text("serve.change-past")[l]
@@ -112,11 +113,11 @@ func (d *Door) lostLease(l i18n.Lang) string {
 // keyCells is how much of a key is shown.
 const keyCells = 16
 
-func tell(key string, w event.Waiter, l i18n.Lang) string {
+func tell(key string, w control.PendingCall, l i18n.Lang) string {
 	what := i18n.Text("serve.connecting")[l]
 	if w.Body != nil {
-		name := frame.Truncate(frame.Safe(string(event.TraitsOf(w.Body).Key)), keyCells, "...")
-		what = strings.TrimSpace(event.RequestName(w.Body) + " " + name)
+		name := frame.Truncate(frame.Safe(string(api.TraitsOf(w.Body).Key)), keyCells, "...")
+		what = strings.TrimSpace(api.RequestName(w.Body) + " " + name)
 	}
 	return i18n.Text(key).With(l, "who", capital(i18n.Client(l, w.Client)), "member", i18n.Member(w.Via), "what", what,
 		"seconds", fmt.Sprintf("%.1f", float64(w.Waited)/float64(clock.Second)))

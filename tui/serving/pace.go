@@ -4,8 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
+	"etcdscope/cluster/opcode"
 )
 
 // Who types a request wants to see it travel, and etcdctl waits five seconds for that. A program that stays, or asks
@@ -27,7 +29,7 @@ const (
 
 // pace remembers which request is shown slowly.
 type pace struct {
-	shown   event.RPC // that one
+	shown   api.RPC   // that one
 	seen    time.Time // when a request that could be was last seen waiting
 	crowded time.Time // when one was seen that is not
 }
@@ -35,12 +37,12 @@ type pace struct {
 // busy says whether requests follow each other so closely that none of them is shown.
 func (p *pace) busy(now time.Time) bool { return now.Sub(p.crowded) < quiet }
 
-func (p *pace) see(waiting []event.Waiter, now time.Time) {
+func (p *pace) see(waiting []control.PendingCall, now time.Time) {
 	for _, w := range waiting {
 		switch {
 		case !worthSeeing(w):
 			continue
-		case now.Sub(p.seen) >= quiet && w.Stayed < justCame:
+		case now.Sub(p.seen) >= quiet && w.ConnectedFor < justCame:
 			p.shown = w.RPC
 		case w.RPC != p.shown:
 			p.crowded = now
@@ -50,20 +52,20 @@ func (p *pace) see(waiting []event.Waiter, now time.Time) {
 }
 
 // worthSeeing is false for what clients ask by themselves, beside that which their user wants.
-func worthSeeing(w event.Waiter) bool {
-	if w.Body == nil || w.Patience != 0 && w.Patience < leastPatience {
+func worthSeeing(w control.PendingCall) bool {
+	if w.Body == nil || w.Timeout != 0 && w.Timeout < leastPatience {
 		return false
 	}
-	t := event.TraitsOf(w.Body)
-	return t.Kind == event.ClientGet || t.Changes && t.Kind != event.ClientLeaseKeepAlive
+	t := api.TraitsOf(w.Body)
+	return t.Kind == opcode.ClientGet || t.Mutates && t.Kind != opcode.ClientLeaseKeepAlive
 }
 
 // allowance is for how long a request may be shown slowly.
-func allowance(w event.Waiter) clock.Time {
-	if w.Patience == 0 {
+func allowance(w control.PendingCall) clock.Time {
+	if w.Timeout == 0 {
 		return longestShow
 	}
-	return min(longestShow, w.Patience/2)
+	return min(longestShow, w.Timeout/2)
 }
 
 // hurried says whether somebody waits for whom time must be as fast as the wall clock. In the past nobody is helped by
@@ -72,7 +74,7 @@ func (d *Door) hurried() bool {
 	if d.s.Pos() < d.s.End() {
 		return false
 	}
-	return d.pace.busy(d.served) || slices.ContainsFunc(d.waiting, func(w event.Waiter) bool {
+	return d.pace.busy(d.served) || slices.ContainsFunc(d.waiting, func(w control.PendingCall) bool {
 		return w.RPC != d.pace.shown || w.Waited >= allowance(w)
 	})
 }

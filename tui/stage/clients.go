@@ -4,8 +4,11 @@ import (
 	"bytes"
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -22,7 +25,7 @@ type wish struct {
 	named bool       // its name has large letters, too
 	box   frame.Rect // empty: there is no room
 
-	id      event.OpID
+	id      api.OpID
 	subject bool // the headline speaks of this client
 	frozen  bool
 }
@@ -53,20 +56,20 @@ func (p *Stage) drawClients(s *Input) {
 
 // wishOf is the newest thing that a client wants or has: a write or a read, while it waits and shortly after; a watch
 // or a lock, for as long as it goes on.
-func (p *Stage) wishOf(s *Input, c *event.ClientView) (w wish, ok bool) {
+func (p *Stage) wishOf(s *Input, c *state.ClientView) (w wish, ok bool) {
 	for _, o := range slices.Backward(s.View.Ops) {
-		if o.Client() != c.ID || o.Part != 0 {
+		if o.Client() != c.ID || o.Parent != 0 {
 			continue
 		}
 		w = wish{id: o.ID, via: o.Via, st: bold(s.Theme.Stage.Text)}
 		switch {
-		case o.Kind() == event.ClientLock:
+		case o.Kind() == opcode.ClientLock:
 			w.via, w.text = c.Endpoint, lock(s, o, p.ring.area.W)
-		case o.Kind() == event.ClientWatch && o.State == event.OpPending:
+		case o.Kind() == opcode.ClientWatch && o.State == api.OpPending:
 			w.text = sight(s, o)
-		case o.State != event.OpPending && s.byLink() && o != s.View.Ops[len(s.View.Ops)-1]:
+		case o.State != api.OpPending && s.byLink() && o != s.View.Ops[len(s.View.Ops)-1]:
 			// Beside the answer to what the user has asked, an older one looks like a contradiction.
-		case o.State == event.OpPending || s.Now-o.Returned <= toldFor*flight(s.View) && !outdated(s.View, o):
+		case o.State == api.OpPending || s.Now-o.Returned <= toldFor*flight(s.View) && !outdated(s.View, o):
 			w.text, w.st = request(s, o)
 		}
 		if w.text != "" {
@@ -77,50 +80,50 @@ func (p *Stage) wishOf(s *Input, c *event.ClientView) (w wish, ok bool) {
 }
 
 // request is what a client wants, or what it was told.
-func request(s *Input, o *event.Op) (string, frame.Style) {
+func request(s *Input, o *api.Op) (string, frame.Style) {
 	t := &s.Theme.Stage
 	text, st := wanted(s, o), bold(t.Text)
 	switch {
-	case o.Err == event.ErrCompacted:
+	case o.Err == apierr.ErrCompacted:
 		text = i18n.Say(s.Lang, i18n.Late)
-	case o.State == event.OpDone && o.Txn != nil && o.Txn.Unmet != nil:
+	case o.State == api.OpDone && o.Txn != nil && o.Txn.Unmet != nil:
 		text = i18n.Say(s.Lang, i18n.ToldNoMatch)
 	case text == "":
-	case o.State == event.OpPending:
+	case o.State == api.OpPending:
 		text += " " + string(s.Theme.Glyph.Ellipsis)
-	case o.State == event.OpDone && o.Kind() != event.ClientGet:
+	case o.State == api.OpDone && o.Kind() != opcode.ClientGet:
 		text, st = i18n.Say(s.Lang, i18n.ToldDone), bold(t.Safe)
-	case o.Unanswered():
+	case o.NoResponse():
 		text = i18n.Say(s.Lang, i18n.GaveUp)
-	case o.State == event.OpFailed:
+	case o.State == api.OpFailed:
 		text = i18n.Say(s.Lang, i18n.ToldNo)
 	}
 	return text, st
 }
 
 // outdated says whether a watch has told a client of something newer than the answer to its request.
-func outdated(v *event.View, o *event.Op) bool {
-	return o.State == event.OpDone && slices.ContainsFunc(v.Ops, func(x *event.Op) bool {
-		return x.Client() == o.Client() && x.Part == 0 && x.Kind() == event.ClientWatch && x.State == event.OpPending &&
-			len(x.Seen) > 0 && x.Seen[len(x.Seen)-1].KV.ModRevision > o.Rev
+func outdated(v *state.View, o *api.Op) bool {
+	return o.State == api.OpDone && slices.ContainsFunc(v.Ops, func(x *api.Op) bool {
+		return x.Client() == o.Client() && x.Parent == 0 && x.Kind() == opcode.ClientWatch && x.State == api.OpPending &&
+			len(x.Received) > 0 && x.Received[len(x.Received)-1].KV.ModRevision > o.Rev
 	})
 }
 
 // sight is the newest that a watching client has heard of its key, also by an earlier watch or by reading it: that is
 // what it shows to others. Before that it is what it watches.
-func sight(s *Input, o *event.Op) string {
+func sight(s *Input, o *api.Op) string {
 	var v explain.Value
 	newest := int64(0)
 	for _, x := range s.View.Ops {
-		if x.Client() != o.Client() || x.Part != 0 || !bytes.Equal(x.Key(), o.Key()) {
+		if x.Client() != o.Client() || x.Parent != 0 || !bytes.Equal(x.Key(), o.Key()) {
 			continue
 		}
-		switch n := len(x.Seen); {
-		case n > 0 && x.Seen[n-1].KV.ModRevision >= newest:
-			kv := &x.Seen[n-1].KV
+		switch n := len(x.Received); {
+		case n > 0 && x.Received[n-1].KV.ModRevision >= newest:
+			kv := &x.Received[n-1].KV
 			newest = kv.ModRevision
-			v = explain.Value{Key: string(kv.Key), Value: string(kv.Value), Gone: x.Seen[n-1].Delete}
-		case x.ReadsNewest() && len(x.KVs) > 0 && x.Rev >= newest:
+			v = explain.Value{Key: string(kv.Key), Value: string(kv.Value), Gone: x.Received[n-1].Delete}
+		case x.ReadsLatest() && len(x.KVs) > 0 && x.Rev >= newest:
 			newest, v = x.Rev, explain.Value{Key: string(x.KVs[0].Key), Value: string(x.KVs[0].Value)}
 		}
 	}
@@ -132,7 +135,7 @@ func sight(s *Input, o *event.Op) string {
 }
 
 // flight is how long a message is on its way at most.
-func flight(v *event.View) clock.Time {
+func flight(v *state.View) clock.Time {
 	if v.Config == nil {
 		return 20 * clock.Millisecond
 	}
@@ -140,9 +143,9 @@ func flight(v *event.View) clock.Time {
 }
 
 // wanted is what a client asks for, in a few characters.
-func wanted(s *Input, o *event.Op) string {
-	if o.Kind() == event.ClientGet {
-		if o.State == event.OpDone && !o.ReadsNewest() {
+func wanted(s *Input, o *api.Op) string {
+	if o.Kind() == opcode.ClientGet {
+		if o.State == api.OpDone && !o.ReadsLatest() {
 			return frame.Safe(i18n.OpValue(s.Lang, o))
 		}
 		text := write(s.Lang, explain.Value{Key: string(o.Key()), Value: "?", Range: o.End() != nil})

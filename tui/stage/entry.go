@@ -3,7 +3,7 @@ package stage
 import (
 	"strconv"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -22,7 +22,7 @@ const (
 )
 
 // content writes so much of an entry.
-func (p *Stage) content(c content, m *event.MemberView, e *raft.Entry, s *Input) string {
+func (p *Stage) content(c content, m *state.MemberView, e *raft.Entry, s *Input) string {
 	switch c {
 	case number:
 		return strconv.FormatUint(uint64(e.Term), 10)
@@ -36,11 +36,11 @@ func (p *Stage) content(c content, m *event.MemberView, e *raft.Entry, s *Input)
 	return ""
 }
 
-// state is how far an entry is in a log. Each has a shape and a word of its own.
-type state uint8
+// entryState is how far an entry is in a log. Each has a shape and a word of its own.
+type entryState uint8
 
 const (
-	committed state = iota
+	committed entryState = iota
 	open            // not committed
 	loose           // in memory only
 	vain            // applied, and it changed nothing
@@ -53,7 +53,7 @@ var stateWords = [states]i18n.Label{
 	i18n.CommitTo, i18n.Uncommitted, i18n.Unstored, i18n.NoChange, i18n.DroppedLabel, i18n.LostLabel,
 }
 
-func (p *Stage) state(s *Input, m *event.MemberView, e *raft.Entry) state {
+func (p *Stage) state(s *Input, m *state.MemberView, e *raft.Entry) entryState {
 	switch {
 	case m.Raft.Applied >= e.Index && !p.took(s, m, e):
 		return vain
@@ -66,7 +66,7 @@ func (p *Stage) state(s *Input, m *event.MemberView, e *raft.Entry) state {
 }
 
 // thrown is the state of an entry that a log has lost.
-func thrown(s *Input, e *explain.DroppedEntry) state {
+func thrown(s *Input, e *explain.DroppedEntry) entryState {
 	if s.View.Committed(&e.Entry) {
 		return gone
 	}
@@ -74,7 +74,7 @@ func thrown(s *Input, e *explain.DroppedEntry) state {
 }
 
 // drawState draws the shape of a state, and returns the style of what is written in it.
-func (p *Stage) drawState(r frame.Rect, of state, s *Input) frame.Style {
+func (p *Stage) drawState(r frame.Rect, of entryState, s *Input) frame.Style {
 	t := &s.Theme.Stage
 	p.shown[of] = true
 	switch of {

@@ -1,7 +1,7 @@
 package stage
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -15,7 +15,7 @@ func id(i int) raft.ID { return raft.ID(i + 1) }
 func (p *Stage) drawPaths(s *Input) {
 	t, g := &s.Theme.Stage, p.reader.Connectivity()
 	for _, m := range s.View.Members {
-		if !m.Leads() || !p.ring.cast[m.ID-1] {
+		if !m.IsLeader() || !p.ring.cast[m.ID-1] {
 			continue
 		}
 		for _, o := range s.View.Members {
@@ -59,7 +59,7 @@ func (p *Stage) drawVote(from, to raft.ID, c frame.Color) {
 }
 
 // progress is how much of its way a message has behind it, 0 to 1.
-func progress(s *Input, f *event.Flight) float64 {
+func progress(s *Input, f *transport.InFlight) float64 {
 	if f.DeliverAt <= f.SentAt {
 		return 1
 	}
@@ -69,8 +69,8 @@ func progress(s *Input, f *event.Flight) float64 {
 // drawSparks draws what flies and carries no word.
 func (p *Stage) drawSparks(s *Input) {
 	t := &s.Theme.Stage
-	for i := range s.View.Flights {
-		f := &s.View.Flights[i]
+	for i := range s.View.InFlight {
+		f := &s.View.InFlight[i]
 		if !p.ring.cast[f.From-1] || !p.ring.cast[f.To-1] || p.label(s, f) != "" || s.Quiet {
 			continue
 		}
@@ -85,7 +85,7 @@ func (p *Stage) drawSparks(s *Input) {
 	}
 }
 
-func (p *Stage) sparkColor(t *theme.Stage, m *event.Message) frame.Color {
+func (p *Stage) sparkColor(t *theme.Stage, m *transport.Message) frame.Color {
 	switch m.Type {
 	case raft.MsgVote, raft.MsgPreVote, raft.MsgVoteResp, raft.MsgPreVoteResp:
 		return t.Asks

@@ -171,7 +171,7 @@ func TestPictures(t *testing.T) {
 func (x *shot) lead(t *testing.T, s *session.Session) {
 	t.Helper()
 	do(t, s, x.lines)
-	s.SetDetail(event.Bytes)
+	s.SetDetail(event.LevelBytes)
 	var p Stage
 	for range 20_000 {
 		sc := scene(s, "dark", false, i18n.English)

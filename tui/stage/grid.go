@@ -3,7 +3,7 @@ package stage
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -175,7 +175,7 @@ func (p *Stage) parting(s *Input) (at raft.Index, differ bool) {
 // letters have no signs for it.
 func (p *Stage) placeWidth(q *grid, i raft.Index, s *Input) int {
 	w, was := 0, 0
-	add := func(m *event.MemberView, e *raft.Entry) int {
+	add := func(m *state.MemberView, e *raft.Entry) int {
 		if !p.tells(q.top, m, e, s) {
 			return 0
 		}
@@ -233,7 +233,7 @@ func (q *grid) edges() int {
 
 // tells says whether an entry is worth a place: where writes are read, only those; where terms are, all but the members
 // that a cluster begins with.
-func (p *Stage) tells(c content, m *event.MemberView, e *raft.Entry, s *Input) bool {
+func (p *Stage) tells(c content, m *state.MemberView, e *raft.Entry, s *Input) bool {
 	if c == value || c == both {
 		return p.brick(s, m, e) != ""
 	}
@@ -241,7 +241,7 @@ func (p *Stage) tells(c content, m *event.MemberView, e *raft.Entry, s *Input) b
 }
 
 // crossed is what is written of an entry that a log has lost, beside the one that took its place.
-func (p *Stage) crossed(q *grid, m *event.MemberView, e *raft.Entry, s *Input) string {
+func (p *Stage) crossed(q *grid, m *state.MemberView, e *raft.Entry, s *Input) string {
 	c := number
 	if q.top != number {
 		c = value
@@ -250,19 +250,19 @@ func (p *Stage) crossed(q *grid, m *event.MemberView, e *raft.Entry, s *Input) s
 }
 
 // does is what a member does that is no ordinary follower.
-func (p *Stage) does(s *Input, m *event.MemberView) string {
-	if m.Leads() && !m.Paused {
+func (p *Stage) does(s *Input, m *state.MemberView) string {
+	if m.IsLeader() && !m.Paused {
 		return i18n.LeadsTerm(s.Lang, m.Raft.Term)
 	}
 	return p.role(s, m)
 }
 
-func (p *Stage) doesStyle(s *Input, m *event.MemberView) frame.Style {
+func (p *Stage) doesStyle(s *Input, m *state.MemberView) frame.Style {
 	t := &s.Theme.Stage
 	switch {
 	case !m.Up || m.Paused:
 		return bold(t.Lost)
-	case m.Leads():
+	case m.IsLeader():
 		return bold(t.Leads)
 	case m.Raft.Role == raft.Candidate || m.Raft.Role == raft.PreCandidate:
 		return bold(t.Asks)

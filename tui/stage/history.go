@@ -14,7 +14,7 @@ const mostChanges = 12
 
 // drawHistory draws what every revision changed, the newest below: green what a key has now, faint what it had.
 func (p *Stage) drawHistory(r frame.Rect, s *Input) {
-	store := s.View.Data()
+	store := s.View.Store()
 	if store == nil || r.Empty() {
 		return
 	}
@@ -61,7 +61,7 @@ func (p *Stage) drawChange(r frame.Rect, store *mvcc.View, e *mvcc.Event, large 
 
 // newestChange makes the headline speak of the last change: when all is well it speaks of members, which are not drawn.
 func (p *Stage) newestChange(s *Input) bool {
-	store := s.View.Data()
+	store := s.View.Store()
 	if store == nil {
 		return false
 	}
@@ -97,7 +97,7 @@ func changed(s *Input, e *mvcc.Event) string {
 // claimant names the key of a lock by the client that stands in line with it: the rest of it is the number of a lease.
 func claimant(s *Input, key string) string {
 	for _, o := range s.View.Ops {
-		if o.Claim != nil && o.Claim.Key == key && key != "" {
+		if o.Contender != nil && o.Contender.Key == key && key != "" {
 			return cleanKey(string(o.Key())) + ": " + s.Names.Client(s.Lang, o.Client())
 		}
 	}

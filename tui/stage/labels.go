@@ -3,6 +3,7 @@ package stage
 import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -23,8 +24,8 @@ func (p *Stage) drawLabels(s *Input) {
 		return
 	}
 newest:
-	for i := len(s.View.Flights) - 1; i >= 0 && n < len(said); i-- {
-		f := &s.View.Flights[i]
+	for i := len(s.View.InFlight) - 1; i >= 0 && n < len(said); i-- {
+		f := &s.View.InFlight[i]
 		if !p.ring.cast[f.From-1] || !p.ring.cast[f.To-1] || p.reader.Connectivity().Link(f.From, f.To).Cut {
 			continue
 		}
@@ -49,7 +50,7 @@ newest:
 
 // label is what a message says on its way: what the headline speaks of, and where nothing moves, which words tell
 // better than dots, whatever it brings.
-func (p *Stage) label(s *Input, f *event.Flight) string {
+func (p *Stage) label(s *Input, f *transport.InFlight) string {
 	if f.Held && f.Type == raft.MsgHeartbeat { // it waits beside its receiver, so the label names the sender
 		return i18n.Member(f.From) + " " + i18n.Say(s.Lang, i18n.Leads)
 	}
@@ -76,12 +77,12 @@ func (p *Stage) drawSettled(s *Input, st frame.Style) bool {
 	if !s.Theme.Stage.Mono {
 		st = solid(&s.Theme.Stage, p.tone(s))
 	}
-	p.drawLabel(&event.Flight{Message: e.Msg}, 0.8, word, st)
+	p.drawLabel(&transport.InFlight{Message: e.Msg}, 0.8, word, st)
 	return true
 }
 
 // meaning is what a message that has arrived said, whatever the headline speaks of now.
-func (p *Stage) meaning(s *Input, m *event.Message) string {
+func (p *Stage) meaning(s *Input, m *transport.Message) string {
 	switch m.Type {
 	case raft.MsgVote:
 		return i18n.Say(s.Lang, i18n.VoteAsked)
@@ -114,7 +115,7 @@ func (p *Stage) meaning(s *Input, m *event.Message) string {
 }
 
 // carried is the write that an acknowledgement is about.
-func (p *Stage) carried(s *Input, m *event.Message) string {
+func (p *Stage) carried(s *Input, m *transport.Message) string {
 	leader := p.reader.Connectivity().Member(m.To)
 	if leader == nil {
 		return ""
@@ -127,7 +128,7 @@ func (p *Stage) carried(s *Input, m *event.Message) string {
 }
 
 // drawLabel puts a word where the message is, or as near to it as there is room.
-func (p *Stage) drawLabel(f *event.Flight, at float64, word string, st frame.Style) {
+func (p *Stage) drawLabel(f *transport.InFlight, at float64, word string, st frame.Style) {
 	a, b := p.ends(f.From, f.To)
 	w, h := p.wordSize(word)
 	for _, off := range places {

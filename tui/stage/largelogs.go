@@ -1,7 +1,7 @@
 package stage
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -50,7 +50,7 @@ func (p *Stage) drawOnlyLogs(r frame.Rect, s *Input) {
 }
 
 // drawWholeLog draws a member's name, its log, and what it does.
-func (p *Stage) drawWholeLog(r frame.Rect, m *event.MemberView, q *grid, s *Input) {
+func (p *Stage) drawWholeLog(r frame.Rect, m *state.MemberView, q *grid, s *Input) {
 	p.b.f.RegionN(RegionMember, int(m.ID), r)
 	does, st, says := p.does(s, m), p.doesStyle(s, m), q.says
 	end := r.X + q.name
@@ -84,7 +84,7 @@ func (p *Stage) drawWholeLog(r frame.Rect, m *event.MemberView, q *grid, s *Inpu
 }
 
 // hides says whether a member has entries before the first that is shown.
-func (p *Stage) hides(m *event.MemberView, q *grid, s *Input) bool {
+func (p *Stage) hides(m *state.MemberView, q *grid, s *Input) bool {
 	if q.older == 0 || m.Raft.Last == 0 || m.Raft.First > 1 {
 		return q.older > 0 && m.Raft.Last > 0
 	}
@@ -97,7 +97,7 @@ func (p *Stage) hides(m *event.MemberView, q *grid, s *Input) bool {
 }
 
 // drawPlaces draws a log.
-func (p *Stage) drawPlaces(x, y int, m *event.MemberView, q *grid, s *Input) {
+func (p *Stage) drawPlaces(x, y int, m *state.MemberView, q *grid, s *Input) {
 	if !m.Up && len(m.Disk.Files) == 0 { // it was deleted
 		return
 	}
@@ -117,7 +117,7 @@ func (p *Stage) drawPlaces(x, y int, m *event.MemberView, q *grid, s *Input) {
 }
 
 // drawSnapshot draws what stands for the entries that a member has deleted because its data have them.
-func (p *Stage) drawSnapshot(x, y int, m *event.MemberView, q *grid, s *Input) {
+func (p *Stage) drawSnapshot(x, y int, m *state.MemberView, q *grid, s *Input) {
 	w := 0
 	for n, i := range q.at {
 		if i < m.Raft.First && m.Raft.First > 1 {
@@ -141,7 +141,7 @@ func (p *Stage) drawSnapshot(x, y int, m *event.MemberView, q *grid, s *Input) {
 }
 
 // drawEntry draws an entry and returns the column behind it.
-func (p *Stage) drawEntry(r frame.Rect, m *event.MemberView, e *raft.Entry, q *grid, s *Input) int {
+func (p *Stage) drawEntry(r frame.Rect, m *state.MemberView, e *raft.Entry, q *grid, s *Input) int {
 	top, below := q.spelt(p.content(q.top, m, e, s)), p.content(q.below, m, e, s)
 	r.W = q.wide(top, below)
 	switch of := p.state(s, m, e); {
@@ -162,7 +162,7 @@ func (p *Stage) drawEntry(r frame.Rect, m *event.MemberView, e *raft.Entry, q *g
 }
 
 // drawThrown draws what a log has lost, beside what it has in its place.
-func (p *Stage) drawThrown(x, y int, e *explain.DroppedEntry, m *event.MemberView, q *grid, s *Input) {
+func (p *Stage) drawThrown(x, y int, e *explain.DroppedEntry, m *state.MemberView, q *grid, s *Input) {
 	st := p.drawState(frame.Rect{X: x + 1, Y: y, H: q.high}, thrown(s, e), s)
 	p.b.line(x+1+lineWidth(q.high, string(s.Theme.Glyph.No)), y, q.high, st, p.crossed(q, m, &e.Entry, s))
 }

@@ -45,10 +45,10 @@ const (
 )
 
 // explained are the states that have been drawn; of what waits its own line speaks.
-func (p *Stage) explained(waits bool) (out []state) {
+func (p *Stage) explained(waits bool) (out []entryState) {
 	for i, shown := range p.shown {
-		if shown && (state(i) != open || !waits) {
-			out = append(out, state(i))
+		if shown && (entryState(i) != open || !waits) {
+			out = append(out, entryState(i))
 		}
 	}
 	return out

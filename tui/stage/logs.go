@@ -3,7 +3,7 @@ package stage
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc"
@@ -124,7 +124,7 @@ func (p *Stage) columns(s *Input) columns {
 		last = max(last, m.Raft.Last)
 	}
 	for i := last; i > 0 && i+lookAt > last && !c.older; i-- {
-		writes := slices.ContainsFunc(s.View.Members, func(m *event.MemberView) bool {
+		writes := slices.ContainsFunc(s.View.Members, func(m *state.MemberView) bool {
 			e, ok := m.Raft.Entry(i)
 			return ok && p.ring.cast[m.ID-1] && p.brick(s, m, &e) != ""
 		})
@@ -143,12 +143,12 @@ func (p *Stage) columns(s *Input) columns {
 
 // newest is the last write in a member's log that was not refused. A member whose disk was wiped has none, and one
 // without power only what its disk has.
-func (p *Stage) newest(s *Input, m *event.MemberView) (raft.Entry, bool) {
+func (p *Stage) newest(s *Input, m *state.MemberView) (raft.Entry, bool) {
 	if !m.Up && len(m.Disk.Files) == 0 {
 		return raft.Entry{}, false
 	}
 	for i := m.Raft.Last; i > 0 && i+lookAt > m.Raft.Last; i-- {
-		kept := m.Up || m.Down != event.DownPower || p.reader.Connectivity().OnDisk(m, i)
+		kept := m.Up || m.DownReason != state.DownPowerOff || p.reader.Connectivity().OnDisk(m, i)
 		if e, ok := m.Raft.Entry(i); ok && kept && p.brick(s, m, &e) != "" && p.took(s, m, &e) {
 			return e, true
 		}
@@ -158,7 +158,7 @@ func (p *Stage) newest(s *Input, m *event.MemberView) (raft.Entry, bool) {
 
 // took says whether an entry that a member has applied changed its data. All members agree on that, until their data
 // differ.
-func (p *Stage) took(s *Input, m *event.MemberView, e *raft.Entry) bool {
+func (p *Stage) took(s *Input, m *state.MemberView, e *raft.Entry) bool {
 	v := p.reader.Written(s.View, e)
 	switch {
 	case !p.reader.TookEffect(s.View, e):
@@ -170,7 +170,7 @@ func (p *Stage) took(s *Input, m *event.MemberView, e *raft.Entry) bool {
 }
 
 // replaced says whether a member has applied a later write of the same key.
-func (p *Stage) replaced(s *Input, m *event.MemberView, e *raft.Entry) bool {
+func (p *Stage) replaced(s *Input, m *state.MemberView, e *raft.Entry) bool {
 	key := p.reader.Written(s.View, e).Key
 	for i := e.Index + 1; key != "" && i <= m.Raft.Applied && i < e.Index+lookAt; i++ {
 		if later, ok := m.Raft.Entry(i); ok && p.reader.Written(s.View, &later).Key == key && p.took(s, m, &later) {
@@ -181,7 +181,7 @@ func (p *Stage) replaced(s *Input, m *event.MemberView, e *raft.Entry) bool {
 }
 
 // copyStyle is green for what is committed, and plain for what may still be lost. A member that is down keeps it.
-func (p *Stage) copyStyle(s *Input, m *event.MemberView, e *raft.Entry) frame.Style {
+func (p *Stage) copyStyle(s *Input, m *state.MemberView, e *raft.Entry) frame.Style {
 	t := &s.Theme.Stage
 	switch {
 	case !m.Up:
@@ -193,7 +193,7 @@ func (p *Stage) copyStyle(s *Input, m *event.MemberView, e *raft.Entry) frame.St
 }
 
 // brick is what an entry of a member's log does to the keys, in a few characters; "" is nothing.
-func (p *Stage) brick(s *Input, m *event.MemberView, e *raft.Entry) string {
+func (p *Stage) brick(s *Input, m *state.MemberView, e *raft.Entry) string {
 	v := p.reader.Changes(s.View, &m.Raft, e)
 	if v.IsZero() {
 		return ""
@@ -217,7 +217,7 @@ type brickKey struct {
 }
 
 // drawLog draws the log of one member: as many of the newest writes as there is room for.
-func (p *Stage) drawLog(r frame.Rect, m *event.MemberView, cols *columns, s *Input) {
+func (p *Stage) drawLog(r frame.Rect, m *state.MemberView, cols *columns, s *Input) {
 	t, name, st := &s.Theme.Stage, i18n.Member(m.ID), p.nameStyle(s, m)
 	large, x := p.largeLogs(r.H), r.X+4
 	if large {
@@ -268,12 +268,12 @@ func (p *Stage) drawLog(r frame.Rect, m *event.MemberView, cols *columns, s *Inp
 }
 
 // nameStyle marks the leader and members that are down.
-func (p *Stage) nameStyle(s *Input, m *event.MemberView) frame.Style {
+func (p *Stage) nameStyle(s *Input, m *state.MemberView) frame.Style {
 	t := &s.Theme.Stage
 	switch {
 	case s.Selected == m.ID:
 		return solid(t, t.Text)
-	case m.Leads():
+	case m.IsLeader():
 		return bold(t.Leads)
 	case !m.Up:
 		return plain(t.Dim)
@@ -282,12 +282,12 @@ func (p *Stage) nameStyle(s *Input, m *event.MemberView) frame.Style {
 }
 
 // roleSign is one sign for what a member is; 0 is a follower.
-func (p *Stage) roleSign(s *Input, m *event.MemberView) rune {
+func (p *Stage) roleSign(s *Input, m *state.MemberView) rune {
 	g := &s.Theme.Glyph
 	switch {
 	case !m.Up:
 		return g.Down
-	case m.Leads():
+	case m.IsLeader():
 		return g.Leader
 	case m.Raft.Role == raft.Candidate:
 		return g.Candidate
@@ -318,7 +318,7 @@ func (p *Stage) largeLogs(rows int) bool { return rows > smallRows && p.b.enlarg
 
 // drawBrick draws one entry: an outline until it is committed, then green, and solid once this member has applied it.
 // What a power cut would take from this member has a broken outline and is never solid.
-func (p *Stage) drawBrick(r frame.Rect, e *raft.Entry, m *event.MemberView, s *Input) {
+func (p *Stage) drawBrick(r frame.Rect, e *raft.Entry, m *state.MemberView, s *Input) {
 	t := &s.Theme.Stage
 	text, large := p.brick(s, m, e), p.largeLogs(r.H)
 	above := r.H >= smallRows && !p.b.ascii && !t.Mono // room for half a cell
@@ -327,7 +327,7 @@ func (p *Stage) drawBrick(r frame.Rect, e *raft.Entry, m *event.MemberView, s *I
 	}
 	st, loose := bold(t.Text), !p.reader.Connectivity().OnDisk(m, e.Index)
 	switch {
-	case loose && m.Down == event.DownPower && s.byLink(): // nobody has explained a broken outline: it is gone
+	case loose && m.DownReason == state.DownPowerOff && s.byLink(): // nobody has explained a broken outline: it is gone
 		return
 	case m.Raft.Applied >= e.Index && !p.took(s, m, e): // it changed nothing
 		st = plain(t.Dim)

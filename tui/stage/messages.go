@@ -1,14 +1,14 @@
 package stage
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 )
 
 // word is what a message wants, if it belongs to what the headline speaks of.
-func (p *Stage) word(s *Input, m *event.Message) string {
+func (p *Stage) word(s *Input, m *transport.Message) string {
 	say := func(l i18n.Label) string { return i18n.Say(s.Lang, l) }
 	of := &p.moment
 	switch m.Type {
@@ -65,7 +65,7 @@ func writing(k explain.Kind) bool {
 }
 
 // carries says whether a message brings the write of a moment.
-func carries(m *event.Message, of *explain.Situation) bool {
+func carries(m *transport.Message, of *explain.Situation) bool {
 	if !writing(of.Kind) || m.From != of.Who {
 		return false
 	}

@@ -5,8 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -23,7 +25,7 @@ type Pacer struct {
 
 // Rate is how much virtual time, in microseconds, passes in a second of the viewer's, while a moment is told in a text.
 // wall is how long ago it was asked before.
-func (f *Pacer) Rate(v *event.View, m explain.Situation, text string, wall time.Duration) float64 {
+func (f *Pacer) Rate(v *state.View, m explain.Situation, text string, wall time.Duration) float64 {
 	m.N = 0
 	if m.Kind != f.moment.Kind {
 		f.waited = 0
@@ -61,7 +63,7 @@ func (f *Pacer) Rate(v *event.View, m explain.Situation, text string, wall time.
 
 // Hurry is a rate for a user who waits for the answer to his own write. Once the sentence is read and no other comes,
 // time goes faster and faster, and slows down where the client gives up, so that this is seen.
-func (f *Pacer) Hurry(v *event.View, rate float64, wall time.Duration) float64 {
+func (f *Pacer) Hurry(v *state.View, rate float64, wall time.Duration) float64 {
 	left, pending := patience(v)
 	if f.waited += wall; !pending || f.moment.Event != 0 {
 		f.waited = 0
@@ -85,7 +87,7 @@ const (
 )
 
 // waits is for how long nothing will happen that is worth a sentence: until a client gives up, at most.
-func waits(v *event.View) clock.Time {
+func waits(v *state.View) clock.Time {
 	if left, pending := patience(v); pending {
 		return left
 	}
@@ -93,9 +95,9 @@ func waits(v *event.View) clock.Time {
 }
 
 // patience is for how long the client of the oldest read or write without an answer still waits.
-func patience(v *event.View) (left clock.Time, pending bool) {
+func patience(v *state.View) (left clock.Time, pending bool) {
 	for _, o := range v.Ops {
-		if o.State == event.OpPending && (o.Gets() || !explain.ValueOf(o).IsZero()) {
+		if o.State == api.OpPending && (o.IsGet() || !explain.ValueOf(o).IsZero()) {
 			return max(v.Config.Timing.Tick, o.Called+v.Config.Timing.Request-v.At), true
 		}
 	}
@@ -104,7 +106,7 @@ func patience(v *event.View) (left clock.Time, pending bool) {
 
 // StoryRate is the least Rate of a shot that began behind the event since, when nothing will be told for the time
 // quiet. Its sentence is there from the beginning, so the picture has to follow soon: only timers are worth a wait.
-func StoryRate(v *event.View, m explain.Situation, since uint64, quiet clock.Time) float64 {
+func StoryRate(v *state.View, m explain.Situation, since uint64, quiet clock.Time) float64 {
 	hop := float64(v.Config.Timing.LinkMax)
 	switch {
 	case m.Kind == explain.NoLeader, m.Kind == explain.SilentLeader, m.Kind == explain.ClientPaused:
@@ -116,10 +118,10 @@ func StoryRate(v *event.View, m explain.Situation, since uint64, quiet clock.Tim
 }
 
 // busy says whether more than heartbeats is on its way.
-func busy(v *event.View) bool {
-	return slices.ContainsFunc(v.Flights, func(f event.Flight) bool {
+func busy(v *state.View) bool {
+	return slices.ContainsFunc(v.InFlight, func(f transport.InFlight) bool {
 		return !f.Held && f.Type != raft.MsgHeartbeat && f.Type != raft.MsgHeartbeatResp
-	}) || slices.ContainsFunc(v.Ops, func(o *event.Op) bool {
-		return o.State == event.OpPending && v.At-o.Called < 4*v.Config.Timing.LinkMax
+	}) || slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
+		return o.State == api.OpPending && v.At-o.Called < 4*v.Config.Timing.LinkMax
 	})
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -58,7 +58,7 @@ func (p *Stage) drawRing(r frame.Rect, s *Input) {
 }
 
 // onStage says whether a member is shown: those of the cluster, and all that run.
-func onStage(g *explain.Connectivity, m *event.MemberView) bool { return m.Up || g.Belongs(m.ID) }
+func onStage(g *explain.Connectivity, m *state.MemberView) bool { return m.Up || g.Belongs(m.ID) }
 
 // place decides where the members stand and how large they are. It works only when something of that has changed.
 func (p *Stage) place(r frame.Rect, s *Input) {
@@ -175,7 +175,7 @@ func (p *Stage) ends(a, b raft.ID) (from, to vec) {
 
 // drawRim draws what is round a member: a follower's election timer, the frame of a candidate, the broken one of a
 // member that is down.
-func (p *Stage) drawRim(s *Input, m *event.MemberView) {
+func (p *Stage) drawRim(s *Input, m *state.MemberView) {
 	t, g := &s.Theme.Stage, p.reader.Connectivity()
 	c := p.ring.at[m.ID-1]
 	put := func(d *dot, rank uint8, col frame.Color) {
@@ -212,7 +212,7 @@ func (p *Stage) drawRim(s *Input, m *event.MemberView) {
 }
 
 // timerLeft is how much of its election timer a member has left, 0 to 1.
-func timerLeft(m *event.MemberView) float64 {
+func timerLeft(m *state.MemberView) float64 {
 	if m.Raft.Timeout == 0 {
 		return 0
 	}
@@ -220,13 +220,13 @@ func timerLeft(m *event.MemberView) float64 {
 }
 
 // drawMember writes the member's name, and in one word what it is.
-func (p *Stage) drawMember(s *Input, m *event.MemberView) {
+func (p *Stage) drawMember(s *Input, m *state.MemberView) {
 	t := &s.Theme.Stage
 	x, y := p.cellOf(p.ring.at[m.ID-1])
 	name, word := i18n.Member(m.ID), p.role(s, m)
 	st, ws := bold(t.Text), bold(t.Text)
 	switch {
-	case m.Leads() && !m.Paused:
+	case m.IsLeader() && !m.Paused:
 		p.drawDisc(x, y, s)
 		st = solid(t, t.Leads)
 		ws = st
@@ -268,7 +268,7 @@ func (p *Stage) drawMember(s *Input, m *event.MemberView) {
 }
 
 // revision is that of a member, while the moment is that their data differs. In a page it stays: the logs look alike.
-func (p *Stage) revision(s *Input, m *event.MemberView) string {
+func (p *Stage) revision(s *Input, m *state.MemberView) string {
 	told := p.moment.Kind == explain.InvariantViolated && p.moment.Violation.Splits()
 	if stays := s.byLink() && s.Violation.Splits() && m.Up; !told && !stays || m.Store == nil {
 		return ""
@@ -277,7 +277,7 @@ func (p *Stage) revision(s *Input, m *event.MemberView) string {
 }
 
 // holds is the newest write of a member: that of its log, or of its data where a snapshot has taken the log's place.
-func (p *Stage) holds(s *Input, m *event.MemberView) (string, frame.Style) {
+func (p *Stage) holds(s *Input, m *state.MemberView) (string, frame.Style) {
 	if e, ok := p.newest(s, m); ok {
 		return p.brick(s, m, &e), p.copyStyle(s, m, &e)
 	}
@@ -306,7 +306,7 @@ func (p *Stage) onRim(s *Input, x, y int, st frame.Style, text string) {
 const RegionMember = "member"
 
 // chosen says whether a member's name is a key now: it can be bet on, or was.
-func (p *Stage) chosen(s *Input, m *event.MemberView) bool {
+func (p *Stage) chosen(s *Input, m *state.MemberView) bool {
 	return s.Cue != nil && m.Up && (s.Cue.Choose || s.Cue.Bet == m.ID)
 }
 
@@ -347,20 +347,20 @@ func (p *Stage) drawDisc(x, y int, s *Input) {
 }
 
 // role is in one word what a member is, if it is not an ordinary follower.
-func (p *Stage) role(s *Input, m *event.MemberView) string {
+func (p *Stage) role(s *Input, m *state.MemberView) string {
 	g := p.reader.Connectivity()
 	switch {
 	case s.Cue != nil && s.Cue.Back == m.ID && m.Up:
 		return i18n.Say(s.Lang, i18n.BackLabel)
-	case !g.Belongs(m.ID) && s.View.Expelled(m.ID):
+	case !g.Belongs(m.ID) && s.View.IsRemoved(m.ID):
 		return i18n.Say(s.Lang, i18n.RemovedLabel)
-	case !m.Up && m.Down == event.DownNotStarted:
+	case !m.Up && m.DownReason == state.DownNotStarted:
 		return i18n.Say(s.Lang, i18n.NewLabel)
 	case !m.Up:
 		return i18n.Say(s.Lang, i18n.DownLabel)
 	case m.Paused:
 		return i18n.Say(s.Lang, i18n.PausedLabel)
-	case s.View.Stranger(m):
+	case s.View.IsForeign(m):
 		return i18n.Say(s.Lang, i18n.StrangerLabel)
 	case m.Raft.Role == raft.Leader:
 		return i18n.Say(s.Lang, i18n.Leader)

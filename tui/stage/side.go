@@ -5,7 +5,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -38,7 +38,7 @@ func (p *Stage) racing(s *Input) bool {
 }
 
 // written says whether any log has a client's write.
-func written(v *event.View) bool {
+func written(v *state.View) bool {
 	for _, o := range v.Ops {
 		if o.Index > 0 && !explain.ValueOf(o).IsZero() {
 			return true
@@ -106,7 +106,7 @@ func (q *race) remember(v vote) {
 }
 
 // tick is how long a tick of the timers lasts.
-func tick(v *event.View) clock.Time {
+func tick(v *state.View) clock.Time {
 	if v.Config == nil {
 		return 10 * clock.Millisecond
 	}
@@ -136,7 +136,7 @@ func (p *Stage) drawRace(r frame.Rect, s *Input) {
 }
 
 // drawRunner draws the timer of one member.
-func (p *Stage) drawRunner(r frame.Rect, m *event.MemberView, longest int, s *Input) {
+func (p *Stage) drawRunner(r frame.Rect, m *state.MemberView, longest int, s *Input) {
 	t, g := &s.Theme.Stage, p.reader.Connectivity()
 	x, mid := p.drawRunnerName(r, m, s)
 	word, st, first := "", bold(t.Dim), p.race.who == m.ID && m.Up
@@ -144,7 +144,7 @@ func (p *Stage) drawRunner(r frame.Rect, m *event.MemberView, longest int, s *In
 	case first:
 	case !m.Up || m.Paused:
 		word, st = p.role(s, m), bold(t.Lost)
-	case m.Leads():
+	case m.IsLeader():
 		word, st = i18n.Say(s.Lang, i18n.Leads), bold(t.Leads)
 	case !g.Voter(m.ID):
 		word = p.role(s, m)
@@ -198,13 +198,13 @@ func timeLeft(left int, s *Input) string {
 }
 
 // drawRunnerName writes the member's name and returns where its bar begins and which row is its middle.
-func (p *Stage) drawRunnerName(r frame.Rect, m *event.MemberView, s *Input) (x, mid int) {
+func (p *Stage) drawRunnerName(r frame.Rect, m *state.MemberView, s *Input) (x, mid int) {
 	t := &s.Theme.Stage
 	name, st := i18n.Member(m.ID), bold(t.Text)
 	switch {
 	case s.Selected == m.ID || p.chosen(s, m):
 		st = solid(t, t.Text)
-	case m.Leads():
+	case m.IsLeader():
 		st = bold(t.Leads)
 	case !m.Up:
 		st = plain(t.Dim)

@@ -39,7 +39,7 @@ func TestSentencesAreWhole(t *testing.T) {
 	s := begin(t, 14, 5)
 	p := &Stage{}
 	for i := range effort.Pick[uint64](120, pictures, pictures) {
-		draw := func(purpose, n uint64) uint64 { return clock.Draw(i, 800, 0, 0, purpose) % n }
+		draw := func(purpose, n uint64) uint64 { return clock.Rand(i, 800, 0, 0, purpose) % n }
 		if i%60 == 0 {
 			s = begin(t, i, int(3+draw(0, 7)))
 		}

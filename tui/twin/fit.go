@@ -3,11 +3,11 @@ package twin
 import (
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 )
 
 // fit is a command as the right side can be given it, which may have more or fewer members.
-func (t *Twin) fit(c event.Command) event.Command {
+func (t *Twin) fit(c control.Command) control.Command {
 	if t.change.What != config.ChangeNodes {
 		return c
 	}

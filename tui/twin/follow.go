@@ -5,13 +5,14 @@ import (
 	"reflect"
 
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
 )
 
 // order is a command and its place in the history of the left side.
 type order struct {
-	command *event.Command
+	command *control.Command
 	after   uint64 // the last event before it
 	at      clock.Time
 	last    *event.Event // of an order for the right side alone: that event
@@ -137,7 +138,7 @@ func (t *Twin) give(o order) error {
 	if !o.alone {
 		c = t.fit(c)
 	}
-	var why *errdefs.Refusal
+	var why *errdefs.CommandError
 	if err := t.right.Do(c); errors.As(err, &why) {
 		g.refused = why
 	} else if err != nil {
@@ -165,8 +166,8 @@ func (t *Twin) goTo(id uint64, at clock.Time, base uint64) error {
 		err = r.Seek(base)
 	}
 	switch {
-	case errors.Is(err, errdefs.BrokenOff):
-		return &errdefs.Refusal{Reason: errdefs.LongTwin}
+	case errors.Is(err, errdefs.Aborted):
+		return &errdefs.CommandError{Reason: errdefs.TwinTooLong}
 	case err == nil && events > 0:
 		_, err = r.Approach(r.Pos()+uint64(events), at, 0)
 	case err == nil && r.Now() < at:

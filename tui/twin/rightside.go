@@ -6,7 +6,7 @@ import (
 
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/session"
 )
 
@@ -43,7 +43,7 @@ func (t *Twin) Takes(line string) bool {
 
 // GiveRight gives a command to the right side only, at the present moment; Follow carries it out. What it was given for
 // later stays behind it.
-func (t *Twin) GiveRight(c event.Command) {
+func (t *Twin) GiveRight(c control.Command) {
 	(&command.Call{Command: &c}).Resolve(t.left.Config().Timing.Tick)
 	pos := t.left.Pos()
 	o := order{command: &c, after: pos, at: t.left.Now(), last: t.left.Event(pos), alone: true}

@@ -6,13 +6,17 @@ import (
 	"slices"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/invariant"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 )
 
@@ -47,7 +51,7 @@ func New(s *session.Session, d command.Difference) (*Twin, error) {
 func Order(t *Twin, s *session.Session, c *command.Call) (*Twin, error) {
 	switch {
 	case c.Other == nil && t == nil:
-		return nil, &errdefs.Refusal{Reason: errdefs.NoTwin}
+		return nil, &errdefs.CommandError{Reason: errdefs.NoTwin}
 	case c.Name == undo:
 		return t.undo()
 	case c.Other == nil:
@@ -77,7 +81,7 @@ func (t *Twin) begin() error {
 		}
 		if reflect.DeepEqual(other, base) && !t.switched() {
 			text := strings.TrimSpace(x.What + " " + strings.TrimSpace(x.Name+" "+x.Value))
-			return &errdefs.Refusal{Reason: errdefs.SameTwin, Text: text}
+			return &errdefs.CommandError{Reason: errdefs.TwinIdentical, Text: text}
 		}
 	}
 	right, err := t.left.Beside(other)
@@ -100,7 +104,7 @@ func (t *Twin) switched() bool {
 
 // skips says whether the right side is not given a command: its rule stays as the difference has it.
 func (t *Twin) skips(e *event.Event) bool {
-	switches := func(x event.Change) bool { return x.Rule == t.change.Name }
+	switches := func(x fault.Change) bool { return x.Rule == t.change.Name }
 	return t.change.What == config.ChangeRule && slices.ContainsFunc(e.Changes, switches)
 }
 
@@ -124,7 +128,7 @@ func (t *Twin) Right() *session.Session { return t.right }
 func (t *Twin) Config() *config.Config { return &t.base }
 
 // Refused is the newest command if the right side refused it, and why.
-func (t *Twin) Refused() (*event.Command, error) {
+func (t *Twin) Refused() (*control.Command, error) {
 	if n := len(t.given); n > 0 && t.given[n-1].refused != nil {
 		return t.given[n-1].command, t.given[n-1].refused
 	}
@@ -161,7 +165,7 @@ func (t *Twin) Compare() (c explain.Comparison) {
 
 // founding is what a run is about before any member has applied the list of members. With etcd's times that takes a
 // while.
-func founding(v *event.View) explain.Situation {
+func founding(v *state.View) explain.Situation {
 	m := explain.Situation{Kind: explain.NoLeader, Voters: len(v.Members), Quorum: v.Config.Majority(len(v.Members))}
 	for _, member := range v.Members {
 		if member.Up {
@@ -175,9 +179,9 @@ func founding(v *event.View) explain.Situation {
 }
 
 // done says whether a client was told that a write is done.
-func done(v *event.View, value explain.Value) bool {
-	return slices.ContainsFunc(v.Ops, func(o *event.Op) bool {
-		return o.State == event.OpDone && explain.ValueOf(o) == value
+func done(v *state.View, value explain.Value) bool {
+	return slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
+		return o.State == api.OpDone && explain.ValueOf(o) == value
 	})
 }
 

@@ -261,7 +261,7 @@ func TestTheEndFreesTheOtherRun(t *testing.T) {
 func TestALongWayMayEnd(t *testing.T) {
 	waits := func(done, _ uint64) error {
 		if done > 0 {
-			return &errdefs.Refusal{Reason: errdefs.BrokenOff}
+			return &errdefs.CommandError{Reason: errdefs.Aborted}
 		}
 		return nil
 	}
@@ -272,7 +272,7 @@ func TestALongWayMayEnd(t *testing.T) {
 	p := &pair{t: t, s: s}
 	defer p.close()
 	p.do("run 10s; twin rule fsync off").do("twin off; run 50s")
-	if err := p.line("twin rule fsync off"); !errors.Is(err, errdefs.LongTwin) || p.twin != nil {
+	if err := p.line("twin rule fsync off"); !errors.Is(err, errdefs.TwinTooLong) || p.twin != nil {
 		t.Errorf("twin: %v", err)
 	}
 	p.do("run 1s")

@@ -1,7 +1,7 @@
 package view
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -61,7 +61,7 @@ func (in *Input) Colors() *theme.Colors { return &in.Theme.Colors }
 func (in *Input) Shows(l Layers) bool { return in.Hidden&l == 0 }
 
 // Member returns the member of the selection. Without one it returns the leader, or else the first member.
-func (in *Input) Member() *event.MemberView {
+func (in *Input) Member() *state.MemberView {
 	if m := in.View.Member(uint64(in.Selection.Member)); m != nil {
 		return m
 	}

@@ -5,7 +5,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/logentry"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
 )
@@ -58,42 +59,42 @@ func KeyValue(key, value []byte, width int) string {
 // EntryLabel returns what a log entry does in at most width cells, such as "seat=ana", "del seat" or "no-op". The words
 // are etcdctl's and are not translated.
 func EntryLabel(e *raft.Entry, width int) string {
-	info := event.ReadEntry(e)
+	info := logentry.Decode(e)
 	text := entryNames[info.Kind]
 	switch info.Kind {
-	case event.EntryPut:
-		if !info.Keeps {
+	case logentry.Put:
+		if !info.IgnoreValue {
 			return KeyValue(info.Key, info.Value, width)
 		}
 		text += Shorten(string(info.Key), width-len(text))
-	case event.EntryDelete:
+	case logentry.Delete:
 		suffix := ""
 		if len(info.End) > 0 {
 			suffix = ".."
 		}
 		text += Shorten(string(info.Key), width-len(text)-len(suffix)) + suffix
-	case event.EntryConf:
+	case logentry.ConfChange:
 		text = confLabel(&info.Conf)
-	case event.EntryCompact:
+	case logentry.Compact:
 		text += strconv.FormatInt(info.Number, 10)
-	case event.EntryAlarmRaise, event.EntryAlarmEnd:
+	case logentry.AlarmActivate, logentry.AlarmDeactivate:
 		text += info.Alarm.String()
-	case event.EntryLogin:
+	case logentry.Authenticate:
 		text += Clip(info.Key, width)
-	case event.EntryAuth:
+	case logentry.Auth:
 		text = strings.TrimSpace(info.Auth.String() + " " + Clip(info.Key, width) + " " + Clip(info.Value, width))
-	case event.EntryUnreadable:
+	case logentry.Invalid:
 		text = strconv.Itoa(len(e.Data)) + " bytes"
 	}
 	return Clip(text, width)
 }
 
 var entryNames = [...]string{
-	event.EntryOther: "request", event.EntryNoop: "no-op", event.EntryPut: "put ", event.EntryDelete: "del ",
-	event.EntryTxn: "txn", event.EntryCompact: "compact ", event.EntryLeaseGrant: "lease grant",
-	event.EntryLeaseRevoke: "lease revoke", event.EntryLeaseCheckpoint: "lease checkpoint",
-	event.EntryAlarmList: "alarm list", event.EntryAlarmRaise: "alarm ", event.EntryAlarmEnd: "disarm ",
-	event.EntryLogin: "login ", event.EntryAttributes: "member attributes",
+	logentry.Other: "request", logentry.Noop: "no-op", logentry.Put: "put ", logentry.Delete: "del ",
+	logentry.Txn: "txn", logentry.Compact: "compact ", logentry.LeaseGrant: "lease grant",
+	logentry.LeaseRevoke: "lease revoke", logentry.LeaseCheckpoint: "lease checkpoint",
+	logentry.AlarmList: "alarm list", logentry.AlarmActivate: "alarm ", logentry.AlarmDeactivate: "disarm ",
+	logentry.Authenticate: "login ", logentry.Attributes: "member attributes",
 }
 
 // confLabel describes a configuration change, such as "add n4, remove n1".
@@ -107,7 +108,7 @@ func confLabel(c *raft.ConfChange) string {
 		if int(change.Type) < len(confVerbs) {
 			verb = confVerbs[change.Type]
 		}
-		parts[i] = verb + event.Name(change.Node)
+		parts[i] = verb + api.MemberName(change.Node)
 	}
 	return strings.Join(parts, ", ")
 }

@@ -3,18 +3,18 @@ package view
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/raft"
 	"etcdscope/tui/theme"
 )
 
 // Role returns the word for a member's Raft role, or for why it has none, and the hue that goes with it.
-func (in *Input) Role(m *event.MemberView) (string, theme.Hue) {
+func (in *Input) Role(m *state.MemberView) (string, theme.Hue) {
 	c := in.Colors()
 	switch {
-	case !m.Up && m.Down == event.DownNotStarted:
+	case !m.Up && m.DownReason == state.DownNotStarted:
 		return in.T("view.role.not-started"), c.Neutral
-	case !m.Up && m.Down == event.DownRemoved:
+	case !m.Up && m.DownReason == state.DownRemoved:
 		return in.T("view.role.removed"), c.Neutral
 	case !m.Up:
 		return in.T("view.role.down"), c.Fault

@@ -1,7 +1,7 @@
 package view
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
 )
@@ -36,7 +36,7 @@ type Selection struct {
 	Key      string
 	Revision int64
 	Lease    int64
-	Op       event.OpID
+	Op       api.OpID
 	Event    uint64 // event ID
 }
 

@@ -29,11 +29,11 @@ type Reader struct {
 }
 
 // New returns a Reader at the beginning of a line, or what is wrong with the line.
-func New(line string) (*Reader, *errdefs.Refusal) {
+func New(line string) (*Reader, *errdefs.CommandError) {
 	l := &Reader{runs: []rune(line)}
 	for i, r := range l.runs { // a byte that is no UTF-8 has become a RuneError
 		if r != '\t' && unicode.IsControl(r) || r == utf8.RuneError && !utf8.ValidString(line) {
-			return nil, errdefs.At(i+1, &errdefs.Refusal{Reason: errdefs.BadSign})
+			return nil, errdefs.AtColumn(i+1, &errdefs.CommandError{Reason: errdefs.BadCharacter})
 		}
 	}
 	return l, nil
@@ -67,7 +67,7 @@ func (l *Reader) Rest() (string, int) {
 func (l *Reader) Nothing() Word { return Word{Col: len(l.runs) + 1} }
 
 // Next returns the next word; ok is false at the end.
-func (l *Reader) Next() (w Word, ok bool, err *errdefs.Refusal) {
+func (l *Reader) Next() (w Word, ok bool, err *errdefs.CommandError) {
 	if l.AtEnd() {
 		return Word{}, false, nil
 	}
@@ -118,7 +118,7 @@ func (l *Reader) ends(r rune, depth *int) bool {
 }
 
 // quoted reads from an opening quote to behind the closing one.
-func (l *Reader) quoted(b *strings.Builder, quote rune) *errdefs.Refusal {
+func (l *Reader) quoted(b *strings.Builder, quote rune) *errdefs.CommandError {
 	start := l.pos
 	l.pos++
 	for l.pos < len(l.runs) {
@@ -135,11 +135,11 @@ func (l *Reader) quoted(b *strings.Builder, quote rune) *errdefs.Refusal {
 			l.pos++
 		}
 	}
-	return errdefs.At(start+1, &errdefs.Refusal{Reason: errdefs.OpenQuote, Text: string(quote)})
+	return errdefs.AtColumn(start+1, &errdefs.CommandError{Reason: errdefs.UnterminatedQuote, Text: string(quote)})
 }
 
 // escape reads a backslash and what follows.
-func (l *Reader) escape(b *strings.Builder) *errdefs.Refusal {
+func (l *Reader) escape(b *strings.Builder) *errdefs.CommandError {
 	start := l.pos
 	l.pos++
 	if l.pos == len(l.runs) {
@@ -164,7 +164,7 @@ func (l *Reader) escape(b *strings.Builder) *errdefs.Refusal {
 	return nil
 }
 
-func (l *Reader) hex(b *strings.Builder, start int) *errdefs.Refusal {
+func (l *Reader) hex(b *strings.Builder, start int) *errdefs.CommandError {
 	value := 0
 	for range 2 {
 		digit := -1
@@ -181,8 +181,8 @@ func (l *Reader) hex(b *strings.Builder, start int) *errdefs.Refusal {
 	return nil
 }
 
-func badEscape(start int, text string) *errdefs.Refusal {
-	return errdefs.At(start+1, &errdefs.Refusal{Reason: errdefs.BadEscape, Text: text})
+func badEscape(start int, text string) *errdefs.CommandError {
+	return errdefs.AtColumn(start+1, &errdefs.CommandError{Reason: errdefs.BadEscape, Text: text})
 }
 
 // Quote writes text so that a Reader reads it back as one word that is not a key word, flag or member.

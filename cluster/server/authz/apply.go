@@ -5,7 +5,7 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/server/wire"
 	"etcdscope/mvcc/auth"
 )
@@ -14,8 +14,8 @@ import (
 type PasswordHasher func(password string) ([]byte, error)
 
 // Apply does what a request wants of users and roles. It returns the answer, and the rows that differ afterwards.
-func Apply(s *auth.Store, req *pb.InternalRaftRequest, hasher PasswordHasher) (*event.AuthAnswer, []auth.Row, error) {
-	resp, rows, err := &event.AuthAnswer{}, []auth.Row(nil), error(nil)
+func Apply(s *auth.Store, req *pb.InternalRaftRequest, hasher PasswordHasher) (*api.AuthResult, []auth.Row, error) {
+	resp, rows, err := &api.AuthResult{}, []auth.Row(nil), error(nil)
 	switch {
 	case req.AuthEnable != nil:
 		rows, err = s.Enable()
@@ -50,7 +50,7 @@ func Apply(s *auth.Store, req *pb.InternalRaftRequest, hasher PasswordHasher) (*
 }
 
 // applyRole is the part of Change about roles.
-func applyRole(s *auth.Store, req *pb.InternalRaftRequest, resp *event.AuthAnswer) (rows []auth.Row, err error) {
+func applyRole(s *auth.Store, req *pb.InternalRaftRequest, resp *api.AuthResult) (rows []auth.Row, err error) {
 	switch {
 	case req.AuthRoleAdd != nil:
 		rows, err = s.RoleAdd(req.AuthRoleAdd.Name)

@@ -4,38 +4,38 @@ import (
 	"go.etcd.io/etcd/api/v3/authpb"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc/auth"
 )
 
 // AuthRequest is a request about users and roles. A new password comes as it is or hashed, and the other one is empty.
-func AuthRequest(a *event.Auth, password, hashed string) *pb.InternalRaftRequest {
+func AuthRequest(a *api.Auth, password, hashed string) *pb.InternalRaftRequest {
 	req := &pb.InternalRaftRequest{}
 	switch a.Verb {
-	case event.AuthEnable:
+	case api.AuthEnable:
 		req.AuthEnable = &pb.AuthEnableRequest{}
-	case event.AuthDisable:
+	case api.AuthDisable:
 		req.AuthDisable = &pb.AuthDisableRequest{}
-	case event.AuthStatus:
+	case api.AuthStatus:
 		req.AuthStatus = &pb.AuthStatusRequest{}
-	case event.UserAdd:
+	case api.UserAdd:
 		options := &authpb.UserAddOptions{NoPassword: a.NoPassword}
 		req.AuthUserAdd = &pb.AuthUserAddRequest{
 			Name: a.User, Password: password, HashedPassword: hashed, Options: options,
 		}
-	case event.UserPasswd:
+	case api.UserPasswd:
 		req.AuthUserChangePassword = &pb.AuthUserChangePasswordRequest{
 			Name: a.User, Password: password, HashedPassword: hashed,
 		}
-	case event.UserDelete:
+	case api.UserDelete:
 		req.AuthUserDelete = &pb.AuthUserDeleteRequest{Name: a.User}
-	case event.UserGet:
+	case api.UserGet:
 		req.AuthUserGet = &pb.AuthUserGetRequest{Name: a.User}
-	case event.UserList:
+	case api.UserList:
 		req.AuthUserList = &pb.AuthUserListRequest{}
-	case event.UserGrantRole:
+	case api.UserGrantRole:
 		req.AuthUserGrantRole = &pb.AuthUserGrantRoleRequest{User: a.User, Role: a.Role}
-	case event.UserRevokeRole:
+	case api.UserRevokeRole:
 		req.AuthUserRevokeRole = &pb.AuthUserRevokeRoleRequest{Name: a.User, Role: a.Role}
 	default:
 		roleRequest(req, a)
@@ -44,23 +44,23 @@ func AuthRequest(a *event.Auth, password, hashed string) *pb.InternalRaftRequest
 }
 
 // roleRequest is the part of Auth about roles.
-func roleRequest(req *pb.InternalRaftRequest, a *event.Auth) {
+func roleRequest(req *pb.InternalRaftRequest, a *api.Auth) {
 	switch a.Verb {
-	case event.RoleAdd:
+	case api.RoleAdd:
 		req.AuthRoleAdd = &pb.AuthRoleAddRequest{Name: a.Role}
-	case event.RoleDelete:
+	case api.RoleDelete:
 		req.AuthRoleDelete = &pb.AuthRoleDeleteRequest{Role: a.Role}
-	case event.RoleGet:
+	case api.RoleGet:
 		req.AuthRoleGet = &pb.AuthRoleGetRequest{Role: a.Role}
-	case event.RoleList:
+	case api.RoleList:
 		req.AuthRoleList = &pb.AuthRoleListRequest{}
-	case event.RoleGrantPermission:
+	case api.RoleGrantPermission:
 		req.AuthRoleGrantPermission = &pb.AuthRoleGrantPermissionRequest{Name: a.Role, Perm: &authpb.Permission{
-			PermType: authpb.Permission_Type(a.Access), Key: a.Key, RangeEnd: event.WireEnd(a.End),
+			PermType: authpb.Permission_Type(a.Access), Key: a.Key, RangeEnd: api.EncodeRangeEnd(a.End),
 		}}
-	case event.RoleRevokePermission:
+	case api.RoleRevokePermission:
 		req.AuthRoleRevokePermission = &pb.AuthRoleRevokePermissionRequest{
-			Role: a.Role, Key: a.Key, RangeEnd: event.WireEnd(a.End),
+			Role: a.Role, Key: a.Key, RangeEnd: api.EncodeRangeEnd(a.End),
 		}
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 )
 
 // FormatCall writes a message of etcd's API as words: the method, and what it is given, in base64.
@@ -20,7 +20,7 @@ func FormatCall(m proto.Message) (string, error) {
 }
 
 // ParseCall reads what Call writes.
-func ParseCall(call string) (event.Body, error) {
+func ParseCall(call string) (api.Body, error) {
 	method, text, _ := strings.Cut(call, " ")
 	kind, err := protoregistry.GlobalTypes.FindMessageByName(protoreflect.FullName("etcdserverpb." + method + "Request"))
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc/auth"
 	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
@@ -23,7 +23,7 @@ var (
 )
 
 // ParseRequest is what a message of etcd's API asks for.
-func ParseRequest(m proto.Message) (event.Body, error) {
+func ParseRequest(m proto.Message) (api.Body, error) {
 	if err := validateEnums(m.ProtoReflect()); err != nil {
 		return nil, err
 	}
@@ -59,32 +59,32 @@ func validateEnums(m protoreflect.Message) (err error) {
 	return err
 }
 
-func parseBody(m proto.Message) event.Body {
+func parseBody(m proto.Message) api.Body {
 	switch r := m.(type) {
 	case *pb.RangeRequest:
-		return &event.Get{RangeOp: *fromRange(r), Serializable: r.Serializable}
+		return &api.Get{RangeOp: *fromRange(r), Serializable: r.Serializable}
 	case *pb.PutRequest:
-		put := &event.Put{PutOp: *ParsePut(r), LeaseName: leaseName(r.Lease)}
+		put := &api.Put{PutOp: *ParsePut(r), LeaseName: leaseName(r.Lease)}
 		put.Lease = 0 // its name says it
 		return put
 	case *pb.DeleteRangeRequest:
-		return &event.Delete{DeleteOp: *fromDelete(r)}
+		return &api.Delete{DeleteOp: *fromDelete(r)}
 	case *pb.TxnRequest:
-		return &event.Txn{TxnRequest: *ParseTxn(r)}
+		return &api.Txn{TxnRequest: *ParseTxn(r)}
 	case *pb.CompactionRequest:
-		return &event.Compact{Rev: r.Revision, Physical: r.Physical}
+		return &api.Compact{Rev: r.Revision, Physical: r.Physical}
 	case *pb.WatchCreateRequest:
 		return parseWatch(r)
 	case *pb.LeaseGrantRequest:
-		return &event.LeaseGrant{TTL: r.TTL, ID: lease.ID(r.ID)}
+		return &api.LeaseGrant{TTL: r.TTL, ID: lease.ID(r.ID)}
 	case *pb.LeaseRevokeRequest:
-		return &event.LeaseRevoke{LeaseRef: event.LeaseRef{Name: strconv.FormatInt(r.ID, 16)}}
+		return &api.LeaseRevoke{LeaseRef: api.LeaseRef{Name: strconv.FormatInt(r.ID, 16)}}
 	case *pb.LeaseKeepAliveRequest:
-		return &event.LeaseKeepAlive{LeaseRef: event.LeaseRef{Name: strconv.FormatInt(r.ID, 16)}, Once: true}
+		return &api.LeaseKeepAlive{LeaseRef: api.LeaseRef{Name: strconv.FormatInt(r.ID, 16)}, Once: true}
 	case *pb.LeaseTimeToLiveRequest:
-		return &event.LeaseTimeToLive{LeaseRef: event.LeaseRef{Name: strconv.FormatInt(r.ID, 16)}, Keys: r.Keys}
+		return &api.LeaseTimeToLive{LeaseRef: api.LeaseRef{Name: strconv.FormatInt(r.ID, 16)}, Keys: r.Keys}
 	case *pb.LeaseLeasesRequest:
-		return &event.LeaseList{}
+		return &api.LeaseList{}
 	}
 	if b := parseMember(m); b != nil {
 		return b
@@ -107,9 +107,9 @@ func leaseName(id int64) string {
 }
 
 // parseWatch takes an empty key for the first one there can be, as etcd does.
-func parseWatch(r *pb.WatchCreateRequest) event.Body {
-	w := &event.Watch{
-		Key: r.Key, End: event.RangeEnd(r.RangeEnd), Rev: r.StartRevision, PrevKV: r.PrevKv, Notify: r.ProgressNotify,
+func parseWatch(r *pb.WatchCreateRequest) api.Body {
+	w := &api.Watch{
+		Key: r.Key, End: api.DecodeRangeEnd(r.RangeEnd), Rev: r.StartRevision, PrevKV: r.PrevKv, ProgressNotify: r.ProgressNotify,
 	}
 	if len(w.Key) == 0 {
 		w.Key = []byte{0}
@@ -121,96 +121,96 @@ func parseWatch(r *pb.WatchCreateRequest) event.Body {
 	return w
 }
 
-func parseMember(m proto.Message) event.Body {
+func parseMember(m proto.Message) api.Body {
 	switch r := m.(type) {
 	case *pb.MemberAddRequest:
-		return &event.MemberAdd{Addr: strings.Join(r.PeerURLs, ","), Learner: r.IsLearner}
+		return &api.MemberAdd{Addr: strings.Join(r.PeerURLs, ","), Learner: r.IsLearner}
 	case *pb.MemberRemoveRequest:
-		return &event.MemberRemove{ID: raft.ID(r.ID)}
+		return &api.MemberRemove{ID: raft.ID(r.ID)}
 	case *pb.MemberUpdateRequest:
-		return &event.MemberUpdate{ID: raft.ID(r.ID), Addr: strings.Join(r.PeerURLs, ",")}
+		return &api.MemberUpdate{ID: raft.ID(r.ID), Addr: strings.Join(r.PeerURLs, ",")}
 	case *pb.MemberPromoteRequest:
-		return &event.MemberPromote{ID: raft.ID(r.ID)}
+		return &api.MemberPromote{ID: raft.ID(r.ID)}
 	case *pb.MemberListRequest:
-		return &event.MemberList{Serializable: !r.Linearizable}
+		return &api.MemberList{Serializable: !r.Linearizable}
 	}
 	return nil
 }
 
-func parseMaintenance(m proto.Message) event.Body {
+func parseMaintenance(m proto.Message) api.Body {
 	switch r := m.(type) {
 	case *pb.AlarmRequest:
 		if r.Action == pb.AlarmRequest_GET {
-			return &event.AlarmList{}
+			return &api.AlarmList{}
 		}
-		a := event.Alarm{Member: raft.ID(r.MemberID), Kind: event.AlarmKind(r.Alarm)}
-		return &event.AlarmDisarm{
-			Listed: true, Standing: []event.Alarm{a}, Raise: r.Action == pb.AlarmRequest_ACTIVATE,
+		a := api.Alarm{Member: raft.ID(r.MemberID), Kind: api.AlarmKind(r.Alarm)}
+		return &api.AlarmDisarm{
+			Listed: true, Remaining: []api.Alarm{a}, Activate: r.Action == pb.AlarmRequest_ACTIVATE,
 		}
 	case *pb.StatusRequest:
-		return &event.EndpointStatus{}
+		return &api.EndpointStatus{}
 	case *pb.DefragmentRequest:
-		return &event.Defrag{}
+		return &api.Defrag{}
 	case *pb.HashRequest:
-		return &event.EndpointHashKV{File: true}
+		return &api.EndpointHashKV{Backend: true}
 	case *pb.HashKVRequest:
-		return &event.EndpointHashKV{Rev: r.Revision}
+		return &api.EndpointHashKV{Rev: r.Revision}
 	case *pb.SnapshotRequest:
-		return &event.Database{}
+		return &api.SnapshotSave{}
 	case *pb.MoveLeaderRequest:
-		return &event.HandOver{To: raft.ID(r.TargetID)}
+		return &api.MoveLeader{To: raft.ID(r.TargetID)}
 	}
 	return nil
 }
 
 // parseAuth reads a request about users and roles; one without a Verb is none.
-func parseAuth(m proto.Message) event.Auth {
+func parseAuth(m proto.Message) api.Auth {
 	switch r := m.(type) {
 	case *pb.AuthenticateRequest:
-		return event.Auth{Verb: event.Authenticate, User: r.Name, Password: r.Password}
+		return api.Auth{Verb: api.Authenticate, User: r.Name, Password: r.Password}
 	case *pb.AuthEnableRequest:
-		return event.Auth{Verb: event.AuthEnable}
+		return api.Auth{Verb: api.AuthEnable}
 	case *pb.AuthDisableRequest:
-		return event.Auth{Verb: event.AuthDisable}
+		return api.Auth{Verb: api.AuthDisable}
 	case *pb.AuthStatusRequest:
-		return event.Auth{Verb: event.AuthStatus}
+		return api.Auth{Verb: api.AuthStatus}
 	case *pb.AuthUserAddRequest:
-		return event.Auth{
-			Verb: event.UserAdd, User: r.Name, Password: r.Password, NoPassword: r.Options.GetNoPassword(),
+		return api.Auth{
+			Verb: api.UserAdd, User: r.Name, Password: r.Password, NoPassword: r.Options.GetNoPassword(),
 		}
 	case *pb.AuthUserDeleteRequest:
-		return event.Auth{Verb: event.UserDelete, User: r.Name}
+		return api.Auth{Verb: api.UserDelete, User: r.Name}
 	case *pb.AuthUserGetRequest:
-		return event.Auth{Verb: event.UserGet, User: r.Name}
+		return api.Auth{Verb: api.UserGet, User: r.Name}
 	case *pb.AuthUserListRequest:
-		return event.Auth{Verb: event.UserList}
+		return api.Auth{Verb: api.UserList}
 	case *pb.AuthUserChangePasswordRequest:
-		return event.Auth{Verb: event.UserPasswd, User: r.Name, Password: r.Password}
+		return api.Auth{Verb: api.UserPasswd, User: r.Name, Password: r.Password}
 	case *pb.AuthUserGrantRoleRequest:
-		return event.Auth{Verb: event.UserGrantRole, User: r.User, Role: r.Role}
+		return api.Auth{Verb: api.UserGrantRole, User: r.User, Role: r.Role}
 	case *pb.AuthUserRevokeRoleRequest:
-		return event.Auth{Verb: event.UserRevokeRole, User: r.Name, Role: r.Role}
+		return api.Auth{Verb: api.UserRevokeRole, User: r.Name, Role: r.Role}
 	}
 	return parseRole(m)
 }
 
-func parseRole(m proto.Message) event.Auth {
+func parseRole(m proto.Message) api.Auth {
 	switch r := m.(type) {
 	case *pb.AuthRoleAddRequest:
-		return event.Auth{Verb: event.RoleAdd, Role: r.Name}
+		return api.Auth{Verb: api.RoleAdd, Role: r.Name}
 	case *pb.AuthRoleDeleteRequest:
-		return event.Auth{Verb: event.RoleDelete, Role: r.Role}
+		return api.Auth{Verb: api.RoleDelete, Role: r.Role}
 	case *pb.AuthRoleGetRequest:
-		return event.Auth{Verb: event.RoleGet, Role: r.Role}
+		return api.Auth{Verb: api.RoleGet, Role: r.Role}
 	case *pb.AuthRoleListRequest:
-		return event.Auth{Verb: event.RoleList}
+		return api.Auth{Verb: api.RoleList}
 	case *pb.AuthRoleGrantPermissionRequest:
-		return event.Auth{
-			Verb: event.RoleGrantPermission, Role: r.Name, Access: auth.Access(r.Perm.GetPermType()),
-			Key: r.Perm.GetKey(), End: event.RangeEnd(r.Perm.GetRangeEnd()),
+		return api.Auth{
+			Verb: api.RoleGrantPermission, Role: r.Name, Access: auth.Access(r.Perm.GetPermType()),
+			Key: r.Perm.GetKey(), End: api.DecodeRangeEnd(r.Perm.GetRangeEnd()),
 		}
 	case *pb.AuthRoleRevokePermissionRequest:
-		return event.Auth{Verb: event.RoleRevokePermission, Role: r.Role, Key: r.Key, End: event.RangeEnd(r.RangeEnd)}
+		return api.Auth{Verb: api.RoleRevokePermission, Role: r.Role, Key: r.Key, End: api.DecodeRangeEnd(r.RangeEnd)}
 	}
-	return event.Auth{}
+	return api.Auth{}
 }

@@ -11,38 +11,38 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/proto"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc"
 	"etcdscope/mvcc/auth"
 	"etcdscope/mvcc/lease"
 )
 
 // InternalRequest is a request about the store as etcd's protocol has it. newest is the revision of the member.
-func InternalRequest(o *event.Request, id uint64, currentRev int64) *pb.InternalRaftRequest {
-	op := o.Does()
+func InternalRequest(o *api.Request, id uint64, currentRev int64) *pb.InternalRaftRequest {
+	op := o.KVOp()
 	switch b := o.Body.(type) {
-	case *event.Put:
+	case *api.Put:
 		if b.Fenced {
-			op = mvcc.Op{Txn: event.IfOwner(b.Under, op)}
+			op = mvcc.Op{Txn: api.TxnIfOwner(b.Holder, op)}
 		}
-	case *event.Compact:
+	case *api.Compact:
 		req := &pb.CompactionRequest{Revision: b.Rev, Physical: b.Physical}
-		if b.Now {
+		if b.AtCurrent {
 			req.Revision = currentRev
 		}
 		return &pb.InternalRaftRequest{Compaction: req}
-	case *event.LeaseGrant:
-		leaseID := cmp.Or(int64(b.ID), int64((id^o.By.Salt())&math.MaxInt64))
+	case *api.LeaseGrant:
+		leaseID := cmp.Or(int64(b.ID), int64((id^o.Caller.Salt())&math.MaxInt64))
 		return &pb.InternalRaftRequest{LeaseGrant: &pb.LeaseGrantRequest{ID: leaseID, TTL: b.TTL}}
-	case *event.LeaseRevoke:
+	case *api.LeaseRevoke:
 		return &pb.InternalRaftRequest{LeaseRevoke: &pb.LeaseRevokeRequest{ID: int64(b.ID)}}
-	case *event.AlarmList:
+	case *api.AlarmList:
 		return &pb.InternalRaftRequest{Alarm: &pb.AlarmRequest{Action: pb.AlarmRequest_GET}}
-	case *event.AlarmDisarm:
-		if b.Raise {
-			return ActivateAlarmRequest(b.Standing[0])
+	case *api.AlarmDisarm:
+		if b.Activate {
+			return ActivateAlarmRequest(b.Remaining[0])
 		}
-		return &pb.InternalRaftRequest{Alarm: disarmRequest(b.Standing)}
+		return &pb.InternalRaftRequest{Alarm: disarmRequest(b.Remaining)}
 	}
 	switch {
 	case op.Put != nil:
@@ -56,7 +56,7 @@ func InternalRequest(o *event.Request, id uint64, currentRev int64) *pb.Internal
 }
 
 // disarmRequest takes back the next one of the alarms that a client was told of. Before that it asks for all.
-func disarmRequest(active []event.Alarm) *pb.AlarmRequest {
+func disarmRequest(active []api.Alarm) *pb.AlarmRequest {
 	if len(active) == 0 {
 		return &pb.AlarmRequest{Action: pb.AlarmRequest_GET}
 	}
@@ -92,15 +92,15 @@ func Cost(req *pb.InternalRaftRequest, txn *mvcc.TxnRequest) int64 {
 }
 
 // RequestCost is Cost for a request that is not encoded yet.
-func RequestCost(o *event.Request) int64 {
-	if _, ok := o.Body.(*event.LeaseGrant); ok {
+func RequestCost(o *api.Request) int64 {
+	if _, ok := o.Body.(*api.LeaseGrant); ok {
 		return mvcc.LeaseCost()
 	}
-	return o.Does().Cost()
+	return o.KVOp().Cost()
 }
 
 // ActivateAlarmRequest is the request that raises an alarm.
-func ActivateAlarmRequest(a event.Alarm) *pb.InternalRaftRequest {
+func ActivateAlarmRequest(a api.Alarm) *pb.InternalRaftRequest {
 	return &pb.InternalRaftRequest{Alarm: &pb.AlarmRequest{
 		Action: pb.AlarmRequest_ACTIVATE, MemberID: uint64(a.Member), Alarm: pb.AlarmType(a.Kind),
 	}}

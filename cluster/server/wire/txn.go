@@ -3,7 +3,7 @@ package wire
 import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/mvcc"
 )
 
@@ -18,7 +18,7 @@ func TxnRequest(r *mvcc.TxnRequest) *pb.TxnRequest {
 
 func toCompare(c *mvcc.Compare) *pb.Compare {
 	out := &pb.Compare{
-		Key: c.Key, RangeEnd: event.WireEnd(c.End),
+		Key: c.Key, RangeEnd: api.EncodeRangeEnd(c.End),
 		Target: pb.Compare_CompareTarget(c.Target), Result: pb.Compare_CompareResult(c.Result),
 	}
 	switch c.Target {
@@ -49,7 +49,7 @@ func toOp(op *mvcc.Op) *pb.RequestOp {
 	case op.Range != nil:
 		o := &op.Range.Options
 		return &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{
-			Key: op.Range.Key, RangeEnd: event.WireEnd(op.Range.End), Revision: o.Rev, Limit: o.Limit,
+			Key: op.Range.Key, RangeEnd: api.EncodeRangeEnd(op.Range.End), Revision: o.Rev, Limit: o.Limit,
 			SortOrder: pb.RangeRequest_SortOrder(o.Order), SortTarget: pb.RangeRequest_SortTarget(o.Target),
 			KeysOnly: o.KeysOnly, CountOnly: o.CountOnly, MinModRevision: o.MinMod, MaxModRevision: o.MaxMod,
 			MinCreateRevision: o.MinCreate, MaxCreateRevision: o.MaxCreate,
@@ -70,7 +70,7 @@ func toPut(p *mvcc.PutOp) *pb.PutRequest {
 }
 
 func toDelete(d *mvcc.DeleteOp) *pb.DeleteRangeRequest {
-	return &pb.DeleteRangeRequest{Key: d.Key, RangeEnd: event.WireEnd(d.End), PrevKv: d.PrevKV}
+	return &pb.DeleteRangeRequest{Key: d.Key, RangeEnd: api.EncodeRangeEnd(d.End), PrevKv: d.PrevKV}
 }
 
 // ParseTxn is the inverse of Txn.
@@ -84,7 +84,7 @@ func ParseTxn(r *pb.TxnRequest) *mvcc.TxnRequest {
 
 func fromCompare(c *pb.Compare) mvcc.Compare {
 	out := mvcc.Compare{
-		Key: c.Key, End: event.RangeEnd(c.RangeEnd),
+		Key: c.Key, End: api.DecodeRangeEnd(c.RangeEnd),
 		Target: mvcc.CompareTarget(c.Target), Result: mvcc.CompareResult(c.Result), Value: c.GetValue(),
 	}
 	switch out.Target {
@@ -118,7 +118,7 @@ func fromOps(ops []*pb.RequestOp) []mvcc.Op {
 }
 
 func fromRange(r *pb.RangeRequest) *mvcc.RangeOp {
-	return &mvcc.RangeOp{Key: r.Key, End: event.RangeEnd(r.RangeEnd), Options: mvcc.RangeOptions{
+	return &mvcc.RangeOp{Key: r.Key, End: api.DecodeRangeEnd(r.RangeEnd), Options: mvcc.RangeOptions{
 		Rev: r.Revision, Limit: r.Limit, CountOnly: r.CountOnly, KeysOnly: r.KeysOnly,
 		Target: mvcc.SortTarget(r.SortTarget), Order: mvcc.SortOrder(r.SortOrder),
 		MinMod: r.MinModRevision, MaxMod: r.MaxModRevision,
@@ -127,7 +127,7 @@ func fromRange(r *pb.RangeRequest) *mvcc.RangeOp {
 }
 
 func fromDelete(r *pb.DeleteRangeRequest) *mvcc.DeleteOp {
-	return &mvcc.DeleteOp{Key: r.Key, End: event.RangeEnd(r.RangeEnd), PrevKV: r.PrevKv}
+	return &mvcc.DeleteOp{Key: r.Key, End: api.DecodeRangeEnd(r.RangeEnd), PrevKV: r.PrevKv}
 }
 
 // ParsePut reads a put.

@@ -43,7 +43,7 @@ func TestTheGuiltyIsNamed(t *testing.T) {
 				}
 				names := strings.NewReplacer("{lead}", fmt.Sprint("n", lead), "{via}", fmt.Sprint("n", via))
 				do(s, names.Replace(c.lines), &out)
-				w := trace.Follow(run(s), s.View().WriteNamed(""))
+				w := trace.Follow(run(s), s.View().FindWrite(""))
 				blamed := []string{fmt.Sprint("n", w.Slow.Who), fmt.Sprint("n", w.Slow.Other)}
 				if want := names.Replace(c.who); w.Slow.Usual || w.Slow.Why != c.why || blamed[0] != want && blamed[1] != want {
 					t.Errorf("seed %d: %s of %v is blamed, want %s of %s", seed+1, whys[w.Slow.Why], blamed, whys[c.why], want)

@@ -6,6 +6,7 @@ import (
 
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/raft"
 )
 
@@ -37,16 +38,16 @@ func (f *finder) keepBusy(e *event.Event) {
 }
 
 // changed notes that a command stopped a member, or let it go on.
-func (f *finder) changed(id raft.ID, how event.ChangeKind, at clock.Time) {
+func (f *finder) changed(id raft.ID, how fault.Kind, at clock.Time) {
 	switch how {
-	case event.Paused:
+	case fault.Paused:
 		f.begins(id, Paused, at)
-	case event.Resumed:
+	case fault.Resumed:
 		f.ends(id, Paused, at)
-	case event.Killed, event.PowerLost:
+	case fault.Killed, fault.PowerLost:
 		f.begins(id, Down, at)
 		f.works[id-1] = false
-	case event.Started:
+	case fault.Started:
 		if !f.works[id-1] {
 			f.ends(id, Down, at)
 		}

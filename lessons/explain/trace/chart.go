@@ -4,8 +4,11 @@ import (
 	"bytes"
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 )
 
@@ -17,16 +20,16 @@ type Chart struct {
 
 // Bar is a request, from its call to its answer.
 type Bar struct {
-	Op      *event.Op
+	Op      *api.Op
 	Verdict Verdict
-	Newer   *event.Op // what the verdict is about: another write, or a read that brought a newer value
+	Newer   *api.Op // what the verdict is about: another write, or a read that brought a newer value
 }
 
 // Fault is a change that disturbed members, links or disks, or repaired them.
 type Fault struct {
 	At    clock.Time
 	Event uint64
-	Kind  event.ChangeKind
+	Kind  fault.Kind
 	Text  string // the command that brought it
 }
 
@@ -77,8 +80,8 @@ func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 }
 
 // Charted says whether an operation reads or writes keys for a client.
-func Charted(o *event.Op) bool {
-	return o.Does() != (mvcc.Op{}) && o.Part == 0 && !o.Login
+func Charted(o *api.Op) bool {
+	return o.KVOp() != (mvcc.Op{}) && o.Parent == 0 && !o.Login
 }
 
 // read goes on with the events where it stopped, unless the past is another one now.
@@ -92,7 +95,7 @@ func (c *ChartBuilder) read(r *Run, pos uint64) {
 			continue
 		}
 		c.last = e
-		i := slices.IndexFunc(e.Changes, func(x event.Change) bool { return x.Kind.Disturbs() })
+		i := slices.IndexFunc(e.Changes, func(x fault.Change) bool { return x.Kind.AffectsRequests() })
 		if i >= 0 { // of several that one command brought, one says enough
 			c.faults = append(c.faults, Fault{e.At, e.ID, e.Changes[i].Kind, e.Command().Text})
 		}
@@ -100,28 +103,28 @@ func (c *ChartBuilder) read(r *Run, pos uint64) {
 }
 
 // Classify is the verdict on one request.
-func Classify(v *event.View, o *event.Op) Verdict {
+func Classify(v *state.View, o *api.Op) Verdict {
 	verdict, _ := judge(v, o)
 	return verdict
 }
 
 // judge compares a read with whatever else is known of its key.
-func judge(v *event.View, o *event.Op) (Verdict, *event.Op) {
+func judge(v *state.View, o *api.Op) (Verdict, *api.Op) {
 	if changes(o) && version(o) > 0 {
 		return tied(v, o)
 	}
-	if o.State != event.OpDone || !o.ReadsNewest() {
+	if o.State != api.OpDone || !o.ReadsLatest() {
 		return Unclassified, nil
 	}
-	var beside *event.Op
+	var beside *api.Op
 	for _, w := range v.Ops {
 		if w == o || !Charted(w) || !knows(w, o.Key()) || found(o, w) {
 			continue
 		}
 		switch {
-		case w.State == event.OpDone && w.Precedes(o):
+		case w.State == api.OpDone && w.Precedes(o):
 			return missed(o), w
-		case changes(w) && w.Asked < o.Ended && !w.Precedes(o):
+		case changes(w) && w.CallEvent < o.ReturnEvent && !w.Precedes(o):
 			beside = w
 		}
 	}
@@ -132,14 +135,14 @@ func judge(v *event.View, o *event.Op) (Verdict, *event.Op) {
 }
 
 // knows says whether an operation writes a key or reads its newest value.
-func knows(o *event.Op, key []byte) bool {
-	return o.WriteTo(key) != mvcc.Op{} || o.ReadsNewest() && bytes.Equal(o.Key(), key)
+func knows(o *api.Op, key []byte) bool {
+	return o.MutationOf(key) != mvcc.Op{} || o.ReadsLatest() && bytes.Equal(o.Key(), key)
 }
 
 // tied finds a write of the same key that was under way at the same time, and has an answer too.
-func tied(v *event.View, o *event.Op) (Verdict, *event.Op) {
+func tied(v *state.View, o *api.Op) (Verdict, *api.Op) {
 	for _, w := range v.Ops {
-		beside := w.Asked < o.Ended && o.Asked < w.Ended
+		beside := w.CallEvent < o.ReturnEvent && o.CallEvent < w.ReturnEvent
 		if w != o && Charted(w) && beside && changes(w) && version(w) > 0 && (meet(w, o) || meet(o, w)) {
 			return ConcurrentWrite, w
 		}
@@ -148,9 +151,9 @@ func tied(v *event.View, o *event.Op) (Verdict, *event.Op) {
 }
 
 // meet says whether an operation writes a key that another one writes, too, or with which its range begins.
-func meet(o, other *event.Op) bool {
-	for w := range other.KeyWrites() {
-		if w.Put != nil && o.WriteTo(w.Put.Key) != (mvcc.Op{}) || w.Delete != nil && o.WriteTo(w.Delete.Key) != (mvcc.Op{}) {
+func meet(o, other *api.Op) bool {
+	for w := range other.Mutations() {
+		if w.Put != nil && o.MutationOf(w.Put.Key) != (mvcc.Op{}) || w.Delete != nil && o.MutationOf(w.Delete.Key) != (mvcc.Op{}) {
 			return true
 		}
 	}
@@ -158,39 +161,39 @@ func meet(o, other *event.Op) bool {
 }
 
 // found says whether a read knew of what another operation did or found: its answer has the revision of all data.
-func found(o, w *event.Op) bool {
-	if w.Rev != 0 || w.State == event.OpFailed {
+func found(o, w *api.Op) bool {
+	if w.Rev != 0 || w.State == api.OpFailed {
 		return version(w) <= o.Rev
 	}
-	put := w.WriteTo(o.Key()).Put
+	put := w.MutationOf(o.Key()).Put
 	return put != nil && !put.IgnoreValue && len(o.KVs) == 1 && bytes.Equal(o.KVs[0].Value, put.Value)
 }
 
 // missed says why a read may have missed what was done before it was asked for.
-func missed(o *event.Op) Verdict {
+func missed(o *api.Op) Verdict {
 	switch {
-	case o.Way() == event.Alone:
+	case o.Mode() == api.Local:
 		return StaleSerializable
-	case o.ByLease:
+	case o.LeaseRead:
 		return StaleLeaseRead
 	}
 	return NotLinearizable
 }
 
 // changes says whether an operation may have changed keys: one that was refused did not.
-func changes(o *event.Op) bool {
-	for range o.KeyWrites() {
-		return o.State != event.OpFailed
+func changes(o *api.Op) bool {
+	for range o.Mutations() {
+		return o.State != api.OpFailed
 	}
 	return false
 }
 
 // version is the revision that an operation gave its key or found there; 0 is not known.
-func version(o *event.Op) int64 {
+func version(o *api.Op) int64 {
 	switch {
-	case o.ReadsNewest() && len(o.KVs) == 1:
+	case o.ReadsLatest() && len(o.KVs) == 1:
 		return o.KVs[0].ModRevision
-	case changes(o) && o.State == event.OpDone:
+	case changes(o) && o.State == api.OpDone:
 		return o.Rev
 	}
 	return 0

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/event"
 )
 
@@ -14,9 +15,9 @@ func (f *finder) disk(e *event.Event) {
 		return
 	}
 	written, applied := f.span(id, Write), f.span(id, Apply)
-	switch e.Did() {
+	switch e.EffectiveKind() {
 	case event.WALWrite:
-		if saved := e.Saved(); saved.Behind < index && index <= saved.Last {
+		if saved := e.WALSave(); saved.PrevIndex < index && index <= saved.Last {
 			f.reach(id, Write, f.since(id, Write), e)
 		}
 	case event.FsyncStart:
@@ -44,7 +45,7 @@ func (f *finder) disk(e *event.Event) {
 			f.reach(id, BackendCommit, s.From, e)
 		}
 	case event.WatchEvent:
-		told := e.Told()
+		told := e.ClientResult()
 		if told.N > 0 && applied.Done() && applied.Rev > 0 && told.Rev >= applied.Rev && f.watched(e.Op) {
 			f.reach(id, Watch, applied.To, e)
 		}
@@ -52,8 +53,8 @@ func (f *finder) disk(e *event.Event) {
 }
 
 // watched says whether a watch follows the key of the write.
-func (f *finder) watched(id event.OpID) bool {
-	i := slices.IndexFunc(f.r.View.Ops, func(o *event.Op) bool { return o.ID == id })
+func (f *finder) watched(id api.OpID) bool {
+	i := slices.IndexFunc(f.r.View.Ops, func(o *api.Op) bool { return o.ID == id })
 	if i < 0 || len(f.key) == 0 {
 		return false
 	}

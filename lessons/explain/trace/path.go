@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
 	"etcdscope/raft"
 )
 
@@ -52,7 +52,7 @@ func (f *finder) path() {
 		if s.Done() && s.To < at {
 			continue // it was over before: the answer did not wait for it
 		}
-		if !s.Done() && f.w.State == event.OpDone {
+		if !s.Done() && f.w.State == api.OpDone {
 			continue // the answer came without it, as where a rule is off
 		}
 		l.From, l.To, l.Open = at, s.To, !s.Done() || s.To > f.w.End
@@ -72,7 +72,7 @@ func (f *finder) plan() []Leg {
 	w := f.w
 	plan := []Leg{{Stage: Request, Member: w.Via, Why: Client}, {Stage: Admission, Member: w.Via, Why: Leaderless}}
 	answer := Leg{Stage: Response, Member: w.Via, Why: Client}
-	if w.Leader == raft.None && w.State == event.OpFailed {
+	if w.Leader == raft.None && w.State == api.OpFailed {
 		return append(plan, answer)
 	}
 	if w.Leader != w.Via && f.target != raft.None {

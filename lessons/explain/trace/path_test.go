@@ -5,8 +5,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/scopetest/effort"
@@ -44,7 +44,7 @@ func TestPathsAreWhole(t *testing.T) {
 				}
 				at = l.To
 			}
-			if answered := w.State == event.OpDone; answered && at != w.End {
+			if answered := w.State == api.OpDone; answered && at != w.End {
 				t.Fatalf("%s: the way ends at %v, the answer came at %v", w.Title, at, w.End)
 			}
 		}

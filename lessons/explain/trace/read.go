@@ -3,6 +3,8 @@ package trace
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
@@ -68,8 +70,8 @@ func (f *finder) read(e *event.Event) {
 	}
 	f.disk(e)
 	f.message(e)
-	for i := range e.Facts {
-		f.fact(e, &e.Facts[i])
+	for i := range e.Trace {
+		f.fact(e, &e.Trace[i])
 	}
 }
 
@@ -86,14 +88,14 @@ func (f *finder) client(e *event.Event) {
 			w.RejectedBy, w.Index = w.Via, 0 // what may stand in the log is an alarm
 		}
 	case event.ClientResponse:
-		if w.State != event.OpPending || e.Note.Code == event.AsksAgain {
+		if w.State != api.OpPending || e.Note.Code == event.RequestRetried {
 			return
 		}
-		w.End, w.Err, w.State = e.At, e.Err, event.OpDone
-		if e.Err == event.ErrReset {
-			w.State = event.OpUnknown
+		w.End, w.Err, w.State = e.At, e.Err, api.OpDone
+		if e.Err == apierr.ErrConnReset {
+			w.State = api.OpUnknown
 		} else if e.Err != "" {
-			w.State = event.OpFailed
+			w.State = api.OpFailed
 		}
 		from := f.since(w.Via, Admission+1)
 		if applied := f.span(w.Via, Apply); applied.Done() {
@@ -101,8 +103,8 @@ func (f *finder) client(e *event.Event) {
 		}
 		f.reach(w.Via, Response, from, e)
 	case event.ClientTimeout:
-		if w.State == event.OpPending {
-			w.End, w.Err, w.State = e.At, e.Err, event.OpUnknown
+		if w.State == api.OpPending {
+			w.End, w.Err, w.State = e.At, e.Err, api.OpUnknown
 		}
 	}
 }
@@ -135,26 +137,26 @@ func (f *finder) message(e *event.Event) {
 
 // appends says whether a member took entries into its log.
 func (f *finder) appends(e *event.Event) bool {
-	return slices.ContainsFunc(e.Facts, func(x raft.Fact) bool {
-		return x.Kind == raft.FactAppended && x.Index >= f.w.Index
+	return slices.ContainsFunc(e.Trace, func(x raft.TraceEvent) bool {
+		return x.Kind == raft.TraceAppended && x.Index >= f.w.Index
 	})
 }
 
 // fact reads what Raft did.
-func (f *finder) fact(e *event.Event, x *raft.Fact) {
+func (f *finder) fact(e *event.Event, x *raft.TraceEvent) {
 	w, id := f.w, e.Member
 	covers := w.Index > 0 && raft.Index(x.Old) < w.Index && x.Index >= w.Index
 	switch x.Kind {
-	case raft.FactForwarded:
+	case raft.TraceForwarded:
 		if e.Op == w.ID {
 			f.reach(id, Admission, f.since(id, Admission), e)
 			f.handed, f.target = e.At, x.Peer
 		}
-	case raft.FactProposed:
+	case raft.TraceProposed:
 		if x.Index == w.Index && x.Term == w.Term {
 			f.proposed(e)
 		}
-	case raft.FactMatch:
+	case raft.TraceMatch:
 		if !covers || !f.has(x.Peer) {
 			return
 		}
@@ -165,17 +167,17 @@ func (f *finder) fact(e *event.Event, x *raft.Fact) {
 		if f.decided == raft.None {
 			f.by = x.Peer
 		}
-	case raft.FactCommit:
+	case raft.TraceCommit:
 		if covers && f.has(id) {
 			f.committed(e, x)
 		} else if covers && x.Of > 0 {
 			w.Replaced = !w.Committed
 		}
-	case raft.FactTruncated:
+	case raft.TraceTruncated:
 		if x.Index < w.Index && f.has(id) {
 			f.dropped(e)
 		}
-	case raft.FactElected, raft.FactStepDown:
+	case raft.TraceElected, raft.TraceStepDown:
 		f.noteSuccessor(e, x)
 	}
 }
@@ -200,7 +202,7 @@ func (f *finder) proposed(e *event.Event) {
 }
 
 // committed notes that a member learns that a majority has the write.
-func (f *finder) committed(e *event.Event, x *raft.Fact) {
+func (f *finder) committed(e *event.Event, x *raft.TraceEvent) {
 	from := e.At
 	if x.Of > 0 && f.decided == raft.None {
 		f.decided, f.w.Committed, f.w.CommittedAt = e.Member, true, e.At

@@ -3,6 +3,7 @@ package trace
 import (
 	"slices"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
 	"etcdscope/raft"
@@ -39,7 +40,7 @@ func (h *Hop) Took() clock.Time { return h.To - h.From }
 
 // ReadPath is what became of one read.
 type ReadPath struct {
-	Op         *event.Op
+	Op         *api.Op
 	Begin, End clock.Time
 	Hops       []Hop
 
@@ -49,9 +50,9 @@ type ReadPath struct {
 }
 
 // Read follows a read from the call to the answer, or as far as it has come.
-func Read(r *Run, o *event.Op) *ReadPath {
+func Read(r *Run, o *api.Op) *ReadPath {
 	x := &ReadPath{Op: o, Begin: o.Called, End: o.Called}
-	for id := o.Asked; id <= r.End; id++ {
+	for id := o.CallEvent; id <= r.End; id++ {
 		e := r.Event(id)
 		if e == nil {
 			break
@@ -63,7 +64,7 @@ func Read(r *Run, o *event.Op) *ReadPath {
 		}
 		x.read(e)
 	}
-	if o.State != event.OpDone && o.State != event.OpFailed {
+	if o.State != api.OpDone && o.State != api.OpFailed {
 		x.waits()
 	}
 	return x
@@ -105,15 +106,15 @@ func (x *ReadPath) read(e *event.Event) {
 	if about && e.Kind == event.Handle && e.Msg.Type == raft.MsgReadIndex {
 		x.hop(e, Hop{Step: ForwardReadIndex, Who: o.Via, Other: e.Member})
 	}
-	for i := range e.Facts {
-		if f := &e.Facts[i]; f.Kind == raft.FactReadIndex && (f.Peer == o.Via || about) {
+	for i := range e.Trace {
+		if f := &e.Trace[i]; f.Kind == raft.TraceReadIndex && (f.Peer == o.Via || about) {
 			x.index(e, f)
 		}
 	}
 }
 
 // index takes in what a leader finds out about the index of the read, or what its member hears of it.
-func (x *ReadPath) index(e *event.Event, f *raft.Fact) {
+func (x *ReadPath) index(e *event.Event, f *raft.TraceEvent) {
 	last := x.Hops[len(x.Hops)-1].Step
 	mine := x.lead == e.Member && f.N == x.round
 	switch f.Rule.ID {

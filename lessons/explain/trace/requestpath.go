@@ -1,16 +1,18 @@
 package trace
 
 import (
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 )
 
 // Run is a run as far as it is recorded. After going back in time it reaches beyond the present.
 type Run struct {
-	View  *event.View // the present
+	View  *state.View // the present
 	End   uint64      // the last recorded event
 	Event func(id uint64) *event.Event
 }
@@ -55,7 +57,7 @@ func (s *Span) Took() clock.Time { return max(0, s.To-s.From) }
 
 // WritePath is what became of one write.
 type WritePath struct {
-	ID          event.OpID
+	ID          api.OpID
 	Title       string // c1#3
 	Client      int
 	Value       explain.Value // what it writes; zero for one that writes no key
@@ -64,7 +66,7 @@ type WritePath struct {
 	Index       raft.Index    // of its entry; 0: it has none
 	Term        raft.Term
 	Begin, End  clock.Time // of the client's wait, as far as it is known
-	State       event.OpState
+	State       api.OpState
 	Err         string  // in etcd's words
 	RejectedBy  raft.ID // the member that refused it, at the gate or when it was applied; 0: none
 	Committed   bool    // it will stay, whatever the client heard
@@ -96,9 +98,9 @@ func (w *WritePath) OnPath(id raft.ID, s Stage) bool {
 }
 
 // Follow reads the way of a write. Its operation may be one of an earlier view.
-func Follow(r *Run, o *event.Op) *WritePath {
+func Follow(r *Run, o *api.Op) *WritePath {
 	w := &WritePath{
-		ID: o.ID, Title: o.Title(), Client: o.Client(), Value: explain.ValueOf(o), Via: o.Via, Begin: o.Called,
+		ID: o.ID, Title: o.Label(), Client: o.Client(), Value: explain.ValueOf(o), Via: o.Via, Begin: o.Called,
 		End:   r.View.At,
 		Index: o.Index, Term: o.Term,
 	}
@@ -106,13 +108,13 @@ func Follow(r *Run, o *event.Op) *WritePath {
 		w.Term, w.Index = entryOf(r, o)
 	}
 	f := finder{r: r, w: w, key: o.Key()}
-	for id := o.Asked; id <= r.End; id++ {
+	for id := o.CallEvent; id <= r.End; id++ {
 		e := r.Event(id)
-		if e == nil || w.State != event.OpPending && e.At > w.End+settles {
+		if e == nil || w.State != api.OpPending && e.At > w.End+settles {
 			break
 		}
 		f.read(e)
-		if w.State == event.OpPending {
+		if w.State == api.OpPending {
 			w.End = max(w.End, e.At)
 		}
 	}
@@ -131,8 +133,8 @@ func Follow(r *Run, o *event.Op) *WritePath {
 const settles = 2 * clock.Second
 
 // entryOf finds the entry of an operation that the present does not know yet.
-func entryOf(r *Run, o *event.Op) (term raft.Term, index raft.Index) {
-	for id := o.Asked; id <= r.End; id++ {
+func entryOf(r *Run, o *api.Op) (term raft.Term, index raft.Index) {
+	for id := o.CallEvent; id <= r.End; id++ {
 		e := r.Event(id)
 		if e == nil || e.At > o.Called+settles {
 			break
@@ -143,8 +145,8 @@ func entryOf(r *Run, o *event.Op) (term raft.Term, index raft.Index) {
 		if applied := e.Applied(); applied.Index > 0 {
 			return applied.Term, applied.Index
 		}
-		for i := range e.Facts {
-			if f := &e.Facts[i]; f.Kind == raft.FactProposed {
+		for i := range e.Trace {
+			if f := &e.Trace[i]; f.Kind == raft.TraceProposed {
 				term, index = f.Term, f.Index
 			}
 		}

@@ -1,9 +1,10 @@
 package trace
 
 import (
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/raft"
 )
 
@@ -31,7 +32,7 @@ func (f *finder) blame() {
 		}
 		return
 	}
-	if w.State == event.OpUnknown && w.Err == event.ErrReset { // it died before it could answer
+	if w.State == api.OpUnknown && w.Err == apierr.ErrConnReset { // it died before it could answer
 		w.Slow = Bottleneck{Why: Down, Who: w.Via, Took: w.Total(), Stage: Response, Member: w.Via, Open: true}
 		return
 	}

@@ -6,10 +6,10 @@ import (
 )
 
 // noteSuccessor notes the successor: the next leader after the one that took the write.
-func (f *finder) noteSuccessor(e *event.Event, x *raft.Fact) {
+func (f *finder) noteSuccessor(e *event.Event, x *raft.TraceEvent) {
 	switch {
 	case f.w.Leader == raft.None:
-	case x.Kind == raft.FactStepDown:
+	case x.Kind == raft.TraceStepDown:
 		if e.Member == f.w.Leader && f.left == 0 {
 			f.left = e.At
 		}

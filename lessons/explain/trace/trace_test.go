@@ -7,9 +7,11 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/panes"
@@ -50,7 +52,7 @@ func TestRuns(t *testing.T) {
 			case "follow":
 				tag := ""
 				d.MaybeScanArgs(t, "tag", &tag)
-				if o := choose(s.View(), tag); o.Gets() {
+				if o := choose(s.View(), tag); o.IsGet() {
 					for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
 						fmt.Fprintln(&out, strings.Join(panes.ReadLines(l, trace.Read(run(s), o)), "\n"))
 					}
@@ -105,11 +107,11 @@ func run(s *session.Session) *trace.Run {
 	return &trace.Run{View: s.View(), End: s.End(), Event: s.Event}
 }
 
-func choose(v *event.View, tag string) *event.Op {
+func choose(v *state.View, tag string) *api.Op {
 	if tag != "" {
-		return v.OpTagged(tag)
+		return v.OpByTag(tag)
 	}
-	return v.WriteNamed("")
+	return v.FindWrite("")
 }
 
 func writeWay(out *strings.Builder, members int, w *trace.WritePath) {
@@ -150,7 +152,7 @@ func writeChart(out *strings.Builder, c trace.Chart) {
 		b := &c.Bars[i]
 		o := b.Op
 		fmt.Fprintf(out, "%v to %v c%d %v %s %s: state %d %s %s", o.Called, o.Returned, o.Client(), o.Kind(), o.Key(),
-			written(o), o.State, o.Text(), verdicts[b.Verdict])
+			written(o), o.State, apitext.Summary(o), verdicts[b.Verdict])
 		if b.Newer != nil {
 			fmt.Fprintf(out, " %v %s of %v", b.Newer.Kind(), written(b.Newer), b.Newer.Called)
 		}
@@ -166,8 +168,8 @@ func writeChart(out *strings.Builder, c trace.Chart) {
 }
 
 // written is the value that an operation puts.
-func written(o *event.Op) []byte {
-	if put := o.Does().Put; put != nil {
+func written(o *api.Op) []byte {
+	if put := o.KVOp().Put; put != nil {
 		return put.Value
 	}
 	return nil

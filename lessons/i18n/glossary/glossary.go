@@ -146,8 +146,8 @@ func Lookup(word string) (*Concept, error) {
 			known = append(known, names...)
 		}
 	}
-	r := errdefs.NoSuch(errdefs.Word, word, known)
-	r.Known, r.Write = nil, "docs/glossary.md"
+	r := errdefs.NoSuch(errdefs.GlossaryTerm, word, known)
+	r.Known, r.Hint = nil, "docs/glossary.md"
 	return nil, r
 }
 
@@ -157,11 +157,11 @@ func same(name, word string) bool { return word == name || word == name+"s" || w
 // Nearest is the concept that the user probably meant when a search finds none, or nil.
 func Nearest(typed string) *Concept {
 	_, err := Lookup(typed)
-	var wrong *errdefs.Refusal
-	if !errors.As(err, &wrong) || wrong.Near == "" {
+	var wrong *errdefs.CommandError
+	if !errors.As(err, &wrong) || wrong.Suggestion == "" {
 		return nil
 	}
-	c, _ := Lookup(wrong.Near)
+	c, _ := Lookup(wrong.Suggestion)
 	return c
 }
 

@@ -3,7 +3,7 @@ package panes
 import (
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
 )
@@ -18,9 +18,9 @@ var hopless = i18n.Each("hop.*.waits", trace.NumSteps)
 func ReadLines(l i18n.Lang, r *trace.ReadPath) []string {
 	o, words := r.Op, i18n.Text("read.took")
 	switch o.State {
-	case event.OpPending:
+	case api.OpPending:
 		words = i18n.Text("read.waits")
-	case event.OpFailed, event.OpUnknown:
+	case api.OpFailed, api.OpUnknown:
 		words = i18n.Text("read.nothing")
 	}
 	client, key := i18n.Client(l, o.Client()), i18n.KeyOf(o)
@@ -48,4 +48,4 @@ func ReadLines(l i18n.Lang, r *trace.ReadPath) []string {
 }
 
 // ReadTitle is what a read asks for, as one would type it.
-func ReadTitle(o *event.Op) string { return "get " + i18n.KeyOf(o) }
+func ReadTitle(o *api.Op) string { return "get " + i18n.KeyOf(o) }

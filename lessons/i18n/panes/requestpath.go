@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"strconv"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
@@ -53,14 +55,14 @@ func Slow(l i18n.Lang, w *trace.WritePath) string {
 	switch {
 	case w.RejectedBy != raft.None:
 		return deniedBy(l, w)
-	case w.State == event.OpUnknown && w.Err == event.ErrReset:
+	case w.State == api.OpUnknown && w.Err == apierr.ErrConnReset:
 		words = i18n.Text("way.died")
 	case w.Successor != raft.None:
 		if words = ousted[s.Why]; words == (i18n.String{}) {
 			words = slowSoFar[trace.LeadershipLost]
 		}
 		who, s = w.Leader, &trace.Bottleneck{Other: w.Successor}
-	case s.Usual && w.State == event.OpPending:
+	case s.Usual && w.State == api.OpPending:
 		words = i18n.Text("way.starts")
 	case w.Spared != raft.None:
 		who, words = w.Spared, i18n.Text("way.spared")
@@ -68,7 +70,7 @@ func Slow(l i18n.Lang, w *trace.WritePath) string {
 		words = i18n.Text("way.links")
 		s = &trace.Bottleneck{Took: messages(w)}
 	case s.Usual:
-	case s.Open && w.State == event.OpUnknown:
+	case s.Open && w.State == api.OpUnknown:
 		words = slowInVain[s.Why]
 	case s.Open:
 		words = slowSoFar[s.Why]
@@ -79,24 +81,24 @@ func Slow(l i18n.Lang, w *trace.WritePath) string {
 }
 
 // SlowBeside says that another request than the one that is shown was slow, and which key shows that one.
-func SlowBeside(l i18n.Lang, v *event.View, o *event.Op) string {
+func SlowBeside(l i18n.Lang, v *state.View, o *api.Op) string {
 	return tookLong(l, i18n.Text("way.press"), v, o)
 }
 
 // SlowAloud says that a request was slow, and what to type to hear why.
-func SlowAloud(l i18n.Lang, v *event.View, o *event.Op) string {
+func SlowAloud(l i18n.Lang, v *state.View, o *api.Op) string {
 	return tookLong(l, i18n.Text("way.type"), v, o)
 }
 
-func tookLong(l i18n.Lang, then i18n.String, v *event.View, o *event.Op) string {
+func tookLong(l i18n.Lang, then i18n.String, v *state.View, o *api.Op) string {
 	value, words := ReadTitle(o), i18n.Text("way.long")
-	if o.State == event.OpPending || o.State == event.OpUnknown {
+	if o.State == api.OpPending || o.State == api.OpUnknown {
 		words = i18n.Text("way.silent")
 	}
-	if !o.Gets() {
-		value = cmp.Or(i18n.Value(l, explain.ValueOf(o)), o.Title())
+	if !o.IsGet() {
+		value = cmp.Or(i18n.Value(l, explain.ValueOf(o)), o.Label())
 	}
-	return words.In(l, "value", value, "all", Millis(v.Waited(o))) + then.In(l, "title", o.Title())
+	return words.In(l, "value", value, "all", Millis(v.Latency(o))) + then.In(l, "title", o.Label())
 }
 
 // SlowBecause says why an answer waited for a disk though enough others had stored the write; empty where it did not.
@@ -135,13 +137,13 @@ func messages(w *trace.WritePath) (sum clock.Time) {
 func Outcome(l i18n.Lang, w *trace.WritePath) string {
 	words := i18n.Text("way.open")
 	switch {
-	case w.State == event.OpDone || w.State == event.OpFailed:
+	case w.State == api.OpDone || w.State == api.OpFailed:
 		return ""
 	case w.Replaced && w.TruncatedBy != raft.None:
 		words = i18n.Text("way.dropped")
 	case w.Replaced:
 		words = i18n.Text("way.lost")
-	case w.State == event.OpPending:
+	case w.State == api.OpPending:
 		return ""
 	case w.Committed:
 		words = i18n.Text("way.stays")

@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
@@ -27,7 +28,7 @@ func TestEveryWayHasItsWords(t *testing.T) {
 			is := func(n int) bool { return bits>>n&1 == 1 }
 			w := &trace.WritePath{
 				ID: 3, Title: "c1#3", Client: 1, Value: explain.Value{Key: "a", Value: "1"}, Via: 2, End: 120 * clock.Millisecond,
-				State: event.OpState(bits & 3), Committed: is(2),
+				State: api.OpState(bits & 3), Committed: is(2),
 				Slow: trace.Bottleneck{Why: why, Who: 3, Other: 2, Usual: is(3), Open: is(4)},
 			}
 			w.Slow.Took = 80 * clock.Millisecond
@@ -37,14 +38,14 @@ func TestEveryWayHasItsWords(t *testing.T) {
 				w.Path[0] = trace.Leg{Why: trace.Disk, Who: w.Slow.Who, From: w.CommittedAt, To: w.Slow.Took}
 				whole(t, func(l i18n.Lang) string { return SlowBecause(l, w) })
 			}
-			if w.State == event.OpUnknown {
+			if w.State == api.OpUnknown {
 				whole(t, func(l i18n.Lang) string { return Outcome(l, w) })
-				w.Err = event.ErrReset
+				w.Err = apierr.ErrConnReset
 				whole(t, func(l i18n.Lang) string { return Slow(l, w) })
 			}
 			w.Successor, w.Err = 4, ""
 			whole(t, func(l i18n.Lang) string { return Slow(l, w) })
-			if w.Replaced = true; w.State == event.OpUnknown {
+			if w.Replaced = true; w.State == api.OpUnknown {
 				whole(t, func(l i18n.Lang) string { return Outcome(l, w) })
 				w.TruncatedBy = 3
 				whole(t, func(l i18n.Lang) string { return Outcome(l, w) })
@@ -58,17 +59,17 @@ func TestEveryWayHasItsWords(t *testing.T) {
 // TestEveryVerdictHasItsWords tells of reads and writes of every outcome.
 func TestEveryVerdictHasItsWords(t *testing.T) {
 	key := []byte("a")
-	put := &event.Put{PutOp: mvcc.PutOp{Key: key, Value: []byte("2")}}
-	for _, body := range []event.Body{
-		put, &event.Get{RangeOp: mvcc.RangeOp{Key: key}}, &event.Delete{DeleteOp: mvcc.DeleteOp{Key: key}}, &event.Txn{},
+	put := &api.Put{PutOp: mvcc.PutOp{Key: key, Value: []byte("2")}}
+	for _, body := range []api.Body{
+		put, &api.Get{RangeOp: mvcc.RangeOp{Key: key}}, &api.Delete{DeleteOp: mvcc.DeleteOp{Key: key}}, &api.Txn{},
 	} {
-		for state := event.OpPending; state <= event.OpUnknown; state++ {
+		for state := api.OpPending; state <= api.OpUnknown; state++ {
 			for v := range trace.NumVerdicts {
-				o := &event.Op{Request: event.Request{ID: 4, By: &event.Asker{}, Body: body}, Via: 3, State: state}
+				o := &api.Op{Request: api.Request{ID: 4, Caller: &api.Caller{}, Body: body}, Via: 3, State: state}
 				if v > trace.Fresh {
 					o.KVs = []mvcc.KeyValue{{Key: []byte("a"), Value: []byte("1")}}
 				}
-				b := &trace.Bar{Op: o, Verdict: v, Newer: &event.Op{Request: event.Request{By: &event.Asker{}, Body: put}}}
+				b := &trace.Bar{Op: o, Verdict: v, Newer: &api.Op{Request: api.Request{Caller: &api.Caller{}, Body: put}}}
 				whole(t, func(l i18n.Lang) string { return Verdict(l, b) })
 				if v > trace.Fresh {
 					whole(t, func(l i18n.Lang) string { return VerdictBecause(l, b) })
@@ -89,7 +90,7 @@ func TestMillis(t *testing.T) {
 
 // TestEveryReadHasItsWords tells of every step that a read can take, and of those that it can wait for.
 func TestEveryReadHasItsWords(t *testing.T) {
-	o := &event.Op{Request: event.Request{ID: 3, By: &event.Asker{}, Body: &event.Get{}}}
+	o := &api.Op{Request: api.Request{ID: 3, Caller: &api.Caller{}, Body: &api.Get{}}}
 	for step := range trace.NumSteps {
 		for _, end := range []uint64{0, 7} {
 			r := &trace.ReadPath{Op: o, Hops: []trace.Hop{{Step: step, Who: 2, Other: 1, Event: end, Index: 3}}}

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
@@ -18,24 +18,24 @@ var verdicts = i18n.Each("verdict.*", trace.NumVerdicts)
 
 // outcomes say what a client knows of its request, by its state.
 var outcomes = [...]i18n.String{
-	event.OpPending: i18n.Text("outcome.still-waits"),
-	event.OpDone:    i18n.Text("outcome.told-done"),
-	event.OpFailed:  i18n.Text("outcome.told-no-never"),
-	event.OpUnknown: i18n.Text("outcome.no-answer-may"),
+	api.OpPending: i18n.Text("outcome.still-waits"),
+	api.OpDone:    i18n.Text("outcome.told-done"),
+	api.OpFailed:  i18n.Text("outcome.told-no-never"),
+	api.OpUnknown: i18n.Text("outcome.no-answer-may"),
 }
 
 // Verdict says in one sentence what a request brought, and why that may be so.
 func Verdict(l i18n.Lang, b *trace.Bar) string {
 	o := b.Op
-	words, reads := outcomes[o.State], o.Does().Range != nil
+	words, reads := outcomes[o.State], o.KVOp().Range != nil
 	switch {
 	case b.Verdict > trace.ConcurrentWrite:
 		words = verdicts[b.Verdict]
-	case reads && o.State == event.OpDone:
+	case reads && o.State == api.OpDone:
 		words = i18n.Text("read.got")
-	case reads && o.State == event.OpFailed:
+	case reads && o.State == api.OpFailed:
 		words = i18n.Text("read.denied")
-	case reads && o.State != event.OpPending:
+	case reads && o.State != api.OpPending:
 		words = i18n.Text("read.failed")
 	}
 	newer := ""
@@ -63,8 +63,8 @@ func VerdictBecause(l i18n.Lang, b *trace.Bar) string {
 }
 
 // Question is what a client asked for, in a few characters: c1 put x=1.
-func Question(l i18n.Lang, o *event.Op) string {
-	what, does := i18n.KeyOf(o), o.Does()
+func Question(l i18n.Lang, o *api.Op) string {
+	what, does := i18n.KeyOf(o), o.KVOp()
 	if does.Put != nil || what == "" {
 		v := explain.ValueOf(o)
 		v.More = 0
@@ -74,17 +74,17 @@ func Question(l i18n.Lang, o *event.Op) string {
 }
 
 // Result is what a client was told, in a few characters.
-func Result(l i18n.Lang, o *event.Op) string {
+func Result(l i18n.Lang, o *api.Op) string {
 	switch {
-	case o.State == event.OpPending:
+	case o.State == api.OpPending:
 		return "…"
-	case o.State == event.OpUnknown:
+	case o.State == api.OpUnknown:
 		return i18n.Say(l, i18n.GaveUp)
-	case o.State == event.OpFailed:
+	case o.State == api.OpFailed:
 		return i18n.Say(l, i18n.ToldNo)
-	case o.Does().Range != nil:
+	case o.KVOp().Range != nil:
 		return i18n.OpValue(l, o)
-	case o.Rev > 0 && o.MadeRevision():
+	case o.Rev > 0 && o.CreatedRevision():
 		return i18n.Text("read.revision").In(l, "rev", i18n.Number(o.Rev))
 	}
 	return i18n.Say(l, i18n.ToldDone)
@@ -105,10 +105,10 @@ func ChartLines(l i18n.Lang, c *trace.Chart) []string {
 	}
 	for i := range c.Bars {
 		o, words := c.Bars[i].Op, i18n.Text("chart.bar")
-		if until(o.Called); o.State == event.OpPending {
+		if until(o.Called); o.State == api.OpPending {
 			words = i18n.Text("chart.open")
 		}
-		out = append(out, words.In(l, "from", Millis(o.Called), "to", Millis(o.Returned), "title", o.Title(),
+		out = append(out, words.In(l, "from", Millis(o.Called), "to", Millis(o.Returned), "title", o.Label(),
 			"verdict", Verdict(l, &c.Bars[i])))
 	}
 	until(math.MaxInt64)

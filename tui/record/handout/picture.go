@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"etcdscope/cluster/clock"
-	"etcdscope/cluster/event"
 	"etcdscope/cluster/session"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
@@ -59,7 +59,7 @@ func (w *writer) look(p *lessons.Player) {
 }
 
 // differs says by what a lesson may end otherwise than in etcd, once that changes.
-func (w *writer) differs(v *event.View) string {
+func (w *writer) differs(v *state.View) string {
 	before := w.unlike
 	if w.unlike = i18n.Deviation(w.Lang, explain.DeviationFromEtcd(v), len(v.Config.Off)); w.unlike == before || w.unlike == "" {
 		return ""
@@ -75,7 +75,7 @@ func draw(sc *stage.Input, width, height int) *frame.Frame {
 }
 
 // copies says which members have the newest writes in their logs: the ring does not show it.
-func (w *writer) copies(v *event.View) string {
+func (w *writer) copies(v *state.View) string {
 	var all []string
 	var who [][]raft.ID
 	for _, m := range v.Members {
@@ -102,17 +102,17 @@ func (w *writer) copies(v *event.View) string {
 const mostCopies = 3
 
 // members says of each member what it is, how long its timer has left while there is no leader, and what is in its log.
-func (w *writer) members(v *event.View, terms bool) [][]string {
+func (w *writer) members(v *state.View, terms bool) [][]string {
 	rows := [][]string{{
 		w.word(i18n.Text("handout.member")), w.word(i18n.Text("handout.is")),
 		w.word(i18n.Text("handout.timer")), w.word(i18n.Text("handout.log")),
 	}}
 	for _, m := range v.Members {
-		if v.Expelled(m.ID) {
+		if v.IsRemoved(m.ID) {
 			continue
 		}
 		timer := ""
-		if left, runs := m.Timer(); runs && v.Leader() == nil && m.Raft.Role == raft.Follower {
+		if left, runs := m.ElectionTimer(); runs && v.Leader() == nil && m.Raft.Role == raft.Follower {
 			timer = fmt.Sprintf("%d ms", clock.Time(left)*v.Config.Timing.Tick/clock.Millisecond)
 		}
 		is := i18n.HandoutRole(w.Lang, explain.OfMember(v, m.ID).Kind)
@@ -122,7 +122,7 @@ func (w *writer) members(v *event.View, terms bool) [][]string {
 }
 
 // log is what a member's log does to the keys, each entry with its term if that matters.
-func (w *writer) log(v *event.View, m *event.MemberView, terms bool) (out []string) {
+func (w *writer) log(v *state.View, m *state.MemberView, terms bool) (out []string) {
 	var r explain.Reader
 	applied := raft.Index(0) // by any member: then it is known what an entry does
 	for _, o := range v.Members {

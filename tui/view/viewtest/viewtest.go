@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/fuzz"
 	"etcdscope/cluster/session"
-	"etcdscope/cmd/etcdscope/fuzz"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/theme"
@@ -111,7 +111,7 @@ func (r *Run) play(line string, awkwardKeys bool) {
 	if strings.HasPrefix(line, "snapshot") || strings.HasPrefix(line, "export") {
 		return // they name files
 	}
-	if flights := r.View().Flights; len(flights) > 0 {
+	if flights := r.View().InFlight; len(flights) > 0 {
 		line = strings.ReplaceAll(line, "#?", fmt.Sprint("#", flights[len(flights)-1].ID))
 	}
 	if awkwardKeys {

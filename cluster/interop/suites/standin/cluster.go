@@ -14,7 +14,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/front"
+	"etcdscope/cluster/grpcserver"
 	"etcdscope/cluster/session"
 	"etcdscope/raft"
 )
@@ -28,7 +28,7 @@ type Member struct {
 // Cluster is a running cluster. Its members are numbered from 1, in the order in which Start got them.
 type Cluster struct {
 	session *session.Session
-	front   *front.Front
+	front   *grpcserver.Server
 	cancel  context.CancelFunc
 	ended   chan error
 }
@@ -41,7 +41,7 @@ func Start(flags config.Flags, off []string, secure *tls.Config, members ...Memb
 	if err != nil {
 		return nil, err
 	}
-	f, err := front.New(s, front.Options{
+	f, err := grpcserver.New(s, grpcserver.Options{
 		TLS: secure,
 		Listen: func(id raft.ID) (net.Listener, error) {
 			if int(id) > len(members) {

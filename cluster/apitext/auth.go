@@ -1,0 +1,76 @@
+package apitext
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+
+	"etcdscope/cluster/api"
+	"etcdscope/mvcc/auth"
+)
+
+// authText is what etcdctl prints of a request about users and roles, on one line.
+func authText(a *api.Auth, got *api.AuthResult) string {
+	switch a.Verb {
+	case api.AuthEnable:
+		return "Authentication Enabled"
+	case api.AuthDisable:
+		return "Authentication Disabled"
+	case api.AuthStatus:
+		return fmt.Sprintf("Authentication Status: %v, AuthRevision: %d", got.Enabled, got.Revision)
+	case api.UserAdd:
+		return fmt.Sprintf("User %s created", a.User)
+	case api.UserDelete:
+		return fmt.Sprintf("User %s deleted", a.User)
+	case api.UserGet:
+		return fmt.Sprintf("User: %s, Roles: %s", a.User, strings.Join(got.Names, " "))
+	case api.UserPasswd:
+		return "Password updated"
+	case api.UserGrantRole:
+		return fmt.Sprintf("Role %s is granted to user %s", a.Role, a.User)
+	case api.UserRevokeRole:
+		return fmt.Sprintf("Role %s is revoked from user %s", a.Role, a.User)
+	case api.UserList, api.RoleList:
+		return strings.Join(got.Names, " ")
+	case api.RoleAdd:
+		return fmt.Sprintf("Role %s created", a.Role)
+	case api.RoleDelete:
+		return fmt.Sprintf("Role %s deleted", a.Role)
+	case api.RoleGet:
+		return fmt.Sprintf("Role %s: %s", a.Role, Permissions(got.Permissions))
+	case api.RoleGrantPermission:
+		return fmt.Sprintf("Role %s updated", a.Role)
+	case api.RoleRevokePermission:
+		return fmt.Sprintf("Permission of %s is revoked from role %s", rangeText(permissionOf(a)), a.Role)
+	}
+	return ""
+}
+
+func permissionOf(s *api.Auth) *auth.Permission {
+	return &auth.Permission{Access: s.Access, Key: s.Key, End: api.EncodeRangeEnd(s.End)}
+}
+
+// Permissions is what a role may do, in the words of etcdctl.
+func Permissions(list []auth.Permission) string {
+	if len(list) == 0 {
+		return "may do nothing"
+	}
+	out := make([]string, len(list))
+	for i := range list {
+		out[i] = list[i].Access.String() + " " + rangeText(&list[i])
+	}
+	return strings.Join(out, ", ")
+}
+
+// rangeText is the keys of a permission as etcdctl writes them.
+func rangeText(p *auth.Permission) string {
+	switch {
+	case len(p.End) == 0:
+		return fmt.Sprintf("%q", p.Key)
+	case len(p.End) == 1 && p.End[0] == 0:
+		return fmt.Sprintf("[%q, <open ended>)", p.Key)
+	case bytes.Equal(p.End, api.PrefixEnd(p.Key)):
+		return fmt.Sprintf("[%q, %q) (prefix %q)", p.Key, p.End, p.Key)
+	}
+	return fmt.Sprintf("[%q, %q)", p.Key, p.End)
+}

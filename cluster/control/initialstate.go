@@ -1,0 +1,143 @@
+package control
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"etcdscope/cluster/api"
+	"etcdscope/raft"
+	"etcdscope/raft/reachable"
+)
+
+// InitialState is what a new world begins with: members that start again, and what their disks hold.
+type InitialState struct {
+	Members []reachable.Member
+	Values  []InitialEntry // of some entries; the others are puts of x, numbered in the order of their terms
+}
+
+// InitialEntry is what the entry of a term at an index says, in every log. Without a key it is the empty entry with which
+// a leader begins.
+type InitialEntry struct {
+	Term       raft.Term
+	Index      raft.Index
+	Key, Value string
+}
+
+// Compare orders entries by term, then by index.
+func (v InitialEntry) Compare(o InitialEntry) int {
+	return cmp.Or(cmp.Compare(v.Term, o.Term), cmp.Compare(v.Index, o.Index))
+}
+
+// Entries are the different entries of all logs, in the order in which they can have been made.
+func (s *InitialState) Entries() []InitialEntry {
+	var all []InitialEntry
+	for i := range s.Members {
+		for j, term := range s.Members[i].Log {
+			all = append(all, InitialEntry{Term: term, Index: raft.Index(j + 1)})
+		}
+	}
+	slices.SortFunc(all, InitialEntry.Compare)
+	all = slices.Compact(all)
+	for i := range all {
+		all[i].Key, all[i].Value = "x", strconv.Itoa(i+1)
+	}
+	for _, v := range s.Values {
+		if i, found := slices.BinarySearchFunc(all, v, InitialEntry.Compare); found {
+			all[i] = v
+		}
+	}
+	return all
+}
+
+// Log is what the log of a member says.
+func (s *InitialState) Log(id raft.ID) []InitialEntry {
+	all := s.Entries()
+	log := make([]InitialEntry, len(s.Members[id-1].Log))
+	for i, term := range s.Members[id-1].Log {
+		at, _ := slices.BinarySearchFunc(all, InitialEntry{Term: term, Index: raft.Index(i + 1)}, InitialEntry.Compare)
+		log[i] = all[at]
+	}
+	return log
+}
+
+// Args are the scene as the command scene logs has it.
+func (s *InitialState) Args() []string {
+	var words, terms, votes []string
+	unsaid := slices.Clone(s.Values)
+	for i := range s.Members {
+		m, name := &s.Members[i], api.MemberName(raft.ID(i+1))
+		words = append(words, name+"="+strings.Join(entryWords(m.Log, &unsaid), ","))
+		if !m.AnyTerm {
+			terms = append(terms, fmt.Sprintf("%s:%d", name, m.Term))
+		}
+		if !m.AnyVote {
+			votes = append(votes, name+":"+voteWord(m.Vote))
+		}
+	}
+	if commit := s.commitWord(); commit != "" {
+		words = append(words, "commit="+commit)
+	}
+	if first := s.Members[0].Term; len(terms) == len(s.Members) &&
+		!slices.ContainsFunc(s.Members, func(m reachable.Member) bool { return m.Term != first }) {
+		terms = []string{strconv.FormatUint(uint64(first), 10)}
+	}
+	if len(terms) > 0 {
+		words = append(words, "term="+strings.Join(terms, ","))
+	}
+	if len(votes) > 0 {
+		words = append(words, "vote="+strings.Join(votes, ","))
+	}
+	return words
+}
+
+// NoVote is the word for a member that has not voted, Noop that for an empty entry.
+const (
+	NoVote = "none"
+	Noop   = "noop"
+)
+
+func voteWord(id raft.ID) string {
+	if id == raft.None {
+		return NoVote
+	}
+	return api.MemberName(id)
+}
+
+// entryWords are the terms of a log. What an entry holds stands where it comes first.
+func entryWords(log []raft.Term, unsaid *[]InitialEntry) []string {
+	var words []string
+	for i, term := range log {
+		word := strconv.FormatUint(uint64(term), 10)
+		at, found := slices.BinarySearchFunc(*unsaid, InitialEntry{Term: term, Index: raft.Index(i + 1)}, InitialEntry.Compare)
+		if found {
+			if v := (*unsaid)[at]; v.Key == "" {
+				word += ":" + Noop
+			} else {
+				word += ":" + v.Key + "=" + v.Value
+			}
+			*unsaid = slices.Delete(*unsaid, at, at+1)
+		}
+		words = append(words, word)
+	}
+	return words
+}
+
+// commitWord is one number if all members that can know it do.
+func (s *InitialState) commitWord() string {
+	var words []string
+	highest := raft.Index(0)
+	for i := range s.Members {
+		if c := s.Members[i].Commit; c > 0 {
+			highest = max(highest, c)
+			words = append(words, fmt.Sprintf("%s:%d", api.MemberName(raft.ID(i+1)), c))
+		}
+	}
+	same := func(a, b reachable.Member) bool { return a.Commit == b.Commit }
+	if highest > 0 && slices.EqualFunc(reachable.Know(s.Members, highest), s.Members, same) {
+		return strconv.FormatUint(uint64(highest), 10)
+	}
+	return strings.Join(words, ",")
+}

@@ -1,0 +1,37 @@
+package grpcserver_test
+
+import (
+	"errors"
+	"testing"
+	"testing/synctest"
+
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/grpc/metadata"
+
+	"etcdscope/scopetest"
+)
+
+// TestDowngradeNeedsRoot: as in etcd, only an administrator may ask whether a downgrade would begin.
+func TestDowngradeNeedsRoot(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, ctx := scopetest.New(t).Client("n1"), t.Context()
+		_, noAnn := c.UserAdd(ctx, "ann", "pw")
+		_, noRoot := c.UserAdd(ctx, "root", "pw")
+		_, noRole := c.UserGrantRole(ctx, "root", "root")
+		_, notEnabled := c.AuthEnable(ctx)
+		if err := errors.Join(noAnn, noRoot, noRole, notEnabled); err != nil {
+			t.Fatal(err)
+		}
+		for user, want := range map[string]error{"ann": rpctypes.ErrPermissionDenied, "root": nil} {
+			login, err := c.Authenticate(ctx, user, "pw")
+			if err != nil {
+				t.Fatal(err)
+			}
+			as := metadata.AppendToOutgoingContext(ctx, rpctypes.TokenFieldNameGRPC, login.Token)
+			if _, err := c.Downgrade(as, clientv3.DowngradeValidate, "3.6"); !errors.Is(err, want) {
+				t.Errorf("%s is told %v, want %v", user, err, want)
+			}
+		}
+	})
+}

@@ -1,0 +1,106 @@
+package grpcserver
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/health"
+	"google.golang.org/grpc/health/grpc_health_v1"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
+
+	"etcdscope/cluster/etcdctl"
+)
+
+// register lets a server speak etcd's API. Every method that has one request and one answer is the same here: the
+// member answers it.
+func (f *Server) register(server *grpc.Server) {
+	streams := map[protoreflect.Name]func(grpc.ServerStream) error{
+		"Watch": f.watch, "LeaseKeepAlive": f.keepAlive, "Snapshot": f.snapshot, "RangeStream": f.rangeStream,
+	}
+	services := pb.File_rpc_proto.Services()
+	for i := range services.Len() {
+		service := services.Get(i)
+		desc := &grpc.ServiceDesc{ServiceName: string(service.FullName())}
+		for j := range service.Methods().Len() {
+			m := service.Methods().Get(j)
+			if handle := streams[m.Name()]; handle != nil {
+				desc.Streams = append(desc.Streams, streaming(string(m.Name()), m.IsStreamingClient(), handle))
+			} else if request, err := protoregistry.GlobalTypes.FindMessageByName(m.Input().FullName()); err == nil {
+				desc.Methods = append(desc.Methods, unary(string(m.Name()), request, f.once))
+			}
+		}
+		server.RegisterService(desc, nil)
+	}
+	f.registerLocks(server)
+	grpc_health_v1.RegisterHealthServer(server, health.NewServer())
+}
+
+// handler answers a request with one message.
+type handler func(ctx context.Context, request proto.Message) (proto.Message, error)
+
+func unary(name string, request protoreflect.MessageType, handle handler) grpc.MethodDesc {
+	return grpc.MethodDesc{
+		MethodName: name,
+		Handler: func(_ any, ctx context.Context, read func(any) error, _ grpc.UnaryServerInterceptor) (_ any, err error) {
+			defer survive(&err)
+			m := request.New().Interface()
+			if err := read(m); err != nil {
+				return nil, err
+			}
+			return handle(ctx, m)
+		},
+	}
+}
+
+func streaming(name string, bothWays bool, handle func(grpc.ServerStream) error) grpc.StreamDesc {
+	return grpc.StreamDesc{
+		StreamName: name, ServerStreams: true, ClientStreams: bothWays,
+		Handler: func(_ any, s grpc.ServerStream) (err error) {
+			defer survive(&err)
+			return handle(s)
+		},
+	}
+}
+
+// once answers a request that has one answer.
+func (f *Server) once(ctx context.Context, request proto.Message) (proto.Message, error) {
+	if r, ok := request.(*pb.DowngradeRequest); ok {
+		return f.downgrade(ctx, r)
+	}
+	if err := wellAddressed(request); err != nil {
+		return nil, err
+	}
+	o, err := f.ask(ctx, request)
+	if err != nil {
+		return nil, err
+	}
+	m := etcdctl.Answer(o)
+	if list, ok := m.(interface{ GetMembers() []*pb.Member }); ok {
+		f.locate(connOf(ctx), list.GetMembers())
+	}
+	return m, nil
+}
+
+// keepAlive renews leases, one after the other.
+func (f *Server) keepAlive(s grpc.ServerStream) error {
+	for {
+		r := new(pb.LeaseKeepAliveRequest)
+		if err := s.RecvMsg(r); errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+		m, err := f.once(s.Context(), r)
+		if err == nil {
+			err = s.SendMsg(m)
+		}
+		if err != nil {
+			return err
+		}
+	}
+}

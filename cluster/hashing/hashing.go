@@ -1,0 +1,124 @@
+// Package hashing provides the 64-bit hash that is used to verify that two runs are identical. The hashes are recorded
+// in saved sessions, so any change to this package requires a new session.EngineVersion.
+package hashing
+
+import (
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/transport"
+	"etcdscope/raft"
+)
+
+// Hasher folds numbers and bytes into 64 bits, the same on every machine. It is not meant to be secure.
+type Hasher uint64
+
+// Uint folds in a number.
+func (h *Hasher) Uint(x uint64) {
+	v := (uint64(*h) ^ x) * 0x9e3779b97f4a7c15
+	*h = Hasher(v ^ v>>29)
+}
+
+// Bool folds in a yes or a no.
+func (h *Hasher) Bool(b bool) {
+	if b {
+		h.Uint(1)
+	} else {
+		h.Uint(2)
+	}
+}
+
+// Text folds in a text.
+func (h *Hasher) Text(s string) {
+	h.Uint(uint64(len(s)))
+	for len(s) >= 8 {
+		h.Uint(uint64(s[0]) | uint64(s[1])<<8 | uint64(s[2])<<16 | uint64(s[3])<<24 |
+			uint64(s[4])<<32 | uint64(s[5])<<40 | uint64(s[6])<<48 | uint64(s[7])<<56)
+		s = s[8:]
+	}
+	for i := range len(s) {
+		h.Uint(uint64(s[i]))
+	}
+}
+
+// Message folds in a message with its entries.
+func (h *Hasher) Message(m *transport.Message) {
+	h.Uint(m.ID)
+	h.Uint(uint64(m.Type) | uint64(m.From)<<8 | uint64(m.To)<<16 | uint64(m.SenderIncarnation)<<24)
+	h.Uint(uint64(m.Term) ^ uint64(m.LogTerm)<<32)
+	h.Uint(uint64(m.Index) ^ uint64(m.Commit)<<32)
+	h.Uint(m.Context)
+	h.Bool(m.Reject)
+	h.Uint(uint64(m.RejectHint))
+	if m.Snapshot != nil {
+		h.Uint(uint64(m.Snapshot.Meta.Index) ^ uint64(m.Snapshot.Meta.Term)<<32)
+		h.Uint(uint64(m.Size))
+	}
+	for i := range m.Entries {
+		h.entry(&m.Entries[i])
+	}
+}
+
+func (h *Hasher) entry(e *raft.Entry) {
+	h.Uint(uint64(e.Index) ^ uint64(e.Term)<<40 ^ uint64(e.Type)<<60)
+	h.Text(string(e.Data))
+}
+
+// Raft folds in what a member knows of Raft.
+func (h *Hasher) Raft(v raft.View) {
+	h.Uint(uint64(v.Role) | uint64(v.Term)<<8 | uint64(v.Vote)<<40 | uint64(v.Lead)<<48)
+	h.Uint(uint64(v.Commit) | uint64(v.Applied)<<32)
+	h.Uint(uint64(v.First) | uint64(v.Last)<<32)
+	h.Uint(uint64(v.DurableIndex))
+	h.Uint(uint64(v.Elapsed) | uint64(v.Timeout)<<20 | uint64(v.HeartbeatElapsed)<<40)
+	for i := v.First; i <= v.Last; i++ {
+		if e, ok := v.Entry(i); ok {
+			h.entry(&e)
+		}
+	}
+	if v.Role != raft.Leader { // the votes that elected it change nothing any more
+		for _, x := range v.Votes {
+			h.Uint(uint64(x.ID))
+			h.Bool(x.Granted)
+		}
+	}
+	for _, list := range [][]raft.ID{v.Conf.Voters, v.Conf.Learners, v.Conf.VotersOutgoing} {
+		h.Uint(uint64(len(list)))
+		for _, id := range list {
+			h.Uint(uint64(id))
+		}
+	}
+	for _, p := range v.Progress {
+		h.Uint(uint64(p.ID) | uint64(p.State)<<8 | uint64(p.Inflight)<<16)
+		h.Uint(uint64(p.Match) | uint64(p.Next)<<32)
+		h.Bool(p.Active)
+	}
+}
+
+// Op folds in an operation of a client.
+func (h *Hasher) Op(o *api.Op) {
+	h.Uint(uint64(o.ID) | uint64(o.Kind())<<32 | uint64(o.State)<<40 | uint64(o.Via)<<48)
+	h.Uint(uint64(o.Called))
+	h.Uint(uint64(o.Returned))
+	h.Uint(uint64(o.Rev))
+	h.Uint(uint64(o.Count) ^ uint64(len(o.Received))<<32)
+	h.Uint(uint64(len(o.Members)))
+	h.Bool(o.Slow)
+	if o.Caller.User != "" {
+		h.Bool(o.Login)
+		h.Text(o.Token)
+	}
+	for i := range o.KVs {
+		h.Text(string(o.KVs[i].Value))
+	}
+	if o.Contender != nil {
+		h.claim(o.Contender)
+	}
+}
+
+func (h *Hasher) claim(l *api.Contender) {
+	h.Uint(uint64(l.State))
+	h.Uint(uint64(l.Token))
+	h.Text(l.Key)
+	h.Text(l.Predecessor)
+	h.Text(l.Value)
+	h.Bool(l.SessionExpired)
+}
