@@ -35,6 +35,7 @@ type Backend struct {
 	counts rowCounts // of rows
 	high   int64     // most pages that were ever needed since the file was made or defragmented
 	defrag *defrag   // nil: not running
+	mark   fileMark  // for observers
 
 	device  Device     // nil: one without faults
 	platter *fileState // what a power cut takes the file back to, if the device has lost commits; nil: none
@@ -108,7 +109,7 @@ func (b *Backend) Clone() (*Backend, error) {
 	}
 	c := &Backend{
 		dir: b.dir, image: b.image, fresh: fresh, bare: b.bare, used: b.used, counts: b.counts, high: b.high,
-		device: b.device, platter: b.platter, broken: b.broken,
+		device: b.device, platter: b.platter, broken: b.broken, mark: b.mark,
 	}
 	if c.defrag, err = b.defrag.clone(); err != nil {
 		return nil, err

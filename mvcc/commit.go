@@ -38,6 +38,7 @@ func (s *Store) CommitStep() (done bool, err error) {
 		return true, s.fail(fmt.Errorf("mvcc: commit: %w", err))
 	}
 	after()
+	s.markFile()
 	s.view = nil
 	return s.buffer.len() == 0 && s.applied == s.saved, nil
 }
@@ -59,6 +60,7 @@ func (s *Store) indexFirst() (write func(*rowWriter) error, after func()) {
 func (s *Store) committedAll() {
 	s.buffer.reset()
 	s.saved, s.committed, s.view = s.applied, s.revision, nil
+	s.markFile()
 }
 
 // writeAll writes the buffer and the consistent index in one transaction: with two, a crash in between would apply

@@ -50,6 +50,7 @@ func (s *Store) Compact(rev int64) error {
 func (s *Store) startCompaction(c compaction) {
 	c.kept = s.index.compact(c.rev, s.rules)
 	c.sum = newHashSum(c.prev, c.rev, len(c.kept) > 0)
+	s.noteRemoved(&c)
 	history, dropped := s.history.compact(c.rev, c.kept)
 	s.history, s.digest = history, s.digest-dropped
 	s.compactions = append(slices.Clip(s.compactions), c)

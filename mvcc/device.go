@@ -34,12 +34,13 @@ type fileState struct {
 	image      *image
 	used, high int64
 	rows       rowCounts
+	mark       fileMark
 }
 
-func (b *Backend) state() fileState { return fileState{b.image, b.used, b.high, b.counts} }
+func (b *Backend) state() fileState { return fileState{b.image, b.used, b.high, b.counts, b.mark} }
 
 func (b *Backend) setState(s fileState) {
-	b.image, b.used, b.high, b.counts = s.image, s.used, s.high, s.rows
+	b.image, b.used, b.high, b.counts, b.mark = s.image, s.used, s.high, s.rows, s.mark
 }
 
 // Lost says whether a power cut would take back commits that were reported as durable.
@@ -112,7 +113,7 @@ func (b *Backend) tryWrite(fn func(*rowWriter) error) (before fileState, written
 func (b *Backend) interrupt(before fileState, keep func(i, n int) bool, cause error) error {
 	m := crashImage(before.image, b.image, keep, false)
 	err := b.release()
-	b.setState(fileState{m, before.used, before.high, before.rows})
+	b.setState(fileState{m, before.used, before.high, before.rows, before.mark})
 	return errors.Join(cause, err)
 }
 

@@ -24,6 +24,7 @@ func OpenWith(b *Backend, r Rules) (*Store, error) {
 	if err := b.view(s.restore); err != nil {
 		return nil, err
 	}
+	s.markFile()
 	return s, nil
 }
 

@@ -23,6 +23,7 @@ type Store struct {
 	index   *treeIndex
 	buffer  buffer
 	history history
+	removed []removedRow // for observers: the newest rows that compactions removed; never changed in place
 
 	revision  int64
 	compacted int64 // -1: never

@@ -13,10 +13,14 @@ type View struct {
 	Defragmenting             bool
 	Digest                    uint64 // see Store.Digest
 	PendingRows               int    // operations in the buffer that concern other buckets than key's
+	SavedIndex                uint64 // consistent index in the bbolt file
 
-	rows    rowCounts
-	index   *treeIndex // never changed
-	history history
+	buffered Revision // oldest revision in the buffer; zero if there is none
+	next     Revision // where the next batch of the running compaction begins
+	removed  []removedRow
+	rows     rowCounts
+	index    *treeIndex // never changed
+	history  history
 }
 
 // View returns what may be drawn; it is immutable and cheap (O(1): it shares index and history). Values come
@@ -36,10 +40,14 @@ func (s *Store) View() *View {
 		Pending: s.buffer.len(), CommittedRevision: s.committed,
 		FinishedRevision: s.finished, Size: s.backend.Size(), SizeInUse: s.backend.SizeInUse(),
 		Defragmenting: s.backend.Defragmenting(), Digest: s.Digest(), index: s.shown, history: s.history.share(),
-		PendingRows: len(s.buffer.rows), rows: s.backend.counts,
+		PendingRows: len(s.buffer.rows), rows: s.backend.counts, SavedIndex: s.saved.index, removed: s.removed,
+	}
+	if len(s.buffer.changes) > 0 {
+		s.view.buffered = s.buffer.changes[0].rev
 	}
 	if len(s.compactions) > 0 {
 		s.view.Compacting, s.view.CompactingNext = s.compactions[0].rev, s.compactions[0].next.Main
+		s.view.next = s.compactions[0].next
 	}
 	return s.view
 }

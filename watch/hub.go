@@ -25,6 +25,8 @@ type Hub struct {
 	touched  []ID
 
 	late []mvcc.Event // with Rules.NotifyLate: events that no watcher has been given yet
+
+	cancelled []Watcher // for observers; never changed in place
 }
 
 // Config of a hub; zero values are etcd's (128 responses, 512 watchers a round, 1000 revisions a batch).
@@ -87,6 +89,7 @@ type Options struct {
 	NoPut    bool   // without puts
 	NoDelete bool   // without deletes
 	AtOnce   bool   // who starts from now on may hear of progress before the next write
+	Request  uint64 // identifies the caller's request to observers; the hub does not use it
 }
 
 // Open adds a watcher.
@@ -94,7 +97,7 @@ func (h *Hub) Open(o Options) ID {
 	current := h.store.Revision()
 	h.lastID++
 	w := &watcher{id: h.lastID, key: o.Key, end: o.End, prevKV: o.PrevKV, owner: h.owner}
-	w.noPut, w.noDelete = o.NoPut, o.NoDelete
+	w.noPut, w.noDelete, w.request = o.NoPut, o.NoDelete, o.Request
 	w.startRev = o.StartRev
 	if o.StartRev == 0 {
 		w.startRev, w.atOnce = current+1, o.AtOnce
@@ -121,6 +124,7 @@ func (h *Hub) Cancel(id ID) {
 	}
 	h.unshare()
 	w := h.watchers[i]
+	h.noteCancelled(w)
 	h.count[w.state]--
 	if len(w.queue) > 0 {
 		h.waiting--
@@ -128,6 +132,19 @@ func (h *Hub) Cancel(id ID) {
 	h.keys.remove(w)
 	h.watchers = slices.Delete(h.watchers, i, i+1)
 }
+
+// cancelledKept is how many removed watchers Cancelled returns.
+const cancelledKept = 8
+
+func (h *Hub) noteCancelled(w *watcher) {
+	d := h.describe(w)
+	d.State = Cancelled
+	h.cancelled = append(slices.Clip(h.cancelled[max(0, len(h.cancelled)+1-cancelledKept):]), d)
+}
+
+// Cancelled returns the last eight watchers that Cancel removed, oldest first, as they were at that time. The caller
+// must not modify the result.
+func (h *Hub) Cancelled() []Watcher { return h.cancelled }
 
 // Take removes and returns the responses waiting for id, oldest first: all of them or, with Rules.SplitRevisions, one
 // event and the rest later.
@@ -166,7 +183,7 @@ func (h *Hub) Waiting() []ID {
 func (h *Hub) View() []Watcher {
 	all := make([]Watcher, len(h.watchers))
 	for i, w := range h.watchers {
-		all[i] = w.describe(h.config.Buffer)
+		all[i] = h.describe(w)
 	}
 	return all
 }

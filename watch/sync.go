@@ -102,6 +102,7 @@ func (h *Hub) cancelCompacted(i int, compacted int64) bool {
 	}
 	w := h.edit(i)
 	h.send(w, Response{Watcher: w.id, Revision: h.store.Revision(), CompactRevision: compacted})
+	w.compacted = compacted
 	h.setState(w, Cancelled)
 	return true
 }

@@ -44,6 +44,17 @@ type Watcher struct {
 	State    State
 	Queued   int // responses in its buffer
 	Buffer   int // how many fit
+
+	Request  uint64 // Options.Request
+	Retained int    // number of events that a victim holds back
+	// Position is the revision up to which all of the watcher's events were queued or sent. Unlike NextRev, it follows
+	// the store while the watcher is synced and other keys change.
+	Position int64
+	// Sent is the revision up to which all of its events have left the hub. It is less than Position only while
+	// responses are queued.
+	Sent int64
+	// CompactRevision is the compaction that cancelled the watcher, or 0.
+	CompactRevision int64
 }
 
 // watcher is a cursor over the history of [key, end). It is copy-on-write: a hub copies it before the first change,
@@ -56,6 +67,7 @@ type watcher struct {
 	noPut    bool
 	noDelete bool
 	atOnce   bool
+	request  uint64
 	owner    *owner // the mark of the hub that may change it in place
 
 	state  State
@@ -64,6 +76,8 @@ type watcher struct {
 	batch  []mvcc.Event // while Notify collects; empty otherwise
 
 	retained Response // of a victim: what did not fit
+
+	compacted int64 // the compaction that cancelled it, or 0
 }
 
 // owner marks the watchers that one hub may change in place. Marks are compared by address, which the field keeps
@@ -86,9 +100,24 @@ func (w *watcher) admits(e *mvcc.Event) bool {
 	return !w.noPut
 }
 
-func (w *watcher) describe(room int) Watcher {
-	return Watcher{
+// describe returns the public description of w.
+func (h *Hub) describe(w *watcher) Watcher {
+	d := Watcher{
 		ID: w.id, Key: w.key, End: w.end, StartRev: w.startRev, NextRev: w.minRev,
-		State: w.state, Queued: len(w.queue), Buffer: room,
+		State: w.state, Queued: len(w.queue), Buffer: h.config.Buffer,
+		Request: w.request, Retained: len(w.retained.Events), Position: w.minRev - 1, CompactRevision: w.compacted,
 	}
+	switch {
+	case d.Retained > 0:
+		d.Position = w.retained.Events[0].KV.ModRevision - 1
+	case w.state == Synced && len(h.late) > 0:
+		d.Position = h.late[0].KV.ModRevision - 1
+	case w.state == Synced:
+		d.Position = h.store.Revision()
+	}
+	d.Sent = d.Position
+	if len(w.queue) > 0 && len(w.queue[0].Events) > 0 {
+		d.Sent = min(d.Sent, w.queue[0].Events[0].KV.ModRevision-1)
+	}
+	return d
 }

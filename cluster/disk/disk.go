@@ -25,6 +25,7 @@ type Disk struct {
 	floor   uint64  // marks below it are from before a crash
 	own     int64   // chunks allocated since the last Clone, in bytes
 	faults  []Fault // by kind and file; never changed in place
+	viewed  bool    // whether a File may share the chunks that this disk owns
 }
 
 // entry is a directory entry: a name for a slot of Disk.files.
@@ -41,14 +42,28 @@ type File struct {
 	Name            string
 	Size            int64 // with preallocated zeros
 	Written, Synced int64 // bytes of data from the start: page cache, platter
+
+	chunks []*chunk // shared with the disk, which only appends to them
 }
 
-// Files describes all files, sorted by name.
+// Read returns a copy of the n bytes at off as they were when Files was called. Bytes outside the file's data are
+// zero, and so are those of a File that does not come from a Disk.
+func (f *File) Read(off, n int64) []byte {
+	out := make([]byte, max(n, 0))
+	if off >= 0 {
+		content := file{chunks: f.chunks}
+		copy(out, content.read(off, min(off+n, f.Written)))
+	}
+	return out
+}
+
+// Files describes all files, sorted by name. The result is immutable, and copies no content.
 func (d *Disk) Files() []File {
+	d.viewed = true
 	out := make([]File, 0, len(d.names))
 	for _, e := range d.names {
 		f := &d.files[e.slot]
-		out = append(out, File{Name: e.name, Size: f.size, Written: f.extent, Synced: f.synced()})
+		out = append(out, File{Name: e.name, Size: f.size, Written: f.extent, Synced: f.synced(), chunks: f.chunks})
 	}
 	return out
 }

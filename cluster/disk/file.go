@@ -29,6 +29,9 @@ type file struct {
 
 // write stores p at off in the page cache.
 func (d *Disk) write(f *file, off int64, p []byte) {
+	if off < f.extent {
+		d.unshare()
+	}
 	end := off + int64(len(p))
 	f.extent = max(f.extent, end)
 	f.size = max(f.size, end)
@@ -38,6 +41,14 @@ func (d *Disk) write(f *file, off int64, p []byte) {
 		d.change(f, i, at, p[:n])
 		off += int64(n)
 		p = p[n:]
+	}
+}
+
+// unshare gives up ownership of all chunks before data is overwritten, because the results of Files still refer to
+// it. Appends need no copy: a File never reads beyond its own length.
+func (d *Disk) unshare() {
+	if d.viewed {
+		d.owner, d.viewed = new(owner), false
 	}
 }
 
@@ -53,6 +64,9 @@ func (d *Disk) change(f *file, i int64, at int, p []byte) {
 
 // zero clears [from, to) and frees the chunks that lie in it.
 func (d *Disk) zero(f *file, from, to int64) {
+	if from < to {
+		d.unshare()
+	}
 	for from < to {
 		i, at := from/chunkBytes, from%chunkBytes
 		n := min(to-from, chunkBytes-at)
@@ -86,6 +100,9 @@ func (d *Disk) drop(f *file, i int64) {
 func (d *Disk) ownChunk(f *file, i int64) *chunk {
 	if i < int64(len(f.chunks)) && f.chunks[i] != nil && f.chunks[i].owner == d.owner {
 		return f.chunks[i]
+	}
+	if d.viewed && i < int64(len(f.chunks)) {
+		f.table = nil // a File may be reading this slot
 	}
 	d.ownTable(f, i)
 	c := &chunk{owner: d.owner}

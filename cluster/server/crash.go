@@ -92,7 +92,7 @@ func (m *Server) kill(why string, by uint64) {
 		}
 		return
 	}
-	m.last = m.node.View()
+	m.last, m.stopped = m.node.View(), m.observeStop()
 	m.hangUp(by)
 	m.up, m.paused, m.down = false, false, why
 	m.process, m.stash = process{}, nil

@@ -19,17 +19,18 @@ type DataDir struct {
 	origin     *Origin
 	ran, joins bool
 	torn       bool
+	stopped    *stopped
 }
 
 // DetachDataDir leaves a server that is down without files, and returns its own.
 func (m *Server) DetachDataDir() *DataDir {
 	own := &DataDir{
 		disk: m.disk, backend: m.backend, snapDBs: m.snapDBs, origin: m.origin,
-		ran: m.ran, joins: m.joins, torn: m.torn,
+		ran: m.ran, joins: m.joins, torn: m.torn, stopped: m.stopped,
 	}
 	m.disk = m.disk.Clone()
 	m.disk.Wipe()
-	m.backend, m.snapDBs, m.torn, m.dirty = nil, nil, false, true
+	m.backend, m.snapDBs, m.stopped, m.torn, m.dirty = nil, nil, nil, false, true
 	return own
 }
 
@@ -43,7 +44,7 @@ func (m *Server) FinishDataDirSwap(own *DataDir) error {
 	}
 	err := m.Close()
 	m.disk, m.backend, m.snapDBs, m.origin = own.disk, own.backend, own.snapDBs, own.origin
-	m.ran, m.joins, m.torn, m.dirty = own.ran, own.joins, own.torn, true
+	m.ran, m.joins, m.torn, m.stopped, m.dirty = own.ran, own.joins, own.torn, own.stopped, true
 	return err
 }
 

@@ -128,7 +128,7 @@ func (m *Server) InjectDiskFault(d fault.DiskSpec, e *event.Event) {
 // Wipe deletes the data directory of a server that is down.
 func (m *Server) Wipe(e *event.Event) {
 	m.disk.Wipe()
-	m.torn, m.snapDBs, m.dirty = false, nil, true
+	m.torn, m.snapDBs, m.stopped, m.dirty = false, nil, nil, true
 	if m.backend == nil {
 		return
 	}

@@ -102,7 +102,7 @@ func (m *Server) serveReads(e *event.Event) {
 			continue
 		}
 		answer := m.readNow(o)
-		answer.Leader = r.leader
+		answer.Leader, m.lastRead.Index = r.leader, r.index
 		m.host.Respond(o.ID, answer, e.ID)
 	}
 	for _, o := range logins {

@@ -58,7 +58,7 @@ func (m *Server) NeedsRestore() bool {
 // beginRestore starts the tool in an empty directory. Which members there will be is known already.
 func (m *Server) beginRestore(by uint64) {
 	m.restoring, m.down = &restoring{by: by}, state.DownRestoring
-	m.last = raft.View{ID: m.id, Conf: m.founders()}
+	m.last, m.stopped = raft.View{ID: m.id, Conf: m.founders()}, nil
 	m.nextRestoreStep(by)
 }
 

@@ -33,6 +33,7 @@ type Server struct {
 	backend *mvcc.Backend
 	torn    bool
 	last    raft.View                // while down: the view from before
+	stopped *stopped                 // while down: what observers may still see of the process
 	stash   []clock.Item[event.Task] // what would have happened while paused
 	tickAt  clock.Time               // when its clock ticks next; 0: it stands still
 	clock   clock.LocalClock
@@ -106,6 +107,9 @@ type process struct {
 
 	reset uint64 // the event that last started the election timer
 	beats int    // heartbeats sent to each follower in this leadership
+
+	recovery *state.Recovery  // for observers
+	lastRead state.ServedRead // for observers
 
 	upkeep
 }

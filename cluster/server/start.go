@@ -108,6 +108,7 @@ func (m *Server) boot(by uint64) {
 		return
 	}
 	m.node, m.wal, m.ran, m.byLease = node, log, true, m.config.Flags.ReadOnly() == raft.ReadOnlyLease
+	m.stopped, m.recovery = nil, m.observeRecovery(&found, again)
 	m.hub = watch.New(m.store, watch.Config{Rules: m.config.RuleSet().Watch})
 	if again && m.config.Flags.InitialCorruptCheck {
 		m.initialCheck(by)

@@ -46,6 +46,7 @@ func (m *Server) View() *state.MemberView {
 	v.PendingApplies, v.BackendBusy = len(m.committed), m.batch
 	v.PendingRequests = len(m.waiting) + len(m.unled) + len(m.reads) + len(m.earlier)
 	v.MaintenanceView = m.upkeepView()
+	m.observeInternals(v)
 	m.view, m.dirty = v, false
 	return v
 }

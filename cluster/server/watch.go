@@ -32,7 +32,7 @@ func (m *Server) createWatch(o *api.Request, e *event.Event) {
 	}
 	id := m.hub.Open(watch.Options{
 		Key: w.Key, End: w.End, StartRev: o.NextRev, PrevKV: w.PrevKV, NoPut: w.NoPut, NoDelete: w.NoDelete,
-		AtOnce: o.Caller.External(),
+		AtOnce: o.Caller.External(), Request: uint64(o.ID),
 	})
 	m.streams = append(m.streams, stream{Request: o, id: id})
 	m.host.Respond(o.ID, &api.Response{Created: id, Rev: m.store.Revision()}, e.ID)

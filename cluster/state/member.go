@@ -35,6 +35,7 @@ type MemberView struct {
 	Watchers        []watch.Watcher
 	PendingRequests int // client requests that wait for an answer
 	MaintenanceView
+	Internals
 
 	Members         []mvcc.Member        // the members of the cluster, as far as this one has applied changes; in order of ID
 	Removed         []uint64             // the IDs that may never join again

@@ -62,6 +62,8 @@ type frame struct {
 	file   string
 	offset int64
 	length int64 // with length field and padding
+
+	prevCRC uint32 // of the chain before this record
 }
 
 // chain is the CRC-32C chain of a WAL up to the record that was read last.
@@ -144,7 +146,7 @@ func (c *chain) next(m *image, off int64) (frame, *Damage) {
 		return frame{}, c.judge(m, off, body, err)
 	}
 	c.padded = c.padded || padding > 0
-	return frame{record: r, file: m.name, offset: off, length: length}, nil
+	return frame{record: r, file: m.name, offset: off, length: length, prevCRC: c.crc}, nil
 }
 
 // sound reports whether a record has the checksum that its data give.

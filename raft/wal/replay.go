@@ -39,7 +39,7 @@ type step struct {
 
 // add takes one record into the history.
 func (h *history) add(f frame) *Damage {
-	info := RecordInfo{Type: f.kind, File: f.file, Offset: f.offset, Length: f.length}
+	info := RecordInfo{Type: f.kind, File: f.file, Offset: f.offset, Length: f.length, PrevCRC: f.prevCRC}
 	reason := h.take(f, &info)
 	if reason != "" {
 		return &Damage{File: f.file, Offset: f.offset, Reason: reason}

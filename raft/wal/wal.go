@@ -205,6 +205,7 @@ func (w *WAL) appendSnapshot(s raft.SnapshotMeta) {
 
 // appendRecord appends a frame to buf and moves the chain on; data is head followed by tail.
 func (w *WAL) appendRecord(info RecordInfo, head, tail []byte) {
+	info.PrevCRC = w.crc
 	w.crc = crc32.Update(crc32.Update(w.crc, castagnoli, head), castagnoli, tail)
 	info.File, info.Offset = w.name, w.size+int64(len(w.buf))
 	w.buf = appendFrame(w.buf, info.Type, w.crc, head, tail)
@@ -231,6 +232,8 @@ type RecordInfo struct {
 	Term   raft.Term
 	Index  raft.Index // entry or snapshot index; commit of a state record
 	Vote   raft.ID
+
+	PrevCRC uint32 // checksum of the previous record, which this record's checksum continues
 }
 
 func (w *WAL) note(info RecordInfo) {
