@@ -1,0 +1,166 @@
+// Package screen arranges the views and what surrounds them: tabs and status bar, the banner that tells the current
+// situation, a side column, the inspector and the timeline. Like the views, it draws plain data and knows no modes.
+package screen
+
+import (
+	"slices"
+
+	"etcdscope/lessons/explain"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+	"etcdscope/tui/view/inspector"
+)
+
+// Sizes, in cells, at which the layout changes.
+const (
+	twoViewsWidth = 190 // two views fit side by side
+	narrowWidth   = 76  // below this the side column goes under the view
+	sideWidth     = 43  // lessons are written to fit this
+	airyHeight    = 45  // there are rows to spare around the banner
+)
+
+// Screen is a set of views of which one is current.
+type Screen struct {
+	views      []view.View
+	current    int
+	second     int // the view on the right when two are shown
+	inspecting bool
+	inspector  inspector.Inspector
+	reader     explain.Reader
+	banner     banner
+	timeline   timeline
+}
+
+// New returns a screen with the given views as its tabs. The first is the default; there must be at least one.
+func New(views ...view.View) *Screen { return &Screen{views: views, second: 1} }
+
+// Names returns the names of the views, in the order of their tabs.
+func (s *Screen) Names() []string {
+	names := make([]string, len(s.views))
+	for i, v := range s.views {
+		names[i] = v.Name()
+	}
+	return names
+}
+
+// Current returns the name of the view that receives the keys.
+func (s *Screen) Current() string { return s.views[s.current].Name() }
+
+// Show makes the named view current, and reports whether there is one.
+func (s *Screen) Show(name string) bool {
+	i := slices.Index(s.Names(), name)
+	if i >= 0 {
+		s.show(i)
+	}
+	return i >= 0
+}
+
+// Next shows the view of the next tab.
+func (s *Screen) Next() { s.show((s.current + 1) % len(s.views)) }
+
+// Previous shows the view of the previous tab.
+func (s *Screen) Previous() { s.show((s.current + len(s.views) - 1) % len(s.views)) }
+
+func (s *Screen) show(i int) {
+	if s.current = i; i > 0 {
+		s.second = i
+	}
+}
+
+// Inspecting reports whether the inspector is open.
+func (s *Screen) Inspecting() bool { return s.inspecting }
+
+// Inspect opens or closes the inspector. It shows the selection, or without one the leader.
+func (s *Screen) Inspect(open bool) { s.inspecting = open }
+
+// Look reads the situation without drawing it, and returns it.
+func (s *Screen) Look(in *Input) explain.Moment {
+	in.Read(&s.reader)
+	s.banner.update(in, &s.reader)
+	if in.Cue != nil && in.Cue.Situation != nil {
+		in.Situation = *in.Cue.Situation
+		in.Tally = s.reader.Tally(&in.Instant, &in.Situation)
+	}
+	s.banner.subject = in.Situation
+	return in.Situation
+}
+
+// Situation returns what the last frame, or the last call of Look, was about.
+func (s *Screen) Situation() explain.Moment { return s.banner.subject }
+
+// Connectivity returns which members reached each other in the last frame.
+func (s *Screen) Connectivity() *explain.Connectivity { return s.reader.Connectivity() }
+
+// Draw draws the screen into r.
+func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
+	if in.View == nil || r.Empty() {
+		return
+	}
+	s.Look(in)
+	in.Targets = in.Targets[:0]
+	f.PushClip(r)
+	defer f.PopClip()
+	airy := r.H >= airyHeight
+	if !in.Bare {
+		var top, bottom frame.Rect
+		top, r = r.SplitTop(1)
+		r, bottom = r.SplitBottom(1)
+		s.drawTabs(f, top, in)
+		s.timeline.draw(f, bottom, in)
+	}
+	r = s.banner.draw(f, r, in, airy)
+	r, side := splitSide(r, in)
+	s.drawViews(f, r, in)
+	if !side.Empty() {
+		in.Side(f, side)
+	}
+	if s.inspecting {
+		s.inspector.Draw(f, r, &in.Input)
+	}
+}
+
+// splitSide divides the body between the views and the side column.
+func splitSide(r frame.Rect, in *Input) (views, side frame.Rect) {
+	switch {
+	case in.Side == nil || in.Wordless:
+		return r, frame.Rect{}
+	case r.W < narrowWidth:
+		views, side = r.SplitTop(r.H / 2)
+		return views, side.Inset(1, 0)
+	case r.W < 100:
+		views, side = r.SplitLeft(r.W - sideWidth - 1)
+		return views, frame.Rect{X: side.X + 1, Y: side.Y + 1, W: side.W - 1, H: side.H - 1}
+	}
+	views, side = r.SplitLeft(r.W - max(sideWidth+3, r.W/3))
+	return views, frame.Rect{X: side.X + 2, Y: side.Y + 1, W: side.W - 3, H: side.H - 1}
+}
+
+func (s *Screen) drawViews(f *frame.Frame, r frame.Rect, in *Input) {
+	draw := func(i int, r frame.Rect) {
+		f.PushClip(r)
+		f.RegionN(regionView, i, r)
+		s.views[i].Draw(f, r, &in.Input)
+		f.PopClip()
+	}
+	if !s.showsTwo(r.W, in) {
+		draw(s.current, r)
+		return
+	}
+	left, right := r.SplitLeft(r.W / 2)
+	draw(0, left)
+	draw(s.second, right)
+}
+
+func (s *Screen) showsTwo(width int, in *Input) bool {
+	return width >= twoViewsWidth && len(s.views) > 1 && in.Side == nil && !in.Single && !in.Projector
+}
+
+// Describe returns the named view as lines of text, or nil if there is no such view.
+func (s *Screen) Describe(name string, in *Input) []string {
+	i := slices.Index(s.Names(), name)
+	if i < 0 {
+		return nil
+	}
+	s.Look(in)
+	return s.views[i].Describe(&in.Input)
+}

@@ -1,0 +1,106 @@
+package screen
+
+import (
+	"cmp"
+	"strings"
+
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
+	"etcdscope/tui/frame"
+)
+
+// keyMark surrounds the name of a key in a sentence. The banner draws it as a key cap.
+const keyMark = "`"
+
+// wording is everything that the banner's words depend on, so that they are formatted only when it changes.
+type wording struct {
+	situation explain.Moment
+	waiting   explain.Moment // a write that has no leader to go to, while the situation is about something else
+	lang      i18n.Lang
+	simple    bool
+	hints     bool
+	buttons   bool // hints name buttons instead of keys
+}
+
+func (b *banner) update(in *Input, reader *explain.Reader) {
+	w := wording{
+		situation: in.Situation, lang: in.Lang, simple: in.Simple, hints: !in.NoHints,
+		buttons: in.Simple && !in.Wordless,
+	}
+	if w.hints && in.Cue == nil && in.Situation.Value.IsZero() {
+		if waiting, ok := reader.Unled(&in.Instant); ok {
+			w.waiting = waiting
+		}
+	}
+	if w != b.wording {
+		b.wording, b.words = w, w.format(in.Names)
+	}
+}
+
+func (w *wording) format(names i18n.Names) i18n.Words {
+	situation := sanitized(w.situation)
+	words := names.Moment(w.lang, &situation)
+	if w.simple {
+		names.PlainHead(w.lang, &situation, &words)
+		words.Text = cmp.Or(names.Plainly(w.lang, &situation), words.Text)
+	}
+	if w.buttons && words.Do != "" {
+		words.Do = i18n.ButtonToPress(w.lang, situation.Kind)
+	}
+	if w.waiting.Kind != explain.Nothing {
+		waiting := sanitized(w.waiting)
+		words.Text += names.Unled(w.lang, &waiting)
+	}
+	if w.hints {
+		words.Text += words.Do
+	}
+	return words
+}
+
+// Words returns the banner's headline and sentence as of the last frame, with the input's cue applied.
+func (s *Screen) Words(in *Input) i18n.Words { return s.banner.cued(in.Cue) }
+
+func (b *banner) cued(cue *Cue) i18n.Words {
+	switch {
+	case cue == nil || cue.Words == i18n.Words{}:
+		return b.words
+	case cue.Words.Name == "" && cue.Words.Head == "":
+		words := b.words
+		words.Text = cue.Words.Text
+		return words
+	}
+	return cue.Words
+}
+
+// Sentence returns the sentence for the situation of the last frame in any language, without cue or hints.
+func (s *Screen) Sentence(l i18n.Lang, names i18n.Names) string {
+	situation := sanitized(s.banner.subject)
+	return names.Moment(l, &situation).Text
+}
+
+// maxQuoted is the number of characters of a key or value that a sentence can use.
+const maxQuoted = 24
+
+// sanitized escapes what clients wrote before the sentence shortens it, so that escapes cannot make it too long.
+func sanitized(s explain.Moment) explain.Moment {
+	command := clean(s.Value.Key)
+	for _, v := range []*explain.Value{&s.Value, &s.Instead} {
+		v.Key, v.Value = clean(i18n.Ends(v.Key, maxQuoted)), clean(v.Value)
+	}
+	if s.Kind == explain.Ordered { // the key is a command, whose beginning matters most
+		s.Value.Key = command
+	}
+	return s
+}
+
+// clean returns the beginning of a client's text without anything that a terminal or the banner would interpret.
+func clean(s string) string {
+	n := 0
+	for i := range s {
+		if n++; n > maxQuoted {
+			s = s[:i]
+			break
+		}
+	}
+	return strings.ReplaceAll(frame.Safe(s), keyMark, "'")
+}
