@@ -1,0 +1,145 @@
+package inspector
+
+import (
+	"fmt"
+
+	"etcdscope/cluster/event"
+	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
+	"etcdscope/tui/view"
+)
+
+// searchedEvents bounds the search of the history for a message that has arrived.
+const searchedEvents = 5000
+
+func (s *sheet) message(sel view.Selection) bool {
+	m, flight := findMessage(s.in, sel)
+	if m == nil {
+		return false
+	}
+	name := view.MessageName(m.Type)
+	if view.IsResponse(m.Type) {
+		name = s.in.T("inspector.message.response", "name", name)
+	}
+	s.title, s.hue = fmt.Sprintf("%s %s → %s", name, memberName(m.From), memberName(m.To)), s.c.Follower
+	s.field("Type", m.Type, fmt.Sprint("#", m.ID))
+	s.field("term", m.Term, "Term")
+	s.arguments(m)
+	s.heading(s.in.T("inspector.message.network"))
+	s.field(s.in.T("inspector.message.sent"), m.SentAt, "")
+	switch {
+	case flight == nil:
+		return true
+	case flight.Held:
+		s.text(s.c.Candidate.Text, s.in.T("inspector.message.held"))
+	case flight.Lost:
+		s.text(s.c.Fault.Text, s.in.T("inspector.message.lost"))
+	default:
+		s.field(s.in.T("inspector.message.arrives"), flight.DeliverAt, "")
+	}
+	voter := s.in.View.Member(uint64(m.To))
+	if (m.Type == raft.MsgVote || m.Type == raft.MsgPreVote) && voter != nil && voter.Up {
+		s.heading(s.in.T("inspector.message.would-vote", "who", memberName(m.To)))
+		s.conditions(i18n.Conditions(s.in.Lang, raft.WhyVoteRefused(&voter.Raft, m.Message)))
+	}
+	return true
+}
+
+// arguments lists the fields of a message under the paper's names, with those of raftpb.Message as notes.
+func (s *sheet) arguments(m *event.Message) {
+	switch m.Type {
+	case raft.MsgApp:
+		s.field("leaderId", memberName(m.From), "From")
+		s.field("prevLogIndex", m.Index, "Index")
+		s.field("prevLogTerm", m.LogTerm, "LogTerm")
+		s.field("leaderCommit", m.Commit, "Commit")
+		s.entries(m.Entries)
+	case raft.MsgAppResp:
+		s.outcome("success", m.Reject)
+		if !m.Reject {
+			s.field("Index", m.Index, s.in.T("inspector.message.match"))
+			break
+		}
+		s.field("Index", m.Index, s.in.T("inspector.message.rejected-index"))
+		s.field("RejectHint", m.RejectHint, s.in.T("inspector.message.hint"))
+		s.field("LogTerm", m.LogTerm, s.in.T("inspector.message.hint-term"))
+	case raft.MsgVote, raft.MsgPreVote:
+		s.field("candidateId", memberName(m.From), "From")
+		s.field("lastLogIndex", m.Index, "Index")
+		s.field("lastLogTerm", m.LogTerm, "LogTerm")
+		if m.Transfer {
+			s.field("Context", "CampaignTransfer", "")
+		}
+	case raft.MsgVoteResp, raft.MsgPreVoteResp:
+		s.outcome("voteGranted", m.Reject)
+	case raft.MsgHeartbeat:
+		s.field("leaderCommit", m.Commit, "Commit")
+	case raft.MsgSnap:
+		s.field("lastIncludedIndex", m.Snapshot.Meta.Index, "Snapshot.Metadata.Index")
+		s.field("lastIncludedTerm", m.Snapshot.Meta.Term, "Snapshot.Metadata.Term")
+		s.field("data[]", event.BytesText(m.Size), "bbolt")
+	case raft.MsgProp:
+		s.entries(m.Entries)
+	case raft.MsgReadIndexResp:
+		s.field("readIndex", m.Index, "Index")
+	}
+	if m.Context != 0 {
+		s.field("Context", m.Context, s.in.T("inspector.message.context"))
+	}
+}
+
+func (s *sheet) outcome(name string, reject bool) {
+	style := s.c.Committed.Text
+	if reject {
+		style = s.c.Fault.Text
+	}
+	s.styled(name, style, !reject, fmt.Sprint("Reject: ", reject))
+}
+
+func (s *sheet) entries(entries []raft.Entry) {
+	s.field("entries[]", len(entries), "Entries")
+	shown, countRest := limited(s, entries)
+	for i := range shown {
+		e := &shown[i]
+		position := ""
+		if e.Index != 0 { // a proposal gets its position from the leader
+			position = s.in.T("inspector.entry.position", "index", i18n.Number(e.Index), "term", i18n.Number(e.Term)) + "  "
+		}
+		s.indented(2, s.c.Text, position+view.EntryLabel(e, 80))
+	}
+	countRest()
+}
+
+// findMessage returns the selected message, and its flight if it has not arrived.
+func findMessage(in *view.Input, sel view.Selection) (*event.Message, *event.Flight) {
+	for i := range in.View.Flights {
+		if f := &in.View.Flights[i]; f.ID == sel.Message {
+			return f.Message, f
+		}
+	}
+	if m := messageIn(in, sel.Event, sel.Message); m != nil {
+		return m, nil
+	}
+	for id := in.Pos; id > in.Oldest && in.Pos-id < searchedEvents; id-- {
+		if m := messageIn(in, id, sel.Message); m != nil {
+			return m, nil
+		}
+	}
+	return nil, nil
+}
+
+func messageIn(in *view.Input, eventID, messageID uint64) *event.Message {
+	e := recorded(in, eventID)
+	if e == nil {
+		return nil
+	}
+	if e.Msg != nil && e.Msg.ID == messageID {
+		return e.Msg
+	}
+	for _, m := range e.Sent {
+		if m.ID == messageID {
+			return m
+		}
+	}
+	return nil
+}
