@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"regexp"
 	"strings"
 
 	"etcdscope/lessons/explain"
@@ -13,15 +14,15 @@ import (
 // banner tells the current situation with a headline and a sentence.
 type banner struct {
 	wording wording
-	words   i18n.Words     // formatted from wording
-	subject explain.Moment // the situation, or the one that a cue put in its place
+	words   i18n.Narration    // formatted from wording
+	subject explain.Situation // the situation, or the one that a cue put in its place
 }
 
 // draw draws the banner at the top of r and returns the rest. Its height is constant, so that the view below does not
 // jump, unless a sentence needs more lines: a sentence is never cut.
 func (b *banner) draw(f *frame.Frame, r frame.Rect, in *Input, airy bool) frame.Rect {
 	words := b.cued(in.Cue)
-	headline := strings.TrimSpace(words.Name + " " + words.Head)
+	headline := strings.TrimSpace(words.Name + " " + words.Headline)
 	if in.Wordless {
 		words.Text = ""
 	}
@@ -81,7 +82,7 @@ func (b *banner) drawSmall(f *frame.Frame, r frame.Rect, in *Input, headline, se
 }
 
 // drawLarge draws the headline of projector mode, as large as it fits, with the sentence below it.
-func (b *banner) drawLarge(f *frame.Frame, r frame.Rect, in *Input, words *i18n.Words) frame.Rect {
+func (b *banner) drawLarge(f *frame.Frame, r frame.Rect, in *Input, words *i18n.Narration) frame.Rect {
 	hue, band := b.look(in)
 	size := bigtext.Large
 	if r.W >= 110 && r.H >= 34 {
@@ -104,17 +105,17 @@ func (b *banner) drawLarge(f *frame.Frame, r frame.Rect, in *Input, words *i18n.
 }
 
 // drawHeadline prefers the whole headline in large letters, then its verb alone with the subject in ordinary text.
-func drawHeadline(f *frame.Frame, r frame.Rect, th *theme.Theme, st frame.Style, most bigtext.Size, w *i18n.Words) {
-	whole, middle := strings.TrimSpace(w.Name+" "+w.Head), r.Y+(r.H-1)/2
+func drawHeadline(f *frame.Frame, r frame.Rect, th *theme.Theme, st frame.Style, most bigtext.Size, w *i18n.Narration) {
+	whole, middle := strings.TrimSpace(w.Name+" "+w.Headline), r.Y+(r.H-1)/2
 	for size := most; size >= bigtext.Large && !th.Glyph.ASCII; size-- {
 		y, name := r.Y+(r.H-size.Rows()+1)/2, frame.Width(w.Name)+2
 		switch {
 		case size.Fits(whole, r.W):
 			size.Draw(f, r.X, y, st, whole)
 			return
-		case (size == bigtext.Large || !bigtext.Large.Fits(whole, r.W)) && w.Head != "" && size.Fits(w.Head, r.W-name):
+		case (size == bigtext.Large || !bigtext.Large.Fits(whole, r.W)) && w.Headline != "" && size.Fits(w.Headline, r.W-name):
 			f.Text(r.X, middle, st, w.Name)
-			size.Draw(f, r.X+name, y, st, w.Head)
+			size.Draw(f, r.X+name, y, st, w.Headline)
 			return
 		}
 	}
@@ -127,12 +128,22 @@ func drawHeadline(f *frame.Frame, r frame.Rect, th *theme.Theme, st frame.Style,
 // keyEdge takes the place of keyMark while a sentence is wrapped: it is one cell wide, like the padding of a key cap.
 const keyEdge = "▏"
 
+// wrap gives each of two sentences its own line if both fit, and otherwise fills the lines.
 func wrap(sentence string, width int) []string {
 	if sentence == "" {
 		return nil
 	}
-	return frame.Wrap(strings.ReplaceAll(sentence, keyMark, keyEdge), max(1, width))
+	sentence = strings.ReplaceAll(sentence, keyMark, keyEdge)
+	if end := sentenceEnd.FindStringIndex(sentence); end != nil && end[1] < len(sentence) {
+		first, second := strings.TrimSpace(sentence[:end[1]]), sentence[end[1]:]
+		if frame.Width(first) <= width && frame.Width(second) <= width {
+			return []string{frame.Safe(first), frame.Safe(second)}
+		}
+	}
+	return frame.Wrap(sentence, max(1, width))
 }
+
+var sentenceEnd = regexp.MustCompile(`[.?] +|[\x{3002}\x{ff1f}] *`)
 
 func drawSentence(f *frame.Frame, left, y int, lines []string, text, key frame.Style) {
 	inKey := false
@@ -173,23 +184,23 @@ func (b *banner) look(in *Input) (hue theme.Hue, band bool) {
 
 func hueOf(c *theme.Colors, kind explain.Kind) theme.Hue {
 	switch kind {
-	case explain.Race, explain.PreVote, explain.Campaign, explain.SplitVote, explain.Stuck, explain.NoAnswer,
-		explain.OldValue, explain.Powerless:
+	case explain.NoLeader, explain.PreVote, explain.Campaign, explain.SplitVote, explain.CommitBlocked, explain.WriteTimedOut,
+		explain.StaleRead, explain.LeaderWithoutQuorum:
 		return c.Candidate
 	case explain.Elected, explain.Leading, explain.TwoLeaders:
 		return c.Leader
-	case explain.Committed, explain.Answered, explain.Stays, explain.Healed, explain.Installed, explain.FreshRead,
-		explain.HasLock, explain.Back, explain.Votes:
+	case explain.Committed, explain.WriteAcknowledged, explain.EntryReplaced, explain.Healed, explain.SnapshotInstalled, explain.FreshRead,
+		explain.LockAcquired, explain.Restarted, explain.VoterAdded:
 		return c.Committed
-	case explain.Applied, explain.Compacted, explain.PastRead:
+	case explain.Applied, explain.Compacted, explain.HistoricalRead:
 		return c.MVCC
-	case explain.Seen:
+	case explain.WatchEvent:
 		return c.Watch
-	case explain.Stored:
+	case explain.Replicating:
 		return c.WAL
-	case explain.Down, explain.PowerLost, explain.Stopped, explain.LostFiles, explain.NobodyTells, explain.NotAdded,
-		explain.SilentLeader, explain.DiskFails, explain.LostWrite, explain.BrokenRule, explain.NoMajority,
-		explain.CutInTwo, explain.Dropped, explain.NoSpace:
+	case explain.Crashed, explain.PowerLost, explain.Stopped, explain.AlreadyBootstrapped, explain.PeersUnreachable, explain.NotAMember,
+		explain.SilentLeader, explain.DiskError, explain.LostWrite, explain.InvariantViolated, explain.NoQuorum,
+		explain.Partitioned, explain.LogTruncated, explain.NoSpace:
 		return c.Fault
 	}
 	return c.Neutral

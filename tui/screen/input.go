@@ -37,9 +37,9 @@ type Status struct {
 
 // Cue is how a lesson or a presentation overrides the banner.
 type Cue struct {
-	Words     i18n.Words      // replaces the situation's words; a Text alone keeps its headline
-	Situation *explain.Moment // what the colors and the tally are about; nil for the current situation
-	Band      bool            // the banner is a solid band, as at a decisive moment
-	Plain     bool            // the banner is neutral, so that its color gives nothing away
-	Blink     bool            // the keys that the sentence names stand out
+	Words     i18n.Narration     // replaces the situation's words; a Text alone keeps its headline
+	Situation *explain.Situation // what the colors and the tally are about; nil for the current situation
+	Band      bool               // the banner is a solid band, as at a decisive moment
+	Plain     bool               // the banner is neutral, so that its color gives nothing away
+	Blink     bool               // the keys that the sentence names stand out
 }

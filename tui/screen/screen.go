@@ -74,7 +74,7 @@ func (s *Screen) Inspecting() bool { return s.inspecting }
 func (s *Screen) Inspect(open bool) { s.inspecting = open }
 
 // Look reads the situation without drawing it, and returns it.
-func (s *Screen) Look(in *Input) explain.Moment {
+func (s *Screen) Look(in *Input) explain.Situation {
 	in.Read(&s.reader)
 	s.banner.update(in, &s.reader)
 	if in.Cue != nil && in.Cue.Situation != nil {
@@ -86,7 +86,7 @@ func (s *Screen) Look(in *Input) explain.Moment {
 }
 
 // Situation returns what the last frame, or the last call of Look, was about.
-func (s *Screen) Situation() explain.Moment { return s.banner.subject }
+func (s *Screen) Situation() explain.Situation { return s.banner.subject }
 
 // Connectivity returns which members reached each other in the last frame.
 func (s *Screen) Connectivity() *explain.Connectivity { return s.reader.Connectivity() }

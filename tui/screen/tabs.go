@@ -52,7 +52,7 @@ func statusItems(in *Input, short bool) []item {
 	if config := in.View.Config; config != nil {
 		items = append(items, item{in.T("view.status.seed", "n", i18n.Number(config.Seed)), c.Dim, 0})
 	}
-	if in.Still {
+	if in.Paused {
 		items = append(items, item{in.T("view.status.paused"), c.Candidate.Text, 4})
 	} else {
 		items = append(items, item{"▶ " + cmp.Or(status.Speed, in.T("view.status.running")), c.Committed.Text, 4})

@@ -14,8 +14,8 @@ const keyMark = "`"
 
 // wording is everything that the banner's words depend on, so that they are formatted only when it changes.
 type wording struct {
-	situation explain.Moment
-	waiting   explain.Moment // a write that has no leader to go to, while the situation is about something else
+	situation explain.Situation
+	waiting   explain.Situation // a write that has no leader to go to, while the situation is about something else
 	lang      i18n.Lang
 	simple    bool
 	hints     bool
@@ -28,7 +28,7 @@ func (b *banner) update(in *Input, reader *explain.Reader) {
 		buttons: in.Simple && !in.Wordless,
 	}
 	if w.hints && in.Cue == nil && in.Situation.Value.IsZero() {
-		if waiting, ok := reader.Unled(&in.Instant); ok {
+		if waiting, ok := reader.LeaderlessWrite(&in.Instant); ok {
 			w.waiting = waiting
 		}
 	}
@@ -37,34 +37,34 @@ func (b *banner) update(in *Input, reader *explain.Reader) {
 	}
 }
 
-func (w *wording) format(names i18n.Names) i18n.Words {
+func (w *wording) format(names i18n.Names) i18n.Narration {
 	situation := sanitized(w.situation)
-	words := names.Moment(w.lang, &situation)
+	words := names.Situation(w.lang, &situation)
 	if w.simple {
 		names.PlainHead(w.lang, &situation, &words)
 		words.Text = cmp.Or(names.Plainly(w.lang, &situation), words.Text)
 	}
-	if w.buttons && words.Do != "" {
-		words.Do = i18n.ButtonToPress(w.lang, situation.Kind)
+	if w.buttons && words.Hint != "" {
+		words.Hint = i18n.ButtonToPress(w.lang, situation.Kind)
 	}
 	if w.waiting.Kind != explain.Nothing {
 		waiting := sanitized(w.waiting)
-		words.Text += names.Unled(w.lang, &waiting)
+		words.Text += names.LeaderlessWrite(w.lang, &waiting)
 	}
 	if w.hints {
-		words.Text += words.Do
+		words.Text += words.Hint
 	}
 	return words
 }
 
 // Words returns the banner's headline and sentence as of the last frame, with the input's cue applied.
-func (s *Screen) Words(in *Input) i18n.Words { return s.banner.cued(in.Cue) }
+func (s *Screen) Words(in *Input) i18n.Narration { return s.banner.cued(in.Cue) }
 
-func (b *banner) cued(cue *Cue) i18n.Words {
+func (b *banner) cued(cue *Cue) i18n.Narration {
 	switch {
-	case cue == nil || cue.Words == i18n.Words{}:
+	case cue == nil || cue.Words == i18n.Narration{}:
 		return b.words
-	case cue.Words.Name == "" && cue.Words.Head == "":
+	case cue.Words.Name == "" && cue.Words.Headline == "":
 		words := b.words
 		words.Text = cue.Words.Text
 		return words
@@ -75,19 +75,19 @@ func (b *banner) cued(cue *Cue) i18n.Words {
 // Sentence returns the sentence for the situation of the last frame in any language, without cue or hints.
 func (s *Screen) Sentence(l i18n.Lang, names i18n.Names) string {
 	situation := sanitized(s.banner.subject)
-	return names.Moment(l, &situation).Text
+	return names.Situation(l, &situation).Text
 }
 
 // maxQuoted is the number of characters of a key or value that a sentence can use.
 const maxQuoted = 24
 
 // sanitized escapes what clients wrote before the sentence shortens it, so that escapes cannot make it too long.
-func sanitized(s explain.Moment) explain.Moment {
+func sanitized(s explain.Situation) explain.Situation {
 	command := clean(s.Value.Key)
 	for _, v := range []*explain.Value{&s.Value, &s.Instead} {
-		v.Key, v.Value = clean(i18n.Ends(v.Key, maxQuoted)), clean(v.Value)
+		v.Key, v.Value = clean(i18n.ElideMiddle(v.Key, maxQuoted)), clean(v.Value)
 	}
-	if s.Kind == explain.Ordered { // the key is a command, whose beginning matters most
+	if s.Kind == explain.UserCommand { // the key is a command, whose beginning matters most
 		s.Value.Key = command
 	}
 	return s

@@ -8,13 +8,13 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/view"
 )
 
-func (s *sheet) entry(m *event.MemberView, index raft.Index) bool {
+func (s *sheet) entry(m *state.MemberView, index raft.Index) bool {
 	in := s.in
 	e, ok := m.Raft.Entry(index)
 	if !ok {

@@ -4,7 +4,7 @@
 package inspector
 
 import (
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
@@ -24,7 +24,7 @@ type Inspector struct {
 
 // subject is what a sheet depends on.
 type subject struct {
-	state     *event.View
+	state     *state.View
 	selection view.Selection
 	lang      i18n.Lang
 	colors    theme.Colors

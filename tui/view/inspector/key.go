@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc"
 	"etcdscope/tui/frame"
@@ -13,7 +13,7 @@ import (
 )
 
 // storeOf returns a member's store, or for a member that is down the one it had last. It may be nil.
-func storeOf(m *event.MemberView) *mvcc.View {
+func storeOf(m *state.MemberView) *mvcc.View {
 	if m.Store == nil && m.Stopped != nil {
 		return m.Stopped.Store
 	}
@@ -21,7 +21,7 @@ func storeOf(m *event.MemberView) *mvcc.View {
 }
 
 // key shows the bbolt row of a key as of a revision (0 for the newest), and the key's entry in the treeIndex.
-func (s *sheet) key(m *event.MemberView, key string, rev int64) bool {
+func (s *sheet) key(m *state.MemberView, key string, rev int64) bool {
 	store := storeOf(m)
 	if store == nil {
 		return false
@@ -58,7 +58,7 @@ func rowAt(store *mvcc.View, history *mvcc.KeyHistory, key string, rev int64) (m
 	return mvcc.Row{}, false
 }
 
-func (s *sheet) row(m *event.MemberView, row *mvcc.Row) {
+func (s *sheet) row(m *state.MemberView, row *mvcc.Row) {
 	in := s.in
 	switch {
 	case !m.Up && row.Revision.Main > m.DB.Revision:
@@ -115,7 +115,7 @@ func (s *sheet) generations(all []mvcc.Generation) {
 }
 
 // revision lists the changes of one main revision.
-func (s *sheet) revision(m *event.MemberView, rev int64) bool {
+func (s *sheet) revision(m *state.MemberView, rev int64) bool {
 	store := storeOf(m)
 	if store == nil || rev > store.Revision {
 		return false

@@ -4,19 +4,20 @@ import (
 	"fmt"
 	"strings"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/apitext"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/view"
 )
 
 // member lists a member's state as in Figure 2 of the Raft paper, then what etcd adds to it.
-func (s *sheet) member(m *event.MemberView) {
+func (s *sheet) member(m *state.MemberView) {
 	in, r := s.in, &m.Raft
 	role, hue := in.Role(m)
 	s.title, s.hue = memberName(m.ID)+" "+role, hue
 	if !m.Up {
-		s.text(s.c.Fault.Text, in.T("inspector.member.down", "why", i18n.Down(in.Lang, m.Down)))
+		s.text(s.c.Fault.Text, in.T("inspector.member.down", "why", i18n.Down(in.Lang, m.DownReason)))
 	}
 	s.heading(in.T("inspector.member.persistent"))
 	s.field("currentTerm", r.Term, "HardState.Term")
@@ -30,10 +31,10 @@ func (s *sheet) member(m *event.MemberView) {
 	s.field("commitIndex", r.Commit, "")
 	s.field("lastApplied", r.Applied, "")
 	s.field(in.T("inspector.member.leader"), memberName(r.Lead), "")
-	if left, runs := m.Timer(); runs && !in.HideTimers {
+	if left, runs := m.ElectionTimer(); runs && !in.HideTimers {
 		s.field(in.T("inspector.member.timer"), left, in.T("inspector.member.ticks", "n", i18n.Number(r.Timeout)))
 	}
-	if m.Leads() {
+	if m.IsLeader() {
 		s.progress(r)
 	}
 	if m.Up && (r.Role == raft.Candidate || r.Role == raft.PreCandidate) {
@@ -87,7 +88,7 @@ func (s *sheet) configuration(c *raft.ConfState) {
 	}
 }
 
-func (s *sheet) server(m *event.MemberView) {
+func (s *sheet) server(m *state.MemberView) {
 	in := s.in
 	s.heading(in.T("inspector.member.server"))
 	s.field("revision", m.Store.Revision, in.T("inspector.member.in-bbolt", "n", i18n.Number(m.Store.CommittedRevision)))
@@ -95,18 +96,18 @@ func (s *sheet) server(m *event.MemberView) {
 	if m.Store.CompactRevision > 0 {
 		s.field("compact revision", m.Store.CompactRevision, "")
 	}
-	s.field(in.T("inspector.member.db-size"), event.BytesText(m.Store.Size),
-		in.T("inspector.member.in-use", "size", event.BytesText(m.Store.SizeInUse)))
+	s.field(in.T("inspector.member.db-size"), apitext.Bytes(m.Store.Size),
+		in.T("inspector.member.in-use", "size", apitext.Bytes(m.Store.SizeInUse)))
 	if len(m.Alarms) > 0 {
-		s.styled(in.T("inspector.member.alarms"), s.c.Fault.Text, event.AlarmsText(m.Alarms), "")
+		s.styled(in.T("inspector.member.alarms"), s.c.Fault.Text, apitext.Alarms(m.Alarms), "")
 	}
 	s.field(in.T("inspector.member.inbox"), len(m.Inbox), "")
-	s.field(in.T("inspector.member.requests"), m.Waiting, "")
+	s.field(in.T("inspector.member.requests"), m.PendingRequests, "")
 	s.field(in.T("inspector.member.watchers"), len(m.Watchers), "")
-	s.field(in.T("inspector.member.restarts"), max(1, m.Inc)-1, "")
+	s.field(in.T("inspector.member.restarts"), max(1, m.Incarnation)-1, "")
 }
 
-func (s *sheet) auth(m *event.MemberView) {
+func (s *sheet) auth(m *state.MemberView) {
 	if m.AuthDigest() == 0 {
 		return
 	}
@@ -120,7 +121,7 @@ func (s *sheet) auth(m *event.MemberView) {
 	countUsers()
 	roles, countRoles := limited(s, m.Auth.Roles)
 	for _, r := range roles {
-		s.field("role", quoted(r.Name), view.Clip(event.PermissionsText(r.Permissions), maxValueCells))
+		s.field("role", quoted(r.Name), view.Clip(apitext.Permissions(r.Permissions), maxValueCells))
 	}
 	countRoles()
 }

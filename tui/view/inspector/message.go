@@ -3,7 +3,8 @@ package inspector
 import (
 	"fmt"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/apitext"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
 	"etcdscope/tui/view"
@@ -46,7 +47,7 @@ func (s *sheet) message(sel view.Selection) bool {
 }
 
 // arguments lists the fields of a message under the paper's names, with those of raftpb.Message as notes.
-func (s *sheet) arguments(m *event.Message) {
+func (s *sheet) arguments(m *transport.Message) {
 	switch m.Type {
 	case raft.MsgApp:
 		s.field("leaderId", memberName(m.From), "From")
@@ -77,7 +78,7 @@ func (s *sheet) arguments(m *event.Message) {
 	case raft.MsgSnap:
 		s.field("lastIncludedIndex", m.Snapshot.Meta.Index, "Snapshot.Metadata.Index")
 		s.field("lastIncludedTerm", m.Snapshot.Meta.Term, "Snapshot.Metadata.Term")
-		s.field("data[]", event.BytesText(m.Size), "bbolt")
+		s.field("data[]", apitext.Bytes(m.Size), "bbolt")
 	case raft.MsgProp:
 		s.entries(m.Entries)
 	case raft.MsgReadIndexResp:
@@ -111,9 +112,9 @@ func (s *sheet) entries(entries []raft.Entry) {
 }
 
 // findMessage returns the selected message, and its flight if it has not arrived.
-func findMessage(in *view.Input, sel view.Selection) (*event.Message, *event.Flight) {
-	for i := range in.View.Flights {
-		if f := &in.View.Flights[i]; f.ID == sel.Message {
+func findMessage(in *view.Input, sel view.Selection) (*transport.Message, *transport.InFlight) {
+	for i := range in.View.InFlight {
+		if f := &in.View.InFlight[i]; f.ID == sel.Message {
 			return f.Message, f
 		}
 	}
@@ -128,7 +129,7 @@ func findMessage(in *view.Input, sel view.Selection) (*event.Message, *event.Fli
 	return nil, nil
 }
 
-func messageIn(in *view.Input, eventID, messageID uint64) *event.Message {
+func messageIn(in *view.Input, eventID, messageID uint64) *transport.Message {
 	e := recorded(in, eventID)
 	if e == nil {
 		return nil

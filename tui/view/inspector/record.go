@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft/wal"
 	"etcdscope/tui/frame"
@@ -17,7 +17,7 @@ const (
 )
 
 // record shows a WAL record as the disk has it now.
-func (s *sheet) record(m *event.MemberView, file string, offset int64) bool {
+func (s *sheet) record(m *state.MemberView, file string, offset int64) bool {
 	in := s.in
 	i := slices.IndexFunc(m.Disk.Records, func(r wal.RecordInfo) bool { return r.File == file && r.Offset == offset })
 	if i < 0 {
@@ -45,7 +45,7 @@ func (s *sheet) record(m *event.MemberView, file string, offset int64) bool {
 	return true
 }
 
-func (s *sheet) recordState(m *event.MemberView, r *wal.RecordInfo, fr *wal.Frame) {
+func (s *sheet) recordState(m *state.MemberView, r *wal.RecordInfo, fr *wal.Frame) {
 	in, synced := s.in, true
 	for _, file := range m.Disk.Files {
 		if file.Name == r.File {

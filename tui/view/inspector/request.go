@@ -3,28 +3,30 @@ package inspector
 import (
 	"slices"
 
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
+	"etcdscope/cluster/state"
 	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc/lease"
 	"etcdscope/tui/view"
 	"etcdscope/watch"
 )
 
-func (s *sheet) request(id event.OpID) bool {
+func (s *sheet) request(id api.OpID) bool {
 	in := s.in
-	i := slices.IndexFunc(in.View.Ops, func(o *event.Op) bool { return o.ID == id })
+	i := slices.IndexFunc(in.View.Ops, func(o *api.Op) bool { return o.ID == id })
 	if i < 0 {
 		return false
 	}
 	o := in.View.Ops[i]
-	s.title = in.T("inspector.request.title", "name", event.RequestName(o.Body), "client", in.ClientName(o.Client()))
+	s.title = in.T("inspector.request.title", "name", api.RequestName(o.Body), "client", in.ClientName(o.Client()))
 	if key := o.Key(); len(key) > 0 {
 		s.field("key", quoted(key), "")
 	}
 	if end := o.End(); len(end) > 0 {
 		s.field("range_end", quoted(end), "")
 	}
-	if put, ok := o.Body.(*event.Put); ok {
+	if put, ok := o.Body.(*api.Put); ok {
 		s.field("value", quoted(put.Value), "")
 	}
 	s.field("endpoint", memberName(o.Via), "")
@@ -37,16 +39,16 @@ func (s *sheet) request(id event.OpID) bool {
 	return true
 }
 
-func (s *sheet) response(o *event.Op) {
+func (s *sheet) response(o *api.Op) {
 	in := s.in
 	s.heading(in.T("inspector.request.response"))
 	switch o.State {
-	case event.OpPending:
+	case api.OpPending:
 		s.text(s.c.Text, in.T("inspector.request.pending"))
-	case event.OpUnknown:
+	case api.OpUnknown:
 		s.text(s.c.Candidate.Text, in.T("inspector.request.unknown"))
 	}
-	if o.State != event.OpPending {
+	if o.State != api.OpPending {
 		s.field(in.T("inspector.request.latency"), o.Returned-o.Called, "")
 	}
 	if o.Err != "" {
@@ -60,13 +62,13 @@ func (s *sheet) response(o *event.Op) {
 		s.field("kvs", quoted(kv.Key)+" "+quoted(kv.Value), "mod_revision "+i18n.Number(kv.ModRevision))
 	}
 	if countRest(); len(kvs) == 0 {
-		s.text(s.c.Strong, view.Clip(o.Text(), maxValueCells))
+		s.text(s.c.Strong, view.Clip(apitext.Summary(o), maxValueCells))
 	}
 }
 
-func (s *sheet) watcher(m *event.MemberView, id event.OpID) bool {
+func (s *sheet) watcher(m *state.MemberView, id api.OpID) bool {
 	in, all := s.in, slices.Concat(m.Watchers, m.Cancelled)
-	i := slices.IndexFunc(all, func(w watch.Watcher) bool { return event.OpID(w.Request) == id })
+	i := slices.IndexFunc(all, func(w watch.Watcher) bool { return api.OpID(w.Request) == id })
 	if i < 0 {
 		return s.request(id)
 	}
@@ -96,10 +98,10 @@ func (s *sheet) watcher(m *event.MemberView, id event.OpID) bool {
 }
 
 // received lists the events that reached a watching client, newest first.
-func (s *sheet) received(o *event.Op) {
-	s.heading(s.in.T("inspector.watcher.received", "client", s.in.ClientName(o.Client()), "n", i18n.Number(len(o.Seen))))
-	older := max(0, len(o.Seen)-maxItems)
-	for _, e := range slices.Backward(o.Seen[older:]) {
+func (s *sheet) received(o *api.Op) {
+	s.heading(s.in.T("inspector.watcher.received", "client", s.in.ClientName(o.Client()), "n", i18n.Number(len(o.Received))))
+	older := max(0, len(o.Received)-maxItems)
+	for _, e := range slices.Backward(o.Received[older:]) {
 		text := "PUT " + quoted(e.KV.Key) + " " + quoted(e.KV.Value)
 		if e.Delete {
 			text = "DELETE " + quoted(e.KV.Key)
@@ -111,7 +113,7 @@ func (s *sheet) received(o *event.Op) {
 	}
 }
 
-func (s *sheet) lease(m *event.MemberView, id int64) bool {
+func (s *sheet) lease(m *state.MemberView, id int64) bool {
 	in, all := s.in, m.LeaseList(s.in.View.At)
 	i := slices.IndexFunc(all, func(l lease.Lease) bool { return int64(l.ID) == id })
 	if i < 0 {
@@ -119,7 +121,7 @@ func (s *sheet) lease(m *event.MemberView, id int64) bool {
 	}
 	l := &all[i]
 	s.title, s.hue = in.T("inspector.lease.title", "who", memberName(m.ID)), s.c.MVCC
-	s.field("ID", event.LeaseName(id), "")
+	s.field("ID", apitext.LeaseID(id), "")
 	s.field("grantedTTL", i18n.Number(l.TTL)+" s", "")
 	if l.Expiry == lease.Forever {
 		s.field("TTL", "", in.T("inspector.lease.not-counted"))
