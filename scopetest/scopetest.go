@@ -169,7 +169,7 @@ func (c *Cluster) Leader() (name string) {
 
 func explain(err error) string {
 	text := i18n.Error(i18n.English, err)
-	if errors.Is(err, errdefs.TimeTravelDisabled) {
+	if errors.Is(err, errdefs.CannotFastForward) {
 		text += ". Call time.Sleep: inside synctest.Test it takes almost no time"
 	}
 	return text

@@ -187,7 +187,7 @@ func vacant(dir *os.Root, name string, replace bool) error {
 	case err != nil:
 		return err
 	case !info.Mode().IsRegular():
-		return &errdefs.CommandError{Reason: errdefs.NotRegularFile, Text: name}
+		return &errdefs.CommandError{Reason: errdefs.CannotReplace, Text: name}
 	case !replace:
 		return &errdefs.CommandError{Reason: errdefs.FileExists, Text: name}
 	}
@@ -240,7 +240,7 @@ func readRegular(open func(string, int, fs.FileMode) (*os.File, error), name str
 	info, err := file.Stat()
 	var data []byte
 	if err == nil && !info.Mode().IsRegular() {
-		err = &errdefs.CommandError{Reason: errdefs.FileNotFound, Text: name}
+		err = &errdefs.CommandError{Reason: errdefs.NotAFile, Text: name}
 		if info.IsDir() {
 			err = &errdefs.CommandError{Reason: errdefs.IsDirectory, Text: name}
 		}

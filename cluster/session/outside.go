@@ -58,7 +58,7 @@ func (s *Session) beyondHorizon(t clock.Time) error {
 		return nil
 	}
 	s.at = max(s.at, h)
-	return &errdefs.CommandError{Reason: errdefs.TimeTravelDisabled}
+	return &errdefs.CommandError{Reason: errdefs.CannotFastForward}
 }
 
 // Next is when the next event may happen at the earliest; it is false if none can without a command.

@@ -61,7 +61,7 @@ func (r *recording) vacate(folder string) error {
 	}
 	switch {
 	case err != nil:
-		return &errdefs.CommandError{Reason: errdefs.NotRegularFile, Text: folder}
+		return &errdefs.CommandError{Reason: errdefs.CannotReplace, Text: folder}
 	case !r.replace:
 		return &errdefs.CommandError{Reason: errdefs.FileExistsNoReplace, Text: folder}
 	}
