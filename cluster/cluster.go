@@ -9,6 +9,7 @@ import (
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/network"
 	"etcdscope/cluster/server"
 	"etcdscope/cluster/state"
@@ -35,6 +36,7 @@ type Cluster struct {
 	proposals ring                 // which operation an entry serves
 	terms     state.CommittedTerms // of the committed entries
 	news      news
+	faults    fault.List                  // faults active after the last command; the only record of the generic ones
 	given     [config.MaxNodes + 1]string // the addresses under which real programs have added members
 
 	dropped, duplicated, delivered uint64

@@ -60,7 +60,9 @@ func (c *Cluster) checkAsk(a *control.ClientAction) error {
 // carryOut does what makes sense.
 func (c *Cluster) carryOut(cmd *control.Command, e *event.Event) {
 	if o, ok := cmd.Action.(Action); ok {
+		before := c.activeFaults()
 		o.Do(c, e)
+		c.recordFaults(before, e)
 		return
 	}
 	c.meets(cmd.ClientAction.Endpoints, e)

@@ -26,7 +26,7 @@ type deed struct {
 	do      func(*event.Event)
 }
 
-func (d *deed) Args() []string               { return nil }
+func (d *deed) Args() []string                { return nil }
 func (d *deed) Check(*Cluster) error          { return d.refused }
 func (d *deed) Do(_ *Cluster, e *event.Event) { d.do(e) }
 

@@ -71,6 +71,7 @@ func (c *Cluster) Partition(groups [][]raft.ID, e *event.Event) {
 func (c *Cluster) Heal(links transport.LinkSelector, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Healed, LinkSelector: links})
 	c.eachLink(links, func(l *transport.Link) { *l = transport.Link{} })
+	c.faults = c.faults.Without(func(a fault.Active) bool { return a.Peer != raft.None && links.Covers(a.Member, a.Peer) })
 	c.releaseWhere(func(m *transport.Message) bool { return links.From == raft.None || links.Covers(m.From, m.To) })
 }
 

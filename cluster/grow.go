@@ -9,6 +9,7 @@ import (
 	"etcdscope/cluster/control"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 )
@@ -39,6 +40,7 @@ func (c *Cluster) resize(places int) {
 	if places < len(c.members) {
 		c.members = slices.Clip(c.members[:places])
 		c.net.Resize(places)
+		c.faults = c.faults.Without(func(a fault.Active) bool { return int(max(a.Member, a.Peer)) > places })
 	}
 }
 

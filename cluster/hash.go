@@ -33,6 +33,7 @@ func (c *Cluster) StateHash() uint64 {
 		}
 	}
 	c.clients.Mix(&h)
+	c.hashFaults(&h)
 	h.Uint(c.dropped ^ c.duplicated<<20 ^ c.delivered<<40)
 	return uint64(h)
 }

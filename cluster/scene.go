@@ -47,7 +47,7 @@ func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 	}
 	c.config, c.origin = &next, &server.Origin{Scene: &begin, EventID: e.ID}
 	c.clients = c.clients.Anew(c.config)
-	c.queue, c.held = clock.Queue[event.ScheduledEvent]{}, nil
+	c.queue, c.held, c.faults = clock.Queue[event.ScheduledEvent]{}, nil, nil
 	c.proposals, c.terms, c.news, c.view = ring{}, state.CommittedTerms{}, news{}, nil
 	if err := c.found(e.ID); err != nil {
 		e.Err = err.Error()

@@ -90,15 +90,18 @@ func (c *Clients) Mix(h *hashing.Hasher) {
 
 // Show puts the clients into a view; before is the last view, whose operations may still be true.
 func (c *Clients) Show(v, before *state.View) {
-	for _, cl := range c.list {
-		v.Clients = append(
-			v.Clients,
-			&state.ClientView{ID: cl.id, Endpoint: cl.endpoint, Pending: cl.Pending, Paused: cl.paused},
-		)
-	}
+	v.Clients = c.Views()
 	if before != nil && !c.opsNew {
 		v.Ops = before.Ops
 		return
 	}
 	v.Ops, c.opsNew = slices.Clone(c.Ops), false
+}
+
+// Views returns a read-only copy of each client's state.
+func (c *Clients) Views() (views []*state.ClientView) {
+	for _, cl := range c.list {
+		views = append(views, &state.ClientView{ID: cl.id, Endpoint: cl.endpoint, Pending: cl.Pending, Paused: cl.paused})
+	}
+	return views
 }

@@ -69,9 +69,9 @@ func describe(l i18n.Lang, c *Call, err error) string {
 func braced(fields []string) string { return "{" + strings.Join(fields, " ") + "}" }
 
 // filed are the fields of requests in the order in which the expected files have them, some under older names.
-var filed = strings.Fields(`Key End Value Piece Via Client Tag Rev Limit Serializable PrevKV Target=SortBy Order MinMod
-	MaxCreate IgnoreValue LeaseName=Lease Name=Lease Lock TTL Keys Once RequireLeader Physical Now File User Password
-	WriteOut`)
+var filed = strings.Fields(`Key End Value PatternLen=Piece Via Client Tag Rev Limit Serializable PrevKV Target=SortBy
+	Order MinMod MaxCreate IgnoreValue LeaseName=Lease Name=Lease LockTag=Lock TTL Keys Once RequireLeader Physical
+	AtCurrent=Now File User Password WriteOut`)
 
 // asked lists the fields of what a client asks for. The canonical text says enough of users, members and transactions.
 func asked(a *control.ClientAction) (out []string) {

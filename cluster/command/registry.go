@@ -6,13 +6,15 @@ import (
 
 	"etcdscope/cluster/command/shellwords"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/fault"
 )
 
 const memberList = "MEMBER..."
 
 // specs is the registry: by group, then by name.
 var specs = slices.Concat(
-	group("time", timeSpecs), group("nodes", slices.Concat(nodeSpecs, diskSpecs)), group("network", networkSpecs),
+	group("time", timeSpecs), group("nodes", slices.Concat(nodeSpecs, diskSpecs, genericFaultSpecs(fault.OnMember))),
+	group("network", slices.Concat(networkSpecs, genericFaultSpecs(fault.OnLink))),
 	group("timers", timerSpecs), group("clients", slices.Concat(clientSpecs, leaseSpecs, []*Spec{txnSpec}, lockSpecs)),
 	group("admin", slices.Concat(authSpecs, memberSpecs, snapshotSpecs, upkeepSpecs)),
 	group("session", slices.Concat(sessionSpecs, sceneSpecs)), group("audience", cueSpecs),

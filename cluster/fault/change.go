@@ -22,6 +22,8 @@ type Change struct {
 	Rev                    int64              // of Restored: the revision that the data begins with
 	Bump                   int64              // of Restored: how far the revision jumped
 	Divergent              bool               // of Restored: members were given different data
+	Type                   *Type              // fault that was Injected or Cleared
+	Arg                    int64              // argument of an Injected fault
 }
 
 // Kind is a way to change the world.
@@ -57,6 +59,8 @@ const (
 	StreamCanceled                    // Client ended what it had begun, such as a watch
 	Restored                          // another cluster began with the data of a snapshot
 	Reinitialized                     // another world began, with logs that the user wrote
+	Injected                          // a generic fault was injected
+	Cleared                           // a generic fault was cleared
 	changeKinds
 )
 
@@ -83,6 +87,8 @@ var deeds = [changeKinds]struct {
 	DiskSlowed:        {fault: true, chart: true},
 	Wiped:             {fault: true},
 	ClientPaused:      {fault: true},
+	Injected:          {fault: true, chart: true},
+	Cleared:           {chart: true},
 }
 
 // IsFault says whether a change counts towards the faults that a lesson allows.

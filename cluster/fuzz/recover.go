@@ -82,6 +82,11 @@ func (t *trial) calm() {
 			t.must(c.line)
 		}
 	}
+	for _, typ := range fault.Types() {
+		if typ.IsGeneric() && t.Commands[typ.Name] > 0 {
+			t.must(typ.Repair)
+		}
+	}
 	if t.Commands["flag"] > 0 { // flags are no change of the world
 		for _, line := range defaults {
 			t.must(line)

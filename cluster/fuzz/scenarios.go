@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"etcdscope/cluster/fault"
 )
 
 // Profile is how much may go wrong in a run; each has what the gentler ones have.
@@ -34,7 +36,24 @@ type scenario struct {
 //go:embed scenarios.txt
 var scenariosText string
 
-var scenarios = readScenarios(scenariosText)
+var scenarios = append(readScenarios(scenariosText), genericFaultScenarios(fault.Types())...)
+
+// genericFaultScenarios returns one scenario for each generic fault: inject it, write a key and repair it.
+func genericFaultScenarios(types []*fault.Type) (all []scenario) {
+	const weight = 10 // about that of a disk fault
+	for _, t := range types {
+		if !t.IsGeneric() {
+			continue
+		}
+		target := " {$m|leader|$some} {"
+		if t.Target == fault.OnLink {
+			target = " {$a->$b|$a $b|any->$a} {"
+		}
+		inject := t.Name + target + strings.Join(t.Samples, "|") + "}"
+		all = append(all, scenario{weight, Chaos, []string{inject, "put $k $v $ask", t.Repair}})
+	}
+	return all
+}
 
 // readScenarios reads scenarios.txt.
 func readScenarios(text string) (all []scenario) {

@@ -7,6 +7,7 @@ import (
 	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/fault"
 	"etcdscope/cluster/transport"
 	"etcdscope/mvcc"
 	"etcdscope/mvcc/auth"
@@ -31,6 +32,9 @@ type View struct {
 	Dropped, Duplicated, Delivered uint64 // messages so far
 
 	Terms CommittedTerms // of committed entries
+
+	// Injected lists the faults that were active after the last command. Call Faults for the current ones.
+	Injected fault.List
 }
 
 // ClientView is one client.

@@ -175,6 +175,8 @@ func (r *Reader) intervened(e *event.Event, x *fault.Change) {
 		r.note(e, Situation{Kind: Partitioned})
 	case fault.Healed:
 		r.note(e, Situation{Kind: Healed})
+	case fault.Injected, fault.Cleared:
+		r.note(e, Situation{Kind: UserCommand, Value: Value{Key: e.CommandLine()}})
 	}
 }
 

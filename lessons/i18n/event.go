@@ -34,6 +34,7 @@ func Event(l Lang, e *event.Event) string {
 	default:
 		text = goOn(l, text, who(l, e.Member)+" "+list(l, did))
 	}
+	text = goOn(l, text, injectedFault(l, e))
 	text = goOn(l, text, e.ClientResult().Text)
 	if e.Lock == nil || e.Lock.Text != e.Err {
 		text = goOn(l, text, e.Err)
