@@ -113,6 +113,9 @@ func (c *Cluster) begin(e *event.Event, it *event.ScheduledEvent) {
 // finish makes e part of history.
 func (c *Cluster) finish(e *event.Event) {
 	e.Level, e.Milestone = e.ComputeLevel(), c.stops(e)
+	for _, m := range c.members {
+		e.Roles = e.Roles.With(m.ID(), m.Role())
+	}
 	c.events = e.ID
 	c.hash = e.ChainHash(c.hash)
 }

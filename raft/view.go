@@ -80,6 +80,12 @@ type Vote struct {
 // Lead returns the leader that the node knows, or None.
 func (n *Node) Lead() ID { return n.lead }
 
+// Role returns the node's role.
+func (n *Node) Role() Role { return n.role }
+
+// IsLearner reports whether the node is a follower that its configuration lists as a learner.
+func (n *Node) IsLearner() bool { return n.role == Follower && slices.Contains(n.conf.Learners, n.cfg.ID) }
+
 // View returns what may be drawn, checked or asked about.
 func (n *Node) View() View {
 	v := View{

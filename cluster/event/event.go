@@ -69,6 +69,7 @@ type Event struct {
 	Level          Level
 	Milestone      bool               // a moment of the story at which the commands next and prev stop: judgement, as Salience is
 	DiskFailed     bool               // the disk refused what this was to do, and Err says why
+	Roles          Roles              // every member's role after the event; not part of the hash
 	Causes         [2]uint64          // IDs of the events without which it would not have happened; 0 is none
 	Op             api.OpID           // the client operation that it serves, if any
 	Msg            *transport.Message // that arrived, was handled or lost, or whose fate the sender learnt
