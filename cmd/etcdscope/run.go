@@ -18,11 +18,13 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/predicate"
 	"etcdscope/cluster/session"
+	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/glossary"
 	"etcdscope/lessons/i18n/manual"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/plain"
+	"etcdscope/tui/view/sequence"
 )
 
 // headless is one invocation of run.
@@ -80,7 +82,7 @@ const exitHelp = `Exit codes tell a script how it went:
 
 // eventFormats are the ways to print events: sentences of the story, one fixed line per protocol event, or
 // everything for programs.
-var eventFormats = []string{"story", "tape", "json", "none"}
+var eventFormats = []string{"story", "tape", "json", "mermaid", "none"}
 
 func completePredicate(_ *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	return command.Complete("run until "+typed, nil), cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
@@ -143,7 +145,7 @@ func judged(s *session.Session, err error) error {
 
 // reportTwin prints how the run is that the lines have put beside this one, and where the two parted.
 func (h *headless) reportTwin(out *bufio.Writer) error {
-	if h.twin == nil || h.events == "json" {
+	if h.twin == nil || h.events == "json" || h.events == "mermaid" {
 		return nil
 	}
 	text, err := h.compare()
@@ -257,6 +259,10 @@ func (h *headless) report(s *session.Session, out *bufio.Writer) error {
 	switch h.events {
 	case "json":
 		printJSON(s, out, h.app.words())
+		return nil
+	case "mermaid":
+		at := explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event}
+		say(out, "%s", sequence.Mermaid(at, s.Oldest(), h.app.words()))
 		return nil
 	case "story":
 		h.printStory(s, out)

@@ -13,8 +13,9 @@ import (
 )
 
 const tapeHelp = `--events story prints a sentence for every event of the story, tape one line in fixed columns for
-every event of the protocol, json one object for every event, none only the sums. In the tape, nodes has one
-character for each member: * leader, o follower, ? candidate, / cut off from the majority, z paused, x down.`
+every event of the protocol, json one object for every event, mermaid a sequence diagram, none only the sums.
+In the tape, nodes has one character for each member: * leader, o follower, ? candidate, / cut off from the
+majority, z paused, x down.`
 
 // printTape replays the history and prints one line for every event of level protocol, with the state after it.
 func printTape(s *session.Session, out *bufio.Writer, l i18n.Lang) error {

@@ -1,0 +1,58 @@
+package view
+
+import (
+	"strconv"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/clock"
+	"etcdscope/tui/frame"
+)
+
+// RequestLabel returns what a client requests in at most width cells, such as "put seat=ana" or "get /app..". The words
+// are etcdctl's and are not translated.
+func RequestLabel(r *api.Request, width int) string {
+	name, suffix := api.RequestName(r.Body), ""
+	if r.End() != nil {
+		suffix = ".."
+	}
+	room := width - len(name) - len(" ") - len(suffix)
+	switch put := r.KVOp().Put; {
+	case put != nil && !put.IgnoreValue:
+		name += " " + KeyValue(put.Key, put.Value, room)
+	case len(r.Key()) > 0:
+		name += " " + Shorten(string(r.Key()), room) + suffix
+	}
+	return Clip(name, width)
+}
+
+// Duration formats a span of simulated time with two or three digits, such as "0.5 ms", "48 ms" or "1.4 s".
+func Duration(t clock.Time) string {
+	switch ms := float64(t) / float64(clock.Millisecond); {
+	case ms < 9.95:
+		return strconv.FormatFloat(ms, 'f', 1, 64) + " ms"
+	case ms < 999.5:
+		return strconv.FormatFloat(ms, 'f', 0, 64) + " ms"
+	default:
+		return strconv.FormatFloat(ms/1000, 'f', 1, 64) + " s"
+	}
+}
+
+// Timestamp formats a point in simulated time as seconds with three decimals.
+func Timestamp(t clock.Time) string {
+	return strconv.FormatFloat(float64(t/clock.Millisecond)/1000, 'f', 3, 64)
+}
+
+// EmptyState draws text, wrapped, in the middle of r. It says what would make something appear there.
+func (in *Input) EmptyState(f *frame.Frame, r frame.Rect, text string) {
+	const maxWidth = 72
+	lines := frame.Wrap(text, min(r.W-2, maxWidth))
+	width := 0
+	for _, line := range lines {
+		width = max(width, frame.Width(line))
+	}
+	r = r.Center(width+2, len(lines))
+	f.Clear(r, frame.Style{})
+	for i, line := range lines {
+		f.TextIn(r.Inset(1, 0).Row(i), frame.Left, in.Colors().Dim, line)
+	}
+}

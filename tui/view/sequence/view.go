@@ -1,0 +1,245 @@
+// Package sequence draws the history of a run as a space-time diagram: one lifeline for each member and one for the
+// clients, with the messages between them.
+//
+// A row is one happening, not a unit of time. A broadcast is one row, and idle heartbeats fold into one. Moving the
+// cursor moves time; the rows after the present stay visible, dimmed. [Mermaid] exports the diagram.
+package sequence
+
+import (
+	"slices"
+	"strings"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/event"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// View is the sequence view.
+type View struct {
+	diagram diagram
+	top     int   // index of the first row on the screen
+	shown   []int // indexes of the rows on the screen
+}
+
+// New returns a sequence view that folds heartbeats.
+func New() *View { return &View{} }
+
+// Name implements [view.View].
+func (*View) Name() string { return "sequence" }
+
+// selection returns what a row selects. Of a broadcast it is the nth message.
+func (r *row) selection(n int) view.Selection {
+	switch r.kind {
+	case sendRow:
+		return view.Selection{Kind: view.Message, Message: r.messages[n].ID, Event: r.messages[n].SentBy}
+	case receiveRow:
+		return view.Selection{Kind: view.Message, Message: r.e.Msg.ID, Event: r.e.Msg.SentBy}
+	}
+	return view.Selection{Kind: view.Event, Event: r.id}
+}
+
+// selected returns which of the row's messages s selects, 0 if it selects a row without messages, or else -1.
+func (r *row) selected(s view.Selection) int {
+	for n := range max(1, len(r.messages)) {
+		if r.selection(n) == s {
+			return n
+		}
+	}
+	return -1
+}
+
+// cursor returns the index of the row at the present, or -1. Among the rows of one event it prefers the selected one.
+func (v *View) cursor(in *view.Input) int {
+	rows, now := v.diagram.rows, v.diagram.present(in.Pos)
+	for i := now; i >= 0 && rows[i].id == in.Pos; i-- {
+		if rows[i].selected(in.Selection) >= 0 {
+			return i
+		}
+	}
+	return now
+}
+
+// selectedRow returns the index of the row that shows the selection.
+func (v *View) selectedRow(in *view.Input) (int, bool) {
+	d, s := &v.diagram, in.Selection
+	switch i := d.search(s.Event); s.Kind {
+	case view.Message:
+		return d.messageRow(s.Message, s.Event)
+	case view.Event:
+		return i, i < len(d.rows) && d.rows[i].id == s.Event
+	}
+	return 0, false
+}
+
+// Key implements [view.View].
+func (v *View) Key(key string, in *view.Input) view.Action {
+	v.diagram.sync(in)
+	page := max(1, len(v.shown)-2)
+	switch key {
+	case "up", "k":
+		return v.move(in, -1)
+	case "down", "j":
+		return v.move(in, 1)
+	case "pgup":
+		return v.move(in, -page)
+	case "pgdown":
+		return v.move(in, page)
+	case "home":
+		return v.seek(0)
+	case "end":
+		return v.seek(len(v.diagram.rows) - 1)
+	case "left":
+		return v.nextMessage(in, -1)
+	case "right":
+		return v.nextMessage(in, 1)
+	case "G":
+		if i, ok := v.selectedRow(in); ok {
+			return view.Action{Handled: true, Seek: v.diagram.rows[i].id}
+		}
+	case "a":
+		v.diagram, v.shown, v.top = diagram{builder: builder{all: !v.diagram.all}}, nil, 0
+		return view.Action{Handled: true}
+	case "e":
+		return view.Action{Handled: true, Copy: v.diagram.mermaid(in, v.recent(in))}
+	}
+	return view.Action{}
+}
+
+// move moves the cursor by n rows. It skips rows that would select the same as the current one.
+func (v *View) move(in *view.Input, n int) view.Action {
+	rows, from := v.diagram.rows, v.cursor(in)
+	to := from + n
+	for from >= 0 && to >= 0 && to < len(rows) && rows[to].id == in.Pos && rows[to].selection(0) == rows[from].selection(0) {
+		to += max(-1, min(n, 1))
+	}
+	return v.seek(to)
+}
+
+func (v *View) seek(i int) view.Action {
+	rows := v.diagram.rows
+	if len(rows) == 0 {
+		return view.Action{Handled: true}
+	}
+	r := &rows[max(0, min(i, len(rows)-1))]
+	return view.Action{Handled: true, Seek: r.id, Select: new(r.selection(0))}
+}
+
+// nextMessage selects another message of the broadcast at the cursor.
+func (v *View) nextMessage(in *view.Input, step int) view.Action {
+	i := v.cursor(in)
+	if i < 0 || len(v.diagram.rows[i].messages) < 2 {
+		return view.Action{}
+	}
+	r := &v.diagram.rows[i]
+	n := max(0, min(r.selected(in.Selection)+step, len(r.messages)-1))
+	return view.Action{Handled: true, Select: new(r.selection(n))}
+}
+
+// Hints implements [view.View].
+func (v *View) Hints(in *view.Input) []view.Hint {
+	v.diagram.sync(in)
+	hints := []view.Hint{{Key: "up", Label: "↑↓", Text: in.T("view.sequence.key.move")}}
+	if i := v.cursor(in); i >= 0 && len(v.diagram.rows[i].messages) > 1 && in.Paused {
+		hints = append(hints, view.Hint{Key: "right", Label: "←→", Text: in.T("view.sequence.key.receiver")})
+	}
+	if i, ok := v.selectedRow(in); ok && v.diagram.rows[i].id != in.Pos {
+		hints = append(hints, view.Hint{Key: "G", Text: in.T("view.sequence.key.go")})
+	}
+	detail := in.T("view.sequence.key.all")
+	if v.diagram.all {
+		detail = in.T("view.sequence.key.fold")
+	}
+	return append(hints, view.Hint{Key: "a", Text: detail}, view.Hint{Key: "e", Text: in.T("view.sequence.key.export")})
+}
+
+// describedRows is the number of rows that are described or exported if none are on the screen.
+const describedRows = 30
+
+// recent returns the indexes of the rows on the screen, or else of those that lead up to the present.
+func (v *View) recent(in *view.Input) []int {
+	if n := len(v.shown); n > 0 && v.shown[n-1] < len(v.diagram.rows) {
+		return v.shown
+	}
+	return v.diagram.upTo(in.Pos, describedRows)
+}
+
+// upTo returns the indexes of the last n rows that have begun at the event pos.
+func (d *diagram) upTo(pos uint64, n int) []int {
+	var rows []int
+	for now, i := d.present(pos), 0; i < n && i <= now; i++ {
+		rows = append(rows, now-i)
+	}
+	slices.Reverse(rows)
+	return rows
+}
+
+// Describe implements [view.View].
+func (v *View) Describe(in *view.Input) []string {
+	d := &v.diagram
+	d.sync(in)
+	var lines []string
+	for _, i := range d.upTo(in.Pos, describedRows) {
+		c := d.caption(in, &d.rows[i])
+		lines = append(lines, view.Timestamp(c.e.At)+"  "+c.describe(in))
+	}
+	if len(lines) == 0 {
+		return []string{in.T("view.sequence.empty")}
+	}
+	return lines
+}
+
+func (c *caption) describe(in *view.Input) string {
+	var parts []string
+	for _, a := range c.arrows {
+		name := lifelineName(in, a.to)
+		if a.delivery == lost {
+			name += " (" + in.T("view.sequence.lost") + ")"
+		}
+		parts = append(parts, name)
+	}
+	text := strings.TrimSpace(c.label + " " + c.payload)
+	switch {
+	case len(parts) > 0:
+		text = lifelineName(in, c.from) + " → " + strings.Join(parts, ", ") + ": " + text
+	case c.kind == roleRow:
+		for _, id := range c.changedMembers() {
+			label, _ := roleLabel(in, c.row, id)
+			parts = append(parts, api.MemberName(id)+": "+label)
+		}
+		text = strings.Join(parts, ", ")
+	case c.kind != idleRow && c.kind != commandRow && c.kind != textRow:
+		text = lifelineName(in, c.from) + ": " + text
+	}
+	if c.note != "" {
+		text += " (" + c.note + ")"
+	}
+	return text
+}
+
+func (r *row) changedMembers() []raft.ID {
+	var ids []raft.ID
+	for id := raft.ID(1); id <= maxMembers; id++ {
+		if r.changed>>id&1 == 1 {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func lifelineName(in *view.Input, id raft.ID) string {
+	if id == clients {
+		return in.T("view.sequence.clients")
+	}
+	return api.MemberName(id)
+}
+
+// describeEvent returns an event's ID, its narration and the rule that it followed.
+func describeEvent(in *view.Input, e *event.Event) string {
+	text := "@" + num(e.ID) + "  " + frame.Safe(sentence(in, e))
+	if rule, _ := e.Reason(); rule != "" && e.Kind != event.UserCommand {
+		text += "  [" + rule + "]"
+	}
+	return text
+}
