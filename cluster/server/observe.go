@@ -36,8 +36,10 @@ func (m *Server) observeRecovery(found *wal.Recovered, restart bool) *state.Reco
 }
 
 // observeRead records that the member serves a read now.
-func (m *Server) observeRead(o *api.Request) {
-	m.lastRead = state.ServedRead{Op: o.ID, FileRevision: m.backend.Info().Revision}
+func (m *Server) observeRead(o *api.Request, r *api.Response) {
+	m.lastRead = state.ServedRead{
+		Op: o.ID, At: m.host.Now(), Err: r.Err, KVs: r.KVs, FileRevision: m.backend.Info().Revision,
+	}
 }
 
 // observeInternals fills in v.Internals, and the WAL records of a member that is down.

@@ -89,8 +89,8 @@ func (m *Server) hashKV(o *api.EndpointHashKV) *api.Response {
 }
 
 // readNow reads the local store, if the client has the right to.
-func (m *Server) readNow(o *api.Request) *api.Response {
-	m.observeRead(o)
+func (m *Server) readNow(o *api.Request) (response *api.Response) {
+	defer func() { m.observeRead(o, response) }()
 	if _, err := m.admits(o); err != nil {
 		return &api.Response{Err: apierr.Message(err), Rev: m.store.Revision()}
 	}

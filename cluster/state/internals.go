@@ -30,9 +30,12 @@ type ReadRound struct {
 
 // ServedRead is the last read that a member served.
 type ServedRead struct {
-	Op           api.OpID   // 0 if there was none
-	Index        raft.Index // its read index; 0 for a serializable read
-	FileRevision int64      // newer versions came from the buffer, all others from bbolt
+	Op           api.OpID // 0 if there was none
+	At           clock.Time
+	Err          string          // why it was rejected, or empty
+	KVs          []mvcc.KeyValue // what a get found
+	Index        raft.Index      // its read index; 0 for a serializable read
+	FileRevision int64           // newer versions came from the buffer, all others from bbolt
 }
 
 // Recovery is what a member found on its disk when it started.
