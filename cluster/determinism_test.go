@@ -11,6 +11,7 @@ import (
 	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/transport"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // chaos steps a cluster with a writing client and one fault every 150 events, all drawn from the seed.
@@ -144,7 +145,7 @@ func TestCloneGoesItsOwnWay(t *testing.T) {
 	c := start(t, config.Config{Seed: 3, Flags: frequent})
 	x := chaos{writer: writer{c: c}, seed: 3}
 	var e event.Event
-	for range 30 {
+	for range effort.Pick(8, 30, 30) {
 		for range 170 {
 			x.step(t, &e)
 		}

@@ -10,6 +10,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/opcode"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // TestNothingAcknowledgedIsLost stops the whole cluster at every single event of a run, once by kill -9 and once
@@ -33,10 +34,12 @@ func stopEverywhere(t *testing.T, cfg config.Config, kind opcode.Code) {
 	for c.leader() == raft.None {
 		w.step(t, &e)
 	}
-	for range 220 * cfg.Nodes {
+	for i := range 220 * cfg.Nodes {
 		w.step(t, &e)
 		note(acked, c, &e)
-		stopAndLook(t, c, kind, acked)
+		if i%effort.Pick(23, 1, 1) == 0 {
+			stopAndLook(t, c, kind, acked)
+		}
 	}
 	if len(acked) < 5 {
 		t.Fatalf("only %d writes were acknowledged: the run shows nothing", len(acked))

@@ -12,6 +12,7 @@ import (
 	"etcdscope/cluster/state"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // TestNonsense: a command that comes from a file may hold anything. It is refused or does something; it never panics.
@@ -21,7 +22,7 @@ func TestNonsense(t *testing.T) {
 	for _, id := range ids {
 		members = append(members, []raft.ID{id}, []raft.ID{1, id, id})
 	}
-	for _, c := range strangeWorlds(t) {
+	for _, c := range effort.Sample(strangeWorlds(t), 3) {
 		for i, list := range members {
 			for kind := range opcode.Code(80) {
 				orders := []control.Command{ToMembers(kind, list...), {Kind: kind}, {Kind: kind, ClientAction: &control.ClientAction{Endpoints: list}}}

@@ -43,7 +43,7 @@ func TestReasons(t *testing.T) {
 // early when no member comes up again.
 func TestWithoutAnyRule(t *testing.T) {
 	up := func(m *server.Server) bool { return m.Up() }
-	for _, r := range config.Rules() {
+	for _, r := range effort.Sample(config.Rules(), 3) {
 		seeds, without := uint64(1), config.Config{Off: []string{r.Name}}
 		if without.RuleSet().Raft != (raft.Switches{}) {
 			seeds = effort.Pick[uint64](1, 3, 3)
@@ -52,7 +52,7 @@ func TestWithoutAnyRule(t *testing.T) {
 			c := start(t, config.Config{Seed: seed, Off: []string{r.Name}, Flags: frequent})
 			x := chaos{writer: writer{c: c}, seed: seed}
 			var e event.Event
-			for range effort.Pick(400, 5000, 5000) {
+			for range effort.Pick(600, 5000, 5000) {
 				if !slices.ContainsFunc(c.members, up) {
 					if err := c.Do(ToMembers(opcode.Restart, everybody(c)...), &e); err != nil {
 						t.Fatalf("without %s, seed %d: %v", r.Name, seed, err)

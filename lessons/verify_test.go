@@ -13,6 +13,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 )
 
 // TestVerify breaks a good lesson so that only playing it shows what is wrong.
@@ -92,7 +93,7 @@ func TestLessonsNameNoKeys(t *testing.T) {
 // TestTraces compares what happens in each lesson with its golden file.
 func TestTraces(t *testing.T) {
 	for _, c := range Course() {
-		for _, l := range c.Lessons {
+		for _, l := range effort.Sample(c.Lessons, 9) {
 			trace, err := Trace(l)
 			if err != nil {
 				t.Fatal(err)

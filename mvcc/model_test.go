@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"etcdscope/mvcc"
+	"etcdscope/scopetest/effort"
 )
 
 // model is a store as a list of everything that ever happened.
@@ -343,6 +344,7 @@ func (p *pair) fingerprint() string {
 
 func TestStoreAgainstModel(t *testing.T) {
 	dir := t.TempDir()
+	effort.QuickChecks(t, 25)
 	rapid.Check(t, func(t *rapid.T) {
 		b, err := mvcc.NewBackend(dir)
 		if err != nil {

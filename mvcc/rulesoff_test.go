@@ -8,6 +8,7 @@ import (
 
 	"etcdscope/cluster/config/rule"
 	"etcdscope/mvcc"
+	"etcdscope/scopetest/effort"
 )
 
 // loose is a store without some rules: it may answer wrongly, and nothing else.
@@ -64,6 +65,7 @@ func (l *loose) crash() (err error) {
 // A run in which rules are off must go wrong as the rules say, and not end in a panic or an error of the file.
 func TestRulesOffNeverPanic(t *testing.T) {
 	dir := t.TempDir()
+	effort.QuickChecks(t, 25)
 	rapid.Check(t, func(t *rapid.T) {
 		l := &loose{}
 		for _, r := range rule.All[mvcc.Rules]() {

@@ -11,6 +11,7 @@ import (
 	"etcdscope/cluster/state"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 	"etcdscope/tui/theme"
 )
 
@@ -173,7 +174,7 @@ func splitLines(s string) []string {
 
 func TestLessonsOfTheCourseOpen(t *testing.T) {
 	for _, chapter := range lessons.Course() {
-		for _, l := range chapter.Lessons {
+		for _, l := range effort.Sample(chapter.Lessons, 9) {
 			for _, lang := range i18n.Langs() {
 				s := open(t, Options{Lesson: l, Lang: lang}, 80, 24)
 				if text := s.text(); text == "" {

@@ -13,6 +13,7 @@ import (
 	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // diskFault draws what goes wrong next with a member's disk, and repairs as often as it breaks.
@@ -70,7 +71,7 @@ func (d *driver) recovery() []control.Command {
 // and none of them refuses what its disk holds when it starts again.
 func TestBadDisksLoseNothing(t *testing.T) {
 	stopped := 0
-	for seed := range uint64(16) {
+	for seed := range effort.Pick[uint64](3, 16, 16) {
 		d := newDriver(
 			t,
 			config.Config{Seed: seed, Nodes: int(seed%5) + 1, Profile: config.ProfileNames()[seed%2]},
@@ -98,7 +99,7 @@ func TestBadDisksLoseNothing(t *testing.T) {
 			}
 		}
 	}
-	if stopped < 20 {
+	if stopped < effort.Pick(1, 20, 20) {
 		t.Errorf("only %d members were seen down for a disk's error: the runs show little", stopped)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"etcdscope/cluster/transport"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // driver runs a cluster with writes, reads, a watch and faults that are drawn from the seed, and checks every
@@ -203,7 +204,7 @@ func (d *driver) fault() control.Command {
 
 // TestCorrectRunsAreSilent runs many seeds with faults: no invariant may cry wolf.
 func TestCorrectRunsAreSilent(t *testing.T) {
-	for seed := range uint64(24) {
+	for seed := range effort.Pick[uint64](4, 24, 24) {
 		cfg := config.Config{Seed: seed, Nodes: int(seed%5) + 1, Profile: config.ProfileNames()[seed%2]}
 		if seed%3 == 0 { // liveness rules: without them a cluster is slower, never wrong
 			cfg.Off = []string{"checkquorum", "noop", "prevote"}

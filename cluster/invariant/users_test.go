@@ -13,6 +13,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 )
 
 // tenants is a cluster under faults whose users may not all do everything, and whose roles change. Snapshots are
@@ -131,7 +132,7 @@ func (x *tenants) recover() {
 // user writes a key without the right to it.
 func TestUsersUnderFaults(t *testing.T) {
 	said, writes := map[string]int{}, int64(0)
-	for seed := range uint64(8) {
+	for seed := range effort.Pick[uint64](1, 8, 8) {
 		x := newTenants(t, seed)
 		for range 20000 {
 			x.step()
@@ -151,14 +152,14 @@ func TestUsersUnderFaults(t *testing.T) {
 			said[text] += n
 		}
 	}
-	if writes < 100 {
+	if writes < effort.Pick[int64](1, 100, 100) {
 		t.Errorf("only %d writes were let through: the runs show little", writes)
 	}
 	for _, text := range []string{
 		"", "etcdserver: permission denied", "etcdserver: user name is empty", "etcdserver: revision of auth store is old",
 		"etcdserver: invalid auth token",
 	} {
-		if said[text] < 5 {
+		if said[text] < 5 && !effort.Quick() {
 			t.Errorf("only %d answers %q: the runs show little", said[text], text)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"etcdscope/cluster/opcode"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // watching is a run with watches from the past, of now and of the future, slow clients and questions for progress;
@@ -61,7 +62,7 @@ func (w *watching) command() control.Command {
 func TestWatchesUnderFaults(t *testing.T) {
 	delivered := 0
 	flags := config.Flags{SnapshotCount: 5, SnapshotCatchUpEntries: 3}
-	for seed := range uint64(10) {
+	for seed := range effort.Pick[uint64](2, 10, 10) {
 		c, err := cluster.New(config.Config{Nodes: 3, Seed: seed, Flags: flags}, t.TempDir())
 		if err != nil {
 			t.Fatal(err)
@@ -83,7 +84,7 @@ func TestWatchesUnderFaults(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if delivered < 1000 {
+	if delivered < effort.Pick(100, 1000, 1000) {
 		t.Errorf("only %d events were delivered", delivered)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/reply"
+	"etcdscope/scopetest/effort"
 )
 
 // begin starts a session that the test closes.
@@ -119,8 +120,10 @@ func TestSameScriptSameHash(t *testing.T) {
 func TestForwardBackForward(t *testing.T) {
 	s := busy(t, 4, Options{})
 	end, n := now(s), int(s.Pos())
-	for range n {
-		if err := s.Back(1); err != nil {
+	moves := 0
+	for s.Pos() > 0 && moves < n {
+		moves++
+		if err := s.Back(min(effort.Pick(37, 1, 1), int(s.Pos()))); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -6,11 +6,12 @@ import (
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
+	"etcdscope/scopetest/effort"
 )
 
 // TestEveryDemoIsATalk: the talk of a question shows what its demo shows, and in the end its answer is true.
 func TestEveryDemoIsATalk(t *testing.T) {
-	for _, name := range lessons.DemoNames() {
+	for _, name := range effort.Sample(lessons.DemoNames(), 6) {
 		l, _ := lessons.Demo(name)
 		read, err := shown(l)
 		if err != nil {

@@ -42,7 +42,7 @@ func TestEverythingCanBeHeard(t *testing.T) {
 		for _, spec := range command.Specs() {
 			lines = append(lines, "help "+spec.Name)
 		}
-		for _, detail := range []string{"story", "protocol", "bytes"} {
+		for _, detail := range effort.Sample([]string{"story", "protocol", "bytes"}, 3) {
 			lines = append(lines, "detail "+detail, "run 400ms")
 			for _, spec := range command.Specs() {
 				if !slices.Contains([]string{"save", "load", "export", "snapshot"}, strings.Fields(spec.Name)[0]) {
@@ -57,7 +57,7 @@ func TestEverythingCanBeHeard(t *testing.T) {
 			lines = append(lines, "reset")
 		}
 		heard(t, lang, converse(t, o, lines...))
-		for _, chapter := range lessons.Course() {
+		for _, chapter := range effort.Sample(lessons.Course(), 4) {
 			for _, l := range effort.Sample(chapter.Lessons, 9) {
 				lines := append([]string{"hint", "hint", "hint"}, typed(l)...)
 				heard(t, lang, converse(t, Options{Lang: lang, Lesson: l}, lines...))

@@ -114,7 +114,7 @@ func TestTheLeaderIsHeardSoon(t *testing.T) {
 // TestEveryLessonCanBeTyped plays each lesson of the course with its own solution, through lines alone.
 func TestEveryLessonCanBeTyped(t *testing.T) {
 	for _, chapter := range lessons.Course() {
-		for _, l := range chapter.Lessons {
+		for _, l := range effort.Sample(chapter.Lessons, 9) {
 			t.Run(l.ID, func(t *testing.T) {
 				saved := 0
 				o := Options{Lesson: l, Progress: &lessons.Progress{}}

@@ -68,9 +68,9 @@ func TestLessonPictures(t *testing.T) {
 	}{{"lessons", lessons.Course()}, {"demos", lessons.Demos()}} {
 		t.Run(of.dir, func(t *testing.T) {
 			known := map[string]bool{}
-			for _, c := range of.chapters {
+			for n, c := range of.chapters {
 				for i, l := range c.Lessons {
-					if known[l.ID+".png"] = true; (testing.Short() || effort.Quick()) && i > 0 {
+					if known[l.ID+".png"] = true; testing.Short() && i > 0 || effort.Quick() && i+n%4 > 0 {
 						continue
 					}
 					t.Run(l.ID, func(t *testing.T) {
