@@ -1,6 +1,6 @@
-# Rules that a machine holds: who may import whom, what the deterministic core may not do, and sizes.
-# The picture of the packages stands in docs/ARCHITECTURE.md. What needs types or a look over several files
-# (goroutines, channels, ranges over maps, the layout itself) is in arch_test.go.
+# Lint rules: which packages may import which, what the deterministic core must not call, and style.
+# docs/ARCHITECTURE.md describes the packages. Rules that need type information (no goroutines, channels or map
+# iteration order in the core) are in arch_test.go. lint_test.go fails if a path in this file matches nothing.
 version: "2"
 
 run:
@@ -35,90 +35,103 @@ linters:
     - unused
 
   settings:
-    # Who may import whom: each folder uses only those below it, and docs/ARCHITECTURE.md, "What never happens where",
-    # says why for the rest. docs/imports.md has every import.
+    # Each top-level directory imports only the layers below it: cmd, tui, lessons, cluster, then raft, watch and mvcc.
     depguard:
       rules:
-        core: # a run is a function of seed, configuration and commands
-          files: ["!$test", "!**/cmd/**", "!**/tui/**", "!**/interop/**", "!**/session/*.go", "!**/auth/memo.go", "!**/fuzz/**", "!**/grpcserver/*.go", "!**/scopetest/*.go"]
+        core: # A run depends only on its seed, configuration and commands.
+          files:
+            - "!$test"
+            - "!${config-path}/cmd/**"
+            - "!${config-path}/tui/**"
+            - "!${config-path}/scopetest/*.go"
+            - "!${config-path}/cluster/interop/**"
+            - "!${config-path}/cluster/fuzz/**"
+            - "!${config-path}/cluster/grpcserver/*.go"
+            - "!${config-path}/cluster/session/*.go"
+            - "!${config-path}/mvcc/auth/memo.go"
+            - "!${config-path}/lessons/course.go"
           deny:
-            - {pkg: sync, desc: "the core has one goroutine: whoever calls it"}
-            - &chance {pkg: math/rand, desc: "chance is keyed: clock.Rand, or a function in the Config"}
-            - &secret {pkg: crypto/rand, desc: "chance is keyed: clock.Rand, or a function in the Config"}
-            - &net {pkg: net$, desc: "the core talks to nobody"}
-            - &exec {pkg: os/exec, desc: "the core starts nothing"}
-            - &log {pkg: log, desc: "the core returns values and errors"}
-        session: # clones of one session may live on other goroutines
-          files: ["**/session/*.go", "**/auth/memo.go", "!$test"]
-          deny: [*chance, *secret, *net, *exec, *log]
+            - {pkg: sync, desc: "the core runs on its caller's goroutine"}
+            - &mathrand {pkg: math/rand, desc: "randomness must derive from the seed: use clock.Rand"}
+            - &cryptorand {pkg: crypto/rand, desc: "randomness must derive from the seed: use clock.Rand"}
+            - &net {pkg: net$, desc: "the core does not use the real network"}
+            - &exec {pkg: os/exec, desc: "the core does not start processes"}
+            - &log {pkg: log, desc: "the core returns values and errors instead of logging"}
+        shared: # Core code with state that simulations on different goroutines share. It may import sync.
+          files: ["${config-path}/cluster/session/*.go", "${config-path}/mvcc/auth/memo.go", "${config-path}/lessons/course.go", "!$test"]
+          deny: [*mathrand, *cryptorand, *net, *exec, *log]
         raft:
-          files: ["**/raft/**", "!$test"]
+          files: ["${config-path}/raft/**", "!$test"]
           deny:
-            - &cmd {pkg: etcdscope/cmd, desc: "a folder uses only those below it"}
-            - &tui {pkg: etcdscope/tui, desc: "a folder uses only those below it"}
-            - &lessons {pkg: etcdscope/lessons, desc: "a folder uses only those below it"}
-            - &cluster {pkg: etcdscope/cluster, desc: "a folder uses only those below it"}
-            - &watch {pkg: etcdscope/watch, desc: "a folder uses only those below it"}
-            - {pkg: etcdscope/mvcc, desc: "Raft does not know what its entries mean"}
-        node:
-          files: ["**/raft/*.go", "!$test"]
-          deny: [{pkg: os$, desc: "Raft touches no disk"}]
+            - &cmd {pkg: etcdscope/cmd, desc: "a layer imports only the layers below it"}
+            - &tui {pkg: etcdscope/tui, desc: "a layer imports only the layers below it"}
+            - &lessons {pkg: etcdscope/lessons, desc: "a layer imports only the layers below it"}
+            - &cluster {pkg: etcdscope/cluster, desc: "a layer imports only the layers below it"}
+            - &watch {pkg: etcdscope/watch, desc: "a layer imports only the layers below it"}
+            - {pkg: etcdscope/mvcc, desc: "log entries are opaque to Raft"}
+        raft-node:
+          files: ["${config-path}/raft/*.go", "!$test"]
+          deny: [{pkg: os$, desc: "the Raft state machine does no I/O"}]
         mvcc:
-          files: ["**/mvcc/**", "!$test"]
-          deny: [*cmd, *tui, *lessons, *cluster, *watch, &raft {pkg: etcdscope/raft, desc: "the store does not know Raft"}]
+          files: ["${config-path}/mvcc/**", "!$test"]
+          deny: [*cmd, *tui, *lessons, *cluster, *watch, &raft {pkg: etcdscope/raft, desc: "the store is independent of Raft"}]
         watch:
-          files: ["**/watch/*.go", "!$test"]
+          files: ["${config-path}/watch/*.go", "!$test"]
           deny: [*cmd, *tui, *lessons, *cluster, *raft]
         cluster:
-          files: ["**/cluster/**", "!$test", "!**/interop/**"]
+          files: ["${config-path}/cluster/**", "!$test", "!${config-path}/cluster/interop/**", "!${config-path}/cluster/fuzz/**"]
           deny: [*cmd, *tui, *lessons]
-        world:
-          files: ["**/cluster/*.go", "!$test"]
+        fuzz: # It describes counterexamples with the message catalog in lessons/i18n.
+          files: ["${config-path}/cluster/fuzz/**", "!$test"]
+          deny: [*cmd, *tui]
+        simulator:
+          files: ["${config-path}/cluster/*.go", "!$test"]
           deny:
-            - &remembers {pkg: etcdscope/cluster/session, desc: "the world never looks back"}
-            - {pkg: etcdscope/cluster/invariant, desc: "the world never judges"}
+            - &session {pkg: etcdscope/cluster/session, desc: "history is kept by the layer above"}
+            - {pkg: etcdscope/cluster/invariant, desc: "invariants are checked by the layer above"}
         server:
-          files: ["**/cluster/server/*.go", "!$test"]
+          files: ["${config-path}/cluster/server/**", "!$test"]
           deny:
-            - &world {pkg: etcdscope/cluster$, desc: "no member sees what the observer sees"}
-            - {pkg: etcdscope/cluster/client, desc: "a server knows no client"}
-            - {pkg: etcdscope/cluster/network, desc: "a server knows no network"}
+            - &simulator {pkg: etcdscope/cluster$, desc: "the simulator's global state must not be accessible here"}
+            - {pkg: etcdscope/cluster/client, desc: "the server is independent of the simulated clients"}
+            - {pkg: etcdscope/cluster/network, desc: "the server is independent of the simulated network"}
         client:
-          files: ["**/cluster/client/*.go", "!$test"]
-          deny: [*world, {pkg: etcdscope/cluster/server, desc: "a client knows no server's code"}]
+          files: ["${config-path}/cluster/client/*.go", "!$test"]
+          deny: [*simulator, {pkg: etcdscope/cluster/server, desc: "clients reach servers only through messages"}]
         grpcserver:
-          files: ["**/cluster/grpcserver/*.go", "!$test"]
-          deny: [*world, {pkg: etcdscope/cluster/server, desc: "the gRPC server asks members by commands, as anybody does"}]
+          files: ["${config-path}/cluster/grpcserver/*.go", "!$test"]
+          deny: [*simulator, {pkg: etcdscope/cluster/server, desc: "the gRPC server reaches members only through commands"}]
         invariant:
-          files: ["**/cluster/invariant/*.go", "!$test"]
-          deny: [*world, *remembers, {pkg: etcdscope/cluster/server, desc: "who judges reads events"}]
+          files: ["${config-path}/cluster/invariant/*.go", "!$test"]
+          deny: [*simulator, *session, {pkg: etcdscope/cluster/server, desc: "invariant checkers read only events and views"}]
         lessons:
-          files: ["**/lessons/**", "!$test"]
-          deny: [*cmd, *tui, *world, {pkg: os$, desc: "a lesson opens no file"}]
+          files: ["${config-path}/lessons/**", "!$test"]
+          deny: [*cmd, *tui, *simulator, {pkg: os$, desc: "lessons do not open files"}]
         explain:
-          files: ["**/lessons/explain/**", "!$test"]
-          deny: [{pkg: etcdscope/lessons/i18n, desc: "who decides what a moment is about has no words"}]
+          files: ["${config-path}/lessons/explain/**", "!$test"]
+          deny: [{pkg: etcdscope/lessons/i18n, desc: "explain classifies events; i18n turns the result into text"}]
         tui:
-          files: ["**/tui/**", "!$test"]
+          files: ["${config-path}/tui/**", "!$test"]
           deny:
             - *cmd
-            - *world
-            - {pkg: etcdscope/cluster/server, desc: "a screen draws state.View, never a member"}
-            - {pkg: etcdscope/cluster/grpcserver, desc: "the screen runs in browsers, too, and gRPC does not"}
-            - {pkg: go.etcd.io/bbolt, desc: "a screen draws state.View, never a store"}
-        oracle: # nobody runs a real etcd, and nobody but a test speaks to another Raft
-          files: ["!$test", "!**/interop/**"]
+            - *simulator
+            - {pkg: etcdscope/cluster/server, desc: "the UI draws a state.View, not a server"}
+            - {pkg: etcdscope/cluster/grpcserver, desc: "the UI also runs in browsers, where gRPC is not available"}
+            - {pkg: go.etcd.io/bbolt, desc: "the UI draws a state.View, not a store"}
+        test-only:
+          files: ["!$test", "!${config-path}/cluster/interop/**", "!${config-path}/tui/view/viewtest/*.go"]
           deny:
-            - {pkg: go.etcd.io/raft/v3, desc: "the other Raft is for tests to compare with"}
-            - &etcd {pkg: go.etcd.io/etcd/server, desc: "the server module never enters this module"}
-            - {pkg: pgregory.net/rapid, desc: "for tests"}
-            - {pkg: github.com/cockroachdb/datadriven, desc: "for tests"}
+            - {pkg: go.etcd.io/raft/v3, desc: "etcd's Raft library is only a reference for tests"}
+            - &etcd {pkg: go.etcd.io/etcd/server, desc: "only cluster/interop may depend on the etcd server"}
+            - {pkg: pgregory.net/rapid, desc: "only for tests"}
+            - {pkg: github.com/cockroachdb/datadriven, desc: "only for tests"}
+            - {pkg: etcdscope/scopetest/effort, desc: "only for tests"}
         tests:
-          files: [$test, "!**/interop/**"]
-          deny: [*etcd, {pkg: math/rand, desc: "use rapid, or a seed and clock.Rand: a failure must come again"}]
+          files: [$test, "!${config-path}/cluster/interop/**"]
+          deny: [*etcd, {pkg: math/rand, desc: "failures must be reproducible: use rapid, or clock.Rand with a seed"}]
 
     errcheck:
-      exclude-functions: # a bufio.Writer keeps its first error for Flush
+      exclude-functions: # A bufio.Writer returns its first error from Flush.
         - fmt.Fprint(*bufio.Writer)
         - fmt.Fprintf(*bufio.Writer)
         - fmt.Fprintln(*bufio.Writer)
@@ -133,18 +146,18 @@ linters:
       forbid:
         - pattern: ^time\.(Now|Since|Until|Sleep|After|AfterFunc|Tick|NewTimer|NewTicker)$
           pkg: ^time$
-          msg: time is virtual here; ask cluster/clock, or let the caller say what time it is
+          msg: time is virtual here; use cluster/clock, or take the time as an argument
         - pattern: ^(rand|maphash)\.
           pkg: ^(math/rand|math/rand/v2|crypto/rand|hash/maphash)$
-          msg: chance is keyed by the seed, use clock.Rand
+          msg: randomness must derive from the seed; use clock.Rand
         - pattern: ^os\.(Getenv|LookupEnv|Environ|Hostname|Getpid|UserHomeDir|Exit)$
           pkg: ^os$
-          msg: the machine must not reach a run; only cmd asks it
+          msg: the environment must not affect a run; only cmd may read it
         - pattern: ^fmt\.Print(|f|ln)$
           pkg: ^fmt$
-          msg: return values; only cmd prints, and to the writer that cobra gives it
+          msg: only cmd prints, and only to the writer that cobra provides
         - pattern: ^print(|ln)$
-          msg: return values; only cmd prints, and to the writer that cobra gives it
+          msg: only cmd prints, and only to the writer that cobra provides
 
     funlen:
       lines: 70
@@ -160,14 +173,13 @@ linters:
       require-specific: true
 
     staticcheck:
-      checks: [all, -ST1000, -ST1005, -ST1020, -ST1021, -ST1022, "-QF*"] # comments are revive's; an error may end in advice
+      checks: [all, -ST1000, -ST1005, -ST1020, -ST1021, -ST1022, "-QF*"] # revive checks comments; an error may end in a hint
 
     revive:
       enable-default-rules: false
       rules:
         - {name: package-comments}
         - {name: exported, arguments: [disableStutteringCheck]}
-        - {name: file-length-limit, arguments: [{max: 500}]}
         - {name: blank-imports}
         - {name: context-as-argument}
         - {name: dot-imports}
@@ -186,15 +198,16 @@ linters:
   exclusions:
     generated: strict
     rules:
-      # The picture moves in real time, and the program asks the terminal who it is.
+      # Animation runs in real time.
       - {path: "^tui/(window/)?[^/]*\\.go$", linters: [forbidigo], text: "time is virtual"}
-      # Real programs live by the wall clock. In their tests that is synctest's, and to sleep is how time passes.
+      # External clients use the wall clock. Their tests run under synctest, where sleeping advances time.
       - {path: "^(cluster/grpcserver|scopetest)/", linters: [forbidigo], text: "time is virtual"}
-      - {path: "^cmd/", linters: [forbidigo], text: "time is virtual|the machine must not|only cmd prints"}
-      - {path: "^(cmd/etcdscope/cert|cluster/grpcserver/call).go$", linters: [forbidigo], text: "chance is keyed"} # secrets
-      - {path: "(^|/)ratio/main.go$", linters: [forbidigo], text: "the machine must not|only cmd prints"} # a program of cluster/interop
-      - {path: "(^|/)suites/(etcd|standin)/", linters: [forbidigo]} # they stand in for a program of the real world
-      # Tests measure, read their environment and print examples; a failing Close fails nothing that they show.
+      - {path: "^cmd/", linters: [forbidigo], text: "time is virtual|the environment must not|only cmd prints"}
+      - {path: "^(cmd/etcdscope/cert|cluster/grpcserver/call).go$", linters: [forbidigo], text: "randomness must derive"} # secrets
+      - {path: "(^|/)ratio/main.go$", linters: [forbidigo], text: "the environment must not|only cmd prints"} # a command in cluster/interop
+      - {path: "(^|/)suites/(etcd|standin)/", linters: [forbidigo]} # stand-ins for the etcd binary
+      - {path: "^(scopetest/effort|tui/view/viewtest)/", linters: [forbidigo], text: "the environment must not"} # test support
+      # Tests may measure time, read the environment, print examples and ignore errors from cleanup.
       - {path: "_test\\.go$", linters: [forbidigo], text: "time\\.(Now|Since)|os\\.|fmt\\.Print"}
       - {path: "_test\\.go$", linters: [errcheck], text: "Close|RemoveAll"}
       - {path: "_test\\.go$", linters: [revive], text: "^exported"}

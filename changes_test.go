@@ -8,62 +8,61 @@ import (
 	"testing"
 )
 
-// tellers are the files that tell, judge, count or draw what was done to the world; typists are those among them that
-// read lines.
+// observers matches the files that narrate, check, count or draw what commands did to the cluster. The files matched by
+// parsers are exempt, because they read command lines.
 var (
-	tellers = regexp.MustCompile(`^(lessons|tui|cluster/invariant)/|^cluster/session/marks`)
-	typists = regexp.MustCompile(`^(lessons/compile|lessons/talk/read)\.go$`)
+	observers = regexp.MustCompile(`^(lessons|tui|cluster/invariant)/|^cluster/session/marks`)
+	parsers   = regexp.MustCompile(`^(lessons/compile|lessons/talk/read)\.go$`)
 )
 
-// TestChanges: who tells, judges, counts or draws reads fault.Change, so that a command that is added needs no place
-// there. What a client asks for is no such command.
-func TestChanges(t *testing.T) {
-	checked := 0
+// TestObserversReadChanges checks that observers look at a command's effect (fault.Change) and not at which command it
+// was, so that adding a command requires no change to them. Client requests are exempt.
+func TestObserversReadChanges(t *testing.T) {
+	checked, prefix := 0, modulePath(t)+"/cluster/"
 	for _, p := range corePackages(t) {
 		for _, f := range p.files {
-			if name, _ := p.at(f); !tellers.MatchString(name) || typists.MatchString(name) {
+			if name, _ := p.position(f); !observers.MatchString(name) || parsers.MatchString(name) {
 				continue
 			}
 			checked++
 			ast.Inspect(f, func(n ast.Node) bool {
-				if why := commanded(n, p.info); why != "" {
-					file, line := p.at(n)
-					t.Errorf("%s:%d: %s: read fault.Change", file, line, why)
+				if use := commandUse(n, p.info, prefix); use != "" {
+					file, line := p.position(n)
+					t.Errorf("%s:%d: %s; use fault.Change instead", file, line, use)
 				}
 				return true
 			})
 		}
 	}
 	if checked < 50 {
-		t.Errorf("only %d files were found", checked)
+		t.Errorf("found only %d files", checked)
 	}
 }
 
-// commanded says what a piece of syntax wants to know of a command, beyond its text.
-func commanded(n ast.Node, info *types.Info) string {
+// commandUse describes how n inspects a command other than through its text, or returns "". The prefix is the import
+// path of the cluster directory.
+func commandUse(n ast.Node, info *types.Info, prefix string) string {
 	switch n := n.(type) {
 	case *ast.Ident:
 		c, ok := info.Uses[n].(*types.Const)
-		if !ok || !isNamed(c.Type(), "opcode", "Code") {
-			return ""
-		}
-		if !strings.HasPrefix(c.Name(), "Client") { // what a client asks for
-			return "it names the command " + c.Name()
+		if ok && typeName(c.Type()) == prefix+"opcode.Code" && !strings.HasPrefix(c.Name(), "Client") {
+			return "refers to the command " + c.Name()
 		}
 	case *ast.SelectorExpr:
-		of := info.TypeOf(n.X)
-		if of != nil && isNamed(of, "control", "Command") && n.Sel.Name != "Text" {
-			return "it reads " + n.Sel.Name + " of a command"
+		if n.Sel.Name != "Text" && typeName(info.TypeOf(n.X)) == prefix+"control.Command" {
+			return "reads Command." + n.Sel.Name
 		}
 	}
 	return ""
 }
 
-// isNamed reports whether t, or the type it points to, is cluster/pkg.name.
-func isNamed(t types.Type, pkg, name string) bool {
+// typeName returns the qualified name of t, or of the type it points to. It returns "" for an unnamed type.
+func typeName(t types.Type) string {
 	if p, ok := t.(*types.Pointer); ok {
 		t = p.Elem()
 	}
-	named, ok := t.(*types.Named)
-	return ok && named.Obj().Name() == name && named.Obj().Pkg().Path() == module+"/cluster/"+pkg
+	if named, ok := t.(*types.Named); ok && named.Obj().Pkg() != nil {
+		return named.Obj().Pkg().Path() + "." + named.Obj().Name()
+	}
+	return ""
 }

@@ -1,20 +1,20 @@
-# A tag publishes the web pages, and the downloads as a release. In the settings of the repository, Pages must have
-# "GitHub Actions" as its source, and the environment github-pages must allow tags.
+# Pushing a tag publishes the website and creates a release with the binaries. In the repository settings, the source
+# for Pages must be "GitHub Actions", and the github-pages environment must allow tags.
 #
-# Pages forgets all that was published before, but links need their old engines: docs/web.md. So every release carries
-# all of them as engines.tar, and the next one begins with that.
+# A Pages deployment replaces the whole site, but old links need the engine version that created them (see
+# docs/web.md). Every release therefore includes all play-N directories as engines.tar, and the next one restores them.
 name: publish
 on:
   push:
     tags: ["v*"]
-concurrency: publish # the second of two tags needs the engines of the first
+concurrency: publish # a release needs the engines.tar of the previous one
 permissions:
   contents: write
   pages: write
   id-token: write
 defaults:
   run:
-    shell: bash # with pipefail: a request that fails must not look as if there were no old engines
+    shell: bash # enables pipefail, so that a failed request is not mistaken for an empty list
 jobs:
   publish:
     runs-on: ubuntu-latest
@@ -28,7 +28,7 @@ jobs:
           go-version-file: go.mod
       - id: pages
         uses: actions/configure-pages@v6
-      - name: Bring the old engines
+      - name: Restore earlier engine versions
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
@@ -41,7 +41,7 @@ jobs:
       - run: go run ./cmd/release -address "$ADDRESS/"
         env:
           ADDRESS: ${{ steps.pages.outputs.base_url }}
-      - name: Keep the engines and the downloads, before any link can need them
+      - name: Upload the engines and binaries before deploying the site
         env:
           GH_TOKEN: ${{ github.token }}
         run: |

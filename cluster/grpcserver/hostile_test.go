@@ -23,6 +23,8 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/known/emptypb"
 	"pgregory.net/rapid"
+
+	"etcdscope/scopetest/effort"
 )
 
 // unharmed lets something be done to a cluster. Afterwards it has what it had, and takes more. When it has ended, no
@@ -246,7 +248,7 @@ func TestOddRequests(t *testing.T) {
 		fill(t, m, 4)
 		return request{"/" + string(s.FullName()) + "/" + string(method.Name()), m.Interface()}
 	})
-	for seed := range 30 {
+	for seed := range effort.Pick(5, 30, 30) {
 		inBubble(t, func(t *testing.T, r *rig) {
 			conn := r.conn("n1")
 			for i := range 60 {

@@ -24,7 +24,7 @@ import (
 // them, and gives a real etcd the whole log with a database from before: it applies every entry itself, and must come
 // to the same keys at every revision and to the same users and roles, byte for byte.
 func TestEtcdAllowsTheSame(t *testing.T) {
-	for seed := range uint64(4 * effort) {
+	for seed := range uint64(4 * scale()) {
 		nodes := 1 + int(seed%2)*2
 		t.Run(fmt.Sprintf("seed=%d/nodes=%d", seed, nodes), func(t *testing.T) {
 			cfg := config.Config{

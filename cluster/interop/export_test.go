@@ -153,7 +153,7 @@ func TestExport(t *testing.T) {
 	check(t, err)
 	w := &world{Cluster: c}
 	read, repaired := 0, 0
-	for round := range 12 * min(effort, 10) {
+	for round := range 12 * min(scale(), 10) {
 		w.steps(t, 257)
 		victim := raft.ID(round%3 + 1)
 		switch round % 4 {

@@ -9,10 +9,12 @@ import (
 	"testing"
 
 	"go.uber.org/zap"
+
+	"etcdscope/scopetest/effort"
 )
 
-// effort multiplies what the tests do: INTEROP_EFFORT=20 go test.
-var effort = 1
+// scale returns the factor by which the effort setting multiplies the number of runs.
+func scale() int { return effort.Pick(1, 1, 20) }
 
 // silent is the logger of everything that is etcd's.
 var silent = zap.NewNop()
@@ -28,13 +30,6 @@ func TestMain(m *testing.M) {
 
 // configure reads the environment. Failing inputs of rapid are printed with their seed, and not kept as files.
 func configure() error {
-	if text := os.Getenv("INTEROP_EFFORT"); text != "" {
-		n, err := strconv.Atoi(text)
-		if err != nil || n < 1 {
-			return fmt.Errorf("INTEROP_EFFORT=%s: write a number from 1 on", text)
-		}
-		effort = n
-	}
 	const memory = "/dev/shm" // thousands of small files, each synced by etcd
 	if info, err := os.Stat(memory); err == nil && info.IsDir() && os.Getenv("TMPDIR") == "" {
 		if err := os.Setenv("TMPDIR", memory); err != nil {
@@ -56,7 +51,7 @@ func setChecks(n int) error {
 	if checksGiven {
 		return nil
 	}
-	return flag.Set("rapid.checks", strconv.Itoa(n*effort))
+	return flag.Set("rapid.checks", strconv.Itoa(n*scale()))
 }
 
 // checks is setChecks until the test ends. Such a test collects garbage less often: etcd's stores begin with large maps

@@ -24,12 +24,10 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/grpcserver"
 	"etcdscope/cluster/session"
+	"etcdscope/scopetest/effort"
 )
 
-var (
-	figures  = flag.Bool("figures", false, "compare puts per second with etcd's; that needs the machine for itself")
-	manyPuts = flag.Int("puts", 15_000, "how many puts TestMemoryIsBounded makes")
-)
+var figures = flag.Bool("figures", false, "compare puts per second with etcd's; that needs the machine for itself")
 
 // glassCluster is three members behind ports that the system chooses, with the judge on.
 func glassCluster(tb testing.TB, lines ...string) *grpcserver.Server {
@@ -145,7 +143,7 @@ func TestMemoryIsBounded(t *testing.T) {
 	f := glassCluster(t)
 	clients := writers(t, f.Endpoints(), 100)
 	var held []uint64 // MB
-	for made := 0; made < *manyPuts && !t.Failed(); made += part {
+	for made := 0; made < effort.Pick(15_000, 15_000, 200_000) && !t.Failed(); made += part {
 		putTogether(t, clients, part)
 		_, err := clients[0].Compact(t.Context(), int64(made+part))
 		check(t, err)

@@ -178,7 +178,7 @@ func fromEvents(events []*mvccpb.Event) []mvcc.Event {
 // TestWatch: whatever watchers begin and whenever they are served, each is given the same events by both sides, in
 // the same order, once. How events are put into responses depends on when etcd's loops run, and is not compared.
 func TestWatch(t *testing.T) {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Duration(effort)*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), time.Duration(scale())*time.Minute)
 	defer cancel()
 	dir := t.TempDir()
 	steps := []string{"watch", "write", "write", "write", "take", "sync"}

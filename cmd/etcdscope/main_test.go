@@ -11,6 +11,13 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
+// configEnv returns environment variables that make os.UserConfigDir return the same directory below home on every
+// system, so that tests never touch the user's own settings.
+func configEnv(home string) map[string]string {
+	dir := filepath.Join(home, "Library", "Application Support") // macOS derives this path from HOME
+	return map[string]string{"HOME": home, "XDG_CONFIG_HOME": dir, "AppData": dir}
+}
+
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"etcdscope": main})
 }
@@ -25,7 +32,9 @@ func TestScripts(t *testing.T) {
 		Dir:                 "testdata/script",
 		RequireExplicitExec: true,
 		Setup: func(e *testscript.Env) error {
-			e.Setenv("XDG_CONFIG_HOME", e.WorkDir+"/config")
+			for name, value := range configEnv(e.WorkDir) {
+				e.Setenv(name, value)
+			}
 			e.Setenv("LANG", "C.UTF-8")
 			e.Setenv("REPO", repo) // its testdata holds files of real members
 			return nil

@@ -31,14 +31,19 @@ type server struct {
 func startServer(t *testing.T, flags ...string) *server {
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	s := &server{t: t, cmd: exec.CommandContext(ctx, "etcdscope", append([]string{"serve", "--port", "0"}, flags...)...)}
-	s.cmd.Env = append(os.Environ(), "XDG_CONFIG_HOME="+t.TempDir(), "LC_ALL=C")
+	s.cmd.Env = append(os.Environ(), "LC_ALL=C")
+	for name, value := range configEnv(t.TempDir()) {
+		s.cmd.Env = append(s.cmd.Env, name+"="+value)
+	}
 	s.typed, _ = s.cmd.StdinPipe()
 	out, _ := s.cmd.StdoutPipe()
 	if err := s.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		_ = s.cmd.Process.Signal(os.Interrupt) // it may have ended
+		if s.cmd.Process.Signal(os.Interrupt) != nil {
+			cancel() // The process has exited, or this is Windows, which cannot send the signal.
+		}
 		_ = s.cmd.Wait()
 		cancel()
 	})

@@ -41,11 +41,11 @@ type entryState uint8
 
 const (
 	committed entryState = iota
-	open            // not committed
-	loose           // in memory only
-	vain            // applied, and it changed nothing
-	dropped         // the log has another entry there now
-	gone            // likewise, though the entry was committed
+	open                 // not committed
+	loose                // in memory only
+	vain                 // applied, and it changed nothing
+	dropped              // the log has another entry there now
+	gone                 // likewise, though the entry was committed
 	states
 )
 

@@ -3,6 +3,7 @@ package speaker
 import (
 	"fmt"
 	"os"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -87,7 +88,7 @@ func TestWrite(t *testing.T) {
 			t.Errorf("read %q, %v", p.Title, err)
 		}
 	}
-	if info, err := os.Stat(dir + "/" + fileName); err != nil || info.Mode().Perm()&0o077 != 0 {
+	if info, err := os.Stat(dir + "/" + fileName); err != nil || runtime.GOOS != "windows" && info.Mode().Perm()&0o077 != 0 {
 		t.Errorf("%v, %v", info.Mode(), err)
 	}
 }
