@@ -1,0 +1,23 @@
+package cluster
+
+import "etcdscope/tui/frame"
+
+// bigRows is the height of the digits that a lecture hall can read.
+const bigRows = 3
+
+var bigGlyphs = map[rune][bigRows]string{
+	'0': {"█▀█", "█ █", "▀▀▀"}, '1': {"▄█ ", " █ ", "▀▀▀"}, '2': {"▀▀█", "█▀▀", "▀▀▀"}, '3': {"▀▀█", " ▀█", "▀▀▀"},
+	'4': {"█ █", "▀▀█", "  ▀"}, '5': {"█▀▀", "▀▀█", "▀▀▀"}, '6': {"█▀▀", "█▀█", "▀▀▀"}, '7': {"▀▀█", "  █", "  ▀"},
+	'8': {"█▀█", "█▀█", "▀▀▀"}, '9': {"█▀█", "▀▀█", "▀▀▀"}, 'n': {"▄▄ ", "█ █", "▀ ▀"}, '/': {"  █", " █ ", "▀  "},
+}
+
+// drawBig draws digits, 'n' and '/' in large type, and returns the column after them.
+func (p *painter) drawBig(x, y int, style frame.Style, text string) int {
+	for _, r := range text {
+		for i, row := range bigGlyphs[r] {
+			p.f.Text(x, y+i, style, row)
+		}
+		x += 4
+	}
+	return x
+}

@@ -1,0 +1,232 @@
+package cluster
+
+import (
+	"slices"
+
+	"etcdscope/cluster/state"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/theme"
+	"etcdscope/tui/view"
+)
+
+// card is the text of a member's card.
+type card struct {
+	hue    theme.Hue
+	fill   frame.Style // of the inside
+	symbol string      // of the role
+	role   string
+	detail span // the second line; empty if it is the election timer
+	badge  span // a prompt, a fault or a membership note, for the bottom border
+}
+
+// describeRole returns a member's card without the badge.
+func (p *painter) describeRole(m *state.MemberView) card {
+	var c card
+	c.role, c.hue = p.in.Role(m)
+	c.fill = c.hue.Text
+	switch {
+	case p.in.View.IsRemoved(m.ID) && !m.Up:
+		c.role, c.hue, c.fill = p.in.T("view.role.removed"), p.c.Neutral, p.c.Dim
+	case !m.Up && m.DownReason == state.DownNotStarted:
+		c.fill = p.c.Dim
+	case !m.Up:
+		c.symbol, c.fill = "✖", bold(c.hue.Soft)
+		c.detail = span{p.downReason(m), c.hue.Soft}
+	case m.Paused:
+		running := *m
+		running.Paused = false
+		role, _ := p.in.Role(&running)
+		c.symbol, c.fill = "║", bold(c.hue.Soft)
+		c.detail = span{role, c.hue.Soft}
+	case m.IsLeader() && !hasQuorum(p.in, m.ID):
+		c.symbol, c.fill = "★", bold(c.hue.Text)
+		c.detail = span{p.in.T("view.cluster.no-quorum"), bold(p.c.Fault.Text)}
+	case m.IsLeader():
+		c.symbol, c.fill = "★", c.hue.Solid
+		c.detail = span{p.in.T("view.cluster.card.commit", "index", index(m.Raft.Commit)), c.fill}
+		if !p.in.Shows(view.Log) {
+			c.detail.text = p.in.T("view.cluster.card.leads")
+		}
+	case m.Raft.Role == raft.Candidate:
+		c.symbol, c.fill = "◐", c.hue.Solid
+	case m.Raft.Role == raft.PreCandidate:
+		c.symbol, c.fill = "◔", bold(c.hue.Soft)
+	case slices.Contains(m.Raft.Conf.Learners, m.ID):
+		c.symbol, c.detail = "◇", span{p.in.T("view.cluster.card.no-vote"), p.c.Dim}
+	}
+	return c
+}
+
+func (p *painter) downReason(m *state.MemberView) string {
+	switch m.DownReason {
+	case state.DownCrashed:
+		return p.in.T("view.cluster.down.crashed")
+	case state.DownPowerOff:
+		return p.in.T("view.cluster.down.power")
+	case state.DownRestoring:
+		return p.in.T("view.cluster.down.restoring")
+	}
+	return p.in.T("view.cluster.down.error")
+}
+
+// badge returns the most urgent note about a member.
+func (p *painter) badge(m *state.MemberView, faults []problem) span {
+	switch {
+	case p.in.Prediction == m.ID:
+		return span{p.in.T("view.cluster.card.picked"), p.c.Motion.Solid}
+	case p.in.Choosing && m.Up:
+		return span{p.in.T("view.cluster.card.press", "digit", number(m.ID)), p.c.Motion.Solid}
+	}
+	if i := slices.IndexFunc(faults, func(f problem) bool { return f.member == m.ID }); i >= 0 {
+		return span{faults[i].text, bold(p.c.Fault.Text)}
+	}
+	g := p.in.Connectivity
+	switch {
+	case !m.Up || g.Conf == nil:
+	case m.Installing || len(m.Receiving) > 0:
+		return span{p.in.T("view.cluster.card.installing"), bold(p.c.WAL.Text)}
+	case m.Defrag.Total > 0:
+		return span{"defrag " + number(100*m.Defrag.Rows/m.Defrag.Total) + "%", bold(p.c.MVCC.Text)}
+	case !g.Belongs(m.ID):
+		return span{p.in.T("view.cluster.card.not-member"), p.c.Dim}
+	case len(g.Conf.VotersOutgoing) > 0 && g.Voter(m.ID):
+		return span{jointHalves(g.Conf, m.ID), p.c.Candidate.Text}
+	}
+	return span{}
+}
+
+// jointHalves names the halves of a joint configuration in which a member votes, as the Raft paper does.
+func jointHalves(conf *raft.ConfState, id raft.ID) string {
+	switch {
+	case !slices.Contains(conf.Voters, id):
+		return "C-old"
+	case !slices.Contains(conf.VotersOutgoing, id):
+		return "C-new"
+	}
+	return "C-old,new"
+}
+
+// title returns the role with its symbol, if that fits.
+func (c *card) title(width int) string {
+	if c.symbol == "" {
+		return c.role
+	}
+	return fitting(width, c.symbol+" "+c.role, c.role)
+}
+
+func (p *painter) drawCard(r frame.Rect, m *state.MemberView, faults []problem) {
+	c := p.describeRole(m)
+	c.badge = p.badge(m, faults)
+	p.f.Clear(r, frame.Style{})
+	p.in.Selectable(p.f, r, view.Selection{Kind: view.Member, Member: m.ID})
+	if p.in.Projector || r.H < 3 {
+		p.drawSolidCard(r, m, &c)
+		return
+	}
+	border, edge := frame.Rounded, c.hue.Text
+	if !m.Up {
+		border.Horizontal, border.Vertical = '╌', '╎'
+	}
+	if p.in.Selection.Member == m.ID {
+		border, edge = frame.Heavy, p.c.Strong
+	}
+	inside := p.f.Box(r, edge, border, "", edge)
+	top, bottom := r.Row(0).Inset(1, 0), r.Row(r.H-1).Inset(1, 0)
+	end := p.line(top, span{" " + name(m.ID) + " ", bold(c.hue.Text)})
+	p.drawTerm(indent(top, end-top.X), m, p.c.Text)
+	p.pill(inside.Row(0), c.fill, c.title(inside.W))
+
+	switch {
+	case inside.H > 1 && c.detail.text != "":
+		p.pill(inside.Row(1), c.detail.style, c.detail.text)
+	case inside.H > 1:
+		p.drawTimer(inside.Row(1).Inset(1, 0), m, c.hue, true)
+	case c.badge.text != "":
+	case c.detail.text != "" && c.fill != p.c.Leader.Solid:
+		c.badge = span{c.detail.text, frame.Style{FG: c.detail.style.FG}}
+	default:
+		p.drawTimer(bottom.Inset(1, 0), m, c.hue, false)
+	}
+	if text := c.badge.text; text != "" {
+		p.f.TextIn(bottom, frame.Center, c.badge.style, fitting(bottom.W, " "+text+" ", text))
+	}
+}
+
+// drawTerm draws a member's term at the right end of r.
+func (p *painter) drawTerm(r frame.Rect, m *state.MemberView, style frame.Style) {
+	if m.Raft.Term > 0 || m.Up {
+		long := " " + p.in.T("view.cluster.term", "term", number(m.Raft.Term)) + " "
+		p.f.TextIn(r, frame.Right, style, fitting(r.W, long, " "+shortTerm(m.Raft.Term)+" ", shortTerm(m.Raft.Term)))
+	}
+}
+
+// drawTimer draws how much of a member's election timeout is left.
+func (p *painter) drawTimer(r frame.Rect, m *state.MemberView, hue theme.Hue, labeled bool) {
+	left, runs := m.ElectionTimer()
+	if !runs || p.in.HideTimers {
+		return
+	}
+	if labeled {
+		r = indent(r, p.line(r, span{p.in.T("view.cluster.card.timer") + " ", p.c.Dim})-r.X)
+	}
+	p.drawBar(r, left, m.Raft.Timeout, hue)
+}
+
+// drawBar draws a countdown that turns orange shortly before it ends.
+func (p *painter) drawBar(r frame.Rect, left, total int, hue theme.Hue) {
+	if total <= 0 || r.Empty() {
+		return
+	}
+	if 4*left < total {
+		hue = p.c.Candidate
+	}
+	p.f.HLine(r.X, r.Y, r.W, p.c.Line, '╌')
+	p.f.HLine(r.X, r.Y, min(r.W, (left*r.W+total-1)/total), hue.Text, '━')
+}
+
+// drawSolidCard draws a card without a border, for a projector or where there are few rows.
+func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
+	style := c.hue.Soft
+	if c.fill == c.hue.Solid || p.in.Projector && m.Up && !m.IsLeader() && !m.Paused {
+		style = c.hue.Solid
+	}
+	p.f.Clear(r, style)
+	label := bold(style)
+	if p.in.Selection.Member == m.ID {
+		label = label.With(frame.Underline)
+	}
+	if r.H == 1 {
+		end := p.line(r, span{" " + name(m.ID) + c.symbol, label})
+		p.drawTerm(indent(r, end-r.X), m, style)
+		return
+	}
+	if r.H >= bigRows+2 {
+		text := indent(r.Inset(0, 1), p.drawBig(r.X+2, r.Y+1, style, name(m.ID))-r.X)
+		p.pill(text.Row(0), label, c.title(text.W))
+		p.pill(text.Row(1), style, p.in.T("view.cluster.term", "term", number(m.Raft.Term)))
+		p.drawSolidFooter(text.Row(2), m, c, style)
+		return
+	}
+	end := p.line(r, span{" " + name(m.ID), label})
+	p.drawTerm(indent(r.Row(0), end-r.X), m, style)
+	if r.H > 2 {
+		p.drawSolidFooter(r.Row(2), m, c, style)
+	} else if c.badge.style == p.c.Motion.Solid && c.badge.text != "" {
+		p.pill(r.Row(1), c.badge.style, c.badge.text)
+		return
+	}
+	p.pill(r.Row(1), bold(style), c.title(r.W))
+}
+
+func (p *painter) drawSolidFooter(r frame.Rect, m *state.MemberView, c *card, style frame.Style) {
+	left, runs := m.ElectionTimer()
+	switch {
+	case c.badge.text != "":
+		p.pill(r, p.c.Motion.Solid, c.badge.text)
+	case c.detail.text != "":
+		p.pill(r, c.detail.style.Over(style), c.detail.text)
+	case runs && !p.in.HideTimers && m.Raft.Timeout > 0:
+		p.f.HLine(r.X+1, r.Y, (left*(r.W-2)+m.Raft.Timeout-1)/m.Raft.Timeout, style, '━')
+	}
+}

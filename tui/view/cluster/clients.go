@@ -1,0 +1,198 @@
+package cluster
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/clock"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
+	"etcdscope/lessons/explain"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// outcomeLinger is how long a client's outcome stays beside its member, in message latencies.
+const outcomeLinger = 25
+
+// isOpen reports whether a client waits for o, or holds it as a lock.
+func isOpen(o *api.Op) bool {
+	return o.State == api.OpPending || o.Contender != nil && o.Contender.Active()
+}
+
+func isRecent(o *api.Op, v *state.View, now clock.Time) bool {
+	return now-o.Returned <= outcomeLinger*latency(v)
+}
+
+// requestText writes a request as a command, in about width cells.
+func requestText(o *api.Op, width int) string {
+	verb := api.RequestName(o.Body)
+	room := max(width-len(verb)-1, 5)
+	if put := o.KVOp().Put; put != nil && !put.IgnoreValue {
+		return verb + " " + view.KeyValue(put.Key, put.Value, room)
+	}
+	key := cmp.Or(string(o.Key()), explain.ValueOf(o).Key)
+	if key == "" {
+		return verb
+	}
+	return verb + " " + view.Shorten(key, room)
+}
+
+// outcome says what a client knows of its request, and returns a symbol for it.
+func (p *painter) outcome(o *api.Op, width int) (symbol string, text span) {
+	good, bad := bold(p.c.Committed.Text), bold(p.c.Fault.Text)
+	switch {
+	case o.HoldsLock():
+		return "✓", span{p.in.T("view.cluster.client.holds"), good}
+	case o.Kind() == opcode.ClientWatch && o.State == api.OpPending:
+		return "●", p.lastSeen(o, width)
+	case o.IsStreaming() && o.State == api.OpPending:
+		return "●", span{p.in.T("view.cluster.client.renews"), p.c.Dim}
+	case isOpen(o):
+		return "…", span{p.in.T("view.cluster.client.waits"), p.c.Strong}
+	case o.NoResponse():
+		return "?", span{p.in.T("view.cluster.client.unknown"), bold(p.c.Candidate.Text)}
+	case o.State == api.OpFailed:
+		return "✗", span{p.in.T("view.cluster.client.failed"), bad}
+	case o.Contender != nil && o.Contender.State == api.LockLost:
+		return "✗", span{p.in.T("view.cluster.client.lost"), bad}
+	case o.Contender != nil:
+		return "✓", span{p.in.T("view.cluster.client.released"), p.c.Dim}
+	case o.Txn != nil && o.Txn.Unmet != nil:
+		return "✗", span{p.in.T("view.cluster.client.unmet"), bold(p.c.Candidate.Text)}
+	case !o.IsGet():
+		return "✓", span{"OK", good}
+	case o.Count == 1 && len(o.KVs) == 1:
+		return "✓", span{view.KeyValue(o.KVs[0].Key, o.KVs[0].Value, width), good}
+	}
+	return "✓", span{p.in.T("view.cluster.client.keys", "n", number(o.Count)), good}
+}
+
+// shownRequests returns the requests that are drawn beside the members.
+func (p *painter) shownRequests() (ops []*api.Op) {
+	for _, o := range p.latest {
+		if isOpen(o) || o == p.story.request || isRecent(o, p.in.View, p.in.Now) || p.isPaused(o.Client()) {
+			ops = append(ops, o)
+		}
+	}
+	return ops
+}
+
+func (p *painter) isPaused(client int) bool {
+	return slices.ContainsFunc(p.in.View.Clients, func(c *state.ClientView) bool { return c.ID == client && c.Paused })
+}
+
+// endpoint returns the member that serves a request, or raft.None.
+func (p *painter) endpoint(o *api.Op) raft.ID {
+	id := o.Via
+	for _, c := range p.in.View.Clients {
+		if c.ID == o.Client() && (id == raft.None || o.Contender != nil) {
+			id = c.Endpoint
+		}
+	}
+	if p.in.View.Member(uint64(id)) == nil {
+		return raft.None
+	}
+	return id
+}
+
+func (w *network) drawClients() {
+	ops := w.shownRequests()
+	if !w.watchColumn {
+		ops = append(ops, slices.Concat(w.watches[:]...)...)
+	}
+	for i, o := range ops {
+		if via := w.endpoint(o); via == raft.None || i >= maxChips || !w.drawClient(o, w.cards[via-1]) {
+			w.omitted++
+		}
+	}
+}
+
+// drawClient draws a request and its outcome next to a card: on two lines, or in short on one.
+func (w *network) drawClient(o *api.Op, card frame.Rect) bool {
+	width := max(card.W, 16)
+	who := span{w.in.ClientName(o.Client()) + " ", bold(w.c.Text)}
+	if w.isPaused(o.Client()) {
+		who = span{who.text + w.in.T("view.role.paused") + " ", bold(w.c.Fault.Text)}
+	}
+	symbol, outcome := w.outcome(o, width-2)
+	mark := span{symbol + " ", outcome.style}
+	for _, lines := range [...][][]span{
+		{{who, {requestText(o, width-3), w.c.Text}}, {mark, outcome}},
+		{{who, mark, outcome}},
+		{{who, {symbol, outcome.style}}},
+	} {
+		need := 0
+		for _, line := range lines {
+			need = max(need, spansWidth(line))
+		}
+		r, pointer, ok := w.claimBeside(card, need+2, len(lines))
+		if !ok {
+			continue
+		}
+		w.f.Clear(r, frame.Style{})
+		text, at := indent(r, 2), frame.Rect{X: r.X, Y: r.Y, W: 1, H: 1}
+		switch pointer {
+		case "▶":
+			text.X, at.X = r.X, r.Right()-1
+		case "▼":
+			at.Y = r.Bottom() - 1
+		}
+		w.line(at, span{pointer, outcome.style})
+		for i, line := range lines {
+			w.line(text.Row(i), line...)
+		}
+		w.selectable(r, view.Selection{Kind: view.Request, Op: o.ID})
+		return true
+	}
+	return false
+}
+
+func spansWidth(spans []span) (width int) {
+	for _, s := range spans {
+		width += frame.Width(s.text)
+	}
+	return width
+}
+
+// claimBeside reserves a place next to a card, as far from the links as possible, and returns a pointer to the card.
+func (w *network) claimBeside(card frame.Rect, width, height int) (frame.Rect, string, bool) {
+	type place struct {
+		frame.Rect
+		pointer string
+	}
+	x := max(w.area.X, min(card.X+1, w.area.Right()-width))
+	y, hub := card.Y+(card.H-height)/2, w.hub()
+	var places []place
+	for _, row := range [...]int{0, height} { // a second client stacks on the first
+		next := []place{
+			{frame.Rect{X: x, Y: card.Y - height - row, W: width, H: height}, "▼"},
+			{frame.Rect{X: x, Y: card.Bottom() + row, W: width, H: height}, "▲"},
+			{frame.Rect{X: card.Right() + 1, Y: y + row, W: width, H: height}, "◀"},
+			{frame.Rect{X: card.X - width - 1, Y: y + row, W: width, H: height}, "▶"},
+		}
+		distance := func(p place) float64 {
+			c := centerOf(p.Rect)
+			return math.Hypot((c.x-hub.x)/float64(w.area.W), (c.y-hub.y)/float64(w.area.H))
+		}
+		slices.SortStableFunc(next, func(a, b place) int { return cmp.Compare(distance(b), distance(a)) })
+		places = append(places, next...)
+	}
+	for _, p := range places {
+		if w.isNearest(card, p.Rect) && w.claim(p.Rect) {
+			return p.Rect, p.pointer, true
+		}
+	}
+	return frame.Rect{}, "", false
+}
+
+// isNearest reports whether a label at r is at least as close to card as to any other.
+func (w *network) isNearest(card, r frame.Rect) bool {
+	gap := func(c frame.Rect) int {
+		return max(0, c.X-r.Right(), r.X-c.Right()) + 2*max(0, c.Y-r.Bottom(), r.Y-c.Bottom())
+	}
+	return !slices.ContainsFunc(w.cards[:w.n], func(other frame.Rect) bool { return gap(other) < gap(card) })
+}

@@ -1,0 +1,127 @@
+package cluster
+
+import (
+	"etcdscope/cluster/state"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+)
+
+// drawElection draws the votes of the candidates, or those that elected the leader, and below them each member's
+// election timer and vote.
+func (p *painter) drawElection(r frame.Rect) {
+	n, campaigns := len(p.in.View.Members), p.story.campaigns
+	if p.in.Projector && len(campaigns) > 0 && r.H > 3 {
+		p.drawVoters(p.drawBigTally(r, p.votesOf(&campaigns[0]), p.campaignText(&campaigns[0])))
+		return
+	}
+	// The votes always get the same rows, so that the timers keep their places.
+	votes, rest := r, frame.Rect{}
+	for _, rows := range [...]int{8, 4, 2} {
+		if voters := n + 1; r.H >= rows+voters && (rows < 8 || r.H >= rows+2*n || r.H < 4+2*n) {
+			votes, rest = r.SplitTop(rows)
+			break
+		}
+	}
+	p.drawCampaigns(votes)
+	p.drawVoters(rest)
+}
+
+func (p *painter) drawCampaigns(r frame.Rect) {
+	campaigns := p.story.campaigns
+	if len(campaigns) == 0 {
+		p.f.TextWrap(r, p.c.Text, p.leaderlessText())
+		return
+	}
+	first := p.votesOf(&campaigns[0])
+	if r.H <= first.N {
+		p.drawTally(r, first, 0)
+		return
+	}
+	height := 0
+	for _, h := range [...]int{1, 3} {
+		if len(campaigns)*(first.rows(h)+2)-1 <= r.H {
+			height = h
+		}
+	}
+	for i := range campaigns {
+		t := p.votesOf(&campaigns[i])
+		rows := 1 + t.rows(height)
+		caption := []span{{p.campaignText(&campaigns[i]), p.c.Text}}
+		last := i+1 < len(campaigns) && r.H < 2*rows
+		if last {
+			caption = append(caption, span{" +" + number(len(campaigns)-i-1), p.c.Dim})
+		}
+		p.line(r.Row(0), caption...)
+		if len(campaigns[i].member.Raft.Votes) > 0 { // a leader of a prepared initial state has none
+			p.drawTally(below(r, 1), t, height)
+		}
+		if last {
+			return
+		}
+		r = below(r, rows+min(height, 1))
+	}
+}
+
+func (p *painter) votesOf(c *campaign) *tally {
+	return &tally{Tally: c.votes, hue: p.c.Candidate, coming: p.c.Candidate}
+}
+
+func (p *painter) campaignText(c *campaign) string {
+	who, term := name(c.member.ID), number(c.term)
+	switch c.member.Raft.Role {
+	case raft.Leader:
+		return p.in.T("view.cluster.election.won", "who", who, "term", term)
+	case raft.PreCandidate:
+		return p.in.T("view.cluster.election.pre-votes", "who", who, "term", term)
+	}
+	return p.in.T("view.cluster.election.votes", "who", who, "term", term)
+}
+
+func (p *painter) leaderlessText() string {
+	if g := p.in.Connectivity; g.Conf != nil && g.Best < g.Need {
+		return p.in.T("view.cluster.election.no-quorum", "need", number(g.Need), "of", number(g.Of))
+	}
+	return p.in.T("view.cluster.election.race")
+}
+
+// drawVoters lists each member's election timer and vote, if r has a row for everybody.
+func (p *painter) drawVoters(r frame.Rect) {
+	const voteWidth, timeWidth = 10, len(" 1000 ms ")
+	members := p.in.View.Members
+	if r.H <= len(members) {
+		return
+	}
+	pitch := min(2, r.H/len(members))
+	timers, votes := r.SplitLeft(r.W - voteWidth)
+	p.line(timers.Row(0), span{p.in.T("view.cluster.election.timeout"), p.c.Dim})
+	p.line(votes.Row(0), span{p.in.T("view.cluster.election.voted"), p.c.Dim})
+	for i, m := range members {
+		y := 1 + i*pitch
+		role, hue := p.in.Role(m)
+		p.line(timers.Row(y), span{name(m.ID), bold(hue.Text)})
+		cell := indent(timers.Row(y), 3)
+		switch left, runs := m.ElectionTimer(); {
+		case !runs || m.Paused:
+			p.line(cell, span{role, hue.Text})
+		case p.in.HideTimers:
+			p.line(cell, span{"?", p.c.Dim})
+		default:
+			timing := &p.in.View.Config.Timing
+			bar, time := cell.SplitLeft(cell.W - timeWidth)
+			p.drawBar(bar, left, max(timing.ElectionMax, m.Raft.Timeout), hue)
+			p.f.TextIn(time, frame.Right, p.c.Text, duration(timing.Ticks(left))+"  ")
+		}
+		p.line(votes.Row(y), p.voteOf(m)...)
+	}
+}
+
+func (p *painter) voteOf(m *state.MemberView) []span {
+	if m.Raft.Vote == raft.None || !hasLog(m) {
+		return []span{{"–", p.c.Dim}}
+	}
+	style := p.c.Dim
+	if c := p.story.campaigns; len(c) > 0 && c[0].term == m.Raft.Term {
+		style = p.c.Text
+	}
+	return []span{{name(m.Raft.Vote), style}, {" (" + shortTerm(m.Raft.Term) + ")", p.c.Dim}}
+}

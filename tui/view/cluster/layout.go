@@ -1,0 +1,78 @@
+package cluster
+
+import (
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+const (
+	minSideBySide = 76 // columns from which the panel is beside the network
+	minPanelBox   = 7  // rows from which the panel has a border
+	tableChrome   = 3  // rows of the table besides the members: title, column heads and legend
+	minNetwork    = 3  // rows that one line of cards needs
+)
+
+// layout holds the rectangles of the parts. A part that does not fit has an empty one.
+type layout struct {
+	network, panel, table frame.Rect
+
+	boxed    bool // whether the network and the panel have borders
+	enlarged bool // whether the Raft logs are enlarged
+	pitch    int  // rows per member in the table
+}
+
+// arrange divides r. The result depends on the number of members but not on their state, so nothing moves during a
+// run unless the logs are enlarged.
+func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
+	n := len(in.View.Members)
+	l := layout{enlarged: enlarged}
+	switch {
+	case enlarged:
+		l.pitch = enlargedPitch(r, n, in.Projector)
+	case in.Projector || in.Hidden == view.AllLayers:
+	case r.H-tableChrome-3*n >= 30:
+		l.pitch = 3
+	case r.H-tableChrome-2*n >= 16:
+		l.pitch = 2
+	default:
+		l.pitch = 1
+	}
+	top := r
+	if l.pitch > 0 {
+		top, l.table = r.SplitBottom(tableChrome + n*l.pitch)
+		if top.H < minNetwork || enlarged && (in.Projector || top.H < 9) {
+			l.table = r
+			return l
+		}
+	}
+	l.splitTop(top, in.Projector)
+	return l
+}
+
+// enlargedPitch leaves room for a small network above the logs if r is tall enough.
+func enlargedPitch(r frame.Rect, members int, projector bool) int {
+	const networkRows = 12
+	rows := r.H - tableChrome
+	if !projector && rows-networkRows >= 3*members {
+		rows -= networkRows
+	}
+	return min(max(rows/members, 1), 4)
+}
+
+// splitTop divides the space above the table between the network and the panel.
+func (l *layout) splitTop(r frame.Rect, projector bool) {
+	switch {
+	case r.W >= minSideBySide && r.H >= 7:
+		l.network, l.panel = r.SplitLeft(r.W - min(max(r.W*38/100, 34), 64))
+		l.boxed = r.H >= 11 && !projector
+	case r.H >= 21 && !projector:
+		l.network, l.panel = r.SplitBottom(max(minPanelBox, min(r.H-16, 12)))
+		l.boxed = true
+	case r.H >= 10:
+		l.network, l.panel = r.SplitBottom(min(r.H/4, 5))
+	case r.H > minNetwork:
+		l.network, l.panel = r.SplitBottom(1)
+	default:
+		l.network = r
+	}
+}

@@ -1,0 +1,70 @@
+package cluster
+
+import (
+	"etcdscope/tui/frame"
+)
+
+// network draws the members and what is between them.
+type network struct {
+	*painter
+	*canvas
+	ring
+	walls   []segment
+	omitted int // messages and clients for which there was no space
+}
+
+func (p *painter) drawNetwork(r frame.Rect, boxed bool, c *canvas) {
+	area, footer := r, frame.Rect{}
+	faults := p.faults()
+	if boxed {
+		area = p.in.Box(p.f, r, p.in.T("view.cluster.title"), p.c.Neutral)
+		footer = r.Row(r.H-1).Inset(2, 0)
+	} else if r.H >= 12 {
+		area, footer = r.SplitBottom(1)
+	}
+	sizes, cards := cardSizes, area
+	if p.in.Projector {
+		sizes = projectorSizes
+	}
+	if area.W >= 44 {
+		cards = area.Center(min(area.W-2, 104), min(area.H, 30))
+	}
+	c.reset(area)
+	w := network{painter: p, canvas: c, ring: placeCards(cards, len(p.in.View.Members), sizes)}
+	c.taken = append(c.taken, w.cards[:w.n]...)
+
+	p.f.PushClip(area)
+	if w.round {
+		w.drawLinks()
+		w.drawWalls()
+	}
+	for i, m := range p.in.View.Members {
+		p.drawCard(w.cards[i], m, faults)
+	}
+	if w.round {
+		w.drawClients()
+		w.labelWalls()
+		w.labelLinks()
+		w.drawMessages()
+	}
+	p.f.PopClip()
+
+	p.drawFaultLine(footer, faults)
+	if boxed {
+		w.drawLegend(indent(r.Row(0), 14).Inset(2, 0))
+	}
+}
+
+// drawLegend explains, in the top border, the symbols that have no label of their own.
+func (w *network) drawLegend(r frame.Rect) {
+	text := w.in.T("view.cluster.legend.heartbeat")
+	if w.cards[0].H == 3 && !w.in.HideTimers {
+		text = fitting(r.W-2, text+"  "+w.in.T("view.cluster.legend.timer"), w.in.T("view.cluster.legend.timer"))
+	}
+	if w.omitted > 0 {
+		text = w.in.T("view.cluster.omitted", "n", number(w.omitted))
+	}
+	if frame.Width(text)+2 <= r.W {
+		w.f.TextIn(r, frame.Right, w.c.Dim, " "+text+" ")
+	}
+}

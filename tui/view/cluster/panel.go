@@ -1,0 +1,49 @@
+package cluster
+
+import (
+	"etcdscope/tui/frame"
+	"etcdscope/tui/theme"
+)
+
+// drawPanel draws the current request or election. With one or two rows it is a single line about the quorum.
+func (p *painter) drawPanel(r frame.Rect, boxed bool) {
+	title, hue := p.panelTitle(min(r.W-8, 40))
+	switch {
+	case boxed:
+		r = p.in.Box(p.f, r, title, hue).Inset(1, 0)
+		if r.H >= 18 {
+			r = below(r, 1)
+		}
+	case r.H == 1:
+		r = indent(r, p.line(r, span{" " + frame.Truncate(title, r.W/2, "…") + "  ", bold(hue.Text)})-r.X)
+	case p.in.Projector:
+		r = r.Inset(1, 0)
+		p.pill(r.Row(0), bold(hue.Soft), title)
+		r = below(r, min(2, r.H/4+1))
+	default:
+		p.f.HLine(r.X, r.Y, r.W, p.c.Line, '─')
+		p.line(indent(r.Row(0), 1), span{" " + title + " ", bold(hue.Text)})
+		r = below(r, 1).Inset(1, 0)
+	}
+	p.f.PushClip(r)
+	defer p.f.PopClip()
+	if p.story.request != nil {
+		p.drawPath(r, p.path())
+	} else {
+		p.drawElection(r)
+	}
+}
+
+func (p *painter) panelTitle(width int) (string, theme.Hue) {
+	if o := p.story.request; o != nil {
+		return requestText(o, width), p.c.Motion
+	}
+	if len(p.story.campaigns) == 0 {
+		return p.in.T("view.cluster.election.none"), p.c.Candidate
+	}
+	c := &p.story.campaigns[0]
+	if c.member.IsLeader() {
+		return p.in.T("view.cluster.election.leads", "who", name(c.member.ID), "term", number(c.term)), p.c.Leader
+	}
+	return p.in.T("view.cluster.election.title", "term", number(c.term)), p.c.Candidate
+}

@@ -1,0 +1,131 @@
+package cluster
+
+import (
+	"etcdscope/cluster/config"
+	"etcdscope/lessons/explain"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+)
+
+// partition groups the members into sides between which every link is cut in both directions. Other cut links, such as
+// one-way cuts, are drawn one by one.
+type partition struct {
+	side  [config.MaxNodes]int // index into sides, by member
+	sides [][]raft.ID
+}
+
+func findPartition(g *explain.Connectivity) partition {
+	var p partition
+	var seen [config.MaxNodes]bool
+	// A member outside the configuration joins a side, but does not connect two.
+	for _, outsiders := range []bool{false, true} {
+		for i, first := range g.View.Members {
+			if seen[i] || !outsiders && !g.Belongs(first.ID) {
+				continue
+			}
+			seen[i] = true
+			queue := []raft.ID{first.ID}
+			for k := 0; k < len(queue); k++ {
+				for j, m := range g.View.Members {
+					relays := outsiders || g.Belongs(queue[k])
+					if !seen[j] && relays && (!g.Link(queue[k], m.ID).Cut || !g.Link(m.ID, queue[k]).Cut) {
+						seen[j], queue = true, append(queue, m.ID)
+					}
+				}
+			}
+			for _, id := range queue {
+				p.side[id-1] = len(p.sides)
+			}
+			p.sides = append(p.sides, nil)
+		}
+	}
+	for i, m := range g.View.Members {
+		p.sides[p.side[i]] = append(p.sides[p.side[i]], m.ID)
+	}
+	return p
+}
+
+func (p *partition) separates(a, b raft.ID) bool { return p.side[a-1] != p.side[b-1] }
+
+func (p *partition) largest() (side int) {
+	for i := range p.sides {
+		if len(p.sides[i]) > len(p.sides[side]) {
+			side = i
+		}
+	}
+	return side
+}
+
+// drawWalls fences in each run of neighbors on the ring, except those of the largest side, which keeps the middle.
+func (w *network) drawWalls() {
+	if len(w.partition.sides) < 2 {
+		return
+	}
+	side, open := func(i int) int { return w.partition.side[(i+w.n)%w.n] }, w.partition.largest()
+	for first := range w.n {
+		if side(first) == open || side(first) == side(first-1) {
+			continue
+		}
+		last := first
+		for side(last+1) == side(first) {
+			last++
+		}
+		w.walls = append(w.walls, w.fence(first, last)...)
+	}
+	for _, s := range w.walls {
+		for _, d := range [...]point{{}, {0.5, 0}, {0, 0.25}} {
+			w.stroke(segment{point{s.from.x + d.x, s.from.y + d.y}, point{s.to.x + d.x, s.to.y + d.y}}, w.c.Fault.Text, 1)
+		}
+	}
+	var ch rune
+	if w.in.Theme.Glyph.ASCII {
+		ch = '#' // dots would look like a link
+	}
+	w.flush(w.f, ch)
+}
+
+// fence returns the wall around the cards first to last. It passes halfway between them and their outer neighbors.
+// The ring is convex, so the wall crosses exactly the links that leave the run.
+func (w *network) fence(first, last int) []segment {
+	const far = 4 // far enough to leave the area
+	hub := w.hub()
+	if w.n == 2 {
+		return []segment{{point{hub.x, float64(w.area.Y)}, point{hub.x, float64(w.area.Bottom())}}}
+	}
+	before, after := w.center(first-1), w.center(last+1)
+	a, b := w.center(first).toward(before, 0.5), w.center(last).toward(after, 0.5)
+	if first < last && len(w.partition.sides) == 2 && len(w.partition.sides[w.partition.side[first]]) == last-first+1 {
+		return []segment{{a, b.toward(a, far)}, {a, b}, {b, a.toward(b, far)}}
+	}
+	// A straight wall would touch a single card, so it bends around it.
+	apex := a.toward(b, 0.5).toward(before.toward(after, 0.5), 0.7)
+	return []segment{{a, hub.toward(a, far)}, {a, apex}, {apex, b}, {b, hub.toward(b, far)}}
+}
+
+// labelWalls names the partition once, as near to the edge as possible.
+func (w *network) labelWalls() {
+	text := " " + w.in.T("view.cluster.partition") + " "
+	const steps = 24
+	for step := steps; step >= 0; step-- {
+		for _, s := range w.walls {
+			if r := s.at(float64(step)/steps).rect(frame.Width(text), 1); w.isOuter(s) && w.claim(r) {
+				w.pill(r, w.c.Fault.Solid, text)
+				return
+			}
+		}
+	}
+}
+
+// isOuter reports whether a piece of a wall runs to the edge of the area.
+func (w *network) isOuter(s segment) bool { return !w.area.Contains(int(s.to.x), int(s.to.y)) }
+
+// sideVerdict says which members a side has and whether they can commit.
+func (p *painter) sideVerdict(side int) span {
+	ids := p.partition.sides[side]
+	for _, id := range ids {
+		if hasQuorum(p.in, id) {
+			return span{p.in.T("view.cluster.side.quorum", "members", names(ids)), p.c.Committed.Text}
+		}
+	}
+	return span{p.in.T("view.cluster.side.no-quorum", "members", names(ids)), p.c.Fault.Text}
+}

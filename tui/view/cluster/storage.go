@@ -1,0 +1,160 @@
+package cluster
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"etcdscope/cluster/state"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// durable returns the last index of a member's log that is on its disk. With fsync disabled that is lower than the
+// member believes.
+func (p *painter) durable(m *state.MemberView) raft.Index {
+	if !hasLog(m) {
+		return 0
+	}
+	const lookBack = 64 // more than the WAL records that the state describes
+	last := min(m.Raft.Last, m.Raft.DurableIndex)
+	for i := last; i > 0 && last-i < lookBack; i-- {
+		if p.in.Connectivity.OnDisk(m, i) {
+			return i
+		}
+	}
+	return 0
+}
+
+// drawWALs draws up to which index each log is on disk, and what still waits for an fsync.
+func (t *table) drawWALs(r frame.Rect) {
+	t.line(r, span{fitting(r.W, t.in.T("view.cluster.wal.head"), t.in.T("view.cluster.legend.disk")), t.c.Dim})
+	for i, m := range t.in.View.Members {
+		cell, durable := t.cell(r, i), t.durable(m)
+		text := span{index(durable) + " ", bold(t.c.WAL.Text)}
+		if durable == 0 {
+			text = span{"– ", t.c.Dim}
+		}
+		rest := indent(cell, t.line(cell, text)-cell.X)
+		if !hasLog(m) || m.Raft.Last <= durable {
+			continue
+		}
+		last := index(m.Raft.Last)
+		pending := span{fitting(rest.W, "fsync "+last, "("+last+")", "…"), t.c.Strong}
+		if !m.Up || !t.in.Connectivity.Syncs() {
+			pending = span{fitting(rest.W, t.in.T("view.cluster.wal.unsynced", "index", last), "("+last+")", "…"), t.c.Fault.Text}
+		}
+		t.line(rest, pending)
+	}
+}
+
+// keyColumn is the place of one key's values.
+type keyColumn struct {
+	key   string
+	width int
+}
+
+// keyColumns returns the keys that fit into width cells, in alphabetical order. It shortens values to show three keys.
+func (t *table) keyColumns(width int) (columns []keyColumn) {
+	const widest, narrowest, least = 24, 4, 3
+	used := 0
+	for _, key := range t.keys {
+		c := keyColumn{key, frame.Width(view.Shorten(key, widest))}
+		for _, m := range t.in.View.Members {
+			if m.Store != nil {
+				kv, _ := m.Store.Get(key, 0)
+				c.width = max(c.width, frame.Width(view.Clip(kv.Value, widest)))
+			}
+		}
+		n := len(columns) + 1
+		if used+c.width > width && n > 1 && (n > least || n*(narrowest+2)-1 > width) {
+			break
+		}
+		columns, used = append(columns, c), used+c.width+1
+	}
+	for ; used-1 > width && len(columns) > 0; used-- {
+		longest := 0
+		for i, c := range columns {
+			if c.width > columns[longest].width {
+				longest = i
+			}
+		}
+		columns[longest].width--
+	}
+	if used-1+len(columns) <= width {
+		for i := range columns {
+			columns[i].width++
+		}
+	}
+	slices.SortFunc(columns, func(a, b keyColumn) int { return strings.Compare(a.key, b.key) })
+	return columns
+}
+
+// drawStores draws each member's revision and the values that a serializable read of it returns.
+func (t *table) drawStores(r frame.Rect) {
+	revWidth := len("rev ")
+	if t.newest != nil {
+		revWidth = max(revWidth, len(number(t.newest.Revision))+1)
+	}
+	revs, values := r.SplitLeft(revWidth)
+	columns := t.keyColumns(values.W)
+	t.line(revs, span{"rev", t.c.Dim})
+	t.drawStoreTitle(indent(titleRow(r), len("MVCC ")), len(columns))
+	head := values.Row(0)
+	if len(columns) == 0 {
+		t.line(head, span{fitting(head.W, t.in.T("view.cluster.mvcc.no-keys"), ""), t.c.Dim})
+	}
+	for _, c := range columns {
+		t.line(head, span{view.Shorten(c.key, c.width), t.c.MVCC.Text})
+		head = indent(head, c.width+1)
+	}
+	for i, m := range t.in.View.Members {
+		if m.Store == nil {
+			role, _ := t.in.Role(m)
+			t.line(t.cell(r, i), span{fitting(r.W, t.in.T("view.cluster.mvcc.down", "role", role), role), t.c.Dim})
+			continue
+		}
+		style := bold(t.c.MVCC.Text)
+		if m.Store.Revision < t.newest.Revision {
+			style = t.c.Candidate.Text
+		}
+		rev := t.cell(revs, i).Row(0)
+		t.line(rev, span{number(m.Store.Revision), style})
+		t.drawValues(t.cell(values, i), m, columns)
+	}
+}
+
+func (t *table) drawStoreTitle(r frame.Rect, shown int) {
+	more := ""
+	if t.newest != nil && t.newest.Len() > shown {
+		more = "+" + number(t.newest.Len()-shown) + " "
+	}
+	note := "· " + t.in.T("view.cluster.mvcc.title") + " "
+	t.line(r, span{fitting(r.W, note+more, more), t.c.Dim})
+}
+
+// drawValues draws a member's values. One that another member has already replaced is marked as stale.
+func (t *table) drawValues(r frame.Rect, m *state.MemberView, columns []keyColumn) {
+	for _, c := range columns {
+		cell, _ := r.SplitLeft(c.width)
+		kv, ok := m.Store.Get(c.key, 0)
+		newest, exists := t.newest.Get(c.key, 0)
+		text := span{view.Clip(kv.Value, c.width), t.c.Text}
+		switch {
+		case !ok:
+			text = span{"–", t.c.Dim}
+		case len(kv.Value) == 0:
+			text.text = `""`
+		}
+		if ok != exists || !bytes.Equal(kv.Value, newest.Value) {
+			text.style = t.c.Candidate.Text.With(frame.Italic)
+			if stale := t.in.T("view.cluster.mvcc.stale"); frame.Width(stale) <= c.width && cell.H > 1 {
+				t.line(r.Row(1), span{stale, t.c.Dim})
+			}
+		}
+		t.line(cell, text)
+		t.selectable(cell.Row(0), view.Selection{Kind: view.Key, Member: m.ID, Key: c.key})
+		r = indent(r, c.width+1)
+	}
+}

@@ -1,0 +1,117 @@
+package cluster
+
+import (
+	"slices"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/state"
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/explain/trace"
+	"etcdscope/raft"
+	"etcdscope/tui/view"
+)
+
+// story is what the panel follows: a request, or else the election.
+type story struct {
+	request *api.Op
+	acks    explain.Tally // the members that have acknowledged the request's entry or read round
+	hops    []trace.Hop   // the steps of a read so far
+
+	campaigns []campaign
+}
+
+// campaign is a member's votes, as a candidate or as the leader that they elected.
+type campaign struct {
+	member *state.MemberView
+	term   raft.Term // that it wants to lead
+	votes  explain.Tally
+}
+
+func (s *summary) chooseStory(in *view.Input) story {
+	o := currentRequest(in)
+	if o == nil {
+		return story{campaigns: s.findCampaigns(in)}
+	}
+	st := story{request: o}
+	switch {
+	case o.Index > 0:
+		st.acks = s.reader.Tally(&in.Instant, &explain.Situation{Kind: explain.Replicating, Term: o.Term, Index: o.Index})
+	case o.Mode() == api.Linearizable && in.Event != nil:
+		st.hops = trace.Read(&trace.Run{View: in.View, End: in.Pos, Event: in.Event}, o).Hops
+		lead := in.Connectivity.Lead
+		if n := len(st.hops); n > 0 && lead != nil && lead.Raft.Reads.Asked > 0 {
+			if h := &st.hops[n-1]; h.Step == trace.ConfirmLeadership && h.Event == 0 && h.Who == lead.ID {
+				st.acks = s.reader.Tally(&in.Instant, &explain.Situation{Kind: explain.ReadIndexPending})
+			}
+		}
+	}
+	return st
+}
+
+// currentRequest returns the request that is selected, that the banner is about, or that was made last. It returns nil
+// if the election matters more.
+func currentRequest(in *view.Input) *api.Op {
+	find := func(ok func(*api.Op) bool) *api.Op {
+		for _, o := range slices.Backward(in.View.Ops) {
+			if ok(o) && hasPath(o) {
+				return o
+			}
+		}
+		return nil
+	}
+	if o := find(func(o *api.Op) bool { return o.ID == in.Selection.Op }); o != nil {
+		return o
+	}
+	now, g := &in.Situation, in.Connectivity
+	switch now.Kind {
+	case explain.NoLeader, explain.PreVote, explain.Campaign, explain.SplitVote, explain.AlreadyVoted, explain.Elected:
+		return nil
+	}
+	if o := find(func(o *api.Op) bool { return now.Index > 0 && o.Index == now.Index && o.Term == now.Term }); o != nil {
+		return o
+	}
+	if g.Lead == nil || in.HideTimers || in.Choosing {
+		return nil
+	}
+	o := find(func(o *api.Op) bool { return o.Parent == 0 })
+	switch {
+	case o == nil, o.State == api.OpPending, now.Client == o.Client():
+		return o
+	case g.Works && (o.Term == g.Lead.Raft.Term || o.Term == 0 && isRecent(o, in.View, in.View.At)):
+		return o
+	}
+	return nil
+}
+
+// hasPath reports whether a request passes through the layers that the panel shows.
+func hasPath(o *api.Op) bool { return isProposal(o) || o.IsGet() }
+
+func isProposal(o *api.Op) bool { return o.Mode() == api.Proposal || o.Mode() == api.ConfChange }
+
+// findCampaigns returns the leader and the candidates, the most advanced first.
+func (s *summary) findCampaigns(in *view.Input) (list []campaign) {
+	for _, m := range in.View.Members {
+		now := explain.Situation{Who: m.ID, Term: m.Raft.Term}
+		switch {
+		case !m.Up || len(m.Raft.Conf.Voters) == 0:
+			continue
+		case m.Raft.Role == raft.PreCandidate:
+			now.Kind, now.Term = explain.PreVote, now.Term+1
+		case m.Raft.Role == raft.Candidate:
+			now.Kind = explain.Campaign
+		case m == in.Connectivity.Lead:
+			now.Kind = explain.Elected
+		default:
+			continue
+		}
+		list = append(list, campaign{m, now.Term, s.reader.Tally(&in.Instant, &now)})
+	}
+	rank := func(c campaign) int {
+		if c.member.IsLeader() && in.Connectivity.Works {
+			return 1 << 40 // a member that is cut off keeps campaigning, to no effect
+		}
+		return int(c.term)<<2 + int(c.member.Raft.Role)
+	}
+	slices.SortStableFunc(list, func(a, b campaign) int { return rank(b) - rank(a) })
+	return list
+}

@@ -1,0 +1,119 @@
+package cluster
+
+import (
+	"slices"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/config"
+	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
+	"etcdscope/cluster/state"
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
+	"etcdscope/mvcc"
+	"etcdscope/raft"
+	"etcdscope/tui/view"
+)
+
+// summary is what the view derives from the cluster's state. Most frames only move messages, so it is computed once
+// per state.
+type summary struct {
+	key    summaryKey
+	reader explain.Reader
+
+	logs      logSummary
+	partition partition
+	story     story
+
+	newest  *mvcc.View                 // the store with the highest revision, or nil if all members are down
+	keys    []string                   // the keys that changed last, newest first
+	watches [config.MaxNodes][]*api.Op // by member
+	latest  []*api.Op                  // each client's current request, newest first
+}
+
+// summaryKey is everything that a summary depends on.
+type summaryKey struct {
+	state     *state.View
+	last      *event.Event
+	situation explain.Situation
+	selection view.Selection
+	lang      i18n.Lang
+	largeLogs bool
+}
+
+func (s *summary) update(in *view.Input) {
+	key := summaryKey{in.View, nil, in.Situation, in.Selection, in.Lang, in.LargeLogs}
+	if in.Event != nil {
+		key.last = in.Event(in.Pos)
+	}
+	if key == s.key {
+		return
+	}
+	s.key = key
+	s.reader.Steady(&explain.Instant{View: in.View, Now: in.Now}) // shows the reader the state, without the history
+	s.logs = summarizeLogs(in, &s.reader)
+	s.partition = findPartition(in.Connectivity)
+	s.findKeys(in)
+	s.findRequests(in)
+	s.story = s.chooseStory(in)
+}
+
+// findKeys picks the keys whose values the table shows.
+func (s *summary) findKeys(in *view.Input) {
+	const changes, most = 64, 12
+	s.newest, s.keys = nil, s.keys[:0]
+	for _, m := range in.View.Members {
+		if m.Store != nil && (s.newest == nil || m.Store.Revision > s.newest.Revision) {
+			s.newest = m.Store
+		}
+	}
+	if s.newest == nil {
+		return
+	}
+	add := func(key string) {
+		if len(s.keys) < most && !slices.Contains(s.keys, key) {
+			if _, ok := s.newest.Key(key); ok {
+				s.keys = append(s.keys, key)
+			}
+		}
+	}
+	add(in.Selection.Key)
+	add(in.Situation.Value.Key)
+	for _, change := range slices.Backward(s.newest.Recent(changes)) {
+		add(string(change.KV.Key))
+	}
+	for _, k := range s.newest.Keys(most) {
+		add(k.Key)
+	}
+}
+
+// findRequests sorts the clients' operations into watches and requests.
+func (s *summary) findRequests(in *view.Input) {
+	s.watches, s.latest = [config.MaxNodes][]*api.Op{}, s.latest[:0]
+	for _, o := range slices.Backward(in.View.Ops) {
+		if o.Parent != 0 {
+			continue // a step of a lock or an election, which is shown as a whole
+		}
+		if o.Kind() == opcode.ClientWatch && o.State == api.OpPending {
+			if in.View.Member(uint64(o.Via)) != nil {
+				s.watches[o.Via-1] = append(s.watches[o.Via-1], o)
+			}
+			continue
+		}
+		i := slices.IndexFunc(s.latest, func(l *api.Op) bool { return l.Client() == o.Client() })
+		switch {
+		case i < 0:
+			s.latest = append(s.latest, o)
+		case isOpen(o) && !isOpen(s.latest[i]) && !isRecent(s.latest[i], in.View, in.View.At):
+			s.latest[i] = o
+		}
+	}
+	for i := range s.watches {
+		slices.Reverse(s.watches[i])
+	}
+}
+
+// hasQuorum reports whether a member exchanges messages with a majority of the voters.
+func hasQuorum(in *view.Input, id raft.ID) bool {
+	return in.Connectivity.Conf != nil && in.Connectivity.Reaches(id)
+}

@@ -1,0 +1,154 @@
+package cluster
+
+import (
+	"etcdscope/cluster/state"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/theme"
+	"etcdscope/tui/view"
+)
+
+// table draws one row per member. Each of its columns includes the head row.
+type table struct {
+	*painter
+	pitch    int
+	enlarged bool
+
+	box                          frame.Rect
+	names, log, wal, mvcc, watch frame.Rect
+}
+
+// newTable divides the table into columns. A hidden layer leaves its column empty, unless all after it are hidden too.
+func (p *painter) newTable(l *layout) *table {
+	t := &table{painter: p, pitch: l.pitch, enlarged: l.enlarged, box: l.table}
+	if l.table.W < 60 { // a phone cannot spare the side borders
+		t.box.X, t.box.W = t.box.X-1, t.box.W+2
+	}
+	rest := t.box.Inset(1, 1)
+	nameWidth := 5
+	if l.network.Empty() || l.enlarged {
+		nameWidth = 9 // with the term
+	}
+	t.names, rest = rest.SplitLeft(nameWidth)
+
+	wal, mvcc, watch := columnWidths(l.table.W)
+	if l.enlarged && (p.in.LargeLogs || p.in.Projector || l.table.W < 110) && l.table.W < 180 {
+		wal, mvcc, watch = 0, 0, 0
+	}
+	const idle = len("│ Watch  ")
+	if watch > idle && !p.hasWatchers() {
+		mvcc, watch = mvcc+watch-idle, idle
+	}
+	for _, c := range []struct {
+		rect   *frame.Rect
+		width  int
+		layers view.Layers // its own and those after it
+	}{{&t.watch, watch, view.Watch}, {&t.mvcc, mvcc, view.MVCC | view.Watch}, {&t.wal, wal, view.AllLayers &^ view.Log}} {
+		if p.in.Hidden&c.layers != c.layers {
+			rest, *c.rect = rest.SplitLeft(rest.W - c.width)
+		}
+	}
+	t.log = rest
+	return t
+}
+
+// columnWidths returns the widths of the columns after the Raft log, each with its separator.
+func columnWidths(total int) (wal, mvcc, watch int) {
+	switch {
+	case total >= 150:
+		return 17, total * 22 / 100, total * 16 / 100
+	case total >= 110:
+		return 14, 25, 18
+	case total >= 94:
+		return 10, 24, 17
+	case total >= minSideBySide:
+		return 10, 17, 11
+	case total >= 56:
+		return 10, 17, 0
+	}
+	return 0, max(0, min(total-29, 17)), 0
+}
+
+func (t *table) draw() {
+	t.f.Box(t.box, t.c.Line, frame.Rounded, "", t.c.Line)
+	if t.names.Empty() {
+		return
+	}
+	for i, m := range t.in.View.Members {
+		t.drawName(t.cell(t.names, i), m)
+	}
+	if t.in.Shows(view.Log) {
+		t.drawLogs()
+	}
+	if r := t.open(t.wal, view.WAL, t.c.WAL, "WAL"); !r.Empty() {
+		t.drawWALs(r)
+	}
+	if r := t.open(t.mvcc, view.MVCC, t.c.MVCC, "MVCC"); !r.Empty() {
+		t.drawStores(r)
+	}
+	if r := t.open(t.watch, view.Watch, t.c.Watch, "Watch"); !r.Empty() {
+		t.drawWatchers(r)
+	}
+	t.drawDividers()
+}
+
+// open draws a column's separator and title, and returns the space for its contents.
+func (t *table) open(column frame.Rect, layer view.Layers, hue theme.Hue, title string) frame.Rect {
+	if column.W < 6 || !t.in.Shows(layer) {
+		return frame.Rect{}
+	}
+	t.f.VLine(column.X, column.Y, column.H, t.c.Line, '│')
+	t.line(titleRow(column), span{"▸", t.c.Dim}, span{" " + title + " ", bold(hue.Text)})
+	return indent(column, 2)
+}
+
+// titleRow returns the part of the top border above a column.
+func titleRow(column frame.Rect) frame.Rect {
+	return frame.Rect{X: column.X, Y: column.Y - 1, W: column.W, H: 1}
+}
+
+// cell returns the rows of the i-th member in a column. The last of several rows is left to the divider of a partition.
+func (t *table) cell(column frame.Rect, i int) frame.Rect {
+	rows := t.pitch
+	if rows > 1 && (rows > 2 || t.dividesAfter(i)) {
+		rows--
+	}
+	return frame.Rect{X: column.X, Y: column.Y + 1 + i*t.pitch, W: column.W, H: rows}.Intersect(column)
+}
+
+func (t *table) dividesAfter(i int) bool {
+	return i+1 < len(t.in.View.Members) && t.partition.side[i] != t.partition.side[i+1]
+}
+
+func (t *table) drawName(r frame.Rect, m *state.MemberView) {
+	c := t.describeRole(m)
+	margin := span{" ", t.c.Dim}
+	if len(t.partition.sides) > 1 && t.pitch == 1 && t.partition.side[m.ID-1] != t.partition.largest() {
+		margin = span{"▌", t.c.Fault.Text} // there is no row for a divider
+	}
+	style := bold(c.hue.Text)
+	if t.in.Selection.Member == m.ID {
+		style = style.With(frame.Reverse)
+	}
+	t.line(r, margin, span{name(m.ID), style}, span{c.symbol, c.hue.Text})
+	if r.W > 5 {
+		t.line(indent(r, 5), span{shortTerm(m.Raft.Term), t.c.Text})
+		if r.H > 1 && t.pitch > 2 && frame.Width(c.role) < r.W {
+			t.line(indent(r.Row(1), 1), span{c.role, c.hue.Text})
+		}
+	}
+	t.in.Selectable(t.f, r.Row(0), view.Selection{Kind: view.Member, Member: m.ID})
+}
+
+// drawDividers continues the partition through the table, and says which sides have a quorum.
+func (t *table) drawDividers() {
+	for i := range t.in.View.Members {
+		r := t.box.Inset(1, 1).Row((i + 1) * t.pitch)
+		if t.pitch == 1 || !t.dividesAfter(i) || r.Empty() {
+			continue
+		}
+		above, under := t.sideVerdict(t.partition.side[i]), t.sideVerdict(t.partition.side[i+1])
+		above.text, under.text = " ▲ "+above.text+"  ", " ▼ "+under.text+" "
+		t.f.HLine(r.X, r.Y, r.W, t.c.Fault.Text, '╌')
+		t.line(indent(r, t.names.W-1), above, under)
+	}
+}

@@ -1,0 +1,115 @@
+package cluster
+
+import (
+	"etcdscope/lessons/explain"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/theme"
+)
+
+// tally is a count toward a quorum. In a joint configuration it has two rows.
+type tally struct {
+	explain.Tally
+	hue    theme.Hue // of the seats that count, until they are a quorum
+	coming theme.Hue // of the seats whose response is in flight
+}
+
+// rows returns the height of the tally with seats of the given height. Height 0 is one line without a bracket.
+func (t *tally) rows(seatHeight int) int { return t.N * (seatHeight + 1) }
+
+// drawTally draws one seat per voter, filled from the left, and a bracket under as many seats as make a quorum.
+func (p *painter) drawTally(r frame.Rect, t *tally, seatHeight int) {
+	for i := range t.N {
+		var area frame.Rect
+		area, r = r.SplitTop(seatHeight + 1)
+		if area.Empty() {
+			return
+		}
+		if t.N > 1 {
+			area = indent(area, p.line(area, span{[...]string{"C-new ", "C-old "}[i], p.c.Dim})-area.X)
+		}
+		p.drawSeats(area, t, &t.Rows[i], seatHeight)
+	}
+}
+
+func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int) {
+	hue := t.hue
+	if row.Yes.Len() >= row.Need {
+		hue = p.c.Committed
+	}
+	count := number(row.Yes.Len()) + "/" + number(row.Of)
+	pitch := min((r.W-len(count)-1)/max(1, row.Of), 3+2*max(height, 1))
+	if pitch < 3 {
+		p.line(r, span{count + " ", bold(hue.Text)}, span{p.quorumText(row), p.c.Text})
+		return
+	}
+	seat := frame.Rect{X: r.X, Y: r.Y, W: pitch - 1, H: max(height, 1)}
+	put := func(style frame.Style, texts ...string) {
+		p.pill(seat, style, fitting(seat.W, texts...))
+		seat.X += pitch
+	}
+	for _, id := range row.Yes.All() {
+		put(hue.Solid, name(id))
+	}
+	for _, id := range row.Coming.All() {
+		put(t.coming.Soft, name(id)+"…", "…")
+	}
+	for range row.Of - row.Yes.Len() - row.Coming.Len() {
+		put(p.c.Neutral.Soft, "·")
+	}
+	p.f.Text(seat.X, r.Y+(seat.H-1)/2, bold(hue.Text), count)
+
+	width := row.Need*pitch - 1
+	if height == 0 {
+		p.f.Rune(r.X+width, r.Y, p.c.Strong, '┃')
+		p.line(indent(r, seat.X+len(count)+1-r.X).Row(0), span{fitting(r.Right()-seat.X-len(count)-1, p.quorumText(row), ""), p.c.Dim})
+		return
+	}
+	p.drawBracket(indent(r.Row(height), 0), width, p.quorumText(row), hue)
+}
+
+func (p *painter) quorumText(row *explain.Row) string {
+	return p.in.T("view.cluster.quorum", "n", number(row.Need))
+}
+
+// drawBracket underlines the first width cells of r, with a label inside the bracket or after it.
+func (p *painter) drawBracket(r frame.Rect, width int, label string, hue theme.Hue) {
+	if r.Empty() {
+		return
+	}
+	p.f.HLine(r.X, r.Y, width, hue.Text, '─')
+	p.f.Rune(r.X, r.Y, hue.Text, '╰')
+	p.f.Rune(r.X+width-1, r.Y, hue.Text, '╯')
+	if label = " " + label + " "; frame.Width(label) <= width-2 {
+		p.f.TextIn(frame.Rect{X: r.X, Y: r.Y, W: width, H: 1}, frame.Center, bold(hue.Text), label)
+	} else {
+		p.line(indent(r, width), span{label, bold(hue.Text)})
+	}
+}
+
+// drawBigTally draws the count in large digits beside a caption, above tall seats. It returns the space that is left.
+func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rect {
+	row, hue := &t.Rows[0], t.hue
+	if row.Yes.Len() >= row.Need {
+		hue = p.c.Committed
+	}
+	if t.N == 1 && r.H >= bigRows+4 {
+		end := p.drawBig(r.X, r.Y, hue.Text, number(row.Yes.Len())+"/"+number(row.Of))
+		p.f.TextWrap(frame.Rect{X: end + 1, Y: r.Y, W: r.Right() - end - 1, H: bigRows}, p.c.Strong, caption)
+		r = below(r, bigRows)
+	}
+	height := min(3, max(0, r.H/t.N-1))
+	p.drawTally(r, t, height)
+	return below(r, t.rows(height)+1)
+}
+
+// counted returns how many different members count in a tally.
+func counted(t *explain.Tally) (ids []raft.ID) {
+	ids = append(ids, t.Rows[0].Yes.All()...)
+	for _, id := range t.Rows[1].Yes.All() {
+		if !t.Rows[0].Yes.Has(id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
