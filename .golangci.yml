@@ -45,7 +45,6 @@ linters:
             - "!${config-path}/tui/**"
             - "!${config-path}/scopetest/*.go"
             - "!${config-path}/cluster/interop/**"
-            - "!${config-path}/cluster/fuzz/**"
             - "!${config-path}/cluster/grpcserver/*.go"
             - "!${config-path}/cluster/session/*.go"
             - "!${config-path}/mvcc/auth/memo.go"
@@ -79,11 +78,8 @@ linters:
           files: ["${config-path}/watch/*.go", "!$test"]
           deny: [*cmd, *tui, *lessons, *cluster, *raft]
         cluster:
-          files: ["${config-path}/cluster/**", "!$test", "!${config-path}/cluster/interop/**", "!${config-path}/cluster/fuzz/**"]
+          files: ["${config-path}/cluster/**", "!$test", "!${config-path}/cluster/interop/**"]
           deny: [*cmd, *tui, *lessons]
-        fuzz: # It describes counterexamples with the message catalog in lessons/i18n.
-          files: ["${config-path}/cluster/fuzz/**", "!$test"]
-          deny: [*cmd, *tui]
         simulator:
           files: ["${config-path}/cluster/*.go", "!$test"]
           deny:

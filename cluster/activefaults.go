@@ -11,7 +11,7 @@ import (
 
 // SetMemberFault injects the generic fault t on the given members, or clears it if arg is 0.
 func (c *Cluster) SetMemberFault(t *fault.Type, ids []raft.ID, arg int64, e *event.Event) {
-	c.changed(fault.Change{Kind: genericKind(arg), Type: t, Arg: arg, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: genericKind(arg), Type: t, Arg: arg, Members: ids}, e)
 	for _, id := range ids {
 		c.setFault(fault.Active{Type: t, Member: id, Arg: arg})
 	}

@@ -19,32 +19,32 @@ import (
 
 // Cluster is a running world. Make it with New; it is not safe for concurrent use.
 type Cluster struct {
-	config    *config.Config // replaced, never changed: views share it
-	origin    *server.Origin // nil: it began empty
-	dir       string
-	now       clock.Time
-	events    uint64 // ID of the last event
-	looks     uint64 // that came to nothing
-	hash      uint64 // of all events so far
-	queue     clock.Queue[event.ScheduledEvent]
-	answered  int // operations that have ended since the last sweep
-	net       *network.Network
-	members   []*server.Server     // members[i] has ID i+1
-	held      []transport.InFlight // messages that links hold back, in order of message ID
-	clients   *client.Clients
-	lastMsg   uint64
-	proposals ring                 // which operation an entry serves
-	terms     state.CommittedTerms // of the committed entries
-	news      news
-	faults    fault.List                  // faults active after the last command; the only record of the generic ones
-	given     [config.MaxNodes + 1]string // the addresses under which real programs have added members
+	config       *config.Config // replaced, never changed: views share it
+	origin       *server.Origin // nil: it began empty
+	dir          string
+	now          clock.Time
+	events       uint64 // ID of the last event
+	skipped      uint64 // that came to nothing
+	hash         uint64 // of all events so far
+	queue        clock.Queue[event.ScheduledEvent]
+	completedOps int // operations that have ended since the last sweep
+	net          *network.Network
+	members      []*server.Server     // members[i] has ID i+1
+	held         []transport.InFlight // messages that links hold back, in order of message ID
+	clients      *client.Clients
+	lastMsg      uint64
+	proposals    proposalRing         // which operation an entry serves
+	terms        state.CommittedTerms // of the committed entries
+	milestones   milestoneState
+	faults       fault.List                  // faults active after the last command; the only record of the generic ones
+	externalURLs [config.MaxNodes + 1]string // the addresses under which real programs have added members
 
 	dropped, duplicated, delivered uint64
 
-	facts []raft.TraceEvent    // arena of the facts of events: handed out in pieces, never reused
-	sent  []*transport.Message // arena of the messages of events
-	view  *state.View
-	brief *state.View // the same without what is on its way
+	traceArena  []raft.TraceEvent    // arena of the facts of events: handed out in pieces, never reused
+	sentArena   []*transport.Message // arena of the messages of events
+	view        *state.View
+	partialView *state.View // the same without what is on its way
 }
 
 // New starts a cluster at time 0 with all members up and nothing happened yet. Members' backends live in
@@ -55,15 +55,15 @@ func New(cfg config.Config, dir string) (*Cluster, error) {
 		return nil, err
 	}
 	c := &Cluster{config: &cfg, dir: dir}
-	c.clients = client.NewClients(surroundings{c}, c.config)
-	if err := c.found(0); err != nil {
+	c.clients = client.NewClients(clientEnv{c}, c.config)
+	if err := c.bootstrap(0); err != nil {
 		return nil, err
 	}
 	return c, nil
 }
 
-// found starts the members of the configuration on new machines, with whole links between them.
-func (c *Cluster) found(by uint64) error {
+// bootstrap starts the members of the configuration on new machines, with whole links between them.
+func (c *Cluster) bootstrap(by uint64) error {
 	cfg := c.config
 	c.net = network.New(cfg.Seed, cfg.Nodes, cfg.Timing.LinkMin, cfg.Timing.LinkMax)
 	c.members = nil
@@ -89,18 +89,18 @@ func (c *Cluster) Step(e *event.Event) bool {
 		}
 		c.now = max(c.now, it.At) // what a paused member left undone may be older
 		c.begin(e, &it.What)
-		happened := c.happen(&it.What, e)
-		if c.dies(e) || happened {
+		happened := c.dispatch(&it.What, e)
+		if c.checkFatal(e) || happened {
 			c.finish(e)
 			return true
 		}
-		c.looks++
+		c.skipped++
 	}
 }
 
-// dies looks whether the member of e has met what it cannot live with: a command or a look from outside may have been
+// checkFatal looks whether the member of e has met what it cannot live with: a command or a look from outside may have been
 // the cause.
-func (c *Cluster) dies(e *event.Event) bool {
+func (c *Cluster) checkFatal(e *event.Event) bool {
 	return e.Member != raft.None && c.member(e.Member).StopOnFatalError(e)
 }
 
@@ -112,7 +112,7 @@ func (c *Cluster) begin(e *event.Event, it *event.ScheduledEvent) {
 
 // finish makes e part of history.
 func (c *Cluster) finish(e *event.Event) {
-	e.Level, e.Milestone = e.ComputeLevel(), c.stops(e)
+	e.Level, e.Milestone = e.ComputeLevel(), c.isMilestone(e)
 	for _, m := range c.members {
 		e.Roles = e.Roles.With(m.ID(), m.Role())
 	}
@@ -120,8 +120,8 @@ func (c *Cluster) finish(e *event.Event) {
 	c.hash = e.ChainHash(c.hash)
 }
 
-// happen dispatches; it is false when the item is stale and nothing happened.
-func (c *Cluster) happen(it *event.ScheduledEvent, e *event.Event) bool {
+// dispatch dispatches; it is false when the item is stale and nothing happened.
+func (c *Cluster) dispatch(it *event.ScheduledEvent, e *event.Event) bool {
 	if cl := c.clients.Sleeper(it); cl != nil {
 		if !c.stale(it) { // else Next may have dropped it already
 			cl.Keep(c.now, it)
@@ -151,13 +151,13 @@ func (c *Cluster) happen(it *event.ScheduledEvent, e *event.Event) bool {
 	case it.Kind == event.WatchEvent:
 		return c.clients.WatchEvent(it, e)
 	case it.From != raft.None: // it comes from another member
-		if !c.peerArrives(it) {
+		if !c.peerDeliverable(it) {
 			return false
 		}
 	}
 	done := m.Do(&it.Task, e)
 	if done && it.Kind == event.SnapshotReceived {
-		c.report(it.Msg, true, e.ID)
+		c.reportToSender(it.Msg, true, e.ID)
 	}
 	return done
 }
@@ -172,7 +172,7 @@ func (c *Cluster) after(d clock.Time, it event.ScheduledEvent) { c.queue.Push(c.
 func (c *Cluster) Now() clock.Time { return c.now }
 
 // SkippedEvents is how often something that was planned came to nothing: that is no event, but it takes time.
-func (c *Cluster) SkippedEvents() uint64 { return c.looks }
+func (c *Cluster) SkippedEvents() uint64 { return c.skipped }
 
 // Next is when something is planned. Nothing happens before, and what is planned may come to nothing.
 func (c *Cluster) Next() (clock.Time, bool) {
@@ -183,26 +183,26 @@ func (c *Cluster) Next() (clock.Time, bool) {
 			return 0, false
 		case c.stale(&it.What):
 			c.queue.Pop()
-		case c.asleep(&it.What):
-			return c.nextAwake()
+		case c.blockedByPause(&it.What):
+			return c.nextRunnable()
 		default:
 			return max(c.now, it.At), true // what a paused member left undone is older
 		}
 	}
 }
 
-// nextAwake looks behind what paused members will leave undone.
-func (c *Cluster) nextAwake() (at clock.Time, ok bool) {
+// nextRunnable looks behind what paused members will leave undone.
+func (c *Cluster) nextRunnable() (at clock.Time, ok bool) {
 	c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
-		if (!ok || it.At < at) && !c.stale(&it.What) && !c.asleep(&it.What) {
+		if (!ok || it.At < at) && !c.stale(&it.What) && !c.blockedByPause(&it.What) {
 			at, ok = it.At, true
 		}
 	})
 	return max(c.now, at), ok
 }
 
-// asleep says whether an item waits for a member or a client that is paused.
-func (c *Cluster) asleep(it *event.ScheduledEvent) bool {
+// blockedByPause says whether an item waits for a member or a client that is paused.
+func (c *Cluster) blockedByPause(it *event.ScheduledEvent) bool {
 	if c.clients.Sleeper(it) != nil {
 		return true
 	}
@@ -213,27 +213,27 @@ func (c *Cluster) asleep(it *event.ScheduledEvent) bool {
 	return c.member(it.Member).Defers(&it.Task)
 }
 
-// ended says whether no client waits for the answer to an operation.
-func (c *Cluster) ended(op api.OpID) bool {
+// opFinished says whether no client waits for the answer to an operation.
+func (c *Cluster) opFinished(op api.OpID) bool {
 	o, _ := c.clients.Op(op)
 	return o == nil || o.State != api.OpPending
 }
 
-// sweep takes time limits out of the queue whose operations were answered in time: every copy of the world has one of
+// sweepTimeouts takes time limits out of the queue whose operations were answered in time: every copy of the world has one of
 // the queue. It waits until there are many, so that an answer costs little.
-func (c *Cluster) sweep() {
-	if c.answered++; c.answered < sweepAt || c.answered < c.queue.Len()/2 {
+func (c *Cluster) sweepTimeouts() {
+	if c.completedOps++; c.completedOps < sweepThreshold || c.completedOps < c.queue.Len()/2 {
 		return
 	}
-	c.answered = 0
+	c.completedOps = 0
 	c.queue.RemoveIf(func(it *clock.Item[event.ScheduledEvent]) bool {
 		ends := it.What.Kind == event.ClientTimeout || it.What.Kind == event.RequestTimeout
-		return ends && c.ended(it.What.Op)
+		return ends && c.opFinished(it.What.Op)
 	})
 }
 
-// sweepAt is how many operations must have ended at least before anybody looks for what they left.
-const sweepAt = 64
+// sweepThreshold is how many operations must have ended at least before anybody looks for what they left.
+const sweepThreshold = 64
 
 // stale says whether nothing will come of an item: its process is gone, or its client has been answered.
 func (c *Cluster) stale(it *event.ScheduledEvent) bool {
@@ -241,9 +241,9 @@ func (c *Cluster) stale(it *event.ScheduledEvent) bool {
 	case event.Deliver:
 		return false
 	case event.ClientRequest, event.ClientResponse, event.ClientTimeout, event.KeepAliveDue:
-		return c.ended(it.Op)
+		return c.opFinished(it.Op)
 	case event.RequestTimeout:
-		if c.ended(it.Op) {
+		if c.opFinished(it.Op) {
 			return true
 		}
 	}
@@ -261,17 +261,17 @@ func (c *Cluster) Clone() (*Cluster, error) {
 	d.net = c.net.Clone()
 	d.held = slices.Clone(c.held)
 	d.terms.Runs = slices.Clone(c.terms.Runs)
-	d.news.campaigns = slices.Clone(c.news.campaigns)
-	d.facts, d.sent = nil, nil
-	d.clients = c.clients.Clone(surroundings{&d})
+	d.milestones.campaigns = slices.Clone(c.milestones.campaigns)
+	d.traceArena, d.sentArena = nil, nil
+	d.clients = c.clients.Clone(clientEnv{&d})
 	d.members = make([]*server.Server, len(c.members))
 	for i, m := range c.members {
-		h := &machine{world: &d}
+		h := &host{cluster: &d}
 		n, err := m.Clone(h)
 		if err != nil {
 			return nil, fmt.Errorf("clone member n%d: %w", m.ID(), err)
 		}
-		h.member, d.members[i] = n, n
+		h.server, d.members[i] = n, n
 	}
 	return &d, nil
 }
@@ -299,8 +299,8 @@ func (c *Cluster) Bytes() int64 {
 	return total
 }
 
-// ring remembers which operation the newest proposals serve, so that events far from the client can say so.
-type ring struct {
+// proposalRing remembers which operation the newest proposals serve, so that events far from the client can say so.
+type proposalRing struct {
 	slots [512]struct {
 		term  raft.Term
 		index raft.Index
@@ -309,13 +309,13 @@ type ring struct {
 	}
 }
 
-func (r *ring) put(term raft.Term, index raft.Index, op api.OpID, event uint64) {
+func (r *proposalRing) put(term raft.Term, index raft.Index, op api.OpID, event uint64) {
 	s := &r.slots[index%raft.Index(len(r.slots))]
 	s.term, s.index, s.op, s.event = term, index, op, event
 }
 
 // get returns the operation of an entry and the event that proposed it, or zeros.
-func (r *ring) get(term raft.Term, index raft.Index) (api.OpID, uint64) {
+func (r *proposalRing) get(term raft.Term, index raft.Index) (api.OpID, uint64) {
 	s := &r.slots[index%raft.Index(len(r.slots))]
 	if s.term == term && s.index == index {
 		return s.op, s.event

@@ -22,8 +22,8 @@ func (c *Cluster) Do(cmd control.Command, e *event.Event) error {
 	c.now = max(c.now, cmd.At)
 	kept := cmd
 	*e = event.Event{ID: c.events + 1, At: c.now, Kind: event.UserCommand, Payload: &kept}
-	c.carryOut(&kept, e)
-	c.dies(e)
+	c.execute(&kept, e)
+	c.checkFatal(e)
 	c.finish(e)
 	return nil
 }
@@ -39,32 +39,32 @@ func (c *Cluster) check(cmd *control.Command) error {
 	case cmd.ClientAction == nil || cmd.ClientAction.Body == nil:
 		return &errdefs.CommandError{Reason: errdefs.EmptyCommand, Text: cmd.Kind.String()}
 	}
-	return c.checkAsk(cmd.ClientAction)
+	return c.checkClientAction(cmd.ClientAction)
 }
 
-// checkAsk refuses requests that cannot even be sent: a file may name members and clients that do not exist.
-func (c *Cluster) checkAsk(a *control.ClientAction) error {
+// checkClientAction refuses requests that cannot even be sent: a file may name members and clients that do not exist.
+func (c *Cluster) checkClientAction(a *control.ClientAction) error {
 	if a.Client > maxClients {
 		return &errdefs.CommandError{Reason: errdefs.NoSuchClient, Text: "c" + strconv.Itoa(a.Client), N: maxClients}
 	}
-	if err := cmp.Or(c.CheckMembers(a.Endpoints), c.knows(a.Via), c.clients.Check(a)); err != nil {
+	if err := cmp.Or(c.CheckMembers(a.Endpoints), c.checkIDs(a.Via), c.clients.Check(a)); err != nil {
 		return err
 	}
-	err := c.checkChange(a.Body)
+	err := c.checkConfChange(a.Body)
 	if _, adds := a.Body.(*api.MemberAdd); err != nil && !adds && a.External() {
 		return membership.ErrIDNotFound // a member would say that, but there is no place for such a number
 	}
 	return err
 }
 
-// carryOut does what makes sense.
-func (c *Cluster) carryOut(cmd *control.Command, e *event.Event) {
+// execute does what makes sense.
+func (c *Cluster) execute(cmd *control.Command, e *event.Event) {
 	if o, ok := cmd.Action.(Action); ok {
 		before := c.activeFaults()
 		o.Do(c, e)
 		c.recordFaults(before, e)
 		return
 	}
-	c.meets(cmd.ClientAction.Endpoints, e)
-	c.ask(cmd.ClientAction, e)
+	c.attribute(cmd.ClientAction.Endpoints, e)
+	c.sendRequest(cmd.ClientAction, e)
 }

@@ -17,34 +17,34 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// stopWhole is how many events a run has that is stopped at every one.
-const stopWhole = 480
+// fullRunEvents is how many events a run has that is stopped at every one.
+const fullRunEvents = 480
 
 // TestStopAtEveryEvent: many short runs of puts, transactions, deletions, leases, users, compactions, defragmentations,
 // snapshots, saved databases and changes of the membership, each stopped as a whole at each of its events, once by
 // kill -9 and once by cutting the power. Afterwards every member starts, all of them hold the same, and everything that
 // a client had been told is there. At every fourth stop porcupine judges what the clients saw, and now and then a
 // database that was saved begins another cluster.
-func TestStopAtEveryEvent(t *testing.T) {
+func TestCrashAtEveryEvent(t *testing.T) {
 	const shards = 4
-	runs, events := effort.Pick(8, 200, 200), effort.Pick(20, 40, stopWhole)
-	var met [shards]map[string]int
+	runs, events := effort.Pick(8, 200, 200), effort.Pick(20, 40, fullRunEvents)
+	var seen [shards]map[string]int
 	for shard := range shards {
-		met[shard] = map[string]int{}
+		seen[shard] = map[string]int{}
 		t.Run(fmt.Sprint(shard), func(t *testing.T) {
 			t.Parallel()
 			for seed := shard; seed < runs; seed += shards {
-				r := newStopRun(t, effort.Seed()+uint64(seed), nil)
-				if events < stopWhole {
-					for range r.draw(300) { // so that the stops find everything in the middle of something
+				r := newCrashRun(t, effort.Seed()+uint64(seed), nil)
+				if events < fullRunEvents {
+					for range r.intn(300) { // so that the stops find everything in the middle of something
 						r.step()
 					}
 				}
 				for range events {
 					r.step()
-					r.tally(met[shard])
+					r.countActivities(seen[shard])
 					for _, kind := range []opcode.Code{opcode.Crash, opcode.Poweroff} {
-						if err := r.stop(kind); err != nil {
+						if err := r.crash(kind); err != nil {
 							t.Fatalf("seed %d, event %d, %v: %v", effort.Seed()+uint64(seed), r.c.events, kind, err)
 						}
 					}
@@ -58,7 +58,7 @@ func TestStopAtEveryEvent(t *testing.T) {
 			"member to be started", "learner", "judged history", "restored database",
 		} {
 			n := 0
-			for _, m := range met {
+			for _, m := range seen {
 				n += m[what]
 			}
 			if n == 0 && !effort.Quick() {
@@ -68,19 +68,19 @@ func TestStopAtEveryEvent(t *testing.T) {
 	})
 }
 
-// tally counts what the members are in the middle of.
-func (r *stopRun) tally(met map[string]int) {
-	met["judged history"], met["restored database"] = met["judged history"]+r.judged, met["restored database"]+r.restored
-	r.judged, r.restored = 0, 0
+// countActivities counts what the members are in the middle of.
+func (r *crashRun) countActivities(seen map[string]int) {
+	seen["judged history"], seen["restored database"] = seen["judged history"]+r.checked, seen["restored database"]+r.restored
+	r.checked, r.restored = 0, 0
 	r.c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
 		if it.What.Response != nil && it.What.Response.Backup != nil {
-			met["stream of a database"]++
+			seen["stream of a database"]++
 		}
 	})
 	for _, m := range r.c.members {
 		if !m.Up() {
-			if r.c.waits(m) {
-				met["member to be started"]++
+			if r.c.awaitsFirstStart(m) {
+				seen["member to be started"]++
 			}
 			continue
 		}
@@ -91,18 +91,18 @@ func (r *stopRun) tally(met map[string]int) {
 			"learner": self != nil && self.IsLearner, "removal": len(v.Removed) > 0,
 		} {
 			if is {
-				met[what]++
+				seen[what]++
 			}
 		}
 	}
 }
 
 // TestStopFindsLostWrites: without the rules to wait for the disk, the same stops find acknowledged writes gone.
-func TestStopFindsLostWrites(t *testing.T) {
-	r := newStopRun(t, 4, []string{"apply-after-fsync", "ack-after-fsync", "own-ack-after-fsync"})
+func TestCrashRunDetectsLostWrites(t *testing.T) {
+	r := newCrashRun(t, 4, []string{"apply-after-fsync", "ack-after-fsync", "own-ack-after-fsync"})
 	for range 2000 {
 		r.step()
-		if err := r.stop(opcode.Poweroff); err != nil {
+		if err := r.crash(opcode.Poweroff); err != nil {
 			t.Log(err)
 			return
 		}
@@ -111,19 +111,19 @@ func TestStopFindsLostWrites(t *testing.T) {
 }
 
 // TestStopJudges: a read of what nobody wrote, and a database with other keys than were saved, are found.
-func TestStopJudges(t *testing.T) {
-	r := newStopRun(t, 5, nil)
+func TestCrashRunDetectsAnomalies(t *testing.T) {
+	r := newCrashRun(t, 5, nil)
 	for r.saved == nil || r.c.leader() == raft.None {
 		r.step()
 	}
-	if err := errors.Join(r.judge(r.c), r.restore()); err != nil {
+	if err := errors.Join(r.checkLinearizable(r.c), r.restore()); err != nil {
 		t.Fatal(err)
 	}
 	r.seen.add(&api.Op{
 		Request: api.Request{Body: &api.Get{RangeOp: mvcc.RangeOp{Key: []byte("k1")}}}, State: api.OpDone,
 		KVs: []mvcc.KeyValue{{Value: []byte("of nobody")}},
 	})
-	if err := r.judge(r.c); err == nil {
+	if err := r.checkLinearizable(r.c); err == nil {
 		t.Error("a value that nobody wrote was read, and that is linearizable")
 	}
 	r.saved.keys += "one more"
@@ -132,32 +132,32 @@ func TestStopJudges(t *testing.T) {
 	}
 }
 
-// stopRun is one seeded run.
-type stopRun struct {
-	t     *testing.T
-	c     *Cluster
-	seed  uint64
-	draws uint64
-	busy  int // requests without an answer
-	n     int // requests so far
-	acks  []told
-	seen  histories
-	saved *savedDB // the newest database that a client has
+// crashRun is one seeded run.
+type crashRun struct {
+	t         *testing.T
+	c         *Cluster
+	seed      uint64
+	randCalls uint64
+	busy      int // requests without an answer
+	n         int // requests so far
+	acks      []ack
+	seen      histories
+	saved     *savedDB // the newest database that a client has
 
-	turn             int // stops so far
-	judged, restored int
+	crashes           int // stops so far
+	checked, restored int
 }
 
-// told is a write that was acknowledged.
-type told struct {
+// ack is a write that was acknowledged.
+type ack struct {
 	rev        int64
 	key, value string
 }
 
-func newStopRun(t *testing.T, seed uint64, off []string) *stopRun {
-	flags := frequent
+func newCrashRun(t *testing.T, seed uint64, off []string) *crashRun {
+	flags := frequentSnapshots
 	flags.CompactionBatchLimit, flags.InitialCorruptCheck = 3, seed%5 == 0
-	r := &stopRun{t: t, seed: seed}
+	r := &crashRun{t: t, seed: seed}
 	r.c = start(t, config.Config{
 		Seed: seed, Nodes: []int{1, 3, 3, 2}[seed%4], Profile: config.ProfileNames()[seed/4%2], Flags: flags, Off: off,
 	})
@@ -168,19 +168,19 @@ func newStopRun(t *testing.T, seed uint64, off []string) *stopRun {
 	return r
 }
 
-func (r *stopRun) draw(n int) int {
-	r.draws++
-	return int(clock.Rand(r.seed, 77, 0, 0, r.draws) % uint64(n))
+func (r *crashRun) intn(n int) int {
+	r.randCalls++
+	return int(clock.Rand(r.seed, 77, 0, 0, r.randCalls) % uint64(n))
 }
 
 // step makes one event happen: a request while few are on their way, else the next one.
-func (r *stopRun) step() {
+func (r *crashRun) step() {
 	r.t.Helper()
 	var e event.Event
-	if r.draw(8) == 0 {
+	if r.intn(8) == 0 {
 		r.startNew(r.c)
 	}
-	if r.busy < 2 && r.draw(6) == 0 && r.c.leader() != raft.None {
+	if r.busy < 2 && r.intn(6) == 0 && r.c.leader() != raft.None {
 		if err := r.c.Do(r.request(), &e); err == nil {
 			r.busy++
 			return
@@ -196,29 +196,29 @@ func (r *stopRun) step() {
 	if o, _ := r.c.clients.Op(e.Op); o != nil {
 		r.seen.add(o)
 		if o.State == api.OpDone {
-			r.note(o)
+			r.recordAck(o)
 		}
 	}
 }
 
-func (r *stopRun) note(o *api.Op) {
+func (r *crashRun) recordAck(o *api.Op) {
 	switch b := o.Body.(type) {
 	case *api.Put:
-		r.acks = append(r.acks, told{o.Rev, string(b.Key), string(b.Value)})
+		r.acks = append(r.acks, ack{o.Rev, string(b.Key), string(b.Value)})
 	case *api.Txn:
 		for _, op := range b.Success {
-			r.acks = append(r.acks, told{o.Rev, string(op.Put.Key), string(op.Put.Value)})
+			r.acks = append(r.acks, ack{o.Rev, string(op.Put.Key), string(op.Put.Value)})
 		}
 	case *api.SnapshotSave:
-		r.keep(o)
+		r.recordBackup(o)
 	}
 }
 
-func (r *stopRun) request() control.Command {
+func (r *crashRun) request() control.Command {
 	r.n++
-	write := fmt.Sprintf("k%d %d", r.draw(5), r.n)
+	write := fmt.Sprintf("k%d %d", r.intn(5), r.n)
 	key, value, _ := strings.Cut(write, " ")
-	switch r.draw(15) {
+	switch r.intn(15) {
 	case 0:
 		return Line("del " + key)
 	case 1:
@@ -232,11 +232,11 @@ func (r *stopRun) request() control.Command {
 	case 5:
 		return Line(fmt.Sprintf("compact %d", max(1, r.c.member(r.c.leader()).Store().Revision()-2)))
 	case 6:
-		return Line(fmt.Sprintf("defrag n%d", r.draw(len(r.c.members))+1))
+		return Line(fmt.Sprintf("defrag n%d", r.intn(len(r.c.members))+1))
 	case 7:
 		return Line("snapshot save x")
 	case 8:
-		return r.change()
+		return r.confChange()
 	case 9: // a change of the users
 		return Line([]string{"user add alice --no-password", "user delete alice", "user add bob:secret"}[r.n%3])
 	case 10:
@@ -245,15 +245,15 @@ func (r *stopRun) request() control.Command {
 	return Line("put " + write)
 }
 
-// stop stops a copy of the world, starts it again and looks.
-func (r *stopRun) stop(kind opcode.Code) error {
+// crash stops a copy of the world, starts it again and looks.
+func (r *crashRun) crash(kind opcode.Code) error {
 	r.t.Helper()
 	d, err := r.c.Clone()
 	if err != nil {
 		r.t.Fatal(err)
 	}
 	defer closeCluster(r.t, d)
-	if err := r.startAgain(d, kind); err != nil {
+	if err := r.crashAndRestart(d, kind); err != nil {
 		return err
 	}
 	for end := d.now + 30*clock.Second; d.now < end && !settled(d); r.startNew(d) {
@@ -263,23 +263,23 @@ func (r *stopRun) stop(kind opcode.Code) error {
 	if !settled(d) {
 		return fmt.Errorf("not settled at %v", d.now)
 	}
-	if err := r.look(d); err != nil {
+	if err := r.checkStores(d); err != nil {
 		return err
 	}
-	if r.turn++; r.turn%4 == 0 {
-		if err := r.judge(d); err != nil {
+	if r.crashes++; r.crashes%4 == 0 {
+		if err := r.checkLinearizable(d); err != nil {
 			return err
 		}
 	}
-	if r.turn%40 == 0 && r.saved != nil {
+	if r.crashes%40 == 0 && r.saved != nil {
 		return r.restore()
 	}
 	return nil
 }
 
-// look compares the members' stores with each other and with what clients were told.
-func (r *stopRun) look(d *Cluster) error {
-	members := belonging(d)
+// checkStores compares the members' stores with each other and with what clients were told.
+func (r *crashRun) checkStores(d *Cluster) error {
+	members := leaderMembers(d)
 	first, compacted, err := members[0].Store().HashKV(0)
 	if err != nil {
 		return err

@@ -16,63 +16,63 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// atWork are commands that read or write the files of n1.
-var atWork = []string{
+// fileCommands are commands that read or write the files of n1.
+var fileCommands = []string{
 	"defrag n1", "snapshot save copy.db --via n1", "endpoint hashkv n1", "compact now --physical --via n1",
 	"get a --serializable --via n1", "put a 2 --via n1", "txn then put b 3; get a --via n1", "lease grant 9 --via n1",
 	"watch a --rev 3 --via n1", "restart n2", "member add --learner", "move-leader n1", "del b --via n1",
 }
 
-var deaths = []string{"crash n1", "poweroff n1"}
+var stopCommands = []string{"crash n1", "poweroff n1"}
 
 // TestDamagedFiles: whatever is damaged of a member's files, at rest or in the middle of its work, the member goes on
 // or stops, and if it stops it names a file that is damaged. Nothing panics, nothing stands still, nobody waits for
 // ever.
 func TestDamagedFiles(t *testing.T) {
-	first := world{t: t, level: event.LevelSummary}
+	first := runner{t: t, level: event.LevelSummary}
 	first.start(config.Config{Nodes: 3, Seed: 1, Flags: config.Flags{SnapshotCount: 4, WALSegmentBytes: 1500}})
 	first.play("until elected", "put a 1", "put b 1", "put a 2", "lease grant 60", "run 1s")
 	first.play("put c 3", "put a 4", "put d 5", "run 1s")
-	met := map[string]int{}
+	seen := map[string]int{}
 	rapid.Check(t, func(r *rapid.T) {
 		c, err := first.c.Clone()
 		if err != nil {
 			r.Fatal(err)
 		}
-		w := world{t: t, c: c, level: event.LevelSummary}
+		w := runner{t: t, c: c, level: event.LevelSummary}
 		defer func() {
 			if err := c.Close(); err != nil {
 				r.Error(err)
 			}
 		}()
-		w.damage(r, met)
+		w.damage(r, seen)
 	})
 	if testing.Short() {
 		return // a few runs need not meet everything
 	}
 	for _, file := range []string{"db", "wal", "snap"} {
-		if met[file+" at rest"] == 0 || met[file+" at work"] == 0 {
-			t.Errorf("no damage of %s was ever found: %v", file, met)
+		if seen[file+" at rest"] == 0 || seen[file+" at work"] == 0 {
+			t.Errorf("no damage of %s was ever found: %v", file, seen)
 		}
 	}
 }
 
 // damage lets n1 work, or not, damages a file of it, and starts it again.
-func (w *world) damage(r *rapid.T, met map[string]int) {
+func (w *runner) damage(r *rapid.T, seen map[string]int) {
 	when := rapid.SampledFrom([]string{"at rest", "at work"}).Draw(r, "when")
 	if when == "at rest" {
-		w.play(rapid.SampledFrom(deaths).Draw(r, "stop"))
+		w.play(rapid.SampledFrom(stopCommands).Draw(r, "stop"))
 	} else {
 		w.play(
-			rapid.SampledFrom(atWork).Draw(r, "command"),
+			rapid.SampledFrom(fileCommands).Draw(r, "command"),
 			fmt.Sprintf("run %dms", rapid.IntRange(1, 40).Draw(r, "wait")),
 		)
 	}
 	file, flipped := w.damageFile(r)
-	w.play(rapid.SampledFrom(atWork).Draw(r, "next"), "run 1s")
-	w.names(r, file, when, met)
-	w.play("disk repair n1", rapid.SampledFrom(deaths).Draw(r, "end"), "restart n1", "run 10s")
-	w.names(r, file, when, met)
+	w.play(rapid.SampledFrom(fileCommands).Draw(r, "next"), "run 1s")
+	w.checkDownReason(r, file, when, seen)
+	w.play("disk repair n1", rapid.SampledFrom(stopCommands).Draw(r, "end"), "restart n1", "run 10s")
+	w.checkDownReason(r, file, when, seen)
 	if flipped && file == "db" && w.c.View().Members[0].Up {
 		r.Fatalf("n1 runs on a damaged db file:\n%s", w.out.String())
 	}
@@ -84,7 +84,7 @@ func (w *world) damage(r *rapid.T, met map[string]int) {
 }
 
 // damageFile lets something go wrong with a file of n1, at once or with its next write.
-func (w *world) damageFile(r *rapid.T) (file string, flipped bool) {
+func (w *runner) damageFile(r *rapid.T) (file string, flipped bool) {
 	file = rapid.SampledFrom([]string{"db", "wal", "snap"}).Draw(r, "file")
 	faults := []string{"flip", "flip", "misdirect", "tear", "fill", "fsync-error", "lose-fsync"}
 	fault := rapid.SampledFrom(faults).Draw(r, "fault")
@@ -96,17 +96,17 @@ func (w *world) damageFile(r *rapid.T) (file string, flipped bool) {
 	return file, fault == "flip"
 }
 
-// names looks at why n1 is down, if it is and nobody took it down.
-func (w *world) names(r *rapid.T, file, when string, met map[string]int) {
+// checkDownReason looks at why n1 is down, if it is and nobody took it down.
+func (w *runner) checkDownReason(r *rapid.T, file, when string, seen map[string]int) {
 	switch m := w.c.View().Members[0]; {
-	case file == "snap" && slices.ContainsFunc(m.Disk.Files, putAside):
-		met[file+" "+when]++ // an older one serves
+	case file == "snap" && slices.ContainsFunc(m.Disk.Files, isBrokenSnapshot):
+		seen[file+" "+when]++ // an older one serves
 	case m.Up || m.DownReason == state.DownCrashed || m.DownReason == state.DownPowerOff:
 	case strings.Contains(m.DownReason, map[string]string{"db": "db", "wal": ".wal", "snap": ".snap"}[file]):
-		met[file+" "+when]++
+		seen[file+" "+when]++
 	default:
 		r.Fatalf("%s is damaged, and n1 says %q:\n%s", file, m.DownReason, w.out.String())
 	}
 }
 
-func putAside(f disk.File) bool { return strings.HasSuffix(f.Name, ".snap.broken") }
+func isBrokenSnapshot(f disk.File) bool { return strings.HasSuffix(f.Name, ".snap.broken") }

@@ -21,15 +21,15 @@ type chaos struct {
 	seed  uint64
 }
 
-// deed is a command of these tests, which cannot use package command.
-type deed struct {
-	refused error
-	do      func(*event.Event)
+// funcAction is a command of these tests, which cannot use package command.
+type funcAction struct {
+	err error
+	do  func(*event.Event)
 }
 
-func (d *deed) Args() []string                { return nil }
-func (d *deed) Check(*Cluster) error          { return d.refused }
-func (d *deed) Do(_ *Cluster, e *event.Event) { d.do(e) }
+func (d *funcAction) Args() []string                { return nil }
+func (d *funcAction) Check(*Cluster) error          { return d.err }
+func (d *funcAction) Do(_ *Cluster, e *event.Event) { d.do(e) }
 
 func (x *chaos) step(t testing.TB, e *event.Event) {
 	x.steps++
@@ -40,13 +40,13 @@ func (x *chaos) step(t testing.TB, e *event.Event) {
 		x.writer.step(t, e)
 		return
 	}
-	draw := clock.Rand(x.seed, 99, 0, 0, x.steps)
+	random := clock.Rand(x.seed, 99, 0, 0, x.steps)
 	n := uint64(len(x.c.members))
-	a, b := raft.ID(draw>>8%n+1), raft.ID(draw>>16%n+1)
+	a, b := raft.ID(random>>8%n+1), raft.ID(random>>16%n+1)
 	var cmd control.Command
-	switch draw % 12 {
+	switch random % 12 {
 	case 8:
-		cmd = Line([]string{"member add --learner", "member add"}[draw>>24%2])
+		cmd = Line([]string{"member add --learner", "member add"}[random>>24%2])
 	case 9:
 		cmd = Line(fmt.Sprintf("member remove n%d", a))
 	case 10:
@@ -58,19 +58,19 @@ func (x *chaos) step(t testing.TB, e *event.Event) {
 	case 1:
 		cmd = ToMembers(opcode.Poweroff, a)
 	case 2, 3:
-		cmd = ToMembers(opcode.Restart, everybody(x.c)[:n-1]...)
+		cmd = ToMembers(opcode.Restart, allMembers(x.c)[:n-1]...)
 	case 4:
 		groups := [][]raft.ID{{a, b}}
 		cmd.Kind = opcode.Partition
-		cmd.Action = &deed{x.c.CheckGroups(groups), func(e *event.Event) { x.c.Partition(groups, e) }}
+		cmd.Action = &funcAction{x.c.CheckGroups(groups), func(e *event.Event) { x.c.Partition(groups, e) }}
 	case 5:
-		cmd.Kind, cmd.Action = opcode.Heal, &deed{do: func(e *event.Event) { x.c.Heal(transport.LinkSelector{}, e) }}
+		cmd.Kind, cmd.Action = opcode.Heal, &funcAction{do: func(e *event.Event) { x.c.Heal(transport.LinkSelector{}, e) }}
 	case 6:
-		which := transport.MessageSelector{LinkSelector: transport.LinkSelector{From: a, To: b}}
-		cmd.Kind, cmd.Action = opcode.Hold, &deed{do: func(e *event.Event) { x.c.Hold(which, e) }}
+		sel := transport.MessageSelector{LinkSelector: transport.LinkSelector{From: a, To: b}}
+		cmd.Kind, cmd.Action = opcode.Hold, &funcAction{do: func(e *event.Event) { x.c.Hold(sel, e) }}
 	case 7:
-		which := transport.MessageSelector{LinkSelector: transport.LinkSelector{From: a}}
-		cmd.Kind, cmd.Action = opcode.Duplicate, &deed{do: func(e *event.Event) { x.c.Duplicate(which, e) }}
+		sel := transport.MessageSelector{LinkSelector: transport.LinkSelector{From: a}}
+		cmd.Kind, cmd.Action = opcode.Duplicate, &funcAction{do: func(e *event.Event) { x.c.Duplicate(sel, e) }}
 	}
 	if x.c.Do(cmd, e) != nil {
 		x.writer.step(t, e)
@@ -79,10 +79,10 @@ func (x *chaos) step(t testing.TB, e *event.Event) {
 
 // storeCommand is one about leases, compaction, watches, files, clocks or flags; some make no sense and are refused.
 func (x *chaos) storeCommand() control.Command {
-	draw := clock.Rand(x.seed, 98, 0, 0, x.steps)
-	a := raft.ID(draw>>8%uint64(len(x.c.members)) + 1)
-	key, other := fmt.Sprintf("k%d", draw>>16%100), draw>>32%2
-	switch draw % 16 {
+	random := clock.Rand(x.seed, 98, 0, 0, x.steps)
+	a := raft.ID(random>>8%uint64(len(x.c.members)) + 1)
+	key, other := fmt.Sprintf("k%d", random>>16%100), random>>32%2
+	switch random % 16 {
 	case 0, 1:
 		return Line("lease grant 1 --tag l")
 	case 2, 3:
@@ -96,7 +96,7 @@ func (x *chaos) storeCommand() control.Command {
 	case 7:
 		return Line(fmt.Sprintf("defrag n%d", a))
 	case 8:
-		return Line(fmt.Sprintf("clock n%d %g", a, float64(draw>>32%3*750+500)/clock.NominalRate))
+		return Line(fmt.Sprintf("clock n%d %g", a, float64(random>>32%3*750+500)/clock.NominalRate))
 	case 9:
 		return Line("alarm disarm")
 	case 10:
@@ -104,7 +104,7 @@ func (x *chaos) storeCommand() control.Command {
 			"quota-backend-bytes 30000", "corrupt-check-time 1s", "auto-compaction-retention 1s",
 			"quota-backend-bytes 0", "compact-hash-check-time 1s",
 		}
-		return Line("flag " + flags[draw>>32%uint64(len(flags))])
+		return Line("flag " + flags[random>>32%uint64(len(flags))])
 	case 12:
 		return Line("watch k l --rev 1 --tag w")
 	case 13:
@@ -119,14 +119,14 @@ func (x *chaos) storeCommand() control.Command {
 	return Line("txn then put " + key + " t")
 }
 
-// frequent lets a few entries do for what etcd does after thousands.
-var frequent = config.Flags{SnapshotCount: 5, SnapshotCatchUpEntries: 3, WALSegmentBytes: 2000}
+// frequentSnapshots lets a few entries do for what etcd does after thousands.
+var frequentSnapshots = config.Flags{SnapshotCount: 5, SnapshotCatchUpEntries: 3, WALSegmentBytes: 2000}
 
 // TestSameSeedSameHistory runs the same faults twice and compares the fingerprints of history and of state.
 func TestSameSeedSameHistory(t *testing.T) {
 	var hashes [2][2]uint64
 	for i := range hashes {
-		c := start(t, config.Config{Seed: 5, Flags: frequent})
+		c := start(t, config.Config{Seed: 5, Flags: frequentSnapshots})
 		x := chaos{writer: writer{c: c}, seed: 5}
 		var e event.Event
 		for range 10_000 {
@@ -139,10 +139,10 @@ func TestSameSeedSameHistory(t *testing.T) {
 	}
 }
 
-// TestCloneGoesItsOwnWay runs a clone beside the original: without interference both live through the same, and
+// TestCloneIsIndependent runs a clone beside the original: without interference both live through the same, and
 // what is done to one is not felt by the other.
-func TestCloneGoesItsOwnWay(t *testing.T) {
-	c := start(t, config.Config{Seed: 3, Flags: frequent})
+func TestCloneIsIndependent(t *testing.T) {
+	c := start(t, config.Config{Seed: 3, Flags: frequentSnapshots})
 	x := chaos{writer: writer{c: c}, seed: 3}
 	var e event.Event
 	for range effort.Pick(8, 30, 30) {

@@ -39,20 +39,20 @@ func (c *Cluster) CheckWipe(ids []raft.ID) error {
 }
 
 // InjectDiskFault makes disks fail, or repairs them.
-func (c *Cluster) InjectDiskFault(ids []raft.ID, how fault.DiskSpec, e *event.Event) {
-	x := fault.Change{Kind: fault.DiskFaulty, Members: ids, Disk: how.Verb}
-	if how.Verb == fault.DiskRepair {
+func (c *Cluster) InjectDiskFault(ids []raft.ID, opts fault.DiskSpec, e *event.Event) {
+	x := fault.Change{Kind: fault.DiskFaulty, Members: ids, Disk: opts.Verb}
+	if opts.Verb == fault.DiskRepair {
 		x = fault.Change{Kind: fault.DiskRepaired, Members: ids}
 	}
-	c.changed(x, e)
+	c.recordChange(x, e)
 	for _, id := range ids {
-		c.member(id).InjectDiskFault(how, e)
+		c.member(id).InjectDiskFault(opts, e)
 	}
 }
 
 // SlowDisks lets every fsync of a file take so long; 0 is as long as before.
 func (c *Cluster) SlowDisks(ids []raft.ID, file string, by clock.Time, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.DiskSlowed, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: fault.DiskSlowed, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).SlowDisk(file, by)
 	}
@@ -60,7 +60,7 @@ func (c *Cluster) SlowDisks(ids []raft.ID, file string, by clock.Time, e *event.
 
 // Wipe deletes the files of members that are down.
 func (c *Cluster) Wipe(ids []raft.ID, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.Wiped, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: fault.Wiped, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).SetOrigin(c.origin) // what the disk knew of another cluster is gone, too
 		c.member(id).Wipe(e)

@@ -20,13 +20,13 @@ func TestNothingAcknowledgedIsLost(t *testing.T) {
 		for _, nodes := range []int{1, 3, 5} {
 			t.Run(fmt.Sprintf("%v/nodes=%d", kind, nodes), func(t *testing.T) {
 				t.Parallel()
-				stopEverywhere(t, config.Config{Seed: 11, Nodes: nodes, Flags: frequent}, kind)
+				crashAtEveryEvent(t, config.Config{Seed: 11, Nodes: nodes, Flags: frequentSnapshots}, kind)
 			})
 		}
 	}
 }
 
-func stopEverywhere(t *testing.T, cfg config.Config, kind opcode.Code) {
+func crashAtEveryEvent(t *testing.T, cfg config.Config, kind opcode.Code) {
 	c := start(t, cfg)
 	w := writer{c: c}
 	var e event.Event
@@ -36,9 +36,9 @@ func stopEverywhere(t *testing.T, cfg config.Config, kind opcode.Code) {
 	}
 	for i := range 220 * cfg.Nodes {
 		w.step(t, &e)
-		note(acked, c, &e)
+		recordAck(acked, c, &e)
 		if i%effort.Pick(23, 1, 1) == 0 {
-			stopAndLook(t, c, kind, acked)
+			crashAndCheck(t, c, kind, acked)
 		}
 	}
 	if len(acked) < 5 {
@@ -46,8 +46,8 @@ func stopEverywhere(t *testing.T, cfg config.Config, kind opcode.Code) {
 	}
 }
 
-// note remembers an acknowledged write.
-func note(acked map[string]string, c *Cluster, e *event.Event) {
+// recordAck remembers an acknowledged write.
+func recordAck(acked map[string]string, c *Cluster, e *event.Event) {
 	o, _ := c.clients.Op(e.Op)
 	if e.Kind != event.ClientResponse || o == nil || o.State != api.OpDone {
 		return
@@ -57,8 +57,8 @@ func note(acked map[string]string, c *Cluster, e *event.Event) {
 	}
 }
 
-// stopAndLook stops a clone of c, starts it again and checks every acknowledged write on every member.
-func stopAndLook(t *testing.T, c *Cluster, kind opcode.Code, acked map[string]string) {
+// crashAndCheck stops a clone of c, starts it again and checks every acknowledged write on every member.
+func crashAndCheck(t *testing.T, c *Cluster, kind opcode.Code, acked map[string]string) {
 	t.Helper()
 	d, err := c.Clone()
 	if err != nil {
@@ -67,7 +67,7 @@ func stopAndLook(t *testing.T, c *Cluster, kind opcode.Code, acked map[string]st
 	defer closeCluster(t, d)
 	var e event.Event
 	for _, k := range []opcode.Code{kind, opcode.Restart} {
-		if err := d.Do(ToMembers(k, everybody(d)...), &e); err != nil {
+		if err := d.Do(ToMembers(k, allMembers(d)...), &e); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -76,7 +76,7 @@ func stopAndLook(t *testing.T, c *Cluster, kind opcode.Code, acked map[string]st
 			t.Fatalf("event %d: n%d refuses to start: %s", c.events, m.ID(), m.DownReason())
 		}
 	}
-	runUntil(t, d, 10*clock.Second, func() bool { return agreed(d) })
+	runUntil(t, d, 10*clock.Second, func() bool { return converged(d) })
 	for _, m := range d.View().Members {
 		for k, v := range acked {
 			if kv, ok := m.Store.Get(
@@ -98,8 +98,8 @@ func stopAndLook(t *testing.T, c *Cluster, kind opcode.Code, acked map[string]st
 	}
 }
 
-// agreed says whether a leader's whole log is applied everywhere.
-func agreed(c *Cluster) bool {
+// converged says whether a leader's whole log is applied everywhere.
+func converged(c *Cluster) bool {
 	lead := c.leader()
 	if lead == raft.None {
 		return false
@@ -113,7 +113,7 @@ func agreed(c *Cluster) bool {
 	return last > 0
 }
 
-func everybody(c *Cluster) []raft.ID {
+func allMembers(c *Cluster) []raft.ID {
 	var ids []raft.ID
 	for _, m := range c.members {
 		ids = append(ids, m.ID())

@@ -16,7 +16,7 @@ import (
 // (member/wal, member/snap). Nothing in the world changes.
 func (c *Cluster) Export(id raft.ID, dir string) error {
 	if id == raft.None || int(id) > len(c.members) {
-		return c.noMember(id)
+		return c.errNoMember(id)
 	}
 	if !c.HasFiles(id) {
 		return &errdefs.CommandError{Reason: errdefs.NoFiles, Member: id}
@@ -34,14 +34,14 @@ func (c *Cluster) Export(id raft.ID, dir string) error {
 // WriteSnapshot writes what etcdctl snapshot save would of the running member that has applied most, and returns its
 // revision. Nothing in the world changes: a copy of it commits the file.
 func (c *Cluster) WriteSnapshot(w io.Writer) (revision int64, err error) {
-	world, err := c.Clone()
+	clone, err := c.Clone()
 	if err != nil {
 		return 0, err
 	}
-	defer func() { err = errors.Join(err, world.Close()) }()
+	defer func() { err = errors.Join(err, clone.Close()) }()
 	var best *server.Server
-	for _, m := range world.members {
-		if m.Up() && !world.foreign(m) && (best == nil || m.Raft().Applied > best.Raft().Applied) {
+	for _, m := range clone.members {
+		if m.Up() && !clone.foreign(m) && (best == nil || m.Raft().Applied > best.Raft().Applied) {
 			best = m
 		}
 	}

@@ -14,7 +14,7 @@ import (
 
 // Kill ends members as kill -9 does: memory is lost, written bytes stay.
 func (c *Cluster) Kill(ids []raft.ID, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.Killed, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: fault.Killed, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).Crash(e.ID)
 	}
@@ -22,7 +22,7 @@ func (c *Cluster) Kill(ids []raft.ID, e *event.Event) {
 
 // PowerOff ends members with their machines: what their disks had not stored is lost, too.
 func (c *Cluster) PowerOff(ids []raft.ID, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.PowerLost, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: fault.PowerLost, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).Poweroff(e)
 	}
@@ -30,7 +30,7 @@ func (c *Cluster) PowerOff(ids []raft.ID, e *event.Event) {
 
 // Pause stops members as SIGSTOP does.
 func (c *Cluster) Pause(ids []raft.ID, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.Paused, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: fault.Paused, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).Pause()
 	}
@@ -38,7 +38,7 @@ func (c *Cluster) Pause(ids []raft.ID, e *event.Event) {
 
 // Resume lets members that were paused go on.
 func (c *Cluster) Resume(ids []raft.ID, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.Resumed, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: fault.Resumed, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).Resume(e)
 	}
@@ -52,7 +52,7 @@ func (c *Cluster) Cut(links transport.LinkSelector, e *event.Event) {
 
 // Isolate cuts all links of members.
 func (c *Cluster) Isolate(ids []raft.ID, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.Partitioned, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: fault.Partitioned, Members: ids}, e)
 	for _, id := range ids {
 		c.eachLink(transport.LinkSelector{From: id}, func(l *transport.Link) { l.Cut = true })
 	}
@@ -88,52 +88,52 @@ func (c *Cluster) SetLoss(links transport.LinkSelector, percent int, e *event.Ev
 }
 
 // Drop loses messages that are on their way.
-func (c *Cluster) Drop(which transport.MessageSelector, e *event.Event) {
-	e.AddChange(fault.Change{Kind: fault.MessageDropped, LinkSelector: which.LinkSelector, Types: which.Types})
-	gone := c.takeFlying(&which)
+func (c *Cluster) Drop(sel transport.MessageSelector, e *event.Event) {
+	e.AddChange(fault.Change{Kind: fault.MessageDropped, LinkSelector: sel.LinkSelector, Types: sel.Types})
+	gone := c.removeInFlight(&sel)
 	for _, it := range gone {
-		c.lost(it.What.Msg, false, e.ID)
+		c.reportLoss(it.What.Msg, false, e.ID)
 	}
 	before := len(c.held)
-	c.held = slices.DeleteFunc(slices.Clone(c.held), func(f transport.InFlight) bool { return which.Matches(f.Message) })
+	c.held = slices.DeleteFunc(slices.Clone(c.held), func(f transport.InFlight) bool { return sel.Matches(f.Message) })
 	c.dropped += uint64(len(gone) + before - len(c.held))
 }
 
 // Duplicate sends copies of messages on their way.
-func (c *Cluster) Duplicate(which transport.MessageSelector, e *event.Event) {
-	e.AddChange(fault.Change{Kind: fault.MessageDuplicated, LinkSelector: which.LinkSelector})
-	flights, _ := c.underway()
+func (c *Cluster) Duplicate(sel transport.MessageSelector, e *event.Event) {
+	e.AddChange(fault.Change{Kind: fault.MessageDuplicated, LinkSelector: sel.LinkSelector})
+	flights, _ := c.inFlight()
 	for _, f := range flights {
-		if !which.Matches(f.Message) {
+		if !sel.Matches(f.Message) {
 			continue
 		}
 		c.lastMsg++
 		c.duplicated++
-		twin := *f.Message
-		twin.ID, twin.Duplicate, twin.SentAt = c.lastMsg, true, c.now
-		c.launch(&twin)
+		dup := *f.Message
+		dup.ID, dup.Duplicate, dup.SentAt = c.lastMsg, true, c.now
+		c.send(&dup)
 	}
 }
 
 // Hold lets messages wait until Release: one, or all that a link is given from now on.
-func (c *Cluster) Hold(which transport.MessageSelector, e *event.Event) {
-	e.AddChange(fault.Change{Kind: fault.Held, LinkSelector: which.LinkSelector, Types: which.Types})
-	if which.MsgID == 0 {
-		c.eachLink(which.LinkSelector, func(l *transport.Link) { l.Hold, l.Types = true, which.Types })
+func (c *Cluster) Hold(sel transport.MessageSelector, e *event.Event) {
+	e.AddChange(fault.Change{Kind: fault.Held, LinkSelector: sel.LinkSelector, Types: sel.Types})
+	if sel.MsgID == 0 {
+		c.eachLink(sel.LinkSelector, func(l *transport.Link) { l.Hold, l.Types = true, sel.Types })
 	}
-	for _, it := range c.takeFlying(&which) {
+	for _, it := range c.removeInFlight(&sel) {
 		c.held = append(c.held, transport.InFlight{Message: it.What.Msg, DeliverAt: it.At, Held: true})
 	}
-	slices.SortFunc(c.held, byMessage)
+	slices.SortFunc(c.held, byMessageID)
 }
 
 // Release lets messages go that were held.
-func (c *Cluster) Release(which transport.MessageSelector, e *event.Event) {
-	e.AddChange(fault.Change{Kind: fault.Released, LinkSelector: which.LinkSelector})
-	if which.MsgID == 0 {
-		c.eachLink(which.LinkSelector, func(l *transport.Link) { l.Hold, l.Types = false, nil })
+func (c *Cluster) Release(sel transport.MessageSelector, e *event.Event) {
+	e.AddChange(fault.Change{Kind: fault.Released, LinkSelector: sel.LinkSelector})
+	if sel.MsgID == 0 {
+		c.eachLink(sel.LinkSelector, func(l *transport.Link) { l.Hold, l.Types = false, nil })
 	}
-	c.releaseWhere(which.Matches)
+	c.releaseWhere(sel.Matches)
 }
 
 func (c *Cluster) eachLink(links transport.LinkSelector, change func(*transport.Link)) {
@@ -157,18 +157,18 @@ func (c *Cluster) everyLink(change func(from, to raft.ID, l *transport.Link)) {
 	}
 }
 
-func byMessage(a, b transport.InFlight) int {
+func byMessageID(a, b transport.InFlight) int {
 	if a.ID < b.ID {
 		return -1
 	}
 	return 1
 }
 
-// takeFlying removes messages from the queue of what will be delivered.
-func (c *Cluster) takeFlying(which *transport.MessageSelector) []clock.Item[event.ScheduledEvent] {
+// removeInFlight removes messages from the queue of what will be delivered.
+func (c *Cluster) removeInFlight(sel *transport.MessageSelector) []clock.Item[event.ScheduledEvent] {
 	return c.queue.RemoveIf(
 		func(it *clock.Item[event.ScheduledEvent]) bool {
-			return it.What.Kind == event.Deliver && which.Matches(it.What.Msg)
+			return it.What.Kind == event.Deliver && sel.Matches(it.What.Msg)
 		},
 	)
 }
@@ -182,11 +182,11 @@ func (c *Cluster) releaseWhere(match func(*transport.Message) bool) {
 			keep = append(keep, *f)
 			continue
 		}
-		at, fate := c.route(f.Message)
-		if fate == transport.Held {
-			fate = transport.Delivered
+		at, delivery := c.route(f.Message)
+		if delivery == transport.Held {
+			delivery = transport.Delivered
 		}
-		c.queue.Push(at, event.ScheduledEvent{Task: event.Task{Kind: event.Deliver, Msg: f.Message}, Member: f.To, Delivery: fate})
+		c.queue.Push(at, event.ScheduledEvent{Task: event.Task{Kind: event.Deliver, Msg: f.Message}, Member: f.To, Delivery: delivery})
 	}
 	c.held = keep
 }

@@ -42,13 +42,13 @@ func FuzzMemberRows(f *testing.F) {
 			if err := m.Store().Commit(); err != nil {
 				t.Fatal(err)
 			}
-			startsOrRefuses(t, c, m)
+			checkRestartOrError(t, c, m)
 		}
 	})
 }
 
-// startsOrRefuses restarts the member and lets it live for a while.
-func startsOrRefuses(t *testing.T, c *Cluster, m *server.Server) {
+// checkRestartOrError restarts the member and lets it live for a while.
+func checkRestartOrError(t *testing.T, c *Cluster, m *server.Server) {
 	var e event.Event
 	if err := c.Do(ToMembers(opcode.Restart, 1), &e); err != nil {
 		t.Fatal(err)

@@ -19,7 +19,7 @@ func (c *Cluster) StateHash() uint64 {
 	}
 	for _, it := range c.queue.Sorted() {
 		if !c.stale(&it.What) {
-			mixItem(&h, &it)
+			hashScheduled(&h, &it)
 		}
 	}
 	for i := range c.held {
@@ -28,7 +28,7 @@ func (c *Cluster) StateHash() uint64 {
 	c.net.Mix(h.Uint)
 	for _, m := range c.members {
 		m.Mix(&h)
-		if at := c.given[m.ID()]; at != "" {
+		if at := c.externalURLs[m.ID()]; at != "" {
 			h.Text(at)
 		}
 	}
@@ -38,8 +38,8 @@ func (c *Cluster) StateHash() uint64 {
 	return uint64(h)
 }
 
-// mixItem leaves sequence numbers out: only the order counts, and Sorted has put them in it.
-func mixItem(h *hashing.Hasher, it *clock.Item[event.ScheduledEvent]) {
+// hashScheduled leaves sequence numbers out: only the order counts, and Sorted has put them in it.
+func hashScheduled(h *hashing.Hasher, it *clock.Item[event.ScheduledEvent]) {
 	h.Uint(uint64(it.At))
 	w := &it.What
 	h.Uint(uint64(w.Kind) | uint64(w.Member)<<8 | uint64(w.Incarnation)<<16 | uint64(w.Delivery)<<48)

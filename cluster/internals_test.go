@@ -42,7 +42,7 @@ func checkRestart(t *testing.T, original *Cluster) (lost int, rows int64) {
 	defer closeCluster(t, c)
 	before := c.View().Members[0]
 	frames := framesOf(&before.Disk)
-	order(t, c, opcode.Poweroff, everybody(c))
+	mustDo(t, c, opcode.Poweroff, allMembers(c))
 	if !slices.EqualFunc(frames, framesOf(&before.Disk), bytes.Equal) {
 		t.Fatal("the power loss changed an earlier view")
 	}
@@ -55,7 +55,7 @@ func checkRestart(t *testing.T, original *Cluster) (lost int, rows int64) {
 			last = r
 		}
 	}
-	order(t, c, opcode.Restart, everybody(c))
+	mustDo(t, c, opcode.Restart, allMembers(c))
 	up := c.View().Members[0]
 	if up.Recovery == nil || up.Stopped != nil || down.Stopped.Store != before.Store {
 		t.Fatalf("recovery %v, stopped %v", up.Recovery, up.Stopped)

@@ -26,7 +26,7 @@ func (c *Cluster) deliver(it *event.ScheduledEvent, e *event.Event) bool {
 		e.Note.Code = event.WrongAddress
 	case !m.Up():
 		e.Note.Code = event.ReceiverDown
-	case c.apart(msg.ClusterID, m.ClusterID()):
+	case c.clusterIDMismatch(msg.ClusterID, m.ClusterID()):
 		e.Err = apierr.ErrClusterIDMismatch
 	case m.Deliver(msg, e):
 		c.delivered++
@@ -37,45 +37,45 @@ func (c *Cluster) deliver(it *event.ScheduledEvent, e *event.Event) bool {
 	}
 	e.Kind = event.Lost
 	c.dropped++
-	c.lost(msg, !m.Up() || e.Err == apierr.ErrClusterIDMismatch, e.ID)
+	c.reportLoss(msg, !m.Up() || e.Err == apierr.ErrClusterIDMismatch, e.ID)
 	return true
 }
 
 // route decides when a message arrives, and what becomes of it.
-func (c *Cluster) route(msg *transport.Message) (at clock.Time, fate transport.Delivery) {
+func (c *Cluster) route(msg *transport.Message) (at clock.Time, delivery transport.Delivery) {
 	if msg.Type == raft.MsgSnap {
-		at, fate = c.net.Stream(msg.From, msg.To, msg.Type, c.now, c.streamTime(msg.Size))
+		at, delivery = c.net.Stream(msg.From, msg.To, msg.Type, c.now, c.streamTime(msg.Size))
 	} else {
-		at, fate = c.net.Route(msg.From, msg.To, msg.Type, c.now)
+		at, delivery = c.net.Route(msg.From, msg.To, msg.Type, c.now)
 	}
 	if c.misaddressed(msg) {
-		fate = transport.DroppedMisaddressed
+		delivery = transport.DroppedMisaddressed
 	}
-	return at, fate
+	return at, delivery
 }
 
-// launch routes one message.
-func (c *Cluster) launch(msg *transport.Message) {
-	at, fate := c.route(msg)
-	if fate == transport.Held {
+// send routes one message.
+func (c *Cluster) send(msg *transport.Message) {
+	at, delivery := c.route(msg)
+	if delivery == transport.Held {
 		c.held = append(c.held, transport.InFlight{Message: msg, DeliverAt: at, Held: true})
 		return
 	}
-	c.queue.Push(at, event.ScheduledEvent{Task: event.Task{Kind: event.Deliver, Msg: msg}, Member: msg.To, Delivery: fate})
+	c.queue.Push(at, event.ScheduledEvent{Task: event.Task{Kind: event.Deliver, Msg: msg}, Member: msg.To, Delivery: delivery})
 }
 
-func (c *Cluster) keepSent(e *event.Event, msg *transport.Message) {
-	if len(c.sent)+len(e.Sent)+1 > cap(c.sent) {
-		c.sent = make([]*transport.Message, 0, 512+len(e.Sent))
+func (c *Cluster) appendSent(e *event.Event, msg *transport.Message) {
+	if len(c.sentArena)+len(e.Sent)+1 > cap(c.sentArena) {
+		c.sentArena = make([]*transport.Message, 0, 512+len(e.Sent))
 	}
-	start := len(c.sent)
-	if len(e.Sent) > 0 && start >= len(e.Sent) && &c.sent[start-len(e.Sent)] == &e.Sent[0] {
+	start := len(c.sentArena)
+	if len(e.Sent) > 0 && start >= len(e.Sent) && &c.sentArena[start-len(e.Sent)] == &e.Sent[0] {
 		start -= len(e.Sent) // the list is the arena's tail: it grows in place
 	} else {
-		c.sent = append(c.sent, e.Sent...)
+		c.sentArena = append(c.sentArena, e.Sent...)
 	}
-	c.sent = append(c.sent, msg)
-	e.Sent = c.sent[start:len(c.sent):len(c.sent)]
+	c.sentArena = append(c.sentArena, msg)
+	e.Sent = c.sentArena[start:len(c.sentArena):len(c.sentArena)]
 }
 
 // opOf is the client operation that a message serves: that of its newest entry, or of what it answers.
@@ -96,21 +96,21 @@ func (c *Cluster) streamTime(bytes int64) clock.Time {
 	return clock.Time(bytes) * clock.Second / clock.Time(c.config.Timing.SnapshotRate)
 }
 
-// report tells the sender of a message what became of it, as its connection does.
-func (c *Cluster) report(msg *transport.Message, arrived bool, by uint64) {
+// reportToSender tells the sender of a message what became of it, as its connection does.
+func (c *Cluster) reportToSender(msg *transport.Message, arrived bool, by uint64) {
 	delay := (c.config.Timing.LinkMin + c.config.Timing.LinkMax) / 2
 	w := event.Task{Kind: event.PeerReport, Msg: msg, Arrived: arrived, Cause: by}
 	c.after(delay, event.ScheduledEvent{Task: w, Member: msg.From, Incarnation: msg.SenderIncarnation})
 }
 
-// lost reports what a sender notices: a broken stream, and that nobody takes its connection or what it sends. A cut or
+// reportLoss reports what a sender notices: a broken stream, and that nobody takes its connection or what it sends. A cut or
 // lossy link swallows messages in silence.
-func (c *Cluster) lost(msg *transport.Message, refused bool, by uint64) {
+func (c *Cluster) reportLoss(msg *transport.Message, rejected bool, by uint64) {
 	switch {
 	case msg.Type == raft.MsgSnap:
-		c.report(msg, false, by)
-	case msg.Type == raft.MsgApp && refused && c.sendsAhead(msg):
-		c.report(msg, false, by)
+		c.reportToSender(msg, false, by)
+	case msg.Type == raft.MsgApp && rejected && c.replicating(msg):
+		c.reportToSender(msg, false, by)
 	}
 }
 
@@ -124,34 +124,34 @@ func (c *Cluster) misaddressed(msg *transport.Message) bool {
 	if to == nil || len(to.PeerURLs) == 0 || slices.Contains(to.PeerURLs, api.PeerURL(uint64(msg.To))) {
 		return false
 	}
-	listens := func(url string) bool { return slices.Contains(api.PeerURLs(c.given[msg.To], msg.To), url) }
+	listens := func(url string) bool { return slices.Contains(api.PeerURLs(c.externalURLs[msg.To], msg.To), url) }
 	return !slices.ContainsFunc(to.PeerURLs, listens)
 }
 
-// serves says whether clients choose the member by themselves: while some have just started, one that answers.
-func (c *Cluster) serves(id raft.ID) bool {
+// selectable says whether clients choose the member by themselves: while some have just started, one that answers.
+func (c *Cluster) selectable(id raft.ID) bool {
 	answers := func(m *server.Server) bool { return m.AcceptsClients() && m.Serving() }
 	m := c.member(id)
 	return answers(m) || m.AcceptsClients() && !slices.ContainsFunc(c.members, answers)
 }
 
-// sendsAhead says whether the sender of a message still runs, and sends its receiver more before it hears of the last.
-func (c *Cluster) sendsAhead(msg *transport.Message) bool {
+// replicating says whether the sender of a message still runs, and sends its receiver more before it hears of the last.
+func (c *Cluster) replicating(msg *transport.Message) bool {
 	m := c.member(msg.From)
 	return m.Up() && m.Inc() == msg.SenderIncarnation && slices.ContainsFunc(m.Raft().Progress, func(p raft.Progress) bool {
 		return p.ID == msg.To && p.State == raft.Replicate
 	})
 }
 
-// unanswered is what becomes of a question that reaches nobody: who asked for a client asks again.
-func (c *Cluster) unanswered(w *event.Task, from raft.ID) {
+// peerRequestFailed is what becomes of a question that reaches nobody: who asked for a client asks again.
+func (c *Cluster) peerRequestFailed(w *event.Task, from raft.ID) {
 	if w.Kind == event.PeerRequest {
-		c.askAgain(w.Op, from, w.Cause)
+		c.retryRequest(w.Op, from, w.Cause)
 	}
 }
 
-// askAgain lets a member take up a client's request once more a little later.
-func (c *Cluster) askAgain(op api.OpID, at raft.ID, by uint64) {
+// retryRequest lets a member take up a client's request once more a little later.
+func (c *Cluster) retryRequest(op api.OpID, at raft.ID, by uint64) {
 	if o, _ := c.clients.Op(op); o != nil && o.State == api.OpPending {
 		c.after(
 			server.LeaseRetryInterval,
@@ -160,10 +160,10 @@ func (c *Cluster) askAgain(op api.OpID, at raft.ID, by uint64) {
 	}
 }
 
-// peerArrives says whether a question or an answer still finds its way.
-func (c *Cluster) peerArrives(it *event.ScheduledEvent) bool {
+// peerDeliverable says whether a question or an answer still finds its way.
+func (c *Cluster) peerDeliverable(it *event.ScheduledEvent) bool {
 	if c.net.At(it.From, it.Member).Cut {
-		c.unanswered(&it.Task, it.From)
+		c.peerRequestFailed(&it.Task, it.From)
 		return false
 	}
 	if o, _ := c.clients.Op(it.Op); it.Kind == event.PeerRequest && it.Op != 0 {

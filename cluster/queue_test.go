@@ -15,7 +15,7 @@ import (
 
 // TestAnswersLeaveNothingBehind: what ends a request that takes too long is not in the queue any more when the request
 // was answered. Every copy of the world has a copy of the queue.
-func TestAnswersLeaveNothingBehind(t *testing.T) {
+func TestTimeoutsAreSwept(t *testing.T) {
 	for _, rpc := range []api.RPC{{}, {ID: 1}} {
 		c, err := New(config.Config{Nodes: 1, Seed: 1, Profile: "etcd"}, t.TempDir())
 		if err != nil {
@@ -32,11 +32,11 @@ func TestAnswersLeaveNothingBehind(t *testing.T) {
 			if err := c.Do(control.Command{Kind: opcode.ClientPut, ClientAction: ask}, &e); err != nil {
 				t.Fatal(err)
 			}
-			for op := e.Op; !c.ended(op); {
+			for op := e.Op; !c.opFinished(op); {
 				c.Step(&e)
 			}
 		}
-		if n := c.queue.Len(); n > 2*sweepAt {
+		if n := c.queue.Len(); n > 2*sweepThreshold {
 			t.Errorf("%d plans are left of 1000 requests that were answered (%v)", n, rpc)
 		}
 	}

@@ -67,7 +67,7 @@ func (c *Cluster) Restore(r *control.Restore, e *event.Event) {
 		m.Crash(e.ID)
 	}
 	c.config, c.clients.Config, c.origin = &next, &next, &server.Origin{Restore: r, EventID: e.ID}
-	c.forgetLog()
+	c.resetLogTracking()
 	c.grow(raft.ID(next.Nodes))
 	for i, old := range c.members {
 		c.members[i] = c.newMember(old.ID())
@@ -75,10 +75,10 @@ func (c *Cluster) Restore(r *control.Restore, e *event.Event) {
 	}
 }
 
-// forgetLog drops what is known of entries: those of the new cluster have the same numbers. What members had sent each
+// resetLogTracking drops what is known of entries: those of the new cluster have the same numbers. What members had sent each
 // other is lost with their connections.
-func (c *Cluster) forgetLog() {
-	c.proposals, c.terms, c.news = ring{}, state.CommittedTerms{}, news{}
+func (c *Cluster) resetLogTracking() {
+	c.proposals, c.terms, c.milestones = proposalRing{}, state.CommittedTerms{}, milestoneState{}
 	lost := c.queue.RemoveIf(func(it *clock.Item[event.ScheduledEvent]) bool { return it.What.Kind == event.Deliver })
 	c.dropped += uint64(len(lost) + len(c.held))
 	c.held = nil

@@ -41,7 +41,7 @@ func TestReasons(t *testing.T) {
 
 // TestWithoutAnyRule: whichever rule is off, faults and writes may break promises but never the program. A run ends
 // early when no member comes up again.
-func TestWithoutAnyRule(t *testing.T) {
+func TestEachRuleDisabled(t *testing.T) {
 	up := func(m *server.Server) bool { return m.Up() }
 	for _, r := range effort.Sample(config.Rules(), 3) {
 		seeds, without := uint64(1), config.Config{Off: []string{r.Name}}
@@ -49,12 +49,12 @@ func TestWithoutAnyRule(t *testing.T) {
 			seeds = effort.Pick[uint64](1, 3, 3)
 		}
 		for seed := uint64(1); seed <= seeds; seed++ {
-			c := start(t, config.Config{Seed: seed, Off: []string{r.Name}, Flags: frequent})
+			c := start(t, config.Config{Seed: seed, Off: []string{r.Name}, Flags: frequentSnapshots})
 			x := chaos{writer: writer{c: c}, seed: seed}
 			var e event.Event
 			for range effort.Pick(600, 5000, 5000) {
 				if !slices.ContainsFunc(c.members, up) {
-					if err := c.Do(ToMembers(opcode.Restart, everybody(c)...), &e); err != nil {
+					if err := c.Do(ToMembers(opcode.Restart, allMembers(c)...), &e); err != nil {
 						t.Fatalf("without %s, seed %d: %v", r.Name, seed, err)
 					}
 					if !slices.ContainsFunc(c.members, up) {
@@ -91,7 +91,7 @@ func TestBackpressure(t *testing.T) {
 			c.Step(&e)
 		}
 		o, _ := c.clients.Op(late)
-		if refused := o.Err == apierr.ErrTooManyRequests.Error(); refused != (off == nil) {
+		if rejected := o.Err == apierr.ErrTooManyRequests.Error(); rejected != (off == nil) {
 			t.Errorf("without %v the late put ends with %q", off, o.Err)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 
 // Campaign lets the election timers of members run out now.
 func (c *Cluster) Campaign(ids []raft.ID, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.TimersChanged, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: fault.TimersChanged, Members: ids}, e)
 	for _, id := range ids {
 		m := c.member(id)
 		if len(ids) == 1 {
@@ -25,7 +25,7 @@ func (c *Cluster) Campaign(ids []raft.ID, e *event.Event) {
 
 // SetTimers leaves the election timers of members so many ticks.
 func (c *Cluster) SetTimers(ids []raft.ID, ticks int, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.TimersChanged, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: fault.TimersChanged, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).SetElectionTimer(ticks)
 	}
@@ -34,7 +34,7 @@ func (c *Cluster) SetTimers(ids []raft.ID, ticks int, e *event.Event) {
 // AlignTimers lets election timers run out in the same tick, the earliest of them: a split vote is likely. It is about those
 // of some members, or of all if it is given none.
 func (c *Cluster) AlignTimers(only []raft.ID, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.TimersChanged, Members: only}, e)
+	c.recordChange(fault.Change{Kind: fault.TimersChanged, Members: only}, e)
 	ms, left := c.timers(only)
 	for _, m := range ms {
 		m.SetElectionTimer(left)
@@ -43,7 +43,7 @@ func (c *Cluster) AlignTimers(only []raft.ID, e *event.Event) {
 
 // SpreadTimers lets election timers run out far apart: one candidate will be alone.
 func (c *Cluster) SpreadTimers(only []raft.ID, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.TimersChanged, Members: only}, e)
+	c.recordChange(fault.Change{Kind: fault.TimersChanged, Members: only}, e)
 	ms, left := c.timers(only)
 	t := c.config.Timing
 	gap := int((2*t.LinkMax+2*t.Fsync)/t.Tick) + 2
@@ -54,7 +54,7 @@ func (c *Cluster) SpreadTimers(only []raft.ID, e *event.Event) {
 
 // SetClockRate lets the clocks of members run at a rate, in thousandths of the true one.
 func (c *Cluster) SetClockRate(ids []raft.ID, rate int64, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.ClockChanged, Members: ids}, e)
+	c.recordChange(fault.Change{Kind: fault.ClockChanged, Members: ids}, e)
 	for _, id := range ids {
 		c.member(id).SetClockRate(rate, e.ID)
 	}
@@ -62,7 +62,7 @@ func (c *Cluster) SetClockRate(ids []raft.ID, rate int64, e *event.Event) {
 
 // SetWallClock lets machines show another time of day. Nothing else changes: etcd does not look at it.
 func (c *Cluster) SetWallClock(ids []raft.ID, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.ClockChanged, Members: ids, Jump: true}, e)
+	c.recordChange(fault.Change{Kind: fault.ClockChanged, Members: ids, Jump: true}, e)
 	e.Note.Code = event.WallClockSet
 }
 

@@ -15,26 +15,28 @@ import (
 
 // View returns the present as an immutable value.
 func (c *Cluster) View() *state.View {
-	if c.shows(c.view) {
+	if c.isCurrent(c.view) {
 		return c.view
 	}
 	v := *c.PartialView()
-	v.InFlight, v.ClientMessages = c.underway()
+	v.InFlight, v.ClientMessages = c.inFlight()
 	c.view = &v
 	return c.view
 }
 
-// shows says whether a view is of the present.
-func (c *Cluster) shows(v *state.View) bool { return v != nil && v.Event == c.events && v.At == c.now }
+// isCurrent says whether a view is of the present.
+func (c *Cluster) isCurrent(v *state.View) bool {
+	return v != nil && v.Event == c.events && v.At == c.now
+}
 
 // PartialView is the View for who does not ask what is on its way: that costs the more the more clients wait. It may lack
 // Flights and Calls.
 func (c *Cluster) PartialView() *state.View {
 	switch {
-	case c.shows(c.view):
+	case c.isCurrent(c.view):
 		return c.view
-	case c.shows(c.brief):
-		return c.brief
+	case c.isCurrent(c.partialView):
+		return c.partialView
 	}
 	v := &state.View{
 		Event: c.events, At: c.now, Config: c.config, ClusterID: c.origin.ClusterID(c.config.Seed), Links: c.net.View(),
@@ -47,8 +49,8 @@ func (c *Cluster) PartialView() *state.View {
 	for i, m := range c.members {
 		v.Members[i] = m.View()
 	}
-	c.clients.Show(v, c.brief)
-	c.brief = v
+	c.clients.Show(v, c.partialView)
+	c.partialView = v
 	return v
 }
 
@@ -81,40 +83,40 @@ func (c *Cluster) Changes(id raft.ID, first, last int64) []mvcc.Event {
 	return c.member(id).Store().Changes(first, last)
 }
 
-// underway lists what is on its way: between members in order of message, to and from clients in order of operation.
-func (c *Cluster) underway() (flights []transport.InFlight, calls []state.ClientMessage) {
+// inFlight lists what is on its way: between members in order of message, to and from clients in order of operation.
+func (c *Cluster) inFlight() (flights []transport.InFlight, calls []state.ClientMessage) {
 	flights = slices.Clone(c.held)
 	c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
 		switch w := &it.What; w.Kind {
 		case event.Deliver:
 			lost := w.Delivery != transport.Delivered || c.net.At(w.Msg.From, w.Msg.To).Cut ||
-				c.apart(w.Msg.ClusterID, c.member(w.Msg.To).ClusterID())
+				c.clusterIDMismatch(w.Msg.ClusterID, c.member(w.Msg.To).ClusterID())
 			flights = append(flights, transport.InFlight{Message: w.Msg, DeliverAt: it.At, Lost: lost})
 		case event.ClientRequest, event.ClientResponse, event.WatchEvent:
-			if call, ok := c.calls(it); ok {
+			if call, ok := c.clientMessage(it); ok {
 				calls = append(calls, call)
 			}
 		}
 	})
-	slices.SortFunc(flights, byMessage)
+	slices.SortFunc(flights, byMessageID)
 	slices.SortFunc(calls, func(a, b state.ClientMessage) int {
 		return cmp.Or(cmp.Compare(a.Op, b.Op), cmp.Compare(a.ArriveAt, b.ArriveAt), cmp.Compare(a.Member, b.Member))
 	})
 	return flights, calls
 }
 
-// calls is false for what a client has not sent yet, and for what nobody waits for any more.
-func (c *Cluster) calls(it *clock.Item[event.ScheduledEvent]) (state.ClientMessage, bool) {
+// clientMessage is false for what a client has not sent yet, and for what nobody waits for any more.
+func (c *Cluster) clientMessage(it *clock.Item[event.ScheduledEvent]) (state.ClientMessage, bool) {
 	w := &it.What
 	o, _ := c.clients.Op(w.Op)
 	if o == nil || w.From != raft.None || c.stale(w) {
 		return state.ClientMessage{}, false
 	}
-	takes := c.config.Timing.Client
+	latency := c.config.Timing.Client
 	if w.Response != nil && w.Response.Backup != nil {
-		takes += c.streamTime(w.Response.Backup.Size)
+		latency += c.streamTime(w.Response.Backup.Size)
 	}
-	sent := it.At - takes
+	sent := it.At - latency
 	return state.ClientMessage{
 		Op:         o.ID,
 		Client:     o.Client(),

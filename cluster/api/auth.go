@@ -47,8 +47,8 @@ func (v AuthVerb) String() string {
 	return "?"
 }
 
-// asks says whether a request changes nothing.
-func (v AuthVerb) asks() bool {
+// readOnly says whether a request changes nothing.
+func (v AuthVerb) readOnly() bool {
 	return v == AuthStatus || v == UserGet || v == UserList || v == RoleGet || v == RoleList || v == Authenticate
 }
 
@@ -67,5 +67,5 @@ type Auth struct {
 }
 
 func (a *Auth) traits() Traits {
-	return Traits{Kind: opcode.ClientAuth, Mode: Proposal, Mutates: !a.Verb.asks(), Key: a.Key, End: a.End}
+	return Traits{Kind: opcode.ClientAuth, Mode: Proposal, Mutates: !a.Verb.readOnly(), Key: a.Key, End: a.End}
 }

@@ -12,17 +12,17 @@ type MemberAdd struct {
 	Addr    string // see URLs
 }
 
-func (m *MemberAdd) traits() Traits { return change(opcode.ClientMemberAdd, m.ID) }
+func (m *MemberAdd) traits() Traits { return confChangeTraits(opcode.ClientMemberAdd, m.ID) }
 
 // MemberRemove lets a member leave the cluster for ever.
 type MemberRemove struct{ ID raft.ID }
 
-func (m *MemberRemove) traits() Traits { return change(opcode.ClientMemberRemove, m.ID) }
+func (m *MemberRemove) traits() Traits { return confChangeTraits(opcode.ClientMemberRemove, m.ID) }
 
 // MemberPromote lets a learner vote.
 type MemberPromote struct{ ID raft.ID }
 
-func (m *MemberPromote) traits() Traits { return change(opcode.ClientMemberPromote, m.ID) }
+func (m *MemberPromote) traits() Traits { return confChangeTraits(opcode.ClientMemberPromote, m.ID) }
 
 // MemberUpdate gives a member another address.
 type MemberUpdate struct {
@@ -30,7 +30,7 @@ type MemberUpdate struct {
 	Addr string
 }
 
-func (m *MemberUpdate) traits() Traits { return change(opcode.ClientMemberUpdate, m.ID) }
+func (m *MemberUpdate) traits() Traits { return confChangeTraits(opcode.ClientMemberUpdate, m.ID) }
 
 // MemberSet says who votes, by a joint configuration.
 type MemberSet struct {
@@ -39,9 +39,9 @@ type MemberSet struct {
 	Transition raft.ConfChangeTransition
 }
 
-func (m *MemberSet) traits() Traits { return change(opcode.ClientMemberSet, m.Voters...) }
+func (m *MemberSet) traits() Traits { return confChangeTraits(opcode.ClientMemberSet, m.Voters...) }
 
-func change(kind opcode.Code, members ...raft.ID) Traits {
+func confChangeTraits(kind opcode.Code, members ...raft.ID) Traits {
 	return Traits{Kind: kind, Mode: ConfChange, Mutates: true, Members: members}
 }
 
@@ -51,5 +51,5 @@ type MemberList struct {
 }
 
 func (m *MemberList) traits() Traits {
-	return Traits{Kind: opcode.ClientMemberList, Mode: reads(m.Serializable)}
+	return Traits{Kind: opcode.ClientMemberList, Mode: readMode(m.Serializable)}
 }

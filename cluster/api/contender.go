@@ -43,8 +43,8 @@ const (
 	LockObserving                               // follows the leader of the election
 )
 
-// claimWords are the names of the states, and of the events that bring them.
-var claimWords = [...]string{
+// lockStateNames are the names of the states, and of the events that bring them.
+var lockStateNames = [...]string{
 	LockGrantingLease: "session", LockEnqueuing: "queueing", LockFindingPredecessor: "looking", LockWaiting: "waiting",
 	LockVerifying: "checking", LockHeld: "held", LockReleasing: "releasing", LockReleased: "released",
 	LockLost: "lost", LockFailed: "refused", LockObserving: "observing",
@@ -52,15 +52,15 @@ var claimWords = [...]string{
 
 // String is the state in one word, such as "waiting".
 func (s LockState) String() string {
-	if int(s) < len(claimWords) {
-		return claimWords[s]
+	if int(s) < len(lockStateNames) {
+		return lockStateNames[s]
 	}
 	return "?"
 }
 
 // LockStateNames lists the names of the states, sorted.
 func LockStateNames() []string {
-	out := slices.Clone(claimWords[1:])
+	out := slices.Clone(lockStateNames[1:])
 	slices.Sort(out)
 	return out
 }

@@ -52,11 +52,11 @@ type Get struct {
 }
 
 func (g *Get) traits() Traits {
-	return Traits{Kind: opcode.ClientGet, Mode: reads(g.Serializable), Key: g.Key, End: g.End, KVOp: mvcc.Op{Range: &g.RangeOp}}
+	return Traits{Kind: opcode.ClientGet, Mode: readMode(g.Serializable), Key: g.Key, End: g.End, KVOp: mvcc.Op{Range: &g.RangeOp}}
 }
 
-// oneValue says whether it asks for the value of one key.
-func (g *Get) oneValue() bool {
+// readsOneValue says whether it asks for the value of one key.
+func (g *Get) readsOneValue() bool {
 	o := &g.Options
 	return g.End == nil && !o.CountOnly && !o.KeysOnly &&
 		o.MinMod == 0 && o.MaxMod == 0 && o.MinCreate == 0 && o.MaxCreate == 0
@@ -66,8 +66,8 @@ func (g *Get) oneValue() bool {
 type Delete struct{ mvcc.DeleteOp }
 
 func (d *Delete) traits() Traits {
-	does := mvcc.Op{Delete: &d.DeleteOp}
-	return Traits{Kind: opcode.ClientDelete, Mode: Proposal, Mutates: true, Key: d.Key, End: d.End, KVOp: does}
+	op := mvcc.Op{Delete: &d.DeleteOp}
+	return Traits{Kind: opcode.ClientDelete, Mode: Proposal, Mutates: true, Key: d.Key, End: d.End, KVOp: op}
 }
 
 // Txn does several things at once, if conditions hold.

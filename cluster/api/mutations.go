@@ -10,31 +10,31 @@ import (
 // Mutations are the puts and deletes that a request asks for, also inside a transaction: all that it may do until its
 // answer is known, and then those of the branch that was taken.
 func (o *Op) Mutations() iter.Seq[mvcc.Op] {
-	return func(yield func(mvcc.Op) bool) { eachWrite(o.KVOp(), o.Txn, yield) }
+	return func(yield func(mvcc.Op) bool) { eachMutation(o.KVOp(), o.Txn, yield) }
 }
 
-// eachWrite says whether yield wants more.
-func eachWrite(does mvcc.Op, did *mvcc.TxnResult, yield func(mvcc.Op) bool) bool {
-	t := does.Txn
+// eachMutation says whether yield wants more.
+func eachMutation(op mvcc.Op, result *mvcc.TxnResult, yield func(mvcc.Op) bool) bool {
+	t := op.Txn
 	switch {
-	case does.Put != nil || does.Delete != nil:
-		return yield(does)
+	case op.Put != nil || op.Delete != nil:
+		return yield(op)
 	case t == nil:
-	case did == nil:
+	case result == nil:
 		for _, branch := range [...][]mvcc.Op{t.Success, t.Failure} {
 			for _, op := range branch {
-				if !eachWrite(op, nil, yield) {
+				if !eachMutation(op, nil, yield) {
 					return false
 				}
 			}
 		}
 	default:
 		branch := t.Success
-		if !did.Succeeded {
+		if !result.Succeeded {
 			branch = t.Failure
 		}
 		for i, op := range branch {
-			if !eachWrite(op, did.Results[i].Txn, yield) {
+			if !eachMutation(op, result.Results[i].Txn, yield) {
 				return false
 			}
 		}
@@ -55,12 +55,12 @@ func (o *Op) MutationOf(key []byte) mvcc.Op {
 // CreatedRevision says whether a request was answered with a revision that it made itself: a delete may have found
 // nothing, and a transaction may have had nothing to write.
 func (o *Op) CreatedRevision() bool {
-	does := o.KVOp()
-	return o.State == OpDone && (does.Put != nil || does.Delete != nil && o.Count > 0 || o.Txn != nil && wrote(o.Txn))
+	op := o.KVOp()
+	return o.State == OpDone && (op.Put != nil || op.Delete != nil && o.Count > 0 || o.Txn != nil && txnMutated(o.Txn))
 }
 
-func wrote(did *mvcc.TxnResult) bool {
-	return slices.ContainsFunc(did.Results, func(r mvcc.OpResult) bool {
-		return r.Put != nil || r.Delete != nil && r.Delete.Deleted > 0 || r.Txn != nil && wrote(r.Txn)
+func txnMutated(result *mvcc.TxnResult) bool {
+	return slices.ContainsFunc(result.Results, func(r mvcc.OpResult) bool {
+		return r.Put != nil || r.Delete != nil && r.Delete.Deleted > 0 || r.Txn != nil && txnMutated(r.Txn)
 	})
 }

@@ -82,13 +82,13 @@ func (o *Op) NoResponse() bool {
 // not the newest: an old revision, several keys, or none of their values.
 func (o *Op) ReadsLatest() bool {
 	g, ok := o.Body.(*Get)
-	return ok && g.oneValue() && g.Options.Rev == 0
+	return ok && g.readsOneValue() && g.Options.Rev == 0
 }
 
 // ReadsHistorical says whether an operation got the value that one key had at an older revision.
 func (o *Op) ReadsHistorical() bool {
 	g, ok := o.Body.(*Get)
-	return ok && g.oneValue() && o.State == OpDone && g.Options.Rev > 0 && g.Options.Rev < o.Rev
+	return ok && g.readsOneValue() && o.State == OpDone && g.Options.Rev > 0 && g.Options.Rev < o.Rev
 }
 
 // Evictable says whether o can be dropped: it has ended, and no tag or live claim refers to it.
@@ -112,33 +112,33 @@ func (o *Op) AddsMember(id raft.ID) bool {
 
 // LargerThan says whether the answer takes more than so many bytes, about.
 func (o *Op) LargerThan(bytes int) bool {
-	bytes -= weight(o.KVs, bytes) + weight(o.Prev, bytes) + txnWeight(o.Txn, bytes) + 8*len(o.Leases)
+	bytes -= kvsSize(o.KVs, bytes) + kvsSize(o.Prev, bytes) + txnSize(o.Txn, bytes) + 8*len(o.Leases)
 	for i := 0; i < len(o.Received) && bytes >= 0; i++ {
-		bytes -= keyBytes + len(o.Received[i].KV.Value)
+		bytes -= keyOverhead + len(o.Received[i].KV.Value)
 	}
 	return bytes < 0 || o.Backup != nil
 }
 
-// keyBytes is what a key takes beside its value.
-const keyBytes = 100
+// keyOverhead is what a key takes beside its value.
+const keyOverhead = 100
 
-// weight adds bytes up until there are more than most.
-func weight(kvs []mvcc.KeyValue, most int) (sum int) {
-	for i := 0; i < len(kvs) && sum <= most; i++ {
-		sum += keyBytes + len(kvs[i].Value)
+// kvsSize adds bytes up until there are more than most.
+func kvsSize(kvs []mvcc.KeyValue, limit int) (sum int) {
+	for i := 0; i < len(kvs) && sum <= limit; i++ {
+		sum += keyOverhead + len(kvs[i].Value)
 	}
 	return sum
 }
 
-func txnWeight(t *mvcc.TxnResult, most int) (sum int) {
+func txnSize(t *mvcc.TxnResult, limit int) (sum int) {
 	for i := 0; t != nil && i < len(t.Results); i++ {
 		switch r := &t.Results[i]; {
 		case r.Range != nil:
-			sum += weight(r.Range.KVs, most)
+			sum += kvsSize(r.Range.KVs, limit)
 		case r.Delete != nil:
-			sum += weight(r.Delete.Prev, most)
+			sum += kvsSize(r.Delete.Prev, limit)
 		default:
-			sum += txnWeight(r.Txn, most)
+			sum += txnSize(r.Txn, limit)
 		}
 	}
 	return sum

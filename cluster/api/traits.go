@@ -38,9 +38,9 @@ const (
 	Streaming                     // the member that is asked, again and again: a watch
 )
 
-// reads is the way of a read, which its client may want from one member alone.
-func reads(alone bool) ServeMode {
-	if alone {
+// readMode is the way of a read, which its client may want from one member alone.
+func readMode(serializable bool) ServeMode {
+	if serializable {
 		return Local
 	}
 	return Linearizable

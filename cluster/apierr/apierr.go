@@ -66,12 +66,12 @@ var (
 	ErrMemberCountUnequal = errors.New("error validating peerURLs: member count is unequal")
 )
 
-// endsBootstrapped is how the answer of Bootstrapped ends.
-const endsBootstrapped = "has already been bootstrapped"
+// alreadyBootstrappedSuffix is how the answer of Bootstrapped ends.
+const alreadyBootstrappedSuffix = "has already been bootstrapped"
 
 // AlreadyBootstrapped is etcd's answer to a member that starts on an empty disk: the others know it already.
 func AlreadyBootstrapped(id raft.ID) string {
-	return fmt.Sprintf("member %x %s", uint64(id), endsBootstrapped)
+	return fmt.Sprintf("member %x %s", uint64(id), alreadyBootstrappedSuffix)
 }
 
 // ErrClusterIDMismatch is etcd's answer to a message of a member that belongs to another cluster.
@@ -96,4 +96,4 @@ const ErrNotOwner = "the lock's key is gone: whoever has it now has a newer toke
 const ErrCompacted = "etcdserver: mvcc: required revision has been compacted"
 
 // IsAlreadyBootstrapped reports whether err was made by AlreadyBootstrapped.
-func IsAlreadyBootstrapped(err string) bool { return strings.HasSuffix(err, endsBootstrapped) }
+func IsAlreadyBootstrapped(err string) bool { return strings.HasSuffix(err, alreadyBootstrappedSuffix) }

@@ -10,20 +10,20 @@ import (
 )
 
 // authText is what etcdctl prints of a request about users and roles, on one line.
-func authText(a *api.Auth, got *api.AuthResult) string {
+func authText(a *api.Auth, result *api.AuthResult) string {
 	switch a.Verb {
 	case api.AuthEnable:
 		return "Authentication Enabled"
 	case api.AuthDisable:
 		return "Authentication Disabled"
 	case api.AuthStatus:
-		return fmt.Sprintf("Authentication Status: %v, AuthRevision: %d", got.Enabled, got.Revision)
+		return fmt.Sprintf("Authentication Status: %v, AuthRevision: %d", result.Enabled, result.Revision)
 	case api.UserAdd:
 		return fmt.Sprintf("User %s created", a.User)
 	case api.UserDelete:
 		return fmt.Sprintf("User %s deleted", a.User)
 	case api.UserGet:
-		return fmt.Sprintf("User: %s, Roles: %s", a.User, strings.Join(got.Names, " "))
+		return fmt.Sprintf("User: %s, Roles: %s", a.User, strings.Join(result.Names, " "))
 	case api.UserPasswd:
 		return "Password updated"
 	case api.UserGrantRole:
@@ -31,13 +31,13 @@ func authText(a *api.Auth, got *api.AuthResult) string {
 	case api.UserRevokeRole:
 		return fmt.Sprintf("Role %s is revoked from user %s", a.Role, a.User)
 	case api.UserList, api.RoleList:
-		return strings.Join(got.Names, " ")
+		return strings.Join(result.Names, " ")
 	case api.RoleAdd:
 		return fmt.Sprintf("Role %s created", a.Role)
 	case api.RoleDelete:
 		return fmt.Sprintf("Role %s deleted", a.Role)
 	case api.RoleGet:
-		return fmt.Sprintf("Role %s: %s", a.Role, Permissions(got.Permissions))
+		return fmt.Sprintf("Role %s: %s", a.Role, Permissions(result.Permissions))
 	case api.RoleGrantPermission:
 		return fmt.Sprintf("Role %s updated", a.Role)
 	case api.RoleRevokePermission:

@@ -56,17 +56,17 @@ func Summary(o *api.Op) string {
 	return ""
 }
 
-// mostShown is how many keys or changes an answer names.
-const mostShown = 4
+// maxShown is how many keys or changes an answer names.
+const maxShown = 4
 
 // WatchEvents is what a watch received, in the words of etcdctl watch.
 func WatchEvents(events []mvcc.Event) string {
 	var out []string
-	for i := range events[:min(len(events), mostShown)] {
+	for i := range events[:min(len(events), maxShown)] {
 		if e := &events[i]; e.Delete {
 			out = append(out, fmt.Sprintf("DELETE %q", e.KV.Key))
 		} else {
-			out = append(out, fmt.Sprintf("PUT %q=%q", e.KV.Key, shortened(e.KV.Value)))
+			out = append(out, fmt.Sprintf("PUT %q=%q", e.KV.Key, truncateValue(e.KV.Value)))
 		}
 	}
 	if more := len(events) - len(out); more > 0 {
@@ -83,9 +83,9 @@ func getText(o *api.Op, keysOnly bool) string {
 	case len(o.KVs) == 0:
 		return plural(int(o.Count), "key", "keys")
 	case keysOnly:
-		return plural(int(o.Count), "key", "keys") + ": " + keysOf(o.KVs)
-	case len(o.KVs) > mostShown:
-		return pairs(o.KVs[:mostShown]) + fmt.Sprintf(" and %d more", len(o.KVs)-mostShown)
+		return plural(int(o.Count), "key", "keys") + ": " + keyList(o.KVs)
+	case len(o.KVs) > maxShown:
+		return pairs(o.KVs[:maxShown]) + fmt.Sprintf(" and %d more", len(o.KVs)-maxShown)
 	}
 	return pairs(o.KVs)
 }
@@ -193,26 +193,26 @@ func txnText(r *mvcc.TxnResult) string {
 	return strings.Join(out, ", ")
 }
 
-// shortened is as much of a value as an answer shows.
-func shortened(value []byte) []byte {
-	const most = 60
-	if len(value) <= most {
+// truncateValue is as much of a value as an answer shows.
+func truncateValue(value []byte) []byte {
+	const limit = 60
+	if len(value) <= limit {
 		return value
 	}
-	return append(value[:most:most], "..."...)
+	return append(value[:limit:limit], "..."...)
 }
 
 func pairs(kvs []mvcc.KeyValue) string {
 	out := make([]string, len(kvs))
 	for i := range kvs {
-		out[i] = fmt.Sprintf("%q=%q", kvs[i].Key, shortened(kvs[i].Value))
+		out[i] = fmt.Sprintf("%q=%q", kvs[i].Key, truncateValue(kvs[i].Value))
 	}
 	return "[" + strings.Join(out, " ") + "]"
 }
 
-// keysOf are the keys alone, the first few of many.
-func keysOf(kvs []mvcc.KeyValue) string {
-	out := make([]string, min(len(kvs), mostShown))
+// keyList are the keys alone, the first few of many.
+func keyList(kvs []mvcc.KeyValue) string {
+	out := make([]string, min(len(kvs), maxShown))
 	for i := range out {
 		out[i] = fmt.Sprintf("%q", kvs[i].Key)
 	}

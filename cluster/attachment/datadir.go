@@ -50,7 +50,7 @@ func PackDir(dir fs.FS) (Content, error) {
 				return nil, err
 			}
 			if out.Len() > MaxSize {
-				return nil, tooMuch(MaxSize)
+				return nil, errTooLarge(MaxSize)
 			}
 		}
 	}
@@ -63,7 +63,7 @@ func packFile(w *tar.Writer, dir fs.FS, name string) error {
 	if err != nil {
 		return err
 	}
-	data, size, err := withoutTail(f)
+	data, size, err := readTrimmed(f)
 	if err = errors.Join(err, f.Close()); err != nil {
 		return err
 	}
@@ -76,8 +76,8 @@ func packFile(w *tar.Writer, dir fs.FS, name string) error {
 	return err
 }
 
-// withoutTail reads up to the last byte that is not zero, and counts the others.
-func withoutTail(r io.Reader) (data []byte, size int64, err error) {
+// readTrimmed reads up to the last byte that is not zero, and counts the others.
+func readTrimmed(r io.Reader) (data []byte, size int64, err error) {
 	block := make([]byte, 64<<10)
 	for err == nil {
 		var n int
@@ -87,7 +87,7 @@ func withoutTail(r io.Reader) (data []byte, size int64, err error) {
 			data = append(data, used...)
 		}
 		if size += int64(n); size > maxDataSize || len(data) > MaxSize {
-			return nil, 0, tooMuch(maxDataSize)
+			return nil, 0, errTooLarge(maxDataSize)
 		}
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
@@ -96,8 +96,8 @@ func withoutTail(r io.Reader) (data []byte, size int64, err error) {
 	return data, size, err
 }
 
-func tooMuch(most int64) error {
-	return fmt.Errorf("the data directory holds more than %d bytes", most)
+func errTooLarge(limit int64) error {
+	return fmt.Errorf("the data directory holds more than %d bytes", limit)
 }
 
 // isDataFile says whether a member would look at a file of this name.
@@ -108,7 +108,7 @@ func isDataFile(name string) bool {
 
 // Files unpacks the directory. An archive may come from a stranger.
 func (d *DataDir) Files() (out []DataFile, err error) {
-	r, room := tar.NewReader(bytes.NewReader(d.Archive)), int64(MaxSize)
+	r, budget := tar.NewReader(bytes.NewReader(d.Archive)), int64(MaxSize)
 	for {
 		h, err := r.Next()
 		if errors.Is(err, io.EOF) && len(out) > 0 {
@@ -119,31 +119,31 @@ func (d *DataDir) Files() (out []DataFile, err error) {
 		}
 		f := DataFile{Name: path.Base(h.Name)}
 		f.Size, err = strconv.ParseInt(h.PAXRecords[sizeRecord], 10, 64)
-		twice := slices.ContainsFunc(out, func(o DataFile) bool { return o.Name == f.Name })
-		takes := f.takes(h.Size)
-		if room -= takes; err != nil || twice || len(out) == maxDataFiles || takes < 0 || room < 0 {
+		duplicate := slices.ContainsFunc(out, func(o DataFile) bool { return o.Name == f.Name })
+		needed := f.memoryNeeded(h.Size)
+		if budget -= needed; err != nil || duplicate || len(out) == maxDataFiles || needed < 0 || budget < 0 {
 			return nil, fmt.Errorf("a packed data directory cannot hold %q", h.Name)
 		}
 		if f.Data, err = io.ReadAll(r); err != nil {
 			return nil, fmt.Errorf("a packed data directory: %w", err)
 		}
-		if f.database() {
+		if f.isDatabase() {
 			f.Data = append(f.Data, make([]byte, f.Size-h.Size)...)
 		}
 		out = append(out, f)
 	}
 }
 
-// takes is how much memory a file needs that holds so many bytes; below 0: there can be no such file.
-func (f *DataFile) takes(held int64) int64 {
+// memoryNeeded is how much memory a file needs that holds so many bytes; below 0: there can be no such file.
+func (f *DataFile) memoryNeeded(stored int64) int64 {
 	switch {
-	case !isDataFile(f.Name) || held > f.Size || f.Size > maxDataSize:
+	case !isDataFile(f.Name) || stored > f.Size || f.Size > maxDataSize:
 		return -1
-	case f.database():
+	case f.isDatabase():
 		return f.Size
 	}
-	return held
+	return stored
 }
 
-// database says whether the zeros at the end of a file are pages.
-func (f *DataFile) database() bool { return strings.HasSuffix(f.Name, "db") }
+// isDatabase says whether the zeros at the end of a file are pages.
+func (f *DataFile) isDatabase() bool { return strings.HasSuffix(f.Name, "db") }

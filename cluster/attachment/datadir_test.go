@@ -28,8 +28,8 @@ func packed(t *testing.T, sizes map[string]int64) *DataDir {
 	return &DataDir{Archive: out.Bytes()}
 }
 
-// TestSmallArchiveStaysSmall refuses an archive of a few bytes that would need more memory than any directory.
-func TestSmallArchiveStaysSmall(t *testing.T) {
+// TestFilesEnforcesLimits refuses an archive of a few bytes that would need more memory than any directory.
+func TestFilesEnforcesLimits(t *testing.T) {
 	for _, c := range []struct {
 		sizes map[string]int64
 		good  bool

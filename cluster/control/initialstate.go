@@ -65,32 +65,32 @@ func (s *InitialState) Log(id raft.ID) []InitialEntry {
 
 // Args are the scene as the command scene logs has it.
 func (s *InitialState) Args() []string {
-	var words, terms, votes []string
-	unsaid := slices.Clone(s.Values)
+	var args, terms, votes []string
+	remaining := slices.Clone(s.Values)
 	for i := range s.Members {
 		m, name := &s.Members[i], api.MemberName(raft.ID(i+1))
-		words = append(words, name+"="+strings.Join(entryWords(m.Log, &unsaid), ","))
+		args = append(args, name+"="+strings.Join(entryArgs(m.Log, &remaining), ","))
 		if !m.AnyTerm {
 			terms = append(terms, fmt.Sprintf("%s:%d", name, m.Term))
 		}
 		if !m.AnyVote {
-			votes = append(votes, name+":"+voteWord(m.Vote))
+			votes = append(votes, name+":"+voteArg(m.Vote))
 		}
 	}
-	if commit := s.commitWord(); commit != "" {
-		words = append(words, "commit="+commit)
+	if commit := s.commitArg(); commit != "" {
+		args = append(args, "commit="+commit)
 	}
 	if first := s.Members[0].Term; len(terms) == len(s.Members) &&
 		!slices.ContainsFunc(s.Members, func(m reachable.Member) bool { return m.Term != first }) {
 		terms = []string{strconv.FormatUint(uint64(first), 10)}
 	}
 	if len(terms) > 0 {
-		words = append(words, "term="+strings.Join(terms, ","))
+		args = append(args, "term="+strings.Join(terms, ","))
 	}
 	if len(votes) > 0 {
-		words = append(words, "vote="+strings.Join(votes, ","))
+		args = append(args, "vote="+strings.Join(votes, ","))
 	}
-	return words
+	return args
 }
 
 // NoVote is the word for a member that has not voted, Noop that for an empty entry.
@@ -99,45 +99,45 @@ const (
 	Noop   = "noop"
 )
 
-func voteWord(id raft.ID) string {
+func voteArg(id raft.ID) string {
 	if id == raft.None {
 		return NoVote
 	}
 	return api.MemberName(id)
 }
 
-// entryWords are the terms of a log. What an entry holds stands where it comes first.
-func entryWords(log []raft.Term, unsaid *[]InitialEntry) []string {
-	var words []string
+// entryArgs are the terms of a log. What an entry holds stands where it comes first.
+func entryArgs(log []raft.Term, remaining *[]InitialEntry) []string {
+	var args []string
 	for i, term := range log {
-		word := strconv.FormatUint(uint64(term), 10)
-		at, found := slices.BinarySearchFunc(*unsaid, InitialEntry{Term: term, Index: raft.Index(i + 1)}, InitialEntry.Compare)
+		arg := strconv.FormatUint(uint64(term), 10)
+		at, found := slices.BinarySearchFunc(*remaining, InitialEntry{Term: term, Index: raft.Index(i + 1)}, InitialEntry.Compare)
 		if found {
-			if v := (*unsaid)[at]; v.Key == "" {
-				word += ":" + Noop
+			if v := (*remaining)[at]; v.Key == "" {
+				arg += ":" + Noop
 			} else {
-				word += ":" + v.Key + "=" + v.Value
+				arg += ":" + v.Key + "=" + v.Value
 			}
-			*unsaid = slices.Delete(*unsaid, at, at+1)
+			*remaining = slices.Delete(*remaining, at, at+1)
 		}
-		words = append(words, word)
+		args = append(args, arg)
 	}
-	return words
+	return args
 }
 
-// commitWord is one number if all members that can know it do.
-func (s *InitialState) commitWord() string {
-	var words []string
+// commitArg is one number if all members that can know it do.
+func (s *InitialState) commitArg() string {
+	var args []string
 	highest := raft.Index(0)
 	for i := range s.Members {
 		if c := s.Members[i].Commit; c > 0 {
 			highest = max(highest, c)
-			words = append(words, fmt.Sprintf("%s:%d", api.MemberName(raft.ID(i+1)), c))
+			args = append(args, fmt.Sprintf("%s:%d", api.MemberName(raft.ID(i+1)), c))
 		}
 	}
 	same := func(a, b reachable.Member) bool { return a.Commit == b.Commit }
 	if highest > 0 && slices.EqualFunc(reachable.Know(s.Members, highest), s.Members, same) {
 		return strconv.FormatUint(uint64(highest), 10)
 	}
-	return strings.Join(words, ",")
+	return strings.Join(args, ",")
 }

@@ -35,12 +35,12 @@ type MemberFile struct {
 func (r *Restore) SnapshotFor(id raft.ID) []byte {
 	rest := r.Snapshot
 	for i := len(r.PerMember) - 1; i >= 0; i-- {
-		own := &r.PerMember[i]
-		at := len(rest) - own.Size
-		if own.Size < 0 || at < 0 {
+		file := &r.PerMember[i]
+		at := len(rest) - file.Size
+		if file.Size < 0 || at < 0 {
 			return nil
 		}
-		if own.Member == id || i == 0 && at == 0 {
+		if file.Member == id || i == 0 && at == 0 {
 			return rest[at:len(rest):len(rest)]
 		}
 		rest = rest[:at]
@@ -50,8 +50,8 @@ func (r *Restore) SnapshotFor(id raft.ID) []byte {
 
 // Divergent says whether members get different data.
 func (r *Restore) Divergent() bool {
-	return slices.ContainsFunc(r.PerMember, func(own MemberFile) bool {
-		return !bytes.Equal(r.SnapshotFor(own.Member), r.SnapshotFor(r.PerMember[0].Member))
+	return slices.ContainsFunc(r.PerMember, func(file MemberFile) bool {
+		return !bytes.Equal(r.SnapshotFor(file.Member), r.SnapshotFor(r.PerMember[0].Member))
 	})
 }
 

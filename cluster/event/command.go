@@ -15,8 +15,8 @@ func (e *Event) StartedOps() api.OpRange {
 		return api.OpRange{}
 	}
 	a := api.OpRange{First: e.Op, Last: e.Op}
-	if ask := e.Command().ClientAction; ask != nil && len(ask.Endpoints) > 0 {
-		a.First -= api.OpID(len(ask.Endpoints) - 1)
+	if action := e.Command().ClientAction; action != nil && len(action.Endpoints) > 0 {
+		a.First -= api.OpID(len(action.Endpoints) - 1)
 	}
 	return a
 }

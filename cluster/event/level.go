@@ -25,9 +25,9 @@ const (
 	MilestoneIfNew                  // unless it is routine, or another member has done the same before
 )
 
-// facts say how much a fact of Raft matters: the level of detail from which on it is seen, and if next and prev stop
+// traceLevels say how much a fact of Raft matters: the level of detail from which on it is seen, and if next and prev stop
 // at it.
-var facts = [...]struct {
+var traceLevels = [...]struct {
 	level Level
 	stop  MilestonePolicy
 }{
@@ -68,23 +68,23 @@ var facts = [...]struct {
 	raft.TraceCandidateWaiting:  {LevelSummary, MilestoneIfNew},
 }
 
-// factLevel is the level of detail from which on a fact is seen.
-func factLevel(f *raft.TraceEvent) Level {
+// traceLevel is the level of detail from which on a fact is seen.
+func traceLevel(f *raft.TraceEvent) Level {
 	if f.Kind == raft.TraceCommit && f.Of == 0 {
 		return LevelProtocol
 	}
-	return facts[f.Kind].level
+	return traceLevels[f.Kind].level
 }
 
 // MilestonePolicyOf says whether next and prev stop at a fact.
-func MilestonePolicyOf(k raft.TraceKind) MilestonePolicy { return facts[k].stop }
+func MilestonePolicyOf(k raft.TraceKind) MilestonePolicy { return traceLevels[k].stop }
 
 // ComputeLevel is how much e matters.
 func (e *Event) ComputeLevel() Level {
 	if e.Lock != nil {
 		return LevelSummary
 	}
-	if level, ok := e.storeSalience(); ok {
+	if level, ok := e.storeLevel(); ok {
 		return level
 	}
 	switch e.Kind {
@@ -95,13 +95,13 @@ func (e *Event) ComputeLevel() Level {
 		return LevelSummary
 	}
 	for i := range e.Trace {
-		if factLevel(&e.Trace[i]) == LevelSummary {
+		if traceLevel(&e.Trace[i]) == LevelSummary {
 			return LevelSummary
 		}
 	}
 	switch e.Kind {
 	case Tick:
-		return e.tickSalience()
+		return e.tickLevel()
 	case Deliver, Handle, Lost:
 		if e.Msg.Routine {
 			return LevelBytes
@@ -121,7 +121,7 @@ func (e *Event) ComputeLevel() Level {
 	return LevelProtocol
 }
 
-func (e *Event) tickSalience() Level {
+func (e *Event) tickLevel() Level {
 	for _, m := range e.Sent {
 		if !m.Routine {
 			return LevelProtocol
@@ -130,8 +130,8 @@ func (e *Event) tickSalience() Level {
 	return LevelBytes
 }
 
-// storeSalience is how much an event beside Raft matters; ok is false for all others.
-func (e *Event) storeSalience() (s Level, ok bool) {
+// storeLevel is how much an event beside Raft matters; ok is false for all others.
+func (e *Event) storeLevel() (s Level, ok bool) {
 	switch e.Kind {
 	case LeaseExpire, AutoCompact, InitialCheck:
 		return LevelSummary, true

@@ -25,8 +25,8 @@ var kindNames = [...]string{
 	DeferredCommand: "obey", RequestTimeout: "request_timeout",
 }
 
-// turnNames are the names of events that bring a lock or an election into a state; empty means that it is not counted.
-var turnNames = [...]string{
+// lockEventNames are the names of events that bring a lock or an election into a state; empty means that it is not counted.
+var lockEventNames = [...]string{
 	api.LockWaiting: "lock_waits", api.LockHeld: "lock_held", api.LockReleased: "lock_released", api.LockLost: "lock_lost",
 	api.LockFailed: "lock_refused", api.LockObserving: "",
 }
@@ -47,18 +47,18 @@ type NameGroup struct {
 
 // NameGroups lists every name that an event can have.
 func NameGroups() []NameGroup {
-	var facts, commands []string
+	var trace, commands []string
 	for k := raft.TraceTimeout; k <= raft.TraceCandidateWaiting; k++ {
-		facts = append(facts, k.String())
+		trace = append(trace, k.String())
 	}
 	for _, k := range opcode.All() {
 		commands = append(commands, k.String())
 	}
 	groups := []NameGroup{
-		{"what a member did", facts},
+		{"what a member did", trace},
 		{"what a member sent", sentNames[:]},
 		{"what happened in the world", kindNames[:]},
-		{"what became of a lock or an election", turnNames[:]},
+		{"what became of a lock or an election", lockEventNames[:]},
 		{"what somebody ordered", commands},
 	}
 	seen := []string{""}
@@ -81,8 +81,8 @@ func (e *Event) Names(dst []string) []string {
 	if c := e.Command(); c != nil {
 		dst = append(dst, c.Kind.String())
 	}
-	if e.Lock != nil && turnNames[e.Lock.State] != "" {
-		dst = append(dst, turnNames[e.Lock.State])
+	if e.Lock != nil && lockEventNames[e.Lock.State] != "" {
+		dst = append(dst, lockEventNames[e.Lock.State])
 	}
 	for i := range e.Trace {
 		dst = append(dst, e.Trace[i].Kind.String())

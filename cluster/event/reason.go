@@ -55,16 +55,16 @@ var kindRules = [...]raft.Rule{
 
 // What answers to reads follow, which no entry of the log has to wait for.
 var (
-	readRule  = raft.Rule{ID: "read-after-apply", Source: "etcd linearizableReadNotify"}
-	aloneRule = raft.Rule{ID: "read-serializable", Source: "etcd API guarantees"}
+	readRule         = raft.Rule{ID: "read-after-apply", Source: "etcd linearizableReadNotify"}
+	serializableRule = raft.Rule{ID: "read-serializable", Source: "etcd API guarantees"}
 )
 
 // Reason is the rule that e followed: the one that Note speaks of, that of its most salient fact, or that of its kind.
 func (e *Event) Reason() (rule, source string) {
-	if r := e.refusedBy(); r != nil {
+	if r := e.errorRule(); r != nil {
 		return r.Name, r.Source
 	}
-	if r := e.turnedBy(); r != nil {
+	if r := e.lockRule(); r != nil {
 		return r.Name, r.Source
 	}
 	best := &kindRules[e.Kind]
@@ -72,7 +72,7 @@ func (e *Event) Reason() (rule, source string) {
 	case e.DiskFailed:
 		best = &diskErrorRule
 	case told.Serializable:
-		best = &aloneRule
+		best = &serializableRule
 	case told.ReadOnly:
 		best = &readRule
 	}
@@ -83,18 +83,18 @@ func (e *Event) Reason() (rule, source string) {
 }
 
 // PrimaryTrace are the facts of e that matter most. Bookkeeping never does: then there are none.
-func (e *Event) PrimaryTrace() (facts []*raft.TraceEvent) {
+func (e *Event) PrimaryTrace() (trace []*raft.TraceEvent) {
 	level := LevelProtocol
 	for i := range e.Trace {
-		l := factLevel(&e.Trace[i])
+		l := traceLevel(&e.Trace[i])
 		if l > level {
-			level, facts = l, facts[:0]
+			level, trace = l, trace[:0]
 		}
 		if l == level {
-			facts = append(facts, &e.Trace[i])
+			trace = append(trace, &e.Trace[i])
 		}
 	}
-	return facts
+	return trace
 }
 
 // ErrorRules are the rules that speak through an event's error.
@@ -123,16 +123,16 @@ var noteRules = map[NoteCode]string{
 	PartialCommit:         "one-transaction-in-file",
 }
 
-// denials are what an entry is refused with for want of rights.
-var denials = map[string]bool{
+// permissionErrors are what an entry is refused with for want of rights.
+var permissionErrors = map[string]bool{
 	auth.ErrPermissionDenied.Error(): true, auth.ErrUserEmpty.Error(): true,
 }
 
-// refusedBy is the rule that an event's error or note speaks of, or nil.
-func (e *Event) refusedBy() *config.Rule {
+// errorRule is the rule that an event's error or note speaks of, or nil.
+func (e *Event) errorRule() *config.Rule {
 	name := cmp.Or(ErrorRules[e.Err], noteRules[e.Note.Code])
 	switch {
-	case e.Kind == Apply && denials[e.Err]:
+	case e.Kind == Apply && permissionErrors[e.Err]:
 		name = config.RuleAuthAtApply
 	case apierr.IsAlreadyBootstrapped(e.Err):
 		name = config.RuleWipedStaysOut
@@ -142,8 +142,8 @@ func (e *Event) refusedBy() *config.Rule {
 	return config.RuleNamed(name)
 }
 
-// turnedBy is the rule by which an event matters for a lock or an election, or nil.
-func (e *Event) turnedBy() *config.Rule {
+// lockRule is the rule by which an event matters for a lock or an election, or nil.
+func (e *Event) lockRule() *config.Rule {
 	if e.Lock == nil || e.Lock.Rule == "" {
 		return nil
 	}

@@ -61,11 +61,11 @@ const (
 	Reinitialized                     // another world began, with logs that the user wrote
 	Injected                          // a generic fault was injected
 	Cleared                           // a generic fault was cleared
-	changeKinds
+	numKinds
 )
 
-// deeds say what a change counts as. The kinds that are not here count as nothing.
-var deeds = [changeKinds]struct {
+// kindTraits say what a change counts as. The kinds that are not here count as nothing.
+var kindTraits = [numKinds]struct {
 	fault bool // it counts towards the faults that a lesson allows
 	chart bool // the chart of requests shows it: it disturbed them, or ended a disturbance
 }{
@@ -92,7 +92,7 @@ var deeds = [changeKinds]struct {
 }
 
 // IsFault says whether a change counts towards the faults that a lesson allows.
-func (k Kind) IsFault() bool { return deeds[k].fault }
+func (k Kind) IsFault() bool { return kindTraits[k].fault }
 
 // AffectsRequests says whether a change disturbed requests, or ended a disturbance.
-func (k Kind) AffectsRequests() bool { return deeds[k].chart }
+func (k Kind) AffectsRequests() bool { return kindTraits[k].chart }

@@ -12,7 +12,7 @@
 //  2. In types.go, declare SlowCPU = Generic(opcode.SlowCPU, OnMember, Duration, "5ms", "200ms") and add it to the
 //     list in [Types].
 //  3. Implement the effect in package cluster. c.faults.Arg(fault.SlowCPU, id, raft.None) returns the argument, or 0 if
-//     the fault is not active. Members schedule their work through machine.go and messages are routed in messages.go.
+//     the fault is not active. Members schedule their work through host.go and messages are routed in messages.go.
 //  4. In lessons/i18n/catalog/commands.txt, add the help text command.slow-cpu and the description fault.slow-cpu.
 //
 // The command's syntax, validation and completion, cloning, the state hash, the label in the UI, the narration, and the

@@ -109,7 +109,7 @@ func TestNarrated(t *testing.T) {
 func TestFuzzed(t *testing.T) {
 	var all strings.Builder
 	for seed := range uint64(500) {
-		run := fuzz.Draw(seed, fuzz.Chaos, 0)
+		run := fuzz.Generate(seed, fuzz.Chaos, 0)
 		all.WriteString(run.Text())
 	}
 	firstTarget := regexp.MustCompile(` [nc]1.*`)

@@ -10,36 +10,36 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestDrawnRunsStay shows a few runs, and a sum over a thousand: what they do is compared between versions, so they
+// TestGenerate shows a few runs, and a sum over a thousand: what they do is compared between versions, so they
 // must not change by accident.
-func TestDrawnRunsStay(t *testing.T) {
-	datadriven.RunTest(t, "testdata/draw", func(t *testing.T, d *datadriven.TestData) string {
+func TestGenerate(t *testing.T) {
+	datadriven.RunTest(t, "testdata/generate", func(t *testing.T, d *datadriven.TestData) string {
 		var seed, nodes int
 		var name string
 		d.ScanArgs(t, "profile", &name)
 		d.MaybeScanArgs(t, "nodes", &nodes)
-		profile, err := ProfileNamed(name)
+		profile, err := ParseProfile(name)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if d.Cmd == "run" {
 			d.ScanArgs(t, "seed", &seed)
-			r := Draw(uint64(seed), profile, nodes)
+			r := Generate(uint64(seed), profile, nodes)
 			return r.Text()
 		}
 		sum := fnv.New64a()
 		for seed := range uint64(1000) {
-			r := Draw(seed+1, profile, nodes)
+			r := Generate(seed+1, profile, nodes)
 			_, _ = sum.Write([]byte(r.Text()))
 		}
 		return fmt.Sprintf("%016x\n", sum.Sum64())
 	})
 }
 
-// TestPlayedAgain plays what was accepted of a run once more: nothing is refused and all happens as before.
-func TestPlayedAgain(t *testing.T) {
+// TestReplay plays what was accepted of a run once more: nothing is refused and all happens as before.
+func TestReplay(t *testing.T) {
 	for seed := range effort.Pick[uint64](6, 40, 40) {
-		r := Draw(seed, Chaos, 0)
+		r := Generate(seed, Chaos, 0)
 		first, err := r.Play()
 		if err != nil {
 			continue // the program failed, which other tests report

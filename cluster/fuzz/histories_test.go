@@ -30,7 +30,7 @@ func TestHistories(t *testing.T) {
 		before = before[:min(len(before), runs+1)]
 	}
 	now := append([]string{"engine " + session.EngineVersion}, histories(runs)...)
-	moved := movedRuns(before, now)
+	moved := changedRuns(before, now)
 	if len(moved) > 0 && before[0] == now[0] {
 		t.Fatalf("%d runs have another history than before (seeds %.80v): raise session.EngineVersion, then -rewrite",
 			len(moved), moved)
@@ -55,7 +55,7 @@ func histories(runs int) []string {
 	for range runtime.GOMAXPROCS(0) {
 		workers.Go(func() {
 			for i := range seeds {
-				r := Draw(uint64(i+1), Chaos, 0)
+				r := Generate(uint64(i+1), Chaos, 0)
 				p, err := r.Play()
 				if err != nil {
 					out[i] = fmt.Sprintf("%d %v", i+1, err)
@@ -75,8 +75,8 @@ func histories(runs int) []string {
 	return out
 }
 
-// movedRuns lists the seeds whose commands are the same and whose history is another one.
-func movedRuns(before, now []string) (seeds []string) {
+// changedRuns lists the seeds whose commands are the same and whose history is another one.
+func changedRuns(before, now []string) (seeds []string) {
 	for i := 1; i < min(len(before), len(now)); i++ {
 		old, is := strings.Fields(before[i]), strings.Fields(now[i])
 		if len(old) > 2 && len(is) > 2 && old[1] == is[1] && before[i] != now[i] {

@@ -9,31 +9,31 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// Story shows what a rule is good for: it ends differently without it.
-type Story struct {
-	Rule, Why string
-	Config    config.Config // with another rule off if that one covers this one
-	Lines     []string      // of the command language, or as Play says
+// RuleScenario shows what a rule is good for: it ends differently without it.
+type RuleScenario struct {
+	Rule, Description string
+	Config            config.Config // with another rule off if that one covers this one
+	Lines             []string      // of the command language, or as Play says
 }
 
-// storyFiles hold the stories, each with what comes of it with its rule and without.
+// ruleFiles hold the stories, each with what comes of it with its rule and without.
 //
 //go:embed rules
-var storyFiles embed.FS
+var ruleFiles embed.FS
 
-// Stories lists the ready stories, by file and place.
-func Stories() (all []Story, err error) {
-	files, err := storyFiles.ReadDir("rules")
+// RuleScenarios lists the ready stories, by file and place.
+func RuleScenarios() (all []RuleScenario, err error) {
+	files, err := ruleFiles.ReadDir("rules")
 	if err != nil {
 		return nil, err
 	}
 	for _, f := range files {
-		text, err := storyFiles.ReadFile("rules/" + f.Name())
+		text, err := ruleFiles.ReadFile("rules/" + f.Name())
 		if err != nil {
 			return nil, err
 		}
 		for part := range strings.SplitSeq(string(text), "\n\n") {
-			if s, ok := readStory(part); ok {
+			if s, ok := parseRuleScenario(part); ok {
 				all = append(all, s)
 			}
 		}
@@ -41,8 +41,8 @@ func Stories() (all []Story, err error) {
 	return all, nil
 }
 
-// readStory reads comments that say why, a head such as "rule NAME nodes=5 seed=2 profile=etcd", and lines up to ----.
-func readStory(text string) (s Story, ok bool) {
+// parseRuleScenario reads comments that say why, a head such as "rule NAME nodes=5 seed=2 profile=etcd", and lines up to ----.
+func parseRuleScenario(text string) (s RuleScenario, ok bool) {
 	s.Config = config.Config{Nodes: 3, Seed: 1}
 	text, _, ok = strings.Cut(text, "\n----")
 	for line := range strings.SplitSeq(strings.TrimSpace(text), "\n") {
@@ -50,7 +50,7 @@ func readStory(text string) (s Story, ok bool) {
 		head, rule := strings.CutPrefix(line, "rule ")
 		switch {
 		case comment && s.Rule == "":
-			s.Why = strings.TrimSpace(s.Why + " " + why)
+			s.Description = strings.TrimSpace(s.Description + " " + why)
 		case rule && s.Rule == "":
 			name, args, _ := strings.Cut(head, " ")
 			s.Rule = name
@@ -65,7 +65,7 @@ func readStory(text string) (s Story, ok bool) {
 }
 
 // set takes over a part of the configuration.
-func (s *Story) set(arg string) {
+func (s *RuleScenario) set(arg string) {
 	switch name, value, _ := strings.Cut(arg, "="); name {
 	case "nodes":
 		_, _ = fmt.Sscan(value, &s.Config.Nodes) // TestRules plays them all
@@ -78,26 +78,26 @@ func (s *Story) set(arg string) {
 	}
 }
 
-// Missed is what becomes of a story with its rule and without.
-type Missed struct {
-	*Story
-	With, Without *Ending
+// Comparison is what becomes of a story with its rule and without.
+type Comparison struct {
+	*RuleScenario
+	With, Without *Outcome
 }
 
-// Miss plays a story twice.
-func (s *Story) Miss(dir string) (*Missed, error) {
+// Compare plays a story twice.
+func (s *RuleScenario) Compare(dir string) (*Comparison, error) {
 	with, err := s.Play(dir)
 	if err != nil {
 		return nil, err
 	}
 	without, err := s.Play(dir, s.Rule)
-	return &Missed{s, with, without}, err
+	return &Comparison{s, with, without}, err
 }
 
-// Breaks is the first promise that breaks without the rule, or nil.
-func (m *Missed) Breaks() *session.Violation {
-	if len(m.Without.Broken) == 0 {
+// FirstViolation is the first promise that breaks without the rule, or nil.
+func (m *Comparison) FirstViolation() *session.Violation {
+	if len(m.Without.Violations) == 0 {
 		return nil
 	}
-	return &m.Without.Broken[0]
+	return &m.Without.Violations[0]
 }

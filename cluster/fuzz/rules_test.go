@@ -21,11 +21,11 @@ func TestRules(t *testing.T) {
 			for _, arg := range d.CmdArgs {
 				head += " " + arg.String()
 			}
-			s, ok := readStory(head + "\n" + d.Input + "\n----\n")
+			s, ok := parseRuleScenario(head + "\n" + d.Input + "\n----\n")
 			if !ok {
 				d.Fatalf(t, "%q is no rule", head)
 			}
-			m, err := s.Miss(t.TempDir())
+			m, err := s.Compare(t.TempDir())
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -36,7 +36,7 @@ func TestRules(t *testing.T) {
 			if on == off {
 				t.Errorf("%s: %s makes no difference:\n%s", d.Pos, s.Rule, on)
 			}
-			if m.With.Count == "" && strings.HasSuffix(i18n.RuleViolation(i18n.English, s.Rule, m.Breaks()), " ") {
+			if m.With.Metric == "" && strings.HasSuffix(i18n.RuleViolation(i18n.English, s.Rule, m.FirstViolation()), " ") {
 				t.Errorf("%s: package i18n does not say what goes wrong without %s", d.Pos, s.Rule)
 			}
 			return "with it:\n" + on + "without it:\n" + off
@@ -44,14 +44,14 @@ func TestRules(t *testing.T) {
 	})
 }
 
-// TestStoriesOfRules wants a story for each rule. A rule that is no matter of safety has one that counts what it saves.
-func TestStoriesOfRules(t *testing.T) {
-	all, err := Stories()
+// TestEveryRuleHasAScenario wants a story for each rule. A rule that is no matter of safety has one that counts what it saves.
+func TestEveryRuleHasAScenario(t *testing.T) {
+	all, err := RuleScenarios()
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, r := range config.Rules() {
-		i := slices.IndexFunc(all, func(s Story) bool { return s.Rule == r.Name })
+		i := slices.IndexFunc(all, func(s RuleScenario) bool { return s.Rule == r.Name })
 		if i < 0 {
 			t.Errorf("%s has no story", r.Name)
 			continue

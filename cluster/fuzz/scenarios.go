@@ -28,7 +28,7 @@ func ProfileNames() []string { return slices.Clone(profileNames) }
 
 // scenario is a few lines that make sense one after the other.
 type scenario struct {
-	chance  int
+	weight  int
 	profile Profile
 	lines   []string
 }
@@ -36,7 +36,7 @@ type scenario struct {
 //go:embed scenarios.txt
 var scenariosText string
 
-var scenarios = append(readScenarios(scenariosText), genericFaultScenarios(fault.Types())...)
+var scenarios = append(parseScenarios(scenariosText), genericFaultScenarios(fault.Types())...)
 
 // genericFaultScenarios returns one scenario for each generic fault: inject it, write a key and repair it.
 func genericFaultScenarios(types []*fault.Type) (all []scenario) {
@@ -55,15 +55,15 @@ func genericFaultScenarios(types []*fault.Type) (all []scenario) {
 	return all
 }
 
-// readScenarios reads scenarios.txt.
-func readScenarios(text string) (all []scenario) {
+// parseScenarios reads scenarios.txt.
+func parseScenarios(text string) (all []scenario) {
 	for part := range strings.SplitSeq(strings.TrimSpace(text), "\n\n") {
 		lines := strings.Split(part, "\n")
-		chance, profile, _ := strings.Cut(lines[0], " ")
-		if chance == "#" {
+		weight, profile, _ := strings.Cut(lines[0], " ")
+		if weight == "#" {
 			continue
 		}
-		n, err := strconv.Atoi(chance)
+		n, err := strconv.Atoi(weight)
 		for p, name := range profileNames {
 			if err == nil && name == profile {
 				all = append(all, scenario{n, Profile(p), lines[1:]})
@@ -73,8 +73,8 @@ func readScenarios(text string) (all []scenario) {
 	return all
 }
 
-// ProfileNamed is the profile of that name.
-func ProfileNamed(name string) (Profile, error) {
+// ParseProfile is the profile of that name.
+func ParseProfile(name string) (Profile, error) {
 	if i := slices.Index(profileNames, name); i >= 0 {
 		return Profile(i), nil
 	}

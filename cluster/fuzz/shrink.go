@@ -6,26 +6,46 @@ import (
 	"strings"
 )
 
+// Minimize returns the smallest failure with the same name as f that it can derive from the original run. It calls
+// check for each candidate, and treats a candidate for which check returns an error as passing.
+func (f *Failure) Minimize(original Run, check func(*Run) (*Result, error)) Failure {
+	smallest := *f
+	original.Lines = original.Lines[:f.Consumed]
+	original.Shrink(func(candidate *Run) bool {
+		result, err := check(candidate)
+		if err != nil {
+			return false
+		}
+		i := slices.IndexFunc(result.Failures, func(other Failure) bool { return other.Name == f.Name })
+		if i >= 0 {
+			smallest = result.Failures[i]
+		}
+		return i >= 0
+	})
+	smallest.OriginalNodes = f.OriginalNodes
+	return smallest
+}
+
 // Shrink returns the shortest story found that still fails: fewer lines first (delta debugging), then simpler ones.
 // fails must be a pure function of the run.
 func (r *Run) Shrink(fails func(*Run) bool) Run {
-	s := &shrinking{*r, fails}
+	s := &shrinker{*r, fails}
 	for before := -1; before != s.size(); {
 		before = s.size()
-		s.lines()
-		s.words()
-		s.members()
+		s.removeLines()
+		s.simplifyLines()
+		s.removeMembers()
 	}
 	return s.Run
 }
 
-type shrinking struct {
+type shrinker struct {
 	Run
 	fails func(*Run) bool
 }
 
 // size is what gets smaller with every success.
-func (s *shrinking) size() (n int) {
+func (s *shrinker) size() (n int) {
 	for _, line := range s.Lines {
 		n += 100 + len(line)
 	}
@@ -33,17 +53,17 @@ func (s *shrinking) size() (n int) {
 }
 
 // try takes a simpler run if it still fails.
-func (s *shrinking) try(lines []string) bool {
-	less := Run{s.Config, lines}
-	if !s.fails(&less) {
+func (s *shrinker) try(lines []string) bool {
+	candidate := Run{s.Config, lines}
+	if !s.fails(&candidate) {
 		return false
 	}
-	s.Run = less
+	s.Run = candidate
 	return true
 }
 
-// lines leaves out as many lines at once as it can.
-func (s *shrinking) lines() {
+// removeLines leaves out as many lines at once as it can.
+func (s *shrinker) removeLines() {
 	for n := (len(s.Lines) + 1) / 2; n > 0; n /= 2 {
 		for at := len(s.Lines) - n; at > -n; at -= n {
 			from := max(at, 0)
@@ -54,12 +74,12 @@ func (s *shrinking) lines() {
 	}
 }
 
-// words makes each line simpler: without a word or an option, with fewer members, with a round number.
-func (s *shrinking) words() {
+// simplifyLines makes each line simpler: without a word or an option, with fewer members, with a round number.
+func (s *shrinker) simplifyLines() {
 	for at := range s.Lines {
-		for i := 0; i < len(simpler(s.Lines[at])); {
+		for i := 0; i < len(simplifications(s.Lines[at])); {
 			lines := slices.Clone(s.Lines)
-			lines[at] = simpler(lines[at])[i]
+			lines[at] = simplifications(lines[at])[i]
 			if !s.try(lines) {
 				i++
 			}
@@ -67,20 +87,20 @@ func (s *shrinking) words() {
 	}
 }
 
-// members leaves out members of the cluster.
-func (s *shrinking) members() {
+// removeMembers leaves out members of the cluster.
+func (s *shrinker) removeMembers() {
 	for s.Config.Nodes > 1 {
-		less := s.Run
-		less.Config.Nodes--
-		if !s.fails(&less) {
+		candidate := s.Run
+		candidate.Config.Nodes--
+		if !s.fails(&candidate) {
 			return
 		}
-		s.Run = less
+		s.Run = candidate
 	}
 }
 
-// simpler lists lines that say less, the boldest first.
-func simpler(line string) (out []string) {
+// simplifications lists lines that say less, the boldest first.
+func simplifications(line string) (out []string) {
 	words := strings.Fields(line)
 	for n := 2; n > 0; n-- {
 		for at := len(words) - n; at > 0; at-- {
@@ -99,13 +119,13 @@ func simpler(line string) (out []string) {
 		}
 	}
 	if len(words) == 2 && words[0] == "run" {
-		out = append(out, rounder(words[1])...)
+		out = append(out, roundDurations(words[1])...)
 	}
 	return out
 }
 
-// rounder lists shorter and rounder ways to say a duration, the shortest first.
-func rounder(text string) (out []string) {
+// roundDurations lists shorter and rounder ways to say a duration, the shortest first.
+func roundDurations(text string) (out []string) {
 	digits := strings.TrimRight(text, "ums")
 	n, err := strconv.Atoi(digits)
 	if err != nil {

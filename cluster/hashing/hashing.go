@@ -110,11 +110,11 @@ func (h *Hasher) Op(o *api.Op) {
 		h.Text(string(o.KVs[i].Value))
 	}
 	if o.Contender != nil {
-		h.claim(o.Contender)
+		h.contender(o.Contender)
 	}
 }
 
-func (h *Hasher) claim(l *api.Contender) {
+func (h *Hasher) contender(l *api.Contender) {
 	h.Uint(uint64(l.State))
 	h.Uint(uint64(l.Token))
 	h.Text(l.Key)

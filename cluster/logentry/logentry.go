@@ -90,25 +90,25 @@ func Decode(e *raft.Entry) Info {
 		return Info{Kind: ConfChange, Conf: conf}
 	case len(e.Data) == 0:
 		return Info{Kind: Noop}
-	case !eachField(e.Data, info.takeRequest):
+	case !eachField(e.Data, info.decodeRequest):
 		return Info{}
 	}
 	return info
 }
 
-// takeRequest takes a field of the InternalRaftRequest. Only one of them is a request.
-func (i *Info) takeRequest(field protowire.Number, _ uint64, body []byte) bool {
+// decodeRequest takes a field of the InternalRaftRequest. Only one of them is a request.
+func (i *Info) decodeRequest(field protowire.Number, _ uint64, body []byte) bool {
 	for k := range requests {
 		if r := &requests[k]; r.field == field {
 			i.Kind, i.Auth = r.kind, r.auth
-			return eachField(body, i.takePart)
+			return eachField(body, i.decodeField)
 		}
 	}
 	return true
 }
 
-// takePart takes a field of the request itself. What a kind does not name stays out, passwords above all.
-func (i *Info) takePart(field protowire.Number, n uint64, text []byte) bool {
+// decodeField takes a field of the request itself. What a kind does not name stays out, passwords above all.
+func (i *Info) decodeField(field protowire.Number, n uint64, text []byte) bool {
 	switch i.Kind {
 	case Put, Delete, Authenticate, Auth:
 		switch {
@@ -143,7 +143,7 @@ func (i *Info) takePart(field protowire.Number, n uint64, text []byte) bool {
 }
 
 // eachField calls take for every field of a protobuf message, with its number or its bytes, until that is false.
-func eachField(data []byte, take func(field protowire.Number, n uint64, text []byte) bool) bool {
+func eachField(data []byte, visit func(field protowire.Number, n uint64, text []byte) bool) bool {
 	for len(data) > 0 {
 		field, wire, n := protowire.ConsumeTag(data)
 		if n < 0 {
@@ -162,7 +162,7 @@ func eachField(data []byte, take func(field protowire.Number, n uint64, text []b
 		case protowire.BytesType:
 			text, _ = protowire.ConsumeBytes(value)
 		}
-		if !take(field, number, text) {
+		if !visit(field, number, text) {
 			return false
 		}
 		data = data[n+size:]

@@ -80,9 +80,9 @@ func (v *View) LockChecks(o *api.Op) (list []LockCheck) {
 		add(CondHasLease, false)
 		return list
 	}
-	lives := false
-	all.Remaining, all.TTL, lives = lead.LeaseTTL(v, l.Lease)
-	add(CondLeaseAlive, lives)
+	alive := false
+	all.Remaining, all.TTL, alive = lead.LeaseTTL(v, l.Lease)
+	add(CondLeaseAlive, alive)
 	if l.Token == 0 {
 		add(CondEnqueued, false)
 		return list
@@ -90,7 +90,7 @@ func (v *View) LockChecks(o *api.Op) (list []LockCheck) {
 	if add(CondKeyExists, lead.hasKey(l)); !lead.hasKey(l) {
 		return list
 	}
-	if first := v.firstBefore(o, lead); first != nil {
+	if first := v.queueHead(o, lead); first != nil {
 		return append(list, *first)
 	}
 	add(CondFirstInQueue, true)
@@ -104,7 +104,7 @@ func (m *MemberView) hasKey(l *api.Contender) bool {
 }
 
 // LeaseTTL says whether a lease lives, and how many seconds are left of it, of how many.
-func (m *MemberView) LeaseTTL(v *View, id lease.ID) (left, ttl int64, lives bool) {
+func (m *MemberView) LeaseTTL(v *View, id lease.ID) (left, ttl int64, alive bool) {
 	for _, x := range m.LeaseList(v.At) {
 		if x.ID == id {
 			return int64(x.Remaining), int64(x.TTL), true
@@ -122,8 +122,8 @@ func (v *View) paused(client int) bool {
 	return false
 }
 
-// firstBefore is the first key of the queue if it is before the one of a claim, or nil.
-func (v *View) firstBefore(o *api.Op, lead *MemberView) *LockCheck {
+// queueHead is the first key of the queue if it is before the one of a claim, or nil.
+func (v *View) queueHead(o *api.Op, lead *MemberView) *LockCheck {
 	var first mvcc.KeyValue
 	for _, h := range lead.Store.Keys(lead.Store.Len()) {
 		kv, ok := lead.Store.Get(h.Key, 0)

@@ -35,8 +35,8 @@ func (v *View) Writes() (ops []*api.Op) {
 }
 
 // SimilarOps lists the requests that are like one of them, writes or reads, oldest first.
-func (v *View) SimilarOps(one *api.Op) (ops []*api.Op) {
-	if !one.IsGet() {
+func (v *View) SimilarOps(op *api.Op) (ops []*api.Op) {
+	if !op.IsGet() {
 		return v.Writes()
 	}
 	for _, o := range v.Ops {
@@ -49,38 +49,38 @@ func (v *View) SimilarOps(one *api.Op) (ops []*api.Op) {
 
 // FindWrite is the newest write that a word means: its title, its client, its tag or its key. Without a word it is the
 // newest of all; nil is none.
-func (v *View) FindWrite(word string) *api.Op { return named(v.Writes(), word) }
+func (v *View) FindWrite(query string) *api.Op { return findOp(v.Writes(), query) }
 
 // FindOp is WriteNamed for reads, too: "get" is the newest, "get x" that of a key; else a read is meant where no write
 // is. "slowest" is the write whose client waited longest.
-func (v *View) FindOp(word string) *api.Op {
+func (v *View) FindOp(query string) *api.Op {
 	reads := v.SimilarOps(&api.Op{Request: api.Request{Body: &api.Get{}}})
-	if first, key, _ := strings.Cut(word, " "); first == "get" {
-		return named(reads, key)
+	if first, key, _ := strings.Cut(query, " "); first == "get" {
+		return findOp(reads, key)
 	}
-	if o := v.FindWrite(word); o != nil || word == "" {
+	if o := v.FindWrite(query); o != nil || query == "" {
 		return o
 	}
-	if word == "slowest" { // and no key is called so
+	if query == "slowest" { // and no key is called so
 		return v.slowest(v.Writes())
 	}
-	return named(reads, word)
+	return findOp(reads, query)
 }
 
-func named(ops []*api.Op, word string) *api.Op {
+func findOp(ops []*api.Op, query string) *api.Op {
 	for _, o := range slices.Backward(ops) {
 		title := o.Label()
 		client, id, _ := strings.Cut(title, "#")
-		if word == "" || word == title || word == client || word == "#"+id || o.Caller.Tag == word ||
-			string(o.Key()) == word {
+		if query == "" || query == title || query == client || query == "#"+id || o.Caller.Tag == query ||
+			string(o.Key()) == query {
 			return o
 		}
 	}
 	return nil
 }
 
-// slowAnswer is how many slow messages one after the other make an answer slow; that to a follower's write takes five.
-const slowAnswer = 6
+// slowLatencyHops is how many slow messages one after the other make an answer slow; that to a follower's write takes five.
+const slowLatencyHops = 6
 
 // Latency is how long the client of a request has waited for the answer.
 func (v *View) Latency(o *api.Op) clock.Time {
@@ -92,26 +92,26 @@ func (v *View) Latency(o *api.Op) clock.Time {
 
 // IsSlow says whether the client of a request waited longer than messages explain.
 func (v *View) IsSlow(o *api.Op) bool {
-	return v.Config != nil && v.Latency(o) > slowAnswer*v.Config.Timing.LinkMax
+	return v.Config != nil && v.Latency(o) > slowLatencyHops*v.Config.Timing.LinkMax
 }
 
 // SlowerOp is a request like one of them for which a client waited longer: the slowest of all, unless one for the same
 // key was slow, too. nil is none.
-func (v *View) SlowerOp(one *api.Op) *api.Op {
-	all := v.SimilarOps(one)
-	same := slices.DeleteFunc(slices.Clone(all), func(o *api.Op) bool { return !bytes.Equal(o.Key(), one.Key()) })
-	if o := v.slowest(same); o != nil && v.IsSlow(o) && v.Latency(o) > v.Latency(one) {
+func (v *View) SlowerOp(op *api.Op) *api.Op {
+	all := v.SimilarOps(op)
+	same := slices.DeleteFunc(slices.Clone(all), func(o *api.Op) bool { return !bytes.Equal(o.Key(), op.Key()) })
+	if o := v.slowest(same); o != nil && v.IsSlow(o) && v.Latency(o) > v.Latency(op) {
 		return o
 	}
-	if o := v.slowest(all); o != nil && v.Latency(o) > v.Latency(one) {
+	if o := v.slowest(all); o != nil && v.Latency(o) > v.Latency(op) {
 		return o
 	}
 	return nil
 }
 
 // SlowOutlier is a slow request beside one that is not slow itself; nil is none.
-func (v *View) SlowOutlier(one *api.Op) *api.Op {
-	if o := v.SlowerOp(one); o != nil && v.IsSlow(o) && !v.IsSlow(one) {
+func (v *View) SlowOutlier(op *api.Op) *api.Op {
+	if o := v.SlowerOp(op); o != nil && v.IsSlow(o) && !v.IsSlow(op) {
 		return o
 	}
 	return nil

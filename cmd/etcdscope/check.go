@@ -13,6 +13,7 @@ import (
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/fuzz"
+	"etcdscope/cmd/etcdscope/search"
 	"etcdscope/lessons/i18n"
 )
 
@@ -26,7 +27,7 @@ type checking struct {
 	counts  bool
 	missed  bool
 	excuses bool
-	fuzz.Check
+	search.Search
 }
 
 func (a *app) checkCommand() *cobra.Command {
@@ -79,9 +80,9 @@ func (k *checking) start() error {
 // excuses is the table of what excuses what.
 func excuses(l i18n.Lang) string {
 	text := i18n.Text("check.excuses").In(l) + "\n"
-	for _, x := range fuzz.Excuses() {
+	for _, x := range fuzz.Exemptions() {
 		fault, why := i18n.Exemption(l, x.Code)
-		excused := i18n.Text("check.excused-promises").In(l, "promises", x.Promises)
+		excused := i18n.Text("check.excused-promises").In(l, "promises", x.Invariants)
 		text += "\n" + fault + "\n" + indented([]string{why, excused})
 	}
 	return text
@@ -95,7 +96,7 @@ func (k *checking) read() (err error) {
 	if k.Nodes < 0 || k.Nodes > config.MaxNodes {
 		return fmt.Errorf("--nodes: %w", config.WrongSize(k.Nodes))
 	}
-	if k.Profile, err = fuzz.ProfileNamed(k.profile); err != nil {
+	if k.Profile, err = fuzz.ParseProfile(k.profile); err != nil {
 		return fmt.Errorf("--profile: %w", errdefs.NoSuch(errdefs.Profile, k.profile, fuzz.ProfileNames()))
 	}
 	k.Off, err = rulesOff(nil, k.rules)
@@ -152,13 +153,13 @@ func (k *checking) run() error {
 // breaks a promise sooner than those before may have a shorter one.
 func (k *checking) search(ctx context.Context, f *findings) error {
 	seeds := k.Last - k.First + 1
-	for v, err := range k.Verdicts(ctx) {
+	for v, err := range k.Results(ctx) {
 		if err != nil {
 			return err
 		}
 		f.note(v)
-		for i := range v.Broken {
-			b := &v.Broken[i]
+		for i := range v.Failures {
+			b := &v.Failures[i]
 			if p := f.promise(b.Name); p.breaks(b) || k.all {
 				f.show(seeds, i18n.Text("check.shortens").In(f.lang, "promise", b.Name))
 				p.stories = append(p.stories, k.Shrink(ctx, b))

@@ -45,18 +45,18 @@ func TestStoryIsCopiedWhole(t *testing.T) {
 // TestUntriedIsSaid leaves one command and one fault out of a large check.
 func TestUntriedIsSaid(t *testing.T) {
 	var out bytes.Buffer
-	f := findings{out: &out, Tally: fuzz.Tally{Commands: map[string]int{}, Acts: map[string]int{}}}
+	f := findings{out: &out, Coverage: fuzz.Coverage{Commands: map[string]int{}, Effects: map[string]int{}}}
 	for _, name := range fuzz.Commands() {
 		f.Commands[name] = 1
 	}
-	for _, name := range fuzz.Signs() {
-		f.Acts[name] = 1
+	for _, name := range fuzz.FaultEffects() {
+		f.Effects[name] = 1
 	}
 	if f.untried(); out.Len() > 0 {
 		t.Errorf("everything happened, and yet: %s", &out)
 	}
 	delete(f.Commands, "defrag")
-	delete(f.Acts, "fsync")
+	delete(f.Effects, "fsync")
 	f.untried()
 	const want = "\nThis never happened, so nothing is known about it: defrag, an fsync went wrong.\n"
 	if out.String() != want {

@@ -10,6 +10,7 @@ import (
 
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/fuzz"
+	"etcdscope/cmd/etcdscope/search"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 )
@@ -21,7 +22,7 @@ type findings struct {
 	judged        int
 	excused       int // runs in which a fault excused something
 	broken        []*brokenPromise
-	fuzz.Tally
+	fuzz.Coverage
 }
 
 // brokenPromise is what broke a promise.
@@ -29,7 +30,7 @@ type brokenPromise struct {
 	name    string
 	runs    int
 	soonest int // the fewest lines after which a run broke it
-	stories []fuzz.Broken
+	stories []fuzz.Failure
 }
 
 // aside is where to show how far something is: on a terminal, and beside what is printed.
@@ -41,10 +42,10 @@ func (t terminal) aside() io.Writer {
 }
 
 // note counts a run.
-func (f *findings) note(v *fuzz.Verdict) {
+func (f *findings) note(v *fuzz.Result) {
 	f.judged++
-	f.Add(&v.Tally)
-	f.excused += min(len(v.Excused), 1)
+	f.Add(&v.Coverage)
+	f.excused += min(len(v.Exempted), 1)
 }
 
 // show says how far the check is, and what it does beside.
@@ -64,9 +65,9 @@ func (f *findings) promise(name string) *brokenPromise {
 }
 
 // breaks counts a run that broke the promise, and says whether it did so sooner than those before.
-func (p *brokenPromise) breaks(b *fuzz.Broken) (sooner bool) {
+func (p *brokenPromise) breaks(b *fuzz.Failure) (sooner bool) {
 	p.runs++
-	lines := len(b.Story.Lines)
+	lines := len(b.Counterexample.Lines)
 	if sooner = p.runs == 1 || lines < p.soonest; sooner {
 		p.soonest = lines
 	}
@@ -102,8 +103,8 @@ func (f *findings) end(all bool) error {
 }
 
 // shorter compares stories by what there is to read.
-func shorter(a, b fuzz.Broken) int {
-	return cmp.Or(len(a.Story.Lines)-len(b.Story.Lines), a.Story.Config.Nodes-b.Story.Config.Nodes)
+func shorter(a, b fuzz.Failure) int {
+	return cmp.Or(len(a.Counterexample.Lines)-len(b.Counterexample.Lines), a.Counterexample.Config.Nodes-b.Counterexample.Config.Nodes)
 }
 
 // summary prints a line for each promise.
@@ -111,7 +112,7 @@ func (f *findings) summary() {
 	l := f.lang
 	table := [][]string{{i18n.Text("check.promise")[l], i18n.Text("check.runs")[l], i18n.Text("check.shortest")[l]}}
 	for _, p := range f.broken {
-		seed := i18n.Text("check.seed").In(l, "seed", i18n.Number(p.stories[0].Story.Config.Seed))
+		seed := i18n.Text("check.seed").In(l, "seed", i18n.Number(p.stories[0].Counterexample.Config.Seed))
 		table = append(table, []string{p.name, i18n.Runs(l, p.runs), seed})
 	}
 	f.print(append([]string{""}, frame.Columns(table)...))
@@ -122,7 +123,7 @@ func (f *findings) tell(p *brokenPromise, all bool) {
 	words := i18n.Text("check.first")
 	for i := range p.stories {
 		f.say("\n# ", words, "promise", p.name, "runs", i18n.Runs(f.lang, p.runs), "n", i18n.Number(i+1))
-		_, _ = fmt.Fprint(f.out, frame.SafeLines(p.stories[i].Text(f.lang)))
+		_, _ = fmt.Fprint(f.out, frame.SafeLines(search.Script(f.lang, &p.stories[i])))
 		words = i18n.Text("check.other")
 		if !all {
 			return
@@ -144,8 +145,8 @@ func (f *findings) counts() {
 	}
 	_ = w.Flush() // as every line of the output
 	f.say("\n", i18n.Text("check.faults"))
-	for _, code := range fuzz.Signs() {
-		_, _ = fmt.Fprintf(f.out, "%8d %s\n", f.Acts[code], i18n.FaultEffect(f.lang, code))
+	for _, code := range fuzz.FaultEffects() {
+		_, _ = fmt.Fprintf(f.out, "%8d %s\n", f.Effects[code], i18n.FaultEffect(f.lang, code))
 	}
 	f.say("\n", i18n.Text("check.excused"), "n", i18n.Number(f.excused))
 }
@@ -161,8 +162,8 @@ func (f *findings) untried() {
 			never = append(never, name)
 		}
 	}
-	for _, code := range fuzz.Signs() {
-		if f.Acts[code] == 0 {
+	for _, code := range fuzz.FaultEffects() {
+		if f.Effects[code] == 0 {
 			never = append(never, i18n.FaultEffect(f.lang, code))
 		}
 	}

@@ -20,7 +20,7 @@ func (a *app) missRules() error {
 	if err != nil {
 		return err
 	}
-	stories, err := fuzz.Stories()
+	stories, err := fuzz.RuleScenarios()
 	if err != nil {
 		return err
 	}
@@ -32,7 +32,7 @@ func (a *app) missRules() error {
 			if r.Safety != safety {
 				continue
 			}
-			m, err := stories[slices.IndexFunc(stories, func(s fuzz.Story) bool { return s.Rule == r.Name })].Miss(o.Dir)
+			m, err := stories[slices.IndexFunc(stories, func(s fuzz.RuleScenario) bool { return s.Rule == r.Name })].Compare(o.Dir)
 			if err != nil {
 				return err
 			}
@@ -46,14 +46,14 @@ func (a *app) missRules() error {
 }
 
 // missed says what the rule of a story saves, or else what goes wrong without it.
-func missed(l i18n.Lang, m *fuzz.Missed) (lines []string) {
+func missed(l i18n.Lang, m *fuzz.Comparison) (lines []string) {
 	if by := m.Config.Off; len(by) > 0 {
 		lines = append(lines, i18n.RuleCoveredBy(l, by[0]))
 	}
-	if m.With.Count != "" {
-		return append(lines, i18n.RuleBenefit(l, m.With.Count, m.With.N, m.Without.N))
+	if m.With.Metric != "" {
+		return append(lines, i18n.RuleBenefit(l, m.With.Metric, m.With.Value, m.Without.Value))
 	}
-	return append(lines, i18n.RuleViolation(l, m.Rule, m.Breaks()))
+	return append(lines, i18n.RuleViolation(l, m.Rule, m.FirstViolation()))
 }
 
 // indented breaks lines where they are too long.

@@ -16,7 +16,7 @@ func TestEverySignHasItsWords(t *testing.T) {
 func TestEveryExcuseHasItsWords(t *testing.T) {
 	used := map[string]bool{}
 	for _, code := range inSource(t, "../../cluster/fuzz",
-		`\n\t\{\s*"(\w+)",\s*(?:forgotten,|"(?:\w+ ?)+"(?: \+\s|,\s*func\(t ))`) {
+		`\n\t\{\s*"(\w+)",\s*(?:storageInvariants,|"(?:\w+ ?)+"(?: \+\s|,\s*func\(t ))`) {
 		used[code] = true
 		clean(t, "excuse "+code, excuses[code])
 		clean(t, "why "+code, excuseReasons[code])

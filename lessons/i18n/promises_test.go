@@ -16,7 +16,7 @@ func TestEveryPromiseHasItsWords(t *testing.T) {
 	for _, info := range invariant.Names() {
 		used[info.Name] = true
 	}
-	for _, found := range inSource(t, "../../cluster/fuzz", `breaks\("(\w+)"`) {
+	for _, found := range inSource(t, "../../cluster/fuzz", `fail\("(\w+)"`) {
 		used[found] = true
 	}
 	for name := range used {

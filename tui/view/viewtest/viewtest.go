@@ -96,7 +96,7 @@ func Random(t *testing.T, runs int, check func(t *testing.T, in *view.Input, w, 
 	t.Helper()
 	for seed := 1; seed <= runs; seed++ {
 		t.Run("seed="+strconv.Itoa(seed), func(t *testing.T) {
-			plan := fuzz.Draw(uint64(seed), fuzz.Profile(1+seed/2%2), 1+(seed*4)%config.MaxNodes)
+			plan := fuzz.Generate(uint64(seed), fuzz.Profile(1+seed/2%2), 1+(seed*4)%config.MaxNodes)
 			r := Start(t, plan.Config, "")
 			for i, line := range plan.Lines {
 				r.play(line, seed%2 == 1)

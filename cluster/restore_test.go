@@ -46,29 +46,29 @@ func savedFile(t *testing.T) (file []byte, keys string) {
 }
 
 // restored is a cluster at the moment at which a restore begins.
-func restored(t *testing.T, cfg config.Config, how *control.Restore) *Cluster {
+func restored(t *testing.T, cfg config.Config, opts *control.Restore) *Cluster {
 	t.Helper()
 	c := start(t, cfg)
 	var e event.Event
-	if err := c.Do(restoring(c, how), &e); err != nil {
+	if err := c.Do(restoreCommand(c, opts), &e); err != nil {
 		t.Fatal(err)
 	}
 	return c
 }
 
-func restoring(c *Cluster, how *control.Restore) control.Command {
+func restoreCommand(c *Cluster, opts *control.Restore) control.Command {
 	return control.Command{
 		Kind:   opcode.SnapshotRestore,
-		Action: &deed{c.CheckRestore(how), func(e *event.Event) { c.Restore(how, e) }},
+		Action: &funcAction{c.CheckRestore(opts), func(e *event.Event) { c.Restore(opts, e) }},
 	}
 }
 
 // TestRestoreStopped: a restore is stopped at each of its events, for all members at once, by kill -9 and by cutting
 // the power. Each of them then either starts, or says what its files are and runs after it was wiped and started
 // again. In the end all have the keys of the snapshot, and nobody anything else.
-func TestRestoreStopped(t *testing.T) {
+func TestRestoreInterrupted(t *testing.T) {
 	file, keys := savedFile(t)
-	refused := map[string]int{}
+	rejected := map[string]int{}
 	for _, x := range []struct {
 		config.Config
 		control.Restore
@@ -77,18 +77,18 @@ func TestRestoreStopped(t *testing.T) {
 		{config.Config{Seed: 2, Nodes: 3}, control.Restore{BumpRevision: 1000, MarkCompacted: true}},
 		{config.Config{Seed: 3, Nodes: 2, Profile: config.ProfileEtcd}, control.Restore{Nodes: 3}},
 	} {
-		cfg, how := x.Config, x.Restore
-		how.Snapshot = file
-		c := restored(t, cfg, &how)
+		cfg, opts := x.Config, x.Restore
+		opts.Snapshot = file
+		c := restored(t, cfg, &opts)
 		steps := 0
 		for ; !settled(c); steps++ {
 			for _, kind := range []opcode.Code{opcode.Crash, opcode.Poweroff} {
-				reasons, err := restoreAgain(t, c, kind, keys)
+				reasons, err := interruptRestore(t, c, kind, keys)
 				if err != nil {
 					t.Fatal(err)
 				}
 				for why, n := range reasons {
-					refused[why] += n
+					rejected[why] += n
 				}
 			}
 			var e event.Event
@@ -100,33 +100,33 @@ func TestRestoreStopped(t *testing.T) {
 	}
 	for _, why := range []string{"there is no WAL", "raft: "} {
 		known := func(s string) bool { return strings.HasPrefix(s, "the restore did not end ("+why) }
-		if !slices.ContainsFunc(slices.Collect(maps.Keys(refused)), known) {
-			t.Errorf("no member was ever down with %q, only %v", why, refused)
+		if !slices.ContainsFunc(slices.Collect(maps.Keys(rejected)), known) {
+			t.Errorf("no member was ever down with %q, only %v", why, rejected)
 		}
 	}
 }
 
-// restoreAgain stops a copy of the world, mends it as an operator would, and looks at the keys. It returns how many
+// interruptRestore stops a copy of the world, mends it as an operator would, and looks at the keys. It returns how many
 // members refused to start on what they found, by reason.
-func restoreAgain(t *testing.T, c *Cluster, kind opcode.Code, keys string) (refused map[string]int, err error) {
+func interruptRestore(t *testing.T, c *Cluster, kind opcode.Code, keys string) (rejected map[string]int, err error) {
 	t.Helper()
 	d, err := c.Clone()
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer closeCluster(t, d)
-	members := everybody(d)[:d.config.Nodes] // a machine of the cluster before may be left over
-	order(t, d, kind, members)
-	order(t, d, opcode.Restart, members)
-	refused = map[string]int{}
+	members := allMembers(d)[:d.config.Nodes] // a machine of the cluster before may be left over
+	mustDo(t, d, kind, members)
+	mustDo(t, d, opcode.Restart, members)
+	rejected = map[string]int{}
 	for _, id := range members {
 		m := d.member(id)
 		if m.Up() {
 			continue
 		}
-		if refused[m.DownReason()]++; m.DownReason() != state.DownRestoring {
-			order(t, d, opcode.Wipe, []raft.ID{id})
-			order(t, d, opcode.Restart, []raft.ID{id})
+		if rejected[m.DownReason()]++; m.DownReason() != state.DownRestoring {
+			mustDo(t, d, opcode.Wipe, []raft.ID{id})
+			mustDo(t, d, opcode.Restart, []raft.ID{id})
 		}
 	}
 	runUntil(t, d, 30*clock.Second, func() bool { return settled(d) })
@@ -134,10 +134,10 @@ func restoreAgain(t *testing.T, c *Cluster, kind opcode.Code, keys string) (refu
 		m := d.member(id)
 		got, err := keysAt(m.Store(), 0)
 		if err != nil || got != keys {
-			return refused, fmt.Errorf("%v at event %d: n%d has %s, %v; want %s", kind, c.events, m.ID(), got, err, keys)
+			return rejected, fmt.Errorf("%v at event %d: n%d has %s, %v; want %s", kind, c.events, m.ID(), got, err, keys)
 		}
 	}
-	return refused, nil
+	return rejected, nil
 }
 
 // TestRestoreOnAFullDisk: the tool stops when the disk is full, and says so; with room again another try succeeds.
@@ -159,13 +159,13 @@ func TestRestoreOnAFullDisk(t *testing.T) {
 	if err := c.Do(repair, &e); err != nil {
 		t.Fatal(err)
 	}
-	order(t, c, opcode.Wipe, []raft.ID{1})
-	order(t, c, opcode.Restart, []raft.ID{1})
+	mustDo(t, c, opcode.Wipe, []raft.ID{1})
+	mustDo(t, c, opcode.Restart, []raft.ID{1})
 	runUntil(t, c, 30*clock.Second, func() bool { return settled(c) })
 }
 
 // TestRestoringIsNoMember: what only a process can do is refused until there is one.
-func TestRestoringIsNoMember(t *testing.T) {
+func TestCommandsRejectedDuringRestore(t *testing.T) {
 	file, _ := savedFile(t)
 	c := restored(t, config.Config{Seed: 1, Nodes: 1}, &control.Restore{Snapshot: file})
 	for _, kind := range []opcode.Code{opcode.Pause, opcode.Campaign, opcode.Wipe} {
@@ -185,8 +185,8 @@ var (
 	Line      func(string) control.Command // what a line gives
 )
 
-// order gives members a command that must be carried out.
-func order(t *testing.T, c *Cluster, kind opcode.Code, members []raft.ID) {
+// mustDo gives members a command that must be carried out.
+func mustDo(t *testing.T, c *Cluster, kind opcode.Code, members []raft.ID) {
 	t.Helper()
 	var e event.Event
 	if err := c.Do(ToMembers(kind, members...), &e); err != nil {

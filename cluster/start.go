@@ -14,30 +14,30 @@ import (
 )
 
 // Start starts members from their disks; those that run are killed before.
-func (c *Cluster) Start(ids []raft.ID, how *control.StartOptions, e *event.Event) {
-	c.changed(fault.Change{Kind: fault.Started, Members: ids, ForceNewCluster: how.Force, ReplacedData: how.Data != nil}, e)
+func (c *Cluster) Start(ids []raft.ID, opts *control.StartOptions, e *event.Event) {
+	c.recordChange(fault.Change{Kind: fault.Started, Members: ids, ForceNewCluster: opts.Force, ReplacedData: opts.Data != nil}, e)
 	for _, id := range ids {
-		c.start(how, c.member(id), e)
+		c.start(opts, c.member(id), e)
 	}
 }
 
 // start starts one member from its disk; if it runs, it is killed before.
-func (c *Cluster) start(how *control.StartOptions, m *server.Server, e *event.Event) {
+func (c *Cluster) start(opts *control.StartOptions, m *server.Server, e *event.Event) {
 	if m.Up() {
 		m.Crash(e.ID)
 	}
-	if how.Data != nil {
+	if opts.Data != nil {
 		own := m.DetachDataDir()
-		c.exchange(how.Data, m, e)
+		c.replaceDataDir(opts.Data, m, e)
 		defer func() {
 			if err := m.FinishDataDirSwap(own); err != nil {
 				e.Err = err.Error()
 			}
 		}()
 	}
-	m.SetForceNewCluster(how.Force)
+	m.SetForceNewCluster(opts.Force)
 	emptied := m.Wiped()
-	founds, err := c.enter(how, m)
+	newCluster, err := c.prepareBootstrap(opts, m)
 	if err != nil {
 		m.AbortStart(err.Error())
 	} else {
@@ -45,9 +45,9 @@ func (c *Cluster) start(how *control.StartOptions, m *server.Server, e *event.Ev
 	}
 	switch {
 	case !m.Up():
-	case founds:
+	case newCluster:
 		e.Note = event.Note{Code: event.NewClusterBootstrapped, Member: m.ID()}
-	case how.Token != "" && !emptied:
+	case opts.Token != "" && !emptied:
 		e.Note = event.Note{Code: event.TokenIgnored, Member: m.ID()}
 	case emptied:
 		e.Note = event.Note{Code: event.StartedEmpty, Member: m.ID()}
@@ -61,9 +61,9 @@ func (c *Cluster) start(how *control.StartOptions, m *server.Server, e *event.Ev
 
 // CheckStart refuses members that cannot start so, and says who can. One that is being restored would keep half of its
 // files. The next machine of all gets a place, which Do takes back if the command is refused.
-func (c *Cluster) CheckStart(ids []raft.ID, how *control.StartOptions) (able []raft.ID, err error) {
-	c.makePlace(ids)
-	able, err = c.Eligible(ids, func(m *state.MemberView) errdefs.Reason {
+func (c *Cluster) CheckStart(ids []raft.ID, opts *control.StartOptions) (eligible []raft.ID, err error) {
+	c.growForStart(ids)
+	eligible, err = c.Eligible(ids, func(m *state.MemberView) errdefs.Reason {
 		if !m.Up && m.DownReason == state.DownRestoring {
 			return errdefs.MemberRestoring
 		}
@@ -72,20 +72,20 @@ func (c *Cluster) CheckStart(ids []raft.ID, how *control.StartOptions) (able []r
 	if err != nil {
 		return nil, err
 	}
-	return able, cmp.Or(checkData(how), c.checkToken(able, how))
+	return eligible, cmp.Or(checkData(opts), c.checkToken(eligible, opts))
 }
 
 // checkData refuses a data directory that is none.
-func checkData(how *control.StartOptions) error {
-	if how.Data == nil {
+func checkData(opts *control.StartOptions) error {
+	if opts.Data == nil {
 		return nil
 	}
-	_, err := how.Data.Files()
+	_, err := opts.Data.Files()
 	return err
 }
 
-// exchange gives a member without files those of another directory.
-func (c *Cluster) exchange(d *attachment.DataDir, m *server.Server, e *event.Event) {
+// replaceDataDir gives a member without files those of another directory.
+func (c *Cluster) replaceDataDir(d *attachment.DataDir, m *server.Server, e *event.Event) {
 	files, err := d.Files() // they were looked at before
 	if err == nil {
 		m.SetOrigin(c.origin)

@@ -29,23 +29,23 @@ func (c *Cluster) shrink(id api.OpID) {
 		return
 	}
 	last := len(c.members)
-	for last > c.config.Nodes && !c.concerns(raft.ID(last)) {
+	for last > c.config.Nodes && !c.inUse(raft.ID(last)) {
 		last--
 	}
 	c.resize(last)
 }
 
 // resize takes back all places behind the first so many.
-func (c *Cluster) resize(places int) {
-	if places < len(c.members) {
-		c.members = slices.Clip(c.members[:places])
-		c.net.Resize(places)
-		c.faults = c.faults.Without(func(a fault.Active) bool { return int(max(a.Member, a.Peer)) > places })
+func (c *Cluster) resize(n int) {
+	if n < len(c.members) {
+		c.members = slices.Clip(c.members[:n])
+		c.net.Resize(n)
+		c.faults = c.faults.Without(func(a fault.Active) bool { return int(max(a.Member, a.Peer)) > n })
 	}
 }
 
-// makePlace lets somebody start the next machine of all, though nobody has added a member there: it will say so itself.
-func (c *Cluster) makePlace(ids []raft.ID) {
+// growForStart lets somebody start the next machine of all, though nobody has added a member there: it will say so itself.
+func (c *Cluster) growForStart(ids []raft.ID) {
 	for _, id := range ids {
 		if int(id) == len(c.members)+1 && id <= config.MaxNodes {
 			c.grow(id)
@@ -53,8 +53,8 @@ func (c *Cluster) makePlace(ids []raft.ID) {
 	}
 }
 
-// concerns says whether anything in the world has to do with a member.
-func (c *Cluster) concerns(id raft.ID) bool {
+// inUse says whether anything in the world has to do with a member.
+func (c *Cluster) inUse(id raft.ID) bool {
 	found := c.member(id).Initialized() || c.listed(id) || c.clients.Know(id)
 	for _, m := range c.members {
 		conf := m.Raft().Conf // also of those that are down
@@ -67,8 +67,8 @@ func (c *Cluster) concerns(id raft.ID) bool {
 	return found || slices.ContainsFunc(c.held, func(f transport.InFlight) bool { return f.To == id })
 }
 
-// nextMember is the lowest number that no member has had: numbers are never used twice.
-func (c *Cluster) nextMember() raft.ID {
+// nextMemberID is the lowest number that no member has had: numbers are never used twice.
+func (c *Cluster) nextMemberID() raft.ID {
 	for i, m := range c.members {
 		if !m.Initialized() && !c.listed(m.ID()) {
 			return raft.ID(i + 1)
@@ -87,37 +87,37 @@ func (c *Cluster) listed(id raft.ID) bool {
 	return false
 }
 
-// checkChange refuses a change of members that there are not, or that there cannot be.
-func (c *Cluster) checkChange(b api.Body) error {
-	asked := api.TraitsOf(b)
-	if asked.Mode != api.ConfChange {
+// checkConfChange refuses a change of members that there are not, or that there cannot be.
+func (c *Cluster) checkConfChange(b api.Body) error {
+	requested := api.TraitsOf(b)
+	if requested.Mode != api.ConfChange {
 		return nil
 	}
-	for _, id := range asked.Members {
+	for _, id := range requested.Members {
 		if id > config.MaxNodes {
 			return &errdefs.CommandError{Reason: errdefs.MemberIDTooLarge, Member: id, N: config.MaxNodes}
 		}
 	}
 	switch b := b.(type) {
 	case *api.MemberAdd:
-		if b.ID == raft.None && c.nextMember() > config.MaxNodes {
+		if b.ID == raft.None && c.nextMemberID() > config.MaxNodes {
 			return &errdefs.CommandError{Reason: errdefs.TooManyMembers, N: config.MaxNodes}
 		}
 		return nil
 	case *api.MemberSet:
 		return nil
 	}
-	return c.CheckMembers(asked.Members)
+	return c.CheckMembers(requested.Members)
 }
 
-// ask lets a client ask for something. A member that is added gets its number and its place now.
-func (c *Cluster) ask(a *control.ClientAction, e *event.Event) {
+// sendRequest lets a client ask for something. A member that is added gets its number and its place now.
+func (c *Cluster) sendRequest(a *control.ClientAction, e *event.Event) {
 	if add, ok := a.Body.(*api.MemberAdd); ok && add.ID == raft.None {
 		numbered, next := *add, *a
-		numbered.ID = c.nextMember()
+		numbered.ID = c.nextMemberID()
 		next.Body, a = &numbered, &next
 		if a.External() { // a program knows nothing of the simulated network: the machine stands where it says
-			c.given[numbered.ID] = add.Addr
+			c.externalURLs[numbered.ID] = add.Addr
 		}
 	}
 	for _, id := range api.TraitsOf(a.Body).Members {
@@ -127,7 +127,7 @@ func (c *Cluster) ask(a *control.ClientAction, e *event.Event) {
 	c.shrink(e.Op)
 }
 
-// noMember refuses a member that does not exist.
-func (c *Cluster) noMember(id raft.ID) error {
+// errNoMember refuses a member that does not exist.
+func (c *Cluster) errNoMember(id raft.ID) error {
 	return &errdefs.CommandError{Reason: errdefs.NoSuchMember, Member: id, N: int64(len(c.members))}
 }

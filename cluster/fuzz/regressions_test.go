@@ -7,13 +7,12 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"etcdscope/cluster/config"
-	"etcdscope/lessons/i18n"
 )
 
-// TestKeptSince judges stories that broke a promise once, each as short as the check made it. A story without lines is
+// TestRegressions judges stories that broke a promise once, each as short as the check made it. A story without lines is
 // the whole run of its seed.
-func TestKeptSince(t *testing.T) {
-	datadriven.RunTest(t, "testdata/again", func(t *testing.T, d *datadriven.TestData) string {
+func TestRegressions(t *testing.T) {
+	datadriven.RunTest(t, "testdata/regressions", func(t *testing.T, d *datadriven.TestData) string {
 		r := Run{Config: config.Config{Nodes: 3}, Lines: strings.Split(d.Input, "\n")}
 		d.MaybeScanArgs(t, "nodes", &r.Config.Nodes)
 		d.MaybeScanArgs(t, "seed", &r.Config.Seed)
@@ -23,18 +22,19 @@ func TestKeptSince(t *testing.T) {
 			d.ScanArgs(t, "off", &r.Config.Off[0])
 		}
 		if d.Cmd == "draw" {
-			r = Draw(r.Config.Seed, Chaos, 0)
+			r = Generate(r.Config.Seed, Chaos, 0)
 		}
-		v, err := r.Judge(t.TempDir())
+		v, err := r.Check(t.TempDir())
 		if err != nil {
 			t.Fatal(err)
 		}
 		out := "kept\n"
-		for i := range v.Broken {
-			out += v.Broken[i].Text(i18n.English)
+		for i := range v.Failures {
+			f := &v.Failures[i]
+			out += f.Name + " is violated by\n" + f.Counterexample.Text()
 		}
-		for i := range v.Excused {
-			out += "excused: " + v.Excused[i].Name + "\n"
+		for i := range v.Exempted {
+			out += "excused: " + v.Exempted[i].Name + "\n"
 		}
 		return out
 	})

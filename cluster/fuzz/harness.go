@@ -15,12 +15,12 @@ import (
 // harness is where a run is played.
 type harness struct {
 	*session.Session
-	dir  string // for the files that a run writes and reads
-	done []string
+	dir      string // for the files that a run writes and reads
+	accepted []string
 }
 
-// begin starts the cluster of a run.
-func (r *Run) begin(o session.Options) (*harness, error) {
+// newHarness starts the cluster of a run.
+func (r *Run) newHarness(o session.Options) (*harness, error) {
 	s, err := session.New(r.Config, o)
 	if err != nil {
 		return nil, err
@@ -32,24 +32,24 @@ func (r *Run) begin(o session.Options) (*harness, error) {
 	return &harness{Session: s, dir: dir}, nil
 }
 
-func (t *harness) end() error { return errors.Join(t.Close(), os.RemoveAll(t.dir)) }
+func (t *harness) cleanup() error { return errors.Join(t.Close(), os.RemoveAll(t.dir)) }
 
-// line carries out a line. A refusal is an error and changes nothing: such as "leader" when there is none.
-func (t *harness) line(line string) (*command.Call, error) {
-	call, err := t.read(&line)
+// runLine carries out a line. A refusal is an error and changes nothing: such as "leader" when there is none.
+func (t *harness) runLine(line string) (*command.Call, error) {
+	call, err := t.parse(&line)
 	if err != nil || call == nil {
 		return nil, err
 	}
-	t.atHome(call)
+	t.localizePaths(call)
 	if _, err := t.Run(call); err != nil {
 		return call, err
 	}
-	t.done = append(t.done, line)
+	t.accepted = append(t.accepted, line)
 	return call, nil
 }
 
-// read parses a line. A message that it leaves open becomes the newest one on its way.
-func (t *harness) read(line *string) (*command.Call, error) {
+// parse parses a line. A message that it leaves open becomes the newest one on its way.
+func (t *harness) parse(line *string) (*command.Call, error) {
 	v := t.View()
 	if strings.Contains(*line, "#?") {
 		if len(v.InFlight) == 0 {
@@ -61,8 +61,8 @@ func (t *harness) read(line *string) (*command.Call, error) {
 	return command.Parse(*line, len(v.Members), v.LeaderID())
 }
 
-// atHome lets the files of a run be in its own directory.
-func (t *harness) atHome(c *command.Call) {
+// localizePaths lets the files of a run be in its own directory.
+func (t *harness) localizePaths(c *command.Call) {
 	switch {
 	case c.Command != nil && command.Backup(c.Command) != nil:
 		backup := command.Backup(c.Command)

@@ -28,7 +28,7 @@ func init() {
 	}
 }
 
-// TestStories plays testdata/stories: lines of the command language, and below them what happened, at the level of
+// TestScenarios plays testdata/scenarios: lines of the command language, and below them what happened, at the level of
 // detail that the directive names. Rerun with -rewrite and read the difference.
 //
 //	new nodes=3 seed=1 off=prevote      starts a cluster
@@ -37,9 +37,9 @@ func init() {
 //	state                               prints one line per member
 //	files                               prints the files of every member
 //	stage                               prints votes, calls and lost messages on their way, and what was dropped
-func TestStories(t *testing.T) {
-	datadriven.Walk(t, "testdata/stories", func(t *testing.T, path string) {
-		w := world{t: t}
+func TestScenarios(t *testing.T) {
+	datadriven.Walk(t, "testdata/scenarios", func(t *testing.T, path string) {
+		w := runner{t: t}
 		datadriven.RunTest(t, path, w.directive)
 	})
 }
@@ -48,7 +48,7 @@ var levels = map[string]event.Level{
 	"story": event.LevelSummary, "protocol": event.LevelProtocol, "bytes": event.LevelBytes,
 }
 
-type world struct {
+type runner struct {
 	t     *testing.T
 	c     *cluster.Cluster
 	out   strings.Builder
@@ -57,7 +57,7 @@ type world struct {
 	stops bool     // only these
 }
 
-func (w *world) directive(t *testing.T, d *datadriven.TestData) string {
+func (w *runner) directive(t *testing.T, d *datadriven.TestData) string {
 	w.out.Reset()
 	switch d.Cmd {
 	case "new":
@@ -70,14 +70,14 @@ func (w *world) directive(t *testing.T, d *datadriven.TestData) string {
 	case "files":
 		w.files()
 	case "stage":
-		w.stage()
+		w.inFlight()
 	default:
 		d.Fatalf(t, "unknown directive %q: want new, story, protocol, bytes, stops, state, files or stage", d.Cmd)
 	}
 	return w.out.String()
 }
 
-func (w *world) begin(d *datadriven.TestData) {
+func (w *runner) begin(d *datadriven.TestData) {
 	cfg := config.Config{Nodes: 3, Seed: 1}
 	d.MaybeScanArgs(w.t, "nodes", &cfg.Nodes)
 	var seed int
@@ -96,7 +96,7 @@ func (w *world) begin(d *datadriven.TestData) {
 	w.start(cfg)
 }
 
-func (w *world) start(cfg config.Config) {
+func (w *runner) start(cfg config.Config) {
 	c, err := cluster.New(cfg, w.t.TempDir())
 	if err != nil {
 		w.t.Fatal(err)
@@ -109,14 +109,14 @@ func (w *world) start(cfg config.Config) {
 	})
 }
 
-func (w *world) play(lines ...string) {
+func (w *runner) play(lines ...string) {
 	for _, line := range lines {
 		w.line(line)
 	}
 }
 
 // line plays one line: a command of the world, "run" for some time, or "until" a name of events.
-func (w *world) line(line string) {
+func (w *runner) line(line string) {
 	if name, ok := strings.CutPrefix(line, "until "); ok {
 		w.until(name)
 		return
@@ -146,7 +146,7 @@ func (w *world) line(line string) {
 	}
 }
 
-func (w *world) run(d clock.Time) {
+func (w *runner) run(d clock.Time) {
 	for end := w.c.Now() + d; ; {
 		var e event.Event
 		if next, ok := w.c.Next(); !ok || next > end || !w.c.Step(&e) {
@@ -157,7 +157,7 @@ func (w *world) run(d clock.Time) {
 }
 
 // until steps until an event carries the name, at most ten seconds.
-func (w *world) until(name string) {
+func (w *runner) until(name string) {
 	for end := w.c.Now() + 10*clock.Second; w.c.Now() < end; {
 		var e event.Event
 		if !w.c.Step(&e) {
@@ -173,7 +173,7 @@ func (w *world) until(name string) {
 	fmt.Fprintf(&w.out, "no %s in ten seconds\n", name)
 }
 
-func (w *world) print(e *event.Event) {
+func (w *runner) print(e *event.Event) {
 	for i := range e.DroppedEntries {
 		x := logentry.Decode(&e.DroppedEntries[i])
 		w.lost = append(
@@ -186,7 +186,7 @@ func (w *world) print(e *event.Event) {
 	}
 }
 
-func (w *world) stage() {
+func (w *runner) inFlight() {
 	v := w.c.View()
 	for _, m := range v.Members {
 		for _, vote := range m.Raft.Votes {
@@ -214,7 +214,7 @@ func (w *world) stage() {
 	w.lost = nil
 }
 
-func (w *world) files() {
+func (w *runner) files() {
 	for _, m := range w.c.View().Members {
 		fmt.Fprintf(&w.out, "n%d saved %d\n", m.ID, m.SnapshotIndex)
 		for _, f := range m.Disk.Files {
@@ -223,7 +223,7 @@ func (w *world) files() {
 	}
 }
 
-func (w *world) state() {
+func (w *runner) state() {
 	for _, m := range w.c.View().Members {
 		if !m.Up {
 			fmt.Fprintf(&w.out, "n%d down (%s)\n", m.ID, m.DownReason)

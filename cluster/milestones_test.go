@@ -36,9 +36,9 @@ func election(t *testing.T, c *Cluster) (stops, rounds int, leader raft.ID) {
 	return 0, 0, 0
 }
 
-// TestFewStopsToALeader holds how many presses of a key lie between a learner and the next leader: few, and two more
+// TestFewMilestonesPerElection holds how many presses of a key lie between a learner and the next leader: few, and two more
 // for each round that nobody wins.
-func TestFewStopsToALeader(t *testing.T) {
+func TestFewMilestonesPerElection(t *testing.T) {
 	dir, runs, over := t.TempDir(), 0, 0
 	for seed := uint64(1); seed <= effort.Pick[uint64](20, 200, 200); seed++ {
 		for _, off := range [][]string{nil, {"prevote", "noop", "checkquorum"}} {

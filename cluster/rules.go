@@ -17,18 +17,18 @@ func (c *Cluster) SetRule(name string, on bool, e *event.Event) {
 		slices.Sort(off)
 	}
 	e.AddChange(fault.Change{Kind: kind, Rule: name})
-	c.setOff(off)
+	c.setDisabledRules(off)
 }
 
 // ApplyPreset puts the rules of a preset into force, and no others.
 func (c *Cluster) ApplyPreset(preset string, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.PresetApplied})
 	off, _ := config.Preset(preset) // it was looked up before
-	c.setOff(off)
+	c.setDisabledRules(off)
 }
 
-// setOff puts all rules into force but these.
-func (c *Cluster) setOff(off []string) {
+// setDisabledRules puts all rules into force but these.
+func (c *Cluster) setDisabledRules(off []string) {
 	next := *c.config // views hold the old one
 	next.Off = off
 	c.config, c.clients.Config = &next, &next

@@ -7,8 +7,8 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// TestBriefIsTheView compares the two while a client waits: who judges every event sees the same members and requests.
-func TestBriefIsTheView(t *testing.T) {
+// TestPartialView compares the two while a client waits: who judges every event sees the same members and requests.
+func TestPartialView(t *testing.T) {
 	c, err := New(config.Config{Seed: 7, Nodes: 3}, t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -21,11 +21,11 @@ func TestBriefIsTheView(t *testing.T) {
 	if err := c.Do(Line("put x 1"), &event.Event{}); err != nil {
 		t.Fatal(err)
 	}
-	brief, v := c.PartialView(), c.View()
-	if len(v.ClientMessages) == 0 || len(brief.ClientMessages) > 0 {
-		t.Errorf("calls: %d, and briefly %d", len(v.ClientMessages), len(brief.ClientMessages))
+	partial, v := c.PartialView(), c.View()
+	if len(v.ClientMessages) == 0 || len(partial.ClientMessages) > 0 {
+		t.Errorf("calls: %d, and briefly %d", len(v.ClientMessages), len(partial.ClientMessages))
 	}
-	if len(brief.Ops) != 1 || &brief.Ops[0] != &v.Ops[0] || &brief.Members[0] != &v.Members[0] {
+	if len(partial.Ops) != 1 || &partial.Ops[0] != &v.Ops[0] || &partial.Members[0] != &v.Members[0] {
 		t.Error("they do not share members and requests")
 	}
 	if c.PartialView() != v {

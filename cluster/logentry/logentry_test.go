@@ -1,4 +1,4 @@
-package cluster
+package logentry_test
 
 import (
 	"testing"
@@ -11,8 +11,8 @@ import (
 	"etcdscope/raft"
 )
 
-// TestReadEntry reads what etcd's own code writes. A put costs no memory: a picture reads whole logs at every frame.
-func TestReadEntry(t *testing.T) {
+// TestDecode reads what etcd's own code writes. A put costs no memory: a picture reads whole logs at every frame.
+func TestDecode(t *testing.T) {
 	data, err := proto.Marshal(&pb.InternalRaftRequest{
 		Header: &pb.RequestHeader{ID: 7, Username: "root"},
 		Put:    &pb.PutRequest{Key: []byte("x"), Value: []byte("1"), Lease: 5, PrevKv: true},
@@ -32,8 +32,8 @@ func TestReadEntry(t *testing.T) {
 	}
 }
 
-// TestReadEntryKeepsPasswords reads a request that has one where other requests have a role.
-func TestReadEntryKeepsPasswords(t *testing.T) {
+// TestDecodeOmitsPasswords reads a request that has one where other requests have a role.
+func TestDecodeOmitsPasswords(t *testing.T) {
 	data, err := proto.Marshal(&pb.InternalRaftRequest{
 		AuthUserAdd: &pb.AuthUserAddRequest{Name: "alice", Password: "secret"},
 	})

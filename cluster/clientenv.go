@@ -12,51 +12,51 @@ import (
 // Clients are those of this world, for orders that are about them.
 func (c *Cluster) Clients() *client.Clients { return c.clients }
 
-// surroundings are the world as clients find it.
-type surroundings struct{ world *Cluster }
+// clientEnv are the world as clients find it.
+type clientEnv struct{ cluster *Cluster }
 
 // Now is the true time.
-func (s surroundings) Now() clock.Time { return s.world.now }
+func (s clientEnv) Now() clock.Time { return s.cluster.now }
 
 // Event is the ID of the event that happens.
-func (s surroundings) Event() uint64 { return s.world.events + 1 }
+func (s clientEnv) Event() uint64 { return s.cluster.events + 1 }
 
 // After plans what clients do or send. A question about a watch goes over the connection that stands.
-func (s surroundings) After(d clock.Time, it event.ScheduledEvent) {
+func (s clientEnv) After(d clock.Time, it event.ScheduledEvent) {
 	if it.Kind == event.ProgressRequest {
-		it.Incarnation = s.world.member(it.Member).Inc()
+		it.Incarnation = s.cluster.member(it.Member).Inc()
 	}
-	s.world.after(d, it)
+	s.cluster.after(d, it)
 }
 
 // Size is how many members there are.
-func (s surroundings) Size() int { return len(s.world.members) }
+func (s clientEnv) Size() int { return len(s.cluster.members) }
 
 // Runs says whether a member does.
-func (s surroundings) Runs(id raft.ID) bool { return s.world.member(id).Up() }
+func (s clientEnv) Runs(id raft.ID) bool { return s.cluster.member(id).Up() }
 
 // Serves says whether clients choose a member by themselves.
-func (s surroundings) Serves(id raft.ID) bool { return s.world.serves(id) }
+func (s clientEnv) Serves(id raft.ID) bool { return s.cluster.selectable(id) }
 
 // Leader is the leader, or None.
-func (s surroundings) Leader() raft.ID { return s.world.leader() }
+func (s clientEnv) Leader() raft.ID { return s.cluster.leader() }
 
 // TimesOut is what the member says that holds the request.
-func (s surroundings) TimesOut(o *api.Op) string {
-	return s.world.member(o.Via).TimeoutError(&o.Request, o.Called)
+func (s clientEnv) TimesOut(o *api.Op) string {
+	return s.cluster.member(o.Via).TimeoutError(&o.Request, o.Called)
 }
 
 // Forget tells all members: a request may wait at several, as a promotion does at the leader, whoever was asked.
-func (s surroundings) Forget(id api.OpID) {
-	for _, m := range s.world.members {
+func (s clientEnv) Forget(id api.OpID) {
+	for _, m := range s.cluster.members {
 		m.Cancel(id)
 	}
-	s.world.sweep()
+	s.cluster.sweepTimeouts()
 }
 
 // Read lets members deliver what they hold back for watches.
-func (s surroundings) Read(from raft.ID, e *event.Event) {
-	for _, m := range s.world.members {
+func (s clientEnv) Read(from raft.ID, e *event.Event) {
+	for _, m := range s.cluster.members {
 		if from == raft.None || from == m.ID() {
 			m.FlushWatches(e)
 		}

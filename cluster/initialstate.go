@@ -27,7 +27,7 @@ func CheckInitialState(s *control.InitialState) error {
 			return nil
 		}
 	}
-	return noRun(s)
+	return errUnreachable(s)
 }
 
 // Reinitialize ends this world and begins another one, in which the members start on the disks of a scene. Time goes on.
@@ -48,8 +48,8 @@ func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 	c.config, c.origin = &next, &server.Origin{Scene: &begin, EventID: e.ID}
 	c.clients = c.clients.Anew(c.config)
 	c.queue, c.held, c.faults = clock.Queue[event.ScheduledEvent]{}, nil, nil
-	c.proposals, c.terms, c.news, c.view = ring{}, state.CommittedTerms{}, news{}, nil
-	if err := c.found(e.ID); err != nil {
+	c.proposals, c.terms, c.milestones, c.view = proposalRing{}, state.CommittedTerms{}, milestoneState{}, nil
+	if err := c.bootstrap(e.ID); err != nil {
 		e.Err = err.Error()
 	}
 	for _, m := range c.members {
@@ -57,8 +57,8 @@ func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 	}
 }
 
-// reasons are what package reachable finds, as people hear it.
-var reasons = [...]errdefs.Reason{
+// unreachableReasons are what package reachable finds, as people hear it.
+var unreachableReasons = [...]errdefs.Reason{
 	reachable.None: errdefs.StateUnreachable, reachable.TermsFall: errdefs.StateTermsDecrease,
 	reachable.TermAhead: errdefs.StateTermAhead,
 	reachable.BeyondLog: errdefs.StateCommitBeyondLog, reachable.Mismatch: errdefs.StateLogMismatch,
@@ -67,10 +67,10 @@ var reasons = [...]errdefs.Reason{
 	reachable.NoCommit: errdefs.StateBadCommit, reachable.NoLeader: errdefs.StateNoLeader,
 }
 
-// noRun says why no run leads to a scene, and what to write instead: the words that another scene near by has.
-func noRun(s *control.InitialState) error {
+// errUnreachable says why no run leads to a scene, and what to write instead: the words that another scene near by has.
+func errUnreachable(s *control.InitialState) error {
 	f, near := reachable.Why(s.Members)
-	r := &errdefs.CommandError{Reason: reasons[f.Kind], Member: f.Member, N: int64(f.Index), Of: int64(f.Term)}
+	r := &errdefs.CommandError{Reason: unreachableReasons[f.Kind], Member: f.Member, N: int64(f.Index), Of: int64(f.Term)}
 	if f.Kind == reachable.BeyondLog {
 		r.Of = int64(len(s.Members[f.Member-1].Log))
 	}
@@ -83,8 +83,8 @@ func noRun(s *control.InitialState) error {
 	if near == nil {
 		return r
 	}
-	asked, instead := s.Args(), (&control.InitialState{Members: near, Values: s.Values}).Args()
-	instead = slices.DeleteFunc(instead, func(w string) bool { return slices.Contains(asked, w) })
-	r.Hint = strings.Join(instead, " ")
+	requested, nearest := s.Args(), (&control.InitialState{Members: near, Values: s.Values}).Args()
+	nearest = slices.DeleteFunc(nearest, func(w string) bool { return slices.Contains(requested, w) })
+	r.Hint = strings.Join(nearest, " ")
 	return r
 }

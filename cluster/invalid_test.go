@@ -16,31 +16,31 @@ import (
 )
 
 // TestNonsense: a command that comes from a file may hold anything. It is refused or does something; it never panics.
-func TestNonsense(t *testing.T) {
+func TestInvalidCommands(t *testing.T) {
 	ids := []raft.ID{0, 1, 3, 4, 1 << 40, ^raft.ID(0)}
 	members := [][]raft.ID{nil}
 	for _, id := range ids {
 		members = append(members, []raft.ID{id}, []raft.ID{1, id, id})
 	}
-	for _, c := range effort.Sample(strangeWorlds(t), 3) {
+	for _, c := range effort.Sample(unusualClusters(t), 3) {
 		for i, list := range members {
 			for kind := range opcode.Code(80) {
 				orders := []control.Command{ToMembers(kind, list...), {Kind: kind}, {Kind: kind, ClientAction: &control.ClientAction{Endpoints: list}}}
 				for j := range orders {
-					nonsense(t, c, &orders[j])
+					tryCommand(t, c, &orders[j])
 				}
 			}
-			for _, body := range senseless(ids[i%6]) {
+			for _, body := range invalidRequests(ids[i%6]) {
 				by := api.Caller{Via: ids[i/6], Client: i%3 - 1}
-				nonsense(t, c, &control.Command{ClientAction: &control.ClientAction{Caller: by, Body: body}})
-				nonsense(t, c, &control.Command{ClientAction: &control.ClientAction{Caller: api.Caller{User: "x"}, Body: body, Endpoints: list}})
+				tryCommand(t, c, &control.Command{ClientAction: &control.ClientAction{Caller: by, Body: body}})
+				tryCommand(t, c, &control.Command{ClientAction: &control.ClientAction{Caller: api.Caller{User: "x"}, Body: body, Endpoints: list}})
 			}
 		}
 	}
 }
 
-// senseless are requests of every kind with values that mean nothing.
-func senseless(id raft.ID) []api.Body {
+// invalidRequests are requests of every kind with values that mean nothing.
+func invalidRequests(id raft.ID) []api.Body {
 	all := []api.Body{
 		&api.Put{}, &api.Put{LeaseName: "x"}, &api.Put{LockTag: "x"}, &api.Put{PutOp: mvcc.PutOp{Lease: -1}},
 		&api.Get{}, &api.Get{RangeOp: mvcc.RangeOp{Key: []byte("k"), Options: mvcc.RangeOptions{Rev: -1, Limit: -1}}},
@@ -60,9 +60,9 @@ func senseless(id raft.ID) []api.Body {
 	return all
 }
 
-// strangeWorlds are a usual one, one whose members are being restored, and one with a member that compares its keys
+// unusualClusters are a usual one, one whose members are being restored, and one with a member that compares its keys
 // with the others' before it takes part.
-func strangeWorlds(t *testing.T) []*Cluster {
+func unusualClusters(t *testing.T) []*Cluster {
 	t.Helper()
 	file, _ := savedFile(t)
 	restoring := restored(t, config.Config{Nodes: 3, Seed: 1}, &control.Restore{Snapshot: file})
@@ -70,15 +70,15 @@ func strangeWorlds(t *testing.T) []*Cluster {
 	var e event.Event
 	restoring.Step(&e)
 	runUntil(t, checking, 10*clock.Second, func() bool { return checking.leader() != raft.None })
-	order(t, checking, opcode.Restart, []raft.ID{2})
+	mustDo(t, checking, opcode.Restart, []raft.ID{2})
 	if restoring.member(1).DownReason() != state.DownRestoring || !checking.member(2).View().InitialCheck {
 		t.Fatal("the worlds are not what they are to be")
 	}
 	return []*Cluster{start(t, config.Config{Nodes: 3, Seed: 1}), restoring, checking}
 }
 
-// nonsense gives a command to a clone, and lets a little happen.
-func nonsense(t *testing.T, c *Cluster, cmd *control.Command) {
+// tryCommand gives a command to a clone, and lets a little happen.
+func tryCommand(t *testing.T, c *Cluster, cmd *control.Command) {
 	t.Helper()
 	defer func() {
 		if r := recover(); r != nil {

@@ -11,49 +11,49 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// Tally counts what runs did: a check that never does a thing says nothing about it.
-type Tally struct {
+// Coverage counts what runs did: a check that never does a thing says nothing about it.
+type Coverage struct {
 	Commands map[string]int // how often each was accepted
-	Acts     map[string]int // how often each fault acted
+	Effects  map[string]int // how often each fault acted
 }
 
 // Add takes over what another one has counted.
-func (t *Tally) Add(o *Tally) {
-	for name, n := range o.Commands {
+func (t *Coverage) Add(o *Coverage) {
+	for name, n := range o.Commands { // order: sums commute
 		count(&t.Commands, name, n)
 	}
-	for name, n := range o.Acts {
-		count(&t.Acts, name, n)
+	for name, n := range o.Effects { // order: sums commute
+		count(&t.Effects, name, n)
 	}
 }
 
-// timeTravel are the groups of commands that act on the recording and not on the world.
-var timeTravel = []string{"time", "session", "audience"}
+// sessionGroups are the groups of commands that act on the recording and not on the world.
+var sessionGroups = []string{"time", "session", "audience"}
 
-// untried are commands that no run gives: rules are off only on request, and what only real programs ask is tried by
+// excluded are commands that no run gives: rules are off only on request, and what only real programs ask is tried by
 // real programs, in the tests of cluster/grpcserver.
-var untried = []string{"rule", "rules", "call", "outside"}
+var excluded = []string{"rule", "rules", "call", "outside"}
 
 // Commands lists the other commands that act on the world.
 func Commands() (names []string) {
 	for _, s := range command.Specs() {
-		if !slices.Contains(timeTravel, s.Group) && !slices.Contains(untried, s.Name) {
+		if !slices.Contains(sessionGroups, s.Group) && !slices.Contains(excluded, s.Name) {
 			names = append(names, s.Name)
 		}
 	}
 	return names
 }
 
-// sign is how one sees in an event that a fault has done something. before is the world before its line.
-type sign func(e *event.Event, before *state.View) bool
+// detector is how one sees in an event that a fault has done something. before is the world before its line.
+type detector func(e *event.Event, before *state.View) bool
 
-func lost(why event.NoteCode) sign {
+func lost(why event.NoteCode) detector {
 	return func(e *event.Event, _ *state.View) bool { return e.Kind == event.Lost && e.Note.Code == why }
 }
 
-var signs = []struct {
+var effects = []struct {
 	code string // package i18n has the words
-	seen sign
+	seen detector
 }{
 	{"cut", lost(event.LinkCut)},
 	{"loss", lost(event.LinkLossy)},
@@ -69,13 +69,13 @@ var signs = []struct {
 		return e.DiskFailed && strings.Contains(e.Err, "input/output")
 	}},
 	{"slow", func(e *event.Event, before *state.View) bool {
-		return e.Kind == event.FsyncDone && faulty(e, before, disk.Slow)
+		return e.Kind == event.FsyncDone && hadWALFault(e, before, disk.Slow)
 	}},
 	{"lie", func(e *event.Event, before *state.View) bool {
-		return e.Kind == event.FsyncDone && faulty(e, before, disk.LostSync)
+		return e.Kind == event.FsyncDone && hadWALFault(e, before, disk.LostSync)
 	}},
 	{"elsewhere", func(e *event.Event, before *state.View) bool {
-		return e.Kind == event.WALWrite && faulty(e, before, disk.Misdirect)
+		return e.Kind == event.WALWrite && hadWALFault(e, before, disk.Misdirect)
 	}},
 	{"torn", func(e *event.Event, before *state.View) bool {
 		return slices.ContainsFunc(before.Members, func(m *state.MemberView) bool {
@@ -93,8 +93,8 @@ var signs = []struct {
 	{"lease", func(e *event.Event, _ *state.View) bool { return e.Applied().LeasesExpired }},
 }
 
-// faulty says whether the disk of the member that acts had such a fault.
-func faulty(e *event.Event, before *state.View, kind disk.FaultKind) bool {
+// hadWALFault says whether the disk of the member that acts had such a fault.
+func hadWALFault(e *event.Event, before *state.View, kind disk.FaultKind) bool {
 	if int(e.Member) > len(before.Members) {
 		return false // it joined since
 	}
@@ -103,9 +103,9 @@ func faulty(e *event.Event, before *state.View, kind disk.FaultKind) bool {
 	})
 }
 
-// Signs lists what a fault can do.
-func Signs() (codes []string) {
-	for _, s := range signs {
+// FaultEffects lists what a fault can do.
+func FaultEffects() (codes []string) {
+	for _, s := range effects {
 		codes = append(codes, s.code)
 	}
 	return codes
@@ -118,12 +118,12 @@ func count(in *map[string]int, name string, n int) {
 	(*in)[name] += n
 }
 
-func (t *Tally) accepted(c *command.Call) { count(&t.Commands, c.Spec.Name, 1) }
+func (t *Coverage) countCommand(c *command.Call) { count(&t.Commands, c.Spec.Name, 1) }
 
-func (t *Tally) happened(e *event.Event, before *state.View) {
-	for _, s := range signs {
+func (t *Coverage) countEffects(e *event.Event, before *state.View) {
+	for _, s := range effects {
 		if s.seen(e, before) {
-			count(&t.Acts, s.code, 1)
+			count(&t.Effects, s.code, 1)
 		}
 	}
 }

@@ -25,8 +25,8 @@ type access struct {
 	value string // written, or read
 }
 
-// cell is one key as clients see it.
-var cell = porcupine.Model{
+// register is one key as clients see it.
+var register = porcupine.Model{
 	Init: func() any { return "" },
 	Step: func(state, input, _ any) (bool, any) {
 		a := input.(access)
@@ -75,9 +75,9 @@ func (h *histories) add(o *api.Op) {
 	}
 }
 
-// judge asks porcupine whether there is an order of all requests that explains what the clients saw before the stop and
+// checkLinearizable asks porcupine whether there is an order of all requests that explains what the clients saw before the stop and
 // what is there after it.
-func (r *stopRun) judge(d *Cluster) error {
+func (r *crashRun) checkLinearizable(d *Cluster) error {
 	all := histories{}
 	for key, history := range r.seen {
 		all[key] = slices.Clip(history)
@@ -87,7 +87,7 @@ func (r *stopRun) judge(d *Cluster) error {
 			all.add(o)
 		}
 	}
-	store := belonging(d)[0].Store()
+	store := leaderMembers(d)[0].Store()
 	for key, history := range all {
 		res, err := store.Range([]byte(key), nil, mvcc.RangeOptions{})
 		if err != nil {
@@ -98,16 +98,16 @@ func (r *stopRun) judge(d *Cluster) error {
 			a.value = string(res.KVs[0].Value)
 		}
 		last := porcupine.Operation{Input: a, Call: int64(d.now) + 1, Return: int64(d.now) + 1}
-		if !porcupine.CheckOperations(cell, append(history, last)) {
+		if !porcupine.CheckOperations(register, append(history, last)) {
 			return fmt.Errorf("what clients saw of %s, and %q at the end, is not linearizable", key, a.value)
 		}
-		r.judged++
+		r.checked++
 	}
 	return nil
 }
 
-// change is a change of the membership that makes sense: learners come and are promoted, voters go.
-func (r *stopRun) change() control.Command {
+// confChange is a change of the membership that makes sense: learners come and are promoted, voters go.
+func (r *crashRun) confChange() control.Command {
 	members := r.c.member(r.c.leader()).View().Members
 	for _, m := range members {
 		if m.IsLearner {
@@ -115,23 +115,23 @@ func (r *stopRun) change() control.Command {
 		}
 	}
 	if len(members) < 4 {
-		return Line([]string{"member add", "member add --learner"}[min(1, r.draw(3))])
+		return Line([]string{"member add", "member add --learner"}[min(1, r.intn(3))])
 	}
-	return Line(fmt.Sprintf("member remove n%d", members[r.draw(len(members))].ID))
+	return Line(fmt.Sprintf("member remove n%d", members[r.intn(len(members))].ID))
 }
 
-// waits says whether a member was added and has never been started.
-func (c *Cluster) waits(m *server.Server) bool {
+// awaitsFirstStart says whether a member was added and has never been started.
+func (c *Cluster) awaitsFirstStart(m *server.Server) bool {
 	return !m.Initialized() && slices.ContainsFunc(c.members, func(x *server.Server) bool {
 		return x.Up() && x.Member(m.ID()) != nil
 	})
 }
 
 // startNew starts the members that wait for it.
-func (r *stopRun) startNew(d *Cluster) {
+func (r *crashRun) startNew(d *Cluster) {
 	var e event.Event
 	for _, m := range d.members {
-		if !d.waits(m) {
+		if !d.awaitsFirstStart(m) {
 			continue
 		}
 		if err := d.Do(ToMembers(opcode.Restart, m.ID()), &e); err != nil {
@@ -140,14 +140,14 @@ func (r *stopRun) startNew(d *Cluster) {
 	}
 }
 
-// startAgain stops everybody and starts who has data and who was to be started. Only who was removed may refuse.
-func (r *stopRun) startAgain(d *Cluster, kind opcode.Code) error {
+// crashAndRestart stops everybody and starts who has data and who was to be started. Only who was removed may refuse.
+func (r *crashRun) crashAndRestart(d *Cluster, kind opcode.Code) error {
 	var up, all []raft.ID
 	for _, m := range d.members {
 		if m.Up() {
 			up = append(up, m.ID())
 		}
-		if m.Initialized() || d.waits(m) {
+		if m.Initialized() || d.awaitsFirstStart(m) {
 			all = append(all, m.ID())
 		}
 	}
@@ -165,8 +165,8 @@ func (r *stopRun) startAgain(d *Cluster, kind opcode.Code) error {
 	return nil
 }
 
-// belonging lists the members that the leader knows; nil without a leader.
-func belonging(d *Cluster) (out []*server.Server) {
+// leaderMembers lists the members that the leader knows; nil without a leader.
+func leaderMembers(d *Cluster) (out []*server.Server) {
 	if lead := d.leader(); lead != raft.None {
 		for _, m := range d.member(lead).View().Members {
 			out = append(out, d.member(raft.ID(m.ID)))
@@ -177,7 +177,7 @@ func belonging(d *Cluster) (out []*server.Server) {
 
 // settled says whether a leader's whole log is applied by all who belong to its cluster.
 func settled(d *Cluster) bool {
-	members := belonging(d)
+	members := leaderMembers(d)
 	if len(members) == 0 {
 		return false
 	}
@@ -193,8 +193,8 @@ type savedDB struct {
 	keys string
 }
 
-// keep remembers the answer of snapshot save, with the keys as the leader has them at that revision.
-func (r *stopRun) keep(o *api.Op) {
+// recordBackup remembers the answer of snapshot save, with the keys as the leader has them at that revision.
+func (r *crashRun) recordBackup(o *api.Op) {
 	lead := r.c.leader()
 	if lead == raft.None {
 		return
@@ -228,20 +228,20 @@ func keysAt(s *mvcc.Store, rev int64) (string, error) {
 
 // restore begins another cluster with the saved database, and stops it in the middle: after another start all its
 // members hold just what was in it.
-func (r *stopRun) restore() error {
+func (r *crashRun) restore() error {
 	c, err := r.c.Clone()
 	if err != nil {
 		return err
 	}
 	defer closeCluster(r.t, c)
 	var e event.Event
-	if err := c.Do(restoring(c, &control.Restore{Snapshot: r.saved.file}), &e); err != nil {
+	if err := c.Do(restoreCommand(c, &control.Restore{Snapshot: r.saved.file}), &e); err != nil {
 		return err
 	}
-	for range r.draw(60) {
+	for range r.intn(60) {
 		c.Step(&e)
 	}
 	r.restored++
-	_, err = restoreAgain(r.t, c, []opcode.Code{opcode.Crash, opcode.Poweroff}[r.draw(2)], r.saved.keys)
+	_, err = interruptRestore(r.t, c, []opcode.Code{opcode.Crash, opcode.Poweroff}[r.intn(2)], r.saved.keys)
 	return err
 }

@@ -12,55 +12,55 @@ import (
 	"etcdscope/raft"
 )
 
-// patient is how many of the longest election timeouts a cluster has to come back.
-const patient = 30
+// recoveryTimeouts is how many of the longest election timeouts a cluster has to come back.
+const recoveryTimeouts = 30
 
-// chances is how often a member that does not stay up is started again.
-const chances = 3
+// maxRestarts is how often a member that does not stay up is started again.
+const maxRestarts = 3
 
-// recover ends all faults. Then the cluster must elect, commit, serve and become equal.
-func (t *trial) recover() {
-	t.calm()
+// checkRecovery ends all faults. Then the cluster must elect, commit, serve and become equal.
+func (t *checker) checkRecovery() {
+	t.repairFaults()
 	why := &invariant.Violation{Breach: invariant.NobodyLeads}
-	for n := 0; n < patient && !t.lost(); n++ {
-		if n < chances {
-			t.mend(n == 0)
+	for n := 0; n < recoveryTimeouts && !t.quorumLost(); n++ {
+		if n < maxRestarts {
+			t.restartMembers(n == 0)
 		}
 		if t.halted() {
 			return
 		}
-		if why = t.missing(); why == nil {
-			t.rest()
+		if why = t.probe(); why == nil {
+			t.checkIdle()
 			return
 		}
 		t.wait()
 	}
-	t.breaks("recovers", *why)
+	t.fail("recovers", *why)
 }
 
 // wait lets an election timeout pass and says how many events that took. Waits in a row are told as one.
-func (t *trial) wait() (events uint64) {
-	pos, last := t.Pos(), len(t.done)-1
-	_ = t.act(fmt.Sprintf("run %d", t.Config().Timing.ElectionMax))
-	if t.waited > 0 && last >= 0 && t.done[last] == fmt.Sprintf("run %d", t.waited) && last+2 == len(t.done) {
+func (t *checker) wait() (events uint64) {
+	pos, last := t.Pos(), len(t.accepted)-1
+	_ = t.exec(fmt.Sprintf("run %d", t.Config().Timing.ElectionMax))
+	if t.waited > 0 && last >= 0 && t.accepted[last] == fmt.Sprintf("run %d", t.waited) && last+2 == len(t.accepted) {
 		t.waited += t.Config().Timing.ElectionMax
-		t.done = append(t.done[:last], fmt.Sprintf("run %d", t.waited))
+		t.accepted = append(t.accepted[:last], fmt.Sprintf("run %d", t.waited))
 	} else {
 		t.waited = t.Config().Timing.ElectionMax
 	}
 	return t.Pos() - pos
 }
 
-// rest looks at a cluster without requests: what it does must not become more and more.
-func (t *trial) rest() {
+// checkIdle looks at a cluster without requests: what it does must not become more and more.
+func (t *checker) checkIdle() {
 	const much = 200 // a check of all members may fall into one of the times
 	if first, then := t.wait(), t.wait(); !t.halted() && then > 2*first+much {
-		t.breaks("ends", invariant.Violation{Breach: invariant.GetsBusier, N: int(first), Of: int(then)})
+		t.fail("ends", invariant.Violation{Breach: invariant.GetsBusier, N: int(first), Of: int(then)})
 	}
 }
 
-// cures are what ends a fault, and the changes that it may go back to.
-var cures = []struct {
+// repairs are what ends a fault, and the changes that it may go back to.
+var repairs = []struct {
 	line  string
 	after []fault.Kind
 }{
@@ -70,15 +70,15 @@ var cures = []struct {
 	{"clock all 1", []fault.Kind{fault.ClockChanged}},
 }
 
-// defaults take back what flags may have been set to.
-var defaults = []string{
+// flagResets take back what flags may have been set to.
+var flagResets = []string{
 	"flag quota-backend-bytes 0", "flag max-request-bytes 0", "flag feature-gates InitialCorruptCheck=false",
 }
 
-// calm ends what goes wrong, as an operator would.
-func (t *trial) calm() {
-	for _, c := range cures {
-		if slices.ContainsFunc(c.after, func(k fault.Kind) bool { return slices.Contains(t.met, k) }) {
+// repairFaults ends what goes wrong, as an operator would.
+func (t *checker) repairFaults() {
+	for _, c := range repairs {
+		if slices.ContainsFunc(c.after, func(k fault.Kind) bool { return slices.Contains(t.kinds, k) }) {
 			t.must(c.line)
 		}
 	}
@@ -88,7 +88,7 @@ func (t *trial) calm() {
 		}
 	}
 	if t.Commands["flag"] > 0 { // flags are no change of the world
-		for _, line := range defaults {
+		for _, line := range flagResets {
 			t.must(line)
 		}
 	}
@@ -99,12 +99,12 @@ func (t *trial) calm() {
 	}
 }
 
-// mend lets every member run that can. Those that are lost get one chance.
-func (t *trial) mend(all bool) {
+// restartMembers lets every member run that can. Those that are lost get one chance.
+func (t *checker) restartMembers(all bool) {
 	for _, m := range t.View().Members {
-		who := member(int(m.ID))
+		who := memberName(int(m.ID))
 		switch {
-		case !all && t.gone(m.ID), m.DownReason == state.DownRestoring, m.DownReason == state.DownRemoved:
+		case !all && t.unrecoverable(m.ID), m.DownReason == state.DownRestoring, m.DownReason == state.DownRemoved:
 		case m.Paused:
 			t.must("resume " + who)
 		case !m.Up && strings.Contains(m.DownReason, "wipe"): // which the member asks for
@@ -117,14 +117,14 @@ func (t *trial) mend(all bool) {
 }
 
 // must carries out a line that nothing may refuse.
-func (t *trial) must(line string) {
-	if err := t.act(line); err != nil && !t.halted() {
-		t.breaks("accepts", invariant.Violation{Breach: invariant.RefusesCure, Text: line})
+func (t *checker) must(line string) {
+	if err := t.exec(line); err != nil && !t.halted() {
+		t.fail("accepts", invariant.Violation{Breach: invariant.RefusesCure, Text: line})
 	}
 }
 
-// missing says what does not work yet, or nothing. Until a write is answered it asks for another one.
-func (t *trial) missing() *invariant.Violation {
+// probe says what does not work yet, or nothing. Until a write is answered it asks for another one.
+func (t *checker) probe() *invariant.Violation {
 	v := t.View()
 	lead := v.Leader()
 	if lead == nil {
@@ -138,25 +138,25 @@ func (t *trial) missing() *invariant.Violation {
 	if op := v.OpByTag("probe"); op != nil {
 		switch {
 		case op.State == api.OpDone:
-			return t.unequal(lead, op.Index)
+			return t.checkConverged(lead, op.Index)
 		case op.State == api.OpPending:
 			return why
 		case strings.Contains(op.Err, "no space"):
-			_ = t.act("alarm disarm --by c9" + user)
+			_ = t.exec("alarm disarm --by c9" + user)
 		}
 		why.Text = op.Err
 	}
-	_ = t.act("put probe 1 --by c9 --via leader --tag probe" + user)
+	_ = t.exec("put probe 1 --by c9 --via leader --tag probe" + user)
 	return why
 }
 
-// unequal returns a violation if a member has not caught up with the leader, or nil.
-func (t *trial) unequal(lead *state.MemberView, index raft.Index) *invariant.Violation {
+// checkConverged returns a violation if a member has not caught up with the leader, or nil.
+func (t *checker) checkConverged(lead *state.MemberView, index raft.Index) *invariant.Violation {
 	conf := &lead.Raft.Conf
 	for _, m := range t.View().Members {
 		belongs := slices.Contains(conf.Voters, m.ID) || slices.Contains(conf.Learners, m.ID)
 		switch {
-		case !belongs || t.gone(m.ID):
+		case !belongs || t.unrecoverable(m.ID):
 		case !m.Up:
 			return &invariant.Violation{Breach: invariant.StaysDown, Member: m.ID, Text: m.DownReason}
 		case m.Raft.Applied < index:
@@ -170,15 +170,15 @@ func (t *trial) unequal(lead *state.MemberView, index raft.Index) *invariant.Vio
 	return nil
 }
 
-// gone says whether a member can take no part any more, and no cluster could help that.
-func (t *trial) gone(id raft.ID) bool {
+// unrecoverable says whether a member can take no part any more, and no cluster could help that.
+func (t *checker) unrecoverable(id raft.ID) bool {
 	v := t.View()
-	if slices.Contains(t.ruined, id) || v.Members[id-1].DownReason == state.DownRemoved {
+	if slices.Contains(t.damaged, id) || v.Members[id-1].DownReason == state.DownRemoved {
 		return true
 	}
 	for _, o := range v.Members {
 		for _, x := range o.Members {
-			if x.ID == uint64(id) && len(x.PeerURLs) > 0 && x.PeerURLs[0] != address(int(id)) {
+			if x.ID == uint64(id) && len(x.PeerURLs) > 0 && x.PeerURLs[0] != peerURL(int(id)) {
 				return true
 			}
 		}
@@ -186,26 +186,26 @@ func (t *trial) gone(id raft.ID) bool {
 	return false
 }
 
-// lost says whether no majority can come together any more.
-func (t *trial) lost() bool {
+// quorumLost says whether no majority can come together any more.
+func (t *checker) quorumLost() bool {
 	best := t.View().Members[0]
 	for _, m := range t.View().Members {
 		if m.Raft.Applied > best.Raft.Applied {
 			best = m
 		}
 	}
-	if len(best.Raft.Conf.Voters) == 0 && len(t.ruined) > 0 {
+	if len(best.Raft.Conf.Voters) == 0 && len(t.damaged) > 0 {
 		return true // no member is left that knows the cluster
 	}
-	return t.tooFew(&best.Raft.Conf)
+	return t.lacksQuorum(&best.Raft.Conf)
 }
 
-// tooFew says whether half of the voters of a configuration or more are gone.
-func (t *trial) tooFew(conf *raft.ConfState) bool {
+// lacksQuorum says whether half of the voters of a configuration or more are gone.
+func (t *checker) lacksQuorum(conf *raft.ConfState) bool {
 	for _, half := range [][]raft.ID{conf.Voters, conf.VotersOutgoing} {
 		gone := 0
 		for _, id := range half {
-			if t.gone(id) {
+			if t.unrecoverable(id) {
 				gone++
 			}
 		}
@@ -216,13 +216,13 @@ func (t *trial) tooFew(conf *raft.ConfState) bool {
 	return false
 }
 
-// unheard says whether members were removed, and all that are left still need their votes: the news that the removal is
+// removalNotLearned says whether members were removed, and all that are left still need their votes: the news that the removal is
 // committed died with them.
-func (t *trial) unheard() bool {
+func (t *checker) removalNotLearned() bool {
 	removed := false
 	for _, m := range t.View().Members {
 		removed = removed || m.DownReason == state.DownRemoved
-		if !t.gone(m.ID) && !t.tooFew(&m.Raft.Conf) {
+		if !t.unrecoverable(m.ID) && !t.lacksQuorum(&m.Raft.Conf) {
 			return false
 		}
 	}

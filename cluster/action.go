@@ -26,14 +26,14 @@ type Action interface {
 func (c *Cluster) CheckMembers(ids []raft.ID) error {
 	for _, id := range ids {
 		if id == raft.None {
-			return c.noMember(id)
+			return c.errNoMember(id)
 		}
 	}
-	return c.knows(ids...)
+	return c.checkIDs(ids...)
 }
 
 // Eligible refuses what cannot be done to each of some members. Who names all means those to whom it can.
-func (c *Cluster) Eligible(ids []raft.ID, refuse func(*state.MemberView) errdefs.Reason) (able []raft.ID, err error) {
+func (c *Cluster) Eligible(ids []raft.ID, reject func(*state.MemberView) errdefs.Reason) (eligible []raft.ID, err error) {
 	if len(ids) == 0 {
 		return nil, &errdefs.CommandError{Reason: errdefs.MemberRequired}
 	}
@@ -41,23 +41,23 @@ func (c *Cluster) Eligible(ids []raft.ID, refuse func(*state.MemberView) errdefs
 		return nil, err
 	}
 	for _, id := range ids {
-		if why := refuse(c.member(id).View()); why == "" {
-			able = append(able, id)
+		if why := reject(c.member(id).View()); why == "" {
+			eligible = append(eligible, id)
 		} else if err == nil {
 			err = &errdefs.CommandError{Reason: why, Member: id}
 		}
 	}
-	if len(able) > 0 && len(ids) == len(c.members) {
+	if len(eligible) > 0 && len(ids) == len(c.members) {
 		err = nil
 	}
-	return able, err
+	return eligible, err
 }
 
-// knows refuses numbers that no member has. None may be any.
-func (c *Cluster) knows(ids ...raft.ID) error {
+// checkIDs refuses numbers that no member has. None may be any.
+func (c *Cluster) checkIDs(ids ...raft.ID) error {
 	for _, id := range ids {
 		if uint64(id) > uint64(len(c.members)) {
-			return c.noMember(id)
+			return c.errNoMember(id)
 		}
 	}
 	return nil
@@ -65,12 +65,12 @@ func (c *Cluster) knows(ids ...raft.ID) error {
 
 // CheckLinks refuses links of members that there are not.
 func (c *Cluster) CheckLinks(links transport.LinkSelector) error {
-	return c.knows(links.From, links.To)
+	return c.checkIDs(links.From, links.To)
 }
 
 // CheckGroups refuses members that there are not, or that are in two groups.
 func (c *Cluster) CheckGroups(groups [][]raft.ID) error {
-	if err := c.knows(slices.Concat(groups...)...); err != nil {
+	if err := c.checkIDs(slices.Concat(groups...)...); err != nil {
 		return err
 	}
 	seen := make([]bool, len(c.members)+1)
@@ -87,14 +87,14 @@ func (c *Cluster) CheckGroups(groups [][]raft.ID) error {
 }
 
 // CheckMessages refuses a message that is not on its way, and says whether it is held.
-func (c *Cluster) CheckMessages(which transport.MessageSelector) (held bool, err error) {
-	if which.MsgID == 0 {
-		return false, c.CheckLinks(which.LinkSelector)
+func (c *Cluster) CheckMessages(sel transport.MessageSelector) (held bool, err error) {
+	if sel.MsgID == 0 {
+		return false, c.CheckLinks(sel.LinkSelector)
 	}
-	flights, _ := c.underway()
-	i := slices.IndexFunc(flights, func(f transport.InFlight) bool { return f.ID == which.MsgID })
+	flights, _ := c.inFlight()
+	i := slices.IndexFunc(flights, func(f transport.InFlight) bool { return f.ID == sel.MsgID })
 	if i < 0 {
-		return false, &errdefs.CommandError{Reason: errdefs.MessageGone, N: int64(which.MsgID)}
+		return false, &errdefs.CommandError{Reason: errdefs.MessageGone, N: int64(sel.MsgID)}
 	}
 	return flights[i].Held, nil
 }
@@ -107,14 +107,14 @@ func CheckDuration(t clock.Time) error {
 	return nil
 }
 
-// changed notes what somebody does to members.
-func (c *Cluster) changed(x fault.Change, e *event.Event) {
-	c.meets(x.Members, e)
+// recordChange notes what somebody does to members.
+func (c *Cluster) recordChange(x fault.Change, e *event.Event) {
+	c.attribute(x.Members, e)
 	e.AddChange(x)
 }
 
-// meets makes an event that of the member whom it meets, if that is one alone.
-func (c *Cluster) meets(ids []raft.ID, e *event.Event) {
+// attribute makes an event that of the member whom it meets, if that is one alone.
+func (c *Cluster) attribute(ids []raft.ID, e *event.Event) {
 	if len(ids) == 1 {
 		e.Member, e.Incarnation = ids[0], c.member(ids[0]).Inc()
 	}

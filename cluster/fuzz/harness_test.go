@@ -18,24 +18,20 @@ type Played struct {
 // Play carries out a run and judges nothing. A line that makes no sense at its moment changes nothing and is left out.
 // An error is one of the program: whatever a run asks for, it must be able to go on.
 func (r *Run) Play() (p *Played, err error) {
-	t, err := r.begin(session.Options{NoCheck: true})
+	t, err := r.newHarness(session.Options{NoCheck: true})
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, t.end()) }()
+	defer func() { err = errors.Join(err, t.cleanup()) }()
 	for _, line := range r.Lines {
-		if _, err := t.line(line); t.panicked() {
+		if _, err := t.runLine(line); t.panicked() {
 			return nil, err
 		}
 	}
-	return &Played{Run{r.Config, t.done}, t.Pos(), t.EventHash(), t.StateHash()}, nil
+	return &Played{Run{r.Config, t.accepted}, t.Pos(), t.EventHash(), t.StateHash()}, nil
 }
 
 // panicked says whether the program has failed.
 func (t *harness) panicked() bool {
 	return slices.ContainsFunc(t.Violations(), func(v session.Violation) bool { return v.Name == "panic" })
 }
-
-// Judge plays a run to its end, lets all faults stop and lets the cluster recover. dir is where its files may be; ""
-// leaves that to the system.
-func (r *Run) Judge(dir string) (*Verdict, error) { return r.judge(dir, "") }

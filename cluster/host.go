@@ -1,0 +1,164 @@
+package cluster
+
+import (
+	"slices"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
+	"etcdscope/cluster/clock"
+	"etcdscope/cluster/config"
+	"etcdscope/cluster/event"
+	"etcdscope/cluster/server"
+	"etcdscope/cluster/transport"
+	"etcdscope/raft"
+)
+
+// host is what a member runs on: the world as that member finds it.
+type host struct {
+	cluster *Cluster
+	server  *server.Server
+}
+
+// newMember returns a member on a machine of its own.
+func (c *Cluster) newMember(id raft.ID) *server.Server {
+	h := &host{cluster: c}
+	h.server = server.New(id, h, c.config, c.dir, c.origin)
+	return h.server
+}
+
+// Now is the true time.
+func (h *host) Now() clock.Time { return h.cluster.now }
+
+// Schedule plans work of the member. It is forgotten when the member dies before.
+func (h *host) Schedule(at clock.Time, w event.Task) {
+	h.cluster.queue.Push(at, event.ScheduledEvent{Task: w, Member: h.server.ID(), Incarnation: h.server.Inc()})
+}
+
+// Send puts a message on its link.
+func (h *host) Send(msg *transport.Message, e *event.Event) {
+	c := h.cluster
+	c.grow(msg.To) // a damaged file may name anybody
+	c.lastMsg++
+	msg.ID, msg.SentAt, msg.Op = c.lastMsg, c.now, c.opOf(&msg.Message)
+	msg.ClusterID = h.server.ClusterID()
+	c.appendSent(e, msg)
+	c.send(msg)
+}
+
+// Respond answers a client over its connection. One that breaks lets a watching client go elsewhere at once.
+func (h *host) Respond(to api.OpID, r *api.Response, by uint64) {
+	c := h.cluster
+	if o, _ := c.clients.Op(to); r.Err == apierr.ErrConnReset && o != nil && o.Mode() == api.Streaming {
+		c.clients.Reconnect(to, by)
+		return
+	}
+	r.Header = h.server.Header()
+	r.LeaseRead = r.Leader != raft.None && c.member(r.Leader).UsesLeaseReads() && c.config.On(config.RuleReadIndex)
+	it := event.ScheduledEvent{Task: event.Task{Kind: event.ClientResponse, Op: to, Cause: by, Response: r}, Member: h.server.ID()}
+	latency := c.config.Timing.Client
+	switch {
+	case r.Backup != nil:
+		latency += c.streamTime(r.Backup.Size)
+	case r.Batches != nil:
+		it.Kind, it.Incarnation = event.WatchEvent, h.server.Inc()
+	}
+	c.after(latency, it)
+}
+
+// ClientReady is false for a client that is paused or reads slowly.
+func (h *host) ClientReady(op api.OpID) bool { return !h.cluster.clients.Slow(op) }
+
+// ConnectedSince says whether both directions work and the other one runs, and have since a time.
+func (h *host) ConnectedSince(to raft.ID, since clock.Time) bool {
+	c, self := h.cluster, h.server.ID()
+	return c.connected(self, to) && c.member(to).StartedAt() <= since && c.net.Whole(self, to) <= since &&
+		c.net.Whole(to, self) <= since
+}
+
+// RequestOf looks at what the newest proposals were made for.
+func (h *host) RequestOf(term raft.Term, index raft.Index) api.OpID {
+	op, _ := h.cluster.proposals.get(term, index)
+	return op
+}
+
+// SendToPeer sends a question or an answer over a link, and hands a client's request on.
+func (h *host) SendToPeer(to raft.ID, w event.Task) bool {
+	c, self := h.cluster, h.server.ID()
+	w.From = self
+	switch {
+	case w.Kind == event.ClientRequest:
+		c.after(c.config.Timing.Client, event.ScheduledEvent{Task: w, Member: to})
+		return true
+	case w.Kind == event.PeerResponse && w.Response == nil:
+		c.retryRequest(w.Op, to, w.Cause)
+		return true
+	}
+	if int(to) > len(c.members) || !c.member(to).Up() || c.clusterIDMismatch(h.server.ClusterID(), c.member(to).ClusterID()) {
+		c.peerRequestFailed(&w, self)
+		return false
+	}
+	at, delivery := c.net.Route(self, to, raft.MsgReadIndex, c.now)
+	if delivery != transport.Delivered {
+		c.peerRequestFailed(&w, self)
+		return true
+	}
+	c.queue.Push(at, event.ScheduledEvent{Task: w, Member: to, Incarnation: c.member(to).Inc()})
+	return true
+}
+
+// Trace keeps what the observer of the world wants to know.
+func (h *host) Trace(trace []raft.TraceEvent, dropped []raft.Entry, e *event.Event) {
+	c, m := h.cluster, h.server
+	e.Trace = c.appendTrace(e.Trace, trace)
+	c.recordDropped(m, dropped, e)
+	for i := range trace {
+		f := &trace[i]
+		e.Milestone = c.isTraceMilestone(m, e, f) || e.Milestone
+		switch f.Kind {
+		case raft.TraceProposed:
+			c.proposals.put(f.Term, f.Index, e.Op, e.ID)
+			c.clients.Carried(e.Op, f.Term, f.Index)
+		case raft.TraceCommit:
+			c.terms.Add(m.Raft(), raft.Index(f.Old), f.Index)
+			if e.Op == 0 || e.Causes[1] == 0 {
+				op, by := c.proposals.get(f.Term, f.Index)
+				e.Causes[1] = by
+				if e.Op == 0 {
+					e.Op = op
+				}
+			}
+		}
+	}
+}
+
+// recordDropped notes what the member's log has thrown away. A snapshot replaces the log, but what is part of it is
+// not lost.
+func (c *Cluster) recordDropped(m *server.Server, gone []raft.Entry, e *event.Event) {
+	if len(gone) == 0 {
+		return
+	}
+	first := m.Raft().First
+	if gone[0].Index < first {
+		gone = slices.DeleteFunc(
+			slices.Clone(gone),
+			func(x raft.Entry) bool { return x.Index < first && c.terms.Contains(&x) },
+		)
+	}
+	e.DroppedEntries = append(slices.Clip(e.DroppedEntries), gone...)
+}
+
+// connected says whether two members have a working connection.
+func (c *Cluster) connected(a, b raft.ID) bool {
+	return int(b) <= len(c.members) && c.member(b).Up() && !c.net.At(a, b).Cut && !c.net.At(b, a).Cut &&
+		!c.clusterIDMismatch(c.member(a).ClusterID(), c.member(b).ClusterID())
+}
+
+// appendTrace appends facts to an event's list, in memory that is never reused.
+func (c *Cluster) appendTrace(have, more []raft.TraceEvent) []raft.TraceEvent {
+	if len(c.traceArena)+len(have)+len(more) > cap(c.traceArena) {
+		c.traceArena = make([]raft.TraceEvent, 0, 1024+len(have)+len(more))
+	}
+	start := len(c.traceArena)
+	c.traceArena = append(append(c.traceArena, have...), more...)
+	return c.traceArena[start:len(c.traceArena):len(c.traceArena)]
+}

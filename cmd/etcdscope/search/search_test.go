@@ -1,0 +1,114 @@
+package search
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"etcdscope/cluster/config"
+	"etcdscope/cluster/fuzz"
+	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
+)
+
+// TestCoverage wants a check to have done everything: what it never does it says nothing about.
+func TestCoverage(t *testing.T) {
+	var all fuzz.Coverage
+	c := Search{First: 1, Last: 400, Profile: fuzz.Chaos, Dir: t.TempDir()}
+	sampled := testing.Short() || effort.Quick()
+	if sampled {
+		c.Last = effort.Pick[uint64](10, 40, 40)
+	}
+	for v, err := range c.Results(t.Context()) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		all.Add(&v.Coverage)
+	}
+	for _, name := range fuzz.Commands() {
+		if all.Commands[name] == 0 && !sampled {
+			t.Errorf("%s was never accepted", name)
+		}
+	}
+	for _, name := range fuzz.FaultEffects() {
+		if all.Effects[name] == 0 && !sampled {
+			t.Errorf("never: %s", name)
+		}
+	}
+}
+
+// TestInterrupted ends a check that would take for days, and keeps what it has.
+func TestInterrupted(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	c := Search{First: 1, Last: 1 << 40, Profile: fuzz.Calm, Nodes: 1, Dir: t.TempDir()}
+	seed := uint64(0)
+	for v, err := range c.Results(ctx) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		if seed++; v.Seed != seed {
+			t.Fatalf("seed %d comes after seed %d", v.Seed, seed-1)
+		}
+		if seed == 5 {
+			interrupt()
+		}
+	}
+	if seed < 5 || seed > 1000 {
+		t.Errorf("it ended after %d seeds", seed)
+	}
+}
+
+// TestShrink switches a rule off and wants the story that misses it to be short, and to break the promise again as it
+// is printed.
+func TestShrink(t *testing.T) {
+	c := Search{First: 1, Last: 1000, Profile: fuzz.Classroom, Nodes: 3, Off: []string{"persist-vote"}, Dir: t.TempDir()}
+	for v, err := range c.Results(t.Context()) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(v.Failures) == 0 {
+			continue
+		}
+		smallest := c.Shrink(context.Background(), &v.Failures[0])
+		if n := len(smallest.Counterexample.Lines); n > 8 {
+			t.Errorf("%d lines: %s", n, Script(i18n.English, &smallest))
+		}
+		again, err := smallest.Counterexample.Check(c.Dir)
+		if err != nil || !again.Failed(smallest.Name) {
+			t.Errorf("played again it breaks nothing (%v): %s", err, Script(i18n.English, &smallest))
+		}
+		if !strings.Contains(Script(i18n.English, &smallest), "--rule persist-vote=off") {
+			t.Errorf("the story does not say how to play it: %s", Script(i18n.English, &smallest))
+		}
+		return
+	}
+	t.Error("nobody misses persist-vote")
+}
+
+// TestScript reads the story of two writes with one revision: what is no command begins with #, and the sentence
+// names what is wrong.
+func TestScript(t *testing.T) {
+	r := fuzz.Run{
+		Config: config.Config{Nodes: 3, Seed: 4, Profile: "paper", Off: []string{"vote-once"}},
+		Lines:  []string{"put k3 8", "run 60", "put probe 1 --by c9 --via leader", "run 30", "run 1"},
+	}
+	v, err := r.CheckUntil(t.TempDir(), "linearizable")
+	if err != nil || !v.Failed("linearizable") {
+		t.Fatalf("it breaks %v: %v", v.Failures, err)
+	}
+	b := v.Failures[len(v.Failures)-1]
+	b.OriginalNodes = 5
+	const want = `# The promise: No answer is older than one that somebody got before.
+# Broken here: Client 9 writes revision 2, which an earlier write has already.
+# Seed 4, shortened from 5 members to 3. Save these lines as story.txt, then:
+# etcdscope run story.txt --nodes 3 --seed 4 --profile paper --rule vote-once=off
+put k3 8
+run 60 ticks
+put probe 1 --by c9 --via leader
+run 30 ticks
+`
+	if got := Script(i18n.English, &b); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
