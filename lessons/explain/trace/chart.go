@@ -3,6 +3,7 @@ package trace
 import (
 	"bytes"
 	"slices"
+	"sort"
 
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
@@ -50,6 +51,8 @@ const (
 
 // ChartBuilder draws up charts, one after the other. The zero value is ready.
 type ChartBuilder struct {
+	ops    []*api.Op // the operations from which bars was made
+	bars   []Bar
 	faults []Fault
 	next   uint64       // the first event that was not read for faults
 	last   *event.Event // the one before it
@@ -58,21 +61,25 @@ type ChartBuilder struct {
 // Chart lists what the present knows of requests, and the faults since shortly before the first of them.
 func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 	c.read(r, pos)
-	var out Chart
-	for _, o := range r.View.Ops {
-		if Charted(o) {
-			b := Bar{Op: o}
-			b.Verdict, b.Newer = judge(r.View, o)
-			out.Bars = append(out.Bars, b)
+	if !slices.Equal(c.ops, r.View.Ops) { // classifying takes quadratic time
+		c.ops, c.bars = slices.Clone(r.View.Ops), nil
+		for _, o := range c.ops {
+			if Charted(o) {
+				b := Bar{Op: o}
+				b.Verdict, b.Newer = judge(r.View, o)
+				c.bars = append(c.bars, b)
+			}
 		}
 	}
+	out := Chart{Bars: c.bars}
 	if len(out.Bars) == 0 {
 		return out
 	}
 	first := out.Bars[0].Op.Called
-	for i := range c.faults {
-		if c.faults[i].At >= first-settles { // what broke just before matters too
-			out.Faults = c.faults[i:]
+	past := c.faults[:sort.Search(len(c.faults), func(i int) bool { return c.faults[i].Event > pos })]
+	for i := range past {
+		if past[i].At >= first-settles { // what broke just before matters too
+			out.Faults = past[i:]
 			break
 		}
 	}
@@ -86,7 +93,7 @@ func Charted(o *api.Op) bool {
 
 // read goes on with the events where it stopped, unless the past is another one now.
 func (c *ChartBuilder) read(r *Run, pos uint64) {
-	if c.next == 0 || c.next > pos+1 || c.last != nil && r.Event(c.last.ID) != c.last {
+	if c.next == 0 || c.last != nil && r.Event(c.last.ID) != c.last {
 		*c = ChartBuilder{next: 1, faults: c.faults[:0:0]}
 	}
 	for ; c.next <= pos; c.next++ {

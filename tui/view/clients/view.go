@@ -1,0 +1,149 @@
+// Package clients draws the cluster as its clients see it: requests as bars on a time axis with the faults, the
+// critical path of one request, leases as countdowns, and locks and elections as queues.
+package clients
+
+import (
+	"slices"
+	"strings"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apitext"
+	"etcdscope/lessons/explain/trace"
+	"etcdscope/lessons/i18n"
+	"etcdscope/lessons/i18n/panes"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// View is the clients view.
+type View struct {
+	builder    trace.ChartBuilder
+	chart      trace.Chart
+	effects    effects
+	path       path
+	leases     leases
+	contenders []contender
+	zoomed     bool // whether the panel of the selection fills the view
+}
+
+// New returns a clients view.
+func New() *View { return &View{effects: effects{}} }
+
+// Name implements [view.View].
+func (*View) Name() string { return "clients" }
+
+func (v *View) sync(in *view.Input) {
+	pos := in.Pos
+	if in.Event == nil {
+		pos = 0
+	}
+	v.chart = v.builder.Chart(&trace.Run{View: in.View, End: in.End, Event: in.Event}, pos)
+	if len(v.effects) > 4*len(in.View.Ops) {
+		clear(v.effects)
+	}
+	v.leases.sync(in)
+	v.contenders = contenders(in.View)
+}
+
+// recentRequests is how many of the newest requests are searched for a stale read to explain.
+const recentRequests = 4
+
+// focus returns the index of the request that is explained: the selected one, or else a recent stale read, or else the
+// newest. There must be a request.
+func (v *View) focus(in *view.Input) int {
+	bars := v.chart.Bars
+	if i := v.selectedRequest(in); i >= 0 {
+		return i
+	}
+	focus := len(bars) - 1
+	for i := max(0, len(bars)-recentRequests); i < len(bars); i++ {
+		if stale(&bars[i]) && bars[i].Verdict >= bars[focus].Verdict {
+			focus = i
+		}
+	}
+	return focus
+}
+
+func (v *View) selectedRequest(in *view.Input) int {
+	return slices.IndexFunc(v.chart.Bars, func(b trace.Bar) bool { return requestSelection(b.Op) == in.Selection })
+}
+
+// Draw implements [view.View].
+func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
+	v.sync(in)
+	boxes := v.layout(r, in)
+	for p, draw := range [numPanels]func(*frame.Frame, frame.Rect, *view.Input){
+		requestsPanel: v.drawRequests, pathPanel: v.drawPath, leasesPanel: v.drawLeases, locksPanel: v.drawLocks,
+	} {
+		if box := boxes[p]; box.H >= 3 && box.W >= minWidth {
+			f.PushClip(box)
+			draw(f, box, in)
+			f.PopClip()
+		}
+	}
+}
+
+// window returns which of n rows are shown in h lines: the last h, or earlier ones if that would hide the row focus.
+func window(n, focus, h int) (first, count int) {
+	count = max(0, min(n, h))
+	return max(0, min(n-count, focus-count/2)), count
+}
+
+// footer writes a legend into the bottom border of a box, and counts the rows above and below the window.
+func footer(f *frame.Frame, box frame.Rect, in *view.Input, legend string, above, below int) {
+	count := ""
+	if above > 0 {
+		count += " ↑ " + i18n.Number(above) + " "
+	}
+	if below > 0 {
+		count += " ↓ " + i18n.Number(below) + " "
+	}
+	left, right := box.Row(box.H-1).Inset(2, 0).SplitLeft(box.W - 4 - frame.Width(count))
+	f.TextIn(right, frame.Right, in.Colors().Text, count)
+	const gap = "   "
+	for frame.Width(legend)+2 > left.W && strings.Contains(legend, gap) {
+		legend = legend[:strings.LastIndex(legend, gap)]
+	}
+	if legend != "" {
+		f.TextIn(left, frame.Left, in.Colors().Dim, " "+legend+" ")
+	}
+}
+
+// Describe implements [view.View].
+func (v *View) Describe(in *view.Input) []string {
+	v.sync(in)
+	lines := panes.ChartLines(in.Lang, &v.chart)
+	if len(v.chart.Bars) > 0 {
+		b := &v.chart.Bars[v.focus(in)]
+		if text := verdictText(in, b); text != "" {
+			lines = append(lines, text)
+		}
+		if v.path.follow(in, b.Op); v.path.write != nil {
+			lines = append(lines, panes.WayLines(in.Lang, v.path.write, len(in.View.Members))...)
+		} else if v.path.read != nil {
+			lines = append(lines, panes.ReadLines(in.Lang, v.path.read)...)
+		}
+	}
+	if len(v.leases.list) > 0 {
+		lines = append(lines, in.T("view.clients.leases", "member", api.MemberName(in.Member().ID))+"  "+leaseClock(in))
+	}
+	const width = 60
+	for i := range v.leases.list {
+		l := &v.leases.list[i]
+		lines = append(lines,
+			strings.Join([]string{apitext.LeaseID(l.ID), countdown(in, l), keyList(l.Keys, width), renewals(in, l)}, "  "))
+	}
+	if len(v.contenders) > 0 {
+		lines = append(lines, in.T("view.clients.locks"))
+	}
+	for i := range v.contenders {
+		c := &v.contenders[i]
+		_, status, _ := c.status(in)
+		lines = append(lines,
+			strings.Join([]string{view.Shorten(c.LockName(), width), in.ClientName(c.Client()), c.token(), status}, "  "))
+	}
+	for i := range lines {
+		lines[i] = strings.TrimRight(frame.Safe(lines[i]), " ")
+	}
+	return lines
+}
