@@ -116,6 +116,6 @@ func (c *Cluster) recordChange(x fault.Change, e *event.Event) {
 // attribute makes an event that of the member whom it meets, if that is one alone.
 func (c *Cluster) attribute(ids []raft.ID, e *event.Event) {
 	if len(ids) == 1 {
-		e.Member, e.Incarnation = ids[0], c.member(ids[0]).Inc()
+		e.Member, e.Incarnation = ids[0], c.member(ids[0]).Incarnation()
 	}
 }

@@ -24,7 +24,7 @@ func (s clientEnv) Event() uint64 { return s.cluster.events + 1 }
 // After plans what clients do or send. A question about a watch goes over the connection that stands.
 func (s clientEnv) After(d clock.Time, it event.ScheduledEvent) {
 	if it.Kind == event.ProgressRequest {
-		it.Incarnation = s.cluster.member(it.Member).Inc()
+		it.Incarnation = s.cluster.member(it.Member).Incarnation()
 	}
 	s.cluster.after(d, it)
 }
@@ -70,7 +70,7 @@ func (c *Cluster) clientRequest(it *event.ScheduledEvent, e *event.Event) bool {
 		return false
 	}
 	m := c.member(it.Member)
-	e.Incarnation = m.Inc()
+	e.Incarnation = m.Incarnation()
 	if !m.Up() {
 		e.Err = apierr.ErrConnRefused
 		c.clients.Refused(o, e)

@@ -27,7 +27,7 @@ func (c *Cluster) StateHash() uint64 {
 	}
 	c.net.Mix(h.Uint)
 	for _, m := range c.members {
-		m.Mix(&h)
+		m.HashInto(&h)
 		if at := c.externalURLs[m.ID()]; at != "" {
 			h.Text(at)
 		}

@@ -31,7 +31,7 @@ func (h *host) Now() clock.Time { return h.cluster.now }
 
 // Schedule plans work of the member. It is forgotten when the member dies before.
 func (h *host) Schedule(at clock.Time, w event.Task) {
-	h.cluster.queue.Push(at, event.ScheduledEvent{Task: w, Member: h.server.ID(), Incarnation: h.server.Inc()})
+	h.cluster.queue.Push(at, event.ScheduledEvent{Task: w, Member: h.server.ID(), Incarnation: h.server.Incarnation()})
 }
 
 // Send puts a message on its link.
@@ -60,7 +60,7 @@ func (h *host) Respond(to api.OpID, r *api.Response, by uint64) {
 	case r.Backup != nil:
 		latency += c.streamTime(r.Backup.Size)
 	case r.Batches != nil:
-		it.Kind, it.Incarnation = event.WatchEvent, h.server.Inc()
+		it.Kind, it.Incarnation = event.WatchEvent, h.server.Incarnation()
 	}
 	c.after(latency, it)
 }
@@ -102,7 +102,7 @@ func (h *host) SendToPeer(to raft.ID, w event.Task) bool {
 		c.peerRequestFailed(&w, self)
 		return true
 	}
-	c.queue.Push(at, event.ScheduledEvent{Task: w, Member: to, Incarnation: c.member(to).Inc()})
+	c.queue.Push(at, event.ScheduledEvent{Task: w, Member: to, Incarnation: c.member(to).Incarnation()})
 	return true
 }
 

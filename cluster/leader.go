@@ -43,6 +43,6 @@ func (c *Cluster) CheckMoveLeader(to []raft.ID) error {
 // MoveLeader asks the leader to hand over to a member; it does when that has its whole log.
 func (c *Cluster) MoveLeader(to []raft.ID, e *event.Event) {
 	m := c.member(c.leader())
-	e.Member, e.Incarnation = m.ID(), m.Inc() // what happens is the leader's doing
+	e.Member, e.Incarnation = m.ID(), m.Incarnation() // what happens is the leader's doing
 	m.MoveLeader(to[0], e)
 }

@@ -16,7 +16,7 @@ import (
 func (c *Cluster) deliver(it *event.ScheduledEvent, e *event.Event) bool {
 	msg := it.Msg
 	m := c.member(msg.To)
-	e.Member, e.Incarnation, e.Op, e.Causes[0] = m.ID(), m.Inc(), msg.Op, msg.SentBy
+	e.Member, e.Incarnation, e.Op, e.Causes[0] = m.ID(), m.Incarnation(), msg.Op, msg.SentBy
 	switch {
 	case it.Delivery == transport.DroppedByCut || c.net.At(msg.From, msg.To).Cut:
 		e.Note.Code = event.LinkCut
@@ -138,7 +138,7 @@ func (c *Cluster) selectable(id raft.ID) bool {
 // replicating says whether the sender of a message still runs, and sends its receiver more before it hears of the last.
 func (c *Cluster) replicating(msg *transport.Message) bool {
 	m := c.member(msg.From)
-	return m.Up() && m.Inc() == msg.SenderIncarnation && slices.ContainsFunc(m.Raft().Progress, func(p raft.Progress) bool {
+	return m.Up() && m.Incarnation() == msg.SenderIncarnation && slices.ContainsFunc(m.Raft().Progress, func(p raft.Progress) bool {
 		return p.ID == msg.To && p.State == raft.Replicate
 	})
 }

@@ -99,7 +99,7 @@ func TestRestoreInterrupted(t *testing.T) {
 		}
 	}
 	for _, why := range []string{"there is no WAL", "raft: "} {
-		known := func(s string) bool { return strings.HasPrefix(s, "the restore did not end ("+why) }
+		known := func(s string) bool { return strings.HasPrefix(s, "the restore did not finish ("+why) }
 		if !slices.ContainsFunc(slices.Collect(maps.Keys(rejected)), known) {
 			t.Errorf("no member was ever down with %q, only %v", why, rejected)
 		}

@@ -19,7 +19,7 @@ func (c *Cluster) Campaign(ids []raft.ID, e *event.Event) {
 			continue
 		}
 		// an event tells what one member does
-		c.after(0, event.ScheduledEvent{Task: event.Task{Kind: event.DeferredCommand, Cause: e.ID}, Member: id, Incarnation: m.Inc()})
+		c.after(0, event.ScheduledEvent{Task: event.Task{Kind: event.DeferredCommand, Cause: e.ID}, Member: id, Incarnation: m.Incarnation()})
 	}
 }
 

@@ -1,6 +1,6 @@
-// Package membership is the list of a cluster's members, as one of them has applied it: voters, learners, and removed
-// members, which never come back. It says which changes are valid, in etcd's words, and how the list stands in etcd's
-// files.
+// Package membership tracks the members of a cluster as one member has applied them: voters, learners and removed IDs.
+// It validates configuration changes and stores the result in etcd's format. It corresponds to etcd's package
+// etcdserver/api/membership.
 //
-// It proposes nothing: changes come out of the log (cluster/server/confchange.go). Start reading at membership.go.
+// The package does not propose changes; package server does, and applies them here once they are committed.
 package membership

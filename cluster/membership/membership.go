@@ -12,8 +12,7 @@ import (
 	"etcdscope/raft"
 )
 
-// The answers of a membership change that is refused, in etcd's words. To a client, a member that was removed is one
-// that was never there.
+// Errors for invalid membership changes, with etcd's messages. A removed member is reported as not found.
 var (
 	errIDExists        = errors.New("etcdserver: member ID already exist")
 	ErrIDNotFound      = errors.New("etcdserver: member not found")
@@ -22,17 +21,17 @@ var (
 	errTooManyLearners = errors.New("etcdserver: too many learner members in cluster")
 )
 
-// maxLearners is etcd's --max-learners.
+// maxLearners is the default of etcd's --max-learners.
 const maxLearners = 1
 
-// Cluster is the cluster's members, as one of them has applied it (etcd membership.RaftCluster). It is copy-on-write:
-// views and clones share its lists.
+// Cluster is the membership as of the last applied entry (etcd: RaftCluster). Its slices are copy-on-write, so copies
+// of a Cluster are independent.
 type Cluster struct {
-	Members []mvcc.Member // in order of ID
-	Removed []uint64      // sorted; they never come back
+	Members []mvcc.Member // sorted by ID
+	Removed []uint64      // sorted; these IDs can never be used again
 }
 
-// ConfigChangeContext is what etcd puts into a configuration change beside the numbers.
+// ConfigChangeContext is the context that etcd attaches to a configuration change.
 type ConfigChangeContext struct {
 	mvcc.Member
 	IsPromote bool `json:"isPromote"`
@@ -42,7 +41,7 @@ func (c *Cluster) find(id uint64) (int, bool) {
 	return slices.BinarySearchFunc(c.Members, id, func(m mvcc.Member, id uint64) int { return int(m.ID) - int(id) })
 }
 
-// Member returns a member, or nil.
+// Member returns the member with the given ID, or nil if there is none.
 func (c *Cluster) Member(id uint64) *mvcc.Member {
 	if i, ok := c.find(id); ok {
 		return &c.Members[i]
@@ -50,16 +49,16 @@ func (c *Cluster) Member(id uint64) *mvcc.Member {
 	return nil
 }
 
-// IsLearner says whether id is a learner.
+// IsLearner reports whether id is a learner.
 func (c *Cluster) IsLearner(id raft.ID) bool {
 	m := c.Member(uint64(id))
 	return m != nil && m.IsLearner
 }
 
-// IsIDRemoved says whether id was removed.
+// IsIDRemoved reports whether id has been removed from the cluster.
 func (c *Cluster) IsIDRemoved(id raft.ID) bool { return slices.Contains(c.Removed, uint64(id)) }
 
-// VotingMembers lists the members that vote.
+// VotingMembers returns the members that are not learners.
 func (c *Cluster) VotingMembers() (out []mvcc.Member) {
 	for _, m := range c.Members {
 		if !m.IsLearner {
@@ -69,7 +68,7 @@ func (c *Cluster) VotingMembers() (out []mvcc.Member) {
 	return out
 }
 
-// Put adds or replaces a member.
+// Put adds m, or replaces the member with the same ID.
 func (c *Cluster) Put(m mvcc.Member) {
 	i, ok := c.find(m.ID)
 	next := slices.Clone(c.Members)
@@ -81,17 +80,18 @@ func (c *Cluster) Put(m mvcc.Member) {
 	c.Members = next
 }
 
-// remove moves a member to the removed ones, which never come back.
+// remove deletes a member and records its ID as removed.
 func (c *Cluster) remove(id uint64) {
 	c.Members = slices.DeleteFunc(slices.Clone(c.Members), func(m mvcc.Member) bool { return m.ID == id })
 	c.Removed = append(slices.Clip(c.Removed), id)
 	slices.Sort(c.Removed)
 }
 
-// countStarted counts the voters, one left out, and those of them that have told their name, because they have once run.
-func (c *Cluster) countStarted(without uint64) (members, started int) {
+// countStarted returns the number of voters other than exclude, and how many of them have started. A member has started
+// once it has published its name.
+func (c *Cluster) countStarted(exclude uint64) (members, started int) {
 	for _, m := range c.VotingMembers() {
-		if m.ID == without {
+		if m.ID == exclude {
 			continue
 		}
 		members++
@@ -102,24 +102,24 @@ func (c *Cluster) countStarted(without uint64) (members, started int) {
 	return members, started
 }
 
-// IsReadyToAddVotingMember is etcd's IsReadyToAddVotingMember: with one voter more, those that have run must still be a majority.
+// IsReadyToAddVotingMember reports whether the started voters would still form a quorum after a voter is added.
 func (c *Cluster) IsReadyToAddVotingMember() bool {
 	members, started := c.countStarted(0)
 	members++
 	if started == 1 && members == 2 {
-		return true // a cluster of one may grow: how else would it
+		return true // a single-member cluster could never grow otherwise
 	}
 	return started >= members/2+1
 }
 
-// IsReadyToRemoveVotingMember is etcd's IsReadyToRemoveVotingMember.
+// IsReadyToRemoveVotingMember reports whether the started voters would still form a quorum after id is removed.
 func (c *Cluster) IsReadyToRemoveVotingMember(id uint64) bool {
 	members, started := c.countStarted(id)
 	return started >= members/2+1
 }
 
-// IsReadyToSetVoters refuses voters none of which has ever run: the cluster would be without a leader from then on. An empty list
-// leaves a joint configuration.
+// IsReadyToSetVoters reports whether at least one of the new voters has started; otherwise the cluster could never
+// elect a leader. An empty list, which leaves a joint configuration, is always accepted.
 func (c *Cluster) IsReadyToSetVoters(voters []raft.ID) bool {
 	return len(voters) == 0 || slices.ContainsFunc(voters, func(id raft.ID) bool {
 		m := c.Member(uint64(id))
@@ -127,13 +127,15 @@ func (c *Cluster) IsReadyToSetVoters(voters []raft.ID) bool {
 	})
 }
 
-// IsReadyToPromoteMember is etcd's IsReadyToPromoteMember: the learner counts, and as started.
+// IsReadyToPromoteMember reports whether the started voters would still form a quorum after a learner is promoted. The
+// learner counts as started.
 func (c *Cluster) IsReadyToPromoteMember() bool {
 	members, started := c.countStarted(0)
 	return started+1 >= (members+1)/2+1
 }
 
-// validate is etcd's ValidateConfigurationChange: every member decides the same when it applies the change.
+// validate checks one change (etcd: ValidateConfigurationChange). It runs at apply time, so the result is the same on
+// every member.
 func (c *Cluster) validate(x raft.ConfChangeSingle, ctx *ConfigChangeContext) error {
 	id := uint64(x.Node)
 	existing := c.Member(id)
@@ -172,7 +174,7 @@ func (c *Cluster) validateAdd(x raft.ConfChangeSingle, existing *mvcc.Member, ct
 	return c.checkPeerURLs(0, ctx.PeerURLs)
 }
 
-// checkPeerURLs refuses addresses that another member has.
+// checkPeerURLs returns an error if a member other than id uses one of urls.
 func (c *Cluster) checkPeerURLs(id uint64, urls []string) error {
 	for _, m := range c.Members {
 		if m.ID == id {
@@ -187,7 +189,7 @@ func (c *Cluster) checkPeerURLs(id uint64, urls []string) error {
 	return nil
 }
 
-// Prune removes the members that have no part in a configuration any more. It waits while that is joint.
+// Prune removes the members that are not in conf. It does nothing while conf is a joint configuration.
 func (c *Cluster) Prune(conf raft.ConfState) {
 	if conf.Joint() {
 		return
@@ -200,7 +202,7 @@ func (c *Cluster) Prune(conf raft.ConfState) {
 	}
 }
 
-// apply does one valid change.
+// apply makes one change, which must be valid.
 func (c *Cluster) apply(x raft.ConfChangeSingle, ctx *ConfigChangeContext) {
 	id := uint64(x.Node)
 	switch {
@@ -221,27 +223,28 @@ func (c *Cluster) apply(x raft.ConfChangeSingle, ctx *ConfigChangeContext) {
 	}
 }
 
-// JSON is the context as etcd writes it into an entry.
+// JSON returns the context in the encoding that etcd uses in log entries.
 func (x *ConfigChangeContext) JSON() []byte {
 	text, err := json.Marshal(x)
 	if err != nil {
-		panic(fmt.Sprintf("a member is plain data: %v", err))
+		panic(fmt.Sprintf("cannot marshal member: %v", err))
 	}
 	return text
 }
 
-// WithConfChange returns the membership after the changes of an entry, if all of them are valid, and the ID of the request.
+// WithConfChange returns the membership after change, and the ID of the request that proposed it. If any part of the
+// change is invalid, it returns the unchanged membership and an error.
 func (c Cluster) WithConfChange(change *raft.ConfChange) (next Cluster, id uint64, err error) {
 	id, ctx := change.ID, ConfigChangeContext{}
 	switch {
-	case change.V1 && change.Changes[0].Type == raft.ConfChangeRemoveNode: // etcd says no more than the ID
+	case change.V1 && change.Changes[0].Type == raft.ConfChangeRemoveNode: // etcd attaches no context
 	case change.V1:
 		if err := json.Unmarshal(change.Context, &ctx); err != nil {
-			return c, id, fmt.Errorf("member: %w", err)
+			return c, id, fmt.Errorf("cannot decode member: %w", err)
 		}
 	case len(change.Context) > 0:
 		if _, err := fmt.Sscanf(string(change.Context), "%d", &id); err != nil {
-			return c, id, fmt.Errorf("request: %w", err)
+			return c, id, fmt.Errorf("cannot decode request ID: %w", err)
 		}
 	}
 	next = c
@@ -254,14 +257,15 @@ func (c Cluster) WithConfChange(change *raft.ConfChange) (next Cluster, id uint6
 			return c, id, err
 		}
 		if !change.V1 && x.Type == raft.ConfChangeRemoveNode {
-			continue // it votes until the joint configuration ends: see settle
+			continue // it remains a voter until the joint configuration ends; see Prune
 		}
 		next.apply(x, &changeCtx)
 	}
 	return next, id, nil
 }
 
-// contextFor returns the context of one member in a change of several: it is new, or a learner that votes from now on.
+// contextFor returns the context for one part of a multi-member change, which either adds a new member or promotes a
+// learner.
 func (c *Cluster) contextFor(x raft.ConfChangeSingle) ConfigChangeContext {
 	id := uint64(x.Node)
 	return ConfigChangeContext{
@@ -270,8 +274,8 @@ func (c *Cluster) contextFor(x raft.ConfChangeSingle) ConfigChangeContext {
 	}
 }
 
-// Mix folds the membership into a fingerprint.
-func (c *Cluster) Mix(h *hashing.Hasher) {
+// HashInto adds the membership to the hash h.
+func (c *Cluster) HashInto(h *hashing.Hasher) {
 	for i := range c.Members {
 		x := &c.Members[i]
 		h.Uint(x.ID)

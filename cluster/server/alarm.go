@@ -9,81 +9,64 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"etcdscope/cluster/api"
-	"etcdscope/cluster/event"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 )
 
-// restoreAlarm reads a row of the bucket of alarms.
-func (m *Server) restoreAlarm(key, _ []byte) error {
-	var row pb.AlarmMember
-	if err := proto.Unmarshal(key, &row); err != nil {
-		return fmt.Errorf("alarm row %x: %w", key, err)
-	}
-	m.setAlarm(api.Alarm{Member: raft.ID(row.MemberID), Kind: api.AlarmKind(row.Alarm)})
-	return nil
+// alarmStore is the set of active alarms, ordered by kind and then by member. It is copy-on-write.
+type alarmStore []api.Alarm
+
+// has reports whether an alarm of the given kind is active for any member.
+func (s alarmStore) has(kind api.AlarmKind) bool {
+	return slices.ContainsFunc(s, func(a api.Alarm) bool { return a.Kind == kind })
 }
 
-// alarmRow is the key under which an alarm is kept; the row has no value.
-func alarmRow(a api.Alarm) string {
-	row := &pb.AlarmMember{MemberID: uint64(a.Member), Alarm: pb.AlarmType(a.Kind)}
-	key, _ := proto.MarshalOptions{Deterministic: true}.Marshal(row) // two numbers: nothing can fail
-	return string(key)
-}
-
-func (u *upkeep) setAlarm(a api.Alarm) bool {
-	if slices.Contains(u.alarms, a) {
+// activate adds an alarm and writes it to kv. It returns false if the alarm was already active.
+func (s *alarmStore) activate(a api.Alarm, kv *mvcc.Store) bool {
+	if !s.insert(a) {
 		return false
 	}
-	u.alarms = append(slices.Clip(u.alarms), a)
-	slices.SortFunc(u.alarms, func(a, b api.Alarm) int {
+	kv.SetRow(mvcc.BucketAlarm, alarmKey(a), []byte{})
+	return true
+}
+
+// deactivate removes an alarm and deletes it from kv. It returns false if the alarm was not active.
+func (s *alarmStore) deactivate(a api.Alarm, kv *mvcc.Store) bool {
+	i := slices.Index(*s, a)
+	if i < 0 {
+		return false
+	}
+	*s = slices.Delete(slices.Clone(*s), i, i+1)
+	kv.DeleteRow(mvcc.BucketAlarm, alarmKey(a))
+	return true
+}
+
+// restore adds the alarms that are stored in kv.
+func (s *alarmStore) restore(kv *mvcc.Store) error {
+	return kv.Rows(mvcc.BucketAlarm, func(key, _ []byte) error {
+		var m pb.AlarmMember
+		if err := proto.Unmarshal(key, &m); err != nil {
+			return fmt.Errorf("alarm row %x: %w", key, err)
+		}
+		s.insert(api.Alarm{Member: raft.ID(m.MemberID), Kind: api.AlarmKind(m.Alarm)})
+		return nil
+	})
+}
+
+func (s *alarmStore) insert(a api.Alarm) bool {
+	if slices.Contains(*s, a) {
+		return false
+	}
+	*s = append(slices.Clip(*s), a)
+	slices.SortFunc(*s, func(a, b api.Alarm) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Member, b.Member))
 	})
 	return true
 }
 
-// alarmed says whether an alarm of a kind stands, for whichever member.
-func (u *upkeep) alarmed(k api.AlarmKind) bool {
-	return slices.ContainsFunc(u.alarms, func(a api.Alarm) bool { return a.Kind == k })
-}
-
-// raise applies an alarm, which stands on every member and survives restarts; false: it stood already.
-func (m *Server) raise(a api.Alarm) bool {
-	if !m.setAlarm(a) {
-		return false
-	}
-	m.store.SetRow(mvcc.BucketAlarm, alarmRow(a), []byte{})
-	return true
-}
-
-// disarm takes an alarm back; it is false when there was none.
-func (m *Server) disarm(a api.Alarm) bool {
-	i := slices.Index(m.alarms, a)
-	if i < 0 {
-		return false
-	}
-	m.alarms = slices.Delete(slices.Clone(m.alarms), i, i+1)
-	m.store.DeleteRow(mvcc.BucketAlarm, alarmRow(a))
-	return true
-}
-
-// alarm applies a request about alarms. All of them go through the log, also the one that lists them.
-func (m *Server) alarm(r *pb.AlarmRequest, e *event.Event) *api.Response {
-	out := &api.Response{Rev: m.store.Revision()}
-	a := api.Alarm{Member: raft.ID(r.MemberID), Kind: api.AlarmKind(r.Alarm)}
-	switch r.Action {
-	case pb.AlarmRequest_GET:
-		out.Alarms = slices.Clone(m.alarms)
-	case pb.AlarmRequest_ACTIVATE:
-		if m.raise(a) {
-			e.Note = event.Note{Code: event.AlarmRaised, Member: a.Member, N: int64(a.Kind)}
-		}
-		out.Alarms = []api.Alarm{a}
-	case pb.AlarmRequest_DEACTIVATE:
-		if m.disarm(a) {
-			e.Note = event.Note{Code: event.AlarmDisarmed, Member: a.Member, N: int64(a.Kind)}
-			out.Alarms = []api.Alarm{a}
-		}
-	}
-	return out
+// alarmKey returns the backend key of an alarm. The value is empty.
+func alarmKey(a api.Alarm) string {
+	m := &pb.AlarmMember{MemberID: uint64(a.Member), Alarm: pb.AlarmType(a.Kind)}
+	key, _ := proto.MarshalOptions{Deterministic: true}.Marshal(m) // marshaling two integers cannot fail
+	return string(key)
 }

@@ -1,12 +1,12 @@
 package server
 
 import (
-	"cmp"
 	"encoding/base64"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
@@ -16,73 +16,96 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// authRequest is a request about users and roles. A password is hashed before it is proposed: all members then keep the
-// same hash, and no WAL has the password.
-func (m *Server) authRequest(a *api.Auth, id uint64) (*pb.InternalRaftRequest, error) {
-	password, hashed := a.Password, ""
-	if password != "" && m.config.On(config.RulePasswordHashed) {
-		hash, err := m.hash(password, id)
-		if err != nil {
-			return nil, err
-		}
-		password, hashed = "", base64.StdEncoding.EncodeToString(hash)
-	}
-	return wire.AuthRequest(a, password, hashed), nil
+// authServer handles logins and requests about users and roles. Its state is in the stateMachine's auth store.
+type authServer struct {
+	*env
+	raft     raftInterface
+	state    *stateMachine
+	proposer *proposer
+	batch    *batchTx
 }
 
-// hash hashes a password with a salt of the member's own.
-func (m *Server) hash(password string, request uint64) ([]byte, error) {
+func (a *authServer) inject(v *env, r raftInterface, sm *stateMachine, p *proposer, batch *batchTx) {
+	a.env, a.raft, a.state, a.proposer, a.batch = v, r, sm, p, batch
+}
+
+// authenticate checks the password of a login and proposes a token.
+func (a *authServer) authenticate(req *api.Request, e *event.Event) {
+	revision, err := a.state.auth.CheckPassword(req.Caller.User, req.Password)
+	p := proposal{Request: req, id: a.nextRequestID(), authRevision: revision}
+	if err == nil {
+		r := &pb.InternalAuthenticateRequest{Name: req.Caller.User, SimpleToken: a.tokenPrefix(p.id ^ req.Caller.Salt())}
+		p.data, err = a.proposer.marshal(&pb.InternalRaftRequest{Authenticate: r}, p.id, auth.Info{})
+	}
+	onBehalfOf(req.ID, e, func() {
+		if err != nil {
+			a.reject(req, apierr.Message(err), e)
+		} else {
+			a.proposer.propose(p, e)
+		}
+		a.raft.processReady(e)
+	})
+}
+
+// tokenPrefix returns the random part of a simple token.
+func (a *authServer) tokenPrefix(requestID uint64) string {
+	return auth.TokenPrefix(func(i int) uint64 {
+		return clock.Rand(a.config.Seed, clock.ForToken, uint64(a.id), requestID, uint64(i))
+	})
+}
+
+// internalRequest converts a request about users and roles for the log. A password is hashed before it is proposed, so
+// that all members store the same hash and no WAL contains the plaintext.
+func (a *authServer) internalRequest(r *api.Auth, requestID uint64) (*pb.InternalRaftRequest, error) {
+	if r.Password == "" || !a.ruleOn(config.RulePasswordHashed) {
+		return wire.AuthRequest(r, r.Password, ""), nil
+	}
+	hash, err := a.hashPassword(r.Password, requestID)
+	if err != nil {
+		return nil, err
+	}
+	return wire.AuthRequest(r, "", base64.StdEncoding.EncodeToString(hash)), nil
+}
+
+// hashPassword hashes a password with a salt that depends on the member and the request.
+func (a *authServer) hashPassword(password string, requestID uint64) ([]byte, error) {
 	var salt [auth.SaltBytes]byte
 	for i := range salt {
-		salt[i] = byte(clock.Rand(m.config.Seed, clock.ForSalt, uint64(m.id), request, uint64(i)))
+		salt[i] = byte(clock.Rand(a.config.Seed, clock.ForSalt, uint64(a.id), requestID, uint64(i)))
 	}
-	return auth.HashPassword(password, salt, m.config.Flags.HashCost())
+	return auth.HashPassword(password, salt, a.config.Flags.HashCost())
 }
 
-// authenticate applies a login: the member that proposed it has checked the password, and all members keep the token.
-func (m *Server) authenticate(r *pb.InternalAuthenticateRequest, e *event.Event) *api.Response {
-	token, err := m.auth.Authenticate(r.Name, r.SimpleToken, m.store.ConsistentIndex(), auth.Time(m.localNow()))
+// applyAuthenticate stores the token of a login. The proposing member has already checked the password.
+func (a *authServer) applyAuthenticate(r *pb.InternalAuthenticateRequest, e *event.Event) *api.Response {
+	token, err := a.state.auth.Authenticate(r.Name, r.SimpleToken, a.state.kv.ConsistentIndex(), auth.Time(a.localNow()))
 	if err != nil {
-		return m.refusal(err, e)
+		return a.state.errorResponse(err, e)
 	}
-	return &api.Response{Rev: m.store.Revision(), Token: token}
+	return &api.Response{Rev: a.state.kv.Revision(), Token: token}
 }
 
-// keep applies a request about users and roles.
-func (m *Server) keep(req *pb.InternalRaftRequest, id uint64, e *event.Event) *api.Response {
-	out := &api.Response{Rev: m.store.Revision()}
-	hash := func(password string) ([]byte, error) { return m.hash(password, id) }
-	answer, rows, err := authz.Apply(m.auth, req, hash)
+// applyAuth applies a request about users and roles. Changes are committed to the backend immediately.
+func (a *authServer) applyAuth(r *pb.InternalRaftRequest, requestID uint64, e *event.Event) *api.Response {
+	store, kv := a.state.auth, a.state.kv
+	hasher := func(password string) ([]byte, error) { return a.hashPassword(password, requestID) }
+	result, rows, err := authz.Apply(store, r, hasher)
 	if err != nil {
-		return m.refusal(err, e)
+		return a.state.errorResponse(err, e)
 	}
-	for _, r := range rows {
-		if r.Value == nil {
-			m.store.DeleteRow(mvcc.Bucket(r.Bucket), string(r.Key))
+	for _, row := range rows {
+		if row.Value == nil {
+			kv.DeleteRow(mvcc.Bucket(row.Bucket), string(row.Key))
 		} else {
-			m.store.SetRow(mvcc.Bucket(r.Bucket), string(r.Key), r.Value)
+			kv.SetRow(mvcc.Bucket(row.Bucket), string(row.Key), row.Value)
 		}
 	}
 	if len(rows) > 0 {
-		m.commitNow = true
-		e.Note = event.Note{Code: event.AuthChanged, N: int64(m.auth.Revision())}
+		a.batch.forceCommit()
+		e.Note = event.Note{Code: event.AuthChanged, N: int64(store.Revision())}
 	}
-	answer.Enabled, answer.Revision = m.auth.Enabled(), m.auth.Revision()
-	out.Auth = answer
-	return out
-}
-
-// openAuth reads users and roles from the database: the member's own when it starts, a leader's after a snapshot.
-func (m *Server) openAuth() error {
-	rows := func(b auth.Bucket, row func(k, v []byte) error) error { return m.store.Rows(mvcc.Bucket(b), row) }
-	if m.auth != nil && m.node != nil {
-		return m.auth.Recover(rows)
-	}
-	cfg := auth.Config{Second: auth.Time(clock.Second), Rules: m.config.RuleSet().Auth}
-	if m.auth = auth.New(cfg); m.store.ConsistentIndex() == 0 {
-		return nil // nothing was ever saved
-	}
-	s, err := auth.Open(cfg, rows)
-	m.auth = cmp.Or(s, m.auth)
-	return err
+	result.Enabled, result.Revision = store.Enabled(), store.Revision()
+	resp := a.state.newResponse()
+	resp.Auth = result
+	return resp
 }

@@ -5,158 +5,178 @@ import (
 	"errors"
 	"fmt"
 
-	"go.etcd.io/etcd/api/v3/etcdserverpb"
-	"go.etcd.io/etcd/api/v3/membershippb"
-	"google.golang.org/protobuf/proto"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
-	"etcdscope/cluster/event"
+	"etcdscope/cluster/control"
+	"etcdscope/cluster/hashing"
 	"etcdscope/cluster/membership"
+	"etcdscope/cluster/server/wire"
 	"etcdscope/mvcc"
+	"etcdscope/mvcc/auth"
 	"etcdscope/raft"
 	"etcdscope/raft/wal"
 )
 
-// format makes the data directory of a member that starts for the first time.
-func (m *Server) format() error {
-	o := m.walOptions()
-	o.Rules.NoSync = false // the beginning of the log is durable in any case
-	log, err := wal.Create(m.disk, m.metadata(), o)
+// Origin describes how a cluster was created, if it did not simply start empty: from a backup, from predefined logs, or
+// as a separate cluster with its own token. An Origin is immutable.
+type Origin struct {
+	*control.Restore                       // the backup that the cluster is restored from, or nil
+	Scene            *control.InitialState // the members' predefined logs, or nil
+	EventID          uint64                // the event that created the cluster
+	Token            string                // --initial-cluster-token of a separate cluster, or empty
+	InitialMembers   []raft.ID             // --initial-cluster of that separate cluster
+}
+
+// ClusterID returns the ID of the cluster for a simulation seed. o may be nil. Each Origin yields a different ID, so
+// that members of a restored cluster and of the original reject each other's messages.
+func (o *Origin) ClusterID(seed uint64) uint64 {
+	if o == nil {
+		return seed
+	}
+	h := hashing.Hasher(seed)
+	h.Uint(o.EventID)
+	if o.Token != "" {
+		h.Text(o.Token)
+		for _, id := range o.InitialMembers {
+			h.Uint(uint64(id))
+		}
+	}
+	return uint64(h)
+}
+
+func (o *Origin) isRestore() bool { return o != nil && o.Restore != nil }
+
+func (o *Origin) isSeparateCluster() bool { return o != nil && o.Token != "" }
+
+// SetOrigin chooses the cluster that a member with an empty disk bootstraps. origin is nil for the default cluster.
+func (s *Server) SetOrigin(origin *Origin) {
+	s.dir.origin, s.dir.joinExisting, s.dirty = origin, false, true
+}
+
+// SetJoinExisting sets --initial-cluster-state for a member with an empty disk. If existing is true, the member starts
+// with an empty log and waits for the leader. Otherwise it bootstraps a new cluster with the initial members.
+func (s *Server) SetJoinExisting(existing bool) { s.dir.joinExisting = existing }
+
+// create creates the WAL and the backend for a member's first start.
+func (d *DataDir) create() error {
+	opts := d.walOptions()
+	opts.Rules.NoSync = false // the start of the log is durable even if the fsync rule is disabled
+	log, err := wal.Create(d.disk, d.metadata(), opts)
 	if err != nil {
 		return err
 	}
-	backend, err := mvcc.NewBackend(m.dir)
-	m.backend = backend
+	d.backend, err = mvcc.NewBackend(d.path)
 	switch {
 	case err != nil:
 		return err
-	case m.bootstraps():
-		return m.bootstrap(log)
-	}
-	return errors.Join(m.writeScene(log), m.founding())
-}
-
-// bootstraps says whether the log begins with the founding members, as etcd's does. In the paper, and in profile paper,
-// the first configuration is known beforehand and the log begins empty, or as a scene has it.
-func (m *Server) bootstraps() bool {
-	return m.config.Profile == config.ProfileEtcd && (m.origin == nil || m.foreign()) || m.restored()
-}
-
-// bootstrap writes the beginning of etcd's log (RawNode.Bootstrap): one committed entry of term 1 for each founder. A
-// member that joins a cluster gets them from its leader.
-func (m *Server) bootstrap(log *wal.WAL) error {
-	if m.joins {
+	case !d.bootstrapsLog():
+		return errors.Join(d.writePredefinedLog(log), d.writeInitialMembers())
+	case d.joinExisting:
 		return nil
 	}
-	if err := m.writeFounders(log); err != nil {
+	if err := d.writeBootstrapEntries(log); err != nil {
 		return err
 	}
 	return log.Sync()
 }
 
-func (m *Server) writeFounders(log *wal.WAL) error {
-	var entries []raft.Entry
-	for i, id := range m.founders().Voters {
-		x := api.InitialMember(id)
-		text, err := json.Marshal(x)
-		if err != nil {
-			return fmt.Errorf("member %d: %w", x.ID, err)
-		}
-		add := []raft.ConfChangeSingle{{Type: raft.ConfChangeAddNode, Node: raft.ID(x.ID)}}
-		change := raft.ConfChange{V1: true, Changes: add, Context: text}
-		t, data := change.Encode()
-		entries = append(entries, raft.Entry{Term: 1, Index: raft.Index(i + 1), Type: t, Data: data})
-	}
-	_, err := log.Save(&raft.HardState{Term: 1, Commit: raft.Index(len(entries))}, entries)
-	return err
-}
-
-// founding writes the first configuration into a new database. A member that joins later is told it too, as by etcd's
-// --initial-cluster.
-func (m *Server) founding() error {
-	store, err := mvcc.Open(m.backend)
-	if err != nil {
+// recreate is like create for a member whose disk has been wiped.
+func (d *DataDir) recreate() error {
+	if err := d.backend.Close(); err != nil {
 		return err
 	}
-	var s membership.Cluster
-	for _, id := range m.firstConf().Voters {
-		s.Put(api.InitialMember(id))
-		if err := s.SaveMember(uint64(id), store); err != nil {
-			return err
-		}
-	}
-	if err := membership.SaveConfState(m.firstConf(), store); err != nil {
-		return err
-	}
-	return store.Commit()
+	d.backend = nil
+	return d.create()
 }
 
-// firstConf returns the configuration before the first entry of the log.
-func (m *Server) firstConf() raft.ConfState {
-	if m.bootstraps() {
-		return raft.ConfState{}
-	}
-	return m.founders()
+// bootstrapsLog reports whether the log starts with entries that add the initial members, as in etcd. In the Raft paper
+// and with predefined logs, the initial configuration is known in advance instead.
+func (d *DataDir) bootstrapsLog() bool {
+	return d.config.Profile == config.ProfileEtcd && (d.origin == nil || d.origin.isSeparateCluster()) ||
+		d.origin.isRestore()
 }
 
-// founders returns the members that the cluster begins with, all as voters.
-func (m *Server) founders() (conf raft.ConfState) {
-	if m.foreign() {
-		return raft.ConfState{Voters: m.origin.InitialMembers}
+// initialMembers returns the configuration that the cluster starts with. All its members are voters.
+func (d *DataDir) initialMembers() (conf raft.ConfState) {
+	if d.origin.isSeparateCluster() {
+		return raft.ConfState{Voters: d.origin.InitialMembers}
 	}
-	for i := range m.config.Nodes {
+	for i := range d.config.Nodes {
 		conf.Voters = append(conf.Voters, raft.ID(i+1))
 	}
 	return conf
 }
 
-func (m *Server) metadata() wal.Metadata {
-	return wal.Metadata{NodeID: uint64(m.id), ClusterID: m.ClusterID()}
+// initialConfState returns the configuration before the first log entry.
+func (d *DataDir) initialConfState() raft.ConfState {
+	if d.bootstrapsLog() {
+		return raft.ConfState{}
+	}
+	return d.initialMembers()
 }
 
-// publish tells the cluster the name of a member that was added without one, as etcd's server does at its start. It
-// proposes the name again until the entry is applied: a proposal may be lost.
-func (m *Server) publish(e *event.Event) {
-	self := m.membership.Member(uint64(m.id))
-	if self == nil || self.Name != "" || m.host.Now() < m.publishNext || m.node.View().Lead == raft.None {
-		return
+// writeBootstrapEntries writes one committed entry at term 1 for each initial member, as RawNode.Bootstrap does.
+func (d *DataDir) writeBootstrapEntries(log *wal.WAL) error {
+	var entries []raft.Entry
+	for i, id := range d.initialMembers().Voters {
+		ctx, err := json.Marshal(api.InitialMember(id))
+		if err != nil {
+			return fmt.Errorf("member %d: %w", id, err)
+		}
+		add := []raft.ConfChangeSingle{{Type: raft.ConfChangeAddNode, Node: id}}
+		typ, data := raft.ConfChange{V1: true, Changes: add, Context: ctx}.Encode()
+		entries = append(entries, raft.Entry{Term: 1, Index: raft.Index(i + 1), Type: typ, Data: data})
 	}
-	m.publishNext = m.host.Now() + m.config.Timing.Request
-	req := &etcdserverpb.InternalRaftRequest{
-		Header: &etcdserverpb.RequestHeader{ID: m.requestID()},
-		ClusterMemberAttrSet: &membershippb.ClusterMemberAttrSetRequest{
-			Member_ID: uint64(m.id),
-			MemberAttributes: &membershippb.Attributes{
-				Name: api.MemberName(m.id), ClientUrls: []string{api.ClientURL(uint64(m.id))},
-			},
-		},
-	}
-	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(req)
-	if err == nil {
-		_ = m.node.Propose(data) // a dropped one is proposed again
-		e.Note.Code = event.AttributesPublished
-	}
+	_, err := log.Save(&raft.HardState{Term: 1, Commit: raft.Index(len(entries))}, entries)
+	return err
 }
 
-// HasPublished says whether the server knows where another one serves clients: a server tells that as soon as it knows a
-// leader. Founders need no entry for that here: after the first election it counts as known.
-func (m *Server) HasPublished(id raft.ID) bool {
-	x, founding := m.Member(id), raft.Term(0)
-	if m.bootstraps() {
-		founding = 1
+// writeInitialMembers writes the initial configuration directly to a new backend. Members that join later get it too,
+// because it is not in the log.
+func (d *DataDir) writeInitialMembers() error {
+	kv, err := mvcc.Open(d.backend)
+	if err != nil {
+		return err
 	}
-	return x != nil && len(x.ClientURLs) > 0 && m.node.View().Term > founding
+	var cluster membership.Cluster
+	conf := d.initialConfState()
+	for _, id := range conf.Voters {
+		cluster.Put(api.InitialMember(id))
+		if err := cluster.SaveMember(uint64(id), kv); err != nil {
+			return err
+		}
+	}
+	if err := membership.SaveConfState(conf, kv); err != nil {
+		return err
+	}
+	return kv.Commit()
 }
 
-// published applies the name and the client URLs of a member; those of a removed one are ignored.
-func (m *Server) published(r *membershippb.ClusterMemberAttrSetRequest) error {
-	have := m.membership.Member(r.GetMember_ID())
-	if have == nil || r.MemberAttributes == nil {
+// writePredefinedLog writes the log that the Origin defines for this member, if any. A member that joins later or has
+// been wiped starts with an empty log.
+func (d *DataDir) writePredefinedLog(log *wal.WAL) error {
+	if d.origin == nil || d.origin.isSeparateCluster() || d.used || int(d.id) > len(d.origin.Scene.Members) {
 		return nil
 	}
-	x := *have
-	x.Name, x.ClientURLs = r.MemberAttributes.Name, r.MemberAttributes.ClientUrls
-	m.membership.Put(x)
-	return m.membership.SaveMember(x.ID, m.store)
+	var entries []raft.Entry
+	for _, x := range d.origin.Scene.Log(d.id) {
+		entry := raft.Entry{Term: x.Term, Index: x.Index}
+		if x.Key != "" {
+			put := &pb.PutRequest{Key: []byte(x.Key), Value: []byte(x.Value)}
+			requestID := uint64(x.Term)<<32 | uint64(x.Index) // must be identical on all members
+			data, err := wire.Marshal(&pb.InternalRaftRequest{Put: put}, requestID, auth.Info{})
+			if err != nil {
+				return err
+			}
+			entry.Data = data
+		}
+		entries = append(entries, entry)
+	}
+	m := &d.origin.Scene.Members[d.id-1]
+	if _, err := log.Save(&raft.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit}, entries); err != nil {
+		return err
+	}
+	return log.Sync()
 }

@@ -16,200 +16,241 @@ import (
 	"etcdscope/raft"
 )
 
-// askMember checks a change of the membership as etcd's server does, and proposes it. Only the leader can judge a
-// promotion: other members hand the request on to it.
-func (m *Server) askMember(o *api.Request, w waiter, e *event.Event) {
-	if _, ok := o.Body.(*api.MemberPromote); ok && m.node.View().Role != raft.Leader {
-		if !m.led() {
-			m.waitForLeader(w, e)
-			return
-		}
-		m.host.SendToPeer(m.node.View().Lead, event.Task{Kind: event.ClientRequest, Op: o.ID, Request: o, Cause: e.ID})
-		e.Note.Code = event.ForwardedToLeader
-		return
-	}
-	change := m.confChange(o, w.id)
-	w.change = &change
-	m.hand(w, m.mayChange(o), e)
+// clusterServer checks, proposes and applies membership changes.
+type clusterServer struct {
+	*env
+	raft     confChangeRaft
+	state    *stateMachine
+	proposer *proposer
+
+	stopping bool // whether this member has been removed and has scheduled its own stop
 }
 
-// mayChange is etcd's strict reconfiguration check (--strict-reconfig-check).
-func (m *Server) mayChange(o *api.Request) error {
-	strict, since := m.config.On(config.RuleStrictReconfig), m.host.Now()-o.Caller.HealthInterval(&m.config.Timing)
-	switch b := o.Body.(type) {
+// confChangeRaft is the part of raftNode that the clusterServer uses.
+type confChangeRaft interface {
+	status() raft.View
+	applyConfChange(cc raft.ConfChange) (raft.ConfState, error)
+}
+
+// readyPercentThreshold is the fraction of the leader's log that a learner must have before it can be promoted.
+const readyPercentThreshold = 0.9
+
+func (c *clusterServer) inject(v *env, r confChangeRaft, sm *stateMachine, p *proposer) {
+	c.env, c.raft, c.state, c.proposer = v, r, sm, p
+}
+
+// submit checks and proposes a membership change. Only the leader knows a learner's progress, so other members forward
+// promotions to it.
+func (c *clusterServer) submit(p proposal, e *event.Event) {
+	req := p.Request
+	if _, ok := req.Body.(*api.MemberPromote); ok && c.raft.status().Role != raft.Leader {
+		if !c.proposer.waitForLeader(p, e) {
+			task := event.Task{Kind: event.ClientRequest, Op: req.ID, Request: req, Cause: e.ID}
+			c.host.SendToPeer(c.raft.status().Lead, task)
+			e.Note.Code = event.ForwardedToLeader
+		}
+		return
+	}
+	if err := c.checkChange(req); err != nil {
+		c.reject(req, apierr.Message(err), e)
+		return
+	}
+	cc := c.confChange(req, p.id)
+	p.confChange = &cc
+	c.proposer.proposeOrWait(p, e)
+}
+
+// checkChange rejects a change that would endanger the quorum (--strict-reconfig-check), and the promotion of a learner
+// that has not caught up.
+func (c *clusterServer) checkChange(req *api.Request) error {
+	strict, since := c.ruleOn(config.RuleStrictReconfig), c.now()-req.Caller.HealthInterval(&c.config.Timing)
+	switch body := req.Body.(type) {
 	case *api.MemberAdd:
-		return m.mayAdd(b.Learner, strict, since)
+		if strict {
+			return c.mayAddMember(body.Learner, since)
+		}
 	case *api.MemberRemove:
-		return m.mayRemove(b.ID, strict, since)
+		if strict {
+			return c.mayRemoveMember(body.ID, since)
+		}
 	case *api.MemberPromote:
-		if err := m.learnerReady(b.ID); err != nil || !strict {
+		if err := c.checkLearnerReady(body.ID); err != nil {
 			return err
 		}
-		if !m.membership.IsReadyToPromoteMember() {
+		if strict && !c.state.cluster.IsReadyToPromoteMember() {
 			return apierr.ErrNotEnoughStartedMembers
 		}
 	case *api.MemberSet:
-		if strict && !m.membership.IsReadyToSetVoters(b.Voters) {
+		if strict && !c.state.cluster.IsReadyToSetVoters(body.Voters) {
 			return apierr.ErrNotEnoughStartedMembers
 		}
 	}
 	return nil
 }
 
-func (m *Server) mayAdd(learner, strict bool, since clock.Time) error {
-	switch voters := m.membership.VotingMembers(); {
-	case !strict:
-	case !learner && !m.membership.IsReadyToAddVotingMember():
+func (c *clusterServer) mayAddMember(learner bool, since clock.Time) error {
+	switch voters := c.state.cluster.VotingMembers(); {
+	case !learner && !c.state.cluster.IsReadyToAddVotingMember():
 		return apierr.ErrNotEnoughStartedMembers
-	case len(voters) == 1: // a cluster of one may grow
-	case m.connected(voters, since) < (len(voters)+1)/2+1: // the new one does not run yet
+	case len(voters) == 1: // a single-member cluster could never grow otherwise
+	case c.numConnectedSince(voters, since) < (len(voters)+1)/2+1: // the new quorum, without the new member
 		return apierr.ErrUnhealthy
 	}
 	return nil
 }
 
-func (m *Server) mayRemove(id raft.ID, strict bool, since clock.Time) error {
-	voters := m.membership.VotingMembers()
-	switch {
-	case !strict || m.membership.IsLearner(id):
-	case !m.membership.IsReadyToRemoveVotingMember(uint64(id)):
+func (c *clusterServer) mayRemoveMember(id raft.ID, since clock.Time) error {
+	switch voters := c.state.cluster.VotingMembers(); {
+	case c.state.cluster.IsLearner(id):
+	case !c.state.cluster.IsReadyToRemoveVotingMember(uint64(id)):
 		return apierr.ErrNotEnoughStartedMembers
-	case id != m.id && !m.host.ConnectedSince(id, m.host.Now()): // a member that is down is no part of the active quorum
-	case m.connected(voters, since)-1 < 1+(len(voters)-1)/2:
+	case id != c.id && !c.host.ConnectedSince(id, c.now()): // a member that is down is not part of the active quorum
+	case c.numConnectedSince(voters, since)-1 < 1+(len(voters)-1)/2:
 		return apierr.ErrUnhealthy
 	}
 	return nil
 }
 
-// learnerShare is how much of the leader's log a learner must hold to be promoted (etcd readyPercentThreshold).
-const learnerShare = 0.9
-
-func (m *Server) learnerReady(id raft.ID) error {
-	if !m.config.On(config.RuleLearnerReady) {
+// checkLearnerReady returns an error unless the learner id has nearly caught up with the leader (etcd: isLearnerReady).
+func (c *clusterServer) checkLearnerReady(id raft.ID) error {
+	if !c.ruleOn(config.RuleLearnerReady) {
 		return nil
 	}
-	v := m.node.View()
-	var own, learner raft.Index
-	known := false
-	for _, p := range v.Progress {
+	var leaderMatch, learnerMatch raft.Index
+	found := false
+	for _, p := range c.raft.status().Progress {
 		switch p.ID {
-		case m.id:
-			own = p.Match
+		case c.id:
+			leaderMatch = p.Match
 		case id:
-			learner, known = p.Match, true
+			learnerMatch, found = p.Match, true
 		}
 	}
 	switch {
-	case !known:
+	case !found:
 		return membership.ErrIDNotFound
-	case float64(learner) < learnerShare*float64(own):
+	case float64(learnerMatch) < readyPercentThreshold*float64(leaderMatch):
 		return apierr.ErrLearnerNotReady
 	}
 	return nil
 }
 
-// connected counts the members that this one has talked to since a time, itself included.
-func (m *Server) connected(members []mvcc.Member, since clock.Time) (n int) {
-	for _, v := range members {
-		if raft.ID(v.ID) == m.id || m.host.ConnectedSince(raft.ID(v.ID), since) {
+// numConnectedSince counts the members that have been connected continuously since the given time, including this one.
+func (c *clusterServer) numConnectedSince(members []mvcc.Member, since clock.Time) (n int) {
+	for _, m := range members {
+		if raft.ID(m.ID) == c.id || c.host.ConnectedSince(raft.ID(m.ID), since) {
 			n++
 		}
 	}
 	return n
 }
 
-// confChange is the change as etcd proposes it: one member, with everything about it as JSON. Several at once go
-// through a joint configuration, which etcd's own server never asks for.
-func (m *Server) confChange(o *api.Request, id uint64) raft.ConfChange {
-	var with membership.ConfigChangeContext
+// connectedToQuorumSince reports whether a majority of members has been connected continuously since the given time.
+func (c *clusterServer) connectedToQuorumSince(since clock.Time) bool {
+	members := c.state.cluster.Members
+	return c.numConnectedSince(members, since) >= len(members)/2+1
+}
+
+// confChange builds the configuration change for req. As in etcd, it concerns one member, whose attributes are in the
+// context as JSON. MemberSet is the exception.
+func (c *clusterServer) confChange(req *api.Request, requestID uint64) raft.ConfChange {
+	var ctx membership.ConfigChangeContext
 	change := raft.ConfChangeSingle{Type: raft.ConfChangeRemoveNode}
-	switch b := o.Body.(type) {
+	switch body := req.Body.(type) {
 	case *api.MemberSet:
-		return m.confSet(b, id)
+		return c.jointConfChange(body, requestID)
 	case *api.MemberAdd:
-		with.PeerURLs, with.IsLearner = api.PeerURLs(b.Addr, b.ID), b.Learner
+		ctx.PeerURLs, ctx.IsLearner = api.PeerURLs(body.Addr, body.ID), body.Learner
 		change.Type = raft.ConfChangeAddNode
-		if b.Learner {
+		if body.Learner {
 			change.Type = raft.ConfChangeAddLearnerNode
 		}
 	case *api.MemberPromote:
-		with.IsPromote = true
+		ctx.IsPromote = true
 		change.Type = raft.ConfChangeAddNode
 	case *api.MemberUpdate:
-		with.PeerURLs = api.PeerURLs(b.Addr, b.ID)
+		ctx.PeerURLs = api.PeerURLs(body.Addr, body.ID)
 		change.Type = raft.ConfChangeUpdateNode
 	}
-	change.Node = api.TraitsOf(o.Body).Members[0]
-	with.ID = uint64(change.Node)
-	return raft.ConfChange{V1: true, ID: id, Changes: []raft.ConfChangeSingle{change}, Context: with.JSON()}
+	change.Node = api.TraitsOf(req.Body).Members[0]
+	ctx.ID = uint64(change.Node)
+	return raft.ConfChange{V1: true, ID: requestID, Changes: []raft.ConfChangeSingle{change}, Context: ctx.JSON()}
 }
 
-// confSet is the change from the current voters to others, or the end of a joint configuration.
-func (m *Server) confSet(s *api.MemberSet, id uint64) raft.ConfChange {
-	change := raft.ConfChange{Context: fmt.Appendf(nil, "%d", id)}
-	if len(s.Voters) == 0 {
-		return change
+// jointConfChange builds the change from the current members to a new set of voters. With no voters, it leaves a joint
+// configuration. etcd's server never uses joint consensus.
+func (c *clusterServer) jointConfChange(set *api.MemberSet, requestID uint64) raft.ConfChange {
+	cc := raft.ConfChange{Context: fmt.Appendf(nil, "%d", requestID)}
+	if len(set.Voters) == 0 {
+		return cc
 	}
-	change.Transition = s.Transition
-	for _, v := range m.membership.Members {
-		if !slices.Contains(s.Voters, raft.ID(v.ID)) {
-			x := raft.ConfChangeSingle{Type: raft.ConfChangeRemoveNode, Node: raft.ID(v.ID)}
-			change.Changes = append(change.Changes, x)
+	cc.Transition = set.Transition
+	for _, m := range c.state.cluster.Members {
+		if id := raft.ID(m.ID); !slices.Contains(set.Voters, id) {
+			cc.Changes = append(cc.Changes, raft.ConfChangeSingle{Type: raft.ConfChangeRemoveNode, Node: id})
 		}
 	}
-	for _, v := range s.Voters {
-		if have := m.membership.Member(uint64(v)); have == nil || have.IsLearner {
-			change.Changes = append(change.Changes, raft.ConfChangeSingle{Type: raft.ConfChangeAddNode, Node: v})
+	for _, id := range set.Voters {
+		if m := c.state.cluster.Member(uint64(id)); m == nil || m.IsLearner {
+			cc.Changes = append(cc.Changes, raft.ConfChangeSingle{Type: raft.ConfChangeAddNode, Node: id})
 		}
 	}
-	return change
+	return cc
 }
 
-// configure applies a committed configuration change. All members refuse the same changes: Raft then applies a change
-// of node None, which has no effect. Only a change that Raft has taken as a whole reaches membership and database.
-func (m *Server) configure(entry *raft.Entry, e *event.Event) (uint64, *api.Response) {
-	change, err := raft.DecodeConfChange(entry.Type, entry.Data)
+// applyConfChange applies a committed configuration change, and returns its request ID and response.
+//
+// Validation is deterministic, so all members reject the same changes. Raft is then given a change for raft.None, which
+// has no effect. The membership and the backend are updated only if Raft accepts the whole change.
+func (c *clusterServer) applyConfChange(entry *raft.Entry, e *event.Event) (uint64, *api.Response) {
+	cc, err := raft.DecodeConfChange(entry.Type, entry.Data)
 	if err != nil {
 		e.Note = event.Note{Code: event.EntryUndecodable, Text: err.Error()}
 		return 0, nil
 	}
-	next, id, err := m.membership.WithConfChange(&change)
-	taken := change
+	next, requestID, err := c.state.cluster.WithConfChange(&cc)
+	effective := cc
 	if err != nil {
-		taken = raft.ConfChange{Changes: []raft.ConfChangeSingle{{Node: raft.None}}}
+		effective = raft.ConfChange{Changes: []raft.ConfChangeSingle{{Node: raft.None}}}
 	}
-	before := m.membership.Removed
-	conf, impossible := m.node.ApplyConfChange(taken)
-	if err = cmp.Or(err, impossible); err == nil {
-		if !change.V1 {
+	removedBefore := c.state.cluster.Removed
+	conf, raftErr := c.raft.applyConfChange(effective)
+	if err = cmp.Or(err, raftErr); err == nil {
+		if !cc.V1 {
 			next.Prune(conf)
 		}
-		err = errors.Join(next.SaveChanges(&m.membership, m.store), membership.SaveConfState(conf, m.store))
-		m.membership = next
+		err = errors.Join(next.SaveChanges(&c.state.cluster, c.state.kv), membership.SaveConfState(conf, c.state.kv))
+		c.state.cluster = next
 	}
-	m.afterConf(before, e)
-	out := &api.Response{Rev: m.store.Revision(), Members: m.membership.Members}
+	c.handleRemovals(removedBefore, e)
+	resp := &api.Response{Rev: c.state.kv.Revision(), Members: c.state.cluster.Members}
 	if err != nil {
-		e.Err, out.Err = err.Error(), err.Error()
+		e.Err, resp.Err = err.Error(), err.Error()
 	}
-	return id, out
+	return requestID, resp
 }
 
-// afterConf parts with members that were removed since before, and stops a member that finds itself removed. etcd lets
-// it live for a second, so that others hear what it has to say; mostly one of them tells it sooner that it is out.
-func (m *Server) afterConf(before []uint64, e *event.Event) {
-	m.partWith(before, e)
-	if m.membership.IsIDRemoved(m.id) {
-		t := m.config.Timing
-		m.leave(10*t.Ticks(t.Heartbeat), e.ID)
-	}
-}
-
-// partWith closes the connections to members that have just been removed. They dial again, and hear why nobody listens.
-func (m *Server) partWith(before []uint64, e *event.Event) {
-	for _, id := range m.membership.Removed {
-		if !slices.Contains(before, id) && raft.ID(id) != m.id && m.shutsOut(raft.ID(id)) {
-			m.NotifyRemoved(raft.ID(id), e.ID)
+// handleRemovals disconnects the removed members that are not in removedBefore. They redial and learn that they have
+// been removed. If this member was removed, it stops after ten heartbeat intervals, which gives its last messages time
+// to go out; usually a peer tells it sooner.
+func (c *clusterServer) handleRemovals(removedBefore []uint64, e *event.Event) {
+	for _, id := range c.state.cluster.Removed {
+		if !slices.Contains(removedBefore, id) && raft.ID(id) != c.id && c.rejectsPeer(raft.ID(id)) {
+			c.notifyRemoved(raft.ID(id), e.ID)
 		}
 	}
+	if c.state.cluster.IsIDRemoved(c.id) && !c.stopping {
+		t := &c.config.Timing
+		c.stopping = true
+		c.after(10*t.Ticks(t.Heartbeat), event.Task{Kind: event.MemberStop, Cause: e.ID})
+	}
+}
+
+func (c *clusterServer) notifyRemoved(id raft.ID, cause uint64) {
+	c.host.SendToPeer(id, event.Task{Kind: event.MemberStop, Cause: cause})
+}
+
+// rejectsPeer reports whether messages from id are ignored because that member has been removed.
+func (c *clusterServer) rejectsPeer(id raft.ID) bool {
+	return c.state.cluster.IsIDRemoved(id) && c.ruleOn(config.RuleRemovedStaysOut)
 }

@@ -1,87 +1,138 @@
 package server
 
 import (
+	"slices"
+
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/apierr"
-	"etcdscope/cluster/clock"
 	"etcdscope/cluster/event"
+	"etcdscope/cluster/opcode"
 	"etcdscope/mvcc"
 )
 
-// defragRun is a defragmentation between two steps.
+// defragmenter rewrites the backend into a new file. It holds the backendLock throughout, which blocks reads and
+// applies.
+type defragmenter struct {
+	*env
+	state   *stateMachine
+	dir     *DataDir
+	lock    *backendLock
+	handler defragHandler
+
+	run *defragRun // nil if no defragmentation is in progress
+}
+
+// defragHandler resumes the work that a defragmentation has blocked.
+type defragHandler interface {
+	defragFinished(blocked []*api.Request, e *event.Event)
+}
+
+// defragRun is the progress of one defragmentation.
 type defragRun struct {
-	*api.Request                // the client's request for it
-	done, total  int            // rows copied, and how many there are
-	limit        int            // rows in a step
-	stalled      []*api.Request // that came meanwhile
+	request       *api.Request
+	copied, total int            // numbers of rows
+	rowsPerStep   int            // at most mvcc.DefragBatch
+	blocked       []*api.Request // requests that arrived meanwhile; copy-on-write
 }
 
-// defragSteps is in how many steps a small file is copied at least, so that something can happen in between.
-const defragSteps = 3
+// minDefragSteps is the number of steps in which a small backend is copied, so that faults can occur in between.
+const minDefragSteps = 3
 
-// copyTime is how long a step takes. Each step of a large copy is a commit, which a slow disk delays; a small copy has
-// one commit, and startDefrag has waited for that before the first step.
-func (m *Server) copyTime() clock.Time {
-	if m.defrag.limit < mvcc.DefragBatch {
-		return m.config.Timing.Fsync
+func (d *defragmenter) inject(v *env, sm *stateMachine, dir *DataDir, lock *backendLock, h defragHandler) {
+	d.env, d.state, d.dir, d.lock, d.handler = v, sm, dir, lock, h
+}
+
+func (d *defragmenter) unshare() {
+	if d.run != nil {
+		run := *d.run
+		d.run = &run
 	}
-	return m.fsyncTime(mvcc.DeviceFile)
 }
 
-// startDefrag stops the work on the store and begins to copy it.
-func (m *Server) startDefrag(o *api.Request, e *event.Event) {
-	rows, err := m.store.RowCount()
+// start takes the lock and schedules the first step.
+func (d *defragmenter) start(req *api.Request, e *event.Event) {
+	rows, err := d.state.kv.RowCount()
 	if err != nil {
-		m.host.Respond(o.ID, &api.Response{Err: apierr.Message(err)}, e.ID)
+		d.respond(req, &api.Response{Err: apierr.Message(err)}, e)
 		return
 	}
-	rows += m.store.Pending()
-	limit := min(mvcc.DefragBatch, rows/defragSteps+1)
-	m.defrag = &defragRun{Request: o, total: rows, limit: limit}
+	rows += d.state.kv.Pending()
+	d.run = &defragRun{request: req, total: rows, rowsPerStep: min(mvcc.DefragBatch, rows/minDefragSteps+1)}
+	d.lock.defragmenting = true
 	e.Note.Code = event.DefragStarted
-	m.after(m.fsyncTime(mvcc.DeviceFile), event.Task{Kind: event.DefragStep, Op: o.ID, Cause: e.ID})
+	d.after(d.dir.fsyncTime(mvcc.DeviceFile), event.Task{Kind: event.DefragStep, Op: req.ID, Cause: e.ID})
 }
 
-// defragStep copies rows; with the last ones the copy takes the place of the file, and the work goes on.
-func (m *Server) defragStep(e *event.Event) bool {
-	if m.defrag == nil {
+// block queues req if it needs the backend during a defragmentation, and reports whether it did. Proposals are not
+// blocked here; they wait in the applyLoop.
+func (d *defragmenter) block(req *api.Request) bool {
+	if d.run == nil || req.Kind() == opcode.ClientEndpointStatus || req.IsProposal() {
 		return false
 	}
-	if m.batch { // a commit that was running has the lock
-		m.after(m.copyTime(), event.Task{Kind: event.DefragStep, Op: e.Op, Cause: e.Causes[0]})
-		return false
-	}
-	done, err := m.store.DefragStep(m.defrag.limit)
-	if m.store.Err() != nil {
-		return true
-	}
-	answer := &api.Response{Rev: m.store.Revision()}
-	if err != nil {
-		e.Note.Code, e.Err, answer.Err = event.DefragNoSpace, err.Error(), err.Error()
-		m.endDefrag(answer, e)
-		return true
-	}
-	m.defrag.done = min(m.defrag.done+m.defrag.limit, m.defrag.total)
-	e.Payload = event.Count(m.defrag.done)
-	if !done {
-		m.after(m.copyTime(), event.Task{Kind: event.DefragStep, Op: e.Op, Cause: e.ID})
-		return true
-	}
-	e.Note.Code = event.DefragDone
-	m.endDefrag(answer, e)
+	d.run.blocked = append(slices.Clip(d.run.blocked), req)
 	return true
 }
 
-// endDefrag answers the client, and goes on with what has waited.
-func (m *Server) endDefrag(answer *api.Response, e *event.Event) {
-	run := m.defrag
-	m.defrag = nil
-	m.host.Respond(run.ID, answer, e.ID)
-	for _, r := range run.stalled {
-		m.serve(r, e)
+// step copies the next rows. After the last ones, the copy replaces the backend.
+func (d *defragmenter) step(e *event.Event) bool {
+	run := d.run
+	if run == nil {
+		return false
 	}
-	m.serveReads(e)
-	m.wantInstall(e.ID)
-	m.wantApply()
-	m.wantBatch(e)
+	if d.lock.committing { // a commit that had already started finishes first
+		d.scheduleStep(e.Op, e.Causes[0])
+		return false
+	}
+	done, err := d.state.kv.DefragStep(run.rowsPerStep)
+	if d.state.kv.Err() != nil {
+		return true // the process ends after this event
+	}
+	resp := d.state.newResponse()
+	if err != nil {
+		e.Note.Code, e.Err, resp.Err = event.DefragNoSpace, err.Error(), err.Error()
+		d.finish(resp, e)
+		return true
+	}
+	run.copied = min(run.copied+run.rowsPerStep, run.total)
+	e.Payload = event.Count(run.copied)
+	if !done {
+		d.scheduleStep(e.Op, e.ID)
+		return true
+	}
+	e.Note.Code = event.DefragDone
+	d.finish(resp, e)
+	return true
+}
+
+// scheduleStep schedules the next step. Each step of a large copy is a commit, which a slow disk delays. A small copy
+// has only one commit, and start has already accounted for it.
+func (d *defragmenter) scheduleStep(op api.OpID, cause uint64) {
+	delay := d.config.Timing.Fsync
+	if d.run.rowsPerStep >= mvcc.DefragBatch {
+		delay = d.dir.fsyncTime(mvcc.DeviceFile)
+	}
+	d.after(delay, event.Task{Kind: event.DefragStep, Op: op, Cause: cause})
+}
+
+// finish releases the lock and responds to the client.
+func (d *defragmenter) finish(resp *api.Response, e *event.Event) {
+	run := d.run
+	d.run, d.lock.defragmenting = nil, false
+	d.respond(run.request, resp, e)
+	d.handler.defragFinished(run.blocked, e)
+}
+
+// cancel drops a blocked request. The defragmentation itself cannot be canceled.
+func (d *defragmenter) cancel(op api.OpID) {
+	if d.run != nil {
+		d.run.blocked = withoutRequest(d.run.blocked, op)
+	}
+}
+
+func (d *defragmenter) resetConnections(cause uint64) {
+	if d.run != nil {
+		for _, req := range append(slices.Clip(d.run.blocked), d.run.request) {
+			d.resetConnection(req, false, cause)
+		}
+	}
 }

@@ -1,95 +1,105 @@
 package server
 
 import (
-	"slices"
-
 	"etcdscope/cluster/hashing"
 )
 
-// Mix folds the member into a fingerprint of the world.
-func (m *Server) Mix(h *hashing.Hasher) {
-	h.Bool(m.up)
-	h.Bool(m.paused)
-	h.Uint(uint64(m.inc))
-	h.Uint(m.disk.Hash())
-	if m.restoring != nil {
-		h.Uint(uint64(m.restoring.step))
+// HashInto adds the member's state to the hash h. Recorded sessions contain these hashes, so a change to the fields or to
+// their order requires a new session.EngineVersion.
+//
+// TestEveryFieldIsHashed fails for a field that is neither hashed here nor explicitly exempt.
+func (s *Server) HashInto(h *hashing.Hasher) {
+	h.Bool(s.up)
+	h.Bool(s.paused)
+	h.Uint(uint64(s.incarnation))
+	h.Uint(s.dir.disk.Hash())
+	if s.restore.running {
+		h.Uint(uint64(s.restore.next))
 	}
-	if m.backend != nil && m.backend.Lost() {
-		h.Uint(3)
+	if s.dir.backend != nil && s.dir.backend.Lost() {
+		h.Uint(3) // distinct from the two values of Flag
 	}
-	h.Uint(uint64(m.clock.Rate) ^ uint64(m.clock.Base)<<16 ^ uint64(m.clock.From)<<32)
-	for i := range m.snapDBs {
-		h.Uint(uint64(m.snapDBs[i].index))
+	h.Uint(uint64(s.clock.Rate) ^ uint64(s.clock.Base)<<16 ^ uint64(s.clock.From)<<32)
+	for i := range s.dir.snapDBs {
+		h.Uint(uint64(s.dir.snapDBs[i].index))
 	}
-	if !m.up {
-		return
+	if s.up {
+		s.hashReplication(h)
+		s.hashRequests(h)
+		s.hashServices(h)
 	}
-	h.Raft(m.node.View())
-	h.Uint(m.store.Hash())
-	h.Uint(m.hub.Hash())
-	for _, a := range m.inbox {
-		h.Uint(a.Msg.ID)
-		h.Uint(a.By)
-	}
-	h.Uint(m.ready.seq | uint64(len(m.committed))<<32)
-	h.Bool(m.ready.filed)
-	h.Bool(m.ready.durable)
-	h.Bool(m.syncing)
-	h.Bool(m.late)
-	h.Bool(m.applying)
-	h.Bool(m.batch)
-	h.Bool(m.installing)
-	h.Bool(m.leaving)
-	h.Bool(m.entrance.open)
-	h.Uint(m.entrance.proof)
-	h.Uint(uint64(m.lead))
-	if m.checking {
-		h.Uint(uint64(len(m.checks[atNow].silent)))
-	}
-	h.Uint(uint64(m.applied))
-	h.Bool(m.purgeDue)
-	h.Uint(uint64(m.saved) | uint64(m.saving.Index)<<32)
-	m.membership.Mix(h)
-	for _, msg := range m.receiving {
-		h.Uint(msg.ID)
-	}
-	for _, w := range m.waiting {
-		h.Uint(w.id)
-	}
-	for _, w := range m.unled {
-		h.Uint(w.id)
-	}
-	for _, r := range m.reads {
-		h.Uint(uint64(r.ID))
-	}
-	if m.round.id != 0 {
-		h.Uint(m.round.id)
-		h.Bool(m.round.confirmed)
-	}
-	m.mixUpkeep(h)
 }
 
-// mixUpkeep folds in what a member keeps beside keys.
-func (m *Server) mixUpkeep(h *hashing.Hasher) {
-	h.Uint(m.lessor.Hash())
-	h.Uint(uint64(m.leaseAt))
-	for _, id := range slices.Concat(m.revoking, m.revokes) {
-		h.Uint(uint64(id))
+// hashReplication hashes the state on the path from the inbox to the store.
+func (p *process) hashReplication(h *hashing.Hasher) {
+	h.Raft(p.raft.status())
+	h.Uint(p.state.kv.Hash())
+	h.Uint(p.state.watchers.Hash())
+	for _, in := range p.transport.inbox {
+		h.Uint(in.msg.ID)
+		h.Uint(in.cause)
 	}
-	for _, a := range m.alarms {
-		h.Uint(uint64(a.Kind)<<32 | uint64(a.Member))
+	h.Uint(p.raft.ready.seq | uint64(len(p.applyLoop.committed))<<32)
+	h.Bool(p.raft.ready.snapshotWritten)
+	h.Bool(p.raft.ready.durable)
+	h.Bool(p.raft.syncing)
+	h.Bool(p.raft.tickPending)
+	h.Bool(p.applyLoop.scheduled)
+	h.Bool(p.lock.committing)
+	h.Bool(p.snapshots.installing)
+	h.Bool(p.members.stopping)
+	h.Bool(p.readiness.serving)
+	h.Uint(p.readiness.barrier.id)
+	h.Uint(uint64(p.raft.lead))
+	if p.checker.initial {
+		h.Uint(uint64(len(p.checker.checks[periodicCheck].waitingFor)))
 	}
-	if known := m.auth.Hash(); known != 0 {
-		h.Uint(known)
+	h.Uint(uint64(p.state.applied))
+	h.Bool(p.storage.purgeScheduled)
+	h.Uint(uint64(p.storage.snapshotIndex) | uint64(p.snapshots.saving.Index)<<32)
+	p.state.cluster.HashInto(h)
+	for _, msg := range p.snapshots.receiving {
+		h.Uint(msg.ID)
 	}
-	for i := range m.questions {
-		h.Uint(uint64(m.questions[i].ID)<<16 | uint64(m.questions[i].from))
+}
+
+// hashRequests hashes the writes and reads that are in progress.
+func (p *process) hashRequests(h *hashing.Hasher) {
+	for _, w := range p.proposer.inflight {
+		h.Uint(w.id)
 	}
-	for _, r := range m.earlier {
+	for _, w := range p.proposer.awaitingLeader {
+		h.Uint(w.id)
+	}
+	for _, r := range p.reads.pending {
 		h.Uint(uint64(r.ID))
 	}
-	if m.defrag != nil {
-		h.Uint(uint64(m.defrag.done)<<32 | uint64(m.defrag.total))
+	if round := &p.reads.round; round.id != 0 {
+		h.Uint(round.id)
+		h.Bool(round.confirmed)
+	}
+}
+
+// hashServices hashes the state of leases, alarms, authentication and defragmentation.
+func (p *process) hashServices(h *hashing.Hasher) {
+	h.Uint(p.state.lessor.Hash())
+	h.Uint(uint64(p.expirer.nextCheck))
+	for _, id := range p.expirer.expiring() {
+		h.Uint(uint64(id))
+	}
+	for _, a := range p.state.alarms {
+		h.Uint(uint64(a.Kind)<<32 | uint64(a.Member))
+	}
+	if sum := p.state.auth.Hash(); sum != 0 {
+		h.Uint(sum)
+	}
+	for _, q := range p.leases.parked {
+		h.Uint(uint64(q.ID)<<16 | uint64(q.from))
+	}
+	for _, req := range p.readiness.held {
+		h.Uint(uint64(req.ID))
+	}
+	if run := p.defrag.run; run != nil {
+		h.Uint(uint64(run.copied)<<32 | uint64(run.total))
 	}
 }

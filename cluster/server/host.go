@@ -8,27 +8,27 @@ import (
 	"etcdscope/raft"
 )
 
-// Host is the machine that a server runs on, and its connections.
+// Host is the environment that a Server runs in: it provides time, scheduling and connections.
 type Host interface {
-	// Now is the true time; the server's own clock may show another.
+	// Now returns the simulation time. The server's local clock may differ from it.
 	Now() clock.Time
-	// Schedule asks the host to hand work back at a time, through Do. Awaits says whether the server, which may have died since,
-	// still wants it.
-	Schedule(at clock.Time, w event.Task)
-	// Send puts a message of Raft on its way, to the other server's Deliver.
+	// Schedule arranges for task to be passed to Server.Do at the given time. The server may have restarted by then, so
+	// the Host must first check Server.Expects.
+	Schedule(at clock.Time, task event.Task)
+	// Send sends a Raft message, which the receiving Host passes to Server.Deliver.
 	Send(msg *transport.Message, e *event.Event)
-	// SendToPeer brings to another server's Do what goes beside Raft: a question, an answer or a client's request; the host sets
-	// From. An answer without a Reply tells the other server to ask again, after PeerRetry. False means that no server
-	// listens there.
-	SendToPeer(to raft.ID, w event.Task) bool
-	// Respond answers a client.
-	Respond(to api.OpID, r *api.Response, by uint64)
-	// ClientReady says whether the client of a request reads its answers at the moment.
+	// SendToPeer sends a peer request, a peer response or a forwarded client request to another member's Server.Do,
+	// and sets its From field. A response without a Reply tells the peer to retry after LeaseRetryInterval. SendToPeer
+	// reports whether the peer is listening.
+	SendToPeer(to raft.ID, task event.Task) bool
+	// Respond sends the response to a client request.
+	Respond(to api.OpID, resp *api.Response, cause uint64)
+	// ClientReady reports whether the client of a request is currently reading responses.
 	ClientReady(op api.OpID) bool
-	// ConnectedSince says whether the server can talk to another one, and could without a break since a time.
+	// ConnectedSince reports whether the connection to a peer has been up continuously since the given time.
 	ConnectedSince(to raft.ID, since clock.Time) bool
-	// RequestOf returns the client's request that an entry of the log carries, for the record; 0 if that is not known.
+	// RequestOf returns the client request that a log entry carries, or 0 if unknown. It only annotates events.
 	RequestOf(term raft.Term, index raft.Index) api.OpID
-	// Trace reports to the observer what Raft did in an event.
-	Trace(facts []raft.TraceEvent, dropped []raft.Entry, e *event.Event)
+	// Trace reports what Raft did during an event, and which entries it removed from its log.
+	Trace(events []raft.TraceEvent, dropped []raft.Entry, e *event.Event)
 }

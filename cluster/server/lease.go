@@ -1,6 +1,7 @@
 package server
 
 import (
+	"errors"
 	"math"
 	"slices"
 
@@ -12,216 +13,299 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/server/wire"
 	"etcdscope/mvcc"
+	"etcdscope/mvcc/auth"
 	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
 )
 
-// etcd's numbers of the loop that revokes leases (lessor.go, server.go).
-const (
-	leaseBeat   = 500 * clock.Millisecond // between two looks at the leases
-	revokesOpen = 16                      // revokes that are proposed at a time
-	activeTicks = 3                       // a leader that has not ticked for longer asks whether it still leads
-)
+// LeaseRetryInterval is how long a member waits before it retries a lease request that the leader could not serve.
+const LeaseRetryInterval = 50 * clock.Millisecond
 
-// grant adds a lease.
-func (m *Server) grant(r *pb.LeaseGrantRequest, e *event.Event) *api.Response {
-	id := lease.ID(r.ID)
-	if !m.config.On(config.RuleDeterministic) {
-		id = lease.ID(m.requestID() & math.MaxInt64)
-	}
-	ttl, row, err := m.lessor.Grant(id, r.TTL, m.localNow())
-	if err != nil {
-		return m.refusal(err, e)
-	}
-	m.store.SetRow(mvcc.BucketLease, string(row.Key), row.Value)
-	m.wantLeaseCheck(e.ID)
-	answer := &api.LeaseResult{ID: id, TTL: ttl, GrantedTTL: ttl}
-	return &api.Response{Rev: m.store.Revision(), Result: api.Result{Lease: answer}}
+// leaseServer handles lease requests. Grants, revocations and checkpoints go through the log. Renewals and TimeToLive
+// requests bypass it and are forwarded to the leader, which is the only member that tracks expiry times.
+type leaseServer struct {
+	*env
+	raft     raftInterface
+	state    *stateMachine
+	proposer *proposer
+	expirer  *leaseExpirer
+	backlog  applyBacklog
+
+	parked []leaseQuery // queries that the leader cannot answer yet
 }
 
-// revoke ends a lease: its keys and its row leave the store as one revision and in one transaction of the file.
-func (m *Server) revoke(id lease.ID, e *event.Event) *api.Response {
-	keys, row, err := m.lessor.Revoke(id)
-	m.revokes = slices.DeleteFunc(m.revokes, func(r lease.ID) bool { return r == id })
-	m.revoking = slices.DeleteFunc(m.revoking, func(r lease.ID) bool { return r == id })
-	m.wantExpire(e.ID)
-	if err != nil {
-		return m.refusal(err, e)
+// applyBacklog describes the entries that are committed but not yet applied.
+type applyBacklog interface {
+	lastQueuedIndex() raft.Index
+}
+
+// leaseQuery is a renewal or TimeToLive request at the leader.
+type leaseQuery struct {
+	*api.Request
+	from    raft.ID    // the member that the client is connected to
+	index   raft.Index // the index that the leader must apply before it responds, or 0
+	expired bool       // whether a renewal came too late and is waiting for the revocation
+}
+
+func (l *leaseServer) inject(
+	v *env, r raftInterface, sm *stateMachine, p *proposer, expirer *leaseExpirer, backlog applyBacklog,
+) {
+	l.env, l.raft, l.state, l.proposer, l.expirer, l.backlog = v, r, sm, p, expirer, backlog
+}
+
+func (l *leaseServer) unshare() { l.parked = slices.Clone(l.parked) }
+
+// applyGrant creates a lease.
+func (l *leaseServer) applyGrant(r *pb.LeaseGrantRequest, e *event.Event) *api.Response {
+	id := lease.ID(r.ID)
+	if !l.ruleOn(config.RuleDeterministic) {
+		id = lease.ID(l.nextRequestID() & math.MaxInt64) // differs between members
 	}
-	txn := m.store.Write()
+	ttl, row, err := l.state.lessor.Grant(id, r.TTL, l.leaseNow())
+	if err != nil {
+		return l.state.errorResponse(err, e)
+	}
+	l.state.kv.SetRow(mvcc.BucketLease, string(row.Key), row.Value)
+	l.expirer.schedule(e.ID)
+	resp := l.newResponse(id)
+	resp.Lease.TTL, resp.Lease.GrantedTTL = ttl, ttl
+	return resp
+}
+
+// applyRevoke deletes a lease and its keys, in one revision and one backend transaction.
+func (l *leaseServer) applyRevoke(id lease.ID, e *event.Event) *api.Response {
+	keys, row, err := l.state.lessor.Revoke(id)
+	l.expirer.revoked(id, e.ID)
+	if err != nil {
+		return l.state.errorResponse(err, e)
+	}
+	txn := l.state.kv.Write()
 	for _, key := range keys {
 		txn.DeleteRange([]byte(key), nil, false)
 	}
-	m.store.DeleteRow(mvcc.BucketLease, string(row.Key))
-	m.follow(txn.End(), e)
+	l.state.kv.DeleteRow(mvcc.BucketLease, string(row.Key))
+	l.state.notify(txn.End(), e)
 	e.Leases = append(e.Leases, id)
 	e.Payload.(*event.Applied).LeasesExpired = true
-	m.answerQuestions(func(q *question) bool { return q.LeaseID() == id }, e)
-	return &api.Response{Rev: m.store.Revision(), Result: api.Result{Lease: &api.LeaseResult{ID: id}}}
+	l.serveParked(func(q *leaseQuery) bool { return q.LeaseID() == id }, e)
+	return l.newResponse(id)
 }
 
-// checkpoint notes how much is left of leases, so that the next leader knows.
-func (m *Server) checkpoint(r *pb.LeaseCheckpointRequest, e *event.Event) *api.Response {
+// applyCheckpoint stores the remaining TTLs of leases, so that the next leader does not restart them in full.
+func (l *leaseServer) applyCheckpoint(r *pb.LeaseCheckpointRequest, e *event.Event) *api.Response {
 	for _, cp := range r.Checkpoints {
-		at := lease.Checkpoint{ID: lease.ID(cp.ID), Remaining: cp.Remaining_TTL}
-		row, err := m.lessor.Checkpoint(at, m.localNow())
+		id := lease.ID(cp.ID)
+		row, err := l.state.lessor.Checkpoint(lease.Checkpoint{ID: id, Remaining: cp.Remaining_TTL}, l.leaseNow())
 		if err != nil {
-			continue // the lease is gone
+			continue // already revoked
 		}
-		m.store.SetRow(mvcc.BucketLease, string(row.Key), row.Value)
-		e.Leases = append(e.Leases, at.ID)
+		l.state.kv.SetRow(mvcc.BucketLease, string(row.Key), row.Value)
+		e.Leases = append(e.Leases, id)
 	}
-	m.wantLeaseCheck(e.ID)
-	return &api.Response{Rev: m.store.Revision()}
+	l.expirer.schedule(e.ID)
+	return l.state.newResponse()
 }
 
-// promote lets the leader count the time of leases, now that it has applied an empty entry and so knows all that
-// was committed before.
-func (m *Server) promote(e *event.Event) {
-	if !m.leads() {
+// promote makes the leader's lessor primary. It is called for a no-op entry, after which the leader has applied
+// everything that was committed in earlier terms.
+func (l *leaseServer) promote(e *event.Event) {
+	if !l.raft.isLeader() {
 		return
 	}
-	t := m.config.Timing
-	m.lessor.Promote(lease.Time(t.ElectionMin)*lease.Time(t.Tick), m.localNow())
-	m.wantLeaseCheck(e.ID)
+	t := &l.config.Timing
+	l.state.lessor.Promote(lease.Time(t.ElectionMin)*lease.Time(t.Tick), l.leaseNow())
+	l.expirer.schedule(e.ID)
 	e.Payload.(*event.Applied).LessorPromoted = true
-	if m.lessor.Len() > 0 {
-		e.Note = event.Note{Code: event.LessorPromoted, N: int64(m.lessor.Len())}
+	if n := l.state.lessor.Len(); n > 0 {
+		e.Note = event.Note{Code: event.LessorPromoted, N: int64(n)}
 	}
 }
 
-// demote stops counting the time of leases. The list of expired ones stays, as in etcd; leadsForSure clears it. Members
-// that asked about a lease ask again, and so reach the next leader.
-func (m *Server) demote(e *event.Event) {
-	m.lessor.Demote()
-	m.revoking, m.leaseAt, m.asking, m.sure = nil, 0, 0, false
-	for _, q := range m.takeQuestions(func(*question) bool { return true }) {
-		m.host.SendToPeer(q.from, event.Task{Kind: event.PeerResponse, Op: q.ID, Cause: e.ID})
+// demote stops tracking expiry times after a loss of leadership. Parked queries are retried at the next leader.
+func (l *leaseServer) demote(e *event.Event) {
+	l.state.lessor.Demote()
+	for _, q := range l.unpark(func(*leaseQuery) bool { return true }) {
+		l.host.SendToPeer(q.from, retryTask(q.Request, e))
 	}
-	m.wantLeaseCheck(e.ID) // with that rule off every member goes on counting
+	l.expirer.demote(e.ID)
 }
 
-// wantLeaseCheck plans the next look at leases, on a beat of the member's own clock.
-func (m *Server) wantLeaseCheck(by uint64) {
-	next, ok := m.lessor.NextExpiry()
-	if at, due := m.lessor.NextCheckpoint(); due && (!ok || at < next) {
-		next, ok = at, true
+// list returns the IDs of all leases.
+func (l *leaseServer) list() *api.Response {
+	resp := l.state.newResponse()
+	for _, x := range l.state.lessor.Leases(l.leaseNow()) {
+		resp.Leases = append(resp.Leases, x.ID)
 	}
-	if !ok || next > math.MaxInt64/4 {
-		return
-	}
-	soonest, runs := m.clock.NextTick(m.host.Now(), leaseBeat)
-	at, reached := m.clock.When((clock.Time(next) + leaseBeat - 1) / leaseBeat * leaseBeat)
-	if !runs || !reached {
-		return
-	}
-	if at = max(at, soonest); m.leaseAt != 0 && m.leaseAt <= at {
-		return
-	}
-	m.leaseAt = at
-	m.host.Schedule(at, event.Task{Kind: event.LeaseCheck, Cause: by})
+	return resp
 }
 
-// leaseCheck looks for what has expired and for checkpoints that are due.
-func (m *Server) leaseCheck(e *event.Event) bool {
-	if m.leaseAt == 0 || m.leaseAt > m.host.Now() {
-		return false // another look is planned instead
+// route serves a renewal or TimeToLive request if this member is the leader, and forwards it otherwise.
+func (l *leaseServer) route(req *api.Request, e *event.Event) {
+	switch {
+	case l.raft.leader() == raft.None:
+		l.retryLater(req, l.id, e)
+	case !l.raft.isLeader():
+		l.forward(req, e)
+	case isRenewal(req) && !l.raft.isActive(): // it may have been deposed while it was suspended
+		l.retryLater(req, l.id, e)
+	default:
+		l.serveQuery(&leaseQuery{Request: req, from: l.id}, e)
 	}
-	m.leaseAt = 0
-	now := m.localNow()
-	ids, due := m.lessor.Expired(now, 0), m.lessor.DueCheckpoints(now, 0)
-	m.wantLeaseCheck(e.ID)
-	if len(ids)+len(due) == 0 {
+}
+
+// forward sends req to the leader. A request for a lease's keys carries the auth revision at which it was authorized.
+func (l *leaseServer) forward(req *api.Request, e *event.Event) {
+	forwarded := *req
+	if body, ok := req.Body.(*api.LeaseTimeToLive); ok && body.Keys && l.state.auth.Enabled() {
+		checked := *body
+		checked.AuthRevision, forwarded.Body = l.state.auth.Revision(), &checked
+	}
+	l.host.SendToPeer(l.raft.leader(), event.Task{Kind: event.PeerRequest, Op: req.ID, Request: &forwarded, Cause: e.ID})
+}
+
+// relayResponse passes the leader's response to the client. If permissions have changed in the meantime, it withholds
+// the lease's keys.
+func (l *leaseServer) relayResponse(task *event.Task, e *event.Event) {
+	resp := task.Response
+	e.Payload = &event.Revision{Rev: resp.Rev}
+	body, ok := task.Request.Body.(*api.LeaseTimeToLive)
+	if ok && body.AuthRevision != 0 && body.AuthRevision != l.state.auth.Revision() && l.state.auth.Enabled() {
+		e.Err = auth.ErrAuthOldRevision.Error()
+		resp = &api.Response{Rev: resp.Rev, Err: e.Err}
+	}
+	l.host.Respond(task.Op, resp, e.ID)
+}
+
+// retryLater makes the member from, which may be this one, send req again after LeaseRetryInterval.
+func (l *leaseServer) retryLater(req *api.Request, from raft.ID, e *event.Event) {
+	e.Note.Code = event.LeadershipUnconfirmed
+	l.host.SendToPeer(from, retryTask(req, e))
+}
+
+// retryTask returns a peer response without a result, which asks for a retry.
+func retryTask(req *api.Request, e *event.Event) event.Task {
+	return event.Task{Kind: event.PeerResponse, Op: req.ID, Cause: e.ID}
+}
+
+func isRenewal(req *api.Request) bool {
+	_, ok := req.Body.(*api.LeaseKeepAlive)
+	return ok
+}
+
+// serveQuery answers a query at the leader, or parks it.
+func (l *leaseServer) serveQuery(q *leaseQuery, e *event.Event) {
+	var resp *api.Response
+	switch body, isTTL := q.Body.(*api.LeaseTimeToLive); {
+	case l.mustWaitForApply(q):
+		l.park(q)
+	case !l.state.lessor.Primary(): // just elected, or no longer the leader
+		l.retryLater(q.Request, q.from, e)
+	case isTTL:
+		resp = l.timeToLive(body)
+	default:
+		resp = l.renew(q, e)
+	}
+	switch {
+	case resp == nil:
+	case q.from == l.id:
+		l.respond(q.Request, resp, e)
+	default:
+		l.host.SendToPeer(q.from, event.Task{
+			Kind: event.PeerResponse, Op: q.ID, Request: q.Request, Cause: e.ID, Response: resp,
+		})
+	}
+}
+
+// mustWaitForApply reports whether the leader must first apply the entries that were committed when q arrived. It need
+// not if its own client renews an existing lease (etcd: FastLeaseKeepAlive).
+func (l *leaseServer) mustWaitForApply(q *leaseQuery) bool {
+	fast := isRenewal(q.Request) && q.from == l.id && l.state.lessor.Exists(q.LeaseID())
+	last := l.backlog.lastQueuedIndex()
+	if q.expired || last == 0 || fast {
 		return false
 	}
-	e.Payload = event.Count(len(ids))
-	if len(due) > 0 {
-		m.propose(wire.LeaseCheckpointRequest(due))
+	if q.index == 0 {
+		q.index = last
 	}
-	if !m.config.On(config.RuleLeaseByLeader) {
-		m.revokeAlone(ids, e)
-		return true
+	return l.state.applied < q.index
+}
+
+// renew refreshes a lease; the TTL in the response is 0 if there is no such lease. If the lease has expired but has not
+// been revoked yet, renew parks the query and returns nil.
+func (l *leaseServer) renew(q *leaseQuery, e *event.Event) *api.Response {
+	id := q.LeaseID()
+	ttl, clearCheckpoint, err := l.state.lessor.Renew(id, l.leaseNow())
+	if errors.Is(err, lease.ErrExpired) {
+		q.expired = true
+		l.park(q)
+		return nil
 	}
-	for _, id := range ids {
-		m.revoking = slices.DeleteFunc(m.revoking, func(r lease.ID) bool { return r == id })
-		if !slices.Contains(m.revokes, id) {
-			m.revokes = append(m.revokes, id)
+	resp := l.newResponse(id)
+	if err == nil {
+		resp.Lease.TTL, resp.Lease.GrantedTTL, resp.Lease.RenewedAt = ttl, ttl, l.now()
+		e.Leases = append(e.Leases, id)
+		l.expirer.schedule(e.ID)
+	}
+	if clearCheckpoint {
+		l.proposer.proposeInternal(wire.LeaseCheckpointRequest([]lease.Checkpoint{{ID: id}}))
+		l.raft.processReady(e)
+	}
+	return resp
+}
+
+// timeToLive returns the remaining TTL of a lease, which is -1 if there is no such lease.
+func (l *leaseServer) timeToLive(r *api.LeaseTimeToLive) *api.Response {
+	resp := l.newResponse(r.ID)
+	info, ok := l.state.lessor.TimeToLive(r.ID, l.leaseNow())
+	if !ok {
+		resp.Lease.TTL = -1
+		return resp
+	}
+	resp.Lease.TTL, resp.Lease.GrantedTTL = info.Remaining, info.TTL
+	if r.Keys {
+		resp.Lease.Keys = info.Keys
+	}
+	return resp
+}
+
+func (l *leaseServer) newResponse(id lease.ID) *api.Response {
+	return &api.Response{Rev: l.state.kv.Revision(), Result: api.Result{Lease: &api.LeaseResult{ID: id}}}
+}
+
+// park makes a query wait. It replaces an earlier attempt of the same request, so the client gets only one response.
+func (l *leaseServer) park(q *leaseQuery) {
+	l.unpark(func(other *leaseQuery) bool { return other.ID == q.ID && other.from == q.from })
+	l.parked = append(l.parked, *q)
+}
+
+// unpark removes and returns the parked queries that match.
+func (l *leaseServer) unpark(match func(*leaseQuery) bool) (matched []leaseQuery) {
+	var rest []leaseQuery
+	for i := range l.parked {
+		if q := &l.parked[i]; match(q) {
+			matched = append(matched, *q)
+		} else {
+			rest = append(rest, *q)
 		}
 	}
-	m.wantExpire(e.ID)
-	m.drain(e)
-	return true
-}
-
-// revokeAlone deletes expired leases by the member's own clock and without the log: the rule against that is off.
-func (m *Server) revokeAlone(ids []lease.ID, e *event.Event) {
-	alone := &event.Applied{N: len(ids)}
-	e.Payload = alone
-	for _, id := range ids {
-		m.revoke(id, e)
+	if len(matched) > 0 {
+		l.parked = rest
 	}
-	alone.Rev, alone.Hash, alone.Auth = m.store.Revision(), m.store.Digest(), m.auth.Digest()
-	m.pushWatches(e)
-	m.wantBatch(e)
+	return matched
 }
 
-// wantExpire schedules the proposals for what was found expired.
-func (m *Server) wantExpire(by uint64) {
-	if len(m.revokes) > 0 && len(m.revoking) < revokesOpen {
-		m.after(m.config.Timing.Handle, event.Task{Kind: event.LeaseExpire, Cause: by})
+// serveParked retries the parked queries that match.
+func (l *leaseServer) serveParked(match func(*leaseQuery) bool, e *event.Event) {
+	for _, q := range l.unpark(match) {
+		l.serveQuery(&q, e)
 	}
 }
 
-// leaseExpire proposes revokes. Messages that have arrived come first: one of them may say that another leads.
-func (m *Server) leaseExpire(e *event.Event) bool {
-	switch {
-	case len(m.revokes) == 0:
-		return false
-	case len(m.inbox) > 0:
-		m.wantExpire(e.Causes[0])
-		return false
-	case m.config.On(config.RuleRevokeByLeader) && !m.leadsForSure(e):
-		return true
-	}
-	for len(m.revokes) > 0 && len(m.revoking) < revokesOpen {
-		id := m.revokes[0]
-		m.revokes = m.revokes[1:]
-		req := &pb.InternalRaftRequest{LeaseRevoke: &pb.LeaseRevokeRequest{ID: int64(id)}}
-		if m.proposeAs(req, m.self()) != 0 {
-			m.revoking, e.Leases = append(m.revoking, id), append(e.Leases, id)
-		}
-	}
-	e.Payload = event.Count(len(e.Leases))
-	m.drain(e)
-	return true
+// serveCaughtUp retries the parked queries whose index has now been applied.
+func (l *leaseServer) serveCaughtUp(e *event.Event) {
+	l.serveParked(func(q *leaseQuery) bool { return !q.expired && q.index <= l.state.applied }, e)
 }
 
-// leadsForSure says whether the member may act as leader on time that has passed: one that has not ticked for a
-// while asks a majority first, because it may have been replaced without knowing.
-func (m *Server) leadsForSure(e *event.Event) bool {
-	switch {
-	case !m.leads():
-		m.revokes, e.Note.Code = nil, event.RevokeSkipped
-		return false
-	case m.active() || m.sure:
-		m.sure = false
-		return true
-	case m.asking == 0:
-		m.asking = m.requestID()
-		e.Note.Code = event.ConfirmingLeadership
-		_ = m.node.ReadIndex(m.asking) // one that is dropped is asked again when the leases come up again
-		m.drain(e)
-	}
-	return false
-}
-
-// active says whether the member's clock has ticked lately.
-func (m *Server) active() bool { return m.host.Now()-m.ticked <= activeTicks*m.config.Timing.Tick }
-
-// confirmed goes on with revokes when a majority has said that the member leads.
-func (m *Server) confirmed(rs raft.ReadState, e *event.Event) {
-	if m.asking != 0 && rs.Context == m.asking {
-		m.asking, m.sure = 0, true
-		m.wantExpire(e.ID)
-	}
+func (l *leaseServer) cancel(op api.OpID) {
+	l.unpark(func(q *leaseQuery) bool { return q.ID == op })
 }

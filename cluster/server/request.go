@@ -1,7 +1,7 @@
 package server
 
 import (
-	"slices"
+	"fmt"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
@@ -11,201 +11,184 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/server/wire"
 	"etcdscope/mvcc/auth"
+	"etcdscope/mvcc/lease"
 	"etcdscope/raft"
 )
 
-// serve takes a request in: writes become proposals, linearizable reads ask for a read index.
-func (m *Server) serve(o *api.Request, e *event.Event) {
-	switch err := invalid(o, &m.config.Flags); {
-	case m.outside(o, e):
+// serve routes a client request to the component that handles it. Writes become proposals, and linearizable reads wait
+// for a read index.
+func (s *Server) serve(req *api.Request, e *event.Event) {
+	if s.readiness.holdUntilServing(req, e) {
 		return
-	case m.refuses(o):
-		e.Err = apierr.ErrNotSupportedForLearner
-		m.host.Respond(o.ID, &api.Response{Err: apierr.ErrNotSupportedForLearner}, e.ID)
+	}
+	if msg := s.intercept(req); msg != "" {
+		s.reject(req, msg, e)
 		return
-	case o.Caller.RequireLeader && m.lead == raft.None:
-		e.Err = apierr.ErrNoLeader
-		m.host.Respond(o.ID, &api.Response{Err: apierr.ErrNoLeader}, e.ID)
-		return
-	case err != nil:
-		e.Err = apierr.Message(err)
-		m.host.Respond(o.ID, &api.Response{Err: e.Err}, e.ID)
-		return
-	case m.stall(o):
+	}
+	switch {
+	case s.defrag.block(req):
 		e.Note.Code = event.WaitingForDefrag
-		return
-	case o.Login:
-	case m.early(o):
+	case req.Login:
+		s.reads.enqueue(req, e)
+	case s.readiness.holdUntilTokenApplied(req):
 		e.Note.Code = event.WaitingForToken
-		return
-	case o.Mode() == api.Streaming:
-		m.createWatch(o, e)
-		return
-	case m.serveLocal(o, e):
-		return
+	case req.Mode() == api.Streaming:
+		s.watches.create(req, e)
+	case s.isLocal(req):
+		s.serveLocal(req, e)
+	case req.Mode() == api.Linearizable:
+		s.reads.enqueue(req, e)
+	default:
+		s.submit(proposal{Request: req, id: s.nextRequestID()}, e)
+		s.raft.processReady(e)
 	}
-	if o.Login || o.Mode() == api.Linearizable {
-		if !m.led() {
-			e.Note.Code = event.WaitingForLeader
+}
+
+// intercept makes the checks of etcd's gRPC layer. It returns an error message, or "" if the request may proceed.
+func (s *Server) intercept(req *api.Request) string {
+	if s.state.cluster.IsLearner(s.id) && !supportedForLearner(req) {
+		return apierr.ErrNotSupportedForLearner
+	}
+	if req.Caller.RequireLeader && s.raft.leader() == raft.None {
+		return apierr.ErrNoLeader
+	}
+	if err := validateRequest(req, &s.config.Flags); err != nil {
+		return apierr.Message(err)
+	}
+	return ""
+}
+
+// supportedForLearner reports whether a learner serves req (etcd: isRPCSupportedForLearner). Of the streaming RPCs it
+// serves only Snapshot, so that a backup need not put load on a voter.
+func supportedForLearner(req *api.Request) bool {
+	switch body := req.Body.(type) {
+	case *api.Get:
+		return !req.Login && body.Serializable
+	case *api.EndpointStatus, *api.SnapshotSave:
+		return !req.Login
+	}
+	return false
+}
+
+// validateRequest makes the checks that do not depend on the member's state.
+func validateRequest(req *api.Request, flags *config.Flags) error {
+	switch body := req.Body.(type) {
+	case *api.Put:
+		if size, limit := body.Size(), flags.MaxMessage(); size > limit {
+			return fmt.Errorf(
+				"%sgrpc: received message larger than max (%d vs. %d)", apierr.ResourceExhaustedPrefix, size, limit,
+			)
 		}
-		m.read(o, e)
+	case *api.LeaseGrant:
+		if body.TTL > lease.TTLMax {
+			return lease.ErrTTLTooLarge
+		}
+	}
+	return req.KVOp().Validate(flags.MaxTxnOps)
+}
+
+// isLocal reports whether the member can serve req without Raft and without the leader.
+func (s *Server) isLocal(req *api.Request) bool {
+	_, isMemberList := req.Body.(*api.MemberList)
+	return req.Mode() == api.Local || isMemberList && !s.ruleOn(config.RuleMemberListLinearizable)
+}
+
+// serveLocal serves a request for which isLocal is true.
+func (s *Server) serveLocal(req *api.Request, e *event.Event) {
+	if _, ok := s.state.authorizeOrReject(req, e); !ok {
 		return
 	}
-	m.ask(o, waiter{Request: o, id: m.requestID()}, e)
-	m.drain(e)
+	switch body := req.Body.(type) {
+	case *api.Get, *api.MemberList:
+		s.respond(req, s.state.read(req, 0), e)
+	case *api.LeaseList:
+		s.respond(req, s.leases.list(), e)
+	case *api.EndpointStatus:
+		s.respond(req, s.maintenance.status(), e)
+	case *api.EndpointHashKV:
+		s.respond(req, s.maintenance.hashKV(body), e)
+	case *api.MoveLeader:
+		s.maintenance.moveLeader(req, body.To, e)
+	case *api.SnapshotSave:
+		s.maintenance.sendBackup(req, e)
+	case *api.Defrag:
+		s.defrag.start(req, e)
+	}
 }
 
-// led says whether Raft knows a leader: until then it takes no proposals.
-func (m *Server) led() bool { return m.node.Lead() != raft.None }
-
-// requestID returns a number that no other member uses, and no other incarnation of this one.
-func (m *Server) requestID() uint64 {
-	m.requests++
-	return uint64(m.id)<<48 | uint64(m.inc&0xffff)<<32 | m.requests
-}
-
-// ask hands a request to Raft. What the member can refuse by itself it refuses at once, also while nobody leads.
-func (m *Server) ask(o *api.Request, w waiter, e *event.Event) {
-	if o.IsProposal() && !m.room(wire.RequestCost(o)) && m.config.On(config.RuleQuotaByAlarm) {
-		if !m.led() { // the alarm has to wait, too
-			m.waitForLeader(w, e)
+// submit checks a request that needs the leader, and proposes or forwards it. Errors that the member can detect by
+// itself are returned at once, even if there is no leader. submit implements proposalHandler.
+func (s *Server) submit(p proposal, e *event.Event) {
+	req := p.Request
+	if req.IsProposal() && !s.state.quotaAvailable(wire.RequestCost(req)) && s.ruleOn(config.RuleQuotaByAlarm) {
+		if s.proposer.waitForLeader(p, e) { // the alarm is a proposal too
 			return
 		}
-		if m.full(o, w) {
+		if s.proposer.rejectNoSpace(p) {
 			e.Err = apierr.Message(apierr.ErrNoSpace)
 			return
 		}
 	}
-	who, away := m.turnedAway(o, e)
+	user, ok := s.state.authorizeOrReject(req, e)
 	switch {
-	case away:
-		return
-	case o.Mode() == api.ConfChange:
-		m.askMember(o, w, e)
-		return
-	case o.Mode() == api.LeaderOnly:
-		if !m.led() {
-			m.waitForLeader(w, e)
-			return
+	case !ok:
+	case req.Mode() == api.ConfChange:
+		s.members.submit(p, e)
+	case req.Mode() == api.LeaderOnly:
+		if !s.proposer.waitForLeader(p, e) {
+			s.leases.route(req, e)
 		}
-		m.askLeader(o, e)
-		return
-	}
-	data, err := m.encode(o, w.id, who)
-	if err == nil {
-		err = m.admit(data)
-	}
-	w.data = data
-	m.hand(w, err, e)
-}
-
-// hand gives Raft the entry of a request that nothing speaks against, as soon as there is a leader.
-func (m *Server) hand(w waiter, err error, e *event.Event) {
-	switch {
-	case err != nil:
-	case !m.led():
-		m.waitForLeader(w, e)
-		return
-	case w.change != nil:
-		err = m.node.ProposeConfChange(*w.change)
 	default:
-		err = m.node.Propose(w.data)
-	}
-	if err != nil {
-		e.Err = apierr.Message(err)
-		m.host.Respond(w.ID, &api.Response{Err: e.Err}, e.ID)
-		return
-	}
-	w.data, w.change = nil, nil
-	m.waiting = append(m.waiting, w)
-}
-
-func (m *Server) waitForLeader(w waiter, e *event.Event) {
-	e.Note.Code = event.WaitingForLeader
-	m.unled = append(m.unled, w)
-}
-
-// serveUnled serves the requests that waited for a leader, as soon as one is known. They were checked before.
-func (m *Server) serveUnled(e *event.Event) {
-	if len(m.unled) == 0 || !m.led() {
-		return
-	}
-	list := m.unled
-	m.unled = nil
-	for _, w := range list {
-		before := e.Op
-		e.Op = w.ID
-		if w.data != nil || w.change != nil {
-			m.hand(w, nil, e)
-		} else {
-			m.ask(w.Request, w, e)
-		}
-		m.drain(e)
-		if before != 0 {
-			e.Op = before
-		}
-	}
-}
-
-// answer sends the result of an applied entry to the client that waits for it here, if any does.
-func (m *Server) answer(id uint64, r *api.Response, e *event.Event) {
-	for i, w := range m.waiting {
-		if w.id == id {
-			m.waiting = slices.Delete(m.waiting, i, i+1)
-			e.Op = w.ID
-			if w.err != "" {
-				r = &api.Response{Rev: r.Rev, Err: w.err}
-			}
-			if r.Token != "" && w.checked != m.auth.Revision() {
-				m.proveWho(w.Request, e) // users have changed since the password was checked
-				return
-			}
-			m.host.Respond(w.ID, r, e.ID)
+		var err error
+		if p.data, err = s.encode(req, p.id, user); err != nil {
+			s.reject(req, apierr.Message(err), e)
 			return
 		}
+		s.proposer.proposeOrWait(p, e)
 	}
 }
 
-// Cancel drops what the server holds for a request whose client has stopped waiting, and ends a watch.
-func (m *Server) Cancel(id api.OpID) {
-	before := len(m.waiting) + len(m.unled) + len(m.reads) + len(m.earlier)
-	m.waiting = slices.DeleteFunc(m.waiting, func(w waiter) bool { return w.ID == id })
-	m.unled = slices.DeleteFunc(m.unled, func(w waiter) bool { return w.ID == id })
-	m.reads = slices.DeleteFunc(m.reads, func(r read) bool { return r.ID == id })
-	m.earlier = without(m.earlier, id)
-	m.takeQuestions(func(q *question) bool { return q.ID == id })
-	if m.defrag != nil {
-		m.defrag.stalled = without(m.defrag.stalled, id)
-	}
-	if i := slices.IndexFunc(m.streams, func(s stream) bool { return s.Request.ID == id }); i >= 0 {
-		m.hub.Cancel(m.streams[i].id)
-		m.streams = slices.Delete(slices.Clone(m.streams), i, i+1)
-		m.dirty = true
-	}
-	m.dirty = m.dirty || len(m.waiting)+len(m.unled)+len(m.reads)+len(m.earlier) != before
-}
-
-func without(list []*api.Request, id api.OpID) []*api.Request {
-	if !slices.ContainsFunc(list, func(r *api.Request) bool { return r.ID == id }) {
-		return list
-	}
-	return slices.DeleteFunc(slices.Clone(list), func(r *api.Request) bool { return r.ID == id })
-}
-
-// encode makes the entry data that etcd would: an InternalRaftRequest, in the name of a user.
-func (m *Server) encode(o *api.Request, id uint64, who auth.Info) ([]byte, error) {
-	var req *pb.InternalRaftRequest
-	var err error
-	if a, ok := o.Body.(*api.Auth); ok {
-		req, err = m.authRequest(a, id)
+// encode returns the entry data for req, an InternalRaftRequest as in etcd, or an error if it must not be proposed.
+func (s *Server) encode(req *api.Request, id uint64, user auth.Info) (data []byte, err error) {
+	var r *pb.InternalRaftRequest
+	if body, ok := req.Body.(*api.Auth); ok {
+		r, err = s.auth.internalRequest(body, id)
 	} else {
-		req = wire.InternalRequest(o, id, m.store.Revision())
+		r = wire.InternalRequest(req, id, s.state.kv.Revision())
 	}
-	if err == nil {
-		err = m.mayAt(proposed, req, who)
+	if err == nil && !s.ruleOn(config.RuleAuthAtApply) {
+		err = s.state.checkPermission(r, user)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return wire.Marshal(req, id, who)
+	return s.proposer.marshal(r, id, user)
+}
+
+// pendingRequests returns the number of client requests that are waiting for Raft or for the member to become ready.
+func (s *Server) pendingRequests() int {
+	return s.proposer.len() + len(s.reads.pending) + len(s.readiness.held)
+}
+
+// Cancel drops a request whose client has stopped waiting, or ends a watch. A proposal may still take effect.
+func (s *Server) Cancel(op api.OpID) {
+	before := s.pendingRequests()
+	s.proposer.cancel(op)
+	s.reads.cancel(op)
+	s.readiness.cancel(op)
+	s.leases.cancel(op)
+	s.defrag.cancel(op)
+	if s.watches.cancel(op) || s.pendingRequests() != before {
+		s.dirty = true
+	}
+}
+
+// resetConnections fails all open requests of a process that is ending.
+func (s *Server) resetConnections(cause uint64) {
+	s.proposer.resetConnections(cause)
+	s.reads.resetConnections(cause)
+	s.defrag.resetConnections(cause)
+	s.maintenance.resetConnections(cause)
+	s.readiness.resetConnections(cause)
+	s.watches.resetConnections(cause)
 }

@@ -1,257 +1,307 @@
 package server
 
 import (
-	"slices"
-
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/disk"
 	"etcdscope/cluster/event"
-	"etcdscope/cluster/membership"
 	"etcdscope/cluster/state"
 	"etcdscope/cluster/transport"
-	"etcdscope/mvcc"
 	"etcdscope/raft"
-	"etcdscope/raft/wal"
-	"etcdscope/watch"
 )
 
-// Server is one etcd server: Raft, WAL, store and watchers, and what waits between them. What a crash takes
-// away is in process; disk and backend survive.
+// Server is one etcd member (etcd: EtcdServer). It owns the components, routes tasks and requests to them, and starts
+// and stops the process. A Server is not safe for concurrent use.
 type Server struct {
-	host    Host
-	config  *config.Config
-	dir     string  // for its database
-	origin  *Origin // nil: its cluster began empty
-	id      raft.ID
-	up      bool
-	paused  bool
-	down    string // why it is down
-	inc     uint32
-	disk    *disk.Disk
-	backend *mvcc.Backend
-	torn    bool
-	last    raft.View                // while down: the view from before
-	stopped *stopped                 // while down: what observers may still see of the process
-	stash   []clock.Item[event.Task] // what would have happened while paused
-	tickAt  clock.Time               // when its clock ticks next; 0: it stands still
-	clock   clock.LocalClock
-	snapDBs []snapDB // databases that came from leaders and are not in use yet
-
-	restoring *restoring // the tool that makes the data directory; nil: it does not run
-	ran       bool       // the member has run on its files
-	forced    bool       // the next start makes a cluster of one
-	joins     bool       // an empty log stays so until a leader fills it: --initial-cluster-state existing
-	byLease   bool       // as leader it trusts its lease, and answers reads without asking a majority
+	env
+	dir     DataDir
+	restore restorer
 	process
 
-	view  *state.MemberView
-	dirty bool // view is of before: Do, Deliver and every other method that changes the server say so
+	up              bool
+	paused          bool
+	downReason      string                   // empty while the member is up
+	lastRaft        raft.View                // Raft state at the time the process ended
+	deferred        []clock.Item[event.Task] // tasks that came due while paused or during the initial corruption check
+	forceNewCluster bool                     // whether the next start uses --force-new-cluster
+	leaseReads      bool                     // whether Raft was started with ReadOnlyLeaseBased
+
+	view  *state.MemberView // cached result of View
+	dirty bool              // whether view is stale; set by every exported method that changes the server
 }
 
-// process is what kill -9 takes away.
+// process holds the components whose state is in memory, and therefore lost in a crash.
 type process struct {
-	node  *raft.Node
-	wal   *wal.WAL
-	store *mvcc.Store
-	hub   *watch.Hub
-	inbox []arrival
+	startedAt clock.Time
+	recovery  *state.Recovery // for observers; nil unless this process is a restart
 
-	ready   pending // what Raft wants saved
-	syncing bool
-	storing clock.Time // when the fsync is done for which Raft waits
-	mark    disk.SyncPoint
-	late    bool // a tick fell due meanwhile
+	transport raftTransport
+	raft      raftNode
+	storage   storage
+	proposer  proposer
+	applyLoop applyLoop
+	applier   applierV3
+	state     stateMachine
+	lock      backendLock
+	batch     batchTx
+	reads     readLoop
+	readiness readiness
+	snapshots snapshotter
 
-	cutTail   bool   // its log ended in half a write when it started
-	lastWords string // etcd's panic, which ends the process after the event
+	watches     watchServer
+	leases      leaseServer
+	expirer     leaseExpirer
+	auth        authServer
+	members     clusterServer
+	maintenance maintenanceServer
 
-	receiving  []*transport.Message // snapshots whose database is being written
-	checking   bool                 // it compares its keys with the others' before it takes part
-	installing bool                 // a received database is about to replace the member's own
-
-	membership membership.Cluster
-	leaving    bool // removed: it stops soon
-	entrance   entrance
-	lead       raft.ID // the leader that heed has learnt
-
-	publishNext clock.Time // the earliest time to propose its name again
-
-	offered raft.Index // index of the newest snapshot that was offered to Raft
-	saved   raft.Index // newest snapshot file
-	saving  raft.SnapshotMeta
-
-	backups  []*api.Request // databases on their way to clients
-	purgeDue bool           // a round that removes files is scheduled
-
-	committed []raft.Entry // to apply
-	confAfter uint64       // the Ready that brought the newest configuration change of them
-	knownBy   uint64       // the event that learnt of the newest of them
-	applying  bool
-	applied   raft.Index
-	batch     bool // a backend commit is running
-	batchDue  bool // one is scheduled
-	syncDue   bool // a watch round is scheduled
-
-	waiting  []waiter // client writes that wait for their entry
-	unled    []waiter // client requests that wait for a leader
-	reads    []read   // linearizable reads on their way
-	round    readRound
-	streams  []stream // watches of clients
-	requests uint64   // counter of request IDs
-
-	began      clock.Time
-	elected    clock.Time // when it became leader last
-	leaderless int        // ticks since a leader was known
-
-	reset uint64 // the event that last started the election timer
-	beats int    // heartbeats sent to each follower in this leadership
-
-	recovery *state.Recovery  // for observers
-	lastRead state.ServedRead // for observers
-
-	upkeep
+	compactor   compactor
+	autoCompact autoCompactor
+	defrag      defragmenter
+	checker     corruptionChecker
 }
 
-// arrival is a message in the inbox with the event that brought it.
-type arrival struct {
-	Msg *transport.Message
-	By  uint64
-}
-
-// New returns a server that never ran. Its database will be in dir. o is nil unless its cluster begins with a snapshot.
-func New(id raft.ID, h Host, cfg *config.Config, dir string, o *Origin) *Server {
-	return &Server{
-		id:     id,
-		host:   h,
-		config: cfg,
-		dir:    dir,
-		origin: o,
-		disk:   disk.New(),
-		clock:  clock.NominalClock(),
-		down:   state.DownNotStarted,
+// New returns a server that has not been started. It keeps its backend database in the directory dir. origin is nil
+// for a cluster that starts empty.
+func New(id raft.ID, host Host, cfg *config.Config, dir string, origin *Origin) *Server {
+	s := &Server{
+		env:        env{id: id, host: host, config: cfg, clock: clock.NominalClock()},
+		dir:        DataDir{path: dir, origin: origin, disk: disk.New()},
+		downReason: state.DownNotStarted,
 	}
+	s.connect()
+	return s
 }
 
-// Pause stops the process as SIGSTOP does: what falls due waits, and ticks are missed.
-func (m *Server) Pause() { m.paused, m.dirty = true, true }
+// connect sets the dependencies of all components. It must be called whenever the components are copied or reset.
+func (s *Server) connect() {
+	v, dir, r, sm, lock, prop := &s.env, &s.dir, &s.raft, &s.state, &s.lock, &s.proposer
 
-// Resume lets the process go on: what fell due meanwhile happens at once, and its clock ticks again.
-func (m *Server) Resume(e *event.Event) {
-	m.paused, m.dirty = false, true
-	m.wake()
-	if !m.checking {
-		m.scheduleTick()
+	s.dir.env = v
+	s.restore.inject(v, dir)
+	s.storage.inject(v, dir)
+	s.state.inject(v, dir)
+
+	s.transport.inject(v, &s.snapshots)
+	s.raft.inject(v, &s.transport, &s.storage, s)
+	s.proposer.inject(v, r, sm, s)
+	s.applyLoop.inject(v, r, sm, lock, prop, s)
+	s.applier.inject(v, sm, prop, &s.leases, &s.auth, &s.compactor)
+	s.batch.inject(v, sm, dir, lock)
+	s.reads.inject(v, r, sm, lock, &s.auth)
+	s.readiness.inject(v, r, sm, s)
+	s.snapshots.inject(v, r, &s.storage, dir, sm, lock, s)
+
+	s.watches.inject(v, r, sm, lock)
+	s.expirer.inject(v, r, sm, prop, &s.transport, s)
+	s.leases.inject(v, r, sm, prop, &s.expirer, &s.applyLoop)
+	s.auth.inject(v, r, sm, prop, &s.batch)
+	s.members.inject(v, r, sm, prop)
+	s.maintenance.inject(v, r, sm, dir, prop)
+
+	s.compactor.inject(v, sm, lock, prop)
+	s.autoCompact.inject(v, r, sm, prop)
+	s.defrag.inject(v, sm, dir, lock, s)
+	s.checker.inject(v, r, sm, lock, prop)
+}
+
+// resetProcess discards all in-memory state.
+func (s *Server) resetProcess() {
+	s.process, s.requestSeq = process{}, 0
+	s.connect()
+}
+
+// Serve handles a client request. The response goes to Host.Respond, immediately or in a later event. The result is
+// that of Do.
+func (s *Server) Serve(req *api.Request, e *event.Event) bool {
+	return s.Do(&event.Task{Kind: event.ClientRequest, Op: req.ID, Request: req}, e)
+}
+
+// Deliver accepts a Raft message from a peer (etcd: Process). It returns false if the sender has been removed from the
+// cluster, in which case the message is ignored.
+func (s *Server) Deliver(msg *transport.Message, e *event.Event) bool {
+	switch {
+	case s.members.rejectsPeer(msg.From):
+		return false
+	case msg.Type == raft.MsgSnap:
+		s.snapshots.receive(msg, e)
+	default:
+		s.transport.enqueue(msg, e)
 	}
-	m.pushWatches(e) // a client may have become fast meanwhile
+	s.dirty = true
+	return true
 }
 
-// wake schedules the work that was put aside.
-func (m *Server) wake() {
-	for _, it := range m.stash {
-		m.host.Schedule(max(m.host.Now(), it.At), it.What)
-	}
-	m.stash = nil
-}
-
-// Serve takes a client's request in. The host gets the answer for the client, now or later.
-func (m *Server) Serve(r *api.Request, e *event.Event) bool {
-	return m.Do(&event.Task{Kind: event.ClientRequest, Op: r.ID, Request: r}, e)
-}
-
-// Do does what is due and notes in e what came of it; it is false when nothing did. A paused server does it later.
-func (m *Server) Do(w *event.Task, e *event.Event) bool {
-	if m.defers(w) {
-		m.stash = append(m.stash, clock.Item[event.Task]{At: m.host.Now(), What: *w})
+// Do runs a task that is due and records the outcome in e. It reports whether anything happened. A paused server
+// defers the task until it is resumed.
+func (s *Server) Do(task *event.Task, e *event.Event) bool {
+	if s.mustDefer(task) {
+		s.deferred = append(s.deferred, clock.Item[event.Task]{At: s.now(), What: *task})
 		return false
 	}
-	done := m.work(w, e)
-	m.dirty = true
-	return m.StopOnFatalError(e) || done
+	happened, err := s.run(task, e)
+	if err != nil {
+		s.fatal(err, e)
+		happened = true
+	}
+	s.dirty = true
+	return s.StopOnFatalError(e) || happened
 }
 
-// work is Do for a server that is not paused.
-func (m *Server) work(w *event.Task, e *event.Event) bool {
-	switch w.Kind {
+// run passes a task to the component that handles it. An error is fatal to the process.
+func (s *Server) run(task *event.Task, e *event.Event) (happened bool, err error) {
+	switch task.Kind {
 	case event.ClientRequest:
-		m.limit(w, e)
-		m.serve(w.Request, e)
-		return true
+		s.startRequestTimer(task, e)
+		s.serve(task.Request, e)
 	case event.RequestTimeout:
-		return m.requestTimeout(w, e)
+		return s.requestTimeout(task.Request, e), nil
 	case event.Tick:
-		return m.tick(w, e)
+		return s.tick(task, e), nil
 	case event.Handle:
-		return m.handle(e)
-	case event.WALWrite:
-		return m.write(e)
-	case event.FsyncStart:
-		return m.fsyncStart(e)
-	case event.FsyncDone:
-		return m.fsyncDone(e)
-	case event.Apply:
-		return m.apply(e)
-	case event.BatchStart:
-		return m.batchStart(e)
-	case event.BatchDone:
-		return m.batchDone(e)
-	case event.WatchSync:
-		return m.watchSync(e)
-	case event.SnapshotReceived:
-		return m.snapshotReceived(w, e)
-	case event.SnapshotInstall:
-		return m.install(e)
+		return s.raft.step(e), nil
 	case event.PeerReport:
-		return m.peerReport(w, e)
-	case event.MemberStop:
-		return m.stop(e)
-	case event.SnapshotSave:
-		return m.snapshotSave(e)
-	case event.FilePurge:
-		return m.purge(e)
-	case event.ProgressRequest:
-		return m.progress(w, e)
-	case event.SnapshotDone:
-		return m.snapshotDone(e)
-	case event.RestoreStep:
-		return m.restoreStep(e)
+		s.raft.reportDelivery(task.Msg, task.Arrived, e)
 	case event.DeferredCommand:
-		m.Campaign(e)
-		return true
-	}
-	return m.doUpkeep(w, e)
-}
-
-// after plans work for a while from now.
-func (m *Server) after(d clock.Time, w event.Task) { m.host.Schedule(m.host.Now()+d, w) }
-
-// Clone copies the server for another host. It is copy-on-write, like the store, the log and the watchers in it.
-func (m *Server) Clone(h Host) (*Server, error) {
-	n := *m
-	n.host = h
-	n.disk = m.disk.Clone()
-	if m.backend != nil {
-		backend, err := m.backend.Clone()
-		if err != nil {
-			return nil, err
+		s.Campaign(e)
+	case event.WALWrite:
+		err = s.raft.save(e)
+	case event.FsyncStart:
+		s.raft.startFsync(e)
+	case event.FsyncDone:
+		err = s.raft.finishFsync(e)
+	case event.Apply:
+		return s.applyLoop.applyNext(e), nil
+	case event.BatchStart:
+		return s.batch.startCommit(e), nil
+	case event.BatchDone:
+		if s.batch.finishCommit(e) {
+			s.backendUnlocked(e)
 		}
-		n.backend = backend
-		n.mount()
+	case event.WatchSync:
+		return s.watches.sync(e), nil
+	case event.ProgressRequest:
+		return s.watches.progress(task, e), nil
+	default:
+		return s.runBackground(task, e)
 	}
-	n.restoring = m.restoring.clone(n.disk)
-	n.stash = slices.Clone(m.stash)
-	n.view, n.dirty = nil, true
-	if m.up {
-		n.node = m.node.Clone()
-		n.wal = m.wal.Clone(n.disk)
-		n.store = m.store.Clone(n.backend)
-		n.hub = m.hub.Clone(n.store)
-	}
-	n.inbox, n.receiving = slices.Clone(m.inbox), slices.Clone(m.receiving)
-	n.committed = slices.Clone(m.committed)
-	n.waiting, n.unled = slices.Clone(m.waiting), slices.Clone(m.unled)
-	n.reads, n.streams = slices.Clone(m.reads), slices.Clone(m.streams)
-	n.upkeep = m.upkeep.clone()
-	return &n, nil
+	return true, err
 }
+
+// runBackground is the part of run for tasks that are not on the path of a read or write.
+func (s *Server) runBackground(task *event.Task, e *event.Event) (happened bool, err error) {
+	switch task.Kind {
+	case event.SnapshotSave:
+		return s.snapshots.save(e)
+	case event.SnapshotDone:
+		return true, s.snapshots.finishSave(e)
+	case event.SnapshotReceived:
+		s.snapshots.finishReceive(task.Msg, e)
+		s.transport.enqueue(task.Msg, e)
+		return true, nil
+	case event.SnapshotInstall:
+		return s.snapshots.install(e)
+	case event.FilePurge:
+		return s.storage.purge(e)
+	case event.RestoreStep:
+		return true, s.restoreStep(e)
+	case event.MemberStop:
+		e.Err = apierr.ErrMemberRemoved.Error()
+		s.kill(state.DownRemoved, e.ID)
+		return true, nil
+	case event.LeaseCheck:
+		return s.expirer.check(e), nil
+	case event.LeaseExpire:
+		return s.expirer.revokeExpired(e), nil
+	case event.CompactBatch:
+		return s.compactor.step(e), nil
+	case event.AutoCompact:
+		return s.autoCompact.run(e), nil
+	case event.DefragStep:
+		return s.defrag.step(e), nil
+	case event.CorruptCheck:
+		return s.checker.onTimer(task, e), nil
+	case event.InitialCheck:
+		return s.finishInitialCheck(e), nil
+	case event.PeerRequest, event.PeerResponse:
+		return s.servePeer(task, e), nil
+	}
+	return false, nil
+}
+
+// servePeer handles a peer message that bypasses Raft; etcd sends these over HTTP. A message that carries a client
+// request is about a lease, and any other belongs to a corruption check.
+func (s *Server) servePeer(task *event.Task, e *event.Event) bool {
+	switch isLease := task.Request != nil; {
+	case task.Kind == event.PeerRequest && isLease:
+		s.leases.serveQuery(&leaseQuery{Request: task.Request, from: task.From}, e)
+	case task.Kind == event.PeerRequest:
+		s.checker.serveHash(task, e)
+	case isLease:
+		s.leases.relayResponse(task, e)
+	default:
+		return s.checker.receiveHash(task, e)
+	}
+	return true
+}
+
+// tick advances Raft's logical clock and runs the retries that are driven by it. A paused member misses its ticks.
+func (s *Server) tick(task *event.Task, e *event.Event) bool {
+	if !task.Late {
+		if s.paused || !s.raft.tickDue() {
+			return false // scheduled before a pause or a change of the clock rate
+		}
+		s.raft.scheduleTick()
+		if s.raft.postponeTick() {
+			e.Note.Code = event.WaitingForDisk
+			return true
+		}
+	}
+	s.raft.tick(e)
+	s.reads.retry()
+	s.readiness.publish(e)
+	s.raft.processReady(e)
+	s.watches.monitorLeader(e)
+	return true
+}
+
+// Pause suspends the process as SIGSTOP does: tasks are deferred, and ticks are missed.
+func (s *Server) Pause() { s.paused, s.dirty = true, true }
+
+// Resume continues a paused process. Deferred tasks run immediately, and ticks start again.
+func (s *Server) Resume(e *event.Event) {
+	s.paused, s.dirty = false, true
+	s.rescheduleDeferred()
+	if !s.checker.initial {
+		s.raft.scheduleTick()
+	}
+	s.watches.flush(e) // a slow client may have started reading again
+}
+
+// mustDefer reports whether task has to wait because the member is paused or is running its initial corruption check.
+func (s *Server) mustDefer(task *event.Task) bool {
+	return s.paused && (task.Kind != event.Tick || task.Late) ||
+		s.checker.initial && task.Kind != event.PeerResponse && task.Kind != event.InitialCheck
+}
+
+// rescheduleDeferred hands the deferred tasks back to the Host.
+func (s *Server) rescheduleDeferred() {
+	for _, item := range s.deferred {
+		s.host.Schedule(max(s.now(), item.At), item.What)
+	}
+	s.deferred = nil
+}
+
+// Expects reports whether a task that was scheduled by the given incarnation should still be passed to Do.
+func (s *Server) Expects(task *event.Task, incarnation uint32) bool {
+	if task.Kind == event.RestoreStep {
+		return s.restore.running && s.restore.startedBy == task.Generation
+	}
+	return s.up && s.incarnation == incarnation
+}
+
+// Defers reports whether Do would currently make no progress on task, because the server is paused or is running its
+// initial corruption check.
+func (s *Server) Defers(task *event.Task) bool { return s.paused || s.mustDefer(task) }

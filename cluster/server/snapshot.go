@@ -1,210 +1,195 @@
 package server
 
 import (
-	"fmt"
 	"slices"
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
-	"etcdscope/cluster/membership"
 	"etcdscope/cluster/transport"
 	"etcdscope/mvcc"
 	"etcdscope/raft"
 	"etcdscope/raft/snap"
 )
 
-// memorySnapshots is after how many entries etcd offers a new snapshot to followers that are behind. It costs nothing:
-// the database is copied when the snapshot is sent.
-const memorySnapshots = 100
+// snapshotter creates snapshots of the state machine, sends them to followers, and installs those from the leader.
+type snapshotter struct {
+	*env
+	raft    *raftNode
+	storage *storage
+	dir     *DataDir
+	state   *stateMachine
+	lock    *backendLock
+	handler snapshotHandler
 
-// snapDB is a database that came from a leader and has not replaced the member's own yet (etcd's NNN.snap.db).
-type snapDB struct {
-	index raft.Index
-	file  *mvcc.Backend
+	memoryIndex raft.Index           // index of the latest snapshot given to Raft
+	saving      raft.SnapshotMeta    // the snapshot being written to disk; Index is 0 if there is none
+	receiving   []*transport.Message // snapshot messages whose database is being written to disk
+	installing  bool                 // whether a SnapshotInstall task is pending
 }
 
-func (d *snapDB) name() string { return snap.DBName(d.index) }
+// snapshotHandler is notified during the installation of a snapshot from the leader.
+type snapshotHandler interface {
+	// stateReplaced is called when the state machine has been replaced, to discard what referred to the old one.
+	stateReplaced(index raft.Index, e *event.Event)
+	// snapshotApplied is called when the Ready loop is running again. removedBefore lists the members that were known
+	// to be removed before the snapshot.
+	snapshotApplied(removedBefore []uint64, e *event.Event)
+}
 
-// offer lets Raft send a snapshot of what is applied, and discards old entries. It keeps the newest ones, so that a
-// follower that is not far behind can still get them one by one. While a follower receives a snapshot it discards
-// nothing, or the follower would need the next snapshot as soon as it has this one.
-func (m *Server) offer() {
-	every := min(memorySnapshots, m.config.Flags.EntriesPerSnapshot())
-	if int(m.applied-m.offered) <= every {
+// memorySnapshotCount is the number of entries between etcd's in-memory snapshots. These are cheap, because the
+// database is copied only when a snapshot is sent.
+const memorySnapshotCount = 100
+
+func (s *snapshotter) inject(
+	v *env, r *raftNode, st *storage, dir *DataDir, sm *stateMachine, lock *backendLock, h snapshotHandler,
+) {
+	s.env, s.raft, s.storage, s.dir, s.state, s.lock, s.handler = v, r, st, dir, sm, lock, h
+}
+
+func (s *snapshotter) unshare() { s.receiving = slices.Clone(s.receiving) }
+
+// currentMeta returns the metadata for a snapshot at the applied index. It looks up the configuration at that index,
+// because Raft may already use a later one if raft.Rules.ConfigOnAppend is set.
+func (s *snapshotter) currentMeta() raft.SnapshotMeta {
+	status, applied := s.raft.status(), s.state.applied
+	return raft.SnapshotMeta{Index: applied, Term: raft.Term(s.state.kv.ConsistentTerm()), Conf: status.ConfAt(applied)}
+}
+
+// snapshotToMemory gives Raft a new snapshot if enough entries have been applied, and compacts the Raft log.
+//
+// The most recent entries are kept so that a slightly lagging follower can catch up without a snapshot. Nothing is
+// compacted while a snapshot is being sent, or the follower would need another one immediately afterwards.
+func (s *snapshotter) snapshotToMemory() {
+	applied := s.state.applied
+	if int(applied-s.memoryIndex) <= min(memorySnapshotCount, s.config.Flags.EntriesPerSnapshot()) {
 		return
 	}
-	m.node.OfferSnapshot(m.snapshotNow())
-	m.offered = m.applied
+	s.raft.node.OfferSnapshot(s.currentMeta())
+	s.memoryIndex = applied
 	sending := func(p raft.Progress) bool {
-		return p.State == raft.SnapshotSend && m.config.On(config.RuleKeepWhileSending)
+		return p.State == raft.SnapshotSend && s.ruleOn(config.RuleKeepWhileSending)
 	}
-	keep := raft.Index(m.config.Flags.CatchUp())
-	if !m.config.On(config.RuleKeepCatchUp) {
+	keep := raft.Index(s.config.Flags.CatchUp())
+	if !s.ruleOn(config.RuleKeepCatchUp) {
 		keep = 0
 	}
-	if m.applied > keep && !slices.ContainsFunc(m.node.View().Progress, sending) {
-		m.node.Compact(m.applied - keep)
+	if applied > keep && !slices.ContainsFunc(s.raft.status().Progress, sending) {
+		s.raft.node.Compact(applied - keep)
 	}
 }
 
-// attach puts the state machine into a snapshot message: not as of the index that Raft offered, but as of now (etcd
-// createMergedSnapshotMessage).
-func (m *Server) attach(msg *transport.Message) error {
-	if m.defrag != nil {
-		return mvcc.ErrDefragmenting // Raft tries again
+// scheduleSave schedules a snapshot to disk if more than --snapshot-count entries were applied since the last one.
+func (s *snapshotter) scheduleSave(e *event.Event) {
+	if s.saving.Index > 0 || int(s.state.applied-s.storage.snapshotIndex) <= s.config.Flags.EntriesPerSnapshot() {
+		return
 	}
-	file, err := m.store.Snapshot()
+	s.saving.Index = s.state.applied
+	s.after(0, event.Task{Kind: event.SnapshotSave, Cause: e.ID})
+}
+
+// save writes the snapshot file. It commits the backend first, so that the database is never older than the snapshot.
+func (s *snapshotter) save(e *event.Event) (bool, error) {
+	if s.lock.held() || s.installing {
+		s.after(s.config.Timing.Fsync, event.Task{Kind: event.SnapshotSave, Cause: e.Causes[0]})
+		return false, nil
+	}
+	if s.state.kv.Commit() != nil {
+		return true, nil // the store keeps the error, and the process ends after this event
+	}
+	s.saving = s.currentMeta()
+	e.Payload = &event.Snapshot{Term: s.saving.Term, Index: s.saving.Index}
+	if err := s.storage.writeSnapshotFile(&raft.Snapshot{Meta: s.saving, Data: s.state.cluster.Encode()}); err != nil {
+		return true, err
+	}
+	if !s.ruleOn(config.RuleSnapshotFileFirst) {
+		if err := s.storage.writeSnapshotRecord(s.saving); err != nil {
+			return true, err
+		}
+		if err := s.storage.release(s.saving.Index, e.ID); err != nil {
+			return true, err
+		}
+	}
+	s.after(s.dir.fsyncTime(snapFiles), event.Task{Kind: event.SnapshotDone, Cause: e.ID})
+	return true, nil
+}
+
+// finishSave records the snapshot in the WAL once its file is durable, and releases older files.
+func (s *snapshotter) finishSave(e *event.Event) error {
+	meta := s.saving
+	s.saving = raft.SnapshotMeta{}
+	e.Payload = &event.Snapshot{Term: meta.Term, Index: meta.Index}
+	if meta.Index <= s.storage.snapshotIndex { // superseded by a snapshot from the leader
+		return nil
+	}
+	if err := s.storage.recordSnapshot(meta); err != nil {
+		return err
+	}
+	return s.storage.release(meta.Index, e.ID)
+}
+
+// mergeSnapshot attaches the database to an outgoing MsgSnap (etcd: createMergedSnapshotMessage). The database is at
+// the applied index, which may be later than the snapshot that Raft chose, so the metadata is replaced too.
+func (s *snapshotter) mergeSnapshot(msg *transport.Message) error {
+	if s.lock.defragmenting {
+		return mvcc.ErrDefragmenting
+	}
+	db, err := s.state.kv.Snapshot()
 	if err != nil {
 		return err
 	}
 	meta := msg.Snapshot.Meta
-	if m.config.On(config.RuleSnapshotOfNow) {
-		meta = m.snapshotNow()
+	if s.ruleOn(config.RuleSnapshotOfNow) {
+		meta = s.currentMeta()
 	}
-	msg.Snapshot = &raft.Snapshot{Meta: meta, Data: m.membership.Encode()}
-	msg.Database, msg.Size = file, file.Size()
+	msg.Snapshot = &raft.Snapshot{Meta: meta, Data: s.state.cluster.Encode()}
+	msg.Database, msg.Size = db, db.Size()
 	return nil
 }
 
-// Deliver brings a message of Raft. It is false when the server ignores the sender, because that member was removed.
-func (m *Server) Deliver(msg *transport.Message, e *event.Event) bool {
-	switch {
-	case m.shutsOut(msg.From):
-		return false
-	case msg.Type == raft.MsgSnap:
-		m.receive(msg, e)
-	default:
-		m.arrives(msg, e)
-	}
-	m.dirty = true
-	return true
+// receive starts writing the database of an incoming MsgSnap to disk.
+func (s *snapshotter) receive(msg *transport.Message, e *event.Event) {
+	s.receiving = append(s.receiving, msg)
+	s.after(s.dir.fsyncTime(snapFiles), event.Task{Kind: event.SnapshotReceived, Msg: msg, Cause: e.ID})
 }
 
-// arrives puts a message into the inbox.
-func (m *Server) arrives(msg *transport.Message, e *event.Event) {
-	m.inbox = append(m.inbox, arrival{msg, e.ID})
-	m.after(m.config.Timing.Handle, event.Task{Kind: event.Handle, Cause: e.ID})
+// finishReceive is called when the database is durable. Only after that may the message be passed to Raft.
+func (s *snapshotter) finishReceive(msg *transport.Message, e *event.Event) {
+	s.receiving = slices.DeleteFunc(s.receiving, func(m *transport.Message) bool { return m == msg })
+	index := msg.Snapshot.Meta.Index
+	s.dir.saveSnapDB(index, msg.Database)
+	e.Payload, e.Note = &event.Snapshot{Index: index}, event.Note{Code: event.FilesChanged, Text: snap.DBName(index)}
 }
 
-// receive takes in a snapshot: its database goes to a file of its own first.
-func (m *Server) receive(msg *transport.Message, e *event.Event) {
-	m.receiving = append(m.receiving, msg)
-	m.after(m.fsyncTime(snapFiles), event.Task{Kind: event.SnapshotReceived, Msg: msg, Cause: e.ID})
-}
-
-// snapshotReceived is the moment at which that file is durable: only now Raft gets the message.
-func (m *Server) snapshotReceived(w *event.Task, e *event.Event) bool {
-	msg := w.Msg
-	m.receiving = slices.DeleteFunc(m.receiving, func(x *transport.Message) bool { return x == msg })
-	db := snapDB{msg.Snapshot.Meta.Index, msg.Database}
-	at := slices.IndexFunc(m.snapDBs, func(d snapDB) bool { return d.index == db.index })
-	if at >= 0 {
-		m.snapDBs = slices.Clone(m.snapDBs)
-		m.snapDBs[at] = db
-	} else {
-		m.snapDBs = append(slices.Clip(m.snapDBs), db)
-	}
-	e.Payload, e.Note = &event.Snapshot{Index: db.index}, event.Note{Code: event.FilesChanged, Text: db.name()}
-	m.arrives(msg, e)
-	return true
-}
-
-// peerReport tells Raft what became of a message that the server sent.
-func (m *Server) peerReport(w *event.Task, e *event.Event) bool {
-	report := &event.PeerStatus{Peer: w.Msg.To}
-	e.Payload = report
-	if w.Msg.Type == raft.MsgSnap {
-		report.Snapshot = w.Msg.Snapshot.Meta.Index
-		m.node.ReportSnapshot(w.Msg.To, w.Arrived)
-		e.Note.Code = event.SnapshotArrived
-		if !w.Arrived {
-			e.Note.Code = event.SnapshotStreamFailed
-		}
-	} else {
-		m.node.ReportUnreachable(w.Msg.To)
-		e.Note.Code = event.Unreachable
-	}
-	m.drain(e)
-	return true
-}
-
-// wantInstall schedules the replacement of the member's database by the received one. The WAL must say so durably
-// before, commit index included: a member does not start on a database that is newer than its log. A running backend
-// commit ends first.
-func (m *Server) wantInstall(by uint64) {
-	if m.installing || m.batch || m.defrag != nil || m.ready.snapshot == nil || !m.ready.durable {
+// scheduleInstall schedules the installation of a received snapshot, if the backend is free. The WAL must have recorded
+// the snapshot and its commit index first, because a member cannot start with a database that is newer than its log.
+func (s *snapshotter) scheduleInstall(cause uint64) {
+	if snapshot, durable := s.raft.snapshotToInstall(); s.installing || s.lock.held() || snapshot == nil || !durable {
 		return
 	}
-	m.installing = true
-	m.after(m.config.Timing.Apply, event.Task{Kind: event.SnapshotInstall, Cause: by})
+	s.installing = true
+	s.after(s.config.Timing.Apply, event.Task{Kind: event.SnapshotInstall, Cause: cause})
 }
 
-// install replaces the state machine (etcd applySnapshot): the file is renamed, index, watchers and membership are read
-// anew. Whatever was committed before and not applied is in it.
-func (m *Server) install(e *event.Event) bool {
-	m.installing = false
-	if m.batch || m.defrag != nil || m.ready.snapshot == nil {
-		return false
+// install replaces the state machine with the received database and unblocks the Ready loop (etcd: applySnapshot).
+func (s *snapshotter) install(e *event.Event) (bool, error) {
+	s.installing = false
+	snapshot, _ := s.raft.snapshotToInstall()
+	if s.lock.held() || snapshot == nil {
+		return false, nil
 	}
-	meta, removed := m.ready.snapshot.Meta, m.membership.Removed
-	snapshot := &event.Snapshot{Term: meta.Term, Index: meta.Index}
-	e.Payload = snapshot
-	if err := m.takeDB(meta.Index); err != nil {
-		m.fail("backend: ", err, e)
-		return true
+	index, removedBefore := snapshot.Meta.Index, s.state.cluster.Removed
+	installed := &event.Snapshot{Term: snapshot.Meta.Term, Index: index}
+	e.Payload = installed
+	if err := s.state.applySnapshot(index); err != nil {
+		return true, backendError(err)
 	}
-	m.hub.Restore(m.store)
-	m.wantCompact(e.ID)
-	m.committed = slices.DeleteFunc(slices.Clone(m.committed), func(x raft.Entry) bool { return x.Index <= meta.Index })
-	m.applied, m.offered, m.batchDue = meta.Index, meta.Index, false
-	snapshot.Rev = m.store.Revision()
-	if m.releaseFiles(meta.Index, e); !m.up {
-		return true
+	s.memoryIndex, installed.Rev = index, s.state.kv.Revision()
+	s.handler.stateReplaced(index, e)
+	if err := s.storage.release(index, e.ID); err != nil {
+		return true, err
 	}
-	m.finish(e)
-	m.drain(e)
-	m.afterConf(removed, e)
-	m.serveReads(e)
-	m.serveEarly(e)
-	m.pushWatches(e)
-	m.wantApply()
-	return true
-}
-
-// takeDB makes a received database the member's own.
-func (m *Server) takeDB(index raft.Index) error {
-	at := slices.IndexFunc(m.snapDBs, func(d snapDB) bool { return d.index == index })
-	if at < 0 {
-		missing := snapDB{index: index}
-		return fmt.Errorf(
-			"the db file is older than the snapshot at index %d, and %s is missing",
-			index,
-			missing.name(),
-		)
-	}
-	file, err := m.snapDBs[at].file.Clone() // the message may be delivered again
-	if err != nil {
-		return err
-	}
-	if err := m.backend.Close(); err != nil {
-		return err
-	}
-	m.backend = file
-	if err := m.openStore(); err != nil {
-		return err
-	}
-	m.snapDBs = slices.DeleteFunc(slices.Clone(m.snapDBs), func(d snapDB) bool { return d.index <= index })
-	return nil
-}
-
-// openStore reads what the database file holds.
-func (m *Server) openStore() (err error) {
-	m.mount()
-	if m.store, err = mvcc.OpenWith(m.backend, m.config.RuleSet().Mvcc); err != nil {
-		return err
-	}
-	if m.membership, err = membership.Load(m.store); err != nil {
-		return err
-	}
-	return m.openUpkeep()
+	s.raft.advance(e)
+	s.raft.processReady(e)
+	s.handler.snapshotApplied(removedBefore, e)
+	return true, nil
 }

@@ -1,189 +1,195 @@
 package server
 
 import (
+	"errors"
 	"fmt"
 
 	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/event"
 	"etcdscope/cluster/membership"
 	"etcdscope/raft"
 	"etcdscope/raft/wal"
-	"etcdscope/watch"
 )
 
-// Start starts the server, from an empty data directory if it has never run. If it does not come up, Down says why. by
-// is the event that asks for it.
-func (m *Server) Start(by uint64) {
-	m.torn, m.dirty = false, true
-	if m.backend == nil {
-		if m.NeedsRestore() {
-			m.beginRestore(by)
+// maxSizePerMsg is etcd's limit, in bytes, on the entries in one MsgApp.
+const maxSizePerMsg = 1 << 20
+
+// Start starts the member, creating or restoring its data directory if it has none. If the member does not come up,
+// DownReason returns the reason.
+func (s *Server) Start(cause uint64) {
+	s.dir.tornWrite, s.dirty = false, true
+	if s.dir.backend == nil {
+		if s.NeedsRestore() {
+			s.startRestore(cause)
 			return
 		}
-		if err := m.format(); err != nil {
-			m.FailStart(err.Error())
+		if err := s.dir.create(); err != nil {
+			s.FailStart(err.Error())
 			return
 		}
 	}
-	m.boot(by)
+	s.boot(cause)
 }
 
-// Wiped says whether the server has run, but its disk has no log any more.
-func (m *Server) Wiped() bool { return m.ran && !wal.Exist(m.disk) }
-
-// AbortStart ends the server's process before it has done anything.
-func (m *Server) AbortStart(why string) {
-	m.inc++
-	m.FailStart(why)
+// FailStart leaves the member down with the given reason.
+func (s *Server) FailStart(reason string) {
+	s.up, s.dir.tornWrite, s.downReason, s.dirty = false, false, reason, true
+	s.resetProcess()
 }
 
-// RepairedWAL says whether the server runs on a log whose end was half written when it started.
-func (m *Server) RepairedWAL() bool { return m.up && m.cutTail }
-
-// boot boots the member from its disk, as etcd does: WAL, then backend, then Raft from where the store is.
-// A disk that cannot be trusted leaves the member down with the reason.
-func (m *Server) boot(by uint64) {
-	m.inc++
-	m.up, m.paused, m.down = true, false, ""
-	m.process = process{began: m.host.Now()}
-	again := m.ran && wal.Exist(m.disk)
-	if !wal.Exist(m.disk) {
-		if m.NeedsRestore() {
-			m.FailStart(unfinished(m.id, "there is no WAL"))
-			return
-		}
-		if err := m.formatAgain(); err != nil {
-			m.FailStart(err.Error())
-			return
-		}
-	}
-	log, found, err := m.openLog()
-	if err != nil {
-		m.FailStart("WAL: " + err.Error())
-		return
-	}
-	m.cutTail = found.Repaired != nil
-	if found.Metadata != m.metadata() {
-		m.FailStart(
-			fmt.Sprintf("WAL: it is that of member %x in cluster %x", found.Metadata.NodeID, found.Metadata.ClusterID),
-		)
-		return
-	}
-	if err := m.recoverStore(found.Snapshot.Index); err != nil {
-		m.FailStart("backend: " + err.Error())
-		return
-	}
-	if m.membership.IsIDRemoved(m.id) {
-		m.FailStart(apierr.ErrMemberRemoved.Error())
-		return
-	}
-	if found.Snapshot.Index == 0 {
-		found.Snapshot.Conf = m.firstConf()
-	}
-	forced := m.forced && again
-	if m.forced = false; forced {
-		if err := m.forceNew(log, &found); err != nil {
-			m.FailStart(err.Error())
-			return
-		}
-	}
-	conf, err := m.storedConf()
-	if err != nil {
-		m.FailStart("backend: " + err.Error())
-		return
-	}
-	m.applied = max(m.startsAt(&found), found.Snapshot.Index)
-	m.saved, m.offered = found.Snapshot.Index, found.Snapshot.Index
-	m.entrance.again = again
-	node, err := m.newNode(raft.Persisted{
-		HardState: found.HardState,
-		Snapshot:  found.Snapshot,
-		Entries:   found.Entries,
-		Applied:   m.applied,
-		Conf:      conf,
-	})
-	if err != nil {
-		m.FailStart(m.unfitLog(log, err))
-		return
-	}
-	m.node, m.wal, m.ran, m.byLease = node, log, true, m.config.Flags.ReadOnly() == raft.ReadOnlyLease
-	m.stopped, m.recovery = nil, m.observeRecovery(&found, again)
-	m.hub = watch.New(m.store, watch.Config{Rules: m.config.RuleSet().Watch})
-	if again && m.config.Flags.InitialCorruptCheck {
-		m.initialCheck(by)
-		return
-	}
-	m.takePart(by)
+// AbortStart is like FailStart for a process that exits before it opens its data directory. It counts as an
+// incarnation.
+func (s *Server) AbortStart(reason string) {
+	s.incarnation++
+	s.FailStart(reason)
 }
 
-// storedConf returns the configuration that the database holds.
-func (m *Server) storedConf() (*raft.ConfState, error) {
-	conf, err := membership.LoadConfState(m.store)
+// SetForceNewCluster sets --force-new-cluster for the next start, which then forms a single-member cluster from the
+// existing data.
+func (s *Server) SetForceNewCluster(force bool) { s.forceNewCluster = force }
+
+// boot starts a new process on the data directory.
+func (s *Server) boot(cause uint64) {
+	s.incarnation++
+	s.up, s.paused, s.downReason = true, false, ""
+	s.resetProcess()
+	s.startedAt = s.now()
+	restarted := s.dir.used && s.dir.hasWAL()
+	err := s.recover(restarted)
+	switch {
+	case err != nil:
+	case restarted && s.config.Flags.InitialCorruptCheck:
+		err = s.checker.startInitialCheck(cause)
+	default:
+		s.startTimers(cause)
+	}
+	if err != nil {
+		s.FailStart(err.Error())
+	}
+}
+
+// recover rebuilds the process from disk in etcd's order: the WAL, then the backend, then Raft.
+func (s *Server) recover(restarted bool) error {
+	if !s.dir.hasWAL() {
+		if s.NeedsRestore() {
+			return incompleteRestoreError(s.id, errors.New("there is no WAL"))
+		}
+		if err := s.dir.recreate(); err != nil {
+			return err
+		}
+	}
+	log, err := s.storage.open()
+	if err != nil {
+		return err
+	}
+	if err := s.state.open(log.Snapshot.Index); err != nil {
+		return backendError(err)
+	}
+	if s.IsIDRemoved(s.id) {
+		return apierr.ErrMemberRemoved
+	}
+	if log.Snapshot.Index == 0 {
+		log.Snapshot.Conf = s.dir.initialConfState()
+	}
+	force := s.forceNewCluster && restarted
+	s.forceNewCluster = false
+	if force {
+		if err := forceNewCluster(s.id, s.storage.wal, &log, raft.Index(s.state.kv.ConsistentIndex())); err != nil {
+			return err
+		}
+	}
+	s.state.applied = max(s.appliedIndexAtStart(&log), log.Snapshot.Index)
+	s.snapshots.memoryIndex, s.readiness.restarted = log.Snapshot.Index, restarted
+	if s.raft.node, err = s.newRaftNode(&log); err != nil {
+		return err
+	}
+	s.dir.used, s.leaseReads = true, s.config.Flags.ReadOnly() == raft.ReadOnlyLease
+	s.dir.stopped = nil
+	if restarted {
+		s.recovery = s.describeRecovery(&log)
+	}
+	return nil
+}
+
+// appliedIndexAtStart returns the index after which entries are replayed. That is the backend's consistent index,
+// unless a rule is disabled.
+func (s *Server) appliedIndexAtStart(log *wal.Recovered) raft.Index {
+	consistent := raft.Index(s.state.kv.ConsistentIndex())
+	switch {
+	case !s.ruleOn(config.RuleConsistentIndex):
+		return min(consistent, log.Snapshot.Index)
+	case !s.ruleOn(config.RuleReplayLog):
+		return max(consistent, log.HardState.Commit)
+	}
+	return consistent
+}
+
+// newRaftNode starts Raft from the recovered log and the configuration in the backend.
+func (s *Server) newRaftNode(log *wal.Recovered) (*raft.Node, error) {
+	conf, err := membership.LoadConfState(s.state.kv)
 	if err == nil {
 		err = membership.ValidateConfState(conf)
 	}
-	return conf, err
-}
-
-// newNode starts Raft on what the disk has. Switched-off rules excuse an impossible log only if the member has run
-// before: else the cause is a restore that did not end.
-func (m *Server) newNode(found raft.Persisted) (*raft.Node, error) {
-	if m.NeedsRestore() {
-		if err := found.Validate(); err != nil {
-			return nil, err
-		}
+	if err != nil {
+		return nil, backendError(err)
 	}
-	return raft.New(m.raftConfig(), found)
-}
-
-// unfitLog says why Raft does not begin with what the log holds.
-func (m *Server) unfitLog(log *wal.WAL, err error) string {
-	file, _ := log.Tail()
-	why := fmt.Sprintf("raft: %s: %v", file, err)
-	if m.NeedsRestore() {
-		return unfinished(m.id, why)
+	persisted := raft.Persisted{
+		HardState: log.HardState, Snapshot: log.Snapshot, Entries: log.Entries, Applied: s.state.applied, Conf: conf,
 	}
-	return why
-}
-
-// takePart starts the member's clock and all that is done from time to time.
-func (m *Server) takePart(by uint64) {
-	m.scheduleTick()
-	m.wantPurge(0)
-	m.beginUpkeep(by)
-}
-
-// recoverStore opens the database. One that is older than the snapshot in the WAL was to be replaced when the member
-// died: the received one takes its place now, or entries would be missing for ever (etcd recoverSnapshotBackend).
-func (m *Server) recoverStore(snapshot raft.Index) error {
-	if err := m.openStore(); err != nil || raft.Index(m.store.ConsistentIndex()) >= snapshot {
-		return err
+	// With rules disabled, raft.New tolerates an inconsistent log. If the member has never run, the cause can only be
+	// an interrupted restore, which must be reported.
+	if s.NeedsRestore() {
+		err = persisted.Validate()
 	}
-	if !m.config.On(config.RuleDatabaseCovers) {
-		return nil
+	var node *raft.Node
+	if err == nil {
+		node, err = raft.New(raftConfig(s.id, s.config), persisted)
 	}
-	return m.takeDB(snapshot)
+	if err == nil {
+		return node, nil
+	}
+	err = fmt.Errorf("raft: %s: %w", s.storage.tail(), err)
+	if s.NeedsRestore() {
+		err = incompleteRestoreError(s.id, err)
+	}
+	return nil, err
 }
 
-// FailStart leaves the server down, for the reason that Down tells.
-func (m *Server) FailStart(why string) {
-	m.up, m.torn, m.down, m.process, m.dirty = false, false, why, process{}, true
-}
-
-// maxSizePerMsg is how many bytes of entries etcd puts into one append message.
-const maxSizePerMsg = 1 << 20
-
-func (m *Server) raftConfig() raft.Config {
-	t := m.config.Timing
-	seed := m.config.Seed
+func raftConfig(id raft.ID, cfg *config.Config) raft.Config {
+	t, seed := cfg.Timing, cfg.Seed
 	return raft.Config{
-		ID: m.id, ElectionTick: t.ElectionMin, HeartbeatTick: t.Heartbeat,
+		ID: id, ElectionTick: t.ElectionMin, HeartbeatTick: t.Heartbeat,
 		Timeout: func(id raft.ID, term raft.Term) int {
-			draw := clock.Rand(seed, clock.ForElection, uint64(id), uint64(term), 0)
-			return int(clock.InRange(draw, int64(t.ElectionMin), int64(t.ElectionMax)))
+			random := clock.Rand(seed, clock.ForElection, uint64(id), uint64(term), 0)
+			return int(clock.InRange(random, int64(t.ElectionMin), int64(t.ElectionMax)))
 		},
-		PreVote: true, CheckQuorum: true, ReadOnly: m.config.Flags.ReadOnly(), MaxSizePerMsg: maxSizePerMsg,
-		Rules: m.config.RuleSet().Raft,
+		PreVote: true, CheckQuorum: true, ReadOnly: cfg.Flags.ReadOnly(), MaxSizePerMsg: maxSizePerMsg,
+		Rules: cfg.RuleSet().Raft,
 	}
+}
+
+// finishInitialCheck ends the initial corruption check. The member either joins the cluster or stops.
+func (s *Server) finishInitialCheck(e *event.Event) bool {
+	if !s.checker.initial {
+		return false // the timeout of a check that has already finished
+	}
+	if err := s.checker.finishInitialCheck(e); err != nil {
+		e.Err = err.Error()
+		s.kill(e.Err, e.ID)
+		return true
+	}
+	s.startTimers(e.ID)
+	s.rescheduleDeferred()
+	return true
+}
+
+// startTimers starts Raft's ticks and all background work.
+func (s *Server) startTimers(cause uint64) {
+	s.raft.start()
+	s.storage.schedulePurge(0)
+	s.compactor.schedule(cause)
+	s.checker.start(cause)
+	s.autoCompact.start(cause)
 }

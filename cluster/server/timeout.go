@@ -1,8 +1,6 @@
 package server
 
 import (
-	"slices"
-
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/apierr"
 	"etcdscope/cluster/clock"
@@ -10,96 +8,65 @@ import (
 	"etcdscope/raft"
 )
 
-// limit plans the end of a request that its client would leave waiting for ever. All others end by their clients, which
-// wait no longer than the server does. In etcd there is no limit for changes of the members, and for what one member
-// does alone.
-func (m *Server) limit(w *event.Task, e *event.Event) {
-	o := w.Request
-	if o.Caller.External() && w.From == raft.None && o.Mode() != api.ConfChange && o.Mode() < api.Local {
-		m.endAfter(m.config.Timing.Request, o, e.ID)
+// startRequestTimer starts the server-side timeout for a request from an external client, which may have no deadline.
+// Simulated clients give up no later than the server would. As in etcd, membership changes and local requests have no
+// timeout.
+func (s *Server) startRequestTimer(task *event.Task, e *event.Event) {
+	req := task.Request
+	if req.Caller.External() && task.From == raft.None && req.Mode() != api.ConfChange && req.Mode() < api.Local {
+		s.after(s.config.Timing.Request, timeoutTask(req, e.ID))
 	}
 }
 
-func (m *Server) endAfter(d clock.Time, o *api.Request, by uint64) {
-	m.after(d, event.Task{Kind: event.RequestTimeout, Op: o.ID, Request: o, Cause: by})
+func timeoutTask(req *api.Request, cause uint64) event.Task {
+	return event.Task{Kind: event.RequestTimeout, Op: req.ID, Request: req, Cause: cause}
 }
 
-// requestTimeout answers a request that has taken too long, and drops it: without a leader it was never proposed, and
-// must not take effect later.
-func (m *Server) requestTimeout(w *event.Task, e *event.Event) bool {
-	o := w.Request
-	compacts := func(w waiter) bool { return w.ID == o.ID && slices.Contains(m.physical, w.id) }
-	switch {
-	case slices.ContainsFunc(m.reads, func(r read) bool { return r.ID == o.ID }):
-		return m.roundTimeout(o, e)
-	case slices.ContainsFunc(m.waiting, compacts): // it waits for the file, and that as long as it takes
+// requestTimeout fails a request that has timed out. It also drops the request, so that one that was still waiting for
+// a leader cannot take effect later.
+func (s *Server) requestTimeout(req *api.Request, e *event.Event) bool {
+	if s.reads.isPending(req.ID) {
+		return s.reads.timeout(req, e)
+	}
+	if s.compactor.isWaiting(req.ID) { // a physical compaction has no time limit
 		return false
 	}
-	proposed := !slices.ContainsFunc(m.unled, func(w waiter) bool { return w.ID == o.ID })
-	e.Err = m.TimeoutError(o, m.host.Now()-m.config.Timing.Request)
-	m.Cancel(o.ID)
-	m.host.Respond(o.ID, &api.Response{Err: e.Err, OutcomeUnknown: proposed && o.Mutates()}, e.ID)
+	proposed := !s.proposer.isAwaitingLeader(req.ID)
+	e.Err = s.TimeoutError(req, s.now()-s.config.Timing.Request)
+	s.Cancel(req.ID)
+	s.respond(req, &api.Response{Err: e.Err, OutcomeUnknown: proposed && req.Mutates()}, e)
 	return true
 }
 
-// roundTimeout ends a round that has taken too long, with all its reads. A read that came later waits for the next one,
-// which has its own time.
-func (m *Server) roundTimeout(o *api.Request, e *event.Event) bool {
-	limit := m.config.Timing.Request
-	if m.round.confirmed { // it waits for the store only, and that as long as it takes
-		return false
-	}
-	over := m.host.Now()-m.round.began >= limit
-	if over {
-		e.Err = apierr.ErrTimeout
-		for _, r := range m.endRound() {
-			m.host.Respond(r.ID, &api.Response{Err: apierr.ErrTimeout}, e.ID)
-		}
-		m.beginRound()
-		m.drain(e)
-	}
-	if slices.ContainsFunc(m.reads, func(r read) bool { return r.ID == o.ID }) {
-		m.endAfter(m.round.began+limit-m.host.Now(), o, e.ID)
-	}
-	return over
-}
-
-// TimeoutError returns the error of a request that came at a time, and has taken as long as etcd's server gives it. If the
-// server does not watch that time, or cannot answer, the client meets its own deadline.
-func (m *Server) TimeoutError(o *api.Request, since clock.Time) string {
-	held := func(w waiter) bool { return w.ID == o.ID }
-	asks := func(r read) bool { return r.ID == o.ID && r.asks }
-	asksLeader := o.Mode() == api.LeaderOnly
+// TimeoutError returns the error message for a request that arrived at start and has timed out. If etcd has no timeout
+// for the request or the server cannot respond, the result is the client's own deadline error.
+func (s *Server) TimeoutError(req *api.Request, start clock.Time) string {
+	forLeader := req.Mode() == api.LeaderOnly
 	switch {
-	case !m.up || m.paused || o.Mode() == api.ConfChange:
+	case !s.up || s.paused || req.Mode() == api.ConfChange:
 		return apierr.ErrDeadlineExceeded
-	case slices.ContainsFunc(m.unled, held):
-		if asksLeader {
+	case s.proposer.isAwaitingLeader(req.ID):
+		if forLeader {
 			return apierr.ErrNoLeader
 		}
-		return apierr.ErrDeadlineExceeded // Raft has not even taken it
-	case asksLeader, !m.round.confirmed && slices.ContainsFunc(m.reads, asks):
+		return apierr.ErrDeadlineExceeded // Raft has not accepted the proposal yet
+	case forLeader, s.reads.isUnconfirmed(req.ID):
 		return apierr.ErrTimeout
-	case slices.ContainsFunc(m.waiting, held):
-		return m.lateWrite(since)
+	case s.proposer.isInflight(req.ID):
+		return s.proposalTimeoutError(start)
 	}
 	return apierr.ErrDeadlineExceeded
 }
 
-// lateWrite says why a write that was proposed at a time is not done yet, as far as the server can tell (etcd
-// parseProposeCtxErr).
-func (m *Server) lateWrite(since clock.Time) string {
-	t := m.config.Timing
-	switch lead := m.node.Lead(); {
-	case since > m.elected-2*t.Ticks(t.ElectionMin) && since < m.elected:
+// proposalTimeoutError returns the likely reason why a proposal made at start timed out (etcd: parseProposeCtxErr).
+func (s *Server) proposalTimeoutError(start clock.Time) string {
+	t, elected := s.config.Timing, s.raft.electedAt
+	switch lead := s.raft.status().Lead; {
+	case start > elected-2*t.Ticks(t.ElectionMin) && start < elected:
 		return apierr.ErrTimeoutDueToLeaderFail
-	case lead == m.id && !m.quorumSince(since), lead != m.id && lead != raft.None && !m.host.ConnectedSince(lead, since):
+	case lead == s.id && !s.members.connectedToQuorumSince(start),
+		lead != s.id && lead != raft.None && !s.host.ConnectedSince(lead, start):
 		return apierr.ErrTimeoutDueToConnectionLost
 	}
 	return apierr.ErrTimeout
-}
-
-// quorumSince says whether the server has talked to a majority of the members without a break since a time.
-func (m *Server) quorumSince(since clock.Time) bool {
-	return m.connected(m.membership.Members, since) >= len(m.membership.Members)/2+1
 }

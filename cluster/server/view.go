@@ -3,50 +3,84 @@ package server
 import (
 	"slices"
 
-	"etcdscope/cluster/disk"
 	"etcdscope/cluster/state"
+	"etcdscope/raft"
+	"etcdscope/raft/wal"
 )
 
-// recordsShown is how many of the newest WAL records a view describes.
-const recordsShown = 48
+// maxViewRecords is the number of most recent WAL records in a view.
+const maxViewRecords = 48
 
-// View returns the server as an immutable value, the one of before while nothing has changed.
-func (m *Server) View() *state.MemberView {
-	if m.view != nil && !m.dirty {
-		return m.view
+// View returns an immutable copy of the member's state. It returns the same pointer until the state changes.
+func (s *Server) View() *state.MemberView {
+	if s.view != nil && !s.dirty {
+		return s.view
 	}
-	v := &state.MemberView{ID: m.id, Up: m.up, Paused: m.paused, DownReason: m.down, Incarnation: m.inc, Raft: m.last}
-	v.ClusterID = m.ClusterID()
-	v.Disk = state.DiskView{Files: m.disk.Files(), Syncing: m.syncing, Torn: m.torn, Faults: m.disk.Faults()}
-	if m.up {
-		v.Raft = m.node.View()
-		v.Disk.Tail, _ = m.wal.Tail()
-		v.Disk.Saving = m.ready.seq != 0
-		v.Disk.BusyUntil, v.Disk.FsyncLatency = m.storing, m.fsyncTime(v.Disk.Tail)
-		v.Disk.Records = m.wal.Records(recordsShown)
-		v.Store = m.store.View()
-		v.Watchers = m.hub.View()
-		v.Members, v.Removed = m.membership.Members, m.membership.Removed
-		v.InitialCheck, v.Serving = m.checking, m.Serving()
-		v.Receiving, v.Installing = slices.Clone(m.receiving), m.installing
-		v.PendingSnapshot, v.SnapshotIndex = m.saving.Index, m.saved
+	v := &state.MemberView{
+		ID: s.id, ClusterID: s.ClusterID(), Up: s.up, Paused: s.paused, DownReason: s.downReason,
+		Incarnation: s.incarnation, Raft: s.Raft(), Disk: s.dir.view(),
 	}
-	for i := range m.snapDBs {
-		d := &m.snapDBs[i]
-		v.Disk.Files = append(v.Disk.Files, disk.File{
-			Name: d.name(), Size: d.file.Size(), Written: d.file.Size(), Synced: d.file.Size(),
-		})
-	}
-	if len(v.Disk.Files) > 0 { // a member that is down keeps its last view of Raft, also when its disk is wiped
+	v.Clock, v.Quota = s.clock, s.config.Flags.Quota()
+	if len(v.Disk.Files) > 0 { // lastRaft outlives a wipe of the disk, but its entries do not
 		v.Disk.Durable = v.Raft.DurableIndex
 	}
-	for _, a := range m.inbox {
-		v.Inbox = append(v.Inbox, a.Msg)
+	if len(v.Disk.Files) > 0 && s.dir.backend != nil {
+		v.DB = s.dir.backend.Info()
 	}
-	v.PendingApplies, v.BackendBusy = len(m.committed), m.batch
-	v.PendingRequests = len(m.waiting) + len(m.unled) + len(m.reads) + len(m.earlier)
-	v.MaintenanceView = m.upkeepView()
-	m.observeInternals(v)
-	m.view, m.dirty = v, false
+	if s.up {
+		s.describeProcess(v)
+	} else if stopped := s.dir.stopped; stopped != nil {
+		v.Stopped, v.Disk.Records = &stopped.Stopped, stopped.records
+	}
+	s.view, s.dirty = v, false
 	return v
+}
+
+// describeProcess fills in the parts of v that exist only while the member is up.
+func (s *Server) describeProcess(v *state.MemberView) {
+	for _, in := range s.transport.inbox {
+		v.Inbox = append(v.Inbox, in.msg)
+	}
+	v.Disk.Tail, v.Disk.Records = s.storage.tail(), s.storage.wal.Records(maxViewRecords)
+	v.Disk.Saving, v.Disk.Syncing = s.raft.ready.seq != 0, s.raft.syncing
+	v.Disk.BusyUntil, v.Disk.FsyncLatency = s.raft.syncDoneAt, s.dir.fsyncTime(v.Disk.Tail)
+	v.PendingApplies, v.BackendBusy, v.PendingRequests = len(s.applyLoop.committed), s.lock.committing, s.pendingRequests()
+	v.InitialCheck, v.Serving = s.checker.initial, s.readiness.serving
+	v.Receiving, v.Installing = slices.Clone(s.snapshots.receiving), s.snapshots.installing
+	v.PendingSnapshot, v.SnapshotIndex = s.snapshots.saving.Index, s.storage.snapshotIndex
+	v.Reads, v.LastRead, v.Recovery = s.reads.view(), s.state.lastRead, s.recovery
+
+	v.Cancelled = s.state.watchers.Cancelled()
+	v.Store, v.Watchers = s.state.kv.View(), s.state.watchers.View()
+	v.Members, v.Removed = s.state.cluster.Members, s.state.cluster.Removed
+	v.Leases, v.Expiring = s.state.lessor.View(), s.expirer.expiring()
+	v.Auth, v.Alarms = s.state.auth.View(), slices.Clone(s.state.alarms)
+	if run := s.defrag.run; run != nil {
+		v.Defrag = state.DefragView{Rows: run.copied, Total: run.total}
+	}
+}
+
+// stoppedProcess is what observers can still see of a process that has ended. It is immutable.
+type stoppedProcess struct {
+	state.Stopped
+	records []wal.RecordInfo
+}
+
+// describeStop describes the process just before it ends.
+func (s *Server) describeStop() *stoppedProcess {
+	p := &stoppedProcess{records: s.storage.wal.Records(maxViewRecords)}
+	p.Watchers = s.state.watchers.View()
+	if kv := s.state.kv; kv != nil && kv.Err() == nil {
+		p.Store = kv.View()
+	}
+	return p
+}
+
+// describeRecovery describes what a restarting member has read from its disk.
+func (s *Server) describeRecovery(log *wal.Recovered) *state.Recovery {
+	return &state.Recovery{
+		At: s.now(), Records: log.Records, Repaired: log.Repaired, HardState: log.HardState,
+		Snapshot: log.Snapshot.Index, Last: log.Snapshot.Index + raft.Index(len(log.Entries)),
+		DB: s.dir.backend.Info(), Applied: s.state.applied,
+	}
 }

@@ -12,195 +12,204 @@ import (
 	"etcdscope/watch"
 )
 
-// createWatch starts a watcher for a client. The client's rights are checked now, and not again.
-func (m *Server) createWatch(o *api.Request, e *event.Event) {
-	if _, away := m.turnedAway(o, e); away {
+// watchServer connects clients' watch streams to the watchers of the state machine.
+type watchServer struct {
+	*env
+	raft  raftInterface
+	state *stateMachine
+	lock  *backendLock
+
+	streams       []watchStream
+	syncScheduled bool // whether a WatchSync task is pending
+	noLeaderTicks int  // consecutive ticks without a known leader
+}
+
+// watchStream is one watch of a client.
+type watchStream struct {
+	*api.Request
+	watcher    watch.ID
+	sentEvents bool // whether anything was sent since the last periodic progress notification
+}
+
+const (
+	// maxNoLeaderCnt is the number of election timeouts without a leader after which etcd cancels the streams that
+	// require one.
+	maxNoLeaderCnt = 3
+
+	// periodicProgress marks a ProgressRequest task that comes from the progress timer rather than from a client.
+	periodicProgress = 1
+)
+
+func (w *watchServer) inject(v *env, r raftInterface, sm *stateMachine, lock *backendLock) {
+	w.env, w.raft, w.state, w.lock = v, r, sm, lock
+}
+
+func (w *watchServer) unshare() { w.streams = slices.Clone(w.streams) }
+
+// create starts a watch. Permissions are checked only here, not for each event.
+func (w *watchServer) create(req *api.Request, e *event.Event) {
+	if _, ok := w.state.authorizeOrReject(req, e); !ok {
 		return
 	}
-	w, refusal := o.Body.(*api.Watch), &api.Response{Rev: m.store.Revision()}
+	body, resp := req.Body.(*api.Watch), w.state.newResponse()
 	switch {
-	case m.lead == raft.None && m.wantsLeader(o):
-		e.Err, refusal.Rev = apierr.ErrNoLeader, 0 // the stream ends, and that has no header
-	case o.NextRev < 0:
+	case w.raft.leader() == raft.None && w.requiresLeader(req):
+		e.Err, resp.Rev = apierr.ErrNoLeader, 0 // a stream error has no response header
+	case req.NextRev < 0:
 		e.Err = apierr.ErrCompacted
-	case o.Caller.External() && len(w.End) > 0 && bytes.Compare(w.Key, w.End) >= 0: // a simulated client waits for nothing
-		e.Err = "mvcc: watcher range is empty"
+	case req.Caller.External() && len(body.End) > 0 && bytes.Compare(body.Key, body.End) >= 0:
+		e.Err = "mvcc: watcher range is empty" // a simulated client gets a watch that never fires instead
 	}
-	if refusal.Err = e.Err; e.Err != "" {
-		m.host.Respond(o.ID, refusal, e.ID)
+	if resp.Err = e.Err; e.Err != "" {
+		w.respond(req, resp, e)
 		return
 	}
-	id := m.hub.Open(watch.Options{
-		Key: w.Key, End: w.End, StartRev: o.NextRev, PrevKV: w.PrevKV, NoPut: w.NoPut, NoDelete: w.NoDelete,
-		AtOnce: o.Caller.External(), Request: uint64(o.ID),
+	resp.Created = w.state.watchers.Open(watch.Options{
+		Key: body.Key, End: body.End, StartRev: req.NextRev, PrevKV: body.PrevKV, NoPut: body.NoPut,
+		NoDelete: body.NoDelete, AtOnce: req.Caller.External(), Request: uint64(req.ID),
 	})
-	m.streams = append(m.streams, stream{Request: o, id: id})
-	m.host.Respond(o.ID, &api.Response{Created: id, Rev: m.store.Revision()}, e.ID)
-	m.pushWatches(e)
-	if w.ProgressNotify {
-		m.notifyLater(o.ID, e.ID)
+	w.streams = append(w.streams, watchStream{Request: req, watcher: resp.Created})
+	w.respond(req, resp, e)
+	w.flush(e)
+	if body.ProgressNotify {
+		w.scheduleProgress(req.ID, e.ID)
 	}
 }
 
-// byItself marks the progress that nobody asks for.
-const byItself = 1
-
-func (m *Server) notifyLater(op api.OpID, by uint64) {
-	m.after(m.config.Flags.ProgressEvery(), event.Task{Kind: event.ProgressRequest, Op: op, Generation: byItself, Cause: by})
-}
-
-// hangUp breaks all connections of a member that dies: its clients cannot know what became of their writes.
-func (m *Server) hangUp(by uint64) {
-	broken := func(r *api.Request, unknown bool) {
-		m.host.Respond(r.ID, &api.Response{Err: apierr.ErrConnReset, OutcomeUnknown: unknown}, by)
-	}
-	for _, w := range slices.Concat(m.waiting, m.unled) {
-		broken(w.Request, true)
-	}
-	for _, r := range m.reads {
-		broken(r.Request, false)
-	}
-	if m.defrag != nil {
-		for _, r := range append(slices.Clip(m.defrag.stalled), m.defrag.Request) {
-			broken(r, false)
-		}
-	}
-	for _, r := range m.backups {
-		broken(r, false)
-	}
-	for _, r := range m.earlier {
-		broken(r, true)
-	}
-	for _, s := range m.streams {
-		broken(s.Request, false)
-	}
-}
-
-// noLeaderMost is for how many election timeouts a member may know no leader before it cancels the watches that ask
-// for one (etcd maxNoLeaderCnt).
-const noLeaderMost = 3
-
-// wantsLeader says whether a watch is not to be served by a member that knows no leader.
-func (m *Server) wantsLeader(r *api.Request) bool {
-	return (r.Body.(*api.Watch).RequireLeader || r.Caller.RequireLeader) && m.config.On(config.RuleWatchRequiresLeader)
-}
-
-// monitorLeader counts the ticks without a leader, and cancels the watches that ask for one when there are too many: a
-// member that is cut off would never have anything to say.
-func (m *Server) monitorLeader(e *event.Event) {
-	if m.lead != raft.None {
-		m.leaderless = 0
-		return
-	}
-	if m.leaderless++; m.leaderless < noLeaderMost*m.config.Timing.ElectionMin {
-		return
-	}
-	keep := m.streams[:0:0]
-	for _, s := range m.streams {
-		if !m.wantsLeader(s.Request) {
-			keep = append(keep, s)
+// flush sends queued watch responses to the clients that are reading, and schedules a sync if a watcher is unsynced.
+func (w *watchServer) flush(e *event.Event) {
+	hub := w.state.watchers
+	for _, id := range hub.Waiting() {
+		s := w.streamOf(id)
+		if s == nil || !w.host.ClientReady(s.ID) {
 			continue
 		}
-		m.hub.Cancel(s.id)
-		m.host.Respond(s.ID, &api.Response{Err: apierr.ErrNoLeader}, e.ID)
+		for batches := hub.Take(id); batches != nil; batches = hub.Take(id) {
+			// A cancellation due to compaction is a response of its own.
+			if last := len(batches) - 1; last > 0 && batches[last].CompactRevision != 0 {
+				w.respond(s.Request, &api.Response{Batches: batches[:last]}, e)
+				batches = batches[last:]
+			}
+			w.respond(s.Request, &api.Response{Batches: batches}, e)
+			s.sentEvents = true
+		}
 	}
-	m.streams = keep
+	if !w.syncScheduled && hub.NeedsSync() {
+		w.syncScheduled = true
+		w.after(w.config.Timing.WatchSync, event.Task{Kind: event.WatchSync, Cause: e.ID})
+	}
 }
 
-// progress answers how far a watch is, or not at all: an answer ahead of events would make the client go on behind
-// them. A real program asks for all watches of its stream at once. The member itself tells a watch now and then, if it
-// had nothing else to tell.
-func (m *Server) progress(w *event.Task, e *event.Event) bool {
-	i := slices.IndexFunc(m.streams, func(s stream) bool { return s.ID == w.Op })
+// sync runs one round of catching up unsynced watchers (etcd: syncWatchersLoop).
+func (w *watchServer) sync(e *event.Event) bool {
+	w.syncScheduled = false
+	if !w.state.watchers.NeedsSync() || w.lock.defragmenting {
+		return false
+	}
+	w.state.watchers.Sync()
+	w.flush(e)
+	return true
+}
+
+func (w *watchServer) scheduleProgress(op api.OpID, cause uint64) {
+	task := event.Task{Kind: event.ProgressRequest, Op: op, Generation: periodicProgress, Cause: cause}
+	w.after(w.config.Flags.ProgressEvery(), task)
+}
+
+// progress sends a progress notification. It sends none while the watcher has undelivered events, because a client that
+// resumed from the reported revision would miss them. A request from an external client covers all watches on its gRPC
+// stream. A periodic notification is skipped if events were sent in the last interval.
+func (w *watchServer) progress(task *event.Task, e *event.Event) bool {
+	i := w.indexOf(task.Op)
 	if i < 0 {
 		return false
 	}
-	s := &m.streams[i]
-	about, ids := s.id, []watch.ID{s.id}
+	s := &w.streams[i]
+	reported, watchers := s.watcher, []watch.ID{s.watcher}
 	switch {
-	case w.Generation == byItself:
-		m.notifyLater(w.Op, e.ID)
-		if s.busy {
-			s.busy = false
+	case task.Generation == periodicProgress:
+		w.scheduleProgress(task.Op, e.ID)
+		if s.sentEvents {
+			s.sentEvents = false
 			return false
 		}
 	case s.Caller.External():
-		about, ids = 0, m.together(s.Caller.RPC)
+		reported, watchers = 0, w.watchersOn(s.Caller.RPC)
 	}
-	rev, ok := m.hub.RequestProgressAll(ids)
+	rev, ok := w.state.watchers.RequestProgressAll(watchers)
 	if !ok {
 		e.Note.Code = event.WatcherUnsynced
 		return true
 	}
 	e.Payload = &event.Revision{Rev: rev}
-	batch := watch.Response{Watcher: about, Revision: rev}
-	m.host.Respond(s.ID, &api.Response{Batches: []watch.Response{batch}}, e.ID)
+	w.respond(s.Request, &api.Response{Batches: []watch.Response{{Watcher: reported, Revision: rev}}}, e)
 	return true
 }
 
-// together are the watchers of the stream to which a watch belongs.
-func (m *Server) together(one api.RPC) (ids []watch.ID) {
-	for i := range m.streams {
-		if m.streams[i].Caller.RPC.ID == one.ID {
-			ids = append(ids, m.streams[i].id)
+// watchersOn returns the watchers that share the gRPC stream rpc.
+func (w *watchServer) watchersOn(rpc api.RPC) (ids []watch.ID) {
+	for _, s := range w.streams {
+		if s.Caller.RPC.ID == rpc.ID {
+			ids = append(ids, s.watcher)
 		}
 	}
 	return ids
 }
 
-// watchSync is one round for watchers that are behind.
-func (m *Server) watchSync(e *event.Event) bool {
-	m.syncDue = false
-	if !m.hub.NeedsSync() || m.defrag != nil {
-		return false
-	}
-	m.hub.Sync()
-	m.pushWatches(e)
-	return true
+// requiresLeader reports whether a watch must not be served by a member that has no leader.
+func (w *watchServer) requiresLeader(req *api.Request) bool {
+	return (req.Body.(*api.Watch).RequireLeader || req.Caller.RequireLeader) && w.ruleOn(config.RuleWatchRequiresLeader)
 }
 
-// FlushWatches sends what the server holds back for clients that have begun to read again.
-func (m *Server) FlushWatches(e *event.Event) {
-	if m.up && !m.paused {
-		m.pushWatches(e)
-		m.dirty = true
+// monitorLeader runs on every tick. If there has been no leader for too long, it cancels the watches that require one:
+// on a partitioned member they would otherwise stay silent forever.
+func (w *watchServer) monitorLeader(e *event.Event) {
+	if w.raft.leader() != raft.None {
+		w.noLeaderTicks = 0
+		return
 	}
-}
-
-// pushWatches sends what watchers have waiting to their clients and schedules the next round if one is needed.
-func (m *Server) pushWatches(e *event.Event) {
-	for _, id := range m.hub.Waiting() {
-		s := m.stream(id)
-		if s == nil || !m.host.ClientReady(s.ID) {
+	if w.noLeaderTicks++; w.noLeaderTicks < maxNoLeaderCnt*w.config.Timing.ElectionMin {
+		return
+	}
+	var remaining []watchStream
+	for _, s := range w.streams {
+		if !w.requiresLeader(s.Request) {
+			remaining = append(remaining, s)
 			continue
 		}
-		for batches := m.hub.Take(id); batches != nil; batches = m.hub.Take(id) {
-			if last := len(batches) - 1; last > 0 && batches[last].CompactRevision != 0 { // the end is an answer of its own
-				m.host.Respond(s.ID, &api.Response{Batches: batches[:last]}, e.ID)
-				batches = batches[last:]
-			}
-			m.host.Respond(s.ID, &api.Response{Batches: batches}, e.ID)
-			s.busy = true
-		}
+		w.state.watchers.Cancel(s.watcher)
+		w.respond(s.Request, &api.Response{Err: apierr.ErrNoLeader}, e)
 	}
-	if !m.syncDue && m.hub.NeedsSync() {
-		m.syncDue = true
-		m.after(m.config.Timing.WatchSync, event.Task{Kind: event.WatchSync, Cause: e.ID})
-	}
+	w.streams = remaining
 }
 
-// stream is a client's watch on this member.
-type stream struct {
-	*api.Request
-	id   watch.ID
-	busy bool // it was told something since it was told how far it is
+func (w *watchServer) indexOf(op api.OpID) int {
+	return slices.IndexFunc(w.streams, func(s watchStream) bool { return s.ID == op })
 }
 
-func (m *Server) stream(id watch.ID) *stream {
-	for i := range m.streams {
-		if m.streams[i].id == id {
-			return &m.streams[i]
+func (w *watchServer) streamOf(id watch.ID) *watchStream {
+	for i := range w.streams {
+		if w.streams[i].watcher == id {
+			return &w.streams[i]
 		}
 	}
 	return nil
+}
+
+// cancel ends the watch op and reports whether it existed. It copies the list, because resetConnections may be
+// iterating over it.
+func (w *watchServer) cancel(op api.OpID) bool {
+	i := w.indexOf(op)
+	if i < 0 {
+		return false
+	}
+	w.state.watchers.Cancel(w.streams[i].watcher)
+	w.streams = slices.Delete(slices.Clone(w.streams), i, i+1)
+	return true
+}
+
+func (w *watchServer) resetConnections(cause uint64) {
+	for _, s := range w.streams {
+		w.resetConnection(s.Request, false, cause)
+	}
 }

@@ -10,10 +10,10 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// PasswordHasher hashes a password with a salt of the member's own.
+// PasswordHasher hashes a plaintext password with a salt that the local member chooses.
 type PasswordHasher func(password string) ([]byte, error)
 
-// Apply does what a request wants of users and roles. It returns the answer, and the rows that differ afterwards.
+// Apply executes a request about users and roles on s. It returns the result and the backend rows that have changed.
 func Apply(s *auth.Store, req *pb.InternalRaftRequest, hasher PasswordHasher) (*api.AuthResult, []auth.Row, error) {
 	resp, rows, err := &api.AuthResult{}, []auth.Row(nil), error(nil)
 	switch {
@@ -49,7 +49,7 @@ func Apply(s *auth.Store, req *pb.InternalRaftRequest, hasher PasswordHasher) (*
 	return resp, rows, err
 }
 
-// applyRole is the part of Change about roles.
+// applyRole executes a request about roles.
 func applyRole(s *auth.Store, req *pb.InternalRaftRequest, resp *api.AuthResult) (rows []auth.Row, err error) {
 	switch {
 	case req.AuthRoleAdd != nil:
@@ -70,8 +70,8 @@ func applyRole(s *auth.Store, req *pb.InternalRaftRequest, resp *api.AuthResult)
 	return rows, err
 }
 
-// selectPassword returns the hash that a request brings. If it brings the password itself, as servers before 3.5 wrote it, every
-// member hashes that now on its own.
+// selectPassword returns the password hash in a request. Servers before etcd 3.5 proposed the plaintext instead, and
+// then each member hashes it separately.
 func (hasher PasswordHasher) selectPassword(password, hashed string) ([]byte, error) {
 	if password != "" && hashed == "" {
 		return hasher(password)

@@ -1,7 +1,8 @@
-// Package authz says what a user may do, as etcd's authApplierV3 does: a right to a request is a right to every key
-// that it reads, writes or deletes, also by way of a lease. It also carries out what changes users and roles.
+// Package authz checks the permissions of requests, as etcd's authApplierV3 does. A user needs permission for every key
+// that a request reads, writes or deletes, including the keys attached to a lease. The package also applies requests
+// that manage users and roles.
 //
-// Start reading at Access.May, then Access.MayAsk and Change.
+// Checker.CheckRequest runs when a request arrives, and Checker.CheckApply when its entry is applied.
 package authz
 
 import (
@@ -12,13 +13,14 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// Checker is what a member knows of users, and of the keys that hang on leases.
+// Checker checks permissions against a member's auth store and the keys attached to its leases.
 type Checker struct {
 	Users  *auth.Store
 	Leases *lease.Lessor
 }
 
-// CheckApply says whether a request is allowed (etcd authApplierV3). It must say the same on every member.
+// CheckApply returns an error if user may not execute req. It depends only on replicated state, so the result is the
+// same on every member.
 func (c Checker) CheckApply(req *pb.InternalRaftRequest, user auth.Info) error {
 	switch {
 	case req.Put != nil:
@@ -58,7 +60,8 @@ func (c Checker) checkDelete(r *pb.DeleteRangeRequest, user auth.Info) error {
 	return err
 }
 
-// checkTxn checks both branches, whichever will be taken: the answer could reveal keys that the user may not read.
+// checkTxn checks the comparisons and both branches. Checking only the branch that is taken could reveal keys that the
+// user may not read.
 func (c Checker) checkTxn(r *pb.TxnRequest, user auth.Info) error {
 	for _, x := range r.Compare {
 		if err := c.Users.MayRange(user, x.Key, x.RangeEnd); err != nil {
@@ -90,8 +93,8 @@ func (c Checker) checkOp(op *pb.RequestOp, user auth.Info) error {
 	return nil
 }
 
-// checkLeasePuts says whether a user may end or renew a lease, or attach a key to it: only a user that may write
-// all of its keys, because a revoke deletes them.
+// checkLeasePuts returns an error unless user may write all keys attached to a lease. That is required to revoke or
+// renew the lease, or to attach a key to it, because revoking a lease deletes its keys.
 func (c Checker) checkLeasePuts(id lease.ID, user auth.Info) error {
 	if c.Users.MayAdminister(user) == nil {
 		return nil
@@ -104,7 +107,7 @@ func (c Checker) checkLeasePuts(id lease.ID, user auth.Info) error {
 	return nil
 }
 
-// checkLeaseReads says whether a user may read all keys of a lease.
+// checkLeaseReads returns an error unless user may read all the given keys of a lease.
 func (c Checker) checkLeaseReads(user auth.Info, keys []string) error {
 	if c.Users.MayAdminister(user) == nil {
 		return nil

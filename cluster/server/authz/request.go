@@ -6,8 +6,8 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// CheckRequest checks the rights to a request that arrives, as etcd's server does: some requests need an administrator, some
-// any user. Reads are checked in full; writes will be when they are applied.
+// CheckRequest makes the checks that etcd makes when a request arrives. Some requests need the root role, and some need
+// any authenticated user. Reads are checked completely; writes are checked later by CheckApply.
 func (c Checker) CheckRequest(req *api.Request, user auth.Info) error {
 	switch {
 	case needsAdmin(req):
@@ -18,7 +18,7 @@ func (c Checker) CheckRequest(req *api.Request, user auth.Info) error {
 	return c.checkKeyAccess(req, user)
 }
 
-// checkKeyAccess checks the right to the keys that an answer would tell of.
+// checkKeyAccess checks the permissions for the keys that a request reads or renews without going through the log.
 func (c Checker) checkKeyAccess(req *api.Request, user auth.Info) error {
 	switch b := req.Body.(type) {
 	case *api.Get, *api.Watch:
@@ -43,7 +43,7 @@ func (c Checker) checkKeyAccess(req *api.Request, user auth.Info) error {
 	return nil
 }
 
-// needsAdmin says whether a request needs an administrator.
+// needsAdmin reports whether req requires the root role.
 func needsAdmin(req *api.Request) bool {
 	switch b := req.Body.(type) {
 	case *api.Compact, *api.Defrag, *api.EndpointHashKV, *api.SnapshotSave, *api.MoveLeader:
@@ -54,7 +54,7 @@ func needsAdmin(req *api.Request) bool {
 	return req.Mode() == api.ConfChange
 }
 
-// needsUser says whether a request needs a user, whichever it is.
+// needsUser reports whether req requires an authenticated user.
 func needsUser(req *api.Request) bool {
 	switch req.Body.(type) {
 	case *api.LeaseGrant, *api.LeaseRevoke, *api.LeaseTimeToLive, *api.LeaseKeepAlive, *api.LeaseList,

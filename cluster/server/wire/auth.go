@@ -8,7 +8,8 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// AuthRequest is a request about users and roles. A new password comes as it is or hashed, and the other one is empty.
+// AuthRequest converts a request about users and roles for the log. A new password is given either in plaintext or
+// hashed; the other argument is empty.
 func AuthRequest(a *api.Auth, password, hashed string) *pb.InternalRaftRequest {
 	req := &pb.InternalRaftRequest{}
 	switch a.Verb {
@@ -43,7 +44,7 @@ func AuthRequest(a *api.Auth, password, hashed string) *pb.InternalRaftRequest {
 	return req
 }
 
-// roleRequest is the part of Auth about roles.
+// roleRequest fills in req for a request about roles.
 func roleRequest(req *pb.InternalRaftRequest, a *api.Auth) {
 	switch a.Verb {
 	case api.RoleAdd:
@@ -65,7 +66,7 @@ func roleRequest(req *pb.InternalRaftRequest, a *api.Auth) {
 	}
 }
 
-// IsAuthRequest says whether a request is one about users and roles; a login is none.
+// IsAuthRequest reports whether r manages or queries users and roles. It is false for Authenticate.
 func IsAuthRequest(r *pb.InternalRaftRequest) bool {
 	return r.AuthEnable != nil || r.AuthDisable != nil || r.AuthStatus != nil ||
 		r.AuthUserAdd != nil || r.AuthUserDelete != nil || r.AuthUserGet != nil || r.AuthUserList != nil ||
@@ -74,7 +75,7 @@ func IsAuthRequest(r *pb.InternalRaftRequest) bool {
 		r.AuthRoleGrantPermission != nil || r.AuthRoleRevokePermission != nil
 }
 
-// ParsePermission reads a permission; nil stays nil.
+// ParsePermission converts a protobuf permission. It returns nil if p is nil.
 func ParsePermission(p *authpb.Permission) *auth.Permission {
 	if p == nil {
 		return nil

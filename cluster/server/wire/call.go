@@ -12,14 +12,14 @@ import (
 	"etcdscope/cluster/api"
 )
 
-// FormatCall writes a message of etcd's API as words: the method, and what it is given, in base64.
+// FormatCall encodes a request of etcd's API as one line of text: the method name, followed by the message in base64.
 func FormatCall(m proto.Message) (string, error) {
 	data, err := proto.MarshalOptions{Deterministic: true}.Marshal(m)
 	method := strings.TrimSuffix(string(m.ProtoReflect().Descriptor().Name()), "Request")
 	return strings.TrimSpace(method + " " + base64.StdEncoding.EncodeToString(data)), err
 }
 
-// ParseCall reads what Call writes.
+// ParseCall decodes the output of FormatCall.
 func ParseCall(call string) (api.Body, error) {
 	method, text, _ := strings.Cut(call, " ")
 	kind, err := protoregistry.GlobalTypes.FindMessageByName(protoreflect.FullName("etcdserverpb." + method + "Request"))

@@ -1,7 +1,7 @@
-// Package wire writes clients' requests in etcd's protocol, and reads transactions from it. Entries of the log hold
-// these messages, so real etcd reads them. It decides nothing and knows no server.
+// Package wire converts between the simulator's requests and etcd's protobuf messages. Log entries contain these
+// messages, so a real etcd can read them. The package has no state.
 //
-// Start reading at Request.
+// InternalRequest and Marshal produce log entries, and ParseRequest accepts calls from external clients.
 package wire
 
 import (
@@ -17,10 +17,11 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// InternalRequest is a request about the store as etcd's protocol has it. newest is the revision of the member.
-func InternalRequest(o *api.Request, id uint64, currentRev int64) *pb.InternalRaftRequest {
-	op := o.KVOp()
-	switch b := o.Body.(type) {
+// InternalRequest converts a key-value, compaction, lease or alarm request for the log. id is the request ID, from
+// which a lease ID is derived if the client chose none. currentRev is the member's current revision.
+func InternalRequest(r *api.Request, id uint64, currentRev int64) *pb.InternalRaftRequest {
+	op := r.KVOp()
+	switch b := r.Body.(type) {
 	case *api.Put:
 		if b.Fenced {
 			op = mvcc.Op{Txn: api.TxnIfOwner(b.Holder, op)}
@@ -32,7 +33,7 @@ func InternalRequest(o *api.Request, id uint64, currentRev int64) *pb.InternalRa
 		}
 		return &pb.InternalRaftRequest{Compaction: req}
 	case *api.LeaseGrant:
-		leaseID := cmp.Or(int64(b.ID), int64((id^o.Caller.Salt())&math.MaxInt64))
+		leaseID := cmp.Or(int64(b.ID), int64((id^r.Caller.Salt())&math.MaxInt64))
 		return &pb.InternalRaftRequest{LeaseGrant: &pb.LeaseGrantRequest{ID: leaseID, TTL: b.TTL}}
 	case *api.LeaseRevoke:
 		return &pb.InternalRaftRequest{LeaseRevoke: &pb.LeaseRevokeRequest{ID: int64(b.ID)}}
@@ -55,7 +56,8 @@ func InternalRequest(o *api.Request, id uint64, currentRev int64) *pb.InternalRa
 	return &pb.InternalRaftRequest{}
 }
 
-// disarmRequest takes back the next one of the alarms that a client was told of. Before that it asks for all.
+// disarmRequest returns the request that deactivates the first of the active alarms. If the client does not know them
+// yet, it returns the request that lists them.
 func disarmRequest(active []api.Alarm) *pb.AlarmRequest {
 	if len(active) == 0 {
 		return &pb.AlarmRequest{Action: pb.AlarmRequest_GET}
@@ -66,19 +68,21 @@ func disarmRequest(active []api.Alarm) *pb.AlarmRequest {
 	}
 }
 
-// Marshal makes entry data of a request, with its ID and its user in the header.
+// Marshal sets the header of req to the request ID and the user, and encodes req as entry data.
 func Marshal(req *pb.InternalRaftRequest, id uint64, user auth.Info) ([]byte, error) {
 	req.Header = &pb.RequestHeader{ID: id, Username: user.User, AuthRevision: user.Revision}
 	return proto.MarshalOptions{Deterministic: true}.Marshal(req)
 }
 
-// ModifiesStore says whether a request is one that a corrupt cluster refuses.
+// ModifiesStore reports whether req can change keys or leases. Such requests are rejected while the CORRUPT alarm is
+// active.
 func ModifiesStore(req *pb.InternalRaftRequest) bool {
 	return req.Alarm == nil && req.LeaseCheckpoint == nil && req.ClusterMemberAttrSet == nil &&
 		req.Authenticate == nil && !IsAuthRequest(req)
 }
 
-// Cost is what the quota counts for a request; 0 for one that does not let the store grow.
+// Cost returns the number of bytes that req counts against the quota, or 0 if it cannot grow the backend. txn is the
+// parsed form of req.Txn.
 func Cost(req *pb.InternalRaftRequest, txn *mvcc.TxnRequest) int64 {
 	switch {
 	case req.Put != nil:
@@ -91,22 +95,22 @@ func Cost(req *pb.InternalRaftRequest, txn *mvcc.TxnRequest) int64 {
 	return 0
 }
 
-// RequestCost is Cost for a request that is not encoded yet.
-func RequestCost(o *api.Request) int64 {
-	if _, ok := o.Body.(*api.LeaseGrant); ok {
+// RequestCost is like Cost for a request that has not been converted yet.
+func RequestCost(r *api.Request) int64 {
+	if _, ok := r.Body.(*api.LeaseGrant); ok {
 		return mvcc.LeaseCost()
 	}
-	return o.KVOp().Cost()
+	return r.KVOp().Cost()
 }
 
-// ActivateAlarmRequest is the request that raises an alarm.
+// ActivateAlarmRequest returns the request that activates an alarm.
 func ActivateAlarmRequest(a api.Alarm) *pb.InternalRaftRequest {
 	return &pb.InternalRaftRequest{Alarm: &pb.AlarmRequest{
 		Action: pb.AlarmRequest_ACTIVATE, MemberID: uint64(a.Member), Alarm: pb.AlarmType(a.Kind),
 	}}
 }
 
-// LeaseCheckpointRequest is the request that tells all members how long leases have left.
+// LeaseCheckpointRequest returns the request that replicates the remaining TTLs of leases.
 func LeaseCheckpointRequest(due []lease.Checkpoint) *pb.InternalRaftRequest {
 	req := &pb.LeaseCheckpointRequest{}
 	for _, cp := range due {

@@ -7,7 +7,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// TxnRequest is a transaction as etcd's protocol has it.
+// TxnRequest converts a transaction to its protobuf form.
 func TxnRequest(r *mvcc.TxnRequest) *pb.TxnRequest {
 	out := &pb.TxnRequest{Success: toOps(r.Success), Failure: toOps(r.Failure)}
 	for i := range r.Compare {
@@ -47,12 +47,12 @@ func toOps(ops []mvcc.Op) []*pb.RequestOp {
 func toOp(op *mvcc.Op) *pb.RequestOp {
 	switch {
 	case op.Range != nil:
-		o := &op.Range.Options
+		opts := &op.Range.Options
 		return &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{
-			Key: op.Range.Key, RangeEnd: api.EncodeRangeEnd(op.Range.End), Revision: o.Rev, Limit: o.Limit,
-			SortOrder: pb.RangeRequest_SortOrder(o.Order), SortTarget: pb.RangeRequest_SortTarget(o.Target),
-			KeysOnly: o.KeysOnly, CountOnly: o.CountOnly, MinModRevision: o.MinMod, MaxModRevision: o.MaxMod,
-			MinCreateRevision: o.MinCreate, MaxCreateRevision: o.MaxCreate,
+			Key: op.Range.Key, RangeEnd: api.EncodeRangeEnd(op.Range.End), Revision: opts.Rev, Limit: opts.Limit,
+			SortOrder: pb.RangeRequest_SortOrder(opts.Order), SortTarget: pb.RangeRequest_SortTarget(opts.Target),
+			KeysOnly: opts.KeysOnly, CountOnly: opts.CountOnly, MinModRevision: opts.MinMod, MaxModRevision: opts.MaxMod,
+			MinCreateRevision: opts.MinCreate, MaxCreateRevision: opts.MaxCreate,
 		}}}
 	case op.Put != nil:
 		return &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: toPut(op.Put)}}
@@ -73,7 +73,7 @@ func toDelete(d *mvcc.DeleteOp) *pb.DeleteRangeRequest {
 	return &pb.DeleteRangeRequest{Key: d.Key, RangeEnd: api.EncodeRangeEnd(d.End), PrevKv: d.PrevKV}
 }
 
-// ParseTxn is the inverse of Txn.
+// ParseTxn is the inverse of TxnRequest.
 func ParseTxn(r *pb.TxnRequest) *mvcc.TxnRequest {
 	out := &mvcc.TxnRequest{Success: fromOps(r.Success), Failure: fromOps(r.Failure)}
 	for _, c := range r.Compare {
@@ -130,7 +130,7 @@ func fromDelete(r *pb.DeleteRangeRequest) *mvcc.DeleteOp {
 	return &mvcc.DeleteOp{Key: r.Key, End: api.DecodeRangeEnd(r.RangeEnd), PrevKV: r.PrevKv}
 }
 
-// ParsePut reads a put.
+// ParsePut converts a protobuf put request.
 func ParsePut(r *pb.PutRequest) *mvcc.PutOp {
 	return &mvcc.PutOp{
 		Key: r.Key, Value: r.Value, Lease: r.Lease, PrevKV: r.PrevKv,

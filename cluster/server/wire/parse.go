@@ -16,13 +16,14 @@ import (
 	"etcdscope/raft"
 )
 
-// The refusals of messages that reach no member.
+// Errors for requests that are rejected before they reach a member.
 var (
-	ErrUnsupportedRequest = errors.New("no member can answer this request")
+	ErrUnsupportedRequest = errors.New("unsupported request")
 	errSort               = errors.New("etcdserver: invalid sort option")
 )
 
-// ParseRequest is what a message of etcd's API asks for.
+// ParseRequest converts a request of etcd's API. It returns ErrUnsupportedRequest if the simulator does not implement
+// the request.
 func ParseRequest(m proto.Message) (api.Body, error) {
 	if err := validateEnums(m.ProtoReflect()); err != nil {
 		return nil, err
@@ -33,7 +34,7 @@ func ParseRequest(m proto.Message) (api.Body, error) {
 	return nil, ErrUnsupportedRequest
 }
 
-// validateEnums refuses numbers for which the API has no names.
+// validateEnums returns an error if m or a nested message contains an undefined enum value.
 func validateEnums(m protoreflect.Message) (err error) {
 	m.Range(func(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
 		all := []protoreflect.Value{v}
@@ -65,7 +66,7 @@ func parseBody(m proto.Message) api.Body {
 		return &api.Get{RangeOp: *fromRange(r), Serializable: r.Serializable}
 	case *pb.PutRequest:
 		put := &api.Put{PutOp: *ParsePut(r), LeaseName: leaseName(r.Lease)}
-		put.Lease = 0 // its name says it
+		put.Lease = 0 // LeaseName identifies the lease
 		return put
 	case *pb.DeleteRangeRequest:
 		return &api.Delete{DeleteOp: *fromDelete(r)}
@@ -98,7 +99,7 @@ func parseBody(m proto.Message) api.Body {
 	return nil
 }
 
-// leaseName is how a put names its lease; empty is none.
+// leaseName returns the hexadecimal form of a lease ID, or "" for no lease.
 func leaseName(id int64) string {
 	if id == 0 {
 		return ""
@@ -106,7 +107,7 @@ func leaseName(id int64) string {
 	return strconv.FormatInt(id, 16)
 }
 
-// parseWatch takes an empty key for the first one there can be, as etcd does.
+// parseWatch converts a watch request. As in etcd, an empty key stands for the smallest possible key.
 func parseWatch(r *pb.WatchCreateRequest) api.Body {
 	w := &api.Watch{
 		Key: r.Key, End: api.DecodeRangeEnd(r.RangeEnd), Rev: r.StartRevision, PrevKV: r.PrevKv, ProgressNotify: r.ProgressNotify,
@@ -163,7 +164,7 @@ func parseMaintenance(m proto.Message) api.Body {
 	return nil
 }
 
-// parseAuth reads a request about users and roles; one without a Verb is none.
+// parseAuth converts a request about users and roles. The Verb of the result is 0 if m is not such a request.
 func parseAuth(m proto.Message) api.Auth {
 	switch r := m.(type) {
 	case *pb.AuthenticateRequest:

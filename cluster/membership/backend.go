@@ -13,10 +13,10 @@ import (
 	"etcdscope/raft/snap"
 )
 
-// memberKey is a member's number in the file: etcd writes hexadecimal text.
+// memberKey returns the backend key of a member, which is its ID in hexadecimal.
 func memberKey(id uint64) string { return strconv.FormatUint(id, 16) }
 
-// SaveMember writes a member's row.
+// SaveMember writes the member with the given ID to store.
 func (c *Cluster) SaveMember(id uint64, store *mvcc.Store) error {
 	row, err := json.Marshal(c.Member(id))
 	if err != nil {
@@ -26,7 +26,7 @@ func (c *Cluster) SaveMember(id uint64, store *mvcc.Store) error {
 	return nil
 }
 
-// SaveChanges writes what differs from the membership before, in the transaction of the entry that is applied.
+// SaveChanges writes the differences between before and c to store, as part of its current batch.
 func (c *Cluster) SaveChanges(before *Cluster, store *mvcc.Store) error {
 	for i := range before.Members {
 		if id := before.Members[i].ID; c.Member(id) == nil {
@@ -46,7 +46,7 @@ func (c *Cluster) SaveChanges(before *Cluster, store *mvcc.Store) error {
 	return nil
 }
 
-// Load reads the members that a file has.
+// Load reads the members and the removed IDs from store.
 func Load(store *mvcc.Store) (c Cluster, err error) {
 	err = store.Rows(mvcc.BucketMembers, func(key, value []byte) error {
 		var m mvcc.Member
@@ -71,10 +71,10 @@ func Load(store *mvcc.Store) (c Cluster, err error) {
 	return c, err
 }
 
-// confStateKey is the row of the meta bucket that holds the configuration, in the form of raftpb.ConfState.
+// confStateKey is the key of the configuration in the meta bucket.
 const confStateKey = "confState"
 
-// confState is raftpb.ConfState as etcd writes it to its file.
+// confState is the JSON form of raftpb.ConfState that etcd stores in its backend.
 type confState struct {
 	Voters         []raft.ID `json:"voters,omitempty"`
 	Learners       []raft.ID `json:"learners,omitempty"`
@@ -83,7 +83,7 @@ type confState struct {
 	AutoLeave      bool      `json:"auto_leave"`
 }
 
-// SaveConfState writes the configuration in force.
+// SaveConfState writes the current Raft configuration to store.
 func SaveConfState(conf raft.ConfState, store *mvcc.Store) error {
 	row, err := json.Marshal(confState(conf))
 	if err != nil {
@@ -93,7 +93,7 @@ func SaveConfState(conf raft.ConfState, store *mvcc.Store) error {
 	return nil
 }
 
-// LoadConfState reads the configuration that a file has; nil when it has none.
+// LoadConfState reads the Raft configuration from store. It returns nil if none has been saved.
 func LoadConfState(store *mvcc.Store) (*raft.ConfState, error) {
 	row, ok, err := store.Row(mvcc.BucketMeta, confStateKey)
 	if err != nil || !ok {
@@ -107,20 +107,21 @@ func LoadConfState(store *mvcc.Store) (*raft.ConfState, error) {
 	return &out, nil
 }
 
-// ValidateConfState refuses a configuration of members that this world does not have: a file may come from elsewhere.
+// ValidateConfState returns an error if conf contains a member ID that the simulator does not support, which can happen
+// with an imported database. conf may be nil.
 func ValidateConfState(conf *raft.ConfState) error {
 	if conf == nil {
 		return nil
 	}
 	for _, id := range slices.Concat(conf.Voters, conf.Learners, conf.VotersOutgoing, conf.LearnersNext) {
 		if id == raft.None || id > config.MaxNodes {
-			return fmt.Errorf("configuration: it names n%d, and numbers go from n1 to n%d", id, config.MaxNodes)
+			return fmt.Errorf("configuration: member n%d is outside the range n1 to n%d", id, config.MaxNodes)
 		}
 	}
 	return nil
 }
 
-// Encode is the membership as a snapshot file holds it.
+// Encode returns the membership in the format of a snapshot file's data.
 func (c *Cluster) Encode() []byte {
 	out := snap.Membership{Removed: c.Removed}
 	for _, m := range c.Members {
@@ -130,7 +131,7 @@ func (c *Cluster) Encode() []byte {
 	}
 	data, err := out.Encode()
 	if err != nil {
-		panic("a membership is plain data: " + err.Error())
+		panic("cannot encode membership: " + err.Error())
 	}
 	return data
 }
