@@ -46,12 +46,13 @@ func TestVerify(t *testing.T) {
 
 // TestCourse plays every lesson of the course.
 func TestCourse(t *testing.T) {
-	report := Verify(CourseFS(), CourseNames())
+	names := effort.Sample(CourseNames(), 5)
+	report := Verify(CourseFS(), names)
 	if !report.OK() {
 		t.Fatalf("\n%s", report.In(i18n.English))
 	}
-	if len(report.Lessons) != len(CourseNames()) {
-		t.Fatalf("%d lessons played, want %d", len(report.Lessons), len(CourseNames()))
+	if len(report.Lessons) != len(names) {
+		t.Fatalf("%d lessons played, want %d", len(report.Lessons), len(names))
 	}
 	form := ""
 	for _, c := range Course() {

@@ -1,6 +1,7 @@
 package fuzz
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -9,13 +10,18 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
 )
 
 // TestRules plays each story once with all rules in force and once without the rule that it is about. With them nothing
 // is violated; without it something is, or clients are told something else, or members end with different keys. Rerun
 // with -rewrite and read the difference.
 func TestRules(t *testing.T) {
-	datadriven.Walk(t, "rules", func(t *testing.T, path string) {
+	files, err := filepath.Glob("rules/*")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("found no files in rules: %v", err)
+	}
+	for _, path := range effort.Sample(files, 4) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			head := d.Cmd
 			for _, arg := range d.CmdArgs {
@@ -41,7 +47,7 @@ func TestRules(t *testing.T) {
 			}
 			return "with it:\n" + on + "without it:\n" + off
 		})
-	})
+	}
 }
 
 // TestEveryRuleHasAScenario wants a story for each rule. A rule that is no matter of safety has one that counts what it saves.

@@ -172,7 +172,7 @@ func TestHalfOpenStreams(t *testing.T) {
 func TestTenThousandConnections(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		n := 10_000
-		if testing.Short() { // the race detector counts goroutines
+		if testing.Short() || effort.Quick() { // the race detector counts goroutines
 			n = 500
 		}
 		c := r.client("n1")

@@ -7,6 +7,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
+	"etcdscope/scopetest/effort"
 )
 
 // TestPackedEventsAreTheSame packs everything that happened in a busy run, with every field that events can have.
@@ -44,6 +45,9 @@ func TestLast(t *testing.T) {
 		for id := uint64(1); id <= s.End(); id++ {
 			if what.is(s.Event(id)) {
 				want = id
+			}
+			if effort.Quick() && id%11 != 0 {
+				continue
 			}
 			if got := s.cur.last(id, what); got != want {
 				t.Fatalf("the last up to event %d is %d, want %d", id, got, want)

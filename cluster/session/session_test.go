@@ -123,7 +123,7 @@ func TestForwardBackForward(t *testing.T) {
 	moves := 0
 	for s.Pos() > 0 && moves < n {
 		moves++
-		if err := s.Back(min(effort.Pick(37, 1, 1), int(s.Pos()))); err != nil {
+		if err := s.Back(min(effort.Pick(197, 1, 1), int(s.Pos()))); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"etcdscope/cluster/apitext"
 	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
+	"etcdscope/scopetest/effort"
 )
 
 // idler gives the commands after which nothing may happen for long: members, their clocks and clients stand still.
@@ -64,6 +65,7 @@ func (x *idler) wait(t *rapid.T, d clock.Time) {
 // TestTimePasses: while the session waits, time passes as fast as it shall, and commands still work afterwards.
 func TestTimePasses(t *testing.T) {
 	silent := 0
+	effort.QuickChecks(t, 30)
 	rapid.Check(t, func(t *rapid.T) {
 		cfg := config.Config{
 			Nodes: rapid.IntRange(1, 3).Draw(t, "nodes"),

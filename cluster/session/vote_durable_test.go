@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
+	"etcdscope/scopetest/effort"
 )
 
 // TestVoteRequestsWaitForTheDisk is the schedule that once lost an acknowledged write: a follower has the committed
@@ -15,7 +16,7 @@ import (
 // without it. Votes for the first campaign made it the leader of the second, because its requests had left before its
 // log, term and own vote were durable.
 func TestVoteRequestsWaitForTheDisk(t *testing.T) {
-	for seed := range uint64(30) {
+	for seed := range effort.Pick[uint64](5, 30, 30) {
 		s := begin(t, config.Config{Seed: seed, Off: []string{"prevote"}}, Options{})
 		loseTheCampaign(t, s)
 		for _, v := range s.Violations() {

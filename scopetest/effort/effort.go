@@ -6,6 +6,8 @@
 //	gate   what .ci/run uses to accept a change
 //	full   what .ci/run full uses for the nightly soak tests
 //
+// The -rewrite flag raises quick to gate, so that it regenerates all golden files and not just a sample.
+//
 // Seeded tests start from the seed in ETCDSCOPE_SEED, or from 0 if it is not set. Both variables are read on every
 // call, so that the go command's test cache sees that a result depends on them.
 package effort
@@ -14,6 +16,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"runtime/debug"
 	"strconv"
 	"testing"
 )
@@ -23,6 +26,9 @@ import (
 func Pick[T any](quick, gate, full T) T {
 	switch level := os.Getenv("ETCDSCOPE_EFFORT"); level {
 	case "", "quick":
+		if flagValue("rewrite") == "true" {
+			return gate
+		}
 		return quick
 	case "gate":
 		return gate
@@ -81,4 +87,22 @@ func QuickChecks(t testing.TB, n int) {
 	}
 	set(strconv.Itoa(n))
 	t.Cleanup(func() { set(before) })
+}
+
+// Main is a TestMain for packages whose tests run many simulations. These allocate quickly but keep little alive, so
+// collecting garbage less often saves about a fifth of the CPU time. Benchmarks and an explicit GOGC are not affected.
+func Main(m *testing.M) {
+	flag.Parse()
+	if os.Getenv("GOGC") == "" && flagValue("test.bench") == "" {
+		debug.SetGCPercent(400)
+	}
+	m.Run()
+}
+
+// flagValue returns the value of a command-line flag, or "" if the flag is not defined.
+func flagValue(name string) string {
+	if f := flag.Lookup(name); f != nil {
+		return f.Value.String()
+	}
+	return ""
 }

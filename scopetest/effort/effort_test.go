@@ -1,6 +1,7 @@
 package effort_test
 
 import (
+	"flag"
 	"slices"
 	"testing"
 
@@ -29,6 +30,24 @@ func TestLevels(t *testing.T) {
 			t.Errorf("level %q: Sample(%v, 3) = %v, want %v", tt.level, items, got, tt.sample)
 		}
 	}
+}
+
+var rewrite = flag.Bool("rewrite", false, "has no effect in this package")
+
+func TestRewriteIsNotSampled(t *testing.T) {
+	t.Setenv("ETCDSCOPE_EFFORT", "quick")
+	*rewrite = true
+	defer func() { *rewrite = false }()
+	if effort.Quick() {
+		t.Error("Quick() = true with -rewrite")
+	}
+}
+
+// TestMain ignores -rewrite, which "go test ./... -rewrite" passes to every package.
+func TestMain(m *testing.M) {
+	flag.Parse()
+	*rewrite = false
+	effort.Main(m)
 }
 
 func TestSeed(t *testing.T) {

@@ -95,7 +95,7 @@ func TestTalks(t *testing.T) {
 
 // TestTheLeaderIsHeardSoon counts the lines from the start to the first leader, typed ones included.
 func TestTheLeaderIsHeardSoon(t *testing.T) {
-	for seed := range uint64(20) {
+	for seed := range effort.Pick[uint64](3, 20, 20) {
 		s, err := session.New(config.Config{Seed: seed, Nodes: 5}, session.Options{Dir: t.TempDir()})
 		if err != nil {
 			t.Fatal(err)
