@@ -112,8 +112,8 @@ func declaredNames(t *testing.T) map[string]bool {
 	return declared
 }
 
-// repositoryPath matches a path that begins with a top-level directory. It may be a glob, and may be followed by "/...",
-// by a line number, or by an exported name as in cluster/session.Session.
+// repositoryPath matches a path that begins with a top-level directory. It may be a glob, and may end in "/...", a line
+// number, or an exported name as in cluster/session.Session.
 var repositoryPath = regexp.MustCompile(
 	`^(?:\./)?((?:\.ci|\.github|cluster|cmd|docs|lessons|mvcc|raft|scopetest|tui|watch)/[\w./*-]*?)` +
 		`(?:\.\.\.|:\d+|\.[A-Z][\w.]*)?$`)
