@@ -29,6 +29,7 @@ type brief struct {
 	at       clock.Time
 	causes   [2]uint32
 	inc      uint32
+	roles    event.Roles
 	member   uint8
 	kind     event.Kind
 	salience event.Level
@@ -70,6 +71,7 @@ func newPacked(c *chunk) *packed {
 			p.works = append(p.works, work{e.Op, e.Msg, e.Sent, e.Trace, e.Payload})
 		}
 		b.causes = [2]uint32{uint32(e.Causes[0]), uint32(e.Causes[1])}
+		b.roles = e.Roles
 		b.inc, b.member, b.kind, b.salience = e.Incarnation, uint8(e.Member), e.Kind, e.Level
 	}
 	return p
@@ -82,6 +84,7 @@ func formOf(e *event.Event) form {
 	}
 	rest := *e
 	rest.ID, rest.At, rest.Kind, rest.Level, rest.Member, rest.Incarnation = 0, 0, 0, 0, 0, 0
+	rest.Roles = 0
 	rest.Causes, rest.Op, rest.Msg, rest.Sent, rest.Trace, rest.Payload = [2]uint64{}, 0, nil, nil, nil, nil
 	switch {
 	case !reflect.ValueOf(&rest).Elem().IsZero():
@@ -104,7 +107,7 @@ func (p *packed) unpack() *chunk {
 			continue
 		}
 		e.ID, e.At, e.Kind, e.Level = p.first+uint64(i), b.at, b.kind, b.salience
-		e.Member, e.Incarnation = raft.ID(b.member), b.inc
+		e.Member, e.Incarnation, e.Roles = raft.ID(b.member), b.inc, b.roles
 		e.Causes = [2]uint64{uint64(b.causes[0]), uint64(b.causes[1])}
 		switch b.form {
 		case message:

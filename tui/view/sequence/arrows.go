@@ -33,7 +33,7 @@ type arrow struct {
 // arrows returns the lifeline on which a row starts and its arrows. Rows up to the present show what is known at the
 // present; later rows show what is known at the end of the history.
 func (d *diagram) arrows(in *view.Input, r *row) (raft.ID, []arrow) {
-	e := r.e
+	e := in.Event(r.id)
 	switch r.kind {
 	case sendRow:
 		arrows := make([]arrow, len(r.messages))

@@ -19,6 +19,7 @@ import (
 // caption is a row in words. The picture, the plain text and the Mermaid export are all made from it.
 type caption struct {
 	*row
+	e       *event.Event
 	from    raft.ID
 	arrows  []arrow
 	label   string // on the arrow, or on the lifeline of a row without one
@@ -38,13 +39,13 @@ const (
 
 func (d *diagram) caption(in *view.Input, r *row) caption {
 	colors := in.Colors()
-	c := caption{row: r, hue: &colors.Neutral}
+	c := caption{row: r, e: in.Event(r.id), hue: &colors.Neutral}
 	c.from, c.arrows = d.arrows(in, r)
-	switch e := r.e; r.kind {
+	switch e := c.e; r.kind {
 	case sendRow:
 		c.request(in, r.messages[0])
 	case receiveRow:
-		c.received(in)
+		c.arrival(in)
 	case requestRow:
 		c.label, c.hue = d.clientRequest(in, e), &colors.Motion
 	case responseRow, timeoutRow:
@@ -105,7 +106,7 @@ func (c *caption) request(in *view.Input, m *transport.Message) {
 }
 
 // received describes a message at its arrival, with what the receiver concluded.
-func (c *caption) received(in *view.Input) {
+func (c *caption) arrival(in *view.Input) {
 	colors, m := in.Colors(), c.e.Msg
 	switch m.Type {
 	case raft.MsgVoteResp, raft.MsgPreVoteResp:
@@ -191,13 +192,13 @@ func (c *caption) roleChange(in *view.Input) {
 }
 
 // roleLabel returns the text on a member's lifeline in a roleRow.
-func roleLabel(in *view.Input, r *row, id raft.ID) (string, *theme.Hue) {
-	label, hue := roleName(in, r.roles.Of(id))
-	if id != r.e.Member {
+func (c *caption) roleLabel(in *view.Input, id raft.ID) (string, *theme.Hue) {
+	label, hue := roleName(in, c.roles.Of(id))
+	if id != c.e.Member {
 		return label, hue
 	}
 	for _, kind := range []raft.TraceKind{raft.TraceElected, raft.TraceCandidate, raft.TraceTerm, raft.TraceStepDown} {
-		if f := step(r.e, kind); f != nil && r.roles.Of(id) != event.RolePreCandidate && r.roles.Of(id).Running() {
+		if f := step(c.e, kind); f != nil && c.roles.Of(id) != event.RolePreCandidate && c.roles.Of(id).Running() {
 			return label + " t" + num(f.Term), hue
 		}
 	}
@@ -274,7 +275,7 @@ func (d *diagram) clientResult(in *view.Input, c *caption) {
 }
 
 func idleLabel(in *view.Input, r *row) string {
-	end := r.e.At
+	end := r.at
 	if next := eventAt(in, r.id+1); next != nil {
 		end = next.At
 	} else if in.Pos >= r.id {

@@ -43,7 +43,7 @@ func (d *diagram) messageRow(id, sentBy uint64) (int, bool) {
 	first := d.search(sentBy)
 	for i := first; i < min(len(d.rows), first+messageSearch); i++ {
 		r := &d.rows[i]
-		if r.kind == receiveRow && r.e.Msg.ID == id ||
+		if r.kind == receiveRow && r.received.ID == id ||
 			slices.ContainsFunc(r.messages, func(m *transport.Message) bool { return m.ID == id }) {
 			return i, true
 		}

@@ -12,7 +12,7 @@ import (
 )
 
 // checkpointInterval is the number of events between checkpoints. At most so many are read again after a branch switch.
-const checkpointInterval = 1024
+const checkpointInterval = 4096
 
 // diagram holds the rows for the whole recorded history, and reads new events incrementally.
 type diagram struct {

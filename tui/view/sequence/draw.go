@@ -308,7 +308,7 @@ func (p *painter) roleChips(r frame.Rect, c *caption) {
 		if c.changed>>id&1 == 0 {
 			continue
 		}
-		label, hue := roleLabel(p.in, c.row, id)
+		label, hue := c.roleLabel(p.in, id)
 		st := hue.Solid
 		if role := c.roles.Of(id); role != event.RoleLeader && role != event.RoleDown {
 			st = hue.Soft.With(frame.Bold)

@@ -44,7 +44,7 @@ func (d *diagram) mermaid(in *view.Input, rows []int) string {
 		case len(c.arrows) > 0:
 		case c.kind == roleRow:
 			for _, id := range c.changedMembers() {
-				label, _ := roleLabel(in, c.row, id)
+				label, _ := c.roleLabel(in, id)
 				note(participant(id), label+text)
 			}
 		case c.kind == idleRow || c.kind == commandRow:

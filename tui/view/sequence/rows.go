@@ -31,9 +31,11 @@ const (
 )
 
 // row is one happening. An event may have several: a response arrives, its receiver becomes leader and sends entries.
+// It does not point to the event, which would keep the session from packing old history.
 type row struct {
-	e        *event.Event         // of an idleRow, the last event that it covers
-	id       uint64               // e.ID, which stays readable when the history is replaced
+	id       uint64 // ID of its event; of an idleRow, the last one that it covers
+	at       clock.Time
+	received *transport.Message   // of a receiveRow
 	messages []*transport.Message // of a sendRow
 	idle     idle                 // of an idleRow
 	roles    event.Roles          // the lifelines from this row on
@@ -80,13 +82,13 @@ func (b *builder) read(in *view.Input, e *event.Event) {
 	b.readInput(in, e)
 	b.readRoles(e, before)
 	if len(e.DroppedEntries) > 0 {
-		b.add(row{e: e, kind: truncateRow})
+		b.add(e, row{kind: truncateRow})
 	}
 	if f := step(e, raft.TraceCommit); f != nil && f.Of > 0 && e.Kind != event.Handle {
-		b.add(row{e: e, kind: commitRow})
+		b.add(e, row{kind: commitRow})
 	}
 	if len(b.rows) == before && b.needsText(e) {
-		b.add(row{e: e, kind: textRow})
+		b.add(e, row{kind: textRow})
 	}
 	b.readSent(e)
 	b.previous = e
@@ -99,7 +101,7 @@ func (b *builder) readInput(in *view.Input, e *event.Event) {
 		b.readDelivery(e)
 	case event.Handle:
 		if b.showsArrival(e) {
-			b.add(row{e: e, kind: receiveRow})
+			b.add(e, row{kind: receiveRow, received: e.Msg})
 		}
 	case event.UserCommand:
 		b.readCommand(e)
@@ -107,25 +109,25 @@ func (b *builder) readInput(in *view.Input, e *event.Event) {
 		if c := b.command(in, e.Op); c != nil && c.Op == e.Op && e.Causes[0] == c.ID {
 			b.arrivals[uint64(e.Op)] = e.ID
 		} else {
-			b.add(row{e: e, kind: requestRow})
+			b.add(e, row{kind: requestRow})
 		}
 	case event.ClientResponse, event.WatchEvent:
-		b.add(row{e: e, kind: responseRow})
+		b.add(e, row{kind: responseRow})
 	case event.ClientTimeout:
-		b.add(row{e: e, kind: timeoutRow})
+		b.add(e, row{kind: timeoutRow})
 	case event.Apply:
 		a := e.Applied()
 		if b.all || a.Index > b.applied && a.N > 0 {
-			b.add(row{e: e, kind: applyRow})
+			b.add(e, row{kind: applyRow})
 		}
 		b.applied = max(b.applied, a.Index)
 	case event.FsyncDone:
 		if b.all {
-			b.add(row{e: e, kind: fsyncRow})
+			b.add(e, row{kind: fsyncRow})
 		}
 	}
 	if e.Lock != nil {
-		b.add(row{e: e, kind: textRow})
+		b.add(e, row{kind: textRow})
 	}
 }
 
@@ -137,7 +139,7 @@ func (b *builder) readDelivery(e *event.Event) {
 	switch {
 	case e.Kind != event.Lost:
 	case isResponse(m) && (b.all || !isHeartbeat(m) || m.Context != 0):
-		b.add(row{e: e, kind: receiveRow})
+		b.add(e, row{kind: receiveRow, received: e.Msg})
 	case m.Type == raft.MsgHeartbeat && m.Routine && m.SentBy > b.idle.after:
 		b.idle.lost++
 	}
@@ -168,7 +170,7 @@ func (b *builder) readCommand(e *event.Event) {
 		}
 	}
 	if r := e.Request(); r.Body != nil && r.Mode() != api.ClientSide {
-		b.add(row{e: e, kind: requestRow})
+		b.add(e, row{kind: requestRow})
 		return
 	}
 	if e.HasChange(fault.Reinitialized) || e.HasChange(fault.Restored) {
@@ -178,7 +180,7 @@ func (b *builder) readCommand(e *event.Event) {
 	b.cuts.update(e)
 	b.walls = b.cuts.walls(e.Roles)
 	if e.Roles == b.roles && !e.HasChange(fault.Started) || e.HasChange(fault.Reinitialized) {
-		b.add(row{e: e, kind: commandRow})
+		b.add(e, row{kind: commandRow})
 	}
 }
 
@@ -201,7 +203,7 @@ func (b *builder) readRoles(e *event.Event, firstRow int) {
 		b.flushIdle(e)
 	}
 	b.roles = e.Roles
-	b.add(row{e: e, kind: roleRow, changed: changed})
+	b.add(e, row{kind: roleRow, changed: changed})
 }
 
 // needsText reports whether an event without a row matters enough to be shown as a sentence.
@@ -235,7 +237,7 @@ func (b *builder) readSent(e *event.Event) {
 		case !b.all && m.Type == raft.MsgApp && len(m.Entries) == 0 && step(e, raft.TraceCommit) == nil &&
 			step(e, raft.TraceBacktrack) == nil:
 		default:
-			b.add(row{e: e, kind: sendRow, messages: rest[:n]})
+			b.add(e, row{kind: sendRow, messages: rest[:n]})
 		}
 		rest = rest[n:]
 	}
@@ -247,9 +249,9 @@ func sameContent(a, b *transport.Message) bool {
 		a.Snapshot == b.Snapshot
 }
 
-func (b *builder) add(r row) {
-	b.flushIdle(r.e)
-	r.id, r.roles, r.walls = r.e.ID, b.roles, b.walls
+func (b *builder) add(e *event.Event, r row) {
+	b.flushIdle(e)
+	r.id, r.at, r.roles, r.walls = e.ID, e.At, b.roles, b.walls
 	b.rows, b.members = append(b.rows, r), max(b.members, b.roles.Len())
 	for _, m := range r.messages {
 		b.members = max(b.members, int(m.To))
@@ -265,7 +267,7 @@ func (b *builder) flushIdle(e *event.Event) {
 }
 
 func (b *builder) idleRow() row {
-	return row{e: b.previous, id: b.previous.ID, kind: idleRow, idle: b.idle, roles: b.roles, walls: b.walls}
+	return row{id: b.previous.ID, at: b.previous.At, kind: idleRow, idle: b.idle, roles: b.roles, walls: b.walls}
 }
 
 // step returns the last step of the given kind that Raft took in e, or nil.

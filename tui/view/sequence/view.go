@@ -35,7 +35,7 @@ func (r *row) selection(n int) view.Selection {
 	case sendRow:
 		return view.Selection{Kind: view.Message, Message: r.messages[n].ID, Event: r.messages[n].SentBy}
 	case receiveRow:
-		return view.Selection{Kind: view.Message, Message: r.e.Msg.ID, Event: r.e.Msg.SentBy}
+		return view.Selection{Kind: view.Message, Message: r.received.ID, Event: r.received.SentBy}
 	}
 	return view.Selection{Kind: view.Event, Event: r.id}
 }
@@ -205,7 +205,7 @@ func (c *caption) describe(in *view.Input) string {
 		text = lifelineName(in, c.from) + " → " + strings.Join(parts, ", ") + ": " + text
 	case c.kind == roleRow:
 		for _, id := range c.changedMembers() {
-			label, _ := roleLabel(in, c.row, id)
+			label, _ := c.roleLabel(in, id)
 			parts = append(parts, api.MemberName(id)+": "+label)
 		}
 		text = strings.Join(parts, ", ")

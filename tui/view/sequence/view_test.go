@@ -143,8 +143,8 @@ func checkMessage(t *testing.T, f *frame.Frame, cols *columns, in *view.Input, t
 }
 
 func TestSamePictureOnEveryPath(t *testing.T) {
-	r, v := ledByN1(t, 3, "run 4s\n"+partition), New()
-	for _, script := range []string{"", "goto @1500", "crash n1\nrun 3s", "undo", "put a 1\nrun 2s", "goto @40\nisolate n2\nrun 9s"} {
+	r, v := ledByN1(t, 3, "run 12s\n"+partition), New()
+	for _, script := range []string{"", "goto @5000", "crash n1\nrun 3s", "undo", "put a 1\nrun 2s", "goto @40\nisolate n2\nrun 9s"} {
 		r.Script(script)
 		fresh := New()
 		got, want := v.Describe(r.Input()), fresh.Describe(r.Input())

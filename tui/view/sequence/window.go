@@ -132,7 +132,7 @@ func (p *painter) gutter(y int, l *line, above *row, first, cause, cursor bool) 
 	}
 	text := view.Timestamp(l.e.At)
 	if l.kind != idleRow && len(text) < p.times.W-1 &&
-		(first || cursor || above.kind == idleRow || text != view.Timestamp(above.e.At)) {
+		(first || cursor || above.kind == idleRow || text != view.Timestamp(above.at)) {
 		p.f.Text(p.times.Right()-1-len(text), y, st, text)
 	}
 }
@@ -148,7 +148,7 @@ func (v *View) footer(f *frame.Frame, r frame.Rect, in *view.Input, w *window) {
 	c, rows := in.Colors(), v.diagram.rows
 	r = r.Inset(1, 0)
 	if i := v.cursor(in); r.H > 1 && in.Paused && i >= 0 && rows[i].kind != idleRow {
-		f.TextIn(r, frame.Left, c.Text, describeEvent(in, rows[i].e))
+		f.TextIn(r, frame.Left, c.Text, describeEvent(in, in.Event(rows[i].id)))
 	}
 	count, legend := "", in.T("view.sequence.legend")
 	if n := w.lines[0].index; n > 0 {
