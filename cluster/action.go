@@ -13,16 +13,17 @@ import (
 	"etcdscope/raft"
 )
 
-// Action is a command that knows when it makes sense and what it does.
+// Action is a control.ClusterAction that a Cluster can validate and execute.
 type Action interface {
 	control.ClusterAction
-	Check(*Cluster) error      // why it cannot be carried out; it changes nothing
-	Do(*Cluster, *event.Event) // changes the world by what faults.go and its neighbours offer
+	Check(*Cluster) error      // returns the reason why the action cannot be executed, or nil
+	Do(*Cluster, *event.Event) // executes the action and records its changes in the event
 }
 
-// What orders may ask before they are carried out: a file may hold any number.
+// The following checks are for implementations of Action. Commands may come from untrusted files, so no argument can be
+// assumed to be in range.
 
-// CheckMembers refuses members that there are not.
+// CheckMembers returns an error unless every ID is that of an existing member.
 func (c *Cluster) CheckMembers(ids []raft.ID) error {
 	for _, id := range ids {
 		if id == raft.None {
@@ -32,7 +33,8 @@ func (c *Cluster) CheckMembers(ids []raft.ID) error {
 	return c.checkIDs(ids...)
 }
 
-// Eligible refuses what cannot be done to each of some members. Who names all means those to whom it can.
+// Eligible returns the members for which reject returns no reason. If any member is rejected it also returns an error,
+// unless ids lists the whole cluster and at least one member is eligible.
 func (c *Cluster) Eligible(ids []raft.ID, reject func(*state.MemberView) errdefs.Reason) (eligible []raft.ID, err error) {
 	if len(ids) == 0 {
 		return nil, &errdefs.CommandError{Reason: errdefs.MemberRequired}
@@ -53,7 +55,7 @@ func (c *Cluster) Eligible(ids []raft.ID, reject func(*state.MemberView) errdefs
 	return eligible, err
 }
 
-// checkIDs refuses numbers that no member has. None may be any.
+// checkIDs is like CheckMembers but accepts raft.None, which stands for any member.
 func (c *Cluster) checkIDs(ids ...raft.ID) error {
 	for _, id := range ids {
 		if uint64(id) > uint64(len(c.members)) {
@@ -63,12 +65,12 @@ func (c *Cluster) checkIDs(ids ...raft.ID) error {
 	return nil
 }
 
-// CheckLinks refuses links of members that there are not.
+// CheckLinks returns an error if links names a member that does not exist.
 func (c *Cluster) CheckLinks(links transport.LinkSelector) error {
 	return c.checkIDs(links.From, links.To)
 }
 
-// CheckGroups refuses members that there are not, or that are in two groups.
+// CheckGroups returns an error if a member does not exist or appears more than once.
 func (c *Cluster) CheckGroups(groups [][]raft.ID) error {
 	if err := c.checkIDs(slices.Concat(groups...)...); err != nil {
 		return err
@@ -86,7 +88,8 @@ func (c *Cluster) CheckGroups(groups [][]raft.ID) error {
 	return nil
 }
 
-// CheckMessages refuses a message that is not on its way, and says whether it is held.
+// CheckMessages returns an error if sel names a message that is not in flight or a member that does not exist. If sel
+// names one message, it also reports whether that message is held.
 func (c *Cluster) CheckMessages(sel transport.MessageSelector) (held bool, err error) {
 	if sel.MsgID == 0 {
 		return false, c.CheckLinks(sel.LinkSelector)
@@ -99,7 +102,7 @@ func (c *Cluster) CheckMessages(sel transport.MessageSelector) (held bool, err e
 	return flights[i].Held, nil
 }
 
-// CheckDuration refuses what nothing can last: it may be a day.
+// CheckDuration returns an error unless t is between 0 and 24 hours.
 func CheckDuration(t clock.Time) error {
 	if t < 0 || t > 24*3600*clock.Second {
 		return &errdefs.CommandError{Reason: errdefs.BadDuration, Duration: t}
@@ -107,13 +110,13 @@ func CheckDuration(t clock.Time) error {
 	return nil
 }
 
-// recordChange notes what somebody does to members.
+// recordChange adds a change that affects members to e.
 func (c *Cluster) recordChange(x fault.Change, e *event.Event) {
 	c.attribute(x.Members, e)
 	e.AddChange(x)
 }
 
-// attribute makes an event that of the member whom it meets, if that is one alone.
+// attribute makes e an event of the affected member, if there is exactly one.
 func (c *Cluster) attribute(ids []raft.ID, e *event.Event) {
 	if len(ids) == 1 {
 		e.Member, e.Incarnation = ids[0], c.member(ids[0]).Incarnation()

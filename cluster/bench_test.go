@@ -12,8 +12,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// BenchmarkEvents runs five members with all layers while one client writes, one put after the other, and
-// reports events per second.
+// BenchmarkEvents measures events per second in a five-member cluster while one client sends puts sequentially.
 func BenchmarkEvents(b *testing.B) {
 	c, err := New(config.Config{Seed: 7}, b.TempDir())
 	if err != nil {
@@ -33,7 +32,7 @@ func BenchmarkEvents(b *testing.B) {
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "events/s")
 }
 
-// BenchmarkClone takes a checkpoint of a cluster that a client writes to, every 2,000 events.
+// BenchmarkClone measures cloning a cluster under write load, once every 2,000 events.
 func BenchmarkClone(b *testing.B) {
 	c, err := New(config.Config{Seed: 7}, b.TempDir())
 	if err != nil {
@@ -60,7 +59,7 @@ func BenchmarkClone(b *testing.B) {
 	}
 }
 
-// writer is a client that always has one put on its way.
+// writer is a client that always has one put in flight.
 type writer struct {
 	c    *Cluster
 	n    int
@@ -80,7 +79,7 @@ func (w *writer) step(tb testing.TB, e *event.Event) {
 		return
 	}
 	if !w.c.Step(e) {
-		tb.Fatal("nothing happens any more")
+		tb.Fatal("no more events are scheduled")
 	}
 	if (e.Kind == event.ClientResponse || e.Kind == event.ClientTimeout) && e.Op == w.busy {
 		w.busy = 0

@@ -13,8 +13,8 @@ import (
 	"etcdscope/raft"
 )
 
-// prepareBootstrap decides what a member begins with that has no log, and whether it may, as etcd's bootstrap does before it makes
-// a data directory. founds says that it begins another cluster.
+// prepareBootstrap decides how a member without a WAL starts, and returns an error if it may not, as etcd's bootstrap
+// does before it creates a data directory. It reports whether the member starts a different cluster.
 func (c *Cluster) prepareBootstrap(opts *control.StartOptions, m *server.Server) (newCluster bool, err error) {
 	switch token := c.newClusterToken(opts, m); {
 	case !m.WALMissing():
@@ -32,7 +32,8 @@ func (c *Cluster) prepareBootstrap(opts *control.StartOptions, m *server.Server)
 	return false, c.checkNotBootstrapped(m.ID())
 }
 
-// initialClusterState is the --initial-cluster-state of a member: who was added later has the flags with which it joined.
+// initialClusterState returns a member's --initial-cluster-state. It defaults to "existing" for a member that was added
+// after bootstrap.
 func (c *Cluster) initialClusterState(opts *control.StartOptions, id raft.ID) string {
 	fallback := control.ClusterStateNew
 	if int(id) > c.config.Nodes {
@@ -41,8 +42,9 @@ func (c *Cluster) initialClusterState(opts *control.StartOptions, id raft.ID) st
 	return cmp.Or(opts.State, fallback)
 }
 
-// newClusterToken is the token of the other cluster that a member without a log would found, or "". Who was added later is no
-// founder of this one: if it says that the cluster is new, it means another.
+// newClusterToken returns the token of the different cluster that m would bootstrap, or "" if it would not. A member
+// that was added later is not in this cluster's initial membership, so starting it as "new" also creates a different
+// cluster.
 func (c *Cluster) newClusterToken(opts *control.StartOptions, m *server.Server) string {
 	switch {
 	case !m.WALMissing():
@@ -55,7 +57,7 @@ func (c *Cluster) newClusterToken(opts *control.StartOptions, m *server.Server) 
 	return ""
 }
 
-// respondingPeers are the members that tell another one who belongs to the cluster.
+// respondingPeers returns the members that would respond to a request for the member list from the given member.
 func (c *Cluster) respondingPeers(from raft.ID) (out []*server.Server) {
 	for _, m := range c.members {
 		if v := m.View(); m.ID() != from && v.Up && !v.Paused && !v.InitialCheck && c.connected(from, m.ID()) {
@@ -65,8 +67,8 @@ func (c *Cluster) respondingPeers(from raft.ID) (out []*server.Server) {
 	return out
 }
 
-// checkNotBootstrapped refuses a founder that says the cluster is new, if another member answers that it has heard of it (etcd
-// isMemberBootstrapped). Nobody else could know that it has lost its files.
+// checkNotBootstrapped returns an error if a reachable peer has seen member id publish its attributes, like etcd's
+// isMemberBootstrapped. This is the only way to detect that an initial member has lost its data.
 func (c *Cluster) checkNotBootstrapped(id raft.ID) error {
 	knows := func(m *server.Server) bool { return m.HasPublished(id) }
 	if c.config.On(config.RuleWipedStaysOut) && slices.ContainsFunc(c.respondingPeers(id), knows) {
@@ -75,8 +77,9 @@ func (c *Cluster) checkNotBootstrapped(id raft.ID) error {
 	return nil
 }
 
-// checkJoin refuses a member that nobody has added (etcd bootstrapExistingClusterNoWAL). Whether it has run before
-// nobody asks. Who is being added is let in early: whoever starts it would try again until it is.
+// checkJoin returns an error if member id has not been added to the cluster, like etcd's bootstrapExistingClusterNoWAL.
+// It does not check whether the member has run before. A member whose addition is still pending is admitted early,
+// since an operator would retry until it succeeds.
 func (c *Cluster) checkJoin(id raft.ID) error {
 	peers := c.respondingPeers(id)
 	switch {

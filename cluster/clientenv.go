@@ -9,19 +9,20 @@ import (
 	"etcdscope/raft"
 )
 
-// Clients are those of this world, for orders that are about them.
+// Clients returns the simulated clients, for actions that control them.
 func (c *Cluster) Clients() *client.Clients { return c.clients }
 
-// clientEnv are the world as clients find it.
+// clientEnv is the environment that the simulator provides to its clients.
 type clientEnv struct{ cluster *Cluster }
 
-// Now is the true time.
+// Now returns the simulation time.
 func (s clientEnv) Now() clock.Time { return s.cluster.now }
 
-// Event is the ID of the event that happens.
+// Event returns the ID of the event in progress.
 func (s clientEnv) Event() uint64 { return s.cluster.events + 1 }
 
-// After plans what clients do or send. A question about a watch goes over the connection that stands.
+// After schedules a client's action or request. A progress request is tied to the member's current incarnation, because
+// it travels over the existing connection.
 func (s clientEnv) After(d clock.Time, it event.ScheduledEvent) {
 	if it.Kind == event.ProgressRequest {
 		it.Incarnation = s.cluster.member(it.Member).Incarnation()
@@ -29,24 +30,25 @@ func (s clientEnv) After(d clock.Time, it event.ScheduledEvent) {
 	s.cluster.after(d, it)
 }
 
-// Size is how many members there are.
+// Size returns the number of members.
 func (s clientEnv) Size() int { return len(s.cluster.members) }
 
-// Runs says whether a member does.
+// Runs reports whether a member is up.
 func (s clientEnv) Runs(id raft.ID) bool { return s.cluster.member(id).Up() }
 
-// Serves says whether clients choose a member by themselves.
+// Serves reports whether clients may choose the member as their endpoint.
 func (s clientEnv) Serves(id raft.ID) bool { return s.cluster.selectable(id) }
 
-// Leader is the leader, or None.
+// Leader returns the ID of the leader, or raft.None.
 func (s clientEnv) Leader() raft.ID { return s.cluster.leader() }
 
-// TimesOut is what the member says that holds the request.
+// TimesOut returns the timeout error that o's endpoint would report for it.
 func (s clientEnv) TimesOut(o *api.Op) string {
 	return s.cluster.member(o.Via).TimeoutError(&o.Request, o.Called)
 }
 
-// Forget tells all members: a request may wait at several, as a promotion does at the leader, whoever was asked.
+// Forget cancels a request on all members. It may be pending on several: a promotion, for example, is forwarded to the
+// leader.
 func (s clientEnv) Forget(id api.OpID) {
 	for _, m := range s.cluster.members {
 		m.Cancel(id)
@@ -54,7 +56,7 @@ func (s clientEnv) Forget(id api.OpID) {
 	s.cluster.sweepTimeouts()
 }
 
-// Read lets members deliver what they hold back for watches.
+// Read makes a member, or all members if from is raft.None, send their buffered watch responses.
 func (s clientEnv) Read(from raft.ID, e *event.Event) {
 	for _, m := range s.cluster.members {
 		if from == raft.None || from == m.ID() {
@@ -63,7 +65,7 @@ func (s clientEnv) Read(from raft.ID, e *event.Event) {
 	}
 }
 
-// clientRequest is the arrival of a request at a member.
+// clientRequest handles the arrival of a client request at a member.
 func (c *Cluster) clientRequest(it *event.ScheduledEvent, e *event.Event) bool {
 	o, _ := c.clients.Op(it.Op)
 	if o == nil || o.State != api.OpPending || o.Mode() == api.Streaming && o.Via != it.Member {

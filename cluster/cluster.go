@@ -17,38 +17,38 @@ import (
 	"etcdscope/raft"
 )
 
-// Cluster is a running world. Make it with New; it is not safe for concurrent use.
+// Cluster is a running simulation. Create one with New. It is not safe for concurrent use.
 type Cluster struct {
-	config       *config.Config // replaced, never changed: views share it
-	origin       *server.Origin // nil: it began empty
+	config       *config.Config // shared with views, so it is replaced and never modified
+	origin       *server.Origin // nil unless the cluster was restored or reinitialized
 	dir          string
 	now          clock.Time
 	events       uint64 // ID of the last event
-	skipped      uint64 // that came to nothing
-	hash         uint64 // of all events so far
+	skipped      uint64 // number of scheduled events that turned out to do nothing
+	hash         uint64 // hash of all events so far
 	queue        clock.Queue[event.ScheduledEvent]
-	completedOps int // operations that have ended since the last sweep
+	completedOps int // operations that ended since the last sweepTimeouts
 	net          *network.Network
 	members      []*server.Server     // members[i] has ID i+1
-	held         []transport.InFlight // messages that links hold back, in order of message ID
+	held         []transport.InFlight // messages held back by links, sorted by ID
 	clients      *client.Clients
 	lastMsg      uint64
-	proposals    proposalRing         // which operation an entry serves
-	terms        state.CommittedTerms // of the committed entries
+	proposals    proposalRing         // maps recent log entries to client operations
+	terms        state.CommittedTerms // terms of the committed entries
 	milestones   milestoneState
 	faults       fault.List                  // faults active after the last command; the only record of the generic ones
-	externalURLs [config.MaxNodes + 1]string // the addresses under which real programs have added members
+	externalURLs [config.MaxNodes + 1]string // peer URLs with which external clients added members
 
 	dropped, duplicated, delivered uint64
 
-	traceArena  []raft.TraceEvent    // arena of the facts of events: handed out in pieces, never reused
-	sentArena   []*transport.Message // arena of the messages of events
+	traceArena  []raft.TraceEvent    // append-only backing store for Event.Trace
+	sentArena   []*transport.Message // append-only backing store for Event.Sent
 	view        *state.View
-	partialView *state.View // the same without what is on its way
+	partialView *state.View // cached result of PartialView
 }
 
-// New starts a cluster at time 0 with all members up and nothing happened yet. Members' backends live in
-// private files under dir, which the caller removes after Close.
+// New returns a cluster at time 0 with all members started. The members keep their backends in temporary files under
+// dir, which the caller must remove after Close.
 func New(cfg config.Config, dir string) (*Cluster, error) {
 	cfg, err := cfg.Complete()
 	if err != nil {
@@ -62,7 +62,7 @@ func New(cfg config.Config, dir string) (*Cluster, error) {
 	return c, nil
 }
 
-// bootstrap starts the members of the configuration on new machines, with whole links between them.
+// bootstrap creates and starts the initial members on a healthy network. The argument is the ID of the causing event.
 func (c *Cluster) bootstrap(by uint64) error {
 	cfg := c.config
 	c.net = network.New(cfg.Seed, cfg.Nodes, cfg.Timing.LinkMin, cfg.Timing.LinkMax)
@@ -77,8 +77,8 @@ func (c *Cluster) bootstrap(by uint64) error {
 	return nil
 }
 
-// Step makes the next event happen and describes it in *e (everything in it is fresh and the caller's to keep).
-// It is false when nothing can ever happen again.
+// Step executes the next event and stores it in *e, which the caller may keep. It returns false if no event is
+// scheduled.
 func (c *Cluster) Step(e *event.Event) bool {
 	before := c.now
 	for {
@@ -87,7 +87,7 @@ func (c *Cluster) Step(e *event.Event) bool {
 			c.now = before
 			return false
 		}
-		c.now = max(c.now, it.At) // what a paused member left undone may be older
+		c.now = max(c.now, it.At) // work deferred by a pause may be overdue
 		c.begin(e, &it.What)
 		happened := c.dispatch(&it.What, e)
 		if c.checkFatal(e) || happened {
@@ -98,19 +98,19 @@ func (c *Cluster) Step(e *event.Event) bool {
 	}
 }
 
-// checkFatal looks whether the member of e has met what it cannot live with: a command or a look from outside may have been
-// the cause.
+// checkFatal stops e's member if it has hit a fatal error, and reports whether it did. The error may have been
+// triggered earlier, by a command or by reading a view.
 func (c *Cluster) checkFatal(e *event.Event) bool {
 	return e.Member != raft.None && c.member(e.Member).StopOnFatalError(e)
 }
 
-// begin fills in what every event has.
+// begin initializes the fields that all events have.
 func (c *Cluster) begin(e *event.Event, it *event.ScheduledEvent) {
 	*e = event.Event{ID: c.events + 1, At: c.now, Kind: it.Kind, Member: it.Member, Incarnation: it.Incarnation, Op: it.Op, Msg: it.Msg}
 	e.Causes[0] = it.Cause
 }
 
-// finish makes e part of history.
+// finish classifies e and appends it to the history.
 func (c *Cluster) finish(e *event.Event) {
 	e.Level, e.Milestone = e.ComputeLevel(), c.isMilestone(e)
 	for _, m := range c.members {
@@ -120,10 +120,10 @@ func (c *Cluster) finish(e *event.Event) {
 	c.hash = e.ChainHash(c.hash)
 }
 
-// dispatch dispatches; it is false when the item is stale and nothing happened.
+// dispatch executes a scheduled event. It returns false if the event was stale or deferred, so that nothing happened.
 func (c *Cluster) dispatch(it *event.ScheduledEvent, e *event.Event) bool {
 	if cl := c.clients.Sleeper(it); cl != nil {
-		if !c.stale(it) { // else Next may have dropped it already
+		if !c.stale(it) { // Next may discard stale events, so keeping one would depend on whether it was called
 			cl.Keep(c.now, it)
 		}
 		return false
@@ -147,10 +147,10 @@ func (c *Cluster) dispatch(it *event.ScheduledEvent, e *event.Event) bool {
 	}
 	m := c.member(it.Member)
 	switch {
-	case m.Defers(&it.Task): // Do puts it aside, whatever it is
+	case m.Defers(&it.Task): // m.Do defers the task, whatever its kind
 	case it.Kind == event.WatchEvent:
 		return c.clients.WatchEvent(it, e)
-	case it.From != raft.None: // it comes from another member
+	case it.From != raft.None: // sent by another member
 		if !c.peerDeliverable(it) {
 			return false
 		}
@@ -162,19 +162,21 @@ func (c *Cluster) dispatch(it *event.ScheduledEvent, e *event.Event) bool {
 	return done
 }
 
-// member returns the member with an ID that is known to exist.
+// member returns the member with the given ID, which must exist.
 func (c *Cluster) member(id raft.ID) *server.Server { return c.members[id-1] }
 
-// after schedules it after a delay.
+// after schedules an event after the delay d.
 func (c *Cluster) after(d clock.Time, it event.ScheduledEvent) { c.queue.Push(c.now+d, it) }
 
-// Now is the time of the last event.
+// Now returns the time of the last event.
 func (c *Cluster) Now() clock.Time { return c.now }
 
-// SkippedEvents is how often something that was planned came to nothing: that is no event, but it takes time.
+// SkippedEvents returns the number of scheduled events that turned out to do nothing. They are not part of the history,
+// but they cost CPU time.
 func (c *Cluster) SkippedEvents() uint64 { return c.skipped }
 
-// Next is when something is planned. Nothing happens before, and what is planned may come to nothing.
+// Next returns a lower bound for the time of the next event, or false if nothing is scheduled. The event scheduled for
+// that time may turn out to do nothing.
 func (c *Cluster) Next() (clock.Time, bool) {
 	for {
 		it, ok := c.queue.Peek()
@@ -186,12 +188,12 @@ func (c *Cluster) Next() (clock.Time, bool) {
 		case c.blockedByPause(&it.What):
 			return c.nextRunnable()
 		default:
-			return max(c.now, it.At), true // what a paused member left undone is older
+			return max(c.now, it.At), true // work deferred by a pause may be overdue
 		}
 	}
 }
 
-// nextRunnable looks behind what paused members will leave undone.
+// nextRunnable is like Next, but scans the queue past the events of paused members and clients.
 func (c *Cluster) nextRunnable() (at clock.Time, ok bool) {
 	c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
 		if (!ok || it.At < at) && !c.stale(&it.What) && !c.blockedByPause(&it.What) {
@@ -201,7 +203,7 @@ func (c *Cluster) nextRunnable() (at clock.Time, ok bool) {
 	return max(c.now, at), ok
 }
 
-// blockedByPause says whether an item waits for a member or a client that is paused.
+// blockedByPause reports whether a scheduled event must wait for a paused member or client.
 func (c *Cluster) blockedByPause(it *event.ScheduledEvent) bool {
 	if c.clients.Sleeper(it) != nil {
 		return true
@@ -213,14 +215,14 @@ func (c *Cluster) blockedByPause(it *event.ScheduledEvent) bool {
 	return c.member(it.Member).Defers(&it.Task)
 }
 
-// opFinished says whether no client waits for the answer to an operation.
+// opFinished reports whether an operation is no longer pending.
 func (c *Cluster) opFinished(op api.OpID) bool {
 	o, _ := c.clients.Op(op)
 	return o == nil || o.State != api.OpPending
 }
 
-// sweepTimeouts takes time limits out of the queue whose operations were answered in time: every copy of the world has one of
-// the queue. It waits until there are many, so that an answer costs little.
+// sweepTimeouts is called when an operation ends. It removes the timeouts of finished operations from the queue, which
+// every clone has to copy. To amortize the scan, it waits until many have accumulated.
 func (c *Cluster) sweepTimeouts() {
 	if c.completedOps++; c.completedOps < sweepThreshold || c.completedOps < c.queue.Len()/2 {
 		return
@@ -232,10 +234,11 @@ func (c *Cluster) sweepTimeouts() {
 	})
 }
 
-// sweepThreshold is how many operations must have ended at least before anybody looks for what they left.
+// sweepThreshold is the minimum number of finished operations between two sweeps.
 const sweepThreshold = 64
 
-// stale says whether nothing will come of an item: its process is gone, or its client has been answered.
+// stale reports whether a scheduled event is obsolete, for example because its member has restarted or its operation
+// has ended.
 func (c *Cluster) stale(it *event.ScheduledEvent) bool {
 	switch it.Kind {
 	case event.Deliver:
@@ -250,11 +253,11 @@ func (c *Cluster) stale(it *event.ScheduledEvent) bool {
 	return !c.member(it.Member).Expects(&it.Task, it.Incarnation)
 }
 
-// Events is the ID of the last event.
+// Events returns the ID of the last event, which is also the number of events so far.
 func (c *Cluster) Events() uint64 { return c.events }
 
-// Clone returns an independent world in the same state. It shares memory until one side writes, and it costs
-// little: files are only opened again when the clone is used.
+// Clone returns an independent cluster in the same state. It is cheap: memory is shared copy-on-write, and files are
+// opened only when the clone is used.
 func (c *Cluster) Clone() (*Cluster, error) {
 	d := *c
 	d.queue = c.queue.Clone()
@@ -287,10 +290,10 @@ func (c *Cluster) Close() error {
 	return first
 }
 
-// opBytes is about how much memory a request takes: at its client, at members and in the views of both.
+// opBytes is the estimated memory use of one operation, across the client, the members and their views.
 const opBytes = 1 << 10
 
-// Bytes is about how much memory this cluster holds that its clones do not share.
+// Bytes returns an estimate of the memory that c does not share with its clones.
 func (c *Cluster) Bytes() int64 {
 	total := 64<<10 + c.queue.Bytes() + int64(len(c.clients.Ops))*opBytes
 	for _, m := range c.members {
@@ -299,7 +302,8 @@ func (c *Cluster) Bytes() int64 {
 	return total
 }
 
-// proposalRing remembers which operation the newest proposals serve, so that events far from the client can say so.
+// proposalRing maps recent log entries to the client operations that proposed them, so that replication events can be
+// attributed to an operation.
 type proposalRing struct {
 	slots [512]struct {
 		term  raft.Term
@@ -314,7 +318,7 @@ func (r *proposalRing) put(term raft.Term, index raft.Index, op api.OpID, event 
 	s.term, s.index, s.op, s.event = term, index, op, event
 }
 
-// get returns the operation of an entry and the event that proposed it, or zeros.
+// get returns the operation of an entry and the ID of the event that proposed it, or zeros if the entry is unknown.
 func (r *proposalRing) get(term raft.Term, index raft.Index) (api.OpID, uint64) {
 	s := &r.slots[index%raft.Index(len(r.slots))]
 	if s.term == term && s.index == index {

@@ -10,23 +10,24 @@ import (
 	"etcdscope/raft"
 )
 
-// clusterIDMismatch says whether members of two clusters take nothing from each other: etcd answers 412 Precondition Failed.
+// clusterIDMismatch reports whether members with cluster IDs a and b reject each other's messages. etcd responds with
+// 412 Precondition Failed.
 func (c *Cluster) clusterIDMismatch(a, b uint64) bool {
 	return a != b && c.config.On(config.RuleClusterID)
 }
 
-// foreign says whether a member belongs to another cluster than the one that everybody looks at.
+// foreign reports whether m belongs to a cluster other than the simulated one.
 func (c *Cluster) foreign(m *server.Server) bool {
 	return m.ClusterID() != c.origin.ClusterID(c.config.Seed)
 }
 
-// newOrigin is the cluster that a member founds with a token of its own. Its flags name the members that there are, so
-// it waits for them.
+// newOrigin describes the cluster that member id bootstraps with its own token. Its --initial-cluster flag lists the
+// existing members, so it needs their votes.
 func (c *Cluster) newOrigin(token string, id raft.ID) *server.Origin {
 	conf := c.conf()
 	all := slices.Concat(conf.Voters, conf.VotersOutgoing, conf.Learners, []raft.ID{id})
 	for i := range c.config.Nodes {
-		if len(conf.Voters) == 0 { // nobody has applied that there are founders
+		if len(conf.Voters) == 0 { // no member has applied the initial configuration yet
 			all = append(all, raft.ID(i+1))
 		}
 	}
@@ -34,8 +35,8 @@ func (c *Cluster) newOrigin(token string, id raft.ID) *server.Origin {
 	return &server.Origin{Token: token, InitialMembers: slices.Compact(all)}
 }
 
-// checkToken refuses to let so many members found the same cluster that it could elect a leader: one cluster is looked
-// at, and two that work would be none that anybody could follow.
+// checkToken returns an error if starting the members would give a second cluster a quorum. The simulator can show only
+// one working cluster.
 func (c *Cluster) checkToken(ids []raft.ID, opts *control.StartOptions) error {
 	for _, id := range ids {
 		token := c.newClusterToken(opts, c.member(id))

@@ -11,8 +11,8 @@ import (
 	"etcdscope/cluster/membership"
 )
 
-// Do carries out a command now, as one event of kind UserCommand. A command that makes no sense (an unknown
-// member, a message that has arrived) changes nothing and says why.
+// Do executes a command as one event of kind UserCommand, and stores that event in *e. An invalid command, such as one
+// that names an unknown member, returns an error and changes nothing.
 func (c *Cluster) Do(cmd control.Command, e *event.Event) error {
 	before := len(c.members)
 	if err := c.check(&cmd); err != nil {
@@ -28,10 +28,10 @@ func (c *Cluster) Do(cmd control.Command, e *event.Event) error {
 	return nil
 }
 
-// maxClients is how many clients there may be.
+// maxClients is the highest client number.
 const maxClients = 99
 
-// check refuses what cannot be carried out.
+// check returns an error if cmd cannot be executed.
 func (c *Cluster) check(cmd *control.Command) error {
 	switch o, ok := cmd.Action.(Action); {
 	case ok:
@@ -42,7 +42,8 @@ func (c *Cluster) check(cmd *control.Command) error {
 	return c.checkClientAction(cmd.ClientAction)
 }
 
-// checkClientAction refuses requests that cannot even be sent: a file may name members and clients that do not exist.
+// checkClientAction returns an error if the request cannot be sent. A command from a file may name members or clients
+// that do not exist.
 func (c *Cluster) checkClientAction(a *control.ClientAction) error {
 	if a.Client > maxClients {
 		return &errdefs.CommandError{Reason: errdefs.NoSuchClient, Text: "c" + strconv.Itoa(a.Client), N: maxClients}
@@ -52,12 +53,12 @@ func (c *Cluster) checkClientAction(a *control.ClientAction) error {
 	}
 	err := c.checkConfChange(a.Body)
 	if _, adds := a.Body.(*api.MemberAdd); err != nil && !adds && a.External() {
-		return membership.ErrIDNotFound // a member would say that, but there is no place for such a number
+		return membership.ErrIDNotFound // etcd's error; the simulator cannot represent such a member
 	}
 	return err
 }
 
-// execute does what makes sense.
+// execute executes a command that has passed check.
 func (c *Cluster) execute(cmd *control.Command, e *event.Event) {
 	if o, ok := cmd.Action.(Action); ok {
 		before := c.activeFaults()

@@ -19,13 +19,13 @@ import (
 	"etcdscope/raft"
 )
 
-// access is what a client does to one key. The value "" stands for none.
+// access is a read or write of one key. The value "" means that the key does not exist.
 type access struct {
 	write bool
-	value string // written, or read
+	value string // value written or read
 }
 
-// register is one key as clients see it.
+// register is the sequential model of one key.
 var register = porcupine.Model{
 	Init: func() any { return "" },
 	Step: func(state, input, _ any) (bool, any) {
@@ -37,10 +37,10 @@ var register = porcupine.Model{
 	},
 }
 
-// histories is what clients did and saw, by key.
+// histories holds the client operations on each key.
 type histories map[string][]porcupine.Operation
 
-// add takes in a request. One without an answer may take effect at any time; a refused one never does.
+// add records an operation. One without a response may take effect at any later time, and a rejected one never does.
 func (h *histories) add(o *api.Op) {
 	if *h == nil {
 		*h = histories{}
@@ -75,8 +75,8 @@ func (h *histories) add(o *api.Op) {
 	}
 }
 
-// checkLinearizable asks porcupine whether there is an order of all requests that explains what the clients saw before the stop and
-// what is there after it.
+// checkLinearizable checks that the client history before the crash, followed by a read of each key in the recovered
+// cluster d, is linearizable.
 func (r *crashRun) checkLinearizable(d *Cluster) error {
 	all := histories{}
 	for key, history := range r.seen {
@@ -99,14 +99,14 @@ func (r *crashRun) checkLinearizable(d *Cluster) error {
 		}
 		last := porcupine.Operation{Input: a, Call: int64(d.now) + 1, Return: int64(d.now) + 1}
 		if !porcupine.CheckOperations(register, append(history, last)) {
-			return fmt.Errorf("what clients saw of %s, and %q at the end, is not linearizable", key, a.value)
+			return fmt.Errorf("history of %s with final value %q is not linearizable", key, a.value)
 		}
 		r.checked++
 	}
 	return nil
 }
 
-// confChange is a change of the membership that makes sense: learners come and are promoted, voters go.
+// confChange returns a valid membership change: it promotes a learner, adds a member or removes one.
 func (r *crashRun) confChange() control.Command {
 	members := r.c.member(r.c.leader()).View().Members
 	for _, m := range members {
@@ -120,14 +120,14 @@ func (r *crashRun) confChange() control.Command {
 	return Line(fmt.Sprintf("member remove n%d", members[r.intn(len(members))].ID))
 }
 
-// awaitsFirstStart says whether a member was added and has never been started.
+// awaitsFirstStart reports whether m has been added but never started.
 func (c *Cluster) awaitsFirstStart(m *server.Server) bool {
 	return !m.Initialized() && slices.ContainsFunc(c.members, func(x *server.Server) bool {
 		return x.Up() && x.Member(m.ID()) != nil
 	})
 }
 
-// startNew starts the members that wait for it.
+// startNew starts the members that have been added but never started.
 func (r *crashRun) startNew(d *Cluster) {
 	var e event.Event
 	for _, m := range d.members {
@@ -140,7 +140,8 @@ func (r *crashRun) startNew(d *Cluster) {
 	}
 }
 
-// crashAndRestart stops everybody and starts who has data and who was to be started. Only who was removed may refuse.
+// crashAndRestart crashes all members, then starts those that have data or were newly added. Only a removed member may
+// fail to start.
 func (r *crashRun) crashAndRestart(d *Cluster, kind opcode.Code) error {
 	var up, all []raft.ID
 	for _, m := range d.members {
@@ -159,13 +160,13 @@ func (r *crashRun) crashAndRestart(d *Cluster, kind opcode.Code) error {
 	}
 	for _, id := range all {
 		if m := d.member(id); !m.Up() && m.DownReason() != apierr.ErrMemberRemoved.Error() {
-			return fmt.Errorf("n%d refuses to start: %s", m.ID(), m.DownReason())
+			return fmt.Errorf("n%d failed to start: %s", m.ID(), m.DownReason())
 		}
 	}
 	return nil
 }
 
-// leaderMembers lists the members that the leader knows; nil without a leader.
+// leaderMembers returns the members in the leader's member list, or nil if there is no leader.
 func leaderMembers(d *Cluster) (out []*server.Server) {
 	if lead := d.leader(); lead != raft.None {
 		for _, m := range d.member(lead).View().Members {
@@ -175,7 +176,7 @@ func leaderMembers(d *Cluster) (out []*server.Server) {
 	return out
 }
 
-// settled says whether a leader's whole log is applied by all who belong to its cluster.
+// settled reports whether there is a leader and all its members have applied its whole log.
 func settled(d *Cluster) bool {
 	members := leaderMembers(d)
 	if len(members) == 0 {
@@ -187,13 +188,13 @@ func settled(d *Cluster) bool {
 	})
 }
 
-// savedDB is a database that a client was sent, and what was in it.
+// savedDB is a snapshot that a client received, with the keys that it should contain.
 type savedDB struct {
 	file []byte
 	keys string
 }
 
-// recordBackup remembers the answer of snapshot save, with the keys as the leader has them at that revision.
+// recordBackup keeps the result of "snapshot save", with the leader's keys at the same revision.
 func (r *crashRun) recordBackup(o *api.Op) {
 	lead := r.c.leader()
 	if lead == raft.None {
@@ -226,8 +227,8 @@ func keysAt(s *mvcc.Store, rev int64) (string, error) {
 	return text.String(), nil
 }
 
-// restore begins another cluster with the saved database, and stops it in the middle: after another start all its
-// members hold just what was in it.
+// restore restores a clone from the saved snapshot and crashes it partway through. After recovery, every member must
+// hold exactly the snapshot's keys.
 func (r *crashRun) restore() error {
 	c, err := r.c.Clone()
 	if err != nil {

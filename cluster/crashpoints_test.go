@@ -17,14 +17,13 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// fullRunEvents is how many events a run has that is stopped at every one.
+// fullRunEvents is the length of a run at full effort.
 const fullRunEvents = 480
 
-// TestStopAtEveryEvent: many short runs of puts, transactions, deletions, leases, users, compactions, defragmentations,
-// snapshots, saved databases and changes of the membership, each stopped as a whole at each of its events, once by
-// kill -9 and once by cutting the power. Afterwards every member starts, all of them hold the same, and everything that
-// a client had been told is there. At every fourth stop porcupine judges what the clients saw, and now and then a
-// database that was saved begins another cluster.
+// TestCrashAtEveryEvent runs short random workloads of KV, lease, auth, maintenance and membership requests. At each
+// event it crashes all members of a clone, once with kill -9 and once with a power loss. Every member must then
+// restart, converge to the same state, and have every acknowledged write. After every fourth crash it also checks
+// linearizability, and occasionally it restores a saved snapshot.
 func TestCrashAtEveryEvent(t *testing.T) {
 	const shards = 4
 	runs, events := effort.Pick(8, 200, 200), effort.Pick(20, 40, fullRunEvents)
@@ -36,7 +35,7 @@ func TestCrashAtEveryEvent(t *testing.T) {
 			for seed := shard; seed < runs; seed += shards {
 				r := newCrashRun(t, effort.Seed()+uint64(seed), nil)
 				if events < fullRunEvents {
-					for range r.intn(300) { // so that the stops find everything in the middle of something
+					for range r.intn(300) { // skip ahead so that the crashes interrupt work in progress
 						r.step()
 					}
 				}
@@ -54,27 +53,27 @@ func TestCrashAtEveryEvent(t *testing.T) {
 	}
 	t.Cleanup(func() {
 		for _, what := range []string{
-			"batch commit", "compaction", "defragmentation", "snapshot", "fsync", "lease", "stream of a database",
-			"member to be started", "learner", "judged history", "restored database",
+			"batch commit", "compaction", "defragmentation", "snapshot", "fsync", "lease", "snapshot transfer",
+			"member to be started", "learner", "linearizability check", "restored database",
 		} {
 			n := 0
 			for _, m := range seen {
 				n += m[what]
 			}
 			if n == 0 && !effort.Quick() {
-				t.Errorf("nothing was ever stopped in a %s: the runs show less than they say", what)
+				t.Errorf("the runs never covered: %s", what)
 			}
 		}
 	})
 }
 
-// countActivities counts what the members are in the middle of.
+// countActivities counts the activities that a crash at this point would interrupt.
 func (r *crashRun) countActivities(seen map[string]int) {
-	seen["judged history"], seen["restored database"] = seen["judged history"]+r.checked, seen["restored database"]+r.restored
+	seen["linearizability check"], seen["restored database"] = seen["linearizability check"]+r.checked, seen["restored database"]+r.restored
 	r.checked, r.restored = 0, 0
 	r.c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
 		if it.What.Response != nil && it.What.Response.Backup != nil {
-			seen["stream of a database"]++
+			seen["snapshot transfer"]++
 		}
 	})
 	for _, m := range r.c.members {
@@ -97,7 +96,7 @@ func (r *crashRun) countActivities(seen map[string]int) {
 	}
 }
 
-// TestStopFindsLostWrites: without the rules to wait for the disk, the same stops find acknowledged writes gone.
+// TestCrashRunDetectsLostWrites checks that the crash test finds lost writes when members acknowledge before fsync.
 func TestCrashRunDetectsLostWrites(t *testing.T) {
 	r := newCrashRun(t, 4, []string{"apply-after-fsync", "ack-after-fsync", "own-ack-after-fsync"})
 	for range 2000 {
@@ -107,10 +106,11 @@ func TestCrashRunDetectsLostWrites(t *testing.T) {
 			return
 		}
 	}
-	t.Error("acknowledged before it was written, and yet nothing was lost")
+	t.Error("no lost write was detected, although writes were acknowledged before fsync")
 }
 
-// TestStopJudges: a read of what nobody wrote, and a database with other keys than were saved, are found.
+// TestCrashRunDetectsAnomalies checks that the crash test finds a read of a value that was never written, and a restore
+// with the wrong keys.
 func TestCrashRunDetectsAnomalies(t *testing.T) {
 	r := newCrashRun(t, 5, nil)
 	for r.saved == nil || r.c.leader() == raft.None {
@@ -124,31 +124,31 @@ func TestCrashRunDetectsAnomalies(t *testing.T) {
 		KVs: []mvcc.KeyValue{{Value: []byte("of nobody")}},
 	})
 	if err := r.checkLinearizable(r.c); err == nil {
-		t.Error("a value that nobody wrote was read, and that is linearizable")
+		t.Error("a read of a value that was never written passed as linearizable")
 	}
 	r.saved.keys += "one more"
 	if err := r.restore(); err == nil {
-		t.Error("a key is missing, and nobody noticed")
+		t.Error("a missing key was not detected")
 	}
 }
 
-// crashRun is one seeded run.
+// crashRun is one seeded run of the crash test.
 type crashRun struct {
 	t         *testing.T
 	c         *Cluster
 	seed      uint64
 	randCalls uint64
-	busy      int // requests without an answer
-	n         int // requests so far
+	busy      int // number of pending requests
+	n         int // number of requests so far
 	acks      []ack
 	seen      histories
-	saved     *savedDB // the newest database that a client has
+	saved     *savedDB // latest snapshot that a client received
 
-	crashes           int // stops so far
+	crashes           int // number of crashes so far
 	checked, restored int
 }
 
-// ack is a write that was acknowledged.
+// ack is an acknowledged write.
 type ack struct {
 	rev        int64
 	key, value string
@@ -173,7 +173,7 @@ func (r *crashRun) intn(n int) int {
 	return int(clock.Rand(r.seed, 77, 0, 0, r.randCalls) % uint64(n))
 }
 
-// step makes one event happen: a request while few are on their way, else the next one.
+// step executes one event: sometimes a new request if few are pending, and otherwise the next scheduled event.
 func (r *crashRun) step() {
 	r.t.Helper()
 	var e event.Event
@@ -187,7 +187,7 @@ func (r *crashRun) step() {
 		}
 	}
 	if !r.c.Step(&e) {
-		r.t.Fatalf("seed %d: nothing happens any more", r.seed)
+		r.t.Fatalf("seed %d: no more events are scheduled", r.seed)
 	}
 	if e.Kind != event.ClientResponse && e.Kind != event.ClientTimeout {
 		return
@@ -225,7 +225,7 @@ func (r *crashRun) request() control.Command {
 		return Line("txn then put " + write + "; put twin " + value)
 	case 2:
 		return Line("lease grant 60 --tag lease")
-	case 3: // the end of the lease is a change that no client asks for by key
+	case 3: // uses a separate key, because revoking the lease deletes it implicitly
 		return Line(fmt.Sprintf("put 'leased %s' %s --lease lease", key, value))
 	case 4:
 		return Line("lease revoke lease")
@@ -237,7 +237,7 @@ func (r *crashRun) request() control.Command {
 		return Line("snapshot save x")
 	case 8:
 		return r.confChange()
-	case 9: // a change of the users
+	case 9: // auth change
 		return Line([]string{"user add alice --no-password", "user delete alice", "user add bob:secret"}[r.n%3])
 	case 10:
 		return Line("get " + key)
@@ -245,7 +245,7 @@ func (r *crashRun) request() control.Command {
 	return Line("put " + write)
 }
 
-// crash stops a copy of the world, starts it again and looks.
+// crash crashes and restarts a clone of the cluster, then checks its state.
 func (r *crashRun) crash(kind opcode.Code) error {
 	r.t.Helper()
 	d, err := r.c.Clone()
@@ -277,7 +277,7 @@ func (r *crashRun) crash(kind opcode.Code) error {
 	return nil
 }
 
-// checkStores compares the members' stores with each other and with what clients were told.
+// checkStores compares the members' stores with each other and with the acknowledged writes.
 func (r *crashRun) checkStores(d *Cluster) error {
 	members := leaderMembers(d)
 	first, compacted, err := members[0].Store().HashKV(0)
@@ -304,7 +304,7 @@ func (r *crashRun) checkStores(d *Cluster) error {
 			}
 			if err != nil || len(res.KVs) != 1 || string(res.KVs[0].Value) != x.value ||
 				res.KVs[0].ModRevision != x.rev {
-				return fmt.Errorf("n%d at revision %d: %s is %v, %v; a client was told %q",
+				return fmt.Errorf("n%d at revision %d: %s is %v, %v; acknowledged value is %q",
 					m.ID(), x.rev, x.key, res.KVs, err, x.value)
 			}
 		}

@@ -16,7 +16,7 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// fileCommands are commands that read or write the files of n1.
+// fileCommands holds commands that read or write the files of n1.
 var fileCommands = []string{
 	"defrag n1", "snapshot save copy.db --via n1", "endpoint hashkv n1", "compact now --physical --via n1",
 	"get a --serializable --via n1", "put a 2 --via n1", "txn then put b 3; get a --via n1", "lease grant 9 --via n1",
@@ -25,9 +25,8 @@ var fileCommands = []string{
 
 var stopCommands = []string{"crash n1", "poweroff n1"}
 
-// TestDamagedFiles: whatever is damaged of a member's files, at rest or in the middle of its work, the member goes on
-// or stops, and if it stops it names a file that is damaged. Nothing panics, nothing stands still, nobody waits for
-// ever.
+// TestDamagedFiles damages a member's files while it is stopped or running. The member must either continue or stop
+// with an error that names the damaged file. It must not panic, and no request may hang.
 func TestDamagedFiles(t *testing.T) {
 	first := runner{t: t, level: event.LevelSummary}
 	first.start(config.Config{Nodes: 3, Seed: 1, Flags: config.Flags{SnapshotCount: 4, WALSegmentBytes: 1500}})
@@ -48,16 +47,16 @@ func TestDamagedFiles(t *testing.T) {
 		w.damage(r, seen)
 	})
 	if testing.Short() {
-		return // a few runs need not meet everything
+		return // too few runs to cover every case
 	}
 	for _, file := range []string{"db", "wal", "snap"} {
 		if seen[file+" at rest"] == 0 || seen[file+" at work"] == 0 {
-			t.Errorf("no damage of %s was ever found: %v", file, seen)
+			t.Errorf("damage to %s was never detected: %v", file, seen)
 		}
 	}
 }
 
-// damage lets n1 work, or not, damages a file of it, and starts it again.
+// damage stops n1 or gives it work, damages one of its files, and restarts it.
 func (w *runner) damage(r *rapid.T, seen map[string]int) {
 	when := rapid.SampledFrom([]string{"at rest", "at work"}).Draw(r, "when")
 	if when == "at rest" {
@@ -78,12 +77,12 @@ func (w *runner) damage(r *rapid.T, seen map[string]int) {
 	}
 	for _, o := range w.c.View().Ops {
 		if o.State == api.OpPending && o.Kind() != opcode.ClientWatch {
-			r.Fatalf("op %d, %v, still waits:\n%s", o.ID, o.Kind(), w.out.String())
+			r.Fatalf("op %d, %v, is still pending:\n%s", o.ID, o.Kind(), w.out.String())
 		}
 	}
 }
 
-// damageFile lets something go wrong with a file of n1, at once or with its next write.
+// damageFile injects a fault that damages a file of n1, either immediately or on a later write.
 func (w *runner) damageFile(r *rapid.T) (file string, flipped bool) {
 	file = rapid.SampledFrom([]string{"db", "wal", "snap"}).Draw(r, "file")
 	faults := []string{"flip", "flip", "misdirect", "tear", "fill", "fsync-error", "lose-fsync"}
@@ -96,16 +95,16 @@ func (w *runner) damageFile(r *rapid.T) (file string, flipped bool) {
 	return file, fault == "flip"
 }
 
-// checkDownReason looks at why n1 is down, if it is and nobody took it down.
+// checkDownReason checks that if n1 stopped by itself, its error names the damaged file.
 func (w *runner) checkDownReason(r *rapid.T, file, when string, seen map[string]int) {
 	switch m := w.c.View().Members[0]; {
 	case file == "snap" && slices.ContainsFunc(m.Disk.Files, isBrokenSnapshot):
-		seen[file+" "+when]++ // an older one serves
+		seen[file+" "+when]++ // the member fell back to an older snapshot
 	case m.Up || m.DownReason == state.DownCrashed || m.DownReason == state.DownPowerOff:
 	case strings.Contains(m.DownReason, map[string]string{"db": "db", "wal": ".wal", "snap": ".snap"}[file]):
 		seen[file+" "+when]++
 	default:
-		r.Fatalf("%s is damaged, and n1 says %q:\n%s", file, m.DownReason, w.out.String())
+		r.Fatalf("%s is damaged, but n1 stopped with %q:\n%s", file, m.DownReason, w.out.String())
 	}
 }
 

@@ -14,14 +14,14 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// chaos steps a cluster with a writing client and one fault every 150 events, all drawn from the seed.
+// chaos drives a cluster with a writing client and one random fault every 150 events.
 type chaos struct {
 	writer
 	steps uint64
 	seed  uint64
 }
 
-// funcAction is a command of these tests, which cannot use package command.
+// funcAction is an Action for these tests, which cannot import package command.
 type funcAction struct {
 	err error
 	do  func(*event.Event)
@@ -77,7 +77,7 @@ func (x *chaos) step(t testing.TB, e *event.Event) {
 	}
 }
 
-// storeCommand is one about leases, compaction, watches, files, clocks or flags; some make no sense and are refused.
+// storeCommand returns a random command for leases, compaction, watches, files, clocks or flags. It may be invalid.
 func (x *chaos) storeCommand() control.Command {
 	random := clock.Rand(x.seed, 98, 0, 0, x.steps)
 	a := raft.ID(random>>8%uint64(len(x.c.members)) + 1)
@@ -119,10 +119,10 @@ func (x *chaos) storeCommand() control.Command {
 	return Line("txn then put " + key + " t")
 }
 
-// frequentSnapshots lets a few entries do for what etcd does after thousands.
+// frequentSnapshots makes snapshots and WAL rotation happen after a few entries instead of thousands.
 var frequentSnapshots = config.Flags{SnapshotCount: 5, SnapshotCatchUpEntries: 3, WALSegmentBytes: 2000}
 
-// TestSameSeedSameHistory runs the same faults twice and compares the fingerprints of history and of state.
+// TestSameSeedSameHistory runs the same scenario twice and compares the event and state hashes.
 func TestSameSeedSameHistory(t *testing.T) {
 	var hashes [2][2]uint64
 	for i := range hashes {
@@ -139,8 +139,8 @@ func TestSameSeedSameHistory(t *testing.T) {
 	}
 }
 
-// TestCloneIsIndependent runs a clone beside the original: without interference both live through the same, and
-// what is done to one is not felt by the other.
+// TestCloneIsIndependent checks that a clone with the same inputs has the same history as the original, and that a
+// clone with different inputs affects neither.
 func TestCloneIsIndependent(t *testing.T) {
 	c := start(t, config.Config{Seed: 3, Flags: frequentSnapshots})
 	x := chaos{writer: writer{c: c}, seed: 3}
@@ -168,7 +168,7 @@ func TestCloneIsIndependent(t *testing.T) {
 			x.step(t, &e)
 		}
 		if c.EventHash() != d.EventHash() || c.StateHash() != d.StateHash() {
-			t.Fatalf("at event %d the clone has lived another history", c.Events())
+			t.Fatalf("at event %d the clone's hashes differ from the original's", c.Events())
 		}
 		closeCluster(t, d)
 		closeCluster(t, disturbed)

@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// CheckDisks refuses files that members do not have.
+// CheckDisks returns an error unless ids names at least one member and the fault's file is valid for each.
 func (c *Cluster) CheckDisks(ids []raft.ID, file *fault.DiskSpec) error {
 	if len(ids) == 0 {
 		return &errdefs.CommandError{Reason: errdefs.DiskMemberRequired}
@@ -25,7 +25,7 @@ func (c *Cluster) CheckDisks(ids []raft.ID, file *fault.DiskSpec) error {
 	return nil
 }
 
-// CheckWipe refuses members that use their files.
+// CheckWipe returns an error if any of the members is running or being restored.
 func (c *Cluster) CheckWipe(ids []raft.ID) error {
 	if err := c.CheckDisks(ids, &fault.DiskSpec{}); err != nil {
 		return err
@@ -38,7 +38,7 @@ func (c *Cluster) CheckWipe(ids []raft.ID) error {
 	return nil
 }
 
-// InjectDiskFault makes disks fail, or repairs them.
+// InjectDiskFault injects a fault into the members' disks, or repairs them.
 func (c *Cluster) InjectDiskFault(ids []raft.ID, opts fault.DiskSpec, e *event.Event) {
 	x := fault.Change{Kind: fault.DiskFaulty, Members: ids, Disk: opts.Verb}
 	if opts.Verb == fault.DiskRepair {
@@ -50,7 +50,8 @@ func (c *Cluster) InjectDiskFault(ids []raft.ID, opts fault.DiskSpec, e *event.E
 	}
 }
 
-// SlowDisks lets every fsync of a file take so long; 0 is as long as before.
+// SlowDisks sets the duration of each fsync of a file, or of all files if file is "". A duration of 0 restores the
+// default.
 func (c *Cluster) SlowDisks(ids []raft.ID, file string, by clock.Time, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.DiskSlowed, Members: ids}, e)
 	for _, id := range ids {
@@ -58,11 +59,11 @@ func (c *Cluster) SlowDisks(ids []raft.ID, file string, by clock.Time, e *event.
 	}
 }
 
-// Wipe deletes the files of members that are down.
+// Wipe deletes the data directories of members that are down.
 func (c *Cluster) Wipe(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.Wiped, Members: ids}, e)
 	for _, id := range ids {
-		c.member(id).SetOrigin(c.origin) // what the disk knew of another cluster is gone, too
+		c.member(id).SetOrigin(c.origin) // a foreign cluster ID goes with the data
 		c.member(id).Wipe(e)
 	}
 }

@@ -1,10 +1,11 @@
-// Package cluster is the world: it runs servers, their network, their disks and their clients in one process, one event
-// at a time.
+// Package cluster is a discrete-event simulator of an etcd cluster. It runs the servers, network, disks and clients in
+// one process.
 //
-// A run is a pure function of its Config and of the commands and the events at which they were given: no goroutine, no
-// wall clock, no order of a map. The package never looks back (that is cluster/session), never judges (that is
-// cluster/invariant), and decides nothing that a server or a client decides.
+// A run is deterministic: it depends only on the Config, the commands, and the event at which each command was issued.
+// The package must not start goroutines, read the wall clock or depend on map iteration order. History is kept by
+// package session, and invariants are checked by package invariant. Protocol logic belongs in packages server and
+// client.
 //
-// Start reading at cluster.go (the step), then faults.go (what somebody may do to the world) and machine.go (what a
-// server finds around it).
+// Start with [Cluster.Step] in cluster.go, then read faults.go for fault injection and host.go for the environment in
+// which a server runs.
 package cluster

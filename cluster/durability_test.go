@@ -13,8 +13,8 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestNothingAcknowledgedIsLost stops the whole cluster at every single event of a run, once by kill -9 and once
-// by cutting the power, starts it again, and looks for every write that a client had been told is safe.
+// TestNothingAcknowledgedIsLost crashes all members at every event of a run, once with kill -9 and once with a power
+// loss. After a restart, every acknowledged write must be present.
 func TestNothingAcknowledgedIsLost(t *testing.T) {
 	for _, kind := range []opcode.Code{opcode.Crash, opcode.Poweroff} {
 		for _, nodes := range []int{1, 3, 5} {
@@ -42,11 +42,11 @@ func crashAtEveryEvent(t *testing.T, cfg config.Config, kind opcode.Code) {
 		}
 	}
 	if len(acked) < 5 {
-		t.Fatalf("only %d writes were acknowledged: the run shows nothing", len(acked))
+		t.Fatalf("only %d writes were acknowledged; the test needs at least 5", len(acked))
 	}
 }
 
-// recordAck remembers an acknowledged write.
+// recordAck adds the put that e acknowledges, if any, to acked.
 func recordAck(acked map[string]string, c *Cluster, e *event.Event) {
 	o, _ := c.clients.Op(e.Op)
 	if e.Kind != event.ClientResponse || o == nil || o.State != api.OpDone {
@@ -57,7 +57,7 @@ func recordAck(acked map[string]string, c *Cluster, e *event.Event) {
 	}
 }
 
-// crashAndCheck stops a clone of c, starts it again and checks every acknowledged write on every member.
+// crashAndCheck crashes and restarts a clone of c, then checks that every member has every acknowledged write.
 func crashAndCheck(t *testing.T, c *Cluster, kind opcode.Code, acked map[string]string) {
 	t.Helper()
 	d, err := c.Clone()
@@ -73,7 +73,7 @@ func crashAndCheck(t *testing.T, c *Cluster, kind opcode.Code, acked map[string]
 	}
 	for _, m := range d.members {
 		if !m.Up() {
-			t.Fatalf("event %d: n%d refuses to start: %s", c.events, m.ID(), m.DownReason())
+			t.Fatalf("event %d: n%d failed to start: %s", c.events, m.ID(), m.DownReason())
 		}
 	}
 	runUntil(t, d, 10*clock.Second, func() bool { return converged(d) })
@@ -85,7 +85,7 @@ func crashAndCheck(t *testing.T, c *Cluster, kind opcode.Code, acked map[string]
 			); !ok || len(kv.Value) < len(v) ||
 				len(kv.Value) == len(v) && string(kv.Value) < v {
 				t.Fatalf(
-					"event %d, %v: n%d has %s=%q, the client was told %q is safe",
+					"event %d, %v: n%d has %s=%q, acknowledged value is %q",
 					c.events,
 					kind,
 					m.ID,
@@ -98,7 +98,7 @@ func crashAndCheck(t *testing.T, c *Cluster, kind opcode.Code, acked map[string]
 	}
 }
 
-// converged says whether a leader's whole log is applied everywhere.
+// converged reports whether there is a leader and all members have applied its whole log.
 func converged(c *Cluster) bool {
 	lead := c.leader()
 	if lead == raft.None {
@@ -137,7 +137,7 @@ func closeCluster(t *testing.T, c *Cluster) {
 	}
 }
 
-// runUntil steps until ok, at most limit of virtual time.
+// runUntil steps c until ok returns true. It fails the test if that takes longer than limit in virtual time.
 func runUntil(t *testing.T, c *Cluster, limit clock.Time, ok func() bool) {
 	t.Helper()
 	var e event.Event

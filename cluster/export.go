@@ -11,9 +11,9 @@ import (
 	"etcdscope/raft"
 )
 
-// Export writes a member's data directory as it would be found if its process died now: the WAL as written, the
-// database as of its last commit. dir must not exist or be empty; what real etcd tools expect is made in it
-// (member/wal, member/snap). Nothing in the world changes.
+// Export writes a member's data directory as it would be if the process were killed now: the WAL as written, and the
+// backend as of its last commit. It creates member/wal and member/snap under dir, in the layout that etcd's tools
+// expect, and fails if dir already contains member. The simulation is not affected.
 func (c *Cluster) Export(id raft.ID, dir string) error {
 	if id == raft.None || int(id) > len(c.members) {
 		return c.errNoMember(id)
@@ -31,8 +31,8 @@ func (c *Cluster) Export(id raft.ID, dir string) error {
 	return errors.Join(c.ExportInto(id, root), root.Close())
 }
 
-// WriteSnapshot writes what etcdctl snapshot save would of the running member that has applied most, and returns its
-// revision. Nothing in the world changes: a copy of it commits the file.
+// WriteSnapshot writes a snapshot, as "etcdctl snapshot save" would, of the running member with the highest applied
+// index, and returns its revision. It works on a clone, so the simulation is not affected.
 func (c *Cluster) WriteSnapshot(w io.Writer) (revision int64, err error) {
 	clone, err := c.Clone()
 	if err != nil {
@@ -56,11 +56,11 @@ func (c *Cluster) WriteSnapshot(w io.Writer) (revision int64, err error) {
 	return b.Revision, err
 }
 
-// HasFiles says whether a member has a data directory.
+// HasFiles reports whether a member has a data directory.
 func (c *Cluster) HasFiles(id raft.ID) bool { return c.member(id).HasFiles() }
 
-// ExportInto is Export of a member that has files, into an open directory. It leaves nothing behind when it fails: half
-// a data directory would be in the way of the next one.
+// ExportInto is like Export, but writes into an open directory and requires the member to have files. On failure it
+// removes what it wrote, so that a retry can succeed.
 func (c *Cluster) ExportInto(id raft.ID, root *os.Root) error {
 	err := root.Mkdir("member", 0o700)
 	if errors.Is(err, fs.ErrExist) {
@@ -80,7 +80,7 @@ func (c *Cluster) ExportInto(id raft.ID, root *os.Root) error {
 	return nil
 }
 
-// writeNew makes a file that must not exist.
+// writeNew creates a file, and fails if it already exists.
 func writeNew(root *os.Root, file *server.File) error {
 	f, err := root.OpenFile(file.Path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {

@@ -10,9 +10,10 @@ import (
 	"etcdscope/raft"
 )
 
-// What somebody may do to members, links and messages. Each deed notes in its event what has changed.
+// The methods in this file inject and repair faults in members, links and messages. Each records its effect in the
+// event e.
 
-// Kill ends members as kill -9 does: memory is lost, written bytes stay.
+// Kill kills members as kill -9 does. They lose their memory, but data in the page cache survives.
 func (c *Cluster) Kill(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.Killed, Members: ids}, e)
 	for _, id := range ids {
@@ -20,7 +21,7 @@ func (c *Cluster) Kill(ids []raft.ID, e *event.Event) {
 	}
 }
 
-// PowerOff ends members with their machines: what their disks had not stored is lost, too.
+// PowerOff cuts the power to members. They lose their memory and any data that was not synced.
 func (c *Cluster) PowerOff(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.PowerLost, Members: ids}, e)
 	for _, id := range ids {
@@ -28,7 +29,7 @@ func (c *Cluster) PowerOff(ids []raft.ID, e *event.Event) {
 	}
 }
 
-// Pause stops members as SIGSTOP does.
+// Pause suspends members as SIGSTOP does.
 func (c *Cluster) Pause(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.Paused, Members: ids}, e)
 	for _, id := range ids {
@@ -36,7 +37,7 @@ func (c *Cluster) Pause(ids []raft.ID, e *event.Event) {
 	}
 }
 
-// Resume lets members that were paused go on.
+// Resume resumes paused members.
 func (c *Cluster) Resume(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.Resumed, Members: ids}, e)
 	for _, id := range ids {
@@ -44,13 +45,13 @@ func (c *Cluster) Resume(ids []raft.ID, e *event.Event) {
 	}
 }
 
-// Cut parts members, beside those that are apart already.
+// Cut cuts the selected links and leaves the others unchanged.
 func (c *Cluster) Cut(links transport.LinkSelector, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Partitioned, LinkSelector: links})
 	c.eachLink(links, func(l *transport.Link) { l.Cut = true })
 }
 
-// Isolate cuts all links of members.
+// Isolate cuts all links to and from the members.
 func (c *Cluster) Isolate(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.Partitioned, Members: ids}, e)
 	for _, id := range ids {
@@ -58,7 +59,8 @@ func (c *Cluster) Isolate(ids []raft.ID, e *event.Event) {
 	}
 }
 
-// Partition cuts the links between groups and joins each group again. Members that no group names are one of their own.
+// Partition cuts the links between different groups and reconnects those within a group. Members that are not listed
+// form one more group.
 func (c *Cluster) Partition(groups [][]raft.ID, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Partitioned})
 	group := func(id raft.ID) int {
@@ -67,7 +69,7 @@ func (c *Cluster) Partition(groups [][]raft.ID, e *event.Event) {
 	c.everyLink(func(from, to raft.ID, l *transport.Link) { l.Cut = group(from) != group(to) })
 }
 
-// Heal makes links as good as new. What they held back leaves.
+// Heal clears all faults on the selected links and releases the messages that they held.
 func (c *Cluster) Heal(links transport.LinkSelector, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Healed, LinkSelector: links})
 	c.eachLink(links, func(l *transport.Link) { *l = transport.Link{} })
@@ -75,19 +77,19 @@ func (c *Cluster) Heal(links transport.LinkSelector, e *event.Event) {
 	c.releaseWhere(func(m *transport.Message) bool { return links.From == raft.None || links.Covers(m.From, m.To) })
 }
 
-// Delay lets links need longer, until somebody mends them.
+// Delay adds latency to the selected links until they are healed.
 func (c *Cluster) Delay(links transport.LinkSelector, by clock.Time, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Delayed, LinkSelector: links})
 	c.eachLink(links, func(l *transport.Link) { l.Delay = by })
 }
 
-// SetLoss lets links lose a share of their messages from now on.
+// SetLoss makes the selected links drop the given percentage of messages.
 func (c *Cluster) SetLoss(links transport.LinkSelector, percent int, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Lossy, LinkSelector: links})
 	c.eachLink(links, func(l *transport.Link) { l.Loss = percent })
 }
 
-// Drop loses messages that are on their way.
+// Drop drops the selected messages, whether in flight or held.
 func (c *Cluster) Drop(sel transport.MessageSelector, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.MessageDropped, LinkSelector: sel.LinkSelector, Types: sel.Types})
 	gone := c.removeInFlight(&sel)
@@ -99,7 +101,7 @@ func (c *Cluster) Drop(sel transport.MessageSelector, e *event.Event) {
 	c.dropped += uint64(len(gone) + before - len(c.held))
 }
 
-// Duplicate sends copies of messages on their way.
+// Duplicate sends a copy of each selected message.
 func (c *Cluster) Duplicate(sel transport.MessageSelector, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.MessageDuplicated, LinkSelector: sel.LinkSelector})
 	flights, _ := c.inFlight()
@@ -115,7 +117,8 @@ func (c *Cluster) Duplicate(sel transport.MessageSelector, e *event.Event) {
 	}
 }
 
-// Hold lets messages wait until Release: one, or all that a link is given from now on.
+// Hold holds back the selected messages until Release. Unless sel names a single message, it also applies to messages
+// sent later.
 func (c *Cluster) Hold(sel transport.MessageSelector, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Held, LinkSelector: sel.LinkSelector, Types: sel.Types})
 	if sel.MsgID == 0 {
@@ -127,7 +130,7 @@ func (c *Cluster) Hold(sel transport.MessageSelector, e *event.Event) {
 	slices.SortFunc(c.held, byMessageID)
 }
 
-// Release lets messages go that were held.
+// Release releases the selected messages. Unless sel names a single message, it also stops the links from holding more.
 func (c *Cluster) Release(sel transport.MessageSelector, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Released, LinkSelector: sel.LinkSelector})
 	if sel.MsgID == 0 {
@@ -164,7 +167,7 @@ func byMessageID(a, b transport.InFlight) int {
 	return 1
 }
 
-// removeInFlight removes messages from the queue of what will be delivered.
+// removeInFlight removes the selected messages from the event queue and returns them.
 func (c *Cluster) removeInFlight(sel *transport.MessageSelector) []clock.Item[event.ScheduledEvent] {
 	return c.queue.RemoveIf(
 		func(it *clock.Item[event.ScheduledEvent]) bool {
@@ -173,7 +176,7 @@ func (c *Cluster) removeInFlight(sel *transport.MessageSelector) []clock.Item[ev
 	)
 }
 
-// releaseWhere lets held messages go, in the order in which they were sent.
+// releaseWhere schedules the delivery of the held messages that match, in the order in which they were sent.
 func (c *Cluster) releaseWhere(match func(*transport.Message) bool) {
 	var keep []transport.InFlight
 	for i := range c.held {

@@ -8,7 +8,8 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// TestShortFileNames: a file is understood by the name that the panes draw, and a fault is that of this one file.
+// TestShortFileNames checks that disk commands accept the abbreviated file names shown in the UI, and affect only that
+// file.
 func TestShortFileNames(t *testing.T) {
 	c := start(t, config.Config{Seed: 1, Nodes: 1})
 	m := c.member(1)
@@ -20,13 +21,13 @@ func TestShortFileNames(t *testing.T) {
 		}
 		switch faults := m.View().Disk.Faults; {
 		case strings.HasPrefix(line, "disk repair") && len(faults) != 0:
-			t.Errorf("after the repair there is %v", faults)
+			t.Errorf("faults after repair: %v, want none", faults)
 		case strings.HasPrefix(line, "disk fill") && (len(faults) != 1 || faults[0].File != full):
-			t.Errorf("the fault is %v", faults)
+			t.Errorf("faults: %v, want one on the full file name", faults)
 		}
 	}
 	var e event.Event
 	if err := c.Do(Line("disk flip n1 1-0.wal 0"), &e); err == nil {
-		t.Error("a bit flips in a file that is not there")
+		t.Error("flipping a bit in a missing file was accepted")
 	}
 }

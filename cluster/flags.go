@@ -6,22 +6,22 @@ import (
 	"etcdscope/cluster/fault"
 )
 
-// CheckFlag refuses flags that there are not, and values that they cannot have.
+// CheckFlag returns an error if the flag is unknown or the value is invalid.
 func (c *Cluster) CheckFlag(name, value string) error {
 	_, err := c.config.Flags.With(name, value)
 	return err
 }
 
-// SetFlag gives all members another flag, those that run and those that start later.
+// SetFlag sets an etcd flag on all members, including those that start later.
 func (c *Cluster) SetFlag(name, value string, e *event.Event) {
 	flags, err := c.config.Flags.With(name, value)
 	if err != nil {
-		return // CheckFlag has refused it
+		return // unreachable after CheckFlag
 	}
 	if value == config.ReadsByLease {
 		e.AddChange(fault.Change{Kind: fault.LeaseReadsEnabled})
 	}
-	next := *c.config // views hold the old one
+	next := *c.config // views share the old config
 	next.Flags = flags
 	c.config, c.clients.Config = &next, &next
 	for _, m := range c.members {

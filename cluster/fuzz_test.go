@@ -10,8 +10,8 @@ import (
 	"etcdscope/mvcc"
 )
 
-// FuzzMemberRows: whatever the buckets of members, alarms and leases and the configuration hold, a member refuses to
-// start with them, or starts, and writes what it has read so that it can be read again.
+// FuzzMemberRows restarts a member with arbitrary rows in its membership, alarm, lease and cluster buckets, and an
+// arbitrary ConfState. The member must either run or fail with an error, and must not panic.
 func FuzzMemberRows(f *testing.F) {
 	f.Add([]byte("1"), []byte(`{"id":1,"peerURLs":["http://a"],"name":"n1"}`), []byte(`{"voters":[1,2]}`))
 	f.Add([]byte("ff"), []byte(`{"id":255,"isLearner":true}`), []byte(`{"voters":[1],"learners":[1]}`))
@@ -47,7 +47,7 @@ func FuzzMemberRows(f *testing.F) {
 	})
 }
 
-// checkRestartOrError restarts the member and lets it live for a while.
+// checkRestartOrError restarts m and checks that it either reports an error or can run, be viewed and be cloned.
 func checkRestartOrError(t *testing.T, c *Cluster, m *server.Server) {
 	var e event.Event
 	if err := c.Do(ToMembers(opcode.Restart, 1), &e); err != nil {
@@ -55,7 +55,7 @@ func checkRestartOrError(t *testing.T, c *Cluster, m *server.Server) {
 	}
 	if !m.Up() {
 		if m.DownReason() == "" {
-			t.Fatal("the member is down and does not say why")
+			t.Fatal("the member is down without a reason")
 		}
 		return
 	}

@@ -6,10 +6,10 @@ import (
 	"etcdscope/cluster/hashing"
 )
 
-// EventHash is a fingerprint of the whole history of events so far, the same on every machine.
+// EventHash returns a hash of all events so far. It is the same on every platform.
 func (c *Cluster) EventHash() uint64 { return c.hash }
 
-// StateHash is a fingerprint of the whole present state.
+// StateHash returns a hash of the current state. It is the same on every platform.
 func (c *Cluster) StateHash() uint64 {
 	h := hashing.Hasher(c.config.Seed)
 	h.Uint(uint64(c.now))
@@ -38,7 +38,8 @@ func (c *Cluster) StateHash() uint64 {
 	return uint64(h)
 }
 
-// hashScheduled leaves sequence numbers out: only the order counts, and Sorted has put them in it.
+// hashScheduled hashes a queue entry without its sequence number. Only the order matters, and the caller has sorted the
+// entries.
 func hashScheduled(h *hashing.Hasher, it *clock.Item[event.ScheduledEvent]) {
 	h.Uint(uint64(it.At))
 	w := &it.What

@@ -13,31 +13,31 @@ import (
 	"etcdscope/raft"
 )
 
-// host is what a member runs on: the world as that member finds it.
+// host implements server.Host. It is the environment in which one member runs.
 type host struct {
 	cluster *Cluster
 	server  *server.Server
 }
 
-// newMember returns a member on a machine of its own.
+// newMember returns a new member with its own host.
 func (c *Cluster) newMember(id raft.ID) *server.Server {
 	h := &host{cluster: c}
 	h.server = server.New(id, h, c.config, c.dir, c.origin)
 	return h.server
 }
 
-// Now is the true time.
+// Now returns the simulation time.
 func (h *host) Now() clock.Time { return h.cluster.now }
 
-// Schedule plans work of the member. It is forgotten when the member dies before.
+// Schedule schedules a task for the member. The task is discarded if the member stops first.
 func (h *host) Schedule(at clock.Time, w event.Task) {
 	h.cluster.queue.Push(at, event.ScheduledEvent{Task: w, Member: h.server.ID(), Incarnation: h.server.Incarnation()})
 }
 
-// Send puts a message on its link.
+// Send sends a Raft message.
 func (h *host) Send(msg *transport.Message, e *event.Event) {
 	c := h.cluster
-	c.grow(msg.To) // a damaged file may name anybody
+	c.grow(msg.To) // a corrupt file may name any member
 	c.lastMsg++
 	msg.ID, msg.SentAt, msg.Op = c.lastMsg, c.now, c.opOf(&msg.Message)
 	msg.ClusterID = h.server.ClusterID()
@@ -45,7 +45,8 @@ func (h *host) Send(msg *transport.Message, e *event.Event) {
 	c.send(msg)
 }
 
-// Respond answers a client over its connection. One that breaks lets a watching client go elsewhere at once.
+// Respond sends a response to a client. If the response is a connection reset for a watch, the client reconnects
+// immediately.
 func (h *host) Respond(to api.OpID, r *api.Response, by uint64) {
 	c := h.cluster
 	if o, _ := c.clients.Op(to); r.Err == apierr.ErrConnReset && o != nil && o.Mode() == api.Streaming {
@@ -65,23 +66,25 @@ func (h *host) Respond(to api.OpID, r *api.Response, by uint64) {
 	c.after(latency, it)
 }
 
-// ClientReady is false for a client that is paused or reads slowly.
+// ClientReady reports whether the client can receive a response, that is, it is neither paused nor reading slowly.
 func (h *host) ClientReady(op api.OpID) bool { return !h.cluster.clients.Slow(op) }
 
-// ConnectedSince says whether both directions work and the other one runs, and have since a time.
+// ConnectedSince reports whether the peer has been running, and the links in both directions uncut, since the given
+// time.
 func (h *host) ConnectedSince(to raft.ID, since clock.Time) bool {
 	c, self := h.cluster, h.server.ID()
 	return c.connected(self, to) && c.member(to).StartedAt() <= since && c.net.Whole(self, to) <= since &&
 		c.net.Whole(to, self) <= since
 }
 
-// RequestOf looks at what the newest proposals were made for.
+// RequestOf returns the client operation that proposed a recent entry, or 0.
 func (h *host) RequestOf(term raft.Term, index raft.Index) api.OpID {
 	op, _ := h.cluster.proposals.get(term, index)
 	return op
 }
 
-// SendToPeer sends a question or an answer over a link, and hands a client's request on.
+// SendToPeer sends a non-Raft request or response to a peer, or forwards a client request. It returns false if the peer
+// is down or foreign.
 func (h *host) SendToPeer(to raft.ID, w event.Task) bool {
 	c, self := h.cluster, h.server.ID()
 	w.From = self
@@ -106,7 +109,7 @@ func (h *host) SendToPeer(to raft.ID, w event.Task) bool {
 	return true
 }
 
-// Trace keeps what the observer of the world wants to know.
+// Trace adds a member's Raft trace events and dropped entries to e, and updates the ghost state.
 func (h *host) Trace(trace []raft.TraceEvent, dropped []raft.Entry, e *event.Event) {
 	c, m := h.cluster, h.server
 	e.Trace = c.appendTrace(e.Trace, trace)
@@ -131,8 +134,8 @@ func (h *host) Trace(trace []raft.TraceEvent, dropped []raft.Entry, e *event.Eve
 	}
 }
 
-// recordDropped notes what the member's log has thrown away. A snapshot replaces the log, but what is part of it is
-// not lost.
+// recordDropped records in e the entries that m's log discarded. Committed entries that a snapshot replaced are not
+// lost, so it omits them.
 func (c *Cluster) recordDropped(m *server.Server, gone []raft.Entry, e *event.Event) {
 	if len(gone) == 0 {
 		return
@@ -147,13 +150,13 @@ func (c *Cluster) recordDropped(m *server.Server, gone []raft.Entry, e *event.Ev
 	e.DroppedEntries = append(slices.Clip(e.DroppedEntries), gone...)
 }
 
-// connected says whether two members have a working connection.
+// connected reports whether b is up, belongs to the same cluster as a, and neither link between them is cut.
 func (c *Cluster) connected(a, b raft.ID) bool {
 	return int(b) <= len(c.members) && c.member(b).Up() && !c.net.At(a, b).Cut && !c.net.At(b, a).Cut &&
 		!c.clusterIDMismatch(c.member(a).ClusterID(), c.member(b).ClusterID())
 }
 
-// appendTrace appends facts to an event's list, in memory that is never reused.
+// appendTrace returns have followed by more, allocated from the arena.
 func (c *Cluster) appendTrace(have, more []raft.TraceEvent) []raft.TraceEvent {
 	if len(c.traceArena)+len(have)+len(more) > cap(c.traceArena) {
 		c.traceArena = make([]raft.TraceEvent, 0, 1024+len(have)+len(more))

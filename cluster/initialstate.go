@@ -17,7 +17,7 @@ import (
 	"etcdscope/raft/reachable"
 )
 
-// CheckInitialState refuses logs that no run of Raft leads to.
+// CheckInitialState returns an error if s has an invalid number of members or no execution of Raft can reach it.
 func CheckInitialState(s *control.InitialState) error {
 	if len(s.Members) < 1 || len(s.Members) > config.MaxNodes {
 		return config.WrongSize(len(s.Members))
@@ -30,7 +30,8 @@ func CheckInitialState(s *control.InitialState) error {
 	return errUnreachable(s)
 }
 
-// Reinitialize ends this world and begins another one, in which the members start on the disks of a scene. Time goes on.
+// Reinitialize discards the members, network and clients, and starts new members from the state s. Time and event IDs
+// continue.
 func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Reinitialized})
 	begin := *s
@@ -57,7 +58,7 @@ func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 	}
 }
 
-// unreachableReasons are what package reachable finds, as people hear it.
+// unreachableReasons maps the findings of package reachable to error reasons.
 var unreachableReasons = [...]errdefs.Reason{
 	reachable.None: errdefs.StateUnreachable, reachable.TermsFall: errdefs.StateTermsDecrease,
 	reachable.TermAhead: errdefs.StateTermAhead,
@@ -67,7 +68,8 @@ var unreachableReasons = [...]errdefs.Reason{
 	reachable.NoCommit: errdefs.StateBadCommit, reachable.NoLeader: errdefs.StateNoLeader,
 }
 
-// errUnreachable says why no run leads to a scene, and what to write instead: the words that another scene near by has.
+// errUnreachable returns an error that explains why s is unreachable. Its hint holds the arguments in which the nearest
+// reachable state differs.
 func errUnreachable(s *control.InitialState) error {
 	f, near := reachable.Why(s.Members)
 	r := &errdefs.CommandError{Reason: unreachableReasons[f.Kind], Member: f.Member, N: int64(f.Index), Of: int64(f.Term)}

@@ -15,7 +15,8 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestNonsense: a command that comes from a file may hold anything. It is refused or does something; it never panics.
+// TestInvalidCommands checks that arbitrary commands, as a file may contain, are either rejected or executed, and never
+// cause a panic.
 func TestInvalidCommands(t *testing.T) {
 	ids := []raft.ID{0, 1, 3, 4, 1 << 40, ^raft.ID(0)}
 	members := [][]raft.ID{nil}
@@ -39,7 +40,7 @@ func TestInvalidCommands(t *testing.T) {
 	}
 }
 
-// invalidRequests are requests of every kind with values that mean nothing.
+// invalidRequests returns requests of every kind with missing or out-of-range values.
 func invalidRequests(id raft.ID) []api.Body {
 	all := []api.Body{
 		&api.Put{}, &api.Put{LeaseName: "x"}, &api.Put{LockTag: "x"}, &api.Put{PutOp: mvcc.PutOp{Lease: -1}},
@@ -60,8 +61,8 @@ func invalidRequests(id raft.ID) []api.Body {
 	return all
 }
 
-// unusualClusters are a usual one, one whose members are being restored, and one with a member that compares its keys
-// with the others' before it takes part.
+// unusualClusters returns a normal cluster, one that is being restored, and one with a member in its initial corruption
+// check.
 func unusualClusters(t *testing.T) []*Cluster {
 	t.Helper()
 	file, _ := savedFile(t)
@@ -72,12 +73,12 @@ func unusualClusters(t *testing.T) []*Cluster {
 	runUntil(t, checking, 10*clock.Second, func() bool { return checking.leader() != raft.None })
 	mustDo(t, checking, opcode.Restart, []raft.ID{2})
 	if restoring.member(1).DownReason() != state.DownRestoring || !checking.member(2).View().InitialCheck {
-		t.Fatal("the worlds are not what they are to be")
+		t.Fatal("the clusters are not in the intended states")
 	}
 	return []*Cluster{start(t, config.Config{Nodes: 3, Seed: 1}), restoring, checking}
 }
 
-// tryCommand gives a command to a clone, and lets a little happen.
+// tryCommand executes cmd on a clone of c and runs a few more events.
 func tryCommand(t *testing.T, c *Cluster, cmd *control.Command) {
 	t.Helper()
 	defer func() {

@@ -8,7 +8,7 @@ import (
 	"etcdscope/raft"
 )
 
-// leader is the ID of the leader, or None.
+// leader returns the ID of the leader, or raft.None.
 func (c *Cluster) leader() raft.ID {
 	m := state.FindLeader(c.members, func(m *server.Server) (raft.Term, bool) {
 		if !m.Up() {
@@ -23,7 +23,7 @@ func (c *Cluster) leader() raft.ID {
 	return m.ID()
 }
 
-// CheckMoveLeader refuses what etcd's leader would refuse: there must be one, and another member to follow it.
+// CheckMoveLeader returns an error unless there is a leader and to names exactly one other member.
 func (c *Cluster) CheckMoveLeader(to []raft.ID) error {
 	if err := c.CheckMembers(to); err != nil {
 		return err
@@ -40,9 +40,9 @@ func (c *Cluster) CheckMoveLeader(to []raft.ID) error {
 	return nil
 }
 
-// MoveLeader asks the leader to hand over to a member; it does when that has its whole log.
+// MoveLeader starts a leadership transfer. It completes once the target has the leader's whole log.
 func (c *Cluster) MoveLeader(to []raft.ID, e *event.Event) {
 	m := c.member(c.leader())
-	e.Member, e.Incarnation = m.ID(), m.Incarnation() // what happens is the leader's doing
+	e.Member, e.Incarnation = m.ID(), m.Incarnation() // the leader acts, not the target
 	m.MoveLeader(to[0], e)
 }

@@ -12,7 +12,7 @@ import (
 	"etcdscope/raft"
 )
 
-// deliver brings a message to its receiver, or loses it.
+// deliver delivers a message to its receiver or drops it.
 func (c *Cluster) deliver(it *event.ScheduledEvent, e *event.Event) bool {
 	msg := it.Msg
 	m := c.member(msg.To)
@@ -31,7 +31,7 @@ func (c *Cluster) deliver(it *event.ScheduledEvent, e *event.Event) bool {
 	case m.Deliver(msg, e):
 		c.delivered++
 		return true
-	default: // the sender was removed
+	default: // the sender has been removed from the cluster
 		e.Err = apierr.ErrMemberRemoved.Error()
 		m.NotifyRemoved(msg.From, e.ID)
 	}
@@ -41,7 +41,7 @@ func (c *Cluster) deliver(it *event.ScheduledEvent, e *event.Event) bool {
 	return true
 }
 
-// route decides when a message arrives, and what becomes of it.
+// route returns the arrival time and outcome of a message that is sent now.
 func (c *Cluster) route(msg *transport.Message) (at clock.Time, delivery transport.Delivery) {
 	if msg.Type == raft.MsgSnap {
 		at, delivery = c.net.Stream(msg.From, msg.To, msg.Type, c.now, c.streamTime(msg.Size))
@@ -54,7 +54,7 @@ func (c *Cluster) route(msg *transport.Message) (at clock.Time, delivery transpo
 	return at, delivery
 }
 
-// send routes one message.
+// send schedules the delivery of a message, or holds it.
 func (c *Cluster) send(msg *transport.Message) {
 	at, delivery := c.route(msg)
 	if delivery == transport.Held {
@@ -70,7 +70,7 @@ func (c *Cluster) appendSent(e *event.Event, msg *transport.Message) {
 	}
 	start := len(c.sentArena)
 	if len(e.Sent) > 0 && start >= len(e.Sent) && &c.sentArena[start-len(e.Sent)] == &e.Sent[0] {
-		start -= len(e.Sent) // the list is the arena's tail: it grows in place
+		start -= len(e.Sent) // e.Sent is at the end of the arena, so it can grow in place
 	} else {
 		c.sentArena = append(c.sentArena, e.Sent...)
 	}
@@ -78,7 +78,8 @@ func (c *Cluster) appendSent(e *event.Event, msg *transport.Message) {
 	e.Sent = c.sentArena[start:len(c.sentArena):len(c.sentArena)]
 }
 
-// opOf is the client operation that a message serves: that of its newest entry, or of what it answers.
+// opOf returns the client operation to which a message belongs: that of its last entry, or of the request that it
+// responds to.
 func (c *Cluster) opOf(msg *raft.Message) api.OpID {
 	switch {
 	case len(msg.Entries) > 0 && msg.Type == raft.MsgApp:
@@ -91,20 +92,20 @@ func (c *Cluster) opOf(msg *raft.Message) api.OpID {
 	return api.OpID(msg.Origin.Op)
 }
 
-// streamTime is how long a link needs for a database.
+// streamTime returns the time needed to transfer a snapshot of the given size.
 func (c *Cluster) streamTime(bytes int64) clock.Time {
 	return clock.Time(bytes) * clock.Second / clock.Time(c.config.Timing.SnapshotRate)
 }
 
-// reportToSender tells the sender of a message what became of it, as its connection does.
+// reportToSender tells the sender whether a message arrived, as etcd's transport does.
 func (c *Cluster) reportToSender(msg *transport.Message, arrived bool, by uint64) {
 	delay := (c.config.Timing.LinkMin + c.config.Timing.LinkMax) / 2
 	w := event.Task{Kind: event.PeerReport, Msg: msg, Arrived: arrived, Cause: by}
 	c.after(delay, event.ScheduledEvent{Task: w, Member: msg.From, Incarnation: msg.SenderIncarnation})
 }
 
-// reportLoss reports what a sender notices: a broken stream, and that nobody takes its connection or what it sends. A cut or
-// lossy link swallows messages in silence.
+// reportLoss reports the losses that a sender can detect: a failed snapshot transfer, and a MsgApp that the receiver
+// refused during replication. Other messages are lost silently.
 func (c *Cluster) reportLoss(msg *transport.Message, rejected bool, by uint64) {
 	switch {
 	case msg.Type == raft.MsgSnap:
@@ -114,7 +115,7 @@ func (c *Cluster) reportLoss(msg *transport.Message, rejected bool, by uint64) {
 	}
 }
 
-// misaddressed says whether the sender believes that the receiver listens elsewhere: what it sends arrives nowhere.
+// misaddressed reports whether the sender has only peer URLs for the receiver on which it does not listen.
 func (c *Cluster) misaddressed(msg *transport.Message) bool {
 	m := c.member(msg.From)
 	if !m.Up() {
@@ -128,14 +129,15 @@ func (c *Cluster) misaddressed(msg *transport.Message) bool {
 	return !slices.ContainsFunc(to.PeerURLs, listens)
 }
 
-// selectable says whether clients choose the member by themselves: while some have just started, one that answers.
+// selectable reports whether clients may choose the member as their endpoint. A member that is not ready yet qualifies
+// only if no other member is ready.
 func (c *Cluster) selectable(id raft.ID) bool {
 	answers := func(m *server.Server) bool { return m.AcceptsClients() && m.Serving() }
 	m := c.member(id)
 	return answers(m) || m.AcceptsClients() && !slices.ContainsFunc(c.members, answers)
 }
 
-// replicating says whether the sender of a message still runs, and sends its receiver more before it hears of the last.
+// replicating reports whether the sender of msg is still running and has the receiver in the Replicate state.
 func (c *Cluster) replicating(msg *transport.Message) bool {
 	m := c.member(msg.From)
 	return m.Up() && m.Incarnation() == msg.SenderIncarnation && slices.ContainsFunc(m.Raft().Progress, func(p raft.Progress) bool {
@@ -143,14 +145,14 @@ func (c *Cluster) replicating(msg *transport.Message) bool {
 	})
 }
 
-// peerRequestFailed is what becomes of a question that reaches nobody: who asked for a client asks again.
+// peerRequestFailed handles a peer request that could not be delivered, by retrying the client request that caused it.
 func (c *Cluster) peerRequestFailed(w *event.Task, from raft.ID) {
 	if w.Kind == event.PeerRequest {
 		c.retryRequest(w.Op, from, w.Cause)
 	}
 }
 
-// retryRequest lets a member take up a client's request once more a little later.
+// retryRequest makes a member process a pending client request again after a short delay.
 func (c *Cluster) retryRequest(op api.OpID, at raft.ID, by uint64) {
 	if o, _ := c.clients.Op(op); o != nil && o.State == api.OpPending {
 		c.after(
@@ -160,7 +162,8 @@ func (c *Cluster) retryRequest(op api.OpID, at raft.ID, by uint64) {
 	}
 }
 
-// peerDeliverable says whether a question or an answer still finds its way.
+// peerDeliverable reports whether a peer request or response should be delivered: its link is not cut, and its client
+// request, if any, is still pending.
 func (c *Cluster) peerDeliverable(it *event.ScheduledEvent) bool {
 	if c.net.At(it.From, it.Member).Cut {
 		c.peerRequestFailed(&it.Task, it.From)

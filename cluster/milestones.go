@@ -8,54 +8,54 @@ import (
 	"etcdscope/raft"
 )
 
-// milestoneState is what has been told of the whole cluster: the second member that does the same is no stop. Like
-// Event.Stop it is judgement, not state: nothing in the world looks at it, and no hash holds it.
+// milestoneState remembers which milestones have been reported, so that a second member doing the same thing is not
+// one. It is for presentation only: it does not affect the simulation and is not hashed.
 type milestoneState struct {
-	applied raft.Index // the newest entry that somebody applied
-	term    raft.Term  // the newest in which a leader committed
+	applied raft.Index // highest index that any member has applied
+	term    raft.Term  // highest term in which a leader has committed
 
-	campaigns []campaignState // campaigns[i] are those of the member with ID i+1
+	campaigns []campaignState // indexed by member ID - 1
 }
 
-// campaignState is what has been told of one member's campaigns.
+// campaignState tracks one member's campaigns.
 type campaignState struct {
-	requested raft.Term // the newest term for which it asked for votes or pre-votes
-	candidate raft.Term // the newest for which it asked for votes
-	reported  raft.Term // the newest of which its standing was a stop
+	requested raft.Term // latest term in which it requested votes or pre-votes
+	candidate raft.Term // latest term in which it requested votes
+	reported  raft.Term // latest term in which its campaign was a milestone
 }
 
-// isMilestone says whether somebody who follows the story stops at e. It sees every event once, after factStops has seen what
-// members did in it.
+// isMilestone reports whether "next" and "prev" stop at e. It must be called exactly once per event, after
+// isTraceMilestone has seen the event's trace.
 func (c *Cluster) isMilestone(e *event.Event) bool {
-	stop := e.Milestone || e.Lock != nil || e.DiskFailed
+	milestone := e.Milestone || e.Lock != nil || e.DiskFailed
 	switch e.Kind {
 	case event.UserCommand, event.SnapshotInstall, event.MemberStop:
-		stop = true
+		milestone = true
 	case event.InitialCheck:
-		stop = stop || e.Err != "" // the member does not start
+		milestone = milestone || e.Err != "" // the check failed, so the member does not start
 	case event.AutoCompact, event.LeaseExpire:
-		stop = stop || e.HasProposal()
+		milestone = milestone || e.HasProposal()
 	case event.Apply:
-		stop = c.firstApplied(e) || stop
+		milestone = c.firstApplied(e) || milestone
 	case event.ClientResponse:
-		stop = stop || c.isUserRequest(e) && (len(e.Leases) == 0 || e.Err != "")
+		milestone = milestone || c.isUserRequest(e) && (len(e.Leases) == 0 || e.Err != "")
 	case event.ClientTimeout:
-		stop = stop || c.isUserRequest(e)
+		milestone = milestone || c.isUserRequest(e)
 	case event.WatchEvent:
-		stop = stop || c.isUserRequest(e) && (e.ClientResult().N > 0 || e.Err != "")
+		milestone = milestone || c.isUserRequest(e) && (e.ClientResult().N > 0 || e.Err != "")
 	}
-	return stop
+	return milestone
 }
 
-// isUserRequest says whether e serves a request that somebody made, and not a step that a client takes towards a lock.
+// isUserRequest reports whether e belongs to a client operation other than an internal step of a lock.
 func (c *Cluster) isUserRequest(e *event.Event) bool {
 	o, _ := c.clients.Op(e.Op)
 	return e.Op != 0 && (o == nil || o.Parent == 0)
 }
 
-// firstApplied says whether e is the first time that its entry takes effect, and the entry is no routine: a request,
-// the end of a lease, another configuration, an alarm. What is applied before any leader has committed was committed
-// before the run began: the founding members.
+// firstApplied reports whether e is the first application of a notable entry: a client request, a lease expiry, a
+// configuration change or an alarm. Entries applied before any leader has committed are bootstrap entries and do not
+// count.
 func (c *Cluster) firstApplied(e *event.Event) bool {
 	applied := e.Applied()
 	if applied.Index <= c.milestones.applied {
@@ -68,7 +68,7 @@ func (c *Cluster) firstApplied(e *event.Event) bool {
 	return c.isUserRequest(e) || applied.LeasesExpired || slices.ContainsFunc(e.Trace, changes) || e.ChangesAlarm()
 }
 
-// isTraceMilestone says whether one thing that m did is a stop. A command may make several members do something.
+// isTraceMilestone reports whether a trace event of member m makes e a milestone.
 func (c *Cluster) isTraceMilestone(m *server.Server, e *event.Event, f *raft.TraceEvent) bool {
 	if when := event.MilestonePolicyOf(f.Kind); when != event.MilestoneIfNew {
 		return when == event.MilestoneAlways
@@ -88,7 +88,7 @@ func (c *Cluster) isTraceMilestone(m *server.Server, e *event.Event, f *raft.Tra
 	return false
 }
 
-// isNewCommit says whether a leader's commit is the first of its term or holds a request of a client.
+// isNewCommit reports whether a leader's commit is the first in its term or includes a client request.
 func (c *Cluster) isNewCommit(f *raft.TraceEvent) bool {
 	if f.Term > c.milestones.term {
 		c.milestones.term = f.Term
@@ -102,8 +102,8 @@ func (c *Cluster) isNewCommit(f *raft.TraceEvent) bool {
 	return false
 }
 
-// isNewCampaign says whether a campaign is news: it is the first one for its term, or the first that gets beyond pre-votes,
-// and that member's has not been told already.
+// isNewCampaign reports whether a campaign is the first for its term, or the first to pass the pre-vote phase, and has
+// not already been reported for this member.
 func (c *Cluster) isNewCampaign(m *server.Server, f *raft.TraceEvent) bool {
 	if more := len(c.members) - len(c.milestones.campaigns); more > 0 {
 		c.milestones.campaigns = append(c.milestones.campaigns, make([]campaignState, more)...)
@@ -127,7 +127,7 @@ func (c *Cluster) isNewCampaign(m *server.Server, f *raft.TraceEvent) bool {
 	return true
 }
 
-// termHasNoWinner says whether nobody is left who can win a term, after a candidate has lost it.
+// termHasNoWinner reports whether, now that a candidate has lost, no member leads the term or can still win it.
 func (c *Cluster) termHasNoWinner(loser *server.Server, term raft.Term) bool {
 	if v := loser.Raft(); v.Term != term || v.Lead != raft.None {
 		return false

@@ -12,8 +12,8 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// election steps until somebody is elected and counts the stops on the way, the election itself included, and the terms
-// that it took.
+// election steps c until a leader is elected. It returns the number of milestones, including the election itself, and
+// the number of terms that it took.
 func election(t *testing.T, c *Cluster) (stops, rounds int, leader raft.ID) {
 	before := raft.Term(0)
 	for _, m := range c.members {
@@ -32,12 +32,12 @@ func election(t *testing.T, c *Cluster) (stops, rounds int, leader raft.ID) {
 			}
 		}
 	}
-	t.Fatal("nobody is elected in a minute")
+	t.Fatal("no leader was elected within a minute")
 	return 0, 0, 0
 }
 
-// TestFewMilestonesPerElection holds how many presses of a key lie between a learner and the next leader: few, and two more
-// for each round that nobody wins.
+// TestFewMilestonesPerElection limits how often a user must press "next" to reach an election: four times, plus two for
+// each round without a winner.
 func TestFewMilestonesPerElection(t *testing.T) {
 	dir, runs, over := t.TempDir(), 0, 0
 	for seed := uint64(1); seed <= effort.Pick[uint64](20, 200, 200); seed++ {
@@ -50,11 +50,11 @@ func TestFewMilestonesPerElection(t *testing.T) {
 		}
 	}
 	if over > runs/20 {
-		t.Errorf("%d of %d runs need more than 5 stops to the first leader or 4 to the next", over, runs)
+		t.Errorf("%d of %d runs need more than 5 milestones to the first leader or 4 to the next", over, runs)
 	}
 }
 
-// twoElections lets a cluster elect a leader, kills it and waits for the next. It says whether both took few stops.
+// twoElections elects a leader, kills it and elects another. It reports whether both elections took few milestones.
 func twoElections(t *testing.T, cfg config.Config, dir, what string) bool {
 	c, err := New(cfg, dir)
 	if err != nil {
@@ -62,7 +62,7 @@ func twoElections(t *testing.T, cfg config.Config, dir, what string) bool {
 	}
 	first, rounds, leader := election(t, c)
 	if first > 4+2*(rounds-1) {
-		t.Errorf("%s: %d stops and %d rounds to the first leader", what, first, rounds)
+		t.Errorf("%s: %d milestones and %d rounds to the first leader", what, first, rounds)
 	}
 	var e event.Event
 	for end := c.Now() + 3*c.config.Timing.Tick; c.Now() < end && c.Step(&e); {
@@ -72,7 +72,7 @@ func twoElections(t *testing.T, cfg config.Config, dir, what string) bool {
 	}
 	second, rounds, _ := election(t, c)
 	if second > 4+2*(rounds-1) {
-		t.Errorf("%s: %d stops and %d rounds from a crash to the next leader", what, second, rounds)
+		t.Errorf("%s: %d milestones and %d rounds from a crash to the next leader", what, second, rounds)
 	}
 	if err := c.Close(); err != nil {
 		t.Error(err)

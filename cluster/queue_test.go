@@ -13,8 +13,8 @@ import (
 	"etcdscope/raft"
 )
 
-// TestAnswersLeaveNothingBehind: what ends a request that takes too long is not in the queue any more when the request
-// was answered. Every copy of the world has a copy of the queue.
+// TestTimeoutsAreSwept checks that the timeouts of completed requests do not accumulate in the event queue, which every
+// clone copies.
 func TestTimeoutsAreSwept(t *testing.T) {
 	for _, rpc := range []api.RPC{{}, {ID: 1}} {
 		c, err := New(config.Config{Nodes: 1, Seed: 1, Profile: "etcd"}, t.TempDir())
@@ -37,7 +37,7 @@ func TestTimeoutsAreSwept(t *testing.T) {
 			}
 		}
 		if n := c.queue.Len(); n > 2*sweepThreshold {
-			t.Errorf("%d plans are left of 1000 requests that were answered (%v)", n, rpc)
+			t.Errorf("%d events are still queued after 1000 completed requests (%v)", n, rpc)
 		}
 	}
 }

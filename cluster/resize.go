@@ -14,7 +14,7 @@ import (
 	"etcdscope/raft"
 )
 
-// grow makes room for members up to id. They have no data and do not run until somebody starts them.
+// grow creates members up to the given ID. They have no data and stay down until a command starts them.
 func (c *Cluster) grow(id raft.ID) {
 	for int(id) > len(c.members) {
 		c.members = append(c.members, c.newMember(raft.ID(len(c.members)+1)))
@@ -22,8 +22,7 @@ func (c *Cluster) grow(id raft.ID) {
 	c.net.Resize(len(c.members))
 }
 
-// shrink takes back the places that an operation had made for new members, if it was refused and nothing else has to do
-// with them.
+// shrink removes the unused members that a rejected membership change had created.
 func (c *Cluster) shrink(id api.OpID) {
 	if o, _ := c.clients.Op(id); o == nil || o.State != api.OpFailed || o.Mode() != api.ConfChange {
 		return
@@ -35,7 +34,7 @@ func (c *Cluster) shrink(id api.OpID) {
 	c.resize(last)
 }
 
-// resize takes back all places behind the first so many.
+// resize removes all members with an ID above n.
 func (c *Cluster) resize(n int) {
 	if n < len(c.members) {
 		c.members = slices.Clip(c.members[:n])
@@ -44,7 +43,8 @@ func (c *Cluster) resize(n int) {
 	}
 }
 
-// growForStart lets somebody start the next machine of all, though nobody has added a member there: it will say so itself.
+// growForStart creates the next member if ids names it. This allows starting a member that was never added, which then
+// fails as it would in etcd.
 func (c *Cluster) growForStart(ids []raft.ID) {
 	for _, id := range ids {
 		if int(id) == len(c.members)+1 && id <= config.MaxNodes {
@@ -53,11 +53,11 @@ func (c *Cluster) growForStart(ids []raft.ID) {
 	}
 }
 
-// inUse says whether anything in the world has to do with a member.
+// inUse reports whether a member has ever run, or any configuration, client or message refers to it.
 func (c *Cluster) inUse(id raft.ID) bool {
 	found := c.member(id).Initialized() || c.listed(id) || c.clients.Know(id)
 	for _, m := range c.members {
-		conf := m.Raft().Conf // also of those that are down
+		conf := m.Raft().Conf // includes members that are down
 		all := slices.Concat(conf.Voters, conf.Learners, conf.VotersOutgoing, conf.LearnersNext)
 		found = found || slices.Contains(all, id)
 	}
@@ -67,7 +67,7 @@ func (c *Cluster) inUse(id raft.ID) bool {
 	return found || slices.ContainsFunc(c.held, func(f transport.InFlight) bool { return f.To == id })
 }
 
-// nextMemberID is the lowest number that no member has had: numbers are never used twice.
+// nextMemberID returns the lowest ID that has never been used.
 func (c *Cluster) nextMemberID() raft.ID {
 	for i, m := range c.members {
 		if !m.Initialized() && !c.listed(m.ID()) {
@@ -77,7 +77,7 @@ func (c *Cluster) nextMemberID() raft.ID {
 	return raft.ID(len(c.members) + 1)
 }
 
-// listed says whether some running member knows id as a member or as removed.
+// listed reports whether any running member knows id as a current or removed member.
 func (c *Cluster) listed(id raft.ID) bool {
 	for _, m := range c.members {
 		if m.Up() && (m.Member(id) != nil || m.IsIDRemoved(id)) {
@@ -87,7 +87,7 @@ func (c *Cluster) listed(id raft.ID) bool {
 	return false
 }
 
-// checkConfChange refuses a change of members that there are not, or that there cannot be.
+// checkConfChange returns an error if a membership request names an unknown member or exceeds the maximum cluster size.
 func (c *Cluster) checkConfChange(b api.Body) error {
 	requested := api.TraitsOf(b)
 	if requested.Mode != api.ConfChange {
@@ -110,13 +110,13 @@ func (c *Cluster) checkConfChange(b api.Body) error {
 	return c.CheckMembers(requested.Members)
 }
 
-// sendRequest lets a client ask for something. A member that is added gets its number and its place now.
+// sendRequest makes a client send a request. For a MemberAdd it first assigns the ID and creates the member.
 func (c *Cluster) sendRequest(a *control.ClientAction, e *event.Event) {
 	if add, ok := a.Body.(*api.MemberAdd); ok && add.ID == raft.None {
 		numbered, next := *add, *a
 		numbered.ID = c.nextMemberID()
 		next.Body, a = &numbered, &next
-		if a.External() { // a program knows nothing of the simulated network: the machine stands where it says
+		if a.External() { // an external client cannot know the simulated addresses, so adopt its URL
 			c.externalURLs[numbered.ID] = add.Addr
 		}
 	}
@@ -127,7 +127,7 @@ func (c *Cluster) sendRequest(a *control.ClientAction, e *event.Event) {
 	c.shrink(e.Op)
 }
 
-// errNoMember refuses a member that does not exist.
+// errNoMember returns the error for a member that does not exist.
 func (c *Cluster) errNoMember(id raft.ID) error {
 	return &errdefs.CommandError{Reason: errdefs.NoSuchMember, Member: id, N: int64(len(c.members))}
 }

@@ -16,7 +16,7 @@ import (
 	"etcdscope/raft"
 )
 
-// CheckRestore refuses a snapshot that cannot be restored, before anything happens to the members.
+// CheckRestore returns an error if any of the snapshots cannot be restored. It does not affect the members.
 func (c *Cluster) CheckRestore(r *control.Restore) error {
 	switch {
 	case r == nil || r.Snapshot == nil:
@@ -33,10 +33,10 @@ func (c *Cluster) CheckRestore(r *control.Restore) error {
 	return err
 }
 
-// RestoredRevision is the revision at which a restored cluster would begin.
+// RestoredRevision returns the revision at which a cluster restored from r would start.
 func (c *Cluster) RestoredRevision(r *control.Restore) (int64, error) { return c.tryRestore(r, 1) }
 
-// tryRestore makes the database of a member and looks at which revision it begins.
+// tryRestore restores a member's backend into a temporary file and returns its revision.
 func (c *Cluster) tryRestore(r *control.Restore, id raft.ID) (revision int64, err error) {
 	b, err := mvcc.OpenBytes(c.dir, r.SnapshotFor(id))
 	if err != nil {
@@ -53,10 +53,10 @@ func (c *Cluster) tryRestore(r *control.Restore, id raft.ID) (revision int64, er
 	return store.Revision(), nil
 }
 
-// Restore ends the cluster and lets the tool begin on every machine of the new one. Machines stay as
-// they are: their clocks, their links, and what is wrong with their disks.
+// Restore kills all members and starts restoring a new cluster on the same machines. Clocks, links and disk faults are
+// kept.
 func (c *Cluster) Restore(r *control.Restore, e *event.Event) {
-	revision, _ := c.tryRestore(r, 1) // it was tried before
+	revision, _ := c.tryRestore(r, 1) // cannot fail after CheckRestore
 	e.AddChange(fault.Change{Kind: fault.Restored, Rev: revision, Bump: r.BumpRevision, Divergent: r.Divergent()})
 	next := *c.config
 	next.Nodes = r.Nodes
@@ -75,8 +75,8 @@ func (c *Cluster) Restore(r *control.Restore, e *event.Event) {
 	}
 }
 
-// resetLogTracking drops what is known of entries: those of the new cluster have the same numbers. What members had sent each
-// other is lost with their connections.
+// resetLogTracking forgets everything about log entries, because the new cluster reuses their indexes. It also drops
+// the messages in flight.
 func (c *Cluster) resetLogTracking() {
 	c.proposals, c.terms, c.milestones = proposalRing{}, state.CommittedTerms{}, milestoneState{}
 	lost := c.queue.RemoveIf(func(it *clock.Item[event.ScheduledEvent]) bool { return it.What.Kind == event.Deliver })
@@ -89,13 +89,13 @@ func (c *Cluster) resetLogTracking() {
 	}
 }
 
-// size is how many members the cluster has, as far as the one has heard that has applied most.
+// size returns the number of voters and learners in conf, but at least 1.
 func (c *Cluster) size() int {
 	conf := c.conf()
 	return max(1, len(conf.Voters)+len(conf.Learners))
 }
 
-// conf is the newest configuration of which anybody has heard.
+// conf returns the configuration of the non-foreign member with the highest applied index.
 func (c *Cluster) conf() raft.ConfState {
 	var best raft.View
 	for _, m := range c.members {

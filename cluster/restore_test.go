@@ -18,7 +18,7 @@ import (
 	"etcdscope/raft"
 )
 
-// savedFile is what snapshot save leaves of a cluster with a few keys, some of them written twice.
+// savedFile returns a snapshot of a cluster with a few keys, some written twice, and a listing of those keys.
 func savedFile(t *testing.T) (file []byte, keys string) {
 	t.Helper()
 	c := start(t, config.Config{Seed: 3, Nodes: 3})
@@ -45,7 +45,7 @@ func savedFile(t *testing.T) (file []byte, keys string) {
 	return out.Bytes(), keys
 }
 
-// restored is a cluster at the moment at which a restore begins.
+// restored returns a cluster in which a restore has just started.
 func restored(t *testing.T, cfg config.Config, opts *control.Restore) *Cluster {
 	t.Helper()
 	c := start(t, cfg)
@@ -63,9 +63,9 @@ func restoreCommand(c *Cluster, opts *control.Restore) control.Command {
 	}
 }
 
-// TestRestoreStopped: a restore is stopped at each of its events, for all members at once, by kill -9 and by cutting
-// the power. Each of them then either starts, or says what its files are and runs after it was wiped and started
-// again. In the end all have the keys of the snapshot, and nobody anything else.
+// TestRestoreInterrupted interrupts a restore at each event, with kill -9 and with a power loss. Each member must then
+// either start, or report an incomplete restore and start after being wiped. In the end, every member must have exactly
+// the snapshot's keys.
 func TestRestoreInterrupted(t *testing.T) {
 	file, keys := savedFile(t)
 	rejected := map[string]int{}
@@ -95,7 +95,7 @@ func TestRestoreInterrupted(t *testing.T) {
 			c.Step(&e)
 		}
 		if steps < 8*c.config.Nodes {
-			t.Errorf("%d members were restored and settled in %d events: too few to be true", c.config.Nodes, steps)
+			t.Errorf("%d members were restored and settled in %d events, which is implausibly few", c.config.Nodes, steps)
 		}
 	}
 	for _, why := range []string{"there is no WAL", "raft: "} {
@@ -106,8 +106,8 @@ func TestRestoreInterrupted(t *testing.T) {
 	}
 }
 
-// interruptRestore stops a copy of the world, mends it as an operator would, and looks at the keys. It returns how many
-// members refused to start on what they found, by reason.
+// interruptRestore crashes a clone of c, recovers it as an operator would, and checks the keys. It returns the number
+// of members that failed to start, by reason.
 func interruptRestore(t *testing.T, c *Cluster, kind opcode.Code, keys string) (rejected map[string]int, err error) {
 	t.Helper()
 	d, err := c.Clone()
@@ -115,7 +115,7 @@ func interruptRestore(t *testing.T, c *Cluster, kind opcode.Code, keys string) (
 		t.Fatal(err)
 	}
 	defer closeCluster(t, d)
-	members := allMembers(d)[:d.config.Nodes] // a machine of the cluster before may be left over
+	members := allMembers(d)[:d.config.Nodes] // the old cluster may have been larger
 	mustDo(t, d, kind, members)
 	mustDo(t, d, opcode.Restart, members)
 	rejected = map[string]int{}
@@ -140,7 +140,8 @@ func interruptRestore(t *testing.T, c *Cluster, kind opcode.Code, keys string) (
 	return rejected, nil
 }
 
-// TestRestoreOnAFullDisk: the tool stops when the disk is full, and says so; with room again another try succeeds.
+// TestRestoreOnAFullDisk checks that a restore fails with ENOSPC on a full disk, and succeeds after the disk is
+// repaired.
 func TestRestoreOnAFullDisk(t *testing.T) {
 	file, _ := savedFile(t)
 	c := restored(t, config.Config{Seed: 1, Nodes: 1}, &control.Restore{Snapshot: file})
@@ -164,28 +165,29 @@ func TestRestoreOnAFullDisk(t *testing.T) {
 	runUntil(t, c, 30*clock.Second, func() bool { return settled(c) })
 }
 
-// TestRestoringIsNoMember: what only a process can do is refused until there is one.
+// TestCommandsRejectedDuringRestore checks that a member cannot be paused, made to campaign or wiped while it is being
+// restored.
 func TestCommandsRejectedDuringRestore(t *testing.T) {
 	file, _ := savedFile(t)
 	c := restored(t, config.Config{Seed: 1, Nodes: 1}, &control.Restore{Snapshot: file})
 	for _, kind := range []opcode.Code{opcode.Pause, opcode.Campaign, opcode.Wipe} {
 		var e event.Event
 		if err := c.Do(ToMembers(kind, 1), &e); err == nil {
-			t.Errorf("%v of a member that is being restored is carried out", kind)
+			t.Errorf("%v was accepted for a member that is being restored", kind)
 		}
 	}
 	if why := c.View().Member(1).DownReason; why != state.DownRestoring {
-		t.Errorf("it is down because it is %q", why)
+		t.Errorf("DownReason = %q, want DownRestoring", why)
 	}
 }
 
-// What package command has for these tests, which cannot import it: it uses this one.
+// These hooks give the tests access to package command, which imports this package. They are set in scenarios_test.go.
 var (
 	ToMembers func(opcode.Code, ...raft.ID) control.Command
-	Line      func(string) control.Command // what a line gives
+	Line      func(string) control.Command // parses a command line
 )
 
-// mustDo gives members a command that must be carried out.
+// mustDo executes a command on the members and fails the test if it is rejected.
 func mustDo(t *testing.T, c *Cluster, kind opcode.Code, members []raft.ID) {
 	t.Helper()
 	var e event.Event

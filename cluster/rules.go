@@ -8,7 +8,7 @@ import (
 	"etcdscope/cluster/fault"
 )
 
-// SetRule puts a rule into force or out of it, in every member and in those that start later.
+// SetRule enables or disables a rule on all members, including those that start later.
 func (c *Cluster) SetRule(name string, on bool, e *event.Event) {
 	kind := fault.RuleOn
 	off := slices.DeleteFunc(slices.Clone(c.config.Off), func(s string) bool { return s == name })
@@ -20,16 +20,16 @@ func (c *Cluster) SetRule(name string, on bool, e *event.Event) {
 	c.setDisabledRules(off)
 }
 
-// ApplyPreset puts the rules of a preset into force, and no others.
+// ApplyPreset enables exactly the rules of a preset.
 func (c *Cluster) ApplyPreset(preset string, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.PresetApplied})
-	off, _ := config.Preset(preset) // it was looked up before
+	off, _ := config.Preset(preset) // the caller has validated the name
 	c.setDisabledRules(off)
 }
 
-// setDisabledRules puts all rules into force but these.
+// setDisabledRules enables all rules except those in off.
 func (c *Cluster) setDisabledRules(off []string) {
-	next := *c.config // views hold the old one
+	next := *c.config // views share the old config
 	next.Off = off
 	c.config, c.clients.Config = &next, &next
 	for _, m := range c.members {

@@ -17,30 +17,30 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestReasons: what an event notes about a refusal names a rule that can be switched off.
+// TestReasons checks that Event.Reason maps each error to the rule that causes it.
 func TestReasons(t *testing.T) {
 	for note, want := range event.ErrorRules {
 		e := event.Event{Kind: event.ClientRequest, Err: note}
 		if got, source := e.Reason(); got != want || source == "" {
-			t.Errorf("%q is because of %s (%s): want %s", note, got, source, want)
+			t.Errorf("reason for %q = %s (%s), want %s", note, got, source, want)
 		}
 	}
 	denied := event.Event{Kind: event.Apply, Err: auth.ErrPermissionDenied.Error()}
 	if got, _ := denied.Reason(); got != config.RuleAuthAtApply {
-		t.Errorf("an entry is denied because of %s", got)
+		t.Errorf("reason for a denied entry = %s", got)
 	}
-	denied.Kind = event.ClientRequest // a read is denied by whoever is asked
+	denied.Kind = event.ClientRequest // a read is denied on arrival, not when an entry is applied
 	if got, _ := denied.Reason(); got == config.RuleAuthAtApply {
-		t.Error("a request is denied as if it were an entry")
+		t.Error("a denied request is attributed to the apply-time check")
 	}
 	e := event.Event{Kind: event.UserCommand, Err: apierr.AlreadyBootstrapped(3)}
 	if got, _ := e.Reason(); got != config.RuleWipedStaysOut {
-		t.Errorf("%q is because of %s", e.Err, got)
+		t.Errorf("reason for %q = %s", e.Err, got)
 	}
 }
 
-// TestWithoutAnyRule: whichever rule is off, faults and writes may break promises but never the program. A run ends
-// early when no member comes up again.
+// TestEachRuleDisabled checks that with any one rule disabled, faults and writes never cause a panic, although they may
+// violate invariants. A run ends early if no member can restart.
 func TestEachRuleDisabled(t *testing.T) {
 	up := func(m *server.Server) bool { return m.Up() }
 	for _, r := range effort.Sample(config.Rules(), 3) {
@@ -67,7 +67,8 @@ func TestEachRuleDisabled(t *testing.T) {
 	}
 }
 
-// TestBackpressure: a member that has too much left to apply refuses, and without the rule takes everything.
+// TestBackpressure checks that a member rejects proposals when its apply backlog is too large, unless the rule is
+// disabled.
 func TestBackpressure(t *testing.T) {
 	for _, off := range [][]string{nil, {config.RuleBackpressure}} {
 		c := start(t, config.Config{Seed: 1, Nodes: 1, Off: off})
@@ -80,7 +81,7 @@ func TestBackpressure(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		for at := c.Now() + 100*clock.Millisecond; c.Now() < at; { // all are committed, hardly any is applied
+		for at := c.Now() + 100*clock.Millisecond; c.Now() < at; { // long enough to commit all entries but apply few
 			c.Step(&e)
 		}
 		if err := c.Do(Line("put late '' --tag late"), &e); err != nil {

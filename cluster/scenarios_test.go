@@ -28,15 +28,15 @@ func init() {
 	}
 }
 
-// TestScenarios plays testdata/scenarios: lines of the command language, and below them what happened, at the level of
-// detail that the directive names. Rerun with -rewrite and read the difference.
+// TestScenarios runs the files in testdata/scenarios, which hold command lines and the events that they produce. Run it
+// with -rewrite to update them, and review the diff. The directives are:
 //
-//	new nodes=3 seed=1 off=prevote      starts a cluster
-//	story | protocol | bytes            plays the lines and prints the events of that level and above
-//	stops                               plays the lines and prints the events at which next and prev stop
-//	state                               prints one line per member
-//	files                               prints the files of every member
-//	stage                               prints votes, calls and lost messages on their way, and what was dropped
+//	new nodes=3 seed=1 off=prevote      start a cluster
+//	story | protocol | bytes            run the lines and print the events of that level and above
+//	stops                               run the lines and print the milestones
+//	state                               print one line per member
+//	files                               print each member's files
+//	stage                               print votes, messages in flight and dropped entries
 func TestScenarios(t *testing.T) {
 	datadriven.Walk(t, "testdata/scenarios", func(t *testing.T, path string) {
 		w := runner{t: t}
@@ -53,8 +53,8 @@ type runner struct {
 	c     *cluster.Cluster
 	out   strings.Builder
 	level event.Level
-	lost  []string // what members have dropped since it was printed
-	stops bool     // only these
+	lost  []string // entries dropped since they were last printed
+	stops bool     // whether to print only milestones
 }
 
 func (w *runner) directive(t *testing.T, d *datadriven.TestData) string {
@@ -115,7 +115,7 @@ func (w *runner) play(lines ...string) {
 	}
 }
 
-// line plays one line: a command of the world, "run" for some time, or "until" a name of events.
+// line executes one line: a cluster command, "run DURATION" or "until EVENT".
 func (w *runner) line(line string) {
 	if name, ok := strings.CutPrefix(line, "until "); ok {
 		w.until(name)
@@ -142,7 +142,7 @@ func (w *runner) line(line string) {
 	case call.Action == command.RunFor:
 		w.run(call.For)
 	default:
-		fmt.Fprintln(&w.out, "error: only commands of the world, run and until work here")
+		fmt.Fprintln(&w.out, "error: only cluster commands, run and until are supported")
 	}
 }
 
@@ -156,7 +156,7 @@ func (w *runner) run(d clock.Time) {
 	}
 }
 
-// until steps until an event carries the name, at most ten seconds.
+// until steps until an event has the given name, for at most ten seconds of virtual time.
 func (w *runner) until(name string) {
 	for end := w.c.Now() + 10*clock.Second; w.c.Now() < end; {
 		var e event.Event

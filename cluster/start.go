@@ -13,7 +13,7 @@ import (
 	"etcdscope/raft"
 )
 
-// Start starts members from their disks; those that run are killed before.
+// Start starts members from their data directories. Members that are running are killed first.
 func (c *Cluster) Start(ids []raft.ID, opts *control.StartOptions, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.Started, Members: ids, ForceNewCluster: opts.Force, ReplacedData: opts.Data != nil}, e)
 	for _, id := range ids {
@@ -21,7 +21,7 @@ func (c *Cluster) Start(ids []raft.ID, opts *control.StartOptions, e *event.Even
 	}
 }
 
-// start starts one member from its disk; if it runs, it is killed before.
+// start starts or restarts one member, and notes in e anything unusual about how it started.
 func (c *Cluster) start(opts *control.StartOptions, m *server.Server, e *event.Event) {
 	if m.Up() {
 		m.Crash(e.ID)
@@ -59,8 +59,9 @@ func (c *Cluster) start(opts *control.StartOptions, m *server.Server, e *event.E
 	}
 }
 
-// CheckStart refuses members that cannot start so, and says who can. One that is being restored would keep half of its
-// files. The next machine of all gets a place, which Do takes back if the command is refused.
+// CheckStart returns the members that can be started with opts, or an error. A member that is being restored cannot,
+// because its files are incomplete. If ids names the next unused ID, CheckStart creates that member; Do removes it
+// again if the command is rejected.
 func (c *Cluster) CheckStart(ids []raft.ID, opts *control.StartOptions) (eligible []raft.ID, err error) {
 	c.growForStart(ids)
 	eligible, err = c.Eligible(ids, func(m *state.MemberView) errdefs.Reason {
@@ -75,7 +76,7 @@ func (c *Cluster) CheckStart(ids []raft.ID, opts *control.StartOptions) (eligibl
 	return eligible, cmp.Or(checkData(opts), c.checkToken(eligible, opts))
 }
 
-// checkData refuses a data directory that is none.
+// checkData returns an error if opts has a data directory that cannot be unpacked.
 func checkData(opts *control.StartOptions) error {
 	if opts.Data == nil {
 		return nil
@@ -84,9 +85,9 @@ func checkData(opts *control.StartOptions) error {
 	return err
 }
 
-// replaceDataDir gives a member without files those of another directory.
+// replaceDataDir installs the files of d on a member whose own files have been set aside.
 func (c *Cluster) replaceDataDir(d *attachment.DataDir, m *server.Server, e *event.Event) {
-	files, err := d.Files() // they were looked at before
+	files, err := d.Files() // already validated by checkData
 	if err == nil {
 		m.SetOrigin(c.origin)
 		err = m.ImportFiles(files)

@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// Campaign lets the election timers of members run out now.
+// Campaign makes the members' election timers expire now.
 func (c *Cluster) Campaign(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.TimersChanged, Members: ids}, e)
 	for _, id := range ids {
@@ -18,12 +18,12 @@ func (c *Cluster) Campaign(ids []raft.ID, e *event.Event) {
 			m.Campaign(e)
 			continue
 		}
-		// an event tells what one member does
+		// An event describes one member, so each campaign gets its own.
 		c.after(0, event.ScheduledEvent{Task: event.Task{Kind: event.DeferredCommand, Cause: e.ID}, Member: id, Incarnation: m.Incarnation()})
 	}
 }
 
-// SetTimers leaves the election timers of members so many ticks.
+// SetTimers sets the number of ticks left on the members' election timers.
 func (c *Cluster) SetTimers(ids []raft.ID, ticks int, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.TimersChanged, Members: ids}, e)
 	for _, id := range ids {
@@ -31,8 +31,8 @@ func (c *Cluster) SetTimers(ids []raft.ID, ticks int, e *event.Event) {
 	}
 }
 
-// AlignTimers lets election timers run out in the same tick, the earliest of them: a split vote is likely. It is about those
-// of some members, or of all if it is given none.
+// AlignTimers makes election timers expire on the same tick as the earliest one, so that a split vote is likely. It
+// affects the given members, or all if only is empty.
 func (c *Cluster) AlignTimers(only []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.TimersChanged, Members: only}, e)
 	ms, left := c.timers(only)
@@ -41,7 +41,8 @@ func (c *Cluster) AlignTimers(only []raft.ID, e *event.Event) {
 	}
 }
 
-// SpreadTimers lets election timers run out far apart: one candidate will be alone.
+// SpreadTimers spaces election timers far enough apart for the first candidate to win unopposed. It affects the given
+// members, or all if only is empty.
 func (c *Cluster) SpreadTimers(only []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.TimersChanged, Members: only}, e)
 	ms, left := c.timers(only)
@@ -52,7 +53,7 @@ func (c *Cluster) SpreadTimers(only []raft.ID, e *event.Event) {
 	}
 }
 
-// SetClockRate lets the clocks of members run at a rate, in thousandths of the true one.
+// SetClockRate sets the rate of the members' clocks, in thousandths of the nominal rate.
 func (c *Cluster) SetClockRate(ids []raft.ID, rate int64, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.ClockChanged, Members: ids}, e)
 	for _, id := range ids {
@@ -60,13 +61,14 @@ func (c *Cluster) SetClockRate(ids []raft.ID, rate int64, e *event.Event) {
 	}
 }
 
-// SetWallClock lets machines show another time of day. Nothing else changes: etcd does not look at it.
+// SetWallClock records a change to the members' time of day. It has no other effect, because etcd's timers use the
+// monotonic clock.
 func (c *Cluster) SetWallClock(ids []raft.ID, e *event.Event) {
 	c.recordChange(fault.Change{Kind: fault.ClockChanged, Members: ids, Jump: true}, e)
 	e.Note.Code = event.WallClockSet
 }
 
-// timers returns the members that can time out, with their ticks left.
+// timers returns the running non-leaders among only, and the fewest ticks left on any of their timers, but at least 2.
 func (c *Cluster) timers(only []raft.ID) (ms []*server.Server, least int) {
 	least = c.config.Timing.ElectionMax
 	for _, m := range c.members {

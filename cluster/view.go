@@ -13,7 +13,7 @@ import (
 	"etcdscope/raft"
 )
 
-// View returns the present as an immutable value.
+// View returns an immutable view of the current state.
 func (c *Cluster) View() *state.View {
 	if c.isCurrent(c.view) {
 		return c.view
@@ -24,13 +24,13 @@ func (c *Cluster) View() *state.View {
 	return c.view
 }
 
-// isCurrent says whether a view is of the present.
+// isCurrent reports whether v is a view of the current state.
 func (c *Cluster) isCurrent(v *state.View) bool {
 	return v != nil && v.Event == c.events && v.At == c.now
 }
 
-// PartialView is the View for who does not ask what is on its way: that costs the more the more clients wait. It may lack
-// Flights and Calls.
+// PartialView is like View, but may omit InFlight and ClientMessages, whose cost grows with the number of pending
+// requests.
 func (c *Cluster) PartialView() *state.View {
 	switch {
 	case c.isCurrent(c.view):
@@ -54,7 +54,7 @@ func (c *Cluster) PartialView() *state.View {
 	return v
 }
 
-// Raft is one member's part in Raft, or nil when there is no such member.
+// Raft returns a member's Raft state, or nil if the member does not exist.
 func (c *Cluster) Raft(id raft.ID) *raft.View {
 	if id == raft.None || int(id) > len(c.members) {
 		return nil
@@ -63,7 +63,7 @@ func (c *Cluster) Raft(id raft.ID) *raft.View {
 	return &v
 }
 
-// Processes are the members as their ports show them. That costs much less than a view.
+// Processes returns the state that the gRPC server needs for each member. It is much cheaper than View.
 func (c *Cluster) Processes() []state.Process {
 	all := make([]state.Process, len(c.members))
 	for i, m := range c.members {
@@ -72,18 +72,18 @@ func (c *Cluster) Processes() []state.Process {
 	return all
 }
 
-// Op is a client's request, or nil when it is forgotten.
+// Op returns a client operation, or nil if it is unknown or has been evicted.
 func (c *Cluster) Op(id api.OpID) *api.Op {
 	o, _ := c.clients.Op(id)
 	return o
 }
 
-// Changes lists what the revisions first to last have changed in the keys of a member that runs.
+// Changes returns the watch events for revisions first through last from the store of a running member.
 func (c *Cluster) Changes(id raft.ID, first, last int64) []mvcc.Event {
 	return c.member(id).Store().Changes(first, last)
 }
 
-// inFlight lists what is on its way: between members in order of message, to and from clients in order of operation.
+// inFlight returns the Raft messages in flight, sorted by ID, and the client messages, sorted by operation.
 func (c *Cluster) inFlight() (flights []transport.InFlight, calls []state.ClientMessage) {
 	flights = slices.Clone(c.held)
 	c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
@@ -105,7 +105,8 @@ func (c *Cluster) inFlight() (flights []transport.InFlight, calls []state.Client
 	return flights, calls
 }
 
-// clientMessage is false for what a client has not sent yet, and for what nobody waits for any more.
+// clientMessage describes a scheduled client request or response. It returns false if the message has not been sent
+// yet, is internal to the cluster, or is stale.
 func (c *Cluster) clientMessage(it *clock.Item[event.ScheduledEvent]) (state.ClientMessage, bool) {
 	w := &it.What
 	o, _ := c.clients.Op(w.Op)

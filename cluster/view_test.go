@@ -7,7 +7,8 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// TestPartialView compares the two while a client waits: who judges every event sees the same members and requests.
+// TestPartialView checks that a partial view omits client messages but shares its members and operations with the full
+// view.
 func TestPartialView(t *testing.T) {
 	c, err := New(config.Config{Seed: 7, Nodes: 3}, t.TempDir())
 	if err != nil {
@@ -23,12 +24,12 @@ func TestPartialView(t *testing.T) {
 	}
 	partial, v := c.PartialView(), c.View()
 	if len(v.ClientMessages) == 0 || len(partial.ClientMessages) > 0 {
-		t.Errorf("calls: %d, and briefly %d", len(v.ClientMessages), len(partial.ClientMessages))
+		t.Errorf("client messages: %d in the full view, %d in the partial view", len(v.ClientMessages), len(partial.ClientMessages))
 	}
 	if len(partial.Ops) != 1 || &partial.Ops[0] != &v.Ops[0] || &partial.Members[0] != &v.Members[0] {
-		t.Error("they do not share members and requests")
+		t.Error("the views do not share members and operations")
 	}
 	if c.PartialView() != v {
-		t.Error("the view is there, and another one is made")
+		t.Error("PartialView did not reuse the full view")
 	}
 }

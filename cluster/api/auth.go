@@ -5,10 +5,10 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// AuthVerb is what a client wants of users and roles.
+// AuthVerb identifies an RPC of etcd's Auth service.
 type AuthVerb uint8
 
-// What may be asked of users and roles.
+// The RPCs of the Auth service.
 const (
 	AuthEnable AuthVerb = iota + 1
 	AuthDisable
@@ -26,10 +26,10 @@ const (
 	RoleList
 	RoleGrantPermission
 	RoleRevokePermission
-	Authenticate // by a real program; simulated clients log in by themselves
+	Authenticate // sent only by external clients; simulated clients authenticate implicitly
 )
 
-// authVerbs are etcdctl's words.
+// authVerbs holds the etcdctl command for each verb.
 var authVerbs = [...]string{
 	AuthEnable: "auth enable", AuthDisable: "auth disable", AuthStatus: "auth status",
 	UserAdd: "user add", UserDelete: "user delete", UserGet: "user get", UserList: "user list",
@@ -39,7 +39,7 @@ var authVerbs = [...]string{
 	Authenticate: "authenticate",
 }
 
-// String is the command of etcdctl.
+// String returns the etcdctl command, such as "user add".
 func (v AuthVerb) String() string {
 	if int(v) < len(authVerbs) {
 		return authVerbs[v]
@@ -47,23 +47,23 @@ func (v AuthVerb) String() string {
 	return "?"
 }
 
-// readOnly says whether a request changes nothing.
+// readOnly reports whether the RPC leaves users and roles unchanged.
 func (v AuthVerb) readOnly() bool {
 	return v == AuthStatus || v == UserGet || v == UserList || v == RoleGet || v == RoleList || v == Authenticate
 }
 
-// Auth asks for users and roles, or changes them. Which fields count depends on Verb.
+// Auth is a request to the Auth service. Verb determines which fields are used.
 type Auth struct {
 	Verb       AuthVerb
 	User, Role string
 	Password   string
 	NoPassword bool
-	Detail     bool // of user get: what the user's roles may do, too
+	Detail     bool // UserGet: also fetch the permissions of the user's roles
 	Access     auth.Access
-	Key, End   []byte // of a permission, as in mvcc.Store.Range
+	Key, End   []byte // key range of a permission, as in mvcc.Store.Range
 
-	PartOfEnable bool        // it is a step of auth enable
-	Partial      *AuthResult // of user get --detail: what the client has been told
+	PartOfEnable bool        // whether this request is one of the steps of "auth enable"
+	Partial      *AuthResult // UserGet with Detail: the results collected so far
 }
 
 func (a *Auth) traits() Traits {

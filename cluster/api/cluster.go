@@ -5,26 +5,26 @@ import (
 	"etcdscope/raft"
 )
 
-// MemberAdd lets a member join the cluster.
+// MemberAdd is a request to add a member. If ID is 0, the simulator assigns the next unused ID.
 type MemberAdd struct {
 	ID      raft.ID
 	Learner bool
-	Addr    string // see URLs
+	Addr    string // comma-separated peer URLs; see PeerURLs
 }
 
 func (m *MemberAdd) traits() Traits { return confChangeTraits(opcode.ClientMemberAdd, m.ID) }
 
-// MemberRemove lets a member leave the cluster for ever.
+// MemberRemove is a request to remove a member. Its ID is never reused.
 type MemberRemove struct{ ID raft.ID }
 
 func (m *MemberRemove) traits() Traits { return confChangeTraits(opcode.ClientMemberRemove, m.ID) }
 
-// MemberPromote lets a learner vote.
+// MemberPromote is a request to promote a learner to a voter.
 type MemberPromote struct{ ID raft.ID }
 
 func (m *MemberPromote) traits() Traits { return confChangeTraits(opcode.ClientMemberPromote, m.ID) }
 
-// MemberUpdate gives a member another address.
+// MemberUpdate is a request to change a member's peer URLs.
 type MemberUpdate struct {
 	ID   raft.ID
 	Addr string
@@ -32,10 +32,11 @@ type MemberUpdate struct {
 
 func (m *MemberUpdate) traits() Traits { return confChangeTraits(opcode.ClientMemberUpdate, m.ID) }
 
-// MemberSet says who votes, by a joint configuration.
+// MemberSet is a request to replace the set of voters, using joint consensus. Raft supports this, but etcd's API has no
+// such RPC.
 type MemberSet struct {
-	Voters []raft.ID // afterwards; none: leave the joint configuration
-	// Transition says when there is a joint configuration, and whether the leader ends it by itself.
+	Voters []raft.ID // new voters; empty to leave the joint configuration
+	// Transition determines when joint consensus is used, and whether the leader leaves it automatically.
 	Transition raft.ConfChangeTransition
 }
 
@@ -45,9 +46,9 @@ func confChangeTraits(kind opcode.Code, members ...raft.ID) Traits {
 	return Traits{Kind: kind, Mode: ConfChange, Mutates: true, Members: members}
 }
 
-// MemberList asks for the members of the cluster.
+// MemberList is a request for the list of members.
 type MemberList struct {
-	Serializable bool // as the member that is asked knows them
+	Serializable bool // whether to read the member's local state without a ReadIndex round
 }
 
 func (m *MemberList) traits() Traits {

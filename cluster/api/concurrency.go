@@ -2,24 +2,24 @@ package api
 
 import "etcdscope/cluster/opcode"
 
-// Lock wants a lock.
+// Lock is a request to acquire a distributed lock, like concurrency.Mutex.Lock.
 type Lock struct {
-	Key []byte // its name: the keys of all who want it begin so
-	TTL int64  // how long the session lives without its client, in seconds
+	Key []byte // lock name, which is the prefix of every contender's key
+	TTL int64  // TTL of the session's lease, in seconds
 }
 
 func (l *Lock) traits() Traits { return Traits{Kind: opcode.ClientLock, Key: l.Key} }
 
-// Elect wants to lead an election.
+// Elect is a request to campaign in an election, like concurrency.Election.Campaign.
 type Elect struct {
-	Key   []byte // its name
-	Value []byte // what the client stands for
+	Key   []byte // election name
+	Value []byte // value to publish as leader
 	TTL   int64
 }
 
 func (e *Elect) traits() Traits { return Traits{Kind: opcode.ClientElect, Key: e.Key} }
 
-// Observe follows who leads an election.
+// Observe is a request to follow the leader of an election, like concurrency.Election.Observe.
 type Observe struct{ Key []byte }
 
 func (o *Observe) traits() Traits { return Traits{Kind: opcode.ClientObserve, Key: o.Key} }

@@ -9,48 +9,48 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// Contender is how far a client is with a lock (concurrency.Mutex) or an election: its session, its key in the queue, and
-// the key that it waits for. It is immutable; a later view may hold a newer one of the same operation.
+// Contender is a client's progress in a lock or an election: its session, its key in the queue, and the key it is
+// waiting for. It is immutable; a later view may hold a newer Contender for the same operation.
 type Contender struct {
 	State          LockState
-	Lease          lease.ID // of its session
-	Key            string   // its place in the queue: the name and the lease
-	Token          int64    // the key's create revision; 0: it has no place yet
-	Predecessor    string   // the key whose deletion it waits for
-	SessionExpired bool     // the client knows that its session has ended
-	Requests       int      // requests that its client has made for it
-	Value          string   // of an election: what it stands for; of an observation: what the leader stands for
+	Lease          lease.ID // lease of the session
+	Key            string   // contender's key: the lock name followed by the lease ID
+	Token          int64    // fencing token: the create revision of Key, or 0 until it is created
+	Predecessor    string   // key whose deletion the client is waiting for
+	SessionExpired bool     // whether the client knows that its session has ended
+	Requests       int      // number of requests sent so far
+	Value          string   // value proposed by a candidate, or the leader's value for an observer
 
-	WatchOp     OpID // the watch of Behind
-	KeepAliveOp OpID // the keep-alive of the session
+	WatchOp     OpID // watch on Predecessor
+	KeepAliveOp OpID // keep-alive of the session's lease
 }
 
-// LockState is how far a client is with a lock or an election.
+// LockState is the state of a Contender.
 type LockState uint8
 
-// The states of a claim. Numbers are part of event hashes: append, never renumber.
+// The states of a contender. The values are part of event hashes: append new ones and never renumber.
 const (
-	LockGrantingLease      LockState = iota + 1 // asks for the lease of its session
-	LockEnqueuing                               // puts its key into the queue
-	LockFindingPredecessor                      // asks which key is before its own
-	LockWaiting                                 // waits until that key is deleted
-	LockVerifying                               // reads its own key again
-	LockHeld                                    // believes that it holds the lock, or leads
-	LockReleasing                               // deletes its key and ends its session
-	LockReleased                                // has done so
-	LockLost                                    // held it and knows that it does not any more
-	LockFailed                                  // never got it
-	LockObserving                               // follows the leader of the election
+	LockGrantingLease      LockState = iota + 1 // requesting the session's lease
+	LockEnqueuing                               // creating its key
+	LockFindingPredecessor                      // looking for the key that precedes its own
+	LockWaiting                                 // waiting for that key to be deleted
+	LockVerifying                               // checking that its own key still exists
+	LockHeld                                    // believes that it holds the lock or is the leader
+	LockReleasing                               // deleting its key and revoking its lease
+	LockReleased                                // released the lock
+	LockLost                                    // held the lock and has learned that it lost it
+	LockFailed                                  // failed without ever holding the lock
+	LockObserving                               // observing the leader of an election
 )
 
-// lockStateNames are the names of the states, and of the events that bring them.
+// lockStateNames holds the name of each state, as used in predicates and JSON output.
 var lockStateNames = [...]string{
 	LockGrantingLease: "session", LockEnqueuing: "queueing", LockFindingPredecessor: "looking", LockWaiting: "waiting",
 	LockVerifying: "checking", LockHeld: "held", LockReleasing: "releasing", LockReleased: "released",
 	LockLost: "lost", LockFailed: "refused", LockObserving: "observing",
 }
 
-// String is the state in one word, such as "waiting".
+// String returns the name of the state, such as "waiting".
 func (s LockState) String() string {
 	if int(s) < len(lockStateNames) {
 		return lockStateNames[s]
@@ -58,14 +58,14 @@ func (s LockState) String() string {
 	return "?"
 }
 
-// LockStateNames lists the names of the states, sorted.
+// LockStateNames returns the names of all states, sorted.
 func LockStateNames() []string {
 	out := slices.Clone(lockStateNames[1:])
 	slices.Sort(out)
 	return out
 }
 
-// Active says whether the claim is on its way or held: its client still does something for it.
+// Active reports whether the contender has not reached a final state.
 func (l *Contender) Active() bool {
 	switch l.State {
 	case LockReleased, LockLost, LockFailed:
@@ -74,33 +74,33 @@ func (l *Contender) Active() bool {
 	return true
 }
 
-// LockName is the lock or the election that an operation is about.
+// LockName returns the name of the operation's lock or election.
 func (o *Op) LockName() string { return string(o.Key()) }
 
-// HoldsLock says whether the client believes that it holds the lock, or leads. The cluster may know better.
+// HoldsLock reports whether the client believes that it holds the lock or is the leader. The belief may be stale.
 func (o *Op) HoldsLock() bool { return o.Contender != nil && o.Contender.State == LockHeld }
 
-// LockStep is what a request is for in a lock or an election.
+// LockStep identifies the purpose of a request within a lock or an election.
 type LockStep uint8
 
-// What requests are for.
+// The steps of the lock and election recipes.
 const (
 	_                    LockStep = iota
-	StepGrantLease                // the session's lease
-	StepKeepAlive                 // its keep-alive
-	StepEnqueue                   // the transaction that puts the key into the queue
-	StepFindPredecessor           // for the key before it
-	StepWatchPredecessor          // the deletion of that key
-	StepVerifyKey                 // that the own key is still there
-	StepDeleteKey                 // deletes it
-	StepRevokeLease               // the session's lease
-	StepProclaim                  // stores another value under it
-	StepGetLeader                 // of an observation: which member leads the election
-	StepWatchLeader               // what becomes of that key, or which key comes first
+	StepGrantLease                // grant the session's lease
+	StepKeepAlive                 // keep the lease alive
+	StepEnqueue                   // create the contender's key in a transaction
+	StepFindPredecessor           // get the key that precedes it
+	StepWatchPredecessor          // wait for that key to be deleted
+	StepVerifyKey                 // check that the contender's key still exists
+	StepDeleteKey                 // delete the contender's key
+	StepRevokeLease               // revoke the session's lease
+	StepProclaim                  // store a new value under the contender's key
+	StepGetLeader                 // get the key of the election's current leader
+	StepWatchLeader               // watch that key, or wait for a first candidate
 )
 
-// TxnIfOwner does something only while the key of a claim has the create revision that its holder was given
-// (Mutex.IsOwner).
+// TxnIfOwner returns a transaction that executes op only if the contender's key still has its original create revision,
+// like concurrency.Mutex.IsOwner.
 func TxnIfOwner(l *Contender, op mvcc.Op) *mvcc.TxnRequest {
 	return &mvcc.TxnRequest{
 		Compare: []mvcc.Compare{{
@@ -110,7 +110,7 @@ func TxnIfOwner(l *Contender, op mvcc.Op) *mvcc.TxnRequest {
 	}
 }
 
-// NotHeldError refuses to act by a claim that its client does not believe to hold.
+// NotHeldError returns the error for a command that requires o's lock while the client does not hold it.
 func (o *Op) NotHeldError() error {
 	return &errdefs.CommandError{
 		Reason: errdefs.NotHeld,
@@ -121,7 +121,8 @@ func (o *Op) NotHeldError() error {
 	}
 }
 
-// UnwrapFenced makes the answer to a transaction an answer to a put.
+// UnwrapFenced converts the transaction response for a fenced put into a put response. It returns any other response
+// unchanged.
 func (o *Op) UnwrapFenced(r *Response) *Response {
 	if p, ok := o.Body.(*Put); !ok || !p.Fenced || r.Txn == nil {
 		return r

@@ -10,14 +10,14 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// RPC is what a real program outside asks for at once: one call of etcd's gRPC API. The zero value is none: then a
-// simulated client asks. The watches of a stream share its number.
+// RPC identifies a gRPC call from an external client. The zero value means that the request comes from a simulated
+// client. All watches on one stream have the same ID.
 type RPC struct {
-	ID    int // from 1
-	Watch int // of a watch: its number in the stream, from 1
+	ID    int // call number, starting at 1
+	Watch int // number of the watch within its stream, starting at 1; otherwise 0
 }
 
-// String is the number, such as 7 or, of a watch, 7/2.
+// String returns the call number, such as "7", or "7/2" for a watch. It returns "" for the zero value.
 func (r RPC) String() string {
 	switch {
 	case r.ID == 0:
@@ -28,7 +28,7 @@ func (r RPC) String() string {
 	return fmt.Sprintf("%d/%d", r.ID, r.Watch)
 }
 
-// ParseRPC reads what String writes.
+// ParseRPC parses the output of String. It rejects the zero value.
 func ParseRPC(text string) (r RPC, ok bool) {
 	number, watch, inside := strings.Cut(text, "/")
 	r.ID, _ = strconv.Atoi(number)
@@ -38,15 +38,16 @@ func ParseRPC(text string) (r RPC, ok bool) {
 	return r, r.ID > 0 && r.Watch >= 0 && r.String() == text
 }
 
-// Contains says whether a request belongs to a call; the number of a stream means all its watches.
+// Contains reports whether o is r, or is one of the watches on the stream r.
 func (r RPC) Contains(o RPC) bool { return r.ID == o.ID && (r.Watch == 0 || r.Watch == o.Watch) }
 
-// External says whether a real program asks, and no simulated client. It logs in, waits, repeats and connects again by
-// itself.
+// External reports whether the caller is an external gRPC client. Such a client handles authentication, timeouts,
+// retries and reconnection itself.
 func (a *Caller) External() bool { return a.RPC != RPC{} }
 
-// HealthInterval is for how long members must have been connected before this asker may add or remove one. For a real program
-// that is etcd's HealthInterval, 5 s, which are five election timeouts; a learner at the prompt need not wait.
+// HealthInterval returns how long members must have been connected before this caller may add or remove one. For an
+// external client it is five election timeouts, which equals etcd's HealthInterval of 5 s. For a simulated client it is
+// 0, so that an interactive user need not wait.
 func (a *Caller) HealthInterval(t *config.Timing) clock.Time {
 	if !a.External() {
 		return 0
@@ -54,14 +55,16 @@ func (a *Caller) HealthInterval(t *config.Timing) clock.Time {
 	return 5 * t.Ticks(t.ElectionMin)
 }
 
-// Salt makes what a member draws for a real program differ from all that it drew before, also in a past that was
-// changed since. It is 0 for a simulated client. A login shows no token; in its place it has a secret of the front, so
-// that nobody can work its token out from the seed.
+// Salt returns a value to mix into the random numbers that a member generates for an external client, so that they are
+// not repeated even after history is rewound. It is 0 for a simulated client.
+//
+// An Authenticate request has no token yet, so the gRPC server puts a secret in that field. This prevents anyone from
+// deriving the issued token from the seed.
 func (a *Caller) Salt() uint64 {
 	if !a.External() {
 		return 0
 	}
 	h := fnv.New64a()
-	_, _ = fmt.Fprint(h, a.RPC, a.Token) // a hash takes everything
+	_, _ = fmt.Fprint(h, a.RPC, a.Token) // writing to a hash cannot fail
 	return h.Sum64()
 }

@@ -2,7 +2,7 @@ package api
 
 import "bytes"
 
-// EncodeRangeEnd is RangeEnd the other way round.
+// EncodeRangeEnd converts the store's range end into etcd's range_end. It is the inverse of DecodeRangeEnd.
 func EncodeRangeEnd(end []byte) []byte {
 	if end != nil && len(end) == 0 {
 		return []byte{0}
@@ -10,7 +10,8 @@ func EncodeRangeEnd(end []byte) []byte {
 	return end
 }
 
-// DecodeRangeEnd turns etcd's range_end into the store's: empty is the single key, a zero byte is everything above.
+// DecodeRangeEnd converts etcd's range_end into the store's representation. An empty range_end (a single key) becomes
+// nil, and "\x00" (no upper bound) becomes an empty non-nil slice.
 func DecodeRangeEnd(end []byte) []byte {
 	switch {
 	case len(end) == 0:
@@ -21,7 +22,8 @@ func DecodeRangeEnd(end []byte) []byte {
 	return end
 }
 
-// PrefixEnd is the first key behind all keys that begin with prefix; empty when there is none.
+// PrefixEnd returns the smallest key that is greater than every key with the given prefix, or an empty slice if there
+// is none.
 func PrefixEnd(prefix []byte) []byte {
 	end := bytes.Clone(prefix)
 	for len(end) > 0 && end[len(end)-1] == 0xff {

@@ -9,16 +9,16 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// Put stores a value.
+// Put is a request to store a value under a key.
 type Put struct {
 	mvcc.PutOp
-	LeaseName   string // the lease as a user calls it, see Leased
-	MaxSendSize int    // how many bytes its client sends; 0: as many as etcd's does
-	PatternLen  int    // the value repeats its first so many bytes; 0: it was written whole
+	LeaseName   string // lease as named by the user; see LeaseResolver
+	MaxSendSize int    // client's limit on the request size in bytes; 0 for clientv3's default
+	PatternLen  int    // if not 0, the value is its first PatternLen bytes repeated
 
-	LockTag string     // tag of the lock or election under which it is made
-	Holder  *Contender // what its client believed of that when it sent the put
-	Fenced  bool       // it takes effect only while the key of Under is there
+	LockTag string     // tag of the lock or election under which the put is made
+	Holder  *Contender // client's view of that lock when it sent the put
+	Fenced  bool       // whether the put applies only while Holder's key exists
 }
 
 func (p *Put) traits() Traits {
@@ -27,7 +27,7 @@ func (p *Put) traits() Traits {
 	}
 }
 
-// Resolve implements Leased.
+// Resolve implements LeaseResolver.
 func (p Put) Resolve(find func(string) (lease.ID, error)) (Body, error) {
 	if p.LeaseName == "" {
 		return &p, nil
@@ -37,32 +37,32 @@ func (p Put) Resolve(find func(string) (lease.ID, error)) (Body, error) {
 	return &p, err
 }
 
-// Size is how many bytes a put has on its way to a server.
+// Size returns the size of the encoded PutRequest in bytes.
 func (p *Put) Size() int {
 	return proto.Size(&etcdserverpb.PutRequest{
 		Key: p.Key, Value: p.Value, Lease: p.Lease, PrevKv: p.PrevKV, IgnoreValue: p.IgnoreValue, IgnoreLease: p.IgnoreLease,
 	})
 }
 
-// Get reads keys.
+// Get is a request to read a key or a range of keys (etcd's Range RPC).
 type Get struct {
 	mvcc.RangeOp
-	Serializable bool // from the member that is asked, whatever the others know
-	ValueOnly    bool // etcdctl prints no keys
+	Serializable bool // whether to read the member's local state without a ReadIndex round
+	ValueOnly    bool // whether to print values only, like etcdctl's --print-value-only
 }
 
 func (g *Get) traits() Traits {
 	return Traits{Kind: opcode.ClientGet, Mode: readMode(g.Serializable), Key: g.Key, End: g.End, KVOp: mvcc.Op{Range: &g.RangeOp}}
 }
 
-// readsOneValue says whether it asks for the value of one key.
+// readsOneValue reports whether g reads the value of a single key, without filters.
 func (g *Get) readsOneValue() bool {
 	o := &g.Options
 	return g.End == nil && !o.CountOnly && !o.KeysOnly &&
 		o.MinMod == 0 && o.MaxMod == 0 && o.MinCreate == 0 && o.MaxCreate == 0
 }
 
-// Delete deletes keys.
+// Delete is a request to delete a key or a range of keys.
 type Delete struct{ mvcc.DeleteOp }
 
 func (d *Delete) traits() Traits {
@@ -70,7 +70,7 @@ func (d *Delete) traits() Traits {
 	return Traits{Kind: opcode.ClientDelete, Mode: Proposal, Mutates: true, Key: d.Key, End: d.End, KVOp: op}
 }
 
-// Txn does several things at once, if conditions hold.
+// Txn is a request to execute a transaction atomically.
 type Txn struct{ mvcc.TxnRequest }
 
 func (t *Txn) traits() Traits {
@@ -81,26 +81,26 @@ func (t *Txn) traits() Traits {
 	return all
 }
 
-// Watch follows keys.
+// Watch is a request to watch a key or a range of keys.
 type Watch struct {
 	Key, End       []byte
-	Rev            int64 // from which on; 0: from now on
+	Rev            int64 // start revision, or 0 to watch from now on
 	PrevKV         bool
-	RequireLeader  bool // only by a member that knows a leader
-	NoPut          bool // without puts
-	NoDelete       bool // without deletes
-	ProgressNotify bool // tell now and then how far it is, also if nothing changes
+	RequireLeader  bool // whether to fail when the member has no leader
+	NoPut          bool // filter out put events
+	NoDelete       bool // filter out delete events
+	ProgressNotify bool // whether to send periodic progress notifications
 }
 
 func (w *Watch) traits() Traits {
 	return Traits{Kind: opcode.ClientWatch, Mode: Streaming, Key: w.Key, End: w.End}
 }
 
-// Compact gives up the history before a revision.
+// Compact is a request to discard the history before a revision.
 type Compact struct {
 	Rev       int64
-	AtCurrent bool // at the revision that the member has
-	Physical  bool // answer when the rows are gone
+	AtCurrent bool // whether to use the member's current revision instead of Rev
+	Physical  bool // whether to respond only after the rows have been deleted
 }
 
 func (*Compact) traits() Traits {

@@ -5,55 +5,55 @@ import (
 	"etcdscope/raft"
 )
 
-// AlarmList asks which alarms stand.
+// AlarmList is a request for the active alarms.
 type AlarmList struct{}
 
 func (*AlarmList) traits() Traits { return Traits{Kind: opcode.ClientAlarmList, Mode: Proposal} }
 
-// AlarmDisarm takes all alarms back. Its client asks which they are, and then takes back one after the other.
+// AlarmDisarm is a request to deactivate all alarms. The client first lists them and then deactivates them one by one.
 type AlarmDisarm struct {
-	Listed    bool    // the client knows which alarms stand
-	Remaining []Alarm // those that are left to take back
-	Activate  bool    // the other way round: a real program may raise one
+	Listed    bool    // whether the client has received the list of alarms
+	Remaining []Alarm // alarms that are still to be deactivated
+	Activate  bool    // activate the alarm instead; only external clients do this
 }
 
 func (*AlarmDisarm) traits() Traits {
 	return Traits{Kind: opcode.ClientAlarmDisarm, Mode: Proposal, Mutates: true}
 }
 
-// Defrag lets a member rewrite its file without free pages.
+// Defrag is a request that a member rewrite its backend file without free pages.
 type Defrag struct{}
 
 func (*Defrag) traits() Traits { return Traits{Kind: opcode.ClientDefrag, Mode: Local, Mutates: true} }
 
-// SnapshotSave asks for the whole database, as snapshot save does.
+// SnapshotSave is a request for a copy of the member's backend, as in "etcdctl snapshot save".
 type SnapshotSave struct {
-	File string // where the session writes it
+	File string // path to which the session writes the snapshot
 }
 
 func (*SnapshotSave) traits() Traits { return Traits{Kind: opcode.ClientSnapshot, Mode: Local} }
 
-// EndpointStatus asks a member how it is.
+// EndpointStatus is a request for a member's Status.
 type EndpointStatus struct{}
 
 func (*EndpointStatus) traits() Traits { return Traits{Kind: opcode.ClientEndpointStatus, Mode: Local} }
 
-// EndpointHashKV asks a member for the hash of its keys.
+// EndpointHashKV is a request for the hash of a member's keys.
 type EndpointHashKV struct {
-	Rev     int64 // at which revision; 0: the newest
-	Backend bool  // of all that is in its file instead
+	Rev     int64 // revision to hash up to, or 0 for the latest
+	Backend bool  // whether to hash the whole backend instead (etcd's Hash RPC)
 }
 
 func (*EndpointHashKV) traits() Traits { return Traits{Kind: opcode.ClientEndpointHashKV, Mode: Local} }
 
-// EndpointHealth asks a member whether it reaches a majority.
+// EndpointHealth is a health check, which succeeds if the member can serve a linearizable read.
 type EndpointHealth struct{}
 
 func (*EndpointHealth) traits() Traits {
 	return Traits{Kind: opcode.ClientEndpointHealth, Mode: Linearizable}
 }
 
-// MoveLeader asks the leader to let another member lead, as move-leader does.
+// MoveLeader is a request that the leader transfer leadership to another member.
 type MoveLeader struct{ To raft.ID }
 
 func (*MoveLeader) traits() Traits {

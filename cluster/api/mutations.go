@@ -7,13 +7,13 @@ import (
 	"etcdscope/mvcc"
 )
 
-// Mutations are the puts and deletes that a request asks for, also inside a transaction: all that it may do until its
-// answer is known, and then those of the branch that was taken.
+// Mutations returns the puts and deletes of the request, including those nested in a transaction. Until the response
+// arrives it yields both branches of a transaction, and afterwards only the branch that was taken.
 func (o *Op) Mutations() iter.Seq[mvcc.Op] {
 	return func(yield func(mvcc.Op) bool) { eachMutation(o.KVOp(), o.Txn, yield) }
 }
 
-// eachMutation says whether yield wants more.
+// eachMutation yields the puts and deletes in op. It returns false if yield stopped the iteration.
 func eachMutation(op mvcc.Op, result *mvcc.TxnResult, yield func(mvcc.Op) bool) bool {
 	t := op.Txn
 	switch {
@@ -42,7 +42,7 @@ func eachMutation(op mvcc.Op, result *mvcc.TxnResult, yield func(mvcc.Op) bool) 
 	return true
 }
 
-// MutationOf is that of KeyWrites which is about a key; zero is none.
+// MutationOf returns the first of the request's Mutations that affects key, or the zero value.
 func (o *Op) MutationOf(key []byte) mvcc.Op {
 	for w := range o.Mutations() {
 		if w.Writes(key) {
@@ -52,8 +52,8 @@ func (o *Op) MutationOf(key []byte) mvcc.Op {
 	return mvcc.Op{}
 }
 
-// CreatedRevision says whether a request was answered with a revision that it made itself: a delete may have found
-// nothing, and a transaction may have had nothing to write.
+// CreatedRevision reports whether the operation succeeded and advanced the revision. A delete that matched no key does
+// not, nor does a transaction that wrote nothing.
 func (o *Op) CreatedRevision() bool {
 	op := o.KVOp()
 	return o.State == OpDone && (op.Put != nil || op.Delete != nil && o.Count > 0 || o.Txn != nil && txnMutated(o.Txn))

@@ -12,96 +12,99 @@ import (
 	"etcdscope/watch"
 )
 
-// OpRange is the client operations that one command began, by their numbers: one, or one for each member that was asked.
+// OpRange is the inclusive range of operations that one command started. There are several if the command was sent to
+// several members.
 type OpRange struct{ First, Last OpID }
 
-// AuthFailed says whether a client was refused before it could ask: it logs in first.
+// AuthFailed reports whether the client failed to authenticate, so that the request itself was never sent.
 func (o *Op) AuthFailed() bool { return o.Err == auth.ErrAuthFailed.Error() }
 
-// OpID numbers client operations from 1; 0 is none.
+// OpID identifies a client operation. IDs start at 1, and 0 means none.
 type OpID uint64
 
-// OpState is how far an operation is.
+// OpState is the state of a client operation.
 type OpState uint8
 
-// The states of an operation.
+// The states of an operation. The values are part of the state hash.
 const (
 	OpPending OpState = iota
 	OpDone
-	OpFailed  // refused: it will never take effect
-	OpUnknown // no answer: it may have taken effect or may yet
+	OpFailed  // rejected; it will never take effect
+	OpUnknown // no response; it may have taken effect, or may still
 )
 
-// Op is a client operation. It is immutable; a later view may hold a newer value for the same ID.
+// Op is a client operation: a request and its outcome so far. It is immutable; a later view may hold a newer Op with
+// the same ID.
 type Op struct {
 	Request
-	Via           raft.ID // the member that was asked
+	Via           raft.ID // member to which the request was sent
 	State         OpState
 	Called        clock.Time
 	Returned      clock.Time
-	CallEvent     uint64 // the event in which it was called
-	ReturnEvent   uint64 // the event that gave it its State; 0: it is pending
-	Rev           int64  // header revision of the answer; of a watch: of the newest batch
+	CallEvent     uint64 // ID of the event that started the operation
+	ReturnEvent   uint64 // ID of the event that ended it, or 0 while it is pending
+	Rev           int64  // revision in the response header; for a watch, in the latest response
 	KVs           []mvcc.KeyValue
-	Count         int64 // of a get: keys in range; of a delete: keys deleted
+	Count         int64 // number of keys in range (get) or deleted (delete)
 	Prev          []mvcc.KeyValue
-	Members       []mvcc.Member    // of a membership change or list: the members of the cluster
-	Err           string           // in etcd's words
-	RetriedErr    string           // the error after which the client asked again by itself
-	Term          raft.Term        // of the entry that carried it, once known
-	Index         raft.Index       // of the entry that carried it, once known
-	Watch         watch.ID         // of a watch, once it is created
-	Received      []mvcc.Event     // of a watch: everything that reached the client
-	Batches       int              // of a watch: responses that reached the client
-	LatestBatches []watch.Response // of a real program's watch: what the newest event brought it
-	IssuedToken   string           // the token that a login brought
-	Slow          bool             // of a watch: its client takes nothing for now
-	LeaseRead     bool             // of a get: the leader trusted its lease and asked no majority whether it still leads
+	Members       []mvcc.Member    // member list returned by a membership request
+	Err           string           // error message, in etcd's wording
+	RetriedErr    string           // error after which the client retried automatically
+	Term          raft.Term        // term of the request's log entry, once known
+	Index         raft.Index       // index of the request's log entry, once known
+	Watch         watch.ID         // watch ID, once the watch is created
+	Received      []mvcc.Event     // all watch events received so far
+	Batches       int              // number of watch responses received
+	LatestBatches []watch.Response // responses most recently delivered to an external client's watch
+	IssuedToken   string           // auth token returned by Authenticate
+	Slow          bool             // whether the client has stopped reading from its watch
+	LeaseRead     bool             // whether the leader served the read from its lease, without a quorum check
 	Result
 
-	After     OpID       // it is sent when that one has ended; 0: at once
-	Parent    OpID       // the lock or election that it is a step of; 0 is none
-	Contender *Contender // of a lock, an election or an observation
+	After     OpID       // operation that must end before this one is sent, or 0
+	Parent    OpID       // lock or election of which this is a step, or 0
+	Contender *Contender // progress of a lock, election or observer
 
-	Step          LockStep   // what the step is for
-	Owner         *int       // the mark of the clients that may append to Seen in place
-	NextKeepAlive clock.Time // of a keep-alive: when to ask again
-	Deadline      clock.Time // of a keep-alive: when to give up
+	Step          LockStep   // purpose of this operation within Parent
+	Owner         *int       // copy-on-write marker: only the clients that own it may append to Received in place
+	NextKeepAlive clock.Time // time at which a keep-alive sends its next request
+	Deadline      clock.Time // time at which a keep-alive gives up
 }
 
-// Precedes says whether an operation had ended when another one began: the time of clients knows no other order.
-// Operations that overlap may take effect in either.
+// Precedes reports whether o ended before later began. This is the real-time order that linearizability must respect;
+// operations that overlap may take effect in either order.
 func (o *Op) Precedes(later *Op) bool { return o.ReturnEvent != 0 && o.ReturnEvent <= later.CallEvent }
 
-// NoResponse says whether an operation ended without the answer for which its client waited.
+// NoResponse reports whether the operation timed out or ended with an unknown outcome.
 func (o *Op) NoResponse() bool {
 	return o.State == OpUnknown || o.State == OpFailed && apierr.IsTimeout(o.Err)
 }
 
-// ReadsLatest says whether an operation asks for the newest value of one key. Any other read brings what is right and
-// not the newest: an old revision, several keys, or none of their values.
+// ReadsLatest reports whether the operation reads the latest value of a single key. It is false for a read at a given
+// revision, a range read, and a read with filters or without values.
 func (o *Op) ReadsLatest() bool {
 	g, ok := o.Body.(*Get)
 	return ok && g.readsOneValue() && g.Options.Rev == 0
 }
 
-// ReadsHistorical says whether an operation got the value that one key had at an older revision.
+// ReadsHistorical reports whether the operation successfully read a single key at a revision older than the current
+// one.
 func (o *Op) ReadsHistorical() bool {
 	g, ok := o.Body.(*Get)
 	return ok && g.readsOneValue() && o.State == OpDone && g.Options.Rev > 0 && g.Options.Rev < o.Rev
 }
 
-// Evictable says whether o can be dropped: it has ended, and no tag or live claim refers to it.
+// Evictable reports whether o may be discarded: it has ended, has no tag and is not an active contender.
 func (o *Op) Evictable() bool {
 	return o.State != OpPending && o.Caller.Tag == "" && (o.Contender == nil || !o.Contender.Active())
 }
 
-// Cancellable says whether an operation goes on until its client ends it.
+// Cancellable reports whether o is a pending watch, observer or keep-alive, which runs until its client cancels it.
 func (o *Op) Cancellable() bool {
 	return o.State == OpPending && (o.Mode() == Streaming || o.Kind() == opcode.ClientObserve || o.IsStreaming())
 }
 
-// AddsMember says whether the operation asks for a member and was not refused.
+// AddsMember reports whether o is a request to add member id that has not been rejected.
 func (o *Op) AddsMember(id raft.ID) bool {
 	switch o.Body.(type) {
 	case *MemberAdd, *MemberSet:
@@ -110,7 +113,7 @@ func (o *Op) AddsMember(id raft.ID) bool {
 	return false
 }
 
-// LargerThan says whether the answer takes more than so many bytes, about.
+// LargerThan reports whether the estimated memory use of the response exceeds bytes. A snapshot always does.
 func (o *Op) LargerThan(bytes int) bool {
 	bytes -= kvsSize(o.KVs, bytes) + kvsSize(o.Prev, bytes) + txnSize(o.Txn, bytes) + 8*len(o.Leases)
 	for i := 0; i < len(o.Received) && bytes >= 0; i++ {
@@ -119,10 +122,10 @@ func (o *Op) LargerThan(bytes int) bool {
 	return bytes < 0 || o.Backup != nil
 }
 
-// keyOverhead is what a key takes beside its value.
+// keyOverhead is the estimated size of a key-value pair without its value, in bytes.
 const keyOverhead = 100
 
-// kvsSize adds bytes up until there are more than most.
+// kvsSize estimates the size of kvs in bytes. It stops adding once the sum exceeds limit.
 func kvsSize(kvs []mvcc.KeyValue, limit int) (sum int) {
 	for i := 0; i < len(kvs) && sum <= limit; i++ {
 		sum += keyOverhead + len(kvs[i].Value)
@@ -144,10 +147,11 @@ func txnSize(t *mvcc.TxnResult, limit int) (sum int) {
 	return sum
 }
 
-// IsWrite says whether an operation goes through the log because a client asked for it, and not as a step of a lock.
+// IsWrite reports whether o goes through the Raft log and was requested by the user, rather than being a step of a lock
+// or a login.
 func (o *Op) IsWrite() bool { return o.Parent == 0 && o.Contender == nil && !o.Login && o.IsProposal() }
 
-// IsGet says whether an operation is a client's read, and not a step of a lock.
+// IsGet reports whether o is a get that was requested by the user, rather than being a step of a lock or a login.
 func (o *Op) IsGet() bool {
 	return o.Kind() == opcode.ClientGet && o.Parent == 0 && o.Contender == nil && !o.Login
 }

@@ -9,77 +9,77 @@ import (
 	"etcdscope/raft"
 )
 
-// Request is what a client asks of a server. It never changes once it is sent: histories, clones and servers share it.
+// Request is a client's request to a server. It is immutable once sent, because histories, clones and servers share it.
 type Request struct {
-	ID     OpID // the client's: the server hands it back with the answer, and the client gives the request up by it
+	ID     OpID // assigned by the client; identifies the request in responses and cancellations
 	Caller *Caller
 	Body   Body
 
-	NextRev  int64  // of a watch: the revision from which it follows
-	Login    bool   // it asks for a token, for the request that follows
-	Password string // that it shows then
-	Token    string // that the request itself shows
+	NextRev  int64  // revision from which a watch starts or resumes
+	Login    bool   // whether the client is still authenticating before it sends Body
+	Password string // password sent when Login is set
+	Token    string // auth token sent with Body
 }
 
-// Caller is who asks, and how: the same for every request.
+// Caller identifies the client that sends a request and holds the options that are common to all requests.
 type Caller struct {
-	Via            raft.ID // the member to ask; 0 lets the client choose
-	Client         int     // c1 is 1; 0 means 1
-	Tag            string  // a name for lessons and predicates
-	User, Password string  // without a password, the client uses the last one
-	WriteOut       string  // print the answer as etcdctl does: simple, json, table or fields
-	Hex            bool    // with keys and values as hexadecimal digits
+	Via            raft.ID // member to send to, or 0 to let the client choose
+	Client         int     // client number, 1 for c1; 0 also means c1
+	Tag            string  // name by which commands, lessons and predicates refer to the operation
+	User, Password string  // credentials; an empty password means the one used last
+	WriteOut       string  // etcdctl output format: simple, json, table or fields
+	Hex            bool    // whether to print keys and values in hexadecimal
 
-	RPC           RPC    // of a real program: its call
-	Token         string // that this program shows
-	RequireLeader bool   // it wants no answer of a member that knows no leader
+	RPC           RPC    // gRPC call of an external client
+	Token         string // auth token sent by the external client
+	RequireLeader bool   // whether to fail if the member has no leader, like clientv3.WithRequireLeader
 }
 
-// ClientID is that of the client.
+// ClientID returns the client's number, starting at 1.
 func (a *Caller) ClientID() int { return max(a.Client, 1) }
 
-// Body is what a request asks for: a type for each client call, such as Put.
+// Body is the payload of a request. There is one implementation per RPC, such as *Put.
 type Body interface {
 	traits() Traits
 }
 
-// Client is the number of the client that asks.
+// Client returns the number of the client that sends the request.
 func (o *Request) Client() int { return o.Caller.ClientID() }
 
-// Kind is the command that asks for the same.
+// Kind returns the opcode of the command that sends this kind of request.
 func (o *Request) Kind() opcode.Code { return o.Body.traits().Kind }
 
-// Mode says who answers.
+// Mode returns how the request is served.
 func (o *Request) Mode() ServeMode { return o.Body.traits().Mode }
 
-// IsProposal says whether the request becomes an entry of the log.
+// IsProposal reports whether the request is proposed as a normal log entry.
 func (o *Request) IsProposal() bool { return o.Mode() == Proposal }
 
-// Mutates says whether a request whose answer is lost may have changed something.
+// Mutates reports whether the request can change state, so that a lost response leaves its outcome unknown.
 func (o *Request) Mutates() bool { return o.Body.traits().Mutates }
 
-// Key is what the request is about: a key, the first one of a range, or the name of a lock or an election.
+// Key returns the request's key, the start of its key range, or the name of its lock or election.
 func (o *Request) Key() []byte { return o.Body.traits().Key }
 
-// End is where the range ends that begins with Key, as in mvcc.Store.Range.
+// End returns the end of the range that starts at Key, as in mvcc.Store.Range.
 func (o *Request) End() []byte { return o.Body.traits().End }
 
-// KVOp is what the request does to keys, if that is all that it does.
+// KVOp returns the store operation of a put, get, delete or transaction, and the zero value for other requests.
 func (o *Request) KVOp() mvcc.Op { return o.Body.traits().KVOp }
 
-// LeaseID is the lease that the request is about.
+// LeaseID returns the lease to which the request refers, or 0.
 func (o *Request) LeaseID() lease.ID { return o.Body.traits().Lease }
 
-// IsStreaming says whether the request is made again and again until its client cancels it.
+// IsStreaming reports whether the request is a keep-alive that repeats until its client cancels it.
 func (o *Request) IsStreaming() bool {
 	l, ok := o.Body.(*LeaseKeepAlive)
 	return ok && !l.Once
 }
 
-// LeaveJoint is the name of the command that asks for the empty change of the members.
+// LeaveJoint is the name of the command that proposes an empty configuration change to leave joint consensus.
 const LeaveJoint = "member leave-joint"
 
-// RequestName is the name in the command language of what asks for something, such as "member add".
+// RequestName returns the name of the command that sends b, such as "member add".
 func RequestName(b Body) string {
 	switch b := b.(type) {
 	case *Auth:
@@ -92,5 +92,5 @@ func RequestName(b Body) string {
 	return b.traits().Kind.Name()
 }
 
-// Label is how people call a request: c1#3 is request 3, of client 1.
+// Label returns the request's display name. For example, "c1#3" is operation 3, sent by client 1.
 func (o *Request) Label() string { return fmt.Sprintf("c%d#%d", o.Client(), uint64(o.ID)) }

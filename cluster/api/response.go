@@ -13,55 +13,56 @@ import (
 	"etcdscope/watch"
 )
 
-// Result is what a request brought besides keys and a revision; the fields that fit the kind of the operation are set.
+// Result holds the parts of a response other than keys and the revision. Only the fields for the kind of request are
+// set.
 type Result struct {
-	Header    ResponseHeader     // of every answer
-	More      bool               // of a get: the limit cut the answer
-	Txn       *mvcc.TxnResult    // of a transaction
-	Lease     *LeaseResult       // of lease grant, keep-alive and timetolive
-	Leases    []lease.ID         // of lease list
-	Alarms    []Alarm            // of alarm list and disarm
-	Status    *Status            // of endpoint status
-	HashKV    *mvcc.RevisionHash // of endpoint hashkv
-	Compacted int64              // of compaction, and of a watch that it ended: the revision
-	Backup    *Backup            // of snapshot save
-	Auth      *AuthResult        // of requests about users and roles
+	Header    ResponseHeader     // set for every request
+	More      bool               // whether the limit of a get truncated the result
+	Txn       *mvcc.TxnResult    // result of a transaction
+	Lease     *LeaseResult       // result of a lease grant, keep-alive or time-to-live request
+	Leases    []lease.ID         // result of LeaseList
+	Alarms    []Alarm            // result of AlarmList or AlarmDisarm
+	Status    *Status            // result of EndpointStatus
+	HashKV    *mvcc.RevisionHash // result of EndpointHashKV
+	Compacted int64              // compaction revision, for Compact or for a watch canceled by compaction
+	Backup    *Backup            // result of SnapshotSave
+	Auth      *AuthResult        // result of an Auth request
 }
 
-// ResponseHeader says which cluster answered, and in which term.
+// ResponseHeader identifies the cluster that responded and the responding member's Raft term.
 type ResponseHeader struct {
 	ClusterID uint64
 	Term      raft.Term
 }
 
-// LeaseResult is what a member says of one lease.
+// LeaseResult describes one lease.
 type LeaseResult struct {
 	ID         lease.ID
-	TTL        int64 // seconds left; 0 or less: there is no such lease (any more)
+	TTL        int64 // remaining seconds; 0 or less if the lease has expired or does not exist
 	GrantedTTL int64
-	Keys       []string   // of timetolive with keys
-	RenewedAt  clock.Time // of a keep-alive: when the leader renewed it
+	Keys       []string   // attached keys, if requested
+	RenewedAt  clock.Time // time at which the leader renewed the lease, for a keep-alive
 }
 
-// AlarmKind is what an alarm warns of; the numbers are etcd's.
+// AlarmKind is the type of an alarm. The values match etcdserverpb.AlarmType.
 type AlarmKind uint8
 
-// The alarms of etcd.
+// The alarms that etcd can raise.
 const (
-	AlarmNoSpace AlarmKind = 1 + iota // a db file has reached its quota: no request may grow the store
+	AlarmNoSpace AlarmKind = 1 + iota // a backend has reached its quota; requests that grow the store are rejected
 	AlarmCorrupt                      // a member's store differs from the others'
 )
 
-// String is etcd's name of the alarm.
+// String returns etcd's name for the alarm, such as "NOSPACE".
 func (k AlarmKind) String() string { return pb.AlarmType(k).String() }
 
-// Alarm is a replicated warning: while it stands, no member takes certain requests.
+// Alarm is a replicated alarm. While it is active, all members reject certain requests.
 type Alarm struct {
-	Member raft.ID // the member that it is about
+	Member raft.ID // member to which the alarm refers
 	Kind   AlarmKind
 }
 
-// Status is a member's answer to endpoint status.
+// Status is the response to EndpointStatus. Sizes are those of the backend, in bytes.
 type Status struct {
 	ID              raft.ID
 	Size, SizeInUse int64
@@ -73,30 +74,30 @@ type Status struct {
 	Errors          []string
 }
 
-// AuthResult is what a request about users and roles brought.
+// AuthResult is the response to an Auth request.
 type AuthResult struct {
 	Enabled     bool
 	Revision    uint64
-	Names       []string          // of user list and role list; of user get: the roles
-	Permissions []auth.Permission // of role get
-	Roles       []RoleResult      // of user get --detail
+	Names       []string          // users for UserList; roles for RoleList and UserGet
+	Permissions []auth.Permission // result of RoleGet
+	Roles       []RoleResult      // result of UserGet with Detail
 }
 
-// RoleResult is what a role may do.
+// RoleResult is a role and its permissions.
 type RoleResult struct {
 	Name        string
 	Permissions []auth.Permission
 }
 
-// Backup is a database that a client was sent: what etcdctl snapshot save writes to a file.
+// Backup is a snapshot of a member's backend that was sent to a client, as by "etcdctl snapshot save".
 type Backup struct {
 	Revision int64
-	Size     int64 // bytes
+	Size     int64 // in bytes
 
-	File *mvcc.Backend // never opened, only cloned
+	File *mvcc.Backend // shared between clones; clone it before opening it
 }
 
-// WriteTo writes the database and its SHA-256, as etcdctl does.
+// WriteTo writes the database followed by its SHA-256 hash, in the format of "etcdctl snapshot save".
 func (b *Backup) WriteTo(w io.Writer) (int64, error) {
 	file, err := b.File.Clone()
 	if err != nil {
@@ -109,20 +110,20 @@ func (b *Backup) WriteTo(w io.Writer) (int64, error) {
 	return n, err
 }
 
-// Response is an answer on its way to a client.
+// Response is a server's response to a client.
 type Response struct {
 	Rev            int64
 	KVs            []mvcc.KeyValue
 	Count          int64
 	Prev           []mvcc.KeyValue
 	Err            string
-	OutcomeUnknown bool // the connection broke: the request may have taken effect
+	OutcomeUnknown bool // whether the connection broke, so that the request may have taken effect
 	Batches        []watch.Response
-	Created        watch.ID // a watch was created
+	Created        watch.ID // ID of a newly created watch
 	Members        []mvcc.Member
 	Hash           mvcc.RevisionHash
-	Token          string  // of a login
-	Leader         raft.ID // of a linearizable read: the leader that confirmed it
-	LeaseRead      bool    // it trusted its lease, and asked no majority
+	Token          string  // auth token issued by Authenticate
+	Leader         raft.ID // leader that confirmed a linearizable read
+	LeaseRead      bool    // whether that leader relied on its lease instead of a quorum
 	Result
 }

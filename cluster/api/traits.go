@@ -9,36 +9,36 @@ import (
 	"etcdscope/raft"
 )
 
-// Traits are what a request says of itself. Code that sends, answers, tells, judges or draws requests asks for them
-// where it can, and not which request it is.
+// Traits are the properties that all requests have in common. Code that handles requests generically should use them
+// instead of switching on the type of the Body.
 type Traits struct {
 	Kind     opcode.Code
 	Mode     ServeMode
-	Mutates  bool      // something, perhaps also if no answer comes
-	Key, End []byte    // that it is about, End as in mvcc.Store.Range; a lock and an election have a name here
-	KVOp     mvcc.Op   // to keys; zero for what does something else
-	Lease    lease.ID  // that it is about
-	Members  []raft.ID // that it adds, removes or changes
+	Mutates  bool      // whether the request can change state
+	Key, End []byte    // key range, as in mvcc.Store.Range; Key is the name of a lock or election
+	KVOp     mvcc.Op   // store operation, or zero if this is not a KV request
+	Lease    lease.ID  // lease to which the request refers
+	Members  []raft.ID // members that the request adds, removes or changes
 }
 
-// TraitsOf returns those of a request.
+// TraitsOf returns the traits of a request body.
 func TraitsOf(b Body) Traits { return b.traits() }
 
-// ServeMode says who answers a request.
+// ServeMode describes how a request is served.
 type ServeMode uint8
 
-// The ways to an answer.
+// The modes in which requests are served.
 const (
-	ClientSide   ServeMode = iota // its client, by other requests: a lock or an election
-	Proposal                      // the member that is asked, once it has applied the entry that the request became
-	ConfChange                    // likewise; the entry is a change of the members
-	LeaderOnly                    // the leader, which alone counts the time of leases
-	Linearizable                  // the member that is asked, once it knows all that was committed before
-	Local                         // the member that is asked, whatever the others know
-	Streaming                     // the member that is asked, again and again: a watch
+	ClientSide   ServeMode = iota // by the client, through other requests: locks and elections
+	Proposal                      // through the Raft log; the member responds after applying the entry
+	ConfChange                    // like Proposal, but the entry is a configuration change
+	LeaderOnly                    // by the leader, which alone tracks lease expiry
+	Linearizable                  // by the member, once it has applied up to the leader's read index
+	Local                         // by the member alone, from its local state
+	Streaming                     // by the member, as a stream of responses: a watch
 )
 
-// readMode is the way of a read, which its client may want from one member alone.
+// readMode returns the mode of a serializable or linearizable read.
 func readMode(serializable bool) ServeMode {
 	if serializable {
 		return Local
@@ -46,8 +46,8 @@ func readMode(serializable bool) ServeMode {
 	return Linearizable
 }
 
-// FromKey says whether the range has no end.
+// FromKey reports whether the range has no upper bound.
 func (t Traits) FromKey() bool { return t.End != nil && len(t.End) == 0 }
 
-// Prefix says whether the range is all keys that begin with Key.
+// Prefix reports whether the range is exactly the keys that start with Key.
 func (t Traits) Prefix() bool { return len(t.End) > 0 && bytes.Equal(t.End, PrefixEnd(t.Key)) }

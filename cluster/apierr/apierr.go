@@ -13,35 +13,36 @@ import (
 	"etcdscope/raft"
 )
 
-// The answers of a server that cannot, in etcd's and gRPC's words.
+// Timeouts and connection errors.
 const (
 	ErrTimeout                    = "etcdserver: request timed out"
 	ErrTimeoutDueToLeaderFail     = "etcdserver: request timed out, possibly due to previous leader failure"
 	ErrTimeoutDueToConnectionLost = "etcdserver: request timed out, possibly due to connection lost"
 	ErrLeaderChanged              = "etcdserver: leader changed"
-	ErrDeadlineExceeded           = "context deadline exceeded" // the client's own time is over
+	ErrDeadlineExceeded           = "context deadline exceeded" // the client's own deadline has passed
 	ErrConnRefused                = "connection refused"
 	ErrConnReset                  = "connection reset by peer"
 )
 
-// ResourceExhaustedPrefix begins what gRPC says when a message is larger than one side allows.
+// ResourceExhaustedPrefix is the start of gRPC's error for a message that exceeds the sender's or receiver's size
+// limit.
 const ResourceExhaustedPrefix = "rpc error: code = ResourceExhausted desc = "
 
-// IsTimeout says whether an error means that a client was not answered in time.
+// IsTimeout reports whether err is a server-side or client-side timeout.
 func IsTimeout(err string) bool {
 	return err == ErrTimeout || err == ErrTimeoutDueToLeaderFail || err == ErrTimeoutDueToConnectionLost || err == ErrDeadlineExceeded
 }
 
-// The refusals of a write, in etcd's words.
+// Errors with which a member rejects a proposal.
 var (
 	ErrTooManyRequests = errors.New("etcdserver: too many requests")
 	ErrNoSpace         = errors.New("etcdserver: mvcc: database space exceeded")
 )
 
-// Message is an error as a client of etcd reads it.
+// Message returns the text of err as a client of etcd would see it.
 func Message(err error) string {
 	if errors.Is(err, mvcc.ErrDamaged) {
-		return ErrConnReset // the member stops before it can answer
+		return ErrConnReset // the member stops before it can respond
 	}
 	text := err.Error()
 	if strings.HasPrefix(text, "mvcc: ") {
@@ -50,7 +51,7 @@ func Message(err error) string {
 	return text
 }
 
-// The refusals of a membership change, and of a member that was removed, in etcd's words.
+// Errors for a rejected membership change, and for a member that has been removed.
 var (
 	ErrNotEnoughStartedMembers = errors.New("etcdserver: re-configuration failed due to not enough started members")
 	ErrUnhealthy               = errors.New("etcdserver: unhealthy cluster")
@@ -58,41 +59,42 @@ var (
 	ErrMemberRemoved           = errors.New("the member has been permanently removed from the cluster")
 )
 
-// etcd's errors for a member that joins a cluster: no peer answers its question about the cluster, or the cluster never
-// added it.
+// Errors for a member that tries to join an existing cluster: no peer returns the member list, or the list does not
+// contain the member.
 var (
 	ErrNoClusterInfo = errors.New(
 		"cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs")
 	ErrMemberCountUnequal = errors.New("error validating peerURLs: member count is unequal")
 )
 
-// alreadyBootstrappedSuffix is how the answer of Bootstrapped ends.
 const alreadyBootstrappedSuffix = "has already been bootstrapped"
 
-// AlreadyBootstrapped is etcd's answer to a member that starts on an empty disk: the others know it already.
+// AlreadyBootstrapped returns etcd's error for a member that starts with an empty data directory although the cluster
+// has already seen it run.
 func AlreadyBootstrapped(id raft.ID) string {
 	return fmt.Sprintf("member %x %s", uint64(id), alreadyBootstrappedSuffix)
 }
 
-// ErrClusterIDMismatch is etcd's answer to a message of a member that belongs to another cluster.
+// ErrClusterIDMismatch is the error for a message from a member of a different cluster.
 const ErrClusterIDMismatch = "cluster ID mismatch"
 
-// ErrNoLeader is etcd's answer of a member that knows no leader to a watch that asks for one.
+// ErrNoLeader is returned for a request that requires a leader when the member has none.
 const ErrNoLeader = "etcdserver: no leader"
 
-// ErrNotLeader is etcd's answer of a member that shall hand over what it does not have.
+// ErrNotLeader is returned when a leadership transfer is requested from a member that is not the leader.
 const ErrNotLeader = "etcdserver: not leader"
 
-// ErrBadLeaderTransferee is etcd's answer when leadership shall go to a member that does not vote.
+// ErrBadLeaderTransferee is returned when the target of a leadership transfer is not a voter.
 const ErrBadLeaderTransferee = "etcdserver: bad leader transferee"
 
-// ErrNotSupportedForLearner is etcd's answer of a learner.
+// ErrNotSupportedForLearner is returned when a learner receives a request that only voters serve.
 const ErrNotSupportedForLearner = "etcdserver: rpc not supported for learner"
 
-// ErrNotOwner is the answer to a write under a lock whose key is gone.
-const ErrNotOwner = "the lock's key is gone: whoever has it now has a newer token"
+// ErrNotOwner is returned for a fenced put whose lock key no longer exists. It has no counterpart in etcd, where the
+// transaction's comparison simply fails.
+const ErrNotOwner = "lock is not held: its key was deleted, so the fencing token is stale"
 
-// ErrCompacted is the answer to a read or a watch that wants what compaction has deleted, in etcd's words.
+// ErrCompacted is returned for a read or watch at a revision that has been compacted.
 const ErrCompacted = "etcdserver: mvcc: required revision has been compacted"
 
 // IsAlreadyBootstrapped reports whether err was made by AlreadyBootstrapped.

@@ -9,7 +9,7 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// authText is what etcdctl prints of a request about users and roles, on one line.
+// authText returns etcdctl's output for an Auth request, on one line.
 func authText(a *api.Auth, result *api.AuthResult) string {
 	switch a.Verb {
 	case api.AuthEnable:
@@ -50,7 +50,7 @@ func permissionOf(s *api.Auth) *auth.Permission {
 	return &auth.Permission{Access: s.Access, Key: s.Key, End: api.EncodeRangeEnd(s.End)}
 }
 
-// Permissions is what a role may do, in the words of etcdctl.
+// Permissions formats the permissions of a role on one line.
 func Permissions(list []auth.Permission) string {
 	if len(list) == 0 {
 		return "may do nothing"
@@ -62,7 +62,7 @@ func Permissions(list []auth.Permission) string {
 	return strings.Join(out, ", ")
 }
 
-// rangeText is the keys of a permission as etcdctl writes them.
+// rangeText formats the key range of a permission as etcdctl does.
 func rangeText(p *auth.Permission) string {
 	switch {
 	case len(p.End) == 0:

@@ -6,8 +6,9 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// EtcdctlError is what etcdctl, with default flags, says behind "Error:"; empty where it has nothing to complain of. It
-// gives up after 5 s, before a server does, and until then it asks again by itself where that is safe.
+// EtcdctlError returns the text that etcdctl, with default flags, would print after "Error:", or "" if the operation
+// has no error. etcdctl retries where that is safe and times out after 5 s, before the server does, so several errors
+// appear as an exceeded deadline.
 func EtcdctlError(o *api.Op) string {
 	text := o.Err
 	switch {
@@ -19,7 +20,7 @@ func EtcdctlError(o *api.Op) string {
 		return "watch is canceled by the server"
 	case apierr.IsTimeout(text), text == apierr.ErrConnRefused, text == apierr.ErrConnReset && !o.Mutates():
 		text = apierr.ErrDeadlineExceeded
-	case text == auth.ErrPermissionNotGiven.Error(): // the one that etcd's client does not know
+	case text == auth.ErrPermissionNotGiven.Error(): // clientv3 does not strip the gRPC prefix from this error
 		text = "rpc error: code = InvalidArgument desc = " + text
 	case text == apierr.ErrConnReset:
 		text = "rpc error: code = Unavailable desc = error reading from server: EOF"

@@ -7,8 +7,8 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// HealthError says what is wrong with a member that was asked for its health, in etcdctl's words; "" is nothing. A user
-// without the right to the key that etcdctl reads gets "permission denied" from a majority, and that is healthy.
+// HealthError returns the reason why a health check failed, as etcdctl reports it, or "" if the member is healthy. As
+// in etcdctl, "permission denied" counts as healthy.
 func HealthError(o *api.Op) string {
 	switch {
 	case o.State != api.OpDone && o.Err == auth.ErrPermissionDenied.Error():
@@ -25,7 +25,7 @@ func HealthError(o *api.Op) string {
 	return text
 }
 
-// Health is a member's health as etcdctl says it.
+// Health returns the result of a health check as "etcdctl endpoint health" prints it after the endpoint.
 func Health(o *api.Op) string {
 	if why := HealthError(o); why != "" {
 		return "is unhealthy: failed to commit proposal: " + why

@@ -15,7 +15,8 @@ func backupText(b *api.Backup) string {
 	return fmt.Sprintf("snapshot of revision %d, %s", b.Revision, Bytes(b.Size))
 }
 
-// Summary is the answer in etcdctl's words, on one line; empty where a revision says it all.
+// Summary returns a one-line summary of the operation's result in etcdctl's wording. It returns "" if there is no
+// result yet, or nothing to report besides the revision.
 func Summary(o *api.Op) string {
 	switch {
 	case o.Contender != nil:
@@ -56,10 +57,10 @@ func Summary(o *api.Op) string {
 	return ""
 }
 
-// maxShown is how many keys or changes an answer names.
+// maxShown is the maximum number of keys or watch events in a summary.
 const maxShown = 4
 
-// WatchEvents is what a watch received, in the words of etcdctl watch.
+// WatchEvents formats the first few events in the style of "etcdctl watch", on one line.
 func WatchEvents(events []mvcc.Event) string {
 	var out []string
 	for i := range events[:min(len(events), maxShown)] {
@@ -75,7 +76,7 @@ func WatchEvents(events []mvcc.Event) string {
 	return strings.Join(out, ", ")
 }
 
-// getText is what a get brought: keys with their values, the first few of many.
+// getText summarizes the result of a get with its first few keys and values.
 func getText(o *api.Op, keysOnly bool) string {
 	switch {
 	case o.Count == 0, o.Parent != 0 && len(o.KVs) == 0:
@@ -90,7 +91,7 @@ func getText(o *api.Op, keysOnly bool) string {
 	return pairs(o.KVs)
 }
 
-// LeaseID is a lease's ID as etcdctl writes it.
+// LeaseID formats a lease ID as etcdctl does, with 16 hexadecimal digits.
 func LeaseID[T ~int64](id T) string { return fmt.Sprintf("%016x", uint64(id)) }
 
 func leaseText(o *api.Op) string {
@@ -114,7 +115,7 @@ func leaseText(o *api.Op) string {
 	return remainingText(o, id)
 }
 
-// remainingText is how long a lease has left.
+// remainingText formats the remaining TTL of a lease.
 func remainingText(o *api.Op, id string) string {
 	if o.Lease.TTL < 0 {
 		return fmt.Sprintf("lease %s already expired", id)
@@ -130,7 +131,7 @@ func leasesText[T ~int64](ids []T) string {
 	return strings.Join(out, " ")
 }
 
-// Alarms lists alarms as etcdctl alarm list does.
+// Alarms formats alarms as "etcdctl alarm list" does, on one line.
 func Alarms(alarms []api.Alarm) string {
 	var out []string
 	for _, a := range alarms {
@@ -139,7 +140,7 @@ func Alarms(alarms []api.Alarm) string {
 	return strings.Join(out, ", ")
 }
 
-// membersText lists members as etcdctl member list does: name, started or not, peer URLs, whether it learns.
+// membersText formats the name, status, peer URLs and role of each member.
 func membersText(members []mvcc.Member) string {
 	out := make([]string, len(members))
 	for i, m := range members {
@@ -155,7 +156,7 @@ func membersText(members []mvcc.Member) string {
 	return strings.Join(out, ", ")
 }
 
-// Bytes is a size as etcdctl writes it: 20 kB, 2.1 GB.
+// Bytes formats a size in SI units as etcdctl does, such as "20 kB" or "2.1 GB". A negative size is "none".
 func Bytes(n int64) string {
 	if n < 0 {
 		return "none"
@@ -172,7 +173,7 @@ func Bytes(n int64) string {
 	return fmt.Sprintf(format, value, [...]string{"B", "kB", "MB", "GB"}[unit])
 }
 
-// txnText is what etcdctl prints of a transaction.
+// txnText summarizes the result of a transaction.
 func txnText(r *mvcc.TxnResult) string {
 	out := []string{"FAILURE"}
 	if r.Succeeded {
@@ -193,7 +194,7 @@ func txnText(r *mvcc.TxnResult) string {
 	return strings.Join(out, ", ")
 }
 
-// truncateValue is as much of a value as an answer shows.
+// truncateValue shortens a long value for display.
 func truncateValue(value []byte) []byte {
 	const limit = 60
 	if len(value) <= limit {
@@ -210,7 +211,7 @@ func pairs(kvs []mvcc.KeyValue) string {
 	return "[" + strings.Join(out, " ") + "]"
 }
 
-// keyList are the keys alone, the first few of many.
+// keyList formats the first few keys without their values.
 func keyList(kvs []mvcc.KeyValue) string {
 	out := make([]string, min(len(kvs), maxShown))
 	for i := range out {
@@ -226,7 +227,7 @@ func plural(n int, one, many string) string {
 	return fmt.Sprintf("%d %s", n, many)
 }
 
-// contenderText says how far a claim is, with its key and its token.
+// contenderText summarizes the state, key and fencing token of a contender.
 func contenderText(o *api.Op) string {
 	l := o.Contender
 	text := fmt.Sprintf("%v, %s", l.State, plural(l.Requests, "request", "requests"))

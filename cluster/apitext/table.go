@@ -10,7 +10,7 @@ import (
 	"etcdscope/raft"
 )
 
-// What members say of themselves.
+// The column headers for "endpoint status" and "endpoint hashkv".
 var (
 	statusColumns = []string{
 		"ENDPOINT", "DB SIZE", "IN USE", "QUOTA", "LEADER", "LEARNER", "TERM", "INDEX", "APPLIED",
@@ -18,7 +18,7 @@ var (
 	hashColumns = []string{"ENDPOINT", "HASH", "HASH REVISION"}
 )
 
-// endpointText is one row on one line, every cell behind the name of its column.
+// endpointText formats one table row on a single line, with each cell preceded by its column header.
 func endpointText(o *api.Op, columns []string) string {
 	cells := append([]string{api.MemberName(o.Via)}, endpointRow(o)...)
 	for i := range cells {
@@ -30,9 +30,8 @@ func endpointText(o *api.Op, columns []string) string {
 	return strings.Join(cells, ", ")
 }
 
-// Table joins the answers to one command as etcdctl's -w table does: the first row names the columns, and a row
-// of two cells says what an endpoint answered instead, or the errors that it knows of. It is nil where the words of the
-// answer say it all.
+// Table arranges the results of one command as etcdctl's "-w table" does. The first row holds the column headers. A row
+// with only two cells holds an endpoint's error. Table returns nil for commands that have no table format.
 func Table(ops []*api.Op) [][]string {
 	if len(ops) == 0 {
 		return nil
@@ -57,14 +56,14 @@ func Table(ops []*api.Op) [][]string {
 	}
 	for _, o := range ops {
 		rows = append(rows, append([]string{api.MemberName(o.Via)}, endpointRow(o)...))
-		if o.Status != nil && len(o.Status.Errors) > 0 { // a column of its own would not fit into 80
+		if o.Status != nil && len(o.Status.Errors) > 0 { // an extra column would not fit in 80 characters
 			rows = append(rows, []string{"", "errors: " + strings.Join(o.Status.Errors, ", ")})
 		}
 	}
 	return rows
 }
 
-// endpointRow is what one member said of itself, or why it did not.
+// endpointRow returns the cells for one endpoint's result, or a single cell with the reason why there is none.
 func endpointRow(o *api.Op) []string {
 	switch {
 	case o.State == api.OpPending:

@@ -13,27 +13,28 @@ import (
 	"strings"
 )
 
-// DataDir is the data directory of a member as a command brings it along: what export wrote, or an old copy.
+// DataDir is a member's data directory that is attached to a command, such as one written by "export".
 type DataDir struct {
-	Name    string  // for people
-	Archive Content // PackDir made it; Files reads it
+	Name    string  // directory name, for display
+	Archive Content // tar archive created by PackDir
 }
 
-// DataFile is a file of a data directory. Behind Data stand zeros up to Size: etcd preallocates its logs.
+// DataFile is a file in a data directory. The bytes between len(Data) and Size are zeros, because etcd preallocates its
+// WAL segments.
 type DataFile struct {
-	Name string // without directory: names are unique
+	Name string // base name, unique within the data directory
 	Size int64
 	Data []byte
 }
 
-// What a stranger's directory may make a member hold.
+// Limits on an untrusted data directory.
 const (
 	maxDataFiles = 100
-	maxDataSize  = 1 << 30 // of a file, zeros included
+	maxDataSize  = 1 << 30 // per file, including trailing zeros
 	sizeRecord   = "ETCDSCOPE.size"
 )
 
-// PackDir reads a data directory: the logs, snapshots and databases below member. Other files are left out.
+// PackDir archives the WAL segments, snapshots and databases under member/ in dir. It ignores other files.
 func PackDir(dir fs.FS) (Content, error) {
 	var out bytes.Buffer
 	w := tar.NewWriter(&out)
@@ -57,7 +58,7 @@ func PackDir(dir fs.FS) (Content, error) {
 	return out.Bytes(), w.Close()
 }
 
-// packFile writes a file without the zeros at its end.
+// packFile adds a file to the archive without its trailing zeros.
 func packFile(w *tar.Writer, dir fs.FS, name string) error {
 	f, err := dir.Open(name)
 	if err != nil {
@@ -76,7 +77,7 @@ func packFile(w *tar.Writer, dir fs.FS, name string) error {
 	return err
 }
 
-// readTrimmed reads up to the last byte that is not zero, and counts the others.
+// readTrimmed reads all of r. It returns the data without trailing zeros, and the size including them.
 func readTrimmed(r io.Reader) (data []byte, size int64, err error) {
 	block := make([]byte, 64<<10)
 	for err == nil {
@@ -97,16 +98,17 @@ func readTrimmed(r io.Reader) (data []byte, size int64, err error) {
 }
 
 func errTooLarge(limit int64) error {
-	return fmt.Errorf("the data directory holds more than %d bytes", limit)
+	return fmt.Errorf("data directory is larger than %d bytes", limit)
 }
 
-// isDataFile says whether a member would look at a file of this name.
+// isDataFile reports whether a member would read a file with this name.
 func isDataFile(name string) bool {
 	return name == "db" || strings.HasSuffix(name, ".wal") || strings.HasSuffix(name, ".snap") ||
 		strings.HasSuffix(name, ".snap.db")
 }
 
-// Files unpacks the directory. An archive may come from a stranger.
+// Files unpacks the archive. The archive is untrusted, so Files returns an error for unexpected or duplicate names and
+// for excessive sizes.
 func (d *DataDir) Files() (out []DataFile, err error) {
 	r, budget := tar.NewReader(bytes.NewReader(d.Archive)), int64(MaxSize)
 	for {
@@ -115,17 +117,17 @@ func (d *DataDir) Files() (out []DataFile, err error) {
 			return out, nil
 		}
 		if err != nil {
-			return nil, fmt.Errorf("a packed data directory: %w", err)
+			return nil, fmt.Errorf("read data directory archive: %w", err)
 		}
 		f := DataFile{Name: path.Base(h.Name)}
 		f.Size, err = strconv.ParseInt(h.PAXRecords[sizeRecord], 10, 64)
 		duplicate := slices.ContainsFunc(out, func(o DataFile) bool { return o.Name == f.Name })
 		needed := f.memoryNeeded(h.Size)
 		if budget -= needed; err != nil || duplicate || len(out) == maxDataFiles || needed < 0 || budget < 0 {
-			return nil, fmt.Errorf("a packed data directory cannot hold %q", h.Name)
+			return nil, fmt.Errorf("data directory archive has an invalid, duplicate or oversized file %q", h.Name)
 		}
 		if f.Data, err = io.ReadAll(r); err != nil {
-			return nil, fmt.Errorf("a packed data directory: %w", err)
+			return nil, fmt.Errorf("read data directory archive: %w", err)
 		}
 		if f.isDatabase() {
 			f.Data = append(f.Data, make([]byte, f.Size-h.Size)...)
@@ -134,7 +136,8 @@ func (d *DataDir) Files() (out []DataFile, err error) {
 	}
 }
 
-// memoryNeeded is how much memory a file needs that holds so many bytes; below 0: there can be no such file.
+// memoryNeeded returns the memory needed to unpack f, given the number of bytes stored in the archive. It returns -1 if
+// the name or size is invalid.
 func (f *DataFile) memoryNeeded(stored int64) int64 {
 	switch {
 	case !isDataFile(f.Name) || stored > f.Size || f.Size > maxDataSize:
@@ -145,5 +148,5 @@ func (f *DataFile) memoryNeeded(stored int64) int64 {
 	return stored
 }
 
-// isDatabase says whether the zeros at the end of a file are pages.
+// isDatabase reports whether f is a bbolt file, whose trailing zeros are pages that must be restored.
 func (f *DataFile) isDatabase() bool { return strings.HasSuffix(f.Name, "db") }

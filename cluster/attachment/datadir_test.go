@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// packed is an archive of files that hold nothing but zeros, as a stranger may make one.
+// packed returns an archive of files that claim the given sizes but store no data.
 func packed(t *testing.T, sizes map[string]int64) *DataDir {
 	t.Helper()
 	var out bytes.Buffer
@@ -28,7 +28,7 @@ func packed(t *testing.T, sizes map[string]int64) *DataDir {
 	return &DataDir{Archive: out.Bytes()}
 }
 
-// TestFilesEnforcesLimits refuses an archive of a few bytes that would need more memory than any directory.
+// TestFilesEnforcesLimits checks that a tiny archive cannot make Files allocate a large amount of memory.
 func TestFilesEnforcesLimits(t *testing.T) {
 	for _, c := range []struct {
 		sizes map[string]int64

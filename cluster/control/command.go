@@ -7,29 +7,30 @@ import (
 	"etcdscope/raft"
 )
 
-// Command is what a user wants, as a plain value: an order to the world, or that a client asks for something.
+// Command is one input to the simulation. Exactly one of Action and ClientAction is set.
 type Command struct {
 	Kind         opcode.Code
 	Action       ClusterAction
 	ClientAction *ClientAction
-	Text         string     // the line as it would be typed; journals keep it
-	At           clock.Time // when it is given; 0, and all that is before the last event, is now
+	Text         string     // canonical command line, as stored in a session's journal
+	At           clock.Time // time at which to execute it; an earlier time, including 0, means now
 }
 
-// ClusterAction is what is to be done to the world. It never changes: histories and clones share it.
+// ClusterAction is an action on the cluster itself, such as a fault. Implementations must be immutable, because
+// histories and clones share them.
 type ClusterAction interface {
-	Args() []string // behind its name, as its line has them
+	Args() []string // arguments that follow the command's name on the command line
 }
 
-// ClientAction is what a client is to ask for. It never changes either.
+// ClientAction makes a client send a request. It is immutable.
 type ClientAction struct {
 	api.Caller
 	Body       api.Body
-	Endpoints  []raft.ID // asks these members, one after the other; none: one that the client chooses
-	RawRequest string    // of a real program: its message as words, where no other line says as much
+	Endpoints  []raft.ID // members to send the request to, in order; if empty, one member is chosen
+	RawRequest string    // external client's request in text form, if no other command can express it
 }
 
-// External says whether a command was given by a real program or for its sake, and not by the user.
+// External reports whether the command was issued by or on behalf of an external client, rather than by the user.
 func (c *Command) External() bool {
 	if o, ok := c.Action.(interface{ External() bool }); ok {
 		return o.External()
@@ -37,12 +38,12 @@ func (c *Command) External() bool {
 	return c.Kind == opcode.ExternalCall || c.ClientAction != nil && c.ClientAction.Caller.External()
 }
 
-// PendingCall is a request of a real program that has no answer yet. Its times are those of the wall clock.
+// PendingCall is an external client's request that has not received a response yet. Its durations are wall-clock time.
 type PendingCall struct {
-	*ClientAction // without a Body: it waits to be connected
+	*ClientAction // Body is nil while the client is waiting to connect
 	Waited        clock.Time
-	ConnectedFor  clock.Time // for how long it was connected before
-	Timeout       clock.Time // after how long its program gives up; 0: never
+	ConnectedFor  clock.Time // how long the client had been connected before
+	Timeout       clock.Time // client's timeout, or 0 if it has none
 }
 
 // IsPayload marks a Command as an event.Payload.

@@ -12,14 +12,15 @@ import (
 	"etcdscope/raft/reachable"
 )
 
-// InitialState is what a new world begins with: members that start again, and what their disks hold.
+// InitialState specifies the Raft logs and hard states from which the members of a new simulation start. It is the
+// argument of the command "scene logs".
 type InitialState struct {
 	Members []reachable.Member
-	Values  []InitialEntry // of some entries; the others are puts of x, numbered in the order of their terms
+	Values  []InitialEntry // explicit entry contents, sorted; other entries put consecutive numbers to the key x
 }
 
-// InitialEntry is what the entry of a term at an index says, in every log. Without a key it is the empty entry with which
-// a leader begins.
+// InitialEntry is the content of the entry with a given term and index, in every log that has it. An entry with an
+// empty Key is a no-op entry.
 type InitialEntry struct {
 	Term       raft.Term
 	Index      raft.Index
@@ -31,7 +32,7 @@ func (v InitialEntry) Compare(o InitialEntry) int {
 	return cmp.Or(cmp.Compare(v.Term, o.Term), cmp.Compare(v.Index, o.Index))
 }
 
-// Entries are the different entries of all logs, in the order in which they can have been made.
+// Entries returns the distinct entries of all logs, sorted by term and index.
 func (s *InitialState) Entries() []InitialEntry {
 	var all []InitialEntry
 	for i := range s.Members {
@@ -52,7 +53,7 @@ func (s *InitialState) Entries() []InitialEntry {
 	return all
 }
 
-// Log is what the log of a member says.
+// Log returns the entries in the log of member id.
 func (s *InitialState) Log(id raft.ID) []InitialEntry {
 	all := s.Entries()
 	log := make([]InitialEntry, len(s.Members[id-1].Log))
@@ -63,7 +64,7 @@ func (s *InitialState) Log(id raft.ID) []InitialEntry {
 	return log
 }
 
-// Args are the scene as the command scene logs has it.
+// Args returns the arguments of the "scene logs" command that describes s.
 func (s *InitialState) Args() []string {
 	var args, terms, votes []string
 	remaining := slices.Clone(s.Values)
@@ -93,7 +94,7 @@ func (s *InitialState) Args() []string {
 	return args
 }
 
-// NoVote is the word for a member that has not voted, Noop that for an empty entry.
+// Keywords in the arguments of "scene logs": NoVote for a member that has not voted, and Noop for a no-op entry.
 const (
 	NoVote = "none"
 	Noop   = "noop"
@@ -106,7 +107,8 @@ func voteArg(id raft.ID) string {
 	return api.MemberName(id)
 }
 
-// entryArgs are the terms of a log. What an entry holds stands where it comes first.
+// entryArgs formats the terms of a log. It writes an explicit value only at the entry's first occurrence, and then
+// removes it from remaining.
 func entryArgs(log []raft.Term, remaining *[]InitialEntry) []string {
 	var args []string
 	for i, term := range log {
@@ -125,7 +127,8 @@ func entryArgs(log []raft.Term, remaining *[]InitialEntry) []string {
 	return args
 }
 
-// commitArg is one number if all members that can know it do.
+// commitArg formats the commit indexes: as a single number if every member that can know the highest one does, and
+// otherwise per member.
 func (s *InitialState) commitArg() string {
 	var args []string
 	highest := raft.Index(0)

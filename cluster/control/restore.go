@@ -10,28 +10,27 @@ import (
 	"etcdscope/raft"
 )
 
-// Restore asks for another cluster in the place of this one, with the data of a snapshot file: all members are stopped,
-// etcdutl snapshot restore makes a data directory for each, and they start on those. Clients stay, and what they have
-// been told stays told.
+// Restore describes replacing the cluster with a new one restored from a snapshot. All members are stopped, each gets a
+// new data directory as from "etcdutl snapshot restore", and they start again. Clients and their histories are kept.
 type Restore struct {
-	File          string             // its name, for people
-	Snapshot      attachment.Content // what is in it
+	File          string             // file name, for display
+	Snapshot      attachment.Content // content of the file, followed by those of PerMember
 	PerMember     []MemberFile
-	Nodes         int   // members of the new cluster; 0: as many as the old one has
-	BumpRevision  int64 // how far the revision jumps: no watcher takes the past for new
+	Nodes         int   // size of the new cluster, or 0 to keep the current size
+	BumpRevision  int64 // amount to add to the revision, so that clients never see it go back
 	MarkCompacted bool
 }
 
-// MemberFile is the snapshot file of one member, when not all are restored from the same. Its content stands behind that
-// of the others in Restore.Snapshot.
+// MemberFile is one member's snapshot file when the members are restored from different files. Its content is Size
+// bytes of Restore.Snapshot, in the order of Restore.PerMember.
 type MemberFile struct {
 	Member raft.ID
 	File   string
 	Size   int
 }
 
-// SnapshotFor returns the part of the file from which member id is restored, or nil if the sizes are impossible. A member
-// without data of its own gets the first part.
+// SnapshotFor returns the snapshot from which member id is restored, or nil if the sizes in PerMember are invalid. A
+// member without a file of its own gets the first snapshot.
 func (r *Restore) SnapshotFor(id raft.ID) []byte {
 	rest := r.Snapshot
 	for i := len(r.PerMember) - 1; i >= 0; i-- {
@@ -48,14 +47,14 @@ func (r *Restore) SnapshotFor(id raft.ID) []byte {
 	return rest[:len(rest):len(rest)]
 }
 
-// Divergent says whether members get different data.
+// Divergent reports whether the snapshots in PerMember differ from each other.
 func (r *Restore) Divergent() bool {
 	return slices.ContainsFunc(r.PerMember, func(file MemberFile) bool {
 		return !bytes.Equal(r.SnapshotFor(file.Member), r.SnapshotFor(r.PerMember[0].Member))
 	})
 }
 
-// Options say what becomes of the database: that of a member of a cluster of so many.
+// Options returns the options for restoring a backend into a cluster of the given size.
 func (r *Restore) Options(nodes int) mvcc.RestoreOptions {
 	o := mvcc.RestoreOptions{BumpRevision: r.BumpRevision, MarkCompacted: r.MarkCompacted}
 	for i := range nodes {

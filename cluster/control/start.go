@@ -2,24 +2,27 @@ package control
 
 import "etcdscope/cluster/attachment"
 
-// DefaultClusterToken is the --initial-cluster-token of whoever names none.
+// DefaultClusterToken is the default value of etcd's --initial-cluster-token.
 const DefaultClusterToken = "etcd-cluster"
 
-// The values of --initial-cluster-state. Founders have the first; who is added later, as by kubeadm, the other.
+// The values of --initial-cluster-state. Initial members default to "new", and members that are added later to
+// "existing".
 const (
 	ClusterStateNew      = "new"
 	ClusterStateExisting = "existing"
 )
 
-// StartOptions says how members start.
+// StartOptions holds the etcd flags with which members are started. Token and State matter only if the data directory
+// is empty.
 type StartOptions struct {
-	Token string              // --initial-cluster-token of a member whose disk is empty; it founds another cluster
-	State string              // --initial-cluster-state of a member whose disk is empty; "": as it was set up
+	Token string              // --initial-cluster-token
+	State string              // --initial-cluster-state, or "" for the member's default
 	Force bool                // --force-new-cluster
-	Data  *attachment.DataDir // --data-dir, which takes the place of the member's own
+	Data  *attachment.DataDir // --data-dir; replaces the member's data directory
 }
 
-// BootstrapsNewCluster says whether who starts so founds another cluster, if the disk is empty.
+// BootstrapsNewCluster reports whether a member with an empty data directory would bootstrap a different cluster when
+// started with these options.
 func (s *StartOptions) BootstrapsNewCluster() bool {
 	return s.Token != "" && s.Token != DefaultClusterToken && s.State != ClusterStateExisting
 }

@@ -9,7 +9,8 @@ import (
 	"etcdscope/raft"
 )
 
-// StartedOps says which operations a command began; the zero value is none.
+// StartedOps returns the client operations that e's command started. It returns the zero value if there are none or e
+// is nil.
 func (e *Event) StartedOps() api.OpRange {
 	if e == nil || e.Kind != UserCommand || e.Op == 0 {
 		return api.OpRange{}
@@ -21,14 +22,14 @@ func (e *Event) StartedOps() api.OpRange {
 	return a
 }
 
-// CommandLine is the command that was given with e, as it was typed. A program gives commands without a line: then it is their
-// name.
+// CommandLine returns the text of e's command, or its name if it was issued without text. The event must be a
+// UserCommand.
 func (e *Event) CommandLine() string {
 	c := e.Command()
 	return cmp.Or(c.Text, c.Kind.String())
 }
 
-// Request is what the command given with e lets its client ask for. Without a Body it was about something else.
+// Request returns the client request that e's command sent. Its Body is nil if there was none.
 func (e *Event) Request() api.Request {
 	c := e.Command()
 	if c == nil || c.ClientAction == nil {
@@ -37,20 +38,20 @@ func (e *Event) Request() api.Request {
 	return api.Request{ID: e.Op, Caller: &c.ClientAction.Caller, Body: c.ClientAction.Body}
 }
 
-// AddChange adds a change to the event.
+// AddChange appends x to e.Changes.
 func (e *Event) AddChange(x fault.Change) { e.Changes = append(e.Changes, x) }
 
-// HasMemberChange says whether a member has met a change of some kind in e.
+// HasMemberChange reports whether e made a change of the given kind to a member.
 func (e *Event) HasMemberChange(who raft.ID, kind fault.Kind) bool {
 	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool { return x.Kind == kind && slices.Contains(x.Members, who) })
 }
 
-// HasChange says whether e brought a change of some kind.
+// HasChange reports whether e made a change of the given kind.
 func (e *Event) HasChange(kind fault.Kind) bool {
 	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool { return x.Kind == kind })
 }
 
-// InjectsFault says whether the command behind e counts as a fault. It counts as one, however much it changed.
+// InjectsFault reports whether any of e's changes counts as a fault.
 func (e *Event) InjectsFault() bool {
 	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool { return x.Kind.IsFault() })
 }

@@ -2,8 +2,8 @@ package event
 
 import "etcdscope/cluster/hashing"
 
-// ChainHash folds one event into the hash of history: what happened, not the words in which it is told. A corrected typo must
-// not make older recordings unreadable.
+// ChainHash returns the hash of a history that consists of the events hashed in before, followed by e. It covers no
+// message text, so that rewording a message does not invalidate saved sessions.
 func (e *Event) ChainHash(before uint64) uint64 {
 	h, n := hashing.Hasher(before), e.Numbers()
 	h.Uint(e.ID)

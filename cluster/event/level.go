@@ -2,31 +2,30 @@ package event
 
 import "etcdscope/raft"
 
-// Level is how much an event matters to a learner; a level shows itself and all above it.
+// Level is the importance of an event. Choosing a level shows the events of that level and above.
 type Level uint8
 
-// The levels of detail, finest first.
+// The levels, from the most detailed to the least.
 const (
-	LevelBytes    Level = iota // idle ticks, folded heartbeats, disk bookkeeping
+	LevelBytes    Level = iota // idle ticks, routine heartbeats, disk housekeeping
 	LevelProtocol              // messages, writes, applies
-	LevelSummary               // elections, commits, client answers, faults
+	LevelSummary               // elections, commits, client responses, faults
 )
 
-// String is the word that the command detail takes.
+// String returns the level's name as it appears in commands and JSON output.
 func (s Level) String() string { return [...]string{"bytes", "protocol", "story"}[s] }
 
-// MilestonePolicy says whether the commands next and prev stop at a fact.
+// MilestonePolicy determines whether a kind of Raft trace event is a milestone, at which "next" and "prev" stop.
 type MilestonePolicy uint8
 
-// When they stop.
+// The milestone policies.
 const (
-	MilestoneNever  MilestonePolicy = iota
-	MilestoneAlways                 // whatever else happens
-	MilestoneIfNew                  // unless it is routine, or another member has done the same before
+	MilestoneNever MilestonePolicy = iota
+	MilestoneAlways
+	MilestoneIfNew // unless it is routine, or another member did the same earlier
 )
 
-// traceLevels say how much a fact of Raft matters: the level of detail from which on it is seen, and if next and prev stop
-// at it.
+// traceLevels holds the level and the milestone policy for each kind of Raft trace event.
 var traceLevels = [...]struct {
 	level Level
 	stop  MilestonePolicy
@@ -50,7 +49,7 @@ var traceLevels = [...]struct {
 	raft.TraceAppendRejected:    {LevelSummary, MilestoneNever},
 	raft.TraceMatch:             {LevelProtocol, MilestoneNever},
 	raft.TraceBacktrack:         {LevelProtocol, MilestoneNever},
-	raft.TraceCommit:            {LevelSummary, MilestoneIfNew}, // by the leader: followers only hear of it
+	raft.TraceCommit:            {LevelSummary, MilestoneIfNew}, // only on the leader; see traceLevel
 	raft.TraceIgnored:           {LevelProtocol, MilestoneNever},
 	raft.TraceReadIndex:         {LevelProtocol, MilestoneNever},
 	raft.TraceDurable:           {LevelBytes, MilestoneNever},
@@ -68,7 +67,7 @@ var traceLevels = [...]struct {
 	raft.TraceCandidateWaiting:  {LevelSummary, MilestoneIfNew},
 }
 
-// traceLevel is the level of detail from which on a fact is seen.
+// traceLevel returns the level of a trace event. A commit is less important on a follower, which merely learns of it.
 func traceLevel(f *raft.TraceEvent) Level {
 	if f.Kind == raft.TraceCommit && f.Of == 0 {
 		return LevelProtocol
@@ -76,10 +75,10 @@ func traceLevel(f *raft.TraceEvent) Level {
 	return traceLevels[f.Kind].level
 }
 
-// MilestonePolicyOf says whether next and prev stop at a fact.
+// MilestonePolicyOf returns the policy for a kind of trace event.
 func MilestonePolicyOf(k raft.TraceKind) MilestonePolicy { return traceLevels[k].stop }
 
-// ComputeLevel is how much e matters.
+// ComputeLevel returns the level that e should have, based on its kind and content.
 func (e *Event) ComputeLevel() Level {
 	if e.Lock != nil {
 		return LevelSummary
@@ -130,7 +129,7 @@ func (e *Event) tickLevel() Level {
 	return LevelBytes
 }
 
-// storeLevel is how much an event beside Raft matters; ok is false for all others.
+// storeLevel returns the level of an event that concerns leases, alarms or maintenance. For other events ok is false.
 func (e *Event) storeLevel() (s Level, ok bool) {
 	switch e.Kind {
 	case LeaseExpire, AutoCompact, InitialCheck:

@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// kindNames are the names under which predicates count events of a kind; empty means that it is not counted so.
+// kindNames holds the names by which predicates count events of each kind.
 var kindNames = [...]string{
 	Tick: "tick", Deliver: "deliver", Handle: "handle", Lost: "lost", WALWrite: "wal_write",
 	FsyncStart: "fsync_start", FsyncDone: "fsync_done", Apply: "apply", BatchStart: "batch_start",
@@ -25,13 +25,14 @@ var kindNames = [...]string{
 	DeferredCommand: "obey", RequestTimeout: "request_timeout",
 }
 
-// lockEventNames are the names of events that bring a lock or an election into a state; empty means that it is not counted.
+// lockEventNames holds the names by which predicates count transitions into a lock state. States without a name are not
+// counted.
 var lockEventNames = [...]string{
 	api.LockWaiting: "lock_waits", api.LockHeld: "lock_held", api.LockReleased: "lock_released", api.LockLost: "lock_lost",
 	api.LockFailed: "lock_refused", api.LockObserving: "",
 }
 
-// String is the name of the kind, such as "fsync_done".
+// String returns the name of the kind, such as "fsync_done".
 func (k Kind) String() string {
 	if int(k) < len(kindNames) {
 		return kindNames[k]
@@ -39,13 +40,13 @@ func (k Kind) String() string {
 	return "?"
 }
 
-// NameGroup are the names of events that tell of the same thing.
+// NameGroup is a group of related event names, for documentation.
 type NameGroup struct {
 	Title string
 	Names []string
 }
 
-// NameGroups lists every name that an event can have.
+// NameGroups returns every name that Event.Names can return. A name appears only in the first group that has it.
 func NameGroups() []NameGroup {
 	var trace, commands []string
 	for k := raft.TraceTimeout; k <= raft.TraceCandidateWaiting; k++ {
@@ -55,11 +56,11 @@ func NameGroups() []NameGroup {
 		commands = append(commands, k.String())
 	}
 	groups := []NameGroup{
-		{"what a member did", trace},
-		{"what a member sent", sentNames[:]},
-		{"what happened in the world", kindNames[:]},
-		{"what became of a lock or an election", lockEventNames[:]},
-		{"what somebody ordered", commands},
+		{"Raft state changes", trace},
+		{"messages sent", sentNames[:]},
+		{"simulator events", kindNames[:]},
+		{"locks and elections", lockEventNames[:]},
+		{"commands", commands},
 	}
 	seen := []string{""}
 	for i, g := range groups {
@@ -74,8 +75,8 @@ func NameGroups() []NameGroup {
 	return groups
 }
 
-// Names lists the names under which predicates count e ("timeout", "elected", "append_sent", "crash", …), appended to
-// dst; a name may occur more than once.
+// Names appends to dst the names by which predicates count e, such as "timeout", "elected", "append_sent" or "crash". A
+// name may occur more than once.
 func (e *Event) Names(dst []string) []string {
 	dst = append(dst, e.Kind.String())
 	if c := e.Command(); c != nil {
@@ -95,13 +96,14 @@ func (e *Event) Names(dst []string) []string {
 	return dst
 }
 
-// sentNames are the names under which the sending of messages is counted; empty means that it is not counted so.
+// sentNames holds the names by which predicates count sent messages. Types without a name are not counted.
 var sentNames = [...]string{
 	raft.MsgVote: "request_vote", raft.MsgPreVote: "request_prevote", raft.MsgApp: "append_sent",
 	raft.MsgHeartbeat: "heartbeat_sent", raft.MsgSnap: "snapshot_sent",
 }
 
-// SentName is the name under which the sending of m is counted; an append without entries has none.
+// SentName returns the name by which predicates count the sending of m, or "" if it is not counted. A MsgApp without
+// entries is not counted.
 func SentName(m *transport.Message) string {
 	if int(m.Type) >= len(sentNames) || m.Type == raft.MsgApp && len(m.Entries) == 0 {
 		return ""

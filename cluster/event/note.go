@@ -6,68 +6,67 @@ import (
 	"etcdscope/raft"
 )
 
-// Note is what came of an event beside its kind and its numbers, and what the decision saw. It is a code: package i18n
-// has the words. An error or a refusal is no note but Event.Err.
+// Note is an additional outcome of an event, as a code with parameters that package i18n turns into text. Errors are
+// reported in Event.Err instead.
 type Note struct {
 	Code   NoteCode
-	Member raft.ID // the member that it is about
-	N      int64   // how many, or which
-	Text   string  // names of files, or an error of the Go code below
+	Member raft.ID // member that the note refers to
+	N      int64   // count or identifier, depending on Code
+	Text   string  // file names or an underlying error, depending on Code
 }
 
-// NoteCode says what a note is about.
+// NoteCode is the kind of a Note.
 type NoteCode uint8
 
-// The notes, in the order of the alphabet behind the first; newer ones stand at the end. Numbers are part of event
-// hashes: append, never renumber.
+// The note codes. The values are part of event hashes: append new ones and never renumber.
 const (
-	NoNote                 NoteCode = iota
-	AlarmRaised                     // N: the alarm, Member: the member that it is about
-	AlarmDisarmed                   // likewise
-	RequestRetried                  // a client repeats its request
-	ConfirmingLeadership            // a leader that was away asks whether it still leads
-	AuthChanged                     // N: the revision of users and roles
-	KeepAliveExpired                // it knows by its own clock that its lease is over
-	CompactionDone                  //
-	DefragNoSpace                   // Err: the disk has no room for the copy of a defragmentation; the file stays
-	LessorPromoted                  // N: how many leases the new leader counts the time of
-	DefragStarted                   // the store is locked
-	DefragDone                      // the copy is in the place of the file
-	FilesChanged                    // Text: the files that were written or removed
-	ForwardedToLeader               // to the leader, which decides
-	HashMismatch                    // Member: the one with the other hash
-	IndexAlreadyCommitted           // the file had the consistent index of these changes before them
-	IndexAheadOfData                // the file has the newest consistent index, and not yet what its entry did
-	LinkCut                         // the message was lost so
-	LinkLossy                       // likewise
-	LeadershipUnconfirmed           // whether it leads: the member that asked will ask again
-	AttributesPublished             // a member that was added tells its name
-	ReceiverDown                    // the message was lost so
-	WrongAddress                    // the message went to another address
-	RevokeSkipped                   // it leads no more
-	PartialCommit                   // keys and consistent index are still missing in the file
-	SnapshotArrived                 //
-	SnapshotStreamFailed            // its stream broke
-	StartedEmpty                    // Member has run before, but its disk has nothing
-	Unreachable                     // the peer does not take the connection
-	EntryUndecodable                // Text: why an entry cannot be read
-	WaitingForDefrag                // the request does
-	WaitingForDisk                  // the tick waits: a member that saves does nothing else
-	WaitingForLeader                // likewise
-	WaitingForToken                 // likewise: the token is not known here yet
-	WallClockSet                    // the time of a machine was set, which nothing looks at
-	WatcherUnsynced                 // no progress is told to a watcher that has not been given everything
-	WatchCreated                    //
-	ReachabilityUnknown             // it is not known whether any run leads to the logs of a scene
-	NewClusterBootstrapped          // Member begins another cluster: its disk is empty, and it was given another token
-	TokenIgnored                    // Member goes on in the cluster that its disk names, whatever token it was given
-	WALTailRepaired                 // Member removed the half-written end of its log
-	WaitingForReady                 // the request does, until the member serves clients
-	ReadinessPending                // a member that has started asks how far it must apply before it serves clients
-	NumNoteCodes           = iota   // how many there are
+	NoNote               NoteCode = iota
+	AlarmRaised                   // alarm N was raised for Member
+	AlarmDisarmed                 // alarm N was deactivated for Member
+	RequestRetried                // the client resent its request
+	ConfirmingLeadership          // a leader that was inactive checks with a quorum before revoking leases
+	AuthChanged                   // users or roles changed; N is the new auth revision
+	KeepAliveExpired              // the client concluded from its own clock that its lease has expired
+	CompactionDone
+	DefragNoSpace         // the disk has no space for the defragmented copy, so the old file stays
+	LessorPromoted        // a new leader started tracking the expiry of N leases
+	DefragStarted         // the store is locked for defragmentation
+	DefragDone            // the defragmented copy replaced the backend file
+	FilesChanged          // Text lists the files that were written or deleted
+	ForwardedToLeader     // the request was forwarded to the leader
+	HashMismatch          // the hash of Member's store differs
+	IndexAlreadyCommitted // the consistent index was committed before the changes that it covers
+	IndexAheadOfData      // the backend has the latest consistent index but not yet its changes
+	LinkCut               // the message was dropped by a cut link
+	LinkLossy             // the message was dropped by a lossy link
+	LeadershipUnconfirmed // the member is not sure that it is the leader; the requester will retry
+	AttributesPublished   // a newly added member published its name and client URLs
+	ReceiverDown          // the message was dropped because its receiver is down
+	WrongAddress          // the message was sent to the wrong peer URL
+	RevokeSkipped         // the member is no longer the leader, so it does not revoke the leases
+	PartialCommit         // the backend commit did not yet include the keys and consistent index
+	SnapshotArrived
+	SnapshotStreamFailed // the transfer of a snapshot failed
+	StartedEmpty         // Member has run before, but started with an empty data directory
+	Unreachable          // the peer refused the connection
+	EntryUndecodable     // an entry cannot be decoded; Text is the error
+	WaitingForDefrag     // the request waits for a defragmentation to finish
+	WaitingForDisk       // the tick is delayed because the member is blocked on its WAL
+	WaitingForLeader     // the request waits until there is a leader
+	WaitingForToken      // the request waits until the member has applied its auth token
+	WallClockSet         // the time of day was changed, which has no effect
+	WatcherUnsynced      // no progress notification is sent because the watcher is not caught up
+	WatchCreated
+	ReachabilityUnknown           // the initial state was not proved to be reachable
+	NewClusterBootstrapped        // Member had no data and a different token, so it started a new cluster
+	TokenIgnored                  // Member ignored its token because its data directory is initialized
+	WALTailRepaired               // Member truncated a torn record at the end of its WAL
+	WaitingForReady               // the request waits until the member is ready to serve clients
+	ReadinessPending              // a starting member asked how far it must apply before serving clients
+	NumNoteCodes           = iota // number of codes
 )
 
-// noteNames are the names of the codes: predicates look for them, and events as JSON have them.
+// noteNames holds the names of the codes. They appear in predicates and JSON output, so they must not change.
 var noteNames = [NumNoteCodes]string{
 	AlarmRaised: "alarm_raised", AlarmDisarmed: "alarm_taken_back", RequestRetried: "asks_again",
 	ConfirmingLeadership: "asks_majority", AuthChanged: "auth_changed", KeepAliveExpired: "client_gives_up",
@@ -85,7 +84,7 @@ var noteNames = [NumNoteCodes]string{
 	WaitingForReady: "waits_for_start", ReadinessPending: "serves_soon",
 }
 
-// String is the name of the code, such as "link_cut".
+// String returns the name of the code, such as "link_cut".
 func (c NoteCode) String() string {
 	if int(c) < len(noteNames) {
 		return noteNames[c]
@@ -93,7 +92,7 @@ func (c NoteCode) String() string {
 	return "?"
 }
 
-// String is the note for Go programmers and predicates; empty when there is none.
+// String returns the code's name followed by its text or member, as predicates see it. It returns "" for NoNote.
 func (n Note) String() string {
 	switch {
 	case n.Code == NoNote:
@@ -106,7 +105,7 @@ func (n Note) String() string {
 	return n.Code.String()
 }
 
-// ChangesAlarm says whether an alarm was raised or taken back in e.
+// ChangesAlarm reports whether e raised or disarmed an alarm.
 func (e *Event) ChangesAlarm() bool {
 	return e.Note.Code == AlarmRaised || e.Note.Code == AlarmDisarmed
 }

@@ -4,8 +4,8 @@ import (
 	"etcdscope/raft"
 )
 
-// Numbers are the numbers of an event by names that all kinds share, for hashes, for JSON, and for predicates and
-// sentences that name them; 0 where an event has none.
+// Numbers is the numeric content of any Payload in one uniform shape, for hashing, JSON output, predicates and
+// messages. Fields that a payload does not have are 0.
 type Numbers struct {
 	Term            raft.Term
 	Index, Snapshot raft.Index
@@ -15,12 +15,12 @@ type Numbers struct {
 	Hash, Auth      uint64
 }
 
-// Numbers returns the numbers of e.
+// Numbers returns the numeric content of e's payload.
 func (e *Event) Numbers() (n Numbers) {
 	if p, ok := e.Payload.(interface{ numbers() Numbers }); ok {
 		n = p.numbers()
 	}
-	for i := range e.Changes { // a restore begins with a revision
+	for i := range e.Changes { // only a restore has a revision
 		n.Rev += e.Changes[i].Rev
 	}
 	return n

@@ -5,86 +5,85 @@ import (
 	"etcdscope/raft"
 )
 
-// Payload is what an event tells beyond the fields that all events share: one of the types of this file or the Command
-// that was given, and nil for most. It belongs to one event, and is as immutable.
+// Payload is the data specific to a kind of event: one of the types in this file, or a *control.Command. It is
+// immutable.
 type Payload interface{ IsPayload() }
 
-// WALSave is what a write put into the WAL. It is in the page cache, and not yet durable.
+// WALSave describes a write to the WAL. The data is in the page cache and not yet durable.
 type WALSave struct {
-	Term      raft.Term  // of the newest entry; without entries, that of the member
-	PrevIndex raft.Index // the entries begin behind this one
-	Last      raft.Index // and end with this one; 0: there are none
-	Snapshot  raft.Index // the WAL says from now on that the log begins behind it; 0: as before
+	Term      raft.Term  // term of the last entry, or the member's term if there are no entries
+	PrevIndex raft.Index // index of the entry that precedes those written
+	Last      raft.Index // index of the last entry written, or 0 if there are none
+	Snapshot  raft.Index // index of the snapshot recorded by this write, or 0
 }
 
-// SyncedIndex is the newest entry among what an fsync makes durable; 0: there is none.
+// SyncedIndex is the index of the last entry that an fsync makes durable, or 0 if it covers no entries.
 type SyncedIndex raft.Index
 
-// Applied is the entry that a member applied, and its store behind that.
+// Applied describes an applied entry and the state of the store after it.
 type Applied struct {
 	Term           raft.Term
-	Index          raft.Index // 0: a member ended leases without the log
-	N              int        // keys that changed, and leases that ended without the log
+	Index          raft.Index // 0 if leases were revoked without going through the log
+	N              int        // number of keys changed, plus leases revoked without the log
 	Rev            int64
 	Hash           uint64 // mvcc.Store.Digest
-	Auth           uint64 // auth.Store.Digest; 0 before the first change of users or roles
-	LeasesExpired  bool   // Event.Leases have ended
-	LessorPromoted bool   // the leader began to count the time of leases
+	Auth           uint64 // auth.Store.Digest, or 0 if users and roles have never changed
+	LeasesExpired  bool   // whether the leases in Event.Leases expired
+	LessorPromoted bool   // whether the member, as new leader, started tracking lease expiry
 }
 
-// Snapshot is where in the log a snapshot stands that was received, written or installed.
+// Snapshot identifies a snapshot that was received, saved or installed.
 type Snapshot struct {
 	Term  raft.Term
 	Index raft.Index
-	Rev   int64 // of its database, once that is the member's
+	Rev   int64 // revision of its backend, once installed
 }
 
-// ClientResult is what a client was answered, or what a watch delivered.
+// ClientResult describes a response or a batch of watch events that a client received.
 type ClientResult struct {
 	Rev          int64
-	N            int    // changes that the watch delivered
-	Text         string // Op.Text, or these changes
-	ReadOnly     bool   // the client only reads
-	Serializable bool   // and asked one member and no other
+	N            int    // number of watch events
+	Text         string // summary of the result or the watch events, from package apitext
+	ReadOnly     bool   // whether the request was a read
+	Serializable bool   // whether the read was served from one member's local state
 }
 
-// PeerStatus is what a member heard of a peer to which it had sent something.
+// PeerStatus is a report to a member about a message that it sent to Peer.
 type PeerStatus struct {
 	Peer     raft.ID
-	Snapshot raft.Index // that it had sent; 0: another message
+	Snapshot raft.Index // index of the snapshot in the message, or 0 for other messages
 }
 
-// Revision is the revision that members speak of: one where they compare their keys, up to which they compact, or which
-// a client shall hear.
+// Revision is the revision of a corruption check, a compaction or a progress notification.
 type Revision struct {
 	Rev  int64
-	Hash uint64 // of the member's own keys, if it compares them
-	N    int    // with how many others it could compare them
+	Hash uint64 // hash of the member's own keys, for a corruption check
+	N    int    // number of peers whose hashes could be compared
 }
 
-// Count is how much was done at once: changes of a backend batch, rows of a copy, files that went, leases that were
-// found or proposed, or the parts of a restore that were done before.
+// Count is the size of a step: the changes in a backend commit, rows copied, files purged, leases found or proposed for
+// revocation, or restore steps already completed.
 type Count int
 
-// Command is the command that was given with e, or nil.
+// Command returns the command that e executed, or nil.
 func (e *Event) Command() *control.Command {
 	c, _ := e.Payload.(*control.Command)
 	return c
 }
 
-// WALSave is what e wrote into the WAL; zero: nothing.
+// WALSave returns e's payload if it is a WALSave, and otherwise the zero value.
 func (e *Event) WALSave() WALSave { return payload[WALSave](e) }
 
-// Applied is what e applied; zero: nothing.
+// Applied returns e's payload if it is an Applied, and otherwise the zero value.
 func (e *Event) Applied() Applied { return payload[Applied](e) }
 
-// Snapshot is the snapshot that e is about; zero: none.
+// Snapshot returns e's payload if it is a Snapshot, and otherwise the zero value.
 func (e *Event) Snapshot() Snapshot { return payload[Snapshot](e) }
 
-// ClientResult is what a client heard in e; zero: nothing.
+// ClientResult returns e's payload if it is a ClientResult, and otherwise the zero value.
 func (e *Event) ClientResult() ClientResult { return payload[ClientResult](e) }
 
-// payload is what e tells if that is a T, and else the zero value.
+// payload returns e's payload if it is a *T, and otherwise the zero value.
 func payload[T any](e *Event) (t T) {
 	if what, is := any(e.Payload).(*T); is {
 		t = *what

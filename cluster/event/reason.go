@@ -9,10 +9,10 @@ import (
 	"etcdscope/raft"
 )
 
-// diskErrorRule is the rule by which a member stops when its disk fails.
+// diskErrorRule is the rule that makes a member stop on a disk error.
 var diskErrorRule = raft.Rule{ID: config.StopOnFsyncError, Source: config.DiskRules[0].Source}
 
-// kindRules are the rules that an event follows when no fact in it tells a better one.
+// kindRules holds the default rule for each kind of event.
 var kindRules = [...]raft.Rule{
 	Tick:             {ID: "tick", Source: "etcd --heartbeat-interval"},
 	Deliver:          {ID: "network", Source: "Raft §5.1"},
@@ -53,13 +53,14 @@ var kindRules = [...]raft.Rule{
 	RequestTimeout:   {ID: "request-timeout", Source: "etcd ServerConfig.ReqTimeout"},
 }
 
-// What answers to reads follow, which no entry of the log has to wait for.
+// The rules for responses to reads, which do not go through the log.
 var (
 	readRule         = raft.Rule{ID: "read-after-apply", Source: "etcd linearizableReadNotify"}
 	serializableRule = raft.Rule{ID: "read-serializable", Source: "etcd API guarantees"}
 )
 
-// Reason is the rule that e followed: the one that Note speaks of, that of its most salient fact, or that of its kind.
+// Reason returns the ID and source of the rule that best explains e. In order of preference, that is the rule behind
+// its error or note, its lock transition, its most important trace event, or its kind.
 func (e *Event) Reason() (rule, source string) {
 	if r := e.errorRule(); r != nil {
 		return r.Name, r.Source
@@ -82,7 +83,7 @@ func (e *Event) Reason() (rule, source string) {
 	return best.ID, best.Source
 }
 
-// PrimaryTrace are the facts of e that matter most. Bookkeeping never does: then there are none.
+// PrimaryTrace returns those of e's trace events that have the highest level. It never returns ones at LevelBytes.
 func (e *Event) PrimaryTrace() (trace []*raft.TraceEvent) {
 	level := LevelProtocol
 	for i := range e.Trace {
@@ -97,7 +98,7 @@ func (e *Event) PrimaryTrace() (trace []*raft.TraceEvent) {
 	return trace
 }
 
-// ErrorRules are the rules that speak through an event's error.
+// ErrorRules maps error messages to the rules that cause them.
 var ErrorRules = map[string]string{
 	apierr.ErrNotEnoughStartedMembers.Error(): config.RuleStrictReconfig,
 	apierr.ErrUnhealthy.Error():               config.RuleStrictReconfig,
@@ -113,7 +114,7 @@ var ErrorRules = map[string]string{
 	auth.ErrAuthOldRevision.Error(): config.RuleAuthAtApply,
 }
 
-// noteRules are the rules that speak through an event's note.
+// noteRules maps note codes to the rules that cause them.
 var noteRules = map[NoteCode]string{
 	RevokeSkipped:         config.RuleRevokeByLeader,
 	ConfirmingLeadership:  config.RuleRevokeByLeader,
@@ -123,12 +124,12 @@ var noteRules = map[NoteCode]string{
 	PartialCommit:         "one-transaction-in-file",
 }
 
-// permissionErrors are what an entry is refused with for want of rights.
+// permissionErrors holds the errors for an entry that fails authorization when it is applied.
 var permissionErrors = map[string]bool{
 	auth.ErrPermissionDenied.Error(): true, auth.ErrUserEmpty.Error(): true,
 }
 
-// errorRule is the rule that an event's error or note speaks of, or nil.
+// errorRule returns the rule that caused e's error or note, or nil.
 func (e *Event) errorRule() *config.Rule {
 	name := cmp.Or(ErrorRules[e.Err], noteRules[e.Note.Code])
 	switch {
@@ -142,7 +143,7 @@ func (e *Event) errorRule() *config.Rule {
 	return config.RuleNamed(name)
 }
 
-// lockRule is the rule by which an event matters for a lock or an election, or nil.
+// lockRule returns the rule that caused e's lock transition, or nil.
 func (e *Event) lockRule() *config.Rule {
 	if e.Lock == nil || e.Lock.Rule == "" {
 		return nil

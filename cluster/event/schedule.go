@@ -6,24 +6,24 @@ import (
 	"etcdscope/raft"
 )
 
-// Task is what a server has to do when its time comes. Which fields count depends on Kind.
+// Task is a unit of work that is scheduled for later. Kind determines which fields are used.
 type Task struct {
 	Kind       Kind
-	From       raft.ID // of what one server asks another or itself
+	From       raft.ID // member that sent a peer request or response, or forwarded a client request
 	Msg        *transport.Message
 	Op         api.OpID
-	Request    *api.Request // of a question about it
+	Request    *api.Request // client request that the task concerns
 	Response   *api.Response
-	Generation uint64 // of plans that replace each other: the one that this is
-	Late       bool   // of Tick: it fell due while the server saved a Ready
-	Arrived    bool   // of PeerReport: the receiver has the message
+	Generation uint64 // distinguishes a rescheduled task from the one it supersedes
+	Late       bool   // for Tick: it became due while the member was persisting a Ready
+	Arrived    bool   // for PeerReport: the message was delivered
 	Cause      uint64
 }
 
-// ScheduledEvent is something that will happen: a member's work, a client's turn, or a message that arrives.
+// ScheduledEvent is an entry in the simulator's event queue: a member's task, a client's action or a message delivery.
 type ScheduledEvent struct {
 	Task
 	Member      raft.ID
-	Incarnation uint32 // the member's incarnation that this belongs to; any other makes it stale
+	Incarnation uint32 // incarnation of Member; the entry is stale once the member restarts
 	Delivery    transport.Delivery
 }

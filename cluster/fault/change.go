@@ -5,94 +5,94 @@ import (
 	"etcdscope/raft"
 )
 
-// Change is to the world what raft.TraceEvent is to a member: what a command did to machines, links, disks, rules or clients.
-// Code that explains, judges, counts or draws reads changes, never the order that brought them; what a client asks for
-// has Traits. A kill is one change, even if it meets several members, or if they were down before.
+// Change records the effect of a command on members, links, disks, rules or clients. Narration, invariant checks,
+// statistics and rendering use changes rather than the command itself, so that they need not know every command. A
+// command that affects several members makes one Change.
 type Change struct {
 	Kind                   Kind
-	Members                []raft.ID          // whose machines, disks or clocks, in the order in which they were named
-	transport.LinkSelector                    // which links; none: all of Members, or of everybody
-	Types                  []raft.MessageType // of Held and MessageLost: only these
-	Client                 int                // of ClientPaused and ClientResumed
-	Rule                   string             // of RuleOff and RuleOn
-	Disk                   DiskVerb           // of DiskFaulty: how
-	Jump                   bool               // of ClockChanged: it shows another time and runs as before
-	ForceNewCluster        bool               // of Started: as a cluster of its own
-	ReplacedData           bool               // of Started: on other files than the member had left
-	Rev                    int64              // of Restored: the revision that the data begins with
-	Bump                   int64              // of Restored: how far the revision jumped
-	Divergent              bool               // of Restored: members were given different data
+	Members                []raft.ID          // affected members, in the order given
+	transport.LinkSelector                    // affected links; if zero, all links of Members, or all links
+	Types                  []raft.MessageType // message types that are Held or dropped; empty for all
+	Client                 int                // client that was paused or resumed
+	Rule                   string             // rule that was turned off or on
+	Disk                   DiskVerb           // kind of fault, for DiskFaulty
+	Jump                   bool               // for ClockChanged: the time of day was set, not the rate
+	ForceNewCluster        bool               // for Started: --force-new-cluster was given
+	ReplacedData           bool               // for Started: the data directory was replaced
+	Rev                    int64              // for Restored: the initial revision
+	Bump                   int64              // for Restored: the amount added to the revision
+	Divergent              bool               // for Restored: members got different snapshots
 	Type                   *Type              // fault that was Injected or Cleared
 	Arg                    int64              // argument of an Injected fault
 }
 
-// Kind is a way to change the world.
+// Kind is the kind of a Change.
 type Kind uint8
 
-// The kinds. They are no part of any hash: a new one may stand anywhere.
+// The kinds of changes. The values are not hashed, so they may be reordered.
 const (
-	Killed            Kind = iota + 1 // Members lost their memory, and no file
-	PowerLost                         // Members lost what their disks had not stored, too
-	Started                           // Members start from their disks; those that ran were killed before
-	Paused                            // Members stopped working; their clocks did not
-	Resumed                           // they went on
-	TimersChanged                     // election timers run out at another time
+	Killed            Kind = iota + 1 // Members were killed; their files are intact
+	PowerLost                         // Members lost power, and with it any unsynced data
+	Started                           // Members were started, after being killed if they were running
+	Paused                            // Members were paused; their clocks keep running
+	Resumed                           // Members were resumed
+	TimersChanged                     // election timers were changed
 	Partitioned                       // links were cut
-	Healed                            // links are as good as new, and what they held back leaves
-	Delayed                           // a link needs longer
-	Lossy                             // links lose some messages
-	Held                              // messages wait until they are released
-	Released                          // they leave
-	MessageDropped                    // messages on their way were lost
-	MessageDuplicated                 // they arrive once more
-	DiskFaulty                        // something is wrong with the disks of Members, or will be
-	DiskRepaired                      // nothing is wrong with them any more
-	DiskSlowed                        // their fsync needs another time
-	Wiped                             // the files of Members are gone
-	ClockChanged                      // the clocks of Members run faster or slower, or jumped
-	RuleOff                           // members ignore Rule from now on
-	RuleOn                            // members follow Rule again
-	PresetApplied                     // a preset says which rules are on
-	LeaseReadsEnabled                 // leaders answer reads without asking a majority
-	ClientPaused                      // Client stopped working
-	ClientResumed                     // it went on
-	StreamCanceled                    // Client ended what it had begun, such as a watch
-	Restored                          // another cluster began with the data of a snapshot
-	Reinitialized                     // another world began, with logs that the user wrote
+	Healed                            // links were reset, and held messages released
+	Delayed                           // links were given extra latency
+	Lossy                             // links were given a loss rate
+	Held                              // messages are being held back
+	Released                          // held messages were released
+	MessageDropped                    // messages in flight were dropped
+	MessageDuplicated                 // messages in flight were duplicated
+	DiskFaulty                        // a disk fault was injected on Members
+	DiskRepaired                      // disk faults of Members were cleared
+	DiskSlowed                        // the fsync latency of Members was changed
+	Wiped                             // the data directories of Members were deleted
+	ClockChanged                      // the clock rate or time of day of Members was changed
+	RuleOff                           // Rule was disabled
+	RuleOn                            // Rule was enabled
+	PresetApplied                     // the rules were set from a preset
+	LeaseReadsEnabled                 // leaders now serve reads from their lease, without a quorum check
+	ClientPaused                      // Client was paused
+	ClientResumed                     // Client was resumed
+	StreamCanceled                    // Client canceled a watch or another stream
+	Restored                          // the cluster was restored from a snapshot
+	Reinitialized                     // the simulation restarted from logs given by the user
 	Injected                          // a generic fault was injected
 	Cleared                           // a generic fault was cleared
 	numKinds
 )
 
-// kindTraits say what a change counts as. The kinds that are not here count as nothing.
+// kindTraits classifies each kind of change. Kinds that are not listed have neither property.
 var kindTraits = [numKinds]struct {
-	fault bool // it counts towards the faults that a lesson allows
-	chart bool // the chart of requests shows it: it disturbed them, or ended a disturbance
+	fault           bool // see IsFault
+	affectsRequests bool // see AffectsRequests
 }{
-	Killed:            {fault: true, chart: true},
-	PowerLost:         {fault: true, chart: true},
-	Started:           {chart: true},
-	Paused:            {fault: true, chart: true},
-	Resumed:           {chart: true},
-	Partitioned:       {fault: true, chart: true},
-	Healed:            {chart: true},
-	Delayed:           {fault: true, chart: true},
-	Lossy:             {fault: true, chart: true},
-	Held:              {fault: true, chart: true},
-	Released:          {chart: true},
-	MessageDropped:    {fault: true, chart: true},
+	Killed:            {fault: true, affectsRequests: true},
+	PowerLost:         {fault: true, affectsRequests: true},
+	Started:           {affectsRequests: true},
+	Paused:            {fault: true, affectsRequests: true},
+	Resumed:           {affectsRequests: true},
+	Partitioned:       {fault: true, affectsRequests: true},
+	Healed:            {affectsRequests: true},
+	Delayed:           {fault: true, affectsRequests: true},
+	Lossy:             {fault: true, affectsRequests: true},
+	Held:              {fault: true, affectsRequests: true},
+	Released:          {affectsRequests: true},
+	MessageDropped:    {fault: true, affectsRequests: true},
 	MessageDuplicated: {fault: true},
-	DiskFaulty:        {fault: true, chart: true},
-	DiskRepaired:      {fault: true, chart: true}, // a repair counts, too: it interferes with a disk
-	DiskSlowed:        {fault: true, chart: true},
+	DiskFaulty:        {fault: true, affectsRequests: true},
+	DiskRepaired:      {fault: true, affectsRequests: true}, // a repair also interferes with the disk
+	DiskSlowed:        {fault: true, affectsRequests: true},
 	Wiped:             {fault: true},
 	ClientPaused:      {fault: true},
-	Injected:          {fault: true, chart: true},
-	Cleared:           {chart: true},
+	Injected:          {fault: true, affectsRequests: true},
+	Cleared:           {affectsRequests: true},
 }
 
-// IsFault says whether a change counts towards the faults that a lesson allows.
+// IsFault reports whether the change counts towards a lesson's limit on faults.
 func (k Kind) IsFault() bool { return kindTraits[k].fault }
 
-// AffectsRequests says whether a change disturbed requests, or ended a disturbance.
-func (k Kind) AffectsRequests() bool { return kindTraits[k].chart }
+// AffectsRequests reports whether the change starts or ends a disruption of client requests.
+func (k Kind) AffectsRequests() bool { return kindTraits[k].affectsRequests }

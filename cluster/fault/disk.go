@@ -1,24 +1,25 @@
 package fault
 
-// DiskVerb is what a command does to a disk.
+// DiskVerb is the operation of a "disk" command.
 type DiskVerb uint8
 
-// What can go wrong with a disk; etcd's answer to an error is to stop.
+// The disk operations. Like etcd, a member stops when a write or an fsync returns an error.
 const (
-	DiskFill       DiskVerb = iota + 1 // N more bytes fit: what goes beyond is cut short with ENOSPC
-	DiskFsyncError                     // the next fsync says EIO, and no later one tries the bytes again
-	DiskLoseFsync                      // an fsync says that it is done and keeps nothing
-	DiskTear                           // the next power cut spares N sectors (db: pages) of the last write; -1 is half
-	DiskMisdirect                      // the next write lands at offset N
-	DiskFlip                           // bit Bit of the byte at offset N flips
-	DiskRepair                         // what was wrong is right again; what was damaged stays so
+	DiskFill       DiskVerb = iota + 1 // leave N bytes free; a longer write is cut short with ENOSPC
+	DiskFsyncError                     // fail the next fsync with EIO; later ones do not retry its data
+	DiskLoseFsync                      // make fsync report success without persisting anything
+	// DiskTear makes the next power loss keep only N sectors (or db pages) of the last write; -1 keeps half.
+	DiskTear
+	DiskMisdirect // redirect the next write to offset N
+	DiskFlip      // flip bit Bit of the byte at offset N
+	DiskRepair    // clear the faults; damaged data stays damaged
 )
 
-// DiskSpec says what happens to a file of a disk. Which fields count depends on Verb.
+// DiskSpec holds the arguments of a "disk" command. Verb determines which fields are used.
 type DiskSpec struct {
 	Verb      DiskVerb
-	File      string // "wal", "snap", "db" or a file's name; empty is all of them
+	File      string // "wal", "snap", "db" or a file name; empty for all files
 	N         int64
 	Bit       uint8
-	Persisted bool // of DiskFsyncError: the bytes reached the platter all the same
+	Persisted bool // for DiskFsyncError: the data reaches stable storage despite the error
 }

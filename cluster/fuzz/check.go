@@ -12,44 +12,45 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// Failure is a promise that a run has broken: of an invariant or of this package.
+// Failure is a violation of an invariant, or of one of this package's own checks.
 type Failure struct {
 	invariant.Violation
-	Counterexample Run // what led to it, for etcdscope run
-	Consumed       int // as many of the run that was judged
-	OriginalNodes  int // of the run of the seed
+	Counterexample Run // commands that lead to the violation
+	Consumed       int // number of lines of the checked run that had been read
+	OriginalNodes  int // cluster size before shrinking
 }
 
-// Result is what a run has shown.
+// Result is the result of checking one run.
 type Result struct {
 	Seed     uint64
-	Failures []Failure // what nothing excuses
+	Failures []Failure // violations that no Exemption covers
 	Exempted []Failure
 	Coverage
 }
 
-// Failed says whether a run broke a promise.
+// Failed reports whether the run has a failure with the given name.
 func (v *Result) Failed(name string) bool {
 	return slices.ContainsFunc(v.Failures, func(b Failure) bool { return b.Name == name })
 }
 
-// checker is a run that is judged.
+// checker holds the state of a run that is being checked.
 type checker struct {
 	*harness
 	Result
-	faultHistory   // what went wrong in it
+	faultHistory
 	violationsSeen int
 	now            clock.Time
 	middle         position
-	waited         int    // ticks of the last wait
-	linesRun       int    // lines of the run
-	stopAt         string // the promise whose end ends the trial; "": it goes on to its end
+	waited         int    // length of the last wait, in ticks
+	linesRun       int    // number of lines of the run executed so far
+	stopAt         string // name of the failure that ends the check early, or ""
 }
 
-// position is a place in the history of a run, to be found again.
+// position identifies a point in a run's history, with the event and state hashes at that point.
 type position struct{ pos, events, state uint64 }
 
-// maxEventsPerLine is how many events a line may take; most take a thousandth of it.
+// maxEventsPerLine is the number of events after which a line is considered not to terminate. Most lines take about
+// 100.
 const maxEventsPerLine = 100_000
 
 // Check executes the run, repairs all faults, and checks that the cluster recovers and that its history can be replayed.
@@ -57,8 +58,7 @@ const maxEventsPerLine = 100_000
 // run, for example because the real disk is full.
 func (r *Run) Check(dir string) (*Result, error) { return r.CheckUntil(dir, "") }
 
-// CheckUntil plays a run to its end, lets all faults stop and lets the cluster recover. It ends early when the promise want
-// is broken. dir is where its files may be; "" leaves that to the system.
+// CheckUntil is like Check, but returns as soon as there is a failure named stopAt.
 func (r *Run) CheckUntil(dir, stopAt string) (v *Result, err error) {
 	t := &checker{stopAt: stopAt}
 	t.Seed = r.Config.Seed
@@ -66,7 +66,7 @@ func (r *Run) CheckUntil(dir, stopAt string) (v *Result, err error) {
 		return nil, err
 	}
 	defer func() {
-		if p := recover(); p != nil { // inside of an event the session catches it
+		if p := recover(); p != nil { // the session recovers from panics inside events itself
 			t.fail("panic", invariant.Violation{Breach: invariant.Panicked, Text: fmt.Sprint(p)})
 			v = &t.Result
 		}
@@ -78,7 +78,7 @@ func (r *Run) CheckUntil(dir, stopAt string) (v *Result, err error) {
 			t.middle = t.position()
 		}
 		t.linesRun++
-		if _ = t.exec(line); t.halted() { // what is refused is left out
+		if _ = t.exec(line); t.halted() { // rejected lines are skipped
 			return &t.Result, nil
 		}
 	}
@@ -88,13 +88,13 @@ func (r *Run) CheckUntil(dir, stopAt string) (v *Result, err error) {
 	return &t.Result, nil
 }
 
-// halted says that there is no use in going on.
+// halted reports whether the check should end early.
 func (t *checker) halted() bool {
 	endless := slices.ContainsFunc(t.Exempted, func(b Failure) bool { return b.Name == "ends" })
 	return t.Failed("panic") || t.Failed("ends") || endless || t.Failed(t.stopAt)
 }
 
-// fail takes a broken promise down, and whether something excuses it.
+// fail records a violation, as exempted if an exemption applies.
 func (t *checker) fail(name string, how invariant.Violation) {
 	how.Name = name
 	run := Run{t.Config(), slices.Clone(t.accepted)}
@@ -102,12 +102,12 @@ func (t *checker) fail(name string, how invariant.Violation) {
 	switch {
 	case t.exempt(name):
 		t.Exempted = append(t.Exempted, b)
-	case !t.Failed(name): // the first time says enough
+	case !t.Failed(name): // keep only the first failure of each name
 		t.Failures = append(t.Failures, b)
 	}
 }
 
-// exec carries out a line and looks at what it brought.
+// exec executes one line and checks the events that it produced.
 func (t *checker) exec(line string) error {
 	before, pos := t.View(), t.Pos()
 	call, err := t.runLine(line)
@@ -123,7 +123,7 @@ func (t *checker) exec(line string) error {
 	return nil
 }
 
-// collectViolations takes over what the invariants found.
+// collectViolations records the invariant violations found since the last call.
 func (t *checker) collectViolations() {
 	all := t.Violations()
 	for _, v := range all[min(t.violationsSeen, len(all)):] {
@@ -132,7 +132,7 @@ func (t *checker) collectViolations() {
 	t.violationsSeen = len(all)
 }
 
-// scanEvents looks at what has happened behind an event.
+// scanEvents checks that time is monotonic in the events that follow after, and records their faults and effects.
 func (t *checker) scanEvents(after uint64, before *state.View) {
 	for id := after + 1; id <= t.Pos(); id++ {
 		e := t.Event(id)
@@ -152,7 +152,8 @@ func (t *harness) position() position { return positionOf(t.Session) }
 
 func positionOf(s *session.Session) position { return position{s.Pos(), s.EventHash(), s.StateHash()} }
 
-// checkReplay goes back to the middle of the run and to its end again, and loads what it saves.
+// checkReplay checks that seeking to the middle and back to the end, and saving and loading the session, reproduce the
+// same hashes.
 func (t *checker) checkReplay(dir string) {
 	end := t.position()
 	for _, m := range []position{t.middle, end} {

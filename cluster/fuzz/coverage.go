@@ -11,13 +11,13 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// Coverage counts what runs did: a check that never does a thing says nothing about it.
+// Coverage counts what the runs exercised, to reveal what a search has not tested.
 type Coverage struct {
-	Commands map[string]int // how often each was accepted
-	Effects  map[string]int // how often each fault acted
+	Commands map[string]int // number of times each command was accepted
+	Effects  map[string]int // number of times each of FaultEffects was observed
 }
 
-// Add takes over what another one has counted.
+// Add adds the counts of o to t.
 func (t *Coverage) Add(o *Coverage) {
 	for name, n := range o.Commands { // order: sums commute
 		count(&t.Commands, name, n)
@@ -27,14 +27,14 @@ func (t *Coverage) Add(o *Coverage) {
 	}
 }
 
-// sessionGroups are the groups of commands that act on the recording and not on the world.
+// sessionGroups holds the groups of commands that act on the session rather than the cluster.
 var sessionGroups = []string{"time", "session", "audience"}
 
-// excluded are commands that no run gives: rules are off only on request, and what only real programs ask is tried by
-// real programs, in the tests of cluster/grpcserver.
+// excluded holds the commands that runs never contain. Rules are disabled only on request, and the commands of external
+// clients are tested in package grpcserver.
 var excluded = []string{"rule", "rules", "call", "outside"}
 
-// Commands lists the other commands that act on the world.
+// Commands returns the names of the commands that generated runs should cover.
 func Commands() (names []string) {
 	for _, s := range command.Specs() {
 		if !slices.Contains(sessionGroups, s.Group) && !slices.Contains(excluded, s.Name) {
@@ -44,7 +44,7 @@ func Commands() (names []string) {
 	return names
 }
 
-// detector is how one sees in an event that a fault has done something. before is the world before its line.
+// detector reports whether e shows the effect of a fault. The view is from before the line that produced e.
 type detector func(e *event.Event, before *state.View) bool
 
 func lost(why event.NoteCode) detector {
@@ -52,7 +52,7 @@ func lost(why event.NoteCode) detector {
 }
 
 var effects = []struct {
-	code string // package i18n has the words
+	code string // suffix of the catalog key in package i18n
 	seen detector
 }{
 	{"cut", lost(event.LinkCut)},
@@ -93,17 +93,17 @@ var effects = []struct {
 	{"lease", func(e *event.Event, _ *state.View) bool { return e.Applied().LeasesExpired }},
 }
 
-// hadWALFault says whether the disk of the member that acts had such a fault.
+// hadWALFault reports whether e's member had a disk fault of the given kind that affects its WAL.
 func hadWALFault(e *event.Event, before *state.View, kind disk.FaultKind) bool {
 	if int(e.Member) > len(before.Members) {
-		return false // it joined since
+		return false // the member was added later
 	}
 	return slices.ContainsFunc(before.Members[e.Member-1].Disk.Faults, func(f disk.Fault) bool {
 		return f.Kind == kind && f.File != "db" && f.File != "snap"
 	})
 }
 
-// FaultEffects lists what a fault can do.
+// FaultEffects returns the names of the fault effects that Coverage counts.
 func FaultEffects() (codes []string) {
 	for _, s := range effects {
 		codes = append(codes, s.code)

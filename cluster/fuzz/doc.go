@@ -1,9 +1,10 @@
-// Package fuzz runs many clusters at once and looks for one that breaks a promise.
+// Package fuzz searches randomized runs for invariant violations.
 //
-// Draw invents a run of a seed as plain lines of the command language, and Judge plays it: anything may fail, then all
-// faults stop and the cluster must recover. A Check does so for many seeds on all cores, and makes the story of what it
-// finds as short as it can.
+// [Generate] derives a [Run], a list of command lines, from a seed. [Run.Check] executes it, repairs all faults and
+// checks that the cluster recovers. [Failure.Minimize] shrinks a failing run to a short counterexample. The package is
+// deterministic and starts no goroutines; cmd/etcdscope/search checks many seeds in parallel.
 //
-// Start reading at scenarios.txt, which is what may happen in a run, then judge.go. What excuses a broken promise
-// stands in excuses.go. The folder rules holds a story for each rule that can be switched off.
+// The workloads and faults are listed in scenarios.txt. Faults outside Raft's fault model, such as a disk that loses
+// synced data, exempt some invariants; see exemptions.go. The rules directory holds a [RuleScenario] for each rule that
+// can be disabled.
 package fuzz

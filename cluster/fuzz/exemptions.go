@@ -11,24 +11,24 @@ import (
 	"etcdscope/raft"
 )
 
-// faultHistory is what went wrong in a run, as far as it can excuse a broken promise or has to be ended.
+// faultHistory records the faults of a run that must be repaired or that can exempt a violation.
 type faultHistory struct {
-	kinds                []fault.Kind // whatever was done to the world
-	damaged              []raft.ID    // members whose disk may have lost what they promised, or half a record
-	silentCorruption     bool         // a disk said that it had stored what it had not
-	fsyncFailed          bool         // an fsync was made to fail
-	leaseReads           bool         // reads trusted a lease
-	revisionsReused      bool         // revisions were given away twice
-	proposalDuplicated   bool         // a request came twice to the leader
-	wiped                []raft.ID    // members whose files were deleted
-	rejoinedWithoutState bool         // one of them came back under its old name
+	kinds                []fault.Kind // kind of every change so far
+	damaged              []raft.ID    // members that may have lost synced data or have a partial record
+	silentCorruption     bool         // whether a disk lost or corrupted data without an error
+	fsyncFailed          bool         // whether an fsync error was injected
+	leaseReads           bool         // whether lease-based reads were enabled
+	revisionsReused      bool         // whether a restore did not bump the revision
+	proposalDuplicated   bool         // whether a MsgProp was duplicated
+	wiped                []raft.ID    // members whose data directories were deleted
+	rejoinedWithoutState bool         // whether a member restarted with wiped, replaced or forced state
 }
 
-// record takes a change down that led to v.
+// record updates the history with a change. The view is from after the change.
 func (f *faultHistory) record(x *fault.Change, v *state.View) {
 	f.kinds = append(f.kinds, x.Kind)
 	switch x.Kind {
-	case fault.Restored: // what was lost does not matter any more, but a bad disk stays one
+	case fault.Restored: // earlier data loss no longer matters, but disk faults persist
 		f.damaged, f.revisionsReused = nil, f.revisionsReused || x.Bump == 0
 		for _, m := range v.Members {
 			if slices.ContainsFunc(m.Disk.Faults, canLoseData) {
@@ -61,27 +61,27 @@ func (f *faultHistory) record(x *fault.Change, v *state.View) {
 	}
 }
 
-// canLoseData says whether a fault can still cost a disk what it was given.
+// canLoseData reports whether a disk fault can still cause the loss of written data.
 func canLoseData(f disk.Fault) bool {
 	return f.Kind == disk.SyncError || f.Kind == disk.LostSync || f.Kind == disk.Misdirect
 }
 
-// Exemption is a fault that may cost promises, whatever the program does. All else must hold.
+// Exemption is a condition outside the fault model under which some invariants cannot be expected to hold. All other
+// invariants must still hold.
 type Exemption struct {
-	Code       string // package i18n has the words
-	Invariants string // names
+	Code       string // suffix of the catalog key in package i18n
+	Invariants string // space-separated names of the exempted invariants
 
 	applies func(*checker) bool
 }
 
-// storageInvariants are the promises that rest on what members have stored.
+// storageInvariants lists the invariants that depend on members keeping the data that they have synced.
 const storageInvariants = "commit_monotonic conf_safety durability durable_quorum election_safety leader_completeness " +
 	"lease_keys " +
 	"lease_lifetime lease_remaining linearizable lock_fencing log_matching raft_contract read_values " +
 	"revision_dense same_conf same_state snapshot_safety state_machine_safety vote_once vote_quorum wal_recovery " +
 	"watch_complete watch_ordered write_once write_rights"
 
-// exemptions is the whole table.
 var exemptions = []Exemption{
 	{"lie", storageInvariants, func(t *checker) bool { return t.silentCorruption }},
 	{"wiped", storageInvariants, func(t *checker) bool { return t.rejoinedWithoutState }},
@@ -101,10 +101,10 @@ var exemptions = []Exemption{
 	{"removal", "recovers", func(t *checker) bool { return t.removalNotLearned() }},
 }
 
-// Exemptions lists which fault excuses which promise, and which dead ends are Raft's own.
+// Exemptions returns all exemptions, including those for states from which Raft itself cannot recover.
 func Exemptions() []Exemption { return slices.Clone(exemptions) }
 
-// exempt says whether the faults of the run so far explain a broken promise.
+// exempt reports whether the faults so far exempt the named invariant.
 func (t *checker) exempt(name string) bool {
 	return slices.ContainsFunc(exemptions, func(x Exemption) bool {
 		return slices.Contains(strings.Fields(x.Invariants), name) && x.applies(t)

@@ -10,18 +10,20 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// Run is a run as text: what it needs to be played again, anywhere.
+// Run is a reproducible run: a configuration and a list of commands.
 type Run struct {
 	Config config.Config
-	Lines  []string // of the command language; #? stands for a message that is on its way then
+	Lines  []string // command lines; "#?" stands for the latest message in flight
 }
 
-// maxNodes is how many members a run begins with at most.
+// maxNodes is the maximum initial cluster size of a generated run.
 const maxNodes = 7
 
-// Generate invents a run of a seed: a pure function of what it is given, whatever the cluster makes of it. nodes 0 leaves
-// the number of members to the seed. What these runs do is compared between versions, so a changed scenario or another
-// use of chance changes what is compared.
+// Generate returns the random run for a seed. It is a pure function of its arguments. If nodes is 0, the seed also
+// determines the cluster size.
+//
+// TestHistories compares these runs across versions, so changing a scenario or the use of random numbers requires
+// recording them again.
 func Generate(seed uint64, profile Profile, nodes int) Run {
 	d := &generator{seed: seed}
 	timing := config.ProfileNames()[d.intn(2)]
@@ -31,7 +33,7 @@ func Generate(seed uint64, profile Profile, nodes int) Run {
 	d.nodes, d.next = nodes, nodes
 	r := Run{Config: config.Config{Seed: seed, Nodes: nodes, Profile: timing}}
 	d.ticksLeft = tickBudget(nodes, timing)
-	if d.intn(6) > 0 { // mostly there is a leader before anything happens
+	if d.intn(6) > 0 { // usually let a leader be elected first
 		r.Lines = append(r.Lines, "run "+strconv.Itoa(25+d.intn(20)))
 	}
 	pending := make([][]string, 3+d.intn(5))
@@ -50,7 +52,7 @@ func Generate(seed uint64, profile Profile, nodes int) Run {
 				r.Lines = append(r.Lines, wait)
 			}
 			if roll == 0 {
-				continue // it is said again
+				continue // repeat the line
 			}
 		}
 		pending[i] = pending[i][1:]
@@ -58,7 +60,8 @@ func Generate(seed uint64, profile Profile, nodes int) Run {
 	return r
 }
 
-// tickBudget is how many ticks a run may last: more members do more in the same time, and a run has to be short.
+// tickBudget returns the number of ticks that a run may spend in long pauses. Larger clusters produce more events per
+// tick, so they get fewer.
 func tickBudget(nodes int, timing string) int {
 	const events = 2500
 	if timing == config.ProfileNames()[0] {
@@ -67,23 +70,23 @@ func tickBudget(nodes int, timing string) int {
 	return events / (5*nodes - 3)
 }
 
-// generator is the source of chance of one run.
+// generator holds the state for generating one run.
 type generator struct {
 	seed, n   uint64
-	nodes     int // at the beginning
-	next      int // the newest member's number
-	ticksLeft int // ticks for long pauses
+	nodes     int // initial cluster size
+	next      int // highest member ID so far
+	ticksLeft int // remaining budget for long pauses
 	scenarios int
 	values    int
 }
 
-// intn draws a number from 0 to n-1.
+// intn returns a pseudo-random number in [0, n).
 func (d *generator) intn(n int) int {
 	d.n++
 	return int(clock.Rand(d.seed, clock.ForRun, 0, 0, d.n) % uint64(n))
 }
 
-// pause draws a line that lets time pass, or none.
+// pause returns a random command that advances time, or "".
 func (d *generator) pause() string {
 	switch d.intn(20) {
 	case 0, 1, 2, 3, 4:
@@ -95,12 +98,12 @@ func (d *generator) pause() string {
 	case 10, 11, 12, 13:
 		return fmt.Sprintf("run %dms", 2+d.intn(40))
 	}
-	ticks := 1 + d.intn(max(d.ticksLeft, 0)/6+1) // an early pause may be longer, and no run ends in haste
+	ticks := 1 + d.intn(max(d.ticksLeft, 0)/6+1) // use a fraction, so that some budget is left for later
 	d.ticksLeft -= ticks
 	return "run " + strconv.Itoa(ticks)
 }
 
-// scenario draws one of the scenarios that a profile has, and its lines.
+// scenario picks a scenario of the profile by weight and returns its expanded lines.
 func (d *generator) scenario(profile Profile) []string {
 	var have []scenario
 	sum := 0
@@ -122,7 +125,7 @@ func (d *generator) scenario(profile Profile) []string {
 	return lines
 }
 
-// choose draws one of each {a|b}, the inner ones first.
+// choose replaces each {a|b} in line with a random alternative, innermost first.
 func (d *generator) choose(line string) string {
 	for {
 		end := strings.IndexByte(line, '}')
@@ -135,7 +138,7 @@ func (d *generator) choose(line string) string {
 	}
 }
 
-// bindings draws the members, clients and tags of a scenario.
+// bindings picks the members, clients and tag that stay fixed within one scenario.
 func (d *generator) bindings() map[string]string {
 	d.scenarios++
 	a, c := d.intn(d.nodes), d.intn(4)
@@ -149,10 +152,10 @@ func (d *generator) bindings() map[string]string {
 
 func memberName(n int) string { return "n" + strconv.Itoa(n) }
 
-// peerURL is where a member listens.
+// peerURL returns the default peer URL of member n.
 func peerURL(n int) string { return fmt.Sprintf("http://10.0.0.%d:2380", n) }
 
-// expand is what stands for $name in a line.
+// expand returns the value of the variable $name.
 func (d *generator) expand(vars map[string]string, name string) string {
 	switch name {
 	case "k":
@@ -178,7 +181,7 @@ func (d *generator) expand(vars map[string]string, name string) string {
 	return vars[name]
 }
 
-// memberSubset draws one or several members.
+// memberSubset returns a random non-empty list of members, separated by commas.
 func (d *generator) memberSubset() string {
 	var who []string
 	for i := range d.nodes {

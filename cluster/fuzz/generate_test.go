@@ -10,8 +10,8 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestGenerate shows a few runs, and a sum over a thousand: what they do is compared between versions, so they
-// must not change by accident.
+// TestGenerate compares a few generated runs, and a checksum of a thousand, with the recorded ones. They are compared
+// across versions, so they must not change by accident.
 func TestGenerate(t *testing.T) {
 	datadriven.RunTest(t, "testdata/generate", func(t *testing.T, d *datadriven.TestData) string {
 		var seed, nodes int
@@ -36,20 +36,20 @@ func TestGenerate(t *testing.T) {
 	})
 }
 
-// TestReplay plays what was accepted of a run once more: nothing is refused and all happens as before.
+// TestReplay executes the accepted lines of a run again. All must be accepted and produce the same history.
 func TestReplay(t *testing.T) {
 	for seed := range effort.Pick[uint64](6, 40, 40) {
 		r := Generate(seed, Chaos, 0)
 		first, err := r.Play()
 		if err != nil {
-			continue // the program failed, which other tests report
+			continue // other tests report panics
 		}
 		again, err := first.Run.Play()
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
 		if len(again.Lines) != len(first.Lines) || again.Hash != first.Hash {
-			t.Fatalf("seed %d: played again it comes out differently\n%s", seed, first.Text())
+			t.Fatalf("seed %d: the replay differs\n%s", seed, first.Text())
 		}
 	}
 }

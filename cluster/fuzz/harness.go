@@ -12,14 +12,14 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// harness is where a run is played.
+// harness executes the lines of a run in a session.
 type harness struct {
 	*session.Session
-	dir      string // for the files that a run writes and reads
+	dir      string // temporary directory for the files that the run writes and reads
 	accepted []string
 }
 
-// newHarness starts the cluster of a run.
+// newHarness starts a session with the run's configuration.
 func (r *Run) newHarness(o session.Options) (*harness, error) {
 	s, err := session.New(r.Config, o)
 	if err != nil {
@@ -34,7 +34,8 @@ func (r *Run) newHarness(o session.Options) (*harness, error) {
 
 func (t *harness) cleanup() error { return errors.Join(t.Close(), os.RemoveAll(t.dir)) }
 
-// runLine carries out a line. A refusal is an error and changes nothing: such as "leader" when there is none.
+// runLine parses and executes a line. A rejected line, such as "crash leader" when there is no leader, returns an error
+// and changes nothing.
 func (t *harness) runLine(line string) (*command.Call, error) {
 	call, err := t.parse(&line)
 	if err != nil || call == nil {
@@ -48,12 +49,12 @@ func (t *harness) runLine(line string) (*command.Call, error) {
 	return call, nil
 }
 
-// parse parses a line. A message that it leaves open becomes the newest one on its way.
+// parse parses a line, after replacing "#?" in it with the ID of the latest message in flight.
 func (t *harness) parse(line *string) (*command.Call, error) {
 	v := t.View()
 	if strings.Contains(*line, "#?") {
 		if len(v.InFlight) == 0 {
-			return nil, errors.New("no message is on its way")
+			return nil, errors.New("no message is in flight")
 		}
 		newest := v.InFlight[len(v.InFlight)-1].ID
 		*line = strings.ReplaceAll(*line, "#?", "#"+strconv.FormatUint(newest, 10))
@@ -61,7 +62,7 @@ func (t *harness) parse(line *string) (*command.Call, error) {
 	return command.Parse(*line, len(v.Members), v.LeaderID())
 }
 
-// localizePaths lets the files of a run be in its own directory.
+// localizePaths redirects the file arguments of c into the harness's directory.
 func (t *harness) localizePaths(c *command.Call) {
 	switch {
 	case c.Command != nil && command.Backup(c.Command) != nil:
@@ -75,7 +76,7 @@ func (t *harness) localizePaths(c *command.Call) {
 	}
 }
 
-// Text is the run as a scenario for etcdscope run.
+// Text returns the run as a script for "etcdscope run".
 func (r *Run) Text() string {
 	c := &r.Config
 	flags := fmt.Sprintf("--nodes %d --seed %d --profile %s", c.Nodes, c.Seed, c.Profile)
@@ -89,7 +90,7 @@ func (r *Run) Text() string {
 	return text
 }
 
-// withUnit says what a bare number behind run counts.
+// withUnit adds the unit "ticks" to a line of the form "run N".
 func withUnit(line string) string {
 	n, is := strings.CutPrefix(line, "run ")
 	if _, err := strconv.Atoi(n); !is || err != nil {

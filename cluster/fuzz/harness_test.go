@@ -7,16 +7,16 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// Played is what became of a run.
+// Played is the result of Run.Play.
 type Played struct {
-	Run    // only the lines that were accepted, as they were carried out: played again they do the same
+	Run    // the accepted lines, which reproduce the run
 	Events uint64
-	Hash   uint64 // of all events
-	State  uint64 // hash of how everything stands at the end
+	Hash   uint64 // event hash
+	State  uint64 // final state hash
 }
 
-// Play carries out a run and judges nothing. A line that makes no sense at its moment changes nothing and is left out.
-// An error is one of the program: whatever a run asks for, it must be able to go on.
+// Play executes a run without checking invariants, skipping rejected lines. It returns an error if the simulator
+// panics.
 func (r *Run) Play() (p *Played, err error) {
 	t, err := r.newHarness(session.Options{NoCheck: true})
 	if err != nil {
@@ -31,7 +31,7 @@ func (r *Run) Play() (p *Played, err error) {
 	return &Played{Run{r.Config, t.accepted}, t.Pos(), t.EventHash(), t.StateHash()}, nil
 }
 
-// panicked says whether the program has failed.
+// panicked reports whether the simulator has panicked.
 func (t *harness) panicked() bool {
 	return slices.ContainsFunc(t.Violations(), func(v session.Violation) bool { return v.Name == "panic" })
 }

@@ -14,9 +14,9 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestHistories plays a thousand random runs and compares their hashes with the recorded ones. A saved session holds
-// commands and no events: where the same commands lead to other events, the engine's version has to change, so that
-// such a session is refused instead of showing something else. -rewrite records anew.
+// TestHistories executes up to a thousand generated runs and compares their hashes with the recorded ones. A saved
+// session stores commands, not events. If the same commands now produce different events, session.EngineVersion must be
+// increased, so that old sessions are rejected instead of replaying differently. Run it with -rewrite to record again.
 func TestHistories(t *testing.T) {
 	const path = "testdata/histories"
 	data, err := os.ReadFile(path)
@@ -32,7 +32,7 @@ func TestHistories(t *testing.T) {
 	now := append([]string{"engine " + session.EngineVersion}, histories(runs)...)
 	moved := changedRuns(before, now)
 	if len(moved) > 0 && before[0] == now[0] {
-		t.Fatalf("%d runs have another history than before (seeds %.80v): raise session.EngineVersion, then -rewrite",
+		t.Fatalf("%d runs have different histories (seeds %.80v): increase session.EngineVersion, then -rewrite",
 			len(moved), moved)
 	}
 	if rewrite {
@@ -42,12 +42,12 @@ func TestHistories(t *testing.T) {
 		return
 	}
 	if strings.Join(before, "\n") != strings.Join(now, "\n") {
-		t.Errorf("%s is older than the engine or what is drawn: go test ./cluster/fuzz -run Histories -rewrite", path)
+		t.Errorf("%s is out of date; run go test ./cluster/fuzz -run Histories -rewrite", path)
 	}
 }
 
-// histories plays the first random runs: for each the seed, a hash of its commands, and the hashes of all events
-// and of the last state.
+// histories executes the runs for the first seeds. It returns one line per run, with the seed, a hash of the commands,
+// the event hash and the state hash.
 func histories(runs int) []string {
 	out := make([]string, runs)
 	seeds := make(chan int)
@@ -75,7 +75,7 @@ func histories(runs int) []string {
 	return out
 }
 
-// changedRuns lists the seeds whose commands are the same and whose history is another one.
+// changedRuns returns the seeds for which the commands are unchanged but the hashes differ.
 func changedRuns(before, now []string) (seeds []string) {
 	for i := 1; i < min(len(before), len(now)); i++ {
 		old, is := strings.Fields(before[i]), strings.Fields(now[i])

@@ -10,17 +10,18 @@ import (
 	"etcdscope/raft"
 )
 
-// Never is a time that does not come.
+// Never is the value of a latency metric if the awaited event did not happen.
 const Never = -1
 
-// metric is what a story counts from a line "count NAME" on: what its rule saves. Package i18n words the names.
+// metric is a measurement of a rule's benefit, started by the line "count NAME" in a scenario. Package i18n describes
+// each name.
 type metric struct {
 	name string
-	from uint64     // the event before the first that counts
-	at   clock.Time // when that was
+	from uint64     // ID of the last event before the measurement
+	at   clock.Time // time at which the measurement started
 }
 
-// eventMetrics are the counts that events add to.
+// eventMetrics holds the metrics that are sums over events.
 var eventMetrics = map[string]func(*event.Event) int{
 	"campaigns": func(e *event.Event) int { return countNamed(e, "candidate") },
 	"elections": func(e *event.Event) int { return countNamed(e, "elected") },
@@ -35,7 +36,7 @@ var eventMetrics = map[string]func(*event.Event) int{
 	},
 }
 
-// finalMetrics are the counts of what is so when the story ends.
+// finalMetrics holds the metrics that are computed when the scenario ends.
 var finalMetrics = map[string]func(*player) int64{
 	"told":       (*player).responseLatency,
 	"answer":     (*player).successLatency,
@@ -63,16 +64,16 @@ func countSent(e *event.Event, t raft.MessageType) (n int) {
 	return n
 }
 
-// startMetric lets a count begin here.
+// startMetric starts measuring the named metric.
 func (p *player) startMetric(name string) error {
 	if eventMetrics[name] == nil && finalMetrics[name] == nil {
-		return errors.New("there is no such count")
+		return errors.New("unknown metric")
 	}
 	p.metric = metric{name, p.Pos(), p.Now()}
 	return nil
 }
 
-// metricValue is what the count has come to: a number or milliseconds.
+// metricValue returns the value of the metric: a count, or a latency in milliseconds.
 func (p *player) metricValue() (n int64) {
 	add := eventMetrics[p.metric.name]
 	if add == nil {
@@ -84,7 +85,7 @@ func (p *player) metricValue() (n int64) {
 	return n
 }
 
-// successLatency is how long the client of the newest request with a tag waited until that was done.
+// successLatency returns the milliseconds that the latest tagged request took to succeed, or Never.
 func (p *player) successLatency() int64 {
 	o := p.lastTaggedOp()
 	if o == nil || o.State != api.OpDone && !o.HoldsLock() {
@@ -93,7 +94,7 @@ func (p *player) successLatency() int64 {
 	return latencyMillis(o)
 }
 
-// responseLatency is how long that client waited for any answer, even for a refusal.
+// responseLatency returns the milliseconds that the latest tagged request took to get any response, or Never.
 func (p *player) responseLatency() int64 {
 	o := p.lastTaggedOp()
 	if o == nil || o.State == api.OpPending || o.State == api.OpUnknown {
@@ -113,7 +114,7 @@ func (p *player) lastTaggedOp() *api.Op {
 
 func latencyMillis(o *api.Op) int64 { return int64((o.Returned - o.Called) / clock.Millisecond) }
 
-// timeToLeader returns how many milliseconds it took until a leader was elected.
+// timeToLeader returns the milliseconds until a leader was elected, or Never.
 func (p *player) timeToLeader() int64 {
 	for id := p.metric.from + 1; id <= p.Pos(); id++ {
 		if e := p.Event(id); countNamed(e, "elected") > 0 {
@@ -123,7 +124,7 @@ func (p *player) timeToLeader() int64 {
 	return Never
 }
 
-// countRole counts the members that run in a role.
+// countRole returns the number of running members in a role.
 func (p *player) countRole(role raft.Role) (n int64) {
 	for _, m := range p.View().Members {
 		if m.Up && m.Raft.Role == role {
@@ -133,7 +134,7 @@ func (p *player) countRole(role raft.Role) (n int64) {
 	return n
 }
 
-// maxLag returns how many entries the slowest running member lacks of the leader's log.
+// maxLag returns the number of entries by which the slowest running member trails the leader.
 func (p *player) maxLag() (n int64) {
 	v := p.View()
 	for _, m := range v.Members {

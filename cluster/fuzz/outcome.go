@@ -10,14 +10,14 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// Outcome is what came of a story.
+// Outcome is the result of playing a RuleScenario.
 type Outcome struct {
-	Rejected   []Rejection         // commands, with the reason
-	Violations []session.Violation // promises
-	Metric     string              // what it counts; "": nothing
-	Value      int64               // what that came to; Never
-	Responses  []string            // what clients with a tag were told
-	Members    []string            // members, with the keys that they end with
+	Rejected   []Rejection         // commands that were rejected
+	Violations []session.Violation // invariants that were violated
+	Metric     string              // name of the scenario's metric, or ""
+	Value      int64               // value of the metric, or Never
+	Responses  []string            // result of each tagged operation
+	Members    []string            // final keys of each member
 }
 
 // Rejection is a command that was rejected, and the reason.
@@ -53,7 +53,7 @@ func (p *player) outcome() *Outcome {
 	return end
 }
 
-// maxWatchEvents is how many events of a watch before the last one are told.
+// maxWatchEvents is the number of watch events listed before the last one.
 const maxWatchEvents = 10
 
 func empty(s string) bool { return s == "" }

@@ -8,10 +8,10 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// maxViolations is how many violations are told.
+// maxViolations is the number of rejections and violations that String lists.
 const maxViolations = 3
 
-// String is the ending as the files of rules have it.
+// String formats the outcome for the golden files in the rules directory.
 func (end *Outcome) String() string {
 	var worst []string
 	for _, r := range end.Rejected {

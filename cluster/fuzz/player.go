@@ -12,15 +12,18 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// player is a story that is played.
+// player executes a RuleScenario.
 type player struct {
 	*harness
 	rejected []Rejection
 	metric   metric
 }
 
-// Play plays a story without some rules and says what came of it. Beside commands a story may say "times N [every
-// DURATION] COMMAND", "until NAME [MEMBER]": until such an event, by that member, and "count NAME": from here on.
+// Play executes the scenario with the given rules disabled. Besides ordinary commands, a scenario may contain:
+//
+//	times N [every DURATION] COMMAND   repeat a command
+//	until NAME [MEMBER]                run until an event with that name, optionally by that member
+//	count NAME                         start measuring a metric
 func (s *RuleScenario) Play(dir string, off ...string) (end *Outcome, err error) {
 	r := Run{Config: s.Config}
 	r.Config.Off = slices.Concat(r.Config.Off, off)
@@ -57,7 +60,7 @@ func (p *player) exec(line string) error {
 	return err
 }
 
-// repeat tells a line several times, with a pause behind each if it begins with "every DURATION".
+// repeat executes a line several times. If it starts with "every DURATION", that time passes after each repetition.
 func (p *player) repeat(times int, line string) error {
 	pause := ""
 	if rest, ok := strings.CutPrefix(line, "every "); ok {
@@ -76,16 +79,16 @@ func (p *player) repeat(times int, line string) error {
 	return nil
 }
 
-// repeatedValue is a value that would fill pages, such as v*2000.
+// repeatedValue matches the shorthand for a long value, such as v*2000.
 var repeatedValue = regexp.MustCompile(`\b[a-z]\*[0-9]+\b`)
 
-// expandValue writes such a value out.
+// expandValue expands a match of repeatedValue.
 func expandValue(word string) string {
-	n, _ := strconv.Atoi(word[2:]) // TestRules plays them all
+	n, _ := strconv.Atoi(word[2:]) // TestRules covers every scenario
 	return strings.Repeat(word[:1], n)
 }
 
-// until lets a minute pass at most.
+// until runs until the named event occurs, for at most a minute of virtual time.
 func (p *player) until(name, by string) error {
 	for end := p.Now() + 60*clock.Second; p.Now() < end; {
 		if _, err := p.RunTo(end, 1); err != nil {
@@ -96,5 +99,5 @@ func (p *player) until(name, by string) error {
 			return nil
 		}
 	}
-	return errors.New("it does not happen in a minute")
+	return errors.New("the event did not occur within a minute")
 }

@@ -12,13 +12,13 @@ import (
 	"etcdscope/raft"
 )
 
-// recoveryTimeouts is how many of the longest election timeouts a cluster has to come back.
+// recoveryTimeouts is the time allowed for recovery, in maximum election timeouts.
 const recoveryTimeouts = 30
 
-// maxRestarts is how often a member that does not stay up is started again.
+// maxRestarts is the number of times that a member which keeps stopping is restarted.
 const maxRestarts = 3
 
-// checkRecovery ends all faults. Then the cluster must elect, commit, serve and become equal.
+// checkRecovery repairs all faults, then checks that the cluster elects a leader, commits a write and converges.
 func (t *checker) checkRecovery() {
 	t.repairFaults()
 	why := &invariant.Violation{Breach: invariant.NobodyLeads}
@@ -38,7 +38,8 @@ func (t *checker) checkRecovery() {
 	t.fail("recovers", *why)
 }
 
-// wait lets an election timeout pass and says how many events that took. Waits in a row are told as one.
+// wait runs for one election timeout and returns the number of events. Consecutive waits are merged into one line of
+// the counterexample.
 func (t *checker) wait() (events uint64) {
 	pos, last := t.Pos(), len(t.accepted)-1
 	_ = t.exec(fmt.Sprintf("run %d", t.Config().Timing.ElectionMax))
@@ -51,15 +52,15 @@ func (t *checker) wait() (events uint64) {
 	return t.Pos() - pos
 }
 
-// checkIdle looks at a cluster without requests: what it does must not become more and more.
+// checkIdle checks that the event rate of an idle cluster does not grow.
 func (t *checker) checkIdle() {
-	const much = 200 // a check of all members may fall into one of the times
+	const much = 200 // allows for a periodic corruption check in one of the intervals
 	if first, then := t.wait(), t.wait(); !t.halted() && then > 2*first+much {
 		t.fail("ends", invariant.Violation{Breach: invariant.GetsBusier, N: int(first), Of: int(then)})
 	}
 }
 
-// repairs are what ends a fault, and the changes that it may go back to.
+// repairs holds the commands that repair built-in faults, each with the changes that make it necessary.
 var repairs = []struct {
 	line  string
 	after []fault.Kind
@@ -70,12 +71,12 @@ var repairs = []struct {
 	{"clock all 1", []fault.Kind{fault.ClockChanged}},
 }
 
-// flagResets take back what flags may have been set to.
+// flagResets holds the commands that reset flags which could prevent recovery.
 var flagResets = []string{
 	"flag quota-backend-bytes 0", "flag max-request-bytes 0", "flag feature-gates InitialCorruptCheck=false",
 }
 
-// repairFaults ends what goes wrong, as an operator would.
+// repairFaults repairs the injected faults, as an operator would.
 func (t *checker) repairFaults() {
 	for _, c := range repairs {
 		if slices.ContainsFunc(c.after, func(k fault.Kind) bool { return slices.Contains(t.kinds, k) }) {
@@ -87,7 +88,7 @@ func (t *checker) repairFaults() {
 			t.must(typ.Repair)
 		}
 	}
-	if t.Commands["flag"] > 0 { // flags are no change of the world
+	if t.Commands["flag"] > 0 { // setting a flag records no fault.Change
 		for _, line := range flagResets {
 			t.must(line)
 		}
@@ -99,7 +100,8 @@ func (t *checker) repairFaults() {
 	}
 }
 
-// restartMembers lets every member run that can. Those that are lost get one chance.
+// restartMembers resumes or restarts the members that are not running. Unrecoverable members are included only if all
+// is set.
 func (t *checker) restartMembers(all bool) {
 	for _, m := range t.View().Members {
 		who := memberName(int(m.ID))
@@ -107,7 +109,7 @@ func (t *checker) restartMembers(all bool) {
 		case !all && t.unrecoverable(m.ID), m.DownReason == state.DownRestoring, m.DownReason == state.DownRemoved:
 		case m.Paused:
 			t.must("resume " + who)
-		case !m.Up && strings.Contains(m.DownReason, "wipe"): // which the member asks for
+		case !m.Up && strings.Contains(m.DownReason, "wipe"): // the member's error says to wipe it
 			t.must("wipe " + who)
 			t.must("restart " + who)
 		case !m.Up:
@@ -116,14 +118,15 @@ func (t *checker) restartMembers(all bool) {
 	}
 }
 
-// must carries out a line that nothing may refuse.
+// must executes a line and records a failure if it is rejected.
 func (t *checker) must(line string) {
 	if err := t.exec(line); err != nil && !t.halted() {
 		t.fail("accepts", invariant.Violation{Breach: invariant.RefusesCure, Text: line})
 	}
 }
 
-// probe says what does not work yet, or nothing. Until a write is answered it asks for another one.
+// probe returns nil if the cluster has recovered, and otherwise a violation that says what is missing. It keeps sending
+// a probe write until one succeeds.
 func (t *checker) probe() *invariant.Violation {
 	v := t.View()
 	lead := v.Leader()
@@ -170,7 +173,8 @@ func (t *checker) checkConverged(lead *state.MemberView, index raft.Index) *inva
 	return nil
 }
 
-// unrecoverable says whether a member can take no part any more, and no cluster could help that.
+// unrecoverable reports whether a member cannot be expected to recover, because its data is damaged, it was removed, or
+// its peer URL is wrong.
 func (t *checker) unrecoverable(id raft.ID) bool {
 	v := t.View()
 	if slices.Contains(t.damaged, id) || v.Members[id-1].DownReason == state.DownRemoved {
@@ -186,7 +190,7 @@ func (t *checker) unrecoverable(id raft.ID) bool {
 	return false
 }
 
-// quorumLost says whether no majority can come together any more.
+// quorumLost reports whether too many members are unrecoverable to form a quorum.
 func (t *checker) quorumLost() bool {
 	best := t.View().Members[0]
 	for _, m := range t.View().Members {
@@ -195,12 +199,12 @@ func (t *checker) quorumLost() bool {
 		}
 	}
 	if len(best.Raft.Conf.Voters) == 0 && len(t.damaged) > 0 {
-		return true // no member is left that knows the cluster
+		return true // no member knows the configuration
 	}
 	return t.lacksQuorum(&best.Raft.Conf)
 }
 
-// lacksQuorum says whether half of the voters of a configuration or more are gone.
+// lacksQuorum reports whether at least half of the incoming or outgoing voters in conf are unrecoverable.
 func (t *checker) lacksQuorum(conf *raft.ConfState) bool {
 	for _, half := range [][]raft.ID{conf.Voters, conf.VotersOutgoing} {
 		gone := 0
@@ -216,8 +220,8 @@ func (t *checker) lacksQuorum(conf *raft.ConfState) bool {
 	return false
 }
 
-// removalNotLearned says whether members were removed, and all that are left still need their votes: the news that the removal is
-// committed died with them.
+// removalNotLearned reports whether the surviving members still need the votes of removed members. This happens if
+// those stopped before passing on that their removal was committed.
 func (t *checker) removalNotLearned() bool {
 	removed := false
 	for _, m := range t.View().Members {

@@ -9,8 +9,8 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestRegressions judges stories that broke a promise once, each as short as the check made it. A story without lines is
-// the whole run of its seed.
+// TestRegressions checks the counterexamples that the fuzzer has found in the past. The directive "draw" checks the
+// whole generated run of a seed.
 func TestRegressions(t *testing.T) {
 	datadriven.RunTest(t, "testdata/regressions", func(t *testing.T, d *datadriven.TestData) string {
 		r := Run{Config: config.Config{Nodes: 3}, Lines: strings.Split(d.Input, "\n")}

@@ -9,19 +9,19 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// RuleScenario shows what a rule is good for: it ends differently without it.
+// RuleScenario demonstrates the purpose of a rule: its outcome is different when the rule is disabled.
 type RuleScenario struct {
 	Rule, Description string
-	Config            config.Config // with another rule off if that one covers this one
-	Lines             []string      // of the command language, or as Play says
+	Config            config.Config // may disable another rule that would mask this one
+	Lines             []string      // command lines, or the directives described at Play
 }
 
-// ruleFiles hold the stories, each with what comes of it with its rule and without.
+// ruleFiles holds the scenarios, each with its expected outcomes with and without the rule.
 //
 //go:embed rules
 var ruleFiles embed.FS
 
-// RuleScenarios lists the ready stories, by file and place.
+// RuleScenarios returns the built-in scenarios, in file order.
 func RuleScenarios() (all []RuleScenario, err error) {
 	files, err := ruleFiles.ReadDir("rules")
 	if err != nil {
@@ -41,7 +41,8 @@ func RuleScenarios() (all []RuleScenario, err error) {
 	return all, nil
 }
 
-// parseRuleScenario reads comments that say why, a head such as "rule NAME nodes=5 seed=2 profile=etcd", and lines up to ----.
+// parseRuleScenario parses a description in comments, a header such as "rule NAME nodes=5 seed=2 profile=etcd", and the
+// lines up to "----".
 func parseRuleScenario(text string) (s RuleScenario, ok bool) {
 	s.Config = config.Config{Nodes: 3, Seed: 1}
 	text, _, ok = strings.Cut(text, "\n----")
@@ -64,11 +65,11 @@ func parseRuleScenario(text string) (s RuleScenario, ok bool) {
 	return s, ok && s.Rule != ""
 }
 
-// set takes over a part of the configuration.
+// set applies one NAME=VALUE argument of the header.
 func (s *RuleScenario) set(arg string) {
 	switch name, value, _ := strings.Cut(arg, "="); name {
 	case "nodes":
-		_, _ = fmt.Sscan(value, &s.Config.Nodes) // TestRules plays them all
+		_, _ = fmt.Sscan(value, &s.Config.Nodes) // TestRules covers every scenario
 	case "seed":
 		_, _ = fmt.Sscan(value, &s.Config.Seed)
 	case "profile":
@@ -78,13 +79,13 @@ func (s *RuleScenario) set(arg string) {
 	}
 }
 
-// Comparison is what becomes of a story with its rule and without.
+// Comparison holds the outcomes of a scenario with its rule enabled and disabled.
 type Comparison struct {
 	*RuleScenario
 	With, Without *Outcome
 }
 
-// Compare plays a story twice.
+// Compare plays the scenario with and without its rule.
 func (s *RuleScenario) Compare(dir string) (*Comparison, error) {
 	with, err := s.Play(dir)
 	if err != nil {
@@ -94,7 +95,7 @@ func (s *RuleScenario) Compare(dir string) (*Comparison, error) {
 	return &Comparison{s, with, without}, err
 }
 
-// FirstViolation is the first promise that breaks without the rule, or nil.
+// FirstViolation returns the first invariant violation that occurs without the rule, or nil.
 func (m *Comparison) FirstViolation() *session.Violation {
 	if len(m.Without.Violations) == 0 {
 		return nil

@@ -13,9 +13,8 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestRules plays each story once with all rules in force and once without the rule that it is about. With them nothing
-// is violated; without it something is, or clients are told something else, or members end with different keys. Rerun
-// with -rewrite and read the difference.
+// TestRules plays each scenario with and without its rule. With the rule, no invariant may be violated. Without it, the
+// outcome must differ. Run it with -rewrite to update the outcomes, and review the diff.
 func TestRules(t *testing.T) {
 	files, err := filepath.Glob("rules/*")
 	if err != nil || len(files) == 0 {
@@ -29,7 +28,7 @@ func TestRules(t *testing.T) {
 			}
 			s, ok := parseRuleScenario(head + "\n" + d.Input + "\n----\n")
 			if !ok {
-				d.Fatalf(t, "%q is no rule", head)
+				d.Fatalf(t, "%q is not a rule header", head)
 			}
 			m, err := s.Compare(t.TempDir())
 			if err != nil {
@@ -37,20 +36,20 @@ func TestRules(t *testing.T) {
 			}
 			on, off := m.With.String(), m.Without.String()
 			if strings.Contains(on, "violated") {
-				t.Errorf("%s: with all rules in force:\n%s", d.Pos, on)
+				t.Errorf("%s: violation with all rules enabled:\n%s", d.Pos, on)
 			}
 			if on == off {
 				t.Errorf("%s: %s makes no difference:\n%s", d.Pos, s.Rule, on)
 			}
 			if m.With.Metric == "" && strings.HasSuffix(i18n.RuleViolation(i18n.English, s.Rule, m.FirstViolation()), " ") {
-				t.Errorf("%s: package i18n does not say what goes wrong without %s", d.Pos, s.Rule)
+				t.Errorf("%s: the catalog does not describe the effect of disabling %s", d.Pos, s.Rule)
 			}
 			return "with it:\n" + on + "without it:\n" + off
 		})
 	}
 }
 
-// TestEveryRuleHasAScenario wants a story for each rule. A rule that is no matter of safety has one that counts what it saves.
+// TestEveryRuleHasAScenario also checks that a scenario has a metric exactly if its rule is not a safety rule.
 func TestEveryRuleHasAScenario(t *testing.T) {
 	all, err := RuleScenarios()
 	if err != nil {
@@ -59,12 +58,12 @@ func TestEveryRuleHasAScenario(t *testing.T) {
 	for _, r := range config.Rules() {
 		i := slices.IndexFunc(all, func(s RuleScenario) bool { return s.Rule == r.Name })
 		if i < 0 {
-			t.Errorf("%s has no story", r.Name)
+			t.Errorf("%s has no scenario", r.Name)
 			continue
 		}
 		counts := slices.ContainsFunc(all[i].Lines, func(line string) bool { return strings.HasPrefix(line, "count ") })
 		if counts == r.Safety {
-			t.Errorf("%s is for safety: %t; its story counts: %t", r.Name, r.Safety, counts)
+			t.Errorf("%s: safety rule = %t, but scenario has a metric = %t", r.Name, r.Safety, counts)
 		}
 	}
 }

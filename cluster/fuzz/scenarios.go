@@ -10,23 +10,23 @@ import (
 	"etcdscope/cluster/fault"
 )
 
-// Profile is how much may go wrong in a run; each has what the gentler ones have.
+// Profile selects the faults that a run may contain. Each profile includes the milder ones.
 type Profile int
 
-// The profiles, the gentlest first.
+// The profiles, mildest first.
 const (
-	Calm      Profile = iota // clients send requests, and an operator looks after the cluster
-	Classroom                // members die, links break, the membership changes: what must never cost anything
-	Chaos                    // disks lie, clocks run wrong, whole disks are lost
+	Calm      Profile = iota // client requests and routine maintenance, without faults
+	Classroom                // crashes, network faults and membership changes
+	Chaos                    // also disk corruption, data loss and clock drift
 )
 
-// profileNames are their names, in that order.
+// profileNames is indexed by Profile.
 var profileNames = []string{"calm", "classroom", "chaos"}
 
-// ProfileNames lists them, the gentlest first.
+// ProfileNames returns the names of the profiles, mildest first.
 func ProfileNames() []string { return slices.Clone(profileNames) }
 
-// scenario is a few lines that make sense one after the other.
+// scenario is a sequence of related command templates.
 type scenario struct {
 	weight  int
 	profile Profile
@@ -40,7 +40,7 @@ var scenarios = append(parseScenarios(scenariosText), genericFaultScenarios(faul
 
 // genericFaultScenarios returns one scenario for each generic fault: inject it, write a key and repair it.
 func genericFaultScenarios(types []*fault.Type) (all []scenario) {
-	const weight = 10 // about that of a disk fault
+	const weight = 10 // similar to the weight of a disk fault
 	for _, t := range types {
 		if !t.IsGeneric() {
 			continue
@@ -55,7 +55,7 @@ func genericFaultScenarios(types []*fault.Type) (all []scenario) {
 	return all
 }
 
-// parseScenarios reads scenarios.txt.
+// parseScenarios parses the format described at the top of scenarios.txt.
 func parseScenarios(text string) (all []scenario) {
 	for part := range strings.SplitSeq(strings.TrimSpace(text), "\n\n") {
 		lines := strings.Split(part, "\n")
@@ -73,10 +73,10 @@ func parseScenarios(text string) (all []scenario) {
 	return all
 }
 
-// ParseProfile is the profile of that name.
+// ParseProfile returns the profile with the given name.
 func ParseProfile(name string) (Profile, error) {
 	if i := slices.Index(profileNames, name); i >= 0 {
 		return Profile(i), nil
 	}
-	return 0, fmt.Errorf("there is no profile %q", name)
+	return 0, fmt.Errorf("unknown profile %q", name)
 }

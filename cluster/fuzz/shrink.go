@@ -26,8 +26,8 @@ func (f *Failure) Minimize(original Run, check func(*Run) (*Result, error)) Fail
 	return smallest
 }
 
-// Shrink returns the shortest story found that still fails: fewer lines first (delta debugging), then simpler ones.
-// fails must be a pure function of the run.
+// Shrink returns the smallest run that it can find for which fails returns true. It removes lines by delta debugging,
+// simplifies the rest and reduces the cluster size. The function fails must be deterministic.
 func (r *Run) Shrink(fails func(*Run) bool) Run {
 	s := &shrinker{*r, fails}
 	for before := -1; before != s.size(); {
@@ -44,7 +44,7 @@ type shrinker struct {
 	fails func(*Run) bool
 }
 
-// size is what gets smaller with every success.
+// size returns a measure of the run's complexity. Shrinking ends when a round leaves it unchanged.
 func (s *shrinker) size() (n int) {
 	for _, line := range s.Lines {
 		n += 100 + len(line)
@@ -52,7 +52,7 @@ func (s *shrinker) size() (n int) {
 	return n + s.Config.Nodes
 }
 
-// try takes a simpler run if it still fails.
+// try adopts lines if the run still fails with them, and reports whether it did.
 func (s *shrinker) try(lines []string) bool {
 	candidate := Run{s.Config, lines}
 	if !s.fails(&candidate) {
@@ -62,7 +62,7 @@ func (s *shrinker) try(lines []string) bool {
 	return true
 }
 
-// removeLines leaves out as many lines at once as it can.
+// removeLines tries removing chunks of lines, halving the chunk size in each pass.
 func (s *shrinker) removeLines() {
 	for n := (len(s.Lines) + 1) / 2; n > 0; n /= 2 {
 		for at := len(s.Lines) - n; at > -n; at -= n {
@@ -74,7 +74,7 @@ func (s *shrinker) removeLines() {
 	}
 }
 
-// simplifyLines makes each line simpler: without a word or an option, with fewer members, with a round number.
+// simplifyLines tries the simplifications of each line.
 func (s *shrinker) simplifyLines() {
 	for at := range s.Lines {
 		for i := 0; i < len(simplifications(s.Lines[at])); {
@@ -87,7 +87,7 @@ func (s *shrinker) simplifyLines() {
 	}
 }
 
-// removeMembers leaves out members of the cluster.
+// removeMembers reduces the cluster size for as long as the run still fails.
 func (s *shrinker) removeMembers() {
 	for s.Config.Nodes > 1 {
 		candidate := s.Run
@@ -99,7 +99,8 @@ func (s *shrinker) removeMembers() {
 	}
 }
 
-// simplifications lists lines that say less, the boldest first.
+// simplifications returns variants of line that lack an option, an argument or a member, or have a rounder duration.
+// The most aggressive come first.
 func simplifications(line string) (out []string) {
 	words := strings.Fields(line)
 	for n := 2; n > 0; n-- {
@@ -124,7 +125,7 @@ func simplifications(line string) (out []string) {
 	return out
 }
 
-// roundDurations lists shorter and rounder ways to say a duration, the shortest first.
+// roundDurations returns "run" commands with shorter or rounder durations than text, shortest first.
 func roundDurations(text string) (out []string) {
 	digits := strings.TrimRight(text, "ums")
 	n, err := strconv.Atoi(digits)

@@ -8,16 +8,16 @@ import (
 	"etcdscope/raft"
 )
 
-// Hasher folds numbers and bytes into 64 bits, the same on every machine. It is not meant to be secure.
+// Hasher is the state of a running 64-bit hash. The result is the same on every platform. It is not cryptographic.
 type Hasher uint64
 
-// Uint folds in a number.
+// Uint adds x to the hash.
 func (h *Hasher) Uint(x uint64) {
 	v := (uint64(*h) ^ x) * 0x9e3779b97f4a7c15
 	*h = Hasher(v ^ v>>29)
 }
 
-// Bool folds in a yes or a no.
+// Bool adds b to the hash.
 func (h *Hasher) Bool(b bool) {
 	if b {
 		h.Uint(1)
@@ -26,7 +26,7 @@ func (h *Hasher) Bool(b bool) {
 	}
 }
 
-// Text folds in a text.
+// Text adds the length and bytes of s to the hash.
 func (h *Hasher) Text(s string) {
 	h.Uint(uint64(len(s)))
 	for len(s) >= 8 {
@@ -39,7 +39,7 @@ func (h *Hasher) Text(s string) {
 	}
 }
 
-// Message folds in a message with its entries.
+// Message adds a message and its entries to the hash.
 func (h *Hasher) Message(m *transport.Message) {
 	h.Uint(m.ID)
 	h.Uint(uint64(m.Type) | uint64(m.From)<<8 | uint64(m.To)<<16 | uint64(m.SenderIncarnation)<<24)
@@ -62,7 +62,7 @@ func (h *Hasher) entry(e *raft.Entry) {
 	h.Text(string(e.Data))
 }
 
-// Raft folds in what a member knows of Raft.
+// Raft adds a member's Raft state and log to the hash.
 func (h *Hasher) Raft(v raft.View) {
 	h.Uint(uint64(v.Role) | uint64(v.Term)<<8 | uint64(v.Vote)<<40 | uint64(v.Lead)<<48)
 	h.Uint(uint64(v.Commit) | uint64(v.Applied)<<32)
@@ -74,7 +74,7 @@ func (h *Hasher) Raft(v raft.View) {
 			h.entry(&e)
 		}
 	}
-	if v.Role != raft.Leader { // the votes that elected it change nothing any more
+	if v.Role != raft.Leader { // a leader's votes no longer affect its behavior
 		for _, x := range v.Votes {
 			h.Uint(uint64(x.ID))
 			h.Bool(x.Granted)
@@ -93,7 +93,7 @@ func (h *Hasher) Raft(v raft.View) {
 	}
 }
 
-// Op folds in an operation of a client.
+// Op adds a client operation to the hash.
 func (h *Hasher) Op(o *api.Op) {
 	h.Uint(uint64(o.ID) | uint64(o.Kind())<<32 | uint64(o.State)<<40 | uint64(o.Via)<<48)
 	h.Uint(uint64(o.Called))

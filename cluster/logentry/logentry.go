@@ -8,42 +8,42 @@ import (
 	"etcdscope/raft"
 )
 
-// Kind is what an entry of the log asks for.
+// Kind is the kind of request in a log entry.
 type Kind uint8
 
-// The kinds of entries.
+// The kinds of entries, with the fields of Info that each sets. Invalid means that the entry cannot be decoded.
 const (
 	Invalid         Kind = iota
-	Other                // a request of etcd that no member here makes
-	Noop                 // the first entry of a leader: nothing
-	ConfChange           // Conf: another configuration
-	Put                  // Key, Value or Keeps; Number: its lease
+	Other                // an etcd request that the simulator never proposes
+	Noop                 // the no-op entry that a new leader appends
+	ConfChange           // Conf
+	Put                  // Key, Value or IgnoreValue; Number is the lease ID
 	Delete               // Key, End
-	Txn                  // a transaction, also a put under a lock
-	Compact              // Number: the revision
-	LeaseGrant           // Number: the lease
-	LeaseRevoke          // Number: the lease
-	LeaseCheckpoint      // how long leases still have
-	AlarmList            //
-	AlarmActivate        // Alarm
-	AlarmDeactivate      // Alarm
-	Authenticate         // Key: the user
-	Auth                 // Auth; Key: the user or role in question; Value: the role that a user gets or loses
-	Attributes           // a member's name and addresses, or the version of the cluster
+	Txn                  // a transaction, including a fenced put
+	Compact              // Number is the revision
+	LeaseGrant           // Number is the lease ID
+	LeaseRevoke          // Number is the lease ID
+	LeaseCheckpoint      // a checkpoint of the remaining TTLs of leases
+	AlarmList
+	AlarmActivate   // Alarm
+	AlarmDeactivate // Alarm
+	Authenticate    // Key is the user name
+	Auth            // Auth; Key is the user or role; Value is the role granted or revoked
+	Attributes      // a member's name and client URLs, or the cluster version
 )
 
-// Info is what an entry says. Its slices are those of the entry.
+// Info summarizes a log entry. Its slices point into the entry's data.
 type Info struct {
 	Kind            Kind
 	Auth            api.AuthVerb
 	Alarm           api.AlarmKind
-	Key, Value, End []byte // End is empty for a single key, a zero byte for everything above Key
+	Key, Value, End []byte // End is empty for a single key, and "\x00" for no upper bound
 	Number          int64
 	Conf            raft.ConfChange
-	IgnoreValue     bool // the value that the key has
+	IgnoreValue     bool // whether a put keeps the key's current value
 }
 
-// requests are the fields of etcd's InternalRaftRequest that say what an entry is.
+// requests maps the field numbers of etcd's InternalRaftRequest to kinds of entries.
 var requests = [...]struct {
 	field protowire.Number
 	kind  Kind
@@ -78,7 +78,8 @@ var requests = [...]struct {
 	{1301, Attributes, 0},
 }
 
-// Decode says what an entry asks for. It decodes no more than that: pictures ask at every frame.
+// Decode returns a summary of e. The UI calls it for every visible entry in every frame, so it decodes only the fields
+// it needs and does not allocate for normal entries.
 func Decode(e *raft.Entry) Info {
 	info := Info{Kind: Other}
 	switch {
@@ -96,7 +97,7 @@ func Decode(e *raft.Entry) Info {
 	return info
 }
 
-// decodeRequest takes a field of the InternalRaftRequest. Only one of them is a request.
+// decodeRequest handles one field of an InternalRaftRequest. At most one of the fields is a request.
 func (i *Info) decodeRequest(field protowire.Number, _ uint64, body []byte) bool {
 	for k := range requests {
 		if r := &requests[k]; r.field == field {
@@ -107,7 +108,7 @@ func (i *Info) decodeRequest(field protowire.Number, _ uint64, body []byte) bool
 	return true
 }
 
-// decodeField takes a field of the request itself. What a kind does not name stays out, passwords above all.
+// decodeField handles one field of the request. It skips fields that Info does not describe, notably passwords.
 func (i *Info) decodeField(field protowire.Number, n uint64, text []byte) bool {
 	switch i.Kind {
 	case Put, Delete, Authenticate, Auth:
@@ -142,7 +143,8 @@ func (i *Info) decodeField(field protowire.Number, n uint64, text []byte) bool {
 	return true
 }
 
-// eachField calls take for every field of a protobuf message, with its number or its bytes, until that is false.
+// eachField calls visit with the varint or bytes value of each field in a protobuf message. It returns false if the
+// message is malformed or visit returns false.
 func eachField(data []byte, visit func(field protowire.Number, n uint64, text []byte) bool) bool {
 	for len(data) > 0 {
 		field, wire, n := protowire.ConsumeTag(data)

@@ -11,7 +11,8 @@ import (
 	"etcdscope/raft"
 )
 
-// TestDecode reads what etcd's own code writes. A put costs no memory: a picture reads whole logs at every frame.
+// TestDecode decodes an entry that was marshaled by etcd's own code. Decoding must not allocate, because the UI decodes
+// whole logs in every frame.
 func TestDecode(t *testing.T) {
 	data, err := proto.Marshal(&pb.InternalRaftRequest{
 		Header: &pb.RequestHeader{ID: 7, Username: "root"},
@@ -22,17 +23,17 @@ func TestDecode(t *testing.T) {
 	}
 	put := raft.Entry{Data: data}
 	if i := logentry.Decode(&put); i.Kind != logentry.Put || string(i.Key) != "x" || string(i.Value) != "1" {
-		t.Errorf("a put of x=1 says %+v", i)
+		t.Errorf("Decode(put x=1) = %+v", i)
 	}
 	if cost := testing.AllocsPerRun(100, func() { logentry.Decode(&put) }); cost != 0 {
-		t.Errorf("to read a put costs %v allocations", cost)
+		t.Errorf("Decode allocated %v times, want 0", cost)
 	}
 	if i := logentry.Decode(&raft.Entry{Data: data[:5]}); i.Kind != logentry.Invalid {
-		t.Errorf("the beginning of a put says %+v", i)
+		t.Errorf("Decode(truncated put) = %+v, want Invalid", i)
 	}
 }
 
-// TestDecodeOmitsPasswords reads a request that has one where other requests have a role.
+// TestDecodeOmitsPasswords decodes a request whose password has the field number that other requests use for a role.
 func TestDecodeOmitsPasswords(t *testing.T) {
 	data, err := proto.Marshal(&pb.InternalRaftRequest{
 		AuthUserAdd: &pb.AuthUserAddRequest{Name: "alice", Password: "secret"},
@@ -42,6 +43,6 @@ func TestDecodeOmitsPasswords(t *testing.T) {
 	}
 	i := logentry.Decode(&raft.Entry{Data: data})
 	if i.Kind != logentry.Auth || i.Auth != api.UserAdd || string(i.Key) != "alice" || i.Value != nil {
-		t.Errorf("user add alice says %+v", i)
+		t.Errorf("Decode(user add alice) = %+v", i)
 	}
 }

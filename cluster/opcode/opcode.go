@@ -3,11 +3,11 @@ package opcode
 
 import "strings"
 
-// Code is what a command asks of the world.
+// Code identifies the kind of a command.
 type Code uint8
 
-// The commands: orders to the world, which types of cluster/command carry out, and what a client can ask for, whose
-// names begin with Client. Numbers are part of event hashes.
+// The commands. Those whose names start with Client make a client send a request. The values are part of event hashes:
+// append new ones and never renumber.
 const (
 	Crash Code = iota + 1
 	Poweroff
@@ -78,7 +78,7 @@ const (
 	ExternalCall
 )
 
-// commandNames are the names of commands in the command language; predicates count them under the same names.
+// commandNames holds the name of each command. Predicates count commands by these names, so they must not change.
 var commandNames = [...]string{
 	Crash: "crash", Poweroff: "poweroff", Restart: "restart", Pause: "pause",
 	Resume: "resume", Campaign: "campaign", Cut: "cut", Heal: "heal",
@@ -102,10 +102,10 @@ var commandNames = [...]string{
 	Proclaim: "proclaim", Resign: "resign", ClientObserve: "elect",
 	PauseClient: "client pause", ResumeClient: "client resume",
 	SetInitialState: "scene logs",
-	SnapshotRestore: "snapshot restore", ClientAuth: "auth", // what it is for has a name of its own: AuthVerb
+	SnapshotRestore: "snapshot restore", ClientAuth: "auth", // see api.AuthVerb for the individual commands
 }
 
-// Name is the command's name in the command language, such as "member add".
+// Name returns the command's name in the command language, such as "member add".
 func (k Code) Name() string {
 	if int(k) < len(commandNames) {
 		return commandNames[k]
@@ -113,13 +113,13 @@ func (k Code) Name() string {
 	return "?"
 }
 
-// String is the name under which predicates count the command, such as "member_add".
+// String returns the name by which predicates count the command, such as "member_add".
 func (k Code) String() string {
 	switch k {
 	case ClientObserve:
-		return "observe" // elect --listen stands for nothing
+		return "observe" // "elect --listen" does not campaign
 	case WatchProgress:
-		return "watch_progress" // the progress of a follower is Raft's
+		return "watch_progress" // "progress" is taken by a Raft trace event
 	}
 	return strings.NewReplacer(" ", "_", "-", "_").Replace(k.Name())
 }

@@ -1,4 +1,5 @@
-// Package reply is what a command brings: a code with what the sentence needs. Package i18n has the words.
+// Package reply defines the result of a successful command. A [Result] carries a [Code] and its parameters, so that
+// package i18n can render it in the user's language.
 package reply
 
 import (
@@ -6,15 +7,14 @@ import (
 	"etcdscope/raft"
 )
 
-// Result is what a command brings. Every reply knows the moment at which it is given; beyond that, each code sets only
-// what its sentence in package i18n needs.
+// Result is the result of a command. Event, At and Branch are always set; the other fields depend on Code.
 type Result struct {
 	Code   Code
-	Event  uint64     // the last one that has happened
-	At     clock.Time // the present
-	Branch string     // the current one
+	Event  uint64     // ID of the last event
+	At     clock.Time // current time
+	Branch string     // name of the current branch
 
-	Text     string // a name, or a line of the language
+	Text     string // a name or a command line
 	N        int64
 	Member   raft.ID
 	Request  Request
@@ -24,45 +24,45 @@ type Result struct {
 
 //go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Code -output names_string.go
 
-// Code says which kind of reply it is.
+// Code is the kind of a Result.
 type Code uint8
 
-// The codes.
+// The result codes. Their names are catalog keys in package i18n.
 const (
-	None            Code = iota // the session has nothing to say; the program may have
-	Sent                        // a client has Asked
-	Moved                       // the session went to another moment
-	Interrupted                 // after N events; the same line goes on
-	ConditionNotMet             // the predicate that was waited for
-	Marked                      // as Text
-	Undone                      // the command Text
-	UndoneAll                   // N commands that one key gave
-	SwitchedBranch              // the session went to a branch, or made it
-	BranchDeleted               // the branch Text
-	BranchesListed              // the Branches
-	Reset                       // by the line Text
-	Saved                       // to the file Text
-	Loaded                      // from the file Text
-	Shared                      // the code Text
-	Followed                    // the write with the title Text
-	Shown                       // the stage, or the pane Text
-	Exported                    // the data directory of Member to Text
-	ExportedAll                 // N data directories to Text
-	Inspected                   // a Snapshot
-	Restored                    // N members from the Snapshot in the file Text
-	NumCodes                    // how many there are
+	None            Code = iota // the session has nothing to report
+	Sent                        // a client sent Request
+	Moved                       // the session moved to another position in history
+	Interrupted                 // stopped after N events; repeating the command continues
+	ConditionNotMet             // the awaited predicate did not become true
+	Marked                      // the mark Text was set
+	Undone                      // the command Text was undone
+	UndoneAll                   // N commands issued by one key press were undone
+	SwitchedBranch              // the session switched to a branch or created one
+	BranchDeleted               // the branch Text was deleted
+	BranchesListed              // Branches lists the branches
+	Reset                       // the command Text started a new run
+	Saved                       // the session was saved to the file Text
+	Loaded                      // the session was loaded from the file Text
+	Shared                      // Text is the share code
+	Followed                    // the write with the label Text is being followed
+	Shown                       // the view Text is shown
+	Exported                    // the data directory of Member was exported to Text
+	ExportedAll                 // N data directories were exported to Text
+	Inspected                   // Snapshot describes a snapshot file
+	Restored                    // N members were restored from Snapshot, in the file Text
+	NumCodes                    // number of codes
 )
 
-// Request is what a command lets clients ask: one operation, or several in a row.
+// Request describes the client operations that a command started.
 type Request struct {
-	First, Last     uint64 // operations
+	First, Last     uint64 // IDs of the first and last operation
 	Command         string
-	Key             string // what cannot be drawn is escaped
+	Key             string // with unprintable characters escaped
 	Via             []raft.ID
-	RemovesOneOfTwo bool // it removes one of two voters
+	RemovesOneOfTwo bool // whether it removes one of only two voters
 }
 
-// Snapshot is what a snapshot file holds.
+// Snapshot describes a snapshot file, like "etcdutl snapshot status".
 type Snapshot struct {
 	Hash     uint32
 	Revision int64
@@ -71,14 +71,14 @@ type Snapshot struct {
 	Version  string
 }
 
-// Branch is one line of history.
+// Branch describes one branch of a session's history.
 type Branch struct {
-	Name     string     // "A", "B", …, or given
-	Parent   string     // "" for the first
-	ForkAt   uint64     // last event shared with the parent; of the first, what came up to there is forgotten
-	ForkTime clock.Time // when that was
+	Name     string     // "A", "B" and so on, unless chosen by the user
+	Parent   string     // empty for the root branch
+	ForkAt   uint64     // last event shared with the parent; for the root, the last discarded event
+	ForkTime clock.Time // time of that event
 	End      uint64     // last recorded event
 	EndAt    clock.Time
-	Commands int // of the user, on this branch and before
+	Commands int // number of user commands, including those inherited from the parent
 	Current  bool
 }

@@ -9,37 +9,38 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// DiskView is a member's disk.
+// DiskView is a read-only copy of the state of a member's disk.
 type DiskView struct {
 	Files        []disk.File
-	Tail         string           // the WAL segment that is written
-	Records      []wal.RecordInfo // the newest records of the WAL, oldest first
-	Syncing      bool             // an fsync is running
-	Saving       bool             // Raft waits for what it wants saved
-	BusyUntil    clock.Time       // until then Raft waits for it: the member's clock stands, and nothing leaves
-	FsyncLatency clock.Time       // how long an fsync of the log takes now
-	Durable      raft.Index       // last log index on the platter
-	Torn         bool             // the last power cut tore a write
-	Faults       []disk.Fault     // what is wrong with it, by kind and file
+	Tail         string           // name of the WAL segment being written
+	Records      []wal.RecordInfo // most recent WAL records, oldest first
+	Syncing      bool             // whether an fsync is in progress
+	Saving       bool             // whether a Ready is being persisted
+	BusyUntil    clock.Time       // time until which persisting blocks the member's ticks and messages
+	FsyncLatency clock.Time       // current duration of an fsync of the WAL
+	Durable      raft.Index       // last log index on stable storage
+	Torn         bool             // whether the last power loss tore a write
+	Faults       []disk.Fault     // active faults, sorted by kind and file
 }
 
-// Slow says whether the disk needs longer than others.
+// Slow reports whether the disk has a slow-disk fault.
 func (d *DiskView) Slow() bool {
 	return slices.ContainsFunc(d.Faults, func(f disk.Fault) bool { return f.Kind == disk.Slow })
 }
 
-// SlowerBy says whether the disk needs that much longer than others.
+// SlowerBy reports whether a slow-disk fault makes an fsync take at least the given time.
 func (d *DiskView) SlowerBy(by clock.Time) bool {
 	return slices.ContainsFunc(d.Faults, func(f disk.Fault) bool { return f.Kind == disk.Slow && clock.Time(f.N) >= by })
 }
 
-// Synced says whether all that was written to the disk is durable.
+// Synced reports whether everything written to the WAL is durable and no fsync is in progress.
 func (d *DiskView) Synced() bool {
 	behind := func(f disk.File) bool { return f.Name == d.Tail && f.Synced < f.Written }
 	return !d.Syncing && !slices.ContainsFunc(d.Files, behind)
 }
 
-// Persisted says whether the record of an entry is on the platter, as far as the newest records tell.
+// Persisted reports whether the WAL record of entry i is on stable storage. It returns true if the entry is not among
+// Records.
 func (d *DiskView) Persisted(i raft.Index) bool {
 	for _, r := range slices.Backward(d.Records) {
 		if r.Type == wal.EntryType && r.Index == i {

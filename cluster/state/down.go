@@ -2,22 +2,22 @@ package state
 
 import "etcdscope/cluster/apierr"
 
-// Why a member is down, when it was not an error that stopped it: MemberView.Down.
+// The values of MemberView.DownReason that are not error messages.
 const (
-	DownNotStarted = "not started" // it never ran
-	DownCrashed    = "crashed"     // a command killed its process
-	DownPowerOff   = "power off"   // a command cut its power
+	DownNotStarted = "not started" // the member has never run
+	DownCrashed    = "crashed"     // killed by a command
+	DownPowerOff   = "power off"   // powered off by a command
 	DownRemoved    = "removed from the cluster"
-	DownRestoring  = "being restored" // its data directory is being made of a snapshot file
+	DownRestoring  = "being restored" // its data directory is being restored from a snapshot
 )
 
-// AwaitsRestart says whether a member is down until a command starts it. One that is being restored starts by itself, and
-// nobody waits for one that was removed, even if it never heard of that.
+// AwaitsRestart reports whether m is down and needs a command to start it. That excludes a member being restored, which
+// starts by itself, and a removed member, even if it has not learned of its removal.
 func (v *View) AwaitsRestart(m *MemberView) bool {
 	return !m.Up && m.DownReason != DownRestoring && !v.IsRemoved(m.ID)
 }
 
-// DownWithError says whether a member is down because of what it found on its disk.
+// DownWithError reports whether the member stopped or failed to start because of an error, such as a corrupt file.
 func (m *MemberView) DownWithError() bool {
 	switch m.DownReason {
 	case "", DownNotStarted, DownCrashed, DownPowerOff, DownRemoved, DownRestoring, apierr.ErrMemberRemoved.Error():
@@ -26,11 +26,11 @@ func (m *MemberView) DownWithError() bool {
 	return !m.Up
 }
 
-// JoinRejected says whether a member is down because it has no log, and the others did not let it in. Its disk is not to
-// blame.
+// JoinRejected reports whether the member has no log and is down because it could not join the cluster.
 func (m *MemberView) JoinRejected() bool {
 	return m.AlreadyBootstrapped() || m.DownReason == apierr.ErrNoClusterInfo.Error() || m.DownReason == apierr.ErrMemberCountUnequal.Error()
 }
 
-// AlreadyBootstrapped says whether a member is down because the others know it, but its disk is empty.
+// AlreadyBootstrapped reports whether the member is down because its data directory is empty although the cluster has
+// seen it run.
 func (m *MemberView) AlreadyBootstrapped() bool { return apierr.IsAlreadyBootstrapped(m.DownReason) }

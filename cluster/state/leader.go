@@ -2,9 +2,9 @@ package state
 
 import "etcdscope/raft"
 
-// FindLeader decides which member "the leader" is, for commands, clients, predicates and pictures alike: the one that
-// leads the newest term. An old leader may not know yet that it was replaced. Where a rule is off, two may lead one
-// term: then it is the first of them.
+// FindLeader returns the member that leads the highest term, or nil. Commands, clients, predicates and the UI all use
+// this definition of "the leader", since a deposed leader may still believe that it leads. If a disabled rule lets two
+// members lead the same term, it returns the first.
 func FindLeader[M any](members []*M, leads func(*M) (raft.Term, bool)) (leader *M) {
 	var newest raft.Term
 	for _, m := range members {
@@ -20,7 +20,7 @@ func (v *View) Leader() *MemberView {
 	return FindLeader(v.Members, func(m *MemberView) (raft.Term, bool) { return m.Raft.Term, m.IsLeader() })
 }
 
-// LeaderID is the number of the leader, or 0.
+// LeaderID returns the ID of the leader, or 0 if there is none.
 func (v *View) LeaderID() uint64 {
 	if m := v.Leader(); m != nil {
 		return uint64(m.ID)
@@ -28,8 +28,8 @@ func (v *View) LeaderID() uint64 {
 	return 0
 }
 
-// Conf returns the configuration of the leader, or without one that of the member that has applied most; nil if no
-// member has one.
+// Conf returns the leader's configuration or, if there is no leader, that of the member with the highest applied index.
+// It returns nil if no member has a configuration yet.
 func (v *View) Conf() *raft.ConfState {
 	best := v.Leader()
 	if best != nil {
@@ -46,7 +46,7 @@ func (v *View) Conf() *raft.ConfState {
 	return &best.Raft.Conf
 }
 
-// Voters lists the voters of Conf; before a member knows a configuration, all members.
+// Voters returns the voters in Conf, or all members if there is no configuration yet.
 func (v *View) Voters() []raft.ID {
 	if conf := v.Conf(); conf != nil {
 		return conf.Voters

@@ -9,7 +9,7 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// Contenders lists the locks, elections and observations of this moment, oldest first.
+// Contenders returns the lock, election and observer operations, oldest first.
 func (v *View) Contenders() (ops []*api.Op) {
 	for _, o := range v.Ops {
 		if o.Contender != nil {
@@ -19,7 +19,7 @@ func (v *View) Contenders() (ops []*api.Op) {
 	return ops
 }
 
-// Predecessor returns the operation whose key o waits for, or nil.
+// Predecessor returns the operation whose key o is waiting for, or nil.
 func (v *View) Predecessor(o *api.Op) *api.Op {
 	if o.Contender == nil || o.Contender.Predecessor == "" {
 		return nil
@@ -32,36 +32,37 @@ func (v *View) Predecessor(o *api.Op) *api.Op {
 	return nil
 }
 
-// LockCondition says what must be so for a client to hold a lock or to lead an election.
+// LockCondition is a condition for a client to hold a lock or lead an election.
 type LockCondition uint8
 
-// The conditions. Package i18n says them in words.
+// The conditions, in the order in which they are checked. Their names are catalog keys in package i18n.
 const (
-	CondClientBelieves LockCondition = iota + 1 // the client believes that it holds it, which proves nothing
-	CondHasLease                                // its session has a lease
-	CondLeaseAlive                              // that lease lives
-	CondEnqueued                                // its key has a place in the queue
-	CondKeyExists                               // the key is there, with its token
-	CondFirstInQueue                            // no key was created before it; else Key, Token, Client, lease: the first's
-	NumLockConditions                           // how many there are, with none
+	CondClientBelieves LockCondition = iota + 1 // the client believes that it holds the lock
+	CondHasLease                                // its session has been granted a lease
+	CondLeaseAlive                              // the lease has not expired
+	CondEnqueued                                // its key has been created
+	CondKeyExists                               // the key still exists with the same create revision
+	// CondFirstInQueue holds if no older key is in the queue. Otherwise the LockCheck describes the oldest key.
+	CondFirstInQueue
+	NumLockConditions // one more than the highest condition
 )
 
-// LockCheck is one of the conditions that must all hold, with what belongs to it.
+// LockCheck is the result of checking one LockCondition, with the values involved.
 type LockCheck struct {
 	Condition LockCondition
 	Holds     bool
-	Client    int // the key's client; 0: not known
+	Client    int // client that owns Key, or 0 if unknown
 	Paused    bool
 	Lease     lease.ID
-	Remaining int64 // seconds that are left of the lease's TTL; of both, 0 where there is no lease
+	Remaining int64 // seconds left of the lease's TTL; both are 0 if there is no lease
 	TTL       int64
 	Key       string
 	Token     int64
 }
 
-// LockChecks lists what must be true for a client to hold a lock or to lead an election, as the store of the cluster's
-// leader has it: a session that lives, a key in the queue, and no key before it. What the client believes comes first,
-// because it proves nothing.
+// LockChecks checks against the leader's store whether o really holds its lock or leads its election. The first result
+// is the client's own belief. The others end at the first missing prerequisite. It returns nil if o is not a contender
+// or there is no leader.
 func (v *View) LockChecks(o *api.Op) (list []LockCheck) {
 	lead := v.Leader()
 	if o.Contender == nil || o.Kind() == opcode.ClientObserve || lead == nil || lead.Store == nil {
@@ -97,13 +98,13 @@ func (v *View) LockChecks(o *api.Op) (list []LockCheck) {
 	return list
 }
 
-// hasKey says whether the key of a claim is there, and not another one under its name.
+// hasKey reports whether the contender's key exists and has not been recreated.
 func (m *MemberView) hasKey(l *api.Contender) bool {
 	kv, ok := m.Store.Get(l.Key, 0)
 	return ok && kv.CreateRevision == l.Token
 }
 
-// LeaseTTL says whether a lease lives, and how many seconds are left of it, of how many.
+// LeaseTTL returns the remaining and granted TTL of a lease in seconds, and whether the member has the lease.
 func (m *MemberView) LeaseTTL(v *View, id lease.ID) (left, ttl int64, alive bool) {
 	for _, x := range m.LeaseList(v.At) {
 		if x.ID == id {
@@ -122,7 +123,7 @@ func (v *View) paused(client int) bool {
 	return false
 }
 
-// queueHead is the first key of the queue if it is before the one of a claim, or nil.
+// queueHead describes the oldest key in o's queue if that is older than o's own. Otherwise it returns nil.
 func (v *View) queueHead(o *api.Op, lead *MemberView) *LockCheck {
 	var first mvcc.KeyValue
 	for _, h := range lead.Store.Keys(lead.Store.Len()) {

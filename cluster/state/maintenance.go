@@ -9,27 +9,28 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// MaintenanceView is what a member keeps beside keys, and how far the work on its file is.
+// MaintenanceView is a read-only copy of a member's leases, clock, alarms, auth store, quota and defragmentation
+// progress.
 type MaintenanceView struct {
-	Leases   *lease.View // nil while down; LeaseList describes them at a moment
-	Expiring []lease.ID  // found expired by this leader, and not revoked yet
+	Leases   *lease.View // nil while the member is down; see LeaseList
+	Expiring []lease.ID  // leases that this leader found expired but has not yet revoked
 	Clock    clock.LocalClock
 	Alarms   []api.Alarm
-	Auth     *auth.View // nil while down
-	Quota    int64      // of the db file, in bytes; negative: no limit
+	Auth     *auth.View // nil while the member is down
+	Quota    int64      // backend quota in bytes; negative for no limit
 	Defrag   DefragView
 }
 
-// HasAlarm says whether an alarm of a kind is on, for whichever member.
+// HasAlarm reports whether an alarm of the given kind is active for any member.
 func (u *MaintenanceView) HasAlarm(kind api.AlarmKind) bool {
 	return slices.ContainsFunc(u.Alarms, func(a api.Alarm) bool { return a.Kind == kind })
 }
 
-// DefragView is a defragmentation that blocks a member; Total is 0 while none runs. A compaction's progress stands in
-// the view of the store.
+// DefragView is the progress of a defragmentation, in rows. Total is 0 if none is running.
 type DefragView struct{ Rows, Total int }
 
-// LeaseList describes the member's leases at a true time, in order of expiry; nil while it is down.
+// LeaseList returns the member's leases as of the given simulation time, in order of expiry. It returns nil while the
+// member is down.
 func (u *MaintenanceView) LeaseList(at clock.Time) []lease.Lease {
 	if u.Leases == nil {
 		return nil
@@ -37,7 +38,7 @@ func (u *MaintenanceView) LeaseList(at clock.Time) []lease.Lease {
 	return u.Leases.Leases(lease.Time(u.Clock.At(at)))
 }
 
-// HasLease says whether there is a lease; false while the member is down.
+// HasLease reports whether the member is up and has the lease.
 func (u *MaintenanceView) HasLease(id int64) bool {
 	if u.Leases == nil {
 		return false
@@ -46,7 +47,7 @@ func (u *MaintenanceView) HasLease(id int64) bool {
 	return ok
 }
 
-// AuthDigest is a fingerprint of users and roles; 0 before their first change, or the member is down.
+// AuthDigest returns a hash of the users and roles. It is 0 if they have never changed or the member is down.
 func (u *MaintenanceView) AuthDigest() uint64 {
 	if u.Auth == nil {
 		return 0

@@ -10,48 +10,49 @@ import (
 	"etcdscope/watch"
 )
 
-// Process is a member as a program finds it at its port.
+// Process is the part of a member's state that the gRPC server needs to accept connections and fill in response
+// headers.
 type Process struct {
 	Up, Paused  bool
-	Incarnation uint32             // another one is another process: connections to the one before are gone
-	Header      api.ResponseHeader // that an answer would have now
-	Revision    int64              // in it
+	Incarnation uint32             // changes on restart, which closes all connections
+	Header      api.ResponseHeader // header that a response would have now
+	Revision    int64              // revision for that header
 }
 
-// MemberView is one member.
+// MemberView is a read-only copy of one member's state.
 type MemberView struct {
 	ID              raft.ID
 	Up              bool
 	Paused          bool
-	DownReason      string // why it is down: "crashed", "power off", or why it refused to start
+	DownReason      string // one of the Down constants or an error message; empty while up
 	Incarnation     uint32
-	ClusterID       uint64    // the ID of the cluster to which it belongs
-	Raft            raft.View // of a member that is down: the last before it went
+	ClusterID       uint64    // cluster to which the member belongs
+	Raft            raft.View // last known state if the member is down
 	Inbox           []*transport.Message
 	Disk            DiskView
-	PendingApplies  int        // committed entries that wait to be applied
-	Store           *mvcc.View // nil while down
-	BackendBusy     bool       // a backend commit is running
+	PendingApplies  int        // number of entries committed but not yet applied
+	Store           *mvcc.View // nil while the member is down
+	BackendBusy     bool       // whether a backend commit is in progress
 	Watchers        []watch.Watcher
-	PendingRequests int // client requests that wait for an answer
+	PendingRequests int // number of client requests awaiting a response
 	MaintenanceView
 	Internals
 
-	Members         []mvcc.Member        // the members of the cluster, as far as this one has applied changes; in order of ID
-	Removed         []uint64             // the IDs that may never join again
-	Receiving       []*transport.Message // snapshots whose database is being written to a file
-	InitialCheck    bool                 // it compares its keys with the others' before it takes part
-	Serving         bool                 // it answers clients; one that has just started does not yet
-	Installing      bool                 // a received database is about to replace the member's own
-	PendingSnapshot raft.Index           // a snapshot file up to here is being written; 0 is none
-	SnapshotIndex   raft.Index           // the newest snapshot that the WAL names
+	Members         []mvcc.Member        // membership as this member has applied it, sorted by ID
+	Removed         []uint64             // IDs of removed members, which may not rejoin
+	Receiving       []*transport.Message // snapshot messages whose database is being saved
+	InitialCheck    bool                 // whether the startup corruption check is in progress
+	Serving         bool                 // whether the member is ready to serve clients
+	Installing      bool                 // whether a received snapshot is about to be installed
+	PendingSnapshot raft.Index           // index of the snapshot being written, or 0
+	SnapshotIndex   raft.Index           // index of the latest snapshot recorded in the WAL
 }
 
-// IsLeader says whether the member is up and believes that it is the leader.
+// IsLeader reports whether the member is up and believes that it is the leader.
 func (m *MemberView) IsLeader() bool { return m.Up && m.Raft.Role == raft.Leader }
 
-// ElectionTimer is how many ticks the member's election timer has left. Leaders and learners start no election: theirs means
-// nothing. At the very start no member has read the voters yet.
+// ElectionTimer returns the number of ticks left on the member's election timer. The timer does not run on a leader, a
+// learner or a member that is down. A member that has no configuration yet counts as a voter.
 func (m *MemberView) ElectionTimer() (ticks int, runs bool) {
 	conf := &m.Raft.Conf
 	votes := len(conf.Voters) == 0 || slices.Contains(conf.Voters, m.ID) || slices.Contains(conf.VotersOutgoing, m.ID)

@@ -10,7 +10,7 @@ import (
 	"etcdscope/cluster/clock"
 )
 
-// OpsInRange lists the operations of a that the view still holds; all says that none of them is pending.
+// OpsInRange returns the operations in a that the view still holds, and whether all of them have ended.
 func (v *View) OpsInRange(a api.OpRange) (ops []*api.Op, all bool) {
 	first, _ := slices.BinarySearchFunc(v.Ops, a.First, func(o *api.Op, id api.OpID) int { return cmp.Compare(o.ID, id) })
 	all = true
@@ -24,7 +24,7 @@ func (v *View) OpsInRange(a api.OpRange) (ops []*api.Op, all bool) {
 	return ops, all
 }
 
-// Writes lists the requests that go through the log, oldest first.
+// Writes returns the operations for which IsWrite is true, oldest first.
 func (v *View) Writes() (ops []*api.Op) {
 	for _, o := range v.Ops {
 		if o.IsWrite() {
@@ -34,7 +34,7 @@ func (v *View) Writes() (ops []*api.Op) {
 	return ops
 }
 
-// SimilarOps lists the requests that are like one of them, writes or reads, oldest first.
+// SimilarOps returns all gets if op is a get, and all writes otherwise, oldest first.
 func (v *View) SimilarOps(op *api.Op) (ops []*api.Op) {
 	if !op.IsGet() {
 		return v.Writes()
@@ -47,12 +47,12 @@ func (v *View) SimilarOps(op *api.Op) (ops []*api.Op) {
 	return ops
 }
 
-// FindWrite is the newest write that a word means: its title, its client, its tag or its key. Without a word it is the
-// newest of all; nil is none.
+// FindWrite returns the latest write whose label, client, tag or key equals query, or nil. An empty query matches any
+// write.
 func (v *View) FindWrite(query string) *api.Op { return findOp(v.Writes(), query) }
 
-// FindOp is WriteNamed for reads, too: "get" is the newest, "get x" that of a key; else a read is meant where no write
-// is. "slowest" is the write whose client waited longest.
+// FindOp is like FindWrite, but falls back to gets if no write matches. The query "get" or "get KEY" matches only gets,
+// and "slowest" selects the write with the highest latency.
 func (v *View) FindOp(query string) *api.Op {
 	reads := v.SimilarOps(&api.Op{Request: api.Request{Body: &api.Get{}}})
 	if first, key, _ := strings.Cut(query, " "); first == "get" {
@@ -61,7 +61,7 @@ func (v *View) FindOp(query string) *api.Op {
 	if o := v.FindWrite(query); o != nil || query == "" {
 		return o
 	}
-	if query == "slowest" { // and no key is called so
+	if query == "slowest" { // no write has this key or tag
 		return v.slowest(v.Writes())
 	}
 	return findOp(reads, query)
@@ -79,10 +79,11 @@ func findOp(ops []*api.Op, query string) *api.Op {
 	return nil
 }
 
-// slowLatencyHops is how many slow messages one after the other make an answer slow; that to a follower's write takes five.
+// slowLatencyHops is the latency above which a request is slow, in maximum link latencies. A write through a follower
+// takes five hops.
 const slowLatencyHops = 6
 
-// Latency is how long the client of a request has waited for the answer.
+// Latency returns how long the client waited for o's response, or has waited so far.
 func (v *View) Latency(o *api.Op) clock.Time {
 	if o.State == api.OpPending {
 		return v.At - o.Called
@@ -90,13 +91,13 @@ func (v *View) Latency(o *api.Op) clock.Time {
 	return o.Returned - o.Called
 }
 
-// IsSlow says whether the client of a request waited longer than messages explain.
+// IsSlow reports whether o's latency is higher than network latency alone can explain.
 func (v *View) IsSlow(o *api.Op) bool {
 	return v.Config != nil && v.Latency(o) > slowLatencyHops*v.Config.Timing.LinkMax
 }
 
-// SlowerOp is a request like one of them for which a client waited longer: the slowest of all, unless one for the same
-// key was slow, too. nil is none.
+// SlowerOp returns a similar operation with a higher latency than op, or nil. It prefers the slowest operation on the
+// same key if that is slow, and otherwise returns the slowest overall.
 func (v *View) SlowerOp(op *api.Op) *api.Op {
 	all := v.SimilarOps(op)
 	same := slices.DeleteFunc(slices.Clone(all), func(o *api.Op) bool { return !bytes.Equal(o.Key(), op.Key()) })
@@ -109,7 +110,7 @@ func (v *View) SlowerOp(op *api.Op) *api.Op {
 	return nil
 }
 
-// SlowOutlier is a slow request beside one that is not slow itself; nil is none.
+// SlowOutlier returns a similar operation that is slow although op is not, or nil.
 func (v *View) SlowOutlier(op *api.Op) *api.Op {
 	if o := v.SlowerOp(op); o != nil && v.IsSlow(o) && !v.IsSlow(op) {
 		return o

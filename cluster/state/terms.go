@@ -6,20 +6,20 @@ import (
 	"etcdscope/raft"
 )
 
-// CommittedTerms are those of all committed entries, as the observer knows them. They never decrease along a log, so that one
-// run of entries for each says it all.
+// CommittedTerms is ghost state that records the term of every committed entry. Terms never decrease along a log, so it
+// stores one run of indexes per term.
 type CommittedTerms struct {
 	Runs []run
 	last raft.Index
 }
 
-// run is the entries of a term, from an index to the next run.
+// run is a range of entries with the same term. It ends where the next run starts.
 type run struct {
 	term raft.Term
 	from raft.Index
 }
 
-// Add notes entries that a member has committed. Most of them are known from another one.
+// Add records that the entries of log in the range (after, to] are committed. It skips those that are already known.
 func (t *CommittedTerms) Add(log raft.View, after, to raft.Index) {
 	for i := max(after, t.last) + 1; i <= to; i++ {
 		e, ok := log.Entry(i)
@@ -33,7 +33,7 @@ func (t *CommittedTerms) Add(log raft.View, after, to raft.Index) {
 	}
 }
 
-// Contains says whether an entry is committed. What was there before the first event counts as committed.
+// Contains reports whether e is committed. Entries that precede the first recorded one count as committed.
 func (t *CommittedTerms) Contains(e *raft.Entry) bool {
 	for _, r := range slices.Backward(t.Runs) {
 		if e.Index >= r.from {
@@ -43,13 +43,13 @@ func (t *CommittedTerms) Contains(e *raft.Entry) bool {
 	return true
 }
 
-// Committed says whether an entry of any log is committed, as the observer knows: members forget that when they
-// restart.
+// Committed reports whether e, which may be from any member's log, is committed. It uses ghost state, because members
+// can forget their commit index when they restart.
 func (v *View) Committed(e *raft.Entry) bool {
 	if e.Index <= v.Terms.last {
 		return v.Terms.Contains(e)
 	}
-	for _, m := range v.Members { // nothing was committed since the run began with their files
+	for _, m := range v.Members { // the entry may have been committed before the run started
 		if o, ok := m.Raft.Entry(e.Index); ok && e.Index <= m.Raft.Commit && o.Term == e.Term {
 			return true
 		}

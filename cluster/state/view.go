@@ -14,38 +14,38 @@ import (
 	"etcdscope/raft"
 )
 
-// View is all that may be drawn, checked or asked about at one moment. It is immutable and stays valid when
-// the cluster moves on; unchanged parts are shared between views.
+// View is the observable state of the simulation after one event. It is immutable and remains valid as the simulation
+// advances. Consecutive views share the parts that did not change.
 type View struct {
 	Event          uint64 // ID of the last event
 	At             clock.Time
 	Config         *config.Config
-	ClusterID      uint64        // the ID of the cluster that this is about; a member may belong to another one
-	RestoreEvent   uint64        // the event that asked for the restore which the members come from; 0: the cluster began empty
+	ClusterID      uint64        // ID of the simulated cluster; a foreign member has a different one
+	RestoreEvent   uint64        // ID of the event that restored or reinitialized the cluster, or 0
 	Members        []*MemberView // Members[i] has ID i+1
 	Links          *transport.Links
-	InFlight       []transport.InFlight // in flight and held, in order of message ID
-	ClientMessages []ClientMessage      // what clients and members tell each other, in order of operation
+	InFlight       []transport.InFlight // Raft messages in flight or held, sorted by ID
+	ClientMessages []ClientMessage      // client requests and responses in flight, sorted by operation
 	Clients        []*ClientView
-	// Ops are the newest operations, oldest first; all that are pending and all that have a tag are here.
+	// Ops holds the recent client operations, oldest first. It includes all that are pending or tagged.
 	Ops                            []*api.Op
-	Dropped, Duplicated, Delivered uint64 // messages so far
+	Dropped, Duplicated, Delivered uint64 // numbers of Raft messages so far
 
-	Terms CommittedTerms // of committed entries
+	Terms CommittedTerms // terms of all committed entries
 
 	// Injected lists the faults that were active after the last command. Call Faults for the current ones.
 	Injected fault.List
 }
 
-// ClientView is one client.
+// ClientView is a read-only copy of one client's state.
 type ClientView struct {
 	ID       int
-	Endpoint raft.ID // the member it talks to
-	Pending  int     // operations without an answer
+	Endpoint raft.ID // member to which the client is connected
+	Pending  int     // number of operations awaiting a response
 	Paused   bool
 }
 
-// Member returns the member with an ID, or nil when the cluster has no such member.
+// Member returns the member with the given ID, or nil if there is none.
 func (v *View) Member(id uint64) *MemberView {
 	if id == 0 || id > uint64(len(v.Members)) {
 		return nil
@@ -53,7 +53,8 @@ func (v *View) Member(id uint64) *MemberView {
 	return v.Members[id-1]
 }
 
-// Store returns the store of the leader, or without one that of the first running member; nil if none runs.
+// Store returns the leader's store or, if there is no leader, that of the first running member. It returns nil if all
+// members are down.
 func (v *View) Store() *mvcc.View {
 	if l := v.Leader(); l != nil {
 		return l.Store
@@ -66,7 +67,7 @@ func (v *View) Store() *mvcc.View {
 	return nil
 }
 
-// IsRemoved says whether a member was removed from the cluster, as far as any member has applied the removal.
+// IsRemoved reports whether any member has applied the removal of member id, or id has stopped because it was removed.
 func (v *View) IsRemoved(id raft.ID) bool {
 	return slices.ContainsFunc(v.Members, func(m *MemberView) bool {
 		down := m.DownReason == DownRemoved || m.DownReason == apierr.ErrMemberRemoved.Error()
@@ -74,17 +75,17 @@ func (v *View) IsRemoved(id raft.ID) bool {
 	})
 }
 
-// ClusterIDMismatch says whether two members belong to different clusters and so take nothing from each other.
+// ClusterIDMismatch reports whether a and b reject each other's messages because they belong to different clusters.
 func (v *View) ClusterIDMismatch(a, b *MemberView) bool {
 	return a.ClusterID != b.ClusterID && (v.Config == nil || v.Config.On(config.RuleClusterID))
 }
 
-// IsForeign says whether a member belongs to another cluster, so that the others take nothing from it.
+// IsForeign reports whether the cluster rejects m's messages because m belongs to a different cluster.
 func (v *View) IsForeign(m *MemberView) bool {
 	return v.ClusterIDMismatch(m, &MemberView{ClusterID: v.ClusterID})
 }
 
-// OpByTag returns the newest operation with a tag, or nil.
+// OpByTag returns the latest operation with the given tag, or nil.
 func (v *View) OpByTag(tag string) *api.Op {
 	for _, o := range slices.Backward(v.Ops) {
 		if o.Caller.Tag == tag {
@@ -94,7 +95,7 @@ func (v *View) OpByTag(tag string) *api.Op {
 	return nil
 }
 
-// ClientMessage is a client's request on its way to a member, or what a member answers or tells a watching client.
+// ClientMessage is a request, response or watch response in flight between a client and a member.
 type ClientMessage struct {
 	Op               api.OpID
 	Client           int
@@ -103,7 +104,7 @@ type ClientMessage struct {
 	SentAt, ArriveAt clock.Time
 }
 
-// Auth are the users and roles that the first member knows that has any.
+// Auth returns the users and roles of the first running member, or an empty view if all members are down.
 func (v *View) Auth() *auth.View {
 	for _, m := range v.Members {
 		if m.Auth != nil {

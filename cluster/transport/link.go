@@ -7,27 +7,28 @@ import (
 	"etcdscope/raft"
 )
 
-// Link is one direction between two members.
+// Link is the state of one direction of the connection between two members.
 type Link struct {
 	Cut   bool
-	Hold  bool               // what is sent waits until it is released
-	Types []raft.MessageType // what Hold holds; empty: everything
+	Hold  bool               // whether messages are held until they are released
+	Types []raft.MessageType // message types that Hold applies to; empty for all
 	Delay clock.Time         // extra latency
-	Loss  int                // percent of messages lost
+	Loss  int                // percentage of messages dropped
 }
 
-// Holds says whether a message of type t has to wait.
+// Holds reports whether the link holds back messages of type t.
 func (l Link) Holds(t raft.MessageType) bool {
 	return l.Hold && (len(l.Types) == 0 || slices.Contains(l.Types, t))
 }
 
-// LinkSelector names links: from From to To, and back unless OneWay. None is any member.
+// LinkSelector selects the link from From to To, and the reverse link unless OneWay is set. raft.None matches any
+// member.
 type LinkSelector struct {
 	From, To raft.ID
 	OneWay   bool
 }
 
-// Covers says whether the link from one member to another is among them.
+// Covers reports whether the link from one member to another is selected.
 func (b *LinkSelector) Covers(from, to raft.ID) bool {
 	match := func(x, y raft.ID) bool {
 		return (b.From == raft.None || b.From == x) && (b.To == raft.None || b.To == y)
@@ -35,39 +36,39 @@ func (b *LinkSelector) Covers(from, to raft.ID) bool {
 	return match(from, to) || !b.OneWay && match(to, from)
 }
 
-// Links is the state of all directed links at one moment; it is immutable.
+// Links is an immutable copy of the state of all links.
 type Links struct {
 	n     int
 	links []Link
 }
 
-// NewLinks returns n members' links from a list of n*n, row by row from sender to receiver.
+// NewLinks returns the links between n members. The slice is an n×n matrix with one row per sender.
 func NewLinks(n int, links []Link) *Links { return &Links{n: n, links: links} }
 
 // At returns the link from one member to another.
 func (l *Links) At(from, to raft.ID) Link { return l.links[int(from-1)*l.n+int(to-1)] }
 
-// AnyCut says whether any link is cut.
+// AnyCut reports whether any link is cut.
 func (l *Links) AnyCut() bool {
 	return slices.ContainsFunc(l.links, func(l Link) bool { return l.Cut })
 }
 
-// Healthy says whether all links carry everything at once.
+// Healthy reports whether no link is cut, held, delayed or lossy.
 func (l *Links) Healthy() bool {
 	return !slices.ContainsFunc(l.links, func(l Link) bool { return l.Cut || l.Hold || l.Delay > 0 || l.Loss > 0 })
 }
 
-// Size is how many members the links join.
+// Size returns the number of members.
 func (l *Links) Size() int { return l.n }
 
-// Delivery is what the link does to a message.
+// Delivery is the outcome of sending a message over a link.
 type Delivery uint8
 
-// The fates of a message.
+// The outcomes of sending a message. The values are part of the state hash.
 const (
 	Delivered           Delivery = iota
 	DroppedByCut                 // the link is cut
-	DroppedByLoss                // the link loses some messages, and this is one
-	DroppedMisaddressed          // the sender has a wrong address of the receiver
-	Held                         // the link holds it
+	DroppedByLoss                // the link is lossy and dropped this message
+	DroppedMisaddressed          // the sender has the wrong peer URL for the receiver
+	Held                         // the link holds the message until it is released
 )

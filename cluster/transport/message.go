@@ -9,39 +9,40 @@ import (
 	"etcdscope/raft"
 )
 
-// Message is a raft message on its way. It is immutable once sent.
+// Message is a Raft message with the simulator's metadata. It is immutable once sent.
 type Message struct {
 	raft.Message
-	ID                uint64 // counts up over the whole run
-	SenderIncarnation uint32 // incarnation of the sender
-	ClusterID         uint64 // the cluster ID of the sender
+	ID                uint64 // sequence number within the run
+	SenderIncarnation uint32
+	ClusterID         uint64 // sender's cluster ID
 	SentAt            clock.Time
-	SentBy            uint64   // ID of the event to which it is due: a promise to that which made it durable
-	Op                api.OpID // the client operation that it serves, if any
-	Duplicate         bool     // made by the command dup
-	Size              int64    // of MsgSnap: bytes of the database that it brings
-	Routine           bool     // a heartbeat, or its answer, after the first two of a leader: shown only at level Bytes
+	SentBy            uint64   // ID of the event that caused it; for a message that waited for an fsync, that fsync
+	Op                api.OpID // client operation to which it belongs, or 0
+	Duplicate         bool     // whether the "dup" command created it
+	Size              int64    // size in bytes of the database in a MsgSnap
+	// Routine marks heartbeats and their responses after a leader's first two. They are shown only at event.LevelBytes.
+	Routine bool
 
-	Database *mvcc.Backend // of MsgSnap: that database; it is never opened, only cloned
+	Database *mvcc.Backend // database in a MsgSnap; shared, so clone it before opening it
 }
 
-// InFlight is a message that has been sent and not yet delivered.
+// InFlight is a message that has been sent but not yet delivered.
 type InFlight struct {
 	*Message
-	DeliverAt clock.Time // when it will arrive; of a held message: when it would have
+	DeliverAt clock.Time // arrival time; for a held message, the original one
 	Held      bool
-	Lost      bool // as things are it will not arrive: link cut or lossy, wrong address or wrong cluster
+	Lost      bool // whether the message will be dropped unless conditions change
 }
 
-// MessageSelector names messages on their way: the one with an ID, or without it those of some links, and of some types if
-// there are any.
+// MessageSelector selects messages in flight: the one with MsgID if that is not 0, and otherwise those on the selected
+// links. If Types is not empty, only messages of those types match.
 type MessageSelector struct {
 	MsgID uint64
 	LinkSelector
 	Types []raft.MessageType
 }
 
-// Matches says whether a message is among them.
+// Matches reports whether m is selected.
 func (w *MessageSelector) Matches(m *Message) bool {
 	if w.MsgID != 0 {
 		return m.ID == w.MsgID

@@ -13,35 +13,35 @@ import (
 	"etcdscope/cluster/invariant"
 )
 
-// Search is a search for runs that break a promise.
+// Search configures a search for invariant violations.
 type Search struct {
-	First, Last uint64 // seeds
+	First, Last uint64 // inclusive range of seeds
 	Profile     fuzz.Profile
-	Nodes       int      // 0: each seed has its own number
-	Off         []string // rules
-	Dir         string   // for files; "": the system's
+	Nodes       int      // cluster size, or 0 to derive it from the seed
+	Off         []string // rules to disable
+	Dir         string   // directory for temporary files, or "" for the system's default
 }
 
-// runTimeout is how long a run may take; most take a thousandth of it.
+// runTimeout is the wall-clock time after which a run is considered to hang. A typical run takes well under a second.
 const runTimeout = time.Minute
 
-// Run is the run of a seed.
+// Run returns the run for a seed.
 func (s *Search) Run(seed uint64) fuzz.Run {
 	r := fuzz.Generate(seed, s.Profile, s.Nodes)
 	r.Config.Off = s.Off
 	return r
 }
 
-// Results judges the run of each seed on all cores and returns what came of them in the order of the seeds. It ends
-// early when ctx does. An error is one of the system, such as a full disk.
+// Results checks the run of each seed, using all CPUs, and yields the results in seed order. It ends early if ctx is
+// canceled. An error comes from the environment, such as a full disk.
 func (s *Search) Results(ctx context.Context) iter.Seq2[*fuzz.Result, error] {
 	return func(yield func(*fuzz.Result, error) bool) {
 		var running sync.WaitGroup
-		defer running.Wait() // afterwards the caller may remove the directory
+		defer running.Wait() // so that the caller may then remove Dir
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		workers := runtime.GOMAXPROCS(0)
-		slots := make(chan chan response, 16*workers) // results come in the order of the seeds
+		slots := make(chan chan response, 16*workers) // one slot per seed keeps the results in order
 		running.Go(func() { s.work(ctx, workers, slots) })
 		for slot := range slots {
 			if o := <-slot; !yield(o.result, o.err) {
@@ -51,7 +51,7 @@ func (s *Search) Results(ctx context.Context) iter.Seq2[*fuzz.Result, error] {
 	}
 }
 
-// work gives every seed a place and a worker.
+// work starts a check for each seed, at most workers at a time, and sends each one's result channel to slots.
 func (s *Search) work(ctx context.Context, workers int, slots chan<- chan response) {
 	var running sync.WaitGroup
 	defer running.Wait()
@@ -80,7 +80,7 @@ type response struct {
 	err    error
 }
 
-// checkWithTimeout is Judge of a run that may never end.
+// checkWithTimeout checks a run, and reports a failure if that takes longer than runTimeout.
 func (s *Search) checkWithTimeout(r fuzz.Run, stopAt string) response {
 	done := make(chan response, 1)
 	go func() {
@@ -92,7 +92,7 @@ func (s *Search) checkWithTimeout(r fuzz.Run, stopAt string) response {
 	select {
 	case o := <-done:
 		return o
-	case <-timeout.Done(): // it can only be left alone
+	case <-timeout.Done(): // the goroutine cannot be stopped, so it is abandoned
 		how := invariant.Violation{Name: "ends", Breach: invariant.Hangs, N: int(runTimeout.Seconds())}
 		f := fuzz.Failure{Violation: how, Counterexample: r, Consumed: len(r.Lines), OriginalNodes: r.Config.Nodes}
 		return response{&fuzz.Result{Seed: r.Config.Seed, Failures: []fuzz.Failure{f}}, nil}

@@ -11,7 +11,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestCoverage wants a check to have done everything: what it never does it says nothing about.
+// TestCoverage checks that a search exercises every command and observes every fault effect.
 func TestCoverage(t *testing.T) {
 	var all fuzz.Coverage
 	c := Search{First: 1, Last: 400, Profile: fuzz.Chaos, Dir: t.TempDir()}
@@ -32,12 +32,12 @@ func TestCoverage(t *testing.T) {
 	}
 	for _, name := range fuzz.FaultEffects() {
 		if all.Effects[name] == 0 && !sampled {
-			t.Errorf("never: %s", name)
+			t.Errorf("effect %s was never observed", name)
 		}
 	}
 }
 
-// TestInterrupted ends a check that would take for days, and keeps what it has.
+// TestInterrupted cancels a practically endless search and checks that results arrive in order until it stops.
 func TestInterrupted(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
@@ -55,12 +55,11 @@ func TestInterrupted(t *testing.T) {
 		}
 	}
 	if seed < 5 || seed > 1000 {
-		t.Errorf("it ended after %d seeds", seed)
+		t.Errorf("the search ended after %d seeds", seed)
 	}
 }
 
-// TestShrink switches a rule off and wants the story that misses it to be short, and to break the promise again as it
-// is printed.
+// TestShrink disables a rule and checks that the counterexample is short and still reproduces the violation.
 func TestShrink(t *testing.T) {
 	c := Search{First: 1, Last: 1000, Profile: fuzz.Classroom, Nodes: 3, Off: []string{"persist-vote"}, Dir: t.TempDir()}
 	for v, err := range c.Results(t.Context()) {
@@ -76,18 +75,17 @@ func TestShrink(t *testing.T) {
 		}
 		again, err := smallest.Counterexample.Check(c.Dir)
 		if err != nil || !again.Failed(smallest.Name) {
-			t.Errorf("played again it breaks nothing (%v): %s", err, Script(i18n.English, &smallest))
+			t.Errorf("the counterexample does not reproduce the violation (%v): %s", err, Script(i18n.English, &smallest))
 		}
 		if !strings.Contains(Script(i18n.English, &smallest), "--rule persist-vote=off") {
-			t.Errorf("the story does not say how to play it: %s", Script(i18n.English, &smallest))
+			t.Errorf("the script lacks the --rule flag: %s", Script(i18n.English, &smallest))
 		}
 		return
 	}
-	t.Error("nobody misses persist-vote")
+	t.Error("no run fails without persist-vote")
 }
 
-// TestScript reads the story of two writes with one revision: what is no command begins with #, and the sentence
-// names what is wrong.
+// TestScript checks the script for a counterexample in which two writes get the same revision.
 func TestScript(t *testing.T) {
 	r := fuzz.Run{
 		Config: config.Config{Nodes: 3, Seed: 4, Profile: "paper", Off: []string{"vote-once"}},
@@ -95,7 +93,7 @@ func TestScript(t *testing.T) {
 	}
 	v, err := r.CheckUntil(t.TempDir(), "linearizable")
 	if err != nil || !v.Failed("linearizable") {
-		t.Fatalf("it breaks %v: %v", v.Failures, err)
+		t.Fatalf("failures: %v, error: %v", v.Failures, err)
 	}
 	b := v.Failures[len(v.Failures)-1]
 	b.OriginalNodes = 5
