@@ -35,7 +35,9 @@ func (c *Cluster) CheckMembers(ids []raft.ID) error {
 
 // Eligible returns the members for which reject returns no reason. If any member is rejected it also returns an error,
 // unless ids lists the whole cluster and at least one member is eligible.
-func (c *Cluster) Eligible(ids []raft.ID, reject func(*state.MemberView) errdefs.Reason) (eligible []raft.ID, err error) {
+func (c *Cluster) Eligible(
+	ids []raft.ID, reject func(*state.MemberView) errdefs.Reason,
+) (eligible []raft.ID, err error) {
 	if len(ids) == 0 {
 		return nil, &errdefs.CommandError{Reason: errdefs.MemberRequired}
 	}

@@ -106,7 +106,9 @@ func (c *Cluster) checkFatal(e *event.Event) bool {
 
 // begin initializes the fields that all events have.
 func (c *Cluster) begin(e *event.Event, it *event.ScheduledEvent) {
-	*e = event.Event{ID: c.events + 1, At: c.now, Kind: it.Kind, Member: it.Member, Incarnation: it.Incarnation, Op: it.Op, Msg: it.Msg}
+	*e = event.Event{
+		ID: c.events + 1, At: c.now, Kind: it.Kind, Member: it.Member, Incarnation: it.Incarnation, Op: it.Op, Msg: it.Msg,
+	}
 	e.Causes[0] = it.Cause
 }
 

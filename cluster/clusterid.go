@@ -47,7 +47,8 @@ func (c *Cluster) checkToken(ids []raft.ID, opts *control.StartOptions) error {
 		with := 0
 		for _, m := range c.members {
 			next := m.WALMissing() && slices.Contains(ids, m.ID())
-			if slices.Contains(newCluster.InitialMembers, m.ID()) && (next || m.ClusterID() == newCluster.ClusterID(c.config.Seed)) {
+			if slices.Contains(newCluster.InitialMembers, m.ID()) &&
+				(next || m.ClusterID() == newCluster.ClusterID(c.config.Seed)) {
 				with++
 			}
 		}

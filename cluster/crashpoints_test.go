@@ -69,7 +69,8 @@ func TestCrashAtEveryEvent(t *testing.T) {
 
 // countActivities counts the activities that a crash at this point would interrupt.
 func (r *crashRun) countActivities(seen map[string]int) {
-	seen["linearizability check"], seen["restored database"] = seen["linearizability check"]+r.checked, seen["restored database"]+r.restored
+	seen["linearizability check"] += r.checked
+	seen["restored database"] += r.restored
 	r.checked, r.restored = 0, 0
 	r.c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
 		if it.What.Response != nil && it.What.Response.Backup != nil {

@@ -189,7 +189,9 @@ func (c *Cluster) releaseWhere(match func(*transport.Message) bool) {
 		if delivery == transport.Held {
 			delivery = transport.Delivered
 		}
-		c.queue.Push(at, event.ScheduledEvent{Task: event.Task{Kind: event.Deliver, Msg: f.Message}, Member: f.To, Delivery: delivery})
+		c.queue.Push(at, event.ScheduledEvent{
+			Task: event.Task{Kind: event.Deliver, Msg: f.Message}, Member: f.To, Delivery: delivery,
+		})
 	}
 	c.held = keep
 }

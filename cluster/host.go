@@ -55,7 +55,9 @@ func (h *host) Respond(to api.OpID, r *api.Response, by uint64) {
 	}
 	r.Header = h.server.Header()
 	r.LeaseRead = r.Leader != raft.None && c.member(r.Leader).UsesLeaseReads() && c.config.On(config.RuleReadIndex)
-	it := event.ScheduledEvent{Task: event.Task{Kind: event.ClientResponse, Op: to, Cause: by, Response: r}, Member: h.server.ID()}
+	it := event.ScheduledEvent{
+		Task: event.Task{Kind: event.ClientResponse, Op: to, Cause: by, Response: r}, Member: h.server.ID(),
+	}
 	latency := c.config.Timing.Client
 	switch {
 	case r.Backup != nil:
@@ -96,7 +98,8 @@ func (h *host) SendToPeer(to raft.ID, w event.Task) bool {
 		c.retryRequest(w.Op, to, w.Cause)
 		return true
 	}
-	if int(to) > len(c.members) || !c.member(to).Up() || c.clusterIDMismatch(h.server.ClusterID(), c.member(to).ClusterID()) {
+	if int(to) > len(c.members) || !c.member(to).Up() ||
+		c.clusterIDMismatch(h.server.ClusterID(), c.member(to).ClusterID()) {
 		c.peerRequestFailed(&w, self)
 		return false
 	}

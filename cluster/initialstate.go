@@ -64,7 +64,8 @@ var unreachableReasons = [...]errdefs.Reason{
 	reachable.TermAhead: errdefs.StateTermAhead,
 	reachable.BeyondLog: errdefs.StateCommitBeyondLog, reachable.Mismatch: errdefs.StateLogMismatch,
 	reachable.TwoLeaders: errdefs.StateTwoLeaders, reachable.CommitsApart: errdefs.StateCommitConflict,
-	reachable.TooFewStore: errdefs.StateNoQuorum, reachable.NoVote: errdefs.StateBadVote, reachable.NoTerm: errdefs.StateBadTerm,
+	reachable.TooFewStore: errdefs.StateNoQuorum, reachable.NoVote: errdefs.StateBadVote,
+	reachable.NoTerm:   errdefs.StateBadTerm,
 	reachable.NoCommit: errdefs.StateBadCommit, reachable.NoLeader: errdefs.StateNoLeader,
 }
 

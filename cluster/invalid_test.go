@@ -26,7 +26,9 @@ func TestInvalidCommands(t *testing.T) {
 	for _, c := range effort.Sample(unusualClusters(t), 3) {
 		for i, list := range members {
 			for kind := range opcode.Code(80) {
-				orders := []control.Command{ToMembers(kind, list...), {Kind: kind}, {Kind: kind, ClientAction: &control.ClientAction{Endpoints: list}}}
+				orders := []control.Command{
+					ToMembers(kind, list...), {Kind: kind}, {Kind: kind, ClientAction: &control.ClientAction{Endpoints: list}},
+				}
 				for j := range orders {
 					tryCommand(t, c, &orders[j])
 				}
@@ -34,7 +36,9 @@ func TestInvalidCommands(t *testing.T) {
 			for _, body := range invalidRequests(ids[i%6]) {
 				by := api.Caller{Via: ids[i/6], Client: i%3 - 1}
 				tryCommand(t, c, &control.Command{ClientAction: &control.ClientAction{Caller: by, Body: body}})
-				tryCommand(t, c, &control.Command{ClientAction: &control.ClientAction{Caller: api.Caller{User: "x"}, Body: body, Endpoints: list}})
+				tryCommand(t, c, &control.Command{
+					ClientAction: &control.ClientAction{Caller: api.Caller{User: "x"}, Body: body, Endpoints: list},
+				})
 			}
 		}
 	}

@@ -61,7 +61,9 @@ func (c *Cluster) send(msg *transport.Message) {
 		c.held = append(c.held, transport.InFlight{Message: msg, DeliverAt: at, Held: true})
 		return
 	}
-	c.queue.Push(at, event.ScheduledEvent{Task: event.Task{Kind: event.Deliver, Msg: msg}, Member: msg.To, Delivery: delivery})
+	c.queue.Push(at, event.ScheduledEvent{
+		Task: event.Task{Kind: event.Deliver, Msg: msg}, Member: msg.To, Delivery: delivery,
+	})
 }
 
 func (c *Cluster) appendSent(e *event.Event, msg *transport.Message) {
@@ -140,9 +142,10 @@ func (c *Cluster) selectable(id raft.ID) bool {
 // replicating reports whether the sender of msg is still running and has the receiver in the Replicate state.
 func (c *Cluster) replicating(msg *transport.Message) bool {
 	m := c.member(msg.From)
-	return m.Up() && m.Incarnation() == msg.SenderIncarnation && slices.ContainsFunc(m.Raft().Progress, func(p raft.Progress) bool {
-		return p.ID == msg.To && p.State == raft.Replicate
-	})
+	return m.Up() && m.Incarnation() == msg.SenderIncarnation &&
+		slices.ContainsFunc(m.Raft().Progress, func(p raft.Progress) bool {
+			return p.ID == msg.To && p.State == raft.Replicate
+		})
 }
 
 // peerRequestFailed handles a peer request that could not be delivered, by retrying the client request that caused it.

@@ -15,7 +15,9 @@ import (
 
 // Start starts members from their data directories. Members that are running are killed first.
 func (c *Cluster) Start(ids []raft.ID, opts *control.StartOptions, e *event.Event) {
-	c.recordChange(fault.Change{Kind: fault.Started, Members: ids, ForceNewCluster: opts.Force, ReplacedData: opts.Data != nil}, e)
+	c.recordChange(fault.Change{
+		Kind: fault.Started, Members: ids, ForceNewCluster: opts.Force, ReplacedData: opts.Data != nil,
+	}, e)
 	for _, id := range ids {
 		c.start(opts, c.member(id), e)
 	}

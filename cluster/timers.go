@@ -19,7 +19,9 @@ func (c *Cluster) Campaign(ids []raft.ID, e *event.Event) {
 			continue
 		}
 		// An event describes one member, so each campaign gets its own.
-		c.after(0, event.ScheduledEvent{Task: event.Task{Kind: event.DeferredCommand, Cause: e.ID}, Member: id, Incarnation: m.Incarnation()})
+		c.after(0, event.ScheduledEvent{
+			Task: event.Task{Kind: event.DeferredCommand, Cause: e.ID}, Member: id, Incarnation: m.Incarnation(),
+		})
 	}
 }
 

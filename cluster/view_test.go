@@ -24,7 +24,8 @@ func TestPartialView(t *testing.T) {
 	}
 	partial, v := c.PartialView(), c.View()
 	if len(v.ClientMessages) == 0 || len(partial.ClientMessages) > 0 {
-		t.Errorf("client messages: %d in the full view, %d in the partial view", len(v.ClientMessages), len(partial.ClientMessages))
+		t.Errorf("client messages: %d in the full view, %d in the partial view", len(v.ClientMessages),
+			len(partial.ClientMessages))
 	}
 	if len(partial.Ops) != 1 || &partial.Ops[0] != &v.Ops[0] || &partial.Members[0] != &v.Members[0] {
 		t.Error("the views do not share members and operations")

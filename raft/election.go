@@ -189,7 +189,9 @@ func (n *Node) becomeLeader() {
 	n.role, n.lead, n.votes = Leader, n.cfg.ID, votes
 	n.record(TraceEvent{Kind: TraceElected, Rule: ruleMajorityElects, Term: n.term, N: n.grants(), Of: n.electorate})
 	if n.cfg.Rules.DropTail && n.log.committed < n.log.lastIndex() {
-		n.violate(TraceEvent{Rule: ruleLeaderAppendOnly, Term: n.term, Index: n.log.committed, Old: uint64(n.log.lastIndex())})
+		n.violate(TraceEvent{
+			Rule: ruleLeaderAppendOnly, Term: n.term, Index: n.log.committed, Old: uint64(n.log.lastIndex()),
+		})
 		n.truncate(n.log.committed)
 	}
 	if !n.cfg.Rules.ChangeBeforeOwnCommit {

@@ -23,7 +23,8 @@ type Put struct {
 
 func (p *Put) traits() Traits {
 	return Traits{
-		Kind: opcode.ClientPut, Mode: Proposal, Mutates: true, Key: p.Key, KVOp: mvcc.Op{Put: &p.PutOp}, Lease: lease.ID(p.Lease),
+		Kind: opcode.ClientPut, Mode: Proposal, Mutates: true, Key: p.Key, KVOp: mvcc.Op{Put: &p.PutOp},
+		Lease: lease.ID(p.Lease),
 	}
 }
 
@@ -52,7 +53,9 @@ type Get struct {
 }
 
 func (g *Get) traits() Traits {
-	return Traits{Kind: opcode.ClientGet, Mode: readMode(g.Serializable), Key: g.Key, End: g.End, KVOp: mvcc.Op{Range: &g.RangeOp}}
+	return Traits{
+		Kind: opcode.ClientGet, Mode: readMode(g.Serializable), Key: g.Key, End: g.End, KVOp: mvcc.Op{Range: &g.RangeOp},
+	}
 }
 
 // readsOneValue reports whether g reads the value of a single key, without filters.

@@ -30,7 +30,8 @@ const ResourceExhaustedPrefix = "rpc error: code = ResourceExhausted desc = "
 
 // IsTimeout reports whether err is a server-side or client-side timeout.
 func IsTimeout(err string) bool {
-	return err == ErrTimeout || err == ErrTimeoutDueToLeaderFail || err == ErrTimeoutDueToConnectionLost || err == ErrDeadlineExceeded
+	return err == ErrTimeout || err == ErrTimeoutDueToLeaderFail || err == ErrTimeoutDueToConnectionLost ||
+		err == ErrDeadlineExceeded
 }
 
 // Errors with which a member rejects a proposal.

@@ -43,8 +43,8 @@ func IsDecimal(s string) bool {
 	return digits(whole) && (!point || digits(fraction))
 }
 
-// ParseDecimal multiplies a decimal such as "1.5" by a unit, exactly, cutting what is below a microsecond. It is false for
-// what is no decimal, or longer than most.
+// ParseDecimal multiplies a decimal such as "1.5" by a unit, exactly, cutting what is below a microsecond. It is false
+// for what is no decimal, or longer than most.
 func ParseDecimal(number string, unit, most Time) (Time, bool) {
 	whole, fraction, _ := strings.Cut(number, ".")
 	n, err := strconv.ParseInt(whole, 10, 64)

@@ -85,7 +85,9 @@ func TestGenericFault(t *testing.T) {
 
 func TestGenericFaultIsHashed(t *testing.T) {
 	seen := map[uint64]string{}
-	for _, line := range []string{"heal", "timer n1 5ms", "timer n1 6ms", "timer n2 5ms", "dup n1->n2 5%", "dup n1->n3 5%"} {
+	for _, line := range []string{
+		"heal", "timer n1 5ms", "timer n1 6ms", "timer n2 5ms", "dup n1->n2 5%", "dup n1->n3 5%",
+	} {
 		c := newFaultCluster(t)
 		if err := runGenericFault(t, c, line); err != nil {
 			t.Fatal(err)

@@ -11,4 +11,6 @@ var moveLeaderSpec = &Spec{
 }
 
 // moveLeader lets the leader hand its leadership to another member.
-var moveLeader = &deed{kind: opcode.MoveLeader, check: (*cluster.Cluster).CheckMoveLeader, do: (*cluster.Cluster).MoveLeader}
+var moveLeader = &deed{
+	kind: opcode.MoveLeader, check: (*cluster.Cluster).CheckMoveLeader, do: (*cluster.Cluster).MoveLeader,
+}

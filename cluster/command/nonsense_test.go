@@ -31,7 +31,8 @@ func TestNonsense(t *testing.T) {
 		messages := transport.MessageSelector{LinkSelector: links}
 		unknown := transport.MessageSelector{MsgID: uint64(id)}
 		for i, o := range []control.ClusterAction{
-			&Cut{links}, &Heal{links}, &Delay{LinkSelector: links}, &Loss{LinkSelector: links}, &Partition{[][]raft.ID{{1}, {id}}},
+			&Cut{links}, &Heal{links}, &Delay{LinkSelector: links}, &Loss{LinkSelector: links},
+			&Partition{[][]raft.ID{{1}, {id}}},
 			&Drop{messages}, &Duplicate{messages}, &Hold{messages}, &Release{messages},
 			&Drop{unknown}, &Duplicate{unknown}, &Hold{unknown}, &Release{unknown},
 			&Partition{[][]raft.ID{{1, raft.None}}}, &Partition{[][]raft.ID{{1}, {2, 1}}},

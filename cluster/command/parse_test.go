@@ -235,7 +235,8 @@ func TestRoundTripOfBytes(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", line.String(), err)
 		}
-		if put := call.Command.ClientAction.Body.(*api.Put); string(put.Key) != string(key) || string(put.Value) != string(value) {
+		if put := call.Command.ClientAction.Body.(*api.Put); string(put.Key) != string(key) ||
+			string(put.Value) != string(value) {
 			t.Fatalf("%s: got %q %q", line.String(), put.Key, put.Value)
 		}
 		roundTrip(t, line.String(), 3, 0)

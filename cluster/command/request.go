@@ -31,7 +31,9 @@ type request struct {
 
 // asks reads the flags of a request for body, and leaves the other words.
 func (p *lineParser) asks(body api.Body, needs int) *request {
-	return p.flagged(control.Command{Kind: api.TraitsOf(body).Kind, ClientAction: &control.ClientAction{Body: body}}, needs)
+	return p.flagged(control.Command{
+		Kind: api.TraitsOf(body).Kind, ClientAction: &control.ClientAction{Body: body},
+	}, needs)
 }
 
 // flagged reads the flags of a command.

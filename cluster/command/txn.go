@@ -24,7 +24,11 @@ var txnSpec = &Spec{
 // transaction stands in parentheses.
 func parseTxn(p *lineParser) *Call {
 	o := &api.Txn{}
-	t := &txnParser{request{lineParser: p, command: control.Command{Kind: opcode.ClientTxn, ClientAction: &control.ClientAction{Body: o}}}}
+	t := &txnParser{
+		request{
+			lineParser: p, command: control.Command{Kind: opcode.ClientTxn, ClientAction: &control.ClientAction{Body: o}},
+		},
+	}
 	t.options()
 	o.TxnRequest = *t.txn()
 	if t.more() {

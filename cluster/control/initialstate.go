@@ -113,7 +113,9 @@ func entryArgs(log []raft.Term, remaining *[]InitialEntry) []string {
 	var args []string
 	for i, term := range log {
 		arg := strconv.FormatUint(uint64(term), 10)
-		at, found := slices.BinarySearchFunc(*remaining, InitialEntry{Term: term, Index: raft.Index(i + 1)}, InitialEntry.Compare)
+		at, found := slices.BinarySearchFunc(*remaining, InitialEntry{
+			Term: term, Index: raft.Index(i + 1),
+		}, InitialEntry.Compare)
 		if found {
 			if v := (*remaining)[at]; v.Key == "" {
 				arg += ":" + Noop

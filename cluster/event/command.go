@@ -43,7 +43,9 @@ func (e *Event) AddChange(x fault.Change) { e.Changes = append(e.Changes, x) }
 
 // HasMemberChange reports whether e made a change of the given kind to a member.
 func (e *Event) HasMemberChange(who raft.ID, kind fault.Kind) bool {
-	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool { return x.Kind == kind && slices.Contains(x.Members, who) })
+	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool {
+		return x.Kind == kind && slices.Contains(x.Members, who)
+	})
 }
 
 // HasChange reports whether e made a change of the given kind.

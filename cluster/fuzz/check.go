@@ -53,9 +53,9 @@ type position struct{ pos, events, state uint64 }
 // 100.
 const maxEventsPerLine = 100_000
 
-// Check executes the run, repairs all faults, and checks that the cluster recovers and that its history can be replayed.
-// Temporary files go in dir, or in the system's default if dir is "". An error means that the check itself could not
-// run, for example because the real disk is full.
+// Check executes the run, repairs all faults, and checks that the cluster recovers and that its history can be
+// replayed. Temporary files go in dir, or in the system's default if dir is "". An error means that the check itself
+// could not run, for example because the real disk is full.
 func (r *Run) Check(dir string) (*Result, error) { return r.CheckUntil(dir, "") }
 
 // CheckUntil is like Check, but returns as soon as there is a failure named stopAt.

@@ -43,9 +43,10 @@ func (f *faultHistory) record(x *fault.Change, v *state.View) {
 		f.damaged = append(f.damaged, x.Members...)
 		f.wiped = append(f.wiped, x.Members...)
 	case fault.Started:
-		f.rejoinedWithoutState = f.rejoinedWithoutState || x.ReplacedData || x.ForceNewCluster || slices.ContainsFunc(x.Members, func(id raft.ID) bool {
-			return slices.Contains(f.wiped, id) && v.Members[id-1].Up
-		})
+		f.rejoinedWithoutState = f.rejoinedWithoutState || x.ReplacedData || x.ForceNewCluster ||
+			slices.ContainsFunc(x.Members, func(id raft.ID) bool {
+				return slices.Contains(f.wiped, id) && v.Members[id-1].Up
+			})
 	case fault.LeaseReadsEnabled:
 		f.leaseReads = true
 	case fault.DiskFaulty:
@@ -76,8 +77,8 @@ type Exemption struct {
 }
 
 // storageInvariants lists the invariants that depend on members keeping the data that they have synced.
-const storageInvariants = "commit_monotonic conf_safety durability durable_quorum election_safety leader_completeness " +
-	"lease_keys " +
+const storageInvariants = "commit_monotonic conf_safety durability durable_quorum election_safety " +
+	"leader_completeness lease_keys " +
 	"lease_lifetime lease_remaining linearizable lock_fencing log_matching raft_contract read_values " +
 	"revision_dense same_conf same_state snapshot_safety state_machine_safety vote_once vote_quorum wal_recovery " +
 	"watch_complete watch_ordered write_once write_rights"

@@ -34,7 +34,8 @@ func (p *player) outcome() *Outcome {
 	v := p.View()
 	for _, o := range v.Ops {
 		if o.Caller.Tag != "" {
-			end.Responses = append(end.Responses, o.Caller.Tag+": "+strings.Join(slices.DeleteFunc(describeResponse(o), empty), ", "))
+			end.Responses = append(end.Responses,
+				o.Caller.Tag+": "+strings.Join(slices.DeleteFunc(describeResponse(o), empty), ", "))
 		}
 	}
 	for _, m := range v.Members {
@@ -48,7 +49,8 @@ func (p *player) outcome() *Outcome {
 				keys = append(keys, fmt.Sprintf("%s=%s@%d", h.Key, kv.Value[:min(8, len(kv.Value))], kv.ModRevision))
 			}
 		}
-		end.Members = append(end.Members, fmt.Sprintf("n%d at revision %d: %s", m.ID, m.Store.Revision, strings.Join(keys, " ")))
+		end.Members = append(end.Members, fmt.Sprintf("n%d at revision %d: %s", m.ID, m.Store.Revision,
+			strings.Join(keys, " ")))
 	}
 	return end
 }

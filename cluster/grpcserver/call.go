@@ -143,7 +143,9 @@ func (f *Server) Waiting() (out []control.PendingCall) {
 	})
 	now := time.Now()
 	for _, c := range calls {
-		w := control.PendingCall{ClientAction: c.command.ClientAction, Waited: virtual(now.Sub(c.came)), ConnectedFor: virtual(c.came.Sub(c.since))}
+		w := control.PendingCall{
+			ClientAction: c.command.ClientAction, Waited: virtual(now.Sub(c.came)), ConnectedFor: virtual(c.came.Sub(c.since)),
+		}
 		if !c.due.IsZero() {
 			w.Timeout = max(1, virtual(c.due.Sub(c.came)))
 		}

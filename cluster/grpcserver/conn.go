@@ -143,7 +143,9 @@ func (l *listener) ungreeted(now time.Time) (out []control.PendingCall) {
 	for c := range l.conns {
 		if !c.greeted.Load() {
 			by := api.Caller{Via: l.port.id, Client: c.client, RPC: c.number}
-			out = append(out, control.PendingCall{ClientAction: &control.ClientAction{Caller: by}, Waited: virtual(now.Sub(c.came))})
+			out = append(out, control.PendingCall{
+				ClientAction: &control.ClientAction{Caller: by}, Waited: virtual(now.Sub(c.came)),
+			})
 		}
 	}
 	return out

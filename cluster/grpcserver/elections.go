@@ -20,7 +20,9 @@ func (f *Server) campaign(ctx context.Context, r proto.Message) (proto.Message, 
 }
 
 // asLeader does something if the place that a request names is still there.
-func (f *Server) asLeader(ctx context.Context, r proto.Message, do func(*place) *pb.RequestOp) (*pb.TxnResponse, error) {
+func (f *Server) asLeader(
+	ctx context.Context, r proto.Message, do func(*place) *pb.RequestOp,
+) (*pb.TxnResponse, error) {
 	named := field(r, "leader").Message()
 	if !named.IsValid() {
 		return nil, errNoLeaderKey

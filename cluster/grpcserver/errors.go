@@ -19,7 +19,8 @@ func asStatus(text string) error {
 		return status.Error(codes.Unavailable, text)
 	case apierr.ErrDeadlineExceeded:
 		return status.Error(codes.DeadlineExceeded, text)
-	case apierr.ErrTooManyRequests.Error(), apierr.ErrNotEnoughStartedMembers.Error(): // etcd sends these two without their codes
+	case apierr.ErrTooManyRequests.Error(), apierr.ErrNotEnoughStartedMembers.Error():
+		// etcd sends these two without their codes
 		return status.Error(codes.Unknown, text)
 	}
 	if why, ok := strings.CutPrefix(text, apierr.ResourceExhaustedPrefix); ok {

@@ -159,7 +159,7 @@ func TestTimeFollowsTheWallClock(t *testing.T) {
 		before := now()
 		time.Sleep(time.Minute)
 		for range 20 {
-			fails(t, r.Do(func(*session.Session) error { return r.give("run 1m") }), string(errdefs.CannotFastForward))
+			fails(t, r.Do(func(*session.Session) error { return r.give("run 1m") }), "time cannot jump ahead")
 		}
 		if passed := now() - before; passed > time.Minute+time.Millisecond || passed < 59*time.Second {
 			t.Errorf("in a minute %v have passed", passed)

@@ -93,7 +93,8 @@ func (n *news) answers() ([]*pb.WatchResponse, error) {
 		return []*pb.WatchResponse{n.own}, nil
 	}
 	switch why := n.op.Err; {
-	case why == apierr.ErrNoLeader, why == apierr.ErrNotSupportedForLearner, why == apierr.ErrConnReset, why == apierr.ErrConnRefused,
+	case why == apierr.ErrNoLeader, why == apierr.ErrNotSupportedForLearner, why == apierr.ErrConnReset,
+		why == apierr.ErrConnRefused,
 		n.op.ID == 0: // the session has not taken it
 		return nil, asStatus(why)
 	}

@@ -73,7 +73,8 @@ func checkHistory(t *testing.T, v *state.View, nodes int, said string) {
 	}
 	m := v.Members[0]
 	if m.Store.CompactRevision < 30 || m.Store.Revision < 60 || m.SnapshotIndex == 0 {
-		t.Errorf("n1 is at revision %d, compacted %d, snapshot %d", m.Store.Revision, m.Store.CompactRevision, m.SnapshotIndex)
+		t.Errorf("n1 is at revision %d, compacted %d, snapshot %d", m.Store.Revision, m.Store.CompactRevision,
+			m.SnapshotIndex)
 	}
 	if nodes == 1 {
 		return

@@ -121,7 +121,9 @@ func (f *forger) removed(members uint64) {
 		list.Members = append(list.Members, mvcc.Member{ID: id + 1})
 	}
 	f.view.Ops = append(f.view.Ops, &api.Op{
-		Request: api.Request{ID: 9, Caller: &api.Caller{}, Body: &api.MemberRemove{ID: 3}}, State: api.OpDone, ReturnEvent: 40,
+		Request: api.Request{
+			ID: 9, Caller: &api.Caller{}, Body: &api.MemberRemove{ID: 3},
+		}, State: api.OpDone, ReturnEvent: 40,
 	}, list)
 	f.happen(event.Event{Kind: event.ClientResponse, Op: 9})
 	f.happen(event.Event{Kind: event.ClientResponse, Op: 10})

@@ -21,7 +21,9 @@ func (f *forger) guarded(tokens ...int64) {
 		put := &api.Put{LockTag: "a", Holder: &api.Contender{Key: "l/7", Token: token}}
 		f.view.Ops = append(f.view.Ops, &api.Op{Request: api.Request{ID: id, Caller: &api.Caller{}, Body: put}})
 		f.happen(event.Event{
-			Kind: event.UserCommand, Op: id, Payload: &control.Command{Kind: opcode.ClientPut, ClientAction: &control.ClientAction{Body: put}},
+			Kind: event.UserCommand, Op: id, Payload: &control.Command{
+				Kind: opcode.ClientPut, ClientAction: &control.ClientAction{Body: put},
+			},
 		})
 	}
 	f.secondEntry()

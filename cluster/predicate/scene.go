@@ -131,7 +131,8 @@ func (s *scene) groups(take func(*state.MemberView) bool) (group [config.MaxNode
 
 func (s *scene) connected(a, b *state.MemberView) bool {
 	links := s.view.Links
-	return !s.view.ClusterIDMismatch(a, b) && (links == nil || a == b || !links.At(a.ID, b.ID).Cut && !links.At(b.ID, a.ID).Cut)
+	return !s.view.ClusterIDMismatch(a, b) &&
+		(links == nil || a == b || !links.At(a.ID, b.ID).Cut && !links.At(b.ID, a.ID).Cut)
 }
 
 // ticks is how many ticks of virtual time passed between two moments.

@@ -201,7 +201,8 @@ func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 // unmet says what was missing.
 func (s *Session) unmet(c *command.Call) error {
 	return &errdefs.CommandError{
-		Reason: errdefs.ConditionTimeout, Text: c.Until.Source, Duration: cmp.Or(c.For, defaultRun), Detail: c.Until.State(s.World()),
+		Reason: errdefs.ConditionTimeout, Text: c.Until.Source, Duration: cmp.Or(c.For, defaultRun),
+		Detail: c.Until.State(s.World()),
 	}
 }
 

@@ -40,7 +40,9 @@ func TestLast(t *testing.T) {
 	s := begin(t, config.Config{Seed: 3}, Options{NoCheck: true})
 	give(t, s, "run 1s", "put x 1", "run 12s", "put x 2", "run 12s", "goto 14s", "put x 3", "run 12s", "goto 15s",
 		"put x 4", "run 500ms")
-	for _, what := range []search{stops, atLeast(event.LevelBytes), atLeast(event.LevelProtocol), atLeast(event.LevelSummary)} {
+	for _, what := range []search{
+		stops, atLeast(event.LevelBytes), atLeast(event.LevelProtocol), atLeast(event.LevelSummary),
+	} {
 		want := uint64(0)
 		for id := uint64(1); id <= s.End(); id++ {
 			if what.is(s.Event(id)) {

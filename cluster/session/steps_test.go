@@ -57,7 +57,9 @@ func TestStepsLeadBack(t *testing.T) {
 		})
 		for range rapid.IntRange(1, 8).Draw(t, "turns") {
 			_, _ = s.Exec(lines.Draw(t, "line")) // a line that makes no sense now changes nothing
-			s.SetDetail(rapid.SampledFrom([]event.Level{event.LevelBytes, event.LevelProtocol, event.LevelSummary}).Draw(t, "detail"))
+			s.SetDetail(rapid.SampledFrom([]event.Level{
+				event.LevelBytes, event.LevelProtocol, event.LevelSummary,
+			}).Draw(t, "detail"))
 			n := rapid.IntRange(1, 12).Draw(t, "steps")
 			if rapid.Bool().Draw(t, "forward first") {
 				thereAndBack(t, s, n, s.Forward, s.Back)

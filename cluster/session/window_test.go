@@ -117,7 +117,9 @@ func TestWindowOfLargeCommands(t *testing.T) {
 	s := begin(t, config.OneMachine(1, 1), Options{})
 	give(t, s, "run 3s")
 	put := &api.Put{PutOp: mvcc.PutOp{Key: []byte("x"), Value: make([]byte, 3<<20)}}
-	large := control.Command{Kind: opcode.ClientPut, ClientAction: &control.ClientAction{Body: put}, Text: strings.Repeat("x", 3<<20)}
+	large := control.Command{
+		Kind: opcode.ClientPut, ClientAction: &control.ClientAction{Body: put}, Text: strings.Repeat("x", 3<<20),
+	}
 	for range 100 {
 		if err := s.Do(large); err != nil {
 			t.Fatal(err)

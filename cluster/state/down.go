@@ -28,7 +28,8 @@ func (m *MemberView) DownWithError() bool {
 
 // JoinRejected reports whether the member has no log and is down because it could not join the cluster.
 func (m *MemberView) JoinRejected() bool {
-	return m.AlreadyBootstrapped() || m.DownReason == apierr.ErrNoClusterInfo.Error() || m.DownReason == apierr.ErrMemberCountUnequal.Error()
+	return m.AlreadyBootstrapped() || m.DownReason == apierr.ErrNoClusterInfo.Error() ||
+		m.DownReason == apierr.ErrMemberCountUnequal.Error()
 }
 
 // AlreadyBootstrapped reports whether the member is down because its data directory is empty although the cluster has

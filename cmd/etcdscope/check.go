@@ -113,7 +113,9 @@ func seedRange(text string) (from, to uint64, err error) {
 	to, noLast := strconv.ParseUint(last, 10, 64)
 	switch {
 	case noFirst != nil || noLast != nil:
-		return 0, 0, fmt.Errorf("--seeds: %w", &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: text, Hint: "7, 1-1000"})
+		return 0, 0, fmt.Errorf("--seeds: %w", &errdefs.CommandError{
+			Reason: errdefs.InvalidArgument, Text: text, Hint: "7, 1-1000",
+		})
 	case from > to:
 		turned := fmt.Sprintf("%d-%d", to, from)
 		return 0, 0, fmt.Errorf("--seeds: %w", &errdefs.CommandError{Reason: errdefs.ReversedRange, Text: text, Hint: turned})

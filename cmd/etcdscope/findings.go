@@ -104,7 +104,8 @@ func (f *findings) end(all bool) error {
 
 // shorter compares stories by what there is to read.
 func shorter(a, b fuzz.Failure) int {
-	return cmp.Or(len(a.Counterexample.Lines)-len(b.Counterexample.Lines), a.Counterexample.Config.Nodes-b.Counterexample.Config.Nodes)
+	return cmp.Or(len(a.Counterexample.Lines)-len(b.Counterexample.Lines),
+		a.Counterexample.Config.Nodes-b.Counterexample.Config.Nodes)
 }
 
 // summary prints a line for each promise.

@@ -35,7 +35,9 @@ func (a *app) handoutCommand() *cobra.Command {
 func (a *app) handOut(name string, answers bool, file string, replace bool) error {
 	kind := strings.ToLower(filepath.Ext(file))
 	if file != "" && kind != ".html" && kind != ".md" {
-		return fmt.Errorf("--out: %w", &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: file, Hint: "FILE.html, FILE.md"})
+		return fmt.Errorf("--out: %w", &errdefs.CommandError{
+			Reason: errdefs.InvalidArgument, Text: file, Hint: "FILE.html, FILE.md",
+		})
 	}
 	l, err := findLesson(name)
 	if err != nil {

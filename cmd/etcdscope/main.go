@@ -82,7 +82,8 @@ func run(args []string, t terminal) int {
 
 // exitCode tells a script how it went. A broken promise weighs more than what did not become true: it may be why.
 func exitCode(err error) int {
-	missed := errors.Is(err, errdefs.NeverTrue) || errors.Is(err, errdefs.ConditionTimeout) || errors.Is(err, errdefs.AssertionFailed)
+	missed := errors.Is(err, errdefs.NeverTrue) || errors.Is(err, errdefs.ConditionTimeout) ||
+		errors.Is(err, errdefs.AssertionFailed)
 	switch {
 	case err == nil:
 		return exitOK

@@ -32,7 +32,8 @@ func (a *app) missRules() error {
 			if r.Safety != safety {
 				continue
 			}
-			m, err := stories[slices.IndexFunc(stories, func(s fuzz.RuleScenario) bool { return s.Rule == r.Name })].Compare(o.Dir)
+			m, err := stories[slices.IndexFunc(stories,
+				func(s fuzz.RuleScenario) bool { return s.Rule == r.Name })].Compare(o.Dir)
 			if err != nil {
 				return err
 			}

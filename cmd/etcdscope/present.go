@@ -94,7 +94,9 @@ func (p *presentation) read(names []string) (talks []*talk.Talk, err error) {
 		switch {
 		case wrong != nil:
 		case t == nil: // a saved session has no marks to stop at
-			wrong = closing(s, &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: name, Hint: "present SCRIPT, play " + name})
+			wrong = closing(s, &errdefs.CommandError{
+				Reason: errdefs.InvalidArgument, Text: name, Hint: "present SCRIPT, play " + name,
+			})
 		default:
 			wrong = p.tryOut(s, t)
 		}

@@ -160,7 +160,9 @@ func (r *recording) ownScreen(what string) error {
 	if r.show == "" {
 		return nil
 	}
-	return fmt.Errorf("--show: %w", &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: what, Hint: "FILE.es, CODE"})
+	return fmt.Errorf("--show: %w", &errdefs.CommandError{
+		Reason: errdefs.InvalidArgument, Text: what, Hint: "FILE.es, CODE",
+	})
 }
 
 // taught finds a lesson or a demo, or nothing. Where both have the same name, the word lesson or demo stands before it.
@@ -177,9 +179,13 @@ func taught(args []string) (*lessons.Lesson, error) {
 	case len(args) == 2 && args[0] == "lesson", strings.HasSuffix(name, ".md"):
 		return findLesson(name)
 	case len(args) == 2:
-		return nil, &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: args[0], Hint: "lesson " + name + ", demo " + name}
+		return nil, &errdefs.CommandError{
+			Reason: errdefs.InvalidArgument, Text: args[0], Hint: "lesson " + name + ", demo " + name,
+		}
 	case isDemo && isLesson:
-		return nil, &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: name, Hint: "lesson " + name + ", demo " + name}
+		return nil, &errdefs.CommandError{
+			Reason: errdefs.InvalidArgument, Text: name, Hint: "lesson " + name + ", demo " + name,
+		}
 	case isDemo:
 		return demo, nil
 	}

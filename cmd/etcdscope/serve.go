@@ -131,7 +131,9 @@ func (l *listening) offer() (*serving.Offer, error) {
 		return nil, fmt.Errorf("--listen: %w",
 			&errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: l.host, Hint: "127.0.0.1, 0.0.0.0"})
 	}
-	o, options := &serving.Offer{Public: !address.IsLoopback(), ForLessons: lessonPorts(grpcserver.EtcdPort)}, grpcserver.Options{}
+	o, options := &serving.Offer{
+		Public: !address.IsLoopback(), ForLessons: lessonPorts(grpcserver.EtcdPort),
+	}, grpcserver.Options{}
 	if l.tls != "" {
 		if options.TLS, err = loadCertificates(l.tls); err != nil {
 			return nil, fmt.Errorf("--tls: %w", err)
