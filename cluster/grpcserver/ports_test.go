@@ -13,7 +13,6 @@ import (
 	"google.golang.org/grpc/health/grpc_health_v1"
 
 	"etcdscope/cluster/control"
-	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/session"
 	"etcdscope/raft"
 )
