@@ -2,6 +2,7 @@ package view
 
 import (
 	"strconv"
+	"strings"
 
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
@@ -55,4 +56,13 @@ func (in *Input) EmptyState(f *frame.Frame, r frame.Rect, text string) {
 	for i, line := range lines {
 		f.TextIn(r.Inset(1, 0).Row(i), frame.Left, in.Colors().Dim, line)
 	}
+}
+
+// Legend returns the items of a legend that fit in width cells. Three spaces separate them.
+func Legend(items string, width int) string {
+	const gap = "   "
+	for frame.Width(items) > width && strings.Contains(items, gap) {
+		items = items[:strings.LastIndex(items, gap)]
+	}
+	return items
 }

@@ -100,12 +100,8 @@ func footer(f *frame.Frame, box frame.Rect, in *view.Input, legend string, above
 	}
 	left, right := box.Row(box.H-1).Inset(2, 0).SplitLeft(box.W - 4 - frame.Width(count))
 	f.TextIn(right, frame.Right, in.Colors().Text, count)
-	const gap = "   "
-	for frame.Width(legend)+2 > left.W && strings.Contains(legend, gap) {
-		legend = legend[:strings.LastIndex(legend, gap)]
-	}
 	if legend != "" {
-		f.TextIn(left, frame.Left, in.Colors().Dim, " "+legend+" ")
+		f.TextIn(left, frame.Left, in.Colors().Dim, " "+view.Legend(legend, left.W-2)+" ")
 	}
 }
 

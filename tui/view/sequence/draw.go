@@ -17,7 +17,7 @@ import (
 type columns struct {
 	times, lanes, notes frame.Rect
 	members             int
-	pitch               int // distance between lifelines
+	left, pitch         int // column of the first lifeline, and distance to the next
 }
 
 func newColumns(r frame.Rect, members int) columns {
@@ -33,14 +33,12 @@ func newColumns(r frame.Rect, members int) columns {
 	c.lanes, c.notes = c.lanes.SplitLeft(c.lanes.W - noteWidth)
 	_, c.notes = c.notes.SplitLeft(1)
 	c.pitch = max(1, min(c.lanes.W*4/(4*members+3), 32))
+	c.left = c.lanes.Right() - 1 - max(c.pitch*3/8, (c.lanes.W-c.pitch*members)/2-1) - members*c.pitch
 	return c
 }
 
 // x returns the column of a lifeline.
-func (c *columns) x(id raft.ID) int {
-	last := c.lanes.Right() - 1 - max(c.pitch*3/8, (c.lanes.W-c.pitch*c.members)/2-1)
-	return last - (c.members-int(id))*c.pitch
-}
+func (c *columns) x(id raft.ID) int { return c.left + int(id)*c.pitch }
 
 // painter draws rows.
 type painter struct {
@@ -178,6 +176,9 @@ func (p *painter) labelSlot(c *caption) (x int, ok bool) {
 	}
 	before, after := left-1-(width+2), right+2
 	fitsBefore, fitsAfter := before >= p.lanes.X, after+width+2 <= p.lanes.Right()
+	if len(c.arrows) > 1 { // the far end of a broadcast is too far from its sender
+		fitsBefore, fitsAfter = fitsBefore && left == from, fitsAfter && right == from
+	}
 	if fitsBefore && (left == from || !fitsAfter) {
 		return before, true
 	}

@@ -55,6 +55,9 @@ func TestPictureMatchesHistory(t *testing.T) {
 		for _, target := range in.Targets {
 			if target.Kind == view.Message {
 				checkMessage(t, f, &cols, in, target)
+			} else if target.Kind == view.Member && (!target.Rect.Contains(cols.x(target.Member), 0) ||
+				!strings.Contains(f.PlainIn(target.Rect), "n"+num(target.Member))) {
+				t.Errorf("the name of n%d is not above its lifeline:\n%s", target.Member, f.Trimmed())
 			}
 		}
 		if now := v.diagram.present(in.Pos); now >= 0 {

@@ -2,7 +2,6 @@ package sequence
 
 import (
 	"slices"
-	"strings"
 
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
@@ -137,9 +136,6 @@ func (p *painter) gutter(y int, l *line, above *row, first, cause, cursor bool) 
 	}
 }
 
-// legendGap separates the items of the legend.
-const legendGap = "   "
-
 // footer describes the row at the cursor, explains the symbols and counts the rows that are not shown.
 func (v *View) footer(f *frame.Frame, r frame.Rect, in *view.Input, w *window) {
 	if r.Empty() || len(w.lines) == 0 {
@@ -164,9 +160,6 @@ func (v *View) footer(f *frame.Frame, r frame.Rect, in *view.Input, w *window) {
 		legend = in.T("view.sequence.chain")
 	}
 	left, right := r.Row(r.H - 1).SplitLeft(r.W - frame.Width(count) - 1)
-	for frame.Width(legend) > left.W && strings.Contains(legend, legendGap) {
-		legend = legend[:strings.LastIndex(legend, legendGap)]
-	}
-	f.TextIn(left, frame.Left, c.Dim, legend)
+	f.TextIn(left, frame.Left, c.Dim, view.Legend(legend, left.W))
 	f.TextIn(right, frame.Right, c.Dim, count)
 }
