@@ -53,7 +53,7 @@ func (r *Run) Script(script string) {
 // PutKeys writes n keys with a long common prefix. The cluster must have a leader.
 func (r *Run) PutKeys(n int) {
 	r.t.Helper()
-	const perTxn = 100
+	const perTxn = 50
 	for first := 0; first < n; first += perTxn {
 		var puts []string
 		for i := first; i < min(n, first+perTxn); i++ {

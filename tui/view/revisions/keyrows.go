@@ -1,0 +1,173 @@
+package revisions
+
+import (
+	"etcdscope/lessons/i18n"
+	"etcdscope/mvcc"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// drawKey draws a key's versions in the row y, and their details below if detailed is set. A generation is a band that
+// begins with the key's creation and ends with its tombstone.
+func (g *grid) drawKey(y int, key string, detailed bool) {
+	f, in, c := g.f, g.in, g.in.Colors()
+	label, st := frame.Rect{X: g.labels.X, Y: y, W: g.labels.W - 1, H: 1}, c.Text.With(frame.Bold)
+	if _, indexed := g.store.Key(key); indexed {
+		in.Selectable(f, label, view.Selection{Kind: view.Key, Member: g.member.ID, Key: key})
+	} else {
+		st = c.Dim
+	}
+	if key == selectedKey(in) {
+		st = c.Motion.Solid
+	}
+	f.TextIn(label, frame.Left, st, view.Shorten(key, label.W))
+	var rows []*mvcc.Row
+	for rev := g.first; rev <= g.last; rev++ {
+		if row := g.row(rev, []byte(key)); row != nil {
+			rows = append(rows, row)
+		}
+	}
+	until := func(i int) int { // where the version before rows[i] ends
+		if i < len(rows) {
+			return g.x(rows[i].Revision.Main) + 1
+		}
+		return g.end()
+	}
+	if kv, ok := g.before(key); ok {
+		g.drawVersion(frame.Rect{X: g.plot.X, Y: y, W: until(0) - g.plot.X, H: 1}, '◂', &kv, false)
+	}
+	free := g.plot.X
+	for i, row := range rows {
+		r := frame.Rect{X: until(i), Y: y, W: until(i+1) - until(i), H: 1}
+		g.drawRow(r, row)
+		if !removed(row) {
+			in.Selectable(f, frame.Rect{X: r.X, Y: y, W: g.pitch - 1, H: 1},
+				view.Selection{Kind: view.Key, Member: g.member.ID, Key: key, Revision: row.Revision.Main})
+		}
+		if detailed {
+			free = g.drawDetail(frame.Rect{X: r.X, Y: y + 1, W: r.W - 1, H: 1}, row, free)
+		}
+	}
+	g.drawValues(y, key)
+}
+
+// drawRow draws a change at the beginning of r, which extends to the key's next change.
+func (g *grid) drawRow(r frame.Rect, row *mvcc.Row) {
+	c := g.in.Colors()
+	switch {
+	case removed(row) && row.Delete:
+		g.mark(r.X, r.Y, c.Dim, '✕')
+	case removed(row):
+		g.mark(r.X, r.Y, c.Dim, '○')
+		g.shade(r.Y, r.X, g.f.Text(r.X+2, r.Y, c.Dim.With(frame.Strike), view.Clip(row.KV.Value, r.W-3)))
+	case row.Delete:
+		g.f.Text(r.X-1, r.Y, c.Fault.Solid, " ✕ ")
+	default:
+		g.drawVersion(r, '●', &row.KV, row.Revision.Main == g.store.Revision)
+	}
+}
+
+// drawVersion draws a value on the band r, for as long as it is the key's value.
+func (g *grid) drawVersion(r frame.Rect, symbol rune, kv *mvcc.KeyValue, newest bool) {
+	hue := g.in.Colors().MVCC
+	st := hue.Soft.With(frame.Bold)
+	if newest {
+		st = hue.Solid
+	}
+	g.f.Fill(r, hue.Soft, '─')
+	text := string(symbol)
+	switch value := view.Clip(kv.Value, r.W-3); {
+	case r.W > 6 && value != "":
+		text += " " + value + " "
+	case r.W > 2:
+		text += view.Clip(kv.Value, r.W-1)
+	}
+	g.f.Text(r.X, r.Y, st, text)
+}
+
+// drawDetail describes a change in r. A tombstone's word may begin further left, at the column free. It returns the
+// next free column.
+func (g *grid) drawDetail(r frame.Rect, row *mvcc.Row, free int) int {
+	text, st := g.detail(row)
+	switch x := r.Right() - frame.Width(text); {
+	case x >= r.X:
+	case !row.Delete:
+		text = "v" + i18n.Number(row.KV.Version)
+	case x >= free:
+		r.X, r.W = x, r.Right()-x
+	default:
+		return free
+	}
+	end := g.f.TextIn(r, frame.Left, st, text)
+	g.shade(r.Y, r.X, end)
+	return end + 1
+}
+
+// detail says what is special about a change.
+func (g *grid) detail(row *mvcc.Row) (string, frame.Style) {
+	c, version := g.in.Colors(), "v"+i18n.Number(row.KV.Version)
+	switch {
+	case removed(row):
+		return "", c.Dim
+	case row.Delete:
+		return g.in.T("view.revisions.tombstone"), c.Fault.Text
+	case row.Revision.Main < g.store.CompactRevision:
+		return version + " " + g.in.T("view.revisions.kept"), c.Dim
+	case row.KV.Lease != 0:
+		return version + " " + g.in.T("view.revisions.leased"), c.Dim
+	case row.KV.Version == 1:
+		if h, _ := g.store.Key(string(row.KV.Key)); len(h.Generations) > 0 && h.Generations[0].Created != row.Revision {
+			return version + " " + g.in.T("view.revisions.generation"), c.Dim
+		}
+	}
+	return version, c.Dim
+}
+
+// valueColumns returns the places of the values at the selected revision, which may be empty, and of the current ones.
+func (g *grid) valueColumns(y int) (then, now frame.Rect) {
+	r := frame.Rect{X: g.side.X, Y: y, W: g.side.W, H: 1}
+	if g.selected == 0 {
+		return frame.Rect{}, r
+	}
+	then, now = r.SplitLeft(r.W/2 + 1)
+	then.W--
+	return then, now
+}
+
+func (g *grid) drawValueHeads(y int) {
+	then, now := g.valueColumns(y)
+	head := "--rev " + i18n.Number(g.selected)
+	if len(head) > then.W {
+		head = "@" + i18n.Number(g.selected)
+	}
+	g.f.TextIn(then, frame.Left, g.in.Colors().Strong, head)
+	g.f.TextIn(now, frame.Left, g.in.Colors().Committed.Text, g.in.T("view.revisions.latest"))
+}
+
+// drawValues shows what a get of the key returns.
+func (g *grid) drawValues(y int, key string) {
+	then, now := g.valueColumns(y)
+	for _, column := range []struct {
+		frame.Rect
+		rev int64
+	}{{then, g.selected}, {now, g.store.Revision}} {
+		if !column.Empty() {
+			text, st := valueAt(g.in, g.store, key, column.rev, column.W)
+			g.f.TextIn(column.Rect, frame.Left, st, text)
+		}
+	}
+}
+
+func valueAt(in *view.Input, store *mvcc.View, key string, rev int64, width int) (string, frame.Style) {
+	kv, ok := store.Get(key, rev)
+	switch c := in.Colors(); {
+	case rev < store.CompactRevision:
+		return in.T("view.revisions.unreadable"), c.Fault.Text
+	case !ok:
+		return "–", c.Dim
+	case len(kv.Value) == 0:
+		return `""`, c.Text
+	default:
+		return view.Clip(kv.Value, width), c.Text
+	}
+}

@@ -1,0 +1,182 @@
+package revisions
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/state"
+	"etcdscope/lessons/i18n"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/theme"
+	"etcdscope/tui/view"
+	"etcdscope/watch"
+)
+
+// watchers returns a member's watchers, followed by the recent ones that a compaction cancelled.
+func watchers(in *view.Input, m *state.MemberView) []watch.Watcher {
+	if !in.Shows(view.Watch) {
+		return nil
+	}
+	list := slices.Clip(m.Watchers)
+	for _, w := range m.Cancelled {
+		if w.CompactRevision != 0 {
+			w.State = watch.Cancelled
+			list = append(list, w)
+		}
+	}
+	return list
+}
+
+func watcherSelection(m *state.MemberView, w *watch.Watcher) view.Selection {
+	return view.Selection{Kind: view.Watcher, Member: m.ID, Op: api.OpID(w.Request)}
+}
+
+func selectedWatcher(in *view.Input, list []watch.Watcher) int {
+	if in.Selection.Kind != view.Watcher {
+		return -1
+	}
+	return slices.IndexFunc(list, func(w watch.Watcher) bool { return api.OpID(w.Request) == in.Selection.Op })
+}
+
+// request returns the operation of a watcher, or nil if the view no longer has it.
+func request(in *view.Input, w *watch.Watcher) *api.Op {
+	id := api.OpID(w.Request)
+	if ops, _ := in.View.OpsInRange(api.OpRange{First: id, Last: id}); len(ops) > 0 {
+		return ops[0]
+	}
+	return nil
+}
+
+// watcherLabel names a watcher's client and its range in at most width cells.
+func watcherLabel(in *view.Input, w *watch.Watcher, width int) string {
+	name, suffix := "", ""
+	if o := request(in, w); o != nil {
+		name = in.ClientName(o.Client()) + " "
+	}
+	if w.End != nil {
+		if suffix = ".."; len(w.End) == 0 && len(bytes.Trim(w.Key, "\x00")) == 0 {
+			return view.Clip(name+in.T("view.revisions.all-keys"), width)
+		}
+	}
+	return view.Clip(name+view.Shorten(string(w.Key), width-frame.Width(name)-len(suffix))+suffix, width)
+}
+
+// watcherStatus returns the hue of a watcher's state, and what the state means for it.
+func watcherStatus(in *view.Input, w *watch.Watcher, revision int64) (*theme.Hue, string) {
+	switch c := in.Colors(); {
+	case w.State == watch.Cancelled:
+		return &c.Fault, in.T("view.revisions.must-list")
+	case w.State == watch.Victim:
+		return &c.Candidate, in.T("view.revisions.buffer-full", "n", i18n.Number(w.Queued), "of", i18n.Number(w.Buffer))
+	case w.State == watch.Unsynced:
+		return &c.Candidate, in.T("view.revisions.behind", "n", i18n.Number(revision-w.Position))
+	case w.Queued > 0:
+		return &c.Watch, in.T("view.revisions.queued", "n", i18n.Number(w.Queued), "of", i18n.Number(w.Buffer))
+	case w.StartRev > revision+1:
+		return &c.Watch, in.T("view.revisions.future", "rev", i18n.Number(w.StartRev))
+	default:
+		return &c.Watch, in.T("view.revisions.up-to-date")
+	}
+}
+
+// concerns reports whether a revision has an event for the watcher, whose request is o if that is known.
+func (g *grid) concerns(w *watch.Watcher, o *api.Op, rev int64) bool {
+	var filter api.Watch
+	if o != nil {
+		if body, ok := o.Body.(*api.Watch); ok {
+			filter = *body
+		}
+	}
+	rows := g.from(rev, w.Key)
+	for i := range rows {
+		key := rows[i].KV.Key
+		if w.End == nil && !bytes.Equal(key, w.Key) || len(w.End) > 0 && bytes.Compare(key, w.End) >= 0 {
+			break
+		}
+		if rows[i].Delete && !filter.NoDelete || !rows[i].Delete && !filter.NoPut {
+			return true
+		}
+	}
+	return false
+}
+
+// drawWatcher draws a watcher as a cursor after the last revision that it has been given.
+func (g *grid) drawWatcher(y int, w *watch.Watcher, detailed bool) {
+	f, in, c := g.f, g.in, g.in.Colors()
+	hue, status := watcherStatus(in, w, g.store.Revision)
+	label, st := frame.Rect{X: g.labels.X, Y: y, W: g.labels.W - 2, H: 1}, c.Text
+	if in.Selectable(f, frame.Rect{X: label.X, Y: y, W: g.end() + cursorWidth - label.X, H: 1},
+		watcherSelection(g.member, w)) {
+		st = c.Motion.Solid
+	}
+	f.TextIn(label, frame.Left, st, watcherLabel(in, w, label.W))
+	o := request(in, w)
+	for rev := max(g.first, w.StartRev); rev <= g.last; rev++ {
+		line, symbol := '━', '●'
+		switch {
+		case rev > w.Position:
+			line, symbol = '╌', '○'
+		case rev > w.Sent:
+			symbol = '◐'
+		}
+		if w.State == watch.Cancelled && rev >= w.CompactRevision {
+			if rev == w.CompactRevision {
+				g.mark(g.x(rev), y, hue.Text.With(frame.Bold), '✕')
+			}
+			r := frame.Rect{X: g.x(rev) + 2, Y: y, W: g.end() - g.x(rev) - 2, H: 1}
+			g.shade(y, r.X, f.TextIn(r, frame.Left, hue.Text, "required revision has been compacted"))
+			break
+		}
+		f.HLine(g.x(rev), y, g.width(rev), g.over(g.x(rev)+1, y, hue.Text), line)
+		if g.concerns(w, o, rev) {
+			f.Text(g.x(rev), y, g.over(g.x(rev)+1, y, hue.Text.With(frame.Bold)), " "+string(symbol)+" ")
+		}
+	}
+	g.drawCursor(y, min(w.Position, g.store.Revision)+1, hue)
+	g.drawWatcherState(y, w.State.String(), status, hue, detailed)
+}
+
+// drawCursor draws a watcher's cursor before the revision next, or points to it if that is outside the range.
+func (g *grid) drawCursor(y int, next int64, hue *theme.Hue) {
+	switch {
+	case next < g.first:
+		g.f.Text(g.plot.X-2, y, hue.Solid, " ◂ ")
+	case next > g.last+1:
+		g.f.Text(g.end(), y, hue.Text, "━▸")
+	case next > g.last:
+		g.f.Text(g.end(), y, hue.Solid, " ▶ ")
+	default:
+		g.f.Text(g.x(next)-2, y, hue.Solid, " ▶ ")
+	}
+}
+
+// drawWatcherState writes etcd's name of the state and its meaning in the margin, or else below the watcher.
+func (g *grid) drawWatcherState(y int, name, status string, hue *theme.Hue, detailed bool) {
+	r := frame.Rect{X: g.side.X, Y: y, W: g.side.W, H: 1}
+	if g.side.Empty() && detailed {
+		r = frame.Rect{X: g.labels.X + 1, Y: y + 1, W: g.end() - g.labels.X - 1, H: 1}
+	}
+	x := g.f.TextIn(r, frame.Left, hue.Text.With(frame.Bold), name) + 1
+	if detailed && !g.side.Empty() {
+		r.Y++
+	} else if _, r = r.SplitLeft(x - r.X); frame.Width(status) > r.W {
+		return
+	}
+	g.f.TextIn(r, frame.Left, g.in.Colors().Dim, status)
+}
+
+// elsewhere names the other members that have watchers.
+func elsewhere(in *view.Input) string {
+	var names []string
+	for _, m := range in.View.Members {
+		if m != in.Member() && len(m.Watchers) > 0 {
+			names = append(names, api.MemberName(m.ID))
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return in.T("view.revisions.elsewhere", "members", strings.Join(names, " "))
+}
