@@ -19,16 +19,16 @@ import (
 	"etcdscope/mvcc"
 )
 
-// backup is a file that waits for a database to arrive. It goes where files went when the command was given: if a
-// script has ended since, its file must still not land on the user's disk.
+// backup is the destination of a pending snapshot save. It keeps the Files that were in effect when the command was
+// issued, so that a script cannot write to the user's disk after it has ended.
 type backup struct {
 	name    string
 	files   *Files
 	replace bool
 }
 
-// expectBackup remembers where the database goes that the command just given has asked for. Only what this user asks
-// for is ever written: a session that is loaded or gone back in writes nothing.
+// expectBackup records the destination file of the snapshot save just issued. Replaying or loading a session does not
+// call it and therefore writes no files.
 func (s *Session) expectBackup(name string) {
 	if e := s.Event(s.pos); e != nil && e.Op != 0 {
 		if s.backups == nil {
@@ -38,7 +38,7 @@ func (s *Session) expectBackup(name string) {
 	}
 }
 
-// arrived writes a database that has come.
+// finishBackup writes the snapshot file if e completes a pending snapshot save.
 func (s *Session) arrived(e *event.Event) error {
 	file, ok := s.backups[e.Op]
 	if !ok || e.Kind != event.ClientResponse {
@@ -53,11 +53,11 @@ func (s *Session) arrived(e *event.Event) error {
 			})
 		}
 	}
-	return nil // the stream broke, and the event says so
+	return nil // the stream failed; the event carries the error
 }
 
-// snapshotFile finds what a snapshot file holds: one that a snapshot save wrote, or the database of a real etcd. A data
-// directory stands for its database.
+// snapshotFile reads a file written by snapshot save, or the backend database of a real etcd. If name is a data
+// directory, it reads the database inside.
 func (s *Session) snapshotFile(name string) ([]byte, error) {
 	data, err := s.options.Files.read(name, attachment.MaxSize)
 	if errors.Is(err, errdefs.IsDirectory) {
@@ -69,7 +69,7 @@ func (s *Session) snapshotFile(name string) ([]byte, error) {
 	return data, err
 }
 
-// backupStatus finds out what etcdutl snapshot status does.
+// backupStatus implements etcdutl snapshot status.
 func (s *Session) backupStatus(name string) (a reply.Result, err error) {
 	data, err := s.snapshotFile(name)
 	if err != nil {
@@ -90,7 +90,7 @@ func (s *Session) backupStatus(name string) (a reply.Result, err error) {
 	return a, errors.Join(err, dir.leave())
 }
 
-// restore gives the command to restore snapshots with the content of the files in it: history needs them no more.
+// restore issues a snapshot restore command with the file contents attached, so that replay does not need the files.
 func (s *Session) restore(c control.Command) (a reply.Result, err error) {
 	how := *command.Restoring(&c)
 	how.Snapshot, how.PerMember = nil, slices.Clone(how.PerMember)

@@ -16,40 +16,40 @@ import (
 	"etcdscope/cluster/reply"
 )
 
-// maxBranches is how many lines of history a session keeps.
+// maxBranches is the maximum number of branches in a session.
 const maxBranches = 64
 
-// Branch is one line of history.
+// Branch describes one branch of a session's history.
 type Branch = reply.Branch
 
-// branch holds what happened after its fork; everything before is its parent's.
+// branch holds the events after its fork point. Earlier events belong to its ancestors.
 type branch struct {
 	name       string
-	named      bool       // made by the user, not by the session for a command
-	parent     *branch    // nil: the first
-	forkAt     uint64     // of the first: see Session.Oldest
-	since      clock.Time // of the first: when that was
-	past       journal    // of the first: what led there
+	named      bool       // whether the user created it explicitly
+	parent     *branch    // nil for the root
+	forkAt     uint64     // last event shared with parent; for the root, see Session.Oldest
+	since      clock.Time // root only: time of event forkAt
+	past       journal    // root only: commands up to forkAt
 	events     history
-	commands   []uint64 // events of kind UserCommand, ascending
+	commands   []uint64 // IDs of the UserCommand events, ascending
 	marks      []Mark   // set by the user
-	auto       []Mark   // found in events, ascending
+	auto       []Mark   // derived from events, ascending
 	violations []Violation
-	left       *uint64            // where the learner left it; nil: at its end
-	checker    *invariant.Checker // ghost state at the end; nil: not known
-	unchecked  bool               // the checker itself failed: go on without it
-	broken     error              // the next event panics
-	next       clock.Time         // when the next event will happen, if a try has shown it; 0: not known
-	hash       uint64             // of history up to the end; 0: not known
+	left       *uint64            // position when the user switched away; nil means the end
+	checker    *invariant.Checker // ghost state at the end, or nil if unknown
+	unchecked  bool               // whether checking is off because the checker panicked
+	broken     error              // non-nil if the next event panics
+	next       clock.Time         // time of the next event, or 0 if unknown
+	hash       uint64             // event hash at the end, or 0 if unknown
 	names      nameIndex
 
 	checkpoints []*checkpoint // ascending by position
 }
 
-// end is the last recorded event.
+// end returns the ID of the last recorded event.
 func (b *branch) end() uint64 { return b.forkAt + uint64(b.events.len()) }
 
-// owner is the branch of b's line that recorded event id.
+// owner returns the branch that recorded event id: b or one of its ancestors.
 func (b *branch) owner(id uint64) *branch {
 	for b.parent != nil && id <= b.forkAt {
 		b = b.parent
@@ -65,7 +65,7 @@ func (b *branch) event(id uint64) *event.Event {
 	return b.events.at(int(id - b.forkAt - 1))
 }
 
-// last returns the last event of b's line up to id that what matches, or 0.
+// last returns the ID of the last event up to id that matches what, or 0. It searches b and its ancestors.
 func (b *branch) last(id uint64, what search) uint64 {
 	for b = b.owner(id); ; b = b.parent {
 		if i := b.events.last(int(id-b.forkAt), what); i >= 0 || b.parent == nil {
@@ -86,7 +86,7 @@ func (b *branch) timeOf(id uint64) clock.Time {
 	return b.events.time(int(id - b.forkAt - 1))
 }
 
-// violationsUpTo appends those of b's line up to event id, oldest first.
+// violationsUpTo appends the violations of b and its ancestors up to event id, oldest first.
 func (b *branch) violationsUpTo(dst []Violation, id uint64) []Violation {
 	if b.parent != nil {
 		dst = b.parent.violationsUpTo(dst, min(id, b.forkAt))
@@ -99,7 +99,7 @@ func (b *branch) violationsUpTo(dst []Violation, id uint64) []Violation {
 	return dst
 }
 
-// commandsUpTo counts the commands of b's line up to event id.
+// commandsUpTo counts the commands of b and its ancestors up to event id.
 func (b *branch) commandsUpTo(id uint64) int {
 	n := b.past.n
 	for _, at := range b.commands {
@@ -113,7 +113,7 @@ func (b *branch) commandsUpTo(id uint64) int {
 	return n
 }
 
-// commandsOf appends the commands of b's line up to event id, oldest first.
+// commandsOf appends the commands of b and its ancestors up to event id, oldest first.
 func (b *branch) commandsOf(dst []*event.Event, id uint64) []*event.Event {
 	if b.parent != nil {
 		dst = b.parent.commandsOf(dst, min(id, b.forkAt))
@@ -126,7 +126,8 @@ func (b *branch) commandsOf(dst []*event.Event, id uint64) []*event.Event {
 	return dst
 }
 
-// lastCommand is the newest command of b's line up to event id, or 0; of the user alone, or of real programs, too.
+// lastCommand returns the ID of the latest command up to event id, or 0. If users is true, it skips the requests of
+// external clients.
 func (b *branch) lastCommand(id uint64, users bool) uint64 {
 	for ; b != nil; b = b.parent {
 		for _, at := range slices.Backward(b.commands) {
@@ -139,7 +140,7 @@ func (b *branch) lastCommand(id uint64, users bool) uint64 {
 	return 0
 }
 
-// Branches lists the branches in the order they were made.
+// Branches returns the branches in order of creation.
 func (s *Session) Branches() []Branch {
 	out := make([]Branch, len(s.branches))
 	for i, b := range s.branches {
@@ -154,7 +155,7 @@ func (s *Session) Branches() []Branch {
 	return out
 }
 
-// Fork starts a branch at the present moment ("" lets the session name it) and goes there.
+// Fork creates a branch at the current position and switches to it. If name is empty, a name is generated.
 func (s *Session) Fork(name string) error {
 	if name != "" {
 		if err := checkName(name); err != nil {
@@ -171,7 +172,7 @@ func (s *Session) Fork(name string) error {
 	return nil
 }
 
-// Anew lets time run on from the present without the commands that were given after it: where there are any it forks.
+// ForkIfRewound forks if commands are recorded after the current position, so that the run continues without them.
 func (s *Session) Anew() error {
 	if s.cur.lastCommand(s.End(), false) <= s.pos {
 		return nil
@@ -179,7 +180,7 @@ func (s *Session) Anew() error {
 	return s.fork("")
 }
 
-// fork makes a branch at pos the current one. The world stays as it is.
+// fork creates a branch at pos and makes it current. It does not change the live cluster.
 func (s *Session) fork(name string) error {
 	if err := s.roomForBranch(); err != nil {
 		return err
@@ -203,13 +204,13 @@ func (s *Session) roomForBranch() error {
 	return nil
 }
 
-// leave remembers what a later return to the current branch needs.
+// leave saves the position so that Switch can return to it.
 func (s *Session) leave() {
 	left := s.pos
 	s.cur.left = &left
 }
 
-// dropIfHollow forgets a branch that the session made and that never got an event of its own.
+// dropIfEmpty deletes b if it was created implicitly and has no events, marks or children.
 func (s *Session) dropIfHollow(b *branch) {
 	if b.parent == nil || b.named || b.end() > b.forkAt || len(b.marks) > 0 || s.hasChildren(b) {
 		return
@@ -221,13 +222,13 @@ func (s *Session) hasChildren(b *branch) bool {
 	return slices.ContainsFunc(s.branches, func(o *branch) bool { return o.parent == b })
 }
 
-// forget drops a branch; a world that cannot close its files leaves them to Close, which removes the directory.
+// deleteBranch deletes b. Errors from closing its checkpoints are ignored, because Close removes the whole directory.
 func (s *Session) forget(b *branch) {
 	_ = s.stock.clear(b)
 	s.branches = slices.DeleteFunc(s.branches, func(o *branch) bool { return o == b })
 }
 
-// Switch goes to the end of another branch, or to where it was left.
+// Switch makes the named branch current and seeks to the position at which it was left, or else to its end.
 func (s *Session) Switch(name string) error {
 	b := s.named(name)
 	if b == nil && slices.Contains(s.lost, name) {
@@ -251,7 +252,7 @@ func (s *Session) Switch(name string) error {
 	return nil
 }
 
-// goTo makes b the current branch and id the present moment.
+// goTo makes b the current branch and seeks to event id.
 func (s *Session) goTo(b *branch, id uint64) error {
 	if b != s.cur {
 		s.park()
@@ -264,7 +265,7 @@ func (s *Session) goTo(b *branch, id uint64) error {
 	return nil
 }
 
-// DropBranch forgets a branch that no other grew from and that is not the current one.
+// DropBranch deletes the named branch. It fails if the branch is current or has children.
 func (s *Session) DropBranch(name string) error {
 	b := s.named(name)
 	switch {
@@ -279,7 +280,7 @@ func (s *Session) DropBranch(name string) error {
 	return nil
 }
 
-// Undo takes back the user's last command: the present becomes the moment before it, on a branch without it.
+// Undo reverts the user's last command: it seeks to the preceding event and forks a branch without the command.
 func (s *Session) Undo() error {
 	id := s.cur.lastCommand(s.pos, true)
 	if id == 0 {
@@ -320,7 +321,7 @@ func (s *Session) branchNames() []string {
 	return names
 }
 
-// freeName is the first of A, B, … Z, AA, AB, … that no branch has.
+// freeName returns the first unused branch name in the sequence A, B, … Z, AA, AB, …
 func (s *Session) freeName() string {
 	for i := 0; ; i++ {
 		if name := letters(i, 'A'); s.named(name) == nil {
@@ -329,7 +330,7 @@ func (s *Session) freeName() string {
 	}
 }
 
-// letters counts a, b, … z, aa, ab, …
+// letters returns element i of the sequence a, b, … z, aa, ab, …, whose first letter is first.
 func letters(i int, first byte) string {
 	name := ""
 	for ; i >= 0; i = i/26 - 1 {
@@ -338,7 +339,7 @@ func letters(i int, first byte) string {
 	return name
 }
 
-// checkName holds names of branches to what one can type at the prompt.
+// checkName returns an error unless name is a branch or mark name that can be typed at the prompt.
 func checkName(name string) error {
 	ok := name != "" && utf8.ValidString(name) && utf8.RuneCountInString(name) <= 32
 	for _, r := range name {

@@ -2,9 +2,8 @@ package session
 
 import "etcdscope/cluster/event"
 
-// Chain returns the causes of an event, nearest first, at most limit hops: for "why?". Of two causes it
-// follows the one that explains more; the arrival of a message is left out where its sending and its handling
-// say the same.
+// CausalChain returns up to limit transitive causes of event id, nearest first. If an event has two causes, it follows
+// the more informative one. Deliver events are omitted because they add nothing to the send and the handling.
 func (s *Session) Chain(id uint64, limit int) []*event.Event {
 	var chain []*event.Event
 	e := s.Event(id)
@@ -20,7 +19,7 @@ func (s *Session) Chain(id uint64, limit int) []*event.Event {
 	return chain
 }
 
-// explain picks the cause of e that says most, or nil at the root.
+// mainCause returns the more informative cause of e, or nil if e has none.
 func (s *Session) explain(e *event.Event) *event.Event {
 	first, second := s.earlier(e, 0), s.earlier(e, 1)
 	switch {
@@ -32,7 +31,7 @@ func (s *Session) explain(e *event.Event) *event.Event {
 	return second
 }
 
-// earlier returns a cause of e; a cause always lies before its effect, so that chains end.
+// earlier returns cause i of e. It returns nil unless the cause precedes e, which guarantees that chains end.
 func (s *Session) earlier(e *event.Event, i int) *event.Event {
 	if id := e.Causes[i]; id < e.ID {
 		return s.Event(id)
@@ -40,8 +39,8 @@ func (s *Session) earlier(e *event.Event, i int) *event.Event {
 	return nil
 }
 
-// weight is how much an event explains: a message that came says why its handler acted, whatever its salience,
-// and anything else says as much as it matters.
+// weight ranks an event as a cause. A delivered message always explains why its handler ran; other events rank by
+// level.
 func weight(e *event.Event) int {
 	switch {
 	case e.Kind == event.Deliver:

@@ -9,36 +9,37 @@ import (
 )
 
 const (
-	// checkpointEvery is the distance in events of the checkpoints that recording leaves.
+	// checkpointEvery is the number of events between the checkpoints taken while recording.
 	checkpointEvery = 1024
-	// maxPassing is how many checkpoints of the other sort, left by seeking, are kept.
+	// maxTransient is the maximum number of checkpoints left by seeks.
 	maxPassing = 12
 )
 
-// checkpoint is the world right after an event, kept to be cloned.
+// checkpoint is the state of the cluster right after an event. Seeks clone it and replay from there.
 type checkpoint struct {
 	pos     uint64
 	world   *cluster.Cluster
-	checker *invariant.Checker // the ghost state there; nil: not known
+	checker *invariant.Checker // ghost state at pos, or nil if unknown
 	bytes   int64
-	passing bool   // left by a seek: the least recently used of these go first
-	heavy   bool   // history may begin here, because of what its commands hold: see weigh
-	used    uint64 // by the stock's clock
+	passing bool   // whether a seek left it; these are evicted in LRU order
+	heavy   bool   // whether the window may start here; see trimBySize
+	used    uint64 // checkpointCache.clock at the last use
 }
 
-// stock bounds the memory of all checkpoints.
+// checkpointCache keeps the memory used by all checkpoints within a budget.
 type stock struct {
 	budget  int64
 	total   int64
 	clock   uint64
 	passing int
-	step    uint64 // see mayBegin
+	step    uint64 // number of events between possible window starts
 }
 
-// mayBegin says whether history may begin at a checkpoint some day.
+// isWindowStart reports whether the history window may eventually start at pos.
 func (t *stock) mayBegin(pos uint64) bool { return pos%t.step == 0 }
 
-// nearest returns the newest checkpoint of b's line at or before id, or nil. With checked it wants ghost state.
+// nearest returns the latest checkpoint of b or an ancestor at or before id, or nil. If checked is true, it only
+// considers checkpoints with ghost state.
 func (b *branch) nearest(id uint64, checked bool) *checkpoint {
 	for ; b != nil; b = b.parent {
 		for _, c := range slices.Backward(b.checkpoints) {
@@ -51,7 +52,7 @@ func (b *branch) nearest(id uint64, checked bool) *checkpoint {
 	return nil
 }
 
-// find returns the place of position id in b's own checkpoints.
+// find returns the index of position id in b.checkpoints and whether a checkpoint exists there.
 func (b *branch) find(id uint64) (int, bool) {
 	return slices.BinarySearchFunc(b.checkpoints, id, func(c *checkpoint, id uint64) int {
 		switch {
@@ -64,8 +65,8 @@ func (b *branch) find(id uint64) (int, bool) {
 	})
 }
 
-// keep files world as a checkpoint of the branch that owns position pos, or says that one is there already.
-// now is the present position, to which checkpoints are kept dense.
+// keep adds c to the branch that owns c.pos. It returns false if that position already has a checkpoint. Eviction
+// favors checkpoints near now, the current position.
 func (t *stock) keep(branches []*branch, line *branch, c *checkpoint, now uint64) bool {
 	b := line.owner(c.pos)
 	i, found := b.find(c.pos)
@@ -105,9 +106,8 @@ func (t *stock) dropOldestPassing(branches []*branch) {
 	t.remove(at, oldest)
 }
 
-// thin drops the checkpoint that is missed least: the gap it leaves is small for its distance from now. That
-// keeps distances between neighbours in proportion to their distance from the present. Those with which the window may
-// begin are never dropped.
+// thin evicts the checkpoint that leaves the smallest gap relative to its distance from now, so that spacing stays
+// proportional to that distance. Possible window starts are never evicted. It reports whether it evicted one.
 func (t *stock) thin(branches []*branch, line *branch, now uint64) bool {
 	var at *branch
 	var victim *checkpoint
@@ -142,7 +142,7 @@ func (t *stock) thin(branches []*branch, line *branch, now uint64) bool {
 	return true
 }
 
-// reach is the last event of other that line shares.
+// reach returns the last event that b shares with other, or 0 if other is neither b nor an ancestor.
 func (b *branch) reach(other *branch) uint64 {
 	limit := b.end()
 	for ; b != nil; b = b.parent {
@@ -156,13 +156,13 @@ func (b *branch) reach(other *branch) uint64 {
 
 func distance(a, b uint64) uint64 { return max(a, b) - min(a, b) }
 
-// remove drops one checkpoint. An error of closing costs a file descriptor until the session is closed.
+// remove deletes a checkpoint. A failure to close it only leaks a file descriptor until the session is closed.
 func (t *stock) remove(b *branch, c *checkpoint) {
 	t.take(b, c)
 	_ = c.world.Close()
 }
 
-// take gives the world of a checkpoint to the caller.
+// take removes c from the cache without closing its cluster, which the caller then owns.
 func (t *stock) take(b *branch, c *checkpoint) {
 	b.checkpoints = slices.DeleteFunc(b.checkpoints, func(o *checkpoint) bool { return o == c })
 	t.total -= c.bytes

@@ -10,9 +10,9 @@ import (
 	"etcdscope/cluster/invariant"
 )
 
-// Clone returns an independent session at the present moment with the same history up to it (for predictions
-// run ahead and lessons' checks). It may be used on another goroutine than the original. It knows the branches
-// that lead here and nothing behind the present; seeking far back in it replays from the start once.
+// Clone returns an independent session with the same history up to the current position. It may be used on another
+// goroutine. It has only the current branch and its ancestors, and no later events. The first long seek backward
+// replays from the start.
 func (s *Session) Clone() (*Session, error) {
 	live, err := clone(s.live)
 	if err != nil {
@@ -39,18 +39,17 @@ func (s *Session) Clone() (*Session, error) {
 	return c, nil
 }
 
-// besideShare is the part of the memory for checkpoints that a session beside another one has.
+// siblingBudgetDivisor is the ratio of a session's checkpoint budget to that of its sibling.
 const besideShare = 4
 
-// Beside returns a new session of another configuration that has the same files and judges as s does, to be compared
-// with it.
+// NewSibling returns a new session with configuration c and the options of s, for side-by-side comparison.
 func (s *Session) Beside(c config.Config) (*Session, error) {
 	o := s.options
 	o.Budget = s.stock.budget / besideShare
 	return New(c, o)
 }
 
-// adopt copies a line of branches up to event id into s, a clone in the making.
+// adopt copies b and its ancestors up to event id into the new clone s.
 func (s *Session) adopt(b *branch, id uint64) *branch {
 	n := &branch{
 		name: b.name, named: b.named, forkAt: b.forkAt, events: b.events.prefix(int(id - b.forkAt)),
@@ -76,7 +75,7 @@ func (s *Session) adopt(b *branch, id uint64) *branch {
 	return n
 }
 
-// share gives s, a clone in the making, a checkpoint of its own, so that it can judge what it records and step back.
+// copyCheckpoint copies a checkpoint into the new clone s, so that s can check invariants and step back.
 func (s *Session) share(from *checkpoint) error {
 	w, err := clone(from.world)
 	if err != nil {
@@ -86,7 +85,7 @@ func (s *Session) share(from *checkpoint) error {
 	if from.checker != nil {
 		own.checker = from.checker.Clone()
 	}
-	if !s.stock.keep(s.branches, s.cur, own, s.pos) { // it has that one already
+	if !s.stock.keep(s.branches, s.cur, own, s.pos) { // already copied
 		return w.Close()
 	}
 	return nil

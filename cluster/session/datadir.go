@@ -13,8 +13,8 @@ import (
 	"etcdscope/cluster/reply"
 )
 
-// restartOn gives the command to start a member on another data directory with what is in that: history needs the
-// directory no more.
+// restartOn issues a command that starts a member from another data directory. The directory's contents are attached,
+// so that replay does not need it.
 func (s *Session) restartOn(c control.Command) (a reply.Result, err error) {
 	data := *command.DataDir(&c)
 	dir, err := s.options.Files.directory(data.Name)
@@ -35,7 +35,7 @@ func (s *Session) restartOn(c control.Command) (a reply.Result, err error) {
 	return s.commanded(), nil
 }
 
-// directory opens a directory to read in it, where read would find a file.
+// directory opens a directory for reading. It uses the same search order as read.
 func (f *Files) directory(name string) (dir *os.Root, err error) {
 	err = fs.ErrNotExist
 	if !f.private() {

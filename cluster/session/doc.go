@@ -1,8 +1,8 @@
-// Package session is a cluster with a past: it runs, checks, records, seeks, forks, saves and loads.
+// Package session adds history to a simulated cluster. It runs the cluster, checks invariants, records events, and
+// supports seeking, branching, saving and loading.
 //
-// A session is a configuration and a journal of commands, each with the event after which it was given;
-// seeking replays from the nearest checkpoint. It is the only package that recovers a panic, and it never
-// draws anything.
+// A session is defined by a configuration and a journal of commands, each with the event after which it was issued.
+// Seeking replays from the nearest checkpoint. Panics in the simulation are recovered here and returned as errors.
 //
 // Start reading at session.go, then seek.go, branch.go and save.go.
 package session

@@ -15,8 +15,8 @@ import (
 	"etcdscope/cluster/reply"
 )
 
-// Do gives a command of the world at the present moment. In the past it forks: the old future stays as a
-// branch.
+// Do executes a cluster command at the current position. If later events are recorded, it forks, and they remain on the
+// old branch.
 func (s *Session) Do(c control.Command) error {
 	past := s.pos < s.End()
 	if past {
@@ -34,7 +34,7 @@ func (s *Session) Do(c control.Command) error {
 	}
 	if past {
 		if err := s.forkUnder(); err != nil {
-			s.dropLive() // it is one event ahead
+			s.dropLive() // the cluster is one event ahead
 			return errors.Join(err, s.moveTo(s.pos))
 		}
 	}
@@ -43,20 +43,19 @@ func (s *Session) Do(c control.Command) error {
 	s.unsaved = true
 	s.count(command.SpecOf(c.Text).Name, e.InjectsFault(), 1)
 	err := s.happened(s.cur.events.next())
-	s.steps = steps{s.cur, s.detail, before, s.present()} // a step back leads to where the command was given
+	s.steps = steps{s.cur, s.detail, before, s.present()} // a step back returns to just before the command
 	return err
 }
 
-// refused handles a command that the world did not carry out: mostly it made no sense; rarely the program
-// failed.
+// commandFailed handles the error of a command, which is usually invalid input and rarely a panic.
 func (s *Session) refused(err error, c *control.Command) error {
 	broken := s.cur.broken
 	err = s.stopped(err, fmt.Sprintf("the command %q was carried out", c.Text))
-	s.cur.broken = broken // the command failed, not the future without it
+	s.cur.broken = broken // the branch can continue without the command
 	return err
 }
 
-// forkUnder starts a branch for a command that was given in the past: the world is one event ahead already.
+// forkForCommand forks for a command issued before the end of the branch. The cluster has already executed it.
 func (s *Session) forkUnder() error {
 	if err := s.fork(""); err != nil {
 		return err
@@ -64,7 +63,7 @@ func (s *Session) forkUnder() error {
 	return s.prepare()
 }
 
-// Exec carries out one line of the language and returns what it brings.
+// Exec parses and executes one line of the command language and returns its result.
 func (s *Session) Exec(line string) (reply.Result, error) {
 	call, err := command.Parse(line, len(s.live.PartialView().Members), s.live.PartialView().LeaderID())
 	if err != nil || call == nil {
@@ -73,8 +72,7 @@ func (s *Session) Exec(line string) (reply.Result, error) {
 	return s.Run(call)
 }
 
-// Run carries out a parsed call, as Exec does with a line. One that would replace a file does so only when it is given
-// twice.
+// Run executes a parsed command. A command that would overwrite a file fails unless it is issued twice in a row.
 func (s *Session) Run(c *command.Call) (reply.Result, error) {
 	s.insists, s.taken = c.Text == s.taken, ""
 	a, err := s.call(c)
@@ -124,7 +122,7 @@ func (s *Session) call(c *command.Call) (reply.Result, error) {
 	return s.manage(c)
 }
 
-// commanded is what the command that was just given lets clients ask.
+// commandResult describes the client requests started by the command just executed.
 func (s *Session) commanded() reply.Result {
 	asked, _ := s.live.PartialView().OpsInRange(s.Event(s.pos).StartedOps())
 	if len(asked) == 0 {
@@ -141,14 +139,14 @@ func (s *Session) commanded() reply.Result {
 	return a
 }
 
-// ofTwo says whether an operation removes one of two voters.
+// removesOneOfTwo reports whether op removes a voter from a cluster with two voters.
 func (s *Session) ofTwo(op *api.Op) bool {
 	conf := s.live.PartialView().Conf()
 	leaves, ok := op.Body.(*api.MemberRemove)
 	return ok && conf != nil && len(conf.Voters) == 2 && slices.Contains(conf.Voters, leaves.ID)
 }
 
-// visible is a key as one line of text: what cannot be seen is escaped.
+// escape returns key as a single line with non-printable characters escaped.
 func visible(key []byte) string {
 	quoted := strconv.Quote(string(key))
 	if quoted == `"`+string(key)+`"` {
@@ -157,7 +155,7 @@ func visible(key []byte) string {
 	return quoted[1 : len(quoted)-1]
 }
 
-// travel carries out the actions that move through time.
+// travel executes a command that changes the position in history, within the event budget.
 func (s *Session) travel(c *command.Call) (reply.Result, error) {
 	a := reply.Result{Code: reply.Moved}
 	went, long, err := s.patiently(func() error { return s.move(c, &a) })
@@ -167,7 +165,7 @@ func (s *Session) travel(c *command.Call) (reply.Result, error) {
 	return a, err
 }
 
-// move is travel without an end to patience.
+// move executes a command that changes the position in history.
 func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 	n := max(c.N, 1)
 	switch c.Action {
@@ -198,7 +196,7 @@ func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 	return err
 }
 
-// unmet says what was missing.
+// unmet returns the error for a condition that did not become true in time.
 func (s *Session) unmet(c *command.Call) error {
 	return &errdefs.CommandError{
 		Reason: errdefs.ConditionTimeout, Text: c.Until.Source, Duration: cmp.Or(c.For, defaultRun),
@@ -206,7 +204,7 @@ func (s *Session) unmet(c *command.Call) error {
 	}
 }
 
-// goTarget goes to a mark, an event or a time. A time that is not recorded yet is run to.
+// goTarget seeks to a mark, an event or a time. If the time is not recorded yet, it runs the cluster until then.
 func (s *Session) goTarget(c *command.Call) error {
 	name, event, isEvent, at := c.Target()
 	switch {
@@ -240,7 +238,7 @@ func (s *Session) markNames() (names []string) {
 	return names
 }
 
-// arrange carries out the actions on marks and branches.
+// editHistory executes the commands for marks and branches.
 func (s *Session) arrange(c *command.Call) (reply.Result, error) {
 	here := reply.Result{Code: reply.SwitchedBranch}
 	switch c.Action {

@@ -7,7 +7,7 @@ import (
 	"etcdscope/cluster/reply"
 )
 
-// expect is an error when p does not hold now.
+// expect returns an error unless p holds at the current position.
 func (s *Session) expect(p *predicate.Predicate) error {
 	holds, err := p.Eval(s.World())
 	if holds || err != nil {
@@ -16,7 +16,7 @@ func (s *Session) expect(p *predicate.Predicate) error {
 	return &errdefs.CommandError{Reason: errdefs.AssertionFailed, Text: p.Source, Detail: p.State(s.World())}
 }
 
-// doOften carries out the same lines several times. All of them together have the patience of one line.
+// execRepeat executes the lines of a repeat command. All iterations share one event budget.
 func (s *Session) doOften(c *command.Call) (a reply.Result, err error) {
 	patience := s.patience
 	defer func() { s.patience = patience }()

@@ -8,18 +8,18 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// Expiry is a lease that has run out while real programs were there. A program hears of that late or never, and on the
-// screen it is over in a moment.
+// Expiry records a lease that expired while external clients were being served. It is kept for display, because a
+// client may learn of the expiry late or never.
 type Expiry struct {
-	lease.Lease        // with the keys that it had
-	Event       uint64 // in which the first member deleted them; 0: none has yet
+	lease.Lease        // the lease and its attached keys
+	Event       uint64 // event in which a member first revoked it, or 0
 	At          clock.Time
 }
 
-// keptExpiries is how many are remembered.
+// keptExpiries is the maximum number of expiries retained.
 const keptExpiries = 32
 
-// Expiries lists the newest up to the present moment, the oldest first.
+// Expiries returns the most recent lease expiries up to the current position, oldest first.
 func (s *Session) Expiries() (all []Expiry) {
 	for _, x := range s.outside.expiries {
 		if x.Event != 0 && x.Event <= s.pos && s.timeOf(x.Event) == x.At {
@@ -29,7 +29,7 @@ func (s *Session) Expiries() (all []Expiry) {
 	return all
 }
 
-// noteExpiries sees a leader find that leases have run out, and then the first member end them.
+// noteExpiries tracks expired leases from their detection by the leader to their revocation on the first member.
 func (s *Session) noteExpiries(e *event.Event) {
 	finds := e.Kind == event.LeaseExpire
 	if len(e.Leases) == 0 || !finds && !e.Applied().LeasesExpired {

@@ -16,26 +16,26 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// Files is where the files of the commands save, load, export and snapshot lie. nil means the disk, as for commands
-// that the user types.
+// Files resolves the file names used by the save, load, export and snapshot commands. A nil *Files uses the real file
+// system, as for commands that the user types.
 //
-// A script may come from a stranger, so what it writes belongs to its run: every name, whatever place it means, is one
-// in a private directory. It reads what it wrote, and what lies beside it.
+// Scripts are untrusted, so every path that a script writes to is mapped into a private directory. A script can read
+// the files it wrote and those in its own directory.
 type Files struct {
 	own    string
 	beside string
-	typed  bool // the script is over: the user types
+	typed  bool // whether the script has ended
 }
 
-// NewFiles are those of a script. own is an empty private directory, which the caller removes; beside is where the
-// script lies.
+// NewFiles returns the Files for a script located in scriptDir. own must be an empty private directory, which the
+// caller removes.
 func NewFiles(own, beside string) *Files { return &Files{own: own, beside: beside} }
 
-// Typed ends the script: from now on files are on the disk, as the user expects, and what the script wrote can be read.
+// EndScript switches to the real file system for later commands. The files that the script wrote remain readable.
 func (f *Files) Typed() { f.typed = true }
 
-// Scripted runs commands that the user has not written, such as those of a lesson: their files lie in the private
-// directory of the session, and are deleted with it. Commands that the user types later can read them.
+// RunScripted calls do, which executes commands that the user did not write, such as those of a lesson. Their files go
+// to the session's private directory and are deleted with it. Commands typed later can read them.
 func (s *Session) Scripted(do func() error) error {
 	was := s.options.Files
 	if was.private() {
@@ -50,7 +50,7 @@ func (s *Session) Scripted(do func() error) error {
 	return do()
 }
 
-// asNow returns a copy, which a later Typed does not change.
+// clone returns a copy that is not affected by a later EndScript.
 func (f *Files) asNow() *Files {
 	if f == nil {
 		return nil
@@ -61,8 +61,7 @@ func (f *Files) asNow() *Files {
 
 func (f *Files) private() bool { return f != nil && !f.typed }
 
-// folder opens a directory, from which nothing leads out. A name within the present directory does not leave it either,
-// whatever links lie there.
+// openRoot opens a directory as an os.Root. A local name cannot escape the working directory, even through symlinks.
 func (f *Files) folder(name string, create bool) (*os.Root, error) {
 	from := "."
 	switch {
@@ -91,7 +90,7 @@ func (f *Files) folder(name string, create bool) (*os.Root, error) {
 	return dir, errors.Join(err, root.Close())
 }
 
-// openDir opens a directory and nothing else: a pipe may wait for ever.
+// openDir opens name only if it is a directory, because opening a pipe can block forever.
 func openDir(
 	stat func(string) (fs.FileInfo, error), open func(string) (*os.Root, error), name string,
 ) (*os.Root, error) {
@@ -104,7 +103,8 @@ func openDir(
 	return open(name)
 }
 
-// Write makes a file, whole or not at all. It replaces one only if it may, and never anything that is no file.
+// Write atomically creates a file with the output of fill. It overwrites an existing file only if replace is true or a
+// script is running, and never overwrites anything but a regular file.
 func (f *Files) Write(name string, replace bool, fill func(io.Writer) error) error {
 	if err := f.MayWrite(name, replace); err != nil {
 		return err
@@ -123,7 +123,7 @@ func (f *Files) Write(name string, replace bool, fill func(io.Writer) error) err
 	return errors.Join(unnamed(errdefs.CannotWrite, name, err), dir.Close())
 }
 
-// MayWrite says what Write would refuse.
+// CheckWrite returns the error with which Write would reject name, or nil.
 func (f *Files) MayWrite(name string, replace bool) error {
 	dir, err := f.folder(filepath.Dir(name), f.private())
 	if err != nil {
@@ -132,12 +132,12 @@ func (f *Files) MayWrite(name string, replace bool) error {
 	err = vacant(dir, filepath.Base(name), replace || f.private())
 	var taken *errdefs.CommandError
 	if errors.As(err, &taken) {
-		taken.Text = name // with its directory
+		taken.Text = name // report the full path
 	}
 	return errors.Join(unnamed(errdefs.CannotWrite, name, err), dir.Close())
 }
 
-// deliver lets fill make files in a new directory, and moves them to their places in dir when all of them are whole.
+// writeAtomically calls fill to create files in a temporary directory, syncs them and renames them into dir.
 func deliver(dir *os.Root, replace bool, fill func(*os.Root) error) (err error) {
 	temp, err := makeTemp(dir)
 	if err != nil {
@@ -168,7 +168,7 @@ func deliver(dir *os.Root, replace bool, fill func(*os.Root) error) (err error) 
 	return err
 }
 
-// makeTemp makes a directory with a name that is free: another program, or one that was killed, may have left some.
+// makeTemp creates a temporary directory in dir. Another process, running or killed, may already use some names.
 func makeTemp(dir *os.Root) (string, error) {
 	for n := 1; ; n++ {
 		name := fmt.Sprintf(".etcdscope-%d", n)
@@ -178,7 +178,7 @@ func makeTemp(dir *os.Root) (string, error) {
 	}
 }
 
-// vacant says whether something may be moved to a name. What is there is replaced when the same line is given again.
+// checkTarget returns an error unless name does not exist, or is a regular file and replace is true.
 func vacant(dir *os.Root, name string, replace bool) error {
 	info, err := dir.Lstat(name)
 	switch {
@@ -194,7 +194,7 @@ func vacant(dir *os.Root, name string, replace bool) error {
 	return nil
 }
 
-// read returns a file of at most so many bytes. For a command that the user typed, a file on the disk comes first.
+// read returns the contents of a file of at most limit bytes. Outside a script it tries the real file system first.
 func (f *Files) read(name string, most int64) ([]byte, error) {
 	var data []byte
 	err := fs.ErrNotExist
@@ -231,7 +231,7 @@ func (f *Files) readBeside(name string, most int64) ([]byte, error) {
 	return data, errors.Join(err, dir.Close())
 }
 
-// readRegular reads a file and nothing else: a device may be endless, and a pipe may wait for ever.
+// readRegular reads name only if it is a regular file: a device can be endless and a pipe can block forever.
 func readRegular(open func(string, int, fs.FileMode) (*os.File, error), name string, most int64) ([]byte, error) {
 	file, err := open(name, os.O_RDONLY|atOnce, 0)
 	if err != nil {
@@ -254,7 +254,7 @@ func readRegular(open func(string, int, fs.FileMode) (*os.File, error), name str
 	return data, errors.Join(err, file.Close())
 }
 
-// unnamed lets an error about a file name what was done to the file that the user named.
+// pathError rewrites a file system error to refer to the name that the user gave instead of an internal path.
 func unnamed(what errdefs.Reason, name string, err error) error {
 	var at *fs.PathError
 	var link *os.LinkError
@@ -269,7 +269,7 @@ func unnamed(what errdefs.Reason, name string, err error) error {
 	return fmt.Errorf("%w: %w", &errdefs.CommandError{Reason: what, Text: name}, err)
 }
 
-// Wrote lists what the script has written, as it named it.
+// List returns the top-level names of the files that the script has written.
 func (f *Files) Wrote() ([]string, error) {
 	entries, err := os.ReadDir(f.own)
 	names := make([]string, len(entries))
@@ -279,7 +279,7 @@ func (f *Files) Wrote() ([]string, error) {
 	return names, err
 }
 
-// Keep copies what the script has written into a directory, in which nothing is replaced.
+// CopyTo copies the files that the script has written into the named directory. It does not overwrite any file.
 func (f *Files) Keep(name string) error {
 	if err := os.MkdirAll(name, 0o700); err != nil {
 		return err
@@ -316,13 +316,13 @@ func copyFile(to *os.Root, from fs.FS, name string) error {
 	return errors.Join(copySparse(out, in), in.Close(), out.Close())
 }
 
-// sparse is a file that may have holes.
+// sparse is a file that can have holes.
 type sparse interface {
 	io.WriterAt
 	Truncate(size int64) error
 }
 
-// copySparse leaves zeros out: etcd's logs are mostly preallocated. Only what reading says can be the end of the file.
+// copySparse copies in to out, skipping blocks of zeros, because WAL files are mostly preallocated space.
 func copySparse(out sparse, in io.Reader) error {
 	size := int64(0)
 	for buf := make([]byte, 64<<10); ; {
@@ -342,7 +342,7 @@ func copySparse(out sparse, in io.Reader) error {
 	}
 }
 
-// syncTree makes everything below a directory durable.
+// syncTree fsyncs all files and directories under dir.
 func syncTree(root *os.Root, dir string) error {
 	var dirs []string
 	err := fs.WalkDir(root.FS(), dir, func(name string, e fs.DirEntry, err error) error {
@@ -352,7 +352,7 @@ func syncTree(root *os.Root, dir string) error {
 		}
 		return errors.Join(err, syncName(root, name))
 	})
-	for _, name := range slices.Backward(dirs) { // a file is synced before the directory that names it
+	for _, name := range slices.Backward(dirs) { // sync children before their parents
 		err = errors.Join(err, syncName(root, name))
 	}
 	return err

@@ -11,17 +11,17 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// A saved session is lines of JSON. The first says what the file is, and begins the run; each of the others has one
-// field, which says what the line is. Nothing in them is a sentence of the program: a recording holds commands, and
-// what came of them is told by hashes alone.
+// A saved session is in JSON Lines format. The first line is a header; every other line has a single field that
+// identifies its type. The file holds commands, and hashes to verify their effects. It holds no events and no localized
+// text.
 
 const (
 	formatName    = "etcdscope session"
 	formatVersion = 2
 )
 
-// EngineVersion names the behaviour of the simulation. A recording holds commands and not events, so it means
-// the same only to an engine that behaves the same: raise it with every change that alters what a run does.
+// EngineVersion identifies the behavior of the simulation. A recording holds commands rather than events, so it only
+// replays on an engine that behaves identically. Increment it with every change that alters a run.
 const EngineVersion = "8"
 
 // header is the first line.
@@ -32,33 +32,33 @@ type header struct {
 	Config  config.Config `json:"config"`
 }
 
-// line is any other line. Commands and marks belong to the branch above them.
+// line is any line after the header. Commands and marks belong to the preceding branch.
 type line struct {
 	Branch  *savedBranch  `json:"branch,omitempty"`
 	Command *savedCommand `json:"command,omitempty"`
 	Mark    *savedMark    `json:"mark,omitempty"`
 	Present *savedPresent `json:"present,omitempty"`
-	Note    *string       `json:"note,omitempty"` // for people: readers skip it
-	Sum     *string       `json:"sum,omitempty"`  // CRC-32 of all lines above, the last line
+	Note    *string       `json:"note,omitempty"` // free-form comment, ignored when loading
+	Sum     *string       `json:"sum,omitempty"`  // last line: CRC-32 of all preceding lines
 }
 
 type savedBranch struct {
 	Name  string      `json:"name"`
-	From  string      `json:"from,omitempty"`  // the branch that it grew from
-	After uint64      `json:"after,omitempty"` // the last event that both share
-	End   uint64      `json:"end"`             // its last event
-	Hash  fingerprint `json:"hash,omitzero"`   // of history up to there
-	Left  *uint64     `json:"left,omitempty"`  // where the user left it, if not at its end
+	From  string      `json:"from,omitempty"`  // parent branch
+	After uint64      `json:"after,omitempty"` // last event shared with the parent
+	End   uint64      `json:"end"`             // last event
+	Hash  fingerprint `json:"hash,omitzero"`   // event hash at End
+	Left  *uint64     `json:"left,omitempty"`  // saved position, if before End
 }
 
-// savedCommand is a line of the command language, and the event that it was.
+// savedCommand is a line of the command language with the ID and time of its event.
 type savedCommand struct {
 	Event    uint64             `json:"event"`
 	TimeUs   clock.Time         `json:"timeUs"`
 	Text     string             `json:"text"`
-	Snapshot attachment.Encoded `json:"snapshot,omitempty"` // what the file held that snapshot restore names
-	Sizes    []int              `json:"sizes,omitempty"`    // of the parts of snapshot that are files of single members
-	DataDir  attachment.Encoded `json:"dataDir,omitempty"`  // likewise the directory of restart
+	Snapshot attachment.Encoded `json:"snapshot,omitempty"` // contents of the files read by snapshot restore
+	Sizes    []int              `json:"sizes,omitempty"`    // sizes of the per-member files within Snapshot
+	DataDir  attachment.Encoded `json:"dataDir,omitempty"`  // contents of the data directory read by restart
 }
 
 type savedMark struct {
@@ -73,7 +73,8 @@ type savedPresent struct {
 	Hash   fingerprint `json:"hash"`
 }
 
-// fingerprint is an event hash, in hexadecimal: other programs take long numbers for fractions. 0: not known.
+// hexHash is an event hash, or 0 if unknown. It is encoded as a hexadecimal string because many JSON parsers treat
+// large numbers as floats.
 type fingerprint uint64
 
 // MarshalText implements encoding.TextMarshaler.
@@ -91,10 +92,10 @@ func (f *fingerprint) UnmarshalText(text []byte) error {
 
 func sumOf(text string) string { return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(text))) }
 
-// IsSaved says whether a text is a saved session, of whatever version, rather than a scenario.
+// IsSaved reports whether text looks like a saved session of any version, as opposed to a script.
 func IsSaved(text string) bool {
 	return strings.HasPrefix(text, "{") || strings.HasPrefix(text, formatName)
 }
 
-// byteOrderMark is what some editors put before a text.
+// byteOrderMark is the UTF-8 BOM, which some editors prepend to files.
 const byteOrderMark = "\ufeff"

@@ -13,16 +13,16 @@ import (
 	"etcdscope/cluster/invariant"
 )
 
-// Crash is a panic of the program, caught.
+// Crash is an error that describes a recovered panic.
 type Crash struct {
 	Cause  string
-	Report string // the session as Save writes it, headed by the panic with its stack; without a session, only the panic
+	Report string // the saved session, if any, with the panic and its stack trace
 	stack  string
 }
 
 func (c *Crash) Error() string { return "panic: " + firstLine(c.Cause) }
 
-// rescue turns a panic into an error; it must be deferred.
+// recoverCrash converts a panic into a *Crash in *err. It must be deferred.
 func rescue(err *error) {
 	if cause := recover(); cause != nil {
 		*err = newCrash(cause)
@@ -33,39 +33,38 @@ func newCrash(cause any) *Crash {
 	return &Crash{Cause: fmt.Sprint(cause), stack: string(debug.Stack())}
 }
 
-// Caught makes an error of what recover returned to a program that shows s. The report holds the session's commands; s
-// may be nil.
+// NewCrash converts a value returned by recover into a Crash whose report includes the commands of s. s may be nil.
 func Caught(s *Session, cause any) *Crash {
 	c := newCrash(cause)
 	c.Report = c.Cause + "\n" + c.stack
 	if s == nil {
 		return c
 	}
-	defer func() { _ = recover() }() // if the session itself is broken, the report is the stack alone
+	defer func() { _ = recover() }() // if s is corrupt, report only the stack
 	c.Report = s.saved(c.Report)
 	return c
 }
 
-// step is Cluster.Step that survives a panic. After a panic c must not be used any more.
+// step calls Cluster.Step and recovers from a panic, after which c must not be used.
 func step(c *cluster.Cluster, e *event.Event) (ok bool, err error) {
 	defer rescue(&err)
 	return c.Step(e), nil
 }
 
-// do is Cluster.Do that survives a panic.
+// do calls Cluster.Do and recovers from a panic.
 func do(c *cluster.Cluster, cmd control.Command, e *event.Event) (err error) {
 	defer rescue(&err)
 	return c.Do(cmd, e)
 }
 
-// clone is Cluster.Clone that survives a panic.
+// clone calls Cluster.Clone and recovers from a panic.
 func clone(c *cluster.Cluster) (copied *cluster.Cluster, err error) {
 	defer rescue(&err)
 	return c.Clone()
 }
 
-// panicked makes a violation of a panic at event id and comes back to the present moment, on a healthy world.
-// what says what was being done.
+// panicked records a panic at event id as a violation and rebuilds the cluster at the current position. what describes
+// the operation that panicked.
 func (s *Session) panicked(c *Crash, id uint64, what string) error {
 	s.addViolation(Violation{Name: "panic", Breach: invariant.Panicked, Event: s.pos, Text: firstLine(c.Cause)})
 	var err error = &errdefs.CommandError{Reason: errdefs.InternalError, N: int64(id), Detail: firstLine(c.Cause)}

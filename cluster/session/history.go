@@ -9,28 +9,28 @@ import (
 )
 
 const (
-	// chunkEvents is how many events are allocated at once. A chunk is never moved: a pointer to an event stays good.
+	// chunkEvents is the number of events allocated at once. Chunks never move, so pointers to events stay valid.
 	chunkEvents = 256
-	// wholeChunks is how many of the newest chunks are kept as they are; older ones are packed.
+	// unpackedChunks is the number of recent chunks that are not packed.
 	wholeChunks = 32
 )
 
 type chunk [chunkEvents]event.Event
 
-// history is a list of events that grows at its end.
+// history is an append-only list of events.
 type history struct {
 	blocks []block
-	before int // events of the first block that are forgotten
+	before int // number of trimmed events in the first block
 	n      int
 }
 
-// block is one chunk of a history, whole or packed. What it points to never changes once the chunk is full, so that
-// clones on other goroutines share it; the block itself belongs to one history.
+// block is one chunk of a history, packed or unpacked. A full chunk is immutable and can be shared with clones on other
+// goroutines; the block itself belongs to one history.
 type block struct {
-	whole  *chunk              // nil: packed
-	packed *packed             // nil: whole
-	again  weak.Pointer[chunk] // of a packed one: the chunk, while a caller still has a pointer into it
-	most   event.Level         // of its events
+	whole  *chunk              // nil if packed
+	packed *packed             // nil if unpacked
+	again  weak.Pointer[chunk] // if packed: the unpacked chunk while it is still referenced
+	most   event.Level         // highest level of its events
 }
 
 func (h *history) len() int { return h.n }
@@ -40,14 +40,14 @@ func (h *history) at(i int) *event.Event {
 	return &h.blocks[i/chunkEvents].open()[i%chunkEvents]
 }
 
-// drop forgets the first n events.
+// drop removes the first n events.
 func (h *history) drop(n int) {
 	h.before, h.n = h.before+n, h.n-n
 	h.blocks = slices.Clone(h.blocks[h.before/chunkEvents:])
 	h.before %= chunkEvents
 }
 
-// time is when event i was; a packed chunk tells without being opened.
+// time returns the time of event i without unpacking its chunk.
 func (h *history) time(i int) clock.Time {
 	if b := &h.blocks[(h.before+i)/chunkEvents]; b.whole == nil {
 		return b.packed.brief[(h.before+i)%chunkEvents].at
@@ -55,8 +55,8 @@ func (h *history) time(i int) clock.Time {
 	return h.at(i).At
 }
 
-// open returns the chunk. One that was packed is made again, unless a caller still has a pointer into it: the same
-// event must have the same pointer.
+// open returns the chunk, unpacking it if necessary. It reuses a chunk that is still referenced, because an event must
+// keep the same address.
 func (b *block) open() *chunk {
 	if b.whole != nil {
 		return b.whole
@@ -69,7 +69,7 @@ func (b *block) open() *chunk {
 	return c
 }
 
-// next is the slot that commit makes part of the history; until then it may be written again.
+// next returns the slot for the next event. The slot can be overwritten until commit is called.
 func (h *history) next() *event.Event {
 	if h.before+h.n == len(h.blocks)*chunkEvents {
 		h.blocks = append(h.blocks, block{whole: new(chunk)})
@@ -92,13 +92,13 @@ func (b *block) pack() {
 	}
 }
 
-// search looks for events, and for chunks that may hold one.
+// search is an event filter: is matches an event, and in reports whether a block can contain a match.
 type search struct {
 	in func(*block) bool
 	is func(*event.Event) bool
 }
 
-// atLeast looks for what matters at least as much as level.
+// atLeast matches events of the given level or higher.
 func atLeast(level event.Level) search {
 	return search{
 		in: func(b *block) bool { return b.most >= level },
@@ -106,13 +106,13 @@ func atLeast(level event.Level) search {
 	}
 }
 
-// stops looks for the stops of the story. A packed chunk keeps them whole.
+// milestones matches milestone events, which a packed chunk stores in full.
 var stops = search{
 	in: func(b *block) bool { return b.packed == nil || len(b.packed.whole) > 0 },
 	is: func(e *event.Event) bool { return e.Milestone },
 }
 
-// last returns the last of the first n events that what matches, or -1.
+// last returns the index of the last match among the first n events, or -1.
 func (h *history) last(n int, what search) int {
 	for i := h.before + n - 1; i >= h.before; i-- {
 		if b := &h.blocks[i/chunkEvents]; !what.in(b) {
@@ -124,8 +124,8 @@ func (h *history) last(n int, what search) int {
 	return -1
 }
 
-// prefix returns a history of the first n events that may grow by itself. A chunk that is not full is copied at once:
-// both histories write on behind it, and events that callers point to must not change.
+// prefix returns an independent history of the first n events. A partial chunk is copied, because both histories will
+// append to it and events that callers point to must not change.
 func (h *history) prefix(n int) history {
 	full := (h.before + n) / chunkEvents
 	p := history{blocks: append([]block(nil), h.blocks[:full]...), before: h.before, n: n}

@@ -6,10 +6,10 @@ import (
 	"etcdscope/cluster/tempdir"
 )
 
-// home is the private directory of a session and its clones; the last to leave removes it.
+// sharedDir is the reference-counted temporary directory of a session and its clones.
 type home struct {
 	*tempdir.Dir
-	guests atomic.Int32 // clones may run on other goroutines than the session that they came from
+	guests atomic.Int32 // atomic because clones can run on other goroutines
 }
 
 func newHome(parent string) (*home, error) {

@@ -10,10 +10,10 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// maxText is the longest recording in bytes.
+// maxText is the maximum size of a recording in bytes.
 const maxText = 64 << 20
 
-// limits bound what a recording may ask for, whichever way it comes in.
+// limits bounds the work that loading a file or share code can cause.
 type limits struct {
 	commands int
 	events   uint64
@@ -21,8 +21,8 @@ type limits struct {
 
 var allowed = limits{commands: 100_000, events: 50_000_000}
 
-// Load reads what Save wrote; name stands in errors, which begin with name:line. It plays every branch again and
-// compares the event hashes.
+// Load reads a session written by Save. It replays every branch and verifies the event hashes. Errors are prefixed with
+// name and, where known, the line number.
 func Load(name string, r io.Reader, o Options) (*Session, error) {
 	text, err := io.ReadAll(io.LimitReader(r, maxText+1))
 	if err != nil {
@@ -46,12 +46,12 @@ func load(name, text string, o Options, l limits) (*Session, error) {
 	return s, nil
 }
 
-// comesOut refuses a recording of which event id comes out differently here.
+// divergedAt returns the error for a recording whose replay differs at event id.
 func comesOut(id uint64) error {
 	return &errdefs.CommandError{Reason: errdefs.ReplayDiverged, N: int64(id)}
 }
 
-// play makes a recording happen in a new session.
+// play replays a recording in a new session.
 func (s *Session) play(r *recording) error {
 	hear, done := s.options.Progress, uint64(0)
 	if hear == nil {
@@ -65,7 +65,7 @@ func (s *Session) play(r *recording) error {
 		}
 		return err
 	}
-	defer func() { _ = hear(r.events, r.events) }() // nothing is left to end
+	defer func() { _ = hear(r.events, r.events) }() // too late to cancel
 	for _, p := range r.branches {
 		if err := s.playBranch(r, p, tell); err != nil {
 			return err
@@ -83,7 +83,7 @@ func (s *Session) play(r *recording) error {
 	return nil
 }
 
-// playBranch makes one branch happen. tell hears before every step, and may end it.
+// playBranch replays one branch. It calls progress before every event and stops if that returns an error.
 func (s *Session) playBranch(r *recording, p *plan, tell func(steps uint64) error) error {
 	err := tell(0)
 	if err == nil {
@@ -105,7 +105,7 @@ func (s *Session) playBranch(r *recording, p *plan, tell func(steps uint64) erro
 	return nil
 }
 
-// grow makes the branch of a plan and goes to its beginning.
+// createBranch creates the branch described by p and seeks to its fork point.
 func (s *Session) grow(p *plan) error {
 	named := strings.Trim(p.Name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != ""
 	if p.parent == nil {
@@ -121,7 +121,7 @@ func (s *Session) grow(p *plan) error {
 	return nil
 }
 
-// follow carries out a plan at the end of the current branch.
+// playEvents runs the current branch to the end of p, issuing the recorded commands.
 func (s *Session) follow(r *recording, p *plan, tell func(steps uint64) error) error {
 	rest := p.commands
 	for s.pos < p.End {
@@ -146,7 +146,7 @@ func (s *Session) follow(r *recording, p *plan, tell func(steps uint64) error) e
 	return nil
 }
 
-// repeat gives a command of a plan at its time; the user did not give it.
+// playCommand executes a recorded command at its recorded time. It is not counted as a user action.
 func (s *Session) repeat(g *given) error {
 	c := g.command
 	c.At = g.at

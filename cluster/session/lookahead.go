@@ -11,24 +11,24 @@ import (
 	"etcdscope/cluster/invariant"
 )
 
-// quietStory is how far StoryAhead looks for the next stop: heartbeats alone go on for ever.
+// lookaheadLimit is how far PeekMilestone searches. An idle cluster would otherwise send heartbeats forever.
 const quietStory = 20 * clock.Second
 
-// scout is a copy of the world that has run ahead of the record to find the next stop of the story. It is kept, so that
-// nothing is looked at twice, until a command changes the future.
+// lookahead is a copy of the cluster that runs past the recorded history to find the next milestone. It is reused until
+// a command changes the future.
 type scout struct {
 	branch  *branch
 	world   *cluster.Cluster
-	checker *invariant.Checker // nil: invariants are not checked
+	checker *invariant.Checker // nil if invariants are not checked
 	pos     uint64
 	at      clock.Time
-	stop    *event.Event // the newest stop that it has seen; it waits until the session has been there
-	silent  bool         // nothing can happen after it
+	stop    *event.Event // latest milestone found
+	silent  bool         // whether no events remain
 }
 
-// StoryAhead is the next stop of NextStory and when it will happen, without going there; ok is false when there is none
-// in the next 20 s of virtual time. To go there, Approach its ID: the recorded event will have the same content, but it
-// is another pointer. Asking again costs nothing until the next command.
+// PeekMilestone returns the next milestone event and its time without changing the position. ok is false if there is
+// none within 20 s of virtual time. To go there, pass its ID to RunToEvent; the recorded event will be equal but can
+// have a different address. The result is cached until the next command.
 func (s *Session) StoryAhead() (event *event.Event, at clock.Time, ok bool, err error) {
 	limit := s.at + quietStory
 	for id := s.pos + 1; id <= s.End(); id++ {
@@ -42,7 +42,7 @@ func (s *Session) StoryAhead() (event *event.Event, at clock.Time, ok bool, err 
 	if err := s.sendScout(); err != nil {
 		return nil, 0, false, fmt.Errorf("look ahead: %w", err)
 	}
-	if err := s.look(limit); errors.Is(err, errdefs.Aborted) { // the same line goes on
+	if err := s.look(limit); errors.Is(err, errdefs.Aborted) { // keep the lookahead so that a retry resumes
 		return nil, 0, false, err
 	} else if err != nil {
 		return nil, 0, false, errors.Join(fmt.Errorf("look ahead: %w", err), s.recall())
@@ -53,7 +53,7 @@ func (s *Session) StoryAhead() (event *event.Event, at clock.Time, ok bool, err 
 	return nil, 0, false, nil
 }
 
-// sendScout makes sure that a scout stands at the end of the record or behind it.
+// startLookahead ensures that a lookahead exists at or after the end of the recorded history.
 func (s *Session) sendScout() error {
 	end := s.End()
 	if s.scout != nil && s.scout.branch == s.cur && s.scout.pos >= end {
@@ -87,7 +87,7 @@ func (s *Session) sendScout() error {
 	return nil
 }
 
-// look lets the scout go on to the first stop behind the record, at most until limit.
+// runLookahead advances the lookahead to the first unrecorded milestone, or until virtual time limit.
 func (s *Session) look(limit clock.Time) error {
 	x, end := s.scout, s.End()
 	for (x.stop == nil || x.stop.ID <= end) && x.at <= limit && !x.silent {
@@ -115,7 +115,7 @@ func (s *Session) look(limit clock.Time) error {
 	return nil
 }
 
-// judge says whether an event breaks a promise.
+// violates reports whether e violates an invariant.
 func (x *scout) judge(e *event.Event) (bool, error) {
 	if x.checker == nil {
 		return false, nil
@@ -124,7 +124,7 @@ func (x *scout) judge(e *event.Event) (bool, error) {
 	return len(found) > 0, err
 }
 
-// recall ends the scout, whose future may not happen any more.
+// closeLookahead discards the lookahead, if any.
 func (s *Session) recall() error {
 	if s.scout == nil {
 		return nil
@@ -134,8 +134,8 @@ func (s *Session) recall() error {
 	return world.Close()
 }
 
-// NextStory goes to the next stop of the story (event.Event.Stop); PreviousStory to the one before. When nothing
-// worth telling would happen within 20 s of virtual time it stays where it is and says so.
+// NextMilestone advances to the next event that has Milestone set. If there is none within 20 s of virtual time, it
+// returns an error and does not move.
 func (s *Session) NextStory() error {
 	e, _, ok, err := s.StoryAhead()
 	switch {
@@ -150,7 +150,7 @@ func (s *Session) NextStory() error {
 	return &errdefs.CommandError{Reason: errdefs.NoActivity}
 }
 
-// PreviousStory goes to the stop before the present moment, or to the oldest moment.
+// PreviousMilestone seeks to the previous milestone event, or to the oldest position if there is none.
 func (s *Session) PreviousStory() error {
 	if s.pos == s.Oldest() {
 		return s.atOldest()

@@ -13,7 +13,7 @@ import (
 	"etcdscope/raft"
 )
 
-// manage carries out the actions on the session as a whole.
+// manage executes the commands that act on the session as a whole.
 func (s *Session) manage(c *command.Call) (reply.Result, error) {
 	switch c.Action {
 	case command.Renew:
@@ -37,18 +37,18 @@ func (s *Session) manage(c *command.Call) (reply.Result, error) {
 		return reply.Result{}, s.expect(c.Until)
 	case command.Repeat:
 		return s.doOften(c)
-	case command.Serve: // the screen does that for its user, and no file may
+	case command.Serve: // only the UI may start serving, never a script
 		return reply.Result{}, &errdefs.CommandError{Reason: errdefs.NotServing}
 	case command.Show:
 		return reply.Result{Code: reply.Shown, Text: c.Name}, nil
-	case command.Requests, command.Help, command.Glossary, // package tui answers these
+	case command.Requests, command.Help, command.Glossary, // handled by package tui
 		command.Note, command.Ask, command.Wait, command.Slower, command.Faster:
 		return reply.Result{}, nil
 	}
 	return reply.Result{}, fmt.Errorf("the session does not know the action of %q", c.Text)
 }
 
-// followed finds the request that a word means. Package tui then shows its way.
+// findFollowed looks up the request named by word, whose path package tui then shows.
 func (s *Session) followed(word string) (reply.Result, error) {
 	if o := s.View().FindOp(word); o != nil {
 		return reply.Result{Code: reply.Followed, Text: o.Label()}, nil
@@ -63,7 +63,7 @@ func (s *Session) followed(word string) (reply.Result, error) {
 	return reply.Result{}, errdefs.NoSuch(errdefs.Write, word, known)
 }
 
-// reset starts again with the same seed. What was recorded stays as a branch, unless its beginning is forgotten.
+// reset restarts the run with the same seed. The old run remains as a branch unless its start has been trimmed.
 func (s *Session) reset() (reply.Result, error) {
 	if s.Oldest() > 0 {
 		fresh, err := New(s.config, s.options)
@@ -79,7 +79,7 @@ func (s *Session) reset() (reply.Result, error) {
 	return reply.Result{Code: reply.SwitchedBranch}, err
 }
 
-// renew replaces the session by a fresh one whose configuration has the change x.
+// renew replaces the session with a new one whose configuration has the change x applied.
 func (s *Session) renew(x config.Change) error {
 	cfg, err := s.config.With(x)
 	if err != nil {
@@ -92,23 +92,23 @@ func (s *Session) renew(x config.Change) error {
 	return s.replaceBy(fresh)
 }
 
-// replaceBy makes s what fresh is, and keeps how s is looked at.
+// replaceBy closes s and replaces it with fresh, keeping the settings, lesson state and external client state.
 func (s *Session) replaceBy(fresh *Session) error {
 	err := s.Close()
 	fresh.detail, fresh.counted, fresh.answers, fresh.latest = s.detail, s.counted, s.answers, s.latest
-	fresh.patience, fresh.outside = s.patience, s.outside // what programs know is on none of its branches
+	fresh.patience, fresh.outside = s.patience, s.outside // fresh has none of the clients' history
 	*s = *fresh
 	s.judged = func() invariant.World { return s.live }
 	return err
 }
 
-// Export writes the data directories of all members that have one, each under its name in dir, on the disk.
+// Export writes the data directory of each member that has one to dir/n1, dir/n2 and so on, on the real file system.
 func (s *Session) Export(dir string) error {
 	_, err := s.exportTo(nil, raft.None, dir)
 	return err
 }
 
-// exportTo writes the data directory of one member, or those of all that have one (id 0), each under its name.
+// exportTo writes the data directory of member id, or of all members if id is raft.None.
 func (s *Session) exportTo(f *Files, id raft.ID, name string) (a reply.Result, err error) {
 	members := len(s.View().Members)
 	if int(id) > members {
@@ -154,7 +154,7 @@ func (s *Session) exportMember(to *os.Root, id raft.ID) error {
 	return errors.Join(s.live.ExportInto(id, dir), dir.Close())
 }
 
-// saveFile writes the session. What a script saves is gone after its run, and counts as not saved.
+// saveFile saves the session to a file. A script's files are temporary, so the session then still counts as unsaved.
 func (s *Session) saveFile(name string) error {
 	err := s.options.Files.Write(name, s.insists, s.Save)
 	s.unsaved = s.unsaved || err != nil || s.options.Files.private()

@@ -11,8 +11,8 @@ import (
 	"etcdscope/raft"
 )
 
-// Mark is a named moment, on the timeline. Kinds: "user", "election", "crash", "partition", "heal", "break",
-// "violation", "lesson".
+// Mark is a named position in history, shown on the timeline. Kind is one of "user", "election", "crash", "partition",
+// "heal", "break", "violation" and "lesson".
 type Mark struct {
 	Name  string
 	Kind  string
@@ -20,7 +20,7 @@ type Mark struct {
 	At    clock.Time
 }
 
-// Marks lists the marks of the current branch up to its end, in order of events.
+// Marks returns the marks of the current branch up to its end, in event order.
 func (s *Session) Marks() []Mark {
 	var out []Mark
 	for b, limit := s.cur, s.End(); b != nil; b, limit = b.parent, min(limit, b.forkAt) {
@@ -36,8 +36,8 @@ func (s *Session) Marks() []Mark {
 	return out
 }
 
-// SetMark names the present moment; "" keeps the name that it has, or picks the next free letter. It returns the name.
-// A name that the branch has already moves here.
+// SetMark marks the current position and returns the mark's name. If name is empty, it reuses the name of a mark at
+// this position or picks the next free letter. An existing mark with the same name is moved. kind defaults to "user".
 func (s *Session) SetMark(name, kind string) string {
 	if kind == "" {
 		kind = "user"
@@ -53,8 +53,7 @@ func (s *Session) SetMark(name, kind string) string {
 	return name
 }
 
-// freeMark is the name for a mark without one: that of a mark of the same kind at this moment, or the first free
-// letter.
+// freeMark returns the name of a mark of the same kind at the current position, or else the first unused letter.
 func (s *Session) freeMark(kind string) string {
 	taken := map[string]bool{}
 	for b := s.cur; b != nil; b = b.parent {
@@ -75,8 +74,8 @@ func (s *Session) freeMark(kind string) string {
 	return letters(i, 'a')
 }
 
-// markNamed finds a mark of the current branch; marks that a user, a lesson or a break made win over those that the
-// session found, and of several the newest wins.
+// markNamed finds a mark on the current branch. Marks set by the user, a lesson or a breakpoint take precedence over
+// automatic ones; otherwise the latest wins.
 func (s *Session) markNamed(name string) (Mark, bool) {
 	var best Mark
 	ok := false
@@ -89,7 +88,7 @@ func (s *Session) markNamed(name string) (Mark, bool) {
 	return best, ok
 }
 
-// noteMarks finds the moments that the timeline shows.
+// noteMarks adds automatic marks for the elections and faults in e.
 func (b *branch) noteMarks(e *event.Event) {
 	for i := range e.Trace {
 		if f := &e.Trace[i]; f.Kind == raft.TraceElected {

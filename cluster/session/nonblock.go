@@ -4,5 +4,5 @@ package session
 
 import "syscall"
 
-// atOnce lets opening a file never wait.
+// openNonblock keeps open from blocking on a pipe.
 const atOnce = syscall.O_NONBLOCK

@@ -1,4 +1,4 @@
 package session
 
-// atOnce: in a browser files are in memory, and there are no pipes.
+// openNonblock is zero because the browser's in-memory file system has no pipes.
 const atOnce = 0

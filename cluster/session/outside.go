@@ -15,23 +15,25 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// outside is what the session knows of real programs. They ask by commands: see command.FromOutside.
+// externalState tracks external clients, such as etcdctl. Their requests enter the history as commands.
 type outside struct {
-	hear    func(*api.Op) // nil: nobody is there
-	on      *branch       // that holds the newest event in which one asked or was told something; nil: none was
-	last    uint64        // that event
-	known   int64         // the highest revision of which one has heard, in any past
-	calls   int           // the highest number of a call, likewise
-	horizon clock.Time    // 0: none
+	hear    func(*api.Op) // nil if there is no subscriber
+	on      *branch       // branch that owns event last, or nil
+	last    uint64        // latest event with an external request or response
+	known   int64         // highest revision sent to a client, on any branch
+	calls   int           // highest call ID, on any branch
+	horizon clock.Time    // see SetHorizon; 0 means no limit
 
 	expiries []Expiry
 }
 
-// Hear lets f hear what real programs are told: once and in order, in the event that brings it to them, and not when
-// that is played again. It gets the request as it is then, and must not call the session.
+// Subscribe registers f to receive the responses for external clients. f is called once per response, in order, when
+// the event is first recorded and not on replay. It receives the operation's current state and must not call the
+// session.
 func (s *Session) Hear(f func(*api.Op)) { s.outside.hear = f }
 
-// Deafen ends Hear. If programs may come back, Told goes on to watch over what they know.
+// Unsubscribe removes the function registered by Subscribe. If mayReconnect is true, ExternalHistoryIntact keeps
+// tracking what the clients have observed.
 func (s *Session) Deafen(comeBack bool) {
 	o := &s.outside
 	if o.hear, o.horizon = nil, 0; !comeBack {
@@ -39,7 +41,7 @@ func (s *Session) Deafen(comeBack bool) {
 	}
 }
 
-// Calls is the highest number that a call of a program has had, as far as anything remembers it.
+// MaxCallID returns the highest call ID of an external client that the session has seen.
 func (s *Session) Calls() int {
 	for _, o := range s.live.PartialView().Ops {
 		s.outside.calls = max(s.outside.calls, o.Caller.RPC.ID)
@@ -47,11 +49,12 @@ func (s *Session) Calls() int {
 	return s.outside.calls
 }
 
-// SetHorizon keeps lines of the language from making anything happen later than t; 0 lets them. Programs live by the
-// wall clock, and would lose their leases.
+// SetHorizon stops commands from advancing virtual time past t; 0 removes the limit. External clients follow the wall
+// clock and would lose their leases if time jumped ahead.
 func (s *Session) SetHorizon(t clock.Time) { s.outside.horizon = t }
 
-// beyondHorizon refuses to go on to a time when nothing happens before the horizon, which then is the present.
+// beyondHorizon returns an error, and advances the time to the horizon, if t is past the horizon and no event is due
+// before it.
 func (s *Session) beyondHorizon(t clock.Time) error {
 	h := s.effort.horizon
 	if h == 0 || t <= h || s.pos < s.End() || s.comes(h) {
@@ -61,7 +64,7 @@ func (s *Session) beyondHorizon(t clock.Time) error {
 	return &errdefs.CommandError{Reason: errdefs.CannotFastForward}
 }
 
-// Next is when the next event may happen at the earliest; it is false if none can without a command.
+// NextEventTime returns the earliest time of the next event. It returns false if no event is scheduled.
 func (s *Session) Next() (clock.Time, bool) {
 	if e := s.cur.event(s.pos + 1); e != nil {
 		return e.At, true
@@ -70,11 +73,12 @@ func (s *Session) Next() (clock.Time, bool) {
 	return max(at, s.cur.next), ok
 }
 
-// Processes are the members as their ports show them.
+// Processes returns the state of each member's process as seen from its client port.
 func (s *Session) Processes() []state.Process { return s.live.Processes() }
 
-// Told says whether everything that real programs have asked and were told is still part of history. It is false once
-// after somebody has changed the past behind that: then their connections must break.
+// ExternalHistoryIntact reports whether the current branch contains all requests and responses of external clients. It
+// returns false once after history has been rewritten before the last of them; the caller must then close their
+// connections.
 func (s *Session) Told() bool {
 	told := s.outside.partOf(s.cur)
 	if !told {
@@ -83,15 +87,15 @@ func (s *Session) Told() bool {
 	return told
 }
 
-// partOf says whether a line of history has all that programs know.
+// partOf reports whether b contains every event that external clients have observed.
 func (o *outside) partOf(b *branch) bool {
 	return o.on == nil || o.last <= b.end() && b.owner(o.last) == o.on
 }
 
-// Undoes is the command that Undo would take back, or nil.
+// LastUserCommand returns the command that Undo would revert, or nil.
 func (s *Session) Undoes() *event.Event { return s.Event(s.cur.lastCommand(s.pos, true)) }
 
-// Untells says whether Told would be false after a call.
+// RewritesExternalHistory reports whether executing c would make ExternalHistoryIntact return false.
 func (s *Session) Untells(c *command.Call) bool {
 	o := &s.outside
 	switch {
@@ -111,11 +115,11 @@ func (s *Session) Untells(c *command.Call) bool {
 	return o.on != nil && (c.Action == command.Reset || c.Action == command.Renew || c.Action == command.Load)
 }
 
-// tell lets real programs hear what a new event brings them, and notes that they know of it.
+// notifyExternal passes the responses in a new event to the subscriber and records that clients have observed it.
 func (s *Session) tell(e *event.Event) {
 	o := &s.outside
 	if o.on != nil && e.Kind == event.UserCommand && e.Command().Kind == opcode.SetInitialState {
-		o.on = &branch{} // another world: what they know is in no history
+		o.on = &branch{} // the state was replaced, so no branch has what they observed
 	}
 	if o.hear == nil {
 		return
@@ -123,7 +127,7 @@ func (s *Session) tell(e *event.Event) {
 	s.noteExpiries(e)
 	told := s.live.Clients().Told(e)
 	asks := e.Kind == event.UserCommand && e.Command().External()
-	if (asks || len(told) > 0) && o.partOf(s.cur) { // to be wrong about an older event comes first
+	if (asks || len(told) > 0) && o.partOf(s.cur) { // do not mask an earlier rewrite
 		o.on, o.last = s.cur, e.ID
 	}
 	for _, op := range told {
@@ -133,13 +137,13 @@ func (s *Session) tell(e *event.Event) {
 }
 
 const (
-	roundRevision = 1000              // a restored cluster begins at a multiple of it, which people can tell from others
-	restoreTime   = 10 * clock.Second // how long it may take to have a leader
+	roundRevision = 1000              // a restored revision is a multiple of this, to be recognizable
+	restoreTime   = 10 * clock.Second // how long to wait for a leader after a restore
 )
 
-// RestoreAbove does what operators do when programs have seen more than the cluster holds: it restores a snapshot of
-// the present with a revision above the highest that they know and all history compacted. No program is connected after
-// that. It returns the revision when there is a leader, or when none comes.
+// RestoreAbove recovers from external clients having seen revisions that the cluster no longer has. Like an operator
+// using --bump-revision and --mark-compacted, it restores a snapshot of the current state at a revision above any they
+// have seen. All external calls are canceled. It returns the new revision after waiting for a leader.
 func (s *Session) RestoreAbove() (int64, error) {
 	var file bytes.Buffer
 	revision, err := s.live.WriteSnapshot(&file)
@@ -149,7 +153,8 @@ func (s *Session) RestoreAbove() (int64, error) {
 	how := &control.Restore{
 		File: command.PastFile, Snapshot: file.Bytes(), Nodes: s.lastVoter(), BumpRevision: 1, MarkCompacted: true,
 	}
-	least, err := s.live.RestoredRevision(how) // the tool counts from the newest row, which may be older than the revision
+	// The bump is relative to the latest row, which can be older than the store's revision.
+	least, err := s.live.RestoredRevision(how)
 	if err != nil {
 		return 0, err
 	}
@@ -167,7 +172,7 @@ func (s *Session) RestoreAbove() (int64, error) {
 	return above, s.AwaitLeader(restoreTime)
 }
 
-// lastVoter is how many members a restored cluster needs, so that programs find one wherever they found a voter.
+// lastVoter returns the highest voter ID. A restored cluster of that size has a member at every voter's endpoint.
 func (s *Session) lastVoter() int {
 	v := s.live.PartialView()
 	if conf := v.Conf(); conf != nil && len(conf.Voters) > 0 {
@@ -176,7 +181,7 @@ func (s *Session) lastVoter() int {
 	return v.Config.Nodes
 }
 
-// AwaitLeader lets time pass until a leader serves clients, at most for a while.
+// AwaitLeader runs the cluster until a leader is serving clients or timeout has elapsed in virtual time.
 func (s *Session) AwaitLeader(most clock.Time) (err error) {
 	for end := s.at + most; s.at < end && err == nil; {
 		if l := s.live.PartialView().Leader(); l != nil && l.Serving {

@@ -13,28 +13,28 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// recording is a saved session, read and checked before anything is run.
+// recording is a parsed and validated saved session.
 type recording struct {
-	name     string // stands in errors
+	name     string // file name for error messages
 	config   config.Config
 	branches []*plan
 	present  savedPresent
-	stopped  bool // the caller or the lack of memory ended the reading
-	at       int  // the line of the present
+	stopped  bool // whether loading was canceled
+	at       int  // line number of the "present" record
 	events   uint64
 }
 
-// plan is a branch that has to be played.
+// plan is a saved branch to be replayed.
 type plan struct {
 	savedBranch
 	line     int
 	parent   *plan
 	commands []given // ascending
-	lines    []int   // of the commands
+	lines    []int   // line number of each command
 	marks    []Mark
 }
 
-// reader reads a saved session line by line.
+// reader parses a saved session line by line.
 type reader struct {
 	*recording
 	line     int
@@ -42,7 +42,7 @@ type reader struct {
 	commands int
 }
 
-// parseSave reads and checks the text without running anything.
+// parseSave parses and validates text without running anything.
 func parseSave(name, text string, l limits) (*recording, error) {
 	r := &reader{recording: &recording{name: name}, limits: l, line: 1}
 	if len(text) > maxText {
@@ -74,8 +74,8 @@ func (r *recording) errorAt(line int, err error) error {
 
 func (r *reader) refuse(err error) error { return r.errorAt(r.line, contradicts(err)) }
 
-// contradicts turns err into a Refusal, if it is none yet. Only a file written by hand comes so far, checksum and all,
-// so the details are for programmers.
+// inconsistent wraps err in a CommandError unless it already is one. Only a hand-written file with a valid checksum
+// gets this far, so the details are not localized.
 func contradicts(err error) error {
 	if refused := (*errdefs.CommandError)(nil); errors.As(err, &refused) {
 		return err
@@ -83,7 +83,7 @@ func contradicts(err error) error {
 	return &errdefs.CommandError{Reason: errdefs.InconsistentFile, Detail: err.Error()}
 }
 
-// readHeader looks at the versions before anything else: what else a later version writes is not known.
+// readHeader parses the first line. It checks the versions first, because other versions can have unknown fields.
 func (r *reader) readHeader(text string) error {
 	if strings.HasPrefix(text, formatName) {
 		return r.refuse(&errdefs.CommandError{Reason: errdefs.VersionMismatch})
@@ -114,7 +114,7 @@ func (r *reader) readHeader(text string) error {
 	return nil
 }
 
-// What a file may ask for: virtual time must not overflow within the events that it may have.
+// These limits keep virtual time from overflowing within the maximum number of events.
 const (
 	longest = 3600 * clock.Second
 	latest  = 1 << 48 * clock.Microsecond
@@ -128,7 +128,7 @@ func tooLong(t config.Timing) bool {
 	return slices.Max(times) > longest || max(t.Heartbeat, t.ElectionMin, t.ElectionMax, t.BatchLimit) > most
 }
 
-// checkSum looks at the last line, which says whether the others are whole.
+// checkSum verifies the checksum in the last line.
 func (r *reader) checkSum(text string) error {
 	body := strings.TrimSuffix(text, "\n")
 	body = body[:strings.LastIndexByte(body, '\n')+1]
@@ -143,7 +143,7 @@ func (r *reader) checkSum(text string) error {
 	return nil
 }
 
-// read reads one line behind the first.
+// read parses one line after the header.
 func (r *reader) read(text string) error {
 	var l line
 	if err := strictly(text, &l); err != nil {

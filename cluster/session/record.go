@@ -12,15 +12,13 @@ import (
 	"etcdscope/cluster/invariant"
 )
 
-// maxViolations bounds what one branch remembers: a run with a rule switched off may break a promise at every
-// event.
+// maxViolations limits the violations stored per branch. With a rule disabled, every event can violate an invariant.
 const maxViolations = 1000
 
-// never is later than everything.
+// never is later than any virtual time.
 const never clock.Time = math.MaxInt64
 
-// record makes the next event happen at the end of the branch and keeps it. It is nil when nothing happens until then
-// without a command.
+// record executes and records the next event at the end of the branch. It returns nil if no event occurs by until.
 func (s *Session) record(until clock.Time) (*event.Event, error) {
 	if s.cur.broken != nil || s.cur.next > until || s.cur.next == never {
 		return nil, s.cur.broken
@@ -43,16 +41,16 @@ func (s *Session) record(until clock.Time) (*event.Event, error) {
 	return e, s.happened(e)
 }
 
-// notBefore notes when the next event will happen without a command. What the world had planned before came to nothing:
-// a member's clock stands still, or a client has asked another member. The world that found out is ahead or has dropped
-// it, so one that never tried takes its place.
+// notBefore records the time of the next event after a step found that the earlier scheduled events were obsolete, for
+// example because a clock is stopped or a client switched members. That step changed the live cluster, so it is
+// rebuilt.
 func (s *Session) notBefore(at clock.Time) error {
 	s.cur.next = at
 	s.dropLive()
 	return s.moveTo(s.pos)
 }
 
-// stopped handles the error of a step or a command at the end of the branch.
+// stopped handles an error from a step or command at the end of the branch.
 func (s *Session) stopped(err error, what string) error {
 	var c *Crash
 	if !errors.As(err, &c) {
@@ -63,7 +61,7 @@ func (s *Session) stopped(err error, what string) error {
 	return err
 }
 
-// prepare makes sure that one more event may be recorded here, with the ghost state of the invariants at hand.
+// prepare checks that another event can be recorded and ensures that the checker's ghost state is available.
 func (s *Session) prepare() error {
 	if s.options.Window < 0 && s.pos >= maxEvents {
 		return &errdefs.CommandError{Reason: errdefs.BranchFull, N: maxEvents}
@@ -71,7 +69,7 @@ func (s *Session) prepare() error {
 	return s.prepareAt(s.pos)
 }
 
-// prepareAt makes sure that the ghost state at the end of the branch, event id, is at hand.
+// prepareAt ensures that the ghost state is available for event id, the end of the branch.
 func (s *Session) prepareAt(id uint64) error {
 	if s.options.NoCheck || s.cur.checker != nil || s.cur.unchecked {
 		return nil
@@ -81,7 +79,7 @@ func (s *Session) prepareAt(id uint64) error {
 	return err
 }
 
-// happened makes the event in the history's next slot part of the past.
+// commitEvent appends e, which is in the history's next slot, to the history.
 func (s *Session) happened(e *event.Event) error {
 	b := s.cur
 	b.events.commit()
@@ -101,7 +99,7 @@ func (s *Session) happened(e *event.Event) error {
 	return errors.Join(err, s.weigh(e))
 }
 
-// judge lets the invariants look at a new event.
+// checkEvent checks the invariants after a new event.
 func (s *Session) judge(e *event.Event) error {
 	if s.cur.checker == nil {
 		return nil
@@ -119,17 +117,17 @@ func (s *Session) judge(e *event.Event) error {
 	return s.panicked(c, e.ID, "the invariants looked at it")
 }
 
-// check is Checker.Check that survives a panic.
+// check calls Checker.Check and recovers from a panic.
 func check(c *invariant.Checker, e *event.Event, w invariant.World) (found []invariant.Violation, err error) {
 	defer rescue(&err)
 	return c.Check(e, w), nil
 }
 
-// checkerAt rebuilds the ghost state of the invariants after event id from the nearest checkpoint that has it.
-// Nothing is reported twice: what it finds on the way is known.
+// checkerAt rebuilds the ghost state after event id from the nearest checkpoint that has it. Violations found on the
+// way were already reported and are ignored.
 func (s *Session) checkerAt(id uint64) (*invariant.Checker, error) {
 	c := s.cur.nearest(id, true)
-	if c == nil { // they failed before the oldest moment
+	if c == nil { // the checker panicked before the oldest position
 		s.cur.unchecked = true
 		return nil, nil
 	}
@@ -151,7 +149,7 @@ func (s *Session) checkerAt(id uint64) (*invariant.Checker, error) {
 	return checker, errors.Join(err, world.Close())
 }
 
-// checkpoint keeps the present world for later seeks.
+// checkpoint saves a copy of the live cluster for later seeks.
 func (s *Session) checkpoint(passing bool) error {
 	if _, found := s.cur.owner(s.pos).find(s.pos); found {
 		return nil
@@ -168,8 +166,8 @@ func (s *Session) checkpoint(passing bool) error {
 	return nil
 }
 
-// again makes a recorded event happen again in c. The same history gives the same event: anything else is a
-// bug of the program, and better refused than shown.
+// replayEvent re-executes the recorded event want in c and stores the result in got. The simulation is deterministic,
+// so a mismatch is a bug and is returned as an error.
 func again(c *cluster.Cluster, want, got *event.Event) error {
 	ok, err := true, error(nil)
 	if want.Kind == event.UserCommand {

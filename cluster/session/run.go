@@ -11,27 +11,27 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// errEnough ends a line that takes more events than there is patience for, as Options.Stop may.
+// errBudgetExceeded aborts a command that has used up its event budget.
 var errEnough = &errdefs.CommandError{Reason: errdefs.Aborted}
 
-// SetPatience bounds the events that one line of the language may take, so that the user gets an answer: the line then
-// stops and says so. 0, the default, sets no bound.
+// SetEventBudget limits the number of events that one command line can process, to keep the UI responsive. A command
+// that reaches the limit returns reply.Interrupted. The default, 0, means no limit.
 func (s *Session) SetPatience(events int) { s.patience = events }
 
-// looksPerEvent is how many looks of the world that come to nothing take as long as an event.
+// skipsPerEvent is the number of skipped events that cost as much as one executed event.
 const looksPerEvent = 10
 
 // workBudget tracks how much work one command may do and has done.
 type workBudget struct {
-	left int    // events, or as much other work; 0: no limit
-	went int64  // events that it has gone through or looked at
-	seen uint64 // looks of the world before
-	last int    // what the newest event cost
+	left int    // remaining budget in events; 0 means no limit
+	went int64  // events executed, including lookahead
+	seen uint64 // Cluster.SkippedEvents at the last charge
+	last int    // cost of the latest event
 
-	horizon clock.Time // behind which it makes nothing happen; 0: none
+	horizon clock.Time // latest virtual time allowed; 0 means no limit
 }
 
-// spend takes the next event from what the line may take, and what the one before has cost beside itself.
+// spend charges the budget for the next event and for the events skipped since the last call.
 func (s *Session) spend(world *cluster.Cluster) error {
 	if s.options.Stop != nil {
 		if err := s.options.Stop(); err != nil {
@@ -51,14 +51,15 @@ func (s *Session) spend(world *cluster.Cluster) error {
 	return nil
 }
 
-// yield lets others have their turn on a way that is gone to its end, whatever they say.
+// yield calls Options.Stop during work that cannot be canceled, so that the caller can still do other work.
 func (s *Session) yield() {
 	if s.options.Stop != nil {
 		_ = s.options.Stop()
 	}
 }
 
-// patiently carries out what one line asks for. Where that takes too long it ends early, and the same line goes on.
+// withBudget calls do with a new event budget. It returns the number of events processed and whether do was
+// interrupted.
 func (s *Session) patiently(do func() error) (went int64, long bool, err error) {
 	s.effort = workBudget{seen: s.live.SkippedEvents(), horizon: s.outside.horizon}
 	if s.patience > 0 {
@@ -72,26 +73,26 @@ func (s *Session) patiently(do func() error) (went int64, long bool, err error) 
 	return went, false, err
 }
 
-// defaultRun is how long RunUntil tries if the caller sets no limit.
+// defaultRun is the default time limit of RunUntil.
 const defaultRun = 60 * clock.Second
 
-// RunTo advances until virtual time t, at most maxEvents or as much other work (0: no limit); it says whether t was
-// reached. This is what a live display calls.
+// RunTo advances to virtual time t and reports whether it got there. It stops early after the work of maxEvents events,
+// unless maxEvents is 0.
 func (s *Session) RunTo(t clock.Time, maxEvents int) (bool, error) {
 	return s.run(math.MaxUint64, t, maxEvents)
 }
 
-// aWhile is how many events pass without a report of progress.
+// progressInterval is the number of events between calls to Options.Progress.
 const aWhile = 20_000
 
-// CatchUp is RunTo for a way that may be long: Options.Progress hears how far it is, and may end it.
+// CatchUp is like RunTo without an event limit. It reports to Options.Progress, which can cancel it.
 func (s *Session) CatchUp(t clock.Time) error {
 	from, of := s.at, uint64(max(0, t-s.at))+1
 	hear := s.options.Progress
 	if hear == nil {
 		hear = func(uint64, uint64) error { return nil }
 	}
-	defer func() { _ = hear(of, of) }() // nothing is left to end
+	defer func() { _ = hear(of, of) }() // too late to cancel
 	for {
 		if err := hear(uint64(s.at-from), of); err != nil {
 			return err
@@ -102,14 +103,14 @@ func (s *Session) CatchUp(t clock.Time) error {
 	}
 }
 
-// Approach is RunTo that ends right after event id at the latest; it says whether that is the present moment. This is
-// how a display plays the way to a known event, such as that of StoryAhead, and ends exactly on it.
+// RunToEvent is like RunTo but stops right after event id at the latest. It reports whether id is the current position.
+// The UI uses it to animate up to a known event, such as the result of PeekMilestone.
 func (s *Session) Approach(id uint64, t clock.Time, maxEvents int) (bool, error) {
 	_, err := s.run(id, t, maxEvents)
 	return s.pos == id, err
 }
 
-// run goes on to event last or to time t, whichever comes first.
+// run advances to event last or time t, whichever comes first.
 func (s *Session) run(last uint64, t clock.Time, maxEvents int) (bool, error) {
 	for n := 0; s.pos < last; n += s.effort.last {
 		if maxEvents > 0 && n >= maxEvents && s.comes(t) {
@@ -123,8 +124,8 @@ func (s *Session) run(last uint64, t clock.Time, maxEvents int) (bool, error) {
 	return true, nil
 }
 
-// RunUntil advances event by event until p holds, at most limit of virtual time (0: 60 s). It stays where it
-// is when p holds already, and says whether p holds in the end.
+// RunUntil advances event by event until p holds or limit has elapsed in virtual time (60 s if limit is 0). It reports
+// whether p holds, and does not move if p already holds.
 func (s *Session) RunUntil(p *predicate.Predicate, limit clock.Time) (bool, error) {
 	if limit <= 0 {
 		limit = defaultRun
@@ -141,7 +142,7 @@ func (s *Session) RunUntil(p *predicate.Predicate, limit clock.Time) (bool, erro
 	}
 }
 
-// advanceBy goes to the next event or, when nothing happens until then, to time t.
+// advanceBy advances to the next event, or to time t if no event occurs by then.
 func (s *Session) advanceBy(t clock.Time) (e *event.Event, err error) {
 	if s.comes(t) {
 		e, err = s.advance(t)

@@ -16,15 +16,15 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// given is a command, the event that it was, and when.
+// journalEntry is a command with the ID and time of its event.
 type given struct {
 	event   uint64
 	at      clock.Time
-	command control.Command    // its At is 0: the field at has the time
-	packed  attachment.Encoded // what command.Restore or Data lacks, if it comes from a text
+	command control.Command    // its At field is zero; see at
+	packed  attachment.Encoded // undecoded attachment, if parsed from a file
 }
 
-// Save writes the session (configuration, journals of all branches, marks, position) as readable text.
+// Save writes the configuration, the commands of all branches, the marks and the current position as JSON Lines.
 func (s *Session) Save(w io.Writer) error {
 	if err := s.savable(); err != nil {
 		return err
@@ -40,7 +40,7 @@ func (s *Session) Save(w io.Writer) error {
 	return nil
 }
 
-// savable refuses a run that has more commands or events than a file may ask for.
+// savable returns an error if the session has more commands or events than Load accepts.
 func (s *Session) savable() error {
 	commands, events := 0, uint64(0)
 	for _, b := range s.branches {
@@ -53,7 +53,7 @@ func (s *Session) savable() error {
 	return nil
 }
 
-// saved is what Save writes, with a remark for people.
+// saved returns the text that Save writes, with remark added as notes.
 func (s *Session) saved(remark string) string {
 	w := newWriter(s.config)
 	for remark := range strings.Lines(remark) {
@@ -62,7 +62,7 @@ func (s *Session) saved(remark string) string {
 	}
 	for _, b := range s.branches {
 		x := savedBranch{Name: b.name, End: b.end(), Hash: fingerprint(b.hash)}
-		if b.parent != nil { // the first begins at the start, whatever is remembered of it
+		if b.parent != nil { // the root is saved from event 0, even if trimmed
 			x.From, x.After = b.parent.name, b.forkAt
 		}
 		if b.left != nil && *b.left < x.End {
@@ -78,7 +78,7 @@ func (s *Session) saved(remark string) string {
 	return w.end(s.cur.name, s)
 }
 
-// flat is the line of history that leads to the present, as a recording of its own.
+// flat returns a recording with a single branch that ends at the current position.
 func (s *Session) flat() string {
 	w := newWriter(s.config)
 	w.add(line{Branch: &savedBranch{Name: "A", End: s.pos}})
@@ -97,7 +97,7 @@ type writer struct {
 func newWriter(c config.Config) *writer {
 	w := &writer{config: c}
 	w.json = json.NewEncoder(&w.text)
-	w.json.SetEscapeHTML(false) // -> is in many commands
+	w.json.SetEscapeHTML(false) // keep "->" in commands readable
 	w.add(header{formatName, formatVersion, EngineVersion, withoutDefaults(c)})
 	return w
 }
@@ -108,13 +108,13 @@ func (w *writer) add(line any) {
 	}
 }
 
-// end says where the present is, and closes the file.
+// end appends the current position and the checksum and returns the text.
 func (w *writer) end(branch string, s *Session) string {
 	present := savedPresent{Branch: branch, Event: s.pos}
 	switch {
 	case s.live != nil:
 		present.Hash = fingerprint(s.live.EventHash())
-	case s.pos == s.End(): // it is closed already, and the program has failed since
+	case s.pos == s.End(): // a crash report for a closed session
 		present.Hash = fingerprint(s.cur.hash)
 	}
 	w.add(line{Present: &present})
@@ -123,7 +123,7 @@ func (w *writer) end(branch string, s *Session) string {
 	return w.text.String()
 }
 
-// journal writes commands as they were typed or, where that means another one, as the language has them.
+// journal writes commands as they were typed, or in canonical form if the typed text would parse differently.
 func (w *writer) journal(commands []given) {
 	for i := range commands {
 		g := &commands[i]
@@ -152,7 +152,7 @@ func (w *writer) journal(commands []given) {
 	}
 }
 
-// journal lists the commands of a branch up to event end.
+// journal returns b's own commands up to event end.
 func (b *branch) journal(end uint64) []given {
 	var out []given
 	for _, id := range b.commands {
@@ -166,7 +166,7 @@ func (b *branch) journal(end uint64) []given {
 	return out
 }
 
-// line lists the commands of b's whole line up to event id that are remembered.
+// line returns the untrimmed commands of b and its ancestors up to event id.
 func (b *branch) line(id uint64) []given {
 	var before []given
 	if b.parent != nil {
@@ -175,7 +175,7 @@ func (b *branch) line(id uint64) []given {
 	return append(before, b.journal(id)...)
 }
 
-// withoutDefaults leaves out what the profile says anyway.
+// withoutDefaults clears the timing of c if it equals the default of its profile.
 func withoutDefaults(c config.Config) config.Config {
 	base, _ := config.Config{Seed: c.Seed, Nodes: c.Nodes, Profile: c.Profile}.Complete()
 	if c.Timing == base.Timing {
@@ -184,7 +184,7 @@ func withoutDefaults(c config.Config) config.Config {
 	return c
 }
 
-// command reads the line. What a file held is not unpacked yet.
+// command parses c.Text. It does not decode attachments.
 func (c *savedCommand) command(cfg config.Config) (control.Command, error) {
 	if strings.TrimSpace(c.Text) != c.Text || strings.ContainsAny(c.Text, "\r\n") {
 		return control.Command{}, fmt.Errorf("want one line without blanks around it")

@@ -12,14 +12,13 @@ import (
 	"etcdscope/cluster/invariant"
 )
 
-// A long replay leaves a checkpoint this far before its end, so that the steps back that often follow are
-// cheap.
+// A long replay takes checkpoints this many events before its target, to speed up the backward steps that often follow.
 const (
 	nearBehind = 24
 	farBehind  = 256
 )
 
-// Seek goes to the moment right after event id on the current branch.
+// Seek moves to the position right after event id on the current branch.
 func (s *Session) Seek(id uint64) error {
 	if id < s.Oldest() {
 		return s.forgotten("")
@@ -34,8 +33,8 @@ func (s *Session) Seek(id uint64) error {
 	return nil
 }
 
-// moveTo makes id the present: by replaying on from here, or from the nearest checkpoint when that is shorter.
-// On an error the present is the nearest moment that could be reached.
+// moveTo replays to event id from the current position, or from the nearest checkpoint if that is faster. After an
+// error the position is the nearest one that could be reached.
 func (s *Session) moveTo(id uint64) error {
 	if s.live != nil && s.pos == id {
 		return nil
@@ -49,12 +48,13 @@ func (s *Session) moveTo(id uint64) error {
 	return s.replayTo(id)
 }
 
-// Relive lets look live through what came behind an event once more. The present is untouched: it is the same world
-// afterwards, not a copy. A run that is recorded by copy after copy keeps the log of each in its messages.
+// WithReplay seeks to event id in a separate cluster, calls look, and then restores the original live cluster and
+// position. Restoring the original rather than a clone saves memory: recorded messages would keep each clone's log
+// alive.
 func (s *Session) Relive(id uint64, look func() error) error {
 	live, pos, at := s.live, s.pos, s.at
 	s.live = nil
-	if c := s.cur.nearest(id, false); c != nil && c.passing && c.pos == id { // where the last look ended
+	if c := s.cur.nearest(id, false); c != nil && c.passing && c.pos == id { // left by the previous call
 		s.stock.take(s.cur.owner(id), c)
 		s.live, s.pos = c.world, id
 	}
@@ -67,7 +67,7 @@ func (s *Session) Relive(id uint64, look func() error) error {
 	return err
 }
 
-// wake makes a copy of a checkpoint the live world; without one the run starts again.
+// restoreCheckpoint makes a clone of c the live cluster. If c is nil, it starts from event 0.
 func (s *Session) wake(c *checkpoint) error {
 	if c == nil {
 		s.park()
@@ -79,12 +79,12 @@ func (s *Session) wake(c *checkpoint) error {
 	}
 	at := c.pos
 	s.stock.touch(c)
-	s.park() // may drop c
+	s.park() // may evict c
 	s.live, s.pos = world, at
 	return nil
 }
 
-// start builds the world at event 0 and keeps it as the first checkpoint.
+// start creates the cluster at event 0 and takes the first checkpoint.
 func (s *Session) start() error {
 	world, err := cluster.New(s.config, s.home.Path)
 	if err != nil {
@@ -103,7 +103,7 @@ func (s *Session) start() error {
 	return nil
 }
 
-// park puts the live world away as a checkpoint: steps back and forth meet it again.
+// park turns the live cluster into a transient checkpoint, which speeds up stepping back and forth.
 func (s *Session) park() {
 	if s.live == nil {
 		return
@@ -115,8 +115,7 @@ func (s *Session) park() {
 	s.live = nil
 }
 
-// dropLive forgets the live world, because it is not needed or has panicked. Its files go with the session at the
-// latest.
+// dropLive closes the live cluster, which may have panicked. Session.Close removes any files left over.
 func (s *Session) dropLive() {
 	if s.live == nil {
 		return
@@ -128,7 +127,7 @@ func (s *Session) dropLive() {
 	_ = dead.Close()
 }
 
-// replayTo makes recorded events happen again up to id.
+// replayTo replays recorded events up to id.
 func (s *Session) replayTo(id uint64) error {
 	far, near := id-s.pos > 2*farBehind, id-s.pos > 2*nearBehind
 	for s.pos < id {
@@ -145,8 +144,8 @@ func (s *Session) replayTo(id uint64) error {
 	return nil
 }
 
-// replay makes the next recorded event happen again. When that fails the world cannot be used any more: the present
-// becomes the oldest moment, which needs no replay.
+// replay replays the next recorded event. On failure the cluster is unusable, so it resets the session to the oldest
+// position, which needs no replay.
 func (s *Session) replay() error {
 	want := s.cur.event(s.pos + 1)
 	err := again(s.live, want, &s.scratch)
@@ -162,8 +161,7 @@ func (s *Session) replay() error {
 	return err
 }
 
-// advance goes one event forward: through what is recorded, then into what is not. It is nil when nothing happens until
-// then.
+// advance replays or records the next event. It returns nil if no event occurs by until.
 func (s *Session) advance(until clock.Time) (*event.Event, error) {
 	if err := s.spend(s.live); err != nil {
 		return nil, err
@@ -182,20 +180,20 @@ func (s *Session) advance(until clock.Time) (*event.Event, error) {
 	return e, nil
 }
 
-// comes says whether the next event may happen until then; advance knows for sure.
+// eventDue reports whether an event may occur by until. The scheduled event can still turn out to be obsolete.
 func (s *Session) comes(until clock.Time) bool {
 	at, ok := s.Next()
 	return ok && at <= until
 }
 
-// ForwardTicks goes to the end of the n-th tick from now (Timing.Tick of virtual time each).
+// ForwardTicks advances to the nth tick boundary from now. A tick lasts Timing.Tick of virtual time.
 func (s *Session) ForwardTicks(n int) error {
 	tick := s.config.Timing.Tick
 	_, err := s.RunTo((s.at/tick+clock.Time(n))*tick, 0)
 	return err
 }
 
-// BackTicks goes n ticks of virtual time back.
+// BackTicks seeks back by n ticks of virtual time.
 func (s *Session) BackTicks(n int) error {
 	if s.pos == s.Oldest() && s.pos > 0 {
 		return s.atOldest()
@@ -204,7 +202,7 @@ func (s *Session) BackTicks(n int) error {
 	return s.SeekTime(max(((s.at+tick-1)/tick-clock.Time(n))*tick, s.timeOf(s.Oldest())))
 }
 
-// SeekTime goes to the last recorded moment that is not after t.
+// SeekTime seeks to the last recorded event at or before t and sets the current time to t.
 func (s *Session) SeekTime(t clock.Time) error {
 	t = max(t, 0)
 	after := sort.Search(int(s.End()), func(i int) bool { return s.timeOf(uint64(i)+1) > t })

@@ -12,72 +12,72 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// Options of a session; the zero value is good.
+// Options configures a session. The zero value is valid.
 type Options struct {
-	Dir     string // parent of the private temporary directory; "": the system's, memory-backed where there is one
-	Budget  int64  // bytes for checkpoints; 0 means 64 MiB
-	NoCheck bool   // do not watch the invariants: faster, for runs without a verdict
-	Window  int    // how many events are remembered, at least; 0: 250,000; below 0: all, up to 5 million
+	Dir     string // parent of the temporary directory; defaults to the system's, in memory if possible
+	Budget  int64  // memory for checkpoints in bytes; 0 means 64 MiB
+	NoCheck bool   // disables invariant checking, for speed
+	Window  int    // minimum number of events retained; 0 means 250,000; negative means all, up to 5 million
 
-	Files *Files // where the files are that commands name; nil: on the disk
+	Files *Files // resolves file names in commands; nil means the real file system
 
-	// Stop is asked before every event: an error ends what is going on, and one that is errdefs.BrokenOff ends it as if it
-	// were done. A way through what is recorded is gone to its end. It may be nil.
+	// Stop, if not nil, is called before every event. An error cancels the operation; errdefs.Aborted makes a command
+	// return reply.Interrupted instead of failing. A seek cannot be canceled.
 	Stop func() error
 
-	Crashed func(c *Crash) // is called after a panic that the session has survived; may be nil
+	Crashed func(c *Crash) // if not nil, called after a recovered panic
 
-	// Progress is called during long work, such as playing a recording, with the events done so far, and once at its end,
-	// successful or not, with done equal to of. An error ends the work. It may be nil.
+	// Progress, if not nil, is called periodically during long operations such as Load, and once with done equal to of
+	// when the operation ends, even on failure. An error cancels the operation.
 	Progress func(done, of uint64) error
 }
 
 const defaultBudget = 64 << 20
 
-// maxEvents is how long a branch may become of which all events are remembered.
+// maxEvents is the maximum length of a branch when Options.Window is negative.
 const maxEvents = 5_000_000
 
-// Session is a cluster with a past. It is not safe for concurrent use.
+// Session is a simulated cluster with a recorded history. It is not safe for concurrent use.
 //
-// live is the world right after event pos of branch cur. Events up to cur.end() are known: going there replays
-// them; going further records.
+// The live cluster is in the state right after event Pos of the current branch. Moving forward replays recorded events
+// up to End and records new ones from there.
 type Session struct {
 	config   config.Config
 	options  Options
 	home     *home
 	live     *cluster.Cluster
 	pos      uint64
-	at       clock.Time // how far virtual time has been taken; not before event pos, not behind the one after it
+	at       clock.Time // current virtual time, between events pos and pos+1
 	cur      *branch
-	branches []*branch // in the order they were made
-	window   uint64    // how many events are remembered, at least
-	weight   int       // bytes of the commands since the last heavy checkpoint
-	lost     []string  // names of marks and branches that are forgotten
+	branches []*branch // in order of creation
+	window   uint64    // minimum number of events retained
+	weight   int       // bytes of command text since the last pinned checkpoint
+	lost     []string  // names of trimmed marks and branches
 	stock    stock
 	detail   event.Level
 	unsaved  bool
-	patience int         // events that one line may take; 0: as many as it wants
-	effort   workBudget  // of the line that is carried out now
-	scratch  event.Event // what a replay produces again
-	scout    *scout      // nil: StoryAhead was not called since the last change
+	patience int         // events allowed per command line; 0 means no limit
+	effort   workBudget  // budget of the running command
+	scratch  event.Event // output buffer for replayed events
+	scout    *scout      // nil until PeekMilestone needs it
 	steps    steps
-	judged   func() invariant.World // what the invariants look at
+	judged   func() invariant.World // returns the state that the checker inspects
 
 	outside outside
 
-	backups map[api.OpID]backup // files that wait for a database to arrive
-	taken   string              // the last line, if it would have replaced a file
-	insists bool                // the present line is that line again
+	backups map[api.OpID]backup // pending snapshot saves
+	taken   string              // previous command line, if it failed because a file exists
+	insists bool                // whether the running command repeats that line
 
 	counted map[string]count // commands since BeginStep, by name
 	answers map[string]string
-	latest  string // the newest answer
+	latest  string // most recent quiz answer
 }
 
-// Violation is a broken promise: an invariant, or a panic of the program.
+// Violation describes a violated invariant or a recovered panic.
 type Violation = invariant.Violation
 
-// New starts a session at event 0.
+// New returns a session at event 0. The caller must close it.
 func New(c config.Config, o Options) (*Session, error) {
 	c, err := c.Complete()
 	if err != nil {
@@ -103,7 +103,7 @@ func New(c config.Config, o Options) (*Session, error) {
 	return s, nil
 }
 
-// Close releases everything.
+// Close closes all clusters and removes the temporary directory unless a clone still uses it.
 func (s *Session) Close() error {
 	problems := []error{s.recall()}
 	if s.live != nil {
@@ -120,40 +120,38 @@ func (s *Session) Close() error {
 	return errors.Join(problems...)
 }
 
-// Config is the completed configuration.
+// Config returns the configuration with defaults filled in.
 func (s *Session) Config() config.Config { return s.config }
 
-// View is the present.
+// View returns the state of the cluster at the current position.
 func (s *Session) View() *state.View { return s.live.View() }
 
-// Pos is the ID of the last event that has happened at the present moment; End is the last one recorded on
-// this branch.
+// Pos returns the current position: the ID of the last executed event.
 func (s *Session) Pos() uint64 { return s.pos }
 
-// End is the ID of the last recorded event of the current branch.
+// End returns the ID of the last recorded event on the current branch.
 func (s *Session) End() uint64 { return s.cur.end() }
 
-// Now is how far virtual time has been taken: at least the time of the last event.
+// Now returns the current virtual time, which is at or after the time of event Pos.
 func (s *Session) Now() clock.Time { return s.at }
 
-// Event returns a recorded event of the current branch, or nil. The same event of the same history is always the same
-// pointer, and another history has other pointers behind its fork: comparing the pointer of one event shows cheaply
-// whether everything up to it is unchanged.
+// Event returns a recorded event of the current branch, or nil. An event keeps its address, and branches have distinct
+// addresses after their fork. Comparing one pointer therefore shows whether the history up to that event is unchanged.
 func (s *Session) Event(id uint64) *event.Event { return s.cur.event(id) }
 
-// Given lists the commands that led to the present moment, oldest first.
+// Commands returns the command events up to the current position, oldest first.
 func (s *Session) Given() []*event.Event { return s.cur.commandsOf(nil, s.pos) }
 
-// Detail is the level at which Forward and Back step; SetDetail changes it. The default is Protocol.
+// Detail returns the event level at which Forward and Back step. The default is event.LevelProtocol.
 func (s *Session) Detail() event.Level { return s.detail }
 
-// SetDetail changes the level at which Forward and Back step.
+// SetDetail sets the event level at which Forward and Back step.
 func (s *Session) SetDetail(l event.Level) { s.detail = l }
 
-// Violations lists the invariants broken up to the present moment.
+// Violations returns the violations up to the current position, oldest first.
 func (s *Session) Violations() []Violation { return s.cur.violationsUpTo(nil, s.pos) }
 
-// Invariants is how many invariants are watched.
+// InvariantCount returns the number of invariants being checked.
 func (s *Session) Invariants() int {
 	if s.options.NoCheck {
 		return 0
@@ -161,18 +159,17 @@ func (s *Session) Invariants() int {
 	return len(invariant.Names())
 }
 
-// EventHash is the cluster's fingerprint of history at the present moment.
+// EventHash returns the hash of all events up to the current position.
 func (s *Session) EventHash() uint64 { return s.live.EventHash() }
 
-// StateHash is the cluster's fingerprint of the present state.
+// StateHash returns the hash of the cluster's current state.
 func (s *Session) StateHash() uint64 { return s.live.StateHash() }
 
-// Unsaved says whether something would be lost by closing: commands were given or taken back since the last
-// save.
+// Unsaved reports whether commands were issued or undone since the last save.
 func (s *Session) Unsaved() bool { return s.unsaved }
 
-// Written says that what led to the present stands in a file already.
+// MarkSaved clears the Unsaved flag, for example because the commands so far came from a file.
 func (s *Session) Written() { s.unsaved = false }
 
-// timeOf is the time of an event of the current branch; event 0 is the start.
+// timeOf returns the time of an event on the current branch. Event 0 is the start.
 func (s *Session) timeOf(id uint64) clock.Time { return s.cur.timeOf(id) }

@@ -16,12 +16,11 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// sharePrefix begins every share code; it names the engine, so that a page can tell which one to load without reading
-// the rest. Another frame needs another engine, too.
+// sharePrefix starts every share code. It includes the engine version, so that a web page can choose an engine without
+// decoding the rest. Changing the frame format also requires a new version.
 const sharePrefix = "es" + EngineVersion + "-"
 
-// shareWords is what nearly every recording contains: codes get much shorter when both sides know it. Another text
-// needs another prefix.
+// shareWords is the preset DEFLATE dictionary of share codes. Changing it requires a new prefix.
 const shareWords = `spread align campaign leader --via --tag --prefix --serializable watch delete get key value ` +
 	`hold n1->n2 release drop delay partition n1,n2 / n3,n4,n5 isolate heal cut n1 n2 timer pause resume ` +
 	`"off":["checkquorum","noop","prevote"],"profile":"etcd"` +
@@ -30,14 +29,15 @@ const shareWords = `spread align campaign leader --via --tag --prefix --serializ
 	`{"branch":{"name":"A","end":1` + "}}\n" + `{"command":{"event":1,"timeUs":100000,"text":"put x 1"}}` + "\n" +
 	`{"present":{"branch":"A","event":1,"hash":"` + `"}}` + "\n" + `{"sum":"`
 
-// A code is the prefix and, in base64url, a frame: length of the rest (4 bytes), CRC-32 of the deflated text
-// (4 bytes), the deflated text. The text is a save file with one branch that ends at the present.
+// A share code is the prefix followed by a base64url frame: the length of the rest (4 bytes), the CRC-32 of the
+// deflated text (4 bytes) and the deflated text. The text is a saved session with one branch that ends at the shared
+// position.
 
-// maxCode is the longest code: what a shell takes as one word on Linux, with room for the command before it.
+// maxCode is the maximum length of a share code. It is slightly below Linux's limit on one command-line argument.
 const maxCode = 128_000
 
-// ShareCode is the present moment of the current branch as one line of printable ASCII. What Open would refuse is not
-// made: it holds the snapshots that were restored, too.
+// ShareCode encodes the history up to the current position, including restored snapshots, as one line of printable
+// ASCII. It returns an error if the code would be too long for Open.
 func (s *Session) ShareCode() (string, error) {
 	if !s.cur.root().past.whole() {
 		return "", s.savable()
@@ -49,7 +49,7 @@ func (s *Session) ShareCode() (string, error) {
 	return "", &errdefs.CommandError{Reason: errdefs.TooLongToShare, N: maxCode}
 }
 
-// pack puts a text into the frame of a code.
+// pack compresses and encodes text as a share code.
 func pack(text string) string {
 	var deflated bytes.Buffer
 	w, err := flate.NewWriterDict(&deflated, flate.BestCompression, []byte(shareWords))
@@ -65,17 +65,16 @@ func pack(text string) string {
 	return sharePrefix + base64.RawURLEncoding.EncodeToString(append(frame, deflated.Bytes()...))
 }
 
-// IsShared says whether a text is a share code, of whatever version and maybe in a link, rather than the name of a file
-// or what one holds.
+// IsShared reports whether text looks like a share code of any version, or a link that ends in one.
 func IsShared(text string) bool { return shared.MatchString(address.ReplaceAllString(text, "")) }
 
 var (
 	shared  = regexp.MustCompile(`^\s*es[0-9]+-[\w\s-]*$`)
-	address = regexp.MustCompile(`^\s*https?://[^#]*#`) // what stands before the code in a link
+	address = regexp.MustCompile(`^\s*https?://[^#]*#`) // the part of a link before the code
 )
 
-// Open restores a moment from its share code, or from a link that ends with one. A damaged code, or one of an
-// incompatible version, is refused in a sentence.
+// Open restores a session from a share code or a link that ends in one. It returns an errdefs.CommandError if the code
+// is corrupt or from an incompatible version.
 func Open(code string, o Options) (*Session, error) { return open(code, o, allowed) }
 
 func open(code string, o Options, l limits) (*Session, error) {
@@ -86,10 +85,10 @@ func open(code string, o Options, l limits) (*Session, error) {
 	return load("share code", text, o, l)
 }
 
-// unpack checks the frame of a code and returns the text inside.
+// unpack validates a share code and returns the text it contains.
 func unpack(code string) (string, error) {
 	code = strings.Map(func(r rune) rune {
-		if unicode.IsSpace(r) { // mail and terminals break long lines
+		if unicode.IsSpace(r) { // email clients and terminals wrap long lines
 			return -1
 		}
 		return r

@@ -7,21 +7,21 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// quietStep is how much virtual time a step goes where nothing of the present detail happens.
+// idleStep is the length of a step, in virtual time, while no events of the current detail level occur.
 const quietStep = clock.Second
 
-// Steps forward and back visit the same moments. Which ones is a matter of history and detail alone, and not of where
-// the session comes from: every event that matters enough, and where none has for a second, the first event of each
-// full second. To these comes the moment at which the first step began, so that steps lead back to it.
+// Forward and Back stop at the same positions, which depend only on the history and the detail level: every event of at
+// least that level and, after a second without one, the first event of each second. They also stop where stepping
+// began, so that the user can return there.
 
-// steps remembers where stepping began and where the last step ended: a session that is elsewhere begins to step anew.
+// steps records where stepping began and where the last step ended. Any other move resets it.
 type steps struct {
 	branch     *branch
 	level      event.Level
 	from, here instant
 }
 
-// instant is a place in history and the time shown there, which may be later than that of its event.
+// instant is a position and the virtual time there, which can be later than the time of its event.
 type instant struct {
 	pos uint64
 	at  clock.Time
@@ -29,15 +29,15 @@ type instant struct {
 
 func (s *Session) present() instant { return instant{s.pos, s.at} }
 
-// beginSteps notes where steps begin, unless the present is where the last one ended.
+// beginSteps starts a new sequence of steps unless the last step ended at the current position.
 func (s *Session) beginSteps() {
 	if here := s.present(); s.steps != (steps{s.cur, s.detail, s.steps.from, here}) {
 		s.steps = steps{s.cur, s.detail, here, here}
 	}
 }
 
-// Forward goes n steps forward, recording new events at the end: each to the next event of at least the present detail,
-// or to the next full second where nothing of that detail happens. It ends early when nothing can happen any more.
+// Forward takes n steps forward, recording new events as needed. A step ends at the next event of at least level
+// Detail, or at the next full second if the cluster is idle. It stops early if no events remain.
 func (s *Session) Forward(n int) error {
 	s.beginSteps()
 	for range n {
@@ -56,7 +56,7 @@ func (s *Session) Forward(n int) error {
 	return nil
 }
 
-// forward goes on to the next moment of steps. It is nil when nothing can happen any more.
+// forward takes one step and returns the event at which it stopped, or nil if no events remain.
 func (s *Session) forward() (*event.Event, error) {
 	before, last := s.timeOf(s.pos), s.timeOf(s.cur.last(s.pos, atLeast(s.detail)))
 	for {
@@ -68,12 +68,13 @@ func (s *Session) forward() (*event.Event, error) {
 	}
 }
 
-// rests says whether steps rest at an event that matters little: last is when one mattered, before is the event before.
+// isIdleStop reports whether a step stops at a low-level event at time at. last is the time of the latest event of the
+// current detail level, and before is the time of the preceding event.
 func rests(last, before, at clock.Time) bool {
 	return at/quietStep > before/quietStep && at-last > quietStep
 }
 
-// Back goes n steps back, to the moments that Forward would visit; the oldest moment is as far as it goes.
+// Back takes n steps back through the positions that Forward visits, stopping at the oldest position.
 func (s *Session) Back(n int) error {
 	oldest := s.Oldest()
 	if s.pos == oldest {
@@ -98,7 +99,7 @@ func (s *Session) Back(n int) error {
 	return nil
 }
 
-// stepBefore is the last event before id at which steps of the present detail end, or the oldest moment.
+// stepBefore returns the last event before id at which a step stops, or the oldest position.
 func (s *Session) stepBefore(id uint64) uint64 {
 	last := s.cur.last(id-1, atLeast(s.detail))
 	second := s.timeOf(id-1) / quietStep * quietStep

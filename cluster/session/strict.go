@@ -14,7 +14,7 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// strictly reads a line of JSON. A field that it does not know is an error: what it says may matter.
+// decodeStrict decodes one line of JSON. Unknown fields are errors, because they could affect the run.
 func strictly(text string, into any) error {
 	d := json.NewDecoder(strings.NewReader(text))
 	d.DisallowUnknownFields()
@@ -27,7 +27,7 @@ func strictly(text string, into any) error {
 	return nil
 }
 
-// plainly says what is wrong in words that fit the file and not the program that reads it.
+// describeJSONError rewrites a decoding error in terms of the file format instead of Go types.
 func plainly(err error, of reflect.Type) error {
 	var wrong *json.UnmarshalTypeError
 	var broken *json.SyntaxError
@@ -46,7 +46,7 @@ func plainly(err error, of reflect.Type) error {
 	return err
 }
 
-// wanted says what a field takes.
+// describeType describes the JSON values that decode into t.
 func wanted(t reflect.Type) string {
 	switch {
 	case t.Kind() == reflect.String, t == reflect.TypeFor[fingerprint]():
@@ -61,7 +61,7 @@ func wanted(t reflect.Type) string {
 	return "a whole number that fits"
 }
 
-// fieldNames adds the names of all fields of a type, at whatever depth, to those that are known.
+// fieldNames appends the JSON names of all fields of t, recursively and without duplicates.
 func fieldNames(t reflect.Type, names []string) []string {
 	switch t.Kind() {
 	case reflect.Pointer, reflect.Slice:

@@ -9,21 +9,21 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// A session remembers the newest events of a run, so that a run may last as long as it likes. What came before can be
-// neither shown nor gone back to, and branches that left it there are forgotten with it. Its commands are kept: a saved
-// run still begins at its start.
+// A session retains only a window of recent events, so that a run can last indefinitely. Older events cannot be shown
+// or sought, and branches that fork from them are deleted. Their commands are kept, so a saved run still starts at
+// event 0.
 
 const (
-	// defaultWindow is how many events are remembered, at least.
+	// defaultWindow is the default minimum number of events retained.
 	defaultWindow = 250_000
-	// windowSteps is in how many steps a window passes. A checkpoint is kept for each place where it may begin: all that
-	// comes later is replayed from there.
+	// windowSteps is the number of increments per window length by which the window advances. Each possible window start
+	// has a checkpoint, from which later events are replayed.
 	windowSteps = 5
-	// windowBytes is how much text of commands is remembered, at least. A program may send megabytes with each.
+	// windowBytes is the minimum amount of command text retained. A request of an external client can be megabytes long.
 	windowBytes = 24 << 20
 )
 
-// setWindow takes the window from the options.
+// setWindow applies Options.Window.
 func (s *Session) setWindow() {
 	s.window = uint64(cmp.Or(s.options.Window, defaultWindow))
 	if s.options.Window < 0 {
@@ -32,10 +32,10 @@ func (s *Session) setWindow() {
 	s.stock.step = max(1, s.window/windowSteps)
 }
 
-// Oldest is the first moment that can be gone to: event 0, or the one behind which events are remembered.
+// Oldest returns the earliest position that Seek accepts. It is 0 until history is trimmed.
 func (s *Session) Oldest() uint64 { return s.cur.root().forkAt }
 
-// root is the branch with which b's line begins.
+// root returns the oldest ancestor of b.
 func (b *branch) root() *branch {
 	for b.parent != nil {
 		b = b.parent
@@ -43,7 +43,7 @@ func (b *branch) root() *branch {
 	return b
 }
 
-// atOldest says why there is no way back from here; nil at the start of the run.
+// atOldest returns the error for moving back from the oldest position, or nil if nothing has been trimmed.
 func (s *Session) atOldest() error {
 	if s.Oldest() == 0 {
 		return nil
@@ -51,7 +51,7 @@ func (s *Session) atOldest() error {
 	return s.forgotten("")
 }
 
-// forgotten refuses to go where nothing is remembered; name is that of a mark or branch that was there, or empty.
+// trimmedError returns the error for a seek into trimmed history. name is the target mark or branch, if any.
 func (s *Session) forgotten(name string) error {
 	kept := min(s.window, s.End()-s.Oldest())
 	why := &errdefs.CommandError{Reason: errdefs.HistoryTrimmed, N: int64(kept), Of: int64(s.Oldest()), Text: name}
@@ -61,14 +61,14 @@ func (s *Session) forgotten(name string) error {
 	return why
 }
 
-// slide moves the window when enough has happened.
+// trimByCount advances the window once it holds enough events.
 func (s *Session) slide() {
 	if s.stock.mayBegin(s.pos) && s.pos > s.window+s.Oldest() {
 		s.forgetUpTo(s.pos - s.window)
 	}
 }
 
-// weigh moves the window sooner when the commands in it are large.
+// trimBySize advances the window early if its commands are large.
 func (s *Session) weigh(e *event.Event) error {
 	if e.Kind != event.UserCommand || s.options.Window < 0 {
 		return nil
@@ -91,13 +91,13 @@ func (s *Session) weigh(e *event.Event) error {
 	return nil
 }
 
-// forgetUpTo lets history begin behind an event that has a checkpoint.
+// trim discards the history up to event edge, which needs a checkpoint.
 func (s *Session) forgetUpTo(edge uint64) {
 	root := s.cur.owner(edge)
-	if _, replays := root.find(edge); !replays { // a clone of a session has no checkpoints of the time before it
+	if _, replays := root.find(edge); !replays { // a clone lacks the older checkpoints
 		return
 	}
-	if o := &s.outside; o.on != nil && o.last <= edge && o.partOf(s.cur) { // and so it stays
+	if o := &s.outside; o.on != nil && o.last <= edge && o.partOf(s.cur) { // trimming is not a rewrite
 		o.on, o.last = root, edge
 	}
 	for _, b := range slices.Clone(s.branches) {
@@ -115,7 +115,7 @@ func (s *Session) forgetUpTo(edge uint64) {
 	}
 }
 
-// leaves is the last event that b's line shares with another branch; 0 if it does not come from there.
+// forkFrom returns the last event that b shares with its ancestor root, or 0 if root is not an ancestor.
 func (b *branch) leaves(root *branch) uint64 {
 	for ; b.parent != nil; b = b.parent {
 		if b.parent == root {
@@ -125,8 +125,8 @@ func (b *branch) leaves(root *branch) uint64 {
 	return 0
 }
 
-// begin makes b the first branch, which remembers what came behind event edge, one of its own. It returns the names of
-// the marks that are lost.
+// makeRoot makes b the root and discards the events up to edge, which b must own. It returns the names of the deleted
+// marks.
 func (b *branch) begin(edge uint64) (lost []string) {
 	past := b.root().past
 	past.add(b.line(edge))
@@ -147,14 +147,14 @@ func (b *branch) begin(edge uint64) (lost []string) {
 	return lost
 }
 
-// journal is the commands that led to the first event that is remembered.
+// journal holds the commands of trimmed history.
 type journal struct {
 	commands []given
-	n        int // how many there were
+	n        int // total count, including discarded commands
 	bytes    int
 }
 
-// add appends commands. More than a file may hold are of no use: then only their number is kept.
+// add appends commands. Once there are too many to save, it keeps only their count.
 func (j *journal) add(commands []given) {
 	for i := range commands {
 		j.bytes += len(commands[i].command.Text)
@@ -166,5 +166,5 @@ func (j *journal) add(commands []given) {
 	}
 }
 
-// whole says whether all of the commands are kept.
+// complete reports whether the journal still holds all commands.
 func (j *journal) whole() bool { return j.n <= allowed.commands && j.bytes <= maxText }

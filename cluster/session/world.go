@@ -9,8 +9,7 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// nameIndex knows which events of a branch's whole line carry which name. It grows when a predicate asks, so that runs
-// without predicates do not pay for it.
+// nameIndex indexes the events of a branch and its ancestors by name. It is built lazily, when a predicate needs it.
 type nameIndex struct {
 	built  bool
 	upTo   uint64
@@ -18,7 +17,7 @@ type nameIndex struct {
 	buffer []string
 }
 
-// eventsNamed returns the events up to id that carry the name, oldest first.
+// eventsNamed returns the events up to id that have the given name, oldest first.
 func (b *branch) eventsNamed(name string, id uint64) []*event.Event {
 	b.indexNames(id)
 	list := b.names.events[name]
@@ -29,15 +28,14 @@ func (b *branch) eventsNamed(name string, id uint64) []*event.Event {
 	return list[:n:n]
 }
 
-// indexNames brings the index forward to id. A branch starts with a copy of its parent's; the lists are shared
-// and grow apart.
+// indexNames extends the index to event id. A branch starts with its parent's lists, which are copied on append.
 func (b *branch) indexNames(id uint64) {
 	x := &b.names
 	if !x.built {
 		x.events, x.built = map[string][]*event.Event{}, true
 		if b.parent != nil {
 			b.parent.indexNames(b.forkAt)
-			for name := range b.parent.names.events { // order: every list goes to its own place
+			for name := range b.parent.names.events { // order: each key is handled independently
 				list := b.parent.eventsNamed(name, b.forkAt)
 				x.events[name] = list[:len(list):len(list)]
 			}
@@ -57,10 +55,10 @@ func (b *branch) indexNames(id uint64) {
 	}
 }
 
-// world is the session as predicates see it.
+// predicateState adapts a Session for evaluating predicates.
 type world struct{ s *Session }
 
-// World is the session as predicates see it.
+// PredicateState returns the state against which predicates are evaluated. It follows the session's position.
 func (s *Session) World() predicate.World { return world{s} }
 
 func (w world) View() *state.View { return w.s.View() }
@@ -80,7 +78,7 @@ func (w world) Answer(id string) string {
 	return w.s.answers[id]
 }
 
-// lessonNames are the names under which lessons know some invariants besides their own.
+// lessonNames maps invariant names to the aliases that lessons use.
 var lessonNames = map[string]string{"persist_before_send": "ack_after_fsync", "commit_monotonic": "index_monotonic"}
 
 func (w world) Violations() []string {
@@ -94,10 +92,11 @@ func (w world) Violations() []string {
 	return names
 }
 
-// count is how often a command was given, and how often that was a fault.
+// count is how often a command was issued, and how often it injected a fault.
 type count struct{ given, faults int }
 
-// count notes that a command was given, or with -1 taken back; one that was given before BeginStep is not counted.
+// count adds n to the count of a command: 1 when it is issued, -1 when it is undone. Undoing a command issued before
+// BeginStep has no effect.
 func (s *Session) count(name string, fault bool, n int) {
 	c := s.counted[name]
 	if name == "" || c.given+n < 0 {
@@ -110,20 +109,20 @@ func (s *Session) count(name string, fault bool, n int) {
 	s.counted[name] = c
 }
 
-// Faults is how often the user caused a fault since the counting began.
+// Faults returns the number of faults that the user has injected since BeginStep.
 func (s *Session) Faults() (n int) {
-	for _, c := range s.counted { // order: a sum has none
+	for _, c := range s.counted { // order: addition is commutative
 		n += c.faults
 	}
 	return n
 }
 
-// BeginStep starts counting commands anew (a lesson step begins) and forgets answers.
+// BeginStep resets the command counts and quiz answers at the start of a lesson step.
 func (s *Session) BeginStep() {
 	s.counted, s.answers, s.latest = map[string]count{}, map[string]string{}, ""
 }
 
-// SetAnswer remembers what the learner answered to question id.
+// SetAnswer records the user's answer to quiz question id.
 func (s *Session) SetAnswer(id, answer string) {
 	s.answers[id], s.latest = answer, answer
 }
