@@ -12,7 +12,7 @@ func (p *Player) Astray() (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	j := judge{p: p, w: ghost.World()}
+	j := judge{p: p, w: ghost.PredicateState()}
 	reaches := func() bool {
 		for i, c := range prog.goal {
 			if !j.holds(c, step.Goal.Conditions[i]) {
@@ -27,7 +27,7 @@ func (p *Player) Astray() (bool, error) {
 			break
 		}
 		_, _ = ghost.Exec(l.Text)
-		_ = ghost.Anew() // as act does; a copy has room for branches
+		_ = ghost.ForkIfRewound() // as act does; a copy has room for branches
 		astray = !reaches()
 	}
 	return astray, ghost.Close()

@@ -60,7 +60,7 @@ func (p *Player) Check() error {
 	if run.failure.event > now.event {
 		run.failure = Failure{}
 	}
-	j := judge{p: p, w: p.Session().World()}
+	j := judge{p: p, w: p.Session().PredicateState()}
 	if len(prog.keep)+len(prog.never) > 0 && now.event > run.checked.event+1 && p.shares(run.checked) {
 		j.err = j.walk(run.checked.event, now.event, step, run, prog)
 	}

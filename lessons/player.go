@@ -227,7 +227,7 @@ func (p *Player) travel(to moment) error {
 	if err := s.Seek(to.event); err != nil {
 		return err
 	}
-	if err := s.Anew(); err != nil {
+	if err := s.ForkIfRewound(); err != nil {
 		return err
 	}
 	if s.Now() >= to.at { // more may happen at the very time of that event
@@ -495,5 +495,5 @@ func (p *Player) act(l Line) error {
 	if err := carry(p.Session(), l.Text, p.Exec); err != nil {
 		return err
 	}
-	return p.Session().Anew()
+	return p.Session().ForkIfRewound()
 }

@@ -34,7 +34,7 @@ func (p *Player) RunTo(t clock.Time, maxEvents int) (bool, error) {
 // RunUntil is RunTo without a limit of events, which also stops where c holds, and says whether it does in the end.
 // Where c holds already it stays.
 func (p *Player) RunUntil(c *predicate.Predicate, t clock.Time) (bool, error) {
-	world, before := p.Session().World(), p.verdict()
+	world, before := p.Session().PredicateState(), p.verdict()
 	for {
 		holds, err := c.Eval(world)
 		if holds || err != nil {

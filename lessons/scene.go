@@ -52,7 +52,7 @@ func (scene *Scene) prepare(s *session.Session) (int, error) {
 
 // carry carries out a line of the lesson itself: the files that it names are none of the learner's.
 func carry(s *session.Session, line string, exec func(string) (reply.Result, error)) error {
-	err := s.Scripted(func() error {
+	err := s.RunScripted(func() error {
 		_, err := exec(line)
 		return err
 	})

@@ -90,6 +90,6 @@ func (p *Player) mayUndo(run *stepRun) bool {
 	if !p.lesson.Ports {
 		return p.commands() > run.commands
 	}
-	e := p.Session().Undoes()
+	e := p.Session().LastUserCommand()
 	return e != nil && e.ID > run.start.event
 }

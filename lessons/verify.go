@@ -287,7 +287,7 @@ func (h *rehearsal) outcome(step *Step, run *stepRun, i int) {
 	if q := step.Question; q != nil && !run.proved {
 		h.problem(q.Verify.At, i18n.Text("fix.unproved"), "step", step.ID, "text", q.Verify.Text)
 	}
-	j := judge{p: p, w: s.World()}
+	j := judge{p: p, w: s.PredicateState()}
 	for k, c := range p.program.steps[i].observe {
 		if !j.holds(c, step.Observe[k]) && j.err == nil {
 			h.problem(step.Observe[k].At, i18n.Text("fix.unseen"), "step", step.ID, "text", step.Observe[k].Text)

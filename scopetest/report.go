@@ -38,7 +38,7 @@ func story(s *session.Session) string {
 		text string
 	}
 	var all []line
-	for _, e := range s.Given() {
+	for _, e := range s.CommandEvents() {
 		if !e.Command().External() {
 			all = append(all, line{e.At, e.CommandLine()})
 		}

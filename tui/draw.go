@@ -84,7 +84,7 @@ func (m *Model) paneInput() *pane.Input {
 	d.Selected, d.Message = m.picked(), m.message
 	d.Pos, d.End, d.Detail = s.Pos(), s.End(), s.Detail()
 	d.Branches, d.Marks = s.Branches(), s.Marks()
-	d.Event, d.Chain = s.Event, s.Chain
+	d.Event, d.Chain = s.Event, s.CausalChain
 	d.Theme, d.Lang, d.ReducedMotion = &m.th, m.lang, m.opt.ReducedMotion
 	d.Zoomed = m.screen.Zoomed()
 	return d
@@ -127,7 +127,7 @@ func (m *Model) drawStatus(r frame.Rect) {
 	if n := len(m.broken()); n > 0 {
 		part(t.Error, fmt.Sprintf("%c %d", t.Glyph.No, n))
 	} else {
-		part(t.Ok, fmt.Sprintf("%c %d", t.Glyph.Yes, m.facing().Invariants()))
+		part(t.Ok, fmt.Sprintf("%c %d", t.Glyph.Yes, m.facing().InvariantCount()))
 	}
 	part(t.Faint, m.word("screen.seed", "n", v.Config.Seed))
 	if pos, end := m.facing().Pos(), m.facing().End(); pos < end {

@@ -226,9 +226,9 @@ const replaySeconds = 20 // that a run in a pane may take, if it can
 func (m *Model) Do(line string) error {
 	m.dialogs = nil
 	m.refused = nil
-	m.s.SetPatience(0)
+	m.s.SetEventBudget(0)
 	m.give(line)
-	m.s.SetPatience(m.patience)
+	m.s.SetEventBudget(m.patience)
 	m.notice = notice{}
 	return m.refused
 }

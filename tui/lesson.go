@@ -172,7 +172,7 @@ func (m *Model) playOn() {
 		m.report(err)
 		return
 	}
-	s.Written() // the user has done nothing yet that could be lost
+	s.MarkSaved() // the user has done nothing yet that could be lost
 	names, breaks := m.names, m.lesson.View().Breaks
 	m.leave()
 	m.attach(s, m.word("menu.sandbox-title"))

@@ -220,7 +220,7 @@ func (m *Model) Ended() bool { return m.ended }
 
 // attach shows a session.
 func (m *Model) attach(s *session.Session, scene string) {
-	s.SetPatience(m.patience)
+	s.SetEventBudget(m.patience)
 	m.s, m.scene, m.stage, m.names, m.pressedFor = s, scene, stage.Stage{}, nil, 0
 	m.play, m.acted, m.breaks = playback{shown: s.Now()}, 0, ""
 	m.screen.Begin(false)

@@ -90,7 +90,7 @@ func (o *Owner) Run(m *Model, f Front) (err error) {
 	defer func() {
 		o.m = nil
 		if cause := recover(); cause != nil {
-			err = session.Caught(m.s, cause)
+			err = session.NewCrash(m.s, cause)
 			defer func() { _ = recover() }() // what is broken may not close either
 			_ = m.Close()
 			return
@@ -100,7 +100,7 @@ func (o *Owner) Run(m *Model, f Front) (err error) {
 	bell := o.mail.Open()
 	o.m, o.front, o.began = m, f, time.Now()
 	if m.patience = 0; m.s != nil { // the user can end a line that takes long
-		m.s.SetPatience(0)
+		m.s.SetEventBudget(0)
 	}
 	for {
 		o.answer()

@@ -127,7 +127,7 @@ func TestLongWork(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := alone.Approach(pos, 1<<62, 0); err != nil || alone.EventHash() != history {
+	if _, err := alone.RunToEvent(pos, 1<<62, 0); err != nil || alone.EventHash() != history {
 		t.Errorf("event %d: history is %x, without an owner %x: %v", pos, history, alone.EventHash(), err)
 	}
 	if err := alone.Close(); err != nil {

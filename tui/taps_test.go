@@ -15,7 +15,7 @@ func TestTapsAreKeys(t *testing.T) {
 		s := open(t, Options{Lesson: courseLesson(t, "election")}, 60, 30)
 		for range 200 {
 			if s.m.lesson.View().Finished {
-				return len(s.m.s.Given()), s.m.s.EventHash()
+				return len(s.m.s.CommandEvents()), s.m.s.EventHash()
 			}
 			for i, c := range s.m.ScreenText().Choices {
 				if c.Main || s.m.watching() {

@@ -72,7 +72,7 @@ func (r *Run) CheckUntil(dir, stopAt string) (v *Result, err error) {
 		}
 		err = errors.Join(err, t.cleanup())
 	}()
-	t.SetPatience(maxEventsPerLine)
+	t.SetEventBudget(maxEventsPerLine)
 	for i, line := range r.Lines {
 		if i == len(r.Lines)/2 {
 			t.middle = t.position()

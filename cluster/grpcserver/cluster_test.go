@@ -125,7 +125,7 @@ func (r *rig) view() (v *state.View) {
 // lines are the commands so far.
 func (r *rig) lines() (all string) {
 	ok(r.t, r.Do(func(s *session.Session) error {
-		for _, e := range s.Given() {
+		for _, e := range s.CommandEvents() {
 			all += e.CommandLine() + "\n"
 		}
 		return nil

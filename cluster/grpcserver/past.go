@@ -19,7 +19,7 @@ type past struct {
 
 // keepTrue breaks all connections when history has lost something that a program knows.
 func (f *Server) keepTrue() error {
-	if !f.s.Told() {
+	if !f.s.ExternalHistoryIntact() {
 		f.countOn()
 		if f.past.owed = f.past.owed || f.callers.there(); f.past.owed {
 			f.hangUp()
@@ -40,7 +40,7 @@ func (f *Server) keepTrue() error {
 }
 
 // Breaks says whether a call changes what programs were told. The connections of those that are there would break.
-func (f *Server) Breaks(c *command.Call) bool { return f.s.Untells(c) }
+func (f *Server) Breaks(c *command.Call) bool { return f.s.RewritesExternalHistory(c) }
 
 // Restored is the revision at which the cluster began again after a change of the past. It is said once; then it is 0.
 func (f *Server) Restored() (revision int64) {

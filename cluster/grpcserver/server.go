@@ -51,7 +51,7 @@ func New(s *session.Session, o Options) (*Server, error) {
 	f.queue.bell, f.queue.wake = make(chan struct{}, 1), o.Wake
 	f.ports.Store(new([]*port))
 	f.attach(s)
-	f.past.owed = !s.Told() // while no port was open
+	f.past.owed = !s.ExternalHistoryIntact() // while no port was open
 	err := f.keepTrue()
 	if err == nil && !f.past.owed {
 		err = f.follow()
@@ -66,13 +66,13 @@ func New(s *session.Session, o Options) (*Server, error) {
 // Attach puts another session behind the ports. All connections break.
 func (f *Server) Attach(s *session.Session) {
 	f.hangUp()
-	s.Deafen(false)
+	s.Unsubscribe(false)
 	f.attach(s)
 }
 
 func (f *Server) attach(s *session.Session) {
 	f.s, f.pace = s, pace{}
-	s.Hear(f.heard)
+	s.Subscribe(f.heard)
 	f.countOn()
 }
 
@@ -128,7 +128,7 @@ func (f *Server) heard(o *api.Op) {
 
 // countOn makes sure that no call gets the number of one that the session knows from elsewhere.
 func (f *Server) countOn() {
-	f.numbers.Add(max(0, int64(f.s.Calls())-f.numbers.Load()))
+	f.numbers.Add(max(0, int64(f.s.MaxCallID())-f.numbers.Load()))
 }
 
 // follow lets the ports be as the members are.
@@ -163,7 +163,7 @@ func (f *Server) Close() {
 	f.end()
 	f.hangUp()
 	f.busy.Wait()
-	f.s.Deafen(f.callers.there())
+	f.s.Unsubscribe(f.callers.there())
 }
 
 // Endpoints are the URLs of the members, in order of their IDs; "" for one that has not had a port yet.

@@ -99,7 +99,7 @@ func (f *Server) pass(d clock.Time, complain func(error)) error {
 
 // nap is how long nothing is going to happen by itself.
 func (f *Server) nap() time.Duration {
-	next, planned := f.s.Next()
+	next, planned := f.s.NextEventTime()
 	if !planned {
 		return longestNap
 	}

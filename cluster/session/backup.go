@@ -34,12 +34,12 @@ func (s *Session) expectBackup(name string) {
 		if s.backups == nil {
 			s.backups = map[api.OpID]backup{}
 		}
-		s.backups[e.Op] = backup{name, s.options.Files.asNow(), s.insists}
+		s.backups[e.Op] = backup{name, s.options.Files.clone(), s.overwrite}
 	}
 }
 
 // finishBackup writes the snapshot file if e completes a pending snapshot save.
-func (s *Session) arrived(e *event.Event) error {
+func (s *Session) finishBackup(e *event.Event) error {
 	file, ok := s.backups[e.Op]
 	if !ok || e.Kind != event.ClientResponse {
 		return nil
@@ -75,7 +75,7 @@ func (s *Session) backupStatus(name string) (a reply.Result, err error) {
 	if err != nil {
 		return a, err
 	}
-	dir, err := newHome(s.options.Dir)
+	dir, err := newSharedDir(s.options.Dir)
 	if err != nil {
 		return a, err
 	}
@@ -87,7 +87,7 @@ func (s *Session) backupStatus(name string) (a reply.Result, err error) {
 		Hash: status.Hash, Revision: status.Revision, Keys: status.TotalKey, Size: status.TotalSize,
 		Version: status.Version,
 	}
-	return a, errors.Join(err, dir.leave())
+	return a, errors.Join(err, dir.release())
 }
 
 // restore issues a snapshot restore command with the file contents attached, so that replay does not need the files.
@@ -115,7 +115,7 @@ func (s *Session) restore(c control.Command) (a reply.Result, err error) {
 	if err := s.Do(c); err != nil {
 		return a, fmt.Errorf("%s: %w", name, err)
 	}
-	a = reply.Result{Code: reply.Restored, N: int64(s.View().Config.Nodes), Text: visible([]byte(name))}
+	a = reply.Result{Code: reply.Restored, N: int64(s.View().Config.Nodes), Text: escape([]byte(name))}
 	a.Snapshot.Revision = s.Event(s.pos).Numbers().Rev
 	return a, nil
 }

@@ -78,7 +78,7 @@ func act(t *testing.T, s *Session, d *datadriven.TestData) string {
 		id := s.Pos()
 		d.MaybeScanArgs(t, "event", &id)
 		fmt.Fprintf(&b, "%d: %s of n%d\n", id, s.Event(id).Kind, s.Event(id).Member)
-		for _, e := range s.Chain(id, 40) {
+		for _, e := range s.CausalChain(id, 40) {
 			fmt.Fprintf(&b, "  because of %d: %s of n%d\n", e.ID, e.Kind, e.Member)
 		}
 	default:
@@ -93,7 +93,7 @@ func mustHold(t *testing.T, s *Session, pos, predicate string) {
 	if err != nil {
 		t.Fatalf("%s: %s: %v", pos, predicate, err)
 	}
-	if ok, err := p.Eval(s.World()); !ok || err != nil {
+	if ok, err := p.Eval(s.PredicateState()); !ok || err != nil {
 		t.Errorf("%s: %s is not so: %v", pos, predicate, err)
 	}
 }

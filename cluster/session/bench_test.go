@@ -19,7 +19,7 @@ func BenchmarkSeek(b *testing.B) {
 	for s.Pos() < 100_000 {
 		f.step(b, 100)
 	}
-	b.Logf("%d checkpoints, %d MiB", len(s.cur.checkpoints), s.stock.total>>20)
+	b.Logf("%d checkpoints, %d MiB", len(s.cur.checkpoints), s.cache.total>>20)
 	var took []time.Duration
 	n := uint64(0)
 	for b.Loop() {

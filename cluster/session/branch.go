@@ -173,7 +173,7 @@ func (s *Session) Fork(name string) error {
 }
 
 // ForkIfRewound forks if commands are recorded after the current position, so that the run continues without them.
-func (s *Session) Anew() error {
+func (s *Session) ForkIfRewound() error {
 	if s.cur.lastCommand(s.End(), false) <= s.pos {
 		return nil
 	}
@@ -182,7 +182,7 @@ func (s *Session) Anew() error {
 
 // fork creates a branch at pos and makes it current. It does not change the live cluster.
 func (s *Session) fork(name string) error {
-	if err := s.roomForBranch(); err != nil {
+	if err := s.checkBranchLimit(); err != nil {
 		return err
 	}
 	old := s.cur
@@ -193,11 +193,11 @@ func (s *Session) fork(name string) error {
 	}
 	s.branches = append(s.branches, b)
 	s.cur = b
-	s.dropIfHollow(old)
+	s.dropIfEmpty(old)
 	return nil
 }
 
-func (s *Session) roomForBranch() error {
+func (s *Session) checkBranchLimit() error {
 	if len(s.branches) >= maxBranches {
 		return &errdefs.CommandError{Reason: errdefs.TooManyBranches, N: maxBranches}
 	}
@@ -211,11 +211,11 @@ func (s *Session) leave() {
 }
 
 // dropIfEmpty deletes b if it was created implicitly and has no events, marks or children.
-func (s *Session) dropIfHollow(b *branch) {
+func (s *Session) dropIfEmpty(b *branch) {
 	if b.parent == nil || b.named || b.end() > b.forkAt || len(b.marks) > 0 || s.hasChildren(b) {
 		return
 	}
-	s.forget(b)
+	s.deleteBranch(b)
 }
 
 func (s *Session) hasChildren(b *branch) bool {
@@ -223,16 +223,16 @@ func (s *Session) hasChildren(b *branch) bool {
 }
 
 // deleteBranch deletes b. Errors from closing its checkpoints are ignored, because Close removes the whole directory.
-func (s *Session) forget(b *branch) {
-	_ = s.stock.clear(b)
+func (s *Session) deleteBranch(b *branch) {
+	_ = s.cache.clear(b)
 	s.branches = slices.DeleteFunc(s.branches, func(o *branch) bool { return o == b })
 }
 
 // Switch makes the named branch current and seeks to the position at which it was left, or else to its end.
 func (s *Session) Switch(name string) error {
 	b := s.named(name)
-	if b == nil && slices.Contains(s.lost, name) {
-		return s.forgotten(name)
+	if b == nil && slices.Contains(s.trimmed, name) {
+		return s.trimmedError(name)
 	}
 	if b == nil {
 		return errdefs.NoSuch(errdefs.Branch, name, s.branchNames())
@@ -276,7 +276,7 @@ func (s *Session) DropBranch(name string) error {
 	case s.hasChildren(b):
 		return &errdefs.CommandError{Reason: errdefs.BranchHasChildren, Text: name}
 	}
-	s.forget(b)
+	s.deleteBranch(b)
 	return nil
 }
 
@@ -286,7 +286,7 @@ func (s *Session) Undo() error {
 	if id == 0 {
 		return cmp.Or(s.atOldest(), error(&errdefs.CommandError{Reason: errdefs.NothingToUndo}))
 	}
-	if err := s.roomForBranch(); err != nil {
+	if err := s.checkBranchLimit(); err != nil {
 		return err
 	}
 	e := s.Event(id)

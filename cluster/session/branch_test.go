@@ -43,14 +43,14 @@ func TestAnew(t *testing.T) {
 	s := forked(t)
 	for _, want := range []int{1, 0} { // the second time nothing lies ahead
 		before := len(s.Branches())
-		if err := errors.Join(s.SeekTime(0), s.Anew()); err != nil {
+		if err := errors.Join(s.SeekTime(0), s.ForkIfRewound()); err != nil {
 			t.Fatal(err)
 		}
 		if got := len(s.Branches()) - before; got != want {
 			t.Errorf("%d new branches, want %d", got, want)
 		}
-		if _, err := s.Exec("run 2s"); err != nil || len(s.Given()) > 0 {
-			t.Errorf("%d commands were given again, %v", len(s.Given()), err)
+		if _, err := s.Exec("run 2s"); err != nil || len(s.CommandEvents()) > 0 {
+			t.Errorf("%d commands were given again, %v", len(s.CommandEvents()), err)
 		}
 	}
 }

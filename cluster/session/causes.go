@@ -4,11 +4,11 @@ import "etcdscope/cluster/event"
 
 // CausalChain returns up to limit transitive causes of event id, nearest first. If an event has two causes, it follows
 // the more informative one. Deliver events are omitted because they add nothing to the send and the handling.
-func (s *Session) Chain(id uint64, limit int) []*event.Event {
+func (s *Session) CausalChain(id uint64, limit int) []*event.Event {
 	var chain []*event.Event
 	e := s.Event(id)
 	for e != nil && len(chain) < limit {
-		e = s.explain(e)
+		e = s.mainCause(e)
 		if e == nil {
 			break
 		}
@@ -20,7 +20,7 @@ func (s *Session) Chain(id uint64, limit int) []*event.Event {
 }
 
 // mainCause returns the more informative cause of e, or nil if e has none.
-func (s *Session) explain(e *event.Event) *event.Event {
+func (s *Session) mainCause(e *event.Event) *event.Event {
 	first, second := s.earlier(e, 0), s.earlier(e, 1)
 	switch {
 	case first == nil:

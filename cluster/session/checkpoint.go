@@ -12,31 +12,31 @@ const (
 	// checkpointEvery is the number of events between the checkpoints taken while recording.
 	checkpointEvery = 1024
 	// maxTransient is the maximum number of checkpoints left by seeks.
-	maxPassing = 12
+	maxTransient = 12
 )
 
 // checkpoint is the state of the cluster right after an event. Seeks clone it and replay from there.
 type checkpoint struct {
-	pos     uint64
-	world   *cluster.Cluster
-	checker *invariant.Checker // ghost state at pos, or nil if unknown
-	bytes   int64
-	passing bool   // whether a seek left it; these are evicted in LRU order
-	heavy   bool   // whether the window may start here; see trimBySize
-	used    uint64 // checkpointCache.clock at the last use
+	pos       uint64
+	sim       *cluster.Cluster
+	checker   *invariant.Checker // ghost state at pos, or nil if unknown
+	bytes     int64
+	transient bool   // whether a seek left it; these are evicted in LRU order
+	pinned    bool   // whether the window may start here; see trimBySize
+	used      uint64 // checkpointCache.clock at the last use
 }
 
 // checkpointCache keeps the memory used by all checkpoints within a budget.
-type stock struct {
-	budget  int64
-	total   int64
-	clock   uint64
-	passing int
-	step    uint64 // number of events between possible window starts
+type checkpointCache struct {
+	budget    int64
+	total     int64
+	clock     uint64
+	transient int
+	step      uint64 // number of events between possible window starts
 }
 
 // isWindowStart reports whether the history window may eventually start at pos.
-func (t *stock) mayBegin(pos uint64) bool { return pos%t.step == 0 }
+func (t *checkpointCache) isWindowStart(pos uint64) bool { return pos%t.step == 0 }
 
 // nearest returns the latest checkpoint of b or an ancestor at or before id, or nil. If checked is true, it only
 // considers checkpoints with ghost state.
@@ -67,38 +67,38 @@ func (b *branch) find(id uint64) (int, bool) {
 
 // keep adds c to the branch that owns c.pos. It returns false if that position already has a checkpoint. Eviction
 // favors checkpoints near now, the current position.
-func (t *stock) keep(branches []*branch, line *branch, c *checkpoint, now uint64) bool {
+func (t *checkpointCache) keep(branches []*branch, line *branch, c *checkpoint, now uint64) bool {
 	b := line.owner(c.pos)
 	i, found := b.find(c.pos)
 	if found {
 		return false
 	}
 	b.checkpoints = slices.Insert(b.checkpoints, i, c)
-	c.bytes = c.world.Bytes()
+	c.bytes = c.sim.Bytes()
 	t.total += c.bytes
 	t.touch(c)
-	if c.passing {
-		t.passing++
+	if c.transient {
+		t.transient++
 	}
-	for t.passing > maxPassing {
-		t.dropOldestPassing(branches)
+	for t.transient > maxTransient {
+		t.evictTransient(branches)
 	}
 	for t.total > t.budget && t.thin(branches, line, now) {
 	}
 	return true
 }
 
-func (t *stock) touch(c *checkpoint) {
+func (t *checkpointCache) touch(c *checkpoint) {
 	t.clock++
 	c.used = t.clock
 }
 
-func (t *stock) dropOldestPassing(branches []*branch) {
+func (t *checkpointCache) evictTransient(branches []*branch) {
 	var at *branch
 	var oldest *checkpoint
 	for _, b := range branches {
 		for _, c := range b.checkpoints {
-			if c.passing && (oldest == nil || c.used < oldest.used) {
+			if c.transient && (oldest == nil || c.used < oldest.used) {
 				at, oldest = b, c
 			}
 		}
@@ -108,14 +108,14 @@ func (t *stock) dropOldestPassing(branches []*branch) {
 
 // thin evicts the checkpoint that leaves the smallest gap relative to its distance from now, so that spacing stays
 // proportional to that distance. Possible window starts are never evicted. It reports whether it evicted one.
-func (t *stock) thin(branches []*branch, line *branch, now uint64) bool {
+func (t *checkpointCache) thin(branches []*branch, line *branch, now uint64) bool {
 	var at *branch
 	var victim *checkpoint
 	least := 0.0
 	for _, b := range branches {
 		reach := line.reach(b)
 		for i, c := range b.checkpoints {
-			if t.mayBegin(c.pos) || c.heavy || c.used == t.clock {
+			if t.isWindowStart(c.pos) || c.pinned || c.used == t.clock {
 				continue
 			}
 			before, after := b.forkAt, b.end()
@@ -157,29 +157,29 @@ func (b *branch) reach(other *branch) uint64 {
 func distance(a, b uint64) uint64 { return max(a, b) - min(a, b) }
 
 // remove deletes a checkpoint. A failure to close it only leaks a file descriptor until the session is closed.
-func (t *stock) remove(b *branch, c *checkpoint) {
+func (t *checkpointCache) remove(b *branch, c *checkpoint) {
 	t.take(b, c)
-	_ = c.world.Close()
+	_ = c.sim.Close()
 }
 
 // take removes c from the cache without closing its cluster, which the caller then owns.
-func (t *stock) take(b *branch, c *checkpoint) {
+func (t *checkpointCache) take(b *branch, c *checkpoint) {
 	b.checkpoints = slices.DeleteFunc(b.checkpoints, func(o *checkpoint) bool { return o == c })
 	t.total -= c.bytes
-	if c.passing {
-		t.passing--
+	if c.transient {
+		t.transient--
 	}
 }
 
 // clear drops all checkpoints of a branch.
-func (t *stock) clear(b *branch) error {
+func (t *checkpointCache) clear(b *branch) error {
 	var problems []error
 	for _, c := range b.checkpoints {
 		t.total -= c.bytes
-		if c.passing {
-			t.passing--
+		if c.transient {
+			t.transient--
 		}
-		problems = append(problems, c.world.Close())
+		problems = append(problems, c.sim.Close())
 	}
 	b.checkpoints = nil
 	return errors.Join(problems...)

@@ -19,19 +19,19 @@ func (s *Session) Clone() (*Session, error) {
 		return nil, fmt.Errorf("clone: %w", err)
 	}
 	c := &Session{
-		config: s.config, options: s.options, home: s.home.join(), live: live, pos: s.pos, at: s.at,
-		detail: s.detail, patience: s.patience, unsaved: s.unsaved,
-		lost: slices.Clip(s.lost), counted: maps.Clone(s.counted), answers: maps.Clone(s.answers), latest: s.latest,
+		config: s.config, options: s.options, dir: s.dir.acquire(), live: live, pos: s.pos, at: s.at,
+		detail: s.detail, eventBudget: s.eventBudget, unsaved: s.unsaved,
+		trimmed: slices.Clip(s.trimmed), counted: maps.Clone(s.counted), answers: maps.Clone(s.answers), latest: s.latest,
 	}
-	c.window, c.stock.budget, c.stock.step = s.window, s.stock.budget, s.stock.step
-	c.judged = func() invariant.World { return c.live }
+	c.window, c.cache.budget, c.cache.step = s.window, s.cache.budget, s.cache.step
+	c.checkedState = func() invariant.World { return c.live }
 	c.cur = c.adopt(s.cur.owner(s.pos), s.pos)
 	c.cur.hash = live.EventHash()
 	if from := s.cur.nearest(s.pos, true); from != nil {
-		err = c.share(from)
+		err = c.copyCheckpoint(from)
 	}
 	if from := s.cur.nearest(s.Oldest(), false); from != nil && from.pos > 0 && err == nil {
-		err = c.share(from)
+		err = c.copyCheckpoint(from)
 	}
 	if err != nil {
 		return nil, errors.Join(err, c.Close())
@@ -40,12 +40,12 @@ func (s *Session) Clone() (*Session, error) {
 }
 
 // siblingBudgetDivisor is the ratio of a session's checkpoint budget to that of its sibling.
-const besideShare = 4
+const siblingBudgetDivisor = 4
 
 // NewSibling returns a new session with configuration c and the options of s, for side-by-side comparison.
-func (s *Session) Beside(c config.Config) (*Session, error) {
+func (s *Session) NewSibling(c config.Config) (*Session, error) {
 	o := s.options
-	o.Budget = s.stock.budget / besideShare
+	o.Budget = s.cache.budget / siblingBudgetDivisor
 	return New(c, o)
 }
 
@@ -76,16 +76,16 @@ func (s *Session) adopt(b *branch, id uint64) *branch {
 }
 
 // copyCheckpoint copies a checkpoint into the new clone s, so that s can check invariants and step back.
-func (s *Session) share(from *checkpoint) error {
-	w, err := clone(from.world)
+func (s *Session) copyCheckpoint(from *checkpoint) error {
+	w, err := clone(from.sim)
 	if err != nil {
 		return fmt.Errorf("clone: %w", err)
 	}
-	own := &checkpoint{pos: from.pos, world: w, heavy: from.heavy}
+	own := &checkpoint{pos: from.pos, sim: w, pinned: from.pinned}
 	if from.checker != nil {
 		own.checker = from.checker.Clone()
 	}
-	if !s.stock.keep(s.branches, s.cur, own, s.pos) { // already copied
+	if !s.cache.keep(s.branches, s.cur, own, s.pos) { // already copied
 		return w.Close()
 	}
 	return nil

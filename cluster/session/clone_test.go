@@ -91,7 +91,7 @@ func TestTemporaryDirectory(t *testing.T) {
 // TestStepCounters counts commands and keeps answers for one step of a lesson.
 func TestStepCounters(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 3}, Options{})
-	w := s.World()
+	w := s.PredicateState()
 	for _, line := range []string{"put x 1", "del x", "delete x", "undo", "kill n1", "step 2"} {
 		if _, err := s.Exec(line); err != nil {
 			t.Fatal(err)

@@ -82,7 +82,7 @@ func BenchmarkCrowd(b *testing.B) {
 			c.answer(b, b.N)
 			b.ReportMetric(float64(s.Pos()-from)/float64(b.N), "events/op")
 			b.ReportMetric(float64(live()>>10)/float64(c.done), "KiB/put")
-			b.ReportMetric(float64(s.stock.total>>20), "MiB-counted")
+			b.ReportMetric(float64(s.cache.total>>20), "MiB-counted")
 		})
 	}
 }
@@ -93,8 +93,8 @@ func TestCheckpointsCountWhatTheyHold(t *testing.T) {
 	c := crowd{s: s, ask: write(100)}
 	c.begin(t, 99)
 	c.answer(t, 1500)
-	all, counted, n := live(), s.stock.total, len(s.cur.checkpoints)
-	if err := s.stock.clear(s.cur); err != nil {
+	all, counted, n := live(), s.cache.total, len(s.cur.checkpoints)
+	if err := s.cache.clear(s.cur); err != nil {
 		t.Fatal(err)
 	}
 	if held := all - live(); held > 2*counted || counted > 2*held {

@@ -19,7 +19,7 @@ func (s *Session) restartOn(c control.Command) (a reply.Result, err error) {
 	data := *command.DataDir(&c)
 	dir, err := s.options.Files.directory(data.Name)
 	if err != nil {
-		return a, unnamed(errdefs.CannotRead, data.Name, err)
+		return a, pathError(errdefs.CannotRead, data.Name, err)
 	}
 	data.Archive, err = attachment.PackDir(dir.FS())
 	err = errors.Join(err, dir.Close())
@@ -32,7 +32,7 @@ func (s *Session) restartOn(c control.Command) (a reply.Result, err error) {
 	if err := s.Do(command.WithDataDir(c, &data)); err != nil {
 		return a, fmt.Errorf("%s: %w", data.Name, err)
 	}
-	return s.commanded(), nil
+	return s.commandResult(), nil
 }
 
 // directory opens a directory for reading. It uses the same search order as read.
@@ -42,15 +42,15 @@ func (f *Files) directory(name string) (dir *os.Root, err error) {
 		dir, err = openDir(os.Stat, os.OpenRoot, name)
 	}
 	if f != nil && errors.Is(err, fs.ErrNotExist) {
-		dir, err = (&Files{own: f.own}).folder(name, false)
+		dir, err = (&Files{own: f.own}).openRoot(name, false)
 	}
 	if !f.private() || !errors.Is(err, fs.ErrNotExist) {
 		return dir, err
 	}
-	beside, err := os.OpenRoot(f.beside)
+	scriptDir, err := os.OpenRoot(f.scriptDir)
 	if err != nil {
 		return nil, err
 	}
-	dir, err = openDir(beside.Stat, beside.OpenRoot, name)
-	return dir, errors.Join(err, beside.Close())
+	dir, err = openDir(scriptDir.Stat, scriptDir.OpenRoot, name)
+	return dir, errors.Join(err, scriptDir.Close())
 }

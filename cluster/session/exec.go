@@ -20,20 +20,20 @@ import (
 func (s *Session) Do(c control.Command) error {
 	past := s.pos < s.End()
 	if past {
-		if err := s.roomForBranch(); err != nil {
+		if err := s.checkBranchLimit(); err != nil {
 			return err
 		}
 	} else if err := s.prepare(); err != nil {
 		return err
 	}
 	var e event.Event
-	before := s.present()
+	before := s.currentInstant()
 	c.At = s.at
 	if err := do(s.live, c, &e); err != nil {
-		return s.refused(err, &c)
+		return s.commandFailed(err, &c)
 	}
 	if past {
-		if err := s.forkUnder(); err != nil {
+		if err := s.forkForCommand(); err != nil {
 			s.dropLive() // the cluster is one event ahead
 			return errors.Join(err, s.moveTo(s.pos))
 		}
@@ -42,13 +42,13 @@ func (s *Session) Do(c control.Command) error {
 	*s.cur.events.next() = e
 	s.unsaved = true
 	s.count(command.SpecOf(c.Text).Name, e.InjectsFault(), 1)
-	err := s.happened(s.cur.events.next())
-	s.steps = steps{s.cur, s.detail, before, s.present()} // a step back returns to just before the command
+	err := s.commitEvent(s.cur.events.next())
+	s.steps = steps{s.cur, s.detail, before, s.currentInstant()} // a step back returns to just before the command
 	return err
 }
 
 // commandFailed handles the error of a command, which is usually invalid input and rarely a panic.
-func (s *Session) refused(err error, c *control.Command) error {
+func (s *Session) commandFailed(err error, c *control.Command) error {
 	broken := s.cur.broken
 	err = s.stopped(err, fmt.Sprintf("the command %q was carried out", c.Text))
 	s.cur.broken = broken // the branch can continue without the command
@@ -56,7 +56,7 @@ func (s *Session) refused(err error, c *control.Command) error {
 }
 
 // forkForCommand forks for a command issued before the end of the branch. The cluster has already executed it.
-func (s *Session) forkUnder() error {
+func (s *Session) forkForCommand() error {
 	if err := s.fork(""); err != nil {
 		return err
 	}
@@ -74,10 +74,10 @@ func (s *Session) Exec(line string) (reply.Result, error) {
 
 // Run executes a parsed command. A command that would overwrite a file fails unless it is issued twice in a row.
 func (s *Session) Run(c *command.Call) (reply.Result, error) {
-	s.insists, s.taken = c.Text == s.taken, ""
+	s.overwrite, s.overwriteLine = c.Text == s.overwriteLine, ""
 	a, err := s.call(c)
 	if errors.Is(err, errdefs.FileExists) {
-		s.taken = c.Text
+		s.overwriteLine = c.Text
 	}
 	if err != nil {
 		return reply.Result{}, err
@@ -97,7 +97,7 @@ func (s *Session) call(c *command.Call) (reply.Result, error) {
 		}
 		backup := command.Backup(c.Command)
 		if backup != nil {
-			if err := s.options.Files.MayWrite(backup.File, s.insists); err != nil {
+			if err := s.options.Files.CheckWrite(backup.File, s.overwrite); err != nil {
 				return reply.Result{}, err
 			}
 		}
@@ -107,7 +107,7 @@ func (s *Session) call(c *command.Call) (reply.Result, error) {
 		if backup != nil {
 			s.expectBackup(backup.File)
 		}
-		return s.commanded(), nil
+		return s.commandResult(), nil
 	}
 	if c.Spec != nil {
 		s.count(c.Spec.Name, false, 1)
@@ -117,22 +117,22 @@ func (s *Session) call(c *command.Call) (reply.Result, error) {
 		command.RunFor, command.RunUntil, command.Goto:
 		return s.travel(c)
 	case command.Mark, command.Undo, command.Fork, command.Switch, command.DropBranch, command.Branches:
-		return s.arrange(c)
+		return s.editHistory(c)
 	}
 	return s.manage(c)
 }
 
 // commandResult describes the client requests started by the command just executed.
-func (s *Session) commanded() reply.Result {
+func (s *Session) commandResult() reply.Result {
 	asked, _ := s.live.PartialView().OpsInRange(s.Event(s.pos).StartedOps())
 	if len(asked) == 0 {
 		return reply.Result{}
 	}
 	first, last := asked[0], asked[len(asked)-1]
 	a := reply.Result{Code: reply.Sent, Request: reply.Request{
-		First: uint64(first.ID), Last: uint64(last.ID), Command: api.RequestName(first.Body), Key: visible(first.Key()),
+		First: uint64(first.ID), Last: uint64(last.ID), Command: api.RequestName(first.Body), Key: escape(first.Key()),
 	}}
-	a.Request.RemovesOneOfTwo = s.ofTwo(first)
+	a.Request.RemovesOneOfTwo = s.removesOneOfTwo(first)
 	for _, op := range asked {
 		a.Request.Via = append(a.Request.Via, op.Via)
 	}
@@ -140,14 +140,14 @@ func (s *Session) commanded() reply.Result {
 }
 
 // removesOneOfTwo reports whether op removes a voter from a cluster with two voters.
-func (s *Session) ofTwo(op *api.Op) bool {
+func (s *Session) removesOneOfTwo(op *api.Op) bool {
 	conf := s.live.PartialView().Conf()
 	leaves, ok := op.Body.(*api.MemberRemove)
 	return ok && conf != nil && len(conf.Voters) == 2 && slices.Contains(conf.Voters, leaves.ID)
 }
 
 // escape returns key as a single line with non-printable characters escaped.
-func visible(key []byte) string {
+func escape(key []byte) string {
 	quoted := strconv.Quote(string(key))
 	if quoted == `"`+string(key)+`"` {
 		return string(key)
@@ -158,9 +158,9 @@ func visible(key []byte) string {
 // travel executes a command that changes the position in history, within the event budget.
 func (s *Session) travel(c *command.Call) (reply.Result, error) {
 	a := reply.Result{Code: reply.Moved}
-	went, long, err := s.patiently(func() error { return s.move(c, &a) })
+	done, long, err := s.withBudget(func() error { return s.move(c, &a) })
 	if long {
-		a.Code, a.N = reply.Interrupted, went
+		a.Code, a.N = reply.Interrupted, done
 	}
 	return a, err
 }
@@ -178,9 +178,9 @@ func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 	case command.TickBack:
 		err = s.BackTicks(n)
 	case command.Next:
-		err = s.NextStory()
+		err = s.NextMilestone()
 	case command.Previous:
-		err = s.PreviousStory()
+		err = s.PreviousMilestone()
 	case command.RunFor:
 		_, err = s.RunTo(s.at+c.For, 0)
 	case command.RunUntil:
@@ -200,7 +200,7 @@ func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 func (s *Session) unmet(c *command.Call) error {
 	return &errdefs.CommandError{
 		Reason: errdefs.ConditionTimeout, Text: c.Until.Source, Duration: cmp.Or(c.For, defaultRun),
-		Detail: c.Until.State(s.World()),
+		Detail: c.Until.State(s.PredicateState()),
 	}
 }
 
@@ -218,8 +218,8 @@ func (s *Session) goTarget(c *command.Call) error {
 		return s.SeekTime(at)
 	}
 	m, ok := s.markNamed(name)
-	if !ok && slices.Contains(s.lost, name) {
-		return s.forgotten(name)
+	if !ok && slices.Contains(s.trimmed, name) {
+		return s.trimmedError(name)
 	}
 	if !ok {
 		names := s.markNames()
@@ -239,7 +239,7 @@ func (s *Session) markNames() (names []string) {
 }
 
 // editHistory executes the commands for marks and branches.
-func (s *Session) arrange(c *command.Call) (reply.Result, error) {
+func (s *Session) editHistory(c *command.Call) (reply.Result, error) {
 	here := reply.Result{Code: reply.SwitchedBranch}
 	switch c.Action {
 	case command.Mark:

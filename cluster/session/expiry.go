@@ -21,7 +21,7 @@ const keptExpiries = 32
 
 // Expiries returns the most recent lease expiries up to the current position, oldest first.
 func (s *Session) Expiries() (all []Expiry) {
-	for _, x := range s.outside.expiries {
+	for _, x := range s.external.expiries {
 		if x.Event != 0 && x.Event <= s.pos && s.timeOf(x.Event) == x.At {
 			all = append(all, x)
 		}
@@ -35,7 +35,7 @@ func (s *Session) noteExpiries(e *event.Event) {
 	if len(e.Leases) == 0 || !finds && !e.Applied().LeasesExpired {
 		return
 	}
-	o := &s.outside
+	o := &s.external
 	for _, id := range e.Leases {
 		i := slices.IndexFunc(o.expiries, func(x Expiry) bool { return x.ID == id && x.Event == 0 })
 		switch {

@@ -22,36 +22,36 @@ import (
 // Scripts are untrusted, so every path that a script writes to is mapped into a private directory. A script can read
 // the files it wrote and those in its own directory.
 type Files struct {
-	own    string
-	beside string
-	typed  bool // whether the script has ended
+	own       string
+	scriptDir string
+	ended     bool // whether the script has ended
 }
 
 // NewFiles returns the Files for a script located in scriptDir. own must be an empty private directory, which the
 // caller removes.
-func NewFiles(own, beside string) *Files { return &Files{own: own, beside: beside} }
+func NewFiles(own, scriptDir string) *Files { return &Files{own: own, scriptDir: scriptDir} }
 
 // EndScript switches to the real file system for later commands. The files that the script wrote remain readable.
-func (f *Files) Typed() { f.typed = true }
+func (f *Files) EndScript() { f.ended = true }
 
 // RunScripted calls do, which executes commands that the user did not write, such as those of a lesson. Their files go
 // to the session's private directory and are deleted with it. Commands typed later can read them.
-func (s *Session) Scripted(do func() error) error {
+func (s *Session) RunScripted(do func() error) error {
 	was := s.options.Files
 	if was.private() {
 		return do()
 	}
-	own := filepath.Join(s.home.Path, "files")
+	own := filepath.Join(s.dir.Path, "files")
 	if err := os.MkdirAll(own, 0o700); err != nil {
 		return err
 	}
 	s.options.Files = NewFiles(own, own)
-	defer func() { s.options.Files = cmp.Or(was, &Files{own: own, beside: own, typed: true}) }()
+	defer func() { s.options.Files = cmp.Or(was, &Files{own: own, scriptDir: own, ended: true}) }()
 	return do()
 }
 
 // clone returns a copy that is not affected by a later EndScript.
-func (f *Files) asNow() *Files {
+func (f *Files) clone() *Files {
 	if f == nil {
 		return nil
 	}
@@ -59,10 +59,10 @@ func (f *Files) asNow() *Files {
 	return &now
 }
 
-func (f *Files) private() bool { return f != nil && !f.typed }
+func (f *Files) private() bool { return f != nil && !f.ended }
 
 // openRoot opens a directory as an os.Root. A local name cannot escape the working directory, even through symlinks.
-func (f *Files) folder(name string, create bool) (*os.Root, error) {
+func (f *Files) openRoot(name string, create bool) (*os.Root, error) {
 	from := "."
 	switch {
 	case f.private():
@@ -106,39 +106,39 @@ func openDir(
 // Write atomically creates a file with the output of fill. It overwrites an existing file only if replace is true or a
 // script is running, and never overwrites anything but a regular file.
 func (f *Files) Write(name string, replace bool, fill func(io.Writer) error) error {
-	if err := f.MayWrite(name, replace); err != nil {
+	if err := f.CheckWrite(name, replace); err != nil {
 		return err
 	}
-	dir, err := f.folder(filepath.Dir(name), f.private())
+	dir, err := f.openRoot(filepath.Dir(name), f.private())
 	if err != nil {
-		return unnamed(errdefs.CannotWrite, name, err)
+		return pathError(errdefs.CannotWrite, name, err)
 	}
-	err = deliver(dir, replace || f.private(), func(new *os.Root) error {
+	err = writeAtomically(dir, replace || f.private(), func(new *os.Root) error {
 		file, err := new.OpenFile(filepath.Base(name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 		if err != nil {
 			return err
 		}
 		return errors.Join(fill(file), file.Close())
 	})
-	return errors.Join(unnamed(errdefs.CannotWrite, name, err), dir.Close())
+	return errors.Join(pathError(errdefs.CannotWrite, name, err), dir.Close())
 }
 
 // CheckWrite returns the error with which Write would reject name, or nil.
-func (f *Files) MayWrite(name string, replace bool) error {
-	dir, err := f.folder(filepath.Dir(name), f.private())
+func (f *Files) CheckWrite(name string, replace bool) error {
+	dir, err := f.openRoot(filepath.Dir(name), f.private())
 	if err != nil {
-		return unnamed(errdefs.CannotWrite, name, err)
+		return pathError(errdefs.CannotWrite, name, err)
 	}
-	err = vacant(dir, filepath.Base(name), replace || f.private())
+	err = checkTarget(dir, filepath.Base(name), replace || f.private())
 	var taken *errdefs.CommandError
 	if errors.As(err, &taken) {
 		taken.Text = name // report the full path
 	}
-	return errors.Join(unnamed(errdefs.CannotWrite, name, err), dir.Close())
+	return errors.Join(pathError(errdefs.CannotWrite, name, err), dir.Close())
 }
 
 // writeAtomically calls fill to create files in a temporary directory, syncs them and renames them into dir.
-func deliver(dir *os.Root, replace bool, fill func(*os.Root) error) (err error) {
+func writeAtomically(dir *os.Root, replace bool, fill func(*os.Root) error) (err error) {
 	temp, err := makeTemp(dir)
 	if err != nil {
 		return err
@@ -156,7 +156,7 @@ func deliver(dir *os.Root, replace bool, fill func(*os.Root) error) (err error) 
 	}
 	made, err := fs.ReadDir(dir.FS(), temp)
 	for _, e := range made {
-		if taken := vacant(dir, e.Name(), replace); taken != nil {
+		if taken := checkTarget(dir, e.Name(), replace); taken != nil {
 			err = errors.Join(err, taken)
 		}
 	}
@@ -179,7 +179,7 @@ func makeTemp(dir *os.Root) (string, error) {
 }
 
 // checkTarget returns an error unless name does not exist, or is a regular file and replace is true.
-func vacant(dir *os.Root, name string, replace bool) error {
+func checkTarget(dir *os.Root, name string, replace bool) error {
 	info, err := dir.Lstat(name)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -195,45 +195,45 @@ func vacant(dir *os.Root, name string, replace bool) error {
 }
 
 // read returns the contents of a file of at most limit bytes. Outside a script it tries the real file system first.
-func (f *Files) read(name string, most int64) ([]byte, error) {
+func (f *Files) read(name string, limit int64) ([]byte, error) {
 	var data []byte
 	err := fs.ErrNotExist
 	if !f.private() {
-		data, err = readRegular(os.OpenFile, name, most)
+		data, err = readRegular(os.OpenFile, name, limit)
 	}
 	if f != nil && errors.Is(err, fs.ErrNotExist) {
-		data, err = f.readOwn(name, most)
+		data, err = f.readOwn(name, limit)
 	}
 	if f.private() && errors.Is(err, fs.ErrNotExist) {
-		data, err = f.readBeside(name, most)
+		data, err = f.readScriptDir(name, limit)
 	}
-	return data, unnamed(errdefs.CannotRead, name, err)
+	return data, pathError(errdefs.CannotRead, name, err)
 }
 
-func (f *Files) readOwn(name string, most int64) ([]byte, error) {
-	dir, err := (&Files{own: f.own}).folder(filepath.Dir(name), false)
+func (f *Files) readOwn(name string, limit int64) ([]byte, error) {
+	dir, err := (&Files{own: f.own}).openRoot(filepath.Dir(name), false)
 	if err != nil {
 		return nil, err
 	}
-	data, err := readRegular(dir.OpenFile, filepath.Base(name), most)
+	data, err := readRegular(dir.OpenFile, filepath.Base(name), limit)
 	return data, errors.Join(err, dir.Close())
 }
 
-func (f *Files) readBeside(name string, most int64) ([]byte, error) {
+func (f *Files) readScriptDir(name string, limit int64) ([]byte, error) {
 	if !filepath.IsLocal(name) {
 		return nil, &errdefs.CommandError{Reason: errdefs.OutsideScriptDir, Text: name}
 	}
-	dir, err := os.OpenRoot(f.beside)
+	dir, err := os.OpenRoot(f.scriptDir)
 	if err != nil {
 		return nil, err
 	}
-	data, err := readRegular(dir.OpenFile, name, most)
+	data, err := readRegular(dir.OpenFile, name, limit)
 	return data, errors.Join(err, dir.Close())
 }
 
 // readRegular reads name only if it is a regular file: a device can be endless and a pipe can block forever.
-func readRegular(open func(string, int, fs.FileMode) (*os.File, error), name string, most int64) ([]byte, error) {
-	file, err := open(name, os.O_RDONLY|atOnce, 0)
+func readRegular(open func(string, int, fs.FileMode) (*os.File, error), name string, limit int64) ([]byte, error) {
+	file, err := open(name, os.O_RDONLY|openNonblock, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -246,16 +246,16 @@ func readRegular(open func(string, int, fs.FileMode) (*os.File, error), name str
 		}
 	}
 	if err == nil {
-		data, err = io.ReadAll(io.LimitReader(file, most+1))
+		data, err = io.ReadAll(io.LimitReader(file, limit+1))
 	}
-	if err == nil && int64(len(data)) > most {
-		err = &errdefs.CommandError{Reason: errdefs.FileTooLong, Text: name, N: most}
+	if err == nil && int64(len(data)) > limit {
+		err = &errdefs.CommandError{Reason: errdefs.FileTooLong, Text: name, N: limit}
 	}
 	return data, errors.Join(err, file.Close())
 }
 
 // pathError rewrites a file system error to refer to the name that the user gave instead of an internal path.
-func unnamed(what errdefs.Reason, name string, err error) error {
+func pathError(what errdefs.Reason, name string, err error) error {
 	var at *fs.PathError
 	var link *os.LinkError
 	switch {
@@ -270,7 +270,7 @@ func unnamed(what errdefs.Reason, name string, err error) error {
 }
 
 // List returns the top-level names of the files that the script has written.
-func (f *Files) Wrote() ([]string, error) {
+func (f *Files) List() ([]string, error) {
 	entries, err := os.ReadDir(f.own)
 	names := make([]string, len(entries))
 	for i, e := range entries {
@@ -280,7 +280,7 @@ func (f *Files) Wrote() ([]string, error) {
 }
 
 // CopyTo copies the files that the script has written into the named directory. It does not overwrite any file.
-func (f *Files) Keep(name string) error {
+func (f *Files) CopyTo(name string) error {
 	if err := os.MkdirAll(name, 0o700); err != nil {
 		return err
 	}
@@ -288,7 +288,7 @@ func (f *Files) Keep(name string) error {
 	if err != nil {
 		return err
 	}
-	err = deliver(dir, false, func(new *os.Root) error { return copyTree(new, os.DirFS(f.own)) })
+	err = writeAtomically(dir, false, func(new *os.Root) error { return copyTree(new, os.DirFS(f.own)) })
 	return errors.Join(err, dir.Close())
 }
 

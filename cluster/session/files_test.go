@@ -115,7 +115,7 @@ func TestScriptWritesNothingOutside(t *testing.T) {
 	if after := b.picture(t); after != before {
 		t.Errorf("the script changed something:\n%s\nbefore:\n%s", after, before)
 	}
-	if names, err := files.Wrote(); err != nil || !slices.Contains(names, ".profile") ||
+	if names, err := files.List(); err != nil || !slices.Contains(names, ".profile") ||
 		!slices.Contains(names, "dev") {
 		t.Errorf("the run has %v, %v", names, err)
 	}
@@ -182,9 +182,9 @@ func TestFilesOfARun(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 3}, Options{Files: files})
 	give(t, s, "run 1s", "put x 1", "run 1s", "snapshot save b.db", "run 1s", "save sub/s", "export all data",
 		"snapshot restore b.db", "run 1s", "load sub/s")
-	files.Typed()
+	files.EndScript()
 	give(t, s, "load sub/s", "save s", "snapshot status b.db")
-	if err := files.Keep("out"); err != nil {
+	if err := files.CopyTo("out"); err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"s", "out/b.db", "out/sub/s", "out/data/n3/member/snap/db"} {
@@ -192,7 +192,7 @@ func TestFilesOfARun(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if err := files.Keep("out"); err == nil {
+	if err := files.CopyTo("out"); err == nil {
 		t.Error("the files of another run were replaced")
 	}
 	same, err := os.ReadDir("out")
@@ -208,10 +208,10 @@ func TestSnapshotAfterTheScript(t *testing.T) {
 	files := NewFiles(t.TempDir(), ".")
 	s := begin(t, config.Config{Nodes: 1}, Options{Files: files})
 	give(t, s, "run 1s", "snapshot save late.db")
-	if names, err := files.Wrote(); err != nil || len(names) > 0 {
+	if names, err := files.List(); err != nil || len(names) > 0 {
 		t.Fatalf("it has arrived already: %v, %v", names, err)
 	}
-	files.Typed()
+	files.EndScript()
 	give(t, s, "run 1s", "snapshot status late.db")
 	if _, err := os.Lstat("late.db"); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("the script's file is on the disk: %v", err)
@@ -269,14 +269,14 @@ func TestLessonTouchesNoFiles(t *testing.T) {
 	before := b.picture(t)
 	s := begin(t, config.Config{Nodes: 1}, Options{})
 	give(t, s, "run 1s", "put x 1", "run 1s")
-	if err := s.Scripted(func() error {
+	if err := s.RunScripted(func() error {
 		_, err := s.Exec("snapshot status " + filepath.Join(b.dir, "outside", "secret"))
 		return err
 	}); !errors.Is(err, errdefs.OutsideScriptDir) {
 		t.Errorf("the lesson reads somebody's file: %v", err)
 	}
 	for _, name := range append(b.targets(), "kept") {
-		err := s.Scripted(func() error {
+		err := s.RunScripted(func() error {
 			_, err := s.Exec("snapshot save " + name)
 			_, late := s.Exec("run 200ms")
 			return errors.Join(err, late)

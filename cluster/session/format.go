@@ -43,12 +43,12 @@ type line struct {
 }
 
 type savedBranch struct {
-	Name  string      `json:"name"`
-	From  string      `json:"from,omitempty"`  // parent branch
-	After uint64      `json:"after,omitempty"` // last event shared with the parent
-	End   uint64      `json:"end"`             // last event
-	Hash  fingerprint `json:"hash,omitzero"`   // event hash at End
-	Left  *uint64     `json:"left,omitempty"`  // saved position, if before End
+	Name  string  `json:"name"`
+	From  string  `json:"from,omitempty"`  // parent branch
+	After uint64  `json:"after,omitempty"` // last event shared with the parent
+	End   uint64  `json:"end"`             // last event
+	Hash  hexHash `json:"hash,omitzero"`   // event hash at End
+	Left  *uint64 `json:"left,omitempty"`  // saved position, if before End
 }
 
 // savedCommand is a line of the command language with the ID and time of its event.
@@ -68,25 +68,25 @@ type savedMark struct {
 }
 
 type savedPresent struct {
-	Branch string      `json:"branch"`
-	Event  uint64      `json:"event"`
-	Hash   fingerprint `json:"hash"`
+	Branch string  `json:"branch"`
+	Event  uint64  `json:"event"`
+	Hash   hexHash `json:"hash"`
 }
 
 // hexHash is an event hash, or 0 if unknown. It is encoded as a hexadecimal string because many JSON parsers treat
 // large numbers as floats.
-type fingerprint uint64
+type hexHash uint64
 
 // MarshalText implements encoding.TextMarshaler.
-func (f fingerprint) MarshalText() ([]byte, error) { return fmt.Appendf(nil, "%016x", uint64(f)), nil }
+func (f hexHash) MarshalText() ([]byte, error) { return fmt.Appendf(nil, "%016x", uint64(f)), nil }
 
 // UnmarshalText implements encoding.TextUnmarshaler.
-func (f *fingerprint) UnmarshalText(text []byte) error {
+func (f *hexHash) UnmarshalText(text []byte) error {
 	n, err := strconv.ParseUint(string(text), 16, 64)
 	if err != nil {
 		return fmt.Errorf("%.20q is no hash", text)
 	}
-	*f = fingerprint(n)
+	*f = hexHash(n)
 	return nil
 }
 

@@ -12,7 +12,7 @@ const (
 	// chunkEvents is the number of events allocated at once. Chunks never move, so pointers to events stay valid.
 	chunkEvents = 256
 	// unpackedChunks is the number of recent chunks that are not packed.
-	wholeChunks = 32
+	unpackedChunks = 32
 )
 
 type chunk [chunkEvents]event.Event
@@ -27,10 +27,10 @@ type history struct {
 // block is one chunk of a history, packed or unpacked. A full chunk is immutable and can be shared with clones on other
 // goroutines; the block itself belongs to one history.
 type block struct {
-	whole  *chunk              // nil if packed
-	packed *packed             // nil if unpacked
-	again  weak.Pointer[chunk] // if packed: the unpacked chunk while it is still referenced
-	most   event.Level         // highest level of its events
+	unpacked *chunk              // nil if packed
+	packed   *packed             // nil if unpacked
+	cached   weak.Pointer[chunk] // if packed: the unpacked chunk while it is still referenced
+	maxLevel event.Level         // highest level of its events
 }
 
 func (h *history) len() int { return h.n }
@@ -49,7 +49,7 @@ func (h *history) drop(n int) {
 
 // time returns the time of event i without unpacking its chunk.
 func (h *history) time(i int) clock.Time {
-	if b := &h.blocks[(h.before+i)/chunkEvents]; b.whole == nil {
+	if b := &h.blocks[(h.before+i)/chunkEvents]; b.unpacked == nil {
 		return b.packed.brief[(h.before+i)%chunkEvents].at
 	}
 	return h.at(i).At
@@ -58,22 +58,22 @@ func (h *history) time(i int) clock.Time {
 // open returns the chunk, unpacking it if necessary. It reuses a chunk that is still referenced, because an event must
 // keep the same address.
 func (b *block) open() *chunk {
-	if b.whole != nil {
-		return b.whole
+	if b.unpacked != nil {
+		return b.unpacked
 	}
-	if c := b.again.Value(); c != nil {
+	if c := b.cached.Value(); c != nil {
 		return c
 	}
 	c := b.packed.unpack()
-	b.again = weak.Make(c)
+	b.cached = weak.Make(c)
 	return c
 }
 
 // next returns the slot for the next event. The slot can be overwritten until commit is called.
 func (h *history) next() *event.Event {
 	if h.before+h.n == len(h.blocks)*chunkEvents {
-		h.blocks = append(h.blocks, block{whole: new(chunk)})
-		if old := len(h.blocks) - 1 - wholeChunks; old >= 0 {
+		h.blocks = append(h.blocks, block{unpacked: new(chunk)})
+		if old := len(h.blocks) - 1 - unpackedChunks; old >= 0 {
 			h.blocks[old].pack()
 		}
 	}
@@ -82,13 +82,13 @@ func (h *history) next() *event.Event {
 
 func (h *history) commit() {
 	b, e := &h.blocks[(h.before+h.n)/chunkEvents], h.at(h.n)
-	b.most = max(b.most, e.Level)
+	b.maxLevel = max(b.maxLevel, e.Level)
 	h.n++
 }
 
 func (b *block) pack() {
-	if b.whole != nil {
-		b.packed, b.again, b.whole = newPacked(b.whole), weak.Make(b.whole), nil
+	if b.unpacked != nil {
+		b.packed, b.cached, b.unpacked = newPacked(b.unpacked), weak.Make(b.unpacked), nil
 	}
 }
 
@@ -101,13 +101,13 @@ type search struct {
 // atLeast matches events of the given level or higher.
 func atLeast(level event.Level) search {
 	return search{
-		in: func(b *block) bool { return b.most >= level },
+		in: func(b *block) bool { return b.maxLevel >= level },
 		is: func(e *event.Event) bool { return e.Level >= level },
 	}
 }
 
 // milestones matches milestone events, which a packed chunk stores in full.
-var stops = search{
+var milestones = search{
 	in: func(b *block) bool { return b.packed == nil || len(b.packed.whole) > 0 },
 	is: func(e *event.Event) bool { return e.Milestone },
 }
@@ -130,8 +130,8 @@ func (h *history) prefix(n int) history {
 	full := (h.before + n) / chunkEvents
 	p := history{blocks: append([]block(nil), h.blocks[:full]...), before: h.before, n: n}
 	if rest := (h.before + n) % chunkEvents; rest > 0 {
-		last := block{whole: new(chunk), most: h.blocks[full].most}
-		copy(last.whole[:rest], h.blocks[full].open()[:rest])
+		last := block{unpacked: new(chunk), maxLevel: h.blocks[full].maxLevel}
+		copy(last.unpacked[:rest], h.blocks[full].open()[:rest])
 		p.blocks = append(p.blocks, last)
 	}
 	return p

@@ -41,7 +41,7 @@ func TestLast(t *testing.T) {
 	give(t, s, "run 1s", "put x 1", "run 12s", "put x 2", "run 12s", "goto 14s", "put x 3", "run 12s", "goto 15s",
 		"put x 4", "run 500ms")
 	for _, what := range []search{
-		stops, atLeast(event.LevelBytes), atLeast(event.LevelProtocol), atLeast(event.LevelSummary),
+		milestones, atLeast(event.LevelBytes), atLeast(event.LevelProtocol), atLeast(event.LevelSummary),
 	} {
 		want := uint64(0)
 		for id := uint64(1); id <= s.End(); id++ {
@@ -64,7 +64,7 @@ func TestPackedEventsKeepTheirPointers(t *testing.T) {
 	s := begin(t, config.Config{Seed: 5, Nodes: 3}, Options{NoCheck: true})
 	give(t, s, "run 2s")
 	held, want := s.Event(40), *s.Event(700)
-	for s.cur.events.blocks[700/chunkEvents].whole != nil {
+	for s.cur.events.blocks[700/chunkEvents].unpacked != nil {
 		give(t, s, "run 5s")
 	}
 	runtime.GC()

@@ -47,27 +47,27 @@ func load(name, text string, o Options, l limits) (*Session, error) {
 }
 
 // divergedAt returns the error for a recording whose replay differs at event id.
-func comesOut(id uint64) error {
+func divergedAt(id uint64) error {
 	return &errdefs.CommandError{Reason: errdefs.ReplayDiverged, N: int64(id)}
 }
 
 // play replays a recording in a new session.
 func (s *Session) play(r *recording) error {
-	hear, done := s.options.Progress, uint64(0)
-	if hear == nil {
-		hear = func(uint64, uint64) error { return nil }
+	report, done := s.options.Progress, uint64(0)
+	if report == nil {
+		report = func(uint64, uint64) error { return nil }
 	}
-	tell := func(steps uint64) error {
-		err := errors.Join(hear(done, r.events), s.spend(s.live))
+	progress := func(steps uint64) error {
+		err := errors.Join(report(done, r.events), s.spend(s.live))
 		if done += steps; err != nil {
 			r.stopped = true
 			err = fmt.Errorf("%s: %w", r.name, err)
 		}
 		return err
 	}
-	defer func() { _ = hear(r.events, r.events) }() // too late to cancel
+	defer func() { _ = report(r.events, r.events) }() // too late to cancel
 	for _, p := range r.branches {
-		if err := s.playBranch(r, p, tell); err != nil {
+		if err := s.playBranch(r, p, progress); err != nil {
 			return err
 		}
 	}
@@ -78,25 +78,25 @@ func (s *Session) play(r *recording) error {
 		return r.errorAt(r.at, err)
 	}
 	if s.EventHash() != uint64(r.present.Hash) {
-		return r.errorAt(r.at, comesOut(s.pos))
+		return r.errorAt(r.at, divergedAt(s.pos))
 	}
 	return nil
 }
 
 // playBranch replays one branch. It calls progress before every event and stops if that returns an error.
-func (s *Session) playBranch(r *recording, p *plan, tell func(steps uint64) error) error {
-	err := tell(0)
+func (s *Session) playBranch(r *recording, p *plan, progress func(steps uint64) error) error {
+	err := progress(0)
 	if err == nil {
-		err = s.grow(p)
+		err = s.createBranch(p)
 	}
 	if err == nil {
-		err = s.follow(r, p, tell)
+		err = s.playEvents(r, p, progress)
 	}
 	if err != nil {
 		return err
 	}
 	if p.Hash != 0 && s.EventHash() != uint64(p.Hash) {
-		return r.errorAt(p.line, comesOut(p.End))
+		return r.errorAt(p.line, divergedAt(p.End))
 	}
 	for _, m := range p.marks {
 		m.At = s.timeOf(m.Event)
@@ -106,7 +106,7 @@ func (s *Session) playBranch(r *recording, p *plan, tell func(steps uint64) erro
 }
 
 // createBranch creates the branch described by p and seeks to its fork point.
-func (s *Session) grow(p *plan) error {
+func (s *Session) createBranch(p *plan) error {
 	named := strings.Trim(p.Name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != ""
 	if p.parent == nil {
 		s.cur.name, s.cur.named = p.Name, named
@@ -122,14 +122,14 @@ func (s *Session) grow(p *plan) error {
 }
 
 // playEvents runs the current branch to the end of p, issuing the recorded commands.
-func (s *Session) follow(r *recording, p *plan, tell func(steps uint64) error) error {
+func (s *Session) playEvents(r *recording, p *plan, progress func(steps uint64) error) error {
 	rest := p.commands
 	for s.pos < p.End {
-		if err := tell(1); err != nil {
+		if err := progress(1); err != nil {
 			return err
 		}
 		if len(rest) > 0 && rest[0].event == s.pos+1 {
-			if err := s.repeat(&rest[0]); err != nil {
+			if err := s.playCommand(&rest[0]); err != nil {
 				return r.errorAt(p.lines[len(p.lines)-len(rest)], err)
 			}
 			rest = rest[1:]
@@ -140,19 +140,19 @@ func (s *Session) follow(r *recording, p *plan, tell func(steps uint64) error) e
 			return r.errorAt(p.line, err)
 		}
 		if e == nil {
-			return r.errorAt(p.line, comesOut(s.pos+1))
+			return r.errorAt(p.line, divergedAt(s.pos+1))
 		}
 	}
 	return nil
 }
 
 // playCommand executes a recorded command at its recorded time. It is not counted as a user action.
-func (s *Session) repeat(g *given) error {
+func (s *Session) playCommand(g *journalEntry) error {
 	c := g.command
 	c.At = g.at
 	early, err := s.advanceBy(c.At - 1)
 	if early != nil {
-		err = contradicts(fmt.Errorf("at %v it would come after the event at %v", c.At, early.At))
+		err = inconsistent(fmt.Errorf("at %v it would come after the event at %v", c.At, early.At))
 	}
 	if before := command.Restoring(&c); err == nil && before != nil {
 		how := *before
@@ -175,5 +175,5 @@ func (s *Session) repeat(g *given) error {
 	if err := do(s.live, c, e); err != nil {
 		return s.stopped(err, "a recorded command was carried out")
 	}
-	return s.happened(e)
+	return s.commitEvent(e)
 }

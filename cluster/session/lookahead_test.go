@@ -27,16 +27,16 @@ func TestStoryAhead(t *testing.T) {
 	for _, line := range []string{"", "", "put x 1", "", "", "crash leader", "", "", "", "put x 2"} {
 		give(t, s, line)
 		before, state := s.Pos(), now(s)
-		e, at, ok, err := s.StoryAhead()
+		e, at, ok, err := s.PeekMilestone()
 		if err != nil || !ok || !e.Milestone || at != e.At || e.ID <= before || s.Pos() != before || now(s) != state {
 			t.Fatalf("after %q: %+v at %v, %v, %v; from event %d to %d", line, e, at, ok, err, before, s.Pos())
 		}
 		for film := s.Now() + 1; ; film += 7 * clock.Millisecond {
-			again, _, _, err := s.StoryAhead()
+			again, _, _, err := s.PeekMilestone()
 			if err != nil || again.ID != e.ID {
 				t.Fatalf("at %v the next stop is %v, %v: it was event %d", s.Now(), again, err, e.ID)
 			}
-			there, err := s.Approach(e.ID, film, 0)
+			there, err := s.RunToEvent(e.ID, film, 0)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -56,13 +56,13 @@ func TestNoStoryAhead(t *testing.T) {
 	give(t, s, "run 3s", "goto 2s")
 	for range 3 {
 		before := s.Pos()
-		if err := s.NextStory(); !errors.Is(err, errdefs.NoActivity) || s.Pos() != before {
+		if err := s.NextMilestone(); !errors.Is(err, errdefs.NoActivity) || s.Pos() != before {
 			t.Fatalf("next in a quiet cluster: %v, from event %d to %d", err, before, s.Pos())
 		}
 		give(t, s, "run 400ms")
 	}
 	give(t, s, "crash n1 n2 n3", "run 1s")
-	if err := s.NextStory(); err == nil || errors.Is(err, errdefs.NoActivity) {
+	if err := s.NextMilestone(); err == nil || errors.Is(err, errdefs.NoActivity) {
 		t.Errorf("next in a dead cluster: %v, want to hear that nothing happens by itself", err)
 	}
 	give(t, s, "restart n1 n2 n3", "next")

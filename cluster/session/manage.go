@@ -32,11 +32,11 @@ func (s *Session) manage(c *command.Call) (reply.Result, error) {
 		code, err := s.ShareCode()
 		return reply.Result{Code: reply.Shared, Text: code}, err
 	case command.Follow:
-		return s.followed(c.Name)
+		return s.findFollowed(c.Name)
 	case command.Expect:
 		return reply.Result{}, s.expect(c.Until)
 	case command.Repeat:
-		return s.doOften(c)
+		return s.execRepeat(c)
 	case command.Serve: // only the UI may start serving, never a script
 		return reply.Result{}, &errdefs.CommandError{Reason: errdefs.NotServing}
 	case command.Show:
@@ -49,7 +49,7 @@ func (s *Session) manage(c *command.Call) (reply.Result, error) {
 }
 
 // findFollowed looks up the request named by word, whose path package tui then shows.
-func (s *Session) followed(word string) (reply.Result, error) {
+func (s *Session) findFollowed(word string) (reply.Result, error) {
 	if o := s.View().FindOp(word); o != nil {
 		return reply.Result{Code: reply.Followed, Text: o.Label()}, nil
 	}
@@ -96,9 +96,9 @@ func (s *Session) renew(x config.Change) error {
 func (s *Session) replaceBy(fresh *Session) error {
 	err := s.Close()
 	fresh.detail, fresh.counted, fresh.answers, fresh.latest = s.detail, s.counted, s.answers, s.latest
-	fresh.patience, fresh.outside = s.patience, s.outside // fresh has none of the clients' history
+	fresh.eventBudget, fresh.external = s.eventBudget, s.external // fresh has none of the clients' history
 	*s = *fresh
-	s.judged = func() invariant.World { return s.live }
+	s.checkedState = func() invariant.World { return s.live }
 	return err
 }
 
@@ -117,15 +117,15 @@ func (s *Session) exportTo(f *Files, id raft.ID, name string) (a reply.Result, e
 	if id != raft.None && !s.live.HasFiles(id) {
 		return a, &errdefs.CommandError{Reason: errdefs.NoFiles, Member: id}
 	}
-	dir, err := f.folder(name, true)
+	dir, err := f.openRoot(name, true)
 	if err != nil {
-		return a, unnamed(errdefs.CannotWrite, name, err)
+		return a, pathError(errdefs.CannotWrite, name, err)
 	}
-	a = reply.Result{Code: reply.Exported, Member: id, Text: visible([]byte(name))}
+	a = reply.Result{Code: reply.Exported, Member: id, Text: escape([]byte(name))}
 	if id == raft.None {
 		a.Code = reply.ExportedAll
 	}
-	err = deliver(dir, false, func(new *os.Root) error {
+	err = writeAtomically(dir, false, func(new *os.Root) error {
 		if id != raft.None {
 			return s.live.ExportInto(id, new)
 		}
@@ -140,7 +140,7 @@ func (s *Session) exportTo(f *Files, id raft.ID, name string) (a reply.Result, e
 		}
 		return nil
 	})
-	return a, errors.Join(unnamed(errdefs.CannotWrite, name, err), dir.Close())
+	return a, errors.Join(pathError(errdefs.CannotWrite, name, err), dir.Close())
 }
 
 func (s *Session) exportMember(to *os.Root, id raft.ID) error {
@@ -156,7 +156,7 @@ func (s *Session) exportMember(to *os.Root, id raft.ID) error {
 
 // saveFile saves the session to a file. A script's files are temporary, so the session then still counts as unsaved.
 func (s *Session) saveFile(name string) error {
-	err := s.options.Files.Write(name, s.insists, s.Save)
+	err := s.options.Files.Write(name, s.overwrite, s.Save)
 	s.unsaved = s.unsaved || err != nil || s.options.Files.private()
 	return err
 }

@@ -5,4 +5,4 @@ package session
 import "syscall"
 
 // openNonblock keeps open from blocking on a pipe.
-const atOnce = syscall.O_NONBLOCK
+const openNonblock = syscall.O_NONBLOCK

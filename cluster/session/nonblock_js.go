@@ -1,4 +1,4 @@
 package session
 
 // openNonblock is zero because the browser's in-memory file system has no pipes.
-const atOnce = 0
+const openNonblock = 0

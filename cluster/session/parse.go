@@ -29,8 +29,8 @@ type plan struct {
 	savedBranch
 	line     int
 	parent   *plan
-	commands []given // ascending
-	lines    []int   // line number of each command
+	commands []journalEntry // ascending
+	lines    []int          // line number of each command
 	marks    []Mark
 }
 
@@ -46,7 +46,7 @@ type reader struct {
 func parseSave(name, text string, l limits) (*recording, error) {
 	r := &reader{recording: &recording{name: name}, limits: l, line: 1}
 	if len(text) > maxText {
-		return nil, r.refuse(&errdefs.CommandError{Reason: errdefs.FileTooLong, Text: name, N: maxText})
+		return nil, r.reject(&errdefs.CommandError{Reason: errdefs.FileTooLong, Text: name, N: maxText})
 	}
 	text = strings.ReplaceAll(strings.TrimPrefix(text, byteOrderMark), "\r\n", "\n")
 	first, rest, _ := strings.Cut(text, "\n")
@@ -63,7 +63,7 @@ func parseSave(name, text string, l limits) (*recording, error) {
 		}
 	}
 	if r.at == 0 {
-		return nil, r.refuse(errors.New("want a line that says where the present is"))
+		return nil, r.reject(errors.New("want a line that says where the present is"))
 	}
 	return r.recording, nil
 }
@@ -72,11 +72,11 @@ func (r *recording) errorAt(line int, err error) error {
 	return fmt.Errorf("%s:%d: %w", r.name, line, err)
 }
 
-func (r *reader) refuse(err error) error { return r.errorAt(r.line, contradicts(err)) }
+func (r *reader) reject(err error) error { return r.errorAt(r.line, inconsistent(err)) }
 
 // inconsistent wraps err in a CommandError unless it already is one. Only a hand-written file with a valid checksum
 // gets this far, so the details are not localized.
-func contradicts(err error) error {
+func inconsistent(err error) error {
 	if refused := (*errdefs.CommandError)(nil); errors.As(err, &refused) {
 		return err
 	}
@@ -86,7 +86,7 @@ func contradicts(err error) error {
 // readHeader parses the first line. It checks the versions first, because other versions can have unknown fields.
 func (r *reader) readHeader(text string) error {
 	if strings.HasPrefix(text, formatName) {
-		return r.refuse(&errdefs.CommandError{Reason: errdefs.VersionMismatch})
+		return r.reject(&errdefs.CommandError{Reason: errdefs.VersionMismatch})
 	}
 	var found struct {
 		Format  string
@@ -94,21 +94,21 @@ func (r *reader) readHeader(text string) error {
 		Engine  string
 	}
 	if err := json.Unmarshal([]byte(text), &found); err != nil || found.Format != formatName {
-		return r.refuse(&errdefs.CommandError{Reason: errdefs.NotASession})
+		return r.reject(&errdefs.CommandError{Reason: errdefs.NotASession})
 	}
 	if found.Version != formatVersion || found.Engine != EngineVersion {
-		return r.refuse(&errdefs.CommandError{Reason: errdefs.VersionMismatch})
+		return r.reject(&errdefs.CommandError{Reason: errdefs.VersionMismatch})
 	}
 	var h header
-	if err := strictly(text, &h); err != nil {
-		return r.refuse(err)
+	if err := decodeStrict(text, &h); err != nil {
+		return r.reject(err)
 	}
 	c, err := h.Config.Complete()
 	if err != nil {
 		return r.errorAt(r.line, fmt.Errorf("config: %w", err))
 	}
 	if tooLong(c.Timing) {
-		return r.refuse(fmt.Errorf("config: want times of at most %v and counts of at most %d", longest, most))
+		return r.reject(fmt.Errorf("config: want times of at most %v and counts of at most %d", maxDuration, maxCount))
 	}
 	r.config = c
 	return nil
@@ -116,16 +116,16 @@ func (r *reader) readHeader(text string) error {
 
 // These limits keep virtual time from overflowing within the maximum number of events.
 const (
-	longest = 3600 * clock.Second
-	latest  = 1 << 48 * clock.Microsecond
-	most    = 1_000_000
+	maxDuration = 3600 * clock.Second
+	maxTime     = 1 << 48 * clock.Microsecond
+	maxCount    = 1_000_000
 )
 
 func tooLong(t config.Timing) bool {
 	times := []clock.Time{
 		t.Tick, t.LinkMin, t.LinkMax, t.Client, t.Fsync, t.Handle, t.Apply, t.BatchInterval, t.WatchSync, t.Request,
 	}
-	return slices.Max(times) > longest || max(t.Heartbeat, t.ElectionMin, t.ElectionMax, t.BatchLimit) > most
+	return slices.Max(times) > maxDuration || max(t.Heartbeat, t.ElectionMin, t.ElectionMax, t.BatchLimit) > maxCount
 }
 
 // checkSum verifies the checksum in the last line.
@@ -134,7 +134,7 @@ func (r *reader) checkSum(text string) error {
 	body = body[:strings.LastIndexByte(body, '\n')+1]
 	last := strings.Count(body, "\n") + 1
 	var end line
-	if err := strictly(text[len(body):], &end); err != nil || end.Sum == nil {
+	if err := decodeStrict(text[len(body):], &end); err != nil || end.Sum == nil {
 		return r.errorAt(last, &errdefs.CommandError{Reason: errdefs.FileTruncated})
 	}
 	if want := sumOf(body); *end.Sum != want {
@@ -146,8 +146,8 @@ func (r *reader) checkSum(text string) error {
 // read parses one line after the header.
 func (r *reader) read(text string) error {
 	var l line
-	if err := strictly(text, &l); err != nil {
-		return r.refuse(err)
+	if err := decodeStrict(text, &l); err != nil {
+		return r.reject(err)
 	}
 	var err error
 	switch {
@@ -168,7 +168,7 @@ func (r *reader) read(text string) error {
 		err = errors.New("want a branch, command, mark, note, present or sum")
 	}
 	if err != nil {
-		return r.refuse(err)
+		return r.reject(err)
 	}
 	return nil
 }
@@ -237,13 +237,13 @@ func (r *reader) readCommand(b *plan, c *savedCommand) error {
 			c.Event,
 		)
 	}
-	if c.TimeUs < 0 || c.TimeUs > latest {
-		return fmt.Errorf("command: %v is no time of a run: want 0 to %v", c.TimeUs, latest)
+	if c.TimeUs < 0 || c.TimeUs > maxTime {
+		return fmt.Errorf("command: %v is no time of a run: want 0 to %v", c.TimeUs, maxTime)
 	}
 	if r.commands++; r.commands > r.limits.commands {
 		return fmt.Errorf("more than %d commands", r.limits.commands)
 	}
-	g := given{event: c.Event, at: c.TimeUs, packed: cmp.Or(c.Snapshot, c.DataDir)}
+	g := journalEntry{event: c.Event, at: c.TimeUs, packed: cmp.Or(c.Snapshot, c.DataDir)}
 	var err error
 	g.command, err = c.command(r.config)
 	b.commands, b.lines = append(b.commands, g), append(b.lines, r.line)

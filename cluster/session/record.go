@@ -38,7 +38,7 @@ func (s *Session) record(until clock.Time) (*event.Event, error) {
 		return nil, s.notBefore(e.At)
 	}
 	s.cur.next = 0
-	return e, s.happened(e)
+	return e, s.commitEvent(e)
 }
 
 // notBefore records the time of the next event after a step found that the earlier scheduled events were obsolete, for
@@ -80,31 +80,31 @@ func (s *Session) prepareAt(id uint64) error {
 }
 
 // commitEvent appends e, which is in the history's next slot, to the history.
-func (s *Session) happened(e *event.Event) error {
+func (s *Session) commitEvent(e *event.Event) error {
 	b := s.cur
 	b.events.commit()
 	s.pos, s.at, b.hash = e.ID, max(s.at, e.At), s.EventHash()
 	var over error
 	if e.Kind == event.UserCommand {
 		b.commands = append(b.commands, e.ID)
-		over = s.recall()
+		over = s.closeLookahead()
 	}
 	b.noteMarks(e)
-	s.tell(e)
-	err := errors.Join(over, s.judge(e), s.arrived(e))
-	if s.pos%checkpointEvery == 0 || s.stock.mayBegin(s.pos) {
+	s.notifyExternal(e)
+	err := errors.Join(over, s.checkEvent(e), s.finishBackup(e))
+	if s.pos%checkpointEvery == 0 || s.cache.isWindowStart(s.pos) {
 		err = errors.Join(err, s.checkpoint(false))
 	}
-	s.slide()
-	return errors.Join(err, s.weigh(e))
+	s.trimByCount()
+	return errors.Join(err, s.trimBySize(e))
 }
 
 // checkEvent checks the invariants after a new event.
-func (s *Session) judge(e *event.Event) error {
+func (s *Session) checkEvent(e *event.Event) error {
 	if s.cur.checker == nil {
 		return nil
 	}
-	found, err := check(s.cur.checker, e, s.judged())
+	found, err := check(s.cur.checker, e, s.checkedState())
 	e.Milestone = e.Milestone || len(found) > 0
 	for _, v := range found {
 		s.addViolation(v)
@@ -119,7 +119,7 @@ func (s *Session) judge(e *event.Event) error {
 
 // check calls Checker.Check and recovers from a panic.
 func check(c *invariant.Checker, e *event.Event, w invariant.World) (found []invariant.Violation, err error) {
-	defer rescue(&err)
+	defer recoverCrash(&err)
 	return c.Check(e, w), nil
 }
 
@@ -135,40 +135,40 @@ func (s *Session) checkerAt(id uint64) (*invariant.Checker, error) {
 	if c.pos == id {
 		return checker, nil
 	}
-	world, err := clone(c.world)
+	sim, err := clone(c.sim)
 	if err != nil {
 		return nil, err
 	}
 	for at := c.pos; at < id && err == nil; at++ {
 		s.yield()
 		var e event.Event
-		if err = again(world, s.cur.event(at+1), &e); err == nil {
-			_, err = check(checker, &e, world)
+		if err = replayEvent(sim, s.cur.event(at+1), &e); err == nil {
+			_, err = check(checker, &e, sim)
 		}
 	}
-	return checker, errors.Join(err, world.Close())
+	return checker, errors.Join(err, sim.Close())
 }
 
 // checkpoint saves a copy of the live cluster for later seeks.
-func (s *Session) checkpoint(passing bool) error {
+func (s *Session) checkpoint(transient bool) error {
 	if _, found := s.cur.owner(s.pos).find(s.pos); found {
 		return nil
 	}
-	world, err := clone(s.live)
+	sim, err := clone(s.live)
 	if err != nil {
 		return fmt.Errorf("checkpoint at event %d: %w", s.pos, err)
 	}
-	c := &checkpoint{pos: s.pos, world: world, passing: passing}
+	c := &checkpoint{pos: s.pos, sim: sim, transient: transient}
 	if b := s.cur; b.checker != nil && s.pos == b.end() {
 		c.checker = b.checker.Clone()
 	}
-	s.stock.keep(s.branches, s.cur, c, s.pos)
+	s.cache.keep(s.branches, s.cur, c, s.pos)
 	return nil
 }
 
 // replayEvent re-executes the recorded event want in c and stores the result in got. The simulation is deterministic,
 // so a mismatch is a bug and is returned as an error.
-func again(c *cluster.Cluster, want, got *event.Event) error {
+func replayEvent(c *cluster.Cluster, want, got *event.Event) error {
 	ok, err := true, error(nil)
 	if want.Kind == event.UserCommand {
 		err = do(c, *want.Command(), got)

@@ -12,19 +12,19 @@ import (
 )
 
 // errBudgetExceeded aborts a command that has used up its event budget.
-var errEnough = &errdefs.CommandError{Reason: errdefs.Aborted}
+var errBudgetExceeded = &errdefs.CommandError{Reason: errdefs.Aborted}
 
 // SetEventBudget limits the number of events that one command line can process, to keep the UI responsive. A command
 // that reaches the limit returns reply.Interrupted. The default, 0, means no limit.
-func (s *Session) SetPatience(events int) { s.patience = events }
+func (s *Session) SetEventBudget(events int) { s.eventBudget = events }
 
 // skipsPerEvent is the number of skipped events that cost as much as one executed event.
-const looksPerEvent = 10
+const skipsPerEvent = 10
 
 // workBudget tracks how much work one command may do and has done.
 type workBudget struct {
 	left int    // remaining budget in events; 0 means no limit
-	went int64  // events executed, including lookahead
+	done int64  // events executed, including lookahead
 	seen uint64 // Cluster.SkippedEvents at the last charge
 	last int    // cost of the latest event
 
@@ -32,22 +32,22 @@ type workBudget struct {
 }
 
 // spend charges the budget for the next event and for the events skipped since the last call.
-func (s *Session) spend(world *cluster.Cluster) error {
+func (s *Session) spend(sim *cluster.Cluster) error {
 	if s.options.Stop != nil {
 		if err := s.options.Stop(); err != nil {
 			return err
 		}
 	}
-	f, looks := &s.effort, world.SkippedEvents()
-	f.last = 1 + int(looks-min(looks, f.seen))/looksPerEvent
-	f.seen = looks
+	f, skipped := &s.effort, sim.SkippedEvents()
+	f.last = 1 + int(skipped-min(skipped, f.seen))/skipsPerEvent
+	f.seen = skipped
 	if f.left > 0 {
 		if f.left <= f.last {
-			return errEnough
+			return errBudgetExceeded
 		}
 		f.left -= f.last
 	}
-	f.went++
+	f.done++
 	return nil
 }
 
@@ -60,17 +60,17 @@ func (s *Session) yield() {
 
 // withBudget calls do with a new event budget. It returns the number of events processed and whether do was
 // interrupted.
-func (s *Session) patiently(do func() error) (went int64, long bool, err error) {
-	s.effort = workBudget{seen: s.live.SkippedEvents(), horizon: s.outside.horizon}
-	if s.patience > 0 {
-		s.effort.left = s.patience + 1
+func (s *Session) withBudget(do func() error) (done int64, long bool, err error) {
+	s.effort = workBudget{seen: s.live.SkippedEvents(), horizon: s.external.horizon}
+	if s.eventBudget > 0 {
+		s.effort.left = s.eventBudget + 1
 	}
 	err = do()
-	went, s.effort = s.effort.went, workBudget{}
+	done, s.effort = s.effort.done, workBudget{}
 	if errors.Is(err, errdefs.Aborted) {
-		return went, true, nil
+		return done, true, nil
 	}
-	return went, false, err
+	return done, false, err
 }
 
 // defaultRun is the default time limit of RunUntil.
@@ -83,21 +83,21 @@ func (s *Session) RunTo(t clock.Time, maxEvents int) (bool, error) {
 }
 
 // progressInterval is the number of events between calls to Options.Progress.
-const aWhile = 20_000
+const progressInterval = 20_000
 
 // CatchUp is like RunTo without an event limit. It reports to Options.Progress, which can cancel it.
 func (s *Session) CatchUp(t clock.Time) error {
 	from, of := s.at, uint64(max(0, t-s.at))+1
-	hear := s.options.Progress
-	if hear == nil {
-		hear = func(uint64, uint64) error { return nil }
+	report := s.options.Progress
+	if report == nil {
+		report = func(uint64, uint64) error { return nil }
 	}
-	defer func() { _ = hear(of, of) }() // too late to cancel
+	defer func() { _ = report(of, of) }() // too late to cancel
 	for {
-		if err := hear(uint64(s.at-from), of); err != nil {
+		if err := report(uint64(s.at-from), of); err != nil {
 			return err
 		}
-		if reached, err := s.RunTo(t, aWhile); reached || err != nil {
+		if reached, err := s.RunTo(t, progressInterval); reached || err != nil {
 			return err
 		}
 	}
@@ -105,7 +105,7 @@ func (s *Session) CatchUp(t clock.Time) error {
 
 // RunToEvent is like RunTo but stops right after event id at the latest. It reports whether id is the current position.
 // The UI uses it to animate up to a known event, such as the result of PeekMilestone.
-func (s *Session) Approach(id uint64, t clock.Time, maxEvents int) (bool, error) {
+func (s *Session) RunToEvent(id uint64, t clock.Time, maxEvents int) (bool, error) {
 	_, err := s.run(id, t, maxEvents)
 	return s.pos == id, err
 }
@@ -113,7 +113,7 @@ func (s *Session) Approach(id uint64, t clock.Time, maxEvents int) (bool, error)
 // run advances to event last or time t, whichever comes first.
 func (s *Session) run(last uint64, t clock.Time, maxEvents int) (bool, error) {
 	for n := 0; s.pos < last; n += s.effort.last {
-		if maxEvents > 0 && n >= maxEvents && s.comes(t) {
+		if maxEvents > 0 && n >= maxEvents && s.eventDue(t) {
 			return false, nil
 		}
 		e, err := s.advanceBy(t)
@@ -130,9 +130,9 @@ func (s *Session) RunUntil(p *predicate.Predicate, limit clock.Time) (bool, erro
 	if limit <= 0 {
 		limit = defaultRun
 	}
-	world, end := s.World(), s.at+limit
+	sim, end := s.PredicateState(), s.at+limit
 	for {
-		holds, err := p.Eval(world)
+		holds, err := p.Eval(sim)
 		if holds || err != nil {
 			return holds, err
 		}
@@ -144,7 +144,7 @@ func (s *Session) RunUntil(p *predicate.Predicate, limit clock.Time) (bool, erro
 
 // advanceBy advances to the next event, or to time t if no event occurs by then.
 func (s *Session) advanceBy(t clock.Time) (e *event.Event, err error) {
-	if s.comes(t) {
+	if s.eventDue(t) {
 		e, err = s.advance(t)
 	} else {
 		err = s.beyondHorizon(t)

@@ -17,7 +17,7 @@ import (
 )
 
 // journalEntry is a command with the ID and time of its event.
-type given struct {
+type journalEntry struct {
 	event   uint64
 	at      clock.Time
 	command control.Command    // its At field is zero; see at
@@ -47,7 +47,7 @@ func (s *Session) savable() error {
 		commands += b.past.n + len(b.commands)
 		events += uint64(b.events.len())
 	}
-	if commands > allowed.commands || !s.cur.root().past.whole() || events+s.Oldest() > allowed.events {
+	if commands > allowed.commands || !s.cur.root().past.complete() || events+s.Oldest() > allowed.events {
 		return &errdefs.CommandError{Reason: errdefs.TooManyCommands, N: int64(commands), Of: int64(allowed.commands)}
 	}
 	return nil
@@ -61,7 +61,7 @@ func (s *Session) saved(remark string) string {
 		w.add(line{Note: &remark})
 	}
 	for _, b := range s.branches {
-		x := savedBranch{Name: b.name, End: b.end(), Hash: fingerprint(b.hash)}
+		x := savedBranch{Name: b.name, End: b.end(), Hash: hexHash(b.hash)}
 		if b.parent != nil { // the root is saved from event 0, even if trimmed
 			x.From, x.After = b.parent.name, b.forkAt
 		}
@@ -113,9 +113,9 @@ func (w *writer) end(branch string, s *Session) string {
 	present := savedPresent{Branch: branch, Event: s.pos}
 	switch {
 	case s.live != nil:
-		present.Hash = fingerprint(s.live.EventHash())
+		present.Hash = hexHash(s.live.EventHash())
 	case s.pos == s.End(): // a crash report for a closed session
-		present.Hash = fingerprint(s.cur.hash)
+		present.Hash = hexHash(s.cur.hash)
 	}
 	w.add(line{Present: &present})
 	sum := sumOf(w.text.String())
@@ -124,7 +124,7 @@ func (w *writer) end(branch string, s *Session) string {
 }
 
 // journal writes commands as they were typed, or in canonical form if the typed text would parse differently.
-func (w *writer) journal(commands []given) {
+func (w *writer) journal(commands []journalEntry) {
 	for i := range commands {
 		g := &commands[i]
 		c := savedCommand{Event: g.event, TimeUs: g.at, Text: g.command.Text}
@@ -153,12 +153,12 @@ func (w *writer) journal(commands []given) {
 }
 
 // journal returns b's own commands up to event end.
-func (b *branch) journal(end uint64) []given {
-	var out []given
+func (b *branch) journal(end uint64) []journalEntry {
+	var out []journalEntry
 	for _, id := range b.commands {
 		if id <= end {
 			e := b.event(id)
-			g := given{event: id, at: e.At, command: *e.Command()}
+			g := journalEntry{event: id, at: e.At, command: *e.Command()}
 			g.command.At = 0
 			out = append(out, g)
 		}
@@ -167,8 +167,8 @@ func (b *branch) journal(end uint64) []given {
 }
 
 // line returns the untrimmed commands of b and its ancestors up to event id.
-func (b *branch) line(id uint64) []given {
-	var before []given
+func (b *branch) line(id uint64) []journalEntry {
+	var before []journalEntry
 	if b.parent != nil {
 		before = b.parent.line(min(id, b.forkAt))
 	}

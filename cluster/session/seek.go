@@ -14,14 +14,14 @@ import (
 
 // A long replay takes checkpoints this many events before its target, to speed up the backward steps that often follow.
 const (
-	nearBehind = 24
-	farBehind  = 256
+	nearDistance = 24
+	farDistance  = 256
 )
 
 // Seek moves to the position right after event id on the current branch.
 func (s *Session) Seek(id uint64) error {
 	if id < s.Oldest() {
-		return s.forgotten("")
+		return s.trimmedError("")
 	}
 	if id > s.End() {
 		return &errdefs.CommandError{Reason: errdefs.FutureEvent, N: int64(id), Of: int64(s.End()), Text: s.cur.name}
@@ -41,7 +41,7 @@ func (s *Session) moveTo(id uint64) error {
 	}
 	c := s.cur.nearest(id, false)
 	if s.live == nil || s.pos > id || c != nil && c.pos > s.pos+checkpointEvery/8 {
-		if err := s.wake(c); err != nil {
+		if err := s.restoreCheckpoint(c); err != nil {
 			return err
 		}
 	}
@@ -51,12 +51,12 @@ func (s *Session) moveTo(id uint64) error {
 // WithReplay seeks to event id in a separate cluster, calls look, and then restores the original live cluster and
 // position. Restoring the original rather than a clone saves memory: recorded messages would keep each clone's log
 // alive.
-func (s *Session) Relive(id uint64, look func() error) error {
+func (s *Session) WithReplay(id uint64, look func() error) error {
 	live, pos, at := s.live, s.pos, s.at
 	s.live = nil
-	if c := s.cur.nearest(id, false); c != nil && c.passing && c.pos == id { // left by the previous call
-		s.stock.take(s.cur.owner(id), c)
-		s.live, s.pos = c.world, id
+	if c := s.cur.nearest(id, false); c != nil && c.transient && c.pos == id { // left by the previous call
+		s.cache.take(s.cur.owner(id), c)
+		s.live, s.pos = c.sim, id
 	}
 	err := s.Seek(id)
 	if err == nil {
@@ -68,38 +68,38 @@ func (s *Session) Relive(id uint64, look func() error) error {
 }
 
 // restoreCheckpoint makes a clone of c the live cluster. If c is nil, it starts from event 0.
-func (s *Session) wake(c *checkpoint) error {
+func (s *Session) restoreCheckpoint(c *checkpoint) error {
 	if c == nil {
 		s.park()
 		return s.start()
 	}
-	world, err := clone(c.world)
+	sim, err := clone(c.sim)
 	if err != nil {
 		return fmt.Errorf("back to event %d: %w", c.pos, err)
 	}
 	at := c.pos
-	s.stock.touch(c)
+	s.cache.touch(c)
 	s.park() // may evict c
-	s.live, s.pos = world, at
+	s.live, s.pos = sim, at
 	return nil
 }
 
 // start creates the cluster at event 0 and takes the first checkpoint.
 func (s *Session) start() error {
-	world, err := cluster.New(s.config, s.home.Path)
+	sim, err := cluster.New(s.config, s.dir.Path)
 	if err != nil {
 		return err
 	}
-	s.live, s.pos = world, 0
-	first, err := clone(world)
+	s.live, s.pos = sim, 0
+	first, err := clone(sim)
 	if err != nil {
 		return fmt.Errorf("checkpoint at the start: %w", err)
 	}
-	c := &checkpoint{world: first}
+	c := &checkpoint{sim: first}
 	if !s.options.NoCheck {
 		c.checker = invariant.New(s.config.Nodes)
 	}
-	s.stock.keep(s.branches, s.cur, c, 0)
+	s.cache.keep(s.branches, s.cur, c, 0)
 	return nil
 }
 
@@ -108,8 +108,8 @@ func (s *Session) park() {
 	if s.live == nil {
 		return
 	}
-	c := &checkpoint{pos: s.pos, world: s.live, passing: true}
-	if !s.stock.keep(s.branches, s.cur, c, s.pos) {
+	c := &checkpoint{pos: s.pos, sim: s.live, transient: true}
+	if !s.cache.keep(s.branches, s.cur, c, s.pos) {
 		s.dropLive()
 	}
 	s.live = nil
@@ -123,16 +123,16 @@ func (s *Session) dropLive() {
 	dead := s.live
 	s.live = nil
 	var err error
-	defer rescue(&err)
+	defer recoverCrash(&err)
 	_ = dead.Close()
 }
 
 // replayTo replays recorded events up to id.
 func (s *Session) replayTo(id uint64) error {
-	far, near := id-s.pos > 2*farBehind, id-s.pos > 2*nearBehind
+	far, near := id-s.pos > 2*farDistance, id-s.pos > 2*nearDistance
 	for s.pos < id {
 		s.yield()
-		if rest := id - s.pos; far && rest == farBehind || near && rest == nearBehind {
+		if rest := id - s.pos; far && rest == farDistance || near && rest == nearDistance {
 			if err := s.checkpoint(true); err != nil {
 				return err
 			}
@@ -148,13 +148,13 @@ func (s *Session) replayTo(id uint64) error {
 // position, which needs no replay.
 func (s *Session) replay() error {
 	want := s.cur.event(s.pos + 1)
-	err := again(s.live, want, &s.scratch)
+	err := replayEvent(s.live, want, &s.scratch)
 	if err == nil {
 		s.pos++
 		return nil
 	}
 	s.dropLive()
-	if back := s.wake(s.cur.nearest(s.Oldest(), false)); back != nil {
+	if back := s.restoreCheckpoint(s.cur.nearest(s.Oldest(), false)); back != nil {
 		err = errors.Join(err, back)
 	}
 	s.at = s.timeOf(s.pos)
@@ -181,8 +181,8 @@ func (s *Session) advance(until clock.Time) (*event.Event, error) {
 }
 
 // eventDue reports whether an event may occur by until. The scheduled event can still turn out to be obsolete.
-func (s *Session) comes(until clock.Time) bool {
-	at, ok := s.Next()
+func (s *Session) eventDue(until clock.Time) bool {
+	at, ok := s.NextEventTime()
 	return ok && at <= until
 }
 

@@ -42,32 +42,32 @@ const maxEvents = 5_000_000
 // The live cluster is in the state right after event Pos of the current branch. Moving forward replays recorded events
 // up to End and records new ones from there.
 type Session struct {
-	config   config.Config
-	options  Options
-	home     *home
-	live     *cluster.Cluster
-	pos      uint64
-	at       clock.Time // current virtual time, between events pos and pos+1
-	cur      *branch
-	branches []*branch // in order of creation
-	window   uint64    // minimum number of events retained
-	weight   int       // bytes of command text since the last pinned checkpoint
-	lost     []string  // names of trimmed marks and branches
-	stock    stock
-	detail   event.Level
-	unsaved  bool
-	patience int         // events allowed per command line; 0 means no limit
-	effort   workBudget  // budget of the running command
-	scratch  event.Event // output buffer for replayed events
-	scout    *scout      // nil until PeekMilestone needs it
-	steps    steps
-	judged   func() invariant.World // returns the state that the checker inspects
+	config       config.Config
+	options      Options
+	dir          *sharedDir
+	live         *cluster.Cluster
+	pos          uint64
+	at           clock.Time // current virtual time, between events pos and pos+1
+	cur          *branch
+	branches     []*branch // in order of creation
+	window       uint64    // minimum number of events retained
+	weight       int       // bytes of command text since the last pinned checkpoint
+	trimmed      []string  // names of trimmed marks and branches
+	cache        checkpointCache
+	detail       event.Level
+	unsaved      bool
+	eventBudget  int         // events allowed per command line; 0 means no limit
+	effort       workBudget  // budget of the running command
+	scratch      event.Event // output buffer for replayed events
+	lookahead    *lookahead  // nil until PeekMilestone needs it
+	steps        steps
+	checkedState func() invariant.World // returns the state that the checker inspects
 
-	outside outside
+	external externalState
 
-	backups map[api.OpID]backup // pending snapshot saves
-	taken   string              // previous command line, if it failed because a file exists
-	insists bool                // whether the running command repeats that line
+	backups       map[api.OpID]backup // pending snapshot saves
+	overwriteLine string              // previous command line, if it failed because a file exists
+	overwrite     bool                // whether the running command repeats that line
 
 	counted map[string]count // commands since BeginStep, by name
 	answers map[string]string
@@ -83,19 +83,19 @@ func New(c config.Config, o Options) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
-	h, err := newHome(o.Dir)
+	h, err := newSharedDir(o.Dir)
 	if err != nil {
 		return nil, err
 	}
-	s := &Session{config: c, options: o, home: h, detail: event.LevelProtocol}
-	s.stock.budget = o.Budget
+	s := &Session{config: c, options: o, dir: h, detail: event.LevelProtocol}
+	s.cache.budget = o.Budget
 	if o.Budget <= 0 {
-		s.stock.budget = defaultBudget
+		s.cache.budget = defaultBudget
 	}
 	s.setWindow()
 	s.cur = &branch{name: "A"}
 	s.branches = []*branch{s.cur}
-	s.judged = func() invariant.World { return s.live }
+	s.checkedState = func() invariant.World { return s.live }
 	s.BeginStep()
 	if err := s.moveTo(0); err != nil {
 		return nil, errors.Join(err, s.Close())
@@ -105,17 +105,17 @@ func New(c config.Config, o Options) (*Session, error) {
 
 // Close closes all clusters and removes the temporary directory unless a clone still uses it.
 func (s *Session) Close() error {
-	problems := []error{s.recall()}
+	problems := []error{s.closeLookahead()}
 	if s.live != nil {
 		problems = append(problems, s.live.Close())
 		s.live = nil
 	}
 	for _, b := range s.branches {
-		problems = append(problems, s.stock.clear(b))
+		problems = append(problems, s.cache.clear(b))
 	}
-	if s.home != nil {
-		problems = append(problems, s.home.leave())
-		s.home = nil
+	if s.dir != nil {
+		problems = append(problems, s.dir.release())
+		s.dir = nil
 	}
 	return errors.Join(problems...)
 }
@@ -139,8 +139,8 @@ func (s *Session) Now() clock.Time { return s.at }
 // addresses after their fork. Comparing one pointer therefore shows whether the history up to that event is unchanged.
 func (s *Session) Event(id uint64) *event.Event { return s.cur.event(id) }
 
-// Commands returns the command events up to the current position, oldest first.
-func (s *Session) Given() []*event.Event { return s.cur.commandsOf(nil, s.pos) }
+// CommandEvents returns the command events up to the current position, oldest first.
+func (s *Session) CommandEvents() []*event.Event { return s.cur.commandsOf(nil, s.pos) }
 
 // Detail returns the event level at which Forward and Back step. The default is event.LevelProtocol.
 func (s *Session) Detail() event.Level { return s.detail }
@@ -152,7 +152,7 @@ func (s *Session) SetDetail(l event.Level) { s.detail = l }
 func (s *Session) Violations() []Violation { return s.cur.violationsUpTo(nil, s.pos) }
 
 // InvariantCount returns the number of invariants being checked.
-func (s *Session) Invariants() int {
+func (s *Session) InvariantCount() int {
 	if s.options.NoCheck {
 		return 0
 	}
@@ -169,7 +169,7 @@ func (s *Session) StateHash() uint64 { return s.live.StateHash() }
 func (s *Session) Unsaved() bool { return s.unsaved }
 
 // MarkSaved clears the Unsaved flag, for example because the commands so far came from a file.
-func (s *Session) Written() { s.unsaved = false }
+func (s *Session) MarkSaved() { s.unsaved = false }
 
 // timeOf returns the time of an event on the current branch. Event 0 is the start.
 func (s *Session) timeOf(id uint64) clock.Time { return s.cur.timeOf(id) }

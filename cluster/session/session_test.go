@@ -221,7 +221,7 @@ func TestNothingHappens(t *testing.T) {
 // TestPatience stops a line that would keep its reader waiting, and lets the same line go on.
 func TestPatience(t *testing.T) {
 	s := begin(t, config.Config{Seed: 1, Nodes: 3}, Options{})
-	s.SetPatience(500)
+	s.SetEventBudget(500)
 	before := uint64(0)
 	for range 3 {
 		r, err := s.Exec("goto 1h")
@@ -241,22 +241,22 @@ func TestPatience(t *testing.T) {
 // TestPatienceWithLooks: what comes to nothing takes time, too, and so does looking ahead.
 func TestPatienceWithLooks(t *testing.T) {
 	s := begin(t, config.Config{Seed: 1, Nodes: 1}, Options{})
-	s.SetPatience(5000)
+	s.SetEventBudget(5000)
 	for _, line := range []string{"nodes 1", "run 1s", "flag compact-hash-check-time 1us"} { // a new cluster keeps it
 		if r, err := s.Exec(line); err != nil || r.Code == reply.Interrupted {
 			t.Fatalf("%s: %v, %v", line, r, err)
 		}
 	}
 	for _, line := range []string{"run 1h", "next", "goto 1h", "step 1000000"} {
-		before, looks := s.Pos(), s.live.SkippedEvents()
+		before, skipped := s.Pos(), s.live.SkippedEvents()
 		r, err := s.Exec(line)
 		if err != nil || r.Code != reply.Interrupted || r.N < 1 || r.N > 100 {
 			t.Errorf("%s: %v, %v", line, r, err)
 		}
-		if went := s.Pos() - before; line != "next" && went != uint64(r.N) {
-			t.Errorf("%s: it went through %d events and says %d", line, went, r.N)
+		if done := s.Pos() - before; line != "next" && done != uint64(r.N) {
+			t.Errorf("%s: it went through %d events and says %d", line, done, r.N)
 		}
-		if took := s.live.SkippedEvents() - looks; took > 100_000 {
+		if took := s.live.SkippedEvents() - skipped; took > 100_000 {
 			t.Errorf("%s took %d looks", line, took)
 		}
 	}

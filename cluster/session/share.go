@@ -39,7 +39,7 @@ const maxCode = 128_000
 // ShareCode encodes the history up to the current position, including restored snapshots, as one line of printable
 // ASCII. It returns an error if the code would be too long for Open.
 func (s *Session) ShareCode() (string, error) {
-	if !s.cur.root().past.whole() {
+	if !s.cur.root().past.complete() {
 		return "", s.savable()
 	}
 	text := s.flat()
@@ -108,14 +108,14 @@ func unpack(code string) (string, error) {
 		if _, err := base64.RawURLEncoding.DecodeString(body[:len(body)-len(body)%4]); err == nil {
 			return "", errTruncated
 		}
-		return "", errDamaged
+		return "", errCorrupt
 	}
 	return inflate(frame)
 }
 
 var (
 	errTruncated = &errdefs.CommandError{Reason: errdefs.CodeTruncated}
-	errDamaged   = &errdefs.CommandError{Reason: errdefs.CodeCorrupt}
+	errCorrupt   = &errdefs.CommandError{Reason: errdefs.CodeCorrupt}
 )
 
 func inflate(frame []byte) (string, error) {
@@ -131,12 +131,12 @@ func inflate(frame []byte) (string, error) {
 	}
 	deflated := frame[8:]
 	if crc32.ChecksumIEEE(deflated) != binary.BigEndian.Uint32(frame[4:]) {
-		return "", errDamaged
+		return "", errCorrupt
 	}
 	r := flate.NewReaderDict(bytes.NewReader(deflated), []byte(shareWords))
 	text, err := io.ReadAll(io.LimitReader(r, maxText+1))
 	if err != nil {
-		return "", errDamaged
+		return "", errCorrupt
 	}
 	return string(text), nil
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // idleStep is the length of a step, in virtual time, while no events of the current detail level occur.
-const quietStep = clock.Second
+const idleStep = clock.Second
 
 // Forward and Back stop at the same positions, which depend only on the history and the detail level: every event of at
 // least that level and, after a second without one, the first event of each second. They also stop where stepping
@@ -27,11 +27,11 @@ type instant struct {
 	at  clock.Time
 }
 
-func (s *Session) present() instant { return instant{s.pos, s.at} }
+func (s *Session) currentInstant() instant { return instant{s.pos, s.at} }
 
 // beginSteps starts a new sequence of steps unless the last step ended at the current position.
 func (s *Session) beginSteps() {
-	if here := s.present(); s.steps != (steps{s.cur, s.detail, s.steps.from, here}) {
+	if here := s.currentInstant(); s.steps != (steps{s.cur, s.detail, s.steps.from, here}) {
 		s.steps = steps{s.cur, s.detail, here, here}
 	}
 }
@@ -48,7 +48,7 @@ func (s *Session) Forward(n int) error {
 		if s.pos == s.steps.from.pos {
 			s.at = s.steps.from.at
 		}
-		s.steps.here = s.present()
+		s.steps.here = s.currentInstant()
 		if e == nil {
 			break
 		}
@@ -61,7 +61,7 @@ func (s *Session) forward() (*event.Event, error) {
 	before, last := s.timeOf(s.pos), s.timeOf(s.cur.last(s.pos, atLeast(s.detail)))
 	for {
 		e, err := s.advance(never)
-		if err != nil || e == nil || e.Level >= s.detail || e.ID == s.steps.from.pos || rests(last, before, e.At) {
+		if err != nil || e == nil || e.Level >= s.detail || e.ID == s.steps.from.pos || isIdleStop(last, before, e.At) {
 			return e, err
 		}
 		before = e.At
@@ -70,8 +70,8 @@ func (s *Session) forward() (*event.Event, error) {
 
 // isIdleStop reports whether a step stops at a low-level event at time at. last is the time of the latest event of the
 // current detail level, and before is the time of the preceding event.
-func rests(last, before, at clock.Time) bool {
-	return at/quietStep > before/quietStep && at-last > quietStep
+func isIdleStop(last, before, at clock.Time) bool {
+	return at/idleStep > before/idleStep && at-last > idleStep
 }
 
 // Back takes n steps back through the positions that Forward visits, stopping at the oldest position.
@@ -95,17 +95,17 @@ func (s *Session) Back(n int) error {
 	if id == from.pos {
 		s.at = from.at
 	}
-	s.steps.here = s.present()
+	s.steps.here = s.currentInstant()
 	return nil
 }
 
 // stepBefore returns the last event before id at which a step stops, or the oldest position.
 func (s *Session) stepBefore(id uint64) uint64 {
 	last := s.cur.last(id-1, atLeast(s.detail))
-	second := s.timeOf(id-1) / quietStep * quietStep
+	second := s.timeOf(id-1) / idleStep * idleStep
 	first := last + 1
 	rest := first + uint64(sort.Search(int(id-first), func(i int) bool { return s.timeOf(first+uint64(i)) >= second }))
-	if rest < id && rests(s.timeOf(last), s.timeOf(rest-1), s.timeOf(rest)) {
+	if rest < id && isIdleStop(s.timeOf(last), s.timeOf(rest-1), s.timeOf(rest)) {
 		return rest
 	}
 	return last

@@ -98,7 +98,7 @@ func TestStepsInAQuietCluster(t *testing.T) {
 	before := s.Now()
 	for i := range 10 {
 		give(t, s, "step")
-		if d := s.Now() - before; i > 0 && d < quietStep || d > quietStep+s.config.Timing.Tick {
+		if d := s.Now() - before; i > 0 && d < idleStep || d > idleStep+s.config.Timing.Tick {
 			t.Errorf("a step in a quiet cluster takes %v", d)
 		}
 		before = s.Now()

@@ -119,7 +119,7 @@ func TestReliveLeavesThePresent(t *testing.T) {
 	}
 	live, pos, now := s.live, s.Pos(), s.Now()
 	for _, from := range []uint64{pos - 20, pos, 0, 3, pos} {
-		err := s.Relive(from, func() error {
+		err := s.WithReplay(from, func() error {
 			if s.Pos() != from || s.Now() > now {
 				t.Errorf("event %d at %v instead of event %d", s.Pos(), s.Now(), from)
 			}

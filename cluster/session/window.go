@@ -29,7 +29,7 @@ func (s *Session) setWindow() {
 	if s.options.Window < 0 {
 		s.window = math.MaxInt64
 	}
-	s.stock.step = max(1, s.window/windowSteps)
+	s.cache.step = max(1, s.window/windowSteps)
 }
 
 // Oldest returns the earliest position that Seek accepts. It is 0 until history is trimmed.
@@ -48,11 +48,11 @@ func (s *Session) atOldest() error {
 	if s.Oldest() == 0 {
 		return nil
 	}
-	return s.forgotten("")
+	return s.trimmedError("")
 }
 
 // trimmedError returns the error for a seek into trimmed history. name is the target mark or branch, if any.
-func (s *Session) forgotten(name string) error {
+func (s *Session) trimmedError(name string) error {
 	kept := min(s.window, s.End()-s.Oldest())
 	why := &errdefs.CommandError{Reason: errdefs.HistoryTrimmed, N: int64(kept), Of: int64(s.Oldest()), Text: name}
 	if name != "" {
@@ -62,14 +62,14 @@ func (s *Session) forgotten(name string) error {
 }
 
 // trimByCount advances the window once it holds enough events.
-func (s *Session) slide() {
-	if s.stock.mayBegin(s.pos) && s.pos > s.window+s.Oldest() {
-		s.forgetUpTo(s.pos - s.window)
+func (s *Session) trimByCount() {
+	if s.cache.isWindowStart(s.pos) && s.pos > s.window+s.Oldest() {
+		s.trim(s.pos - s.window)
 	}
 }
 
 // trimBySize advances the window early if its commands are large.
-func (s *Session) weigh(e *event.Event) error {
+func (s *Session) trimBySize(e *event.Event) error {
 	if e.Kind != event.UserCommand || s.options.Window < 0 {
 		return nil
 	}
@@ -78,45 +78,45 @@ func (s *Session) weigh(e *event.Event) error {
 	}
 	s.weight = 0
 	before := s.cur.nearest(s.pos-1, false)
-	for before != nil && !before.heavy && before.pos > s.Oldest() {
+	for before != nil && !before.pinned && before.pos > s.Oldest() {
 		before = s.cur.nearest(before.pos-1, false)
 	}
 	if err := s.checkpoint(false); err != nil {
 		return err
 	}
-	s.cur.nearest(s.pos, false).heavy = true
+	s.cur.nearest(s.pos, false).pinned = true
 	if before != nil && before.pos > s.Oldest() {
-		s.forgetUpTo(before.pos)
+		s.trim(before.pos)
 	}
 	return nil
 }
 
 // trim discards the history up to event edge, which needs a checkpoint.
-func (s *Session) forgetUpTo(edge uint64) {
+func (s *Session) trim(edge uint64) {
 	root := s.cur.owner(edge)
 	if _, replays := root.find(edge); !replays { // a clone lacks the older checkpoints
 		return
 	}
-	if o := &s.outside; o.on != nil && o.last <= edge && o.partOf(s.cur) { // trimming is not a rewrite
+	if o := &s.external; o.on != nil && o.last <= edge && o.partOf(s.cur) { // trimming is not a rewrite
 		o.on, o.last = root, edge
 	}
 	for _, b := range slices.Clone(s.branches) {
-		if b != root && b.leaves(root) < edge {
-			s.lost = append(s.lost, b.name)
-			s.forget(b)
+		if b != root && b.forkFrom(root) < edge {
+			s.trimmed = append(s.trimmed, b.name)
+			s.deleteBranch(b)
 		}
 	}
 	for len(root.checkpoints) > 0 && root.checkpoints[0].pos < edge {
-		s.stock.remove(root, root.checkpoints[0])
+		s.cache.remove(root, root.checkpoints[0])
 	}
-	s.lost = append(s.lost, root.begin(edge)...)
+	s.trimmed = append(s.trimmed, root.makeRoot(edge)...)
 	for _, b := range s.branches {
 		b.names = nameIndex{}
 	}
 }
 
 // forkFrom returns the last event that b shares with its ancestor root, or 0 if root is not an ancestor.
-func (b *branch) leaves(root *branch) uint64 {
+func (b *branch) forkFrom(root *branch) uint64 {
 	for ; b.parent != nil; b = b.parent {
 		if b.parent == root {
 			return b.forkAt
@@ -127,7 +127,7 @@ func (b *branch) leaves(root *branch) uint64 {
 
 // makeRoot makes b the root and discards the events up to edge, which b must own. It returns the names of the deleted
 // marks.
-func (b *branch) begin(edge uint64) (lost []string) {
+func (b *branch) makeRoot(edge uint64) (lost []string) {
 	past := b.root().past
 	past.add(b.line(edge))
 	b.violations = b.violationsUpTo(nil, b.end())
@@ -149,22 +149,22 @@ func (b *branch) begin(edge uint64) (lost []string) {
 
 // journal holds the commands of trimmed history.
 type journal struct {
-	commands []given
+	commands []journalEntry
 	n        int // total count, including discarded commands
 	bytes    int
 }
 
 // add appends commands. Once there are too many to save, it keeps only their count.
-func (j *journal) add(commands []given) {
+func (j *journal) add(commands []journalEntry) {
 	for i := range commands {
 		j.bytes += len(commands[i].command.Text)
 	}
 	j.n += len(commands)
 	j.commands = append(j.commands, commands...)
-	if !j.whole() {
+	if !j.complete() {
 		j.commands = nil
 	}
 }
 
 // complete reports whether the journal still holds all commands.
-func (j *journal) whole() bool { return j.n <= allowed.commands && j.bytes <= maxText }
+func (j *journal) complete() bool { return j.n <= allowed.commands && j.bytes <= maxText }

@@ -126,7 +126,7 @@ func TestWindowOfLargeCommands(t *testing.T) {
 		}
 		give(t, s, "run 1ms")
 	}
-	if kept := len(s.Given()) * len(large.Text); kept < windowBytes || kept > 2*windowBytes {
+	if kept := len(s.CommandEvents()) * len(large.Text); kept < windowBytes || kept > 2*windowBytes {
 		t.Errorf("%d bytes of commands are remembered", kept)
 	}
 	end := now(s)

@@ -24,7 +24,7 @@ type crashes struct {
 func (c *crashes) caught(do func() error) (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			err = session.Caught(c.shown, cause)
+			err = session.NewCrash(c.shown, cause)
 		}
 	}()
 	return do()

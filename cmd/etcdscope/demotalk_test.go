@@ -34,7 +34,7 @@ func TestEveryDemoIsATalk(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if holds, err := p.Eval(s.World()); err != nil || !holds {
+			if holds, err := p.Eval(s.PredicateState()); err != nil || !holds {
 				t.Errorf("%s: in the end %s does not hold: %v", name, l.Text, err)
 			}
 		}

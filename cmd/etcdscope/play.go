@@ -39,7 +39,7 @@ func (a *app) playCommand() *cobra.Command {
 			if err != nil && !a.interactive() {
 				complain(a.err, o.Notice)
 			}
-			w.files.Typed()
+			w.files.EndScript()
 			o.Twin, o.Show = w.twin, w.shown
 			return a.show(s, o, args[0])
 		},

@@ -214,7 +214,7 @@ func (r *recording) film(left []file, open record.All, m *tui.Model, o record.Op
 		return r.pictures(f.name, of, next)
 	}
 	var made bytes.Buffer
-	if err := inTheWay(f.name, disk.MayWrite(f.name, r.replace)); err != nil {
+	if err := inTheWay(f.name, disk.CheckWrite(f.name, r.replace)); err != nil {
 		return err
 	}
 	if err := next(f.make(&made, of)); err != nil {
@@ -262,7 +262,7 @@ func (a *app) souvenir(o session.Options) func(tui.Souvenir) (string, error) {
 	return func(of tui.Souvenir) (file string, err error) {
 		defer func() { // it runs beside the program, which goes on
 			if cause := recover(); cause != nil {
-				err = &errdefs.CommandError{Reason: errdefs.RecordingFailed, Detail: session.Caught(nil, cause).Error()}
+				err = &errdefs.CommandError{Reason: errdefs.RecordingFailed, Detail: session.NewCrash(nil, cause).Error()}
 			}
 		}()
 		s, err := session.Load("", bytes.NewReader(of.Saved), o)

@@ -173,12 +173,12 @@ func (h *headless) roomForFiles() error {
 // keepFiles puts on the disk what the lines have written, or says that it is not there.
 func (h *headless) keepFiles() error {
 	if h.out != "" {
-		if err := h.files.Keep(h.out); err != nil {
+		if err := h.files.CopyTo(h.out); err != nil {
 			return fmt.Errorf("--out %s: %w", h.out, err)
 		}
 		return nil
 	}
-	names, err := h.files.Wrote()
+	names, err := h.files.List()
 	if len(names) > 0 {
 		l := h.app.speech()
 		complain(h.app.err, i18n.Text("program.unkept").In(l, "files", i18n.List(l, names)))
@@ -248,7 +248,7 @@ func finish(s *session.Session, until *predicate.Predicate, end clock.Time) (mis
 		holds, err := s.RunUntil(until, end-s.Now())
 		return !holds, err
 	case until != nil:
-		holds, err := until.Eval(s.World())
+		holds, err := until.Eval(s.PredicateState())
 		return !holds, err
 	}
 	return false, err

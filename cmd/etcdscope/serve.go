@@ -101,7 +101,7 @@ func (w *setup) served(args []string) (*session.Session, error) {
 			return nil, closing(s, errors.Join(err, w.endTwin()))
 		}
 		if err == nil {
-			w.files.Typed()
+			w.files.EndScript()
 		}
 		return s, err
 	}

@@ -33,7 +33,7 @@ func (w *setup) open(name string, reply func(*session.Session, *command.Call, st
 	if err != nil && !errors.As(err, new(failed)) {
 		return nil, closing(s, errors.Join(judged(s, err), w.endTwin()))
 	}
-	s.Written()
+	s.MarkSaved()
 	return s, err
 }
 

@@ -148,7 +148,7 @@ func (d *minute) run(wall time.Duration) error {
 	target := s.Now() + clock.Time(d.pace*wall.Seconds())
 	for comes := true; comes && (sc.goesOn || !sc.over(s.View())); {
 		var err error
-		if comes, err = s.Approach(s.Pos()+1, target, 0); err != nil {
+		if comes, err = s.RunToEvent(s.Pos()+1, target, 0); err != nil {
 			return err
 		}
 	}

@@ -171,7 +171,7 @@ func goesOn(c *command.Call) bool {
 
 // given is the event in which a call did something to the world, if it was about the world.
 func (t *talk) given(call *command.Call) *event.Event {
-	all := t.s.Given()
+	all := t.s.CommandEvents()
 	if call.Command == nil || len(all) == 0 {
 		return &event.Event{}
 	}

@@ -54,7 +54,7 @@ func (t *talk) read(p pane.Pane, member string) {
 	s, said := t.s, 0
 	for _, line := range pane.Aloud(p, &pane.Input{
 		Heard: true,
-		View:  s.View(), Now: s.Now(), Pos: s.Pos(), End: s.End(), Event: s.Event, Chain: s.Chain, Detail: s.Detail(),
+		View:  s.View(), Now: s.Now(), Pos: s.Pos(), End: s.End(), Event: s.Event, Chain: s.CausalChain, Detail: s.Detail(),
 		Branches: s.Branches(), Marks: s.Marks(),
 		Selected: of, Theme: &signs, Lang: t.opt.Lang,
 	}) {

@@ -78,7 +78,7 @@ func Run(o Options, in io.Reader, out io.Writer) (err error) {
 	t.advised = map[int]int{}
 	defer func() {
 		if cause := recover(); cause != nil {
-			err = errors.Join(session.Caught(t.s, cause), t.out.Flush())
+			err = errors.Join(session.NewCrash(t.s, cause), t.out.Flush())
 		}
 	}()
 	t.begin()

@@ -64,10 +64,10 @@ func (t *talk) narrate(before uint64) {
 // relive lives once more through what has happened behind an event, and stops where it matters.
 func (t *talk) relive(before uint64, look func(*event.Event)) {
 	pos, before := t.s.Pos(), max(before, t.s.Oldest())
-	t.complain(t.s.Relive(before, func() error {
+	t.complain(t.s.WithReplay(before, func() error {
 		for id := before + 1; id <= pos; id++ {
 			if e := t.s.Event(id); e.Level >= event.LevelSummary || e.Milestone {
-				if _, err := t.s.Approach(id, e.At, 0); err != nil {
+				if _, err := t.s.RunToEvent(id, e.At, 0); err != nil {
 					return err
 				}
 				look(e)

@@ -84,7 +84,7 @@ func (t *talk) whyEvent(number string) {
 		t.lookBack(topic{at: id})
 	default:
 		t.because(e, "")
-		for _, cause := range t.s.Chain(id, longestChain) {
+		for _, cause := range t.s.CausalChain(id, longestChain) {
 			t.because(cause, t.pick("plain.because"))
 		}
 	}
@@ -111,7 +111,7 @@ func (t *talk) lookBack(about topic) {
 		}
 		return
 	}
-	t.complain(t.s.Relive(about.at, func() error {
+	t.complain(t.s.WithReplay(about.at, func() error {
 		sc := t.scene()
 		sc.Asked = about.blamed
 		if about.moment == (explain.Situation{}) {

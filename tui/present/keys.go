@@ -105,11 +105,11 @@ func (p *Presenter) home() {
 // free gives a key to the program. After a command time runs, to show its consequences.
 func (p *Presenter) free(key string) {
 	p.show()
-	given := len(p.m.Session().Given())
+	given := len(p.m.Session().CommandEvents())
 	p.asks = true
 	p.m.Key(key)
 	p.asks = false
-	if p.aside && len(p.m.Session().Given()) > given {
+	if p.aside && len(p.m.Session().CommandEvents()) > given {
 		p.m.Run()
 	}
 	p.show()

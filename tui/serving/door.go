@@ -136,7 +136,7 @@ func (d *Door) Due(flows bool, shown clock.Time) (at time.Time, due bool) {
 		return d.served, true
 	}
 	wait := idleLook
-	if next, planned := d.s.Next(); planned && flows && d.hurried() {
+	if next, planned := d.s.NextEventTime(); planned && flows && d.hurried() {
 		wait = min(wait, time.Duration(next-shown)*time.Microsecond)
 	}
 	return d.served.Add(wait), true

@@ -77,7 +77,7 @@ func (h *Hang) Because(l i18n.Lang, at *explain.Instant) (why, remedy string) {
 // for, or else the moment itself.
 func (h *Hang) Cause(at *explain.Instant, s *session.Session) uint64 {
 	stall := explain.StallOf(at, h.Via, h.RPC)
-	for _, e := range slices.Backward(s.Given()) {
+	for _, e := range slices.Backward(s.CommandEvents()) {
 		if stall.Why != "" && e.ID <= h.Event && e.InjectsFault() && e.Member == cmp.Or(stall.Who, stall.Via) {
 			return e.ID
 		}

@@ -85,7 +85,7 @@ func (h *Hang) Words(l i18n.Lang) string { return tell("serve.waited", h.Pending
 
 // Question is what the user is asked before a call changes the past.
 func Question(l i18n.Lang, s *session.Session, c *command.Call, connected bool) (text string) {
-	if e := s.Undoes(); c.Action == command.Undo && c.Command == nil && e != nil {
+	if e := s.LastUserCommand(); c.Action == command.Undo && c.Command == nil && e != nil {
 		text = i18n.Text("serve.undoes").With(l, "line", frame.Truncate(frame.Safe(e.CommandLine()), 3*keyCells, "...")) + "\n"
 	}
 	if connected {

@@ -68,7 +68,7 @@ func (t *Twin) Follow() error {
 // orders lists what the right side must have been given by now.
 func (t *Twin) orders() (out []order) {
 	alone := t.alone
-	for _, e := range t.left.Given() {
+	for _, e := range t.left.CommandEvents() {
 		for len(alone) > 0 && alone[0].before(e) {
 			out, alone = append(out, alone[0]), alone[1:]
 		}
@@ -169,7 +169,7 @@ func (t *Twin) goTo(id uint64, at clock.Time, base uint64) error {
 	case errors.Is(err, errdefs.Aborted):
 		return &errdefs.CommandError{Reason: errdefs.TwinTooLong}
 	case err == nil && events > 0:
-		_, err = r.Approach(r.Pos()+uint64(events), at, 0)
+		_, err = r.RunToEvent(r.Pos()+uint64(events), at, 0)
 	case err == nil && r.Now() < at:
 		_, err = r.RunTo(at, 0)
 	}

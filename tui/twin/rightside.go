@@ -62,7 +62,7 @@ func (t *Twin) refuses(o *order) bool {
 // newest is the place of the last order that the right side alone was given by now, or -1: there is none, or the left
 // side was given something since.
 func (t *Twin) newest() int {
-	both := t.left.Given()
+	both := t.left.CommandEvents()
 	for i := len(t.alone) - 1; i >= 0; i-- {
 		if o := &t.alone[i]; t.due(o) && !t.refuses(o) {
 			if len(both) > 0 && o.before(both[len(both)-1]) {

@@ -84,7 +84,7 @@ func (t *Twin) begin() error {
 			return &errdefs.CommandError{Reason: errdefs.TwinIdentical, Text: text}
 		}
 	}
-	right, err := t.left.Beside(other)
+	right, err := t.left.NewSibling(other)
 	if err != nil {
 		return err
 	}
@@ -94,7 +94,7 @@ func (t *Twin) begin() error {
 
 // switched says whether the user switched the rule that the difference is about.
 func (t *Twin) switched() bool {
-	for _, e := range t.left.Given() {
+	for _, e := range t.left.CommandEvents() {
 		if t.skips(e) {
 			return true
 		}

@@ -200,7 +200,7 @@ func TestCausesAreMarked(t *testing.T) {
 	r := ledByN1(t, 5, "run 1s\nput a 1\nrun until applied(n1) == 2\nrun 2ms")
 	in := r.Input()
 	in.Causes = []uint64{r.View().Ops[0].ReturnEvent}
-	for _, e := range r.Chain(in.Causes[0], 12) {
+	for _, e := range r.CausalChain(in.Causes[0], 12) {
 		in.Causes = append(in.Causes, e.ID)
 	}
 	slices.Sort(in.Causes)

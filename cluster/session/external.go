@@ -16,13 +16,13 @@ import (
 )
 
 // externalState tracks external clients, such as etcdctl. Their requests enter the history as commands.
-type outside struct {
-	hear    func(*api.Op) // nil if there is no subscriber
-	on      *branch       // branch that owns event last, or nil
-	last    uint64        // latest event with an external request or response
-	known   int64         // highest revision sent to a client, on any branch
-	calls   int           // highest call ID, on any branch
-	horizon clock.Time    // see SetHorizon; 0 means no limit
+type externalState struct {
+	notify    func(*api.Op) // nil if there is no subscriber
+	on        *branch       // branch that owns event last, or nil
+	last      uint64        // latest event with an external request or response
+	maxRev    int64         // highest revision sent to a client, on any branch
+	maxCallID int           // highest call ID, on any branch
+	horizon   clock.Time    // see SetHorizon; 0 means no limit
 
 	expiries []Expiry
 }
@@ -30,34 +30,34 @@ type outside struct {
 // Subscribe registers f to receive the responses for external clients. f is called once per response, in order, when
 // the event is first recorded and not on replay. It receives the operation's current state and must not call the
 // session.
-func (s *Session) Hear(f func(*api.Op)) { s.outside.hear = f }
+func (s *Session) Subscribe(f func(*api.Op)) { s.external.notify = f }
 
 // Unsubscribe removes the function registered by Subscribe. If mayReconnect is true, ExternalHistoryIntact keeps
 // tracking what the clients have observed.
-func (s *Session) Deafen(comeBack bool) {
-	o := &s.outside
-	if o.hear, o.horizon = nil, 0; !comeBack {
+func (s *Session) Unsubscribe(mayReconnect bool) {
+	o := &s.external
+	if o.notify, o.horizon = nil, 0; !mayReconnect {
 		o.on, o.expiries = nil, nil
 	}
 }
 
 // MaxCallID returns the highest call ID of an external client that the session has seen.
-func (s *Session) Calls() int {
+func (s *Session) MaxCallID() int {
 	for _, o := range s.live.PartialView().Ops {
-		s.outside.calls = max(s.outside.calls, o.Caller.RPC.ID)
+		s.external.maxCallID = max(s.external.maxCallID, o.Caller.RPC.ID)
 	}
-	return s.outside.calls
+	return s.external.maxCallID
 }
 
 // SetHorizon stops commands from advancing virtual time past t; 0 removes the limit. External clients follow the wall
 // clock and would lose their leases if time jumped ahead.
-func (s *Session) SetHorizon(t clock.Time) { s.outside.horizon = t }
+func (s *Session) SetHorizon(t clock.Time) { s.external.horizon = t }
 
 // beyondHorizon returns an error, and advances the time to the horizon, if t is past the horizon and no event is due
 // before it.
 func (s *Session) beyondHorizon(t clock.Time) error {
 	h := s.effort.horizon
-	if h == 0 || t <= h || s.pos < s.End() || s.comes(h) {
+	if h == 0 || t <= h || s.pos < s.End() || s.eventDue(h) {
 		return nil
 	}
 	s.at = max(s.at, h)
@@ -65,7 +65,7 @@ func (s *Session) beyondHorizon(t clock.Time) error {
 }
 
 // NextEventTime returns the earliest time of the next event. It returns false if no event is scheduled.
-func (s *Session) Next() (clock.Time, bool) {
+func (s *Session) NextEventTime() (clock.Time, bool) {
 	if e := s.cur.event(s.pos + 1); e != nil {
 		return e.At, true
 	}
@@ -79,27 +79,27 @@ func (s *Session) Processes() []state.Process { return s.live.Processes() }
 // ExternalHistoryIntact reports whether the current branch contains all requests and responses of external clients. It
 // returns false once after history has been rewritten before the last of them; the caller must then close their
 // connections.
-func (s *Session) Told() bool {
-	told := s.outside.partOf(s.cur)
-	if !told {
-		s.outside.on, s.outside.expiries = nil, nil
+func (s *Session) ExternalHistoryIntact() bool {
+	responses := s.external.partOf(s.cur)
+	if !responses {
+		s.external.on, s.external.expiries = nil, nil
 	}
-	return told
+	return responses
 }
 
 // partOf reports whether b contains every event that external clients have observed.
-func (o *outside) partOf(b *branch) bool {
+func (o *externalState) partOf(b *branch) bool {
 	return o.on == nil || o.last <= b.end() && b.owner(o.last) == o.on
 }
 
 // LastUserCommand returns the command that Undo would revert, or nil.
-func (s *Session) Undoes() *event.Event { return s.Event(s.cur.lastCommand(s.pos, true)) }
+func (s *Session) LastUserCommand() *event.Event { return s.Event(s.cur.lastCommand(s.pos, true)) }
 
 // RewritesExternalHistory reports whether executing c would make ExternalHistoryIntact return false.
-func (s *Session) Untells(c *command.Call) bool {
-	o := &s.outside
+func (s *Session) RewritesExternalHistory(c *command.Call) bool {
+	o := &s.external
 	switch {
-	case o.hear == nil:
+	case o.notify == nil:
 		return false
 	case c.Command != nil && c.Command.Kind == opcode.SetInitialState:
 		return o.on != nil
@@ -116,23 +116,23 @@ func (s *Session) Untells(c *command.Call) bool {
 }
 
 // notifyExternal passes the responses in a new event to the subscriber and records that clients have observed it.
-func (s *Session) tell(e *event.Event) {
-	o := &s.outside
+func (s *Session) notifyExternal(e *event.Event) {
+	o := &s.external
 	if o.on != nil && e.Kind == event.UserCommand && e.Command().Kind == opcode.SetInitialState {
 		o.on = &branch{} // the state was replaced, so no branch has what they observed
 	}
-	if o.hear == nil {
+	if o.notify == nil {
 		return
 	}
 	s.noteExpiries(e)
-	told := s.live.Clients().Told(e)
-	asks := e.Kind == event.UserCommand && e.Command().External()
-	if (asks || len(told) > 0) && o.partOf(s.cur) { // do not mask an earlier rewrite
+	responses := s.live.Clients().Told(e)
+	isRequest := e.Kind == event.UserCommand && e.Command().External()
+	if (isRequest || len(responses) > 0) && o.partOf(s.cur) { // do not mask an earlier rewrite
 		o.on, o.last = s.cur, e.ID
 	}
-	for _, op := range told {
-		o.known, o.calls = max(o.known, op.Rev), max(o.calls, op.Caller.RPC.ID)
-		o.hear(op)
+	for _, op := range responses {
+		o.maxRev, o.maxCallID = max(o.maxRev, op.Rev), max(o.maxCallID, op.Caller.RPC.ID)
+		o.notify(op)
 	}
 }
 
@@ -158,7 +158,7 @@ func (s *Session) RestoreAbove() (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	above := (max(s.outside.known, revision)/roundRevision + 1) * roundRevision
+	above := (max(s.external.maxRev, revision)/roundRevision + 1) * roundRevision
 	how.BumpRevision += above - least
 	for _, c := range []control.Command{
 		{Kind: opcode.ExternalCall, Action: &command.Outside{Deed: "cancel"}},
@@ -182,8 +182,8 @@ func (s *Session) lastVoter() int {
 }
 
 // AwaitLeader runs the cluster until a leader is serving clients or timeout has elapsed in virtual time.
-func (s *Session) AwaitLeader(most clock.Time) (err error) {
-	for end := s.at + most; s.at < end && err == nil; {
+func (s *Session) AwaitLeader(timeout clock.Time) (err error) {
+	for end := s.at + timeout; s.at < end && err == nil; {
 		if l := s.live.PartialView().Leader(); l != nil && l.Serving {
 			break
 		}

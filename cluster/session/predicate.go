@@ -56,22 +56,24 @@ func (b *branch) indexNames(id uint64) {
 }
 
 // predicateState adapts a Session for evaluating predicates.
-type world struct{ s *Session }
+type predicateState struct{ s *Session }
 
 // PredicateState returns the state against which predicates are evaluated. It follows the session's position.
-func (s *Session) World() predicate.World { return world{s} }
+func (s *Session) PredicateState() predicate.World { return predicateState{s} }
 
-func (w world) View() *state.View { return w.s.View() }
+func (w predicateState) View() *state.View { return w.s.View() }
 
-func (w world) Count(name string) int { return len(w.EventsNamed(name)) }
+func (w predicateState) Count(name string) int { return len(w.EventsNamed(name)) }
 
-func (w world) EventsNamed(name string) []*event.Event {
+func (w predicateState) EventsNamed(name string) []*event.Event {
 	return w.s.cur.eventsNamed(name, w.s.pos)
 }
 
-func (w world) Commands(name string) int { return w.s.counted[command.SpecOf(name).Name].given }
+func (w predicateState) Commands(name string) int {
+	return w.s.counted[command.SpecOf(name).Name].issued
+}
 
-func (w world) Answer(id string) string {
+func (w predicateState) Answer(id string) string {
 	if id == "" {
 		return w.s.latest
 	}
@@ -81,7 +83,7 @@ func (w world) Answer(id string) string {
 // lessonNames maps invariant names to the aliases that lessons use.
 var lessonNames = map[string]string{"persist_before_send": "ack_after_fsync", "commit_monotonic": "index_monotonic"}
 
-func (w world) Violations() []string {
+func (w predicateState) Violations() []string {
 	var names []string
 	for _, v := range w.s.Violations() {
 		names = append(names, v.Name)
@@ -93,16 +95,16 @@ func (w world) Violations() []string {
 }
 
 // count is how often a command was issued, and how often it injected a fault.
-type count struct{ given, faults int }
+type count struct{ issued, faults int }
 
 // count adds n to the count of a command: 1 when it is issued, -1 when it is undone. Undoing a command issued before
 // BeginStep has no effect.
 func (s *Session) count(name string, fault bool, n int) {
 	c := s.counted[name]
-	if name == "" || c.given+n < 0 {
+	if name == "" || c.issued+n < 0 {
 		return
 	}
-	c.given += n
+	c.issued += n
 	if fault {
 		c.faults = max(0, c.faults+n)
 	}

@@ -7,28 +7,28 @@ import (
 )
 
 // sharedDir is the reference-counted temporary directory of a session and its clones.
-type home struct {
+type sharedDir struct {
 	*tempdir.Dir
-	guests atomic.Int32 // atomic because clones can run on other goroutines
+	refs atomic.Int32 // atomic because clones can run on other goroutines
 }
 
-func newHome(parent string) (*home, error) {
+func newSharedDir(parent string) (*sharedDir, error) {
 	d, err := tempdir.New(parent)
 	if err != nil {
 		return nil, err
 	}
-	h := &home{Dir: d}
-	h.guests.Add(1)
+	h := &sharedDir{Dir: d}
+	h.refs.Add(1)
 	return h, nil
 }
 
-func (h *home) join() *home {
-	h.guests.Add(1)
+func (h *sharedDir) acquire() *sharedDir {
+	h.refs.Add(1)
 	return h
 }
 
-func (h *home) leave() error {
-	if h.guests.Add(-1) > 0 {
+func (h *sharedDir) release() error {
+	if h.refs.Add(-1) > 0 {
 		return nil
 	}
 	return h.Remove()

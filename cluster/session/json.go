@@ -15,11 +15,11 @@ import (
 )
 
 // decodeStrict decodes one line of JSON. Unknown fields are errors, because they could affect the run.
-func strictly(text string, into any) error {
+func decodeStrict(text string, into any) error {
 	d := json.NewDecoder(strings.NewReader(text))
 	d.DisallowUnknownFields()
 	if err := d.Decode(into); err != nil {
-		return plainly(err, reflect.TypeOf(into))
+		return describeJSONError(err, reflect.TypeOf(into))
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
 		return errors.New("something stands behind the closing brace: want one object on each line")
@@ -28,13 +28,13 @@ func strictly(text string, into any) error {
 }
 
 // describeJSONError rewrites a decoding error in terms of the file format instead of Go types.
-func plainly(err error, of reflect.Type) error {
+func describeJSONError(err error, of reflect.Type) error {
 	var wrong *json.UnmarshalTypeError
 	var broken *json.SyntaxError
 	name, unknown := strings.CutPrefix(err.Error(), "json: unknown field ")
 	switch {
 	case errors.As(err, &wrong):
-		return fmt.Errorf("%s: want %s, not %s", cmp.Or(wrong.Field, "the line"), wanted(wrong.Type), wrong.Value)
+		return fmt.Errorf("%s: want %s, not %s", cmp.Or(wrong.Field, "the line"), describeType(wrong.Type), wrong.Value)
 	case errors.As(err, &broken), errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 		return fmt.Errorf("want one object of JSON: %w", err)
 	case unknown:
@@ -47,9 +47,9 @@ func plainly(err error, of reflect.Type) error {
 }
 
 // describeType describes the JSON values that decode into t.
-func wanted(t reflect.Type) string {
+func describeType(t reflect.Type) string {
 	switch {
-	case t.Kind() == reflect.String, t == reflect.TypeFor[fingerprint]():
+	case t.Kind() == reflect.String, t == reflect.TypeFor[hexHash]():
 		return "a text"
 	case t.Kind() == reflect.Slice:
 		return "a list"

@@ -23,7 +23,7 @@ type Crash struct {
 func (c *Crash) Error() string { return "panic: " + firstLine(c.Cause) }
 
 // recoverCrash converts a panic into a *Crash in *err. It must be deferred.
-func rescue(err *error) {
+func recoverCrash(err *error) {
 	if cause := recover(); cause != nil {
 		*err = newCrash(cause)
 	}
@@ -34,7 +34,7 @@ func newCrash(cause any) *Crash {
 }
 
 // NewCrash converts a value returned by recover into a Crash whose report includes the commands of s. s may be nil.
-func Caught(s *Session, cause any) *Crash {
+func NewCrash(s *Session, cause any) *Crash {
 	c := newCrash(cause)
 	c.Report = c.Cause + "\n" + c.stack
 	if s == nil {
@@ -47,19 +47,19 @@ func Caught(s *Session, cause any) *Crash {
 
 // step calls Cluster.Step and recovers from a panic, after which c must not be used.
 func step(c *cluster.Cluster, e *event.Event) (ok bool, err error) {
-	defer rescue(&err)
+	defer recoverCrash(&err)
 	return c.Step(e), nil
 }
 
 // do calls Cluster.Do and recovers from a panic.
 func do(c *cluster.Cluster, cmd control.Command, e *event.Event) (err error) {
-	defer rescue(&err)
+	defer recoverCrash(&err)
 	return c.Do(cmd, e)
 }
 
 // clone calls Cluster.Clone and recovers from a panic.
 func clone(c *cluster.Cluster) (copied *cluster.Cluster, err error) {
-	defer rescue(&err)
+	defer recoverCrash(&err)
 	return c.Clone()
 }
 

@@ -27,9 +27,9 @@ func TestPanic(t *testing.T) {
 		t.Fatalf("after a panic: %v, %x, want %x", err, now(s), good)
 	}
 	v := s.Violations()
-	var told *errdefs.CommandError
+	var responses *errdefs.CommandError
 	if len(v) != 1 || v[0].Name != "panic" || v[0].Text != "index out of range" ||
-		!errors.As(err, &told) || told.Reason != errdefs.InternalError || told.N != int64(s.Pos()+1) {
+		!errors.As(err, &responses) || responses.Reason != errdefs.InternalError || responses.N != int64(s.Pos()+1) {
 		t.Errorf("violations %v", v)
 	}
 	if err := s.Forward(1); err == nil {
@@ -69,13 +69,13 @@ func TestGuards(t *testing.T) {
 // TestPanicOfTheJudge lets the invariants fail: the run goes on without them.
 func TestPanicOfTheJudge(t *testing.T) {
 	s := begin(t, config.Config{Seed: 2, Nodes: 1}, Options{})
-	healthy := s.judged
-	s.judged = func() invariant.World { return nil }
+	healthy := s.checkedState
+	s.checkedState = func() invariant.World { return nil }
 	ok, err := s.RunTo(5_000_000, 0)
 	if err == nil || ok || len(s.Violations()) != 1 {
 		t.Fatalf("%v %v, violations %v", ok, err, s.Violations())
 	}
-	s.judged = healthy
+	s.checkedState = healthy
 	at := s.Pos()
 	if ok, err := s.RunTo(5_000_000, 0); err != nil || !ok || s.Pos() <= at {
 		t.Errorf("going on: %v %v, event %d", ok, err, s.Pos())

@@ -25,7 +25,7 @@ func TestOutside(t *testing.T) {
 	datadriven.Walk(t, "testdata/outside", func(t *testing.T, path string) {
 		s := begin(t, config.Config{Seed: 1, Nodes: 3, Profile: "etcd"}, Options{})
 		var heard strings.Builder
-		s.Hear(func(o *api.Op) { heard.WriteString(heardAs(t, s, o)) })
+		s.Subscribe(func(o *api.Op) { heard.WriteString(heardAs(t, s, o)) })
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			heard.Reset()
 			for line := range strings.Lines(d.Input) {
@@ -33,7 +33,7 @@ func TestOutside(t *testing.T) {
 					fmt.Fprintf(&heard, "%s: %v\n", strings.TrimSpace(line), err)
 				}
 			}
-			if !s.Told() {
+			if !s.ExternalHistoryIntact() {
 				heard.WriteString("What a program was told is not true any more.\n")
 			}
 			return heard.String()
