@@ -1,0 +1,99 @@
+// Package member draws the inside of one server: etcd's architecture diagram, with the member's data in it.
+//
+// A write goes down the left (API, Raft, WAL), across (apply) and down the right (treeIndex, buffer, bbolt). A double
+// line separates memory from disk. The boxes always show the member's state. On top of them, one route is lit: the path
+// of the selected or newest request, entry or maintenance task, as lettered steps that are ahead, active or done.
+//
+// Start reading at route.go and subject.go for what is shown, and at layout.go for where.
+package member
+
+import (
+	"etcdscope/cluster/state"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// View is the member view. Its fields are caches.
+type View struct {
+	layout  layout
+	journal journal
+	wal     walState
+	leases  leaseList
+}
+
+// New returns the member view.
+func New() *View { return &View{} }
+
+// Name returns "member".
+func (*View) Name() string { return "member" }
+
+// follow brings the caches up to date for m and returns the route to show.
+func (v *View) follow(in *view.Input, m *state.MemberView) *route {
+	v.journal.update(in, m.ID)
+	v.wal.update(m)
+	v.leases.update(m, in.Now)
+	r := router{in: in, m: m, journal: &v.journal, wal: &v.wal}
+	r.build()
+	return &r.route
+}
+
+// Draw draws the member of the selection, or else the leader.
+func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
+	m := in.Member()
+	if m == nil || r.Empty() {
+		return
+	}
+	if v.layout.bounds != r {
+		v.layout = newLayout(r)
+	}
+	f.PushClip(r)
+	defer f.PopClip()
+	p := painter{
+		layout: &v.layout, f: f, in: in, m: m, c: in.Colors(), route: v.follow(in, m), wal: &v.wal, leases: &v.leases,
+	}
+	p.drawHeader()
+	if r.W < 30 || r.H < 10 {
+		return
+	}
+	p.window = p.newWindow()
+	p.drawList()
+	p.drawCaption()
+	p.drawVerticals()
+	p.drawCrossings()
+	p.drawBoxes()
+	p.drawClient()
+	p.drawDelivery()
+}
+
+// drawBoxes draws the boxes of the visible layers. What a member that is down had in memory is gray.
+func (p *painter) drawBoxes() {
+	colors, memory := p.c, p.c
+	if !p.m.Up {
+		memory = gray(colors)
+	}
+	for _, b := range [...]struct {
+		part part
+		draw func(*painter)
+	}{
+		{boxAPI, (*painter).drawAPI},
+		{boxRaft, (*painter).drawRaft},
+		{boxCache, (*painter).drawCache},
+		{boxApply, (*painter).drawApply},
+		{boxLessor, (*painter).drawLessor},
+		{boxWatch, (*painter).drawWatchers},
+		{boxIndex, (*painter).drawIndex},
+		{boxBuffer, (*painter).drawBuffer},
+		{boxSnap, (*painter).drawSnap},
+		{boxBolt, (*painter).drawBolt},
+		{boxWAL, (*painter).drawWAL},
+	} {
+		p.c = memory
+		if p.boxes[b.part].Y > p.divider || b.part == boxCache && p.m.DownReason != state.DownPowerOff {
+			p.c = colors
+		}
+		if p.in.Shows(b.part.layer()) {
+			b.draw(p)
+		}
+	}
+	p.c = colors
+}

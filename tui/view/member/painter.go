@@ -1,0 +1,195 @@
+package member
+
+import (
+	"etcdscope/cluster/state"
+	"etcdscope/lessons/i18n"
+	"etcdscope/mvcc"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/theme"
+	"etcdscope/tui/view"
+)
+
+// painter draws one frame.
+type painter struct {
+	*layout
+	f      *frame.Frame
+	in     *view.Input
+	m      *state.MemberView
+	c      *theme.Colors // gray while the memory of a member that is down is drawn
+	route  *route
+	wal    *walState
+	leases *leaseList
+	window window
+}
+
+// gray returns a palette in which nothing stands out except faults.
+func gray(c *theme.Colors) *theme.Colors {
+	g := *c
+	g.Text, g.Strong = c.Dim, c.Dim
+	soft := frame.Style{FG: c.Dim.FG, BG: c.Neutral.Soft.BG}
+	for _, hue := range g.Hues() {
+		*hue = theme.Hue{Text: c.Dim, Soft: soft, Solid: soft}
+	}
+	g.Fault, g.Motion = c.Fault, c.Motion
+	return &g
+}
+
+// storeOf returns the store of m, or the last that it had; nil if there is neither.
+func storeOf(m *state.MemberView) *mvcc.View {
+	if m.Stopped != nil {
+		return m.Stopped.Store
+	}
+	return m.Store
+}
+
+// pen writes pieces of text from left to right. It never cuts a piece, because half a number is another number: the
+// first piece that does not fit ends the row.
+type pen struct {
+	f         *frame.Frame
+	x, y, end int
+}
+
+// row returns a pen for row i of r. Outside r it writes nothing.
+func (p *painter) row(r frame.Rect, i int) *pen {
+	if i < 0 || i >= r.H {
+		return &pen{f: p.f}
+	}
+	return &pen{p.f, r.X, r.Y + i, r.Right()}
+}
+
+func (p *pen) room() int { return p.end - p.x }
+
+func (p *pen) put(st frame.Style, text string) *pen {
+	if frame.Width(text) > p.room() {
+		p.end = p.x
+	} else {
+		p.x = p.f.Text(p.x, p.y, st, text)
+	}
+	return p
+}
+
+// gap leaves n cells as they are.
+func (p *pen) gap(n int) *pen {
+	p.x = min(p.x+n, p.end)
+	return p
+}
+
+// field writes a name and its value, both or neither, and a gap.
+func (p *painter) field(w *pen, name string, st frame.Style, value string) {
+	if frame.Width(name)+1+frame.Width(value) > w.room() {
+		w.end = w.x
+		return
+	}
+	w.put(p.c.Dim, name).gap(1).put(st, value).gap(2)
+}
+
+// fitting returns the first of the texts that takes at most width cells, or "".
+func fitting(width int, texts ...string) string {
+	for _, text := range texts {
+		if frame.Width(text) <= width {
+			return text
+		}
+	}
+	return ""
+}
+
+func plus(n int64) string {
+	if n <= 0 {
+		return ""
+	}
+	return "+" + i18n.Number(n)
+}
+
+// hue returns the color of a part.
+func (p *painter) hue(of part) theme.Hue {
+	switch of {
+	case boxRaft, pipePropose, pipePeers:
+		return p.c.Follower
+	case boxCache, boxWAL, boxSnap, pipeWrite, pipeFsync, pipeLoad:
+		return p.c.WAL
+	case boxApply, boxLessor, pipeCommit, pipeApply, pipeResult, pipeLease:
+		return p.c.Committed
+	case boxIndex, boxBuffer, boxBolt, pipeMVCC, pipeRange, pipeBuffer, pipeBatch, pipeRebuild:
+		return p.c.MVCC
+	case boxWatch, pipeNotify, pipeDeliver:
+		return p.c.Watch
+	}
+	return p.c.Neutral
+}
+
+// box draws the border of a box and returns the space inside it. The title is the name of the layer and of the
+// component, the note goes to the right of it; count is what the box has no room for, and is always shown.
+func (p *painter) box(of part, layer, name, note, count string) frame.Rect {
+	r, hue := p.boxes[of], p.hue(of)
+	if r.W < 6 || r.H < 2 {
+		return frame.Rect{}
+	}
+	border := p.c.Line
+	switch p.route.statusAt(of) {
+	case done, active:
+		border = hue.Text
+	case failed:
+		border = p.c.Fault.Text
+	}
+	outline := r
+	if p.flat {
+		outline.H++
+	}
+	p.f.PushClip(r)
+	p.f.Box(outline, border, frame.Rounded, "", border)
+	p.f.PopClip()
+	end := r.Right() - 1
+	if count != "" && len(count)+2 < r.W {
+		end -= len(count) + 1
+		p.f.Text(end, r.Y, p.c.Dim, " "+count)
+	}
+	title := &pen{p.f, r.X + 1, r.Y, end}
+	if full := " " + layer + " "; layer != "" && frame.Width(full+name)+1 <= title.room() {
+		title.put(hue.Text.With(frame.Bold), full).put(p.c.Text, name+" ")
+	} else {
+		title.put(hue.Text.With(frame.Bold), fitting(title.room(), " "+name+" ", name, view.Clip(name, title.room())))
+	}
+	if width := frame.Width(note) + 2; note != "" && width < title.room() {
+		p.f.Text(end-width, r.Y, p.c.Dim, " "+note+" ")
+	}
+	p.boxStep(of)
+	return p.inside(of)
+}
+
+// boxStep writes the step that takes place within a box on its bottom border.
+func (p *painter) boxStep(of part) {
+	var shown *step
+	for i := range p.route.steps {
+		s := &p.route.steps[i]
+		if s.box == of && s.pipe == noPart && (shown == nil || s.status > shown.status) {
+			shown = s
+		}
+	}
+	if r := p.boxes[of]; shown != nil && !p.flat {
+		end := r.Right() - 1
+		if of == boxRaft {
+			end = min(end, r.X+r.W/2) // the commit index is written on the same border
+		}
+		p.stepLabel(&pen{p.f, r.X + 1, r.Bottom() - 1, end}, shown, true)
+	}
+}
+
+// selectable registers r for s, which belongs to the member, and marks it if it is selected.
+func (p *painter) selectable(r frame.Rect, s view.Selection) {
+	s.Member = p.m.ID
+	if !r.Empty() && p.in.Selectable(p.f, r, s) {
+		p.f.Tint(r, p.c.Motion.Soft.With(frame.Bold|frame.Underline))
+	}
+}
+
+// emphasis returns the style of something in a box: solid if it is what the route is about, and white while the route
+// is at that box.
+func (p *painter) emphasis(hue theme.Hue, box part, onRoute bool) frame.Style {
+	if !onRoute || p.route.statusAt(box) < done {
+		return hue.Soft
+	}
+	if s := p.route.current(); s != nil && s.box == box && s.status == active {
+		return p.c.Motion.Solid
+	}
+	return hue.Solid
+}

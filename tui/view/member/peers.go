@@ -1,0 +1,185 @@
+package member
+
+import (
+	"slices"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/transport"
+	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// peers returns the member itself, and then the others of its configuration. The one that matters most, which is the
+// route's or else the leader, is among the first two if there are many.
+func (p *painter) peers() []raft.ID {
+	conf := &p.log().Conf
+	ids := slices.Concat(conf.Voters, conf.VotersOutgoing, conf.Learners)
+	if lead := p.log().Lead; lead != raft.None {
+		ids = append(ids, lead)
+	}
+	slices.Sort(ids)
+	return append([]raft.ID{p.m.ID}, slices.DeleteFunc(slices.Compact(ids), func(id raft.ID) bool { return id == p.m.ID })...)
+}
+
+// barText returns the width of the text before a bar, such as "n2 match 12".
+func barText(log *raft.View) int { return len("n1 stable ") + len(i18n.Number(log.Last)) }
+
+// drawPeers draws a row for each member: a bar up to the index that it is known to have, and the pipe to it.
+func (p *painter) drawPeers(r frame.Rect, ids []raft.ID) {
+	if r.Empty() {
+		return
+	}
+	hidden := max(0, len(ids)-r.H)
+	if hidden > 0 {
+		key := p.route.peer
+		if key == raft.None {
+			key = p.log().Lead
+		}
+		if i := slices.Index(ids, key); i >= r.H && r.H > 1 {
+			ids[r.H-1] = key
+		}
+		ids = ids[:r.H]
+	}
+	pitch := 1
+	if r.H >= 2*len(ids) {
+		pitch = 2
+	}
+	top := (r.H - (len(ids)-1)*pitch - 1) / 2
+	for i, id := range ids {
+		w := p.row(r, top+i*pitch)
+		if i == len(ids)-1 && hidden > 0 {
+			text := " " + plus(int64(hidden))
+			w.end -= len(text)
+			p.f.Text(w.end, w.y, p.c.Dim, text)
+		}
+		p.drawPeer(w, id)
+		if p.left == 0 {
+			continue
+		}
+		if i > 0 {
+			p.drawPeerPipe(id, w.y)
+		} else if s := p.route.at(pipePeers); s != nil {
+			p.stepLabel(&pen{p.f, p.bounds.X + p.peerIndent(), w.y + min(pitch, len(ids)) - 1, p.bounds.X + p.left}, s, false)
+		}
+	}
+}
+
+func (p *painter) peerIndent() int {
+	if p.left >= 20 {
+		return 6
+	}
+	return 3
+}
+
+func (p *painter) drawPeer(w *pen, id raft.ID) {
+	log := p.log()
+	at := slices.IndexFunc(log.Progress, func(x raft.Progress) bool { return x.ID == id })
+	vote := slices.IndexFunc(log.Votes, func(v raft.Vote) bool { return v.ID == id })
+	if p.left > 0 && id != p.m.ID && at < 0 && id != log.Lead && (vote < 0 || log.Role == raft.Follower) {
+		return // it knows nothing about this peer, whose name is at the pipe
+	}
+	w.put(p.c.Text, api.MemberName(id)).gap(1)
+	switch {
+	case id == p.m.ID:
+		p.drawBar(w, "stable", log.DurableIndex, p.c.WAL.Text)
+	case at >= 0:
+		p.drawBar(w, "match", log.Progress[at].Match, p.c.Follower.Text)
+	case id == log.Lead:
+		w.put(p.c.Leader.Text, p.in.T("view.member.leads"))
+	case vote >= 0 && log.Role != raft.Follower && log.Votes[vote].Granted:
+		w.put(p.c.Committed.Text, p.in.T("view.member.granted"))
+	case vote >= 0 && log.Role != raft.Follower:
+		w.put(p.c.Fault.Text, p.in.T("view.member.rejected"))
+	}
+}
+
+// drawBar writes an index and extends a bar to its column.
+func (p *painter) drawBar(w *pen, name string, index raft.Index, style frame.Style) {
+	from := w.x - len("n1 ") + barText(p.log()) + 1
+	p.field(w, name, p.c.Text, i18n.Number(index))
+	reach, end := min(p.window.edge(index), w.end), min(p.window.edge(p.log().Last), w.end)
+	p.f.HLine(from, w.y, end-from, p.c.Line, '·')
+	p.f.HLine(from, w.y, reach-from, style, '━')
+}
+
+// drawPeerPipe draws the link to a peer, with the newest message on it.
+func (p *painter) drawPeerPipe(id raft.ID, y int) {
+	far, near := point{p.bounds.X + p.peerIndent(), y}, point{p.boxes[boxRaft].X - 1, y}
+	style := p.c.Dim
+	if peer := p.in.View.Member(uint64(id)); peer != nil {
+		_, hue := p.in.Role(peer)
+		style = hue.Text.With(frame.Bold)
+	}
+	p.f.Text(far.x-3, y, style, api.MemberName(id))
+	status, head := p.route.statusAt(pipePeers), '─'
+	if s := p.route.at(pipePeers); s != nil && p.route.peer != raft.None && p.route.peer != id && s.name != "replicate" ||
+		!p.m.IsLeader() && p.route.peer == raft.None && p.log().Lead != raft.None && p.log().Lead != id {
+		status = unused
+	}
+	st, border := p.stroke(pipePeers, status)
+	p.line(st, border, far, near)
+	if links := p.in.View.Links; int(id) <= links.Size() && (links.At(p.m.ID, id).Cut || links.At(id, p.m.ID).Cut) {
+		p.line(p.c.Line, frame.Rounded, far, near)
+		p.f.Rune((far.x+near.x)/2, y, p.c.Fault.Text.With(frame.Bold), '╳')
+		return
+	}
+	msg := p.newestMessage(id)
+	if msg == nil {
+		return
+	}
+	from, to := near, far
+	if head = '◀'; msg.From == id {
+		from, to, head = far, near, '▶'
+	}
+	p.f.Rune(to.x, y, st, head)
+	chip, text := p.c.Follower.Soft, messageText(msg.Message)
+	if status == active && text != "♥" {
+		chip = p.c.Motion.Solid
+	}
+	r := p.chip(from, to, p.fraction(msg.SentAt, msg.DeliverAt), chip, text)
+	p.selectable(r, view.Selection{Kind: view.Message, Message: msg.ID, Event: msg.SentBy})
+}
+
+// newestMessage returns the newest message between the member and a peer, preferably not a routine heartbeat.
+func (p *painter) newestMessage(peer raft.ID) (found *transport.InFlight) {
+	for i := range p.in.View.InFlight {
+		f := &p.in.View.InFlight[i]
+		between := f.From == p.m.ID && f.To == peer || f.From == peer && f.To == p.m.ID
+		if between && !f.Held && (found == nil || !idle(f.Message) || idle(found.Message)) {
+			found = f
+		}
+	}
+	return found
+}
+
+// idle reports whether m is a heartbeat, or the response to one, that confirms no read.
+func idle(m *transport.Message) bool {
+	return (m.Type == raft.MsgHeartbeat || m.Type == raft.MsgHeartbeatResp) && m.Context == 0
+}
+
+// messageText returns a few cells about a message. Field names are not translated.
+func messageText(m *transport.Message) string {
+	switch {
+	case idle(m):
+		return "♥"
+	case m.Reject:
+		return "rejected"
+	case m.Type == raft.MsgApp && len(m.Entries) > 0:
+		return "entry " + i18n.Number(m.Entries[len(m.Entries)-1].Index)
+	case m.Type == raft.MsgApp:
+		return "commit " + i18n.Number(m.Commit)
+	case m.Type == raft.MsgAppResp:
+		return "match " + i18n.Number(m.Index)
+	case m.Type == raft.MsgReadIndexResp:
+		return "index " + i18n.Number(m.Index)
+	case m.Type == raft.MsgSnap:
+		return "snapshot"
+	case m.Type == raft.MsgHeartbeatResp:
+		return "ack"
+	case view.IsResponse(m.Type):
+		return "granted"
+	}
+	return view.MessageName(m.Type)
+}

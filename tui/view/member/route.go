@@ -1,0 +1,223 @@
+package member
+
+import (
+	"slices"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/clock"
+	"etcdscope/cluster/event"
+	"etcdscope/raft"
+	"etcdscope/tui/view"
+)
+
+// part is a box or a pipe of the diagram.
+type part uint8
+
+const (
+	noPart part = iota
+	boxAPI
+	boxRaft
+	boxCache
+	boxWAL
+	boxApply
+	boxLessor
+	boxSnap
+	boxWatch
+	boxIndex
+	boxBuffer
+	boxBolt
+	pipeRequest // client to API
+	pipeRespond // API to client
+	pipePropose // API to Raft
+	pipePeers   // Raft to and from the other members
+	pipeWrite   // Raft to page cache
+	pipeFsync   // page cache to WAL file
+	pipeLoad    // WAL file to Raft, in the place of the previous two
+	pipeCommit  // the line that marks the commit index
+	pipeApply   // Raft to apply
+	pipeResult  // apply to API
+	pipeLease   // apply to lessor
+	pipeMVCC    // apply to treeIndex
+	pipeRange   // API to treeIndex
+	pipeNotify  // treeIndex to watchers
+	pipeDeliver // watchers to client
+	pipeBuffer  // treeIndex to buffer
+	pipeBatch   // buffer to bbolt
+	pipeRebuild // bbolt to treeIndex
+	numParts
+)
+
+// layer returns the layer that a lesson may hide to hide p, or 0.
+func (p part) layer() view.Layers {
+	switch p {
+	case boxRaft, pipePropose, pipePeers, pipeCommit, pipeApply:
+		return view.Log
+	case boxCache, boxWAL, boxSnap, pipeWrite, pipeFsync, pipeLoad:
+		return view.WAL
+	case boxIndex, boxBuffer, boxBolt, pipeMVCC, pipeRange, pipeBuffer, pipeBatch, pipeRebuild:
+		return view.MVCC
+	case boxWatch, pipeNotify, pipeDeliver:
+		return view.Watch
+	}
+	return 0
+}
+
+// status is how far a step is. Greater values take precedence where several steps share a part.
+type status uint8
+
+const (
+	unused status = iota // not on the route
+	ahead
+	done
+	failed
+	active
+)
+
+// progress returns the status of a step from whether it has begun and whether it has finished.
+func progress(begun, finished bool) status {
+	switch {
+	case finished:
+		return done
+	case begun:
+		return active
+	}
+	return ahead
+}
+
+// step is one stage of a route.
+type step struct {
+	name      string // the messages "view.member.step.NAME" and "view.member.about.NAME" describe it
+	pipe, box part   // what it lights up; its letter is drawn at the pipe, or at the box if it has none
+	status    status
+	at        clock.Time // when it finished; 0 if it has not, or if that is not known
+	instant   bool       // whether the engine performs it within one event, together with other steps
+	number    int64      // the {n} of its message
+	letter    rune
+}
+
+// when records the event that finished the step, which may be nil.
+func (s *step) when(e *event.Event) *step {
+	if e != nil && (s.status == done || s.status == failed) {
+		s.at = e.At
+	}
+	return s
+}
+
+// route is the path that one request, entry or maintenance task takes through a member.
+type route struct {
+	title     string
+	steps     []step
+	start     clock.Time // times are shown relative to it; 0 if it is not known
+	idle      bool       // whether it only outlines the write path
+	inventory bool       // whether it lists what a stopped member lost (failed) and kept (done)
+
+	// What travels along it, for highlights and messages. All are optional.
+	op       *api.Op
+	index    raft.Index
+	revision int64
+	key      string
+	peer     raft.ID
+	watch    *api.Op
+	err      string
+}
+
+// add appends a step that takes time.
+func (r *route) add(name string, pipe, box part, s status) *step {
+	r.steps = append(r.steps, step{name: name, pipe: pipe, box: box, status: s})
+	return &r.steps[len(r.steps)-1]
+}
+
+// addInstant appends a step that has either happened, in the event e if that is known, or not.
+func (r *route) addInstant(name string, pipe, box part, happened bool, e *event.Event) *step {
+	s := r.add(name, pipe, box, progress(false, happened)).when(e)
+	s.instant = true
+	return s
+}
+
+// fail marks the last step as failed and gives it the name that explains why.
+func (r *route) fail(name, err string) {
+	s := &r.steps[len(r.steps)-1]
+	s.name, s.status, r.err = name, failed, err
+}
+
+// finish removes the steps in hidden layers, assigns the letters and plays the beats.
+func (r *route) finish(in *view.Input) {
+	r.steps = slices.DeleteFunc(r.steps, func(s step) bool { return !in.Shows(s.pipe.layer() | s.box.layer()) })
+	for i := range r.steps {
+		r.steps[i].letter = 'A' + rune(i)
+	}
+	if in.ReducedMotion || in.Paused {
+		r.showLatest(in.Now, beatLength(in))
+	} else {
+		r.playBeats(in.Now, beatLength(in))
+	}
+}
+
+// showLatest makes the instant steps that have just happened active together. A still frame never lags.
+func (r *route) showLatest(now, beat clock.Time) {
+	var latest clock.Time
+	for i := range r.steps {
+		latest = max(latest, r.steps[i].at)
+	}
+	for i := range r.steps {
+		if s := &r.steps[i]; s.instant && s.status == done && s.at == latest && latest != 0 && now < latest+beat {
+			s.status = active
+		}
+	}
+}
+
+// beatLength returns for how long an instant step is shown as active: a tenth of a message's flight.
+func beatLength(in *view.Input) clock.Time { return max(in.View.Config.Timing.LinkMax/10, 1) }
+
+// playBeats shows steps that happened at the same time one after the other. Only the highlight lags; boxes always
+// show the present state.
+func (r *route) playBeats(now, beat clock.Time) {
+	var busyUntil clock.Time
+	for i := range r.steps {
+		s := &r.steps[i]
+		begin := busyUntil
+		if s.status == done && s.at != 0 && (s.instant || s.at < busyUntil) {
+			begin = max(s.at, busyUntil)
+			if busyUntil = begin + beat; now < busyUntil {
+				s.status = active
+			}
+		}
+		if now < begin {
+			s.status = ahead
+		}
+	}
+}
+
+// current returns the step that the caption explains: the last that is active, or else the first that failed, or nil.
+func (r *route) current() *step {
+	var found *step
+	for i := range r.steps {
+		if s := &r.steps[i]; s.status == active || s.status == failed && found == nil {
+			found = s
+		}
+	}
+	return found
+}
+
+// at returns the step that determines how p looks, or nil if p is not on the route.
+func (r *route) at(p part) *step {
+	var found *step
+	for i := range r.steps {
+		s := &r.steps[i]
+		if s.pipe != p && s.box != p {
+			continue
+		}
+		if found == nil || s.status > found.status || s.status == done && found.status == done {
+			found = s
+		}
+	}
+	return found
+}
+
+// statusAt returns the status of the step at p.
+func (r *route) statusAt(p part) status {
+	if s := r.at(p); s != nil && !r.inventory {
+		return s.status
+	}
+	return unused
+}

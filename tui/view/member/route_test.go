@@ -1,0 +1,119 @@
+package member
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"etcdscope/cluster/clock"
+	"etcdscope/cluster/config"
+	"etcdscope/cluster/event"
+	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view/viewtest"
+)
+
+const (
+	leaderWrite   = "write replicate fsync commit apply "
+	followerWrite = "write fsync ack learn apply "
+	fallBehind    = "flag snapshot-count 3\nflag snapshot-catchup-entries 1\ncrash n1\n" +
+		"put a 1\nput a 2\nput a 3\nput a 4\nput a 5\nrun 300ms\nrestart n1"
+)
+
+// routeCases give the steps that must become active or fail, in this order, while the script takes effect.
+var routeCases = []struct {
+	name   string
+	member raft.ID
+	script string
+	want   string
+}{
+	{"put at the leader", 2, "put /services/a 1 --via n2",
+		"request check propose " + leaderWrite + "index buffer notify deliver respond batch"},
+	{"forwarded put", 1, "put a 1 --via n1", "request check forward append " + followerWrite + "index buffer respond batch"},
+	{"forwarded put at the leader", 2, "put a 1 --via n1", "forwarded " + leaderWrite + "index buffer batch"},
+	{"replicated put", 3, "put a 1 --via n1", "append " + followerWrite + "index buffer batch"},
+	{"transaction", 2, "txn if create(a) = 0 then put a 1; put b 2 --via n2", "apply compare index buffer respond"},
+	{"read at the leader", 2, "get /services/web/1 --via n2", "request read-index confirm wait range miss fetch respond"},
+	{"read at a follower", 1, "get /services/web/1 --via n1", "request read-index ask-index wait range miss fetch respond"},
+	{"serializable read", 2, "put a 1 --via n2\nrun until applied(n2) == 7\nget a --via n2 --consistency s",
+		"request range hit respond"},
+	{"missing key", 1, "get a --via n1 --consistency s", "request range-empty respond"},
+	{"watch from the past", 1, "watch /config/mode --rev 2 --via n1", "request register catch-up deliver"},
+	{"compacted watch", 1, "compact 5\nrun 300ms\nwatch /config/mode --rev 2 --via n1", "register catch-up compacted"},
+	{"lease expiry", 2, "lease grant 2 --tag s\nrun 100ms\nput a 1 --lease s\nrun 1800ms",
+		"expire propose-revoke " + leaderWrite + "revoke index buffer"},
+	{"quota", 2, "flag quota-backend-bytes 100\nput a 1 --via n2", "request denied alarm error"},
+	{"permission", 2, "user add root:r\nuser add bob:b\nrole add root\nrun 300ms\nuser grant-role root root\nrun 300ms\n" +
+		"auth enable\nrun 300ms\nput a 1 --user bob:b --via n2", "commit reject error"},
+	{"compaction", 2, "compact 5 --via n2", "apply compact respond delete"},
+	{"defragmentation", 1, "defrag n1", "request lock copy swap respond"},
+	{"saved snapshot", 2, "flag snapshot-count 3\nput a 1", "count flush snap-file record"},
+	{"sent snapshot", 2, fallBehind, "behind attach transfer resume"},
+	{"installed snapshot", 1, fallBehind, "receive snap-db restore record replace rebuild ack"},
+	{"replay", 2, "put a 1 --via n2\nrun until applied(n2) == 7\ncrash n2\nrestart n2", "load rebuild replay rejoin"},
+	{"vote", 1, "crash n2", "write-vote fsync-vote"},
+}
+
+// TestRoutes plays each path event by event, and checks its steps and the picture on the way.
+func TestRoutes(t *testing.T) {
+	for _, c := range routeCases {
+		t.Run(c.name, func(t *testing.T) {
+			r, v, want := start(t, c.script), New(), strings.Fields(c.want)
+			var seen []string
+			r.SetDetail(event.LevelBytes)
+			for end := r.Now() + clock.Second; len(want) > 0 && r.Now() < end; forward(t, r) {
+				in := inputOf(r, c.member)
+				route := v.follow(in, in.Member())
+				for _, s := range route.steps {
+					if s.status < failed || slices.Contains(seen, route.title+s.name) {
+						continue
+					}
+					if seen = append(seen, route.title+s.name); len(want) > 0 && s.name == want[0] {
+						want = want[1:]
+						in.Lang = i18n.Lang(len(want) % 2)
+						readBack(t, v, in, 120, 35)
+					}
+				}
+			}
+			if len(want) > 0 {
+				t.Errorf("missed %v; saw %q", want, seen)
+			}
+		})
+	}
+}
+
+func forward(t *testing.T, r *viewtest.Run) {
+	t.Helper()
+	if err := r.Forward(1); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// TestBeats checks that the steps of one event become active one after the other while time runs.
+func TestBeats(t *testing.T) {
+	r := start(t, "put /services/a 1 --via n2\nrun until applied(n2) == 7")
+	v, in := New(), r.Input()
+	in.Paused = false
+	var order []string
+	for end := in.Now + 6*beatLength(in); in.Now < end; in.Now += beatLength(in) {
+		order = append(order, v.follow(in, in.Member()).current().name)
+	}
+	if want := []string{"commit", "apply", "index", "buffer", "notify", "respond"}; !slices.Equal(order, want) {
+		t.Errorf("got %v, want %v", order, want)
+	}
+}
+
+// TestStepTexts checks that every step has texts that fit: its name in the list, its sentence in one row of 120 cells.
+func TestStepTexts(t *testing.T) {
+	in := viewtest.Start(t, config.Config{Nodes: 1}, "").Input()
+	for key := range i18n.Texts("view.member.about.*") {
+		s := step{name: key, number: 100}
+		for _, in.Lang = range i18n.Langs() {
+			name, text := stepName(in, &s), explanation(in, &route{index: 100, revision: 100, peer: 1}, &s)
+			if w := frame.Width(name); w == 0 || w > 14 || text == "" || frame.Width(text) > 117 {
+				t.Errorf("%s: %q, %q", key, name, text)
+			}
+		}
+	}
+}

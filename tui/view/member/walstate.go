@@ -1,0 +1,115 @@
+package member
+
+import (
+	"slices"
+
+	"etcdscope/cluster/state"
+	"etcdscope/raft"
+	"etcdscope/raft/wal"
+	"etcdscope/tui/view"
+)
+
+// verifiedBytes is the size up to which the records of a running member are verified for every new state.
+const verifiedBytes = 4 << 10
+
+// record is a WAL record and what has become of it.
+type record struct {
+	*wal.RecordInfo
+	synced bool
+	state  wal.FrameState
+}
+
+// lost reports whether a power loss destroyed the record.
+func (r *record) lost() bool { return r.state == wal.Missing || r.state == wal.Torn }
+
+// recordSet is what a sequence of records amounts to.
+type recordSet struct {
+	entries   []*record // ascending; an entry replaces those at and after its index, as in a replay
+	hardState *record
+	snapshot  *record
+}
+
+func (s *recordSet) add(r *record) {
+	switch r.Type {
+	case wal.EntryType:
+		for len(s.entries) > 0 && s.entries[len(s.entries)-1].Index >= r.Index {
+			s.entries = s.entries[:len(s.entries)-1]
+		}
+		s.entries = append(s.entries, r)
+	case wal.StateType:
+		s.hardState = r
+	case wal.SnapshotType:
+		s.snapshot = r
+	}
+}
+
+func (s *recordSet) entry(i raft.Index) (*record, bool) {
+	for _, r := range s.entries {
+		if r.Index == i {
+			return r, true
+		}
+	}
+	return nil, false
+}
+
+// last returns the index of the last entry, or 0.
+func (s *recordSet) last() raft.Index {
+	if len(s.entries) == 0 {
+		return 0
+	}
+	return s.entries[len(s.entries)-1].Index
+}
+
+// walState sorts the newest WAL records of a member into the file and the page cache.
+type walState struct {
+	member  *state.MemberView
+	records []record  // in the order in which they were written
+	stored  recordSet // on stable storage
+	cached  recordSet // only in the page cache, or lost with it
+}
+
+// update sorts the records of m, unless it has done so before.
+func (w *walState) update(m *state.MemberView) {
+	if w.member == m {
+		return
+	}
+	*w = walState{member: m, records: slices.Grow(w.records[:0], len(m.Disk.Records))}
+	for i := range m.Disk.Records {
+		r := record{RecordInfo: &m.Disk.Records[i]}
+		for j := range m.Disk.Files {
+			f := &m.Disk.Files[j]
+			if f.Name != r.File {
+				continue
+			}
+			if !m.Up || r.Length <= verifiedBytes {
+				r.state = wal.Inspect(r.RecordInfo, f.Read(r.Offset, r.Length)).State
+			}
+			r.synced = r.Offset+r.Length <= f.Synced && !r.lost()
+			w.records = append(w.records, r)
+		}
+	}
+	for i := range w.records {
+		if r := &w.records[i]; r.synced {
+			w.stored.add(r)
+		} else {
+			w.cached.add(r)
+		}
+	}
+}
+
+// find returns the position in records of the selected record, or -1.
+func (w *walState) find(s *view.Selection) int {
+	return slices.IndexFunc(w.records, func(r record) bool { return r.File == s.File && r.Offset == s.Offset })
+}
+
+// entryIndex returns the index of the entry that r holds, or 0 if it holds something else.
+func (r *record) entryIndex() raft.Index {
+	if r.Type != wal.EntryType {
+		return 0
+	}
+	return r.Index
+}
+
+func (r *record) selection() view.Selection {
+	return view.Selection{Kind: view.WALRecord, File: r.File, Offset: r.Offset}
+}
