@@ -150,7 +150,7 @@ func TestFormatPage(t *testing.T) {
 }
 
 func TestFind(t *testing.T) {
-	for _, id := range []string{"election", "Election", "election.md", "race", "race.md"} {
+	for _, id := range []string{"election", "Election", "election.md"} {
 		if l, ok := Find(id); !ok || l.ID != "election" {
 			t.Errorf("Find(%q) = %v, %t", id, l, ok)
 		}

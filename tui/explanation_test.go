@@ -64,17 +64,17 @@ func TestWhyGoesBackAndReturns(t *testing.T) {
 		}
 	}
 	s.press("w")
-	shows("log too old")
+	shows("log is behind")
 	s.press("w")
-	shows("somebody killed")
+	shows("a command killed")
 	s.press("w")
-	shows("it began here")
+	shows("root cause")
 	s.press("esc")
 	if s.m.s.Pos() != pos || s.m.s.Now() != at || s.text() != before {
 		t.Fatalf("the way back leads elsewhere:\n%s", s.text())
 	}
 	s.press("1", "w")
-	shows("last heard: n2")
+	shows("last heartbeat: n2")
 }
 
 // TestAnswerMakesWay closes the answer when another key is pressed, and opens the events on request.

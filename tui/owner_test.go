@@ -147,7 +147,7 @@ func TestOpeningEnds(t *testing.T) {
 	v.types("load " + file)
 	v.sees(" %. esc stops it.")
 	v.Key("esc")
-	v.sees("stopped before it was open")
+	v.sees("interrupted while loading")
 	v.asks(func(m *Model) {
 		if m.s.Now() < 600_000_000 {
 			t.Errorf("the session is at %v", m.s.Now())

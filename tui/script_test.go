@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/locale"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/lessons/i18n"
@@ -79,7 +80,9 @@ func openScript(t *testing.T, d *datadriven.TestData) *user {
 	d.MaybeScanArgs(t, "w", &w)
 	d.MaybeScanArgs(t, "h", &h)
 	o := Options{Config: cfg, Buttons: d.HasArg("buttons"), Near: d.HasArg("buttons")}
-	d.MaybeScanArgs(t, "lang", &o.Lang)
+	if tag := ""; d.MaybeScanArgs(t, "lang", &tag) {
+		o.Lang, _ = locale.Parse(tag)
+	}
 	var id string
 	if d.MaybeScanArgs(t, "lesson", &id); id != "" {
 		o.Lesson = courseLesson(t, id)
@@ -256,7 +259,7 @@ func (s *user) says() string {
 	case *dialog.Words:
 		out += fmt.Sprintf(" | glossary %q of %d words", d.Typed, len(d.Shown()))
 	case *dialog.Meaning:
-		out += " | " + d.Concept.In(i18n.English).Word + " = " + d.Concept.In(i18n.English).Means
+		out += " | " + d.Concept.In(i18n.English).Word + " = " + d.Concept.In(i18n.English).Definition
 	case *dialog.Partition:
 		out += " | " + d.Command()
 	case *explanation:

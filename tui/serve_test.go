@@ -146,7 +146,7 @@ func TestPausedClusterHolds(t *testing.T) {
 		go func() { _, _, err := put(); done <- err }()
 		v.sees("Client 2 waits at n3: put seat, 1.0 s. Space lets time run.")
 		v.types("run 1m")
-		v.sees("time cannot jump ahead")
+		v.sees("cannot skip ahead")
 		if err := <-done; err != nil {
 			t.Errorf("a step answers it: %v", err)
 		}
@@ -156,7 +156,7 @@ func TestPausedClusterHolds(t *testing.T) {
 		v.sees("put seat. It may be done or not.")
 		v.Key("N")
 		go func() { _, _, err := put(); done <- err }()
-		v.sees("esc leads back to now")
+		v.sees("Press esc to return")
 		v.Key("esc")
 		if err := <-done; err != nil {
 			t.Error(err)
@@ -166,13 +166,13 @@ func TestPausedClusterHolds(t *testing.T) {
 
 func TestWhyDidItHang(t *testing.T) {
 	for lines, want := range map[string]string{
-		"crash n2":                            "n1 passed it on to n2, which led and is down.",
+		"crash n2":                            "n1 forwarded it to the leader n2, which is down.",
 		"pause n1":                            "n1 is paused.",
-		"pause n2":                            "n1 waits for its leader n2, which is paused.",
-		"isolate n1":                          "n1 passed it on to its leader n2, which it cannot reach.",
-		"isolate n1; run 5s":                  "n1 knows no leader, and reaches too few members",
+		"pause n2":                            "n1 is waiting for its leader n2, which is paused.",
+		"isolate n1":                          "n1 forwarded it to its leader n2, which is unreachable.",
+		"isolate n1; run 5s":                  "n1 has no leader, and reaches too few members",
 		"slow-disk n2 3s":                     "The disk of n2 is slow",
-		"drop n1->n2 99%":                     "n1 passed it on, and it reached no leader.",
+		"drop n1->n2 99%":                     "n1 forwarded it, but it reached no leader.",
 		"move-leader n1; run 1s; crash n2 n3": "The leader n1 reaches too few members.",
 	} {
 		whileServing(t, func(t *testing.T, v *served) {
@@ -225,7 +225,7 @@ func TestUndoAsksFirst(t *testing.T) {
 		}
 		revisions(2)
 		v.Key("u")
-		v.reads("This takes back: crash n3.")
+		v.reads("This undoes: crash n3.")
 		revisions(3)
 		v.Key("n")
 		v.Key("u")
@@ -245,7 +245,7 @@ func TestUndoAsksFirst(t *testing.T) {
 		revisions(1003)
 		for _, takes := range []string{"restart n3", "crash n3"} { // not the restore, and all that the key did
 			v.Key("u")
-			v.reads("This takes back: " + takes)
+			v.reads("This undoes: " + takes)
 			v.Key("y")
 		}
 		v.types("serve off")

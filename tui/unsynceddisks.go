@@ -28,6 +28,6 @@ func (m *Model) forgetting() []*state.MemberView {
 func (m *Model) tellLuck(before []*state.MemberView) {
 	if lucky := explain.Lucky(before, m.forgetting()); len(lucky) > 0 {
 		l := m.lang
-		m.say(i18n.Text("reply-more.lucky-disk").In(l, "members", i18n.Members(l, lucky)))
+		m.say(i18n.Text("result-more.lucky-disk").In(l, "members", i18n.Members(l, lucky)))
 	}
 }

@@ -106,14 +106,14 @@ func TestExec(t *testing.T) {
 		{"# a comment", ""},
 		{"nonsense", "nonsense"},
 		{"crash n9", "n9"},
-		{"crash leader", "nobody leads"},
+		{"crash leader", "there is no leader"},
 		{"help", ""}, // package tui prints the help
 		{"share", sharePrefix},
 		{"get x", "op 1: get x → n"},
 		{"goto @1", "event 1 at "},
 		{"goto @50", "event 50 has not happened"},
 		{"branch Q", `no branch "Q": want A`},
-		{"drop-branch A", "the current one"},
+		{"drop-branch A", "the current branch"},
 		{"seed 12", "seed 12"},
 	} {
 		line, want := x[0], x[1]

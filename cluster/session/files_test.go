@@ -226,7 +226,7 @@ func TestExportAfterAFailure(t *testing.T) {
 	if err := errors.Join(os.Mkdir("d", 0o700), os.Mkdir("d/n3", 0o700)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Exec("export all d"); err == nil || !strings.Contains(told(err), "n3 is there already") {
+	if _, err := s.Exec("export all d"); err == nil || !strings.Contains(told(err), "n3 already exists") {
 		t.Errorf("%v", err)
 	}
 	if left, err := os.ReadDir("d"); err != nil || len(left) != 1 {

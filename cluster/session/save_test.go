@@ -159,17 +159,17 @@ func TestShareCode(t *testing.T) {
 func TestBadCodes(t *testing.T) {
 	code := codeOf(t, forked(t))
 	for _, c := range []struct{ name, code, want string }{
-		{"empty", "", `want one that begins with "` + sharePrefix},
-		{"older", "es1-" + code[len(sharePrefix):], "made by another version"},
-		{"foreign", "hello", `want one that begins with "` + sharePrefix},
-		{"newer", "es999-" + code[len(sharePrefix):], "made by another version"},
-		{"cut off", code[:len(code)-9], "the end of the share code is missing"},
-		{"cut off in a group", code[:len(code)-(len(code)-len(sharePrefix))%4-3], "the end of the share code is missing"},
-		{"only the prefix", sharePrefix, "the end of the share code is missing"},
-		{"a link that is cut off", "https://example.org/#" + code[:len(code)-9], "the end of the share code is missing"},
-		{"two codes", code + "AAAA", "something was added"},
-		{"one character", code[:40] + swap(code[40]) + code[41:], "damaged on the way"},
-		{"a star", code[:40] + "*" + code[41:], "damaged on the way"},
+		{"empty", "", `want one that starts with "` + sharePrefix},
+		{"older", "es1-" + code[len(sharePrefix):], "is from another version"},
+		{"foreign", "hello", `want one that starts with "` + sharePrefix},
+		{"newer", "es999-" + code[len(sharePrefix):], "is from another version"},
+		{"cut off", code[:len(code)-9], "the share code is truncated"},
+		{"cut off in a group", code[:len(code)-(len(code)-len(sharePrefix))%4-3], "the share code is truncated"},
+		{"only the prefix", sharePrefix, "the share code is truncated"},
+		{"a link that is cut off", "https://example.org/#" + code[:len(code)-9], "the share code is truncated"},
+		{"two codes", code + "AAAA", "followed by extra text"},
+		{"one character", code[:40] + swap(code[40]) + code[41:], "the share code is corrupted"},
+		{"a star", code[:40] + "*" + code[41:], "the share code is corrupted"},
 	} {
 		s, err := Open(c.code, Options{Dir: t.TempDir()})
 		if err == nil {
@@ -213,22 +213,22 @@ func reseal(text string) string {
 func TestBadFiles(t *testing.T) {
 	good := saved(t, forked(t))
 	for _, c := range []struct{ old, new, want string }{
-		{`"version":2`, `"version":3`, "f:1: another version of etcdscope"},
-		{`{"format":"etcdscope session"`, `{"format":"hello"`, "f:1: this is no saved session"},
-		{`{"format"`, "etcdscope session 1\n{\"format\"", "f:1: another version of etcdscope"},
-		{`"engine":"` + EngineVersion, `"engine":"0`, "f:1: another version of etcdscope"},
+		{`"version":2`, `"version":3`, "f:1: saved by another version"},
+		{`{"format":"etcdscope session"`, `{"format":"hello"`, "f:1: not a saved session"},
+		{`{"format"`, "etcdscope session 1\n{\"format\"", "f:1: saved by another version"},
+		{`"engine":"` + EngineVersion, `"engine":"0`, "f:1: saved by another version"},
 		{`"config"`, `"colour":"red","config"`, `f:1: there is no field "colour"`},
 		{`"nodes":3`, `"nodes":77`, "f:1: config: a cluster cannot have 77 members: want 1 to 9"},
-		{`"nodes":3`, `"nodes":"3"`, "the file cannot be right: config.nodes: want a whole number that fits, not string"},
+		{`"nodes":3`, `"nodes":"3"`, "the file is inconsistent: config.nodes: want a whole number that fits, not string"},
 		{`"prevote"`, `"prevot"`, `f:1: config: there is no rule "prevot": did you mean "prevote"?`},
-		{`"fsync":7000`, `"fsync":9000000000000000000`, "f:1: the file cannot be right: config: want times"},
-		{`"fsync":7000`, `"fsync":-1`, `f:1: config: fsync: "-1" does not fit: want a number from 1 on`},
+		{`"fsync":7000`, `"fsync":9000000000000000000`, "f:1: the file is inconsistent: config: want times"},
+		{`"fsync":7000`, `"fsync":-1`, `f:1: config: fsync: invalid number "-1": want a number of at least 1`},
 		{`"nodes":3`, `"node":3`, `f:1: there is no field "node": did you mean "nodes"?`},
 		{"put x 1", "putt x 1", `f:3: there is no command "putt" at column 1: did you mean "put"?`},
 		{"put x 1", "run 5s", "is no command of the world"},
 		{"put x 1", "put x 2", "f:2: event"},
 		{`"text":"put x 1"`, `"text":"put x 1","colour":"red"`, `f:3: there is no field "colour"`},
-		{`"text":"put x 1"}}`, `"text":"put x 1"}} {}`, "f:3: the file cannot be right: something stands behind"},
+		{`"text":"put x 1"}}`, `"text":"put x 1"}} {}`, "f:3: the file is inconsistent: something stands behind"},
 		{`"timeUs":`, `"timeUs":9`, "f:3: "},
 		{`"from":"A"`, `"from":"Z"`, `there is no branch "Z"`},
 		{`"branch":"what-if"`, `"branch":"whatif"`, `there is no branch "whatif": did you mean "what-if"?`},
@@ -303,15 +303,15 @@ func TestLimits(t *testing.T) {
 	const root = `{"branch":{"name":"A","end":900}}` + "\n"
 	present := `{"present":{"branch":"A","event":0,"hash":"0"}}` + "\n"
 	for _, x := range [][2]string{
-		{`{"branch":{"name":"A","end":1001}}` + "\n" + present, "cannot be right: 1001 events to play: want at most 1000"},
-		{`{"branch":{"name":"A","end":18446744073709551615}}` + "\n" + present, "cannot be right: 1001 events to play"},
-		{root + `{"branch":{"name":"B","from":"A","end":900}}` + "\n" + present, "cannot be right: 1800 events"},
-		{root + many.String() + present, "f:13: the file cannot be right: more than 10 commands"},
-		{root + strings.Repeat(`{"note":"long"}`+"\n", maxText/16) + present, "f:1: f has more than"},
+		{`{"branch":{"name":"A","end":1001}}` + "\n" + present, "is inconsistent: 1001 events to play: want at most 1000"},
+		{`{"branch":{"name":"A","end":18446744073709551615}}` + "\n" + present, "is inconsistent: 1001 events to play"},
+		{root + `{"branch":{"name":"B","from":"A","end":900}}` + "\n" + present, "is inconsistent: 1800 events"},
+		{root + many.String() + present, "f:13: the file is inconsistent: more than 10 commands"},
+		{root + strings.Repeat(`{"note":"long"}`+"\n", maxText/16) + present, "f:1: f is larger than"},
 		{root, "want a line that says where the present is"},
-		{present, "f:2: the file cannot be right: want a branch first"},
-		{root + "{}\n", "f:3: the file cannot be right: want a branch, command"},
-		{root + present + root, "f:4: the file cannot be right: want nothing behind the present"},
+		{present, "f:2: the file is inconsistent: want a branch first"},
+		{root + "{}\n", "f:3: the file is inconsistent: want a branch, command"},
+		{root + present + root, "f:4: the file is inconsistent: want nothing behind the present"},
 	} {
 		text, want := reseal(head+x[0]+"{}"), x[1]
 		if _, err := parseSave("f", text, limits{commands: 10, events: 1000}); err == nil ||

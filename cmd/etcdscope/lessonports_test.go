@@ -170,7 +170,7 @@ func TestLessonWithRealClient(t *testing.T) {
 	l.types("put x 0", l.put("x", "7", 2))
 	l.sees(`Start this step`)
 	l.Key("u")
-	l.sees(`nothing to take back`)
+	l.sees(`nothing to undo`)
 	stays := l.told("put x 0")
 	l.must(l.get("7", 0)(stays))
 	before := stays.ActiveConnection().GetState()

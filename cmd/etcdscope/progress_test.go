@@ -28,7 +28,7 @@ func TestProgress(t *testing.T) {
 			}
 			p.tell(6, 20)
 			<-time.After(350 * time.Millisecond)
-			if !strings.Contains(said(), "Opening: step 7 of 20. Ctrl+C stops it.") {
+			if !strings.Contains(said(), "Loading: step 7 of 20. Press Ctrl+C to stop.") {
 				t.Errorf("after 0.3 s: %q", said())
 			}
 			<-time.After(time.Minute)

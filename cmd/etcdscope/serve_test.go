@@ -95,7 +95,7 @@ func TestServeInSentences(t *testing.T) {
 		t.Errorf("%q reaches the terminal", line)
 	}
 	s.types("undo")
-	s.says("Type the same line again")
+	s.says("Repeat the command")
 	s.types("undo")
 	s.says("restored at revision 1000")
 	s.types("save " + file)
@@ -110,7 +110,7 @@ func TestServeInSentences(t *testing.T) {
 
 	_, port, _ := net.SplitHostPort(s.address)
 	out, err := exec.Command("etcdscope", "serve", "--lang", "en", "--port", port).CombinedOutput()
-	if err == nil || !strings.Contains(string(out), "does another etcd run?") {
+	if err == nil || !strings.Contains(string(out), "is another etcd running?") {
 		t.Errorf("a second one on the same port: %v\n%s", err, out)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/locale"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
@@ -96,7 +97,9 @@ func scene(s *session.Session) *explain.Instant {
 
 func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *strings.Builder) {
 	lang := i18n.English
-	d.MaybeScanArgs(t, "lang", &lang)
+	if tag := ""; d.MaybeScanArgs(t, "lang", &tag) {
+		lang, _ = locale.Parse(tag)
+	}
 	present := s.Pos()
 	now := scene(s)
 	if d.HasArg("unbroken") {

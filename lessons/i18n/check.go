@@ -15,13 +15,13 @@ func Runs(l Lang, n int) string { return Text("count.runs").In(l, "n", Number(n)
 func ViolationCount(l Lang, n int) string { return Text("count.promises").In(l, "n", Number(n)) }
 
 // signs say what a fault has done in a run.
-var signs = Texts("sign.*")
+var signs = Texts("fault-effect.*")
 
 // FaultEffect says what a fault has done, by its code in package fuzz.
 func FaultEffect(l Lang, code string) string { return signs[code][l] }
 
 // excuses are faults that may break promises, and excuseReasons say why.
-var excuses, excuseReasons = Texts("excuse.*.fault"), Texts("excuse.*.why")
+var excuses, excuseReasons = Texts("exemption.*.fault"), Texts("exemption.*.why")
 
 // Exemption says which fault may break promises, by its code in package fuzz, and why.
 func Exemption(l Lang, code string) (fault, why string) {

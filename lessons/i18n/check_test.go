@@ -26,13 +26,13 @@ func TestEveryExcuseHasItsWords(t *testing.T) {
 
 // TestPromisesAreCounted agrees a verb with its number.
 func TestPromisesAreCounted(t *testing.T) {
-	for n, want := range map[int]string{1: "1 promise is", 2: "2 promises are"} {
+	for n, want := range map[int]string{1: "1 invariant", 2: "2 invariants"} {
 		if got := ViolationCount(English, n); got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
 	if got := Text("check.breaks").In(Chinese, "promises", ViolationCount(Chinese, 2), "runs", Runs(Chinese, 6)); got !=
-		"6 次运行，2 个承诺落空：" {
+		"6 次运行，违反了 2 个不变量：" {
 		t.Errorf("%q", got)
 	}
 }

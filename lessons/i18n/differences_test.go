@@ -29,8 +29,8 @@ func TestUnlikeEtcd(t *testing.T) {
 		if en == "" || zh == "" || strings.Contains(en, r.Name) && strings.Contains(r.Name, "-") {
 			t.Errorf("%s is not said in plain words: %q, %q", r.Name, en, zh)
 		}
-		if len(en) > badgeCells || len([]rune(zh))*2 > badgeCells {
-			t.Errorf("%s does not fit: %q (%d), %q", r.Name, en, len(en), zh)
+		if max(columns(en), columns(zh)) > badgeCells {
+			t.Errorf("%s does not fit in %d columns: %q, %q", r.Name, badgeCells, en, zh)
 		}
 		i18ntest.CheckSpacing(t, zh)
 	}
@@ -50,16 +50,16 @@ func TestUnlikeMany(t *testing.T) {
 		en, zh string
 	}{
 		{
-			paper, 1, `Rules of etcd are off: "a cut-off leader steps down" and 4 more.`,
-			"关掉了 etcd 的规则：联系不上大家的领导者会卸任；还有 4 条。",
+			paper, 1, `Rules of etcd are off: "a leader without a quorum steps down" and 4 more.`,
+			"关掉了 etcd 的规则：失去 quorum 的 Leader 退位；还有 4 条。",
 		},
 		{
 			explain.Deviation{Off: []string{"fsync", "prevote"}, ShortTimeout: true},
 			2,
-			`Rules of etcd are off: "members wait for their disks", "a member first asks whether it can win".`,
-			"关掉了 etcd 的规则：成员会等磁盘存好；参选之前先问能不能赢。",
+			`Rules of etcd are off: "members wait for fsync", "elections start with PreVote".`,
+			"关掉了 etcd 的规则：节点等待 fsync 完成；选举前先做 PreVote。",
 		},
-		{explain.Deviation{ShortTimeout: true}, 1, Text("unlike-run.timers")[English], Text("unlike-run.timers")[Chinese]},
+		{explain.Deviation{ShortTimeout: true}, 1, Text("deviation-more.timers")[English], Text("deviation-more.timers")[Chinese]},
 		{explain.Deviation{}, 1, "", ""},
 	} {
 		if en, zh := Deviation(English, c.u, c.most), Deviation(Chinese, c.u, c.most); en != c.en || zh != c.zh {

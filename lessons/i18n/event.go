@@ -119,30 +119,30 @@ func shade(e *event.Event) string {
 	n := e.Numbers()
 	switch e.Kind {
 	case event.Lost:
-		return pick(e.Err != "", "refused")
+		return when(e.Err != "", "refused")
 	case event.WALWrite, event.FsyncDone:
 		return written(n)
 	case event.Apply:
 		return applied(e)
 	case event.ClientResponse:
-		return pick(e.Err != "" || e.Note.Code == event.WatchCreated, "no")
+		return when(e.Err != "" || e.Note.Code == event.WatchCreated, "no")
 	case event.InitialCheck:
-		return pick(e.Err != "", "no")
+		return when(e.Err != "", "no")
 	case event.WatchEvent:
-		return pick(n.N == 0 && e.Err != "", "ends") + pick(n.N == 0 && e.Err == "", "nothing")
+		return when(n.N == 0 && e.Err != "", "ends") + when(n.N == 0 && e.Err == "", "nothing")
 	case event.LeaseCheck:
-		return pick(n.N == 0, "checkpoint")
+		return when(n.N == 0, "checkpoint")
 	case event.LeaseExpire:
-		return pick(len(e.Leases) == 0, "nothing")
+		return when(len(e.Leases) == 0, "nothing")
 	case event.PeerRequest, event.PeerResponse:
-		return pick(e.Op == 0, "hash")
+		return when(e.Op == 0, "hash")
 	case event.RestoreStep:
 		return strconv.Itoa(n.N)
 	}
 	return ""
 }
 
-func pick(is bool, word string) string {
+func when(is bool, word string) string {
 	if is {
 		return word
 	}
@@ -154,7 +154,7 @@ func written(n event.Numbers) string {
 	if n.Snapshot > 0 {
 		return "snapshot"
 	}
-	return pick(n.Index == 0, "state")
+	return when(n.Index == 0, "state")
 }
 
 // applied distinguishes what an entry did.
@@ -167,7 +167,7 @@ func applied(e *event.Event) string {
 	case a.N > 1:
 		return "changes"
 	default:
-		return pick(a.N == 1, "change")
+		return when(a.N == 1, "change")
 	}
 }
 
@@ -179,7 +179,7 @@ func happened(l Lang, e *event.Event, words string) string {
 	}
 	if e.Command() != nil {
 		if command = e.CommandLine(); len(command) > longCommand { // a value may be as long as a page
-			command = short(command, longCommand)
+			command = truncate(command, longCommand)
 		}
 	}
 	n := e.Numbers()

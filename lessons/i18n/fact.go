@@ -9,7 +9,7 @@ import (
 
 // deeds say what a member did, behind its name. They are found by the name of the fact with its rule, then with what
 // distinguishes it (variant), then alone.
-var deeds = Texts("did.*")
+var deeds = Texts("raft-trace.*")
 
 // TraceEvent says what the member self did, behind its name: "votes for n3 in term 4".
 func TraceEvent(l Lang, self raft.ID, f *raft.TraceEvent) string {

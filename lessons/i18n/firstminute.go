@@ -36,7 +36,6 @@ const (
 
 // minute are the headlines and sentences of the steps, and minuteKeys say what the offered key does.
 var (
-	minute     = lines("minute.*", steps)
 	minuteKeys = Each("minute.*.key", steps)
 )
 
@@ -45,8 +44,8 @@ type Cast struct{ Who, Other, Bet raft.ID }
 
 // Minute says a step of the first minute, and what its key does.
 func Minute(l Lang, s Step, c Cast) (w Narration, key string) {
-	say := &minute[s][l]
+	say := template(l, "minute."+s.String())
 	fill := strings.NewReplacer("{who}", Member(c.Who), "{other}", Member(c.Other), "{bet}", Member(c.Bet))
-	w = Narration{Name: fill.Replace(say.name), Headline: say.head, Text: fill.Replace(say.text)}
+	w = Narration{Name: fill.Replace(say.Name), Headline: say.Headline, Text: fill.Replace(say.Text)}
 	return w, fill.Replace(minuteKeys[s][l])
 }

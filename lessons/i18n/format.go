@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"etcdscope/cluster/locale"
-	"etcdscope/raft"
 )
 
 // FormatAll substitutes args, which are alternating names and values, into every translation of s. A value that is a
@@ -43,27 +42,6 @@ func ASCII(text string) string {
 
 // Number writes a number as an argument.
 func Number[N ~int | ~int64 | ~uint32 | ~uint64](n N) string { return strconv.FormatInt(int64(n), 10) }
-
-// Members writes some members: n1, n2.
-func Members(l Lang, ids []raft.ID) string {
-	var b []byte
-	for i, id := range ids {
-		if i > 0 {
-			b = append(b, Text("word.list-comma")[l]...)
-		}
-		b = strconv.AppendUint(append(b, 'n'), uint64(id), 10)
-	}
-	return string(b)
-}
-
-// MemberNames are some members as commands name them.
-func MemberNames(ids []raft.ID) []string {
-	names := make([]string, len(ids))
-	for i, id := range ids {
-		names[i] = Member(id)
-	}
-	return names
-}
 
 // List puts texts into a row: x=1, x=2.
 func List(l Lang, texts []string) string { return strings.Join(texts, Text("word.list-comma")[l]) }

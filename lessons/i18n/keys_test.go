@@ -63,6 +63,9 @@ var (
 
 // mayUseKeys reports whether a file is source code, an HTML template, or a test that generates documentation.
 func mayUseKeys(path string) bool {
+	if strings.HasSuffix(filepath.Dir(path), "viewtest") { // test data with wide characters
+		return false
+	}
 	if strings.HasSuffix(path, "_test.go") {
 		return strings.HasSuffix(path, "pages_test.go")
 	}

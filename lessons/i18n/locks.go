@@ -8,10 +8,10 @@ import (
 )
 
 // turns say what becomes of a lock.
-var turns = Each("turn.*", event.NumTransitionKinds)
+var turns = Each("lock-transition.*", event.NumTransitionKinds)
 
 // electionTurns say it of an election, where that is something else.
-var electionTurns = Each("turn.*.election", event.NumTransitionKinds)
+var electionTurns = Each("lock-transition.*.election", event.NumTransitionKinds)
 
 // LockTransition says what an event means for a lock or an election, in the middle of a sentence.
 func LockTransition(l Lang, t *event.LockTransition) string { return turn(l, t, Client(l, t.Client)) }
@@ -36,7 +36,7 @@ func turn(l Lang, t *event.LockTransition, client string) string {
 }
 
 // claims say what a client does with a lock or an election that it asked for; its name stands before them.
-var claims = Texts("claim.*")
+var claims = Texts("contender.*")
 
 // ContenderState is what a client does with a lock or an election, such as "waits".
 func ContenderState(l Lang, state string) string { return claims[state][l] }

@@ -9,7 +9,7 @@ import (
 )
 
 // letters are what messages between members are called, and brings is what they bring.
-var letters, brings = Texts("message.*"), Texts("brings.*")
+var letters, brings = Texts("message.*"), Texts("message-detail.*")
 
 // Message names a message by its sender and what it brings: "n2's entry 7 (term 3)".
 func Message(l Lang, m *transport.Message) string {

@@ -3,24 +3,59 @@ package i18n
 import (
 	"strconv"
 	"strings"
+
+	"etcdscope/raft"
 )
 
-// Names are what the clients of a lesson are called, c1 first. With names, sentences speak of them as persons.
+// Member returns the name of a member, such as "n1".
+func Member(id raft.ID) string {
+	const names = "n0n1n2n3n4n5n6n7n8n9" // avoids an allocation on a hot path
+	if id < 10 {
+		return names[2*id : 2*id+2]
+	}
+	return "n" + Number(id)
+}
+
+// MemberNames returns the names of the given members.
+func MemberNames(ids []raft.ID) []string {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = Member(id)
+	}
+	return names
+}
+
+// Members returns a list of members, such as "n1, n2, n3".
+func Members(l Lang, ids []raft.ID) string { return List(l, MemberNames(ids)) }
+
+// MembersAloud returns a list of members for use in a sentence, such as "n1, n2 and n3".
+func MembersAloud(l Lang, ids []raft.ID) string {
+	last := len(ids) - 1
+	if last < 1 {
+		return Members(l, ids)
+	}
+	return Members(l, ids[:last]) + Text("word.list-and")[l] + Member(ids[last])
+}
+
+// Client returns the default name of a client, such as "client 1".
+func Client(l Lang, id int) string { return Say(l, ClientLabel) + " " + strconv.Itoa(id) }
+
+// Names holds the names that a lesson gives to its clients, starting with client 1. The nil value names no client.
 type Names []string
 
-// Client is a client's name, or "client 3" for one that has none.
+// Client returns the name of a client, or its default name if it has none.
 func (n Names) Client(l Lang, id int) string {
 	switch {
 	case id < 1 || id > len(n):
 		return Client(l, id)
 	case l == Chinese:
-		return strings.ToLower(n[id-1]) // as the keys and values beside it
+		return strings.ToLower(n[id-1]) // matches the keys and values around it
 	}
 	return n[id-1]
 }
 
-// short is how a client is called over a picture: c3, or its name.
-func (n Names) short(id int) string {
+// abbreviation returns the short name of a client: "c3", or its name in lower case.
+func (n Names) abbreviation(id int) string {
 	if id < 1 || id > len(n) {
 		return "c" + strconv.Itoa(id)
 	}

@@ -43,9 +43,9 @@ func rulesPage() string {
 		title, explain string
 		safety         bool
 	}{
-		{"Safety", "Without one of them the cluster breaks a promise: a write is lost, members differ, a client hears\n" +
-			"what is not so.", true},
-		{"Progress", "Without one of them the cluster is slower, or waits where it need not, but is never wrong.", false},
+		{"Safety", "Without any one of these, the cluster can violate an invariant: it loses a write, its members\n" +
+			"diverge, or a client gets a wrong response.", true},
+		{"Progress", "Without any one of these, the cluster is slower or less available, but still correct.", false},
 	} {
 		head := i18n.Text("page.rules")[i18n.English]
 		fmt.Fprintf(&b, "\n## %s\n\n%s\n\n%s\n|---|---|---|---|\n", part.title, part.explain, head)
@@ -56,7 +56,7 @@ func rulesPage() string {
 			}
 		}
 	}
-	b.WriteString(promiseIntro + i18n.Text("page.promises")[i18n.English] + "\n|---|---|---|---|\n")
+	b.WriteString(invariantIntro + i18n.Text("page.invariants")[i18n.English] + "\n|---|---|---|---|\n")
 	for _, p := range invariant.Names() {
 		fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n",
 			p.Name, i18n.Invariant(i18n.English, p.Name), i18n.Invariant(i18n.Chinese, p.Name), p.Source)
@@ -66,24 +66,25 @@ func rulesPage() string {
 
 const ruleIntro = `# Rules
 
-This page is generated from config.Rules; go test ./lessons/i18n -rewrite renews it.
+This page is generated from config.Rules. To update it, run: go test ./lessons/i18n -rewrite
 
-Each rule can be switched off, and on again, at any moment (rule NAME off), or for a whole run (--rule NAME=off). It is
-read at the one place of the running code where it acts, so what is shown without it is what that code then does. The
-promises below are watched all the time, and a broken one is shown; the program never crashes over it.
+Each rule can be switched off and on again at any time (rule NAME off), or for a whole run (--rule NAME=off). A rule is
+a switch at the one place in the code where it applies, so what you see without it is what that code really does. The
+invariants below are checked continuously. A violation is reported, and never crashes the program.
 `
 
-const promiseIntro = `
-## Promises
+const invariantIntro = `
+## Invariants
 
-They hold whatever breaks, as long as every rule is on and no disk lies. Each is watched after every event.
+These hold under any faults, provided that every rule is on and no disk silently loses or corrupts data. They are checked
+after every event.
 
 `
 
 // groupTitles are the headings of the reference page.
 var groupTitles = map[string]string{
 	"time": "Time", "nodes": "Members", "network": "Network", "timers": "Election timers",
-	"clients": "Clients", "admin": "Administration", "session": "Session", "audience": "For those who watch",
+	"clients": "Clients", "admin": "Administration", "session": "Session", "audience": "Presentation",
 }
 
 // commandsPage renders docs/commands.md: every command by group with usage, help, flags and an example.
@@ -98,8 +99,8 @@ func commandsPage() string {
 			}
 		}
 	}
-	b.WriteString("\n## Kinds of messages\n\n")
-	b.WriteString("| here | etcd |\n|---|---|\n")
+	b.WriteString("\n## Message types\n\n")
+	b.WriteString("| etcdscope | etcd |\n|---|---|\n")
 	for _, k := range predicate.MessageKinds {
 		fmt.Fprintf(&b, "| `%s` | `%s` |\n", k.Name, k.Etcd)
 	}
@@ -111,10 +112,10 @@ func writeSpec(b *strings.Builder, s *command.Spec) {
 	fmt.Fprintf(b, "\n### %s\n\n    %s\n\n%s\n%s\n", s.Name, strings.ReplaceAll(s.Usage, " | ", "\n    "),
 		help[i18n.English], help[i18n.Chinese])
 	if len(s.Aliases) > 0 {
-		fmt.Fprintf(b, "\nAlso written %s.\n", predicate.CodeList(s.Aliases))
+		fmt.Fprintf(b, "\nAliases: %s.\n", predicate.CodeList(s.Aliases))
 	}
 	if len(s.Flags) > 0 {
-		b.WriteString("\n| flag | meaning |\n|---|---|\n")
+		b.WriteString("\n| Flag | Description |\n|---|---|\n")
 	}
 	for _, f := range s.Flags {
 		fmt.Fprintf(b, "| `%s` | %s |\n", strings.ReplaceAll(strings.TrimSpace("--"+f.Name+" "+f.Value), "|",
@@ -125,21 +126,20 @@ func writeSpec(b *strings.Builder, s *command.Spec) {
 
 const commandIntro = `# Commands
 
-This page is generated from the registry of cluster/command; go test ./lessons/i18n -rewrite renews it.
+This page is generated from the registry in cluster/command. To update it, run: go test ./lessons/i18n -rewrite
 
-The prompt, the keys, lessons, scripts, tests and recordings speak this language, one command a line.
-A line that begins with # is a comment, and so is what follows a # with a blank behind it (not in the
-predicate of run until).
+The prompt, key bindings, lessons, scripts, tests and saved sessions all use this language, one command per line.
+A line that starts with # is a comment, and so is the rest of a line after "# " (except in the predicate of run until).
 
-* A member is n1 to n9, or leader: the member that leads the highest term at this moment. Where several
-  members may stand, part them with blanks or commas; all is every member.
-* A link is "A B" for both directions or "A->B" for one. any stands for every member on its side of an arrow.
-* A message in flight is # and its number.
-* A duration is ticks (40, 40ticks) or time (250us, 200ms, 1.5s, 2min). A bare number is ticks.
-* Keys and values are words. Quotes keep blanks ("a b", 'a b'); outside '...' a backslash escapes: \n, \t, \r,
-  \xNN, \\ and \ before any other sign. A word in quotes is never an option; -- ends the options.
-* via n1, by c1, tag w and max 60 may be written without dashes, behind the key and the value.
-* A line for etcdctl works as it is, and its answer looks as etcdctl 3.7 prints it: etcdctl get x -w json.
+* A member is n1 to n9, or leader: the member that currently leads the highest term. Separate several members with
+  spaces or commas; all means every member.
+* A link is "A B" for both directions or "A->B" for one. On either side of an arrow, any means every member.
+* A message in flight is # followed by its number.
+* A duration is in ticks (40, 40ticks) or in time (250us, 200ms, 1.5s, 2min). A bare number means ticks.
+* Keys and values are single tokens. Quotes preserve spaces ("a b", 'a b'). Outside '...', a backslash starts an escape:
+  \n, \t, \r, \xNN, \\, or \ before any other character. A quoted token is never an option, and -- ends the options.
+* After the key and the value, via n1, by c1, tag w and max 60 can be written without dashes.
+* An etcdctl command line works unchanged, and its output matches etcdctl 3.7: etcdctl get x -w json.
 `
 
 // groups lists the groups of commands in the order of the reference page.

@@ -12,42 +12,38 @@ import (
 // of a moment serve where the book has no plainer ones.
 
 var (
-	plainly       = lines("plainly.*", explain.Kind(explain.NumKinds))
 	plainlyBroken = Each("plainly.*.broken", invariant.Breaches)
 	plainlyButton = Each("plainly.*.button", explain.Kind(explain.NumKinds))
-	plainlyUnset  = lineOf("plainly.not-found")
-	plainlyParted = lineOf("plainly.parted")
-	plainlyNobody = lineOf("plainly.nobody-runs")
 )
 
 // plainLine are the plainer words of a moment. They do not tell the unusual cases, which so keep the usual ones.
-func plainLine(l Lang, m *explain.Situation) line {
+func plainLine(l Lang, m *explain.Situation) Narration {
 	switch {
 	case m.Joint || m.NoFsync || m.Uncertain || m.Disconnected || m.Value.If || m.Voters < 2, m.Kind == explain.TwoLeaders && m.Term != 0,
 		m.Kind == explain.LogTruncated && m.N > 1:
-		return line{}
+		return Narration{}
 	case m.Kind == explain.FreshRead && m.Value.None:
-		return plainlyUnset[l]
+		return template(l, "plainly.not-found")
 	case m.Partitioned:
-		return plainlyParted[l]
+		return template(l, "plainly.parted")
 	case m.Kind == explain.NoQuorum && m.N == 0:
-		return plainlyNobody[l]
+		return template(l, "plainly.nobody-runs")
 	}
-	return plainly[m.Kind][l]
+	return template(l, "plainly."+m.Kind.String())
 }
 
 // PlainHead makes a headline say what happened, and not what that is called.
 func (n Names) PlainHead(l Lang, m *explain.Situation, w *Narration) {
 	if m.Kind == explain.InvariantViolated {
 		w.Headline = cmp.Or(plainlyBroken[m.Violation.Breach][l], w.Headline)
-	} else if plain := plainLine(l, m); plain.head != "" {
-		w.Name, w.Headline = locale.Format(plain.name, n.arguments(l, m)...), plain.head
+	} else if plain := plainLine(l, m); plain.Headline != "" {
+		w.Name, w.Headline = locale.Format(plain.Name, n.arguments(l, m)...), plain.Headline
 	}
 }
 
 // Plainly is the plainer sentence of a moment, or "".
 func (n Names) Plainly(l Lang, m *explain.Situation) string {
-	return locale.Format(plainLine(l, m).text, n.arguments(l, m)...)
+	return locale.Format(plainLine(l, m).Text, n.arguments(l, m)...)
 }
 
 // ExplainPlainly is Explain with the plainer words.
@@ -66,7 +62,7 @@ func (n Names) ExplainPlainly(l Lang, a *explain.Explanation) (Narration, []Evid
 		proofs = nil
 	}
 	if a.Reason == explain.DefaultReason || a.Reason == explain.LockHeld {
-		w.Because = cmp.Or(locale.Format(plainLine(l, m).because, n.arguments(l, m)...), w.Because)
+		w.Because = cmp.Or(locale.Format(plainLine(l, m).Because, n.arguments(l, m)...), w.Because)
 	}
 	return w, proofs
 }

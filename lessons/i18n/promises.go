@@ -10,12 +10,12 @@ import (
 )
 
 // breaches say what happened when a promise was broken. {other} is the number that the one before does not fit.
-var breaches = Each("broken.*", invariant.Breaches)
+var breaches = Each("violation.*", invariant.Breaches)
 
 // Violation says how a promise was broken.
-func Violation(l Lang, v *invariant.Violation) string { return Names(nil).broken(l, v) }
+func Violation(l Lang, v *invariant.Violation) string { return Names(nil).violation(l, v) }
 
-func (n Names) broken(l Lang, v *invariant.Violation) string {
+func (n Names) violation(l Lang, v *invariant.Violation) string {
 	number := func(n uint64) string { return strconv.FormatUint(n, 10) }
 	fact := ""
 	if v.Breach == invariant.Impossible {
@@ -32,7 +32,7 @@ func (n Names) broken(l Lang, v *invariant.Violation) string {
 
 // ViolationWithInvariant says how a promise was broken, and behind it which one.
 func ViolationWithInvariant(l Lang, v *invariant.Violation) string {
-	return Violation(l, v) + Text("broken-promise.which")[l] + Invariant(l, v.Name)
+	return Violation(l, v) + Text("violation-more.which")[l] + Invariant(l, v.Name)
 }
 
 // whyDown says why a member is down that no error has stopped, and what it waits for.
@@ -51,7 +51,7 @@ func Down(l Lang, why string) string {
 }
 
 // promises say what holds whatever breaks, by the name of the invariant that watches it.
-var promises = Texts("promise.*")
+var promises = Texts("invariant.*")
 
 // Invariant says what an invariant watches over, by its name.
 func Invariant(l Lang, name string) string { return promises[name][l] }

@@ -11,7 +11,7 @@ import (
 )
 
 // refusals say why a command makes no sense, and what to write instead. Like all errors they begin small.
-var refusals = Texts("refusal.*")
+var refusals = Texts("error.*")
 
 // Error is the text of an error for the user who gave the command. Other errors stay as they are, and so does text
 // around a refusal, such as the line of a script.
@@ -74,11 +74,11 @@ func placed(l Lang, words string, r *errdefs.CommandError) string {
 	case r.Column == 0:
 		return words
 	case r.Line > 1:
-		at = Text("refusal-more.line-column").With(l, "line", r.Line, "column", r.Column)
+		at = Text("error-more.line-column").With(l, "line", r.Line, "column", r.Column)
 	default:
-		at = Text("refusal-more.column").With(l, "column", r.Column)
+		at = Text("error-more.column").With(l, "column", r.Column)
 	}
-	colon := Text("refusal-more.colon")[l]
+	colon := Text("error-more.colon")[l]
 	fact, advice, more := strings.Cut(words, colon)
 	if !more {
 		return words + at
@@ -115,12 +115,12 @@ func either(l Lang, words []string) string {
 
 // instead says what to write. A user who compares with a text may only have forgotten its quotes.
 func instead(l Lang, r *errdefs.CommandError) string {
-	write, quoted := meant(l, r), Text("refusal-more.quotes")
+	write, quoted := meant(l, r), Text("error-more.quotes")
 	if r.Noun != errdefs.Name {
 		return write
 	}
 	if r.Suggestion != "" { // that was a question
-		quoted = Text("refusal-more.quotes-behind-question")
+		quoted = Text("error-more.quotes-behind-question")
 	}
 	return write + locale.Format(quoted[l], "text", r.Text)
 }
@@ -129,19 +129,19 @@ func instead(l Lang, r *errdefs.CommandError) string {
 func meant(l Lang, r *errdefs.CommandError) string {
 	switch {
 	case r.Suggestion != "":
-		return locale.Format(Text("refusal-more.did-you-mean")[l], "near", r.Suggestion)
+		return locale.Format(Text("error-more.did-you-mean")[l], "near", r.Suggestion)
 	case len(r.Known) > 0:
-		return locale.Format(Text("refusal-more.want")[l], "known", either(l, r.Known))
+		return locale.Format(Text("error-more.want")[l], "known", either(l, r.Known))
 	}
-	return locale.Format(Text("refusal-more.page")[l], "page", r.Hint)
+	return locale.Format(Text("error-more.page")[l], "page", r.Hint)
 }
 
 // numbers say which ones would do.
 func numbers(l Lang, r *errdefs.CommandError) string {
 	if r.Of > math.MaxInt32 {
-		return Text("refusal-more.from").With(l, "from", r.N)
+		return Text("error-more.from").With(l, "from", r.N)
 	}
-	return Text("refusal-more.from-to").With(l, "from", r.N, "to", r.Of)
+	return Text("error-more.from-to").With(l, "from", r.N, "to", r.Of)
 }
 
 // flags say which values a flag takes.
@@ -152,5 +152,5 @@ func so(l Lang, write string) string {
 	if write == "" {
 		return ""
 	}
-	return Text("refusal-more.write")[l] + write
+	return Text("error-more.write")[l] + write
 }

@@ -91,8 +91,8 @@ func TestRefusalKeepsWhatIsAround(t *testing.T) {
 	}{
 		{fmt.Errorf("a.txt:3: %w", down), "a.txt:3: n2 没有暂停"},
 		{fmt.Errorf("a.txt:3: no such command"), "a.txt:3: no such command"},
-		{&errdefs.CommandError{Reason: errdefs.BadNumber, Text: "9", Of: 7, Column: 5}, "不能是 9（第 5 列）：应为 0 到 7 的整数"},
-		{&errdefs.CommandError{Reason: errdefs.Missing, Hint: "x", Line: 2, Column: 3}, "没写完（第 2 行第 3 列）：请写 x"},
+		{&errdefs.CommandError{Reason: errdefs.BadNumber, Text: "9", Of: 7, Column: 5}, "数字 9 无效（第 5 列）：应为 0 到 7 的整数"},
+		{&errdefs.CommandError{Reason: errdefs.Missing, Hint: "x", Line: 2, Column: 3}, "缺少参数（第 2 行第 3 列）：请用 x"},
 		{errdefs.NoSuch(errdefs.Rule, "a b", []string{"x", "y"}), `没有规则 "a b"：应为 x 或 y`},
 		{errors.Join(down, &errdefs.CommandError{Reason: errdefs.MemberNotPaused, Member: 3}), "n2 没有暂停\nn3 没有暂停"},
 	} {

@@ -11,16 +11,16 @@ import (
 
 // replies say what a command brings, and places where the session is then.
 var (
-	replies = Each("reply.*", reply.NumCodes)
+	replies = Each("result.*", reply.NumCodes)
 	places  = map[reply.Code]String{}
 )
 
 func init() {
 	for _, c := range []reply.Code{reply.Interrupted, reply.ConditionNotMet, reply.Marked} {
-		places[c] = Text("reply-more.at-event")
+		places[c] = Text("result-more.at-event")
 	}
 	for _, c := range []reply.Code{reply.Undone, reply.UndoneAll, reply.Loaded} {
-		places[c] = Text("reply-more.on-branch")
+		places[c] = Text("result-more.on-branch")
 	}
 }
 
@@ -39,7 +39,7 @@ func ResultSummary(l Lang, a *reply.Result) string {
 
 func inReply(l Lang, a *reply.Result, words string) string {
 	if a.Request.RemovesOneOfTwo {
-		words += Text("reply-more.risk-of-two")[l]
+		words += Text("result-more.risk-of-two")[l]
 	}
 	s := &a.Snapshot
 	return locale.Format(words,
@@ -54,9 +54,9 @@ func inReply(l Lang, a *reply.Result, words string) string {
 
 // Request names a request with the words of its command, with which also its answer begins.
 func Request(l Lang, r *reply.Request) string {
-	words := Text("reply-more.asked-once")
+	words := Text("result-more.asked-once")
 	if r.Last != r.First {
-		words = Text("reply-more.asked-often")
+		words = Text("result-more.asked-often")
 	}
 	what := r.Command
 	if r.Key != "" {
@@ -69,9 +69,9 @@ func Request(l Lang, r *reply.Request) string {
 func branches(l Lang, all []reply.Branch) string {
 	lines := make([]string, len(all))
 	for i, b := range all {
-		words := Text("reply-more.branch")[l]
+		words := Text("result-more.branch")[l]
 		if b.Parent != "" {
-			words += Text("reply-more.branch-from")[l]
+			words += Text("result-more.branch-from")[l]
 		}
 		star := " "
 		if b.Current {

@@ -45,7 +45,7 @@ func TestReply(t *testing.T) {
 			with(reply.Sent, func(a *reply.Result) {
 				a.Request = reply.Request{First: 1, Last: 2, Command: "alarm list", Via: []raft.ID{1, 2}}
 			}),
-			"op 1 to 2: alarm list → n1 n2", "请求 1 到 2：alarm list → n1 n2",
+			"ops 1 to 2: alarm list → n1 n2", "请求 1 到 2：alarm list → n1 n2",
 		},
 		{with(reply.Moved, func(*reply.Result) {}), "event 206 at 400.0ms", "事件 206，时刻 400.0ms"},
 		{
@@ -65,7 +65,7 @@ func TestReply(t *testing.T) {
 		}
 	}
 	stopped := with(reply.Interrupted, func(a *reply.Result) { a.N = 500 })
-	if got := ResultSummary(Chinese, stopped); !strings.HasSuffix(got, "再输入同一行就继续") {
+	if got := ResultSummary(Chinese, stopped); !strings.HasSuffix(got, "再次执行同一命令可继续") {
 		t.Errorf("without the place it is %q", got)
 	}
 }

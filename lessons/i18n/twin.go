@@ -13,7 +13,7 @@ import (
 // Two runs stand side by side: left the one that was there, right the one with a difference.
 
 // partings say what happened on one side only. {This} and {this} are that side, {other} is the other one.
-var partings = Each("parting.*", explain.Kind(explain.NumKinds))
+var partings = Each("divergence.*", explain.Kind(explain.NumKinds))
 
 // sides are the sides of the screen, in the middle of a sentence and at its beginning.
 var (
@@ -35,10 +35,10 @@ func Divergence(l Lang, c *explain.Comparison) string {
 	case p.Kind == explain.Nothing && c.Lost.Kind != explain.Nothing:
 		return ""
 	case p.Kind == explain.Nothing:
-		return Text("parting.none")[l]
+		return Text("divergence.none")[l]
 	}
 	ms := strconv.FormatInt(int64(p.At/clock.Millisecond), 10)
-	return locale.Format(Text("parting.first")[l], "ms", ms) + parted(l, p)
+	return locale.Format(Text("divergence.first")[l], "ms", ms) + parted(l, p)
 }
 
 func parted(l Lang, p *explain.Divergence) string {
@@ -47,19 +47,19 @@ func parted(l Lang, p *explain.Divergence) string {
 		if p.Right {
 			left, right = right, left
 		}
-		return locale.Format(Text("parting.both-lead")[l], "left", Member(left), "right", Member(right))
+		return locale.Format(Text("divergence.both-lead")[l], "left", Member(left), "right", Member(right))
 	}
 	return aside(l, partings[p.Kind][l], p.Right, "who", Member(p.Who), "value", Value(l, p.Value))
 }
 
 // LostOnSide says that one side lost a write that the other still has.
 func LostOnSide(l Lang, m *explain.Situation, right bool) string {
-	return aside(l, Text("parting.lost")[l], right, "value", Value(l, m.Value))
+	return aside(l, Text("divergence.lost")[l], right, "value", Value(l, m.Value))
 }
 
 // RejectedOnSide comes before the reason for which one side refused a command.
 func RejectedOnSide(l Lang, command string, right bool) string {
-	return aside(l, Text("parting.refused")[l], right, "command", command)
+	return aside(l, Text("divergence.refused")[l], right, "command", command)
 }
 
 // ShownSide says which side's members the panes show, and where the key v leads: to the other side's, or after both to the

@@ -55,10 +55,10 @@ func TestSidesAreNamedApart(t *testing.T) {
 		{config.Change{What: "nodes", Value: "1"}, "", [2]string{"5 members", "1 member"}},
 		{config.Change{What: "seed", Value: "9"}, "", [2]string{"seed 7", "seed 9"}},
 		{config.Change{What: "profile", Value: "etcd"}, "", [2]string{"paper timing", "etcd timing"}},
-		{config.Change{What: "flag", Name: "snapshot-count", Value: "5"}, "", [2]string{"as it was", "snapshot-count 5"}},
-		{config.Change{}, "crash n2", [2]string{"as it was", "+ crash n2"}},
+		{config.Change{What: "flag", Name: "snapshot-count", Value: "5"}, "", [2]string{"unchanged", "snapshot-count 5"}},
+		{config.Change{}, "crash n2", [2]string{"unchanged", "+ crash n2"}},
 		{config.Change{What: "seed", Value: "9"}, "crash n2", [2]string{"seed 7", "seed 9 + crash n2"}},
-		{config.Change{}, "", [2]string{"as it was", "as it was"}},
+		{config.Change{}, "", [2]string{"unchanged", "unchanged"}},
 	} {
 		if got := Sides(English, c.x, c.command, left, right); got != c.want {
 			t.Errorf("%+v is named %q, want %q", c.x, got, c.want)

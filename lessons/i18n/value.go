@@ -19,7 +19,7 @@ func Key(v explain.Value) string {
 	if !v.Range {
 		return ElideMiddle(harmless.Replace(v.Key), keyRunes)
 	}
-	key := short(v.Key, keyRunes)
+	key := truncate(v.Key, keyRunes)
 	if !strings.HasSuffix(key, "…") {
 		key += "…"
 	}
@@ -65,11 +65,11 @@ func Value(l Lang, v explain.Value) string {
 	case v.Gone:
 		return Text("word.delete")[l] + key
 	}
-	return key + "=" + short(v.Value, valueRunes)
+	return key + "=" + truncate(v.Value, valueRunes)
 }
 
 // seen is a change that has happened, where Value is what a client asks for: they differ where a key is deleted.
-func seen(l Lang, v explain.Value) string {
+func changeText(l Lang, v explain.Value) string {
 	if v.Gone {
 		return Key(v) + Text("word.is-deleted")[l]
 	}
@@ -79,7 +79,7 @@ func seen(l Lang, v explain.Value) string {
 // Sight is what a watching client shows of the newest change.
 func Sight(l Lang, v explain.Value) string {
 	if l == Chinese {
-		return Say(l, Sees) + " " + seen(l, v)
+		return Say(l, Sees) + " " + changeText(l, v)
 	}
 	return Say(l, Sees) + " " + Value(l, v)
 }
@@ -88,7 +88,7 @@ func Sight(l Lang, v explain.Value) string {
 var harmless = strings.NewReplacer("\n", `\x0a`, "`", "'")
 
 // short is the beginning of a text of strangers, as it may stand in a sentence.
-func short(s string, most int) string {
+func truncate(s string, most int) string {
 	s = harmless.Replace(s)
 	n := 0
 	for i := range s {

@@ -23,7 +23,7 @@ var reasons = Each("reason.*", explain.NumReasons)
 var shared = Each("reason.*.several", explain.NumReasons)
 
 // facts are the lines that show why: in the order mark, name, words.
-var facts = Each("fact.*", explain.NumStatements)
+var facts = Each("evidence.*", explain.NumStatements)
 
 // Explain says why a moment is as it is: its words, with the reason that fits, and what shows it.
 func Explain(l Lang, a *explain.Explanation) (Narration, []EvidenceLine) {
@@ -34,7 +34,7 @@ func Explain(l Lang, a *explain.Explanation) (Narration, []EvidenceLine) {
 func (n Names) Explain(l Lang, a *explain.Explanation) (Narration, []EvidenceLine) {
 	w := n.Situation(l, &a.Situation)
 	if a.Situation.Kind == explain.InvariantViolated { // the suspect is the reason here
-		w.Text = n.broken(l, &a.Situation.Violation)
+		w.Text = n.violation(l, &a.Situation.Violation)
 	}
 	if a.Reason != explain.DefaultReason {
 		reason := reasons[a.Reason][l]
@@ -60,20 +60,20 @@ func (n Names) proof(l Lang, p *explain.Evidence) EvidenceLine {
 	}
 	out.Text = locale.Format(facts[p.Statement][l],
 		"members", strings.Join(MemberNames(p.Members.All()), " "), "client", n.Client(l, p.Client),
-		"value", Value(l, p.Value), "key", short(p.Value.Key, keyRunes),
+		"value", Value(l, p.Value), "key", truncate(p.Value.Key, keyRunes),
 		"n", strconv.Itoa(p.N), "need", strconv.Itoa(p.Need), "text", p.Text,
 	)
 	if p.Statement == explain.NotHeard && p.Silence != explain.Heard {
-		out.Text = silent[p.Silence][l]
+		out.Text = Text("silence." + p.Silence.String() + ".short")[l]
 	}
 	return out
 }
 
 // suspects say what most likely broke a promise.
-var suspects = Each("suspect.*", explain.NumCauses)
+var suspects = Each("cause.*", explain.NumCauses)
 
 // suspect says what most likely broke a promise, or nothing if that was not looked for.
-func suspect(l Lang, s *explain.Suspect) string {
+func likelyCause(l Lang, s *explain.Suspect) string {
 	return suspects[s.Cause].In(l, "who", Member(s.Who), "rule", s.Rule,
 		"from", strconv.FormatInt(s.From, 10), "to", strconv.FormatInt(s.To, 10))
 }

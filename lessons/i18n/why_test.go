@@ -52,9 +52,9 @@ func TestEveryProofCanBeSaid(t *testing.T) {
 // TestDeedsForBothHands: where something helps, the screen names its key and plain mode the word to type.
 func TestDeedsForBothHands(t *testing.T) {
 	for l, want := range map[Lang][2]string{
-		English: {" Press `0` to recover.", " Type `mend` to recover."}, Chinese: {"要恢复，就按 `0`。", "要恢复，就输入 `mend`。"},
+		English: {" Press `0` to recover.", " Type `mend` to recover."}, Chinese: {"按 `0` 恢复。", "输入 `mend` 恢复。"},
 	} {
-		pressed, typed := Situation(l, example(explain.NoQuorum)).Hint, Typed("moment.NoQuorum.do")[l]
+		pressed, typed := Situation(l, example(explain.NoQuorum)).Hint, Typed("situation.NoQuorum.do")[l]
 		if pressed != want[0] || typed != want[1] {
 			t.Errorf("%q is typed as %q", pressed, typed)
 		}

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/cockroachdb/datadriven"
 
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/theme"
 )
@@ -17,7 +18,9 @@ func TestScreens(t *testing.T) {
 		w, h, lang := 80, 24, i18n.English
 		d.MaybeScanArgs(t, "w", &w)
 		d.MaybeScanArgs(t, "h", &h)
-		d.MaybeScanArgs(t, "lang", &lang)
+		if tag := ""; d.MaybeScanArgs(t, "lang", &tag) {
+			lang, _ = locale.Parse(tag)
+		}
 		th, err := theme.Named("dark")
 		if err != nil {
 			t.Fatal(err)

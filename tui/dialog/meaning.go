@@ -53,7 +53,7 @@ func (d *Meaning) Draw(s *Screen, r frame.Rect) {
 	}
 	var lines []line
 	for _, p := range []line{
-		{s.Theme.Strong, e.Means}, {s.Theme.Text, e.Example},
+		{s.Theme.Strong, e.Definition}, {s.Theme.Text, e.Example},
 	} {
 		if p.text == "" {
 			continue
@@ -81,7 +81,7 @@ func (d *Meaning) Draw(s *Screen, r frame.Rect) {
 // Says is the word with what it means.
 func (d *Meaning) Says(st *Stack, s *Screen) screentext.Page {
 	e := d.Concept.In(s.Lang)
-	p := screentext.Page{Title: e.Word, Text: e.Means}
+	p := screentext.Page{Title: e.Word, Text: e.Definition}
 	p.Lines = append(p.Lines, screentext.Line{Text: e.Example})
 	for i, c := range d.Concept.Related() {
 		opens := func() { d.Click(st, regionConcept, i) }

@@ -165,7 +165,7 @@ func (g *Words) rows(s *Screen, width int) (rows []glossaryRow, names int) {
 			rows = append(rows, glossaryRow{of: -1, name: title})
 		}
 		name := c.In(l).Word
-		means := c.In(l).Means
+		means := c.In(l).Definition
 		if by := c.FoundBy(l, g.Typed); by != "" { // why the word is here
 			means = "(" + by + ") " + means
 		}
@@ -216,7 +216,7 @@ func (g *Words) Says(st *Stack, s *Screen) screentext.Page {
 	for i, c := range g.Shown() {
 		word := screentext.Choice{Text: c.In(s.Lang).Word, Do: opens(i)}
 		if i < len(g.here) && g.Typed == "" {
-			word.Main, word.Note = true, c.In(s.Lang).Means
+			word.Main, word.Note = true, c.In(s.Lang).Definition
 		}
 		p.Choices = append(p.Choices, word)
 	}

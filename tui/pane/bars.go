@@ -77,7 +77,7 @@ func (p *bars) seen() []trace.Fault {
 // drawFaults draws the times above the axis, and each fault as a sign with a line through all rows.
 func (p *bars) drawFaults(f *frame.Frame, r frame.Rect) {
 	t := p.s.Theme
-	free := f.Text(r.X, r.Y, t.Faint, p.s.say("way.unit"))
+	free := f.Text(r.X, r.Y, t.Faint, p.s.say("write-path.unit"))
 	for i := range p.shown {
 		at := p.chart.Bars[p.top+i].Op.Called
 		text := panes.Millis(at)

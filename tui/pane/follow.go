@@ -43,19 +43,19 @@ func (p *Follow) Show(o *api.Op, s *Input) {
 // Title says which write is followed.
 func (p *Follow) Title(s *Input) string {
 	if !p.read(s) {
-		return s.say("way.nobody")
+		return s.say("write-path.nobody")
 	}
 	if p.reading != nil {
-		return s.say("way.title", "title", p.shown.Label(), "value", panes.ReadTitle(p.shown))
+		return s.say("write-path.title", "title", p.shown.Label(), "value", panes.ReadTitle(p.shown))
 	}
-	return s.say("way.title", "title", p.all.way.Title, "value", panes.WrittenBy(s.lang(), p.all.way))
+	return s.say("write-path.title", "title", p.all.way.Title, "value", panes.WrittenBy(s.lang(), p.all.way))
 }
 
 // Blocks says what the answer waited for, and shows every stage.
 func (p *Follow) Blocks(l *block.List, s *Input) {
 	t := s.Theme
 	if !p.read(s) {
-		l.Say(block.Point, t.Text, s.say("way.none"))
+		l.Say(block.Point, t.Text, s.say("write-path.none"))
 		return
 	}
 	if o := s.View.SlowOutlier(p.shown); o != nil {
@@ -82,10 +82,10 @@ func (p *Follow) Blocks(l *block.List, s *Input) {
 		l.Say(block.Proof, t.Text, panes.StageAt(s.lang(), w, p.all.who, stage))
 		l.Say(block.Detail, t.Faint, panes.StageRule(s.lang(), w.Span(p.all.who, stage)))
 		if stage == trace.Admission {
-			l.Say(block.Legend, t.Faint, s.say("way.gate"))
+			l.Say(block.Legend, t.Faint, s.say("write-path.gate"))
 		}
 	} else {
-		l.Say(block.Proof, t.Text, s.press("way.others"))
+		l.Say(block.Proof, t.Text, s.press("write-path.others"))
 	}
 }
 

@@ -43,13 +43,13 @@ func (p *stages) Lines() []string { return panes.WayLines(p.s.lang(), p.way, len
 // Draw draws the rows around the cursor that fit.
 func (p *stages) Draw(f *frame.Frame, r frame.Rect) {
 	p.drawRequest(f, r)
-	f.Text(r.X, r.Y+1, p.s.Theme.Faint, p.s.say("way.unit"))
+	f.Text(r.X, r.Y+1, p.s.Theme.Faint, p.s.say("write-path.unit"))
 	members := len(p.s.View.Members)
 	shown := max(1, min(members, (r.W-stageName)/stageLeast))
 	width := max(1, min(stageMost, (r.W-stageName)/shown))
 	first := window(0, int(p.who)-1, shown, members)
 	rows := max(0, min(r.H-headRows, int(trace.NumStages)))
-	if bright := p.s.say("way.bright"); r.H > headRows+rows && frame.Width(bright) <= r.W {
+	if bright := p.s.say("write-path.bright"); r.H > headRows+rows && frame.Width(bright) <= r.W {
 		f.Text(r.X, r.Bottom()-1, p.s.Theme.Faint, bright)
 	}
 	p.top = window(p.top, p.row-1, rows, int(trace.NumStages))

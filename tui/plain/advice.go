@@ -25,7 +25,7 @@ var advices = []advice{
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return v.At == 0 }, "advice.time-stands-still"},
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return frozen(v) }, "advice.mend"},
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return restoring(v) }, "advice.restoring"},
-	{2, true, func(g *explain.Connectivity, _ *state.View) bool { return g.Best < g.Need }, "moment.NoQuorum.do"},
+	{2, true, func(g *explain.Connectivity, _ *state.View) bool { return g.Best < g.Need }, "situation.NoQuorum.do"},
 	{1, true, func(g *explain.Connectivity, v *state.View) bool { return g.Groups > 1 && !waits(v) }, "advice.one-side"},
 	{3, true, func(g *explain.Connectivity, v *state.View) bool { return !g.Works || waits(v) }, "advice.next"},
 	{1, false, func(_ *explain.Connectivity, v *state.View) bool { return len(v.Ops) == 0 }, "advice.why-or-put"},

@@ -101,7 +101,7 @@ func TestTheLeaderIsHeardSoon(t *testing.T) {
 			t.Fatal(err)
 		}
 		text := talked(t, Options{Session: s}, "next\nnext")
-		before, _, found := strings.Cut(text, "new leader")
+		before, _, found := strings.Cut(text, "becomes the leader")
 		if lines := strings.Count(before, "\n") + 1; !found || lines > 12 {
 			t.Errorf("seed %d: %d lines and no leader\n%s", seed, lines, text)
 		}
@@ -166,7 +166,7 @@ func TestCurtainsCannotBeHeard(t *testing.T) {
 	covered.Steps[0].Curtain = []string{"lanes"}
 	text := converse(t, Options{Lesson: &covered}, "look lanes", "b", "look lanes")
 	before, behind, _ := strings.Cut(text, "Not so: ")
-	if strings.Contains(before, "role") || !strings.Contains(before, "first answer") || !strings.Contains(behind, "role") {
+	if strings.Contains(before, "role") || !strings.Contains(before, "answer the question first") || !strings.Contains(behind, "role") {
 		t.Errorf("before the answer:\n%s\nbehind it:\n%s", before, behind)
 	}
 }

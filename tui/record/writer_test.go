@@ -8,6 +8,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"etcdscope/cluster/locale"
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/frame"
 )
@@ -30,7 +31,9 @@ func TestWriters(t *testing.T) {
 	datadriven.Walk(t, "testdata/writers", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			o := Options{Paper: Dark, Title: "A <film> & its \"title\"."}
-			d.MaybeScanArgs(t, "lang", &o.Lang)
+			if tag := ""; d.MaybeScanArgs(t, "lang", &tag) {
+				o.Lang, _ = locale.Parse(tag)
+			}
 			d.MaybeScanArgs(t, "at", &o.At)
 			var out strings.Builder
 			if err := play(t, kinds[d.Cmd](&out, o), d.Input); err != nil {

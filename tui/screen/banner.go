@@ -24,7 +24,7 @@ func (b *banner) draw(f *frame.Frame, r frame.Rect, in *Input, airy bool) frame.
 	words := b.cued(in.Cue)
 	headline := strings.TrimSpace(words.Name + " " + words.Headline)
 	if in.Wordless {
-		words.Text = ""
+		words.Text, words.Because = "", ""
 	}
 	if airy {
 		_, r = r.SplitTop(1)
@@ -33,7 +33,7 @@ func (b *banner) draw(f *frame.Frame, r frame.Rect, in *Input, airy bool) frame.
 	if in.Projector {
 		rest = b.drawLarge(f, r, in, &words)
 	} else {
-		rest = b.drawSmall(f, r, in, headline, words.Text)
+		rest = b.drawSmall(f, r, in, headline, words.Text, words.Because)
 	}
 	f.Region(RegionBanner, frame.Rect{X: r.X, Y: r.Y, W: r.W, H: rest.Y - r.Y})
 	if airy {
@@ -42,8 +42,9 @@ func (b *banner) draw(f *frame.Frame, r frame.Rect, in *Input, airy bool) frame.
 	return rest
 }
 
-// drawSmall draws the headline as a chip with the sentence beside it, or below it if that needs no more lines.
-func (b *banner) drawSmall(f *frame.Frame, r frame.Rect, in *Input, headline, sentence string) frame.Rect {
+// drawSmall draws the headline as a chip with the sentence beside it, or below it if that needs no more lines. The
+// reason follows the sentence if both fit.
+func (b *banner) drawSmall(f *frame.Frame, r frame.Rect, in *Input, headline, sentence, reason string) frame.Rect {
 	hue, band := b.look(in)
 	rows := 2
 	switch {
@@ -56,6 +57,9 @@ func (b *banner) drawSmall(f *frame.Frame, r frame.Rect, in *Input, headline, se
 	if headline != "" {
 		headline = frame.Truncate(headline, r.W-2, "…")
 		indent = frame.Width(headline) + 3
+	}
+	if both := sentence + in.Lang.Space() + reason; reason != "" && len(wrap(both, r.W-indent-1)) <= 2 {
+		sentence = both
 	}
 	lines, below := wrap(sentence, r.W-indent-1), false
 	if len(lines) > rows || indent > r.W/2 {

@@ -54,6 +54,11 @@ func (w *wording) format(names i18n.Names) i18n.Narration {
 	if w.hints {
 		words.Text += words.Hint
 	}
+	// The reason is the second sentence unless there already is one, or it presumes a rule that is off or a single quorum.
+	second := w.waiting.Kind != explain.Nothing || w.hints && words.Hint != "" || strings.Contains(words.Text, words.Because)
+	if second || w.simple || situation.Uncertain || situation.Joint && situation.Kind != explain.JointConsensus {
+		words.Because = ""
+	}
 	return words
 }
 
@@ -66,7 +71,7 @@ func (b *banner) cued(cue *Cue) i18n.Narration {
 		return b.words
 	case cue.Words.Name == "" && cue.Words.Headline == "":
 		words := b.words
-		words.Text = cue.Words.Text
+		words.Text, words.Because = cue.Words.Text, ""
 		return words
 	}
 	return cue.Words

@@ -110,7 +110,7 @@ func TestSlowCode(t *testing.T) {
 		t.Fatalf("a code of %d characters, %v", len(code), err)
 	}
 	s := start(t, 80, 24, environment(t), program, "open", string(code))
-	s.sees("Opening: step ", "Ctrl+C stops it.")
+	s.sees("Loading: step ", "Press Ctrl+C to stop.")
 	s.send("\x03")
 	if code := s.exits(); code != 130 || strings.Contains(s.output(), "\x1b[?"+altScreen+"h") {
 		t.Fatalf("exit code %d after\n%s", code, s.output())
@@ -155,7 +155,7 @@ func TestDumbTerminalGetsText(t *testing.T) {
 	s := start(t, 80, 24, env, program, "play", "--seed", "7")
 	s.sees("Type next.", "\n>")
 	s.send("run until size(leaders()) == 1\n")
-	s.sees("is the new leader")
+	s.sees("becomes the leader of term")
 	s.send("quit\n")
 	help := start(t, 80, 24, env, program, "run", "--help")
 	wrong := start(t, 80, 24, env, program, "plya")

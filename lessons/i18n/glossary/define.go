@@ -7,7 +7,8 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Explain says what a word means, or without one what all of them do, to a reader who types.
+// Explain returns the plain-text definition of word, or a list of all definitions if word is empty. The error is that
+// of Lookup.
 func Explain(l i18n.Lang, word string) (string, error) {
 	if strings.TrimSpace(word) == "" {
 		return List(l), nil
@@ -19,48 +20,43 @@ func Explain(l i18n.Lang, word string) (string, error) {
 	return Define(l, c), nil
 }
 
-// Define explains a concept in a few lines.
+// Define returns three lines of plain text: the definition of c, an example and the related terms.
 func Define(l i18n.Lang, c *Concept) string {
-	e := c.In(l)
-	lines := []string{e.Word + " = " + e.Means, e.Typed}
-	var see []string
+	var related []string
 	for _, other := range c.Related() {
-		see = append(see, other.In(l).Word)
+		related = append(related, other.In(l).Word)
 	}
-	return strings.Join(append(lines, seeAlso[l]+strings.Join(see, comma[l])), "\n")
+	e := c.In(l)
+	seeAlso := i18n.Text("glossary-more.see-also")[l] + i18n.List(l, related)
+	return e.Word + " = " + e.Definition + "\n" + e.TypedExample + "\n" + seeAlso
 }
 
-// What stands before the related words and before those that are not used, and between the words of a list.
-var (
-	seeAlso = i18n.Text("glossary-more.see-also")
-	comma   = i18n.Text("word.list-comma")
-)
-
-// List lists all words with their meanings.
+// List returns all terms with their definitions, one per line.
 func List(l i18n.Lang) string {
-	var b strings.Builder
-	for _, c := range Concepts() {
-		fmt.Fprintf(&b, "%s = %s\n", c.In(l).Word, c.In(l).Means)
+	lines := make([]string, len(concepts))
+	for i, c := range concepts {
+		lines[i] = c.In(l).Word + " = " + c.In(l).Definition
 	}
-	return strings.TrimSuffix(b.String(), "\n")
+	return strings.Join(lines, "\n")
 }
 
-// Reference renders docs/glossary.md.
+// Reference returns the contents of docs/glossary.md.
 func Reference() string {
 	var b strings.Builder
-	b.WriteString(intro)
-	for _, part := range parts {
-		fmt.Fprintf(&b, "\n## %s\n\n%s\n|---|---|---|---|\n", part.title, i18n.Text("page.glossary")[i18n.English])
-		for i := range part.concepts {
-			en, zh := part.concepts[i].In(i18n.English), part.concepts[i].In(i18n.Chinese)
-			fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", en.Word, en.Means, zh.Word, zh.Means)
+	b.WriteString(referenceIntro)
+	for _, s := range sections {
+		fmt.Fprintf(&b, "\n## %s\n\n%s\n|---|---|---|---|\n", s.title, i18n.Text("page.glossary")[i18n.English])
+		for _, c := range s.concepts {
+			en, zh := c.In(i18n.English), c.In(i18n.Chinese)
+			fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", en.Word, en.Definition, zh.Word, zh.Definition)
 		}
 	}
 	return b.String()
 }
 
-const intro = `# Glossary
+const referenceIntro = `# Glossary
 
-This page is generated from its tables; go test ./lessons/i18n -rewrite renews it. The key g and the command glossary
-show the same, with an example and the words to go on to.
+This page is generated from lessons/i18n/catalog/glossary.txt. To update it, run: go test ./lessons/i18n -rewrite
+
+In the program, the key g and the command glossary show the same definitions with examples, and search by synonym.
 `

@@ -28,7 +28,7 @@ func TestEveryCommandHasItsWords(t *testing.T) {
 // TestExplain reads the help of a command, of a group of them, and of all.
 func TestExplain(t *testing.T) {
 	for name, want := range map[string]string{
-		"crash": "也可写作：kill\n例：crash leader", "member": "  member add", "": "time\n  back",
+		"crash": "别名：kill\n示例：crash leader", "member": "  member add", "": "time\n  back",
 	} {
 		if got := Explain(i18n.Chinese, name); !strings.Contains(got, want) {
 			t.Errorf("the help of %q has no %q:\n%s", name, want, got)

@@ -28,15 +28,15 @@ var ousted = i18n.Each("slow.*.ousted", trace.NumDelays)
 
 // wayDenials say why a member refuses a write, by the rule that it follows.
 var wayDenials = map[string]i18n.String{
-	config.RuleQuotaByAlarm: i18n.Text("way.no-space-left"),
-	config.RuleBackpressure: i18n.Text("way.too-much-do"),
-	config.RuleAuthAtApply:  i18n.Text("way.no-right"),
+	config.RuleQuotaByAlarm: i18n.Text("write-path.no-space-left"),
+	config.RuleBackpressure: i18n.Text("write-path.too-much-do"),
+	config.RuleAuthAtApply:  i18n.Text("write-path.no-right"),
 }
 
 // What else is said of a way.
 var (
 	// WayHeld are the reasons why a member had no part in it, to stand behind its name.
-	WayHeld = [trace.NumDelays]i18n.String{trace.Down: i18n.Text("way.down"), trace.Paused: i18n.Text("way.still")}
+	WayHeld = [trace.NumDelays]i18n.String{trace.Down: i18n.Text("write-path.down"), trace.Paused: i18n.Text("write-path.still")}
 )
 
 // Millis writes a time in milliseconds, short ones with a digit behind the point.
@@ -51,23 +51,23 @@ func Millis(t clock.Time) string {
 // Slow says in one sentence what the answer to a write waited for.
 func Slow(l i18n.Lang, w *trace.WritePath) string {
 	s := &w.Slow
-	who, words := s.Who, i18n.Text("way.usual")
+	who, words := s.Who, i18n.Text("write-path.usual")
 	switch {
 	case w.RejectedBy != raft.None:
 		return deniedBy(l, w)
 	case w.State == api.OpUnknown && w.Err == apierr.ErrConnReset:
-		words = i18n.Text("way.died")
+		words = i18n.Text("write-path.died")
 	case w.Successor != raft.None:
 		if words = ousted[s.Why]; words == (i18n.String{}) {
 			words = slowSoFar[trace.LeadershipLost]
 		}
 		who, s = w.Leader, &trace.Bottleneck{Other: w.Successor}
 	case s.Usual && w.State == api.OpPending:
-		words = i18n.Text("way.starts")
+		words = i18n.Text("write-path.starts")
 	case w.Spared != raft.None:
-		who, words = w.Spared, i18n.Text("way.spared")
+		who, words = w.Spared, i18n.Text("write-path.spared")
 	case s.Usual && s.Why == trace.Link:
-		words = i18n.Text("way.links")
+		words = i18n.Text("write-path.links")
 		s = &trace.Bottleneck{Took: messages(w)}
 	case s.Usual:
 	case s.Open && w.State == api.OpUnknown:
@@ -82,18 +82,18 @@ func Slow(l i18n.Lang, w *trace.WritePath) string {
 
 // SlowBeside says that another request than the one that is shown was slow, and which key shows that one.
 func SlowBeside(l i18n.Lang, v *state.View, o *api.Op) string {
-	return tookLong(l, i18n.Text("way.press"), v, o)
+	return tookLong(l, i18n.Text("write-path.press"), v, o)
 }
 
 // SlowAloud says that a request was slow, and what to type to hear why.
 func SlowAloud(l i18n.Lang, v *state.View, o *api.Op) string {
-	return tookLong(l, i18n.Text("way.type"), v, o)
+	return tookLong(l, i18n.Text("write-path.type"), v, o)
 }
 
 func tookLong(l i18n.Lang, then i18n.String, v *state.View, o *api.Op) string {
-	value, words := ReadTitle(o), i18n.Text("way.long")
+	value, words := ReadTitle(o), i18n.Text("write-path.long")
 	if o.State == api.OpPending || o.State == api.OpUnknown {
-		words = i18n.Text("way.silent")
+		words = i18n.Text("write-path.silent")
 	}
 	if !o.IsGet() {
 		value = cmp.Or(i18n.Value(l, explain.ValueOf(o)), o.Label())
@@ -106,9 +106,9 @@ func SlowBecause(l i18n.Lang, w *trace.WritePath) string {
 	if !w.Own() || w.RejectedBy != raft.None {
 		return ""
 	}
-	words := i18n.Text("way.own")
+	words := i18n.Text("write-path.own")
 	if w.Slow.Who != w.Via {
-		words = i18n.Text("way.tells")
+		words = i18n.Text("write-path.tells")
 	}
 	return words.In(l, "value", WrittenBy(l, w), "who", i18n.Member(w.Slow.Who), "at", Millis(w.CommittedAt-w.Begin))
 }
@@ -120,7 +120,7 @@ func deniedBy(l i18n.Lang, w *trace.WritePath) string {
 		at = w.Span(w.RejectedBy, trace.Apply)
 	}
 	why := wayDenials[at.Rule].In(l, "client", i18n.Client(l, w.Client))
-	return i18n.Text("way.refused").In(l, "who", i18n.Member(w.RejectedBy), "value", WrittenBy(l, w), "why", why)
+	return i18n.Text("write-path.refused").In(l, "who", i18n.Member(w.RejectedBy), "value", WrittenBy(l, w), "why", why)
 }
 
 // messages is how long the answer waited for messages between members.
@@ -135,18 +135,18 @@ func messages(w *trace.WritePath) (sum clock.Time) {
 
 // Outcome says what became of a write whose client does not know it; empty if the client does, or if it is still open.
 func Outcome(l i18n.Lang, w *trace.WritePath) string {
-	words := i18n.Text("way.open")
+	words := i18n.Text("write-path.open")
 	switch {
 	case w.State == api.OpDone || w.State == api.OpFailed:
 		return ""
 	case w.Replaced && w.TruncatedBy != raft.None:
-		words = i18n.Text("way.dropped")
+		words = i18n.Text("write-path.dropped")
 	case w.Replaced:
-		words = i18n.Text("way.lost")
+		words = i18n.Text("write-path.lost")
 	case w.State == api.OpPending:
 		return ""
 	case w.Committed:
-		words = i18n.Text("way.stays")
+		words = i18n.Text("write-path.stays")
 	}
 	return aboutWay(l, words, w, w.TruncatedBy, &w.Slow)
 }

@@ -47,8 +47,8 @@ func StageAt(l i18n.Lang, w *trace.WritePath, who raft.ID, s trace.Stage) string
 // What the way of a write says for the ear.
 var (
 	wayHeld = [trace.NumDelays]i18n.String{
-		trace.Down:   i18n.Text("way.down-meanwhile"),
-		trace.Paused: i18n.Text("way.stood-still-meanwhile"),
+		trace.Down:   i18n.Text("write-path.down-meanwhile"),
+		trace.Paused: i18n.Text("write-path.stood-still-meanwhile"),
 	}
 )
 
@@ -57,7 +57,7 @@ func wayError(l i18n.Lang, w *trace.WritePath) string {
 	if w.Err == "" {
 		return ""
 	}
-	return i18n.Text("way.err").In(l, "text", w.Err)
+	return i18n.Text("write-path.err").In(l, "text", w.Err)
 }
 
 // WayLines says the way of a write: what its answer waited for, then every stage of every member.
@@ -68,7 +68,7 @@ func WayLines(l i18n.Lang, w *trace.WritePath, members int) []string {
 			out = append(out, more)
 		}
 	}
-	out = append(out, i18n.Text("way.begins").In(l, "title", w.Title, "who", i18n.Member(w.Via), "value", WrittenBy(l, w)))
+	out = append(out, i18n.Text("write-path.begins").In(l, "title", w.Title, "who", i18n.Member(w.Via), "value", WrittenBy(l, w)))
 	for i := range w.Path {
 		if leg := &w.Path[i]; leg.Open || leg.Took() >= clock.Millisecond/10 {
 			out = append(out, legLine(l, w, leg))
@@ -79,19 +79,19 @@ func WayLines(l i18n.Lang, w *trace.WritePath, members int) []string {
 			out = append(out, wayHeld[held].In(l, "who", i18n.Member(id)))
 		}
 		if line := stagesOf(l, w, id); line != "" {
-			out = append(out, i18n.Text("way.all").In(l, "who", i18n.Member(id), "stages", line))
+			out = append(out, i18n.Text("write-path.all").In(l, "who", i18n.Member(id), "stages", line))
 		}
 	}
 	return out
 }
 
 func legLine(l i18n.Lang, w *trace.WritePath, leg *trace.Leg) string {
-	words, at := i18n.Text("way.leg"), w.Span(leg.Member, leg.Stage)
+	words, at := i18n.Text("write-path.leg"), w.Span(leg.Member, leg.Stage)
 	switch {
 	case leg.Open:
-		words = i18n.Text("way.waits")
+		words = i18n.Text("write-path.waits")
 	case at.Done() && leg.To < at.To: // it had waited at its sender
-		words = i18n.Text("way.leaves")
+		words = i18n.Text("write-path.leaves")
 	}
 	return words.In(l,
 		"took", Millis(leg.Took()), "to", Millis(leg.To-w.Begin), "from", Millis(leg.From-w.Begin),
