@@ -227,6 +227,7 @@ func (p *painter) drawSolidFooter(r frame.Rect, m *state.MemberView, c *card, st
 	case c.detail.text != "":
 		p.pill(r, c.detail.style.Over(style), c.detail.text)
 	case runs && !p.in.HideTimers && m.Raft.Timeout > 0:
+		p.f.HLine(r.X+1, r.Y, r.W-2, style, '╌')
 		p.f.HLine(r.X+1, r.Y, (left*(r.W-2)+m.Raft.Timeout-1)/m.Raft.Timeout, style, '━')
 	}
 }

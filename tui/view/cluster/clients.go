@@ -27,20 +27,6 @@ func isRecent(o *api.Op, v *state.View, now clock.Time) bool {
 	return now-o.Returned <= outcomeLinger*latency(v)
 }
 
-// requestText writes a request as a command, in about width cells.
-func requestText(o *api.Op, width int) string {
-	verb := api.RequestName(o.Body)
-	room := max(width-len(verb)-1, 5)
-	if put := o.KVOp().Put; put != nil && !put.IgnoreValue {
-		return verb + " " + view.KeyValue(put.Key, put.Value, room)
-	}
-	key := cmp.Or(string(o.Key()), explain.ValueOf(o).Key)
-	if key == "" {
-		return verb
-	}
-	return verb + " " + view.Shorten(key, room)
-}
-
 // outcome says what a client knows of its request, and returns a symbol for it.
 func (p *painter) outcome(o *api.Op, width int) (symbol string, text span) {
 	good, bad := bold(p.c.Committed.Text), bold(p.c.Fault.Text)
@@ -99,11 +85,7 @@ func (p *painter) endpoint(o *api.Op) raft.ID {
 	return id
 }
 
-func (w *network) drawClients() {
-	ops := w.shownRequests()
-	if !w.watchColumn {
-		ops = append(ops, slices.Concat(w.watches[:]...)...)
-	}
+func (w *network) drawClients(ops []*api.Op) {
 	for i, o := range ops {
 		if via := w.endpoint(o); via == raft.None || i >= maxChips || !w.drawClient(o, w.cards[via-1]) {
 			w.omitted++
@@ -111,25 +93,43 @@ func (w *network) drawClients() {
 	}
 }
 
-// drawClient draws a request and its outcome next to a card: on two lines, or in short on one.
-func (w *network) drawClient(o *api.Op, card frame.Rect) bool {
-	width := max(card.W, 16)
+// ringWatches returns the watches that are drawn beside the members because the table has no column for them.
+func (w *network) ringWatches() []*api.Op {
+	if w.watchColumn || !w.in.Shows(view.Watch) || w.in.Projector && w.in.Situation.Kind != explain.WatchEvent {
+		return nil
+	}
+	return slices.Concat(w.watches[:]...)
+}
+
+// clientLabels returns the ways to write a request and its outcome, longest first.
+func (w *network) clientLabels(o *api.Op, width int) [][][]span {
 	who := span{w.in.ClientName(o.Client()) + " ", bold(w.c.Text)}
 	if w.isPaused(o.Client()) {
 		who = span{who.text + w.in.T("view.role.paused") + " ", bold(w.c.Fault.Text)}
 	}
 	symbol, outcome := w.outcome(o, width-2)
-	mark := span{symbol + " ", outcome.style}
-	for _, lines := range [...][][]span{
-		{{who, {requestText(o, width-3), w.c.Text}}, {mark, outcome}},
-		{{who, mark, outcome}},
+	if symbol == "✓" || symbol == "✗" {
+		outcome.text = symbol + " " + outcome.text
+	}
+	labels := [][][]span{
+		{{who, {view.RequestLabel(&o.Request, width-3), w.c.Text}}, {outcome}},
+		{{who, outcome}},
 		{{who, {symbol, outcome.style}}},
-	} {
-		need := 0
+	}
+	if w.area.H < 12 {
+		return labels[1:]
+	}
+	return labels
+}
+
+// drawClient draws a request and its outcome next to a card, with a pointer to the card.
+func (w *network) drawClient(o *api.Op, card frame.Rect) bool {
+	for _, lines := range w.clientLabels(o, max(card.W, 16)) {
+		width := 0
 		for _, line := range lines {
-			need = max(need, spansWidth(line))
+			width = max(width, spansWidth(line))
 		}
-		r, pointer, ok := w.claimBeside(card, need+2, len(lines))
+		r, pointer, ok := w.claimBeside(card, width+2, len(lines))
 		if !ok {
 			continue
 		}
@@ -141,7 +141,7 @@ func (w *network) drawClient(o *api.Op, card frame.Rect) bool {
 		case "▼":
 			at.Y = r.Bottom() - 1
 		}
-		w.line(at, span{pointer, outcome.style})
+		w.line(at, span{pointer, w.c.Dim})
 		for i, line := range lines {
 			w.line(text.Row(i), line...)
 		}
@@ -164,8 +164,11 @@ func (w *network) claimBeside(card frame.Rect, width, height int) (frame.Rect, s
 		frame.Rect
 		pointer string
 	}
-	x := max(w.area.X, min(card.X+1, w.area.Right()-width))
-	y, hub := card.Y+(card.H-height)/2, w.hub()
+	x, y, hub := card.X+1, card.Y+(card.H-height)/2, w.hub()
+	if centerOf(card).x > hub.x {
+		x = max(x, card.Right()-width) // away from the links
+	}
+	x = max(w.area.X, min(x, w.area.Right()-width))
 	var places []place
 	for _, row := range [...]int{0, height} { // a second client stacks on the first
 		next := []place{

@@ -32,7 +32,7 @@ func (v *View) Describe(in *view.Input) (lines []string) {
 	}
 	for _, o := range p.shownRequests() {
 		_, outcome := p.outcome(o, describedWidth)
-		lines = append(lines, in.ClientName(o.Client())+" "+requestText(o, describedWidth)+": "+outcome.text)
+		lines = append(lines, in.ClientName(o.Client())+" "+view.RequestLabel(&o.Request, describedWidth)+": "+outcome.text)
 	}
 	return slices.Concat(lines, p.describeMessages(), p.describeStory())
 }
@@ -41,7 +41,7 @@ func (p *painter) describeMember(m *state.MemberView) []string {
 	c := p.describeRole(m)
 	parts := []string{c.role, p.in.T("view.cluster.term", "term", number(m.Raft.Term)), c.detail.text, p.badge(m, nil).text}
 	if left, runs := m.ElectionTimer(); runs && !p.in.HideTimers {
-		parts = append(parts, p.in.T("view.cluster.election.timeout")+" "+duration(p.in.View.Config.Timing.Ticks(left)))
+		parts = append(parts, p.in.T("view.cluster.election.timeout")+" "+view.Duration(p.in.View.Config.Timing.Ticks(left)))
 	}
 	parts = slices.DeleteFunc(parts, func(s string) bool { return s == "" })
 	lines := []string{name(m.ID) + ": " + strings.Join(parts, ", ")}
@@ -91,7 +91,7 @@ func (p *painter) describeLog(m *state.MemberView) string {
 
 func (p *painter) describeMessages() (lines []string) {
 	flights := slices.DeleteFunc(slices.Clone(p.in.View.InFlight), func(f transport.InFlight) bool {
-		return isIdle(f.Message) && !f.Held
+		return p.chipOf(f.Message).rank == idle && !f.Held
 	})
 	for _, f := range flights[:min(len(flights), maxChips)] {
 		text := name(f.From) + " → " + name(f.To) + ": " + p.chipOf(f.Message).long

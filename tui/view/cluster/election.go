@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"etcdscope/cluster/clock"
 	"etcdscope/cluster/state"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -63,14 +64,14 @@ func (p *painter) drawCampaigns(r frame.Rect) {
 }
 
 func (p *painter) votesOf(c *campaign) *tally {
-	return &tally{Tally: c.votes, hue: p.c.Candidate, coming: p.c.Candidate}
+	return &tally{Tally: c.votes, hue: p.c.Candidate, coming: p.c.Candidate, brackets: "()"}
 }
 
 func (p *painter) campaignText(c *campaign) string {
 	who, term := name(c.member.ID), number(c.term)
 	switch c.member.Raft.Role {
 	case raft.Leader:
-		return p.in.T("view.cluster.election.won", "who", who, "term", term)
+		return p.in.T("view.cluster.election.won", "who", who)
 	case raft.PreCandidate:
 		return p.in.T("view.cluster.election.pre-votes", "who", who, "term", term)
 	}
@@ -86,7 +87,7 @@ func (p *painter) leaderlessText() string {
 
 // drawVoters lists each member's election timer and vote, if r has a row for everybody.
 func (p *painter) drawVoters(r frame.Rect) {
-	const voteWidth, timeWidth = 10, len(" 1000 ms ")
+	const voteWidth, timeWidth = 10, len(" 1000 ms  ")
 	members := p.in.View.Members
 	if r.H <= len(members) {
 		return
@@ -109,7 +110,7 @@ func (p *painter) drawVoters(r frame.Rect) {
 			timing := &p.in.View.Config.Timing
 			bar, time := cell.SplitLeft(cell.W - timeWidth)
 			p.drawBar(bar, left, max(timing.ElectionMax, m.Raft.Timeout), hue)
-			p.f.TextIn(time, frame.Right, p.c.Text, duration(timing.Ticks(left))+"  ")
+			p.f.TextIn(time, frame.Right, p.c.Text, number(timing.Ticks(left)/clock.Millisecond)+" ms"+"  ")
 		}
 		p.line(votes.Row(y), p.voteOf(m)...)
 	}

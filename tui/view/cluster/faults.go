@@ -49,7 +49,7 @@ func (p *painter) faults() (list []problem) {
 			list = append(list, f)
 		}
 	}
-	return append(list, groupLinkFaults(p.linkFaults())...)
+	return append(list, p.groupLinkFaults(p.linkFaults())...)
 }
 
 // faultText names an injected fault. It returns "" for those that roles, links and clients show.
@@ -81,7 +81,12 @@ func (p *painter) faultText(a *fault.Active) string {
 }
 
 // groupLinkFaults joins the links that have the same fault: "+50 ms n1–n2 n1→n3".
-func groupLinkFaults(links []linkFault) (list []problem) {
+func (p *painter) groupLinkFaults(links []linkFault) (list []problem) {
+	n := len(p.in.View.Members)
+	differs := func(l linkFault) bool { return l.oneWay || l.text != links[0].text }
+	if n > 2 && len(links) == n*(n-1)/2 && !slices.ContainsFunc(links, differs) {
+		return []problem{{text: p.in.T("view.cluster.link.all", "fault", links[0].text)}}
+	}
 	var kinds []string
 	for _, l := range links {
 		i := slices.Index(kinds, l.text)

@@ -9,6 +9,7 @@ const (
 	minSideBySide = 76 // columns from which the panel is beside the network
 	minPanelBox   = 7  // rows from which the panel has a border
 	tableChrome   = 3  // rows of the table besides the members: title, column heads and legend
+	maxBareRows   = 29 // rows that the network and the panel fill if there is no table
 	minNetwork    = 3  // rows that one line of cards needs
 )
 
@@ -29,10 +30,12 @@ func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
 	switch {
 	case enlarged:
 		l.pitch = enlargedPitch(r, n, in.Projector)
-	case in.Projector || in.Hidden == view.AllLayers:
+	case in.Projector:
+	case in.Hidden == view.AllLayers:
+		r = r.Center(r.W, maxBareRows)
 	case r.H-tableChrome-3*n >= 30:
 		l.pitch = 3
-	case r.H-tableChrome-2*n >= 16:
+	case r.H-tableChrome-2*n >= 26, r.H-tableChrome-2*n >= 16 && r.W >= minSideBySide:
 		l.pitch = 2
 	default:
 		l.pitch = 1
@@ -49,14 +52,13 @@ func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
 	return l
 }
 
-// enlargedPitch leaves room for a small network above the logs if r is tall enough.
+// enlargedPitch returns the rows per member of the enlarged logs: two for an entry and one between, if they fit.
 func enlargedPitch(r frame.Rect, members int, projector bool) int {
-	const networkRows = 12
-	rows := r.H - tableChrome
-	if !projector && rows-networkRows >= 3*members {
-		rows -= networkRows
+	most := 3
+	if projector || r.H >= 50 {
+		most++
 	}
-	return min(max(rows/members, 1), 4)
+	return min(max((r.H-tableChrome+1)/members, 1), most)
 }
 
 // splitTop divides the space above the table between the network and the panel.

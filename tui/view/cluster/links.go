@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
 )
 
 // maxLinkLabels is the number of faulty links up to which each gets a label. The list of faults has them all.
@@ -54,7 +55,7 @@ func (p *painter) linkText(l transport.Link) string {
 		parts = append(parts, p.in.T("view.cluster.link.held"))
 	}
 	if l.Delay > 0 {
-		parts = append(parts, "+"+duration(l.Delay))
+		parts = append(parts, "+"+view.Duration(l.Delay))
 	}
 	if l.Loss > 0 {
 		parts = append(parts, p.in.T("view.cluster.link.loss", "percent", number(l.Loss)))
@@ -80,6 +81,13 @@ func (w *network) drawLinks() {
 			}
 		}
 	}
+	for _, a := range v.Members {
+		for _, b := range v.Members {
+			if s := w.link(a.ID, b.ID); w.partition.separates(a.ID, b.ID) && w.addresses(a, b) {
+				w.stroke(segment{s.from, s.at(w.wallAt(s))}, w.c.Line, 3)
+			}
+		}
+	}
 	for _, f := range w.linkFaults() {
 		style := w.c.Candidate.Text
 		if f.cut {
@@ -96,10 +104,15 @@ func (w *network) inUse(a, b *state.MemberView) bool {
 	if w.partition.separates(a.ID, b.ID) || w.linkText(g.Link(a.ID, b.ID))+w.linkText(g.Link(b.ID, a.ID)) != "" {
 		return false
 	}
-	if a.Up && b.Up && a.Raft.Role != raft.Follower && g.Belongs(b.ID) {
+	if b.Up && w.addresses(a, b) {
 		return true
 	}
 	return slices.ContainsFunc(w.in.View.InFlight, func(f transport.InFlight) bool { return f.From == a.ID && f.To == b.ID })
+}
+
+// addresses reports whether a, as a leader or a candidate, keeps sending to b.
+func (w *network) addresses(a, b *state.MemberView) bool {
+	return a.Up && a.Raft.Role != raft.Follower && w.in.Connectivity.Belongs(b.ID)
 }
 
 func (w *network) labelLinks() {

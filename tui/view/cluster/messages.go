@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
 	"etcdscope/cluster/transport"
@@ -12,78 +13,98 @@ import (
 // maxChips bounds the work for a frame when a held or slow link has collected hundreds of messages.
 const maxChips = 32
 
-// chip is the label of a message in flight.
-type chip struct {
-	long, short string
-	style       frame.Style
-}
-
 // bundle is a message and the number of later ones of its type that are held on the same link.
 type bundle struct {
 	*transport.InFlight
+	chip
 	more int
 }
 
-// isIdle reports whether m is a heartbeat, or the response to one, that serves no read.
-func isIdle(m *transport.Message) bool {
-	return (m.Type == raft.MsgHeartbeat || m.Type == raft.MsgHeartbeatResp) && m.Context == 0
+// bundles returns the messages to draw, the most important first, so that they get the space.
+func (w *network) bundles() (list []bundle) {
+	flights := w.in.View.InFlight
+	for i := range flights {
+		f := &flights[i]
+		if int(max(f.From, f.To)) > w.n || f.From == f.To {
+			continue
+		}
+		at := slices.IndexFunc(list, func(b bundle) bool {
+			return b.Held == f.Held && b.From == f.From && b.To == f.To && b.Type == f.Type &&
+				(f.Held || b.Index == f.Index && b.Reject == f.Reject && b.Type == raft.MsgAppResp)
+		})
+		if at >= 0 && f.Held {
+			list[at].more++
+			continue
+		}
+		if len(list) == maxChips {
+			w.omitted++
+			continue
+		}
+		b := bundle{InFlight: f, chip: w.chipOf(f.Message)}
+		switch {
+		case f.Held || w.in.Selection == messageSelection(f.Message):
+			b.rank = major
+		case at >= 0:
+			b.rank = minor // it repeats an acknowledgement
+		}
+		list = append(list, b)
+	}
+	slices.SortStableFunc(list, func(a, b bundle) int { return cmp.Compare(a.rank, b.rank) })
+	return list
 }
 
+// drawMessages labels only the most important kind of message in flight. The others are dots.
 func (w *network) drawMessages() {
-	var bundles []bundle
-	flights := w.in.View.InFlight
-	for _, idle := range [...]bool{false, true} { // heartbeats take the space that is left
-		for i := range flights {
-			f := &flights[i]
-			if isIdle(f.Message) != idle || int(max(f.From, f.To)) > w.n || f.From == f.To {
-				continue
+	list, roomy := w.bundles(), w.area.H >= 14 && w.area.W >= 56
+	for i := range list {
+		b := &list[i]
+		var labels []string
+		switch spelled := slices.ContainsFunc(list[:i], func(o bundle) bool { return o.long == b.long }); {
+		case b.rank > list[0].rank:
+		case b.rank == idle:
+			if roomy && b.Type == raft.MsgHeartbeat && int(b.To-1) == (int(b.From-1)+w.n/2)%w.n {
+				labels = []string{b.short + " " + b.long} // one label explains the other hearts
 			}
-			at := slices.IndexFunc(bundles, func(b bundle) bool {
-				return f.Held && b.Held && b.From == f.From && b.To == f.To && b.Type == f.Type
-			})
-			switch {
-			case at >= 0:
-				bundles[at].more++
-			case len(bundles) < maxChips:
-				bundles = append(bundles, bundle{InFlight: f})
-			default:
-				w.omitted++
-			}
+		case spelled && !roomy:
+			labels = []string{b.short}
+		default:
+			labels = []string{b.long, b.short}
 		}
-	}
-	for _, b := range bundles {
-		if !w.drawMessage(b) {
+		if !w.drawMessage(b, labels) {
 			w.omitted += 1 + b.more
 		}
 	}
 }
 
-// drawMessage draws the longest label of a message for which its link has space.
-func (w *network) drawMessage(b bundle) bool {
-	s, c := w.link(b.From, b.To), w.chipOf(b.Message)
+// drawMessage draws the first label for which the link has space, or else a single symbol.
+func (w *network) drawMessage(b *bundle, labels []string) bool {
+	s := w.link(b.From, b.To)
 	progress, end := w.progress(b.InFlight), w.endOfFlight(b.InFlight, s)
-	mark := s.arrow()
+	mark, style, count := s.arrow(), b.style, ""
+	dot := span{mark, style}
 	switch {
 	case b.Held:
-		mark, c.style = "║", w.c.Candidate.Soft
-		if b.more > 0 {
-			c.long, c.short = c.long+" ×"+number(b.more+1), c.short+" ×"+number(b.more+1)
+		mark, style = "║", w.c.Candidate.Soft
+		if dot = (span{mark, style}); b.more > 0 {
+			count = " ×" + number(b.more+1)
 		}
 	case end < 1 && progress >= end:
-		mark, c.style = "✕", bold(w.c.Fault.Soft)
+		mark, style = "✕", bold(w.c.Fault.Soft)
+		dot = span{" ✕ ", style}
+	case b.Type == raft.MsgHeartbeat && b.rank == idle:
+		dot = span{b.short, w.c.Leader.Text}
+	case b.rank != major:
+		dot = span{"•", w.c.Follower.Text}
 	}
-	texts := []string{withMark(c.long, mark, s), withMark(c.short, mark, s), mark}
-	if isIdle(b.Message) && !b.Held {
-		texts, c.style = []string{c.short}, frame.Style{FG: c.style.FG}
-		if mark == "✕" {
-			texts[0] = mark
-		}
+	looks := make([]span, 0, 3)
+	for _, label := range labels {
+		looks = append(looks, span{withMark(label+count, mark, s), style})
 	}
-	for _, text := range texts {
-		width := frame.Width(text)
+	for _, look := range append(looks, dot) {
+		width := frame.Width(look.text)
 		margin := w.clearance(s, width)
 		if r, ok := w.claimOn(s, min(margin+progress*(1-2*margin), end), width); ok {
-			w.pill(r, c.style, text)
+			w.pill(r, look.style, look.text)
 			w.selectable(r, messageSelection(b.Message))
 			return true
 		}
@@ -127,78 +148,8 @@ func (w *network) endOfFlight(f *transport.InFlight, s segment) float64 {
 		return 1
 	case !f.Lost:
 		return 0.7
+	case w.partition.separates(f.From, f.To):
+		return w.wallAt(s)
 	}
-	end, crosses := 0.8, false
-	for _, wall := range w.walls {
-		if t, ok := s.crossing(wall); ok && w.partition.separates(f.From, f.To) {
-			end, crosses = min(end, t), true
-		}
-	}
-	if !crosses {
-		return 0.5
-	}
-	return max(end, 0.15)
-}
-
-// chipOf labels a message. Only those that carry entries or ask for votes are bright.
-func (p *painter) chipOf(m *transport.Message) chip {
-	kind := view.MessageName(m.Type)
-	switch m.Type {
-	case raft.MsgApp:
-		return p.appendChip(m)
-	case raft.MsgAppResp:
-		if m.Reject {
-			return chip{p.in.T("view.cluster.msg.reject", "index", index(m.Index)), "✗" + index(m.Index), p.c.Fault.Solid}
-		}
-		c := chip{p.in.T("view.cluster.msg.ack", "index", index(m.Index)), "✓" + index(m.Index), p.c.WAL.Solid}
-		if m.Index <= p.logs.committed {
-			c.style = p.c.WAL.Soft
-		}
-		return c
-	case raft.MsgVote, raft.MsgPreVote:
-		return chip{kind + " " + shortTerm(m.Term), p.in.T("view.cluster.msg.vote-request"), p.c.Candidate.Solid}
-	case raft.MsgVoteResp, raft.MsgPreVoteResp:
-		return p.voteChip(m)
-	case raft.MsgHeartbeat:
-		if m.Context == 0 {
-			return chip{kind, "♥", p.c.Leader.Soft}
-		}
-		return chip{p.in.T("view.cluster.msg.read-round"), "♥", p.c.Motion.Solid}
-	case raft.MsgHeartbeatResp:
-		if m.Context == 0 {
-			return chip{p.in.T("view.cluster.msg.heartbeat-ack"), "•", p.c.Follower.Soft}
-		}
-		return chip{p.in.T("view.cluster.msg.heartbeat-ack"), "✓", p.c.Motion.Soft}
-	case raft.MsgSnap:
-		if m.Snapshot != nil {
-			kind += " " + index(m.Snapshot.Meta.Index)
-		}
-		return chip{kind, "snapshot", p.c.MVCC.Solid}
-	case raft.MsgReadIndexResp:
-		return chip{kind + " " + index(m.Index), index(m.Index), p.c.Motion.Solid}
-	}
-	return chip{kind, kind, p.c.Motion.Solid}
-}
-
-func (p *painter) appendChip(m *transport.Message) chip {
-	n := len(m.Entries)
-	if n == 0 {
-		return chip{"commit " + index(m.Commit), "✓", p.c.Committed.Soft}
-	}
-	entries := index(m.Entries[0].Index)
-	if n > 1 {
-		entries += "–" + number(m.Entries[n-1].Index)
-	}
-	return chip{view.MessageName(m.Type) + " " + entries, entries, p.c.Motion.Solid}
-}
-
-func (p *painter) voteChip(m *transport.Message) chip {
-	vote := p.in.T("view.cluster.msg.vote")
-	if m.Type == raft.MsgPreVoteResp {
-		vote = p.in.T("view.cluster.msg.pre-vote")
-	}
-	if m.Reject {
-		return chip{p.in.T("view.cluster.msg.rejected", "vote", vote), "✗", p.c.Fault.Soft}
-	}
-	return chip{p.in.T("view.cluster.msg.granted", "vote", vote), "✓", p.c.Committed.Solid}
+	return 0.5
 }

@@ -27,7 +27,7 @@ func (p *painter) drawNetwork(r frame.Rect, boxed bool, c *canvas) {
 		sizes = projectorSizes
 	}
 	if area.W >= 44 {
-		cards = area.Center(min(area.W-2, 104), min(area.H, 30))
+		cards = area.Center(min(area.W-2, 104), min(area.H, 32))
 	}
 	c.reset(area)
 	w := network{painter: p, canvas: c, ring: placeCards(cards, len(p.in.View.Members), sizes)}
@@ -35,6 +35,7 @@ func (p *painter) drawNetwork(r frame.Rect, boxed bool, c *canvas) {
 
 	p.f.PushClip(area)
 	if w.round {
+		w.buildWalls()
 		w.drawLinks()
 		w.drawWalls()
 	}
@@ -42,10 +43,11 @@ func (p *painter) drawNetwork(r frame.Rect, boxed bool, c *canvas) {
 		p.drawCard(w.cards[i], m, faults)
 	}
 	if w.round {
-		w.drawClients()
+		w.drawClients(w.shownRequests())
 		w.labelWalls()
 		w.labelLinks()
 		w.drawMessages()
+		w.drawClients(w.ringWatches())
 	}
 	p.f.PopClip()
 

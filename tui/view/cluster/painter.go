@@ -93,13 +93,6 @@ func names(ids []raft.ID) string {
 	return strings.Join(parts, " ")
 }
 
-func duration(t clock.Time) string {
-	if t >= 10*clock.Second || t >= clock.Second && t%clock.Second == 0 {
-		return number(t/clock.Second) + " s"
-	}
-	return number(t/clock.Millisecond) + " ms"
-}
-
 // membersWhere returns the IDs of the members that satisfy ok.
 func membersWhere(v *state.View, ok func(*state.MemberView) bool) (ids []raft.ID) {
 	for _, m := range v.Members {

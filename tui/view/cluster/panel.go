@@ -3,6 +3,7 @@ package cluster
 import (
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
+	"etcdscope/tui/view"
 )
 
 // drawPanel draws the current request or election. With one or two rows it is a single line about the quorum.
@@ -36,7 +37,7 @@ func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 
 func (p *painter) panelTitle(width int) (string, theme.Hue) {
 	if o := p.story.request; o != nil {
-		return requestText(o, width), p.c.Motion
+		return view.RequestLabel(&o.Request, width), p.c.Motion
 	}
 	if len(p.story.campaigns) == 0 {
 		return p.in.T("view.cluster.election.none"), p.c.Candidate

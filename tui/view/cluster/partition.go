@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"math"
+
 	"etcdscope/cluster/config"
 	"etcdscope/lessons/explain"
 	"etcdscope/raft"
@@ -56,8 +58,8 @@ func (p *partition) largest() (side int) {
 	return side
 }
 
-// drawWalls fences in each run of neighbors on the ring, except those of the largest side, which keeps the middle.
-func (w *network) drawWalls() {
+// buildWalls fences in each run of neighbors on the ring, except those of the largest side, which keeps the middle.
+func (w *network) buildWalls() {
 	if len(w.partition.sides) < 2 {
 		return
 	}
@@ -72,16 +74,36 @@ func (w *network) drawWalls() {
 		}
 		w.walls = append(w.walls, w.fence(first, last)...)
 	}
+}
+
+func (w *network) drawWalls() {
 	for _, s := range w.walls {
-		for _, d := range [...]point{{}, {0.5, 0}, {0, 0.25}} {
-			w.stroke(segment{point{s.from.x + d.x, s.from.y + d.y}, point{s.to.x + d.x, s.to.y + d.y}}, w.c.Fault.Text, 1)
+		dx, dy := 0.5, 0.0 // a second line, one dot away, makes the wall heavier than a link
+		if math.Abs(s.to.x-s.from.x) > 2*math.Abs(s.to.y-s.from.y) {
+			dx, dy = 0, 0.25
 		}
+		w.stroke(s, w.c.Fault.Text, 1)
+		w.stroke(segment{point{s.from.x + dx, s.from.y + dy}, point{s.to.x + dx, s.to.y + dy}}, w.c.Fault.Text, 1)
 	}
 	var ch rune
 	if w.in.Theme.Glyph.ASCII {
 		ch = '#' // dots would look like a link
 	}
 	w.flush(w.f, ch)
+}
+
+// wallAt returns the fraction of a link at which it first meets a wall.
+func (w *network) wallAt(link segment) float64 {
+	first := 1.0
+	for _, wall := range w.walls {
+		if t, ok := link.crossing(wall); ok {
+			first = min(first, t)
+		}
+	}
+	if first == 1 {
+		return 0.5
+	}
+	return max(0.15, min(first, 0.8))
 }
 
 // fence returns the wall around the cards first to last. It passes halfway between them and their outer neighbors.

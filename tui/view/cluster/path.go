@@ -79,7 +79,7 @@ func (p *painter) responseStep(o *api.Op) step {
 		s.text, s.state = strings.TrimPrefix(o.Err, "etcdserver: "), failed
 	default:
 		_, outcome := p.outcome(o, 16)
-		s.text = p.in.T("view.cluster.path.got", "client", client, "outcome", outcome.text, "time", duration(o.Returned-o.Called))
+		s.text = p.in.T("view.cluster.path.got", "client", client, "outcome", outcome.text, "time", view.Duration(o.Returned-o.Called))
 		s.state = done
 	}
 	return s
@@ -87,52 +87,64 @@ func (p *painter) responseStep(o *api.Op) step {
 
 // drawPath draws the steps from top to bottom. If r is too short, it keeps those around the current one.
 func (p *painter) drawPath(r frame.Rect, steps []step) {
-	var t *tally
-	at := slices.IndexFunc(steps, func(s step) bool { return s.tally != nil })
-	if at >= 0 {
-		t = steps[at].tally
-	}
 	current := slices.IndexFunc(steps, func(s step) bool { return s.state == active || s.state == failed })
 	if current < 0 {
-		current = slices.IndexFunc(steps, func(s step) bool { return s.label == p.in.T("view.cluster.step.response") })
+		current = len(steps) - 1
 	}
+	at := slices.IndexFunc(steps, func(s step) bool { return s.tally != nil })
+	if at < 0 {
+		p.drawSteps(r, around(steps, current, r.H), 0)
+		return
+	}
+	t, height := steps[at].tally, 0
 	switch {
-	case t != nil && p.in.Projector && r.H > 3:
-		r, t = p.drawBigTally(r, t, steps[at].text), nil
-	case t != nil && r.H <= t.N && current == at:
+	case p.in.Projector && r.H > 3:
+		r, steps[at].tally = p.drawBigTally(r, t, steps[at].text), nil
+		steps = around(steps, current, r.H)
+	case r.H <= t.N && current == at:
 		p.drawTally(r, t, 0)
 		return
-	case t != nil && r.H <= t.N:
-		t = nil
-	}
-	height, tallyRows := 0, 0
-	if t != nil {
-		if len(steps)+t.rows(1) <= r.H {
-			height = 1
+	case 2*len(steps)-1+t.rows(3) <= r.H:
+		height = 3
+	case len(steps)+t.rows(1) <= r.H:
+		height = 1
+	default:
+		near := around(steps, current, r.H-t.N)
+		if !slices.ContainsFunc(near, func(s step) bool { return s.tally != nil }) {
+			steps[at].tally, near = nil, around(steps, current, r.H)
 		}
-		if 2*len(steps)+t.rows(3) <= r.H {
-			height = 3
+		steps = near
+	}
+	p.drawSteps(r, steps, height)
+}
+
+// around returns at most n steps, with the current one near their middle.
+func around(steps []step, current, n int) []step {
+	n = max(0, min(n, len(steps)))
+	first := max(0, min(current-n/2, len(steps)-n))
+	return steps[first : first+n]
+}
+
+// drawSteps draws steps joined by a line, and the tally under its step with seats of the given height.
+func (p *painter) drawSteps(r frame.Rect, steps []step, seatHeight int) {
+	pitch, spare := 1, r.H-len(steps)
+	for i := range steps {
+		if t := steps[i].tally; t != nil {
+			spare -= t.rows(seatHeight)
 		}
-		tallyRows = t.rows(height)
 	}
-	if fit := max(0, r.H-tallyRows); fit < len(steps) {
-		first := max(0, min(current-fit/2, len(steps)-fit))
-		steps = steps[first : first+fit]
-	}
-	pitch := 1
-	if 2*len(steps)-1+tallyRows <= r.H {
+	if spare >= len(steps)-1 {
 		pitch = 2
 	}
 	for i := range steps {
-		rows := pitch
-		text := p.drawStep(r.Row(0), &steps[i])
-		if t != nil && steps[i].tally != nil {
+		rows, text := pitch, p.drawStep(r.Row(0), &steps[i])
+		if t := steps[i].tally; t != nil {
 			left := text.X - r.X
-			if text.W < 24 {
+			if text.W < 5*t.Rows[0].Of+3 || t.N > 1 {
 				left = 2
 			}
-			p.drawTally(indent(below(r, 1), left), t, height)
-			rows += tallyRows
+			p.drawTally(indent(below(r, 1), left), t, seatHeight)
+			rows += t.rows(seatHeight)
 		}
 		if i+1 < len(steps) {
 			pipe := p.c.Line
@@ -147,7 +159,10 @@ func (p *painter) drawPath(r frame.Rect, steps []step) {
 
 // drawStep draws a step's bullet, label and text, and returns the place of the text.
 func (p *painter) drawStep(r frame.Rect, s *step) frame.Rect {
-	const labelWidth = 11
+	labelWidth := 11
+	if r.W >= 40 {
+		labelWidth++
+	}
 	label, text := p.c.Dim, p.c.Dim
 	switch s.state {
 	case active:

@@ -40,12 +40,12 @@ func (t *table) drawWALs(r frame.Rect) {
 		if !hasLog(m) || m.Raft.Last <= durable {
 			continue
 		}
-		last := index(m.Raft.Last)
-		pending := span{fitting(rest.W, "fsync "+last, "("+last+")", "…"), t.c.Strong}
+		pending := span{t.in.T("view.cluster.wal.syncing"), t.c.Strong}
 		if !m.Up || !t.in.Connectivity.Syncs() {
-			pending = span{fitting(rest.W, t.in.T("view.cluster.wal.unsynced", "index", last), "("+last+")", "…"), t.c.Fault.Text}
+			pending = span{t.in.T("view.cluster.wal.unsynced"), t.c.Fault.Text}
 		}
-		t.line(rest, pending)
+		t.line(rest, span{fitting(rest.W, "("+index(m.Raft.Last)+")", "…"), pending.style})
+		t.line(rest.Row(1), span{fitting(rest.W, pending.text, ""), frame.Style{FG: pending.style.FG}})
 	}
 }
 
@@ -136,8 +136,9 @@ func (t *table) drawStoreTitle(r frame.Rect, shown int) {
 
 // drawValues draws a member's values. One that another member has already replaced is marked as stale.
 func (t *table) drawValues(r frame.Rect, m *state.MemberView, columns []keyColumn) {
+	rest, stale := r.Row(0), false
 	for _, c := range columns {
-		cell, _ := r.SplitLeft(c.width)
+		cell, _ := rest.SplitLeft(c.width)
 		kv, ok := m.Store.Get(c.key, 0)
 		newest, exists := t.newest.Get(c.key, 0)
 		text := span{view.Clip(kv.Value, c.width), t.c.Text}
@@ -148,13 +149,16 @@ func (t *table) drawValues(r frame.Rect, m *state.MemberView, columns []keyColum
 			text.text = `""`
 		}
 		if ok != exists || !bytes.Equal(kv.Value, newest.Value) {
-			text.style = t.c.Candidate.Text.With(frame.Italic)
-			if stale := t.in.T("view.cluster.mvcc.stale"); frame.Width(stale) <= c.width && cell.H > 1 {
-				t.line(r.Row(1), span{stale, t.c.Dim})
-			}
+			text.style, stale = t.c.Candidate.Text.With(frame.Italic), true
 		}
 		t.line(cell, text)
-		t.selectable(cell.Row(0), view.Selection{Kind: view.Key, Member: m.ID, Key: c.key})
-		r = indent(r, c.width+1)
+		t.selectable(cell, view.Selection{Kind: view.Key, Member: m.ID, Key: c.key})
+		rest = indent(rest, c.width+1)
+	}
+	if word := t.in.T("view.cluster.mvcc.stale"); stale {
+		if frame.Width(word) > rest.W {
+			rest = r.Row(1)
+		}
+		t.line(rest, span{word, t.c.Candidate.Text})
 	}
 }

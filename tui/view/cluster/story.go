@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"math"
 	"slices"
 
 	"etcdscope/cluster/api"
@@ -106,12 +107,16 @@ func (s *summary) findCampaigns(in *view.Input) (list []campaign) {
 		}
 		list = append(list, campaign{m, now.Term, s.reader.Tally(&in.Instant, &now)})
 	}
-	rank := func(c campaign) int {
+	weight := func(c campaign) int {
 		if c.member.IsLeader() && in.Connectivity.Works {
-			return 1 << 40 // a member that is cut off keeps campaigning, to no effect
+			return math.MaxInt32 // a member that is cut off keeps campaigning, to no effect
 		}
 		return int(c.term)<<2 + int(c.member.Raft.Role)
 	}
-	slices.SortStableFunc(list, func(a, b campaign) int { return rank(b) - rank(a) })
-	return list
+	slices.SortStableFunc(list, func(a, b campaign) int { return weight(b) - weight(a) })
+	if len(list) == 0 {
+		return nil
+	}
+	first := list[0].member // the votes of a leader that is being replaced are history
+	return slices.DeleteFunc(list, func(c campaign) bool { return c.member.IsLeader() && c.member != first })
 }

@@ -27,6 +27,9 @@ func (p *painter) newTable(l *layout) *table {
 	nameWidth := 5
 	if l.network.Empty() || l.enlarged {
 		nameWidth = 9 // with the term
+		if l.pitch > 2 && l.table.W >= 60 {
+			nameWidth = 11 // and the role
+		}
 	}
 	t.names, rest = rest.SplitLeft(nameWidth)
 
@@ -64,8 +67,10 @@ func columnWidths(total int) (wal, mvcc, watch int) {
 		return 10, 17, 11
 	case total >= 56:
 		return 10, 17, 0
+	case total >= 34:
+		return 0, max(12, min(total-31, 17)), 0
 	}
-	return 0, max(0, min(total-29, 17)), 0
+	return 0, 0, 0
 }
 
 func (t *table) draw() {
@@ -130,9 +135,9 @@ func (t *table) drawName(r frame.Rect, m *state.MemberView) {
 		style = style.With(frame.Reverse)
 	}
 	t.line(r, margin, span{name(m.ID), style}, span{c.symbol, c.hue.Text})
-	if r.W > 5 {
+	if r.W > 5 && (m.Up || m.Raft.Term > 0) {
 		t.line(indent(r, 5), span{shortTerm(m.Raft.Term), t.c.Text})
-		if r.H > 1 && t.pitch > 2 && frame.Width(c.role) < r.W {
+		if r.H > 1 && t.pitch > 2 && frame.Width(c.role) < r.W-1 {
 			t.line(indent(r.Row(1), 1), span{c.role, c.hue.Text})
 		}
 	}

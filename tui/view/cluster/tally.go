@@ -12,6 +12,8 @@ type tally struct {
 	explain.Tally
 	hue    theme.Hue // of the seats that count, until they are a quorum
 	coming theme.Hue // of the seats whose response is in flight
+
+	brackets string // two characters around the names in those seats
 }
 
 // rows returns the height of the tally with seats of the given height. Height 0 is one line without a bracket.
@@ -38,34 +40,47 @@ func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int
 		hue = p.c.Committed
 	}
 	count := number(row.Yes.Len()) + "/" + number(row.Of)
-	pitch := min((r.W-len(count)-1)/max(1, row.Of), 3+2*max(height, 1))
+	pitch := min((r.W-len(count)-1)/max(1, row.Of), [...]int{5, 5, 7, 7}[height])
+	if pitch%2 == 0 {
+		pitch-- // a name is centered only in an even width
+	}
 	if pitch < 3 {
 		p.line(r, span{count + " ", bold(hue.Text)}, span{p.quorumText(row), p.c.Text})
 		return
 	}
 	seat := frame.Rect{X: r.X, Y: r.Y, W: pitch - 1, H: max(height, 1)}
 	put := func(style frame.Style, texts ...string) {
-		p.pill(seat, style, fitting(seat.W, texts...))
+		p.drawSeat(seat, style, fitting(seat.W, texts...))
 		seat.X += pitch
 	}
 	for _, id := range row.Yes.All() {
 		put(hue.Solid, name(id))
 	}
 	for _, id := range row.Coming.All() {
-		put(t.coming.Soft, name(id)+"…", "…")
+		put(t.coming.Soft, t.brackets[:1]+name(id)+t.brackets[1:], "…")
 	}
 	for range row.Of - row.Yes.Len() - row.Coming.Len() {
-		put(p.c.Neutral.Soft, "·")
+		put(p.c.Neutral.Soft, "··")
 	}
 	p.f.Text(seat.X, r.Y+(seat.H-1)/2, bold(hue.Text), count)
 
 	width := row.Need*pitch - 1
 	if height == 0 {
 		p.f.Rune(r.X+width, r.Y, p.c.Strong, '┃')
-		p.line(indent(r, seat.X+len(count)+1-r.X).Row(0), span{fitting(r.Right()-seat.X-len(count)-1, p.quorumText(row), ""), p.c.Dim})
+		rest := indent(r, seat.X+len(count)+1-r.X)
+		p.line(rest, span{fitting(rest.W, p.quorumText(row), ""), p.c.Dim})
 		return
 	}
-	p.drawBracket(indent(r.Row(height), 0), width, p.quorumText(row), hue)
+	p.drawBracket(r.Row(height), width, p.quorumText(row), hue)
+}
+
+// drawSeat draws a seat. A tall one gives up half a row at either end, which sets it off from the text around it.
+func (p *painter) drawSeat(r frame.Rect, style frame.Style, text string) {
+	p.pill(r, style, text)
+	if r.H >= 3 && style.BG != 0 && !p.in.Theme.Glyph.ASCII {
+		p.f.Fill(r.Row(0), frame.Style{FG: style.BG}, '▄')
+		p.f.Fill(r.Row(r.H-1), frame.Style{FG: style.BG}, '▀')
+	}
 }
 
 func (p *painter) quorumText(row *explain.Row) string {

@@ -56,9 +56,11 @@ func (p *painter) writeSteps(o *api.Op) []step {
 	} else if w.committed || w.overwritten {
 		wal.text, wal.state = p.in.T("view.cluster.path.on-no-disk"), skipped
 	}
-	return []step{
-		p.raftStep(&w), wal, p.commitStep(&w), p.applyStep(&w), p.responseStep(o), p.watchStep(&w), p.backendStep(&w),
+	steps := []step{p.raftStep(&w), wal, p.commitStep(&w), p.applyStep(&w), p.responseStep(o)}
+	if p.in.Projector {
+		return steps
 	}
+	return append(steps, p.watchStep(&w), p.backendStep(&w))
 }
 
 // memberList names members, in short if they are all.
@@ -93,8 +95,11 @@ func (p *painter) commitStep(w *write) step {
 	s := step{label: p.in.T("view.cluster.step.commit"), hue: p.c.Committed, text: p.in.T("view.cluster.path.needs-quorum")}
 	acks := &p.story.acks
 	if acks.N > 0 {
-		s.tally = &tally{Tally: *acks, hue: p.c.Motion, coming: p.c.WAL}
+		s.tally = &tally{Tally: *acks, hue: p.c.Motion, coming: p.c.WAL, brackets: "[]"}
 		s.text = p.in.T("view.cluster.path.acks", "n", number(len(counted(acks))))
+		if coming := acks.Rows[0].Coming.Len(); coming > 0 && acks.N == 1 {
+			s.text = p.in.T("view.cluster.path.acks-coming", "n", number(len(counted(acks))), "coming", number(coming))
+		}
 	} else if g := p.in.Connectivity; w.Index == 0 && g.Conf != nil && len(g.Conf.VotersOutgoing) == 0 {
 		// Empty seats keep the steps in their places.
 		s.tally = &tally{Tally: explain.Tally{N: 1, Rows: [2]explain.Row{{Of: g.Of, Need: g.Need}}}, hue: p.c.Neutral}

@@ -1,0 +1,104 @@
+package cluster
+
+import (
+	"etcdscope/cluster/transport"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// rank is how much a message matters.
+type rank uint8
+
+const (
+	major rank = iota // it carries entries, votes or a read
+	minor             // it only spreads a commit index, or acknowledges what is already committed
+	idle              // it is a heartbeat, or the response to one
+)
+
+// chip is the label of a message in flight.
+type chip struct {
+	long, short string
+	style       frame.Style
+	rank        rank
+}
+
+func (p *painter) chipOf(m *transport.Message) chip {
+	kind := view.MessageName(m.Type)
+	switch m.Type {
+	case raft.MsgApp:
+		return p.appendChip(m)
+	case raft.MsgAppResp:
+		return p.ackChip(m)
+	case raft.MsgVote, raft.MsgPreVote:
+		return chip{kind + " " + shortTerm(m.Term), p.in.T("view.cluster.msg.vote-request"), p.c.Candidate.Solid, major}
+	case raft.MsgVoteResp, raft.MsgPreVoteResp:
+		return p.voteChip(m)
+	case raft.MsgHeartbeat:
+		if m.Context == 0 {
+			return chip{p.in.T("view.cluster.msg.heartbeat"), "♥", p.c.Leader.Soft, idle}
+		}
+		return chip{p.in.T("view.cluster.msg.read-round"), "♥", p.c.Motion.Solid, major}
+	case raft.MsgHeartbeatResp:
+		if m.Context == 0 {
+			return chip{p.in.T("view.cluster.msg.heartbeat-ack"), "•", p.c.Follower.Soft, idle}
+		}
+		return chip{p.in.T("view.cluster.msg.heartbeat-ack"), "✓", p.c.Follower.Solid, major}
+	case raft.MsgSnap:
+		if m.Snapshot != nil {
+			kind += " " + index(m.Snapshot.Meta.Index)
+		}
+		return chip{kind, "snapshot", p.c.MVCC.Solid, major}
+	case raft.MsgReadIndexResp:
+		return chip{kind + " " + index(m.Index), index(m.Index), p.c.Motion.Solid, major}
+	}
+	return chip{kind, kind, p.c.Motion.Solid, major}
+}
+
+// appendChip labels AppendEntries with its indexes or, for somebody who has not seen a log yet, with its contents.
+func (p *painter) appendChip(m *transport.Message) chip {
+	const labelWidth = 14
+	n := len(m.Entries)
+	switch {
+	case n == 0 && p.in.Shows(view.Log):
+		return chip{"commit " + index(m.Commit), "commit", p.c.Committed.Soft, minor}
+	case n == 0:
+		return chip{"commit", "✓", p.c.Committed.Soft, minor}
+	case !p.in.Shows(view.Log):
+		last := &m.Entries[n-1]
+		return chip{view.EntryLabel(last, labelWidth), view.EntryLabel(last, labelWidth/2), p.c.Motion.Solid, major}
+	}
+	entries := index(m.Entries[0].Index)
+	if n > 1 {
+		entries += "–" + number(m.Entries[n-1].Index)
+	}
+	return chip{view.MessageName(m.Type) + " " + entries, entries, p.c.Motion.Solid, major}
+}
+
+func (p *painter) ackChip(m *transport.Message) chip {
+	which := ""
+	if p.in.Shows(view.Log) {
+		which = " " + index(m.Index)
+	}
+	ack := p.in.T("view.cluster.msg.ack")
+	switch {
+	case m.Reject:
+		return chip{p.in.T("view.cluster.msg.reject") + which, "✗" + which, p.c.Fault.Solid, major}
+	case m.Index == 0: // the response to a leader of an older term
+		return chip{p.in.T("view.cluster.term", "term", number(m.Term)) + "!", shortTerm(m.Term), p.c.Candidate.Soft, major}
+	case m.Index <= p.logs.committed:
+		return chip{ack + which, ack, p.c.WAL.Soft, minor}
+	}
+	return chip{ack + which, ack, p.c.WAL.Solid, major}
+}
+
+func (p *painter) voteChip(m *transport.Message) chip {
+	vote := p.in.T("view.cluster.msg.vote")
+	if m.Type == raft.MsgPreVoteResp {
+		vote = p.in.T("view.cluster.msg.pre-vote")
+	}
+	if m.Reject {
+		return chip{p.in.T("view.cluster.msg.rejected", "vote", vote), "✗", p.c.Fault.Soft, major}
+	}
+	return chip{p.in.T("view.cluster.msg.granted", "vote", vote), "✓", p.c.Committed.Solid, major}
+}

@@ -1,0 +1,95 @@
+package cluster
+
+import (
+	"slices"
+
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// logColumn is the place of one index in all logs.
+type logColumn struct {
+	index raft.Index
+	label int // width of the longest label; 0 if there is only space for the terms
+	tile  int // width of a tile
+	width int // two tiles and an arrow wide if any member shows a replacement
+}
+
+// measure returns the column of an index, with labels of at most label cells.
+func (t *table) measure(i raft.Index, label int) logColumn {
+	c, pair := logColumn{index: i, label: label, tile: len(index(i))}, false
+	for _, m := range t.in.View.Members {
+		tiles, n := t.tiles(m, i)
+		pair = pair || n == 2
+		for k := range n {
+			term, text := len(shortTerm(tiles[k].Term)), 0
+			if label > 0 {
+				text = min(label, t.labelWidth(&tiles[k].Entry))
+			}
+			if t.stacked() || text == 0 {
+				c.tile = max(c.tile, max(term, text)+2)
+			} else {
+				c.tile = max(c.tile, term+text+3)
+			}
+		}
+	}
+	if c.width = c.tile; pair {
+		c.width = 2*c.tile + 1
+	}
+	return c
+}
+
+// maxLabel is the width of the longest label of an entry.
+const maxLabel = 30
+
+func (t *table) labelWidth(e *raft.Entry) int { return frame.Width(view.EntryLabel(e, maxLabel)) }
+
+// extend prepends to columns, which end at last, as many more as fit into width cells.
+func (t *table) extend(columns []logColumn, last raft.Index, label, width int) []logColumn {
+	for _, c := range columns {
+		width -= c.width + 1
+	}
+	for i := last - raft.Index(len(columns)); i > 0; i-- {
+		c := t.measure(i, label)
+		if width -= c.width + 1; width < -1 {
+			break
+		}
+		columns = slices.Insert(columns, 0, c)
+	}
+	return columns
+}
+
+// fitColumns returns the columns that fit into width cells and end at last. To reach back to first it shortens the
+// labels, and then leaves only the terms of the older entries, or of all.
+func (t *table) fitColumns(first, last raft.Index, width int) (columns []logColumn) {
+	reaches := func() bool { return len(columns) > 0 && columns[0].index <= first }
+	for _, label := range [...]int{maxLabel, 20, 14, 11, 8} {
+		if columns = t.extend(columns[:0], last, label, width); reaches() {
+			return columns
+		}
+	}
+	if columns = t.extend(columns, last, 0, width); t.enlarged && !reaches() {
+		columns = t.extend(columns[:0], last, 0, width)
+	}
+	return columns
+}
+
+// window returns the columns to draw: the newest, or those around the selected entry.
+func (t *table) window(width int) []logColumn {
+	const least = 3
+	before := func(i, n raft.Index) raft.Index { return max(i, n+1) - n }
+	last := t.logs.last
+	first := before(last, least-1)
+	if t.enlarged && t.logs.diverges > 0 {
+		first = min(first, before(t.logs.diverges, 1))
+	}
+	columns := t.fitColumns(first, last, width)
+	if s := &t.in.Selection; s.Kind == view.Entry && len(columns) > 0 && s.Index < columns[0].index && s.Index > 0 {
+		columns = t.fitColumns(s.Index, s.Index+raft.Index(len(columns)-1)/2, width)
+		if len(columns) == 0 || columns[0].index > s.Index {
+			return t.fitColumns(s.Index, s.Index, width)
+		}
+	}
+	return columns
+}
