@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
 	"etcdscope/cluster/state"
@@ -16,8 +17,9 @@ type card struct {
 	fill   frame.Style // of the inside
 	symbol string      // of the role
 	role   string
-	detail span // the second line; empty if it is the election timer
-	badge  span // a prompt, a fault or a membership note, for the bottom border
+	short  string // an abbreviation of the role, if it is long
+	detail span   // the second line; empty if it is the election timer
+	badge  span   // a prompt, a fault or a membership note, for the bottom border
 }
 
 // describeRole returns a member's card without the badge.
@@ -51,7 +53,7 @@ func (p *painter) describeRole(m *state.MemberView) card {
 	case m.Raft.Role == raft.Candidate:
 		c.symbol, c.fill = "◐", c.hue.Solid
 	case m.Raft.Role == raft.PreCandidate:
-		c.symbol, c.fill = "◔", bold(c.hue.Soft)
+		c.symbol, c.fill, c.short = "◔", bold(c.hue.Soft), p.in.T("view.cluster.card.pre-candidate")
 	case slices.Contains(m.Raft.Conf.Learners, m.ID):
 		c.symbol, c.detail = "◇", span{p.in.T("view.cluster.card.no-vote"), p.c.Dim}
 	}
@@ -112,7 +114,7 @@ func (c *card) title(width int) string {
 	if c.symbol == "" {
 		return c.role
 	}
-	return fitting(width, c.symbol+" "+c.role, c.role)
+	return fitting(width, c.symbol+" "+c.role, c.role, cmp.Or(c.short, c.role))
 }
 
 func (p *painter) drawCard(r frame.Rect, m *state.MemberView, faults []problem) {
@@ -164,11 +166,15 @@ func (p *painter) drawTerm(r frame.Rect, m *state.MemberView, style frame.Style)
 // drawTimer draws how much of a member's election timeout is left.
 func (p *painter) drawTimer(r frame.Rect, m *state.MemberView, hue theme.Hue, labeled bool) {
 	left, runs := m.ElectionTimer()
-	if !runs || p.in.HideTimers {
+	if !runs {
 		return
 	}
 	if labeled {
 		r = indent(r, p.line(r, span{p.in.T("view.cluster.card.timer") + " ", p.c.Dim})-r.X)
+	}
+	if p.in.HideTimers {
+		p.f.TextIn(r, frame.Center, p.c.Dim, "?")
+		return
 	}
 	p.drawBar(r, left, m.Raft.Timeout, hue)
 }
@@ -208,7 +214,11 @@ func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
 		p.drawSolidFooter(text.Row(2), m, c, style)
 		return
 	}
-	end := p.line(r, span{" " + name(m.ID), label})
+	who := " " + name(m.ID)
+	if r.H == 2 && c.badge.style == bold(p.c.Fault.Text) && c.badge.text != "" {
+		who += "△"
+	}
+	end := p.line(r, span{who, label})
 	p.drawTerm(indent(r.Row(0), end-r.X), m, style)
 	if r.H > 2 {
 		p.drawSolidFooter(r.Row(2), m, c, style)

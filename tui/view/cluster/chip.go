@@ -43,7 +43,7 @@ func (p *painter) chipOf(m *transport.Message) chip {
 		if m.Context == 0 {
 			return chip{p.in.T("view.cluster.msg.heartbeat-ack"), "•", p.c.Follower.Soft, idle}
 		}
-		return chip{p.in.T("view.cluster.msg.heartbeat-ack"), "✓", p.c.Follower.Solid, major}
+		return chip{p.in.T("view.cluster.msg.heartbeat-ack"), p.in.T("view.cluster.msg.ack"), p.c.Follower.Solid, major}
 	case raft.MsgSnap:
 		if m.Snapshot != nil {
 			kind += " " + index(m.Snapshot.Meta.Index)

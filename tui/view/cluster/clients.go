@@ -60,7 +60,7 @@ func (p *painter) outcome(o *api.Op, width int) (symbol string, text span) {
 // shownRequests returns the requests that are drawn beside the members.
 func (p *painter) shownRequests() (ops []*api.Op) {
 	for _, o := range p.latest {
-		if isOpen(o) || o == p.story.request || isRecent(o, p.in.View, p.in.Now) || p.isPaused(o.Client()) {
+		if isOpen(o) || p.story.request != nil && o.ID == p.story.request.ID || isRecent(o, p.in.View, p.in.Now) || p.isPaused(o.Client()) {
 			ops = append(ops, o)
 		}
 	}

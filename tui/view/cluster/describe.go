@@ -24,7 +24,7 @@ func (v *View) Describe(in *view.Input) (lines []string) {
 	}
 	for side := range p.partition.sides {
 		if len(p.partition.sides) > 1 {
-			lines = append(lines, in.T("view.cluster.partition")+": "+p.sideVerdict(side).text)
+			lines = append(lines, p.sideVerdict(side).text)
 		}
 	}
 	for _, f := range p.faults() {

@@ -30,8 +30,14 @@ func (p *painter) drawElection(r frame.Rect) {
 func (p *painter) drawCampaigns(r frame.Rect) {
 	campaigns := p.story.campaigns
 	if len(campaigns) == 0 {
-		p.f.TextWrap(r, p.c.Text, p.leaderlessText())
+		rest := below(r, p.f.TextWrap(r, p.c.Text, p.leaderlessText()))
+		if t := p.emptyTally(); t != nil && rest.H >= 2 {
+			p.drawTally(rest, t, min(3, rest.H/2*2-1))
+		}
 		return
+	}
+	if p.lacksQuorum() && r.H >= 6 {
+		r, campaigns = below(r, p.f.TextWrap(r, p.c.Fault.Text, p.leaderlessText())+1), campaigns[:1]
 	}
 	first := p.votesOf(&campaigns[0])
 	if r.H <= first.N {
@@ -78,8 +84,14 @@ func (p *painter) campaignText(c *campaign) string {
 	return p.in.T("view.cluster.election.votes", "who", who, "term", term)
 }
 
+// lacksQuorum reports whether there is no leader and no member reaches enough voters to become one.
+func (p *painter) lacksQuorum() bool {
+	g := p.in.Connectivity
+	return g.Conf != nil && g.Lead == nil && g.Best < g.Need
+}
+
 func (p *painter) leaderlessText() string {
-	if g := p.in.Connectivity; g.Conf != nil && g.Best < g.Need {
+	if g := p.in.Connectivity; p.lacksQuorum() {
 		return p.in.T("view.cluster.election.no-quorum", "need", number(g.Need), "of", number(g.Of))
 	}
 	return p.in.T("view.cluster.election.race")

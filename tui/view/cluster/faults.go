@@ -28,6 +28,13 @@ func (p *painter) faults() (list []problem) {
 	for _, rule := range v.Config.Unlike() {
 		list = append(list, problem{text: p.in.T("view.cluster.fault.rule", "rule", rule)})
 	}
+	if sides := p.partition.sides; len(sides) > 1 {
+		parts := make([]string, len(sides))
+		for i, ids := range sides {
+			parts[i] = names(ids)
+		}
+		list = append(list, problem{text: p.in.T("view.cluster.partition") + " " + strings.Join(parts, " / ")})
+	}
 	for _, m := range v.Members {
 		for _, a := range m.Alarms {
 			f := problem{text: p.in.T("view.cluster.fault.alarm", "alarm", a.Kind.String())}

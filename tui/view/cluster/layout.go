@@ -52,6 +52,9 @@ func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
 	return l
 }
 
+// networkHasFooter reports whether the last row of the network lists the faults.
+func (l *layout) networkHasFooter() bool { return l.boxed || l.network.H >= 12 }
+
 // enlargedPitch returns the rows per member of the enlarged logs: two for an entry and one between, if they fit.
 func enlargedPitch(r frame.Rect, members int, projector bool) int {
 	most := 3

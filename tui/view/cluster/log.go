@@ -39,7 +39,11 @@ func (t *table) drawLogs() {
 	at := titleRow(t.log)
 	at.X--
 	t.line(at, title...)
-	t.drawLogLegend(used)
+	if faults := t.faults(); t.listsFaults && len(faults) > 0 {
+		t.drawFaultLine(t.box.Row(t.box.H-1).Inset(1, 0), faults)
+	} else {
+		t.drawLogLegend(used)
+	}
 }
 
 func (t *table) drawIndexes(r frame.Rect, columns []logColumn) {
@@ -50,7 +54,11 @@ func (t *table) drawIndexes(r frame.Rect, columns []logColumn) {
 		}
 		var head frame.Rect
 		head, r = r.SplitLeft(c.width + 1)
-		t.line(head, span{fitting(c.width, " "+index(c.index)+mark, " "+index(c.index), index(c.index)), style})
+		text := fitting(c.width, " "+index(c.index)+mark, " "+index(c.index), index(c.index))
+		if c.label == digitOnly {
+			text = number(c.index)
+		}
+		t.line(head, span{text, style})
 	}
 }
 
@@ -73,25 +81,40 @@ func (t *table) drawLog(r frame.Rect, m *state.MemberView, columns []logColumn) 
 	for _, c := range columns {
 		if c.index < m.Raft.First {
 			compacted += c.width + 1
-		}
-		tiles, n := t.tiles(m, c.index)
-		for k := range n {
-			at := frame.Rect{X: x + k*(c.tile+1), Y: r.Y, W: c.tile, H: height}
-			if n == 1 {
-				at.W = c.width
-			} else if k == 1 {
-				t.f.Rune(at.X-1, at.Y, t.c.Strong, '→')
-			}
-			t.drawTile(at, &tiles[k], c.label)
-			if used |= 1 << tiles[k].state; tiles[k].state < truncated {
-				t.selectable(at, view.Selection{Kind: view.Entry, Member: m.ID, Index: c.index})
-			}
+		} else {
+			used |= t.drawIndex(frame.Rect{X: x, Y: r.Y, W: c.width, H: r.H}, m, &c)
 		}
 		x += c.width + 1
 	}
 	if compacted > 0 {
 		text := fitting(compacted-1, t.in.T("view.cluster.log.snapshot", "index", index(m.Raft.First-1)), "snapshot", "snap")
 		t.pill(frame.Rect{X: r.X, Y: r.Y, W: compacted - 1, H: height}, t.c.MVCC.Soft, text)
+	}
+	return used
+}
+
+// drawIndex draws what a member has at one index, and returns a bit for each state that it has drawn.
+func (t *table) drawIndex(r frame.Rect, m *state.MemberView, c *logColumn) (used uint8) {
+	tiles, n := t.tiles(m, c.index)
+	for k := range n {
+		at, inLog := r.Row(0), tiles[k].state < truncated
+		switch {
+		case c.label <= 0 && n == 2 && !inLog:
+			at = r.Row(1)
+		case c.label > 0 && n == 2:
+			at.X, at.W = r.X+k*(c.tile+1), c.tile
+			t.f.Rune(r.X+c.tile, r.Y, t.c.Strong, '→')
+		}
+		if c.label > 0 && t.stacked() {
+			at.H = min(2, r.H)
+		}
+		if at.Empty() {
+			continue
+		}
+		t.drawTile(at, &tiles[k], c.label)
+		if used |= 1 << tiles[k].state; inLog {
+			t.selectable(at, view.Selection{Kind: view.Entry, Member: m.ID, Index: c.index})
+		}
 	}
 	return used
 }

@@ -8,33 +8,44 @@ import (
 	"etcdscope/tui/view"
 )
 
+// Widths of labels that leave only the term of an entry.
+const (
+	termOnly  = 0  // " t4 "
+	digitOnly = -1 // "4", as in Figure 7 of the Raft paper
+)
+
 // logColumn is the place of one index in all logs.
 type logColumn struct {
 	index raft.Index
-	label int // width of the longest label; 0 if there is only space for the terms
+	label int // width of the longest label, termOnly or digitOnly
 	tile  int // width of a tile
-	width int // two tiles and an arrow wide if any member shows a replacement
+	width int // two tiles and an arrow wide if replacements are shown side by side
 }
 
-// measure returns the column of an index, with labels of at most label cells.
+// measure returns the column of an index, with labels of at most label cells. Without labels, a replacement is drawn
+// under the entry instead of beside it.
 func (t *table) measure(i raft.Index, label int) logColumn {
-	c, pair := logColumn{index: i, label: label, tile: len(index(i))}, false
+	c, pair := logColumn{index: i, label: label, tile: len(number(i))}, false
 	for _, m := range t.in.View.Members {
 		tiles, n := t.tiles(m, i)
 		pair = pair || n == 2
 		for k := range n {
-			term, text := len(shortTerm(tiles[k].Term)), 0
-			if label > 0 {
-				text = min(label, t.labelWidth(&tiles[k].Entry))
-			}
-			if t.stacked() || text == 0 {
-				c.tile = max(c.tile, max(term, text)+2)
-			} else {
-				c.tile = max(c.tile, term+text+3)
+			switch term := len(shortTerm(tiles[k].Term)); {
+			case label == digitOnly:
+				c.tile = max(c.tile, term-1)
+			case label == termOnly:
+				c.tile = max(c.tile, term+2)
+			case t.stacked():
+				c.tile = max(c.tile, max(term, min(label, t.labelWidth(&tiles[k].Entry)))+2)
+			default:
+				c.tile = max(c.tile, term+min(label, t.labelWidth(&tiles[k].Entry))+3)
 			}
 		}
 	}
-	if c.width = c.tile; pair {
+	if label != digitOnly {
+		c.tile = max(c.tile, len(index(i)))
+	}
+	if c.width = c.tile; pair && label > 0 {
 		c.width = 2*c.tile + 1
 	}
 	return c
@@ -64,13 +75,20 @@ func (t *table) extend(columns []logColumn, last raft.Index, label, width int) [
 // labels, and then leaves only the terms of the older entries, or of all.
 func (t *table) fitColumns(first, last raft.Index, width int) (columns []logColumn) {
 	reaches := func() bool { return len(columns) > 0 && columns[0].index <= first }
-	for _, label := range [...]int{maxLabel, 20, 14, 11, 8} {
+	labels := []int{maxLabel, 20, 14, 11, 8}
+	if !t.enlarged && width >= 40 {
+		labels = []int{maxLabel, 20, 16} // two entries that can be read are worth more than three that cannot
+	}
+	for _, label := range labels {
 		if columns = t.extend(columns[:0], last, label, width); reaches() {
 			return columns
 		}
 	}
-	if columns = t.extend(columns, last, 0, width); t.enlarged && !reaches() {
-		columns = t.extend(columns[:0], last, 0, width)
+	columns = t.extend(columns, last, termOnly, width)
+	for _, label := range [...]int{termOnly, digitOnly} {
+		if t.enlarged && !reaches() {
+			columns = t.extend(columns[:0], last, label, width)
+		}
 	}
 	return columns
 }

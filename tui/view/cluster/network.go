@@ -13,13 +13,14 @@ type network struct {
 	omitted int // messages and clients for which there was no space
 }
 
-func (p *painter) drawNetwork(r frame.Rect, boxed bool, c *canvas) {
+func (p *painter) drawNetwork(l *layout, c *canvas) {
+	r, boxed := l.network, l.boxed
 	area, footer := r, frame.Rect{}
 	faults := p.faults()
 	if boxed {
 		area = p.in.Box(p.f, r, p.in.T("view.cluster.title"), p.c.Neutral)
 		footer = r.Row(r.H-1).Inset(2, 0)
-	} else if r.H >= 12 {
+	} else if l.networkHasFooter() {
 		area, footer = r.SplitBottom(1)
 	}
 	sizes, cards := cardSizes, area
@@ -54,6 +55,10 @@ func (p *painter) drawNetwork(r frame.Rect, boxed bool, c *canvas) {
 	p.drawFaultLine(footer, faults)
 	if boxed {
 		w.drawLegend(indent(r.Row(0), 14).Inset(2, 0))
+	} else if text := "+" + number(w.omitted); w.omitted > 0 {
+		if at := (frame.Rect{X: area.Right() - len(text), Y: area.Y, W: len(text), H: 1}); c.claim(at) {
+			p.line(at, span{text, p.c.Dim})
+		}
 	}
 }
 

@@ -39,7 +39,7 @@ func (p *painter) panelTitle(width int) (string, theme.Hue) {
 	if o := p.story.request; o != nil {
 		return view.RequestLabel(&o.Request, width), p.c.Motion
 	}
-	if len(p.story.campaigns) == 0 {
+	if len(p.story.campaigns) == 0 || p.lacksQuorum() {
 		return p.in.T("view.cluster.election.none"), p.c.Candidate
 	}
 	c := &p.story.campaigns[0]

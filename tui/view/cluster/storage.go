@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"etcdscope/cluster/state"
 	"etcdscope/raft"
@@ -55,20 +56,51 @@ type keyColumn struct {
 	width int
 }
 
-// keyColumns returns the keys that fit into width cells, in alphabetical order. It shortens values to show three keys.
+// leastKeys is the number of keys for which the MVCC column grows or shortens the values.
+const leastKeys = 3
+
+// keyWidth returns the width that a key and its values at all members need.
+func (p *painter) keyWidth(key string) int {
+	const widestKey, widestValue = 16, 24
+	width := frame.Width(view.Shorten(key, widestKey))
+	for _, m := range p.in.View.Members {
+		if m.Store != nil {
+			kv, _ := m.Store.Get(key, 0)
+			width = max(width, frame.Width(view.Clip(kv.Value, widestValue)))
+		}
+	}
+	return width
+}
+
+// storeWidth returns the width in which the MVCC column would not shorten anything.
+func (p *painter) storeWidth() int {
+	width := len("| rev ")
+	for _, key := range p.keys[:min(len(p.keys), leastKeys)] {
+		width += p.keyWidth(key) + 1
+	}
+	return width
+}
+
+// elide returns a value in at most width cells. It drops the middle, because values such as addresses differ at their
+// ends, and a stale one must look different.
+func elide(value []byte, width int) string {
+	whole := view.Clip(value, width+2)
+	if frame.Width(whole) <= width {
+		return whole
+	}
+	head := strings.TrimSuffix(view.Clip(value, (width+1)/3+1), "…")
+	tail := value[max(0, len(value)-utf8.UTFMax*(width+1)):]
+	return head + view.Shorten(string(tail), width-frame.Width(head))
+}
+
+// keyColumns returns the keys that fit into width cells, in alphabetical order.
 func (t *table) keyColumns(width int) (columns []keyColumn) {
-	const widest, narrowest, least = 24, 4, 3
+	const narrowest = 4
 	used := 0
 	for _, key := range t.keys {
-		c := keyColumn{key, frame.Width(view.Shorten(key, widest))}
-		for _, m := range t.in.View.Members {
-			if m.Store != nil {
-				kv, _ := m.Store.Get(key, 0)
-				c.width = max(c.width, frame.Width(view.Clip(kv.Value, widest)))
-			}
-		}
+		c := keyColumn{key, t.keyWidth(key)}
 		n := len(columns) + 1
-		if used+c.width > width && n > 1 && (n > least || n*(narrowest+2)-1 > width) {
+		if used+c.width > width && n > 1 && (n > leastKeys || n*(narrowest+2)-1 > width) {
 			break
 		}
 		columns, used = append(columns, c), used+c.width+1
@@ -141,7 +173,7 @@ func (t *table) drawValues(r frame.Rect, m *state.MemberView, columns []keyColum
 		cell, _ := rest.SplitLeft(c.width)
 		kv, ok := m.Store.Get(c.key, 0)
 		newest, exists := t.newest.Get(c.key, 0)
-		text := span{view.Clip(kv.Value, c.width), t.c.Text}
+		text := span{elide(kv.Value, c.width), t.c.Text}
 		switch {
 		case !ok:
 			text = span{"–", t.c.Dim}

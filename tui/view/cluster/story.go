@@ -33,6 +33,7 @@ func (s *summary) chooseStory(in *view.Input) story {
 	if o == nil {
 		return story{campaigns: s.findCampaigns(in)}
 	}
+	o = withEntry(in, o)
 	st := story{request: o}
 	switch {
 	case o.Index > 0:
@@ -47,6 +48,25 @@ func (s *summary) chooseStory(in *view.Input) story {
 		}
 	}
 	return st
+}
+
+// withEntry returns o with the term and index of its entry. A client does not learn those of a membership change.
+func withEntry(in *view.Input, o *api.Op) *api.Op {
+	const lookAhead = 2000 // events
+	if o.Index > 0 || o.Mode() != api.ConfChange || in.Event == nil {
+		return o
+	}
+	for id := o.CallEvent; id <= min(in.Pos, o.CallEvent+lookAhead); id++ {
+		e := in.Event(id)
+		for i := 0; e != nil && e.Op == o.ID && i < len(e.Trace); i++ {
+			if t := &e.Trace[i]; t.Kind == raft.TraceProposed {
+				known := *o
+				known.Term, known.Index = t.Term, t.Index
+				return &known
+			}
+		}
+	}
+	return o
 }
 
 // currentRequest returns the request that is selected, that the banner is about, or that was made last. It returns nil

@@ -13,13 +13,15 @@ type table struct {
 	pitch    int
 	enlarged bool
 
+	listsFaults bool // whether the faults take the place of the legend, because the network has no row for them
+
 	box                          frame.Rect
 	names, log, wal, mvcc, watch frame.Rect
 }
 
 // newTable divides the table into columns. A hidden layer leaves its column empty, unless all after it are hidden too.
 func (p *painter) newTable(l *layout) *table {
-	t := &table{painter: p, pitch: l.pitch, enlarged: l.enlarged, box: l.table}
+	t := &table{painter: p, pitch: l.pitch, enlarged: l.enlarged, box: l.table, listsFaults: !l.networkHasFooter()}
 	if l.table.W < 60 { // a phone cannot spare the side borders
 		t.box.X, t.box.W = t.box.X-1, t.box.W+2
 	}
@@ -40,6 +42,9 @@ func (p *painter) newTable(l *layout) *table {
 	const idle = len("│ Watch  ")
 	if watch > idle && !p.hasWatchers() {
 		mvcc, watch = mvcc+watch-idle, idle
+	}
+	if l.table.W >= 110 && mvcc > 0 && !l.enlarged {
+		mvcc = max(mvcc, min(p.storeWidth(), l.table.W-wal-watch-48))
 	}
 	for _, c := range []struct {
 		rect   *frame.Rect
@@ -75,7 +80,7 @@ func columnWidths(total int) (wal, mvcc, watch int) {
 
 func (t *table) draw() {
 	t.f.Box(t.box, t.c.Line, frame.Rounded, "", t.c.Line)
-	if t.names.Empty() {
+	if t.names.Empty() || t.box.H < tableChrome {
 		return
 	}
 	for i, m := range t.in.View.Members {
@@ -129,6 +134,9 @@ func (t *table) drawName(r frame.Rect, m *state.MemberView) {
 	margin := span{" ", t.c.Dim}
 	if len(t.partition.sides) > 1 && t.pitch == 1 && t.partition.side[m.ID-1] != t.partition.largest() {
 		margin = span{"▌", t.c.Fault.Text} // there is no row for a divider
+		if len(t.partition.sides) > 2 {
+			margin = span{string(rune('A' + t.partition.side[m.ID-1])), t.c.Fault.Solid}
+		}
 	}
 	style := bold(c.hue.Text)
 	if t.in.Selection.Member == m.ID {

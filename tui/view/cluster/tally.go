@@ -16,6 +16,15 @@ type tally struct {
 	brackets string // two characters around the names in those seats
 }
 
+// emptyTally returns the seats of the voters before anything is counted, or nil during a joint configuration.
+func (p *painter) emptyTally() *tally {
+	g := p.in.Connectivity
+	if g.Conf == nil || len(g.Conf.VotersOutgoing) > 0 {
+		return nil
+	}
+	return &tally{Tally: explain.Tally{N: 1, Rows: [2]explain.Row{{Of: g.Of, Need: g.Need}}}, hue: p.c.Neutral}
+}
+
 // rows returns the height of the tally with seats of the given height. Height 0 is one line without a bracket.
 func (t *tally) rows(seatHeight int) int { return t.N * (seatHeight + 1) }
 

@@ -88,6 +88,10 @@ func (t *table) drawTile(r frame.Rect, e *tile, label int) {
 	style, left, right := t.look(e.state)
 	edge := frame.Style{FG: style.FG, BG: style.BG}
 	t.f.Clear(r, edge)
+	if label == digitOnly {
+		t.line(r, span{number(e.Term), style})
+		return
+	}
 	t.f.Rune(r.X, r.Y, edge, left)
 	t.f.Rune(r.Right()-1, r.Y, edge, right)
 	text := style
@@ -104,7 +108,9 @@ func (t *table) drawTile(r frame.Rect, e *tile, label int) {
 	} else {
 		inside = indent(inside, end+1-inside.X)
 	}
-	t.line(inside, span{view.EntryLabel(&e.Entry, min(label, inside.W)), text})
+	if label > 0 {
+		t.line(inside, span{view.EntryLabel(&e.Entry, min(label, inside.W)), text})
+	}
 }
 
 func (p *painter) stateWord(s entryState) string {

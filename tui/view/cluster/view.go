@@ -40,7 +40,7 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 		t.draw()
 	}
 	if !l.network.Empty() {
-		p.drawNetwork(l.network, l.boxed, &v.canvas)
+		p.drawNetwork(&l, &v.canvas)
 	}
 	if !l.panel.Empty() {
 		p.drawPanel(l.panel, l.boxed && l.panel.H >= minPanelBox)

@@ -100,9 +100,8 @@ func (p *painter) commitStep(w *write) step {
 		if coming := acks.Rows[0].Coming.Len(); coming > 0 && acks.N == 1 {
 			s.text = p.in.T("view.cluster.path.acks-coming", "n", number(len(counted(acks))), "coming", number(coming))
 		}
-	} else if g := p.in.Connectivity; w.Index == 0 && g.Conf != nil && len(g.Conf.VotersOutgoing) == 0 {
-		// Empty seats keep the steps in their places.
-		s.tally = &tally{Tally: explain.Tally{N: 1, Rows: [2]explain.Row{{Of: g.Of, Need: g.Need}}}, hue: p.c.Neutral}
+	} else if w.Index == 0 {
+		s.tally = p.emptyTally() // keeps the steps in their places
 	}
 	switch {
 	case w.committed:
