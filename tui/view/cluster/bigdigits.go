@@ -1,6 +1,9 @@
 package cluster
 
-import "etcdscope/tui/frame"
+import (
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
 
 // bigRows is the height of the digits that a lecture hall can read.
 const bigRows = 3
@@ -10,6 +13,11 @@ var bigGlyphs = map[rune][bigRows]string{
 	'4': {"█ █", "▀▀█", "  ▀"}, '5': {"█▀▀", "▀▀█", "▀▀▀"}, '6': {"█▀▀", "█▀█", "▀▀▀"}, '7': {"▀▀█", "  █", "  ▀"},
 	'8': {"█▀█", "█▀█", "▀▀▀"}, '9': {"█▀█", "▀▀█", "▀▀▀"}, 'n': {"▄▄ ", "█ █", "▀ ▀"}, '/': {"  █", " █ ", "▀  "},
 }
+
+// usesBig reports whether large digits are drawn. They need half blocks, which ASCII lacks.
+func usesBig(in *view.Input) bool { return in.Projector && !in.Theme.Glyph.ASCII }
+
+func bigWidth(text string) int { return 4*len(text) - 1 }
 
 // drawBig draws digits, 'n' and '/' in large type, and returns the column after them.
 func (p *painter) drawBig(x, y int, style frame.Style, text string) int {

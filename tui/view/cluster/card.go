@@ -207,7 +207,7 @@ func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
 		p.drawTerm(indent(r, end-r.X), m, style)
 		return
 	}
-	if r.H >= bigRows+2 {
+	if r.H >= bigRows+2 && usesBig(p.in) {
 		text := indent(r.Inset(0, 1), p.drawBig(r.X+2, r.Y+1, style, name(m.ID))-r.X)
 		p.pill(text.Row(0), label, c.title(text.W))
 		p.pill(text.Row(1), style, p.in.T("view.cluster.term", "term", number(m.Raft.Term)))

@@ -85,7 +85,8 @@ func (p *painter) ackChip(m *transport.Message) chip {
 	case m.Reject:
 		return chip{p.in.T("view.cluster.msg.reject") + which, "✗" + which, p.c.Fault.Solid, major}
 	case m.Index == 0: // the response to a leader of an older term
-		return chip{p.in.T("view.cluster.term", "term", number(m.Term)) + "!", shortTerm(m.Term), p.c.Candidate.Soft, major}
+		term := p.in.T("view.cluster.term", "term", number(m.Term))
+		return chip{term + "!", shortTerm(m.Term), p.c.Candidate.Soft, major}
 	case m.Index <= p.logs.committed:
 		return chip{ack + which, ack, p.c.WAL.Soft, minor}
 	}

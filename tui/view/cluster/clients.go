@@ -60,7 +60,8 @@ func (p *painter) outcome(o *api.Op, width int) (symbol string, text span) {
 // shownRequests returns the requests that are drawn beside the members.
 func (p *painter) shownRequests() (ops []*api.Op) {
 	for _, o := range p.latest {
-		if isOpen(o) || p.story.request != nil && o.ID == p.story.request.ID || isRecent(o, p.in.View, p.in.Now) || p.isPaused(o.Client()) {
+		followed := p.story.request != nil && o.ID == p.story.request.ID
+		if followed || isOpen(o) || isRecent(o, p.in.View, p.in.Now) || p.isPaused(o.Client()) {
 			ops = append(ops, o)
 		}
 	}
@@ -124,7 +125,7 @@ func (w *network) clientLabels(o *api.Op, width int) [][][]span {
 
 // drawClient draws a request and its outcome next to a card, with a pointer to the card.
 func (w *network) drawClient(o *api.Op, card frame.Rect) bool {
-	for _, lines := range w.clientLabels(o, max(card.W, 16)) {
+	for _, lines := range w.clientLabels(o, max(card.W, 16, w.area.W/4)) {
 		width := 0
 		for _, line := range lines {
 			width = max(width, spansWidth(line))

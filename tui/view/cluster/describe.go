@@ -32,16 +32,19 @@ func (v *View) Describe(in *view.Input) (lines []string) {
 	}
 	for _, o := range p.shownRequests() {
 		_, outcome := p.outcome(o, describedWidth)
-		lines = append(lines, in.ClientName(o.Client())+" "+view.RequestLabel(&o.Request, describedWidth)+": "+outcome.text)
+		request := view.RequestLabel(&o.Request, describedWidth)
+		lines = append(lines, in.ClientName(o.Client())+" "+request+": "+outcome.text)
 	}
 	return slices.Concat(lines, p.describeMessages(), p.describeStory())
 }
 
 func (p *painter) describeMember(m *state.MemberView) []string {
 	c := p.describeRole(m)
-	parts := []string{c.role, p.in.T("view.cluster.term", "term", number(m.Raft.Term)), c.detail.text, p.badge(m, nil).text}
+	term := p.in.T("view.cluster.term", "term", number(m.Raft.Term))
+	parts := []string{c.role, term, c.detail.text, p.badge(m, nil).text}
 	if left, runs := m.ElectionTimer(); runs && !p.in.HideTimers {
-		parts = append(parts, p.in.T("view.cluster.election.timeout")+" "+view.Duration(p.in.View.Config.Timing.Ticks(left)))
+		timeout := view.Duration(p.in.View.Config.Timing.Ticks(left))
+		parts = append(parts, p.in.T("view.cluster.election.timeout")+" "+timeout)
 	}
 	parts = slices.DeleteFunc(parts, func(s string) bool { return s == "" })
 	lines := []string{name(m.ID) + ": " + strings.Join(parts, ", ")}

@@ -33,7 +33,8 @@ func (v *View) Key(key string, in *view.Input) view.Action {
 		if !in.Shows(view.Log) {
 			return view.Action{}
 		}
-		v.toggled = !v.toggled
+		large := v.enlarged(in)
+		v.keepLarge, v.keepSmall = !large, large
 		return view.Action{Handled: true}
 	}
 	if next.Kind == view.Nothing {

@@ -6,11 +6,12 @@ import (
 )
 
 const (
-	minSideBySide = 76 // columns from which the panel is beside the network
-	minPanelBox   = 7  // rows from which the panel has a border
-	tableChrome   = 3  // rows of the table besides the members: title, column heads and legend
-	maxBareRows   = 29 // rows that the network and the panel fill if there is no table
-	minNetwork    = 3  // rows that one line of cards needs
+	minSideBySide = 76          // columns from which the panel is beside the network
+	minPanelBox   = 7           // rows from which the panel has a border
+	tableChrome   = 3           // rows of the table besides the members: title, column heads and legend
+	maxBareRows   = 29          // rows that the network and the panel fill if there is no table
+	bigPitch      = bigRows + 2 // rows per member from which a projector shows the terms in large digits
+	minNetwork    = 3           // rows that one line of cards needs
 )
 
 // layout holds the rectangles of the parts. A part that does not fit has an empty one.
@@ -29,7 +30,7 @@ func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
 	l := layout{enlarged: enlarged}
 	switch {
 	case enlarged:
-		l.pitch = enlargedPitch(r, n, in.Projector)
+		l.pitch = enlargedPitch(r, n, usesBig(in))
 	case in.Projector:
 	case in.Hidden == view.AllLayers:
 		r = r.Center(r.W, maxBareRows)
@@ -56,9 +57,11 @@ func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
 func (l *layout) networkHasFooter() bool { return l.boxed || l.network.H >= 12 }
 
 // enlargedPitch returns the rows per member of the enlarged logs: two for an entry and one between, if they fit.
-func enlargedPitch(r frame.Rect, members int, projector bool) int {
+func enlargedPitch(r frame.Rect, members int, big bool) int {
 	most := 3
-	if projector || r.H >= 50 {
+	if big {
+		most = bigPitch
+	} else if r.H >= 50 {
 		most++
 	}
 	return min(max((r.H-tableChrome+1)/members, 1), most)

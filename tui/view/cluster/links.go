@@ -107,7 +107,9 @@ func (w *network) inUse(a, b *state.MemberView) bool {
 	if b.Up && w.addresses(a, b) {
 		return true
 	}
-	return slices.ContainsFunc(w.in.View.InFlight, func(f transport.InFlight) bool { return f.From == a.ID && f.To == b.ID })
+	return slices.ContainsFunc(w.in.View.InFlight, func(f transport.InFlight) bool {
+		return f.From == a.ID && f.To == b.ID
+	})
 }
 
 // addresses reports whether a, as a leader or a candidate, keeps sending to b.
@@ -125,11 +127,15 @@ func (w *network) labelLinks() {
 		if f.cut {
 			text, style = "✕ "+text, bold(w.c.Fault.Text)
 		}
+		labels := []string{text}
 		if f.oneWay {
-			text += " " + f.ends()
+			labels = []string{text + " " + f.ends(), text + " " + s.arrow()}
 		}
-		if r, ok := w.claimOn(s, 0.5, frame.Width(text)); ok {
-			w.pill(r, style, text)
+		for _, label := range labels {
+			if r, ok := w.claimOn(s, 0.5, frame.Width(label)); ok {
+				w.pill(r, style, label)
+				break
+			}
 		}
 	}
 }

@@ -16,6 +16,9 @@ func (t *table) drawLogs() {
 	}
 	t.f.PushClip(r)
 	columns := t.window(r.W)
+	if t.enlarged {
+		widen(columns, r.W)
+	}
 	t.drawIndexes(r.Row(0), columns)
 	var used uint8 // a bit for each entryState
 	for i, m := range t.in.View.Members {
@@ -55,8 +58,11 @@ func (t *table) drawIndexes(r frame.Rect, columns []logColumn) {
 		var head frame.Rect
 		head, r = r.SplitLeft(c.width + 1)
 		text := fitting(c.width, " "+index(c.index)+mark, " "+index(c.index), index(c.index))
-		if c.label == digitOnly {
+		switch c.label {
+		case digitOnly:
 			text = number(c.index)
+		case termOnly:
+			head, text = indent(head, (c.width-len(index(c.index))+1)/2), index(c.index)
 		}
 		t.line(head, span{text, style})
 	}
@@ -74,10 +80,7 @@ func (t *table) drawLog(r frame.Rect, m *state.MemberView, columns []logColumn) 
 		t.line(r, span{" ← " + t.in.T("view.cluster.log.ends", "index", index(m.Raft.Last)), t.c.Candidate.Text})
 		return 0
 	}
-	height, x, compacted := 1, r.X, 0
-	if t.stacked() {
-		height = min(2, r.H)
-	}
+	height, x, compacted := min(t.tileHeight(), r.H), r.X, 0
 	for _, c := range columns {
 		if c.index < m.Raft.First {
 			compacted += c.width + 1
@@ -103,10 +106,10 @@ func (t *table) drawIndex(r frame.Rect, m *state.MemberView, c *logColumn) (used
 			at = r.Row(1)
 		case c.label > 0 && n == 2:
 			at.X, at.W = r.X+k*(c.tile+1), c.tile
-			t.f.Rune(r.X+c.tile, r.Y, t.c.Strong, '→')
+			t.f.Rune(r.X+c.tile, r.Y+(t.tileHeight()-1)/2, t.c.Strong, '→')
 		}
-		if c.label > 0 && t.stacked() {
-			at.H = min(2, r.H)
+		if c.label > 0 {
+			at.H = min(t.tileHeight(), r.H)
 		}
 		if at.Empty() {
 			continue
@@ -149,7 +152,11 @@ func (t *table) drawLogLegend(used uint8) {
 			r = indent(r, t.line(r, span{text, style})+1-r.X)
 		}
 	}
-	if key := " " + t.in.T("view.cluster.legend.notation") + " "; frame.Width(key) < r.W {
-		t.line(indent(r, 1), span{key, t.c.Dim})
+	notation := t.in.T("view.cluster.legend.notation")
+	if t.pitch >= bigPitch {
+		notation = t.in.T("view.cluster.legend.big")
+	}
+	if notation = " " + notation + " "; frame.Width(notation) < r.W {
+		t.line(indent(r, 1), span{notation, t.c.Dim})
 	}
 }

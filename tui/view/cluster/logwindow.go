@@ -35,6 +35,8 @@ func (t *table) measure(i raft.Index, label int) logColumn {
 				c.tile = max(c.tile, term-1)
 			case label == termOnly:
 				c.tile = max(c.tile, term+2)
+			case t.pitch >= bigPitch:
+				c.tile = max(c.tile, max(bigWidth(number(tiles[k].Term)), min(label, t.labelWidth(&tiles[k].Entry)))+2)
 			case t.stacked():
 				c.tile = max(c.tile, max(term, min(label, t.labelWidth(&tiles[k].Entry)))+2)
 			default:
@@ -43,7 +45,7 @@ func (t *table) measure(i raft.Index, label int) logColumn {
 		}
 	}
 	if label != digitOnly {
-		c.tile = max(c.tile, len(index(i)))
+		c.tile = max(c.tile, len(index(i)), len("snap"))
 	}
 	if c.width = c.tile; pair && label > 0 {
 		c.width = 2*c.tile + 1
@@ -75,13 +77,12 @@ func (t *table) extend(columns []logColumn, last raft.Index, label, width int) [
 // labels, and then leaves only the terms of the older entries, or of all.
 func (t *table) fitColumns(first, last raft.Index, width int) (columns []logColumn) {
 	reaches := func() bool { return len(columns) > 0 && columns[0].index <= first }
-	labels := []int{maxLabel, 20, 14, 11, 8}
-	if !t.enlarged && width >= 40 {
-		labels = []int{maxLabel, 20, 16} // two entries that can be read are worth more than three that cannot
-	}
-	for _, label := range labels {
+	for _, label := range [...]int{maxLabel, 20, 16, 14, 11, 8} {
 		if columns = t.extend(columns[:0], last, label, width); reaches() {
 			return columns
+		}
+		if !t.enlarged && label <= 16 && label >= 14 && len(columns) == 2 && width >= 38 {
+			break // two entries that can be read are worth more than three that cannot
 		}
 	}
 	columns = t.extend(columns, last, termOnly, width)
@@ -91,6 +92,19 @@ func (t *table) fitColumns(first, last raft.Index, width int) (columns []logColu
 		}
 	}
 	return columns
+}
+
+// widen gives some of the unused part of width to the tiles.
+func widen(columns []logColumn, width int) {
+	const most = 4
+	tiles := 0
+	for _, c := range columns {
+		width, tiles = width-c.width-1, tiles+c.width/c.tile
+	}
+	for i := range columns {
+		c, more := &columns[i], max(0, min(most, width/tiles))&^1
+		c.tile, c.width = c.tile+more, c.width+c.width/c.tile*more
+	}
 }
 
 // window returns the columns to draw: the newest, or those around the selected entry.
@@ -104,7 +118,8 @@ func (t *table) window(width int) []logColumn {
 	}
 	columns := t.fitColumns(first, last, width)
 	if s := &t.in.Selection; s.Kind == view.Entry && len(columns) > 0 && s.Index < columns[0].index && s.Index > 0 {
-		columns = t.fitColumns(s.Index, s.Index+raft.Index(len(columns)-1)/2, width)
+		last = min(last, s.Index+raft.Index(len(columns))/2)
+		columns = t.fitColumns(min(s.Index, before(last, least-1)), last, width)
 		if len(columns) == 0 || columns[0].index > s.Index {
 			return t.fitColumns(s.Index, s.Index, width)
 		}

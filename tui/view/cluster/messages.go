@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"etcdscope/cluster/event"
 	"etcdscope/cluster/transport"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
@@ -20,9 +21,26 @@ type bundle struct {
 	more int
 }
 
+// recentLosses returns the messages that were lost within the last half latency, so that they can be seen to die even
+// if time stops just after the loss.
+func recentLosses(in *view.Input) (lost []transport.InFlight) {
+	const lookBack = 200 // events
+	since := in.View.At - latency(in.View)/2
+	for id := in.Pos; in.Event != nil && id > 0 && in.Pos-id < lookBack; id-- {
+		e := in.Event(id)
+		if e == nil || e.At < since {
+			break
+		}
+		if e.Kind == event.Lost && e.Msg != nil && (!e.Msg.Routine || id == in.Pos) {
+			lost = append(lost, transport.InFlight{Message: e.Msg, DeliverAt: e.At, Lost: e.Note.Code != event.ReceiverDown})
+		}
+	}
+	return lost
+}
+
 // bundles returns the messages to draw, the most important first, so that they get the space.
 func (w *network) bundles() (list []bundle) {
-	flights := w.in.View.InFlight
+	flights := slices.Concat(w.in.View.InFlight, w.lost)
 	for i := range flights {
 		f := &flights[i]
 		if int(max(f.From, f.To)) > w.n || f.From == f.To {

@@ -28,11 +28,16 @@ func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 	}
 	p.f.PushClip(r)
 	defer p.f.PopClip()
-	if p.story.request != nil {
-		p.drawPath(r, p.path())
-	} else {
+	if p.story.request == nil {
 		p.drawElection(r)
+		return
 	}
+	const pathRows = 21 // of the longest path, at full size
+	if r.H > pathRows+len(p.in.View.Members) && !p.in.Projector {
+		p.drawVoters(below(r, pathRows))
+		r.H = pathRows - 1
+	}
+	p.drawPath(r, p.path())
 }
 
 func (p *painter) panelTitle(width int) (string, theme.Hue) {

@@ -58,9 +58,15 @@ func (p *painter) path() []step {
 	return slices.DeleteFunc(steps, func(s step) bool { return !p.in.Shows(s.layer) })
 }
 
+// inFlight reports whether a request, or the response to it, is between the client and the member.
+func (p *painter) inFlight(o *api.Op, response bool) bool {
+	return slices.ContainsFunc(p.in.View.ClientMessages, func(c state.ClientMessage) bool {
+		return c.Op == o.ID && c.IsResponse == response
+	})
+}
+
 func (p *painter) clientStep(o *api.Op) step {
-	sending := slices.ContainsFunc(p.in.View.ClientMessages, func(c state.ClientMessage) bool { return c.Op == o.ID && !c.IsResponse })
-	s := step{label: p.in.T("view.cluster.step.client"), hue: p.c.Neutral, state: doneIf(!sending)}
+	s := step{label: p.in.T("view.cluster.step.client"), hue: p.c.Neutral, state: doneIf(!p.inFlight(o, false))}
 	if s.text = p.in.ClientName(o.Client()); p.in.View.Member(uint64(o.Via)) != nil {
 		s.text = p.in.T("view.cluster.path.sends", "client", s.text, "who", name(o.Via))
 	}
@@ -79,7 +85,8 @@ func (p *painter) responseStep(o *api.Op) step {
 		s.text, s.state = strings.TrimPrefix(o.Err, "etcdserver: "), failed
 	default:
 		_, outcome := p.outcome(o, 16)
-		s.text = p.in.T("view.cluster.path.got", "client", client, "outcome", outcome.text, "time", view.Duration(o.Returned-o.Called))
+		took := view.Duration(o.Returned - o.Called)
+		s.text = p.in.T("view.cluster.path.got", "client", client, "outcome", outcome.text, "time", took)
 		s.state = done
 	}
 	return s

@@ -1,10 +1,7 @@
 package cluster
 
 import (
-	"slices"
-
 	"etcdscope/cluster/api"
-	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/raft"
 	"etcdscope/tui/view"
@@ -13,8 +10,7 @@ import (
 // readSteps returns the steps of a read after it has reached a member.
 func (p *painter) readSteps(o *api.Op) []step {
 	who := name(o.Via)
-	answered := o.State == api.OpDone ||
-		slices.ContainsFunc(p.in.View.ClientMessages, func(c state.ClientMessage) bool { return c.Op == o.ID && c.IsResponse })
+	answered := o.State == api.OpDone || p.inFlight(o, true)
 	store := step{label: "MVCC", hue: p.c.MVCC, layer: view.MVCC, state: doneIf(answered)}
 	if store.text = p.in.T("view.cluster.read.store", "who", who); o.State == api.OpDone {
 		store.text = p.in.T("view.cluster.read.revision", "who", who, "rev", number(o.Rev))

@@ -13,7 +13,9 @@ type cardSize struct{ w, h, gap int }
 
 // The sizes of cards, largest first.
 var (
-	cardSizes      = []cardSize{{20, 4, 2}, {18, 4, 2}, {16, 4, 2}, {14, 3, 1}, {12, 3, 0}, {12, 2, 1}, {10, 2, 0}, {8, 1, 0}}
+	cardSizes = []cardSize{
+		{20, 4, 2}, {18, 4, 2}, {16, 4, 2}, {14, 3, 1}, {12, 3, 0}, {12, 2, 1}, {10, 2, 0}, {8, 1, 0},
+	}
 	projectorSizes = []cardSize{{24, 5, 2}, {16, 3, 3}, {13, 3, 1}, {12, 2, 1}, {10, 2, 0}, {8, 1, 0}}
 )
 

@@ -59,9 +59,9 @@ type keyColumn struct {
 // leastKeys is the number of keys for which the MVCC column grows or shortens the values.
 const leastKeys = 3
 
-// keyWidth returns the width that a key and its values at all members need.
+// keyWidth returns the width that the end of a key and its values at all members need.
 func (p *painter) keyWidth(key string) int {
-	const widestKey, widestValue = 16, 24
+	const widestKey, widestValue = 8, 24
 	width := frame.Width(view.Shorten(key, widestKey))
 	for _, m := range p.in.View.Members {
 		if m.Store != nil {
@@ -72,7 +72,7 @@ func (p *painter) keyWidth(key string) int {
 	return width
 }
 
-// storeWidth returns the width in which the MVCC column would not shorten anything.
+// storeWidth returns the width in which the MVCC column would not shorten any value.
 func (p *painter) storeWidth() int {
 	width := len("| rev ")
 	for _, key := range p.keys[:min(len(p.keys), leastKeys)] {
@@ -118,6 +118,15 @@ func (t *table) keyColumns(width int) (columns []keyColumn) {
 		for i := range columns {
 			columns[i].width++
 		}
+	}
+	spare := width + 1
+	for _, c := range columns {
+		spare -= c.width + 1
+	}
+	for i := range columns {
+		c := &columns[i]
+		more := max(0, min(spare/(len(columns)-i), frame.Width(view.Shorten(c.key, maxLabel))+1-c.width))
+		c.width, spare = c.width+more, spare-more
 	}
 	slices.SortFunc(columns, func(a, b keyColumn) int { return strings.Compare(a.key, b.key) })
 	return columns

@@ -8,6 +8,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/opcode"
 	"etcdscope/cluster/state"
+	"etcdscope/cluster/transport"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/mvcc"
@@ -24,6 +25,7 @@ type summary struct {
 	logs      logSummary
 	partition partition
 	story     story
+	lost      []transport.InFlight // messages that have just been lost
 
 	newest  *mvcc.View                 // the store with the highest revision, or nil if all members are down
 	keys    []string                   // the keys that changed last, newest first
@@ -53,6 +55,7 @@ func (s *summary) update(in *view.Input) {
 	s.reader.Steady(&explain.Instant{View: in.View, Now: in.Now}) // shows the reader the state, without the history
 	s.logs = summarizeLogs(in, &s.reader)
 	s.partition = findPartition(in.Connectivity)
+	s.lost = recentLosses(in)
 	s.findKeys(in)
 	s.findRequests(in)
 	s.story = s.chooseStory(in)

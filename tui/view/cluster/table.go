@@ -145,7 +145,9 @@ func (t *table) drawName(r frame.Rect, m *state.MemberView) {
 	t.line(r, margin, span{name(m.ID), style}, span{c.symbol, c.hue.Text})
 	if r.W > 5 && (m.Up || m.Raft.Term > 0) {
 		t.line(indent(r, 5), span{shortTerm(m.Raft.Term), t.c.Text})
-		if r.H > 1 && t.pitch > 2 && frame.Width(c.role) < r.W-1 {
+		if r.H > bigRows && r.W > bigWidth(name(m.ID)) {
+			t.drawBig(r.X+1, r.Y+1, c.hue.Text, name(m.ID))
+		} else if r.H > 1 && t.pitch > 2 && frame.Width(c.role) < r.W-1 {
 			t.line(indent(r.Row(1), 1), span{c.role, c.hue.Text})
 		}
 	}

@@ -117,10 +117,13 @@ func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rec
 	if row.Yes.Len() >= row.Need {
 		hue = p.c.Committed
 	}
-	if t.N == 1 && r.H >= bigRows+4 {
+	if t.N == 1 && r.H >= bigRows+4 && usesBig(p.in) {
 		end := p.drawBig(r.X, r.Y, hue.Text, number(row.Yes.Len())+"/"+number(row.Of))
 		p.f.TextWrap(frame.Rect{X: end + 1, Y: r.Y, W: r.Right() - end - 1, H: bigRows}, p.c.Strong, caption)
 		r = below(r, bigRows)
+	} else {
+		p.line(r, span{caption, p.c.Strong})
+		r = below(r, 1)
 	}
 	height := min(3, max(0, r.H/t.N-1))
 	p.drawTally(r, t, height)

@@ -62,6 +62,17 @@ func (p *painter) stateOf(m *state.MemberView, i raft.Index) entryState {
 	return inMemory
 }
 
+// tileHeight returns the number of rows of a tile that has a label.
+func (t *table) tileHeight() int {
+	switch {
+	case t.pitch >= bigPitch:
+		return bigRows + 1
+	case t.stacked():
+		return 2
+	}
+	return 1
+}
+
 // stacked reports whether a tile has its term above its label, rather than before it.
 func (t *table) stacked() bool { return t.enlarged && t.pitch > 2 }
 
@@ -79,6 +90,9 @@ func (p *painter) look(s entryState) (style frame.Style, left, right rune) {
 	case truncated:
 		return p.c.Fault.Text.With(frame.Strike), '✗', ' '
 	case replacement:
+		if p.c.Leader.Soft.BG == 0 {
+			return p.c.Leader.Soft, '+', ' '
+		}
 		return p.c.Leader.Soft, ' ', ' '
 	}
 	return p.c.Neutral.Soft, '(', ')'
@@ -102,15 +116,23 @@ func (t *table) drawTile(r frame.Rect, e *tile, label int) {
 		style = bold(style)
 	}
 	inside := r.Inset(1, 0)
+	if label == termOnly {
+		t.f.TextIn(inside, frame.Center, style, shortTerm(e.Term))
+		return
+	}
+	if r.H > bigRows {
+		t.f.TextIn(inside, frame.Center, text, view.EntryLabel(&e.Entry, min(label, inside.W)))
+		term := number(e.Term)
+		t.drawBig(r.Center(bigWidth(term), r.H).X, r.Y+1, edge, term)
+		return
+	}
 	end := t.line(inside, span{shortTerm(e.Term), style})
 	if t.stacked() {
 		inside = inside.Row(1)
 	} else {
 		inside = indent(inside, end+1-inside.X)
 	}
-	if label > 0 {
-		t.line(inside, span{view.EntryLabel(&e.Entry, min(label, inside.W)), text})
-	}
+	t.line(inside, span{view.EntryLabel(&e.Entry, min(label, inside.W)), text})
 }
 
 func (p *painter) stateWord(s entryState) string {

@@ -10,6 +10,7 @@ import (
 
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/config"
+	"etcdscope/cluster/event"
 	"etcdscope/cluster/state"
 	"etcdscope/cluster/transport"
 	"etcdscope/raft"
@@ -46,7 +47,8 @@ func TestTenThousandKeys(t *testing.T) {
 	in := r.Input()
 	p := picture{t, viewtest.Draw(t, cluster.New(), in, 120, 35), in, map[string]int{}}
 	p.check()
-	if want := fmt.Sprint("+", 10_000-p.checked["value"]); p.checked["value"] == 0 || !strings.Contains(p.f.Trimmed(), want) {
+	want := fmt.Sprint("+", 10_000-p.checked["value"])
+	if p.checked["value"] == 0 || !strings.Contains(p.f.Trimmed(), want) {
 		t.Errorf("the other keys are not counted as %s:\n%s", want, p.f.Trimmed())
 	}
 }
@@ -73,7 +75,7 @@ func (p *picture) text(r frame.Rect) string {
 	return strings.Join(rows, "\n")
 }
 
-// find returns the cell at which an ASCII text begins.
+// find returns the cell at which a text begins.
 func (p *picture) find(text string) (x, y int, ok bool) {
 	w, h := p.f.Size()
 	for y := range h {
@@ -254,7 +256,12 @@ func (p *picture) checkWatcher(target *view.Target) {
 }
 
 func (p *picture) checkMessage(target *view.Target) {
-	flights := p.in.View.InFlight
+	flights := slices.Clone(p.in.View.InFlight)
+	for id := p.in.Pos; id > 0 && p.in.Pos-id < 200; id-- {
+		if e := p.in.Event(id); e.Kind == event.Lost {
+			flights = append(flights, transport.InFlight{Message: e.Msg})
+		}
+	}
 	m := flights[slices.IndexFunc(flights, func(f transport.InFlight) bool { return f.ID == target.Message })]
 	label, _, _ := strings.Cut(p.text(target.Rect), "×")
 	got := numbers(label)

@@ -15,7 +15,9 @@ import (
 type View struct {
 	summary summary
 	canvas  canvas
-	toggled bool // whether the user has reversed the automatic choice between small and enlarged logs
+
+	keepLarge bool // whether the user has enlarged the logs
+	keepSmall bool // whether the user has shrunk them; it lasts until they would shrink by themselves
 }
 
 // New returns a cluster view.
@@ -57,5 +59,7 @@ func (v *View) painter(f *frame.Frame, in *view.Input) *painter {
 // enlarged reports whether the Raft logs get most of the space.
 func (v *View) enlarged(in *view.Input) bool {
 	v.summary.update(in)
-	return in.Shows(view.Log) && (in.LargeLogs || v.summary.repairing(in)) != v.toggled
+	wanted := in.LargeLogs || v.summary.repairing(in)
+	v.keepSmall = v.keepSmall && wanted
+	return in.Shows(view.Log) && (v.keepLarge || wanted && !v.keepSmall)
 }

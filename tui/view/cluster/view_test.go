@@ -11,6 +11,7 @@ import (
 	"etcdscope/raft"
 	"etcdscope/scopetest/effort"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/theme"
 	"etcdscope/tui/view"
 	"etcdscope/tui/view/cluster"
 	"etcdscope/tui/view/viewtest"
@@ -64,13 +65,27 @@ func TestSituationsAreVisible(t *testing.T) {
 		{"lossy link", steady + "drop n2->n5 30%", []string{"30% loss n2→n5"}},
 		{"held messages", steady + "hold n2->n5\nrun 120ms", []string{"held n2→n5", "║ heartbeat ×"}},
 		{"down", steady + "crash n1\npoweroff n3\npause n4", []string{"crashed", "power loss", "║ paused"}},
-		{"disks", steady + "slow-disk n1 1s\ndisk fill n3 100\ndisk misdirect n4 wal 9", []string{"slow disk", "disk full", "misdirected"}},
+		{"disks", steady + "slow-disk n1 1s\ndisk fill n3 100\ndisk misdirect n4 wal 9", []string{
+			"slow disk", "disk full", "misdirected",
+		}},
 		{"clock", steady + "clock n1 2", []string{"clock ×2"}},
 		{"learner", steady + "member add n6 --learner\nrun 200ms\nstart n6\nrun 300ms", []string{"◇ learner"}},
 		{"removed", steady + "member remove n4\nrun 2s", []string{"removed"}},
 		{"joint", steady + "member set n1,n2,n3\nrun 65ms", []string{"C-old,new", "C-new ", "#4 is committed"}},
 		{"read", steady + "get seat --via n1\nrun 32ms", []string{"◉ quorum", "1/5"}},
-		{"no quorum", steady + "crash n1\ncrash n3\ncrash n4\nput a 1 --via n2\nrun 8s", []string{"No leader", "fewer can reach"}},
+		{"snapshot", "flag snapshot-count 2\nflag snapshot-catchup-entries 1\n" + steady + `crash n4
+			put a 1
+			put b 2
+			put c 3
+			put d 4
+			run 500ms
+			hold n2->n4 snapshot
+			restart n4
+			run 200ms`, []string{"InstallSnapshot #7", " snapshot "}},
+		{"alarm", "flag quota-backend-bytes 1\n" + steady, []string{"NOSPACE alarm"}},
+		{"no quorum", steady + "crash n1\ncrash n3\ncrash n4\nput a 1 --via n2\nrun 8s", []string{
+			"No leader", "fewer can reach",
+		}},
 		{"before repair", twoLeaders + "heal", []string{"✗t1      → t2", "not here yet"}},
 		{"after repair", twoLeaders + "heal\nrun until last(n2) == 5", []string{"✗t1      → t2", "truncated"}},
 		{"figure 7", figure7, []string{"[t2] [t2] [t2] [t3] [t3] [t3] [t3] [t3]"}},
@@ -93,12 +108,19 @@ func TestOptions(t *testing.T) {
 		set          func(*view.Input)
 		want, absent []string
 	}{
-		{"members only", func(in *view.Input) { in.Hidden = view.AllLayers }, []string{"LEADER"}, []string{"Raft log", "WAL", "MVCC", "c3"}},
+		{"members only", func(in *view.Input) {
+			in.Hidden = view.AllLayers
+		}, []string{"LEADER"}, []string{"Raft log", "WAL", "MVCC", "c3"}},
 		{"no WAL", func(in *view.Input) { in.Hidden = view.WAL }, []string{"Raft log", "MVCC", "c3"}, []string{"WAL"}},
 		{"no timers", func(in *view.Input) { in.HideTimers = true }, []string{"?"}, []string{"━"}},
-		{"prediction", func(in *view.Input) { in.Choosing, in.Prediction = true, 3 }, []string{"press 1", "your pick"}, []string{"press 3"}},
+		{"prediction", func(in *view.Input) {
+			in.Choosing, in.Prediction = true, 3
+		}, []string{"press 1", "your pick"}, []string{"press 3"}},
 		{"names", func(in *view.Input) { in.Names = []string{"Ana"} }, []string{"Ana put seat=ben"}, []string{"c1"}},
 		{"projector", func(in *view.Input) { in.Projector = true }, []string{"█", "quorum 3"}, []string{"Raft log"}},
+		{"projector in ASCII", func(in *view.Input) {
+			in.Projector, in.Theme.Glyph = true, theme.ASCII()
+		}, []string{"n2", "1/5"}, []string{"█", "▄"}},
 		{"large logs", func(in *view.Input) { in.LargeLogs = true }, []string{"match next"}, []string{"▸ WAL"}},
 	} {
 		in := r.Input()
@@ -161,12 +183,35 @@ func TestKeysReachWhatIsOmitted(t *testing.T) {
 			}
 		}
 	}
-	if e, k, w := len(reached[view.Entry]), len(reached[view.Key]), len(reached[view.Watcher]); e != 16 || k != 15 || w != 3 {
+	e, k, w := len(reached[view.Entry]), len(reached[view.Key]), len(reached[view.Watcher])
+	if e != 16 || k != 15 || w != 3 {
 		t.Errorf("reached %d entries, %d keys and %d watchers, want 16, 15 and 3", e, k, w)
 	}
 	in.Selection = view.Selection{Kind: view.Entry, Member: 5, Index: 3}
 	if got := v.Key("down", in).Select; got.Member != raft.ID(1) || got.Index != 3 {
 		t.Errorf("down from n5's entry 3 selects %+v", got)
+	}
+}
+
+func TestEnlargeKey(t *testing.T) {
+	v, calm, repair := cluster.New(), start(t, steady).Input(), start(t, twoLeaders+"heal").Input()
+	for i, step := range []struct {
+		in           *view.Input
+		press, large bool
+	}{
+		{calm, true, true},
+		{repair, false, true},
+		{repair, true, false},
+		{calm, false, false},
+		{repair, false, true},
+	} {
+		if step.press {
+			v.Key("e", step.in)
+		}
+		text := viewtest.Draw(t, v, step.in, 80, 19).Trimmed()
+		if large := !strings.Contains(text, "Cluster"); large != step.large {
+			t.Errorf("step %d: enlarged = %v:\n%s", i, large, text)
+		}
 	}
 }
 

@@ -73,7 +73,15 @@ func (p *painter) watcherDetail(m *state.MemberView, o *api.Op, width int) span 
 	case len(o.Received) == 0:
 		return span{"watch " + view.Shorten(string(o.Key()), width-len("watch ")), p.c.Dim}
 	}
-	return span{p.in.T("view.cluster.watch.revision", "rev", number(o.Received[len(o.Received)-1].KV.ModRevision)), p.c.Dim}
+	return span{p.in.T("view.cluster.watch.revision", "rev", number(lastRevision(o))), p.c.Dim}
+}
+
+// lastRevision returns the revision of the last event that a watch has delivered, or 0.
+func lastRevision(o *api.Op) int64 {
+	if len(o.Received) == 0 {
+		return 0
+	}
+	return o.Received[len(o.Received)-1].KV.ModRevision
 }
 
 func watcherState(m *state.MemberView, o *api.Op) watch.State {

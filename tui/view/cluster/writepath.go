@@ -92,7 +92,8 @@ func (p *painter) raftStep(w *write) step {
 }
 
 func (p *painter) commitStep(w *write) step {
-	s := step{label: p.in.T("view.cluster.step.commit"), hue: p.c.Committed, text: p.in.T("view.cluster.path.needs-quorum")}
+	s := step{label: p.in.T("view.cluster.step.commit"), hue: p.c.Committed}
+	s.text = p.in.T("view.cluster.path.needs-quorum")
 	acks := &p.story.acks
 	if acks.N > 0 {
 		s.tally = &tally{Tally: *acks, hue: p.c.Motion, coming: p.c.WAL, brackets: "[]"}
@@ -139,7 +140,7 @@ func (p *painter) watchStep(w *write) step {
 		case key == "" || !covers(o, key):
 		case seen:
 			told = append(told, p.in.ClientName(o.Client()))
-		case o.ID < w.ID && (len(o.Received) == 0 || w.revision == 0 || o.Received[len(o.Received)-1].KV.ModRevision < w.revision):
+		case o.ID < w.ID && (w.revision == 0 || lastRevision(o) < w.revision):
 			waiting = append(waiting, p.in.ClientName(o.Client()))
 		}
 	}
