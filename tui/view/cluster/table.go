@@ -161,6 +161,9 @@ func (t *table) drawDividers() {
 		if t.pitch == 1 || !t.dividesAfter(i) || r.Empty() {
 			continue
 		}
+		if len(t.watches[i]) >= t.pitch && t.watchColumn {
+			r.W = t.watch.X - r.X
+		}
 		above, under := t.sideVerdict(t.partition.side[i]), t.sideVerdict(t.partition.side[i+1])
 		above.text, under.text = " ▲ "+above.text+"  ", " ▼ "+under.text+" "
 		t.f.HLine(r.X, r.Y, r.W, t.c.Fault.Text, '╌')

@@ -58,6 +58,7 @@ func TestSituationsAreVisible(t *testing.T) {
 		want         []string
 	}{
 		{"partition", twoLeaders, []string{"n1 n2: no quorum", "n3 n4 n5: quorum", "✗t1 seat=cy", "stale", "checkquorum"}},
+		{"two watchers", twoLeaders + "watch meal --via n2 --by c4\nrun 20ms", []string{"c3 seat=ana", "c4 nothing yet"}},
 		{"three sides", steady + "partition n1,n3 / n2 / n4,n5", []string{"partition n1 n3 / n2 / n4 n5"}},
 		{"lost message", steady + "isolate n5\nput a 1\nrun 15ms", []string{"✕ AppendEntries #4"}},
 		{"one-way cut", steady + "cut n2->n4", []string{"✕ cut n2→n4"}},

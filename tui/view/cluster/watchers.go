@@ -23,6 +23,9 @@ func (t *table) drawWatchers(r frame.Rect) {
 	t.line(r, span{fitting(r.W, t.in.T("view.cluster.watch.head"), t.in.T("view.cluster.watch.head-short")), t.c.Dim})
 	for i, m := range t.in.View.Members {
 		cell, ops := t.cell(r, i), t.watches[i]
+		if len(ops) > cell.H {
+			cell = frame.Rect{X: cell.X, Y: cell.Y, W: cell.W, H: t.pitch}.Intersect(r) // the divider makes way
+		}
 		selected := slices.IndexFunc(ops, func(o *api.Op) bool { return o.ID == t.in.Selection.Op })
 		first := max(0, selected+1-cell.H)
 		shown := ops[min(first, len(ops)):min(len(ops), first+cell.H)]
