@@ -76,10 +76,13 @@ func (p *painter) drawRecords(r frame.Rect, box part, set *recordSet, lines int)
 			style = p.c.Motion.Solid
 		}
 		if rec.state != wal.Intact {
-			style = p.c.Fault.Solid.With(frame.Strike)
+			style = p.c.Fault.Solid
 		}
 		cell := p.window.cell(rec.Index, r.Y, lines)
 		p.drawCell(cell, style, rec.Index, rec.Term, p.entryOf(rec))
+		if x := cell.Right() - 1; rec.state != wal.Intact && p.f.Cell(x, r.Y).R == ' ' && p.f.Cell(x-1, r.Y).R == ' ' {
+			p.f.Rune(x, r.Y, style, '✗')
+		}
 		p.selectable(cell, rec.selection())
 	}
 }

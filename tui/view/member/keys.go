@@ -53,7 +53,8 @@ func groupOf(s *view.Selection) group {
 // reach is how many items on either side of the selection a key can reach in a list of unbounded length.
 const reach = 10
 
-// Key moves the selection with the arrow keys, follows another request with o, and issues requests to the member.
+// Key moves the selection with the arrow keys, explains the next step with a, follows an earlier request with o, and
+// sends requests to the member.
 func (v *View) Key(key string, in *view.Input) view.Action {
 	m := in.Member()
 	if m == nil {
@@ -65,6 +66,13 @@ func (v *View) Key(key string, in *view.Input) view.Action {
 	}
 	var next view.Selection
 	switch key {
+	case "a":
+		step := 1
+		if route.chosen != nil {
+			step = v.tour.step + 1
+		}
+		v.tour = newTour(in, step)
+		return view.Action{Handled: true}
 	case "o":
 		next = olderRequest(in, m, route)
 	case "j":
@@ -224,6 +232,9 @@ func (v *View) Hints(in *view.Input) []view.Hint {
 		return nil
 	}
 	hints := []view.Hint{{Key: "down", Label: "←↑↓→", Text: in.T("view.member.hint.select")}}
+	if in.Paused && m.Up {
+		hints = append(hints, view.Hint{Key: "a", Text: in.T("view.member.hint.tour")})
+	}
 	for _, h := range []view.Hint{
 		{Key: "G", Text: in.T("view.member.hint.get")},
 		{Key: "s", Text: in.T("view.member.hint.serializable")},

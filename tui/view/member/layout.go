@@ -52,14 +52,14 @@ func bands(width, height int) (h heights, flat bool) {
 	if flat = height < h.total(); flat {
 		h.api, h.gap, h.raft, h.cache, h.file = 2, 0, 2, 2, 2
 		order = []*int{&h.raft, &h.file, &h.raft, &h.api, &h.raft, &h.file, &h.cache, &h.raft, &h.file}
-	} else if height >= 44 {
-		h.gap = 2
+	} else if height >= 42 {
+		h.gap = 2 + min(height/52, 1)
 	}
 	for i := 0; h.total() < height; i++ {
 		if i < len(order) {
 			*order[i]++
 		} else {
-			*[]*int{&h.raft, &h.file, &h.cache, &h.raft, &h.api, &h.file, &h.raft}[(i-len(order))%7]++
+			*[]*int{&h.raft, &h.file, &h.cache, &h.raft, &h.api, &h.file}[(i-len(order))%6]++
 		}
 	}
 	return h, flat
@@ -161,7 +161,7 @@ func (l *layout) columns(long bool) (n, width int) {
 	want := 10
 	if long && room >= 60 {
 		want = 18
-	} else if long && room >= 39 {
+	} else if long && (room >= 39 || l.cellLines(boxWAL) == 1) {
 		want = 13
 	}
 	n = max(2, (room+1)/want)

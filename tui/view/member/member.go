@@ -8,18 +8,30 @@
 package member
 
 import (
+	"etcdscope/cluster/clock"
 	"etcdscope/cluster/state"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
 )
 
-// View is the member view. Its fields are caches.
+// View is the member view.
 type View struct {
 	layout  layout
 	journal journal
 	wal     walState
 	leases  leaseList
+	tour    tour
 }
+
+// tour is the step that the user has asked to have explained. It lasts until time moves or another route is shown.
+type tour struct {
+	now       clock.Time
+	pos       uint64
+	selection view.Selection
+	step      int // from 1; 0 if there is none
+}
+
+func newTour(in *view.Input, step int) tour { return tour{in.Now, in.Pos, in.Selection, step} }
 
 // New returns the member view.
 func New() *View { return &View{} }
@@ -34,6 +46,9 @@ func (v *View) follow(in *view.Input, m *state.MemberView) *route {
 	v.leases.update(m, in.Now)
 	r := router{in: in, m: m, journal: &v.journal, wal: &v.wal}
 	r.build()
+	if i := v.tour.step; v.tour == newTour(in, i) && i > 0 && i <= len(r.steps) && !r.inventory {
+		r.chosen = &r.steps[i-1]
+	}
 	return &r.route
 }
 

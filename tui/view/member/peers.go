@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"slices"
 
 	"etcdscope/cluster/api"
@@ -11,8 +12,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// peers returns the member itself, and then the others of its configuration. The one that matters most, which is the
-// route's or else the leader, is among the first two if there are many.
+// peers returns the member itself, and then the others of its configuration.
 func (p *painter) peers() []raft.ID {
 	conf := &p.log().Conf
 	ids := slices.Concat(conf.Voters, conf.VotersOutgoing, conf.Learners)
@@ -20,23 +20,21 @@ func (p *painter) peers() []raft.ID {
 		ids = append(ids, lead)
 	}
 	slices.Sort(ids)
-	return append([]raft.ID{p.m.ID}, slices.DeleteFunc(slices.Compact(ids), func(id raft.ID) bool { return id == p.m.ID })...)
+	ids = slices.DeleteFunc(slices.Compact(ids), func(id raft.ID) bool { return id == p.m.ID })
+	return slices.Insert(ids, 0, p.m.ID)
 }
 
 // barText returns the width of the text before a bar, such as "n2 match 12".
 func barText(log *raft.View) int { return len("n1 stable ") + len(i18n.Number(log.Last)) }
 
-// drawPeers draws a row for each member: a bar up to the index that it is known to have, and the pipe to it.
+// drawPeers draws a row for each member: a bar up to the index that it is known to have, and the pipe to it. If
+// not all fit, the route's peer or else the leader is among those that do.
 func (p *painter) drawPeers(r frame.Rect, ids []raft.ID) {
 	if r.Empty() {
 		return
 	}
-	hidden := max(0, len(ids)-r.H)
-	if hidden > 0 {
-		key := p.route.peer
-		if key == raft.None {
-			key = p.log().Lead
-		}
+	if len(ids) > r.H {
+		key := cmp.Or(p.route.peer, p.log().Lead)
 		if i := slices.Index(ids, key); i >= r.H && r.H > 1 {
 			ids[r.H-1] = key
 		}
@@ -44,16 +42,11 @@ func (p *painter) drawPeers(r frame.Rect, ids []raft.ID) {
 	}
 	pitch := 1
 	if r.H >= 2*len(ids) {
-		pitch = 2
+		pitch = min(r.H/len(ids), 3)
 	}
 	top := (r.H - (len(ids)-1)*pitch - 1) / 2
 	for i, id := range ids {
 		w := p.row(r, top+i*pitch)
-		if i == len(ids)-1 && hidden > 0 {
-			text := " " + plus(int64(hidden))
-			w.end -= len(text)
-			p.f.Text(w.end, w.y, p.c.Dim, text)
-		}
 		p.drawPeer(w, id)
 		if p.left == 0 {
 			continue
@@ -61,7 +54,7 @@ func (p *painter) drawPeers(r frame.Rect, ids []raft.ID) {
 		if i > 0 {
 			p.drawPeerPipe(id, w.y)
 		} else if s := p.route.at(pipePeers); s != nil {
-			p.stepLabel(&pen{p.f, p.bounds.X + p.peerIndent(), w.y + min(pitch, len(ids)) - 1, p.bounds.X + p.left}, s, false)
+			p.stepLabel(&pen{p.f, p.bounds.X + p.peerIndent(), w.y + min(len(ids)-1, 1)*(pitch-1), p.bounds.X + p.left}, s, false)
 		}
 	}
 }
@@ -113,11 +106,7 @@ func (p *painter) drawPeerPipe(id raft.ID, y int) {
 		style = hue.Text.With(frame.Bold)
 	}
 	p.f.Text(far.x-3, y, style, api.MemberName(id))
-	status, head := p.route.statusAt(pipePeers), '─'
-	if s := p.route.at(pipePeers); s != nil && p.route.peer != raft.None && p.route.peer != id && s.name != "replicate" ||
-		!p.m.IsLeader() && p.route.peer == raft.None && p.log().Lead != raft.None && p.log().Lead != id {
-		status = unused
-	}
+	status := p.peerStatus(id)
 	st, border := p.stroke(pipePeers, status)
 	p.line(st, border, far, near)
 	if links := p.in.View.Links; int(id) <= links.Size() && (links.At(p.m.ID, id).Cut || links.At(id, p.m.ID).Cut) {
@@ -129,8 +118,8 @@ func (p *painter) drawPeerPipe(id raft.ID, y int) {
 	if msg == nil {
 		return
 	}
-	from, to := near, far
-	if head = '◀'; msg.From == id {
+	from, to, head := near, far, '◀'
+	if msg.From == id {
 		from, to, head = far, near, '▶'
 	}
 	p.f.Rune(to.x, y, st, head)
@@ -140,6 +129,18 @@ func (p *painter) drawPeerPipe(id raft.ID, y int) {
 	}
 	r := p.chip(from, to, p.fraction(msg.SentAt, msg.DeliverAt), chip, text)
 	p.selectable(r, view.Selection{Kind: view.Message, Message: msg.ID, Event: msg.SentBy})
+}
+
+// peerStatus returns the status of the pipe to one peer. A leader replicates to all; other steps concern one.
+func (p *painter) peerStatus(id raft.ID) status {
+	s, only := p.route.at(pipePeers), p.route.peer
+	if !p.m.IsLeader() {
+		only = cmp.Or(only, p.log().Lead)
+	}
+	if s == nil || only != raft.None && only != id && s.name != "replicate" {
+		return unused
+	}
+	return s.status
 }
 
 // newestMessage returns the newest message between the member and a peer, preferably not a routine heartbeat.

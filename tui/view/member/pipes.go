@@ -276,7 +276,7 @@ func (p *painter) responseText() string {
 		return view.Clip(p.m.LastRead.KVs[0].Value, 10)
 	case r.at(pipeMVCC) != nil && r.revision != 0:
 		return "OK rev " + i18n.Number(r.revision)
-	case r.op != nil && r.op.State == api.OpDone:
+	case r.op != nil && r.op.State == api.OpDone, r.statusAt(pipeApply) >= done:
 		return "OK"
 	}
 	return "●"

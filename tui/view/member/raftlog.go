@@ -19,8 +19,8 @@ type window struct {
 }
 
 func (p *painter) newWindow() window {
-	long := hasLongEntries(p.log())
-	n, width := p.columns(long)
+	long := hasLongEntries(p.log(), 8)
+	n, width := p.columns(long || p.cellLines(boxWAL) == 1 && hasLongEntries(p.log(), 6))
 	w := window{x: p.inside(boxRaft).X, width: width, long: long}
 	w.newest = max(p.log().Last, p.wal.cached.last(), p.wal.stored.last())
 	w.last = w.newest
@@ -31,9 +31,9 @@ func (p *painter) newWindow() window {
 	return w
 }
 
-// hasLongEntries reports whether one of the newest entries is a put that does not fit into a narrow column.
-func hasLongEntries(log *raft.View) bool {
-	const newest, narrow = 8, 8
+// hasLongEntries reports whether one of the newest entries is a put whose label takes more than narrow cells.
+func hasLongEntries(log *raft.View, narrow int) bool {
+	const newest = 8
 	for i := log.Last; i+newest > log.Last && i > 0; i-- {
 		if e, ok := log.Entry(i); ok {
 			if info := logentry.Decode(&e); info.Kind == logentry.Put && len(info.Key)+1+len(info.Value) > narrow {
@@ -149,28 +149,44 @@ func (p *painter) drawRaft() {
 	if later := int64(log.Last) - int64(w.last); later > 0 {
 		count = strings.TrimSpace(count + " >" + plus(later))
 	}
-	r := p.box(boxRaft, "Raft", p.in.T("view.member.log"), "", count)
+	peers := p.peers()
+	lines, stages, bars := p.raftRows(len(peers))
+	layer, name, note := "Raft", p.in.T("view.member.log"), ""
+	if shown, all := i18n.Number(bars), i18n.Number(len(peers)); bars < len(peers) {
+		room := p.boxes[boxRaft].W - len(count) - len("| Raft log  --  |")
+		if note = fitting(room, p.in.T("view.member.some-members", "n", shown, "all", all)); note == "" {
+			layer, name, note = "", "Raft", shown+"/"+all
+		}
+	}
+	r := p.box(boxRaft, layer, name, note, count)
 	if r.Empty() {
 		return
-	}
-	peers := p.peers()
-	lines := min(max(r.H-len(peers)-1, 1), 3)
-	if r.H >= 5 {
-		lines = max(lines, 2)
-	}
-	if !w.long {
-		lines = min(lines, 2)
 	}
 	for i := w.first; i <= min(w.last, log.Last); i++ {
 		p.drawEntry(w.cell(i, r.Y, lines), i)
 	}
-	r.Y, r.H = r.Y+lines, r.H-lines
-	if r.H > min(len(peers), 4) {
-		p.drawStages(r.Y)
-		r.Y, r.H = r.Y+1, r.H-1
+	if stages > 0 {
+		p.drawStages(r.Y + lines)
 	}
+	r.Y, r.H = r.Bottom()-bars, bars
 	p.drawPeers(r, peers)
 	p.drawCommit(r)
+}
+
+// raftRows divides the rows of the Raft box among the entries, their stages and the members' bars.
+func (p *painter) raftRows(members int) (entries, stages, bars int) {
+	rows := p.inside(boxRaft).H
+	entries = min(max(rows-members-1, 1), 3)
+	if rows >= 5 {
+		entries = max(entries, 2)
+	}
+	if !p.window.long {
+		entries = min(entries, 2)
+	}
+	if rows-entries > min(members, 4) {
+		stages = 1
+	}
+	return entries, stages, max(0, rows-entries-stages)
 }
 
 func (p *painter) drawEntry(r frame.Rect, i raft.Index) {
@@ -178,7 +194,9 @@ func (p *painter) drawEntry(r frame.Rect, i raft.Index) {
 	e, ok := log.Entry(i)
 	if !ok {
 		p.row(r, 0).put(p.c.Dim, i18n.Number(i))
-		p.row(r, 1).put(p.c.Dim, view.Clip(p.in.T("view.member.in-snapshot"), r.W))
+		if i+1 == log.First {
+			p.row(r, 1).put(p.c.Dim, view.Clip(p.in.T("view.member.in-snapshot"), r.W))
+		}
 		return
 	}
 	hue := p.c.Committed
@@ -236,7 +254,9 @@ func (p *painter) drawCommit(r frame.Rect) {
 				p.f.Rune(x, row, style, '│')
 			}
 		}
-		p.f.Rune(x, y, style, '┴')
+		if p.f.Cell(x, y).R == '─' {
+			p.f.Rune(x, y, style, '┴')
+		}
 	}
 	text, s := " commit "+i18n.Number(log.Commit)+" ", p.route.at(pipeCommit)
 	width := len(text)

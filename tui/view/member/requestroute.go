@@ -167,7 +167,7 @@ func (r *router) lookup(get *api.Get, isServed bool, served *event.Event) {
 	if r.revision = kvs[0].ModRevision; len(kvs[0].Key) > 0 {
 		r.key = string(kvs[0].Key)
 	}
-	if !slices.ContainsFunc(kvs[:min(len(kvs), opsSearched)], func(kv mvcc.KeyValue) bool { return kv.ModRevision <= inFile }) {
+	if !slices.ContainsFunc(kvs, func(kv mvcc.KeyValue) bool { return kv.ModRevision <= inFile }) {
 		r.addInstant("hit", pipeBuffer, boxBuffer, isServed, served)
 		return
 	}

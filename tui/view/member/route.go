@@ -90,6 +90,7 @@ type step struct {
 	pipe, box part   // what it lights up; its letter is drawn at the pipe, or at the box if it has none
 	status    status
 	at        clock.Time // when it finished; 0 if it has not, or if that is not known
+	event     uint64     // ID of the event that finished it, or 0
 	instant   bool       // whether the engine performs it within one event, together with other steps
 	number    int64      // the {n} of its message
 	letter    rune
@@ -98,7 +99,7 @@ type step struct {
 // when records the event that finished the step, which may be nil.
 func (s *step) when(e *event.Event) *step {
 	if e != nil && (s.status == done || s.status == failed) {
-		s.at = e.At
+		s.at, s.event = e.At, e.ID
 	}
 	return s
 }
@@ -107,6 +108,7 @@ func (s *step) when(e *event.Event) *step {
 type route struct {
 	title     string
 	steps     []step
+	chosen    *step      // the step that the user has asked to have explained, or nil
 	start     clock.Time // times are shown relative to it; 0 if it is not known
 	idle      bool       // whether it only outlines the write path
 	inventory bool       // whether it lists what a stopped member lost (failed) and kept (done)
@@ -147,20 +149,17 @@ func (r *route) finish(in *view.Input) {
 		r.steps[i].letter = 'A' + rune(i)
 	}
 	if in.ReducedMotion || in.Paused {
-		r.showLatest(in.Now, beatLength(in))
+		r.showLatest(in)
 	} else {
 		r.playBeats(in.Now, beatLength(in))
 	}
 }
 
-// showLatest makes the instant steps that have just happened active together. A still frame never lags.
-func (r *route) showLatest(now, beat clock.Time) {
-	var latest clock.Time
+// showLatest makes the instant steps of the event that has just happened active together. A still frame never lags.
+func (r *route) showLatest(in *view.Input) {
 	for i := range r.steps {
-		latest = max(latest, r.steps[i].at)
-	}
-	for i := range r.steps {
-		if s := &r.steps[i]; s.instant && s.status == done && s.at == latest && latest != 0 && now < latest+beat {
+		s := &r.steps[i]
+		if s.instant && s.status == done && s.at == in.Now && (s.event == 0 || s.event == in.Pos) {
 			s.status = active
 		}
 	}
@@ -188,11 +187,15 @@ func (r *route) playBeats(now, beat clock.Time) {
 	}
 }
 
-// current returns the step that the caption explains: the last that is active, or else the first that failed, or nil.
+// current returns the step that the caption explains: the one that the user chose, or else the first that is active,
+// or else the first that failed. It returns nil if there is none.
 func (r *route) current() *step {
+	if r.chosen != nil {
+		return r.chosen
+	}
 	var found *step
 	for i := range r.steps {
-		if s := &r.steps[i]; s.status == active || s.status == failed && found == nil {
+		if s := &r.steps[i]; s.status >= failed && (found == nil || s.status > found.status) {
 			found = s
 		}
 	}

@@ -104,6 +104,29 @@ func TestBeats(t *testing.T) {
 	}
 }
 
+func TestCompactedRowsAreShown(t *testing.T) {
+	r := start(t, "put a 1\nput a 2\nput a 3\nput a 4\nrun 300ms\ncompact 5 --via n2\nrun until applied(n2) == 11")
+	in := r.Input()
+	readBack(t, New(), in, 120, 35)
+	if text := viewtest.Draw(t, New(), in, 120, 35).Trimmed(); !strings.Contains(text, "✗rev 2") {
+		t.Errorf("the row that the compaction is about to delete is missing:\n%s", text)
+	}
+}
+
+func TestTour(t *testing.T) {
+	r := start(t, "put a 1 --via n2\nrun 8ms")
+	v, in := New(), r.Input()
+	for _, want := range []string{"request", "check", "propose"} {
+		if v.Key("a", in); v.follow(in, in.Member()).current().name != want {
+			t.Errorf("the tour is not at %s", want)
+		}
+	}
+	r.Script("run 1ms")
+	if in = r.Input(); v.follow(in, in.Member()).current().name != "fsync" {
+		t.Error("the tour did not end when time moved")
+	}
+}
+
 // TestStepTexts checks that every step has texts that fit: its name in the list, its sentence in one row of 120 cells.
 func TestStepTexts(t *testing.T) {
 	in := viewtest.Start(t, config.Config{Nodes: 1}, "").Input()

@@ -41,6 +41,8 @@ func (p *painter) drawAPI() {
 		w.put(p.c.Fault.Text, view.Clip(shortError(p.route.err), w.room()))
 	case p.route.at(pipeResult) != nil && p.route.index != 0:
 		p.field(w, "read index", p.c.Text, i18n.Number(p.route.index))
+	case p.route.op != nil && p.route.index > m.Raft.Applied && p.route.op.State == api.OpPending:
+		w.put(p.c.Dim, p.in.T("view.member.waits-for", "n", i18n.Number(p.route.index)))
 	case m.Reads.Reads > 0:
 		w.put(p.c.Dim, p.in.T("view.member.reads", "n", i18n.Number(m.Reads.Reads+m.Reads.Queued)))
 	}

@@ -21,7 +21,7 @@ func explanation(in *view.Input, r *route, s *step) string {
 	switch {
 	case r.inventory:
 		return ""
-	case r.idle:
+	case r.idle && s == nil:
 		return in.T("view.member.idle")
 	case s == nil && r.at(pipeBatch) != nil && r.at(pipeBatch).name == "batch" && r.at(pipeBatch).status == ahead:
 		return in.T("view.member.batch-pending")
@@ -34,7 +34,14 @@ func explanation(in *view.Input, r *route, s *step) string {
 	if r.peer != raft.None {
 		peer = api.MemberName(r.peer)
 	}
-	return in.T("view.member.about."+s.name, "index", i18n.Number(r.index), "rev", i18n.Number(r.revision),
+	index, revision := "N", "R" // while they are not assigned yet
+	if r.index != 0 {
+		index = i18n.Number(r.index)
+	}
+	if r.revision != 0 {
+		revision = i18n.Number(r.revision)
+	}
+	return in.T("view.member.about."+s.name, "index", index, "rev", revision,
 		"peer", peer, "n", i18n.Number(s.number), "err", view.Clip(r.err, 200))
 }
 
@@ -49,6 +56,9 @@ func (p *painter) badge(w *pen, s *step, padded bool) {
 	case failed:
 		style = p.c.Fault.Solid
 	}
+	if s == p.route.chosen {
+		style = p.c.Motion.Solid.With(frame.Underline)
+	}
 	if padded {
 		w.put(style, " "+string(s.letter)+" ")
 	} else {
@@ -58,6 +68,9 @@ func (p *painter) badge(w *pen, s *step, padded bool) {
 
 // nameStyle returns the style of a step's name.
 func (p *painter) nameStyle(s *step) frame.Style {
+	if s == p.route.chosen {
+		return p.c.Strong.With(frame.Underline)
+	}
 	switch s.status {
 	case done:
 		return p.hue(cmp.Or(s.pipe, s.box)).Text
@@ -221,7 +234,9 @@ func (p *painter) drawCaption() {
 		return
 	}
 	r, s, style := p.caption, p.route.current(), p.c.Dim
-	if s != nil && !p.route.inventory {
+	if p.route.inventory {
+		style = p.c.Text
+	} else if s != nil {
 		p.row(r, 0).put(p.nameStyle(s), string(s.letter)+":")
 		r.X, r.W, style = r.X+3, r.W-3, p.c.Text
 	}

@@ -101,7 +101,7 @@ func (p *painter) drawKey(w *pen, k *mvcc.KeyHistory, width int) {
 	w.put(p.c.Dim, plus(int64(hidden)))
 	for _, c := range chips {
 		hue := p.c.MVCC
-		if c.tombstone {
+		if c.tombstone && p.m.Up {
 			hue = p.c.Fault
 		}
 		w.put(p.emphasis(hue, boxIndex, c.main == p.route.revision), c.text)
@@ -183,13 +183,18 @@ func (p *painter) storedRows(store *mvcc.View, n int) []mvcc.Row {
 	if rev, _ := p.focus(); store.Compacting == 0 || rev != 0 {
 		return rows
 	}
+	isCompacted := func(r mvcc.Row) bool { return r.State == mvcc.Compacted }
 	for _, r := range store.Removed() {
-		if r.State == mvcc.Compacted && r.Revision.Main <= p.m.DB.Revision {
+		if isCompacted(r) && r.Revision.Main <= p.m.DB.Revision {
 			rows = append(rows, r)
 		}
 	}
 	slices.SortFunc(rows, func(a, b mvcc.Row) int { return a.Revision.Compare(b.Revision) })
-	return rows[max(0, len(rows)-n):]
+	end := len(rows)
+	for end > n && !slices.ContainsFunc(rows[end-n:end], isCompacted) {
+		end--
+	}
+	return rows[max(0, end-n):end]
 }
 
 func (p *painter) drawFileSize(w *pen) {
@@ -220,8 +225,11 @@ func (p *painter) drawRow(r frame.Rect, i int, box part, row *mvcc.Row) {
 	} else if onRoute {
 		style = p.c.Strong
 	}
-	rev := row.Revision.String()
-	w.put(chip, cmp.Or(fitting(w.room()-18, mark+"rev "+rev+" "), mark+rev+" ")).gap(1)
+	rev, label := row.Revision.String(), 10
+	if p.window.long {
+		label = 18
+	}
+	w.put(chip, cmp.Or(fitting(w.room()-label, mark+"rev "+rev+" "), mark+rev+" ")).gap(1)
 	if row.Delete {
 		w.put(style, view.Shorten(string(row.KV.Key), w.room()-2)).put(p.c.Fault.Text, " †")
 	} else {

@@ -99,6 +99,9 @@ func (r *router) beganIn(e *event.Event) bool {
 	for _, t := range slices.Backward(e.Trace) {
 		switch {
 		case t.Kind == raft.TraceProposed, t.Kind == raft.TraceAppended && t.N > 0:
+			if r.settled(t.Index) {
+				return r.outline()
+			}
 			return r.entry(t.Index)
 		case t.Kind == raft.TraceSnapshotSent:
 			return r.sendSnapshot(t.Peer, t.Index)
@@ -109,8 +112,18 @@ func (r *router) beganIn(e *event.Event) bool {
 	return false
 }
 
+// settled reports whether the entry at i is a new leader's no-op that has been applied, and so is of no more interest.
+func (r *router) settled(i raft.Index) bool {
+	e, ok := r.m.Raft.Entry(i)
+	if !ok || len(e.Data) > 0 || e.Type != raft.EntryNormal || i > r.m.Raft.Applied {
+		return false
+	}
+	applied := r.journal.newest(ofKind(event.Apply))
+	return applied == nil || r.in.Now > applied.At+20*beatLength(r.in)
+}
+
 // outline shows the write path with every step ahead, while there is nothing to follow.
-func (r *router) outline() {
+func (r *router) outline() bool {
 	r.title, r.idle = r.in.T("view.member.route.outline"), true
 	r.add("request", pipeRequest, noPart, ahead)
 	r.add("check", noPart, boxAPI, ahead)
@@ -124,6 +137,7 @@ func (r *router) outline() {
 	for i := range r.steps {
 		r.steps[i].status = ahead
 	}
+	return true
 }
 
 // findOp returns the operation with the given ID, or nil if the view no longer has it.
