@@ -70,7 +70,8 @@ func describeStore(in *view.Input, m *state.MemberView) (lines []string) {
 	}
 	if in.Shows(view.Watch) {
 		for _, w := range m.Watchers[:min(len(m.Watchers), described)] {
-			lines = append(lines, "watch "+view.Shorten(watchedKeys(&w), 60)+": "+w.State.String()+", rev "+i18n.Number(w.Position))
+			key := view.Shorten(watchedKeys(&w), 60)
+			lines = append(lines, "watch "+key+": "+w.State.String()+", rev "+i18n.Number(w.Position))
 		}
 		lines = append(lines, plus(int64(len(m.Watchers)-described)))
 	}

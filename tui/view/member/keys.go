@@ -142,8 +142,9 @@ func (v *View) move(key string, in *view.Input, m *state.MemberView) view.Select
 	if g == entries || g == records {
 		back, forth = "left", "right"
 	}
-	step := map[string]int{back: -1, forth: 1, "pgup": -reach, "pgdown": reach, "home": -len(items), "end": len(items)}[key]
-	if to := min(max(at+step, 0), len(items)-1); to != at {
+	n := len(items)
+	step := map[string]int{back: -1, forth: 1, "pgup": -reach, "pgdown": reach, "home": -n, "end": n}[key]
+	if to := min(max(at+step, 0), n-1); to != at {
 		return items[to]
 	}
 	return v.enter(in, m, neighbors[key][g], key)

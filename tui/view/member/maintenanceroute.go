@@ -46,7 +46,9 @@ func (r *router) sendSnapshot(peer raft.ID, index raft.Index) bool {
 	flying := slices.ContainsFunc(r.in.View.InFlight, func(f transport.InFlight) bool {
 		return f.Type == raft.MsgSnap && f.From == r.m.ID && f.To == peer
 	})
-	caughtUp := slices.ContainsFunc(r.m.Raft.Progress, func(p raft.Progress) bool { return p.ID == peer && p.Match >= index })
+	caughtUp := slices.ContainsFunc(r.m.Raft.Progress, func(p raft.Progress) bool {
+		return p.ID == peer && p.Match >= index
+	})
 	r.addInstant("behind", noPart, boxRaft, true, sent)
 	r.addInstant("attach", noPart, boxBolt, true, sent)
 	transfer := r.add("transfer", pipePeers, noPart, progress(true, !flying)).when(report)

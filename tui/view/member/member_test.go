@@ -124,7 +124,8 @@ func TestEverythingIsReachable(t *testing.T) {
 			}
 		}
 	}
-	for g, want := range [...]int{entries: 7, records: len(in.Member().Disk.Records), leases: 1, watchers: 1, keys: 4, rows: 5} {
+	written := len(in.Member().Disk.Records)
+	for g, want := range [...]int{entries: 7, records: written, leases: 1, watchers: 1, keys: 4, rows: 5} {
 		if counts[group(g)] != want {
 			t.Errorf("group %d: reached %d items, want %d", g, counts[group(g)], want)
 		}
@@ -168,7 +169,9 @@ func TestCommands(t *testing.T) {
 func TestDescribe(t *testing.T) {
 	r := start(t, "put k \\x1b[2J --via n2\nrun until applied(n2) == 7\nput /services/web/1 x --via n2\nrun 8ms")
 	text := strings.Join(New().Describe(r.Input()), "\n")
-	for _, want := range []string{"fsync: in progress", "last index 8, stable 7", `k=\x1b[2J rev 6`, "/services/..: synced"} {
+	for _, want := range []string{
+		"fsync: in progress", "last index 8, stable 7", `k=\x1b[2J rev 6`, "/services/..: synced",
+	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is missing:\n%s", want, text)
 		}

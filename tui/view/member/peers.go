@@ -54,7 +54,8 @@ func (p *painter) drawPeers(r frame.Rect, ids []raft.ID) {
 		if i > 0 {
 			p.drawPeerPipe(id, w.y)
 		} else if s := p.route.at(pipePeers); s != nil {
-			p.stepLabel(&pen{p.f, p.bounds.X + p.peerIndent(), w.y + min(len(ids)-1, 1)*(pitch-1), p.bounds.X + p.left}, s, false)
+			aboveFirstPipe := w.y + min(len(ids)-1, 1)*(pitch-1)
+			p.stepLabel(&pen{p.f, p.bounds.X + p.peerIndent(), aboveFirstPipe, p.bounds.X + p.left}, s, false)
 		}
 	}
 }

@@ -260,9 +260,11 @@ func (p *painter) clientPipe(of part, from, to point, labelRow int) {
 	case p.route.statusAt(of) == ahead:
 	case c != nil:
 		p.chip(from, to, p.fraction(c.SentAt, c.ArriveAt), p.c.Motion.Solid, text)
+	case p.route.statusAt(of) == active:
+		p.chip(from, to, p.route.at(of).phase, p.c.Motion.Solid, text)
 	case of == pipeRespond && p.route.statusAt(of) == failed:
 		p.chip(from, to, 1, p.c.Fault.Solid, p.in.T("view.member.step.error"))
-	case of == pipeRespond && p.route.statusAt(of) >= done:
+	case of == pipeRespond && p.route.statusAt(of) == done:
 		p.chip(from, to, 1, p.c.Committed.Soft, text)
 	}
 }
@@ -300,9 +302,14 @@ func (p *painter) drawDelivery() {
 	if p.route.revision != 0 {
 		text = view.Shorten(p.route.key, 24) + " rev " + i18n.Number(p.route.revision)
 	}
-	if c := clientMessage(p.in.View, p.m.ID, op, true); c != nil && p.route.statusAt(pipeDeliver) != ahead {
+	switch c, s := clientMessage(p.in.View, p.m.ID, op, true), p.route.at(pipeDeliver); {
+	case s == nil || s.status == ahead:
+	case c != nil:
 		p.chip(from, to, p.fraction(c.SentAt, c.ArriveAt), p.c.Motion.Solid, text)
-	} else if p.route.statusAt(pipeDeliver) >= done && p.route.revision != 0 && op.Rev >= p.route.revision {
+	case p.route.revision == 0 || op.Rev < p.route.revision: // it is still queued
+	case s.status == active:
+		p.chip(from, to, s.phase, p.c.Motion.Solid, text)
+	default:
 		p.chip(from, to, 1, p.c.Watch.Soft, text)
 	}
 }

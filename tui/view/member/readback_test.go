@@ -33,10 +33,17 @@ func readBack(t *testing.T, v *View, in *view.Input, w, h int) {
 	if fresh := viewtest.Draw(t, New(), in, w, h); !fresh.Equal(r.f) {
 		t.Errorf("a new view draws something else:\n%s", fresh.Trimmed())
 	}
+	for _, s := range v.follow(in, r.m).steps {
+		if stepName(in, &s) == "" {
+			t.Errorf("the step %s has no name", s.name)
+		}
+	}
 	r.checkFields()
 	shown := map[part]int{}
 	for _, target := range in.Targets {
-		box := part(slices.IndexFunc(r.l.boxes[:], func(b frame.Rect) bool { return b.Contains(target.Rect.X, target.Rect.Y) }))
+		box := part(slices.IndexFunc(r.l.boxes[:], func(b frame.Rect) bool {
+			return b.Contains(target.Rect.X, target.Rect.Y)
+		}))
 		shown[box]++
 		r.checkTarget(&target, box)
 	}
@@ -90,6 +97,11 @@ func (r *reader) checkFields() {
 	r.expect(b[boxIndex], `(?:compacted at|已压缩至) (\d+)`, m.Store.CompactRevision)
 	for _, p := range m.Raft.Progress {
 		r.expect(b[boxRaft], fmt.Sprintf(`n%d match (\d+)`, p.ID), p.Match)
+	}
+	if bars := len(r.find(b[boxRaft], `n\d (?:stable|match) \d`)); bars < len(m.Raft.Progress) {
+		if note := r.find(top(b[boxRaft]), `(\d)(?:/| of )(\d)`); len(note) != 1 || note[0][1] != strconv.Itoa(bars) {
+			r.Errorf("%d of %d members have a row, but the title says %v", bars, len(m.Raft.Progress), note)
+		}
 	}
 }
 

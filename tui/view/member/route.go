@@ -93,6 +93,7 @@ type step struct {
 	event     uint64     // ID of the event that finished it, or 0
 	instant   bool       // whether the engine performs it within one event, together with other steps
 	number    int64      // the {n} of its message
+	phase     float64    // how much of its beat has been played, from 0 to 1
 	letter    rune
 }
 
@@ -178,7 +179,7 @@ func (r *route) playBeats(now, beat clock.Time) {
 		if s.status == done && s.at != 0 && (s.instant || s.at < busyUntil) {
 			begin = max(s.at, busyUntil)
 			if busyUntil = begin + beat; now < busyUntil {
-				s.status = active
+				s.status, s.phase = active, float64(now-begin)/float64(beat)
 			}
 		}
 		if now < begin {

@@ -28,29 +28,49 @@ var routeCases = []struct {
 	script string
 	want   string
 }{
-	{"put at the leader", 2, "put /services/a 1 --via n2",
-		"request check propose " + leaderWrite + "index buffer notify deliver respond batch"},
-	{"forwarded put", 1, "put a 1 --via n1", "request check forward append " + followerWrite + "index buffer respond batch"},
-	{"forwarded put at the leader", 2, "put a 1 --via n1", "forwarded " + leaderWrite + "index buffer batch"},
+	{
+		"put at the leader", 2, "put /services/a 1 --via n2",
+		"request check propose " + leaderWrite + "index buffer notify deliver respond batch",
+	},
+	{
+		"forwarded put", 1, "put a 1 --via n1",
+		"request check forward append " + followerWrite + "index buffer respond batch",
+	},
+	{
+		"forwarded put at the leader", 2, "put a 1 --via n1", "forwarded " + leaderWrite + "index buffer batch"},
 	{"replicated put", 3, "put a 1 --via n1", "append " + followerWrite + "index buffer batch"},
-	{"transaction", 2, "txn if create(a) = 0 then put a 1; put b 2 --via n2", "apply compare index buffer respond"},
+	{
+		"transaction", 2, "txn if create(a) = 0 then put a 1; put b 2 --via n2", "apply compare index buffer respond"},
 	{"read at the leader", 2, "get /services/web/1 --via n2", "request read-index confirm wait range miss fetch respond"},
-	{"read at a follower", 1, "get /services/web/1 --via n1", "request read-index ask-index wait range miss fetch respond"},
-	{"serializable read", 2, "put a 1 --via n2\nrun until applied(n2) == 7\nget a --via n2 --consistency s",
-		"request range hit respond"},
-	{"missing key", 1, "get a --via n1 --consistency s", "request range-empty respond"},
+	{
+		"read at a follower", 1, "get /services/web/1 --via n1",
+		"request read-index ask-index wait range miss fetch respond",
+	},
+	{
+		"serializable read", 2, "put a 1 --via n2\nrun until applied(n2) == 7\nget a --via n2 --consistency s",
+		"request range hit respond",
+	},
+	{
+		"missing key", 1, "get a --via n1 --consistency s", "request range-empty respond"},
 	{"watch from the past", 1, "watch /config/mode --rev 2 --via n1", "request register catch-up deliver"},
 	{"compacted watch", 1, "compact 5\nrun 300ms\nwatch /config/mode --rev 2 --via n1", "register catch-up compacted"},
-	{"lease expiry", 2, "lease grant 2 --tag s\nrun 100ms\nput a 1 --lease s\nrun 1800ms",
-		"expire propose-revoke " + leaderWrite + "revoke index buffer"},
+	{
+		"lease expiry", 2, "lease grant 2 --tag s\nrun 100ms\nput a 1 --lease s\nrun 1800ms",
+		"expire propose-revoke " + leaderWrite + "revoke index buffer",
+	},
 	{"quota", 2, "flag quota-backend-bytes 100\nput a 1 --via n2", "request denied alarm error"},
-	{"permission", 2, "user add root:r\nuser add bob:b\nrole add root\nrun 300ms\nuser grant-role root root\nrun 300ms\n" +
-		"auth enable\nrun 300ms\nput a 1 --user bob:b --via n2", "commit reject error"},
-	{"compaction", 2, "compact 5 --via n2", "apply compact respond delete"},
+	{
+		"permission", 2, "user add root:r\nuser add bob:b\nrole add root\nrun 300ms\nuser grant-role root root\nrun 300ms\n" +
+			"auth enable\nrun 300ms\nput a 1 --user bob:b --via n2", "commit reject error",
+	},
+	{
+		"compaction", 2, "compact 5 --via n2", "apply compact respond delete"},
 	{"defragmentation", 1, "defrag n1", "request lock copy swap respond"},
-	{"saved snapshot", 2, "flag snapshot-count 3\nput a 1", "count flush snap-file record"},
+	{
+		"saved snapshot", 2, "flag snapshot-count 3\nput a 1", "count flush snap-file record"},
 	{"sent snapshot", 2, fallBehind, "behind attach transfer resume"},
-	{"installed snapshot", 1, fallBehind, "receive snap-db restore record replace rebuild ack"},
+	{
+		"installed snapshot", 1, fallBehind, "receive snap-db restore record replace rebuild ack"},
 	{"replay", 2, "put a 1 --via n2\nrun until applied(n2) == 7\ncrash n2\nrestart n2", "load rebuild replay rejoin"},
 	{"vote", 1, "crash n2", "write-vote fsync-vote"},
 }
@@ -90,17 +110,21 @@ func forward(t *testing.T, r *viewtest.Run) {
 	}
 }
 
-// TestBeats checks that the steps of one event become active one after the other while time runs.
+// TestBeats checks that every step has its turn while time runs, also where one event performs several.
 func TestBeats(t *testing.T) {
-	r := start(t, "put /services/a 1 --via n2\nrun until applied(n2) == 7")
-	v, in := New(), r.Input()
-	in.Paused = false
+	r, v := start(t, "put /services/a 1 --via n2"), New()
 	var order []string
-	for end := in.Now + 6*beatLength(in); in.Now < end; in.Now += beatLength(in) {
-		order = append(order, v.follow(in, in.Member()).current().name)
+	for range 400 {
+		in := r.Input()
+		in.Paused = false
+		if s := v.follow(in, in.Member()).current(); s != nil {
+			order = append(order, s.name)
+		}
+		r.Script("run 0.5ms")
 	}
-	if want := []string{"commit", "apply", "index", "buffer", "notify", "respond"}; !slices.Equal(order, want) {
-		t.Errorf("got %v, want %v", order, want)
+	want := "request check propose write fsync replicate commit apply index buffer notify deliver respond batch"
+	if got := strings.Join(slices.Compact(order), " "); got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
 

@@ -84,7 +84,8 @@ func (p *painter) drawApply() {
 		}
 		if e, ok := log.Entry(i); ok {
 			cell := frame.Rect{X: r.X, Y: r.Y, W: r.W, H: lines}
-			p.drawCell(cell, p.emphasis(p.c.Committed, boxApply, i == p.route.index && p.route.at(pipeApply) != nil), i, e.Term, &e)
+			onRoute := i == p.route.index && p.route.at(pipeApply) != nil
+			p.drawCell(cell, p.emphasis(p.c.Committed, boxApply, onRoute), i, e.Term, &e)
 		}
 		r.Y, r.H = r.Y+lines, r.H-lines
 	}
@@ -155,8 +156,11 @@ func (p *painter) drawWatchers() {
 	if p.in.Selection.Kind != view.Watcher && p.route.watch != nil {
 		focus = p.route.watch.ID
 	}
-	first := scroll(len(watchers), n, slices.IndexFunc(watchers, func(w watch.Watcher) bool { return w.Request == uint64(focus) }))
-	r := p.box(boxWatch, "", fitting(p.boxes[boxWatch].W-8, "watchableStore", "watchers", "watch"), "", plus(int64(len(watchers)-n)))
+	first := scroll(len(watchers), n, slices.IndexFunc(watchers, func(w watch.Watcher) bool {
+		return w.Request == uint64(focus)
+	}))
+	name := fitting(p.boxes[boxWatch].W-8, "watchableStore", "watchers", "watch")
+	r := p.box(boxWatch, "", name, "", plus(int64(len(watchers)-n)))
 	for i := 0; i < r.H && first+i < len(watchers); i++ {
 		x, w := &watchers[first+i], p.row(r, i)
 		hue := [...]frame.Style{p.c.Watch.Text, p.c.Candidate.Text, p.c.Fault.Text, p.c.Dim}[x.State]

@@ -97,7 +97,8 @@ func (p *painter) drawHeader() {
 	role, hue := p.in.Role(p.m)
 	w := p.row(p.header, 0)
 	w.put(hue.Solid, " "+api.MemberName(p.m.ID)+" ")
-	p.in.Selectable(p.f, frame.Rect{X: p.header.X, Y: w.y, W: w.x - p.header.X, H: 1}, view.Selection{Kind: view.Member, Member: p.m.ID})
+	name := frame.Rect{X: p.header.X, Y: w.y, W: w.x - p.header.X, H: 1}
+	p.in.Selectable(p.f, name, view.Selection{Kind: view.Member, Member: p.m.ID})
 	w.gap(1).put(hue.Text.With(frame.Bold), role).gap(2)
 	if p.m.Up {
 		p.field(w, p.in.T("view.member.term"), p.c.Text, i18n.Number(p.m.Raft.Term))

@@ -245,7 +245,8 @@ func (r *router) notification(keys [][]byte, applied bool, e *event.Event) {
 			continue
 		}
 		r.addInstant("notify", pipeNotify, boxWatch, applied, e)
-		r.add("deliver", pipeDeliver, noPart, progress(applied, applied && r.watch.Rev >= r.revision))
+		r.add("deliver", pipeDeliver, noPart, progress(applied, applied && r.watch.Rev >= r.revision)).
+			when(r.journal.since(e, func(e *event.Event) bool { return e.Kind == event.WatchEvent && e.Op == r.watch.ID }))
 		return
 	}
 }
