@@ -62,7 +62,7 @@ func (c *Cluster) Isolate(ids []raft.ID, e *event.Event) {
 // Partition cuts the links between different groups and reconnects those within a group. Members that are not listed
 // form one more group.
 func (c *Cluster) Partition(groups [][]raft.ID, e *event.Event) {
-	e.AddChange(fault.Change{Kind: fault.Partitioned})
+	e.AddChange(fault.Change{Kind: fault.Partitioned, Groups: groups})
 	group := func(id raft.ID) int {
 		return slices.IndexFunc(groups, func(g []raft.ID) bool { return slices.Contains(g, id) })
 	}

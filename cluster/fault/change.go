@@ -12,6 +12,7 @@ type Change struct {
 	Kind                   Kind
 	Members                []raft.ID          // affected members, in the order given
 	transport.LinkSelector                    // affected links; if zero, all links of Members, or all links
+	Groups                 [][]raft.ID        // for Partitioned: the groups, if it replaces all cuts; the rest form one more
 	Types                  []raft.MessageType // message types that are Held or dropped; empty for all
 	Client                 int                // client that was paused or resumed
 	Rule                   string             // rule that was turned off or on

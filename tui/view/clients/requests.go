@@ -100,7 +100,10 @@ func (g *gantt) fitAxis(faults []trace.Fault) {
 	g.axis = newAxis(times, g.plot.X, g.plot.W-1)
 }
 
-var repairs = []fault.Kind{fault.Started, fault.Resumed, fault.Healed, fault.Released, fault.DiskRepaired, fault.Cleared}
+// repairs are the changes that end a fault.
+var repairs = []fault.Kind{
+	fault.Started, fault.Resumed, fault.Healed, fault.Released, fault.DiskRepaired, fault.Cleared,
+}
 
 // maxFaults is the number of faults on the axis. Earlier ones are counted.
 const maxFaults = 6
@@ -187,7 +190,7 @@ func (g *gantt) drawBar(i int, focused bool) {
 		bar = hue.Solid
 	}
 	via := api.MemberName(o.Via)
-	if g.labels.W < 20 {
+	if g.outcomes.Right()-g.labels.X < 50 {
 		via = ""
 	}
 	f.Text(g.labels.X+2, y, label, requestLabel(in, o, g.labels.W-len(via)-3-min(1, len(via))))

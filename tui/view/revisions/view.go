@@ -47,7 +47,7 @@ type rows struct {
 // all of them fit.
 func newRows(h, keys, watchers int) rows {
 	for _, pitch := range [][2]int{{3, 3}, {3, 2}, {2, 2}, {1, 2}} {
-		if keys*pitch[0]+watchers*pitch[1] <= h {
+		if keys*pitch[0]+pitch[0]/3+watchers*pitch[1]+pitch[1]/3 <= h {
 			return rows{keys, watchers, pitch[0], pitch[1]}
 		}
 	}
@@ -74,9 +74,6 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	space := newRows(r.H-chrome, len(keys), max(1, len(list)))
 	keys, omitted := g.keys(selectedKey(in), space.keys)
 	storage := r.Y + 3 + space.keyPitch/3 + len(keys)*space.keyPitch
-	if len(keys)*space.keyPitch+max(1, len(list))*space.watcherPitch+chrome >= r.H {
-		storage -= space.keyPitch / 3
-	}
 	rule := storage + 1 + space.watcherPitch/3
 	bottom := min(r.Bottom(), rule+1+len(list)*space.watcherPitch)
 	if !in.Shows(view.Watch) {

@@ -70,7 +70,9 @@ func (d *diagram) sent(in *view.Input, r *row, m *transport.Message) arrow {
 		a.delivery = inFlight
 	default:
 		flights := in.View.InFlight
-		i, ok := slices.BinarySearchFunc(flights, m.ID, func(f transport.InFlight, id uint64) int { return cmp.Compare(f.ID, id) })
+		i, ok := slices.BinarySearchFunc(flights, m.ID, func(f transport.InFlight, id uint64) int {
+			return cmp.Compare(f.ID, id)
+		})
 		if a.delivery = lost; ok {
 			a.delivery = inFlight
 		}

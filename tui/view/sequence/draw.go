@@ -262,7 +262,7 @@ func (p *painter) drawArrows(y int, c *caption) {
 		}
 		p.f.Rune(tip, y, p.tone(st).On(p.f.Cell(tip, y).BG), heads[a.delivery])
 	}
-	if afterFsync(p.in, c.arrows) {
+	if p.in.Shows(view.WAL) && afterFsync(p.in, c.arrows) {
 		p.stroke(from, y, colors.WAL.Text, '◆')
 	} else {
 		p.stroke(from, y, c.hue.Text, '●')

@@ -3,7 +3,6 @@ package sequence
 import (
 	"slices"
 
-	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/fault"
@@ -19,15 +18,17 @@ type cuts [maxMembers + 1]uint16
 func (c *cuts) update(e *event.Event) {
 	for i := range e.Changes {
 		change := &e.Changes[i]
+		if change.Kind == fault.Reinitialized {
+			*c = cuts{}
+		}
 		if change.Kind != fault.Partitioned && change.Kind != fault.Healed {
 			continue
 		}
-		partition, _ := e.Command().Action.(*command.Partition)
 		for from := raft.ID(1); from <= maxMembers; from++ {
 			for to := raft.ID(1); to <= maxMembers; to++ {
 				switch {
-				case partition != nil:
-					c.set(from, to, group(partition, from) != group(partition, to))
+				case change.Groups != nil:
+					c.set(from, to, group(change.Groups, from) != group(change.Groups, to))
 				case len(change.Members) > 0:
 					if slices.Contains(change.Members, from) || slices.Contains(change.Members, to) {
 						c.set(from, to, change.Kind == fault.Partitioned)
@@ -46,8 +47,8 @@ func (c *cuts) set(from, to raft.ID, cut bool) {
 	}
 }
 
-func group(p *command.Partition, id raft.ID) int {
-	return slices.IndexFunc(p.Groups, func(g []raft.ID) bool { return slices.Contains(g, id) })
+func group(groups [][]raft.ID, id raft.ID) int {
+	return slices.IndexFunc(groups, func(g []raft.ID) bool { return slices.Contains(g, id) })
 }
 
 // walls returns the gaps between lifelines that no message can cross: bit i is the gap after member i. A partition of

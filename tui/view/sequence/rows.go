@@ -202,7 +202,7 @@ func (b *builder) readRoles(e *event.Event, firstRow int) {
 	if len(b.rows) == firstRow {
 		b.flushIdle(e)
 	}
-	b.roles = e.Roles
+	b.roles, b.walls = e.Roles, b.cuts.walls(e.Roles)
 	b.add(e, row{kind: roleRow, changed: changed})
 }
 

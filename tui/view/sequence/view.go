@@ -107,11 +107,20 @@ func (v *View) Key(key string, in *view.Input) view.Action {
 	return view.Action{}
 }
 
-// move moves the cursor by n rows. It skips rows that would select the same as the current one.
+// move moves the cursor by n rows, along the causal chain if there is one. It skips rows that would
+// select the same as the current one.
 func (v *View) move(in *view.Input, n int) view.Action {
 	rows, from := v.diagram.rows, v.cursor(in)
+	if causes := v.diagram.causeRows(in); len(causes) > 0 {
+		i, found := slices.BinarySearch(causes, from)
+		if !found && n > 0 {
+			i--
+		}
+		n = causes[max(0, min(i+n, len(causes)-1))] - from
+	}
 	to := from + n
-	for from >= 0 && to >= 0 && to < len(rows) && rows[to].id == in.Pos && rows[to].selection(0) == rows[from].selection(0) {
+	for n != 0 && from >= 0 && to >= 0 && to < len(rows) && rows[to].id == in.Pos &&
+		rows[to].selection(0) == rows[from].selection(0) {
 		to += max(-1, min(n, 1))
 	}
 	return v.seek(to)

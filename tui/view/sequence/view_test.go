@@ -40,6 +40,13 @@ func TestGolden(t *testing.T) {
 	viewtest.Golden(t, "partition", viewtest.Draw(t, New(), ledByN1(t, 3, partition).Input(), 120, 55))
 }
 
+func TestBeforeTheFirstEvent(t *testing.T) {
+	text := viewtest.Draw(t, New(), viewtest.Start(t, config.Config{Nodes: 3}, "").Input(), 120, 35).Plain()
+	if !strings.Contains(text, "n3 follower") || !strings.Contains(text, "Press space") {
+		t.Errorf("got:\n%s", text)
+	}
+}
+
 func TestPictureMatchesHistory(t *testing.T) {
 	folded, all := New(), New() // shared by the runs, so that each one replaces the history
 	all.diagram.all = true
@@ -66,8 +73,24 @@ func TestPictureMatchesHistory(t *testing.T) {
 					t.Errorf("the lifeline of n%d has role %d, want %d", m.ID, got, roleOf(m))
 				}
 			}
+			checkWalls(t, in, &v.diagram.rows[now])
 		}
 	})
+}
+
+// checkWalls checks that every link that crosses a drawn partition is cut.
+func checkWalls(t *testing.T, in *view.Input, r *row) {
+	t.Helper()
+	n := raft.ID(r.roles.Len())
+	for gap := raft.ID(1); gap < n; gap++ {
+		for left := raft.ID(1); left <= gap && r.walls>>gap&1 == 1; left++ {
+			for right := gap + 1; right <= n; right++ {
+				if !in.View.Links.At(left, right).Cut || !in.View.Links.At(right, left).Cut {
+					t.Errorf("there is a wall after n%d, but n%d and n%d are connected", gap, left, right)
+				}
+			}
+		}
+	}
 }
 
 func roleOf(m *state.MemberView) event.MemberRole {
@@ -147,7 +170,9 @@ func checkMessage(t *testing.T, f *frame.Frame, cols *columns, in *view.Input, t
 
 func TestSamePictureOnEveryPath(t *testing.T) {
 	r, v := ledByN1(t, 3, "run 12s\n"+partition), New()
-	for _, script := range []string{"", "goto @5000", "crash n1\nrun 3s", "undo", "put a 1\nrun 2s", "goto @40\nisolate n2\nrun 9s"} {
+	for _, script := range []string{
+		"", "goto @5000", "crash n1\nrun 3s", "undo", "put a 1\nrun 2s", "goto @40\nisolate n2\nrun 9s",
+	} {
 		r.Script(script)
 		fresh := New()
 		got, want := v.Describe(r.Input()), fresh.Describe(r.Input())
@@ -206,6 +231,9 @@ func TestCausesAreMarked(t *testing.T) {
 	slices.Sort(in.Causes)
 	r.Script("put b 2\nput c 3\nrun 1s")
 	in.End = r.End()
+	if seek := New().Key("up", in).Seek; seek != in.Causes[len(in.Causes)-2] {
+		t.Errorf("up goes to event %d; the chain is %v", seek, in.Causes)
+	}
 	for _, h := range []int{35, 12} {
 		var marked []string
 		for line := range strings.Lines(viewtest.Draw(t, New(), in, 120, h).Plain()) {

@@ -3,6 +3,7 @@ package sequence
 import (
 	"slices"
 
+	"etcdscope/cluster/event"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
 )
@@ -38,7 +39,9 @@ func (v *View) layout(p *painter, h int) window {
 	w.lines = fill(at, first, effect, effect, last, h)
 	if len(w.lines) > 0 && w.lines[0].index > first {
 		n := len(w.causes) - 1
-		w.lines, w.folded = fill(func(i int) line { return at(w.causes[i]) }, 0, n, n, n, h), true
+		cursor, _ := slices.BinarySearch(w.causes, v.cursor(in))
+		cursor = min(cursor, n)
+		w.lines, w.folded = fill(func(i int) line { return at(w.causes[i]) }, 0, min(cursor+1, n), cursor, n, h), true
 	}
 	return w
 }
@@ -77,8 +80,10 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	body, foot := body.SplitBottom(min(2, r.H/8))
 	w := v.layout(&p, body.H)
 	above := &row{}
-	if e := eventAt(in, in.Pos); e != nil {
-		above.roles = e.Roles
+	for _, m := range in.View.Members { // before the first row
+		if m.Up {
+			above.roles = above.roles.With(m.ID, event.RoleFollower)
+		}
 	}
 	if v.shown = v.shown[:0]; len(w.lines) > 0 {
 		v.top = w.lines[0].index
@@ -91,11 +96,15 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 		_, cause := slices.BinarySearch(w.causes, l.index)
 		p.muted = !cause && (len(w.causes) > 0 || l.index > v.diagram.present(in.Pos))
 		rect := frame.Rect{X: r.X, Y: y, W: r.W, H: l.height}
-		if p.selectable(rect, l) || l.index == cursor && in.Paused && len(w.causes) == 0 {
+		selected := p.selectable(rect, l)
+		if selected || l.index == cursor && in.Paused {
 			f.Clear(rect, frame.Style{BG: in.Colors().Neutral.Soft.BG})
 		}
 		p.gutter(rect.Bottom()-1, l, above, i == 0, cause, l.index == cursor)
 		p.row(rect, &l.caption, above)
+		if selected {
+			f.Tint(frame.Rect{X: r.X, Y: rect.Bottom() - 1, W: p.times.W, H: 1}, in.Colors().Motion.Solid)
+		}
 		above, y, v.shown = l.row, y+l.height, append(v.shown, l.index)
 	}
 	for p.muted = true; y < body.Bottom(); y++ {
