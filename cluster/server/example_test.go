@@ -14,56 +14,56 @@ import (
 	"etcdscope/raft"
 )
 
-// room is where three servers stand: a list of what is due, and the answers for clients.
-type room struct {
-	now     clock.Time
-	due     clock.Queue[func(e *event.Event)]
-	servers map[raft.ID]*server.Server
-	answers map[api.OpID]*api.Response
+// simulation is a minimal discrete-event simulator: a queue of pending events, and the responses that clients got.
+type simulation struct {
+	now       clock.Time
+	queue     clock.Queue[func(e *event.Event)]
+	servers   map[raft.ID]*server.Server
+	responses map[api.OpID]*api.Response
 }
 
-// host is the place of one server in the room.
+// host implements server.Host for one member. Every message takes a millisecond.
 type host struct {
-	*room
+	*simulation
 	id raft.ID
 }
 
 func (h host) Now() clock.Time { return h.now }
 
-func (h host) Schedule(at clock.Time, w event.Task) {
-	h.due.Push(at, func(e *event.Event) { h.servers[h.id].Do(&w, e) })
+func (h host) Schedule(at clock.Time, task event.Task) {
+	h.queue.Push(at, func(e *event.Event) { h.servers[h.id].Do(&task, e) })
 }
 
 func (h host) Send(msg *transport.Message, _ *event.Event) {
-	h.due.Push(h.now+clock.Millisecond, func(e *event.Event) { h.servers[msg.To].Deliver(msg, e) })
+	h.queue.Push(h.now+clock.Millisecond, func(e *event.Event) { h.servers[msg.To].Deliver(msg, e) })
 }
 
-func (h host) SendToPeer(to raft.ID, w event.Task) bool {
-	w.From = h.id
-	h.due.Push(h.now+clock.Millisecond, func(e *event.Event) { h.servers[to].Do(&w, e) })
+func (h host) SendToPeer(to raft.ID, task event.Task) bool {
+	task.From = h.id
+	h.queue.Push(h.now+clock.Millisecond, func(e *event.Event) { h.servers[to].Do(&task, e) })
 	return true
 }
 
-func (h host) Respond(to api.OpID, r *api.Response, _ uint64) { h.answers[to] = r }
+func (h host) Respond(to api.OpID, resp *api.Response, _ uint64) { h.responses[to] = resp }
 
 func (host) ClientReady(api.OpID) bool                           { return true }
 func (host) ConnectedSince(raft.ID, clock.Time) bool             { return true }
 func (host) RequestOf(raft.Term, raft.Index) api.OpID            { return 0 }
 func (host) Trace([]raft.TraceEvent, []raft.Entry, *event.Event) {}
 
-// ask gives a server a request and lets things happen until the answer is there.
-func (r *room) ask(id raft.ID, o api.Request) *api.Response {
-	o.Caller = &api.Caller{}
-	r.servers[id].Serve(&o, &event.Event{})
-	for r.answers[o.ID] == nil {
-		next, _ := r.due.Pop()
-		r.now = next.At
+// call sends a request to a member and runs the simulation until the response arrives.
+func (sim *simulation) call(id raft.ID, req api.Request) *api.Response {
+	req.Caller = &api.Caller{}
+	sim.servers[id].Serve(&req, &event.Event{})
+	for sim.responses[req.ID] == nil {
+		next, _ := sim.queue.Pop()
+		sim.now = next.At
 		next.What(&event.Event{})
 	}
-	return r.answers[o.ID]
+	return sim.responses[req.ID]
 }
 
-// Three servers need a clock, and a host that carries what they send. One takes a put, another one has it.
+// This example runs three servers on a minimal Host, writes a key through one and reads it through another.
 func Example() {
 	dir, err := os.MkdirTemp("", "example")
 	if err != nil {
@@ -74,19 +74,19 @@ func Example() {
 	if err != nil {
 		panic(err)
 	}
-	r := &room{servers: map[raft.ID]*server.Server{}, answers: map[api.OpID]*api.Response{}}
+	sim := &simulation{servers: map[raft.ID]*server.Server{}, responses: map[api.OpID]*api.Response{}}
 	for id := raft.ID(1); id <= 3; id++ {
-		r.servers[id] = server.New(id, host{r, id}, &cfg, dir, nil)
-		r.servers[id].Start(0)
-		defer r.servers[id].Close()
+		sim.servers[id] = server.New(id, host{sim, id}, &cfg, dir, nil)
+		sim.servers[id].Start(0)
+		defer sim.servers[id].Close()
 	}
-	put := r.ask(1, api.Request{
+	put := sim.call(1, api.Request{
 		ID: 1, Body: &api.Put{PutOp: mvcc.PutOp{Key: []byte("city"), Value: []byte("Zürich")}},
 	})
-	fmt.Println("n1 has stored it as revision", put.Rev)
-	get := r.ask(3, api.Request{ID: 2, Body: &api.Get{RangeOp: mvcc.RangeOp{Key: []byte("city")}}})
+	fmt.Println("n1 stored the key at revision", put.Rev)
+	get := sim.call(3, api.Request{ID: 2, Body: &api.Get{RangeOp: mvcc.RangeOp{Key: []byte("city")}}})
 	fmt.Printf("n3 has %s = %s\n", get.KVs[0].Key, get.KVs[0].Value)
 	// Output:
-	// n1 has stored it as revision 2
+	// n1 stored the key at revision 2
 	// n3 has city = Zürich
 }
