@@ -16,7 +16,8 @@ func TestPhysicalCompactionRespondsAfterTheLastBatch(t *testing.T) {
 		f.put("k", "v")
 	}
 	f.proposer.register(proposal{Request: request(1, nil), id: 7})
-	equal(t, "immediate response", c.applyCompaction(&pb.CompactionRequest{Revision: 7, Physical: true}, 7, newEvent()), nil)
+	resp := c.applyCompaction(&pb.CompactionRequest{Revision: 7, Physical: true}, 7, newEvent())
+	equal(t, "immediate response", resp, nil)
 
 	f.lock.committing = true
 	f.takeTask(event.CompactBatch)

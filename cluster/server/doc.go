@@ -35,6 +35,10 @@
 //	DataDir            the files that survive a crash             the data directory
 //	restorer           building a data directory from a backup    etcdutl snapshot restore
 //
+// Components share a few method names. inject sets the dependencies, and unshare completes a shallow copy for
+// Server.Clone. cancel drops a request whose client has given up, and resetConnections fails all open requests when the
+// process ends.
+//
 // To follow a write, read request.go, proposer.go, raftnode.go, applyloop.go and applier.go in that order.
 //
 // # Events

@@ -4,8 +4,8 @@ import (
 	"etcdscope/cluster/hashing"
 )
 
-// HashInto adds the member's state to the hash h. Recorded sessions contain these hashes, so a change to the fields or to
-// their order requires a new session.EngineVersion.
+// HashInto adds the member's state to the hash h. Recorded sessions contain these hashes, so a change to the fields or
+// to their order requires a new session.EngineVersion.
 //
 // TestEveryFieldIsHashed fails for a field that is neither hashed here nor explicitly exempt.
 func (s *Server) HashInto(h *hashing.Hasher) {

@@ -17,9 +17,9 @@ type Host interface {
 	Schedule(at clock.Time, task event.Task)
 	// Send sends a Raft message, which the receiving Host passes to Server.Deliver.
 	Send(msg *transport.Message, e *event.Event)
-	// SendToPeer sends a peer request, a peer response or a forwarded client request to another member's Server.Do,
-	// and sets its From field. A response without a Reply tells the peer to retry after LeaseRetryInterval. SendToPeer
-	// reports whether the peer is listening.
+	// SendToPeer sends a peer request, a peer response or a forwarded client request to another member's Server.Do, and
+	// sets its From field. A peer response whose Response is nil tells the peer to retry after LeaseRetryInterval.
+	// SendToPeer reports whether the peer is listening.
 	SendToPeer(to raft.ID, task event.Task) bool
 	// Respond sends the response to a client request.
 	Respond(to api.OpID, resp *api.Response, cause uint64)

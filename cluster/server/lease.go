@@ -31,7 +31,7 @@ type leaseServer struct {
 	expirer  *leaseExpirer
 	backlog  applyBacklog
 
-	parked []leaseQuery // queries that the leader cannot answer yet
+	parked []leaseQuery // queries that the leader cannot serve yet
 }
 
 // applyBacklog describes the entries that are committed but not yet applied.
@@ -192,7 +192,7 @@ func isRenewal(req *api.Request) bool {
 	return ok
 }
 
-// serveQuery answers a query at the leader, or parks it.
+// serveQuery responds to a query at the leader, or parks it.
 func (l *leaseServer) serveQuery(q *leaseQuery, e *event.Event) {
 	var resp *api.Response
 	switch body, isTTL := q.Body.(*api.LeaseTimeToLive); {

@@ -57,7 +57,7 @@ func (s *Server) boot(cause uint64) {
 	s.resetProcess()
 	s.startedAt = s.now()
 	restarted := s.dir.used && s.dir.hasWAL()
-	err := s.recover(restarted)
+	err := s.recoverFromDisk(restarted)
 	switch {
 	case err != nil:
 	case restarted && s.config.Flags.InitialCorruptCheck:
@@ -70,8 +70,8 @@ func (s *Server) boot(cause uint64) {
 	}
 }
 
-// recover rebuilds the process from disk in etcd's order: the WAL, then the backend, then Raft.
-func (s *Server) recover(restarted bool) error {
+// recoverFromDisk rebuilds the process from disk in etcd's order: the WAL, then the backend, then Raft.
+func (s *Server) recoverFromDisk(restarted bool) error {
 	if !s.dir.hasWAL() {
 		if s.NeedsRestore() {
 			return incompleteRestoreError(s.id, errors.New("there is no WAL"))

@@ -110,7 +110,8 @@ func leaseName(id int64) string {
 // parseWatch converts a watch request. As in etcd, an empty key stands for the smallest possible key.
 func parseWatch(r *pb.WatchCreateRequest) api.Body {
 	w := &api.Watch{
-		Key: r.Key, End: api.DecodeRangeEnd(r.RangeEnd), Rev: r.StartRevision, PrevKV: r.PrevKv, ProgressNotify: r.ProgressNotify,
+		Key: r.Key, End: api.DecodeRangeEnd(r.RangeEnd), Rev: r.StartRevision, PrevKV: r.PrevKv,
+		ProgressNotify: r.ProgressNotify,
 	}
 	if len(w.Key) == 0 {
 		w.Key = []byte{0}
