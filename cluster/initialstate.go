@@ -23,7 +23,7 @@ func CheckInitialState(s *control.InitialState) error {
 		return config.WrongSize(len(s.Members))
 	}
 	if reachable.Check(s.Members).Kind == reachable.None {
-		if answer, _ := reachable.Find(s.Members); answer != reachable.No {
+		if verdict, _ := reachable.Find(s.Members); verdict != reachable.No {
 			return nil
 		}
 	}
@@ -35,8 +35,8 @@ func CheckInitialState(s *control.InitialState) error {
 func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Reinitialized})
 	begin := *s
-	answer, members := reachable.Find(s.Members)
-	if begin.Members = members; answer == reachable.Unsure {
+	verdict, members := reachable.Find(s.Members)
+	if begin.Members = members; verdict == reachable.Unsure {
 		e.Note.Code = event.ReachabilityUnknown
 	}
 	next := *c.config

@@ -134,9 +134,9 @@ func (c *Cluster) misaddressed(msg *transport.Message) bool {
 // selectable reports whether clients may choose the member as their endpoint. A member that is not ready yet qualifies
 // only if no other member is ready.
 func (c *Cluster) selectable(id raft.ID) bool {
-	answers := func(m *server.Server) bool { return m.AcceptsClients() && m.Serving() }
+	ready := func(m *server.Server) bool { return m.AcceptsClients() && m.Serving() }
 	m := c.member(id)
-	return answers(m) || m.AcceptsClients() && !slices.ContainsFunc(c.members, answers)
+	return ready(m) || m.AcceptsClients() && !slices.ContainsFunc(c.members, ready)
 }
 
 // replicating reports whether the sender of msg is still running and has the receiver in the Replicate state.

@@ -69,16 +69,16 @@ func (e *Event) Reason() (rule, source string) {
 		return r.Name, r.Source
 	}
 	best := &kindRules[e.Kind]
-	switch told := e.ClientResult(); {
+	switch result := e.ClientResult(); {
 	case e.DiskFailed:
 		best = &diskErrorRule
-	case told.Serializable:
+	case result.Serializable:
 		best = &serializableRule
-	case told.ReadOnly:
+	case result.ReadOnly:
 		best = &readRule
 	}
-	if told := e.PrimaryTrace(); len(told) > 0 && told[0].Rule != nil {
-		best = told[0].Rule
+	if primary := e.PrimaryTrace(); len(primary) > 0 && primary[0].Rule != nil {
+		best = primary[0].Rule
 	}
 	return best.ID, best.Source
 }

@@ -35,8 +35,8 @@ func (d *DiskView) SlowerBy(by clock.Time) bool {
 
 // Synced reports whether everything written to the WAL is durable and no fsync is in progress.
 func (d *DiskView) Synced() bool {
-	behind := func(f disk.File) bool { return f.Name == d.Tail && f.Synced < f.Written }
-	return !d.Syncing && !slices.ContainsFunc(d.Files, behind)
+	unsynced := func(f disk.File) bool { return f.Name == d.Tail && f.Synced < f.Written }
+	return !d.Syncing && !slices.ContainsFunc(d.Files, unsynced)
 }
 
 // Persisted reports whether the WAL record of entry i is on stable storage. It returns true if the entry is not among
