@@ -97,9 +97,9 @@ func TestScript(t *testing.T) {
 	}
 	b := v.Failures[len(v.Failures)-1]
 	b.OriginalNodes = 5
-	const want = `# The promise: No answer is older than one that somebody got before.
-# Broken here: Client 9 writes revision 2, which an earlier write has already.
-# Seed 4, shortened from 5 members to 3. Save these lines as story.txt, then:
+	const want = `# Invariant: No response is older than one that completed before its request.
+# Violation: Client 9's write got revision 2, which an earlier write has.
+# Seed 4, reduced from 5 members to 3. Save these lines as story.txt, then run:
 # etcdscope run story.txt --nodes 3 --seed 4 --profile paper --rule vote-once=off
 put k3 8
 run 60 ticks
