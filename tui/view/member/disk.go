@@ -18,7 +18,7 @@ import (
 // drawCache draws the WAL records that are written but not synced. After a power loss, it draws those that were lost.
 func (p *painter) drawCache() {
 	set, note := &p.wal.cached, ""
-	if slices.ContainsFunc(set.entries, (*record).lost) {
+	if slices.ContainsFunc(set.entries, isLost) {
 		note = p.in.T("view.member.never-synced")
 	}
 	r := p.box(boxCache, "WAL", "page cache", note, plus(p.outside(set)))
@@ -75,12 +75,12 @@ func (p *painter) drawRecords(r frame.Rect, box part, set *recordSet, lines int)
 		if box == boxCache && onRoute && p.route.statusAt(pipeFsync) == active {
 			style = p.c.Motion.Solid
 		}
-		if rec.state != wal.Intact {
+		if rec.damaged() {
 			style = p.c.Fault.Solid
 		}
 		cell := p.window.cell(rec.Index, r.Y, lines)
 		p.drawCell(cell, style, rec.Index, rec.Term, p.entryOf(rec))
-		if x := cell.Right() - 1; rec.state != wal.Intact && p.f.Cell(x, r.Y).R == ' ' && p.f.Cell(x-1, r.Y).R == ' ' {
+		if x := cell.Right() - 1; rec.damaged() && p.f.Cell(x, r.Y).R == ' ' && p.f.Cell(x-1, r.Y).R == ' ' {
 			p.f.Rune(x, r.Y, style, '✗')
 		}
 		p.selectable(cell, rec.selection())
@@ -105,7 +105,7 @@ func (p *painter) drawHardState(r frame.Rect, row int, rec *record) {
 		return
 	}
 	name, value, vote := p.c.WAL.Text, p.c.Text, "-"
-	if rec.state != wal.Intact {
+	if rec.damaged() {
 		name, value = p.c.Fault.Text.With(frame.Strike), p.c.Fault.Text.With(frame.Strike)
 	}
 	if rec.Vote != raft.None {
@@ -138,7 +138,7 @@ func (p *painter) drawSequence(w *pen) {
 	}
 	for i := first; i < end; i++ {
 		style, x := p.c.WAL.Soft, w.x
-		if records[i].state != wal.Intact {
+		if records[i].damaged() {
 			style = p.c.Fault.Solid.With(frame.Strike)
 		} else if records[i].Type != wal.EntryType {
 			style.FG = p.c.Dim.FG
@@ -226,18 +226,18 @@ func (p *painter) drawSnap() {
 
 // downText says what became of the disk of a member that is down. It is empty while the member is up.
 func downText(in *view.Input, m *state.MemberView, w *walState) string {
-	lost := slices.IndexFunc(w.cached.entries, (*record).lost)
+	lost := slices.IndexFunc(w.cached.entries, isLost)
 	switch {
 	case m.Up:
 		return ""
 	case m.DownReason != state.DownPowerOff && m.DownReason != state.DownCrashed || m.Stopped == nil:
 		return i18n.Down(in.Lang, m.DownReason)
+	case m.DownReason == state.DownCrashed:
+		return in.T("view.member.down.crash")
 	case slices.ContainsFunc(w.records, func(r record) bool { return r.state == wal.Torn }):
 		return in.T("view.member.down.torn")
 	case lost >= 0:
 		return in.T("view.member.down.lost", "n", i18n.Number(w.cached.entries[lost].Index))
-	case m.DownReason == state.DownPowerOff:
-		return in.T("view.member.down.power")
 	}
-	return in.T("view.member.down.crash")
+	return in.T("view.member.down.power")
 }

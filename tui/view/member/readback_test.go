@@ -144,11 +144,15 @@ func (r *reader) checkCell(rect frame.Rect, index raft.Index, term raft.Term) {
 // checkRecord compares a record with the bytes of the file. It must be in the file box only if it is synced.
 func (r *reader) checkRecord(target *view.Target, box part) {
 	d := &r.m.Disk
-	rec := d.Records[slices.IndexFunc(d.Records, func(x wal.RecordInfo) bool {
+	at := slices.IndexFunc(d.Records, func(x wal.RecordInfo) bool {
 		return x.File == target.File && x.Offset == target.Offset
-	})]
+	})
+	rec := d.Records[at]
 	f, _ := d.Frame(&rec)
-	synced := f.State != wal.Missing && f.State != wal.Torn
+	synced := r.m.Up || !slices.ContainsFunc(d.Records[:at+1], func(x wal.RecordInfo) bool {
+		f, _ := d.Frame(&x)
+		return f.State == wal.Missing || f.State == wal.Torn
+	})
 	for _, file := range d.Files {
 		synced = synced && (file.Name != rec.File || rec.Offset+rec.Length <= file.Synced)
 	}

@@ -137,6 +137,22 @@ func TestCompactedRowsAreShown(t *testing.T) {
 	}
 }
 
+// TestTornWrite checks that the view of a member without power predicts what its restart finds.
+func TestTornWrite(t *testing.T) {
+	r := start(t, "disk tear n2 wal\nput a "+strings.Repeat("x", 1500)+" --via n2\nrun 8ms\npoweroff n2")
+	v := New()
+	readBack(t, v, inputOf(r, 2), 120, 35)
+	text := viewtest.Draw(t, v, inputOf(r, 2), 120, 35).Trimmed()
+	r.Script("restart n2")
+	if !strings.Contains(text, "only some sectors") || !strings.Contains(text, "WAL to entry 6") {
+		t.Errorf("the torn write is not shown:\n%s", text)
+	}
+	m := r.View().Member(2)
+	if steps := v.follow(inputOf(r, 2), m).steps; m.Raft.Last != 6 || steps[1].name != "repair" {
+		t.Errorf("the log ends at %d, and the restart has the steps %v", m.Raft.Last, steps)
+	}
+}
+
 func TestTour(t *testing.T) {
 	r := start(t, "put a 1 --via n2\nrun 8ms")
 	v, in := New(), r.Input()

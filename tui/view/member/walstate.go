@@ -16,11 +16,14 @@ const verifiedBytes = 4 << 10
 type record struct {
 	*wal.RecordInfo
 	synced bool
+	lost   bool // whether a power loss destroyed it or an earlier record, so that a restart will not read it
 	state  wal.FrameState
 }
 
-// lost reports whether a power loss destroyed the record.
-func (r *record) lost() bool { return r.state == wal.Missing || r.state == wal.Torn }
+// damaged reports whether a restart would not get the record's content.
+func (r *record) damaged() bool { return r.lost || r.state != wal.Intact }
+
+func isLost(r *record) bool { return r.lost }
 
 // recordSet is what a sequence of records amounts to.
 type recordSet struct {
@@ -74,6 +77,7 @@ func (w *walState) update(m *state.MemberView) {
 		return
 	}
 	*w = walState{member: m, records: slices.Grow(w.records[:0], len(m.Disk.Records))}
+	lost := false
 	for i := range m.Disk.Records {
 		r := record{RecordInfo: &m.Disk.Records[i]}
 		for j := range m.Disk.Files {
@@ -84,7 +88,8 @@ func (w *walState) update(m *state.MemberView) {
 			if !m.Up || r.Length <= verifiedBytes {
 				r.state = wal.Inspect(r.RecordInfo, f.Read(r.Offset, r.Length)).State
 			}
-			r.synced = r.Offset+r.Length <= f.Synced && !r.lost()
+			lost = lost || !m.Up && (r.state == wal.Missing || r.state == wal.Torn)
+			r.lost, r.synced = lost, r.Offset+r.Length <= f.Synced && !lost
 			w.records = append(w.records, r)
 		}
 	}

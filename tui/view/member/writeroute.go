@@ -240,7 +240,7 @@ func (r *router) notification(keys [][]byte, applied bool, e *event.Event) {
 		if r.watch == nil {
 			continue
 		}
-		if body := r.watch.Body.(*api.Watch); body.NoPut || body.NoDelete {
+		if body, ok := r.watch.Body.(*api.Watch); !ok || body.NoPut || body.NoDelete {
 			r.watch = nil
 			continue
 		}
