@@ -13,6 +13,7 @@ import (
 	"github.com/goccy/go-yaml/ast"
 	yamlparser "github.com/goccy/go-yaml/parser"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/locale"
 	"etcdscope/lessons/i18n"
@@ -248,8 +249,8 @@ func (r *reader) view(m *ast.MappingNode, above int) View {
 }
 
 func (r *reader) pane(l Line) string {
-	if !slices.Contains(Panes(), l.Text) {
-		r.problem(l.At, unlisted(i18n.Text("part.pane"), l.Text, Panes()))
+	if !cue.IsScreen(l.Text) {
+		r.problem(l.At, unlisted(i18n.Text("part.pane"), l.Text, cue.Screens()))
 	}
 	return l.Text
 }

@@ -1,6 +1,8 @@
 package lessons
 
 import (
+	"cmp"
+
 	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons/i18n"
 	"etcdscope/raft"
@@ -63,8 +65,8 @@ type Scene struct {
 
 // View is what a lesson puts before the learner's eyes.
 type View struct {
-	Focus []string // names of panes, see Panes
-	Zoom  string   // the pane that fills the screen, or ""
+	Focus []string // names of views, as in the show command; the first is shown
+	Zoom  string   // a view that takes precedence over Focus, or ""
 }
 
 // Step is one section of a lesson: something happens, a question, an action or a look at what follows, an explanation.
@@ -175,5 +177,10 @@ type Link struct {
 // Headline is what a curtain may cover beside panes: the words of the film that leads to the question.
 const Headline = "headline"
 
-// Panes lists the panes that view and curtain may name.
-func Panes() []string { return cue.Panes() }
+// Screen returns the name of what v shows, as in the show command.
+func (v View) Screen() string {
+	if v.Zoom == "" && len(v.Focus) > 0 {
+		return v.Focus[0]
+	}
+	return cmp.Or(v.Zoom, cue.Cluster)
+}

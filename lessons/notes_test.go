@@ -4,11 +4,11 @@ import (
 	_ "embed"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
 	"etcdscope/cluster/command"
+	"etcdscope/cluster/command/cue"
 )
 
 func TestNotesPage(t *testing.T) { golden(t, "../docs/notes.md", NotesPage()) }
@@ -62,7 +62,7 @@ func exists(t *testing.T, kind, name string) bool {
 	case "rule":
 		return strings.Contains(page(t, "../docs/rules.md"), "`"+name+"`")
 	case "pane":
-		return slices.Contains(Panes(), name)
+		return cue.IsScreen(name)
 	case "page":
 		return page(t, "../docs/"+name) != ""
 	case "program":

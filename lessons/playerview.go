@@ -33,7 +33,7 @@ type PlayerView struct {
 	Waiting   bool          // the question comes first: time stands still and commands are refused
 	Pause     bool          // a class stops here
 	Covered   []string
-	Focus     []string // panes to show
+	Focus     []string // see View
 	Zoom      string
 	Client    raft.ID // the member that the client of key c asks; 0 lets it choose
 	Links     []Link
@@ -189,3 +189,6 @@ func viewQuestion(q *Question, answer string, known, proved bool) *QuestionView 
 func (v *PlayerView) Typed() bool {
 	return v.Question != nil && v.Question.Answer == "" && len(v.Question.Options) == 0
 }
+
+// Screen returns the name of what the step shows, as in the show command.
+func (v *PlayerView) Screen() string { return View{v.Focus, v.Zoom}.Screen() }

@@ -1,53 +1,93 @@
 package tui
 
 import (
-	"unicode/utf8"
-
 	"github.com/charmbracelet/colorprofile"
 
+	"etcdscope/lessons/i18n"
 	"etcdscope/tui/settings"
 	"etcdscope/tui/terminal"
 	"etcdscope/tui/theme"
 )
 
-func (m *Model) setTheme(t theme.Theme) {
-	if m.opt.ASCII || m.narrow {
+// appearance is the theme and the language.
+type appearance struct {
+	theme  theme.Theme
+	lang   i18n.Lang
+	ascii  bool // whether every theme gets ASCII glyphs
+	chosen bool // whether the user named the theme, so that it does not follow the terminal
+}
+
+func newAppearance(o *Options) appearance {
+	l := appearance{lang: o.Lang, ascii: o.ASCII, chosen: o.Theme != nil}
+	if l.chosen {
+		l.setTheme(*o.Theme)
+	} else {
+		l.setTheme(theme.Choose(o.Env, terminal.Profile(o.Env), true))
+	}
+	return l
+}
+
+func (l *appearance) setTheme(t theme.Theme) {
+	if l.ascii {
 		t = t.WithASCII()
 	}
-	m.th, m.dirty = t, true
-	m.f.Ellipsis = t.Glyph.Ellipsis
+	l.theme = t
 }
 
-// SetProfile takes the palette for the colours that a terminal has, unless the user has chosen one.
-func (m *Model) SetProfile(p colorprofile.Profile) {
-	if m.opt.Theme == nil {
-		m.setTheme(theme.Choose(m.opt.Env, p, m.th.Dark))
+// t returns the catalog message with the given key. The arguments are pairs of a placeholder name and its value.
+func (l *appearance) t(key string, args ...any) string { return l.translate(i18n.Text(key), args...) }
+
+// translate returns s in the current language. English text is reduced to ASCII if the theme is.
+func (l *appearance) translate(s i18n.String, args ...any) string {
+	if l.theme.Glyph.ASCII && (l.lang == i18n.English || s[i18n.English] == s[i18n.Chinese]) {
+		s[l.lang] = i18n.ASCII(s[l.lang])
+	}
+	return s.With(l.lang, args...)
+}
+
+// Appearance returns the current theme and language.
+func (a *App) Appearance() (*theme.Theme, i18n.Lang) { return &a.look.theme, a.look.lang }
+
+// SetProfile adapts the theme to the terminal's color profile, unless the user has chosen a theme.
+func (a *App) SetProfile(p colorprofile.Profile) {
+	if !a.look.chosen {
+		a.look.setTheme(theme.Choose(a.opt.Env, p, a.look.theme.Dark))
+		a.dirty = true
 	}
 }
 
-// SetBackground takes the palette for a dark or a light background, unless the user has chosen one.
-func (m *Model) SetBackground(dark bool) {
-	if m.opt.Theme == nil && m.th.Dark != dark && !m.Colourless() {
-		m.setTheme(theme.Choose(m.opt.Env, terminal.Profile(m.opt.Env), dark))
+// SetBackground adapts the theme to a dark or light background, unless the user has chosen a theme.
+func (a *App) SetBackground(dark bool) {
+	if !a.look.chosen && a.look.theme.Dark != dark && !a.Monochrome() {
+		a.look.setTheme(theme.Choose(a.opt.Env, terminal.Profile(a.opt.Env), dark))
+		a.dirty = true
 	}
 }
 
-// AvoidSigns draws ASCII from now on: the terminal gives other signs more room than they have.
-func (m *Model) AvoidSigns() {
-	m.narrow = true
-	m.setTheme(m.th)
-	m.warn(m.word("notice.wide-signs"))
+// UseASCII switches to ASCII glyphs and tells the user why. It is for terminals that draw symbols two cells wide.
+func (a *App) UseASCII() {
+	a.look.ascii, a.dirty = true, true
+	a.look.setTheme(a.look.theme)
+	a.notices.warn(a.look.t("notice.wide-glyphs"))
 }
 
-// ASCII says whether the signs on the screen are ASCII.
-func (m *Model) ASCII() bool { return m.th.Glyph.Leader < utf8.RuneSelf }
+// ASCII reports whether only ASCII glyphs are drawn.
+func (a *App) ASCII() bool { return a.look.theme.Glyph.ASCII }
 
-// Colourless says whether the palette has no colours.
-func (m *Model) Colourless() bool { return m.th.Name == "mono" }
+// Monochrome reports whether the theme has no colors.
+func (a *App) Monochrome() bool { return a.look.theme.Name == "mono" }
 
-// Remember keeps a setting for the next start.
-func (m *Model) Remember(change func(s *settings.Settings)) {
-	s := settings.LoadSettings(m.opt.SettingsPath)
-	change(&s)
-	m.report(settings.SaveSettings(m.opt.SettingsPath, s))
+// toggleLanguage switches between English and Chinese and saves the choice.
+func (a *App) toggleLanguage() {
+	next := i18n.English
+	if a.look.lang == i18n.English {
+		if reason := theme.NoChinese(a.opt.Env, a.opt.ASCII); reason != "" {
+			a.notices.warn(reason)
+			return
+		}
+		next = i18n.Chinese
+	}
+	a.look.lang = next
+	a.dialogs.Translate()
+	a.SaveSetting(func(s *settings.Settings) { s.Lang = &next })
 }

@@ -11,7 +11,7 @@ import (
 func TestAvoidSigns(t *testing.T) {
 	for _, lang := range langs {
 		s := open(t, Options{Lesson: courseLesson(t, "example"), Lang: lang.name}, 80, 24)
-		s.m.AvoidSigns()
+		s.m.UseASCII()
 		if strings.ContainsAny(s.text(), "★○◐▓→·…─│█⣿") {
 			t.Errorf("the screen is\n%s", s.text())
 		}

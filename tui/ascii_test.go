@@ -7,22 +7,22 @@ import (
 	"unicode/utf8"
 
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons"
 	"etcdscope/scopetest/effort"
-	"etcdscope/tui/pane"
 )
 
-// TestASCIIReachesEverything walks through all screens in English with --ascii: the stage, each pane, every page of
+// TestASCIIReachesEverything walks through all screens in English with --ascii: each view, every page of
 // every lesson, and whatever random keys open. No sign stands there that such a terminal does not have.
 func TestASCIIReachesEverything(t *testing.T) {
 	t.Chdir(t.TempDir()) // some of the keys make files
-	t.Run("panes", func(t *testing.T) {
-		for p := range pane.All() {
-			s := busy(plainSigns(sandbox(t, 200, 60)))
-			s.m.showPane(p)
-			s.ascii(t)
+	t.Run("views", func(t *testing.T) {
+		s := busy(plainSigns(sandbox(t, 200, 60)))
+		for _, name := range cue.Screens() {
+			s.write("show " + name).ascii(t)
 			s.press("z").ascii(t)
-			s.press("j", "enter").ascii(t)
+			s.press("z", "j", "enter").ascii(t)
+			s.press("esc", "esc")
 		}
 	})
 	for _, chapter := range effort.Sample(lessons.Course(), 3) {
@@ -45,7 +45,6 @@ func TestASCIIReachesEverything(t *testing.T) {
 		open(t, Options{ASCII: true}, 80, 24),
 	}
 	for i, s := range places {
-		seePanes(s.m, i == 0)
 		for n := range effort.Pick[uint64](150, 1500, 1500) {
 			draw := clock.Rand(uint64(i), 1001, 0, 0, n)
 			if key := stormKeys()[draw>>8%uint64(len(stormKeys()))]; key[0] < utf8.RuneSelf {
@@ -61,8 +60,8 @@ func TestASCIIReachesEverything(t *testing.T) {
 
 // plainSigns is a screen on a terminal that has nothing but ASCII.
 func plainSigns(s *user) *user {
-	s.m.opt.ASCII = true
-	s.m.setTheme(s.m.th)
+	s.m.opt.ASCII, s.m.look.ascii = true, true
+	s.m.look.setTheme(s.m.look.theme)
 	return s
 }
 

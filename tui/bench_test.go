@@ -4,23 +4,24 @@ import (
 	"testing"
 	"time"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons"
 )
 
-// BenchmarkScreen draws and encodes a whole screen of a running sandbox, as every frame does: the stage, and the panes.
+// BenchmarkScreen draws and encodes a whole frame of a running sandbox, in every view.
 func BenchmarkScreen(b *testing.B) {
-	b.Run("stage", func(b *testing.B) { benchmarkScreen(b, false) })
-	b.Run("panes", func(b *testing.B) { benchmarkScreen(b, true) })
+	for _, name := range cue.Views() {
+		b.Run(name, func(b *testing.B) { benchmarkScreen(b, name) })
+	}
 }
 
-func benchmarkScreen(b *testing.B, panes bool) {
+func benchmarkScreen(b *testing.B, name string) {
 	for _, size := range []struct {
 		name string
 		w, h int
 	}{{"80x24", 80, 24}, {"120x40", 120, 40}, {"200x60", 200, 60}} {
 		b.Run(size.name, func(b *testing.B) {
-			s := sandbox(b, size.w, size.h).press("space", "+", "+", "+", "+", "+")
-			seePanes(s.m, panes)
+			s := sandbox(b, size.w, size.h).write("show "+name).write("run 1s").press("space", "+", "+", "+", "+", "+")
 			s.pass(time.Second)
 			s.press("c", "c", "c")
 			s.pass(100 * time.Millisecond)
@@ -29,7 +30,7 @@ func benchmarkScreen(b *testing.B, panes bool) {
 			b.ResetTimer()
 			for range b.N {
 				s.m.draw()
-				buf = s.m.f.AppendANSI(buf[:0])
+				buf = s.m.frame.AppendANSI(buf[:0])
 			}
 		})
 	}

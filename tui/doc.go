@@ -1,12 +1,16 @@
-// Package tui draws a session and turns keys into commands.
+// Package tui is the interactive program: it draws a session and turns keys into commands.
 //
-// One Model is the whole program: every wish becomes a line of the command language, and all that is drawn is a plain
-// value of the session. It never touches a member, a store or a disk, and it keeps no state of the cluster. Position of
-// anything that moves is computed from virtual time, never from frames.
+// An [App] routes input and assembles frames. The work is done by its components, each in a file of its own: the
+// display (which view is shown and what is selected), the clock (how virtual time follows wall time), the executor
+// (the command language), the key map, the prompt, the notices and the explainer ("why?").
 //
-// One Owner calls it, on a goroutine of its own, and works in slices, so that keys are answered while a line takes
-// long. A Front shows the pictures: package window has the one for terminals.
+// Behavior that depends on the mode is in controllers; see controller.go. Exactly one of free play, the home screen
+// and a lesson owns the session. A twin run, the gRPC server, a [Driver] (presentations, recordings, the onboarding)
+// and the web page are controllers that add to it.
 //
-// Start reading at model.go, then stageview.go (the first screen), draw.go (the panes), keytable.go (the one table of
-// keys), film.go and play.go (time), owner.go (who does what when).
+// The package holds no cluster state. Every action becomes a line of the command language, everything drawn is a
+// read-only value of the session, and the position of anything that moves is computed from virtual time.
+//
+// An App is not safe for concurrent use. An [EventLoop] runs it on one goroutine and hands the frames to a [Frontend].
+// To add a view, implement view.View and list it in package views.
 package tui

@@ -1,218 +1,162 @@
 package tui
 
 import (
-	"fmt"
 	"slices"
 
-	"etcdscope/cluster/clock"
+	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
+	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
-	"etcdscope/tui/layout"
-	"etcdscope/tui/pane"
+	"etcdscope/tui/theme"
 )
 
-// draw fills the frame.
-func (m *Model) draw() {
-	m.f.Reset(m.w, m.h)
-	if m.w == 0 || m.h == 0 {
-		return
+// The smallest usable window, in cells. It is that of a phone.
+const (
+	MinWidth  = 40
+	MinHeight = 20
+)
+
+func (a *App) tooSmall() bool { return a.w < MinWidth || a.h < MinHeight }
+
+// Resize sets the size of the frame in cells.
+func (a *App) Resize(w, h int) { a.w, a.h, a.dirty = w, h, true }
+
+// Frame returns the current frame. It is valid until the next call of any method.
+func (a *App) Frame() *frame.Frame {
+	if a.dirty {
+		a.draw()
+		if a.ASCII() {
+			a.frame.Replace(theme.Twins())
+		}
+		a.dirty = false
 	}
-	all := m.f.Bounds()
-	if m.guide != nil && m.guide.Dark {
-		m.f.Fill(all, frame.Style{BG: frame.RGB(0)}, ' ')
-		return
-	}
-	if m.tooSmall() {
-		text := m.word("screen.too-small", "least", layout.LeastW, "high", layout.LeastH, "w", m.w, "h", m.h)
-		m.f.TextWrap(all, m.th.Text, text)
-		return
-	}
-	if m.onStage() {
-		m.drawStage(all)
-		return
-	}
-	body := m.body()
-	m.drawStatus(all.Row(0))
-	captioned := m.captionRows()
-	m.drawBanner(frame.Rect{X: all.X, Y: 1, W: all.W, H: body.Y - 1 - captioned})
-	m.drawCaption(frame.Rect{X: all.X + 1, Y: body.Y - captioned, W: all.W - 2, H: captioned})
-	body = m.drawBelow(body)
-	_, foot := all.SplitBottom(2)
-	lesson := m.screen.Place(m.room(), m.guideColumn(body))
-	m.drawSlots()
-	if m.wordless {
-		return
-	}
-	if m.lesson != nil {
-		m.drawLesson(lesson)
-	}
-	m.drawFoot(foot)
-	m.drawNotice(body)
-	m.dialogs.Draw(m.paper(), m.dialogRoom(body))
+	return a.frame
 }
 
-// drawSlots draws the panes where they were placed.
-func (m *Model) drawSlots() {
-	in := m.paneInput()
-	for _, slot := range m.screen.Slots() {
-		p := m.screen.Panes()[slot.Pane]
-		in.Covered = m.covers(p.Name())
-		pane.Framed(m.f, slot.Rect, p, in, slot.Pane == m.screen.Focus() && m.top() == nil)
-	}
-	in.Covered = false
+// canvas returns what dialogs draw on.
+func (a *App) canvas() *dialog.Screen {
+	return &dialog.Screen{Frame: a.frame, Theme: &a.look.theme, Lang: a.look.lang}
 }
 
-// menuRows is the room that the menu wants under the lanes, which it leaves in sight where it can.
-const menuRows = 13
+func (a *App) draw() {
+	f := a.frame
+	f.Reset(a.w, a.h)
+	f.Ellipsis = a.look.theme.Glyph.Ellipsis
+	all := f.Bounds()
+	switch {
+	case all.Empty():
+		return
+	case a.driver.blank():
+		f.Fill(all, frame.Style{BG: frame.RGB(0)}, ' ')
+		return
+	case a.tooSmall():
+		text := a.look.t("screen.too-small", "least", MinWidth, "high", MinHeight, "w", a.w, "h", a.h)
+		f.TextWrap(all, a.look.theme.Text, text)
+		return
+	case a.web.externalText:
+		a.drawScreen(all)
+		return
+	}
+	body, lastRow := all.SplitBottom(1)
+	a.drawLastRow(body, a.drawScreen(body), lastRow)
+	dialogs := a.dialogs
+	if a.atHome() && len(dialogs) > 0 {
+		dialogs = dialogs[1:] // the menu is in the side column
+	}
+	dialogs.Draw(a.canvas(), dialogArea(body))
+}
 
-func (m *Model) dialogRoom(body frame.Rect) frame.Rect {
-	if _, rest := body.SplitTop(m.room().RowsOf(1)); m.screen.Home() && rest.H >= menuRows {
+// drawScreen draws the controllers' footers and the screen above them, and returns the space of the screen.
+func (a *App) drawScreen(r frame.Rect) frame.Rect {
+	for _, c := range a.controllers() {
+		r = c.drawFooter(r)
+	}
+	if l := a.lesson(); l == nil || !l.hasPorts() {
+		r = a.drawDeviation(r)
+	}
+	if a.twin.active() {
+		a.twin.draw(r)
+	} else {
+		a.display.main.Draw(a.frame, r, a.display.input())
+	}
+	return r
+}
+
+// drawLastRow draws the key bar or the prompt's help into row. The prompt covers the last row of body, and the notice
+// covers the last rows of screenArea, so that the footers stay visible.
+func (a *App) drawLastRow(body, screenArea, row frame.Rect) {
+	row, hasKeys := a.driver.drawKeyBar(row)
+	if a.prompt.Open {
+		_, line := body.SplitBottom(1)
+		a.frame.Clear(line, a.look.theme.Text)
+		a.prompt.Draw(a.canvas(), line.Inset(1, 0))
+		a.prompt.DrawHelp(a.canvas(), row.Inset(1, 0))
+		return
+	}
+	title := a.look.t("screen.response")
+	if l := a.lesson(); l != nil && l.hasPorts() { // the box may cover the lesson's text
+		title = a.look.t("lesson-page.answer-closes")
+	}
+	if a.opt.Buttons { // the last row is free
+		screenArea.H = row.Bottom() - screenArea.Y
+	}
+	if a.notices.bad || hasKeys && !a.clock.player.Playing() {
+		a.notices.draw(a.frame, screenArea, title)
+	}
+	switch {
+	case a.opt.Buttons:
+		a.frame.TextIn(row.Inset(1, 0), frame.Left, a.look.theme.Text, a.web.outcome())
+	case hasKeys:
+		keyBar{a}.draw(row)
+	}
+}
+
+// dialogArea returns the space for dialogs. It leaves the tabs and the banner visible if enough remains.
+func dialogArea(body frame.Rect) frame.Rect {
+	const bannerRows, minRows = 3, 13
+	if _, rest := body.SplitTop(bannerRows); rest.H >= minRows {
 		return rest
 	}
 	return body
 }
 
-// paneInput is what panes may look at, filled anew for every picture.
-func (m *Model) paneInput() *pane.Input {
-	s, d := m.facing(), &m.data
-	shown := m.play.shown
-	if m.watching() {
-		s, shown = m.film.Ghost(), m.film.Shown()
+// deviation returns a sentence about the settings that make the run differ from etcd, or "" if there are none. It
+// names as many disabled rules as fit into width cells. For twin runs it names only the rules that both have disabled.
+func (a *App) deviation(width int) string {
+	s := a.twin.front()
+	if a.clock.player.Playing() {
+		s = a.clock.player.Session()
 	}
-	v := s.View()
-	d.View, d.Now, d.Running = v, max(shown, v.At), m.moves()
-	d.Selected, d.Message = m.picked(), m.message
-	d.Pos, d.End, d.Detail = s.Pos(), s.End(), s.Detail()
-	d.Branches, d.Marks = s.Branches(), s.Marks()
-	d.Event, d.Chain = s.Event, s.CausalChain
-	d.Theme, d.Lang, d.ReducedMotion = &m.th, m.lang, m.opt.ReducedMotion
-	d.Zoomed = m.screen.Zoomed()
-	return d
-}
-
-// covers says whether a pane stays hidden until the prediction is made.
-func (m *Model) covers(name string) bool {
-	if m.lesson == nil {
-		return false
+	d := explain.DeviationFromEtcd(s.View())
+	if a.twin.active() {
+		left, right := a.session.View().Config, a.twin.run.Right().View().Config
+		d.Off = slices.DeleteFunc(d.Off, func(rule string) bool { return left.On(rule) || right.On(rule) })
 	}
-	return slices.Contains(m.lesson.View().Covered, name)
-}
-
-// drawStatus draws the bar at the top: what runs, when, and how the cluster is.
-func (m *Model) drawStatus(r frame.Rect) {
-	t := &m.th
-	m.f.Fill(r, t.Status, ' ')
-	x := r.X
-	part := func(st frame.Style, text string) {
-		if text != "" && x+frame.Width(text)+1 <= r.Right() {
-			x = m.f.Text(x+1, r.Y, st.Over(t.Status), text) + 1
+	for n := len(d.Off); n > 1; n-- {
+		if text := i18n.Deviation(a.look.lang, d, n); frame.Width(text) <= width {
+			return text
 		}
 	}
-	v := m.facing().View()
-	part(t.Strong, "etcdscope")
-	if m.other.twin != nil {
-		part(t.Warn, m.sideNames()[m.other.pair.Front])
-	}
-	part(t.Text, m.scene)
-	part(t.Number, m.speedText())
-	part(t.Number, clockText(max(m.play.shown, v.At)))
-	if l := v.Leader(); l != nil {
-		part(t.Term(uint64(l.Raft.Term)), m.word("screen.term", "term", l.Raft.Term))
-		part(t.Leader, string(t.Glyph.Leader)+" "+i18n.Member(l.ID))
-		part(t.Text, m.word("screen.commit", "commit", l.Raft.Commit))
-		part(t.Text, m.word("screen.rev", "rev", l.Store.Revision))
-	} else {
-		part(t.Warn, m.word("screen.no-leader"))
-	}
-	if n := len(m.broken()); n > 0 {
-		part(t.Error, fmt.Sprintf("%c %d", t.Glyph.No, n))
-	} else {
-		part(t.Ok, fmt.Sprintf("%c %d", t.Glyph.Yes, m.facing().InvariantCount()))
-	}
-	part(t.Faint, m.word("screen.seed", "n", v.Config.Seed))
-	if pos, end := m.facing().Pos(), m.facing().End(); pos < end {
-		text := m.word("screen.position", "pos", pos, "end", end)
-		if m.away() {
-			text += m.word("screen.esc-leads-to-now")
-		}
-		part(t.Warn, text)
-	} else {
-		part(t.Faint, fmt.Sprintf("@%d", pos))
-	}
-	if oldest := m.facing().Oldest(); oldest > 0 {
-		part(t.Faint, m.word("screen.oldest", "n", oldest))
-	}
-	part(t.Faint, m.word("screen.branch", "name", m.branchName()))
-	if p := m.play.until; p != nil {
-		part(t.Warn, m.word("screen.break-when")+frame.Truncate(frame.Safe(p.Source), breakCells, string(t.Glyph.Ellipsis)))
-	}
+	return i18n.Deviation(a.look.lang, d, 1)
 }
 
-// breakCells is how much of a breakpoint the status bar shows.
-const breakCells = 40
-
-func (m *Model) speedText() string {
-	if m.moves() {
-		return string(m.th.Glyph.HeadRight) + " " + m.play.speed()
+// drawDeviation draws the deviation into the last rows of r and returns the remaining space.
+func (a *App) drawDeviation(r frame.Rect) frame.Rect {
+	text := a.deviation(r.W - 2)
+	if text == "" {
+		return r
 	}
-	return "|| " + m.word("screen.paused")
+	rest, _ := drawStrip(a.frame, r, a.look.theme.Colors.Candidate.Soft, text)
+	return rest
 }
 
-func clockText(t clock.Time) string { return t.String() }
-
-func (m *Model) branchName() string {
-	for _, b := range m.facing().Branches() {
-		if b.Current {
-			return b.Name
-		}
+// drawStrip wraps text into the last rows of r and returns the remaining space and those rows.
+func drawStrip(f *frame.Frame, r frame.Rect, style frame.Style, text string) (rest, rows frame.Rect) {
+	lines := frame.Wrap(text, r.W-2)
+	rest, rows = r.SplitBottom(len(lines))
+	f.Fill(rows, style, ' ')
+	for i, line := range lines {
+		f.TextIn(rows.Row(i).Inset(1, 0), frame.Left, style, line)
 	}
-	return ""
-}
-
-// drawFoot draws the notice or the prompt, and under it the key bar or help for what is typed.
-func (m *Model) drawFoot(r frame.Rect) {
-	line := r.Row(0)
-	bar, shown := m.foot(r.Row(1))
-	if !shown {
-		return
-	}
-	if m.prompt.Open {
-		m.prompt.Draw(m.paper(), line)
-		m.prompt.DrawHelp(m.paper(), bar)
-		return
-	}
-	st := m.th.Faint
-	if m.notice.bad {
-		st = m.th.Warn
-	}
-	if m.notice.text == "" && m.top() == nil { // the panes are full of words, and the key bar has no room for all keys
-		hint := m.word("screen.help-line")
-		if front := m.other.pair.Front; m.other.twin != nil {
-			hint = i18n.ShownSide(m.lang, front == 1, m.sideNames()[front], m.other.turned)
-		}
-		m.f.TextIn(line.Inset(1, 0), frame.Left, st, hint)
-	}
-	m.f.TextIn(line.Inset(1, 0), frame.Left, st, m.notice.text)
-	m.drawBar(bar)
-}
-
-// drawNotice lays the lines of an answer over the lowest panes, and what did not work if its line is too short: the end
-// of an error says most.
-func (m *Model) drawNotice(r frame.Rect) {
-	lines, title := m.notice.lines, m.word("screen.answer")
-	if m.withPorts() { // it may cover what the lesson says
-		title = m.word("lesson-page.answer-closes")
-	}
-	if len(lines) == 0 && m.notice.bad && !m.fits(m.notice.text) {
-		lines, title = frame.Wrap(m.notice.text, m.w-4), ""
-	}
-	if len(lines) == 0 || m.prompt.Open || m.top() != nil {
-		return
-	}
-	_, out := r.SplitBottom(min(len(lines)+2, r.H))
-	m.f.Clear(out, m.th.Text)
-	in := m.f.Box(out, m.th.BorderFocus, m.th.Glyph.BorderDialog, title, m.th.TitleFocus).Inset(1, 0)
-	for i := range min(len(lines), in.H) {
-		m.f.TextIn(in.Row(i), frame.Left, m.th.Text, lines[i])
-	}
+	return rest, rows
 }

@@ -7,258 +7,206 @@ import (
 	"strings"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
-	"etcdscope/raft"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/screen"
 	"etcdscope/tui/screentext"
 	"etcdscope/tui/serving"
-	"etcdscope/tui/stage"
 )
 
-// explanation answers "why?". On the stage the reason stands where the sentence was, and the right column shows what
-// proves it; over the panes both stand in a box. Asked again, it goes on to the cause of that, and the ring shows the
-// moment of the cause. Time stands still.
+// explanation is the answer to "why?". It is a dialog, so time stops, but it is drawn as part of the screen: the reason
+// goes into the banner and the evidence into the side column. Asking again moves on to the cause, and the view then
+// shows the cluster as it was at that time.
 type explanation struct {
 	dialog.NoClick
-	m      *Model
-	scene  explain.Instant // the moment that is explained
-	why    explain.Explanation
-	past   bool // it is a look back, or about a broken promise: the user has not read the sentence yet
-	broken int  // which of the broken promises it is about, from 1; 0: none
-	right  bool // it is about the run beside this one
-	shown  stage.Evidence
-	hang   *serving.Hang // the request of a real program that it is about; nil: the moment
+	app     *App
+	instant explain.Instant // the point in time that is explained
+	why     explain.Explanation
+	causes  []uint64 // causal chain of the explained event, in ascending order
+
+	rewound   bool          // whether the subject is not what the banner showed, so that it must be stated first
+	right     bool          // whether it is about the right side of a twin run
+	violation int           // number of the explained violation, from 1, or 0
+	hang      *serving.Hang // the stalled external request that is explained, or nil
+	checklist checklist     // conditions that replace the evidence, or nil
 }
 
-// askWhy explains what has just happened, what is chosen, or what the headline speaks of.
-func (m *Model) askWhy() {
-	m.endFilm()
-	if m.asksRight() {
-		now := m.rightInput(m.stageInput())
-		sc, subject := now.Instant, m.other.stage.Look(now)
-		m.open(&explanation{m: m, scene: sc, why: explain.Why(&sc, &subject), right: true})
-		return
+func (e *explanation) session() *session.Session {
+	if e.right {
+		return e.app.twin.run.Right()
 	}
-	if h := m.door.Hung(); h != nil {
-		a := &explanation{m: m, why: explain.Explanation{Cause: h.Event}}
-		if m.report(a.deeper(m)); a.past {
-			a.hang, a.why.Cause = h, h.Event
-			m.open(a)
-			return
-		}
-	}
-	now := m.stageInput()
-	sc, subject := now.Instant, m.stage.Look(now)
-	if o := m.pressedOp(); o != nil && m.overshadows(explain.Decided(&sc, o), &subject) {
-		a := &explanation{m: m, why: explain.Explanation{Cause: explain.Decided(&sc, o)}}
-		if m.report(a.deeper(m)); a.past {
-			m.open(a)
-			return
-		}
-	}
-	if f := m.flight(m.message); f != nil {
-		subject = explain.OfMessage(sc.View, f.Message)
-	} else if m.selected != raft.None && subject.Event == 0 && (!m.opt.Buttons || subject.Kind == explain.Leading) {
-		// What has just happened comes first. With buttons a member is chosen to act on it, so the headline does, too.
-		subject = explain.OfMember(sc.View, m.selected)
-	}
-	m.open(&explanation{m: m, scene: sc, why: explain.Why(&sc, &subject)})
+	return e.app.session
 }
 
-// Stops says that time stands still.
-func (a *explanation) Stops() bool { return true }
+// explain sets the subject.
+func (e *explanation) explain(at explain.Instant, subject explain.Situation) {
+	e.instant = at
+	e.why = explain.Why(&e.instant, &subject)
+	e.causes = causalChain(e.session(), e.event())
+}
 
-// Key asks on, or goes back to the picture.
-func (a *explanation) Key(_ *dialog.Stack, key string) bool {
-	m := a.m
+// event returns the ID of the event whose causal chain belongs to the explanation.
+func (e *explanation) event() uint64 {
+	if id := cmp.Or(e.why.Situation.Event, e.why.Cause); id != 0 {
+		return id
+	}
+	return e.app.explainer.defaultEvent()
+}
+
+// followCause explains the cause of the current subject. It rewinds a clone, so the session stays where it is.
+func (e *explanation) followCause() error {
+	if e.why.Cause == 0 {
+		return nil
+	}
+	s := e.session()
+	if e.hang != nil {
+		e.why.Cause = e.hang.Cause(&e.instant, s)
+	}
+	clone, err := s.Clone()
+	if err != nil {
+		return err
+	}
+	if err = clone.Seek(e.why.Cause); err == nil {
+		v := clone.View()
+		at := explain.Instant{View: v, Now: v.At, Pos: clone.Pos(), Event: s.Event, Paused: true, Asked: e.why.Blamed}
+		e.explain(at, explain.AfterEvent(&at))
+		e.rewound, e.hang, e.checklist = true, nil, nil
+	}
+	return errors.Join(err, clone.Close())
+}
+
+// Stops implements dialog.Dialog.
+func (e *explanation) Stops() bool { return true }
+
+// Draw implements dialog.Dialog. The screen draws the explanation; see decorate.
+func (e *explanation) Draw(*dialog.Screen, frame.Rect) {}
+
+// Key implements dialog.Dialog. A key that the explanation does not use closes it and then has its usual effect.
+func (e *explanation) Key(stack *dialog.Stack, key string) bool {
+	a := e.app
 	switch key {
-	case "w":
-		m.report(a.deeper(m))
-	case "W":
-		m.close()
-		if a.opens(m) {
-			m.openWhyOf(cmp.Or(a.why.Situation.Event, m.whyEvent()), 0)
-		}
-	case "f":
-		m.close()
-		if o := a.write(m); o != nil {
-			m.command("follow " + o.Label())
-		} else {
-			m.Key(key)
-		}
 	case "L", "g":
 		return false
-	case "esc", "enter":
-		m.close()
-	case "space":
-		m.close()
-		m.play.running = true
-	default: // any other key closes the answer and does its work
-		m.close()
-		if key == "!" && a.broken > 0 {
-			m.tellBroken(a.broken)
-		} else {
-			m.Key(key)
-		}
+	case "w":
+		a.notices.report(e.followCause())
+		return true
+	case "tab", "shift+tab":
+		a.press(a.keys.find(key), key)
+		return true
+	}
+	stack.Close()
+	switch {
+	case key == "esc", key == "enter":
+	case key == "space":
+		a.clock.running = true
+	case key == "W" && e.inFront():
+		a.explainer.showCauses(e.event())
+	case key == "f" && e.write() != nil:
+		a.exec.run("follow " + e.write().Label())
+	case key == "!" && e.violation > 0:
+		a.explainer.explainViolation(e.violation)
+	default:
+		a.Key(key)
 	}
 	return true
 }
 
-// opens says whether the answer leads on to the events: the panes that show them are about the same run.
-func (a *explanation) opens(m *Model) bool { return a.right == (m.facing() != m.s) }
+// inFront reports whether the explanation is about the run that the keys act on.
+func (e *explanation) inFront() bool { return e.session() == e.app.twin.front() }
 
-// write is the write that the answer is about, or nil: its whole way can be followed.
-func (a *explanation) write(m *Model) *api.Op {
-	if a.why.Situation.Value.IsZero() || !a.opens(m) {
+// write returns the write that the explanation is about, or nil.
+func (e *explanation) write() *api.Op {
+	if e.why.Situation.Value.IsZero() || !e.inFront() {
 		return nil
 	}
-	for _, o := range slices.Backward(m.facing().View().Writes()) {
-		if explain.ValueOf(o) == a.why.Situation.Value {
-			return o
+	for _, op := range slices.Backward(e.session().View().Writes()) {
+		if explain.ValueOf(op) == e.why.Situation.Value {
+			return op
 		}
 	}
 	return nil
 }
 
-// deeper explains the cause of what was just explained. A copy of the world goes back to it; the learner stays.
-func (a *explanation) deeper(m *Model) error {
-	if a.why.Cause == 0 {
-		return nil
+// narrate returns the explanation as text.
+func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine) {
+	a := e.app
+	names := a.mode.clientNames()
+	switch {
+	case e.hang != nil:
+		text, _ := i18n.Explain(l, &e.why)
+		reason, remedy := e.hang.Because(l, &e.instant)
+		text.Text, text.Because = e.hang.Words(l), cmp.Or(reason, text.Text)
+		return text, []i18n.EvidenceLine{{Text: remedy}}
+	case e.checklist != nil:
+		verdict, lines := e.checklist(l)
+		return i18n.Narration{Headline: i18n.Text("screen.why").In(l), Because: verdict}, lines
+	case !a.opt.SimpleWording || a.UserSession() == nil:
+		return names.Explain(l, &e.why)
 	}
-	s := m.s
-	if a.right {
-		s = m.other.twin.Right()
+	text, lines := names.ExplainPlainly(l, &e.why)
+	pos := a.session.Pos()
+	if earlier := e.instant.Pos < pos || e.violation > 0 && e.instant.Violation.Event < pos; earlier && !e.right {
+		text.Text = i18n.Text("play.earlier")[l] + text.Text // or a member that was restarted since would seem down
 	}
-	if a.hang != nil {
-		a.why.Cause = a.hang.Cause(&a.scene, s)
-	}
-	ghost, err := s.Clone()
-	if err != nil {
-		return err
-	}
-	if err = ghost.Seek(a.why.Cause); err == nil {
-		v := ghost.View()
-		a.scene = explain.Instant{View: v, Now: v.At, Pos: ghost.Pos(), Event: s.Event, Paused: true, Asked: a.why.Blamed}
-		subject := explain.AfterEvent(&a.scene)
-		a.why, a.past, a.hang = explain.Why(&a.scene, &subject), true, nil
-	}
-	return errors.Join(err, ghost.Close())
+	return text, lines
 }
 
-// told is the answer in words. The clients of a lesson have names in it.
-func (a *explanation) told(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine) {
-	if a.hang != nil {
-		words, _ := i18n.Explain(l, &a.why)
-		why, remedy := a.hang.Because(l, &a.scene)
-		words.Text, words.Because = a.hang.Words(l), cmp.Or(why, words.Text)
-		return words, []i18n.EvidenceLine{{Text: remedy}}
+// decorate puts the explanation on the screen.
+func (e *explanation) decorate(in *screen.Input) {
+	text, lines := e.narrate(in.Lang)
+	reason := text.Because
+	if !e.rewound {
+		text.Text, reason = reason, ""
 	}
-	if !a.m.opt.Near || a.m.lesson != nil || a.m.guide != nil {
-		return a.m.names.Explain(l, &a.why)
-	}
-	words, lines := a.m.names.ExplainPlainly(l, &a.why)
-	earlier := a.scene.Pos < a.m.s.Pos() || a.broken > 0 && a.scene.Violation.Event < a.m.s.Pos()
-	if earlier && !a.right { // or who was healed since would seem to be down again
-		words.Text = i18n.Text("play.earlier")[l] + words.Text
-	}
-	return words, lines
-}
-
-// cue lays the answer over the picture.
-func (a *explanation) cue(m *Model, sc *stage.Input) {
-	words, lines := a.told(sc.Lang)
-	a.shown = stage.Evidence{Lines: lines, Near: sc.Near}
-	if a.past {
-		a.shown.Because = words.Because
-	} else {
-		words.Text = words.Because
-	}
-	sc.Instant, sc.Selected = a.scene, raft.None
-	sc.Cue = &stage.Cue{Words: words, Moment: &a.why.Situation, Plain: true}
-	if len(lines) > 0 || a.past {
-		sc.Reads, sc.Side = true, func(f *frame.Frame, r frame.Rect) { a.shown.Draw(f, r, &m.th) }
+	in.Instant, in.Causes = e.instant, e.causes
+	in.Cue, in.Side = &screen.Cue{Words: text, Situation: &e.why.Situation, Plain: true}, nil
+	if len(lines) > 0 || e.rewound {
+		in.NoHints = true
+		in.Side = func(f *frame.Frame, r frame.Rect) { drawEvidence(f, r, &in.Input, reason, lines) }
 	}
 }
 
-// answerW is how wide an answer over the panes is at most.
-const answerW = 76
-
-// Draw lays the answer over the panes. On the stage it is part of the picture.
-func (a *explanation) Draw(s *dialog.Screen, r frame.Rect) {
-	if a.m.onStage() {
-		return
-	}
-	words, lines := a.told(s.Lang)
-	a.shown = stage.Evidence{Because: words.Because, Lines: lines, Near: a.m.opt.Near}
-	width := min(answerW, r.W)
-	says, because := frame.Wrap(words.Text, width-4), frame.Wrap(words.Because, width-4)
-	in := s.Box(r, width, len(says)+len(because)+2*len(lines)+3, a.m.word("screen.why")).Inset(1, 0)
-	_, rest := in.SplitTop(s.TextWrap(in, s.Theme.Text, words.Text))
-	a.shown.Draw(s.Frame, rest, s.Theme)
-}
-
-// Says is what proves the answer. Its words are those of the stage, if that is seen.
-func (a *explanation) Says(_ *dialog.Stack, s *dialog.Screen) (p screentext.Page) {
-	words, lines := a.told(s.Lang)
-	if !a.m.onStage() {
-		p.Text = words.Text
-	}
-	if a.past || !a.m.onStage() {
-		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Strong, Text: words.Because})
+// Says implements dialog.Dialog. It returns the evidence; the reason is in the banner.
+func (e *explanation) Says(_ *dialog.Stack, s *dialog.Screen) (p screentext.Page) {
+	text, lines := e.narrate(s.Lang)
+	if e.rewound {
+		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Strong, Text: text.Because})
 	}
 	for _, l := range lines {
-		mark, kind := "", screentext.Plain
+		line := screentext.Line{Text: strings.TrimPrefix(l.Name+": "+l.Text, ": ")}
 		switch l.Mark {
 		case explain.Holds:
-			mark, kind = string(a.m.th.Glyph.Yes), screentext.Good
+			line.Mark, line.Kind = string(s.Theme.Glyph.Yes), screentext.Good
 		case explain.Fails:
-			mark, kind = string(a.m.th.Glyph.No), screentext.Bad
+			line.Mark, line.Kind = string(s.Theme.Glyph.No), screentext.Bad
 		}
-		p.Lines = append(p.Lines, screentext.Line{Kind: kind, Mark: mark, Text: strings.TrimPrefix(l.Name+": "+l.Text, ": ")})
+		p.Lines = append(p.Lines, line)
 	}
-	for _, o := range a.offers(a.m) {
-		p.Choices = append(p.Choices, screentext.Choice{Key: o.Sign, Text: o.Text})
+	for _, o := range e.offers() {
+		p.Choices = append(p.Choices, screentext.Choice{Key: o.Key, Text: o.Text})
 	}
 	return p
 }
 
-// offers are the keys that lead on.
-func (a *explanation) offers(m *Model) (keys []screentext.Offer) {
-	add := func(sign, text string) {
-		keys = append(keys, screentext.Offer{Key: sign, Sign: sign, Text: m.word(text)})
+// offers returns the keys for the key bar.
+func (e *explanation) offers() (offers []screentext.Offer) {
+	look := &e.app.look
+	add := func(key, text string) { offers = append(offers, screentext.Offer{Key: key, Sign: key, Text: text}) }
+	if e.why.Cause != 0 {
+		add("w", look.t("screen.why-that"))
+	} else if e.write() != nil {
+		add("f", look.t("screen.follow-write"))
 	}
-	if a.why.Cause != 0 {
-		add("w", "screen.why-that")
+	if e.violation > 0 && len(e.app.explainer.violations()) > 1 {
+		add("!", look.t("screen.next-violation"))
 	}
-	if a.why.Cause == 0 && a.write(m) != nil { // there is no earlier cause, but more to see
-		add("f", "screen.follow-write")
+	if e.inFront() {
+		add("W", look.t("screen.causal-chain"))
 	}
-	if a.broken > 0 && len(m.broken()) > 1 {
-		add("!", "screen.next-promise")
-	}
-	if a.opens(m) {
-		add("W", "screen.events-rules")
-	}
-	add("g", "screen.words")
-	add("esc", "screen.back-to-now")
-	return keys
-}
-
-// answering is the answer that stands on the stage, also while the glossary lies over it.
-func (m *Model) answering() (*explanation, bool) {
-	for _, d := range slices.Backward(m.dialogs) {
-		if a, ok := d.(*explanation); ok || !dialog.OfGlossary(d) {
-			return a, ok
-		}
-	}
-	return nil, false
-}
-
-// endAnswer closes an answer when the world has moved on.
-func (m *Model) endAnswer() {
-	if _, ok := m.top().(*explanation); ok {
-		m.close()
-	}
+	add("g", look.t("screen.glossary"))
+	add("esc", look.t("screen.back-to-now"))
+	return offers
 }

@@ -5,78 +5,54 @@ import (
 
 	"etcdscope/lessons/i18n/glossary"
 	"etcdscope/tui/dialog"
-	"etcdscope/tui/pane"
-	"etcdscope/tui/stage"
+	"etcdscope/tui/screen"
 )
 
-// openGlossary explains the words on the screen.
-func (m *Model) openGlossary() {
-	m.draw() // the last frame may be older than the moment
-	m.open(dialog.WordsOf(m.lang, m.screenText()))
+// glossaryLookup opens the glossary for the terms on the screen.
+type glossaryLookup struct{ app *App }
+
+// open lists the terms on the screen, those of the lesson and the banner first.
+func (g glossaryLookup) open() {
+	a := g.app
+	a.draw() // the last frame may be out of date
+	var parts []string
+	if l := a.lesson(); l != nil {
+		parts = l.texts()
+	}
+	p := a.twin.frontPanel()
+	banner := p.Words(&p.in) // a large headline is not text in the frame
+	parts = append(parts, banner.Headline, banner.Text)
+	_, below := a.frame.Bounds().SplitTop(1) // the tabs name the same terms on every screen
+	for y := range below.H {
+		parts = append(parts, a.frame.PlainIn(below.Row(y)))
+	}
+	a.dialogs.Open(dialog.WordsOf(a.look.lang, strings.Join(parts, "\n")))
 }
 
-// screenText is all that can be read now, what matters most in front: what the lesson says, then the headline and its
-// sentence or the pane in focus, and at last the screen from top to bottom. Large letters are no text, so those words
-// are taken from their source.
-func (m *Model) screenText() string {
-	var b strings.Builder
-	if m.lesson != nil {
-		v := m.lesson.View()
-		b.WriteString(v.Text.In(m.lang) + "\n")
-		if v.Question != nil {
-			b.WriteString(v.Question.Text.In(m.lang) + "\n")
-		}
-		b.WriteString(v.Do.In(m.lang) + "\n")
-	}
-	if m.onStage() {
-		words := m.stage.Says(&m.seen)
-		b.WriteString(words.Headline + "\n" + words.Text + "\n")
-	} else {
-		r := m.screen.FocusRect()
-		for y := range r.H {
-			b.WriteString(m.f.PlainIn(r.Row(y)) + "\n")
-		}
-	}
-	b.WriteString(m.f.Trimmed())
-	return b.String()
-}
-
-// define answers the command glossary.
-func (m *Model) define(word string) {
-	if word == "" {
-		m.openGlossary()
+// define implements the glossary command.
+func (g glossaryLookup) define(term string) {
+	if term == "" {
+		g.open()
 		return
 	}
-	c, err := glossary.Lookup(word)
-	if err != nil {
-		m.report(err)
-		return
+	concept, err := glossary.Lookup(term)
+	if g.app.notices.report(err); err == nil {
+		g.app.dialogs.Open(&dialog.Meaning{Concept: concept})
 	}
-	m.open(&dialog.Meaning{Concept: c})
 }
 
-// clickWord explains the word that was clicked, or the words of the headline, unless the click chooses something there.
-func (m *Model) clickWord(x, y int, region string) bool {
-	if acts(region) {
+// click explains the term in the cell (x, y), or all terms of the banner, and reports whether it did.
+func (g glossaryLookup) click(x, y int, region string) bool {
+	if dialog.Chooses(region) {
 		return false
 	}
-	c := m.paper().WordAt(x, y)
-	switch {
-	case c != nil:
-		m.open(&dialog.Meaning{Concept: c})
-	case region == stage.RegionSaid: // large letters are no text
-		m.openGlossary()
+	switch concept := g.app.canvas().WordAt(x, y); {
+	case concept != nil:
+		g.app.dialogs.Open(&dialog.Meaning{Concept: concept})
+	case region == screen.RegionBanner:
+		g.open()
 	default:
 		return false
 	}
 	return true
-}
-
-// acts says whether a click on a region chooses something or goes somewhere, whatever words stand there.
-func acts(region string) bool {
-	switch region {
-	case pane.RegionMember, pane.RegionMessage, pane.RegionEvent, pane.RegionBranch:
-		return true
-	}
-	return dialog.Chooses(region)
 }

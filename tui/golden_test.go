@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/lessons/i18n"
 )
 
@@ -45,23 +47,11 @@ func kept(t *testing.T, path, got string) string {
 	return string(want)
 }
 
-// TestScreens draws whole screens at the four sizes of the layouts, in both languages.
+// TestScreens keeps a few whole screens, so that changes of the layout are reviewed.
 func TestScreens(t *testing.T) {
-	sizes := []struct {
-		name string
-		w, h int
-	}{{"stage", 60, 20}, {"normal", 80, 24}, {"wide", 120, 40}, {"verywide", 200, 60}}
-	for _, size := range sizes {
-		t.Run(size.name, func(t *testing.T) {
-			home := open(t, Options{}, size.w, size.h)
-			golden(t, "home_"+size.name, home.text())
-			golden(t, "sandbox_"+size.name, busy(sandbox(t, size.w, size.h)).text())
-			for _, lang := range i18n.Langs() {
-				lesson := open(t, Options{Lesson: exampleLesson(t), Lang: lang}, size.w, size.h)
-				golden(t, "lesson_"+lang.Tag()+"_"+size.name, lesson.text())
-			}
-		})
-	}
+	golden(t, "home", open(t, Options{}, 80, 24).text())
+	golden(t, "sandbox", busy(sandbox(t, 120, 40)).text())
+	golden(t, "lesson_zh", open(t, Options{Lesson: exampleLesson(t), Lang: i18n.Chinese}, 80, 24).press("space").text())
 }
 
 // busy leads a sandbox to a moment at which much can be seen: a put on its way, one member down, a fork behind.
@@ -69,53 +59,66 @@ func busy(s *user) *user {
 	s.write("run until has_quorum() and count(elected) > 0")
 	s.write("run 100ms").write("put x 1").write("run 80ms").write("watch x --tag w").write("put x 2").write("run 90ms")
 	s.write("crash n5").write("put y 3").write("run 24ms")
-	s.m.notice = notice{}
+	s.m.notices.clear()
 	return s
 }
 
-// TestKeysPage holds docs/keys.md to the table.
-func TestKeysPage(t *testing.T) { compare(t, "../docs/keys.md", KeysReference()) }
-
-// TestTableIsWhole checks what the table promises: every key has its help in both languages and does something.
-func TestTableIsWhole(t *testing.T) {
-	names := map[string]bool{}
-	for i := range table {
-		k := &table[i]
-		if k.Name == "" || names[k.Name] {
-			t.Errorf("key %q: the name %q is empty or taken", k.sign, k.Name)
-		}
-		names[k.Name] = true
-		if k.help[i18n.English] == "" || k.help[i18n.Chinese] == "" {
-			t.Errorf("key %q: a text or its translation is missing", k.sign)
-		}
-		if (k.do == nil) == (k.Command == "") {
-			t.Errorf("key %q: wants either a command or something to do", k.sign)
-		}
-	}
+// allBindings returns the bindings of every mode.
+func allBindings() []binding {
+	a := &App{}
+	return slices.Concat(globalBindings(a), a.twin.bindings(), (&lessonMode{app: a}).bindings())
 }
 
-// KeysReference renders docs/keys.md.
-func KeysReference() string {
+// TestKeysPage generates docs/keys.md from the bindings and the hints of the views.
+func TestKeysPage(t *testing.T) {
 	var b strings.Builder
-	b.WriteString("# Keys\n\nGenerated from the table in `tui`; the key bar and `?` are made from the same table.\n\n")
-	for _, lesson := range []bool{false, true} {
-		if lesson {
-			b.WriteString("\nIn a lesson:\n\n")
+	b.WriteString("# Keys\n\nThis page is generated from the bindings in `tui`, as are the key bar and the help (`?`).\n")
+	var group keyGroup
+	for _, k := range allBindings() {
+		if k.group != group {
+			group = k.group
+			fmt.Fprintf(&b, "\n## %s\n\n| key | action | command |\n|---|---|---|\n",
+				i18n.Text("key-group." + string(group))[i18n.English])
 		}
-		b.WriteString("| key | does | command |\n|---|---|---|\n")
-		for i := range table {
-			k := &table[i]
-			if k.Lesson != lesson {
-				continue
-			}
-			command := ""
-			if k.Command != "" {
-				command = "`" + k.Command + "`"
-			}
-			fmt.Fprintf(&b, "| `%s` | %s | %s |\n", strings.ReplaceAll(k.sign, "|", "\\|"), k.help[i18n.English], command)
+		command := ""
+		if k.command != "" {
+			command = "`" + k.command + "`"
+		}
+		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", k.sign(), k.help()[i18n.English], command)
+	}
+	b.WriteString("\n## Keys of the views\n\nA view's keys take precedence over the global ones, such as `→`.\n\n")
+	s := busy(sandbox(t, 120, 40))
+	for _, name := range cue.Views() {
+		s.write("show " + name).text()
+		var hints []string
+		for _, h := range (keyBar{s.m}).hints() {
+			hints = append(hints, "`"+h.Sign+"` "+h.Text)
+		}
+		fmt.Fprintf(&b, "- **%s**: %s\n", name, strings.Join(hints, ", "))
+	}
+	b.WriteString("\n## Mouse\n\n" + i18n.Text("notice.mouse")[i18n.English] + "\n")
+	compare(t, "../docs/keys.md", b.String())
+}
+
+// TestBindingsAreComplete checks that every binding has a unique name, its texts in both languages and an action, and
+// that the key bar names only bindings that have a label.
+func TestBindingsAreComplete(t *testing.T) {
+	byName := map[string]binding{}
+	for _, b := range allBindings() {
+		if _, taken := byName[b.name]; taken {
+			t.Errorf("the name %q is used twice", b.name)
+		}
+		byName[b.name] = b
+		if b.sign() == "" || b.help()[i18n.English] == "" || b.help()[i18n.Chinese] == "" {
+			t.Errorf("%s: a text or its translation is missing", b.name)
+		}
+		if b.do == nil && b.doKey == nil && b.command == "" {
+			t.Errorf("%s has no action", b.name)
 		}
 	}
-	b.WriteString("\nPanes add keys of their own, shown in the key bar while they have the focus.\n\n")
-	b.WriteString(i18n.Text("notice.mouse")[i18n.English] + "\n")
-	return b.String()
+	for _, name := range slices.Concat(freePlayBar, optionalKeys, commonKeys, essentialKeys) {
+		if b := byName[name]; name != viewHints && b.barText().Empty() {
+			t.Errorf("the key bar offers %q, which has no label", name)
+		}
+	}
 }

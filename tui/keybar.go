@@ -1,128 +1,146 @@
 package tui
 
 import (
+	"cmp"
 	"slices"
-	"strconv"
 
-	"etcdscope/cluster/state"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
-	"etcdscope/tui/layout"
 	"etcdscope/tui/screentext"
+	"etcdscope/tui/view"
 )
 
-// stageKeys are the keys that the stage offers, by name, what a newcomer wants first in front.
-var stageKeys = []string{
-	"continue", "take-over", "answer", "undo", "hint", "show-me", "replay-step", "swap-twin", "end-twin", "poweroff",
-	"crash", "put", "partition", "heal", "select", "why", "follow", "requests", "next", "previous", "view", "run",
-	"glossary", "help",
+// keyBar presents the bindings to the user, in the last row and in the help.
+type keyBar struct{ app *App }
+
+// viewHints stands for the hints of the current view in a list of binding names.
+const viewHints = "hints"
+
+// freePlayBar is the key bar of free play, in display order.
+var freePlayBar = []string{
+	"escape", "swap-twin", "end-twin", "poweroff", "crash", "put", "partition", "heal", "select", "why", "follow",
+	"requests", viewHints, "next-view", "run", "next", "previous", "tick", "glossary", "prompt", "help",
 }
 
-// readingKeys are the stage keys that help in a lesson.
-var readingKeys = []string{
-	"continue", "take-over", "answer", "undo", "hint", "show-me", "why", "follow", "glossary", "help",
-}
-
-// sparedKeys give way where the row is short, the first one first: they do what others do, or can wait.
-var sparedKeys = []string{"run", "view", "help", "previous", "glossary", "select", "partition", "next"}
-
-// drawBar draws the keys that do something now, each with what it does. A dialog says itself which keys it has.
-func (m *Model) drawBar(r frame.Rect) {
-	if m.opt.Buttons {
-		return
+// These lists say which entries give way when the row is too short, the first one first. The tick step, the prompt and
+// the help are in neither, so they always stay.
+var (
+	optionalKeys = []string{"glossary", "previous", "select"}
+	commonKeys   = []string{
+		"run", "next", "next-view", "partition", "end-twin", "put", "follow", "requests", "heal", "crash", "poweroff",
+		"why",
 	}
-	switch d := m.top().(type) {
+	essentialKeys = []string{"swap-twin", "escape", "replay-step", "show-me", "hint", "undo"}
+)
+
+func (k keyBar) draw(r frame.Rect) {
+	a := k.app
+	f, th := a.frame, &a.look.theme
+	switch d := a.dialogs.Top().(type) {
 	case nil:
+		if a.clock.scripted() {
+			f.TextIn(r, frame.Left, th.Faint, a.look.t("screen.playback-line"))
+			screentext.Presses(f, r, "enter")
+			return
+		}
+		screentext.DrawOffers(f, r, th, k.fit(k.offers(), r.W))
 	case *explanation:
-		screentext.DrawOffers(m.f, r, &m.th, screentext.Spare(d.offers(m), r.W, "g", "W", "w"), barKeys)
-		return
+		screentext.DrawOffers(f, r, th, screentext.Spare(d.offers(), r.W, "g", "W", "w"))
 	case *dialog.List:
-		screentext.DrawKeys(m.f, r.Inset(1, 0), m.th.Faint, m.word("screen.menu-line"))
-		return
-	default:
-		return
+		screentext.DrawKeys(f, r.Inset(1, 0), th.Faint, a.look.t("screen.menu-line"))
+	}
+}
+
+// fit drops entries until the rest fit into width cells. On the cluster view the fault keys matter more than the view's
+// hints. The other views are operated by their hints, so the first two of those outlast the fault keys.
+func (k keyBar) fit(offers []screentext.Offer, width int) []screentext.Offer {
+	var hints []string
+	for _, o := range slices.Backward(offers) {
+		if o.Name == "" {
+			hints = append(hints, o.Sign)
+		}
+	}
+	minor := len(hints)
+	if !k.app.display.onCluster() || k.app.twin.frontPanel().Inspecting() {
+		minor = max(0, minor-2)
+	}
+	order := slices.Concat(optionalKeys, hints[:minor], commonKeys, hints[minor:], essentialKeys)
+	if !k.app.clock.running { // a paused user must see how to go on
+		i := slices.Index(order, "run")
+		order = slices.Delete(order, i, i+1)
+		order = slices.Insert(order, slices.Index(order, "put")+1, "run")
+	}
+	return screentext.Spare(offers, width, order...)
+}
+
+// offers returns the keys that are worth offering now.
+func (k keyBar) offers() (offers []screentext.Offer) {
+	a := k.app
+	for _, name := range a.mode.keyBar() {
+		if name == viewHints {
+			offers = append(offers, k.hints()...)
+			continue
+		}
+		if b := a.keys.named(name); b.isActive() && (b.offered == nil || b.offered()) && a.disabled(b) == "" {
+			offers = append(offers, k.offer(b))
+		}
+	}
+	return offers
+}
+
+// hints returns the keys of the current view and of the inspector.
+func (k keyBar) hints() (offers []screentext.Offer) {
+	p := k.app.twin.frontPanel()
+	for _, h := range p.Hints(&p.in) {
+		offers = append(offers, screentext.Offer{Key: h.Key, Sign: cmp.Or(h.Label, h.Key), Text: h.Text})
 	}
 	switch {
-	case m.watching():
-		m.f.TextIn(r, frame.Left, m.th.Faint, m.word("screen.film-line"))
-		screentext.Presses(m.f, r, "enter")
-	case m.onStage():
-		screentext.DrawOffers(m.f, r, &m.th, screentext.Spare(m.offers(), r.W, sparedKeys...), len(stageKeys))
-	default:
-		screentext.DrawOffers(m.f, r, &m.th, m.paneOffers(), barKeys)
+	case p.Inspecting():
+		return append(offers, screentext.Offer{Key: "enter", Sign: "enter", Text: k.app.look.t("screen.close-inspector")})
+	case k.app.display.selection.Kind != view.Nothing:
+		return slices.Insert(offers, 0, screentext.Offer{Key: "enter", Sign: "enter", Text: k.app.look.t("screen.inspect")})
 	}
+	return offers
 }
 
-// offers are the keys of the stage for which there is a reason now.
-func (m *Model) offers() (keys []screentext.Offer) {
-	for _, name := range stageKeys {
-		k := keyNamed(name)
-		if k.barred(m) || k.why(m) != "" || name == "run" && !m.moves() && !m.wordless && !m.opt.Buttons {
-			continue
-		}
-		if (m.reading() || m.withPorts() && name != "replay-step") && !slices.Contains(readingKeys, name) ||
-			name == "undo" && !m.chose() {
-			continue
-		}
-		whole := m.whole()
-		if name == "heal" && whole || name == "partition" && !whole { // one of them is what the moment calls for
-			continue
-		}
-		if name == "crash" && m.forgetful() != nil { // it loses nothing, and the power cut needs the room
-			continue
-		}
-		keys = append(keys, m.offer(k))
+func (k keyBar) offer(b *binding) screentext.Offer {
+	a := k.app
+	o := screentext.Offer{
+		Name: b.name, Key: b.keys[0], Sign: b.sign(), Off: a.disabled(b) != "",
+		Text: faults{a}.expand(a.look.translate(b.barText())),
 	}
-	return keys
-}
-
-func (m *Model) offer(k *Key) screentext.Offer {
-	o := screentext.Offer{Name: k.Name, Sign: m.span(k), Text: m.fill(m.text(k.short)), Off: k.why(m) != ""}
-	if k.Name != "answer" && k.Name != "select" {
-		o.Key = k.Keys[0]
+	switch {
+	case b.label != nil: // a range of keys, so a click presses none
+		o.Key, o.Sign = "", b.label()
+	case b.name == "run" && a.clock.running:
+		o.Text = a.look.t("screen.pause")
 	}
 	return o
 }
 
-// barKeys is how many keys the key bar shows at most beside the panes.
-const barKeys = 8
-
-// paneOffers are the keys beside the panes: those of the lesson, then those of the focused pane.
-func (m *Model) paneOffers() (keys []screentext.Offer) {
-	for i := range table {
-		if k := &table[i]; k.Lesson && !k.barred(m) && k.why(m) == "" {
-			keys = append(keys, m.offer(k))
+// openHelp lists the keys by group, with those of the current view after the lesson's.
+func (k keyBar) openHelp() {
+	a := k.app
+	a.Frame() // the hints depend on what was drawn
+	help := &dialog.Help{Title: a.look.t("notice.keys"), Again: k.openHelp}
+	for i := range a.keys.bindings {
+		b := &a.keys.bindings[i]
+		if !b.isActive() {
+			continue
 		}
-	}
-	if m.screen.Focus() != layout.PaneLanes {
-		for _, h := range m.screen.Focused().Hints(&m.data) {
-			if len(keys) < barKeys/2 {
-				keys = append(keys, screentext.Offer{Key: h.Key, Sign: h.Key, Text: m.text(h.Text), Off: h.Disabled != ""})
+		if b.name == "next-view" {
+			tab := a.look.t("view." + a.display.main.Current() + ".tab")
+			for _, h := range k.hints() {
+				help.Add(a.look.t("screen.in-view", "view", tab), h.Sign, h.Text)
 			}
 		}
-	}
-	for i := range table {
-		if k := &table[i]; !k.Lesson && !k.barred(m) {
-			keys = append(keys, m.offer(k))
+		text := a.look.translate(b.help())
+		if b.command != "" {
+			text += "  :" + faults{a}.expand(b.command)
 		}
+		help.Add(a.look.t("key-group."+string(b.group)), b.sign(), text)
 	}
-	return keys
-}
-
-// span are the keys that do something now, of those that do the same.
-func (m *Model) span(k *Key) string {
-	switch k.Name {
-	case "answer":
-		return "a-" + m.lastLetter()
-	case "select":
-		return "1-" + strconv.Itoa(len(m.facing().View().Members))
-	}
-	return k.sign
-}
-
-// whole says whether there is nothing to heal: all members run and reach each other.
-func (m *Model) whole() bool {
-	v := m.facing().View()
-	out := func(a *state.MemberView) bool { return a.Paused || v.AwaitsRestart(a) }
-	return v.Links.Healthy() && !slices.ContainsFunc(v.Members, out)
+	help.Add(a.look.t("key-group."+string(programKeys)), a.look.t("notice.the-mouse"), a.look.t("notice.mouse"))
+	a.dialogs.Open(help)
+	a.dirty = true
 }

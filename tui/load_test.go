@@ -17,8 +17,8 @@ func TestLoadOfASmallerCluster(t *testing.T) {
 	}
 	big := paused(t, config.Config{Seed: 3, Nodes: 9}, 80, 24)
 	big.write("run 400ms").press("9", "c", "m").write("load " + file).press("y")
-	if n := len(big.view().Members); n != 5 || big.m.selected != 0 || big.m.message != 0 {
-		t.Fatalf("%d members, n%d and message %d selected", n, big.m.selected, big.m.message)
+	if n := len(big.view().Members); n != 5 || big.m.display.selection.Member != 0 || big.m.display.selection.Message != 0 {
+		t.Fatalf("%d members, n%d and message %d selected", n, big.m.display.selection.Member, big.m.display.selection.Message)
 	}
 	big.press("x", "p", "r", "w", "esc", "v", "4")
 	big.text()

@@ -2,225 +2,166 @@ package tui
 
 import (
 	"cmp"
-	"errors"
+	"time"
 
-	"etcdscope/cluster/config"
-	"etcdscope/cluster/session"
 	"etcdscope/lessons"
 	"etcdscope/tui/dialog"
+	"etcdscope/tui/settings"
 )
 
-// Menu leaves what is shown for a live cluster behind a short menu.
-func (m *Model) Menu() error {
-	s, err := session.New(config.Config{Seed: m.opt.Config.Seed, Nodes: 5}, m.opt.Sessions)
-	if err != nil {
-		return err
-	}
-	for s.View().Leader() == nil && err == nil {
-		err = s.Forward(1)
-	}
-	if err != nil {
-		return errors.Join(err, s.Close())
-	}
-	m.leave()
-	m.attach(s, m.word("menu.home"))
-	m.screen.Begin(true)
-	m.play.running = true
-	m.openMenu()
-	return nil
+// menu builds the main menu and its lists from the course and the learner's progress.
+type menu struct {
+	app      *App
+	course   func() []lessons.Chapter // lazy, because parsing the lessons takes a moment
+	progress *lessons.Progress
 }
 
-// takeOver makes the cluster behind the menu the user's own.
-func (m *Model) takeOver() {
-	m.screen.LeaveHome()
-	m.scene = m.word("notice.sandbox")
-}
-
-// openMenu lays the menu over what is there: over the home cluster it stays, over a session esc goes back.
-func (m *Model) openMenu() {
-	home := m.screen.Home()
-	l := &dialog.List{Title: "etcdscope", Live: home, Keep: home, Choices: m.menuChoices(), Again: m.openMenu}
+// open shows the main menu. On the home screen it cannot be closed.
+func (m *menu) open() {
+	a, home := m.app, m.app.atHome()
+	list := &dialog.List{Title: "etcdscope", Live: home, Keep: home, Choices: m.choices(), Again: m.open}
 	if home {
-		l.Above = []string{m.word("menu.what-runs")}
+		list.Above = []string{a.look.t("menu.what-runs")}
 	}
-	m.open(l)
+	a.dialogs.Open(list)
 }
 
-func (m *Model) menuChoices() []dialog.Choice {
-	var out []dialog.Choice
-	if !m.screen.Home() {
-		out = append(out, choice(m.word("menu.go-on"), m.word("menu.go-on-where"), m.close))
+func (m *menu) choices() (all []dialog.Choice) {
+	a := m.app
+	add := func(name, note string, do func()) { all = append(all, dialog.Choice{Name: name, Note: note, Do: do}) }
+	if !a.atHome() {
+		add(a.look.t("menu.go-on"), a.look.t("menu.go-on-where"), a.dialogs.Close)
 	}
-	if next := m.nextLesson(); next != nil && m.lesson == nil {
-		begin := m.word("menu.begin")
+	if next := m.nextLesson(nil); next != nil && a.lesson() == nil {
+		name := a.look.t("menu.begin")
 		if len(m.progress.Lessons) > 0 {
-			begin = m.word("menu.continue")
+			name = a.look.t("menu.continue")
 		}
-		note := m.openQuestion(next)
-		out = append(out, choice(begin, note, m.opens(next)))
+		add(name, m.teaser(next), m.lessonStarter(next))
 	}
 	if due := m.due(); len(due) > 0 {
-		out = append(out, m.reviewChoice(due))
+		add(a.look.t("menu.review"), a.look.t("menu.review-due", "n", len(due)), m.openReview)
 	}
-	first := func() {
-		m.unlessLost(func() {
-			m.report(m.opt.First(m))
-		})
+	add(a.look.t("menu.lessons"), a.look.t("menu.lessons-are"), m.openLessons)
+	add(a.look.t("menu.sandbox"), a.look.t("menu.sandbox-is"), m.starter(startSandbox))
+	add(a.look.t("menu.first-minute"), a.look.t("menu.first-minute-is"), m.starter(a.opt.Onboarding))
+	add(a.look.t("menu.questions"), a.look.t("menu.questions-are"), m.openDemos)
+	if a.opt.Presentations != nil {
+		add(a.look.t("menu.scenes"), a.look.t("menu.scenes-are"), m.openPresentations)
 	}
-	out = append(out, m.lessonsChoice(), m.sandboxChoice(),
-		choice(m.word("menu.first-minute"), m.word("menu.first-minute-is"), first),
-		m.questionsChoice(),
-	)
-	if m.opt.Scenes != nil {
-		out = append(out, m.scenesChoice())
-	}
-	return append(out,
-		choice(m.word("menu.keys"), m.word("menu.keys-are"), m.openHelp),
-		choice(m.word("menu.language"), m.word("menu.languages"), m.toggleLanguage),
-		choice(m.word("menu.quit"), "", m.quit),
-	)
+	add(a.look.t("menu.keys"), a.look.t("menu.keys-are"), keyBar{a}.openHelp)
+	add(a.look.t("menu.language"), a.look.t("menu.languages"), a.toggleLanguage)
+	add(a.look.t("menu.quit"), "", a.confirmQuit)
+	return all
 }
 
-// openQuestion is the first question of a lesson that was not answered, or what the lesson is called.
-func (m *Model) openQuestion(l *lessons.Lesson) string {
+// starter returns an action that replaces the session by calling start.
+func (m *menu) starter(start func(a *App) error) func() {
+	return func() { m.app.confirmLeave(func() { m.app.notices.report(start(m.app)) }) }
+}
+
+func (m *menu) lessonStarter(l *lessons.Lesson) func() {
+	return m.starter(func(a *App) error {
+		_, err := startLesson(a, l, "")
+		return err
+	})
+}
+
+// teaser returns the first unanswered question of a lesson, or else its title.
+func (m *menu) teaser(l *lessons.Lesson) string {
 	answers := m.progress.Lessons[l.ID].Answers
 	for i := range l.Steps {
 		if q := l.Steps[i].Question; q != nil && answers[l.Steps[i].ID] == "" {
-			return q.Text.In(m.lang)
+			return q.Text.In(m.app.look.lang)
 		}
 	}
-	return l.Title.In(m.lang)
+	return l.Title.In(m.app.look.lang)
 }
 
-// opens is the choice of a lesson.
-func (m *Model) opens(l *lessons.Lesson) func() {
-	return func() {
-		m.unlessLost(func() {
-			m.report(m.startLesson(l, ""))
-		})
-	}
-}
-
-func (m *Model) lessonsChoice() dialog.Choice {
-	return choice(
-		m.word("menu.lessons"), m.word("menu.lessons-are"), m.openLessons,
-	)
-}
-
-// questionsChoice offers the demos.
-func (m *Model) questionsChoice() dialog.Choice {
-	return choice(m.word("menu.questions"), m.word("menu.questions-are"), m.openQuestions)
-}
-
-func (m *Model) openQuestions() {
-	l := &dialog.List{Title: m.word("menu.questions-title"), Live: m.screen.Home(), Again: m.openQuestions}
+func (m *menu) openDemos() {
+	a := m.app
+	list := &dialog.List{Title: a.look.t("menu.questions-title"), Live: a.atHome(), Again: m.openDemos}
 	for _, chapter := range lessons.Demos() {
 		for _, demo := range chapter.Lessons {
-			l.Choices = append(l.Choices, choice(demo.Title.In(m.lang), "", m.opens(demo)))
+			list.Choices = append(list.Choices, dialog.Choice{Name: demo.Title.In(a.look.lang), Do: m.lessonStarter(demo)})
 		}
 	}
-	m.open(l)
+	a.dialogs.Open(list)
 }
 
-// scenesChoice offers what is shown to a class.
-func (m *Model) scenesChoice() dialog.Choice {
-	return choice(m.word("menu.scenes"), m.word("menu.scenes-are"), m.openScenes)
-}
-
-func (m *Model) openScenes() {
-	l := &dialog.List{Title: m.word("menu.scenes-title"), Live: m.screen.Home(), Again: m.openScenes}
-	for _, scene := range m.opt.Scenes() {
-		l.Choices = append(l.Choices, choice(scene.Title.In(m.lang), "", func() {
-			m.unlessLost(func() {
-				m.report(scene.Open(m))
-			})
-		}))
+func (m *menu) openPresentations() {
+	a := m.app
+	list := &dialog.List{Title: a.look.t("menu.scenes-title"), Live: a.atHome(), Again: m.openPresentations}
+	for _, p := range a.opt.Presentations() {
+		list.Choices = append(list.Choices, dialog.Choice{Name: p.Title.In(a.look.lang), Do: m.starter(p.Open)})
 	}
-	m.open(l)
+	a.dialogs.Open(list)
 }
 
-func (m *Model) sandboxChoice() dialog.Choice {
-	return choice(
-		m.word("menu.sandbox"), m.word("menu.sandbox-is"),
-		func() {
-			m.unlessLost(func() {
-				m.report(m.openSandbox())
-			})
-		},
-	)
-}
-
-// openLessons lists the course with what is done, and begins at what comes next.
-func (m *Model) openLessons() {
-	l := &dialog.List{Title: m.word("menu.lessons-title"), Live: m.screen.Home(), Again: m.openLessons}
-	next := m.nextLesson()
+// openLessons lists the course, with the cursor on the next lesson.
+func (m *menu) openLessons() {
+	a := m.app
+	list := &dialog.List{Title: a.look.t("menu.lessons-title"), Live: a.atHome(), Again: m.openLessons}
+	next := m.nextLesson(nil)
+	if l := a.lesson(); l != nil {
+		next = l.next
+	}
 	for _, chapter := range m.course() {
-		for _, lesson := range chapter.Lessons {
-			if lesson == next {
-				l.At = len(l.Choices)
+		for _, l := range chapter.Lessons {
+			if l == next {
+				list.At = len(list.Choices)
 			}
-			l.Choices = append(l.Choices, m.lessonChoice(lesson))
+			mark := a.look.theme.Glyph.Todo
+			if m.progress.Lessons[l.ID].Done {
+				mark = a.look.theme.Glyph.Done
+			}
+			list.Choices = append(list.Choices, dialog.Choice{
+				Mark: string(mark) + " ", Name: l.Title.In(a.look.lang),
+				Note: a.look.t("menu.minutes", "n", l.Minutes), Do: m.lessonStarter(l),
+			})
 		}
 	}
-	m.open(l)
+	a.dialogs.Open(list)
 }
 
-func (m *Model) lessonChoice(lesson *lessons.Lesson) dialog.Choice {
-	mark := string(m.th.Glyph.Todo) + " "
-	if m.progress.Lessons[lesson.ID].Done {
-		mark = string(m.th.Glyph.Done) + " "
-	}
-	return dialog.Choice{
-		Mark: mark, Name: lesson.Title.In(m.lang),
-		Note: m.word("menu.minutes", "n", lesson.Minutes),
-		Do:   m.opens(lesson),
-	}
-}
-
-// nextLesson is the first lesson that is not done behind the open one, or else the first of the course; nil when all
-// are done. A demo is the beginning of a lesson.
-func (m *Model) nextLesson() *lessons.Lesson {
-	if m.lesson != nil && m.lesson.Lesson().Kind == lessons.KindDemo {
-		return m.lessonNamed(m.lesson.Lesson().Leads)
-	}
+// nextLesson returns the first unfinished lesson after current, which may be nil, or else the first one of the course.
+// It returns nil if all are done. After a demo it returns the lesson that the demo leads to.
+func (m *menu) nextLesson(current *lessons.Lesson) *lessons.Lesson {
 	var first *lessons.Lesson
-	behind := m.lesson == nil
+	passed, demo := current == nil, current != nil && current.Kind == lessons.KindDemo
 	for _, chapter := range m.course() {
-		for _, lesson := range chapter.Lessons {
+		for _, l := range chapter.Lessons {
 			switch {
-			case m.lesson != nil && m.lesson.Lesson().ID == lesson.ID:
-				behind = true
-			case m.progress.Lessons[lesson.ID].Done:
-			case behind:
-				return lesson
+			case demo && l.ID == current.Leads:
+				return l
+			case demo:
+			case current != nil && current.ID == l.ID:
+				passed = true
+			case m.progress.Lessons[l.ID].Done:
+			case passed:
+				return l
 			default:
-				first = cmp.Or(first, lesson)
+				first = cmp.Or(first, l)
 			}
 		}
 	}
 	return first
 }
 
-// lessonNamed is the lesson of the course with this ID, or nil. It is asked for with every frame.
-func (m *Model) lessonNamed(id string) *lessons.Lesson {
-	for _, chapter := range m.course() {
-		for _, lesson := range chapter.Lessons {
-			if lesson.ID == id {
-				return lesson
-			}
-		}
+// reviewLength is the maximum number of questions in one review.
+const reviewLength = 5
+
+func (m *menu) due() []lessons.Recall { return m.progress.Due(m.course(), time.Now(), reviewLength) }
+
+// openReview asks the questions that are due for review.
+func (m *menu) openReview() {
+	grade := func(r lessons.Recall, answer string) lessons.Feedback {
+		defer m.saveProgress()
+		return m.progress.Grade(r, answer, time.Now())
 	}
-	return nil
+	(&dialog.Review{Host: m.app.dialogHost(), Due: m.due, Grade: grade, Live: m.app.atHome}).Ask()
 }
 
-// openSandbox starts free play with the cluster of the options.
-func (m *Model) openSandbox() error {
-	s, err := session.New(m.opt.Config, m.opt.Sessions)
-	if err != nil {
-		return err
-	}
-	m.leave()
-	m.attach(s, m.word("menu.sandbox-title"))
-	m.play.running, m.play.intro = true, true
-	return nil
+func (m *menu) saveProgress() {
+	m.app.notices.report(settings.SaveProgress(m.app.opt.ProgressPath, m.progress))
 }

@@ -1,71 +1,90 @@
 package tui
 
 import (
-	"fmt"
-
-	"etcdscope/raft"
-	"etcdscope/tui/pane"
+	"etcdscope/tui/screen"
 	"etcdscope/tui/screentext"
+	"etcdscope/tui/view"
 )
 
-// Click selects what the mouse points at.
-func (m *Model) Click(x, y int) {
-	hit, _ := m.f.HitAt(x, y)
+// MouseKey is the key that Driver.Key receives for mouse input.
+const MouseKey = "mouse"
+
+// Click handles a click on the cell (x, y).
+func (a *App) Click(x, y int) {
+	hit, _ := a.Frame().HitAt(x, y)
+	a.display.dragging = false
 	if key := screentext.PressedAt(hit.ID); key != "" {
-		m.Key(key)
+		a.Key(key)
 		return
 	}
-	if m.guideTakes(MouseKey) {
+	if a.driver.interceptKey(MouseKey) || a.tooSmall() {
 		return
 	}
-	if m.tooSmall() {
+	a.dirty = true
+	top := a.dialogs.Top()
+	if top == nil && !a.prompt.Open && a.clickScreen(x, y, hit.ID) || (glossaryLookup{a}).click(x, y, hit.ID) {
 		return
 	}
-	m.dirty = true
-	if m.clickWord(x, y, hit.ID) {
-		return
-	}
-	if d := m.top(); d != nil {
-		d.Click(&m.dialogs, hit.ID, hit.N)
-		return
-	}
-	switch hit.ID {
-	case pane.RegionMember:
-		m.choose(raft.ID(hit.N))
-		m.tellChosen()
-	case pane.RegionMessage:
-		m.message = uint64(hit.N)
-	case pane.RegionEvent:
-		m.command(m.asLeft(fmt.Sprintf("goto @%d", hit.N)))
-	case pane.RegionBranch:
-		if branches := m.s.Branches(); hit.N < len(branches) {
-			m.command("branch " + branches[hit.N].Name)
-		}
-	default:
-		m.screen.FocusOn(m.screen.PaneNamed(hit.ID))
+	if top != nil {
+		top.Click(&a.dialogs, hit.ID, hit.N)
 	}
 }
 
-// wheelLines is how many rows one notch of the wheel scrolls.
-const wheelLines = 3
+// clickScreen passes a click to the screen under it and reports whether it hit a tab, the timeline or a selectable
+// thing.
+func (a *App) clickScreen(x, y int, region string) bool {
+	d, p := &a.display, a.twin.panelAt(x)
+	before, shown := d.selection, p.Current()
+	action := p.Click(a.frame, x, y, &p.in)
+	if now := p.Current(); now != shown {
+		p.Show(shown)
+		d.show(now)
+	}
+	if !action.Handled || region == screen.RegionView && p.Current() == shown {
+		return false
+	}
+	a.notices.clear()
+	d.dragging = region == screen.RegionTimeline
+	d.perform(action)
+	if action.Select != nil && action.Select.Kind == view.Member {
+		if before == d.selection && a.opt.Buttons { // there is no other way to deselect
+			p.Inspect(false)
+			d.deselect()
+		}
+		faults{a}.announceSelection()
+	}
+	return true
+}
 
-// wheel scrolls the focused pane or dialog.
-func (m *Model) wheel(up bool) {
-	if m.guideTakes(MouseKey) {
+// Drag handles a move of the mouse to the column x with its button held. A drag that began on the timeline moves time.
+func (a *App) Drag(x int) {
+	if d := &a.display; d.dragging && a.dialogs.Top() == nil {
+		p := a.twin.frontPanel()
+		d.perform(p.Drag(x, &p.in))
+		a.dirty = true
+	}
+}
+
+// wheelRows is the number of rows that one notch of the wheel scrolls.
+const wheelRows = 3
+
+// wheel scrolls the top dialog or the current view.
+func (a *App) wheel(up bool) {
+	if a.driver.interceptKey(MouseKey) || a.tooSmall() || a.prompt.Open {
 		return
 	}
 	key := "down"
 	if up {
 		key = "up"
 	}
-	for range wheelLines {
-		switch d := m.top(); {
-		case m.tooSmall() || m.prompt.Open:
-		case d != nil:
-			d.Key(&m.dialogs, key)
-		default:
-			m.screen.Focused().Key(key, m.paneInput())
+	a.dirty = true
+	if a.dialogs.Top() == nil {
+		a.viewKey(key)
+		return
+	}
+	for range wheelRows {
+		if d := a.dialogs.Top(); d != nil {
+			d.Key(&a.dialogs, key)
 		}
 	}
-	m.dirty = true
 }

@@ -17,15 +17,15 @@ func TestReviewBringsQuestionsBack(t *testing.T) {
 	}
 	s := open(t, Options{ProgressPath: path}, 100, 40)
 	course := []lessons.Chapter{{Lessons: []*lessons.Lesson{exampleLesson(t)}}}
-	s.m.course = func() []lessons.Chapter { return course }
+	s.m.menu.course = func() []lessons.Chapter { return course }
 	s.m.dialogs = nil
-	s.m.openMenu()
+	s.m.menu.open()
 	s.want("Review", "questions from your lessons: 1")
-	s.m.openReview()
+	s.m.menu.openReview()
 	s.want("How many of five may be down?").press("enter")
 	s.want("I knew it").press("enter")
 	s.want("That was all for today.")
-	if due := s.m.due(); len(due) != 0 {
+	if due := s.m.menu.due(); len(due) != 0 {
 		t.Fatalf("%d questions come back on the same day", len(due))
 	}
 }

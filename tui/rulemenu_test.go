@@ -13,7 +13,7 @@ import (
 // and sees that go wrong.
 func TestFirstRulesBreakWhatTheySay(t *testing.T) {
 	leaders := func(s *user) (n int) {
-		for _, m := range s.m.s.View().Members {
+		for _, m := range s.m.session.View().Members {
 			if m.IsLeader() {
 				n++
 			}
@@ -22,7 +22,7 @@ func TestFirstRulesBreakWhatTheySay(t *testing.T) {
 	}
 	broken := func(name string) func(s *user) bool {
 		return func(s *user) bool {
-			for _, v := range s.m.s.Violations() {
+			for _, v := range s.m.session.Violations() {
 				if v.Name == name {
 					return true
 				}
@@ -39,7 +39,7 @@ func TestFirstRulesBreakWhatTheySay(t *testing.T) {
 		"vote-once":   {[]string{"x", "A", " "}, broken("election_safety")},
 		"checkquorum": {[]string{"P", " "}, func(s *user) bool { return leaders(s) == 2 }},
 		"forward-proposals": {[]string{"follower", "c", " "}, func(s *user) bool {
-			return s.m.s.View().Ops[0].State != api.OpDone
+			return s.m.session.View().Ops[0].State != api.OpDone
 		}},
 	}
 	for i := range i18n.FirstRules {
@@ -47,7 +47,7 @@ func TestFirstRulesBreakWhatTheySay(t *testing.T) {
 		s := paused(t, config.Config{Seed: 3}, 80, 24)
 		s.write("run 1s")
 		s.press("B", string(rune('1'+i)))
-		if got := s.text(); !strings.Contains(got, r.Press.In(i18n.English)) || s.m.top() != nil {
+		if got := s.text(); !strings.Contains(got, r.Press.In(i18n.English)) || s.m.dialogs.Top() != nil {
 			t.Errorf("%s is off, and nothing says what to press:\n%s", r.Name, got)
 		}
 		for _, key := range plays[r.Name].keys {
@@ -56,7 +56,7 @@ func TestFirstRulesBreakWhatTheySay(t *testing.T) {
 				s.write("run 2s")
 			case "follower":
 				key = "1"
-				if s.m.s.View().LeaderID() == 1 {
+				if s.m.session.View().LeaderID() == 1 {
 					key = "2"
 				}
 				s.press(key)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/locale"
 	"etcdscope/cluster/session"
@@ -17,8 +18,8 @@ import (
 	"etcdscope/lessons/i18n"
 	"etcdscope/tui/dialog"
 	"etcdscope/tui/frame"
-	"etcdscope/tui/pane"
 	"etcdscope/tui/screentext"
+	"etcdscope/tui/view"
 )
 
 // TestScripts plays the files of testdata/play. Each begins with a sentence about what it holds.
@@ -28,10 +29,12 @@ import (
 //	open home|lesson=ID|demo=ID [lang=zh]                     what begins with the menu, or a lesson
 //	open … buttons                                            as in a web page
 //	do                         lines `key K...`, `type LINE`, `paste TEXT`, `pass DURATION`, `size W H`, `tap CHOICE`,
-//	                           `click TEXT`, `circle MEMBER`; each is answered
-//	                           with the time on screen, the line under the panes and whether something asks for an answer
-//	story seconds=N            lets them pass, and lists what the stage says, and how far the last request is
+//	                           `click TEXT`, `member NAME`; each is answered
+//	                           with the time on screen, the line of the notice and whether something asks for an answer
+//	story seconds=N            lets them pass, and lists what the banner says, and how far the last request is
 //	rows from=N to=N           rows of the screen, without colours
+//	grep                       what the regular expressions of the input, one per line, match on the screen
+//	dialog                     the text of the top dialog
 //	find text=WORD             the figures behind that word on the screen
 //	words                      what the screen says as text, and what can be chosen: a star answers what is asked,
 //	                           a minus does nothing now
@@ -60,6 +63,10 @@ func TestScripts(t *testing.T) {
 				var text string
 				d.ScanArgs(t, "text", &text)
 				return fmt.Sprintln(regexp.MustCompile(text+` \d+`).FindAllString(s.text(), -1))
+			case "grep":
+				return s.grep(d.Input)
+			case "dialog":
+				return s.dialogText()
 			case "rows":
 				var from, to int
 				d.ScanArgs(t, "from", &from)
@@ -79,7 +86,7 @@ func openScript(t *testing.T, d *datadriven.TestData) *user {
 	d.MaybeScanArgs(t, "profile", &cfg.Profile)
 	d.MaybeScanArgs(t, "w", &w)
 	d.MaybeScanArgs(t, "h", &h)
-	o := Options{Config: cfg, Buttons: d.HasArg("buttons"), Near: d.HasArg("buttons")}
+	o := Options{Config: cfg, Buttons: d.HasArg("buttons"), SimpleWording: d.HasArg("buttons")}
 	if tag := ""; d.MaybeScanArgs(t, "lang", &tag) {
 		o.Lang, _ = locale.Parse(tag)
 	}
@@ -99,7 +106,7 @@ func openScript(t *testing.T, d *datadriven.TestData) *user {
 		files = session.NewFiles(dir, dir)
 	}
 	s := sandboxWith(t, cfg, files, w, h)
-	s.m.lang, s.m.opt.Buttons, s.m.opt.Near = o.Lang, o.Buttons, o.Near
+	s.m.look.lang, s.m.opt.Buttons, s.m.opt.SimpleWording = o.Lang, o.Buttons, o.SimpleWording
 	return s
 }
 
@@ -108,12 +115,36 @@ func paused(t testing.TB, cfg config.Config, w, h int) *user { return sandboxWit
 
 // sandboxWith is paused, where commands name files.
 func sandboxWith(t testing.TB, cfg config.Config, files *session.Files, w, h int) *user {
-	o := Options{Config: cfg, Scene: "sandbox", Sessions: session.Options{Dir: t.TempDir(), Files: files}}
+	o := Options{Config: cfg, Title: "sandbox", Sessions: session.Options{Dir: t.TempDir(), Files: files}}
 	var err error
 	if o.Session, err = session.New(cfg, o.Sessions); err != nil {
 		t.Fatal(err)
 	}
 	return open(t, o, w, h)
+}
+
+// grep returns the distinct matches of each pattern on the screen.
+func (s *user) grep(patterns string) string {
+	var b strings.Builder
+	for pattern := range strings.SplitSeq(patterns, "\n") {
+		found := slices.Compact(regexp.MustCompile(pattern).FindAllString(s.text(), -1))
+		if len(found) == 0 {
+			s.t.Fatalf("nothing matches %q:\n%s", pattern, s.text())
+		}
+		b.WriteString(strings.Join(found, "\n") + "\n")
+	}
+	return b.String()
+}
+
+// dialogText returns the rows inside a double border, without the view around it.
+func (s *user) dialogText() string {
+	var b strings.Builder
+	for _, row := range regexp.MustCompile(`[╔║].*[╗║]`).FindAllString(s.text(), -1) {
+		if row = strings.Trim(row, "╔║╗═ "); row != "" {
+			b.WriteString(row + "\n")
+		}
+	}
+	return b.String()
 }
 
 // do carries out one line of a script.
@@ -126,7 +157,7 @@ func (s *user) do(line string) {
 	case "type":
 		s.write(rest)
 	case "paste":
-		s.m.paste(strings.NewReplacer(`\n`, "\n", `\r`, "\r").Replace(rest))
+		s.m.prompt.paste(strings.NewReplacer(`\n`, "\n", `\r`, "\r").Replace(rest))
 	case "pass":
 		d, err := time.ParseDuration(rest)
 		if err != nil {
@@ -142,8 +173,8 @@ func (s *user) do(line string) {
 		s.m.Choose(i, rest)
 	case "click":
 		s.click(rest)
-	case "circle":
-		s.circle(rest)
+	case "member":
+		s.clickMember(rest)
 	case "size":
 		var w, h int
 		if _, err := fmt.Sscan(rest, &w, &h); err != nil {
@@ -167,13 +198,13 @@ func (s *user) click(text string) {
 	s.t.Fatalf("%q is not on the screen:\n%s", text, s.text())
 }
 
-// circle clicks on a member.
-func (s *user) circle(name string) {
+// clickMember clicks on a member.
+func (s *user) clickMember(name string) {
 	s.t.Helper()
 	f := s.m.Frame()
 	for at := range s.m.w * s.m.h {
 		x, y := at%s.m.w, at/s.m.w
-		if hit, _ := f.HitAt(x, y); hit.ID == pane.RegionMember && fmt.Sprint("n", hit.N) == name {
+		if hit, _ := s.m.display.main.in.TargetAt(f, x, y); hit.Kind == view.Member && memberName(hit.Member) == name {
 			s.m.Click(x, y)
 			return
 		}
@@ -181,13 +212,13 @@ func (s *user) circle(name string) {
 	s.t.Fatalf("%s is not on the screen:\n%s", name, s.text())
 }
 
-// story lets time pass, and writes each sentence of the stage with the second in which it comes.
+// story lets time pass, and writes each sentence of the banner with the second in which it comes.
 func (s *user) story(seconds int) string {
 	var b strings.Builder
 	last := ""
 	for tenth := range 10 * seconds {
 		text := s.m.ScreenText().Text
-		if own := s.m.outcome(); own != "" {
+		if own := s.m.web.outcome(); own != "" {
 			text += " | " + own
 		}
 		if text != last {
@@ -200,7 +231,7 @@ func (s *user) story(seconds int) string {
 }
 
 // words writes what the screen says as text.
-func words(m *Model) string {
+func words(m *App) string {
 	p := m.ScreenText()
 	var b strings.Builder
 	say := func(before, text string) {
@@ -241,15 +272,15 @@ func words(m *Model) string {
 	return b.String()
 }
 
-// says is the text for the user: the time, the line under the panes, and what asks for an answer.
+// says is the text for the user: the time, the line of the notice, and what asks for an answer.
 func (s *user) says() string {
 	s.text()
 	m := s.m
-	out := fmt.Sprintf("%v", max(m.play.shown, s.view().At))
-	if m.play.running {
+	out := fmt.Sprintf("%v", max(m.clock.shown, s.view().At))
+	if m.clock.running {
 		out += " running"
 	}
-	switch d := m.top().(type) {
+	switch d := m.dialogs.Top().(type) {
 	case *dialog.Text:
 		out += fmt.Sprintf(" | text %q of %d lines", d.Title, d.Lines())
 	case *dialog.List:
@@ -262,23 +293,21 @@ func (s *user) says() string {
 		out += " | " + d.Concept.In(i18n.English).Word + " = " + d.Concept.In(i18n.English).Definition
 	case *dialog.Partition:
 		out += " | " + d.Command()
+	case *dialog.Help:
+		out += " | help"
 	case *explanation:
-		words, _ := i18n.Explain(i18n.English, &d.why)
-		out += " | why: " + words.Because
-	case *whyDialog:
-		if d.pane.Entry > 0 {
-			out += fmt.Sprintf(" | why entry %d", d.pane.Entry)
-			break
-		}
-		var at uint64
-		if _, err := fmt.Sscanf(d.pane.Key("enter", m.paneInput()).Command, "goto @%d", &at); err != nil {
-			return out + " | why nothing"
-		}
-		out += fmt.Sprintf(" | why event %d: %s", at, i18n.Event(i18n.English, m.s.Event(at)))
+		text, _ := d.narrate(i18n.English)
+		out += " | why: " + text.Because
+	}
+	if name := m.display.main.Current(); name != cue.Cluster {
+		out += " | " + name + " view"
+	}
+	if m.twin.frontPanel().Inspecting() {
+		out += " | inspector"
 	}
 	if m.prompt.Open {
-		help, _ := m.prompt.Help(m.lang)
+		help, _ := m.prompt.Help(m.look.lang)
 		return out + " | prompt " + m.prompt.Value() + " | " + help
 	}
-	return out + " | " + m.notice.text
+	return out + " | " + m.notices.text
 }

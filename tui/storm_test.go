@@ -15,10 +15,10 @@ import (
 var stormKeys = sync.OnceValue(func() []string {
 	keys := []string{
 		"j", "k", "up", "down", "home", "end", "backspace", "delete", "ctrl+u", "ctrl+w", "ctrl+k", "ctrl+a", "f1", "é", "中",
-		"\x1b", "alt+x", "G", "：", "ｘ", "\u3000", "、", "“", "/",
+		"\x1b", "alt+x", "G", "K", "Z", "：", "ｘ", "\u3000", "、", "“", "/",
 	}
-	for i := range table {
-		keys = append(keys, table[i].Keys...)
+	for _, b := range allBindings() {
+		keys = append(keys, b.keys...)
 	}
 	return keys
 })
@@ -36,12 +36,8 @@ func TestStorm(t *testing.T) {
 		open  func(testing.TB) *user
 		lines []string // typed after every goHome
 	}{
-		{"panes", func(t testing.TB) *user { return sandbox(t, 100, 30) }, nil},
-		{"stage", func(t testing.TB) *user {
-			s := sandbox(t, 100, 30)
-			seePanes(s.m, false)
-			return s
-		}, nil},
+		{"cluster view", func(t testing.TB) *user { return sandbox(t, 100, 30) }, nil},
+		{"other views", func(t testing.TB) *user { return busy(sandbox(t, 100, 30)).press("tab") }, nil},
 		{"before anybody knows the members", func(t testing.TB) *user { return sandbox(t, 100, 30) }, []string{
 			"profile etcd",
 		}},
@@ -95,7 +91,7 @@ func storm(t *testing.T, s *user, seed uint64, steps int, lines []string) {
 		if draw>>40%8 == 0 {
 			s.text()
 		}
-		if w, h := s.m.f.Size(); draw>>40%8 == 0 && (w != s.m.w || h != s.m.h) {
+		if w, h := s.m.frame.Size(); draw>>40%8 == 0 && (w != s.m.w || h != s.m.h) {
 			t.Fatalf("step %d: the frame is %dx%d, the window %dx%d", i, w, h, s.m.w, s.m.h)
 		}
 		if draw>>44%64 == 0 {
@@ -127,6 +123,6 @@ func (s *user) calm() bool {
 	if m.prompt.Open || len(m.dialogs) > 1 {
 		return false
 	}
-	l, menu := m.top().(*dialog.List)
+	l, menu := m.dialogs.Top().(*dialog.List)
 	return len(m.dialogs) == 0 || menu && l.Title == "etcdscope"
 }

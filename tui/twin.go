@@ -3,8 +3,6 @@ package tui
 import (
 	"errors"
 	"fmt"
-	"strconv"
-	"strings"
 	"time"
 
 	"etcdscope/cluster/clock"
@@ -14,200 +12,196 @@ import (
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/i18n"
 	"etcdscope/lessons/i18n/manual"
-	"etcdscope/tui/frame"
-	"etcdscope/tui/stage"
+	"etcdscope/tui/playback"
+	"etcdscope/tui/screen"
 	"etcdscope/tui/twin"
 )
 
-// besideRun is the second run on the screen, which has one difference.
-type besideRun struct {
-	twin    *twin.Twin // nil: there is none
-	stage   stage.Stage
-	seen    stage.Input
-	pair    stage.Pair
-	pacer   stage.Pacer
-	versus  explain.Comparison
-	refused *control.Command // the newest that it refused, once that was told
-	turned  bool             // the panes show the run that was not in front on the stage
+// twinWidth is the window width from which both runs are shown side by side.
+const twinWidth = 120
+
+// twinController shows a second run, with one difference, to the right of the session. In a narrow window only one of
+// the two is in front. Without a twin, the run in front is the session.
+type twinController struct {
+	noHooks
+	app *App
+	run *twin.Twin // nil if there is no twin
+
+	right        panel
+	rightInFront bool
+	pacer        playback.Pacer
+	comparison   explain.Comparison
+	rejected     *control.Command // the last command whose rejection by the right side was reported
 }
 
-// orderTwin carries out the command twin.
-func (m *Model) orderTwin(call *command.Call) {
+func (t *twinController) active() bool { return t.run != nil }
+
+func (t *twinController) narrow() bool { return t.app.w < twinWidth }
+
+func (t *twinController) bindings() []binding {
+	swap := func() { t.rightInFront = !t.rightInFront }
+	return inGroup(twinKeys,
+		binding{name: "swap-twin", keys: keys("S"), do: swap, active: t.active},
+		binding{
+			name: "end-twin", keys: keys("esc"), do: t.app.escape, active: t.active,
+			offered: func() bool { return !t.app.inPast() },
+		},
+	)
+}
+
+// beforeCommand handles the twin command.
+func (t *twinController) beforeCommand(_ string, call *command.Call) bool {
+	a := t.app
+	if call.Action != command.Twin {
+		return false
+	}
 	if call.Other == nil && call.Name == "" {
-		m.openText(call.Text, manual.Explain(m.lang, call.Spec.Name))
-		return
+		a.showText(call.Text, manual.Explain(a.look.lang, call.Spec.Name))
+		return true
 	}
-	next, err := twin.Order(m.other.twin, m.s, call)
+	next, err := twin.Order(t.run, a.session, call)
 	if err != nil {
-		m.other.twin = next
-		m.report(err)
-		return
+		t.run = next
+		a.notices.report(err)
+		return true
 	}
-	m.putBeside(next)
+	t.set(next)
+	return true
 }
 
-// putBeside shows a twin beside the session; nil is none.
-func (m *Model) putBeside(t *twin.Twin) {
-	if m.other.twin != t {
-		m.other = besideRun{twin: t}
-	}
-	m.dirty = true
-	if t == nil {
-		m.say(m.word("notice.one-run"))
+// set shows run beside the session. A nil run means that the previous one has ended.
+func (t *twinController) set(run *twin.Twin) {
+	a := t.app
+	if run == nil {
+		*t = twinController{app: a}
+		a.notices.say(a.look.t("notice.one-run"))
 		return
 	}
-	m.endFilm()
-	if m.screen.Home() {
-		m.takeOver()
+	if t.run != run {
+		*t = twinController{app: a, run: run, right: newPanel()}
 	}
-	m.screen.ShowStage()
-	m.notice = notice{}
-	m.follow()
+	a.clock.endPlayback()
+	a.leaveHome()
+	a.notices.clear()
+	t.afterMove()
 }
 
-// endTwin frees the run beside this one, if there is one.
-func (m *Model) endTwin() error {
-	t := m.other.twin
-	m.other = besideRun{}
-	if t == nil {
+func (t *twinController) close() error {
+	run := t.run
+	if *t = (twinController{app: t.app}); run == nil {
 		return nil
 	}
-	return t.Close()
+	return run.Close()
 }
 
-// leaveTwin is endTwin for the user's key.
-func (m *Model) leaveTwin() {
-	m.report(m.endTwin())
-	m.putBeside(nil)
+// end closes the twin at the user's request.
+func (t *twinController) end() {
+	err := t.close()
+	t.set(nil)
+	t.app.notices.report(err)
 }
 
-// swapTwin makes the other run the large one.
-func (m *Model) swapTwin() {
-	m.other.pair.Front = 1 - m.other.pair.Front
-}
-
-// twins says whether two runs are on the stage.
-func (m *Model) twins() bool { return m.other.twin != nil && m.onStage() }
-
-// narrowTwins says whether only one of them has room.
-func (m *Model) narrowTwins() bool { return m.w < stage.PairW }
-
-// follow brings the twin to where the learner is. When one of the two has lost something, time stops, and it is the one
-// in front.
-func (m *Model) follow() {
-	o := &m.other
-	if o.twin == nil {
+// afterMove brings the twin to the session's time. When only one run has lost a write, time stops with it in front.
+func (t *twinController) afterMove() {
+	a := t.app
+	if !t.active() {
 		return
 	}
-	if err := o.twin.Follow(); err != nil {
-		m.play.running = false
-		m.report(errors.Join(err, m.endTwin()))
+	if err := t.run.Follow(); err != nil {
+		a.clock.running = false
+		a.explainer.close()
+		a.notices.report(errors.Join(err, t.close()))
 		return
 	}
-	if c, err := o.twin.Refused(); err != nil && c != o.refused {
-		o.refused = c
-		m.warn(i18n.RejectedOnSide(m.lang, c.Text, true) + i18n.Error(m.lang, err))
+	if c, err := t.run.Refused(); err != nil && c != t.rejected {
+		t.rejected = c
+		a.notices.warn(i18n.RejectedOnSide(a.look.lang, c.Text, true) + i18n.Error(a.look.lang, err))
 	}
-	lost := o.versus.Lost
-	if o.versus = o.twin.Compare(); o.versus.Lost.Kind != explain.Nothing && lost.Kind == explain.Nothing {
-		m.play.running, o.pair.Front, o.turned = false, 0, false
-		if o.versus.InRight {
-			o.pair.Front = 1
-		}
+	lostBefore := t.comparison.Lost.Kind != explain.Nothing
+	if t.comparison = t.run.Compare(); t.comparison.Lost.Kind != explain.Nothing && !lostBefore {
+		a.clock.running, t.rightInFront = false, t.comparison.InRight
 	}
 }
 
-// facing is the run that keys and panes are about: of two the one that alone is in sight.
-func (m *Model) facing() *session.Session {
-	if o := &m.other; o.twin != nil && o.pair.Front == 1 && (m.narrowTwins() || !m.onStage()) {
-		return o.twin.Right()
+// front returns the run that selections and view keys refer to.
+func (t *twinController) front() *session.Session {
+	if t.rightInFront {
+		return t.run.Right()
 	}
-	return m.s
+	return t.app.session
 }
 
-// asksRight says whether a question is about the right run: it alone is in sight, or it alone broke something.
-func (m *Model) asksRight() bool {
-	if m.twins() && !m.narrowTwins() {
-		p := &m.other.pair
-		return p.Broken[1] && !p.Broken[0]
+func (t *twinController) frontPanel() *panel {
+	if t.rightInFront {
+		return &t.right
 	}
-	return m.facing() != m.s
+	return &t.app.display.main
 }
 
-// askedRun is the run that a question is about.
-func (m *Model) askedRun() *session.Session {
-	if m.asksRight() {
-		return m.other.twin.Right()
+// panelAt returns the panel that is drawn in column x, and brings it to the front.
+func (t *twinController) panelAt(x int) *panel {
+	if t.active() && !t.narrow() {
+		t.rightInFront = x >= t.app.w/2
 	}
-	return m.s
+	return t.frontPanel()
 }
 
-// asLeft is a command of a pane as the left run can carry it out: an event of the right one is a moment there.
-func (m *Model) asLeft(line string) string {
-	at, found := strings.CutPrefix(line, "goto @")
-	id, err := strconv.ParseUint(at, 10, 64)
-	s := m.facing()
-	if !found || err != nil || s == m.s {
-		return line
+// violated reports for each side whether it has a violation that a client can notice.
+func (t *twinController) violated() [2]bool {
+	return [2]bool{t.run.Broke(false).Name != "", t.run.Broke(true).Name != ""}
+}
+
+// questionsRight reports whether "why?" is about the right run: it is in front, or both are visible and only it has a
+// violation.
+func (t *twinController) questionsRight() bool {
+	return t.rightInFront || t.active() && !t.narrow() && t.violated() == [2]bool{false, true}
+}
+
+// questioned returns the run that "why?" is about.
+func (t *twinController) questioned() *session.Session {
+	if t.questionsRight() {
+		return t.run.Right()
 	}
-	if e := s.Event(id); e != nil {
+	return t.app.session
+}
+
+// seekCommand returns the command that moves to an event of the run in front. Commands go to the left run, where an
+// event of the right one is only a point in time.
+func (t *twinController) seekCommand(id uint64) string {
+	if !t.rightInFront {
+		return fmt.Sprintf("goto @%d", id)
+	}
+	if e := t.run.Right().Event(id); e != nil {
 		return fmt.Sprintf("goto %dus", e.At/clock.Microsecond)
 	}
 	return "goto start"
 }
 
-// sideNames are what the two runs do not have in common.
-func (m *Model) sideNames() [2]string {
-	d := m.other.twin.Difference()
-	return i18n.Sides(m.lang, d.Change, d.Orders(), m.s.View().Config, m.other.twin.Right().View().Config)
+// limitRate lowers a rate of virtual time to one at which the right run can be followed, too.
+func (t *twinController) limitRate(rate float64, wall time.Duration) float64 {
+	if !t.active() {
+		return rate
+	}
+	return min(rate, t.pacer.Rate(t.run.Right().View(), t.right.Situation(), t.app.look.lang, wall))
 }
 
-// rightInput is what the right stage shows while the left one shows a scene.
-func (m *Model) rightInput(left *stage.Input) *stage.Input {
-	o := &m.other
-	s, d := o.twin.Right(), &o.seen
-	v := s.View()
-	*d = stage.Input{
-		Instant: explain.Instant{
-			View: v, Now: max(m.play.shown, v.At), Pos: s.Pos(), Event: s.Event, Paused: !m.moves(), Violation: o.twin.Broke(true),
-		},
-		Theme: left.Theme, Lang: left.Lang, Selected: m.selected, Quiet: left.Quiet,
+func (t *twinController) decorate(in *screen.Input) {
+	if t.active() {
+		in.Violation, in.Single, in.Status.Title = t.run.Broke(false), true, ""
 	}
-	if a, asked := m.top().(*explanation); asked && a.right {
-		a.cue(m, d)
-	}
-	return d
 }
 
-// drawTwins draws both runs.
-func (m *Model) drawTwins(r frame.Rect) {
-	o, l := &m.other, m.lang
-	left := m.stageInput()
-	left.Violation = o.twin.Broke(false)
-	right := m.rightInput(left)
-	c := &o.versus
-	o.pair.Names = m.sideNames()
-	o.pair.Text, o.pair.Parted, o.pair.Lost = i18n.Divergence(l, c), c.Divergence.Kind != explain.Nothing, ""
-	if c.Lost.Kind != explain.Nothing {
-		o.pair.Lost = i18n.LostOnSide(l, &c.Lost, c.InRight)
+// rightInput returns the input of the right screen for the current frame.
+func (t *twinController) rightInput() *screen.Input {
+	a := t.app
+	if name := a.display.main.Current(); t.right.Current() != name {
+		t.right.Show(name)
 	}
-	if o.pair.Says = ""; m.guide != nil { // about both
-		o.pair.Says = m.guide.Text
-		if left.Cue != nil {
-			left.Cue.Words.Text = ""
-		}
+	in := a.display.fill(&t.right, t.run.Right(), a.clock.shown)
+	in.Violation, in.Single, in.Status.Title = t.run.Broke(true), true, ""
+	a.web.decorate(in)
+	if e := a.explainer.current(); e != nil && e.right {
+		e.decorate(in)
 	}
-	o.pair.Broken = [2]bool{o.twin.Broke(false).Name != "", o.twin.Broke(true).Name != ""}
-	o.pair.Draw(m.f, r, [2]*stage.Stage{&m.stage, &o.stage}, [2]*stage.Input{left, right})
-}
-
-// slowerOfBoth is the pace at which both runs can be followed.
-func (m *Model) slowerOfBoth(pace float64, wall time.Duration) float64 {
-	o := &m.other
-	if o.twin == nil {
-		return pace
-	}
-	moment := o.stage.Moment()
-	text := i18n.Situation(m.lang, &moment).Text
-	return min(pace, o.pacer.Rate(o.twin.Right().View(), moment, text, wall))
+	return in
 }

@@ -12,25 +12,28 @@ var losing = []string{
 	"run 300ms", "twin rule fsync off", "put a 1", "run 360ms", "poweroff all", "run 100ms", "restart all", "run 500ms",
 }
 
-// TestTwinsTellWhatIsLost keeps the pictures of two runs of which one has lost a write, and why it has.
+// TestTwinsTellWhatIsLost checks that the run that has lost a write is named, in front and explained.
 func TestTwinsTellWhatIsLost(t *testing.T) {
-	sizes := []struct {
-		name string
-		w, h int
-	}{{"normal", 80, 24}, {"wide", 120, 40}, {"verywide", 200, 60}}
-	for _, size := range sizes {
+	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
 		for _, lang := range i18n.Langs() {
-			s := paused(t, config.Config{Seed: 3}, size.w, size.h)
-			seePanes(s.m, false)
-			s.m.lang = lang
+			s := paused(t, config.Config{Seed: 3}, size[0], size[1])
+			s.m.look.lang = lang
 			for _, line := range losing {
 				s.write(line)
 			}
-			s.m.notice = notice{}
-			golden(t, "twin_"+lang.Tag()+"_"+size.name, s.text())
-			if size.name != "verywide" {
-				golden(t, "twin_why_"+lang.Tag()+"_"+size.name, s.press("w").text())
+			s.m.notices.clear()
+			c := &s.m.twin.comparison
+			if !c.InRight || !s.m.twin.rightInFront {
+				t.Fatalf("the right run has not lost the write:\n%s", s.text())
 			}
+			s.reads(i18n.LostOnSide(lang, &c.Lost, true), i18n.Divergence(lang, c))
+			if size[0] == 120 && lang == i18n.English {
+				golden(t, "twin", s.text())
+			}
+			if e := s.press("w").m.explainer.current(); !e.right {
+				t.Fatalf("w explains the left run:\n%s", s.text())
+			}
+			s.want(i18n.Text("screen.why").In(lang))
 		}
 	}
 }

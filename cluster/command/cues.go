@@ -36,7 +36,7 @@ var cueSpecs = []*Spec{
 		parse: parseRepeat, uncut: true,
 	},
 	{
-		Name: "show", Usage: "show " + strings.Join(cue.Screens(), "|"), Example: "show logs", parse: parseShow,
+		Name: "show", Usage: "show " + strings.Join(cue.Screens(), "|"), Example: "show member", parse: parseShow,
 		slots: []slot{oneOf(cue.Screens()...)},
 	},
 	{
@@ -120,7 +120,7 @@ func parseAsk(p *lineParser) *Call {
 
 func parseShow(p *lineParser) *Call {
 	w := p.take()
-	if !slices.Contains(cue.Screens(), w.Text) && p.err == nil {
+	if !cue.IsScreen(w.Text) && p.err == nil {
 		p.unknown(w, errdefs.Pane, cue.Screens())
 	}
 	return &Call{Action: Show, Name: w.Text}

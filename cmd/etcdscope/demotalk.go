@@ -1,14 +1,12 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
@@ -33,11 +31,8 @@ func shown(l *lessons.Lesson) (*talk.Talk, error) {
 		return nil, err
 	}
 	t.Title = l.Title
-	pane := cmp.Or(l.View.Zoom, strings.Join(l.View.Focus, " "))
 	for i, says := range slices.Concat([]i18n.String{l.Title}, l.Story(), []i18n.String{l.Reply()}) {
-		if t.Scenes[i].Caption = says; slices.Contains(cue.Screens(), pane) {
-			t.Scenes[i].Show = pane
-		}
+		t.Scenes[i].Caption, t.Scenes[i].Show = says, l.View.Screen()
 	}
 	return t, nil
 }
@@ -82,13 +77,13 @@ func (s *stages) names(t *talk.Talk) (names i18n.Names) {
 }
 
 // scenes are the talks that come with the program, for the menu: at its end the menu opens again.
-func (a *app) scenes() (all []tui.Scene) {
+func (a *app) scenes() (all []tui.Presentation) {
 	for _, t := range talk.Scenes() {
-		all = append(all, tui.Scene{Title: t.Title, Open: func(m *tui.Model) error {
+		all = append(all, tui.Presentation{Title: t.Title, Open: func(m *tui.App) error {
 			s := &stages{setup: setup{app: a}}
 			s.flags(&cobra.Command{}) // none was given
 			leave := func() {
-				m.GuidedBy(nil)
+				m.SetDriver(nil)
 				m.Report(m.Menu())
 			}
 			_, err := present.Lead(m, present.Plan{Talks: []*talk.Talk{t}, Open: s.open, Leave: leave})

@@ -18,7 +18,7 @@ func (a *app) firstCommand() *cobra.Command {
 			if !a.interactive() {
 				return a.plainHome(o)
 			}
-			o.Lead = o.First
+			o.Start = o.Onboarding
 			return a.screen(o)
 		},
 	}

@@ -27,7 +27,7 @@ import (
 
 // learner plays a lesson with two terminals: the screen, and a real client that goes where the screen says.
 type learner struct {
-	*tui.Owner
+	*tui.EventLoop
 	t      *testing.T
 	ctx    context.Context
 	newest chan *frame.Frame
@@ -44,7 +44,7 @@ func (l *learner) Show(f *frame.Frame) {
 }
 
 func (*learner) Copy(string) {}
-func (*learner) Rest()       {}
+func (*learner) Yield()      {}
 
 func learn(t *testing.T, lesson *lessons.Lesson) *learner {
 	t.Helper()
@@ -53,12 +53,12 @@ func learn(t *testing.T, lesson *lessons.Lesson) *learner {
 		t.Fatal(err)
 	}
 	ctx, stop := context.WithTimeout(t.Context(), 3*time.Minute) // machines of a CI are busy
-	l := &learner{Owner: &tui.Owner{}, t: t, ctx: ctx, newest: make(chan *frame.Frame, 1), taken: other.Addr().String()}
+	l := &learner{EventLoop: &tui.EventLoop{}, t: t, ctx: ctx, newest: make(chan *frame.Frame, 1), taken: other.Addr().String()}
 	dark, err := theme.Named("dark")
 	l.must(err)
 	m, err := tui.New(tui.Options{
-		Lesson: lesson, Owner: l.Owner, Theme: &dark, Lang: i18n.English,
-		Sessions: session.Options{Dir: t.TempDir(), Stop: l.Turn, Progress: l.Progress},
+		Lesson: lesson, Loop: l.EventLoop, Theme: &dark, Lang: i18n.English,
+		Sessions: session.Options{Dir: t.TempDir(), Stop: l.EventLoop.Yield, Progress: l.Progress},
 		Ports:    &serving.Offer{ForLessons: lessonPorts(other.Addr().(*net.TCPAddr).Port)},
 	})
 	l.must(err)

@@ -25,8 +25,8 @@ const lookEvery = time.Second
 // page is the front of the program.
 type page struct {
 	cells *record.Cells
-	m     *tui.Model // nil: the program is a small one
-	said  string     // what the page was told last
+	m     *tui.App // nil: the program is a small one
+	said  string   // what the page was told last
 }
 
 // Show implements tui.Front.
@@ -53,8 +53,8 @@ func jsonOf(v any) string {
 // Copy implements tui.Front.
 func (*page) Copy(text string) { tell("copy", text) }
 
-// Rest implements tui.Front.
-func (*page) Rest() { rest() }
+// Yield implements tui.Front.
+func (*page) Yield() { rest() }
 
 func tell(what string, value any) { js.Global().Call("tell", what, value) }
 
@@ -91,7 +91,7 @@ func aside() func() {
 
 // run shows the program until its user quits.
 func (terminal) run(o tui.Options) error {
-	o.Near, o.Buttons = true, true
+	o.SimpleWording, o.Buttons = true, true
 	m, err := tui.New(o)
 	if err != nil {
 		return err
@@ -100,23 +100,23 @@ func (terminal) run(o tui.Options) error {
 	listen(func(what string, v []js.Value) {
 		switch what {
 		case "key":
-			o.Owner.Key(v[0].String())
+			o.Loop.Key(v[0].String())
 		case "paste":
-			o.Owner.Paste(v[0].String())
+			o.Loop.Paste(v[0].String())
 		case "size":
-			o.Owner.Resize(v[0].Int(), v[1].Int())
+			o.Loop.Resize(v[0].Int(), v[1].Int())
 		case "click":
-			o.Owner.Click(v[0].Int(), v[1].Int())
+			o.Loop.Click(v[0].Int(), v[1].Int())
 		case "choose":
-			o.Owner.Choose(v[0].Int(), v[1].String())
+			o.Loop.Choose(v[0].Int(), v[1].String())
 		case "words":
-			o.Owner.Wordless(v[0].Bool())
+			o.Loop.SetExternalText(v[0].Bool())
 		case "wheel":
-			o.Owner.Wheel(v[0].Bool())
+			o.Loop.Wheel(v[0].Bool())
 		}
-		o.Owner.Do(last.keep)
+		o.Loop.Do(last.keep)
 	})
-	return o.Owner.Run(m, &page{cells: record.NewCells(record.Dark), m: m})
+	return o.Loop.Run(m, &page{cells: record.NewCells(record.Dark), m: m})
 }
 
 // runCopies shows the model that is not etcd.

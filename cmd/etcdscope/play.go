@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -40,7 +41,7 @@ func (a *app) playCommand() *cobra.Command {
 				complain(a.err, o.Notice)
 			}
 			w.files.EndScript()
-			o.Twin, o.Show = w.twin, w.shown
+			o.Twin, o.View = w.twin, cmp.Or(o.View, w.shown)
 			return a.show(s, o, args[0])
 		},
 	}
@@ -100,7 +101,7 @@ func (a *app) openCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			o.Page = a.pages(args[0])
+			o.SiteURL = a.pages(args[0])
 			return a.show(s, o, "shared")
 		},
 	}

@@ -41,7 +41,8 @@ func (a *app) presentCommand() *cobra.Command {
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return append(completeScenes(), completeQuestions()...), cobra.ShellCompDirectiveDefault
 		},
-		RunE: func(_ *cobra.Command, args []string) error {
+		RunE: func(c *cobra.Command, args []string) error {
+			a.projector = a.projector || !c.Flags().Changed("projector")
 			if p.notes {
 				return a.showNotes()
 			}
@@ -75,7 +76,7 @@ func (p *presentation) start(names []string) error {
 		page.Began = began
 		_ = speaker.Write(p.app.dir.Path, page) // the talk goes on without notes
 	}
-	o.Lead = func(m *tui.Model) error {
+	o.Start = func(m *tui.App) error {
 		_, err := present.Lead(m, plan)
 		return err
 	}

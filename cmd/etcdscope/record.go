@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/session"
 	"etcdscope/lessons"
@@ -30,7 +29,6 @@ type recording struct {
 	out     []string
 	size    string
 	at      string
-	show    string
 	replace bool
 	w, h    int
 	talk    *present.Presenter // of a script
@@ -61,8 +59,6 @@ func (a *app) recordCommand() *cobra.Command {
 	f.StringSliceVarP(&r.out, "out", "o", nil, "the files to make, such as vote.gif,vote.srt")
 	f.StringVar(&r.size, "size", "120x40", "columns and rows of the picture")
 	f.StringVar(&r.at, "at", "", "the mark that a picture shows")
-	f.StringVar(&r.show, "show", "", "the pane to film of a saved session or a code; a script has lines such as show disk")
-	completeFlag(c, "show", complete(cue.Screens()))
 	f.BoolVar(&r.replace, "replace", false, "replace files that are there")
 	completeFlag(c, "size", complete([]string{"80x24", "120x40", "200x60"}))
 	completeFlag(c, "at", cobra.NoFileCompletions)
@@ -128,9 +124,6 @@ func (r *recording) look() (tui.Options, error) {
 // find opens what is to be seen, and returns its title.
 func (r *recording) find(args []string, o *tui.Options) (title string, err error) {
 	what := args[len(args)-1]
-	if o.Show = r.show; !slices.Contains(cue.Screens(), cmp.Or(r.show, cue.Stage)) {
-		return "", fmt.Errorf("--show: %w", errdefs.NoSuch(errdefs.Pane, r.show, cue.Screens()))
-	}
 	l, err := taught(args)
 	if err != nil {
 		return "", err
@@ -139,16 +132,16 @@ func (r *recording) find(args []string, o *tui.Options) (title string, err error
 		o.Lesson = l
 		return l.Title.In(o.Lang), errors.Join(r.bringsOwn(what), r.ownScreen(what))
 	}
-	o.Scene = filepath.Base(what)
+	o.Title = filepath.Base(what)
 	s, t, err := r.begin(what)
 	if t == nil || err != nil {
 		o.Session = s
-		return o.Scene, err
+		return o.Title, err
 	}
 	if err := errors.Join(r.tryOut(s, t), r.ownScreen(what)); err != nil {
 		return "", err
 	}
-	o.Lead = func(m *tui.Model) error {
+	o.Start = func(m *tui.App) error {
 		r.talk, err = present.Lead(m, present.Plan{Talks: []*talk.Talk{t}, Open: r.cluster})
 		return err
 	}
@@ -157,7 +150,7 @@ func (r *recording) find(args []string, o *tui.Options) (title string, err error
 
 // ownScreen refuses to choose the screen of what says itself what is seen.
 func (r *recording) ownScreen(what string) error {
-	if r.show == "" {
+	if r.app.view == "" {
 		return nil
 	}
 	return fmt.Errorf("--show: %w", &errdefs.CommandError{
@@ -194,7 +187,7 @@ func taught(args []string) (*lessons.Lesson, error) {
 
 // film opens one file after the other, and plays when all are open. A file comes to its place when it is whole, so a
 // film that is stopped leaves nothing half.
-func (r *recording) film(left []file, open record.All, m *tui.Model, o record.Options) error {
+func (r *recording) film(left []file, open record.All, m *tui.App, o record.Options) error {
 	if len(left) == 0 {
 		d := director.New(m, o.Lang, open)
 		if r.app.films = true; !isTerminal(r.app.err) {
@@ -252,14 +245,14 @@ func inTheWay(name string, err error) error {
 }
 
 // souvenir makes a film of what the user at the screen has just seen, beside which it runs.
-func (a *app) souvenir(o session.Options) func(tui.Souvenir) (string, error) {
+func (a *app) souvenir(o session.Options) func(tui.Clip) (string, error) {
 	yield := aside()
 	o.Stop = func() error {
 		yield()
 		return a.bounded()
 	}
 	o.Progress = nil // the user does not wait for it
-	return func(of tui.Souvenir) (file string, err error) {
+	return func(of tui.Clip) (file string, err error) {
 		defer func() { // it runs beside the program, which goes on
 			if cause := recover(); cause != nil {
 				err = &errdefs.CommandError{Reason: errdefs.RecordingFailed, Detail: session.NewCrash(nil, cause).Error()}
@@ -269,7 +262,10 @@ func (a *app) souvenir(o session.Options) func(tui.Souvenir) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		m, err := tui.New(tui.Options{Session: s, Sessions: o, Theme: &of.Theme, Lang: of.Lang})
+		m, err := tui.New(tui.Options{
+			Session: s, Sessions: o, Theme: &of.Theme, Lang: of.Lang,
+			View: of.View, Member: of.Member, Projector: of.Projector,
+		})
 		if err != nil {
 			return "", err
 		}

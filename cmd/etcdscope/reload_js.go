@@ -25,8 +25,8 @@ type last struct {
 }
 
 // keep is asked after everything that the user does. What cannot be kept begins anew after a reload.
-func (l *last) keep(m *tui.Model) {
-	s, now := m.Own(), place{}
+func (l *last) keep(m *tui.App) {
+	s, now := m.UserSession(), place{}
 	if s != nil && s != l.lost && (s != l.saved || s.Unsaved()) {
 		if l.saved = s; save(s) != nil {
 			l.lost = s

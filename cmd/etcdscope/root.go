@@ -10,6 +10,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/spf13/cobra"
 
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/errdefs"
 	"etcdscope/cluster/locale"
@@ -29,6 +30,9 @@ type looks struct {
 	plain   bool
 	ascii   bool
 	reduced bool
+
+	view      string
+	projector bool
 }
 
 // app is one invocation: where it reads and writes, and the flags that are common to all commands.
@@ -56,6 +60,9 @@ func newRoot(a *app) *cobra.Command {
 	flags.BoolVar(&a.plain, "plain", false, "text, one sentence per event: for screen readers and pipes")
 	flags.BoolVar(&a.ascii, "ascii", false, "ASCII glyphs only")
 	flags.BoolVar(&a.reduced, "reduced-motion", false, "no moving glyphs")
+	flags.StringVar(&a.view, "show", "", "first view: "+strings.Join(cue.Views(), ", "))
+	flags.BoolVar(&a.projector, "projector", false, "large headline and fewer details; the default of present")
+	completeFlag(root, "show", complete(cue.Screens()))
 	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error { return flagError(c, err) })
 	completeFlag(root, "theme", complete(theme.Names()))
 	completeFlag(root, "lang", complete(locale.Tags()))
@@ -85,7 +92,10 @@ func (a *app) options() (tui.Options, error) {
 	o := tui.Options{
 		ASCII: a.ascii, ReducedMotion: a.reduced || a.env("REDUCED_MOTION") != "", Env: a.env,
 		ProgressPath: settings.ProgressPath(), SettingsPath: settings.SettingsPath(),
-		Config: config.Config{Seed: clearSeed}, Page: a.pages(""),
+		Config: config.Config{Seed: clearSeed}, SiteURL: a.pages(""), View: a.view, Projector: a.projector,
+	}
+	if a.view != "" && !cue.IsScreen(a.view) {
+		return o, fmt.Errorf("--show: %w", errdefs.NoSuch(errdefs.Pane, a.view, cue.Screens()))
 	}
 	if _, known := locale.Parse(a.langTag); !known && a.langTag != "" {
 		return o, fmt.Errorf("--lang: %w", errdefs.NoSuch(errdefs.Value, a.langTag, locale.Tags()))
@@ -103,9 +113,9 @@ func (a *app) options() (tui.Options, error) {
 	}
 	var err error
 	o.Sessions, err = a.sessions()
-	o.Owner, o.Film = &a.owner, a.souvenir(o.Sessions)
-	o.First = func(m *tui.Model) error { return onboarding.Lead(m, o.Sessions) }
-	o.Scenes, o.Ports = a.scenes, usualPorts()
+	o.Loop, o.Record = &a.owner, a.souvenir(o.Sessions)
+	o.Onboarding = func(m *tui.App) error { return onboarding.Start(m, o.Sessions) }
+	o.Presentations, o.Ports = a.scenes, usualPorts()
 	a.waits()
 	return o, err
 }
@@ -129,7 +139,7 @@ func (a *app) home() error {
 		return a.plainHome(o)
 	}
 	if o.SettingsPath != "" && !settings.LoadSettings(o.SettingsPath).Seen {
-		o.Lead = o.First
+		o.Start = o.Onboarding
 	}
 	return a.screen(o)
 }
@@ -150,7 +160,7 @@ func (a *app) show(s *session.Session, o tui.Options, scene string) error {
 	if !a.interactive() {
 		return closing(s, a.plainSession(s, o))
 	}
-	o.Session, o.Scene, o.Config = s, scene, s.Config()
+	o.Session, o.Title, o.Config = s, scene, s.Config()
 	return a.screen(o)
 }
 

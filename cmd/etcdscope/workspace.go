@@ -22,7 +22,7 @@ type workspace struct {
 	looked  atomic.Int64 // when the memory was last measured
 	progress
 	crashes
-	owner tui.Owner              // of the screen
+	owner tui.EventLoop          // of the screen
 	half  atomic.Pointer[string] // a folder that is being filled, or nil
 	drops sync.Mutex             // held while that is removed: the program does not end before
 }
@@ -55,7 +55,7 @@ const mostMemory = 1 << 30
 var errMemory = &errdefs.CommandError{Reason: errdefs.OutOfMemory, N: mostMemory >> 20}
 
 // turn is asked before every event.
-func (w *workspace) turn() error { return cmp.Or(w.bounded(), w.owner.Turn()) }
+func (w *workspace) turn() error { return cmp.Or(w.bounded(), w.owner.Yield()) }
 
 // bounded is asked before every event and every line of a scenario.
 func (w *workspace) bounded() error {

@@ -9,4 +9,4 @@
 // narration.go; book.go reads them, and pair.go puts arguments into them.
 package i18n
 
-//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Label,Step -output names_string.go
+//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Label -output names_string.go

@@ -32,7 +32,7 @@ func Read(name, text string) (*Talk, error) { return ReadFor(config.Config{}, na
 // ReadFor is Read for a cluster that the user has chosen, as far as the script's first lines do not: whether a line is
 // right depends on the members that there are.
 func ReadFor(base config.Config, name, text string) (*Talk, error) {
-	r := &reader{Talk: &Talk{File: name, Title: i18n.String{i18n.English: name}, Text: text, Body: 1}, shown: cue.Stage}
+	r := &reader{Talk: &Talk{File: name, Title: i18n.String{i18n.English: name}, Text: text, Body: 1}, shown: cue.Cluster}
 	var err error
 	if r.config, err = base.Complete(); err != nil {
 		return nil, err

@@ -32,7 +32,7 @@ type Scene struct {
 	Caption  i18n.String
 	Notes    []i18n.String // for the speaker
 	Question *Question
-	Show     string // the stage or a pane, see cue.Screens: what is on the screen when it begins
+	Show     string // the view at its start, as in the show command
 	Lines    []Line // what happens then, up to the next scene
 }
 

@@ -118,7 +118,7 @@ func group(name string, all ...screentext.Choice) []screentext.Choice {
 
 // folded are the buttons behind "more", by the names of their keys.
 var folded = []string{
-	"broken", "glossary", "undo", "share", "rules", "view", "panes", "follow", "prompt", "help", "file", "escape",
+	"broken", "glossary", "undo", "share", "rules", "view", "views", "follow", "prompt", "help", "file", "escape",
 	"language", "quit",
 }
 
@@ -128,7 +128,7 @@ func (s *State) fold(p *screentext.Page) {
 	for _, name := range folded {
 		offered := slices.ContainsFunc(s.Offers, func(o screentext.Offer) bool { return o.Name == name && !o.Off })
 		if s.Lesson && !offered && slices.Contains([]string{"undo", "share", "rules", "view", "follow"}, name) ||
-			name == "view" && s.Leave != nil || name == "panes" && s.Leave == nil || name == "broken" && s.Key(name).Off {
+			name == "view" && s.Leave != nil || name == "broken" && s.Key(name).Off {
 			continue
 		}
 		c := screentext.Choice{Text: s.word("more." + name), File: name == "file"}

@@ -76,11 +76,7 @@ func (st *Stack) Translate() {
 			if l, ok := st.Top().(*List); ok {
 				l.At = min(d.At, len(l.Choices)-1)
 			}
-		case *Text:
-			if d.Again == nil {
-				st.Open(d)
-				continue
-			}
+		case *Help:
 			d.Again()
 		default:
 			st.Open(d)

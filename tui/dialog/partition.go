@@ -24,7 +24,7 @@ type Partition struct {
 
 const (
 	partitionGroups = 3  // at least
-	partitionWidth  = 52 // of the dialog, besides the members
+	partitionWidth  = 56 // of the dialog, besides the members
 )
 
 // Cut lets the user cut the network, beginning with the sides that there are. do carries out the command.

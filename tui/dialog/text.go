@@ -16,7 +16,6 @@ type Text struct {
 	lines []string
 	width int
 	page  int
-	Again func() // makes it once more in another language; nil: it has one only
 }
 
 // Lines is how many lines the text takes.

@@ -70,7 +70,7 @@ func playWords() []word {
 		{
 			name: "leases", usage: "leases [MEMBER]", play: true, do: func(t *talk, rest string) { t.look("leases " + rest) },
 		},
-		{name: "look", usage: "look [PANE] [MEMBER]", play: true, do: (*talk).look},
+		{name: "look", usage: "look [VIEW] [MEMBER]", play: true, do: (*talk).look},
 		{
 			name: "locks", usage: "locks", play: true, do: func(t *talk, _ string) { t.look("locks") },
 		},

@@ -11,21 +11,21 @@ import (
 // show puts on the screen what the present place has to say, and tells the speaker.
 func (p *Presenter) show() {
 	l, s := &p.lead, p.scene()
-	_, lang := p.m.Look()
-	l.Text, l.Side, l.Choices = "", nil, p.choices
+	_, lang := p.m.Appearance()
+	l.Caption, l.Side, l.Choices = "", nil, p.choices
 	switch {
 	case p.aside:
 		l.Choices = nil
 	case p.plays, p.over:
 	case p.asked:
-		l.Text = s.Question.Text.In(lang)
+		l.Caption = s.Question.Text.In(lang)
 		if len(p.votes) > 0 {
 			l.Side = p.drawAnswers
 		}
 	default:
-		l.Text = p.stops[p.at].caption().In(lang)
+		l.Caption = p.stops[p.at].caption().In(lang)
 	}
-	p.m.GuidedBy(l)
+	p.m.SetDriver(l)
 	if p.plan.Tell != nil {
 		p.plan.Tell(p.page())
 	}
@@ -33,7 +33,7 @@ func (p *Presenter) show() {
 
 // choices are for who looks alone: an answer to the question, and the way on.
 func (p *Presenter) choices() (all []screentext.Choice) {
-	_, lang := p.m.Look()
+	_, lang := p.m.Appearance()
 	if q := p.scene().Question; q != nil && p.asked {
 		for i, text := range q.Answers {
 			all = append(all, screentext.Choice{Key: string(rune('a' + i)), Text: text.In(lang), Main: true})
@@ -47,7 +47,7 @@ func (p *Presenter) choices() (all []screentext.Choice) {
 // drawFoot draws the place in the talk into the last row. While the speaker tries something out it says so, and which
 // key leads back; the program's keys have the rest.
 func (p *Presenter) drawFoot(f *frame.Frame, r frame.Rect) frame.Rect {
-	th, lang := p.m.Look()
+	th, lang := p.m.Appearance()
 	l, x := lang, r.Right()-1
 	put := func(st frame.Style, text string) {
 		x -= frame.Width(text)

@@ -39,8 +39,8 @@ func (p *Presenter) key(key string) bool {
 		return false
 	case key == tui.MouseKey: // a hand on the table changes no plan
 		return !p.aside
-	case p.lead.Dark: // whatever is pressed: the picture comes back
-		p.lead.Dark = false
+	case p.lead.Blank: // whatever is pressed: the picture comes back
+		p.lead.Blank = false
 		p.show()
 		return true
 	case p.aside:
@@ -68,8 +68,8 @@ func (p *Presenter) planKey(key string, leaves bool) {
 		p.leave(leaves)
 	case key == "L":
 		p.free(key)
-	case p.m.Knows(key):
-		p.note(p.m.Halt()) // the key acts on the moment that is seen, not on the end of the film
+	case p.m.HasKey(key):
+		p.note(p.m.StopPlayback()) // the key acts on the moment that is seen, not on the end of the film
 		p.plays, p.lines, p.waits, p.lead.Busy, p.aside = false, nil, 0, false, true
 		p.free(key)
 	}
@@ -77,7 +77,7 @@ func (p *Presenter) planKey(key string, leaves bool) {
 
 // asideKey is a key while the speaker tries something out. What is typed, or lies over the picture, has its own.
 func (p *Presenter) asideKey(key string, leaves bool) bool {
-	typed, covered := p.m.Asks()
+	typed, covered := p.m.Modal()
 	what := clicker(key)
 	switch {
 	case key == "pgdown", key == "pgup":
@@ -122,7 +122,7 @@ func (p *Presenter) leave(sure bool) {
 		return
 	}
 	if sure {
-		p.m.End()
+		p.m.Quit()
 		return
 	}
 	p.leaves = true
@@ -130,7 +130,7 @@ func (p *Presenter) leave(sure bool) {
 }
 
 func (p *Presenter) darken() {
-	p.lead.Dark = true
+	p.lead.Blank = true
 	p.show()
 }
 

@@ -4,11 +4,11 @@ import "etcdscope/tui/present/speaker"
 
 // page is what the speaker sees now.
 func (p *Presenter) page() speaker.Page {
-	_, lang := p.m.Look()
+	_, lang := p.m.Appearance()
 	s, now := p.scene(), p.stops[p.at]
 	page := speaker.Page{
 		Title: now.talk.Title.In(lang), Lang: lang, At: p.at + 1, Of: len(p.stops), Caption: now.caption().In(lang),
-		Votes: p.votes, Aside: p.aside, Dark: p.lead.Dark, Last: p.at+1 == len(p.stops),
+		Votes: p.votes, Aside: p.aside, Dark: p.lead.Blank, Last: p.at+1 == len(p.stops),
 	}
 	for _, n := range s.Notes {
 		page.Notes = append(page.Notes, n.In(lang))

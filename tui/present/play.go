@@ -14,7 +14,7 @@ const pace = 2
 
 // pass hears how time passes: when a film is over, the next line comes.
 func (p *Presenter) pass(wall time.Duration) {
-	if !p.plays || p.m.Watching() {
+	if !p.plays || p.m.Playing() {
 		return
 	}
 	if p.waits = max(0, p.waits-wall); p.waits == 0 {
@@ -24,7 +24,7 @@ func (p *Presenter) pass(wall time.Duration) {
 
 // step plays lines until one of them has something to show. Behind the last one the talk stands.
 func (p *Presenter) step() {
-	for p.plays && p.waits == 0 && !p.m.Watching() {
+	for p.plays && p.waits == 0 && !p.m.Playing() {
 		if len(p.lines) == 0 {
 			p.arrive()
 			break
@@ -41,7 +41,7 @@ func (p *Presenter) step() {
 
 // finish skips the film: it carries out the rest of the way at once.
 func (p *Presenter) finish() {
-	p.m.Cut()
+	p.m.SkipPlayback()
 	p.waits, p.lead.Busy = 0, false
 	for _, line := range p.lines {
 		if !p.do(line, p.m.Do) {
@@ -84,16 +84,16 @@ func (p *Presenter) do(l talk.Line, give func(line string) error) bool {
 	case command.Wait:
 		p.waits = time.Duration(l.Cue.For/clock.Millisecond) * time.Millisecond
 	case command.Slower:
-		p.lead.Pace = p.faster(1.0 / pace)
+		p.lead.Speed = p.faster(1.0 / pace)
 	case command.Faster:
-		p.lead.Pace = p.faster(pace)
+		p.lead.Speed = p.faster(pace)
 	}
 	return true
 }
 
 func (p *Presenter) faster(by float64) float64 {
-	if p.lead.Pace == 0 {
+	if p.lead.Speed == 0 {
 		return by
 	}
-	return p.lead.Pace * by
+	return p.lead.Speed * by
 }

@@ -9,7 +9,7 @@ import (
 	"etcdscope/lessons/talk"
 	"etcdscope/tui"
 	"etcdscope/tui/present/speaker"
-	"etcdscope/tui/stage"
+	"etcdscope/tui/screen"
 )
 
 // Plan is what is shown.
@@ -24,8 +24,8 @@ type Plan struct {
 // Presenter leads a program through a plan.
 type Presenter struct {
 	plan  Plan
-	m     *tui.Model
-	lead  tui.Guide
+	m     *tui.App
+	lead  tui.Driver
 	stops []stop
 	place
 
@@ -70,11 +70,11 @@ type place struct {
 
 // Lead leads a program through a plan, from its first stop on. A line that does not hold is no error: the picture shows
 // why.
-func Lead(m *tui.Model, plan Plan) (*Presenter, error) {
+func Lead(m *tui.App, plan Plan) (*Presenter, error) {
 	p := &Presenter{plan: plan, m: m, stops: stopsOf(plan.Talks)}
-	p.lead.Key, p.lead.Pass, p.lead.Foot, p.lead.Home = p.key, p.pass, p.drawFoot, p.home
+	p.lead.Key, p.lead.Advance, p.lead.KeyBar, p.lead.Escape = p.key, p.pass, p.drawFoot, p.home
 	if plan.Names != nil {
-		p.lead.Scene = func(s *stage.Input) { s.Names = plan.Names(p.stops[p.at].talk) }
+		p.lead.Decorate = func(s *screen.Input) { s.Names = plan.Names(p.stops[p.at].talk) }
 	}
 	p.stand(0)
 	if m.Session() == nil { // nothing could be opened
@@ -123,7 +123,7 @@ func (p *Presenter) open() {
 		return
 	}
 	p.aside, p.plays = false, false
-	_, lang := p.m.Look()
+	_, lang := p.m.Appearance()
 	p.m.Open(s, now.talk.Title.In(lang))
 	end := now.scene
 	if p.over || now.prepares() {
@@ -162,7 +162,7 @@ func (p *Presenter) next() {
 	case s.Question != nil && !p.asked:
 		p.asked = true
 	case !p.over && len(s.Lines) > 0 && !p.stops[p.at].prepares():
-		p.plays, p.lines, p.lead.Pace = true, slices.Collect(s.Play()), 0
+		p.plays, p.lines, p.lead.Speed = true, slices.Collect(s.Play()), 0
 		p.show()
 		p.step()
 	case p.at+1 == len(p.stops):

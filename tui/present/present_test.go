@@ -3,6 +3,8 @@ package present
 import (
 	"fmt"
 	"os"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -74,7 +76,7 @@ func begin(t testing.TB, lang i18n.Lang, files ...string) *hall {
 // film lets time pass until the picture stands, and says how long that was.
 func (h *hall) film(most time.Duration) (took time.Duration) {
 	for moves := true; moves && took < most; took += time.Second / 30 {
-		moves = h.m.Pass(time.Second / 30)
+		moves = h.m.Advance(time.Second / 30)
 	}
 	return took
 }
@@ -85,12 +87,33 @@ func (h *hall) where() string {
 	for _, is := range []struct {
 		so   bool
 		name string
-	}{{h.asked, ", asked"}, {h.over, ", over"}, {h.aside, ", what if"}, {h.lead.Dark, ", black"}} {
+	}{{h.asked, ", asked"}, {h.over, ", over"}, {h.aside, ", what if"}, {h.lead.Blank, ", black"}} {
 		if is.so {
 			what += is.name
 		}
 	}
 	return fmt.Sprintf("stop %d%s: event %d, state %016x", h.at+1, what, s.Pos(), s.StateHash())
+}
+
+// screen returns the lines that the presentation controls: the banner, the answers with their votes, and the last row.
+// A black screen has none of them.
+func (h *hall) screen() string {
+	text := h.m.Frame().Plain()
+	if strings.TrimSpace(text) == "" {
+		return "(black)\n"
+	}
+	page, rows := h.m.ScreenText(), strings.Split(strings.TrimSuffix(text, "\n"), "\n")
+	squeeze := func(s string) string { return strings.Join(strings.Fields(strings.ReplaceAll(s, "`", "")), "") }
+	if _, covered := h.m.Modal(); !covered && !strings.Contains(squeeze(text), squeeze(page.Text)) {
+		h.Errorf("%q is not on the screen:\n%s", page.Text, text)
+	}
+	lines := []string{page.Title, page.Head, page.Text}
+	lines = append(lines, regexp.MustCompile(`(?m) [A-D]  \S[^│\n]*$|[█░]{20,} \d+`).FindAllString(text, -1)...)
+	lines = append(lines, rows[len(rows)-1])
+	for i := range lines {
+		lines[i] = strings.Join(strings.Fields(lines[i]), " ")
+	}
+	return strings.Join(slices.DeleteFunc(lines, func(s string) bool { return s == "" }), "\n") + "\n"
 }
 
 // TestTalk goes through a talk by keys.
@@ -123,7 +146,7 @@ func TestTalk(t *testing.T) {
 				took := h.film(10 * time.Second)
 				return fmt.Sprintf("%s, after %.0f s\n", h.where(), took.Seconds())
 			case "screen":
-				return strings.TrimRight(h.m.Frame().Plain(), "\n") + "\n"
+				return h.screen()
 			case "speaker":
 				return strings.ReplaceAll(fmt.Sprintf("%+v\n", h.page), " Began:0001-01-01 00:00:00 +0000 UTC", "")
 			}
@@ -136,7 +159,7 @@ func TestTalk(t *testing.T) {
 func TestWhatIfNow(t *testing.T) {
 	h := begin(t, i18n.English, "testdata/election.txt")
 	end := func() clock.Time { return h.m.Session().Now() }
-	for !h.m.Watching() || end() < clock.Second/2 { // the leader has died, and another one is elected
+	for !h.m.Playing() || end() < clock.Second/2 { // the leader has died, and another one is elected
 		if !h.Next() {
 			t.Fatalf("no film is played: %s", h.where())
 		}

@@ -54,7 +54,7 @@ func TestPlanIsKept(t *testing.T) {
 		}
 		for range rapid.IntRange(0, 6).Draw(t, "what if") {
 			h.m.Key(rapid.SampledFrom(free).Draw(t, "key"))
-			if open, _ := h.m.Asks(); open {
+			if open, _ := h.m.Modal(); open {
 				for _, r := range rapid.SampledFrom(typed).Draw(t, "line") {
 					h.m.Key(string(r))
 				}
@@ -63,7 +63,7 @@ func TestPlanIsKept(t *testing.T) {
 			h.film(time.Duration(rapid.IntRange(0, 1).Draw(t, "wait")) * time.Second)
 		}
 		aside, at := h.aside, h.at
-		if h.lead.Dark {
+		if h.lead.Blank {
 			h.m.Key("x")
 		}
 		if aside {

@@ -10,7 +10,7 @@ const (
 	RegionBanner   = "banner"
 	RegionTimeline = "timeline"
 	regionTab      = "tab"  // numbered by view
-	regionView     = "view" // numbered by view
+	RegionView     = "view" // numbered by view
 )
 
 // Key gives a key to the inspector, if it is open, and then to the current view. The arrow keys therefore move the
@@ -34,7 +34,7 @@ func (s *Screen) Click(f *frame.Frame, x, y int, in *Input) view.Action {
 		return view.Action{Handled: true, Select: &target}
 	}
 	switch hit, _ := f.HitAt(x, y); hit.ID {
-	case regionTab, regionView:
+	case regionTab, RegionView:
 		s.show(hit.N)
 		return view.Action{Handled: true}
 	case RegionTimeline:

@@ -138,7 +138,7 @@ func splitSide(r frame.Rect, in *Input) (views, side frame.Rect) {
 func (s *Screen) drawViews(f *frame.Frame, r frame.Rect, in *Input) {
 	draw := func(i int, r frame.Rect) {
 		f.PushClip(r)
-		f.RegionN(regionView, i, r)
+		f.RegionN(RegionView, i, r)
 		s.views[i].Draw(f, r, &in.Input)
 		f.PopClip()
 	}

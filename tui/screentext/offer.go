@@ -18,15 +18,14 @@ type Offer struct {
 
 func (o *Offer) width() int { return frame.Width(o.Sign) + frame.Width(o.Text) + 3 }
 
-// DrawOffers draws keys from left to right, as far as there is room, and so many at most.
-func DrawOffers(f *frame.Frame, r frame.Rect, t *theme.Theme, keys []Offer, most int) {
+// DrawOffers draws keys from left to right, as far as there is room.
+func DrawOffers(f *frame.Frame, r frame.Rect, t *theme.Theme, keys []Offer) {
 	x := r.X
 	for i := range keys {
 		o := &keys[i]
-		if most == 0 || x+o.width() > r.Right() {
+		if x+o.width() > r.Right() {
 			continue
 		}
-		most--
 		sign, text := t.Key, t.KeyName
 		if o.Off {
 			sign, text = t.KeyOff, t.KeyOff

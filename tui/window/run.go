@@ -25,12 +25,12 @@ func Run(o tui.Options, in io.Reader, out io.Writer, environ []string) error {
 		out, probing = terminal.Probe(out)
 	}
 	options := []tea.ProgramOption{tea.WithInput(in), tea.WithOutput(out), tea.WithEnvironment(environ), tea.WithFPS(30)}
-	if o.Env("NO_COLOR") != "" || m.Colourless() {
+	if o.Env("NO_COLOR") != "" || m.Monochrome() {
 		options = append(options, tea.WithColorProfile(colorprofile.ASCII))
 	}
-	owner := o.Owner
+	owner := o.Loop
 	if owner == nil {
-		owner = &tui.Owner{}
+		owner = &tui.EventLoop{}
 	}
 	w, ended := newWindow(owner, o, probing), make(chan error)
 	go func() {

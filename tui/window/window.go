@@ -12,7 +12,7 @@ import (
 
 // window is the front of a terminal, as Bubble Tea runs it.
 type window struct {
-	owner   *tui.Owner
+	owner   *tui.EventLoop
 	opt     tui.Options
 	probing bool // the terminal has been asked how wide it draws signs
 	wipes   bool // the next picture needs an empty screen; the owner's
@@ -26,7 +26,7 @@ type window struct {
 	shown tea.View
 }
 
-func newWindow(owner *tui.Owner, o tui.Options, probing bool) *window {
+func newWindow(owner *tui.EventLoop, o tui.Options, probing bool) *window {
 	return &window{owner: owner, opt: o, probing: probing, news: make(chan struct{}, 1), next: frame.New(0, 0)}
 }
 
@@ -46,8 +46,8 @@ func (w *window) Copy(text string) {
 	w.tell(func() { w.cmds = append(w.cmds, tea.SetClipboard(text)) })
 }
 
-// Rest implements Front: there are threads for everybody.
-func (*window) Rest() {}
+// Yield implements Front: there are threads for everybody.
+func (*window) Yield() {}
 
 // tell leaves news for the terminal, which may be slow.
 func (w *window) tell(news func()) {
@@ -95,12 +95,16 @@ func (w *window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		w.owner.Paste(msg.Content)
 	case tea.MouseClickMsg:
 		w.owner.Click(msg.X, msg.Y)
+	case tea.MouseMotionMsg:
+		if msg.Button == tea.MouseLeft {
+			w.owner.Drag(msg.X)
+		}
 	case tea.MouseWheelMsg:
 		w.owner.Wheel(msg.Button == tea.MouseWheelUp)
 	case tea.ColorProfileMsg:
-		w.owner.Do(func(m *tui.Model) { m.SetProfile(msg.Profile) })
+		w.owner.Do(func(m *tui.App) { m.SetProfile(msg.Profile) })
 	case tea.BackgroundColorMsg:
-		w.owner.Do(func(m *tui.Model) { m.SetBackground(msg.IsDark()) })
+		w.owner.Do(func(m *tui.App) { m.SetBackground(msg.IsDark()) })
 	case tea.CursorPositionMsg:
 		w.probed(msg.X)
 	}
@@ -134,9 +138,9 @@ func (w *window) View() tea.View {
 // probed takes the answer to the question: where signs are too wide, ASCII stands for them.
 func (w *window) probed(column int) {
 	if w.probing && terminal.Wide(column) {
-		w.owner.Do(func(m *tui.Model) {
+		w.owner.Do(func(m *tui.App) {
 			w.wipes = true // what is on the screen is sheared
-			m.AvoidSigns()
+			m.UseASCII()
 		})
 	}
 	w.probing = false

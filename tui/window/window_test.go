@@ -21,12 +21,12 @@ func TestWideSignsBecomeLetters(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		owner := &tui.Owner{}
+		owner := &tui.EventLoop{}
 		w, ascii := newWindow(owner, o, c.asked), false
 		w.Update(tea.CursorPositionMsg{X: c.column, Y: 1})
-		owner.Do(func(m *tui.Model) {
+		owner.Do(func(m *tui.App) {
 			ascii = m.ASCII()
-			m.End()
+			m.Quit()
 		})
 		if err := owner.Run(m, w); err != nil || ascii != c.ascii {
 			t.Errorf("%+v: ASCII is %v, and the error %v", c, ascii, err)

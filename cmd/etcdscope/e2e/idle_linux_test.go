@@ -21,7 +21,7 @@ const (
 // TestPausedUsesNoCPU measures the processor time of a program in which nothing moves, on the stage and in the panes.
 func TestPausedUsesNoCPU(t *testing.T) {
 	t.Parallel()
-	s := pausedStage(t, 120, 40, environment(t))
+	s := paused(t, 120, 40, environment(t))
 	s.idles("stage")
 	s.send("v")
 	s.sees("paused")

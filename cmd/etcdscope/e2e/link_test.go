@@ -15,7 +15,7 @@ var clipboard = regexp.MustCompile(`\x1b\]52;c;([A-Za-z0-9+/=]+)`)
 func copiedBy(t *testing.T, env []string, args ...string) string {
 	t.Helper()
 	s := start(t, 80, 24, env, program, args...)
-	s.sees("g words")
+	s.sees("? help")
 	s.send("y")
 	s.until("the clipboard", func(string) bool { return clipboard.MatchString(s.output()) })
 	s.send("\x03")

@@ -18,7 +18,7 @@ func TestPresent(t *testing.T) {
 		t.Fatal(err)
 	}
 	env := environment(t)
-	talk := start(t, 80, 24, env, program, "present", file, "--ascii") // so that captions are text
+	talk := start(t, 80, 24, env, program, "present", file)
 	talk.sees("1/3")
 	notes := start(t, 100, 30, env, program, "present", "--notes", "--ascii")
 	notes.sees("1/3")

@@ -16,7 +16,7 @@ func TestFirstScreenHasAMenuAndALeader(t *testing.T) {
 	t.Parallel()
 	begun := time.Now()
 	s := start(t, 80, 24, environment(t), program)
-	s.sees("Begin", "Sandbox", "█leader█")
+	s.sees("Begin", "Sandbox", "LEADER")
 	t.Logf("menu and leader after %v", time.Since(begun).Round(time.Millisecond))
 	s.send("q")
 	if code := s.exits(); code != 0 {
@@ -35,9 +35,9 @@ func TestFirstMinuteComesOnce(t *testing.T) {
 	s.send("x")
 	s.sees("Who takes over?")
 	s.send("4")
-	s.sees("The first timer to run out asks for votes.")
+	s.sees("The first member whose election timer runs out")
 	s.send("\x1b")
-	s.sees("v inside")
+	s.sees("? help")
 	s.send("q")
 	s.sees("Quit?")
 	s.send("y")
@@ -46,29 +46,18 @@ func TestFirstMinuteComesOnce(t *testing.T) {
 	}
 	s.restored()
 	s = start(t, 80, 24, env, program)
-	s.sees("Begin", "The first minute")
+	s.sees("Begin", "Introduction")
 	s.send("q")
 	s.exits()
 }
 
-// paused starts free play, changes to the panes and stops time once there is a leader.
+// paused starts free play and stops time once there is a leader.
 func paused(t *testing.T, w, h int, env []string) *screen {
 	t.Helper()
 	s := start(t, w, h, env, program, "play", "--seed", "7")
-	s.sees("v inside")
-	s.send("v")
 	s.sees("LEADER")
 	s.send(" ")
 	s.sees("paused")
-	return s
-}
-
-// pausedStage is the same moment on the stage.
-func pausedStage(t *testing.T, w, h int, env []string) *screen {
-	t.Helper()
-	s := paused(t, w, h, env)
-	s.send("v")
-	s.sees("space: go on")
 	return s
 }
 
@@ -80,33 +69,35 @@ func TestSandboxByKeys(t *testing.T) {
 	s.send("r")
 	s.loses("✖ down")
 	s.send("P")
-	s.sees(":partition n2,n3 / n1,n4,n5")
+	s.sees("0 heal")
 	s.send("P")
 	s.sees("group 1", "group 2")
 	s.send("3")
-	s.sees("1 of 5, need 3: cannot elect or commit")
+	s.sees("1 of 5, quorum 3: cannot elect or commit")
 	s.send("\r")
 	s.loses("group 2")
-	s.sees("The network is cut")
+	s.sees("0 heal")
 	s.send("0")
-	s.loses("The network is cut")
+	s.loses("0 heal")
 	s.send("c")
-	s.sees("op 1: put a")
+	s.sees("put a=1")
 	s.send(".")
 	s.send(",")
 	s.send(",")
 	s.send("c") // in the past: the future with the first put stays as branch A
-	s.sees("branch B", "op 1: put a")
 	s.send("u")
-	s.sees("undone:")
+	s.send(":branches\r")
+	s.sees("branches", "B ")
+	s.send("\x1b")
+	s.loses("esc close")
 	s.send("w")
 	s.sees("WHY")
 	s.send("\x1b")
 	s.loses("WHY")
 	s.send("?")
-	s.sees("Cut the leader off")
+	s.sees("Show the next view")
 	s.send("\x1b")
-	s.loses("Cut the leader off")
+	s.loses("Show the next view")
 	s.send(":crsh n1\r")
 	s.sees(`there is no command "crsh"`, `did you mean "crash"?`)
 	s.send("\x1b")
@@ -125,7 +116,7 @@ func TestSandboxByKeys(t *testing.T) {
 // user has it back with one key.
 func TestALongLineEnds(t *testing.T) {
 	t.Parallel()
-	s := pausedStage(t, 100, 30, environment(t))
+	s := paused(t, 100, 30, environment(t))
 	s.send(":run 1h\r")
 	s.sees("run 1h: ", "esc stops it.")
 	s.resize(80, 24)
@@ -149,13 +140,13 @@ func TestLessonByKeys(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := start(t, 80, 24, env, program, "lesson", file)
-	s.sees("How many may die?", "any key ends the film")
+	s.sees("How many may die?", "any key skips ahead")
 	s.send(" ")
 	s.sees("What does she hear?", "a  nothing")
 	s.send("b")
-	s.sees("any key ends the film")
+	s.sees("any key skips ahead")
 	s.send(" ")
-	s.sees("done. Two of three store it.", "enter  go on")
+	s.sees("done. Two of three store it.", "enter  continue")
 	s.send("\r")
 	s.sees("Take the majority away.")
 	s.send("a")
@@ -172,25 +163,16 @@ func TestLessonByKeys(t *testing.T) {
 	}
 }
 
-// TestResizeStorm resizes far faster than a user can drag a window; afterwards one clean picture stands there: of the
-// panes, and of the stage.
+// TestResizeStorm resizes far faster than a user can drag a window; afterwards one clean picture stands there.
 func TestResizeStorm(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 100, 30, environment(t))
-	s.storm("CLUSTER", "LEADER", "space run/pause")
+	s.storm("Cluster", "LEADER", "space run")
 	s.resize(100, 30)
 	s.until("one clean picture", func(text string) bool {
 		lines := strings.Split(text, "\n")
-		return strings.Contains(lines[0], "etcdscope") && strings.Contains(lines[28]+lines[29], "space run/pause") &&
-			strings.Count(text, "CLUSTER") == 1 && strings.Count(text, "LOGS") == 1 && strings.Count(text, "LEADER") == 1
-	})
-	s.send("v")
-	s.sees("space: go on") // a window that is too small takes no key
-	s.storm("asks for votes", "n next", "space: go on")
-	s.resize(80, 24)
-	s.until("one clean stage", func(text string) bool {
-		return strings.Contains(strings.Split(text, "\n")[23], "space: go on") && strings.Count(text, "█leader█") == 1 &&
-			strings.Count(text, "asks for votes") == 1 && !strings.Contains(text, "CLUSTER")
+		return strings.Contains(lines[0], "etcdscope") && strings.Contains(lines[29], "space run") &&
+			strings.Count(text, "─ Cluster") == 1 && strings.Count(text, "Raft log") == 1 && strings.Count(text, "? help") == 1
 	})
 	s.send("q")
 	if code := s.exits(); code != 0 {

@@ -21,8 +21,7 @@ func TestSuspend(t *testing.T) {
 	s := start(t, 100, 30, environment(t, "PS1=ready: ", "ENV="), "sh", "-i")
 	s.sees("ready:")
 	s.send(program + " play --seed 7\n")
-	s.sees("v inside")
-	s.send("v")
+	s.sees("? help")
 	s.sees("LEADER")
 	s.send(" ")
 	s.sees("paused")
@@ -32,13 +31,13 @@ func TestSuspend(t *testing.T) {
 	})
 	s.restored()
 	s.send("fg\n")
-	s.sees("CLUSTER", "LEADER", "paused")
+	s.sees("Cluster", "LEADER", "paused")
 	if raw := s.output(); !mode(raw, altScreen, false) || mode(raw, cursorShown, true) {
 		t.Fatal("fg did not bring the screen back")
 	}
 	s.send(".")
 	s.send("q")
-	s.loses("CLUSTER")
+	s.loses("Cluster")
 	s.send("exit\n")
 	if code := s.exits(); code != 0 {
 		t.Fatalf("exit code %d", code)
@@ -48,7 +47,7 @@ func TestSuspend(t *testing.T) {
 
 func TestTerminationRestoresTheTerminal(t *testing.T) {
 	t.Parallel()
-	s := pausedStage(t, 80, 24, environment(t))
+	s := paused(t, 80, 24, environment(t))
 	if err := s.cmd.Process.Signal(syscall.SIGTERM); err != nil {
 		t.Fatal(err)
 	}
@@ -59,7 +58,7 @@ func TestTerminationRestoresTheTerminal(t *testing.T) {
 // TestLostTerminalLeavesNothing ends as if the window was closed.
 func TestLostTerminalLeavesNothing(t *testing.T) {
 	t.Parallel()
-	s := pausedStage(t, 80, 24, environment(t))
+	s := paused(t, 80, 24, environment(t))
 	if err := s.cmd.Process.Signal(syscall.SIGHUP); err != nil {
 		t.Fatal(err)
 	}
@@ -120,7 +119,7 @@ func TestSlowCode(t *testing.T) {
 func TestPanicRestoresTheTerminal(t *testing.T) {
 	t.Parallel()
 	s := start(t, 80, 24, environment(t), panicking)
-	s.sees("g words")
+	s.sees("? help")
 	s.send("\x18")
 	if code := s.exits(); code != 1 {
 		t.Fatalf("exit code %d, want 1", code)
@@ -133,17 +132,17 @@ func TestPanicRestoresTheTerminal(t *testing.T) {
 
 func TestNoColorWithAnyValue(t *testing.T) {
 	t.Parallel()
-	s := pausedStage(t, 100, 30, environment(t, "NO_COLOR=yes"))
+	s := paused(t, 100, 30, environment(t, "NO_COLOR=yes"))
 	s.send("?")
-	s.sees("Cut the leader off")
+	s.sees("Show the next view")
 	s.send("\x1b")
-	s.loses("Cut the leader off")
+	s.loses("Show the next view")
 	s.send("q")
 	s.exits()
 	if style := coloured(s.output()); style != "" {
 		t.Fatalf("a colour: %q", style)
 	}
-	s = pausedStage(t, 100, 30, environment(t))
+	s = paused(t, 100, 30, environment(t))
 	if coloured(s.output()) == "" {
 		t.Fatal("no colour without NO_COLOR: this test sees none")
 	}

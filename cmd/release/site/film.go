@@ -68,10 +68,10 @@ func (s *subject) show(lang i18n.Lang, to record.Writer) (err error) {
 	if err != nil {
 		return err
 	}
-	o := tui.Options{Theme: &dark, Lang: lang, Lesson: s.Lesson, Near: true}
+	o := tui.Options{Theme: &dark, Lang: lang, Lesson: s.Lesson, SimpleWording: true}
 	var speaker *present.Presenter
 	if s.Talk != nil {
-		o.Lead = func(m *tui.Model) (err error) {
+		o.Start = func(m *tui.App) (err error) {
 			speaker, err = present.Lead(m, present.Plan{Talks: []*talk.Talk{s.Talk}, Open: open})
 			return err
 		}
@@ -81,7 +81,7 @@ func (s *subject) show(lang i18n.Lang, to record.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, m.Close()) }()
-	m.Wordless(s.Kind == "demo") // its captions have all the words, and a phone needs the room for the cluster
+	m.SetExternalText(s.Kind == "demo") // its captions have all the words, and a phone needs the room for the cluster
 	m.Resize(s.size())
 	d := director.New(m, lang, to)
 	if speaker != nil {

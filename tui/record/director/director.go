@@ -21,7 +21,7 @@ const Rate = 30
 
 // Director plays what a program has open.
 type Director struct {
-	m      *tui.Model
+	m      *tui.App
 	lang   i18n.Lang
 	to     record.Writer
 	n      int            // pictures so far
@@ -35,7 +35,7 @@ type Director struct {
 }
 
 // New returns a Director that plays what the model has open. The model belongs to the caller, who has given it a size.
-func New(m *tui.Model, lang i18n.Lang, to record.Writer) *Director {
+func New(m *tui.App, lang i18n.Lang, to record.Writer) *Director {
 	return &Director{m: m, lang: lang, to: to, shown: frame.New(0, 0), since: map[string]int{}}
 }
 
@@ -45,7 +45,7 @@ func (d *Director) Play() error { return d.Since(0) }
 // Since shows the lesson, or the run from an event on.
 func (d *Director) Since(event uint64) error {
 	noKeys := func(*frame.Frame, frame.Rect) frame.Rect { return frame.Rect{} } // viewers of a film have no keys
-	d.m.GuidedBy(&tui.Guide{Foot: noKeys})
+	d.m.SetDriver(&tui.Driver{KeyBar: noKeys})
 	if _, ok := d.m.Lesson(); ok {
 		d.lesson()
 	} else {
@@ -83,7 +83,7 @@ func (d *Director) picture() {
 // roll shows a film to its end.
 func (d *Director) roll() {
 	d.picture()
-	for d.err == nil && d.m.Pass(time.Second/Rate) {
+	for d.err == nil && d.m.Advance(time.Second/Rate) {
 		d.picture()
 		d.follow()
 	}
@@ -147,7 +147,7 @@ func (d *Director) shot() bool {
 
 // sentence is what the stage says.
 func (d *Director) sentence() i18n.String {
-	return locale.Build(d.m.Says)
+	return locale.Build(d.m.Sentence)
 }
 
 // leastCaption is how long a sentence stands that the film itself says: the picture says it, too.
@@ -160,7 +160,7 @@ func (d *Director) run(from uint64) {
 		return
 	}
 	begins := d.m.Session().Now()
-	for d.err == nil && d.m.Session().Now() < end && d.m.Pass(time.Second/Rate) {
+	for d.err == nil && d.m.Session().Now() < end && d.m.Advance(time.Second/Rate) {
 		d.picture()
 		d.follow()
 		d.reach(int(d.m.Session().Now()-begins), int(end-begins)+1)

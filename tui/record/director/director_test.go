@@ -53,7 +53,7 @@ func (t *tape) End(at time.Duration) error {
 }
 
 // open opens a program as record does.
-func open(t *testing.T, o tui.Options) *tui.Model {
+func open(t *testing.T, o tui.Options) *tui.App {
 	t.Helper()
 	dark, err := theme.Named("dark")
 	if err != nil {
@@ -97,11 +97,11 @@ func run(t *testing.T, lines string) tui.Options {
 			t.Fatalf("%s: %v", line, err)
 		}
 	}
-	return tui.Options{Session: s, Scene: "run"}
+	return tui.Options{Session: s, Title: "run"}
 }
 
 // presenter leads a program through a script.
-func presenter(t *testing.T, m *tui.Model, script string) *present.Presenter {
+func presenter(t *testing.T, m *tui.App, script string) *present.Presenter {
 	t.Helper()
 	read, err := talk.Read("a.txt", script)
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command/cue"
 	"etcdscope/cluster/session"
 	"etcdscope/cluster/state"
 	"etcdscope/lessons"
@@ -14,41 +15,34 @@ import (
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/record"
-	"etcdscope/tui/stage"
 	"etcdscope/tui/theme"
+	"etcdscope/tui/view"
+	"etcdscope/tui/view/views"
 )
 
-// The stage is drawn as on a terminal and cut to its picture: the headline above it would answer the question, and in
-// the column beside it the lesson speaks, which stands on the paper.
-const (
-	stageW, stageH = 99, 27
-	headH          = 6
-	pictureW       = 58
-	leastW         = 42
-)
+// The size of a picture in cells. It has no banner, which would answer the question.
+const pictureW, pictureH = 80, 24
 
 // look adds how things stand, as a picture and as a table.
 func (w *writer) look(p *lessons.Player) {
 	s, here := p.Session(), &w.parts[len(w.parts)-1]
 	here.before += w.differs(s.View())
 	th, _ := theme.Named("light") // there is one
-	sc := stage.Input{
+	lesson := p.View()
+	name := lesson.Screen()
+	in := &view.Input{
 		Instant: explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true},
-		Theme:   &th, Lang: w.Lang, Quiet: true, Names: w.lesson.Clients, Picture: stage.PictureOf(p.View().Focus),
-		Side: func(*frame.Frame, frame.Rect) {},
+		End:     s.End(), Oldest: s.Oldest(), Theme: &th, Lang: w.Lang, Names: w.lesson.Clients,
+		ReducedMotion: true, LargeLogs: name == cue.Logs,
 	}
-	f := draw(&sc, pictureW, stageH-headH)
-	lines := strings.Split(strings.TrimRight(f.Trimmed(), "\n"), "\n")
-	width := leastW // what is narrower is printed larger
-	for _, line := range lines {
-		width = max(width, frame.Width(line))
-	}
-	f = draw(&sc, width, len(lines))
+	in.Read(new(explain.Reader))
+	f := frame.New(pictureW, pictureH)
+	views.Named(cue.ViewOf(name)).Draw(f, f.Bounds(), in)
 	var rows [][]string
-	switch sc.Picture {
-	case stage.History:
+	switch {
+	case cue.ViewOf(name) == cue.Revisions:
 		rows = w.history(s)
-	case stage.Logs:
+	case in.LargeLogs:
 		rows = w.members(s.View(), true)
 	default:
 		rows = w.members(s.View(), false)
@@ -67,14 +61,7 @@ func (w *writer) differs(v *state.View) string {
 	return "*" + escape(w.unlike) + "*\n\n"
 }
 
-// draw draws the picture of a scene, as much of it as is wanted.
-func draw(sc *stage.Input, width, height int) *frame.Frame {
-	f := frame.New(width, height)
-	new(stage.Stage).Draw(f, frame.Rect{Y: -headH, W: stageW, H: stageH}, sc)
-	return f
-}
-
-// copies says which members have the newest writes in their logs: the ring does not show it.
+// copies says which members have the newest writes in their logs.
 func (w *writer) copies(v *state.View) string {
 	var all []string
 	var who [][]raft.ID
@@ -153,7 +140,7 @@ func (w *writer) history(s *session.Session) [][]string {
 		if m.Store == nil {
 			continue
 		}
-		for _, e := range m.Store.Recent(stageH) {
+		for _, e := range m.Store.Recent(pictureH) {
 			text := string(e.KV.Key) + "=" + string(e.KV.Value)
 			if e.Delete {
 				text = string(e.KV.Key) + " " + i18n.Say(w.Lang, i18n.Deleted)

@@ -1,0 +1,300 @@
+package tui
+
+import (
+	"errors"
+	"time"
+
+	"etcdscope/cluster/clock"
+	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/predicate"
+	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
+	"etcdscope/tui/playback"
+)
+
+// maxFrameGap limits the wall time that one frame accounts for, so that a stall does not make the run jump.
+const maxFrameGap = 100 * time.Millisecond
+
+// playClock makes virtual time follow wall time. Either the session itself runs, or a player shows a stretch of its
+// history while the session waits at the end.
+type playClock struct {
+	app    *App
+	player playback.Player
+	pacer  playback.Pacer
+
+	running    bool
+	speed      playback.Speed
+	breakpoint *predicate.Predicate // stops the run when it holds; may be nil
+
+	shown     clock.Time // displayed time, at or after that of the session's last event
+	fraction  float64    // fraction of a microsecond that is not yet in shown
+	lastFrame time.Time  // wall time of the previous frame; zero after a pause
+
+	violations    int    // number of violations after the previous move
+	pausedAt      uint64 // ID of the event at which a violation paused the run
+	interruptible bool   // whether any key may interrupt the current work, which resumes in the next frame
+}
+
+// reset pauses at the current position of a new session.
+func (c *playClock) reset() {
+	s := c.app.session
+	*c = playClock{app: c.app, shown: s.Now(), violations: len(s.Violations())}
+}
+
+func (c *playClock) toggle() {
+	if c.running = !c.running; !c.running {
+		c.breakpoint = nil
+	}
+}
+
+func (c *playClock) setSpeed(s playback.Speed) {
+	c.speed = s.Clamp()
+	c.app.notices.say(c.app.look.t("notice.speed") + c.speed.String())
+}
+
+// shownSession returns the session that is on the screen and its displayed time.
+func (c *playClock) shownSession() (*session.Session, clock.Time) {
+	if c.player.Playing() {
+		return c.player.Session(), c.player.Now()
+	}
+	return c.app.session, c.shown
+}
+
+// animating reports whether the frame changes without input.
+func (c *playClock) animating() bool {
+	if c.app.tooSmall() && !c.app.server.door.Connected() {
+		return false
+	}
+	return c.player.Playing() || c.flowing() || c.app.driver.busy()
+}
+
+// flowing reports whether the session's time runs. Dialogs stop it, unless an external client is connected.
+func (c *playClock) flowing() bool {
+	door, top := c.app.server.door, c.app.dialogs.Top()
+	return door.Insists() || c.running && (top == nil || !top.Stops() || door.Connected())
+}
+
+func (c *playClock) frameTime() time.Duration {
+	if c.app.opt.ReducedMotion {
+		return time.Second / 4
+	}
+	return time.Second / 30
+}
+
+// nextTick returns when tick must be called, for a frame or for external clients. Nothing is due while paused.
+func (c *playClock) nextTick() (at time.Time, due bool) {
+	if due = c.animating(); due {
+		at = c.lastFrame.Add(c.frameTime())
+	} else {
+		c.lastFrame = time.Time{}
+	}
+	if serveAt, ok := c.app.server.door.Due(c.flowing(), c.shown); ok && (!due || serveAt.Before(at)) {
+		return serveAt, true
+	}
+	return at, due
+}
+
+// tick advances by the wall time since the previous frame. The first call after a pause only notes the time.
+func (c *playClock) tick(now time.Time) {
+	server := &c.app.server
+	if !c.animating() {
+		c.lastFrame = time.Time{}
+		server.serve(now)
+		return
+	}
+	if !c.lastFrame.IsZero() {
+		elapsed := min(now.Sub(c.lastFrame), max(maxFrameGap, 2*c.frameTime()))
+		c.advance(server.serveWithin(elapsed, now))
+	}
+	server.serve(now)
+	if c.lastFrame, c.app.dirty = now, true; !c.animating() {
+		c.lastFrame = time.Time{}
+	}
+}
+
+// advance lets wall time pass for the player or the session, and for the driver.
+func (c *playClock) advance(wall time.Duration) {
+	a := c.app
+	switch {
+	case c.player.Playing():
+		done, err := c.player.Advance(c.viewer(), a.driver.scale(wall))
+		if a.notices.report(err); done {
+			c.endPlayback()
+		}
+	case c.flowing():
+		c.flow(wall)
+	}
+	a.driver.advance(wall)
+}
+
+// flow runs the session for the virtual time that corresponds to wall.
+func (c *playClock) flow(wall time.Duration) {
+	a := c.app
+	micros := wall.Seconds()*c.rate(wall) + c.fraction
+	step := clock.Time(micros)
+	c.fraction = micros - float64(step)
+	target := c.shown + step
+	if c.breakpoint != nil {
+		target = c.runToBreakpoint(target)
+	} else {
+		reached, err := c.runInterruptibly(func() (bool, error) { return a.mode.runTo(target) })
+		if !reached {
+			target = a.session.View().At
+		}
+		c.running = c.running && err == nil
+		a.notices.report(err)
+	}
+	c.shown = max(target, a.session.View().At)
+	c.afterMove()
+	a.exec.showResponses()
+}
+
+// rate returns the microseconds of virtual time per second of wall time.
+func (c *playClock) rate(wall time.Duration) float64 {
+	a := c.app
+	readable := func() float64 {
+		v := a.session.View()
+		rate := c.pacer.Rate(v, a.display.main.Situation(), a.look.lang, wall)
+		if a.UserSession() != nil && !a.server.active() {
+			rate = c.pacer.Hurry(v, rate, wall)
+		}
+		return a.twin.limitRate(rate, wall)
+	}
+	if a.server.active() {
+		return a.server.door.Rate(readable, c.speed.Factor())
+	}
+	return readable() * c.speed.Factor()
+}
+
+// runInterruptibly calls run, which a waiting key may interrupt without an error.
+func (c *playClock) runInterruptibly(run func() (bool, error)) (reached bool, err error) {
+	c.interruptible = true
+	reached, err = run()
+	c.interruptible = false
+	if errors.Is(err, errdefs.Aborted) {
+		err = nil
+	}
+	return reached, err
+}
+
+// runToBreakpoint runs until target or until the breakpoint holds, and returns the time that it reached.
+func (c *playClock) runToBreakpoint(target clock.Time) clock.Time {
+	a := c.app
+	hit, err := c.runInterruptibly(func() (bool, error) { return a.mode.runUntil(c.breakpoint, target) })
+	if err != nil || hit {
+		c.running = false
+	}
+	if hit {
+		a.session.SetMark("", "break")
+		a.notices.say(a.look.t("notice.broke-at") + c.breakpoint.Source)
+		c.breakpoint = nil
+	}
+	a.notices.report(err)
+	return a.session.Now()
+}
+
+// sync shows the session's exact time after a step or a jump.
+func (c *playClock) sync() {
+	c.shown, c.fraction = c.app.session.Now(), 0
+	c.app.explainer.close()
+	c.afterMove()
+}
+
+// afterMove reacts to the session's new position.
+func (c *playClock) afterMove() {
+	a := c.app
+	if a.dirty = true; !a.server.active() { // for external clients, time runs on behind an explanation
+		a.explainer.close()
+	}
+	if int(a.display.selection.Member) > len(a.session.View().Members) { // the member joins later
+		a.display.deselect()
+	}
+	all := a.session.Violations()
+	if len(all) > c.violations && a.mode.pausesFor(all[:c.violations], all[c.violations:]) {
+		c.running, c.pausedAt = false, a.session.Pos()
+	}
+	c.violations = len(all)
+	for _, ctl := range a.controllers() {
+		ctl.afterMove()
+	}
+}
+
+func (c *playClock) viewer() *playback.Viewer {
+	a := c.app
+	return &playback.Viewer{
+		Session: a.session, Situation: a.display.main.Situation(), Lang: a.look.lang,
+		ReducedMotion: a.opt.ReducedMotion, Interruptibly: c.runInterruptibly,
+	}
+}
+
+// playFrom plays back what has happened since the event with the given ID.
+func (c *playClock) playFrom(id uint64) {
+	a := c.app
+	clone, err := a.session.Clone()
+	if err != nil {
+		a.notices.report(err)
+		return
+	}
+	if err = clone.Seek(id); err != nil || clone.Now() == a.session.Now() {
+		a.notices.report(errors.Join(err, clone.Close()))
+		return
+	}
+	c.endPlayback()
+	c.player.Play(clone, a.session.Now())
+}
+
+// scripted reports whether a lesson or a driver is playing something back.
+func (c *playClock) scripted() bool { return c.player.Playing() && c.app.UserSession() == nil }
+
+// endPlayback skips to the session's position.
+func (c *playClock) endPlayback() {
+	if c.player.Playing() {
+		c.app.notices.report(c.player.Stop())
+		c.app.dirty = true
+	}
+}
+
+// Advance lets wall time pass, for callers without an EventLoop, and reports whether the frame still changes. The rate
+// depends on the frame that was drawn last.
+func (a *App) Advance(wall time.Duration) bool {
+	if a.clock.animating() {
+		a.clock.advance(wall)
+		a.dirty = true
+	}
+	return a.clock.animating()
+}
+
+// Run lets time run from the session's position.
+func (a *App) Run() { a.clock.running, a.clock.shown = true, a.session.Now() }
+
+// Replay goes back to the event with the given ID and lets time run.
+func (a *App) Replay(id uint64) error {
+	err := a.session.Seek(id)
+	a.clock.sync()
+	a.clock.running = true
+	return err
+}
+
+// Playing reports whether a playback is in progress.
+func (a *App) Playing() bool { return a.clock.player.Playing() }
+
+// SkipPlayback jumps to the end of the playback, if there is one.
+func (a *App) SkipPlayback() { a.clock.endPlayback() }
+
+// StopPlayback ends the playback, if there is one, and moves the session to the position that was shown last.
+func (a *App) StopPlayback() error {
+	if !a.Playing() {
+		return nil
+	}
+	pos := a.clock.player.Session().Pos()
+	a.clock.endPlayback()
+	err := a.session.Seek(pos)
+	a.clock.sync()
+	return err
+}
+
+// Shot returns the number, from 1, and the caption of the demo shot that is playing. The number is 0 if none is.
+func (a *App) Shot() (int, i18n.String) {
+	n, shot := a.clock.player.Shot()
+	return n, shot.Text
+}

@@ -1,0 +1,87 @@
+package tui
+
+import (
+	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command"
+	"etcdscope/cluster/predicate"
+	"etcdscope/cluster/reply"
+	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/screen"
+)
+
+// controller is the behavior of one mode. The App calls the hooks of all controllers in the order of App.controllers.
+// A controller embeds noHooks and overrides the hooks that it needs.
+type controller interface {
+	// beforeCommand sees a parsed command before it runs, and reports whether it has handled it.
+	beforeCommand(line string, call *command.Call) bool
+
+	// afterCommand is called after a command that no controller handled.
+	afterCommand()
+
+	// afterMove is called whenever the session's position has changed.
+	afterMove()
+
+	// decorate adjusts the input of the screen before it is drawn.
+	decorate(in *screen.Input)
+
+	// drawFooter draws into the last rows of r and returns the remaining space.
+	drawFooter(r frame.Rect) frame.Rect
+}
+
+// noHooks implements controller by doing nothing.
+type noHooks struct{}
+
+func (noHooks) beforeCommand(string, *command.Call) bool { return false }
+func (noHooks) afterCommand()                            {}
+func (noHooks) afterMove()                               {}
+func (noHooks) decorate(*screen.Input)                   {}
+func (noHooks) drawFooter(r frame.Rect) frame.Rect       { return r }
+
+// mode is the controller that owns the session: free play, the home screen or a lesson. All commands and all passing
+// of time go through it.
+type mode interface {
+	controller
+
+	run(call *command.Call) (reply.Result, error)
+	runTo(t clock.Time) (reached bool, err error)
+	runUntil(p *predicate.Predicate, t clock.Time) (hit bool, err error)
+	close() error
+
+	// unsaved reports whether closing the session would lose the user's work.
+	unsaved() bool
+
+	// bindings returns the mode's own keys, which take precedence over the global ones.
+	bindings() []binding
+
+	// interceptKey sees a key before the view does, and reports whether it has handled it.
+	interceptKey(key string) bool
+
+	// keyBar returns the names of the bindings that the key bar may offer now, in display order.
+	keyBar() []string
+
+	// locked returns why the cluster must not be changed or explained now, or "".
+	locked() string
+
+	// hidesView reports whether the named view would give away an answer.
+	hidesView(name string) bool
+
+	// clientNames returns the display names of the clients, or nil for the default names.
+	clientNames() i18n.Names
+
+	// nextPut returns the command of the put key and the member that it goes to, given the selected member.
+	nextPut(selected raft.ID) (line string, via raft.ID)
+
+	// featured returns the violation that the banner reports, or the zero value.
+	featured(all []session.Violation) session.Violation
+
+	// pausesFor reports whether time stops for the violations that were just added to the earlier ones.
+	pausesFor(earlier, added []session.Violation) bool
+}
+
+// controllers returns all controllers. The driver is last so that its caption overrides the others.
+func (a *App) controllers() [5]controller {
+	return [...]controller{&a.server, a.mode, &a.twin, &a.web, &a.driver}
+}

@@ -1,0 +1,212 @@
+package tui
+
+import (
+	"slices"
+
+	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command/cue"
+	"etcdscope/cluster/session"
+	"etcdscope/cluster/transport"
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
+	"etcdscope/tui/dialog"
+	"etcdscope/tui/screen"
+	"etcdscope/tui/view"
+	"etcdscope/tui/view/views"
+)
+
+// panel is a screen together with the input that it drew last. A twin run has a second one.
+type panel struct {
+	*screen.Screen
+	in screen.Input
+}
+
+func newPanel() panel { return panel{Screen: screen.New(views.All()...)} }
+
+// display decides which view is shown and what is selected, and builds the input of the screen.
+type display struct {
+	app  *App
+	main panel
+
+	selection view.Selection
+	causes    []uint64 // highlighted causal chain, in ascending order
+	projector bool
+	largeLogs bool
+	dragging  bool   // whether the mouse was pressed on the timeline
+	returnTo  string // view that esc returns to after a jump to another view, or ""
+}
+
+// reset prepares for a new session. Projector mode stays as it is.
+func (d *display) reset() {
+	d.main = newPanel()
+	d.largeLogs, d.returnTo = false, ""
+	d.deselect()
+}
+
+func (d *display) deselect() { d.selection, d.causes = view.Selection{}, nil }
+
+// show switches to the view with the given name, which may be an alias from cue.Screens.
+func (d *display) show(name string) {
+	d.largeLogs, d.returnTo = name == cue.Logs, ""
+	if name = cue.ViewOf(name); d.app.mode.hidesView(name) {
+		d.app.notices.warn(d.app.mode.locked())
+		return
+	}
+	d.main.Show(name)
+}
+
+// jump shows a view with s selected. Esc returns to the current view.
+func (d *display) jump(name string, s view.Selection) {
+	from := d.returnTo
+	if from == "" && d.main.Current() != name {
+		from = d.main.Current()
+	}
+	d.show(name)
+	d.selection, d.returnTo = s, from
+}
+
+// cycle switches to the next or, if step is negative, the previous view that is not hidden.
+func (d *display) cycle(step int) {
+	names := d.main.Names()
+	at := slices.Index(names, d.main.Current())
+	for range names {
+		if at = (at + step + len(names)) % len(names); !d.app.mode.hidesView(names[at]) {
+			d.show(names[at])
+			return
+		}
+	}
+}
+
+func (d *display) toggleInspector() {
+	p := d.app.twin.frontPanel()
+	p.Inspect(!p.Inspecting())
+}
+
+// onCluster reports whether the default view is shown.
+func (d *display) onCluster() bool { return d.main.Current() == cue.Cluster }
+
+// toggleMember switches between the cluster view and the member view.
+func (d *display) toggleMember() {
+	if d.onCluster() {
+		d.show(cue.Member)
+	} else {
+		d.show(cue.Cluster)
+	}
+}
+
+// openList lets the user choose a view from a list.
+func (d *display) openList() {
+	look := &d.app.look
+	list := &dialog.List{Title: look.t("notice.views"), Again: d.openList}
+	for i, name := range d.main.Names() {
+		if name == d.main.Current() {
+			list.At = i
+		}
+		list.Choices = append(list.Choices, dialog.Choice{
+			Name: look.t("view." + name + ".tab"), Note: look.t("view-summary." + name), Do: func() { d.show(name) },
+		})
+	}
+	d.app.dialogs.Open(list)
+}
+
+// back undoes the most recent step of navigation and reports whether there was one.
+func (d *display) back() bool {
+	switch p := d.app.twin.frontPanel(); {
+	case p.Inspecting():
+		p.Inspect(false)
+	case d.returnTo != "":
+		d.show(d.returnTo)
+		d.deselect()
+	case d.selection != view.Selection{} || d.causes != nil:
+		d.deselect()
+	default:
+		return false
+	}
+	return true
+}
+
+// member returns the selected member, or raft.None if the run in front has no such member.
+func (d *display) member() raft.ID {
+	if int(d.selection.Member) > len(d.app.twin.front().View().Members) {
+		return raft.None
+	}
+	return d.selection.Member
+}
+
+func (d *display) selectMember(id raft.ID) {
+	d.selection = view.Selection{Kind: view.Member, Member: id}
+}
+
+// message returns the selected message if it is still in flight, or nil.
+func (d *display) message() *transport.InFlight {
+	flights := d.app.session.View().InFlight
+	if i := slices.IndexFunc(flights, func(f transport.InFlight) bool { return f.ID == d.selection.Message }); i >= 0 {
+		return &flights[i]
+	}
+	return nil
+}
+
+// perform carries out what a view has asked for.
+func (d *display) perform(action view.Action) {
+	a := d.app
+	if action.Select != nil {
+		d.selection = *action.Select
+	}
+	if action.Copy != "" {
+		a.effects.clipboard = action.Copy
+		a.notices.say(a.look.t("notice.copied"))
+	}
+	if action.Seek != 0 {
+		a.clock.endPlayback()
+		a.exec.byKey(func() { a.exec.run(a.twin.seekCommand(action.Seek)) })
+	}
+	if action.Command != "" {
+		a.exec.run(action.Command)
+	}
+}
+
+// fill resets the input of p to show the session s at the time now.
+func (d *display) fill(p *panel, s *session.Session, now clock.Time) *screen.Input {
+	a, v := d.app, s.View()
+	p.in = screen.Input{
+		Input: view.Input{
+			Instant: explain.Instant{
+				View: v, Now: max(now, v.At), Pos: s.Pos(), Event: s.Event, Paused: !a.clock.animating(),
+			},
+			End: s.End(), Oldest: s.Oldest(), Causes: d.causes, Selection: d.selection,
+			Theme: &a.look.theme, Lang: a.look.lang, Names: a.mode.clientNames(),
+			ReducedMotion: a.opt.ReducedMotion, Projector: d.projector, LargeLogs: d.largeLogs,
+			Targets: p.in.Targets,
+		},
+		Status: screen.Status{
+			Title: a.title, Speed: a.clock.speed.String(),
+			Invariants: s.InvariantCount(), Violations: len(firstViolations(s)),
+		},
+		Marks: s.Marks(), Branches: s.Branches(),
+	}
+	if bp := a.clock.breakpoint; bp != nil {
+		p.in.Status.Breakpoint = bp.Source
+	}
+	return &p.in
+}
+
+// input returns the input of the main screen for the current frame.
+func (d *display) input() *screen.Input {
+	a := d.app
+	s, now := a.clock.shownSession()
+	in := d.fill(&d.main, s, now)
+	in.Violation = a.mode.featured(s.Violations())
+	for _, c := range a.controllers() {
+		c.decorate(in)
+	}
+	if e := a.explainer.current(); e != nil && !e.right {
+		e.decorate(in)
+	}
+	return in
+}
+
+// Sentence returns the banner's sentence about the current situation in the given language.
+func (a *App) Sentence(l i18n.Lang) string {
+	return a.display.main.Sentence(l, a.display.main.in.Names)
+}

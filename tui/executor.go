@@ -1,0 +1,198 @@
+package tui
+
+import (
+	"strings"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/command"
+	"etcdscope/cluster/command/cue"
+	"etcdscope/cluster/fault"
+	"etcdscope/cluster/reply"
+	"etcdscope/cluster/state"
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
+	"etcdscope/lessons/i18n/manual"
+	"etcdscope/tui/twin"
+	"etcdscope/tui/view"
+)
+
+// defaultEventBudget limits one command to about a second of work while there is no EventLoop to interrupt it.
+const defaultEventBudget = 300_000
+
+// executor runs lines of the command language and shows their results.
+type executor struct {
+	app         *App
+	eventBudget int    // maximum number of events per command; 0 for no limit
+	current     string // the running line if esc may interrupt it, or ""
+	fromKey     bool   // whether a key or a click issued the command
+
+	responses responses
+	batch     []issued // commands that one key issued, which undo reverts together
+}
+
+func (x *executor) reset() { x.responses, x.batch = responses{}, nil }
+
+// byKey calls f, whose commands count as issued by a key rather than typed.
+func (x *executor) byKey(f func()) {
+	defer func(before bool) { x.fromKey = before }(x.fromKey)
+	x.fromKey = true
+	f()
+}
+
+// run executes a line that the user may interrupt.
+func (x *executor) run(line string) {
+	x.current = line
+	x.dispatch(line)
+	x.current = ""
+}
+
+// dispatch parses a line and passes it to whatever handles it.
+func (x *executor) dispatch(line string) {
+	a := x.app
+	call, err := twin.Parse(a.twin.run, a.session, line)
+	switch {
+	case err != nil:
+		x.reject(line, err)
+	case call == nil: // a comment
+		a.notices.say(":" + line)
+	case call.Action == command.Help && call.Spec.Name != "help": // "rule" without arguments
+		faults{a}.openRules()
+	case call.Action == command.Share && a.opt.SiteURL != "":
+		history{a}.share()
+	case call.Action == command.Follow:
+		x.follow(call)
+	default:
+		for _, c := range a.controllers() {
+			if c.beforeCommand(line, call) {
+				return
+			}
+		}
+		x.execute(line, call)
+		for _, c := range a.controllers() {
+			c.afterCommand()
+		}
+	}
+}
+
+// execute runs a call in the current mode.
+func (x *executor) execute(line string, call *command.Call) {
+	a := x.app
+	before := faults{a}.unsyncedMembers()
+	result, err := a.mode.run(call)
+	switch call.Action {
+	case command.Step, command.Back, command.TickOn, command.TickBack, command.Next, command.Previous, command.Goto,
+		command.RunFor, command.RunUntil, command.Switch:
+		a.clock.running = false // the user wants to look at this point in time
+	case command.Renew, command.Load: // it is a different cluster now
+		x.reset()
+		a.display.deselect()
+		a.clock.breakpoint = nil
+	}
+	a.notices.clear()
+	a.clock.sync()
+	switch {
+	case err != nil && call.Spec.Group == "time":
+		a.notices.report(err)
+	case err != nil:
+		x.reject(line, err)
+	case call.Action == command.Glossary:
+		glossaryLookup{a}.define(call.Name)
+	case call.Action == command.Requests:
+		a.display.jump(cue.Clients, a.explainer.notableRequest())
+	case call.Action == command.Show:
+		a.display.show(call.Name)
+	case call.Action == command.Help:
+		x.print(line, manual.Explain(a.look.lang, call.Name))
+	default:
+		x.printResult(line, &result, before)
+	}
+}
+
+// printResult shows the result of a command. unsynced are the members of the run without fsync before the command.
+func (x *executor) printResult(line string, result *reply.Result, unsynced []*state.MemberView) {
+	a := x.app
+	x.print(line, i18n.Result(a.look.lang, result))
+	e := a.session.Event(a.session.Pos())
+	if e != nil && e.HasChange(fault.PowerLost) {
+		// A disk may flush data that was never synced. The user must not take that for the rule.
+		if lucky := explain.Lucky(unsynced, faults{a}.unsyncedMembers()); len(lucky) > 0 {
+			a.notices.say(a.look.t("result-more.lucky-disk", "members", i18n.Members(a.look.lang, lucky)))
+		}
+	}
+	if asked := x.responses.etcdctl.Note(e); asked != (api.OpRange{}) && !(x.fromKey && a.web.trackRequest()) {
+		x.responses.await(asked, x.fromKey)
+	}
+	x.showResponses()
+}
+
+func (x *executor) showResponses() { x.responses.show(x.app.session.View(), &x.app.notices, x.app.w) }
+
+// reject says why a line failed, and in which run if the user is looking at the other one.
+func (x *executor) reject(line string, err error) {
+	a := x.app
+	a.notices.report(err)
+	if x.fromKey && a.twin.front() != a.session {
+		a.notices.warn(i18n.RejectedOnSide(a.look.lang, line, false) + a.notices.text)
+	}
+}
+
+// follow shows the path of a request in the clients view. It asks the run in front, because the other one may not know
+// the request.
+func (x *executor) follow(call *command.Call) {
+	a := x.app
+	s := a.twin.front()
+	result, err := s.Run(call)
+	a.notices.clear()
+	if err != nil {
+		a.notices.report(err)
+		return
+	}
+	a.display.jump(cue.Clients, requestSelection(s.View().FindOp(result.Text)))
+}
+
+func requestSelection(op *api.Op) view.Selection {
+	if op == nil {
+		return view.Selection{}
+	}
+	return view.Selection{Kind: view.Request, Op: op.ID}
+}
+
+// print shows a command's output as a notice if it fits, and otherwise in a dialog. Without output it echoes the line.
+func (x *executor) print(line, output string) {
+	a := x.app
+	output = strings.TrimRight(output, "\n")
+	multiline := strings.Contains(output, "\n")
+	switch {
+	case a.notices.text != "" && !multiline: // what the command brought about matters more
+		return
+	case output == "":
+		a.notices.say(":" + line)
+	case multiline, !fitsRow(output, a.w):
+		a.showText(line, output)
+		return
+	default:
+		a.notices.say(output)
+	}
+	a.notices.echo = x.fromKey
+}
+
+// Do executes a line without a limit on its duration, and returns its error instead of showing it. A dialog that the
+// line opens stays until the next call.
+func (a *App) Do(line string) error {
+	a.dialogs, a.notices.lastErr, a.dirty = nil, nil, true
+	a.session.SetEventBudget(0)
+	a.exec.dispatch(line)
+	a.session.SetEventBudget(a.exec.eventBudget)
+	a.notices.clear()
+	return a.notices.lastErr
+}
+
+// Play is like Do, and then plays back the time that the line made pass. Twin runs have no playback.
+func (a *App) Play(line string) error {
+	from := a.session.Pos()
+	err := a.Do(line)
+	if err == nil && !a.twin.active() {
+		a.clock.playFrom(from)
+	}
+	return err
+}

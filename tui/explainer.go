@@ -1,0 +1,248 @@
+package tui
+
+import (
+	"slices"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/command/cue"
+	"etcdscope/cluster/event"
+	"etcdscope/cluster/session"
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/explain/trace"
+	"etcdscope/raft"
+	"etcdscope/tui/dialog"
+	"etcdscope/tui/view"
+)
+
+// explainer decides what "why?" is about and opens the explanation.
+type explainer struct{ app *App }
+
+// current returns the open explanation, even if the glossary covers it, or nil.
+func (x *explainer) current() *explanation {
+	for _, d := range slices.Backward(x.app.dialogs) {
+		if e, ok := d.(*explanation); ok || !dialog.OfGlossary(d) {
+			return e
+		}
+	}
+	return nil
+}
+
+// close closes the explanation if it is the top dialog.
+func (x *explainer) close() {
+	if _, ok := x.app.dialogs.Top().(*explanation); ok {
+		x.app.dialogs.Close()
+	}
+}
+
+// why explains a stalled external request, or else the selection, or else the situation in the banner.
+func (x *explainer) why() {
+	a := x.app
+	a.clock.endPlayback()
+	if a.twin.questionsRight() {
+		in := a.twin.rightInput()
+		a.twin.right.Look(in)
+		x.open(&explanation{right: true}, in.Instant, in.Situation)
+		return
+	}
+	if hang := a.server.door.Hung(); hang != nil {
+		if e := x.openAt(hang.Event); e != nil {
+			e.hang, e.why.Cause = hang, hang.Event
+			return
+		}
+	}
+	in := a.display.input()
+	a.display.main.Look(in)
+	instant, subject := in.Instant, in.Situation
+	if id := x.pastEvent(&instant, &subject); id != 0 && x.openAt(id) != nil {
+		return
+	}
+	e, selected := &explanation{}, a.display.selection
+	switch flight := a.display.message(); {
+	case flight != nil:
+		subject, e.checklist = explain.OfMessage(instant.View, flight.Message), voteChecklist(instant.View, flight)
+	case selected.Kind == view.Entry:
+		e.checklist = commitChecklist(instant.View, selected.Member, selected.Index)
+	case selected.Member != raft.None && subject.Event == 0 && (!a.opt.Buttons || subject.Kind == explain.Leading):
+		// What has just happened comes first. With buttons a member is selected in order to act on it, so the banner
+		// comes first, too.
+		subject = explain.OfMember(instant.View, selected.Member)
+	}
+	x.open(e, instant, subject)
+}
+
+// pastEvent returns the ID of the event that the question is about, or 0 if it is about the current state.
+func (x *explainer) pastEvent(now *explain.Instant, banner *explain.Situation) uint64 {
+	a := x.app
+	switch s := a.display.selection; {
+	case s.Kind == view.Event, s.Kind == view.Message && a.display.message() == nil:
+		return s.Event
+	case s.Kind == view.Request:
+		if op := x.selectedRequest(); op != nil && op.State != api.OpPending {
+			return explain.Decided(now, op)
+		}
+	}
+	if op := a.web.trackedRequest(); op != nil {
+		if id := explain.Decided(now, op); x.isLatestNews(id, banner) {
+			return id
+		}
+	}
+	return 0
+}
+
+// isLatestNews reports whether the banner only describes a steady state and the user has done nothing since the event
+// with the given ID.
+func (x *explainer) isLatestNews(id uint64, banner *explain.Situation) bool {
+	if banner.Kind != explain.Partitioned && banner.Kind != explain.Leading {
+		return false
+	}
+	for at := x.app.session.Pos(); at > id; at-- {
+		if e := x.app.session.Event(at); e == nil || e.Kind == event.UserCommand {
+			return false
+		}
+	}
+	return true
+}
+
+func (x *explainer) open(e *explanation, at explain.Instant, subject explain.Situation) {
+	e.app = x.app
+	e.explain(at, subject)
+	x.app.dialogs.Open(e)
+}
+
+// openAt explains the past event with the given ID. It returns nil if that fails.
+func (x *explainer) openAt(id uint64) *explanation {
+	e := &explanation{app: x.app, why: explain.Explanation{Cause: id}}
+	if x.app.notices.report(e.followCause()); !e.rewound {
+		return nil
+	}
+	x.app.dialogs.Open(e)
+	return e
+}
+
+// defaultEvent returns the ID of the selected event, or else of the last notable one of the selected message or member.
+func (x *explainer) defaultEvent() uint64 {
+	s, selected := x.app.twin.front(), x.app.display.selection
+	if selected.Event != 0 {
+		return selected.Event
+	}
+	now := explain.Instant{View: s.View(), Pos: s.Pos(), Event: s.Event}
+	return explain.EventMeant(&now, selected.Message, selected.Member)
+}
+
+// showCauses shows the sequence view with an event selected and its causal chain highlighted.
+func (x *explainer) showCauses(id uint64) {
+	a := x.app
+	causes := causalChain(a.twin.front(), id)
+	if causes == nil {
+		a.notices.warn(a.look.t("notice.no-event"))
+		return
+	}
+	a.display.jump(cue.Sequence, view.Selection{Kind: view.Event, Event: id})
+	a.display.causes = causes
+}
+
+// causalChain returns the IDs of an event and its causes in ascending order, or nil if there is no such event.
+func causalChain(s *session.Session, id uint64) []uint64 {
+	const maxCauses = 64
+	if s.Event(id) == nil {
+		return nil
+	}
+	ids := []uint64{id}
+	for _, e := range s.CausalChain(id, maxCauses) {
+		ids = append(ids, e.ID)
+	}
+	slices.Reverse(ids)
+	return ids
+}
+
+// violations returns the violations of the run that questions are about.
+func (x *explainer) violations() []session.Violation { return firstViolations(x.app.twin.questioned()) }
+
+// firstViolations returns the first violation of each invariant.
+func firstViolations(s *session.Session) (first []session.Violation) {
+	for _, v := range s.Violations() {
+		if !slices.ContainsFunc(first, func(o session.Violation) bool { return o.Name == v.Name }) {
+			first = append(first, v)
+		}
+	}
+	return first
+}
+
+// featuredIndex returns the index in all of the violation that the banner reports, or 0.
+func (x *explainer) featuredIndex(all []session.Violation) int {
+	name := x.app.mode.featured(all).Name
+	return max(0, slices.IndexFunc(all, func(v session.Violation) bool { return v.Name == name }))
+}
+
+func (x *explainer) explainFeatured() { x.explainViolation(x.featuredIndex(x.violations())) }
+
+// explainViolation explains how the i-th violation came about. The index wraps around.
+func (x *explainer) explainViolation(i int) {
+	a, all := x.app, x.violations()
+	i %= len(all)
+	instant, right := a.display.input().Instant, a.twin.questionsRight()
+	if right {
+		instant = a.twin.rightInput().Instant
+	}
+	instant.Violation = all[i]
+	subject := explain.Situation{Kind: explain.InvariantViolated, Violation: all[i], Event: all[i].Event}
+	x.open(&explanation{violation: i + 1, rewound: true, right: right}, instant, subject)
+}
+
+func (x *explainer) noViolation() string {
+	if len(x.app.twin.questioned().Violations()) == 0 {
+		return x.app.look.t("screen.no-violation")
+	}
+	return ""
+}
+
+// selectedRequest returns the selected client request, or nil.
+func (x *explainer) selectedRequest() *api.Op {
+	if s := x.app.display.selection; s.Kind == view.Request {
+		for _, op := range slices.Backward(x.app.twin.front().View().Ops) {
+			if op.ID == s.Op {
+				return op
+			}
+		}
+	}
+	return nil
+}
+
+// follow shows the critical path of the selected request, or else of the newest write.
+func (x *explainer) follow() {
+	if op := x.selectedRequest(); op != nil {
+		x.app.display.jump(cue.Clients, requestSelection(op))
+		return
+	}
+	x.app.exec.run("follow")
+}
+
+// slowWrite reports whether the newest write is pending, or whether it or one near it was slow.
+func (x *explainer) slowWrite() bool {
+	v := x.app.twin.front().View()
+	op := v.FindWrite("")
+	return op != nil && (op.State == api.OpPending || v.IsSlow(op) || v.SlowOutlier(op) != nil)
+}
+
+// lastStaleRead returns the newest of the recent reads that returned an old value, or nil.
+func (x *explainer) lastStaleRead() *api.Op {
+	const recent = 16
+	v := x.app.twin.front().View()
+	for _, op := range slices.Backward(v.Ops[max(0, len(v.Ops)-recent):]) {
+		if trace.Classify(v, op) >= trace.StaleSerializable {
+			return op
+		}
+	}
+	return nil
+}
+
+func (x *explainer) staleRead() bool { return x.lastStaleRead() != nil }
+
+// notableRequest selects a recent stale read, or else the newest request.
+func (x *explainer) notableRequest() view.Selection {
+	op := x.lastStaleRead()
+	if ops := x.app.twin.front().View().Ops; op == nil && len(ops) > 0 {
+		op = ops[len(ops)-1]
+	}
+	return requestSelection(op)
+}

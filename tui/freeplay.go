@@ -1,0 +1,122 @@
+package tui
+
+import (
+	"slices"
+
+	"etcdscope/cluster/clock"
+	"etcdscope/cluster/command"
+	"etcdscope/cluster/invariant"
+	"etcdscope/cluster/predicate"
+	"etcdscope/cluster/reply"
+	"etcdscope/cluster/session"
+	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/playback"
+	"etcdscope/tui/screentext"
+)
+
+// freePlay is the mode in which the user may do anything.
+type freePlay struct {
+	noHooks
+	app *App
+
+	// These are set if the user took over the cluster of a demo.
+	names     i18n.Names // names of the clients, who then book seats as in the demo
+	invariant string     // name of the invariant that the demo was about
+}
+
+// startSandbox starts free play with a new cluster.
+func startSandbox(a *App) error {
+	s, err := session.New(a.opt.Config, a.opt.Sessions)
+	if err != nil {
+		return err
+	}
+	a.attach(s, a.look.t("menu.sandbox-title"), &freePlay{app: a})
+	a.clock.running = true
+	return nil
+}
+
+// resumeFreePlay starts free play with Options.Session.
+func resumeFreePlay(a *App) error {
+	o, p := &a.opt, &freePlay{app: a}
+	if o.Buttons && slices.ContainsFunc(o.Session.View().Ops, lessons.IsSeat) { // sessions do not store names
+		p.names = lessons.Guests(nil)
+	}
+	a.attach(o.Session, o.Title, p)
+	if o.Twin != nil {
+		a.twin.set(o.Twin)
+	}
+	if a.clock.running = o.Serve; o.Serve {
+		return a.server.open(0)
+	}
+	return nil
+}
+
+// Open closes the current session and shows s, paused, in the cluster view. The App closes s in turn.
+func (a *App) Open(s *session.Session, title string) {
+	a.attach(s, title, &freePlay{app: a})
+	a.prompt.Open = false
+}
+
+func (p *freePlay) run(call *command.Call) (reply.Result, error) { return p.app.session.Run(call) }
+
+func (p *freePlay) runTo(t clock.Time) (bool, error) {
+	return p.app.session.RunTo(t, playback.MaxEventsPerFrame)
+}
+
+func (p *freePlay) runUntil(pred *predicate.Predicate, t clock.Time) (bool, error) {
+	s := p.app.session
+	return s.RunUntil(pred, max(t-s.Now(), clock.Microsecond))
+}
+
+func (p *freePlay) close() error             { return p.app.session.Close() }
+func (p *freePlay) unsaved() bool            { return p.app.session.Unsaved() }
+func (p *freePlay) bindings() []binding      { return nil }
+func (p *freePlay) interceptKey(string) bool { return false }
+func (p *freePlay) keyBar() []string         { return freePlayBar }
+func (p *freePlay) locked() string           { return "" }
+func (p *freePlay) hidesView(string) bool    { return false }
+func (p *freePlay) clientNames() i18n.Names  { return p.names }
+
+func (p *freePlay) nextPut(selected raft.ID) (string, raft.ID) {
+	v, via := p.app.session.View(), lessons.PutsTo(nil, p.app.twin.front().View(), selected)
+	if p.names != nil {
+		return lessons.NextBooking(p.names, v, via), via
+	}
+	return lessons.NextPut(nil, v, via), via
+}
+
+// featured prefers the invariant that the demo was about to the first violation.
+func (p *freePlay) featured(all []session.Violation) session.Violation {
+	if len(all) == 0 {
+		return session.Violation{}
+	}
+	return all[max(0, slices.IndexFunc(all, func(v session.Violation) bool { return v.Name == p.invariant }))]
+}
+
+// pausesFor stops for the first violation, and once more when an acknowledged write is lost. After that time runs on,
+// so that a user who disabled a rule sees the consequences.
+func (p *freePlay) pausesFor(earlier, added []session.Violation) bool {
+	lost := func(v session.Violation) bool { return v.Breach == invariant.LosesDone }
+	return len(earlier) == 0 || slices.ContainsFunc(added, lost) && !slices.ContainsFunc(earlier, lost)
+}
+
+// drawFooter names the violated invariant, even after the banner has moved on to later events.
+func (p *freePlay) drawFooter(r frame.Rect) frame.Rect {
+	a := p.app
+	all := a.session.Violations()
+	if len(all) == 0 || a.twin.active() || a.web.externalText || a.driver.captioned() || a.explainer.current() != nil {
+		return r
+	}
+	text := string(a.look.theme.Glyph.No) + a.look.t("screen.violated") + i18n.Invariant(a.look.lang, p.featured(all).Name)
+	if a.clock.pausedAt == a.session.Pos() && !a.clock.animating() {
+		text += a.look.t("screen.time-stopped")
+	}
+	rest, rows := drawStrip(a.frame, r, a.look.theme.Colors.Fault.Soft, text+a.look.t("screen.see-how"))
+	if a.dialogs.Top() == nil && !a.prompt.Open {
+		screentext.Presses(a.frame, rows, a.keys.named("broken").keys[0])
+	}
+	return rest
+}

@@ -1,0 +1,79 @@
+package tui
+
+import (
+	"errors"
+
+	"etcdscope/cluster/clock"
+	"etcdscope/cluster/config"
+	"etcdscope/cluster/session"
+	"etcdscope/lessons"
+	"etcdscope/tui/dialog"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/screen"
+)
+
+// homeMode is the home screen: the menu beside a cluster that writes by itself.
+type homeMode struct {
+	freePlay
+	nextWrite clock.Time
+}
+
+// homeWriteInterval is the virtual time between two writes.
+const homeWriteInterval = 180 * clock.Millisecond
+
+// Menu closes the current session and shows the home screen.
+func (a *App) Menu() error {
+	s, err := session.New(config.Config{Seed: a.opt.Config.Seed, Nodes: 5}, a.opt.Sessions)
+	if err != nil {
+		return err
+	}
+	for s.View().Leader() == nil && err == nil {
+		err = s.Forward(1)
+	}
+	if err != nil {
+		return errors.Join(err, s.Close())
+	}
+	a.attach(s, a.look.t("menu.home"), &homeMode{freePlay: freePlay{app: a}})
+	a.clock.running = true
+	a.menu.open()
+	return nil
+}
+
+func (a *App) atHome() bool {
+	_, ok := a.mode.(*homeMode)
+	return ok
+}
+
+// leaveHome hands the cluster of the home screen to the user. It does nothing in other modes.
+func (a *App) leaveHome() {
+	if a.atHome() {
+		a.setMode(&freePlay{app: a})
+		a.title = a.look.t("menu.sandbox-title")
+	}
+}
+
+func (h *homeMode) unsaved() bool { return false }
+
+func (h *homeMode) drawFooter(r frame.Rect) frame.Rect { return r }
+
+func (h *homeMode) runTo(t clock.Time) (bool, error) {
+	reached, err := h.freePlay.runTo(t)
+	if v := h.app.session.View(); err == nil && v.Leader() != nil && v.At >= h.nextWrite {
+		h.nextWrite = v.At + homeWriteInterval
+		_, err = h.app.session.Exec(lessons.NextValue(nil, v))
+	}
+	return reached, err
+}
+
+// decorate puts the menu, which is the bottom dialog, into the side column.
+func (h *homeMode) decorate(in *screen.Input) {
+	a := h.app
+	in.Single, in.NoHints = true, true
+	in.Side = func(_ *frame.Frame, r frame.Rect) {
+		if len(a.dialogs) > 0 {
+			if list, ok := a.dialogs[0].(*dialog.List); ok {
+				list.DrawMenu(a.canvas(), r)
+			}
+		}
+	}
+}

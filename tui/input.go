@@ -1,0 +1,168 @@
+package tui
+
+import (
+	"fmt"
+	"unicode/utf8"
+
+	"etcdscope/tui/dialog"
+	"etcdscope/tui/fullwidth"
+)
+
+// Key handles one key in Bubble Tea's spelling. It is offered to the driver, the prompt, the top dialog, the mode, the
+// screen and the key map, in that order.
+func (a *App) Key(key string) {
+	a.dirty = true
+	typed := key
+	key = normalizeKey(key)
+	switch {
+	case key == "ctrl+c", key == "q" && a.tooSmall():
+		a.confirmQuit()
+		return
+	case key == "ctrl+z": // the frontend takes this key if it can suspend
+		a.notices.say(a.look.t("notice.no-shell"))
+		return
+	case a.tooSmall(), a.driver.interceptKey(key):
+		return
+	}
+	top := a.dialogs.Top()
+	a.escClosed = key == "esc" && (a.escClosed || a.prompt.Open || top != nil || len(a.notices.lines) > 0)
+	switch {
+	case a.prompt.Open:
+		a.prompt.key(typed)
+	case key == ":":
+		a.notices.clear()
+		a.prompt.Start("")
+	case top != nil:
+		a.dialogKey(top, key)
+	case !a.skipPlaybackFor(key):
+		a.screenKey(key)
+	}
+}
+
+// normalizeKey maps the full-width characters of Chinese input methods to the keys that produced them.
+func normalizeKey(key string) string {
+	if r, size := utf8.DecodeRuneInString(key); size == len(key) && size > 1 {
+		key = string(fullwidth.Narrow(r))
+	}
+	if key == " " {
+		return "space"
+	}
+	return key
+}
+
+// dialogKey passes a key to d. The glossary, language and quit keys work in every dialog that does not use them.
+func (a *App) dialogKey(d dialog.Dialog, key string) {
+	switch handled := d.Key(&a.dialogs, key); {
+	case handled:
+	case key == "g":
+		glossaryLookup{a}.open()
+	case key == "L":
+		a.toggleLanguage()
+	case key == "q":
+		a.confirmQuit()
+	}
+}
+
+// skipPlaybackFor ends the playback of a lesson or presentation and reports whether that consumed the key.
+func (a *App) skipPlaybackFor(key string) bool {
+	if !a.clock.scripted() || key == "L" || key == "q" || key == "tab" || key == "shift+tab" {
+		return false
+	}
+	a.clock.endPlayback()
+	return key != "g" && key != "?" && key != "o" && key != "e"
+}
+
+// screenKey handles a key while neither the prompt nor a dialog is open.
+func (a *App) screenKey(key string) {
+	boxed := len(a.notices.lines) > 0
+	a.notices.clear()
+	if l := a.lesson(); boxed && (key == "esc" || key == "enter" && l != nil && l.hasPorts()) {
+		return // the key closes the box, which may cover the lesson's text
+	}
+	if a.mode.interceptKey(key) || key != "esc" && a.viewKey(key) {
+		return
+	}
+	if b := a.keys.find(key); b != nil {
+		a.press(b, key)
+		return
+	}
+	a.notices.warn(a.look.t("notice.no-such-key", "key", key))
+}
+
+// viewKey offers a key to the view in front and reports whether it was handled.
+func (a *App) viewKey(key string) bool {
+	in := a.display.input()
+	if a.twin.rightInFront {
+		in = a.twin.rightInput()
+	}
+	action := a.twin.frontPanel().Key(key, in)
+	a.display.perform(action)
+	return action.Handled
+}
+
+// press runs a binding, or says why it is disabled.
+func (a *App) press(b *binding, key string) {
+	if reason := a.disabled(b); reason != "" {
+		a.notices.warn(reason)
+		return
+	}
+	if !b.animated {
+		a.clock.endPlayback()
+	}
+	a.exec.byKey(func() {
+		switch {
+		case b.doKey != nil:
+			b.doKey(key)
+		case b.do != nil:
+			b.do()
+		default:
+			a.exec.run(faults{a}.expand(b.command))
+		}
+	})
+}
+
+// disabled returns why b does nothing now, or "".
+func (a *App) disabled(b *binding) string {
+	if b.lockable {
+		if reason := a.mode.locked(); reason != "" {
+			return reason
+		}
+	}
+	return b.reason()
+}
+
+// escape goes one step back: it closes the inspector, clears the selection, returns from the past, ends a twin run,
+// and finally opens the menu.
+func (a *App) escape() {
+	switch {
+	case a.display.back():
+		a.escClosed = true
+	case a.driver.escape():
+	case a.inPast():
+		a.exec.run(fmt.Sprintf("goto @%d", a.session.End()))
+		a.clock.running = a.server.door.Connected() // external clients have been waiting
+	case a.escClosed && a.twin.active(): // this esc was probably meant for what the previous one closed
+		a.escClosed = false
+		a.notices.say(a.look.t("notice.esc-ends-twin"))
+	case a.escClosed:
+		a.escClosed = false
+		a.notices.say(a.look.t("notice.esc-opens-menu"))
+	case a.twin.active():
+		a.twin.end()
+	default:
+		a.menu.open()
+	}
+}
+
+// inPast reports whether time was moved back and esc returns to the end of the history.
+func (a *App) inPast() bool {
+	return a.session.Pos() < a.session.End() && a.UserSession() != nil && (!a.twin.active() || a.server.active())
+}
+
+// HasKey reports whether key is bound in the current mode.
+func (a *App) HasKey(key string) bool { return a.keys.find(key) != nil }
+
+// Modal reports whether the prompt is open, and whether a dialog with keys of its own covers the screen.
+func (a *App) Modal() (prompting, covered bool) {
+	return a.prompt.Open, a.dialogs.Top() != nil && a.explainer.current() == nil
+}

@@ -1,0 +1,96 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+
+	"etcdscope/lessons/i18n"
+)
+
+// keyGroup is a section of the help. Its title is the message "key-group.GROUP".
+type keyGroup string
+
+const (
+	lessonKeys  keyGroup = "lesson"
+	twinKeys    keyGroup = "twin"
+	viewKeys    keyGroup = "views"
+	timeKeys    keyGroup = "time"
+	faultKeys   keyGroup = "faults"
+	messageKeys keyGroup = "messages"
+	explainKeys keyGroup = "explain"
+	historyKeys keyGroup = "history"
+	programKeys keyGroup = "program"
+)
+
+// binding connects keys to an action. The key bar, the help and docs/keys.md are generated from the bindings. The
+// texts are the messages "key.NAME" (help), "key.NAME.sign" (the key as displayed) and "key.NAME.bar" (key bar).
+type binding struct {
+	name  string
+	keys  []string // in Bubble Tea's spelling
+	group keyGroup
+
+	// The action is the first of these that is set.
+	doKey   func(key string)
+	do      func()
+	command string // a command line with the placeholders of faults.expand; also shown in the help
+
+	lockable bool // whether it is refused while the mode is locked
+	animated bool // whether it plays its change of time, and so does not end a playback beforehand
+
+	active   func() bool   // whether the binding exists now; nil for always
+	disabled func() string // returns why it does nothing now, or ""; may be nil
+	offered  func() bool   // whether it deserves a place in the key bar now; nil for always
+	label    func() string // replaces the displayed key in the key bar; may be nil
+}
+
+func (b *binding) isActive() bool { return b.active == nil || b.active() }
+
+func (b *binding) reason() string {
+	if b.disabled == nil {
+		return ""
+	}
+	return b.disabled()
+}
+
+func (b *binding) sign() string         { return i18n.Text("key." + b.name + ".sign")[i18n.English] }
+func (b *binding) help() i18n.String    { return i18n.Text("key." + b.name) }
+func (b *binding) barText() i18n.String { return i18n.Text("key." + b.name + ".bar") }
+
+// inGroup assigns the bindings to a group and returns them.
+func inGroup(g keyGroup, bindings ...binding) []binding {
+	for i := range bindings {
+		bindings[i].group = g
+	}
+	return bindings
+}
+
+// keyMap holds the bindings in order of precedence.
+type keyMap struct{ bindings []binding }
+
+func (m *keyMap) bind(lists ...[]binding) { m.bindings = slices.Concat(lists...) }
+
+// find returns the binding for a key, or nil. A disabled lesson binding yields to a later one for the same key. If
+// there is none it is returned, so that its reason can be shown.
+func (m *keyMap) find(key string) *binding {
+	var fallback *binding
+	for i := range m.bindings {
+		switch b := &m.bindings[i]; {
+		case !slices.Contains(b.keys, key) || !b.isActive():
+		case b.group == lessonKeys && b.reason() != "":
+			fallback = cmp.Or(fallback, b)
+		default:
+			return b
+		}
+	}
+	return fallback
+}
+
+// named returns the binding with the given name, or nil.
+func (m *keyMap) named(name string) *binding {
+	for i := range m.bindings {
+		if m.bindings[i].name == name {
+			return &m.bindings[i]
+		}
+	}
+	return nil
+}

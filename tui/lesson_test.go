@@ -1,0 +1,366 @@
+package tui
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"etcdscope/cluster/command/cue"
+	"etcdscope/cluster/session"
+	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// langs are the languages of the course.
+var langs = []struct {
+	name   i18n.Lang
+	goesOn string
+}{{i18n.English, "go on"}, {i18n.Chinese, "继续"}}
+
+// exampleLesson is the one that docs/lessons.md explains: two steps, one to bet on and one to choose in.
+func exampleLesson(t testing.TB) *lessons.Lesson {
+	t.Helper()
+	l, err := lessons.Parse("example.md", []byte(lessons.Example()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return l
+}
+
+func courseLesson(t testing.TB, id string) *lessons.Lesson {
+	t.Helper()
+	switch id {
+	case "example":
+		return exampleLesson(t)
+	case "typed": // its first question wants an answer that is typed
+		l := exampleLesson(t)
+		l.Steps[0].Question.Options, l.Steps[0].Question.Answer = nil, i18n.String{i18n.English: "3", i18n.Chinese: "3"}
+		return l
+	}
+	l, ok := lessons.Find(id)
+	if !ok {
+		t.Fatalf("there is no lesson %s", id)
+	}
+	return l
+}
+
+// want fails unless the screen shows all the words.
+func (s *user) want(words ...string) *user {
+	s.t.Helper()
+	text := s.text()
+	for _, w := range words {
+		if !strings.Contains(text, w) {
+			s.t.Fatalf("%q is not on the screen:\n%s", w, text)
+		}
+	}
+	return s
+}
+
+// TestLessonByKeys plays the example as a newcomer does: a film, a wrong bet, a wrong choice, the end.
+func TestLessonByKeys(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "progress")
+	s := open(t, Options{Lesson: exampleLesson(t), ProgressPath: path}, 80, 24)
+	s.want("Ana asks for a seat.", "any key skips ahead")
+	if strings.Contains(s.text(), "What does she hear?") {
+		t.Fatalf("the question disturbs the film:\n%s", s.text())
+	}
+	s.press("space").want("What does she hear?", "a  nothing", "b  done")
+	s.press("space").pass(time.Second).want("first answer the question")
+	s.press("a").want("►  your prediction: nothing").press("space")
+	s.want("✗  nothing. Two of three are a majority.", "✓  done. Two of three store it.", "enter  continue")
+	s.press("enter").want("Take the majority away.", "a  stop n2", "Moves: 0. It can be done with 1.")
+	s.press("b").want("n3 is down anyway.", "Moves: 1.")
+	if !s.m.clock.running {
+		t.Fatal("time stands still behind an action")
+	}
+	s.press("a").want("Moves: 2. It can be done with 1", "One member alone cannot commit")
+	s.press("R", "a").want("Nobody has done it with fewer")
+	s.press("enter").want("Three members bear one failure.", "enter  Who takes over?")
+	saved, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, line := range []string{"lesson dead-member done", `answer dead-member one "a"`, "card dead-member review-1 1"} {
+		if !strings.Contains(string(saved), "\n"+line) {
+			t.Errorf("the progress file has no line %s:\n%s", line, saved)
+		}
+	}
+}
+
+// TestLessonGoesOnWhereItStopped comes back to the second step.
+func TestLessonGoesOnWhereItStopped(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "progress")
+	open(t, Options{Lesson: exampleLesson(t), ProgressPath: path}, 80, 24).press("space", "b", "space", "enter")
+	open(t, Options{Lesson: exampleLesson(t), ProgressPath: path}, 80, 24).want("Take the majority away.", "■□")
+}
+
+// TestDetourIsLedBack goes a way on which nothing more can come, and is told so when time has shown it.
+func TestDetourIsLedBack(t *testing.T) {
+	l := exampleLesson(t)
+	l.Steps[1].Solution = l.Steps[1].Mistakes[0].Commands // the lesson knows no way
+	s := open(t, Options{Lesson: l}, 80, 24).press("space", "b", "space", "enter", "b")
+	for range 400 {
+		s.pass(100 * time.Millisecond)
+	}
+	s.want("This does not lead to the goal: u undoes it.")
+}
+
+// TestLessonSaysWhy holds that no key of a lesson does nothing in silence.
+func TestLessonSaysWhy(t *testing.T) {
+	s := open(t, Options{Lesson: exampleLesson(t)}, 80, 24).press("space")
+	s.press("pgup").want("this is the first step")
+	s.press("s", "space").want("✓  done")
+	s.press("h").want("this step is done")
+	before := s.m.session.Pos()
+	s.press("n").want("press enter to continue")
+	s.press("enter", "enter").want("not done yet")
+	s.press("n").want("you decide what happens next: a-b")
+	if s.m.session.Pos() != before {
+		t.Error("time jumped while the lesson waited for a choice")
+	}
+	s.press("h").want("no more hints")
+}
+
+// TestTheCourseCanBePlayed lets a robot play every lesson and demo, once with every mistake first, and holds that
+// whatever there is to say finds its room.
+func TestTheCourseCanBePlayed(t *testing.T) {
+	sizes := [][2]int{{80, 24}, {120, 40}}
+	if testing.Short() || effort.Quick() {
+		sizes = sizes[:1]
+	}
+	for _, chapter := range effort.Sample(lessons.Course(), 2) {
+		for _, l := range effort.Sample(chapter.Lessons, 9) {
+			t.Run(l.ID, func(t *testing.T) {
+				t.Parallel()
+				for i, lang := range langs {
+					for _, size := range sizes {
+						o, dir := Options{Lesson: l, Lang: lang.name}, t.TempDir()
+						o.Sessions.Files = session.NewFiles(dir, dir) // for a snapshot that is typed
+						s := open(t, o, size[0], size[1])
+						patient := i == 0 && size[0] == 80
+						robot{s, l, i == 0, patient, fmt.Sprintf("%s %s %v", l.ID, lang.name, size)}.play()
+					}
+				}
+			})
+		}
+	}
+}
+
+// robot plays a lesson by its keys.
+type robot struct {
+	*user
+	lesson  *lessons.Lesson
+	errs    bool // it goes every wrong way first
+	patient bool // it watches every film to its end
+	where   string
+}
+
+func (r robot) play() {
+	r.t.Helper()
+	for i := range r.lesson.Steps {
+		step := &r.lesson.Steps[i]
+		r.look(step, "film")
+		r.skip()
+		r.look(step, "asks")
+		if step.Question != nil {
+			r.answer(step.Question)
+			r.look(step, "answered")
+			r.skip()
+		}
+		if r.errs {
+			for _, m := range step.Mistakes {
+				r.follow(step, m.Commands)
+				r.look(step, "erred")
+				r.skip()
+				r.press("R")
+				r.skip()
+				if step.Question != nil {
+					r.answer(step.Question)
+					r.skip()
+				}
+			}
+		}
+		r.follow(step, step.Solution)
+		r.skip()
+		r.look(step, "done")
+		if !r.m.lesson().player.View().Met {
+			r.t.Fatalf("%s: the solution of %s does not reach its goal:\n%s", r.where, step.ID, r.text())
+		}
+		if r.m.lesson().hasPorts() && len(r.m.notices.lines) > 0 { // etcdctl's answer closes first
+			r.press("enter").want("enter  ")
+		}
+		r.press("enter")
+	}
+	if !r.m.lesson().player.View().Finished {
+		r.t.Fatalf("%s does not end:\n%s", r.where, r.text())
+	}
+	r.look(&r.lesson.Steps[0], "end")
+}
+
+func (r robot) skip() {
+	if r.patient {
+		r.watch(longestFilm)
+	}
+	if r.m.clock.scripted() {
+		r.press("space")
+	}
+}
+
+// longestFilm is how long the film of a lesson may be, and longestAnswer that of a demo that answers a question.
+const (
+	longestFilm   = 20 * time.Second
+	longestAnswer = 35 * time.Second
+)
+
+// watch lets a film play, and fails when it is too long.
+func (r robot) watch(longest time.Duration) {
+	r.t.Helper()
+	const look = 100 * time.Millisecond // the pace depends on what is told
+	for seen := time.Duration(0); r.m.clock.scripted(); seen += look {
+		if seen > longest {
+			r.t.Errorf("%s: a film takes longer than %v:\n%s", r.where, longest, r.text())
+			return
+		}
+		r.pass(look).text()
+	}
+}
+
+// TestDemosAnswerSoon holds that the film of every demo is short.
+func TestDemosAnswerSoon(t *testing.T) {
+	for _, group := range lessons.Demos() {
+		for _, l := range effort.Sample(group.Lessons, 9) {
+			for _, lang := range langs {
+				robot{user: open(t, Options{Lesson: l, Lang: lang.name}, 80, 24), where: l.ID}.watch(longestAnswer)
+			}
+		}
+	}
+}
+
+// TestStoryInStills: who wants no motion is told the whole story all the same, with one picture for each sentence.
+func TestStoryInStills(t *testing.T) {
+	l, _ := lessons.Demo("power")
+	m := open(t, Options{Lesson: l, ReducedMotion: true}, 80, 24).m
+	shown := map[int]uint64{}
+	begin := time.Unix(1, 0)
+	for now := begin; m.clock.scripted(); now = now.Add(m.clock.frameTime()) {
+		if m.clock.tick(now); now.Sub(begin) > longestAnswer {
+			t.Fatal("the stills take longer than a film")
+		}
+		shot, _ := m.Shot()
+		if shot == 0 || !m.clock.player.Holding() {
+			continue
+		}
+		if before, ok := shown[shot]; ok && before != m.clock.player.Session().Pos() {
+			t.Fatalf("shot %d moves", shot)
+		}
+		_, seen := m.clock.player.Shot()
+		if shown[shot] = m.clock.player.Session().Pos(); shown[shot] != seen.To {
+			t.Fatalf("shot %d does not show what it tells", shot)
+		}
+	}
+	if len(shown) != len(l.Story()) {
+		t.Errorf("%d of %d shots were seen", len(shown), len(l.Story()))
+	}
+}
+
+// TestLessonChoosesTheView checks that a demo's focus selects the view, and that a curtain hides layers and views.
+func TestLessonChoosesTheView(t *testing.T) {
+	fig8, _ := lessons.Demo("fig8")
+	s := open(t, Options{Lesson: fig8}, 80, 24)
+	if s.text(); !s.m.display.onCluster() || !s.m.display.main.in.LargeLogs {
+		t.Errorf("Figure 8 is not shown with large logs:\n%s", s.text())
+	}
+	l := exampleLesson(t)
+	l.View.Focus, l.Steps[0].Curtain = []string{"events"}, []string{"keys"}
+	s = open(t, Options{Lesson: l}, 80, 24).press("space")
+	if got := s.m.display.main.Current(); got != cue.Sequence {
+		t.Errorf("the focus events shows the view %s", got)
+	}
+	if s.press("tab").text(); s.m.display.main.Current() != cue.Clients || s.m.display.main.in.Shows(view.MVCC) {
+		t.Errorf("the covered keys can be seen:\n%s", s.text())
+	}
+	if s.press("b", "space", "shift+tab").text(); s.m.display.main.Current() != cue.Revisions {
+		t.Errorf("the keys stay covered after the answer:\n%s", s.text())
+	}
+}
+
+// answer presses the letter of an option: the wrong one if the robot errs.
+func (r robot) answer(q *lessons.Question) {
+	for i, o := range q.Options {
+		if o.Right != r.errs {
+			r.press(string(rune('a' + i)))
+			return
+		}
+	}
+	r.press("enter")
+	for _, c := range q.Answer[i18n.English] {
+		r.press(string(c))
+	}
+	r.press("enter")
+}
+
+// follow does what a solution or a mistake says, where there is something to do.
+func (r robot) follow(step *lessons.Step, lines []lessons.Line) {
+	if step.Watched() {
+		return
+	}
+	for _, l := range lines {
+		r.skip()
+		if r.m.lesson().player.View().Met {
+			return // time that runs on by itself got there
+		}
+		if option, picks := strings.CutPrefix(l.Text, "pick "); picks {
+			r.press(option)
+			continue
+		}
+		r.write(l.Text)
+	}
+}
+
+// column returns the space of the lesson's text.
+func (s *user) column() (r frame.Rect) {
+	s.m.SetDriver(&Driver{Side: func(_ *frame.Frame, side frame.Rect) { r = side }})
+	s.text()
+	s.m.SetDriver(nil)
+	return r
+}
+
+// look fails if the lesson has more to say than its column holds.
+func (r robot) look(step *lessons.Step, when string) {
+	r.t.Helper()
+	r.text()
+	room := r.column()
+	title, n, _ := r.m.lesson().layoutPage(room)
+	if r.lesson.Kind != lessons.KindDemo && len(title) > 1 {
+		r.t.Errorf("%s: the title of the page has no room in %d columns", r.where, room.W)
+	}
+	if n.Lost > 0 {
+		r.t.Errorf("%s, step %s %s: %d rows are lost in %d×%d:\n%s",
+			r.where, step.ID, when, n.Lost, room.W, room.H, r.text())
+	}
+}
+
+// TestTypedAnswerBeforeAChoice: a step may want a typed answer and then offer a choice. Until it is answered, letters
+// choose nothing.
+func TestTypedAnswerBeforeAChoice(t *testing.T) {
+	l := courseLesson(t, "typed")
+	l.Steps[0].Choices = l.Steps[1].Choices
+	s := open(t, Options{Lesson: l}, 100, 30)
+	for range 20 {
+		s.press("enter").pass(time.Second)
+		if v := s.m.lesson().player.View(); v.Waiting && s.text() != "" {
+			s.press("a")
+			if s.m.lesson().player.View().Chosen {
+				t.Fatal("a letter chose something before the answer was typed")
+			}
+			return
+		}
+	}
+	t.Fatal("no question was asked")
+}

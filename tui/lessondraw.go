@@ -1,0 +1,100 @@
+package tui
+
+import (
+	"slices"
+
+	"etcdscope/lessons"
+	"etcdscope/lessons/i18n"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/lessonpage"
+	"etcdscope/tui/screen"
+	"etcdscope/tui/view"
+)
+
+// coveredLayers are the layers of the cluster view that a curtain hides, by the name that the lesson uses.
+var coveredLayers = map[string]view.Layers{
+	"logs": view.Log, "disk": view.WAL, "keys": view.MVCC | view.Watch, "revisions": view.MVCC | view.Watch,
+}
+
+// decorate puts the lesson into the side column, and replaces the banner where it would give away an answer.
+func (l *lessonMode) decorate(in *screen.Input) {
+	a, v := l.app, l.player.View()
+	in.Side, in.NoHints, in.Single = l.drawPage, true, true
+	in.Ends, in.Since, in.Brief = (v.Met || v.Finished) && in.Paused, v.Since, len(v.Story) > 0
+	in.Simple = in.Brief
+	for _, name := range v.Covered {
+		in.Hidden |= coveredLayers[name]
+	}
+	prompt := func(headline, text string) {
+		in.Cue = &screen.Cue{Words: i18n.Narration{Headline: headline, Text: text}, Plain: true}
+	}
+	player := &a.clock.player
+	switch n, shot := player.Shot(); {
+	case n > 0: // while the shot's last frame is held, the headline is its conclusion
+		in.Cue = &screen.Cue{Words: i18n.Narration{Text: shot.Text.In(in.Lang)}}
+		in.Since, in.Ends, in.Paused = shot.From, player.Holding(), player.Holding()
+	case player.Playing() && slices.Contains(v.Covered, lessons.Headline):
+		prompt(a.look.t("screen.look"), a.look.t("screen.look-then-bet"))
+	case player.Playing():
+	case v.Waiting:
+		prompt(a.look.t("screen.your-bet"), v.Question.Text.In(in.Lang))
+	case len(v.Choices) > 0 && !v.Chosen && !v.Met:
+		prompt(a.look.t("screen.your-move"), a.look.t("screen.choose"))
+	case v.ShellLine != "" && v.Used == 0:
+		prompt(a.look.t("screen.your-move"), a.look.t("screen.waits-for-line"))
+	}
+}
+
+func (l *lessonMode) style() lessonpage.Style {
+	a := l.app
+	style := lessonpage.Style{
+		Theme: &a.look.theme, Lang: a.look.lang, Film: a.Playing(), Shown: a.driver.active(), Apart: a.web.externalText,
+	}
+	if line := l.player.View().ShellLine; line != "" && !a.Playing() {
+		style.Shell.Line, style.Shell.Ports = a.server.door.Addressed(line)
+	}
+	if l.next != nil {
+		style.Next = l.next.Title.In(a.look.lang)
+	}
+	return style
+}
+
+// layoutPage returns the lines of the title, the page fitted below them into r, and the space of the page.
+func (l *lessonMode) layoutPage(r frame.Rect) (title []string, page *lessonpage.Page, body frame.Rect) {
+	v, style := l.player.View(), l.style()
+	title, page = frame.Wrap(lessonpage.Title(&v, style), r.W), lessonpage.At(&v, style)
+	_, body = r.SplitTop(len(title) + 1)
+	page.Fit(body.W, body.H)
+	return title, page, body
+}
+
+func (l *lessonMode) drawPage(f *frame.Frame, r frame.Rect) {
+	title, page, body := l.layoutPage(r)
+	for i, line := range title {
+		f.TextIn(r.Row(i), frame.Left, l.app.look.theme.Colors.Dim, line)
+	}
+	page.Draw(f, body)
+}
+
+// drawFooter shows the command line that a lesson with ports asks for, or else the state of the ports.
+func (l *lessonMode) drawFooter(r frame.Rect) frame.Rect {
+	a := l.app
+	if !l.hasPorts() || a.web.externalText {
+		return r
+	}
+	style := l.style()
+	if style.Shell.Line == "" {
+		a.server.door.Draw(a.frame, r, &a.look.theme, a.look.lang, true)
+	}
+	return lessonpage.DrawShell(a.frame, r, style)
+}
+
+// texts returns what the step says, for the glossary.
+func (l *lessonMode) texts() []string {
+	v, lang := l.player.View(), l.app.look.lang
+	texts := []string{v.Text.In(lang)}
+	if v.Question != nil {
+		texts = append(texts, v.Question.Text.In(lang))
+	}
+	return append(texts, v.Do.In(lang))
+}

@@ -1,0 +1,65 @@
+package tui
+
+import (
+	"fmt"
+	"slices"
+
+	"etcdscope/cluster/transport"
+	"etcdscope/lessons/i18n"
+	"etcdscope/tui/view"
+)
+
+// messages implements the keys that act on messages in flight. The methods that return a string give the reason why a
+// key is disabled, or "".
+type messages struct{ app *App }
+
+// selectNext selects the next message in flight and names it.
+func (m messages) selectNext() {
+	a := m.app
+	flights := a.session.View().InFlight
+	next := slices.IndexFunc(flights, func(f transport.InFlight) bool { return f.ID > a.display.selection.Message })
+	f := &flights[max(next, 0)]
+	a.display.selection = view.Selection{Kind: view.Message, Message: f.ID, Event: f.SentBy}
+	summary := i18n.Message(a.look.lang, f.Message)
+	a.notices.say(fmt.Sprintf("#%d %s %c %s", f.ID, summary, a.look.theme.Glyph.Request, i18n.Member(f.To)))
+}
+
+// release releases the selected message if it is held, and otherwise everything that is held.
+func (m messages) release() {
+	if f := m.app.display.message(); f != nil && f.Held {
+		m.app.exec.run(fmt.Sprintf("release #%d", f.ID))
+		return
+	}
+	m.app.exec.run("release")
+}
+
+func (m messages) noneInFlight() string {
+	if len(m.app.session.View().InFlight) == 0 {
+		return m.app.look.t("notice.no-message")
+	}
+	return ""
+}
+
+func (m messages) noneSelected() string {
+	switch d := &m.app.display; {
+	case d.selection.Kind != view.Message:
+		return m.app.look.t("notice.choose-message")
+	case d.message() == nil:
+		return m.app.look.t("notice.message-gone")
+	}
+	return ""
+}
+
+func (m messages) noneHeld() string {
+	v := m.app.session.View()
+	held := slices.ContainsFunc(v.InFlight, func(f transport.InFlight) bool { return f.Held })
+	for _, from := range v.Members {
+		for _, to := range v.Members {
+			held = held || from.ID != to.ID && v.Links.At(from.ID, to.ID).Hold
+		}
+	}
+	if !held {
+		return m.app.look.t("notice.nothing-held")
+	}
+	return ""
+}

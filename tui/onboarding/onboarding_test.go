@@ -1,0 +1,159 @@
+package onboarding
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/datadriven"
+	"pgregory.net/rapid"
+
+	"etcdscope/cluster/locale"
+	"etcdscope/cluster/session"
+	"etcdscope/lessons/i18n"
+	"etcdscope/scopetest/effort"
+	"etcdscope/tui"
+	"etcdscope/tui/theme"
+)
+
+// begin shows the onboarding without a terminal: a test presses its keys and lets its time pass.
+func begin(t testing.TB, o tui.Options) *tui.App {
+	t.Helper()
+	dark, err := theme.Named("dark")
+	if err != nil {
+		t.Fatal(err)
+	}
+	o.Theme, o.Sessions = &dark, session.Options{Dir: t.TempDir()}
+	o.Start = func(m *tui.App) error { return Start(m, o.Sessions) }
+	m, err := tui.New(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := m.Close(); err != nil {
+			t.Error(err)
+		}
+	})
+	m.Resize(80, 24)
+	return m
+}
+
+// play lets time pass until the picture stands, for a minute at most, and lists the sentences with the keys below them.
+func play(m *tui.App) string {
+	var b strings.Builder
+	last := ""
+	for range 60 * 30 {
+		moves := m.Advance(time.Second / 30)
+		rows := strings.Split(m.Frame().Trimmed(), "\n")
+		if now := m.ScreenText().Text + "\n    " + strings.Join(strings.Fields(rows[23]), " ") + "\n"; now != last {
+			b.WriteString(now)
+			last = now
+		}
+		if !moves {
+			break
+		}
+	}
+	return b.String()
+}
+
+// TestOnboarding plays it by keys: `begin [LANGUAGE]`, `press KEY...`. What is said comes back, until the
+// picture stands or a minute is over.
+func TestOnboarding(t *testing.T) {
+	var m *tui.App
+	datadriven.RunTest(t, "testdata/onboarding", func(t *testing.T, d *datadriven.TestData) string {
+		if d.Cmd == "begin" {
+			lang, _ := locale.Parse(d.CmdArgs[0].Key)
+			m = begin(t, tui.Options{Lang: lang})
+		}
+		for _, key := range d.CmdArgs {
+			if d.Cmd == "press" {
+				m.Key(key.Key)
+			}
+		}
+		return play(m)
+	})
+}
+
+// TestQuitIsAsked holds that the question before the end hears its answer.
+func TestQuitIsAsked(t *testing.T) {
+	m := begin(t, tui.Options{Lang: i18n.English})
+	m.Key("x")
+	m.Key("q")
+	if _, asks := m.Modal(); !asks {
+		t.Fatalf("nothing is asked:\n%s", m.Frame().Trimmed())
+	}
+	if m.Key("y"); !m.Done() {
+		t.Fatalf("yes is not heard:\n%s", m.Frame().Trimmed())
+	}
+}
+
+// TestAnyKey presses whatever comes to mind, on a terminal that has nothing but ASCII. Every picture has no other sign,
+// and esc leads to free play.
+func TestAnyKey(t *testing.T) {
+	keys := strings.Fields("x 1 2 3 4 5 w P c 0 N n enter enter enter space esc L q y z g ? : tab up")
+	effort.QuickChecks(t, 8)
+	rapid.Check(t, func(rt *rapid.T) {
+		m := begin(t, tui.Options{Lang: i18n.English, ASCII: true})
+		for range rapid.IntRange(1, 30).Draw(rt, "presses") {
+			m.Resize(rapid.IntRange(0, 230).Draw(rt, "w"), rapid.IntRange(0, 70).Draw(rt, "h"))
+			m.Key(rapid.SampledFrom(keys).Draw(rt, "key"))
+			for range rapid.IntRange(0, 90).Draw(rt, "pictures") {
+				m.Advance(time.Second / 30)
+			}
+			if text := m.Frame().Trimmed(); strings.ContainsFunc(text, func(r rune) bool { return r > '~' }) {
+				rt.Fatalf("no ASCII:\n%s", text)
+			}
+		}
+		m.Resize(100, 30)
+		for range 3 {
+			m.Key("esc")
+		}
+		if text := m.Frame().Trimmed(); strings.Contains(text, "esc free play") {
+			rt.Fatalf("esc does not lead on:\n%s", text)
+		}
+	})
+}
+
+// TestWhenever holds that the onboarding tells its story whenever its keys are pressed: the leaders come in turn, and two
+// of them lead when the network is healed.
+func TestWhenever(t *testing.T) {
+	for wait := 0; wait < 12; wait += effort.Pick(7, 1, 1) {
+		m := begin(t, tui.Options{Lang: i18n.English})
+		for range wait * 7 { // while the first leader leads
+			m.Advance(time.Second / 30)
+		}
+		for _, key := range strings.Fields("x 2 w P c 0") {
+			m.Key(key)
+			play(m)
+		}
+		if text := m.Frame().Trimmed(); !strings.Contains(text, "rewind") {
+			t.Errorf("after %d pictures it does not come to its end:\n%s", wait*7, text)
+		}
+	}
+}
+
+// TestLayersAppearInTurn checks that the first frame has no layer of the stack, that each appears in the order of a
+// write's path, and that the last frame has them all.
+func TestLayersAppearInTurn(t *testing.T) {
+	m := begin(t, tui.Options{})
+	m.Resize(120, 40)
+	var order []string
+	header := regexp.MustCompile(`─ Raft log|▸ (WAL|MVCC|Watch)`)
+	var shown []string
+	for _, key := range strings.Fields("z x 2 w P c 0") {
+		m.Key(key)
+		for frames := 0; frames < 60*10 && m.Advance(time.Second/10) && (key != "z" || frames < 5); frames++ {
+			if shown = header.FindAllString(m.Frame().Trimmed(), -1); len(shown) > len(order) {
+				if key == "z" || len(shown) != len(order)+1 {
+					t.Fatalf("after %v, %v appear at once:\n%s", order, shown, m.Frame().Trimmed())
+				}
+				order = shown
+			}
+		}
+	}
+	if want := []string{"─ Raft log", "▸ WAL", "▸ MVCC", "▸ Watch"}; !slices.Equal(shown, want) {
+		t.Errorf("the last frame shows %v, want %v:\n%s", shown, want, m.Frame().Trimmed())
+	}
+}

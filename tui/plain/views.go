@@ -1,0 +1,91 @@
+package plain
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"etcdscope/cluster/command/cue"
+	"etcdscope/cluster/suggest"
+	"etcdscope/lessons"
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
+	"etcdscope/tui/theme"
+	"etcdscope/tui/view"
+	"etcdscope/tui/view/views"
+)
+
+// look reads out a view, for one member if one is named. Without a name it lists the views.
+func (t *talk) look(rest string) {
+	name, member, _ := strings.Cut(rest, " ")
+	switch near := suggest.Word(name, cue.Views()); {
+	case cue.IsScreen(name):
+		t.describe(name, strings.TrimSpace(member))
+	case near != "":
+		t.fail("plain.no-such-pane", "name", name, "near", near)
+	default:
+		t.say("plain.panes", "list", strings.Join(cue.Views(), t.pick("word.list-comma")))
+	}
+}
+
+// describe reads out a view, unless it would answer the open question of a lesson.
+func (t *talk) describe(name, member string) {
+	covers := func(covered string) bool { return cue.ViewOf(covered) == cue.ViewOf(name) }
+	if t.lesson != nil && slices.ContainsFunc(t.lesson.View().Covered, covers) {
+		t.complain(lessons.ErrUnanswered)
+		return
+	}
+	s := t.s
+	in := &view.Input{
+		Instant: explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true},
+		End:     s.End(), Oldest: s.Oldest(), Theme: &signs, Lang: t.opt.Lang, LargeLogs: name == cue.Logs,
+	}
+	if in.Selection.Member = t.selected; member != "" {
+		m := t.which(member)
+		if m == nil {
+			return
+		}
+		in.Selection.Member = m.ID
+	}
+	if in.Selection.Member != raft.None {
+		in.Selection.Kind = view.Member
+	}
+	in.Read(new(explain.Reader))
+	for _, line := range views.Named(cue.ViewOf(name)).Describe(in) {
+		t.hear(line)
+	}
+}
+
+// hear prints a line that was made for the eye, as far as it can be heard, and says whether anything is left of it.
+func (t *talk) hear(line string) bool {
+	line = quiet(i18n.Aloud(line))
+	if line != "" {
+		t.print(line)
+	}
+	return line != ""
+}
+
+// firstLines is the number of log entries that are read out.
+const firstLines = 8
+
+// hearAll hears lines that answer a command.
+func (t *talk) hearAll(lines []string) {
+	for _, line := range lines {
+		t.hear(line)
+	}
+	t.spoke = true
+}
+
+// signs is the theme for describing views.
+var signs = theme.Theme{Glyph: theme.Unicode()}
+
+// quiet leaves out the signs that mean nothing when they are read aloud.
+func quiet(line string) string {
+	return strings.Join(strings.Fields(strings.Map(func(r rune) rune {
+		if r > unicode.MaxLatin1 && (unicode.IsSymbol(r) || theme.Twins()[r] != 0 && r != '…') {
+			return ' '
+		}
+		return r
+	}, line)), " ")
+}

@@ -1,0 +1,96 @@
+package playback
+
+import (
+	"math"
+	"time"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/clock"
+	"etcdscope/cluster/state"
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
+)
+
+// Pacer chooses a rate at which the current situation can be followed. The zero value is ready to use.
+type Pacer struct {
+	situation    explain.Situation
+	shown        time.Duration // how long the situation has been shown
+	reading      time.Duration // how long its sentence takes to read
+	waited       time.Duration // how long a request has been pending during situations of this kind
+	electionRate float64       // rate of the current countdown to an election, or 0
+}
+
+// Durations in seconds of wall time.
+const (
+	countdownSeconds = 4.0 // of a countdown, such as an election timeout
+	heartbeatSeconds = 1.6 // between two heartbeats
+	doublingSeconds  = 0.4 // until Hurry doubles the rate
+	brakingSeconds   = 0.4 // that Hurry leaves for the rest of a client's timeout
+)
+
+// Rate returns the rate for the situation s. wall is the time since the previous call.
+func (p *Pacer) Rate(v *state.View, s explain.Situation, lang i18n.Lang, wall time.Duration) float64 {
+	p.reading = i18n.ReadingTime(i18n.Situation(lang, &s).Text)
+	s.N = 0 // a changing tally is still the same situation
+	if s.Kind != p.situation.Kind {
+		p.waited = 0
+	}
+	if s != p.situation {
+		p.situation, p.shown, p.electionRate = s, 0, 0
+	}
+	p.shown += wall
+	hop := float64(v.Config.Timing.LinkMax)
+	if s.Event != 0 {
+		return 2 * hop / p.reading.Seconds() // package explain reports an event for two network hops
+	}
+	heartbeat := float64(v.Config.Timing.Tick) * float64(v.Config.Timing.Heartbeat) / heartbeatSeconds
+	switch s.Kind {
+	case explain.PreVote, explain.Campaign, explain.SplitVote:
+		return 0.55 * hop
+	case explain.WriteRequested, explain.Replicating, explain.PriorTermEntry, explain.ReadIndexPending,
+		explain.SnapshotSending:
+		return 0.85 * hop
+	case explain.NoLeader, explain.SilentLeader:
+		if p.electionRate == 0 {
+			p.electionRate = max(hop, float64(explain.FirstTimeout(v))/countdownSeconds)
+		}
+		return p.electionRate
+	case explain.ClientPaused:
+		_, ttl := explain.RunsOut(v)
+		return max(hop, float64(clock.Time(ttl)*clock.Second)/countdownSeconds)
+	case explain.Leading, explain.TwoLockHolders, explain.Deadlock:
+		return heartbeat
+	}
+	if p.shown < p.reading {
+		return heartbeat
+	}
+	wait, pending := timeToDeadline(v)
+	if !pending {
+		wait = v.Config.Timing.Request / 4
+	}
+	return max(heartbeat, float64(wait)/countdownSeconds)
+}
+
+// Hurry raises a rate while the user waits for a response. Once the sentence has been read, the rate grows
+// exponentially. It falls again before the client times out, so that this is seen.
+func (p *Pacer) Hurry(v *state.View, rate float64, wall time.Duration) float64 {
+	left, pending := timeToDeadline(v)
+	if p.waited += wall; !pending || p.situation.Event != 0 {
+		p.waited = 0
+	}
+	overdue := (p.waited - p.reading).Seconds()
+	if overdue <= 0 {
+		return rate
+	}
+	return max(rate, min(rate*math.Exp2(min(overdue/doublingSeconds, 32)), float64(left)/brakingSeconds))
+}
+
+// timeToDeadline returns the time until the oldest pending read or write times out.
+func timeToDeadline(v *state.View) (left clock.Time, pending bool) {
+	for _, o := range v.Ops {
+		if o.State == api.OpPending && (o.IsGet() || !explain.ValueOf(o).IsZero()) {
+			return max(v.Config.Timing.Tick, o.Called+v.Config.Timing.Request-v.At), true
+		}
+	}
+	return 0, false
+}

@@ -1,0 +1,189 @@
+package tui
+
+import (
+	"time"
+
+	"etcdscope/cluster/command"
+	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/session"
+	"etcdscope/tui/dialog"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/serving"
+)
+
+// serverController serves the etcd gRPC API of the session to external clients such as etcdctl.
+type serverController struct {
+	noHooks
+	app  *App
+	door *serving.Door // nil while the ports are closed
+
+	confirmed bool // whether the user has agreed that the running command contradicts what clients were told
+	serveNext bool // whether to serve after the running command
+}
+
+func (c *serverController) active() bool { return c.door != nil }
+
+// lesson returns the lesson if it is played through the ports, or nil.
+func (c *serverController) lesson() *lessonMode {
+	if l := c.app.lesson(); l != nil && l.hasPorts() {
+		return l
+	}
+	return nil
+}
+
+// open opens the ports, starting with n1 at the given one. Port 0 means the default.
+func (c *serverController) open(port int) (err error) {
+	a := c.app
+	if a.opt.Ports == nil || a.opt.Loop == nil {
+		return &errdefs.CommandError{Reason: errdefs.NotServing}
+	}
+	if c.active() && port == 0 {
+		return nil
+	}
+	c.close()
+	offer := a.opt.Ports
+	if c.lesson() != nil {
+		offer = offer.ForLessons
+	}
+	c.door, err = serving.Open(offer, a.session, port, a.opt.Loop.wake)
+	return err
+}
+
+// openForLesson opens the ports if that is possible; otherwise the learner uses the prompt. A lesson from an untrusted
+// file needs the user's consent.
+func (c *serverController) openForLesson(l *lessonMode) {
+	a := c.app
+	if a.opt.Ports == nil || a.opt.Loop == nil {
+		return
+	}
+	l.player.BeforeJump(func(s *session.Session) { c.door.HangUp(s) })
+	open := func() { a.notices.report(c.open(0)) }
+	if l.player.Lesson().BuiltIn {
+		open()
+		return
+	}
+	a.dialogs.Open(&dialog.Ask{Text: a.look.t("serve.lesson-asks"), Yes: open, Grants: true})
+}
+
+func (c *serverController) close() {
+	c.door.Close()
+	c.door = nil
+}
+
+// beforeCommand handles the serve command, and holds back commands that need the user's confirmation.
+func (c *serverController) beforeCommand(line string, call *command.Call) bool {
+	switch {
+	case call.Action == command.Serve:
+		c.serveCommand(call)
+		return true
+	case call.Action == command.Twin:
+	case c.confirm(call, func() { c.app.exec.run(line) }):
+		return true
+	case !c.confirmed || call.Command != nil:
+		c.app.notices.report(c.door.Before(call))
+		c.serveNext = true
+	}
+	return false
+}
+
+func (c *serverController) afterCommand() {
+	if c.serveNext {
+		c.serveNext = false
+		c.serve(time.Now())
+	}
+}
+
+func (c *serverController) serveCommand(call *command.Call) {
+	a := c.app
+	if call.Name == "off" {
+		c.close()
+		a.notices.say(a.look.t("serve.closed"))
+		return
+	}
+	if err := c.open(call.N); err != nil {
+		a.notices.report(err)
+		return
+	}
+	a.leaveHome()
+	a.clock.running = true
+	a.showText(a.look.t("serve.title"), c.door.Welcome(a.look.lang))
+}
+
+// confirm asks before a call that contradicts what clients were told, and reports whether it has asked. It calls do if
+// the user agrees. One key may issue several such calls; they share one question and one restore.
+func (c *serverController) confirm(call *command.Call, do func()) bool {
+	a := c.app
+	if c.confirmed || !c.door.Breaks(call) {
+		return false
+	}
+	earlier := func() {}
+	if ask, ok := a.dialogs.Top().(*dialog.Ask); ok && ask.Grants {
+		earlier = ask.Yes
+		a.dialogs.Close()
+	}
+	text := serving.Question(a.look.lang, a.session, call, c.door.Connected())
+	a.dialogs.Open(&dialog.Ask{Grants: true, Text: text, Yes: func() {
+		earlier()
+		c.confirmed = true
+		do()
+		c.confirmed = false
+		c.serve(time.Now())
+	}})
+	return true
+}
+
+// serve passes the queued requests of external clients to the session.
+func (c *serverController) serve(now time.Time) {
+	a := c.app
+	if !c.active() {
+		return
+	}
+	a.dirty = true
+	if l := c.lesson(); l != nil {
+		c.serveLesson(l, now)
+		return
+	}
+	restored, err := c.door.Serve(a.session, now)
+	if a.notices.report(err); restored != 0 {
+		a.clock.sync()
+		a.exec.responses.pending, a.clock.running = nil, true
+		a.notices.say(a.look.t("serve.restored", "n", restored))
+	}
+}
+
+// serveLesson treats a request as a move of the learner, which first returns to the end of the history.
+func (c *serverController) serveLesson(l *lessonMode, now time.Time) {
+	a := c.app
+	if c.door.Called() {
+		a.clock.endPlayback()
+		if a.session.Pos() < a.session.End() {
+			a.notices.report(a.session.Seek(a.session.End()))
+			a.clock.sync()
+		}
+		a.notices.clear()
+		defer l.runAfterMove()
+	}
+	_, err := c.door.Serve(a.session, now)
+	a.notices.report(err)
+}
+
+// serveWithin advances the clock by most of wall, then serves, and returns the remainder. A request can then be
+// answered in the same tick, which matters because no operating system sleeps for microseconds.
+func (c *serverController) serveWithin(wall time.Duration, now time.Time) time.Duration {
+	const reserve = 2 * time.Millisecond
+	if c.active() && wall > reserve {
+		c.app.clock.advance(wall - reserve)
+		wall = reserve
+	}
+	c.serve(now)
+	return wall
+}
+
+// drawFooter shows which clients are waiting, or else how to connect. A lesson with ports draws that itself.
+func (c *serverController) drawFooter(r frame.Rect) frame.Rect {
+	a := c.app
+	if c.lesson() != nil && !a.web.externalText {
+		return r
+	}
+	return c.door.Draw(a.frame, r, &a.look.theme, a.look.lang, a.clock.flowing())
+}

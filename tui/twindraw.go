@@ -1,0 +1,81 @@
+package tui
+
+import (
+	"strings"
+
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/screen"
+)
+
+// draw draws how the two runs differ, their names, and below them both runs or the one in front.
+func (t *twinController) draw(r frame.Rect) {
+	a := t.app
+	panels := [2]*panel{&a.display.main, &t.right}
+	inputs := [2]*screen.Input{a.display.input(), t.rightInput()}
+	if e := a.explainer.current(); a.driver.captioned() && (e == nil || e.right) {
+		inputs[0].Cue = nil // the caption is about both runs
+	}
+	front := 0
+	if t.rightInFront {
+		front = 1
+	}
+	inputs[1-front].Causes = nil // event IDs differ between the runs
+	names, body := t.drawComparison(r).SplitTop(1)
+	nameRects, halves := names.Columns(2, 1), body.Columns(2, 1)
+	for side, p := range panels {
+		switch {
+		case !t.narrow():
+			p.Draw(a.frame, halves[side], inputs[side])
+			t.drawName(nameRects[side], side, side == front, "")
+		case side == front:
+			p.Draw(a.frame, body, inputs[side])
+			t.drawName(nameRects[side], side, true, "")
+		default:
+			p.Look(inputs[side])
+			banner := p.Words(inputs[side])
+			t.drawName(nameRects[side], side, false, strings.TrimSpace(banner.Name+" "+banner.Headline))
+		}
+	}
+	if !t.narrow() {
+		a.frame.VLine(halves[0].Right(), body.Y, body.H, a.look.theme.Colors.Line, '│')
+	}
+}
+
+// drawComparison says where the runs diverge and what one of them has lost, and returns the space below.
+func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
+	a, c := t.app, &t.comparison
+	colors := &a.look.theme.Colors
+	write := func(style frame.Style, text string) {
+		_, r = r.SplitTop(a.frame.TextWrap(r.Inset(1, 0), style, text))
+	}
+	switch divergence := i18n.Divergence(a.look.lang, c); {
+	case a.driver.captioned():
+		write(colors.Strong, a.driver.caption())
+	case c.Lost.Kind != explain.Nothing:
+		write(colors.Fault.Solid, i18n.LostOnSide(a.look.lang, &c.Lost, c.InRight))
+		write(colors.Dim, divergence)
+	case c.Divergence.Kind != explain.Nothing:
+		write(colors.Strong, divergence)
+	default:
+		write(colors.Dim, divergence)
+	}
+	return r
+}
+
+// drawName draws what sets one side apart, followed by its headline if that is not visible elsewhere.
+func (t *twinController) drawName(r frame.Rect, side int, inFront bool, headline string) {
+	a, d := t.app, t.run.Difference()
+	names := i18n.Sides(a.look.lang, d.Change, d.Orders(), a.session.View().Config, t.run.Right().View().Config)
+	hue, text := a.look.theme.Colors.Neutral, names[side]
+	if t.violated()[side] {
+		hue, text = a.look.theme.Colors.Fault, string(a.look.theme.Glyph.No)+" "+text
+	}
+	style := hue.Soft
+	if inFront {
+		style = hue.Solid
+	}
+	a.frame.Fill(r, style, ' ')
+	a.frame.TextIn(r.Inset(1, 0), frame.Left, style, strings.TrimSpace(text+"  "+headline))
+}

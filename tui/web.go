@@ -1,0 +1,162 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/errdefs"
+	"etcdscope/cluster/opcode"
+	"etcdscope/lessons"
+	"etcdscope/lessons/explain"
+	"etcdscope/lessons/i18n"
+	"etcdscope/raft"
+	"etcdscope/tui/buttons"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/screen"
+	"etcdscope/tui/screentext"
+)
+
+// webController adapts the App to the web page, whose visitors use buttons and may have no keyboard.
+type webController struct {
+	noHooks
+	app *App
+
+	externalText bool   // whether the page renders all prose as HTML, so that the frame holds only the view
+	request      uint64 // ID of the event in which a button issued the last read or write
+}
+
+// HasButtons reports whether the frontend shows the choices of ScreenText as buttons.
+func (a *App) HasButtons() bool { return a.opt.Buttons }
+
+// SetExternalText sets whether the frontend renders ScreenText itself, so that the frame omits it.
+func (a *App) SetExternalText(on bool) { a.web.externalText, a.dirty = on, true }
+
+func (w *webController) decorate(in *screen.Input) {
+	in.Wordless = w.externalText
+	in.Simple = in.Simple || w.app.opt.SimpleWording && w.app.lesson() == nil && !w.app.driver.active()
+}
+
+// booking reports whether the user continues the seat-booking example of a demo.
+func (w *webController) booking() bool {
+	return w.app.lesson() == nil && w.app.mode.clientNames() != nil
+}
+
+// trackRequest follows the request that a button has just issued, and reports whether it does. Its outcome is then
+// told in a sentence, because such a user has never seen a command.
+func (w *webController) trackRequest() bool {
+	a := w.app
+	if !a.opt.Buttons || a.UserSession() == nil || a.twin.active() {
+		return false
+	}
+	w.request = a.session.Pos()
+	return true
+}
+
+// trackedRequest returns the last read or write of a button, or nil.
+func (w *webController) trackedRequest() *api.Op {
+	if w.request == 0 {
+		return nil
+	}
+	for _, op := range slices.Backward(w.app.session.View().Ops) {
+		if op.CallEvent == w.request && (op.IsGet() || op.Kind() == opcode.ClientPut) { // the history may have changed
+			return op
+		}
+	}
+	return nil
+}
+
+// outcome returns a sentence about the tracked request, or "" if there is something else to read.
+func (w *webController) outcome() string {
+	a, op := w.app, w.trackedRequest()
+	if op == nil || a.notices.visible() || a.dialogs.Top() != nil || a.Playing() {
+		return ""
+	}
+	o, names := explain.OutcomeOf(a.session.View(), op), a.mode.clientNames()
+	own := o.Result != explain.ReadFound || strings.EqualFold(o.Value.Value, names.Client(i18n.English, o.Client))
+	text := frame.Safe(names.Outcome(a.look.lang, &o, w.booking() && lessons.IsSeat(op) && own))
+	paused := text + a.look.t("play.paused") // or the user would wait in vain
+	if op.State == api.OpPending && !a.clock.animating() && (w.externalText || fitsRow(paused, a.w)) {
+		return paused
+	}
+	return text
+}
+
+// buttonState returns what the buttons depend on.
+func (w *webController) buttonState() *buttons.State {
+	a := w.app
+	f, selected := faults{a}, a.display.member()
+	b := &buttons.State{
+		Lang: a.look.lang, Lesson: a.lesson() != nil, Steady: a.UserSession() != nil && !a.twin.active(),
+		Runs: a.clock.animating(), Books: w.booking(),
+		Chosen: memberName(selected), Down: selected != raft.None && !f.view().Members[selected-1].Up,
+		Write: f.putLabel(), Read: w.read, PowerOff: w.powerOff, Deed: w.demoAction(),
+		Key: func(name string) screentext.Offer { return keyBar{a}.offer(a.keys.named(name)) },
+	}
+	if !a.driver.active() { // esc would first clear the selection
+		b.Menu = a.menu.open
+	}
+	if b.Steady {
+		b.Offers = keyBar{a}.hints()
+	} else {
+		b.Offers = keyBar{a}.offers()
+	}
+	if !a.display.onCluster() {
+		b.Leave = a.display.toggleMember
+	}
+	return b
+}
+
+// read reads the key that was written last.
+func (w *webController) read() {
+	a := w.app
+	if len(a.session.View().Writes()) == 0 && !w.booking() {
+		a.notices.report(&errdefs.CommandError{Reason: errdefs.NoWrites})
+		return
+	}
+	a.exec.run(lessons.NextRead(a.session.View(), faults{a}.endpoint()))
+}
+
+// powerOff cuts the power of all members. Nothing moves afterward, so it says how to go on.
+func (w *webController) powerOff() {
+	a := w.app
+	if a.exec.run("poweroff all"); !a.notices.bad {
+		a.notices.say(a.look.t("notice.power-is-off"))
+	}
+}
+
+// demoAction returns a button for what the demo did besides booking seats, or nil.
+func (w *webController) demoAction() *screentext.Choice {
+	a := w.app
+	if !w.booking() {
+		return nil
+	}
+	v := a.session.View()
+	switch holder, hasLocks := lessons.Holder(v); {
+	case holder != nil:
+		text := a.look.t("buttons.unlock", "key", frame.Safe(holder.LockName()))
+		return &screentext.Choice{Text: text, Do: func() { w.unlock(holder) }}
+	case hasLocks:
+		explainWhy := func() { a.notices.say(a.look.t("play.nobody-holds")) }
+		return &screentext.Choice{Text: a.look.t("buttons.no-lock"), Off: true, Do: explainWhy}
+	}
+	i := slices.IndexFunc(v.Ops, func(op *api.Op) bool { return op.IsGet() && op.Mode() == api.Local })
+	if i < 0 {
+		return nil
+	}
+	via := cmp.Or(faults{a}.endpoint(), v.Ops[i].Via)
+	return &screentext.Choice{
+		Text: a.look.t("buttons.only-at", "who", memberName(via)),
+		Do:   func() { a.exec.run(lessons.NextRead(v, via) + " --serializable") },
+	}
+}
+
+func (w *webController) unlock(lock *api.Op) {
+	a := w.app
+	if a.exec.run("unlock " + lock.Caller.Tag); !a.notices.bad {
+		w.request = 0
+		client := a.mode.clientNames().Client(a.look.lang, lock.Client())
+		a.notices.say(a.look.t("play.given-back", "client", client, "key", frame.Safe(lock.LockName())))
+	}
+}

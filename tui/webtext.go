@@ -1,0 +1,121 @@
+package tui
+
+import (
+	"math"
+	"strings"
+
+	"etcdscope/lessons/i18n"
+	"etcdscope/tui/buttons"
+	"etcdscope/tui/lessonpage"
+	"etcdscope/tui/screentext"
+	"etcdscope/tui/view/inspector"
+)
+
+// ScreenText returns the text of the current frame and the available actions, for the web page and screen readers.
+func (a *App) ScreenText() (p screentext.Page) {
+	a.Frame() // the text depends on what was drawn
+	if a.tooSmall() {
+		return p
+	}
+	p = a.web.page()
+	if p.Text == "" && (a.atHome() || a.dialogs.Top() == nil || a.explainer.current() != nil) {
+		front := a.twin.frontPanel()
+		banner := front.Words(&front.in)
+		p.Head, p.Text = strings.TrimSpace(banner.Name+" "+banner.Headline), banner.Text
+	}
+	if p.Text == "" {
+		p.Text = a.driver.caption()
+	}
+	if a.prompt.Open {
+		p.Prompt, p.Choices, p.More = a.prompt.Says(a.canvas()), screentext.Keys(a.look.t("dialog.prompt-keys")), nil
+		p.Covers()
+	}
+	p.Lines = append(p.Lines, a.web.noticeLines()...)
+	return p
+}
+
+// Choose takes the i-th choice of ScreenText. It does nothing if that choice no longer has the given text.
+func (a *App) Choose(i int, text string) {
+	all := a.ScreenText().Choices
+	if i < 0 || i >= len(all) || all[i].Text != text || all[i].File {
+		return
+	}
+	if a.dirty = true; all[i].Do == nil {
+		a.Key(all[i].Key)
+		return
+	}
+	a.notices.clear()
+	a.exec.byKey(all[i].Do)
+}
+
+// page returns the text and the choices of whatever has the keys.
+func (w *webController) page() (p screentext.Page) {
+	a := w.app
+	switch top := a.dialogs.Top(); {
+	case top != nil:
+		p = top.Says(&a.dialogs, a.canvas())
+		if p.Covers(); a.atHome() && len(a.dialogs) == 1 {
+			p.Offer(buttons.File(a.look.lang))
+		}
+	case a.driver.active() && a.driver.Choices != nil:
+		p.Choices = a.driver.Choices()
+	case a.clock.scripted():
+		p.Choices = []screentext.Choice{{Key: "enter", Text: a.look.t("screen.skip-playback")}}
+		if n, _ := a.Shot(); n > 0 {
+			p.Title = a.lesson().player.Lesson().Title.In(a.look.lang)
+		}
+	default:
+		p = w.playPage()
+	}
+	return p
+}
+
+// playPage returns the page of a lesson or of free play.
+func (w *webController) playPage() (p screentext.Page) {
+	a := w.app
+	front := a.twin.frontPanel()
+	if l := a.lesson(); l != nil {
+		v, style := l.player.View(), l.style()
+		p.Title = lessonpage.Title(&v, style)
+		p.Lines, p.Choices = lessonpage.At(&v, style).Says()
+	} else if (!a.display.onCluster() || front.Inspecting()) && !a.clock.animating() { // moving text is unreadable
+		p.Title = a.look.t("view." + front.Current() + ".tab")
+		lines := front.Describe(front.Current(), &front.in)
+		if front.Inspecting() {
+			lines = inspector.Describe(&front.in.Input)
+		}
+		for _, line := range lines {
+			p.Lines = append(p.Lines, screentext.Line{Text: line})
+		}
+	}
+	if text := a.deviation(math.MaxInt16); text != "" { // a small frame abbreviates it
+		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Warning, Text: text})
+	}
+	w.buttonState().Offer(&p)
+	return p
+}
+
+// noticeLines returns the notice, the outcome of the tracked request and the violated invariant.
+func (w *webController) noticeLines() (lines []screentext.Line) {
+	a := w.app
+	if a.notices.visible() {
+		line := screentext.Line{Text: a.notices.text}
+		if a.notices.bad {
+			line.Kind = screentext.Warning
+		}
+		lines = append(lines, line)
+	}
+	if text := w.outcome(); text != "" {
+		lines = append(lines, screentext.Line{Text: text})
+	}
+	for _, text := range a.notices.lines {
+		lines = append(lines, screentext.Line{Text: text})
+	}
+	if all := a.explainer.violations(); len(all) > 0 && a.lesson() == nil && a.dialogs.Top() == nil {
+		name := i18n.Invariant(a.look.lang, all[a.explainer.featuredIndex(all)].Name)
+		lines = append(lines, screentext.Line{
+			Kind: screentext.Bad, Mark: string(a.look.theme.Glyph.No), Text: a.look.t("play.broken", "promise", name),
+		})
+	}
+	return lines
+}
