@@ -8,6 +8,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"etcdscope/cluster/session"
 	"etcdscope/scopetest/effort"
 )
 
@@ -36,7 +37,8 @@ func TestScripts(t *testing.T) {
 				e.Setenv(name, value)
 			}
 			e.Setenv("LANG", "C.UTF-8")
-			e.Setenv("REPO", repo) // its testdata holds files of real members
+			e.Setenv("ENGINE", session.EngineVersion) // part of the prefix of a share code
+			e.Setenv("REPO", repo)                    // its testdata holds files of real members
 			return nil
 		},
 		Condition: func(name string) (bool, error) { // [quick] marks what the default effort leaves to the gate

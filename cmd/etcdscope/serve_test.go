@@ -87,7 +87,7 @@ func (s *server) put(with credentials.TransportCredentials, stay bool) (int64, e
 func TestServeInSentences(t *testing.T) {
 	s, file := startServer(t), filepath.Join(t.TempDir(), "run.json")
 	s.types("crash n3")
-	s.says("n3 is down")
+	s.says("n3 has crashed")
 	if _, err := s.put(insecure.NewCredentials(), true); err != nil {
 		t.Fatal(err)
 	}
