@@ -203,7 +203,7 @@ func TestSessionOfTheCallerStaysOpen(t *testing.T) {
 // TestAnyLinesDoNoHarm types random words and bytes: nothing panics, no escape code comes out.
 func TestAnyLinesDoNoHarm(t *testing.T) {
 	pieces := []string{
-		"play", "lesson race", "lesson", "menu", "run 200ms", "step", "back", "undo", "put x \x1b[2J",
+		"play", "lesson election", "lesson", "menu", "run 200ms", "step", "back", "undo", "put x \x1b[2J",
 		"put x \"\\x1b[2J\"", "get x", "crash leader", "0", "x", "r", "c", "3", "9", "w", "why @2", "why @99999",
 		"detail bytes", "detail", "status", "log", "store n2", "files", "leases n2", "locks",
 		"lock l --tag a\x1b[2J", "messages",

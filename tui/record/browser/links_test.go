@@ -22,7 +22,7 @@ import (
 // byLinks is what addresses open, and how they follow the user.
 func byLinks(browser context.Context, t *testing.T, dir string) {
 	t.Run("a step of a lesson, a reload, and back", func(t *testing.T) {
-		p := calm(browser, t, hosted(t, dir), home+"zh/#lesson=race/once")
+		p := calm(browser, t, hosted(t, dir), home+"zh/#lesson=election/once")
 		p.arrives(alone + "?lang=zh#lesson=election/once")
 		p.plays("■■□□", "b", "■■■□", kb.Enter)
 		p.arrives(alone + "?lang=zh#lesson=election/tie")

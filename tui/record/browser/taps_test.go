@@ -98,7 +98,7 @@ func byTaps(browser context.Context, t *testing.T, dir string) {
 		const on = "go on"
 		p := phone(browser, t, dir, "/empty")
 		p.withoutFilms()
-		p.goes(p.text("location.origin") + alone + "#lesson=race")
+		p.goes(p.text("location.origin") + alone + "#lesson=election")
 		p.taps("n4", on, "n4: it led first", on, "no", on, "n3, though it never asked", on)
 		p.text(`URL.createObjectURL = blob => { window.saved = blob; return ""; }; ""`)
 		p.until(`document.querySelector(".play-text").textContent.includes("With a real etcd")`)
