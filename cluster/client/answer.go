@@ -13,7 +13,8 @@ import (
 	"etcdscope/raft"
 )
 
-// ClientResponse is the arrival of an answer at a client. One that comes after the client gave up is lost.
+// ClientResponse delivers a response to its client. It returns false and drops the response if the operation has
+// already ended, for example by timing out.
 func (c *Clients) ClientResponse(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
 	if o == nil || o.State != api.OpPending {
@@ -75,14 +76,15 @@ func (c *Clients) ClientResponse(it *event.ScheduledEvent, e *event.Event) bool 
 	return true
 }
 
-// repeats says whether a client sends a request again by itself, as etcd's does with all that only reads. When the
-// connection broke, only the steps of a lock or an election are repeated: of other requests the user shall see that.
+// shouldRetry reports whether the client retries a request automatically, as clientv3 does for read-only requests.
+// After a connection error only the steps of a lock or election are retried, so that users see the error for their own
+// requests.
 func repeats(o *api.Op, err string) bool {
 	broken := err == apierr.ErrConnRefused || err == apierr.ErrConnReset
 	return !o.Mutates() && (err == apierr.ErrLeaderChanged || broken && o.Parent != 0)
 }
 
-// repeat sends the same request again after a while, as if the one before had had no effect.
+// retry resends a request after delay, assuming that the previous attempt had no effect.
 func (c *Clients) repeat(i int, via raft.ID, delay clock.Time, e *event.Event) {
 	o := c.Ops[i]
 	cl := c.Client(o.Client())
@@ -92,7 +94,7 @@ func (c *Clients) repeat(i int, via raft.ID, delay clock.Time, e *event.Event) {
 	c.post(o.ID, cl.endpoint, delay+c.Config.Timing.Client, e.ID)
 }
 
-// fails ends an operation that has had no effect.
+// fail ends an operation that is known to have had no effect.
 func (c *Clients) fails(i int, why string, e *event.Event) {
 	c.Client(c.Ops[i].Client()).Pending--
 	done := c.Update(

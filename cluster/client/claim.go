@@ -8,7 +8,7 @@ import (
 	"etcdscope/cluster/opcode"
 )
 
-// claim returns the newest lock, election or observation with a tag, or nil.
+// contender returns the latest lock, election or observe operation with the given tag and its index, or nil.
 func (c *Clients) claim(tag string) (*api.Op, int) {
 	for i, o := range slices.Backward(c.Ops) {
 		if o.Contender != nil && o.Caller.Tag == tag {
@@ -18,7 +18,7 @@ func (c *Clients) claim(tag string) (*api.Op, int) {
 	return nil, 0
 }
 
-// turn notes in the event how far a claim is now.
+// recordTransition records the contender's current state in e.
 func (c *Clients) turn(i int, e *event.Event, rule string, kind event.TransitionKind, text string) {
 	o := c.Ops[i]
 	e.Lock = &event.LockTransition{
@@ -34,7 +34,7 @@ func (c *Clients) turn(i int, e *event.Event, rule string, kind event.Transition
 	}
 }
 
-// reclaim replaces the claim of an operation by a changed copy.
+// updateContender replaces the Contender of operation i with a modified copy.
 func (c *Clients) reclaim(i int, change func(*api.Contender)) *api.Contender {
 	next := *c.Ops[i].Contender
 	change(&next)

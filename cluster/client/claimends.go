@@ -9,8 +9,8 @@ import (
 	"etcdscope/mvcc"
 )
 
-// sessionOver: the lease of a claim is gone, as a member says or by the client's own clock. The client holds no more
-// what it held by that.
+// sessionExpired handles the end of a contender's lease, as reported by a member or inferred from the client's own
+// clock. A holder gives up its lock.
 func (c *Clients) sessionOver(i int, e *event.Event) {
 	o := c.Ops[i]
 	c.reclaim(i, func(l *api.Contender) { l.SessionExpired = true })
@@ -24,7 +24,7 @@ func (c *Clients) sessionOver(i int, e *event.Event) {
 	}
 }
 
-// errOver is what etcdctl says when the session of a holder is over.
+// sessionError returns the error that etcdctl prints when a holder's session expires.
 func errOver(o *api.Op) string {
 	if o.Kind() == opcode.ClientElect {
 		return errCandidateOver
@@ -32,8 +32,8 @@ func errOver(o *api.Op) string {
 	return errSessionOver
 }
 
-// failClaim ends a claim that was never granted. The client renews the lease no more, and the end of the lease deletes
-// the key.
+// failContender ends a contender that never acquired the lock. The client stops renewing the lease, whose expiry
+// deletes the key.
 func (c *Clients) failClaim(i int, why string, e *event.Event) {
 	o := c.Ops[i]
 	l := c.reclaim(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockFailed, "" })
@@ -48,7 +48,7 @@ func (c *Clients) failClaim(i int, why string, e *event.Event) {
 	c.turn(i, e, "", event.LockRejected, why)
 }
 
-// abandon deletes the key of a claim that waits in the queue, and ends the claim.
+// abandon deletes the key of a waiting contender and ends it.
 func (c *Clients) abandon(i int, why string, e *event.Event) {
 	o := c.Ops[i]
 	c.part(o.ID, api.StepDeleteKey, deletion(o.Contender.Key), e)
@@ -56,7 +56,7 @@ func (c *Clients) abandon(i int, why string, e *event.Event) {
 	c.failClaim(i, why, e)
 }
 
-// loseClaim ends a claim that was granted: the client knows that it holds the name no more.
+// loseLock ends a holder whose client has learned that it lost the lock or leadership.
 func (c *Clients) loseClaim(i int, why string, e *event.Event) {
 	l := c.reclaim(i, func(l *api.Contender) { l.State = api.LockLost })
 	c.Update(i, func(o *api.Op) { o.Err = why })
@@ -64,7 +64,8 @@ func (c *Clients) loseClaim(i int, why string, e *event.Event) {
 	c.turn(i, e, config.RuleSessionEnds, event.LockLost, why)
 }
 
-// Release gives a claim up: it deletes the key, which lets the next client in, and then ends the session.
+// Release unlocks or resigns: it deletes the contender's key, which unblocks the next contender, and then revokes the
+// lease.
 func (c *Clients) Release(tag string, e *event.Event) {
 	o, i := c.claim(tag)
 	if o.State == api.OpPending {
@@ -86,7 +87,7 @@ func deletion(key string) *api.Delete {
 	return &api.Delete{DeleteOp: mvcc.DeleteOp{Key: []byte(key)}}
 }
 
-// deleted: the key is gone, and the session ends. If the deletion has failed, the end of the lease deletes the key.
+// onDeleted revokes the session's lease. If the deletion failed, that also deletes the key.
 func (c *Clients) deleted(i int, _ *api.Op, e *event.Event) {
 	o := c.Ops[i]
 	c.cancel(o.Contender.KeepAliveOp)
@@ -98,7 +99,7 @@ func (c *Clients) revoked(i int, _ *api.Op, e *event.Event) {
 	c.turn(i, e, "", event.LockReleased, "")
 }
 
-// Proclaim stores another value under the key of a leader.
+// Proclaim updates the value of an election's leader, like concurrency.Election.Proclaim.
 func (c *Clients) Proclaim(tag string, value []byte, e *event.Event) {
 	o, _ := c.claim(tag)
 	put := &mvcc.PutOp{Key: []byte(o.Contender.Key), Value: value}
@@ -109,7 +110,7 @@ func (c *Clients) Proclaim(tag string, value []byte, e *event.Event) {
 	e.Op = c.part(o.ID, api.StepProclaim, &api.Txn{TxnRequest: *txn}, e)
 }
 
-// proclaimed: a leader whose key is gone learns that it leads no more.
+// onProclaimed handles the response to Proclaim. A leader whose key is gone learns here that it lost leadership.
 func (c *Clients) proclaimed(i int, step *api.Op, e *event.Event) {
 	switch {
 	case step.State != api.OpDone:
@@ -122,10 +123,10 @@ func (c *Clients) proclaimed(i int, step *api.Op, e *event.Event) {
 	}
 }
 
-// CheckLock refuses to give up what is no lock, or is held no more.
+// CheckLock returns an error unless tag names a lock that can be released.
 func (c *Clients) CheckLock(tag string) error { return c.checkRelease(tag, opcode.ClientLock) }
 
-// CheckElection is CheckLock for an election.
+// CheckElection returns an error unless tag names a campaign that can be resigned.
 func (c *Clients) CheckElection(tag string) error { return c.checkRelease(tag, opcode.ClientElect) }
 
 func (c *Clients) checkRelease(tag string, kind opcode.Code) error {
@@ -141,7 +142,7 @@ func (c *Clients) checkRelease(tag string, kind opcode.Code) error {
 	return c.CheckAwake(o.Client())
 }
 
-// CheckLeads refuses to proclaim anything without being the leader.
+// CheckIsLeader returns an error unless the campaign named by tag holds leadership and its client is not paused.
 func (c *Clients) CheckLeads(tag string) error {
 	o, err := c.claimOf(tag, opcode.ClientElect)
 	switch {
@@ -153,7 +154,7 @@ func (c *Clients) CheckLeads(tag string) error {
 	return c.CheckAwake(o.Client())
 }
 
-// claimOf returns the lock with a tag, or the election, and refuses the other one.
+// contenderOf returns the contender with the given tag, or an error if there is none or it is of another kind.
 func (c *Clients) claimOf(tag string, kind opcode.Code) (*api.Op, error) {
 	o, _ := c.claim(tag)
 	switch {

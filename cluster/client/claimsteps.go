@@ -11,7 +11,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// claimSteps holds for each kind of step the state in which its answer counts, and what to do with it.
+// lockSteps maps each step to the state in which its response is expected and to its handler.
 var claimSteps = [...]struct {
 	in api.LockState
 	do func(c *Clients, i int, step *api.Op, e *event.Event)
@@ -28,7 +28,7 @@ var claimSteps = [...]struct {
 	api.StepWatchLeader:      {api.LockObserving, (*Clients).followed},
 }
 
-// The errors of clients that do not get a lock, or lose it, in the words of etcd's client and of etcdctl.
+// Lock and election errors, with the messages of clientv3 and etcdctl.
 const (
 	errSessionExpired = "mutex: session is expired"
 	errNotLeader      = "election: not leader"
@@ -37,7 +37,7 @@ const (
 	errGivenUp        = "context canceled"
 )
 
-// beginClaim starts a lock, an election or an observation.
+// startContender starts a lock, election or observe operation.
 func (c *Clients) beginClaim(o *api.Op, e *event.Event) {
 	o.Contender = &api.Contender{State: api.LockGrantingLease}
 	ttl := int64(0)
@@ -58,7 +58,7 @@ func (c *Clients) beginClaim(o *api.Op, e *event.Event) {
 	c.part(o.ID, api.StepGrantLease, &api.LeaseGrant{TTL: ttl}, e)
 }
 
-// part sends the request of one step.
+// sendStep sends the request for one step of the operation of.
 func (c *Clients) part(of api.OpID, r api.LockStep, body api.Body, e *event.Event) api.OpID {
 	o, i := c.Op(of)
 	by := &api.Caller{Client: o.Client(), Via: o.Caller.Via, User: o.Caller.User, Password: o.Caller.Password}
@@ -66,7 +66,8 @@ func (c *Clients) part(of api.OpID, r api.LockStep, body api.Body, e *event.Even
 	return c.request(&api.Op{Request: api.Request{Caller: by, Body: body}, Parent: of, Step: r}, e.ID)
 }
 
-// stepped continues the lock or the election of which an operation was a step.
+// stepDone is called when an operation ends or receives watch events. It starts the operation queued after it and
+// advances its lock or election, if any.
 func (c *Clients) stepped(step *api.Op, e *event.Event) {
 	c.askNext(step.ID, e.ID)
 	o, i := c.Op(step.Parent)
@@ -82,8 +83,8 @@ func (c *Clients) stepped(step *api.Op, e *event.Event) {
 	}
 }
 
-// granted: the session has its lease. Its keep-alive begins, and the key goes into the queue, unless it is there
-// already; a lock asks for the owner in the same transaction.
+// onGranted starts the keep-alive for the session's lease and creates the contender's key unless it exists. A lock also
+// reads the current owner in the same transaction.
 func (c *Clients) granted(i int, step *api.Op, e *event.Event) {
 	o := c.Ops[i]
 	if step.State != api.OpDone {
@@ -105,15 +106,15 @@ func (c *Clients) granted(i int, step *api.Op, e *event.Event) {
 		owner := mvcc.Op{Range: c.firstOf(o)}
 		txn.Success, txn.Failure = append(txn.Success, owner), append(txn.Failure, owner)
 	}
-	_, i = c.Op(o.ID) // requests may have moved it
+	_, i = c.Op(o.ID) // sending may have changed the index
 	c.reclaim(i, func(l *api.Contender) { l.State, l.Lease, l.Key, l.KeepAliveOp = api.LockEnqueuing, id, key, renewal })
 	c.part(o.ID, api.StepEnqueue, txn, e)
 }
 
-// queueOf returns the range of the keys of all clients that want a name.
+// queueOf returns the key range of all contenders for name.
 func queueOf(name string) (key, end []byte) { return []byte(name + "/"), []byte(name + "0") }
 
-// firstOf asks for the key of the owner: the one that was created first.
+// firstOf returns a range request for the owner's key, which has the lowest create revision.
 func (c *Clients) firstOf(o *api.Op) *mvcc.RangeOp {
 	key, end := queueOf(o.LockName())
 	by := mvcc.SortByCreate
@@ -123,7 +124,7 @@ func (c *Clients) firstOf(o *api.Op) *mvcc.RangeOp {
 	return &mvcc.RangeOp{Key: key, End: end, Options: mvcc.RangeOptions{Target: by, Order: mvcc.SortAscend, Limit: 1}}
 }
 
-// queued: the key has its place. Its create revision is the token of the client that will hold the name by it.
+// onEnqueued handles the creation of the contender's key. Its create revision is the fencing token.
 func (c *Clients) queued(i int, step *api.Op, e *event.Event) {
 	if step.State != api.OpDone {
 		c.failClaim(i, step.Err, e)
@@ -143,7 +144,7 @@ func (c *Clients) queued(i int, step *api.Op, e *event.Event) {
 	c.lookAhead(i, e)
 }
 
-// lookAhead asks for the key right before the client's own: only the deletion of that one can bring its turn.
+// findPredecessor reads the key just before the contender's own, which is the only one that it needs to wait for.
 func (c *Clients) lookAhead(i int, e *event.Event) {
 	o := c.Ops[i]
 	l := c.reclaim(i, func(l *api.Contender) { l.State = api.LockFindingPredecessor })
@@ -155,12 +156,13 @@ func (c *Clients) lookAhead(i int, e *event.Event) {
 		get.End, get.Options.Target, get.Options.MaxCreate = []byte(l.Key), mvcc.SortByKey, 0
 	}
 	if !c.Config.On(config.RuleLockPredecessor) {
-		get.Options.Order = mvcc.SortAscend // the owner's
+		get.Options.Order = mvcc.SortAscend // watch the owner instead
 	}
 	c.part(o.ID, api.StepFindPredecessor, get, e)
 }
 
-// looked: the client watches the key before its own from the revision of the answer. If there is none, it is its turn.
+// onPredecessorFound watches the predecessor's key from the revision of the response. If there is no predecessor, the
+// contender is next.
 func (c *Clients) looked(i int, step *api.Op, e *event.Event) {
 	o := c.Ops[i]
 	switch {
@@ -180,7 +182,7 @@ func (c *Clients) looked(i int, step *api.Op, e *event.Event) {
 	}
 }
 
-// waited: the key before is deleted; another one may be before it.
+// onPredecessorEvent looks for another predecessor once the watched key is deleted.
 func (c *Clients) waited(i int, step *api.Op, e *event.Event) {
 	switch {
 	case step.State != api.OpPending:
@@ -192,7 +194,7 @@ func (c *Clients) waited(i int, step *api.Op, e *event.Event) {
 	}
 }
 
-// checked: a client that has waited long may find that its session, and the key with it, is gone.
+// onVerified handles the final read of the contender's own key, which is gone if the session expired during the wait.
 func (c *Clients) checked(i int, step *api.Op, e *event.Event) {
 	switch {
 	case step.State != api.OpDone:
@@ -205,7 +207,7 @@ func (c *Clients) checked(i int, step *api.Op, e *event.Event) {
 	}
 }
 
-// acquired: from now on the client believes that it holds the lock, or leads.
+// acquired records that the client now believes that it holds the lock or leadership.
 func (c *Clients) acquired(i int, rule string, e *event.Event) {
 	l := c.reclaim(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockHeld, "" })
 	o := c.Update(i, func(o *api.Op) { o.State, o.Returned, o.Rev = api.OpDone, c.world.Now(), e.ClientResult().Rev })

@@ -12,14 +12,14 @@ import (
 	"etcdscope/raft"
 )
 
-// client is one user of the cluster with its connection to one member at a time.
+// client is one simulated client. It is connected to one member at a time.
 type client struct {
 	id       int
 	endpoint raft.ID
 	Pending  int
 	paused   bool
-	stash    []clock.Item[event.ScheduledEvent] // what would have happened while it was paused
-	logins   []login                            // in the order in which they were first used
+	stash    []clock.Item[event.ScheduledEvent] // events deferred while paused
+	logins   []login                            // in order of first use
 }
 
 func (cl *client) clone() *client {
@@ -29,7 +29,7 @@ func (cl *client) clone() *client {
 	return &n
 }
 
-// Client returns client id, and makes it when it is first named.
+// Client returns the client with the given ID, creating it on first use.
 func (c *Clients) Client(id int) *client {
 	for _, cl := range c.list {
 		if cl.id == id {
@@ -42,8 +42,8 @@ func (c *Clients) Client(id int) *client {
 	return cl
 }
 
-// choose picks the member to talk to: the one asked for, else the one before while it is up, else the leader,
-// else the next one that is up.
+// choose returns the member to send a request to: via if set, else the current endpoint if it is serving. Otherwise a
+// new client picks the leader, and any other the next serving member.
 func (c *Clients) choose(cl *client, via raft.ID) raft.ID {
 	if via != raft.None {
 		return via
@@ -67,7 +67,7 @@ func (c *Clients) choose(cl *client, via raft.ID) raft.ID {
 	return start%n + 1
 }
 
-// Ask lets a client ask for something: the request leaves it now.
+// Start starts the operation described by a and sends its first request.
 func (c *Clients) Ask(a *control.ClientAction, e *event.Event) {
 	op := &api.Op{Request: api.Request{Caller: &a.Caller, Body: a.Body}}
 	put, _ := a.Body.(*api.Put)
@@ -85,7 +85,7 @@ func (c *Clients) Ask(a *control.ClientAction, e *event.Event) {
 	}
 }
 
-// Check refuses what makes no sense to ask for. What real programs ask, the members refuse.
+// Check returns an error if a is invalid. Requests of external clients are left for the members to validate.
 func (c *Clients) Check(a *control.ClientAction) error {
 	if a.External() {
 		return nil
@@ -100,7 +100,7 @@ func (c *Clients) Check(a *control.ClientAction) error {
 	return cmp.Or(c.checkUser(&a.Caller), c.CheckAwake(a.ClientID()), unknown)
 }
 
-// request sends what an operation asks for, because of the event by; at once, unless it waits for another one.
+// request registers op and sends it, unless it must wait for another operation. by is the causing event.
 func (c *Clients) request(op *api.Op, by uint64) api.OpID {
 	cl := c.Client(op.Client())
 	cl.endpoint = c.choose(cl, op.Caller.Via)
@@ -111,7 +111,7 @@ func (c *Clients) request(op *api.Op, by uint64) api.OpID {
 	return op.ID
 }
 
-// send lets an operation begin.
+// send sends op's first request and schedules its timeout or next keep-alive.
 func (c *Clients) send(op *api.Op, by uint64) {
 	c.post(op.ID, op.Via, c.Config.Timing.Client, by)
 	switch {
@@ -125,7 +125,8 @@ func (c *Clients) send(op *api.Op, by uint64) {
 	}
 }
 
-// Refused answers for a member that is down: a watch tries the next member, everything else fails for certain.
+// ConnectionRefused handles a request to a member that is down. A watch or keep-alive tries another member; any other
+// request fails without effect.
 func (c *Clients) Refused(o *api.Op, e *event.Event) {
 	switch {
 	case o.Caller.External():
@@ -133,12 +134,12 @@ func (c *Clients) Refused(o *api.Op, e *event.Event) {
 		c.Reconnect(o.ID, e.ID)
 		return
 	case o.IsStreaming():
-		return // it asks again soon, and then another member
+		return // the next retry picks another member
 	}
 	c.respond(o.ID, o.Via, &api.Response{Err: apierr.ErrConnRefused}, e.ID)
 }
 
-// respond sends an answer to a client.
+// respond schedules the delivery of a response to a client.
 func (c *Clients) respond(op api.OpID, from raft.ID, r *api.Response, by uint64) {
 	c.world.After(
 		c.Config.Timing.Client,
@@ -146,7 +147,7 @@ func (c *Clients) respond(op api.OpID, from raft.ID, r *api.Response, by uint64)
 	)
 }
 
-// next returns the first member after from that serves clients, or just the one after it.
+// next returns the first serving member after from, or its direct successor if none is serving.
 func (c *Clients) next(from raft.ID) raft.ID {
 	n := raft.ID(c.world.Size())
 	via := from%n + 1

@@ -12,56 +12,55 @@ import (
 	"etcdscope/raft"
 )
 
-// Clients are all simulated clients, and what they have asked for.
+// Clients holds all simulated clients and their operations.
 type Clients struct {
 	world  World
 	Config *config.Config
-	list   []*client // in order of ID
-	Ops    []*api.Op // those that are shown, oldest first
+	list   []*client // sorted by ID
+	Ops    []*api.Op // pending and recent operations, oldest first
 	lastOp api.OpID
-	tokens []login // those that real programs were given; shared with clones
-	opsNew bool    // ops changed since the last view
-	owner  *int    // marks the operations whose lists may be appended to in place; a clone gets its own
+	tokens []login // tokens issued to external clients; shared with clones
+	opsNew bool    // whether Ops changed since the last view
+	owner  *int    // marks operations whose slices can be appended to in place; unique per clone
 }
 
-// World is what clients know of the cluster, and how they reach it.
+// Env is the interface through which clients access the simulation.
 type World interface {
-	// Now is the true time.
+	// Now returns the virtual time, unaffected by members' clock faults.
 	Now() clock.Time
-	// Event is the ID of the event that happens.
+	// Event returns the ID of the current event.
 	Event() uint64
-	// After lets something happen later: a request that arrives, or a moment at which a client asks again or gives up.
+	// After schedules an event, such as a request's arrival, a retry or a timeout, after delay d.
 	After(d clock.Time, it event.ScheduledEvent)
-	// Size is how many members there are, running or not.
+	// Size returns the number of members, including those that are down.
 	Size() int
-	// Runs says whether a member runs.
+	// IsUp reports whether a member is running.
 	Runs(id raft.ID) bool
-	// Serves says whether clients choose a member by themselves.
+	// IsServing reports whether clients may choose a member as their endpoint automatically.
 	Serves(id raft.ID) bool
-	// Leader is the leader, or None.
+	// Leader returns the leader's ID, or raft.None.
 	Leader() raft.ID
-	// TimesOut returns the error of a request that has taken too long.
+	// TimeoutError returns the error message for an operation that has timed out.
 	TimesOut(o *api.Op) string
-	// Forget tells all members that a client waits for an answer no more.
+	// Forget notifies all members that the client is no longer waiting for a response.
 	Forget(id api.OpID)
-	// Read lets members deliver what they hold back for watches: one of them, or, for None, all.
+	// FlushWatches makes member from, or all members if it is raft.None, send buffered watch events.
 	Read(from raft.ID, e *event.Event)
 }
 
-// NewClients returns clients that have asked for nothing yet.
+// NewClients returns an empty set of clients.
 func NewClients(w World, cfg *config.Config) *Clients {
 	return &Clients{world: w, Config: cfg, owner: new(int)}
 }
 
-// Anew returns clients that have asked for nothing, in another world on the same computer. Numbers go on, so that no
-// two requests share one.
+// Fresh returns an empty set of clients for a new cluster in the same Env. Operation IDs continue, so they stay unique.
 func (c *Clients) Anew(cfg *config.Config) *Clients {
 	n := NewClients(c.world, cfg)
 	n.lastOp = c.lastOp
 	return n
 }
 
-// Clone copies the clients into another world. It is copy-on-write: neither side appends in place to what both share.
+// Clone returns a copy-on-write copy of c that uses the environment w.
 func (c *Clients) Clone(w World) *Clients {
 	d := *c
 	d.world, d.Ops, d.list = w, slices.Clone(c.Ops), slices.Clone(c.list)
@@ -72,7 +71,7 @@ func (c *Clients) Clone(w World) *Clients {
 	return &d
 }
 
-// Mix folds the clients into a fingerprint.
+// HashInto adds the state of all clients and operations to h.
 func (c *Clients) Mix(h *hashing.Hasher) {
 	for _, cl := range c.list {
 		h.Uint(uint64(cl.id)<<32 | uint64(cl.endpoint)<<16 | uint64(cl.Pending))
@@ -88,7 +87,7 @@ func (c *Clients) Mix(h *hashing.Hasher) {
 	}
 }
 
-// Show puts the clients into a view; before is the last view, whose operations may still be true.
+// FillView sets v.Clients and v.Ops. It reuses the operations of the previous view, before, if they are unchanged.
 func (c *Clients) Show(v, before *state.View) {
 	v.Clients = c.Views()
 	if before != nil && !c.opsNew {

@@ -7,8 +7,8 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// detailNext lets a client that wants to know all about a user ask for its next role, as etcdctl does; it is
-// false when nothing is left to ask.
+// detailNext requests the user's next role for "user get --detail", as etcdctl does. It reports whether it sent a
+// request.
 func (c *Clients) detailNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
 	asked, ok := o.Body.(*api.Auth)

@@ -8,8 +8,8 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// disarmNext lets a client that takes all alarms back send its next request; it is false when none is left. As
-// etcdctl does, it asks which alarms stand, and then takes back one after the other.
+// disarmNext sends the next request of "alarm disarm" and reports whether there was one. Like etcdctl, it lists the
+// alarms and then deactivates them one by one.
 func (c *Clients) disarmNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
 	asked, ok := o.Body.(*api.AlarmDisarm)

@@ -1,7 +1,7 @@
-// Package client is all simulated clients: which member they ask, how long they wait, when they ask again, their tokens
-// and keep-alives, and their locks and elections.
+// Package client simulates etcd clients: endpoint selection, timeouts, retries, auth tokens, keep-alives, watches,
+// locks and elections.
 //
-// They behave as etcd's own client does, and know the cluster only through the interface World. No server code is here.
+// The clients follow the behavior of etcd's clientv3 and access the cluster only through the Env interface.
 //
-// Start reading at client.go (a request leaves) and answer.go (its answer arrives); claimsteps.go is a lock.
+// Start reading at client.go (requests) and response.go (responses). The lock protocol is in lock.go.
 package client

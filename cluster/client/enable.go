@@ -7,8 +7,8 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// enableNext lets a client that enables authentication send its next request; it is false when none is left. Where only
-// the role root is missing, the client makes it, gives it to the user root and tries again, as etcdctl does.
+// enableNext sends the next request of "auth enable" and reports whether there was one. Like etcdctl, it creates a
+// missing root role, grants it to the root user and tries again.
 func (c *Clients) enableNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
 	asked, ok := o.Body.(*api.Auth)

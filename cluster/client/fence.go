@@ -10,7 +10,7 @@ import (
 	"etcdscope/cluster/opcode"
 )
 
-// checkFence refuses to write under a lock that the client does not believe it holds.
+// checkFence returns an error unless the client believes that it holds the lock named by tag.
 func (c *Clients) checkFence(by *api.Caller, tag string) error {
 	o, _ := c.claim(tag)
 	switch {
@@ -24,8 +24,8 @@ func (c *Clients) checkFence(by *api.Caller, tag string) error {
 	return c.CheckAwake(o.Client())
 }
 
-// putUnder asks for a put under a lock. The token goes with the write, so that the store can refuse it: until the write
-// arrives any time may pass, and another client may hold the lock.
+// putUnderLock sends a put that carries the lock's fencing token. The write can be delayed until another client holds
+// the lock, and the token lets the store reject it then.
 func (c *Clients) putUnder(asked *api.Caller, put api.Put, e *event.Event) {
 	held, _ := c.claim(put.LockTag)
 	by := *asked

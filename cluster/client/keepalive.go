@@ -9,13 +9,13 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// renewRetry is how long a client waits for the answer to a keep-alive before it asks again (etcd's client).
+// renewRetry is how long a client waits for a keep-alive response before resending, as in clientv3.
 const renewRetry = 500 * clock.Millisecond
 
-// errLeaseGone ends a keep-alive, in etcdctl's words.
+// errLeaseGone is etcdctl's message when a keep-alive ends.
 const errLeaseGone = "lease expired or revoked."
 
-// renewAgain plans the next request of a keep-alive.
+// scheduleKeepAlive schedules the next keep-alive request.
 func (c *Clients) renewAgain(id api.OpID, after clock.Time, by uint64) {
 	o, i := c.Op(id)
 	if o == nil {
@@ -30,8 +30,8 @@ func (c *Clients) renewAgain(id api.OpID, after clock.Time, by uint64) {
 	c.world.After(after, event.ScheduledEvent{Task: event.Task{Kind: event.KeepAliveDue, Op: id, Cause: by}})
 }
 
-// KeepAliveDue lets a client ask again: a third of the lease's time is over, or no answer has come. When the lease
-// must be over by the client's own clock, it gives up.
+// KeepAliveDue sends the next keep-alive request, after a third of the TTL or a missing response. The client gives up
+// once the lease has expired by its own clock. It returns false if the scheduled event is obsolete.
 func (c *Clients) KeepAliveDue(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
 	if o == nil || o.State != api.OpPending || c.world.Now() < o.NextKeepAlive {
@@ -55,8 +55,7 @@ func (c *Clients) KeepAliveDue(it *event.ScheduledEvent, e *event.Event) bool {
 	return true
 }
 
-// renewed is the answer to one request of a keep-alive. A broken connection or a refusal is no end: the client asks
-// again.
+// renewed handles a keep-alive response. Errors are ignored, because the client retries anyway.
 func (c *Clients) renewed(it *event.ScheduledEvent, i int, e *event.Event) bool {
 	r, o := it.Response, c.Ops[i]
 	if r.Err != "" {

@@ -11,10 +11,10 @@ import (
 	"etcdscope/raft"
 )
 
-// login is what a client knows of one user: the password, and the newest token.
+// login holds a user's password and latest auth token.
 type login struct{ user, password, token string }
 
-// login returns what the client knows of a user; it begins with nothing.
+// login returns the client's credentials for user, creating empty ones if necessary.
 func (cl *client) login(user string) *login {
 	i := slices.IndexFunc(cl.logins, func(l login) bool { return l.user == user })
 	if i < 0 {
@@ -24,7 +24,7 @@ func (cl *client) login(user string) *login {
 	return &cl.logins[i]
 }
 
-// checkUser refuses a request in the name of a user whose password the client does not know.
+// checkUser returns an error if the client has no password for the request's user.
 func (c *Clients) checkUser(s *api.Caller) error {
 	if s.User == "" || s.Password != "" {
 		return nil
@@ -38,8 +38,8 @@ func (c *Clients) checkUser(s *api.Caller) error {
 	return &errdefs.CommandError{Reason: errdefs.NoPassword, Client: id, Text: s.User}
 }
 
-// post sends the next request of an operation: the one that it is about or, while its client has no token, the
-// login before it. A watch logs in whenever it connects, as etcd's client does for every stream.
+// post sends the next request of an operation, which is an Authenticate request if the client has no token. A watch
+// authenticates on every connect, as clientv3 does for each stream.
 func (c *Clients) post(id api.OpID, to raft.ID, delay clock.Time, by uint64) {
 	if o, i := c.Op(id); o != nil && o.Caller.User != "" {
 		l := c.Client(o.Client()).login(o.Caller.User)
@@ -63,8 +63,8 @@ func (c *Clients) post(id api.OpID, to raft.ID, delay clock.Time, by uint64) {
 	c.world.After(delay, it)
 }
 
-// loggedIn is the answer to a login. Now the request itself leaves; without a token if authentication is off. If the
-// login fails, the request was never sent, so it has had no effect.
+// loggedIn handles an Authenticate response and sends the actual request, without a token if auth is disabled. If
+// authentication failed, the operation fails without effect.
 func (c *Clients) loggedIn(it *event.ScheduledEvent, i int, e *event.Event) bool {
 	o, r := c.Ops[i], it.Response
 	switch {
@@ -91,8 +91,8 @@ func (c *Clients) loggedIn(it *event.ScheduledEvent, i int, e *event.Event) bool
 	return true
 }
 
-// loginAgain gets another token, and then sends the same request again, when a member has refused the old token: such a
-// request has had no effect. It is false for every other answer.
+// loginAgain reauthenticates and resends a request whose token was rejected, which is safe because it had no effect. It
+// returns false for any other response.
 func (c *Clients) loginAgain(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
 	switch r.Err {
@@ -104,7 +104,7 @@ func (c *Clients) loginAgain(i int, r *api.Response, e *event.Event) bool {
 		return false
 	}
 	c.Client(o.Client()).login(o.Caller.User).token = ""
-	if !o.IsStreaming() { // a keep-alive is sent again anyway
+	if !o.IsStreaming() { // a keep-alive is resent anyway
 		c.post(o.ID, o.Via, c.Config.Timing.Client, e.ID)
 	}
 	return true

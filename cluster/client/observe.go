@@ -6,7 +6,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// askWhoLeads is the first step of an observation, and the step after a leader is gone.
+// getLeader reads the election's leader, at the start of an observe operation and whenever the leader's key is deleted.
 func (c *Clients) askWhoLeads(id api.OpID, e *event.Event) {
 	o, i := c.Op(id)
 	c.reclaim(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockObserving, "" })
@@ -14,7 +14,7 @@ func (c *Clients) askWhoLeads(id api.OpID, e *event.Event) {
 	c.part(id, api.StepGetLeader, &api.Get{RangeOp: *first}, e)
 }
 
-// toldLeader follows the leader's key, or the whole queue until there is one.
+// onLeaderRead watches the leader's key, or the election's whole prefix if there is no leader.
 func (c *Clients) toldLeader(i int, step *api.Op, e *event.Event) {
 	switch {
 	case step.State != api.OpDone:
@@ -35,7 +35,7 @@ func (c *Clients) follow(i int, w *api.Watch, e *event.Event) {
 	c.reclaim(i, func(l *api.Contender) { l.WatchOp = watch })
 }
 
-// told notes which client leads, and with which value.
+// recordLeader records the observed leader's key and value.
 func (c *Clients) told(i int, kv *mvcc.KeyValue, e *event.Event) {
 	c.reclaim(
 		i,
@@ -50,7 +50,7 @@ func (c *Clients) told(i int, kv *mvcc.KeyValue, e *event.Event) {
 	c.turn(i, e, "", event.ElectionLeaderObserved, string(kv.Value))
 }
 
-// followed: another value of the leader, the first key of a queue that was empty, or the end of the leader.
+// onLeaderEvent handles an observer's watch events: a new value, a first leader, or the deletion of the leader's key.
 func (c *Clients) followed(i int, step *api.Op, e *event.Event) {
 	if step.State != api.OpPending {
 		c.failClaim(i, step.Err, e)

@@ -13,11 +13,11 @@ import (
 	"etcdscope/raft"
 )
 
-// lease finds the lease that an ID in hex or a tag means: of a grant, or of a lock or election with its session.
+// lease resolves a hexadecimal lease ID, or the tag of a lease grant, lock or election.
 func (c *Clients) lease(name string) (lease.ID, error) {
 	for _, o := range slices.Backward(c.Ops) {
 		switch {
-		case o.Caller.Tag != name || name == "": // a grant without a tag is not meant
+		case o.Caller.Tag != name || name == "": // untagged operations never match
 		case o.Contender != nil && o.Contender.Lease != 0:
 			return o.Contender.Lease, nil
 		case o.Kind() == opcode.ClientLeaseGrant && o.Lease != nil:
@@ -30,8 +30,8 @@ func (c *Clients) lease(name string) (lease.ID, error) {
 	return 0, &errdefs.CommandError{Reason: errdefs.NoSuchLease, Text: name}
 }
 
-// askEach asks several members the same, one after the other, or all at once how healthy they are, as etcdctl does.
-// Each answers for itself. The client stays connected where it was.
+// requestEach sends the same request to several endpoints, as etcdctl does: concurrently for health checks and
+// otherwise in sequence. Each request is a separate operation. The client's own endpoint does not change.
 func (c *Clients) askEach(a *control.ClientAction, e *event.Event) {
 	cl := c.Client(a.ClientID())
 	before := cl.endpoint
@@ -47,14 +47,14 @@ func (c *Clients) askEach(a *control.ClientAction, e *event.Event) {
 	cl.endpoint = before
 }
 
-// askNext sends the operation that has waited for the end of another one.
+// sendNext sends the operation, if any, that was waiting for ended.
 func (c *Clients) askNext(ended api.OpID, by uint64) {
 	if o, i := c.Op(ended + 1); o != nil && o.After == ended && o.State == api.OpPending {
 		c.send(c.Update(i, func(o *api.Op) { o.Called = c.world.Now() }), by)
 	}
 }
 
-// register gives a new operation of a client its number.
+// register assigns an ID to a new operation and adds it to Ops.
 func (c *Clients) register(op *api.Op, cl *client) {
 	cl.Pending++
 	c.lastOp++
@@ -65,7 +65,7 @@ func (c *Clients) register(op *api.Op, cl *client) {
 		if op.Caller.External() {
 			find = leaseOutside
 		}
-		op.Body, _ = b.Resolve(find) // Check has refused names that mean none
+		op.Body, _ = b.Resolve(find) // Check has rejected unknown names
 	case *api.Watch:
 		op.NextRev = b.Rev
 	}
@@ -74,7 +74,7 @@ func (c *Clients) register(op *api.Op, cl *client) {
 	c.trimOps()
 }
 
-// Op finds an operation that is still shown, or nil.
+// Op returns the operation with the given ID and its index in Ops, or nil if it has been evicted.
 func (c *Clients) Op(id api.OpID) (*api.Op, int) {
 	i, ok := slices.BinarySearchFunc(c.Ops, id, func(o *api.Op, id api.OpID) int { return int(o.ID) - int(id) })
 	if !ok {
@@ -83,13 +83,13 @@ func (c *Clients) Op(id api.OpID) (*api.Op, int) {
 	return c.Ops[i], i
 }
 
-// Know says whether a client talks to a member, has talked to it, or has asked for it.
+// RefersTo reports whether any client's endpoint or any retained operation refers to member id.
 func (c *Clients) Know(id raft.ID) bool {
 	return slices.ContainsFunc(c.list, func(cl *client) bool { return cl.endpoint == id }) ||
 		slices.ContainsFunc(c.Ops, func(o *api.Op) bool { return o.Via == id || o.AddsMember(id) })
 }
 
-// Update replaces an operation by a changed copy, because views share the old one.
+// Update replaces operation i with a modified copy, because views share the original. It returns the copy.
 func (c *Clients) Update(i int, change func(*api.Op)) *api.Op {
 	before, next := c.Ops[i], *c.Ops[i]
 	if change(&next); next.State != before.State {
@@ -103,10 +103,10 @@ func (c *Clients) Update(i int, change func(*api.Op)) *api.Op {
 	return &next
 }
 
-// opsShown is how many finished operations without a tag are kept for the picture.
+// opsRetained is the number of finished, untagged operations that are kept for display.
 const opsShown = 64
 
-// trimOps forgets old finished operations when there are twice as many as are shown.
+// trimOps evicts old finished operations once Ops has twice opsRetained elements.
 func (c *Clients) trimOps() {
 	if len(c.Ops) < 2*opsShown {
 		return
@@ -126,7 +126,7 @@ func (c *Clients) trimOps() {
 	})
 }
 
-// Carried notes which entry carries an operation.
+// SetEntry records the term and index of the log entry that carries an operation.
 func (c *Clients) Carried(id api.OpID, term raft.Term, index raft.Index) {
 	if o, i := c.Op(id); o != nil && o.State == api.OpPending && o.IsProposal() {
 		c.Update(i, func(o *api.Op) { o.Term, o.Index = term, index })

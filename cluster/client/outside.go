@@ -11,19 +11,19 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// A real program asks as a client does, but it logs in, waits, repeats and connects again by itself: whatever a member
-// says is an answer for it.
+// External clients, such as etcdctl, do their own authentication, timeouts, retries and reconnects. Their requests are
+// relayed as they are, and every response is passed back.
 
-// errGone is what etcd's client says of a request that its program does not wait for any more.
+// errGone is clientv3's error for a canceled request.
 const errGone = "context canceled"
 
-// relay sends the request of a real program.
+// relay sends the request of an external client.
 func (c *Clients) relay(op *api.Op, e *event.Event) {
 	by := *op.Caller
 	if a, ok := op.Body.(*api.Auth); ok && a.Verb == api.Authenticate {
 		op.Login, op.Password, by.User = true, a.Password, a.User
 	} else if i := slices.IndexFunc(c.tokens, func(l login) bool { return l.token == by.Token }); i >= 0 {
-		by.User = c.tokens[i].user // for those who judge: the member looks at the token
+		by.User = c.tokens[i].user // for the invariant checker; members use the token
 	}
 	op.Caller, op.Token = &by, by.Token
 	cl := c.Client(op.Client())
@@ -35,11 +35,11 @@ func (c *Clients) relay(op *api.Op, e *event.Event) {
 	c.world.After(c.Config.Timing.Client, it)
 }
 
-// largeAnswer is from how many bytes on an answer is not kept for the picture. A program may list all keys again and
-// again, and every copy of the world would hold the last 64 lists.
+// largeResponse is the size in bytes above which a response is not kept for display. An external client can list all
+// keys repeatedly, and every checkpoint would otherwise hold the last 64 results.
 const largeAnswer = 8 << 10
 
-// forgetLarge drops the large answers that programs have been given.
+// evictLarge evicts the finished operations of external clients that have large responses.
 func (c *Clients) forgetLarge() {
 	large := func(o *api.Op) bool { return o.Caller.External() && o.Evictable() && o.LargerThan(largeAnswer) }
 	if slices.ContainsFunc(c.Ops, large) {
@@ -47,14 +47,14 @@ func (c *Clients) forgetLarge() {
 	}
 }
 
-// loggedInOutside remembers whose token a program was given.
+// recordExternalToken records the user of a token issued to an external client.
 func (c *Clients) loggedInOutside(o *api.Op, token string) {
 	if token != "" {
 		c.tokens = append(slices.Clip(c.tokens), login{user: o.Caller.User, token: token})
 	}
 }
 
-// leaseOutside reads the ID of a lease: a program knows no tags.
+// parseLeaseID parses a hexadecimal lease ID. External clients cannot use tags.
 func leaseOutside(name string) (lease.ID, error) {
 	id, err := strconv.ParseInt(name, 16, 64)
 	if err != nil {
@@ -63,7 +63,7 @@ func leaseOutside(name string) (lease.ID, error) {
 	return lease.ID(id), nil
 }
 
-// Told lists the requests of real programs to which an event has brought something, as they are now.
+// ExternalResponses returns the operations of external clients that received a response or watch events in e.
 func (c *Clients) Told(e *event.Event) (out []*api.Op) {
 	switch e.Kind {
 	case event.ClientResponse, event.WatchEvent:
@@ -80,7 +80,7 @@ func (c *Clients) Told(e *event.Event) (out []*api.Op) {
 	return out
 }
 
-// calls are the places of the requests that belong to calls and have not ended.
+// calls returns the indexes of the pending external operations that belong to the given RPCs, or all if none are given.
 func (c *Clients) calls(which []api.RPC) (at []int) {
 	for i, o := range c.Ops {
 		asked := func(r api.RPC) bool { return r.Contains(o.Caller.RPC) }
@@ -91,18 +91,18 @@ func (c *Clients) calls(which []api.RPC) (at []int) {
 	return at
 }
 
-// Deeds are what a real program does about calls that have not ended: it waits no more, takes what its watches bring or
-// does not, or asks how far the watches of a stream are.
+// ExternalActions lists the actions on an external client's pending calls: cancel them, resume reading watch events
+// ("fast"), request a progress notification, or stop reading watch events ("slow").
 var Deeds = []string{"cancel", "fast", "progress", "slow"}
 
-// Outside does one of Deeds to calls, or to all.
+// ApplyExternal applies one of ExternalActions to the given calls, or to all calls if which is empty.
 func (c *Clients) Outside(deed string, which []api.RPC, e *event.Event) {
 	for _, i := range c.calls(which) {
 		switch o := c.Ops[i]; {
 		case deed == "cancel":
 			c.hangUp(i)
 		case o.Mode() != api.Streaming:
-		case deed == "progress": // one answer is about all watches of the stream
+		case deed == "progress": // one notification covers the whole stream
 			c.askProgress(o, e)
 			return
 		default:
@@ -112,7 +112,7 @@ func (c *Clients) Outside(deed string, which []api.RPC, e *event.Event) {
 	}
 }
 
-// hangUp ends a request for which nobody waits any more. A write may still take effect.
+// cancelExternal ends a request whose caller has stopped waiting. A write can still take effect.
 func (c *Clients) hangUp(i int) {
 	c.Client(c.Ops[i].Client()).Pending--
 	c.Update(i, func(o *api.Op) {

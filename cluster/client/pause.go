@@ -11,7 +11,7 @@ import (
 	"etcdscope/raft"
 )
 
-// CheckPause refuses to pause a client twice, or to let one go on that runs.
+// CheckPause returns an error if the client does not exist or is already in the requested state.
 func (c *Clients) CheckPause(id int, pause bool) error {
 	i := slices.IndexFunc(c.list, func(cl *client) bool { return cl.id == id })
 	switch {
@@ -25,7 +25,7 @@ func (c *Clients) CheckPause(id int, pause bool) error {
 	return nil
 }
 
-// CheckAwake refuses requests of a client that is paused.
+// CheckNotPaused returns an error if the client is paused.
 func (c *Clients) CheckAwake(id int) error {
 	if slices.ContainsFunc(c.list, func(cl *client) bool { return cl.id == id && cl.paused }) {
 		return &errdefs.CommandError{Reason: errdefs.ClientPaused, Client: id}
@@ -33,13 +33,13 @@ func (c *Clients) CheckAwake(id int) error {
 	return nil
 }
 
-// Pause stops a client as SIGSTOP does: it renews nothing and takes nothing, and what comes for it waits.
+// Pause suspends a client like SIGSTOP. It sends no keep-alives, and its responses are queued.
 func (c *Clients) Pause(id int, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.ClientPaused, Client: id})
 	c.Client(id).paused = true
 }
 
-// Resume lets a client go on. What fell due meanwhile happens at once.
+// Resume resumes a paused client. Events that became due in the meantime are delivered immediately.
 func (c *Clients) Resume(id int, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.ClientResumed, Client: id})
 	cl := c.Client(id)
@@ -51,7 +51,7 @@ func (c *Clients) Resume(id int, e *event.Event) {
 	c.world.Read(raft.None, e)
 }
 
-// Sleeper returns the paused client that an item waits for, or nil.
+// PausedRecipient returns the client that would handle the scheduled event if that client is paused, or else nil.
 func (c *Clients) Sleeper(it *event.ScheduledEvent) *client {
 	switch it.Kind {
 	case event.ClientResponse, event.ClientTimeout, event.KeepAliveDue, event.WatchEvent:
@@ -62,7 +62,7 @@ func (c *Clients) Sleeper(it *event.ScheduledEvent) *client {
 	return nil
 }
 
-// pausedClient is the client of an operation if it is paused.
+// pausedClient returns the client of o if it is paused, or else nil.
 func (c *Clients) pausedClient(o *api.Op) *client {
 	for _, cl := range c.list {
 		if cl.id == o.Client() && cl.paused {
@@ -72,7 +72,7 @@ func (c *Clients) pausedClient(o *api.Op) *client {
 	return nil
 }
 
-// Keep puts aside what falls due for a paused client.
+// Defer queues an event until the client resumes.
 func (cl *client) Keep(at clock.Time, it *event.ScheduledEvent) {
 	cl.stash = append(cl.stash, clock.Item[event.ScheduledEvent]{At: at, What: *it})
 }

@@ -5,7 +5,8 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// ClientTimeout is the moment at which a client stops waiting. A write may still take effect.
+// ClientTimeout ends an operation whose deadline has passed. A write can still take effect, so its outcome is unknown.
+// It returns false if the operation has already ended.
 func (c *Clients) ClientTimeout(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
 	if o == nil || o.State != api.OpPending {
@@ -24,7 +25,7 @@ func (c *Clients) ClientTimeout(it *event.ScheduledEvent, e *event.Event) bool {
 	return true
 }
 
-// cancel ends a watch, a keep-alive or an observation, unless it has ended.
+// cancel ends a watch, keep-alive or observe operation if it is still active.
 func (c *Clients) cancel(id api.OpID) {
 	o, i := c.Op(id)
 	if o == nil || !o.Cancellable() {

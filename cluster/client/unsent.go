@@ -12,10 +12,10 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// maxSend is how many bytes a request may have that etcd's client sends, unless it is told otherwise.
+// maxSend is clientv3's default maximum request size in bytes.
 const maxSend = 2 << 20
 
-// unsent says why etcd's client refuses a request by itself, in its words.
+// validate returns the error with which clientv3 would reject a request without sending it, or nil.
 func unsent(o *api.Request) error {
 	switch b := o.Body.(type) {
 	case *api.Put:
@@ -39,7 +39,7 @@ func checkURLs(addresses []string) error {
 	return nil
 }
 
-// checkURL refuses what cannot be the address of a member (etcd types.NewURLs).
+// checkURL validates a peer URL like etcd's types.NewURLs.
 func checkURL(address string) error {
 	u, err := url.Parse(address)
 	if err != nil {
@@ -52,7 +52,7 @@ func checkURL(address string) error {
 	default:
 		return errors.New("URL scheme must be http, https, unix, or unixs: " + address)
 	}
-	if strings.Count(u.Host[strings.LastIndex(u.Host, "]")+1:], ":") != 1 { // an IPv6 address stands in brackets
+	if strings.Count(u.Host[strings.LastIndex(u.Host, "]")+1:], ":") != 1 { // skip an IPv6 literal
 		return errors.New(`URL address does not have the form "host:port": ` + address)
 	}
 	if u.Path != "" {
@@ -61,7 +61,7 @@ func checkURL(address string) error {
 	return nil
 }
 
-// ask begins an operation that a command wants, unless its client refuses it by itself.
+// validateAndSend starts an operation, which fails immediately if client-side validation rejects it.
 func (c *Clients) ask(op *api.Op, e *event.Event) {
 	why := unsent(&op.Request)
 	if why == nil {

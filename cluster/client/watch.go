@@ -16,7 +16,7 @@ import (
 	"etcdscope/watch"
 )
 
-// watch returns the watch with a tag that goes on, or nil.
+// watch returns the active watch with the given tag and its index, or nil.
 func (c *Clients) watch(tag string) (*api.Op, int) {
 	for i, o := range c.Ops {
 		if o.Mode() == api.Streaming && o.State == api.OpPending && o.Caller.Tag == tag {
@@ -26,7 +26,7 @@ func (c *Clients) watch(tag string) (*api.Op, int) {
 	return nil, 0
 }
 
-// CheckWatch refuses a tag that no watch has.
+// CheckWatch returns an error unless tag names an active watch.
 func (c *Clients) CheckWatch(tag string) error {
 	if o, _ := c.watch(tag); o == nil {
 		return &errdefs.CommandError{Reason: errdefs.NoSuchWatch, Text: tag}
@@ -34,7 +34,7 @@ func (c *Clients) CheckWatch(tag string) error {
 	return nil
 }
 
-// AskProgress lets the client of a watch ask how far it is.
+// RequestProgress requests a progress notification for the watch with the given tag.
 func (c *Clients) AskProgress(tag string, e *event.Event) {
 	o, _ := c.watch(tag)
 	c.askProgress(o, e)
@@ -47,10 +47,10 @@ func (c *Clients) askProgress(o *api.Op, e *event.Event) {
 	})
 }
 
-// StopReading lets the client of a watch take nothing until Read.
+// StopReading makes the client stop receiving a watch's events until ResumeReading is called.
 func (c *Clients) StopReading(tag string, e *event.Event) { c.pace(tag, true, e) }
 
-// Read lets the client of a watch take everything at once again.
+// ResumeReading undoes StopReading and delivers the buffered events.
 func (c *Clients) Read(tag string, e *event.Event) { c.pace(tag, false, e) }
 
 func (c *Clients) pace(tag string, slow bool, e *event.Event) {
@@ -60,15 +60,14 @@ func (c *Clients) pace(tag string, slow bool, e *event.Event) {
 	c.world.Read(o.Via, e)
 }
 
-// Slow says whether the client of a watch takes nothing, or is paused: what comes for it fills the buffer of its
-// watcher.
+// Slow reports whether a watch's client has stopped reading or is paused, so that events fill the watcher's buffer.
 func (c *Clients) Slow(op api.OpID) bool {
 	o, _ := c.Op(op)
 	return o != nil && (o.Slow || c.pausedClient(o) != nil)
 }
 
-// watchRefused ends a watch that a member does not serve (any more). Where another member would, the client's next
-// request goes elsewhere.
+// watchRejected ends a watch that a member has rejected or canceled. If the error is specific to that member, the
+// client switches endpoints.
 func (c *Clients) watchRefused(i int, why string, e *event.Event) {
 	o := c.Ops[i]
 	if o.Caller.Via == raft.None && (why == apierr.ErrNoLeader || why == apierr.ErrNotSupportedForLearner) {
@@ -77,7 +76,7 @@ func (c *Clients) watchRefused(i int, why string, e *event.Event) {
 	c.fails(i, why, e)
 }
 
-// watchCreated tells a client that its watch stands, and from which revision it follows.
+// watchCreated handles the response to a watch creation, which determines the start revision.
 func (c *Clients) watchCreated(it *event.ScheduledEvent, i int, e *event.Event) bool {
 	if c.Ops[i].Via != it.Member || !c.world.Runs(it.Member) {
 		return false
@@ -96,13 +95,13 @@ func (c *Clients) watchCreated(it *event.ScheduledEvent, i int, e *event.Event) 
 	return true
 }
 
-// WatchEvent is the arrival of batches at a watching client.
+// WatchEvent delivers watch responses to a client. It returns false if the watch has ended.
 func (c *Clients) WatchEvent(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
 	if o == nil || o.State != api.OpPending {
 		return false
 	}
-	if o.Caller.External() && o.LargerThan(largeAnswer) { // the program has them
+	if o.Caller.External() && o.LargerThan(largeAnswer) { // already forwarded
 		c.Update(i, func(o *api.Op) { o.Received = nil })
 	}
 	var events []mvcc.Event
@@ -124,11 +123,11 @@ func (c *Clients) WatchEvent(it *event.ScheduledEvent, e *event.Event) bool {
 	return true
 }
 
-// seenMax is how many of the newest events of a watch are kept for the picture.
+// maxReceived is the maximum number of a watch's events that are kept for display.
 const seenMax = 4096
 
-// receive adds one batch to what the client has seen. The list may be shared with views and clones, so only
-// its owner appends in place.
+// receive appends a batch to o.Received. The slice can be shared with views and clones, so only its owner appends in
+// place.
 func (c *Clients) receive(o *api.Op, b *watch.Response) {
 	if o.Owner != c.owner {
 		o.Received, o.Owner = append(o.Received[:len(o.Received):len(o.Received)], b.Events...), c.owner
@@ -144,7 +143,7 @@ func (c *Clients) receive(o *api.Op, b *watch.Response) {
 	case n > 0:
 		o.NextRev = b.Events[n-1].KV.ModRevision + 1
 	case b.CompactRevision == 0:
-		o.NextRev = max(o.NextRev, b.Revision+1) // progress
+		o.NextRev = max(o.NextRev, b.Revision+1) // a progress notification
 	}
 	if b.CompactRevision != 0 {
 		o.State, o.Err, o.Returned = api.OpFailed, apierr.ErrCompacted, c.world.Now()
@@ -152,7 +151,7 @@ func (c *Clients) receive(o *api.Op, b *watch.Response) {
 	}
 }
 
-// stream returns the watch, the keep-alive or the observation with a tag that goes on, or nil.
+// stream returns the active watch, keep-alive or observe operation with the given tag, or nil.
 func (c *Clients) stream(tag string) *api.Op {
 	i := slices.IndexFunc(c.Ops, func(o *api.Op) bool { return o.Cancellable() && o.Caller.Tag == tag })
 	if i < 0 {
@@ -161,7 +160,7 @@ func (c *Clients) stream(tag string) *api.Op {
 	return c.Ops[i]
 }
 
-// CheckStream refuses a tag of nothing that goes on until it is cancelled.
+// CheckStream returns an error unless tag names an operation that Cancel can end.
 func (c *Clients) CheckStream(tag string) error {
 	if c.stream(tag) == nil {
 		return &errdefs.CommandError{Reason: errdefs.NoSuchStream, Text: tag}
@@ -169,17 +168,18 @@ func (c *Clients) CheckStream(tag string) error {
 	return nil
 }
 
-// Cancel ends what goes on under a tag.
+// Cancel ends the watch, keep-alive or observe operation with the given tag.
 func (c *Clients) Cancel(tag string, e *event.Event) {
 	o := c.stream(tag)
 	e.AddChange(fault.Change{Kind: fault.StreamCanceled, Client: o.Client()})
 	c.cancel(o.ID)
 }
 
-// reconnectDelay is how long a watching client waits before it tries the next member.
+// reconnectDelay is how long a client waits before it tries the next member.
 const reconnectDelay = 100 * clock.Millisecond
 
-// Reconnect lets a watching client try the next member, from where it stopped.
+// Reconnect resumes a watch on the next member from its next revision. An external client gets a connection reset
+// instead.
 func (c *Clients) Reconnect(id api.OpID, by uint64) {
 	o, i := c.Op(id)
 	if o == nil || o.State != api.OpPending {
@@ -189,7 +189,7 @@ func (c *Clients) Reconnect(id api.OpID, by uint64) {
 		c.respond(o.ID, o.Via, &api.Response{Err: apierr.ErrConnReset}, by)
 		return
 	}
-	if cl := c.pausedClient(o); cl != nil { // it notices when it goes on
+	if cl := c.pausedClient(o); cl != nil { // it reconnects when it resumes
 		c.Update(i, func(o *api.Op) { o.Watch = 0 })
 		again := event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, Op: id, Cause: by}, Member: o.Via}
 		cl.Keep(c.world.Now(), &again)

@@ -6,10 +6,9 @@ import (
 	"etcdscope/raft"
 )
 
-// Violation is a broken invariant with what the check saw. Each breach sets only what its sentence in package i18n
-// needs.
+// Violation describes a violated invariant. Which fields are set depends on Kind; package i18n formats them as text.
 type Violation struct {
-	Name   string // of the invariant
+	Name   string // name of the invariant
 	Breach Breach
 	Event  uint64
 
@@ -19,117 +18,117 @@ type Violation struct {
 	Term   raft.Term
 	Index  raft.Index
 	Rev    int64
-	Other  uint64 // what Peer, Term, Index or Rev does not fit: another number of that kind
+	Other  uint64 // the conflicting ID, term, index or revision; see ViolationKind
 	N, Of  int
-	Text   string          // the name of a key, a lock or a lease; what a disk said
-	Fact   raft.TraceEvent // what Raft itself found impossible
+	Text   string          // a key, lock name, lease ID or error message
+	Fact   raft.TraceEvent // for RaftAssertionFailed, the TraceViolation event
 }
 
-// Splits says whether members that have applied the same entries have different keys now.
+// IsDivergence reports whether members that applied the same entries now have different keys.
 func (v *Violation) Splits() bool { return v.Breach == KeysDiffer && v.Name != "" }
 
-// Breach is one way to break an invariant.
+// ViolationKind identifies one way in which an invariant can be violated.
 type Breach uint8
 
-// The breaches, in the order of their invariants. Comments name what Other is.
+// The kinds of violation, grouped by invariant. The comments refer to the fields of Violation.
 const (
-	TwoLeaders Breach = iota // Member leads Term, which Peer has led
-	VotesTwice               // Other: the candidate that got Member's vote before
-	FewVotes                 // N of Of
+	TwoLeaders Breach = iota // Member and Peer both won Term
+	VotesTwice               // Member voted for Other and then for Peer in Term
+	FewVotes                 // the winner had only N votes among Of voters
 
-	LeaderDeletes       // entries behind Index
-	LeaderSkips         // Other: the end of its log, to which Index does not fit
-	LeaderCopies        // entries of Peer
-	LeaderTakesSnapshot // a snapshot
+	LeaderDeletes       // a leader removed the entries after Index
+	LeaderSkips         // a leader appended Index to a log that ends at Other
+	LeaderCopies        // a leader accepted entries from Peer
+	LeaderTakesSnapshot // a leader installed a snapshot
 
-	LogTooShort    // Other: its end
-	LogsDiffer     // up to Index
-	LeaderLacks    // the committed entry Index
-	CommitsUnknown // Peer was elected in the later Term without entry Index
+	LogTooShort    // Index is missing from a log that ends at Other
+	LogsDiffer     // two logs have the same term at Index but differ up to there
+	LeaderLacks    // a new leader lacks the committed entry Index
+	CommitsUnknown // Index was committed, but Peer won the later Term without it
 
-	CommitsAnother     // entry Index than the committed one
-	AppliesOutOfOrder  // Other: the entry applied before
-	AppliesUncommitted // no leader has committed entry Index
-	AppliesAnother     // entry Index than the committed one
+	CommitsAnother     // a different entry was already committed at Index
+	AppliesOutOfOrder  // Index was applied right after Other
+	AppliesUncommitted // no leader has committed the applied entry Index
+	AppliesAnother     // the applied entry Index is not the committed one
 
-	CommitGoesBack   // Other: the commit index before
-	CommitBeyondLog  // Other: the end of the log
-	DeletesCommitted // Other: the commit index
-	AppliesTooEarly  // Other: the commit index
+	CommitGoesBack   // the commit index fell from Other to Index
+	CommitBeyondLog  // commit index Index exceeds last index Other
+	DeletesCommitted // the log was truncated to Index, below commit index Other
+	AppliesTooEarly  // Index was applied while the commit index was Other
 
-	FewDisks        // N of Of
-	VoteUnstored    // for Peer
-	EntriesUnstored // up to Index
-	LosesEntries    // Other: the end of what was on disk
-	FindsTooMuch    // Index was never written
-	LosesTerm       // Other: the term on disk
-	LosesVote       // for Peer
-	CannotStart     // because of Text
-	GoesOn          // after the disk said Text
+	FewDisks        // Index was committed while durable on only N of Of voters
+	VoteUnstored    // a vote was sent to Peer before it was persisted
+	EntriesUnstored // Index was acknowledged before it was persisted
+	LosesEntries    // the log was recovered up to Index but durable up to Other
+	FindsTooMuch    // the recovered entry Index was never written
+	LosesTerm       // Term was recovered, but term Other was durable
+	LosesVote       // the durable vote for Peer was not recovered
+	CannotStart     // a member with an intact disk failed to start with error Text
+	GoesOn          // a member kept running after disk error Text
 
-	WrongRevision // Other: the right one
-	DoneByNothing // Client's write has a revision that no entry made
-	LosesDone     // the leader Member has no entry Index
-	Stale         // Other: a revision that a client knew before
-	RevisionTaken // before Client's write got it
-	ListsGone     // the member Peer, to Client
+	WrongRevision // the revision is Rev instead of Other
+	DoneByNothing // no entry created the revision acknowledged to Client
+	LosesDone     // leader Member lacks the acknowledged entry Index
+	Stale         // Client got Rev after a response with revision Other
+	RevisionTaken // Client's write got Rev, which existed before the request
+	ListsGone     // a member list sent to Client has the removed member Peer
 
-	ReadsWrong // what Client gets of key Text is not of Rev
-	DoneTwice  // by entry Other, too
-	NoRight    // of Client to key Text
+	ReadsWrong // Client read a version of key Text that was not current at Rev
+	DoneTwice  // entries Other and Index both executed one request
+	NoRight    // Client wrote key Text without permission
 
-	WatchGoesBack // Other: the revision before
-	WatchRepeats  // key Text
-	WatchMisses   // key Text
-	WatchGetsPart // of the revision
+	WatchGoesBack // a watch delivered Rev after Other
+	WatchRepeats  // a watch delivered key Text twice at Rev
+	WatchMisses   // a watch skipped the change of key Text at Rev
+	WatchGetsPart // a watch delivered only part of revision Rev
 
-	KeysDiffer      // from those of the others
-	UsersDiffer     // from those of the others
-	FileKeysDiffer  // from those that others had at Index
-	FileUsersDiffer // from those that others had at Index
-	VotersDiffer    // from those that others had behind entry Index
+	KeysDiffer      // the keys differ from Peer's after applying Index
+	UsersDiffer     // the users or roles differ from Peer's after applying Index
+	FileKeysDiffer  // the keys in the backend differ from other members' at Index
+	FileUsersDiffer // the users or roles in the backend differ likewise
+	VotersDiffer    // the configuration differs from other members' at Index
 
-	LeaseEndsEarly   // Text
-	KeyOutlivesLease // key Text
-	LeaseGrows       // Text has N seconds, Of were left
+	LeaseEndsEarly   // lease Text expired before its TTL had elapsed
+	KeyOutlivesLease // key Text exists although its lease is gone
+	LeaseGrows       // lease Text has N seconds left after a checkpoint of Of
 
-	Impossible // Fact
+	Impossible // package raft detected a contradiction; see Trace
 
-	SnapshotTooOld          // Other: the commit index
-	SnapshotAnotherEntry    // Index is not the committed entry
-	SnapshotAnotherRevision // Other: the right one
+	SnapshotTooOld          // snapshot Index is not above commit index Other
+	SnapshotAnotherEntry    // the snapshot's term is not that of the committed entry Index
+	SnapshotAnotherRevision // the snapshot has revision Rev instead of Other
 
-	JointFromOthers   // the old voters are not those that were
-	JointToOthers     // the new voters are not those that were agreed
-	VotersJump        // N differ
-	CampaignsTooEarly // entry Index changes the members and is not applied
-	ChangesTooEarly   // entry Index changes the members and is not applied
+	JointFromOthers   // the outgoing voters are not the previous voters
+	JointToOthers     // the final voters are not the joint incoming voters
+	VotersJump        // N voters changed without joint consensus
+	CampaignsTooEarly // a member campaigned before applying conf change Index
+	ChangesTooEarly   // a leader proposed a conf change before applying the one at Index
 
-	OldLockWrites // token N of lock Text after token Of
+	OldLockWrites // lock Text: a write with token N followed one with token Of
 
-	Panicked // the program itself, saying Text: no Checker sees this, package session does
+	Panicked // a panic with message Text; reported by package session
 
-	// What no Checker sees either, but package fuzz.
+	// The following kinds are reported by the fuzzer, not by a Checker.
 
-	NobodyLeads      // long after the last fault
-	NoWriteDone      // long after the last fault; an answer says Text
-	StaysDown        // Member, saying Text
-	StaysBehind      // Member is at Index instead of Other
-	StaysDifferent   // the keys of Member are not those of Peer
-	NeverEnds        // the line Text takes more than N events
-	GetsBusier       // N events and then Of, though no client asks for anything
-	Hangs            // for more than N seconds
-	GoesBackInTime   // with the event Other
-	PastDiffers      // at the event Other
-	CannotSave       // because of Text
-	CannotLoad       // because of Text
-	LoadsDifferently // at its end
-	RefusesCure      // Text
+	NobodyLeads      // no leader long after the last fault
+	NoWriteDone      // no write succeeds long after the last fault; Text is the error
+	StaysDown        // Member stays down with error Text
+	StaysBehind      // Member stays at Index instead of reaching Other
+	StaysDifferent   // the keys of Member and Peer never converge
+	NeverEnds        // command Text takes more than N events
+	GetsBusier       // an idle cluster goes from N to Of events per interval
+	Hangs            // a run takes more than N seconds
+	GoesBackInTime   // event Other is earlier than its predecessor
+	PastDiffers      // seeking to event Other gives a different state
+	CannotSave       // saving fails with error Text
+	CannotLoad       // loading fails with error Text
+	LoadsDifferently // the loaded session ends in a different state
+	RefusesCure      // command Text, which should clear a fault, is rejected
 
-	Breaches // how many there are
+	Breaches // number of kinds
 )
 
-// breaks says which invariant a breach breaks.
+// invariantOf maps each kind of violation to its invariant.
 var breaks = [Panicked]property{
 	TwoLeaders:              electionSafety,
 	VotesTwice:              voteOnce,
@@ -192,13 +191,13 @@ var breaks = [Panicked]property{
 	OldLockWrites:           lockFencing,
 }
 
-// begins says whether a member begins to break a promise in a way that goes on by itself: until it does right again,
-// each further time tells nothing new.
+// firstViolation tracks a condition that can persist over many events. It reports whether the condition has just become
+// violated, so that it is reported only once until it holds again.
 func (m *member) begins(b Breach, broken bool) bool {
 	at := slices.Index(m.lasting, b)
 	switch {
 	case broken && at < 0:
-		m.lasting = append(slices.Clip(m.lasting), b) // clones share the list
+		m.lasting = append(slices.Clip(m.lasting), b) // clones share the slice
 		return true
 	case !broken && at >= 0:
 		m.lasting = slices.Concat(m.lasting[:at], m.lasting[at+1:])
@@ -206,7 +205,7 @@ func (m *member) begins(b Breach, broken bool) bool {
 	return false
 }
 
-// violate reports what the present event broke. Unless v names a member, it is about the one that acted.
+// violate records a violation in the current event. v.Member defaults to the event's member.
 func (c *Checker) violate(b Breach, v Violation) {
 	v.Name, v.Breach, v.Event = infos[breaks[b]].Name, b, c.e.ID
 	if v.Member == raft.None {

@@ -10,61 +10,62 @@ import (
 	"etcdscope/raft"
 )
 
-// Checker watches one history. Feed it every event once, in order. It is not safe for concurrent use.
+// Checker checks the invariants over one history. Pass every event to Check exactly once, in order. A Checker is not
+// safe for concurrent use.
 type Checker struct {
 	members []member // members[id-1]
 	leaders []leadership
-	newest  []elected // the last few leaderships with their logs
+	newest  []elected // the most recent leaders with their logs
 	chains  vector[column]
-	commits vector[commit] // by index
+	commits vector[commit] // by log index
 	confs   []confAt       // ascending
-	last    raft.Index     // the highest index that was ever committed
-	revs    vector[uint64] // index of the entry that made a revision, see maker
-	done    vector[uint64] // by operation: index of the entry that did what it asks for
+	last    raft.Index     // highest index ever committed
+	revs    vector[uint64] // index of the entry that created each revision; see entryOf
+	done    vector[uint64] // by OpID: index of the entry that executed the operation
 	written written
 	left    []departure
-	since   uint64 // the event that restored it; 0: it began empty
+	since   uint64 // event that restored this cluster, or 0
 	acks    []ack
-	safe    raft.Index // the highest index that an acknowledged write stands at
-	gaveUp  raft.Index // such a write of the cluster before, if a forced member began this one without it; 0: none
+	safe    raft.Index // highest index of an acknowledged write
+	gaveUp  raft.Index // index of an acknowledged write lost by --force-new-cluster, or 0
 	watches []watchGhost
 	leases  []leaseGhost
 	locks   []lockGhost
 	guarded []guardedWrite
-	met     bool // the world as it was before anything happened
+	met     bool // whether the initial state has been recorded
 
-	lines        int  // that differ from the first, see version
-	clocksDiffer bool // a clock was made to run fast or slow
+	lines        int  // number of divergent lineages; see version
+	clocksDiffer bool // whether any clock's rate was changed
 
 	e     *event.Event
 	world World
 	found []Violation
 }
 
-// member is what the observer knows about one member.
+// member is the ghost state of one member.
 type member struct {
 	inc     uint32
-	leading raft.Term  // while it leads
-	last    raft.Index // of its log
-	commit  raft.Index // of this incarnation
+	leading raft.Term  // term in which it is leader, or 0
+	last    raft.Index // last log index
+	commit  raft.Index // commit index in this incarnation
 	applied raft.Index
-	line    int             // of those that have the same keys, see version
-	conf    *raft.ConfState // in force as far as the observer has seen
-	votes   []vote          // granted to others, ascending by term
+	line    int             // see version
+	conf    *raft.ConfState // last observed configuration
+	votes   []vote          // votes granted, ascending by term
 	disk    platter
 
-	impossible []*raft.Rule // what was reported of this incarnation
-	lasting    []Breach     // what it has broken and not done right since
-	orphans    []string     // keys without their lease
+	impossible []*raft.Rule // Raft assertions already reported in this incarnation
+	lasting    []Breach     // ongoing violations; see firstViolation
+	orphans    []string     // keys already reported as outliving their lease
 
-	damaged  bool // its disk was made to do what no healthy one does
-	stranger bool // it is being restored: what its disk holds is not known yet
-	foreign  bool // it belongs to another cluster, which owes this one nothing
-	former   bool // another member was made a new cluster without it, and nothing is expected of it any more
-	rival    bool // it ran on: both may believe that they are the cluster
+	damaged  bool // whether a disk fault was injected
+	stranger bool // whether its data was replaced and not yet inspected
+	foreign  bool // whether it belongs to another cluster and is not checked
+	former   bool // whether --force-new-cluster on another member excluded it
+	rival    bool // whether it kept running after that (split brain)
 }
 
-// New returns a checker for a cluster of nodes members at event 0.
+// New returns a Checker for a cluster with the given number of members, at event 0.
 func New(nodes int) *Checker {
 	c := &Checker{members: make([]member, nodes)}
 	for i := range c.members {
@@ -73,7 +74,7 @@ func New(nodes int) *Checker {
 	return c
 }
 
-// Clone returns an independent checker in the same state. Memory is shared until one side writes.
+// Clone returns an independent copy of c. Large structures are copy-on-write.
 func (c *Checker) Clone() *Checker {
 	d := *c
 	d.e, d.world, d.found = nil, nil, nil
@@ -84,7 +85,7 @@ func (c *Checker) Clone() *Checker {
 	}
 	d.leaders, d.acks = slices.Clip(c.leaders), slices.Clip(c.acks)
 	d.newest, d.watches = slices.Clone(c.newest), slices.Clone(c.watches)
-	for i := range c.leases { // both sides append
+	for i := range c.leases { // both copies append to keys
 		c.leases[i].keys = slices.Clip(c.leases[i].keys)
 	}
 	d.leases, d.locks, d.guarded = slices.Clone(c.leases), slices.Clone(c.locks), slices.Clip(c.guarded)
@@ -93,8 +94,8 @@ func (c *Checker) Clone() *Checker {
 	return &d
 }
 
-// Check looks at what e changed and returns what it broke. w is the world right after e; it is only asked when e says
-// that something changed which has to be looked up. The result is nil while all is well.
+// Check returns the violations caused by event e, or nil. w is the state right after e; it is only queried for what e
+// changed.
 func (c *Checker) Check(e *event.Event, w World) []Violation {
 	c.e, c.world, c.found = e, w, nil
 	if !c.met {
@@ -127,7 +128,7 @@ func (c *Checker) Check(e *event.Event, w World) []Violation {
 		c.replaces()
 	case event.ClientResponse:
 		if c.e.Causes[0] < c.since {
-			break // an answer of the cluster before
+			break // a response from before the restore
 		}
 		c.answers()
 		c.readsRight()
@@ -153,7 +154,7 @@ func (c *Checker) Check(e *event.Event, w World) []Violation {
 	return c.found
 }
 
-// fact dispatches one thing that the acting member did.
+// checkTrace checks one Raft trace event of the current event's member.
 func (c *Checker) fact(f *raft.TraceEvent) {
 	m := c.member(c.e.Member)
 	switch f.Kind {
@@ -187,7 +188,7 @@ func (c *Checker) fact(f *raft.TraceEvent) {
 	}
 }
 
-// self returns the member that gets a vote by f: a candidate votes for itself, adopting a term votes for none.
+// impliedVote returns the vote implied by f: id for a candidate, or raft.None for a member that adopts a term.
 func self(f *raft.TraceEvent, id raft.ID) raft.ID {
 	if f.Kind == raft.TraceCandidate {
 		return id
@@ -195,7 +196,7 @@ func self(f *raft.TraceEvent, id raft.ID) raft.ID {
 	return raft.None
 }
 
-// sends looks at a message that leaves.
+// checkSend checks an outgoing message.
 func (c *Checker) sends(msg *transport.Message) {
 	if msg.Reject || c.e.Member != msg.From {
 		return
@@ -208,7 +209,7 @@ func (c *Checker) sends(msg *transport.Message) {
 	}
 }
 
-// intervened takes in what a command did to disks, clocks and rules, and meets members that start again.
+// observeChange updates the ghost state for an injected fault, a rule change or a restart.
 func (c *Checker) intervened(x *fault.Change) {
 	switch x.Kind {
 	case fault.ClockChanged:
@@ -240,11 +241,12 @@ func (c *Checker) intervened(x *fault.Change) {
 	}
 }
 
-// started takes in members that a command started.
+// observeStart handles members started by a command.
 func (c *Checker) started(x *fault.Change) {
 	for _, id := range x.Members {
 		m := c.member(id)
-		other := x.ReplacedData && c.view().Member(uint64(id)).Up // else it refused that, and keeps its own
+		// A member that rejected the new data is down and keeps its own.
+		other := x.ReplacedData && c.view().Member(uint64(id)).Up
 		m.stranger = m.stranger || other || x.ForceNewCluster && !m.blank()
 	}
 	for _, v := range c.view().Members {
@@ -262,8 +264,7 @@ func (c *Checker) started(x *fault.Change) {
 	}
 }
 
-// listens takes in members of another cluster whose messages all accept from now on, because the rule against that is
-// off.
+// adoptForeign starts checking members of another cluster once the cluster ID check is disabled.
 func (c *Checker) listens() {
 	for _, v := range c.view().Members {
 		if m := c.member(v.ID); m.foreign && !m.former && !c.view().IsForeign(v) {
@@ -273,7 +274,7 @@ func (c *Checker) listens() {
 	}
 }
 
-// comesBack takes in a member that runs again. What the disk of another cluster's member holds is not known.
+// observeUp handles a member that is running again. The disk contents of another cluster's member are unknown.
 func (c *Checker) comesBack(m *member, v *state.MemberView) {
 	m.leading, m.impossible = 0, nil
 	m.stranger = m.stranger || v.ClusterID != c.view().ClusterID
@@ -285,7 +286,7 @@ func (c *Checker) comesBack(m *member, v *state.MemberView) {
 	m.disk.blank = false
 }
 
-// restarted takes in a member that started again: a new incarnation knows only what its disk told it.
+// restarted checks a restarted member and resets its ghost state to what it recovered from disk.
 func (c *Checker) restarted(m *member, v *state.MemberView) {
 	if founds := m.disk.wiped > 0 && v.Raft.Last > 0; m.stranger || founds {
 		c.meets(m, v)
@@ -302,7 +303,7 @@ func (c *Checker) restarted(m *member, v *state.MemberView) {
 	c.chain(&v.Raft, v.Raft.First, v.Raft.Last)
 }
 
-// member returns what is known of a member; one that joins is met here for the first time.
+// member returns the ghost state of a member, creating it for a new member.
 func (c *Checker) member(id raft.ID) *member {
 	for int(id) > len(c.members) {
 		c.members = append(c.members, member{})
@@ -310,7 +311,7 @@ func (c *Checker) member(id raft.ID) *member {
 	return &c.members[id-1]
 }
 
-// contract reports what Raft itself found impossible: once, though a leader may say it again with every heartbeat.
+// reportAssertion reports a failed Raft assertion once per incarnation, because it can recur with every heartbeat.
 func (c *Checker) contract(m *member, f *raft.TraceEvent) {
 	if !slices.Contains(m.impossible, f.Rule) {
 		m.impossible = append(slices.Clip(m.impossible), f.Rule)

@@ -2,8 +2,8 @@ package invariant
 
 import "etcdscope/raft"
 
-// forward checks that a commit index goes forward and stays inside the log. Across a restart it may go back:
-// the hard state's commit index is not synced by itself.
+// checkCommitMonotonic checks that the commit index increases and stays within the log. It may decrease across a
+// restart, because a HardState that only changes the commit index is not synced.
 func (c *Checker) forward(m *member, f *raft.TraceEvent) {
 	if f.Index <= m.commit {
 		c.violate(CommitGoesBack, Violation{Index: f.Index, Other: uint64(m.commit)})

@@ -6,9 +6,9 @@ import (
 	"etcdscope/raft"
 )
 
-// configured checks a configuration that comes into force on a member. One message may bring several, if they count
-// when they are appended. One that came with a snapshot may be many changes away from the one before, and one that
-// counts again, because the log lost what came after it, was left in the other direction.
+// configured checks a configuration that takes effect on a member. One message can carry several if they take effect on
+// append. Configurations from a snapshot or restored by log truncation are not checked, because they need not be one
+// step after the previous one.
 func (c *Checker) configured(m *member, f *raft.TraceEvent) {
 	old, next := m.conf, c.raft(c.e.Member).ConfAt(f.Index)
 	m.conf = &next
@@ -27,13 +27,13 @@ func (c *Checker) configured(m *member, f *raft.TraceEvent) {
 	}
 }
 
-// knows notes the configuration that a member begins with.
+// initConf records the configuration with which a member starts.
 func (m *member) knows(log *raft.View) {
 	conf := log.Conf
 	m.conf = &conf
 }
 
-// difference counts the members that are in one of the lists only.
+// difference returns the number of IDs that are in exactly one of a and b.
 func difference(a, b []raft.ID) int {
 	in := func(list []raft.ID) func(raft.ID) bool {
 		return func(id raft.ID) bool { return slices.Contains(list, id) }
@@ -41,7 +41,7 @@ func difference(a, b []raft.ID) int {
 	return len(a) + len(b) - count(a, in(b)) - count(b, in(a))
 }
 
-// campaigns checks that a candidate has applied every configuration that it knows to be committed.
+// checkCampaign checks that a candidate has applied every conf change that it knows to be committed.
 func (c *Checker) campaigns() {
 	log := c.raft(c.e.Member)
 	if i := unapplied(log, 0, log.Commit); i != 0 && c.onApply() {
@@ -49,7 +49,7 @@ func (c *Checker) campaigns() {
 	}
 }
 
-// proposesConf checks that a leader has applied its last change of the configuration before it proposes the next.
+// checkConfProposal checks that a leader has applied its last conf change before it proposes another.
 func (c *Checker) proposesConf(log *raft.View, f *raft.TraceEvent) {
 	e, ok := log.Entry(f.Index)
 	if !ok || e.Type == raft.EntryNormal || !c.onApply() {
@@ -60,26 +60,28 @@ func (c *Checker) proposesConf(log *raft.View, f *raft.TraceEvent) {
 	}
 }
 
-// configOnApply is the rule that says when a configuration comes into force.
+// configOnApply is the rule that makes a configuration take effect on apply rather than on append.
 const configOnApply = "config-on-apply"
 
-// forgetConfs begins anew when that rule is switched: a member may be several changes away from what its log ends with.
+// forgetConfs clears the observed configurations when that rule is toggled, because a member can then jump several
+// changes at once.
 func (c *Checker) forgetConfs() {
 	for i := range c.members {
 		c.members[i].conf = nil
 	}
 }
 
-// onApply says whether a configuration comes into force when it is applied, not when it is appended.
+// onApply reports whether configurations take effect on apply rather than on append.
 func (c *Checker) onApply() bool { return c.view().Config.On(configOnApply) }
 
-// changesConf says whether entry i of a log changes the configuration.
+// changesConf reports whether entry i of log is a conf change.
 func changesConf(log *raft.View, i raft.Index) bool {
 	e, ok := log.Entry(i)
 	return ok && e.Type != raft.EntryNormal
 }
 
-// unapplied returns the first entry of a configuration, of one term or (0) of any, that is not applied; 0 is none.
+// unapplied returns the index of the first unapplied conf change up to last, or 0. If term is not 0, only entries of
+// that term count.
 func unapplied(log *raft.View, term raft.Term, last raft.Index) raft.Index {
 	for i := log.Applied + 1; i <= last; i++ {
 		if e, ok := log.Entry(i); ok && e.Type != raft.EntryNormal && (term == 0 || e.Term == term) {

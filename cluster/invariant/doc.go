@@ -1,9 +1,8 @@
-// Package invariant says what must be true after every event of a cluster, and finds where it is not.
+// Package invariant checks the safety properties of Raft and etcd after every event of a simulation.
 //
-// Each property has a file of its own, named after it. A Checker is fed every event once, in order; it
-// remembers what no member could know (ghost state: the leader of each term, what was committed when) in memory
-// that grows with the log. It never changes the world that it watches and never stops it: a broken promise is
-// something to look at. The observer knows more than any member; members never see any of this.
+// Most invariants are implemented in a file of the same name. A Checker receives every event once, in order. It keeps
+// ghost state that no member has access to, such as the leader of each term and the term in which each entry was
+// committed. It only reports violations: it never modifies or stops the simulation.
 //
 // Start reading at checker.go, then election_safety.go and log_matching.go.
 package invariant

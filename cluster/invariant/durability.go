@@ -9,16 +9,16 @@ import (
 	"etcdscope/raft"
 )
 
-// ack says that an event told a client of revision rev. Both never decrease along the list.
+// ack records that a client received revision rev in an event. Both fields are ascending in Checker.acks.
 type ack struct {
 	event uint64
 	rev   int64
 }
 
-// keptAcks is how many of the newest are remembered, at least: all that came while a client waited for its answer.
+// keptAcks is the minimum number of acks retained. It must cover those that arrive while one request is in flight.
 const keptAcks = 1 << 14
 
-// answers checks an answer that reaches a client.
+// checkResponse checks a response that reaches a client.
 func (c *Checker) answers() {
 	if c.e.Err != "" {
 		return
@@ -39,8 +39,8 @@ func (c *Checker) answers() {
 	}
 }
 
-// acknowledged checks that a committed entry made the revision of an acknowledged write, if the write changed anything
-// its own entry, and remembers it.
+// acknowledged checks that the revision of an acknowledged write was created by a committed entry, and not by one
+// before the write's own. It records the entry's index.
 func (c *Checker) acknowledged(op *api.Op) {
 	if c.revs.forgot(c.written.place(op.Rev)) {
 		return
@@ -53,7 +53,7 @@ func (c *Checker) acknowledged(op *api.Op) {
 	c.safe = max(c.safe, index)
 }
 
-// keepsAcknowledged checks that a new leader holds every acknowledged write: the others copy its log.
+// keepsAcknowledged checks that a new leader has every acknowledged write, because followers will copy its log.
 func (c *Checker) keepsAcknowledged(term raft.Term, log *raft.View) {
 	if c.gaveUp > 0 {
 		c.violate(LosesDone, Violation{Index: c.gaveUp})
@@ -65,8 +65,9 @@ func (c *Checker) keepsAcknowledged(term raft.Term, log *raft.View) {
 	}
 }
 
-// gone says whether no log has the committed entry i any more; one that cannot be seen may have it. Members that have
-// lost their terms as well elect a leader in an old term, which looks like a late election but for the missing entry.
+// gone reports whether the committed entry i is missing from all logs. A member that is down is assumed to have it.
+// This catches members that also lost their terms and elect a leader in an old term, which otherwise looks like a
+// delayed election.
 func (c *Checker) gone(i raft.Index) bool {
 	for _, m := range c.view().Members {
 		if !m.Up || c.holds(c.raft(m.ID), i) {
@@ -76,7 +77,7 @@ func (c *Checker) gone(i raft.Index) bool {
 	return true
 }
 
-// toldBefore returns the highest revision that a client knew when op was asked for.
+// ackedBefore returns the highest revision that any client had received when op was invoked.
 func (c *Checker) toldBefore(op *api.Op) int64 {
 	i := sort.Search(len(c.acks), func(i int) bool { return c.acks[i].event > op.CallEvent })
 	if i == 0 {

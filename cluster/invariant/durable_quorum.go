@@ -2,8 +2,8 @@ package invariant
 
 import "etcdscope/raft"
 
-// onDisks counts the members that hold entry i of the committing leader's log on their platters. A member that
-// is down counts: its disk is there, or was when it said so and was wiped since.
+// checkDurableQuorum checks that a quorum has entry i of the leader's log on stable storage. Members that are down
+// count, as do members whose disk was wiped after they persisted the entry.
 func (c *Checker) onDisks(i raft.Index, leader *raft.View) {
 	want, ok := leader.Entry(i)
 	if !ok {
@@ -14,11 +14,11 @@ func (c *Checker) onDisks(i raft.Index, leader *raft.View) {
 		if log == nil {
 			return false
 		}
-		if m := c.member(id); m.foreign { // its log is another cluster's; it said so before
+		if m := c.member(id); m.foreign { // its current log belongs to another cluster
 			return m.disk.wiped >= i
 		}
 		if i < log.First {
-			return true // in a snapshot
+			return true // covered by a snapshot
 		}
 		e, ok := log.Entry(i)
 		d := &c.member(id).disk

@@ -6,14 +6,14 @@ import (
 	"etcdscope/raft"
 )
 
-// leadership is the winner of a term's election.
+// leadership records the winner of a term.
 type leadership struct {
 	term raft.Term
 	id   raft.ID
 }
 
-// elect checks the victory of a member. Two leaders of different terms at one time are normal; two of the same term,
-// however far apart in time, are not.
+// elect checks a member that has won an election. Leaders of different terms may coexist, but a term must never have
+// two leaders, even at different times.
 func (c *Checker) elect(m *member, f *raft.TraceEvent) {
 	m.leading = f.Term
 	switch other := c.leaderOf(f.Term); other {
@@ -43,7 +43,7 @@ func (c *Checker) leaderOf(term raft.Term) raft.ID {
 	return raft.None
 }
 
-// noteLeader keeps the list ascending by term; a leader of an older term than the newest is rare.
+// noteLeader inserts l into c.leaders, which is sorted by term. Out-of-order terms are rare.
 func (c *Checker) noteLeader(l leadership) {
 	i := len(c.leaders)
 	for i > 0 && c.leaders[i-1].term > l.term {

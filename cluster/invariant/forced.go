@@ -7,8 +7,8 @@ import (
 	"etcdscope/raft"
 )
 
-// forced begins to watch the cluster that a member makes of its own disk (--force-new-cluster). Its log goes on with
-// entries that no leader has made, in terms that others may have led. It owes clients what they were told before.
+// forced resets the checker for the cluster that a member creates with --force-new-cluster. Its log gains entries that
+// no leader proposed, in terms that others may have led. Previously acknowledged writes must still survive.
 func (c *Checker) forced(v *state.MemberView) {
 	shared := c.shared(&v.Raft)
 	kept := c.written.seen
@@ -20,7 +20,7 @@ func (c *Checker) forced(v *state.MemberView) {
 	switch {
 	case c.safe > shared || !c.holds(&v.Raft, c.safe):
 		next.gaveUp = c.safe
-	case !c.member(v.ID).former: // it is forced again, before it has led
+	case !c.member(v.ID).former: // forced again before it became leader
 		next.gaveUp = c.gaveUp
 	}
 	next.members = make([]member, len(c.view().Members))
@@ -41,8 +41,8 @@ func (c *Checker) forced(v *state.MemberView) {
 	*c = next
 }
 
-// leavesRivals ends the watch over members of the cluster before a forced one that ran on. That two clusters take
-// themselves for one is told once, though each further write breaks something.
+// dropRivals stops checking the old cluster's members that kept running after --force-new-cluster. The split brain is
+// thus reported once instead of at every write.
 func (c *Checker) leavesRivals() {
 	for i := range c.members {
 		if m := &c.members[i]; m.rival {
@@ -51,7 +51,8 @@ func (c *Checker) leavesRivals() {
 	}
 }
 
-// shared is the last entry up to which a log has what was seen before. Those behind it may have the same terms.
+// commonPrefix returns the last index up to which log matches previously observed entries. It compares hashes, because
+// later entries can have the same terms.
 func (c *Checker) shared(log *raft.View) raft.Index {
 	for i := log.First; i <= log.Last; i++ {
 		e, _ := log.Entry(i)

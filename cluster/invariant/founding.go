@@ -8,24 +8,24 @@ import (
 	"etcdscope/raft"
 )
 
-// beginning stands for everything before the first entry that any log has.
+// unknownPrefix is the hash used for a log prefix that was only seen as a snapshot.
 const beginning = 1
 
-// founded takes in what the members' disks hold before anything happens: in profile etcd one committed entry for each
-// founder.
+// bootstrap records the members' state before the first event. In the etcd profile, the log then has one committed
+// entry per initial member.
 func (c *Checker) founded() {
 	c.met = true
 	for _, v := range c.view().Members {
-		if v.Raft.ID == raft.None { // the first event adds it, and it has never run
+		if v.Raft.ID == raft.None { // added by the first event and not started yet
 			continue
 		}
 		m := c.member(v.ID)
 		c.meets(m, v)
-		m.disk.term, m.disk.vote = v.Raft.LastTerm(), raft.None // the first event may be a campaign
+		m.disk.term, m.disk.vote = v.Raft.LastTerm(), raft.None // the first event may already be a campaign
 	}
 }
 
-// begins watches a new world from its beginning. What its members stored is taken for what a run led to.
+// reinitialize resets the checker for a new initial state, which it assumes to be valid.
 func (c *Checker) begins() {
 	next := Checker{met: true, e: c.e, world: c.world}
 	for _, v := range c.view().Members {
@@ -34,19 +34,20 @@ func (c *Checker) begins() {
 	*c = next
 }
 
-// restored begins to watch another cluster. What bound the members of the old one is over, and a restore gives up what
-// was acknowledged behind the snapshot.
+// restored resets the checker after a snapshot restore. The old members' obligations end, and writes acknowledged after
+// the snapshot are expected to be lost.
 func (c *Checker) restored(x *fault.Change) {
 	next := c.another(x.Rev-x.Bump, x.Rev)
-	next.found = nil // what the members of before had to show was asked of an empty log
+	next.found = nil // discard violations of the old cluster
 	for i := range c.view().Config.Nodes {
 		next.members = append(next.members, member{stranger: true, damaged: c.member(raft.ID(i + 1)).damaged})
 	}
 	*c = next
 }
 
-// another is the checker of a cluster that goes on from what this one had up to a revision. Clients go on, and are not
-// told what was taken back: a watch was promised everything, so it is still owed all that the new cluster adds.
+// successor returns the checker for a cluster that keeps this one's data up to revision kept and starts at revision
+// born. Clients are not notified of the rollback, so existing watches must still receive every change in the new
+// cluster.
 func (c *Checker) another(kept, born int64) Checker {
 	next := Checker{
 		met: true, since: c.e.ID, written: written{born: born}, clocksDiffer: c.clocksDiffer, guarded: c.guarded,
@@ -59,14 +60,14 @@ func (c *Checker) another(kept, born int64) Checker {
 	return next
 }
 
-// appears takes in a member that runs since its data directory was restored.
+// observeRestoreStep records a member that has started from a restored data directory.
 func (c *Checker) appears() {
 	if v := c.view().Members[c.e.Member-1]; v.Up {
 		c.meets(c.member(v.ID), v)
 	}
 }
 
-// meets takes in the disk of one member that runs for the first time.
+// initMember initializes the ghost state of a member that runs for the first time.
 func (c *Checker) meets(m *member, v *state.MemberView) {
 	log := &v.Raft
 	m.inc, m.stranger = v.Incarnation, false
@@ -89,7 +90,7 @@ func (c *Checker) meets(m *member, v *state.MemberView) {
 	c.sameConf(v.ID, log.Applied)
 }
 
-// startsBehind takes the place where a log begins behind a snapshot for committed.
+// initSnapshot records the snapshot that precedes log as committed.
 func (c *Checker) startsBehind(log *raft.View) {
 	base := log.First - 1
 	if c.last >= base {
@@ -100,8 +101,8 @@ func (c *Checker) startsBehind(log *raft.View) {
 	c.last = base
 }
 
-// startsAt takes in the keys that a member has, and as of which entry. A store that nothing was ever applied to makes
-// its revisions itself.
+// initStore records the keys with which a member starts and compares them with other members' at the same index. A
+// store to which no entry has been applied is not compared.
 func (c *Checker) startsAt(v *state.MemberView) {
 	if v.Store != nil && v.Store.Revision > c.written.seen {
 		c.learns(v.Store.Changes(c.written.seen+1, v.Store.Revision))

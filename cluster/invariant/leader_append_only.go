@@ -2,7 +2,7 @@ package invariant
 
 import "etcdscope/raft"
 
-// truncated checks a member that cuts its log behind f.Index.
+// truncated checks a member that removes the entries after f.Index.
 func (c *Checker) truncated(m *member, f *raft.TraceEvent) {
 	if m.leading != 0 {
 		c.violate(LeaderDeletes, Violation{Index: f.Index})
@@ -14,7 +14,7 @@ func (c *Checker) truncated(m *member, f *raft.TraceEvent) {
 	m.disk.forget(f.Index, c.e.ID)
 }
 
-// proposed checks a leader that appends an entry of its own.
+// proposed checks a leader that appends a new entry.
 func (c *Checker) proposed(m *member, f *raft.TraceEvent) {
 	if m.leading != 0 && f.Index != m.last+1 {
 		c.violate(LeaderSkips, Violation{Index: f.Index, Other: uint64(m.last)})

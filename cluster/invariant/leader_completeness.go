@@ -2,15 +2,14 @@ package invariant
 
 import "etcdscope/raft"
 
-// elected is a leadership with the log as it was at the election.
+// elected is a leader with its log at the time of its election.
 type elected struct {
 	term raft.Term
 	id   raft.ID
 	log  raft.View
 }
 
-// keptLogs is how many logs of leaders are remembered: commits of a leader older than that many later ones are
-// not compared with them.
+// keptLogs is the number of recent leaders whose logs are retained for checkLaterLeaders.
 const keptLogs = 8
 
 func (c *Checker) noteLog(l elected) {
@@ -21,21 +20,20 @@ func (c *Checker) noteLog(l elected) {
 	c.newest = append(c.newest, l)
 }
 
-// commit is what the observer knows about a committed index. byTerm is the term of the leader that committed
-// it, which may be far above the entry's own: leaders of lower terms that were elected late may rightly lack
-// it.
+// commit is the ghost state of a committed index. byTerm is the term of the leader that committed it, which can be
+// higher than the entry's term. A leader of a lower term whose election was delayed may lack the entry.
 type commit struct {
-	term   raft.Term // of the entry; 0: not committed
+	term   raft.Term // term of the entry, or 0 if not committed
 	byTerm raft.Term
-	hash   uint64 // of the log up to it
-	conf   bool   // the entry changes the configuration
+	hash   uint64 // hash of the log up to the entry
+	conf   bool   // whether the entry is a conf change
 
-	version           // of the member that applied it first; its revision is 0 while none has
-	more    []version // of those that differ
+	version           // state of the first member to apply it; rev is 0 until then
+	more    []version // states of members that diverged
 }
 
-// complete checks a new leader's log against everything that leaders of lower terms have committed. Equal
-// chains at the last such index mean that all before it are equal.
+// checkCompleteness checks that a new leader has every entry committed in a lower term. Equal hashes at the last such
+// index imply equal prefixes.
 func (c *Checker) complete(term raft.Term, log *raft.View) {
 	i := c.lastBefore(term, c.last)
 	if i == 0 || c.holds(log, i) {
@@ -47,7 +45,7 @@ func (c *Checker) complete(term raft.Term, log *raft.View) {
 	c.violate(LeaderLacks, Violation{Term: term, Index: i})
 }
 
-// lastBefore is the highest index up to limit that was committed by a leader of a term lower than term.
+// lastBefore returns the highest index up to limit that was committed in a term lower than term.
 func (c *Checker) lastBefore(term raft.Term, limit raft.Index) raft.Index {
 	for limit > 0 && c.commits.get(uint64(limit)).byTerm >= term {
 		limit--
@@ -55,8 +53,8 @@ func (c *Checker) lastBefore(term raft.Term, limit raft.Index) raft.Index {
 	return limit
 }
 
-// holds says whether a log is the committed one up to i, as far as that is remembered. What lies before the log's start
-// is in a snapshot.
+// holds reports whether log matches the committed log up to i. It assumes a match if i is in a snapshot or is no longer
+// tracked.
 func (c *Checker) holds(log *raft.View, i raft.Index) bool {
 	if i < log.First || c.commits.forgot(uint64(i)) {
 		return true
@@ -66,7 +64,7 @@ func (c *Checker) holds(log *raft.View, i raft.Index) bool {
 	return ok && term == k.term && hash == k.hash
 }
 
-// committed checks a commit index that moves on member m.
+// committed checks a change of m's commit index.
 func (c *Checker) committed(m *member, f *raft.TraceEvent) {
 	c.forward(m, f)
 	if f.Of == 0 {
@@ -90,7 +88,7 @@ func (c *Checker) committed(m *member, f *raft.TraceEvent) {
 	}
 }
 
-// laterLeaders checks a commit of an old leader against the logs of those elected since.
+// checkLaterLeaders checks an entry committed by a deposed leader against the logs of the leaders elected since.
 func (c *Checker) laterLeaders(byTerm raft.Term) {
 	for i := range c.newest {
 		l := &c.newest[i]

@@ -13,25 +13,25 @@ import (
 	"etcdscope/raft"
 )
 
-// leaseGhost is what clients and members were promised about one lease.
+// leaseGhost is the ghost state of one lease.
 type leaseGhost struct {
 	id    int64
-	until clock.Time // a client was promised that it lives so long; 0: no promise was made
-	left  int64      // seconds left at the last checkpoint that was applied; 0: none
-	keys  [][]byte   // that were ever attached to it
-	ended uint64     // the event in which a member ended it; 0: it lives
-	entry raft.Index // that ended it last: a member that applies that late does not end a new lease with the same ID
-	given bool       // up by a real program, whose request may take effect when nobody remembers it any more
+	until clock.Time // earliest expiry guaranteed to a client, or 0
+	left  int64      // remaining TTL in seconds at the last lease checkpoint, or 0
+	keys  [][]byte   // all keys ever attached
+	ended uint64     // event in which a member revoked it, or 0
+	entry raft.Index // entry that last revoked it; applying that late must not affect a reused ID
+	given bool       // whether an external client requested revocation, which can outlast its Op
 }
 
-// lease returns the ghost of a lease.
+// lease returns the ghost state of a lease, creating it if necessary.
 func (c *Checker) lease(id int64) *leaseGhost {
 	find := func() (int, bool) {
 		return slices.BinarySearchFunc(c.leases, id, func(g leaseGhost, id int64) int { return cmp.Compare(g.id, id) })
 	}
 	i, ok := find()
 	if !ok {
-		if len(c.leases)%64 == 63 { // by now all members have ended what one of them ended so long ago
+		if len(c.leases)%64 == 63 { // periodically drop leases that were revoked long ago
 			c.leases = slices.DeleteFunc(c.leases, func(g leaseGhost) bool {
 				return g.ended > 0 && g.ended+remembered < c.e.ID
 			})
@@ -42,7 +42,7 @@ func (c *Checker) lease(id int64) *leaseGhost {
 	return &c.leases[i]
 }
 
-// learns takes in what an entry has changed, and which keys it attached to leases.
+// recordChanges records the changes made by an entry and the keys that it attached to leases.
 func (c *Checker) learns(changes []mvcc.Event) {
 	for i := range changes {
 		kv := &changes[i].KV
@@ -57,10 +57,9 @@ func (c *Checker) learns(changes []mvcc.Event) {
 	c.written.add(changes)
 }
 
-// promised notes an answer that tells a client how long its lease lives. The time counts from the moment at which the
-// lease was asked for or renewed, and not from when the answer arrives: members and the client may be slow or paused
-// then. The leader that renewed it may have been replaced without knowing, for an election timeout longer than the next
-// one adds (etcd's Promote).
+// recordTTL records the TTL in a grant or keep-alive response. The TTL counts from the request or renewal, not from the
+// response's arrival, which can be delayed. For a renewal it allows one election timeout of slack: a deposed leader can
+// keep renewing for longer than the extension that the new leader adds (etcd's lessor.Promote).
 func (c *Checker) promised() {
 	op := c.operation(c.e.Op)
 	if op == nil || op.Lease == nil || op.Lease.TTL <= 0 {
@@ -79,7 +78,7 @@ func (c *Checker) promised() {
 	g.until = max(g.until, from+clock.Time(op.Lease.TTL)*clock.Second)
 }
 
-// leased looks at an entry about leases.
+// checkLeases checks an applied entry that affects leases.
 func (c *Checker) leased() {
 	e, applied := c.e, c.e.Applied()
 	if !applied.LessorPromoted && len(e.Leases) == 0 {
@@ -103,8 +102,8 @@ func (c *Checker) leased() {
 	}
 }
 
-// ends checks that a lease that no client revoked lived as long as a client was told. Clocks that were made to run fast
-// may break the promise.
+// checkExpiry checks that a lease lasted for its TTL unless a client revoked it. The check is skipped once a clock's
+// rate has been changed.
 func (c *Checker) ends(id int64) {
 	g, entry := c.lease(id), c.e.Applied().Index
 	if entry != 0 && entry <= g.entry && g.ended > c.since {
@@ -117,7 +116,7 @@ func (c *Checker) ends(id int64) {
 	}
 }
 
-// givesUp notes that a real program asks for the end of a lease.
+// observeRevoke records a LeaseRevoke request from an external client.
 func (c *Checker) givesUp() {
 	op := c.operation(c.e.Op)
 	if op == nil || !op.Caller.External() || op.Kind() != opcode.ClientLeaseRevoke {
@@ -128,15 +127,15 @@ func (c *Checker) givesUp() {
 	}
 }
 
-// revokedByClient says whether the entry is, or may be, the request of a client.
+// revokedByClient reports whether the entry may have been proposed by a client's LeaseRevoke.
 func (c *Checker) revokedByClient() bool {
 	return slices.ContainsFunc(c.view().Ops, func(o *api.Op) bool {
 		return o.Kind() == opcode.ClientLeaseRevoke && (o.ID == c.e.Op || o.State != api.OpDone)
 	})
 }
 
-// counted checks that a leader which begins to count gives no lease more than the last checkpoint has left of it, and
-// the time of an election.
+// checkPromote checks that a newly promoted lessor gives no lease more than its checkpointed TTL plus an election
+// timeout.
 func (c *Checker) counted(v *state.MemberView) {
 	t := &c.view().Config.Timing
 	grace := int64(clock.Time(t.ElectionMin)*t.Tick/clock.Second) + 2
@@ -150,7 +149,7 @@ func (c *Checker) counted(v *state.MemberView) {
 	}
 }
 
-// attached checks that no key of a member that begins with what it found has a lease that is gone: it would never die.
+// checkOrphans checks that no key in a recovered store is attached to a missing lease. Such a key would never expire.
 func (c *Checker) attached(v *state.MemberView) {
 	if v.Store == nil {
 		return
@@ -167,7 +166,7 @@ func (c *Checker) attached(v *state.MemberView) {
 	m.orphans = orphans
 }
 
-// outlives checks that the keys of a lease which a member has just ended are gone there.
+// checkKeysDeleted checks that a member deleted the keys of a lease that it has just revoked.
 func (c *Checker) outlives(v *state.MemberView, g *leaseGhost) {
 	m := c.member(v.ID)
 	for _, key := range g.keys {

@@ -8,10 +8,10 @@ import (
 	"etcdscope/raft"
 )
 
-// fresh checks real-time order. etcd's revisions are the order in which operations took effect, so it is enough to
-// compare them: a request sent after another client's answer must not get an older revision, and a write gets a newer
-// one. Serializable reads promise none of this, and neither do those by lease: etcd's leader looks only once in an
-// election timeout whether a majority hears it, and hands over without waiting for its lease to end.
+// checkRealTime checks real-time order. Revisions give the order in which operations took effect, so a request sent
+// after another's response must not get a lower revision, and a write must get a higher one. Serializable reads are
+// exempt. So are lease-based reads: etcd's leader checks its quorum only once per election timeout, and transfers
+// leadership without waiting for its lease to expire.
 func (c *Checker) fresh(op *api.Op) {
 	if op.LeaseRead {
 		return
@@ -25,13 +25,14 @@ func (c *Checker) fresh(op *api.Op) {
 	}
 }
 
-// departure is a client being told by an event that a member has left.
+// removal records the event in which a client learned that a member was removed.
 type departure struct {
 	event uint64
 	id    raft.ID
 }
 
-// lists checks an answer that lists the members of the cluster: none of them had left before the question.
+// checkMemberList checks that a linearizable member list omits members whose removal was acknowledged before the
+// request.
 func (c *Checker) lists() {
 	op := c.operation(c.e.Op)
 	if op == nil || op.State != api.OpDone {

@@ -8,20 +8,20 @@ import (
 	"etcdscope/cluster/api"
 )
 
-// guardedWrite is a write that a client made because it believed that it held a lock.
+// guardedWrite is a write by a client that believed it held a lock.
 type guardedWrite struct {
 	op    api.OpID
 	lock  string
 	token int64
 }
 
-// lockGhost is the newest write under a lock that took effect.
+// lockGhost is the latest applied write under a lock.
 type lockGhost struct {
 	lock       string
 	token, rev int64
 }
 
-// writesUnderLock remembers with which token a client writes.
+// observeGuardedWrite records the fencing token of a write under a lock.
 func (c *Checker) writesUnderLock() {
 	if c.e.StartedOps() == (api.OpRange{}) {
 		return
@@ -36,8 +36,8 @@ func (c *Checker) writesUnderLock() {
 	}
 }
 
-// guards checks a write under a lock that takes effect: all members apply the same, so revisions say which one was
-// first, and each is judged once.
+// checkFencing checks that the fencing tokens of applied writes never decrease. Every member applies the write, so it
+// uses the revision to check each write only once.
 func (c *Checker) guards() {
 	applied := c.e.Applied()
 	if c.e.Op == 0 || applied.N == 0 {

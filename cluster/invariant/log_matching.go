@@ -6,14 +6,13 @@ import (
 	"etcdscope/raft"
 )
 
-// column is what was ever stored at one index: for each term a fingerprint of the whole log up to there.
-// Nearly always there is one.
+// column holds, for each term ever seen at one index, the hash of the log up to that entry. There is usually only one.
 type column struct {
 	first link
 	more  []link
 }
 
-// link stands for an entry and all before it.
+// link is the term of an entry and the hash of the log up to and including it.
 type link struct {
 	term raft.Term
 	hash uint64
@@ -31,7 +30,7 @@ func (c column) hash(term raft.Term) (uint64, bool) {
 	return 0, false
 }
 
-// appended checks a follower that stores entries up to f.Index; those before the message's were there.
+// appended checks a follower that has appended entries up to f.Index. Only the entries in the message are new.
 func (c *Checker) appended(m *member, f *raft.TraceEvent) {
 	m.last = max(m.last, f.Index)
 	if c.e.Msg == nil || len(c.e.Msg.Entries) == 0 {
@@ -43,8 +42,8 @@ func (c *Checker) appended(m *member, f *raft.TraceEvent) {
 	c.chain(c.raft(c.e.Member), max(c.e.Msg.Index+1, 1), f.Index)
 }
 
-// chain takes entries lo to hi of a log into the ghost chains, and compares those that are known: by index and term,
-// over all members and all time, so that an entry that was lost and comes back is found too.
+// chain adds entries lo through hi to the hash chains, or compares them if their index and term are known. The chains
+// cover all members over time, so they also catch an entry that is lost and later reappears.
 func (c *Checker) chain(log *raft.View, lo, hi raft.Index) {
 	for i := max(lo, log.First); i <= hi; i++ {
 		e, ok := log.Entry(i)
@@ -54,26 +53,26 @@ func (c *Checker) chain(log *raft.View, lo, hi raft.Index) {
 		}
 		before, ok := c.before(log, i)
 		if !ok {
-			return // a log that starts behind a snapshot: nothing to compare with
+			return // the prefix is unknown, so there is nothing to compare
 		}
 		hash := mixEntry(before, &e)
 		known, ok := c.chains.get(uint64(i)).hash(e.Term)
 		switch {
 		case !ok:
 			c.link(i, link{e.Term, hash})
-		case known != hash && known != beginning: // one that began behind a snapshot had not the entries before
+		case known != hash && known != beginning:
 			c.violate(LogsDiffer, Violation{Member: log.ID, Index: i})
 			return
 		}
 	}
 }
 
-// before is the chain of the entry in front of i in this log.
+// before returns the hash of log up to index i-1, and whether it is known.
 func (c *Checker) before(log *raft.View, i raft.Index) (uint64, bool) {
 	if i == 1 {
 		return 0, true
 	}
-	if i == log.First { // what stands before it is in a snapshot
+	if i == log.First { // the prefix is in a snapshot
 		return c.chains.get(uint64(i - 1)).hash(log.FirstTerm)
 	}
 	e, ok := log.Entry(i - 1)
@@ -83,7 +82,7 @@ func (c *Checker) before(log *raft.View, i raft.Index) (uint64, bool) {
 	return c.chains.get(uint64(i - 1)).hash(e.Term)
 }
 
-// chainOf is the fingerprint of a log up to i.
+// chainOf returns the term of entry i, the hash of log up to i, and whether they are known.
 func (c *Checker) chainOf(log *raft.View, i raft.Index) (raft.Term, uint64, bool) {
 	e, ok := log.Entry(i)
 	if !ok {
@@ -99,10 +98,10 @@ func (c *Checker) link(i raft.Index, l link) {
 		col.first = l
 		return
 	}
-	col.more = append(slices.Clip(col.more), l) // clones share the list
+	col.more = append(slices.Clip(col.more), l) // clones share the slice
 }
 
-// mixEntry folds an entry into the fingerprint of what stands before it.
+// hashEntry extends the log hash h with entry e.
 func mixEntry(h uint64, e *raft.Entry) uint64 {
 	h = mix(h, uint64(e.Term)<<8|uint64(e.Type))
 	data := e.Data

@@ -9,29 +9,29 @@ import (
 	"etcdscope/raft"
 )
 
-// platter is what the observer knows to be on a member's disk, from the events of writing and syncing alone:
-// what Raft believes about its disk is not asked.
+// diskGhost is the ghost state of a member's disk. It is derived only from write and fsync events, not from what Raft
+// believes to be persisted.
 type platter struct {
-	written, marked, durable raft.Index // ends of the log: in the page cache, under the running fsync, on the platter
-	most, mostNext           raft.Index // the longest log written since the last fsync began, and since the running one
-	kept                     raft.Index // what the log in memory still has of it, since it was cut at event cutBy
-	cutBy                    uint64     // 0: a write has cut the disk, too
-	wiped                    raft.Index // what the platter had of the log when it was wiped, until the member starts again
-	blank                    bool       // it was wiped, and the member has not started since
-	by, markedBy             uint64     // the newest event whose effects are written, and those under the running fsync
-	term                     raft.Term  // on the platter
+	written, marked, durable raft.Index // last index in the page cache, being synced, and on stable storage
+	most, mostNext           raft.Index // highest index written since the last completed and the running fsync began
+	kept                     raft.Index // last index shared with the in-memory log after truncation
+	cutBy                    uint64     // event that truncated the in-memory log, or 0 once that is written
+	wiped                    raft.Index // durable index when the disk was wiped, until the next start
+	blank                    bool       // whether it was wiped and the member has not started since
+	by, markedBy             uint64     // latest event whose effects are written, and being synced
+	term                     raft.Term  // term on stable storage
 	vote                     raft.ID
-	promises                 []promise // changes of term and vote that are not on the platter
+	promises                 []promise // changes of term and vote that are not yet durable
 }
 
-// promise is a change of term or vote, made at an event.
+// hardStateChange is a change of term or vote in event by.
 type promise struct {
 	by   uint64
 	term raft.Term
 	vote raft.ID
 }
 
-// blank says whether a member has nothing on its disk: then it joins or founds a cluster, whatever its flags say.
+// blank reports whether the member's disk is empty, in which case it joins or bootstraps a cluster regardless of flags.
 func (m *member) blank() bool { return m.inc == 0 || m.disk.blank }
 
 func (p *platter) clone() platter {
@@ -44,15 +44,15 @@ func (p *platter) promise(by uint64, term raft.Term, vote raft.ID) {
 	p.promises = append(p.promises, promise{by, term, vote})
 }
 
-// write notes that a Ready reaches the page cache; the event's first cause made it. Entries replace what stood behind
-// them.
+// write records that a Ready, produced by the first cause of e, has reached the page cache. Its entries overwrite any
+// from the same index on.
 func (p *platter) write(e *event.Event) {
 	saved := e.WALSave()
 	p.by = max(p.by, e.Causes[0])
 	if e.Causes[0] >= p.cutBy {
 		p.cutBy = 0
 	}
-	// The record of a snapshot counts when the commit index behind it is durable, too: until then the old log does.
+	// A snapshot record only takes effect once a matching commit index is durable. Until then the old log counts.
 	if saved.Snapshot > 0 {
 		p.replace(saved.Snapshot, saved.Snapshot)
 	}
@@ -61,20 +61,20 @@ func (p *platter) write(e *event.Event) {
 	}
 }
 
-// replace notes another end of the log, in the page cache, behind i.
+// replace records that the entries after i were replaced in the page cache by entries up to end.
 func (p *platter) replace(i, end raft.Index) {
 	p.cut(i)
 	p.written = end
 	p.most, p.mostNext = max(p.most, end), max(p.mostNext, end)
 }
 
-// cut replaces what the disk holds behind i.
+// truncate discards the entries after i.
 func (p *platter) cut(i raft.Index) {
 	p.written, p.marked, p.durable = min(p.written, i), min(p.marked, i), min(p.durable, i)
 }
 
-// forget notes that the log in memory is cut behind i at an event: the disk holds the rest of the old one until a
-// write.
+// truncateInMemory records that event by truncated the in-memory log after i. The disk keeps the old entries until the
+// next write.
 func (p *platter) forget(i raft.Index, by uint64) {
 	if p.cutBy != 0 {
 		i = min(i, p.kept)
@@ -82,7 +82,7 @@ func (p *platter) forget(i raft.Index, by uint64) {
 	p.kept, p.cutBy = i, by
 }
 
-// holds is the end of what the platter has of the log in memory.
+// holds returns the last index of the in-memory log that is on stable storage.
 func (p *platter) holds() raft.Index {
 	if p.cutBy != 0 {
 		return min(p.durable, p.kept)
@@ -102,15 +102,15 @@ func (p *platter) complete() {
 	p.promises = slices.Delete(p.promises, 0, done)
 }
 
-// keep makes a promise durable. Adopting a term that the member has already does not take its vote away.
+// persist makes a HardState change durable. Adopting the current term does not clear the vote.
 func (p *platter) keep(x promise) {
 	if x.term > p.term || x.vote != raft.None {
 		p.term, p.vote = x.term, x.vote
 	}
 }
 
-// reread returns the platter of a member that has started from it: a start syncs what it finds, unless nothing is ever
-// synced.
+// recoverDisk returns the disk state of a member after a restart, which syncs the recovered WAL unless fsync is
+// disabled.
 func (c *Checker) reread(before *platter, v *raft.View) platter {
 	if c.view().Config.On(config.RuleFsync) {
 		return platter{written: v.Last, most: v.Last, durable: v.Last, term: v.Term, vote: v.Vote}
@@ -124,16 +124,16 @@ func (c *Checker) reread(before *platter, v *raft.View) platter {
 
 func (p *platter) powerCut() { p.written = p.durable }
 
-// promisedVote checks that a vote is on disk when it leaves. A disk that has moved on to a later term is fine:
-// the vote is superseded, the candidate of the old term can no longer lose to it.
+// checkVotePersisted checks that a vote is durable when it is sent. A later durable term is also safe, because the
+// member can then never vote in the old term again.
 func (c *Checker) promisedVote(m *member, msg *transport.Message) {
 	if d := &m.disk; d.term < msg.Term || d.term == msg.Term && d.vote != msg.To {
 		c.violate(VoteUnstored, Violation{Peer: msg.To})
 	}
 }
 
-// acknowledges checks that an acknowledged log is on disk, or that the disk has left that term. What is said to the
-// leader of an earlier term is about the log of then.
+// checkAppendPersisted checks that acknowledged entries are durable, unless a later term is. A response to the leader
+// of an earlier term refers to the log before any truncation since.
 func (c *Checker) acknowledges(msg *transport.Message) {
 	m := c.member(msg.From)
 	d := &m.disk

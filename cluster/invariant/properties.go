@@ -2,13 +2,13 @@ package invariant
 
 import "slices"
 
-// Info is the name of one invariant and where it is promised. Its words are in package i18n.
+// Info holds the name of an invariant and the paper or document that states it. Its description is in package i18n.
 type Info struct{ Name, Source string }
 
-// property is one invariant of the table behind Names.
+// property identifies an invariant. It is an index into infos.
 type property int
 
-// The invariants, in the order in which they are listed.
+// The invariants, in the order returned by Names.
 const (
 	electionSafety property = iota
 	voteOnce
@@ -73,5 +73,5 @@ var infos = [...]Info{
 	lockFencing:        {"lock_fencing", "etcd concurrency Mutex.IsOwner; Kleppmann, How to do distributed locking"},
 }
 
-// Names lists the invariants that a Checker watches.
+// Names returns the invariants that a Checker checks.
 func Names() []Info { return slices.Clone(infos[:]) }

@@ -5,8 +5,8 @@ import (
 	"etcdscope/mvcc"
 )
 
-// readsRight checks that a client which asks for one key gets what the key had at the revision of the answer, or at
-// the one that it asked for.
+// checkReadValue checks that a single-key read returns the key's version at the requested revision or, by default, at
+// the revision of the response.
 func (c *Checker) readsRight() {
 	op := c.operation(c.e.Op)
 	if op == nil || op.State != api.OpDone || !op.ReadsLatest() && !op.ReadsHistorical() {

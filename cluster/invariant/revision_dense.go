@@ -1,9 +1,9 @@
 package invariant
 
-// dense checks the revision of the first member of a line that applies an entry: one more than before exactly when
-// something changed.
+// checkRevisionDense checks that an entry increments the revision by one if it changes keys, and otherwise leaves it
+// unchanged. It runs for the first member of each lineage that applies the entry.
 func (c *Checker) dense(now *version) {
-	want := int64(1) // an empty store
+	want := int64(1) // revision of an empty store
 	if i := uint64(c.e.Applied().Index); i > 1 {
 		if c.commits.forgot(i - 1) {
 			return
@@ -23,5 +23,5 @@ func (c *Checker) dense(now *version) {
 	}
 }
 
-// maker is the index of the entry that made a revision; 0 is none.
+// entryOf returns a pointer to the index of the entry that created a revision, which is 0 if unknown.
 func (c *Checker) maker(revision int64) *uint64 { return c.revs.at(c.written.place(revision)) }

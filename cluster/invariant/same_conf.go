@@ -6,14 +6,14 @@ import (
 	"etcdscope/raft"
 )
 
-// confAt is the configuration that members have behind an entry.
+// confAt is the configuration after applying the entry at index.
 type confAt struct {
 	index raft.Index
 	conf  raft.ConfState
 }
 
-// sameConf checks that a member that has applied everything up to an index has the configuration that all others had
-// there. The first to get beyond a change says which one that is. A member that knows of no voter has not joined yet.
+// sameConf checks that all members have the same configuration at the same applied index. The first member to apply a
+// conf change defines the expected result. A member that knows of no voters has not joined yet and is skipped.
 func (c *Checker) sameConf(id raft.ID, index raft.Index) {
 	conf := c.raft(id).ConfAt(index)
 	if len(conf.Voters) == 0 {

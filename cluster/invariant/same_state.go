@@ -5,7 +5,7 @@ import (
 	"etcdscope/raft"
 )
 
-// recoveredState compares what a member found in its database with what others had at that place.
+// recoveredState compares a member's recovered backend with the state of other members at the same index.
 func (c *Checker) recoveredState(v *state.MemberView) {
 	if v.Store == nil || v.Store.ConsistentIndex == 0 || c.commits.get(v.Store.ConsistentIndex).rev == 0 {
 		return

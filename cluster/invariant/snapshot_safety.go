@@ -2,7 +2,7 @@ package invariant
 
 import "etcdscope/raft"
 
-// installed checks a member that gives up its log for a snapshot.
+// installed checks a member that replaces its log with a snapshot.
 func (c *Checker) installed(m *member, f *raft.TraceEvent) {
 	if f.Index <= m.commit {
 		c.violate(SnapshotTooOld, Violation{Index: f.Index, Other: uint64(m.commit)})
@@ -13,7 +13,7 @@ func (c *Checker) installed(m *member, f *raft.TraceEvent) {
 	m.last, m.commit = f.Index, f.Index
 }
 
-// replaces checks a member whose database gives way to the one of a snapshot.
+// checkSnapshotBackend checks a member that replaces its backend with that of a snapshot.
 func (c *Checker) replaces() {
 	e, snapshot := c.e, c.e.Snapshot()
 	k := c.commits.get(uint64(snapshot.Index))

@@ -1,6 +1,6 @@
 package invariant
 
-// applies checks a member that applies one committed entry. After a restart it begins behind what its database holds.
+// checkApply checks a member that applies an entry. After a restart, applying resumes after the recovered index.
 func (c *Checker) applies() {
 	applied, m := c.e.Applied(), c.member(c.e.Member)
 	if applied.Index != m.applied+1 {

@@ -2,12 +2,12 @@ package invariant
 
 import "etcdscope/cluster/event"
 
-// diskFails checks a member whose disk refused to write or to sync. The bytes of a failed fsync count as lost for ever,
-// and the member must be down: whatever it did next, it could not know what its disk holds.
+// checkDiskFailure checks that a member stops after a failed write or fsync, because it can no longer know what is on
+// disk. The data of a failed fsync counts as lost.
 func (c *Checker) diskFails() {
 	p := &c.member(c.e.Member).disk
 	if c.e.Kind == event.WALWrite {
-		p.write(c.e) // how much of it is not known
+		p.write(c.e) // any part of it may have been written
 	}
 	p.marked, p.markedBy = p.durable, 0
 	if v := c.view().Members[c.e.Member-1]; v.Up && v.Incarnation == c.e.Incarnation {

@@ -4,17 +4,16 @@ import "slices"
 
 const (
 	partItems = 64
-	// remembered is how many of the newest entries, revisions and requests a Checker knows: in a long run, neither its
-	// memory nor what an event costs grows. A member's log has 15,000 entries, unless flags say otherwise.
+	// retained is the number of recent entries, revisions and requests that a Checker tracks. It bounds memory and
+	// per-event cost in long runs. With default flags, a member's log has at most about 15,000 entries.
 	remembered = 1 << 16
 )
 
-// vector is a list that remembers its newest items, counted from the highest place that was ever written. Clones share
-// memory until one of them writes.
+// vector is a sparse, copy-on-write array that retains only the items near the highest index written.
 type vector[T any] struct {
 	parts []*part[T]
-	gone  uint64 // parts before those
-	owner *int   // parts of this owner may be written in place
+	gone  uint64 // number of evicted parts
+	owner *int   // parts with this owner can be modified in place
 }
 
 type part[T any] struct {
@@ -22,13 +21,13 @@ type part[T any] struct {
 	items [partItems]T
 }
 
-// forgot says whether the item at i was too long ago.
+// evicted reports whether item i is no longer retained.
 func (v *vector[T]) forgot(i uint64) bool { return i < v.first() }
 
-// first is the place of the oldest item that is not forgotten.
+// first returns the lowest retained index.
 func (v *vector[T]) first() uint64 { return v.gone * partItems }
 
-// get returns the item at i, or zero when nothing was ever written there or it is forgotten.
+// get returns item i, or the zero value if it was never written or has been evicted.
 func (v *vector[T]) get(i uint64) (item T) {
 	if p := i/partItems - v.gone; !v.forgot(i) && p < uint64(len(v.parts)) && v.parts[p] != nil {
 		return v.parts[p].items[i%partItems]
@@ -36,7 +35,7 @@ func (v *vector[T]) get(i uint64) (item T) {
 	return item
 }
 
-// at returns the item at i to be written. What is written to a forgotten one is lost.
+// at returns a pointer for modifying item i. Writes to an evicted item are discarded.
 func (v *vector[T]) at(i uint64) *T {
 	if v.forgot(i) {
 		return new(T)
@@ -54,7 +53,7 @@ func (v *vector[T]) at(i uint64) *T {
 	return &v.parts[p].items[i%partItems]
 }
 
-// reach makes room for a part, forgets those that are too far behind it, and returns its place.
+// grow extends v to include part, evicts parts that are too old, and returns the index of part in v.parts.
 func (v *vector[T]) reach(part uint64) uint64 {
 	if most := uint64(remembered / partItems); part >= v.gone+most {
 		forget := part - v.gone - most + 1

@@ -9,24 +9,24 @@ import (
 	"etcdscope/raft"
 )
 
-// version is what members had behind an entry. Members that came to differ stay different: that is told once, where it
-// begins. From there on they are on another line, which must do with each entry what the others do.
+// version summarizes a member's state after applying an entry. Members that diverge stay different, so the divergence
+// is reported once and the member moves to a new lineage. Later entries must still have the same effect in every
+// lineage.
 type version struct {
-	line        int // of the members that have it; 0: the one that the run began with
-	n           int // how many changes the entry made
+	line        int // 0 for the original lineage
+	n           int // number of changes made by the entry
 	rev         int64
-	state, auth uint64  // digests of the keys; of users and roles
-	first       raft.ID // the first member that had it
+	state, auth uint64  // digests of the keys, and of the users and roles
+	first       raft.ID // first member to reach this state
 }
 
-// is says whether two members with these versions have the same. The digest of the keys covers every version that a
-// compaction has left, so it also tells of rows that are missing or twice; the other one covers the hashes of
-// passwords.
+// equal reports whether v and o are the same state. The key digest covers all uncompacted revisions, so it detects
+// missing or duplicate rows. The auth digest covers password hashes.
 func (v *version) is(o *version) bool {
 	return v.rev == o.rev && v.state == o.state && v.auth == o.auth
 }
 
-// find returns the first version behind a committed entry of which something is true, or nil.
+// find returns the first version after this entry that satisfies the predicate, or nil.
 func (k *commit) find(is func(*version) bool) *version {
 	if k.rev != 0 && is(&k.version) {
 		return &k.version
@@ -39,7 +39,8 @@ func (k *commit) find(is func(*version) bool) *version {
 	return nil
 }
 
-// ofOthers is the version that a member is compared with. After a restart it may have applied the entry itself before.
+// reference returns the version to compare now with. It prefers another member's, because a restarted member may have
+// applied the entry before.
 func (k *commit) ofOthers(now *version) *version {
 	if other := k.find(func(v *version) bool { return v.first != now.first }); other != nil {
 		return other
@@ -47,7 +48,7 @@ func (k *commit) ofOthers(now *version) *version {
 	return &k.version
 }
 
-// keep remembers a version; clones share the list.
+// add records a version. It clips the slice because clones share it.
 func (k *commit) keep(v *version) {
 	if k.rev == 0 {
 		k.version = *v
@@ -56,13 +57,13 @@ func (k *commit) keep(v *version) {
 	k.more = append(slices.Clip(k.more), *v)
 }
 
-// otherLine is the line of a member that differs from all others.
+// newLineage allocates a lineage for a member that differs from all others.
 func (c *Checker) otherLine() int {
 	c.lines++
 	return c.lines
 }
 
-// takesEffect checks what an entry made of a member that has applied it.
+// checkEffect checks the state of a member that has applied an entry.
 func (c *Checker) takesEffect(m *member) {
 	e, applied := c.e, c.e.Applied()
 	if applied.N > 0 && applied.Rev > c.written.seen {
@@ -95,7 +96,7 @@ func (c *Checker) takesEffect(m *member) {
 	k.keep(&now)
 }
 
-// differ reports that a member has made something else of an entry than another one.
+// reportDivergence reports that an entry left two members in different states.
 func (c *Checker) differ(other, now *version) {
 	if now.rev != other.rev {
 		c.violate(WrongRevision, Violation{Index: c.e.Applied().Index, Rev: now.rev, Other: uint64(other.rev)})
@@ -108,7 +109,7 @@ func (c *Checker) differ(other, now *version) {
 	}
 }
 
-// sameEffect says whether an entry changed the same in two members that differed before.
+// sameEffect reports whether an entry made the same changes on two members that had already diverged.
 func (c *Checker) sameEffect(a, b *version) bool {
 	if a.n != b.n {
 		return false
@@ -125,8 +126,8 @@ func (c *Checker) sameEffect(a, b *version) bool {
 	})
 }
 
-// finds takes in a member that begins with what its database holds, and says what differs from what all others had at
-// that entry.
+// recordRecovered records a member's recovered backend and reports whether its keys or users differ from those of all
+// other members at index.
 func (c *Checker) finds(v *state.MemberView, index raft.Index) (keys, users bool) {
 	m, k := c.member(v.ID), c.commits.at(uint64(index))
 	now := version{line: m.line, rev: v.Store.Revision, state: v.Store.Digest, auth: v.AuthDigest(), first: v.ID}

@@ -7,14 +7,13 @@ import (
 	"etcdscope/raft"
 )
 
-// vote is a vote that left a member: from then on it is a promise, also across restarts. Pre-votes promise
-// nothing.
+// vote is a vote that a member has sent, which is binding even across restarts. Pre-votes are not binding.
 type vote struct {
 	term raft.Term
 	to   raft.ID
 }
 
-// grants checks a granted vote that leaves.
+// checkVote checks a granted vote when it is sent.
 func (c *Checker) grants(msg *transport.Message) {
 	m := c.member(msg.From)
 	c.promisedVote(m, msg)
@@ -27,8 +26,8 @@ func (c *Checker) grants(msg *transport.Message) {
 	}
 }
 
-// voteForSelf checks the winner's own vote. It counts from the victory on: a candidate that loses its memory before its
-// vote for itself is on disk has promised it to no other candidate.
+// voteForSelf checks the winner's own vote. It only counts once the candidate has won: one that crashes before
+// persisting its own vote may safely vote for another.
 func (c *Checker) voteForSelf(m *member, term raft.Term) {
 	if to := m.votedFor(term); to != raft.None && to != c.e.Member {
 		c.violate(VotesTwice, Violation{Term: term, Peer: c.e.Member, Other: uint64(to)})

@@ -2,8 +2,8 @@ package invariant
 
 import "etcdscope/raft"
 
-// hasMajority counts the votes that really left for the winner: stale or repeated answers make no majority. In a
-// joint configuration both sets of voters decide.
+// hasMajority checks that a quorum actually sent votes for the winner, so stale or duplicate responses do not count.
+// Joint consensus requires a majority of both sets of voters.
 func (c *Checker) hasMajority(term raft.Term, conf *raft.ConfState) {
 	voted := func(id raft.ID) bool { return c.member(id).votedFor(term) == c.e.Member }
 	for _, voters := range halves(conf) {
@@ -13,7 +13,7 @@ func (c *Checker) hasMajority(term raft.Term, conf *raft.ConfState) {
 	}
 }
 
-// halves are the sets of voters that each must have a majority.
+// voterSets returns the sets of voters that each require a majority.
 func halves(conf *raft.ConfState) [][]raft.ID {
 	if conf.Joint() {
 		return [][]raft.ID{conf.Voters, conf.VotersOutgoing}

@@ -4,13 +4,13 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// recovered compares what a restart found with what the observer saw being written and synced.
+// recovered compares the state recovered at a restart with the observed writes and fsyncs.
 func (c *Checker) recovered(m *member, v *state.MemberView) {
 	d := &m.disk
 	if v.Raft.Last < d.durable {
 		c.violate(LosesEntries, Violation{Member: v.ID, Index: v.Raft.Last, Other: uint64(d.durable)})
 	}
-	if v.Raft.Last > d.most { // a power cut may spare what was written and not synced, also what others replaced since
+	if v.Raft.Last > d.most { // unsynced entries can survive a power loss, even overwritten ones
 		c.violate(FindsTooMuch, Violation{Member: v.ID, Index: v.Raft.Last})
 	}
 	if v.Raft.Term < d.term {
@@ -21,8 +21,8 @@ func (c *Checker) recovered(m *member, v *state.MemberView) {
 	}
 }
 
-// staysDown checks that a member that does not start has a reason: a disk that was wiped or damaged, or no place in the
-// cluster any more.
+// checkFailedStart checks that a member only fails to start if its disk was wiped, damaged or replaced, or it was
+// removed from the cluster.
 func (c *Checker) staysDown(m *member, v *state.MemberView) {
 	m.inc = v.Incarnation
 	if m.disk.durable > 0 && !m.damaged && !m.stranger && !c.view().IsRemoved(v.ID) {

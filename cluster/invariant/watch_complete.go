@@ -7,8 +7,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// beginsWatch notes that a client learns that its watch is created: the first time this says from which revision on it
-// must miss nothing.
+// observeWatchCreated records the start revision of a watch when its client first learns that it was created.
 func (c *Checker) beginsWatch() {
 	op := c.operation(c.e.Op)
 	if op == nil || op.Watch == 0 {
@@ -24,7 +23,7 @@ func (c *Checker) beginsWatch() {
 	}
 }
 
-// misses looks for changes behind those that a watch had delivered, up to a revision, that are not among the newest.
+// checkWatchComplete checks that the latest batch has every matching change after w.rev up to revision upTo.
 func (c *Checker) misses(op *api.Op, w *watchGhost, upTo int64) {
 	if !w.begun {
 		return

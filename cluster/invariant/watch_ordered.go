@@ -9,16 +9,16 @@ import (
 	"etcdscope/mvcc"
 )
 
-// watchGhost is how far a watch has delivered.
+// watchGhost tracks the last revision delivered by a watch.
 type watchGhost struct {
 	op    api.OpID
 	rev   int64
-	begun bool // it is known from where on it is to deliver everything
+	begun bool // whether the start revision is known
 
-	misled bool // a member of another cluster has told it of revisions there: where it goes on is not known
+	misled bool // whether another cluster served it, which makes rev meaningless
 }
 
-// misleads notes that a member of another cluster tells a watching client something.
+// observeForeignWatch marks a watch that is served by a member of another cluster.
 func (c *Checker) misleads() {
 	if c.e.Op == 0 {
 		return
@@ -28,8 +28,8 @@ func (c *Checker) misleads() {
 	}
 }
 
-// delivers checks a batch that reaches a watching client: everything in it is newer than what came before, ordered, and
-// no change comes twice. A batch ends with a whole revision, so the next one begins with a later revision.
+// checkWatchBatch checks that the events in a batch are ordered, unique and newer than all earlier ones. A batch ends
+// at a revision boundary, so the next must start at a higher revision.
 func (c *Checker) delivers() {
 	op, told := c.operation(c.e.Op), c.e.ClientResult()
 	if op == nil || len(op.Received) < told.N || told.N == 0 && c.e.Err != "" {
@@ -39,7 +39,7 @@ func (c *Checker) delivers() {
 	if w.misled {
 		return
 	}
-	upTo := told.Rev // without events this is progress: all up to here has come
+	upTo := told.Rev // a batch without events is a progress notification
 	if told.N > 0 {
 		fresh := op.Received[len(op.Received)-told.N:]
 		if first := fresh[0].KV.ModRevision; first <= w.rev {
@@ -65,7 +65,7 @@ func (c *Checker) follows(op *api.Op, a, b *mvcc.Event) {
 	}
 }
 
-// watch returns the ghost of a watch. Ghosts are in order of their requests, and go when those are forgotten.
+// watch returns the ghost state of a watch, creating it if necessary. It is dropped after the operation is evicted.
 func (c *Checker) watch(id api.OpID) *watchGhost {
 	find := func() (int, bool) {
 		return slices.BinarySearchFunc(c.watches, id, func(w watchGhost, id api.OpID) int { return cmp.Compare(w.op, id) })

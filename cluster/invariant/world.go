@@ -7,16 +7,16 @@ import (
 	"etcdscope/raft"
 )
 
-// World is a cluster right after an event. Most events need a look at one member or one request only: a whole view
-// costs more than all else that is done to judge them.
+// State gives a Checker access to the cluster right after an event. It has narrow accessors because most events concern
+// one member or request, and building a full view would dominate the cost of checking.
 type World interface {
-	// PartialView is everything but what is on its way.
+	// PartialView returns a view that omits in-flight messages.
 	PartialView() *state.View
-	// Raft is one member's part in Raft, or nil when there is no such member.
+	// Raft returns a member's Raft state, or nil if there is no such member.
 	Raft(id raft.ID) *raft.View
-	// Op is a client's request, or nil when it is forgotten.
+	// Op returns a client operation, or nil if it has been evicted.
 	Op(id api.OpID) *api.Op
-	// Changes lists what the revisions first to last have changed in the keys of a member that runs.
+	// Changes returns the changes in revisions first through last on a running member.
 	Changes(id raft.ID, first, last int64) []mvcc.Event
 }
 

@@ -4,8 +4,8 @@ import (
 	"etcdscope/cluster/api"
 )
 
-// does checks an entry that does what a client has asked for, when the first member applies it: it must be the only one
-// that does, and the client must have the right to it at this place of the log.
+// checkWriteOnce runs when the first member applies a client's write. It checks that no other entry executed the same
+// request and that the client had permission at this point in the log.
 func (c *Checker) does() {
 	e, applied := c.e, c.e.Applied()
 	i := uint64(applied.Index)
@@ -21,10 +21,10 @@ func (c *Checker) does() {
 	c.permitted()
 }
 
-// permitted checks that the user behind a write has the right to its keys, as etcd does: to those of both branches of a
+// checkPermission checks that the user may write all keys in the request. As in etcd, this includes both branches of a
 // transaction.
 func (c *Checker) permitted() {
-	if c.e.Applied().Auth == 0 { // users were never changed
+	if c.e.Applied().Auth == 0 { // the auth store was never modified
 		return
 	}
 	op, users := c.operation(c.e.Op), c.view().Members[c.e.Member-1].Auth

@@ -10,14 +10,13 @@ import (
 	"etcdscope/mvcc"
 )
 
-// written is everything that the newest revisions have changed: members may forget it later. It finds a change by its
-// revision or by its key, however much was written in between.
+// changeLog records the changes of recent revisions, which members may compact. It is indexed by revision and by key.
 type written struct {
-	born int64                // the revision with which the cluster began
-	seen int64                // the newest revision
-	revs vector[[]mvcc.Event] // see place
+	born int64                // initial revision of the cluster
+	seen int64                // latest revision
+	revs vector[[]mvcc.Event] // indexed by offset
 	keys [2]*btree.BTreeG[*mvcc.Event]
-	held int // how many changes the first half of keys has; when it is full, the other one is forgotten
+	held int // changes in keys[0]; when that is full, it replaces keys[1]
 }
 
 func byKey(a, b *mvcc.Event) bool {
@@ -36,11 +35,11 @@ func (w *written) clone() written {
 	return n
 }
 
-// place is where a revision is remembered. Revisions are counted from the one with which the cluster began: after a
-// restore that may be a billion.
+// offset returns the index of a revision in revs. It is relative to the initial revision, which can be huge after a
+// restore.
 func (w *written) place(revision int64) uint64 { return uint64(max(0, revision-w.born)) }
 
-// add takes in what the revisions behind the newest one changed.
+// add records the changes of revisions after seen.
 func (w *written) add(all []mvcc.Event) {
 	for len(all) > 0 {
 		at, n := w.place(all[0].KV.ModRevision), 1
@@ -54,7 +53,7 @@ func (w *written) add(all []mvcc.Event) {
 	}
 }
 
-// index lets changes be found by their keys.
+// index adds changes to the index by key.
 func (w *written) index(changes []mvcc.Event) {
 	if w.keys[0] == nil || w.held >= remembered/2 {
 		w.keys, w.held = [2]*btree.BTreeG[*mvcc.Event]{btree.NewG(16, byKey), w.keys[0]}, 0
@@ -65,7 +64,7 @@ func (w *written) index(changes []mvcc.Event) {
 	w.held += len(changes)
 }
 
-// last is the newest change of a key up to a revision.
+// last returns the latest change of key up to revision upTo.
 func (w *written) last(key []byte, upTo int64) (found mvcc.Event, ok bool) {
 	wanted := mvcc.Event{KV: mvcc.KeyValue{Key: key, ModRevision: upTo}}
 	for _, half := range w.keys {
@@ -80,7 +79,7 @@ func (w *written) last(key []byte, upTo int64) (found mvcc.Event, ok bool) {
 	return found, ok
 }
 
-// changes lists what the revisions first to last changed in the range of a request.
+// changes returns the changes to o's key range in revisions first through last.
 func (w *written) changes(o *api.Op, first, last int64) (out []mvcc.Event) {
 	for at := max(w.place(first), w.revs.first()); at <= w.place(min(last, w.seen)); at++ {
 		for _, x := range w.revs.get(at) {
@@ -92,7 +91,7 @@ func (w *written) changes(o *api.Op, first, last int64) (out []mvcc.Event) {
 	return out
 }
 
-// within says whether a key lies in the range of a request.
+// within reports whether key is in o's key range.
 func within(key []byte, o *api.Op) bool {
 	first, end := o.Key(), o.End()
 	if end == nil {
