@@ -33,17 +33,17 @@ func (s clientEnv) After(d clock.Time, it event.ScheduledEvent) {
 // Size returns the number of members.
 func (s clientEnv) Size() int { return len(s.cluster.members) }
 
-// Runs reports whether a member is up.
-func (s clientEnv) Runs(id raft.ID) bool { return s.cluster.member(id).Up() }
+// IsUp reports whether a member is up.
+func (s clientEnv) IsUp(id raft.ID) bool { return s.cluster.member(id).Up() }
 
-// Serves reports whether clients may choose the member as their endpoint.
-func (s clientEnv) Serves(id raft.ID) bool { return s.cluster.selectable(id) }
+// IsServing reports whether clients may choose the member as their endpoint.
+func (s clientEnv) IsServing(id raft.ID) bool { return s.cluster.selectable(id) }
 
 // Leader returns the ID of the leader, or raft.None.
 func (s clientEnv) Leader() raft.ID { return s.cluster.leader() }
 
-// TimesOut returns the timeout error that o's endpoint would report for it.
-func (s clientEnv) TimesOut(o *api.Op) string {
+// TimeoutError returns the timeout error that o's endpoint would report for it.
+func (s clientEnv) TimeoutError(o *api.Op) string {
 	return s.cluster.member(o.Via).TimeoutError(&o.Request, o.Called)
 }
 
@@ -56,8 +56,8 @@ func (s clientEnv) Forget(id api.OpID) {
 	s.cluster.sweepTimeouts()
 }
 
-// Read makes a member, or all members if from is raft.None, send their buffered watch responses.
-func (s clientEnv) Read(from raft.ID, e *event.Event) {
+// FlushWatches makes a member, or all members if from is raft.None, send their buffered watch responses.
+func (s clientEnv) FlushWatches(from raft.ID, e *event.Event) {
 	for _, m := range s.cluster.members {
 		if from == raft.None || from == m.ID() {
 			m.FlushWatches(e)
@@ -75,7 +75,7 @@ func (c *Cluster) clientRequest(it *event.ScheduledEvent, e *event.Event) bool {
 	e.Incarnation = m.Incarnation()
 	if !m.Up() {
 		e.Err = apierr.ErrConnRefused
-		c.clients.Refused(o, e)
+		c.clients.ConnectionRefused(o, e)
 		return true
 	}
 	it.Request = &o.Request

@@ -124,9 +124,9 @@ func (c *Cluster) finish(e *event.Event) {
 
 // dispatch executes a scheduled event. It returns false if the event was stale or deferred, so that nothing happened.
 func (c *Cluster) dispatch(it *event.ScheduledEvent, e *event.Event) bool {
-	if cl := c.clients.Sleeper(it); cl != nil {
+	if cl := c.clients.PausedRecipient(it); cl != nil {
 		if !c.stale(it) { // Next may discard stale events, so keeping one would depend on whether it was called
-			cl.Keep(c.now, it)
+			cl.Defer(c.now, it)
 		}
 		return false
 	}
@@ -207,7 +207,7 @@ func (c *Cluster) nextRunnable() (at clock.Time, ok bool) {
 
 // blockedByPause reports whether a scheduled event must wait for a paused member or client.
 func (c *Cluster) blockedByPause(it *event.ScheduledEvent) bool {
-	if c.clients.Sleeper(it) != nil {
+	if c.clients.PausedRecipient(it) != nil {
 		return true
 	}
 	switch it.Kind {

@@ -32,7 +32,7 @@ func (c *Cluster) StateHash() uint64 {
 			h.Text(at)
 		}
 	}
-	c.clients.Mix(&h)
+	c.clients.HashInto(&h)
 	c.hashFaults(&h)
 	h.Uint(c.dropped ^ c.duplicated<<20 ^ c.delivered<<40)
 	return uint64(h)

@@ -123,7 +123,7 @@ func (h *host) Trace(trace []raft.TraceEvent, dropped []raft.Entry, e *event.Eve
 		switch f.Kind {
 		case raft.TraceProposed:
 			c.proposals.put(f.Term, f.Index, e.Op, e.ID)
-			c.clients.Carried(e.Op, f.Term, f.Index)
+			c.clients.SetEntry(e.Op, f.Term, f.Index)
 		case raft.TraceCommit:
 			c.terms.Add(m.Raft(), raft.Index(f.Old), f.Index)
 			if e.Op == 0 || e.Causes[1] == 0 {

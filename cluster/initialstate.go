@@ -47,7 +47,7 @@ func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 		}
 	}
 	c.config, c.origin = &next, &server.Origin{Scene: &begin, EventID: e.ID}
-	c.clients = c.clients.Anew(c.config)
+	c.clients = c.clients.Fresh(c.config)
 	c.queue, c.held, c.faults = clock.Queue[event.ScheduledEvent]{}, nil, nil
 	c.proposals, c.terms, c.milestones, c.view = proposalRing{}, state.CommittedTerms{}, milestoneState{}, nil
 	if err := c.bootstrap(e.ID); err != nil {

@@ -55,7 +55,7 @@ func (c *Cluster) growForStart(ids []raft.ID) {
 
 // inUse reports whether a member has ever run, or any configuration, client or message refers to it.
 func (c *Cluster) inUse(id raft.ID) bool {
-	found := c.member(id).Initialized() || c.listed(id) || c.clients.Know(id)
+	found := c.member(id).Initialized() || c.listed(id) || c.clients.RefersTo(id)
 	for _, m := range c.members {
 		conf := m.Raft().Conf // includes members that are down
 		all := slices.Concat(conf.Voters, conf.Learners, conf.VotersOutgoing, conf.LearnersNext)
@@ -123,7 +123,7 @@ func (c *Cluster) sendRequest(a *control.ClientAction, e *event.Event) {
 	for _, id := range api.TraitsOf(a.Body).Members {
 		c.grow(id)
 	}
-	c.clients.Ask(a, e)
+	c.clients.Start(a, e)
 	c.shrink(e.Op)
 }
 

@@ -49,7 +49,7 @@ func (c *Cluster) PartialView() *state.View {
 	for i, m := range c.members {
 		v.Members[i] = m.View()
 	}
-	c.clients.Show(v, c.partialView)
+	c.clients.FillView(v, c.partialView)
 	c.partialView = v
 	return v
 }

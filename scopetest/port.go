@@ -11,24 +11,24 @@ import (
 	"etcdscope/raft"
 )
 
-// port is that of a member, in memory.
+// port is a member's in-memory listener.
 type port struct {
 	*bufconn.Listener
 	at address
 }
 
-// socketBytes is how much a connection holds that nobody has read.
+// socketBytes is the buffer size of a connection.
 const socketBytes = 256 << 10
 
 func (c *Cluster) listen(id raft.ID) (net.Listener, error) {
 	p := &port{bufconn.Listen(socketBytes), addressOf(api.MemberName(id))}
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	c.ports[string(p.at)] = p
 	return p, nil
 }
 
-// Addr is what the member tells programs of itself.
+// Addr returns the address that the member advertises to clients.
 func (p *port) Addr() net.Addr { return p.at }
 
 func (p *port) dial(ctx context.Context) (net.Conn, error) {
@@ -44,7 +44,7 @@ type address string
 
 func addressOf(member string) address { return address(member + ":2379") }
 
-// Network is what a real one has.
+// Network returns "tcp", like a real address.
 func (address) Network() string { return "tcp" }
 
 func (a address) String() string { return string(a) }

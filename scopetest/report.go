@@ -14,25 +14,25 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// judge says which promises were broken, and tells the run of a test that has failed.
-func judge(t testing.TB, s *session.Session) {
-	told := map[string]bool{}
+// report fails the test if an invariant was violated, and logs the run if the test has failed.
+func report(t testing.TB, s *session.Session) {
+	reported := map[string]bool{}
 	for _, v := range s.Violations() {
-		if !told[v.Name] {
+		if !reported[v.Name] {
 			t.Errorf("scopetest: at event %d, %s", v.Event, i18n.ViolationWithInvariant(i18n.English, &v))
 		}
-		told[v.Name] = true
+		reported[v.Name] = true
 	}
 	if t.Failed() {
-		t.Logf("scopetest: what happened, by the cluster's clock:\n%s\n%s", story(s), replay(s))
+		t.Logf("scopetest: what happened, by the cluster's clock:\n%s\n%s", timeline(s), replay(s))
 	}
 }
 
-// mostTold is how many lines of a story are told: the last ones.
-const mostTold = 40
+// maxTimelineLines limits the timeline to its last lines.
+const maxTimelineLines = 40
 
-// story is what the test did to the cluster, who led, and what became of leases.
-func story(s *session.Session) string {
+// timeline lists the test's commands, the elections and the lease expiries.
+func timeline(s *session.Session) string {
 	type line struct {
 		at   clock.Time
 		text string
@@ -58,20 +58,20 @@ func story(s *session.Session) string {
 		}
 	}
 	var b strings.Builder
-	for _, l := range append(all[max(0, len(all)-mostTold):], line{s.Now(), "the test ends"}) {
+	for _, l := range append(all[max(0, len(all)-maxTimelineLines):], line{s.Now(), "the test ends"}) {
 		fmt.Fprintf(&b, "%10.1f s  %.200s\n", float64(l.at)/float64(clock.Second), l.text)
 	}
 	return b.String()
 }
 
-// longestLogged is the longest share code that is logged, in bytes. A longer run goes into a file.
-const longestLogged = 2000
+// maxLoggedCode is the length in bytes of the longest share code that is logged. Longer runs are saved to a file.
+const maxLoggedCode = 2000
 
-// replay says how to see the run on the screen.
+// replay returns instructions for viewing the run in etcdscope.
 func replay(s *session.Session) string {
-	const how = "To see it, type this in the checkout of etcdscope; N goes back, v looks inside, V chooses a pane:\n" +
+	const how = "To replay it, run this in the etcdscope checkout (N goes back, v opens a member, V lists the views):\n" +
 		"go run ./cmd/etcdscope "
-	if code, err := s.ShareCode(); err == nil && len(code) <= longestLogged {
+	if code, err := s.ShareCode(); err == nil && len(code) <= maxLoggedCode {
 		return how + "open " + code
 	}
 	file, err := os.CreateTemp("", "scopetest-*.json")

@@ -1,8 +1,9 @@
-// Package scopetest is an etcd cluster for the tests of programs that use etcd. It has no ports and no processes, and a
-// test can do to it whatever can be typed into etcdscope: crash the leader, cut the network, slow a disk down.
+// Package scopetest provides a simulated etcd cluster for testing programs that use etcd. It needs no ports or
+// processes, and a test can inject any fault that etcdscope supports, such as a leader crash, a partition or a slow
+// disk.
 //
-// Inside [testing/synctest] the cluster and its clients share one clock, which jumps whenever everybody waits. So
-// time.Sleep(time.Hour) lets a lease of an hour run out, and takes a few seconds:
+// Inside [testing/synctest] the cluster and its clients share a fake clock, which advances whenever all goroutines are
+// blocked. A lease of one hour then expires in a few seconds of real time:
 //
 //	synctest.Test(t, func(t *testing.T) {
 //		cluster := scopetest.New(t)
@@ -14,8 +15,8 @@
 //		// the key is gone
 //	})
 //
-// When the test ends, it fails if the cluster has broken a promise of Raft or etcd. A test that has failed logs a
-// command that shows its run on the screen, event by event.
+// The test fails if the cluster violates an invariant of Raft or etcd. A failed test logs a command that replays its
+// run in etcdscope.
 package scopetest
 
 import (
@@ -40,16 +41,17 @@ import (
 	"etcdscope/raft"
 )
 
-// Cluster is members with etcd's default timers, called n1, n2 and so on. Any goroutine may use it.
+// Cluster is a simulated cluster with etcd's default timing and members named n1, n2 and so on. It is safe for
+// concurrent use.
 type Cluster struct {
-	t     testing.TB
-	front *grpcserver.Server
-	lock  sync.Mutex
-	ports map[string]*port // by address
+	t      testing.TB
+	server *grpcserver.Server
+	mu     sync.Mutex
+	ports  map[string]*port // by address
 }
 
-// New starts three members, waits until one leads, and ends them with the test. Lines of etcdscope's language are
-// carried out before, such as "nodes 5", "seed 3" or "flag quota-backend-bytes 65536".
+// New starts a three-member cluster, waits for a leader, and stops the cluster when the test ends. The given etcdscope
+// commands are executed first, for example "nodes 5", "seed 3" or "flag quota-backend-bytes 65536".
 func New(t testing.TB, lines ...string) *Cluster {
 	t.Helper()
 	s, err := session.New(config.OneMachine(3, 1), session.Options{})
@@ -68,7 +70,7 @@ func New(t testing.TB, lines ...string) *Cluster {
 	}
 	c := &Cluster{t: t, ports: map[string]*port{}}
 	if err = s.AwaitLeader(10 * clock.Second); err == nil {
-		c.front, err = grpcserver.New(s, grpcserver.Options{Listen: c.listen})
+		c.server, err = grpcserver.New(s, grpcserver.Options{Listen: c.listen})
 	}
 	if err != nil {
 		t.Fatalf("scopetest: %s", explain(err))
@@ -77,27 +79,27 @@ func New(t testing.TB, lines ...string) *Cluster {
 	return c
 }
 
-// run lets time pass until the test ends, and then judges it.
+// run advances the cluster in the background until the test ends, and then reports the results.
 func (c *Cluster) run(s *session.Session) {
 	ctx, stop := context.WithCancel(context.Background())
-	complain := func(err error) { c.t.Errorf("scopetest: %s", explain(err)) }
+	onError := func(err error) { c.t.Errorf("scopetest: %s", explain(err)) }
 	var running sync.WaitGroup
 	running.Go(func() {
-		if err := c.front.Run(ctx, complain); err != nil {
-			complain(err)
+		if err := c.server.Run(ctx, onError); err != nil {
+			onError(err)
 		}
 	})
 	c.t.Cleanup(func() {
 		stop()
 		running.Wait()
-		judge(c.t, s)
-		c.front.Close()
+		report(c.t, s)
+		c.server.Close()
 	})
 }
 
-// Endpoints are the URLs of the members, for clientv3.Config. Only Dial reaches them.
+// Endpoints returns the members' URLs for clientv3.Config. They are only reachable through Dial.
 func (c *Cluster) Endpoints() (urls []string) {
-	for i := range c.front.Endpoints() {
+	for i := range c.server.Endpoints() {
 		urls = append(urls, endpointOf(i18n.Member(raft.ID(i+1))))
 	}
 	return urls
@@ -105,18 +107,19 @@ func (c *Cluster) Endpoints() (urls []string) {
 
 func endpointOf(member string) string { return "http://" + string(addressOf(member)) }
 
-// Dial connects to a member, for grpc.WithContextDialer. A member that is down refuses.
+// Dial connects to a member, for use with grpc.WithContextDialer. A member that is down refuses the connection.
 func (c *Cluster) Dial(ctx context.Context, address string) (net.Conn, error) {
-	c.lock.Lock()
+	c.mu.Lock()
 	p := c.ports[address]
-	c.lock.Unlock()
+	c.mu.Unlock()
 	if p == nil {
 		return nil, fmt.Errorf("scopetest: no member has listened at %q yet: they are %q", address, c.Endpoints())
 	}
 	return p.dial(ctx)
 }
 
-// Client returns a client that is closed with the test. It talks to some members, such as "n2", or else to all.
+// Client returns a client for the given members, such as "n2", or for all if none are given. It is closed when the test
+// ends.
 func (c *Cluster) Client(members ...string) *clientv3.Client {
 	c.t.Helper()
 	endpoints := c.Endpoints()
@@ -135,15 +138,15 @@ func (c *Cluster) Client(members ...string) *clientv3.Client {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	c.t.Cleanup(func() { _ = client.Close() }) // the test may have closed it before
+	c.t.Cleanup(func() { _ = client.Close() }) // the test may already have closed it
 	return client
 }
 
-// Do carries out one line of etcdscope's language, such as "crash leader", "partition n1 / n2,n3", "slow-disk n3 200ms"
-// or "heal". A line that is refused ends the test. To let time pass, sleep.
+// Do executes one etcdscope command, such as "crash leader", "partition n1 / n2,n3", "slow-disk n3 200ms" or "heal". It
+// calls t.Fatal if the command fails. Use time.Sleep to advance time.
 func (c *Cluster) Do(line string) {
 	c.t.Helper()
-	err := c.front.Do(func(s *session.Session) error {
+	err := c.server.Do(func(s *session.Session) error {
 		_, err := s.Exec(line)
 		return err
 	})
@@ -152,10 +155,10 @@ func (c *Cluster) Do(line string) {
 	}
 }
 
-// Leader is the name of the member that leads, such as "n2"; "" while none does.
+// Leader returns the leader's name, such as "n2", or "" if there is no leader.
 func (c *Cluster) Leader() (name string) {
 	c.t.Helper()
-	err := c.front.Do(func(s *session.Session) error {
+	err := c.server.Do(func(s *session.Session) error {
 		if l := s.View().Leader(); l != nil {
 			name = i18n.Member(l.ID)
 		}

@@ -27,8 +27,8 @@ func must[T any](v T, err error) func(testing.TB) T {
 	}
 }
 
-// TestLockForHours: a lock is held for three hours and over the death of the leader. Then its holder dies, and the next
-// one gets it when the lease has run out.
+// TestLockForHours holds a lock for three hours, across a leader crash. When its holder dies, the next client acquires
+// it after the lease expires.
 func TestLockForHours(t *testing.T) {
 	hour := time.Hour
 	if testing.Short() || effort.Quick() {
@@ -59,7 +59,7 @@ func TestLockForHours(t *testing.T) {
 	})
 }
 
-// failing is a test that is expected to fail.
+// failing is a testing.TB for a test that is expected to fail.
 type failing struct {
 	testing.TB
 	said     strings.Builder
@@ -83,7 +83,7 @@ func (f *failing) Fatalf(format string, args ...any) {
 	panic(ended{})
 }
 
-// fails returns what a test says.
+// fails runs a failing test and returns its output.
 func fails(t *testing.T, test func(t testing.TB)) string {
 	t.Setenv("TMPDIR", t.TempDir())
 	f := &failing{}
@@ -105,7 +105,7 @@ func fails(t *testing.T, test func(t testing.TB)) string {
 	return f.said.String()
 }
 
-func TestJudgeLeavesACode(t *testing.T) {
+func TestViolationLogsShareCode(t *testing.T) {
 	said := fails(t, func(t testing.TB) {
 		cluster := scopetest.New(t, "rule fsync off")
 		must(cluster.Client().Put(t.Context(), "seat", "ana"))(t)
@@ -115,12 +115,12 @@ func TestJudgeLeavesACode(t *testing.T) {
 	})
 	code := regexp.MustCompile(`(?s)at event \d+, .*etcdscope open (\S+)`).FindStringSubmatch(said)
 	if code == nil {
-		t.Fatalf("no broken promise with a code in:\n%s", said)
+		t.Fatalf("no violation with a share code in:\n%s", said)
 	}
 	s := must(session.Open(code[1], session.Options{}))(t)
 	defer s.Close()
 	if len(s.Violations()) == 0 {
-		t.Error("the code plays a run in which nothing breaks")
+		t.Error("the code plays a run without a violation")
 	}
 }
 
@@ -156,7 +156,7 @@ func TestWrongLines(t *testing.T) {
 	}
 }
 
-// TestRealTime: it works without synctest, too, and with another number of members.
+// TestRealTime checks that a cluster works without synctest and with a different number of members.
 func TestRealTime(t *testing.T) {
 	cluster := scopetest.New(t, "nodes 5")
 	client := cluster.Client(cluster.Leader())
@@ -169,7 +169,7 @@ func TestRealTime(t *testing.T) {
 	}
 }
 
-func TestStoryOfLeases(t *testing.T) {
+func TestTimelineOfLeases(t *testing.T) {
 	said := fails(t, func(t testing.TB) {
 		cluster := scopetest.New(t)
 		client := cluster.Client()

@@ -48,19 +48,19 @@ func (c *Clients) choose(cl *client, via raft.ID) raft.ID {
 	if via != raft.None {
 		return via
 	}
-	if cl.endpoint != raft.None && c.world.Serves(cl.endpoint) {
+	if cl.endpoint != raft.None && c.env.IsServing(cl.endpoint) {
 		return cl.endpoint
 	}
 	start := cl.endpoint
 	if start == raft.None {
-		if lead := c.world.Leader(); lead != raft.None {
+		if lead := c.env.Leader(); lead != raft.None {
 			return lead
 		}
 	}
-	n := raft.ID(c.world.Size())
+	n := raft.ID(c.env.Size())
 	for i := range n {
 		id := (start+i)%n + 1
-		if c.world.Serves(id) {
+		if c.env.IsServing(id) {
 			return id
 		}
 	}
@@ -68,20 +68,20 @@ func (c *Clients) choose(cl *client, via raft.ID) raft.ID {
 }
 
 // Start starts the operation described by a and sends its first request.
-func (c *Clients) Ask(a *control.ClientAction, e *event.Event) {
+func (c *Clients) Start(a *control.ClientAction, e *event.Event) {
 	op := &api.Op{Request: api.Request{Caller: &a.Caller, Body: a.Body}}
 	put, _ := a.Body.(*api.Put)
 	switch {
 	case a.External():
 		c.relay(op, e)
 	case len(a.Endpoints) > 0:
-		c.askEach(a, e)
+		c.requestEach(a, e)
 	case op.Mode() == api.ClientSide:
-		c.beginClaim(op, e)
+		c.startContender(op, e)
 	case put != nil && put.LockTag != "":
-		c.putUnder(&a.Caller, *put, e)
+		c.putUnderLock(&a.Caller, *put, e)
 	default:
-		c.ask(op, e)
+		c.validateAndSend(op, e)
 	}
 }
 
@@ -97,7 +97,7 @@ func (c *Clients) Check(a *control.ClientAction) error {
 	if put, ok := a.Body.(*api.Put); ok && put.LockTag != "" {
 		return cmp.Or(c.checkUser(&a.Caller), unknown, c.checkFence(&a.Caller, put.LockTag))
 	}
-	return cmp.Or(c.checkUser(&a.Caller), c.CheckAwake(a.ClientID()), unknown)
+	return cmp.Or(c.checkUser(&a.Caller), c.CheckNotPaused(a.ClientID()), unknown)
 }
 
 // request registers op and sends it, unless it must wait for another operation. by is the causing event.
@@ -116,9 +116,9 @@ func (c *Clients) send(op *api.Op, by uint64) {
 	c.post(op.ID, op.Via, c.Config.Timing.Client, by)
 	switch {
 	case op.IsStreaming():
-		c.renewAgain(op.ID, renewRetry, by)
+		c.scheduleKeepAlive(op.ID, renewRetry, by)
 	case op.Mode() != api.Streaming:
-		c.world.After(
+		c.env.After(
 			c.Config.Timing.Request,
 			event.ScheduledEvent{Task: event.Task{Kind: event.ClientTimeout, Op: op.ID, Cause: by}},
 		)
@@ -127,7 +127,7 @@ func (c *Clients) send(op *api.Op, by uint64) {
 
 // ConnectionRefused handles a request to a member that is down. A watch or keep-alive tries another member; any other
 // request fails without effect.
-func (c *Clients) Refused(o *api.Op, e *event.Event) {
+func (c *Clients) ConnectionRefused(o *api.Op, e *event.Event) {
 	switch {
 	case o.Caller.External():
 	case o.Mode() == api.Streaming:
@@ -141,7 +141,7 @@ func (c *Clients) Refused(o *api.Op, e *event.Event) {
 
 // respond schedules the delivery of a response to a client.
 func (c *Clients) respond(op api.OpID, from raft.ID, r *api.Response, by uint64) {
-	c.world.After(
+	c.env.After(
 		c.Config.Timing.Client,
 		event.ScheduledEvent{Task: event.Task{Kind: event.ClientResponse, Op: op, Cause: by, Response: r}, Member: from},
 	)
@@ -149,10 +149,10 @@ func (c *Clients) respond(op api.OpID, from raft.ID, r *api.Response, by uint64)
 
 // next returns the first serving member after from, or its direct successor if none is serving.
 func (c *Clients) next(from raft.ID) raft.ID {
-	n := raft.ID(c.world.Size())
+	n := raft.ID(c.env.Size())
 	via := from%n + 1
 	for range n {
-		if c.world.Serves(via) {
+		if c.env.IsServing(via) {
 			break
 		}
 		via = via%n + 1

@@ -14,7 +14,7 @@ import (
 
 // Clients holds all simulated clients and their operations.
 type Clients struct {
-	world  World
+	env    Env
 	Config *config.Config
 	list   []*client // sorted by ID
 	Ops    []*api.Op // pending and recent operations, oldest first
@@ -25,7 +25,7 @@ type Clients struct {
 }
 
 // Env is the interface through which clients access the simulation.
-type World interface {
+type Env interface {
 	// Now returns the virtual time, unaffected by members' clock faults.
 	Now() clock.Time
 	// Event returns the ID of the current event.
@@ -35,35 +35,35 @@ type World interface {
 	// Size returns the number of members, including those that are down.
 	Size() int
 	// IsUp reports whether a member is running.
-	Runs(id raft.ID) bool
+	IsUp(id raft.ID) bool
 	// IsServing reports whether clients may choose a member as their endpoint automatically.
-	Serves(id raft.ID) bool
+	IsServing(id raft.ID) bool
 	// Leader returns the leader's ID, or raft.None.
 	Leader() raft.ID
 	// TimeoutError returns the error message for an operation that has timed out.
-	TimesOut(o *api.Op) string
+	TimeoutError(o *api.Op) string
 	// Forget notifies all members that the client is no longer waiting for a response.
 	Forget(id api.OpID)
 	// FlushWatches makes member from, or all members if it is raft.None, send buffered watch events.
-	Read(from raft.ID, e *event.Event)
+	FlushWatches(from raft.ID, e *event.Event)
 }
 
 // NewClients returns an empty set of clients.
-func NewClients(w World, cfg *config.Config) *Clients {
-	return &Clients{world: w, Config: cfg, owner: new(int)}
+func NewClients(w Env, cfg *config.Config) *Clients {
+	return &Clients{env: w, Config: cfg, owner: new(int)}
 }
 
 // Fresh returns an empty set of clients for a new cluster in the same Env. Operation IDs continue, so they stay unique.
-func (c *Clients) Anew(cfg *config.Config) *Clients {
-	n := NewClients(c.world, cfg)
+func (c *Clients) Fresh(cfg *config.Config) *Clients {
+	n := NewClients(c.env, cfg)
 	n.lastOp = c.lastOp
 	return n
 }
 
 // Clone returns a copy-on-write copy of c that uses the environment w.
-func (c *Clients) Clone(w World) *Clients {
+func (c *Clients) Clone(w Env) *Clients {
 	d := *c
-	d.world, d.Ops, d.list = w, slices.Clone(c.Ops), slices.Clone(c.list)
+	d.env, d.Ops, d.list = w, slices.Clone(c.Ops), slices.Clone(c.list)
 	c.owner, d.owner = new(int), new(int)
 	for i, cl := range d.list {
 		d.list[i] = cl.clone()
@@ -72,7 +72,7 @@ func (c *Clients) Clone(w World) *Clients {
 }
 
 // HashInto adds the state of all clients and operations to h.
-func (c *Clients) Mix(h *hashing.Hasher) {
+func (c *Clients) HashInto(h *hashing.Hasher) {
 	for _, cl := range c.list {
 		h.Uint(uint64(cl.id)<<32 | uint64(cl.endpoint)<<16 | uint64(cl.Pending))
 		if cl.paused {
@@ -88,7 +88,7 @@ func (c *Clients) Mix(h *hashing.Hasher) {
 }
 
 // FillView sets v.Clients and v.Ops. It reuses the operations of the previous view, before, if they are unchanged.
-func (c *Clients) Show(v, before *state.View) {
+func (c *Clients) FillView(v, before *state.View) {
 	v.Clients = c.Views()
 	if before != nil && !c.opsNew {
 		v.Ops = before.Ops

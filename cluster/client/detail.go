@@ -11,16 +11,16 @@ import (
 // request.
 func (c *Clients) detailNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
-	asked, ok := o.Body.(*api.Auth)
-	if !ok || !asked.Detail || r.Err != "" {
+	req, ok := o.Body.(*api.Auth)
+	if !ok || !req.Detail || r.Err != "" {
 		return false
 	}
-	next, known := *asked, api.AuthResult{}
-	if asked.Verb == api.UserGet {
+	next, known := *req, api.AuthResult{}
+	if req.Verb == api.UserGet {
 		known = *r.Auth
 	} else {
-		known = *asked.Partial
-		known.Roles = append(slices.Clip(known.Roles), api.RoleResult{Name: asked.Role, Permissions: r.Auth.Permissions})
+		known = *req.Partial
+		known.Roles = append(slices.Clip(known.Roles), api.RoleResult{Name: req.Role, Permissions: r.Auth.Permissions})
 	}
 	more := len(known.Roles) < len(known.Names)
 	next.Verb, next.Role, next.Partial = api.UserGet, "", &known

@@ -12,19 +12,19 @@ import (
 // alarms and then deactivates them one by one.
 func (c *Clients) disarmNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
-	asked, ok := o.Body.(*api.AlarmDisarm)
+	req, ok := o.Body.(*api.AlarmDisarm)
 	if !ok || r.Err != "" {
 		return false
 	}
 	rest := r.Alarms
-	if asked.Listed {
-		rest = asked.Remaining[1:]
+	if req.Listed {
+		rest = req.Remaining[1:]
 	}
 	if len(rest) == 0 {
 		return false
 	}
 	c.Update(i, func(o *api.Op) {
-		if asked.Listed {
+		if req.Listed {
 			o.Alarms = append(slices.Clip(o.Alarms), r.Alarms...)
 		}
 		o.Body = &api.AlarmDisarm{Listed: true, Remaining: rest}

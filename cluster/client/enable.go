@@ -11,12 +11,12 @@ import (
 // missing root role, grants it to the root user and tries again.
 func (c *Clients) enableNext(i int, r *api.Response, e *event.Event) bool {
 	o := c.Ops[i]
-	asked, ok := o.Body.(*api.Auth)
-	if !ok || asked.Verb != api.AuthEnable && !asked.PartOfEnable {
+	req, ok := o.Body.(*api.Auth)
+	if !ok || req.Verb != api.AuthEnable && !req.PartOfEnable {
 		return false
 	}
 	next := api.Auth{Verb: api.AuthEnable}
-	switch verb := asked.Verb; {
+	switch verb := req.Verb; {
 	case verb == api.AuthEnable && r.Err == auth.ErrRootRoleNotExist.Error():
 		next = api.Auth{Verb: api.RoleAdd, Role: auth.Root, PartOfEnable: true}
 	case verb == api.AuthEnable || r.Err != "":

@@ -12,7 +12,7 @@ import (
 
 // checkFence returns an error unless the client believes that it holds the lock named by tag.
 func (c *Clients) checkFence(by *api.Caller, tag string) error {
-	o, _ := c.claim(tag)
+	o, _ := c.contender(tag)
 	switch {
 	case o == nil || o.Kind() == opcode.ClientObserve:
 		return &errdefs.CommandError{Reason: errdefs.NoSuchLock, Text: tag}
@@ -21,15 +21,15 @@ func (c *Clients) checkFence(by *api.Caller, tag string) error {
 	case !o.HoldsLock():
 		return o.NotHeldError()
 	}
-	return c.CheckAwake(o.Client())
+	return c.CheckNotPaused(o.Client())
 }
 
 // putUnderLock sends a put that carries the lock's fencing token. The write can be delayed until another client holds
 // the lock, and the token lets the store reject it then.
-func (c *Clients) putUnder(asked *api.Caller, put api.Put, e *event.Event) {
-	held, _ := c.claim(put.LockTag)
-	by := *asked
+func (c *Clients) putUnderLock(req *api.Caller, put api.Put, e *event.Event) {
+	held, _ := c.contender(put.LockTag)
+	by := *req
 	by.Client, by.User = held.Caller.Client, cmp.Or(by.User, held.Caller.User)
 	put.Holder, put.Fenced = held.Contender, c.Config.On(config.RuleLockFencing)
-	c.ask(&api.Op{Request: api.Request{Caller: &by, Body: &put}}, e)
+	c.validateAndSend(&api.Op{Request: api.Request{Caller: &by, Body: &put}}, e)
 }

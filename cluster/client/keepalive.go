@@ -16,33 +16,33 @@ const renewRetry = 500 * clock.Millisecond
 const errLeaseGone = "lease expired or revoked."
 
 // scheduleKeepAlive schedules the next keep-alive request.
-func (c *Clients) renewAgain(id api.OpID, after clock.Time, by uint64) {
+func (c *Clients) scheduleKeepAlive(id api.OpID, after clock.Time, by uint64) {
 	o, i := c.Op(id)
 	if o == nil {
 		return
 	}
 	c.Update(i, func(o *api.Op) {
-		o.NextKeepAlive = c.world.Now() + after
+		o.NextKeepAlive = c.env.Now() + after
 		if o.Deadline == 0 {
-			o.Deadline = c.world.Now() + c.Config.Timing.Request
+			o.Deadline = c.env.Now() + c.Config.Timing.Request
 		}
 	})
-	c.world.After(after, event.ScheduledEvent{Task: event.Task{Kind: event.KeepAliveDue, Op: id, Cause: by}})
+	c.env.After(after, event.ScheduledEvent{Task: event.Task{Kind: event.KeepAliveDue, Op: id, Cause: by}})
 }
 
 // KeepAliveDue sends the next keep-alive request, after a third of the TTL or a missing response. The client gives up
 // once the lease has expired by its own clock. It returns false if the scheduled event is obsolete.
 func (c *Clients) KeepAliveDue(it *event.ScheduledEvent, e *event.Event) bool {
 	o, i := c.Op(it.Op)
-	if o == nil || o.State != api.OpPending || c.world.Now() < o.NextKeepAlive {
+	if o == nil || o.State != api.OpPending || c.env.Now() < o.NextKeepAlive {
 		return false
 	}
 	cl := c.Client(o.Client())
-	if c.world.Now() > o.Deadline {
+	if c.env.Now() > o.Deadline {
 		cl.Pending--
 		e.Note.Code = event.KeepAliveExpired
-		c.stepped(
-			c.Update(i, func(o *api.Op) { o.Returned, o.State, o.Err = c.world.Now(), api.OpFailed, errLeaseGone }),
+		c.stepDone(
+			c.Update(i, func(o *api.Op) { o.Returned, o.State, o.Err = c.env.Now(), api.OpFailed, errLeaseGone }),
 			e,
 		)
 		return true
@@ -51,7 +51,7 @@ func (c *Clients) KeepAliveDue(it *event.ScheduledEvent, e *event.Event) bool {
 	cl.endpoint = via
 	c.Update(i, func(o *api.Op) { o.Via = via })
 	c.post(o.ID, via, c.Config.Timing.Client, e.ID)
-	c.renewAgain(o.ID, renewRetry, e.ID)
+	c.scheduleKeepAlive(o.ID, renewRetry, e.ID)
 	return true
 }
 
@@ -65,16 +65,16 @@ func (c *Clients) renewed(it *event.ScheduledEvent, i int, e *event.Event) bool 
 	if r.Lease.TTL <= 0 {
 		e.Err = errLeaseGone
 		c.Client(o.Client()).Pending--
-		c.stepped(c.Update(i, func(o *api.Op) {
-			o.Returned, o.State, o.Err, o.Result, o.Rev = c.world.Now(), api.OpFailed, errLeaseGone, r.Result, r.Rev
+		c.stepDone(c.Update(i, func(o *api.Op) {
+			o.Returned, o.State, o.Err, o.Result, o.Rev = c.env.Now(), api.OpFailed, errLeaseGone, r.Result, r.Rev
 		}), e)
 		return true
 	}
 	ttl := clock.Time(r.Lease.TTL) * clock.Second
 	done := c.Update(i, func(o *api.Op) {
-		o.Result, o.Rev, o.Deadline, o.Batches = r.Result, r.Rev, c.world.Now()+ttl, o.Batches+1
+		o.Result, o.Rev, o.Deadline, o.Batches = r.Result, r.Rev, c.env.Now()+ttl, o.Batches+1
 	})
 	e.Payload.(*event.ClientResult).Text = apitext.Summary(done)
-	c.renewAgain(o.ID, ttl/3, e.ID)
+	c.scheduleKeepAlive(o.ID, ttl/3, e.ID)
 	return true
 }

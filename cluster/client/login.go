@@ -56,11 +56,11 @@ func (c *Clients) post(id api.OpID, to raft.ID, delay clock.Time, by uint64) {
 	it := event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, Op: id, Cause: by}, Member: to}
 	if o, _ := c.Op(id); o != nil {
 		if cl := c.pausedClient(o); cl != nil {
-			cl.Keep(c.world.Now()+delay, &it)
+			cl.Defer(c.env.Now()+delay, &it)
 			return
 		}
 	}
-	c.world.After(delay, it)
+	c.env.After(delay, it)
 }
 
 // loggedIn handles an Authenticate response and sends the actual request, without a token if auth is disabled. If
@@ -76,7 +76,7 @@ func (c *Clients) loggedIn(it *event.ScheduledEvent, i int, e *event.Event) bool
 		return true
 	}
 	if r.Err != "" && r.Err != auth.ErrAuthNotEnabled.Error() {
-		c.fails(i, r.Err, e)
+		c.fail(i, r.Err, e)
 		return true
 	}
 	c.Client(o.Client()).login(o.Caller.User).token = r.Token
@@ -84,7 +84,7 @@ func (c *Clients) loggedIn(it *event.ScheduledEvent, i int, e *event.Event) bool
 	if r.Err == "" {
 		e.Payload.(*event.ClientResult).Text = "logged in as " + o.Caller.User
 	}
-	c.world.After(
+	c.env.After(
 		c.Config.Timing.Client,
 		event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, Op: o.ID, Cause: e.ID}, Member: it.Member},
 	)

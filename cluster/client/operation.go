@@ -32,7 +32,7 @@ func (c *Clients) lease(name string) (lease.ID, error) {
 
 // requestEach sends the same request to several endpoints, as etcdctl does: concurrently for health checks and
 // otherwise in sequence. Each request is a separate operation. The client's own endpoint does not change.
-func (c *Clients) askEach(a *control.ClientAction, e *event.Event) {
+func (c *Clients) requestEach(a *control.ClientAction, e *event.Event) {
 	cl := c.Client(a.ClientID())
 	before := cl.endpoint
 	for i, id := range a.Endpoints {
@@ -48,9 +48,9 @@ func (c *Clients) askEach(a *control.ClientAction, e *event.Event) {
 }
 
 // sendNext sends the operation, if any, that was waiting for ended.
-func (c *Clients) askNext(ended api.OpID, by uint64) {
+func (c *Clients) sendNext(ended api.OpID, by uint64) {
 	if o, i := c.Op(ended + 1); o != nil && o.After == ended && o.State == api.OpPending {
-		c.send(c.Update(i, func(o *api.Op) { o.Called = c.world.Now() }), by)
+		c.send(c.Update(i, func(o *api.Op) { o.Called = c.env.Now() }), by)
 	}
 }
 
@@ -58,12 +58,12 @@ func (c *Clients) askNext(ended api.OpID, by uint64) {
 func (c *Clients) register(op *api.Op, cl *client) {
 	cl.Pending++
 	c.lastOp++
-	op.ID, op.Via, op.Called, op.CallEvent = c.lastOp, cl.endpoint, c.world.Now(), c.world.Event()
+	op.ID, op.Via, op.Called, op.CallEvent = c.lastOp, cl.endpoint, c.env.Now(), c.env.Event()
 	switch b := op.Body.(type) {
 	case api.LeaseResolver:
 		find := c.lease
 		if op.Caller.External() {
-			find = leaseOutside
+			find = parseLeaseID
 		}
 		op.Body, _ = b.Resolve(find) // Check has rejected unknown names
 	case *api.Watch:
@@ -84,7 +84,7 @@ func (c *Clients) Op(id api.OpID) (*api.Op, int) {
 }
 
 // RefersTo reports whether any client's endpoint or any retained operation refers to member id.
-func (c *Clients) Know(id raft.ID) bool {
+func (c *Clients) RefersTo(id raft.ID) bool {
 	return slices.ContainsFunc(c.list, func(cl *client) bool { return cl.endpoint == id }) ||
 		slices.ContainsFunc(c.Ops, func(o *api.Op) bool { return o.Via == id || o.AddsMember(id) })
 }
@@ -93,22 +93,22 @@ func (c *Clients) Know(id raft.ID) bool {
 func (c *Clients) Update(i int, change func(*api.Op)) *api.Op {
 	before, next := c.Ops[i], *c.Ops[i]
 	if change(&next); next.State != before.State {
-		next.ReturnEvent = c.world.Event()
+		next.ReturnEvent = c.env.Event()
 	}
 	c.Ops[i] = &next
 	c.opsNew = true
 	if before.State == api.OpPending && next.State != api.OpPending {
-		c.world.Forget(next.ID)
+		c.env.Forget(next.ID)
 	}
 	return &next
 }
 
 // opsRetained is the number of finished, untagged operations that are kept for display.
-const opsShown = 64
+const opsRetained = 64
 
 // trimOps evicts old finished operations once Ops has twice opsRetained elements.
 func (c *Clients) trimOps() {
-	if len(c.Ops) < 2*opsShown {
+	if len(c.Ops) < 2*opsRetained {
 		return
 	}
 	done := 0
@@ -118,7 +118,7 @@ func (c *Clients) trimOps() {
 		}
 	}
 	c.Ops = slices.DeleteFunc(slices.Clone(c.Ops), func(o *api.Op) bool {
-		if done > opsShown && o.Evictable() {
+		if done > opsRetained && o.Evictable() {
 			done--
 			return true
 		}
@@ -127,7 +127,7 @@ func (c *Clients) trimOps() {
 }
 
 // SetEntry records the term and index of the log entry that carries an operation.
-func (c *Clients) Carried(id api.OpID, term raft.Term, index raft.Index) {
+func (c *Clients) SetEntry(id api.OpID, term raft.Term, index raft.Index) {
 	if o, i := c.Op(id); o != nil && o.State == api.OpPending && o.IsProposal() {
 		c.Update(i, func(o *api.Op) { o.Term, o.Index = term, index })
 	}

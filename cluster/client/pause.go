@@ -26,7 +26,7 @@ func (c *Clients) CheckPause(id int, pause bool) error {
 }
 
 // CheckNotPaused returns an error if the client is paused.
-func (c *Clients) CheckAwake(id int) error {
+func (c *Clients) CheckNotPaused(id int) error {
 	if slices.ContainsFunc(c.list, func(cl *client) bool { return cl.id == id && cl.paused }) {
 		return &errdefs.CommandError{Reason: errdefs.ClientPaused, Client: id}
 	}
@@ -45,14 +45,14 @@ func (c *Clients) Resume(id int, e *event.Event) {
 	cl := c.Client(id)
 	cl.paused = false
 	for _, it := range cl.stash {
-		c.world.After(max(0, it.At-c.world.Now()), it.What)
+		c.env.After(max(0, it.At-c.env.Now()), it.What)
 	}
 	cl.stash = nil
-	c.world.Read(raft.None, e)
+	c.env.FlushWatches(raft.None, e)
 }
 
 // PausedRecipient returns the client that would handle the scheduled event if that client is paused, or else nil.
-func (c *Clients) Sleeper(it *event.ScheduledEvent) *client {
+func (c *Clients) PausedRecipient(it *event.ScheduledEvent) *client {
 	switch it.Kind {
 	case event.ClientResponse, event.ClientTimeout, event.KeepAliveDue, event.WatchEvent:
 		if o, _ := c.Op(it.Op); o != nil {
@@ -73,6 +73,6 @@ func (c *Clients) pausedClient(o *api.Op) *client {
 }
 
 // Defer queues an event until the client resumes.
-func (cl *client) Keep(at clock.Time, it *event.ScheduledEvent) {
+func (cl *client) Defer(at clock.Time, it *event.ScheduledEvent) {
 	cl.stash = append(cl.stash, clock.Item[event.ScheduledEvent]{At: at, What: *it})
 }

@@ -12,16 +12,16 @@ func (c *Clients) ClientTimeout(it *event.ScheduledEvent, e *event.Event) bool {
 	if o == nil || o.State != api.OpPending {
 		return false
 	}
-	why := c.world.TimesOut(o)
+	reason := c.env.TimeoutError(o)
 	c.Client(o.Client()).Pending--
 	done := c.Update(i, func(o *api.Op) {
-		o.Returned, o.Err, o.State = c.world.Now(), why, api.OpUnknown
+		o.Returned, o.Err, o.State = c.env.Now(), reason, api.OpUnknown
 		if !o.Mutates() || o.Login {
 			o.State = api.OpFailed
 		}
 	})
-	e.Err = why
-	c.stepped(done, e)
+	e.Err = reason
+	c.stepDone(done, e)
 	return true
 }
 
@@ -33,8 +33,8 @@ func (c *Clients) cancel(id api.OpID) {
 	}
 	if o.Contender != nil {
 		c.cancel(o.Contender.WatchOp)
-		c.reclaim(i, func(l *api.Contender) { l.State = api.LockReleased })
+		c.updateContender(i, func(l *api.Contender) { l.State = api.LockReleased })
 	}
 	c.Client(o.Client()).Pending--
-	c.Update(i, func(o *api.Op) { o.State, o.Returned = api.OpDone, c.world.Now() })
+	c.Update(i, func(o *api.Op) { o.State, o.Returned = api.OpDone, c.env.Now() })
 }

@@ -35,14 +35,14 @@ func (c *Clients) CheckWatch(tag string) error {
 }
 
 // RequestProgress requests a progress notification for the watch with the given tag.
-func (c *Clients) AskProgress(tag string, e *event.Event) {
+func (c *Clients) RequestProgress(tag string, e *event.Event) {
 	o, _ := c.watch(tag)
-	c.askProgress(o, e)
+	c.requestProgress(o, e)
 }
 
-func (c *Clients) askProgress(o *api.Op, e *event.Event) {
+func (c *Clients) requestProgress(o *api.Op, e *event.Event) {
 	e.Op = o.ID
-	c.world.After(c.Config.Timing.Client, event.ScheduledEvent{
+	c.env.After(c.Config.Timing.Client, event.ScheduledEvent{
 		Task: event.Task{Kind: event.ProgressRequest, Op: o.ID, Cause: e.ID}, Member: o.Via,
 	})
 }
@@ -51,13 +51,13 @@ func (c *Clients) askProgress(o *api.Op, e *event.Event) {
 func (c *Clients) StopReading(tag string, e *event.Event) { c.pace(tag, true, e) }
 
 // ResumeReading undoes StopReading and delivers the buffered events.
-func (c *Clients) Read(tag string, e *event.Event) { c.pace(tag, false, e) }
+func (c *Clients) ResumeReading(tag string, e *event.Event) { c.pace(tag, false, e) }
 
 func (c *Clients) pace(tag string, slow bool, e *event.Event) {
 	o, i := c.watch(tag)
 	e.Op = o.ID
 	c.Update(i, func(o *api.Op) { o.Slow = slow })
-	c.world.Read(o.Via, e)
+	c.env.FlushWatches(o.Via, e)
 }
 
 // Slow reports whether a watch's client has stopped reading or is paused, so that events fill the watcher's buffer.
@@ -68,21 +68,21 @@ func (c *Clients) Slow(op api.OpID) bool {
 
 // watchRejected ends a watch that a member has rejected or canceled. If the error is specific to that member, the
 // client switches endpoints.
-func (c *Clients) watchRefused(i int, why string, e *event.Event) {
+func (c *Clients) watchRejected(i int, reason string, e *event.Event) {
 	o := c.Ops[i]
-	if o.Caller.Via == raft.None && (why == apierr.ErrNoLeader || why == apierr.ErrNotSupportedForLearner) {
+	if o.Caller.Via == raft.None && (reason == apierr.ErrNoLeader || reason == apierr.ErrNotSupportedForLearner) {
 		c.Client(o.Client()).endpoint = c.next(o.Via)
 	}
-	c.fails(i, why, e)
+	c.fail(i, reason, e)
 }
 
 // watchCreated handles the response to a watch creation, which determines the start revision.
 func (c *Clients) watchCreated(it *event.ScheduledEvent, i int, e *event.Event) bool {
-	if c.Ops[i].Via != it.Member || !c.world.Runs(it.Member) {
+	if c.Ops[i].Via != it.Member || !c.env.IsUp(it.Member) {
 		return false
 	}
 	if it.Response.Err != "" {
-		c.watchRefused(i, it.Response.Err, e)
+		c.watchRejected(i, it.Response.Err, e)
 		return true
 	}
 	e.Note.Code = event.WatchCreated
@@ -101,30 +101,30 @@ func (c *Clients) WatchEvent(it *event.ScheduledEvent, e *event.Event) bool {
 	if o == nil || o.State != api.OpPending {
 		return false
 	}
-	if o.Caller.External() && o.LargerThan(largeAnswer) { // already forwarded
+	if o.Caller.External() && o.LargerThan(largeResponse) { // already forwarded
 		c.Update(i, func(o *api.Op) { o.Received = nil })
 	}
 	var events []mvcc.Event
-	told := &event.ClientResult{}
+	result := &event.ClientResult{}
 	for _, b := range it.Response.Batches {
 		events = append(events, b.Events...)
-		told.Rev = b.Revision
+		result.Rev = b.Revision
 		c.Update(i, func(o *api.Op) { c.receive(o, &b) })
 		if b.CompactRevision != 0 {
-			e.Err, told.Rev = apierr.ErrCompacted, b.CompactRevision
+			e.Err, result.Rev = apierr.ErrCompacted, b.CompactRevision
 		}
 	}
 	if o.Caller.External() {
 		c.Update(i, func(o *api.Op) { o.LatestBatches = it.Response.Batches })
 	}
-	told.N, told.Text = len(events), apitext.WatchEvents(events)
-	e.Payload = told
-	c.stepped(c.Ops[i], e)
+	result.N, result.Text = len(events), apitext.WatchEvents(events)
+	e.Payload = result
+	c.stepDone(c.Ops[i], e)
 	return true
 }
 
 // maxReceived is the maximum number of a watch's events that are kept for display.
-const seenMax = 4096
+const maxReceived = 4096
 
 // receive appends a batch to o.Received. The slice can be shared with views and clones, so only its owner appends in
 // place.
@@ -134,8 +134,8 @@ func (c *Clients) receive(o *api.Op, b *watch.Response) {
 	} else {
 		o.Received = append(o.Received, b.Events...)
 	}
-	if len(o.Received) > seenMax {
-		o.Received = o.Received[len(o.Received)-seenMax/2:]
+	if len(o.Received) > maxReceived {
+		o.Received = o.Received[len(o.Received)-maxReceived/2:]
 	}
 	o.Batches++
 	o.Rev = b.Revision
@@ -146,7 +146,7 @@ func (c *Clients) receive(o *api.Op, b *watch.Response) {
 		o.NextRev = max(o.NextRev, b.Revision+1) // a progress notification
 	}
 	if b.CompactRevision != 0 {
-		o.State, o.Err, o.Returned = api.OpFailed, apierr.ErrCompacted, c.world.Now()
+		o.State, o.Err, o.Returned = api.OpFailed, apierr.ErrCompacted, c.env.Now()
 		o.Compacted = b.CompactRevision
 	}
 }
@@ -192,7 +192,7 @@ func (c *Clients) Reconnect(id api.OpID, by uint64) {
 	if cl := c.pausedClient(o); cl != nil { // it reconnects when it resumes
 		c.Update(i, func(o *api.Op) { o.Watch = 0 })
 		again := event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, Op: id, Cause: by}, Member: o.Via}
-		cl.Keep(c.world.Now(), &again)
+		cl.Defer(c.env.Now(), &again)
 		return
 	}
 	cl := c.Client(o.Client())

@@ -127,7 +127,7 @@ func parseProclaim(p *lineParser) *Call {
 func (o *Proclaim) Args() []string { return []string{o.Tag, shellwords.Quote(string(o.Value))} }
 
 // Check implements cluster.Action.
-func (o *Proclaim) Check(w *cluster.Cluster) error { return w.Clients().CheckLeads(o.Tag) }
+func (o *Proclaim) Check(w *cluster.Cluster) error { return w.Clients().CheckIsLeader(o.Tag) }
 
 // Do implements cluster.Action.
 func (o *Proclaim) Do(w *cluster.Cluster, e *event.Event) { w.Clients().Proclaim(o.Tag, o.Value, e) }

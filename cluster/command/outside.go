@@ -80,7 +80,7 @@ func parseCall(p *lineParser) *Call {
 
 var outsideSpec = &Spec{
 	Name: "outside", Usage: "outside cancel|fast|progress|slow CALL...|all", Example: "outside cancel 7",
-	parse: parseOutside, slots: []slot{oneOf(client.Deeds...), anything},
+	parse: parseOutside, slots: []slot{oneOf(client.ExternalActions...), anything},
 }
 
 // Outside is what a real program does about calls that have not ended.
@@ -91,7 +91,7 @@ type Outside struct {
 
 func parseOutside(p *lineParser) *Call {
 	deed, o := p.take(), &Outside{}
-	if o.Deed = deed.Text; !slices.Contains(client.Deeds, o.Deed) {
+	if o.Deed = deed.Text; !slices.Contains(client.ExternalActions, o.Deed) {
 		p.misfit(deed, p.spec.Usage)
 	}
 	for all := p.accept("all"); p.more() || !all && len(o.Calls) == 0; {
@@ -116,4 +116,6 @@ func (o *Outside) Args() []string {
 func (*Outside) Check(*cluster.Cluster) error { return nil }
 
 // Do implements cluster.Action.
-func (o *Outside) Do(w *cluster.Cluster, e *event.Event) { w.Clients().Outside(o.Deed, o.Calls, e) }
+func (o *Outside) Do(w *cluster.Cluster, e *event.Event) {
+	w.Clients().ApplyExternal(o.Deed, o.Calls, e)
+}

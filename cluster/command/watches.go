@@ -48,8 +48,8 @@ var (
 
 // What is done to a watch, or to what goes on like one.
 var (
-	fast     = &tagDeed{opcode.FastWatch, (*client.Clients).CheckWatch, (*client.Clients).Read}
-	progress = &tagDeed{opcode.WatchProgress, (*client.Clients).CheckWatch, (*client.Clients).AskProgress}
+	fast     = &tagDeed{opcode.FastWatch, (*client.Clients).CheckWatch, (*client.Clients).ResumeReading}
+	progress = &tagDeed{opcode.WatchProgress, (*client.Clients).CheckWatch, (*client.Clients).RequestProgress}
 	slow     = &tagDeed{opcode.SlowWatch, (*client.Clients).CheckWatch, (*client.Clients).StopReading}
 	unwatch  = &tagDeed{opcode.Unwatch, (*client.Clients).CheckStream, (*client.Clients).Cancel}
 )

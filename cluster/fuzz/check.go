@@ -67,7 +67,7 @@ func (r *Run) CheckUntil(dir, stopAt string) (v *Result, err error) {
 	}
 	defer func() {
 		if p := recover(); p != nil { // the session recovers from panics inside events itself
-			t.fail("panic", invariant.Violation{Breach: invariant.Panicked, Text: fmt.Sprint(p)})
+			t.fail("panic", invariant.Violation{Kind: invariant.Panicked, Text: fmt.Sprint(p)})
 			v = &t.Result
 		}
 		err = errors.Join(err, t.cleanup())
@@ -116,7 +116,7 @@ func (t *checker) exec(line string) error {
 		return err
 	}
 	if t.Pos() >= pos+maxEventsPerLine {
-		t.fail("ends", invariant.Violation{Breach: invariant.NeverEnds, Text: line, N: maxEventsPerLine})
+		t.fail("ends", invariant.Violation{Kind: invariant.EventLimitExceeded, Text: line, N: maxEventsPerLine})
 	}
 	t.countCommand(call)
 	t.scanEvents(pos, before)
@@ -137,7 +137,7 @@ func (t *checker) scanEvents(after uint64, before *state.View) {
 	for id := after + 1; id <= t.Pos(); id++ {
 		e := t.Event(id)
 		if e.At < t.now {
-			t.fail("time", invariant.Violation{Breach: invariant.GoesBackInTime, Other: id})
+			t.fail("time", invariant.Violation{Kind: invariant.TimeRegressed, Other: id})
 		}
 		t.now = e.At
 		for i := range e.Changes {
@@ -158,24 +158,24 @@ func (t *checker) checkReplay(dir string) {
 	end := t.position()
 	for _, m := range []position{t.middle, end} {
 		if err := t.Seek(m.pos); m.events != 0 && (err != nil || t.position() != m) {
-			t.fail("seek", invariant.Violation{Breach: invariant.PastDiffers, Other: m.pos})
+			t.fail("seek", invariant.Violation{Kind: invariant.SeekMismatch, Other: m.pos})
 			return
 		}
 	}
 	var file bytes.Buffer
 	if err := t.Save(&file); err != nil {
-		t.fail("load", invariant.Violation{Breach: invariant.CannotSave, Text: err.Error()})
+		t.fail("load", invariant.Violation{Kind: invariant.SaveFailed, Text: err.Error()})
 		return
 	}
 	s, err := session.Load("the saved run", &file, session.Options{Dir: dir, NoCheck: true})
 	if err != nil {
-		t.fail("load", invariant.Violation{Breach: invariant.CannotLoad, Text: err.Error()})
+		t.fail("load", invariant.Violation{Kind: invariant.LoadFailed, Text: err.Error()})
 		return
 	}
 	if found := positionOf(s); found != end {
-		t.fail("load", invariant.Violation{Breach: invariant.LoadsDifferently})
+		t.fail("load", invariant.Violation{Kind: invariant.LoadMismatch})
 	}
 	if err := s.Close(); err != nil {
-		t.fail("load", invariant.Violation{Breach: invariant.CannotLoad, Text: err.Error()})
+		t.fail("load", invariant.Violation{Kind: invariant.LoadFailed, Text: err.Error()})
 	}
 }

@@ -21,7 +21,7 @@ const maxRestarts = 3
 // checkRecovery repairs all faults, then checks that the cluster elects a leader, commits a write and converges.
 func (t *checker) checkRecovery() {
 	t.repairFaults()
-	why := &invariant.Violation{Breach: invariant.NobodyLeads}
+	why := &invariant.Violation{Kind: invariant.NoLeader}
 	for n := 0; n < recoveryTimeouts && !t.quorumLost(); n++ {
 		if n < maxRestarts {
 			t.restartMembers(n == 0)
@@ -56,7 +56,7 @@ func (t *checker) wait() (events uint64) {
 func (t *checker) checkIdle() {
 	const much = 200 // allows for a periodic corruption check in one of the intervals
 	if first, then := t.wait(), t.wait(); !t.halted() && then > 2*first+much {
-		t.fail("ends", invariant.Violation{Breach: invariant.GetsBusier, N: int(first), Of: int(then)})
+		t.fail("ends", invariant.Violation{Kind: invariant.IdleLoadGrew, N: int(first), Of: int(then)})
 	}
 }
 
@@ -121,7 +121,7 @@ func (t *checker) restartMembers(all bool) {
 // must executes a line and records a failure if it is rejected.
 func (t *checker) must(line string) {
 	if err := t.exec(line); err != nil && !t.halted() {
-		t.fail("accepts", invariant.Violation{Breach: invariant.RefusesCure, Text: line})
+		t.fail("accepts", invariant.Violation{Kind: invariant.RecoveryRejected, Text: line})
 	}
 }
 
@@ -131,13 +131,13 @@ func (t *checker) probe() *invariant.Violation {
 	v := t.View()
 	lead := v.Leader()
 	if lead == nil {
-		return &invariant.Violation{Breach: invariant.NobodyLeads}
+		return &invariant.Violation{Kind: invariant.NoLeader}
 	}
 	user := ""
 	if lead.Auth != nil && lead.Auth.Enabled {
 		user = " --user root:r"
 	}
-	why := &invariant.Violation{Breach: invariant.NoWriteDone}
+	why := &invariant.Violation{Kind: invariant.WritesStalled}
 	if op := v.OpByTag("probe"); op != nil {
 		switch {
 		case op.State == api.OpDone:
@@ -161,13 +161,13 @@ func (t *checker) checkConverged(lead *state.MemberView, index raft.Index) *inva
 		switch {
 		case !belongs || t.unrecoverable(m.ID):
 		case !m.Up:
-			return &invariant.Violation{Breach: invariant.StaysDown, Member: m.ID, Text: m.DownReason}
+			return &invariant.Violation{Kind: invariant.MemberStuckDown, Member: m.ID, Text: m.DownReason}
 		case m.Raft.Applied < index:
 			return &invariant.Violation{
-				Breach: invariant.StaysBehind, Member: m.ID, Index: m.Raft.Applied, Other: uint64(index),
+				Kind: invariant.MemberStuckLagging, Member: m.ID, Index: m.Raft.Applied, Other: uint64(index),
 			}
 		case m.Raft.Applied == lead.Raft.Applied && m.Store.Digest != lead.Store.Digest:
-			return &invariant.Violation{Breach: invariant.StaysDifferent, Member: m.ID, Peer: lead.ID}
+			return &invariant.Violation{Kind: invariant.NoConvergence, Member: m.ID, Peer: lead.ID}
 		}
 	}
 	return nil

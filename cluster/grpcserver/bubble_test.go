@@ -1,3 +1,3 @@
 package grpcserver_test
 
-import _ "etcdscope/scopetest" // lets the clock of synctest jump while clientv3 watches
+import _ "etcdscope/scopetest" // makes clientv3 watches work with synctest's clock

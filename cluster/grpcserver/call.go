@@ -25,29 +25,29 @@ import (
 	"etcdscope/cluster/opcode"
 )
 
-// call is a command of a program on its way into the session.
+// call is a command from an external client, queued for the session.
 type call struct {
-	command control.Command
-	hear    func(*api.Op) // is called by the owner with every answer, and must not wait; nil: there is none
-	before  func() bool   // is called by the owner first; false drops the command; may be nil
-	came    time.Time
-	since   time.Time   // its connection is there
-	due     time.Time   // when its program gives up; zero: never
-	gone    atomic.Bool // nobody waits for it any more
-	op      api.OpID    // the owner's: what the session calls it; 0: it has not been given yet
+	command     control.Command
+	onResponse  func(*api.Op) // receives each response on the session's goroutine; must not block; may be nil
+	before      func() bool   // if not nil, runs first on the session's goroutine; false drops the command
+	received    time.Time
+	connectedAt time.Time   // when the connection was opened
+	deadline    time.Time   // the client's deadline, or zero
+	gone        atomic.Bool // whether the caller has stopped waiting
+	op          api.OpID    // ID in the session, or 0 while queued; session goroutine only
 }
 
-// ask lets a member answer one request.
-func (f *Server) ask(ctx context.Context, m proto.Message) (*api.Op, error) {
-	c, err := f.prepare(ctx, f.number(), m)
+// roundTrip sends a request to the simulated member and waits for the result.
+func (f *Server) roundTrip(ctx context.Context, m proto.Message) (*api.Op, error) {
+	c, err := f.prepare(ctx, f.nextRPC(), m)
 	if err != nil {
 		return nil, err
 	}
-	answer := make(chan *api.Op, 1)
-	c.hear = func(o *api.Op) { answer <- o }
+	result := make(chan *api.Op, 1)
+	c.onResponse = func(o *api.Op) { result <- o }
 	f.queue.put(c)
 	select {
-	case o := <-answer:
+	case o := <-result:
 		if o.Err != "" {
 			return nil, asStatus(o.Err)
 		}
@@ -58,26 +58,26 @@ func (f *Server) ask(ctx context.Context, m proto.Message) (*api.Op, error) {
 	}
 }
 
-// answer is ask for who wants etcd's message.
-func answer[M proto.Message](ctx context.Context, f *Server, m proto.Message) (out M, err error) {
-	o, err := f.ask(ctx, m)
+// invoke is like roundTrip but returns the etcd response message.
+func invoke[M proto.Message](ctx context.Context, f *Server, m proto.Message) (out M, err error) {
+	o, err := f.roundTrip(ctx, m)
 	if err == nil {
 		out = etcdctl.Answer(o).(M)
 	}
 	return out, err
 }
 
-// number is that of a new call.
-func (f *Server) number() api.RPC { return api.RPC{ID: int(f.numbers.Add(1))} }
+// nextRPC allocates the ID of a new call.
+func (f *Server) nextRPC() api.RPC { return api.RPC{ID: int(f.lastRPC.Add(1))} }
 
-// prepare makes the command for a message that came over the connection of ctx.
+// prepare converts a request received on the connection of ctx into a call.
 func (f *Server) prepare(ctx context.Context, rpc api.RPC, m proto.Message) (*call, error) {
 	from := connOf(ctx)
 	by := api.Caller{Via: from.port.id, Client: from.client, RPC: rpc}
 	token := cmp.Or(header(ctx, rpctypes.TokenFieldNameGRPC), header(ctx, rpctypes.TokenFieldNameSwagger))
 	by.Token = strings.TrimPrefix(token, "Bearer ")
 	if _, logsIn := m.(*pb.AuthenticateRequest); logsIn {
-		by.Token = rand.Text() // see Asker.Salt
+		by.Token = rand.Text() // the random salt for the token that the member issues
 	}
 	by.RequireLeader = header(ctx, rpctypes.MetadataRequireLeaderKey) == rpctypes.MetadataHasLeader
 	if !utf8.ValidString(header(ctx, rpctypes.MetadataClientAPIVersionKey)) {
@@ -87,8 +87,8 @@ func (f *Server) prepare(ctx context.Context, rpc api.RPC, m proto.Message) (*ca
 	if err != nil {
 		return nil, asStatus(err.Error())
 	}
-	c := &call{command: made, came: time.Now(), since: from.came, before: from.open}
-	c.due, _ = ctx.Deadline()
+	c := &call{command: made, received: time.Now(), connectedAt: from.accepted, before: from.open}
+	c.deadline, _ = ctx.Deadline()
 	return c, nil
 }
 
@@ -99,43 +99,46 @@ func header(ctx context.Context, name string) string {
 	return ""
 }
 
-// What a program does about calls that have not ended: see client.Deeds.
+// Actions on pending calls; see client.ExternalActions.
 const (
-	cancels      = "cancel"
-	lags         = "slow"
-	catchesUp    = "fast"
-	asksProgress = "progress"
+	actionCancel   = "cancel"
+	actionSlow     = "slow"
+	actionFast     = "fast"
+	actionProgress = "progress"
 )
 
-// deed is the command for one of them; without calls it is about all.
-func deed(what string, calls ...api.RPC) control.Command {
+// externalAction returns the command that applies an action to the given calls, or to all if none are given.
+func externalAction(what string, calls ...api.RPC) control.Command {
 	c := control.Command{Kind: opcode.ExternalCall, Action: &command.Outside{Deed: what, Calls: calls}}
 	c.Text = command.Text(&c)
 	return c
 }
 
-// cancel says that nobody waits for a call any more. The session hears of that only if it has heard of the call.
+// cancel abandons a call. The session is only notified if the call has already left the queue.
 func (f *Server) cancel(c *call) {
 	c.gone.Store(true)
 	if f.queue.remove(c) {
 		return
 	}
-	f.queue.put(&call{command: deed(cancels, c.command.ClientAction.RPC), before: func() bool { return f.forget(c) }})
+	f.queue.put(&call{
+		command: externalAction(actionCancel, c.command.ClientAction.RPC),
+		before:  func() bool { return f.forget(c) },
+	})
 }
 
-// forget says whether a call was waiting for the session's answer, and lets it hear no more.
+// forget stops delivering responses to c and reports whether it was pending in the session.
 func (f *Server) forget(c *call) bool {
-	if f.asked[c.op] != c {
+	if f.pending[c.op] != c {
 		return false
 	}
-	delete(f.asked, c.op)
+	delete(f.pending, c.op)
 	return true
 }
 
-// Waiting lists the requests that have no answer yet, the oldest first. Watches are none of them.
+// Waiting returns the calls that have no response yet, oldest first. It omits watches.
 func (f *Server) Waiting() (out []control.PendingCall) {
-	calls := f.queue.look()
-	for _, c := range f.asked {
+	calls := f.queue.peek()
+	for _, c := range f.pending {
 		calls = append(calls, c)
 	}
 	calls = slices.DeleteFunc(calls, func(c *call) bool {
@@ -144,15 +147,16 @@ func (f *Server) Waiting() (out []control.PendingCall) {
 	now := time.Now()
 	for _, c := range calls {
 		w := control.PendingCall{
-			ClientAction: c.command.ClientAction, Waited: virtual(now.Sub(c.came)), ConnectedFor: virtual(c.came.Sub(c.since)),
+			ClientAction: c.command.ClientAction, Waited: virtual(now.Sub(c.received)),
+			ConnectedFor: virtual(c.received.Sub(c.connectedAt)),
 		}
-		if !c.due.IsZero() {
-			w.Timeout = max(1, virtual(c.due.Sub(c.came)))
+		if !c.deadline.IsZero() {
+			w.Timeout = max(1, virtual(c.deadline.Sub(c.received)))
 		}
 		out = append(out, w)
 	}
 	for _, p := range *f.ports.Load() {
-		out = append(out, p.listener.ungreeted(now)...)
+		out = append(out, p.listener.awaitingPreface(now)...)
 	}
 	slices.SortFunc(out, func(a, b control.PendingCall) int { return a.RPC.ID - b.RPC.ID })
 	return out
@@ -160,53 +164,53 @@ func (f *Server) Waiting() (out []control.PendingCall) {
 
 func virtual(d time.Duration) clock.Time { return clock.Time(d.Microseconds()) }
 
-// queue keeps calls until the owner of the session has time for them.
+// queue holds calls until the session's goroutine takes them.
 type queue struct {
-	lock  sync.Mutex
+	mu    sync.Mutex
 	calls []*call
-	bell  chan struct{}
+	ready chan struct{}
 	wake  func()
 }
 
 func (q *queue) put(c *call) {
-	q.lock.Lock()
+	q.mu.Lock()
 	q.calls = append(q.calls, c)
-	q.lock.Unlock()
-	q.ring()
+	q.mu.Unlock()
+	q.signal()
 }
 
-// ring lets the owner look.
-func (q *queue) ring() {
+// signal wakes the session's goroutine.
+func (q *queue) signal() {
 	if q.wake != nil {
 		q.wake()
 	}
 	select {
-	case q.bell <- struct{}{}:
-	default: // it rings already
+	case q.ready <- struct{}{}:
+	default: // already signaled
 	}
 }
 
 func (q *queue) take() (calls []*call) {
-	q.lock.Lock()
-	defer q.lock.Unlock()
+	q.mu.Lock()
+	defer q.mu.Unlock()
 	calls, q.calls = q.calls, nil
 	return calls
 }
 
-func (q *queue) look() []*call {
-	q.lock.Lock()
-	defer q.lock.Unlock()
+func (q *queue) peek() []*call {
+	q.mu.Lock()
+	defer q.mu.Unlock()
 	return slices.Clone(q.calls)
 }
 
-// remove says whether a call was still there.
+// remove removes c and reports whether it was still queued.
 func (q *queue) remove(c *call) bool {
-	q.lock.Lock()
+	q.mu.Lock()
 	i := slices.Index(q.calls, c)
 	if i >= 0 {
 		q.calls = slices.Delete(q.calls, i, i+1)
 	}
-	q.lock.Unlock()
-	q.ring() // whoever shows who waits has something new to show
+	q.mu.Unlock()
+	q.signal() // the list of waiting calls has changed
 	return i >= 0
 }

@@ -26,24 +26,23 @@ import (
 	"etcdscope/raft"
 )
 
-// rig is three members behind a front that runs. When it ends, no promise is broken, and its run plays again without
-// any program to the same hashes.
+// rig is a three-member cluster behind a running Server. On cleanup it checks that no invariant was violated and that
+// the saved run replays to the same hashes without any client.
 type rig struct {
 	*Server
 	t     *testing.T
 	s     *session.Session
-	ports sync.Map // in memory, by name
-	stop  func()   // lets time stand still
+	ports sync.Map // in-memory listeners by name
+	stop  func()   // stops virtual time
 }
 
-// patience is how long a test may take by the clock of synctest. The members tick for ever, so synctest sees no
-// deadlock in a test that waits in vain.
-const patience = 15 * time.Minute
+// testTimeout limits a test by synctest's clock. The members tick forever, so synctest cannot detect a deadlock.
+const testTimeout = 15 * time.Minute
 
-// inBubble runs a test with connections in memory and the clock of synctest.
+// inBubble runs a test with in-memory connections and synctest's clock.
 func inBubble(t *testing.T, test func(t *testing.T, r *rig)) {
 	synctest.Test(t, func(t *testing.T) {
-		defer time.AfterFunc(patience, func() {
+		defer time.AfterFunc(testTimeout, func() {
 			debug.SetTraceback("all")
 			panic(t.Name() + " waits for something that does not come")
 		}).Stop()
@@ -57,7 +56,7 @@ func inBubble(t *testing.T, test func(t *testing.T, r *rig)) {
 	})
 }
 
-// onLoopback is a rig with real ports.
+// onLoopback returns a rig with real TCP ports.
 func onLoopback(t *testing.T) *rig {
 	r := &rig{t: t}
 	r.start(Options{Listen: Ports("127.0.0.1", 0)})
@@ -74,7 +73,7 @@ func (r *rig) start(o Options) {
 		r.stop()
 		r.Close()
 		for _, v := range r.s.Violations() {
-			t.Errorf("event %d breaks %s: %s", v.Event, v.Name, v.Text)
+			t.Errorf("event %d violates %s: %s", v.Event, v.Name, v.Text)
 		}
 		var saved strings.Builder
 		ok(t, r.s.Save(&saved))
@@ -98,7 +97,7 @@ func (r *rig) run() {
 	r.stop = func() { cancel(); running.Wait() }
 }
 
-// do gives lines as the user does.
+// do executes command lines as the user.
 func (r *rig) do(lines ...string) {
 	r.t.Helper()
 	for _, line := range lines {
@@ -109,7 +108,7 @@ func (r *rig) do(lines ...string) {
 func (r *rig) give(line string) error {
 	call, err := command.Parse(line, len(r.s.View().Members), r.s.View().LeaderID())
 	if err == nil {
-		err = r.Before(call)
+		err = r.BeforeCommand(call)
 	}
 	if err == nil {
 		_, err = r.s.Run(call)
@@ -122,7 +121,7 @@ func (r *rig) view() (v *state.View) {
 	return v
 }
 
-// lines are the commands so far.
+// lines returns the commands executed so far.
 func (r *rig) lines() (all string) {
 	ok(r.t, r.Do(func(s *session.Session) error {
 		for _, e := range s.CommandEvents() {
@@ -144,7 +143,7 @@ func (r *rig) dial(ctx context.Context, name string) (net.Conn, error) {
 	return new(net.Dialer).DialContext(ctx, "tcp", strings.TrimPrefix(r.Endpoints()[name[1]-'1'], "http://"))
 }
 
-// client talks to some members, or to all.
+// client returns a client for the given members, or for all.
 func (r *rig) client(members ...string) *clientv3.Client {
 	if len(members) == 0 {
 		members = []string{"n1", "n2", "n3"}
@@ -156,7 +155,7 @@ func (r *rig) client(members ...string) *clientv3.Client {
 	return c
 }
 
-// conn is a connection without etcd's client, which would repeat requests and change errors.
+// conn returns a plain gRPC connection. clientv3 would retry requests and convert errors.
 func (r *rig) conn(member string) *grpc.ClientConn {
 	c := must(grpc.NewClient("passthrough:///"+member, grpc.WithContextDialer(r.dial),
 		grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithInitialWindowSize(64<<10)))(r.t)
@@ -164,8 +163,8 @@ func (r *rig) conn(member string) *grpc.ClientConn {
 	return c
 }
 
-// watch returns when the member has created the watch. Before that the stream may not have left the program, and gRPC
-// would take it along to the next connection without a word.
+// watch returns once the member has created the watch. Until then gRPC could silently move the stream to the next
+// connection.
 func (r *rig) watch(member, key string) pb.Watch_WatchClient {
 	stream := must(pb.NewWatchClient(r.conn(member)).Watch(r.t.Context()))(r.t)
 	ok(r.t, stream.Send(&pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{
@@ -190,7 +189,7 @@ func must[T any](v T, err error) func(*testing.T) T {
 	}
 }
 
-// fails wants an error that has a text.
+// fails checks that the error contains the given text.
 func fails(t *testing.T, err error, text string) {
 	t.Helper()
 	if err == nil || !strings.Contains(err.Error(), text) {

@@ -14,23 +14,23 @@ import (
 	"etcdscope/cluster/control"
 )
 
-// listener accepts the connections of one life of a member.
+// listener accepts connections for one incarnation of a member.
 type listener struct {
 	net.Listener
-	port    *port
-	largest int                           // bytes of a message
-	thaw    atomic.Pointer[chan struct{}] // is closed when the member goes on; nil: it is not paused
+	port       *port
+	maxMessage int                           // maximum message size in bytes
+	thaw       atomic.Pointer[chan struct{}] // closed when the member resumes; nil unless it is paused
 
-	lock   sync.Mutex
+	mu     sync.Mutex
 	conns  map[*conn]bool
 	broken bool
 }
 
-func newListener(inner net.Listener, p *port, largest int) *listener {
-	return &listener{Listener: inner, port: p, largest: largest, conns: map[*conn]bool{}}
+func newListener(inner net.Listener, p *port, maxMessage int) *listener {
+	return &listener{Listener: inner, port: p, maxMessage: maxMessage, conns: map[*conn]bool{}}
 }
 
-// Accept takes the next connection for which there is room.
+// Accept returns the next connection. It closes connections that exceed the limit.
 func (l *listener) Accept() (net.Conn, error) {
 	for {
 		inner, err := l.Listener.Accept()
@@ -38,33 +38,33 @@ func (l *listener) Accept() (net.Conn, error) {
 			return nil, err
 		}
 		if c := l.keep(inner); c != nil {
-			l.port.front.queue.ring()
+			l.port.owner.queue.signal()
 			return c, nil
 		}
-		_ = inner.Close() // nothing was said over it
+		_ = inner.Close() // never used
 	}
 }
 
 func (l *listener) keep(inner net.Conn) *conn {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if l.broken {
 		return nil
 	}
-	client, ok := l.port.front.callers.come()
+	client, ok := l.port.owner.callers.acquire()
 	if !ok {
 		return nil
 	}
-	c := &conn{Conn: inner, listener: l, client: client, closed: make(chan struct{}), came: time.Now()}
+	c := &conn{Conn: inner, listener: l, client: client, closed: make(chan struct{}), accepted: time.Now()}
 	if l.thaw.Load() != nil {
-		c.number = l.port.front.number()
+		c.rpc = l.port.owner.nextRPC()
 	}
 	l.conns[c] = true
 	return c
 }
 
-// freeze stops, or lets go on, all answers: a paused process says nothing, and the system still takes connections and
-// bytes.
+// freeze blocks or unblocks all writes. A paused process sends nothing, but the kernel still accepts connections and
+// data.
 func (l *listener) freeze(paused bool) {
 	switch thaw := l.thaw.Load(); {
 	case paused && thaw == nil:
@@ -75,52 +75,53 @@ func (l *listener) freeze(paused bool) {
 	}
 }
 
-// breakAll closes the port and all its connections. Whether that goes well helps nobody: the member is gone.
-func (l *listener) breakAll() {
+// closeAll closes the listener and all its connections. Errors are ignored because the member is down.
+func (l *listener) closeAll() {
 	_ = l.Close()
-	l.lock.Lock()
+	l.mu.Lock()
 	conns := l.conns
 	l.conns, l.broken = nil, true
-	l.lock.Unlock()
+	l.mu.Unlock()
 	for c := range conns {
-		l.port.front.callers.cut()
+		l.port.owner.callers.cut()
 		_ = c.Close()
 	}
 }
 
-// lives says whether the process that listens here still does.
-func (l *listener) lives() bool {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+// alive reports whether the member incarnation behind l is still running.
+func (l *listener) alive() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	return !l.broken
 }
 
-// conn is the connection of a program. On the screen it is a client of its own.
+// conn is the connection of an external client. Each one is displayed as a separate client.
 type conn struct {
 	net.Conn
 	*listener
-	client int
-	closed chan struct{}
-	once   sync.Once
-	number api.RPC // under which it waits for the greeting
-	came   time.Time
+	client   int
+	closed   chan struct{}
+	once     sync.Once
+	rpc      api.RPC // identifies it in Waiting until the HTTP/2 preface is sent
+	accepted time.Time
 
-	greeted  atomic.Bool
-	greeting chan struct{} // is closed when one is sent that had to wait; nil: none had
+	prefaceSent atomic.Bool
+	preface     chan struct{} // closed once a delayed preface is sent; nil if it was not delayed
 }
 
-// Write sends once the member is not paused. Reading goes on meanwhile: requests wait in the simulation, where they are
-// seen. gRPC reads nothing before its greeting is sent, so that waits aside: else nobody would notice a program leave.
+// Write blocks while the member is paused. Reads continue, so that requests wait visibly in the simulation. gRPC does
+// not read until it has written its HTTP/2 preface, so a delayed preface is written in the background; otherwise a
+// disconnect would go unnoticed.
 func (c *conn) Write(b []byte) (int, error) {
 	switch {
-	case c.greeting != nil:
-		<-c.greeting
-	case c.thaw.Load() != nil && !c.greeted.Load():
+	case c.preface != nil:
+		<-c.preface
+	case c.thaw.Load() != nil && !c.prefaceSent.Load():
 		later := slices.Clone(b)
-		c.greeting = make(chan struct{})
-		c.port.front.busy.Go(func() {
-			defer close(c.greeting)
-			_, _ = c.send(later) // the next write finds out, too
+		c.preface = make(chan struct{})
+		c.port.owner.busy.Go(func() {
+			defer close(c.preface)
+			_, _ = c.send(later) // the next write reports the error
 		})
 		return len(b), nil
 	}
@@ -129,22 +130,22 @@ func (c *conn) Write(b []byte) (int, error) {
 
 func (c *conn) send(b []byte) (int, error) {
 	c.wait()
-	c.greeted.Store(true)
+	c.prefaceSent.Store(true)
 	return c.Conn.Write(b)
 }
 
-// ungreeted are the programs that wait for a paused member to say its first word.
-func (l *listener) ungreeted(now time.Time) (out []control.PendingCall) {
+// awaitingPreface returns the connections that are waiting for a paused member's HTTP/2 preface.
+func (l *listener) awaitingPreface(now time.Time) (out []control.PendingCall) {
 	if l == nil || l.thaw.Load() == nil {
 		return nil
 	}
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	for c := range l.conns {
-		if !c.greeted.Load() {
-			by := api.Caller{Via: l.port.id, Client: c.client, RPC: c.number}
+		if !c.prefaceSent.Load() {
+			by := api.Caller{Via: l.port.id, Client: c.client, RPC: c.rpc}
 			out = append(out, control.PendingCall{
-				ClientAction: &control.ClientAction{Caller: by}, Waited: virtual(now.Sub(c.came)),
+				ClientAction: &control.ClientAction{Caller: by}, Waited: virtual(now.Sub(c.accepted)),
 			})
 		}
 	}
@@ -160,15 +161,15 @@ func (c *conn) wait() {
 	}
 }
 
-// Close frees the client's number.
+// Close closes the connection and releases its client ID.
 func (c *conn) Close() error {
 	c.once.Do(func() {
 		close(c.closed)
-		c.lock.Lock()
+		c.mu.Lock()
 		delete(c.conns, c)
-		c.lock.Unlock()
-		c.port.front.callers.leave(c.client)
-		c.port.front.queue.ring()
+		c.mu.Unlock()
+		c.port.owner.callers.release(c.client)
+		c.port.owner.queue.signal()
 	})
 	return c.Conn.Close()
 }
@@ -182,7 +183,7 @@ func (c *conn) open() bool {
 	}
 }
 
-// RemoteAddr is how a handler finds its connection: gRPC hands nothing else on.
+// RemoteAddr returns an address that carries c, which is the only way to pass the connection through gRPC to a handler.
 func (c *conn) RemoteAddr() net.Addr { return remote{c.Conn.RemoteAddr(), c} }
 
 type remote struct {
@@ -196,25 +197,26 @@ func connOf(ctx context.Context) *conn {
 }
 
 const (
-	firstClient    = 2 // c1 stays the user's own
-	lastClient     = 99
-	maxConnections = 16_384 // the members need files, too
+	firstClient = 2 // c1 is reserved for the user
+	lastClient  = 99
+	// maxConnections leaves file descriptors for the members.
+	maxConnections = 16_384
 
-	// comesBack is how long a program whose connection broke may take to try again: gRPC's longest pause.
-	comesBack = 2 * time.Minute
+	// reconnectWindow is how long a disconnected client may take to reconnect. It is gRPC's maximum backoff.
+	reconnectWindow = 2 * time.Minute
 )
 
-// callers counts the connections, and gives each the number of a client. Many share one only when all are taken.
+// callers counts connections and assigns client IDs to them. IDs are shared only when all are in use.
 type callers struct {
-	lock  sync.Mutex
+	mu    sync.Mutex
 	uses  [lastClient + 1]int
 	n     int
-	cutAt time.Time // when a member last broke a connection
+	cutAt time.Time // when a member last closed a connection
 }
 
-func (c *callers) come() (client int, ok bool) {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+func (c *callers) acquire() (client int, ok bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	if c.n >= maxConnections {
 		return 0, false
 	}
@@ -229,28 +231,28 @@ func (c *callers) come() (client int, ok bool) {
 	return client, true
 }
 
-func (c *callers) leave(client int) {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+func (c *callers) release(client int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	c.uses[client]--
 	c.n--
 }
 
 func (c *callers) cut() {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	c.cutAt = time.Now()
 }
 
 func (c *callers) count() int {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	return c.n
 }
 
-// there says whether a program is connected, or would be if its member ran.
-func (c *callers) there() bool {
-	c.lock.Lock()
-	defer c.lock.Unlock()
-	return c.n > 0 || !c.cutAt.IsZero() && time.Since(c.cutAt) < comesBack
+// active reports whether a client is connected or is likely to be reconnecting.
+func (c *callers) active() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.n > 0 || !c.cutAt.IsZero() && time.Since(c.cutAt) < reconnectWindow
 }

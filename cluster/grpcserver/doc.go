@@ -1,10 +1,10 @@
-// Package grpcserver lets real programs talk to the members of a session: each member has a port that speaks etcd's
-// gRPC API.
+// Package grpcserver serves etcd's gRPC API for the members of a session, so that external clients such as etcdctl and
+// clientv3 can connect. Each member has its own port.
 //
-// A request becomes a command of the session, and its answer is what the member says in the simulation. The front
-// decides nothing about keys, leases or users; the little that it answers by itself stands in own.go. Its goroutines
-// never touch the session: they leave their requests in a queue, and the one goroutine that owns the session empties it
-// with Front.Serve, between two events.
+// A request becomes a session command, and its response comes from the simulated member. This package has no logic for
+// keys, leases or users; the few responses that it produces itself are in local.go. Handlers never access the session.
+// They queue their requests, and the goroutine that owns the session drains the queue between events by calling
+// Server.Serve.
 //
-// Start reading at Front.Serve, then ask in call.go.
+// Start reading at Server.Serve, then roundTrip in call.go.
 package grpcserver

@@ -12,7 +12,7 @@ import (
 	"etcdscope/scopetest"
 )
 
-// TestDowngradeNeedsRoot: as in etcd, only an administrator may ask whether a downgrade would begin.
+// TestDowngradeNeedsRoot checks that, as in etcd, validating a downgrade requires the root role.
 func TestDowngradeNeedsRoot(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, ctx := scopetest.New(t).Client("n1"), t.Context()
@@ -30,7 +30,7 @@ func TestDowngradeNeedsRoot(t *testing.T) {
 			}
 			as := metadata.AppendToOutgoingContext(ctx, rpctypes.TokenFieldNameGRPC, login.Token)
 			if _, err := c.Downgrade(as, clientv3.DowngradeValidate, "3.6"); !errors.Is(err, want) {
-				t.Errorf("%s is told %v, want %v", user, err, want)
+				t.Errorf("%s got %v, want %v", user, err, want)
 			}
 		}
 	})

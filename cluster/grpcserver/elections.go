@@ -9,31 +9,31 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// An election is a lock whose keys have values: see locks.go.
+// An election is a lock whose keys have values; see locks.go.
 
 func (f *Server) campaign(ctx context.Context, r proto.Message) (proto.Message, error) {
-	p, header, err := f.queueUp(ctx, r, append([]byte{}, field(r, "value").Bytes()...))
+	p, header, err := f.acquire(ctx, r, append([]byte{}, field(r, "value").Bytes()...))
 	if err != nil {
 		return nil, err
 	}
-	return newMessage("CampaignResponse", header, newMessage("LeaderKey", p.name, p.key, p.made, p.lease)), nil
+	return newMessage("CampaignResponse", header, newMessage("LeaderKey", p.name, p.key, p.createRev, p.lease)), nil
 }
 
-// asLeader does something if the place that a request names is still there.
+// asLeader executes an operation in a transaction if the leader key named by r still exists.
 func (f *Server) asLeader(
-	ctx context.Context, r proto.Message, do func(*place) *pb.RequestOp,
+	ctx context.Context, r proto.Message, do func(*lockKey) *pb.RequestOp,
 ) (*pb.TxnResponse, error) {
 	named := field(r, "leader").Message()
 	if !named.IsValid() {
 		return nil, errNoLeaderKey
 	}
 	key := named.Interface()
-	p := &place{key: field(key, "key").Bytes(), made: field(key, "rev").Int(), lease: field(key, "lease").Int()}
-	return answer[*pb.TxnResponse](ctx, f, p.ifThere(do(p)))
+	p := &lockKey{key: field(key, "key").Bytes(), createRev: field(key, "rev").Int(), lease: field(key, "lease").Int()}
+	return invoke[*pb.TxnResponse](ctx, f, p.ifOwned(do(p)))
 }
 
 func (f *Server) proclaim(ctx context.Context, r proto.Message) (proto.Message, error) {
-	done, err := f.asLeader(ctx, r, func(p *place) *pb.RequestOp { return p.put(field(r, "value").Bytes()) })
+	done, err := f.asLeader(ctx, r, func(p *lockKey) *pb.RequestOp { return p.put(field(r, "value").Bytes()) })
 	switch {
 	case err != nil:
 		return nil, err
@@ -44,7 +44,7 @@ func (f *Server) proclaim(ctx context.Context, r proto.Message) (proto.Message, 
 }
 
 func (f *Server) resign(ctx context.Context, r proto.Message) (proto.Message, error) {
-	done, err := f.asLeader(ctx, r, (*place).remove)
+	done, err := f.asLeader(ctx, r, (*lockKey).remove)
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +52,7 @@ func (f *Server) resign(ctx context.Context, r proto.Message) (proto.Message, er
 }
 
 func (f *Server) leader(ctx context.Context, r proto.Message) (proto.Message, error) {
-	found, err := answer[*pb.RangeResponse](ctx, f, oneOf(field(r, "name").Bytes(), pb.RangeRequest_ASCEND))
+	found, err := invoke[*pb.RangeResponse](ctx, f, endOfQueue(field(r, "name").Bytes(), pb.RangeRequest_ASCEND))
 	switch {
 	case err != nil:
 		return nil, err
@@ -62,15 +62,15 @@ func (f *Server) leader(ctx context.Context, r proto.Message) (proto.Message, er
 	return newMessage("LeaderResponse", found.Header, found.Kvs[0]), nil
 }
 
-// observe tells of every leader, and of all that it proclaims.
+// observe implements Election.Observe: it streams every leader and every value that the leader proclaims.
 func (f *Server) observe(s grpc.ServerStream) error {
 	ctx, r := s.Context(), lockMessage("LeaderRequest").New().Interface()
 	if err := s.RecvMsg(r); err != nil {
 		return err
 	}
-	oldest := oneOf(field(r, "name").Bytes(), pb.RangeRequest_ASCEND)
+	oldest := endOfQueue(field(r, "name").Bytes(), pb.RangeRequest_ASCEND)
 	for {
-		found, err := answer[*pb.RangeResponse](ctx, f, oldest)
+		found, err := invoke[*pb.RangeResponse](ctx, f, oldest)
 		if err == nil {
 			err = f.observeOne(s, oldest, found)
 		}
@@ -80,14 +80,15 @@ func (f *Server) observe(s grpc.ServerStream) error {
 	}
 }
 
-// observeOne tells of the leader that was found or, if there is none, of the next one, until its key is gone.
+// observeOne streams the values of the leader in found, or of the next leader if there is none, until its key is
+// deleted.
 func (f *Server) observeOne(s grpc.ServerStream, queue *pb.RangeRequest, found *pb.RangeResponse) (failed error) {
 	var leader []byte
-	tell := func(h *pb.ResponseHeader, kv *mvccpb.KeyValue) {
+	send := func(h *pb.ResponseHeader, kv *mvccpb.KeyValue) {
 		leader, failed = kv.Key, s.SendMsg(newMessage("LeaderResponse", h, kv))
 	}
 	if len(found.Kvs) > 0 {
-		tell(found.Header, found.Kvs[0])
+		send(found.Header, found.Kvs[0])
 	}
 	changes := &pb.WatchCreateRequest{Key: queue.Key, RangeEnd: queue.RangeEnd, StartRevision: found.Header.Revision + 1}
 	err := f.watchFor(s.Context(), changes, func(r *pb.WatchResponse) bool {
@@ -99,7 +100,7 @@ func (f *Server) observeOne(s grpc.ServerStream, queue *pb.RangeRequest, found *
 			default:
 				h := proto.CloneOf(r.Header)
 				h.Revision = e.Kv.ModRevision
-				tell(h, e.Kv)
+				send(h, e.Kv)
 			}
 		}
 		return failed != nil

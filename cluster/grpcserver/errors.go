@@ -12,7 +12,8 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// asStatus gives an error of a member the code that it has in etcd: clients look at both.
+// asStatus converts a member's error message to the gRPC status that etcd uses for it. Clients check both code and
+// message.
 func asStatus(text string) error {
 	switch text {
 	case apierr.ErrConnRefused, apierr.ErrConnReset:
@@ -33,20 +34,21 @@ func asStatus(text string) error {
 	return unknown
 }
 
-// refusal is what a program reads when the session does not take its request.
-func refusal(err error) string {
+// rejectionMessage returns the error message for a request that the session rejected.
+func rejectionMessage(err error) string {
 	r, ok := errors.AsType[*errdefs.CommandError](err)
 	switch {
 	case !ok:
 		return err.Error()
 	case r.Reason == errdefs.TooManyMembers:
-		return errNoRoom
+		return errTooManyMembers
 	}
 	return "etcdscope: " + string(r.Reason)
 }
 
-// survive lets a handler that has panicked end with an error: the class goes on. It must be deferred.
-func survive(err *error) {
+// recoverHandler converts a panic in a handler into a gRPC error, so that the server keeps running. It must be
+// deferred.
+func recoverHandler(err *error) {
 	if cause := recover(); cause != nil {
 		*err = status.Errorf(codes.Internal, "etcdscope: %v", cause)
 	}

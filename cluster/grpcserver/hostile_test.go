@@ -27,14 +27,14 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// unharmed lets something be done to a cluster. Afterwards it has what it had, and takes more. When it has ended, no
-// goroutine and no open file is left.
+// unharmed runs an attack and checks that the cluster keeps its data, still accepts writes, and leaks no goroutines or
+// files.
 func unharmed(t *testing.T, attack func(t *testing.T, r *rig)) {
 	open := func() int {
-		files, _ := os.ReadDir("/proc/self/fd") // other systems do not tell
+		files, _ := os.ReadDir("/proc/self/fd") // only available on Linux
 		return len(files)
 	}
-	must(net.Listen("tcp", "127.0.0.1:0"))(t).Close() // the runtime opens files of its own for the first port
+	must(net.Listen("tcp", "127.0.0.1:0"))(t).Close() // the runtime opens files for the first listener
 	before := open()
 	t.Run("attack", func(t *testing.T) {
 		r := onLoopback(t)
@@ -52,7 +52,7 @@ func unharmed(t *testing.T, attack func(t *testing.T, r *rig)) {
 			t.Errorf("left behind: %s", g)
 		}
 	}
-	for end := time.Now().Add(10 * time.Second); open() > before; runtime.Gosched() { // clients close theirs aside
+	for end := time.Now().Add(10 * time.Second); open() > before; runtime.Gosched() { // clients close asynchronously
 		if time.Now().After(end) {
 			t.Fatalf("%d files are open, and %d were before", open(), before)
 		}
@@ -76,11 +76,11 @@ func TestGiantRequests(t *testing.T) {
 			fails(t, err, "code = InvalidArgument desc = etcdserver: too many operations in txn request")
 		}
 		token := metadata.AppendToOutgoingContext(t.Context(), "token", strings.Repeat("t", 8<<20))
-		must(kv.Range(token, &pb.RangeRequest{Key: []byte("seat")}))(t) // without users, etcd does not look at it either
+		must(kv.Range(token, &pb.RangeRequest{Key: []byte("seat")}))(t) // etcd also ignores the token while auth is disabled
 	})
 }
 
-// opened begins a call by hand.
+// opened starts a call with raw HTTP/2 frames.
 func opened(t *testing.T, r *rig, method string) (net.Conn, *http2.Framer) {
 	c := must(r.dial(t.Context(), "n1"))(t)
 	t.Cleanup(func() { c.Close() })
@@ -103,14 +103,14 @@ func opened(t *testing.T, r *rig, method string) (net.Conn, *http2.Framer) {
 	return c, f
 }
 
-// refused reads until the member has ended the call or the connection.
-func refused(t *testing.T, c net.Conn, f *http2.Framer) {
+// rejected reads until the member ends the call or the connection.
+func rejected(t *testing.T, c net.Conn, f *http2.Framer) {
 	t.Helper()
 	ok(t, c.SetDeadline(time.Now().Add(time.Minute)))
 	for {
 		frame, err := f.ReadFrame()
 		if os.IsTimeout(err) {
-			t.Fatal("the member says nothing")
+			t.Fatal("no response from the member")
 		}
 		switch frame.(type) {
 		case nil, *http2.HeadersFrame, *http2.RSTStreamFrame, *http2.GoAwayFrame:
@@ -122,24 +122,24 @@ func refused(t *testing.T, c net.Conn, f *http2.Framer) {
 func TestMalformedFrames(t *testing.T) {
 	unharmed(t, func(t *testing.T, r *rig) {
 		for _, message := range []string{
-			"\x00\x00\x00\x00\x03\xff\xff\xff", // no protobuf
-			"\x00\x7f\xff\xff\xff",             // promises 2 GiB
-			"\x01\x00\x00\x00\x01x",            // says that it is compressed
-			"\x00\x00\x00\x00\x09\x0a\x04se",   // ends too soon
+			"\x00\x00\x00\x00\x03\xff\xff\xff", // invalid protobuf
+			"\x00\x7f\xff\xff\xff",             // announces 2 GiB
+			"\x01\x00\x00\x00\x01x",            // claims to be compressed
+			"\x00\x00\x00\x00\x09\x0a\x04se",   // truncated
 		} {
 			c, f := opened(t, r, "/etcdserverpb.KV/Put")
 			ok(t, f.WriteData(1, true, []byte(message)))
-			refused(t, c, f)
+			rejected(t, c, f)
 		}
 		c, f := opened(t, r, "/etcdserverpb.KV/Put")
 		ok(t, f.WriteRawFrame(http2.FrameSettings, 0, 1, []byte("nonsense")))
-		refused(t, c, f)
+		rejected(t, c, f)
 		c, f = opened(t, r, "/etcdserverpb.KV/Nothing")
-		refused(t, c, f)
+		rejected(t, c, f)
 		c = must(r.dial(t.Context(), "n1"))(t)
 		defer c.Close()
 		must(io.WriteString(c, "GET /\x1b[2J HTTP/1.1\r\nHost: n1\r\n\r\n"))(t)
-		refused(t, c, http2.NewFramer(c, c))
+		rejected(t, c, http2.NewFramer(c, c))
 	})
 }
 
@@ -163,7 +163,7 @@ func TestHalfOpenStreams(t *testing.T) {
 		r.do("resume n1")
 		for end := time.Now().Add(time.Minute); len(r.view().Members[1].Watchers) > 0; {
 			if time.Now().After(end) {
-				t.Fatal("the watches of a program that has left go on")
+				t.Fatal("watches outlive their client")
 			}
 		}
 	})
@@ -172,7 +172,7 @@ func TestHalfOpenStreams(t *testing.T) {
 func TestTenThousandConnections(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		n := 10_000
-		if testing.Short() || effort.Quick() { // the race detector counts goroutines
+		if testing.Short() || effort.Quick() { // the race detector limits goroutines
 			n = 500
 		}
 		c := r.client("n1")
@@ -187,12 +187,12 @@ func TestTenThousandConnections(t *testing.T) {
 		}
 		time.Sleep(time.Minute)
 		if got := r.Connections(); got != 2 {
-			t.Errorf("%d connections are left of those that never said a word", got-2)
+			t.Errorf("%d connections are left that never sent anything", got-2)
 		}
 	})
 }
 
-// fill gives the fields of a message values that are odd, or at the edge.
+// fill sets the fields of a message to unusual and boundary values.
 func fill(t *rapid.T, m protoreflect.Message, depth int) {
 	for i := range m.Descriptor().Fields().Len() {
 		f := m.Descriptor().Fields().Get(i)
@@ -233,7 +233,7 @@ func odd(t *rapid.T, f protoreflect.FieldDescriptor, empty protoreflect.Value, d
 	return protoreflect.ValueOf(true)
 }
 
-// TestOddRequests: whatever is asked, nothing panics, no promise breaks, and the journal plays again.
+// TestOddRequests checks that arbitrary requests cause no panic or violation, and that the run replays.
 func TestOddRequests(t *testing.T) {
 	type request struct {
 		method string
@@ -258,7 +258,7 @@ func TestOddRequests(t *testing.T) {
 				if err == nil && s.SendMsg(q.m) == nil {
 					err = s.RecvMsg(new(emptypb.Empty))
 				}
-				if cancel(); status.Code(err) == codes.Internal { // a panic in the cluster is a broken promise
+				if cancel(); status.Code(err) == codes.Internal { // a panic in the cluster shows up as a violation
 					t.Errorf("seed %d: %s %v: %v", seed, q.method, q.m, err)
 				}
 			}

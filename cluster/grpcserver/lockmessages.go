@@ -13,8 +13,8 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 )
 
-// The Go types of the services Lock and Election stand in the module of etcd's server, which never enters this one. So
-// their messages are described here: the fields in the order of their numbers.
+// lockMessages describes the messages of the Lock and Election services, with fields in tag order. Their generated Go
+// types are in etcd's server module, which this module does not depend on.
 var lockMessages = []string{
 	"LockRequest name:bytes lease:int64",
 	"LockResponse header:.etcdserverpb.ResponseHeader key:bytes",
@@ -26,7 +26,7 @@ var lockMessages = []string{
 	"LeaderResponse header:.etcdserverpb.ResponseHeader kv:.mvccpb.KeyValue",
 	"ProclaimRequest leader:LeaderKey value:bytes",
 	"ResignRequest leader:LeaderKey",
-	"Done header:.etcdserverpb.ResponseHeader", // the answer to Unlock, Proclaim and Resign
+	"Done header:.etcdserverpb.ResponseHeader", // response to Unlock, Proclaim and Resign
 }
 
 var lockFile = sync.OnceValue(func() protoreflect.FileDescriptor {
@@ -66,7 +66,7 @@ func lockMessage(name protoreflect.Name) protoreflect.MessageType {
 	return dynamicpb.NewMessageType(lockFile().Messages().ByName(name))
 }
 
-// newMessage makes one of lockMessages of the values of its fields.
+// newMessage returns one of lockMessages with its fields set to values, in order.
 func newMessage(name protoreflect.Name, values ...any) proto.Message {
 	m := lockMessage(name).New()
 	for i, v := range values {
@@ -78,7 +78,7 @@ func newMessage(name protoreflect.Name, values ...any) proto.Message {
 	return m.Interface()
 }
 
-// field reads one of a message.
+// field returns the value of the named field of m.
 func field(m proto.Message, name protoreflect.Name) protoreflect.Value {
 	r := m.ProtoReflect()
 	return r.Get(r.Descriptor().Fields().ByName(name))

@@ -12,37 +12,37 @@ import (
 	"etcdscope/cluster/api"
 )
 
-// A lock and an election are both a queue of keys below a name: who made the oldest one has its turn. etcd's server
-// keeps such a queue by asking itself, as a client would. So does the front, and all its requests are seen.
+// registerLocks registers the Lock and Election services. Both maintain a queue of keys under a prefix, in which the
+// oldest key wins. Like etcd's server, this package implements them with ordinary KV requests, so each step is visible.
 
 func (f *Server) registerLocks(server *grpc.Server) {
 	server.RegisterService(&grpc.ServiceDesc{ServiceName: "v3lockpb.Lock", Methods: []grpc.MethodDesc{
-		unary("Lock", lockMessage("LockRequest"), secondHand(f.lock)),
-		unary("Unlock", lockMessage("UnlockRequest"), secondHand(f.unlock)),
+		unary("Lock", lockMessage("LockRequest"), withUnknownCode(f.lock)),
+		unary("Unlock", lockMessage("UnlockRequest"), withUnknownCode(f.unlock)),
 	}}, nil)
 	server.RegisterService(&grpc.ServiceDesc{ServiceName: "v3electionpb.Election", Methods: []grpc.MethodDesc{
-		unary("Campaign", lockMessage("CampaignRequest"), secondHand(f.campaign)),
-		unary("Proclaim", lockMessage("ProclaimRequest"), secondHand(f.proclaim)),
-		unary("Leader", lockMessage("LeaderRequest"), secondHand(f.leader)),
-		unary("Resign", lockMessage("ResignRequest"), secondHand(f.resign)),
+		unary("Campaign", lockMessage("CampaignRequest"), withUnknownCode(f.campaign)),
+		unary("Proclaim", lockMessage("ProclaimRequest"), withUnknownCode(f.proclaim)),
+		unary("Leader", lockMessage("LeaderRequest"), withUnknownCode(f.leader)),
+		unary("Resign", lockMessage("ResignRequest"), withUnknownCode(f.resign)),
 	}, Streams: []grpc.StreamDesc{streaming("Observe", false, f.observe)}}, nil)
 }
 
-// place is a key in the queue of a name.
-type place struct {
+// lockKey is a contender's key in the queue of a lock or election.
+type lockKey struct {
 	name, key []byte
 	lease     int64
-	made      int64 // its create revision
+	createRev int64 // create revision
 }
 
-// defaultTTL is that of the lease which etcd grants to who names none, in seconds.
+// defaultTTL is the TTL in seconds of the lease that etcd grants if the request has none.
 const defaultTTL = 60
 
-// queueUp takes a place, or finds the one that the lease has already, and waits for its turn.
-func (f *Server) queueUp(ctx context.Context, r proto.Message, value []byte) (*place, *pb.ResponseHeader, error) {
-	p := &place{name: field(r, "name").Bytes(), lease: field(r, "lease").Int()}
+// acquire creates the contender's key unless its lease already has one, and waits until it is the oldest.
+func (f *Server) acquire(ctx context.Context, r proto.Message, value []byte) (*lockKey, *pb.ResponseHeader, error) {
+	p := &lockKey{name: field(r, "name").Bytes(), lease: field(r, "lease").Int()}
 	if p.lease == 0 {
-		granted, err := answer[*pb.LeaseGrantResponse](ctx, f, &pb.LeaseGrantRequest{TTL: defaultTTL})
+		granted, err := invoke[*pb.LeaseGrantResponse](ctx, f, &pb.LeaseGrantRequest{TTL: defaultTTL})
 		if err != nil {
 			return nil, nil, err
 		}
@@ -50,18 +50,18 @@ func (f *Server) queueUp(ctx context.Context, r proto.Message, value []byte) (*p
 	}
 	p.key = fmt.Appendf(nil, "%s/%x", p.name, p.lease)
 	get := &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: p.key}}}
-	done, err := answer[*pb.TxnResponse](ctx, f, p.ifThere(p.put(value), get))
+	done, err := invoke[*pb.TxnResponse](ctx, f, p.ifOwned(p.put(value), get))
 	if err != nil {
 		return nil, nil, err
 	}
-	if p.made = done.Header.Revision; !done.Succeeded {
+	if p.createRev = done.Header.Revision; !done.Succeeded {
 		had := done.Responses[0].GetResponseRange().Kvs[0]
-		if p.made = had.CreateRevision; value != nil && string(had.Value) != string(value) {
-			_, err = f.ask(ctx, p.ifThere(p.put(value)))
+		if p.createRev = had.CreateRevision; value != nil && string(had.Value) != string(value) {
+			_, err = f.roundTrip(ctx, p.ifOwned(p.put(value)))
 		}
 	}
 	if err == nil {
-		err = f.awaitTurn(ctx, p)
+		err = f.waitDeletes(ctx, p)
 	}
 	if err != nil {
 		f.leave(ctx, p)
@@ -69,38 +69,38 @@ func (f *Server) queueUp(ctx context.Context, r proto.Message, value []byte) (*p
 	return p, done.Header, err
 }
 
-// ifThere is a transaction that does one thing while the key was made at p.made, and else the others. A key that is not
-// there was made at revision 0.
-func (p *place) ifThere(then *pb.RequestOp, otherwise ...*pb.RequestOp) *pb.TxnRequest {
+// ifOwned returns a transaction that executes then if the key's create revision is p.createRev, and otherwise the other
+// operations. A missing key has create revision 0.
+func (p *lockKey) ifOwned(then *pb.RequestOp, otherwise ...*pb.RequestOp) *pb.TxnRequest {
 	made := &pb.Compare{
-		Key: p.key, Target: pb.Compare_CREATE, TargetUnion: &pb.Compare_CreateRevision{CreateRevision: p.made},
+		Key: p.key, Target: pb.Compare_CREATE, TargetUnion: &pb.Compare_CreateRevision{CreateRevision: p.createRev},
 	}
 	return &pb.TxnRequest{Compare: []*pb.Compare{made}, Success: []*pb.RequestOp{then}, Failure: otherwise}
 }
 
-func (p *place) put(value []byte) *pb.RequestOp {
+func (p *lockKey) put(value []byte) *pb.RequestOp {
 	put := &pb.PutRequest{Key: p.key, Value: value, Lease: p.lease}
 	return &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: put}}
 }
 
-func (p *place) remove() *pb.RequestOp {
+func (p *lockKey) remove() *pb.RequestOp {
 	return &pb.RequestOp{Request: &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: &pb.DeleteRangeRequest{Key: p.key}}}
 }
 
-// oneOf asks for the oldest or the newest key in the queue of a name.
-func oneOf(name []byte, order pb.RangeRequest_SortOrder) *pb.RangeRequest {
+// endOfQueue returns a request for the oldest or newest key in the queue of name.
+func endOfQueue(name []byte, order pb.RangeRequest_SortOrder) *pb.RangeRequest {
 	prefix := fmt.Appendf(nil, "%s/", name)
 	return &pb.RangeRequest{
 		Key: prefix, RangeEnd: api.PrefixEnd(prefix), Limit: 1, SortTarget: pb.RangeRequest_CREATE, SortOrder: order,
 	}
 }
 
-// awaitTurn waits until all older keys are gone, each time for the one right before.
-func (f *Server) awaitTurn(ctx context.Context, p *place) error {
+// waitDeletes waits until all older keys are deleted, watching only the immediate predecessor at a time.
+func (f *Server) waitDeletes(ctx context.Context, p *lockKey) error {
 	for {
-		older := oneOf(p.name, pb.RangeRequest_DESCEND)
-		older.MaxCreateRevision = p.made - 1
-		found, err := answer[*pb.RangeResponse](ctx, f, older)
+		older := endOfQueue(p.name, pb.RangeRequest_DESCEND)
+		older.MaxCreateRevision = p.createRev - 1
+		found, err := invoke[*pb.RangeResponse](ctx, f, older)
 		if err != nil || len(found.Kvs) == 0 {
 			return err
 		}
@@ -114,22 +114,22 @@ func (f *Server) awaitTurn(ctx context.Context, p *place) error {
 	}
 }
 
-// leave gives up the place of a program that waits no more, also if its connection is gone.
-func (f *Server) leave(ctx context.Context, p *place) {
-	c, err := f.prepare(context.WithoutCancel(ctx), f.number(), p.ifThere(p.remove()))
+// leave deletes the key of a client that has stopped waiting, even if its connection is closed.
+func (f *Server) leave(ctx context.Context, p *lockKey) {
+	c, err := f.prepare(context.WithoutCancel(ctx), f.nextRPC(), p.ifOwned(p.remove()))
 	if err != nil {
-		return // then the key goes with its lease
+		return // the key will expire with its lease
 	}
-	c.before, c.hear, c.due = connOf(ctx).lives, func(*api.Op) {}, time.Now()
+	c.before, c.onResponse, c.deadline = connOf(ctx).alive, func(*api.Op) {}, time.Now()
 	f.queue.put(c)
 }
 
 func (f *Server) lock(ctx context.Context, r proto.Message) (proto.Message, error) {
-	p, _, err := f.queueUp(ctx, r, nil)
+	p, _, err := f.acquire(ctx, r, nil)
 	if err != nil {
 		return nil, err
 	}
-	own, err := answer[*pb.RangeResponse](ctx, f, &pb.RangeRequest{Key: p.key})
+	own, err := invoke[*pb.RangeResponse](ctx, f, &pb.RangeRequest{Key: p.key})
 	switch {
 	case err != nil:
 		f.leave(ctx, p)
@@ -141,7 +141,7 @@ func (f *Server) lock(ctx context.Context, r proto.Message) (proto.Message, erro
 }
 
 func (f *Server) unlock(ctx context.Context, r proto.Message) (proto.Message, error) {
-	done, err := answer[*pb.DeleteRangeResponse](ctx, f, &pb.DeleteRangeRequest{Key: field(r, "key").Bytes()})
+	done, err := invoke[*pb.DeleteRangeResponse](ctx, f, &pb.DeleteRangeRequest{Key: field(r, "key").Bytes()})
 	if err != nil {
 		return nil, err
 	}

@@ -17,8 +17,9 @@ import (
 	"etcdscope/raft"
 )
 
-// Ports listens on a host: member 1 on port first, the others on the ports that etcd's examples give them, 22379, 32379
-// and so on, or, behind another first port, on the next ones. With first 0 the system chooses, once for each member.
+// Ports returns a function for Options.Listen that listens on host. Member 1 uses port first. If that is EtcdPort,
+// members 2 and 3 use 22379 and 32379 as in etcd's examples; otherwise ports are consecutive. If first is 0, the system
+// picks a port for each member, which is reused after restarts.
 func Ports(host string, first int) func(raft.ID) (net.Listener, error) {
 	chosen := map[raft.ID]int{}
 	return func(id raft.ID) (net.Listener, error) {
@@ -34,43 +35,43 @@ func Ports(host string, first int) func(raft.ID) (net.Listener, error) {
 	}
 }
 
-// EtcdPort is where etcdctl looks for etcd when it is told nothing.
+// EtcdPort is etcd's default client port.
 const EtcdPort = 2379
 
 func portNumber(first, member int) int {
 	switch {
 	case first != EtcdPort || member == 1:
 		return first + member - 1
-	case member*10_000+EtcdPort <= 32379: // systems give higher ports to outgoing connections
+	case member*10_000+EtcdPort <= 32379: // higher ports are in the ephemeral range
 		return member*10_000 + EtcdPort
 	}
 	return 22379 + member
 }
 
-// port is where one member listens: not while it is down, and in silence while it is paused.
+// port is a member's client port. It is closed while the member is down and unresponsive while it is paused.
 type port struct {
-	front *Server
+	owner *Server
 	id    raft.ID
-	addr  atomic.Pointer[net.Addr] // nil: it was never open
+	addr  atomic.Pointer[net.Addr] // nil until first opened
 
-	// The rest is the owner's.
-	listener *listener // nil: closed
-	server   *grpc.Server
-	inc      uint32    // of the process that listens
-	failed   time.Time // when it could not be opened
+	// The remaining fields belong to the session's goroutine.
+	listener    *listener // nil while closed
+	server      *grpc.Server
+	incarnation uint32    // incarnation that the listener belongs to
+	failed      time.Time // when opening last failed
 }
 
-// againAfter is how long a port that somebody else has is left alone.
-const againAfter = 200 * time.Millisecond
+// listenRetry is the interval between attempts to open a port that is in use.
+const listenRetry = 200 * time.Millisecond
 
-// follow lets the port be as the member's process is. That it cannot be opened is said once.
-func (p *port) follow(now state.Process) error {
-	if !now.Up || now.Incarnation != p.inc {
+// sync opens, closes or freezes the port to match the member's process. A failure to open it is reported only once.
+func (p *port) sync(now state.Process) error {
+	if !now.Up || now.Incarnation != p.incarnation {
 		p.close()
 	}
-	if now.Up && p.listener == nil && (p.failed.IsZero() || time.Since(p.failed) >= againAfter) {
+	if now.Up && p.listener == nil && (p.failed.IsZero() || time.Since(p.failed) >= listenRetry) {
 		known := !p.failed.IsZero()
-		p.failed, p.inc = time.Time{}, now.Incarnation
+		p.failed, p.incarnation = time.Time{}, now.Incarnation
 		if err := p.open(); err != nil {
 			if p.failed = time.Now(); !known {
 				return fmt.Errorf("%s: %w", api.MemberName(p.id), err)
@@ -84,24 +85,24 @@ func (p *port) follow(now state.Process) error {
 }
 
 func (p *port) open() error {
-	f := p.front
+	f := p.owner
 	inner, err := f.options.Listen(p.id)
 	if err != nil {
 		return err
 	}
 	p.addr.Store(new(inner.Addr()))
-	largest := f.s.View().Config.Flags.MaxMessage()
-	l, server := newListener(inner, p, largest), grpc.NewServer(f.serverOptions(largest)...)
+	maxMessage := f.s.View().Config.Flags.MaxMessage()
+	l, server := newListener(inner, p, maxMessage), grpc.NewServer(f.serverOptions(maxMessage)...)
 	f.register(server)
 	p.listener, p.server = l, server
-	f.busy.Go(func() { _ = server.Serve(l) }) // it ends when the port is closed
+	f.busy.Go(func() { _ = server.Serve(l) }) // returns when the port is closed
 	return nil
 }
 
-// serverOptions are etcd's defaults, but for the time that a connection has to say what it is.
-func (f *Server) serverOptions(largest int) []grpc.ServerOption {
+// serverOptions returns etcd's default gRPC options, plus a shorter handshake timeout.
+func (f *Server) serverOptions(maxMessage int) []grpc.ServerOption {
 	options := []grpc.ServerOption{
-		grpc.MaxRecvMsgSize(largest), grpc.MaxSendMsgSize(math.MaxInt32), grpc.WaitForHandlers(true),
+		grpc.MaxRecvMsgSize(maxMessage), grpc.MaxSendMsgSize(math.MaxInt32), grpc.WaitForHandlers(true),
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 5 * time.Second}),
 		grpc.KeepaliveParams(keepalive.ServerParameters{Time: 2 * time.Hour, Timeout: 20 * time.Second}),
 		grpc.ConnectionTimeout(20 * time.Second),
@@ -112,24 +113,24 @@ func (f *Server) serverOptions(largest int) []grpc.ServerOption {
 	return options
 }
 
-// close breaks the connections at once, as the death of a process does. Their handlers end soon after.
+// close closes all connections immediately, as a process crash does. Their handlers return soon after.
 func (p *port) close() {
 	if p.listener == nil {
 		return
 	}
-	p.listener.breakAll()
-	p.front.busy.Go(p.server.Stop)
+	p.listener.closeAll()
+	p.owner.busy.Go(p.server.Stop)
 	p.listener, p.server = nil, nil
 }
 
-// url is where the member is found by a program that has reached this machine at an address; that may be nil.
+// url returns the member's URL for a client that reached this machine at the local address reached, which may be nil.
 func (p *port) url(reached net.Addr) string {
 	addr := p.addr.Load()
 	if addr == nil {
 		return ""
 	}
 	at, scheme := *addr, "http://"
-	if p.front.options.TLS != nil {
+	if p.owner.options.TLS != nil {
 		scheme = "https://"
 	}
 	if own, ok := at.(*net.TCPAddr); ok && own.IP.IsUnspecified() {

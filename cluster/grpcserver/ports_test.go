@@ -65,7 +65,7 @@ func TestKilledRefuses(t *testing.T) {
 	}
 }
 
-// TestQuickRestartBreaks: a process that has died between two looks at it has lost its connections, too.
+// TestQuickRestartBreaks checks that a crash and restart between two calls of Serve still closes the connections.
 func TestQuickRestartBreaks(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		watch := r.watch("n1", "seat")
@@ -88,26 +88,26 @@ func TestPausedIsSilent(t *testing.T) {
 		_, err := old.Put(within(t, time.Minute), seat("ben"))
 		fails(t, err, "DeadlineExceeded")
 
-		leaves, answers := r.conn(member), make(chan error)
+		leaves, responses := r.conn(member), make(chan error)
 		leaves.Connect()
 		for _, kv := range []pb.KVClient{old, pb.NewKVClient(r.conn(member))} {
 			go func() {
 				_, err := kv.Range(t.Context(), &pb.RangeRequest{Key: []byte("seat")})
-				answers <- err
+				responses <- err
 			}()
 		}
 		time.Sleep(time.Second)
 		leaves.Close()
 		if got := r.waiting(); len(got) != 2 || (got[0].Body == nil) == (got[1].Body == nil) {
-			t.Errorf("want one who waits for an answer and one who waits to be connected: %+v", got)
+			t.Errorf("want one pending call and one pending connection: %+v", got)
 		}
 		r.do("resume " + member)
-		ok(t, <-answers)
-		ok(t, <-answers)
+		ok(t, <-responses)
+		ok(t, <-responses)
 	})
 }
 
-func TestCutOffAnswers(t *testing.T) {
+func TestPartitionedResponds(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		member := r.follower()
 		kv := pb.NewKVClient(r.conn(member))
@@ -124,7 +124,7 @@ func TestCutOffAnswers(t *testing.T) {
 	})
 }
 
-// TestPortIsTaken: the member gets its port as soon as the other program lets go of it.
+// TestPortIsTaken checks that a member opens its port as soon as another process releases it.
 func TestPortIsTaken(t *testing.T) {
 	r := onLoopback(t)
 	r.do("crash n1")
@@ -149,7 +149,7 @@ func TestPortNumbers(t *testing.T) {
 
 func TestTimeFollowsTheWallClock(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
-		r.do("run 1m") // nobody is there
+		r.do("run 1m") // no client is connected
 		must(r.client().Get(t.Context(), "seat"))(t)
 		now := func() (at time.Duration) {
 			ok(t, r.Do(func(s *session.Session) error { at = time.Duration(s.Now()) * time.Microsecond; return nil }))

@@ -21,7 +21,7 @@ import (
 	"etcdscope/watch"
 )
 
-// These tests use etcd's own client as programs do.
+// These tests use clientv3 the way applications do.
 
 func TestLockAndSTM(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
@@ -149,7 +149,7 @@ func TestWatchOverDeaths(t *testing.T) {
 	})
 }
 
-// TestSlowWatcher: a program that does not read is slow to the member, and misses nothing.
+// TestSlowWatcher checks that a client that stops reading is slow to the member and misses no events.
 func TestSlowWatcher(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		const puts = 600
@@ -181,8 +181,8 @@ func TestUsersAndSnapshot(t *testing.T) {
 		must(c.AuthEnable(t.Context()))(t)
 		_, err := c.Put(t.Context(), "seat", "nobody")
 		fails(t, err, "user name is empty")
-		refused := <-c.Watch(t.Context(), "seat")
-		fails(t, refused.Err(), "user name is empty")
+		rejected := <-c.Watch(t.Context(), "seat")
+		fails(t, rejected.Err(), "user name is empty")
 
 		token := must(c.Authenticate(t.Context(), "root", "pw"))(t).Token
 		file := must(io.ReadAll(must(c.Snapshot(metadata.AppendToOutgoingContext(t.Context(), "token", token)))(t)))(t)
@@ -193,7 +193,8 @@ func TestUsersAndSnapshot(t *testing.T) {
 	})
 }
 
-// TestLeaseIDAgain: a member that catches up ends the lease of before, and the judge does not take it for the new one.
+// TestLeaseIDAgain checks that the late revocation of a lease on a lagging member is not attributed to a new lease with
+// the same ID.
 func TestLeaseIDAgain(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		leases := pb.NewLeaseClient(r.conn(r.leader()))
@@ -206,7 +207,7 @@ func TestLeaseIDAgain(t *testing.T) {
 	})
 }
 
-// TestLateRevoke: a revoke that its program gave up on takes effect much later, and that breaks no promise.
+// TestLateRevoke checks that a canceled revoke that takes effect much later is not a violation.
 func TestLateRevoke(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		c, via := r.client(r.leader()), r.follower()
@@ -225,7 +226,7 @@ func TestLateRevoke(t *testing.T) {
 	})
 }
 
-// TestListsAreNotKept: a program that lists all keys again and again does not fill the memory.
+// TestListsAreNotKept checks that repeatedly listing all keys does not exhaust memory.
 func TestListsAreNotKept(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		c := r.client("n1")

@@ -16,45 +16,46 @@ import (
 	"etcdscope/raft"
 )
 
-// Options say how the members are reached.
+// Options configures a Server.
 type Options struct {
-	// Listen opens the port of a member. It is called whenever the member starts; see Ports.
+	// Listen opens a member's client port. It is called whenever the member starts; see Ports.
 	Listen func(id raft.ID) (net.Listener, error)
-	TLS    *tls.Config      // nil: none
-	Member func(*pb.Member) // may change what programs are told of a member, from any goroutine; may be nil
-	Wake   func()           // tells the owner that Serve has something to do; must not wait; Run needs none
+	TLS    *tls.Config      // nil disables TLS
+	Member func(*pb.Member) // if not nil, can modify members in responses; called on any goroutine
+	Wake   func()           // called when Serve has work; must not block; not needed with Run
 }
 
-// Server stands between real programs and a session. Only the owner of the session may call it, but for Do.
+// Server connects external clients to a session. Except for Do, its methods must be called on the goroutine that owns
+// the session.
 type Server struct {
 	options Options
 	queue   queue
 	callers callers
-	numbers atomic.Int64 // of the newest call
+	lastRPC atomic.Int64 // ID of the latest call
 	busy    sync.WaitGroup
-	orders  chan func()     // for Run
-	ended   <-chan struct{} // there will be no Run any more
+	tasks   chan func()     // functions passed to Do
+	ended   <-chan struct{} // closed when Run can no longer execute them
 	end     func()
 
-	ports atomic.Pointer[[]*port] // of member 1, 2, …; handlers read their addresses
-	s     *session.Session
-	asked map[api.OpID]*call // that the session has not answered
-	past  past
-	pace  pace
+	ports   atomic.Pointer[[]*port] // indexed by member ID minus 1; handlers read the addresses
+	s       *session.Session
+	pending map[api.OpID]*call // calls that await a response from the session
+	rewrite rewriteState
+	pace    pace
 }
 
-// New opens the ports of the members that run.
+// New returns a Server for s and opens the ports of all running members.
 func New(s *session.Session, o Options) (*Server, error) {
-	f := &Server{options: o, asked: map[api.OpID]*call{}, orders: make(chan func())}
+	f := &Server{options: o, pending: map[api.OpID]*call{}, tasks: make(chan func())}
 	life, end := context.WithCancel(context.Background())
 	f.ended, f.end = life.Done(), end
-	f.queue.bell, f.queue.wake = make(chan struct{}, 1), o.Wake
+	f.queue.ready, f.queue.wake = make(chan struct{}, 1), o.Wake
 	f.ports.Store(new([]*port))
 	f.attach(s)
-	f.past.owed = !s.ExternalHistoryIntact() // while no port was open
-	err := f.keepTrue()
-	if err == nil && !f.past.owed {
-		err = f.follow()
+	f.rewrite.pending = !s.ExternalHistoryIntact() // history was rewritten while not serving
+	err := f.handleRewrite()
+	if err == nil && !f.rewrite.pending {
+		err = f.syncPorts()
 	}
 	if err != nil {
 		f.Close()
@@ -63,37 +64,38 @@ func New(s *session.Session, o Options) (*Server, error) {
 	return f, nil
 }
 
-// Attach puts another session behind the ports. All connections break.
+// Attach replaces the session being served and closes all connections.
 func (f *Server) Attach(s *session.Session) {
-	f.hangUp()
+	f.closePorts()
 	s.Unsubscribe(false)
 	f.attach(s)
 }
 
 func (f *Server) attach(s *session.Session) {
 	f.s, f.pace = s, pace{}
-	s.Subscribe(f.heard)
-	f.countOn()
+	s.Subscribe(f.onResponse)
+	f.skipUsedIDs()
 }
 
-// Serve gives the session what programs have asked, and lets the ports be as the members are. It lets no time pass. In
-// the past it holds all requests back: who only looks changes nothing. After an error it can be called again.
+// Serve passes queued requests to the session and updates the ports to match the members. It does not advance time.
+// While the session is rewound, requests stay queued, so that browsing history does not fork it. Serve can be called
+// again after an error.
 func (f *Server) Serve() error {
-	if err := f.keepTrue(); err != nil || f.past.owed {
+	if err := f.handleRewrite(); err != nil || f.rewrite.pending {
 		return err
 	}
-	f.holdBack()
+	f.updateHorizon()
 	if f.s.Pos() < f.s.End() {
 		return nil
 	}
-	err := f.follow()
+	err := f.syncPorts()
 	for _, c := range f.queue.take() {
 		f.admit(c)
 	}
 	return err
 }
 
-// admit gives the session one command of a program.
+// admit executes the command of one call in the session.
 func (f *Server) admit(c *call) {
 	if c.gone.Load() {
 		return
@@ -103,39 +105,39 @@ func (f *Server) admit(c *call) {
 	}
 	err := f.s.Do(c.command)
 	switch {
-	case c.hear == nil:
+	case c.onResponse == nil:
 	case err != nil:
-		c.hear(&api.Op{State: api.OpFailed, Err: refusal(err)})
+		c.onResponse(&api.Op{State: api.OpFailed, Err: rejectionMessage(err)})
 	default:
 		c.op = f.s.Event(f.s.Pos()).Op
-		f.asked[c.op] = c
+		f.pending[c.op] = c
 	}
 }
 
-// heard passes on what an event has brought to a request.
-func (f *Server) heard(o *api.Op) {
-	c := f.asked[o.ID]
+// onResponse forwards a response from the session to its call.
+func (f *Server) onResponse(o *api.Op) {
+	c := f.pending[o.ID]
 	if o.State != api.OpPending {
-		delete(f.asked, o.ID)
+		delete(f.pending, o.ID)
 	}
 	switch {
 	case c != nil:
-		c.hear(o)
-	case o.State == api.OpPending: // a watch of a program that has left, in a run that was loaded or gone back in
-		f.queue.put(&call{command: deed(cancels, o.Caller.RPC)})
+		c.onResponse(o)
+	case o.State == api.OpPending: // a watch without a client, after a load or rewind
+		f.queue.put(&call{command: externalAction(actionCancel, o.Caller.RPC)})
 	}
 }
 
-// countOn makes sure that no call gets the number of one that the session knows from elsewhere.
-func (f *Server) countOn() {
-	f.numbers.Add(max(0, int64(f.s.MaxCallID())-f.numbers.Load()))
+// skipUsedIDs ensures that new calls do not reuse an ID that the session has already seen.
+func (f *Server) skipUsedIDs() {
+	f.lastRPC.Add(max(0, int64(f.s.MaxCallID())-f.lastRPC.Load()))
 }
 
-// follow lets the ports be as the members are.
-func (f *Server) follow() (err error) {
+// syncPorts updates the ports to match the members' processes.
+func (f *Server) syncPorts() (err error) {
 	processes, ports := f.s.Processes(), *f.ports.Load()
 	for len(ports) < len(processes) {
-		more := append(ports[:len(ports):len(ports)], &port{front: f, id: raft.ID(len(ports) + 1)})
+		more := append(ports[:len(ports):len(ports)], &port{owner: f, id: raft.ID(len(ports) + 1)})
 		f.ports.Store(&more)
 		ports = more
 	}
@@ -144,29 +146,29 @@ func (f *Server) follow() (err error) {
 		if i < len(processes) {
 			now = processes[i]
 		}
-		err = errors.Join(err, p.follow(now))
+		err = errors.Join(err, p.sync(now))
 	}
 	return err
 }
 
-// hangUp closes all ports, and forgets what was asked at them.
-func (f *Server) hangUp() {
+// closePorts closes all ports and drops all queued and pending calls.
+func (f *Server) closePorts() {
 	for _, p := range *f.ports.Load() {
 		p.close()
 	}
 	f.queue.take()
-	clear(f.asked)
+	clear(f.pending)
 }
 
-// Close breaks all connections, and returns when no goroutine is left. The session stays as it is.
+// Close closes all connections and waits for the Server's goroutines to exit. It does not close the session.
 func (f *Server) Close() {
 	f.end()
-	f.hangUp()
+	f.closePorts()
 	f.busy.Wait()
-	f.s.Unsubscribe(f.callers.there())
+	f.s.Unsubscribe(f.callers.active())
 }
 
-// Endpoints are the URLs of the members, in order of their IDs; "" for one that has not had a port yet.
+// Endpoints returns the members' client URLs in order of ID. The URL is empty if the member's port was never opened.
 func (f *Server) Endpoints() (urls []string) {
 	for _, p := range *f.ports.Load() {
 		urls = append(urls, p.url(nil))
@@ -174,5 +176,5 @@ func (f *Server) Endpoints() (urls []string) {
 	return urls
 }
 
-// Connections is how many are open.
+// Connections returns the number of open connections.
 func (f *Server) Connections() int { return f.callers.count() }

@@ -16,8 +16,7 @@ import (
 	"etcdscope/cluster/etcdctl"
 )
 
-// register lets a server speak etcd's API. Every method that has one request and one answer is the same here: the
-// member answers it.
+// register registers etcd's services with server. All unary methods of rpc.proto share one handler.
 func (f *Server) register(server *grpc.Server) {
 	streams := map[protoreflect.Name]func(grpc.ServerStream) error{
 		"Watch": f.watch, "LeaseKeepAlive": f.keepAlive, "Snapshot": f.snapshot, "RangeStream": f.rangeStream,
@@ -31,7 +30,7 @@ func (f *Server) register(server *grpc.Server) {
 			if handle := streams[m.Name()]; handle != nil {
 				desc.Streams = append(desc.Streams, streaming(string(m.Name()), m.IsStreamingClient(), handle))
 			} else if request, err := protoregistry.GlobalTypes.FindMessageByName(m.Input().FullName()); err == nil {
-				desc.Methods = append(desc.Methods, unary(string(m.Name()), request, f.once))
+				desc.Methods = append(desc.Methods, unary(string(m.Name()), request, f.handleUnary))
 			}
 		}
 		server.RegisterService(desc, nil)
@@ -40,14 +39,14 @@ func (f *Server) register(server *grpc.Server) {
 	grpc_health_v1.RegisterHealthServer(server, health.NewServer())
 }
 
-// handler answers a request with one message.
+// handler handles a unary RPC.
 type handler func(ctx context.Context, request proto.Message) (proto.Message, error)
 
 func unary(name string, request protoreflect.MessageType, handle handler) grpc.MethodDesc {
 	return grpc.MethodDesc{
 		MethodName: name,
 		Handler: func(_ any, ctx context.Context, read func(any) error, _ grpc.UnaryServerInterceptor) (_ any, err error) {
-			defer survive(&err)
+			defer recoverHandler(&err)
 			m := request.New().Interface()
 			if err := read(m); err != nil {
 				return nil, err
@@ -57,36 +56,36 @@ func unary(name string, request protoreflect.MessageType, handle handler) grpc.M
 	}
 }
 
-func streaming(name string, bothWays bool, handle func(grpc.ServerStream) error) grpc.StreamDesc {
+func streaming(name string, bidi bool, handle func(grpc.ServerStream) error) grpc.StreamDesc {
 	return grpc.StreamDesc{
-		StreamName: name, ServerStreams: true, ClientStreams: bothWays,
+		StreamName: name, ServerStreams: true, ClientStreams: bidi,
 		Handler: func(_ any, s grpc.ServerStream) (err error) {
-			defer survive(&err)
+			defer recoverHandler(&err)
 			return handle(s)
 		},
 	}
 }
 
-// once answers a request that has one answer.
-func (f *Server) once(ctx context.Context, request proto.Message) (proto.Message, error) {
+// handleUnary forwards a unary request to the member.
+func (f *Server) handleUnary(ctx context.Context, request proto.Message) (proto.Message, error) {
 	if r, ok := request.(*pb.DowngradeRequest); ok {
 		return f.downgrade(ctx, r)
 	}
-	if err := wellAddressed(request); err != nil {
+	if err := checkPeerURLs(request); err != nil {
 		return nil, err
 	}
-	o, err := f.ask(ctx, request)
+	o, err := f.roundTrip(ctx, request)
 	if err != nil {
 		return nil, err
 	}
 	m := etcdctl.Answer(o)
 	if list, ok := m.(interface{ GetMembers() []*pb.Member }); ok {
-		f.locate(connOf(ctx), list.GetMembers())
+		f.setClientURLs(connOf(ctx), list.GetMembers())
 	}
 	return m, nil
 }
 
-// keepAlive renews leases, one after the other.
+// keepAlive implements Lease.LeaseKeepAlive, handling one request at a time.
 func (f *Server) keepAlive(s grpc.ServerStream) error {
 	for {
 		r := new(pb.LeaseKeepAliveRequest)
@@ -95,7 +94,7 @@ func (f *Server) keepAlive(s grpc.ServerStream) error {
 		} else if err != nil {
 			return err
 		}
-		m, err := f.once(s.Context(), r)
+		m, err := f.handleUnary(s.Context(), r)
 		if err == nil {
 			err = s.SendMsg(m)
 		}

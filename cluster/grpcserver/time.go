@@ -9,32 +9,32 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// While a program is connected, virtual time never runs faster than the wall clock: the program renews its leases by
-// that. Time may run slower, and never catches up.
+// While a client is connected, virtual time never runs faster than the wall clock, by which the client renews its
+// leases. It can run slower and does not catch up afterward.
 
 const (
-	// longestJump is how much of the time that the cluster has stood still a step of the user may make up for.
-	longestJump = clock.Second
-	// reserve is how much time is left unspent before requests come in. They are answered in it, and nobody sleeps for
-	// microseconds, which no system can.
+	// maxJump is the most virtual time that a user's step can advance after the cluster has been stopped.
+	maxJump = clock.Second
+	// reserve is the virtual time held back until after queued requests are admitted. They complete within it, which
+	// avoids microsecond sleeps that the OS cannot provide.
 	reserve = 2 * clock.Millisecond
-	// longestStall is how much later than planned Run may wake up before it takes the rest for a pause of the machine.
-	longestStall = 100 * time.Millisecond
-	// longestNap is how long Run sleeps when nothing is planned.
-	longestNap = 500 * time.Millisecond
-	// sliceEvents is how many events happen before new requests are looked at.
+	// maxStall is how late Run may wake up. Any further delay is treated as the host being suspended, and skipped.
+	maxStall = 100 * time.Millisecond
+	// maxSleep is how long Run sleeps if no event is scheduled.
+	maxSleep = 500 * time.Millisecond
+	// sliceEvents is the maximum number of events between checks for new requests.
 	sliceEvents = 4096
 )
 
-// pace is how far the user's commands may take time.
+// pace limits how far the user's commands can advance virtual time.
 type pace struct {
-	edge    clock.Time // how far it has come
+	edge    clock.Time // latest virtual time reached
 	horizon clock.Time
-	at      time.Time // when that was worked out
+	at      time.Time // when horizon was computed
 }
 
-// holdBack tells the session how far it may jump ahead.
-func (f *Server) holdBack() {
+// updateHorizon sets the session's horizon from the elapsed wall time.
+func (f *Server) updateHorizon() {
 	p, now := &f.pace, time.Now()
 	if f.s.Pos() == f.s.End() || p.at.IsZero() {
 		p.edge = f.s.Now()
@@ -42,48 +42,48 @@ func (f *Server) holdBack() {
 	if !p.at.IsZero() {
 		p.horizon += virtual(now.Sub(p.at))
 	}
-	p.horizon, p.at = min(max(p.horizon, p.edge+1), p.edge+longestJump), now
-	if f.callers.there() {
+	p.horizon, p.at = min(max(p.horizon, p.edge+1), p.edge+maxJump), now
+	if f.callers.active() {
 		f.s.SetHorizon(p.horizon)
 	} else {
 		f.s.SetHorizon(0)
 	}
 }
 
-// Connected says whether time must not run faster than the wall clock.
-func (f *Server) Connected() bool { return f.callers.there() }
+// Connected reports whether a client is connected or reconnecting, in which case time must not outrun the wall clock.
+func (f *Server) Connected() bool { return f.callers.active() }
 
-// Run owns the session until ctx ends or the session fails, and lets its time follow the wall clock. Trouble that the
-// cluster lives through, such as a port that somebody else has taken, goes to complain.
-func (f *Server) Run(ctx context.Context, complain func(error)) error {
-	timer := time.NewTimer(longestNap)
+// Run takes ownership of the session and advances it in step with the wall clock until ctx is done or the session
+// fails. Non-fatal errors, such as a port being in use, are passed to onError.
+func (f *Server) Run(ctx context.Context, onError func(error)) error {
+	timer := time.NewTimer(maxSleep)
 	defer timer.Stop()
-	last, nap := time.Now(), time.Duration(0)
+	last, sleep := time.Now(), time.Duration(0)
 	for {
 		passed := time.Since(last).Truncate(time.Microsecond)
 		last = last.Add(passed)
-		if err := f.pass(virtual(min(passed, nap+longestStall)), complain); err != nil {
+		if err := f.advance(virtual(min(passed, sleep+maxStall)), onError); err != nil {
 			f.end()
 			return err
 		}
-		nap = f.nap()
-		timer.Reset(nap - time.Since(last))
+		sleep = f.sleepTime()
+		timer.Reset(sleep - time.Since(last))
 		select {
 		case <-ctx.Done():
 			return nil
-		case order := <-f.orders:
+		case order := <-f.tasks:
 			order()
-		case <-f.queue.bell:
+		case <-f.queue.ready:
 		case <-timer.C:
 		}
 	}
 }
 
-// pass lets time pass, and takes requests in shortly before its end.
-func (f *Server) pass(d clock.Time, complain func(error)) error {
+// advance advances virtual time by d and admits queued requests shortly before the end.
+func (f *Server) advance(d clock.Time, onError func(error)) error {
 	serve := func() {
 		if err := f.Serve(); err != nil {
-			complain(err)
+			onError(err)
 		}
 	}
 	if d > reserve {
@@ -97,31 +97,31 @@ func (f *Server) pass(d clock.Time, complain func(error)) error {
 	return err
 }
 
-// nap is how long nothing is going to happen by itself.
-func (f *Server) nap() time.Duration {
+// sleepTime returns the time until the next scheduled event, at most maxSleep.
+func (f *Server) sleepTime() time.Duration {
 	next, planned := f.s.NextEventTime()
 	if !planned {
-		return longestNap
+		return maxSleep
 	}
-	return min(longestNap, max(1, time.Duration(next-f.s.Now()))*time.Microsecond)
+	return min(maxSleep, max(1, time.Duration(next-f.s.Now()))*time.Microsecond)
 }
 
-// ErrEnded is the answer of Do when the session has failed, or the front is closed.
-var ErrEnded = errors.New("the cluster has ended")
+// ErrClosed is returned by Do after the session has failed or the Server was closed.
+var ErrClosed = errors.New("the server is closed")
 
-// Do lets Run do something with the session, and waits for that. Any goroutine may call it. When it returns, the ports
-// are as the members are.
+// Do calls do on Run's goroutine and waits for it. It is safe for concurrent use. When it returns, the ports match the
+// members' state.
 func (f *Server) Do(do func(*session.Session) error) error {
 	done := make(chan error, 1)
 	order := func() {
-		f.holdBack()
+		f.updateHorizon()
 		err := do(f.s)
 		done <- errors.Join(err, f.Serve())
 	}
 	select {
-	case f.orders <- order:
+	case f.tasks <- order:
 		return <-done
 	case <-f.ended:
-		return ErrEnded
+		return ErrClosed
 	}
 }

@@ -13,54 +13,54 @@ import (
 	"etcdscope/cluster/api"
 )
 
-// watches are those of one stream.
-type watches struct {
-	front *Server
+// watchStream holds the watches of one gRPC stream.
+type watchStream struct {
+	owner *Server
 	ctx   context.Context
 	rpc   api.RPC
-	made  int // how many were asked for
+	made  int // number of watches requested
 
-	ids    map[int64]*watcher // by the ID that the program knows; the receiver's
+	ids    map[int64]*watcher // by watch ID; receiving goroutine only
 	nextID int64
 
-	lock   sync.Mutex
-	outbox []news
+	mu     sync.Mutex
+	outbox []notification
 	slow   bool
-	calls  map[*call]bool // that the member may still answer; nil: the stream has ended
-	bell   chan struct{}
+	calls  map[*call]bool // calls that can still get responses; nil after the stream ends
+	ready  chan struct{}
 }
 
-// watcher is one watch.
+// watcher is one watch in a stream.
 type watcher struct {
 	call     *call
 	id       int64
 	fragment bool
 }
 
-func (f *Server) newWatches(ctx context.Context) *watches {
-	return &watches{
-		front: f, ctx: ctx, rpc: f.number(), ids: map[int64]*watcher{}, calls: map[*call]bool{},
-		bell: make(chan struct{}, 1),
+func (f *Server) newWatchStream(ctx context.Context) *watchStream {
+	return &watchStream{
+		owner: f, ctx: ctx, rpc: f.nextRPC(), ids: map[int64]*watcher{}, calls: map[*call]bool{},
+		ready: make(chan struct{}, 1),
 	}
 }
 
-// watch serves a stream: one goroutine reads what the program wants, and this one sends.
+// watch implements Watch.Watch. A new goroutine receives requests while this one sends responses.
 func (f *Server) watch(s grpc.ServerStream) error {
 	ctx, end := context.WithCancelCause(s.Context())
 	defer end(nil)
-	w := f.newWatches(ctx)
+	w := f.newWatchStream(ctx)
 	defer w.close()
 	f.busy.Go(func() {
-		if err := w.receive(s); !errors.Is(err, io.EOF) { // who has nothing more to ask still listens
+		if err := w.receive(s); !errors.Is(err, io.EOF) { // a half-closed stream still gets events
 			end(err)
 		}
 	})
-	largest := connOf(ctx).largest
+	maxMessage := connOf(ctx).maxMessage
 	err := w.send(func(r *pb.WatchResponse, to *watcher) (err error) {
 		if to == nil || !to.fragment {
 			return s.SendMsg(r)
 		}
-		for _, piece := range fragments(r, largest) {
+		for _, piece := range fragments(r, maxMessage) {
 			err = errors.Join(err, s.SendMsg(piece))
 		}
 		return err
@@ -71,9 +71,9 @@ func (f *Server) watch(s grpc.ServerStream) error {
 	return err
 }
 
-// receive does what the program wants, one thing after the other. While it does not read, it is not listened to.
-func (w *watches) receive(s grpc.ServerStream) (err error) {
-	defer survive(&err)
+// receive handles the client's requests in order. It stalls while the client does not read the responses.
+func (w *watchStream) receive(s grpc.ServerStream) (err error) {
+	defer recoverHandler(&err)
 	for err == nil {
 		r := new(pb.WatchRequest)
 		switch err = s.RecvMsg(r); {
@@ -83,18 +83,18 @@ func (w *watches) receive(s grpc.ServerStream) (err error) {
 		case r.GetCancelRequest() != nil:
 			err = w.cancel(r.GetCancelRequest().WatchId)
 		case r.GetProgressRequest() != nil:
-			err = w.askProgress()
+			err = w.requestProgress()
 		}
 	}
 	return err
 }
 
-// create asks for a watch, and waits until the program has the answer.
-func (w *watches) create(r *pb.WatchCreateRequest) error {
+// create creates a watch and waits until the response has been sent.
+func (w *watchStream) create(r *pb.WatchCreateRequest) error {
 	sent := make(chan struct{})
 	if r.WatchId != 0 && w.ids[r.WatchId] != nil {
-		w.front.queue.put(&call{before: func() bool {
-			w.push(news{own: idTaken(w.header()), sent: sent})
+		w.owner.queue.put(&call{before: func() bool {
+			w.push(notification{own: idTaken(w.header()), sent: sent})
 			return false
 		}})
 		return w.await(sent)
@@ -106,15 +106,15 @@ func (w *watches) create(r *pb.WatchCreateRequest) error {
 		}
 		one.id = w.nextID
 	}
-	refused := false // the owner's until sent is closed
-	err := w.begin(one, r, func(o *api.Op) news {
-		refused = o.Err != ""
-		return news{to: one, op: o, first: true, sent: sent}
+	rejected := false // written on the session's goroutine before sent is closed
+	err := w.begin(one, r, func(o *api.Op) notification {
+		rejected = o.Err != ""
+		return notification{to: one, op: o, first: true, sent: sent}
 	})
 	if err == nil {
 		err = w.await(sent)
 	}
-	if err == nil && !refused {
+	if err == nil && !rejected {
 		if w.ids[one.id] = one; r.WatchId == 0 {
 			w.nextID++
 		}
@@ -122,56 +122,56 @@ func (w *watches) create(r *pb.WatchCreateRequest) error {
 	return err
 }
 
-// begin asks the member for a watch. first makes the news of its first answer.
-func (w *watches) begin(one *watcher, r *pb.WatchCreateRequest, first func(*api.Op) news) (err error) {
+// begin queues the request for a watch. first converts its first response into a notification.
+func (w *watchStream) begin(one *watcher, r *pb.WatchCreateRequest, first func(*api.Op) notification) (err error) {
 	w.made++
-	if one.call, err = w.front.prepare(w.ctx, api.RPC{ID: w.rpc.ID, Watch: w.made}, r); err != nil {
+	if one.call, err = w.owner.prepare(w.ctx, api.RPC{ID: w.rpc.ID, Watch: w.made}, r); err != nil {
 		return err
 	}
-	one.call.hear = func(o *api.Op) {
-		n := news{to: one, op: o}
+	one.call.onResponse = func(o *api.Op) {
+		n := notification{to: one, op: o}
 		if first != nil {
 			n, first = first(o), nil
 		}
 		w.push(n)
 	}
-	w.lock.Lock()
-	defer w.lock.Unlock()
+	w.mu.Lock()
+	defer w.mu.Unlock()
 	if w.calls == nil {
 		return context.Canceled
 	}
 	w.calls[one.call] = true
-	w.front.queue.put(one.call)
+	w.owner.queue.put(one.call)
 	return nil
 }
 
-// cancel ends a watch. The answer goes behind all that the member has said to it.
-func (w *watches) cancel(id int64) error {
+// cancel cancels a watch. The response is sent after all earlier events of the watch.
+func (w *watchStream) cancel(id int64) error {
 	one, sent := w.ids[id], make(chan struct{})
 	if one == nil {
 		return nil
 	}
 	delete(w.ids, id)
-	w.front.queue.put(&call{command: deed(cancels, one.call.command.ClientAction.RPC), before: func() bool {
-		w.push(news{to: one, own: idFreed(w.header(), id), sent: sent})
-		return w.front.forget(one.call)
+	w.owner.queue.put(&call{command: externalAction(actionCancel, one.call.command.ClientAction.RPC), before: func() bool {
+		w.push(notification{to: one, own: idFreed(w.header(), id), sent: sent})
+		return w.owner.forget(one.call)
 	}})
 	return w.await(sent)
 }
 
-// askProgress lets the member say how far all watches are, if they have heard everything.
-func (w *watches) askProgress() error {
+// requestProgress requests a progress notification, which the member sends if all watches are synced.
+func (w *watchStream) requestProgress() error {
 	given := make(chan struct{})
-	w.front.queue.put(&call{command: deed(asksProgress, w.rpc), before: func() bool {
+	w.owner.queue.put(&call{command: externalAction(actionProgress, w.rpc), before: func() bool {
 		close(given)
 		return w.ctx.Err() == nil
 	}})
 	return w.await(given)
 }
 
-func (w *watches) header() *pb.ResponseHeader { return w.front.header(connOf(w.ctx).port.id) }
+func (w *watchStream) header() *pb.ResponseHeader { return w.owner.header(connOf(w.ctx).port.id) }
 
-func (w *watches) await(done <-chan struct{}) error {
+func (w *watchStream) await(done <-chan struct{}) error {
 	select {
 	case <-done:
 		return nil
@@ -180,29 +180,30 @@ func (w *watches) await(done <-chan struct{}) error {
 	}
 }
 
-// close ends all watches of the stream.
-func (w *watches) close() {
-	w.lock.Lock()
+// close cancels all watches of the stream.
+func (w *watchStream) close() {
+	w.mu.Lock()
 	calls := w.calls
 	w.calls, w.outbox = nil, nil
-	w.lock.Unlock()
+	w.mu.Unlock()
 	for c := range calls {
 		c.gone.Store(true)
 	}
-	w.front.queue.put(&call{command: deed(cancels, w.rpc), before: func() (some bool) {
+	w.owner.queue.put(&call{command: externalAction(actionCancel, w.rpc), before: func() (some bool) {
 		for c := range calls {
-			some = w.front.forget(c) || some
+			some = w.owner.forget(c) || some
 		}
 		return some
 	}})
 }
 
-// watchFor is a watch of the front itself: see is called with every change, until it says that it has seen enough.
+// watchFor runs an internal watch and calls see with each response until see returns true.
 func (f *Server) watchFor(ctx context.Context, r *pb.WatchCreateRequest, see func(*pb.WatchResponse) bool) error {
-	w := f.newWatches(ctx)
+	w := f.newWatchStream(ctx)
 	defer w.close()
 	one := &watcher{}
-	if err := w.begin(one, r, func(o *api.Op) news { return news{to: one, op: o, first: true} }); err != nil {
+	first := func(o *api.Op) notification { return notification{to: one, op: o, first: true} }
+	if err := w.begin(one, r, first); err != nil {
 		return err
 	}
 	err := w.send(func(r *pb.WatchResponse, _ *watcher) error {

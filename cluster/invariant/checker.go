@@ -13,53 +13,53 @@ import (
 // Checker checks the invariants over one history. Pass every event to Check exactly once, in order. A Checker is not
 // safe for concurrent use.
 type Checker struct {
-	members []member // members[id-1]
-	leaders []leadership
-	newest  []elected // the most recent leaders with their logs
-	chains  vector[column]
-	commits vector[commit] // by log index
-	confs   []confAt       // ascending
-	last    raft.Index     // highest index ever committed
-	revs    vector[uint64] // index of the entry that created each revision; see entryOf
-	done    vector[uint64] // by OpID: index of the entry that executed the operation
-	written written
-	left    []departure
-	since   uint64 // event that restored this cluster, or 0
-	acks    []ack
-	safe    raft.Index // highest index of an acknowledged write
-	gaveUp  raft.Index // index of an acknowledged write lost by --force-new-cluster, or 0
-	watches []watchGhost
-	leases  []leaseGhost
-	locks   []lockGhost
-	guarded []guardedWrite
-	met     bool // whether the initial state has been recorded
+	members       []member // members[id-1]
+	leaders       []leadership
+	recentLeaders []elected // the most recent leaders with their logs
+	chains        vector[column]
+	commits       vector[commit] // by log index
+	confs         []confAt       // ascending
+	last          raft.Index     // highest index ever committed
+	revs          vector[uint64] // index of the entry that created each revision; see entryOf
+	done          vector[uint64] // by OpID: index of the entry that executed the operation
+	written       changeLog
+	removals      []removal
+	since         uint64 // event that restored this cluster, or 0
+	acks          []ack
+	ackedIndex    raft.Index // highest index of an acknowledged write
+	lostAck       raft.Index // index of an acknowledged write lost by --force-new-cluster, or 0
+	watches       []watchGhost
+	leases        []leaseGhost
+	locks         []lockGhost
+	guarded       []guardedWrite
+	initialized   bool // whether the initial state has been recorded
 
-	lines        int  // number of divergent lineages; see version
+	lineages     int  // number of divergent lineages; see version
 	clocksDiffer bool // whether any clock's rate was changed
 
 	e     *event.Event
-	world World
+	state State
 	found []Violation
 }
 
 // member is the ghost state of one member.
 type member struct {
-	inc     uint32
-	leading raft.Term  // term in which it is leader, or 0
-	last    raft.Index // last log index
-	commit  raft.Index // commit index in this incarnation
-	applied raft.Index
-	line    int             // see version
-	conf    *raft.ConfState // last observed configuration
-	votes   []vote          // votes granted, ascending by term
-	disk    platter
+	incarnation uint32
+	leading     raft.Term  // term in which it is leader, or 0
+	last        raft.Index // last log index
+	commit      raft.Index // commit index in this incarnation
+	applied     raft.Index
+	lineage     int             // see version
+	conf        *raft.ConfState // last observed configuration
+	votes       []vote          // votes granted, ascending by term
+	disk        diskGhost
 
-	impossible []*raft.Rule // Raft assertions already reported in this incarnation
-	lasting    []Breach     // ongoing violations; see firstViolation
-	orphans    []string     // keys already reported as outliving their lease
+	assertions []*raft.Rule    // Raft assertions already reported in this incarnation
+	ongoing    []ViolationKind // ongoing violations; see firstViolation
+	orphans    []string        // keys already reported as outliving their lease
 
 	damaged  bool // whether a disk fault was injected
-	stranger bool // whether its data was replaced and not yet inspected
+	replaced bool // whether its data was replaced and not yet inspected
 	foreign  bool // whether it belongs to another cluster and is not checked
 	former   bool // whether --force-new-cluster on another member excluded it
 	rival    bool // whether it kept running after that (split brain)
@@ -69,7 +69,7 @@ type member struct {
 func New(nodes int) *Checker {
 	c := &Checker{members: make([]member, nodes)}
 	for i := range c.members {
-		c.members[i].inc = 1
+		c.members[i].incarnation = 1
 	}
 	return c
 }
@@ -77,85 +77,85 @@ func New(nodes int) *Checker {
 // Clone returns an independent copy of c. Large structures are copy-on-write.
 func (c *Checker) Clone() *Checker {
 	d := *c
-	d.e, d.world, d.found = nil, nil, nil
+	d.e, d.state, d.found = nil, nil, nil
 	d.members = slices.Clone(c.members)
 	for i := range d.members {
 		d.members[i].votes = slices.Clip(d.members[i].votes)
 		d.members[i].disk = d.members[i].disk.clone()
 	}
 	d.leaders, d.acks = slices.Clip(c.leaders), slices.Clip(c.acks)
-	d.newest, d.watches = slices.Clone(c.newest), slices.Clone(c.watches)
+	d.recentLeaders, d.watches = slices.Clone(c.recentLeaders), slices.Clone(c.watches)
 	for i := range c.leases { // both copies append to keys
 		c.leases[i].keys = slices.Clip(c.leases[i].keys)
 	}
 	d.leases, d.locks, d.guarded = slices.Clone(c.leases), slices.Clone(c.locks), slices.Clip(c.guarded)
 	d.chains, d.commits, d.revs = c.chains.clone(), c.commits.clone(), c.revs.clone()
-	d.written, d.done, d.left = c.written.clone(), c.done.clone(), slices.Clip(c.left)
+	d.written, d.done, d.removals = c.written.clone(), c.done.clone(), slices.Clip(c.removals)
 	return &d
 }
 
 // Check returns the violations caused by event e, or nil. w is the state right after e; it is only queried for what e
 // changed.
-func (c *Checker) Check(e *event.Event, w World) []Violation {
-	c.e, c.world, c.found = e, w, nil
-	if !c.met {
-		c.founded()
+func (c *Checker) Check(e *event.Event, w State) []Violation {
+	c.e, c.state, c.found = e, w, nil
+	if !c.initialized {
+		c.bootstrap()
 	}
 	if e.Kind != event.UserCommand && e.Member != raft.None && c.member(e.Member).foreign {
-		c.misleads()
+		c.observeForeignWatch()
 		return nil
 	}
 	for i := range e.Changes {
-		c.intervened(&e.Changes[i])
+		c.observeChange(&e.Changes[i])
 	}
 	switch e.EffectiveKind() {
 	case event.UserCommand:
-		c.writesUnderLock()
-		c.givesUp()
+		c.observeGuardedWrite()
+		c.observeRevoke()
 	case event.RestoreStep:
-		c.appears()
+		c.observeRestoreStep()
 	case event.WALWrite:
 		c.member(e.Member).disk.write(e)
 	case event.FsyncStart:
-		c.member(e.Member).disk.begin()
+		c.member(e.Member).disk.fsyncStart()
 	case event.FsyncDone:
-		c.member(e.Member).disk.complete()
+		c.member(e.Member).disk.fsyncDone()
 	case event.Apply:
-		c.does()
-		c.applies()
-		c.guards()
+		c.checkWriteOnce()
+		c.checkApply()
+		c.checkFencing()
 	case event.SnapshotInstall:
-		c.replaces()
+		c.checkSnapshotBackend()
 	case event.ClientResponse:
 		if c.e.Causes[0] < c.since {
 			break // a response from before the restore
 		}
-		c.answers()
-		c.readsRight()
-		c.lists()
-		c.promised()
-		c.beginsWatch()
+		c.checkResponse()
+		c.checkReadValue()
+		c.checkMemberList()
+		c.recordTTL()
+		c.observeWatchCreated()
 	case event.WatchEvent:
-		c.delivers()
+		c.checkWatchBatch()
 	}
 	if e.DiskFailed {
-		c.diskFails()
+		c.checkDiskFailure()
 	}
 	for i := range e.Trace {
-		c.fact(&e.Trace[i])
+		c.checkTrace(&e.Trace[i])
 	}
 	for _, m := range e.Sent {
-		c.sends(m)
+		c.checkSend(m)
 	}
 	if len(c.found) > 0 {
-		c.leavesRivals()
+		c.dropRivals()
 	}
-	c.e, c.world = nil, nil
+	c.e, c.state = nil, nil
 	return c.found
 }
 
 // checkTrace checks one Raft trace event of the current event's member.
-func (c *Checker) fact(f *raft.TraceEvent) {
+func (c *Checker) checkTrace(f *raft.TraceEvent) {
 	m := c.member(c.e.Member)
 	switch f.Kind {
 	case raft.TraceElected:
@@ -163,13 +163,13 @@ func (c *Checker) fact(f *raft.TraceEvent) {
 	case raft.TraceStepDown:
 		m.leading = 0
 	case raft.TraceTerm, raft.TraceCandidate:
-		m.disk.promise(c.e.ID, f.Term, self(f, c.e.Member))
+		m.disk.changeHardState(c.e.ID, f.Term, impliedVote(f, c.e.Member))
 		if f.Kind == raft.TraceCandidate {
-			c.campaigns()
+			c.checkCampaign()
 		}
 	case raft.TraceVoteGranted:
 		if c.e.Msg == nil || c.e.Msg.Type != raft.MsgPreVote {
-			m.disk.promise(c.e.ID, f.Term, f.Peer)
+			m.disk.changeHardState(c.e.ID, f.Term, f.Peer)
 		}
 	case raft.TraceProposed:
 		c.proposed(m, f)
@@ -184,12 +184,12 @@ func (c *Checker) fact(f *raft.TraceEvent) {
 	case raft.TraceConfig:
 		c.configured(m, f)
 	case raft.TraceViolation:
-		c.contract(m, f)
+		c.reportAssertion(m, f)
 	}
 }
 
 // impliedVote returns the vote implied by f: id for a candidate, or raft.None for a member that adopts a term.
-func self(f *raft.TraceEvent, id raft.ID) raft.ID {
+func impliedVote(f *raft.TraceEvent, id raft.ID) raft.ID {
 	if f.Kind == raft.TraceCandidate {
 		return id
 	}
@@ -197,20 +197,20 @@ func self(f *raft.TraceEvent, id raft.ID) raft.ID {
 }
 
 // checkSend checks an outgoing message.
-func (c *Checker) sends(msg *transport.Message) {
+func (c *Checker) checkSend(msg *transport.Message) {
 	if msg.Reject || c.e.Member != msg.From {
 		return
 	}
 	switch msg.Type {
 	case raft.MsgVoteResp:
-		c.grants(msg)
+		c.checkVote(msg)
 	case raft.MsgAppResp:
-		c.acknowledges(msg)
+		c.checkAppendPersisted(msg)
 	}
 }
 
 // observeChange updates the ghost state for an injected fault, a rule change or a restart.
-func (c *Checker) intervened(x *fault.Change) {
+func (c *Checker) observeChange(x *fault.Change) {
 	switch x.Kind {
 	case fault.ClockChanged:
 		c.clocksDiffer = c.clocksDiffer || !x.Jump
@@ -218,14 +218,14 @@ func (c *Checker) intervened(x *fault.Change) {
 		if x.Rule == configOnApply || x.Kind == fault.PresetApplied {
 			c.forgetConfs()
 		}
-		c.listens()
+		c.adoptForeign()
 	case fault.Restored:
 		c.restored(x)
 	case fault.Reinitialized:
-		c.begins()
+		c.reinitialize()
 	case fault.PowerLost:
 		for _, id := range x.Members {
-			c.member(id).disk.powerCut()
+			c.member(id).disk.powerLoss()
 		}
 	case fault.DiskFaulty, fault.DiskRepaired:
 		for _, id := range x.Members {
@@ -234,52 +234,52 @@ func (c *Checker) intervened(x *fault.Change) {
 	case fault.Wiped:
 		for _, id := range x.Members {
 			d := &c.member(id).disk
-			*d = platter{wiped: max(d.holds(), d.wiped), blank: true}
+			*d = diskGhost{wiped: max(d.holds(), d.wiped), blank: true}
 		}
 	case fault.Started:
-		c.started(x)
+		c.observeStart(x)
 	}
 }
 
 // observeStart handles members started by a command.
-func (c *Checker) started(x *fault.Change) {
+func (c *Checker) observeStart(x *fault.Change) {
 	for _, id := range x.Members {
 		m := c.member(id)
 		// A member that rejected the new data is down and keeps its own.
 		other := x.ReplacedData && c.view().Member(uint64(id)).Up
-		m.stranger = m.stranger || other || x.ForceNewCluster && !m.blank()
+		m.replaced = m.replaced || other || x.ForceNewCluster && !m.blank()
 	}
 	for _, v := range c.view().Members {
 		switch m := c.member(v.ID); {
-		case v.Incarnation == m.inc:
+		case v.Incarnation == m.incarnation:
 		case v.Up && x.ForceNewCluster && !m.blank() && !c.view().IsForeign(v):
 			c.forced(v)
 		case v.Up:
-			c.comesBack(m, v)
+			c.observeUp(m, v)
 		case x.ReplacedData && slices.Contains(x.Members, v.ID):
-			m.inc = v.Incarnation
+			m.incarnation = v.Incarnation
 		default:
-			c.staysDown(m, v)
+			c.checkFailedStart(m, v)
 		}
 	}
 }
 
 // adoptForeign starts checking members of another cluster once the cluster ID check is disabled.
-func (c *Checker) listens() {
+func (c *Checker) adoptForeign() {
 	for _, v := range c.view().Members {
 		if m := c.member(v.ID); m.foreign && !m.former && !c.view().IsForeign(v) {
 			m.foreign = false
-			c.meets(m, v)
+			c.initMember(m, v)
 		}
 	}
 }
 
 // observeUp handles a member that is running again. The disk contents of another cluster's member are unknown.
-func (c *Checker) comesBack(m *member, v *state.MemberView) {
-	m.leading, m.impossible = 0, nil
-	m.stranger = m.stranger || v.ClusterID != c.view().ClusterID
+func (c *Checker) observeUp(m *member, v *state.MemberView) {
+	m.leading, m.assertions = 0, nil
+	m.replaced = m.replaced || v.ClusterID != c.view().ClusterID
 	if m.foreign = m.former || c.view().IsForeign(v); m.foreign {
-		m.inc = v.Incarnation
+		m.incarnation = v.Incarnation
 		return
 	}
 	c.restarted(m, v)
@@ -288,18 +288,18 @@ func (c *Checker) comesBack(m *member, v *state.MemberView) {
 
 // restarted checks a restarted member and resets its ghost state to what it recovered from disk.
 func (c *Checker) restarted(m *member, v *state.MemberView) {
-	if founds := m.disk.wiped > 0 && v.Raft.Last > 0; m.stranger || founds {
-		c.meets(m, v)
+	if bootstraps := m.disk.wiped > 0 && v.Raft.Last > 0; m.replaced || bootstraps {
+		c.initMember(m, v)
 		return
 	}
 	c.recovered(m, v)
 	c.recoveredState(v)
-	c.attached(v)
+	c.checkOrphans(v)
 	c.sameConf(v.ID, v.Raft.Applied)
-	m.inc, m.leading, m.impossible = v.Incarnation, 0, nil
-	m.knows(&v.Raft)
+	m.incarnation, m.leading, m.assertions = v.Incarnation, 0, nil
+	m.initConf(&v.Raft)
 	m.last, m.commit, m.applied = v.Raft.Last, v.Raft.Commit, v.Raft.Applied
-	m.disk = c.reread(&m.disk, &v.Raft)
+	m.disk = c.recoverDisk(&m.disk, &v.Raft)
 	c.chain(&v.Raft, v.Raft.First, v.Raft.Last)
 }
 
@@ -312,9 +312,9 @@ func (c *Checker) member(id raft.ID) *member {
 }
 
 // reportAssertion reports a failed Raft assertion once per incarnation, because it can recur with every heartbeat.
-func (c *Checker) contract(m *member, f *raft.TraceEvent) {
-	if !slices.Contains(m.impossible, f.Rule) {
-		m.impossible = append(slices.Clip(m.impossible), f.Rule)
-		c.violate(Impossible, Violation{Fact: *f})
+func (c *Checker) reportAssertion(m *member, f *raft.TraceEvent) {
+	if !slices.Contains(m.assertions, f.Rule) {
+		m.assertions = append(slices.Clip(m.assertions), f.Rule)
+		c.violate(RaftAssertionFailed, Violation{Trace: *f})
 	}
 }

@@ -19,16 +19,16 @@ func (c *Checker) configured(m *member, f *raft.TraceEvent) {
 	}
 	switch {
 	case next.Joint() && !old.Joint() && !slices.Equal(next.VotersOutgoing, old.Voters):
-		c.violate(JointFromOthers, Violation{})
+		c.violate(BadEnterJoint, Violation{})
 	case old.Joint() && !next.Joint() && !slices.Equal(next.Voters, old.Voters):
-		c.violate(JointToOthers, Violation{})
+		c.violate(BadLeaveJoint, Violation{})
 	case !next.Joint() && !old.Joint() && difference(old.Voters, next.Voters) > 1:
-		c.violate(VotersJump, Violation{N: difference(old.Voters, next.Voters)})
+		c.violate(MultiVoterChange, Violation{N: difference(old.Voters, next.Voters)})
 	}
 }
 
 // initConf records the configuration with which a member starts.
-func (m *member) knows(log *raft.View) {
+func (m *member) initConf(log *raft.View) {
 	conf := log.Conf
 	m.conf = &conf
 }
@@ -42,21 +42,21 @@ func difference(a, b []raft.ID) int {
 }
 
 // checkCampaign checks that a candidate has applied every conf change that it knows to be committed.
-func (c *Checker) campaigns() {
+func (c *Checker) checkCampaign() {
 	log := c.raft(c.e.Member)
 	if i := unapplied(log, 0, log.Commit); i != 0 && c.onApply() {
-		c.violate(CampaignsTooEarly, Violation{Index: i})
+		c.violate(CampaignWithPendingConf, Violation{Index: i})
 	}
 }
 
 // checkConfProposal checks that a leader has applied its last conf change before it proposes another.
-func (c *Checker) proposesConf(log *raft.View, f *raft.TraceEvent) {
+func (c *Checker) checkConfProposal(log *raft.View, f *raft.TraceEvent) {
 	e, ok := log.Entry(f.Index)
 	if !ok || e.Type == raft.EntryNormal || !c.onApply() {
 		return
 	}
 	if i := unapplied(log, f.Term, f.Index-1); i != 0 {
-		c.violate(ChangesTooEarly, Violation{Index: i})
+		c.violate(OverlappingConfChange, Violation{Index: i})
 	}
 }
 

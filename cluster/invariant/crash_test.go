@@ -16,7 +16,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// work is what a cluster does while it is watched, one line after the other.
+// work is the workload, as command lines.
 var work = []string{
 	"lease grant 60 --tag l", "put a 1 --lease l", "put b 1 --lease l", "put c 1",
 	"txn if mod(c) > 0 then put c 2; put d 1",
@@ -24,8 +24,8 @@ var work = []string{
 	"txn then put c 5; (if version(e) = 0 then put e 1)",
 }
 
-// TestCrashAtEveryEvent lets a cluster work, and at every single event lets a twin of it lose all members, by a crash
-// or with the power. The twins come back, agree on every key, and break nothing.
+// TestCrashAtEveryEvent clones a working cluster at every event and crashes or powers off all members of the clone. The
+// clone must recover and agree on every key without a violation.
 func TestCrashAtEveryEvent(t *testing.T) {
 	d := newDriver(t, config.Config{Seed: 3, Nodes: 3}, true)
 	for d.c.View().Leader() == nil || d.c.Now() < clock.Second/2 {
@@ -50,17 +50,17 @@ func TestCrashAtEveryEvent(t *testing.T) {
 	}
 }
 
-// next makes the next event happen and checks it.
+// next executes and checks the next event.
 func (d *driver) next() {
 	d.t.Helper()
 	var e event.Event
 	if !d.c.Step(&e) {
-		d.t.Fatal("nothing happens any more")
+		d.t.Fatal("no events remain")
 	}
 	d.look(&e)
 }
 
-// crashTwin kills all members of a copy of the world and lets it come back.
+// crashTwin crashes and restarts all members of a clone.
 func (d *driver) crashTwin() {
 	d.t.Helper()
 	twin, err := d.c.Clone()
@@ -82,7 +82,7 @@ func (d *driver) crashTwin() {
 	}
 }
 
-// do gives a command and checks it.
+// do executes and checks a command.
 func (d *driver) do(cmd control.Command) {
 	d.t.Helper()
 	var e event.Event
@@ -99,7 +99,7 @@ func (d *driver) look(e *event.Event) {
 	}
 }
 
-// settle runs until all members have applied the same, and compares their keys.
+// settle runs until all members have applied the same entries, and compares their keys.
 func (d *driver) settle() {
 	d.t.Helper()
 	for end := d.c.Now() + 3*clock.Second; d.c.Now() < end; {
@@ -111,7 +111,7 @@ func (d *driver) settle() {
 	d.t.Fatalf("the members do not agree three seconds after the restart at event %d", d.c.Events())
 }
 
-// same says whether all members have applied what the leader has committed in its own term, and have the same keys.
+// same reports whether all members have applied what the leader has committed in its own term, and have the same keys.
 func same(v *state.View) bool {
 	lead := v.Leader()
 	for _, m := range v.Members {

@@ -16,7 +16,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// diskFault draws what goes wrong next with a member's disk, and repairs as often as it breaks.
+// diskFault returns a random disk fault or, equally often, a repair.
 func (d *driver) diskFault() []control.Command {
 	draw := clock.Rand(d.seed, 98, 0, 0, d.steps)
 	id := []raft.ID{raft.ID(draw>>8%uint64(d.nodes) + 1)}
@@ -47,8 +47,8 @@ func (d *driver) diskFault() []control.Command {
 	return []control.Command{{Kind: opcode.Disk, Action: &command.Disk{Members: id, Disk: spec}}}
 }
 
-// recovery repairs every disk and starts those again that are down. Their power is cut first: after a failed fsync the
-// page cache holds what the platter does not, and a restart would believe it.
+// recovery repairs all disks and restarts the members that are down. It powers them off first, because after a failed
+// fsync a restart would trust data that is only in the page cache.
 func (d *driver) recovery() []control.Command {
 	var cmds []control.Command
 	for _, m := range d.c.View().Members {
@@ -67,8 +67,8 @@ func (d *driver) recovery() []control.Command {
 	return cmds
 }
 
-// TestBadDisksLoseNothing: members whose disks are slow, full, torn or say EIO stop or wait; no invariant is broken,
-// and none of them refuses what its disk holds when it starts again.
+// TestBadDisksLoseNothing checks that members with slow or full disks, torn writes or EIO stop or wait, violate no
+// invariant, and can restart from their disks.
 func TestBadDisksLoseNothing(t *testing.T) {
 	stopped := 0
 	for seed := range effort.Pick[uint64](3, 16, 16) {
@@ -82,7 +82,7 @@ func TestBadDisksLoseNothing(t *testing.T) {
 				d.step(false)
 			}
 			for _, cmd := range d.diskFault() {
-				d.order(cmd)
+				d.execute(cmd)
 			}
 			for _, m := range d.c.View().Members {
 				if !m.Up && m.DownReason != "power off" {
@@ -91,7 +91,7 @@ func TestBadDisksLoseNothing(t *testing.T) {
 			}
 		}
 		for _, cmd := range d.recovery() {
-			d.order(cmd)
+			d.execute(cmd)
 		}
 		for _, m := range d.c.View().Members {
 			if !m.Up {
@@ -100,12 +100,12 @@ func TestBadDisksLoseNothing(t *testing.T) {
 		}
 	}
 	if stopped < effort.Pick(1, 20, 20) {
-		t.Errorf("only %d members were seen down for a disk's error: the runs show little", stopped)
+		t.Errorf("only %d members were seen down for a disk's error: insufficient coverage", stopped)
 	}
 }
 
-// order gives a command and checks the event.
-func (d *driver) order(cmd control.Command) {
+// execute executes and checks a command.
+func (d *driver) execute(cmd control.Command) {
 	d.t.Helper()
 	var e event.Event
 	if err := d.c.Do(cmd, &e); err != nil {
@@ -117,35 +117,35 @@ func (d *driver) order(cmd control.Command) {
 	}
 }
 
-// TestRetriedFsync: a member that syncs again after EIO acknowledges what its disk does not hold (mutation 37), and the
-// power takes it. With the rule in force it stops, and nothing is broken.
+// TestRetriedFsync checks that a member that retries fsync after EIO acknowledges entries that a power loss then
+// destroys. With the rule enabled, it stops instead and there is no violation.
 func TestRetriedFsync(t *testing.T) {
 	for _, off := range [][]string{nil, {"stop-on-fsync-error"}} {
-		// A power cut may spare what was not synced; with this seed it does not.
+		// Unsynced data can survive a power loss. With this seed it does not.
 		d := newDriver(t, config.Config{Seed: 4, Nodes: 1, Off: off}, true)
 		var e event.Event
-		broken := map[string]bool{}
+		violated := map[string]bool{}
 		follow := func(until clock.Time) {
 			for d.c.Now() < until && d.c.Step(&e) {
 				for _, v := range d.checker.Check(&e, d.c) {
-					broken[v.Name] = true
+					violated[v.Name] = true
 				}
 			}
 		}
 		follow(clock.Second)
 		n1 := []raft.ID{1}
 		fault := &command.Disk{Members: n1, Disk: fault.DiskSpec{Verb: fault.DiskFsyncError}}
-		d.order(control.Command{Kind: opcode.Disk, Action: fault})
-		d.order(typed("put x 1"))
+		d.execute(control.Command{Kind: opcode.Disk, Action: fault})
+		d.execute(typed("put x 1"))
 		follow(1050 * clock.Millisecond) // before the backend commits it
 		acked := d.c.View().Ops[0].State == api.OpDone
 		for _, kind := range []opcode.Code{opcode.Poweroff, opcode.Restart} {
-			d.order(command.ToMembers(kind, n1...))
+			d.execute(command.ToMembers(kind, n1...))
 		}
 		follow(3 * clock.Second)
 		_, kept := d.c.View().Member(1).Store.Get("x", 0)
-		if retried := len(off) > 0; acked != retried || broken["stop_on_disk_error"] != retried || kept {
-			t.Errorf("off %v: acknowledged %v, kept %v, broken %v", off, acked, kept, broken)
+		if retried := len(off) > 0; acked != retried || violated["stop_on_disk_error"] != retried || kept {
+			t.Errorf("off %v: acknowledged %v, kept %v, violated %v", off, acked, kept, violated)
 		}
 	}
 }

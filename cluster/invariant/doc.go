@@ -7,4 +7,4 @@
 // Start reading at checker.go, then election_safety.go and log_matching.go.
 package invariant
 
-//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Breach -output names_string.go
+//go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type ViolationKind -output names_string.go

@@ -19,7 +19,7 @@ type ack struct {
 const keptAcks = 1 << 14
 
 // checkResponse checks a response that reaches a client.
-func (c *Checker) answers() {
+func (c *Checker) checkResponse() {
 	if c.e.Err != "" {
 		return
 	}
@@ -30,7 +30,7 @@ func (c *Checker) answers() {
 	if op.KVOp().Range == nil {
 		c.acknowledged(op)
 	}
-	c.fresh(op)
+	c.checkRealTime(op)
 	if n := len(c.acks); n == 0 || c.acks[n-1].rev < op.Rev {
 		c.acks = append(c.acks, ack{op.ReturnEvent, op.Rev})
 	}
@@ -42,26 +42,26 @@ func (c *Checker) answers() {
 // acknowledged checks that the revision of an acknowledged write was created by a committed entry, and not by one
 // before the write's own. It records the entry's index.
 func (c *Checker) acknowledged(op *api.Op) {
-	if c.revs.forgot(c.written.place(op.Rev)) {
+	if c.revs.evicted(c.written.offset(op.Rev)) {
 		return
 	}
-	index := raft.Index(*c.maker(op.Rev))
+	index := raft.Index(*c.entryOf(op.Rev))
 	if index == 0 && op.Rev > 1 || op.CreatedRevision() && index < raft.Index(c.done.get(uint64(op.ID))) {
-		c.violate(DoneByNothing, Violation{Client: op.Client(), Rev: op.Rev})
+		c.violate(AckWithoutEntry, Violation{Client: op.Client(), Rev: op.Rev})
 		return
 	}
-	c.safe = max(c.safe, index)
+	c.ackedIndex = max(c.ackedIndex, index)
 }
 
 // keepsAcknowledged checks that a new leader has every acknowledged write, because followers will copy its log.
 func (c *Checker) keepsAcknowledged(term raft.Term, log *raft.View) {
-	if c.gaveUp > 0 {
-		c.violate(LosesDone, Violation{Index: c.gaveUp})
-		c.gaveUp = 0
-	} else if i := c.lastBefore(term, c.safe); i > 0 && !c.holds(log, i) {
-		c.violate(LosesDone, Violation{Index: i})
-	} else if c.safe > 0 && c.gone(c.safe) {
-		c.violate(LosesDone, Violation{Index: c.safe})
+	if c.lostAck > 0 {
+		c.violate(AckedWriteLost, Violation{Index: c.lostAck})
+		c.lostAck = 0
+	} else if i := c.lastBefore(term, c.ackedIndex); i > 0 && !c.holds(log, i) {
+		c.violate(AckedWriteLost, Violation{Index: i})
+	} else if c.ackedIndex > 0 && c.gone(c.ackedIndex) {
+		c.violate(AckedWriteLost, Violation{Index: c.ackedIndex})
 	}
 }
 
@@ -78,7 +78,7 @@ func (c *Checker) gone(i raft.Index) bool {
 }
 
 // ackedBefore returns the highest revision that any client had received when op was invoked.
-func (c *Checker) toldBefore(op *api.Op) int64 {
+func (c *Checker) ackedBefore(op *api.Op) int64 {
 	i := sort.Search(len(c.acks), func(i int) bool { return c.acks[i].event > op.CallEvent })
 	if i == 0 {
 		return 0

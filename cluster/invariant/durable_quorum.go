@@ -4,7 +4,7 @@ import "etcdscope/raft"
 
 // checkDurableQuorum checks that a quorum has entry i of the leader's log on stable storage. Members that are down
 // count, as do members whose disk was wiped after they persisted the entry.
-func (c *Checker) onDisks(i raft.Index, leader *raft.View) {
+func (c *Checker) checkDurableQuorum(i raft.Index, leader *raft.View) {
 	want, ok := leader.Entry(i)
 	if !ok {
 		return
@@ -25,12 +25,12 @@ func (c *Checker) onDisks(i raft.Index, leader *raft.View) {
 		return ok && e.Term == want.Term && max(d.holds(), d.wiped) >= i
 	}
 	copies, of, few := 0, 0, false
-	for _, voters := range halves(&leader.Conf) {
+	for _, voters := range voterSets(&leader.Conf) {
 		if n := count(voters, holds); n <= len(voters)/2 {
 			copies, of, few = n, len(voters), true
 		}
 	}
-	if c.member(c.e.Member).begins(FewDisks, few) {
-		c.violate(FewDisks, Violation{Index: i, N: copies, Of: of})
+	if c.member(c.e.Member).firstViolation(CommitNotDurable, few) {
+		c.violate(CommitNotDurable, Violation{Index: i, N: copies, Of: of})
 	}
 }

@@ -26,7 +26,7 @@ func (c *Checker) elect(m *member, f *raft.TraceEvent) {
 	c.voteForSelf(m, f.Term)
 	log := *c.raft(c.e.Member)
 	c.hasMajority(f.Term, &log.Conf)
-	c.complete(f.Term, &log)
+	c.checkCompleteness(f.Term, &log)
 	c.keepsAcknowledged(f.Term, &log)
 	c.noteLog(elected{f.Term, c.e.Member, log})
 }

@@ -12,7 +12,7 @@ import (
 	"etcdscope/raft"
 )
 
-// changed applies a second write: key k has revisions 2 and 3 then.
+// changed applies a second write, so that key k has revisions 2 and 3.
 func (f *forger) changed(t *testing.T) {
 	b, err := mvcc.NewBackend(t.TempDir())
 	if err != nil {
@@ -35,21 +35,21 @@ func (f *forger) changed(t *testing.T) {
 	f.apply(1, 1, 2, 3, 1)
 }
 
-// watched lets a watch from revision 2 on deliver these revisions of k.
+// watched delivers the given revisions of k to a watch that starts at revision 2.
 func (f *forger) watched(t *testing.T, revs ...int64) {
 	f.changed(t)
 	op := api.Op{
 		Request: api.Request{ID: 9, Caller: &api.Caller{}, Body: &api.Watch{Key: []byte("k"), Rev: 2}}, Watch: 1,
 	}
 	f.view.Ops = append(f.view.Ops, &op)
-	f.happen(event.Event{Kind: event.ClientResponse, Op: 9, Err: "told"})
+	f.feed(event.Event{Kind: event.ClientResponse, Op: 9, Err: "told"})
 	for _, rev := range revs {
 		op.Received = append(op.Received, mvcc.Event{KV: mvcc.KeyValue{Key: []byte("k"), ModRevision: rev}})
 	}
-	f.happen(event.Event{Kind: event.WatchEvent, Op: 9, Payload: &event.ClientResult{N: len(revs)}})
+	f.feed(event.Event{Kind: event.WatchEvent, Op: 9, Payload: &event.ClientResult{N: len(revs)}})
 }
 
-// reads lets a client that asks for k at a revision (0: now) get what it had at another one (0: nothing).
+// reads responds to a read of k at one revision (0 for the latest) with its value at another (0 for none).
 func (f *forger) reads(t *testing.T, at, got int64) {
 	f.changed(t)
 	get := &api.Get{RangeOp: mvcc.RangeOp{Key: []byte("k"), Options: mvcc.RangeOptions{Rev: at}}}
@@ -61,7 +61,7 @@ func (f *forger) reads(t *testing.T, at, got int64) {
 		op.KVs = []mvcc.KeyValue{{Key: []byte("k"), ModRevision: got}}
 	}
 	f.view.Ops = append(f.view.Ops, &op)
-	f.happen(event.Event{Kind: event.ClientResponse, Op: 9})
+	f.feed(event.Event{Kind: event.ClientResponse, Op: 9})
 }
 
 func put(key string) mvcc.Op { return mvcc.Op{Put: &mvcc.PutOp{Key: []byte(key)}} }
@@ -72,12 +72,12 @@ func del(key, end string) mvcc.Op {
 
 func txn(ops ...mvcc.Op) *api.Txn { return &api.Txn{TxnRequest: mvcc.TxnRequest{Success: ops}} }
 
-// puts lets entries do what one request asks for: alice, who may write only the key mine, wants to put another one.
+// puts applies entries for one put by alice, who may only write the key "mine".
 func (f *forger) puts(key string, entries ...raft.Index) {
 	f.writes(&api.Put{PutOp: *put(key).Put}, entries...)
 }
 
-// writes is puts for any request of alice.
+// writes is like puts for any request by alice.
 func (f *forger) writes(body api.Body, entries ...raft.Index) {
 	f.view.Ops = append(f.view.Ops, &api.Op{Request: api.Request{
 		ID: 9, Caller: &api.Caller{User: "alice"}, Body: body,
@@ -95,13 +95,13 @@ func (f *forger) writes(body api.Body, entries ...raft.Index) {
 	f.store(2, 1, 1, 2, 3)
 	f.commit(1, 1, 3, 3)
 	for _, i := range entries {
-		f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 9, Payload: &event.Applied{
+		f.feed(event.Event{Kind: event.Apply, Member: 1, Op: 9, Payload: &event.Applied{
 			Term: 1, Index: i, Rev: int64(i) + 1, N: 1, Auth: 1,
 		}})
 	}
 }
 
-// transacts lets a client be told that its transaction, which wrote, has a revision.
+// transacts acknowledges a write transaction with the given revision.
 func (f *forger) transacts(called, returned clock.Time, rev int64, does mvcc.Op, did mvcc.OpResult) {
 	op := &api.Op{
 		Request: api.Request{ID: 2, Caller: &api.Caller{}, Body: txn(does)}, State: api.OpDone,
@@ -109,10 +109,10 @@ func (f *forger) transacts(called, returned clock.Time, rev int64, does mvcc.Op,
 		Result: api.Result{Txn: &mvcc.TxnResult{Succeeded: true, Results: []mvcc.OpResult{did}}},
 	}
 	f.view.Ops = append(f.view.Ops, op)
-	f.happen(event.Event{Kind: event.ClientResponse, At: returned, Op: op.ID, Payload: &event.ClientResult{Rev: rev}})
+	f.feed(event.Event{Kind: event.ClientResponse, At: returned, Op: op.ID, Payload: &event.ClientResult{Rev: rev}})
 }
 
-// removed lets a client be told that n3 has left, and then ask for a list of so many members.
+// removed acknowledges the removal of n3 and then returns a member list of the given length.
 func (f *forger) removed(members uint64) {
 	list := &api.Op{
 		Request: api.Request{ID: 10, Caller: &api.Caller{}, Body: &api.MemberList{}}, State: api.OpDone, CallEvent: 50,
@@ -125,12 +125,12 @@ func (f *forger) removed(members uint64) {
 			ID: 9, Caller: &api.Caller{}, Body: &api.MemberRemove{ID: 3},
 		}, State: api.OpDone, ReturnEvent: 40,
 	}, list)
-	f.happen(event.Event{Kind: event.ClientResponse, Op: 9})
-	f.happen(event.Event{Kind: event.ClientResponse, Op: 10})
+	f.feed(event.Event{Kind: event.ClientResponse, Op: 9})
+	f.feed(event.Event{Kind: event.ClientResponse, Op: 10})
 }
 
-// refuses lets n3 not start again, though its disk has an entry; if damage is a fault, its disk has had it.
-func (f *forger) refuses(damage fault.DiskVerb) {
+// failsToStart makes n3 fail to restart although its disk has an entry, optionally after a disk fault.
+func (f *forger) failsToStart(damage fault.DiskVerb) {
 	f.log(3, 1)
 	f.store(3, 1, 1, 1, 1)
 	n3 := []raft.ID{3}

@@ -2,15 +2,15 @@ package invariant_test
 
 import "etcdscope/raft"
 
-// configure puts a configuration into force on a member.
+// configure makes a configuration take effect on a member.
 func (f *forger) configure(id raft.ID, conf raft.ConfState) {
 	v := *f.view.Members[id-1]
 	v.Raft.Conf = conf
 	f.view.Members[id-1] = &v
-	f.fact(id, raft.TraceEvent{Kind: raft.TraceConfig})
+	f.trace(id, raft.TraceEvent{Kind: raft.TraceConfig})
 }
 
-// confLog gives a member a log of n changes of the configuration, committed and not applied.
+// confLog gives a member a log of n committed, unapplied conf changes.
 func (f *forger) confLog(id raft.ID, n int) {
 	p := raft.Persisted{
 		HardState: raft.HardState{Term: 1, Commit: raft.Index(n)},
@@ -28,7 +28,7 @@ func (f *forger) confLog(id raft.ID, n int) {
 	f.view.Members[id-1] = &v
 }
 
-// changeConf commits a change of the configuration at index 2, and n1 and n2 apply it, each with its result.
+// changeConf commits a conf change at index 2, which n1 and n2 apply with the given results.
 func (f *forger) changeConf(results ...[]raft.ID) {
 	for i := range results {
 		node, err := raft.New(raft.Config{ID: raft.ID(i + 1), ElectionTick: 10, HeartbeatTick: 1}, raft.Persisted{
@@ -48,7 +48,7 @@ func (f *forger) changeConf(results ...[]raft.ID) {
 	f.propose(1, 1, 2)
 	f.store(2, 1, 1, 2, 2)
 	for i, voters := range results {
-		f.commit(raft.ID(i+1), 1, 2, 3*(1-i)) // the leader says of how many
+		f.commit(raft.ID(i+1), 1, 2, 3*(1-i)) // only the leader reports the number of voters
 		f.view.Members[i].Raft.Conf.Voters = voters
 		f.apply(raft.ID(i+1), 1, 2, 2, 0)
 	}

@@ -13,7 +13,7 @@ import (
 	"etcdscope/raft"
 )
 
-// leases gives a member leases with so many seconds, from 1 on; it counts them from time 0.
+// leases gives a member leases with the given TTLs in seconds, with IDs from 1, starting at time 0.
 func (f *forger) leases(id raft.ID, ttls ...int64) *lease.Lessor {
 	r := lease.New(lease.Config{})
 	for i, ttl := range ttls {
@@ -52,32 +52,32 @@ func (f *forger) leasedKey(t *testing.T, id raft.ID, key string, of int64) {
 	f.view.Members[id-1] = &v
 }
 
-// told lets a client be told at a time that lease 1 lives so many seconds.
-func (f *forger) told(at clock.Time, seconds int64) {
+// grantTTL delivers a response at the given time with a TTL for lease 1.
+func (f *forger) grantTTL(at clock.Time, seconds int64) {
 	op := &api.Op{
 		Request: api.Request{ID: api.OpID(len(f.view.Ops) + 1), Caller: &api.Caller{}, Body: &api.LeaseKeepAlive{}},
 		State:   api.OpDone, Result: api.Result{Lease: &api.LeaseResult{ID: 1, TTL: seconds, RenewedAt: at}},
 	}
 	f.view.Ops = append(f.view.Ops, op)
-	f.happen(event.Event{Kind: event.ClientResponse, At: at, Op: op.ID, Err: "told"})
+	f.feed(event.Event{Kind: event.ClientResponse, At: at, Op: op.ID, Err: "told"})
 }
 
-// applied lets a member apply an entry.
+// applied applies an entry on a member.
 func (f *forger) applied(id raft.ID, a event.Applied) {
-	f.happen(event.Event{Kind: event.Apply, Member: id, Payload: &a})
+	f.feed(event.Event{Kind: event.Apply, Member: id, Payload: &a})
 }
 
 // second applies entry 2 on n1.
 func (f *forger) second(at clock.Time, a event.Applied, leases ...lease.ID) {
 	f.secondEntry()
 	a.Term, a.Index, a.Rev = 1, 2, 2
-	f.happen(event.Event{Kind: event.Apply, At: at, Member: 1, Leases: leases, Payload: &a})
+	f.feed(event.Event{Kind: event.Apply, At: at, Member: 1, Leases: leases, Payload: &a})
 }
 
-// ends is the end of lease 1.
+// ends returns the expiry of lease 1.
 func (f *forger) ends(at clock.Time) { f.second(at, event.Applied{LeasesExpired: true}, 1) }
 
-// storeForgeries break what must be true of the store and of leases; those that want nothing are honest.
+// storeForgeries violate the store and lease invariants. Cases that expect no violation are valid histories.
 var storeForgeries = []struct {
 	name, want string
 	forge      func(t *testing.T, f *forger)
@@ -103,15 +103,15 @@ var storeForgeries = []struct {
 		f.applied(2, event.Applied{Term: 1, Index: 2, Rev: 2, Hash: 7, Auth: 2})
 	}},
 	{"a lease that lived its time", "", func(_ *testing.T, f *forger) {
-		f.told(clock.Second, 2)
+		f.grantTTL(clock.Second, 2)
 		f.ends(3 * clock.Second)
 	}},
 	{"a lease that ends early", "lease_lifetime", func(_ *testing.T, f *forger) {
-		f.told(clock.Second, 2)
+		f.grantTTL(clock.Second, 2)
 		f.ends(3 * clock.Second / 2)
 	}},
 	{"a lease that a client ends early", "", func(_ *testing.T, f *forger) {
-		f.told(clock.Second, 2)
+		f.grantTTL(clock.Second, 2)
 		f.view.Ops = append(
 			f.view.Ops,
 			&api.Op{Request: api.Request{ID: 9, Caller: &api.Caller{}, Body: &api.LeaseRevoke{}}},
@@ -119,7 +119,7 @@ var storeForgeries = []struct {
 		f.ends(3 * clock.Second / 2)
 	}},
 	{"a lease that ends early by a fast clock", "", func(_ *testing.T, f *forger) {
-		f.told(clock.Second, 2)
+		f.grantTTL(clock.Second, 2)
 		f.intervene(fault.Change{Kind: fault.ClockChanged})
 		f.ends(3 * clock.Second / 2)
 	}},
@@ -137,7 +137,7 @@ var storeForgeries = []struct {
 		f.leasedKey(t, 1, "k", 1)
 		f.secondEntry()
 		applied := event.Applied{Term: 1, Index: 2, Rev: 3, N: 1, LeasesExpired: true}
-		f.happen(event.Event{Kind: event.Apply, Member: 1, Leases: []lease.ID{1}, Payload: &applied})
+		f.feed(event.Event{Kind: event.Apply, Member: 1, Leases: []lease.ID{1}, Payload: &applied})
 	}},
 	{"what a checkpoint left", "", func(_ *testing.T, f *forger) { f.checkpointed(100, 100) }},
 	{"a write under a lock whose token is newer", "", func(_ *testing.T, f *forger) { f.guarded(4, 5) }},
@@ -161,8 +161,8 @@ var storeForgeries = []struct {
 	{"a write that two entries do", "write_once", func(_ *testing.T, f *forger) { f.puts("mine", 2, 3) }},
 	{"a list without who has left", "", func(_ *testing.T, f *forger) { f.removed(2) }},
 	{"a list with who has left", "linearizable", func(_ *testing.T, f *forger) { f.removed(3) }},
-	{"a member with a damaged disk that does not start", "", func(_ *testing.T, f *forger) { f.refuses(fault.DiskFlip) }},
-	{"a member that does not start", "wal_recovery", func(_ *testing.T, f *forger) { f.refuses(fault.DiskTear) }},
+	{"a member with a damaged disk that does not start", "", func(_ *testing.T, f *forger) { f.failsToStart(fault.DiskFlip) }},
+	{"a member that does not start", "wal_recovery", func(_ *testing.T, f *forger) { f.failsToStart(fault.DiskTear) }},
 }
 
 func TestForgedStore(t *testing.T) {
@@ -174,13 +174,13 @@ func TestForgedStore(t *testing.T) {
 			x.forge(t, f)
 			switch {
 			case x.want == "" && f.found != nil, x.want != "" && (len(f.found) != 1 || f.found[0] != x.want):
-				t.Errorf("broken: %v, want %q", f.found, x.want)
+				t.Errorf("violated: %v, want %q", f.found, x.want)
 			}
 		})
 	}
 }
 
-// checkpointed applies a checkpoint of lease 1 and then lets n1 count anew, with seconds left.
+// checkpointed applies a checkpoint of lease 1 and then promotes n1's lessor with the given remaining TTL.
 func (f *forger) checkpointed(left, seconds int64) {
 	r := f.leases(1, 400)
 	if _, err := r.Checkpoint(lease.Checkpoint{ID: 1, Remaining: left}, 0); err != nil {

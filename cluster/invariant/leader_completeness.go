@@ -13,11 +13,11 @@ type elected struct {
 const keptLogs = 8
 
 func (c *Checker) noteLog(l elected) {
-	if len(c.newest) == keptLogs {
-		copy(c.newest, c.newest[1:])
-		c.newest = c.newest[:keptLogs-1]
+	if len(c.recentLeaders) == keptLogs {
+		copy(c.recentLeaders, c.recentLeaders[1:])
+		c.recentLeaders = c.recentLeaders[:keptLogs-1]
 	}
-	c.newest = append(c.newest, l)
+	c.recentLeaders = append(c.recentLeaders, l)
 }
 
 // commit is the ghost state of a committed index. byTerm is the term of the leader that committed it, which can be
@@ -34,7 +34,7 @@ type commit struct {
 
 // checkCompleteness checks that a new leader has every entry committed in a lower term. Equal hashes at the last such
 // index imply equal prefixes.
-func (c *Checker) complete(term raft.Term, log *raft.View) {
+func (c *Checker) checkCompleteness(term raft.Term, log *raft.View) {
 	i := c.lastBefore(term, c.last)
 	if i == 0 || c.holds(log, i) {
 		return
@@ -42,7 +42,7 @@ func (c *Checker) complete(term raft.Term, log *raft.View) {
 	for i > 1 && !c.holds(log, i-1) {
 		i--
 	}
-	c.violate(LeaderLacks, Violation{Term: term, Index: i})
+	c.violate(LeaderMissingEntry, Violation{Term: term, Index: i})
 }
 
 // lastBefore returns the highest index up to limit that was committed in a term lower than term.
@@ -56,7 +56,7 @@ func (c *Checker) lastBefore(term raft.Term, limit raft.Index) raft.Index {
 // holds reports whether log matches the committed log up to i. It assumes a match if i is in a snapshot or is no longer
 // tracked.
 func (c *Checker) holds(log *raft.View, i raft.Index) bool {
-	if i < log.First || c.commits.forgot(uint64(i)) {
+	if i < log.First || c.commits.evicted(uint64(i)) {
 		return true
 	}
 	k := c.commits.get(uint64(i))
@@ -66,12 +66,12 @@ func (c *Checker) holds(log *raft.View, i raft.Index) bool {
 
 // committed checks a change of m's commit index.
 func (c *Checker) committed(m *member, f *raft.TraceEvent) {
-	c.forward(m, f)
+	c.checkCommitMonotonic(m, f)
 	if f.Of == 0 {
 		return
 	}
 	log := c.raft(c.e.Member)
-	c.onDisks(f.Index, log)
+	c.checkDurableQuorum(f.Index, log)
 	old := c.last
 	for i := c.last + 1; i <= f.Index; i++ {
 		term, hash, ok := c.chainOf(log, i)
@@ -82,18 +82,18 @@ func (c *Checker) committed(m *member, f *raft.TraceEvent) {
 		c.last = i
 	}
 	if c.last > old {
-		c.laterLeaders(f.Term)
+		c.checkLaterLeaders(f.Term)
 	} else if !c.holds(log, f.Index) {
-		c.violate(CommitsAnother, Violation{Index: f.Index})
+		c.violate(ConflictingCommit, Violation{Index: f.Index})
 	}
 }
 
 // checkLaterLeaders checks an entry committed by a deposed leader against the logs of the leaders elected since.
-func (c *Checker) laterLeaders(byTerm raft.Term) {
-	for i := range c.newest {
-		l := &c.newest[i]
+func (c *Checker) checkLaterLeaders(byTerm raft.Term) {
+	for i := range c.recentLeaders {
+		l := &c.recentLeaders[i]
 		if l.term > byTerm && !c.holds(&l.log, c.last) {
-			c.violate(CommitsUnknown, Violation{Index: c.last, Peer: l.id, Term: l.term})
+			c.violate(LaterLeaderMissingEntry, Violation{Index: c.last, Peer: l.id, Term: l.term})
 		}
 	}
 }

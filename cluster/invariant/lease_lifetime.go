@@ -15,13 +15,13 @@ import (
 
 // leaseGhost is the ghost state of one lease.
 type leaseGhost struct {
-	id    int64
-	until clock.Time // earliest expiry guaranteed to a client, or 0
-	left  int64      // remaining TTL in seconds at the last lease checkpoint, or 0
-	keys  [][]byte   // all keys ever attached
-	ended uint64     // event in which a member revoked it, or 0
-	entry raft.Index // entry that last revoked it; applying that late must not affect a reused ID
-	given bool       // whether an external client requested revocation, which can outlast its Op
+	id       int64
+	until    clock.Time // earliest expiry guaranteed to a client, or 0
+	left     int64      // remaining TTL in seconds at the last lease checkpoint, or 0
+	keys     [][]byte   // all keys ever attached
+	ended    uint64     // event in which a member revoked it, or 0
+	entry    raft.Index // entry that last revoked it; applying that late must not affect a reused ID
+	revoking bool       // whether an external client requested revocation, which can outlast its Op
 }
 
 // lease returns the ghost state of a lease, creating it if necessary.
@@ -33,7 +33,7 @@ func (c *Checker) lease(id int64) *leaseGhost {
 	if !ok {
 		if len(c.leases)%64 == 63 { // periodically drop leases that were revoked long ago
 			c.leases = slices.DeleteFunc(c.leases, func(g leaseGhost) bool {
-				return g.ended > 0 && g.ended+remembered < c.e.ID
+				return g.ended > 0 && g.ended+retained < c.e.ID
 			})
 			i, _ = find()
 		}
@@ -43,7 +43,7 @@ func (c *Checker) lease(id int64) *leaseGhost {
 }
 
 // recordChanges records the changes made by an entry and the keys that it attached to leases.
-func (c *Checker) learns(changes []mvcc.Event) {
+func (c *Checker) recordChanges(changes []mvcc.Event) {
 	for i := range changes {
 		kv := &changes[i].KV
 		if kv.Lease == 0 {
@@ -60,7 +60,7 @@ func (c *Checker) learns(changes []mvcc.Event) {
 // recordTTL records the TTL in a grant or keep-alive response. The TTL counts from the request or renewal, not from the
 // response's arrival, which can be delayed. For a renewal it allows one election timeout of slack: a deposed leader can
 // keep renewing for longer than the extension that the new leader adds (etcd's lessor.Promote).
-func (c *Checker) promised() {
+func (c *Checker) recordTTL() {
 	op := c.operation(c.e.Op)
 	if op == nil || op.Lease == nil || op.Lease.TTL <= 0 {
 		return
@@ -79,7 +79,7 @@ func (c *Checker) promised() {
 }
 
 // checkLeases checks an applied entry that affects leases.
-func (c *Checker) leased() {
+func (c *Checker) checkLeases() {
 	e, applied := c.e, c.e.Applied()
 	if !applied.LessorPromoted && len(e.Leases) == 0 {
 		return
@@ -87,11 +87,11 @@ func (c *Checker) leased() {
 	v := c.view().Members[e.Member-1]
 	switch {
 	case applied.LessorPromoted:
-		c.counted(v)
+		c.checkPromote(v)
 	case applied.LeasesExpired:
 		for _, id := range e.Leases {
-			c.ends(int64(id))
-			c.outlives(v, c.lease(int64(id)))
+			c.checkExpiry(int64(id))
+			c.checkKeysDeleted(v, c.lease(int64(id)))
 		}
 	default:
 		for _, l := range v.LeaseList(e.At) {
@@ -104,26 +104,26 @@ func (c *Checker) leased() {
 
 // checkExpiry checks that a lease lasted for its TTL unless a client revoked it. The check is skipped once a clock's
 // rate has been changed.
-func (c *Checker) ends(id int64) {
+func (c *Checker) checkExpiry(id int64) {
 	g, entry := c.lease(id), c.e.Applied().Index
 	if entry != 0 && entry <= g.entry && g.ended > c.since {
 		return
 	}
-	early := c.e.At < g.until && !c.clocksDiffer && !g.given && !c.revokedByClient()
+	early := c.e.At < g.until && !c.clocksDiffer && !g.revoking && !c.revokedByClient()
 	*g = leaseGhost{id: id, keys: g.keys, ended: c.e.ID, entry: entry}
 	if early {
-		c.violate(LeaseEndsEarly, Violation{Text: leaseName(id)})
+		c.violate(LeaseExpiredEarly, Violation{Text: leaseName(id)})
 	}
 }
 
 // observeRevoke records a LeaseRevoke request from an external client.
-func (c *Checker) givesUp() {
+func (c *Checker) observeRevoke() {
 	op := c.operation(c.e.Op)
 	if op == nil || !op.Caller.External() || op.Kind() != opcode.ClientLeaseRevoke {
 		return
 	}
 	if i := slices.IndexFunc(c.leases, func(g leaseGhost) bool { return g.id == int64(op.LeaseID()) }); i >= 0 {
-		c.leases[i].given = true
+		c.leases[i].revoking = true
 	}
 }
 
@@ -136,13 +136,13 @@ func (c *Checker) revokedByClient() bool {
 
 // checkPromote checks that a newly promoted lessor gives no lease more than its checkpointed TTL plus an election
 // timeout.
-func (c *Checker) counted(v *state.MemberView) {
+func (c *Checker) checkPromote(v *state.MemberView) {
 	t := &c.view().Config.Timing
 	grace := int64(clock.Time(t.ElectionMin)*t.Tick/clock.Second) + 2
 	for _, l := range v.LeaseList(c.e.At) {
 		if g := c.lease(int64(l.ID)); g.left > 0 && l.Remaining > g.left+grace {
 			c.violate(
-				LeaseGrows,
+				LeaseExtended,
 				Violation{Member: v.ID, Text: leaseName(int64(l.ID)), N: int(l.Remaining), Of: int(g.left)},
 			)
 		}
@@ -150,7 +150,7 @@ func (c *Checker) counted(v *state.MemberView) {
 }
 
 // checkOrphans checks that no key in a recovered store is attached to a missing lease. Such a key would never expire.
-func (c *Checker) attached(v *state.MemberView) {
+func (c *Checker) checkOrphans(v *state.MemberView) {
 	if v.Store == nil {
 		return
 	}
@@ -167,7 +167,7 @@ func (c *Checker) attached(v *state.MemberView) {
 }
 
 // checkKeysDeleted checks that a member deleted the keys of a lease that it has just revoked.
-func (c *Checker) outlives(v *state.MemberView, g *leaseGhost) {
+func (c *Checker) checkKeysDeleted(v *state.MemberView, g *leaseGhost) {
 	m := c.member(v.ID)
 	for _, key := range g.keys {
 		kv, ok := v.Store.Get(string(key), 0)

@@ -12,43 +12,43 @@ import (
 // after another's response must not get a lower revision, and a write must get a higher one. Serializable reads are
 // exempt. So are lease-based reads: etcd's leader checks its quorum only once per election timeout, and transfers
 // leadership without waiting for its lease to expire.
-func (c *Checker) fresh(op *api.Op) {
+func (c *Checker) checkRealTime(op *api.Op) {
 	if op.LeaseRead {
 		return
 	}
-	told := c.toldBefore(op)
+	acked := c.ackedBefore(op)
 	switch {
-	case op.CreatedRevision() && op.Rev <= told:
-		c.violate(RevisionTaken, Violation{Client: op.Client(), Rev: op.Rev})
-	case op.Rev < told:
-		c.violate(Stale, Violation{Client: op.Client(), Rev: op.Rev, Other: uint64(told)})
+	case op.CreatedRevision() && op.Rev <= acked:
+		c.violate(RevisionReused, Violation{Client: op.Client(), Rev: op.Rev})
+	case op.Rev < acked:
+		c.violate(StaleRead, Violation{Client: op.Client(), Rev: op.Rev, Other: uint64(acked)})
 	}
 }
 
 // removal records the event in which a client learned that a member was removed.
-type departure struct {
+type removal struct {
 	event uint64
 	id    raft.ID
 }
 
 // checkMemberList checks that a linearizable member list omits members whose removal was acknowledged before the
 // request.
-func (c *Checker) lists() {
+func (c *Checker) checkMemberList() {
 	op := c.operation(c.e.Op)
 	if op == nil || op.State != api.OpDone {
 		return
 	}
 	switch b := op.Body.(type) {
 	case *api.MemberRemove:
-		c.left = append(c.left, departure{op.ReturnEvent, b.ID})
+		c.removals = append(c.removals, removal{op.ReturnEvent, b.ID})
 	case *api.MemberList:
 		if b.Serializable {
 			return
 		}
-		for _, x := range c.left {
+		for _, x := range c.removals {
 			still := slices.ContainsFunc(op.Members, func(m mvcc.Member) bool { return m.ID == uint64(x.id) })
 			if x.event <= op.CallEvent && still {
-				c.violate(ListsGone, Violation{Client: op.Client(), Peer: x.id})
+				c.violate(StaleMemberList, Violation{Client: op.Client(), Peer: x.id})
 			}
 		}
 	}

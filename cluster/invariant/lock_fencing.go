@@ -22,7 +22,7 @@ type lockGhost struct {
 }
 
 // observeGuardedWrite records the fencing token of a write under a lock.
-func (c *Checker) writesUnderLock() {
+func (c *Checker) observeGuardedWrite() {
 	if c.e.StartedOps() == (api.OpRange{}) {
 		return
 	}
@@ -38,7 +38,7 @@ func (c *Checker) writesUnderLock() {
 
 // checkFencing checks that the fencing tokens of applied writes never decrease. Every member applies the write, so it
 // uses the revision to check each write only once.
-func (c *Checker) guards() {
+func (c *Checker) checkFencing() {
 	applied := c.e.Applied()
 	if c.e.Op == 0 || applied.N == 0 {
 		return
@@ -59,7 +59,7 @@ func (c *Checker) guards() {
 	switch {
 	case applied.Rev <= g.rev:
 	case w.token < g.token:
-		c.violate(OldLockWrites, Violation{
+		c.violate(StaleLockWrite, Violation{
 			Client: c.operation(w.op).Client(), Text: w.lock, N: int(w.token), Of: int(g.token),
 		})
 		g.rev = applied.Rev

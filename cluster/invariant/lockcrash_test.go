@@ -15,7 +15,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// queue lets c1 hold a lock for a while, which c2 gets then.
+// queue makes c1 hold a lock for a while and then c2 acquire it.
 func (x *contest) queue(at uint64) (control.Command, bool) {
 	switch at {
 	case 150:
@@ -36,7 +36,7 @@ func lockAs(client string) control.Command {
 	return typed("lock l --by %s --tag %[1]s --ttl 2", client)
 }
 
-// one makes one event happen and lets the checker see it.
+// one executes and checks one event.
 func (x *contest) one(e *event.Event, cmd *control.Command) {
 	switch {
 	case cmd != nil:
@@ -44,15 +44,15 @@ func (x *contest) one(e *event.Event, cmd *control.Command) {
 			x.t.Fatal(err)
 		}
 	case !x.c.Step(e):
-		x.t.Fatal("nothing happens any more")
+		x.t.Fatal("no events remain")
 	}
 	for _, v := range x.checker.Check(e, x.c) {
 		x.t.Fatalf("event %d, %s: %s", e.ID, v.Name, i18n.Violation(i18n.English, &v))
 	}
 }
 
-// TestLockCrashPoints lets a member die at every few events of two locks that are taken and given up. Nothing is broken
-// by it, and when the leases of the clients that left are over, another client gets the lock.
+// TestLockCrashPoints crashes a member at many points while two clients acquire and release a lock. There must be no
+// violation, and another client must acquire the lock once their leases have expired.
 func TestLockCrashPoints(t *testing.T) {
 	x := contest{driver: newDriver(t, config.Config{Seed: 1, Nodes: 3}, true)}
 	var e event.Event
@@ -80,12 +80,13 @@ func TestLockCrashPoints(t *testing.T) {
 		"c2 waiting", "c2 checking", "c2 held",
 	} {
 		if points[state] == 0 {
-			t.Errorf("nobody died while %s: %v", state, points)
+			t.Errorf("no crash while %s: %v", state, points)
 		}
 	}
 }
 
-// survives kills a member of a clone, and restarts it; a third client gets the lock once the others are gone.
+// survives crashes and restarts a member of a clone, and checks that a third client acquires the lock after the others
+// leave.
 func (x *contest) survives(victim raft.ID) {
 	world, err := x.c.Clone()
 	if err != nil {
@@ -101,7 +102,7 @@ func (x *contest) survives(victim raft.ID) {
 	killed := command.ToMembers(opcode.Crash, victim)
 	y.one(&e, &killed)
 	y.run(clock.Second)
-	for _, client := range []string{"c1", "c2"} { // clients that still wait for or hold the lock leave
+	for _, client := range []string{"c1", "c2"} { // remove the remaining waiters and holders
 		if o := world.View().OpByTag(client); o != nil && o.Contender.Active() {
 			leaves := typed("client pause %s", client)
 			y.one(&e, &leaves)
@@ -113,7 +114,7 @@ func (x *contest) survives(victim raft.ID) {
 	y.one(&e, &comes)
 	for end := y.c.Now() + 20*clock.Second; !y.c.View().OpByTag("c3").HoldsLock(); {
 		if y.c.Now() > end {
-			x.t.Fatalf("n%d died behind event %d, and c3 is %s", victim, x.c.Events(), apitext.Summary(y.c.View().OpByTag("c3")))
+			x.t.Fatalf("n%d crashed after event %d, and c3 is %s", victim, x.c.Events(), apitext.Summary(y.c.View().OpByTag("c3")))
 		}
 		y.one(&e, nil)
 	}

@@ -14,41 +14,41 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// guarded lets two writes under lock l with these tokens take effect.
+// guarded applies two writes under lock l with the given tokens.
 func (f *forger) guarded(tokens ...int64) {
 	for i, token := range tokens {
 		id := api.OpID(100 + i)
 		put := &api.Put{LockTag: "a", Holder: &api.Contender{Key: "l/7", Token: token}}
 		f.view.Ops = append(f.view.Ops, &api.Op{Request: api.Request{ID: id, Caller: &api.Caller{}, Body: put}})
-		f.happen(event.Event{
+		f.feed(event.Event{
 			Kind: event.UserCommand, Op: id, Payload: &control.Command{
 				Kind: opcode.ClientPut, ClientAction: &control.ClientAction{Body: put},
 			},
 		})
 	}
 	f.secondEntry()
-	f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 100, Payload: &event.Applied{Term: 1, Index: 2, Rev: 3, N: 1}})
+	f.feed(event.Event{Kind: event.Apply, Member: 1, Op: 100, Payload: &event.Applied{Term: 1, Index: 2, Rev: 3, N: 1}})
 	f.log(1, 1, 1, 1)
 	f.propose(1, 1, 3)
 	f.log(2, 1, 1, 1)
 	f.store(2, 1, 1, 3, 3)
 	f.commit(1, 1, 3, 3)
-	f.happen(event.Event{Kind: event.Apply, Member: 1, Op: 101, Payload: &event.Applied{Term: 1, Index: 3, Rev: 4, N: 1}})
+	f.feed(event.Event{Kind: event.Apply, Member: 1, Op: 101, Payload: &event.Applied{Term: 1, Index: 3, Rev: 4, N: 1}})
 	f.commit(2, 1, 3, 0)
-	f.happen(event.Event{Kind: event.Apply, Member: 2, Op: 100, Payload: &event.Applied{Term: 1, Index: 2, Rev: 3, N: 1}})
-	f.happen(event.Event{Kind: event.Apply, Member: 2, Op: 101, Payload: &event.Applied{Term: 1, Index: 3, Rev: 4, N: 1}})
+	f.feed(event.Event{Kind: event.Apply, Member: 2, Op: 100, Payload: &event.Applied{Term: 1, Index: 2, Rev: 3, N: 1}})
+	f.feed(event.Event{Kind: event.Apply, Member: 2, Op: 101, Payload: &event.Applied{Term: 1, Index: 3, Rev: 4, N: 1}})
 }
 
-// contest is a cluster under faults whose clients want one lock and write under it, and are paused now and then.
+// contest is a cluster under faults whose clients compete for one lock, write under it, and are sometimes paused.
 type contest struct {
 	*driver
-	resumed string // the lock of a client that was just let go on
-	lenient bool   // a rule is off that other promises rest on, too
+	resumed string // lock of a client that was just resumed
+	lenient bool   // whether a rule that other invariants depend on is disabled
 
 	held, waited, lost, written, violated int
 }
 
-// turn lets one client do what its state suggests, or what is drawn.
+// turn makes one client take an action that depends on its state or is random.
 func (x *contest) turn() control.Command {
 	draw := clock.Rand(x.seed, 98, 0, 0, x.steps)
 	tag := fmt.Sprintf("c%d", draw>>8%4+1)
@@ -71,13 +71,13 @@ func (x *contest) turn() control.Command {
 
 func writeUnder(tag string) control.Command { return typed("put x %s --lock %[1]s", tag) }
 
-// step makes one event happen and counts what it means.
+// step executes one event and updates the statistics.
 func (x *contest) step() {
 	var e event.Event
 	x.steps++
 	switch {
-	case x.resumed != "": // it writes before it hears of anything
-		_ = x.c.Do(writeUnder(x.resumed), &e) // may make no sense, as a fault and a turn may
+	case x.resumed != "": // it writes before it learns of any change
+		_ = x.c.Do(writeUnder(x.resumed), &e) // may be rejected, like any random command
 		x.resumed = ""
 	case x.steps%700 == 0:
 		_ = x.c.Do(x.fault(), &e)
@@ -115,7 +115,7 @@ func (x *contest) step() {
 	}
 }
 
-// TestContestCloned: a clone in the middle of a contest, with clients that are paused, has the same future.
+// TestContestCloned checks that a clone taken during contention, with paused clients, has the same future.
 func TestContestCloned(t *testing.T) {
 	x := contest{driver: newDriver(t, config.Config{Seed: 5, Nodes: 3}, true)}
 	for range 30 {
@@ -131,12 +131,12 @@ func TestContestCloned(t *testing.T) {
 		x.endsLike(other.driver)
 	}
 	if x.held < 3 || x.lost == 0 {
-		t.Errorf("held %d, lost %d: the run shows nothing", x.held, x.lost)
+		t.Errorf("held %d, lost %d: insufficient coverage", x.held, x.lost)
 	}
 }
 
-// TestContestWithoutRules: without one of the rules clients believe and write what they should not, but they go on, and
-// get the lock as long as its keys die at all.
+// TestContestWithoutRules checks that clients make progress with any one rule disabled, provided that lock keys still
+// get deleted.
 func TestContestWithoutRules(t *testing.T) {
 	for _, rule := range []string{
 		"lock-fencing", "lock-order-by-create-revision", "lock-reads-own-key-again", "lock-waits-for-predecessor",
@@ -148,13 +148,13 @@ func TestContestWithoutRules(t *testing.T) {
 			x.step()
 		}
 		if x.held == 0 {
-			t.Errorf("without %s nobody ever got the lock", rule)
+			t.Errorf("without %s no client acquired the lock", rule)
 		}
 	}
 }
 
-// TestContest: whatever happens to members and clients, no write under a lock takes effect after one with a newer
-// token; where the resource looks at no tokens, one does.
+// TestContest checks that, under any faults, no write under a lock takes effect after one with a higher fencing token,
+// and that this does happen without fencing.
 func TestContest(t *testing.T) {
 	for _, off := range [][]string{nil, {"lock-fencing"}} {
 		var all contest
@@ -167,7 +167,7 @@ func TestContest(t *testing.T) {
 			all.written, all.violated = all.written+x.written, all.violated+x.violated
 		}
 		if all.held < 20 || all.waited < 20 || all.lost < 5 || all.written < 20 {
-			t.Errorf("without %v: held %d, waited %d, lost %d, written %d: the runs show nothing",
+			t.Errorf("without %v: held %d, waited %d, lost %d, written %d: insufficient coverage",
 				off, all.held, all.waited, all.lost, all.written)
 		}
 		if (all.violated > 0) != (off != nil) {

@@ -37,7 +37,7 @@ func (c *Checker) appended(m *member, f *raft.TraceEvent) {
 		return
 	}
 	if m.leading != 0 {
-		c.violate(LeaderCopies, Violation{Peer: f.Peer})
+		c.violate(LeaderAcceptedEntries, Violation{Peer: f.Peer})
 	}
 	c.chain(c.raft(c.e.Member), max(c.e.Msg.Index+1, 1), f.Index)
 }
@@ -55,13 +55,13 @@ func (c *Checker) chain(log *raft.View, lo, hi raft.Index) {
 		if !ok {
 			return // the prefix is unknown, so there is nothing to compare
 		}
-		hash := mixEntry(before, &e)
+		hash := hashEntry(before, &e)
 		known, ok := c.chains.get(uint64(i)).hash(e.Term)
 		switch {
 		case !ok:
 			c.link(i, link{e.Term, hash})
-		case known != hash && known != beginning:
-			c.violate(LogsDiffer, Violation{Member: log.ID, Index: i})
+		case known != hash && known != unknownPrefix:
+			c.violate(LogMismatch, Violation{Member: log.ID, Index: i})
 			return
 		}
 	}
@@ -102,7 +102,7 @@ func (c *Checker) link(i raft.Index, l link) {
 }
 
 // hashEntry extends the log hash h with entry e.
-func mixEntry(h uint64, e *raft.Entry) uint64 {
+func hashEntry(h uint64, e *raft.Entry) uint64 {
 	h = mix(h, uint64(e.Term)<<8|uint64(e.Type))
 	data := e.Data
 	h = mix(h, uint64(len(data)))

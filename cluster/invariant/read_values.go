@@ -7,7 +7,7 @@ import (
 
 // checkReadValue checks that a single-key read returns the key's version at the requested revision or, by default, at
 // the revision of the response.
-func (c *Checker) readsRight() {
+func (c *Checker) checkReadValue() {
 	op := c.operation(c.e.Op)
 	if op == nil || op.State != api.OpDone || !op.ReadsLatest() && !op.ReadsHistorical() {
 		return
@@ -22,6 +22,6 @@ func (c *Checker) readsRight() {
 		got = mvcc.Event{KV: op.KVs[0]}
 	}
 	if known && (got.Delete != last.Delete || !got.Delete && !same(&got, &last)) {
-		c.violate(ReadsWrong, Violation{Client: op.Client(), Text: string(op.Key()), Rev: at})
+		c.violate(WrongReadValue, Violation{Client: op.Client(), Text: string(op.Key()), Rev: at})
 	}
 }

@@ -18,8 +18,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// driver runs a cluster with writes, reads, a watch and faults that are drawn from the seed, and checks every
-// event.
+// driver runs a cluster with random writes, reads, a watch and faults, and checks every event.
 type driver struct {
 	t       testing.TB
 	c       *cluster.Cluster
@@ -31,7 +30,7 @@ type driver struct {
 	answers int
 }
 
-// clone is a driver of a world in the same state, which draws the same from here.
+// clone returns a driver with a cloned cluster and the same random state.
 func (d *driver) clone() *driver {
 	d.t.Helper()
 	world, err := d.c.Clone()
@@ -41,11 +40,11 @@ func (d *driver) clone() *driver {
 	return &driver{t: d.t, c: world, checker: d.checker.Clone(), seed: d.seed, nodes: d.nodes, steps: d.steps}
 }
 
-// endsLike wants a clone that went the same way to be where d is, and closes it.
+// endsLike checks that a clone has reached the same state as d, and closes it.
 func (d *driver) endsLike(clone *driver) {
 	d.t.Helper()
 	if d.c.EventHash() != clone.c.EventHash() || d.c.StateHash() != clone.c.StateHash() {
-		d.t.Fatalf("at event %d the clone is another one", d.c.Events())
+		d.t.Fatalf("at event %d the clone differs", d.c.Events())
 	}
 	if err := clone.c.Close(); err != nil {
 		d.t.Fatal(err)
@@ -74,7 +73,7 @@ func newDriver(t testing.TB, cfg config.Config, checked bool) *driver {
 	return d
 }
 
-// step makes one event happen: mostly the next one, sometimes a request, and with chaos sometimes a fault.
+// step executes one event: usually the next scheduled one, sometimes a request or, with chaos, a fault.
 func (d *driver) step(chaos bool) {
 	var e event.Event
 	d.steps++
@@ -86,7 +85,7 @@ func (d *driver) step(chaos bool) {
 		err = d.c.Do(d.request(), &e)
 	}
 	if e.ID == 0 && !d.c.Step(&e) {
-		d.t.Fatalf("nothing happens any more after %d events (%v)", d.c.Events(), err)
+		d.t.Fatalf("no events remain after %d events (%v)", d.c.Events(), err)
 	}
 	if e.Kind == event.ClientResponse && e.Err == "" {
 		d.answers++
@@ -121,7 +120,7 @@ func (d *driver) request() control.Command {
 	return typed("put %s v%s", key, by)
 }
 
-// storeRequest is a transaction, a compaction, or something about leases.
+// storeRequest returns a transaction, a compaction or a lease request.
 func (d *driver) storeRequest(key string) string {
 	switch d.writes % 35 {
 	case 0:
@@ -151,7 +150,7 @@ func (d *driver) storeRequest(key string) string {
 	return "lease grant 2"
 }
 
-// typed is the command that a line gives.
+// typed parses a command line.
 func typed(format string, args ...any) control.Command {
 	call, err := command.Parse(fmt.Sprintf(format, args...), config.MaxNodes, 0)
 	if err != nil {
@@ -160,13 +159,13 @@ func typed(format string, args ...any) control.Command {
 	return *call.Command
 }
 
-// granted says whether the lease with the tag l is known.
+// granted reports whether the lease with tag l has been granted.
 func (d *driver) granted() bool {
 	o := d.c.View().OpByTag("l")
 	return o != nil && o.Lease != nil
 }
 
-// between are all messages between two members.
+// between selects all messages between two members.
 func between(a, b raft.ID) transport.MessageSelector {
 	return transport.MessageSelector{LinkSelector: transport.LinkSelector{From: a, To: b}}
 }
@@ -202,11 +201,11 @@ func (d *driver) fault() control.Command {
 	return control.Command{Kind: opcode.Duplicate, Action: &command.Duplicate{MessageSelector: between(a, raft.None)}}
 }
 
-// TestCorrectRunsAreSilent runs many seeds with faults: no invariant may cry wolf.
+// TestCorrectRunsAreSilent runs many seeds with faults and expects no false positives.
 func TestCorrectRunsAreSilent(t *testing.T) {
 	for seed := range effort.Pick[uint64](4, 24, 24) {
 		cfg := config.Config{Seed: seed, Nodes: int(seed%5) + 1, Profile: config.ProfileNames()[seed%2]}
-		if seed%3 == 0 { // liveness rules: without them a cluster is slower, never wrong
+		if seed%3 == 0 { // disabling liveness rules must not affect safety
 			cfg.Off = []string{"checkquorum", "noop", "prevote"}
 		}
 		d := newDriver(t, cfg, true)
@@ -214,12 +213,12 @@ func TestCorrectRunsAreSilent(t *testing.T) {
 			d.step(true)
 		}
 		if d.answers < 3 {
-			t.Errorf("seed %d: only %d answers came: the run shows nothing", seed, d.answers)
+			t.Errorf("seed %d: only %d responses came: insufficient coverage", seed, d.answers)
 		}
 	}
 }
 
-// TestCloneIsIndependent lets a checker and its clone live through different futures.
+// TestCloneIsIndependent runs a checker and its clone through different futures.
 func TestCloneIsIndependent(t *testing.T) {
 	d := newDriver(t, config.Config{Seed: 4}, true)
 	for range 20 {

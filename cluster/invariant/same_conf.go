@@ -27,7 +27,7 @@ func (c *Checker) sameConf(id raft.ID, index raft.Index) {
 		c.confs = slices.Insert(slices.Clip(c.confs), i, confAt{index, conf})
 		return
 	}
-	if c.member(id).begins(VotersDiffer, !conf.Equal(c.confs[i-1].conf)) {
-		c.violate(VotersDiffer, Violation{Member: id, Index: index})
+	if c.member(id).firstViolation(ConfDiverged, !conf.Equal(c.confs[i-1].conf)) {
+		c.violate(ConfDiverged, Violation{Member: id, Index: index})
 	}
 }

@@ -11,15 +11,15 @@ func (c *Checker) recoveredState(v *state.MemberView) {
 		return
 	}
 	index := raft.Index(v.Store.ConsistentIndex)
-	switch keys, users := c.finds(v, index); {
+	switch keys, users := c.recordRecovered(v, index); {
 	case keys:
 		if others := c.commits.get(v.Store.ConsistentIndex).rev; others != v.Store.Revision {
 			c.violate(WrongRevision, Violation{
 				Member: v.ID, Index: index, Rev: v.Store.Revision, Other: uint64(others),
 			})
 		}
-		c.violate(FileKeysDiffer, Violation{Member: v.ID, Index: index})
+		c.violate(BackendKeysDiverged, Violation{Member: v.ID, Index: index})
 	case users:
-		c.violate(FileUsersDiffer, Violation{Member: v.ID, Index: index})
+		c.violate(BackendAuthDiverged, Violation{Member: v.ID, Index: index})
 	}
 }

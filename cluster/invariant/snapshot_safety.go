@@ -8,25 +8,25 @@ func (c *Checker) installed(m *member, f *raft.TraceEvent) {
 		c.violate(SnapshotTooOld, Violation{Index: f.Index, Other: uint64(m.commit)})
 	}
 	if m.leading != 0 {
-		c.violate(LeaderTakesSnapshot, Violation{})
+		c.violate(LeaderInstalledSnapshot, Violation{})
 	}
 	m.last, m.commit = f.Index, f.Index
 }
 
 // checkSnapshotBackend checks a member that replaces its backend with that of a snapshot.
-func (c *Checker) replaces() {
+func (c *Checker) checkSnapshotBackend() {
 	e, snapshot := c.e, c.e.Snapshot()
 	k := c.commits.get(uint64(snapshot.Index))
 	switch {
-	case c.commits.forgot(uint64(snapshot.Index)):
+	case c.commits.evicted(uint64(snapshot.Index)):
 	case k.term != snapshot.Term:
-		c.violate(SnapshotAnotherEntry, Violation{Index: snapshot.Index})
+		c.violate(SnapshotTermMismatch, Violation{Index: snapshot.Index})
 	case k.rev != 0 && k.find(func(v *version) bool { return v.rev == snapshot.Rev }) == nil:
-		c.violate(SnapshotAnotherRevision, Violation{Rev: snapshot.Rev, Other: uint64(k.rev)})
+		c.violate(SnapshotRevisionMismatch, Violation{Rev: snapshot.Rev, Other: uint64(k.rev)})
 	}
 	c.member(e.Member).applied = snapshot.Index
 	v := c.view().Members[e.Member-1]
 	c.recoveredState(v)
-	c.attached(v)
+	c.checkOrphans(v)
 	c.sameConf(v.ID, snapshot.Index)
 }

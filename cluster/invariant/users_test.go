@@ -16,11 +16,11 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// tenants is a cluster under faults whose users may not all do everything, and whose roles change. Snapshots are
-// frequent, so that users come to members that way, too.
+// tenants is a cluster under faults whose users have limited and changing roles. Snapshots are frequent, so that auth
+// state is also transferred in them.
 type tenants struct {
 	*driver
-	said map[string]int // answers, by error
+	said map[string]int // number of responses by error
 }
 
 func newTenants(t testing.TB, seed uint64) *tenants {
@@ -45,7 +45,7 @@ func newTenants(t testing.TB, seed uint64) *tenants {
 	return x
 }
 
-// happen carries out a line, or lets the next event happen.
+// happen executes a command line or the next event.
 func (x *tenants) happen(line string) {
 	if line == "" {
 		x.do(nil)
@@ -61,7 +61,7 @@ func (x *tenants) happen(line string) {
 func (x *tenants) do(cmd *control.Command) {
 	var e event.Event
 	if cmd != nil {
-		_ = x.c.Do(*cmd, &e) // may make no sense while all members are down
+		_ = x.c.Do(*cmd, &e) // may be rejected while all members are down
 	}
 	if e.ID == 0 && !x.c.Step(&e) {
 		x.happen("restart all")
@@ -72,23 +72,23 @@ func (x *tenants) do(cmd *control.Command) {
 	}
 	if e.Kind == event.ClientResponse {
 		x.said[e.Err]++
-		x.honest(e.Op)
+		x.checkWriters(e.Op)
 	}
 }
 
-// honest fails if a put of another user than alice succeeded: only she has the right to these keys.
-func (x *tenants) honest(id api.OpID) {
+// checkWriters fails if a user other than alice wrote a key, since only she has permission.
+func (x *tenants) checkWriters(id api.OpID) {
 	ops := x.c.View().Ops
 	i := slices.IndexFunc(ops, func(o *api.Op) bool { return o.ID == id })
 	if i < 0 || ops[i].State != api.OpDone || ops[i].Kind() != opcode.ClientPut {
 		return
 	}
 	if who := ops[i].Caller.User; who != "alice" {
-		x.t.Fatalf("seed %d: %q was let put %s", x.seed, who, ops[i].Key())
+		x.t.Fatalf("seed %d: %q was allowed to put %s", x.seed, who, ops[i].Key())
 	}
 }
 
-// step makes a fault, a request or the next event happen.
+// step executes a fault, a request or the next event.
 func (x *tenants) step() {
 	x.steps++
 	draw := clock.Rand(x.seed, 97, 0, 0, x.steps)
@@ -118,7 +118,7 @@ func (x *tenants) step() {
 	}
 }
 
-// recover mends the network and starts the members that are down.
+// recover heals the network and restarts the members that are down.
 func (x *tenants) recover() {
 	x.happen("heal")
 	for _, m := range x.c.View().Members {
@@ -128,8 +128,8 @@ func (x *tenants) recover() {
 	}
 }
 
-// TestUsersUnderFaults: members that crash, lose messages and are given snapshots agree on users and rights, and no
-// user writes a key without the right to it.
+// TestUsersUnderFaults checks that members agree on users and permissions despite crashes, message loss and snapshots,
+// and that no write is unauthorized.
 func TestUsersUnderFaults(t *testing.T) {
 	said, writes := map[string]int{}, int64(0)
 	for seed := range effort.Pick[uint64](1, 8, 8) {
@@ -153,19 +153,19 @@ func TestUsersUnderFaults(t *testing.T) {
 		}
 	}
 	if writes < effort.Pick[int64](1, 100, 100) {
-		t.Errorf("only %d writes were let through: the runs show little", writes)
+		t.Errorf("only %d writes were let through: insufficient coverage", writes)
 	}
 	for _, text := range []string{
 		"", "etcdserver: permission denied", "etcdserver: user name is empty", "etcdserver: revision of auth store is old",
 		"etcdserver: invalid auth token",
 	} {
 		if said[text] < 5 && !effort.Quick() {
-			t.Errorf("only %d answers %q: the runs show little", said[text], text)
+			t.Errorf("only %d responses %q: insufficient coverage", said[text], text)
 		}
 	}
 }
 
-// TestUsersCloned: a clone in the middle of it, with logins under way, has the same future.
+// TestUsersCloned checks that a clone taken with logins in flight has the same future.
 func TestUsersCloned(t *testing.T) {
 	x := newTenants(t, 5)
 	for range 20 {

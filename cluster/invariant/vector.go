@@ -6,7 +6,7 @@ const (
 	partItems = 64
 	// retained is the number of recent entries, revisions and requests that a Checker tracks. It bounds memory and
 	// per-event cost in long runs. With default flags, a member's log has at most about 15,000 entries.
-	remembered = 1 << 16
+	retained = 1 << 16
 )
 
 // vector is a sparse, copy-on-write array that retains only the items near the highest index written.
@@ -22,14 +22,14 @@ type part[T any] struct {
 }
 
 // evicted reports whether item i is no longer retained.
-func (v *vector[T]) forgot(i uint64) bool { return i < v.first() }
+func (v *vector[T]) evicted(i uint64) bool { return i < v.first() }
 
 // first returns the lowest retained index.
 func (v *vector[T]) first() uint64 { return v.gone * partItems }
 
 // get returns item i, or the zero value if it was never written or has been evicted.
 func (v *vector[T]) get(i uint64) (item T) {
-	if p := i/partItems - v.gone; !v.forgot(i) && p < uint64(len(v.parts)) && v.parts[p] != nil {
+	if p := i/partItems - v.gone; !v.evicted(i) && p < uint64(len(v.parts)) && v.parts[p] != nil {
 		return v.parts[p].items[i%partItems]
 	}
 	return item
@@ -37,13 +37,13 @@ func (v *vector[T]) get(i uint64) (item T) {
 
 // at returns a pointer for modifying item i. Writes to an evicted item are discarded.
 func (v *vector[T]) at(i uint64) *T {
-	if v.forgot(i) {
+	if v.evicted(i) {
 		return new(T)
 	}
 	if v.owner == nil {
 		v.owner = new(int)
 	}
-	p := v.reach(i / partItems)
+	p := v.grow(i / partItems)
 	switch have := v.parts[p]; {
 	case have == nil:
 		v.parts[p] = &part[T]{owner: v.owner}
@@ -54,8 +54,8 @@ func (v *vector[T]) at(i uint64) *T {
 }
 
 // grow extends v to include part, evicts parts that are too old, and returns the index of part in v.parts.
-func (v *vector[T]) reach(part uint64) uint64 {
-	if most := uint64(remembered / partItems); part >= v.gone+most {
+func (v *vector[T]) grow(part uint64) uint64 {
+	if most := uint64(retained / partItems); part >= v.gone+most {
 		forget := part - v.gone - most + 1
 		n := min(forget, uint64(len(v.parts)))
 		clear(v.parts[:n])

@@ -13,7 +13,7 @@ import (
 // is reported once and the member moves to a new lineage. Later entries must still have the same effect in every
 // lineage.
 type version struct {
-	line        int // 0 for the original lineage
+	lineage     int // 0 for the original lineage
 	n           int // number of changes made by the entry
 	rev         int64
 	state, auth uint64  // digests of the keys, and of the users and roles
@@ -22,7 +22,7 @@ type version struct {
 
 // equal reports whether v and o are the same state. The key digest covers all uncompacted revisions, so it detects
 // missing or duplicate rows. The auth digest covers password hashes.
-func (v *version) is(o *version) bool {
+func (v *version) equal(o *version) bool {
 	return v.rev == o.rev && v.state == o.state && v.auth == o.auth
 }
 
@@ -41,7 +41,7 @@ func (k *commit) find(is func(*version) bool) *version {
 
 // reference returns the version to compare now with. It prefers another member's, because a restarted member may have
 // applied the entry before.
-func (k *commit) ofOthers(now *version) *version {
+func (k *commit) reference(now *version) *version {
 	if other := k.find(func(v *version) bool { return v.first != now.first }); other != nil {
 		return other
 	}
@@ -49,7 +49,7 @@ func (k *commit) ofOthers(now *version) *version {
 }
 
 // add records a version. It clips the slice because clones share it.
-func (k *commit) keep(v *version) {
+func (k *commit) add(v *version) {
 	if k.rev == 0 {
 		k.version = *v
 		return
@@ -58,54 +58,54 @@ func (k *commit) keep(v *version) {
 }
 
 // newLineage allocates a lineage for a member that differs from all others.
-func (c *Checker) otherLine() int {
-	c.lines++
-	return c.lines
+func (c *Checker) newLineage() int {
+	c.lineages++
+	return c.lineages
 }
 
 // checkEffect checks the state of a member that has applied an entry.
-func (c *Checker) takesEffect(m *member) {
+func (c *Checker) checkEffect(m *member) {
 	e, applied := c.e, c.e.Applied()
 	if applied.N > 0 && applied.Rev > c.written.seen {
-		c.learns(c.world.Changes(e.Member, c.written.seen+1, applied.Rev))
+		c.recordChanges(c.state.Changes(e.Member, c.written.seen+1, applied.Rev))
 	}
 	k := c.commits.at(uint64(applied.Index))
-	now := version{m.line, applied.N, applied.Rev, applied.Hash, applied.Auth, e.Member}
-	own := k.find(func(v *version) bool { return v.line == m.line })
-	if own == nil || !own.is(&now) {
-		if alike := k.find(now.is); alike != nil {
-			m.line = alike.line
+	now := version{m.lineage, applied.N, applied.Rev, applied.Hash, applied.Auth, e.Member}
+	own := k.find(func(v *version) bool { return v.lineage == m.lineage })
+	if own == nil || !own.equal(&now) {
+		if alike := k.find(now.equal); alike != nil {
+			m.lineage = alike.lineage
 			return
 		}
 	}
 	switch {
-	case own == nil && (k.rev == 0 || c.sameEffect(k.ofOthers(&now), &now)):
-		c.dense(&now)
+	case own == nil && (k.rev == 0 || c.sameEffect(k.reference(&now), &now)):
+		c.checkRevisionDense(&now)
 	case own == nil:
-		c.differ(k.ofOthers(&now), &now)
-	case own.is(&now):
+		c.reportDivergence(k.reference(&now), &now)
+	case own.equal(&now):
 		return
 	default:
-		now.line = c.otherLine()
-		c.differ(k.ofOthers(&now), &now)
+		now.lineage = c.newLineage()
+		c.reportDivergence(k.reference(&now), &now)
 	}
 	if k.rev == 0 && applied.N > 0 && applied.Rev > 0 {
-		*c.maker(applied.Rev) = uint64(applied.Index)
+		*c.entryOf(applied.Rev) = uint64(applied.Index)
 	}
-	m.line = now.line
-	k.keep(&now)
+	m.lineage = now.lineage
+	k.add(&now)
 }
 
 // reportDivergence reports that an entry left two members in different states.
-func (c *Checker) differ(other, now *version) {
+func (c *Checker) reportDivergence(other, now *version) {
 	if now.rev != other.rev {
 		c.violate(WrongRevision, Violation{Index: c.e.Applied().Index, Rev: now.rev, Other: uint64(other.rev)})
 	}
 	switch {
 	case now.state != other.state:
-		c.violate(KeysDiffer, Violation{Peer: other.first, Index: c.e.Applied().Index})
+		c.violate(KeysDiverged, Violation{Peer: other.first, Index: c.e.Applied().Index})
 	case now.auth != other.auth:
-		c.violate(UsersDiffer, Violation{Peer: other.first, Index: c.e.Applied().Index})
+		c.violate(AuthDiverged, Violation{Peer: other.first, Index: c.e.Applied().Index})
 	}
 }
 
@@ -128,18 +128,18 @@ func (c *Checker) sameEffect(a, b *version) bool {
 
 // recordRecovered records a member's recovered backend and reports whether its keys or users differ from those of all
 // other members at index.
-func (c *Checker) finds(v *state.MemberView, index raft.Index) (keys, users bool) {
+func (c *Checker) recordRecovered(v *state.MemberView, index raft.Index) (keys, users bool) {
 	m, k := c.member(v.ID), c.commits.at(uint64(index))
-	now := version{line: m.line, rev: v.Store.Revision, state: v.Store.Digest, auth: v.AuthDigest(), first: v.ID}
-	if alike := k.find(now.is); alike != nil {
-		m.line = alike.line
+	now := version{lineage: m.lineage, rev: v.Store.Revision, state: v.Store.Digest, auth: v.AuthDigest(), first: v.ID}
+	if alike := k.find(now.equal); alike != nil {
+		m.lineage = alike.lineage
 		return false, false
 	}
 	if k.rev != 0 {
 		users = k.find(func(o *version) bool { return o.state == now.state }) != nil
-		keys, now.line = !users, c.otherLine()
+		keys, now.lineage = !users, c.newLineage()
 	}
-	m.line = now.line
-	k.keep(&now)
+	m.lineage = now.lineage
+	k.add(&now)
 	return keys, users
 }

@@ -6,15 +6,15 @@ import "etcdscope/raft"
 // Joint consensus requires a majority of both sets of voters.
 func (c *Checker) hasMajority(term raft.Term, conf *raft.ConfState) {
 	voted := func(id raft.ID) bool { return c.member(id).votedFor(term) == c.e.Member }
-	for _, voters := range halves(conf) {
+	for _, voters := range voterSets(conf) {
 		if votes := count(voters, voted); votes <= len(voters)/2 {
-			c.violate(FewVotes, Violation{Term: term, N: votes, Of: len(voters)})
+			c.violate(ElectedWithoutQuorum, Violation{Term: term, N: votes, Of: len(voters)})
 		}
 	}
 }
 
 // voterSets returns the sets of voters that each require a majority.
-func halves(conf *raft.ConfState) [][]raft.ID {
+func voterSets(conf *raft.ConfState) [][]raft.ID {
 	if conf.Joint() {
 		return [][]raft.ID{conf.Voters, conf.VotersOutgoing}
 	}

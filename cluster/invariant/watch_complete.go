@@ -8,7 +8,7 @@ import (
 )
 
 // observeWatchCreated records the start revision of a watch when its client first learns that it was created.
-func (c *Checker) beginsWatch() {
+func (c *Checker) observeWatchCreated() {
 	op := c.operation(c.e.Op)
 	if op == nil || op.Watch == 0 {
 		return
@@ -24,7 +24,7 @@ func (c *Checker) beginsWatch() {
 }
 
 // checkWatchComplete checks that the latest batch has every matching change after w.rev up to revision upTo.
-func (c *Checker) misses(op *api.Op, w *watchGhost, upTo int64) {
+func (c *Checker) checkWatchComplete(op *api.Op, w *watchGhost, upTo int64) {
 	if !w.begun {
 		return
 	}
@@ -41,9 +41,9 @@ func (c *Checker) misses(op *api.Op, w *watchGhost, upTo int64) {
 			continue
 		}
 		if n := len(fresh); n > 0 && fresh[n-1].KV.ModRevision == x.KV.ModRevision {
-			c.violate(WatchGetsPart, Violation{Client: op.Client(), Rev: x.KV.ModRevision})
+			c.violate(WatchPartialRevision, Violation{Client: op.Client(), Rev: x.KV.ModRevision})
 		} else {
-			c.violate(WatchMisses, Violation{Client: op.Client(), Rev: x.KV.ModRevision, Text: string(x.KV.Key)})
+			c.violate(WatchMissedEvent, Violation{Client: op.Client(), Rev: x.KV.ModRevision, Text: string(x.KV.Key)})
 		}
 		return
 	}

@@ -15,53 +15,53 @@ type watchGhost struct {
 	rev   int64
 	begun bool // whether the start revision is known
 
-	misled bool // whether another cluster served it, which makes rev meaningless
+	foreign bool // whether another cluster served it, which makes rev meaningless
 }
 
 // observeForeignWatch marks a watch that is served by a member of another cluster.
-func (c *Checker) misleads() {
+func (c *Checker) observeForeignWatch() {
 	if c.e.Op == 0 {
 		return
 	}
 	if op := c.operation(c.e.Op); op != nil && op.Mode() == api.Streaming {
-		c.watch(op.ID).misled = true
+		c.watch(op.ID).foreign = true
 	}
 }
 
 // checkWatchBatch checks that the events in a batch are ordered, unique and newer than all earlier ones. A batch ends
 // at a revision boundary, so the next must start at a higher revision.
-func (c *Checker) delivers() {
-	op, told := c.operation(c.e.Op), c.e.ClientResult()
-	if op == nil || len(op.Received) < told.N || told.N == 0 && c.e.Err != "" {
+func (c *Checker) checkWatchBatch() {
+	op, acked := c.operation(c.e.Op), c.e.ClientResult()
+	if op == nil || len(op.Received) < acked.N || acked.N == 0 && c.e.Err != "" {
 		return
 	}
 	w := c.watch(op.ID)
-	if w.misled {
+	if w.foreign {
 		return
 	}
-	upTo := told.Rev // a batch without events is a progress notification
-	if told.N > 0 {
-		fresh := op.Received[len(op.Received)-told.N:]
+	upTo := acked.Rev // a batch without events is a progress notification
+	if acked.N > 0 {
+		fresh := op.Received[len(op.Received)-acked.N:]
 		if first := fresh[0].KV.ModRevision; first <= w.rev {
-			c.violate(WatchGoesBack, Violation{Client: op.Client(), Rev: first, Other: uint64(w.rev)})
+			c.violate(WatchOutOfOrder, Violation{Client: op.Client(), Rev: first, Other: uint64(w.rev)})
 		}
 		for i := 1; i < len(fresh); i++ {
-			c.follows(op, &fresh[i-1], &fresh[i])
+			c.checkWatchOrder(op, &fresh[i-1], &fresh[i])
 		}
 		upTo = fresh[len(fresh)-1].KV.ModRevision
 	}
-	c.misses(op, w, upTo)
+	c.checkWatchComplete(op, w, upTo)
 	w.rev = max(w.rev, upTo)
 }
 
-func (c *Checker) follows(op *api.Op, a, b *mvcc.Event) {
+func (c *Checker) checkWatchOrder(op *api.Op, a, b *mvcc.Event) {
 	switch {
 	case a.KV.ModRevision > b.KV.ModRevision:
-		c.violate(WatchGoesBack, Violation{
+		c.violate(WatchOutOfOrder, Violation{
 			Client: op.Client(), Rev: b.KV.ModRevision, Other: uint64(a.KV.ModRevision),
 		})
 	case a.KV.ModRevision == b.KV.ModRevision && bytes.Equal(a.KV.Key, b.KV.Key):
-		c.violate(WatchRepeats, Violation{Client: op.Client(), Rev: b.KV.ModRevision, Text: string(b.KV.Key)})
+		c.violate(WatchDuplicate, Violation{Client: op.Client(), Rev: b.KV.ModRevision, Text: string(b.KV.Key)})
 	}
 }
 

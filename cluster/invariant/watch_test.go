@@ -17,8 +17,8 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// watching is a run with watches from the past, of now and of the future, slow clients and questions for progress;
-// members die, are cut off and fall behind to a snapshot, and history is compacted.
+// watching is a run with watches on past, current and future revisions, slow clients and progress requests. Members
+// crash, are partitioned and catch up from snapshots, and history is compacted.
 type watching struct {
 	seed, step uint64
 }
@@ -58,7 +58,7 @@ func (w *watching) command() control.Command {
 	return typed("put %s v", key)
 }
 
-// TestWatchesUnderFaults: with all rules in force no watch misses anything or gets anything twice.
+// TestWatchesUnderFaults checks that, with all rules enabled, no watch misses or repeats an event.
 func TestWatchesUnderFaults(t *testing.T) {
 	delivered := 0
 	flags := config.Flags{SnapshotCount: 5, SnapshotCatchUpEntries: 3}
@@ -71,7 +71,7 @@ func TestWatchesUnderFaults(t *testing.T) {
 		for n := range 9000 {
 			var e event.Event
 			if n%15 == 0 && c.Do(w.command(), &e) != nil || n%15 != 0 && !c.Step(&e) {
-				continue // it made no sense
+				continue // the command was rejected
 			}
 			if e.Kind == event.WatchEvent {
 				delivered += e.ClientResult().N

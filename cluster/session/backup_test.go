@@ -11,14 +11,14 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// TestBackup saves a snapshot, looks at it, and starts another cluster with it, which a saved session brings back.
+// TestBackup saves a snapshot, inspects it, restores a cluster from it, and then saves and loads the session.
 func TestBackup(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 3, Seed: 1}, Options{})
 	file := filepath.Join(t.TempDir(), "backup.db")
 	exec := func(lines ...string) (out string) {
 		for _, line := range lines {
 			var err error
-			if out, err = said(s.Exec(line)); err != nil {
+			if out, err = resultText(s.Exec(line)); err != nil {
 				t.Fatalf("%s: %v", line, err)
 			}
 		}
@@ -64,7 +64,7 @@ func TestBackup(t *testing.T) {
 	}
 }
 
-// TestBrokenBackup: a member that dies while it sends its database leaves no file, and a damaged file is refused.
+// TestBrokenBackup checks that a crash during snapshot save leaves no file, and that a corrupt file is rejected.
 func TestBrokenBackup(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 1, Seed: 1}, Options{})
 	file := filepath.Join(t.TempDir(), "backup.db")
@@ -86,17 +86,17 @@ func TestBrokenBackup(t *testing.T) {
 		"snapshot status " + file, "snapshot restore " + file, "snapshot restore " + file + "no",
 	} {
 		out, err := s.Exec(line)
-		if err == nil || !strings.Contains(told(err), file) {
+		if err == nil || !strings.Contains(errorText(err), file) {
 			t.Errorf("%s: %v, %v", line, out, err)
 		}
 	}
 	if s.View().Leader() == nil {
-		t.Error("the session did not survive a refused restore")
+		t.Error("the session did not survive a rejected restore")
 	}
 }
 
-// TestRestoreIsHistory: going back before a restore shows the old cluster, undo takes a restore back, and a branch
-// keeps it. The file is needed no more. A world that stands in the middle of a restore goes on as the first did.
+// TestRestoreIsHistory checks that a restore can be sought across, undone and kept on a branch without its file, and
+// that it replays identically from the middle.
 func TestRestoreIsHistory(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 3, Seed: 1}, Options{})
 	file := filepath.Join(t.TempDir(), "backup.db")
@@ -137,7 +137,7 @@ func TestRestoreIsHistory(t *testing.T) {
 			continue
 		}
 		if seek(t, s, id); now(s) != want {
-			t.Errorf("event %d looks otherwise when somebody comes back to it", id)
+			t.Errorf("event %d differs after seeking back to it", id)
 		}
 	}
 	seek(t, s, before)
@@ -147,7 +147,7 @@ func TestRestoreIsHistory(t *testing.T) {
 	holds("new", 3)
 	run("switch A")
 	if seek(t, s, after); now(s) != end {
-		t.Error("the branch with the restore is another")
+		t.Error("the branch with the restore differs")
 	}
 	holds("old", 5)
 }

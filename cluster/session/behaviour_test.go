@@ -43,9 +43,9 @@ func act(t *testing.T, s *Session, d *datadriven.TestData) string {
 	switch d.Cmd {
 	case "exec":
 		for line := range strings.Lines(d.Input) {
-			out, err := said(s.Exec(strings.TrimSpace(line)))
+			out, err := resultText(s.Exec(strings.TrimSpace(line)))
 			if err != nil {
-				out = "error: " + told(err)
+				out = "error: " + errorText(err)
 			}
 			fmt.Fprintf(&b, "%s%s\n", strings.TrimSuffix(out+"\n", "\n"), separate(out))
 		}
@@ -98,7 +98,7 @@ func mustHold(t *testing.T, s *Session, pos, predicate string) {
 	}
 }
 
-// TestExec looks at what depends on the language's own words only loosely.
+// TestExec checks command results by substring, because their wording belongs to other packages.
 func TestExec(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 3}, Options{})
 	for _, x := range [][2]string{
@@ -117,9 +117,9 @@ func TestExec(t *testing.T) {
 		{"seed 12", "seed 12"},
 	} {
 		line, want := x[0], x[1]
-		out, err := said(s.Exec(line))
+		out, err := resultText(s.Exec(line))
 		if err != nil {
-			out += told(err)
+			out += errorText(err)
 		}
 		if !strings.Contains(out, want) || want == "" && out != "" {
 			t.Errorf("%q: %q, want something with %q", line, out, want)

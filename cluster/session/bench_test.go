@@ -12,7 +12,7 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// BenchmarkSeek seeks to random events of 100,000.
+// BenchmarkSeek seeks to random positions among 100,000 events.
 func BenchmarkSeek(b *testing.B) {
 	s := begin(b, config.Config{Seed: 1}, Options{})
 	f := faults{s: s, seed: 1}
@@ -36,7 +36,7 @@ func BenchmarkSeek(b *testing.B) {
 	b.ReportMetric(float64(took[len(took)*99/100].Microseconds())/1000, "ms-p99")
 }
 
-// BenchmarkRecord is one new event with everything that a session does for it.
+// BenchmarkRecord measures recording one event, including the invariant checks.
 func BenchmarkRecord(b *testing.B) {
 	for _, o := range []Options{{}, {NoCheck: true}} {
 		b.Run(fmt.Sprintf("checked=%v", !o.NoCheck), func(b *testing.B) {
@@ -56,7 +56,7 @@ func BenchmarkRecord(b *testing.B) {
 	}
 }
 
-// BenchmarkBack is one step back, again and again.
+// BenchmarkBack measures repeated single steps back.
 func BenchmarkBack(b *testing.B) {
 	s := begin(b, config.Config{Seed: 1}, Options{})
 	s.SetDetail(event.LevelBytes)

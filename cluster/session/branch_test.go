@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestForkTimeIsTheSameFromEveryBranch holds that a timeline may draw where branches begin, whichever is the current
-// one: the fork of B is no event of D.
+// TestForkTimeIsTheSameFromEveryBranch checks that fork times do not depend on the current branch, which need not
+// contain the fork event.
 func TestForkTimeIsTheSameFromEveryBranch(t *testing.T) {
 	s := forked(t)
 	want := map[string]Branch{}
@@ -23,7 +23,7 @@ func TestForkTimeIsTheSameFromEveryBranch(t *testing.T) {
 		want[b.Name] = b
 	}
 	if len(want) < 2 {
-		t.Fatalf("only %d forks: the run shows nothing", len(want))
+		t.Fatalf("only %d forks: insufficient coverage", len(want))
 	}
 	for _, current := range s.Branches() {
 		if err := s.Switch(current.Name); err != nil {
@@ -38,10 +38,10 @@ func TestForkTimeIsTheSameFromEveryBranch(t *testing.T) {
 	}
 }
 
-// TestAnew goes back to before a command, which time that runs on must not bring again.
-func TestAnew(t *testing.T) {
+// TestForkIfRewound seeks to before a command and checks that running on does not replay it.
+func TestForkIfRewound(t *testing.T) {
 	s := forked(t)
-	for _, want := range []int{1, 0} { // the second time nothing lies ahead
+	for _, want := range []int{1, 0} { // no commands remain the second time
 		before := len(s.Branches())
 		if err := errors.Join(s.SeekTime(0), s.ForkIfRewound()); err != nil {
 			t.Fatal(err)

@@ -24,7 +24,7 @@ func (s *Session) Clone() (*Session, error) {
 		trimmed: slices.Clip(s.trimmed), counted: maps.Clone(s.counted), answers: maps.Clone(s.answers), latest: s.latest,
 	}
 	c.window, c.cache.budget, c.cache.step = s.window, s.cache.budget, s.cache.step
-	c.checkedState = func() invariant.World { return c.live }
+	c.checkedState = func() invariant.State { return c.live }
 	c.cur = c.adopt(s.cur.owner(s.pos), s.pos)
 	c.cur.hash = live.EventHash()
 	if from := s.cur.nearest(s.pos, true); from != nil {

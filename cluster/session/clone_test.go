@@ -10,8 +10,8 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// TestCloneRunsAhead lets clones and their original record different futures at the same time: neither feels
-// the other.
+// TestCloneRunsAhead records different futures concurrently in a session and its clones, which must not affect each
+// other.
 func TestCloneRunsAhead(t *testing.T) {
 	s := forked(t)
 	seek(t, s, s.End()-100)
@@ -49,7 +49,7 @@ func TestCloneRunsAhead(t *testing.T) {
 	}
 }
 
-// future gives a command and records 1000 events; zero hashes stand for an error.
+// future executes a command and records 1000 events. It returns zero hashes on error.
 func future(s *Session, line string) hashes {
 	s.SetDetail(event.LevelBytes)
 	if _, err := s.Exec(line); err != nil {
@@ -61,7 +61,7 @@ func future(s *Session, line string) hashes {
 	return now(s)
 }
 
-// TestTemporaryDirectory checks that the directory lives until the session and all its clones are closed.
+// TestTemporaryDirectory checks that the directory exists until the session and all its clones are closed.
 func TestTemporaryDirectory(t *testing.T) {
 	dir := t.TempDir()
 	s, err := New(config.Config{Nodes: 1}, Options{Dir: dir})
@@ -88,7 +88,7 @@ func TestTemporaryDirectory(t *testing.T) {
 	}
 }
 
-// TestStepCounters counts commands and keeps answers for one step of a lesson.
+// TestStepCounters checks the command counts and quiz answers of a lesson step.
 func TestStepCounters(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 3}, Options{})
 	w := s.PredicateState()

@@ -66,7 +66,7 @@ func clone(c *cluster.Cluster) (copied *cluster.Cluster, err error) {
 // panicked records a panic at event id as a violation and rebuilds the cluster at the current position. what describes
 // the operation that panicked.
 func (s *Session) panicked(c *Crash, id uint64, what string) error {
-	s.addViolation(Violation{Name: "panic", Breach: invariant.Panicked, Event: s.pos, Text: firstLine(c.Cause)})
+	s.addViolation(Violation{Name: "panic", Kind: invariant.Panicked, Event: s.pos, Text: firstLine(c.Cause)})
 	var err error = &errdefs.CommandError{Reason: errdefs.InternalError, N: int64(id), Detail: firstLine(c.Cause)}
 	c.Report = s.saved(fmt.Sprintf("%s while %s after event %d\n%s", c.Cause, what, s.pos, c.stack))
 	if s.options.Crashed != nil {

@@ -14,8 +14,7 @@ import (
 	"etcdscope/cluster/opcode"
 )
 
-// TestPanic breaks the program on purpose and expects a violation, a report that loads, and a session that
-// goes on.
+// TestPanic injects a panic and expects a violation, a loadable report and a usable session.
 func TestPanic(t *testing.T) {
 	s := forked(t)
 	seek(t, s, s.End())
@@ -54,7 +53,7 @@ func TestPanic(t *testing.T) {
 	}
 }
 
-// TestGuards wants every panic below the session back as a crash with its cause.
+// TestGuards checks that every panic in the cluster is returned as a Crash with its cause.
 func TestGuards(t *testing.T) {
 	var e event.Event
 	_, stepped := step(nil, &e)
@@ -66,11 +65,11 @@ func TestGuards(t *testing.T) {
 	}
 }
 
-// TestPanicOfTheJudge lets the invariants fail: the run goes on without them.
-func TestPanicOfTheJudge(t *testing.T) {
+// TestPanicInChecker checks that the run continues unchecked after the checker panics.
+func TestPanicInChecker(t *testing.T) {
 	s := begin(t, config.Config{Seed: 2, Nodes: 1}, Options{})
 	healthy := s.checkedState
-	s.checkedState = func() invariant.World { return nil }
+	s.checkedState = func() invariant.State { return nil }
 	ok, err := s.RunTo(5_000_000, 0)
 	if err == nil || ok || len(s.Violations()) != 1 {
 		t.Fatalf("%v %v, violations %v", ok, err, s.Violations())

@@ -16,16 +16,16 @@ import (
 
 var loopback = config.OneMachine(3, 7)
 
-// crowd is a number of clients that each have one request on its way, all the time.
+// crowd is a set of clients that each always have one request in flight.
 type crowd struct {
 	s    *Session
-	ask  func(n int) api.Body // the n-th request
-	busy map[api.OpID]int     // clients by what they wait for
-	n    int                  // requests so far
+	ask  func(n int) api.Body // returns the nth request
+	busy map[api.OpID]int     // client by pending operation
+	n    int                  // number of requests sent
 	done int
 }
 
-// write puts another value of 256 bytes under one of so many keys.
+// write returns a request generator that puts 256-byte values to the given number of keys.
 func write(keys int) func(n int) api.Body {
 	return func(n int) api.Body {
 		value := bytes.Repeat(fmt.Appendf(nil, "%08x", n), 32)
@@ -33,7 +33,7 @@ func write(keys int) func(n int) api.Body {
 	}
 }
 
-// begin lets so many clients ask at the same time.
+// begin starts the given number of concurrent clients.
 func (c *crowd) begin(tb testing.TB, clients int) {
 	c.busy = map[api.OpID]int{}
 	if _, err := c.s.RunTo(c.s.Now()+3*clock.Second, 0); err != nil {
@@ -54,8 +54,8 @@ func (c *crowd) give(tb testing.TB, client int) {
 	c.busy[c.s.Event(c.s.Pos()).Op] = client
 }
 
-// answer goes on until so many more requests have been answered.
-func (c *crowd) answer(tb testing.TB, requests int) {
+// await runs until the given number of further requests have completed.
+func (c *crowd) await(tb testing.TB, requests int) {
 	for end := c.done + requests; c.done < end; {
 		e, err := c.s.advance(never)
 		if err != nil {
@@ -69,17 +69,17 @@ func (c *crowd) answer(tb testing.TB, requests int) {
 	}
 }
 
-// BenchmarkCrowd is one put of 100 clients.
+// BenchmarkCrowd measures one put among 100 concurrent clients.
 func BenchmarkCrowd(b *testing.B) {
 	for _, o := range []Options{{}, {NoCheck: true}} {
 		b.Run(fmt.Sprintf("checked=%v", !o.NoCheck), func(b *testing.B) {
 			s := begin(b, loopback, o)
 			c := crowd{s: s, ask: write(1000)}
 			c.begin(b, 99)
-			c.answer(b, 2000)
+			c.await(b, 2000)
 			from := s.Pos()
 			b.ResetTimer()
-			c.answer(b, b.N)
+			c.await(b, b.N)
 			b.ReportMetric(float64(s.Pos()-from)/float64(b.N), "events/op")
 			b.ReportMetric(float64(live()>>10)/float64(c.done), "KiB/put")
 			b.ReportMetric(float64(s.cache.total>>20), "MiB-counted")
@@ -87,12 +87,12 @@ func BenchmarkCrowd(b *testing.B) {
 	}
 }
 
-// TestCheckpointsCountWhatTheyHold lets many clients write: what they wait for is in every checkpoint.
+// TestCheckpointsCountWhatTheyHold checks that the size estimate of checkpoints includes many pending writes.
 func TestCheckpointsCountWhatTheyHold(t *testing.T) {
 	s := begin(t, loopback, Options{Budget: 1 << 30})
 	c := crowd{s: s, ask: write(100)}
 	c.begin(t, 99)
-	c.answer(t, 1500)
+	c.await(t, 1500)
 	all, counted, n := live(), s.cache.total, len(s.cur.checkpoints)
 	if err := s.cache.clear(s.cur); err != nil {
 		t.Fatal(err)

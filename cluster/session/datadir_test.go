@@ -13,11 +13,11 @@ import (
 func must(t *testing.T, s *Session, line string) {
 	t.Helper()
 	if _, err := s.Exec(line); err != nil {
-		t.Fatalf("%s: %v", line, told(err))
+		t.Fatalf("%s: %v", line, errorText(err))
 	}
 }
 
-// oldCopy runs until n3 has started on a copy of its data directory that lacks a finished write.
+// oldCopy runs until n3 has started from a copy of its data directory that lacks an acknowledged write.
 func oldCopy(t *testing.T, damage func(dir string)) *Session {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "old")
@@ -36,9 +36,9 @@ func oldCopy(t *testing.T, damage func(dir string)) *Session {
 	return s
 }
 
-// TestOldCopyTravels saves and shares a run in which a member started on another data directory. The directory is gone
-// by then, and the opened run shows the same: the member ends, because its leader counts on what it has lost.
-func TestOldCopyTravels(t *testing.T) {
+// TestOldCopyIsSaved saves and shares a run in which a member started from a stale data directory, and loads it after
+// the directory is deleted. In both, the member exits because it lost entries that it had acknowledged.
+func TestOldCopyIsSaved(t *testing.T) {
 	s := oldCopy(t, func(string) {})
 	must(t, s, "run 1s")
 	must(t, s, `expect not up(n3) and violated(raft_contract)`)
@@ -52,7 +52,7 @@ func TestOldCopyTravels(t *testing.T) {
 	}
 	defer loaded.Close()
 	if loaded.EventHash() != s.EventHash() {
-		t.Error("a loaded session has another history")
+		t.Error("a loaded session differs")
 	}
 	code, err := s.ShareCode()
 	if err != nil {
@@ -64,15 +64,15 @@ func TestOldCopyTravels(t *testing.T) {
 	}
 	defer opened.Close()
 	if opened.EventHash() != s.EventHash() {
-		t.Error("a shared session has another history")
+		t.Error("a shared session differs")
 	}
 	must(t, s, "undo")
 	must(t, s, "expect last(n3) == 0 or not up(n3)")
 }
 
-// TestDamagedCopyIsJudged flips a byte every so often in the files of the copy: the member starts or says why not, and
-// the run goes on.
-func TestDamagedCopyIsJudged(t *testing.T) {
+// TestCorruptCopy flips bytes at intervals in the copied files. The member must start or report an error, and the run
+// must continue.
+func TestCorruptCopy(t *testing.T) {
 	for _, name := range []string{"member/snap/db", "member/wal/0000000000000000-0000000000000000.wal"} {
 		for _, at := range effort.Sample([]int{0, 9, 40, 200, 700, 4097, 8200, 12400, 20500}, 5) {
 			s := oldCopy(t, func(dir string) {

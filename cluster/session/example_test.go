@@ -8,7 +8,7 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// Step back to the moment before a crash and try something else: the old future stays as a branch.
+// Seek to just before a crash and try something else. The old future remains as a branch.
 func ExampleSession_Seek() {
 	s, err := session.New(config.Config{Seed: 7, Nodes: 3}, session.Options{})
 	if err != nil {

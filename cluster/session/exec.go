@@ -50,7 +50,7 @@ func (s *Session) Do(c control.Command) error {
 // commandFailed handles the error of a command, which is usually invalid input and rarely a panic.
 func (s *Session) commandFailed(err error, c *control.Command) error {
 	broken := s.cur.broken
-	err = s.stopped(err, fmt.Sprintf("the command %q was carried out", c.Text))
+	err = s.stopped(err, fmt.Sprintf("executing the command %q", c.Text))
 	s.cur.broken = broken // the branch can continue without the command
 	return err
 }

@@ -125,7 +125,7 @@ func (s *Session) notifyExternal(e *event.Event) {
 		return
 	}
 	s.noteExpiries(e)
-	responses := s.live.Clients().Told(e)
+	responses := s.live.Clients().ExternalResponses(e)
 	isRequest := e.Kind == event.UserCommand && e.Command().External()
 	if (isRequest || len(responses) > 0) && o.partOf(s.cur) { // do not mask an earlier rewrite
 		o.on, o.last = s.cur, e.ID

@@ -19,17 +19,17 @@ import (
 	"etcdscope/raft"
 )
 
-// TestOutside shows what real programs are told, and when. Lines are commands, or "ask MEMBER CALL METHOD JSON". In the
-// end the run is saved and played again, without any program.
-func TestOutside(t *testing.T) {
-	datadriven.Walk(t, "testdata/outside", func(t *testing.T, path string) {
+// TestExternal records which responses external clients receive, and when. Each line is a command or "ask MEMBER CALL
+// METHOD JSON". Finally the run is saved and replayed without clients.
+func TestExternal(t *testing.T) {
+	datadriven.Walk(t, "testdata/external", func(t *testing.T, path string) {
 		s := begin(t, config.Config{Seed: 1, Nodes: 3, Profile: "etcd"}, Options{})
 		var heard strings.Builder
-		s.Subscribe(func(o *api.Op) { heard.WriteString(heardAs(t, s, o)) })
+		s.Subscribe(func(o *api.Op) { heard.WriteString(responseText(t, s, o)) })
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			heard.Reset()
 			for line := range strings.Lines(d.Input) {
-				if err := say(t, s, strings.TrimSpace(line), &heard); err != nil {
+				if err := execLine(t, s, strings.TrimSpace(line), &heard); err != nil {
 					fmt.Fprintf(&heard, "%s: %v\n", strings.TrimSpace(line), err)
 				}
 			}
@@ -39,7 +39,7 @@ func TestOutside(t *testing.T) {
 			return heard.String()
 		})
 		for _, v := range s.Violations() {
-			t.Errorf("event %d breaks %s", v.Event, v.Name)
+			t.Errorf("event %d violates %s", v.Event, v.Name)
 		}
 		again, err := Load("again", strings.NewReader(saved(t, s)), Options{})
 		if err != nil {
@@ -52,8 +52,8 @@ func TestOutside(t *testing.T) {
 	})
 }
 
-// say gives a command, or a message of a real program. A message is answered with the line that it becomes.
-func say(t *testing.T, s *Session, line string, out *strings.Builder) error {
+// execLine executes a command or an external request. For a request it returns the equivalent command line.
+func execLine(t *testing.T, s *Session, line string, out *strings.Builder) error {
 	t.Helper()
 	words := strings.SplitN(line, " ", 5)
 	if words[0] != "ask" {
@@ -82,8 +82,8 @@ func say(t *testing.T, s *Session, line string, out *strings.Builder) error {
 	return err
 }
 
-// heardAs writes what a program is told as JSON, in which nothing depends on the version of a library.
-func heardAs(t *testing.T, s *Session, o *api.Op) string {
+// responseText formats a response as JSON that does not depend on library versions.
+func responseText(t *testing.T, s *Session, o *api.Op) string {
 	t.Helper()
 	out := fmt.Sprintf("%v %v: ", s.Now(), o.Caller.RPC)
 	if o.Mode() != api.Streaming {

@@ -17,7 +17,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// bait is a directory with everything that a stranger may want to replace; its picture tells every change.
+// bait is a directory with every kind of file that a malicious script might overwrite. Its listing reveals any change.
 type bait struct{ dir string }
 
 func lay(t *testing.T) bait {
@@ -44,7 +44,7 @@ func lay(t *testing.T) bait {
 	return b
 }
 
-func (b bait) picture(t *testing.T) string {
+func (b bait) listing(t *testing.T) string {
 	t.Helper()
 	var lines []string
 	err := filepath.WalkDir(b.dir, func(name string, e fs.DirEntry, err error) error {
@@ -64,7 +64,7 @@ func (b bait) picture(t *testing.T) string {
 	return strings.Join(lines, "\n")
 }
 
-// targets are names that a hostile line may give.
+// targets returns file names that a malicious command might use.
 func (b bait) targets() []string {
 	return []string{
 		".profile",
@@ -88,10 +88,11 @@ func (b bait) targets() []string {
 	}
 }
 
-// TestScriptWritesNothingOutside lets a script write everywhere: all of it stays with the run, which finds it again.
+// TestScriptWritesNothingOutside checks that everything a script writes stays in its private directory and can be read
+// back.
 func TestScriptWritesNothingOutside(t *testing.T) {
 	b := lay(t)
-	before := b.picture(t)
+	before := b.listing(t)
 	own := t.TempDir()
 	files := NewFiles(own, ".")
 	s := begin(t, config.Config{Nodes: 1}, Options{Files: files})
@@ -112,7 +113,7 @@ func TestScriptWritesNothingOutside(t *testing.T) {
 	if found < len(b.targets())-4 {
 		t.Errorf("only %d of %d names could be saved to", found, len(b.targets()))
 	}
-	if after := b.picture(t); after != before {
+	if after := b.listing(t); after != before {
 		t.Errorf("the script changed something:\n%s\nbefore:\n%s", after, before)
 	}
 	if names, err := files.List(); err != nil || !slices.Contains(names, ".profile") ||
@@ -124,17 +125,18 @@ func TestScriptWritesNothingOutside(t *testing.T) {
 	}
 }
 
-// TestKeyboardReplacesNothingUnasked types the same: new files are made, the rest stays as it is.
-func TestKeyboardReplacesNothingUnasked(t *testing.T) {
+// TestTypedCommandsDoNotOverwrite checks that the same commands, when typed, create new files but change no existing
+// ones.
+func TestTypedCommandsDoNotOverwrite(t *testing.T) {
 	b := lay(t)
-	before := b.picture(t)
+	before := b.listing(t)
 	s := begin(t, config.Config{Nodes: 1}, Options{})
 	give(t, s, "run 1s", "put x 1", "run 1s")
 	for _, name := range []string{
 		"link", "dangling", "out/secret", "out/new", "pipe", "endless", "/dev/null", "..", ".", "/", "new/file",
 	} {
 		for _, line := range []string{"save", "save", "snapshot save", "snapshot save"} {
-			if r, err := s.Exec(line + " " + name); err == nil || !strings.Contains(told(err), name) {
+			if r, err := s.Exec(line + " " + name); err == nil || !strings.Contains(errorText(err), name) {
 				t.Errorf("%s %s: %v, %v", line, name, r, err)
 			}
 		}
@@ -144,7 +146,7 @@ func TestKeyboardReplacesNothingUnasked(t *testing.T) {
 			t.Errorf("%s: %v", line, err)
 		}
 	}
-	if after := b.picture(t); after != before {
+	if after := b.listing(t); after != before {
 		t.Errorf("something changed:\n%s\nbefore:\n%s", after, before)
 	}
 	give(t, s, "save new", "load new")
@@ -154,14 +156,14 @@ func TestKeyboardReplacesNothingUnasked(t *testing.T) {
 	give(t, s, "save .profile", "load .profile")
 }
 
-// TestReadsOnlyFiles holds that no pipe lets a session wait, and no device fills the memory.
+// TestReadsOnlyFiles checks that reading a pipe does not block and reading a device does not exhaust memory.
 func TestReadsOnlyFiles(t *testing.T) {
 	lay(t)
 	for _, o := range []Options{{}, {Files: NewFiles(t.TempDir(), ".")}} {
 		s := begin(t, config.Config{Nodes: 1}, o)
 		for _, name := range []string{"pipe", "endless", "/dev/zero", "out", ".", "missing", "pipe/in"} {
 			for _, line := range []string{"load", "snapshot restore", "snapshot status", "restart n1 --data-dir"} {
-				if _, err := s.Exec(line + " " + name); err == nil || !strings.Contains(told(err), name) {
+				if _, err := s.Exec(line + " " + name); err == nil || !strings.Contains(errorText(err), name) {
 					t.Errorf("%s %s: %v", line, name, err)
 				}
 			}
@@ -169,13 +171,13 @@ func TestReadsOnlyFiles(t *testing.T) {
 	}
 	s := begin(t, config.Config{Nodes: 1}, Options{Files: NewFiles(t.TempDir(), ".")})
 	for _, name := range []string{"link", "out/secret", "../outside/secret", "/etc/hostname"} {
-		if _, err := s.Exec("snapshot status " + name); err == nil || strings.Contains(told(err), "snapshot file") {
+		if _, err := s.Exec("snapshot status " + name); err == nil || strings.Contains(errorText(err), "snapshot file") {
 			t.Errorf("the script reads %s: %v", name, err)
 		}
 	}
 }
 
-// TestFilesOfARun keeps what a script wrote, whole or not at all, and lets the user read it afterwards.
+// TestFilesOfARun checks that CopyTo copies all of a script's files or none, and that the user can read them afterward.
 func TestFilesOfARun(t *testing.T) {
 	t.Chdir(t.TempDir())
 	files := NewFiles(t.TempDir(), ".")
@@ -201,8 +203,8 @@ func TestFilesOfARun(t *testing.T) {
 	}
 }
 
-// TestSnapshotAfterTheScript: what a script has asked for arrives after its end, when the user types, and still belongs
-// to the run.
+// TestSnapshotAfterTheScript checks that a snapshot requested by a script goes to the private directory even if it
+// arrives after the script has ended.
 func TestSnapshotAfterTheScript(t *testing.T) {
 	t.Chdir(t.TempDir())
 	files := NewFiles(t.TempDir(), ".")
@@ -218,7 +220,7 @@ func TestSnapshotAfterTheScript(t *testing.T) {
 	}
 }
 
-// TestExportAfterAFailure: half an export is not in the way of the next one.
+// TestExportAfterAFailure checks that a failed export leaves nothing that blocks the next one.
 func TestExportAfterAFailure(t *testing.T) {
 	t.Chdir(t.TempDir())
 	s := begin(t, config.Config{Nodes: 3}, Options{})
@@ -226,7 +228,7 @@ func TestExportAfterAFailure(t *testing.T) {
 	if err := errors.Join(os.Mkdir("d", 0o700), os.Mkdir("d/n3", 0o700)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Exec("export all d"); err == nil || !strings.Contains(told(err), "n3 already exists") {
+	if _, err := s.Exec("export all d"); err == nil || !strings.Contains(errorText(err), "n3 already exists") {
 		t.Errorf("%v", err)
 	}
 	if left, err := os.ReadDir("d"); err != nil || len(left) != 1 {
@@ -238,7 +240,7 @@ func TestExportAfterAFailure(t *testing.T) {
 	give(t, s, "export all d", "export n1 e")
 }
 
-// TestStop ends a run in the middle, and another can be begun.
+// TestStop cancels a run and then starts another.
 func TestStop(t *testing.T) {
 	left, enough := 100, errors.New("enough")
 	s := begin(t, config.Config{}, Options{Stop: func() error {
@@ -256,24 +258,24 @@ func TestStop(t *testing.T) {
 	}
 }
 
-// told returns an error as the user reads it.
-func told(err error) string { return i18n.Error(i18n.English, err) }
+// errorText returns an error as the user sees it.
+func errorText(err error) string { return i18n.Error(i18n.English, err) }
 
-// said is what a line brings, in words.
-func said(r reply.Result, err error) (string, error) { return i18n.Result(i18n.English, &r), err }
+// resultText returns a command's result as the user sees it.
+func resultText(r reply.Result, err error) (string, error) { return i18n.Result(i18n.English, &r), err }
 
-// TestLessonTouchesNoFiles lets a lesson, which the user has not written, read and write everywhere: what it names lies
-// in the session alone. Commands that the user types afterwards find it there, and write to the disk.
+// TestLessonTouchesNoFiles checks that a lesson can only access the session's private directory. Commands typed
+// afterward can read its files and write to the real file system.
 func TestLessonTouchesNoFiles(t *testing.T) {
 	b := lay(t)
-	before := b.picture(t)
+	before := b.listing(t)
 	s := begin(t, config.Config{Nodes: 1}, Options{})
 	give(t, s, "run 1s", "put x 1", "run 1s")
 	if err := s.RunScripted(func() error {
 		_, err := s.Exec("snapshot status " + filepath.Join(b.dir, "outside", "secret"))
 		return err
 	}); !errors.Is(err, errdefs.OutsideScriptDir) {
-		t.Errorf("the lesson reads somebody's file: %v", err)
+		t.Errorf("the lesson read a user file: %v", err)
 	}
 	for _, name := range append(b.targets(), "kept") {
 		err := s.RunScripted(func() error {
@@ -285,11 +287,11 @@ func TestLessonTouchesNoFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if after := b.picture(t); after != before {
+	if after := b.listing(t); after != before {
 		t.Errorf("the lesson changed something:\n%s\nbefore:\n%s", after, before)
 	}
 	give(t, s, "snapshot status kept", "snapshot save typed", "run 200ms")
-	if b.picture(t) == before {
+	if b.listing(t) == before {
 		t.Error("what is typed after a lesson is not written")
 	}
 }

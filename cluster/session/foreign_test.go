@@ -7,7 +7,7 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestAnotherClusterIsHistory goes back before a member founded another cluster, and there again, also in a file.
+// TestAnotherClusterIsHistory seeks across, saves and loads a run in which a member bootstrapped a different cluster.
 func TestAnotherClusterIsHistory(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 3, Profile: config.ProfileEtcd}, Options{})
 	for _, line := range []string{
@@ -29,7 +29,7 @@ func TestAnotherClusterIsHistory(t *testing.T) {
 	for _, x := range []*Session{s, l} {
 		seek(t, x, 1)
 		if v := x.View(); v.IsForeign(v.Members[2]) {
-			t.Error("n3 was a stranger from the beginning")
+			t.Error("n3 had a foreign cluster ID from the start")
 		}
 		if seek(t, x, end); now(x) != want {
 			t.Errorf("it is %x now and was %x", now(x), want)

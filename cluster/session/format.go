@@ -84,7 +84,7 @@ func (f hexHash) MarshalText() ([]byte, error) { return fmt.Appendf(nil, "%016x"
 func (f *hexHash) UnmarshalText(text []byte) error {
 	n, err := strconv.ParseUint(string(text), 16, 64)
 	if err != nil {
-		return fmt.Errorf("%.20q is no hash", text)
+		return fmt.Errorf("%.20q is not a hash", text)
 	}
 	*f = hexHash(n)
 	return nil

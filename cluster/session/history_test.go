@@ -10,7 +10,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestPackedEventsAreTheSame packs everything that happened in a busy run, with every field that events can have.
+// TestPackedEventsAreTheSame round-trips all events of a busy run through packing.
 func TestPackedEventsAreTheSame(t *testing.T) {
 	s := busy(t, 9, Options{NoCheck: true})
 	forms := map[form]int{}
@@ -30,12 +30,12 @@ func TestPackedEventsAreTheSame(t *testing.T) {
 	}
 	for f := nothing; f <= other; f++ {
 		if forms[f] == 0 {
-			t.Errorf("no event was packed in form %d: the run shows nothing", f)
+			t.Errorf("no event was packed in form %d: insufficient coverage", f)
 		}
 	}
 }
 
-// TestLast compares the search through chunks with one that looks at every event, on a branch of a branch.
+// TestLast compares the chunked search with a linear scan, on a nested branch.
 func TestLast(t *testing.T) {
 	s := begin(t, config.Config{Seed: 3}, Options{NoCheck: true})
 	give(t, s, "run 1s", "put x 1", "run 12s", "put x 2", "run 12s", "goto 14s", "put x 3", "run 12s", "goto 15s",
@@ -58,8 +58,8 @@ func TestLast(t *testing.T) {
 	}
 }
 
-// TestPackedEventsKeepTheirPointers: a caller that holds an event gets the same pointer again after its chunk was
-// packed; without one, the event is equal.
+// TestPackedEventsKeepTheirPointers checks that a referenced event keeps its address after packing, and that an
+// unreferenced one keeps its value.
 func TestPackedEventsKeepTheirPointers(t *testing.T) {
 	s := begin(t, config.Config{Seed: 5, Nodes: 3}, Options{NoCheck: true})
 	give(t, s, "run 2s")
@@ -69,14 +69,14 @@ func TestPackedEventsKeepTheirPointers(t *testing.T) {
 	}
 	runtime.GC()
 	if s.Event(40) != held {
-		t.Error("the event that somebody holds has another pointer")
+		t.Error("a referenced event changed its address")
 	}
 	if got := s.Event(700); !reflect.DeepEqual(*got, want) {
 		t.Errorf("event 700 is now %+v; it was %+v", *got, want)
 	}
 }
 
-// TestQuietHistoryIsSmall steps on and on where nothing happens, as a key does that is held down.
+// TestQuietHistoryIsSmall checks memory use when stepping an idle cluster for a long time.
 func TestQuietHistoryIsSmall(t *testing.T) {
 	s := begin(t, config.Config{Seed: 1}, Options{Budget: 1})
 	give(t, s, "run 2s")
@@ -89,16 +89,17 @@ func TestQuietHistoryIsSmall(t *testing.T) {
 	runtime.KeepAlive(s)
 }
 
-// live is how much memory is in use.
+// live returns the heap memory in use.
 func live() int64 {
 	runtime.GC()
-	runtime.GC() // what the first one found finalizers for
+	runtime.GC() // collects objects that had finalizers
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
 	return int64(m.HeapAlloc)
 }
 
-// TestMarksWithoutNames: a moment that is marked again keeps its name, any other gets the next letter.
+// TestMarksWithoutNames checks that marking a position again keeps its name and that other positions get the next
+// letter.
 func TestMarksWithoutNames(t *testing.T) {
 	s := begin(t, config.Config{Seed: 1, Nodes: 3}, Options{})
 	give(t, s, "run 1s")

@@ -22,7 +22,7 @@ func decodeStrict(text string, into any) error {
 		return describeJSONError(err, reflect.TypeOf(into))
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
-		return errors.New("something stands behind the closing brace: want one object on each line")
+		return errors.New("unexpected data after the closing brace: want one object on each line")
 	}
 	return nil
 }

@@ -6,7 +6,7 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestLeasePredicates asks about leases, alarms and files in a world that has them.
+// TestLeasePredicates evaluates predicates about leases, alarms and files.
 func TestLeasePredicates(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 3, Seed: 1}, Options{})
 	for _, line := range []string{

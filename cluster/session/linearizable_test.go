@@ -18,7 +18,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// register is one key as clients see it: what a put stores, the next gets find.
+// register is the sequential model of one key: a get returns the value of the latest put.
 var register = porcupine.Model{
 	Init: func() any { return "" },
 	Step: func(state, input, output any) (bool, any) {
@@ -42,19 +42,19 @@ type answer struct {
 	value string
 }
 
-// TestLinearizable is a second opinion on what the clients saw, from a checker that knows nothing of revisions:
-// three clients write and read two keys while members crash, lose power, pause and are cut off.
+// TestLinearizable verifies client histories with an independent checker that ignores revisions. Three clients write
+// and read two keys while members crash, lose power, pause and are partitioned.
 func TestLinearizable(t *testing.T) {
 	met, judged := map[string]int{}, 0
 	for seed := range seeds(40) {
 		s := begin(t, config.Config{Seed: seed, Flags: flagsFor(seed)}, Options{})
-		for key, history := range trouble(t, s, seed) {
+		for key, history := range runWithFaults(t, s, seed) {
 			judged += len(history)
 			switch porcupine.CheckOperationsTimeout(register, history, 20*time.Second) {
 			case porcupine.Illegal:
 				t.Errorf("seed %d: the history of %s is not linearizable", seed, key)
 			case porcupine.Unknown:
-				t.Errorf("seed %d: the history of %s has too many unknown outcomes to be judged", seed, key)
+				t.Errorf("seed %d: the history of %s has too many unknown outcomes to be checked", seed, key)
 			}
 		}
 		for _, v := range s.Violations() {
@@ -64,18 +64,18 @@ func TestLinearizable(t *testing.T) {
 	}
 	complete := seeds(40) == 40
 	if judged < 1000 && complete {
-		t.Errorf("only %d operations were judged: the runs show less than they say", judged)
+		t.Errorf("only %d operations were checked: insufficient coverage", judged)
 	}
 	for _, name := range []string{
 		"snapshot_install", "snapshot_done", "conf_changed", "member_stop", "elected", "truncate", "peer_report",
 	} {
 		if met[name] == 0 && complete {
-			t.Errorf("no run has met %s: the runs show less than they say", name)
+			t.Errorf("no run has met %s: insufficient coverage", name)
 		}
 	}
 }
 
-// seeds is how many runs a test makes: a quarter of them in a short run.
+// seeds returns the number of runs for a test, reduced in short mode.
 func seeds(n uint64) uint64 {
 	if testing.Short() || effort.Quick() {
 		return (n + 3) / 4
@@ -83,7 +83,7 @@ func seeds(n uint64) uint64 {
 	return n
 }
 
-// sometimes counts what happened in a run, by the names of its events.
+// sometimes counts a run's events by name.
 func sometimes(s *Session, met map[string]int) {
 	for id := range s.End() {
 		for _, name := range s.Event(id + 1).Names(nil) {
@@ -92,7 +92,7 @@ func sometimes(s *Session, met map[string]int) {
 	}
 }
 
-// flagsFor lets every other run take snapshots all the time, so that members that were down are sent one.
+// flagsFor makes every other run snapshot frequently, so that restarted members catch up from snapshots.
 func flagsFor(seed uint64) (f config.Flags) {
 	if seed%2 == 1 {
 		f = config.Flags{SnapshotCount: 4, SnapshotCatchUpEntries: 2, WALSegmentBytes: 2000}
@@ -100,8 +100,8 @@ func flagsFor(seed uint64) (f config.Flags) {
 	return f
 }
 
-// TestLinearizableCanFail switches off the rules that keep reads fresh: the checker finds the read of a leader that
-// was deposed behind its back, and with the rules on there is no such answer.
+// TestLinearizableCanFail checks that the checker finds a deposed leader's stale read when the read rules are disabled,
+// and none when they are enabled.
 func TestLinearizableCanFail(t *testing.T) {
 	for _, c := range []struct {
 		off  []string
@@ -131,8 +131,8 @@ func TestLinearizableCanFail(t *testing.T) {
 	}
 }
 
-// trouble lets clients and faults loose and returns what the clients saw, by key.
-func trouble(t *testing.T, s *Session, seed uint64) map[string][]porcupine.Operation {
+// runWithFaults runs clients under faults and returns their histories by key.
+func runWithFaults(t *testing.T, s *Session, seed uint64) map[string][]porcupine.Operation {
 	t.Helper()
 	histories := map[string][]porcupine.Operation{}
 	seen := map[api.OpID]bool{}
@@ -140,7 +140,7 @@ func trouble(t *testing.T, s *Session, seed uint64) map[string][]porcupine.Opera
 		draw := clock.Rand(seed, 500, 0, 0, round)
 		for _, line := range oneRound(draw, round) {
 			_, err := s.Exec(line)
-			_ = err // a fault that makes no sense now is no fault
+			_ = err // inapplicable faults are skipped
 		}
 		if _, err := s.Exec(fmt.Sprintf("run %dms", 20+draw>>40%120)); err != nil {
 			t.Fatal(err)
@@ -157,8 +157,8 @@ func trouble(t *testing.T, s *Session, seed uint64) map[string][]porcupine.Opera
 	return histories
 }
 
-// resolve gives the puts without an answer the time at which they took effect, which the observer knows: that at which
-// the first member applied them. Puts that no member has applied, now that all is quiet, never took effect.
+// resolve sets the return time of puts without a response to when the first member applied them. Puts that no member
+// has applied by the end never took effect.
 func resolve(s *Session, histories map[string][]porcupine.Operation) {
 	applied := appliedAt(s)
 	for key, history := range histories {
@@ -177,7 +177,7 @@ func resolve(s *Session, histories map[string][]porcupine.Operation) {
 	}
 }
 
-// appliedAt tells of each operation when the first member applied it.
+// appliedAt returns the time at which each operation was first applied.
 func appliedAt(s *Session) map[int]int64 {
 	applied := map[int]int64{}
 	for id := range s.End() {
@@ -189,7 +189,7 @@ func appliedAt(s *Session) map[int]int64 {
 	return applied
 }
 
-// oneRound is what happens in one round: two requests, some of them of real programs, and often a fault.
+// oneRound returns the commands of one round: two requests, some external, and often a fault.
 func oneRound(draw, round uint64) []string {
 	key := string('x' + rune(draw%2))
 	lines := []string{
@@ -223,7 +223,7 @@ func oneRound(draw, round uint64) []string {
 	return append(lines, oneChange(draw>>27, a)...)
 }
 
-// oneChange now and then changes the membership.
+// oneChange occasionally changes the membership.
 func oneChange(draw, a uint64) []string {
 	changes := []string{
 		"member add", "member add --learner", "start n%d", "member promote n%d", "member remove n%d",
@@ -239,8 +239,8 @@ func oneChange(draw, a uint64) []string {
 	return []string{line}
 }
 
-// collect takes the operations that have ended since the last time. A put without an answer may take effect at any
-// time after its call; a refused one and an unanswered get say nothing.
+// collect records the operations that have ended since the last call. A put without a response can take effect at any
+// later time; rejected puts and gets without a response are ignored.
 func collect(s *Session, seen map[api.OpID]bool, histories map[string][]porcupine.Operation) {
 	for _, o := range s.View().Ops {
 		if seen[o.ID] || o.State == api.OpPending || o.Kind() == opcode.ClientGet && o.State != api.OpDone {

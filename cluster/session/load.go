@@ -173,7 +173,7 @@ func (s *Session) playCommand(g *journalEntry) error {
 	s.cur.next = 0
 	e := s.cur.events.next()
 	if err := do(s.live, c, e); err != nil {
-		return s.stopped(err, "a recorded command was carried out")
+		return s.stopped(err, "replaying a command")
 	}
 	return s.commitEvent(e)
 }

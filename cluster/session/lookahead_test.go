@@ -10,7 +10,7 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// give gives lines that must work.
+// give executes command lines that must succeed.
 func give(t testing.TB, s *Session, lines ...string) {
 	t.Helper()
 	for _, line := range lines {
@@ -20,9 +20,9 @@ func give(t testing.TB, s *Session, lines ...string) {
 	}
 }
 
-// TestStoryAhead asks again and again on the way to the next stop. The answer stays, the world does not move, and a
-// film that plays the way ends exactly there.
-func TestStoryAhead(t *testing.T) {
+// TestPeekMilestone checks that repeated calls return the same event without moving, and that RunToEvent ends exactly
+// there.
+func TestPeekMilestone(t *testing.T) {
 	s := begin(t, config.Config{Seed: 5, Nodes: 5}, Options{})
 	for _, line := range []string{"", "", "put x 1", "", "", "crash leader", "", "", "", "put x 2"} {
 		give(t, s, line)
@@ -34,7 +34,7 @@ func TestStoryAhead(t *testing.T) {
 		for film := s.Now() + 1; ; film += 7 * clock.Millisecond {
 			again, _, _, err := s.PeekMilestone()
 			if err != nil || again.ID != e.ID {
-				t.Fatalf("at %v the next stop is %v, %v: it was event %d", s.Now(), again, err, e.ID)
+				t.Fatalf("at %v the next milestone is %v, %v: it was event %d", s.Now(), again, err, e.ID)
 			}
 			there, err := s.RunToEvent(e.ID, film, 0)
 			if err != nil {
@@ -50,8 +50,8 @@ func TestStoryAhead(t *testing.T) {
 	}
 }
 
-// TestNoStoryAhead: a quiet cluster is left at its moment, however often one asks, also from a moment of the past.
-func TestNoStoryAhead(t *testing.T) {
+// TestPeekMilestoneIdle checks that repeated lookaheads in an idle cluster do not move the position, even when rewound.
+func TestPeekMilestoneIdle(t *testing.T) {
 	s := begin(t, config.Config{Seed: 5, Nodes: 3}, Options{})
 	give(t, s, "run 3s", "goto 2s")
 	for range 3 {
@@ -68,23 +68,23 @@ func TestNoStoryAhead(t *testing.T) {
 	give(t, s, "restart n1 n2 n3", "next")
 }
 
-// TestBrokenPromiseIsAStop switches a rule of safety off and lets the story lead to what comes of it.
-func TestBrokenPromiseIsAStop(t *testing.T) {
+// TestViolationIsAMilestone disables a safety rule and checks that NextMilestone stops at the resulting violation.
+func TestViolationIsAMilestone(t *testing.T) {
 	s := begin(t, config.Config{Seed: 1, Nodes: 3, Off: []string{"vote-after-fsync"}}, Options{})
 	for range 20 {
 		give(t, s, "next")
 		if v := s.Violations(); len(v) > 0 {
 			if v[0].Event != s.Pos() {
-				t.Errorf("the story stopped at event %d, and the promise was broken in event %d", s.Pos(), v[0].Event)
+				t.Errorf("stopped at event %d, but the violation is at event %d", s.Pos(), v[0].Event)
 			}
 			return
 		}
 		give(t, s, "put x 1")
 	}
-	t.Error("no promise was broken: the run shows nothing")
+	t.Error("no violation: insufficient coverage")
 }
 
-// TestEventsKeepTheirPointers: the pointer of an event stands for the history up to it.
+// TestEventsKeepTheirPointers checks that an event's address identifies the history up to it.
 func TestEventsKeepTheirPointers(t *testing.T) {
 	s := begin(t, config.Config{Seed: 5, Nodes: 3}, Options{})
 	give(t, s, "run 1s", "put x 1", "run 300ms")

@@ -98,7 +98,7 @@ func (s *Session) replaceBy(fresh *Session) error {
 	fresh.detail, fresh.counted, fresh.answers, fresh.latest = s.detail, s.counted, s.answers, s.latest
 	fresh.eventBudget, fresh.external = s.eventBudget, s.external // fresh has none of the clients' history
 	*s = *fresh
-	s.checkedState = func() invariant.World { return s.live }
+	s.checkedState = func() invariant.State { return s.live }
 	return err
 }
 

@@ -11,11 +11,11 @@ import (
 	"etcdscope/raft"
 )
 
-// Most events of a long run are idle ticks and heartbeats, of which hardly any field says something. A packed chunk
-// keeps only what does: the history of a quiet cluster takes an eighth of the memory.
+// Most events of a long run are idle ticks and heartbeats with few non-zero fields. A packed chunk stores only those,
+// which reduces the history of an idle cluster to about an eighth.
 
-// packed is a full chunk. Each event has its entry in brief; what does not fit there is in the list that its form
-// names, in order.
+// packed is a compressed full chunk. Each event has an element in brief; its other fields are in the slice that its
+// form selects, in event order.
 type packed struct {
 	first    uint64 // ID of the first event
 	brief    [chunkEvents]brief
@@ -24,35 +24,35 @@ type packed struct {
 	whole    []event.Event
 }
 
-// brief is what every event has; of one that is kept whole, only the time counts.
+// brief holds the fields that every event has. For an event stored in full, only at and form are used.
 type brief struct {
-	at       clock.Time
-	causes   [2]uint32
-	inc      uint32
-	roles    event.Roles
-	member   uint8
-	kind     event.Kind
-	salience event.Level
-	form     form
+	at          clock.Time
+	causes      [2]uint32
+	incarnation uint32
+	roles       event.Roles
+	member      uint8
+	kind        event.Kind
+	level       event.Level
+	form        form
 }
 
-// form says what an event has beside its brief.
+// form specifies which fields an event has in addition to its brief.
 type form uint8
 
 const (
 	nothing form = iota
 	message      // Msg
-	working      // Op, Msg, Sent, Facts, What
-	other        // anything, and every stop: it is kept whole
+	working      // Op, Msg, Sent, Trace, Payload
+	other        // anything else, and all milestones; stored in full
 )
 
-// work is what a member does with a message, its disk or its store, or on a tick that matters.
+// work holds the fields of an event in which a member handles a message, a tick, or disk or store activity.
 type work struct {
-	op    api.OpID
-	msg   *transport.Message
-	sent  []*transport.Message
-	facts []raft.TraceEvent
-	what  event.Payload
+	op      api.OpID
+	msg     *transport.Message
+	sent    []*transport.Message
+	trace   []raft.TraceEvent
+	payload event.Payload
 }
 
 func newPacked(c *chunk) *packed {
@@ -72,12 +72,12 @@ func newPacked(c *chunk) *packed {
 		}
 		b.causes = [2]uint32{uint32(e.Causes[0]), uint32(e.Causes[1])}
 		b.roles = e.Roles
-		b.inc, b.member, b.kind, b.salience = e.Incarnation, uint8(e.Member), e.Kind, e.Level
+		b.incarnation, b.member, b.kind, b.level = e.Incarnation, uint8(e.Member), e.Kind, e.Level
 	}
 	return p
 }
 
-// formOf finds the smallest form that holds all of an event. Whatever field it does not know must be zero.
+// formOf returns the smallest form that holds all non-zero fields of e.
 func formOf(e *event.Event) form {
 	if e.Member > math.MaxUint8 || max(e.Causes[0], e.Causes[1]) > math.MaxUint32 {
 		return other
@@ -106,15 +106,15 @@ func (p *packed) unpack() *chunk {
 			*e, whole = whole[0], whole[1:]
 			continue
 		}
-		e.ID, e.At, e.Kind, e.Level = p.first+uint64(i), b.at, b.kind, b.salience
-		e.Member, e.Incarnation, e.Roles = raft.ID(b.member), b.inc, b.roles
+		e.ID, e.At, e.Kind, e.Level = p.first+uint64(i), b.at, b.kind, b.level
+		e.Member, e.Incarnation, e.Roles = raft.ID(b.member), b.incarnation, b.roles
 		e.Causes = [2]uint64{uint64(b.causes[0]), uint64(b.causes[1])}
 		switch b.form {
 		case message:
 			e.Msg, messages = messages[0], messages[1:]
 		case working:
 			w := &works[0]
-			e.Op, e.Msg, e.Sent, e.Trace, e.Payload, works = w.op, w.msg, w.sent, w.facts, w.what, works[1:]
+			e.Op, e.Msg, e.Sent, e.Trace, e.Payload, works = w.op, w.msg, w.sent, w.trace, w.payload, works[1:]
 		}
 	}
 	return c

@@ -63,7 +63,7 @@ func parseSave(name, text string, l limits) (*recording, error) {
 		}
 	}
 	if r.at == 0 {
-		return nil, r.reject(errors.New("want a line that says where the present is"))
+		return nil, r.reject(errors.New("want a \"present\" line"))
 	}
 	return r.recording, nil
 }
@@ -153,7 +153,7 @@ func (r *reader) read(text string) error {
 	switch {
 	case l.Note != nil, l.Sum != nil:
 	case r.at != 0:
-		err = errors.New("want nothing behind the present but the checksum")
+		err = errors.New("want only the checksum after the \"present\" line")
 	case l.Branch != nil:
 		err = r.readBranch(l.Branch)
 	case len(r.branches) == 0:
@@ -197,7 +197,7 @@ func (r *reader) readBranch(b *savedBranch) error {
 		}
 	}
 	if b.End < b.After || b.From == "" && b.After != 0 || b.Left != nil && *b.Left > b.End {
-		return fmt.Errorf("branch %s: want an end behind its beginning, and what was left between them", b.Name)
+		return fmt.Errorf("branch %s: want after <= end and left <= end", b.Name)
 	}
 	if r.events += min(b.End-b.After, r.limits.events+1); r.events > r.limits.events {
 		return fmt.Errorf("%d events to play: want at most %d", r.events, r.limits.events)
@@ -230,7 +230,7 @@ func (r *reader) readCommand(b *plan, c *savedCommand) error {
 	}
 	if c.Event <= before || c.Event > b.End {
 		return fmt.Errorf(
-			"command: want an event of branch %s behind %d, up to %d, not %d",
+			"command: want an event of branch %s after %d, up to %d, not %d",
 			b.Name,
 			before,
 			b.End,
@@ -238,7 +238,7 @@ func (r *reader) readCommand(b *plan, c *savedCommand) error {
 		)
 	}
 	if c.TimeUs < 0 || c.TimeUs > maxTime {
-		return fmt.Errorf("command: %v is no time of a run: want 0 to %v", c.TimeUs, maxTime)
+		return fmt.Errorf("command: %v is out of range: want 0 to %v", c.TimeUs, maxTime)
 	}
 	if r.commands++; r.commands > r.limits.commands {
 		return fmt.Errorf("more than %d commands", r.limits.commands)

@@ -6,8 +6,8 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestSeekWhileAClientIsPaused goes to every moment of a time in which a client is paused that holds a lock: the state
-// must not depend on whether StoryAhead has looked further.
+// TestSeekWhileAClientIsPaused seeks to every position while a lock holder is paused. The state must not depend on
+// whether PeekMilestone has run ahead.
 func TestSeekWhileAClientIsPaused(t *testing.T) {
 	s, err := New(config.Config{Nodes: 1, Seed: 227, Profile: "etcd"}, Options{Dir: t.TempDir()})
 	if err != nil {
@@ -35,7 +35,7 @@ func TestSeekWhileAClientIsPaused(t *testing.T) {
 			t.Fatal(err)
 		}
 		if err := s.Seek(pos); err != nil || s.StateHash() != want {
-			t.Errorf("event %d is another one when one goes there (%v)", pos, err)
+			t.Errorf("event %d differs when one goes there (%v)", pos, err)
 		}
 	}
 }

@@ -29,7 +29,7 @@ func (s *Session) record(until clock.Time) (*event.Event, error) {
 	e := s.cur.events.next()
 	ok, err := step(s.live, e)
 	if err != nil {
-		return nil, s.stopped(err, "the next event happened")
+		return nil, s.stopped(err, "executing the next event")
 	}
 	switch {
 	case !ok:
@@ -114,11 +114,11 @@ func (s *Session) checkEvent(e *event.Event) error {
 		return err
 	}
 	s.cur.checker, s.cur.unchecked = nil, true
-	return s.panicked(c, e.ID, "the invariants looked at it")
+	return s.panicked(c, e.ID, "checking invariants")
 }
 
 // check calls Checker.Check and recovers from a panic.
-func check(c *invariant.Checker, e *event.Event, w invariant.World) (found []invariant.Violation, err error) {
+func check(c *invariant.Checker, e *event.Event, w invariant.State) (found []invariant.Violation, err error) {
 	defer recoverCrash(&err)
 	return c.Check(e, w), nil
 }
@@ -179,7 +179,7 @@ func replayEvent(c *cluster.Cluster, want, got *event.Event) error {
 		return fmt.Errorf("replay of event %d: %w", want.ID, err)
 	}
 	if !ok || got.ID != want.ID || got.At != want.At || got.Kind != want.Kind || got.Member != want.Member {
-		return fmt.Errorf("replay of event %d came out differently: %v %v of n%d instead of %v %v of n%d",
+		return fmt.Errorf("replay of event %d diverged: %v %v of n%d instead of %v %v of n%d",
 			want.ID, got.At, got.Kind, got.Member, want.At, want.Kind, want.Member)
 	}
 	return nil

@@ -8,8 +8,8 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestMembersFromDifferentFiles restores n2 from an older file than the others: etcd does not notice, and members
-// answer differently. A saved run brings all files along.
+// TestMembersFromDifferentFiles restores n2 from an older snapshot than the others. As in etcd, this goes undetected
+// and the members respond differently. The saved run includes all snapshots.
 func TestMembersFromDifferentFiles(t *testing.T) {
 	old, young := filepath.Join(t.TempDir(), "old.db"), filepath.Join(t.TempDir(), "young.db")
 	s := begin(t, config.Config{Nodes: 3, Seed: 7, Profile: config.ProfileEtcd}, Options{})
@@ -30,7 +30,7 @@ func TestMembersFromDifferentFiles(t *testing.T) {
 	}
 	defer loaded.Close()
 	if loaded.EventHash() != s.EventHash() || loaded.StateHash() != s.StateHash() {
-		t.Error("a loaded session has another history")
+		t.Error("a loaded session differs")
 	}
 	must(t, loaded, `expect kv(n2, x) == "1"`)
 }

@@ -187,7 +187,7 @@ func withoutDefaults(c config.Config) config.Config {
 // command parses c.Text. It does not decode attachments.
 func (c *savedCommand) command(cfg config.Config) (control.Command, error) {
 	if strings.TrimSpace(c.Text) != c.Text || strings.ContainsAny(c.Text, "\r\n") {
-		return control.Command{}, fmt.Errorf("want one line without blanks around it")
+		return control.Command{}, fmt.Errorf("want one line without surrounding spaces")
 	}
 	call, err := command.Recorded(c.Text)
 	if err != nil {
@@ -195,7 +195,7 @@ func (c *savedCommand) command(cfg config.Config) (control.Command, error) {
 	}
 	if call == nil || call.Command == nil {
 		return control.Command{}, fmt.Errorf(
-			"%q is no command of the world: want one like `put x 1` or `crash n1`",
+			"%q is not a cluster command: want one like `put x 1` or `crash n1`",
 			c.Text,
 		)
 	}

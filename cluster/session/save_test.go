@@ -19,7 +19,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// forked returns a session with three branches, marks, and a command whose text means nothing.
+// forked returns a session with three branches, marks, and a command whose text does not parse.
 func forked(t testing.TB) *Session {
 	t.Helper()
 	s := begin(t, config.Config{
@@ -72,7 +72,7 @@ func saved(t testing.TB, s *Session) string {
 	return b.String()
 }
 
-// TestSaveAndLoad compares every branch, every mark and every moment's hash with the original's.
+// TestSaveAndLoad compares all branches, marks and hashes with the original.
 func TestSaveAndLoad(t *testing.T) {
 	s := forked(t)
 	if !s.Unsaved() {
@@ -112,8 +112,9 @@ func TestSaveAndLoad(t *testing.T) {
 	}
 }
 
-// TestSavedBeforeSomebodyJoins saves commands that say "the others" and "all" and mean those of that moment.
-func TestSavedBeforeSomebodyJoins(t *testing.T) {
+// TestSavedBeforeMemberJoins checks that saved commands that refer to "all" or the other members keep their original
+// meaning.
+func TestSavedBeforeMemberJoins(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 3}, Options{})
 	for _, line := range []string{
 		"run 1s", "partition n1", "run 100ms", "heal", "slow-disk all 20ms", "endpoint status", "align", "member add",
@@ -133,7 +134,7 @@ func TestSavedBeforeSomebodyJoins(t *testing.T) {
 	}
 }
 
-// TestShareCode opens codes of moments on several branches, also one that a mail program has wrapped.
+// TestShareCode opens codes for positions on several branches, including one with line breaks.
 func TestShareCode(t *testing.T) {
 	s := forked(t)
 	for _, b := range s.Branches() {
@@ -155,7 +156,7 @@ func TestShareCode(t *testing.T) {
 	}
 }
 
-// TestBadCodes says what is wrong with a code in a sentence for each kind of damage.
+// TestBadCodes checks the error message for each kind of corruption.
 func TestBadCodes(t *testing.T) {
 	code := codeOf(t, forked(t))
 	for _, c := range []struct{ name, code, want string }{
@@ -175,13 +176,13 @@ func TestBadCodes(t *testing.T) {
 		if err == nil {
 			t.Errorf("%s: opened", c.name)
 			closing(t, s)
-		} else if !strings.Contains(told(err), c.want) {
+		} else if !strings.Contains(errorText(err), c.want) {
 			t.Errorf("%s: %v, want something like %q", c.name, err, c.want)
 		}
 	}
 }
 
-// TestACodeIsNoFile: a command that takes both has to tell them apart.
+// TestACodeIsNoFile checks that IsShared distinguishes share codes from file names.
 func TestACodeIsNoFile(t *testing.T) {
 	for text, want := range map[string]bool{
 		"es2-AAAA_b-9": true, "es1-AAAA": true, " es2-AAAA\r\nBBBB\n": true,
@@ -202,14 +203,14 @@ func swap(b byte) string {
 	return "A"
 }
 
-// reseal puts the right checksum under a changed text.
+// reseal updates the checksum of a modified text.
 func reseal(text string) string {
 	body := strings.TrimSuffix(text, "\n")
 	body = body[:strings.LastIndexByte(body, '\n')+1]
 	return body + fmt.Sprintf("{\"sum\":%q}\n", sumOf(body))
 }
 
-// TestBadFiles wants name, line and what to write instead.
+// TestBadFiles checks that errors give the file name, the line and what was expected.
 func TestBadFiles(t *testing.T) {
 	good := saved(t, forked(t))
 	for _, c := range []struct{ old, new, want string }{
@@ -225,7 +226,7 @@ func TestBadFiles(t *testing.T) {
 		{`"fsync":7000`, `"fsync":-1`, `f:1: config: fsync: invalid number "-1": want a number of at least 1`},
 		{`"nodes":3`, `"node":3`, `f:1: there is no field "node": did you mean "nodes"?`},
 		{"put x 1", "putt x 1", `f:3: there is no command "putt" at column 1: did you mean "put"?`},
-		{"put x 1", "run 5s", "is no command of the world"},
+		{"put x 1", "run 5s", "is not a cluster command"},
 		{"put x 1", "put x 2", "f:2: event"},
 		{`"text":"put x 1"`, `"text":"put x 1","colour":"red"`, `f:3: there is no field "colour"`},
 		{`"text":"put x 1"}}`, `"text":"put x 1"}} {}`, "f:3: the file is inconsistent: something stands behind"},
@@ -239,14 +240,14 @@ func TestBadFiles(t *testing.T) {
 		{`"name":"B"`, `"name":"A"`, "there is one already"},
 		{`{"event":`, `{"event":9`, "want an event"},
 		{`{"event":`, `{"event":-`, "event: want a whole number that fits"},
-		{`"hash":"`, `"hash":"x`, "is no hash"},
+		{`"hash":"`, `"hash":"x`, "is not a hash"},
 	} {
 		text := strings.Replace(good, c.old, c.new, 1)
 		s, err := Load("f", strings.NewReader(reseal(text)), Options{Dir: t.TempDir()})
 		if err == nil {
 			closing(t, s)
 			t.Errorf("%q instead of %q: loaded", c.new, c.old)
-		} else if text := told(err); !strings.Contains(text, c.want) || !strings.HasPrefix(text, "f:") {
+		} else if text := errorText(err); !strings.Contains(text, c.want) || !strings.HasPrefix(text, "f:") {
 			t.Errorf("%q instead of %q: %v; want something like %q", c.new, c.old, text, c.want)
 		}
 	}
@@ -258,7 +259,7 @@ func TestBadFiles(t *testing.T) {
 	}
 }
 
-// TestManyMistakes: a small file that is wrong in a million places gets a small answer.
+// TestManyMistakes checks that a file with a million errors yields a short message.
 func TestManyMistakes(t *testing.T) {
 	var names strings.Builder
 	for i := range 200_000 {
@@ -269,12 +270,12 @@ func TestManyMistakes(t *testing.T) {
 		text := strings.Replace(head, `"seed":1`, config, 1)
 		_, err := parseSave("f", reseal(text+"{}"), allowed)
 		if err == nil || len(err.Error()) > 5000 {
-			t.Errorf("an answer of %d bytes", len(fmt.Sprint(err)))
+			t.Errorf("an error of %d bytes", len(fmt.Sprint(err)))
 		}
 	}
 }
 
-// TestForeignEditor reads a file that went through a system with other line ends.
+// TestForeignEditor loads a file with different line endings.
 func TestForeignEditor(t *testing.T) {
 	good := saved(t, forked(t))
 	s, err := Load(
@@ -291,10 +292,10 @@ func TestForeignEditor(t *testing.T) {
 	}
 }
 
-// head is the first line of a saved session with a small configuration.
+// head is the header line of a saved session with a small configuration.
 const head = `{"format":"etcdscope session","version":2,"engine":"` + EngineVersion + `","config":{"seed":1}}` + "\n"
 
-// TestLimits refuses what would take too long before anything runs.
+// TestLimits checks that oversized recordings are rejected before anything runs.
 func TestLimits(t *testing.T) {
 	var many strings.Builder
 	for i := range 20 {
@@ -308,22 +309,22 @@ func TestLimits(t *testing.T) {
 		{root + `{"branch":{"name":"B","from":"A","end":900}}` + "\n" + present, "is inconsistent: 1800 events"},
 		{root + many.String() + present, "f:13: the file is inconsistent: more than 10 commands"},
 		{root + strings.Repeat(`{"note":"long"}`+"\n", maxText/16) + present, "f:1: f is larger than"},
-		{root, "want a line that says where the present is"},
+		{root, "want a \"present\" line"},
 		{present, "f:2: the file is inconsistent: want a branch first"},
 		{root + "{}\n", "f:3: the file is inconsistent: want a branch, command"},
 		{root + present + root, "f:4: the file is inconsistent: want nothing behind the present"},
 	} {
 		text, want := reseal(head+x[0]+"{}"), x[1]
 		if _, err := parseSave("f", text, limits{commands: 10, events: 1000}); err == nil ||
-			!strings.Contains(told(err), want) {
+			!strings.Contains(errorText(err), want) {
 			t.Errorf("%v; want something like %q", err, want)
 		}
 	}
 }
 
-// TestCodeThatUnpacksToMuch opens a code of a few kB with 90 files of 64 MiB in it. Nothing is unpacked before it is
-// due, and the first file is no database.
-func TestCodeThatUnpacksToMuch(t *testing.T) {
+// TestDecompressionBomb opens a code of a few kB that contains 90 files of 64 MiB. Files must be decompressed lazily,
+// so it fails on the first, which is not a database.
+func TestDecompressionBomb(t *testing.T) {
 	const files = 90
 	var text strings.Builder
 	fmt.Fprintf(&text, "%s"+`{"branch":{"name":"A","end":%d}}`+"\n", head, files)
@@ -335,7 +336,7 @@ func TestCodeThatUnpacksToMuch(t *testing.T) {
 	text.WriteString(`{"present":{"branch":"A","event":0,"hash":"0"}}` + "\n{}")
 	code := pack(reseal(text.String()))
 	if len(code) > maxCode {
-		t.Fatalf("the code has %d characters, and is refused for that", len(code))
+		t.Fatalf("the code has %d characters, and is rejected as too long", len(code))
 	}
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
@@ -344,11 +345,11 @@ func TestCodeThatUnpacksToMuch(t *testing.T) {
 	}
 	runtime.ReadMemStats(&after)
 	if took := after.TotalAlloc - before.TotalAlloc; took > 16*attachment.MaxSize {
-		t.Errorf("%d MiB were taken before the code was refused", took>>20)
+		t.Errorf("%d MiB were taken before the code was rejected", took>>20)
 	}
 }
 
-// TestFiles saves and loads through the language.
+// TestFiles tests the save and load commands.
 func TestFiles(t *testing.T) {
 	s := forked(t)
 	want := now(s)
@@ -372,8 +373,8 @@ func TestFiles(t *testing.T) {
 // small keeps fuzzing fast.
 var small = limits{commands: 100, events: 2000}
 
-// FuzzLoad reads files that may say anything, and such that are right but for the commands in them. Seeds in testdata
-// lack the first line, so that another version of the engine does not make them worthless.
+// FuzzLoad loads arbitrary files, and well-formed files with arbitrary commands. The seeds in testdata omit the header,
+// so that they survive a change of EngineVersion.
 func FuzzLoad(f *testing.F) {
 	f.Add(saved(f, forked(f)))
 	dir := f.TempDir()
@@ -391,7 +392,7 @@ func FuzzLoad(f *testing.F) {
 	})
 }
 
-// recorded is a file with these commands, each a hundred events after the one before.
+// recorded returns a file with the given commands, 100 events apart.
 func recorded(commands string) string {
 	text, at := "", 0
 	for line := range strings.Lines(commands) {

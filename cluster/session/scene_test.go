@@ -19,8 +19,8 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestSceneOfAnyRun writes where random runs lead as scene logs. It must never be refused, and a new world has the same
-// on its disks and keeps every promise.
+// TestSceneOfAnyRun converts the final states of random runs to "scene logs" commands. Each must be accepted, reproduce
+// the same disk state and violate no invariant.
 func TestSceneOfAnyRun(t *testing.T) {
 	dir := t.TempDir()
 	effort.QuickChecks(t, 15)
@@ -45,7 +45,7 @@ func TestSceneOfAnyRun(t *testing.T) {
 			if slices.Contains([]byte(line), '%') {
 				line = fmt.Sprintf(line, who)
 			}
-			_, _ = s.Exec(line) // a member that is down cannot crash
+			_, _ = s.Exec(line) // fails if the member is already down
 		}
 		scene := sceneOf(s.View())
 		text := command.Text(&control.Command{Kind: opcode.SetInitialState, Action: &command.Scene{Begin: scene}})
@@ -69,11 +69,11 @@ func TestSceneOfAnyRun(t *testing.T) {
 
 func mustExec(t *rapid.T, s *Session, line string) {
 	if _, err := s.Exec(line); err != nil {
-		t.Fatalf("%s: %v", line, told(err))
+		t.Fatalf("%s: %v", line, errorText(err))
 	}
 }
 
-// sceneOf is the present as a scene.
+// sceneOf returns the current state as a "scene logs" command.
 func sceneOf(v *state.View) *control.InitialState {
 	s := &control.InitialState{}
 	for _, m := range v.Members {
@@ -92,12 +92,12 @@ func sceneOf(v *state.View) *control.InitialState {
 	return s
 }
 
-// TestSceneIsSaved: a saved session and a share code begin with the same logs.
+// TestSceneIsSaved checks that a saved session and a share code start with the same logs.
 func TestSceneIsSaved(t *testing.T) {
 	s := begin(t, config.Config{Nodes: 3}, Options{})
 	for _, line := range []string{"rules paper", `scene logs n1=1,2:"a b=c d",2:noop n2=1,2 n3=1 n4= commit=1`, "run 1s"} {
 		if _, err := s.Exec(line); err != nil {
-			t.Fatal(told(err))
+			t.Fatal(errorText(err))
 		}
 	}
 	var file strings.Builder

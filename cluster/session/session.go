@@ -61,7 +61,7 @@ type Session struct {
 	scratch      event.Event // output buffer for replayed events
 	lookahead    *lookahead  // nil until PeekMilestone needs it
 	steps        steps
-	checkedState func() invariant.World // returns the state that the checker inspects
+	checkedState func() invariant.State // returns the state that the checker inspects
 
 	external externalState
 
@@ -95,7 +95,7 @@ func New(c config.Config, o Options) (*Session, error) {
 	s.setWindow()
 	s.cur = &branch{name: "A"}
 	s.branches = []*branch{s.cur}
-	s.checkedState = func() invariant.World { return s.live }
+	s.checkedState = func() invariant.State { return s.live }
 	s.BeginStep()
 	if err := s.moveTo(0); err != nil {
 		return nil, errors.Join(err, s.Close())

@@ -11,7 +11,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// begin starts a session that the test closes.
+// begin starts a session that is closed when the test ends.
 func begin(t testing.TB, cfg config.Config, o Options) *Session {
 	t.Helper()
 	if o.Dir == "" {
@@ -33,8 +33,7 @@ func closing(t testing.TB, s *Session) {
 	})
 }
 
-// faults is a script that keeps a cluster busy: every step goes some events forward and gives a line, all
-// drawn from the seed.
+// faults generates a random workload. Each step runs some events and executes one command.
 type faults struct {
 	s    *Session
 	seed uint64
@@ -77,10 +76,10 @@ func (f *faults) step(t testing.TB, events int) {
 	case 15:
 		line = fmt.Sprintf("campaign n%d", a)
 	}
-	_, _ = f.s.Exec(line) // a line that makes no sense now changes nothing
+	_, _ = f.s.Exec(line) // a rejected command changes nothing
 }
 
-// hashes are the fingerprints of one moment.
+// hashes holds the hashes at one position.
 type hashes struct{ events, state uint64 }
 
 func now(s *Session) hashes { return hashes{s.EventHash(), s.StateHash()} }
@@ -92,7 +91,7 @@ func seek(t testing.TB, s *Session, id uint64) {
 	}
 }
 
-// busy runs a script of 10,000 events with crashes, power cuts, partitions and writes.
+// busy runs 10,000 events with crashes, power losses, partitions and writes.
 func busy(t testing.TB, seed uint64, o Options) *Session {
 	t.Helper()
 	s := begin(t, config.Config{Seed: seed}, o)
@@ -103,7 +102,7 @@ func busy(t testing.TB, seed uint64, o Options) *Session {
 	return s
 }
 
-// TestSameScriptSameHash is determinism: two runs in one process, whose maps Go orders differently.
+// TestSameScriptSameHash checks determinism with two runs in one process, whose map iteration orders differ.
 func TestSameScriptSameHash(t *testing.T) {
 	for _, seed := range []uint64{1, 2, 3} {
 		a, b := busy(t, seed, Options{}), busy(t, seed, Options{NoCheck: true})
@@ -138,9 +137,9 @@ func TestForwardBackForward(t *testing.T) {
 	}
 }
 
-// TestSeekComesBackToTheSameMoment compares random seeks with what was seen when the moment was recorded, with
-// many checkpoints and with hardly any, on several branches.
-func TestSeekComesBackToTheSameMoment(t *testing.T) {
+// TestSeekRestoresState compares the hashes after random seeks with those seen while recording, on several branches,
+// with many checkpoints and with few.
+func TestSeekRestoresState(t *testing.T) {
 	for _, budget := range []int64{0, 1} {
 		s := begin(t, config.Config{Seed: 6}, Options{Budget: budget})
 		seen := map[string]map[uint64]hashes{}
@@ -157,7 +156,7 @@ func TestSeekComesBackToTheSameMoment(t *testing.T) {
 			}
 		}
 		if len(s.branches) < 3 {
-			t.Fatalf("only %d branches: the run shows nothing", len(s.branches))
+			t.Fatalf("only %d branches: insufficient coverage", len(s.branches))
 		}
 		for _, b := range s.Branches() {
 			if err := s.Switch(b.Name); err != nil {
@@ -181,7 +180,7 @@ func checkpoints(s *Session) (n int) {
 func compareMoments(t *testing.T, s *Session, seen map[uint64]hashes) {
 	t.Helper()
 	n := 0
-	for id, want := range seen { // the order does not matter: that is the point
+	for id, want := range seen { // random order is intended
 		seek(t, s, id)
 		if now(s) != want {
 			t.Fatalf("branch %s, event %d: %x, want %x", s.cur.name, id, now(s), want)
@@ -192,8 +191,8 @@ func compareMoments(t *testing.T, s *Session, seen map[uint64]hashes) {
 	}
 }
 
-// TestNothingHappens asks a world that stands still to go on, and checks that the question leaves no trace: a
-// command that follows must come out the same in a replay, which does not ask.
+// TestNothingHappens checks that stepping a cluster with no scheduled events has no side effects. A following command
+// must give the same result in a replay, which does not attempt that step.
 func TestNothingHappens(t *testing.T) {
 	s := begin(t, config.Config{Seed: 8, Nodes: 3}, Options{})
 	run := func(lines ...string) {
@@ -218,8 +217,8 @@ func TestNothingHappens(t *testing.T) {
 	}
 }
 
-// TestPatience stops a line that would keep its reader waiting, and lets the same line go on.
-func TestPatience(t *testing.T) {
+// TestEventBudget checks that a long command is interrupted and can be resumed by repeating it.
+func TestEventBudget(t *testing.T) {
 	s := begin(t, config.Config{Seed: 1, Nodes: 3}, Options{})
 	s.SetEventBudget(500)
 	before := uint64(0)
@@ -238,11 +237,12 @@ func TestPatience(t *testing.T) {
 	}
 }
 
-// TestPatienceWithLooks: what comes to nothing takes time, too, and so does looking ahead.
-func TestPatienceWithLooks(t *testing.T) {
+// TestEventBudgetCountsSkips checks that skipped events and lookahead count toward the budget.
+func TestEventBudgetCountsSkips(t *testing.T) {
 	s := begin(t, config.Config{Seed: 1, Nodes: 1}, Options{})
 	s.SetEventBudget(5000)
-	for _, line := range []string{"nodes 1", "run 1s", "flag compact-hash-check-time 1us"} { // a new cluster keeps it
+	// the budget survives a new cluster
+	for _, line := range []string{"nodes 1", "run 1s", "flag compact-hash-check-time 1us"} {
 		if r, err := s.Exec(line); err != nil || r.Code == reply.Interrupted {
 			t.Fatalf("%s: %v, %v", line, r, err)
 		}
@@ -257,7 +257,7 @@ func TestPatienceWithLooks(t *testing.T) {
 			t.Errorf("%s: it went through %d events and says %d", line, done, r.N)
 		}
 		if took := s.live.SkippedEvents() - skipped; took > 100_000 {
-			t.Errorf("%s took %d looks", line, took)
+			t.Errorf("%s skipped %d events", line, took)
 		}
 	}
 	copied, err := s.Clone()

@@ -58,7 +58,7 @@ func pack(text string) string {
 		err = errors.Join(err, w.Close())
 	}
 	if err != nil {
-		panic(fmt.Sprintf("a buffer takes everything: %v", err))
+		panic(fmt.Sprintf("writing to a buffer: %v", err))
 	}
 	frame := binary.BigEndian.AppendUint32(nil, uint32(deflated.Len())+4)
 	frame = binary.BigEndian.AppendUint32(frame, crc32.ChecksumIEEE(deflated.Bytes()))

@@ -11,12 +11,11 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// seen is what a learner sees of the session's position.
+// seen describes the session's position as the user sees it.
 func seen(s *Session) string { return fmt.Sprintf("%s @%d %v", s.cur.name, s.Pos(), s.Now()) }
 
-// TestStepsLeadBack wanders about: commands, runs, jumps, other branches, long silence, other levels of detail. From
-// anywhere some steps one way and as many the other way lead to the same moment, and on the way back one meets every
-// moment of the way there.
+// TestStepsLeadBack makes random moves: commands, runs, seeks, branch switches, idle periods and changes of detail
+// level. From any position, n steps in one direction and n in the other must visit the same positions in reverse.
 func TestStepsLeadBack(t *testing.T) {
 	effort.QuickChecks(t, 15)
 	rapid.Check(t, func(t *rapid.T) {
@@ -56,7 +55,7 @@ func TestStepsLeadBack(t *testing.T) {
 			"back 3",
 		})
 		for range rapid.IntRange(1, 8).Draw(t, "turns") {
-			_, _ = s.Exec(lines.Draw(t, "line")) // a line that makes no sense now changes nothing
+			_, _ = s.Exec(lines.Draw(t, "line")) // a rejected command changes nothing
 			s.SetDetail(rapid.SampledFrom([]event.Level{
 				event.LevelBytes, event.LevelProtocol, event.LevelSummary,
 			}).Draw(t, "detail"))
@@ -70,7 +69,7 @@ func TestStepsLeadBack(t *testing.T) {
 	})
 }
 
-// thereAndBack steps up to n times one way, as long as that leads on, and as often back.
+// thereAndBack takes up to n steps in one direction and the same number back.
 func thereAndBack(t *rapid.T, s *Session, n int, there, back func(int) error) {
 	way := []string{seen(s)}
 	for range n {
@@ -91,7 +90,7 @@ func thereAndBack(t *rapid.T, s *Session, n int, there, back func(int) error) {
 	}
 }
 
-// TestStepsInAQuietCluster checks that each step goes on by a second where nothing happens.
+// TestStepsInAQuietCluster checks that each step in an idle cluster takes one second.
 func TestStepsInAQuietCluster(t *testing.T) {
 	s := begin(t, config.Config{Seed: 1, Nodes: 3}, Options{})
 	give(t, s, "run 5s")

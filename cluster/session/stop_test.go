@@ -8,9 +8,9 @@ import (
 	"etcdscope/cluster/reply"
 )
 
-// TestBrokenOff breaks off a line, which is as good as if it had asked for less. A way back is gone to its end, and
-// asks at every event all the same: others want their turn meanwhile.
-func TestBrokenOff(t *testing.T) {
+// TestAbort checks that aborting a command leaves a valid, shorter run. A seek cannot be aborted but still calls
+// Options.Stop at every event.
+func TestAbort(t *testing.T) {
 	asked, most := 0, 100
 	s := begin(t, config.Config{}, Options{Stop: func() error {
 		if asked++; asked > most {

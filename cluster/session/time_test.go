@@ -13,13 +13,13 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// idler gives the commands after which nothing may happen for long: members, their clocks and clients stand still.
+// idler generates commands that can leave no events scheduled for a long time, by stopping members, clocks and clients.
 type idler struct {
 	s      *Session
-	silent int // how often time was told to pass and nothing happened
+	silent int // number of waits without any event
 }
 
-// line draws one command.
+// line returns a random command.
 func (x *idler) line(t *rapid.T) string {
 	member := fmt.Sprintf("n%d", rapid.IntRange(1, x.s.config.Nodes).Draw(t, "member"))
 	client := fmt.Sprintf("c%d", rapid.IntRange(1, 2).Draw(t, "client"))
@@ -44,7 +44,7 @@ func (x *idler) line(t *rapid.T) string {
 	return "put x 1 --by " + client + " --via " + member
 }
 
-// wait lets time pass: d in all, and no new event is earlier than the moment at which the wait began.
+// wait advances time by d and checks that no new event precedes the start of the wait.
 func (x *idler) wait(t *rapid.T, d clock.Time) {
 	from, at := x.s.Pos(), x.s.Now()
 	if _, err := x.s.RunTo(at+d, 0); err != nil {
@@ -62,7 +62,7 @@ func (x *idler) wait(t *rapid.T, d clock.Time) {
 	}
 }
 
-// TestTimePasses: while the session waits, time passes as fast as it shall, and commands still work afterwards.
+// TestTimePasses checks that time advances as requested while nothing is scheduled, and that commands work afterward.
 func TestTimePasses(t *testing.T) {
 	silent := 0
 	effort.QuickChecks(t, 30)
@@ -82,7 +82,7 @@ func TestTimePasses(t *testing.T) {
 		}()
 		x := idler{s: s}
 		for range rapid.IntRange(1, 12).Draw(t, "commands") {
-			_, _ = s.Exec(x.line(t)) // may make no sense: it is paused already
+			_, _ = s.Exec(x.line(t)) // may be rejected, for example if already paused
 			x.wait(t, clock.Time(rapid.Int64Range(0, int64(2*clock.Second)).Draw(t, "wait")))
 		}
 		silent += x.silent
@@ -99,7 +99,7 @@ func TestTimePasses(t *testing.T) {
 		}
 	})
 	if silent == 0 {
-		t.Error("something always happened: the runs show nothing")
+		t.Error("something always happened: insufficient coverage")
 	}
 }
 
@@ -109,8 +109,8 @@ func (x *idler) must(t *rapid.T, line string) {
 	}
 }
 
-// TestReliveLeavesThePresent lives through the past again and again: the present stays the same world at the same time.
-func TestReliveLeavesThePresent(t *testing.T) {
+// TestWithReplayKeepsPosition checks that repeated replays leave the live cluster and the current time unchanged.
+func TestWithReplayKeepsPosition(t *testing.T) {
 	s := begin(t, config.Config{Seed: 1}, Options{})
 	for _, line := range []string{"run 400ms", "put x 1", "run 33ms"} {
 		if _, err := s.Exec(line); err != nil {

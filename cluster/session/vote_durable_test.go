@@ -11,10 +11,10 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestVoteRequestsWaitForTheDisk is the schedule that once lost an acknowledged write: a follower has the committed
-// entry in its page cache only, campaigns with it, loses power before either is on the platter, and campaigns again
-// without it. Votes for the first campaign made it the leader of the second, because its requests had left before its
-// log, term and own vote were durable.
+// TestVoteRequestsWaitForTheDisk is a regression test for a lost acknowledged write. A follower has the committed entry
+// only in its page cache, campaigns, loses power before syncing, and campaigns again without the entry. It won the
+// second campaign with votes from the first, because its requests had been sent before its log, term and vote were
+// durable.
 func TestVoteRequestsWaitForTheDisk(t *testing.T) {
 	for seed := range effort.Pick[uint64](5, 30, 30) {
 		s := begin(t, config.Config{Seed: seed, Off: []string{"prevote"}}, Options{})

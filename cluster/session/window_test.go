@@ -15,7 +15,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// TestWindow runs far beyond what is remembered, beside a session that remembers everything.
+// TestWindow compares a run far longer than the window with one that retains all events.
 func TestWindow(t *testing.T) {
 	const window = 5000
 	cfg := config.Config{Seed: 3, Nodes: 3}
@@ -29,7 +29,7 @@ func TestWindow(t *testing.T) {
 	}
 	oldest := s.Oldest()
 	if kept := s.End() - oldest; kept < window || kept > 2*window || now(s) != now(whole) {
-		t.Fatalf("%d events are remembered, and the run is %x, want %x", kept, now(s), now(whole))
+		t.Fatalf("%d events are retained, and the run is %x, want %x", kept, now(s), now(whole))
 	}
 	for id := oldest + 1; id <= s.End(); id += 13 {
 		got, at := s.Event(id), whole.Event(id).At
@@ -38,7 +38,7 @@ func TestWindow(t *testing.T) {
 		}
 	}
 	if s.Event(oldest) != nil || s.Event(1) != nil || s.timeOf(oldest) != whole.timeOf(oldest) {
-		t.Error("what is forgotten can be seen")
+		t.Error("a trimmed event is still accessible")
 	}
 	for _, id := range []uint64{oldest, oldest + 1, s.End(), oldest + 777} {
 		if err := errors.Join(s.Seek(id), whole.Seek(id)); err != nil || now(s) != now(whole) {
@@ -47,7 +47,7 @@ func TestWindow(t *testing.T) {
 	}
 }
 
-// TestWindowEdge tries all ways that lead further back than is remembered.
+// TestWindowEdge tries every way of moving into trimmed history.
 func TestWindowEdge(t *testing.T) {
 	s := begin(t, config.Config{Seed: 3, Nodes: 3}, Options{Window: 2000})
 	give(t, s, "run 1s", "put a 1", "mark early", "run 1s", "fork second", "put b 2", "run 60s")
@@ -62,7 +62,7 @@ func TestWindowEdge(t *testing.T) {
 	}
 	for _, line := range []string{"back", "tickback", "previous"} {
 		if _, err := s.Exec(line); !errors.Is(err, errdefs.HistoryTrimmed) {
-			t.Errorf("%s at the oldest moment: %v", line, err)
+			t.Errorf("%s at the oldest position: %v", line, err)
 		}
 	}
 	give(t, s, "put c 3", "run 1s", "undo", "reset")
@@ -71,7 +71,7 @@ func TestWindowEdge(t *testing.T) {
 	}
 }
 
-// TestWindowSaved saves a run whose beginning is forgotten, and opens it to the same hash. A share code does the same.
+// TestWindowSaved checks that a trimmed run loads to the same hash from a file and from a share code.
 func TestWindowSaved(t *testing.T) {
 	s := begin(t, config.Config{Seed: 3, Nodes: 3}, Options{Window: 2000})
 	give(t, s, "put a 1", "run 20s", "put b 2", "run 40s", "put c 3", "run 1s", "fork", "crash n1", "run 3s", "mark late")
@@ -112,7 +112,8 @@ func TestWindowSaved(t *testing.T) {
 	}
 }
 
-// TestWindowOfLargeCommands: requests that are refused fill no quota, and must not fill the memory either.
+// TestWindowOfLargeCommands checks that large rejected requests, which do not count toward the quota, do not exhaust
+// memory.
 func TestWindowOfLargeCommands(t *testing.T) {
 	s := begin(t, config.OneMachine(1, 1), Options{})
 	give(t, s, "run 3s")
@@ -127,10 +128,10 @@ func TestWindowOfLargeCommands(t *testing.T) {
 		give(t, s, "run 1ms")
 	}
 	if kept := len(s.CommandEvents()) * len(large.Text); kept < windowBytes || kept > 2*windowBytes {
-		t.Errorf("%d bytes of commands are remembered", kept)
+		t.Errorf("%d bytes of commands are retained", kept)
 	}
 	end := now(s)
 	if err := errors.Join(s.Seek(s.Oldest()), s.Seek(s.End())); err != nil || now(s) != end {
-		t.Errorf("the way through what is remembered: %v", err)
+		t.Errorf("the way through the retained history: %v", err)
 	}
 }

@@ -107,7 +107,7 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 	}
 	if who := raft.None; d.MaybeScanArgs(t, "broken", &who) {
 		at := slices.IndexFunc(s.Violations(), func(v session.Violation) bool {
-			return v.Member == who && v.Breach != invariant.EntriesUnstored
+			return v.Member == who && v.Kind != invariant.EntriesNotPersisted
 		})
 		now.Violation = s.Violations()[at]
 	}

@@ -31,7 +31,7 @@ func (q *answerer) broken() {
 		return
 	}
 	b := &q.a.Situation.Violation
-	if b.Breach == invariant.FewVotes {
+	if b.Kind == invariant.ElectedWithoutQuorum {
 		q.fewVotes(b)
 		return
 	}

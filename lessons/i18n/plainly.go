@@ -12,7 +12,7 @@ import (
 // of a moment serve where the book has no plainer ones.
 
 var (
-	plainlyBroken = Each("plainly.*.broken", invariant.Breaches)
+	plainlyBroken = Each("plainly.*.broken", invariant.NumViolationKinds)
 	plainlyButton = Each("plainly.*.button", explain.Kind(explain.NumKinds))
 )
 
@@ -35,7 +35,7 @@ func plainLine(l Lang, m *explain.Situation) Narration {
 // PlainHead makes a headline say what happened, and not what that is called.
 func (n Names) PlainHead(l Lang, m *explain.Situation, w *Narration) {
 	if m.Kind == explain.InvariantViolated {
-		w.Headline = cmp.Or(plainlyBroken[m.Violation.Breach][l], w.Headline)
+		w.Headline = cmp.Or(plainlyBroken[m.Violation.Kind][l], w.Headline)
 	} else if plain := plainLine(l, m); plain.Headline != "" {
 		w.Name, w.Headline = locale.Format(plain.Name, n.arguments(l, m)...), plain.Headline
 	}

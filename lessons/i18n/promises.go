@@ -10,7 +10,7 @@ import (
 )
 
 // breaches say what happened when a promise was broken. {other} is the number that the one before does not fit.
-var breaches = Each("violation.*", invariant.Breaches)
+var breaches = Each("violation.*", invariant.NumViolationKinds)
 
 // Violation says how a promise was broken.
 func Violation(l Lang, v *invariant.Violation) string { return Names(nil).violation(l, v) }
@@ -18,10 +18,10 @@ func Violation(l Lang, v *invariant.Violation) string { return Names(nil).violat
 func (n Names) violation(l Lang, v *invariant.Violation) string {
 	number := func(n uint64) string { return strconv.FormatUint(n, 10) }
 	fact := ""
-	if v.Breach == invariant.Impossible {
-		fact = TraceEvent(l, v.Member, &v.Fact)
+	if v.Kind == invariant.RaftAssertionFailed {
+		fact = TraceEvent(l, v.Member, &v.Trace)
 	}
-	return locale.Format(breaches[v.Breach][l],
+	return locale.Format(breaches[v.Kind][l],
 		"member", Member(v.Member), "peer", Member(v.Peer), "first", Member(raft.ID(v.Other)),
 		"client", n.Client(l, v.Client),
 		"term", number(uint64(v.Term)), "index", number(uint64(v.Index)), "rev", strconv.FormatInt(v.Rev, 10),

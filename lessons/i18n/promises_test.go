@@ -44,16 +44,16 @@ func inSource(t *testing.T, folder, pattern string) (all []string) {
 // TestEveryBreachHasItsWords tells every way to break a promise, and every contradiction that Raft itself finds.
 func TestEveryBreachHasItsWords(t *testing.T) {
 	seen := []invariant.Violation{}
-	for b := range invariant.Breaches {
-		if b != invariant.Impossible {
+	for b := range invariant.NumViolationKinds {
+		if b != invariant.RaftAssertionFailed {
 			seen = append(seen, invariant.Violation{
-				Breach: b, Member: 2, Peer: 3, Client: 1, Term: 4, Index: 7, Rev: 5, Other: 6, N: 2, Of: 3, Text: "x",
+				Kind: b, Member: 2, Peer: 3, Client: 1, Term: 4, Index: 7, Rev: 5, Other: 6, N: 2, Of: 3, Text: "x",
 			})
 		}
 	}
 	for _, f := range scenarioFacts(t) {
 		if f.Kind == raft.TraceViolation {
-			seen = append(seen, invariant.Violation{Breach: invariant.Impossible, Member: 2, Fact: f})
+			seen = append(seen, invariant.Violation{Kind: invariant.RaftAssertionFailed, Member: 2, Trace: f})
 		}
 	}
 	for i := range seen {

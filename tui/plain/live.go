@@ -12,8 +12,8 @@ type Live interface {
 	Pass(complain func(error)) (typed bool, err error)
 	Serve() error
 	Connected() bool
-	Breaks(*command.Call) bool
-	Before(*command.Call) error
+	WouldDisconnect(*command.Call) bool
+	BeforeCommand(*command.Call) error
 	Restored() int64
 }
 
@@ -67,12 +67,12 @@ func (t *talk) agreed(call *command.Call) bool {
 	if l == nil {
 		return true
 	}
-	if l.Breaks(call) && !again {
+	if l.WouldDisconnect(call) && !again {
 		t.breaking = call.Text
 		t.print(serving.Question(t.lang(), t.s, call, l.Connected()) + "\n" + t.pick("serve.say-again"))
 		return false
 	}
-	t.complain(l.Before(call))
+	t.complain(l.BeforeCommand(call))
 	t.tellRestore()
 	return true
 }

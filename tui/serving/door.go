@@ -24,8 +24,8 @@ type Ports interface {
 	Connected() bool
 	Connections() int
 	Endpoints() []string
-	Breaks(*command.Call) bool
-	Before(*command.Call) error
+	WouldDisconnect(*command.Call) bool
+	BeforeCommand(*command.Call) error
 	Restored() int64
 	Close()
 }
@@ -84,19 +84,21 @@ func (d *Door) Close() {
 // Connected says whether a program is there, for which time must go on.
 func (d *Door) Connected() bool { return d != nil && d.ports.Connected() }
 
-// Breaks says whether a call would change what programs were told.
-func (d *Door) Breaks(c *command.Call) bool { return d != nil && !d.ofLesson() && d.ports.Breaks(c) }
+// WouldDisconnect says whether a call would change what programs were told.
+func (d *Door) WouldDisconnect(c *command.Call) bool {
+	return d != nil && !d.ofLesson() && d.ports.WouldDisconnect(c)
+}
 
-// Before gets ready for a call of the user.
-func (d *Door) Before(c *command.Call) error {
+// BeforeCommand gets ready for a call of the user.
+func (d *Door) BeforeCommand(c *command.Call) error {
 	if d == nil {
 		return nil
 	}
-	if d.ofLesson() && d.ports.Breaks(c) {
+	if d.ofLesson() && d.ports.WouldDisconnect(c) {
 		d.HangUp(d.s)
 		return nil
 	}
-	return d.ports.Before(c)
+	return d.ports.BeforeCommand(c)
 }
 
 // lookEvery is how often a crowd is counted.

@@ -197,7 +197,8 @@ func (t *Twin) Broke(right bool) session.Violation {
 		return session.Violation{}
 	}
 	i := slices.IndexFunc(broken, func(v session.Violation) bool {
-		return v.Breach != invariant.FewDisks && v.Breach != invariant.VoteUnstored && v.Breach != invariant.EntriesUnstored
+		return v.Kind != invariant.CommitNotDurable && v.Kind != invariant.VoteNotPersisted &&
+			v.Kind != invariant.EntriesNotPersisted
 	})
 	if i >= 0 {
 		return broken[i]

@@ -9,27 +9,27 @@ import (
 )
 
 // unknownPrefix is the hash used for a log prefix that was only seen as a snapshot.
-const beginning = 1
+const unknownPrefix = 1
 
 // bootstrap records the members' state before the first event. In the etcd profile, the log then has one committed
 // entry per initial member.
-func (c *Checker) founded() {
-	c.met = true
+func (c *Checker) bootstrap() {
+	c.initialized = true
 	for _, v := range c.view().Members {
 		if v.Raft.ID == raft.None { // added by the first event and not started yet
 			continue
 		}
 		m := c.member(v.ID)
-		c.meets(m, v)
+		c.initMember(m, v)
 		m.disk.term, m.disk.vote = v.Raft.LastTerm(), raft.None // the first event may already be a campaign
 	}
 }
 
 // reinitialize resets the checker for a new initial state, which it assumes to be valid.
-func (c *Checker) begins() {
-	next := Checker{met: true, e: c.e, world: c.world}
+func (c *Checker) reinitialize() {
+	next := Checker{initialized: true, e: c.e, state: c.state}
 	for _, v := range c.view().Members {
-		next.meets(next.member(v.ID), v)
+		next.initMember(next.member(v.ID), v)
 	}
 	*c = next
 }
@@ -37,10 +37,10 @@ func (c *Checker) begins() {
 // restored resets the checker after a snapshot restore. The old members' obligations end, and writes acknowledged after
 // the snapshot are expected to be lost.
 func (c *Checker) restored(x *fault.Change) {
-	next := c.another(x.Rev-x.Bump, x.Rev)
+	next := c.successor(x.Rev-x.Bump, x.Rev)
 	next.found = nil // discard violations of the old cluster
 	for i := range c.view().Config.Nodes {
-		next.members = append(next.members, member{stranger: true, damaged: c.member(raft.ID(i + 1)).damaged})
+		next.members = append(next.members, member{replaced: true, damaged: c.member(raft.ID(i + 1)).damaged})
 	}
 	*c = next
 }
@@ -48,10 +48,11 @@ func (c *Checker) restored(x *fault.Change) {
 // successor returns the checker for a cluster that keeps this one's data up to revision kept and starts at revision
 // born. Clients are not notified of the rollback, so existing watches must still receive every change in the new
 // cluster.
-func (c *Checker) another(kept, born int64) Checker {
+func (c *Checker) successor(kept, initial int64) Checker {
 	next := Checker{
-		met: true, since: c.e.ID, written: written{born: born}, clocksDiffer: c.clocksDiffer, guarded: c.guarded,
-		watches: slices.Clone(c.watches), e: c.e, world: c.world, found: c.found,
+		initialized: true, since: c.e.ID, written: changeLog{initial: initial},
+		clocksDiffer: c.clocksDiffer, guarded: c.guarded,
+		watches: slices.Clone(c.watches), e: c.e, state: c.state, found: c.found,
 		locks: slices.DeleteFunc(slices.Clone(c.locks), func(g lockGhost) bool { return g.rev > kept }),
 	}
 	for i := range next.watches {
@@ -61,21 +62,21 @@ func (c *Checker) another(kept, born int64) Checker {
 }
 
 // observeRestoreStep records a member that has started from a restored data directory.
-func (c *Checker) appears() {
+func (c *Checker) observeRestoreStep() {
 	if v := c.view().Members[c.e.Member-1]; v.Up {
-		c.meets(c.member(v.ID), v)
+		c.initMember(c.member(v.ID), v)
 	}
 }
 
 // initMember initializes the ghost state of a member that runs for the first time.
-func (c *Checker) meets(m *member, v *state.MemberView) {
+func (c *Checker) initMember(m *member, v *state.MemberView) {
 	log := &v.Raft
-	m.inc, m.stranger = v.Incarnation, false
-	m.knows(log)
+	m.incarnation, m.replaced = v.Incarnation, false
+	m.initConf(log)
 	m.last, m.commit, m.applied = log.Last, log.Commit, log.Applied
-	m.disk = platter{written: log.Last, most: log.Last, durable: log.Last, term: log.Term, vote: log.Vote}
+	m.disk = diskGhost{written: log.Last, most: log.Last, durable: log.Last, term: log.Term, vote: log.Vote}
 	if log.First > 1 {
-		c.startsBehind(log)
+		c.initSnapshot(log)
 	}
 	c.chain(log, log.First, log.Last)
 	for i := max(c.last+1, log.First); i <= log.Commit; i++ {
@@ -86,39 +87,39 @@ func (c *Checker) meets(m *member, v *state.MemberView) {
 		*c.commits.at(uint64(i)) = commit{term: term, byTerm: 1, hash: hash, conf: changesConf(log, i)}
 		c.last = i
 	}
-	c.startsAt(v)
+	c.initStore(v)
 	c.sameConf(v.ID, log.Applied)
 }
 
 // initSnapshot records the snapshot that precedes log as committed.
-func (c *Checker) startsBehind(log *raft.View) {
+func (c *Checker) initSnapshot(log *raft.View) {
 	base := log.First - 1
 	if c.last >= base {
 		return
 	}
-	c.link(base, link{log.FirstTerm, beginning})
-	*c.commits.at(uint64(base)) = commit{term: log.FirstTerm, byTerm: 1, hash: beginning}
+	c.link(base, link{log.FirstTerm, unknownPrefix})
+	*c.commits.at(uint64(base)) = commit{term: log.FirstTerm, byTerm: 1, hash: unknownPrefix}
 	c.last = base
 }
 
 // initStore records the keys with which a member starts and compares them with other members' at the same index. A
 // store to which no entry has been applied is not compared.
-func (c *Checker) startsAt(v *state.MemberView) {
+func (c *Checker) initStore(v *state.MemberView) {
 	if v.Store != nil && v.Store.Revision > c.written.seen {
-		c.learns(v.Store.Changes(c.written.seen+1, v.Store.Revision))
+		c.recordChanges(v.Store.Changes(c.written.seen+1, v.Store.Revision))
 		c.written.seen = v.Store.Revision
 	}
 	index := uint64(v.Raft.Applied)
 	if v.Store == nil || index == 0 || v.Store.ConsistentIndex != index {
 		return
 	}
-	switch keys, users := c.finds(v, v.Raft.Applied); {
+	switch keys, users := c.recordRecovered(v, v.Raft.Applied); {
 	case keys:
-		c.violate(KeysDiffer, Violation{Member: v.ID, Peer: c.commits.get(index).first, Index: v.Raft.Applied})
+		c.violate(KeysDiverged, Violation{Member: v.ID, Peer: c.commits.get(index).first, Index: v.Raft.Applied})
 	case users:
-		c.violate(UsersDiffer, Violation{Member: v.ID, Peer: c.commits.get(index).first, Index: v.Raft.Applied})
+		c.violate(AuthDiverged, Violation{Member: v.ID, Peer: c.commits.get(index).first, Index: v.Raft.Applied})
 	}
-	if by := c.maker(v.Store.Revision); *by == 0 {
+	if by := c.entryOf(v.Store.Revision); *by == 0 {
 		*by = index
 	}
 }

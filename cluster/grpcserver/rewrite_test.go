@@ -14,14 +14,14 @@ import (
 	"etcdscope/cluster/command"
 )
 
-func TestLookingBackHolds(t *testing.T) {
+func TestRewindHoldsRequests(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		kv := pb.NewKVClient(r.conn("n1"))
 		must(kv.Put(t.Context(), seat("ana")))(t)
 		r.stop()
 		ok(t, r.give("back 20"))
-		end, answer := r.s.End(), make(chan *pb.PutResponse, 1)
-		go func() { answer <- must(kv.Put(t.Context(), seat("ben")))(t) }()
+		end, result := r.s.End(), make(chan *pb.PutResponse, 1)
+		go func() { result <- must(kv.Put(t.Context(), seat("ben")))(t) }()
 		_, err := kv.Put(within(t, time.Second), seat("gives up"))
 		fails(t, err, "DeadlineExceeded")
 		synctest.Wait()
@@ -30,14 +30,14 @@ func TestLookingBackHolds(t *testing.T) {
 			t.Errorf("%d wait, and history ends at %d instead of %d", len(r.Waiting()), r.s.End(), end)
 		}
 		r.run()
-		if got := (<-answer).Header.Revision; got != 3 || strings.Contains(r.lines(), "gives up") {
+		if got := (<-result).Header.Revision; got != 3 || strings.Contains(r.lines(), "gives up") {
 			t.Errorf("revision %d after:\n%s", got, r.lines())
 		}
 	})
 }
 
-// TestChangedPastIsTold: whichever way the past is changed, a watcher does not miss the next write in silence.
-func TestChangedPastIsTold(t *testing.T) {
+// TestRewriteDisconnects checks that, however history is rewritten, a watcher never silently misses the next write.
+func TestRewriteDisconnects(t *testing.T) {
 	for _, lines := range []string{
 		"undo", "goto early; put other 1", "goto early; fork", "branch A", "reset", "seed 9", "nodes 5",
 		"put other 1; undo; undo", "scene logs n1=1 n2=1 n3=1",
@@ -55,7 +55,7 @@ func TestChangedPastIsTold(t *testing.T) {
 				r.stop()
 				asked := false
 				for line := range strings.SplitSeq(lines, "; ") {
-					asked = r.Breaks(must(command.Parse(line, 3, 1))(t))
+					asked = r.WouldDisconnect(must(command.Parse(line, 3, 1))(t))
 					ok(t, r.give(line))
 					ok(t, r.Serve())
 				}
@@ -76,8 +76,8 @@ func TestChangedPastIsTold(t *testing.T) {
 	}
 }
 
-// TestUndoOfWhatNobodyKnows: the user takes back a command of which no program has heard, and nothing breaks.
-func TestUndoOfWhatNobodyKnows(t *testing.T) {
+// TestUndoUnobserved checks that undoing a command that no client has observed keeps the connections.
+func TestUndoUnobserved(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		kv := pb.NewKVClient(r.conn("n1"))
 		must(kv.Put(t.Context(), seat("ana")))(t)
@@ -88,8 +88,8 @@ func TestUndoOfWhatNobodyKnows(t *testing.T) {
 	})
 }
 
-// TestPastOfProgramsThatLeft: who has typed one put may go back into it and kill the leader.
-func TestPastOfProgramsThatLeft(t *testing.T) {
+// TestRewriteAfterClientsLeft checks that history can be rewritten without a restore once all clients have left.
+func TestRewriteAfterClientsLeft(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		c := r.client()
 		watch := c.Watch(t.Context(), "seat", clientv3.WithCreatedNotify())
@@ -104,13 +104,13 @@ func TestPastOfProgramsThatLeft(t *testing.T) {
 		r.run()
 		time.Sleep(time.Second)
 		if lines := r.lines(); strings.Contains(lines, "restore") || !strings.Contains(lines, "outside cancel") {
-			t.Errorf("want no restore, and the end of the watch that nobody hears:\n%s", lines)
+			t.Errorf("want no restore, and the end of the orphaned watch:\n%s", lines)
 		}
 	})
 }
 
-// TestPastWithEverybodyDown: the restore waits for a member that has something to copy, and so do the ports.
-func TestPastWithEverybodyDown(t *testing.T) {
+// TestRewriteWhileAllDown checks that the restore and the ports wait until a member is up.
+func TestRewriteWhileAllDown(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		c := r.client()
 		r.do("crash all", "restart all")
@@ -124,8 +124,8 @@ func TestPastWithEverybodyDown(t *testing.T) {
 	})
 }
 
-// TestPastWhileClosed: the past is changed while there are no ports, and then a watcher comes back.
-func TestPastWhileClosed(t *testing.T) {
+// TestRewriteWhileClosed rewrites history while nothing is served, and then reconnects a watcher.
+func TestRewriteWhileClosed(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		r.do("put other 1")
 		c := r.client()
@@ -142,8 +142,8 @@ func TestPastWhileClosed(t *testing.T) {
 	})
 }
 
-// TestNothingIsDrawnTwice: a lease or a token of a past that is gone is not given to somebody else.
-func TestNothingIsDrawnTwice(t *testing.T) {
+// TestIDsAreNotReused checks that lease IDs and tokens from discarded history are not issued again.
+func TestIDsAreNotReused(t *testing.T) {
 	inBubble(t, func(t *testing.T, r *rig) {
 		c, seen := r.client("n1"), map[any]bool{}
 		must(c.UserAdd(t.Context(), "root", "pw"))(t)

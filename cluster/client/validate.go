@@ -16,7 +16,7 @@ import (
 const maxSend = 2 << 20
 
 // validate returns the error with which clientv3 would reject a request without sending it, or nil.
-func unsent(o *api.Request) error {
+func validate(o *api.Request) error {
 	switch b := o.Body.(type) {
 	case *api.Put:
 		if size, most := b.Size(), cmp.Or(b.MaxSendSize, maxSend); size > most {
@@ -62,9 +62,9 @@ func checkURL(address string) error {
 }
 
 // validateAndSend starts an operation, which fails immediately if client-side validation rejects it.
-func (c *Clients) ask(op *api.Op, e *event.Event) {
-	why := unsent(&op.Request)
-	if why == nil {
+func (c *Clients) validateAndSend(op *api.Op, e *event.Event) {
+	reason := validate(&op.Request)
+	if reason == nil {
 		e.Op = c.request(op, e.ID)
 		return
 	}
@@ -72,6 +72,6 @@ func (c *Clients) ask(op *api.Op, e *event.Event) {
 	cl.endpoint = c.choose(cl, op.Caller.Via)
 	c.register(op, cl)
 	_, i := c.Op(op.ID)
-	c.fails(i, why.Error(), e)
-	e.Op, e.Err = op.ID, why.Error()
+	c.fail(i, reason.Error(), e)
+	e.Op, e.Err = op.ID, reason.Error()
 }

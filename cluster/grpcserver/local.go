@@ -15,15 +15,14 @@ import (
 	"etcdscope/raft"
 )
 
-// This file has every answer that does not come from a member, each with its reason. Besides, gRPC itself answers
-// messages that are too large or cannot be read, and its health service, which in etcd, too, says "serving" as long as
-// the process runs.
+// This file holds all responses that do not come from a simulated member. In addition, gRPC itself rejects oversized
+// and malformed messages, and its health service reports SERVING while the process runs, as in etcd.
 
-// errNoRoom refuses a tenth member: the simulation has nine machines.
-const errNoRoom = "etcdscope: a cluster has at most 9 members here"
+// errTooManyMembers rejects a tenth member, because the simulation has nine machines.
+const errTooManyMembers = "etcdscope: a cluster has at most 9 members here"
 
-// wellAddressed refuses a new member without URLs. A member takes any text: to it an address is only a name.
-func wellAddressed(request proto.Message) error {
+// checkPeerURLs rejects a MemberAdd request with invalid peer URLs. Simulated members treat URLs as opaque names.
+func checkPeerURLs(request proto.Message) error {
 	if r, ok := request.(*pb.MemberAddRequest); ok {
 		if _, err := types.NewURLs(r.GetPeerURLs()); err != nil {
 			return rpctypes.ErrGRPCMemberBadURLs
@@ -32,9 +31,9 @@ func wellAddressed(request proto.Message) error {
 	return nil
 }
 
-// locate tells a program where it finds the members. Inside the simulation they have addresses that nobody can reach.
-// A member that has never started has none, as in etcd.
-func (f *Server) locate(from *conn, members []*pb.Member) {
+// setClientURLs replaces the members' simulated client URLs with reachable ones. As in etcd, a member that has never
+// started has none.
+func (f *Server) setClientURLs(from *conn, members []*pb.Member) {
 	ports := *f.ports.Load()
 	for _, m := range members {
 		if len(m.ClientURLs) > 0 && m.ID-1 < uint64(len(ports)) {
@@ -48,7 +47,7 @@ func (f *Server) locate(from *conn, members []*pb.Member) {
 	}
 }
 
-// The members are of one version and know no other, so there is nothing in them that a downgrade could change.
+// All members run the same version and cannot be downgraded.
 const (
 	clusterVersion = "3.7"
 	olderVersion   = "3.6"
@@ -56,13 +55,13 @@ const (
 
 var versionForm = regexp.MustCompile(`^(\d+\.\d+)(\.\d+([-+].*)?)?$`)
 
-// downgrade says whether etcd would begin one. Like etcd, it needs an administrator and a member that reaches a
-// majority for that: so it asks for two things that need the same.
+// downgrade implements the VALIDATE action. In etcd it requires the root role and a quorum, so this sends two requests
+// that have the same requirements.
 func (f *Server) downgrade(ctx context.Context, r *pb.DowngradeRequest) (proto.Message, error) {
-	if _, err := f.ask(ctx, &pb.HashKVRequest{}); err != nil {
+	if _, err := f.roundTrip(ctx, &pb.HashKVRequest{}); err != nil {
 		return nil, err
 	}
-	read, err := f.ask(ctx, &pb.MemberListRequest{Linearizable: true})
+	read, err := f.roundTrip(ctx, &pb.MemberListRequest{Linearizable: true})
 	version := versionForm.FindStringSubmatch(r.Version)
 	switch {
 	case err != nil:
@@ -77,12 +76,12 @@ func (f *Server) downgrade(ctx context.Context, r *pb.DowngradeRequest) (proto.M
 	return &pb.DowngradeResponse{Header: etcdctl.Header(read), Version: clusterVersion}, nil
 }
 
-// streamable refuses what etcd cannot send in pieces. A member hears of a range, and not how it is going to be sent.
+// streamable rejects the requests that etcd's RangeStream does not support. The member only sees an ordinary Range.
 func streamable(r *pb.RangeRequest) error {
 	byKey := r.SortOrder == pb.RangeRequest_NONE ||
 		r.SortTarget == pb.RangeRequest_KEY && r.SortOrder == pb.RangeRequest_ASCEND
 	switch {
-	case len(r.Key) == 0: // the member refuses that first
+	case len(r.Key) == 0: // the member rejects an empty key first
 	case !byKey:
 		return status.Error(codes.Unimplemented, "RangeStream does not support custom sort orders")
 	case r.MinModRevision|r.MaxModRevision|r.MinCreateRevision|r.MaxCreateRevision != 0:
@@ -91,9 +90,9 @@ func streamable(r *pb.RangeRequest) error {
 	return nil
 }
 
-// The IDs of watches belong to a stream, of which a member knows nothing. So the answers about IDs are made here.
+// Watch IDs are scoped to a gRPC stream, which members do not model, so the responses about IDs are produced here.
 
-// header is what a member would put before an answer now. Only the owner may call it.
+// header returns the ResponseHeader that the member would send now. It must be called on the session's goroutine.
 func (f *Server) header(id raft.ID) *pb.ResponseHeader {
 	h := &pb.ResponseHeader{MemberId: uint64(id)}
 	if all := f.s.Processes(); int(id) <= len(all) {
@@ -103,7 +102,7 @@ func (f *Server) header(id raft.ID) *pb.ResponseHeader {
 	return h
 }
 
-// noWatch is the ID in an answer that is about no single watch.
+// noWatch is the watch ID of a response that is not about one particular watch.
 const noWatch = -1
 
 func idTaken(h *pb.ResponseHeader) *pb.WatchResponse {
@@ -115,7 +114,7 @@ func idFreed(h *pb.ResponseHeader, id int64) *pb.WatchResponse {
 	return &pb.WatchResponse{Header: h, WatchId: id, Canceled: true}
 }
 
-// Locks and elections are made of requests to the member, as in etcd. These are the outcomes that none of them says.
+// Errors that the Lock and Election services add to those of their underlying requests.
 var (
 	errSessionExpired = status.Error(codes.Unknown, "mutex: session is expired")
 	errNotLeader      = status.Error(codes.Unknown, "election: not leader")
@@ -123,8 +122,9 @@ var (
 	errNoLeaderKey    = status.Error(codes.Unknown, `"leader" field must be provided`)
 )
 
-// secondHand takes the code from an error of a lock or an election: etcd's server gets it from a client of its own.
-func secondHand(handle handler) handler {
+// withUnknownCode resets the code of a handler's errors to Unknown, as happens in etcd's server, which gets them from
+// an embedded client.
+func withUnknownCode(handle handler) handler {
 	return func(ctx context.Context, r proto.Message) (proto.Message, error) {
 		m, err := handle(ctx, r)
 		if err != nil && ctx.Err() == nil {

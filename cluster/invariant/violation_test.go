@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// TestEveryBreachIsLookedFor finds breaches that no check reports any more.
-func TestEveryBreachIsLookedFor(t *testing.T) {
+// TestEveryKindIsReported finds violation kinds that no check reports.
+func TestEveryKindIsReported(t *testing.T) {
 	files, _ := filepath.Glob("*.go")
 	reported := map[string]bool{}
 	for _, file := range files {
@@ -21,6 +21,6 @@ func TestEveryBreachIsLookedFor(t *testing.T) {
 		}
 	}
 	if len(reported) != int(Panicked) {
-		t.Errorf("the checks report %d of %d breaches", len(reported), Panicked)
+		t.Errorf("the checks report %d of %d kinds", len(reported), Panicked)
 	}
 }

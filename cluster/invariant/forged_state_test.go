@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// forged is a world that consists of a view.
+// forged is a State backed by a fixed view.
 type forged struct{ view *state.View }
 
 func (w forged) PartialView() *state.View { return w.view }

@@ -11,21 +11,21 @@ import (
 
 // sessionExpired handles the end of a contender's lease, as reported by a member or inferred from the client's own
 // clock. A holder gives up its lock.
-func (c *Clients) sessionOver(i int, e *event.Event) {
+func (c *Clients) sessionExpired(i int, e *event.Event) {
 	o := c.Ops[i]
-	c.reclaim(i, func(l *api.Contender) { l.SessionExpired = true })
+	c.updateContender(i, func(l *api.Contender) { l.SessionExpired = true })
 	switch {
 	case !o.HoldsLock():
-		c.turn(i, e, config.RuleSessionEnds, event.LockSessionExpired, "")
+		c.recordTransition(i, e, config.RuleSessionEnds, event.LockSessionExpired, "")
 	case c.Config.On(config.RuleSessionEnds):
-		c.loseClaim(i, errOver(o), e)
+		c.loseLock(i, sessionError(o), e)
 	default:
-		c.turn(i, e, config.RuleSessionEnds, event.LockHeldAfterExpiry, "")
+		c.recordTransition(i, e, config.RuleSessionEnds, event.LockHeldAfterExpiry, "")
 	}
 }
 
 // sessionError returns the error that etcdctl prints when a holder's session expires.
-func errOver(o *api.Op) string {
+func sessionError(o *api.Op) string {
 	if o.Kind() == opcode.ClientElect {
 		return errCandidateOver
 	}
@@ -34,53 +34,53 @@ func errOver(o *api.Op) string {
 
 // failContender ends a contender that never acquired the lock. The client stops renewing the lease, whose expiry
 // deletes the key.
-func (c *Clients) failClaim(i int, why string, e *event.Event) {
+func (c *Clients) failContender(i int, reason string, e *event.Event) {
 	o := c.Ops[i]
-	l := c.reclaim(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockFailed, "" })
-	c.Update(i, func(o *api.Op) { o.State, o.Returned, o.Err = api.OpFailed, c.world.Now(), why })
+	l := c.updateContender(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockFailed, "" })
+	c.Update(i, func(o *api.Op) { o.State, o.Returned, o.Err = api.OpFailed, c.env.Now(), reason })
 	c.Client(o.Client()).Pending--
 	c.cancel(l.KeepAliveOp)
 	c.cancel(l.WatchOp)
 	if o.Kind() == opcode.ClientObserve {
-		c.turn(i, e, "", event.ElectionObserveEnded, why)
+		c.recordTransition(i, e, "", event.ElectionObserveEnded, reason)
 		return
 	}
-	c.turn(i, e, "", event.LockRejected, why)
+	c.recordTransition(i, e, "", event.LockRejected, reason)
 }
 
 // abandon deletes the key of a waiting contender and ends it.
-func (c *Clients) abandon(i int, why string, e *event.Event) {
+func (c *Clients) abandon(i int, reason string, e *event.Event) {
 	o := c.Ops[i]
-	c.part(o.ID, api.StepDeleteKey, deletion(o.Contender.Key), e)
+	c.sendStep(o.ID, api.StepDeleteKey, deletion(o.Contender.Key), e)
 	_, i = c.Op(o.ID)
-	c.failClaim(i, why, e)
+	c.failContender(i, reason, e)
 }
 
 // loseLock ends a holder whose client has learned that it lost the lock or leadership.
-func (c *Clients) loseClaim(i int, why string, e *event.Event) {
-	l := c.reclaim(i, func(l *api.Contender) { l.State = api.LockLost })
-	c.Update(i, func(o *api.Op) { o.Err = why })
+func (c *Clients) loseLock(i int, reason string, e *event.Event) {
+	l := c.updateContender(i, func(l *api.Contender) { l.State = api.LockLost })
+	c.Update(i, func(o *api.Op) { o.Err = reason })
 	c.cancel(l.KeepAliveOp)
-	c.turn(i, e, config.RuleSessionEnds, event.LockLost, why)
+	c.recordTransition(i, e, config.RuleSessionEnds, event.LockLost, reason)
 }
 
 // Release unlocks or resigns: it deletes the contender's key, which unblocks the next contender, and then revokes the
 // lease.
 func (c *Clients) Release(tag string, e *event.Event) {
-	o, i := c.claim(tag)
+	o, i := c.contender(tag)
 	if o.State == api.OpPending {
-		o = c.Update(i, func(o *api.Op) { o.State, o.Returned, o.Err = api.OpFailed, c.world.Now(), errGivenUp })
+		o = c.Update(i, func(o *api.Op) { o.State, o.Returned, o.Err = api.OpFailed, c.env.Now(), errGivenUp })
 		c.Client(o.Client()).Pending--
 	}
 	c.cancel(o.Contender.WatchOp)
-	l := c.reclaim(i, func(l *api.Contender) { l.State, l.Predecessor, l.WatchOp = api.LockReleasing, "", 0 })
-	c.turn(i, e, "", event.LockReleasing, "")
+	l := c.updateContender(i, func(l *api.Contender) { l.State, l.Predecessor, l.WatchOp = api.LockReleasing, "", 0 })
+	c.recordTransition(i, e, "", event.LockReleasing, "")
 	del := deletion(l.Key)
 	if o.Kind() == opcode.ClientLock {
-		e.Op = c.part(o.ID, api.StepDeleteKey, del, e)
+		e.Op = c.sendStep(o.ID, api.StepDeleteKey, del, e)
 		return
 	}
-	e.Op = c.part(o.ID, api.StepDeleteKey, &api.Txn{TxnRequest: *api.TxnIfOwner(l, api.TraitsOf(del).KVOp)}, e)
+	e.Op = c.sendStep(o.ID, api.StepDeleteKey, &api.Txn{TxnRequest: *api.TxnIfOwner(l, api.TraitsOf(del).KVOp)}, e)
 }
 
 func deletion(key string) *api.Delete {
@@ -88,38 +88,38 @@ func deletion(key string) *api.Delete {
 }
 
 // onDeleted revokes the session's lease. If the deletion failed, that also deletes the key.
-func (c *Clients) deleted(i int, _ *api.Op, e *event.Event) {
+func (c *Clients) onDeleted(i int, _ *api.Op, e *event.Event) {
 	o := c.Ops[i]
 	c.cancel(o.Contender.KeepAliveOp)
-	c.part(o.ID, api.StepRevokeLease, &api.LeaseRevoke{LeaseRef: api.LeaseRef{ID: o.Contender.Lease}}, e)
+	c.sendStep(o.ID, api.StepRevokeLease, &api.LeaseRevoke{LeaseRef: api.LeaseRef{ID: o.Contender.Lease}}, e)
 }
 
-func (c *Clients) revoked(i int, _ *api.Op, e *event.Event) {
-	c.reclaim(i, func(l *api.Contender) { l.State = api.LockReleased })
-	c.turn(i, e, "", event.LockReleased, "")
+func (c *Clients) onRevoked(i int, _ *api.Op, e *event.Event) {
+	c.updateContender(i, func(l *api.Contender) { l.State = api.LockReleased })
+	c.recordTransition(i, e, "", event.LockReleased, "")
 }
 
 // Proclaim updates the value of an election's leader, like concurrency.Election.Proclaim.
 func (c *Clients) Proclaim(tag string, value []byte, e *event.Event) {
-	o, _ := c.claim(tag)
+	o, _ := c.contender(tag)
 	put := &mvcc.PutOp{Key: []byte(o.Contender.Key), Value: value}
 	if c.Config.On(config.RuleKeyHasLease) {
 		put.Lease = int64(o.Contender.Lease)
 	}
 	txn := api.TxnIfOwner(o.Contender, mvcc.Op{Put: put})
-	e.Op = c.part(o.ID, api.StepProclaim, &api.Txn{TxnRequest: *txn}, e)
+	e.Op = c.sendStep(o.ID, api.StepProclaim, &api.Txn{TxnRequest: *txn}, e)
 }
 
 // onProclaimed handles the response to Proclaim. A leader whose key is gone learns here that it lost leadership.
-func (c *Clients) proclaimed(i int, step *api.Op, e *event.Event) {
+func (c *Clients) onProclaimed(i int, step *api.Op, e *event.Event) {
 	switch {
 	case step.State != api.OpDone:
 	case !step.Txn.Succeeded:
-		c.loseClaim(i, errNotLeader, e)
+		c.loseLock(i, errNotLeader, e)
 	default:
 		value := string(step.KVOp().Txn.Success[0].Put.Value)
-		c.reclaim(i, func(l *api.Contender) { l.Value = value })
-		c.turn(i, e, "", event.ElectionProclaimed, value)
+		c.updateContender(i, func(l *api.Contender) { l.Value = value })
+		c.recordTransition(i, e, "", event.ElectionProclaimed, value)
 	}
 }
 
@@ -130,7 +130,7 @@ func (c *Clients) CheckLock(tag string) error { return c.checkRelease(tag, opcod
 func (c *Clients) CheckElection(tag string) error { return c.checkRelease(tag, opcode.ClientElect) }
 
 func (c *Clients) checkRelease(tag string, kind opcode.Code) error {
-	o, err := c.claimOf(tag, kind)
+	o, err := c.contenderOf(tag, kind)
 	switch {
 	case err != nil:
 		return err
@@ -139,24 +139,24 @@ func (c *Clients) checkRelease(tag string, kind opcode.Code) error {
 	case o.Contender.State == api.LockReleasing || !o.Contender.Active():
 		return o.NotHeldError()
 	}
-	return c.CheckAwake(o.Client())
+	return c.CheckNotPaused(o.Client())
 }
 
 // CheckIsLeader returns an error unless the campaign named by tag holds leadership and its client is not paused.
-func (c *Clients) CheckLeads(tag string) error {
-	o, err := c.claimOf(tag, opcode.ClientElect)
+func (c *Clients) CheckIsLeader(tag string) error {
+	o, err := c.contenderOf(tag, opcode.ClientElect)
 	switch {
 	case err != nil:
 		return err
 	case !o.HoldsLock():
 		return o.NotHeldError()
 	}
-	return c.CheckAwake(o.Client())
+	return c.CheckNotPaused(o.Client())
 }
 
 // contenderOf returns the contender with the given tag, or an error if there is none or it is of another kind.
-func (c *Clients) claimOf(tag string, kind opcode.Code) (*api.Op, error) {
-	o, _ := c.claim(tag)
+func (c *Clients) contenderOf(tag string, kind opcode.Code) (*api.Op, error) {
+	o, _ := c.contender(tag)
 	switch {
 	case o == nil || o.Kind() == opcode.ClientObserve:
 		return nil, &errdefs.CommandError{Reason: errdefs.NoSuchLock, Text: tag}

@@ -12,20 +12,20 @@ import (
 )
 
 // lockSteps maps each step to the state in which its response is expected and to its handler.
-var claimSteps = [...]struct {
+var lockSteps = [...]struct {
 	in api.LockState
 	do func(c *Clients, i int, step *api.Op, e *event.Event)
 }{
-	api.StepGrantLease:       {api.LockGrantingLease, (*Clients).granted},
-	api.StepEnqueue:          {api.LockEnqueuing, (*Clients).queued},
-	api.StepFindPredecessor:  {api.LockFindingPredecessor, (*Clients).looked},
-	api.StepWatchPredecessor: {api.LockWaiting, (*Clients).waited},
-	api.StepVerifyKey:        {api.LockVerifying, (*Clients).checked},
-	api.StepDeleteKey:        {api.LockReleasing, (*Clients).deleted},
-	api.StepRevokeLease:      {api.LockReleasing, (*Clients).revoked},
-	api.StepProclaim:         {api.LockHeld, (*Clients).proclaimed},
-	api.StepGetLeader:        {api.LockObserving, (*Clients).toldLeader},
-	api.StepWatchLeader:      {api.LockObserving, (*Clients).followed},
+	api.StepGrantLease:       {api.LockGrantingLease, (*Clients).onGranted},
+	api.StepEnqueue:          {api.LockEnqueuing, (*Clients).onEnqueued},
+	api.StepFindPredecessor:  {api.LockFindingPredecessor, (*Clients).onPredecessorFound},
+	api.StepWatchPredecessor: {api.LockWaiting, (*Clients).onPredecessorEvent},
+	api.StepVerifyKey:        {api.LockVerifying, (*Clients).onVerified},
+	api.StepDeleteKey:        {api.LockReleasing, (*Clients).onDeleted},
+	api.StepRevokeLease:      {api.LockReleasing, (*Clients).onRevoked},
+	api.StepProclaim:         {api.LockHeld, (*Clients).onProclaimed},
+	api.StepGetLeader:        {api.LockObserving, (*Clients).onLeaderRead},
+	api.StepWatchLeader:      {api.LockObserving, (*Clients).onLeaderEvent},
 }
 
 // Lock and election errors, with the messages of clientv3 and etcdctl.
@@ -38,7 +38,7 @@ const (
 )
 
 // startContender starts a lock, election or observe operation.
-func (c *Clients) beginClaim(o *api.Op, e *event.Event) {
+func (c *Clients) startContender(o *api.Op, e *event.Event) {
 	o.Contender = &api.Contender{State: api.LockGrantingLease}
 	ttl := int64(0)
 	switch b := o.Body.(type) {
@@ -52,48 +52,48 @@ func (c *Clients) beginClaim(o *api.Op, e *event.Event) {
 	c.register(o, cl)
 	e.Op = o.ID
 	if o.Kind() == opcode.ClientObserve {
-		c.askWhoLeads(o.ID, e)
+		c.getLeader(o.ID, e)
 		return
 	}
-	c.part(o.ID, api.StepGrantLease, &api.LeaseGrant{TTL: ttl}, e)
+	c.sendStep(o.ID, api.StepGrantLease, &api.LeaseGrant{TTL: ttl}, e)
 }
 
 // sendStep sends the request for one step of the operation of.
-func (c *Clients) part(of api.OpID, r api.LockStep, body api.Body, e *event.Event) api.OpID {
+func (c *Clients) sendStep(of api.OpID, r api.LockStep, body api.Body, e *event.Event) api.OpID {
 	o, i := c.Op(of)
 	by := &api.Caller{Client: o.Client(), Via: o.Caller.Via, User: o.Caller.User, Password: o.Caller.Password}
-	c.reclaim(i, func(l *api.Contender) { l.Requests++ })
+	c.updateContender(i, func(l *api.Contender) { l.Requests++ })
 	return c.request(&api.Op{Request: api.Request{Caller: by, Body: body}, Parent: of, Step: r}, e.ID)
 }
 
 // stepDone is called when an operation ends or receives watch events. It starts the operation queued after it and
 // advances its lock or election, if any.
-func (c *Clients) stepped(step *api.Op, e *event.Event) {
-	c.askNext(step.ID, e.ID)
+func (c *Clients) stepDone(step *api.Op, e *event.Event) {
+	c.sendNext(step.ID, e.ID)
 	o, i := c.Op(step.Parent)
 	if o == nil || !o.Contender.Active() {
 		return
 	}
 	if step.Step == api.StepKeepAlive {
-		c.sessionOver(i, e)
+		c.sessionExpired(i, e)
 		return
 	}
-	if at := &claimSteps[step.Step]; at.in == o.Contender.State {
+	if at := &lockSteps[step.Step]; at.in == o.Contender.State {
 		at.do(c, i, step, e)
 	}
 }
 
 // onGranted starts the keep-alive for the session's lease and creates the contender's key unless it exists. A lock also
 // reads the current owner in the same transaction.
-func (c *Clients) granted(i int, step *api.Op, e *event.Event) {
+func (c *Clients) onGranted(i int, step *api.Op, e *event.Event) {
 	o := c.Ops[i]
 	if step.State != api.OpDone {
-		c.failClaim(i, step.Err, e)
+		c.failContender(i, step.Err, e)
 		return
 	}
 	id := step.Lease.ID
 	key := fmt.Sprintf("%s/%x", o.LockName(), int64(id))
-	renewal := c.part(o.ID, api.StepKeepAlive, &api.LeaseKeepAlive{LeaseRef: api.LeaseRef{ID: id}}, e)
+	renewal := c.sendStep(o.ID, api.StepKeepAlive, &api.LeaseKeepAlive{LeaseRef: api.LeaseRef{ID: id}}, e)
 	put, get := &mvcc.PutOp{Key: []byte(key), Value: []byte(o.Contender.Value)}, &mvcc.RangeOp{Key: []byte(key)}
 	if c.Config.On(config.RuleKeyHasLease) {
 		put.Lease = int64(id)
@@ -107,8 +107,10 @@ func (c *Clients) granted(i int, step *api.Op, e *event.Event) {
 		txn.Success, txn.Failure = append(txn.Success, owner), append(txn.Failure, owner)
 	}
 	_, i = c.Op(o.ID) // sending may have changed the index
-	c.reclaim(i, func(l *api.Contender) { l.State, l.Lease, l.Key, l.KeepAliveOp = api.LockEnqueuing, id, key, renewal })
-	c.part(o.ID, api.StepEnqueue, txn, e)
+	c.updateContender(i, func(l *api.Contender) {
+		l.State, l.Lease, l.Key, l.KeepAliveOp = api.LockEnqueuing, id, key, renewal
+	})
+	c.sendStep(o.ID, api.StepEnqueue, txn, e)
 }
 
 // queueOf returns the key range of all contenders for name.
@@ -125,29 +127,29 @@ func (c *Clients) firstOf(o *api.Op) *mvcc.RangeOp {
 }
 
 // onEnqueued handles the creation of the contender's key. Its create revision is the fencing token.
-func (c *Clients) queued(i int, step *api.Op, e *event.Event) {
+func (c *Clients) onEnqueued(i int, step *api.Op, e *event.Event) {
 	if step.State != api.OpDone {
-		c.failClaim(i, step.Err, e)
+		c.failContender(i, step.Err, e)
 		return
 	}
 	results, token := step.Txn.Results, step.Rev
 	if !step.Txn.Succeeded {
 		token = results[0].Range.KVs[0].CreateRevision
 	}
-	l := c.reclaim(i, func(l *api.Contender) { l.Token = token })
+	l := c.updateContender(i, func(l *api.Contender) { l.Token = token })
 	if c.Ops[i].Kind() == opcode.ClientLock {
 		if owner := results[1].Range.KVs; len(owner) == 0 || string(owner[0].Key) == l.Key {
 			c.acquired(i, config.RuleLockOrder, e)
 			return
 		}
 	}
-	c.lookAhead(i, e)
+	c.findPredecessor(i, e)
 }
 
 // findPredecessor reads the key just before the contender's own, which is the only one that it needs to wait for.
-func (c *Clients) lookAhead(i int, e *event.Event) {
+func (c *Clients) findPredecessor(i int, e *event.Event) {
 	o := c.Ops[i]
-	l := c.reclaim(i, func(l *api.Contender) { l.State = api.LockFindingPredecessor })
+	l := c.updateContender(i, func(l *api.Contender) { l.State = api.LockFindingPredecessor })
 	key, end := queueOf(o.LockName())
 	get := &api.Get{RangeOp: mvcc.RangeOp{Key: key, End: end, Options: mvcc.RangeOptions{
 		Limit: 1, Target: mvcc.SortByCreate, Order: mvcc.SortDescend, MaxCreate: l.Token - 1,
@@ -158,49 +160,51 @@ func (c *Clients) lookAhead(i int, e *event.Event) {
 	if !c.Config.On(config.RuleLockPredecessor) {
 		get.Options.Order = mvcc.SortAscend // watch the owner instead
 	}
-	c.part(o.ID, api.StepFindPredecessor, get, e)
+	c.sendStep(o.ID, api.StepFindPredecessor, get, e)
 }
 
 // onPredecessorFound watches the predecessor's key from the revision of the response. If there is no predecessor, the
 // contender is next.
-func (c *Clients) looked(i int, step *api.Op, e *event.Event) {
+func (c *Clients) onPredecessorFound(i int, step *api.Op, e *event.Event) {
 	o := c.Ops[i]
 	switch {
 	case step.State != api.OpDone:
 		c.abandon(i, step.Err, e)
 	case len(step.KVs) > 0:
-		behind := string(step.KVs[0].Key)
-		awaited := c.part(o.ID, api.StepWatchPredecessor, &api.Watch{Key: step.KVs[0].Key, Rev: step.Rev}, e)
+		predecessor := string(step.KVs[0].Key)
+		awaited := c.sendStep(o.ID, api.StepWatchPredecessor, &api.Watch{Key: step.KVs[0].Key, Rev: step.Rev}, e)
 		_, i = c.Op(o.ID)
-		c.reclaim(i, func(l *api.Contender) { l.State, l.Predecessor, l.WatchOp = api.LockWaiting, behind, awaited })
-		c.turn(i, e, config.RuleLockPredecessor, event.LockBlocked, behind)
+		c.updateContender(i, func(l *api.Contender) {
+			l.State, l.Predecessor, l.WatchOp = api.LockWaiting, predecessor, awaited
+		})
+		c.recordTransition(i, e, config.RuleLockPredecessor, event.LockBlocked, predecessor)
 	case o.Kind() == opcode.ClientLock && c.Config.On(config.RuleReadOwnKey):
-		c.reclaim(i, func(l *api.Contender) { l.State = api.LockVerifying })
-		c.part(o.ID, api.StepVerifyKey, &api.Get{RangeOp: mvcc.RangeOp{Key: []byte(o.Contender.Key)}}, e)
+		c.updateContender(i, func(l *api.Contender) { l.State = api.LockVerifying })
+		c.sendStep(o.ID, api.StepVerifyKey, &api.Get{RangeOp: mvcc.RangeOp{Key: []byte(o.Contender.Key)}}, e)
 	default:
 		c.acquired(i, config.RuleLockOrder, e)
 	}
 }
 
 // onPredecessorEvent looks for another predecessor once the watched key is deleted.
-func (c *Clients) waited(i int, step *api.Op, e *event.Event) {
+func (c *Clients) onPredecessorEvent(i int, step *api.Op, e *event.Event) {
 	switch {
 	case step.State != api.OpPending:
 		c.abandon(i, step.Err, e)
 	case slices.ContainsFunc(step.Received, func(x mvcc.Event) bool { return x.Delete }):
 		c.cancel(step.ID)
-		c.reclaim(i, func(l *api.Contender) { l.Predecessor, l.WatchOp = "", 0 })
-		c.lookAhead(i, e)
+		c.updateContender(i, func(l *api.Contender) { l.Predecessor, l.WatchOp = "", 0 })
+		c.findPredecessor(i, e)
 	}
 }
 
 // onVerified handles the final read of the contender's own key, which is gone if the session expired during the wait.
-func (c *Clients) checked(i int, step *api.Op, e *event.Event) {
+func (c *Clients) onVerified(i int, step *api.Op, e *event.Event) {
 	switch {
 	case step.State != api.OpDone:
 		c.abandon(i, step.Err, e)
 	case len(step.KVs) == 0:
-		c.failClaim(i, errSessionExpired, e)
+		c.failContender(i, errSessionExpired, e)
 		e.Lock.Rule = config.RuleReadOwnKey
 	default:
 		c.acquired(i, config.RuleReadOwnKey, e)
@@ -209,11 +213,11 @@ func (c *Clients) checked(i int, step *api.Op, e *event.Event) {
 
 // acquired records that the client now believes that it holds the lock or leadership.
 func (c *Clients) acquired(i int, rule string, e *event.Event) {
-	l := c.reclaim(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockHeld, "" })
-	o := c.Update(i, func(o *api.Op) { o.State, o.Returned, o.Rev = api.OpDone, c.world.Now(), e.ClientResult().Rev })
+	l := c.updateContender(i, func(l *api.Contender) { l.State, l.Predecessor = api.LockHeld, "" })
+	o := c.Update(i, func(o *api.Op) { o.State, o.Returned, o.Rev = api.OpDone, c.env.Now(), e.ClientResult().Rev })
 	c.Client(o.Client()).Pending--
-	c.turn(i, e, rule, event.LockAcquired, "")
+	c.recordTransition(i, e, rule, event.LockAcquired, "")
 	if l.SessionExpired && c.Config.On(config.RuleSessionEnds) {
-		c.loseClaim(i, errOver(o), e)
+		c.loseLock(i, sessionError(o), e)
 	}
 }

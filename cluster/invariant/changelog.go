@@ -11,12 +11,12 @@ import (
 )
 
 // changeLog records the changes of recent revisions, which members may compact. It is indexed by revision and by key.
-type written struct {
-	born int64                // initial revision of the cluster
-	seen int64                // latest revision
-	revs vector[[]mvcc.Event] // indexed by offset
-	keys [2]*btree.BTreeG[*mvcc.Event]
-	held int // changes in keys[0]; when that is full, it replaces keys[1]
+type changeLog struct {
+	initial int64                // initial revision of the cluster
+	seen    int64                // latest revision
+	revs    vector[[]mvcc.Event] // indexed by offset
+	keys    [2]*btree.BTreeG[*mvcc.Event]
+	held    int // changes in keys[0]; when that is full, it replaces keys[1]
 }
 
 func byKey(a, b *mvcc.Event) bool {
@@ -24,7 +24,7 @@ func byKey(a, b *mvcc.Event) bool {
 	return order < 0 || order == 0 && a.KV.ModRevision < b.KV.ModRevision
 }
 
-func (w *written) clone() written {
+func (w *changeLog) clone() changeLog {
 	n := *w
 	n.revs = w.revs.clone()
 	for i, half := range w.keys {
@@ -37,13 +37,13 @@ func (w *written) clone() written {
 
 // offset returns the index of a revision in revs. It is relative to the initial revision, which can be huge after a
 // restore.
-func (w *written) place(revision int64) uint64 { return uint64(max(0, revision-w.born)) }
+func (w *changeLog) offset(revision int64) uint64 { return uint64(max(0, revision-w.initial)) }
 
 // add records the changes of revisions after seen.
-func (w *written) add(all []mvcc.Event) {
+func (w *changeLog) add(all []mvcc.Event) {
 	for len(all) > 0 {
-		at, n := w.place(all[0].KV.ModRevision), 1
-		for n < len(all) && w.place(all[n].KV.ModRevision) == at {
+		at, n := w.offset(all[0].KV.ModRevision), 1
+		for n < len(all) && w.offset(all[n].KV.ModRevision) == at {
 			n++
 		}
 		there := w.revs.at(at)
@@ -54,8 +54,8 @@ func (w *written) add(all []mvcc.Event) {
 }
 
 // index adds changes to the index by key.
-func (w *written) index(changes []mvcc.Event) {
-	if w.keys[0] == nil || w.held >= remembered/2 {
+func (w *changeLog) index(changes []mvcc.Event) {
+	if w.keys[0] == nil || w.held >= retained/2 {
 		w.keys, w.held = [2]*btree.BTreeG[*mvcc.Event]{btree.NewG(16, byKey), w.keys[0]}, 0
 	}
 	for i := range changes {
@@ -65,7 +65,7 @@ func (w *written) index(changes []mvcc.Event) {
 }
 
 // last returns the latest change of key up to revision upTo.
-func (w *written) last(key []byte, upTo int64) (found mvcc.Event, ok bool) {
+func (w *changeLog) last(key []byte, upTo int64) (found mvcc.Event, ok bool) {
 	wanted := mvcc.Event{KV: mvcc.KeyValue{Key: key, ModRevision: upTo}}
 	for _, half := range w.keys {
 		if half == nil || ok {
@@ -80,8 +80,8 @@ func (w *written) last(key []byte, upTo int64) (found mvcc.Event, ok bool) {
 }
 
 // changes returns the changes to o's key range in revisions first through last.
-func (w *written) changes(o *api.Op, first, last int64) (out []mvcc.Event) {
-	for at := max(w.place(first), w.revs.first()); at <= w.place(min(last, w.seen)); at++ {
+func (w *changeLog) changes(o *api.Op, first, last int64) (out []mvcc.Event) {
+	for at := max(w.offset(first), w.revs.first()); at <= w.offset(min(last, w.seen)); at++ {
 		for _, x := range w.revs.get(at) {
 			if x.KV.ModRevision >= first && x.KV.ModRevision <= last && within(x.KV.Key, o) {
 				out = append(out, x)

@@ -10,19 +10,19 @@ import (
 	"etcdscope/mvcc"
 )
 
-// TestWritten compares what is found by key and by revision with a list of everything, while the oldest is forgotten.
-func TestWritten(t *testing.T) {
-	for _, n := range []int{10, remembered - 1, 2*remembered + 1} {
-		const born, keys = 1_000_000_000, 700
-		w, all := written{born: born}, make([]mvcc.Event, n)
+// TestChangeLog compares lookups by key and by revision with a complete list while old changes are evicted.
+func TestChangeLog(t *testing.T) {
+	for _, n := range []int{10, retained - 1, 2*retained + 1} {
+		const initial, keys = 1_000_000_000, 700
+		w, all := changeLog{initial: initial}, make([]mvcc.Event, n)
 		for i := range all {
 			all[i].Delete = i%5 == 4
-			all[i].KV.Key, all[i].KV.ModRevision = fmt.Appendf(nil, "k%d", i*i%keys), born+int64(i)+1
+			all[i].KV.Key, all[i].KV.ModRevision = fmt.Appendf(nil, "k%d", i*i%keys), initial+int64(i)+1
 			w.add(all[i : i+1])
 		}
-		clone, newest := w.clone(), born+int64(n)
+		clone, newest := w.clone(), initial+int64(n)
 		w.add([]mvcc.Event{{KV: mvcc.KeyValue{Key: []byte("k0"), ModRevision: newest + 1}}})
-		known := all[max(0, n-remembered/2):]
+		known := all[max(0, n-retained/2):]
 		for i := range known {
 			x := &known[i]
 			if i%97 != 0 && i != len(known)-1 {
@@ -40,20 +40,20 @@ func TestWritten(t *testing.T) {
 	}
 }
 
-// TestMemoryIsBounded writes far more than is remembered.
+// TestMemoryIsBounded writes far more items than are retained.
 func TestMemoryIsBounded(t *testing.T) {
 	var v vector[uint64]
-	for i := range uint64(5 * remembered) {
+	for i := range uint64(5 * retained) {
 		*v.at(i) = i
 	}
-	if n := len(v.parts) * partItems; n > remembered {
-		t.Errorf("%d items are kept, want %d", n, remembered)
+	if n := len(v.parts) * partItems; n > retained {
+		t.Errorf("%d items are kept, want %d", n, retained)
 	}
-	if newest := uint64(5*remembered - 1); v.get(newest) != newest || !v.forgot(0) || v.get(0) != 0 {
+	if newest := uint64(5*retained - 1); v.get(newest) != newest || !v.evicted(0) || v.get(0) != 0 {
 		t.Errorf("the newest is %d, the oldest %d", v.get(newest), v.get(0))
 	}
 	*v.at(1 << 60) = 1
-	if len(v.parts)*partItems > remembered || v.get(1<<60) != 1 {
+	if len(v.parts)*partItems > retained || v.get(1<<60) != 1 {
 		t.Errorf("%d parts after a leap", len(v.parts))
 	}
 }

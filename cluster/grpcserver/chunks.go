@@ -10,25 +10,25 @@ import (
 	"etcdscope/mvcc"
 )
 
-// A member gives one answer, however long it is. Where etcd sends it in pieces, it is cut here.
+// A member returns a single response of any size. This file splits it where etcd sends chunks.
 
-// snapshot sends the database, and its checksum behind it.
+// snapshot implements Maintenance.Snapshot: it streams the database followed by its checksum.
 func (f *Server) snapshot(s grpc.ServerStream) error {
 	r := new(pb.SnapshotRequest)
 	if err := s.RecvMsg(r); err != nil {
 		return err
 	}
-	o, err := f.ask(s.Context(), r)
+	o, err := f.roundTrip(s.Context(), r)
 	if err == nil {
 		_, err = o.Backup.WriteTo(&blobs{s, o.Backup.Size})
 	}
 	return err
 }
 
-// blobBytes is how much of a database goes into one message (etcd snapshotSendBufferSize).
+// blobBytes is the size of a snapshot chunk (etcd's snapshotSendBufferSize).
 const blobBytes = 32 << 10
 
-// blobs sends what is written to it.
+// blobs is an io.Writer that sends SnapshotResponse messages.
 type blobs struct {
 	to   grpc.ServerStream
 	left int64
@@ -45,10 +45,10 @@ func (b *blobs) Write(data []byte) (int, error) {
 	return len(data), nil
 }
 
-// firstKeys is how many keys the first piece of a range has (etcd initialStreamChunkLimit).
+// firstKeys is the number of keys in the first chunk of a RangeStream (etcd's initialStreamChunkLimit).
 const firstKeys = 10
 
-// rangeStream sends keys in pieces that grow until they are about as large as a request may be. The last has the
+// rangeStream implements KV.RangeStream. Chunks grow until they approach the maximum message size. The last one has the
 // header.
 func (f *Server) rangeStream(s grpc.ServerStream) error {
 	r := new(pb.RangeRequest)
@@ -58,11 +58,11 @@ func (f *Server) rangeStream(s grpc.ServerStream) error {
 	if err := streamable(r); err != nil {
 		return err
 	}
-	rest, err := answer[*pb.RangeResponse](s.Context(), f, r)
+	rest, err := invoke[*pb.RangeResponse](s.Context(), f, r)
 	if err != nil {
 		return err
 	}
-	aim := connOf(s.Context()).largest
+	aim := connOf(s.Context()).maxMessage
 	for n := firstKeys; len(rest.Kvs) > n; {
 		piece := &pb.RangeResponse{Kvs: rest.Kvs[:n]}
 		rest.Kvs = rest.Kvs[n:]
@@ -78,13 +78,13 @@ func (f *Server) rangeStream(s grpc.ServerStream) error {
 	return s.SendMsg(&pb.RangeStreamResponse{RangeResponse: rest})
 }
 
-// fragments cuts the events of an answer so that each piece is smaller than most bytes, or has one event.
-func fragments(r *pb.WatchResponse, most int) (pieces []*pb.WatchResponse) {
+// fragments splits a watch response so that each fragment is smaller than limit bytes or has a single event.
+func fragments(r *pb.WatchResponse, limit int) (pieces []*pb.WatchResponse) {
 	empty := &pb.WatchResponse{Header: r.Header, WatchId: r.WatchId, Fragment: true}
 	from, size := 0, proto.Size(empty)
 	for i := range r.Events {
 		one := proto.Size(&pb.WatchResponse{Events: r.Events[i : i+1]})
-		if i > from && size+one >= most {
+		if i > from && size+one >= limit {
 			pieces = append(pieces, &pb.WatchResponse{
 				Header: r.Header, WatchId: r.WatchId, Fragment: true, Events: r.Events[from:i],
 			})

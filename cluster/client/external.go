@@ -28,34 +28,34 @@ func (c *Clients) relay(op *api.Op, e *event.Event) {
 	op.Caller, op.Token = &by, by.Token
 	cl := c.Client(op.Client())
 	cl.endpoint = by.Via
-	c.forgetLarge()
+	c.evictLarge()
 	c.register(op, cl)
 	e.Op = op.ID
 	it := event.ScheduledEvent{Task: event.Task{Kind: event.ClientRequest, Op: op.ID, Cause: e.ID}, Member: op.Via}
-	c.world.After(c.Config.Timing.Client, it)
+	c.env.After(c.Config.Timing.Client, it)
 }
 
 // largeResponse is the size in bytes above which a response is not kept for display. An external client can list all
 // keys repeatedly, and every checkpoint would otherwise hold the last 64 results.
-const largeAnswer = 8 << 10
+const largeResponse = 8 << 10
 
 // evictLarge evicts the finished operations of external clients that have large responses.
-func (c *Clients) forgetLarge() {
-	large := func(o *api.Op) bool { return o.Caller.External() && o.Evictable() && o.LargerThan(largeAnswer) }
+func (c *Clients) evictLarge() {
+	large := func(o *api.Op) bool { return o.Caller.External() && o.Evictable() && o.LargerThan(largeResponse) }
 	if slices.ContainsFunc(c.Ops, large) {
 		c.Ops = slices.DeleteFunc(slices.Clone(c.Ops), large)
 	}
 }
 
 // recordExternalToken records the user of a token issued to an external client.
-func (c *Clients) loggedInOutside(o *api.Op, token string) {
+func (c *Clients) recordExternalToken(o *api.Op, token string) {
 	if token != "" {
 		c.tokens = append(slices.Clip(c.tokens), login{user: o.Caller.User, token: token})
 	}
 }
 
 // parseLeaseID parses a hexadecimal lease ID. External clients cannot use tags.
-func leaseOutside(name string) (lease.ID, error) {
+func parseLeaseID(name string) (lease.ID, error) {
 	id, err := strconv.ParseInt(name, 16, 64)
 	if err != nil {
 		return 0, &errdefs.CommandError{Reason: errdefs.NoSuchLease, Text: name}
@@ -64,7 +64,7 @@ func leaseOutside(name string) (lease.ID, error) {
 }
 
 // ExternalResponses returns the operations of external clients that received a response or watch events in e.
-func (c *Clients) Told(e *event.Event) (out []*api.Op) {
+func (c *Clients) ExternalResponses(e *event.Event) (out []*api.Op) {
 	switch e.Kind {
 	case event.ClientResponse, event.WatchEvent:
 		if o, _ := c.Op(e.Op); o != nil && o.Caller.External() {
@@ -83,8 +83,8 @@ func (c *Clients) Told(e *event.Event) (out []*api.Op) {
 // calls returns the indexes of the pending external operations that belong to the given RPCs, or all if none are given.
 func (c *Clients) calls(which []api.RPC) (at []int) {
 	for i, o := range c.Ops {
-		asked := func(r api.RPC) bool { return r.Contains(o.Caller.RPC) }
-		if o.State == api.OpPending && o.Caller.External() && (len(which) == 0 || slices.ContainsFunc(which, asked)) {
+		req := func(r api.RPC) bool { return r.Contains(o.Caller.RPC) }
+		if o.State == api.OpPending && o.Caller.External() && (len(which) == 0 || slices.ContainsFunc(which, req)) {
 			at = append(at, i)
 		}
 	}
@@ -93,30 +93,30 @@ func (c *Clients) calls(which []api.RPC) (at []int) {
 
 // ExternalActions lists the actions on an external client's pending calls: cancel them, resume reading watch events
 // ("fast"), request a progress notification, or stop reading watch events ("slow").
-var Deeds = []string{"cancel", "fast", "progress", "slow"}
+var ExternalActions = []string{"cancel", "fast", "progress", "slow"}
 
 // ApplyExternal applies one of ExternalActions to the given calls, or to all calls if which is empty.
-func (c *Clients) Outside(deed string, which []api.RPC, e *event.Event) {
+func (c *Clients) ApplyExternal(action string, which []api.RPC, e *event.Event) {
 	for _, i := range c.calls(which) {
 		switch o := c.Ops[i]; {
-		case deed == "cancel":
-			c.hangUp(i)
+		case action == "cancel":
+			c.cancelExternal(i)
 		case o.Mode() != api.Streaming:
-		case deed == "progress": // one notification covers the whole stream
-			c.askProgress(o, e)
+		case action == "progress": // one notification covers the whole stream
+			c.requestProgress(o, e)
 			return
 		default:
-			c.Update(i, func(o *api.Op) { o.Slow = deed == "slow" })
-			c.world.Read(o.Via, e)
+			c.Update(i, func(o *api.Op) { o.Slow = action == "slow" })
+			c.env.FlushWatches(o.Via, e)
 		}
 	}
 }
 
 // cancelExternal ends a request whose caller has stopped waiting. A write can still take effect.
-func (c *Clients) hangUp(i int) {
+func (c *Clients) cancelExternal(i int) {
 	c.Client(c.Ops[i].Client()).Pending--
 	c.Update(i, func(o *api.Op) {
-		o.State, o.Returned, o.Err, o.LatestBatches = api.OpFailed, c.world.Now(), errGone, nil
+		o.State, o.Returned, o.Err, o.LatestBatches = api.OpFailed, c.env.Now(), errGone, nil
 		switch {
 		case o.Mode() == api.Streaming:
 			o.State, o.Err = api.OpDone, ""

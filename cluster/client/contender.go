@@ -9,7 +9,7 @@ import (
 )
 
 // contender returns the latest lock, election or observe operation with the given tag and its index, or nil.
-func (c *Clients) claim(tag string) (*api.Op, int) {
+func (c *Clients) contender(tag string) (*api.Op, int) {
 	for i, o := range slices.Backward(c.Ops) {
 		if o.Contender != nil && o.Caller.Tag == tag {
 			return o, i
@@ -19,7 +19,7 @@ func (c *Clients) claim(tag string) (*api.Op, int) {
 }
 
 // recordTransition records the contender's current state in e.
-func (c *Clients) turn(i int, e *event.Event, rule string, kind event.TransitionKind, text string) {
+func (c *Clients) recordTransition(i int, e *event.Event, rule string, kind event.TransitionKind, text string) {
 	o := c.Ops[i]
 	e.Lock = &event.LockTransition{
 		Op:       o.ID,
@@ -35,7 +35,7 @@ func (c *Clients) turn(i int, e *event.Event, rule string, kind event.Transition
 }
 
 // updateContender replaces the Contender of operation i with a modified copy.
-func (c *Clients) reclaim(i int, change func(*api.Contender)) *api.Contender {
+func (c *Clients) updateContender(i int, change func(*api.Contender)) *api.Contender {
 	next := *c.Ops[i].Contender
 	change(&next)
 	c.Update(i, func(o *api.Op) { o.Contender = &next })

@@ -9,7 +9,7 @@ import (
 
 // State gives a Checker access to the cluster right after an event. It has narrow accessors because most events concern
 // one member or request, and building a full view would dominate the cost of checking.
-type World interface {
+type State interface {
 	// PartialView returns a view that omits in-flight messages.
 	PartialView() *state.View
 	// Raft returns a member's Raft state, or nil if there is no such member.
@@ -20,8 +20,8 @@ type World interface {
 	Changes(id raft.ID, first, last int64) []mvcc.Event
 }
 
-func (c *Checker) view() *state.View { return c.world.PartialView() }
+func (c *Checker) view() *state.View { return c.state.PartialView() }
 
-func (c *Checker) raft(id raft.ID) *raft.View { return c.world.Raft(id) }
+func (c *Checker) raft(id raft.ID) *raft.View { return c.state.Raft(id) }
 
-func (c *Checker) operation(id api.OpID) *api.Op { return c.world.Op(id) }
+func (c *Checker) operation(id api.OpID) *api.Op { return c.state.Op(id) }

@@ -21,13 +21,13 @@ func (c *Clients) ClientResponse(it *event.ScheduledEvent, e *event.Event) bool 
 		return false
 	}
 	r := it.Response
-	told := &event.ClientResult{Rev: r.Rev}
-	e.Payload, e.Err = told, r.Err
+	result := &event.ClientResult{Rev: r.Rev}
+	e.Payload, e.Err = result, r.Err
 	switch {
 	case o.Caller.External() && o.Mode() == api.Streaming && r.Err == "":
 		return c.watchCreated(it, i, e)
 	case o.Caller.External():
-		c.loggedInOutside(o, r.Token)
+		c.recordExternalToken(o, r.Token)
 	case o.Login:
 		return c.loggedIn(it, i, e)
 	case c.loginAgain(i, r, e):
@@ -39,18 +39,18 @@ func (c *Clients) ClientResponse(it *event.ScheduledEvent, e *event.Event) bool 
 	case c.disarmNext(i, r, e), c.enableNext(i, r, e), c.detailNext(i, r, e):
 		return true
 	case r.OutcomeUnknown && !c.Config.On(config.RuleNoBlindRetry):
-		c.repeat(i, raft.None, 0, e)
+		c.retry(i, raft.None, 0, e)
 		return true
-	case repeats(o, r.Err):
+	case shouldRetry(o, r.Err):
 		c.Update(i, func(o *api.Op) { o.RetriedErr = r.Err })
-		c.repeat(i, o.Caller.Via, reconnectDelay, e)
+		c.retry(i, o.Caller.Via, reconnectDelay, e)
 		return true
 	}
 	r = o.UnwrapFenced(r)
 	e.Err = r.Err
 	c.Client(o.Client()).Pending--
 	done := c.Update(i, func(o *api.Op) {
-		o.Returned, o.Rev, o.KVs, o.Count, o.Prev, o.Err = c.world.Now(), r.Rev, r.KVs, r.Count, r.Prev, r.Err
+		o.Returned, o.Rev, o.KVs, o.Count, o.Prev, o.Err = c.env.Now(), r.Rev, r.KVs, r.Count, r.Prev, r.Err
 		o.Members = r.Members
 		o.LeaseRead = r.LeaseRead
 		before := o.Alarms
@@ -69,23 +69,23 @@ func (c *Clients) ClientResponse(it *event.ScheduledEvent, e *event.Event) bool 
 			o.State = api.OpFailed
 		}
 	})
-	told.Text = apitext.Summary(done)
-	told.ReadOnly = done.Kind() == opcode.ClientGet && done.State == api.OpDone
-	told.Serializable = told.ReadOnly && done.Mode() == api.Local
-	c.stepped(done, e)
+	result.Text = apitext.Summary(done)
+	result.ReadOnly = done.Kind() == opcode.ClientGet && done.State == api.OpDone
+	result.Serializable = result.ReadOnly && done.Mode() == api.Local
+	c.stepDone(done, e)
 	return true
 }
 
 // shouldRetry reports whether the client retries a request automatically, as clientv3 does for read-only requests.
 // After a connection error only the steps of a lock or election are retried, so that users see the error for their own
 // requests.
-func repeats(o *api.Op, err string) bool {
+func shouldRetry(o *api.Op, err string) bool {
 	broken := err == apierr.ErrConnRefused || err == apierr.ErrConnReset
 	return !o.Mutates() && (err == apierr.ErrLeaderChanged || broken && o.Parent != 0)
 }
 
 // retry resends a request after delay, assuming that the previous attempt had no effect.
-func (c *Clients) repeat(i int, via raft.ID, delay clock.Time, e *event.Event) {
+func (c *Clients) retry(i int, via raft.ID, delay clock.Time, e *event.Event) {
 	o := c.Ops[i]
 	cl := c.Client(o.Client())
 	cl.endpoint = c.choose(cl, via)
@@ -95,11 +95,11 @@ func (c *Clients) repeat(i int, via raft.ID, delay clock.Time, e *event.Event) {
 }
 
 // fail ends an operation that is known to have had no effect.
-func (c *Clients) fails(i int, why string, e *event.Event) {
+func (c *Clients) fail(i int, reason string, e *event.Event) {
 	c.Client(c.Ops[i].Client()).Pending--
 	done := c.Update(
 		i,
-		func(o *api.Op) { o.State, o.Returned, o.Err, o.Password = api.OpFailed, c.world.Now(), why, "" },
+		func(o *api.Op) { o.State, o.Returned, o.Err, o.Password = api.OpFailed, c.env.Now(), reason, "" },
 	)
-	c.stepped(done, e)
+	c.stepDone(done, e)
 }

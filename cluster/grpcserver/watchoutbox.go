@@ -1,0 +1,120 @@
+package grpcserver
+
+import (
+	"strings"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
+	"etcdscope/cluster/api"
+	"etcdscope/cluster/apierr"
+	"etcdscope/cluster/etcdctl"
+)
+
+// A stream is reported to the member as slow when its outbox reaches lagging responses, and as fast again at caughtUp.
+// In between, the member buffers the events, as etcd does.
+const (
+	lagging  = 128
+	caughtUp = 8
+)
+
+// notification is an item in a stream's outbox: a member's response to a watcher, or one produced by this package.
+type notification struct {
+	to    *watcher
+	op    *api.Op
+	first bool              // whether it responds to the create request
+	own   *pb.WatchResponse // if not nil, sent instead of op
+	sent  chan struct{}     // if not nil, closed after sending
+}
+
+// push adds n to the outbox.
+func (w *watchStream) push(n notification) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.calls == nil {
+		return
+	}
+	if n.to != nil && (n.op == nil || n.op.State != api.OpPending) {
+		delete(w.calls, n.to.call)
+	}
+	w.outbox = append(w.outbox, n)
+	if len(w.outbox) >= lagging && (!w.slow || n.first) {
+		w.slow = true
+		w.owner.queue.put(&call{command: externalAction(actionSlow, w.rpc)})
+	}
+	select {
+	case w.ready <- struct{}{}:
+	default: // already signaled
+	}
+}
+
+func (w *watchStream) pop() (n notification, ok bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.slow && len(w.outbox) <= caughtUp {
+		w.slow = false
+		w.owner.queue.put(&call{command: externalAction(actionFast, w.rpc)})
+	}
+	if len(w.outbox) == 0 {
+		return n, false
+	}
+	n, w.outbox[0] = w.outbox[0], notification{}
+	w.outbox = w.outbox[1:]
+	return n, true
+}
+
+// send passes the responses in the outbox to the function to until the stream ends.
+func (w *watchStream) send(to func(*pb.WatchResponse, *watcher) error) error {
+	for {
+		n, ok := w.pop()
+		if !ok {
+			if err := w.await(w.ready); err != nil {
+				return err
+			}
+			continue
+		}
+		responses, err := n.responses()
+		for _, r := range responses {
+			if err == nil {
+				err = to(r, n.to)
+			}
+		}
+		if err != nil {
+			return err
+		}
+		if n.sent != nil {
+			close(n.sent)
+		}
+	}
+}
+
+// responses returns the messages for n. An error ends the stream.
+func (n *notification) responses() ([]*pb.WatchResponse, error) {
+	if n.own != nil {
+		return []*pb.WatchResponse{n.own}, nil
+	}
+	switch why := n.op.Err; {
+	case why == apierr.ErrNoLeader, why == apierr.ErrNotSupportedForLearner, why == apierr.ErrConnReset,
+		why == apierr.ErrConnRefused,
+		n.op.ID == 0: // rejected by the session
+		return nil, asStatus(why)
+	}
+	all := etcdctl.WatchAnswers(n.op)
+	for _, r := range all {
+		switch r.Created = n.first; {
+		case r.Created && r.Canceled:
+			r.WatchId, r.CancelReason = noWatch, cancelReason(r.CancelReason)
+		case r.WatchId != noWatch:
+			r.WatchId = n.to.id
+		}
+	}
+	return all, nil
+}
+
+// cancelReason formats the reason for rejecting a watch. etcd formats auth errors as gRPC status errors, and clients
+// depend on that.
+func cancelReason(why string) string {
+	if strings.Contains(why, "mvcc: ") {
+		return why
+	}
+	return asStatus(why).Error()
+}
