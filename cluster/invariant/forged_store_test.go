@@ -161,7 +161,9 @@ var storeForgeries = []struct {
 	{"a write that two entries do", "write_once", func(_ *testing.T, f *forger) { f.puts("mine", 2, 3) }},
 	{"a list without who has left", "", func(_ *testing.T, f *forger) { f.removed(2) }},
 	{"a list with who has left", "linearizable", func(_ *testing.T, f *forger) { f.removed(3) }},
-	{"a member with a damaged disk that does not start", "", func(_ *testing.T, f *forger) { f.failsToStart(fault.DiskFlip) }},
+	{"a member with a damaged disk that does not start", "", func(_ *testing.T, f *forger) {
+		f.failsToStart(fault.DiskFlip)
+	}},
 	{"a member that does not start", "wal_recovery", func(_ *testing.T, f *forger) { f.failsToStart(fault.DiskTear) }},
 }
 
