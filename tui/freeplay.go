@@ -99,7 +99,7 @@ func (p *freePlay) featured(all []session.Violation) session.Violation {
 // pausesFor stops for the first violation, and once more when an acknowledged write is lost. After that time runs on,
 // so that a user who disabled a rule sees the consequences.
 func (p *freePlay) pausesFor(earlier, added []session.Violation) bool {
-	lost := func(v session.Violation) bool { return v.Breach == invariant.LosesDone }
+	lost := func(v session.Violation) bool { return v.Kind == invariant.AckedWriteLost }
 	return len(earlier) == 0 || slices.ContainsFunc(added, lost) && !slices.ContainsFunc(earlier, lost)
 }
 

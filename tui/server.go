@@ -80,7 +80,7 @@ func (c *serverController) beforeCommand(line string, call *command.Call) bool {
 	case c.confirm(call, func() { c.app.exec.run(line) }):
 		return true
 	case !c.confirmed || call.Command != nil:
-		c.app.notices.report(c.door.Before(call))
+		c.app.notices.report(c.door.BeforeCommand(call))
 		c.serveNext = true
 	}
 	return false
@@ -113,7 +113,7 @@ func (c *serverController) serveCommand(call *command.Call) {
 // the user agrees. One key may issue several such calls; they share one question and one restore.
 func (c *serverController) confirm(call *command.Call, do func()) bool {
 	a := c.app
-	if c.confirmed || !c.door.Breaks(call) {
+	if c.confirmed || !c.door.WouldDisconnect(call) {
 		return false
 	}
 	earlier := func() {}

@@ -114,7 +114,8 @@ func (x *contest) survives(victim raft.ID) {
 	y.one(&e, &comes)
 	for end := y.c.Now() + 20*clock.Second; !y.c.View().OpByTag("c3").HoldsLock(); {
 		if y.c.Now() > end {
-			x.t.Fatalf("n%d crashed after event %d, and c3 is %s", victim, x.c.Events(), apitext.Summary(y.c.View().OpByTag("c3")))
+			x.t.Fatalf("n%d crashed after event %d, and c3 is %s",
+				victim, x.c.Events(), apitext.Summary(y.c.View().OpByTag("c3")))
 		}
 		y.one(&e, nil)
 	}

@@ -16,11 +16,11 @@ import (
 
 // TestBehaviour runs the scripts in testdata. Commands:
 //
-//	new seed=N nodes=N profile=NAME     a fresh session
-//	exec                                lines of the language, with what they show
-//	holds                               predicates that must hold now, whatever -rewrite writes
+//	new seed=N nodes=N profile=NAME     start a new session
+//	exec                                execute command lines and print their results
+//	holds                               assert predicates, even with -rewrite
 //	marks | branches | violations | why event=N
-//	answers                what operations with a tag brought, and whether a leader trusted its lease for it
+//	answers                             print the results of tagged operations and whether they were lease reads
 func TestBehaviour(t *testing.T) {
 	datadriven.Walk(t, "testdata/behaviour", func(t *testing.T, path string) {
 		var s *Session
