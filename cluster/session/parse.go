@@ -63,7 +63,7 @@ func parseSave(name, text string, l limits) (*recording, error) {
 		}
 	}
 	if r.at == 0 {
-		return nil, r.reject(errors.New("want a \"present\" line"))
+		return nil, r.reject(errors.New("want a line with the current position"))
 	}
 	return r.recording, nil
 }
@@ -153,7 +153,7 @@ func (r *reader) read(text string) error {
 	switch {
 	case l.Note != nil, l.Sum != nil:
 	case r.at != 0:
-		err = errors.New("want only the checksum after the \"present\" line")
+		err = errors.New("want only the checksum after the current position")
 	case l.Branch != nil:
 		err = r.readBranch(l.Branch)
 	case len(r.branches) == 0:

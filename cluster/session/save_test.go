@@ -229,7 +229,7 @@ func TestBadFiles(t *testing.T) {
 		{"put x 1", "run 5s", "is not a cluster command"},
 		{"put x 1", "put x 2", "f:2: event"},
 		{`"text":"put x 1"`, `"text":"put x 1","colour":"red"`, `f:3: there is no field "colour"`},
-		{`"text":"put x 1"}}`, `"text":"put x 1"}} {}`, "f:3: the file is inconsistent: something stands behind"},
+		{`"text":"put x 1"}}`, `"text":"put x 1"}} {}`, "f:3: the file is inconsistent: unexpected data after"},
 		{`"timeUs":`, `"timeUs":9`, "f:3: "},
 		{`"from":"A"`, `"from":"Z"`, `there is no branch "Z"`},
 		{`"branch":"what-if"`, `"branch":"whatif"`, `there is no branch "whatif": did you mean "what-if"?`},
@@ -309,10 +309,10 @@ func TestLimits(t *testing.T) {
 		{root + `{"branch":{"name":"B","from":"A","end":900}}` + "\n" + present, "is inconsistent: 1800 events"},
 		{root + many.String() + present, "f:13: the file is inconsistent: more than 10 commands"},
 		{root + strings.Repeat(`{"note":"long"}`+"\n", maxText/16) + present, "f:1: f is larger than"},
-		{root, "want a \"present\" line"},
+		{root, "want a line with the current position"},
 		{present, "f:2: the file is inconsistent: want a branch first"},
 		{root + "{}\n", "f:3: the file is inconsistent: want a branch, command"},
-		{root + present + root, "f:4: the file is inconsistent: want nothing behind the present"},
+		{root + present + root, "f:4: the file is inconsistent: want only the checksum after the current position"},
 	} {
 		text, want := reseal(head+x[0]+"{}"), x[1]
 		if _, err := parseSave("f", text, limits{commands: 10, events: 1000}); err == nil ||
