@@ -140,8 +140,8 @@ func (p *painter) drawSequence(w *pen) {
 		style, x := p.c.WAL.Soft, w.x
 		if records[i].damaged() {
 			style = p.c.Fault.Solid.With(frame.Strike)
-		} else if records[i].Type != wal.EntryType {
-			style.FG = p.c.Dim.FG
+		} else if records[i].Type == wal.EntryType {
+			style = style.With(frame.Bold)
 		}
 		w.put(style, recordText(&records[i]))
 		p.selectable(frame.Rect{X: x, Y: w.y, W: w.x - x, H: 1}, records[i].selection())

@@ -166,15 +166,19 @@ func (r *route) showLatest(in *view.Input) {
 	}
 }
 
-// beatLength returns for how long an instant step is shown as active: a tenth of a message's flight.
+// beatLength returns the shortest time for which an instant step is shown as active: a tenth of a message's flight.
 func beatLength(in *view.Input) clock.Time { return max(in.View.Config.Timing.LinkMax/10, 1) }
 
 // playBeats shows steps that happened at the same time one after the other. Only the highlight lags; boxes always
 // show the present state.
-func (r *route) playBeats(now, beat clock.Time) {
+func (r *route) playBeats(now, short clock.Time) {
 	var busyUntil clock.Time
+	fsync := slices.IndexFunc(r.steps, func(s step) bool { return s.pipe == pipeFsync })
 	for i := range r.steps {
-		s := &r.steps[i]
+		s, beat := &r.steps[i], 2*short
+		if i < fsync {
+			beat = short // so that the entry is still in the page cache when the highlight gets there
+		}
 		begin := busyUntil
 		if s.status == done && s.at != 0 && (s.instant || s.at < busyUntil) {
 			begin = max(s.at, busyUntil)

@@ -50,7 +50,7 @@ func (r *router) selected() bool {
 
 func (r *router) occupied() bool {
 	m := r.m
-	if rec := m.Recovery; rec != nil && (m.Raft.Applied < rec.HardState.Commit || r.in.Now-rec.At < 4*beatLength(r.in)) {
+	if rec := m.Recovery; rec != nil && (m.Raft.Applied < rec.HardState.Commit || r.in.Now-rec.At < 6*beatLength(r.in)) {
 		return r.recovery()
 	}
 	if m.Defrag.Total > 0 {
