@@ -2,7 +2,6 @@ package i18n
 
 import (
 	"strconv"
-	"strings"
 
 	"etcdscope/cluster/locale"
 	"etcdscope/cluster/state"
@@ -13,17 +12,6 @@ import (
 type Condition struct {
 	Text  string
 	Holds bool
-}
-
-// Sentence is the condition as a sentence that follows another one.
-func (c *Condition) Sentence(l Lang) string {
-	if l == Chinese {
-		return c.Text + Text("word.full-stop")[l]
-	}
-	if first, rest := c.Text[:1], c.Text[1:]; rest[0] > '9' { // members are called n1 there, too
-		return " " + strings.ToUpper(first) + rest + "."
-	}
-	return " " + c.Text + "."
 }
 
 // conditionWords is how a condition is told where it holds, and where it does not; one sentence may serve for both.

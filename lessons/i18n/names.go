@@ -38,7 +38,7 @@ func MembersAloud(l Lang, ids []raft.ID) string {
 }
 
 // Client returns the default name of a client, such as "client 1".
-func Client(l Lang, id int) string { return Say(l, ClientLabel) + " " + strconv.Itoa(id) }
+func Client(l Lang, id int) string { return Text("word.client")[l] + " " + strconv.Itoa(id) }
 
 // Names holds the names that a lesson gives to its clients, starting with client 1. The nil value names no client.
 type Names []string

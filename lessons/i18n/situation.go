@@ -135,13 +135,3 @@ func memberGroup(l Lang, ids []raft.ID) string {
 	}
 	return MembersAloud(l, ids) + l.Pad()
 }
-
-// Change returns a narration of the latest revision, for a view that shows changes rather than members.
-func Change(l Lang, what string, deleted bool, revision int64) Narration {
-	headline := Text("newest.set")
-	if deleted {
-		headline = Text("newest.deleted")
-	}
-	text := Text("newest.revision")[l] + Number(revision) + Text("word.full-stop")[l]
-	return Narration{Name: what, Headline: headline[l], Text: text}
-}

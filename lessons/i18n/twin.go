@@ -62,16 +62,6 @@ func RejectedOnSide(l Lang, command string, right bool) string {
 	return aside(l, Text("divergence.refused")[l], right, "command", command)
 }
 
-// ShownSide says which side's members the panes show, and where the key v leads: to the other side's, or after both to the
-// stage.
-func ShownSide(l Lang, right bool, name string, both bool) string {
-	next := Text("twin.press-other")
-	if both {
-		next = Text("twin.press-stage")
-	}
-	return aside(l, Text("twin.inside")[l], right, "name", name) + next[l]
-}
-
 // changes name the two sides by what they do not have in common.
 var changes = Texts("change.*")
 

@@ -76,14 +76,6 @@ func changeText(l Lang, v explain.Value) string {
 	return Value(l, v)
 }
 
-// Sight is what a watching client shows of the newest change.
-func Sight(l Lang, v explain.Value) string {
-	if l == Chinese {
-		return Say(l, Sees) + " " + changeText(l, v)
-	}
-	return Say(l, Sees) + " " + Value(l, v)
-}
-
 // harmless are the signs that would end a line or look like a key to press.
 var harmless = strings.NewReplacer("\n", `\x0a`, "`", "'")
 

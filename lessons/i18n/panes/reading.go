@@ -46,6 +46,3 @@ func ReadLines(l i18n.Lang, r *trace.ReadPath) []string {
 	}
 	return out
 }
-
-// ReadTitle is what a read asks for, as one would type it.
-func ReadTitle(o *api.Op) string { return "get " + i18n.KeyOf(o) }

@@ -33,12 +33,6 @@ var wayDenials = map[string]i18n.String{
 	config.RuleAuthAtApply:  i18n.Text("write-path.no-right"),
 }
 
-// What else is said of a way.
-var (
-	// WayHeld are the reasons why a member had no part in it, to stand behind its name.
-	WayHeld = [trace.NumDelays]i18n.String{trace.Down: i18n.Text("write-path.down"), trace.Paused: i18n.Text("write-path.still")}
-)
-
 // Millis writes a time in milliseconds, short ones with a digit behind the point.
 func Millis(t clock.Time) string {
 	if t >= 10*clock.Millisecond {
@@ -80,25 +74,17 @@ func Slow(l i18n.Lang, w *trace.WritePath) string {
 	return aboutWay(l, words, w, who, s)
 }
 
-// SlowBeside says that another request than the one that is shown was slow, and which key shows that one.
-func SlowBeside(l i18n.Lang, v *state.View, o *api.Op) string {
-	return tookLong(l, i18n.Text("write-path.press"), v, o)
-}
-
 // SlowAloud says that a request was slow, and what to type to hear why.
 func SlowAloud(l i18n.Lang, v *state.View, o *api.Op) string {
-	return tookLong(l, i18n.Text("write-path.type"), v, o)
-}
-
-func tookLong(l i18n.Lang, then i18n.String, v *state.View, o *api.Op) string {
-	value, words := ReadTitle(o), i18n.Text("write-path.long")
+	hint := i18n.Text("write-path.type").In(l, "title", o.Label())
+	value, words := "get "+i18n.KeyOf(o), i18n.Text("write-path.long")
 	if o.State == api.OpPending || o.State == api.OpUnknown {
 		words = i18n.Text("write-path.silent")
 	}
 	if !o.IsGet() {
 		value = cmp.Or(i18n.Value(l, explain.ValueOf(o)), o.Label())
 	}
-	return words.In(l, "value", value, "all", Millis(v.Latency(o))) + then.In(l, "title", o.Label())
+	return words.In(l, "value", value, "all", Millis(v.Latency(o))) + hint
 }
 
 // SlowBecause says why an answer waited for a disk though enough others had stored the write; empty where it did not.

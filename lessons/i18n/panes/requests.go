@@ -3,8 +3,6 @@ package panes
 import (
 	"cmp"
 	"math"
-	"strconv"
-	"strings"
 
 	"etcdscope/cluster/api"
 	"etcdscope/cluster/clock"
@@ -60,34 +58,6 @@ func VerdictBecause(l i18n.Lang, b *trace.Bar) string {
 		first = b.Newer
 	}
 	return becauses[b.Verdict].In(l, "first", i18n.OpValue(l, first))
-}
-
-// Question is what a client asked for, in a few characters: c1 put x=1.
-func Question(l i18n.Lang, o *api.Op) string {
-	what, does := i18n.KeyOf(o), o.KVOp()
-	if does.Put != nil || what == "" {
-		v := explain.ValueOf(o)
-		v.More = 0
-		what = i18n.Value(l, v)
-	}
-	return strings.TrimSpace("c" + strconv.Itoa(o.Client()) + " " + o.Kind().Name() + " " + what)
-}
-
-// Result is what a client was told, in a few characters.
-func Result(l i18n.Lang, o *api.Op) string {
-	switch {
-	case o.State == api.OpPending:
-		return "…"
-	case o.State == api.OpUnknown:
-		return i18n.Say(l, i18n.GaveUp)
-	case o.State == api.OpFailed:
-		return i18n.Say(l, i18n.ToldNo)
-	case o.KVOp().Range != nil:
-		return i18n.OpValue(l, o)
-	case o.Rev > 0 && o.CreatedRevision():
-		return i18n.Text("read.revision").In(l, "rev", i18n.Number(o.Rev))
-	}
-	return i18n.Say(l, i18n.ToldDone)
 }
 
 // ChartLines says all requests and faults, in the order in which they began.

@@ -18,32 +18,6 @@ var (
 // Stage is the name of a stage.
 func Stage(l i18n.Lang, s trace.Stage) string { return stageNames[s][l] }
 
-// StageRule says which rule was in force at a stage, and where it is written; empty where there is none.
-func StageRule(l i18n.Lang, x *trace.Span) string {
-	if x.Rule == "" {
-		return ""
-	}
-	return i18n.Text("stage.rule").In(l, "rule", i18n.Rule(l, x.Rule), "source", x.Source)
-}
-
-// StageAt says what a stage of a member was, how long it took and when: times count from the call.
-func StageAt(l i18n.Lang, w *trace.WritePath, who raft.ID, s trace.Stage) string {
-	x := w.Span(who, s)
-	words := i18n.Text("stage.when")
-	switch {
-	case !x.Done() && (w.Replaced || w.RejectedBy != raft.None && !w.Committed):
-		words = i18n.Text("stage.none")
-	case !x.Done():
-		words = i18n.Text("stage.left")
-	case w.RejectedBy == who && s == w.Slow.Stage:
-		words = i18n.Text("stage.no")
-	}
-	deed := stageDeeds[s].In(l, "who", i18n.Member(who), "rev", i18n.Number(x.Rev))
-	return words.In(l,
-		"deed", deed, "text", w.Err, "who", i18n.Member(who), "name", i18n.Member(who)+" "+Stage(l, s),
-		"took", Millis(x.Took()), "from", Millis(max(0, x.From-w.Begin)), "to", Millis(x.To-w.Begin))
-}
-
 // What the way of a write says for the ear.
 var (
 	wayHeld = [trace.NumDelays]i18n.String{

@@ -143,7 +143,7 @@ func (w *writer) history(s *session.Session) [][]string {
 		for _, e := range m.Store.Recent(pictureH) {
 			text := string(e.KV.Key) + "=" + string(e.KV.Value)
 			if e.Delete {
-				text = string(e.KV.Key) + " " + i18n.Say(w.Lang, i18n.Deleted)
+				text = string(e.KV.Key) + i18n.Text("word.is-deleted").In(w.Lang)
 			}
 			rows = append(rows, []string{i18n.Number(e.KV.ModRevision), text})
 		}
