@@ -146,7 +146,7 @@ func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine)
 	case !a.opt.SimpleWording || a.UserSession() == nil:
 		return names.Explain(l, &e.why)
 	}
-	text, lines := names.ExplainPlainly(l, &e.why)
+	text, lines := names.ExplainSimply(l, &e.why)
 	pos := a.session.Pos()
 	if earlier := e.instant.Pos < pos || e.violation > 0 && e.instant.Violation.Event < pos; earlier && !e.right {
 		text.Text = i18n.Text("play.earlier")[l] + text.Text // or a member that was restarted since would seem down

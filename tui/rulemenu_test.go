@@ -42,12 +42,12 @@ func TestFirstRulesBreakWhatTheySay(t *testing.T) {
 			return s.m.session.View().Ops[0].State != api.OpDone
 		}},
 	}
-	for i := range i18n.FirstRules {
-		r := &i18n.FirstRules[i]
+	for i := range i18n.StarterRules {
+		r := &i18n.StarterRules[i]
 		s := paused(t, config.Config{Seed: 3}, 80, 24)
 		s.write("run 1s")
 		s.press("B", string(rune('1'+i)))
-		if got := s.text(); !strings.Contains(got, r.Press.In(i18n.English)) || s.m.dialogs.Top() != nil {
+		if got := s.text(); !strings.Contains(got, r.Steps.In(i18n.English)) || s.m.dialogs.Top() != nil {
 			t.Errorf("%s is off, and nothing says what to press:\n%s", r.Name, got)
 		}
 		for _, key := range plays[r.Name].keys {

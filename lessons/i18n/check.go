@@ -8,39 +8,39 @@ import (
 	"etcdscope/cluster/locale"
 )
 
-// Runs is a number of runs.
+// Runs returns a count of runs, such as "3 runs".
 func Runs(l Lang, n int) string { return Text("count.runs").In(l, "n", Number(n)) }
 
-// ViolationCount says how many promises are broken, in the middle of a sentence.
+// ViolationCount returns a count of violated invariants, such as "2 invariants".
 func ViolationCount(l Lang, n int) string { return Text("count.promises").In(l, "n", Number(n)) }
 
-// signs say what a fault has done in a run.
-var signs = Texts("fault-effect.*")
+var faultEffects = Texts("fault-effect.*")
 
-// FaultEffect says what a fault has done, by its code in package fuzz.
-func FaultEffect(l Lang, code string) string { return signs[code][l] }
+// FaultEffect describes an observed effect of a fault, given its code in package fuzz.
+func FaultEffect(l Lang, code string) string { return faultEffects[code][l] }
 
-// excuses are faults that may break promises, and excuseReasons say why.
-var excuses, excuseReasons = Texts("exemption.*.fault"), Texts("exemption.*.why")
+var exemptFaults, exemptionReasons = Texts("exemption.*.fault"), Texts("exemption.*.why")
 
-// Exemption says which fault may break promises, by its code in package fuzz, and why.
+// Exemption describes a fault outside the fault model, given its code in package fuzz, and why its violations are
+// exempt.
 func Exemption(l Lang, code string) (fault, why string) {
-	return excuses[code][l], excuseReasons[code][l]
+	return exemptFaults[code][l], exemptionReasons[code][l]
 }
 
-// Problems is a number of things to fix.
+// Problems returns a count of problems, such as "1 problem".
 func Problems(l Lang, n int) string { return Text("count.problems").In(l, "n", Number(n)) }
 
-// counted is what the stories of package fuzz count to show what a rule is worth, and inMillis is what of it is a time.
+// metrics is what the stories of package fuzz count to show what a rule is worth, and inMillis is what of it is a time.
 var (
-	counted  = Texts("counted.*")
-	inMillis = []string{"answer", "leader", "told"}
+	metrics     = Texts("counted.*")
+	timeMetrics = []string{"answer", "leader", "told"}
 )
 
-// RuleBenefit says what a rule is worth: what a story counts with it and without. Below 0 is never.
+// RuleBenefit compares the value of a metric with and without a rule. Times are in milliseconds, and a negative value
+// means never.
 func RuleBenefit(l Lang, name string, with, without int64) string {
 	unit := ""
-	if slices.Contains(inMillis, name) {
+	if slices.Contains(timeMetrics, name) {
 		unit = Text("missed.ms")[l]
 	}
 	number := func(n int64) string {
@@ -50,27 +50,28 @@ func RuleBenefit(l Lang, name string, with, without int64) string {
 		return l.Pad() + strconv.FormatInt(n, 10) + unit
 	}
 	return locale.Format(Text("missed.compared")[l],
-		"what", counted[name][l], "with", number(with), "without", number(without))
+		"what", metrics[name][l], "with", number(with), "without", number(without))
 }
 
-// without says what a story without its rule ends with, where that is no promise that is watched.
-var without = Texts("without.*")
+// failuresWithoutRule describes the consequences of switching a rule off that no invariant detects.
+var failuresWithoutRule = Texts("without.*")
 
-// RuleViolation says what goes wrong without a rule: v is the promise that its story breaks, or nil.
+// RuleViolation describes what goes wrong without a rule. v is the violation in its counterexample, or nil if there is
+// none.
 func RuleViolation(l Lang, rule string, v *invariant.Violation) string {
-	text := without[rule][l]
+	text := failuresWithoutRule[rule][l]
 	if v != nil {
 		text = Violation(l, v)
 	}
 	return Text("missed.without")[l] + text
 }
 
-// RuleCoveredBy says that a rule makes a difference only where another one is off.
+// RuleCoveredBy states that a rule matters only if the rule named by is also off.
 func RuleCoveredBy(l Lang, by string) string {
 	return locale.Format(Text("missed.covered")[l], "rule", by)
 }
 
-// RuleKind says what is lost without a rule that is for safety, or without another one.
+// RuleKind describes what is lost without a safety rule or, if safety is false, without a progress rule.
 func RuleKind(l Lang, safety bool) string {
 	if safety {
 		return Text("missed.safety")[l]

@@ -2,30 +2,27 @@ package i18n
 
 import "testing"
 
-// TestEverySignHasItsWords finds what package fuzz counts, and what it excuses.
-func TestEverySignHasItsWords(t *testing.T) {
+func TestEveryFaultEffectHasText(t *testing.T) {
 	used := map[string]bool{}
-	for _, code := range inSource(t, "../../cluster/fuzz", `\n\t\{"(\w+)", (?:lost\(|func\(e )`) {
+	for _, code := range findInSource(t, "../../cluster/fuzz", `\n\t\{"(\w+)", (?:lost\(|func\(e )`) {
 		used[code] = true
-		clean(t, "sign "+code, signs[code])
+		checkText(t, "fault effect "+code, faultEffects[code])
 	}
-	stale(t, signs, used)
+	checkAllUsed(t, faultEffects, used)
 }
 
-// TestEveryExcuseHasItsWords finds what package fuzz excuses.
-func TestEveryExcuseHasItsWords(t *testing.T) {
+func TestEveryExemptionHasText(t *testing.T) {
 	used := map[string]bool{}
-	for _, code := range inSource(t, "../../cluster/fuzz",
+	for _, code := range findInSource(t, "../../cluster/fuzz",
 		`\n\t\{\s*"(\w+)",\s*(?:storageInvariants,|"(?:\w+ ?)+"(?: \+\s|,\s*func\(t ))`) {
 		used[code] = true
-		clean(t, "excuse "+code, excuses[code])
-		clean(t, "why "+code, excuseReasons[code])
+		checkText(t, "exemption "+code, exemptFaults[code])
+		checkText(t, "why "+code, exemptionReasons[code])
 	}
-	stale(t, excuses, used)
+	checkAllUsed(t, exemptFaults, used)
 }
 
-// TestPromisesAreCounted agrees a verb with its number.
-func TestPromisesAreCounted(t *testing.T) {
+func TestViolationCount(t *testing.T) {
 	for n, want := range map[int]string{1: "1 invariant", 2: "2 invariants"} {
 		if got := ViolationCount(English, n); got != want {
 			t.Errorf("%q, want %q", got, want)

@@ -8,43 +8,43 @@ import (
 	"etcdscope/raft"
 )
 
-// Condition is something that must be so, and whether it is.
+// Condition is a localized precondition, and whether it holds.
 type Condition struct {
 	Text  string
 	Holds bool
 }
 
-// conditionWords is how a condition is told where it holds, and where it does not; one sentence may serve for both.
-type conditionWords struct{ holds, fails String }
+// conditionText has the texts for a condition that holds and one that does not. fails may be empty if holds serves for
+// both.
+type conditionText struct{ holds, fails String }
 
-// conditionWordsOf are the conditions of an enumeration.
-func conditionWordsOf[K enum](pattern string, values K) []conditionWords {
+// loadConditions returns the texts of all conditions of an enumeration.
+func loadConditions[K enum](pattern string, values K) []conditionText {
 	holds, fails := Each(pattern, values), Each(pattern+".not", values)
-	all := make([]conditionWords, values)
+	all := make([]conditionText, values)
 	for i := range all {
-		all[i] = conditionWords{holds[i], fails[i]}
+		all[i] = conditionText{holds[i], fails[i]}
 	}
 	return all
 }
 
-func (g *conditionWords) words(l Lang, holds bool) string {
+func (g *conditionText) in(l Lang, holds bool) string {
 	if holds || g.fails[l] == "" {
 		return g.holds[l]
 	}
 	return g.fails[l]
 }
 
-// conditionTexts are the conditions of Raft.
-var conditionTexts = conditionWordsOf("condition.*", raft.Conditions)
+var raftConditions = loadConditions("condition.*", raft.Conditions)
 
-// Conditions says which conditions must hold, and which of them do.
+// Conditions localizes the preconditions of a step of Raft.
 func Conditions(l Lang, list []raft.Conjunct) []Condition {
 	out := make([]Condition, len(list))
 	for i, c := range list {
 		if c.If == raft.IfTimeout {
-			c.N = c.Of - c.N // what is left says more than what is over
+			c.N = c.Of - c.N // the remaining ticks are more useful than the elapsed ones
 		}
-		out[i] = Condition{Holds: c.Holds, Text: locale.Format(conditionTexts[c.If].words(l, c.Holds),
+		out[i] = Condition{Holds: c.Holds, Text: locale.Format(raftConditions[c.If].in(l, c.Holds),
 			"peer", Member(c.Peer), "term", strconv.FormatUint(uint64(c.Term), 10),
 			"index", strconv.FormatUint(uint64(c.Index), 10), "old", strconv.FormatUint(c.Old, 10),
 			"n", strconv.Itoa(c.N), "need", strconv.Itoa(c.Need),
@@ -53,17 +53,16 @@ func Conditions(l Lang, list []raft.Conjunct) []Condition {
 	return out
 }
 
-// lockGrounds are the conditions of a lock or an election.
-var lockGrounds = conditionWordsOf("lock-condition.*", state.NumLockConditions)
+var lockConditions = loadConditions("lock-condition.*", state.NumLockConditions)
 
-// LockConditions says what must be so for a client to have a lock or to lead an election.
+// LockConditions localizes the conditions under which a client holds a lock or leads an election.
 func LockConditions(l Lang, list []state.LockCheck) []Condition {
 	out := make([]Condition, len(list))
 	for i := range list {
 		c := &list[i]
-		out[i] = Condition{Holds: c.Holds, Text: locale.Format(lockGrounds[c.Condition].words(l, c.Holds),
+		out[i] = Condition{Holds: c.Holds, Text: locale.Format(lockConditions[c.Condition].in(l, c.Holds),
 			"client", Client(l, c.Client), "left", strconv.FormatInt(c.Remaining, 10), "ttl", strconv.FormatInt(c.TTL, 10),
-			"key", c.Key, "token", strconv.FormatInt(c.Token, 10), "paused", pausedClient(l, c), "owner", owner(l, c),
+			"key", c.Key, "token", strconv.FormatInt(c.Token, 10), "paused", pausedClient(l, c), "owner", lockHolder(l, c),
 		)}
 	}
 	return out
@@ -76,8 +75,8 @@ func pausedClient(l Lang, c *state.LockCheck) string {
 	return Text("lock-client.and")[l] + Client(l, c.Client) + Text("lock-client.frozen")[l]
 }
 
-// owner names the client that has the lock's key, and how long it may still have it.
-func owner(l Lang, c *state.LockCheck) string {
+// lockHolder names the client that holds the lock, and the remaining TTL of its lease.
+func lockHolder(l Lang, c *state.LockCheck) string {
 	if c.Client == 0 {
 		return ""
 	}

@@ -13,13 +13,12 @@ var (
 	copyTries = Each("copies-kind.*.try", copies.Kinds)
 )
 
-// copyNews are the sentences about what has happened.
 var copyNews = Each("copies-news.*", copies.Codes)
 
-// guests book the seat one after the other.
+// guests book the seat in turn.
 var guests = [...]string{"free", "ana", "ben", "eva", "tom", "zoe"}
 
-// Guest is the value that a write of the model sets.
+// Guest returns the value that the given write of the model sets. Write 0 is the initial value.
 func Guest(write int) string {
 	if write == 0 {
 		return guests[0]
@@ -27,19 +26,19 @@ func Guest(write int) string {
 	return guests[1+(write-1)%(len(guests)-1)]
 }
 
-// CopyKind names a way to keep copies, says its rule, and what a learner may try.
+// CopyKind returns the name of the model's replication scheme, its rule, and an experiment to try.
 func CopyKind(l Lang, w *copies.Model) (name, rule, try string) {
 	name = copyNames[w.Kind].In(l, "w", Number(w.W), "r", Number(w.R), "n", Number(len(w.Copies)))
 	return name, copyRules[w.Kind][l], copyTries[w.Kind][l]
 }
 
-// CopyNews says what has happened in the model.
+// CopyNews describes an event in the model.
 func CopyNews(l Lang, n copies.News) string {
 	who := Guest(n.Write)
 	return copyNews[n.Code].In(l, "n", Number(n.Copy), "who", who, "name", strings.ToUpper(who[:1])+who[1:])
 }
 
-// CopyKeys are the keys of the model with what they do: those that let something happen, and those that begin again.
+// CopyKeys returns the key hints of the model in two groups: actions, and keys that start over.
 func CopyKeys(l Lang, w *copies.Model) [2][]string {
 	act := []String{
 		Text("copies-key.book"),
@@ -63,7 +62,8 @@ func CopyKeys(l Lang, w *copies.Model) [2][]string {
 	return keys
 }
 
-// CopiesTable is what becomes of a write when copy 1 dies, for each way: for a page, not for a screen.
+// CopiesTable returns a table that shows, for each replication scheme, what happens to a write when copy 1 fails. The
+// first row is the header.
 func CopiesTable(l Lang) [][]string {
 	rows := [][]string{{"", Text("copies-table.at-first")[l], Text("copies-table.then")[l]}}
 	add := func(k copies.Kind, w, r int) {

@@ -7,8 +7,7 @@ import (
 	"etcdscope/lessons/i18n/i18ntest"
 )
 
-// TestCopies: the model speaks as the rest of the program does.
-func TestCopies(t *testing.T) {
+func TestEveryReplicationSchemeHasText(t *testing.T) {
 	for k := range copies.Kinds {
 		w := copies.New(k, 3, 2, 2)
 		_, rule, try := CopyKind(English, w)

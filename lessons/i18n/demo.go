@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// Demo is an answer to paste into a forum or chat: the question, what happens, the answer, and how to see it.
+// Demo returns a demo as plain text for pasting into a forum or chat: the question, the numbered steps, the answer, and
+// the command that plays it.
 func Demo(l Lang, question string, story []string, answer, command string) string {
 	var b strings.Builder
 	b.WriteString(question + "\n\n")
@@ -16,5 +17,5 @@ func Demo(l Lang, question string, story []string, answer, command string) strin
 	return b.String()
 }
 
-// DemoList stands below the list of demos.
+// DemoList returns the footer of the list of demos.
 func DemoList(l Lang) string { return Text("demo.list")[l] }

@@ -14,42 +14,41 @@ import (
 	"etcdscope/raft"
 )
 
-// events say what happened. They are found by the name of the event with what distinguishes it (shade), then alone.
-// What begins with {who} goes on with what that member did.
+// events is indexed by eventKey.
 var events = Texts("event.*")
 
-// longCommand is from how many bytes on only the beginning of a command is told.
+// longCommand is the length in bytes above which a command is truncated.
 const longCommand = 400
 
-// Event says what happened, without a full stop: "n2 votes for n3 in term 4".
+// Event describes e without a final period: "n2 votes for n3 in term 4".
 func Event(l Lang, e *event.Event) string {
-	words, did := events[eventKey(e)][l], deedsOf(l, e)
-	text := happened(l, e, words)
+	pattern, actions := events[eventKey(e)][l], memberActions(l, e)
+	text := formatEvent(l, e, pattern)
 	switch {
-	case len(did) == 0:
+	case len(actions) == 0:
 	case e.Kind == event.Tick || e.Kind == event.Handle || e.Kind == event.DeferredCommand:
-		text = who(l, e.Member) + " " + list(l, did)
-	case strings.HasPrefix(words, "{who} "):
-		text = list(l, append([]string{text}, did...))
+		text = memberOrNone(l, e.Member) + " " + joinActions(l, actions)
+	case strings.HasPrefix(pattern, "{who} "):
+		text = joinActions(l, append([]string{text}, actions...))
 	default:
-		text = goOn(l, text, who(l, e.Member)+" "+list(l, did))
+		text = appendClause(l, text, memberOrNone(l, e.Member)+" "+joinActions(l, actions))
 	}
-	text = goOn(l, text, injectedFault(l, e))
-	text = goOn(l, text, e.ClientResult().Text)
+	text = appendClause(l, text, injectedFault(l, e))
+	text = appendClause(l, text, e.ClientResult().Text)
 	if e.Lock == nil || e.Lock.Text != e.Err {
-		text = goOn(l, text, e.Err)
+		text = appendClause(l, text, e.Err)
 	}
-	if e.Err == "" || e.Note.Code != event.ReadinessPending { // a member that ends there serves no client
-		text = goOn(l, text, Note(l, e.Note))
+	if e.Err == "" || e.Note.Code != event.ReadinessPending { // a member that fails here will not serve clients
+		text = appendClause(l, text, Note(l, e.Note))
 	}
 	if e.Lock != nil {
-		text = goOn(l, text, LockTransition(l, e.Lock))
+		text = appendClause(l, text, LockTransition(l, e.Lock))
 	}
 	return text
 }
 
-// goOn adds more to a sentence: behind a colon, or behind a semicolon if the sentence has a colon already.
-func goOn(l Lang, text, more string) string {
+// appendClause appends more after a colon, or after a semicolon if text already contains a colon.
+func appendClause(l Lang, text, more string) string {
 	colon, semicolon := Text("word.colon")[l], Text("word.semicolon")[l]
 	switch {
 	case more == "":
@@ -60,49 +59,50 @@ func goOn(l Lang, text, more string) string {
 	return text + colon + more
 }
 
-// who names a member; raft.None has words of its own.
-func who(l Lang, id raft.ID) string {
+// memberOrNone is like Member, but also accepts raft.None.
+func memberOrNone(l Lang, id raft.ID) string {
 	if id == raft.None {
 		return Text("word.no-member")[l]
 	}
 	return Member(id)
 }
 
-// deedsOf says what a member did in one event. That its timer ran out goes without saying where it acts on that.
-func deedsOf(l Lang, e *event.Event) (did []string) {
-	if e.Kind == event.FsyncDone && slices.ContainsFunc(e.Sent, answers) {
-		did = append(did, Text("event-more.sends-answers")[l])
+// memberActions describes the notable trace events of e. A timeout is omitted if the member acted on it.
+func memberActions(l Lang, e *event.Event) (actions []string) {
+	if e.Kind == event.FsyncDone && slices.ContainsFunc(e.Sent, isResponse) {
+		actions = append(actions, Text("event-more.sends-answers")[l])
 	}
 	facts := e.PrimaryTrace()
 	if len(facts) > 1 && facts[0].Kind == raft.TraceTimeout {
 		facts = facts[1:]
 	}
 	for _, f := range facts {
-		if f.Kind != raft.TraceForwarded || e.Note.Code != event.ReadinessPending { // else no client has asked
-			did = append(did, TraceEvent(l, e.Member, f))
+		if f.Kind != raft.TraceForwarded || e.Note.Code != event.ReadinessPending { // otherwise it is the member's own proposal
+			actions = append(actions, TraceEvent(l, e.Member, f))
 		}
 	}
-	return slices.Compact(did) // several requests may leave at once
+	return slices.Compact(actions) // one event can forward several requests
 }
 
-// answers says whether a message answers another member.
-func answers(m *transport.Message) bool {
+// isResponse reports whether m responds to an append or a vote request.
+func isResponse(m *transport.Message) bool {
 	return m.Type == raft.MsgAppResp || m.Type == raft.MsgVoteResp || m.Type == raft.MsgPreVoteResp
 }
 
-// list names several things that one member did.
-func list(l Lang, did []string) string {
-	last := len(did) - 1
+// joinActions joins one or more actions of a member into a phrase.
+func joinActions(l Lang, actions []string) string {
+	last := len(actions) - 1
 	if last == 0 {
-		return did[0]
+		return actions[0]
 	}
-	return strings.Join(did[:last], Text("word.comma")[l]) + Text("word.and")[l] + did[last]
+	return strings.Join(actions[:last], Text("word.comma")[l]) + Text("word.and")[l] + actions[last]
 }
 
-// eventKey finds the words of an event.
+// eventKey returns the catalog key of e without its prefix: the name of its kind, followed by its variant if the
+// catalog has a text for that.
 func eventKey(e *event.Event) string {
 	kind := e.Kind.String()
-	if key := kind + "." + shade(e); !events[key].Empty() {
+	if key := kind + "." + eventVariant(e); !events[key].Empty() {
 		return key
 	}
 	if e.DiskFailed {
@@ -111,8 +111,8 @@ func eventKey(e *event.Event) string {
 	return kind
 }
 
-// shade is what distinguishes events of one kind.
-func shade(e *event.Event) string {
+// eventVariant distinguishes events of the same kind. It may be empty.
+func eventVariant(e *event.Event) string {
 	if e.DiskFailed {
 		return "failed"
 	}
@@ -121,9 +121,9 @@ func shade(e *event.Event) string {
 	case event.Lost:
 		return when(e.Err != "", "refused")
 	case event.WALWrite, event.FsyncDone:
-		return written(n)
+		return walVariant(n)
 	case event.Apply:
-		return applied(e)
+		return applyVariant(e)
 	case event.ClientResponse:
 		return when(e.Err != "" || e.Note.Code == event.WatchCreated, "no")
 	case event.InitialCheck:
@@ -142,6 +142,7 @@ func shade(e *event.Event) string {
 	return ""
 }
 
+// when returns word if is is true, and "" otherwise.
 func when(is bool, word string) string {
 	if is {
 		return word
@@ -149,16 +150,16 @@ func when(is bool, word string) string {
 	return ""
 }
 
-// written distinguishes what went to the log's files.
-func written(n event.Numbers) string {
+// walVariant distinguishes WAL writes by what they contain.
+func walVariant(n event.Numbers) string {
 	if n.Snapshot > 0 {
 		return "snapshot"
 	}
 	return when(n.Index == 0, "state")
 }
 
-// applied distinguishes what an entry did.
-func applied(e *event.Event) string {
+// applyVariant distinguishes applied entries by their effect.
+func applyVariant(e *event.Event) string {
 	switch a := e.Applied(); {
 	case len(e.Leases) > 0 && a.LeasesExpired:
 		return "expires"
@@ -171,28 +172,28 @@ func applied(e *event.Event) string {
 	}
 }
 
-// happened puts what belongs to an event into its words.
-func happened(l Lang, e *event.Event, words string) string {
+// formatEvent substitutes the arguments of e into text.
+func formatEvent(l Lang, e *event.Event, text string) string {
 	var message, command string
 	if e.Msg != nil {
 		message = Message(l, e.Msg)
 	}
 	if e.Command() != nil {
-		if command = e.CommandLine(); len(command) > longCommand { // a value may be as long as a page
+		if command = e.CommandLine(); len(command) > longCommand { // a value can be very long
 			command = truncate(command, longCommand)
 		}
 	}
 	n := e.Numbers()
-	return locale.Format(words,
-		"who", who(l, e.Member), "peer", Member(n.Peer), "message", message, "command", command,
+	return locale.Format(text,
+		"who", memberOrNone(l, e.Member), "peer", Member(n.Peer), "message", message, "command", command,
 		"op", strconv.FormatUint(uint64(e.Op), 10), "n", strconv.Itoa(n.N), "rev", strconv.FormatInt(n.Rev, 10),
 		"index", strconv.FormatUint(uint64(n.Index), 10), "snapshot", strconv.FormatUint(uint64(n.Snapshot), 10),
-		"entries", span(l, n.Index-raft.Index(n.N)+1, n.Index), "leases", leases(l, e.Leases),
+		"entries", entryRange(l, n.Index-raft.Index(n.N)+1, n.Index), "leases", leaseNames(l, e.Leases),
 	)
 }
 
-// leases names leases by their IDs.
-func leases(l Lang, ids []lease.ID) string {
+// leaseNames lists leases by their IDs.
+func leaseNames(l Lang, ids []lease.ID) string {
 	names := make([]string, len(ids))
 	for i, id := range ids {
 		names[i] = leaseName(l, id)
@@ -204,10 +205,9 @@ func leaseName(l Lang, id lease.ID) string {
 	return Text("word.lease")[l] + fmt.Sprintf("%016x", uint64(id))
 }
 
-// notes say what came of an event beside its kind. {member}, {n} and {text} stand for what the note holds.
 var notes = Each[event.NoteCode]("note.*", event.NumNoteCodes)
 
-// Note says what came of an event beside its kind; empty when nothing did.
+// Note describes a side effect of an event. It returns "" for the zero Note.
 func Note(l Lang, n event.Note) string {
 	return locale.Format(notes[n.Code][l],
 		"alarm", api.AlarmKind(n.N).String(), "member", Member(n.Member), "n", strconv.FormatInt(n.N, 10),

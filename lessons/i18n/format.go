@@ -34,14 +34,14 @@ func Literal(name string) String {
 	return locale.Build(func(l Lang) string { return l.Pad() + name })
 }
 
-// ASCII is an English text that names the other language by an English word, for terminals that cannot draw it.
+// ASCII replaces the Chinese name of the Chinese language with its English name, for terminals that show only ASCII.
 func ASCII(text string) string {
 	name := Text("language.chinese")
 	return strings.ReplaceAll(text, name[Chinese], name[English])
 }
 
-// Number writes a number as an argument.
+// Number formats n in decimal, for use as an argument of a message.
 func Number[N ~int | ~int64 | ~uint32 | ~uint64](n N) string { return strconv.FormatInt(int64(n), 10) }
 
-// List puts texts into a row: x=1, x=2.
+// List joins texts with the list separator of l: "x=1, x=2".
 func List(l Lang, texts []string) string { return strings.Join(texts, Text("word.list-comma")[l]) }

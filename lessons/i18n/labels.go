@@ -9,17 +9,17 @@ import (
 	"etcdscope/raft"
 )
 
-// TermOf names the term of an entry.
+// TermOf returns a label such as "term 3".
 func TermOf(l Lang, t raft.Term) string {
 	return Text("word.term")[l] + strconv.FormatUint(uint64(t), 10)
 }
 
-// diskLabels are for the faults of a disk that last until a command mends it.
+// diskLabels covers the disk faults that last until they are repaired.
 var diskLabels = map[disk.FaultKind]String{
 	disk.Slow: Text("disk-label.slow"), disk.Full: Text("disk-label.full"), disk.LostSync: Text("disk-label.lies"),
 }
 
-// DiskLabel says in two words what is wrong with a member's disk; empty where nothing is.
+// DiskLabel names the lasting fault of a member's disk in a few words. It returns "" if there is none.
 func DiskLabel(l Lang, m *state.MemberView) string {
 	for i := range m.Disk.Faults {
 		if label := diskLabels[m.Disk.Faults[i].Kind][l]; label != "" {
@@ -29,8 +29,7 @@ func DiskLabel(l Lang, m *state.MemberView) string {
 	return ""
 }
 
-// roles are what members are, in a word.
 var roles = Each("role.*", explain.Kind(explain.NumKinds))
 
-// HandoutRole says in a word what a member is, by its moment.
+// HandoutRole names the role of a member, given the kind of situation that explain.OfMember returns for it.
 func HandoutRole(l Lang, k explain.Kind) string { return roles[k][l] }

@@ -8,10 +8,10 @@ import (
 	"etcdscope/raft"
 )
 
-// letters are what messages between members are called, and brings is what they bring.
-var letters, brings = Texts("message.*"), Texts("message-detail.*")
+// messageNames and messageDetails are indexed by the name of a raft.MessageType.
+var messageNames, messageDetails = Texts("message.*"), Texts("message-detail.*")
 
-// Message names a message by its sender and what it brings: "n2's entry 7 (term 3)".
+// Message describes a message by its sender and contents: "n2's AppendEntries (entry 7, term 3)".
 func Message(l Lang, m *transport.Message) string {
 	key := m.Type.String()
 	var first, last, snapshot raft.Index
@@ -26,8 +26,8 @@ func Message(l Lang, m *transport.Message) string {
 	if m.Snapshot != nil {
 		snapshot = m.Snapshot.Meta.Index
 	}
-	return locale.Format(brings[key][l],
-		"who", Member(m.From), "term", strconv.FormatUint(uint64(m.Term), 10), "entries", span(l, first, last),
+	return locale.Format(messageDetails[key][l],
+		"who", Member(m.From), "term", strconv.FormatUint(uint64(m.Term), 10), "entries", entryRange(l, first, last),
 		"index", strconv.FormatUint(uint64(m.Index), 10), "commit", strconv.FormatUint(uint64(m.Commit), 10),
 		"snapshot", strconv.FormatUint(uint64(snapshot), 10),
 	)

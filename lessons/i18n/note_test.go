@@ -7,8 +7,7 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// TestEveryNoteHasItsWords finds codes without words, and words with a place that nothing fills.
-func TestEveryNoteHasItsWords(t *testing.T) {
+func TestEveryNoteHasText(t *testing.T) {
 	for code := event.NoNote + 1; code < event.NumNoteCodes; code++ {
 		for _, l := range []Lang{English, Chinese} {
 			text := Note(l, event.Note{Code: code, Member: 2, N: 1, Text: "db"})

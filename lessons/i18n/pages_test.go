@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	_ "github.com/cockroachdb/datadriven" // its flag -rewrite
+	_ "github.com/cockroachdb/datadriven" // defines the -rewrite flag
 
 	"etcdscope/cluster/command"
 	"etcdscope/cluster/config"
@@ -18,7 +18,7 @@ import (
 	"etcdscope/lessons/i18n/manual"
 )
 
-// TestReference compares the generated pages with the tables they come from; -rewrite renews them.
+// TestReference checks that the generated pages are up to date. -rewrite updates them.
 func TestReference(t *testing.T) {
 	for path, want := range map[string]string{
 		"../../docs/rules.md": rulesPage(), "../../docs/glossary.md": glossary.Reference(),
@@ -30,12 +30,12 @@ func TestReference(t *testing.T) {
 			}
 		}
 		if got, err := os.ReadFile(path); err != nil || string(got) != want {
-			t.Errorf("%s is not what the tables say (%v): go test ./lessons/i18n -rewrite", path, err)
+			t.Errorf("%s is out of date (%v): run go test ./lessons/i18n -rewrite", path, err)
 		}
 	}
 }
 
-// rulesPage renders docs/rules.md: every rule that can be switched off, and every promise that is watched.
+// rulesPage renders docs/rules.md: the rules that can be switched off, and the invariants.
 func rulesPage() string {
 	var b strings.Builder
 	b.WriteString(ruleIntro)
@@ -76,18 +76,18 @@ invariants below are checked continuously. A violation is reported, and never cr
 const invariantIntro = `
 ## Invariants
 
-These hold under any faults, provided that every rule is on and no disk silently loses or corrupts data. They are checked
-after every event.
+These hold under any faults, provided that every rule is on and no disk silently loses or corrupts data. They are
+checked after every event.
 
 `
 
-// groupTitles are the headings of the reference page.
+// groupTitles are the headings of docs/commands.md.
 var groupTitles = map[string]string{
 	"time": "Time", "nodes": "Members", "network": "Network", "timers": "Election timers",
 	"clients": "Clients", "admin": "Administration", "session": "Session", "audience": "Presentation",
 }
 
-// commandsPage renders docs/commands.md: every command by group with usage, help, flags and an example.
+// commandsPage renders docs/commands.md: every command by group, with usage, help, flags and an example.
 func commandsPage() string {
 	var b strings.Builder
 	b.WriteString(commandIntro)
@@ -142,7 +142,7 @@ A line that starts with # is a comment, and so is the rest of a line after "# " 
 * An etcdctl command line works unchanged, and its output matches etcdctl 3.7: etcdctl get x -w json.
 `
 
-// groups lists the groups of commands in the order of the reference page.
+// groups lists the groups of commands in the order of docs/commands.md.
 func groups() []string {
 	return []string{"time", "nodes", "network", "timers", "clients", "admin", "session", "audience"}
 }

@@ -1,11 +1,11 @@
 package i18n
 
-// rules are the rules of the running code by name, each in one sentence.
+// rules is indexed by rule ID.
 var rules = Texts("rule.*")
 
-// sameRules are rules that one package calls one thing and another package another, or that one can switch off under
-// its own name.
-var sameRules = map[string]string{
+// ruleAliases maps the name of a rule to another name of the same rule, under which the catalog has its text. Switches
+// and trace events do not always use the same names.
+var ruleAliases = map[string]string{
 	"answer-after-apply":            "ack-after-apply",
 	"campaign-needs-applied-config": "config-unapplied",
 	"checkquorum":                   "check-quorum",
@@ -24,28 +24,27 @@ var sameRules = map[string]string{
 	"snapshot-keeps-suffix":         "snapshot-matches",
 }
 
-// Rule says a rule in one sentence. What a package of the engine does not know is "".
+// Rule states a rule in one sentence. It returns "" for an unknown ID.
 func Rule(l Lang, id string) string {
-	if same, ok := sameRules[id]; ok {
+	if same, ok := ruleAliases[id]; ok {
 		id = same
 	}
 	return rules[id][l]
 }
 
-// FirstRule is a rule for learners who have never switched one off: without it something breaks within a minute, for
-// all to see.
-type FirstRule struct {
+// StarterRule is a rule that suits a first experiment: without it, something visibly fails within a minute.
+type StarterRule struct {
 	Name    string
-	Without String // what breaks
-	Press   String // how to see it
+	Without String // what fails without the rule
+	Steps   String // how to provoke the failure
 }
 
-// FirstRules are those to begin with, the plainest in front.
-var FirstRules = firstRules()
+// StarterRules lists the rules to try first, starting with the simplest.
+var StarterRules = starterRules()
 
-func firstRules() (all []FirstRule) {
+func starterRules() (all []StarterRule) {
 	for _, name := range Keys("first-rule.*.press") {
-		all = append(all, FirstRule{name, Text("first-rule." + name), Text("first-rule." + name + ".press")})
+		all = append(all, StarterRule{name, Text("first-rule." + name), Text("first-rule." + name + ".press")})
 	}
 	return all
 }

@@ -10,25 +10,23 @@ import (
 	"etcdscope/raft"
 )
 
-// Two runs stand side by side: left the one that was there, right the one with a difference.
+// divergences describes what happened on one side only.
+var divergences = Each("divergence.*", explain.Kind(explain.NumKinds))
 
-// partings say what happened on one side only. {This} and {this} are that side, {other} is the other one.
-var partings = Each("divergence.*", explain.Kind(explain.NumKinds))
-
-// sides are the sides of the screen, in the middle of a sentence and at its beginning.
+// sides and capitalizedSides name the left (false) and the right (true) run.
 var (
-	sides      = map[bool]String{false: Text("twin.left"), true: Text("twin.right")}
-	firstSides = map[bool]String{false: Text("twin.first-left"), true: Text("twin.first-right")}
+	sides            = map[bool]String{false: Text("twin.left"), true: Text("twin.right")}
+	capitalizedSides = map[bool]String{false: Text("twin.first-left"), true: Text("twin.first-right")}
 )
 
-func aside(l Lang, text string, right bool, more ...string) string {
+func formatForSide(l Lang, text string, right bool, more ...string) string {
 	return locale.Format(text, append(more,
-		"This", firstSides[right][l], "this", sides[right][l],
-		"Other", firstSides[!right][l], "other", sides[!right][l])...)
+		"This", capitalizedSides[right][l], "this", sides[right][l],
+		"Other", capitalizedSides[!right][l], "other", sides[!right][l])...)
 }
 
-// Divergence says when two runs parted and how, or that they did not. Where one of them has lost something and the rest
-// can still turn out alike, it says nothing.
+// Divergence describes when and how two runs diverged, or that they have not. It returns "" if they have not diverged
+// but one has lost a write.
 func Divergence(l Lang, c *explain.Comparison) string {
 	p := &c.Divergence
 	switch {
@@ -38,10 +36,10 @@ func Divergence(l Lang, c *explain.Comparison) string {
 		return Text("divergence.none")[l]
 	}
 	ms := strconv.FormatInt(int64(p.At/clock.Millisecond), 10)
-	return locale.Format(Text("divergence.first")[l], "ms", ms) + parted(l, p)
+	return locale.Format(Text("divergence.first")[l], "ms", ms) + divergence(l, p)
 }
 
-func parted(l Lang, p *explain.Divergence) string {
+func divergence(l Lang, p *explain.Divergence) string {
 	if p.Kind == explain.Elected && p.Other != raft.None {
 		left, right := p.Who, p.Other
 		if p.Right {
@@ -49,25 +47,26 @@ func parted(l Lang, p *explain.Divergence) string {
 		}
 		return locale.Format(Text("divergence.both-lead")[l], "left", Member(left), "right", Member(right))
 	}
-	return aside(l, partings[p.Kind][l], p.Right, "who", Member(p.Who), "value", Value(l, p.Value))
+	return formatForSide(l, divergences[p.Kind][l], p.Right, "who", Member(p.Who), "value", Value(l, p.Value))
 }
 
-// LostOnSide says that one side lost a write that the other still has.
+// LostOnSide states that one side lost a write that the other still has.
 func LostOnSide(l Lang, m *explain.Situation, right bool) string {
-	return aside(l, Text("divergence.lost")[l], right, "value", Value(l, m.Value))
+	return formatForSide(l, Text("divergence.lost")[l], right, "value", Value(l, m.Value))
 }
 
-// RejectedOnSide comes before the reason for which one side refused a command.
+// RejectedOnSide returns the text that precedes the error with which one side rejected a command.
 func RejectedOnSide(l Lang, command string, right bool) string {
-	return aside(l, Text("divergence.refused")[l], right, "command", command)
+	return formatForSide(l, Text("divergence.refused")[l], right, "command", command)
 }
 
-// changes name the two sides by what they do not have in common.
-var changes = Texts("change.*")
+// sideNames is indexed by config.Change.What.
+var sideNames = Texts("change.*")
 
-// Sides name the two runs by what they do not have in common: a setting, commands that only the right one got, or both.
+// Sides names the left and the right run by their difference: a setting, a command that only the right one received, or
+// both.
 func Sides(l Lang, x config.Change, command string, left, right *config.Config) (names [2]string) {
-	asItWas := Text("twin.as-it-was")[l]
+	unchanged := Text("twin.as-it-was")[l]
 	if x.What != "" && command != "" {
 		names = Sides(l, x, "", left, right)
 		names[1] += " + " + command
@@ -85,29 +84,29 @@ func Sides(l Lang, x config.Change, command string, left, right *config.Config) 
 	case config.ChangeProfile:
 		values[0] = left.Profile
 	case config.ChangeFlag:
-		return [2]string{asItWas, locale.Format(changes[x.What][l], "name", x.Name, "value", x.Value)}
+		return [2]string{unchanged, locale.Format(sideNames[x.What][l], "name", x.Name, "value", x.Value)}
 	default:
 		if command == "" {
-			return [2]string{asItWas, asItWas}
+			return [2]string{unchanged, unchanged}
 		}
-		return [2]string{asItWas, "+ " + command}
+		return [2]string{unchanged, "+ " + command}
 	}
 	for i := range names {
-		names[i] = locale.Format(changes[x.What][l], "value", values[i])
+		names[i] = locale.Format(sideNames[x.What][l], "value", values[i])
 	}
 	return names
 }
 
-// Comparison says in a few lines what two runs are about and where they parted.
+// Comparison describes the situation of both runs, their violations and their divergence, one per line.
 func Comparison(l Lang, names [2]string, c *explain.Comparison) (lines []string) {
 	for i := range names {
-		said := Situation(l, &c.Situations[i])
-		lines = append(lines, aside(l, Text("twin.side")[l], i == 1, "name", names[i], "text", said.Text))
+		narration := Situation(l, &c.Situations[i])
+		lines = append(lines, formatForSide(l, Text("twin.side")[l], i == 1, "name", names[i], "text", narration.Text))
 	}
 	for i, name := range c.Violated {
 		if name != "" {
-			words := Text("twin.broke-promise")[l]
-			lines = append(lines, aside(l, words, i == 1, "promise", Invariant(l, name)))
+			text := Text("twin.broke-promise")[l]
+			lines = append(lines, formatForSide(l, text, i == 1, "promise", Invariant(l, name)))
 		}
 	}
 	if c.Lost.Kind != explain.Nothing {

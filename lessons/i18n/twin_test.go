@@ -9,19 +9,18 @@ import (
 	"etcdscope/raft"
 )
 
-// TestEveryPartingHasItsWords tells all that can happen on one side only, on either side.
-func TestEveryPartingHasItsWords(t *testing.T) {
+func TestEveryDivergenceHasText(t *testing.T) {
 	value := explain.Value{Key: "a", Value: "1"}
 	for kind := range explain.Kind(explain.NumKinds) {
-		if partings[kind] == (String{}) {
+		if divergences[kind] == (String{}) {
 			continue
 		}
 		for _, right := range []bool{false, true} {
 			for _, other := range []raft.ID{raft.None, 3} {
 				p := &explain.Divergence{Kind: kind, Who: 2, Value: value, Right: right, Other: other}
 				c := &explain.Comparison{Divergence: *p}
-				i18ntest.CheckSentence(t, parted(English, p), parted(Chinese, p))
-				clean(t, "a parting", String{Divergence(English, c), Divergence(Chinese, c)})
+				i18ntest.CheckSentence(t, divergence(English, p), divergence(Chinese, p))
+				checkText(t, "divergence", String{Divergence(English, c), Divergence(Chinese, c)})
 			}
 			m := &explain.Situation{Value: value}
 			i18ntest.CheckSentence(t, LostOnSide(English, m, right), LostOnSide(Chinese, m, right))
@@ -30,19 +29,17 @@ func TestEveryPartingHasItsWords(t *testing.T) {
 	i18ntest.CheckSentence(t, Divergence(English, &explain.Comparison{}), Divergence(Chinese, &explain.Comparison{}))
 }
 
-// TestLossIsNoSameOutcome holds that no text says both that one side lost a write and that the sides are the same.
-func TestLossIsNoSameOutcome(t *testing.T) {
+func TestLostWriteIsNotReportedAsSameOutcome(t *testing.T) {
 	lost := explain.Situation{Kind: explain.LostWrite, Value: explain.Value{Key: "a", Value: "1"}}
 	c := &explain.Comparison{Lost: lost, InRight: true}
 	for _, l := range []Lang{English, Chinese} {
 		if text := Divergence(l, c); text != "" {
-			t.Errorf("%s, and yet: %s", LostOnSide(l, &c.Lost, true), text)
+			t.Errorf("%s, but also: %s", LostOnSide(l, &c.Lost, true), text)
 		}
 	}
 }
 
-// TestSidesAreNamedApart names what the two sides do not have in common.
-func TestSidesAreNamedApart(t *testing.T) {
+func TestSides(t *testing.T) {
 	left := &config.Config{Seed: 7, Nodes: 5, Profile: "paper"}
 	right := &config.Config{Seed: 7, Nodes: 5, Profile: "paper", Off: []string{"fsync"}}
 	for _, c := range []struct {
@@ -64,7 +61,7 @@ func TestSidesAreNamedApart(t *testing.T) {
 			t.Errorf("%+v is named %q, want %q", c.x, got, c.want)
 		}
 		for _, name := range Sides(Chinese, c.x, c.command, left, right) {
-			clean(t, name, String{name, name})
+			checkText(t, name, String{name, name})
 		}
 	}
 }

@@ -14,10 +14,10 @@ const (
 	valueRunes = 8
 )
 
-// Key is the key of a value; of a range, its beginning.
+// Key returns the key of v, shortened. For a range it returns the start, followed by an ellipsis.
 func Key(v explain.Value) string {
 	if !v.Range {
-		return ElideMiddle(harmless.Replace(v.Key), keyRunes)
+		return ElideMiddle(neutralizer.Replace(v.Key), keyRunes)
 	}
 	key := truncate(v.Key, keyRunes)
 	if !strings.HasSuffix(key, "…") {
@@ -26,12 +26,12 @@ func Key(v explain.Value) string {
 	return key
 }
 
-// ElideMiddle is a text of so many runes at most, without its middle where it is longer: names that begin alike differ at
-// their end.
-func ElideMiddle(s string, most int) string {
+// ElideMiddle shortens s to at most limit runes by replacing its middle with an ellipsis. It keeps the end because keys
+// often share a prefix.
+func ElideMiddle(s string, limit int) string {
 	at, head := 0, 0
-	for n := 0; n < most && at < len(s); n++ {
-		if n == most/2 {
+	for n := 0; n < limit && at < len(s); n++ {
+		if n == limit/2 {
 			head = at
 		}
 		_, size := utf8.DecodeRuneInString(s[at:])
@@ -41,14 +41,14 @@ func ElideMiddle(s string, most int) string {
 		return s
 	}
 	tail := len(s)
-	for range most - most/2 - 1 {
+	for range limit - limit/2 - 1 {
 		_, size := utf8.DecodeLastRuneInString(s[:tail])
 		tail -= size
 	}
 	return s[:head] + "…" + s[tail:]
 }
 
-// Value is a write in a few characters: a=1, or what it deletes, and how many more come with it.
+// Value returns a short form of a write, such as "a=1", "del a" or "a=1 and 2 more".
 func Value(l Lang, v explain.Value) string {
 	key := Key(v)
 	switch {
@@ -68,7 +68,7 @@ func Value(l Lang, v explain.Value) string {
 	return key + "=" + truncate(v.Value, valueRunes)
 }
 
-// seen is a change that has happened, where Value is what a client asks for: they differ where a key is deleted.
+// changeText is like Value, but describes a deletion as an event that happened rather than as a request.
 func changeText(l Lang, v explain.Value) string {
 	if v.Gone {
 		return Key(v) + Text("word.is-deleted")[l]
@@ -76,15 +76,15 @@ func changeText(l Lang, v explain.Value) string {
 	return Value(l, v)
 }
 
-// harmless are the signs that would end a line or look like a key to press.
-var harmless = strings.NewReplacer("\n", `\x0a`, "`", "'")
+// neutralizer replaces the characters that would end a line or mark the name of a key to press.
+var neutralizer = strings.NewReplacer("\n", `\x0a`, "`", "'")
 
-// short is the beginning of a text of strangers, as it may stand in a sentence.
-func truncate(s string, most int) string {
-	s = harmless.Replace(s)
+// truncate returns at most limit runes of untrusted text, neutralized for use in a sentence.
+func truncate(s string, limit int) string {
+	s = neutralizer.Replace(s)
 	n := 0
 	for i := range s {
-		if n == most-1 && len(s)-i > 1 && len([]rune(s[i:])) > 1 {
+		if n == limit-1 && len(s)-i > 1 && len([]rune(s[i:])) > 1 {
 			return s[:i] + "…"
 		}
 		n++
@@ -92,12 +92,13 @@ func truncate(s string, most int) string {
 	return s
 }
 
-// KeyOf is the key that a request names, or where its range begins.
+// KeyOf returns the key of a request, as Key does.
 func KeyOf(o *api.Op) string {
 	return Key(explain.Value{Key: string(o.Key()), Range: o.End() != nil})
 }
 
-// OpValue is what a request writes, or what it read: a=1. A read without an answer is called by its key.
+// OpValue returns what a request writes or what it read, such as "a=1". For a read that has not succeeded it returns
+// the key.
 func OpValue(l Lang, o *api.Op) string {
 	v, read := explain.ValueOf(o), o.KVOp().Range
 	switch {

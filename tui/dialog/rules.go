@@ -21,11 +21,11 @@ func (m *RuleMenu) Begin() {
 	l := &List{Title: m.Word("rules-menu.title"), Again: m.Begin, Whole: whole, Above: []string{
 		m.Word("rules-menu.first"),
 	}}
-	for i := range i18n.FirstRules {
-		l.Choices = append(l.Choices, m.firstRule(&i18n.FirstRules[i], m.On(i18n.FirstRules[i].Name)))
+	for i := range i18n.StarterRules {
+		l.Choices = append(l.Choices, m.firstRule(&i18n.StarterRules[i], m.On(i18n.StarterRules[i].Name)))
 	}
 	for _, r := range all {
-		first := slices.ContainsFunc(i18n.FirstRules, func(f i18n.FirstRule) bool { return f.Name == r.Name })
+		first := slices.ContainsFunc(i18n.StarterRules, func(f i18n.StarterRule) bool { return f.Name == r.Name })
 		if !first && !m.On(r.Name) {
 			l.Choices = append(l.Choices, m.ruleOff(r.Name, r.Name))
 		}
@@ -36,14 +36,14 @@ func (m *RuleMenu) Begin() {
 }
 
 // firstRule switches a rule and says how to see what that means.
-func (m *RuleMenu) firstRule(r *i18n.FirstRule, on bool) Choice {
+func (m *RuleMenu) firstRule(r *i18n.StarterRule, on bool) Choice {
 	l := m.lang()
 	if !on {
 		return m.ruleOff(r.Name, r.Without.In(l))
 	}
 	return Choice{Mark: "  ", Name: r.Without.In(l), Note: r.Name, Do: func() {
 		m.Command("rule " + r.Name + " off")
-		m.Say(r.Press.In(l))
+		m.Say(r.Steps.In(l))
 	}}
 }
 

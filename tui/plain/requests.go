@@ -4,7 +4,7 @@ import (
 	"etcdscope/cluster/session"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
-	"etcdscope/lessons/i18n/panes"
+	"etcdscope/lessons/i18n/requesttext"
 )
 
 // Way tells the way of a write, what its answer waited for first, or that of a read.
@@ -15,19 +15,19 @@ func Way(l i18n.Lang, s *session.Session, title string) []string {
 	}
 	var lines []string
 	if slow := s.View().SlowOutlier(o); slow != nil {
-		lines = append(lines, panes.SlowAloud(l, s.View(), slow))
+		lines = append(lines, requesttext.SlowRequest(l, s.View(), slow))
 	}
 	if o.IsGet() {
-		return append(lines, panes.ReadLines(l, trace.Read(recorded(s), o))...)
+		return append(lines, requesttext.ReadLines(l, trace.Read(recorded(s), o))...)
 	}
-	return append(lines, panes.WayLines(l, trace.Follow(recorded(s), o), len(s.View().Members))...)
+	return append(lines, requesttext.WriteLines(l, trace.Follow(recorded(s), o), len(s.View().Members))...)
 }
 
 // Requests tells of all requests and faults, in the order in which they began.
 func Requests(l i18n.Lang, s *session.Session) []string {
 	var c trace.ChartBuilder
 	chart := c.Chart(recorded(s), s.Pos())
-	return panes.ChartLines(l, &chart)
+	return requesttext.ChartLines(l, &chart)
 }
 
 // lately says what came of the newest write and the newest read before the talk began, and whether an answer was slow.
@@ -38,7 +38,7 @@ func (t *talk) lately() bool {
 	chart := c.Chart(recorded(t.s), t.s.Pos())
 	for i := range chart.Bars {
 		if b := &chart.Bars[i]; b.Op == write || b.Op == read {
-			t.sentence(i18n.Aloud(panes.Verdict(t.lang(), b)))
+			t.sentence(i18n.Aloud(requesttext.Verdict(t.lang(), b)))
 		}
 	}
 	if write == nil {
@@ -49,7 +49,7 @@ func (t *talk) lately() bool {
 		slow = write
 	}
 	if slow != nil {
-		t.sentence(panes.SlowAloud(t.lang(), v, slow))
+		t.sentence(requesttext.SlowRequest(t.lang(), v, slow))
 	}
 	t.say("plain.requests-follow")
 	return true

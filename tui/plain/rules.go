@@ -8,7 +8,7 @@ import (
 // rules names rules that are worth a first try, and how to do harm without them.
 func (t *talk) rules() {
 	t.say("plain.rules-begin")
-	for _, r := range i18n.FirstRules {
+	for _, r := range i18n.StarterRules {
 		t.say("plain.rule-try", "name", r.Name, "without", r.Without[t.lang()],
 			"how", i18n.Typed("first-rule." + r.Name + ".press")[t.lang()])
 	}

@@ -12,7 +12,7 @@ import (
 	"etcdscope/lessons/explain"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
-	"etcdscope/lessons/i18n/panes"
+	"etcdscope/lessons/i18n/requesttext"
 	"etcdscope/raft"
 )
 
@@ -188,7 +188,7 @@ func (t *talk) whyNot() {
 	case waits:
 	case o != nil && o.State == api.OpUnknown: // its client has given up, but what became of it?
 		w := trace.Follow(recorded(t.s), o)
-		for _, line := range []string{panes.Slow(t.lang(), w), panes.Outcome(t.lang(), w)} {
+		for _, line := range []string{requesttext.Bottleneck(t.lang(), w), requesttext.Outcome(t.lang(), w)} {
 			if line != "" {
 				t.sentence(line)
 			}

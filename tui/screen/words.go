@@ -41,11 +41,11 @@ func (w *wording) format(names i18n.Names) i18n.Narration {
 	situation := sanitized(w.situation)
 	words := names.Situation(w.lang, &situation)
 	if w.simple {
-		names.PlainHead(w.lang, &situation, &words)
-		words.Text = cmp.Or(names.Plainly(w.lang, &situation), words.Text)
+		names.SimplifyHeadline(w.lang, &situation, &words)
+		words.Text = cmp.Or(names.SimpleText(w.lang, &situation), words.Text)
 	}
 	if w.buttons && words.Hint != "" {
-		words.Hint = i18n.ButtonToPress(w.lang, situation.Kind)
+		words.Hint = i18n.ButtonHint(w.lang, situation.Kind)
 	}
 	if w.waiting.Kind != explain.Nothing {
 		waiting := sanitized(w.waiting)

@@ -14,7 +14,7 @@ import (
 	"etcdscope/cluster/state"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
-	"etcdscope/lessons/i18n/panes"
+	"etcdscope/lessons/i18n/requesttext"
 	"etcdscope/raft"
 )
 
@@ -54,7 +54,7 @@ func TestRuns(t *testing.T) {
 				d.MaybeScanArgs(t, "tag", &tag)
 				if o := choose(s.View(), tag); o.IsGet() {
 					for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
-						fmt.Fprintln(&out, strings.Join(panes.ReadLines(l, trace.Read(run(s), o)), "\n"))
+						fmt.Fprintln(&out, strings.Join(requesttext.ReadLines(l, trace.Read(run(s), o)), "\n"))
 					}
 				} else {
 					writeWay(&out, len(s.View().Members), trace.Follow(run(s), o))
@@ -117,7 +117,7 @@ func choose(v *state.View, tag string) *api.Op {
 func writeWay(out *strings.Builder, members int, w *trace.WritePath) {
 	fmt.Fprintf(out, "c%d asks n%d, state %d after %v %s\n", w.Client, w.Via, w.State, w.Total(), w.Err)
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
-		fmt.Fprintln(out, strings.TrimSpace(panes.Slow(l, w)+" "+panes.SlowBecause(l, w)+panes.Outcome(l, w)))
+		fmt.Fprintln(out, strings.TrimSpace(requesttext.Bottleneck(l, w)+" "+requesttext.DiskWait(l, w)+requesttext.Outcome(l, w)))
 	}
 	if w.RejectedBy != 0 || w.TruncatedBy != 0 || !w.Committed {
 		fmt.Fprintf(out, "refused by n%d, dropped by n%d, committed %v\n", w.RejectedBy, w.TruncatedBy, w.Committed)
@@ -157,9 +157,9 @@ func writeChart(out *strings.Builder, c trace.Chart) {
 			fmt.Fprintf(out, " %v %s of %v", b.Newer.Kind(), written(b.Newer), b.Newer.Called)
 		}
 		fmt.Fprintln(out)
-		fmt.Fprintln(out, "   ", panes.Verdict(i18n.English, b), panes.Verdict(i18n.Chinese, b))
+		fmt.Fprintln(out, "   ", requesttext.Verdict(i18n.English, b), requesttext.Verdict(i18n.Chinese, b))
 		if b.Verdict == trace.ConcurrentWrite {
-			fmt.Fprintln(out, "   ", panes.VerdictBecause(i18n.English, b), panes.VerdictBecause(i18n.Chinese, b))
+			fmt.Fprintln(out, "   ", requesttext.VerdictReason(i18n.English, b), requesttext.VerdictReason(i18n.Chinese, b))
 		}
 	}
 	for _, f := range c.Faults {

@@ -69,8 +69,8 @@ func (s *scanner) findAll(terms []string) (all []span) {
 	return all
 }
 
-// find returns the occurrences of term. An ASCII term matches whole words, in any case and also in the plural. Any other
-// term matches as a substring.
+// find returns the occurrences of term. An ASCII term matches whole words, in any case and also in the plural. Any
+// other term matches as a substring.
 func (s *scanner) find(term string) (all []span) {
 	if strings.ContainsFunc(term, func(r rune) bool { return r >= utf8.RuneSelf }) {
 		for from := 0; ; {

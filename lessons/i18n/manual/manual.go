@@ -1,6 +1,4 @@
-// Package manual says what the commands do, one by one and on a page of docs. It runs none.
-//
-// Start reading at Explain; the sentences are in the book, in commands.txt.
+// Package manual formats the help for the simulator's commands. The descriptions are in the catalog, in commands.txt.
 package manual
 
 import (
@@ -11,13 +9,13 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Help says in one sentence what a command does.
+// Help describes a command in one or two sentences.
 func Help(s *command.Spec) i18n.String {
 	return i18n.Text("command." + strings.ReplaceAll(s.Name, " ", "-"))
 }
 
-// Explain is the help of a command, of those that begin with a word such as "member", or of all of them by group. The
-// meanings of flags are English in both languages.
+// Explain returns the help for a command, a list of the commands that start with a word such as "member", or, if name
+// is empty, a list of all commands by group. Flags are described in English only.
 func Explain(l i18n.Lang, name string) string {
 	if spec, ok := command.Lookup(name); ok {
 		return explain(l, spec)
@@ -51,7 +49,7 @@ func explain(l i18n.Lang, s *command.Spec) string {
 	return b.String()
 }
 
-// listNames writes names in lines that fit on any terminal.
+// listNames writes names in lines of at most 80 columns.
 func listNames(b *strings.Builder, names []string) {
 	room := 0
 	for _, name := range names {

@@ -9,23 +9,21 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// TestEveryCommandHasItsWords: each command is explained in both languages, and nothing else is.
-func TestEveryCommandHasItsWords(t *testing.T) {
+func TestEveryCommandHasText(t *testing.T) {
 	var names []string
 	for _, s := range command.Specs() {
 		names = append(names, strings.ReplaceAll(s.Name, " ", "-"))
 		if help := Help(s); help[i18n.English] == "" || help[i18n.Chinese] == "" {
-			t.Errorf("nobody says what %s does", s.Name)
+			t.Errorf("command %s has no help", s.Name)
 		}
 	}
 	for _, name := range i18n.Keys("command.*") {
 		if !slices.Contains(names, name) {
-			t.Errorf("command.%s is no command", name)
+			t.Errorf("command.%s is not a command", name)
 		}
 	}
 }
 
-// TestExplain reads the help of a command, of a group of them, and of all.
 func TestExplain(t *testing.T) {
 	for name, want := range map[string]string{
 		"crash": "别名：kill\n示例：crash leader", "member": "  member add", "": "time\n  back",

@@ -10,7 +10,7 @@ import (
 	"etcdscope/cluster/event"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
-	"etcdscope/lessons/i18n/panes"
+	"etcdscope/lessons/i18n/requesttext"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
@@ -120,7 +120,7 @@ func (p *path) summary(in *view.Input) string {
 	}
 	var text string
 	for _, s := range []string{
-		panes.Slow(in.Lang, p.write), panes.SlowBecause(in.Lang, p.write), panes.Outcome(in.Lang, p.write),
+		requesttext.Bottleneck(in.Lang, p.write), requesttext.DiskWait(in.Lang, p.write), requesttext.Outcome(in.Lang, p.write),
 	} {
 		if s != "" {
 			text += frame.Safe(s) + in.Lang.Space()
@@ -205,13 +205,13 @@ func drawStages(f *frame.Frame, r frame.Rect, in *view.Input, w *trace.WritePath
 		f.TextIn(column, frame.Right, c.Text, api.MemberName(id))
 		for s := range trace.NumStages {
 			if i == 0 {
-				f.TextIn(labels.Row(1+int(s)), frame.Left, stageHue(c, s).Text, panes.Stage(in.Lang, s))
+				f.TextIn(labels.Row(1+int(s)), frame.Left, stageHue(c, s).Text, requesttext.Stage(in.Lang, s))
 			}
 			span, st := w.Span(id, s), c.Dim
 			if !span.Done() {
 				continue
 			}
-			text := panes.Millis(span.To - w.Begin)
+			text := requesttext.Millis(span.To - w.Begin)
 			if s == trace.Revision {
 				text = "rev " + i18n.Number(span.Rev)
 			} else if w.OnPath(id, s) {

@@ -10,7 +10,7 @@ import (
 	"etcdscope/cluster/apitext"
 	"etcdscope/lessons/explain/trace"
 	"etcdscope/lessons/i18n"
-	"etcdscope/lessons/i18n/panes"
+	"etcdscope/lessons/i18n/requesttext"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
 )
@@ -108,16 +108,16 @@ func footer(f *frame.Frame, box frame.Rect, in *view.Input, legend string, above
 // Describe implements [view.View].
 func (v *View) Describe(in *view.Input) []string {
 	v.sync(in)
-	lines := panes.ChartLines(in.Lang, &v.chart)
+	lines := requesttext.ChartLines(in.Lang, &v.chart)
 	if len(v.chart.Bars) > 0 {
 		b := &v.chart.Bars[v.focus(in)]
 		if text := verdictText(in, b); text != "" {
 			lines = append(lines, text)
 		}
 		if v.path.follow(in, b.Op); v.path.write != nil {
-			lines = append(lines, panes.WayLines(in.Lang, v.path.write, len(in.View.Members))...)
+			lines = append(lines, requesttext.WriteLines(in.Lang, v.path.write, len(in.View.Members))...)
 		} else if v.path.read != nil {
-			lines = append(lines, panes.ReadLines(in.Lang, v.path.read)...)
+			lines = append(lines, requesttext.ReadLines(in.Lang, v.path.read)...)
 		}
 	}
 	if len(v.leases.list) > 0 {

@@ -17,7 +17,7 @@ func (s *sheet) member(m *state.MemberView) {
 	role, hue := in.Role(m)
 	s.title, s.hue = memberName(m.ID)+" "+role, hue
 	if !m.Up {
-		s.text(s.c.Fault.Text, in.T("inspector.member.down", "why", i18n.Down(in.Lang, m.DownReason)))
+		s.text(s.c.Fault.Text, in.T("inspector.member.down", "why", i18n.DownReason(in.Lang, m.DownReason)))
 	}
 	s.heading(in.T("inspector.member.persistent"))
 	s.field("currentTerm", r.Term, "HardState.Term")

@@ -231,7 +231,7 @@ func downText(in *view.Input, m *state.MemberView, w *walState) string {
 	case m.Up:
 		return ""
 	case m.DownReason != state.DownPowerOff && m.DownReason != state.DownCrashed || m.Stopped == nil:
-		return i18n.Down(in.Lang, m.DownReason)
+		return i18n.DownReason(in.Lang, m.DownReason)
 	case m.DownReason == state.DownCrashed:
 		return in.T("view.member.down.crash")
 	case slices.ContainsFunc(w.records, func(r record) bool { return r.state == wal.Torn }):

@@ -154,7 +154,7 @@ func (r *router) vote(e *event.Event, t *raft.TraceEvent) bool {
 
 // stopped lists what a member that is down has lost, and what its disk still has.
 func (r *router) stopped() {
-	r.title, r.inventory = i18n.Down(r.in.Lang, r.m.DownReason), true
+	r.title, r.inventory = i18n.DownReason(r.in.Lang, r.m.DownReason), true
 	switch r.m.DownReason {
 	case state.DownPowerOff:
 		r.title = r.in.T("view.member.route.power")

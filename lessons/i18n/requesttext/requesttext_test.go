@@ -1,4 +1,4 @@
-package panes
+package requesttext
 
 import (
 	"strings"
@@ -15,14 +15,13 @@ import (
 	"etcdscope/raft"
 )
 
-// whole holds the rules of the voice for a sentence in both languages.
-func whole(t *testing.T, say func(i18n.Lang) string) {
+// checkSentence checks the punctuation and spacing of a message in English and Chinese.
+func checkSentence(t *testing.T, say func(i18n.Lang) string) {
 	t.Helper()
 	i18ntest.CheckSentence(t, say(i18n.English), say(i18n.Chinese))
 }
 
-// TestEveryWayHasItsWords tells of everything that an answer can wait for, in every state of its client.
-func TestEveryWayHasItsWords(t *testing.T) {
+func TestEveryDelayHasText(t *testing.T) {
 	for why := range trace.NumDelays {
 		for bits := range 1 << 5 {
 			is := func(n int) bool { return bits>>n&1 == 1 }
@@ -33,31 +32,30 @@ func TestEveryWayHasItsWords(t *testing.T) {
 			}
 			w.Slow.Took = 80 * clock.Millisecond
 			w.Path = []trace.Leg{{Why: trace.Link, To: w.Slow.Took}}
-			whole(t, func(l i18n.Lang) string { return Slow(l, w) })
+			checkSentence(t, func(l i18n.Lang) string { return Bottleneck(l, w) })
 			if w.Slow.Who, w.CommittedAt = 2+raft.ID(bits&1), 20*clock.Millisecond; why == trace.Disk && !w.Slow.Usual {
 				w.Path[0] = trace.Leg{Why: trace.Disk, Who: w.Slow.Who, From: w.CommittedAt, To: w.Slow.Took}
-				whole(t, func(l i18n.Lang) string { return SlowBecause(l, w) })
+				checkSentence(t, func(l i18n.Lang) string { return DiskWait(l, w) })
 			}
 			if w.State == api.OpUnknown {
-				whole(t, func(l i18n.Lang) string { return Outcome(l, w) })
+				checkSentence(t, func(l i18n.Lang) string { return Outcome(l, w) })
 				w.Err = apierr.ErrConnReset
-				whole(t, func(l i18n.Lang) string { return Slow(l, w) })
+				checkSentence(t, func(l i18n.Lang) string { return Bottleneck(l, w) })
 			}
 			w.Successor, w.Err = 4, ""
-			whole(t, func(l i18n.Lang) string { return Slow(l, w) })
+			checkSentence(t, func(l i18n.Lang) string { return Bottleneck(l, w) })
 			if w.Replaced = true; w.State == api.OpUnknown {
-				whole(t, func(l i18n.Lang) string { return Outcome(l, w) })
+				checkSentence(t, func(l i18n.Lang) string { return Outcome(l, w) })
 				w.TruncatedBy = 3
-				whole(t, func(l i18n.Lang) string { return Outcome(l, w) })
+				checkSentence(t, func(l i18n.Lang) string { return Outcome(l, w) })
 			}
 			w.RejectedBy, w.TruncatedBy = 2, 3
-			whole(t, func(l i18n.Lang) string { return Slow(l, w) })
+			checkSentence(t, func(l i18n.Lang) string { return Bottleneck(l, w) })
 		}
 	}
 }
 
-// TestEveryVerdictHasItsWords tells of reads and writes of every outcome.
-func TestEveryVerdictHasItsWords(t *testing.T) {
+func TestEveryVerdictHasText(t *testing.T) {
 	key := []byte("a")
 	put := &api.Put{PutOp: mvcc.PutOp{Key: key, Value: []byte("2")}}
 	for _, body := range []api.Body{
@@ -70,16 +68,15 @@ func TestEveryVerdictHasItsWords(t *testing.T) {
 					o.KVs = []mvcc.KeyValue{{Key: []byte("a"), Value: []byte("1")}}
 				}
 				b := &trace.Bar{Op: o, Verdict: v, Newer: &api.Op{Request: api.Request{Caller: &api.Caller{}, Body: put}}}
-				whole(t, func(l i18n.Lang) string { return Verdict(l, b) })
+				checkSentence(t, func(l i18n.Lang) string { return Verdict(l, b) })
 				if v > trace.Fresh {
-					whole(t, func(l i18n.Lang) string { return VerdictBecause(l, b) })
+					checkSentence(t, func(l i18n.Lang) string { return VerdictReason(l, b) })
 				}
 			}
 		}
 	}
 }
 
-// TestMillis writes times as people read them.
 func TestMillis(t *testing.T) {
 	for at, want := range map[clock.Time]string{0: "0.0", 250: "0.2", 9_940: "9.9", 10_400: "10", 119_600: "120"} {
 		if got := Millis(at); got != want {
@@ -88,17 +85,16 @@ func TestMillis(t *testing.T) {
 	}
 }
 
-// TestEveryReadHasItsWords tells of every step that a read can take, and of those that it can wait for.
-func TestEveryReadHasItsWords(t *testing.T) {
+func TestEveryReadStepHasText(t *testing.T) {
 	o := &api.Op{Request: api.Request{ID: 3, Caller: &api.Caller{}, Body: &api.Get{}}}
 	for step := range trace.NumSteps {
 		for _, end := range []uint64{0, 7} {
 			r := &trace.ReadPath{Op: o, Hops: []trace.Hop{{Step: step, Who: 2, Other: 1, Event: end, Index: 3}}}
-			whole(t, func(l i18n.Lang) string { return ReadLines(l, r)[0] })
-			if end == 0 && hopless[step] == (i18n.String{}) {
+			checkSentence(t, func(l i18n.Lang) string { return ReadLines(l, r)[0] })
+			if end == 0 && pendingSteps[step] == (i18n.String{}) {
 				continue
 			}
-			whole(t, func(l i18n.Lang) string {
+			checkSentence(t, func(l i18n.Lang) string {
 				_, text, _ := strings.Cut(ReadLines(l, r)[1], "ms  ")
 				return text + i18n.String{".", "。"}.In(l)
 			})

@@ -11,8 +11,8 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// refusing are the folders whose code refuses.
-var refusing = []string{
+// errorSources are the directories whose code returns command errors.
+var errorSources = []string{
 	"../../cluster", "../../cluster/client", "../../cluster/config", "../../cluster/api", "../../cluster/predicate",
 	"../../cluster/command", "../../cluster/command/shellwords", "../../cluster/server", "../../cluster/session",
 	"../../tui/twin", "../../tui/link", "../../cmd/etcdscope",
@@ -20,70 +20,66 @@ var refusing = []string{
 	"glossary",
 }
 
-// TestEveryThingHasItsWords names whatever a word should have named.
-func TestEveryThingHasItsWords(t *testing.T) {
+func TestEveryNounHasText(t *testing.T) {
 	used := map[string]bool{}
-	for _, folder := range refusing {
-		for _, name := range inSource(t, folder, `errdefs\.(\w+)`) {
+	for _, dir := range errorSources {
+		for _, name := range findInSource(t, dir, `errdefs\.(\w+)`) {
 			used[name] = true
 		}
 	}
-	all := inSource(t, "../../cluster/errdefs", `(\w+ +Noun = "[a-z-]+")`)
+	all := findInSource(t, "../../cluster/errdefs", `(\w+ +Noun = "[a-z-]+")`)
 	for _, line := range all {
 		name, rest, _ := strings.Cut(line, " ")
 		if !used[name] {
-			t.Errorf("nothing looks for a %s", name)
+			t.Errorf("unused noun %s", name)
 		}
-		clean(t, name, things[strings.Split(rest, `"`)[1]])
+		checkText(t, name, nouns[strings.Split(rest, `"`)[1]])
 	}
-	if len(all) != len(things) {
-		t.Errorf("%d things have words, and there are %d", len(things), len(all))
+	if len(all) != len(nouns) {
+		t.Errorf("%d nouns have a text, want %d", len(nouns), len(all))
 	}
 }
 
-// TestEveryRefusalHasItsWords tells each reason for which a command is refused.
-func TestEveryRefusalHasItsWords(t *testing.T) {
+func TestEveryCommandErrorHasText(t *testing.T) {
 	used := map[string]bool{}
-	for _, folder := range refusing {
-		for _, name := range inSource(t, folder, `errdefs\.(\w+)`) {
+	for _, dir := range errorSources {
+		for _, name := range findInSource(t, dir, `errdefs\.(\w+)`) {
 			used[name] = true
 		}
 	}
-	for _, name := range inSource(t, "../../cluster/errdefs", `Reason: (\w+)`) { // what its functions refuse
+	for _, name := range findInSource(t, "../../cluster/errdefs", `Reason: (\w+)`) { // set by its constructors
 		used[name] = true
 	}
 	codes := map[string]bool{}
-	for _, line := range inSource(t, "../../cluster/errdefs", `(\w+ +Reason = "[a-z-]+")`) {
+	for _, line := range findInSource(t, "../../cluster/errdefs", `(\w+ +Reason = "[a-z-]+")`) {
 		name, rest, _ := strings.Cut(line, " ")
 		code := strings.Split(rest, `"`)[1]
 		codes[code] = true
 		if !used[name] {
-			t.Errorf("nothing is refused as %s", name)
+			t.Errorf("unused reason %s", name)
 		}
 		r := &errdefs.CommandError{
 			Reason: errdefs.Reason(code), Member: 2, Client: 3, N: 4, Of: 5, Text: "max-txn-ops", Detail: "session expired",
 			State: api.LockLost.String(), Known: []string{"y"}, Noun: errdefs.Command, Hint: "z",
 		}
-		clean(t, code, String{Error(English, r), Error(Chinese, r)})
+		checkText(t, code, String{Error(English, r), Error(Chinese, r)})
 	}
-	stale(t, refusals, codes)
+	checkAllUsed(t, commandErrors, codes)
 }
 
-// TestEveryFlagHasItsWords says of each flag what it takes.
-func TestEveryFlagHasItsWords(t *testing.T) {
+func TestEveryFlagHasText(t *testing.T) {
 	names := config.FlagNames()
 	for _, name := range names {
-		if flags[name] == (String{}) {
-			t.Errorf("nothing says what %s takes", name)
+		if flagValues[name] == (String{}) {
+			t.Errorf("flag %s has no text", name)
 		}
 	}
-	if len(flags) != len(names) {
-		t.Errorf("%d flags have words, and there are %d", len(flags), len(names))
+	if len(flagValues) != len(names) {
+		t.Errorf("%d flags have a text, want %d", len(flagValues), len(names))
 	}
 }
 
-// TestRefusalKeepsWhatIsAround wants the place of a mistake in a script, and other errors as they are.
-func TestRefusalKeepsWhatIsAround(t *testing.T) {
+func TestErrorKeepsSurroundingText(t *testing.T) {
 	down := &errdefs.CommandError{Reason: errdefs.MemberNotPaused, Member: 2}
 	for _, c := range []struct {
 		err  error

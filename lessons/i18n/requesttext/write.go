@@ -1,4 +1,4 @@
-package panes
+package requesttext
 
 import (
 	"strings"
@@ -11,38 +11,39 @@ import (
 
 // stageNames stand before the rows of a way, and stageDeeds say what has happened when a stage is over.
 var (
-	stageNames = i18n.Each("stage.*", trace.NumStages)
-	stageDeeds = i18n.Each("stage.*.did", trace.NumStages)
+	stageNames   = i18n.Each("stage.*", trace.NumStages)
+	stageResults = i18n.Each("stage.*.did", trace.NumStages)
 )
 
-// Stage is the name of a stage.
+// Stage returns the name of a stage.
 func Stage(l i18n.Lang, s trace.Stage) string { return stageNames[s][l] }
 
 // What the way of a write says for the ear.
 var (
-	wayHeld = [trace.NumDelays]i18n.String{
+	absences = [trace.NumDelays]i18n.String{
 		trace.Down:   i18n.Text("write-path.down-meanwhile"),
 		trace.Paused: i18n.Text("write-path.stood-still-meanwhile"),
 	}
 )
 
-// wayError is what etcd answered, in its own words; empty where the write went well.
-func wayError(l i18n.Lang, w *trace.WritePath) string {
+// errorLine quotes the error that etcd returned, or returns "" if there was none.
+func errorLine(l i18n.Lang, w *trace.WritePath) string {
 	if w.Err == "" {
 		return ""
 	}
 	return i18n.Text("write-path.err").In(l, "text", w.Err)
 }
 
-// WayLines says the way of a write: what its answer waited for, then every stage of every member.
-func WayLines(l i18n.Lang, w *trace.WritePath, members int) []string {
-	out := []string{Slow(l, w)}
-	for _, more := range []string{SlowBecause(l, w), Outcome(l, w), wayError(l, w)} {
+// WriteLines describes the path of a write: its bottleneck, its critical path, and then the stages on each member.
+func WriteLines(l i18n.Lang, w *trace.WritePath, members int) []string {
+	out := []string{Bottleneck(l, w)}
+	for _, more := range []string{DiskWait(l, w), Outcome(l, w), errorLine(l, w)} {
 		if more != "" {
 			out = append(out, more)
 		}
 	}
-	out = append(out, i18n.Text("write-path.begins").In(l, "title", w.Title, "who", i18n.Member(w.Via), "value", WrittenBy(l, w)))
+	out = append(out, i18n.Text("write-path.begins").In(l,
+		"title", w.Title, "who", i18n.Member(w.Via), "value", writeLabel(l, w)))
 	for i := range w.Path {
 		if leg := &w.Path[i]; leg.Open || leg.Took() >= clock.Millisecond/10 {
 			out = append(out, legLine(l, w, leg))
@@ -50,7 +51,7 @@ func WayLines(l i18n.Lang, w *trace.WritePath, members int) []string {
 	}
 	for id := raft.ID(1); int(id) <= members; id++ {
 		if held := w.Held[id-1]; held != trace.Work {
-			out = append(out, wayHeld[held].In(l, "who", i18n.Member(id)))
+			out = append(out, absences[held].In(l, "who", i18n.Member(id)))
 		}
 		if line := stagesOf(l, w, id); line != "" {
 			out = append(out, i18n.Text("write-path.all").In(l, "who", i18n.Member(id), "stages", line))
@@ -60,20 +61,20 @@ func WayLines(l i18n.Lang, w *trace.WritePath, members int) []string {
 }
 
 func legLine(l i18n.Lang, w *trace.WritePath, leg *trace.Leg) string {
-	words, at := i18n.Text("write-path.leg"), w.Span(leg.Member, leg.Stage)
+	message, at := i18n.Text("write-path.leg"), w.Span(leg.Member, leg.Stage)
 	switch {
 	case leg.Open:
-		words = i18n.Text("write-path.waits")
-	case at.Done() && leg.To < at.To: // it had waited at its sender
-		words = i18n.Text("write-path.leaves")
+		message = i18n.Text("write-path.waits")
+	case at.Done() && leg.To < at.To: // the message was queued at its sender
+		message = i18n.Text("write-path.leaves")
 	}
-	return words.In(l,
+	return message.In(l,
 		"took", Millis(leg.Took()), "to", Millis(leg.To-w.Begin), "from", Millis(leg.From-w.Begin),
-		"event", i18n.Number(int64(at.Event)), "deed", stageDeeds[leg.Stage].In(l, "who", i18n.Member(leg.Member)),
+		"event", i18n.Number(int64(at.Event)), "deed", stageResults[leg.Stage].In(l, "who", i18n.Member(leg.Member)),
 		"name", i18n.Member(leg.Member)+" "+Stage(l, leg.Stage))
 }
 
-// stagesOf lists when a member was done with each stage.
+// stagesOf lists the times at which a member completed its stages.
 func stagesOf(l i18n.Lang, w *trace.WritePath, id raft.ID) string {
 	var parts []string
 	for s := range trace.NumStages {

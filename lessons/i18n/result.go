@@ -9,40 +9,41 @@ import (
 	"etcdscope/cluster/reply"
 )
 
-// replies say what a command brings, and places where the session is then.
+// results say what a command brings, and places where the session is then.
 var (
-	replies = Each("result.*", reply.NumCodes)
-	places  = map[reply.Code]String{}
+	results   = Each("result.*", reply.NumCodes)
+	positions = map[reply.Code]String{}
 )
 
 func init() {
 	for _, c := range []reply.Code{reply.Interrupted, reply.ConditionNotMet, reply.Marked} {
-		places[c] = Text("result-more.at-event")
+		positions[c] = Text("result-more.at-event")
 	}
 	for _, c := range []reply.Code{reply.Undone, reply.UndoneAll, reply.Loaded} {
-		places[c] = Text("result-more.on-branch")
+		positions[c] = Text("result-more.on-branch")
 	}
 }
 
-// Result says what a command brings, and where the session is now: one line, several for a list, or nothing.
+// Result describes the result of a command and the new position of the session. It returns one line, several for a
+// list, or "".
 func Result(l Lang, a *reply.Result) string {
-	return inReply(l, a, replies[a.Code][l]+places[a.Code][l])
+	return formatResult(l, a, results[a.Code][l]+positions[a.Code][l])
 }
 
-// ResultSummary is Reply without the place, for callers that say the place in other words.
+// ResultSummary is like Result, but omits the position.
 func ResultSummary(l Lang, a *reply.Result) string {
 	if a.Code == reply.Moved || a.Code == reply.SwitchedBranch {
 		return ""
 	}
-	return inReply(l, a, replies[a.Code][l])
+	return formatResult(l, a, results[a.Code][l])
 }
 
-func inReply(l Lang, a *reply.Result, words string) string {
+func formatResult(l Lang, a *reply.Result, text string) string {
 	if a.Request.RemovesOneOfTwo {
-		words += Text("result-more.risk-of-two")[l]
+		text += Text("result-more.risk-of-two")[l]
 	}
 	s := &a.Snapshot
-	return locale.Format(words,
+	return locale.Format(text,
 		"event", Number(a.Event), "at", a.At.String(), "branch", a.Branch,
 		"text", a.Text, "n", Number(a.N), "member", Member(a.Member),
 		"asked", Request(l, &a.Request), "via", strings.Join(MemberNames(a.Request.Via), " "),
@@ -52,32 +53,32 @@ func inReply(l Lang, a *reply.Result, words string) string {
 	)
 }
 
-// Request names a request with the words of its command, with which also its answer begins.
+// Request identifies a request by its number, command and key: "op 1: put a".
 func Request(l Lang, r *reply.Request) string {
-	words := Text("result-more.asked-once")
+	text := Text("result-more.asked-once")
 	if r.Last != r.First {
-		words = Text("result-more.asked-often")
+		text = Text("result-more.asked-often")
 	}
 	what := r.Command
 	if r.Key != "" {
 		what += " " + r.Key
 	}
-	return words.In(l, "first", Number(r.First), "last", Number(r.Last), "what", what)
+	return text.In(l, "first", Number(r.First), "last", Number(r.Last), "what", what)
 }
 
-// branches lists all branches, one line each, with a star before the current one.
+// branches lists the branches, one per line, and marks the current one with a star.
 func branches(l Lang, all []reply.Branch) string {
 	lines := make([]string, len(all))
 	for i, b := range all {
-		words := Text("result-more.branch")[l]
+		text := Text("result-more.branch")[l]
 		if b.Parent != "" {
-			words += Text("result-more.branch-from")[l]
+			text += Text("result-more.branch-from")[l]
 		}
 		star := " "
 		if b.Current {
 			star = "*"
 		}
-		lines[i] = locale.Format(words,
+		lines[i] = locale.Format(text,
 			"star", star, "name", fmt.Sprintf("%-8s", b.Name), "end", Number(b.End), "at", b.EndAt.String(),
 			"commands", Text("count.commands").In(l, "n", Number(b.Commands)), "parent", b.Parent, "fork", Number(b.ForkAt),
 		)

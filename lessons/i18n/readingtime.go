@@ -7,18 +7,18 @@ import (
 
 // How many words a second are read, and Chinese signs; no sentence is read in less than the least.
 const (
-	wordsASecond = 3.0
-	signsASecond = 6.0
-	leastReading = 1800 * time.Millisecond
+	wordsPerSecond = 3.0
+	hanPerSecond   = 6.0
+	minReadingTime = 1800 * time.Millisecond
 )
 
-// ReadingTime is how long a sentence has to stand.
+// ReadingTime estimates how long it takes to read text.
 func ReadingTime(text string) time.Duration {
-	words, signs, inside := 0, 0, false
+	words, han, inside := 0, 0, false
 	for _, r := range text {
 		switch {
 		case unicode.Is(unicode.Han, r):
-			signs++
+			han++
 			inside = false
 		case r == ' ':
 			inside = false
@@ -27,6 +27,6 @@ func ReadingTime(text string) time.Duration {
 			inside = true
 		}
 	}
-	seconds := float64(words)/wordsASecond + float64(signs)/signsASecond
-	return max(leastReading, time.Duration(seconds*float64(time.Second)))
+	seconds := float64(words)/wordsPerSecond + float64(han)/hanPerSecond
+	return max(minReadingTime, time.Duration(seconds*float64(time.Second)))
 }

@@ -9,10 +9,9 @@ import (
 	"etcdscope/raft"
 )
 
-// breaches say what happened when a promise was broken. {other} is the number that the one before does not fit.
-var breaches = Each("violation.*", invariant.NumViolationKinds)
+var violations = Each("violation.*", invariant.NumViolationKinds)
 
-// Violation says how a promise was broken.
+// Violation describes how an invariant was violated. Clients are referred to by number.
 func Violation(l Lang, v *invariant.Violation) string { return Names(nil).violation(l, v) }
 
 func (n Names) violation(l Lang, v *invariant.Violation) string {
@@ -21,37 +20,36 @@ func (n Names) violation(l Lang, v *invariant.Violation) string {
 	if v.Kind == invariant.RaftAssertionFailed {
 		fact = TraceEvent(l, v.Member, &v.Trace)
 	}
-	return locale.Format(breaches[v.Kind][l],
+	return locale.Format(violations[v.Kind][l],
 		"member", Member(v.Member), "peer", Member(v.Peer), "first", Member(raft.ID(v.Other)),
 		"client", n.Client(l, v.Client),
 		"term", number(uint64(v.Term)), "index", number(uint64(v.Index)), "rev", strconv.FormatInt(v.Rev, 10),
 		"other", number(v.Other), "n", strconv.Itoa(v.N), "of", strconv.Itoa(v.Of), "text", v.Text, "fact", fact,
-		"said", bracket(l, v.Text), "down", Down(l, v.Text),
+		"said", parenthesized(l, v.Text), "down", DownReason(l, v.Text),
 	)
 }
 
-// ViolationWithInvariant says how a promise was broken, and behind it which one.
+// ViolationWithInvariant is like Violation, but also states the invariant.
 func ViolationWithInvariant(l Lang, v *invariant.Violation) string {
 	return Violation(l, v) + Text("violation-more.which")[l] + Invariant(l, v.Name)
 }
 
-// whyDown says why a member is down that no error has stopped, and what it waits for.
-var whyDown = map[string]String{
+// downReasons covers the reasons for being down that are not errors.
+var downReasons = map[string]String{
 	state.DownCrashed:   Text("down.killed"),
 	state.DownPowerOff:  Text("down.power-cut"),
 	state.DownRestoring: Text("down.restoring"),
 }
 
-// Down says why a member is down; an error that stopped it speaks for itself.
-func Down(l Lang, why string) string {
-	if words, ok := whyDown[why]; ok {
-		return words[l]
+// DownReason localizes state.MemberView.Down. An error message is returned unchanged.
+func DownReason(l Lang, why string) string {
+	if text, ok := downReasons[why]; ok {
+		return text[l]
 	}
 	return why
 }
 
-// promises say what holds whatever breaks, by the name of the invariant that watches it.
-var promises = Texts("invariant.*")
+var invariants = Texts("invariant.*")
 
-// Invariant says what an invariant watches over, by its name.
-func Invariant(l Lang, name string) string { return promises[name][l] }
+// Invariant states the invariant with the given name in one sentence.
+func Invariant(l Lang, name string) string { return invariants[name][l] }

@@ -2,17 +2,16 @@ package i18n
 
 import "testing"
 
-// TestMissedWords: whatever a story shows is a whole sentence in both languages.
-func TestMissedWords(t *testing.T) {
+func TestRuleBenefitText(t *testing.T) {
 	both := func(what string, say func(Lang) string) {
-		clean(t, what, String{say(English), say(Chinese)})
+		checkText(t, what, String{say(English), say(Chinese)})
 	}
-	for name := range counted {
+	for name := range metrics {
 		for _, without := range []int64{-1, 3} {
 			both(name, func(l Lang) string { return RuleBenefit(l, name, 2, without) })
 		}
 	}
-	for rule := range without {
+	for rule := range failuresWithoutRule {
 		both(rule, func(l Lang) string { return RuleViolation(l, rule, nil) })
 	}
 	both("covered", func(l Lang) string { return RuleCoveredBy(l, "vote-once") })

@@ -11,24 +11,24 @@ import (
 	"etcdscope/raft"
 )
 
-func TestEveryPromiseHasItsWords(t *testing.T) {
+func TestEveryInvariantHasText(t *testing.T) {
 	used := map[string]bool{}
 	for _, info := range invariant.Names() {
 		used[info.Name] = true
 	}
-	for _, found := range inSource(t, "../../cluster/fuzz", `fail\("(\w+)"`) {
+	for _, found := range findInSource(t, "../../cluster/fuzz", `fail\("(\w+)"`) {
 		used[found] = true
 	}
 	for name := range used {
 		i18ntest.CheckSentence(t, Invariant(English, name), Invariant(Chinese, name))
 	}
-	stale(t, promises, used)
+	checkAllUsed(t, invariants, used)
 }
 
-// inSource lists what stands in the Go files of a folder at the place in brackets.
-func inSource(t *testing.T, folder, pattern string) (all []string) {
+// findInSource returns the first submatch of every match of pattern in the Go files of dir.
+func findInSource(t *testing.T, dir, pattern string) (all []string) {
 	t.Helper()
-	files, _ := filepath.Glob(folder + "/*.go")
+	files, _ := filepath.Glob(dir + "/*.go")
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {
@@ -41,8 +41,7 @@ func inSource(t *testing.T, folder, pattern string) (all []string) {
 	return all
 }
 
-// TestEveryBreachHasItsWords tells every way to break a promise, and every contradiction that Raft itself finds.
-func TestEveryBreachHasItsWords(t *testing.T) {
+func TestEveryViolationHasText(t *testing.T) {
 	seen := []invariant.Violation{}
 	for b := range invariant.NumViolationKinds {
 		if b != invariant.RaftAssertionFailed {
@@ -51,7 +50,7 @@ func TestEveryBreachHasItsWords(t *testing.T) {
 			})
 		}
 	}
-	for _, f := range scenarioFacts(t) {
+	for _, f := range scenarioTraceEvents(t) {
 		if f.Kind == raft.TraceViolation {
 			seen = append(seen, invariant.Violation{Kind: invariant.RaftAssertionFailed, Member: 2, Trace: f})
 		}

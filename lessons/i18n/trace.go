@@ -7,42 +7,42 @@ import (
 	"etcdscope/raft"
 )
 
-// deeds say what a member did, behind its name. They are found by the name of the fact with its rule, then with what
-// distinguishes it (variant), then alone.
-var deeds = Texts("raft-trace.*")
+// traceTexts is indexed by traceKey.
+var traceTexts = Texts("raft-trace.*")
 
-// TraceEvent says what the member self did, behind its name: "votes for n3 in term 4".
+// TraceEvent describes what the member self did, as a phrase that follows its name: "votes for n3 in term 4".
 func TraceEvent(l Lang, self raft.ID, f *raft.TraceEvent) string {
 	vote, refuses := Text("event-more.vote"), Text("event-more.does-not-vote")
 	if f.PreVote {
 		vote, refuses = Text("event-more.pre-vote"), Text("event-more.would-not-vote")
 	}
-	return locale.Format(deeds[deedKey(f)][l],
+	return locale.Format(traceTexts[traceKey(f)][l],
 		"peer", Member(f.Peer), "known", Member(raft.ID(f.Old)), "voted", votedFor(l, self, raft.ID(f.Old)),
 		"term", strconv.FormatUint(uint64(f.Term), 10), "index", strconv.FormatUint(uint64(f.Index), 10),
 		"next", strconv.FormatUint(uint64(f.Index+1), 10), "old", strconv.FormatUint(f.Old, 10),
 		"n", strconv.Itoa(f.N), "of", strconv.Itoa(f.Of),
-		"entries", entriesOf(l, f), "message", letters[raft.MessageType(f.N).String()][l],
+		"entries", entriesOf(l, f), "message", messageNames[raft.MessageType(f.N).String()][l],
 		"vote", vote[l], "refuses", refuses[l],
 	)
 }
 
-// deedKey finds the words of a fact.
-func deedKey(f *raft.TraceEvent) string {
+// traceKey returns the catalog key of f without its prefix. It prefers a text for the rule that was applied, then one
+// for the variant, then the one for the kind.
+func traceKey(f *raft.TraceEvent) string {
 	kind, rule := f.Kind.String(), ""
 	if f.Rule != nil {
 		rule = f.Rule.ID
 	}
-	for _, key := range []string{kind + "." + rule, kind + "." + variant(f, rule)} {
-		if !deeds[key].Empty() {
+	for _, key := range []string{kind + "." + rule, kind + "." + traceVariant(f, rule)} {
+		if !traceTexts[key].Empty() {
 			return key
 		}
 	}
 	return kind
 }
 
-// variant is what distinguishes facts of one kind beside their rule.
-func variant(f *raft.TraceEvent, rule string) string {
+// traceVariant distinguishes trace events of the same kind and rule.
+func traceVariant(f *raft.TraceEvent, rule string) string {
 	switch {
 	case f.Kind == raft.TraceStepDown && raft.Role(f.Old) == raft.Leader:
 		return "leader"
@@ -62,7 +62,7 @@ func variant(f *raft.TraceEvent, rule string) string {
 	return "-"
 }
 
-// votedFor names the candidate that a member voted for: often that is the member itself.
+// votedFor names the candidate that self voted for, which may be self.
 func votedFor(l Lang, self, id raft.ID) string {
 	if id == self {
 		return Text("event-more.itself")[l]
@@ -70,25 +70,25 @@ func votedFor(l Lang, self, id raft.ID) string {
 	return l.Pad() + Member(id)
 }
 
-// entriesOf are the entries that a fact is about.
+// entriesOf describes the range of entries that f is about.
 func entriesOf(l Lang, f *raft.TraceEvent) string {
 	switch f.Kind {
 	case raft.TraceAppended:
-		return span(l, f.Index-raft.Index(f.N)+1, f.Index)
+		return entryRange(l, f.Index-raft.Index(f.N)+1, f.Index)
 	case raft.TraceCompacted:
-		return span(l, raft.Index(f.Old), f.Index)
+		return entryRange(l, raft.Index(f.Old), f.Index)
 	case raft.TraceCommit:
-		return span(l, raft.Index(f.Old)+1, f.Index)
+		return entryRange(l, raft.Index(f.Old)+1, f.Index)
 	}
-	return span(l, f.Index+1, raft.Index(f.Old))
+	return entryRange(l, f.Index+1, raft.Index(f.Old))
 }
 
-// span names the entries between two places of the log.
-func span(l Lang, first, last raft.Index) string {
+// entryRange describes the entries from first to last, inclusive.
+func entryRange(l Lang, first, last raft.Index) string {
 	from, to := strconv.FormatUint(uint64(first), 10), strconv.FormatUint(uint64(last), 10)
-	words := Text("word.entries")
+	text := Text("word.entries")
 	if first == last {
-		words = Text("word.entry")
+		text = Text("word.entry")
 	}
-	return words.In(l, "first", from, "last", to)
+	return text.In(l, "first", from, "last", to)
 }

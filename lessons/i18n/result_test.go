@@ -10,8 +10,7 @@ import (
 	"etcdscope/raft"
 )
 
-// TestEveryReplyHasItsWords tells what every kind of command brings. A session has nothing to say of Nothing.
-func TestEveryReplyHasItsWords(t *testing.T) {
+func TestEveryResultHasText(t *testing.T) {
 	for code := reply.None + 1; code < reply.NumCodes; code++ {
 		a := &reply.Result{
 			Code: code, Event: 206, At: 400 * clock.Millisecond, Branch: "B", Text: "x", N: 2, Member: 3,
@@ -19,15 +18,14 @@ func TestEveryReplyHasItsWords(t *testing.T) {
 			Snapshot: reply.Snapshot{Hash: 10, Revision: 4, Keys: 1, Size: 2000, Version: "3.7.0"},
 			Branches: []reply.Branch{{Name: "branch-A", Commands: 1, Current: true}},
 		}
-		clean(t, fmt.Sprint("reply ", code), String{Result(English, a), Result(Chinese, a)})
+		checkText(t, fmt.Sprint("result ", code), String{Result(English, a), Result(Chinese, a)})
 	}
 	if nothing := Result(English, &reply.Result{}); nothing != "" {
-		t.Errorf("nothing is told as %q", nothing)
+		t.Errorf("unused message %q", nothing)
 	}
 }
 
-// TestReply reads some answers in both languages.
-func TestReply(t *testing.T) {
+func TestResult(t *testing.T) {
 	here := reply.Result{Event: 206, At: 400 * clock.Millisecond, Branch: "B"}
 	with := func(code reply.Code, change func(*reply.Result)) *reply.Result {
 		a := here
@@ -66,6 +64,6 @@ func TestReply(t *testing.T) {
 	}
 	stopped := with(reply.Interrupted, func(a *reply.Result) { a.N = 500 })
 	if got := ResultSummary(Chinese, stopped); !strings.HasSuffix(got, "再次执行同一命令可继续") {
-		t.Errorf("without the place it is %q", got)
+		t.Errorf("ResultSummary = %q", got)
 	}
 }

@@ -9,12 +9,10 @@ import (
 	"etcdscope/lessons/i18n/i18ntest"
 )
 
-// badgeCells is the room that a small terminal has for one rule: 80 cells without the margins.
-const badgeCells = 76
+// maxDeviationColumns is the space for one deviation in a terminal of 80 columns.
+const maxDeviationColumns = 76
 
-// TestUnlikeEtcd holds that every rule that etcd follows has words for when it is off, that they fit on one line, and
-// that nothing else has any.
-func TestUnlikeEtcd(t *testing.T) {
+func TestEveryDeviationHasText(t *testing.T) {
 	c := config.Config{Flags: config.Flags{LeaseCheckpoint: true}}
 	for _, r := range config.Rules() {
 		c.Off = []string{r.Name}
@@ -27,23 +25,22 @@ func TestUnlikeEtcd(t *testing.T) {
 			continue
 		}
 		if en == "" || zh == "" || strings.Contains(en, r.Name) && strings.Contains(r.Name, "-") {
-			t.Errorf("%s is not said in plain words: %q, %q", r.Name, en, zh)
+			t.Errorf("%s has no description: %q, %q", r.Name, en, zh)
 		}
-		if max(columns(en), columns(zh)) > badgeCells {
-			t.Errorf("%s does not fit in %d columns: %q, %q", r.Name, badgeCells, en, zh)
+		if max(columns(en), columns(zh)) > maxDeviationColumns {
+			t.Errorf("%s does not fit in %d columns: %q, %q", r.Name, maxDeviationColumns, en, zh)
 		}
 		i18ntest.CheckSpacing(t, zh)
 	}
-	for _, rule := range unlikes {
+	for _, rule := range deviationOrder {
 		if config.KnownRule(rule) != nil {
-			t.Errorf("%s is no rule", rule)
+			t.Errorf("%s is not a rule", rule)
 		}
 	}
 }
 
-// TestUnlikeMany: where there is no room for all rules, it is said how many there are.
-func TestUnlikeMany(t *testing.T) {
-	paper := explain.Deviation{Off: config.OffInPaper}
+func TestDeviationOfSeveralRules(t *testing.T) {
+	paper, timers := explain.Deviation{Off: config.OffInPaper}, Text("deviation-more.timers")
 	for _, c := range []struct {
 		u      explain.Deviation
 		most   int
@@ -59,7 +56,7 @@ func TestUnlikeMany(t *testing.T) {
 			`Rules of etcd are off: "members wait for fsync", "elections start with PreVote".`,
 			"关掉了 etcd 的规则：节点等待 fsync 完成；选举前先做 PreVote。",
 		},
-		{explain.Deviation{ShortTimeout: true}, 1, Text("deviation-more.timers")[English], Text("deviation-more.timers")[Chinese]},
+		{explain.Deviation{ShortTimeout: true}, 1, timers[English], timers[Chinese]},
 		{explain.Deviation{}, 1, "", ""},
 	} {
 		if en, zh := Deviation(English, c.u, c.most), Deviation(Chinese, c.u, c.most); en != c.en || zh != c.zh {

@@ -8,12 +8,10 @@ import (
 	"etcdscope/lessons/i18n/i18ntest"
 )
 
-// lineMost is how many characters a line of proof has, members and values counted as they stand.
-const lineMost = 28
+// maxEvidenceRunes limits a line of evidence with short arguments.
+const maxEvidenceRunes = 28
 
-// TestEveryAnswerHasItsWords holds the rules of the voice for every reason, and lines of proof to what can be seen at
-// once.
-func TestEveryAnswerHasItsWords(t *testing.T) {
+func TestEveryExplanationHasText(t *testing.T) {
 	for r := explain.DefaultReason + 1; r < explain.NumReasons; r++ {
 		a := explain.Explanation{Situation: *example(explain.NoLeader), Reason: r}
 		en, _ := Explain(English, &a)
@@ -29,34 +27,33 @@ func TestEveryAnswerHasItsWords(t *testing.T) {
 		p := explain.Evidence{Statement: fact, Who: 1, Client: 1, Value: value, N: 2, Need: 3, Text: "x"}
 		for _, l := range []Lang{English, Chinese} {
 			line := Evidence(l, &p)
-			known := line.Text != "" || strings.Contains(facts[fact][l], "{members}")
-			if !known || strings.ContainsAny(line.Text, "{}") || len([]rune(line.Text)) > lineMost {
-				t.Errorf("fact %d is told as %q", fact, line.Text)
+			known := line.Text != "" || strings.Contains(evidenceTexts[fact][l], "{members}")
+			if !known || strings.ContainsAny(line.Text, "{}") || len([]rune(line.Text)) > maxEvidenceRunes {
+				t.Errorf("statement %v: malformed text %q", fact, line.Text)
 			}
 		}
 	}
 }
 
-// TestEveryProofCanBeSaid holds the lines that show why to the rules of the voice, as sentences for a screen reader.
-func TestEveryProofCanBeSaid(t *testing.T) {
+func TestEveryStatementHasSpokenText(t *testing.T) {
 	for fact := explain.NoStatement + 1; fact < explain.NumStatements; fact++ {
 		for _, mark := range []explain.Mark{explain.Holds, explain.Fails} {
 			p := explain.Evidence{
-				Mark: mark, Statement: fact, Who: 1, Client: 1, Value: explain.Value{Key: "a", Value: "1"}, N: 2, Need: 3, Text: "x",
+				Mark: mark, Statement: fact, Who: 1, Client: 1, Value: explain.Value{Key: "a", Value: "1"},
+				N: 2, Need: 3, Text: "x",
 			}
 			i18ntest.CheckSentence(t, Names(nil).EvidenceAloud(English, &p), Names(nil).EvidenceAloud(Chinese, &p))
 		}
 	}
 }
 
-// TestDeedsForBothHands: where something helps, the screen names its key and plain mode the word to type.
-func TestDeedsForBothHands(t *testing.T) {
+func TestHintAsKeyAndAsCommand(t *testing.T) {
 	for l, want := range map[Lang][2]string{
 		English: {" Press `0` to recover.", " Type `mend` to recover."}, Chinese: {"按 `0` 恢复。", "输入 `mend` 恢复。"},
 	} {
 		pressed, typed := Situation(l, example(explain.NoQuorum)).Hint, Typed("situation.NoQuorum.do")[l]
 		if pressed != want[0] || typed != want[1] {
-			t.Errorf("%q is typed as %q", pressed, typed)
+			t.Errorf("got hint %q and command %q", pressed, typed)
 		}
 	}
 }

@@ -1,0 +1,76 @@
+package i18n
+
+import (
+	"strconv"
+	"strings"
+
+	"etcdscope/cluster/locale"
+	"etcdscope/lessons/explain"
+)
+
+// EvidenceLine is one line of evidence for an explanation.
+type EvidenceLine struct {
+	Mark explain.Mark
+	Name string // the member that the line is about, or ""
+	Text string
+	Span explain.Span // the interval of a request, if it matters
+}
+
+var reasons = Each("reason.*", explain.NumReasons)
+
+// groupReasons replaces reasons when one command affected several members.
+var groupReasons = Each("reason.*.several", explain.NumReasons)
+
+var evidenceTexts = Each("evidence.*", explain.NumStatements)
+
+// Explain is like Names.Explain, with clients referred to by number.
+func Explain(l Lang, a *explain.Explanation) (Narration, []EvidenceLine) {
+	return Names(nil).Explain(l, a)
+}
+
+// Explain returns the narration of the explained situation with the reason that applies, and the lines of evidence.
+func (n Names) Explain(l Lang, a *explain.Explanation) (Narration, []EvidenceLine) {
+	w := n.Situation(l, &a.Situation)
+	if a.Situation.Kind == explain.InvariantViolated { // the likely cause belongs in Because only
+		w.Text = n.violation(l, &a.Situation.Violation)
+	}
+	if a.Reason != explain.DefaultReason {
+		reason := reasons[a.Reason][l]
+		if all := groupReasons[a.Reason][l]; all != "" && a.Situation.All != 0 {
+			reason = all
+		}
+		w.Because = locale.Format(reason, n.arguments(l, &a.Situation)...)
+	}
+	lines := make([]EvidenceLine, len(a.Evidence))
+	for i := range a.Evidence {
+		lines[i] = n.evidence(l, &a.Evidence[i])
+	}
+	return w, lines
+}
+
+// Evidence returns the line for a piece of evidence. Clients are referred to by number.
+func Evidence(l Lang, p *explain.Evidence) EvidenceLine { return Names(nil).evidence(l, p) }
+
+func (n Names) evidence(l Lang, p *explain.Evidence) EvidenceLine {
+	out := EvidenceLine{Mark: p.Mark, Span: p.Span}
+	if p.Who != 0 {
+		out.Name = Member(p.Who)
+	}
+	out.Text = locale.Format(evidenceTexts[p.Statement][l],
+		"members", strings.Join(MemberNames(p.Members.All()), " "), "client", n.Client(l, p.Client),
+		"value", Value(l, p.Value), "key", truncate(p.Value.Key, keyRunes),
+		"n", strconv.Itoa(p.N), "need", strconv.Itoa(p.Need), "text", p.Text,
+	)
+	if p.Statement == explain.NotHeard && p.Silence != explain.Heard {
+		out.Text = Text("silence." + p.Silence.String() + ".short")[l]
+	}
+	return out
+}
+
+var causes = Each("cause.*", explain.NumCauses)
+
+// likelyCause describes the most likely cause of a violation. It returns "" if none was looked for.
+func likelyCause(l Lang, s *explain.Suspect) string {
+	return causes[s.Cause].In(l, "who", Member(s.Who), "rule", s.Rule,
+		"from", strconv.FormatInt(s.From, 10), "to", strconv.FormatInt(s.To, 10))
+}
