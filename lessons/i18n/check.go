@@ -30,7 +30,7 @@ func Exemption(l Lang, code string) (fault, why string) {
 // Problems returns a count of problems, such as "1 problem".
 func Problems(l Lang, n int) string { return Text("count.problems").In(l, "n", Number(n)) }
 
-// metrics is what the stories of package fuzz count to show what a rule is worth, and inMillis is what of it is a time.
+// metrics names what package fuzz measures with and without a rule. timeMetrics lists those that are durations.
 var (
 	metrics     = Texts("counted.*")
 	timeMetrics = []string{"answer", "leader", "told"}

@@ -6,7 +6,7 @@ import (
 	"etcdscope/lessons/copies"
 )
 
-// copyNames are the ways to keep copies; copyRules are their rules, and copyTries are what to try.
+// The name of each replication scheme, its rule, and an experiment to try.
 var (
 	copyNames = Each("copies-kind.*", copies.Kinds)
 	copyRules = Each("copies-kind.*.rule", copies.Kinds)

@@ -9,7 +9,7 @@ import (
 	"etcdscope/cluster/reply"
 )
 
-// results say what a command brings, and places where the session is then.
+// results is indexed by reply.Code. positions has the suffix that reports the new position, where one is needed.
 var (
 	results   = Each("result.*", reply.NumCodes)
 	positions = map[reply.Code]String{}

@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// stageNames stand before the rows of a way, and stageDeeds say what has happened when a stage is over.
+// The name of each stage, and what has happened when it is complete.
 var (
 	stageNames   = i18n.Each("stage.*", trace.NumStages)
 	stageResults = i18n.Each("stage.*.did", trace.NumStages)
@@ -18,7 +18,7 @@ var (
 // Stage returns the name of a stage.
 func Stage(l i18n.Lang, s trace.Stage) string { return stageNames[s][l] }
 
-// What the way of a write says for the ear.
+// absences explains why a member took no part in a write.
 var (
 	absences = [trace.NumDelays]i18n.String{
 		trace.Down:   i18n.Text("write-path.down-meanwhile"),
