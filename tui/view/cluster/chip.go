@@ -30,9 +30,7 @@ func (p *painter) chipOf(m *transport.Message) chip {
 		return p.appendChip(m)
 	case raft.MsgAppResp:
 		return p.ackChip(m)
-	case raft.MsgVote, raft.MsgPreVote:
-		return chip{kind + " " + shortTerm(m.Term), p.in.T("view.cluster.msg.vote-request"), p.c.Candidate.Solid, major}
-	case raft.MsgVoteResp, raft.MsgPreVoteResp:
+	case raft.MsgVote, raft.MsgPreVote, raft.MsgVoteResp, raft.MsgPreVoteResp:
 		return p.voteChip(m)
 	case raft.MsgHeartbeat:
 		if m.Context == 0 {
@@ -93,13 +91,23 @@ func (p *painter) ackChip(m *transport.Message) chip {
 	return chip{ack + which, ack, p.c.WAL.Solid, major}
 }
 
+// voteChip labels a request for a vote or pre-vote, or the response. It is minor once its campaign is over.
 func (p *painter) voteChip(m *transport.Message) chip {
-	vote := p.in.T("view.cluster.msg.vote")
-	if m.Type == raft.MsgPreVoteResp {
-		vote = p.in.T("view.cluster.msg.pre-vote")
+	vote, role, candidate := p.in.T("view.cluster.msg.vote"), raft.Candidate, m.To
+	if m.Type == raft.MsgPreVote || m.Type == raft.MsgPreVoteResp {
+		vote, role = p.in.T("view.cluster.msg.pre-vote"), raft.PreCandidate
 	}
-	if m.Reject {
-		return chip{p.in.T("view.cluster.msg.rejected", "vote", vote), "✗", p.c.Fault.Soft, major}
+	c, hue := chip{long: p.in.T("view.cluster.msg.granted", "vote", vote), short: "✓"}, p.c.Committed
+	switch {
+	case !view.IsResponse(m.Type):
+		c.long, c.short = view.MessageName(m.Type)+" "+shortTerm(m.Term), vote+"?"
+		hue, candidate = p.c.Candidate, m.From
+	case m.Reject:
+		c.long, c.short, hue = p.in.T("view.cluster.msg.rejected", "vote", vote), "✗", p.c.Fault
 	}
-	return chip{p.in.T("view.cluster.msg.granted", "vote", vote), "✓", p.c.Committed.Solid, major}
+	c.style = hue.Solid
+	if who := p.in.View.Member(uint64(candidate)); who == nil || who.Raft.Role != role {
+		c.style, c.rank = hue.Soft, minor
+	}
+	return c
 }

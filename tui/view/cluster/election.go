@@ -12,7 +12,7 @@ import (
 func (p *painter) drawElection(r frame.Rect) {
 	n, campaigns := len(p.in.View.Members), p.story.campaigns
 	if p.in.Projector && len(campaigns) > 0 && r.H > 3 {
-		p.drawVoters(p.drawBigTally(r, p.votesOf(&campaigns[0]), p.campaignText(&campaigns[0])))
+		p.drawVoters(p.drawBigTally(r, p.votesOf(&campaigns[0]), p.caption(&campaigns[0])))
 		return
 	}
 	// The votes always get the same rows, so that the timers keep their places.
@@ -53,7 +53,7 @@ func (p *painter) drawCampaigns(r frame.Rect) {
 	for i := range campaigns {
 		t := p.votesOf(&campaigns[i])
 		rows := 1 + t.rows(height)
-		caption := []span{{p.campaignText(&campaigns[i]), p.c.Text}}
+		caption := []span{{fitting(r.W-3, p.caption(&campaigns[i]), p.campaignText(&campaigns[i])), p.c.Text}}
 		last := i+1 < len(campaigns) && r.H < 2*rows
 		if last {
 			caption = append(caption, span{" +" + number(len(campaigns)-i-1), p.c.Dim})
@@ -71,6 +71,14 @@ func (p *painter) drawCampaigns(r frame.Rect) {
 
 func (p *painter) votesOf(c *campaign) *tally {
 	return &tally{Tally: c.votes, hue: p.c.Candidate, coming: p.c.Candidate, brackets: "()"}
+}
+
+// caption says whose votes a tally counts, and explains the seats of those that have not arrived.
+func (p *painter) caption(c *campaign) string {
+	if n := c.votes.Rows[0].Coming.Len(); n > 0 && c.votes.N == 1 {
+		return p.in.T("view.cluster.election.coming", "votes", p.campaignText(c), "n", number(n))
+	}
+	return p.campaignText(c)
 }
 
 func (p *painter) campaignText(c *campaign) string {

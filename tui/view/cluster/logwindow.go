@@ -56,7 +56,7 @@ func (t *table) measure(i raft.Index, label int) logColumn {
 // maxLabel is the width of the longest label of an entry.
 const maxLabel = 30
 
-func (t *table) labelWidth(e *raft.Entry) int { return frame.Width(view.EntryLabel(e, maxLabel)) }
+func (t *table) labelWidth(e *raft.Entry) int { return frame.Width(t.labels.get(e, maxLabel)) }
 
 // extend prepends to columns, which end at last, as many more as fit into width cells.
 func (t *table) extend(columns []logColumn, last raft.Index, label, width int) []logColumn {

@@ -74,9 +74,9 @@ func (p *painter) keyWidth(key string) int {
 
 // storeWidth returns the width in which the MVCC column would not shorten any value.
 func (p *painter) storeWidth() int {
-	width := len("| rev ")
+	width := len("| rev stale")
 	for _, key := range p.keys[:min(len(p.keys), leastKeys)] {
-		width += p.keyWidth(key) + 1
+		width += p.keyWidth(key) + 2
 	}
 	return width
 }

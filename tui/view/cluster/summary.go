@@ -21,6 +21,7 @@ import (
 type summary struct {
 	key    summaryKey
 	reader explain.Reader
+	labels labelCache
 
 	logs      logSummary
 	partition partition
@@ -63,7 +64,7 @@ func (s *summary) update(in *view.Input) {
 
 // findKeys picks the keys whose values the table shows.
 func (s *summary) findKeys(in *view.Input) {
-	const changes, most = 64, 12
+	const changes, most = 32, 8
 	s.newest, s.keys = nil, s.keys[:0]
 	for _, m := range in.View.Members {
 		if m.Store != nil && (s.newest == nil || m.Store.Revision > s.newest.Revision) {

@@ -44,7 +44,7 @@ func (p *painter) newTable(l *layout) *table {
 		mvcc, watch = mvcc+watch-idle, idle
 	}
 	if l.table.W >= 110 && mvcc > 0 && !l.enlarged {
-		mvcc = max(mvcc, min(p.storeWidth(), l.table.W-wal-watch-48))
+		mvcc = max(mvcc, min(p.storeWidth(), l.table.W-wal-watch-47))
 	}
 	for _, c := range []struct {
 		rect   *frame.Rect

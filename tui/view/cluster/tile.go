@@ -121,7 +121,7 @@ func (t *table) drawTile(r frame.Rect, e *tile, label int) {
 		return
 	}
 	if r.H > bigRows {
-		t.f.TextIn(inside, frame.Center, text, view.EntryLabel(&e.Entry, min(label, inside.W)))
+		t.f.TextIn(inside, frame.Center, text, t.labels.get(&e.Entry, min(label, inside.W)))
 		term := number(e.Term)
 		t.drawBig(r.Center(bigWidth(term), r.H).X, r.Y+1, edge, term)
 		return
@@ -132,7 +132,7 @@ func (t *table) drawTile(r frame.Rect, e *tile, label int) {
 	} else {
 		inside = indent(inside, end+1-inside.X)
 	}
-	t.line(inside, span{view.EntryLabel(&e.Entry, min(label, inside.W)), text})
+	t.line(inside, span{t.labels.get(&e.Entry, min(label, inside.W)), text})
 }
 
 func (p *painter) stateWord(s entryState) string {
@@ -151,4 +151,30 @@ func (p *painter) stateWord(s entryState) string {
 		return p.in.T("view.cluster.legend.replacement")
 	}
 	return p.in.T("view.cluster.legend.memory")
+}
+
+// labelCache holds the labels of entries, which every member shows in every frame. An entry's data never changes, so
+// its address identifies it.
+type labelCache map[labelKey]string
+
+type labelKey struct {
+	data  *byte
+	width int
+}
+
+func (c *labelCache) get(e *raft.Entry, width int) string {
+	const capacity = 1024
+	if len(e.Data) == 0 {
+		return view.EntryLabel(e, width)
+	}
+	key := labelKey{&e.Data[0], width}
+	label, ok := (*c)[key]
+	if !ok {
+		if *c == nil || len(*c) >= capacity {
+			*c = labelCache{}
+		}
+		label = view.EntryLabel(e, width)
+		(*c)[key] = label
+	}
+	return label
 }
