@@ -166,7 +166,7 @@ func (p *painter) drawTerm(r frame.Rect, m *state.MemberView, style frame.Style)
 // drawTimer draws how much of a member's election timeout is left.
 func (p *painter) drawTimer(r frame.Rect, m *state.MemberView, hue theme.Hue, labeled bool) {
 	left, runs := m.ElectionTimer()
-	if !runs {
+	if !runs || p.in.HideTimers && !p.in.Choosing {
 		return
 	}
 	if labeled {

@@ -105,11 +105,11 @@ func (p *painter) leaderlessText() string {
 	return p.in.T("view.cluster.election.race")
 }
 
-// drawVoters lists each member's election timer and vote, if r has a row for everybody.
+// drawVoters lists each member's election timer and vote, if r has a row for everybody and the timers may be seen.
 func (p *painter) drawVoters(r frame.Rect) {
 	const voteWidth, timeWidth = 10, len(" 1000 ms  ")
 	members := p.in.View.Members
-	if r.H <= len(members) {
+	if r.H <= len(members) || p.in.HideTimers {
 		return
 	}
 	pitch := min(2, r.H/len(members))
@@ -121,16 +121,13 @@ func (p *painter) drawVoters(r frame.Rect) {
 		role, hue := p.in.Role(m)
 		p.line(timers.Row(y), span{name(m.ID), bold(hue.Text)})
 		cell := indent(timers.Row(y), 3)
-		switch left, runs := m.ElectionTimer(); {
-		case !runs || m.Paused:
+		if left, runs := m.ElectionTimer(); !runs || m.Paused {
 			p.line(cell, span{role, hue.Text})
-		case p.in.HideTimers:
-			p.line(cell, span{"?", p.c.Dim})
-		default:
+		} else {
 			timing := &p.in.View.Config.Timing
 			bar, time := cell.SplitLeft(cell.W - timeWidth)
 			p.drawBar(bar, left, max(timing.ElectionMax, m.Raft.Timeout), hue)
-			p.f.TextIn(time, frame.Right, p.c.Text, number(timing.Ticks(left)/clock.Millisecond)+" ms"+"  ")
+			p.f.TextIn(time, frame.Right, p.c.Text, number(timing.Ticks(left)/clock.Millisecond)+" ms  ")
 		}
 		p.line(votes.Row(y), p.voteOf(m)...)
 	}

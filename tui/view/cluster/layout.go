@@ -6,12 +6,13 @@ import (
 )
 
 const (
-	minSideBySide = 76          // columns from which the panel is beside the network
-	minPanelBox   = 7           // rows from which the panel has a border
-	tableChrome   = 3           // rows of the table besides the members: title, column heads and legend
-	maxBareRows   = 29          // rows that the network and the panel fill if there is no table
-	bigPitch      = bigRows + 2 // rows per member from which a projector shows the terms in large digits
-	minNetwork    = 3           // rows that one line of cards needs
+	minSideBySide  = 76          // columns from which the panel is beside the network
+	minPanelBox    = 7           // rows from which the panel has a border
+	tableChrome    = 3           // rows of the table besides the members: title, column heads and legend
+	maxBareRows    = 29          // rows that the network and the panel fill if there is no table
+	bigPitch       = bigRows + 2 // rows per member from which a projector shows the terms in large digits
+	maxBareColumns = 84          // columns that the network fills if it is alone
+	minNetwork     = 3           // rows that one line of cards needs
 )
 
 // layout holds the rectangles of the parts. A part that does not fit has an empty one.
@@ -31,6 +32,9 @@ func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
 	switch {
 	case enlarged:
 		l.pitch = enlargedPitch(r, n, usesBig(in))
+	case in.Hidden == view.AllLayers && in.HideTimers: // the first screen: the panel would have nothing to say yet
+		l.network = r.Center(maxBareColumns, maxBareRows)
+		return l
 	case in.Projector:
 	case in.Hidden == view.AllLayers:
 		r = r.Center(r.W, maxBareRows)

@@ -113,7 +113,10 @@ func TestOptions(t *testing.T) {
 			in.Hidden = view.AllLayers
 		}, []string{"LEADER"}, []string{"Raft log", "WAL", "MVCC", "c3"}},
 		{"no WAL", func(in *view.Input) { in.Hidden = view.WAL }, []string{"Raft log", "MVCC", "c3"}, []string{"WAL"}},
-		{"no timers", func(in *view.Input) { in.HideTimers = true }, []string{"?"}, []string{"━"}},
+		{"no timers", func(in *view.Input) { in.HideTimers = true }, []string{"follower"}, []string{"━"}},
+		{"first screen", func(in *view.Input) {
+			in.Hidden, in.HideTimers = view.AllLayers, true
+		}, []string{"LEADER"}, []string{"quorum", "timeout"}},
 		{"prediction", func(in *view.Input) {
 			in.Choosing, in.Prediction = true, 3
 		}, []string{"press 1", "your pick"}, []string{"press 3"}},
