@@ -110,12 +110,16 @@ func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
 	}
 	r = s.banner.draw(f, r, in, airy)
 	r, side := splitSide(r, in)
+	panel := r
+	if s.inspecting && r.W >= 2*inspector.Width {
+		r, panel = r.SplitLeft(r.W - inspector.Width)
+	}
 	s.drawViews(f, r, in)
 	if !side.Empty() {
 		in.Side(f, side)
 	}
 	if s.inspecting {
-		s.inspector.Draw(f, r, &in.Input)
+		s.inspector.Draw(f, panel, &in.Input)
 	}
 }
 
@@ -152,7 +156,7 @@ func (s *Screen) drawViews(f *frame.Frame, r frame.Rect, in *Input) {
 }
 
 func (s *Screen) showsTwo(width int, in *Input) bool {
-	return width >= twoViewsWidth && len(s.views) > 1 && in.Side == nil && !in.Single && !in.Projector
+	return width >= twoViewsWidth && len(s.views) > 1 && in.Side == nil && !in.Single && !in.Projector && !s.inspecting
 }
 
 // Describe returns the named view as lines of text, or nil if there is no such view.

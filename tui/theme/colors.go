@@ -69,6 +69,31 @@ var (
 		{"#000000", "#D5D9E6", "#24283B"},
 		{"#454B61", "#ECEEF4", "#C4C9D9"},
 	}}
+	// The 256 colors are chosen by hand. Rounding would turn pale hues gray and muted tints into saturated blocks.
+	indexedDarkColors = colorSpec{"252", "231", "246", "240", "16", "16", [10]hueSpec{
+		{"221", "236", "221"},
+		{"215", "236", "215"},
+		{"111", "236", "111"},
+		{"149", "236", "149"},
+		{"210", "236", "210"},
+		{"183", "236", "183"},
+		{"80", "236", "80"},
+		{"117", "236", "117"},
+		{"231", "236", "231"},
+		{"249", "236", "249"},
+	}}
+	indexedLightColors = colorSpec{"235", "16", "241", "248", "16", "231", [10]hueSpec{
+		{"94", "230", "221"},
+		{"124", "223", "215"},
+		{"25", "189", "111"},
+		{"22", "194", "149"},
+		{"124", "224", "210"},
+		{"55", "225", "183"},
+		{"23", "195", "80"},
+		{"24", "195", "117"},
+		{"16", "253", "235"},
+		{"239", "255", "251"},
+	}}
 	ansiDarkColors = colorSpec{"7", "15", "7", "8", "0", "0", [10]hueSpec{
 		{"11", "", "11"},
 		{"3", "", "3"},
@@ -112,6 +137,10 @@ func colorsOf(name string, dark bool, profile colorprofile.Profile) Colors {
 		spec = ansiDarkColors
 	case name == "ansi16":
 		spec = ansiLightColors
+	case profile == colorprofile.ANSI256 && dark:
+		spec = indexedDarkColors
+	case profile == colorprofile.ANSI256:
+		spec = indexedLightColors
 	case dark:
 		spec = darkColors
 	}

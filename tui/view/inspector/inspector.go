@@ -11,10 +11,10 @@ import (
 	"etcdscope/tui/view"
 )
 
-// maxWidth is the width of the panel where there is space for it. It fits 16 bytes of a hex dump.
-const maxWidth = 62
+// Width is the width of the panel where there is space for it. It fits 16 bytes of a hex dump.
+const Width = 60
 
-// Inspector is a panel that is drawn over a view. The zero value is ready to use.
+// Inspector is a panel beside a view, or over it where space is short. The zero value is ready to use.
 type Inspector struct {
 	of    subject
 	sheet *sheet
@@ -69,7 +69,7 @@ func build(in *view.Input, width int) *sheet {
 
 // Draw draws the panel into r, on the side away from where the view has drawn the selection.
 func (p *Inspector) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
-	panel := frame.Rect{X: r.X, Y: r.Y, W: min(r.W, maxWidth)}
+	panel := frame.Rect{X: r.X, Y: r.Y, W: min(r.W, Width)}
 	if panel.W < 12 || r.H < 3 {
 		return
 	}

@@ -30,7 +30,7 @@ func (p panel) Draw(f *frame.Frame, r frame.Rect, in *view.Input) { p.Inspector.
 func inspect(t *testing.T, in *view.Input, sel view.Selection, fields ...any) string {
 	t.Helper()
 	in.Selection = sel
-	text := viewtest.Draw(t, panel{Inspector: &Inspector{}}, in, maxWidth, 70).Trimmed()
+	text := viewtest.Draw(t, panel{Inspector: &Inspector{}}, in, Width, 70).Trimmed()
 	for i := 0; i < len(fields); i += 2 {
 		_, rest, _ := strings.Cut(text, fmt.Sprint("┃ ", fields[i], " "))
 		if words := strings.Fields(rest); len(words) == 0 || words[0] != fmt.Sprint(fields[i+1]) {
