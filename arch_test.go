@@ -16,7 +16,7 @@ import (
 // edge lists the packages outside cmd that may use goroutines, because they deal with the terminal, the wall clock or
 // the network. Every other package, including any new one, belongs to the deterministic core.
 var edge = []string{
-	"tui", "tui/window", "tui/mailbox", "tui/serving", "cluster/grpcserver", "scopetest",
+	"tui", "tui/window", "tui/serving", "cluster/grpcserver", "scopetest",
 }
 
 func isCore(p *goPackage) bool {
