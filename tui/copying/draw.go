@@ -44,7 +44,7 @@ func (m *Model) drawClient(f *frame.Frame, r frame.Rect) {
 	case w.Told > w.Done:
 		f.TextIn(r, frame.Left, m.th.Error, "seat="+i18n.Guest(w.Told)+"  "+i18n.Text("copies.lost").In(m.lang))
 	case w.Newest > w.Done:
-		f.TextIn(r, frame.Left, m.th.Cached, "seat="+i18n.Guest(w.Newest)+" ...")
+		f.TextIn(r, frame.Left, m.th.Faint, "seat="+i18n.Guest(w.Newest)+" ...")
 	case w.Done > 0:
 		f.TextIn(r, frame.Left, m.th.Ok, "seat="+i18n.Guest(w.Done)+" "+string(m.th.Glyph.Yes))
 	}
@@ -55,7 +55,7 @@ func (m *Model) drawCopies(f *frame.Frame, r frame.Rect) {
 	each := min(r.W/len(m.world.Copies), 16)
 	for i, c := range m.world.Copies {
 		n := i + 1
-		border, style, text := m.th.Glyph.Border, m.th.Border, m.th.Number
+		border, style, text := m.th.Glyph.Border, m.th.Border, m.th.Text
 		first := m.world.Kind != copies.Votes && n == m.world.First
 		switch {
 		case !c.Up:
@@ -71,10 +71,10 @@ func (m *Model) drawCopies(f *frame.Frame, r frame.Rect) {
 		f.TextIn(in.Row(0), frame.Center, text, i18n.Guest(c.Has))
 		switch {
 		case !c.Up:
-			f.TextIn(in.Row(2), frame.Center, m.th.Down, i18n.Text("copies.down").In(m.lang))
+			f.TextIn(in.Row(2), frame.Center, m.th.Faint, i18n.Text("copies.down").In(m.lang))
 		case m.world.Coming(n):
 			coming := string(m.th.Glyph.ArrowLeft) + " " + i18n.Guest(m.world.Newest)
-			f.TextIn(in.Row(1), frame.Center, m.th.Request, coming)
+			f.TextIn(in.Row(1), frame.Center, m.th.Colors.Leader.Text, coming)
 		case first:
 			f.TextIn(in.Row(2), frame.Center, m.th.Faint, i18n.Text("copies.first").In(m.lang))
 		}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"strings"
-	"unicode/utf8"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -127,7 +126,7 @@ func (m *Model) choose(key string) {
 // Frame is the picture. It changes with the next call.
 func (m *Model) Frame() *frame.Frame {
 	m.Draw(m.f)
-	if m.th.Glyph.Leader < utf8.RuneSelf {
+	if m.th.Glyph.ASCII {
 		m.f.Replace(theme.Twins())
 	}
 	return m.f

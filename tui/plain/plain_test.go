@@ -166,7 +166,7 @@ func TestCurtainsCannotBeHeard(t *testing.T) {
 	covered.Steps[0].Curtain = []string{"lanes"}
 	text := converse(t, Options{Lesson: &covered}, "look lanes", "b", "look lanes")
 	before, behind, _ := strings.Cut(text, "Incorrect: ")
-	if strings.Contains(before, "role") || !strings.Contains(before, "answer the question first") || !strings.Contains(behind, "role") {
+	if strings.Contains(before, "Raft log:") || !strings.Contains(before, "answer the question first") || !strings.Contains(behind, "Raft log:") {
 		t.Errorf("before the answer:\n%s\nbehind it:\n%s", before, behind)
 	}
 }

@@ -52,9 +52,18 @@ func (t *talk) describe(name, member string) {
 		in.Selection.Kind = view.Member
 	}
 	in.Read(new(explain.Reader))
-	for _, line := range views.Named(cue.ViewOf(name)).Describe(in) {
-		t.hear(line)
+	t.hearAll(describeView(name, in))
+}
+
+// describeView describes the view with the given name or alias. An alias may name a part of its view.
+func describeView(name string, in *view.Input) []string {
+	v := views.Named(cue.ViewOf(name))
+	if parts, ok := v.(view.PartDescriber); ok {
+		if lines, ok := parts.DescribePart(name, in); ok {
+			return lines
+		}
 	}
+	return v.Describe(in)
 }
 
 // hear prints a line that was made for the eye, as far as it can be heard, and says whether anything is left of it.

@@ -119,9 +119,9 @@ func (k Kind) Style(t *theme.Theme) frame.Style {
 	case Hint:
 		return t.Hint
 	case Good:
-		return t.Good
+		return t.Ok
 	case Bad:
-		return t.Bad
+		return t.Warn
 	case Warning:
 		return t.Warn
 	}

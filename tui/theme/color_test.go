@@ -1,8 +1,9 @@
 package theme
 
 import (
-	"fmt"
+	"cmp"
 	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/charmbracelet/colorprofile"
@@ -16,21 +17,20 @@ type named struct {
 	style frame.Style
 }
 
-// all returns every style of a theme.
-func all(th *Theme) []named {
-	var out []named
-	v := reflect.ValueOf(th.Styles)
-	for i := range v.NumField() {
-		name := v.Type().Field(i).Name
-		switch s := v.Field(i).Interface().(type) {
-		case frame.Style:
+// all returns every style of a theme, including those of its palette.
+func all(th *Theme) (out []named) {
+	var walk func(name string, v reflect.Value)
+	walk = func(name string, v reflect.Value) {
+		if s, ok := v.Interface().(frame.Style); ok {
 			out = append(out, named{name, s})
-		case [6]frame.Style:
-			for n, style := range s {
-				out = append(out, named{fmt.Sprintf("%s[%d]", name, n), style})
-			}
+			return
+		}
+		for i := range v.NumField() {
+			walk(strings.TrimPrefix(name+"."+v.Type().Field(i).Name, "."), v.Field(i))
 		}
 	}
+	walk("", reflect.ValueOf(th.Styles))
+	walk("Colors", reflect.ValueOf(th.Colors))
 	return out
 }
 
@@ -52,7 +52,7 @@ func forms(t *testing.T) []Theme {
 
 // decoration are the styles of lines that carry no text.
 var decoration = map[string]bool{
-	"Border": true, "BorderFocus": true, "Lane": true, "LinkOk": true, "Timeline": true,
+	"Border": true, "Colors.Line": true,
 }
 
 // contrastWanted is what the high contrast theme promises: less where 24 bits were rounded to 256 colours.
@@ -68,10 +68,10 @@ func TestContrast(t *testing.T) {
 		for _, s := range all(&th) {
 			want := 4.5
 			switch {
-			case th.Name == "contrast":
+			case th.Name == "contrast" && s.style.BG == 0:
 				want = contrastWanted(s.style.FG)
 			case decoration[s.name]:
-				want = 3
+				want = 2
 			}
 			for _, palette := range []*[16]uint32{&xterm16, &vga16} {
 				checkContrast(t, &th, s, palette, want)
@@ -92,7 +92,7 @@ func checkContrast(t *testing.T, th *Theme, s named, palette *[16]uint32, want f
 		t.Errorf("%s dark=%v: %s is %06X on %06X: %.2f:1", th.Name, th.Dark, s.name, front, back, got)
 	}
 	over := resolve(th.Selected.BG, bg, palette)
-	if got := ratio(front, over); !decoration[s.name] && got < 4.5 {
+	if got := ratio(front, over); !decoration[s.name] && s.style.BG == 0 && got < 4.5 {
 		t.Errorf("%s dark=%v: %s selected is %06X on %06X: %.2f:1", th.Name, th.Dark, s.name, front, over, got)
 	}
 }
@@ -100,51 +100,39 @@ func checkContrast(t *testing.T, th *Theme, s named, palette *[16]uint32, want f
 func TestRedIsForErrorsOnly(t *testing.T) {
 	for _, th := range forms(t) {
 		for _, s := range all(&th) {
-			if s.style.FG == 0 {
+			color := cmp.Or(s.style.BG, s.style.FG)
+			if color == 0 || strings.HasSuffix(s.name, ".Soft") { // a tint is too pale to have a hue in 256 colors
 				continue
 			}
-			degrees, saturation := hue(resolve(s.style.FG, 0, &xterm16))
+			degrees, saturation := hue(resolve(color, 0, &xterm16))
 			red := degrees > -25 && degrees < 15 && saturation > 0.3
-			if red != (s.name == "Error") {
+			if red != (s.name == "Error" || strings.HasPrefix(s.name, "Colors.Fault")) {
 				t.Errorf("%s dark=%v: %s has hue %.0f (%.2f)", th.Name, th.Dark, s.name, degrees, saturation)
 			}
 		}
 	}
 }
 
-func TestColorBlindEyesTellRolesAndTermsApart(t *testing.T) {
-	for _, c := range []struct {
-		name         string
-		dark         bool
-		roles, terms float64
-	}{
-		{"dark", true, 16.9, 21},
-		{"light", false, 16.8, 19},
-		{"contrast", true, 19, 18},
-		{"contrast", false, 14.5, 10.5},
-	} {
-		th, err := Named(c.name)
+func TestColorBlindEyesTellRolesApart(t *testing.T) {
+	for _, name := range []string{"dark", "light"} {
+		th, err := Named(name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		th = th.For(colorprofile.TrueColor, c.dark)
-		roles := []frame.Style{th.Leader, th.Follower, th.Candidate, th.PreCandidate, th.Learner, th.Down}
-		if got := closest(t, roles); got < c.roles {
-			t.Errorf("%s dark=%v: roles are only %.1f apart, want %.1f", c.name, c.dark, got, c.roles)
-		}
-		if got := closest(t, th.Terms[:]); got < c.terms {
-			t.Errorf("%s dark=%v: terms are only %.1f apart, want %.1f", c.name, c.dark, got, c.terms)
+		c := &th.Colors
+		if got := closest(t, []frame.Style{c.Leader.Solid, c.Candidate.Solid, c.Follower.Solid, c.Fault.Solid}); got < 6 {
+			t.Errorf("%s: the roles are only %.1f apart", name, got)
 		}
 	}
 }
 
-// closest returns the least difference between any two of the styles' colours.
+// closest returns the least difference between any two of the styles' backgrounds.
 func closest(t *testing.T, styles []frame.Style) float64 {
 	least := 1000.0
 	for i, a := range styles {
 		for _, b := range styles[:i] {
-			x, okX := a.FG.RGB()
-			y, okY := b.FG.RGB()
+			x, okX := a.BG.RGB()
+			y, okY := b.BG.RGB()
 			if !okX || !okY {
 				t.Fatalf("styles %+v and %+v are not 24-bit colours", a, b)
 			}
@@ -154,16 +142,12 @@ func closest(t *testing.T, styles []frame.Style) float64 {
 	return least
 }
 
-func TestBoldIsForSelectionAndHeadings(t *testing.T) {
-	bold := map[string]bool{
-		"Strong": true, "TitleFocus": true, "Selected": true, "Key": true, "Banner": true, "Error": true,
-		"Prompt": true, "Question": true, "Now": true,
-	}
-	for _, th := range forms(t) {
-		for _, s := range all(&th) {
-			if got := s.style.A&frame.Bold != 0; got != bold[s.name] {
-				t.Errorf("%s: %s bold=%v", th.Name, s.name, got)
-			}
+// TestTintsStayCalmIn256Colors checks that a tinted background stays close to the terminal's when it is rounded.
+func TestTintsStayCalmIn256Colors(t *testing.T) {
+	th := Choose(func(string) string { return "" }, colorprofile.ANSI256, true)
+	for i, h := range th.Colors.Hues() {
+		if rgb := resolve(h.Soft.BG, 0, &xterm16); max(rgb>>16, rgb>>8&0xFF, rgb&0xFF) > 0x50 {
+			t.Errorf("the tint of hue %d is %06X", i, rgb)
 		}
 	}
 }

@@ -1,7 +1,10 @@
 package theme
 
 import (
-	"charm.land/lipgloss/v2"
+	"math"
+	"strconv"
+	"strings"
+
 	"github.com/charmbracelet/colorprofile"
 
 	"etcdscope/tui/frame"
@@ -34,7 +37,7 @@ type Hue struct {
 	Solid frame.Style // bold text on the full color, for the one thing that matters now
 }
 
-// hueSpec holds the colors of a Hue in Lip Gloss notation. An empty soft leaves Hue.Soft without a background.
+// hueSpec holds the colors of a Hue as parseColor reads them. An empty soft leaves Hue.Soft without a background.
 type hueSpec struct{ text, soft, solid string }
 
 // colorSpec holds the colors of a palette. The hues are in the order of the fields of Colors.
@@ -45,7 +48,7 @@ type colorSpec struct {
 }
 
 var (
-	darkColors = colorSpec{"#C8D0EC", "#FFFFFF", "#8C94B4", "#4A5070", "#10141C", "#10141C", [10]hueSpec{
+	darkColors = colorSpec{"#C8D0EC", "#FFFFFF", "#98A0B8", "#4A5070", "#10141C", "#10141C", [10]hueSpec{
 		{"#FFD75F", "#453A14", "#FFD75F"},
 		{"#FFA264", "#472B18", "#FFA264"},
 		{"#8AB0FF", "#212D4D", "#8AB0FF"},
@@ -59,16 +62,19 @@ var (
 	}}
 	lightColors = colorSpec{"#24283B", "#000000", "#596078", "#A3A9BD", "#10141C", "#FFFFFF", [10]hueSpec{
 		{"#755500", "#FFF0BF", "#FFD24D"},
-		{"#A33B00", "#FFE4CC", "#FFAE66"},
+		{"#964400", "#FFEDD6", "#FFAE66"},
 		{"#1A4FB8", "#DDE8FF", "#9DBEFF"},
 		{"#24660F", "#D9F0C9", "#A5D672"},
 		{"#B00020", "#FFDFE3", "#FF9AA4"},
-		{"#6334B8", "#E9DEFF", "#C9AEFF"},
+		{"#5A2CB0", "#E9DEFF", "#C9AEFF"},
 		{"#00665A", "#CFF2EC", "#73DACA"},
 		{"#005F8C", "#D5EFFF", "#7DCFFF"},
 		{"#000000", "#D5D9E6", "#24283B"},
 		{"#454B61", "#ECEEF4", "#C4C9D9"},
 	}}
+
+	// Terminals choose these 16 colors themselves. Blue is unreadable on black, and yellow, green and cyan are
+	// unreadable on white, so several meanings share a color.
 	// The 256 colors are chosen by hand. Rounding would turn pale hues gray and muted tints into saturated blocks.
 	indexedDarkColors = colorSpec{"252", "231", "246", "240", "16", "16", [10]hueSpec{
 		{"221", "236", "221"},
@@ -96,8 +102,8 @@ var (
 	}}
 	ansiDarkColors = colorSpec{"7", "15", "7", "8", "0", "0", [10]hueSpec{
 		{"11", "", "11"},
-		{"3", "", "3"},
-		{"12", "", "12"},
+		{"13", "", "13"},
+		{"14", "", "14"},
 		{"10", "", "10"},
 		{"9", "", "9"},
 		{"13", "", "13"},
@@ -106,19 +112,24 @@ var (
 		{"15", "", "15"},
 		{"7", "", "7"},
 	}}
-	ansiLightColors = colorSpec{"0", "0", "8", "8", "0", "15", [10]hueSpec{
-		{"3", "", "11"},
-		{"1", "", "3"},
-		{"4", "", "12"},
-		{"2", "", "10"},
+	ansiLightColors = colorSpec{"0", "0", "0", "8", "0", "15", [10]hueSpec{
+		{"5", "", "11"},
+		{"5", "", "13"},
+		{"4", "", "14"},
+		{"4", "", "10"},
 		{"1", "", "9"},
 		{"5", "", "13"},
-		{"6", "", "6"},
+		{"4", "", "6"},
 		{"4", "", "14"},
 		{"0", "", "0"},
-		{"8", "", "7"},
+		{"0", "", "7"},
 	}}
 )
+
+// darkerText replaces the text colors of the light palette in the high-contrast theme.
+var darkerText = [10]string{
+	"#5C4A00", "#6B3A00", "#0000AF", "#005000", "#980018", "#4A0080", "#004A48", "#004A78", "#000000", "#303030",
+}
 
 // Hues returns the hues in the order of the fields.
 func (c *Colors) Hues() [10]*Hue {
@@ -145,18 +156,18 @@ func colorsOf(name string, dark bool, profile colorprofile.Profile) Colors {
 		spec = darkColors
 	}
 	if name == "contrast" {
-		spec.line, spec.dim, spec.text = spec.dim, spec.text, spec.strong
+		spec.line, spec.dim, spec.text = spec.text, spec.text, spec.strong
+	}
+	if name == "contrast" && !dark {
+		for i, text := range darkerText {
+			spec.hues[i].text = text
+		}
 	}
 	return spec.compile(profile)
 }
 
 func (s *colorSpec) compile(profile colorprofile.Profile) Colors {
-	color := func(spec string) frame.Color {
-		if spec == "" {
-			return 0
-		}
-		return toFrame(lipgloss.Color(spec), profile)
-	}
+	color := func(spec string) frame.Color { return parseColor(spec, profile) }
 	c := Colors{
 		Text: frame.Style{FG: color(s.text)}, Strong: frame.Style{FG: color(s.strong), A: frame.Bold},
 		Dim: frame.Style{FG: color(s.dim)}, Line: frame.Style{FG: color(s.line)},
@@ -179,4 +190,42 @@ func monoColors() Colors {
 		hue.Solid.A = frame.Bold | frame.Reverse
 	}
 	return c
+}
+
+// parseColor converts "#RRGGBB" or the number of an ANSI color for a color profile. Anything else is the terminal's
+// default color.
+func parseColor(spec string, profile colorprofile.Profile) frame.Color {
+	if n, err := strconv.ParseUint(spec, 10, 8); err == nil {
+		return frame.Index(uint8(n))
+	}
+	rgb, err := strconv.ParseUint(strings.TrimPrefix(spec, "#"), 16, 24)
+	switch {
+	case err != nil:
+		return 0
+	case profile == colorprofile.TrueColor:
+		return frame.RGB(uint32(rgb))
+	}
+	return frame.Index(nearest256(uint32(rgb)))
+}
+
+// nearest256 returns the closest of xterm's 240 fixed colors. Rounding each channel by itself would turn the dark tints
+// into saturated colors, because the color cube has no level between 0 and 95; the closest color is often a gray.
+func nearest256(rgb uint32) (best uint8) {
+	levels, least := [6]int{0, 95, 135, 175, 215, 255}, math.MaxInt
+	for n := 16; n < 256; n++ {
+		gray := 8 + 10*(n-232)
+		candidate := [3]int{gray, gray, gray}
+		if i := n - 16; n < 232 {
+			candidate = [3]int{levels[i/36], levels[i/6%6], levels[i%6]}
+		}
+		distance := 0
+		for i, level := range candidate {
+			d := level - int(rgb>>(16-8*i)&0xFF)
+			distance += d * d
+		}
+		if distance < least {
+			best, least = uint8(n), distance
+		}
+	}
+	return best
 }

@@ -11,28 +11,9 @@ import (
 // families returns the glyphs that stand side by side and must be told apart without colour.
 func families(g *Glyphs) map[string][]rune {
 	return map[string][]rune{
-		"role":       {g.Leader, g.Follower, g.Candidate, g.PreCandidate, g.Learner, g.Down},
-		"entry":      {g.Applied, g.Committed, g.Stored, g.Conflict, g.Tombstone, g.CommitFence},
-		"disk":       {g.Synced, g.Cached, g.Torn},
-		"link":       {g.LinkOk, g.LinkSlow, g.LinkCut},
-		"direction":  {g.Request, g.Reply},
-		"answer":     {g.Accepted, g.Rejected},
-		"watcher":    {g.WatchSynced, g.WatchUnsynced, g.WatchVictim, g.WatchCancelled},
-		"vote":       {g.VoteGranted, g.VoteRefused, g.VoteAsked, g.VoteComing},
-		"verdict":    {g.Yes, g.No, g.Warn},
-		"lane":       {g.LaneDot, g.LaneEnd, g.LaneDown, g.Request, g.Reply},
-		"arrow":      {g.ArrowLeft, g.ArrowRight, g.ArrowUp, g.ArrowDown},
-		"head":       {g.HeadLeft, g.HeadRight},
-		"fence":      {g.CommitFence, g.CompactFence},
-		"space-time": {g.Event, g.Life, g.LifeDown, g.Partition, g.Folded, g.LinkCut},
-		"timeline":   {g.Rail, g.Here, g.Breakpoint, g.Head},
-		"tree":       {g.TreeTee, g.TreeEnd, g.TreeBar},
-		"progress":   {g.Done, g.Todo},
-		"slot":       {g.SlotUsed, g.SlotFree},
-		"scroll":     {g.Thumb, g.Track},
-		"bar":        append([]rune(g.Bar), g.Empty),
-		"spark":      []rune(g.Spark),
-		"corners":    {g.Border.TopLeft, g.BorderFocus.TopLeft, g.BorderDialog.TopLeft},
+		"verdict":  {g.Yes, g.No, g.Warn},
+		"progress": {g.Done, g.Todo},
+		"corners":  {g.Border.TopLeft, g.BorderFocus.TopLeft, g.BorderDialog.TopLeft},
 	}
 }
 
@@ -87,14 +68,22 @@ func TestEveryGlyphIsOneVisibleCell(t *testing.T) {
 	}
 }
 
-func TestLevel(t *testing.T) {
-	g := Unicode()
-	for _, c := range []struct {
-		value, total int64
-		want         rune
-	}{{-1, 10, '▁'}, {0, 10, '▁'}, {5, 10, '▅'}, {10, 10, '█'}, {11, 10, '█'}, {1, 0, '▁'}} {
-		if got := g.Level(c.value, c.total); got != c.want {
-			t.Errorf("Level(%d, %d) = %q, want %q", c.value, c.total, got, c.want)
+// TestTwins checks that every symbol is one cell wide and has exactly one replacement, which is printable ASCII.
+func TestTwins(t *testing.T) {
+	seen := map[rune]bool{}
+	for ascii, symbols := range drawing {
+		for _, r := range symbols {
+			if seen[r] || frame.Width(string(r)) != 1 || ascii <= ' ' || ascii > '~' {
+				t.Errorf("%q -> %q: listed twice, too wide, or not replaced by ASCII", r, ascii)
+			}
+			seen[r] = true
+		}
+	}
+	glyphs := map[string]rune{}
+	runes(reflect.ValueOf(Unicode()), "unicode", glyphs)
+	for name, r := range glyphs {
+		if !seen[r] {
+			t.Errorf("%s: %q has no replacement", name, r)
 		}
 	}
 }

@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"github.com/charmbracelet/colorprofile"
-
-	"etcdscope/tui/frame"
 )
 
 // env is an environment.
@@ -41,7 +39,7 @@ func TestChoose(t *testing.T) {
 		{"C", env{"LANG": "C"}, full, true, "dark", false},
 	} {
 		th := Choose(func(name string) string { return c.env[name] }, c.profile, c.dark)
-		if ascii := th.Glyph.Leader == '*'; th.Name != c.want || ascii != c.ascii || th.Dark != c.dark {
+		if ascii := th.Glyph.ASCII; th.Name != c.want || ascii != c.ascii || th.Dark != c.dark {
 			t.Errorf("%s: %s, ascii %v, dark %v; want %s, ascii %v", c.name, th.Name, ascii, th.Dark, c.want, c.ascii)
 		}
 	}
@@ -79,50 +77,17 @@ func TestForKeepsWhatTheUserAskedFor(t *testing.T) {
 		t.Fatal(err)
 	}
 	th := light.WithASCII().For(colorprofile.ANSI256, true)
-	if th.Name != "light" || th.Dark || th.Glyph.Leader != '*' {
-		t.Errorf("light in 256 colours became %s, dark %v, leader %q", th.Name, th.Dark, th.Glyph.Leader)
+	if th.Name != "light" || th.Dark || !th.Glyph.ASCII {
+		t.Errorf("light in 256 colours became %s, dark %v, ASCII %v", th.Name, th.Dark, th.Glyph.ASCII)
 	}
-	if n, ok := th.Leader.FG.Index(); !ok || n < 16 {
-		t.Errorf("the leader's colour %x is not one of the 240 fixed ones", th.Leader.FG)
+	if n, ok := th.Colors.Leader.Text.FG.Index(); !ok || n < 16 {
+		t.Errorf("the leader's colour %x is not one of the 240 fixed ones", th.Colors.Leader.Text.FG)
 	}
 	if th = light.For(colorprofile.ANSI, true); th.Name != "ansi16" || th.Dark {
 		t.Errorf("light in 16 colours became %s, dark %v", th.Name, th.Dark)
 	}
 	if th = light.For(colorprofile.NoTTY, true); th.Name != "mono" {
 		t.Errorf("light without colours became %s", th.Name)
-	}
-}
-
-func TestTermsCycle(t *testing.T) {
-	th, err := Named("dark")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for term, hue := range map[uint64]int{1: 0, 6: 5, 7: 0, 0: 5} {
-		if th.Term(term) != th.Terms[hue] {
-			t.Errorf("term %d has style %+v, want hue %d", term, th.Term(term), hue)
-		}
-	}
-}
-
-func TestStylesAreWhatTheirSourceSays(t *testing.T) {
-	th, err := Named("dark")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for name, c := range map[string]struct{ got, want frame.Style }{
-		"follower": {th.Follower, frame.Style{FG: frame.RGB(0x56B4E9)}},
-		"error":    {th.Error, frame.Style{FG: frame.RGB(0xFF6060), A: frame.Bold | frame.Reverse}},
-		"selected": {th.Selected, frame.Style{BG: frame.RGB(0x1B2430), A: frame.Bold}},
-		"key off":  {th.KeyOff, frame.Style{FG: frame.RGB(0x9A9A9A), A: frame.Strike}},
-		"text":     {th.Text, frame.Style{}},
-	} {
-		if c.got != c.want {
-			t.Errorf("%s is %+v, want %+v", name, c.got, c.want)
-		}
-	}
-	if !th.Lipgloss.Error.GetReverse() || th.Lipgloss.Leader.GetForeground() == nil {
-		t.Error("the lipgloss form is not the definition")
 	}
 }
 

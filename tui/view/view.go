@@ -30,6 +30,12 @@ type View interface {
 	Describe(in *Input) []string
 }
 
+// PartDescriber is implemented by a view that can describe its parts separately, for plain mode.
+type PartDescriber interface {
+	// DescribePart is like Describe for one part, such as "leases". It reports false if there is no such part.
+	DescribePart(part string, in *Input) (lines []string, ok bool)
+}
+
 // Action is what a view asks of the program in response to a key. Zero fields ask for nothing.
 type Action struct {
 	Handled bool       // whether the view consumed the key

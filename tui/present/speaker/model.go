@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io"
 	"time"
-	"unicode/utf8"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -101,7 +100,7 @@ func (m *Model) read() {
 // View is part of tea.Model.
 func (m *Model) View() tea.View {
 	m.draw()
-	if m.th.Glyph.Leader < utf8.RuneSelf {
+	if m.th.Glyph.ASCII {
 		m.f.Replace(theme.Twins())
 	}
 	v := tea.NewView(string(m.f.AppendANSI(nil)))

@@ -120,24 +120,54 @@ func (v *View) Describe(in *view.Input) []string {
 			lines = append(lines, requesttext.ReadLines(in.Lang, v.path.read)...)
 		}
 	}
+	return cleanLines(slices.Concat(lines, v.describeLeases(in), v.describeLocks(in)))
+}
+
+// DescribePart implements view.PartDescriber for the parts "leases" and "locks".
+func (v *View) DescribePart(part string, in *view.Input) (lines []string, ok bool) {
+	v.sync(in)
+	switch part {
+	case "leases":
+		if lines = v.describeLeases(in); lines == nil {
+			lines = []string{in.T("view.clients.leases.empty")}
+		}
+	case "locks":
+		if lines = v.describeLocks(in); lines == nil {
+			lines = []string{in.T("view.clients.locks.empty")}
+		}
+	}
+	return cleanLines(lines), lines != nil
+}
+
+// describeWidth limits the keys and names in a description.
+const describeWidth = 60
+
+func (v *View) describeLeases(in *view.Input) (lines []string) {
 	if len(v.leases.list) > 0 {
 		lines = append(lines, in.T("view.clients.leases", "member", api.MemberName(in.Member().ID))+"  "+leaseClock(in))
 	}
-	const width = 60
 	for i := range v.leases.list {
 		l := &v.leases.list[i]
 		lines = append(lines,
-			strings.Join([]string{apitext.LeaseID(l.ID), countdown(in, l), keyList(l.Keys, width), renewals(in, l)}, "  "))
+			strings.Join([]string{apitext.LeaseID(l.ID), countdown(in, l), keyList(l.Keys, describeWidth), renewals(in, l)}, "  "))
 	}
+	return lines
+}
+
+func (v *View) describeLocks(in *view.Input) (lines []string) {
 	if len(v.contenders) > 0 {
 		lines = append(lines, in.T("view.clients.locks"))
 	}
 	for i := range v.contenders {
 		c := &v.contenders[i]
 		_, status, _ := c.status(in)
-		lines = append(lines,
-			strings.Join([]string{view.Shorten(c.LockName(), width), in.ClientName(c.Client()), c.token(), status}, "  "))
+		name := view.Shorten(c.LockName(), describeWidth)
+		lines = append(lines, strings.Join([]string{name, in.ClientName(c.Client()), c.token(), status}, "  "))
 	}
+	return lines
+}
+
+func cleanLines(lines []string) []string {
 	for i := range lines {
 		lines[i] = strings.TrimRight(frame.Safe(lines[i]), " ")
 	}
