@@ -1,6 +1,7 @@
 package raft
 
-// handleAppend is the follower's half of replication: check, truncate on conflict, append, commit, promise.
+// handleAppend handles a MsgApp on a follower: it checks the previous entry, truncates the log on conflict, appends,
+// advances the commit index and queues the response.
 func (n *Node) handleAppend(m *Message) {
 	if m.Index < n.log.committed {
 		n.answerBelowCommit(m)
@@ -39,7 +40,7 @@ func (n *Node) handleAppend(m *Message) {
 	n.promise(&Message{Type: MsgAppResp, To: m.From, Index: last})
 }
 
-// firstToAppend returns the index of the first entry that the log lacks or that conflicts with it, or 0.
+// firstToAppend returns the index of the first entry that is missing from the log or conflicts with it, or 0.
 func (n *Node) firstToAppend(entries []Entry) Index {
 	if !n.cfg.Rules.KeepConflicts {
 		return n.log.conflict(entries)
@@ -52,8 +53,9 @@ func (n *Node) firstToAppend(entries []Entry) Index {
 	return 0
 }
 
-// answerBelowCommit answers an append that begins below the commit index. All leaders agree on committed entries:
-// conflicting ones show that a rule was broken, and the node does not take them. Discarded entries cannot be compared.
+// respondBelowCommit responds to a MsgApp that starts below the commit index. All leaders agree on committed entries,
+// so a conflict among them is recorded as a violation and the log is left unchanged. Compacted entries cannot be
+// compared.
 func (n *Node) answerBelowCommit(m *Message) {
 	known := m.Entries
 	for len(known) > 0 && known[0].Index <= n.log.prevIndex {
@@ -70,7 +72,7 @@ func (n *Node) answerBelowCommit(m *Message) {
 	n.promise(&Message{Type: MsgAppResp, To: m.From, Index: n.log.committed})
 }
 
-// consecutive says whether the entries continue m.Index without a gap and without a step back in term.
+// consecutive reports whether the entries follow m.Index without gaps and with non-decreasing terms.
 func consecutive(m *Message) bool {
 	term := m.LogTerm
 	for i := range m.Entries {
@@ -82,8 +84,8 @@ func consecutive(m *Message) bool {
 	return true
 }
 
-// appendFrom appends the entries of m from index first on, after it has removed what conflicts with them.
-// first is above the commit index, because m begins at or above it.
+// appendFrom appends the entries of m starting at index first, after truncating any conflicting suffix. first is above
+// the commit index, because m starts at or above it.
 func (n *Node) appendFrom(first Index, m *Message) {
 	if first <= n.log.lastIndex() {
 		n.removeBehind(first-1, m.From, ruleTruncate)
@@ -93,8 +95,7 @@ func (n *Node) appendFrom(first Index, m *Message) {
 	n.confAppended(fresh)
 }
 
-// removeBehind truncates the log after keep: it removes what conflicts with the leader's log or, with a rule off, what
-// the leader's message just does not hold.
+// truncateAndTrace truncates the log after keep and records the rule that caused it.
 func (n *Node) removeBehind(keep Index, leader ID, why *Rule) {
 	last := n.log.lastIndex()
 	n.truncate(keep)
@@ -103,8 +104,8 @@ func (n *Node) removeBehind(keep Index, leader ID, why *Rule) {
 	})
 }
 
-// truncate removes the entries after keep. Outstanding Readys no longer make them durable, and a configuration that
-// they brought is taken back.
+// truncate removes the entries after keep. Outstanding Readys no longer mark them durable, and configuration changes
+// among them are rolled back.
 func (n *Node) truncate(keep Index) {
 	n.dropped = n.log.slice(keep+1, n.log.lastIndex())
 	n.log.truncate(keep)
@@ -112,7 +113,7 @@ func (n *Node) truncate(keep Index) {
 	n.confTruncated(keep)
 }
 
-// refuseAppend rejects an append. The hint tells the leader the newest entry that both logs may share.
+// rejectAppend rejects a MsgApp. The hint in the response is the last entry that the two logs may have in common.
 func (n *Node) refuseAppend(m *Message) {
 	why, have := ruleAppendMissing, Term(0)
 	if t, ok := n.log.term(m.Index); ok {

@@ -1,6 +1,6 @@
 package raft
 
-// appliable returns how far entries may be handed out to be applied.
+// appliable returns the highest index that may be returned in Ready.Committed.
 func (n *Node) appliable() Index {
 	if n.cfg.Rules.ApplyBeforeSync && n.log.snapshot == nil {
 		return n.log.committed
@@ -10,8 +10,8 @@ func (n *Node) appliable() Index {
 
 func (n *Node) hasCommitted() bool { return n.log.applying < n.appliable() && !n.applyPaused }
 
-// takeCommitted returns the entries to apply next. With a limit it stops when the driver has that many unapplied
-// bytes, and goes on when the driver has applied some (etcd: MaxCommittedSizePerReady).
+// takeCommitted returns the next entries to apply. If MaxCommittedSizePerReady is set, it pauses once the driver holds
+// that many unapplied bytes and resumes after the next call to Applied.
 func (n *Node) takeCommitted() []Entry {
 	if !n.hasCommitted() {
 		return nil
@@ -26,13 +26,13 @@ func (n *Node) takeCommitted() []Entry {
 	return entries
 }
 
-// handsFull says whether the driver has as many unapplied bytes as the limit allows.
+// applyLimitReached reports whether the driver holds as many unapplied bytes as the limit allows.
 func (n *Node) handsFull() bool {
 	return n.cfg.MaxCommittedSizePerReady > 0 && n.handedSize >= n.cfg.MaxCommittedSizePerReady
 }
 
-// Applied says that the state machine has applied everything up to index; the driver has called ApplyConfChange
-// for every configuration change among it. An index that a snapshot has overtaken has no effect.
+// Applied notifies the node that the state machine has applied all entries up to index. The driver must have called
+// ApplyConfChange for each configuration change among them. An index superseded by a snapshot is ignored.
 func (n *Node) Applied(index Index) {
 	if index < n.log.applied && index <= n.restored {
 		return

@@ -1,6 +1,7 @@
 package raft
 
-// commitAndTell commits what the rules allow, and tells all peers at once if the commit index moved.
+// commitAndBroadcast advances the commit index if possible, sends the new value to all peers, and reports whether it
+// advanced.
 func (n *Node) commitAndTell() bool {
 	if !n.maybeCommit() {
 		return false
@@ -10,8 +11,8 @@ func (n *Node) commitAndTell() bool {
 	return true
 }
 
-// maybeCommit moves the commit index to the highest index that a majority stores, if that entry is
-// of the leader's own term (Raft §5.4.2): a later leader could still remove an older one.
+// maybeCommit advances the commit index to the highest index replicated on a quorum, provided that the entry is from
+// the current term. A later leader could still overwrite an entry from an earlier term (Raft §5.4.2).
 func (n *Node) maybeCommit() bool {
 	index := n.majorityMatch()
 	if index <= n.log.committed || index > n.log.lastIndex() {
@@ -34,7 +35,7 @@ func (n *Node) maybeCommit() bool {
 	return true
 }
 
-// majorityMatch returns the highest index that a majority stores durably.
+// majorityMatch returns the highest index that a quorum has persisted.
 func (n *Node) majorityMatch() Index {
 	return Index(n.voters.Committed(func(id ID) uint64 {
 		if p := n.peer(id); p != nil {
@@ -44,7 +45,7 @@ func (n *Node) majorityMatch() Index {
 	}))
 }
 
-// copies counts the voters that store the entry at index.
+// replicas returns the number of voters that have persisted the entry at index.
 func (n *Node) copies(index Index) (count int) {
 	for i := range n.progress {
 		if p := &n.progress[i]; p.match >= index && (!p.learner || n.cfg.Rules.LearnersCount) {
@@ -54,15 +55,15 @@ func (n *Node) copies(index Index) (count int) {
 	return count
 }
 
-// committedInTerm says whether the leader has committed an entry of its own term, so that it knows
-// everything that earlier leaders committed.
+// committedInTerm reports whether the leader has committed an entry in its current term. Only then is its commit index
+// known to cover everything that earlier leaders committed.
 func (n *Node) committedInTerm() bool {
 	t, _ := n.log.term(n.log.committed)
 	return t == n.term
 }
 
-// followCommit moves a follower's commit index to its leader's. A leader sends no commit index beyond the entries
-// that the follower is known to share; one beyond the end of the log is a violation.
+// followCommit advances a follower's commit index to the leader's. A leader never sends a commit index beyond the
+// follower's matching prefix, so one past the end of the log is a violation.
 func (n *Node) followCommit(commit Index, leader ID) {
 	if commit <= n.log.committed {
 		return

@@ -6,41 +6,41 @@ import (
 	"etcdscope/raft/quorum"
 )
 
-// Condition is something that must hold before a member commits, leads or votes.
+// Condition identifies a precondition for committing an entry, becoming leader or granting a vote.
 type Condition uint8
 
-// The conditions, with the numbers of a Conjunct that belong to them. Package i18n says them in words.
+// The conditions. Each comment names the ConditionCheck fields that apply. Package i18n renders them as text.
 const (
 	IfCommitted      Condition = iota + 1 // the entry at Index is committed
-	IfInLog                               // the entry at Index is in the log, which ends at Old
-	IfFollows                             // a leader of Term is known
-	IfToldCommit                          // the leader has said that Index is committed; so far it has said that of Old
-	IfStored                              // a majority stores the entry: N of Of voters, Need must
-	IfStoredBefore                        // the same for the voters that a joint configuration replaces
-	IfOwnTerm                             // the entry is of the leader's Term; it is of Old
-	IfCounted                             // nothing is missing: the leader commits when it counts again
-	IfLeads                               // leads Term
-	IfVoter                               // is one of N voters
-	IfTimeout                             // the election timer has run out: N ticks of Of are over
-	IfStands                              // asks for votes in Term
-	IfAsksFirst                           // asks for pre-votes for Term
-	IfVotes                               // a majority votes for it: N of Of voters, Need must
-	IfVotesBefore                         // the same for the voters that a joint configuration replaces
-	IfPreVotes                            // a majority would vote for it
-	IfPreVotesBefore                      // the same for the voters that a joint configuration replaces
-	IfRealVote                            // has won the vote itself in Term, which follows the pre-vote
-	IfTermNew                             // the candidate's Term is not below this member's, Old
-	IfHandedOver                          // the leader itself asks for this election: it hands over
-	IfLeaderless                          // hears from no leader
-	IfLeaderSilent                        // has not heard from the leader Peer for Of ticks; it did N ticks ago
-	IfVoteFree                            // has not voted in Term; if it has, Peer got the vote
-	IfNobodyLeads                         // knows no leader of Term; if it does, that is Peer
-	IfLogTerm                             // the candidate's last term, Term, is not below this member's, Old
-	IfLogLength                           // the candidate's last index, Index, is not below this member's, Old
-	Conditions                            // one more than the last of them
+	IfInLog                               // the entry at Index is in the log, whose last index is Old
+	IfFollows                             // the leader of Term is known
+	IfToldCommit                          // the leader's commit index has reached Index; the last one received is Old
+	IfStored                              // a quorum has persisted the entry: N of Of voters, Need required
+	IfStoredBefore                        // like IfReplicated, for the outgoing voters of a joint configuration
+	IfOwnTerm                             // the entry's term, Old, is the leader's current Term
+	IfCounted                             // all conditions hold; the leader commits at its next commit check
+	IfLeads                               // the member is the leader of Term
+	IfVoter                               // the member is one of the N voters
+	IfTimeout                             // the election timer has expired: N of Of ticks have elapsed
+	IfStands                              // the member is a candidate in Term
+	IfAsksFirst                           // the member is a pre-candidate for Term
+	IfVotes                               // a quorum has granted its vote: N of Of voters, Need required
+	IfVotesBefore                         // like IfVoteQuorum, for the outgoing voters of a joint configuration
+	IfPreVotes                            // a quorum has granted its pre-vote
+	IfPreVotesBefore                      // like IfPreVoteQuorum, for the outgoing voters
+	IfRealVote                            // the member has won the election in Term that follows the pre-vote
+	IfTermNew                             // the candidate's Term is at least the voter's term, Old
+	IfHandedOver                          // the election is part of a leadership transfer
+	IfLeaderless                          // the voter knows no leader
+	IfLeaderSilent                        // no message from leader Peer for Of ticks; the last was N ticks ago
+	IfVoteFree                            // the voter has not voted in Term; otherwise it voted for Peer
+	IfNobodyLeads                         // the voter knows no leader of Term; otherwise the leader is Peer
+	IfLogTerm                             // the candidate's last log term, Term, is at least the voter's, Old
+	IfLogLength                           // the candidate's last index, Index, is at least the voter's, Old
+	Conditions                            // one more than the last condition
 )
 
-// Conjunct is one of the conditions that must all hold, with its numbers.
+// ConditionCheck is the result of evaluating one Condition. The meaning of the numeric fields depends on the condition.
 type Conjunct struct {
 	If          Condition
 	Holds       bool
@@ -51,13 +51,13 @@ type Conjunct struct {
 	N, Of, Need int
 }
 
-// WhyNotCommitted lists the conditions under which the member of v commits the entry at i.
-// The first that does not hold is what the entry is waiting for.
+// WhyNotCommitted evaluates the conditions for the member described by v to commit the entry at index i. The first one
+// that does not hold is the reason why the entry is not committed yet.
 func WhyNotCommitted(v *View, i Index) []Conjunct {
 	if i <= v.Commit {
 		return []Conjunct{{If: IfCommitted, Holds: true, Index: i}}
 	}
-	conditions := make([]Conjunct, 0, 5) // pictures ask for them many times a second
+	conditions := make([]Conjunct, 0, 5) // preallocated, because this is called for every frame
 	conditions = append(conditions, Conjunct{If: IfInLog, Holds: i <= v.Last, Index: i, Old: uint64(v.Last)})
 	if i > v.Last {
 		return conditions
@@ -79,7 +79,7 @@ func WhyNotCommitted(v *View, i Index) []Conjunct {
 	return conditions
 }
 
-// storedBy says whether a majority of the voters is known to store the entry at i.
+// checkReplicated checks whether a quorum of voters is known to have persisted the entry at i.
 func storedBy(v *View, what Condition, voters []ID, i Index) Conjunct {
 	stored := 0
 	for _, p := range v.Progress {
@@ -90,14 +90,14 @@ func storedBy(v *View, what Condition, voters []ID, i Index) Conjunct {
 	return majority(v, what, stored, voters)
 }
 
-// majority says whether n of some voters decide, as the member of v counts.
+// majority checks whether n is a quorum of voters under the rules in effect in v.
 func majority(v *View, what Condition, n int, voters []ID) Conjunct {
 	need := quorum.Enough(len(voters), v.voters.Half)
 	return Conjunct{If: what, Holds: n >= need, N: n, Of: len(voters), Need: need}
 }
 
-// WhyNotLeader lists the conditions under which the member of v becomes the leader of its next term
-// (or of its own, if it is a candidate). The first that does not hold is what it is waiting for.
+// WhyNotLeader evaluates the conditions for the member described by v to become leader of the next term, or of the
+// current term if it is a candidate. The first one that does not hold is the reason why it is not the leader yet.
 func WhyNotLeader(v *View) []Conjunct {
 	if v.Role == Leader {
 		return []Conjunct{{If: IfLeads, Holds: true, Term: v.Term}}
@@ -118,7 +118,8 @@ func WhyNotLeader(v *View) []Conjunct {
 	return append(conditions, Conjunct{If: IfRealVote, Term: v.Term + 1})
 }
 
-// grantedBy says whether majorities vote for the member of v: of the voters, and of those that they replace.
+// checkVotes checks whether the member has a quorum of votes among the incoming voters and, in a joint configuration,
+// among the outgoing voters.
 func grantedBy(v *View, now, before Condition) []Conjunct {
 	granted := func(voters []ID) (n int) {
 		for _, vote := range v.Votes {
@@ -135,8 +136,8 @@ func grantedBy(v *View, now, before Condition) []Conjunct {
 	return list
 }
 
-// WhyVoteRefused lists the conditions under which the member of v gives the vote (or pre-vote) that m asks
-// for. The first that does not hold is why it refuses; if all hold it grants.
+// WhyVoteRejected evaluates the conditions for the member described by v to grant the vote or pre-vote requested by m.
+// The first one that does not hold is the reason for the rejection. If all hold, the vote is granted.
 func WhyVoteRefused(v *View, m Message) []Conjunct {
 	conditions := []Conjunct{{If: IfTermNew, Holds: m.Term >= v.Term, Term: m.Term, Old: uint64(v.Term)}}
 	if v.Lease > 0 && m.Term > v.Term {
@@ -156,7 +157,7 @@ func WhyVoteRefused(v *View, m Message) []Conjunct {
 	return conditions
 }
 
-// leaseOver says whether the member of v may listen to candidates.
+// checkLease checks whether the leader lease allows the member to consider a vote request.
 func leaseOver(v *View, transfer bool) Conjunct {
 	switch {
 	case transfer:

@@ -7,36 +7,36 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// ConfChangeType is what happens to one member; the numbers are raftpb's.
+// ConfChangeType is the kind of change made to one member. The values match raftpb.ConfChangeType.
 type ConfChangeType uint8
 
-// The change types of raftpb. ConfChangeUpdateNode has no effect here: raft does not know a member's URLs.
+// The change types. ConfChangeUpdateNode has no effect in this package, which does not track member URLs.
 const (
-	ConfChangeAddNode        ConfChangeType = 0 // becomes a voter, from nothing or from learner
+	ConfChangeAddNode        ConfChangeType = 0 // adds a voter or promotes a learner
 	ConfChangeRemoveNode     ConfChangeType = 1
 	ConfChangeUpdateNode     ConfChangeType = 2
-	ConfChangeAddLearnerNode ConfChangeType = 3 // becomes a learner, from nothing or from voter
+	ConfChangeAddLearnerNode ConfChangeType = 3 // adds a learner or demotes a voter
 )
 
-// ConfChangeTransition says whether a change goes through a joint configuration; the numbers are raftpb's.
+// ConfChangeTransition specifies whether a change uses joint consensus. The values match raftpb.ConfChangeTransition.
 type ConfChangeTransition uint8
 
-// The transitions of raftpb.
+// The transitions.
 const (
-	TransitionAuto          ConfChangeTransition = 0 // only if there is more than one change
-	TransitionJointImplicit ConfChangeTransition = 1 // always; the leader proposes to leave it
-	TransitionJointExplicit ConfChangeTransition = 2 // always; the application proposes to leave it
+	TransitionAuto          ConfChangeTransition = 0 // joint only if there is more than one change
+	TransitionJointImplicit ConfChangeTransition = 1 // always joint; the leader leaves it automatically
+	TransitionJointExplicit ConfChangeTransition = 2 // always joint; the application must propose to leave
 )
 
-// ConfChangeSingle is the change of one member. Node is None if the driver refused the change when it applied it.
+// ConfChangeSingle is a change to one member. Node is None if the driver rejected the change at apply time.
 type ConfChangeSingle struct {
 	Type ConfChangeType
 	Node ID
 }
 
-// ConfChange is a change of the configuration, as one log entry holds it. The zero value leaves a joint configuration.
+// ConfChange is the configuration change stored in one log entry. The zero value leaves the joint configuration.
 type ConfChange struct {
-	// V1 asks for the encoding that etcd itself proposes: exactly one change, no transition, with a number ID.
+	// V1 selects the raftpb.ConfChange encoding, which etcd itself uses: an ID, exactly one change, no transition.
 	V1         bool
 	ID         uint64
 	Transition ConfChangeTransition
@@ -44,19 +44,20 @@ type ConfChange struct {
 	Context    []byte // opaque to raft
 }
 
-// leavesJoint says whether the change does nothing but leave a joint configuration.
+// leavesJoint reports whether c is the empty change, which leaves the joint configuration.
 func (c *ConfChange) leavesJoint() bool { return c.Transition == TransitionAuto && len(c.Changes) == 0 }
 
-// refused says whether the driver has refused the change.
+// rejected reports whether the driver rejected the change.
 func (c *ConfChange) refused() bool { return len(c.Changes) == 1 && c.Changes[0].Node == None }
 
-// entersJoint says whether the change goes through a joint configuration, and whether the leader leaves that by itself.
+// entersJoint reports whether the change uses a joint configuration, and whether the leader leaves it automatically.
 func (c *ConfChange) entersJoint() (auto, joint bool) {
 	joint = c.Transition != TransitionAuto || len(c.Changes) > 1
 	return joint && c.Transition != TransitionJointExplicit, joint
 }
 
-// String returns the changes in etcd's short form, such as "v4 l5 r1": voter, learner, remove, update.
+// String returns the changes in etcd's short form, such as "v4 l5 r1". The letters v, l, r and u mean add voter, add
+// learner, remove and update.
 func (c ConfChange) String() string {
 	if c.leavesJoint() {
 		return "leave-joint"
@@ -72,8 +73,8 @@ func (c ConfChange) String() string {
 	return strings.Join(words, " ")
 }
 
-// Encode returns the entry type and the raftpb bytes of the change. The zero change has no bytes, so no
-// limit on sizes ever refuses it.
+// Encode returns the entry type and the raftpb encoding of the change. The zero change encodes to nil, so no size limit
+// can reject it.
 func (c ConfChange) Encode() (EntryType, []byte) {
 	if c.V1 && len(c.Changes) == 1 {
 		b := appendField(nil, 1, c.ID)
@@ -91,7 +92,7 @@ func (c ConfChange) Encode() (EntryType, []byte) {
 	return EntryConfChangeV2, appendContext(b, 3, c.Context)
 }
 
-// encode appends type and node under the field numbers first and first+1.
+// encode appends the type and the node ID as protobuf fields first and first+1.
 func (c ConfChangeSingle) encode(b []byte, first protowire.Number) []byte {
 	return appendField(appendField(b, first, uint64(c.Type)), first+1, uint64(c.Node))
 }
@@ -107,8 +108,8 @@ func appendContext(b []byte, num protowire.Number, context []byte) []byte {
 	return protowire.AppendBytes(protowire.AppendTag(b, num, protowire.BytesType), context)
 }
 
-// DecodeConfChange reads the data of an entry of type EntryConfChange or EntryConfChangeV2.
-// Missing fields are zero and unknown ones are skipped, as in protobuf.
+// DecodeConfChange decodes the data of an entry of type EntryConfChange or EntryConfChangeV2. As in protobuf, missing
+// fields are zero and unknown fields are skipped.
 func DecodeConfChange(t EntryType, data []byte) (ConfChange, error) {
 	var c ConfChange
 	var err error
@@ -170,7 +171,8 @@ func (c *ConfChangeSingle) take(num protowire.Number, v uint64) error {
 	return nil
 }
 
-// eachField calls f for every varint and bytes field of a protobuf message; p is a part of b.
+// eachField calls f for each field of the protobuf message b; p is a subslice of b. Fields that are neither varints nor
+// bytes are passed with the number 0.
 func eachField(b []byte, f func(num protowire.Number, v uint64, p []byte) error) error {
 	for len(b) > 0 {
 		num, kind, n := protowire.ConsumeTag(b)

@@ -2,13 +2,13 @@ package raft
 
 import "slices"
 
-// confAt is a configuration with the index of the entry that brought it.
+// confAt is a configuration and the index of the entry that introduced it.
 type confAt struct {
 	index Index
 	conf  ConfState
 }
 
-// setFirstConf sets the configuration that a restart begins with: p.Conf, or the snapshot's with the changes since.
+// setInitialConf sets the configuration at startup: p.Conf, or else the snapshot's plus the changes logged after it.
 func (n *Node) setFirstConf(p *Persisted) {
 	n.setConf(p.Snapshot.Conf)
 	n.startConfs(p.Snapshot.Index)
@@ -28,7 +28,7 @@ func (n *Node) setFirstConf(p *Persisted) {
 	}
 }
 
-// startConfs and noteConf remember the configurations of the log, so that a truncation can take them back.
+// resetConfHistory restarts the history of configurations, which is used to roll them back when the log is truncated.
 func (n *Node) startConfs(index Index) {
 	n.appended = nil
 	n.noteConf(index)
@@ -40,14 +40,14 @@ func (n *Node) noteConf(index Index) {
 	}
 }
 
-// forgetConfsBefore drops configurations that no truncation can bring back; the one at index becomes the first.
+// compactConfHistory drops the configurations that no truncation can restore. The one in effect at index is kept.
 func (n *Node) forgetConfsBefore(index Index) {
 	for len(n.appended) > 1 && n.appended[1].index <= index {
 		n.appended = n.appended[1:]
 	}
 }
 
-// confAfter returns the configuration after e, or false if e changes nothing.
+// confAfter returns the configuration that results from e, or false if e is not a valid configuration change.
 func (n *Node) confAfter(e *Entry) (ConfState, bool) {
 	if e.Type == EntryNormal {
 		return ConfState{}, false
@@ -60,7 +60,8 @@ func (n *Node) confAfter(e *Entry) (ConfState, bool) {
 	return next, err == nil
 }
 
-// confAppended puts a configuration into force when it is appended, committed or not, as in the paper (Raft §6).
+// confAppended implements Rules.ConfigOnAppend: as in the paper, a configuration takes effect as soon as it is
+// appended, whether or not it is committed (Raft §6).
 func (n *Node) confAppended(entries []Entry) {
 	if !n.cfg.Rules.ConfigOnAppend {
 		return
@@ -73,7 +74,7 @@ func (n *Node) confAppended(entries []Entry) {
 	}
 }
 
-// confTruncated returns to the configuration that the last change left in the log has brought.
+// confTruncated rolls back to the last configuration that remains in the log.
 func (n *Node) confTruncated(keep Index) {
 	count := len(n.appended)
 	for count > 1 && n.appended[count-1].index > keep {
@@ -85,8 +86,8 @@ func (n *Node) confTruncated(keep Index) {
 	}
 }
 
-// changeConfTime moves to the configuration at the end of the log if Rules.ConfigOnAppend was switched on, and back
-// to the applied one if it was switched off.
+// toggleConfigOnAppend switches to the last configuration in the log if Rules.ConfigOnAppend has just been set, and
+// back to the applied configuration if it has been cleared.
 func (n *Node) changeConfTime() {
 	at := max(n.log.applied, n.log.prevIndex, n.confApplied)
 	if n.cfg.Rules.ConfigOnAppend {

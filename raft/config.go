@@ -7,46 +7,47 @@ import (
 	"slices"
 )
 
-// defaultMaxInflight is etcd's window of append messages (server: 4096 / 8).
+// defaultMaxInflight is the etcd server's limit on in-flight MsgApp messages (4096 / 8).
 const defaultMaxInflight = 512
 
-// ReadOnly says how a leader makes sure that it still leads before it answers a read.
+// ReadOnly specifies how a leader confirms its leadership before it serves a read.
 type ReadOnly uint8
 
-// The ways to answer a read.
+// The read-only modes.
 const (
-	ReadOnlySafe  ReadOnly = iota // ask a majority (ReadIndex, thesis §6.4)
-	ReadOnlyLease                 // trust that CheckQuorum ends a lost leadership, which it does late (etcd: LeaseBased)
+	ReadOnlySafe  ReadOnly = iota // confirm with a quorum (ReadIndex, thesis §6.4)
+	ReadOnlyLease                 // rely on CheckQuorum, which detects lost leadership only after a delay
 )
 
-// Config is how a node works; only SetRules changes a part of it later. Validate reports every problem at once.
+// Config holds the parameters of a Node. Only Rules can be changed later, with SetRules.
 type Config struct {
 	ID            ID
-	ElectionTick  int // ticks; CheckQuorum and the vote lease count with it
-	HeartbeatTick int // ticks between two heartbeats of a leader
-	// Timeout returns how many ticks member id waits in term before it campaigns. Raft's only chance comes from here;
-	// the function must be pure. Nil means ElectionTick for every member; less than one tick counts as one.
+	ElectionTick  int // election timeout in ticks; also used by CheckQuorum and the leader lease
+	HeartbeatTick int // heartbeat interval in ticks
+	// Timeout returns the election timeout, in ticks, of member id in the given term. It is the only source of randomness
+	// in this package and must be a pure function. If it is nil, every member uses ElectionTick. Results below 1 are
+	// treated as 1.
 	Timeout     func(id ID, term Term) int
 	PreVote     bool
 	CheckQuorum bool
-	OneEntry    bool // at most one entry per append message
-	MaxInflight int  // append messages on the way to one follower; 0 means 512
-	// Limits in bytes; 0 means none. A single entry always fits.
-	MaxSizePerMsg            uint64 // encoded entries in one append message
-	MaxCommittedSizePerReady uint64 // encoded entries that are handed out to be applied and are not applied yet
-	MaxInflightBytes         uint64 // data on the way to one follower
-	MaxUncommittedSize       uint64 // data proposed and not applied; beyond it ErrProposalDropped
+	OneEntry    bool // send at most one entry per MsgApp
+	MaxInflight int  // maximum number of in-flight MsgApp messages per follower; 0 means 512
+	// The following limits are in bytes, and 0 means no limit. A single entry is always allowed.
+	MaxSizePerMsg            uint64 // encoded size of the entries in one MsgApp
+	MaxCommittedSizePerReady uint64 // encoded size of the entries returned in Ready.Committed and not yet applied
+	MaxInflightBytes         uint64 // entry data in flight to one follower
+	MaxUncommittedSize       uint64 // data proposed but not applied; further proposals get ErrProposalDropped
 
 	ReadOnly ReadOnly
-	// SingletonReads answers the reads of a cluster with one voter at once, as etcd does. Without it
-	// they wait like all reads for the first commit of the term: after a restart the commit index on disk may
-	// lag behind acknowledged writes, so etcd's answer can be stale.
+	// SingletonReads makes a single-voter cluster serve reads immediately, as etcd does. Otherwise they wait, like all
+	// reads, for the first commit of the term. After a restart the persisted commit index may lag behind acknowledged
+	// writes, so an immediate read can be stale.
 	SingletonReads    bool
-	StepDownOnRemoval bool // a leader that is no voter any more becomes a follower (etcd: off)
+	StepDownOnRemoval bool // whether a leader steps down when it is no longer a voter (off in etcd)
 	Rules             Switches
 }
 
-// Validate returns one error that names every problem of the configuration, or nil.
+// Validate returns an error that lists every problem with the configuration, or nil.
 func (c Config) Validate() error {
 	var problems []error
 	wrong := func(format string, args ...any) { problems = append(problems, fmt.Errorf(format, args...)) }
@@ -92,25 +93,25 @@ func (c *Config) timeout(term Term) int {
 	return max(1, c.Timeout(c.ID, term))
 }
 
-// Persisted is what a restart finds on disk: exactly what the WAL recovers.
+// Persisted is the state that a node recovers from stable storage at startup.
 type Persisted struct {
 	HardState HardState
-	Snapshot  SnapshotMeta // Index 0 means none; Conf is then the first configuration
-	Entries   []Entry      // Snapshot.Index+1 and on, without a gap
-	Applied   Index        // how far the state machine already is; entries up to it are not handed out again
-	// Conf is the configuration at Applied. Nil means the snapshot's, with every configuration change between
-	// the two; a driver that refuses changes when it applies them must set it.
+	Snapshot  SnapshotMeta // if Index is 0, there is no snapshot and Conf is the initial configuration
+	Entries   []Entry      // consecutive entries starting at Snapshot.Index+1
+	Applied   Index        // applied index of the state machine; entries up to it are not applied again
+	// Conf is the configuration at Applied. If it is nil, it is computed from the snapshot and the configuration changes
+	// up to Applied. A driver that may reject changes at apply time must set it.
 	Conf *ConfState
 }
 
-// Validate returns one error that names everything in p that no correct disk can hold, or nil.
+// Validate returns an error that lists every inconsistency in p, or nil.
 //
-// A term in HardState below the last entry's is possible: a torn tail can lose the state record
-// that was written behind the entries.
+// The term in HardState may be lower than that of the last entry, because a torn write can lose the state record that
+// follows the entries.
 func (p Persisted) Validate() error { return p.validate(Switches{}) }
 
-// validate is Validate for a node that ran with rules off: terms may then decrease along a log, and its end may be
-// lost. ConfigOnAppend and StayCandidate are no excuse, because the paper's forms are as safe as etcd's.
+// validate is like Validate, but if a safety rule is disabled it tolerates decreasing terms and a lost log suffix.
+// ConfigOnAppend and StayCandidate do not relax the checks, because the paper's variants are as safe as etcd's.
 func (p Persisted) validate(rules Switches) error {
 	rules.ConfigOnAppend, rules.StayCandidate = false, false
 	problems := p.Snapshot.Conf.problems()

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Why a configuration change cannot be applied; etcd panics with the same reasons.
+// Errors for configuration changes that cannot be applied. etcd panics in the same cases.
 var (
 	errAlreadyJoint  = errors.New("the configuration is joint already")
 	errNotJoint      = errors.New("the configuration is not joint, there is nothing to leave")
@@ -20,26 +20,27 @@ func (c ConfState) clone() ConfState {
 	return c
 }
 
-// Joint says whether two sets of voters must agree.
+// Joint reports whether c is a joint configuration.
 func (c ConfState) Joint() bool { return len(c.VotersOutgoing) > 0 }
 
-// Equal says whether both are the same configuration.
+// Equal reports whether c and o are the same configuration.
 func (c ConfState) Equal(o ConfState) bool {
 	return slices.Equal(c.Voters, o.Voters) && slices.Equal(c.VotersOutgoing, o.VotersOutgoing) &&
 		slices.Equal(c.Learners, o.Learners) && slices.Equal(c.LearnersNext, o.LearnersNext) &&
 		c.AutoLeave == o.AutoLeave
 }
 
-// contains says whether id is a member in any way; LearnersNext is a subset of VotersOutgoing.
+// contains reports whether id is a voter or a learner. LearnersNext is a subset of VotersOutgoing.
 func (c ConfState) contains(id ID) bool {
 	return slices.Contains(c.Voters, id) || slices.Contains(c.VotersOutgoing, id) || slices.Contains(c.Learners, id)
 }
 
-// Change returns the configuration after the change; c itself stays as it is. The errors are those of
-// etcd's confchange package: a change that a configuration does not allow (thesis §4.3).
+// Change returns the configuration that results from applying change to c, which is not modified. It fails in the same
+// cases as etcd's confchange package (thesis §4.3).
 func (c ConfState) Change(change ConfChange) (ConfState, error) { return c.change(&change, false) }
 
-// change is Change. anyStep lets several voters change without a joint configuration, which thesis §4.1 forbids.
+// change implements Change. If anyStep is set, several voters may change without joint consensus, which thesis §4.1
+// forbids.
 func (c ConfState) change(change *ConfChange, anyStep bool) (ConfState, error) {
 	auto, joint := change.entersJoint()
 	switch {
@@ -51,8 +52,7 @@ func (c ConfState) change(change *ConfChange, anyStep bool) (ConfState, error) {
 	return c.simple(change.Changes, anyStep)
 }
 
-// restarted returns the members that change removes, even if it adds them again: a leader must then forget what it
-// knew about their logs.
+// removedBy returns the members that change removes, even if it adds them again. The leader must reset their progress.
 func (c ConfState) restarted(change *ConfChange) (ids []ID) {
 	next := c.clone()
 	if _, joint := change.entersJoint(); joint {
@@ -67,7 +67,7 @@ func (c ConfState) restarted(change *ConfChange) (ids []ID) {
 	return ids
 }
 
-// enterJoint keeps the voters as outgoing and changes the incoming half.
+// enterJoint copies the voters to the outgoing set and applies the changes to the incoming set.
 func (c ConfState) enterJoint(changes []ConfChangeSingle, autoLeave bool) (ConfState, error) {
 	switch {
 	case c.Joint():
@@ -82,7 +82,7 @@ func (c ConfState) enterJoint(changes []ConfChangeSingle, autoLeave bool) (ConfS
 	return next, err
 }
 
-// leaveJoint drops the outgoing half. Voters that were to become learners do so here.
+// leaveJoint drops the outgoing voters and moves LearnersNext to Learners.
 func (c ConfState) leaveJoint() (ConfState, error) {
 	if !c.Joint() {
 		return ConfState{}, errNotJoint
@@ -95,7 +95,7 @@ func (c ConfState) leaveJoint() (ConfState, error) {
 	return next, nil
 }
 
-// simple changes at most one voter, so that any majority before shares a voter with any majority after.
+// simple changes at most one voter, so that every quorum of the old configuration overlaps every quorum of the new one.
 func (c ConfState) simple(changes []ConfChangeSingle, anyStep bool) (ConfState, error) {
 	if c.Joint() {
 		return ConfState{}, errSimpleInJoint
@@ -137,8 +137,8 @@ func (c *ConfState) makeVoter(id ID) {
 	c.Voters = with(c.Voters, id)
 }
 
-// makeLearner makes id a learner. A voter of the outgoing half has to wait in LearnersNext until that half is gone,
-// because no member is learner and voter at once.
+// makeLearner makes id a learner. An outgoing voter is staged in LearnersNext until the joint configuration is left,
+// because a member cannot be both a learner and a voter.
 func (c *ConfState) makeLearner(id ID) {
 	if slices.Contains(c.Learners, id) {
 		return
@@ -156,7 +156,7 @@ func (c *ConfState) remove(id ID) {
 	c.LearnersNext = without(c.LearnersNext, id)
 }
 
-// with and without keep a list sorted. They may change it in place: the lists are clones.
+// with inserts id into a sorted list. Like without, it may modify the list, so callers pass a clone.
 func with(list []ID, id ID) []ID {
 	at, found := slices.BinarySearch(list, id)
 	if found {
@@ -176,7 +176,7 @@ func without(list []ID, id ID) []ID {
 	return slices.Delete(list, at, at+1)
 }
 
-// missing counts the elements of a that b lacks.
+// missing returns the number of elements of a that are not in b.
 func missing(a, b []ID) (count int) {
 	for _, id := range a {
 		if !slices.Contains(b, id) {

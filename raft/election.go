@@ -2,14 +2,14 @@ package raft
 
 import "etcdscope/raft/quorum"
 
-// ownVote is a candidate's vote for itself, which counts once it is durable. A pre-vote changes
-// nothing on disk, but waits for its Ready all the same, as in etcd.
+// ownVote is a candidate's vote for itself, which counts once it is durable. A pre-vote persists nothing, but as in
+// etcd it still waits for its Ready.
 type ownVote struct {
-	kind MessageType // MsgVote, MsgPreVote, or 0: none
-	term Term        // that the campaign is for
+	kind MessageType // MsgVote or MsgPreVote; 0 if there is no vote
+	term Term        // term of the campaign
 }
 
-// startElection begins a campaign, with a pre-vote first where the configuration asks for it.
+// startElection starts a campaign, with a pre-vote phase if PreVote is enabled.
 func (n *Node) startElection() {
 	if n.cfg.preVote() {
 		n.resetTimer(ruleTimerCampaign, None)
@@ -21,7 +21,7 @@ func (n *Node) startElection() {
 	n.requestVotes(MsgVote, n.term, false)
 }
 
-// becomePreCandidate changes neither term nor vote: a pre-vote promises nothing.
+// becomePreCandidate starts the pre-vote phase, which changes neither the term nor the vote.
 func (n *Node) becomePreCandidate() {
 	n.role, n.lead, n.votes = PreCandidate, None, nil
 	n.record(TraceEvent{Kind: TracePreCandidate, Rule: rulePreVoteFirst, Term: n.term + 1})
@@ -34,8 +34,8 @@ func (n *Node) becomeCandidate() {
 	n.resetTimer(ruleTimerCampaign, None)
 }
 
-// requestVotes asks every other voter; Durable counts the node's own vote. transfer says that the leader
-// itself wants the campaign.
+// requestVotes sends a vote request to every other voter. The node's own vote is counted in Durable. transfer marks the
+// campaign as part of a leadership transfer.
 func (n *Node) requestVotes(kind MessageType, term Term, transfer bool) {
 	for _, id := range n.peers {
 		switch {
@@ -50,8 +50,8 @@ func (n *Node) requestVotes(kind MessageType, term Term, transfer bool) {
 	}
 }
 
-// becomeFollower ends any campaign or leadership. peer is the member whose message caused that, or None.
-// The caller records why the election timer starts again.
+// becomeFollower makes the node a follower in term. peer is the sender of the message that caused this, or None. The
+// caller must record the reset of the election timer.
 func (n *Node) becomeFollower(term Term, why *Rule, peer ID) {
 	if n.role != Follower {
 		n.record(TraceEvent{Kind: TraceStepDown, Rule: why, Peer: peer, Term: n.term, Old: uint64(n.role)})
@@ -64,7 +64,7 @@ func (n *Node) becomeFollower(term Term, why *Rule, peer ID) {
 	n.role = Follower
 }
 
-// reset clears the state of the old role and, in a new term, the vote and the timeout.
+// reset clears the role-specific state. If the term changes, it also clears the vote and picks a new election timeout.
 func (n *Node) reset(term Term) {
 	if term != n.term {
 		n.term, n.vote = term, None
@@ -76,7 +76,7 @@ func (n *Node) reset(term Term) {
 	n.elapsed, n.timeout, n.heartbeatElapsed = 0, n.termTimeout, 0
 }
 
-// learnLeader notes the leader of the node's term.
+// learnLeader records id as the leader of the current term.
 func (n *Node) learnLeader(id ID) {
 	if n.lead == id {
 		return
@@ -88,7 +88,8 @@ func (n *Node) learnLeader(id ID) {
 	n.record(TraceEvent{Kind: TraceLeaderKnown, Rule: ruleLeaderKnown, Peer: id, Term: n.term})
 }
 
-// stepHigherTerm adopts the higher term of m where the rules ask for it. False means that m needs no further work.
+// stepHigherTerm handles a message from a higher term, adopting that term where required. It reports whether m needs
+// further processing.
 func (n *Node) stepHigherTerm(m *Message) bool {
 	switch {
 	case (m.Type == MsgVote || m.Type == MsgPreVote) && n.leaderAlive() && !m.Transfer:
@@ -97,19 +98,19 @@ func (n *Node) stepHigherTerm(m *Message) bool {
 	case m.Type == MsgPreVote:
 		return true
 	case m.Type == MsgPreVoteResp && !m.Reject:
-		return true // a granted pre-vote carries the term of the campaign, which no member is in yet
+		return true // a granted pre-vote carries the future term of the campaign
 	case n.role == Leader && n.cfg.Rules.IgnoreHigherTerm:
 		n.ignore(m, ruleSwitchedOff)
 		return false
 	}
 	n.becomeFollower(m.Term, ruleHigherTerm, m.From)
-	if !m.Type.fromLeader() { // a leader's message restarts the timer anyway
+	if !m.Type.fromLeader() { // handleFromLeader resets the timer for these
 		n.resetTimer(ruleTimerTerm, m.From)
 	}
 	return true
 }
 
-// stepLowerTerm handles a message of a term that is over.
+// stepLowerTerm handles a message from an earlier term.
 func (n *Node) stepLowerTerm(m *Message) {
 	rules := &n.cfg.Rules
 	switch {
@@ -129,8 +130,8 @@ func (n *Node) stepLowerTerm(m *Message) {
 	}
 }
 
-// loseCampaign makes the node a follower when it can no longer win, as etcd does. In the paper a candidate stays one
-// until its timer runs out.
+// loseCampaign makes the node a follower once it can no longer win, as etcd does. In the paper, it remains a candidate
+// until its election timer expires.
 func (n *Node) loseCampaign() {
 	if n.cfg.Rules.StayCandidate {
 		n.record(TraceEvent{Kind: TraceCandidateWaiting, Rule: ruleLostWaits, Term: n.campaignTerm()})
@@ -140,7 +141,7 @@ func (n *Node) loseCampaign() {
 	n.resetTimer(ruleTimerTerm, None)
 }
 
-// winCampaign goes on from pre-candidate to candidate, and from candidate to leader.
+// winCampaign promotes a pre-candidate to candidate, or a candidate to leader.
 func (n *Node) winCampaign() {
 	if n.role == Candidate {
 		n.becomeLeader()
@@ -150,7 +151,7 @@ func (n *Node) winCampaign() {
 	n.requestVotes(MsgVote, n.term, false)
 }
 
-// campaignTerm returns the term that the candidate wants to lead.
+// campaignTerm returns the term for which the node is campaigning.
 func (n *Node) campaignTerm() Term {
 	if n.role == PreCandidate {
 		return n.term + 1
@@ -181,8 +182,8 @@ func (n *Node) grants() (count int) {
 	return count
 }
 
-// becomeLeader appends an empty entry of the new term and starts replication to all peers.
-// Configuration changes wait until the whole log is applied: it may hold one that is not in force yet.
+// becomeLeader appends a no-op entry and starts replicating to all peers. Configuration changes are blocked until the
+// whole log is applied, because it may contain an unapplied one.
 func (n *Node) becomeLeader() {
 	votes := n.votes
 	n.reset(n.term)
@@ -225,8 +226,8 @@ func (n *Node) limitInflight(p *progress) {
 	}
 }
 
-// checkQuorum steps down if a majority has been silent since the last check.
-// It says whether the node still leads.
+// checkQuorum steps down unless a quorum has been active since the last check. It reports whether the node is still the
+// leader.
 func (n *Node) checkQuorum() bool {
 	active := func(id ID) quorum.Ballot {
 		if p := n.peer(id); id == n.cfg.ID || p != nil && p.active {

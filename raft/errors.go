@@ -2,5 +2,5 @@ package raft
 
 import "errors"
 
-// ErrProposalDropped means that no leader is known, or that the leader refused (etcd ErrProposalDropped).
+// ErrProposalDropped is returned if no leader is known or the leader rejects a proposal, as in etcd.
 var ErrProposalDropped = errors.New("raft proposal dropped")

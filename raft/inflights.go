@@ -1,13 +1,13 @@
 package raft
 
-// inflights is the window of append messages that were sent and not yet acknowledged: a ring of
-// their last indexes and sizes, oldest first.
+// inflights tracks the MsgApp messages that have been sent but not acknowledged. It is a ring buffer of their last
+// indexes and sizes, oldest first.
 type inflights struct {
 	ring         []inflight
 	start, count int
-	bytes        uint64 // of data on the way; counted only if maxBytes is set
-	limit        int    // messages
-	maxBytes     uint64 // the message that passes it still leaves; 0 is no limit
+	bytes        uint64 // entry data in flight; tracked only if maxBytes is set
+	limit        int    // maximum number of messages
+	maxBytes     uint64 // soft limit, which the last message may exceed; 0 means no limit
 }
 
 type inflight struct {
@@ -21,7 +21,7 @@ func (f *inflights) full() bool {
 
 func (f *inflights) reset() { f.start, f.count, f.bytes = 0, 0, 0 }
 
-// payload returns how many bytes entries count against maxBytes.
+// payload returns the number of bytes that entries count against maxBytes.
 func (f *inflights) payload(entries []Entry) uint64 {
 	if f.maxBytes == 0 {
 		return 0
@@ -46,7 +46,7 @@ func (f *inflights) grow() {
 	f.ring, f.start = wider, 0
 }
 
-// freeTo forgets the messages that the acknowledgement of index i covers.
+// freeTo frees the messages whose last index is at most i.
 func (f *inflights) freeTo(i Index) {
 	for f.count > 0 && f.ring[f.start].last <= i {
 		f.bytes -= f.ring[f.start].bytes
@@ -55,7 +55,7 @@ func (f *inflights) freeTo(i Index) {
 	}
 }
 
-// clone copies the messages in flight, not the spare capacity.
+// clone returns a copy without spare capacity.
 func (f *inflights) clone() inflights {
 	c := inflights{limit: f.limit, maxBytes: f.maxBytes, bytes: f.bytes, count: f.count}
 	if f.count > 0 {

@@ -5,25 +5,26 @@ import (
 	"sort"
 )
 
-// entryLog is the log in memory. A slot of the backing array is written once and never again:
-// a truncation cuts the capacity too, so that the next append moves to another array. Views,
-// messages, Readys and clones may therefore share the array for ever.
+// entryLog is the in-memory log. Each element of the backing array is written only once: truncation also reduces the
+// capacity, so that the next append reallocates. Views, messages, Readys and clones can therefore share the array
+// indefinitely.
 //
-// prev <= applied <= applying <= committed <= last, applying <= durable <= handed <= last. While an
-// installed snapshot is on its way to the disk, prev, applying and committed run ahead of applied and durable.
+// The invariants are prevIndex <= applied <= applying <= committed <= lastIndex and applying <= durable <= persisting
+// <= lastIndex. While a received snapshot is being persisted, prevIndex, applying and committed may be ahead of applied
+// and durable.
 type entryLog struct {
-	prevIndex Index // the entry before the first one: discarded or inside a snapshot, or 0
+	prevIndex Index // index of the last compacted entry, or 0
 	prevTerm  Term
 	entries   []Entry
-	waste     int       // discarded entries in front of entries, in the same array
-	snapshot  *Snapshot // installed from the leader and not durable yet
+	waste     int       // number of compacted entries still held by the backing array
+	snapshot  *Snapshot // received from the leader and not yet durable
 
-	unhanded  bool  // snapshot was not handed out yet
-	handed    Index // entries up to here were handed out to be persisted
-	durable   Index // entries up to here are on disk
-	committed Index // never moves back
-	applying  Index // handed out to be applied
-	applied   Index // acknowledged by Applied
+	unhanded  bool  // whether snapshot has yet to be returned in a Ready
+	handed    Index // last index returned in Ready.Entries
+	durable   Index // last index on stable storage
+	committed Index // commit index; never decreases
+	applying  Index // last index returned in Ready.Committed
+	applied   Index // last index passed to Applied
 }
 
 func (l *entryLog) lastIndex() Index { return l.prevIndex + Index(len(l.entries)) }
@@ -33,7 +34,7 @@ func (l *entryLog) lastTerm() Term {
 	return t
 }
 
-// term returns the term of the entry at i, or false when the log does not reach it.
+// term returns the term of the entry at i, or false if i is out of range.
 func (l *entryLog) term(i Index) (Term, bool) {
 	switch {
 	case i == l.prevIndex:
@@ -49,7 +50,7 @@ func (l *entryLog) matches(i Index, t Term) bool {
 	return ok && have == t
 }
 
-// slice returns the entries lo..hi. Its capacity ends at hi, so an append by the receiver cannot reach the log.
+// slice returns the entries in [lo, hi]. The capacity is clipped, so appending to the result cannot modify the log.
 func (l *entryLog) slice(lo, hi Index) []Entry {
 	if lo > hi {
 		return nil
@@ -58,7 +59,8 @@ func (l *entryLog) slice(lo, hi Index) []Entry {
 	return l.entries[from:to:to]
 }
 
-// append doubles a full array, where Go would add a quarter: in a long log every entry would be copied four times.
+// append doubles the capacity when the array is full. The built-in append grows a large slice by a quarter, which would
+// copy each entry about four times.
 func (l *entryLog) append(entries ...Entry) {
 	if len(l.entries)+len(entries) > cap(l.entries) {
 		l.entries = slices.Grow(l.entries, max(len(l.entries), len(entries)))
@@ -66,8 +68,8 @@ func (l *entryLog) append(entries ...Entry) {
 	l.entries = append(l.entries, entries...)
 }
 
-// compact discards everything up to index and remembers the term there. What is left moves to a smaller
-// array when most of the old one is waste: the discarded entries are freed, at a constant cost for each.
+// compact discards the entries up to index and keeps the term at index. Once most of the backing array is unused, the
+// remaining entries are copied to a smaller one, which frees memory at amortized constant cost.
 func (l *entryLog) compact(index Index) {
 	l.prevTerm, _ = l.term(index)
 	rest := l.entries[index-l.prevIndex:]
@@ -77,8 +79,8 @@ func (l *entryLog) compact(index Index) {
 	l.prevIndex, l.entries = index, rest
 }
 
-// restore replaces the whole log by a snapshot. Entries on disk beyond the old commit index are not part of the new
-// log, so they no longer count as durable.
+// restore replaces the log with a snapshot. Persisted entries after the old commit index are not part of the new log,
+// so they no longer count as durable.
 func (l *entryLog) restore(s *Snapshot) {
 	l.durable = min(l.durable, l.committed, s.Meta.Index)
 	l.prevIndex, l.prevTerm, l.entries, l.waste = s.Meta.Index, s.Meta.Term, nil, 0
@@ -86,7 +88,7 @@ func (l *entryLog) restore(s *Snapshot) {
 	l.snapshot, l.unhanded = s, true
 }
 
-// truncate removes everything after keep. The caller has checked that keep >= committed.
+// truncate removes the entries after keep. The caller must ensure that keep >= committed.
 func (l *entryLog) truncate(keep Index) {
 	n := keep - l.prevIndex
 	l.entries = l.entries[:n:n]
@@ -94,8 +96,8 @@ func (l *entryLog) truncate(keep Index) {
 	l.durable = min(l.durable, keep)
 }
 
-// conflict returns the index of the first of entries that the log lacks or holds with another
-// term, or 0 when it holds them all.
+// conflict returns the index of the first entry that is missing from the log or has a different term there, or 0 if all
+// entries match.
 func (l *entryLog) conflict(entries []Entry) Index {
 	for i := range entries {
 		if !l.matches(entries[i].Index, entries[i].Term) {
@@ -105,8 +107,8 @@ func (l *entryLog) conflict(entries []Entry) Index {
 	return 0
 }
 
-// backtrack returns the largest index <= i whose term is not above t, and its term. Terms never
-// decrease along a log, so nothing above that index can match an entry of term t (etcd findConflictByTerm).
+// backtrack returns the largest index <= i whose term is at most t, and that term. Terms never decrease along a log, so
+// no later entry can match one of term t. It corresponds to etcd's findConflictByTerm.
 func (l *entryLog) backtrack(i Index, t Term) (Index, Term) {
 	i = min(i, l.lastIndex())
 	switch {
@@ -115,7 +117,7 @@ func (l *entryLog) backtrack(i Index, t Term) (Index, Term) {
 	case i == l.prevIndex && l.prevTerm <= t:
 		return i, l.prevTerm
 	case i == l.prevIndex:
-		return max(i, 1) - 1, 0 // unknown: it is discarded
+		return max(i, 1) - 1, 0 // compacted, so the term is unknown
 	}
 	later := sort.Search(int(i-l.prevIndex), func(k int) bool { return l.entries[k].Term > t })
 	if later == 0 {
@@ -124,9 +126,9 @@ func (l *entryLog) backtrack(i Index, t Term) (Index, Term) {
 	return l.entries[later-1].Index, l.entries[later-1].Term
 }
 
-// appliable returns how far entries may be handed out to be applied. Like etcd with asynchronous
-// storage writes it stops at what the member's own disk holds, so no crash takes back an applied entry.
-// While a snapshot is not installed, nothing is applied.
+// appliable returns the highest index that may be applied. As in etcd with asynchronous storage writes, it is limited
+// to locally persisted entries, so a crash cannot lose an applied entry. Nothing is applied while a snapshot is
+// pending.
 func (l *entryLog) appliable() Index {
 	if l.snapshot != nil {
 		return l.applying
@@ -134,8 +136,8 @@ func (l *entryLog) appliable() Index {
 	return min(l.committed, l.durable)
 }
 
-// clone shares the entries. Only the original keeps the spare capacity: the copy moves to an
-// array of its own with its first append, so neither can reach the other's slots.
+// clone returns a copy that shares the entries. Only the original keeps the spare capacity, so the copy reallocates on
+// its first append and neither can overwrite the other's entries.
 func (l *entryLog) clone() entryLog {
 	c := *l
 	c.entries = slices.Clip(l.entries)

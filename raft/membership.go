@@ -2,16 +2,16 @@ package raft
 
 import "slices"
 
-// ProposeConfChange asks for a change of the configuration; a follower forwards it. A leader that must
-// not change anything at the moment appends an empty entry instead, as etcd does, and records why.
-// ErrProposalDropped means that no leader took it.
+// ProposeConfChange proposes a configuration change. A follower forwards it to the leader. If the change is not allowed
+// at the moment, the leader appends an empty entry instead, as etcd does, and records the reason. It returns
+// ErrProposalDropped if no leader is known or the leader rejects the proposal.
 func (n *Node) ProposeConfChange(c ConfChange) error {
 	t, data := c.Encode()
 	m := Message{Type: MsgProp, From: n.cfg.ID, Entries: []Entry{{Type: t, Data: data}}}
 	return n.handleProposal(&m)
 }
 
-// checkConfChanges replaces the changes among the proposed entries that are not allowed at the moment.
+// checkConfChanges returns entries with each disallowed configuration change replaced by an empty entry.
 func (n *Node) checkConfChanges(entries []Entry) []Entry {
 	for i := range entries {
 		if entries[i].Type == EntryNormal {
@@ -30,13 +30,13 @@ func (n *Node) checkConfChanges(entries []Entry) []Entry {
 		n.record(TraceEvent{
 			Kind: TraceConfRejected, Rule: why, Term: n.term, Index: index, Old: uint64(n.pendingConf), N: int(n.log.applied),
 		})
-		entries = slices.Clone(entries) // they belong to the message
+		entries = slices.Clone(entries) // the message owns the original
 		entries[i] = Entry{}
 	}
 	return entries
 }
 
-// confObstacle returns the rule that forbids the change at the moment, or nil.
+// checkConfChange returns the rule that currently forbids c, or nil.
 func (n *Node) confObstacle(c *ConfChange) *Rule {
 	switch {
 	case n.cfg.Rules.ManyPendingChanges:
@@ -53,13 +53,13 @@ func (n *Node) confObstacle(c *ConfChange) *Rule {
 	return nil
 }
 
-// ApplyConfChange puts a committed change into force and returns the configuration after it. The driver
-// calls it for every entry of a configuration type, in order and before Applied covers the entry. A
-// driver that refuses a change sets its nodes to None, which changes no member. A change that the configuration does
-// not allow leaves everything as it is, on all members alike; etcd panics there.
+// ApplyConfChange applies a committed configuration change and returns the new configuration. The driver must call it
+// for every configuration change entry, in order and before Applied covers the entry. To reject a change, the driver
+// sets its node IDs to None. An invalid change returns an error and leaves the configuration unchanged on every member,
+// whereas etcd panics.
 //
-// With Rules.ConfigOnAppend the change is in force already, and while a snapshot that covers it is on its way to the
-// disk it has no effect.
+// The call has no effect with Rules.ConfigOnAppend, where the change is already in effect, or while a snapshot that
+// covers the change is being persisted.
 func (n *Node) ApplyConfChange(c ConfChange) (ConfState, error) {
 	if n.cfg.Rules.ConfigOnAppend || n.log.snapshot != nil {
 		n.nextConf()
@@ -82,7 +82,7 @@ func (n *Node) ApplyConfChange(c ConfChange) (ConfState, error) {
 	return n.conf, nil
 }
 
-// nextConf returns the index of the change that is being applied. The driver may apply several before it calls Applied.
+// nextConf returns the index of the change being applied. The driver may apply several before it calls Applied.
 func (n *Node) nextConf() Index {
 	first := max(n.log.applied, n.log.prevIndex, n.confApplied) + 1
 	for _, e := range n.log.slice(first, n.log.committed) {
@@ -94,9 +94,9 @@ func (n *Node) nextConf() Index {
 	return n.log.applied
 }
 
-// switchConf puts c into force. A leader that is no voter in it goes on without a vote, as in etcd, to commit its
-// own removal. Any other leader counts again, because c may need fewer copies. etcd does all of this for a refused
-// change, too.
+// switchConf makes c the current configuration. As in etcd, a leader that is not a voter in c keeps leading unless
+// StepDownOnRemoval is set. Any other leader recomputes the commit index, because the quorum may have shrunk. etcd does
+// all of this for a rejected change too.
 func (n *Node) switchConf(c ConfState, why *Rule, index Index) {
 	n.setConf(c)
 	if why == ruleConfRefused {
@@ -131,8 +131,8 @@ func (n *Node) switchConf(c ConfState, why *Rule, index Index) {
 	}
 }
 
-// trackPeers adds progress for new peers and drops that of removed ones. A new peer counts as active, so that
-// it can get a snapshot and does not cost the leader its quorum at once.
+// trackPeers adds progress for new peers and drops it for removed ones. A new peer starts as active, so that it can
+// receive a snapshot and does not immediately make CheckQuorum fail.
 func (n *Node) trackPeers() {
 	old := n.progress
 	n.progress = make([]progress, 0, len(n.peers))
@@ -150,7 +150,7 @@ func (n *Node) trackPeers() {
 	}
 }
 
-// hasUnappliedConf says whether a committed configuration change is not in force yet.
+// hasUnappliedConf reports whether a committed configuration change has yet to be applied.
 func (n *Node) hasUnappliedConf() bool {
 	if n.cfg.Rules.ConfigOnAppend {
 		return false
@@ -161,8 +161,8 @@ func (n *Node) hasUnappliedConf() bool {
 	})
 }
 
-// maybeAutoLeave proposes to leave a joint configuration once the leader has applied it. It tries
-// again after every apply, because a leadership transfer refuses the proposal.
+// maybeAutoLeave proposes to leave the joint configuration once the leader has applied it. It runs after every apply,
+// because the proposal is dropped during a leadership transfer.
 func (n *Node) maybeAutoLeave() {
 	if n.role != Leader || !n.conf.AutoLeave || n.log.applied < n.pendingConf {
 		return

@@ -6,29 +6,29 @@ import (
 	"strings"
 )
 
-// ID names a member of the cluster. It is never reused for another member.
+// ID identifies a member of the cluster. IDs are never reused.
 type ID uint64
 
-// None is the absent member: no vote, no leader.
+// None is the ID that means no member, as in "no vote" or "no leader".
 const None ID = 0
 
-// Term numbers elections (Raft §5.1). It never decreases on one member.
+// Term is a Raft term number (Raft §5.1). A member's term never decreases.
 type Term uint64
 
 // Index is a position in the log; the first entry has index 1.
 type Index uint64
 
-// EntryType says what an entry's data is; the numbers are raftpb's.
+// EntryType is the type of an entry's data. The values match raftpb.EntryType.
 type EntryType uint8
 
-// The entry types of raftpb.
+// The entry types.
 const (
 	EntryNormal       EntryType = 0
 	EntryConfChange   EntryType = 1
 	EntryConfChangeV2 EntryType = 2
 )
 
-// Entry is one position of the replicated log. Data is never changed after the entry is made.
+// Entry is an entry of the replicated log. Data must not be modified after the entry is created.
 type Entry struct {
 	Term  Term
 	Index Index
@@ -36,36 +36,36 @@ type Entry struct {
 	Data  []byte
 }
 
-// HardState is what a member must not forget (Raft §5, figure 2) plus etcd's commit hint.
+// HardState is the state that a member must persist (Raft §5, figure 2), plus the commit index, as in etcd.
 type HardState struct {
 	Term   Term
 	Vote   ID
-	Commit Index // may lag behind on disk: etcd does not sync a change of commit alone
+	Commit Index // may be stale on disk, because etcd does not sync when only Commit changes
 }
 
-// ConfState is a configuration, joint when VotersOutgoing is not empty. All lists are sorted.
+// ConfState is a cluster configuration. It is joint if VotersOutgoing is not empty. All lists are sorted.
 type ConfState struct {
 	Voters, Learners, VotersOutgoing, LearnersNext []ID
 	AutoLeave                                      bool
 }
 
-// SnapshotMeta says up to which entry a snapshot reaches and which configuration held there.
+// SnapshotMeta holds the index and term of the last entry included in a snapshot, and the configuration at that entry.
 type SnapshotMeta struct {
 	Index Index
 	Term  Term
 	Conf  ConfState
 }
 
-// Snapshot is the applied state at one index. Data is opaque to raft.
+// Snapshot is the state of the state machine at one index. Data is opaque to this package.
 type Snapshot struct {
 	Meta SnapshotMeta
 	Data []byte
 }
 
-// MessageType is the kind of a message; names and numbers are raftpb's.
+// MessageType is the type of a message. The names and values match raftpb.MessageType.
 type MessageType uint8
 
-// The message types that travel between members (numbers of raftpb.MessageType).
+// The types of the messages exchanged between members.
 const (
 	MsgProp           MessageType = 2
 	MsgApp            MessageType = 3
@@ -83,25 +83,25 @@ const (
 	MsgPreVoteResp    MessageType = 18
 )
 
-// Message is one message between two members; the fields are raftpb.Message's.
-// A message is immutable once it has been handed out.
+// Message is a message from one member to another, modeled on raftpb.Message. It must not be modified after it has been
+// returned in a Ready.
 type Message struct {
 	Type       MessageType
 	Reject     bool
-	Transfer   bool // Vote: campaign on the leader's behalf, voters ignore their lease
+	Transfer   bool // MsgVote: part of a leadership transfer, so voters ignore the leader lease
 	From, To   ID
 	Term       Term
-	LogTerm    Term  // App: of the entry before Entries; Vote: of the last entry; AppResp reject: at RejectHint
-	Index      Index // App: before Entries; Vote: last index; AppResp: last index now stored, or the rejected one
+	LogTerm    Term  // MsgApp, MsgVote: term of the entry at Index; rejected MsgAppResp: term at RejectHint
+	Index      Index // MsgApp: index before Entries; MsgVote: last index; MsgAppResp: matched or rejected index
 	Entries    []Entry
 	Commit     Index
-	RejectHint Index  // AppResp reject: where the leader may look next
-	Context    uint64 // heartbeats and read-index messages: number of a read round or request; 0 is none
+	RejectHint Index  // rejected MsgAppResp: highest index at which the logs may match
+	Context    uint64 // heartbeats and ReadIndex messages: ID of the read round or request, or 0
 	Snapshot   *Snapshot
-	Origin     Origin // for the driver: raft ignores it, and it is never sent
+	Origin     Origin // for the driver's use; ignored by this package and not part of the wire format
 }
 
-// Origin is the event and the client operation that a message comes from; a driver sets it with Node.Sign.
+// Origin identifies the event and the client operation that caused a message. The driver sets it with Node.SetOrigin.
 type Origin struct{ Event, Op uint64 }
 
 var messageTypeNames = [...]string{
@@ -111,7 +111,7 @@ var messageTypeNames = [...]string{
 	MsgReadIndexResp: "MsgReadIndexResp", MsgPreVote: "MsgPreVote", MsgPreVoteResp: "MsgPreVoteResp",
 }
 
-// String returns etcd's name of the type.
+// String returns etcd's name for the type.
 func (t MessageType) String() string {
 	if int(t) < len(messageTypeNames) && messageTypeNames[t] != "" {
 		return messageTypeNames[t]
@@ -119,7 +119,7 @@ func (t MessageType) String() string {
 	return fmt.Sprintf("MessageType(%d)", uint8(t))
 }
 
-// isResponse says whether the type answers a question, so that only a known peer can send it.
+// isResponse reports whether t is a response type. Responses are accepted only from known peers.
 func (t MessageType) isResponse() bool {
 	switch t {
 	case MsgAppResp, MsgVoteResp, MsgHeartbeatResp, MsgReadIndexResp, MsgPreVoteResp:
@@ -128,11 +128,11 @@ func (t MessageType) isResponse() bool {
 	return false
 }
 
-// fromLeader says whether only the leader of its term sends the type.
+// fromLeader reports whether t is MsgApp, MsgHeartbeat or MsgSnap, which identify their sender as the leader.
 func (t MessageType) fromLeader() bool { return t == MsgApp || t == MsgHeartbeat || t == MsgSnap }
 
-// String returns the message in one line: "1>2 MsgApp t3 prev 4/t2 entries 5-6 commit 4".
-// An index and its term are written index/tTERM.
+// String formats the message on one line, such as "1>2 MsgApp t3 prev 4/t2 entries 5-6 commit 4". An index and its term
+// are written as INDEX/tTERM.
 func (m Message) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%d>%d %v", m.From, m.To, m.Type)
@@ -185,7 +185,7 @@ func (m Message) writePosition(b *strings.Builder) {
 	}
 }
 
-// size returns how many bytes the entry takes as a raftpb.Entry: what etcd counts against its limits.
+// size returns the encoded size of the entry as a raftpb.Entry, which is the size that etcd's limits apply to.
 func (e *Entry) size() uint64 {
 	n := 2 + varint(uint64(e.Term)) + varint(uint64(e.Index))
 	if e.Type != EntryNormal {
@@ -197,7 +197,7 @@ func (e *Entry) size() uint64 {
 	return uint64(n)
 }
 
-// size returns how many bytes entries take one by one.
+// size returns the sum of the encoded sizes of entries.
 func size(entries []Entry) (bytes uint64) {
 	for i := range entries {
 		bytes += entries[i].size()
@@ -205,10 +205,10 @@ func size(entries []Entry) (bytes uint64) {
 	return bytes
 }
 
-// varint returns how many bytes v takes in protobuf's variable length encoding.
+// varint returns the size of v in bytes when encoded as a protobuf varint.
 func varint(v uint64) int { return (bits.Len64(v|1) + 6) / 7 }
 
-// payload returns how many bytes of data the entries carry.
+// payload returns the total size of the entries' data in bytes.
 func payload(entries []Entry) (bytes uint64) {
 	for i := range entries {
 		bytes += uint64(len(entries[i].Data))

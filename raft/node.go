@@ -7,7 +7,7 @@ import (
 	"etcdscope/raft/quorum"
 )
 
-// Role is what a member is doing in its term. A learner is a follower that is not a voter.
+// Role is a member's Raft role. A learner has the role Follower.
 type Role uint8
 
 // The roles of Raft §5.1 and the pre-candidate of thesis §9.6.
@@ -23,14 +23,14 @@ func (r Role) String() string {
 	return [...]string{"follower", "pre-candidate", "candidate", "leader"}[r]
 }
 
-// Node is one member's Raft. Make it with New; it is not safe for concurrent use.
+// Node is the Raft state machine of one member. Create it with New. It is not safe for concurrent use.
 type Node struct {
 	cfg         Config
-	conf        ConfState // in force; copy-on-write, because views share its lists
-	appended    []confAt  // with Rules.ConfigOnAppend: the configuration of the log's beginning and those appended since
-	confApplied Index     // of the last configuration change that was applied
+	conf        ConfState // current configuration; copy-on-write, because views share its lists
+	appended    []confAt  // configuration history of the log; kept only with Rules.ConfigOnAppend
+	confApplied Index     // index of the last applied configuration change
 	voters      quorum.Joint[ID]
-	electorate  int  // number of voters; in a joint configuration, of both halves together
+	electorate  int  // number of voters, incoming and outgoing combined
 	peers       []ID // voters and learners, sorted
 
 	role Role
@@ -39,46 +39,46 @@ type Node struct {
 	lead ID
 	log  entryLog
 
-	elapsed          int // ticks since the election timer started; a leader's since its last quorum check
-	timeout          int // the timer runs out when elapsed reaches it
-	termTimeout      int // Config.Timeout of this term; SetTimer changes timeout only
+	elapsed          int // ticks since the election timer was reset; on a leader, since the last quorum check
+	timeout          int // the election timer expires when elapsed reaches this value
+	termTimeout      int // Config.Timeout for the current term; not affected by SetTimer
 	heartbeatElapsed int
 
-	votes    []Vote     // answers counted, also while leading; sorted by ID; copy-on-write, because views share them
-	progress []progress // while leading, sorted by ID, the node itself included
-	held     Index      // highest index for which FactCommitHeld was recorded while leading
+	votes    []Vote     // vote tally, sorted by ID and kept while leading; copy-on-write, shared with views
+	progress []progress // leader only: sorted by ID, including the leader itself
+	held     Index      // leader only: highest index for which TraceCommitHeld was recorded
 	reads    readRounds
 
-	transferee  ID     // while leading: the member that it hands leadership to
-	pendingConf Index  // while leading: no configuration change is proposed before this is applied
-	uncommitted uint64 // while leading: bytes of data proposed and not applied; counted if they are limited
+	transferee  ID     // leader only: target of the leadership transfer, or None
+	pendingConf Index  // leader only: configuration changes are rejected until this index is applied
+	uncommitted uint64 // leader only: bytes proposed but not applied; tracked only if limited
 
-	offered  SnapshotMeta // the snapshot that the driver can send; Index 0 is none
-	restored Index        // last index of the newest snapshot that a leader sent
+	offered  SnapshotMeta // the snapshot that the driver can send; Index is 0 if there is none
+	restored Index        // index of the latest snapshot restored from a leader
 
-	handedSize  uint64 // bytes of entries that are being applied; counted if they are limited
-	applyPaused bool   // the driver gets no entries until it has applied some
+	handedSize  uint64 // encoded size of the entries being applied; tracked only if limited
+	applyPaused bool   // whether Ready.Committed stays empty until the next call to Applied
 
 	seq         uint64
-	saved       HardState // as last handed out
-	ownVote     ownVote   // not handed out yet
+	saved       HardState // the last HardState returned in a Ready
+	ownVote     ownVote   // not yet covered by a Ready
 	outstanding []outstanding
-	msgs        outbox // may leave at once
-	afterSync   outbox // promises: leave when everything that the node knows is durable
+	msgs        outbox // messages for Ready.Msgs
+	afterSync   outbox // messages to send once the current state is durable (etcd's msgsAfterAppend)
 	readStates  []ReadState
 
 	facts   []TraceEvent
-	dropped []Entry // entries that the log lost last, for TakeDropped
+	dropped []Entry // entries most recently removed from the log; see TakeDropped
 }
 
-// New builds a node from what is on disk, or returns every problem of its arguments.
-// It keeps the slices of p: the caller must not change them afterwards.
+// New creates a node from its persisted state. The error lists every problem with c and p. The node takes ownership of
+// the slices in p.
 func New(c Config, p Persisted) (*Node, error) {
 	if err := errors.Join(c.Validate(), p.validate(c.Rules)); err != nil {
 		return nil, err
 	}
 	last := p.Snapshot.Index + Index(len(p.Entries))
-	// The commit index is not synced with every change, so the state machine may be ahead of it.
+	// The commit index is not synced on every change, so the applied index may be ahead of it.
 	commit := max(p.HardState.Commit, p.Applied, p.Snapshot.Index)
 	applied := min(max(p.Applied, p.Snapshot.Index), last)
 	n := &Node{
@@ -90,7 +90,7 @@ func New(c Config, p Persisted) (*Node, error) {
 		},
 		saved: p.HardState, offered: p.Snapshot,
 	}
-	if commit > last { // only with a rule off: Persisted was checked
+	if commit > last { // passes validation only if a rule is disabled
 		n.violate(TraceEvent{Rule: ruleDiskKeeps, Term: n.term, Index: last, Old: uint64(commit)})
 	}
 	n.setFirstConf(&p)
@@ -99,7 +99,7 @@ func New(c Config, p Persisted) (*Node, error) {
 	return n, nil
 }
 
-// setConf puts a configuration into force. The node keeps the lists of c.
+// setConf sets the current configuration. The node takes ownership of the lists in c.
 func (n *Node) setConf(c ConfState) {
 	n.conf = c
 	n.voters = quorum.Joint[ID]{Incoming: c.Voters, Outgoing: c.VotersOutgoing, Half: n.cfg.Rules.SmallQuorum}
@@ -113,12 +113,12 @@ func (n *Node) setConf(c ConfState) {
 	n.electorate = len(voters)
 }
 
-// isVoter says whether id votes in either half of the configuration in force.
+// isVoter reports whether id is an incoming or outgoing voter in the current configuration.
 func (n *Node) isVoter(id ID) bool {
 	return slices.Contains(n.conf.Voters, id) || slices.Contains(n.conf.VotersOutgoing, id)
 }
 
-// Clone returns an independent copy; log, configuration and votes are copy-on-write.
+// Clone returns an independent copy of the node. The log, configuration and votes are copy-on-write.
 func (n *Node) Clone() *Node {
 	c := *n
 	c.log = n.log.clone()
@@ -135,8 +135,8 @@ func (n *Node) Clone() *Node {
 	return &c
 }
 
-// Step gives the node one message from a peer. The only error is ErrProposalDropped, for a
-// MsgProp or MsgReadIndex that finds no leader; every other message without effect is a FactIgnored.
+// Step processes a message from a peer. The only possible error is ErrProposalDropped, for a dropped MsgProp or
+// MsgReadIndex. Other messages that have no effect are recorded as TraceIgnored.
 func (n *Node) Step(m Message) error { return n.step(&m) }
 
 func (n *Node) step(m *Message) error {
@@ -166,7 +166,7 @@ func (n *Node) step(m *Message) error {
 	return nil
 }
 
-// stepTerm handles a message of the node's own term, or a pre-vote of a later one.
+// stepTerm handles a message from the current term, or a pre-vote message for a later term.
 func (n *Node) stepTerm(m *Message) {
 	switch m.Type {
 	case MsgVote, MsgPreVote:
@@ -190,7 +190,7 @@ func (n *Node) stepTerm(m *Message) {
 	}
 }
 
-// handleFromLeader handles a message that only the leader of the node's term sends.
+// handleFromLeader handles a MsgApp, MsgHeartbeat or MsgSnap from the leader of the current term.
 func (n *Node) handleFromLeader(m *Message) {
 	if n.role == Leader {
 		n.violate(TraceEvent{Rule: ruleTwoLeaders, Peer: m.From, Term: n.term})

@@ -1,14 +1,14 @@
 package raft
 
-// outbox is a queue of messages. A slot of its array is written once and never again, so the driver may keep for
-// ever what it was handed. When the array is full, the messages still queued move to a new one.
+// outbox is a queue of outgoing messages. Elements are never overwritten once taken, so the driver may retain them.
+// When the array is full, the queued messages are moved to a new one.
 type outbox struct {
 	array []Message
-	out   int // array[:out] was handed out
-	last  int // how many messages were handed out at once the last time
+	out   int // array[:out] has been taken
+	last  int // number of messages returned by the last take
 }
 
-// outboxRoom is the least capacity of a new array; a larger one costs fewer allocations.
+// minOutboxCap is the minimum capacity of a new array. A larger value means fewer allocations.
 const outboxRoom = 32
 
 func (o *outbox) empty() bool { return o.out == len(o.array) }
@@ -22,7 +22,7 @@ func (o *outbox) add(m *Message) {
 	o.array = append(o.array, *m)
 }
 
-// take hands out what is queued.
+// take removes and returns the queued messages.
 func (o *outbox) take() []Message {
 	if o.empty() {
 		return nil
@@ -32,26 +32,26 @@ func (o *outbox) take() []Message {
 	return taken
 }
 
-// sign sets the origin of the messages that were queued since the last call.
+// setOrigin sets the origin of the messages queued since the last call.
 func (o *outbox) sign(by Origin) {
 	for i := len(o.array) - 1; i >= o.out && o.array[i].Origin == (Origin{}); i-- {
 		o.array[i].Origin = by
 	}
 }
 
-// clone copies the messages still queued, not those handed out nor the spare capacity.
+// clone copies the queued messages only.
 func (o *outbox) clone() (c outbox) {
 	c.array = append(c.array, o.array[o.out:]...)
 	return c
 }
 
-// send queues a message that may leave at once.
+// send queues a message for Ready.Msgs.
 func (n *Node) send(m *Message) {
 	n.stamp(m)
 	n.msgs.add(m)
 }
 
-// promise queues a message that may leave only when everything the node knows is durable.
+// sendAfterSync queues a message that may be sent only once the node's current state is durable.
 func (n *Node) promise(m *Message) {
 	if m.Type == MsgAppResp && n.cfg.Rules.AckBeforeSync || m.Type == MsgVoteResp && n.cfg.Rules.VoteBeforeSync {
 		n.send(m)
@@ -61,14 +61,14 @@ func (n *Node) promise(m *Message) {
 	n.afterSync.add(m)
 }
 
-// SetOrigin sets the origin of the messages that were made since the last call. A driver that saves one Ready at a time
-// needs that: it takes these messages with a later Ready.
+// SetOrigin sets the origin of the messages created since the last call. A driver that processes one Ready at a time
+// needs this, because it may collect those messages during a later event.
 func (n *Node) SetOrigin(by Origin) {
 	n.msgs.sign(by)
 	n.afterSync.sign(by)
 }
 
-// stamp fills in the sender and the term of a message.
+// stamp sets the sender and the term of m if they are unset, and clears its origin.
 func (n *Node) stamp(m *Message) {
 	m.Origin = Origin{}
 	if m.From == None {

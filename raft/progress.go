@@ -1,27 +1,27 @@
 package raft
 
-// progress is what a leader believes about one peer, and how it paces what it sends.
+// progress is the leader's replication state for one peer, including flow control.
 //
-// Probe: next is a guess, so the leader sends one append and waits for the answer. Replicate: the logs agree at match,
-// and next runs ahead of the acknowledgements, as far as inflight allows. SnapshotSend: the log no longer reaches back
-// to next, so the leader has sent a snapshot and appends nothing until the peer has installed it. A refused append or a
-// lost message leads from Replicate back to Probe.
+// In StateProbe, next is a guess, so the leader sends one MsgApp and waits for the response. In StateReplicate, the
+// logs match up to match, and next advances optimistically as far as inflight allows. In StateSnapshot, the entry at
+// next has been compacted, so the leader has sent a snapshot and sends no entries until the peer has installed it. A
+// rejected MsgApp or a lost message moves the peer from StateReplicate back to StateProbe.
 type progress struct {
 	id         ID
 	learner    bool
-	active     bool          // heard from since the last quorum check
-	paused     bool          // wait for an answer before the next append
-	state      ProgressState // how the leader sends, see above; enter changes it and ends every pause
-	pending    Index         // while in SnapshotSend: index of the snapshot on its way
-	match      Index         // highest index known to be stored by the peer; match < next
-	next       Index         // first index of the next append
-	sentCommit Index         // highest commit index that was sent and could take effect
-	readAck    uint64        // newest read round that the peer has answered; a round is confirmed when a majority has
-	refused    bool          // the peer has refused an append at match, which it had acknowledged
+	active     bool          // whether the peer has responded since the last quorum check
+	paused     bool          // whether the next MsgApp must wait for a response
+	state      ProgressState // changed by enter, which also clears paused
+	pending    Index         // StateSnapshot only: index of the snapshot in flight
+	match      Index         // highest index known to be persisted on the peer; match < next
+	next       Index         // index of the next entry to send
+	sentCommit Index         // highest commit index sent that the peer could act on
+	readAck    uint64        // latest read round acknowledged by the peer
+	refused    bool          // whether the peer has rejected a MsgApp at match, which it had acknowledged
 	inflight   inflights
 }
 
-// becomeProbe goes on after the snapshot at pending, if it may have arrived, and else after match.
+// becomeProbe enters StateProbe. Probing starts after the pending snapshot if there is one, or else after match.
 func (p *progress) becomeProbe() {
 	behind := max(p.match, p.pending)
 	p.enter(Probe)
@@ -31,7 +31,7 @@ func (p *progress) becomeProbe() {
 
 func (p *progress) becomeReplicate() { p.enter(Replicate) }
 
-// becomeSnapshot waits until the peer has installed the snapshot at index.
+// becomeSnapshot enters StateSnapshot, which pauses replication until the snapshot at index is installed.
 func (p *progress) becomeSnapshot(index Index) {
 	p.enter(SnapshotSend)
 	p.pending, p.next, p.sentCommit = index, index+1, index
@@ -42,10 +42,10 @@ func (p *progress) enter(s ProgressState) {
 	p.inflight.reset()
 }
 
-// waits says whether the peer gets no append before it has answered.
+// isPaused reports whether sending MsgApp to the peer is paused.
 func (p *progress) waits() bool { return p.paused || p.state == SnapshotSend }
 
-// sent notes an append that leaves; Replicate moves next past its entries, as if they had arrived.
+// sent records that a MsgApp was sent. In StateReplicate it optimistically advances next past the entries.
 func (p *progress) sent(entries []Entry, commit Index) {
 	p.sentCommit = commit
 	if p.state == Probe {
@@ -59,7 +59,7 @@ func (p *progress) sent(entries []Entry, commit Index) {
 	p.paused = p.inflight.full()
 }
 
-// maybeUpdate raises match to i; false means that the answer brought nothing.
+// maybeUpdate raises match to i and reports whether it changed.
 func (p *progress) maybeUpdate(i Index) bool {
 	if i <= p.match {
 		return false
@@ -68,8 +68,8 @@ func (p *progress) maybeUpdate(i Index) bool {
 	return true
 }
 
-// maybeBacktrack lowers next after the peer refused the append behind rejected; hint is the highest
-// index that may still match. False means that the refusal is stale: newer answers overtook it.
+// maybeBacktrack lowers next after the peer rejected the MsgApp whose previous index is rejected. hint is the highest
+// index that may still match. It returns false if the rejection is stale.
 func (p *progress) maybeBacktrack(rejected, hint Index) bool {
 	if p.state == Replicate {
 		if rejected <= p.match {
@@ -87,8 +87,8 @@ func (p *progress) maybeBacktrack(rejected, hint Index) bool {
 	return true
 }
 
-// refusesAgain says whether the peer refuses an append at match for the second time. The first refusal may be an old
-// answer; the second means that its log has lost acknowledged entries, and to ask again at once would never end.
+// rejectedAgain reports whether the peer has rejected a MsgApp at match for the second time. The first rejection may be
+// stale. The second means that the peer has lost acknowledged entries, and retrying immediately would loop forever.
 func (p *progress) refusesAgain(rejected Index) bool {
 	if p.state != Probe || rejected != p.match || rejected != p.next-1 {
 		return false
@@ -98,7 +98,7 @@ func (p *progress) refusesAgain(rejected Index) bool {
 	return again
 }
 
-// commitUnsent says whether telling the peer about commit could still move its commit index.
+// commitUnsent reports whether sending commit to the peer could advance its commit index.
 func (p *progress) commitUnsent(commit Index) bool {
 	return commit > p.sentCommit && p.sentCommit < p.next-1
 }

@@ -1,7 +1,7 @@
 package raft
 
-// Propose asks for data to be appended; a follower forwards it. ErrProposalDropped means that no leader took it.
-// The node keeps data: the caller must not change it afterwards.
+// Propose proposes appending data to the log. A follower forwards the proposal to the leader. It returns
+// ErrProposalDropped if no leader is known or the leader rejects the proposal. The node takes ownership of data.
 func (n *Node) Propose(data []byte) error {
 	if n.role != Leader {
 		return n.forward(&Message{Type: MsgProp, Entries: []Entry{{Data: data}}})
@@ -15,7 +15,7 @@ func (n *Node) Propose(data []byte) error {
 	return nil
 }
 
-// handleProposal takes a proposal that a follower has forwarded, or forwards it itself.
+// handleProposal appends the entries of a MsgProp on a leader, and forwards the message otherwise.
 func (n *Node) handleProposal(m *Message) error {
 	if n.role != Leader {
 		return n.forward(m)
@@ -23,7 +23,7 @@ func (n *Node) handleProposal(m *Message) error {
 	return n.propose(m.Entries, ruleLeaderAppends)
 }
 
-// propose appends all of entries or none.
+// propose appends either all of the entries or none.
 func (n *Node) propose(entries []Entry, why *Rule) error {
 	if not := n.proposalObstacle(0); not != nil {
 		return n.drop(not)
@@ -40,8 +40,9 @@ func (n *Node) propose(entries []Entry, why *Rule) error {
 	return nil
 }
 
-// proposalObstacle returns the rule that keeps the leader from appending so many bytes of data, or nil. The first
-// proposal always fits, and so does an empty one, such as the change that leaves a joint configuration.
+// checkProposal returns the rule that prevents the leader from appending the given number of bytes, or nil. The size
+// limit applies neither to the first uncommitted proposal nor to an empty one, such as the change that leaves a joint
+// configuration.
 func (n *Node) proposalObstacle(bytes uint64) *Rule {
 	switch limit := n.cfg.MaxUncommittedSize; {
 	case n.peer(n.cfg.ID) == nil:
@@ -54,13 +55,13 @@ func (n *Node) proposalObstacle(bytes uint64) *Rule {
 	return nil
 }
 
-// drop refuses a proposal or a read.
+// drop records a dropped proposal and returns ErrProposalDropped.
 func (n *Node) drop(why *Rule) error {
 	n.record(TraceEvent{Kind: TraceDropped, Rule: why, Term: n.term})
 	return ErrProposalDropped
 }
 
-// forward passes a proposal or a read on to the leader; From still names the member that asked first.
+// forward sends a request on to the leader. From continues to identify the member where it originated.
 func (n *Node) forward(m *Message) error {
 	switch {
 	case n.lead == None:
@@ -75,7 +76,7 @@ func (n *Node) forward(m *Message) error {
 	return nil
 }
 
-// appendOwn appends one entry of the leader's own term. It counts as stored here only once it is durable.
+// appendEntry appends an entry with the current term. The leader counts its own replica only once it is durable.
 func (n *Node) appendOwn(t EntryType, data []byte, why *Rule) {
 	index := n.log.lastIndex() + 1
 	n.log.append(Entry{Term: n.term, Index: index, Type: t, Data: data})

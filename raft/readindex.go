@@ -2,21 +2,21 @@ package raft
 
 import "slices"
 
-// readRequest is a read that waits for the leader.
+// readRequest is a pending ReadIndex request on the leader.
 type readRequest struct {
-	from    ID // the member that gets the answer
+	from    ID // the member that receives the response
 	context uint64
-	index   Index  // commit index when the round began: the read may be served there
-	round   uint64 // a majority must answer its heartbeats
+	index   Index  // the read index: the commit index when the request started
+	round   uint64 // the heartbeat round that a quorum must acknowledge
 }
 
-// readRounds are the reads of a leader. All reads that arrive before the heartbeats of a round have
-// left share that round: the answers prove that the node still led after each of these reads arrived.
+// readRounds holds a leader's pending reads. Reads that arrive before a round's heartbeats are sent share that round,
+// because the responses prove that the node was still the leader after each of them arrived.
 type readRounds struct {
-	round   uint64 // number of the newest round of this term
-	open    bool   // its heartbeats have not been handed out
+	round   uint64 // number of the latest round in this term
+	open    bool   // whether that round's heartbeats have yet to be returned in a Ready
 	asked   []readRequest
-	waiting []readRequest // for the first commit of the leader's own term
+	waiting []readRequest // reads waiting for the first commit of the current term
 }
 
 func (r *readRounds) clone() readRounds {
@@ -33,7 +33,7 @@ func (r *readRounds) view() ReadRounds {
 	return v
 }
 
-// pendingRound returns the number that heartbeats carry: 0 when no read waits for an answer.
+// pendingRound returns the round number to attach to heartbeats, or 0 if no read is pending.
 func (r *readRounds) pendingRound() uint64 {
 	if len(r.asked) == 0 {
 		return 0
@@ -41,9 +41,9 @@ func (r *readRounds) pendingRound() uint64 {
 	return r.round
 }
 
-// ReadIndex asks for a linearizable read point; the answer comes as a ReadState with the same context.
-// The answer may never come (the leader can be lost); ErrProposalDropped means that no leader was asked.
-// The caller must not use a context twice while the first may still be answered.
+// ReadIndex requests a read index for a linearizable read. The result is delivered as a ReadState with the same
+// context, or never, for example if the leader fails. It returns ErrProposalDropped if no leader is known. The caller
+// must not reuse a context while a response to it may still arrive.
 func (n *Node) ReadIndex(context uint64) error {
 	if n.role != Leader {
 		return n.forward(&Message{Type: MsgReadIndex, Context: context})
@@ -52,7 +52,7 @@ func (n *Node) ReadIndex(context uint64) error {
 	return nil
 }
 
-// handleReadIndex takes a read that a follower has forwarded, or forwards it itself.
+// handleReadIndex starts the read of a MsgReadIndex on a leader, and forwards the message otherwise.
 func (n *Node) handleReadIndex(m *Message) error {
 	if n.role != Leader {
 		return n.forward(m)
@@ -61,8 +61,8 @@ func (n *Node) handleReadIndex(m *Message) error {
 	return nil
 }
 
-// startRead joins the read to a round. A leader that has committed nothing in its own term may not
-// know everything that is committed, so the read waits.
+// startRead adds the read to a heartbeat round. If the leader has not committed an entry in its term, its commit index
+// may be stale, so the read is postponed.
 func (n *Node) startRead(r readRequest) {
 	r.index = n.log.committed
 	fact := TraceEvent{Kind: TraceReadIndex, Rule: ruleReadWaits, Peer: r.from, Term: n.term, Index: r.index}
@@ -95,10 +95,10 @@ func (n *Node) startRead(r readRequest) {
 	if !joins {
 		n.broadcastHeartbeat()
 	}
-	n.confirmReads() // a single voter is its own majority
+	n.confirmReads() // a single voter is a quorum by itself
 }
 
-// startWaitingReads begins the reads that waited for the first commit of the term.
+// startWaitingReads starts the reads that were postponed until the first commit of the term.
 func (n *Node) startWaitingReads() {
 	waiting := n.reads.waiting
 	n.reads.waiting = nil
@@ -107,7 +107,7 @@ func (n *Node) startWaitingReads() {
 	}
 }
 
-// confirmReads answers the reads of every round that a majority has acknowledged.
+// confirmReads responds to the reads of every round that a quorum has acknowledged.
 func (n *Node) confirmReads() {
 	if len(n.reads.asked) == 0 {
 		return
@@ -141,7 +141,7 @@ func (n *Node) answerRead(r readRequest, why *Rule) {
 	n.send(&Message{Type: MsgReadIndexResp, To: r.from, Index: r.index, Context: r.context})
 }
 
-// handleReadIndexResponse takes the leader's answer. A member that campaigns ignores it, as in etcd.
+// handleReadIndexResponse handles a MsgReadIndexResp. As in etcd, only a follower accepts it.
 func (n *Node) handleReadIndexResponse(m *Message) {
 	if n.role != Follower {
 		n.ignore(m, ruleWrongRole)
@@ -151,7 +151,7 @@ func (n *Node) handleReadIndexResponse(m *Message) {
 	n.readStates = append(n.readStates, ReadState{Index: m.Index, Context: m.Context})
 }
 
-// loseReads notes that the reads of a leader that steps down are never answered.
+// traceLostReads records that the pending reads of a leader that steps down will get no response.
 func (n *Node) loseReads() {
 	if lost := len(n.reads.asked) + len(n.reads.waiting); lost > 0 {
 		n.record(TraceEvent{Kind: TraceDropped, Rule: ruleReadLost, Term: n.term, N: lost})

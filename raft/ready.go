@@ -2,41 +2,40 @@ package raft
 
 import "slices"
 
-// Ready is one batch of effects. The driver owns the order in which they happen and may
-// die between any two. Several Readys may be outstanding; Seq counts from 1 without gaps.
+// Ready is a batch of work for the driver, which controls the order of the steps and may crash between any two. Several
+// Readys may be outstanding at once. Seq numbers them consecutively from 1.
 type Ready struct {
 	Seq       uint64
-	HardState *HardState // nil: unchanged
-	Snapshot  *Snapshot  // to save before Entries: it replaces the log and the state machine
-	Entries   []Entry    // to append to the WAL; Entries[0].Index <= last means truncate first
-	MustSync  bool       // term, vote, entries or snapshot changed: AfterSync must wait for fsync
-	Msgs      []Message  // a leader's may leave at once, those of other roles only after Durable(Seq) if MustSync is set
-	AfterSync []Message  // promises (votes, acks): leave only after Durable(Seq)
-	Committed []Entry    // apply in order, then call Applied
+	HardState *HardState // nil if unchanged
+	Snapshot  *Snapshot  // to be saved before Entries; replaces the log and the state machine
+	Entries   []Entry    // to be appended to the WAL, replacing any entries from Entries[0].Index on
+	MustSync  bool       // whether term, vote, entries or snapshot changed, which requires an fsync
+	Msgs      []Message  // a leader may send these at once; other roles wait for Durable(Seq) if MustSync
+	AfterSync []Message  // votes and acknowledgements, to be sent only after Durable(Seq)
+	Committed []Entry    // to be applied in order, followed by a call to Applied
 	Reads     []ReadState
 }
 
-// ReadState answers a ReadIndex: the read may be served once Index is applied.
+// ReadState is the result of a ReadIndex request. The read may be served once Index has been applied.
 type ReadState struct {
 	Index   Index
 	Context uint64
 }
 
-// outstanding is a Ready that is not durable yet, and what it will prove.
+// outstanding describes a Ready that is not durable yet.
 type outstanding struct {
 	seq      uint64
-	last     Index // own entries up to here will be durable; a truncation lowers it
-	snapshot Index // will be installed; 0 is none
+	last     Index // last index that the Ready makes durable; lowered by truncation
+	snapshot Index // index of its snapshot, or 0
 	vote     ownVote
 	mustSync bool
 }
 
-// Ready hands out the effects since the last call, or false. What was handed out once is not handed
-// out again: entries are persisted once and applied once, however many Readys are outstanding.
+// Ready returns the work accumulated since the last call, or false if there is none. Nothing is returned twice: each
+// entry is persisted once and applied once, no matter how many Readys are outstanding.
 //
-// Committed stops at what the member's own disk holds, as in etcd with asynchronous storage writes, so
-// no crash can take back what was applied. A Ready without anything to persist still waits its turn:
-// Durable counts in the order of Seq.
+// As in etcd with asynchronous storage writes, Committed is limited to locally persisted entries, so a crash cannot
+// lose an applied entry. Readys become durable in Seq order, including those with nothing to persist.
 func (n *Node) Ready() (Ready, bool) {
 	if !n.hasReady() {
 		return Ready{}, false
@@ -54,7 +53,7 @@ func (n *Node) Ready() (Ready, bool) {
 	if hs := n.hardState(); hs != n.saved {
 		r.MustSync = r.MustSync || hs.Term != n.saved.Term || hs.Vote != n.saved.Vote
 		n.saved = hs
-		r.HardState = &HardState{Term: hs.Term, Vote: hs.Vote, Commit: hs.Commit} // hs itself stays off the heap
+		r.HardState = &HardState{Term: hs.Term, Vote: hs.Vote, Commit: hs.Commit} // a copy, so that hs does not escape
 	}
 	n.log.handed = n.log.lastIndex()
 	n.outstanding = append(n.outstanding, outstanding{
@@ -82,9 +81,9 @@ func (n *Node) hardState() HardState {
 	return hs
 }
 
-// Durable says that everything in Ready seq (and before it) is on disk: the driver may send the
-// AfterSync messages of those Readys now, and the node counts its own copy. If one of them holds a snapshot,
-// the driver has replaced the state machine, too. Repeating an old seq has no effect.
+// Durable notifies the node that Ready seq and all earlier ones are on stable storage. The driver may now send their
+// AfterSync messages, and the node counts its own vote and its own replica. If one of them contains a snapshot, the
+// driver must also have restored the state machine from it. Repeating an old seq has no effect.
 func (n *Node) Durable(seq uint64) {
 	if seq > n.seq {
 		n.violate(TraceEvent{Rule: ruleDurableRange, Term: n.term, N: int(seq), Of: int(n.seq)})

@@ -1,6 +1,6 @@
 package raft
 
-// peer returns the progress of id, or nil when the node does not lead or id is no peer.
+// peer returns the progress of id, or nil if the node is not the leader or id is not a member.
 func (n *Node) peer(id ID) *progress {
 	for i := range n.progress {
 		if n.progress[i].id == id {
@@ -18,8 +18,8 @@ func (n *Node) broadcastAppend() {
 	}
 }
 
-// maybeSendAppend sends what the peer lacks, as far as its progress allows, and says whether it sent anything.
-// An append without entries still checks the log and carries the commit index; empty allows one.
+// maybeSendAppend sends the peer its next entries, subject to flow control, and reports whether it sent a message. If
+// empty is set, it sends a MsgApp even without entries, which still probes the log and carries the commit index.
 func (n *Node) maybeSendAppend(p *progress, empty bool) bool {
 	if p.waits() {
 		return false
@@ -43,7 +43,7 @@ func (n *Node) maybeSendAppend(p *progress, empty bool) bool {
 	return true
 }
 
-// lastToSend returns the last entry of a message that begins with first. One entry always fits.
+// lastToSend returns the last index to include in a MsgApp that starts at first. One entry is always allowed.
 func (n *Node) lastToSend(first Index) Index {
 	last := n.log.lastIndex()
 	switch {
@@ -55,8 +55,8 @@ func (n *Node) lastToSend(first Index) Index {
 	return fitting(n.log.slice(first, last), n.cfg.MaxSizePerMsg)
 }
 
-// fitting returns the index of the last of entries that fits into limit bytes together with those before it. The
-// first one always fits.
+// limitSize returns the last index of the longest prefix of entries that fits in limit bytes. The prefix always
+// includes the first entry.
 func fitting(entries []Entry, limit uint64) Index {
 	var total uint64
 	for i := range entries {
@@ -67,14 +67,15 @@ func fitting(entries []Entry, limit uint64) Index {
 	return entries[len(entries)-1].Index
 }
 
-// broadcastHeartbeat sends heartbeats. Each carries the newest read round, because earlier answers may have been lost.
+// broadcastHeartbeat sends a heartbeat to every peer. It carries the latest pending read round, because earlier
+// responses may have been lost.
 func (n *Node) broadcastHeartbeat() {
 	for i := range n.progress {
 		p := &n.progress[i]
 		if p.id == n.cfg.ID {
 			continue
 		}
-		// The peer may hold other entries behind match, so it must not commit beyond it.
+		// The peer's log may diverge after match, so it must not commit beyond that index.
 		commit := min(p.match, n.log.committed)
 		if n.cfg.Rules.CommitBeyondMatch {
 			commit = n.log.committed
@@ -89,7 +90,7 @@ func (n *Node) handleHeartbeat(m *Message) {
 	n.send(&Message{Type: MsgHeartbeatResp, To: m.From, Context: m.Context})
 }
 
-// handleAppendResponse is the leader's half of replication.
+// handleAppendResponse handles a MsgAppResp on the leader.
 func (n *Node) handleAppendResponse(m *Message) {
 	p := n.peer(m.From)
 	switch {
@@ -108,7 +109,7 @@ func (n *Node) handleAppendResponse(m *Message) {
 	n.acknowledged(p, m.Index)
 }
 
-// backtrack moves next of p to where its log may agree, and probes there.
+// backtrack lowers p.next to where the logs may match, and probes there.
 func (n *Node) backtrack(p *progress, m *Message) {
 	rules := &n.cfg.Rules
 	hint := m.RejectHint
@@ -119,7 +120,7 @@ func (n *Node) backtrack(p *progress, m *Message) {
 		hint, _ = n.log.backtrack(m.RejectHint, m.LogTerm)
 	}
 	if p.refusesAgain(m.Index) {
-		n.ignore(m, ruleRefusesAgain) // the next heartbeat's answer asks again
+		n.ignore(m, ruleRefusesAgain) // retried on the next heartbeat response
 		return
 	}
 	old, state := p.next, p.state
@@ -136,7 +137,7 @@ func (n *Node) backtrack(p *progress, m *Message) {
 	n.maybeSendAppend(p, true)
 }
 
-// acknowledged notes that p stores the log up to index, and sends what that allows.
+// acknowledged records that p has persisted the log up to index, then commits and sends whatever that allows.
 func (n *Node) acknowledged(p *progress, index Index) {
 	old := p.match
 	updated := p.maybeUpdate(index)
@@ -151,7 +152,7 @@ func (n *Node) acknowledged(p *progress, index Index) {
 		p.becomeReplicate()
 	case p.state == Replicate:
 		p.inflight.freeTo(index)
-	case p.match >= n.log.prevIndex: // whichever snapshot it has installed, the log goes on from there
+	case p.match >= n.log.prevIndex: // the log can continue from whichever snapshot the peer installed
 		p.becomeProbe()
 		p.becomeReplicate()
 		n.recordState(p, SnapshotSend, ruleSnapshotCaughtUp)
@@ -164,14 +165,14 @@ func (n *Node) acknowledged(p *progress, index Index) {
 	n.maybeTimeoutNow(p)
 }
 
-// countBeforeSync counts the leader's copy before its disk holds it, if Rules say so.
+// countBeforeSync implements Rules.CountBeforeSync: it counts the leader's replica before it is durable.
 func (n *Node) countBeforeSync() {
 	if n.cfg.Rules.CountBeforeSync {
 		n.countOwn(n.log.lastIndex())
 	}
 }
 
-// countOwnCopy counts the leader's own log as far as its disk holds it.
+// countOwnReplica advances the leader's own match index to its durable index.
 func (n *Node) countOwnCopy() { n.countOwn(n.log.durable) }
 
 func (n *Node) countOwn(index Index) {
@@ -189,7 +190,7 @@ func (n *Node) countOwn(index Index) {
 	n.commitAndTell()
 }
 
-// handleHeartbeatResponse resumes a paused peer: the append or the answer that it waited for may have been lost.
+// handleHeartbeatResponse unpauses the peer, because the last MsgApp or its response may have been lost.
 func (n *Node) handleHeartbeatResponse(m *Message) {
 	p := n.peer(m.From)
 	if p == nil {

@@ -5,13 +5,13 @@ import (
 	"slices"
 )
 
-// Rule is what Raft (or etcd) tells a member to do. Package i18n says it in words.
+// Rule identifies a rule of the Raft algorithm or of etcd's implementation. Package i18n holds the descriptions.
 type Rule struct {
-	ID     string // kebab-case and stable: lessons and switches name it
-	Source string // where it is written, such as "Raft §5.4.2" or "etcd CheckQuorum"
+	ID     string // stable kebab-case identifier, referenced by lessons and switches
+	Source string // citation, such as "Raft §5.4.2" or "etcd CheckQuorum"
 }
 
-// registry holds every rule; it is filled while the package loads and never changes afterwards.
+// registry holds all rules. It is filled during package initialization and read-only afterwards.
 var registry []*Rule
 
 func rule(id, source string) *Rule {
@@ -20,7 +20,7 @@ func rule(id, source string) *Rule {
 	return r
 }
 
-// AllRules returns every rule that a Fact can name, sorted by ID.
+// AllRules returns every rule that a TraceEvent can cite, sorted by ID.
 func AllRules() []*Rule {
 	sorted := slices.Clone(registry)
 	slices.SortFunc(sorted, func(a, b *Rule) int { return cmp.Compare(a.ID, b.ID) })
@@ -101,7 +101,7 @@ var (
 	ruleReadLost      = rule("read-lost", "Raft thesis §6.4")
 )
 
-// Messages without effect.
+// Ignored messages.
 var (
 	ruleNotAddressee = rule("not-addressee", "etcd: Step")
 	ruleUnknownPeer  = rule("unknown-peer", "etcd: ErrStepPeerNotFound")
@@ -109,8 +109,7 @@ var (
 	ruleMalformed    = rule("malformed-message", "etcdscope")
 )
 
-// Guarantees that a correct cluster never breaks. Where etcd panics, a member records one of
-// these and goes on without doing the damage.
+// Invariants that a correct cluster never violates. Where etcd panics, a node records one of these and continues.
 var (
 	ruleTwoLeaders        = rule("one-leader-per-term", "Raft §5.2")
 	ruleCommitRange       = rule("commit-within-log", "etcd: commit out of range")
@@ -171,5 +170,5 @@ var (
 	ruleForgetNothing   = rule("forget-nothing", "etcd: ForgetLeader")
 )
 
-// ruleSwitchedOff is the reason for what a node does only because one of its Rules is switched off.
+// ruleSwitchedOff is cited for behavior that occurs only because a rule is disabled.
 var ruleSwitchedOff = rule("rule-switched-off", "etcdscope")

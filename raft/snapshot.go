@@ -1,6 +1,6 @@
 package raft
 
-// index returns where the snapshot ends, or 0 if there is none.
+// index returns the snapshot's index, or 0 if s is nil.
 func (s *Snapshot) index() Index {
 	if s == nil {
 		return 0
@@ -8,8 +8,8 @@ func (s *Snapshot) index() Index {
 	return s.Meta.Index
 }
 
-// OfferSnapshot names the snapshot that the driver can send from now on, instead of any older one. A MsgSnap carries
-// its Meta only: the driver puts the data in when it sends the message.
+// OfferSnapshot registers the snapshot that the driver can send to followers, replacing any older one. A MsgSnap from
+// the node contains only the metadata; the driver attaches the data when it sends the message.
 func (n *Node) OfferSnapshot(meta SnapshotMeta) {
 	switch term, ok := n.log.term(meta.Index); {
 	case meta.Index < n.offered.Index:
@@ -22,8 +22,8 @@ func (n *Node) OfferSnapshot(meta SnapshotMeta) {
 	}
 }
 
-// Compact discards the entries up to index, which a snapshot replaces (Raft §7). The term of the
-// last one stays known. An index that is discarded already has no effect.
+// Compact discards the entries up to index, which must be applied, durable and covered by the offered snapshot (Raft
+// §7). The term of the last one is retained. An index that is already compacted has no effect.
 func (n *Node) Compact(index Index) {
 	if index <= n.log.prevIndex {
 		return
@@ -39,7 +39,7 @@ func (n *Node) Compact(index Index) {
 	n.forgetConfsBefore(index)
 }
 
-// sendSnapshot sends the peer what the log does not hold any more, and then waits for its answer.
+// sendSnapshot sends a snapshot to a peer that needs compacted entries, and reports whether it did.
 func (n *Node) sendSnapshot(p *progress) bool {
 	switch {
 	case !p.active && !n.cfg.Rules.SnapshotToSilent:
@@ -58,7 +58,8 @@ func (n *Node) sendSnapshot(p *progress) bool {
 	return true
 }
 
-// handleSnapshot answers with what the follower holds afterwards, whether it took the snapshot or not.
+// handleSnapshot handles a MsgSnap. It responds with the snapshot's index if it restored the snapshot, and with the
+// commit index otherwise.
 func (n *Node) handleSnapshot(m *Message) {
 	if m.Snapshot == nil || m.Snapshot.Meta.Index == 0 {
 		n.ignore(m, ruleMalformed)
@@ -71,7 +72,7 @@ func (n *Node) handleSnapshot(m *Message) {
 	n.promise(&Message{Type: MsgAppResp, To: m.From, Index: n.log.committed})
 }
 
-// restore installs the snapshot of m if the node needs it, and says whether it did.
+// restore installs the snapshot in m if the node needs it, and reports whether it did.
 func (n *Node) restore(m *Message) bool {
 	meta := &m.Snapshot.Meta
 	took := TraceEvent{
@@ -80,7 +81,7 @@ func (n *Node) restore(m *Message) bool {
 	switch {
 	case meta.Index <= n.log.committed && !n.cfg.Rules.InstallOldSnapshot:
 		took.Rule = ruleSnapshotOld
-	case !meta.Conf.contains(n.cfg.ID) && !n.cfg.Rules.ConfigOnAppend: // an entry behind it may add the receiver
+	case !meta.Conf.contains(n.cfg.ID) && !n.cfg.Rules.ConfigOnAppend: // a later entry may add this node
 		took.Rule = ruleSnapshotStranger
 	case meta.Index > n.log.committed && n.log.matches(meta.Index, meta.Term) && !n.cfg.Rules.SnapshotDropsSuffix:
 		took.Rule = ruleSnapshotMatches
@@ -97,7 +98,7 @@ func (n *Node) restore(m *Message) bool {
 	return false
 }
 
-// install replaces log and configuration. The driver replaces the state machine before it calls Durable.
+// install replaces the log and the configuration. The driver restores the state machine before it calls Durable.
 func (n *Node) install(s *Snapshot) {
 	if s.Meta.Index < n.log.committed {
 		n.violate(TraceEvent{Rule: ruleCommitBack, Term: n.term, Index: s.Meta.Index, Old: uint64(n.log.committed)})
@@ -113,7 +114,7 @@ func (n *Node) install(s *Snapshot) {
 	n.startConfs(s.Meta.Index)
 }
 
-// snapshotInstalled says that the snapshot at index is on disk and in the state machine.
+// snapshotInstalled records that the snapshot at index has been persisted and applied to the state machine.
 func (n *Node) snapshotInstalled(index Index) {
 	if n.log.snapshot.index() == index {
 		n.log.snapshot = nil
@@ -121,11 +122,11 @@ func (n *Node) snapshotInstalled(index Index) {
 	}
 	n.log.applied = max(n.log.applied, min(index, n.log.committed))
 	n.log.applying = max(n.log.applying, n.log.applied)
-	n.handedSize, n.applyPaused = 0, false // the snapshot has overtaken whatever was being applied
+	n.handedSize, n.applyPaused = 0, false // the snapshot supersedes the entries being applied
 }
 
-// ReportSnapshot says whether the snapshot that was sent to id has arrived. The peer's own answer says more, but
-// a driver must report a snapshot that it has lost: the leader sends nothing else to the peer until then.
+// ReportSnapshot reports whether the snapshot sent to id was delivered. The driver must report a failed transfer,
+// because the leader sends no entries to the peer until then.
 func (n *Node) ReportSnapshot(id ID, arrived bool) {
 	p := n.peer(id)
 	if p == nil || p.state != SnapshotSend {
@@ -136,11 +137,11 @@ func (n *Node) ReportSnapshot(id ID, arrived bool) {
 		p.pending, why = 0, ruleSnapshotFailed
 	}
 	p.becomeProbe()
-	p.paused = true // until it answers, or until a heartbeat has gone around
+	p.paused = true // until the next MsgAppResp or heartbeat response
 	n.recordState(p, SnapshotSend, why)
 }
 
-// ReportUnreachable says that the last message to id was lost, and likely others with it.
+// ReportUnreachable notifies the node that the last message to id was lost, probably along with others.
 func (n *Node) ReportUnreachable(id ID) {
 	if p := n.peer(id); p != nil && p.state == Replicate {
 		p.becomeProbe()
@@ -154,8 +155,8 @@ func (n *Node) recordState(p *progress, old ProgressState, why *Rule) {
 	})
 }
 
-// limitOutstanding keeps outstanding Readys from proving more than the entries up to keep: the log no longer
-// holds their later entries, even if equal ones come back before the disk answers.
+// limitOutstanding prevents outstanding Readys from marking entries after keep as durable. Those entries have been
+// removed from the log, even if identical ones are appended before the write completes.
 func (n *Node) limitOutstanding(keep Index) {
 	for i := range n.outstanding {
 		n.outstanding[i].last = min(n.outstanding[i].last, keep)

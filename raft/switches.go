@@ -1,128 +1,127 @@
 package raft
 
-// Switches are the rules that can be switched off for teaching; the zero value follows them all.
-// Each is read at the one place where it acts. A node with a rule off never crashes: where that leads to a
-// state that no correct cluster can get into, it records a FactViolation.
+// Switches disables individual Raft rules for teaching. The zero value enables them all. A node with a rule disabled
+// never panics: if it reaches a state that is impossible in a correct cluster, it records a TraceViolation.
 type Switches struct {
 	// Elections.
 
-	// no pre-vote, whatever Config.PreVote says
+	// NoPreVote disables pre-vote, regardless of Config.PreVote.
 	NoPreVote bool `rule:"prevote" source:"Raft thesis §9.6"`
-	// a leader never checks that a majority still answers, whatever Config.CheckQuorum says
+	// NoCheckQuorum disables the leader's quorum check, regardless of Config.CheckQuorum.
 	NoCheckQuorum bool `rule:"checkquorum" source:"etcd: CheckQuorum, Raft thesis §6.2"`
-	// a member that hears from a leader listens to candidates all the same
+	// NoVoteLease makes a member consider vote requests even while it hears from a leader.
 	NoVoteLease bool `rule:"vote-lease" source:"Raft §6, etcd: CheckQuorum"`
-	// every member waits ElectionTick ticks
+	// FixedTimeout makes every election timeout exactly ElectionTick.
 	FixedTimeout bool `rule:"random-timeout" source:"Raft §5.2"`
-	// half of the voters decides, rounded down
+	// SmallQuorum makes half of the voters, rounded down, a quorum.
 	SmallQuorum bool `rule:"majority" source:"Raft §5.2, §5.3"`
-	// the vote of a term can be given again
+	// VoteTwice allows a member to vote more than once in a term.
 	VoteTwice bool `rule:"vote-once" source:"Raft §5.2"`
-	// a member votes although it knows the leader of the term
+	// VoteDespiteLeader allows a member to vote in a term whose leader it knows.
 	VoteDespiteLeader bool `rule:"vote-leader-known" source:"etcd: vote rule"`
-	// logs are not compared
+	// VoteForAnyLog skips the check that the candidate's log is up to date.
 	VoteForAnyLog bool `rule:"log-check-on-vote" source:"Raft §5.4.1"`
-	// logs are compared by length, not by last term
+	// VoteForLongestLog compares logs by length only, ignoring the last term.
 	VoteForLongestLog bool `rule:"last-term-first" source:"Raft §5.4.1"`
-	// a learner refuses to vote
+	// LearnersRejectVotes makes learners reject vote requests.
 	LearnersRefuse bool `rule:"learners-vote" source:"etcd: campaign_learner_must_vote"`
-	// a candidate that can no longer win stays one until its timer runs out, as in the paper
+	// StayCandidate keeps a candidate that has lost in that role until its timer expires, as in the paper.
 	StayCandidate bool `rule:"lost-election" source:"etcd: VoteLost"`
-	// votes of earlier campaigns count
+	// CountOldVotes counts votes from earlier terms.
 	CountOldVotes bool `rule:"votes-of-own-term" source:"Raft §5.1"`
-	// a leader does not step down for a higher term
+	// IgnoreHigherTerm prevents a leader from stepping down when it sees a higher term.
 	IgnoreHigherTerm bool `rule:"step-down" source:"Raft §5.1"`
-	// a member obeys the leader of an earlier term
+	// AcceptLowerTerm makes a member accept messages from the leader of an earlier term.
 	ObeyLowerTerm bool `rule:"ignore-lower-term" source:"Raft §5.1"`
-	// the vote is not written to disk
+	// ForgetVote omits the vote from the persisted HardState.
 	ForgetVote bool `rule:"persist-vote" source:"Raft figure 2"`
-	// neither term nor vote is written to disk
+	// ForgetTerm stops persisting both the term and the vote.
 	ForgetTerm bool `rule:"persist-term" source:"Raft figure 2"`
-	// a vote leaves before the disk holds it
+	// VoteBeforeSync sends a vote before it is durable.
 	VoteBeforeSync bool `rule:"vote-after-fsync" source:"Raft figure 2, etcd: messages after append"`
-	// a member campaigns before it has applied a committed configuration
+	// CampaignBeforeConfig allows a campaign while a committed configuration change is unapplied.
 	CampaignBeforeConfig bool `rule:"campaign-needs-applied-config" source:"etcd: hasUnappliedConfChanges"`
 
 	// Replication and commitment.
 
-	// a new leader appends no empty entry
+	// NoNoop stops a new leader from appending a no-op entry.
 	NoNoop bool `rule:"noop" source:"Raft §8, thesis §6.4"`
-	// entries of earlier terms commit by counting copies
+	// CommitOldTerms commits entries from earlier terms by counting replicas.
 	CommitOldTerms bool `rule:"commit-current-term-only" source:"Raft §5.4.2"`
-	// an acknowledgement leaves before the disk holds the entries
+	// AckBeforeSync acknowledges entries before they are durable.
 	AckBeforeSync bool `rule:"ack-after-fsync" source:"Raft §5.3, thesis §3.8"`
-	// a leader counts its own copy before its disk holds it
+	// CountBeforeSync makes a leader count its own replica before it is durable.
 	CountBeforeSync bool `rule:"own-ack-after-fsync" source:"Raft thesis §10.2.1"`
-	// committed entries are applied before the member's own disk holds them
+	// ApplyBeforeSync applies committed entries before they are durable locally.
 	ApplyBeforeSync bool `rule:"apply-after-fsync" source:"etcd: asynchronous storage writes"`
-	// acknowledgements of earlier terms count
+	// CountOldAcks counts acknowledgements from earlier terms.
 	CountOldAcks bool `rule:"acks-of-own-term" source:"Raft §5.1"`
-	// the term before an append is not compared
+	// NoPrevCheck skips the check of the previous entry's term in a MsgApp.
 	NoPrevCheck bool `rule:"prev-check" source:"Raft §5.3"`
-	// every append cuts the log behind it
+	// TruncateAlways truncates the log after the last entry of every MsgApp.
 	TruncateAlways bool `rule:"truncate-only-on-conflict" source:"Raft §5.3"`
-	// entries that conflict with the leader's stay
+	// KeepConflicts keeps entries that conflict with the leader's.
 	KeepConflicts bool `rule:"truncate-conflicts" source:"Raft §5.3"`
-	// a follower commits what its leader says, as far as its log reaches
+	// CommitBeyondAppend caps a follower's commit index at its last index instead of the last entry of the MsgApp.
 	CommitBeyondAppend bool `rule:"commit-within-append" source:"Raft §5.3, figure 2"`
-	// heartbeats carry the leader's commit index
+	// CommitBeyondMatch sends the leader's commit index in heartbeats without capping it at the match index.
 	CommitBeyondMatch bool `rule:"heartbeat-commit-within-match" source:"etcd: sendHeartbeat"`
-	// a new leader removes what is not committed
+	// DropTail makes a new leader remove its uncommitted entries.
 	DropTail bool `rule:"leader-append-only" source:"Raft §5.3"`
-	// a refusal does not move the next index back
+	// NoBacktrack leaves the next index unchanged after a rejection.
 	NoBacktrack bool `rule:"backtrack" source:"Raft §5.3"`
-	// a refusal moves the next index back by one
+	// SlowBacktrack ignores the rejection hint and decrements the next index by one.
 	SlowBacktrack bool `rule:"reject-hint" source:"Raft §5.3, etcd: RejectHint"`
-	// a refusal does not end sending ahead
+	// StayOptimistic keeps a peer in StateReplicate after a rejection.
 	StayOptimistic bool `rule:"probe-after-reject" source:"etcd: StateProbe"`
-	// no window for append messages
+	// NoInflightLimit removes the limit on in-flight MsgApp messages.
 	NoInflightLimit bool `rule:"inflight-limit" source:"etcd: MaxInflightMsgs"`
-	// followers drop proposals
+	// NoForwarding makes followers drop proposals instead of forwarding them.
 	NoForwarding bool `rule:"forward-proposals" source:"etcd: DisableProposalForwarding"`
 
 	// Snapshots.
 
-	// a snapshot replaces a log that has committed more
+	// InstallOldSnapshot installs a snapshot even if it is not ahead of the commit index.
 	InstallOldSnapshot bool `rule:"ignore-old-snapshot" source:"etcd: restore"`
-	// a snapshot replaces a log that agrees with it
+	// SnapshotDropsSuffix installs a snapshot even if the log already contains its last entry.
 	SnapshotDropsSuffix bool `rule:"snapshot-keeps-suffix" source:"Raft §7"`
-	// the configuration inside a snapshot is not used
+	// SnapshotNoConfig ignores the configuration in a received snapshot.
 	SnapshotNoConfig bool `rule:"snapshot-config" source:"Raft §7"`
-	// a snapshot is sent to a peer that does not answer
+	// SnapshotToInactive sends snapshots to peers that have not been active recently.
 	SnapshotToSilent bool `rule:"snapshot-only-to-active" source:"etcd: maybeSendSnapshot"`
 
 	// Reads.
 
-	// a leader answers reads from its own commit index
+	// ReadWithoutQuorum makes a leader serve reads without confirming its leadership.
 	ReadWithoutAsking bool `rule:"read-index" source:"Raft §8, thesis §6.4"`
-	// reads do not wait for the first commit of the term
+	// ReadBeforeOwnCommit serves reads before the first commit of the term.
 	ReadBeforeOwnCommit bool `rule:"read-after-own-commit" source:"Raft §8, thesis §6.4"`
-	// a read joins a round whose heartbeats have left
+	// JoinRunningRound adds a read to a round whose heartbeats have already been sent.
 	JoinRunningRound bool `rule:"read-opens-round" source:"Raft thesis §6.4, etcd: linearizableReadLoop"`
 
 	// Membership and transfer.
 
-	// several voters change at once, without a joint configuration
+	// OneStepChanges allows several voters to change at once without joint consensus.
 	OneStepChanges bool `rule:"one-at-a-time" source:"Raft §6, thesis §4.1"`
-	// a configuration change is accepted while another is pending
+	// ManyPendingChanges accepts a configuration change while another is pending.
 	ManyPendingChanges bool `rule:"one-pending-change" source:"etcd: pendingConfIndex, Raft thesis §4.1"`
-	// a new leader changes the configuration at once
+	// ChangeBeforeOwnCommit allows a configuration change before the leader has committed an entry in its term.
 	ChangeBeforeOwnCommit bool `rule:"conf-needs-own-term-commit" source:"Ongaro 2015, etcd: pendingConfIndex"`
-	// a configuration is in force when it is appended, as in the paper
+	// ConfigOnAppend makes a configuration take effect when it is appended, as in the paper.
 	ConfigOnAppend bool `rule:"config-on-apply" source:"etcd: ApplyConfChange"`
-	// learners count in every majority
+	// LearnersCount includes learners in every quorum.
 	LearnersCount bool `rule:"learners-do-not-count" source:"Raft thesis §4.2.1"`
-	// leadership is handed to a peer whose log is behind
+	// TransferToLagging transfers leadership without waiting for the transferee to catch up.
 	TransferToLagging bool `rule:"transfer-caught-up" source:"Raft thesis §3.10"`
-	// proposals are taken while leadership is handed over
+	// ProposeInTransfer accepts proposals during a leadership transfer.
 	ProposeInTransfer bool `rule:"no-proposals-in-transfer" source:"Raft thesis §3.10"`
 }
 
-// SetRules switches rules on or off from now on. What was done under the old ones stays.
+// SetRules changes which rules are disabled. It does not undo the effects of the previous settings.
 func (n *Node) SetRules(r Switches) {
 	old := n.cfg.Rules
 	n.cfg.Rules = r
-	n.setConf(n.conf) // what counts as a majority may have changed
+	n.setConf(n.conf) // the definition of a quorum may have changed
 	for i := range n.progress {
 		n.limitInflight(&n.progress[i])
 	}

@@ -35,8 +35,8 @@ func (n *Node) tickLeader() {
 	}
 }
 
-// Campaign makes the node time out now, whatever its timer says. A node that may not campaign records a FactIgnored
-// instead: a leader, a learner, a member outside the configuration, and one with a committed change to apply first.
+// Campaign starts an election immediately, regardless of the election timer. It only records a TraceIgnored if the node
+// is the leader, is not a voter, or has a snapshot or a committed configuration change to apply first.
 func (n *Node) Campaign() {
 	if n.mayCampaign() {
 		n.record(TraceEvent{Kind: TraceTimeout, Rule: ruleCampaignAsked, Term: n.term, N: n.elapsed, Of: n.timeout})
@@ -52,8 +52,8 @@ func (n *Node) mayCampaign() bool {
 	return !n.waitsForConf()
 }
 
-// waitsForConf says whether the node must apply a committed configuration change before it campaigns: it
-// would count the votes of the wrong members.
+// waitsForConf reports whether the node must apply a committed configuration change before it campaigns. Otherwise it
+// would count the votes of the wrong set of members.
 func (n *Node) waitsForConf() bool {
 	if n.cfg.Rules.CampaignBeforeConfig || !n.hasUnappliedConf() {
 		return false
@@ -64,14 +64,14 @@ func (n *Node) waitsForConf() bool {
 	return true
 }
 
-// SetTimer leaves the election timer with exactly left ticks to run until the next reset.
-// It has no effect on a leader, which has no election timer.
+// SetTimer makes the election timer expire in left ticks, unless it is reset earlier. It has no effect on a leader,
+// which has no election timer.
 func (n *Node) SetTimer(left int) { n.timeout = n.elapsed + max(1, left) }
 
-// electable says whether the node may stand for election: it must be a voter, and have its whole log on disk.
+// promotable reports whether the node may become leader: it must be a voter and have no pending snapshot.
 func (n *Node) electable() bool { return n.log.snapshot == nil && n.isVoter(n.cfg.ID) }
 
-// resetTimer starts the election timer again. peer is the member that caused it, or None.
+// resetTimer resets the election timer. peer is the member that caused the reset, or None.
 func (n *Node) resetTimer(why *Rule, peer ID) {
 	n.elapsed, n.timeout = 0, n.termTimeout
 	n.record(TraceEvent{Kind: TraceTimerReset, Rule: why, Peer: peer, Term: n.term, N: n.timeout})

@@ -2,46 +2,46 @@ package raft
 
 import "fmt"
 
-// TraceKind says what happened inside a member while it worked on one input.
+// TraceKind is the type of a TraceEvent.
 type TraceKind uint8
 
-// The facts. Peer, Term, Index, Old and N carry the numbers that belong to them. Package i18n says them in words.
+// The kinds of trace events. Each comment names the TraceEvent fields that apply. Package i18n renders them as text.
 const (
-	TraceTimeout           TraceKind = iota + 1 // the election timer ran out
-	TraceTimerReset                             // the election timer started again; Rule says why
+	TraceTimeout           TraceKind = iota + 1 // the election timer expired
+	TraceTimerReset                             // the election timer was reset; Rule is the reason
 	TracePreCandidate                           // became pre-candidate for Term
-	TraceCandidate                              // became candidate of Term
+	TraceCandidate                              // became candidate in Term
 	TraceElected                                // became leader of Term with N votes
-	TraceStepDown                               // left candidacy or leadership; Rule says why
-	TraceTerm                                   // adopted the higher Term of Peer; Old is the term before
-	TraceLeaderKnown                            // learnt that Peer leads Term
+	TraceStepDown                               // stepped down to follower; Rule is the reason
+	TraceTerm                                   // adopted the higher Term from Peer; Old is the previous term
+	TraceLeaderKnown                            // learned that Peer is the leader of Term
 	TraceVoteGranted                            // granted a vote (or pre-vote) to Peer in Term
-	TraceVoteRejected                           // refused a vote (or pre-vote) to Peer; Rule says why
-	TraceVoteCounted                            // a candidate counted Peer's answer (Old 1: no); N votes, Of voters
+	TraceVoteRejected                           // rejected Peer's vote (or pre-vote) request; Rule is the reason
+	TraceVoteCounted                            // counted Peer's vote (Old is 1 if rejected); N of Of granted
 	TraceProposed                               // a leader appended a proposal at Index
-	TraceForwarded                              // a follower passed a proposal on to the leader Peer
-	TraceDropped                                // a proposal or read was refused; Rule says why
-	TraceAppended                               // a follower stored entries up to Index
-	TraceTruncated                              // a follower cut its log behind Index, it conflicted; it ended at Old
-	TraceAppendRejected                         // a follower refused an append at Index; Rule says why
-	TraceMatch                                  // the leader learnt that Peer stores up to Index
-	TraceBacktrack                              // the leader moved Peer's next index back to Index
-	TraceCommit                                 // commit index moved from Old to Index; leader: N of Of voters store it
-	TraceIgnored                                // a message was ignored; Rule says why
-	TraceReadIndex                              // a read round began or was confirmed at Index; Rule says which
-	TraceDurable                                // own entries up to Index are durable, promises may leave
-	TraceQuorumLost                             // a leader with CheckQuorum heard from too few voters
-	TraceCommitHeld                             // N of Of voters store Index, but its entry is of the older term Old
-	TraceViolation                              // something that no correct cluster does; Rule is what was broken
-	TraceSnapshotSent                           // the leader sent Peer the snapshot at Index; its log begins at N
-	TraceSnapshotInstalled                      // a follower replaced its log, which ended at N, by the snapshot at Index
-	TraceSnapshotRejected                       // a follower did not need the snapshot at Index; Rule says why
-	TraceCompacted                              // the log was discarded from Old to Index
-	TraceProgress                               // the leader moved Peer's ProgressState from Old to N
-	TraceConfig                                 // another configuration is in force: N voters, Of outgoing, Old learners
-	TraceConfRejected                           // a configuration change was not allowed; Rule says why
-	TraceTransfer                               // leadership is handed to Peer; Rule says how far that is
-	TraceCandidateWaiting                       // a candidate can no longer win Term and waits for its timer
+	TraceForwarded                              // a follower forwarded a request to the leader, Peer
+	TraceDropped                                // a proposal or read was dropped; Rule is the reason
+	TraceAppended                               // a follower accepted entries up to Index
+	TraceTruncated                              // a follower truncated its log after Index; the last index was Old
+	TraceAppendRejected                         // a follower rejected a MsgApp at Index; Rule is the reason
+	TraceMatch                                  // the leader advanced Peer's match index to Index
+	TraceBacktrack                              // the leader lowered Peer's next index to Index
+	TraceCommit                                 // commit index advanced from Old to Index; leader: N of Of replicas
+	TraceIgnored                                // a message was ignored; Rule is the reason
+	TraceReadIndex                              // a read at Index started or was confirmed; Rule is the stage
+	TraceDurable                                // the local log is durable up to Index
+	TraceQuorumLost                             // CheckQuorum found too few active voters
+	TraceCommitHeld                             // N of Of voters have Index, but it is from the earlier term Old
+	TraceViolation                              // an invariant was violated; Rule identifies it
+	TraceSnapshotSent                           // the leader sent Peer the snapshot at Index; its first index is N
+	TraceSnapshotInstalled                      // a follower restored the snapshot at Index; its last index was N
+	TraceSnapshotRejected                       // a follower ignored the snapshot at Index; Rule is the reason
+	TraceCompacted                              // the entries from Old to Index were compacted
+	TraceProgress                               // the leader changed Peer's ProgressState from Old to N
+	TraceConfig                                 // new configuration: N voters, Of outgoing voters, Old learners
+	TraceConfRejected                           // a configuration change was rejected; Rule is the reason
+	TraceTransfer                               // leadership transfer to Peer; Rule is the stage
+	TraceCandidateWaiting                       // a candidate has lost Term and waits for its election timeout
 )
 
 var factKindNames = [...]string{
@@ -67,20 +67,29 @@ func (k TraceKind) String() string {
 	return fmt.Sprintf("TraceKind(%d)", uint8(k))
 }
 
-// TraceEvent is one thing that a member did, with the rule it followed.
-// Facts are plain values: recording them must not allocate beyond the slice that holds them.
+// TraceEvent records one action of a node and the rule behind it. It is a plain value, so recording it allocates
+// nothing beyond the slice that holds it.
 //
-// Beside what the kinds say above, the numbers mean: timeout, N ticks elapsed of Of; timer_reset, N
-// ticks from here; stepdown, the role Old was left; vote_rejected, by Rule: Old is the member voted for
-// or known as leader (heard N ticks ago, lease Of), or Old is this log's last term or index and N the
-// candidate's, or Old is the current term; append_ok, N entries were missing here and Old stay behind Index;
-// append_rejected, N is the leader's term at Index, Old this log's, Of this log's end; ignored, N is the MessageType
-// and Old the current term; read_index, round N for Peer; dropped, N reads were lost; snapshot_sent and
-// snapshot_refused, Old is what Peer stores or what is committed; conf_rejected, N is applied and Old must be first;
-// transfer, Peer stores up to Index of Old.
+// In addition to the fields documented with each TraceKind:
+//
+//	timeout            N of Of ticks have elapsed
+//	timer_reset        N is the new timeout in ticks
+//	stepdown           Old is the previous Role
+//	vote_rejected      depending on Rule: Old is the member voted for; or the known leader, last heard
+//	                   N ticks ago with a lease of Of; or the local last term or index, and N is the
+//	                   candidate's; or the current term
+//	append_ok          N entries were new, and Old entries remain after Index
+//	append_rejected    N is the leader's term at Index, Old the local one, Of the local last index
+//	ignored            N is the MessageType and Old the current term
+//	read_index         N is the round and Peer the requesting member
+//	dropped            N reads were lost
+//	snapshot_sent      Old is Peer's match index
+//	snapshot_refused   Old is the commit index
+//	conf_rejected      N is the applied index and Old the index that must be applied first
+//	transfer           Index is Peer's match index and Old the leader's last index
 type TraceEvent struct {
 	Kind    TraceKind
-	PreVote bool // vote facts: it is a pre-vote
+	PreVote bool // whether a vote event concerns a pre-vote
 	Rule    *Rule
 	Peer    ID
 	Term    Term
@@ -89,7 +98,7 @@ type TraceEvent struct {
 	N, Of   int
 }
 
-// String is the fact in codes and numbers, such as "vote_granted vote-granted peer=3 term=2".
+// String formats the event compactly, such as "vote_granted vote-granted peer=3 term=2".
 func (f TraceEvent) String() string {
 	text := f.Kind.String()
 	if f.Rule != nil {
@@ -107,7 +116,7 @@ type number struct {
 	n    uint64
 }
 
-// numbers writes those that are not 0.
+// numbers formats the nonzero values as " name=value" pairs.
 func numbers(list ...number) (text string) {
 	for _, x := range list {
 		if x.n != 0 {
@@ -117,23 +126,23 @@ func numbers(list ...number) (text string) {
 	return text
 }
 
-// TakeTrace returns what happened since the last call; the slice is valid until the next input.
-// A driver that does not want them need not call it: when too many wait, the node drops them.
+// TakeTrace returns the events recorded since the last call. The slice is valid until the next input. Calling it is
+// optional, because the node discards the events when too many accumulate.
 func (n *Node) TakeTrace() []TraceEvent {
 	taken := n.facts
 	n.facts = n.facts[:0]
 	return taken
 }
 
-// TakeDropped returns, once, the entries that the log lost when it was last truncated or replaced by a snapshot.
-// Entries that the node knew to be committed are not lost: the snapshot holds them.
+// TakeDropped returns and clears the entries removed by the most recent truncation or snapshot restore. It excludes
+// entries known to be committed, which the snapshot contains.
 func (n *Node) TakeDropped() []Entry {
 	taken := n.dropped
 	n.dropped = nil
 	return taken
 }
 
-// factsKept bounds the facts that wait to be taken; one input brings far fewer.
+// maxTraceEvents limits the number of buffered trace events. A single input produces far fewer.
 const factsKept = 1 << 14
 
 func (n *Node) record(f TraceEvent) {

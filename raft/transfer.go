@@ -1,8 +1,8 @@
 package raft
 
-// TransferLeader asks the leader to hand over to the voter to (Raft thesis §3.10); a follower forwards
-// that. ErrProposalDropped means that no leader is known. There is no answer whether it worked: the
-// leader gives up after an election timeout.
+// TransferLeader starts a leadership transfer to the given voter (Raft thesis §3.10). A follower forwards the request
+// to the leader, or returns ErrProposalDropped if it knows none. The outcome is not reported, and the leader aborts the
+// transfer after an election timeout.
 func (n *Node) TransferLeader(to ID) error {
 	m := &Message{Type: MsgTransferLeader, From: to, To: n.cfg.ID}
 	if n.role != Leader {
@@ -12,7 +12,7 @@ func (n *Node) TransferLeader(to ID) error {
 	return nil
 }
 
-// handleTransfer begins to hand leadership to m.From: the request comes in the name of the member that is to lead.
+// handleTransfer starts a leadership transfer. As in etcd, m.From is the transferee.
 func (n *Node) handleTransfer(m *Message) {
 	if n.role != Leader {
 		_ = n.forward(m)
@@ -34,7 +34,7 @@ func (n *Node) handleTransfer(m *Message) {
 		n.ignore(m, ruleTransferVoter)
 		return
 	}
-	n.elapsed, n.transferee = 0, m.From // it must be done within one election timeout
+	n.elapsed, n.transferee = 0, m.From // the transfer must finish within one election timeout
 	n.record(TraceEvent{
 		Kind: TraceTransfer, Rule: ruleTransfer, Peer: m.From, Term: n.term, Index: p.match, Old: uint64(n.log.lastIndex()),
 	})
@@ -43,7 +43,7 @@ func (n *Node) handleTransfer(m *Message) {
 	}
 }
 
-// maybeTimeoutNow tells the transferee to campaign as soon as it holds the whole log: no voter has a longer one.
+// maybeTimeoutNow sends MsgTimeoutNow to the transferee once it has the whole log, and reports whether it did.
 func (n *Node) maybeTimeoutNow(p *progress) bool {
 	if p.id != n.transferee || p.match != n.log.lastIndex() && !n.cfg.Rules.TransferToLagging {
 		return false
@@ -58,7 +58,7 @@ func (n *Node) abortTransfer(why *Rule) {
 	n.transferee = None
 }
 
-// handleTimeoutNow campaigns at once and without a pre-vote: the leader itself asks for it.
+// handleTimeoutNow starts an election immediately. It skips the pre-vote, because the leader requested the election.
 func (n *Node) handleTimeoutNow(m *Message) {
 	switch {
 	case n.role != Follower:
@@ -72,8 +72,8 @@ func (n *Node) handleTimeoutNow(m *Message) {
 	}
 }
 
-// ForgetLeader makes a follower forget its leader, so that it may vote for another member before its lease
-// has run out. It has no effect on a leader, nor where reads rely on the lease.
+// ForgetLeader makes a follower forget its leader, so that it can vote before the leader lease expires. It has no
+// effect on a leader or with ReadOnlyLeaseBased.
 func (n *Node) ForgetLeader() {
 	if n.role == Leader || n.lead == None || n.cfg.ReadOnly == ReadOnlyLease {
 		n.record(TraceEvent{Kind: TraceIgnored, Rule: ruleForgetNothing, Term: n.term})

@@ -6,33 +6,33 @@ import (
 	"etcdscope/raft/quorum"
 )
 
-// Progress is what a leader believes about one peer.
+// Progress is the leader's replication state for one peer.
 type Progress struct {
 	ID          ID
 	Match, Next Index
 	State       ProgressState
-	Inflight    int    // append messages on the way
-	Bytes       uint64 // of their data; counted only where View.WindowBytes limits it
-	Active      bool   // heard from since the last quorum check
+	Inflight    int    // number of MsgApp messages in flight
+	Bytes       uint64 // entry data in flight; tracked only if View.MaxInflightBytes is set
+	Active      bool   // whether the peer has responded since the last quorum check
 	Learner     bool
-	Paused      bool   // no append before the peer has answered
-	Snapshot    Index  // in SnapshotSend: where the snapshot on its way ends
-	ReadAck     uint64 // newest read round that the peer has answered
+	Paused      bool   // whether the next MsgApp must wait for a response
+	Snapshot    Index  // StateSnapshot only: index of the snapshot in flight
+	ReadAck     uint64 // latest read round acknowledged by the peer
 }
 
-// ReadRounds are the linearizable reads that a leader has not answered.
+// ReadRounds summarizes a leader's pending linearizable reads.
 type ReadRounds struct {
-	Round   uint64 // the newest round of the term, 0 before the first; Progress.ReadAck says which peers have answered it
-	Oldest  uint64 // the round of the oldest read without an answer
-	Index   Index  // where that read will be served
-	Asked   int    // reads that wait for a majority to answer their round
-	Waiting int    // reads that wait for the first commit of the leader's own term
+	Round   uint64 // latest heartbeat round of the term, or 0; see also Progress.ReadAck
+	Oldest  uint64 // round of the oldest pending read
+	Index   Index  // read index of the oldest pending read
+	Asked   int    // number of reads waiting for a quorum to acknowledge their round
+	Waiting int    // number of reads waiting for the first commit of the current term
 }
 
-// ProgressState is how a leader sends to a peer (etcd tracker.StateType).
+// ProgressState is the leader's replication mode for a peer, like etcd's tracker.StateType.
 type ProgressState uint8
 
-// The three ways to send.
+// The replication modes.
 const (
 	Probe ProgressState = iota
 	Replicate
@@ -42,51 +42,53 @@ const (
 // String returns the state's name.
 func (s ProgressState) String() string { return [...]string{"probe", "replicate", "snapshot"}[s] }
 
-// View is everything about a node that may be drawn or checked. It shares memory with the
-// node but never changes afterwards; taking it costs O(voters), not O(log).
+// View is an immutable copy of a node's state, for rendering and invariant checks. It shares the log with the node, so
+// creating one takes time proportional to the number of members only.
 type View struct {
 	ID               ID
 	Role             Role
 	Term             Term
 	Vote, Lead       ID
 	Commit, Applied  Index
-	First, Last      Index // of the log in memory; First is 1 until the log is compacted
-	FirstTerm        Term  // of entry First-1, which is discarded
-	Snapshot         Index // a snapshot from the leader that is not installed yet ends here; 0 is none
-	DurableIndex     Index // own entries up to here are on disk
-	Elapsed, Timeout int   // election timer in ticks: fires when Elapsed reaches Timeout
+	First, Last      Index // index range of the in-memory log; First is 1 until the first compaction
+	FirstTerm        Term  // term of entry First-1, which has been compacted
+	Snapshot         Index // index of a received snapshot that is not installed yet, or 0
+	DurableIndex     Index // last index on stable storage
+	Elapsed, Timeout int   // election timer in ticks; it expires when Elapsed reaches Timeout
 	HeartbeatElapsed int
-	Lease            int // ticks after a leader's message in which candidates are ignored; 0 without CheckQuorum
+	Lease            int // leader lease in ticks, during which vote requests are ignored; 0 if disabled
 	Conf             ConfState
-	Votes            []Vote     // a candidate's tally, and the one that elected a leader; sorted by ID
-	Progress         []Progress // a leader's, sorted by ID, itself included
-	Window           int        // append messages that a leader has on the way to one peer at most
-	WindowBytes      uint64     // bytes of their data at most; 0 is no limit
-	Reads            ReadRounds // a leader's
-	Transferee       ID         // the member that a leader hands over to
-	PendingConf      Index      // a leader takes no configuration change before this is applied
+	Votes            []Vote     // a candidate's tally, or the one that elected a leader; sorted by ID
+	Progress         []Progress // leader only: sorted by ID, including the leader itself
+	Window           int        // leader only: limit on in-flight MsgApp messages per peer
+	WindowBytes      uint64     // leader only: limit on in-flight bytes per peer, or 0
+	Reads            ReadRounds // leader only
+	Transferee       ID         // target of the leadership transfer in progress, or None
+	PendingConf      Index      // a leader rejects configuration changes until this index is applied
 	entries          []Entry
 	appended         []confAt
-	voters           quorum.Joint[ID] // who decides, as the rules that are in force count
+	voters           quorum.Joint[ID] // quorum configuration under the rules in effect
 }
 
-// Vote is one answer that a candidate has counted.
+// Vote is a vote response counted by a candidate.
 type Vote struct {
 	ID      ID
 	Granted bool
-	Nth     int // 1 is the first that came, which is the candidate's own
+	Nth     int // order of arrival, starting at 1
 }
 
-// Lead returns the leader that the node knows, or None.
+// Lead returns the ID of the current leader, or None if it is unknown.
 func (n *Node) Lead() ID { return n.lead }
 
 // Role returns the node's role.
 func (n *Node) Role() Role { return n.role }
 
 // IsLearner reports whether the node is a follower that its configuration lists as a learner.
-func (n *Node) IsLearner() bool { return n.role == Follower && slices.Contains(n.conf.Learners, n.cfg.ID) }
+func (n *Node) IsLearner() bool {
+	return n.role == Follower && slices.Contains(n.conf.Learners, n.cfg.ID)
+}
 
-// View returns what may be drawn, checked or asked about.
+// View returns an immutable copy of the node's state.
 func (n *Node) View() View {
 	v := View{
 		ID: n.cfg.ID, Role: n.role, Term: n.term, Vote: n.vote, Lead: n.lead,
@@ -118,7 +120,7 @@ func (n *Node) View() View {
 	return v
 }
 
-// Entry returns the entry at i, or false when the view does not hold it.
+// Entry returns the entry at index i, or false if i is out of range.
 func (v *View) Entry(i Index) (Entry, bool) {
 	if i < v.First || i-v.First >= Index(len(v.entries)) {
 		return Entry{}, false
@@ -126,13 +128,12 @@ func (v *View) Entry(i Index) (Entry, bool) {
 	return v.entries[i-v.First], true
 }
 
-// MayWin says whether the member is a candidate that can still get a majority.
+// CanWin reports whether the member is a candidate that can still reach a quorum.
 func (v *View) MayWin() bool {
 	return v.Role == Candidate && v.voters.Vote(func(id ID) quorum.Ballot { return answerOf(id, v.Votes) }) != quorum.Lost
 }
 
-// ConfAt returns the configuration that the log up to i leaves in force. It can differ from Conf only with
-// Rules.ConfigOnAppend.
+// ConfAt returns the configuration in effect at index i. It differs from Conf only with Rules.ConfigOnAppend.
 func (v *View) ConfAt(i Index) ConfState {
 	for _, c := range slices.Backward(v.appended) {
 		if c.index <= i {
@@ -142,7 +143,7 @@ func (v *View) ConfAt(i Index) ConfState {
 	return v.Conf
 }
 
-// LastTerm returns the term of the last entry, also if that is discarded; 0 is an empty log.
+// LastTerm returns the term of the last entry, even if it has been compacted, or 0 if the log is empty.
 func (v *View) LastTerm() Term {
 	if e, ok := v.Entry(v.Last); ok {
 		return e.Term
@@ -150,8 +151,8 @@ func (v *View) LastTerm() Term {
 	return v.FirstTerm
 }
 
-// PendingChange returns the configuration change that a leader waits for before it takes another, or false: a new
-// leader waits until all of its log is applied, whatever that holds.
+// PendingChange returns the unapplied configuration change that blocks further changes on a leader, or false if there
+// is none. A new leader blocks changes until its whole log is applied, even if the log contains no such entry.
 func (v *View) PendingChange() (Entry, bool) {
 	for i := v.PendingConf; i > v.Applied; i-- {
 		if e, ok := v.Entry(i); ok && e.Type != EntryNormal {

@@ -7,14 +7,14 @@ import (
 	"etcdscope/raft/quorum"
 )
 
-// leaderAlive says whether the node heard from a leader within the election timeout, so that it
-// listens to no candidate (lease on votes; part of CheckQuorum).
+// inLease reports whether the node has heard from a leader within the election timeout, in which case it ignores vote
+// requests. This leader lease is part of CheckQuorum.
 func (n *Node) leaderAlive() bool {
 	return n.cfg.checkQuorum() && !n.cfg.Rules.NoVoteLease && n.lead != None && n.elapsed < n.cfg.ElectionTick
 }
 
-// handleVote answers a request for a vote or a pre-vote. Learners vote too: the candidate may
-// know of a promotion that this node has not seen yet (etcd).
+// handleVote responds to a MsgVote or MsgPreVote. As in etcd, learners vote too, because the candidate may know of a
+// promotion that this node has not seen yet.
 func (n *Node) handleVote(m *Message) {
 	response := MsgVoteResp
 	if m.Type == MsgPreVote {
@@ -36,7 +36,7 @@ func (n *Node) handleVote(m *Message) {
 	n.promise(&Message{Type: response, To: m.From, Term: m.Term})
 }
 
-// voteObstacle returns the rule that forbids the vote, with the numbers N and Old of its fact, or nil.
+// checkVote returns the rule that forbids the vote, or nil, and the values for TraceEvent.N and TraceEvent.Old.
 func (n *Node) voteObstacle(m *Message) (why *Rule, num int, old uint64) {
 	rules := &n.cfg.Rules
 	future := m.Type == MsgPreVote && m.Term > n.term
@@ -67,7 +67,7 @@ func (n *Node) refuseVote(m *Message, why *Rule, num int, old uint64) {
 	})
 }
 
-// handleVoteResponse counts the answer if the node still runs the campaign that asked for it.
+// handleVoteResponse counts a vote response if the node is still in the corresponding phase of its campaign.
 func (n *Node) handleVoteResponse(m *Message) {
 	asked := n.role == Candidate && m.Type == MsgVoteResp || n.role == PreCandidate && m.Type == MsgPreVoteResp
 	if !asked || !n.voters.Contains(m.From) {
@@ -77,8 +77,8 @@ func (n *Node) handleVoteResponse(m *Message) {
 	n.countVote(m.From, !m.Reject, ruleVoteCounted)
 }
 
-// countOwnVote counts the candidate's vote for itself, which is durable now, unless the campaign is over. As in
-// etcd a pre-vote from an earlier campaign counts as well, because pre-votes promise nothing.
+// countOwnVote counts the candidate's vote for itself, which is now durable, unless the campaign has ended. As in etcd,
+// a pre-vote from an earlier campaign also counts, because pre-votes are not binding.
 func (n *Node) countOwnVote(v ownVote) {
 	switch {
 	case v.kind == MsgVote && n.role == Candidate && v.term == n.term,
@@ -87,7 +87,7 @@ func (n *Node) countOwnVote(v ownVote) {
 	}
 }
 
-// countVote adds one answer and acts when the vote is decided. The first answer of a voter stays.
+// countVote records a vote and acts on the result once the election is decided. Only a voter's first response counts.
 func (n *Node) countVote(from ID, granted bool, why *Rule) {
 	before := n.voters.Vote(n.answer)
 	at, known := slices.BinarySearchFunc(n.votes, from, func(v Vote, id ID) int { return cmp.Compare(v.ID, id) })

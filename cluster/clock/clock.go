@@ -1,7 +1,8 @@
-// Package clock is virtual time, the queue of what happens next, and keyed chance.
+// Package clock provides virtual time, an event queue and deterministic random numbers.
 //
-// It never reads a wall clock and draws nothing in sequence: a draw is a hash of what it is for, so adding one
-// fault or switching one rule changes no other draw. Start reading at Time, then Queue and Draw.
+// It never reads the wall clock. Random numbers are hashes of their purpose and a counter rather than a shared
+// sequence, so injecting a fault or disabling a rule does not change unrelated ones. Start reading at Time, then Queue
+// and Rand.
 package clock
 
 import (
@@ -19,13 +20,13 @@ const (
 	Second           = 1000 * Millisecond
 )
 
-// String prints milliseconds with one digit behind the point, such as "148.3ms".
+// String formats t in milliseconds with one decimal place, such as "148.3ms".
 func (t Time) String() string {
 	tenths := int64(t) / 100
 	return strconv.FormatInt(tenths/10, 10) + "." + strconv.FormatInt(tenths%10, 10) + "ms"
 }
 
-// Short writes t in the longest unit that needs no fraction.
+// Short formats t in the largest of the units s, ms and us that represents it as an integer.
 func (t Time) Short() string {
 	switch {
 	case t%Second == 0:
@@ -36,15 +37,15 @@ func (t Time) Short() string {
 	return strconv.FormatInt(int64(t), 10) + "us"
 }
 
-// IsDecimal says whether s is digits with at most one point between them.
+// IsDecimal reports whether s consists of digits with an optional decimal point between them.
 func IsDecimal(s string) bool {
 	whole, fraction, point := strings.Cut(s, ".")
 	digits := func(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
 	return digits(whole) && (!point || digits(fraction))
 }
 
-// ParseDecimal multiplies a decimal such as "1.5" by a unit, exactly, cutting what is below a microsecond. It is false
-// for what is no decimal, or longer than most.
+// ParseDecimal parses a decimal such as "1.5" and multiplies it by unit, truncating to microseconds. It returns false
+// if number is not a decimal or the result exceeds limit.
 func ParseDecimal(number string, unit, most Time) (Time, bool) {
 	whole, fraction, _ := strings.Cut(number, ".")
 	n, err := strconv.ParseInt(whole, 10, 64)

@@ -1,25 +1,25 @@
 package clock
 
-// NominalRate is the rate of a clock that runs as time does, in thousandths.
+// NominalRate is the rate of a clock without drift, in thousandths.
 const NominalRate = 1000
 
-// LocalClock is the clock of a member's machine: it may run fast or slow, or stand still. It goes on when the member
-// is paused or dead. The zero value is not a clock; see TrueClock.
+// LocalClock is the clock of a member's machine. It may run fast or slow, or be stopped, and it keeps running while the
+// member is paused or down. The zero value is a stopped clock; see NominalClock.
 type LocalClock struct {
-	Rate int64 // thousandths of true time; 0: it stands still
-	From Time  // the true time at which Rate began to hold
-	Base Time  // what the clock showed then
+	Rate int64 // speed in thousandths of simulation time; 0 if stopped
+	From Time  // simulation time at which Rate took effect
+	Base Time  // local time at From
 }
 
-// NominalClock shows the true time.
+// NominalClock returns a clock that equals simulation time.
 func NominalClock() LocalClock { return LocalClock{Rate: NominalRate} }
 
-// At is what the clock shows at a true time.
+// At returns the local time at simulation time now.
 func (l LocalClock) At(now Time) Time {
 	return l.Base + (now-l.From)*Time(l.Rate)/NominalRate
 }
 
-// When is the first true time at which the clock shows local; ok is false when that is never.
+// When returns the earliest simulation time at which the clock reaches local. ok is false if it never does.
 func (l LocalClock) When(local Time) (at Time, ok bool) {
 	switch {
 	case local <= l.Base:
@@ -31,12 +31,13 @@ func (l LocalClock) When(local Time) (at Time, ok bool) {
 	return l.From + ((local-l.Base)*NominalRate+rate-1)/rate, true
 }
 
-// NextTick is the next true time at which the clock shows a multiple of beat.
+// NextTick returns the next simulation time at which the local time is a multiple of interval. ok is false if the clock
+// is stopped.
 func (l LocalClock) NextTick(now, beat Time) (at Time, ok bool) {
 	return l.When((l.At(now)/beat + 1) * beat)
 }
 
-// Set lets the clock run at another rate from now on; it does not jump.
+// SetRate changes the rate from now on, without changing the current local time.
 func (l *LocalClock) Set(now Time, rate int64) {
 	*l = LocalClock{Rate: rate, From: now, Base: l.At(now)}
 }

@@ -5,28 +5,28 @@ import (
 	"slices"
 )
 
-// Item is something that will happen at a time; Seq breaks ties in the order of scheduling.
+// Item is a value scheduled for time At. Seq breaks ties in scheduling order.
 type Item[T any] struct {
 	At   Time
 	Seq  uint64
 	What T
 }
 
-// Queue holds what will happen, earliest first. The zero value is empty and ready.
+// Queue is a priority queue of scheduled items, earliest first. The zero value is an empty queue.
 type Queue[T any] struct {
 	heap []Item[T]
 	seq  uint64
 }
 
-// Len is how many items wait.
+// Len returns the number of queued items.
 func (q *Queue[T]) Len() int { return len(q.heap) }
 
-// Bytes is how much memory the queue takes.
+// Bytes returns the memory used by the queued items.
 func (q *Queue[T]) Bytes() int64 {
 	return int64(len(q.heap)) * int64(reflect.TypeFor[Item[T]]().Size())
 }
 
-// Push schedules what at time at and returns its sequence number.
+// Push schedules value at the given time and returns its sequence number.
 func (q *Queue[T]) Push(at Time, what T) uint64 {
 	q.seq++
 	q.heap = append(q.heap, Item[T]{At: at, Seq: q.seq, What: what})
@@ -56,7 +56,7 @@ func (q *Queue[T]) Pop() (Item[T], bool) {
 	return first, true
 }
 
-// RemoveIf takes out all items that match and returns them in the order in which they would have happened.
+// RemoveIf removes the items that match and returns them, earliest first.
 func (q *Queue[T]) RemoveIf(match func(*Item[T]) bool) []Item[T] {
 	var out []Item[T]
 	keep := q.heap[:0]
@@ -79,7 +79,7 @@ func (q *Queue[T]) RemoveIf(match func(*Item[T]) bool) []Item[T] {
 	return out
 }
 
-// Each calls f for every waiting item in no useful order; f must not keep the pointer.
+// Each calls f for every item in unspecified order. f must not retain the pointer.
 func (q *Queue[T]) Each(f func(*Item[T])) {
 	for i := range q.heap {
 		f(&q.heap[i])

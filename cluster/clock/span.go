@@ -5,16 +5,16 @@ import (
 	"strings"
 )
 
-// The longest spans that ParseSpan takes.
+// The longest spans that ParseSpan accepts.
 const (
 	MaxSpan  = 24 * 3600 * Second
 	MaxTicks = 10_000_000
 )
 
-// units of spans; a bare number is ticks.
+// units lists the suffixes of a span. A number without a suffix is in ticks.
 var units = []struct {
 	name string
-	time Time // 0: ticks
+	time Time // 0 for ticks
 }{
 	{"h", 3600 * Second},
 	{"min", 60 * Second},
@@ -28,7 +28,8 @@ var units = []struct {
 	{"", 0},
 }
 
-// ParseSpan reads "200ms", "40ticks" or "40": either time or ticks is not 0, or both are 0.
+// ParseSpan parses a duration such as "200ms", or a number of ticks such as "40ticks" or "40". At most one of t and
+// ticks is nonzero.
 func ParseSpan(text string) (t Time, ticks int, ok bool) {
 	digits := len(text) - len(strings.TrimLeft(text, "0123456789."))
 	number, unit := text[:digits], text[digits:]
@@ -46,7 +47,7 @@ func ParseSpan(text string) (t Time, ticks int, ok bool) {
 	return 0, 0, false
 }
 
-// SpanText writes what ParseSpan reads.
+// FormatSpan formats a span in the syntax that ParseSpan accepts.
 func SpanText(t Time, ticks int) string {
 	switch {
 	case t == 0 && ticks == 0:

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Create makes an empty file. The error is fs.ErrExist when the name is taken.
+// Create creates an empty file. If the file exists, the error wraps fs.ErrExist.
 func (d *Disk) Create(name string) error {
 	if err := checkName("create", name); err != nil {
 		return err
@@ -26,7 +26,7 @@ func (d *Disk) Create(name string) error {
 	return nil
 }
 
-// Rename gives old the name name, whose file is gone if there was one. Bytes that are being synced stay so.
+// Rename renames the file old to name, replacing any existing file. An fsync in progress is not affected.
 func (d *Disk) Rename(old, name string) error {
 	if err := checkName("rename", name); err != nil {
 		return err
@@ -51,7 +51,7 @@ func (d *Disk) Rename(old, name string) error {
 	return nil
 }
 
-// Remove deletes name.
+// Remove deletes the named file.
 func (d *Disk) Remove(name string) error {
 	i, ok := d.search(name)
 	if !ok {
@@ -62,7 +62,7 @@ func (d *Disk) Remove(name string) error {
 	return nil
 }
 
-// Names lists the files, sorted.
+// Names returns the sorted file names.
 func (d *Disk) Names() []string {
 	out := make([]string, len(d.names))
 	for i, e := range d.names {
@@ -71,7 +71,7 @@ func (d *Disk) Names() []string {
 	return out
 }
 
-// collect frees the files that neither directory names.
+// collect frees the files that are in neither the current nor the durable directory.
 func (d *Disk) collect() {
 	for i := range d.files {
 		f := &d.files[i]
@@ -88,7 +88,7 @@ func (d *Disk) collect() {
 	}
 }
 
-// find returns the file of a name; the pointer is good until the next Create.
+// find returns the named file. The pointer is valid until the next Create.
 func (d *Disk) find(op, name string) (*file, error) {
 	i, ok := d.search(name)
 	if !ok {
@@ -97,7 +97,7 @@ func (d *Disk) find(op, name string) (*file, error) {
 	return &d.files[d.names[i].slot], nil
 }
 
-// nameOf is the name of a file; one that only the platter still names goes by that.
+// nameOf returns the name of the file in slot, falling back to its name in the durable directory.
 func (d *Disk) nameOf(slot int) string {
 	for _, dir := range [2][]entry{d.names, d.durable} {
 		if i := slices.IndexFunc(dir, func(e entry) bool { return e.slot == slot }); i >= 0 {
@@ -113,7 +113,7 @@ func (d *Disk) search(name string) (int, bool) {
 
 func byName(e entry, name string) int { return strings.Compare(e.name, name) }
 
-// checkName refuses what is not a base name.
+// checkName returns an error unless name is a base name.
 func checkName(op, name string) error {
 	if name == "" || name == "." || name == ".." || strings.ContainsAny(name, "/\\\x00") {
 		err := fmt.Errorf("not a base name: %w", fs.ErrInvalid)

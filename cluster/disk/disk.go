@@ -1,11 +1,11 @@
-// Package disk is a simulated disk with two marks per file: what was written (page cache) and
-// what was synced (platter).
+// Package disk simulates a disk that distinguishes written data, in the page cache, from synced data, on stable
+// storage.
 //
-// It never reads a clock: how long an fsync takes is decided by the cluster, which calls Begin when the
-// fsync starts and Complete when it ends. It never touches a real file.
+// It does not read a clock or access real files. The caller models the duration of an fsync by calling BeginSync when
+// it starts and CompleteSync when it ends.
 //
-// Start reading at Disk, then sync.go (what becomes durable when), poweroff.go (what is lost),
-// fault.go (what can go wrong), file.go (how bytes are shared between clones) and directory.go.
+// Start reading at Disk, then sync.go (durability), poweroff.go (power loss), fault.go (fault injection), file.go
+// (copy-on-write storage) and directory.go.
 package disk
 
 import (
@@ -14,21 +14,21 @@ import (
 	"slices"
 )
 
-// Disk is one member's directory. It satisfies wal.Disk. It is copy-on-write: clones share its bytes until one side
-// writes. Two goroutines must not use it at once, but they may use a disk and its clone.
+// Disk is one member's data directory. It implements wal.Disk. Clones share data copy-on-write. A Disk is not safe for
+// concurrent use, but a disk and its clone may be used by different goroutines.
 type Disk struct {
-	files   []file  // by slot; a free slot is !used
-	names   []entry // the directory as a reader sees it; the slice is never changed in place
-	durable []entry // the directory as of the last SyncDir; never changed in place
-	owner   *owner  // marks the chunks that this disk may change in place
-	seq     uint64  // number of the next mark; what is written now carries it
-	floor   uint64  // marks below it are from before a crash
-	own     int64   // chunks allocated since the last Clone, in bytes
-	faults  []Fault // by kind and file; never changed in place
+	files   []file  // indexed by slot; a slot is free if !used
+	names   []entry // the current directory; never modified in place
+	durable []entry // the directory as of the last SyncDir; never modified in place
+	owner   *owner  // identifies the chunks that this disk may modify in place
+	seq     uint64  // number of the next sync point; new writes are tagged with it
+	floor   uint64  // sync points below this number predate a crash
+	own     int64   // bytes of chunks allocated since the last Clone
+	faults  []Fault // sorted by kind and file; never modified in place
 	viewed  bool    // whether a File may share the chunks that this disk owns
 }
 
-// entry is a directory entry: a name for a slot of Disk.files.
+// entry is a directory entry, which maps a name to a slot in Disk.files.
 type entry struct {
 	name string
 	slot int
@@ -40,14 +40,14 @@ func New() *Disk { return &Disk{owner: new(owner), seq: 1, floor: 1} }
 // File describes one file.
 type File struct {
 	Name            string
-	Size            int64 // with preallocated zeros
-	Written, Synced int64 // bytes of data from the start: page cache, platter
+	Size            int64 // file size, including preallocated zeros
+	Written, Synced int64 // length of the data in the page cache, and of its durable prefix
 
 	chunks []*chunk // shared with the disk, which only appends to them
 }
 
-// Read returns a copy of the n bytes at off as they were when Files was called. Bytes outside the file's data are
-// zero, and so are those of a File that does not come from a Disk.
+// Read returns a copy of the n bytes at off as they were when Files was called. Bytes outside the file's data are zero,
+// as are those of a File that was not returned by Files.
 func (f *File) Read(off, n int64) []byte {
 	out := make([]byte, max(n, 0))
 	if off >= 0 {
@@ -57,7 +57,7 @@ func (f *File) Read(off, n int64) []byte {
 	return out
 }
 
-// Files describes all files, sorted by name. The result is immutable, and copies no content.
+// Files returns an immutable description of all files, sorted by name. It does not copy their content.
 func (d *Disk) Files() []File {
 	d.viewed = true
 	out := make([]File, 0, len(d.names))
@@ -68,8 +68,8 @@ func (d *Disk) Files() []File {
 	return out
 }
 
-// Clone returns an independent copy; bytes are shared until one side writes. It costs a few hundred bytes per
-// file whatever the files hold, and makes both sides copy a chunk before they first change it.
+// Clone returns an independent, copy-on-write copy of the disk. It costs a few hundred bytes per file, regardless of
+// file size.
 func (d *Disk) Clone() *Disk {
 	c := *d
 	d.owner, c.owner = new(owner), new(owner)
@@ -81,12 +81,12 @@ func (d *Disk) Clone() *Disk {
 	return &c
 }
 
-// Bytes is how much memory the disk holds that no clone shares, about: the chunks allocated since the last
-// Clone on either side. Just before a Clone it is what the clone will keep alive.
+// Bytes returns the approximate memory that is not shared with any clone, namely the chunks allocated since the last
+// Clone. Just before a Clone, this is the additional memory that the clone will retain.
 func (d *Disk) Bytes() int64 { return d.own }
 
-// WriteAt writes p into the page cache, and extends the file when it ends before off+len(p). On a full disk it
-// writes what fits and says ENOSPC.
+// WriteAt writes p to the page cache, extending the file if necessary. If the disk is full, it writes what fits and
+// returns ENOSPC.
 func (d *Disk) WriteAt(name string, off int64, p []byte) error {
 	f, err := d.find("write", name)
 	if err != nil {
@@ -97,7 +97,7 @@ func (d *Disk) WriteAt(name string, off int64, p []byte) error {
 	}
 	if len(d.faults) > 0 {
 		var fits int64
-		if fits, err = d.Admit(name, int64(len(p))); err != nil { // a file system makes room for whole sectors
+		if fits, err = d.Admit(name, int64(len(p))); err != nil { // file systems allocate whole sectors
 			fits = max(0, fits-(off+fits)%sectorBytes)
 		}
 		p = p[:fits]
@@ -113,7 +113,8 @@ func (d *Disk) WriteAt(name string, off int64, p []byte) error {
 	return err
 }
 
-// Truncate grows with zeros, which cost no memory, or cuts. On a full disk it does not grow: ENOSPC.
+// Truncate changes the size of a file. Extending it adds zeros, which use no memory, and fails with ENOSPC if the disk
+// is full.
 func (d *Disk) Truncate(name string, size int64) error {
 	f, err := d.find("truncate", name)
 	if err != nil {
@@ -134,8 +135,8 @@ func (d *Disk) Truncate(name string, size int64) error {
 	return nil
 }
 
-// ReadFile returns the bytes as a reader sees them now, without the zeros between the end of the last
-// write and Size: a preallocated file must not cost its size in memory.
+// ReadFile returns the current content of a file, including unsynced data. To save memory, it omits the preallocated
+// zeros after the last write.
 func (d *Disk) ReadFile(name string) ([]byte, error) {
 	f, err := d.find("read", name)
 	if err != nil {
@@ -144,7 +145,7 @@ func (d *Disk) ReadFile(name string) ([]byte, error) {
 	return f.read(0, f.extent), nil
 }
 
-// Size is the length of a file with its preallocated zeros.
+// Size returns the size of a file, including preallocated zeros.
 func (d *Disk) Size(name string) (int64, error) {
 	f, err := d.find("stat", name)
 	if err != nil {

@@ -11,28 +11,28 @@ import (
 	"time"
 )
 
-// FaultKind is a way in which a disk fails.
+// FaultKind is a type of disk fault.
 type FaultKind uint8
 
-// The faults. Slow, Full and LostSync last until Repair; the others happen once.
+// The fault kinds. Slow, Full and LostSync last until they are cleared; the others trigger once.
 const (
 	Slow      FaultKind = iota + 1 // an fsync takes N microseconds
-	Full                           // N more bytes fit; what goes beyond is cut short, at the end of a sector, with ENOSPC
-	SyncError                      // the next fsync of unsynced bytes says EIO, and no later one tries them again
-	LostSync                       // an fsync says that it is done and makes nothing durable
-	Torn                           // the next power cut spares N sectors of the last write, and what came before
-	Misdirect                      // the next write lands at offset N
+	Full                           // N more bytes fit; a longer write stops at a sector boundary with ENOSPC
+	SyncError                      // the next fsync of dirty data fails with EIO, and later ones do not retry it
+	LostSync                       // fsync reports success but persists nothing
+	Torn                           // the next power loss keeps earlier writes, but only N sectors of the last
+	Misdirect                      // the next write goes to offset N
 )
 
-// Fault is something that is wrong with a file, or with all of them.
+// Fault is a fault injected into one file, a class of files or the whole disk.
 type Fault struct {
 	Kind FaultKind
-	File string // a name, "wal" or "snap" for all files of that sort, or empty for every file
-	N    int64  // see FaultKind; of Torn -1 is half of the sectors
-	Kept bool   // of SyncError: the bytes reached the platter all the same
+	File string // a file name, "wal" or "snap" for all files of that type, or "" for all files
+	N    int64  // see FaultKind; for Torn, -1 means half of the sectors
+	Kept bool   // SyncError only: the data reaches stable storage despite the error
 }
 
-// String says what is wrong with which file.
+// String describes the fault.
 func (f *Fault) String() string {
 	file := cmp.Or(f.File, "every file")
 	switch f.Kind {
@@ -52,16 +52,16 @@ func (f *Fault) String() string {
 	return fmt.Sprintf("fault %d of %s", f.Kind, file)
 }
 
-// covers says whether the fault is one of the file with this name.
+// covers reports whether the fault applies to the named file.
 func (f *Fault) covers(name string) bool {
 	switch f.File {
 	case "", name:
 		return true
 	case "wal":
-		return strings.HasSuffix(name, ".wal") || strings.HasSuffix(name, ".tmp") // a segment that gets its head
+		return strings.HasSuffix(name, ".wal") || strings.HasSuffix(name, ".tmp") // .tmp is a segment being created
 	case "snap":
 		return strings.HasSuffix(name, ".snap") || strings.HasSuffix(name, ".snap.db") ||
-			strings.HasPrefix(name, "tmp") // a database that is still coming
+			strings.HasPrefix(name, "tmp") // a database being received
 	}
 	return false
 }
@@ -70,35 +70,35 @@ func byKindAndFile(a, b Fault) int {
 	return cmp.Or(cmp.Compare(a.Kind, b.Kind), strings.Compare(a.File, b.File))
 }
 
-// Break adds a fault, in place of an older one of the same kind and file.
+// Inject adds a fault, replacing any existing one with the same kind and file.
 func (d *Disk) Break(f Fault) {
 	next := slices.DeleteFunc(slices.Clone(d.faults), func(g Fault) bool { return byKindAndFile(f, g) == 0 })
 	d.faults = append(next, f)
 	slices.SortFunc(d.faults, byKindAndFile)
 }
 
-// Repair ends all faults that were named with file; "" ends every one. What they have done stays.
+// ClearFaults removes the faults whose File is file, or all faults if file is "". It does not undo their effects.
 func (d *Disk) Repair(file string) {
 	d.faults = slices.DeleteFunc(slices.Clone(d.faults), func(f Fault) bool { return file == "" || f.File == file })
 }
 
-// Mend ends the faults of a kind that were named with file; "" ends every one.
+// ClearFault is like ClearFaults, but removes only faults of the given kind.
 func (d *Disk) Mend(kind FaultKind, file string) {
 	d.faults = slices.DeleteFunc(slices.Clone(d.faults), func(f Fault) bool {
 		return f.Kind == kind && (file == "" || f.File == file)
 	})
 }
 
-// Faults lists what is wrong, sorted by kind and file.
+// Faults returns the active faults, sorted by kind and file.
 func (d *Disk) Faults() []Fault { return slices.Clone(d.faults) }
 
-// fault returns the place of the first fault of a kind that a file has, or -1.
+// fault returns the index of the first fault of the given kind that applies to the named file, or -1.
 func (d *Disk) fault(kind FaultKind, name string) int {
 	return slices.IndexFunc(d.faults, func(f Fault) bool { return f.Kind == kind && f.covers(name) })
 }
 
-// Take returns the fault of a kind that a file has and, when it is one that happens once, ends it. Callers outside use
-// it for files that are not on this disk, such as the backend's.
+// TakeFault returns the fault of the given kind that applies to the named file, and removes it if it is a one-shot
+// fault. Other packages use it for files that are not stored on this disk, such as the backend database.
 func (d *Disk) Take(kind FaultKind, name string) (Fault, bool) {
 	i := d.fault(kind, name)
 	if i < 0 {
@@ -112,7 +112,7 @@ func (d *Disk) Take(kind FaultKind, name string) (Fault, bool) {
 	return f, true
 }
 
-// SyncTime returns how long an fsync of a file takes, in microseconds; usual is the time without a fault.
+// SyncTime returns the duration of an fsync of the named file in microseconds, which is usual unless the disk is slow.
 func (d *Disk) SyncTime(name string, usual int64) int64 {
 	if f, ok := d.Take(Slow, name); ok {
 		return f.N
@@ -120,7 +120,7 @@ func (d *Disk) SyncTime(name string, usual int64) int64 {
 	return usual
 }
 
-// Admit finds room for n bytes of a file. With the error, ENOSPC, it returns how many fit.
+// Reserve allocates space for n bytes of the named file. If they do not fit, it returns the number that do and ENOSPC.
 func (d *Disk) Admit(name string, n int64) (int64, error) {
 	i := d.fault(Full, name)
 	if i < 0 || n <= 0 {
@@ -135,7 +135,7 @@ func (d *Disk) Admit(name string, n int64) (int64, error) {
 	return fits, nil
 }
 
-// Faulty says whether anything can go wrong with writing or syncing a file.
+// HasWriteFault reports whether a fault can make a write or an fsync of the named file fail or lose data.
 func (d *Disk) Faulty(name string) bool {
 	return slices.ContainsFunc(
 		d.faults,
@@ -143,7 +143,7 @@ func (d *Disk) Faulty(name string) bool {
 	)
 }
 
-// Lands returns where a write to off lands: elsewhere, but at most at last, if the disk misdirects it.
+// WriteOffset returns the offset that a write to off actually goes to. A Misdirect fault changes it to at most last.
 func (d *Disk) Lands(name string, off, last int64) int64 {
 	if f, ok := d.Take(Misdirect, name); ok {
 		return max(0, min(f.N, last))
@@ -151,8 +151,8 @@ func (d *Disk) Lands(name string, off, last int64) int64 {
 	return off
 }
 
-// Sync is an fsync of a file with unsynced bytes: whether they become durable, and the error that the caller sees.
-// After an error the page cache takes the bytes for clean: no later fsync writes them.
+// SyncResult determines the outcome of an fsync of a dirty file: whether the data becomes durable, and the error that
+// the caller sees. After an error the page cache treats the data as clean, so later fsyncs do not write it.
 func (d *Disk) Sync(name string) (durable bool, err error) {
 	if len(d.faults) == 0 {
 		return true, nil
@@ -163,19 +163,19 @@ func (d *Disk) Sync(name string) (durable bool, err error) {
 	return d.fault(LostSync, name) < 0, nil
 }
 
-// never is the mark of bytes that no fsync will write: the page cache takes them for clean.
+// never is the sync point of data that no fsync will write, because the page cache treats it as clean.
 const never = math.MaxUint64
 
-// forget marks the k oldest changes as clean though they are not durable. What is written behind them counts as
-// lost with them: a log cannot be read past a hole.
+// markClean marks the k oldest changes as clean although they are not durable. Later writes are considered lost too,
+// because a log cannot be read past a hole.
 func (f *file) forget(k int) {
 	for i := range f.undo[:k] {
 		f.undo[i].seq = never
 	}
 }
 
-// FlipBit damages one bit of a file where it stands: on the platter and for readers if the byte is durable, and in the
-// page cache alone if it is not.
+// FlipBit inverts one bit of a file. If the byte is durable, stable storage is corrupted; otherwise only the page cache
+// is.
 func (d *Disk) FlipBit(name string, off int64, bit uint) error {
 	f, err := d.find("flip", name)
 	if err != nil {
@@ -192,12 +192,12 @@ func (d *Disk) FlipBit(name string, off int64, bit uint) error {
 	return nil
 }
 
-// durableAt says whether the platter has the byte at off as a reader sees it.
+// durableAt reports whether the current value of the byte at off is on stable storage.
 func (f *file) durableAt(off int64) bool {
 	return !slices.ContainsFunc(f.undo, func(u undo) bool { return off >= u.off && off < u.off+u.n || off >= u.extent })
 }
 
-// Wipe deletes every file, durably. Faults stay: they are the disk's.
+// Wipe durably deletes all files. Faults remain active.
 func (d *Disk) Wipe() {
 	d.names, d.durable, d.floor = nil, nil, d.seq
 	d.collect()

@@ -2,28 +2,28 @@ package disk
 
 import "encoding/binary"
 
-// chunkBytes is the unit of sharing. Together with its owner a chunk fills a size class of the allocator;
-// it is a multiple of 8 so that no word of the content sum straddles two chunks.
+// chunkBytes is the unit of copy-on-write sharing. With its owner field, a chunk exactly fills an allocator size class.
+// It is a multiple of 8, so that no word of the content hash spans two chunks.
 const chunkBytes = 8<<10 - 8
 
-// owner is an identity: a chunk or a chunk table may be changed in place only by the disk whose owner it carries.
-// The field keeps two owners from sharing an address.
+// owner is an identity token. Only the disk that holds it may modify a chunk or chunk table tagged with it. The field
+// ensures that distinct owners have distinct addresses.
 type owner struct{ _ byte }
 
-// chunk is a piece of a file's content at a multiple of chunkBytes.
+// chunk is a piece of a file's content, aligned to chunkBytes.
 type chunk struct {
 	owner *owner
 	data  [chunkBytes]byte
 }
 
-// file is the content of one file in the page cache, and what must be undone to get the content on the platter.
+// file is a file's content in the page cache, plus the undo log that restores its content on stable storage.
 type file struct {
 	used   bool
-	size   int64    // with preallocated zeros
-	extent int64    // end of the data: zeros from there to size; <= size
-	sum    uint64   // of all words that are not zero, see wordSum; kept by write and zero
-	chunks []*chunk // nil is zeros
-	table  *owner   // whose chunks slice may be changed in place
+	size   int64    // file size, including preallocated zeros
+	extent int64    // end of the written data, at most size; only zeros follow
+	sum    uint64   // content hash (see wordSum), maintained by write and zero
+	chunks []*chunk // a nil chunk is all zeros
+	table  *owner   // the owner that may modify the chunks slice in place
 	undo   []undo   // changes that are not durable, oldest first
 }
 
@@ -52,7 +52,7 @@ func (d *Disk) unshare() {
 	}
 }
 
-// change overwrites a part of one chunk and keeps the sum.
+// change overwrites part of one chunk and updates the content hash.
 func (d *Disk) change(f *file, i int64, at int, p []byte) {
 	c := d.ownChunk(f, i)
 	lo, hi := at&^7, (at+len(p)+7)&^7
@@ -62,7 +62,7 @@ func (d *Disk) change(f *file, i int64, at int, p []byte) {
 	f.sum += wordSum(c.data[lo:hi], word)
 }
 
-// zero clears [from, to) and frees the chunks that lie in it.
+// zero clears [from, to) and frees the chunks that the range covers entirely.
 func (d *Disk) zero(f *file, from, to int64) {
 	if from < to {
 		d.unshare()
@@ -82,10 +82,10 @@ func (d *Disk) zero(f *file, from, to int64) {
 	}
 }
 
-// zeros is what zero writes; nothing changes it.
+// zeros is a read-only source of zero bytes.
 var zeros [chunkBytes]byte
 
-// drop replaces a chunk by zeros.
+// drop replaces a chunk with zeros.
 func (d *Disk) drop(f *file, i int64) {
 	c := f.chunks[i]
 	f.sum -= wordSum(c.data[:], i*chunkBytes/8)
@@ -96,7 +96,7 @@ func (d *Disk) drop(f *file, i int64) {
 	}
 }
 
-// ownChunk returns chunk i, copied first when a clone may see it.
+// ownChunk returns chunk i for writing, copying it first if it may be shared.
 func (d *Disk) ownChunk(f *file, i int64) *chunk {
 	if i < int64(len(f.chunks)) && f.chunks[i] != nil && f.chunks[i].owner == d.owner {
 		return f.chunks[i]
@@ -114,7 +114,7 @@ func (d *Disk) ownChunk(f *file, i int64) *chunk {
 	return c
 }
 
-// ownTable makes f.chunks hold index i and be safe to change in place.
+// ownTable makes f.chunks safe to modify in place and long enough for index i.
 func (d *Disk) ownTable(f *file, i int64) {
 	if f.table != d.owner {
 		f.chunks = append(make([]*chunk, 0, len(f.chunks)+1), f.chunks...)
@@ -125,7 +125,7 @@ func (d *Disk) ownTable(f *file, i int64) {
 	}
 }
 
-// read copies [from, to).
+// read returns a copy of the bytes in [from, to).
 func (f *file) read(from, to int64) []byte {
 	if to <= from {
 		return nil
@@ -143,8 +143,8 @@ func (f *file) read(from, to int64) []byte {
 	return out
 }
 
-// wordSum adds up one number for each 8-byte word of p that is not zero; word is the position of the first.
-// A sum over positions can be kept while words change, in any order, and zeros cost nothing.
+// wordSum returns the sum of a position-dependent hash of each nonzero 8-byte word of p; word is the position of the
+// first. Such a sum can be updated incrementally in any order, and zeros contribute nothing.
 func wordSum(p []byte, word int64) (sum uint64) {
 	for ; len(p) >= 8; p = p[8:] {
 		if w := binary.LittleEndian.Uint64(p); w != 0 {
@@ -155,7 +155,7 @@ func wordSum(p []byte, word int64) (sum uint64) {
 	return sum
 }
 
-// mix spreads x over 64 bits; it is a bijection (multiplications by odd numbers and xor-shifts).
+// mix is a bijective 64-bit mixing function, built from xor-shifts and multiplications by odd numbers.
 func mix(x uint64) uint64 {
 	x ^= x >> 32
 	x *= 0x9fb21c651e98df25

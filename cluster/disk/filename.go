@@ -2,8 +2,8 @@ package disk
 
 import "strings"
 
-// ShortName writes the two numbers in the name of a segment or a snapshot without their zeros: 1-5.wal. Every other
-// name stays as it is.
+// ShortName strips the leading zeros from the name of a WAL segment or snapshot file, as in 1-5.wal. Other names are
+// returned unchanged.
 func ShortName(name string) string {
 	const digits = 16
 	if len(name) <= 2*digits+1 || name[digits] != '-' {
@@ -12,7 +12,7 @@ func ShortName(name string) string {
 	return trimZeros(name[:digits]) + "-" + trimZeros(name[digits+1:2*digits+1]) + name[2*digits+1:]
 }
 
-// trimZeros leaves the last digit of a number that is zero.
+// trimZeros removes leading zeros, keeping at least one digit.
 func trimZeros(n string) string {
 	if n = strings.TrimLeft(n, "0"); n == "" {
 		return "0"

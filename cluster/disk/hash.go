@@ -5,8 +5,8 @@ import (
 	"encoding/binary"
 )
 
-// Hash is a fingerprint of names, bytes and marks, the same on every machine. Its cost does not depend on how
-// much the files hold: the sum of a file's content is kept while it is written.
+// Hash returns a platform-independent hash of the file names, contents, unsynced changes and faults. It does not read
+// the files, because their content hashes are maintained incrementally.
 func (d *Disk) Hash() uint64 {
 	h := hash(uint64(len(d.names)))
 	for _, dir := range [2][]entry{d.names, d.durable} {
@@ -27,7 +27,7 @@ func (d *Disk) Hash() uint64 {
 	return uint64(h)
 }
 
-// hash is a running fingerprint.
+// hash is a running hash value.
 type hash uint64
 
 func (h *hash) add(v uint64) { *h = hash(mix(uint64(*h)+0x9e3779b97f4a7c15) ^ mix(v)) }

@@ -2,15 +2,16 @@ package disk
 
 import "slices"
 
-// sectorBytes is what a disk writes atomically; etcd's torn-write test assumes the same.
+// sectorBytes is the unit of atomic disk writes. etcd's torn-write detection assumes the same size.
 const sectorBytes = 512
 
-// Poweroff loses what was not synced: bytes, sizes, and directory changes since the last SyncDir.
+// PowerOff simulates a power loss. It discards unsynced data, size changes, and directory changes since the last
+// SyncDir. Everything that remains is durable.
 //
-// draw picks 0 <= x < n; it decides for each 512-byte sector that was being written whether it
-// reached the platter anyway. The others keep what was durable, which is zeros where a file grew. nil loses all of
-// them; a fault Torn goes before draw. It reports whether a file was torn: some sectors survived and some did not. What
-// is left is durable.
+// random(n) must return a number in [0, n). It decides whether each dirty 512-byte sector reached stable storage
+// anyway. The other sectors revert to their durable content, which is zeros where the file grew. If random is nil, all
+// dirty sectors are lost. A Torn fault takes precedence over random. PowerOff reports whether a write was torn, that
+// is, whether some dirty sectors of a file survived and others did not.
 func (d *Disk) Poweroff(draw func(n int) int) (torn bool) {
 	d.floor = d.seq
 	d.names = d.durable
@@ -23,15 +24,15 @@ func (d *Disk) Poweroff(draw func(n int) int) (torn bool) {
 		for _, s := range kept {
 			end := s.off + int64(len(s.data))
 			d.write(f, s.off, s.data)
-			d.zero(f, end, min(s.off+sectorBytes, f.extent)) // what a pending cut took from the sector
+			d.zero(f, end, min(s.off+sectorBytes, f.extent)) // bytes removed by an unsynced truncation
 		}
 	}
 	d.faults = slices.DeleteFunc(slices.Clone(d.faults), func(f Fault) bool { return f.Kind == Torn })
 	return torn
 }
 
-// spared returns which sectors of a file survive: those that the fault Torn chooses, or those that are drawn. nil is
-// none.
+// survivalFunc returns a function that reports whether a dirty sector survives, as determined by a Torn fault or else
+// by random. It returns nil if no sector survives.
 func (d *Disk) spared(f *file, name string, draw func(n int) int) func(sector int64) bool {
 	if i := d.fault(Torn, name); i >= 0 && len(f.undo) > 0 {
 		last := f.undo[len(f.undo)-1]
@@ -48,13 +49,13 @@ func (d *Disk) spared(f *file, name string, draw func(n int) int) func(sector in
 	return func(int64) bool { return draw(2) != 0 }
 }
 
-// sector is the content of a sector that reached the platter before the power went.
+// sector is the content of a sector that reached stable storage before the power loss.
 type sector struct {
 	off  int64
 	data []byte
 }
 
-// survivors lists the sectors that were being written and survive, in the order of their offsets.
+// survivors returns the dirty sectors that survive, in offset order, and reports whether any were lost.
 func (f *file) survivors(spared func(sector int64) bool) (kept []sector, lost bool) {
 	if spared == nil {
 		return nil, true
@@ -70,8 +71,8 @@ func (f *file) survivors(spared func(sector int64) bool) (kept []sector, lost bo
 	return kept, lost
 }
 
-// dirtySectors lists the sectors with bytes that are written and not durable, sorted. What a pending cut took away is
-// not among them: the cut itself is lost.
+// dirtySectors returns the sorted numbers of the sectors with unsynced writes. It excludes sectors removed by an
+// unsynced truncation, because the truncation itself is lost.
 func (f *file) dirtySectors() []int64 {
 	var out []int64
 	for _, u := range f.undo {
@@ -84,7 +85,7 @@ func (f *file) dirtySectors() []int64 {
 	return slices.Compact(out)
 }
 
-// revert takes back every change that is not durable.
+// revert undoes every change that is not durable.
 func (d *Disk) revert(f *file) {
 	for i := len(f.undo) - 1; i >= 0; i-- {
 		u := &f.undo[i]

@@ -2,23 +2,23 @@ package disk
 
 import "slices"
 
-// SyncPoint is what was written when an fsync began.
+// SyncPoint identifies the writes that preceded the start of an fsync.
 type SyncPoint struct{ seq uint64 }
 
-// undo takes back one change of a file's page cache that is not durable.
+// undo is the undo record for one unsynced change to a file.
 type undo struct {
-	seq          uint64 // of the first mark that covers the change
-	off, n       int64  // the bytes that changed
-	size, extent int64  // the file's before the change
-	old          []byte // what stood at off before; zeros beyond it
+	seq          uint64 // the first sync point that covers the change
+	off, n       int64  // the changed range
+	size, extent int64  // the file's size and extent before the change
+	old          []byte // the previous content at off; the rest of the range was zeros
 }
 
-// remember notes how to take back a change of n bytes at off that is about to be made.
+// recordUndo adds an undo record for an upcoming change of n bytes at off.
 func (f *file) remember(seq uint64, off, n int64) {
 	if k := len(f.undo) - 1; k >= 0 && off >= f.extent && n > 0 {
 		last := &f.undo[k]
 		if last.seq == seq && last.n > 0 && len(last.old) == 0 && last.off+last.n == off {
-			last.n += n // an append after an append that no mark separates
+			last.n += n // merge consecutive appends with no sync point between them
 			return
 		}
 	}
@@ -26,7 +26,7 @@ func (f *file) remember(seq uint64, off, n int64) {
 	f.undo = append(f.undo, undo{seq: seq, off: off, n: n, size: f.size, extent: f.extent, old: old})
 }
 
-// synced is how many bytes from the start are durable as they are now.
+// synced returns the length of the file's prefix that has no unsynced changes.
 func (f *file) synced() int64 {
 	n := f.extent
 	for i := range f.undo {
@@ -35,16 +35,16 @@ func (f *file) synced() int64 {
 	return n
 }
 
-// Begin remembers what is written now, in all files; an fsync that starts now makes just that durable.
+// BeginSync starts an fsync of all files. The returned sync point covers exactly the data written so far.
 func (d *Disk) Begin() SyncPoint {
 	m := SyncPoint{d.seq}
 	d.seq++
 	return m
 }
 
-// Complete makes durable what m remembers, even if the files were written, cut or renamed since. A mark from
-// before a crash is ignored. The directory itself is not synced by it: see SyncDir. The error is EIO: the fsync
-// failed, and repeating it would say that all is well.
+// CompleteSync makes the writes covered by m durable, even if the files have since been written, truncated or renamed.
+// A sync point from before a crash is ignored. It does not sync the directory; see SyncDir. If the fsync fails, it
+// returns EIO, and a retry would report success without writing the data.
 func (d *Disk) Complete(m SyncPoint) error {
 	if m.seq < d.floor || m.seq >= d.seq {
 		return nil
@@ -62,7 +62,7 @@ func (d *Disk) Complete(m SyncPoint) error {
 	return first
 }
 
-// flush syncs the changes of a file up to a mark.
+// flush syncs the changes of a file up to a sync point.
 func (d *Disk) flush(f *file, name string, upTo uint64) error {
 	k := 0
 	for k < len(f.undo) && f.undo[k].seq <= upTo {
@@ -81,14 +81,14 @@ func (d *Disk) flush(f *file, name string, upTo uint64) error {
 	return err
 }
 
-// settle makes the k oldest changes durable.
+// markDurable makes the k oldest changes durable.
 func (f *file) settle(k int) {
 	n := copy(f.undo, f.undo[k:])
 	clear(f.undo[n:])
 	f.undo = f.undo[:n]
 }
 
-// SyncFile makes one file's bytes and size durable at once.
+// SyncFile immediately makes the content and size of one file durable.
 func (d *Disk) SyncFile(name string) error {
 	f, err := d.find("sync", name)
 	if err != nil {
@@ -97,8 +97,8 @@ func (d *Disk) SyncFile(name string) error {
 	return d.flush(f, name, d.seq)
 }
 
-// SyncDir makes creations, renames and removals durable at once (without it a power cut takes them back,
-// etcd's reason to fsync the directory after a segment is cut).
+// SyncDir immediately makes file creations, renames and removals durable. Without it a power loss reverts them, which
+// is why etcd syncs the directory after it cuts a segment.
 func (d *Disk) SyncDir() error {
 	if slices.Equal(d.names, d.durable) {
 		return nil
@@ -111,6 +111,6 @@ func (d *Disk) SyncDir() error {
 	return err
 }
 
-// Crash is kill -9: the process is gone, written bytes and directory changes stay in the page cache, but
-// fsyncs that were under way are forgotten. Only a later fsync makes the bytes durable.
+// Crash simulates kill -9. Written data and directory changes remain in the page cache, but fsyncs in progress are
+// abandoned, so the data becomes durable only with a later fsync.
 func (d *Disk) Crash() { d.floor = d.seq }

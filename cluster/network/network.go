@@ -1,8 +1,8 @@
-// Package network is the links between members: which are cut, held, slow or lossy, and how long a message takes.
+// Package network models the links between members: their latency, and whether they are cut, held, delayed or lossy.
 //
-// It never holds a message itself (the cluster's queue does) and draws only keyed chance, one counter per link.
-// Messages on one link stay in order, as on etcd's streams, but for databases, which have connections of their own.
-// Start reading at Network.Route and Network.Stream.
+// It does not store messages, which are kept in the cluster's event queue. Random numbers come from clock.Rand, with
+// one counter per link. As on etcd's streams, messages on a link are delivered in order, except for snapshots, which
+// use separate connections. Start reading at Network.Route and Network.Stream.
 package network
 
 import (
@@ -13,19 +13,19 @@ import (
 	"etcdscope/raft"
 )
 
-// Network is the links with their counters.
+// Network holds the state of the directed links between all members.
 type Network struct {
 	seed     uint64
 	min, max clock.Time
 	n        int
 	links    []transport.Link
-	sent     []uint64     // messages ever sent per link: the counter of its chance
-	last     []clock.Time // when the newest message of the link arrives
-	whole    []clock.Time // since when the link is whole again after a cut
+	sent     []uint64     // number of messages sent on each link, used as its PRNG counter
+	last     []clock.Time // arrival time of the latest message on each link
+	whole    []clock.Time // time at which each link was last healed
 	view     *transport.Links
 }
 
-// New returns n members' links, all whole, with latencies between min and max.
+// New returns a fully connected network of n members, with latencies between min and max.
 func New(seed uint64, n int, min, max clock.Time) *Network {
 	return &Network{
 		seed: seed, min: min, max: max, n: n,
@@ -34,7 +34,7 @@ func New(seed uint64, n int, min, max clock.Time) *Network {
 	}
 }
 
-// Resize makes room for n members, no more and no less; new links are whole.
+// Resize changes the number of members to n. New links are connected.
 func (x *Network) Resize(n int) {
 	if n == x.n {
 		return
@@ -58,7 +58,7 @@ func (x *Network) Clone() *Network {
 	return &c
 }
 
-// Route decides when a message of type t that is sent now arrives, and what becomes of it.
+// Route returns the arrival time of a message of type t sent at time now, and whether it is delivered, held or dropped.
 func (x *Network) Route(from, to raft.ID, t raft.MessageType, now clock.Time) (clock.Time, transport.Delivery) {
 	i := x.index(from, to)
 	at := x.latency(from, to, i, now)
@@ -69,8 +69,8 @@ func (x *Network) Route(from, to raft.ID, t raft.MessageType, now clock.Time) (c
 	return at, x.fate(from, to, i, t)
 }
 
-// Stream is Route for a message with a connection of its own, which takes time for what it carries: it overtakes
-// nothing and holds nothing up (etcd sends snapshots so).
+// Stream is like Route for a message sent on its own connection, as etcd sends snapshots. The transfer time is added to
+// the latency, and the message is not ordered relative to others on the link.
 func (x *Network) Stream(
 	from, to raft.ID, t raft.MessageType, now, takes clock.Time,
 ) (clock.Time, transport.Delivery) {
@@ -78,14 +78,14 @@ func (x *Network) Stream(
 	return x.latency(from, to, i, now) + takes, x.fate(from, to, i, t)
 }
 
-// latency draws when what is sent now arrives.
+// latency returns a random arrival time for a message sent at time now.
 func (x *Network) latency(from, to raft.ID, i int, now clock.Time) clock.Time {
 	x.sent[i]++
 	draw := clock.Rand(x.seed, clock.ForLink, uint64(from), uint64(to), x.sent[i])
 	return now + x.links[i].Delay + clock.Time(clock.InRange(draw, int64(x.min), int64(x.max)))
 }
 
-// fate is what the link does to a message that is sent now.
+// delivery decides whether the link delivers, holds or drops a message.
 func (x *Network) fate(from, to raft.ID, i int, t raft.MessageType) transport.Delivery {
 	l := x.links[i]
 	switch {
@@ -104,13 +104,13 @@ func (x *Network) unlucky(from, to raft.ID, i, percent int) bool {
 	return clock.InRange(draw, 1, 100) <= int64(percent)
 }
 
-// At returns the link from one member to another.
+// Link returns the link from one member to another.
 func (x *Network) At(from, to raft.ID) transport.Link { return x.links[x.index(from, to)] }
 
-// Whole returns since when a link has not been cut.
+// ConnectedSince returns the time at which a link was last healed, or 0 if it never was.
 func (x *Network) Whole(from, to raft.ID) clock.Time { return x.whole[x.index(from, to)] }
 
-// Set changes the link from one member to another now.
+// Set replaces the link from one member to another at time now.
 func (x *Network) Set(from, to raft.ID, l transport.Link, now clock.Time) {
 	i := x.index(from, to)
 	if x.links[i].Cut && !l.Cut {
@@ -128,7 +128,7 @@ func (x *Network) View() *transport.Links {
 	return x.view
 }
 
-// Mix folds the whole state into a fingerprint.
+// HashInto passes the state of every link to mix.
 func (x *Network) Mix(mix func(uint64)) {
 	for i, l := range x.links {
 		flags := uint64(l.Delay)<<16 | uint64(l.Loss)<<2

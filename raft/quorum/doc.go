@@ -1,7 +1,7 @@
-// Package quorum counts: which index a majority has acknowledged, and whether a vote is won.
+// Package quorum computes the index acknowledged by a majority of voters, and the result of a vote.
 //
-// It knows nothing of logs, terms or messages and never changes its arguments.
-// A joint configuration decides only what both of its halves decide (Raft §6).
+// It is independent of logs, terms and messages, and never modifies its arguments. In a joint configuration, a decision
+// requires a majority of both the incoming and the outgoing voters (Raft §6).
 //
-// Start reading at majority.go; joint.go combines two of them.
+// Start reading at majority.go; joint.go combines two majorities.
 package quorum

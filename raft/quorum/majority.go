@@ -2,37 +2,36 @@ package quorum
 
 import "slices"
 
-// Everything is the index that an empty set of voters acknowledges: the absent half of a configuration that is
-// not joint never limits the other half.
+// MaxIndex is the committed index of an empty set of voters, so that an empty set never limits a joint configuration.
 const Everything = ^uint64(0)
 
-// Ballot is what one voter has said so far.
+// Ballot is one voter's response to a vote request.
 type Ballot uint8
 
-// The answers of a voter.
+// The possible ballots. Missing means that the voter has not responded.
 const (
 	Silent Ballot = iota
 	Yes
 	No
 )
 
-// Result is what the answers so far amount to.
+// Result is the outcome of a vote.
 type Result uint8
 
-// The results of a vote. Pending means that the silent voters can still decide it either way.
+// The possible results. Pending means that the outcome depends on the missing ballots.
 const (
 	Pending Result = iota
 	Won
 	Lost
 )
 
-// String returns the result in one word.
+// String returns "pending", "won" or "lost".
 func (r Result) String() string {
 	return [...]string{"pending", "won", "lost"}[r]
 }
 
-// Enough is how many of so many voters decide: more than half of them. With half, a rule is switched off for teaching,
-// and half of them does, rounded down.
+// Threshold returns the quorum size for the given number of voters, which is more than half of them. If half is set, it
+// returns half of them, rounded down but at least 1, which is unsafe and only for teaching.
 func Enough(of int, half bool) int {
 	if half {
 		return max(1, of/2)
@@ -40,13 +39,13 @@ func Enough(of int, half bool) int {
 	return of/2 + 1
 }
 
-// Majority is one set of voters, without repetition. More than half of it decides.
+// Majority is a set of distinct voters that decides by majority.
 type Majority[ID ~uint64] []ID
 
-// Size returns how many voters are a majority: 2 of 3, 3 of 4, 3 of 5.
+// Size returns the quorum size: 2 of 3, 3 of 4, 3 of 5.
 func (m Majority[ID]) Size() int { return Enough(len(m), false) }
 
-// Committed returns the highest index that a majority has acknowledged; an empty set answers Everything.
+// Committed returns the highest index acknowledged by a majority, or MaxIndex if the set is empty.
 func (m Majority[ID]) Committed(acked func(ID) uint64) uint64 { return m.committed(m.Size(), acked) }
 
 // committed returns the highest index that need voters have acknowledged.
@@ -54,7 +53,7 @@ func (m Majority[ID]) committed(need int, acked func(ID) uint64) uint64 {
 	if len(m) == 0 {
 		return Everything
 	}
-	var room [9]uint64 // keeps clusters of the usual size off the heap
+	var room [9]uint64 // avoids a heap allocation for up to nine voters
 	sorted := room[:0]
 	for _, id := range m {
 		sorted = append(sorted, acked(id))
@@ -63,7 +62,7 @@ func (m Majority[ID]) committed(need int, acked func(ID) uint64) uint64 {
 	return sorted[len(sorted)-need]
 }
 
-// Vote returns the result of the answers; an empty set is won, so that it does not hold back the other half.
+// Vote returns the result of the vote. An empty set always wins, so that it never blocks a joint configuration.
 func (m Majority[ID]) Vote(answer func(ID) Ballot) Result { return m.vote(m.Size(), answer) }
 
 func (m Majority[ID]) vote(need int, answer func(ID) Ballot) Result {

@@ -1,7 +1,7 @@
-// Package raftpb writes and reads raft's values as etcd's protobufs of the same names, byte for byte.
+// Package raftpb encodes and decodes the types of package raft in etcd's protobuf wire format, byte for byte.
 //
-// Which zero fields are written follows etcd 3.7: hard state, snapshot index and term, entry term and index, and
-// auto_leave of a configuration always; the entry type only if it is not normal. Older versions write all of them.
-// When reading, every field may be missing. A field that does not belong there is an error, because what is read here
-// may be damaged: a real etcd would skip it.
+// Zero values are written as in etcd 3.7: the fields of HardState, the index and term of snapshots and entries, and
+// auto_leave are always present, and the entry type only if it is not EntryNormal. Older versions write all fields. The
+// decoders accept missing fields, except where noted. Unlike etcd, they reject unknown fields, because the input may be
+// corrupt.
 package raftpb

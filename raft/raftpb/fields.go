@@ -6,19 +6,19 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// Why bytes are not the message that they should be.
+// Decoding errors.
 var (
 	ErrMalformed = errors.New("the record is not valid protobuf")
 	ErrField     = errors.New("the record holds a field that etcd does not write there")
 )
 
-// AppendUint appends a varint field, zero or not: etcd sets these fields always.
+// AppendUint appends a varint field, even if v is zero, because etcd always sets these fields.
 func AppendUint(b []byte, num protowire.Number, v uint64) []byte {
 	return protowire.AppendVarint(protowire.AppendTag(b, num, protowire.VarintType), v)
 }
 
-// EachField calls f for each field of a message: with p nil for a varint, else with p's bytes. Other wire types do
-// not occur in a WAL. p keeps its capacity to itself, so that an append to it copies.
+// EachField calls f for each field of the message b. For a varint, the value is v and p is nil. For a bytes field, p is
+// a non-nil subslice of b with clipped capacity. Other wire types do not occur in a WAL and yield ErrField.
 func EachField(b []byte, f func(num protowire.Number, v uint64, p []byte) error) error {
 	for len(b) > 0 {
 		num, typ, n := protowire.ConsumeTag(b)

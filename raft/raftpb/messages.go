@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// AppendEntryHead appends all of a raftpb.Entry but the bytes of Data, which follow it.
+// AppendEntryHeader appends the encoding of a raftpb.Entry except for the bytes of Data, which the caller must append.
 func AppendEntryHead(b []byte, e *raft.Entry) []byte {
 	if e.Type != raft.EntryNormal {
 		b = AppendUint(b, 1, uint64(e.Type))
@@ -25,9 +25,10 @@ func AppendEntryHead(b []byte, e *raft.Entry) []byte {
 // ErrEntry is returned for an entry that etcd never writes.
 var ErrEntry = errors.New("the entry has no term, no index, an unknown type, or is a configuration change without data")
 
-// DecodeEntry reads a raftpb.Entry; Data is a part of b. The checksum of a record does not cover its type, so a hard
-// state may come here: {term 1, vote, commit} reads as an entry {type 1, term, index}. It has no data, which every
-// configuration change has.
+// DecodeEntry decodes a raftpb.Entry. Data is a subslice of b.
+//
+// A WAL record's checksum does not cover its type, so b may really be a HardState: {term 1, vote, commit} would decode
+// as the entry {type 1, term, index}. To catch this, a configuration change without a data field is rejected.
 func DecodeEntry(b []byte) (e raft.Entry, err error) {
 	kind, hasData := uint64(0), false
 	err = EachField(b, func(num protowire.Number, v uint64, p []byte) error {
@@ -65,11 +66,11 @@ func AppendHardState(b []byte, s raft.HardState) []byte {
 	return AppendUint(b, 3, uint64(s.Commit))
 }
 
-// ErrHardState is returned for a hard state that etcd never writes.
+// ErrHardState is returned for a HardState that etcd never writes.
 var ErrHardState = errors.New("the hard state has no term")
 
-// DecodeHardState reads a raftpb.HardState. The term is required, because it is always written, also 0: without it an
-// entry that has no data would read as a hard state.
+// DecodeHardState decodes a raftpb.HardState. The term field is required: etcd writes it even if it is 0, and without
+// this check an entry with no data would decode as a HardState.
 func DecodeHardState(b []byte) (s raft.HardState, err error) {
 	hasTerm := false
 	err = EachField(b, func(num protowire.Number, v uint64, p []byte) error {

@@ -6,7 +6,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// AppendSnapshot appends a raftpb.Snapshot: data, then metadata.
+// AppendSnapshot appends a raftpb.Snapshot, with the data before the metadata.
 func AppendSnapshot(b []byte, s *raft.Snapshot) []byte {
 	meta := protowire.AppendTag(nil, 1, protowire.BytesType)
 	meta = protowire.AppendBytes(meta, AppendConfState(nil, &s.Meta.Conf))
@@ -20,8 +20,8 @@ func AppendSnapshot(b []byte, s *raft.Snapshot) []byte {
 	return protowire.AppendBytes(b, meta)
 }
 
-// DecodeSnapshot reads a raftpb.Snapshot; Data is a part of b. Metadata that occurs twice is an error: protobuf would
-// merge it, but etcd never writes it.
+// DecodeSnapshot decodes a raftpb.Snapshot. Data is a subslice of b. A repeated metadata field is an error: protobuf
+// would merge it, but etcd never writes one.
 func DecodeSnapshot(b []byte) (s raft.Snapshot, err error) {
 	once := true
 	err = EachField(b, func(num protowire.Number, _ uint64, p []byte) (err error) {
@@ -58,7 +58,7 @@ func decodeSnapshotMetadata(b []byte) (m raft.SnapshotMeta, err error) {
 	return m, err
 }
 
-// AppendConfState appends a raftpb.ConfState; lists are not packed.
+// AppendConfState appends a raftpb.ConfState. Repeated fields are not packed.
 func AppendConfState(b []byte, c *raft.ConfState) []byte {
 	for i, ids := range [4][]raft.ID{c.Voters, c.Learners, c.VotersOutgoing, c.LearnersNext} {
 		for _, id := range ids {
@@ -68,7 +68,7 @@ func AppendConfState(b []byte, c *raft.ConfState) []byte {
 	return AppendUint(b, 5, protowire.EncodeBool(c.AutoLeave))
 }
 
-// DecodeConfState reads a raftpb.ConfState.
+// DecodeConfState decodes a raftpb.ConfState.
 func DecodeConfState(b []byte) (c raft.ConfState, err error) {
 	lists := [4]*[]raft.ID{&c.Voters, &c.Learners, &c.VotersOutgoing, &c.LearnersNext}
 	err = EachField(b, func(num protowire.Number, v uint64, p []byte) error {
@@ -85,7 +85,7 @@ func DecodeConfState(b []byte) (c raft.ConfState, err error) {
 	return c, err
 }
 
-// appendIDs takes a repeated uint64 in either form, one varint per field (proto2) or packed.
+// appendIDs decodes a repeated uint64 field, either unpacked (proto2) or packed.
 func appendIDs(to *[]raft.ID, v uint64, packed []byte) error {
 	if packed == nil {
 		*to = append(*to, raft.ID(v))

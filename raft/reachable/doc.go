@@ -1,14 +1,15 @@
-// Package reachable says whether any run of Raft leads to given logs, terms, votes and commit indexes.
+// Package reachable decides whether any Raft execution can produce a given set of logs, terms, votes and commit
+// indexes.
 //
-// What is decided: members run the paper's Raft without snapshots and changes of the membership; messages are lost,
-// late, doubled and out of order; members crash at any moment, and a leader may lose entries that it has sent before
-// its own disk had them. The answer is about disks: no member needs to lead any more, and no message is on its way.
+// The model is the paper's Raft without snapshots or membership changes. Messages may be lost, delayed, duplicated and
+// reordered. Members may crash at any time, and a leader may lose entries that it sent before persisting them. Only
+// persisted state is considered: the final state needs no leader and has no messages in flight.
 //
-// How: within a term nothing depends on later terms, so every run can be sorted by term. Find goes through the terms
-// backwards. For each member it keeps the set of logs with which the member could have ended the term. A leader makes
-// the sets of members that copied its log larger, and the sets of its voters smaller. If every member may have begun
-// with an empty log, there is such a run.
+// Nothing in a term depends on later terms, so every execution can be reordered by term. Find searches the terms
+// backwards, tracking for each member the set of logs that it could have had at the end of the term. A leader enlarges
+// the sets of the members that replicated its log, and narrows those of its voters. The state is reachable if every
+// member could have started with an empty log.
 //
-// That this is exact is tested, not proved: an exhaustive model of three members and one of five agree with it about
-// every state within their bounds. A search that takes too long is given up, and the answer is Unsure.
+// Exactness is tested, not proved: exhaustive models of three and five members agree with Find on every state within
+// their bounds. A search that exceeds its budget returns Unknown.
 package reachable

@@ -6,28 +6,28 @@ import (
 	"etcdscope/raft"
 )
 
-// Member is what the disk of a member holds, or is to hold.
+// Member is the persisted state of one member.
 type Member struct {
-	Log    []raft.Term // of its entries
+	Log    []raft.Term // the term of each entry
 	Commit raft.Index
 	Term   raft.Term
-	Vote   raft.ID // in Term; raft.None is no vote
+	Vote   raft.ID // vote in Term, or raft.None
 
-	AnyTerm, AnyVote bool // Find chooses the term or the vote
+	AnyTerm, AnyVote bool // if set, Find chooses the term or the vote
 }
 
-// Result is what Find knows.
+// Result is the outcome of Find.
 type Result uint8
 
-// The answers.
+// The possible results.
 const (
-	No     Result = iota // no run leads there
-	Yes                  // one does
-	Unsure               // the search was given up
+	No     Result = iota // the state is unreachable
+	Yes                  // the state is reachable
+	Unsure               // the search exceeded its budget
 )
 
-// Find looks for a run that leads to these members, of which there are at most nine, and completes their terms and
-// votes. Their logs must agree with each other: Check says so.
+// Find searches for an execution that produces the given state of at most nine members. It returns the members with
+// their unspecified terms and votes filled in. The members must have passed Check.
 func Find(members []Member) (Result, []Member) {
 	done := slices.Clone(members)
 	t, logs, ok := plant(shorten(members))
@@ -43,7 +43,7 @@ func Find(members []Member) (Result, []Member) {
 		return Unsure, done
 	}
 	tries := raft.Term(0)
-	if free { // a few more elections let more members copy what others have
+	if free { // extra elections allow more members to replicate existing entries
 		tries = raft.Term(len(members))
 	}
 	answer := No
@@ -71,8 +71,8 @@ func setTerms(members []Member, term raft.Term) {
 	}
 }
 
-// shorten removes entries that change no answer: an entry goes if every member that has the one before it, of the same
-// term, has it too, and no commit index lies between the two.
+// shorten removes entries that cannot affect the result. An entry is redundant if it has the same term as its
+// predecessor, every member that has the predecessor also has it, and no commit index separates the two.
 func shorten(members []Member) []Member {
 	out := slices.Clone(members)
 	for i := range out {
@@ -88,7 +88,7 @@ func shorten(members []Member) []Member {
 	return out
 }
 
-// has says whether the log has an entry of a term at a place, counted from 0.
+// has reports whether the log has an entry of the given term at the zero-based position at.
 func (m *Member) has(at int, term raft.Term) bool { return at < len(m.Log) && m.Log[at] == term }
 
 func twins(members []Member, at int, term raft.Term) bool {
@@ -108,8 +108,8 @@ func takeOut(members []Member, at int, term raft.Term) {
 	}
 }
 
-// plant makes the tree of all logs, and returns the last entry of each member's log in it. ok is false when there are
-// too many entries.
+// buildTree builds the prefix tree of all logs and returns the node of each member's last entry. ok is false if there
+// are too many distinct entries.
 func plant(members []Member) (t tree, logs []int, ok bool) {
 	t.entries = []entry{{}}
 	for i := range members {

@@ -6,26 +6,26 @@ import (
 	"etcdscope/raft"
 )
 
-// Kind is what is wrong with a state that no run leads to.
+// Kind classifies the reason why a state is unreachable.
 type Kind uint8
 
-// The kinds of flaws, in the order in which they are looked for.
+// The kinds of inconsistency, in the order in which they are checked.
 const (
 	None         Kind = iota
-	TermsFall         // Member's entry Index has the term Term, older than the one before
-	TermAhead         // Member's entry Index is of Term, which Member has not reached
-	BeyondLog         // Member cannot know that Index is committed: its log ends before
-	Mismatch          // Member and Other have the entry Index of Term, but not the same before it
-	TwoLeaders        // Member and Other have entries of Term that no single leader can have made
-	CommitsApart      // Member and Other have different entries Index, both committed
-	TooFewStore       // Member's commit index is Index, which no majority stores
-	NoVote            // Member cannot have cast its vote of Term
-	NoTerm            // Member must have reached another term, or some leader had too few votes
-	NoCommit          // Member's entry Index cannot be committed: Other has a newer one and lacks it, if it is not None
-	NoLeader          // the leader that made Member's entry Index, of Term, had too few votes
+	TermsFall         // Member's entry Index has a lower Term than the previous entry
+	TermAhead         // Member's entry Index has a Term above Member's current term
+	BeyondLog         // Member's commit index, Index, is past the end of its log
+	Mismatch          // Member and Other share entry Index of Term, but differ before it
+	TwoLeaders        // Member and Other have entries of Term that no single leader could have created
+	CommitsApart      // Member and Other have committed different entries at Index
+	TooFewStore       // Member has committed Index, which is not on a quorum
+	NoVote            // Member cannot have cast its vote in Term
+	NoTerm            // Member must be in a different term, or some leader lacked a quorum
+	NoCommit          // Member cannot have committed Index; Other, if set, lacks it and has a newer entry
+	NoLeader          // the leader of Term, which created Member's entry Index, lacked a quorum
 )
 
-// Flaw says why no run leads to a state.
+// Inconsistency describes why a state is unreachable.
 type Flaw struct {
 	Kind          Kind
 	Member, Other raft.ID
@@ -33,7 +33,8 @@ type Flaw struct {
 	Term          raft.Term
 }
 
-// Check finds the flaws that need no search: in one log, between two logs, and in the commit indexes.
+// Check returns the first inconsistency that can be found without a search: within a log, between two logs or in the
+// commit indexes. Its Kind is None if there is none.
 func Check(members []Member) Flaw {
 	for i := range members {
 		if f := checkLog(&members[i]); f.Kind != None {
@@ -72,8 +73,8 @@ func checkLog(m *Member) Flaw {
 	return Flaw{}
 }
 
-// checkPair compares two logs. Each term has one leader, who only appends: its entries follow each other, and what
-// stands before them is the same everywhere.
+// checkPair compares two logs. A term has one leader, which only appends, so the entries of a term are contiguous and
+// have the same prefix in every log.
 func checkPair(a, b []raft.Term) Flaw {
 	same := shared(a, b)
 	for i := same; i < len(a); i++ {
@@ -88,7 +89,7 @@ func checkPair(a, b []raft.Term) Flaw {
 	return Flaw{}
 }
 
-// shared is how many entries two logs have in common.
+// shared returns the length of the common prefix of two logs.
 func shared(a, b []raft.Term) int {
 	n := 0
 	for n < min(len(a), len(b)) && a[n] == b[n] {
@@ -121,8 +122,8 @@ func checkCommits(members []Member) Flaw {
 	return Flaw{}
 }
 
-// Know gives every member the commit index commit, or less where its log differs from the one that most members have
-// up to there.
+// WithCommit returns a copy of members with each commit index set to commit. A member whose log diverges earlier from
+// the most common log gets the length of the common prefix instead.
 func Know(members []Member, commit raft.Index) []Member {
 	out := slices.Clone(members)
 	best, most := -1, 0
@@ -138,7 +139,7 @@ func Know(members []Member, commit raft.Index) []Member {
 		}
 	}
 	for i := range out {
-		if best < 0 { // no log reaches commit: Check says so
+		if best < 0 { // no log is long enough, which Check reports
 			out[i].Commit = commit
 			continue
 		}

@@ -6,32 +6,33 @@ import (
 	"etcdscope/raft"
 )
 
-// round is the search within one term. It turns a state at the end of the term into one at the end of the term before.
+// round is the search within one term. It derives the state at the end of the previous term from that at the end of
+// this one.
 type round struct {
 	*search
 	state
 	term   raft.Term
-	leader int // -1: no leader
+	leader int // -1 if the term has no leader
 	base   int // the leader's log when it was elected
-	last   int // and when it stopped
+	last   int // the leader's log at the end of the term
 
-	stands uint16 // a bit for each member that lost a campaign
+	stands uint16 // bit set of the members that lost an election
 }
 
-// reaches says whether a member was ever in this term; stays, whether it got no further.
+// reaches reports whether member i reached this term, and stays whether this is its final term.
 func (r *round) reaches(i int) bool { return r.members[i].Term >= r.term }
 func (r *round) stays(i int) bool   { return r.members[i].Term == r.term }
 
-// votedFor says whether member i can have voted for member whom in this term.
+// votedFor reports whether member i could have voted for the given member in this term.
 func (r *round) votedFor(i, whom int) bool {
 	m := &r.members[i]
 	return !r.stays(i) || m.AnyVote || m.Vote == raft.ID(whom+1)
 }
 
-// leads tries a term in which the log of the leader grew from base to last.
+// tryLeader searches the executions in which the leader's log grew from base to last during this term.
 func (r *round) leads(base, last int) bool {
 	p := r.leader
-	own := r.upTo[last]&^r.upTo[base] | 1<<base // its own disk may lack what it sent last
+	own := r.upTo[last]&^r.upTo[base] | 1<<base // the leader may not have persisted what it sent last
 	if !r.reaches(p) || !r.votedFor(p, p) || r.may[p]&own == 0 {
 		return false
 	}
@@ -46,7 +47,8 @@ func (r *round) leads(base, last int) bool {
 	return r.happens()
 }
 
-// copied returns the logs that an append of the leader can turn into a wanted one: it removes only what conflicts.
+// copied returns the logs that a MsgApp from the leader can turn into one of wanted, given that a follower truncates
+// only on conflict.
 func (r *round) copied(wanted set) (logs set) {
 	for log := range r.entries {
 		if r.upTo[r.last]&wanted&^r.upTo[log] != 0 {
@@ -56,8 +58,8 @@ func (r *round) copied(wanted set) (logs set) {
 	return logs
 }
 
-// commit explains the commit indexes up to the newest entry of the term that a majority stored. A member that has
-// such an entry can have learnt that it is committed, at once or from a later leader.
+// commit accounts for the commit indexes up to the last entry of this term that a quorum persisted. A member that has
+// such an entry could have learned that it is committed, from this leader or a later one.
 func (r *round) commit() {
 	for x := r.last; r.entries[x].term == r.term; x = r.entries[x].prev {
 		stored := 0
@@ -78,7 +80,7 @@ func (r *round) commit() {
 	}
 }
 
-// happens says whether some votes make the term possible.
+// feasible reports whether some assignment of votes makes the term possible.
 func (r *round) happens() bool {
 	older := r.older(r.term)
 	for i := range r.members {
@@ -89,7 +91,7 @@ func (r *round) happens() bool {
 	return r.someoneStood() && r.others(0)
 }
 
-// someoneStood says whether a member can have begun the term by a campaign.
+// hasCandidate reports whether some member could have started the term by campaigning.
 func (r *round) someoneStood() bool {
 	stayed := false
 	for i := range r.members {
@@ -101,7 +103,7 @@ func (r *round) someoneStood() bool {
 	return !stayed
 }
 
-// others goes through the candidates from number from on that lost, but whose name a voter still has on its disk.
+// tryLosers searches the logs of the losing candidates, starting at member from, for which a vote is still persisted.
 func (r *round) others(from int) bool {
 	for x := from; x < len(r.members); x++ {
 		var voters []int
@@ -131,8 +133,8 @@ func (r *round) others(from int) bool {
 	return r.wins()
 }
 
-// wins looks for a majority for the leader. It takes as few voters as it can, because each vote narrows the voter's
-// possible logs to those that are not more up to date than the leader's.
+// wins searches for a quorum that elects the leader. It uses as few voters as possible, because a vote restricts the
+// voter to logs that are no more up to date than the leader's.
 func (r *round) wins() bool {
 	if r.leader < 0 {
 		return r.goesOn(0)
@@ -171,7 +173,7 @@ func (r *round) wins() bool {
 	return false
 }
 
-// goesOn searches the terms before, and if they are possible chooses the votes that the caller left open.
+// searchEarlier searches the earlier terms and, if that succeeds, fills in the votes that the caller left unspecified.
 func (r *round) goesOn(voters uint16) bool {
 	next := r.state
 	next.terms--

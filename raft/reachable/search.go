@@ -7,27 +7,27 @@ import (
 	"etcdscope/raft"
 )
 
-// most bounds the members; patience bounds the states that fail before the search is given up.
+// maxMembers limits the cluster size. maxFailures is the number of failed states after which the search gives up.
 const (
 	most     = 9
 	patience = 200_000
 )
 
-// search goes through the terms backwards.
+// search is a backward search through the terms.
 type search struct {
 	tree
 	members []Member
-	commits []int       // of each member: its newest committed entry
+	commits []int       // each member's last committed entry
 	terms   []raft.Term // ascending
 	failed  map[state]bool
 	tired   bool
 }
 
-// state is the end of a term, with the logs that the members may have there.
+// state is the search state at the end of a term.
 type state struct {
-	terms int       // how many terms are left to search
-	may   [most]set // the logs that each member may have
-	owed  uint16    // a bit for each member whose commit index is not explained yet
+	terms int       // number of terms left to search
+	may   [most]set // the possible logs of each member
+	owed  uint16    // bit set of the members whose commit index is not yet accounted for
 }
 
 func (s *search) begin(logs []int) Result {
@@ -57,7 +57,7 @@ func (s *search) begin(logs []int) Result {
 	return No
 }
 
-// sortTerms lists the terms to search. Of many terms in a row that left no entry, one for each member is enough.
+// sortTerms lists the terms to search. In a run of terms without entries, one term per member is sufficient.
 func (s *search) sortTerms() {
 	var marks []raft.Term
 	for _, x := range s.entries[1:] {
@@ -76,7 +76,7 @@ func (s *search) sortTerms() {
 	}
 }
 
-// ends says whether a run can reach the state.
+// reachable reports whether some execution reaches st.
 func (s *search) ends(st *state) bool {
 	if st.terms == 0 {
 		return st.owed == 0 && !slices.ContainsFunc(st.may[:len(s.members)], func(logs set) bool { return !logs.has(0) })
@@ -94,7 +94,7 @@ func (s *search) ends(st *state) bool {
 	return found
 }
 
-// elects tries no leader, and then every member as the leader, of the last term of a state.
+// tryLeaders searches the last term of st, first without a leader and then with each member as the leader.
 func (s *search) elects(st *state) bool {
 	term := s.terms[st.terms-1]
 	last, base := s.last(term)
@@ -105,7 +105,7 @@ func (s *search) elects(st *state) bool {
 	for i := range s.members {
 		order = append(order, i)
 	}
-	slices.SortStableFunc(order, func(a, b int) int { // first the members with the fewest possible logs
+	slices.SortStableFunc(order, func(a, b int) int { // most constrained members first
 		return bits.OnesCount64(uint64(st.may[a])) - bits.OnesCount64(uint64(st.may[b]))
 	})
 	for _, p := range order {

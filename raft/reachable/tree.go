@@ -7,15 +7,15 @@ import (
 	"etcdscope/raft"
 )
 
-// maxEntries is how many different entries fit into a set, beside the empty log.
+// maxEntries is the number of distinct entries that fit in a set, in addition to the empty log.
 const maxEntries = 63
 
-// set is a set of logs. A log is the number of its last entry in the tree.
+// set is a bit set of logs. A log is identified by the number of its last entry in the tree.
 type set uint64
 
 func (s set) has(log int) bool { return s>>log&1 != 0 }
 
-// each calls f for every log of the set, the least up to date first, until f returns true.
+// each calls f for each log in the set, least up to date first, until f returns true. It reports whether f did.
 func (s set) each(f func(log int) bool) bool {
 	for ; s != 0; s &= s - 1 {
 		if f(bits.TrailingZeros64(uint64(s))) {
@@ -25,11 +25,11 @@ func (s set) each(f func(log int) bool) bool {
 	return false
 }
 
-// tree holds all logs and their beginnings: two that share an entry share all before it. Entries are numbered in the
-// order in which Raft calls one log more up to date than another, so that numbers can be compared; 0 is the empty log.
+// tree is the prefix tree of all logs: two logs that share an entry share all earlier ones. Entries are numbered in
+// Raft's up-to-date order, so logs can be compared by number. The empty log is 0.
 type tree struct {
 	entries []entry
-	upTo    []set // for each entry: itself and all before it, with the empty log
+	upTo    []set // for each entry, the set of its prefixes, including itself and the empty log
 }
 
 type entry struct {
@@ -38,10 +38,10 @@ type entry struct {
 	prev  int
 }
 
-// before returns the logs that are at most as up to date as one.
+// before returns the logs that are no more up to date than log.
 func before(log int) set { return set(2)<<log - 1 }
 
-// last returns the newest entry of a term, or 0, and the entry that its leader's log ended with at the election.
+// last returns the last entry of a term, or 0, and the last entry that the term's leader had when it was elected.
 func (t *tree) last(term raft.Term) (last, base int) {
 	for i := len(t.entries) - 1; i > 0; i-- {
 		if t.entries[i].term != term {
@@ -55,7 +55,7 @@ func (t *tree) last(term raft.Term) (last, base int) {
 	return last, base
 }
 
-// older returns the logs without an entry of the term or of a later one.
+// older returns the logs whose entries are all from before term.
 func (t *tree) older(term raft.Term) set {
 	n := 1
 	for n < len(t.entries) && t.entries[n].term < term {

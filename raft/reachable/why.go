@@ -6,11 +6,11 @@ import (
 	"etcdscope/raft"
 )
 
-// Why returns what is wrong with members that no run leads to, and similar members that a run does lead to, or nil if
-// it finds none.
+// Explain returns the reason why a state is unreachable, and a similar state that is reachable, or nil if it finds
+// none.
 func Why(members []Member) (Flaw, []Member) {
 	f, near := why(members)
-	for i := range near { // relaxed has set these two
+	for i := range near { // relaxed overwrites these two fields
 		near[i].AnyTerm, near[i].AnyVote = members[i].AnyTerm, members[i].AnyVote
 	}
 	return f, near
@@ -23,10 +23,10 @@ func why(members []Member) (Flaw, []Member) {
 	return relaxed(members)
 }
 
-// relaxed drops one demand after the other until a run leads there: votes, terms, commit indexes, entries.
+// relaxed drops constraints until the state is reachable: first votes, then terms, commit indexes and entries.
 func relaxed(members []Member) (Flaw, []Member) {
 	voteless := changed(members, func(m *Member) { m.AnyVote = true })
-	for i := range members { // one vote is changed rather than all
+	for i := range members { // prefer changing a single vote
 		near := slices.Clone(members)
 		near[i].AnyVote = true
 		if near, ok := reached(near); ok {
@@ -48,7 +48,7 @@ func relaxed(members []Member) (Flaw, []Member) {
 	return whyLog(changed(free, func(m *Member) { m.Commit = 0 }))
 }
 
-// mended repairs what Check finds, one flaw after the other.
+// repaired fixes the inconsistencies found by Check, one at a time.
 func mended(members []Member, f Flaw) []Member {
 	near := slices.Clone(members)
 	for tries := 0; f.Kind != None; f = Check(near) {
@@ -83,8 +83,8 @@ func mended(members []Member, f Flaw) []Member {
 	return near
 }
 
-// renamed returns the log of member who with its entries of a term moved to a new term, or cut before them if others
-// follow.
+// withNewTerm returns the given member's log with its entries of term moved to a new term. If entries of later terms
+// follow, it truncates the log before them instead.
 func renamed(members []Member, who raft.ID, term raft.Term) []raft.Term {
 	log := slices.Clone(members[who-1].Log)
 	from := slices.Index(log, term)
@@ -109,13 +109,13 @@ func changed(members []Member, change func(*Member)) []Member {
 	return out
 }
 
-// reached is Find, with Unsure taken for No.
+// reached is like Find, but treats Unknown as No.
 func reached(members []Member) ([]Member, bool) {
 	answer, found := Find(members)
 	return found, answer == Yes
 }
 
-// differs returns the first member whose term or vote was fixed in a and is another one in b.
+// differs returns the first member whose term or vote is specified in a and different in b.
 func differs(a, b []Member) raft.ID {
 	for i := range a {
 		if !a[i].AnyTerm && a[i].Term != b[i].Term || !a[i].AnyVote && a[i].Vote != b[i].Vote {
@@ -125,7 +125,7 @@ func differs(a, b []Member) raft.ID {
 	return raft.None
 }
 
-// whyCommit looks for the highest commit index that is possible.
+// whyCommit searches for the highest reachable commit index.
 func whyCommit(members []Member) (Flaw, []Member) {
 	highest := slices.MaxFunc(members, func(a, b Member) int { return int(a.Commit) - int(b.Commit) }).Commit
 	for most := highest; most > 0; most-- {
@@ -146,7 +146,8 @@ func whyCommit(members []Member) (Flaw, []Member) {
 	return Flaw{}, nil
 }
 
-// whyLog looks for the log that has to lose the fewest entries. If one is not enough, all entries of the last terms go.
+// whyLog searches for the smallest truncation of a single log that makes the state reachable. If there is none, it
+// removes the latest terms from all logs.
 func whyLog(members []Member) (Flaw, []Member) {
 	longest, newest := 0, raft.Term(0)
 	for i := range members {
@@ -177,7 +178,7 @@ func whyLog(members []Member) (Flaw, []Member) {
 	return Flaw{}, nil
 }
 
-// lost returns the oldest of the entries that near lacks.
+// lost describes the oldest entry that was removed to obtain near.
 func lost(members, near []Member) (f Flaw) {
 	for i := range members {
 		left := len(near[i].Log)

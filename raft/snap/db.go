@@ -11,10 +11,10 @@ import (
 
 const dbSuffix = ".snap.db"
 
-// DBName is etcd's name of a database that was received with the snapshot at index.
+// DBName returns etcd's file name for the database received with the snapshot at index.
 func DBName(index raft.Index) string { return fmt.Sprintf("%016x%s", uint64(index), dbSuffix) }
 
-// ReleaseDBs removes the databases of snapshots before index: no restart reads them any more.
+// ReleaseDBs removes the databases of snapshots before index, which no restart needs, and returns their names.
 func ReleaseDBs(d wal.Disk, index raft.Index) (removed []string, err error) {
 	for _, name := range withSuffix(d, dbSuffix) {
 		n, err := strconv.ParseUint(strings.TrimSuffix(name, dbSuffix), 16, 64)

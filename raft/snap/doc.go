@@ -1,8 +1,9 @@
-// Package snap keeps snapshots in files of etcd's format, on the disk of package wal.
+// Package snap stores Raft snapshots in etcd's file format on a wal.Disk.
 //
-// A member writes the .snap file first, then the WAL's snapshot record, and drops old segments last: then a record
-// always has its file, and no restart reads a file without a record. A database that a leader sends
-// comes as a .snap.db file, which gets its name when it is complete.
+// A member writes the .snap file first, then the snapshot record in the WAL, and purges old segments last. Every record
+// therefore has a file, and a restart ignores files without a record. A database received from the leader is stored as
+// a .snap.db file, which is renamed into place once it is complete.
 //
-// Start reading at file.go (names and bytes), then save.go, load.go and db.go; membership.go is what etcd keeps inside.
+// Start reading at file.go (names and encoding), then save.go, load.go and db.go. membership.go encodes the snapshot's
+// data.
 package snap

@@ -14,26 +14,26 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// Errors are in etcd's words.
+// Errors returned by this package. The messages are etcd's.
 var (
 	ErrNoSnapshot    = errors.New("snap: no available snapshot")
 	ErrEmptySnapshot = errors.New("snap: empty snapshot")
 	ErrCRCMismatch   = errors.New("snap: crc mismatch")
 )
 
-// MaxFiles is how many files of each kind etcd keeps (--max-snapshots).
+// MaxFiles is the number of files of each kind that etcd retains by default (--max-snapshots).
 const MaxFiles = 5
 
 const suffix = ".snap"
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// Name is etcd's name of a snapshot file: term and index, not the number in a chain as a segment of the WAL has.
+// Name returns etcd's name for a snapshot file, made of the term and the index.
 func Name(m raft.SnapshotMeta) string {
 	return fmt.Sprintf("%016x-%016x%s", uint64(m.Term), uint64(m.Index), suffix)
 }
 
-// List names the snapshot files, newest first.
+// List returns the names of the snapshot files, newest first.
 func List(d wal.Disk) []string { return withSuffix(d, suffix) }
 
 func withSuffix(d wal.Disk, suffix string) []string {
@@ -43,7 +43,7 @@ func withSuffix(d wal.Disk, suffix string) []string {
 	return names
 }
 
-// Encode returns the content of a file: a snappb.snapshot, which is the checksum of a raftpb.Snapshot and that itself.
+// Encode returns the content of a snapshot file: a snappb.Snapshot, which holds a raftpb.Snapshot and its checksum.
 func Encode(s *raft.Snapshot) []byte {
 	data := raftpb.AppendSnapshot(nil, s)
 	b := raftpb.AppendUint(nil, 1, uint64(crc32.Checksum(data, castagnoli)))
@@ -51,14 +51,14 @@ func Encode(s *raft.Snapshot) []byte {
 	return protowire.AppendBytes(b, data)
 }
 
-// Decode reads the content of a file; Data is a part of b.
+// Decode decodes the content of a snapshot file. Data is a subslice of b.
 func Decode(b []byte) (raft.Snapshot, error) {
 	var sum uint32
 	var data []byte
 	err := raftpb.EachField(b, func(num protowire.Number, v uint64, p []byte) error {
 		switch {
 		case num == 1 && p == nil:
-			sum = uint32(v) // protobuf drops the rest, too
+			sum = uint32(v) // protobuf also truncates to 32 bits
 		case num == 2 && p != nil:
 			data = p
 		default:
@@ -81,7 +81,7 @@ func Decode(b []byte) (raft.Snapshot, error) {
 	return s, nil
 }
 
-// read returns a file with the zeros at its end, which a disk may leave out.
+// read returns the content of a file, including the trailing zeros that ReadFile may omit.
 func read(d wal.Disk, name string) ([]byte, error) {
 	data, err := d.ReadFile(name)
 	if err != nil {

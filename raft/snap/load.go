@@ -7,15 +7,15 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// Broken is a snapshot file that could not be read, and was renamed to NAME.broken.
+// BrokenFile is a snapshot file that could not be read and was renamed to NAME.broken.
 type Broken struct {
 	Name string
 	Err  error
 }
 
-// LoadNewestAvailable returns the newest snapshot that the WAL has a record of (wal.ValidSnapshotEntries). A file
-// without a record was written by a member that died before it wrote the record. Files that cannot be read are put
-// aside on the way, as etcd does. The error is ErrNoSnapshot when none is left.
+// LoadNewestAvailable returns the newest snapshot that matches one of records (see wal.ValidSnapshotEntries). A file
+// without a record is left by a member that crashed before writing the record. As in etcd, unreadable files are renamed
+// and skipped. It returns ErrNoSnapshot if no file matches.
 func LoadNewestAvailable(d wal.Disk, records []raft.SnapshotMeta) (raft.Snapshot, []Broken, error) {
 	var broken []Broken
 	for _, name := range List(d) {
@@ -36,7 +36,7 @@ func LoadNewestAvailable(d wal.Disk, records []raft.SnapshotMeta) (raft.Snapshot
 	return raft.Snapshot{}, broken, ErrNoSnapshot
 }
 
-// Read reads one file and changes nothing.
+// Read reads and decodes a snapshot file without modifying the disk.
 func Read(d wal.Disk, name string) (raft.Snapshot, error) {
 	data, err := read(d, name)
 	if err != nil {

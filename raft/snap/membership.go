@@ -7,24 +7,24 @@ import (
 	"strconv"
 )
 
-// Membership is what etcd 3.7 keeps in the Data of a snapshot: the cluster's members, in the form of the store of
-// etcd 2. The keys of etcd 3 are in the database.
+// Membership is the Data of an etcd 3.7 snapshot: the cluster's members, encoded as a v2 store. The v3 keys are in the
+// backend database instead.
 type Membership struct {
 	Members []Member
-	Removed []uint64 // IDs that are never used again
-	Version string   // of the cluster, such as "3.7.0", or ""
+	Removed []uint64 // IDs of removed members, which are never reused
+	Version string   // cluster version, such as "3.7.0", or ""
 }
 
-// Member is one member as the others know it.
+// Member holds the attributes of a cluster member.
 type Member struct {
 	ID         uint64
 	PeerURLs   []string
 	Learner    bool
 	Name       string
-	ClientURLs []string // nil before the member has published them
+	ClientURLs []string // nil until the member has published them
 }
 
-// raftAttributes and attributes are etcd's values of a member's two keys.
+// raftAttributes and attributes are the JSON values of a member's two keys in the v2 store.
 type (
 	raftAttributes struct {
 		PeerURLs  []string `json:"peerURLs"`
@@ -36,8 +36,8 @@ type (
 	}
 )
 
-// Encode writes the store that results when the members are put into an empty one, in the order of their IDs, then
-// the removed ones, then the version. etcd takes them in the order of a map.
+// Encode returns the v2 store that results from adding the members in ID order, then the removed IDs, then the version.
+// etcd adds them in map iteration order.
 func (m Membership) Encode() ([]byte, error) {
 	s := newStore()
 	members := slices.SortedFunc(slices.Values(m.Members), func(a, b Member) int {
@@ -77,7 +77,7 @@ func (s *v2store) addMember(m Member) error {
 	return nil
 }
 
-// DecodeMembership reads the Data of a snapshot. It ignores what else a store of etcd 2 may hold.
+// DecodeMembership decodes the Data of a snapshot. It ignores any other content of the v2 store.
 func DecodeMembership(data []byte) (Membership, error) {
 	var s struct{ Root v2node }
 	if err := json.Unmarshal(data, &s); err != nil {

@@ -7,8 +7,8 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// Write puts a snapshot file into the page cache. Like etcd's it has its real name from the start: a reader
-// recognizes an unfinished one by its checksum. The snapshot record of the WAL must wait for Sync.
+// Write writes a snapshot file to the page cache. As in etcd, the file has its final name from the start, and an
+// incomplete one is detected by its checksum. Call Sync before writing the snapshot record to the WAL.
 func Write(d wal.Disk, s *raft.Snapshot) (name string, err error) {
 	if s.Meta.Index == 0 {
 		return "", ErrEmptySnapshot
@@ -17,7 +17,7 @@ func Write(d wal.Disk, s *raft.Snapshot) (name string, err error) {
 	return name, write(d, name, Encode(s))
 }
 
-// write creates a file, or replaces the content of one that a member left when it died here.
+// write creates a file, or overwrites one left by an earlier crash.
 func write(d wal.Disk, name string, data []byte) error {
 	if slices.Contains(d.Names(), name) {
 		if err := d.Truncate(name, 0); err != nil {
@@ -29,7 +29,7 @@ func write(d wal.Disk, name string, data []byte) error {
 	return d.WriteAt(name, 0, data)
 }
 
-// Sync makes a file durable and its name too. etcd leaves the name to the file system, which does so in practice.
+// Sync makes a file and its directory entry durable. etcd syncs only the file, which suffices on common file systems.
 func Sync(d wal.Disk, name string) error {
 	if err := d.SyncFile(name); err != nil {
 		return err
@@ -37,7 +37,7 @@ func Sync(d wal.Disk, name string) error {
 	return d.SyncDir()
 }
 
-// Purge removes the oldest files of each kind until keep of them are left, and names them.
+// Purge removes the oldest files of each kind until only keep remain, and returns their names.
 func Purge(d wal.Disk, keep int) (removed []string, err error) {
 	for _, kind := range []string{suffix, dbSuffix} {
 		names := withSuffix(d, kind)

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// v2store is the store of etcd 2 as it is written to JSON, with the history that its watchers had.
+// v2store is the JSON representation of etcd's v2 store, including its watch history.
 type v2store struct {
 	Root       *v2node
 	WatcherHub struct {
@@ -21,7 +21,7 @@ type v2store struct {
 	CurrentVersion int
 }
 
-// v2node is a directory (Children is not nil) or a key.
+// v2node is a directory if Children is not nil, and a key otherwise.
 type v2node struct {
 	Path          string
 	CreatedIndex  uint64
@@ -31,7 +31,7 @@ type v2node struct {
 	Children      map[string]*v2node
 }
 
-// v2queue is the ring of the last events.
+// v2queue is a ring buffer of recent events.
 type v2queue struct {
 	Events   [v2capacity]*v2event
 	Size     int
@@ -54,7 +54,7 @@ type v2kv struct {
 	CreatedIndex  uint64 `json:"createdIndex"`
 }
 
-// v2stats counts calls. Creates and sets are ours; the failed get is etcd's look whether the store is empty.
+// v2stats counts store operations. The one failed get is etcd's check for an empty store.
 type v2stats struct {
 	GetSuccess              uint64 `json:"getsSuccess"`
 	GetFail                 uint64 `json:"getsFail"`
@@ -93,7 +93,7 @@ func newDir(path string, index uint64) *v2node {
 	return n
 }
 
-// put writes one new key below /0, with the directories that it needs.
+// put creates a key under /0, along with any missing parent directories.
 func (s *v2store) put(action, value string, path ...string) {
 	s.CurrentIndex++
 	dir := s.Root.Children["0"]
@@ -127,7 +127,7 @@ func (s *v2store) remember(e *v2event) {
 	h.LastIndex, h.StartIndex = s.CurrentIndex, q.Events[q.Front].Node.ModifiedIndex
 }
 
-// child returns the child of a name; one that does not exist is empty.
+// child returns the named child, or an empty node if there is none.
 func (n *v2node) child(name string) *v2node {
 	if c := n.Children[name]; c != nil {
 		return c

@@ -8,15 +8,15 @@ import (
 	"hash/crc32"
 )
 
-// Damage says where a WAL is damaged and why; it is an error when it cannot be repaired.
+// Damage describes a torn write or corruption in a WAL. It is returned as an error if it cannot be repaired.
 type Damage struct {
 	File   string
-	Offset int64 // of the record's frame
-	Torn   bool  // an unfinished write at the very end: repairable
+	Offset int64 // file offset of the record's frame
+	Torn   bool  // whether it is an incomplete write at the end of the WAL, which can be repaired
 	Reason string
 }
 
-// Error names file, offset and reason.
+// Error returns the file, the offset and the reason.
 func (d *Damage) Error() string {
 	kind := "corrupt"
 	if d.Torn {
@@ -27,22 +27,22 @@ func (d *Damage) Error() string {
 
 var errChecksum = errors.New("the checksum does not match")
 
-// sectorBytes is what a disk writes at once or not at all; zeroed preallocation makes a sector that was not written
-// recognizable.
+// sectorBytes is the unit of atomic disk writes. Segments are preallocated with zeros, so a sector that was never
+// written can be recognized.
 const sectorBytes = 512
 
 func (m *image) corrupt(off int64, reason string) *Damage {
 	return &Damage{File: m.name, Offset: off, Reason: reason}
 }
 
-// unexpectedEnd is a record that the file is too short for: an unfinished write, if no other segment was begun.
+// unexpectedEnd reports a record that extends past the end of the file. In the last segment this is a torn write.
 func (m *image) unexpectedEnd(off int64, reason string) *Damage {
 	return &Damage{File: m.name, Offset: off, Torn: m.last, Reason: reason}
 }
 
-// judge decides whether a whole record that does not verify was torn: only in the last segment, and only if
-// one of its sectors is still as zero as it was preallocated. Everything else is corruption, also a length that reaches
-// into the zeros while the record itself is sound.
+// classify decides whether a full-length record that fails verification is torn or corrupt. It is torn only if it is in
+// the last segment and one of its sectors is still all zeros. An intact record whose length field extends into the
+// zeros is corrupt.
 func (c *chain) judge(m *image, off int64, body []byte, err error) *Damage {
 	if m.last && zeroSector(off+lengthBytes, body) && !c.intact(body) {
 		return &Damage{File: m.name, Offset: off, Torn: true, Reason: "a sector of the record was never written"}
@@ -50,7 +50,7 @@ func (c *chain) judge(m *image, off int64, body []byte, err error) *Damage {
 	return m.corrupt(off, err.Error())
 }
 
-// zeroSector reports whether the part of p in some sector of the file is all zero; p stands at off.
+// zeroSector reports whether p, stored at file offset off, has only zeros in at least one sector.
 func zeroSector(off int64, p []byte) bool {
 	for len(p) > 0 {
 		n := min(sectorBytes-off%sectorBytes, int64(len(p)))
@@ -63,14 +63,14 @@ func zeroSector(off int64, p []byte) bool {
 	return false
 }
 
-// allZero compares p with itself, one byte apart.
+// allZero reports whether p contains only zeros, by comparing p with itself shifted by one byte.
 func allZero(p []byte) bool {
 	return len(p) == 0 || p[0] == 0 && bytes.Equal(p[1:], p[:len(p)-1])
 }
 
-// missingLength judges a zero length field that bytes follow. etcd takes it for the end of the log, which is right when
-// the sector of the field was never written while one behind it was. But a disk writes a sector whole: if a record
-// begins in the same sector, something else has damaged the length.
+// missingLength classifies a zero length field that is followed by data. etcd treats it as the end of the log, which is
+// correct if its sector was never written while a later one was. But sectors are written atomically, so if a record
+// starts in the same sector, the length field is corrupt.
 func (c *chain) missingLength(m *image, off int64) *Damage {
 	end := min(off+sectorBytes-off%sectorBytes, int64(len(m.data)))
 	if !m.last || !allZero(m.data[off:end]) && c.damagedLength(m, off) {
@@ -79,21 +79,21 @@ func (c *chain) missingLength(m *image, off int64) *Damage {
 	return &Damage{File: m.name, Offset: off, Torn: true, Reason: "bytes follow the end of the records"}
 }
 
-// intact reports whether b begins with the record that continues the chain, whatever the length field says.
+// intact reports whether b starts with a record that continues the CRC chain, ignoring the length field.
 func (c *chain) intact(b []byte) bool {
 	r, ok := recordPrefix(b)
 	return ok && r.kind != CRCType && crc32.Update(c.crc, castagnoli, r.data) == r.crc
 }
 
-// damagedLength tells a bad length field from a file that ends too early: it looks for the record itself behind
-// the field, and for any intact record behind that. etcd would cut all of them off.
+// damagedLength reports whether the length field at off is corrupt, as opposed to the file being truncated. It looks
+// for an intact record directly after the field or further on. etcd would discard such records.
 func (c *chain) damagedLength(m *image, off int64) bool {
 	body := m.bytes(off+lengthBytes, min(m.size-off-lengthBytes, recordBytesMax))
 	if c.intact(body) {
 		return true
 	}
 	damaged, known := recordPrefix(body)
-	effort := 4 * len(m.data) // checksummed bytes; crafted frames inside frames would make this quadratic
+	effort := 4 * len(m.data) // limit on checksummed bytes; crafted nested frames would make this quadratic
 	for at := off + frameAlign; at < int64(len(m.data)) && effort > 0; at += frameAlign {
 		r, next, ok := m.tryFrame(at)
 		if !ok {
@@ -113,7 +113,7 @@ func (c *chain) damagedLength(m *image, off int64) bool {
 	return effort <= 0
 }
 
-// tryFrame decodes what may be a frame at off, without its place in the chain.
+// tryFrame decodes a possible frame at off without verifying its checksum.
 func (m *image) tryFrame(off int64) (r record, next int64, ok bool) {
 	if off+lengthBytes > int64(len(m.data)) {
 		return r, 0, false
@@ -127,7 +127,7 @@ func (m *image) tryFrame(off int64) (r record, next int64, ok bool) {
 	return r, off + lengthBytes + n + padding, ok
 }
 
-// recordPrefix decodes the record that b begins with, whose length is not known, as etcd lays it out: type, crc, data.
+// recordPrefix decodes a record of unknown length at the start of b, assuming etcd's field order: type, crc, data.
 func recordPrefix(b []byte) (r record, ok bool) {
 	rest := b
 	for num := uint64(1); num <= 3; num++ {

@@ -6,15 +6,15 @@ import (
 	"hash/crc32"
 )
 
-// image is the content of one segment.
+// image is the content of one segment file.
 type image struct {
 	name string
-	data []byte // without the zeros at the end
-	size int64  // with them
-	last bool   // no segment follows: the only place where a write may be unfinished
+	data []byte // content without trailing zeros
+	size int64  // file size, including trailing zeros
+	last bool   // whether this is the last segment, the only one that can have a torn write
 }
 
-// load reads a segment; zeros at the end of it are not kept.
+// load reads a segment and drops its trailing zeros.
 func load(d Disk, name string, last bool) (image, error) {
 	data, err := d.ReadFile(name)
 	if err != nil {
@@ -28,23 +28,23 @@ func load(d Disk, name string, last bool) (image, error) {
 	return image{name: name, data: bytes.TrimRight(data, "\x00"), size: size, last: last}, nil
 }
 
-// recordBytesMax bounds what a damaged length field can make a reader allocate for the zeros of a sparse file. etcd's
-// largest entry is a request of 1.5 MiB by default.
+// maxRecordBytes limits the allocation that a corrupt length field can cause in a sparse file. By default, etcd limits
+// requests to 1.5 MiB.
 const recordBytesMax = 1 << 28
 
-// bytes returns n bytes at off, which lie within size.
+// bytes returns the n bytes at off. The range must be within m.size.
 func (m *image) bytes(off, n int64) []byte {
 	if off+n <= int64(len(m.data)) {
 		return m.data[off : off+n : off+n]
 	}
-	out := make([]byte, n) // once per file: zeros follow, and zeros end the records
+	out := make([]byte, n) // at most once per file, because the zeros that follow end the records
 	if off < int64(len(m.data)) {
 		copy(out, m.data[off:])
 	}
 	return out
 }
 
-// frames counts the frames of an undamaged segment, and some of a damaged one.
+// frames returns the number of frames in the segment. The result is only an estimate if the segment is damaged.
 func (m *image) frames() (n int) {
 	for off := int64(0); off+lengthBytes <= int64(len(m.data)); n++ {
 		length, padding, ok := frameLength(binary.LittleEndian.Uint64(m.data[off:]))
@@ -56,27 +56,27 @@ func (m *image) frames() (n int) {
 	return n
 }
 
-// frame is a record and where it stands.
+// frame is a record with its file and offset.
 type frame struct {
 	record
 	file   string
 	offset int64
-	length int64 // with length field and padding
+	length int64 // includes the length field and padding
 
-	prevCRC uint32 // of the chain before this record
+	prevCRC uint32 // running checksum before this record
 }
 
-// chain is the CRC-32C chain of a WAL up to the record that was read last.
+// chain is the decoder's state, including the running CRC-32C up to the last record read.
 type chain struct {
 	rules   Rules
 	crc     uint32
-	started bool // a segment before this one has been read
-	padded  bool // a frame had padding: etcd 2 wrote none, every version since pads all frames
+	started bool // whether an earlier segment has been read
+	padded  bool // whether a padded frame has been seen; etcd 2 never pads, later versions always do
 	records int
 }
 
-// decode reads the records of a segment and hands each to visit. It returns where they end. The damage is nil
-// when only zeros follow.
+// decode calls visit for each record of a segment and returns the offset after the last one. The damage is nil if only
+// zeros follow.
 func (c *chain) decode(m *image, visit func(frame) *Damage) (end int64, damage *Damage) {
 	for position := 0; ; position++ {
 		f, damage := c.next(m, end)
@@ -90,7 +90,7 @@ func (c *chain) decode(m *image, visit func(frame) *Damage) (end int64, damage *
 			damage = m.corrupt(end, "the segment ends before its metadata record")
 		}
 		if damage != nil && position < c.headRecords() {
-			damage.Torn = false // the head was synced before the segment got its name
+			damage.Torn = false // the header was synced before the segment was renamed into place
 		}
 		if damage != nil || f.length == 0 {
 			c.started = true
@@ -102,7 +102,7 @@ func (c *chain) decode(m *image, visit func(frame) *Damage) (end int64, damage *
 	}
 }
 
-// headRecords is how many records begin every segment: crc and metadata.
+// headerRecords returns the number of records in a segment header, normally crc and metadata.
 func (c *chain) headRecords() int {
 	if c.rules.BareSegments {
 		return 1
@@ -110,7 +110,7 @@ func (c *chain) headRecords() int {
 	return 2
 }
 
-// next reads the frame at off; its length is 0 at the end of the records.
+// next reads the frame at off. At the end of the records it returns a frame of length 0.
 func (c *chain) next(m *image, off int64) (frame, *Damage) {
 	if off >= int64(len(m.data)) {
 		return frame{}, nil
@@ -149,22 +149,22 @@ func (c *chain) next(m *image, off int64) (frame, *Damage) {
 	return frame{record: r, file: m.name, offset: off, length: length, prevCRC: c.crc}, nil
 }
 
-// sound reports whether a record has the checksum that its data give.
+// checksumOK reports whether the record's checksum matches its data.
 func (c *chain) sound(r *record) bool {
 	return r.kind == CRCType || crc32.Update(c.crc, castagnoli, r.data) == r.crc || c.rules.SkipChecksums
 }
 
-// frameLength takes a length field apart; ok is false when no writer could have written it.
+// frameLength decodes a length field. ok is false if no writer could have produced it.
 func frameLength(field uint64) (n, padding int64, ok bool) {
 	n = int64(field & lengthMask)
-	if field == uint64(n) { // nothing to pad, or etcd 2, which did not
+	if field == uint64(n) { // already aligned, or written by etcd 2, which did not pad
 		return n, 0, n > 0
 	}
 	want, padding := lengthField(n)
 	return n, padding, field == want
 }
 
-// admit checks the place of an intact record.
+// checkPosition verifies that the record's type is allowed at its position, and that a crc record continues the chain.
 func (c *chain) admit(m *image, f frame, position int) *Damage {
 	switch {
 	case (f.kind == CRCType) != (position == 0):

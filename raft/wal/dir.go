@@ -9,15 +9,15 @@ import (
 	"path/filepath"
 )
 
-// Dir is a Disk over a real directory, with real fsyncs. It keeps the file open that was used last. Files that are
-// made get mode 0600, as etcd's do.
+// Dir implements Disk on a real directory, with real fsyncs. It keeps the most recently used file open. As in etcd,
+// files are created with mode 0600.
 type Dir struct {
 	path string
-	name string   // of file
-	file *os.File // or nil
+	name string   // name of the open file
+	file *os.File // nil if no file is open
 }
 
-// OpenDir returns the Dir of an existing directory.
+// OpenDir returns a Dir for an existing directory.
 func OpenDir(path string) (*Dir, error) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -29,7 +29,7 @@ func OpenDir(path string) (*Dir, error) {
 	return &Dir{path: path}, nil
 }
 
-// Close closes the file that is kept open; the Dir may be used on.
+// Close closes the cached file. The Dir remains usable.
 func (d *Dir) Close() error {
 	if d.file == nil {
 		return nil
@@ -39,7 +39,7 @@ func (d *Dir) Close() error {
 	return err
 }
 
-// use returns the open file of a name; flag is 0 or os.O_CREATE|os.O_EXCL.
+// use opens the named file, or returns it from the cache. flag is 0 or os.O_CREATE|os.O_EXCL.
 func (d *Dir) use(name string, flag int) (*os.File, error) {
 	if d.file != nil && d.name == name && flag == 0 {
 		return d.file, nil
@@ -55,7 +55,7 @@ func (d *Dir) use(name string, flag int) (*os.File, error) {
 	return f, nil
 }
 
-// Create makes an empty file.
+// Create creates an empty file. It fails if the file exists.
 func (d *Dir) Create(name string) error {
 	_, err := d.use(name, os.O_CREATE|os.O_EXCL)
 	return err
@@ -71,7 +71,7 @@ func (d *Dir) WriteAt(name string, off int64, p []byte) error {
 	return err
 }
 
-// Truncate grows with zeros or cuts.
+// Truncate changes the size of a file, extending it with zeros if necessary.
 func (d *Dir) Truncate(name string, size int64) error {
 	f, err := d.use(name, 0)
 	if err != nil {
@@ -80,18 +80,18 @@ func (d *Dir) Truncate(name string, size int64) error {
 	return f.Truncate(size)
 }
 
-// mostBytes bounds how much of a file is read. etcd begins a new segment at 64 MB, but a foreign file may claim any
-// size.
+// maxReadBytes limits how much of a file is read. etcd starts a new segment at 64 MB, but an untrusted file can have
+// any size.
 const mostBytes = 1 << 30
 
-// ReadFile returns the file without the zeros at its end. It allocates only what it returns: a segment of 64 MB
-// is mostly preallocated.
+// ReadFile returns the content of a file without its trailing zeros. It allocates no memory for those, because most of
+// a 64 MB segment is typically preallocated space.
 func (d *Dir) ReadFile(name string) ([]byte, error) {
 	f, err := os.Open(filepath.Join(d.path, filepath.Base(name)))
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = f.Close() }() // nothing was written through it
+	defer func() { _ = f.Close() }() // read-only, so the error is irrelevant
 	end, err := dataEnd(f)
 	if err != nil {
 		return nil, err
@@ -101,13 +101,13 @@ func (d *Dir) ReadFile(name string) ([]byte, error) {
 	}
 	out := make([]byte, end)
 	n, err := io.ReadFull(f, out)
-	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) { // it was cut meanwhile
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) { // truncated concurrently
 		err = nil
 	}
 	return bytes.TrimRight(out[:n], "\x00"), err
 }
 
-// dataEnd returns where the last block ends that is not all zero.
+// dataEnd returns the end offset of the last block that contains a nonzero byte.
 func dataEnd(f *os.File) (int64, error) {
 	info, err := f.Stat()
 	if err != nil {
@@ -129,7 +129,7 @@ func dataEnd(f *os.File) (int64, error) {
 	return 0, nil
 }
 
-// Size is the length of the file with the zeros at its end.
+// Size returns the size of a file, including trailing zeros.
 func (d *Dir) Size(name string) (int64, error) {
 	info, err := os.Stat(filepath.Join(d.path, filepath.Base(name)))
 	if err != nil {
@@ -138,7 +138,7 @@ func (d *Dir) Size(name string) (int64, error) {
 	return info.Size(), nil
 }
 
-// Rename gives old the name name.
+// Rename renames the file old to name.
 func (d *Dir) Rename(old, name string) error {
 	if err := d.Close(); err != nil {
 		return err
@@ -154,7 +154,7 @@ func (d *Dir) Remove(name string) error {
 	return os.Remove(filepath.Join(d.path, filepath.Base(name)))
 }
 
-// Names lists the files, sorted; a directory that cannot be read has none.
+// Names returns the sorted file names, or nil if the directory cannot be read.
 func (d *Dir) Names() []string {
 	entries, err := os.ReadDir(d.path)
 	if err != nil {

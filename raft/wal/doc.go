@@ -1,10 +1,9 @@
-// Package wal writes what raft must not forget to a disk, in etcd's format, and reads back exactly what survived.
+// Package wal implements a write-ahead log for Raft entries and HardState in etcd's file format.
 //
-// It never decides when to fsync (the member does, and may die in between), never reads a clock,
-// and never repairs anything but a torn tail.
+// Save does not sync: the caller decides when to call Sync, and may crash before it does. The package never reads a
+// clock, and the only damage that it repairs is a torn write at the end of the log.
 //
-// Start reading at record.go (framing and CRC chain) and payload.go (what the records hold), then wal.go (create, save)
-// and segment.go (file names, cut), then decode.go (reading and judging damage), replay.go (what the records amount to)
-// and open.go (repair). Old segments go in release.go; walk.go reads the files record by record, also damaged ones;
-// rules.go lists what may be switched off.
+// Start reading at record.go (framing and the CRC chain) and payload.go (record contents). Writing is in wal.go and
+// segment.go; recovery is in decode.go, damage.go, replay.go and open.go. release.go purges old segments, walk.go
+// iterates over records, including damaged ones, and rules.go lists the rules that can be disabled.
 package wal

@@ -7,7 +7,7 @@ import (
 	"etcdscope/raft"
 )
 
-// FrameState is what a reader would find in the place where a record was written.
+// FrameState is the on-disk condition of a record's frame.
 type FrameState uint8
 
 // The states of a frame.

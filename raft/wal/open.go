@@ -9,15 +9,15 @@ import (
 	"etcdscope/raft"
 )
 
-// contents is a WAL as it was read.
+// contents is the result of reading a WAL.
 type contents struct {
 	history
 	chain
 	tail   segment
-	end    int64     // of the records in the tail
-	size   int64     // of the tail
-	damage *Damage   // an unfinished write behind end, or nil
-	lost   []segment // behind damage; only with CutAtDamage
+	end    int64     // offset after the last record of the tail segment
+	size   int64     // file size of the tail segment
+	damage *Damage   // torn write at end, or nil
+	lost   []segment // segments after the damage; only with TruncateAtDamage
 }
 
 // scan reads all segments. Damage that cannot be repaired is returned as the error.
@@ -45,7 +45,7 @@ func scan(d Disk, rules Rules) (*contents, error) {
 	return c, nil
 }
 
-// cut treats any damage like a torn tail, if CutAtDamage says so: what follows it is lost.
+// truncateAt implements Rules.TruncateAtDamage: it treats any damage as a torn write and discards all that follows.
 func (c *contents) cut(damage *Damage, s segment, end, size int64, rest []segment) error {
 	if !c.rules.CutAtDamage || end == 0 {
 		return damage
@@ -54,16 +54,17 @@ func (c *contents) cut(damage *Damage, s segment, end, size int64, rest []segmen
 	return nil
 }
 
-// Open reads the WAL from its newest snapshot record on, cuts a torn tail (a copy stays as NAME.broken),
-// and is then ready to append. Any other damage is refused with a *Damage and nothing is changed.
-// The error is fs.ErrNotExist when there is no WAL.
+// Open reads the WAL from its latest committed snapshot record and prepares it for appending. It truncates a torn tail,
+// keeping a copy of the segment as NAME.broken. For any other damage it returns a *Damage and changes nothing. If there
+// is no WAL, the error wraps fs.ErrNotExist.
 //
-// What was read is synced first: a member acts on it, so a power cut must not take it back.
+// Open syncs the WAL before it returns, because the member acts on the recovered state, which must therefore survive a
+// power loss.
 func Open(d Disk, o Options) (*WAL, Recovered, error) {
 	return openFrom(d, o, (*history).newest)
 }
 
-// OpenAt is Open from the record of one snapshot on: the newest whose file could be read.
+// OpenAt is like Open, but starts from the record of snap, normally the latest snapshot whose file is readable.
 func OpenAt(d Disk, snap raft.SnapshotMeta, o Options) (*WAL, Recovered, error) {
 	return openFrom(d, o, func(h *history) (int, error) { return h.find(snap) })
 }
@@ -82,8 +83,8 @@ func openFrom(d Disk, o Options, start func(*history) (int, error)) (*WAL, Recov
 	}
 	w := &WAL{d: d, o: o, meta: c.meta, name: c.tail.name, file: c.tail.name, seq: c.tail.seq}
 	w.size, w.crc, w.state = c.end, c.crc, c.state
-	// After a leader's snapshot the next segment is named after the entry behind it. etcd names the segment after the last
-	// entry that it read, and at the next restart looks there for the snapshot's record, which is not in it.
+	// After a snapshot from the leader, the next segment is named after the index that follows the snapshot. etcd uses the
+	// last entry that it read instead, and on the next restart looks for the snapshot record in the wrong segment.
 	w.last = max(c.lastSeen, snap.Index)
 	w.pages.written = c.end
 	w.held = firstHeld(segments(d), snap.Index)
@@ -105,7 +106,7 @@ func openFrom(d Disk, o Options, start func(*history) (int, error)) (*WAL, Recov
 	}, nil
 }
 
-// recover picks the snapshot to start from and replays the log behind it.
+// recover selects the starting snapshot and replays the entries after it.
 func (c *contents) recover(start func(*history) (int, error)) (raft.SnapshotMeta, []raft.Entry, error) {
 	at, err := start(&c.history)
 	if err == nil {
@@ -123,8 +124,8 @@ func (c *contents) recover(start func(*history) (int, error)) (raft.SnapshotMeta
 	return raft.SnapshotMeta{}, nil, err
 }
 
-// ValidSnapshotEntries lists the snapshot records that a restart may begin with, in the order in which they were
-// written. A record above the last commit index was written by a member that died before it installed the snapshot.
+// ValidSnapshotEntries returns the snapshot records that a restart may start from, in the order written. It omits
+// records above the commit index, which are left by a member that crashed before installing the snapshot.
 func ValidSnapshotEntries(d Disk, o Options) ([]raft.SnapshotMeta, error) {
 	c, err := scan(d, o.Rules)
 	if err != nil {
@@ -139,7 +140,7 @@ func ValidSnapshotEntries(d Disk, o Options) ([]raft.SnapshotMeta, error) {
 	return out, nil
 }
 
-// repair cuts off what was torn.
+// repair truncates a torn tail.
 func (w *WAL) repair(c *contents) error {
 	if c.damage == nil {
 		return nil
@@ -164,8 +165,7 @@ func (w *WAL) repair(c *contents) error {
 	return nil
 }
 
-// zeroTail zeroes a file from end on: a shorter record written there later must not have the rest of an older one
-// behind it.
+// zeroTail zeroes a file from end on, so that a shorter record written there is not followed by stale bytes.
 func zeroTail(d Disk, name string, end, size int64) error {
 	if err := d.Truncate(name, end); err != nil {
 		return err
@@ -197,8 +197,8 @@ func keepCopy(d Disk, name string, size int64) error {
 	return d.SyncFile(broken)
 }
 
-// Verify reads the whole WAL and changes nothing. n is how many records are intact; the error is a *Damage, also
-// for a torn tail.
+// Verify reads the whole WAL without modifying it and returns the number of intact records. Any damage, including a
+// torn tail, is returned as a *Damage.
 func Verify(d Disk) (n int, err error) {
 	c, err := scan(d, Rules{})
 	if err != nil {

@@ -1,10 +1,9 @@
 package wal
 
-// pageWriter counts what etcd's writer of the same name would have given to the file so far. This package writes a
-// whole Save at once; but etcd cuts a segment by the size that the file has, and its writer holds back 128 KiB until
-// it is flushed.
+// pageWriter tracks how many bytes etcd's PageWriter would have written to the file. This package writes each Save at
+// once, but etcd decides when to cut a segment from the file offset, and its writer buffers up to 128 KiB.
 type pageWriter struct {
-	written  int64 // bytes that the file has
+	written  int64 // bytes written to the file
 	buffered int64
 }
 
@@ -13,13 +12,14 @@ const (
 	bufferMost = 128 << 10
 )
 
-// frame counts a frame of n bytes: etcd writes its length field and its record apart.
+// frame accounts for a frame of n bytes. etcd writes the length field and the record separately.
 func (w *pageWriter) frame(n int64) {
 	w.write(lengthBytes)
 	w.write(n - lengthBytes)
 }
 
-// write fills the buffer, or the page that it ends in and then whole pages past it; the rest is buffered again.
+// write accounts for n bytes. If they overflow the buffer, it completes the current page, flushes, writes whole pages
+// directly and buffers the remainder.
 func (w *pageWriter) write(n int64) {
 	if w.buffered+n <= bufferMost {
 		w.buffered += n
@@ -39,7 +39,7 @@ func (w *pageWriter) write(n int64) {
 	w.buffered = n
 }
 
-// flush gives the file what is buffered and n more bytes.
+// flush accounts for writing the buffer and n more bytes to the file.
 func (w *pageWriter) flush(n int64) {
 	w.written += w.buffered + n
 	w.buffered = 0

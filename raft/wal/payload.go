@@ -7,13 +7,13 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// Metadata and snapshot records are etcd's own; entry and state records hold messages of package raftpb.
+// Metadata and snapshot records are encoded here. Entry and state records are encoded by package raftpb.
 
 func appendMetadata(b []byte, m Metadata) []byte {
 	return raftpb.AppendUint(raftpb.AppendUint(b, 1, m.NodeID), 2, m.ClusterID)
 }
 
-// appendSnapshot appends a walpb.Snapshot; the one at index 0 has no configuration.
+// appendSnapshot appends a walpb.Snapshot. The one at index 0 has no ConfState.
 func appendSnapshot(b []byte, s *raft.SnapshotMeta) []byte {
 	b = raftpb.AppendUint(b, 1, uint64(s.Index))
 	b = raftpb.AppendUint(b, 2, uint64(s.Term))

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// RecordType is walpb's record type.
+// RecordType is the type of a walpb.Record.
 type RecordType int64
 
 // The record types of etcd's WAL.
@@ -22,7 +22,7 @@ const (
 	SnapshotType RecordType = 5
 )
 
-// String returns the type in one word.
+// String returns the name of the type.
 func (t RecordType) String() string {
 	switch t {
 	case MetadataType:
@@ -49,8 +49,8 @@ const (
 	paddingFlag  = 1 << 63
 )
 
-// castagnoli is the polynomial of the CRC-32C chain: each record stores the checksum of all record data up to and
-// with its own, over all files. Only data is covered, not the type and not the framing.
+// castagnoli is the table for the CRC-32C chain. Each record stores the checksum of all record data up to and including
+// its own, across all segments. The record type and the framing are not covered.
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // record is one walpb.Record.
@@ -60,7 +60,7 @@ type record struct {
 	data []byte
 }
 
-// lengthField is the first word of the frame of a record of n bytes.
+// lengthField returns the length field and the amount of padding for a record of n bytes.
 func lengthField(n int64) (field uint64, padding int64) {
 	padding = (frameAlign - n%frameAlign) % frameAlign
 	field = uint64(n)
@@ -70,7 +70,7 @@ func lengthField(n int64) (field uint64, padding int64) {
 	return field, padding
 }
 
-// appendFrame appends a record whose data is head followed by tail. Records without data (crc) have no data field.
+// appendFrame appends the frame of a record whose data is head followed by tail. A crc record has no data field.
 func appendFrame(b []byte, kind RecordType, crc uint32, head, tail []byte) []byte {
 	dataBytes := len(head) + len(tail)
 	n := 1 + protowire.SizeVarint(uint64(kind)) + 1 + protowire.SizeVarint(uint64(crc))
@@ -93,8 +93,8 @@ var padded [frameAlign]byte
 
 var errType = errors.New("the record's type is not known")
 
-// decodeRecord reads a walpb.Record; data is a part of b. Fields come once and in order, so that damaged bytes cost
-// little.
+// decodeRecord decodes a walpb.Record; data is a subslice of b. Fields must be unique and in order, so that corrupt
+// input fails early.
 func decodeRecord(b []byte) (r record, err error) {
 	last := protowire.Number(0)
 	err = raftpb.EachField(b, func(num protowire.Number, v uint64, p []byte) error {

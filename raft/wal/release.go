@@ -2,12 +2,12 @@ package wal
 
 import "etcdscope/raft"
 
-// MaxFiles is how many segments etcd keeps (--max-wals).
+// MaxFiles is the number of segments that etcd retains by default (--max-wals).
 const MaxFiles = 5
 
-// Release says that a snapshot at index is durable, record and file: segments that hold only entries before it are not
-// needed any more. etcd unlocks them, and its purge removes what it can lock. The last segment that begins before
-// index is kept: it holds entries up to there.
+// Release marks the segments that contain only entries before index as eligible for Purge. The snapshot at index, both
+// file and record, must be durable. The last segment that starts before index is retained. It corresponds to etcd's
+// ReleaseLockTo.
 func (w *WAL) Release(index raft.Index) {
 	held := heldSegments(segments(w.d), w.held)
 	last := len(held) - 1
@@ -22,8 +22,8 @@ func (w *WAL) Release(index raft.Index) {
 	}
 }
 
-// Purge removes the oldest of the released segments until keep segments are left, and names them. The directory is not
-// synced: a power cut may bring them back, which does no harm.
+// Purge removes the oldest released segments until only keep segments remain, and returns their names. It does not sync
+// the directory, so they may reappear after a power loss, which is harmless.
 func (w *WAL) Purge(keep int) (removed []string, err error) {
 	all := segments(w.d)
 	for len(all) > keep && all[0].seq < w.held {
@@ -35,7 +35,7 @@ func (w *WAL) Purge(keep int) (removed []string, err error) {
 	return removed, nil
 }
 
-// firstHeld is the number of the segment that holds the entry behind a snapshot: the last that begins at or before it.
+// firstRetained returns the sequence number of the last segment that starts at or before the snapshot index.
 func firstHeld(all []segment, snap raft.Index) uint64 {
 	for i := len(all) - 1; i > 0; i-- {
 		if all[i].first <= snap {
@@ -45,7 +45,7 @@ func firstHeld(all []segment, snap raft.Index) uint64 {
 	return all[0].seq
 }
 
-// heldSegments drops the released ones.
+// retainedSegments returns the segments that have not been released.
 func heldSegments(all []segment, held uint64) []segment {
 	for len(all) > 0 && all[0].seq < held {
 		all = all[1:]

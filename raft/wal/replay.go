@@ -8,28 +8,28 @@ import (
 	"etcdscope/raft/raftpb"
 )
 
-// Recovered is what Open found: exactly what raft.Persisted needs.
+// Recovered is the state read by Open, from which the caller builds a raft.Persisted.
 type Recovered struct {
 	Metadata  Metadata
 	HardState raft.HardState
 	Snapshot  raft.SnapshotMeta
 	Entries   []raft.Entry
-	Repaired  *Damage // a torn tail that was cut, or nil
-	Records   int     // records read
+	Repaired  *Damage // the torn tail that was truncated, or nil
+	Records   int     // number of records read
 }
 
-// history is what the records of a WAL say, in order.
+// history accumulates the decoded records of a WAL, in order.
 type history struct {
 	meta     Metadata
 	hasMeta  bool
 	state    raft.HardState
-	stateAt  frame // the record of state
+	stateAt  frame // the record that state was read from
 	steps    []step
-	infos    []RecordInfo // the last ones, for Records
-	lastSeen raft.Index   // index of the last entry or of a snapshot above it: what the next segment is named after
+	infos    []RecordInfo // the most recent records, for Records
+	lastSeen raft.Index   // index of the last entry or of a later snapshot; used to name the next segment
 }
 
-// step is an entry, or a snapshot record.
+// step is an entry record or a snapshot record.
 type step struct {
 	entry raft.Entry
 	snap  *raft.SnapshotMeta
@@ -37,7 +37,7 @@ type step struct {
 	at    int64
 }
 
-// add takes one record into the history.
+// add adds a record to the history.
 func (h *history) add(f frame) *Damage {
 	info := RecordInfo{Type: f.kind, File: f.file, Offset: f.offset, Length: f.length, PrevCRC: f.prevCRC}
 	reason := h.take(f, &info)
@@ -51,7 +51,7 @@ func (h *history) add(f frame) *Damage {
 	return nil
 }
 
-// take returns why the record cannot be taken, or "".
+// take decodes and stores a record. It returns the reason why the record is invalid, or "".
 func (h *history) take(f frame, info *RecordInfo) string {
 	switch f.kind {
 	case CRCType:
@@ -82,7 +82,7 @@ func (h *history) take(f frame, info *RecordInfo) string {
 	return errType.Error()
 }
 
-// entriesBehind bounds how many entries a log behind index can have.
+// entriesAfter returns an upper bound on the number of log entries after index.
 func (h *history) entriesBehind(index raft.Index) (n int) {
 	for i := range h.steps {
 		if h.steps[i].entry.Index > index {
@@ -104,7 +104,7 @@ func (h *history) takeMetadata(f frame) string {
 	return ""
 }
 
-// takeState replaces the hard state without comparing the two: raft, not the log, promises that terms never go back.
+// takeState replaces the HardState without validating it. Keeping terms monotonic is Raft's responsibility.
 func (h *history) takeState(f frame, info *RecordInfo) string {
 	s, err := raftpb.DecodeHardState(f.data)
 	if err != nil {
@@ -115,13 +115,13 @@ func (h *history) takeState(f frame, info *RecordInfo) string {
 	return ""
 }
 
-// Errors of OpenAt, in etcd's words.
+// Errors returned by OpenAt. The messages are etcd's.
 var (
 	ErrSnapshotNotFound = errors.New("wal: snapshot not found")
 	ErrSnapshotMismatch = errors.New("wal: snapshot mismatch")
 )
 
-// newest returns the place in steps of the newest snapshot record that the member had committed.
+// latest returns the index in steps of the latest snapshot record at or below the commit index.
 func (h *history) newest() (int, error) {
 	best := -1
 	for i, s := range h.steps {
@@ -141,7 +141,7 @@ func (h *history) newest() (int, error) {
 	return best, nil
 }
 
-// find returns the place in steps of the last record of the snapshot.
+// find returns the index in steps of the last record of the given snapshot.
 func (h *history) find(want raft.SnapshotMeta) (int, error) {
 	at := -1
 	for i, s := range h.steps {
@@ -163,16 +163,16 @@ func (s *step) damage(reason string) *Damage {
 	return &Damage{File: s.file, Offset: s.at, Reason: reason}
 }
 
-// replay returns the log behind the snapshot record at a place in steps. There is no record for cutting the log: an
-// entry replaces the one at its index and all that follow it.
+// replay returns the entries after the snapshot record steps[at]. The WAL has no truncation record: an entry replaces
+// the one at its index and all later ones.
 //
-// An entry at or below the snapshot does so too, and a snapshot record whose entry the log does not hold begins the
-// log anew, as raft does when it installs one. etcd skips both, which can bring back entries that raft had dropped;
-// the results differ only then.
+// This also applies to an entry at or below the snapshot index. Likewise, a snapshot record whose last entry is not in
+// the log clears the log, as Raft does when it restores a snapshot. etcd ignores both cases, which can resurrect
+// entries that Raft had discarded. Otherwise the results are the same.
 func (h *history) replay(at int) ([]raft.Entry, *Damage) {
 	start := h.steps[at].snap
 	log := make([]raft.Entry, 0, h.entriesBehind(start.Index))
-	held := start.Index == 0 // the log holds the entry that the snapshot ends with
+	held := start.Index == 0 // whether the log contains the snapshot's last entry
 	for i := range h.steps {
 		s := &h.steps[i]
 		switch {
@@ -186,7 +186,7 @@ func (h *history) replay(at int) ([]raft.Entry, *Damage) {
 			k := s.entry.Index - start.Index - 1
 			if k > raft.Index(len(log)) {
 				if i < at && !held {
-					continue // the snapshot fills the gap
+					continue // the snapshot covers the gap
 				}
 				return nil, s.damage("entries are missing before this one")
 			}

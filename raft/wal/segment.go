@@ -9,19 +9,19 @@ import (
 	"etcdscope/raft"
 )
 
-// segmentName is etcd's name of a WAL file: its number in the chain and the index of the first entry that may be in it.
+// segmentName returns etcd's name for a segment, made of its sequence number and the index of its first entry.
 func segmentName(seq uint64, first raft.Index) string {
 	return fmt.Sprintf("%016x-%016x.wal", seq, uint64(first))
 }
 
-// segment is one WAL file by its name.
+// segment is a parsed WAL file name.
 type segment struct {
 	name  string
 	seq   uint64
 	first raft.Index
 }
 
-// parseSegment takes a file name apart; ok is false for files that are not segments.
+// parseSegment parses a file name. ok is false if it is not the name of a segment.
 func parseSegment(name string) (s segment, ok bool) {
 	const digits = 16
 	base, found := strings.CutSuffix(name, ".wal")
@@ -34,7 +34,7 @@ func parseSegment(name string) (s segment, ok bool) {
 	return s, err1 == nil && err2 == nil && segmentName(seq, s.first) == name
 }
 
-// segments lists the WAL files of a directory in the order of the chain.
+// segments returns the WAL files of a directory in sequence order.
 func segments(d Disk) []segment {
 	var out []segment
 	for _, name := range d.Names() {
@@ -46,11 +46,11 @@ func segments(d Disk) []segment {
 	return out
 }
 
-// Exist reports whether the directory holds a WAL.
+// Exist reports whether the directory contains a WAL.
 func Exist(d Disk) bool { return len(segments(d)) > 0 }
 
-// newSegment makes the next file of the chain under a temporary name, with its head (crc and what head appends),
-// and gives it its real name when all of it is durable: a segment without its head is never seen.
+// newSegment creates a segment under a temporary name and writes its header: a crc record and whatever head appends. It
+// renames the file once that is durable, so a segment without a header is never visible.
 func (w *WAL) newSegment(seq uint64, first raft.Index, head func()) error {
 	tmp := strconv.FormatUint(seq%2, 10) + ".tmp"
 	if slices.Contains(w.d.Names(), tmp) {
@@ -82,7 +82,7 @@ func (w *WAL) newSegment(seq uint64, first raft.Index, head func()) error {
 	return w.syncDir()
 }
 
-// syncDir makes the names of files durable.
+// syncDir makes the directory entries durable.
 func (w *WAL) syncDir() error {
 	if w.o.Rules.NoDirSync {
 		return nil
@@ -90,8 +90,8 @@ func (w *WAL) syncDir() error {
 	return w.d.SyncDir()
 }
 
-// cut ends the segment where its records end and goes on in the next one, which repeats the hard state: older segments
-// may then be purged. The file system must have the file's name before an entry in it is acknowledged.
+// cut truncates the current segment after its last record and starts a new one. The new segment repeats the HardState,
+// so that older ones can be purged. Its name must be durable before any entry in it is acknowledged.
 func (w *WAL) cut() error {
 	if err := w.d.Truncate(w.file, w.size); err != nil {
 		return err

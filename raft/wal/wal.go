@@ -10,17 +10,17 @@ import (
 	"etcdscope/raft/raftpb"
 )
 
-// SegmentSizeBytes is where etcd cuts a segment (64,000,000, not 64 MiB).
+// SegmentSizeBytes is the size at which etcd starts a new segment (64 MB, not 64 MiB).
 const SegmentSizeBytes = 64_000_000
 
-// Disk is the directory that a WAL lives in. cluster/disk satisfies it; a real directory does too (Dir).
-// Names are base names. Writes land in the page cache; only SyncFile and SyncDir reach the platter.
+// Disk is the directory that contains a WAL. It is implemented by package cluster/disk and by Dir. All names are base
+// names. Writes go to the page cache; only SyncFile and SyncDir reach stable storage.
 type Disk interface {
-	Create(name string) error                       // an empty file; an error if it exists
-	WriteAt(name string, off int64, p []byte) error // extends the file when it ends before off+len(p)
-	Truncate(name string, size int64) error         // grows with zeros (preallocation) or cuts
-	ReadFile(name string) ([]byte, error)           // as a reader sees it now; zeros at the end may be left out
-	Size(name string) (int64, error)                // with the zeros at the end
+	Create(name string) error                       // creates an empty file; fails if it exists
+	WriteAt(name string, off int64, p []byte) error // extends the file if necessary
+	Truncate(name string, size int64) error         // shrinks the file or extends it with zeros
+	ReadFile(name string) ([]byte, error)           // includes unsynced data; may omit trailing zeros
+	Size(name string) (int64, error)                // includes trailing zeros
 	Rename(old, name string) error
 	Remove(name string) error
 	Names() []string // sorted
@@ -28,47 +28,47 @@ type Disk interface {
 	SyncDir() error
 }
 
-// Metadata is the etcdserverpb.Metadata at the head of every segment.
+// Metadata is the etcdserverpb.Metadata in the header of every segment.
 type Metadata struct{ NodeID, ClusterID uint64 }
 
-// Options of a WAL; the zero value is etcd's.
+// Options configures a WAL. The zero value selects etcd's defaults.
 type Options struct {
 	SegmentSize int64 // bytes; 0 means SegmentSizeBytes
-	Rules       Rules // switched off for teaching
+	Rules       Rules // rules to disable for teaching
 }
 
-// WAL is an open log at its end, ready to append. After an error of the disk it must not be used again: what the
-// file holds is unknown.
+// WAL is a write-ahead log that is open for appending. It must not be used after a disk error, because the content of
+// the file is then unknown.
 type WAL struct {
 	d    Disk
 	o    Options
 	meta Metadata
 
-	name  string // of the tail segment
-	file  string // name, or the temporary name until the segment's head is durable
-	seq   uint64 // number of the tail in the chain
-	held  uint64 // number of the first segment that a restart may need
-	size  int64  // bytes of the tail that are records
+	name  string // name of the tail segment
+	file  string // same as name, or a temporary name until the header is durable
+	seq   uint64 // sequence number of the tail segment
+	held  uint64 // sequence number of the first segment that a restart may need
+	size  int64  // offset after the last record of the tail segment
 	pages pageWriter
-	crc   uint32 // of all data up to size, over all segments
+	crc   uint32 // running checksum of all record data, across segments
 	last  raft.Index
 	state raft.HardState
 
-	buf     []byte // frames of the Save under way
+	buf     []byte // frames of the Save in progress
 	scratch [64]byte
-	recent  [recentRecords]RecordInfo // a ring
-	count   int                       // records written or read; the next goes to recent[count%recentRecords]
+	recent  [recentRecords]RecordInfo // ring buffer
+	count   int                       // number of records written or read; the next goes to recent[count%recentRecords]
 }
 
-// recentRecords is how many records Records can describe.
+// recentRecords is the maximum number of records returned by Records.
 const recentRecords = 64
 
-// ErrMissingConf is returned for a snapshot record without its configuration. etcd writes it since 3.5; older versions
-// have it in the snapshot file only, where Open does not look.
+// ErrMissingConf is returned for a snapshot record without a ConfState. etcd has written one since 3.5. Older versions
+// store it only in the snapshot file, which Open does not read.
 var ErrMissingConf = errors.New("a snapshot record above index 0 needs a configuration with a voter")
 
-// Create makes a new WAL (file 0-0) with metadata and the empty snapshot record, and syncs it.
-// The error is fs.ErrExist when the directory holds a WAL.
+// Create creates and syncs a new WAL, whose first segment contains the metadata and an empty snapshot record. If the
+// directory already contains a WAL, the error wraps fs.ErrExist.
 func Create(d Disk, m Metadata, o Options) (*WAL, error) {
 	if s := segments(d); len(s) > 0 {
 		return nil, fmt.Errorf("create WAL: %s: %w", s[0].name, fs.ErrExist)
@@ -91,11 +91,11 @@ func (w *WAL) segmentBytes() int64 {
 	return SegmentSizeBytes
 }
 
-// Save appends entries and hard state (nil or equal to the last one: unchanged) to the page cache. It says whether etcd
-// would fsync now: entries, term or vote changed (raft.MustSync).
+// Save writes entries and the HardState to the page cache. st is skipped if it is nil, empty or unchanged. Save reports
+// whether etcd would fsync now, that is, whether there are entries or the term or vote changed (raft.MustSync).
 //
-// A segment that is full is cut before Save returns, and then everything is durable already. Full means
-// that what etcd's page writer had given to the file before that reaches the segment size.
+// If the segment is full, Save starts a new one, which also makes everything durable. A segment is full when the bytes
+// that etcd's PageWriter would have written to it reach the segment size.
 func (w *WAL) Save(st *raft.HardState, entries []raft.Entry) (mustSync bool, err error) {
 	changed := st != nil && *st != w.state && *st != (raft.HardState{})
 	if !changed && len(entries) == 0 {
@@ -127,7 +127,7 @@ func (w *WAL) Save(st *raft.HardState, entries []raft.Entry) (mustSync bool, err
 	return mustSync, nil
 }
 
-// SaveSnapshot appends a snapshot record and syncs: WriteSnapshot, then Sync.
+// SaveSnapshot calls WriteSnapshot and then Sync.
 func (w *WAL) SaveSnapshot(s raft.SnapshotMeta) error {
 	if err := w.WriteSnapshot(s); err != nil {
 		return err
@@ -135,8 +135,8 @@ func (w *WAL) SaveSnapshot(s raft.SnapshotMeta) error {
 	return w.Sync()
 }
 
-// WriteSnapshot appends a snapshot record to the page cache. The file of the snapshot must be durable already: a
-// restart begins with the newest record, and may find no segments before it.
+// WriteSnapshot writes a snapshot record to the page cache. The snapshot file must already be durable, because a
+// restart starts from the latest record and the earlier segments may have been purged.
 func (w *WAL) WriteSnapshot(s raft.SnapshotMeta) error {
 	if s.Index > 0 && len(s.Conf.Voters) == 0 {
 		return fmt.Errorf("snapshot record at index %d: %w", s.Index, ErrMissingConf)
@@ -150,7 +150,7 @@ func (w *WAL) WriteSnapshot(s raft.SnapshotMeta) error {
 	return nil
 }
 
-// Sync makes everything saved so far durable at once (SyncFile on the tail).
+// Sync makes all saved records durable by syncing the tail segment.
 func (w *WAL) Sync() error {
 	w.pages.flush(0)
 	if w.o.Rules.NoSync {
@@ -159,13 +159,13 @@ func (w *WAL) Sync() error {
 	return w.d.SyncFile(w.file)
 }
 
-// SetRules switches rules from now on.
+// SetRules changes which rules are disabled.
 func (w *WAL) SetRules(r Rules) { w.o.Rules = r }
 
-// Tail names the file that is being appended to, and how many bytes of it are records.
+// Tail returns the name of the tail segment and the offset after its last record.
 func (w *WAL) Tail() (name string, size int64) { return w.name, w.size }
 
-// Clone returns a WAL over another disk that holds the same bytes.
+// Clone returns a copy of w that writes to d, which must have the same content as w's disk.
 func (w *WAL) Clone(d Disk) *WAL {
 	c := *w
 	c.d, c.buf = d, nil
@@ -178,9 +178,9 @@ func (w *WAL) appendEntry(e *raft.Entry) {
 	w.appendRecord(info, raftpb.AppendEntryHead(w.scratch[:0], e), e.Data)
 }
 
-// appendCommitBefore writes the commit index before a configuration change. A leader proposes a change only when the
-// one before it is committed, so a member whose log ends with this one must know that the other is in force. If it were
-// two configurations behind, a majority that shares no voter with the current one could elect it.
+// appendCommitBefore writes the commit index ahead of a configuration change. A leader proposes a change only after the
+// previous one is committed, so a member that has this entry must also know that. If it restarted two configurations
+// behind, it could be elected by a quorum that does not overlap the current one.
 func (w *WAL) appendCommitBefore(change *raft.Entry, st raft.HardState) {
 	st.Commit = min(st.Commit, change.Index-1)
 	if st.Commit > w.state.Commit {
@@ -203,7 +203,7 @@ func (w *WAL) appendSnapshot(s raft.SnapshotMeta) {
 	w.appendRecord(info, appendSnapshot(w.scratch[:0], &s), nil)
 }
 
-// appendRecord appends a frame to buf and moves the chain on; data is head followed by tail.
+// appendRecord appends a frame to buf and updates the running checksum. The record's data is head followed by tail.
 func (w *WAL) appendRecord(info RecordInfo, head, tail []byte) {
 	info.PrevCRC = w.crc
 	w.crc = crc32.Update(crc32.Update(w.crc, castagnoli, head), castagnoli, tail)
@@ -214,7 +214,7 @@ func (w *WAL) appendRecord(info RecordInfo, head, tail []byte) {
 	w.note(info)
 }
 
-// flush writes buf at the end of the tail.
+// flush writes buf to the end of the tail segment.
 func (w *WAL) flush() error {
 	if err := w.d.WriteAt(w.file, w.size, w.buf); err != nil {
 		return err
@@ -223,14 +223,14 @@ func (w *WAL) flush() error {
 	return nil
 }
 
-// RecordInfo describes one record for the disk view.
+// RecordInfo summarizes a record and its location, for display.
 type RecordInfo struct {
 	Type   RecordType
 	File   string
-	Offset int64 // of the frame in its file
-	Length int64 // frame with padding
+	Offset int64 // file offset of the frame
+	Length int64 // length of the frame, including padding
 	Term   raft.Term
-	Index  raft.Index // entry or snapshot index; commit of a state record
+	Index  raft.Index // index of the entry or snapshot, or the commit index of a state record
 	Vote   raft.ID
 
 	PrevCRC uint32 // checksum of the previous record, which this record's checksum continues
@@ -241,7 +241,7 @@ func (w *WAL) note(info RecordInfo) {
 	w.count++
 }
 
-// Records describes the last n records, oldest first; at most the last 64.
+// Records returns the last n records, oldest first. It returns at most 64.
 func (w *WAL) Records(n int) []RecordInfo {
 	n = max(0, min(n, w.count, recentRecords))
 	out := make([]RecordInfo, n)

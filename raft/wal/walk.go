@@ -7,24 +7,25 @@ import (
 	"etcdscope/raft/raftpb"
 )
 
-// Record is one record as it stands in a file, also a damaged one.
+// Record is a record read from a segment. It may be damaged.
 type Record struct {
 	RecordInfo
 	CRC  uint32
-	Data []byte // of the file; not to be changed
+	Data []byte // raw data; must not be modified
 
-	// The data, decoded; only the one that Type says is set, if it can be read.
+	// The decoded data. At most one of these is set, according to Type.
 	Metadata *Metadata
 	Entry    *raft.Entry
 	State    *raft.HardState
 	Snapshot *raft.SnapshotMeta
 
-	// Damage says why a reader stops here. Length is 0 when no record can be made out; the next segment follows then.
+	// Damage is set if recovery would stop at this record. If Length is 0, no record could be decoded, and Walk continues
+	// with the next segment.
 	Damage *Damage
 }
 
-// Walk hands every record to visit, also those behind damage that can be made out. It changes nothing, and the
-// segment that is written to may grow meanwhile. Verify finds what no single record shows, such as missing entries.
+// Walk calls visit for every record, continuing after damage where possible. It does not modify the WAL, and the tail
+// segment may grow concurrently. Use Verify to detect problems that span records, such as missing entries.
 func Walk(d Disk, visit func(*Record) error) error {
 	segs := segments(d)
 	var c chain
@@ -52,7 +53,7 @@ func (c *chain) walk(m *image, visit func(*Record) error) error {
 	off := int64(0)
 	for position := 0; ; position++ {
 		f, damage := c.next(m, off)
-		if damage != nil { // again, and whatever the checksum says
+		if damage != nil { // retry, ignoring the checksum
 			lax := chain{crc: c.crc, rules: Rules{SkipChecksums: true}}
 			f, _ = lax.next(m, off)
 		}
@@ -75,7 +76,7 @@ func (c *chain) walk(m *image, visit func(*Record) error) error {
 			return err
 		}
 		if f.length == 0 {
-			c.started = false // where the chain goes on is not known
+			c.started = false // the running checksum is now unknown
 			return nil
 		}
 		c.crc = f.crc
@@ -83,7 +84,7 @@ func (c *chain) walk(m *image, visit func(*Record) error) error {
 	}
 }
 
-// describe decodes what the record holds.
+// describe decodes the frame's data into a Record.
 func (f *frame) describe(file string, off int64) *Record {
 	r := &Record{RecordInfo: RecordInfo{Type: f.kind, File: file, Offset: off, Length: f.length}, CRC: f.crc, Data: f.data}
 	if f.length == 0 {
@@ -111,7 +112,7 @@ func (f *frame) describe(file string, off int64) *Record {
 	default:
 		err = errType
 	}
-	if err != nil { // half a message would mislead
+	if err != nil { // a partially decoded message would be misleading
 		*r = Record{RecordInfo: RecordInfo{Type: f.kind, File: file, Offset: off, Length: f.length}, CRC: f.crc, Data: f.data}
 		r.Damage = &Damage{File: file, Offset: off, Reason: err.Error()}
 	}
