@@ -88,8 +88,8 @@ func (c *Cluster) Step(e *event.Event) bool {
 			return false
 		}
 		c.now = max(c.now, it.At) // work deferred by a pause may be overdue
-		c.begin(e, &it.What)
-		happened := c.dispatch(&it.What, e)
+		c.begin(e, &it.Value)
+		happened := c.dispatch(&it.Value, e)
 		if c.checkFatal(e) || happened {
 			c.finish(e)
 			return true
@@ -185,9 +185,9 @@ func (c *Cluster) Next() (clock.Time, bool) {
 		switch {
 		case !ok:
 			return 0, false
-		case c.stale(&it.What):
+		case c.stale(&it.Value):
 			c.queue.Pop()
-		case c.blockedByPause(&it.What):
+		case c.blockedByPause(&it.Value):
 			return c.nextRunnable()
 		default:
 			return max(c.now, it.At), true // work deferred by a pause may be overdue
@@ -198,7 +198,7 @@ func (c *Cluster) Next() (clock.Time, bool) {
 // nextRunnable is like Next, but scans the queue past the events of paused members and clients.
 func (c *Cluster) nextRunnable() (at clock.Time, ok bool) {
 	c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
-		if (!ok || it.At < at) && !c.stale(&it.What) && !c.blockedByPause(&it.What) {
+		if (!ok || it.At < at) && !c.stale(&it.Value) && !c.blockedByPause(&it.Value) {
 			at, ok = it.At, true
 		}
 	})
@@ -231,8 +231,8 @@ func (c *Cluster) sweepTimeouts() {
 	}
 	c.completedOps = 0
 	c.queue.RemoveIf(func(it *clock.Item[event.ScheduledEvent]) bool {
-		ends := it.What.Kind == event.ClientTimeout || it.What.Kind == event.RequestTimeout
-		return ends && c.opFinished(it.What.Op)
+		ends := it.Value.Kind == event.ClientTimeout || it.Value.Kind == event.RequestTimeout
+		return ends && c.opFinished(it.Value.Op)
 	})
 }
 

@@ -73,7 +73,7 @@ func (r *crashRun) countActivities(seen map[string]int) {
 	seen["restored database"] += r.restored
 	r.checked, r.restored = 0, 0
 	r.c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
-		if it.What.Response != nil && it.What.Response.Backup != nil {
+		if it.Value.Response != nil && it.Value.Response.Backup != nil {
 			seen["snapshot transfer"]++
 		}
 	})

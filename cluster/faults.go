@@ -94,7 +94,7 @@ func (c *Cluster) Drop(sel transport.MessageSelector, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.MessageDropped, LinkSelector: sel.LinkSelector, Types: sel.Types})
 	gone := c.removeInFlight(&sel)
 	for _, it := range gone {
-		c.reportLoss(it.What.Msg, false, e.ID)
+		c.reportLoss(it.Value.Msg, false, e.ID)
 	}
 	before := len(c.held)
 	c.held = slices.DeleteFunc(slices.Clone(c.held), func(f transport.InFlight) bool { return sel.Matches(f.Message) })
@@ -125,7 +125,7 @@ func (c *Cluster) Hold(sel transport.MessageSelector, e *event.Event) {
 		c.eachLink(sel.LinkSelector, func(l *transport.Link) { l.Hold, l.Types = true, sel.Types })
 	}
 	for _, it := range c.removeInFlight(&sel) {
-		c.held = append(c.held, transport.InFlight{Message: it.What.Msg, DeliverAt: it.At, Held: true})
+		c.held = append(c.held, transport.InFlight{Message: it.Value.Msg, DeliverAt: it.At, Held: true})
 	}
 	slices.SortFunc(c.held, byMessageID)
 }
@@ -153,7 +153,7 @@ func (c *Cluster) everyLink(change func(from, to raft.ID, l *transport.Link)) {
 			if a == b {
 				continue
 			}
-			l := c.net.At(a.ID(), b.ID())
+			l := c.net.Link(a.ID(), b.ID())
 			change(a.ID(), b.ID(), &l)
 			c.net.Set(a.ID(), b.ID(), l, c.now)
 		}
@@ -171,7 +171,7 @@ func byMessageID(a, b transport.InFlight) int {
 func (c *Cluster) removeInFlight(sel *transport.MessageSelector) []clock.Item[event.ScheduledEvent] {
 	return c.queue.RemoveIf(
 		func(it *clock.Item[event.ScheduledEvent]) bool {
-			return it.What.Kind == event.Deliver && sel.Matches(it.What.Msg)
+			return it.Value.Kind == event.Deliver && sel.Matches(it.Value.Msg)
 		},
 	)
 }

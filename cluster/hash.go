@@ -18,14 +18,14 @@ func (c *Cluster) StateHash() uint64 {
 		h.Uint(c.origin.EventID)
 	}
 	for _, it := range c.queue.Sorted() {
-		if !c.stale(&it.What) {
+		if !c.stale(&it.Value) {
 			hashScheduled(&h, &it)
 		}
 	}
 	for i := range c.held {
 		h.Message(c.held[i].Message)
 	}
-	c.net.Mix(h.Uint)
+	c.net.HashInto(h.Uint)
 	for _, m := range c.members {
 		m.HashInto(&h)
 		if at := c.externalURLs[m.ID()]; at != "" {
@@ -42,7 +42,7 @@ func (c *Cluster) StateHash() uint64 {
 // entries.
 func hashScheduled(h *hashing.Hasher, it *clock.Item[event.ScheduledEvent]) {
 	h.Uint(uint64(it.At))
-	w := &it.What
+	w := &it.Value
 	h.Uint(uint64(w.Kind) | uint64(w.Member)<<8 | uint64(w.Incarnation)<<16 | uint64(w.Delivery)<<48)
 	h.Uint(uint64(w.Op))
 	h.Uint(w.Cause)

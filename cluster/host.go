@@ -75,8 +75,8 @@ func (h *host) ClientReady(op api.OpID) bool { return !h.cluster.clients.Slow(op
 // time.
 func (h *host) ConnectedSince(to raft.ID, since clock.Time) bool {
 	c, self := h.cluster, h.server.ID()
-	return c.connected(self, to) && c.member(to).StartedAt() <= since && c.net.Whole(self, to) <= since &&
-		c.net.Whole(to, self) <= since
+	return c.connected(self, to) && c.member(to).StartedAt() <= since && c.net.ConnectedSince(self, to) <= since &&
+		c.net.ConnectedSince(to, self) <= since
 }
 
 // RequestOf returns the client operation that proposed a recent entry, or 0.
@@ -155,7 +155,7 @@ func (c *Cluster) recordDropped(m *server.Server, gone []raft.Entry, e *event.Ev
 
 // connected reports whether b is up, belongs to the same cluster as a, and neither link between them is cut.
 func (c *Cluster) connected(a, b raft.ID) bool {
-	return int(b) <= len(c.members) && c.member(b).Up() && !c.net.At(a, b).Cut && !c.net.At(b, a).Cut &&
+	return int(b) <= len(c.members) && c.member(b).Up() && !c.net.Link(a, b).Cut && !c.net.Link(b, a).Cut &&
 		!c.clusterIDMismatch(c.member(a).ClusterID(), c.member(b).ClusterID())
 }
 

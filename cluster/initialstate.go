@@ -36,7 +36,7 @@ func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 	e.AddChange(fault.Change{Kind: fault.Reinitialized})
 	begin := *s
 	verdict, members := reachable.Find(s.Members)
-	if begin.Members = members; verdict == reachable.Unsure {
+	if begin.Members = members; verdict == reachable.Unknown {
 		e.Note.Code = event.ReachabilityUnknown
 	}
 	next := *c.config
@@ -60,26 +60,26 @@ func (c *Cluster) Reinitialize(s *control.InitialState, e *event.Event) {
 
 // unreachableReasons maps the findings of package reachable to error reasons.
 var unreachableReasons = [...]errdefs.Reason{
-	reachable.None: errdefs.StateUnreachable, reachable.TermsFall: errdefs.StateTermsDecrease,
-	reachable.TermAhead: errdefs.StateTermAhead,
-	reachable.BeyondLog: errdefs.StateCommitBeyondLog, reachable.Mismatch: errdefs.StateLogMismatch,
-	reachable.TwoLeaders: errdefs.StateTwoLeaders, reachable.CommitsApart: errdefs.StateCommitConflict,
-	reachable.TooFewStore: errdefs.StateNoQuorum, reachable.NoVote: errdefs.StateBadVote,
-	reachable.NoTerm:   errdefs.StateBadTerm,
-	reachable.NoCommit: errdefs.StateBadCommit, reachable.NoLeader: errdefs.StateNoLeader,
+	reachable.None: errdefs.StateUnreachable, reachable.TermsDecrease: errdefs.StateTermsDecrease,
+	reachable.TermAhead:       errdefs.StateTermAhead,
+	reachable.CommitBeyondLog: errdefs.StateCommitBeyondLog, reachable.LogMismatch: errdefs.StateLogMismatch,
+	reachable.TwoLeaders: errdefs.StateTwoLeaders, reachable.CommitConflict: errdefs.StateCommitConflict,
+	reachable.CommitWithoutQuorum: errdefs.StateNoQuorum, reachable.ImpossibleVote: errdefs.StateBadVote,
+	reachable.ImpossibleTerm:   errdefs.StateBadTerm,
+	reachable.ImpossibleCommit: errdefs.StateBadCommit, reachable.ImpossibleLeader: errdefs.StateNoLeader,
 }
 
 // errUnreachable returns an error that explains why s is unreachable. Its hint holds the arguments in which the nearest
 // reachable state differs.
 func errUnreachable(s *control.InitialState) error {
-	f, near := reachable.Why(s.Members)
+	f, near := reachable.Explain(s.Members)
 	r := &errdefs.CommandError{Reason: unreachableReasons[f.Kind], Member: f.Member, N: int64(f.Index), Of: int64(f.Term)}
-	if f.Kind == reachable.BeyondLog {
+	if f.Kind == reachable.CommitBeyondLog {
 		r.Of = int64(len(s.Members[f.Member-1].Log))
 	}
 	if f.Other != raft.None {
 		r.Text = api.MemberName(f.Other)
-		if f.Kind == reachable.NoCommit {
+		if f.Kind == reachable.ImpossibleCommit {
 			r.Reason = errdefs.StateMissingEntry
 		}
 	}

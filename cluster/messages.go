@@ -18,7 +18,7 @@ func (c *Cluster) deliver(it *event.ScheduledEvent, e *event.Event) bool {
 	m := c.member(msg.To)
 	e.Member, e.Incarnation, e.Op, e.Causes[0] = m.ID(), m.Incarnation(), msg.Op, msg.SentBy
 	switch {
-	case it.Delivery == transport.DroppedByCut || c.net.At(msg.From, msg.To).Cut:
+	case it.Delivery == transport.DroppedByCut || c.net.Link(msg.From, msg.To).Cut:
 		e.Note.Code = event.LinkCut
 	case it.Delivery == transport.DroppedByLoss:
 		e.Note.Code = event.LinkLossy
@@ -144,7 +144,7 @@ func (c *Cluster) replicating(msg *transport.Message) bool {
 	m := c.member(msg.From)
 	return m.Up() && m.Incarnation() == msg.SenderIncarnation &&
 		slices.ContainsFunc(m.Raft().Progress, func(p raft.Progress) bool {
-			return p.ID == msg.To && p.State == raft.Replicate
+			return p.ID == msg.To && p.State == raft.StateReplicate
 		})
 }
 
@@ -168,7 +168,7 @@ func (c *Cluster) retryRequest(op api.OpID, at raft.ID, by uint64) {
 // peerDeliverable reports whether a peer request or response should be delivered: its link is not cut, and its client
 // request, if any, is still pending.
 func (c *Cluster) peerDeliverable(it *event.ScheduledEvent) bool {
-	if c.net.At(it.From, it.Member).Cut {
+	if c.net.Link(it.From, it.Member).Cut {
 		c.peerRequestFailed(&it.Task, it.From)
 		return false
 	}

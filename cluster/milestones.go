@@ -137,6 +137,6 @@ func (c *Cluster) termHasNoWinner(loser *server.Server, term raft.Term) bool {
 			return false
 		}
 		v := m.Raft()
-		return v.Term == term && (v.Role == raft.Leader || v.MayWin())
+		return v.Term == term && (v.Role == raft.Leader || v.CanWin())
 	})
 }

@@ -62,7 +62,7 @@ func (c *Cluster) inUse(id raft.ID) bool {
 		found = found || slices.Contains(all, id)
 	}
 	c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
-		found = found || it.What.Member == id || it.What.Msg != nil && it.What.Msg.To == id
+		found = found || it.Value.Member == id || it.Value.Msg != nil && it.Value.Msg.To == id
 	})
 	return found || slices.ContainsFunc(c.held, func(f transport.InFlight) bool { return f.To == id })
 }

@@ -79,7 +79,7 @@ func (c *Cluster) Restore(r *control.Restore, e *event.Event) {
 // the messages in flight.
 func (c *Cluster) resetLogTracking() {
 	c.proposals, c.terms, c.milestones = proposalRing{}, state.CommittedTerms{}, milestoneState{}
-	lost := c.queue.RemoveIf(func(it *clock.Item[event.ScheduledEvent]) bool { return it.What.Kind == event.Deliver })
+	lost := c.queue.RemoveIf(func(it *clock.Item[event.ScheduledEvent]) bool { return it.Value.Kind == event.Deliver })
 	c.dropped += uint64(len(lost) + len(c.held))
 	c.held = nil
 	for i, o := range c.clients.Ops {

@@ -196,7 +196,7 @@ func (w *runner) inFlight() {
 				m.ID,
 				m.Raft.Role,
 				vote.ID,
-				vote.Nth,
+				vote.Order,
 				vote.Granted,
 			)
 		}

@@ -87,9 +87,9 @@ func (c *Cluster) Changes(id raft.ID, first, last int64) []mvcc.Event {
 func (c *Cluster) inFlight() (flights []transport.InFlight, calls []state.ClientMessage) {
 	flights = slices.Clone(c.held)
 	c.queue.Each(func(it *clock.Item[event.ScheduledEvent]) {
-		switch w := &it.What; w.Kind {
+		switch w := &it.Value; w.Kind {
 		case event.Deliver:
-			lost := w.Delivery != transport.Delivered || c.net.At(w.Msg.From, w.Msg.To).Cut ||
+			lost := w.Delivery != transport.Delivered || c.net.Link(w.Msg.From, w.Msg.To).Cut ||
 				c.clusterIDMismatch(w.Msg.ClusterID, c.member(w.Msg.To).ClusterID())
 			flights = append(flights, transport.InFlight{Message: w.Msg, DeliverAt: it.At, Lost: lost})
 		case event.ClientRequest, event.ClientResponse, event.WatchEvent:
@@ -108,7 +108,7 @@ func (c *Cluster) inFlight() (flights []transport.InFlight, calls []state.Client
 // clientMessage describes a scheduled client request or response. It returns false if the message has not been sent
 // yet, is internal to the cluster, or is stale.
 func (c *Cluster) clientMessage(it *clock.Item[event.ScheduledEvent]) (state.ClientMessage, bool) {
-	w := &it.What
+	w := &it.Value
 	o, _ := c.clients.Op(w.Op)
 	if o == nil || w.From != raft.None || c.stale(w) {
 		return state.ClientMessage{}, false

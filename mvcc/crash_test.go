@@ -39,9 +39,9 @@ type life struct {
 	photos []*image
 }
 
-func (l *life) Faulty(string) bool                     { return true }
-func (l *life) Admit(_ string, n int64) (int64, error) { return n, nil }
-func (l *life) Lands(_ string, off, _ int64) int64     { return off }
+func (l *life) HasWriteFault(string) bool                { return true }
+func (l *life) Reserve(_ string, n int64) (int64, error) { return n, nil }
+func (l *life) WriteOffset(_ string, off, _ int64) int64 { return off }
 func (l *life) Sync(string) (durable bool, err error) {
 	l.photos = append(l.photos, l.store.Backend().image)
 	return true, nil

@@ -11,12 +11,12 @@ const DeviceFile = "db"
 
 // Device is the disk that a db file lies on; cluster/disk is one. Without a device no commit fails.
 type Device interface {
-	// Faulty says whether anything may go wrong with a commit.
-	Faulty(name string) bool
-	// Admit finds room for n bytes, or says how many fit.
-	Admit(name string, n int64) (fits int64, err error)
-	// Lands is where a write for off lands, at most at last.
-	Lands(name string, off, last int64) int64
+	// HasWriteFault says whether anything may go wrong with a commit.
+	HasWriteFault(name string) bool
+	// Reserve finds room for n bytes, or says how many fit.
+	Reserve(name string, n int64) (fits int64, err error)
+	// WriteOffset is where a write for off lands, at most at last.
+	WriteOffset(name string, off, last int64) int64
 	// Sync is an fsync: whether the bytes become durable, and the error that the caller sees.
 	Sync(name string) (durable bool, err error)
 }
@@ -60,7 +60,7 @@ func (b *Backend) Poweroff() error {
 // writeRows writes rows in one transaction. If the device lets it fail, the file is what an interrupted commit leaves,
 // and the store over it must be dropped, as etcd's process ends.
 func (b *Backend) writeRows(fn func(*rowWriter) error) error {
-	if b.device == nil || !b.device.Faulty(DeviceFile) {
+	if b.device == nil || !b.device.HasWriteFault(DeviceFile) {
 		_, err := b.writeWhole(fn)
 		if err == nil {
 			b.platter = nil
@@ -72,11 +72,11 @@ func (b *Backend) writeRows(fn func(*rowWriter) error) error {
 		return err
 	}
 	n := commitBytes(written)
-	fits, err := b.device.Admit(DeviceFile, n)
+	fits, err := b.device.Reserve(DeviceFile, n)
 	if err != nil {
 		return b.interrupt(before, func(i, of int) bool { return int64(i)*n < fits*int64(of) }, err)
 	}
-	if at := b.device.Lands(DeviceFile, -1, b.image.size()-imagePage); at >= 0 {
+	if at := b.device.WriteOffset(DeviceFile, -1, b.image.size()-imagePage); at >= 0 {
 		b.image = misdirected(before.image, b.image, int(at/imagePage))
 		err = b.release()
 	}

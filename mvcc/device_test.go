@@ -15,16 +15,16 @@ type badDevice struct {
 	durable bool
 }
 
-func (d *badDevice) Faulty(string) bool { return true }
+func (d *badDevice) HasWriteFault(string) bool { return true }
 
-func (d *badDevice) Admit(_ string, n int64) (int64, error) {
+func (d *badDevice) Reserve(_ string, n int64) (int64, error) {
 	if d.room < 0 || n <= d.room {
 		return n, nil
 	}
 	return d.room, syscall.ENOSPC
 }
 
-func (d *badDevice) Lands(_ string, off, last int64) int64 {
+func (d *badDevice) WriteOffset(_ string, off, last int64) int64 {
 	if d.at < 0 {
 		return off
 	}

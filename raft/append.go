@@ -4,7 +4,7 @@ package raft
 // advances the commit index and queues the response.
 func (n *Node) handleAppend(m *Message) {
 	if m.Index < n.log.committed {
-		n.answerBelowCommit(m)
+		n.respondBelowCommit(m)
 		return
 	}
 	if !consecutive(m) {
@@ -13,7 +13,7 @@ func (n *Node) handleAppend(m *Message) {
 	}
 	unchecked := n.cfg.Rules.NoPrevCheck && m.Index <= n.log.lastIndex()
 	if !n.log.matches(m.Index, m.LogTerm) && !unchecked {
-		n.refuseAppend(m)
+		n.rejectAppend(m)
 		return
 	}
 	last := m.Index + Index(len(m.Entries))
@@ -22,7 +22,7 @@ func (n *Node) handleAppend(m *Message) {
 		n.appendFrom(first, m)
 		fresh = int(last - first + 1)
 	} else if n.cfg.Rules.TruncateAlways && last < n.log.lastIndex() {
-		n.removeBehind(last, m.From, ruleSwitchedOff)
+		n.truncateAndTrace(last, m.From, ruleSwitchedOff)
 	}
 	why := ruleLogMatching
 	if n.cfg.Rules.KeepConflicts {
@@ -37,7 +37,7 @@ func (n *Node) handleAppend(m *Message) {
 		commit = min(m.Commit, n.log.lastIndex())
 	}
 	n.followCommit(commit, m.From)
-	n.promise(&Message{Type: MsgAppResp, To: m.From, Index: last})
+	n.sendAfterSync(&Message{Type: MsgAppResp, To: m.From, Index: last})
 }
 
 // firstToAppend returns the index of the first entry that is missing from the log or conflicts with it, or 0.
@@ -56,7 +56,7 @@ func (n *Node) firstToAppend(entries []Entry) Index {
 // respondBelowCommit responds to a MsgApp that starts below the commit index. All leaders agree on committed entries,
 // so a conflict among them is recorded as a violation and the log is left unchanged. Compacted entries cannot be
 // compared.
-func (n *Node) answerBelowCommit(m *Message) {
+func (n *Node) respondBelowCommit(m *Message) {
 	known := m.Entries
 	for len(known) > 0 && known[0].Index <= n.log.prevIndex {
 		known = known[1:]
@@ -69,7 +69,7 @@ func (n *Node) answerBelowCommit(m *Message) {
 	n.record(TraceEvent{
 		Kind: TraceAppended, Rule: ruleAppendBelowCommit, Peer: m.From, Term: n.term, Index: n.log.committed,
 	})
-	n.promise(&Message{Type: MsgAppResp, To: m.From, Index: n.log.committed})
+	n.sendAfterSync(&Message{Type: MsgAppResp, To: m.From, Index: n.log.committed})
 }
 
 // consecutive reports whether the entries follow m.Index without gaps and with non-decreasing terms.
@@ -88,7 +88,7 @@ func consecutive(m *Message) bool {
 // the commit index, because m starts at or above it.
 func (n *Node) appendFrom(first Index, m *Message) {
 	if first <= n.log.lastIndex() {
-		n.removeBehind(first-1, m.From, ruleTruncate)
+		n.truncateAndTrace(first-1, m.From, ruleTruncate)
 	}
 	fresh := m.Entries[first-m.Index-1:]
 	n.log.append(fresh...)
@@ -96,7 +96,7 @@ func (n *Node) appendFrom(first Index, m *Message) {
 }
 
 // truncateAndTrace truncates the log after keep and records the rule that caused it.
-func (n *Node) removeBehind(keep Index, leader ID, why *Rule) {
+func (n *Node) truncateAndTrace(keep Index, leader ID, why *Rule) {
 	last := n.log.lastIndex()
 	n.truncate(keep)
 	n.record(TraceEvent{
@@ -114,7 +114,7 @@ func (n *Node) truncate(keep Index) {
 }
 
 // rejectAppend rejects a MsgApp. The hint in the response is the last entry that the two logs may have in common.
-func (n *Node) refuseAppend(m *Message) {
+func (n *Node) rejectAppend(m *Message) {
 	why, have := ruleAppendMissing, Term(0)
 	if t, ok := n.log.term(m.Index); ok {
 		why, have = ruleAppendTermDiffers, t
@@ -124,7 +124,7 @@ func (n *Node) refuseAppend(m *Message) {
 		Old: uint64(have), N: int(m.LogTerm), Of: int(n.log.lastIndex()),
 	})
 	hint, hintTerm := n.log.backtrack(m.Index, m.LogTerm)
-	n.promise(&Message{
+	n.sendAfterSync(&Message{
 		Type: MsgAppResp, To: m.From, Index: m.Index, Reject: true, RejectHint: hint, LogTerm: hintTerm,
 	})
 }

@@ -18,17 +18,17 @@ func (n *Node) takeCommitted() []Entry {
 	}
 	entries := n.log.slice(n.log.applying+1, n.appliable())
 	if limit := n.cfg.MaxCommittedSizePerReady; limit > 0 {
-		entries = n.log.slice(n.log.applying+1, fitting(entries, limit-n.handedSize))
-		n.handedSize += size(entries)
+		entries = n.log.slice(n.log.applying+1, limitSize(entries, limit-n.applyingSize))
+		n.applyingSize += size(entries)
 	}
 	n.log.applying += Index(len(entries))
-	n.applyPaused = n.handsFull() || n.log.applying < n.appliable()
+	n.applyPaused = n.applyLimitReached() || n.log.applying < n.appliable()
 	return entries
 }
 
 // applyLimitReached reports whether the driver holds as many unapplied bytes as the limit allows.
-func (n *Node) handsFull() bool {
-	return n.cfg.MaxCommittedSizePerReady > 0 && n.handedSize >= n.cfg.MaxCommittedSizePerReady
+func (n *Node) applyLimitReached() bool {
+	return n.cfg.MaxCommittedSizePerReady > 0 && n.applyingSize >= n.cfg.MaxCommittedSizePerReady
 }
 
 // Applied notifies the node that the state machine has applied all entries up to index. The driver must have called
@@ -43,12 +43,12 @@ func (n *Node) Applied(index Index) {
 		})
 		return
 	}
-	if n.uncommitted > 0 || n.handedSize > 0 {
+	if n.uncommitted > 0 || n.applyingSize > 0 {
 		done := n.log.slice(max(n.log.applied, n.log.prevIndex)+1, index)
 		n.uncommitted -= min(n.uncommitted, payload(done))
-		n.handedSize -= min(n.handedSize, size(done))
+		n.applyingSize -= min(n.applyingSize, size(done))
 	}
 	n.log.applied = index
-	n.applyPaused = n.handsFull()
+	n.applyPaused = n.applyLimitReached()
 	n.maybeAutoLeave()
 }

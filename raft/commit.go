@@ -2,7 +2,7 @@ package raft
 
 // commitAndBroadcast advances the commit index if possible, sends the new value to all peers, and reports whether it
 // advanced.
-func (n *Node) commitAndTell() bool {
+func (n *Node) commitAndBroadcast() bool {
 	if !n.maybeCommit() {
 		return false
 	}
@@ -20,11 +20,11 @@ func (n *Node) maybeCommit() bool {
 	}
 	stored := TraceEvent{
 		Kind: TraceCommit, Rule: ruleCommitMajority, Term: n.term, Index: index,
-		Old: uint64(n.log.committed), N: n.copies(index), Of: n.electorate,
+		Old: uint64(n.log.committed), N: n.replicas(index), Of: n.numVoters,
 	}
 	if t, _ := n.log.term(index); t != n.term && !n.cfg.Rules.CommitOldTerms {
-		if index > n.held {
-			n.held = index
+		if index > n.commitHeld {
+			n.commitHeld = index
 			stored.Kind, stored.Rule, stored.Old = TraceCommitHeld, ruleCommitOldTerm, uint64(t)
 			n.record(stored)
 		}
@@ -46,7 +46,7 @@ func (n *Node) majorityMatch() Index {
 }
 
 // replicas returns the number of voters that have persisted the entry at index.
-func (n *Node) copies(index Index) (count int) {
+func (n *Node) replicas(index Index) (count int) {
 	for i := range n.progress {
 		if p := &n.progress[i]; p.match >= index && (!p.learner || n.cfg.Rules.LearnersCount) {
 			count++

@@ -48,7 +48,7 @@ type ConfChange struct {
 func (c *ConfChange) leavesJoint() bool { return c.Transition == TransitionAuto && len(c.Changes) == 0 }
 
 // rejected reports whether the driver rejected the change.
-func (c *ConfChange) refused() bool { return len(c.Changes) == 1 && c.Changes[0].Node == None }
+func (c *ConfChange) rejected() bool { return len(c.Changes) == 1 && c.Changes[0].Node == None }
 
 // entersJoint reports whether the change uses a joint configuration, and whether the leader leaves it automatically.
 func (c *ConfChange) entersJoint() (auto, joint bool) {
@@ -124,11 +124,11 @@ func DecodeConfChange(t EntryType, data []byte) (ConfChange, error) {
 			case 4:
 				c.Context = p
 			}
-			return one.take(num-1, v)
+			return one.decodeField(num-1, v)
 		})
 		c.Changes = []ConfChangeSingle{one}
 	case EntryConfChangeV2:
-		err = eachField(data, c.takeV2)
+		err = eachField(data, c.decodeFieldV2)
 	default:
 		err = fmt.Errorf("an entry of type %d holds no configuration change", t)
 	}
@@ -138,7 +138,7 @@ func DecodeConfChange(t EntryType, data []byte) (ConfChange, error) {
 	return c, nil
 }
 
-func (c *ConfChange) takeV2(num protowire.Number, v uint64, p []byte) error {
+func (c *ConfChange) decodeFieldV2(num protowire.Number, v uint64, p []byte) error {
 	switch num {
 	case 1:
 		if v > uint64(TransitionJointExplicit) {
@@ -147,7 +147,7 @@ func (c *ConfChange) takeV2(num protowire.Number, v uint64, p []byte) error {
 		c.Transition = ConfChangeTransition(v)
 	case 2:
 		var one ConfChangeSingle
-		err := eachField(p, func(num protowire.Number, v uint64, _ []byte) error { return one.take(num, v) })
+		err := eachField(p, func(num protowire.Number, v uint64, _ []byte) error { return one.decodeField(num, v) })
 		if err != nil {
 			return err
 		}
@@ -158,7 +158,7 @@ func (c *ConfChange) takeV2(num protowire.Number, v uint64, p []byte) error {
 	return nil
 }
 
-func (c *ConfChangeSingle) take(num protowire.Number, v uint64) error {
+func (c *ConfChangeSingle) decodeField(num protowire.Number, v uint64) error {
 	switch num {
 	case 1:
 		if v > uint64(ConfChangeAddLearnerNode) {

@@ -9,9 +9,9 @@ type confAt struct {
 }
 
 // setInitialConf sets the configuration at startup: p.Conf, or else the snapshot's plus the changes logged after it.
-func (n *Node) setFirstConf(p *Persisted) {
+func (n *Node) setInitialConf(p *Persisted) {
 	n.setConf(p.Snapshot.Conf)
-	n.startConfs(p.Snapshot.Index)
+	n.resetConfHistory(p.Snapshot.Index)
 	upTo := n.log.applied
 	switch {
 	case n.cfg.Rules.ConfigOnAppend:
@@ -23,25 +23,25 @@ func (n *Node) setFirstConf(p *Persisted) {
 	for _, e := range n.log.slice(n.log.prevIndex+1, upTo) {
 		if next, ok := n.confAfter(&e); ok {
 			n.setConf(next)
-			n.noteConf(e.Index)
+			n.recordConf(e.Index)
 		}
 	}
 }
 
 // resetConfHistory restarts the history of configurations, which is used to roll them back when the log is truncated.
-func (n *Node) startConfs(index Index) {
+func (n *Node) resetConfHistory(index Index) {
 	n.appended = nil
-	n.noteConf(index)
+	n.recordConf(index)
 }
 
-func (n *Node) noteConf(index Index) {
+func (n *Node) recordConf(index Index) {
 	if n.cfg.Rules.ConfigOnAppend {
 		n.appended = append(slices.Clip(n.appended), confAt{index, n.conf})
 	}
 }
 
 // compactConfHistory drops the configurations that no truncation can restore. The one in effect at index is kept.
-func (n *Node) forgetConfsBefore(index Index) {
+func (n *Node) compactConfHistory(index Index) {
 	for len(n.appended) > 1 && n.appended[1].index <= index {
 		n.appended = n.appended[1:]
 	}
@@ -69,7 +69,7 @@ func (n *Node) confAppended(entries []Entry) {
 	for i := range entries {
 		if next, ok := n.confAfter(&entries[i]); ok {
 			n.switchConf(next, ruleConfOnAppend, entries[i].Index)
-			n.noteConf(entries[i].Index)
+			n.recordConf(entries[i].Index)
 		}
 	}
 }
@@ -82,16 +82,16 @@ func (n *Node) confTruncated(keep Index) {
 	}
 	if count < len(n.appended) {
 		n.appended = slices.Clip(n.appended[:count])
-		n.switchConf(n.appended[count-1].conf, ruleConfTaken, keep)
+		n.switchConf(n.appended[count-1].conf, ruleConfTruncated, keep)
 	}
 }
 
 // toggleConfigOnAppend switches to the last configuration in the log if Rules.ConfigOnAppend has just been set, and
 // back to the applied configuration if it has been cleared.
-func (n *Node) changeConfTime() {
+func (n *Node) toggleConfigOnAppend() {
 	at := max(n.log.applied, n.log.prevIndex, n.confApplied)
 	if n.cfg.Rules.ConfigOnAppend {
-		n.startConfs(at)
+		n.resetConfHistory(at)
 		n.confAppended(n.log.slice(at+1, n.log.lastIndex()))
 		return
 	}

@@ -15,8 +15,8 @@ type ReadOnly uint8
 
 // The read-only modes.
 const (
-	ReadOnlySafe  ReadOnly = iota // confirm with a quorum (ReadIndex, thesis §6.4)
-	ReadOnlyLease                 // rely on CheckQuorum, which detects lost leadership only after a delay
+	ReadOnlySafe       ReadOnly = iota // confirm with a quorum (ReadIndex, thesis §6.4)
+	ReadOnlyLeaseBased                 // rely on CheckQuorum, which detects lost leadership only after a delay
 )
 
 // Config holds the parameters of a Node. Only Rules can be changed later, with SetRules.
@@ -27,11 +27,11 @@ type Config struct {
 	// Timeout returns the election timeout, in ticks, of member id in the given term. It is the only source of randomness
 	// in this package and must be a pure function. If it is nil, every member uses ElectionTick. Results below 1 are
 	// treated as 1.
-	Timeout     func(id ID, term Term) int
-	PreVote     bool
-	CheckQuorum bool
-	OneEntry    bool // send at most one entry per MsgApp
-	MaxInflight int  // maximum number of in-flight MsgApp messages per follower; 0 means 512
+	Timeout        func(id ID, term Term) int
+	PreVote        bool
+	CheckQuorum    bool
+	OneEntryPerMsg bool // send at most one entry per MsgApp
+	MaxInflight    int  // maximum number of in-flight MsgApp messages per follower; 0 means 512
 	// The following limits are in bytes, and 0 means no limit. A single entry is always allowed.
 	MaxSizePerMsg            uint64 // encoded size of the entries in one MsgApp
 	MaxCommittedSizePerReady uint64 // encoded size of the entries returned in Ready.Committed and not yet applied
@@ -66,7 +66,7 @@ func (c Config) Validate() error {
 	if c.MaxInflightBytes > 0 && c.MaxInflightBytes < c.MaxSizePerMsg {
 		wrong("MaxInflightBytes is %d: it must not be below MaxSizePerMsg (%d)", c.MaxInflightBytes, c.MaxSizePerMsg)
 	}
-	if c.ReadOnly == ReadOnlyLease && !c.CheckQuorum {
+	if c.ReadOnly == ReadOnlyLeaseBased && !c.CheckQuorum {
 		wrong("ReadOnlyLease needs CheckQuorum: without it a leader that nobody hears never stops answering")
 	}
 	return errors.Join(problems...)

@@ -93,8 +93,8 @@ func TestWhyInJointConfiguration(t *testing.T) {
 	}
 }
 
-func has(list []raft.Conjunct, text string) bool {
-	return slices.ContainsFunc(list, func(c raft.Conjunct) bool { return c.String() == text })
+func has(list []raft.ConditionCheck, text string) bool {
+	return slices.ContainsFunc(list, func(c raft.ConditionCheck) bool { return c.String() == text })
 }
 
 // TestHalfMayWin holds that a view counts votes as its node does, also while half of the voters decides.
@@ -114,8 +114,8 @@ func TestHalfMayWin(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if v := node.View(); v.MayWin() != small {
-			t.Errorf("with SmallQuorum %v and three of five against it, a candidate may win: %v", small, v.MayWin())
+		if v := node.View(); v.CanWin() != small {
+			t.Errorf("with SmallQuorum %v and three of five against it, a candidate may win: %v", small, v.CanWin())
 		}
 	}
 }

@@ -53,7 +53,7 @@ func (c ConfState) change(change *ConfChange, anyStep bool) (ConfState, error) {
 }
 
 // removedBy returns the members that change removes, even if it adds them again. The leader must reset their progress.
-func (c ConfState) restarted(change *ConfChange) (ids []ID) {
+func (c ConfState) removedBy(change *ConfChange) (ids []ID) {
 	next := c.clone()
 	if _, joint := change.entersJoint(); joint {
 		next.VotersOutgoing = c.Voters

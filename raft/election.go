@@ -56,7 +56,7 @@ func (n *Node) becomeFollower(term Term, why *Rule, peer ID) {
 	if n.role != Follower {
 		n.record(TraceEvent{Kind: TraceStepDown, Rule: why, Peer: peer, Term: n.term, Old: uint64(n.role)})
 	}
-	n.loseReads()
+	n.traceLostReads()
 	if term > n.term {
 		n.record(TraceEvent{Kind: TraceTerm, Rule: ruleHigherTerm, Peer: peer, Term: term, Old: uint64(n.term)})
 	}
@@ -71,7 +71,7 @@ func (n *Node) reset(term Term) {
 		n.termTimeout = n.cfg.timeout(term)
 	}
 	n.lead, n.votes, n.progress = None, nil, nil
-	n.held, n.reads = 0, readRounds{}
+	n.commitHeld, n.reads = 0, readRounds{}
 	n.transferee, n.pendingConf, n.uncommitted = None, 0, 0
 	n.elapsed, n.timeout, n.heartbeatElapsed = 0, n.termTimeout, 0
 }
@@ -92,8 +92,8 @@ func (n *Node) learnLeader(id ID) {
 // further processing.
 func (n *Node) stepHigherTerm(m *Message) bool {
 	switch {
-	case (m.Type == MsgVote || m.Type == MsgPreVote) && n.leaderAlive() && !m.Transfer:
-		n.refuseVote(m, ruleVoteLease, n.elapsed, uint64(n.lead))
+	case (m.Type == MsgVote || m.Type == MsgPreVote) && n.inLease() && !m.Transfer:
+		n.rejectVote(m, ruleVoteLease, n.elapsed, uint64(n.lead))
 		return false
 	case m.Type == MsgPreVote:
 		return true
@@ -115,16 +115,16 @@ func (n *Node) stepLowerTerm(m *Message) {
 	rules := &n.cfg.Rules
 	switch {
 	case m.Type == MsgPreVote:
-		n.refuseVote(m, ruleVoteLowerTerm, 0, uint64(n.term))
-		n.promise(&Message{Type: MsgPreVoteResp, To: m.From, Reject: true})
+		n.rejectVote(m, ruleVoteLowerTerm, 0, uint64(n.term))
+		n.sendAfterSync(&Message{Type: MsgPreVoteResp, To: m.From, Reject: true})
 	case m.Type == MsgVote:
-		n.refuseVote(m, ruleVoteLowerTerm, 0, uint64(n.term))
-	case rules.ObeyLowerTerm && m.Type.fromLeader(), rules.CountOldAcks && m.Type == MsgAppResp && !m.Reject,
+		n.rejectVote(m, ruleVoteLowerTerm, 0, uint64(n.term))
+	case rules.AcceptLowerTerm && m.Type.fromLeader(), rules.CountOldAcks && m.Type == MsgAppResp && !m.Reject,
 		rules.CountOldVotes && (m.Type == MsgVoteResp || m.Type == MsgPreVoteResp):
 		n.stepTerm(m)
 	case (n.cfg.checkQuorum() || n.cfg.preVote()) && (m.Type == MsgApp || m.Type == MsgHeartbeat):
-		n.ignore(m, ruleLowerTermAnswer)
-		n.promise(&Message{Type: MsgAppResp, To: m.From})
+		n.ignore(m, ruleLowerTermResponse)
+		n.sendAfterSync(&Message{Type: MsgAppResp, To: m.From})
 	default:
 		n.ignore(m, ruleLowerTerm)
 	}
@@ -159,9 +159,9 @@ func (n *Node) campaignTerm() Term {
 	return n.term
 }
 
-func (n *Node) answer(id ID) quorum.Ballot { return answerOf(id, n.votes) }
+func (n *Node) ballot(id ID) quorum.Ballot { return ballotOf(id, n.votes) }
 
-func answerOf(id ID, votes []Vote) quorum.Ballot {
+func ballotOf(id ID, votes []Vote) quorum.Ballot {
 	for _, v := range votes {
 		switch {
 		case v.ID == id && v.Granted:
@@ -170,7 +170,7 @@ func answerOf(id ID, votes []Vote) quorum.Ballot {
 			return quorum.No
 		}
 	}
-	return quorum.Silent
+	return quorum.Missing
 }
 
 func (n *Node) grants() (count int) {
@@ -188,7 +188,7 @@ func (n *Node) becomeLeader() {
 	votes := n.votes
 	n.reset(n.term)
 	n.role, n.lead, n.votes = Leader, n.cfg.ID, votes
-	n.record(TraceEvent{Kind: TraceElected, Rule: ruleMajorityElects, Term: n.term, N: n.grants(), Of: n.electorate})
+	n.record(TraceEvent{Kind: TraceElected, Rule: ruleMajorityElects, Term: n.term, N: n.grants(), Of: n.numVoters})
 	if n.cfg.Rules.DropTail && n.log.committed < n.log.lastIndex() {
 		n.violate(TraceEvent{
 			Rule: ruleLeaderAppendOnly, Term: n.term, Index: n.log.committed, Old: uint64(n.log.lastIndex()),
@@ -202,12 +202,12 @@ func (n *Node) becomeLeader() {
 	for _, id := range n.peers {
 		p := n.newProgress(id, n.log.lastIndex()+1)
 		if id == n.cfg.ID {
-			p.state, p.active, p.match = Replicate, true, n.log.durable
+			p.state, p.active, p.match = StateReplicate, true, n.log.durable
 		}
 		n.progress = append(n.progress, p)
 	}
 	if !n.cfg.Rules.NoNoop {
-		n.appendOwn(EntryNormal, nil, ruleNoop)
+		n.appendEntry(EntryNormal, nil, ruleNoop)
 	}
 	n.broadcastAppend()
 	n.countBeforeSync()
@@ -242,7 +242,7 @@ func (n *Node) checkQuorum() bool {
 		}
 	}
 	if n.voters.Vote(active) != quorum.Won {
-		n.record(TraceEvent{Kind: TraceQuorumLost, Rule: ruleCheckQuorum, Term: n.term, N: heard, Of: n.electorate})
+		n.record(TraceEvent{Kind: TraceQuorumLost, Rule: ruleCheckQuorum, Term: n.term, N: heard, Of: n.numVoters})
 		n.becomeFollower(n.term, ruleCheckQuorum, None)
 		n.resetTimer(ruleTimerTerm, None)
 		return false

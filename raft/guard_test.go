@@ -229,8 +229,8 @@ func (g *guard) reasons(m *member, before *raft.View, msg raft.Message, facts []
 	if msg.Type != raft.MsgVote && msg.Type != raft.MsgPreVote || m.cfg.Rules != (raft.Switches{}) {
 		return
 	}
-	why := raft.WhyVoteRefused(before, msg)
-	want := !slices.ContainsFunc(why, func(c raft.Conjunct) bool { return !c.Holds })
+	why := raft.WhyVoteRejected(before, msg)
+	want := !slices.ContainsFunc(why, func(c raft.ConditionCheck) bool { return !c.Holds })
 	got := slices.ContainsFunc(facts, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceVoteGranted })
 	if got != want {
 		g.breaks("Reasons", "n%d: %v: granted %v, but %v", m.cfg.ID, msg, got, why)

@@ -204,7 +204,7 @@ func (e *env) inspect(m *member, args []string, number int) error {
 		if candidate.Role == raft.Candidate {
 			request.Term--
 		}
-		e.conjuncts(raft.WhyVoteRefused(&v, request))
+		e.conjuncts(raft.WhyVoteRejected(&v, request))
 	case "lose": // the disk forgets its last entries
 		m.disk.Entries = slices.Clip(m.disk.Entries[:len(m.disk.Entries)-number])
 	case "raw-compact":
@@ -249,7 +249,7 @@ func diskOfTerms(conf raft.ConfState, args []string) raft.Persisted {
 	return p
 }
 
-func (e *env) conjuncts(list []raft.Conjunct) {
+func (e *env) conjuncts(list []raft.ConditionCheck) {
 	for _, c := range list {
 		e.printf("%v", c)
 	}
@@ -304,7 +304,7 @@ func option(cfg *raft.Config, name string, number int) bool {
 	case "nonoop":
 		cfg.Rules.NoNoop = true
 	case "oneentry":
-		cfg.OneEntry = true
+		cfg.OneEntryPerMsg = true
 	case "inflight":
 		cfg.MaxInflight = number
 	case "inflightbytes":
@@ -314,7 +314,7 @@ func option(cfg *raft.Config, name string, number int) bool {
 	case "uncommitted":
 		cfg.MaxUncommittedSize = uint64(number)
 	case "lease":
-		cfg.ReadOnly = raft.ReadOnlyLease
+		cfg.ReadOnly = raft.ReadOnlyLeaseBased
 	case "singleton":
 		cfg.SingletonReads = true
 	case "stepdown":

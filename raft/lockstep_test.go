@@ -54,7 +54,7 @@ func newLockstep(t *testing.T, seed int, off ...func(*raft.Switches) *bool) *loc
 		Timeout: func(id raft.ID, term raft.Term) int { return 6 + int(uint64(id)*31+uint64(term)*17)%6 },
 	}
 	if cfg.CheckQuorum && s.luck.below(4) == 0 {
-		cfg.ReadOnly = raft.ReadOnlyLease
+		cfg.ReadOnly = raft.ReadOnlyLeaseBased
 	}
 	if s.luck.below(3) == 0 {
 		cfg.MaxUncommittedSize = uint64(1 + s.luck.below(60))
@@ -65,14 +65,14 @@ func newLockstep(t *testing.T, seed int, off ...func(*raft.Switches) *bool) *loc
 	}
 	switch {
 	case s.luck.below(3) == 0:
-		cfg.OneEntry = true
+		cfg.OneEntryPerMsg = true
 	case !s.confs || cfg.Rules.ManyPendingChanges: // a refused change takes two bytes more in etcd
 		cfg.MaxSizePerMsg = uint64(1 + s.luck.below(63))
 	}
 	if s.luck.below(3) == 0 && !s.confs {
 		cfg.MaxCommittedSizePerReady = uint64(1 + s.luck.below(100))
 	}
-	if s.luck.below(2) == 0 && (cfg.OneEntry || cfg.MaxSizePerMsg > 0) {
+	if s.luck.below(2) == 0 && (cfg.OneEntryPerMsg || cfg.MaxSizePerMsg > 0) {
 		cfg.MaxInflightBytes = uint64(64 + s.luck.below(60))
 	}
 	conf := confOf(1+s.luck.below(5), s.luck.below(2))
@@ -318,7 +318,7 @@ func sortedConf(c *pb.ConfState) *pb.ConfState {
 // drain takes the Readys of both sides and compares everything that can be seen.
 func (s *lockstep) drain(m *lockMember) {
 	var sent, reads []string
-	took := len(m.queue)
+	event := len(m.queue)
 	for rd, ok := m.node.Ready(); ok; rd, ok = m.node.Ready() {
 		m.queue = append(m.queue, rd)
 		m.pending = append(m.pending, rd.Committed...)
@@ -338,7 +338,7 @@ func (s *lockstep) drain(m *lockMember) {
 		}
 	}
 	theirs, theirReads := m.shadow.drain()
-	for range len(m.queue) - took {
+	for range len(m.queue) - event {
 		m.marks = append(m.marks, m.shadow.emitted)
 	}
 	diff := sameLines(sent, theirs) + sameLines(reads, theirReads)

@@ -19,12 +19,12 @@ type entryLog struct {
 	waste     int       // number of compacted entries still held by the backing array
 	snapshot  *Snapshot // received from the leader and not yet durable
 
-	unhanded  bool  // whether snapshot has yet to be returned in a Ready
-	handed    Index // last index returned in Ready.Entries
-	durable   Index // last index on stable storage
-	committed Index // commit index; never decreases
-	applying  Index // last index returned in Ready.Committed
-	applied   Index // last index passed to Applied
+	snapshotUnsent bool  // whether snapshot has yet to be returned in a Ready
+	persisting     Index // last index returned in Ready.Entries
+	durable        Index // last index on stable storage
+	committed      Index // commit index; never decreases
+	applying       Index // last index returned in Ready.Committed
+	applied        Index // last index passed to Applied
 }
 
 func (l *entryLog) lastIndex() Index { return l.prevIndex + Index(len(l.entries)) }
@@ -84,15 +84,15 @@ func (l *entryLog) compact(index Index) {
 func (l *entryLog) restore(s *Snapshot) {
 	l.durable = min(l.durable, l.committed, s.Meta.Index)
 	l.prevIndex, l.prevTerm, l.entries, l.waste = s.Meta.Index, s.Meta.Term, nil, 0
-	l.handed, l.committed, l.applying = s.Meta.Index, s.Meta.Index, s.Meta.Index
-	l.snapshot, l.unhanded = s, true
+	l.persisting, l.committed, l.applying = s.Meta.Index, s.Meta.Index, s.Meta.Index
+	l.snapshot, l.snapshotUnsent = s, true
 }
 
 // truncate removes the entries after keep. The caller must ensure that keep >= committed.
 func (l *entryLog) truncate(keep Index) {
 	n := keep - l.prevIndex
 	l.entries = l.entries[:n:n]
-	l.handed = min(l.handed, keep)
+	l.persisting = min(l.persisting, keep)
 	l.durable = min(l.durable, keep)
 }
 

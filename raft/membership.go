@@ -21,7 +21,7 @@ func (n *Node) checkConfChanges(entries []Entry) []Entry {
 		change, err := DecodeConfChange(entries[i].Type, entries[i].Data)
 		why := ruleMalformed
 		if err == nil {
-			why = n.confObstacle(&change)
+			why = n.checkConfChange(&change)
 		}
 		if why == nil {
 			n.pendingConf = index
@@ -37,7 +37,7 @@ func (n *Node) checkConfChanges(entries []Entry) []Entry {
 }
 
 // checkConfChange returns the rule that currently forbids c, or nil.
-func (n *Node) confObstacle(c *ConfChange) *Rule {
+func (n *Node) checkConfChange(c *ConfChange) *Rule {
 	switch {
 	case n.cfg.Rules.ManyPendingChanges:
 		return nil
@@ -71,12 +71,12 @@ func (n *Node) ApplyConfChange(c ConfChange) (ConfState, error) {
 		return n.conf, err
 	}
 	if len(n.progress) > 0 {
-		again := n.conf.restarted(&c)
+		again := n.conf.removedBy(&c)
 		n.progress = slices.DeleteFunc(n.progress, func(p progress) bool { return slices.Contains(again, p.id) })
 	}
 	why := ruleConfOnApply
-	if c.refused() {
-		why = ruleConfRefused
+	if c.rejected() {
+		why = ruleConfRejected
 	}
 	n.switchConf(next, why, n.nextConf())
 	return n.conf, nil
@@ -99,7 +99,7 @@ func (n *Node) nextConf() Index {
 // all of this for a rejected change too.
 func (n *Node) switchConf(c ConfState, why *Rule, index Index) {
 	n.setConf(c)
-	if why == ruleConfRefused {
+	if why == ruleConfRejected {
 		n.record(TraceEvent{Kind: TraceConfRejected, Rule: why, Term: n.term, Index: index})
 	} else {
 		n.record(TraceEvent{
@@ -118,7 +118,7 @@ func (n *Node) switchConf(c ConfState, why *Rule, index Index) {
 		}
 		return
 	}
-	if !n.commitAndTell() {
+	if !n.commitAndBroadcast() {
 		for i := range n.progress {
 			if p := &n.progress[i]; p.id != n.cfg.ID {
 				n.maybeSendAppend(p, false)

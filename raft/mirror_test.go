@@ -160,7 +160,7 @@ func (r *mirror) add(d *datadriven.TestData) {
 	}
 	cfg.MaxCommittedSizePerReady = uint64(number(argument(d, "max-committed-size-per-ready")))
 	if argument(d, "read-only") == "lease-based" {
-		cfg.ReadOnly = raft.ReadOnlyLease
+		cfg.ReadOnly = raft.ReadOnlyLeaseBased
 	}
 	async := argument(d, "async-storage-writes") == "true"
 	cfg.Rules.ManyPendingChanges = argument(d, "disable-conf-change-validation") == "true"

@@ -10,36 +10,36 @@ func _() {
 	var x [1]struct{}
 	_ = x[IfCommitted-1]
 	_ = x[IfInLog-2]
-	_ = x[IfFollows-3]
-	_ = x[IfToldCommit-4]
-	_ = x[IfStored-5]
-	_ = x[IfStoredBefore-6]
-	_ = x[IfOwnTerm-7]
-	_ = x[IfCounted-8]
-	_ = x[IfLeads-9]
+	_ = x[IfLeaderKnown-3]
+	_ = x[IfLeaderCommit-4]
+	_ = x[IfReplicated-5]
+	_ = x[IfReplicatedOutgoing-6]
+	_ = x[IfCurrentTerm-7]
+	_ = x[IfCommitPending-8]
+	_ = x[IfLeader-9]
 	_ = x[IfVoter-10]
 	_ = x[IfTimeout-11]
-	_ = x[IfStands-12]
-	_ = x[IfAsksFirst-13]
-	_ = x[IfVotes-14]
-	_ = x[IfVotesBefore-15]
-	_ = x[IfPreVotes-16]
-	_ = x[IfPreVotesBefore-17]
-	_ = x[IfRealVote-18]
-	_ = x[IfTermNew-19]
-	_ = x[IfHandedOver-20]
-	_ = x[IfLeaderless-21]
-	_ = x[IfLeaderSilent-22]
-	_ = x[IfVoteFree-23]
-	_ = x[IfNobodyLeads-24]
+	_ = x[IfCandidate-12]
+	_ = x[IfPreCandidate-13]
+	_ = x[IfVoteQuorum-14]
+	_ = x[IfVoteQuorumOutgoing-15]
+	_ = x[IfPreVoteQuorum-16]
+	_ = x[IfPreVoteQuorumOutgoing-17]
+	_ = x[IfElectionWon-18]
+	_ = x[IfTermNotStale-19]
+	_ = x[IfTransfer-20]
+	_ = x[IfNoLeader-21]
+	_ = x[IfLeaseExpired-22]
+	_ = x[IfNotVoted-23]
+	_ = x[IfNoLeaderInTerm-24]
 	_ = x[IfLogTerm-25]
 	_ = x[IfLogLength-26]
-	_ = x[Conditions-27]
+	_ = x[NumConditions-27]
 }
 
-const _Condition_name = "IfCommittedIfInLogIfFollowsIfToldCommitIfStoredIfStoredBeforeIfOwnTermIfCountedIfLeadsIfVoterIfTimeoutIfStandsIfAsksFirstIfVotesIfVotesBeforeIfPreVotesIfPreVotesBeforeIfRealVoteIfTermNewIfHandedOverIfLeaderlessIfLeaderSilentIfVoteFreeIfNobodyLeadsIfLogTermIfLogLengthConditions"
+const _Condition_name = "IfCommittedIfInLogIfLeaderKnownIfLeaderCommitIfReplicatedIfReplicatedOutgoingIfCurrentTermIfCommitPendingIfLeaderIfVoterIfTimeoutIfCandidateIfPreCandidateIfVoteQuorumIfVoteQuorumOutgoingIfPreVoteQuorumIfPreVoteQuorumOutgoingIfElectionWonIfTermNotStaleIfTransferIfNoLeaderIfLeaseExpiredIfNotVotedIfNoLeaderInTermIfLogTermIfLogLengthNumConditions"
 
-var _Condition_index = [...]uint16{0, 11, 18, 27, 39, 47, 61, 70, 79, 86, 93, 102, 110, 121, 128, 141, 151, 167, 177, 186, 198, 210, 224, 234, 247, 256, 267, 277}
+var _Condition_index = [...]uint16{0, 11, 18, 31, 45, 57, 77, 90, 105, 113, 120, 129, 140, 154, 166, 186, 201, 224, 237, 251, 261, 271, 285, 295, 311, 320, 331, 344}
 
 func (i Condition) String() string {
 	if i < 1 || i > 27 {

@@ -30,7 +30,7 @@ type Node struct {
 	appended    []confAt  // configuration history of the log; kept only with Rules.ConfigOnAppend
 	confApplied Index     // index of the last applied configuration change
 	voters      quorum.Joint[ID]
-	electorate  int  // number of voters, incoming and outgoing combined
+	numVoters   int  // number of voters, incoming and outgoing combined
 	peers       []ID // voters and learners, sorted
 
 	role Role
@@ -44,10 +44,10 @@ type Node struct {
 	termTimeout      int // Config.Timeout for the current term; not affected by SetTimer
 	heartbeatElapsed int
 
-	votes    []Vote     // vote tally, sorted by ID and kept while leading; copy-on-write, shared with views
-	progress []progress // leader only: sorted by ID, including the leader itself
-	held     Index      // leader only: highest index for which TraceCommitHeld was recorded
-	reads    readRounds
+	votes      []Vote     // vote tally, sorted by ID and kept while leading; copy-on-write, shared with views
+	progress   []progress // leader only: sorted by ID, including the leader itself
+	commitHeld Index      // leader only: highest index for which TraceCommitHeld was recorded
+	reads      readRounds
 
 	transferee  ID     // leader only: target of the leadership transfer, or None
 	pendingConf Index  // leader only: configuration changes are rejected until this index is applied
@@ -56,8 +56,8 @@ type Node struct {
 	offered  SnapshotMeta // the snapshot that the driver can send; Index is 0 if there is none
 	restored Index        // index of the latest snapshot restored from a leader
 
-	handedSize  uint64 // encoded size of the entries being applied; tracked only if limited
-	applyPaused bool   // whether Ready.Committed stays empty until the next call to Applied
+	applyingSize uint64 // encoded size of the entries being applied; tracked only if limited
+	applyPaused  bool   // whether Ready.Committed stays empty until the next call to Applied
 
 	seq         uint64
 	saved       HardState // the last HardState returned in a Ready
@@ -67,7 +67,7 @@ type Node struct {
 	afterSync   outbox // messages to send once the current state is durable (etcd's msgsAfterAppend)
 	readStates  []ReadState
 
-	facts   []TraceEvent
+	trace   []TraceEvent
 	dropped []Entry // entries most recently removed from the log; see TakeDropped
 }
 
@@ -85,7 +85,7 @@ func New(c Config, p Persisted) (*Node, error) {
 		cfg: c, term: p.HardState.Term, vote: p.HardState.Vote,
 		log: entryLog{
 			prevIndex: p.Snapshot.Index, prevTerm: p.Snapshot.Term, entries: slices.Clip(p.Entries),
-			handed: last, durable: last,
+			persisting: last, durable: last,
 			committed: min(commit, last), applying: applied, applied: applied,
 		},
 		saved: p.HardState, offered: p.Snapshot,
@@ -93,7 +93,7 @@ func New(c Config, p Persisted) (*Node, error) {
 	if commit > last { // passes validation only if a rule is disabled
 		n.violate(TraceEvent{Rule: ruleDiskKeeps, Term: n.term, Index: last, Old: uint64(commit)})
 	}
-	n.setFirstConf(&p)
+	n.setInitialConf(&p)
 	n.termTimeout = n.cfg.timeout(n.term)
 	n.timeout = n.termTimeout
 	return n, nil
@@ -110,7 +110,7 @@ func (n *Node) setConf(c ConfState) {
 		n.voters.Incoming = slices.Concat(c.Voters, c.Learners)
 		voters = n.voters.IDs()
 	}
-	n.electorate = len(voters)
+	n.numVoters = len(voters)
 }
 
 // isVoter reports whether id is an incoming or outgoing voter in the current configuration.
@@ -131,7 +131,7 @@ func (n *Node) Clone() *Node {
 	c.outstanding = slices.Clone(n.outstanding)
 	c.msgs, c.afterSync = n.msgs.clone(), n.afterSync.clone()
 	c.readStates = slices.Clone(n.readStates)
-	c.facts = slices.Clone(n.facts)
+	c.trace = slices.Clone(n.trace)
 	return &c
 }
 
@@ -142,7 +142,7 @@ func (n *Node) Step(m Message) error { return n.step(&m) }
 func (n *Node) step(m *Message) error {
 	switch {
 	case m.To != n.cfg.ID:
-		n.ignore(m, ruleNotAddressee)
+		n.ignore(m, ruleWrongRecipient)
 		return nil
 	case m.Type.isResponse() && !slices.Contains(n.peers, m.From):
 		n.ignore(m, ruleUnknownPeer)

@@ -9,15 +9,15 @@ type outbox struct {
 }
 
 // minOutboxCap is the minimum capacity of a new array. A larger value means fewer allocations.
-const outboxRoom = 32
+const minOutboxCap = 32
 
 func (o *outbox) empty() bool { return o.out == len(o.array) }
 
 func (o *outbox) add(m *Message) {
 	if len(o.array) == cap(o.array) {
 		queued := o.array[o.out:]
-		room := max(outboxRoom, 2*len(queued), o.last)
-		o.array, o.out = append(make([]Message, 0, room), queued...), 0
+		capacity := max(minOutboxCap, 2*len(queued), o.last)
+		o.array, o.out = append(make([]Message, 0, capacity), queued...), 0
 	}
 	o.array = append(o.array, *m)
 }
@@ -33,7 +33,7 @@ func (o *outbox) take() []Message {
 }
 
 // setOrigin sets the origin of the messages queued since the last call.
-func (o *outbox) sign(by Origin) {
+func (o *outbox) setOrigin(by Origin) {
 	for i := len(o.array) - 1; i >= o.out && o.array[i].Origin == (Origin{}); i-- {
 		o.array[i].Origin = by
 	}
@@ -52,7 +52,7 @@ func (n *Node) send(m *Message) {
 }
 
 // sendAfterSync queues a message that may be sent only once the node's current state is durable.
-func (n *Node) promise(m *Message) {
+func (n *Node) sendAfterSync(m *Message) {
 	if m.Type == MsgAppResp && n.cfg.Rules.AckBeforeSync || m.Type == MsgVoteResp && n.cfg.Rules.VoteBeforeSync {
 		n.send(m)
 		return
@@ -64,8 +64,8 @@ func (n *Node) promise(m *Message) {
 // SetOrigin sets the origin of the messages created since the last call. A driver that processes one Ready at a time
 // needs this, because it may collect those messages during a later event.
 func (n *Node) SetOrigin(by Origin) {
-	n.msgs.sign(by)
-	n.afterSync.sign(by)
+	n.msgs.setOrigin(by)
+	n.afterSync.setOrigin(by)
 }
 
 // stamp sets the sender and the term of m if they are unset, and clears its origin.

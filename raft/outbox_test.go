@@ -19,7 +19,7 @@ func TestOutboxSharesSafely(t *testing.T) {
 			i := rapid.IntRange(0, len(boxes)-1).Draw(t, "box")
 			switch rapid.SampledFrom([]string{"add", "add", "take", "clone"}).Draw(t, "op") {
 			case "add":
-				for range rapid.SampledFrom([]int{1, 3, outboxRoom, 3 * outboxRoom}).Draw(t, "count") {
+				for range rapid.SampledFrom([]int{1, 3, minOutboxCap, 3 * minOutboxCap}).Draw(t, "count") {
 					next++
 					boxes[i].add(&Message{Index: next})
 					models[i] = append(models[i], next)

@@ -17,38 +17,38 @@ type progress struct {
 	next       Index         // index of the next entry to send
 	sentCommit Index         // highest commit index sent that the peer could act on
 	readAck    uint64        // latest read round acknowledged by the peer
-	refused    bool          // whether the peer has rejected a MsgApp at match, which it had acknowledged
+	rejected   bool          // whether the peer has rejected a MsgApp at match, which it had acknowledged
 	inflight   inflights
 }
 
 // becomeProbe enters StateProbe. Probing starts after the pending snapshot if there is one, or else after match.
 func (p *progress) becomeProbe() {
 	behind := max(p.match, p.pending)
-	p.enter(Probe)
+	p.enter(StateProbe)
 	p.next = behind + 1
 	p.sentCommit = min(p.sentCommit, p.next-1)
 }
 
-func (p *progress) becomeReplicate() { p.enter(Replicate) }
+func (p *progress) becomeReplicate() { p.enter(StateReplicate) }
 
 // becomeSnapshot enters StateSnapshot, which pauses replication until the snapshot at index is installed.
 func (p *progress) becomeSnapshot(index Index) {
-	p.enter(SnapshotSend)
+	p.enter(StateSnapshot)
 	p.pending, p.next, p.sentCommit = index, index+1, index
 }
 
 func (p *progress) enter(s ProgressState) {
-	p.state, p.paused, p.refused, p.pending, p.next = s, false, false, 0, p.match+1
+	p.state, p.paused, p.rejected, p.pending, p.next = s, false, false, 0, p.match+1
 	p.inflight.reset()
 }
 
 // isPaused reports whether sending MsgApp to the peer is paused.
-func (p *progress) waits() bool { return p.paused || p.state == SnapshotSend }
+func (p *progress) isPaused() bool { return p.paused || p.state == StateSnapshot }
 
 // sent records that a MsgApp was sent. In StateReplicate it optimistically advances next past the entries.
 func (p *progress) sent(entries []Entry, commit Index) {
 	p.sentCommit = commit
-	if p.state == Probe {
+	if p.state == StateProbe {
 		p.paused = p.paused || len(entries) > 0
 		return
 	}
@@ -64,14 +64,14 @@ func (p *progress) maybeUpdate(i Index) bool {
 	if i <= p.match {
 		return false
 	}
-	p.match, p.next, p.paused, p.refused = i, max(p.next, i+1), false, false
+	p.match, p.next, p.paused, p.rejected = i, max(p.next, i+1), false, false
 	return true
 }
 
 // maybeBacktrack lowers next after the peer rejected the MsgApp whose previous index is rejected. hint is the highest
 // index that may still match. It returns false if the rejection is stale.
 func (p *progress) maybeBacktrack(rejected, hint Index) bool {
-	if p.state == Replicate {
+	if p.state == StateReplicate {
 		if rejected <= p.match {
 			return false
 		}
@@ -89,12 +89,12 @@ func (p *progress) maybeBacktrack(rejected, hint Index) bool {
 
 // rejectedAgain reports whether the peer has rejected a MsgApp at match for the second time. The first rejection may be
 // stale. The second means that the peer has lost acknowledged entries, and retrying immediately would loop forever.
-func (p *progress) refusesAgain(rejected Index) bool {
-	if p.state != Probe || rejected != p.match || rejected != p.next-1 {
+func (p *progress) rejectedAgain(rejected Index) bool {
+	if p.state != StateProbe || rejected != p.match || rejected != p.next-1 {
 		return false
 	}
-	again := p.refused
-	p.refused = true
+	again := p.rejected
+	p.rejected = true
 	return again
 }
 

@@ -6,10 +6,10 @@ func (n *Node) Propose(data []byte) error {
 	if n.role != Leader {
 		return n.forward(&Message{Type: MsgProp, Entries: []Entry{{Data: data}}})
 	}
-	if why := n.proposalObstacle(uint64(len(data))); why != nil {
+	if why := n.checkProposal(uint64(len(data))); why != nil {
 		return n.drop(why)
 	}
-	n.appendOwn(EntryNormal, data, ruleLeaderAppends)
+	n.appendEntry(EntryNormal, data, ruleLeaderAppends)
 	n.broadcastAppend()
 	n.countBeforeSync()
 	return nil
@@ -25,15 +25,15 @@ func (n *Node) handleProposal(m *Message) error {
 
 // propose appends either all of the entries or none.
 func (n *Node) propose(entries []Entry, why *Rule) error {
-	if not := n.proposalObstacle(0); not != nil {
+	if not := n.checkProposal(0); not != nil {
 		return n.drop(not)
 	}
 	entries = n.checkConfChanges(entries)
-	if not := n.proposalObstacle(payload(entries)); not != nil {
+	if not := n.checkProposal(payload(entries)); not != nil {
 		return n.drop(not)
 	}
 	for _, e := range entries {
-		n.appendOwn(e.Type, e.Data, why)
+		n.appendEntry(e.Type, e.Data, why)
 	}
 	n.broadcastAppend()
 	n.countBeforeSync()
@@ -43,12 +43,12 @@ func (n *Node) propose(entries []Entry, why *Rule) error {
 // checkProposal returns the rule that prevents the leader from appending the given number of bytes, or nil. The size
 // limit applies neither to the first uncommitted proposal nor to an empty one, such as the change that leaves a joint
 // configuration.
-func (n *Node) proposalObstacle(bytes uint64) *Rule {
+func (n *Node) checkProposal(bytes uint64) *Rule {
 	switch limit := n.cfg.MaxUncommittedSize; {
 	case n.peer(n.cfg.ID) == nil:
 		return ruleRemovedLeader
 	case n.transferee != None && !n.cfg.Rules.ProposeInTransfer:
-		return ruleTransferRefuses
+		return ruleTransferDropsProposals
 	case limit > 0 && bytes > 0 && n.uncommitted > 0 && n.uncommitted+bytes > limit:
 		return ruleUncommittedLimit
 	}
@@ -77,7 +77,7 @@ func (n *Node) forward(m *Message) error {
 }
 
 // appendEntry appends an entry with the current term. The leader counts its own replica only once it is durable.
-func (n *Node) appendOwn(t EntryType, data []byte, why *Rule) {
+func (n *Node) appendEntry(t EntryType, data []byte, why *Rule) {
 	index := n.log.lastIndex() + 1
 	n.log.append(Entry{Term: n.term, Index: index, Type: t, Data: data})
 	n.record(TraceEvent{Kind: TraceProposed, Rule: why, Term: n.term, Index: index})

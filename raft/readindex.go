@@ -15,27 +15,27 @@ type readRequest struct {
 type readRounds struct {
 	round   uint64 // number of the latest round in this term
 	open    bool   // whether that round's heartbeats have yet to be returned in a Ready
-	asked   []readRequest
+	pending []readRequest
 	waiting []readRequest // reads waiting for the first commit of the current term
 }
 
 func (r *readRounds) clone() readRounds {
 	c := *r
-	c.asked, c.waiting = slices.Clone(r.asked), slices.Clone(r.waiting)
+	c.pending, c.waiting = slices.Clone(r.pending), slices.Clone(r.waiting)
 	return c
 }
 
 func (r *readRounds) view() ReadRounds {
-	v := ReadRounds{Round: r.round, Asked: len(r.asked), Waiting: len(r.waiting)}
-	if len(r.asked) > 0 {
-		v.Oldest, v.Index = r.asked[0].round, r.asked[0].index
+	v := ReadRounds{Round: r.round, Pending: len(r.pending), Waiting: len(r.waiting)}
+	if len(r.pending) > 0 {
+		v.Oldest, v.Index = r.pending[0].round, r.pending[0].index
 	}
 	return v
 }
 
 // pendingRound returns the round number to attach to heartbeats, or 0 if no read is pending.
 func (r *readRounds) pendingRound() uint64 {
-	if len(r.asked) == 0 {
+	if len(r.pending) == 0 {
 		return 0
 	}
 	return r.round
@@ -65,33 +65,33 @@ func (n *Node) handleReadIndex(m *Message) error {
 // may be stale, so the read is postponed.
 func (n *Node) startRead(r readRequest) {
 	r.index = n.log.committed
-	fact := TraceEvent{Kind: TraceReadIndex, Rule: ruleReadWaits, Peer: r.from, Term: n.term, Index: r.index}
+	event := TraceEvent{Kind: TraceReadIndex, Rule: ruleReadWaits, Peer: r.from, Term: n.term, Index: r.index}
 	if n.cfg.SingletonReads && len(n.conf.Voters) == 1 && !n.conf.Joint() {
-		n.answerRead(r, ruleReadSingle)
+		n.respondToRead(r, ruleReadSingle)
 		return
 	}
 	if !n.committedInTerm() && !n.cfg.Rules.ReadBeforeOwnCommit {
 		n.reads.waiting = append(n.reads.waiting, r)
-		n.record(fact)
+		n.record(event)
 		return
 	}
 	switch {
-	case n.cfg.Rules.ReadWithoutAsking:
-		n.answerRead(r, ruleSwitchedOff)
+	case n.cfg.Rules.ReadWithoutQuorum:
+		n.respondToRead(r, ruleSwitchedOff)
 		return
-	case n.cfg.ReadOnly == ReadOnlyLease:
-		n.answerRead(r, ruleReadLease)
+	case n.cfg.ReadOnly == ReadOnlyLeaseBased:
+		n.respondToRead(r, ruleReadLease)
 		return
 	}
-	joins := n.reads.open || n.cfg.Rules.JoinRunningRound && len(n.reads.asked) > 0
+	joins := n.reads.open || n.cfg.Rules.JoinRunningRound && len(n.reads.pending) > 0
 	if !joins {
 		n.reads.round++
 		n.reads.open = true
 	}
 	r.round = n.reads.round
-	n.reads.asked = append(n.reads.asked, r)
-	fact.Rule, fact.N = ruleReadRound, int(r.round)
-	n.record(fact)
+	n.reads.pending = append(n.reads.pending, r)
+	event.Rule, event.N = ruleReadRound, int(r.round)
+	n.record(event)
 	if !joins {
 		n.broadcastHeartbeat()
 	}
@@ -109,7 +109,7 @@ func (n *Node) startWaitingReads() {
 
 // confirmReads responds to the reads of every round that a quorum has acknowledged.
 func (n *Node) confirmReads() {
-	if len(n.reads.asked) == 0 {
+	if len(n.reads.pending) == 0 {
 		return
 	}
 	confirmed := n.voters.Committed(func(id ID) uint64 {
@@ -123,14 +123,14 @@ func (n *Node) confirmReads() {
 		return p.readAck
 	})
 	done := 0
-	for done < len(n.reads.asked) && n.reads.asked[done].round <= confirmed {
-		n.answerRead(n.reads.asked[done], ruleReadConfirmed)
+	for done < len(n.reads.pending) && n.reads.pending[done].round <= confirmed {
+		n.respondToRead(n.reads.pending[done], ruleReadConfirmed)
 		done++
 	}
-	n.reads.asked = slices.Delete(n.reads.asked, 0, done)
+	n.reads.pending = slices.Delete(n.reads.pending, 0, done)
 }
 
-func (n *Node) answerRead(r readRequest, why *Rule) {
+func (n *Node) respondToRead(r readRequest, why *Rule) {
 	n.record(TraceEvent{
 		Kind: TraceReadIndex, Rule: why, Peer: r.from, Term: n.term, Index: r.index, N: int(r.round),
 	})
@@ -147,13 +147,13 @@ func (n *Node) handleReadIndexResponse(m *Message) {
 		n.ignore(m, ruleWrongRole)
 		return
 	}
-	n.record(TraceEvent{Kind: TraceReadIndex, Rule: ruleReadAnswered, Peer: m.From, Term: n.term, Index: m.Index})
+	n.record(TraceEvent{Kind: TraceReadIndex, Rule: ruleReadResponse, Peer: m.From, Term: n.term, Index: m.Index})
 	n.readStates = append(n.readStates, ReadState{Index: m.Index, Context: m.Context})
 }
 
 // traceLostReads records that the pending reads of a leader that steps down will get no response.
-func (n *Node) loseReads() {
-	if lost := len(n.reads.asked) + len(n.reads.waiting); lost > 0 {
+func (n *Node) traceLostReads() {
+	if lost := len(n.reads.pending) + len(n.reads.waiting); lost > 0 {
 		n.record(TraceEvent{Kind: TraceDropped, Rule: ruleReadLost, Term: n.term, N: lost})
 	}
 }

@@ -42,12 +42,12 @@ func (n *Node) Ready() (Ready, bool) {
 	}
 	n.seq++
 	r := Ready{
-		Seq: n.seq, Entries: n.log.slice(n.log.handed+1, n.log.lastIndex()),
+		Seq: n.seq, Entries: n.log.slice(n.log.persisting+1, n.log.lastIndex()),
 		Msgs: n.msgs.take(), AfterSync: n.afterSync.take(), Reads: n.readStates,
 		Committed: n.takeCommitted(),
 	}
-	if n.log.unhanded {
-		r.Snapshot, n.log.unhanded = n.log.snapshot, false
+	if n.log.snapshotUnsent {
+		r.Snapshot, n.log.snapshotUnsent = n.log.snapshot, false
 	}
 	r.MustSync = len(r.Entries) > 0 || r.Snapshot != nil
 	if hs := n.hardState(); hs != n.saved {
@@ -55,9 +55,9 @@ func (n *Node) Ready() (Ready, bool) {
 		n.saved = hs
 		r.HardState = &HardState{Term: hs.Term, Vote: hs.Vote, Commit: hs.Commit} // a copy, so that hs does not escape
 	}
-	n.log.handed = n.log.lastIndex()
+	n.log.persisting = n.log.lastIndex()
 	n.outstanding = append(n.outstanding, outstanding{
-		seq: n.seq, last: n.log.handed, snapshot: r.Snapshot.index(), vote: n.ownVote, mustSync: r.MustSync,
+		seq: n.seq, last: n.log.persisting, snapshot: r.Snapshot.index(), vote: n.ownVote, mustSync: r.MustSync,
 	})
 	n.readStates = nil
 	n.ownVote, n.reads.open = ownVote{}, false
@@ -66,7 +66,7 @@ func (n *Node) Ready() (Ready, bool) {
 
 func (n *Node) hasReady() bool {
 	return !n.msgs.empty() || !n.afterSync.empty() || len(n.readStates) > 0 ||
-		n.log.handed < n.log.lastIndex() || n.hasCommitted() || n.log.unhanded ||
+		n.log.persisting < n.log.lastIndex() || n.hasCommitted() || n.log.snapshotUnsent ||
 		n.ownVote != ownVote{} || n.hardState() != n.saved
 }
 
@@ -105,5 +105,5 @@ func (n *Node) Durable(seq uint64) {
 		n.countOwnVote(n.outstanding[i].vote)
 	}
 	n.outstanding = slices.Delete(n.outstanding, 0, done)
-	n.countOwnCopy()
+	n.countOwnReplica()
 }

@@ -46,7 +46,7 @@ func (e *env) catchesUp() (wrong string) {
 		}
 		leader.snapshot()
 		for _, p := range leader.node.View().Progress {
-			if p.State == raft.SnapshotSend {
+			if p.State == raft.StateSnapshot {
 				leader.node.ReportSnapshot(p.ID, false)
 			}
 		}

@@ -21,7 +21,7 @@ func (n *Node) broadcastAppend() {
 // maybeSendAppend sends the peer its next entries, subject to flow control, and reports whether it sent a message. If
 // empty is set, it sends a MsgApp even without entries, which still probes the log and carries the commit index.
 func (n *Node) maybeSendAppend(p *progress, empty bool) bool {
-	if p.waits() {
+	if p.isPaused() {
 		return false
 	}
 	prev := p.next - 1
@@ -30,7 +30,7 @@ func (n *Node) maybeSendAppend(p *progress, empty bool) bool {
 		return n.sendSnapshot(p)
 	}
 	var entries []Entry
-	if p.state == Probe || !p.inflight.full() {
+	if p.state == StateProbe || !p.inflight.full() {
 		entries = n.log.slice(p.next, n.lastToSend(p.next))
 	}
 	if len(entries) == 0 && !empty {
@@ -47,17 +47,17 @@ func (n *Node) maybeSendAppend(p *progress, empty bool) bool {
 func (n *Node) lastToSend(first Index) Index {
 	last := n.log.lastIndex()
 	switch {
-	case n.cfg.OneEntry:
+	case n.cfg.OneEntryPerMsg:
 		return min(first, last)
 	case n.cfg.MaxSizePerMsg == 0 || first > last:
 		return last
 	}
-	return fitting(n.log.slice(first, last), n.cfg.MaxSizePerMsg)
+	return limitSize(n.log.slice(first, last), n.cfg.MaxSizePerMsg)
 }
 
 // limitSize returns the last index of the longest prefix of entries that fits in limit bytes. The prefix always
 // includes the first entry.
-func fitting(entries []Entry, limit uint64) Index {
+func limitSize(entries []Entry, limit uint64) Index {
 	var total uint64
 	for i := range entries {
 		if total += entries[i].size(); total > limit && i > 0 {
@@ -119,16 +119,16 @@ func (n *Node) backtrack(p *progress, m *Message) {
 	case m.LogTerm > 0:
 		hint, _ = n.log.backtrack(m.RejectHint, m.LogTerm)
 	}
-	if p.refusesAgain(m.Index) {
-		n.ignore(m, ruleRefusesAgain) // retried on the next heartbeat response
+	if p.rejectedAgain(m.Index) {
+		n.ignore(m, ruleRejectedAgain) // retried on the next heartbeat response
 		return
 	}
 	old, state := p.next, p.state
 	if rules.NoBacktrack || !p.maybeBacktrack(m.Index, hint) {
-		n.ignore(m, ruleStaleAnswer)
+		n.ignore(m, ruleStaleResponse)
 		return
 	}
-	if rules.StayOptimistic && state == Replicate {
+	if rules.StayOptimistic && state == StateReplicate {
 		p.becomeReplicate()
 	}
 	n.record(TraceEvent{
@@ -141,23 +141,23 @@ func (n *Node) backtrack(p *progress, m *Message) {
 func (n *Node) acknowledged(p *progress, index Index) {
 	old := p.match
 	updated := p.maybeUpdate(index)
-	if !updated && (p.match != index || p.state != Probe) {
+	if !updated && (p.match != index || p.state != StateProbe) {
 		return
 	}
 	if updated {
 		n.record(TraceEvent{Kind: TraceMatch, Rule: ruleMatch, Peer: p.id, Term: n.term, Index: index, Old: uint64(old)})
 	}
 	switch {
-	case p.state == Probe:
+	case p.state == StateProbe:
 		p.becomeReplicate()
-	case p.state == Replicate:
+	case p.state == StateReplicate:
 		p.inflight.freeTo(index)
 	case p.match >= n.log.prevIndex: // the log can continue from whichever snapshot the peer installed
 		p.becomeProbe()
 		p.becomeReplicate()
-		n.recordState(p, SnapshotSend, ruleSnapshotCaughtUp)
+		n.recordState(p, StateSnapshot, ruleSnapshotCaughtUp)
 	}
-	if !n.commitAndTell() && p.commitUnsent(n.log.committed) {
+	if !n.commitAndBroadcast() && p.commitUnsent(n.log.committed) {
 		n.maybeSendAppend(p, true)
 	}
 	for n.maybeSendAppend(p, false) {
@@ -173,7 +173,7 @@ func (n *Node) countBeforeSync() {
 }
 
 // countOwnReplica advances the leader's own match index to its durable index.
-func (n *Node) countOwnCopy() { n.countOwn(n.log.durable) }
+func (n *Node) countOwnReplica() { n.countOwn(n.log.durable) }
 
 func (n *Node) countOwn(index Index) {
 	p := n.peer(n.cfg.ID)
@@ -187,7 +187,7 @@ func (n *Node) countOwn(index Index) {
 	n.record(TraceEvent{
 		Kind: TraceMatch, Rule: ruleMatchOwn, Peer: p.id, Term: n.term, Index: p.match, Old: uint64(old),
 	})
-	n.commitAndTell()
+	n.commitAndBroadcast()
 }
 
 // handleHeartbeatResponse unpauses the peer, because the last MsgApp or its response may have been lost.
@@ -198,7 +198,7 @@ func (n *Node) handleHeartbeatResponse(m *Message) {
 		return
 	}
 	p.active, p.paused = true, false
-	if p.match < n.log.lastIndex() || p.state == Probe {
+	if p.match < n.log.lastIndex() || p.state == StateProbe {
 		n.maybeSendAppend(p, true)
 	}
 	if m.Context > p.readAck {

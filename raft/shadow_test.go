@@ -70,7 +70,7 @@ func newShadow(t *testing.T, c raft.Config, p raft.Persisted) *shadow {
 		s.cfg.MaxCommittedSizePerReady = math.MaxUint64
 	}
 	switch {
-	case c.OneEntry:
+	case c.OneEntryPerMsg:
 		s.cfg.MaxSizePerMsg = 0
 	case c.MaxSizePerMsg == 0:
 		s.cfg.MaxSizePerMsg = math.MaxUint64
@@ -278,7 +278,7 @@ func progressText(p raft.Progress) string {
 
 func etcdProgressText(p *tracker.Progress) string {
 	states := [...]raft.ProgressState{
-		tracker.StateProbe: raft.Probe, tracker.StateReplicate: raft.Replicate, tracker.StateSnapshot: raft.SnapshotSend,
+		tracker.StateProbe: raft.StateProbe, tracker.StateReplicate: raft.StateReplicate, tracker.StateSnapshot: raft.StateSnapshot,
 	}
 	if p.Inflights == nil {
 		return "none"

@@ -36,13 +36,13 @@ func (n *Node) Compact(index Index) {
 		Kind: TraceCompacted, Rule: ruleCompact, Term: n.term, Index: index, Old: uint64(n.log.prevIndex + 1),
 	})
 	n.log.compact(index)
-	n.forgetConfsBefore(index)
+	n.compactConfHistory(index)
 }
 
 // sendSnapshot sends a snapshot to a peer that needs compacted entries, and reports whether it did.
 func (n *Node) sendSnapshot(p *progress) bool {
 	switch {
-	case !p.active && !n.cfg.Rules.SnapshotToSilent:
+	case !p.active && !n.cfg.Rules.SnapshotToInactive:
 		n.record(TraceEvent{Kind: TraceIgnored, Rule: ruleSnapshotActive, Peer: p.id, Term: n.term, Index: p.next - 1})
 		return false
 	case n.offered.Index == 0:
@@ -66,35 +66,35 @@ func (n *Node) handleSnapshot(m *Message) {
 		return
 	}
 	if n.restore(m) {
-		n.promise(&Message{Type: MsgAppResp, To: m.From, Index: n.log.lastIndex()})
+		n.sendAfterSync(&Message{Type: MsgAppResp, To: m.From, Index: n.log.lastIndex()})
 		return
 	}
-	n.promise(&Message{Type: MsgAppResp, To: m.From, Index: n.log.committed})
+	n.sendAfterSync(&Message{Type: MsgAppResp, To: m.From, Index: n.log.committed})
 }
 
 // restore installs the snapshot in m if the node needs it, and reports whether it did.
 func (n *Node) restore(m *Message) bool {
 	meta := &m.Snapshot.Meta
-	took := TraceEvent{
+	event := TraceEvent{
 		Kind: TraceSnapshotRejected, Peer: m.From, Term: n.term, Index: meta.Index, Old: uint64(n.log.committed),
 	}
 	switch {
 	case meta.Index <= n.log.committed && !n.cfg.Rules.InstallOldSnapshot:
-		took.Rule = ruleSnapshotOld
+		event.Rule = ruleSnapshotOld
 	case !meta.Conf.contains(n.cfg.ID) && !n.cfg.Rules.ConfigOnAppend: // a later entry may add this node
-		took.Rule = ruleSnapshotStranger
+		event.Rule = ruleSnapshotNonMember
 	case meta.Index > n.log.committed && n.log.matches(meta.Index, meta.Term) && !n.cfg.Rules.SnapshotDropsSuffix:
-		took.Rule = ruleSnapshotMatches
-		n.record(took)
+		event.Rule = ruleSnapshotMatches
+		n.record(event)
 		n.followCommit(meta.Index, m.From)
 		return false
 	default:
-		took.Kind, took.Rule, took.N = TraceSnapshotInstalled, ruleSnapshotInstalled, int(n.log.lastIndex())
-		n.record(took)
+		event.Kind, event.Rule, event.N = TraceSnapshotInstalled, ruleSnapshotInstalled, int(n.log.lastIndex())
+		n.record(event)
 		n.install(m.Snapshot)
 		return true
 	}
-	n.record(took)
+	n.record(event)
 	return false
 }
 
@@ -111,7 +111,7 @@ func (n *Node) install(s *Snapshot) {
 	if !n.cfg.Rules.SnapshotNoConfig {
 		n.switchConf(s.Meta.Conf.clone(), ruleSnapshotConf, s.Meta.Index)
 	}
-	n.startConfs(s.Meta.Index)
+	n.resetConfHistory(s.Meta.Index)
 }
 
 // snapshotInstalled records that the snapshot at index has been persisted and applied to the state machine.
@@ -122,14 +122,14 @@ func (n *Node) snapshotInstalled(index Index) {
 	}
 	n.log.applied = max(n.log.applied, min(index, n.log.committed))
 	n.log.applying = max(n.log.applying, n.log.applied)
-	n.handedSize, n.applyPaused = 0, false // the snapshot supersedes the entries being applied
+	n.applyingSize, n.applyPaused = 0, false // the snapshot supersedes the entries being applied
 }
 
 // ReportSnapshot reports whether the snapshot sent to id was delivered. The driver must report a failed transfer,
 // because the leader sends no entries to the peer until then.
 func (n *Node) ReportSnapshot(id ID, arrived bool) {
 	p := n.peer(id)
-	if p == nil || p.state != SnapshotSend {
+	if p == nil || p.state != StateSnapshot {
 		return
 	}
 	why := ruleSnapshotArrived
@@ -138,14 +138,14 @@ func (n *Node) ReportSnapshot(id ID, arrived bool) {
 	}
 	p.becomeProbe()
 	p.paused = true // until the next MsgAppResp or heartbeat response
-	n.recordState(p, SnapshotSend, why)
+	n.recordState(p, StateSnapshot, why)
 }
 
 // ReportUnreachable notifies the node that the last message to id was lost, probably along with others.
 func (n *Node) ReportUnreachable(id ID) {
-	if p := n.peer(id); p != nil && p.state == Replicate {
+	if p := n.peer(id); p != nil && p.state == StateReplicate {
 		p.becomeProbe()
-		n.recordState(p, Replicate, ruleUnreachable)
+		n.recordState(p, StateReplicate, ruleUnreachable)
 	}
 }
 

@@ -24,7 +24,7 @@ type Switches struct {
 	// VoteForLongestLog compares logs by length only, ignoring the last term.
 	VoteForLongestLog bool `rule:"last-term-first" source:"Raft §5.4.1"`
 	// LearnersRejectVotes makes learners reject vote requests.
-	LearnersRefuse bool `rule:"learners-vote" source:"etcd: campaign_learner_must_vote"`
+	LearnersRejectVotes bool `rule:"learners-vote" source:"etcd: campaign_learner_must_vote"`
 	// StayCandidate keeps a candidate that has lost in that role until its timer expires, as in the paper.
 	StayCandidate bool `rule:"lost-election" source:"etcd: VoteLost"`
 	// CountOldVotes counts votes from earlier terms.
@@ -32,7 +32,7 @@ type Switches struct {
 	// IgnoreHigherTerm prevents a leader from stepping down when it sees a higher term.
 	IgnoreHigherTerm bool `rule:"step-down" source:"Raft §5.1"`
 	// AcceptLowerTerm makes a member accept messages from the leader of an earlier term.
-	ObeyLowerTerm bool `rule:"ignore-lower-term" source:"Raft §5.1"`
+	AcceptLowerTerm bool `rule:"ignore-lower-term" source:"Raft §5.1"`
 	// ForgetVote omits the vote from the persisted HardState.
 	ForgetVote bool `rule:"persist-vote" source:"Raft figure 2"`
 	// ForgetTerm stops persisting both the term and the vote.
@@ -88,12 +88,12 @@ type Switches struct {
 	// SnapshotNoConfig ignores the configuration in a received snapshot.
 	SnapshotNoConfig bool `rule:"snapshot-config" source:"Raft §7"`
 	// SnapshotToInactive sends snapshots to peers that have not been active recently.
-	SnapshotToSilent bool `rule:"snapshot-only-to-active" source:"etcd: maybeSendSnapshot"`
+	SnapshotToInactive bool `rule:"snapshot-only-to-active" source:"etcd: maybeSendSnapshot"`
 
 	// Reads.
 
 	// ReadWithoutQuorum makes a leader serve reads without confirming its leadership.
-	ReadWithoutAsking bool `rule:"read-index" source:"Raft §8, thesis §6.4"`
+	ReadWithoutQuorum bool `rule:"read-index" source:"Raft §8, thesis §6.4"`
 	// ReadBeforeOwnCommit serves reads before the first commit of the term.
 	ReadBeforeOwnCommit bool `rule:"read-after-own-commit" source:"Raft §8, thesis §6.4"`
 	// JoinRunningRound adds a read to a round whose heartbeats have already been sent.
@@ -126,6 +126,6 @@ func (n *Node) SetRules(r Switches) {
 		n.limitInflight(&n.progress[i])
 	}
 	if r.ConfigOnAppend != old.ConfigOnAppend {
-		n.changeConfTime()
+		n.toggleConfigOnAppend()
 	}
 }

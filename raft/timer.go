@@ -7,7 +7,7 @@ func (n *Node) Tick() {
 		n.tickLeader()
 		return
 	}
-	if n.elapsed < n.timeout || !n.electable() {
+	if n.elapsed < n.timeout || !n.promotable() {
 		return
 	}
 	if n.waitsForConf() {
@@ -39,13 +39,13 @@ func (n *Node) tickLeader() {
 // is the leader, is not a voter, or has a snapshot or a committed configuration change to apply first.
 func (n *Node) Campaign() {
 	if n.mayCampaign() {
-		n.record(TraceEvent{Kind: TraceTimeout, Rule: ruleCampaignAsked, Term: n.term, N: n.elapsed, Of: n.timeout})
+		n.record(TraceEvent{Kind: TraceTimeout, Rule: ruleCampaignRequested, Term: n.term, N: n.elapsed, Of: n.timeout})
 		n.startElection()
 	}
 }
 
 func (n *Node) mayCampaign() bool {
-	if n.role == Leader || !n.electable() {
+	if n.role == Leader || !n.promotable() {
 		n.record(TraceEvent{Kind: TraceIgnored, Rule: ruleNotElectable, Term: n.term})
 		return false
 	}
@@ -69,7 +69,7 @@ func (n *Node) waitsForConf() bool {
 func (n *Node) SetTimer(left int) { n.timeout = n.elapsed + max(1, left) }
 
 // promotable reports whether the node may become leader: it must be a voter and have no pending snapshot.
-func (n *Node) electable() bool { return n.log.snapshot == nil && n.isVoter(n.cfg.ID) }
+func (n *Node) promotable() bool { return n.log.snapshot == nil && n.isVoter(n.cfg.ID) }
 
 // resetTimer resets the election timer. peer is the member that caused the reset, or None.
 func (n *Node) resetTimer(why *Rule, peer ID) {

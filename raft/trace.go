@@ -44,7 +44,7 @@ const (
 	TraceCandidateWaiting                       // a candidate has lost Term and waits for its election timeout
 )
 
-var factKindNames = [...]string{
+var traceKindNames = [...]string{
 	TraceTimeout: "timeout", TraceTimerReset: "timer_reset", TracePreCandidate: "pre_candidate",
 	TraceCandidate: "candidate", TraceElected: "elected", TraceStepDown: "stepdown", TraceTerm: "term",
 	TraceLeaderKnown: "leader_known", TraceVoteGranted: "vote_granted", TraceVoteRejected: "vote_rejected",
@@ -61,8 +61,8 @@ var factKindNames = [...]string{
 
 // String returns the kind's stable name, such as vote_granted.
 func (k TraceKind) String() string {
-	if k > 0 && int(k) < len(factKindNames) {
-		return factKindNames[k]
+	if k > 0 && int(k) < len(traceKindNames) {
+		return traceKindNames[k]
 	}
 	return fmt.Sprintf("TraceKind(%d)", uint8(k))
 }
@@ -129,8 +129,8 @@ func numbers(list ...number) (text string) {
 // TakeTrace returns the events recorded since the last call. The slice is valid until the next input. Calling it is
 // optional, because the node discards the events when too many accumulate.
 func (n *Node) TakeTrace() []TraceEvent {
-	taken := n.facts
-	n.facts = n.facts[:0]
+	taken := n.trace
+	n.trace = n.trace[:0]
 	return taken
 }
 
@@ -143,13 +143,13 @@ func (n *Node) TakeDropped() []Entry {
 }
 
 // maxTraceEvents limits the number of buffered trace events. A single input produces far fewer.
-const factsKept = 1 << 14
+const maxTraceEvents = 1 << 14
 
 func (n *Node) record(f TraceEvent) {
-	if len(n.facts) == factsKept {
-		n.facts = n.facts[:0]
+	if len(n.trace) == maxTraceEvents {
+		n.trace = n.trace[:0]
 	}
-	n.facts = append(n.facts, f)
+	n.trace = append(n.trace, f)
 }
 
 func (n *Node) violate(f TraceEvent) {

@@ -24,7 +24,7 @@ func (n *Node) handleTransfer(m *Message) {
 		n.ignore(m, ruleTransferVoter)
 		return
 	case n.transferee == m.From:
-		n.ignore(m, ruleTransferRuns)
+		n.ignore(m, ruleTransferInProgress)
 		return
 	}
 	if n.transferee != None {
@@ -75,7 +75,7 @@ func (n *Node) handleTimeoutNow(m *Message) {
 // ForgetLeader makes a follower forget its leader, so that it can vote before the leader lease expires. It has no
 // effect on a leader or with ReadOnlyLeaseBased.
 func (n *Node) ForgetLeader() {
-	if n.role == Leader || n.lead == None || n.cfg.ReadOnly == ReadOnlyLease {
+	if n.role == Leader || n.lead == None || n.cfg.ReadOnly == ReadOnlyLeaseBased {
 		n.record(TraceEvent{Kind: TraceIgnored, Rule: ruleForgetNothing, Term: n.term})
 		return
 	}

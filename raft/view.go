@@ -25,7 +25,7 @@ type ReadRounds struct {
 	Round   uint64 // latest heartbeat round of the term, or 0; see also Progress.ReadAck
 	Oldest  uint64 // round of the oldest pending read
 	Index   Index  // read index of the oldest pending read
-	Asked   int    // number of reads waiting for a quorum to acknowledge their round
+	Pending int    // number of reads waiting for a quorum to acknowledge their round
 	Waiting int    // number of reads waiting for the first commit of the current term
 }
 
@@ -34,9 +34,9 @@ type ProgressState uint8
 
 // The replication modes.
 const (
-	Probe ProgressState = iota
-	Replicate
-	SnapshotSend
+	StateProbe ProgressState = iota
+	StateReplicate
+	StateSnapshot
 )
 
 // String returns the state's name.
@@ -60,8 +60,8 @@ type View struct {
 	Conf             ConfState
 	Votes            []Vote     // a candidate's tally, or the one that elected a leader; sorted by ID
 	Progress         []Progress // leader only: sorted by ID, including the leader itself
-	Window           int        // leader only: limit on in-flight MsgApp messages per peer
-	WindowBytes      uint64     // leader only: limit on in-flight bytes per peer, or 0
+	MaxInflight      int        // leader only: limit on in-flight MsgApp messages per peer
+	MaxInflightBytes uint64     // leader only: limit on in-flight bytes per peer, or 0
 	Reads            ReadRounds // leader only
 	Transferee       ID         // target of the leadership transfer in progress, or None
 	PendingConf      Index      // a leader rejects configuration changes until this index is applied
@@ -74,7 +74,7 @@ type View struct {
 type Vote struct {
 	ID      ID
 	Granted bool
-	Nth     int // order of arrival, starting at 1
+	Order   int // order of arrival, starting at 1
 }
 
 // Lead returns the ID of the current leader, or None if it is unknown.
@@ -106,7 +106,7 @@ func (n *Node) View() View {
 	if n.role != Leader {
 		return v
 	}
-	v.Window, v.WindowBytes = n.cfg.maxInflight(), n.cfg.MaxInflightBytes
+	v.MaxInflight, v.MaxInflightBytes = n.cfg.maxInflight(), n.cfg.MaxInflightBytes
 	v.Reads = n.reads.view()
 	v.Progress = make([]Progress, len(n.progress))
 	for i := range n.progress {
@@ -114,7 +114,7 @@ func (n *Node) View() View {
 		v.Progress[i] = Progress{
 			ID: p.id, Match: p.match, Next: p.next, State: p.state,
 			Inflight: p.inflight.count, Bytes: p.inflight.bytes, Active: p.active, Learner: p.learner,
-			Paused: p.waits(), Snapshot: p.pending, ReadAck: p.readAck,
+			Paused: p.isPaused(), Snapshot: p.pending, ReadAck: p.readAck,
 		}
 	}
 	return v
@@ -129,8 +129,8 @@ func (v *View) Entry(i Index) (Entry, bool) {
 }
 
 // CanWin reports whether the member is a candidate that can still reach a quorum.
-func (v *View) MayWin() bool {
-	return v.Role == Candidate && v.voters.Vote(func(id ID) quorum.Ballot { return answerOf(id, v.Votes) }) != quorum.Lost
+func (v *View) CanWin() bool {
+	return v.Role == Candidate && v.voters.Vote(func(id ID) quorum.Ballot { return ballotOf(id, v.Votes) }) != quorum.Lost
 }
 
 // ConfAt returns the configuration in effect at index i. It differs from Conf only with Rules.ConfigOnAppend.

@@ -9,7 +9,7 @@ import (
 
 // inLease reports whether the node has heard from a leader within the election timeout, in which case it ignores vote
 // requests. This leader lease is part of CheckQuorum.
-func (n *Node) leaderAlive() bool {
+func (n *Node) inLease() bool {
 	return n.cfg.checkQuorum() && !n.cfg.Rules.NoVoteLease && n.lead != None && n.elapsed < n.cfg.ElectionTick
 }
 
@@ -20,9 +20,9 @@ func (n *Node) handleVote(m *Message) {
 	if m.Type == MsgPreVote {
 		response = MsgPreVoteResp
 	}
-	if why, num, old := n.voteObstacle(m); why != nil {
-		n.refuseVote(m, why, num, old)
-		n.promise(&Message{Type: response, To: m.From, Reject: true})
+	if why, num, old := n.checkVote(m); why != nil {
+		n.rejectVote(m, why, num, old)
+		n.sendAfterSync(&Message{Type: response, To: m.From, Reject: true})
 		return
 	}
 	granted := TraceEvent{Kind: TraceVoteGranted, Rule: ruleVoteGranted, Peer: m.From, Term: m.Term, Index: m.Index}
@@ -33,11 +33,11 @@ func (n *Node) handleVote(m *Message) {
 		n.resetTimer(ruleTimerVote, m.From)
 	}
 	n.record(granted)
-	n.promise(&Message{Type: response, To: m.From, Term: m.Term})
+	n.sendAfterSync(&Message{Type: response, To: m.From, Term: m.Term})
 }
 
 // checkVote returns the rule that forbids the vote, or nil, and the values for TraceEvent.N and TraceEvent.Old.
-func (n *Node) voteObstacle(m *Message) (why *Rule, num int, old uint64) {
+func (n *Node) checkVote(m *Message) (why *Rule, num int, old uint64) {
 	rules := &n.cfg.Rules
 	future := m.Type == MsgPreVote && m.Term > n.term
 	if n.vote != m.From && !future {
@@ -49,7 +49,7 @@ func (n *Node) voteObstacle(m *Message) (why *Rule, num int, old uint64) {
 		}
 	}
 	switch term, last := n.log.lastTerm(), n.log.lastIndex(); {
-	case rules.LearnersRefuse && !n.isVoter(n.cfg.ID):
+	case rules.LearnersRejectVotes && !n.isVoter(n.cfg.ID):
 		return ruleSwitchedOff, 0, 0
 	case rules.VoteForAnyLog:
 	case m.LogTerm < term && !rules.VoteForLongestLog:
@@ -60,7 +60,7 @@ func (n *Node) voteObstacle(m *Message) (why *Rule, num int, old uint64) {
 	return nil, 0, 0
 }
 
-func (n *Node) refuseVote(m *Message, why *Rule, num int, old uint64) {
+func (n *Node) rejectVote(m *Message, why *Rule, num int, old uint64) {
 	n.record(TraceEvent{
 		Kind: TraceVoteRejected, Rule: why, Peer: m.From, Term: m.Term, Index: m.Index,
 		PreVote: m.Type == MsgPreVote, N: num, Old: old, Of: n.cfg.ElectionTick,
@@ -89,20 +89,20 @@ func (n *Node) countOwnVote(v ownVote) {
 
 // countVote records a vote and acts on the result once the election is decided. Only a voter's first response counts.
 func (n *Node) countVote(from ID, granted bool, why *Rule) {
-	before := n.voters.Vote(n.answer)
+	before := n.voters.Vote(n.ballot)
 	at, known := slices.BinarySearchFunc(n.votes, from, func(v Vote, id ID) int { return cmp.Compare(v.ID, id) })
 	if !known {
-		n.votes = slices.Insert(slices.Clip(n.votes), at, Vote{ID: from, Granted: granted, Nth: len(n.votes) + 1})
+		n.votes = slices.Insert(slices.Clip(n.votes), at, Vote{ID: from, Granted: granted, Order: len(n.votes) + 1})
 	}
-	fact := TraceEvent{
-		Kind: TraceVoteCounted, Rule: why, Peer: from, Term: n.campaignTerm(), N: n.grants(), Of: n.electorate,
+	event := TraceEvent{
+		Kind: TraceVoteCounted, Rule: why, Peer: from, Term: n.campaignTerm(), N: n.grants(), Of: n.numVoters,
 		PreVote: n.role == PreCandidate,
 	}
 	if !granted {
-		fact.Old = 1
+		event.Old = 1
 	}
-	n.record(fact)
-	switch now := n.voters.Vote(n.answer); {
+	n.record(event)
+	switch now := n.voters.Vote(n.ballot); {
 	case now == quorum.Won:
 		n.winCampaign()
 	case now == quorum.Lost && before != quorum.Lost:

@@ -35,7 +35,8 @@ func voteChecklist(v *state.View, f *transport.InFlight) checklist {
 		return nil
 	}
 	return func(l i18n.Lang) (string, []i18n.EvidenceLine) {
-		conditions, verdict := i18n.Conditions(l, raft.WhyVoteRefused(&voter.Raft, f.Message.Message)), i18n.Text("why.votes")
+		conditions := i18n.Conditions(l, raft.WhyVoteRejected(&voter.Raft, f.Message.Message))
+		verdict := i18n.Text("why.votes")
 		if slices.ContainsFunc(conditions, func(c i18n.Condition) bool { return !c.Holds }) {
 			verdict = i18n.Text("why.refuses")
 		}

@@ -45,7 +45,7 @@ func (c *Clients) Resume(id int, e *event.Event) {
 	cl := c.Client(id)
 	cl.paused = false
 	for _, it := range cl.stash {
-		c.env.After(max(0, it.At-c.env.Now()), it.What)
+		c.env.After(max(0, it.At-c.env.Now()), it.Value)
 	}
 	cl.stash = nil
 	c.env.FlushWatches(raft.None, e)
@@ -74,5 +74,5 @@ func (c *Clients) pausedClient(o *api.Op) *client {
 
 // Defer queues an event until the client resumes.
 func (cl *client) Defer(at clock.Time, it *event.ScheduledEvent) {
-	cl.stash = append(cl.stash, clock.Item[event.ScheduledEvent]{At: at, What: *it})
+	cl.stash = append(cl.stash, clock.Item[event.ScheduledEvent]{At: at, Value: *it})
 }

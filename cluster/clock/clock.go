@@ -46,10 +46,10 @@ func IsDecimal(s string) bool {
 
 // ParseDecimal parses a decimal such as "1.5" and multiplies it by unit, truncating to microseconds. It returns false
 // if number is not a decimal or the result exceeds limit.
-func ParseDecimal(number string, unit, most Time) (Time, bool) {
+func ParseDecimal(number string, unit, limit Time) (Time, bool) {
 	whole, fraction, _ := strings.Cut(number, ".")
 	n, err := strconv.ParseInt(whole, 10, 64)
-	if err != nil || !IsDecimal(number) || n > int64(most/unit) {
+	if err != nil || !IsDecimal(number) || n > int64(limit/unit) {
 		return 0, false
 	}
 	t := Time(n) * unit
@@ -57,5 +57,5 @@ func ParseDecimal(number string, unit, most Time) (Time, bool) {
 		unit /= 10
 		t += Time(d-'0') * unit
 	}
-	return t, t <= most
+	return t, t <= limit
 }

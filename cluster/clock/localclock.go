@@ -33,11 +33,11 @@ func (l LocalClock) When(local Time) (at Time, ok bool) {
 
 // NextTick returns the next simulation time at which the local time is a multiple of interval. ok is false if the clock
 // is stopped.
-func (l LocalClock) NextTick(now, beat Time) (at Time, ok bool) {
-	return l.When((l.At(now)/beat + 1) * beat)
+func (l LocalClock) NextTick(now, interval Time) (at Time, ok bool) {
+	return l.When((l.At(now)/interval + 1) * interval)
 }
 
 // SetRate changes the rate from now on, without changing the current local time.
-func (l *LocalClock) Set(now Time, rate int64) {
+func (l *LocalClock) SetRate(now Time, rate int64) {
 	*l = LocalClock{Rate: rate, From: now, Base: l.At(now)}
 }

@@ -7,9 +7,9 @@ import (
 
 // Item is a value scheduled for time At. Seq breaks ties in scheduling order.
 type Item[T any] struct {
-	At   Time
-	Seq  uint64
-	What T
+	At    Time
+	Seq   uint64
+	Value T
 }
 
 // Queue is a priority queue of scheduled items, earliest first. The zero value is an empty queue.
@@ -27,9 +27,9 @@ func (q *Queue[T]) Bytes() int64 {
 }
 
 // Push schedules value at the given time and returns its sequence number.
-func (q *Queue[T]) Push(at Time, what T) uint64 {
+func (q *Queue[T]) Push(at Time, value T) uint64 {
 	q.seq++
-	q.heap = append(q.heap, Item[T]{At: at, Seq: q.seq, What: what})
+	q.heap = append(q.heap, Item[T]{At: at, Seq: q.seq, Value: value})
 	q.up(len(q.heap) - 1)
 	return q.seq
 }

@@ -16,8 +16,8 @@ func TestQueueAgainstModel(t *testing.T) {
 		order := func(a, b Item[int]) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Seq, b.Seq)) }
 		t.Repeat(map[string]func(*rapid.T){
 			"push": func(t *rapid.T) {
-				at, what := Time(rapid.IntRange(0, 20).Draw(t, "at")), rapid.IntRange(0, 9).Draw(t, "what")
-				model = append(model, Item[int]{At: at, Seq: q.Push(at, what), What: what})
+				at, value := Time(rapid.IntRange(0, 20).Draw(t, "at")), rapid.IntRange(0, 9).Draw(t, "what")
+				model = append(model, Item[int]{At: at, Seq: q.Push(at, value), Value: value})
 				slices.SortFunc(model, order)
 			},
 			"pop": func(t *rapid.T) {
@@ -30,15 +30,15 @@ func TestQueueAgainstModel(t *testing.T) {
 				}
 			},
 			"remove": func(t *rapid.T) {
-				what := rapid.IntRange(0, 9).Draw(t, "what")
+				value := rapid.IntRange(0, 9).Draw(t, "what")
 				var want []Item[int]
 				model = slices.DeleteFunc(slices.Clone(model), func(it Item[int]) bool {
-					if it.What == what {
+					if it.Value == value {
 						want = append(want, it)
 					}
-					return it.What == what
+					return it.Value == value
 				})
-				if got := q.RemoveIf(func(it *Item[int]) bool { return it.What == what }); !slices.Equal(got, want) {
+				if got := q.RemoveIf(func(it *Item[int]) bool { return it.Value == value }); !slices.Equal(got, want) {
 					t.Fatalf("removed %v, want %v", got, want)
 				}
 			},

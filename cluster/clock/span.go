@@ -48,7 +48,7 @@ func ParseSpan(text string) (t Time, ticks int, ok bool) {
 }
 
 // FormatSpan formats a span in the syntax that ParseSpan accepts.
-func SpanText(t Time, ticks int) string {
+func FormatSpan(t Time, ticks int) string {
 	switch {
 	case t == 0 && ticks == 0:
 		return "0"

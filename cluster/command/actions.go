@@ -124,7 +124,7 @@ func parseGoto(p *lineParser) *Call {
 			w.Text += "ticks"
 		}
 		c.For, c.N = p.durationOf(w)
-		c.Name = clock.SpanText(c.For, c.N)
+		c.Name = clock.FormatSpan(c.For, c.N)
 	case !predicate.IsName(w.Text):
 		p.misfit(w, "goto start, goto @120, goto 250ms")
 	}

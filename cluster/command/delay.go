@@ -31,7 +31,7 @@ func parseDelay(p *lineParser) *Call {
 
 // Args implements control.Order.
 func (o *Delay) Args() []string {
-	return []string{linkWords(o.LinkSelector), clock.SpanText(o.For, o.Ticks)}
+	return []string{linkWords(o.LinkSelector), clock.FormatSpan(o.For, o.Ticks)}
 }
 
 // Check implements cluster.Action.

@@ -63,11 +63,11 @@ func actionWords(c *Call) []string {
 	case Repeat:
 		return []string{strconv.Itoa(c.N), strings.Join(c.Lines, "; ")}
 	case RunFor:
-		return []string{clock.SpanText(c.For, c.N)}
+		return []string{clock.FormatSpan(c.For, c.N)}
 	case RunUntil:
 		words := []string{"until", c.Until.Source}
 		if c.For != 0 || c.N != 0 {
-			words = append(words, "max", clock.SpanText(c.For, c.N))
+			words = append(words, "max", clock.FormatSpan(c.For, c.N))
 		}
 		if c.Anyway {
 			words = append(words, "anyway")

@@ -75,7 +75,7 @@ func parseGenericFault(p *lineParser, t *fault.Type) *Call {
 func (f *genericFault) Args() []string {
 	arg := f.typ.Unit.Format(f.arg)
 	if f.typ.Unit == fault.Duration {
-		arg = clock.SpanText(clock.Time(f.arg), f.ticks)
+		arg = clock.FormatSpan(clock.Time(f.arg), f.ticks)
 	}
 	if f.typ.Target == fault.OnLink {
 		return []string{linkWords(f.links), arg}

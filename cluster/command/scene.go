@@ -148,7 +148,7 @@ func (s *sceneParser) numbers(w shellwords.Word, text string, set func(i int, n 
 
 func (s *sceneParser) commit(i int, n uint64) {
 	if i < 0 {
-		s.scene.Members = reachable.Know(s.scene.Members, raft.Index(n))
+		s.scene.Members = reachable.WithCommit(s.scene.Members, raft.Index(n))
 		return
 	}
 	s.scene.Members[i].Commit = raft.Index(n)

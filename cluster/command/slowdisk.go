@@ -34,7 +34,7 @@ func parseSlowDisk(p *lineParser) *Call {
 
 // Args implements control.Order.
 func (o *SlowDisk) Args() []string {
-	words := append(memberWords(o.Members), clock.SpanText(o.For, o.Ticks))
+	words := append(memberWords(o.Members), clock.FormatSpan(o.For, o.Ticks))
 	if o.Disk.File != "" {
 		words = append(words, o.Disk.File)
 	}

@@ -151,10 +151,10 @@ func fiveMembers(t testing.TB) *fakeWorld {
 	n1, n4 := v.Members[0], v.Members[3]
 	n1.Raft.Role, n1.Raft.Commit, n1.Raft.Applied = raft.Leader, 4, 3
 	n1.Raft.Progress = []raft.Progress{
-		{ID: 1, Match: 4, Next: 5, State: raft.Replicate},
-		{ID: 2, Match: 4, Next: 5, State: raft.Replicate},
+		{ID: 1, Match: 4, Next: 5, State: raft.StateReplicate},
+		{ID: 2, Match: 4, Next: 5, State: raft.StateReplicate},
 		{ID: 3, Match: 2, Next: 3},
-		{ID: 4, State: raft.SnapshotSend, Next: 1},
+		{ID: 4, State: raft.StateSnapshot, Next: 1},
 		{ID: 5, Match: 2, Next: 3},
 	}
 	n1.Watchers = []watch.Watcher{{ID: 6, NextRev: 4, State: watch.Unsynced}}

@@ -90,7 +90,7 @@ func ProfileNames() []string { return []string{profiles[0].name, profiles[1].nam
 func (c *Config) On(rule string) bool { return !slices.Contains(c.Off, rule) }
 
 // Majority is how many of so many voters decide. Without a configuration every rule is in force.
-func (c *Config) Majority(of int) int { return quorum.Enough(of, c != nil && !c.On(RuleMajority)) }
+func (c *Config) Majority(of int) int { return quorum.Threshold(of, c != nil && !c.On(RuleMajority)) }
 
 // Complete returns the config with every default filled in, or everything that is wrong with it.
 func (c Config) Complete() (Config, error) {

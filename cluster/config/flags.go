@@ -67,7 +67,7 @@ func (f *Flags) CatchUp() int { return cmp.Or(f.SnapshotCatchUpEntries, defaultC
 // ReadOnly says how a leader makes sure that it still leads before it answers a read.
 func (f *Flags) ReadOnly() raft.ReadOnly {
 	if f.ReadOnlyOption == ReadsByLease {
-		return raft.ReadOnlyLease
+		return raft.ReadOnlyLeaseBased
 	}
 	return raft.ReadOnlySafe
 }

@@ -141,7 +141,7 @@ func (s *InitialState) commitArg() string {
 		}
 	}
 	same := func(a, b reachable.Member) bool { return a.Commit == b.Commit }
-	if highest > 0 && slices.EqualFunc(reachable.Know(s.Members, highest), s.Members, same) {
+	if highest > 0 && slices.EqualFunc(reachable.WithCommit(s.Members, highest), s.Members, same) {
 		return strconv.FormatUint(uint64(highest), 10)
 	}
 	return strings.Join(args, ",")

@@ -63,9 +63,9 @@ func TestHash(t *testing.T) {
 		"file":         func(d *Disk) error { return d.Create("db") },
 		"removed":      func(d *Disk) error { return d.Remove("wal") },
 		"flipped bit":  func(d *Disk) error { return d.FlipBit("wal", 3, 0) },
-		"fault":        func(d *Disk) error { d.Break(Fault{Kind: LostSync}); return nil },
-		"other fault":  func(d *Disk) error { d.Break(Fault{Kind: Full, N: 1}); return nil },
-		"fault's file": func(d *Disk) error { d.Break(Fault{Kind: Full, N: 1, File: "wal"}); return nil },
+		"fault":        func(d *Disk) error { d.Inject(Fault{Kind: LostSync}); return nil },
+		"other fault":  func(d *Disk) error { d.Inject(Fault{Kind: Full, N: 1}); return nil },
+		"fault's file": func(d *Disk) error { d.Inject(Fault{Kind: Full, N: 1, File: "wal"}); return nil },
 	}
 	seen := map[uint64]string{}
 	for what, change := range changes {
@@ -107,12 +107,12 @@ func TestAppendDoesNotAllocate(t *testing.T) {
 	d, off := filled(t, 64), int64(64)
 	p := []byte("a record of a few bytes ")
 	allocs := testing.AllocsPerRun(1000, func() {
-		m := d.Begin()
+		m := d.BeginSync()
 		if err := d.WriteAt("wal", off, p); err != nil {
 			t.Fatal(err)
 		}
 		off += int64(len(p))
-		if err := d.Complete(m); err != nil {
+		if err := d.CompleteSync(m); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -133,7 +133,7 @@ func BenchmarkAppendFsync(b *testing.B) {
 			b.Fatal(err)
 		}
 		off += int64(len(p))
-		if err := d.Complete(d.Begin()); err != nil {
+		if err := d.CompleteSync(d.BeginSync()); err != nil {
 			b.Fatal(err)
 		}
 	}

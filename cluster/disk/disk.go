@@ -97,7 +97,7 @@ func (d *Disk) WriteAt(name string, off int64, p []byte) error {
 	}
 	if len(d.faults) > 0 {
 		var fits int64
-		if fits, err = d.Admit(name, int64(len(p))); err != nil { // file systems allocate whole sectors
+		if fits, err = d.Reserve(name, int64(len(p))); err != nil { // file systems allocate whole sectors
 			fits = max(0, fits-(off+fits)%sectorBytes)
 		}
 		p = p[:fits]
@@ -106,9 +106,9 @@ func (d *Disk) WriteAt(name string, off int64, p []byte) error {
 		return err
 	}
 	if len(d.faults) > 0 {
-		off = d.Lands(name, off, f.size-int64(len(p)))
+		off = d.WriteOffset(name, off, f.size-int64(len(p)))
 	}
-	f.remember(d.seq, off, int64(len(p)))
+	f.recordUndo(d.seq, off, int64(len(p)))
 	d.write(f, off, p)
 	return err
 }
@@ -126,10 +126,10 @@ func (d *Disk) Truncate(name string, size int64) error {
 	if size == f.size {
 		return nil
 	}
-	if _, err := d.Admit(name, size-f.size); err != nil {
+	if _, err := d.Reserve(name, size-f.size); err != nil {
 		return err
 	}
-	f.remember(d.seq, size, max(0, f.extent-size))
+	f.recordUndo(d.seq, size, max(0, f.extent-size))
 	d.zero(f, size, f.extent)
 	f.size, f.extent = size, min(f.extent, size)
 	return nil

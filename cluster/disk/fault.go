@@ -26,10 +26,10 @@ const (
 
 // Fault is a fault injected into one file, a class of files or the whole disk.
 type Fault struct {
-	Kind FaultKind
-	File string // a file name, "wal" or "snap" for all files of that type, or "" for all files
-	N    int64  // see FaultKind; for Torn, -1 means half of the sectors
-	Kept bool   // SyncError only: the data reaches stable storage despite the error
+	Kind      FaultKind
+	File      string // a file name, "wal" or "snap" for all files of that type, or "" for all files
+	N         int64  // see FaultKind; for Torn, -1 means half of the sectors
+	Persisted bool   // SyncError only: the data reaches stable storage despite the error
 }
 
 // String describes the fault.
@@ -71,19 +71,19 @@ func byKindAndFile(a, b Fault) int {
 }
 
 // Inject adds a fault, replacing any existing one with the same kind and file.
-func (d *Disk) Break(f Fault) {
+func (d *Disk) Inject(f Fault) {
 	next := slices.DeleteFunc(slices.Clone(d.faults), func(g Fault) bool { return byKindAndFile(f, g) == 0 })
 	d.faults = append(next, f)
 	slices.SortFunc(d.faults, byKindAndFile)
 }
 
 // ClearFaults removes the faults whose File is file, or all faults if file is "". It does not undo their effects.
-func (d *Disk) Repair(file string) {
+func (d *Disk) ClearFaults(file string) {
 	d.faults = slices.DeleteFunc(slices.Clone(d.faults), func(f Fault) bool { return file == "" || f.File == file })
 }
 
 // ClearFault is like ClearFaults, but removes only faults of the given kind.
-func (d *Disk) Mend(kind FaultKind, file string) {
+func (d *Disk) ClearFault(kind FaultKind, file string) {
 	d.faults = slices.DeleteFunc(slices.Clone(d.faults), func(f Fault) bool {
 		return f.Kind == kind && (file == "" || f.File == file)
 	})
@@ -99,7 +99,7 @@ func (d *Disk) fault(kind FaultKind, name string) int {
 
 // TakeFault returns the fault of the given kind that applies to the named file, and removes it if it is a one-shot
 // fault. Other packages use it for files that are not stored on this disk, such as the backend database.
-func (d *Disk) Take(kind FaultKind, name string) (Fault, bool) {
+func (d *Disk) TakeFault(kind FaultKind, name string) (Fault, bool) {
 	i := d.fault(kind, name)
 	if i < 0 {
 		return Fault{}, false
@@ -114,14 +114,14 @@ func (d *Disk) Take(kind FaultKind, name string) (Fault, bool) {
 
 // SyncTime returns the duration of an fsync of the named file in microseconds, which is usual unless the disk is slow.
 func (d *Disk) SyncTime(name string, usual int64) int64 {
-	if f, ok := d.Take(Slow, name); ok {
+	if f, ok := d.TakeFault(Slow, name); ok {
 		return f.N
 	}
 	return usual
 }
 
 // Reserve allocates space for n bytes of the named file. If they do not fit, it returns the number that do and ENOSPC.
-func (d *Disk) Admit(name string, n int64) (int64, error) {
+func (d *Disk) Reserve(name string, n int64) (int64, error) {
 	i := d.fault(Full, name)
 	if i < 0 || n <= 0 {
 		return n, nil
@@ -136,7 +136,7 @@ func (d *Disk) Admit(name string, n int64) (int64, error) {
 }
 
 // HasWriteFault reports whether a fault can make a write or an fsync of the named file fail or lose data.
-func (d *Disk) Faulty(name string) bool {
+func (d *Disk) HasWriteFault(name string) bool {
 	return slices.ContainsFunc(
 		d.faults,
 		func(f Fault) bool { return f.Kind != Slow && f.Kind != Torn && f.covers(name) },
@@ -144,21 +144,21 @@ func (d *Disk) Faulty(name string) bool {
 }
 
 // WriteOffset returns the offset that a write to off actually goes to. A Misdirect fault changes it to at most last.
-func (d *Disk) Lands(name string, off, last int64) int64 {
-	if f, ok := d.Take(Misdirect, name); ok {
+func (d *Disk) WriteOffset(name string, off, last int64) int64 {
+	if f, ok := d.TakeFault(Misdirect, name); ok {
 		return max(0, min(f.N, last))
 	}
 	return off
 }
 
-// SyncResult determines the outcome of an fsync of a dirty file: whether the data becomes durable, and the error that
+// Sync determines the outcome of an fsync of a dirty file: whether the data becomes durable, and the error that
 // the caller sees. After an error the page cache treats the data as clean, so later fsyncs do not write it.
 func (d *Disk) Sync(name string) (durable bool, err error) {
 	if len(d.faults) == 0 {
 		return true, nil
 	}
-	if f, ok := d.Take(SyncError, name); ok {
-		return f.Kept, &fs.PathError{Op: "sync", Path: name, Err: syscall.EIO}
+	if f, ok := d.TakeFault(SyncError, name); ok {
+		return f.Persisted, &fs.PathError{Op: "sync", Path: name, Err: syscall.EIO}
 	}
 	return d.fault(LostSync, name) < 0, nil
 }
@@ -168,7 +168,7 @@ const never = math.MaxUint64
 
 // markClean marks the k oldest changes as clean although they are not durable. Later writes are considered lost too,
 // because a log cannot be read past a hole.
-func (f *file) forget(k int) {
+func (f *file) markClean(k int) {
 	for i := range f.undo[:k] {
 		f.undo[i].seq = never
 	}
@@ -186,7 +186,7 @@ func (d *Disk) FlipBit(name string, off int64, bit uint) error {
 		return &fs.PathError{Op: "flip", Path: name, Err: err}
 	}
 	if !f.durableAt(off) {
-		f.remember(d.seq, off, 1)
+		f.recordUndo(d.seq, off, 1)
 	}
 	d.write(f, off, []byte{f.read(off, off+1)[0] ^ 1<<(bit%8)})
 	return nil

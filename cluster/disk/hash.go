@@ -20,7 +20,7 @@ func (d *Disk) Hash() uint64 {
 		h.add(uint64(f.Kind))
 		h.text(f.File)
 		h.add(uint64(f.N))
-		if f.Kept {
+		if f.Persisted {
 			h.add(1)
 		}
 	}

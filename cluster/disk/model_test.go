@@ -147,10 +147,10 @@ func (p pair) step(t *rapid.T) {
 		p.m.durable = maps.Clone(p.m.names)
 		must(t, p.d.SyncDir())
 	case op == 3:
-		p.m.marks = append(p.m.marks, snapshot{p.d.Begin(), p.m.clock, maps.Clone(p.m.now)})
+		p.m.marks = append(p.m.marks, snapshot{p.d.BeginSync(), p.m.clock, maps.Clone(p.m.now)})
 	case op == 4 && len(p.m.marks) > 0:
 		s := rapid.SampledFrom(p.m.marks).Draw(t, "mark")
-		must(t, p.d.Complete(s.mark))
+		must(t, p.d.CompleteSync(s.mark))
 		p.m.complete(s)
 	case op == 5:
 		p.d.Crash()

@@ -5,20 +5,20 @@ import "slices"
 // sectorBytes is the unit of atomic disk writes. etcd's torn-write detection assumes the same size.
 const sectorBytes = 512
 
-// PowerOff simulates a power loss. It discards unsynced data, size changes, and directory changes since the last
+// Poweroff simulates a power loss. It discards unsynced data, size changes, and directory changes since the last
 // SyncDir. Everything that remains is durable.
 //
 // random(n) must return a number in [0, n). It decides whether each dirty 512-byte sector reached stable storage
 // anyway. The other sectors revert to their durable content, which is zeros where the file grew. If random is nil, all
-// dirty sectors are lost. A Torn fault takes precedence over random. PowerOff reports whether a write was torn, that
+// dirty sectors are lost. A Torn fault takes precedence over random. Poweroff reports whether a write was torn, that
 // is, whether some dirty sectors of a file survived and others did not.
-func (d *Disk) Poweroff(draw func(n int) int) (torn bool) {
+func (d *Disk) Poweroff(random func(n int) int) (torn bool) {
 	d.floor = d.seq
 	d.names = d.durable
 	d.collect()
 	for _, e := range d.names {
 		f := &d.files[e.slot]
-		kept, lost := f.survivors(d.spared(f, e.name, draw))
+		kept, lost := f.survivors(d.survivalFunc(f, e.name, random))
 		torn = torn || lost && len(kept) > 0
 		d.revert(f)
 		for _, s := range kept {
@@ -33,7 +33,7 @@ func (d *Disk) Poweroff(draw func(n int) int) (torn bool) {
 
 // survivalFunc returns a function that reports whether a dirty sector survives, as determined by a Torn fault or else
 // by random. It returns nil if no sector survives.
-func (d *Disk) spared(f *file, name string, draw func(n int) int) func(sector int64) bool {
+func (d *Disk) survivalFunc(f *file, name string, random func(n int) int) func(sector int64) bool {
 	if i := d.fault(Torn, name); i >= 0 && len(f.undo) > 0 {
 		last := f.undo[len(f.undo)-1]
 		first, end := last.off/sectorBytes, (min(last.off+last.n, f.extent)+sectorBytes-1)/sectorBytes
@@ -43,10 +43,10 @@ func (d *Disk) spared(f *file, name string, draw func(n int) int) func(sector in
 		}
 		return func(sector int64) bool { return sector < first+n || sector >= end }
 	}
-	if draw == nil {
+	if random == nil {
 		return nil
 	}
-	return func(int64) bool { return draw(2) != 0 }
+	return func(int64) bool { return random(2) != 0 }
 }
 
 // sector is the content of a sector that reached stable storage before the power loss.
@@ -56,12 +56,12 @@ type sector struct {
 }
 
 // survivors returns the dirty sectors that survive, in offset order, and reports whether any were lost.
-func (f *file) survivors(spared func(sector int64) bool) (kept []sector, lost bool) {
-	if spared == nil {
+func (f *file) survivors(survives func(sector int64) bool) (kept []sector, lost bool) {
+	if survives == nil {
 		return nil, true
 	}
 	for _, s := range f.dirtySectors() {
-		if !spared(s) {
+		if !survives(s) {
 			lost = true
 			continue
 		}

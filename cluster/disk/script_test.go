@@ -62,9 +62,9 @@ func (s *scripted) run(td *datadriven.TestData) (string, error) {
 	case "syncdir":
 		return "", s.d.SyncDir()
 	case "begin":
-		s.marks[arg(0)] = s.d.Begin()
+		s.marks[arg(0)] = s.d.BeginSync()
 	case "complete":
-		return "", s.d.Complete(s.marks[arg(0)])
+		return "", s.d.CompleteSync(s.marks[arg(0)])
 	case "crash":
 		s.d.Crash()
 	case "poweroff":
@@ -80,7 +80,7 @@ func (s *scripted) run(td *datadriven.TestData) (string, error) {
 		if len(td.CmdArgs) > 0 {
 			name = arg(0)
 		}
-		s.d.Repair(name)
+		s.d.ClearFaults(name)
 		return s.faults(), nil
 	case "flip":
 		return "", s.d.FlipBit(arg(0), num(1), uint(num(2)))
@@ -101,16 +101,16 @@ func (s *scripted) run(td *datadriven.TestData) (string, error) {
 
 // poweroff takes the draws as arguments: "poweroff 1 0" lets the first dirty sector survive and loses the second.
 func (s *scripted) poweroff(td *datadriven.TestData) string {
-	var draw func(int) int
+	var random func(int) int
 	i := 0
 	if len(td.CmdArgs) > 0 {
-		draw = func(n int) int {
+		random = func(n int) int {
 			i++
 			v, _ := strconv.Atoi(td.CmdArgs[(i-1)%len(td.CmdArgs)].Key)
 			return v % n
 		}
 	}
-	return fmt.Sprintf("torn=%v draws=%d\n", s.d.Poweroff(draw), i)
+	return fmt.Sprintf("torn=%v draws=%d\n", s.d.Poweroff(random), i)
 }
 
 var faultKinds = map[string]FaultKind{
@@ -119,11 +119,11 @@ var faultKinds = map[string]FaultKind{
 
 // broken takes "break KIND [file=NAME] [n=N] [kept]" and lists all faults.
 func (s *scripted) broken(td *datadriven.TestData) string {
-	f := Fault{Kind: faultKinds[td.CmdArgs[0].Key], Kept: td.HasArg("kept")}
+	f := Fault{Kind: faultKinds[td.CmdArgs[0].Key], Persisted: td.HasArg("kept")}
 	var t testing.T
 	td.MaybeScanArgs(&t, "file", &f.File)
 	td.MaybeScanArgs(&t, "n", &f.N)
-	s.d.Break(f)
+	s.d.Inject(f)
 	return s.faults()
 }
 
@@ -132,7 +132,7 @@ func (s *scripted) faults() string {
 	for _, f := range s.d.Faults() {
 		for name, kind := range faultKinds {
 			if kind == f.Kind {
-				fmt.Fprintf(&b, "%s file=%q n=%d kept=%v\n", name, f.File, f.N, f.Kept)
+				fmt.Fprintf(&b, "%s file=%q n=%d kept=%v\n", name, f.File, f.N, f.Persisted)
 			}
 		}
 	}

@@ -14,7 +14,7 @@ type undo struct {
 }
 
 // recordUndo adds an undo record for an upcoming change of n bytes at off.
-func (f *file) remember(seq uint64, off, n int64) {
+func (f *file) recordUndo(seq uint64, off, n int64) {
 	if k := len(f.undo) - 1; k >= 0 && off >= f.extent && n > 0 {
 		last := &f.undo[k]
 		if last.seq == seq && last.n > 0 && len(last.old) == 0 && last.off+last.n == off {
@@ -36,7 +36,7 @@ func (f *file) synced() int64 {
 }
 
 // BeginSync starts an fsync of all files. The returned sync point covers exactly the data written so far.
-func (d *Disk) Begin() SyncPoint {
+func (d *Disk) BeginSync() SyncPoint {
 	m := SyncPoint{d.seq}
 	d.seq++
 	return m
@@ -45,7 +45,7 @@ func (d *Disk) Begin() SyncPoint {
 // CompleteSync makes the writes covered by m durable, even if the files have since been written, truncated or renamed.
 // A sync point from before a crash is ignored. It does not sync the directory; see SyncDir. If the fsync fails, it
 // returns EIO, and a retry would report success without writing the data.
-func (d *Disk) Complete(m SyncPoint) error {
+func (d *Disk) CompleteSync(m SyncPoint) error {
 	if m.seq < d.floor || m.seq >= d.seq {
 		return nil
 	}
@@ -74,15 +74,15 @@ func (d *Disk) flush(f *file, name string, upTo uint64) error {
 	durable, err := d.Sync(name)
 	switch {
 	case durable:
-		f.settle(k)
+		f.markDurable(k)
 	case err != nil:
-		f.forget(k)
+		f.markClean(k)
 	}
 	return err
 }
 
 // markDurable makes the k oldest changes durable.
-func (f *file) settle(k int) {
+func (f *file) markDurable(k int) {
 	n := copy(f.undo, f.undo[k:])
 	clear(f.undo[n:])
 	f.undo = f.undo[:n]

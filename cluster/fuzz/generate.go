@@ -83,7 +83,7 @@ type generator struct {
 // intn returns a pseudo-random number in [0, n).
 func (d *generator) intn(n int) int {
 	d.n++
-	return int(clock.Rand(d.seed, clock.ForRun, 0, 0, d.n) % uint64(n))
+	return int(clock.Rand(d.seed, clock.ForFuzz, 0, 0, d.n) % uint64(n))
 }
 
 // pause returns a random command that advances time, or "".

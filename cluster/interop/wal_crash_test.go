@@ -69,7 +69,7 @@ func TestWALFullDisk(t *testing.T) {
 		first := raft.Entry{Term: 1, Index: 1, Data: []byte("stored")}
 		_, err = w.Save(&raft.HardState{Term: 1, Vote: 3, Commit: 1}, []raft.Entry{first})
 		check(t, err)
-		d.Break(disk.Fault{Kind: disk.Full, N: room})
+		d.Inject(disk.Fault{Kind: disk.Full, N: room})
 		next := []raft.Entry{
 			{Term: 1, Index: 2, Data: make([]byte, 100)},
 			{Term: 1, Index: 3, Data: bytes.Repeat([]byte("x"), 1500)},
@@ -77,7 +77,7 @@ func TestWALFullDisk(t *testing.T) {
 		if _, err := w.Save(nil, next); !errors.Is(err, syscall.ENOSPC) {
 			t.Fatalf("room for %d bytes: %v", room, err)
 		}
-		d.Repair("")
+		d.ClearFaults("")
 		f := filesOf(t, d)
 		difference, err := compare(t, dir, f)
 		if err != nil {

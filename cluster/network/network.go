@@ -21,7 +21,7 @@ type Network struct {
 	links    []transport.Link
 	sent     []uint64     // number of messages sent on each link, used as its PRNG counter
 	last     []clock.Time // arrival time of the latest message on each link
-	whole    []clock.Time // time at which each link was last healed
+	healed   []clock.Time // time at which each link was last healed
 	view     *transport.Links
 }
 
@@ -30,7 +30,7 @@ func New(seed uint64, n int, min, max clock.Time) *Network {
 	return &Network{
 		seed: seed, min: min, max: max, n: n,
 		links: make([]transport.Link, n*n), sent: make([]uint64, n*n), last: make([]clock.Time, n*n),
-		whole: make([]clock.Time, n*n),
+		healed: make([]clock.Time, n*n),
 	}
 }
 
@@ -45,7 +45,7 @@ func (x *Network) Resize(n int) {
 		copy(next.links[from*n:], x.links[from*x.n:][:both])
 		copy(next.sent[from*n:], x.sent[from*x.n:][:both])
 		copy(next.last[from*n:], x.last[from*x.n:][:both])
-		copy(next.whole[from*n:], x.whole[from*x.n:][:both])
+		copy(next.healed[from*n:], x.healed[from*x.n:][:both])
 	}
 	*x = *next
 }
@@ -54,7 +54,7 @@ func (x *Network) Resize(n int) {
 func (x *Network) Clone() *Network {
 	c := *x
 	c.links, c.sent = slices.Clone(x.links), slices.Clone(x.sent)
-	c.last, c.whole = slices.Clone(x.last), slices.Clone(x.whole)
+	c.last, c.healed = slices.Clone(x.last), slices.Clone(x.healed)
 	return &c
 }
 
@@ -66,32 +66,32 @@ func (x *Network) Route(from, to raft.ID, t raft.MessageType, now clock.Time) (c
 		at = x.last[i] + clock.Microsecond
 	}
 	x.last[i] = at
-	return at, x.fate(from, to, i, t)
+	return at, x.delivery(from, to, i, t)
 }
 
 // Stream is like Route for a message sent on its own connection, as etcd sends snapshots. The transfer time is added to
 // the latency, and the message is not ordered relative to others on the link.
 func (x *Network) Stream(
-	from, to raft.ID, t raft.MessageType, now, takes clock.Time,
+	from, to raft.ID, t raft.MessageType, now, transferTime clock.Time,
 ) (clock.Time, transport.Delivery) {
 	i := x.index(from, to)
-	return x.latency(from, to, i, now) + takes, x.fate(from, to, i, t)
+	return x.latency(from, to, i, now) + transferTime, x.delivery(from, to, i, t)
 }
 
 // latency returns a random arrival time for a message sent at time now.
 func (x *Network) latency(from, to raft.ID, i int, now clock.Time) clock.Time {
 	x.sent[i]++
-	draw := clock.Rand(x.seed, clock.ForLink, uint64(from), uint64(to), x.sent[i])
-	return now + x.links[i].Delay + clock.Time(clock.InRange(draw, int64(x.min), int64(x.max)))
+	random := clock.Rand(x.seed, clock.ForLatency, uint64(from), uint64(to), x.sent[i])
+	return now + x.links[i].Delay + clock.Time(clock.InRange(random, int64(x.min), int64(x.max)))
 }
 
 // delivery decides whether the link delivers, holds or drops a message.
-func (x *Network) fate(from, to raft.ID, i int, t raft.MessageType) transport.Delivery {
+func (x *Network) delivery(from, to raft.ID, i int, t raft.MessageType) transport.Delivery {
 	l := x.links[i]
 	switch {
 	case l.Cut:
 		return transport.DroppedByCut
-	case l.Loss > 0 && x.unlucky(from, to, i, l.Loss):
+	case l.Loss > 0 && x.drops(from, to, i, l.Loss):
 		return transport.DroppedByLoss
 	case l.Holds(t):
 		return transport.Held
@@ -99,22 +99,22 @@ func (x *Network) fate(from, to raft.ID, i int, t raft.MessageType) transport.De
 	return transport.Delivered
 }
 
-func (x *Network) unlucky(from, to raft.ID, i, percent int) bool {
-	draw := clock.Rand(x.seed, clock.ForLoss, uint64(from), uint64(to), x.sent[i])
-	return clock.InRange(draw, 1, 100) <= int64(percent)
+func (x *Network) drops(from, to raft.ID, i, percent int) bool {
+	random := clock.Rand(x.seed, clock.ForLoss, uint64(from), uint64(to), x.sent[i])
+	return clock.InRange(random, 1, 100) <= int64(percent)
 }
 
 // Link returns the link from one member to another.
-func (x *Network) At(from, to raft.ID) transport.Link { return x.links[x.index(from, to)] }
+func (x *Network) Link(from, to raft.ID) transport.Link { return x.links[x.index(from, to)] }
 
 // ConnectedSince returns the time at which a link was last healed, or 0 if it never was.
-func (x *Network) Whole(from, to raft.ID) clock.Time { return x.whole[x.index(from, to)] }
+func (x *Network) ConnectedSince(from, to raft.ID) clock.Time { return x.healed[x.index(from, to)] }
 
 // Set replaces the link from one member to another at time now.
 func (x *Network) Set(from, to raft.ID, l transport.Link, now clock.Time) {
 	i := x.index(from, to)
 	if x.links[i].Cut && !l.Cut {
-		x.whole[i] = now
+		x.healed[i] = now
 	}
 	x.links[i] = l
 	x.view = nil
@@ -129,7 +129,7 @@ func (x *Network) View() *transport.Links {
 }
 
 // HashInto passes the state of every link to mix.
-func (x *Network) Mix(mix func(uint64)) {
+func (x *Network) HashInto(mix func(uint64)) {
 	for i, l := range x.links {
 		flags := uint64(l.Delay)<<16 | uint64(l.Loss)<<2
 		if l.Cut {
@@ -141,8 +141,8 @@ func (x *Network) Mix(mix func(uint64)) {
 		mix(flags)
 		mix(x.sent[i])
 		mix(uint64(x.last[i]))
-		if x.whole[i] != 0 {
-			mix(uint64(x.whole[i]))
+		if x.healed[i] != 0 {
+			mix(uint64(x.healed[i]))
 		}
 	}
 }

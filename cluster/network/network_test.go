@@ -84,7 +84,7 @@ func TestViewStays(t *testing.T) {
 	v := x.View()
 	clone := x.Clone()
 	x.Set(1, 2, transport.Link{Cut: true}, 0)
-	if v.At(1, 2).Cut || clone.At(1, 2).Cut {
+	if v.At(1, 2).Cut || clone.Link(1, 2).Cut {
 		t.Fatal("a view or a clone felt a later cut")
 	}
 	if !x.View().At(1, 2).Cut || x.View().At(2, 1).Cut {

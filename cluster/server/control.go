@@ -40,7 +40,7 @@ func (s *Server) SetFlags(cfg *config.Config, cause uint64) {
 
 // SetClockRate sets the speed of the member's clock, in thousandths of simulation time. A rate of 0 stops the clock.
 func (s *Server) SetClockRate(rate int64, cause uint64) {
-	s.clock.Set(s.now(), rate)
+	s.clock.SetRate(s.now(), rate)
 	s.dirty = true
 	if !s.up {
 		return

@@ -38,7 +38,7 @@ func TestPeriodicCheckRaisesTheAlarmAfterItsReadIndex(t *testing.T) {
 	c.onTimer(f.takeTask(event.CorruptCheck), newEvent())
 	respondWithHash(f, c, 3, 1)
 	equal(t, "ReadIndex requests while n2 is silent", f.raft.readIndexes, nil)
-	timeout := f.host.tasks[len(f.host.tasks)-1].What
+	timeout := f.host.tasks[len(f.host.tasks)-1].Value
 	c.onTimer(&timeout, newEvent())
 
 	c.confirm(f.raft.readState(4))

@@ -45,8 +45,8 @@ const snapFiles = "snap"
 // noSyncDisk is the backend's disk when the fsync rule is disabled.
 type noSyncDisk struct{ *disk.Disk }
 
-// Faulty always returns true, because any commit may be lost.
-func (noSyncDisk) Faulty(string) bool { return true }
+// HasWriteFault always returns true, because any commit may be lost.
+func (noSyncDisk) HasWriteFault(string) bool { return true }
 
 // Sync succeeds without making anything durable.
 func (noSyncDisk) Sync(string) (durable bool, err error) { return false, nil }

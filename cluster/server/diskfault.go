@@ -52,9 +52,9 @@ func (s *Server) InjectDiskFault(spec fault.DiskSpec, e *event.Event) {
 	var err error
 	switch name, _ := d.findFile(spec.File); {
 	case spec.Verb == fault.DiskRepair:
-		d.disk.Repair(spec.File)
+		d.disk.ClearFaults(spec.File)
 	case spec.Verb != fault.DiskFlip:
-		d.disk.Break(disk.Fault{Kind: diskFaultKinds[spec.Verb], File: spec.File, N: spec.N, Kept: spec.Persisted})
+		d.disk.Inject(disk.Fault{Kind: diskFaultKinds[spec.Verb], File: spec.File, N: spec.N, Persisted: spec.Persisted})
 	case name == mvcc.DeviceFile:
 		err = d.backend.FlipBit(spec.N, uint(spec.Bit))
 	default:
@@ -69,9 +69,9 @@ func (s *Server) InjectDiskFault(spec fault.DiskSpec, e *event.Event) {
 func (s *Server) SlowDisk(file string, delay clock.Time) {
 	s.dirty = true
 	if file = s.dir.expandName(file); delay == 0 {
-		s.dir.disk.Mend(disk.Slow, file)
+		s.dir.disk.ClearFault(disk.Slow, file)
 	} else {
-		s.dir.disk.Break(disk.Fault{Kind: disk.Slow, File: file, N: int64(delay)})
+		s.dir.disk.Inject(disk.Fault{Kind: disk.Slow, File: file, N: int64(delay)})
 	}
 }
 

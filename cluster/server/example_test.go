@@ -58,7 +58,7 @@ func (sim *simulation) call(id raft.ID, req api.Request) *api.Response {
 	for sim.responses[req.ID] == nil {
 		next, _ := sim.queue.Pop()
 		sim.now = next.At
-		next.What(&event.Event{})
+		next.Value(&event.Event{})
 	}
 	return sim.responses[req.ID]
 }

@@ -56,7 +56,7 @@ func (h *fakeHost) RequestOf(raft.Term, raft.Index) api.OpID            { return
 func (h *fakeHost) Trace([]raft.TraceEvent, []raft.Entry, *event.Event) {}
 
 func (h *fakeHost) Schedule(at clock.Time, task event.Task) {
-	h.tasks = append(h.tasks, clock.Item[event.Task]{At: at, What: task})
+	h.tasks = append(h.tasks, clock.Item[event.Task]{At: at, Value: task})
 }
 
 func (h *fakeHost) SendToPeer(to raft.ID, task event.Task) bool {
@@ -176,11 +176,11 @@ func (f *fixture) takeTask(kind event.Kind) *event.Task {
 	}
 	item := f.host.tasks[i]
 	f.host.tasks, f.host.now = slices.Delete(f.host.tasks, i, i+1), max(f.host.now, item.At)
-	return &item.What
+	return &item.Value
 }
 
 func (f *fixture) taskIndex(kind event.Kind) int {
-	return slices.IndexFunc(f.host.tasks, func(item clock.Item[event.Task]) bool { return item.What.Kind == kind })
+	return slices.IndexFunc(f.host.tasks, func(item clock.Item[event.Task]) bool { return item.Value.Kind == kind })
 }
 
 func (f *fixture) hasTask(kind event.Kind) bool { return f.taskIndex(kind) >= 0 }

@@ -92,7 +92,7 @@ func TestRaftNodeKeepsOneTickWhileBlocked(t *testing.T) {
 func TestRaftNodeDoesNotAcknowledgeAFailedFsync(t *testing.T) {
 	f := newFixture(t, config.Config{})
 	r, _ := newFollower(f)
-	f.dir.disk.Break(disk.Fault{Kind: disk.SyncError})
+	f.dir.disk.Inject(disk.Fault{Kind: disk.SyncError})
 	startPersisting(f, r)
 	if err := r.finishFsync(newEvent()); err == nil {
 		t.Error("finishFsync succeeded")

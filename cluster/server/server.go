@@ -138,7 +138,7 @@ func (s *Server) Deliver(msg *transport.Message, e *event.Event) bool {
 // defers the task until it is resumed.
 func (s *Server) Do(task *event.Task, e *event.Event) bool {
 	if s.mustDefer(task) {
-		s.deferred = append(s.deferred, clock.Item[event.Task]{At: s.now(), What: *task})
+		s.deferred = append(s.deferred, clock.Item[event.Task]{At: s.now(), Value: *task})
 		return false
 	}
 	happened, err := s.run(task, e)
@@ -289,7 +289,7 @@ func (s *Server) mustDefer(task *event.Task) bool {
 // rescheduleDeferred hands the deferred tasks back to the Host.
 func (s *Server) rescheduleDeferred() {
 	for _, item := range s.deferred {
-		s.host.Schedule(max(s.now(), item.At), item.What)
+		s.host.Schedule(max(s.now(), item.At), item.Value)
 	}
 	s.deferred = nil
 }

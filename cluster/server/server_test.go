@@ -93,7 +93,7 @@ func (c *testCluster) runUntil(what string, done func() bool) {
 			c.t.Fatalf("timed out waiting until %s", what)
 		}
 		c.now = next.At
-		next.What(c.nextEvent())
+		next.Value(c.nextEvent())
 	}
 }
 

@@ -67,7 +67,7 @@ func (s *snapshotter) snapshotToMemory() {
 	s.raft.node.OfferSnapshot(s.currentMeta())
 	s.memoryIndex = applied
 	sending := func(p raft.Progress) bool {
-		return p.State == raft.SnapshotSend && s.ruleOn(config.RuleKeepWhileSending)
+		return p.State == raft.StateSnapshot && s.ruleOn(config.RuleKeepWhileSending)
 	}
 	keep := raft.Index(s.config.Flags.CatchUp())
 	if !s.ruleOn(config.RuleKeepCatchUp) {

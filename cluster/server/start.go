@@ -105,7 +105,7 @@ func (s *Server) recoverFromDisk(restarted bool) error {
 	if s.raft.node, err = s.newRaftNode(&log); err != nil {
 		return err
 	}
-	s.dir.used, s.leaseReads = true, s.config.Flags.ReadOnly() == raft.ReadOnlyLease
+	s.dir.used, s.leaseReads = true, s.config.Flags.ReadOnly() == raft.ReadOnlyLeaseBased
 	s.dir.stopped = nil
 	if restarted {
 		s.recovery = s.describeRecovery(&log)

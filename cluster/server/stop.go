@@ -53,7 +53,7 @@ func (s *Server) tearSectors(e *event.Event) func(n int) int {
 // tearPages returns a function that reports whether page i of the n pages in an interrupted backend commit reached
 // stable storage. An injected fault decides if there is one; otherwise the choice is random.
 func (s *Server) tearPages(torn bool, e *event.Event) func(i, n int) bool {
-	if f, ok := s.dir.disk.Take(disk.Torn, mvcc.DeviceFile); ok {
+	if f, ok := s.dir.disk.TakeFault(disk.Torn, mvcc.DeviceFile); ok {
 		return func(i, n int) bool { return int64(i) < f.N || f.N < 0 && i < n/2 }
 	}
 	return func(i, _ int) bool { return torn && s.tearRand(math.MaxUint64-(e.ID-1)<<8-uint64(i))%2 == 0 }
@@ -61,7 +61,7 @@ func (s *Server) tearPages(torn bool, e *event.Event) func(i, n int) bool {
 
 // tearRand returns a random number for simulating a partial write.
 func (v *env) tearRand(counter uint64) uint64 {
-	return clock.Rand(v.config.Seed, clock.ForTear, uint64(v.id), uint64(v.incarnation), counter)
+	return clock.Rand(v.config.Seed, clock.ForTornWrite, uint64(v.id), uint64(v.incarnation), counter)
 }
 
 // StopOnFatalError ends the process if the backend has failed or Raft has detected lost entries, and reports whether it

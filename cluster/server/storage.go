@@ -107,9 +107,9 @@ func (s *storage) tail() string {
 
 func (s *storage) fsyncTime(file string) clock.Time { return s.dir.fsyncTime(file) }
 
-func (s *storage) beginSync() disk.SyncPoint { return s.dir.disk.Begin() }
+func (s *storage) beginSync() disk.SyncPoint { return s.dir.disk.BeginSync() }
 
-func (s *storage) completeSync(p disk.SyncPoint) error { return s.dir.disk.Complete(p) }
+func (s *storage) completeSync(p disk.SyncPoint) error { return s.dir.disk.CompleteSync(p) }
 
 // writeSnapshotFile writes a snapshot file to the page cache.
 func (s *storage) writeSnapshotFile(snapshot *raft.Snapshot) error {

@@ -386,7 +386,7 @@ func (r *Reader) transfer(s *Instant) (Situation, bool) {
 		}
 	}
 	lead := r.reach.Lead
-	for i := len(s.View.Ops) - 1; lead != nil && lead.Raft.Reads.Asked > 0 && i >= 0; i-- {
+	for i := len(s.View.Ops) - 1; lead != nil && lead.Raft.Reads.Pending > 0 && i >= 0; i-- {
 		if o := s.View.Ops[i]; o.Kind() == opcode.ClientGet && o.State == api.OpPending && o.Parent == 0 {
 			key := Value{Key: string(o.Key()), Range: o.End() != nil}
 			return Situation{Kind: ReadIndexPending, Who: lead.ID, Client: o.Client(), Value: key}, true

@@ -103,7 +103,7 @@ func byArrival(votes []raft.Vote) []raft.ID {
 	order := make([]raft.ID, 0, 2*config.MaxNodes)
 	for nth := 1; nth <= len(votes); nth++ {
 		for _, v := range votes {
-			if v.Nth == nth && v.Granted {
+			if v.Order == nth && v.Granted {
 				order = append(order, v.ID)
 			}
 		}

@@ -200,8 +200,8 @@ func TestEveryRuleHasText(t *testing.T) {
 
 func TestEveryConditionHasText(t *testing.T) {
 	for _, holds := range []bool{true, false} {
-		for c := raft.Condition(1); c < raft.Conditions; c++ {
-			list := []raft.Conjunct{{If: c, Holds: holds, Peer: 2, Term: 3, Index: 4, Old: 2, N: 2, Of: 5, Need: 3}}
+		for c := raft.Condition(1); c < raft.NumConditions; c++ {
+			list := []raft.ConditionCheck{{Condition: c, Holds: holds, Peer: 2, Term: 3, Index: 4, Old: 2, N: 2, Of: 5, Need: 3}}
 			en, zh := Conditions(English, list)[0], Conditions(Chinese, list)[0]
 			checkText(t, fmt.Sprint("condition ", c), String{en.Text, zh.Text})
 		}

@@ -35,16 +35,16 @@ func (g *conditionText) in(l Lang, holds bool) string {
 	return g.fails[l]
 }
 
-var raftConditions = loadConditions("condition.*", raft.Conditions)
+var raftConditions = loadConditions("condition.*", raft.NumConditions)
 
 // Conditions localizes the preconditions of a step of Raft.
-func Conditions(l Lang, list []raft.Conjunct) []Condition {
+func Conditions(l Lang, list []raft.ConditionCheck) []Condition {
 	out := make([]Condition, len(list))
 	for i, c := range list {
-		if c.If == raft.IfTimeout {
+		if c.Condition == raft.IfTimeout {
 			c.N = c.Of - c.N // the remaining ticks are more useful than the elapsed ones
 		}
-		out[i] = Condition{Holds: c.Holds, Text: locale.Format(raftConditions[c.If].in(l, c.Holds),
+		out[i] = Condition{Holds: c.Holds, Text: locale.Format(raftConditions[c.Condition].in(l, c.Holds),
 			"peer", Member(c.Peer), "term", strconv.FormatUint(uint64(c.Term), 10),
 			"index", strconv.FormatUint(uint64(c.Index), 10), "old", strconv.FormatUint(c.Old, 10),
 			"n", strconv.Itoa(c.N), "need", strconv.Itoa(c.Need),

@@ -56,7 +56,7 @@ func traceVariant(f *raft.TraceEvent, rule string) string {
 		return "joint"
 	case f.Kind == raft.TraceConfig && f.Old > 0:
 		return "learners"
-	case f.Kind == raft.TraceProgress && raft.ProgressState(f.N) == raft.Probe:
+	case f.Kind == raft.TraceProgress && raft.ProgressState(f.N) == raft.StateProbe:
 		return "probe"
 	}
 	return "-"

@@ -10,7 +10,7 @@ type Joint[ID ~uint64] struct {
 }
 
 // need returns the quorum size of m.
-func (j Joint[ID]) need(m Majority[ID]) int { return Enough(len(m), j.Half) }
+func (j Joint[ID]) need(m Majority[ID]) int { return Threshold(len(m), j.Half) }
 
 // Committed returns the highest index acknowledged by a quorum of both sets.
 func (j Joint[ID]) Committed(acked func(ID) uint64) uint64 {
@@ -18,8 +18,8 @@ func (j Joint[ID]) Committed(acked func(ID) uint64) uint64 {
 }
 
 // Vote returns Won if the vote is won in both sets, Lost if it is lost in either, and Pending otherwise.
-func (j Joint[ID]) Vote(answer func(ID) Ballot) Result {
-	in, out := j.Incoming.vote(j.need(j.Incoming), answer), j.Outgoing.vote(j.need(j.Outgoing), answer)
+func (j Joint[ID]) Vote(ballot func(ID) Ballot) Result {
+	in, out := j.Incoming.vote(j.need(j.Incoming), ballot), j.Outgoing.vote(j.need(j.Outgoing), ballot)
 	switch {
 	case in == Lost || out == Lost:
 		return Lost

@@ -3,14 +3,14 @@ package quorum
 import "slices"
 
 // MaxIndex is the committed index of an empty set of voters, so that an empty set never limits a joint configuration.
-const Everything = ^uint64(0)
+const MaxIndex = ^uint64(0)
 
 // Ballot is one voter's response to a vote request.
 type Ballot uint8
 
 // The possible ballots. Missing means that the voter has not responded.
 const (
-	Silent Ballot = iota
+	Missing Ballot = iota
 	Yes
 	No
 )
@@ -32,7 +32,7 @@ func (r Result) String() string {
 
 // Threshold returns the quorum size for the given number of voters, which is more than half of them. If half is set, it
 // returns half of them, rounded down but at least 1, which is unsafe and only for teaching.
-func Enough(of int, half bool) int {
+func Threshold(of int, half bool) int {
 	if half {
 		return max(1, of/2)
 	}
@@ -43,7 +43,7 @@ func Enough(of int, half bool) int {
 type Majority[ID ~uint64] []ID
 
 // Size returns the quorum size: 2 of 3, 3 of 4, 3 of 5.
-func (m Majority[ID]) Size() int { return Enough(len(m), false) }
+func (m Majority[ID]) Size() int { return Threshold(len(m), false) }
 
 // Committed returns the highest index acknowledged by a majority, or MaxIndex if the set is empty.
 func (m Majority[ID]) Committed(acked func(ID) uint64) uint64 { return m.committed(m.Size(), acked) }
@@ -51,10 +51,10 @@ func (m Majority[ID]) Committed(acked func(ID) uint64) uint64 { return m.committ
 // committed returns the highest index that need voters have acknowledged.
 func (m Majority[ID]) committed(need int, acked func(ID) uint64) uint64 {
 	if len(m) == 0 {
-		return Everything
+		return MaxIndex
 	}
-	var room [9]uint64 // avoids a heap allocation for up to nine voters
-	sorted := room[:0]
+	var buf [9]uint64 // avoids a heap allocation for up to nine voters
+	sorted := buf[:0]
 	for _, id := range m {
 		sorted = append(sorted, acked(id))
 	}
@@ -63,25 +63,25 @@ func (m Majority[ID]) committed(need int, acked func(ID) uint64) uint64 {
 }
 
 // Vote returns the result of the vote. An empty set always wins, so that it never blocks a joint configuration.
-func (m Majority[ID]) Vote(answer func(ID) Ballot) Result { return m.vote(m.Size(), answer) }
+func (m Majority[ID]) Vote(ballot func(ID) Ballot) Result { return m.vote(m.Size(), ballot) }
 
-func (m Majority[ID]) vote(need int, answer func(ID) Ballot) Result {
+func (m Majority[ID]) vote(need int, ballot func(ID) Ballot) Result {
 	if len(m) == 0 {
 		return Won
 	}
-	yes, silent := 0, 0
+	yes, missing := 0, 0
 	for _, id := range m {
-		switch answer(id) {
+		switch ballot(id) {
 		case Yes:
 			yes++
-		case Silent:
-			silent++
+		case Missing:
+			missing++
 		}
 	}
 	switch {
 	case yes >= need:
 		return Won
-	case yes+silent < need:
+	case yes+missing < need:
 		return Lost
 	}
 	return Pending

@@ -16,7 +16,7 @@ func TestMajorityCommitted(t *testing.T) {
 		acked []uint64
 		want  uint64
 	}{
-		{nil, quorum.Everything},
+		{nil, quorum.MaxIndex},
 		{[]uint64{7}, 7},
 		{[]uint64{7, 3}, 3},
 		{[]uint64{7, 3, 5}, 5},
@@ -32,7 +32,7 @@ func TestMajorityCommitted(t *testing.T) {
 }
 
 func TestMajorityVote(t *testing.T) {
-	const y, n, s = quorum.Yes, quorum.No, quorum.Silent
+	const y, n, s = quorum.Yes, quorum.No, quorum.Missing
 	for _, test := range []struct {
 		answers []quorum.Ballot
 		want    quorum.Result
@@ -69,7 +69,7 @@ func in(acked []uint64) func(id) uint64 { return func(v id) uint64 { return acke
 func TestJointAgainstCounting(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		acked := rapid.SliceOfN(rapid.Uint64Range(0, 20), 12, 12).Draw(t, "acked")
-		answers := rapid.SliceOfN(rapid.SampledFrom([]quorum.Ballot{quorum.Yes, quorum.No, quorum.Silent}), 12, 12).
+		answers := rapid.SliceOfN(rapid.SampledFrom([]quorum.Ballot{quorum.Yes, quorum.No, quorum.Missing}), 12, 12).
 			Draw(t, "answers")
 		joint := quorum.Joint[id]{Incoming: drawVoters(t, "in"), Outgoing: drawVoters(t, "out")}
 		supports := func(says func(id) bool) bool {
@@ -77,7 +77,7 @@ func TestJointAgainstCounting(t *testing.T) {
 		}
 
 		got := joint.Committed(in(acked))
-		want := quorum.Everything
+		want := quorum.MaxIndex
 		if len(joint.IDs()) > 0 {
 			for want = 20; !supports(func(v id) bool { return acked[v-1] >= want }); want-- {
 			}
@@ -128,7 +128,7 @@ func TestJointIDs(t *testing.T) {
 
 // TestHalf counts with half of the voters, which is what a lesson shows to be too few.
 func TestHalf(t *testing.T) {
-	const y, n, s = quorum.Yes, quorum.No, quorum.Silent
+	const y, n, s = quorum.Yes, quorum.No, quorum.Missing
 	for _, test := range []struct {
 		answers []quorum.Ballot
 		acked   []uint64

@@ -12,7 +12,7 @@ import (
 
 // FuzzMessages: what we can read as an entry, a hard state or a snapshot, etcd reads as the same.
 func FuzzMessages(f *testing.F) {
-	f.Add(append(AppendEntryHead(nil, &raft.Entry{Term: 1, Index: 300, Type: 1, Data: []byte("ab")}), "ab"...))
+	f.Add(append(AppendEntryHeader(nil, &raft.Entry{Term: 1, Index: 300, Type: 1, Data: []byte("ab")}), "ab"...))
 	f.Add(AppendHardState(nil, raft.HardState{Term: 1, Vote: 2, Commit: 3}))
 	conf := raft.ConfState{Voters: []raft.ID{1, 2}, Learners: []raft.ID{3}, AutoLeave: true}
 	f.Add(AppendSnapshot(nil, &raft.Snapshot{Meta: raft.SnapshotMeta{Index: 4, Term: 2, Conf: conf}, Data: []byte("{}")}))

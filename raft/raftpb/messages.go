@@ -9,7 +9,7 @@ import (
 )
 
 // AppendEntryHeader appends the encoding of a raftpb.Entry except for the bytes of Data, which the caller must append.
-func AppendEntryHead(b []byte, e *raft.Entry) []byte {
+func AppendEntryHeader(b []byte, e *raft.Entry) []byte {
 	if e.Type != raft.EntryNormal {
 		b = AppendUint(b, 1, uint64(e.Type))
 	}

@@ -26,8 +26,8 @@ func TestEtcd(t *testing.T) {
 		if e.Type != 0 {
 			theirs.Type = etcdpb.EntryType(e.Type).Enum()
 		}
-		same(t, append(AppendEntryHead(nil, &e), e.Data...), theirs)
-		got, err := DecodeEntry(append(AppendEntryHead(nil, &e), e.Data...))
+		same(t, append(AppendEntryHeader(nil, &e), e.Data...), theirs)
+		got, err := DecodeEntry(append(AppendEntryHeader(nil, &e), e.Data...))
 		equal(t, got, e, err)
 
 		h := raft.HardState{Term: e.Term, Vote: raft.ID(number.Draw(t, "vote")), Commit: e.Index}

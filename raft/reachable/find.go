@@ -21,16 +21,16 @@ type Result uint8
 
 // The possible results.
 const (
-	No     Result = iota // the state is unreachable
-	Yes                  // the state is reachable
-	Unsure               // the search exceeded its budget
+	No      Result = iota // the state is unreachable
+	Yes                   // the state is reachable
+	Unknown               // the search exceeded its budget
 )
 
 // Find searches for an execution that produces the given state of at most nine members. It returns the members with
 // their unspecified terms and votes filled in. The members must have passed Check.
 func Find(members []Member) (Result, []Member) {
 	done := slices.Clone(members)
-	t, logs, ok := plant(shorten(members))
+	t, logs, ok := buildTree(shorten(members))
 	highest, free := raft.Term(0), false
 	for i := range members {
 		highest = max(highest, slices.Max(append(slices.Clone(members[i].Log), 0)))
@@ -40,7 +40,7 @@ func Find(members []Member) (Result, []Member) {
 	}
 	setTerms(done, highest)
 	if !ok {
-		return Unsure, done
+		return Unknown, done
 	}
 	tries := raft.Term(0)
 	if free { // extra elections allow more members to replicate existing entries
@@ -56,8 +56,8 @@ func Find(members []Member) (Result, []Member) {
 				done[i].Term, done[i].Vote = s.members[i].Term, s.members[i].Vote
 			}
 			return Yes, done
-		case Unsure:
-			answer = Unsure
+		case Unknown:
+			answer = Unknown
 		}
 	}
 	return answer, done
@@ -80,8 +80,8 @@ func shorten(members []Member) []Member {
 	}
 	for i := range out {
 		for at := len(out[i].Log) - 1; at > 0; at-- {
-			if term := out[i].Log[at]; term == out[i].Log[at-1] && twins(out, at, term) {
-				takeOut(out, at, term)
+			if term := out[i].Log[at]; term == out[i].Log[at-1] && redundant(out, at, term) {
+				removeEntry(out, at, term)
 			}
 		}
 	}
@@ -91,13 +91,13 @@ func shorten(members []Member) []Member {
 // has reports whether the log has an entry of the given term at the zero-based position at.
 func (m *Member) has(at int, term raft.Term) bool { return at < len(m.Log) && m.Log[at] == term }
 
-func twins(members []Member, at int, term raft.Term) bool {
+func redundant(members []Member, at int, term raft.Term) bool {
 	return !slices.ContainsFunc(members, func(m Member) bool {
 		return m.has(at-1, term) && (!m.has(at, term) || int(m.Commit) == at)
 	})
 }
 
-func takeOut(members []Member, at int, term raft.Term) {
+func removeEntry(members []Member, at int, term raft.Term) {
 	for i := range members {
 		if m := &members[i]; m.has(at, term) {
 			m.Log = slices.Delete(m.Log, at, at+1)
@@ -110,7 +110,7 @@ func takeOut(members []Member, at int, term raft.Term) {
 
 // buildTree builds the prefix tree of all logs and returns the node of each member's last entry. ok is false if there
 // are too many distinct entries.
-func plant(members []Member) (t tree, logs []int, ok bool) {
+func buildTree(members []Member) (t tree, logs []int, ok bool) {
 	t.entries = []entry{{}}
 	for i := range members {
 		for j, term := range members[i].Log {

@@ -16,7 +16,7 @@ type round struct {
 	base   int // the leader's log when it was elected
 	last   int // the leader's log at the end of the term
 
-	stands uint16 // bit set of the members that lost an election
+	losers uint16 // bit set of the members that lost an election
 }
 
 // reaches reports whether member i reached this term, and stays whether this is its final term.
@@ -24,27 +24,27 @@ func (r *round) reaches(i int) bool { return r.members[i].Term >= r.term }
 func (r *round) stays(i int) bool   { return r.members[i].Term == r.term }
 
 // votedFor reports whether member i could have voted for the given member in this term.
-func (r *round) votedFor(i, whom int) bool {
+func (r *round) votedFor(i, candidate int) bool {
 	m := &r.members[i]
-	return !r.stays(i) || m.AnyVote || m.Vote == raft.ID(whom+1)
+	return !r.stays(i) || m.AnyVote || m.Vote == raft.ID(candidate+1)
 }
 
 // tryLeader searches the executions in which the leader's log grew from base to last during this term.
-func (r *round) leads(base, last int) bool {
+func (r *round) tryLeader(base, last int) bool {
 	p := r.leader
 	own := r.upTo[last]&^r.upTo[base] | 1<<base // the leader may not have persisted what it sent last
-	if !r.reaches(p) || !r.votedFor(p, p) || r.may[p]&own == 0 {
+	if !r.reaches(p) || !r.votedFor(p, p) || r.possible[p]&own == 0 {
 		return false
 	}
 	r.base, r.last = base, last
 	r.commit()
 	for i := range r.members {
 		if i != p && r.reaches(i) {
-			r.may[i] |= r.copied(r.may[i])
+			r.possible[i] |= r.copied(r.possible[i])
 		}
 	}
-	r.may[p] = 1 << base
-	return r.happens()
+	r.possible[p] = 1 << base
+	return r.feasible()
 }
 
 // copied returns the logs that a MsgApp from the leader can turn into one of wanted, given that a follower truncates
@@ -64,7 +64,7 @@ func (r *round) commit() {
 	for x := r.last; r.entries[x].term == r.term; x = r.entries[x].prev {
 		stored := 0
 		for i := range r.members {
-			if r.reaches(i) && r.may[i]&r.upTo[r.last]&^(r.upTo[x]&^(1<<x)) != 0 {
+			if r.reaches(i) && r.possible[i]&r.upTo[r.last]&^(r.upTo[x]&^(1<<x)) != 0 {
 				stored++
 			}
 		}
@@ -73,7 +73,7 @@ func (r *round) commit() {
 		}
 		for i, committed := range r.commits {
 			if r.reaches(i) && r.upTo[x].has(committed) {
-				r.owed &^= 1 << i
+				r.unexplained &^= 1 << i
 			}
 		}
 		return
@@ -81,18 +81,18 @@ func (r *round) commit() {
 }
 
 // feasible reports whether some assignment of votes makes the term possible.
-func (r *round) happens() bool {
+func (r *round) feasible() bool {
 	older := r.older(r.term)
 	for i := range r.members {
-		if r.may[i] &= older; r.may[i] == 0 {
+		if r.possible[i] &= older; r.possible[i] == 0 {
 			return false
 		}
 	}
-	return r.someoneStood() && r.others(0)
+	return r.hasCandidate() && r.tryLosers(0)
 }
 
 // hasCandidate reports whether some member could have started the term by campaigning.
-func (r *round) someoneStood() bool {
+func (r *round) hasCandidate() bool {
 	stayed := false
 	for i := range r.members {
 		if r.reaches(i) && r.votedFor(i, i) {
@@ -104,7 +104,7 @@ func (r *round) someoneStood() bool {
 }
 
 // tryLosers searches the logs of the losing candidates, starting at member from, for which a vote is still persisted.
-func (r *round) others(from int) bool {
+func (r *round) tryLosers(from int) bool {
 	for x := from; x < len(r.members); x++ {
 		var voters []int
 		for i := range r.members {
@@ -118,16 +118,16 @@ func (r *round) others(from int) bool {
 		if !r.reaches(x) || !r.votedFor(x, x) {
 			return false
 		}
-		return r.may[x].each(func(log int) bool {
+		return r.possible[x].each(func(log int) bool {
 			next := *r
-			next.stands |= 1 << x
-			next.may[x] &^= before(log) &^ (1 << log)
+			next.losers |= 1 << x
+			next.possible[x] &^= before(log) &^ (1 << log)
 			for _, i := range voters {
-				if next.may[i] &= before(log); next.may[i] == 0 {
+				if next.possible[i] &= before(log); next.possible[i] == 0 {
 					return false
 				}
 			}
-			return next.others(x + 1)
+			return next.tryLosers(x + 1)
 		})
 	}
 	return r.wins()
@@ -137,16 +137,16 @@ func (r *round) others(from int) bool {
 // voter to logs that are no more up to date than the leader's.
 func (r *round) wins() bool {
 	if r.leader < 0 {
-		return r.goesOn(0)
+		return r.searchEarlier(0)
 	}
 	var sure, maybe uint16
 	for i := range r.members {
-		fits := r.may[i] & before(r.base)
+		fits := r.possible[i] & before(r.base)
 		switch {
 		case i == r.leader:
 			sure |= 1 << i
-		case !r.reaches(i) || !r.votedFor(i, r.leader) || r.stands>>i&1 != 0 || fits == 0:
-		case fits == r.may[i]:
+		case !r.reaches(i) || !r.votedFor(i, r.leader) || r.losers>>i&1 != 0 || fits == 0:
+		case fits == r.possible[i]:
 			sure |= 1 << i
 		default:
 			maybe |= 1 << i
@@ -154,7 +154,7 @@ func (r *round) wins() bool {
 	}
 	missing := len(r.members)/2 + 1 - bits.OnesCount16(sure)
 	if missing <= 0 {
-		return r.goesOn(sure)
+		return r.searchEarlier(sure)
 	}
 	for some := maybe; some != 0; some = (some - 1) & maybe {
 		if bits.OnesCount16(some) != missing {
@@ -163,10 +163,10 @@ func (r *round) wins() bool {
 		next := *r
 		for i := range r.members {
 			if some>>i&1 != 0 {
-				next.may[i] &= before(r.base)
+				next.possible[i] &= before(r.base)
 			}
 		}
-		if next.goesOn(sure | some) {
+		if next.searchEarlier(sure | some) {
 			return true
 		}
 	}
@@ -174,16 +174,16 @@ func (r *round) wins() bool {
 }
 
 // searchEarlier searches the earlier terms and, if that succeeds, fills in the votes that the caller left unspecified.
-func (r *round) goesOn(voters uint16) bool {
+func (r *round) searchEarlier(voters uint16) bool {
 	next := r.state
 	next.terms--
-	if !r.ends(&next) {
+	if !r.reachable(&next) {
 		return false
 	}
-	stood := r.leader >= 0 || r.stands != 0
+	campaigned := r.leader >= 0 || r.losers != 0
 	for i := range r.members {
 		m := &r.members[i]
-		stood = stood || r.reaches(i) && r.votedFor(i, i) && !(r.stays(i) && m.AnyVote)
+		campaigned = campaigned || r.reaches(i) && r.votedFor(i, i) && !(r.stays(i) && m.AnyVote)
 	}
 	for i := range r.members {
 		m := &r.members[i]
@@ -191,8 +191,8 @@ func (r *round) goesOn(voters uint16) bool {
 		case !r.stays(i) || !m.AnyVote:
 		case voters>>i&1 != 0:
 			m.Vote = raft.ID(r.leader + 1)
-		case !stood || r.stands>>i&1 != 0:
-			m.Vote, stood = raft.ID(i+1), true
+		case !campaigned || r.losers>>i&1 != 0:
+			m.Vote, campaigned = raft.ID(i+1), true
 		}
 	}
 	return true

@@ -9,32 +9,32 @@ import (
 
 // maxMembers limits the cluster size. maxFailures is the number of failed states after which the search gives up.
 const (
-	most     = 9
-	patience = 200_000
+	maxMembers  = 9
+	maxFailures = 200_000
 )
 
 // search is a backward search through the terms.
 type search struct {
 	tree
-	members []Member
-	commits []int       // each member's last committed entry
-	terms   []raft.Term // ascending
-	failed  map[state]bool
-	tired   bool
+	members   []Member
+	commits   []int       // each member's last committed entry
+	terms     []raft.Term // ascending
+	failed    map[state]bool
+	exhausted bool
 }
 
 // state is the search state at the end of a term.
 type state struct {
-	terms int       // number of terms left to search
-	may   [most]set // the possible logs of each member
-	owed  uint16    // bit set of the members whose commit index is not yet accounted for
+	terms       int             // number of terms left to search
+	possible    [maxMembers]set // the possible logs of each member
+	unexplained uint16          // bit set of the members whose commit index is not yet accounted for
 }
 
 func (s *search) begin(logs []int) Result {
 	var st state
 	for i := range s.members {
 		m := &s.members[i]
-		st.may[i] = 1 << logs[i]
+		st.possible[i] = 1 << logs[i]
 		commit := 0
 		s.upTo[logs[i]].each(func(x int) bool {
 			if s.entries[x].index == int(m.Commit) {
@@ -43,16 +43,16 @@ func (s *search) begin(logs []int) Result {
 			return false
 		})
 		if s.commits = append(s.commits, commit); commit != 0 {
-			st.owed |= 1 << i
+			st.unexplained |= 1 << i
 		}
 	}
 	s.sortTerms()
 	st.terms = len(s.terms)
 	switch {
-	case s.ends(&st):
+	case s.reachable(&st):
 		return Yes
-	case s.tired:
-		return Unsure
+	case s.exhausted:
+		return Unknown
 	}
 	return No
 }
@@ -77,17 +77,18 @@ func (s *search) sortTerms() {
 }
 
 // reachable reports whether some execution reaches st.
-func (s *search) ends(st *state) bool {
+func (s *search) reachable(st *state) bool {
 	if st.terms == 0 {
-		return st.owed == 0 && !slices.ContainsFunc(st.may[:len(s.members)], func(logs set) bool { return !logs.has(0) })
+		return st.unexplained == 0 &&
+			!slices.ContainsFunc(st.possible[:len(s.members)], func(logs set) bool { return !logs.has(0) })
 	}
-	if s.failed[*st] || s.tired {
+	if s.failed[*st] || s.exhausted {
 		return false
 	}
-	if s.tired = len(s.failed) >= patience; s.tired {
+	if s.exhausted = len(s.failed) >= maxFailures; s.exhausted {
 		return false
 	}
-	found := s.elects(st)
+	found := s.tryLeaders(st)
 	if !found {
 		s.failed[*st] = true
 	}
@@ -95,28 +96,28 @@ func (s *search) ends(st *state) bool {
 }
 
 // tryLeaders searches the last term of st, first without a leader and then with each member as the leader.
-func (s *search) elects(st *state) bool {
+func (s *search) tryLeaders(st *state) bool {
 	term := s.terms[st.terms-1]
 	last, base := s.last(term)
-	if last == 0 && (&round{search: s, state: *st, term: term, leader: -1}).happens() {
+	if last == 0 && (&round{search: s, state: *st, term: term, leader: -1}).feasible() {
 		return true
 	}
-	order := make([]int, 0, most)
+	order := make([]int, 0, maxMembers)
 	for i := range s.members {
 		order = append(order, i)
 	}
 	slices.SortStableFunc(order, func(a, b int) int { // most constrained members first
-		return bits.OnesCount64(uint64(st.may[a])) - bits.OnesCount64(uint64(st.may[b]))
+		return bits.OnesCount64(uint64(st.possible[a])) - bits.OnesCount64(uint64(st.possible[b]))
 	})
 	for _, p := range order {
 		r := round{search: s, state: *st, term: term, leader: p}
 		if last != 0 {
-			if r.leads(base, last) {
+			if r.tryLeader(base, last) {
 				return true
 			}
 			continue
 		}
-		if (st.may[p] & s.older(term)).each(func(log int) bool { again := r; return again.leads(log, log) }) {
+		if (st.possible[p] & s.older(term)).each(func(log int) bool { again := r; return again.tryLeader(log, log) }) {
 			return true
 		}
 	}

@@ -8,7 +8,7 @@ import (
 )
 
 // BrokenFile is a snapshot file that could not be read and was renamed to NAME.broken.
-type Broken struct {
+type BrokenFile struct {
 	Name string
 	Err  error
 }
@@ -16,12 +16,12 @@ type Broken struct {
 // LoadNewestAvailable returns the newest snapshot that matches one of records (see wal.ValidSnapshotEntries). A file
 // without a record is left by a member that crashed before writing the record. As in etcd, unreadable files are renamed
 // and skipped. It returns ErrNoSnapshot if no file matches.
-func LoadNewestAvailable(d wal.Disk, records []raft.SnapshotMeta) (raft.Snapshot, []Broken, error) {
-	var broken []Broken
+func LoadNewestAvailable(d wal.Disk, records []raft.SnapshotMeta) (raft.Snapshot, []BrokenFile, error) {
+	var broken []BrokenFile
 	for _, name := range List(d) {
 		s, err := Read(d, name)
 		if err != nil {
-			broken = append(broken, Broken{Name: name, Err: err})
+			broken = append(broken, BrokenFile{Name: name, Err: err})
 			if err := d.Rename(name, name+".broken"); err != nil {
 				return raft.Snapshot{}, broken, err
 			}

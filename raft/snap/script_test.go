@@ -108,7 +108,7 @@ func (s *scripted) number(td *datadriven.TestData, i int) int {
 	return n
 }
 
-func loaded(s raft.Snapshot, broken []Broken, err error) (string, error) {
+func loaded(s raft.Snapshot, broken []BrokenFile, err error) (string, error) {
 	var b strings.Builder
 	for _, one := range broken {
 		fmt.Fprintf(&b, "broken: %s: %v\n", one.Name, one.Err)

@@ -43,7 +43,7 @@ func (m *image) unexpectedEnd(off int64, reason string) *Damage {
 // classify decides whether a full-length record that fails verification is torn or corrupt. It is torn only if it is in
 // the last segment and one of its sectors is still all zeros. An intact record whose length field extends into the
 // zeros is corrupt.
-func (c *chain) judge(m *image, off int64, body []byte, err error) *Damage {
+func (c *chain) classify(m *image, off int64, body []byte, err error) *Damage {
 	if m.last && zeroSector(off+lengthBytes, body) && !c.intact(body) {
 		return &Damage{File: m.name, Offset: off, Torn: true, Reason: "a sector of the record was never written"}
 	}
@@ -88,7 +88,7 @@ func (c *chain) intact(b []byte) bool {
 // damagedLength reports whether the length field at off is corrupt, as opposed to the file being truncated. It looks
 // for an intact record directly after the field or further on. etcd would discard such records.
 func (c *chain) damagedLength(m *image, off int64) bool {
-	body := m.bytes(off+lengthBytes, min(m.size-off-lengthBytes, recordBytesMax))
+	body := m.bytes(off+lengthBytes, min(m.size-off-lengthBytes, maxRecordBytes))
 	if c.intact(body) {
 		return true
 	}

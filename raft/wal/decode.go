@@ -30,7 +30,7 @@ func load(d Disk, name string, last bool) (image, error) {
 
 // maxRecordBytes limits the allocation that a corrupt length field can cause in a sparse file. By default, etcd limits
 // requests to 1.5 MiB.
-const recordBytesMax = 1 << 28
+const maxRecordBytes = 1 << 28
 
 // bytes returns the n bytes at off. The range must be within m.size.
 func (m *image) bytes(off, n int64) []byte {
@@ -81,15 +81,15 @@ func (c *chain) decode(m *image, visit func(frame) *Damage) (end int64, damage *
 	for position := 0; ; position++ {
 		f, damage := c.next(m, end)
 		if damage == nil && f.length > 0 {
-			damage = c.admit(m, f, position)
+			damage = c.checkPosition(m, f, position)
 		}
 		if damage == nil && f.length > 0 {
 			damage = visit(f)
 		}
-		if damage == nil && f.length == 0 && position < c.headRecords() {
+		if damage == nil && f.length == 0 && position < c.headerRecords() {
 			damage = m.corrupt(end, "the segment ends before its metadata record")
 		}
-		if damage != nil && position < c.headRecords() {
+		if damage != nil && position < c.headerRecords() {
 			damage.Torn = false // the header was synced before the segment was renamed into place
 		}
 		if damage != nil || f.length == 0 {
@@ -103,8 +103,8 @@ func (c *chain) decode(m *image, visit func(frame) *Damage) (end int64, damage *
 }
 
 // headerRecords returns the number of records in a segment header, normally crc and metadata.
-func (c *chain) headRecords() int {
-	if c.rules.BareSegments {
+func (c *chain) headerRecords() int {
+	if c.rules.NoSegmentHeader {
 		return 1
 	}
 	return 2
@@ -134,23 +134,23 @@ func (c *chain) next(m *image, off int64) (frame, *Damage) {
 		}
 		return frame{}, m.unexpectedEnd(off, "the file ends in the middle of a record")
 	}
-	if n > recordBytesMax {
+	if n > maxRecordBytes {
 		return frame{}, m.corrupt(off, "the record is longer than any that etcd writes")
 	}
 	body := m.bytes(off+lengthBytes, n)
 	r, err := decodeRecord(body)
-	if err == nil && !c.sound(&r) {
+	if err == nil && !c.checksumOK(&r) {
 		err = errChecksum
 	}
 	if err != nil {
-		return frame{}, c.judge(m, off, body, err)
+		return frame{}, c.classify(m, off, body, err)
 	}
 	c.padded = c.padded || padding > 0
 	return frame{record: r, file: m.name, offset: off, length: length, prevCRC: c.crc}, nil
 }
 
 // checksumOK reports whether the record's checksum matches its data.
-func (c *chain) sound(r *record) bool {
+func (c *chain) checksumOK(r *record) bool {
 	return r.kind == CRCType || crc32.Update(c.crc, castagnoli, r.data) == r.crc || c.rules.SkipChecksums
 }
 
@@ -165,11 +165,11 @@ func frameLength(field uint64) (n, padding int64, ok bool) {
 }
 
 // checkPosition verifies that the record's type is allowed at its position, and that a crc record continues the chain.
-func (c *chain) admit(m *image, f frame, position int) *Damage {
+func (c *chain) checkPosition(m *image, f frame, position int) *Damage {
 	switch {
 	case (f.kind == CRCType) != (position == 0):
 		return m.corrupt(f.offset, "a crc record stands only, and always, at the start of a segment")
-	case f.kind == MetadataType && position != 1, f.kind != MetadataType && position == 1 && c.headRecords() == 2:
+	case f.kind == MetadataType && position != 1, f.kind != MetadataType && position == 1 && c.headerRecords() == 2:
 		return m.corrupt(f.offset, "a metadata record stands only, and always, behind the crc record")
 	case f.kind == CRCType && (f.data != nil || c.started && f.crc != c.crc && !c.rules.BreakChain):
 		return m.corrupt(f.offset, "the crc chain is broken: the segment does not continue the one before it")

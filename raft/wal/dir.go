@@ -82,7 +82,7 @@ func (d *Dir) Truncate(name string, size int64) error {
 
 // maxReadBytes limits how much of a file is read. etcd starts a new segment at 64 MB, but an untrusted file can have
 // any size.
-const mostBytes = 1 << 30
+const maxReadBytes = 1 << 30
 
 // ReadFile returns the content of a file without its trailing zeros. It allocates no memory for those, because most of
 // a 64 MB segment is typically preallocated space.
@@ -96,8 +96,8 @@ func (d *Dir) ReadFile(name string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if end > mostBytes {
-		return nil, fmt.Errorf("%s holds %d bytes: want at most %d", filepath.Base(name), end, mostBytes)
+	if end > maxReadBytes {
+		return nil, fmt.Errorf("%s holds %d bytes: want at most %d", filepath.Base(name), end, maxReadBytes)
 	}
 	out := make([]byte, end)
 	n, err := io.ReadFull(f, out)

@@ -14,7 +14,7 @@ func TestHugeFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.WriteAt([]byte("x"), mostBytes); err != nil {
+	if _, err := f.WriteAt([]byte("x"), maxReadBytes); err != nil {
 		t.Fatal(err)
 	}
 	if err := f.Close(); err != nil {

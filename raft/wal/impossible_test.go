@@ -22,7 +22,7 @@ func TestImpossibleRecords(t *testing.T) {
 		data []byte
 	}{
 		{"hard state has no term", StateType, state(0, 1, 0)[2:]},
-		{"hard state has no term", StateType, raftpb.AppendEntryHead(nil, &raft.Entry{Term: 3, Index: 2})},
+		{"hard state has no term", StateType, raftpb.AppendEntryHeader(nil, &raft.Entry{Term: 3, Index: 2})},
 		{"configuration change without data", EntryType, state(1, 3, 2)},
 		{"configuration change without data", EntryType, state(0, 3, 2)[2:4]},
 		{"type is not known", 6, nil},
@@ -145,13 +145,13 @@ func TestFirstEntryAsState(t *testing.T) {
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{})
 	check(t, err)
 	w.buf = w.buf[:0]
-	w.appendRecord(RecordInfo{Type: StateType}, raftpb.AppendEntryHead(nil, &raft.Entry{Term: 1, Index: 1}), nil)
+	w.appendRecord(RecordInfo{Type: StateType}, raftpb.AppendEntryHeader(nil, &raft.Entry{Term: 1, Index: 1}), nil)
 	check(t, errors.Join(w.flush(), w.Sync()))
 	if _, damage := open(t, d); damage == nil || !strings.Contains(damage.Reason, "the hard state has no term") {
 		t.Error(damage)
 	}
 	w.buf = w.buf[:0]
-	w.appendRecord(RecordInfo{Type: EntryType}, raftpb.AppendEntryHead(nil, &raft.Entry{Term: 1, Index: 1}), nil)
+	w.appendRecord(RecordInfo{Type: EntryType}, raftpb.AppendEntryHeader(nil, &raft.Entry{Term: 1, Index: 1}), nil)
 	check(t, errors.Join(w.flush(), w.Sync()))
 	if n, err := Verify(d); n != 3 || err == nil {
 		t.Errorf("%d records, %v", n, err)

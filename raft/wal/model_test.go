@@ -226,11 +226,11 @@ func (m *member) step(t *rapid.T) *member {
 	case 0:
 		m.snapshot(t)
 	case 1, 2:
-		m.marks = append(m.marks, pending{m.d.Begin(), len(m.records)})
+		m.marks = append(m.marks, pending{m.d.BeginSync(), len(m.records)})
 	case 3, 4:
 		if len(m.marks) > 0 {
 			p := rapid.SampledFrom(m.marks).Draw(t, "mark")
-			if err := m.d.Complete(p.mark); err != nil {
+			if err := m.d.CompleteSync(p.mark); err != nil {
 				t.Fatal(err)
 			}
 			m.durable = max(m.durable, p.n)

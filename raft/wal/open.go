@@ -38,7 +38,7 @@ func scan(d Disk, rules Rules) (*contents, error) {
 		c.steps = slices.Grow(c.steps, m.frames())
 		end, damage := c.decode(&m, c.add)
 		if damage != nil && !damage.Torn {
-			return c, c.cut(damage, s, end, m.size, segs[i:])
+			return c, c.truncateAt(damage, s, end, m.size, segs[i:])
 		}
 		c.tail, c.end, c.size, c.damage = s, end, m.size, damage
 	}
@@ -46,8 +46,8 @@ func scan(d Disk, rules Rules) (*contents, error) {
 }
 
 // truncateAt implements Rules.TruncateAtDamage: it treats any damage as a torn write and discards all that follows.
-func (c *contents) cut(damage *Damage, s segment, end, size int64, rest []segment) error {
-	if !c.rules.CutAtDamage || end == 0 {
+func (c *contents) truncateAt(damage *Damage, s segment, end, size int64, rest []segment) error {
+	if !c.rules.TruncateAtDamage || end == 0 {
 		return damage
 	}
 	c.tail, c.end, c.size, c.damage, c.lost = s, end, size, damage, rest[1:]
@@ -61,7 +61,7 @@ func (c *contents) cut(damage *Damage, s segment, end, size int64, rest []segmen
 // Open syncs the WAL before it returns, because the member acts on the recovered state, which must therefore survive a
 // power loss.
 func Open(d Disk, o Options) (*WAL, Recovered, error) {
-	return openFrom(d, o, (*history).newest)
+	return openFrom(d, o, (*history).latest)
 }
 
 // OpenAt is like Open, but starts from the record of snap, normally the latest snapshot whose file is readable.
@@ -87,7 +87,7 @@ func openFrom(d Disk, o Options, start func(*history) (int, error)) (*WAL, Recov
 	// last entry that it read instead, and on the next restart looks for the snapshot record in the wrong segment.
 	w.last = max(c.lastSeen, snap.Index)
 	w.pages.written = c.end
-	w.held = firstHeld(segments(d), snap.Index)
+	w.retained = firstRetained(segments(d), snap.Index)
 	for _, info := range c.infos {
 		w.note(info)
 	}
@@ -207,6 +207,6 @@ func Verify(d Disk) (n int, err error) {
 	if c.damage != nil {
 		return c.records, c.damage
 	}
-	_, _, err = c.recover((*history).newest)
+	_, _, err = c.recover((*history).latest)
 	return c.records, err
 }

@@ -8,8 +8,8 @@ type pageWriter struct {
 }
 
 const (
-	pageBytes  = 8 * sectorBytes
-	bufferMost = 128 << 10
+	pageBytes   = 8 * sectorBytes
+	maxBuffered = 128 << 10
 )
 
 // frame accounts for a frame of n bytes. etcd writes the length field and the record separately.
@@ -21,7 +21,7 @@ func (w *pageWriter) frame(n int64) {
 // write accounts for n bytes. If they overflow the buffer, it completes the current page, flushes, writes whole pages
 // directly and buffers the remainder.
 func (w *pageWriter) write(n int64) {
-	if w.buffered+n <= bufferMost {
+	if w.buffered+n <= maxBuffered {
 		w.buffered += n
 		return
 	}

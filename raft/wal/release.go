@@ -9,7 +9,7 @@ const MaxFiles = 5
 // file and record, must be durable. The last segment that starts before index is retained. It corresponds to etcd's
 // ReleaseLockTo.
 func (w *WAL) Release(index raft.Index) {
-	held := heldSegments(segments(w.d), w.held)
+	held := retainedSegments(segments(w.d), w.retained)
 	last := len(held) - 1
 	for i, s := range held {
 		if s.first >= index {
@@ -18,7 +18,7 @@ func (w *WAL) Release(index raft.Index) {
 		}
 	}
 	if last > 0 {
-		w.held = held[last].seq
+		w.retained = held[last].seq
 	}
 }
 
@@ -26,7 +26,7 @@ func (w *WAL) Release(index raft.Index) {
 // the directory, so they may reappear after a power loss, which is harmless.
 func (w *WAL) Purge(keep int) (removed []string, err error) {
 	all := segments(w.d)
-	for len(all) > keep && all[0].seq < w.held {
+	for len(all) > keep && all[0].seq < w.retained {
 		if err := w.d.Remove(all[0].name); err != nil {
 			return removed, err
 		}
@@ -36,7 +36,7 @@ func (w *WAL) Purge(keep int) (removed []string, err error) {
 }
 
 // firstRetained returns the sequence number of the last segment that starts at or before the snapshot index.
-func firstHeld(all []segment, snap raft.Index) uint64 {
+func firstRetained(all []segment, snap raft.Index) uint64 {
 	for i := len(all) - 1; i > 0; i-- {
 		if all[i].first <= snap {
 			return all[i].seq
@@ -46,7 +46,7 @@ func firstHeld(all []segment, snap raft.Index) uint64 {
 }
 
 // retainedSegments returns the segments that have not been released.
-func heldSegments(all []segment, held uint64) []segment {
+func retainedSegments(all []segment, held uint64) []segment {
 	for len(all) > 0 && all[0].seq < held {
 		all = all[1:]
 	}

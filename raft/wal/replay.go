@@ -83,7 +83,7 @@ func (h *history) take(f frame, info *RecordInfo) string {
 }
 
 // entriesAfter returns an upper bound on the number of log entries after index.
-func (h *history) entriesBehind(index raft.Index) (n int) {
+func (h *history) entriesAfter(index raft.Index) (n int) {
 	for i := range h.steps {
 		if h.steps[i].entry.Index > index {
 			n++
@@ -122,7 +122,7 @@ var (
 )
 
 // latest returns the index in steps of the latest snapshot record at or below the commit index.
-func (h *history) newest() (int, error) {
+func (h *history) latest() (int, error) {
 	best := -1
 	for i, s := range h.steps {
 		if s.snap == nil || s.snap.Index > h.state.Commit {
@@ -171,7 +171,7 @@ func (s *step) damage(reason string) *Damage {
 // entries that Raft had discarded. Otherwise the results are the same.
 func (h *history) replay(at int) ([]raft.Entry, *Damage) {
 	start := h.steps[at].snap
-	log := make([]raft.Entry, 0, h.entriesBehind(start.Index))
+	log := make([]raft.Entry, 0, h.entriesAfter(start.Index))
 	held := start.Index == 0 // whether the log contains the snapshot's last entry
 	for i := range h.steps {
 		s := &h.steps[i]

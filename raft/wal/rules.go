@@ -9,13 +9,13 @@ type Rules struct {
 	// NoRepair rejects a torn tail like any other damage.
 	NoRepair bool `rule:"wal-repair-torn" source:"etcd wal.Repair"`
 	// TruncateAtDamage truncates the WAL at any damage, not only at a torn tail.
-	CutAtDamage bool `rule:"wal-cut-only-torn" source:"etcd wal.Repair, decoder.isTornEntry"`
+	TruncateAtDamage bool `rule:"wal-cut-only-torn" source:"etcd wal.Repair, decoder.isTornEntry"`
 	// KeepTail leaves the bytes of a torn tail in place instead of zeroing them.
 	KeepTail bool `rule:"wal-zero-tail" source:"etcd wal.ReadAll, fileutil.ZeroToEnd"`
 	// NoDirSync skips the fsync of the directory.
 	NoDirSync bool `rule:"wal-directory-fsync" source:"etcd wal.cut"`
 	// NoSegmentHeader omits the metadata and the HardState from new segments.
-	BareSegments bool `rule:"wal-segment-head" source:"etcd wal.cut"`
+	NoSegmentHeader bool `rule:"wal-segment-head" source:"etcd wal.cut"`
 	// NoEntrySync stops Save from requesting an fsync for new entries.
 	NoEntrySync bool `rule:"wal-sync-entries" source:"etcd raft.MustSync"`
 	// NoVoteSync stops Save from requesting an fsync for a new term or vote.

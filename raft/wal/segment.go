@@ -100,7 +100,7 @@ func (w *WAL) cut() error {
 		return err
 	}
 	return w.newSegment(w.seq+1, w.last+1, func() {
-		if w.o.Rules.BareSegments {
+		if w.o.Rules.NoSegmentHeader {
 			return
 		}
 		w.appendMetadata()

@@ -44,15 +44,15 @@ type WAL struct {
 	o    Options
 	meta Metadata
 
-	name  string // name of the tail segment
-	file  string // same as name, or a temporary name until the header is durable
-	seq   uint64 // sequence number of the tail segment
-	held  uint64 // sequence number of the first segment that a restart may need
-	size  int64  // offset after the last record of the tail segment
-	pages pageWriter
-	crc   uint32 // running checksum of all record data, across segments
-	last  raft.Index
-	state raft.HardState
+	name     string // name of the tail segment
+	file     string // same as name, or a temporary name until the header is durable
+	seq      uint64 // sequence number of the tail segment
+	retained uint64 // sequence number of the first segment that a restart may need
+	size     int64  // offset after the last record of the tail segment
+	pages    pageWriter
+	crc      uint32 // running checksum of all record data, across segments
+	last     raft.Index
+	state    raft.HardState
 
 	buf     []byte // frames of the Save in progress
 	scratch [64]byte
@@ -175,7 +175,7 @@ func (w *WAL) Clone(d Disk) *WAL {
 func (w *WAL) appendEntry(e *raft.Entry) {
 	w.last = e.Index
 	info := RecordInfo{Type: EntryType, Term: e.Term, Index: e.Index}
-	w.appendRecord(info, raftpb.AppendEntryHead(w.scratch[:0], e), e.Data)
+	w.appendRecord(info, raftpb.AppendEntryHeader(w.scratch[:0], e), e.Data)
 }
 
 // appendCommitBefore writes the commit index ahead of a configuration change. A leader proposes a change only after the

@@ -62,10 +62,10 @@ func (c *chain) walk(m *image, visit func(*Record) error) error {
 		case damage != nil:
 			r.Damage = damage
 		case f.length > 0:
-			if damage := c.admit(m, f, position); damage != nil {
+			if damage := c.checkPosition(m, f, position); damage != nil {
 				r.Damage = damage
 			}
-		case position < c.headRecords():
+		case position < c.headerRecords():
 			r.Damage = m.corrupt(off, "the segment ends before its metadata record")
 		}
 		if f.length == 0 && r.Damage == nil {

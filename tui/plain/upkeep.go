@@ -50,11 +50,11 @@ func (t *talk) leading(m *state.MemberView) {
 		t.say("plain.change-pending", "index", e.Index)
 	}
 	for i := range r.Progress {
-		if p := &r.Progress[i]; p.State == raft.SnapshotSend {
+		if p := &r.Progress[i]; p.State == raft.StateSnapshot {
 			t.say("plain.gets-snapshot", "who", i18n.Member(p.ID))
 		}
 	}
-	if n := r.Reads.Asked + r.Reads.Waiting; n > 0 {
+	if n := r.Reads.Pending + r.Reads.Waiting; n > 0 {
 		t.say("plain.reads-wait", "who", who, "n", n)
 	}
 }

@@ -41,7 +41,7 @@ func (s *summary) chooseStory(in *view.Input) story {
 	case o.Mode() == api.Linearizable && in.Event != nil:
 		st.hops = trace.Read(&trace.Run{View: in.View, End: in.Pos, Event: in.Event}, o).Hops
 		lead := in.Connectivity.Lead
-		if n := len(st.hops); n > 0 && lead != nil && lead.Raft.Reads.Asked > 0 {
+		if n := len(st.hops); n > 0 && lead != nil && lead.Raft.Reads.Pending > 0 {
 			if h := &st.hops[n-1]; h.Step == trace.ConfirmLeadership && h.Event == 0 && h.Who == lead.ID {
 				st.acks = s.reader.Tally(&in.Instant, &explain.Situation{Kind: explain.ReadIndexPending})
 			}

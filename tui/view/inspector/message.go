@@ -41,7 +41,7 @@ func (s *sheet) message(sel view.Selection) bool {
 	voter := s.in.View.Member(uint64(m.To))
 	if (m.Type == raft.MsgVote || m.Type == raft.MsgPreVote) && voter != nil && voter.Up {
 		s.heading(s.in.T("inspector.message.would-vote", "who", memberName(m.To)))
-		s.conditions(i18n.Conditions(s.in.Lang, raft.WhyVoteRefused(&voter.Raft, m.Message)))
+		s.conditions(i18n.Conditions(s.in.Lang, raft.WhyVoteRejected(&voter.Raft, m.Message)))
 	}
 	return true
 }

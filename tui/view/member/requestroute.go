@@ -137,7 +137,7 @@ func (r *router) readIndex(arrived, isServed bool, arrival, served *event.Event)
 		name, r.peer = "ask-index", m.Raft.Lead
 	case r.alone():
 		name, pipe = "alone", noPart
-	case r.op.LeaseRead || r.in.View.Config.Flags.ReadOnly() == raft.ReadOnlyLease:
+	case r.op.LeaseRead || r.in.View.Config.Flags.ReadOnly() == raft.ReadOnlyLeaseBased:
 		name, pipe = "lease-read", noPart
 	}
 	r.add(name, pipe, boxRaft, progress(arrived, confirmed)).when(confirmation)

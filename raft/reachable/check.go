@@ -11,22 +11,22 @@ type Kind uint8
 
 // The kinds of inconsistency, in the order in which they are checked.
 const (
-	None         Kind = iota
-	TermsFall         // Member's entry Index has a lower Term than the previous entry
-	TermAhead         // Member's entry Index has a Term above Member's current term
-	BeyondLog         // Member's commit index, Index, is past the end of its log
-	Mismatch          // Member and Other share entry Index of Term, but differ before it
-	TwoLeaders        // Member and Other have entries of Term that no single leader could have created
-	CommitsApart      // Member and Other have committed different entries at Index
-	TooFewStore       // Member has committed Index, which is not on a quorum
-	NoVote            // Member cannot have cast its vote in Term
-	NoTerm            // Member must be in a different term, or some leader lacked a quorum
-	NoCommit          // Member cannot have committed Index; Other, if set, lacks it and has a newer entry
-	NoLeader          // the leader of Term, which created Member's entry Index, lacked a quorum
+	None                Kind = iota
+	TermsDecrease            // Member's entry Index has a lower Term than the previous entry
+	TermAhead                // Member's entry Index has a Term above Member's current term
+	CommitBeyondLog          // Member's commit index, Index, is past the end of its log
+	LogMismatch              // Member and Other share entry Index of Term, but differ before it
+	TwoLeaders               // Member and Other have entries of Term that no single leader could have created
+	CommitConflict           // Member and Other have committed different entries at Index
+	CommitWithoutQuorum      // Member has committed Index, which is not on a quorum
+	ImpossibleVote           // Member cannot have cast its vote in Term
+	ImpossibleTerm           // Member must be in a different term, or some leader lacked a quorum
+	ImpossibleCommit         // Member cannot have committed Index; Other, if set, lacks it and has a newer entry
+	ImpossibleLeader         // the leader of Term, which created Member's entry Index, lacked a quorum
 )
 
 // Inconsistency describes why a state is unreachable.
-type Flaw struct {
+type Inconsistency struct {
 	Kind          Kind
 	Member, Other raft.ID
 	Index         raft.Index
@@ -35,7 +35,7 @@ type Flaw struct {
 
 // Check returns the first inconsistency that can be found without a search: within a log, between two logs or in the
 // commit indexes. Its Kind is None if there is none.
-func Check(members []Member) Flaw {
+func Check(members []Member) Inconsistency {
 	for i := range members {
 		if f := checkLog(&members[i]); f.Kind != None {
 			f.Member = raft.ID(i + 1)
@@ -53,13 +53,13 @@ func Check(members []Member) Flaw {
 	return checkCommits(members)
 }
 
-func checkLog(m *Member) Flaw {
+func checkLog(m *Member) Inconsistency {
 	before := raft.Term(1)
 	for i, term := range m.Log {
-		at := Flaw{Index: raft.Index(i + 1), Term: term}
+		at := Inconsistency{Index: raft.Index(i + 1), Term: term}
 		switch {
 		case term < before:
-			at.Kind = TermsFall
+			at.Kind = TermsDecrease
 			return at
 		case term > m.Term && !m.AnyTerm:
 			at.Kind = TermAhead
@@ -68,25 +68,25 @@ func checkLog(m *Member) Flaw {
 		before = term
 	}
 	if int(m.Commit) > len(m.Log) {
-		return Flaw{Kind: BeyondLog, Index: m.Commit}
+		return Inconsistency{Kind: CommitBeyondLog, Index: m.Commit}
 	}
-	return Flaw{}
+	return Inconsistency{}
 }
 
 // checkPair compares two logs. A term has one leader, which only appends, so the entries of a term are contiguous and
 // have the same prefix in every log.
-func checkPair(a, b []raft.Term) Flaw {
+func checkPair(a, b []raft.Term) Inconsistency {
 	same := shared(a, b)
 	for i := same; i < len(a); i++ {
 		switch j := slices.Index(b[same:], a[i]); {
 		case j < 0:
 		case same+j == i:
-			return Flaw{Kind: Mismatch, Index: raft.Index(i + 1), Term: a[i]}
+			return Inconsistency{Kind: LogMismatch, Index: raft.Index(i + 1), Term: a[i]}
 		default:
-			return Flaw{Kind: TwoLeaders, Term: a[i]}
+			return Inconsistency{Kind: TwoLeaders, Term: a[i]}
 		}
 	}
-	return Flaw{}
+	return Inconsistency{}
 }
 
 // shared returns the length of the common prefix of two logs.
@@ -98,7 +98,7 @@ func shared(a, b []raft.Term) int {
 	return n
 }
 
-func checkCommits(members []Member) Flaw {
+func checkCommits(members []Member) Inconsistency {
 	for i := range members {
 		m := &members[i]
 		if m.Commit == 0 {
@@ -109,22 +109,22 @@ func checkCommits(members []Member) Flaw {
 			o := &members[j]
 			same := raft.Index(shared(m.Log, o.Log))
 			if both := min(m.Commit, o.Commit); same < both {
-				return Flaw{Kind: CommitsApart, Member: raft.ID(i + 1), Other: raft.ID(j + 1), Index: same + 1}
+				return Inconsistency{Kind: CommitConflict, Member: raft.ID(i + 1), Other: raft.ID(j + 1), Index: same + 1}
 			}
 			if same >= m.Commit {
 				stored++
 			}
 		}
 		if stored <= len(members)/2 {
-			return Flaw{Kind: TooFewStore, Member: raft.ID(i + 1), Index: m.Commit}
+			return Inconsistency{Kind: CommitWithoutQuorum, Member: raft.ID(i + 1), Index: m.Commit}
 		}
 	}
-	return Flaw{}
+	return Inconsistency{}
 }
 
 // WithCommit returns a copy of members with each commit index set to commit. A member whose log diverges earlier from
 // the most common log gets the length of the common prefix instead.
-func Know(members []Member, commit raft.Index) []Member {
+func WithCommit(members []Member, commit raft.Index) []Member {
 	out := slices.Clone(members)
 	best, most := -1, 0
 	for i := range members {

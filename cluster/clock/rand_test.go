@@ -12,8 +12,8 @@ func TestDrawIsFixed(t *testing.T) {
 		want uint64
 	}{
 		{7, ForElection, 1, 0, 0, 0xf11798667e620e0c},
-		{7, ForLink, 1, 2, 3, 0x553f55456ba81bba},
-		{8, ForLink, 1, 2, 3, 0xcd6da508eec12b9e},
+		{7, ForLatency, 1, 2, 3, 0x553f55456ba81bba},
+		{8, ForLatency, 1, 2, 3, 0xcd6da508eec12b9e},
 	} {
 		if got := Rand(c.seed, c.p, c.a, c.b, c.n); got != c.want {
 			t.Errorf("Draw(%d, %d, %d, %d, %d) = %#x, want %#x", c.seed, c.p, c.a, c.b, c.n, got, c.want)
@@ -26,7 +26,7 @@ func TestDrawIsEven(t *testing.T) {
 	var boxes [10]int
 	const draws = 100_000
 	for n := range uint64(draws) {
-		boxes[InRange(Rand(1, ForLink, 1, 2, n), 0, 9)]++
+		boxes[InRange(Rand(1, ForLatency, 1, 2, n), 0, 9)]++
 	}
 	for i, n := range boxes {
 		if n < draws/10*95/100 || n > draws/10*105/100 {

@@ -5,12 +5,12 @@ import "testing"
 // TestMendWithoutAFile ends a slow file of a disk that is as fast as before, and no other fault.
 func TestMendWithoutAFile(t *testing.T) {
 	d := New()
-	d.Break(Fault{Kind: Slow, File: "wal", N: 1000})
-	d.Break(Fault{Kind: Full, File: "wal"})
-	if d.Mend(Slow, "db"); len(d.Faults()) != 2 {
+	d.Inject(Fault{Kind: Slow, File: "wal", N: 1000})
+	d.Inject(Fault{Kind: Full, File: "wal"})
+	if d.ClearFault(Slow, "db"); len(d.Faults()) != 2 {
 		t.Errorf("a fault of the WAL ended with one of db: %v", d.Faults())
 	}
-	if d.Mend(Slow, ""); len(d.Faults()) != 1 || d.Faults()[0].Kind != Full {
+	if d.ClearFault(Slow, ""); len(d.Faults()) != 1 || d.Faults()[0].Kind != Full {
 		t.Errorf("left: %v", d.Faults())
 	}
 }

@@ -8,37 +8,37 @@ import (
 
 // Explain returns the reason why a state is unreachable, and a similar state that is reachable, or nil if it finds
 // none.
-func Why(members []Member) (Flaw, []Member) {
-	f, near := why(members)
+func Explain(members []Member) (Inconsistency, []Member) {
+	f, near := explain(members)
 	for i := range near { // relaxed overwrites these two fields
 		near[i].AnyTerm, near[i].AnyVote = members[i].AnyTerm, members[i].AnyVote
 	}
 	return f, near
 }
 
-func why(members []Member) (Flaw, []Member) {
+func explain(members []Member) (Inconsistency, []Member) {
 	if f := Check(members); f.Kind != None {
-		return f, mended(members, f)
+		return f, repaired(members, f)
 	}
 	return relaxed(members)
 }
 
 // relaxed drops constraints until the state is reachable: first votes, then terms, commit indexes and entries.
-func relaxed(members []Member) (Flaw, []Member) {
+func relaxed(members []Member) (Inconsistency, []Member) {
 	voteless := changed(members, func(m *Member) { m.AnyVote = true })
 	for i := range members { // prefer changing a single vote
 		near := slices.Clone(members)
 		near[i].AnyVote = true
 		if near, ok := reached(near); ok {
-			return Flaw{Kind: NoVote, Member: raft.ID(i + 1), Term: members[i].Term}, near
+			return Inconsistency{Kind: ImpossibleVote, Member: raft.ID(i + 1), Term: members[i].Term}, near
 		}
 	}
 	if near, ok := reached(voteless); ok {
-		return Flaw{Kind: NoVote, Member: differs(members, near), Term: near[0].Term}, near
+		return Inconsistency{Kind: ImpossibleVote, Member: differs(members, near), Term: near[0].Term}, near
 	}
 	free := changed(voteless, func(m *Member) { m.AnyTerm = true })
 	if near, ok := reached(free); ok {
-		return Flaw{Kind: NoTerm, Member: differs(members, near)}, near
+		return Inconsistency{Kind: ImpossibleTerm, Member: differs(members, near)}, near
 	}
 	for _, base := range [][]Member{members, free} {
 		if f, near := whyCommit(base); near != nil {
@@ -49,7 +49,7 @@ func relaxed(members []Member) (Flaw, []Member) {
 }
 
 // repaired fixes the inconsistencies found by Check, one at a time.
-func mended(members []Member, f Flaw) []Member {
+func repaired(members []Member, f Inconsistency) []Member {
 	near := slices.Clone(members)
 	for tries := 0; f.Kind != None; f = Check(near) {
 		if tries++; tries > 100 {
@@ -58,21 +58,21 @@ func mended(members []Member, f Flaw) []Member {
 		m := &near[f.Member-1]
 		at := int(f.Index) - 1
 		switch f.Kind {
-		case TermsFall:
+		case TermsDecrease:
 			m.Log = slices.Clone(m.Log)
 			m.Log[at] = max(1, m.Log[max(at, 1)-1])
 		case TermAhead:
 			m.Term = m.Log[len(m.Log)-1]
-		case BeyondLog:
+		case CommitBeyondLog:
 			m.Commit = raft.Index(len(m.Log))
-		case Mismatch:
+		case LogMismatch:
 			other := &near[f.Other-1]
 			other.Log = slices.Concat(m.Log[:at], other.Log[at:])
 		case TwoLeaders:
-			near[f.Other-1].Log = renamed(near, f.Other, f.Term)
-		case CommitsApart:
+			near[f.Other-1].Log = withNewTerm(near, f.Other, f.Term)
+		case CommitConflict:
 			near[f.Other-1].Commit = f.Index - 1
-		case TooFewStore:
+		case CommitWithoutQuorum:
 			near = changed(near, func(m *Member) { m.Commit = min(m.Commit, f.Index-1) })
 		}
 	}
@@ -85,7 +85,7 @@ func mended(members []Member, f Flaw) []Member {
 
 // withNewTerm returns the given member's log with its entries of term moved to a new term. If entries of later terms
 // follow, it truncates the log before them instead.
-func renamed(members []Member, who raft.ID, term raft.Term) []raft.Term {
+func withNewTerm(members []Member, who raft.ID, term raft.Term) []raft.Term {
 	log := slices.Clone(members[who-1].Log)
 	from := slices.Index(log, term)
 	if log[len(log)-1] != term {
@@ -126,7 +126,7 @@ func differs(a, b []Member) raft.ID {
 }
 
 // whyCommit searches for the highest reachable commit index.
-func whyCommit(members []Member) (Flaw, []Member) {
+func whyCommit(members []Member) (Inconsistency, []Member) {
 	highest := slices.MaxFunc(members, func(a, b Member) int { return int(a.Commit) - int(b.Commit) }).Commit
 	for most := highest; most > 0; most-- {
 		near, ok := reached(changed(members, func(m *Member) { m.Commit = min(m.Commit, most-1) }))
@@ -134,7 +134,7 @@ func whyCommit(members []Member) (Flaw, []Member) {
 			continue
 		}
 		who := slices.IndexFunc(members, func(m Member) bool { return m.Commit >= most })
-		f := Flaw{Kind: NoCommit, Member: raft.ID(who + 1), Index: most}
+		f := Inconsistency{Kind: ImpossibleCommit, Member: raft.ID(who + 1), Index: most}
 		for i, m := range members {
 			if n := len(m.Log); n > 0 && m.Log[n-1] > members[who].Log[most-1] &&
 				shared(m.Log, members[who].Log) < int(most) {
@@ -143,12 +143,12 @@ func whyCommit(members []Member) (Flaw, []Member) {
 		}
 		return f, near
 	}
-	return Flaw{}, nil
+	return Inconsistency{}, nil
 }
 
 // whyLog searches for the smallest truncation of a single log that makes the state reachable. If there is none, it
 // removes the latest terms from all logs.
-func whyLog(members []Member) (Flaw, []Member) {
+func whyLog(members []Member) (Inconsistency, []Member) {
 	longest, newest := 0, raft.Term(0)
 	for i := range members {
 		longest = max(longest, len(members[i].Log))
@@ -175,15 +175,17 @@ func whyLog(members []Member) (Flaw, []Member) {
 			return lost(members, near), near
 		}
 	}
-	return Flaw{}, nil
+	return Inconsistency{}, nil
 }
 
 // lost describes the oldest entry that was removed to obtain near.
-func lost(members, near []Member) (f Flaw) {
+func lost(members, near []Member) (f Inconsistency) {
 	for i := range members {
 		left := len(near[i].Log)
 		if left < len(members[i].Log) && (f.Kind == None || members[i].Log[left] < f.Term) {
-			f = Flaw{Kind: NoLeader, Member: raft.ID(i + 1), Index: raft.Index(left + 1), Term: members[i].Log[left]}
+			f = Inconsistency{
+				Kind: ImpossibleLeader, Member: raft.ID(i + 1), Index: raft.Index(left + 1), Term: members[i].Log[left],
+			}
 		}
 	}
 	return f
