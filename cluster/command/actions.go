@@ -12,12 +12,12 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// times reads a command of the session with an optional number.
+// withCount returns a parser for a session action with an optional repeat count.
 func times(a Action) func(*lineParser) *Call {
 	return func(p *lineParser) *Call { return &Call{Action: a, N: p.count()} }
 }
 
-// named reads a command of the session with a name; optional names may be left out.
+// withName returns a parser for a session action that takes a name, which may be omitted if optional is set.
 func named(a Action, optional bool) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		if optional && !p.more() {
@@ -31,7 +31,7 @@ func onFile(a Action) func(*lineParser) *Call {
 	return func(p *lineParser) *Call { return &Call{Action: a, Name: p.file()} }
 }
 
-// parseExport reads whose files go where.
+// parseExport parses a member (or "all") and the destination directory.
 func parseExport(p *lineParser) *Call {
 	w := p.take()
 	c := &Call{Action: Export}
@@ -42,7 +42,8 @@ func parseExport(p *lineParser) *Call {
 	return c
 }
 
-// parseFollow reads what a request is called: any text, for a key may be anything. Behind get stands the key of a read.
+// parseFollow parses an optional request label, which may be any text because it can be a key. "get KEY" selects a
+// read.
 func parseFollow(p *lineParser) *Call {
 	c := &Call{Action: Follow}
 	if p.more() {
@@ -54,7 +55,7 @@ func parseFollow(p *lineParser) *Call {
 	return c
 }
 
-// parseServe reads the port of the first member, or that all are closed.
+// parseServe parses the client port of the first member, or "off".
 func parseServe(p *lineParser) *Call {
 	c := &Call{Action: Serve}
 	if p.accept("off") {
@@ -66,7 +67,7 @@ func parseServe(p *lineParser) *Call {
 	return c
 }
 
-// renewed reads what another cluster has instead: a seed, a number of members, a profile.
+// parseRecreate returns a parser for a command that recreates the cluster with a different seed, size or profile.
 func renewed(what string) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		w := p.take()
@@ -102,7 +103,7 @@ func parseHelp(p *lineParser) *Call {
 	return c
 }
 
-// parseGlossary takes whatever follows as one word: those of the field may have blanks.
+// parseGlossary joins the remaining words into one term, since glossary terms may contain spaces.
 func parseGlossary(p *lineParser) *Call {
 	c := &Call{Action: Glossary}
 	for p.more() {
@@ -131,7 +132,7 @@ func parseGoto(p *lineParser) *Call {
 	return c
 }
 
-// parseRun reads "run DURATION"; the words behind until are still uncut.
+// parseRun parses "run DURATION" or "run until ...". In the second form the rest of the line has not been tokenized.
 func parseRun(p *lineParser) *Call {
 	if len(p.words) == 0 && !p.lex.AtEnd() {
 		return p.runUntil()
@@ -143,7 +144,7 @@ func parseRun(p *lineParser) *Call {
 	return c
 }
 
-// runUntil reads "PREDICATE [max DURATION] [anyway]".
+// runUntil parses "PREDICATE [max DURATION] [anyway]".
 func (p *lineParser) runUntil() *Call {
 	source, col := p.lex.Rest()
 	c := &Call{Action: RunUntil}
@@ -169,8 +170,8 @@ func (p *lineParser) runUntil() *Call {
 	return c
 }
 
-// cutMax takes "max 60", "--max 2s" or "max 60 ticks" off the end. It is not the function max(a, b), and not
-// Text in quotes: its last word begins with a digit and has no quote.
+// cutMax removes a trailing "max 60", "--max 2s" or "max 60 ticks" from source. The limit must start with a digit and
+// contain no quotes or parentheses, which distinguishes it from the function max(a, b) and from quoted text.
 func cutMax(source string) (predicate, limit string) {
 	words := strings.FieldsFunc(source, shellwords.IsBlank)
 	tail := 2

@@ -10,5 +10,5 @@ var alignSpec = &Spec{
 	slots: []slot{aMemberOf},
 }
 
-// align lets election timers run out in the same tick: of its members, or of all if it names none.
+// align makes the election timers of the given members (by default all) expire on the same tick.
 var align = &deed{kind: opcode.Align, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).AlignTimers}

@@ -11,10 +11,10 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// accesses are etcdctl's words for what a permission allows, by number.
+// permissionTypes lists etcdctl's names of the permission types, indexed by auth.Access.
 var accesses = []string{auth.Read: "read", auth.Write: "write", auth.ReadWrite: "readwrite"}
 
-// onAuth reads a command about users and roles.
+// onAuth returns the parser for an auth, user or role command.
 func onAuth(verb api.AuthVerb) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		a := &api.Auth{Verb: verb}
@@ -38,7 +38,7 @@ func onAuth(verb api.AuthVerb) func(*lineParser) *Call {
 	}
 }
 
-// authNames lists where the names go that a command takes.
+// authNames returns pointers to the fields of a that the command's positional arguments set.
 func authNames(a *api.Auth) []*string {
 	switch a.Verb {
 	case api.UserDelete, api.UserGet:
@@ -51,7 +51,7 @@ func authNames(a *api.Auth) []*string {
 	return nil
 }
 
-// authName checks the name of a user or a role. A password stands behind it only where one is asked for.
+// authName validates a user or role name. It must not contain a colon, which separates a name from a password.
 func (r *request) authName(w shellwords.Word, name string) string {
 	if name == "" || !utf8.ValidString(name) || strings.Contains(name, ":") {
 		r.misfit(w, r.spec.Usage)
@@ -59,7 +59,7 @@ func (r *request) authName(w shellwords.Word, name string) string {
 	return name
 }
 
-// credentials reads NAME:PASSWORD; the password may be missing.
+// credentials parses NAME[:PASSWORD].
 func (r *request) credentials(w shellwords.Word) (name, password string) {
 	name, password, given := strings.Cut(w.Text, ":")
 	name = r.authName(w, name)
@@ -79,7 +79,7 @@ func (r *request) password(w shellwords.Word, password string) string {
 	return password
 }
 
-// newUser reads a user with the password that he shall have.
+// newUser parses the user name and password of "user add" and "user passwd".
 func (r *request) newUser(a *api.Auth) *Call {
 	if r.wants(1, 1); r.err != nil {
 		return nil
@@ -96,7 +96,8 @@ func (r *request) newUser(a *api.Auth) *Call {
 	return r.call()
 }
 
-// permission reads a role, what it may do if that is said, and the keys.
+// permission parses a role, an optional permission type and a key range. before is the number of arguments that precede
+// the key.
 func (r *request) permission(a *api.Auth, before int) *Call {
 	if len(r.words) <= before {
 		r.missing()
@@ -116,7 +117,7 @@ func (r *request) permission(a *api.Auth, before int) *Call {
 	return r.call()
 }
 
-// authWords writes a command about users and roles.
+// authWords formats the arguments of an auth, user or role command.
 func authWords(a *api.Auth) (words []string) {
 	switch a.Verb {
 	case api.UserAdd, api.UserPasswd:

@@ -5,7 +5,7 @@ import (
 	"etcdscope/cluster/command/shellwords"
 )
 
-// authSpecs are etcdctl's commands about users and roles.
+// authSpecs are etcdctl's auth, user and role commands.
 var authSpecs = worded(says(authWords), []*Spec{
 	{
 		Name: "auth disable", Usage: "auth disable [flags]", Example: "auth disable --user root:pw",
@@ -53,10 +53,10 @@ var authSpecs = worded(says(authWords), []*Spec{
 		Example: "user add alice:secret", parse: onAuth(api.UserAdd), slots: []slot{anything},
 		Flags: withAsk(
 			Flag{
-				"new-user-password", "TEXT", "the password, instead of behind the name",
+				"new-user-password", "TEXT", "password, as an alternative to NAME:PASSWORD",
 				func(r *request, v shellwords.Word) { part[api.Auth](&r.command).Password = r.password(v, v.Text) }, nil, nil,
 			},
-			toggle("no-password", "a user who cannot log in with a password",
+			toggle("no-password", "create a user without a password",
 				func(a *api.Auth) *bool { return &a.NoPassword }),
 		),
 	},
@@ -67,7 +67,7 @@ var authSpecs = worded(says(authWords), []*Spec{
 	{
 		Name: "user get", Usage: "user get NAME [flags]", Example: "user get alice", parse: onAuth(api.UserGet),
 		slots: []slot{aUser}, Flags: withAsk(
-			toggle("detail", "with what each role may do", func(a *api.Auth) *bool { return &a.Detail })),
+			toggle("detail", "show the permissions of each role", func(a *api.Auth) *bool { return &a.Detail })),
 	},
 	{
 		Name: "user grant-role", Usage: "user grant-role NAME ROLE [flags]", Example: "user grant-role alice rw",

@@ -12,7 +12,7 @@ var campaignSpec = &Spec{
 	slots: []slot{aMemberOf},
 }
 
-// campaign lets members time out now.
+// campaign makes the election timers of members expire immediately.
 var campaign = &deed{
 	kind: opcode.Campaign,
 	do:   (*cluster.Cluster).Campaign,

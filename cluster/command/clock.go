@@ -21,7 +21,8 @@ var clockSpec = &Spec{
 	slots: []slot{aMemberOf, anything},
 }
 
-// Clock lets the clocks of members run at Rate thousandths of the true one, or the time that they show jump by For.
+// Clock changes the clocks of members. If Duration is nonzero, their wall clocks jump by that amount. Otherwise their
+// clock rate is set to Rate, in thousandths of the nominal rate.
 type Clock struct {
 	Members []raft.ID
 	For     clock.Time
@@ -42,7 +43,7 @@ func parseClock(p *lineParser) *Call {
 	return order(opcode.SetClock, &Clock{Members: ids, Rate: int64(thousandths)})
 }
 
-// jump reads by how much somebody sets the time: +1h or -30s.
+// jump parses a signed wall clock offset such as +1h or -30s.
 func (p *lineParser) jump(w shellwords.Word) clock.Time {
 	sign := w.Text[:1]
 	by, ticks := p.durationOf(shellwords.Word{Text: w.Text[1:], Col: w.Col + 1})
@@ -55,13 +56,13 @@ func (p *lineParser) jump(w shellwords.Word) clock.Time {
 	return by
 }
 
-// clockUsage shows what a clock takes: it stands, is slow, true, fast, or jumps.
+// clockUsage lists example arguments: stopped, slow, nominal and fast rates, and two jumps.
 const clockUsage = "0, 0.5, 1, 2, 100, +1h, -30s"
 
-// maxRate is how much faster than true a clock may run.
+// maxRate is the highest clock rate, as a multiple of the nominal rate.
 const maxRate = 100
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Clock) Args() []string {
 	rate := strconv.FormatFloat(float64(o.Rate)/clock.NominalRate, 'f', -1, 64)
 	switch {
@@ -90,7 +91,7 @@ func (o *Clock) Do(w *cluster.Cluster, e *event.Event) {
 	w.SetClockRate(o.Members, o.Rate, e)
 }
 
-// Fit implements Fitting.
+// Resize implements Resizable.
 func (o *Clock) Fit(had, have int) control.ClusterAction {
 	return &Clock{fitMembers(o.Members, had, have), o.For, o.Rate}
 }

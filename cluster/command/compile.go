@@ -2,8 +2,8 @@ package command
 
 import "etcdscope/cluster/predicate"
 
-// CompilePredicate checks and compiles source. The error is always a *errdefs.Refusal with line, column and
-// the nearest known name.
+// CompilePredicate compiles a predicate. A non-nil error is a *errdefs.CommandError with the line, the column and, for
+// an unknown name, the closest match.
 func CompilePredicate(source string) (*predicate.Predicate, error) {
 	p, err := predicate.Compile(source, commandNames(specs))
 	if err != nil {
@@ -12,7 +12,7 @@ func CompilePredicate(source string) (*predicate.Predicate, error) {
 	return p, nil
 }
 
-// commandNames are the names of the commands, for predicates that ask for commands.
+// commandNames maps each command name and alias to the canonical name, for predicates that refer to commands.
 func commandNames(table []*Spec) predicate.Commands {
 	out := predicate.Commands{}
 	for _, s := range table {

@@ -15,8 +15,8 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// Complete lists what could stand in place of the last word of line, sorted: commands, flags, members, messages,
-// tags, and in predicates functions and events. A word that is done gives itself. v may be nil.
+// Complete returns the sorted completions for the last word of line: commands, flags, members, message IDs and tags,
+// and in predicates functions and event names. A word that is already complete is included. v may be nil.
 func Complete(line string, v *state.View) []string {
 	if v == nil {
 		v = &state.View{}
@@ -34,7 +34,7 @@ func Complete(line string, v *state.View) []string {
 	return c.matching(c.candidates())
 }
 
-// completion is a line that is cut before its last word.
+// completion is a partial line, split into its complete words and the word being typed.
 type completion struct {
 	table []*Spec
 	view  *state.View
@@ -42,7 +42,7 @@ type completion struct {
 	last  string
 }
 
-// matching keeps what begins with the last word.
+// matching returns the sorted candidates that have the last word as a prefix.
 func (c *completion) matching(all []string) []string {
 	var out []string
 	for _, s := range all {
@@ -59,7 +59,7 @@ func (c *completion) candidates() []string {
 		c.words = c.words[1:]
 	}
 	if len(c.words) > 1 && c.words[0] == "twin" && len(c.changed()) == 0 && Begins(c.words[1]) {
-		c.words = c.words[1:] // a command for the twin alone
+		c.words = c.words[1:] // complete the nested command
 	}
 	if len(c.words) == 0 {
 		return firstWords(specs)
@@ -86,7 +86,7 @@ func (c *completion) candidates() []string {
 	return c.list(spec.slots[min(len(c.words)-1, len(spec.slots)-1)])
 }
 
-// firstWords lists what a line may begin with.
+// firstWords returns the first word of every command name and alias.
 func firstWords(table []*Spec) []string {
 	out := names(table)
 	for i, name := range out {
@@ -95,7 +95,7 @@ func firstWords(table []*Spec) []string {
 	return slices.Compact(out)
 }
 
-// request completes a client's request: values of options, then flags behind the key.
+// request completes a client request: a flag's value if one is expected, otherwise the flags not yet used.
 func (c *completion) request(spec *Spec) []string {
 	if len(c.words) > 1 {
 		if f, _, hasValue := spec.flag(c.words[len(c.words)-1]); f != nil && f.Value != "" && !hasValue {
@@ -103,7 +103,7 @@ func (c *completion) request(spec *Spec) []string {
 		}
 	}
 	if len(spec.slots) == 0 && len(c.words) == 1 && !strings.HasPrefix(c.last, "-") {
-		return nil // a key
+		return nil // keys are not completed
 	}
 	var out []string
 	for _, flag := range spec.flagNames() {
@@ -122,7 +122,7 @@ func (c *completion) clients() []string {
 	return out
 }
 
-// slot lists what may stand at a place of a line; nil is nothing that could be listed.
+// A slot returns the completions for one argument position. A nil slot has none.
 type slot func(*completion) []string
 
 var (
@@ -161,7 +161,7 @@ func (c *completion) list(s slot) []string {
 	return s(c)
 }
 
-// users lists the users that the first member knows that is up; roles its roles.
+// users returns the user names known to the first running member.
 func (c *completion) users() (names []string) {
 	for _, u := range c.view.Auth().Users {
 		names = append(names, u.Name)
@@ -185,7 +185,7 @@ func (c *completion) members() []string {
 	return out
 }
 
-// unnamed leaves out what the line names already.
+// unused removes from list the members that the line already mentions.
 func (c *completion) unnamed(list []string) []string {
 	return slices.DeleteFunc(list, func(s string) bool {
 		return slices.ContainsFunc(c.words[1:], func(w string) bool {
@@ -197,7 +197,7 @@ func (c *completion) unnamed(list []string) []string {
 	})
 }
 
-// ends completes "A B" and "A->B"; behind a whole link there is nothing to list.
+// ends completes "A B" and "A->B". It returns nil once the link is fully specified.
 func (c *completion) ends() []string {
 	given := c.words[1:]
 	switch {
@@ -209,7 +209,7 @@ func (c *completion) ends() []string {
 	return append(append(c.members(), "any"), c.arrows()...)
 }
 
-// arrows lists the directions from the member before the arrow, once one is written.
+// arrows completes "A->B": first the source with its arrow, then the possible destinations.
 func (c *completion) arrows() []string {
 	ends := append(c.members(), "any")
 	from, _, arrow := strings.Cut(c.last, "->")
@@ -229,7 +229,7 @@ func (c *completion) arrows() []string {
 	return out
 }
 
-// nameOf is a member's own name where the word is leader.
+// nameOf resolves "leader" to the current leader's name and returns any other word unchanged.
 func (c *completion) nameOf(word string) string {
 	if m := c.view.Leader(); m != nil && word == "leader" {
 		return predicate.MemberName(m.ID)
@@ -254,7 +254,7 @@ func (c *completion) kinds() []string {
 	return slices.DeleteFunc(predicate.KindNames(), func(s string) bool { return slices.Contains(c.words[2:], s) })
 }
 
-// tags lists the tags of operations; kind 0 is all of them.
+// tags returns the tags of the operations of the given kind, or of all operations if kind is 0.
 func (c *completion) tags(kind opcode.Code) []string {
 	var out []string
 	for _, op := range c.view.Ops {
@@ -265,7 +265,7 @@ func (c *completion) tags(kind opcode.Code) []string {
 	return out
 }
 
-// writes lists the writes, by what they are called.
+// writes returns the labels of the write requests.
 func (c *completion) writes() []string {
 	var out []string
 	for _, o := range c.view.Writes() {
@@ -274,12 +274,12 @@ func (c *completion) writes() []string {
 	return out
 }
 
-// claims lists the tags of locks and elections.
+// lockTags returns the tags of lock and election operations.
 func (c *completion) claims() []string {
 	return append(c.tags(opcode.ClientLock), c.tags(opcode.ClientElect)...)
 }
 
-// predicate completes the name at the end of the last word; what stands before it stays.
+// predicate completes the identifier at the end of the last word and preserves the text before it.
 func (c *completion) predicate() []string {
 	cut := strings.LastIndexFunc(c.last,
 		func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '_' }) + 1
@@ -291,7 +291,8 @@ func (c *completion) predicate() []string {
 	return out
 }
 
-// predicateWords lists what may stand behind head: what the innermost open call expects.
+// predicateWords returns the identifiers that may follow head, based on the next parameter of the innermost unclosed
+// call.
 func (c *completion) predicateWords(head string) []string {
 	f, arg := predicate.OpenCall(strings.Join(append(slices.Clone(c.words[2:]), head), " "))
 	if f != nil && arg < len(f.Params) {
@@ -319,7 +320,7 @@ func (c *completion) predicateWords(head string) []string {
 	return out
 }
 
-// texts lists the tags for functions that ask about one; other texts are the user's own.
+// texts returns the tags that f accepts, or nil if its argument is free text.
 func (c *completion) texts(f *predicate.Function) []string {
 	switch f.Name {
 	case "resp":

@@ -13,7 +13,7 @@ var crashSpec = &Spec{
 	slots: []slot{aMemberOf},
 }
 
-// crash kills members as kill -9 does: memory is lost, written bytes stay.
+// crash kills members like kill -9. Their memory is lost, but data written to files survives.
 var crash = &deed{
 	kind: opcode.Crash,
 	do:   (*cluster.Cluster).Kill,

@@ -12,14 +12,14 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// The limits of what a line asks of those who watch.
+// Limits on the arguments of presentation commands.
 const (
-	maxAnswers = 9   // one for each key
+	maxAnswers = 9   // one per digit key
 	maxWait    = 600 // seconds
 	MaxRepeat  = 1000
 )
 
-// cueSpecs are for whoever shows a run to others. The world does not know them.
+// cueSpecs are the presentation commands. They do not affect the simulation.
 var cueSpecs = []*Spec{
 	{
 		Name: "ask", Usage: `ask "QUESTION" ["CHINESE"] [ANSWER ANSWER...]`, Example: `ask "Who leads next?" n1 n2 "nobody"`,
@@ -44,7 +44,7 @@ var cueSpecs = []*Spec{
 	},
 }
 
-// Cue says whether a call is only for those who watch: it moves nothing.
+// IsCue reports whether c is a presentation command, which does not advance or change the simulation.
 func (c *Call) Cue() bool {
 	switch c.Action {
 	case Mark, Note, Ask, Show, Wait, Slower, Faster, Expect:
@@ -53,7 +53,7 @@ func (c *Call) Cue() bool {
 	return false
 }
 
-// said parses a text and, if it is English, an optional Chinese translation. The texts carry no language tag, so a
+// message parses a text and, if it is English, an optional Chinese translation. The texts carry no language tag, so a
 // translation is recognized by its script.
 func (p *lineParser) said() (s locale.String) {
 	text := p.take().Text
@@ -65,7 +65,7 @@ func (p *lineParser) said() (s locale.String) {
 	return s
 }
 
-// saidLast reads a text that ends the line. Whoever forgot the quotes sees where they belong.
+// finalMessage parses a message that ends the line. If the quotes were omitted, the error suggests the quoted form.
 func (p *lineParser) saidLast() locale.String {
 	first := p.pos
 	w := p.said()
@@ -79,7 +79,7 @@ func (p *lineParser) saidLast() locale.String {
 	return w
 }
 
-// parseMark reads a name and a caption, which may both be missing.
+// parseMark parses an optional name and an optional caption.
 func parseMark(p *lineParser) *Call {
 	c := &Call{Action: Mark}
 	if p.more() {
@@ -91,7 +91,7 @@ func parseMark(p *lineParser) *Call {
 	return c
 }
 
-// paced reads a command that alone is about the pace of what is shown.
+// paced returns a parser that yields the playback speed action a if there are no arguments, and otherwise calls about.
 func paced(a Action, about func(*lineParser) *Call) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		if !p.more() {
@@ -126,7 +126,7 @@ func parseShow(p *lineParser) *Call {
 	return &Call{Action: Show, Name: w.Text}
 }
 
-// parseWait reads seconds: whoever watches knows no ticks.
+// parseWait parses a duration. A bare number means seconds rather than ticks, because this is the viewer's real time.
 func parseWait(p *lineParser) *Call {
 	w := p.take()
 	if clock.IsDecimal(w.Text) {
@@ -140,7 +140,7 @@ func parseWait(p *lineParser) *Call {
 	return c
 }
 
-// parseExpect reads a predicate, which has its own quotes.
+// parseExpect parses the rest of the line as a predicate, which has its own quoting rules.
 func parseExpect(p *lineParser) *Call {
 	source, col := p.lex.Rest()
 	if source == "" {
@@ -158,7 +158,8 @@ func (p *lineParser) predicate(source string, col int) *predicate.Predicate {
 	return compiled
 }
 
-// parseRepeat reads how often, and the lines. They are read again each time: who leads changes.
+// parseRepeat parses a count and a list of commands. The commands are validated here but kept as text, because "leader"
+// must be resolved again on every iteration.
 func parseRepeat(p *lineParser) *Call {
 	w, _ := p.read()
 	if w.Text == "" || p.lex.AtEnd() {
@@ -187,10 +188,11 @@ func parseRepeat(p *lineParser) *Call {
 	return c
 }
 
-// onlyOnce lists what cannot be repeated: a stop has one place in a script.
+// unrepeatable returns the actions that are not allowed inside repeat: repeat itself, and those that identify a unique
+// position in a script.
 func onlyOnce() []Action { return []Action{Repeat, Mark, Note, Ask} }
 
-// cueWords writes what a line says to people.
+// cueWords formats the arguments of mark, note and ask.
 func cueWords(c *Call) []string {
 	var out []string
 	if c.Name != "" {

@@ -12,12 +12,12 @@ var cutSpec = &Spec{
 	slots: []slot{anEnd},
 }
 
-// Cut parts two members, or one direction between them.
+// Cut disconnects the link between two members, in one or both directions.
 type Cut struct{ transport.LinkSelector }
 
 func parseCut(p *lineParser) *Call { return order(opcode.Cut, &Cut{p.links(false)}) }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Cut) Args() []string { return []string{linkWords(o.LinkSelector)} }
 
 // Check implements cluster.Action.

@@ -16,7 +16,7 @@ var delaySpec = &Spec{
 	parse: parseDelay, slots: []slot{anEnd},
 }
 
-// Delay makes links slower until somebody heals them: by For, or by so many Ticks before it is resolved.
+// Delay adds latency to links until they are healed. A delay given in Ticks is converted to Duration by Call.Resolve.
 type Delay struct {
 	transport.LinkSelector
 	For   clock.Time
@@ -29,7 +29,7 @@ func parseDelay(p *lineParser) *Call {
 	return order(opcode.Delay, &Delay{l, t, ticks})
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Delay) Args() []string {
 	return []string{linkWords(o.LinkSelector), clock.FormatSpan(o.For, o.Ticks)}
 }
@@ -42,7 +42,7 @@ func (o *Delay) Check(w *cluster.Cluster) error {
 // Do implements cluster.Action.
 func (o *Delay) Do(w *cluster.Cluster, e *event.Event) { w.Delay(o.LinkSelector, o.For, e) }
 
-// resolve implements ticking.
+// resolve implements tickResolver.
 func (o *Delay) resolve(tick clock.Time) control.ClusterAction {
 	if o.For != 0 {
 		return o

@@ -18,7 +18,7 @@ var diskSpec = &Spec{
 	parse: parseDisk, slots: []slot{aDiskVerb, aMemberOf, aDiskFile},
 }
 
-// Disk makes the disks of members fail, or repairs them.
+// Disk injects a disk fault on members, or repairs their disks.
 type Disk struct {
 	Members []raft.ID
 	Disk    fault.DiskSpec
@@ -26,7 +26,7 @@ type Disk struct {
 
 func parseDisk(p *lineParser) *Call {
 	if p.accept(diskSlow) {
-		p.spec = find(p.table, "slow-disk") // which is how it is written down
+		p.spec = find(p.table, "slow-disk") // the canonical form of "disk slow"
 		return parseSlowDisk(p)
 	}
 	w := p.take()
@@ -45,7 +45,7 @@ func parseDisk(p *lineParser) *Call {
 	return order(opcode.Disk, o)
 }
 
-// diskNumbers reads what stands behind the file.
+// diskNumbers parses the fault-specific arguments that follow the file name.
 func (p *lineParser) diskNumbers(d *fault.DiskSpec) {
 	switch d.Verb {
 	case fault.DiskFill:
@@ -69,7 +69,7 @@ func (p *lineParser) diskNumbers(d *fault.DiskSpec) {
 	}
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Disk) Args() []string {
 	d := &o.Disk
 	words := append([]string{diskVerbName(d.Verb)}, memberWords(o.Members)...)
@@ -106,7 +106,7 @@ func (o *Disk) Check(w *cluster.Cluster) error {
 // Do implements cluster.Action.
 func (o *Disk) Do(w *cluster.Cluster, e *event.Event) { w.InjectDiskFault(o.Members, o.Disk, e) }
 
-// Fit implements Fitting.
+// Resize implements Resizable.
 func (o *Disk) Fit(had, have int) control.ClusterAction {
 	return &Disk{fitMembers(o.Members, had, have), o.Disk}
 }

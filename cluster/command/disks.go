@@ -10,7 +10,7 @@ import (
 	"etcdscope/raft"
 )
 
-// diskVerbs are the words for what can happen to a disk, in order of name.
+// diskVerbs lists the subcommands of disk, sorted by name.
 var diskVerbs = []struct {
 	name string
 	verb fault.DiskVerb
@@ -24,7 +24,7 @@ var diskVerbs = []struct {
 	{"tear", fault.DiskTear},
 }
 
-// diskSlow is the word for what is a command of its own too.
+// diskSlow is the disk subcommand that is an alias of the slow-disk command.
 const diskSlow = "slow"
 
 func diskVerbNames() []string {
@@ -45,17 +45,17 @@ func diskVerbName(verb fault.DiskVerb) string {
 	return "unknown"
 }
 
-// diskFiles are the words for the files of a member; a file's own name is understood too.
+// diskFiles lists the short names of a member's files. Actual file names are also accepted.
 var diskFiles = []string{"db", "snap", "wal"}
 
-// maxOffset is the largest offset or number of bytes of a file that a line may name.
+// maxOffset is the largest file offset or byte count that a command accepts.
 const maxOffset = 1 << 40
 
 var diskSpecs = []*Spec{
 	diskSpec, slowDiskSpec, wipeSpec,
 }
 
-// firstMembers reads the members that stand before something else, at least one: "n1 n2 200ms", "n1,n2 200ms".
+// firstMembers parses one or more members that precede other arguments, as in "n1 n2 200ms" or "n1,n2 200ms".
 func (p *lineParser) firstMembers() []raft.ID {
 	first := p.take()
 	ids := p.memberList(first)
@@ -68,7 +68,7 @@ func (p *lineParser) firstMembers() []raft.ID {
 	return ids
 }
 
-// isMemberList says whether a word can only mean members.
+// isMemberList reports whether text has the form of a comma-separated list of members.
 func isMemberList(text string) bool {
 	for _, s := range strings.Split(text, ",") {
 		if s != "leader" && s != "all" && (len(s) < 2 || s[0] != 'n' || !predicate.IsDigits(s[1:])) {
@@ -78,7 +78,7 @@ func isMemberList(text string) bool {
 	return true
 }
 
-// diskFile reads a file if that is what follows.
+// diskFile parses an optional file name and returns "" if there is none.
 func (p *lineParser) diskFile() string {
 	if !p.more() || predicate.IsDigits(p.peek().Text) || p.peek().Text == "kept" {
 		return ""
@@ -91,7 +91,7 @@ func (p *lineParser) diskFile() string {
 	return w.Text
 }
 
-// parseSlow reads what goes slowly: a watch by its tag, or the disks of members, which is what most people mean.
+// parseSlow parses "slow TAG", which stalls a watch, or "slow MEMBER DURATION", which is an alias of slow-disk.
 func parseSlow(p *lineParser) *Call {
 	if len(p.words)-p.pos > 1 && isMemberList(p.peek().Text) {
 		p.spec = find(p.table, "slow-disk")

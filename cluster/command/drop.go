@@ -17,10 +17,10 @@ var dropSpec = &Spec{
 	slots: []slot{aLink, aKind},
 }
 
-// Drop loses messages that are on their way.
+// Drop discards messages that are in flight.
 type Drop struct{ transport.MessageSelector }
 
-// Loss lets links lose so many percent of their messages from now on.
+// Loss makes links drop the given percentage of future messages.
 type Loss struct {
 	transport.LinkSelector
 	Percent int
@@ -38,7 +38,7 @@ func parseDrop(p *lineParser) *Call {
 	return order(opcode.Drop, &Drop{transport.MessageSelector{LinkSelector: l, Types: p.kinds()}})
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Drop) Args() []string { return messageWords(o.MessageSelector) }
 
 // Check implements cluster.Action.
@@ -50,7 +50,7 @@ func (o *Drop) Check(w *cluster.Cluster) error {
 // Do implements cluster.Action.
 func (o *Drop) Do(w *cluster.Cluster, e *event.Event) { w.Drop(o.MessageSelector, e) }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Loss) Args() []string {
 	return []string{linkWords(o.LinkSelector), strconv.Itoa(o.Percent) + "%"}
 }

@@ -11,7 +11,7 @@ var duplicateSpec = &Spec{
 	Name: "dup", Usage: "dup #ID", Example: "dup #17", parse: parseDuplicate, slots: []slot{aMessage},
 }
 
-// Duplicate lets messages arrive once more.
+// Duplicate delivers an in-flight message a second time.
 type Duplicate struct{ transport.MessageSelector }
 
 func parseDuplicate(p *lineParser) *Call {
@@ -24,7 +24,7 @@ func parseDuplicate(p *lineParser) *Call {
 	return order(opcode.Duplicate, &Duplicate{transport.MessageSelector{MsgID: id}})
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Duplicate) Args() []string { return messageWords(o.MessageSelector) }
 
 // Check implements cluster.Action.

@@ -9,7 +9,7 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// duration reads "200ms", "40ticks", "40 ticks" or "40": either time or ticks is not 0, or both are 0.
+// duration parses "200ms", "40ticks", "40 ticks" or "40". At most one of the results is nonzero.
 func (p *lineParser) duration() (t clock.Time, ticks int) {
 	w := p.take()
 	if predicate.IsDigits(w.Text) && (p.accept("ticks") || p.accept("tick")) {
@@ -31,7 +31,7 @@ func (p *lineParser) noDuration(w shellwords.Word) {
 	p.refuse(w, &errdefs.CommandError{Reason: errdefs.NotADuration, Text: w.Text})
 }
 
-// isTime says whether the target of goto is a time: no mark begins with a digit.
+// isTime reports whether s is a time rather than a mark name, which cannot start with a digit.
 func isTime(s string) bool { return s != "" && s[0] >= '0' && s[0] <= '9' }
 
 const maxEvent = math.MaxInt64

@@ -16,7 +16,7 @@ var flagSpec = &Spec{
 	slots: []slot{aFlag, anything},
 }
 
-// SetFlag gives all members another value of a flag of etcd.
+// SetFlag changes the value of an etcd server flag on all members.
 type SetFlag struct{ Flag, Value string }
 
 func parseFlag(p *lineParser) *Call {
@@ -27,7 +27,7 @@ func parseFlag(p *lineParser) *Call {
 	return order(opcode.SetFlag, &SetFlag{name.Text, value.Text})
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *SetFlag) Args() []string { return []string{o.Flag, shellwords.Quote(o.Value)} }
 
 // Check implements cluster.Action.

@@ -15,20 +15,19 @@ import (
 	"etcdscope/raft"
 )
 
-// Flag is one option of the commands that name it: what help says, how it is read, how it is written, and what
-// completes it. The table below is the only place that knows a flag.
+// Flag describes a command flag: its help text and how it is parsed, formatted and completed.
 type Flag struct {
-	Name, Value, Help string // Value is empty for a switch
+	Name, Value, Help string // Value is the placeholder shown in help, or "" for a boolean flag
 
-	read  func(*request, shellwords.Word) // a switch reads "true" or "false"
-	write func(*command) string           // its value, "" when it need not be written; nil: never written
+	read  func(*request, shellwords.Word) // parses the value; "true" or "false" for a boolean flag
+	write func(*command) string           // formats the value, or returns "" to omit the flag; may be nil
 	offer slot
 }
 
 type command = control.Command
 
-// part finds the T of which flags are fields: an order, or the asker or the body of a request. Where there is none, all
-// is as usual.
+// part returns the component of c that has type *T: its cluster action, its caller or its request body. If there is
+// none, it returns a new zero T, so that every flag has its default value.
 func part[T any](c *command) *T {
 	parts := []any{c.Action}
 	if c.ClientAction != nil {
@@ -42,15 +41,15 @@ func part[T any](c *command) *T {
 	return new(T)
 }
 
-// Flags that any request takes.
+// Flags common to all client requests.
 var (
-	viaFlag = field("via", "MEMBER", "ask this member; the client chooses otherwise",
+	viaFlag = field("via", "MEMBER", "member to send the request to (default: the client's choice)",
 		func(a *api.Caller) *raft.ID { return &a.Via },
 		func(r *request, v shellwords.Word) raft.ID { return r.memberOf(v, v.Text) }, endName, (*completion).members)
-	byFlag = field("by", "cN", "the client that asks; c1 otherwise", func(a *api.Caller) *int { return &a.Client },
+	byFlag = field("by", "cN", "client that sends the request (default c1)", func(a *api.Caller) *int { return &a.Client },
 		func(r *request, v shellwords.Word) int { return r.client(v) }, clientName, aClient)
 	userFlag = Flag{
-		"user", "NAME[:PASSWORD]", "who asks; the client remembers the password",
+		"user", "NAME[:PASSWORD]", "user to authenticate as; the client caches the password",
 		func(r *request, v shellwords.Word) {
 			r.command.ClientAction.User, r.command.ClientAction.Password = r.credentials(v)
 		},
@@ -59,29 +58,29 @@ var (
 		},
 		aUser,
 	}
-	tagFlag = field("tag", "NAME", "a name for predicates: resp(NAME), watch(NAME)",
+	tagFlag = field("tag", "NAME", "tag for use in predicates: resp(NAME), watch(NAME)",
 		func(a *api.Caller) *string { return &a.Tag }, (*request).tagOf, asIs, nil)
-	writeOutFlag = field("write-out", "FORMAT", "as etcdctl prints it: simple, json, table, fields",
+	writeOutFlag = field("write-out", "FORMAT", "etcdctl output format: simple, json, table, fields",
 		func(a *api.Caller) *string { return &a.WriteOut }, among(etcdctl.Formats), asIs, oneOf(etcdctl.Formats...))
-	hexFlag = toggle("hex", "etcdctl prints keys and values in hex", func(a *api.Caller) *bool { return &a.Hex })
+	hexFlag = toggle("hex", "print keys and values in hex", func(a *api.Caller) *bool { return &a.Hex })
 
 	claimFlags  = []Flag{viaFlag, byFlag, userFlag, tagFlag}
-	memberFlags = []Flag{byFlag, userFlag, tagFlag, writeOutFlag} // of requests that name their members
+	memberFlags = []Flag{byFlag, userFlag, tagFlag, writeOutFlag} // for requests that take members as arguments
 	askFlags    = append([]Flag{viaFlag}, memberFlags...)
 )
 
 func withAsk(flags ...Flag) []Flag { return append(flags, askFlags...) }
 
-// Flags about ranges of keys.
+// Flags that select a key range.
 var (
 	prefixFlag = Flag{
-		"prefix", "", "all keys that begin with KEY", func(r *request, v shellwords.Word) { r.prefix = v.Text == "true" },
+		"prefix", "", "select the keys with prefix KEY", func(r *request, v shellwords.Word) { r.prefix = v.Text == "true" },
 		func(c *command) string { return mark(api.TraitsOf(c.ClientAction.Body).Prefix()) }, nil,
 	}
 	fromKeyFlag = Flag{
 		"from-key",
 		"",
-		"all keys from KEY on, in byte order",
+		"select the keys greater than or equal to KEY in byte order",
 		func(r *request, v shellwords.Word) { r.fromKey = v.Text == "true" },
 		func(c *command) string { return mark(api.TraitsOf(c.ClientAction.Body).FromKey()) },
 		nil,
@@ -89,26 +88,27 @@ var (
 )
 
 func prevFlag[T any](at func(*T) *bool) Flag {
-	return toggle("prev-kv", "answer with what was there before", at)
+	return toggle("prev-kv", "return the previous key-value pairs", at)
 }
 
 func revFlag[T any](at func(*T) *int64) Flag {
-	return number("rev", "N", "at revision N; 0 is the newest", at)
+	return number("rev", "N", "read at revision N (0 means the latest)", at)
 }
 
-// readFlags say whether one member alone answers.
+// readFlags returns the flags that choose between a linearizable and a serializable read.
 func readFlags[T any](alone func(*T) *bool) []Flag {
 	return []Flag{
 		{
-			"consistency", "l|s", "l asks the majority, s the member alone", func(r *request, v shellwords.Word) {
+			"consistency", "l|s", "linearizable (l) or serializable (s)", func(r *request, v shellwords.Word) {
 				*alone(part[T](&r.command)) = among([]string{"l", "s"})(r, v) == "s"
 			}, nil, oneOf("l", "s"),
 		},
-		toggle("serializable", "the same as --consistency s", alone),
+		toggle("serializable", "same as --consistency s", alone),
 	}
 }
 
-// field is a flag that is a field of a request or an order. What is zero is usual, and is not written.
+// field returns a flag bound to a field of a request or action. The zero value is the default and is omitted when the
+// command is formatted.
 func field[T any, V comparable](
 	name, value, help string, at func(*T) *V, read func(*request, shellwords.Word) V, write func(V) string, offer slot,
 ) Flag {
@@ -118,7 +118,7 @@ func field[T any, V comparable](
 	}
 }
 
-// toggle is a switch that is a field of a request or an order.
+// toggle returns a boolean flag bound to a field of a request or action.
 func toggle[T any](name, help string, at func(*T) *bool) Flag {
 	return Flag{
 		name, "", help, func(r *request, v shellwords.Word) { *at(part[T](&r.command)) = v.Text == "true" },
@@ -126,12 +126,13 @@ func toggle[T any](name, help string, at func(*T) *bool) Flag {
 	}
 }
 
-// number is a flag whose value is a number from 0 on, most of them revisions.
+// number returns a flag whose value is a non-negative integer.
 func number[T any](name, value, help string, at func(*T) *int64) Flag {
 	return field(name, value, help, at, between[int64](0, math.MaxInt64), decimal, nil)
 }
 
-// choice is a flag whose value is one of a few words; the first one, or none, is usual.
+// choice returns a flag whose value is one of words, stored as its index. Index 0 is the default; empty words are not
+// accepted as values.
 func choice[T any, V ~int8 | ~uint8](name, value, help string, words []string, at func(*T) *V) Flag {
 	known := slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" })
 	slices.Sort(known)
@@ -142,12 +143,12 @@ func choice[T any, V ~int8 | ~uint8](name, value, help string, words []string, a
 		func(n V) string { return words[n] }, oneOf(known...))
 }
 
-// between reads a number.
+// between returns a parser for an integer in [lo, hi].
 func between[V int | int64](lo, hi int64) func(*request, shellwords.Word) V {
 	return func(r *request, v shellwords.Word) V { return V(r.numberIn(v, v.Text, lo, hi)) }
 }
 
-// among reads one of a few words.
+// among returns a parser that accepts only the words in known.
 func among(known []string) func(*request, shellwords.Word) string {
 	return func(r *request, v shellwords.Word) string {
 		if !slices.Contains(known, v.Text) {
@@ -157,12 +158,12 @@ func among(known []string) func(*request, shellwords.Word) string {
 	}
 }
 
-// tagOf reads the tag of a request.
+// tagOf parses a request tag.
 func (r *request) tagOf(v shellwords.Word) string { return r.called(v, predicate.IsTag) }
 
 func asIs(text string) string { return text }
 
-// given writes a value that is not the usual one.
+// nonZero formats v with write, or returns "" if v is the zero value.
 func given[T comparable](v T, write func(T) string) string {
 	var usual T
 	if v == usual {
@@ -180,9 +181,9 @@ func mark(on bool) string {
 	return ""
 }
 
-// flag finds the flag that a word gives: --rev, --rev=3, or via without dashes.
+// flag looks up the flag named by text, such as "--rev", "--rev=3" or the dashless "via". f is nil if there is none.
 func (s *Spec) flag(text string) (f *Flag, value string, hasValue bool) {
-	if text == "-l" { // etcdctl's only short flag beside -w
+	if text == "-l" { // the only etcdctl shorthand supported besides -w
 		text = "--listen"
 	}
 	name, value, hasValue := strings.Cut(text, "=")
@@ -204,7 +205,7 @@ func (s *Spec) flagNames() []string {
 	return out
 }
 
-// flagWords writes the flags of a command in the order of its list.
+// flagWords formats the non-default flags of c in the order in which s declares them.
 func (s *Spec) flagWords(c *command) (words []string) {
 	for _, f := range slices.Concat(s.Flags, outsideFlags) {
 		if f.write == nil {

@@ -12,7 +12,8 @@ import (
 	"etcdscope/raft"
 )
 
-// Text writes a command of the world as the line that Parse reads back to the same command.
+// Text returns the canonical text of a simulation command, which Parse turns back into the same command. It returns ""
+// if the command's kind is unknown.
 func Text(c *control.Command) string {
 	name := c.Kind.Name()
 	switch {
@@ -28,13 +29,13 @@ func Text(c *control.Command) string {
 	return ""
 }
 
-// format writes a call canonically: full names, members resolved, options last and in the order of the registry.
+// format returns the canonical text of a call: no aliases, members resolved, and flags last in declaration order.
 func format(s *Spec, c *Call) string {
 	words := []string{s.Name}
 	switch {
 	case c.Command != nil:
 		words = append(append(words, s.worldWords(c.Command)...), s.flagWords(c.Command)...)
-	case c.Action == Help && s.Name != "help": // rule alone asks for help
+	case c.Action == Help && s.Name != "help": // "rule" without arguments shows help
 	default:
 		words = append(words, actionWords(c)...)
 	}
@@ -94,7 +95,7 @@ func actionWords(c *Call) []string {
 	return []string{c.Name}
 }
 
-// worldWords writes what stands between the name of a command and its flags.
+// commandArgs formats the positional arguments of a simulation command.
 func (s *Spec) worldWords(c *control.Command) []string {
 	switch {
 	case c.Action != nil:
@@ -107,12 +108,12 @@ func (s *Spec) worldWords(c *control.Command) []string {
 	return memberWords(c.ClientAction.Endpoints)
 }
 
-// says is how the words of one type of request are written.
+// typedArgs adapts a formatter for one request type to api.Body.
 func says[B api.Body](words func(B) []string) func(api.Body) []string {
 	return func(b api.Body) []string { return words(b.(B)) }
 }
 
-// worded lets the words of several requests be written alike.
+// withArgs sets the argument formatter of every spec in list and returns list.
 func worded(words func(api.Body) []string, list []*Spec) []*Spec {
 	for _, s := range list {
 		s.words = words
@@ -128,7 +129,7 @@ func memberWords(ids []raft.ID) []string {
 	return out
 }
 
-// rangeWords writes a key or a range of keys; --prefix and --from-key stand among the flags.
+// rangeWords formats a key or key range. The range end is omitted if --prefix or --from-key implies it.
 func rangeWords(b api.Body) []string {
 	keys := api.TraitsOf(b)
 	words := []string{shellwords.Quote(string(keys.Key))}
@@ -140,7 +141,7 @@ func rangeWords(b api.Body) []string {
 
 func clientName(id int) string { return "c" + strconv.Itoa(id) }
 
-// userWord writes who asks.
+// userWord formats the caller's credentials as NAME[:PASSWORD].
 func userWord(a *api.Caller) string {
 	if a.Password == "" {
 		return shellwords.Quote(a.User)

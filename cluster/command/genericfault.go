@@ -101,14 +101,14 @@ func (f *genericFault) Do(c *cluster.Cluster, e *event.Event) {
 	c.SetMemberFault(f.typ, f.members, f.arg, e)
 }
 
-// Fit implements Fitting.
+// Resize implements Resizable.
 func (f *genericFault) Fit(had, have int) control.ClusterAction {
 	fitted := *f
 	fitted.members = fitMembers(f.members, had, have)
 	return &fitted
 }
 
-// resolve implements ticking.
+// resolve implements tickResolver.
 func (f *genericFault) resolve(tick clock.Time) control.ClusterAction {
 	resolved := *f
 	resolved.arg, resolved.ticks = f.arg+int64(f.ticks)*int64(tick), 0

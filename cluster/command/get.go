@@ -15,11 +15,11 @@ var getSpec = &Spec{
 
 var getFlags = slices.Concat([]Flag{
 	prefixFlag, fromKeyFlag, revFlag(func(g *api.Get) *int64 { return &g.Options.Rev }),
-	number("limit", "N", "at most N keys; 0 is all", func(g *api.Get) *int64 { return &g.Options.Limit }),
-	toggle("keys-only", "answer without values", func(g *api.Get) *bool { return &g.Options.KeysOnly }),
-	toggle("print-value-only", "etcdctl prints no keys", func(g *api.Get) *bool { return &g.ValueOnly }),
+	number("limit", "N", "maximum number of keys (0: no limit)", func(g *api.Get) *int64 { return &g.Options.Limit }),
+	toggle("keys-only", "return only the keys", func(g *api.Get) *bool { return &g.Options.KeysOnly }),
+	toggle("print-value-only", "print only the values", func(g *api.Get) *bool { return &g.ValueOnly }),
 	hexFlag,
-	toggle("count-only", "answer with the number of keys only", func(g *api.Get) *bool { return &g.Options.CountOnly }),
+	toggle("count-only", "return only the number of keys", func(g *api.Get) *bool { return &g.Options.CountOnly }),
 }, readFlags(func(g *api.Get) *bool { return &g.Serializable }), []Flag{
 	choice("sort-by", "FIELD", "CREATE, KEY, MODIFY, VALUE or VERSION", []string{
 		mvcc.SortByKey: "KEY", mvcc.SortByVersion: "VERSION", mvcc.SortByCreate: "CREATE", mvcc.SortByMod: "MODIFY",
@@ -27,13 +27,13 @@ var getFlags = slices.Concat([]Flag{
 	}, func(g *api.Get) *mvcc.SortTarget { return &g.Options.Target }),
 	choice("order", "ORDER", "ASCEND or DESCEND", []string{mvcc.SortAscend: "ASCEND", mvcc.SortDescend: "DESCEND"},
 		func(g *api.Get) *mvcc.SortOrder { return &g.Options.Order }),
-	number("min-mod-rev", "N", "only keys changed at revision N or later",
+	number("min-mod-rev", "N", "minimum modification revision",
 		func(g *api.Get) *int64 { return &g.Options.MinMod }),
-	number("max-mod-rev", "N", "only keys changed at revision N or before",
+	number("max-mod-rev", "N", "maximum modification revision",
 		func(g *api.Get) *int64 { return &g.Options.MaxMod }),
-	number("min-create-rev", "N", "only keys created at revision N or later",
+	number("min-create-rev", "N", "minimum create revision",
 		func(g *api.Get) *int64 { return &g.Options.MinCreate }),
-	number("max-create-rev", "N", "only keys created at revision N or before",
+	number("max-create-rev", "N", "maximum create revision",
 		func(g *api.Get) *int64 { return &g.Options.MaxCreate }),
 }, askFlags)
 

@@ -12,7 +12,7 @@ var healSpec = &Spec{
 	Name: "heal", Usage: "heal [A B | A->B]", Example: "heal", parse: parseHeal, slots: []slot{anEnd},
 }
 
-// Heal makes links as good as new: all of them if From is nobody.
+// Heal clears the faults on the selected links, or on all links if From is raft.None.
 type Heal struct{ transport.LinkSelector }
 
 func parseHeal(p *lineParser) *Call {
@@ -27,7 +27,7 @@ func parseHeal(p *lineParser) *Call {
 	return order(opcode.Heal, &Heal{l})
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Heal) Args() []string {
 	if o.From == raft.None {
 		return nil

@@ -13,7 +13,8 @@ var holdSpec = &Spec{
 	slots: []slot{aLink, aKind},
 }
 
-// Hold lets a message wait until it is released, or all that links are given from now on.
+// Hold suspends delivery of one message, or of all future matching messages on the selected links, until they are
+// released.
 type Hold struct{ transport.MessageSelector }
 
 func parseHold(p *lineParser) *Call {
@@ -23,7 +24,7 @@ func parseHold(p *lineParser) *Call {
 	return order(opcode.Hold, &Hold{transport.MessageSelector{LinkSelector: p.links(true), Types: p.kinds()}})
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Hold) Args() []string { return messageWords(o.MessageSelector) }
 
 // Check implements cluster.Action.

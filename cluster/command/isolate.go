@@ -10,5 +10,5 @@ var isolateSpec = &Spec{
 	slots: []slot{aMemberOf},
 }
 
-// isolate cuts all links of each of its members.
+// isolate cuts all links to and from the given members.
 var isolate = &deed{kind: opcode.Isolate, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).Isolate}

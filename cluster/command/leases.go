@@ -10,7 +10,7 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// leaseSpecs are etcdctl's commands about leases.
+// leaseSpecs are etcdctl's lease commands.
 var leaseSpecs = []*Spec{
 	{
 		Name: "lease grant", Usage: "lease grant SECONDS [flags]", Example: "lease grant 60 --tag l", parse: parseGrant,
@@ -21,7 +21,7 @@ var leaseSpecs = []*Spec{
 		Name: "lease keep-alive", Usage: "lease keep-alive LEASE [flags]", Example: "lease keep-alive l --tag k",
 		parse: onLease[api.LeaseKeepAlive],
 		words: leaseWords, slots: []slot{aLease},
-		Flags: withAsk(toggle("once", "renew once, not until unwatch TAG",
+		Flags: withAsk(toggle("once", "renew once instead of until unwatch TAG",
 			func(l *api.LeaseKeepAlive) *bool { return &l.Once })),
 	},
 	{
@@ -38,7 +38,7 @@ var leaseSpecs = []*Spec{
 		Name: "lease timetolive", Usage: "lease timetolive LEASE [flags]", Example: "lease timetolive l --keys",
 		parse: onLease[api.LeaseTimeToLive],
 		words: leaseWords, slots: []slot{aLease},
-		Flags: withAsk(toggle("keys", "with the keys of the lease",
+		Flags: withAsk(toggle("keys", "list the keys attached to the lease",
 			func(l *api.LeaseTimeToLive) *bool { return &l.Keys })),
 	},
 }
@@ -52,7 +52,7 @@ func parseGrant(p *lineParser) *Call {
 	return r.call()
 }
 
-// onLease reads a request about one lease.
+// onLease parses a request whose only argument is a lease.
 func onLease[B any, P interface {
 	bodyOf[B]
 	Ref() *api.LeaseRef
@@ -69,7 +69,7 @@ func leaseWords(b api.Body) []string {
 	return []string{shellwords.Quote(b.(interface{ Ref() *api.LeaseRef }).Ref().Name)}
 }
 
-// lease reads the tag of a grant, or an ID in hex.
+// lease parses a lease reference: the tag of its grant request, or its ID in hexadecimal.
 func (r *request) lease(v shellwords.Word) string {
 	_, err := strconv.ParseInt(v.Text, 16, 64)
 	if r.err == nil && !predicate.IsTag(v.Text) && err != nil {

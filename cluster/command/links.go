@@ -12,9 +12,9 @@ import (
 	"etcdscope/raft"
 )
 
-// What the commands about links and messages have in common: how they are named in a line.
+// This file parses and formats the link and message selectors that the network commands share.
 
-// atArrow says whether the next words are an arrow: "A->B", "A ->B", "A-> B" or "A -> B".
+// atArrow reports whether the next words have the form "A->B", "A ->B", "A-> B" or "A -> B".
 func (p *lineParser) atArrow() bool {
 	if !p.more() {
 		return false
@@ -23,8 +23,8 @@ func (p *lineParser) atArrow() bool {
 		p.pos+1 < len(p.words) && strings.HasPrefix(p.words[p.pos+1].Text, "->")
 }
 
-// links reads "A->B" or "A B". Both ways are only allowed where arrow is false; they are then written with the lower
-// member first, because the order says nothing.
+// links parses "A->B" or, unless arrow is set, the bidirectional "A B". A bidirectional link is normalized so that the
+// lower ID comes first and "any" last.
 func (p *lineParser) links(arrow bool) transport.LinkSelector {
 	first := p.peek()
 	if !p.atArrow() && arrow {
@@ -49,7 +49,7 @@ func (p *lineParser) links(arrow bool) transport.LinkSelector {
 	return l
 }
 
-// arrow reads the two ends of a direction, however many words it takes.
+// arrow parses the endpoints of "A->B", which may span up to three words.
 func (p *lineParser) arrow() (from, to raft.ID) {
 	w := p.take()
 	left, right, found := strings.Cut(w.Text, "->")
@@ -66,7 +66,7 @@ func (p *lineParser) arrow() (from, to raft.ID) {
 	return p.end(w), p.end(at)
 }
 
-// end resolves one end of a link.
+// end resolves a link endpoint. "any" yields raft.None.
 func (p *lineParser) end(w shellwords.Word) raft.ID {
 	if w.Text == "any" {
 		return raft.None
@@ -74,7 +74,7 @@ func (p *lineParser) end(w shellwords.Word) raft.ID {
 	return p.memberOf(w, w.Text, "any")
 }
 
-// message takes "#ID" if that is what follows.
+// message parses an optional message ID of the form "#ID".
 func (p *lineParser) message() (id uint64, ok bool) {
 	if !p.more() || !strings.HasPrefix(p.peek().Text, "#") {
 		return 0, false
@@ -83,7 +83,7 @@ func (p *lineParser) message() (id uint64, ok bool) {
 	return uint64(p.numberIn(w, w.Text[1:], 1, maxEvent)), p.err == nil
 }
 
-// kinds reads the message types that follow, sorted and each once.
+// kinds parses the remaining words as message types and returns them sorted and deduplicated.
 func (p *lineParser) kinds() []raft.MessageType {
 	var out []raft.MessageType
 	for p.more() {
@@ -116,7 +116,7 @@ func endName(id raft.ID) string {
 	return predicate.MemberName(id)
 }
 
-// messageWords writes a message, or a direction with the types of those that are meant.
+// messageWords formats a message ID, or a link direction followed by message types.
 func messageWords(which transport.MessageSelector) []string {
 	if which.MsgID != 0 {
 		return []string{"#" + strconv.FormatUint(which.MsgID, 10)}

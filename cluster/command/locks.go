@@ -12,13 +12,14 @@ import (
 	"etcdscope/cluster/opcode"
 )
 
-// The seconds that a session lives without its client: etcdctl's --ttl of lock, and the library's default.
+// Default session TTLs in seconds: that of etcdctl lock, and that of etcd's concurrency package.
 const (
 	lockTTL  = 10
 	electTTL = 60
 )
 
-// lockSpecs are etcdctl's lock and elect with what its library does beside them, and two commands of ours.
+// lockSpecs are etcdctl's lock and elect, the related operations of the concurrency package, and the commands that
+// pause and resume a client.
 var lockSpecs = []*Spec{
 	pauseClientSpec, resumeClientSpec,
 	{
@@ -46,14 +47,14 @@ var lockSpecs = []*Spec{
 	},
 }
 
-// listenFlag makes an observation of an election.
+// listenFlag makes elect observe the election instead of campaigning.
 var listenFlag = Flag{
-	"listen", "", "follow who leads, without standing for election",
+	"listen", "", "observe the election without campaigning",
 	func(r *request, v shellwords.Word) { r.listen = v.Text == "true" },
 	func(c *command) string { return mark(c.Kind == opcode.ClientObserve) }, nil,
 }
 
-// ttlFlag is how long a session lives without its client.
+// ttlFlag returns the flag that sets a session's TTL in seconds. usual is the default.
 func ttlFlag[T any](usual int64, at func(*T) *int64) Flag {
 	write := func(ttl int64) string {
 		if ttl == usual {
@@ -61,7 +62,7 @@ func ttlFlag[T any](usual int64, at func(*T) *int64) Flag {
 		}
 		return decimal(ttl)
 	}
-	return field("ttl", "SECONDS", fmt.Sprintf("how long the session lives without its client; %d otherwise", usual),
+	return field("ttl", "SECONDS", fmt.Sprintf("session TTL in seconds (default %d)", usual),
 		at, between[int64](1, math.MaxInt64), write, nil)
 }
 
@@ -86,7 +87,7 @@ func parseElect(p *lineParser) *Call {
 	return r.call()
 }
 
-// observe makes another request of elect --listen.
+// observe converts "elect --listen" into an Observe request.
 func (r *request) observe() *Call {
 	o := &api.Observe{}
 	if r.wants(1, 1); r.err == nil {
@@ -109,7 +110,7 @@ var (
 	unlock = &tagDeed{opcode.Unlock, (*client.Clients).CheckLock, (*client.Clients).Release}
 )
 
-// Proclaim lets the leader of an election stand for another value.
+// Proclaim makes the leader of an election announce a new value, like concurrency.Election.Proclaim.
 type Proclaim struct {
 	Value []byte
 	Tag   string
@@ -123,7 +124,7 @@ func parseProclaim(p *lineParser) *Call {
 	return order(opcode.Proclaim, o)
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Proclaim) Args() []string { return []string{o.Tag, shellwords.Quote(string(o.Value))} }
 
 // Check implements cluster.Action.

@@ -12,7 +12,8 @@ import (
 	"etcdscope/raft"
 )
 
-// memberOf resolves one name: n1…, leader, and the words in also (which the caller handles).
+// memberOf resolves a member name or "leader". also lists further words that the caller accepts; they are only used in
+// the error message.
 func (p *lineParser) memberOf(w shellwords.Word, text string, also ...string) raft.ID {
 	if text == "leader" {
 		if p.leader == 0 {
@@ -24,21 +25,21 @@ func (p *lineParser) memberOf(w shellwords.Word, text string, also ...string) ra
 		return raft.ID(i + 1)
 	}
 	valid := predicate.MemberNames(p.nodes)
-	if i := slices.Index(valid, "n"+text); i >= 0 && p.program != "" { // its ID, as member list has it
+	if i := slices.Index(valid, "n"+text); i >= 0 && p.program != "" { // etcdctl identifies members by ID
 		return raft.ID(i + 1)
 	}
 	r := errdefs.NoSuch(errdefs.Member, text, append(append(valid, "leader"), also...))
 	switch number := strings.TrimPrefix(text, "n"); {
 	case slices.Contains(valid, "n"+text):
 		r.Suggestion = "n" + text
-	case predicate.IsDigits(number): // it is not there, whatever looks like it
+	case predicate.IsDigits(number): // a similar number would be a misleading suggestion
 		r.Suggestion = ""
 	}
 	p.refuse(w, r)
 	return 0
 }
 
-// someMembers reads at least one member.
+// someMembers parses one or more members.
 func (p *lineParser) someMembers() []raft.ID {
 	ids := p.members()
 	if len(ids) == 0 {
@@ -47,7 +48,7 @@ func (p *lineParser) someMembers() []raft.ID {
 	return ids
 }
 
-// members reads all members that follow: "n1 n2", "n1,n2", "leader", "all". A member named twice counts once.
+// members parses the remaining words as members ("n1 n2", "n1,n2", "leader" or "all") and removes duplicates.
 func (p *lineParser) members() []raft.ID {
 	var ids []raft.ID
 	for p.more() {
@@ -56,7 +57,7 @@ func (p *lineParser) members() []raft.ID {
 	return ids
 }
 
-// memberList reads the members in one word: "n1", "n1,n2", "all".
+// memberList parses the members in a single word, such as "n1", "n1,n2" or "all".
 func (p *lineParser) memberList(w shellwords.Word) []raft.ID {
 	var ids []raft.ID
 	col := w.Col
@@ -90,12 +91,12 @@ func appendNew(ids []raft.ID, more ...raft.ID) []raft.ID {
 	return ids
 }
 
-// onMembers reads a command that names at least one member.
+// onMembers returns a parser for a command that takes one or more members.
 func onMembers(kind opcode.Code) func(*lineParser) *Call {
 	return func(p *lineParser) *Call { return world(ToMembers(kind, p.someMembers()...)) }
 }
 
-// onTimers reads align and spread: no member means all of them.
+// onTimers returns the parser for align or spread. An empty member list means all members.
 func onTimers(kind opcode.Code) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		ids := p.members()

@@ -9,15 +9,15 @@ import (
 	"etcdscope/raft"
 )
 
-// memberSpecs are etcdctl's commands about the membership; set is ours.
+// memberSpecs are etcdctl's member commands, plus "member set" and "member leave-joint" for joint consensus.
 var memberSpecs = []*Spec{
 	{
 		Name: "member add", Usage: "member add [MEMBER] [flags]", Example: "member add n4 --learner",
 		parse: parseMemberAdd, words: aboutMembers, slots: []slot{anything},
 		Flags: withAsk(
-			toggle("learner", "as a learner: it gets the log and does not count",
+			toggle("learner", "add as a learner (non-voting member)",
 				func(m *api.MemberAdd) *bool { return &m.Learner }),
-			urlFlag("where the others will look for it; its own address otherwise",
+			urlFlag("peer URL of the new member (default: its own address)",
 				func(m *api.MemberAdd) *string { return &m.Addr }),
 		),
 	},
@@ -44,25 +44,25 @@ var memberSpecs = []*Spec{
 		parse: parseMemberSet, words: aboutMembers, slots: []slot{anything},
 		Flags: withAsk(choice("transition", "HOW",
 			"auto (joint if several change), implicit (always joint), explicit (until member leave-joint)",
-			[]string{"auto", "implicit", "explicit"}, // raftpb's, by number
+			[]string{"auto", "implicit", "explicit"}, // indexed by raftpb.ConfChangeTransition
 			func(m *api.MemberSet) *raft.ConfChangeTransition { return &m.Transition })),
 	},
 	{
 		Name: "member update", Usage: "member update MEMBER --peer-urls URL [flags]",
 		Example: "member update n4 --peer-urls http://10.0.0.4:2380",
 		parse:   parseMemberUpdate, words: aboutMembers, slots: []slot{aMemberOf},
-		Flags: withAsk(urlFlag("where the others look for it from now on",
+		Flags: withAsk(urlFlag("new peer URL of the member",
 			func(m *api.MemberUpdate) *string { return &m.Addr })),
 	},
 }
 
-// urlFlag is where the others look for a member.
+// urlFlag returns the --peer-urls flag.
 func urlFlag[T any](help string, at func(*T) *string) Flag {
 	return field("peer-urls", "URL", help, at,
 		func(r *request, v shellwords.Word) string { return string(r.bytes(v)) }, shellwords.Quote, nil)
 }
 
-// onMember reads a request about a member that there is.
+// onMember parses a request whose only argument is an existing member, and stores that member in id.
 func (p *lineParser) onMember(o api.Body, id *raft.ID) *request {
 	r := p.asks(o, 0)
 	if r.wants(1, 1); r.err == nil {
@@ -71,7 +71,7 @@ func (p *lineParser) onMember(o api.Body, id *raft.ID) *request {
 	return r
 }
 
-// parseMemberAdd reads the name of a member that may not exist yet.
+// parseMemberAdd parses the optional name of the new member.
 func parseMemberAdd(p *lineParser) *Call {
 	o := &api.MemberAdd{}
 	r := p.asks(o, 0)
@@ -90,7 +90,7 @@ func parseMemberUpdate(p *lineParser) *Call {
 	return r.call()
 }
 
-// anyMember resolves a name as memberOf does, of all members that a cluster can ever have.
+// anyMember is like memberOf but also accepts members that do not exist yet, up to config.MaxNodes.
 func (p *lineParser) anyMember(w shellwords.Word, text string) raft.ID {
 	nodes := p.nodes
 	p.nodes = max(nodes, config.MaxNodes)
@@ -99,7 +99,7 @@ func (p *lineParser) anyMember(w shellwords.Word, text string) raft.ID {
 	return id
 }
 
-// parseMemberSet reads who shall vote.
+// parseMemberSet parses the new set of voters.
 func parseMemberSet(p *lineParser) *Call {
 	o := &api.MemberSet{}
 	r := p.asks(o, 0)
@@ -111,13 +111,13 @@ func parseMemberSet(p *lineParser) *Call {
 			}
 		}
 	}
-	if r.err == nil && len(o.Voters) == 0 { // nothing but commas
+	if r.err == nil && len(o.Voters) == 0 { // only commas were given
 		r.misfit(r.words[0], r.spec.Usage)
 	}
 	return r.call()
 }
 
-// aboutMembers writes whom a change is about: nobody, if the next free number is meant.
+// aboutMembers formats the members that a membership change affects. It returns nil if the next free ID is to be used.
 func aboutMembers(b api.Body) []string {
 	members := api.TraitsOf(b).Members
 	if members[0] == raft.None {

@@ -10,7 +10,7 @@ var moveLeaderSpec = &Spec{
 	parse: onMembers(opcode.MoveLeader), slots: []slot{aMemberOf},
 }
 
-// moveLeader lets the leader hand its leadership to another member.
+// moveLeader transfers leadership to the given member.
 var moveLeader = &deed{
 	kind: opcode.MoveLeader, check: (*cluster.Cluster).CheckMoveLeader, do: (*cluster.Cluster).MoveLeader,
 }

@@ -14,7 +14,8 @@ import (
 	"etcdscope/raft"
 )
 
-// TestNonsense: an order that comes from a file may name anything. What there is not is refused.
+// TestInvalidActions checks that actions with unknown targets or out-of-range arguments are rejected. Such actions can
+// come from untrusted files.
 func TestNonsense(t *testing.T) {
 	c, err := cluster.New(config.Config{Nodes: 3, Seed: 1}, t.TempDir())
 	if err != nil {
@@ -50,11 +51,11 @@ func TestNonsense(t *testing.T) {
 			&Proclaim{Tag: "no"}, &PauseClient{Client: 7}, &Tagged{"no", slow}, &Tagged{"no", unwatch}, &Tagged{"no", unlock},
 		} {
 			if c.Do(control.Command{Kind: opcode.Cut, Action: o}, &e) == nil {
-				t.Errorf("order %d, %+v, was carried out", i, o)
+				t.Errorf("action %d, %+v, was accepted", i, o)
 			}
 		}
 	}
 	if c.Do(control.Command{Kind: opcode.Cut}, &e) == nil {
-		t.Error("a command without its order was carried out")
+		t.Error("a command without an action was accepted")
 	}
 }

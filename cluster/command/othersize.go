@@ -5,12 +5,14 @@ import (
 	"etcdscope/raft"
 )
 
-// Fitting is a command that means others where there are more or fewer members.
+// Resizable is implemented by actions whose member lists depend on the cluster size. Resize returns the equivalent
+// action when the size changes from had to have.
 type Fitting interface {
 	Fit(had, have int) control.ClusterAction
 }
 
-// Fit is a command for another number of members: who meant everybody means everybody there too.
+// Resize adapts a command for a cluster of had members to one of have members. A command that named all members still
+// names all members.
 func Fit(c control.Command, had, have int) control.Command {
 	if c.ClientAction != nil {
 		ask := *c.ClientAction

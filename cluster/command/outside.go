@@ -18,11 +18,11 @@ import (
 	"etcdscope/cluster/server/wire"
 )
 
-// ErrNoSuchRequest refuses a message that no member here could answer.
+// ErrNoSuchRequest is returned by FromExternal for a request type that the server does not implement.
 var ErrNoSuchRequest = wire.ErrUnsupportedRequest
 
-// FromOutside is the command by which a real program asks for what a message of etcd's API says. Its line is one that
-// somebody could type or, where none says as much, a call with the message itself.
+// FromExternal converts a gRPC request from an external client into a command. The command's text is an ordinary
+// command line if one round-trips exactly, and otherwise a "call" command that embeds the encoded message.
 func FromOutside(by api.Caller, m proto.Message) (control.Command, error) {
 	body, err := wire.ParseRequest(m)
 	if err != nil {
@@ -39,7 +39,8 @@ func FromOutside(by api.Caller, m proto.Message) (control.Command, error) {
 	return c, err
 }
 
-// outsideFlags are those of real programs. No list shows them: only journals need them.
+// externalFlags record the metadata of external clients' requests in journals. They are hidden from help and
+// completion.
 var outsideFlags = []Flag{
 	field("outside", "CALL", "", func(a *api.Caller) *api.RPC { return &a.RPC }, (*request).rpc, api.RPC.String, nil),
 	field("token", "TEXT", "", func(a *api.Caller) *string { return &a.Token },
@@ -47,7 +48,7 @@ var outsideFlags = []Flag{
 	toggle("needs-leader", "", func(a *api.Caller) *bool { return &a.RequireLeader }),
 }
 
-// rpc reads the number of a call, or of a watch in it.
+// rpc parses an RPC ID, optionally followed by a slash and the number of a watch on that stream.
 func (p *lineParser) rpc(w shellwords.Word) api.RPC {
 	r, ok := api.ParseRPC(w.Text)
 	if !ok {
@@ -83,10 +84,10 @@ var outsideSpec = &Spec{
 	parse: parseOutside, slots: []slot{oneOf(client.ExternalActions...), anything},
 }
 
-// Outside is what a real program does about calls that have not ended.
+// ExternalCall is an external client's action on its RPCs in progress: cancel, fast, progress or slow.
 type Outside struct {
 	Deed  string
-	Calls []api.RPC // none: all
+	Calls []api.RPC // empty means all
 }
 
 func parseOutside(p *lineParser) *Call {
@@ -100,7 +101,7 @@ func parseOutside(p *lineParser) *Call {
 	return order(opcode.ExternalCall, o)
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Outside) Args() []string {
 	words := []string{o.Deed}
 	for _, c := range o.Calls {
@@ -112,7 +113,7 @@ func (o *Outside) Args() []string {
 	return words
 }
 
-// Check implements cluster.Action. A call may have ended before its program knew.
+// Check implements cluster.Action. It never fails, because an RPC may finish before the client learns of it.
 func (*Outside) Check(*cluster.Cluster) error { return nil }
 
 // Do implements cluster.Action.

@@ -14,7 +14,7 @@ import (
 	"etcdscope/raft"
 )
 
-// rpcs are requests of etcd's API that members answer.
+// rpcs lists the etcd API requests that the server supports.
 var rpcs = []proto.Message{
 	&pb.RangeRequest{}, &pb.PutRequest{}, &pb.DeleteRangeRequest{}, &pb.TxnRequest{}, &pb.CompactionRequest{},
 	&pb.WatchCreateRequest{}, &pb.LeaseGrantRequest{}, &pb.LeaseRevokeRequest{}, &pb.LeaseKeepAliveRequest{},
@@ -28,14 +28,15 @@ var rpcs = []proto.Message{
 	&pb.AuthRoleListRequest{}, &pb.AuthRoleGrantPermissionRequest{}, &pb.AuthRoleRevokePermissionRequest{},
 }
 
-// TestWhatProgramsAskIsRecorded: whatever a program asks, a journal has a line that means the same.
+// TestExternalRequestRoundTrip checks that every external request is recorded as a line that parses back to the same
+// command.
 func TestWhatProgramsAskIsRecorded(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := proto.Clone(rapid.SampledFrom(rpcs).Draw(t, "request"))
 		fill(t, m.ProtoReflect(), 3)
 		wire, err := proto.Marshal(m)
 		if err != nil {
-			t.Skip("a text that is no UTF-8")
+			t.Skip("string field is not valid UTF-8")
 		}
 		proto.Reset(m)
 		if err := proto.Unmarshal(wire, m); err != nil {
@@ -50,7 +51,7 @@ func TestWhatProgramsAskIsRecorded(t *testing.T) {
 		}
 		c, err := FromOutside(by, m)
 		if err != nil {
-			t.Skip("it has numbers that mean nothing")
+			t.Skip("request has invalid enum values")
 		}
 		back, err := Recorded(c.Text)
 		if err != nil {
@@ -62,7 +63,7 @@ func TestWhatProgramsAskIsRecorded(t *testing.T) {
 	})
 }
 
-// fill gives some fields of a message values, most of them such as programs use.
+// fill sets a random subset of m's fields, mostly to realistic values.
 func fill(t *rapid.T, m protoreflect.Message, depth int) {
 	fields := m.Descriptor().Fields()
 	for i := range fields.Len() {

@@ -15,12 +15,12 @@ import (
 	"etcdscope/raft"
 )
 
-// maxSteps is the most that step, back, tick and tickback take.
+// maxSteps is the largest count accepted by step, back, tick and tickback.
 const maxSteps = 1_000_000
 
-// Parse reads one line. nodes is the size of the cluster (for members that do not exist); leader resolves the
-// word "leader" now (0: there is none, an error). A blank line or a comment (#) is a nil call without error.
-// The error is always a *errdefs.CommandError with its column.
+// Parse parses one line. nodes is the cluster size, used to validate member names. leader is the ID that "leader"
+// resolves to; if it is 0, using that word is an error. A blank line or a comment (#) yields nil, nil. A non-nil error
+// is a *errdefs.CommandError with the column set.
 func Parse(line string, nodes int, leader uint64) (*Call, error) {
 	if strings.HasPrefix(strings.TrimLeftFunc(line, shellwords.IsBlank), "#") {
 		return nil, nil
@@ -35,7 +35,8 @@ func Parse(line string, nodes int, leader uint64) (*Call, error) {
 	return call, err
 }
 
-// Recorded reads a line of a journal. It may be as long as what a real program has sent.
+// ParseRecorded parses a journal line. Unlike Parse it has no length limit, since the line may hold a request from an
+// external client.
 func Recorded(line string) (*Call, error) { return parse(line, config.MaxNodes, 0) }
 
 func parse(line string, nodes int, leader uint64) (*Call, error) {
@@ -55,27 +56,27 @@ func parse(line string, nodes int, leader uint64) (*Call, error) {
 	return call, nil
 }
 
-// lineParser reads the words of one line. The first error sticks: everything after it returns zero values, so
-// the functions that read a command need not check after every word.
+// lineParser parses one line. It keeps the first error and returns zero values afterwards, so command parsers need not
+// check for an error after every word.
 type lineParser struct {
 	line   string
 	lex    *shellwords.Reader
 	words  []shellwords.Word
 	pos    int
 	nodes  int
-	spare  int // how many more may be named, up to all that a cluster can have
+	spare  int // number of IDs above nodes that are also accepted
 	leader raft.ID
-	table  []*Spec // the registry: passed in, because the registry names the functions that read
+	table  []*Spec // the registry, passed in to avoid an initialization cycle
 	spec   *Spec
 	err    *errdefs.CommandError
 
-	raw     bool   // behind --, where no word is an option
-	program string // of a shell, whose name stands before the command
+	raw     bool   // whether "--" has been seen, which ends flag parsing
+	program string // "etcdctl" or "etcdutl" if the line starts with it
 
-	again func(*lineParser) *Call // reads a command inside of another one; passed in as the registry is
+	again func(*lineParser) *Call // parses a nested command; also avoids an initialization cycle
 }
 
-// call reads the whole line.
+// call parses the whole line.
 func (p *lineParser) call() *Call {
 	first := p.begin()
 	if p.err != nil {
@@ -105,7 +106,7 @@ func (p *lineParser) call() *Call {
 	return c
 }
 
-// read cuts the next word off the line; -w is short for --write-out.
+// read returns the next token from the lexer, expanding -w to --write-out.
 func (p *lineParser) read() (shellwords.Word, bool) {
 	w, ok, err := p.lex.Next()
 	if p.err = err; !ok {
@@ -118,7 +119,7 @@ func (p *lineParser) read() (shellwords.Word, bool) {
 	return w, true
 }
 
-// command finds the command of one word, or of two such as "member add".
+// command looks up a one-word command, or a two-word command such as "member add".
 func (p *lineParser) command(first shellwords.Word) *Spec {
 	second := under(p.table, first.Text)
 	if len(second) == 0 {
@@ -136,7 +137,8 @@ func (p *lineParser) command(first shellwords.Word) *Spec {
 	return s
 }
 
-// untilFollows looks for the word until, behind which a predicate stands that has its own quotes.
+// untilFollows consumes the keyword "until" if it is next, and reports whether it did. The predicate that follows has
+// its own quoting rules and must not be tokenized.
 func (p *lineParser) untilFollows() bool {
 	before := *p.lex
 	w, ok, err := p.lex.Next()
@@ -147,7 +149,7 @@ func (p *lineParser) untilFollows() bool {
 	return false
 }
 
-// split cuts the rest of the line into words.
+// split tokenizes the rest of the line.
 func (p *lineParser) split() {
 	for w, ok := p.read(); ok; w, ok = p.read() {
 		p.words = append(p.words, w)
@@ -156,7 +158,7 @@ func (p *lineParser) split() {
 
 func (p *lineParser) more() bool { return p.err == nil && p.pos < len(p.words) }
 
-// peek is the next word, or a word of nothing at the end of the line.
+// peek returns the next word without consuming it, or an empty word at the end of the line.
 func (p *lineParser) peek() shellwords.Word {
 	if !p.more() {
 		return p.lex.Nothing()
@@ -164,7 +166,7 @@ func (p *lineParser) peek() shellwords.Word {
 	return p.words[p.pos]
 }
 
-// take returns the next word; there must be one.
+// take consumes the next word. It records an error if there is none.
 func (p *lineParser) take() shellwords.Word {
 	if !p.more() {
 		p.missing()
@@ -175,7 +177,7 @@ func (p *lineParser) take() shellwords.Word {
 	return w
 }
 
-// accept takes the next word if it is text without quotes.
+// accept consumes the next word if it is unquoted and equal to text, and reports whether it did.
 func (p *lineParser) accept(text string) bool {
 	if p.more() && p.words[p.pos].Bare && p.words[p.pos].Text == text {
 		p.pos++
@@ -184,24 +186,24 @@ func (p *lineParser) accept(text string) bool {
 	return false
 }
 
-// missing complains that the command is not complete here.
+// missing records a missing-argument error.
 func (p *lineParser) missing() {
 	p.refuse(p.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: p.spec.Usage})
 }
 
-// noMore complains about a word too many.
+// noMore records an error if any words remain.
 func (p *lineParser) noMore() {
 	if p.more() {
 		p.misfit(p.peek(), p.spec.Usage)
 	}
 }
 
-// misfit complains about a word that cannot stand where it does.
+// invalid records that w is not valid at its position. write is the hint shown to the user.
 func (p *lineParser) misfit(w shellwords.Word, write string) {
 	p.refuse(w, &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: w.Text, Hint: write})
 }
 
-// unknown complains about a word that is not in the closed list of its place.
+// unknown records that w is not one of the valid values.
 func (p *lineParser) unknown(w shellwords.Word, what errdefs.Noun, valid []string) {
 	page := "help"
 	if p.spec != nil && p.spec.names != nil {
@@ -210,14 +212,14 @@ func (p *lineParser) unknown(w shellwords.Word, what errdefs.Noun, valid []strin
 	p.refuse(w, errdefs.NoSuchSeeDocs(what, w.Text, valid, page))
 }
 
-// refuse keeps the first refusal, with its place.
+// fail records r at the column of w, unless an error has already been recorded.
 func (p *lineParser) refuse(w shellwords.Word, r *errdefs.CommandError) {
 	if p.err == nil {
 		p.err, r.Column = r, w.Col
 	}
 }
 
-// number reads a whole number between lo and hi.
+// number parses an integer in [lo, hi].
 func (p *lineParser) number(lo, hi int64) int64 {
 	w := p.take()
 	return p.numberIn(w, w.Text, lo, hi)
@@ -232,7 +234,7 @@ func (p *lineParser) numberIn(w shellwords.Word, text string, lo, hi int64) int6
 	return n
 }
 
-// count reads an optional number of times, 1 when it is left out.
+// count parses an optional repeat count, which defaults to 1.
 func (p *lineParser) count() int {
 	if !p.more() {
 		return 1
@@ -240,10 +242,10 @@ func (p *lineParser) count() int {
 	return int(p.number(1, maxSteps))
 }
 
-// name reads the name of a mark or a branch.
+// name parses the name of a mark or branch.
 func (p *lineParser) name() string { return p.called(p.take(), predicate.IsName) }
 
-// tag reads the name of a request, which predicates name without quotes.
+// tag parses a request tag, which must be usable unquoted in predicates.
 func (p *lineParser) tag() string { return p.called(p.take(), predicate.IsTag) }
 
 func (p *lineParser) called(w shellwords.Word, fits func(string) bool) string {
@@ -253,7 +255,7 @@ func (p *lineParser) called(w shellwords.Word, fits func(string) bool) string {
 	return w.Text
 }
 
-// file reads the name of a file or a directory.
+// file parses a non-empty file or directory name.
 func (p *lineParser) file() string {
 	w := p.take()
 	if w.Text == "" {

@@ -23,7 +23,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// TestParse shows what lines mean: the canonical text, then the fields that are not zero.
+// TestParse prints the canonical text and the nonzero fields of each parsed line.
 func TestParse(t *testing.T) {
 	datadriven.Walk(t, "testdata/parse", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
@@ -60,7 +60,7 @@ func describe(l i18n.Lang, c *Call, err error) string {
 			head = append(head, fmt.Sprintf("Members=%v", w.ClientAction.Endpoints))
 		}
 		return c.Text + "  " + braced(head) + braced(asked(w.ClientAction))
-	case c.Spec.Group == "clients": // what a client is told stands apart
+	case c.Spec.Group == "clients": // client actions are printed in their own braces
 		return c.Text + "  " + braced(head) + braced(list(reflect.ValueOf(w.Action).Elem()))
 	}
 	return c.Text + "  " + braced(append(head, list(reflect.ValueOf(w.Action).Elem())...))
@@ -68,12 +68,14 @@ func describe(l i18n.Lang, c *Call, err error) string {
 
 func braced(fields []string) string { return "{" + strings.Join(fields, " ") + "}" }
 
-// filed are the fields of requests in the order in which the expected files have them, some under older names.
+// goldenFields lists request fields in the order used by the golden files. FIELD=LABEL prints a field under another
+// name.
 var filed = strings.Fields(`Key End Value PatternLen=Piece Via Client Tag Rev Limit Serializable PrevKV Target=SortBy
 	Order MinMod MaxCreate IgnoreValue LeaseName=Lease Name=Lease LockTag=Lock TTL Keys Once RequireLeader Physical
 	AtCurrent=Now File User Password WriteOut`)
 
-// asked lists the fields of what a client asks for. The canonical text says enough of users, members and transactions.
+// requestFields lists the nonzero fields of a client request. For auth, membership and transaction requests the
+// canonical text is sufficient, so only their key range is listed.
 func asked(a *control.ClientAction) (out []string) {
 	body, t := a.Body, api.TraitsOf(a.Body)
 	if t.Kind == opcode.ClientAuth || t.Mode == api.ConfChange || t.KVOp.Txn != nil {
@@ -91,7 +93,7 @@ func asked(a *control.ClientAction) (out []string) {
 	return out
 }
 
-// list prints the fields of a struct that are not zero, with those of what it embeds.
+// list formats the nonzero exported fields of a struct, including those of embedded structs.
 func list(r reflect.Value) (out []string) {
 	for i := range r.NumField() {
 		f, name := r.Field(i), r.Type().Field(i).Name
@@ -102,14 +104,14 @@ func list(r reflect.Value) (out []string) {
 			out = append(out, list(f)...)
 		} else if bytes, ok := f.Interface().([]byte); ok && bytes != nil {
 			out = append(out, fmt.Sprintf("%s=%q", name, bytes))
-		} else if f.Kind() != reflect.Pointer && !f.IsZero() { // the canonical text says what is behind a pointer
+		} else if f.Kind() != reflect.Pointer && !f.IsZero() { // pointers are covered by the canonical text
 			out = append(out, fmt.Sprintf("%s=%v", name, f.Interface()))
 		}
 	}
 	return out
 }
 
-// TestExamples parses the example of every command, as itself and under its aliases.
+// TestExamples parses the example of every command under its name and each alias.
 func TestExamples(t *testing.T) {
 	for _, s := range Specs() {
 		call, err := Parse(s.Example, 5, 1)
@@ -138,8 +140,8 @@ type failer interface {
 	Fatalf(format string, args ...any)
 }
 
-// roundTrip checks that the canonical text of a line parses to the same call, whoever joins or leads meanwhile. A line
-// that does not parse must say where and what.
+// roundTrip checks that the canonical text of line parses to the same call regardless of cluster size and leader. If
+// line does not parse, it checks that the error has a position and a hint.
 func roundTrip(t failer, line string, nodes int, leader uint64) {
 	t.Helper()
 	first, err := Parse(line, nodes, leader)
@@ -166,19 +168,19 @@ func checkError(t failer, line string, err error) {
 	t.Helper()
 	var e *errdefs.CommandError
 	if !errors.As(err, &e) {
-		t.Fatalf("%q: no refusal: %v", line, err)
+		t.Fatalf("%q: not a CommandError: %v", line, err)
 	}
 	if e.Column < 1 || len(line) <= shellwords.MaxLine && e.Column > utf8.RuneCountInString(line)+1 {
-		t.Fatalf("%q: wrong place in %v", line, e)
+		t.Fatalf("%q: column out of range in %v", line, e)
 	}
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		if text := i18n.Error(l, err); strings.HasSuffix(text, ": ") || !strings.ContainsAny(text, ":：") {
-			t.Fatalf("%q: %q does not say what to write instead", line, text)
+			t.Fatalf("%q: %q has no hint", line, text)
 		}
 	}
 }
 
-// inspect prints a call with everything behind its pointers.
+// inspect formats a call, following pointers.
 func inspect(c *Call) string {
 	copied := *c
 	copied.Spec, copied.Until = nil, nil
@@ -197,7 +199,7 @@ func inspect(c *Call) string {
 	return fmt.Sprintf("%s %s end %s until %q", c.Spec.Name, out, end, until)
 }
 
-// fragments are what lines are made of; random sequences of them are right often enough.
+// fragments are tokens from which random lines are built. They are chosen so that many lines are valid.
 var fragments = []string{
 	"n1", "n2", "n5", "n9", "leader", "all", "any", "n1->n2", "any->n3", "->", "n1,n2", "/", "|", ",", "#7", "@12",
 	"1", "0", "40", "40ticks", "200ms", "1.5s", "2min", "25%", "append", "heartbeat", "MsgApp", "until", "max",
@@ -219,7 +221,7 @@ func TestRoundTrip(t *testing.T) {
 	})
 }
 
-// TestRoundTripOfBytes puts any bytes into keys and values, quoted by hand.
+// TestRoundTripOfBytes checks that keys and values with arbitrary bytes survive quoting.
 func TestRoundTripOfBytes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		key := rapid.SliceOfN(rapid.Byte(), 1, 40).Draw(t, "key")
@@ -245,7 +247,8 @@ func TestRoundTripOfBytes(t *testing.T) {
 	})
 }
 
-// FuzzParse: no line makes the parser panic, every error is complete, every call survives its canonical text.
+// FuzzParse checks that the parser never panics, that errors have a position and a hint, and that calls round-trip
+// through their canonical text.
 func FuzzParse(f *testing.F) {
 	for _, s := range specs {
 		f.Add(s.Example, 5, uint64(1))

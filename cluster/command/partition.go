@@ -18,11 +18,12 @@ var partitionSpec = &Spec{
 	parse: parsePartition, slots: []slot{aGroup},
 }
 
-// Partition lets only members of the same group talk. Those that no group names are one of their own.
+// Partition splits the network so that only members of the same group can communicate. Members not listed form one
+// additional group.
 type Partition struct{ Groups [][]raft.ID }
 
-// parsePartition reads groups parted by / or |. Members that are not named form the last group; the command does not
-// list them, so that it means the same in a recording, which is read before it is known who joins.
+// parsePartition parses groups separated by / or |. The implicit group of unlisted members is not made explicit,
+// because a recording is parsed before it is known which members will have joined.
 func parsePartition(p *lineParser) *Call {
 	if !p.more() {
 		p.missing()
@@ -53,7 +54,7 @@ func parsePartition(p *lineParser) *Call {
 	return order(opcode.Partition, &Partition{p.parted(groups, len(seen), start)})
 }
 
-// splitGroups cuts "n1,n2/n3" into "n1" "," "n2" "/" "n3".
+// splitGroups splits "n1,n2/n3" into "n1" "," "n2" "/" "n3".
 func splitGroups(text string) []string {
 	var out []string
 	for text != "" {
@@ -69,7 +70,8 @@ func splitGroups(text string) []string {
 	return out
 }
 
-// parted sorts the groups, because the order of members says nothing, and wants two: what is left may be the second.
+// normalizeGroups drops empty groups, sorts the members of each group, and checks that there are at least two groups,
+// counting the implicit one.
 func (p *lineParser) parted(groups [][]raft.ID, named int, start shellwords.Word) [][]raft.ID {
 	groups = slices.DeleteFunc(groups, func(g []raft.ID) bool { return len(g) == 0 })
 	for _, g := range groups {
@@ -81,7 +83,7 @@ func (p *lineParser) parted(groups [][]raft.ID, named int, start shellwords.Word
 	return groups
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Partition) Args() []string {
 	out := make([]string, len(o.Groups))
 	for i, g := range o.Groups {
@@ -96,7 +98,7 @@ func (o *Partition) Check(w *cluster.Cluster) error { return w.CheckGroups(o.Gro
 // Do implements cluster.Action.
 func (o *Partition) Do(w *cluster.Cluster, e *event.Event) { w.Partition(o.Groups, e) }
 
-// Fit implements Fitting: a side keeps those that are there, and who is new joins the largest.
+// Resize implements Resizable. Members that no longer exist are removed, and new members join the largest group.
 func (o *Partition) Fit(had, have int) control.ClusterAction {
 	var out [][]raft.ID
 	largest := 0

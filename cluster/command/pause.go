@@ -12,7 +12,7 @@ var pauseSpec = &Spec{
 	slots: []slot{aMemberOf},
 }
 
-// pause stops members as SIGSTOP does; their clocks go on.
+// pause suspends members like SIGSTOP. Their clocks keep running.
 var pause = &deed{
 	kind: opcode.Pause,
 	do:   (*cluster.Cluster).Pause,

@@ -17,7 +17,7 @@ var (
 	}
 )
 
-// PauseClient stops a client, as SIGSTOP does, or lets it go on.
+// PauseClient suspends a client like SIGSTOP, or resumes it.
 type PauseClient struct {
 	Client int
 	pause  bool
@@ -31,7 +31,7 @@ func onPause(pause bool) func(*lineParser) *Call {
 	return func(p *lineParser) *Call { return order(kind, &PauseClient{p.client(p.take()), pause}) }
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *PauseClient) Args() []string { return []string{clientName(o.Client)} }
 
 // Check implements cluster.Action.

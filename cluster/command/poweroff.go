@@ -13,8 +13,8 @@ var poweroffSpec = &Spec{
 	slots: []slot{aMemberOf},
 }
 
-// poweroff cuts the power of members: what was not synced is lost, the last write may tear. It may hit a machine whose
-// process is gone.
+// poweroff simulates a power loss: unsynced data is lost and the last write may be torn. It also applies to a member
+// whose process has already crashed.
 var poweroff = &deed{
 	kind: opcode.Poweroff,
 	do:   (*cluster.Cluster).PowerOff,

@@ -19,7 +19,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// TestPredicate says of each line whether it holds in a world, or what is wrong with it.
+// TestPredicate evaluates each line against a fixture and prints the result or the error.
 func TestPredicate(t *testing.T) {
 	worlds := map[string]*fakeWorld{"five": fiveMembers(t), "leaderless": leaderless(t), "dark": dark(t)}
 	datadriven.Walk(t, "testdata/predicate", func(t *testing.T, path string) {
@@ -51,7 +51,7 @@ func evaluate(source string, w predicate.World) string {
 	return fmt.Sprint(holds)
 }
 
-// TestFunctionExamples compiles every example and evaluates it in every world.
+// TestFunctionExamples compiles every function's example and evaluates it against every fixture.
 func TestFunctionExamples(t *testing.T) {
 	for _, f := range predicate.Functions {
 		if f.Group == "" {
@@ -73,7 +73,7 @@ func TestFunctionExamples(t *testing.T) {
 	}
 }
 
-// TestInvariantNames: every invariant that is watched can be asked about.
+// TestInvariantNames checks that predicates can refer to every checked invariant.
 func TestInvariantNames(t *testing.T) {
 	for _, info := range invariant.Names() {
 		if !slices.Contains(predicate.InvariantNames(), info.Name) {
@@ -82,21 +82,21 @@ func TestInvariantNames(t *testing.T) {
 	}
 }
 
-// TestCommandNames holds the commands of the language against those of the world.
+// TestCommandNames checks that every opcode and auth verb has a command.
 func TestCommandNames(t *testing.T) {
 	for k := opcode.Crash; k.String() != "?"; k++ {
 		if _, ok := Lookup(k.Name()); !ok && k != opcode.ClientAuth {
-			t.Errorf("no command gives %v", k)
+			t.Errorf("no command for %v", k)
 		}
 	}
 	for verb := api.AuthEnable; verb.String() != "?"; verb++ {
-		if _, ok := Lookup(verb.String()); !ok && verb != api.Authenticate { // only real programs ask for that
-			t.Errorf("no command gives %v", verb)
+		if _, ok := Lookup(verb.String()); !ok && verb != api.Authenticate { // only external clients send it
+			t.Errorf("no command for %v", verb)
 		}
 	}
 }
 
-// TestNames: what the language lists as sorted is sorted, and no name is taken twice.
+// TestNames checks that the name lists documented as sorted are sorted and free of duplicates.
 func TestNames(t *testing.T) {
 	for _, list := range [][]string{
 		predicate.NodeWords(), predicate.KindNames(), predicate.InvariantNames(), predicate.EventNames(),
@@ -108,7 +108,7 @@ func TestNames(t *testing.T) {
 	}
 }
 
-// TestLogic compares and, or, not with Kleene's tables on atoms that hold, do not hold and are missing.
+// TestLogic checks and, or and not against the truth tables of Kleene's three-valued logic.
 func TestLogic(t *testing.T) {
 	atoms := []struct {
 		source string
@@ -149,18 +149,18 @@ func TestEvalNeverPanics(t *testing.T) {
 	w := &panickingWorld{*fiveMembers(t)}
 	if got := evaluate("count(elected) == 1", w); !strings.HasPrefix(got, "FAULT") || !strings.Contains(got,
 		"no history") {
-		t.Errorf("a world that panics: %s", got)
+		t.Errorf("panicking Env: %s", got)
 	}
 	if got := evaluate("up(n1)", &fakeWorld{}); !strings.HasPrefix(got, "FAULT") {
-		t.Errorf("a world without a view: %s", got)
+		t.Errorf("Env without a view: %s", got)
 	}
 	var empty predicate.Predicate
 	if _, err := empty.Eval(w); err == nil {
-		t.Error("a predicate that was never compiled holds or not")
+		t.Error("Eval of an uncompiled predicate returned no error")
 	}
 }
 
-// FuzzPredicate: no source makes the compiler or an evaluation panic, and every error says where.
+// FuzzPredicate checks that compilation and evaluation never panic and that every compile error has a position.
 func FuzzPredicate(f *testing.F) {
 	for _, fn := range predicate.Functions {
 		f.Add(fn.Example)

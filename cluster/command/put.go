@@ -16,15 +16,15 @@ var putSpec = &Spec{
 }
 
 var putFlags = withAsk(
-	field("lease", "LEASE", "the key dies with this lease: the tag of its grant, or its ID in hex",
+	field("lease", "LEASE", "lease to attach to the key: the tag of its grant, or its ID in hex",
 		func(p *api.Put) *string { return &p.LeaseName }, (*request).lease, asIs, aLease),
-	toggle("ignore-value", "keep the value that the key has; none is given",
+	toggle("ignore-value", "keep the key's current value; omit VALUE",
 		func(p *api.Put) *bool { return &p.IgnoreValue }),
-	toggle("ignore-lease", "keep the lease that the key has", func(p *api.Put) *bool { return &p.IgnoreLease }),
-	field("lock", "TAG", "only while the client holds the lock, or the election, with this tag",
+	toggle("ignore-lease", "keep the key's current lease", func(p *api.Put) *bool { return &p.IgnoreLease }),
+	field("lock", "TAG", "write only if the client still holds the lock or election with this tag",
 		func(p *api.Put) *string { return &p.LockTag }, (*request).tagOf, asIs, aClaim),
 	Flag{
-		"val-size", "BYTES", "repeat the value until it is so long; etcd takes requests of 1.5 MiB, or max-request-bytes",
+		"val-size", "BYTES", "repeat the value to this length (etcd's default request limit is 1.5 MiB)",
 		func(r *request, v shellwords.Word) { r.size = int(r.numberIn(v, v.Text, 1, maxFill)) },
 		func(c *command) string {
 			if p := part[api.Put](c); p.PatternLen != 0 {
@@ -33,7 +33,7 @@ var putFlags = withAsk(
 			return ""
 		}, nil,
 	},
-	field("max-request-bytes", "BYTES", "how much the client sends at once, whatever the servers take; 2 MiB otherwise",
+	field("max-request-bytes", "BYTES", "client-side request size limit (default 2 MiB)",
 		func(p *api.Put) *int { return &p.MaxSendSize }, between[int](0, math.MaxInt32), decimal, nil),
 	prevFlag(func(p *api.Put) *bool { return &p.PrevKV }), hexFlag,
 )
@@ -63,10 +63,10 @@ func parsePut(p *lineParser) *Call {
 	return r.call()
 }
 
-// maxFill is how large --val-size makes a value: more than etcd recommends for any request.
+// maxFill is the largest --val-size in bytes. It matches the largest request size that etcd recommends.
 const maxFill = 10 << 20
 
-// fill repeats a value until it is as long as --val-size says.
+// fill repeats or truncates the value to the length given by --val-size.
 func (r *request) fill(o *api.Put) {
 	switch n := len(o.Value); {
 	case r.size == 0 || n == 0:

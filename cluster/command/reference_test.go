@@ -12,7 +12,7 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// TestReference compares the generated page with docs; -rewrite (datadriven's flag) renews them.
+// TestReference checks that docs/predicates.md is up to date. The -rewrite flag regenerates it.
 func TestReference(t *testing.T) {
 	const path = "../../docs/predicates.md"
 	want := PredicateReference()
@@ -26,11 +26,11 @@ func TestReference(t *testing.T) {
 		t.Fatal(err)
 	}
 	if string(got) != want {
-		t.Errorf("%s is not what the functions say: go test ./cluster/command -rewrite", path)
+		t.Errorf("%s is out of date; run go test ./cluster/command -rewrite", path)
 	}
 }
 
-// TestComplete shows what could stand at the end of lines; | marks the end, so that blanks are seen.
+// TestComplete prints the completions of each line. A | marks the end of the line to make trailing spaces visible.
 func TestComplete(t *testing.T) {
 	view := fiveMembers(t).view
 	datadriven.RunTest(t, "testdata/complete", func(t *testing.T, d *datadriven.TestData) string {
@@ -47,7 +47,7 @@ func TestComplete(t *testing.T) {
 	})
 }
 
-// TestCompletedLines: what completion offers as the last word of a command is not refused at that word.
+// TestCompletedLines checks that accepting a completion does not cause a parse error earlier in the line.
 func TestCompletedLines(t *testing.T) {
 	view := fiveMembers(t).view
 	for _, line := range []string{
@@ -56,7 +56,7 @@ func TestCompletedLines(t *testing.T) {
 	} {
 		offered := Complete(line, view)
 		if len(offered) == 0 {
-			t.Errorf("%q: nothing is offered", line)
+			t.Errorf("%q: no completions", line)
 		}
 		for _, word := range offered {
 			whole := line[:strings.LastIndexByte(line, ' ')+1] + word

@@ -11,7 +11,7 @@ import (
 
 const memberList = "MEMBER..."
 
-// specs is the registry: by group, then by name.
+// specs is the command registry, ordered by group.
 var specs = slices.Concat(
 	group("time", timeSpecs), group("nodes", slices.Concat(nodeSpecs, diskSpecs, genericFaultSpecs(fault.OnMember))),
 	group("network", slices.Concat(networkSpecs, genericFaultSpecs(fault.OnLink))),
@@ -134,7 +134,7 @@ var sessionSpecs = []*Spec{
 	},
 }
 
-// group writes the group's name into its commands.
+// group sets the Group of every spec in list and returns list.
 func group(name string, list []*Spec) []*Spec {
 	for _, s := range list {
 		s.Group = name
@@ -142,10 +142,10 @@ func group(name string, list []*Spec) []*Spec {
 	return list
 }
 
-// Specs lists all commands, by group and then by name.
+// Specs returns all commands, ordered by group.
 func Specs() []*Spec { return slices.Clone(specs) }
 
-// Names are the words that the first argument may be, where somebody has to look them up.
+// Names returns the valid values of the first argument if help should list them, and nil otherwise.
 func (s *Spec) Names() []string {
 	if s.names == nil {
 		return nil
@@ -159,7 +159,7 @@ func Lookup(name string) (*Spec, bool) {
 	return s, s != nil
 }
 
-// SpecOf is the command that a line gives, with its first word or its first two; one without a name if it gives none.
+// SpecOf returns the command named by the first one or two words of line, or an empty Spec if there is none.
 func SpecOf(line string) *Spec {
 	words := strings.FieldsFunc(line, shellwords.IsBlank)
 	for len(words) > 0 && slices.Contains(programs, words[0]) {
@@ -182,10 +182,10 @@ func find(table []*Spec, name string) *Spec {
 	return nil
 }
 
-// Begins says whether commands begin with a word, alone or with a second one.
+// IsCommandWord reports whether word is the first word of a command name or alias.
 func Begins(word string) bool { return find(specs, word) != nil || len(under(specs, word)) > 0 }
 
-// under lists the second words of the commands that begin with a word.
+// subcommands returns the sorted second words of the two-word commands that start with first.
 func under(table []*Spec, first string) []string {
 	var out []string
 	for _, s := range table {
@@ -197,7 +197,7 @@ func under(table []*Spec, first string) []string {
 	return out
 }
 
-// names lists names and aliases, sorted.
+// names returns all command names and aliases, sorted.
 func names(table []*Spec) []string {
 	var out []string
 	for _, s := range table {

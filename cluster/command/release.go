@@ -13,7 +13,7 @@ var releaseSpec = &Spec{
 	Name: "release", Usage: "release [#ID | A->B]", Example: "release", parse: parseRelease, slots: []slot{aHeld},
 }
 
-// Release lets messages go that are held: all of them if it names none.
+// Release delivers the selected held messages. The zero selector releases all of them.
 type Release struct{ transport.MessageSelector }
 
 func parseRelease(p *lineParser) *Call {
@@ -24,11 +24,11 @@ func parseRelease(p *lineParser) *Call {
 		return order(opcode.Release, &Release{transport.MessageSelector{MsgID: id}})
 	}
 	l := p.links(true)
-	l.OneWay = l.From != 0 || l.To != 0 // any->any is everything that is held
+	l.OneWay = l.From != 0 || l.To != 0 // any->any selects all held messages
 	return order(opcode.Release, &Release{transport.MessageSelector{LinkSelector: l}})
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Release) Args() []string {
 	if o.MsgID == 0 && o.From == raft.None && o.To == raft.None {
 		return nil

@@ -10,56 +10,56 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// MaxValue is the longest key or value in bytes.
+// MaxValue is the maximum length in bytes of a key or value on a command line.
 const MaxValue = 4096
 
 // maxClient is the largest client number: c1 to c99.
 const maxClient = 99
 
-// request is a client's request, or another command with flags, while it is read.
+// request holds the parser state for a client request or another command that takes flags.
 type request struct {
 	*lineParser
-	command control.Command   // flags write into it
-	needs   int               // words before options without dashes may come
-	words   []shellwords.Word // what flags leave
+	command control.Command   // the command being built; flags set its fields
+	needs   int               // number of positional arguments before dashless options are recognized
+	words   []shellwords.Word // positional arguments
 	prefix  bool
 	fromKey bool
 	listen  bool
-	size    int  // of the value; 0: as it was written
-	literal bool // behind --
+	size    int  // value of --val-size, or 0
+	literal bool // whether "--" has been seen
 }
 
-// asks reads the flags of a request for body, and leaves the other words.
+// request parses the flags of a client request into body and collects the positional arguments.
 func (p *lineParser) asks(body api.Body, needs int) *request {
 	return p.flagged(control.Command{
 		Kind: api.TraitsOf(body).Kind, ClientAction: &control.ClientAction{Body: body},
 	}, needs)
 }
 
-// flagged reads the flags of a command.
+// flagged parses the flags of c and collects the positional arguments.
 func (p *lineParser) flagged(c control.Command, needs int) *request {
 	r := &request{lineParser: p, command: c, needs: needs}
 	r.read()
 	return r
 }
 
-// call is the whole request.
+// call returns the parsed command as a Call.
 func (r *request) call() *Call { return world(r.command) }
 
-// bodyOf is what points to a type of request.
+// bodyOf constrains a type to *B, where *B is a request body.
 type bodyOf[B any] interface {
 	*B
 	api.Body
 }
 
-// onNothing reads a request that has flags only.
+// flagsOnly parses a request that has no positional arguments.
 func onNothing[B any, P bodyOf[B]](p *lineParser) *Call {
 	r := p.asks(P(new(B)), 0)
 	r.wants(0, 0)
 	return r.call()
 }
 
-// read parts flags from keys and values.
+// read separates flags from positional arguments.
 func (r *request) read() {
 	for r.more() {
 		w := r.take()
@@ -81,7 +81,7 @@ func (r *request) read() {
 	}
 }
 
-// set reads the value of a flag. Like pflag, a switch takes =true and =false, never a word of its own.
+// set parses the value of a flag. As in pflag, a boolean flag accepts =true or =false but never consumes the next word.
 func (r *request) set(f *Flag, w shellwords.Word, value string, hasValue bool) {
 	v := shellwords.Word{Text: value, Col: w.Col + len([]rune(w.Text)) - len([]rune(value))}
 	switch {
@@ -99,7 +99,7 @@ func (r *request) set(f *Flag, w shellwords.Word, value string, hasValue bool) {
 	}
 }
 
-// client reads c1, c2, …
+// client parses a client name such as c1.
 func (p *lineParser) client(v shellwords.Word) int {
 	id, ok := predicate.ClientNumber(v.Text)
 	if !ok {
@@ -108,7 +108,7 @@ func (p *lineParser) client(v shellwords.Word) int {
 	return id
 }
 
-// keyRange turns key, range end, --prefix and --from-key into [key, end), as etcdctl does.
+// keyRange converts the key, range end, --prefix and --from-key into the range [key, end), as etcdctl does.
 func (r *request) keyRange() (key, end []byte) {
 	most := 2
 	if r.prefix || r.fromKey {
@@ -142,7 +142,7 @@ func (r *request) keyRange() (key, end []byte) {
 	return key, end
 }
 
-// wants checks how many keys and values there are.
+// arity records an error unless the number of positional arguments is in [least, most].
 func (r *request) wants(least, most int) {
 	switch {
 	case len(r.words) < least:
@@ -155,7 +155,7 @@ func (r *request) wants(least, most int) {
 	}
 }
 
-// apart refuses what etcdctl refuses together.
+// conflict records that w and other are mutually exclusive.
 func (r *request) apart(w shellwords.Word, other string) {
 	r.refuse(w, &errdefs.CommandError{Reason: errdefs.MutuallyExclusive, Text: w.Text, Hint: other})
 }
@@ -176,7 +176,7 @@ func (p *lineParser) bytes(w shellwords.Word) []byte {
 		p.refuse(w, errdefs.TooLongError(w.Text, MaxValue))
 	}
 	if w.Text == "" {
-		return nil // as in etcd's messages
+		return nil // protobuf decodes empty bytes as nil
 	}
 	return []byte(w.Text)
 }

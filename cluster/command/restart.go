@@ -21,7 +21,7 @@ var clusterStates = []string{control.ClusterStateExisting, control.ClusterStateN
 
 var restartFlags = []Flag{
 	{
-		"data-dir", "DIR", "start on a copy of this data directory, such as export has written",
+		"data-dir", "DIR", "start from a copy of this data directory, such as one written by export",
 		func(r *request, v shellwords.Word) {
 			if part[Restart](&r.command).Data = (&attachment.DataDir{Name: v.Text}); v.Text == "" {
 				r.misfit(v, r.spec.Usage)
@@ -35,18 +35,18 @@ var restartFlags = []Flag{
 		}, nil,
 	},
 	toggle("force-new-cluster",
-		"begin again as a cluster of one, with what this member knows to be committed; all others are removed",
+		"form a one-member cluster from this member's committed entries, removing all other members",
 		func(o *Restart) *bool { return &o.Force }),
 	field("initial-cluster-state", "new|existing",
-		"on an empty disk: new begins with the founders, existing waits for the leader's log; n4 and later have existing",
+		"on an empty disk: new bootstraps a cluster, existing joins one (the default for added members)",
 		func(o *Restart) *string { return &o.State }, among(clusterStates), asIs, oneOf(clusterStates...)),
 	field("token", "NAME",
-		"--initial-cluster-token: on an empty disk, another one than etcd-cluster founds another cluster",
+		"--initial-cluster-token (default etcd-cluster); on an empty disk, another token bootstraps another cluster",
 		func(o *Restart) *string { return &o.Token },
 		func(r *request, v shellwords.Word) string { return r.called(v, predicate.IsName) }, asIs, nil),
 }
 
-// Restart starts members again from their disks; those that are up are killed first.
+// Restart starts members from their data directories. Members that are running are killed first.
 type Restart struct {
 	Members []raft.ID
 	control.StartOptions
@@ -56,12 +56,12 @@ func parseRestart(p *lineParser) *Call {
 	o := &Restart{}
 	r := p.flagged(control.Command{Kind: opcode.Restart, Action: o}, 1)
 	r.wants(1, p.nodes+1)
-	p.spare = len(r.words) // machines that are no members: etcd itself refuses them
+	p.spare = len(r.words) // non-members may be started; the server rejects them, as etcd does
 	o.Members = r.named()
 	return r.call()
 }
 
-// Args implements control.Order. Flags write the rest.
+// Args implements control.ClusterAction. The start options are formatted as flags.
 func (o *Restart) Args() []string { return memberWords(o.Members) }
 
 // Check implements cluster.Action.
@@ -73,16 +73,16 @@ func (o *Restart) Check(w *cluster.Cluster) error {
 // Do implements cluster.Action.
 func (o *Restart) Do(w *cluster.Cluster, e *event.Event) {
 	able, _ := w.CheckStart(o.Members, &o.StartOptions)
-	e.Command().Action = &Restart{able, o.StartOptions} // history knows who started
+	e.Command().Action = &Restart{able, o.StartOptions} // record only the members that actually start
 	w.Start(able, &o.StartOptions, e)
 }
 
-// Fit implements Fitting.
+// Resize implements Resizable.
 func (o *Restart) Fit(had, have int) control.ClusterAction {
 	return &Restart{fitMembers(o.Members, had, have), o.StartOptions}
 }
 
-// DataDir is the directory on which a command starts members, or nil.
+// DataDir returns the --data-dir of a restart command, or nil if c has none.
 func DataDir(c *control.Command) *attachment.DataDir {
 	if o, ok := c.Action.(*Restart); ok {
 		return o.Data
@@ -90,7 +90,7 @@ func DataDir(c *control.Command) *attachment.DataDir {
 	return nil
 }
 
-// WithDataDir is a command that starts members, on another directory.
+// WithDataDir returns a copy of c with its data directory replaced. c must be a restart command.
 func WithDataDir(c control.Command, data *attachment.DataDir) control.Command {
 	o := *c.Action.(*Restart)
 	o.Data = data

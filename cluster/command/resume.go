@@ -12,7 +12,7 @@ var resumeSpec = &Spec{
 	slots: []slot{aMemberOf},
 }
 
-// resume lets members that were paused go on.
+// resume continues paused members like SIGCONT.
 var resume = &deed{
 	kind: opcode.Resume,
 	do:   (*cluster.Cluster).Resume,

@@ -21,13 +21,13 @@ var (
 	}
 )
 
-// Rule puts a rule into force, or out of it.
+// Rule enables or disables a rule.
 type Rule struct {
 	Name string
 	Off  bool
 }
 
-// parseRule reads the name of a rule and whether it is in force. Without both it asks what rules there are.
+// parseRule parses a rule name followed by "on" or "off". Without arguments it shows the list of rules.
 func parseRule(p *lineParser) *Call {
 	if !p.more() {
 		return &Call{Action: Help, Name: "rule"}
@@ -45,7 +45,7 @@ func parseRule(p *lineParser) *Call {
 	return order(opcode.SetRule, &Rule{name.Text, state.Text == "off"})
 }
 
-// Value is "on" or "off".
+// Value returns "on" or "off".
 func (o *Rule) Value() string {
 	if o.Off {
 		return "off"
@@ -53,7 +53,7 @@ func (o *Rule) Value() string {
 	return "on"
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Rule) Args() []string { return []string{o.Name, o.Value()} }
 
 // Check implements cluster.Action.
@@ -62,10 +62,10 @@ func (o *Rule) Check(*cluster.Cluster) error { return config.KnownRule(o.Name) }
 // Do implements cluster.Action.
 func (o *Rule) Do(w *cluster.Cluster, e *event.Event) { w.SetRule(o.Name, !o.Off, e) }
 
-// Rules puts the rules of a preset into force, and no others.
+// Rules enables the rules of a preset and disables all others.
 type Rules struct{ Preset string }
 
-// parseRules reads the name of a preset. Without one it asks what rules there are.
+// parseRules parses a preset name. Without an argument it shows the list of rules.
 func parseRules(p *lineParser) *Call {
 	if !p.more() {
 		return &Call{Action: Help, Name: "rule"}
@@ -77,7 +77,7 @@ func parseRules(p *lineParser) *Call {
 	return order(opcode.SetRules, &Rules{name.Text})
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Rules) Args() []string { return []string{o.Preset} }
 
 // Check implements cluster.Action.

@@ -17,7 +17,7 @@ import (
 	"etcdscope/raft/reachable"
 )
 
-// sceneSpecs are the commands that begin a world anew.
+// sceneSpecs are the commands that reinitialize the simulation.
 var sceneSpecs = []*Spec{
 	{
 		Name:    "scene logs",
@@ -27,17 +27,17 @@ var sceneSpecs = []*Spec{
 	},
 }
 
-// Scene begins another world, in which members start with these logs.
+// SetInitialState restarts the simulation with the given Raft logs, terms and votes. It implements "scene logs".
 type Scene struct{ Begin *control.InitialState }
 
-// sceneParser reads the words of scene logs.
+// sceneParser parses the arguments of "scene logs".
 type sceneParser struct {
 	*lineParser
 	scene *control.InitialState
-	given []bool // members that were named
+	given []bool // whether each member's log has been specified
 }
 
-// parseScene reads the logs, and then what else is said of members: their number is known only then.
+// parseScene parses the logs first, because they determine the number of members, and then commit, term and vote.
 func parseScene(p *lineParser) *Call {
 	s := &sceneParser{lineParser: p, scene: &control.InitialState{}}
 	var rest []shellwords.Word
@@ -71,7 +71,7 @@ func parseScene(p *lineParser) *Call {
 	return order(opcode.SetInitialState, &Scene{s.scene})
 }
 
-// member finds one of the members that a scene can have.
+// member returns the zero-based index of the named member among the first most members, or -1.
 func (s *sceneParser) member(w shellwords.Word, name string, most int) int {
 	known := predicate.MemberNames(most)
 	i := slices.Index(known, name)
@@ -81,7 +81,7 @@ func (s *sceneParser) member(w shellwords.Word, name string, most int) int {
 	return i
 }
 
-// log reads n1=1,1:y=5,2.
+// log parses a member's log, such as n1=1,1:y=5,2.
 func (s *sceneParser) log(w shellwords.Word, name, text string) {
 	i := s.member(w, name, config.MaxNodes)
 	if i < 0 {
@@ -109,10 +109,11 @@ func (s *sceneParser) log(w shellwords.Word, name, text string) {
 	}
 }
 
-// MaxTerm is the highest term that a scene may begin with.
+// MaxTerm is the highest term allowed in an initial state.
 const MaxTerm = 1_000_000
 
-// value reads y=5 or noop behind the term of an entry. The same entry says the same in all logs.
+// value parses an entry's payload, such as y=5 or noop. Entries with the same index and term must have the same payload
+// in all logs.
 func (s *sceneParser) value(w shellwords.Word, v control.InitialEntry, text string) {
 	var ok bool
 	if v.Key, v.Value, ok = strings.Cut(text, "="); text == control.Noop {
@@ -130,7 +131,8 @@ func (s *sceneParser) value(w shellwords.Word, v control.InitialEntry, text stri
 	}
 }
 
-// numbers reads one number for all members, or n1:3,n2:2. Member -1 is all of them.
+// numbers parses a single number for all members, or a list such as n1:3,n2:2. It calls set with index -1 for all
+// members.
 func (s *sceneParser) numbers(w shellwords.Word, text string, set func(i int, n uint64)) {
 	for _, text := range strings.Split(text, ",") {
 		name, number, single := strings.Cut(text, ":")
@@ -162,7 +164,7 @@ func (s *sceneParser) term(i int, n uint64) {
 	}
 }
 
-// votes reads n2:n1,n3:none.
+// votes parses a list such as n2:n1,n3:none.
 func (s *sceneParser) votes(w shellwords.Word, text string) {
 	for _, text := range strings.Split(text, ",") {
 		name, vote, ok := strings.Cut(text, ":")
@@ -182,7 +184,7 @@ func (s *sceneParser) votes(w shellwords.Word, text string) {
 	}
 }
 
-// Args implements control.Order. They are read back to the same scene.
+// Args implements control.ClusterAction.
 func (o *Scene) Args() []string {
 	words := o.Begin.Args()
 	for i, w := range words {

@@ -8,74 +8,74 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// Action is a wish that concerns the session rather than the world.
+// Action identifies a command that operates on the session rather than on the simulated cluster.
 type Action uint8
 
-// The actions of a session.
+// Session actions. The comments refer to the fields of Call.
 const (
 	None         Action = iota
-	Step                // N events forward at the present level of detail
-	Back                // N events back
-	TickOn              // N ticks forward
-	TickBack            // N ticks back
-	Next                // to the next story event
-	Previous            // to the story event before
-	RunFor              // For virtual time, or N ticks when For is 0
-	RunUntil            // until Until holds, at most For of virtual time or N ticks (both 0: a default)
-	Mark                // name this moment Name (empty: the next free letter); Words is its caption
-	Goto                // to the moment in Name, see Call.Target
-	Undo                // take back the last command of the world
-	Fork                // branch here under Name
-	Switch              // go to the branch Name
-	DropBranch          // forget the branch Name
-	Renew               // start again with another cluster: Other
-	Reset               // start again
+	Step                // advance N events at the current level of detail
+	Back                // rewind N events
+	TickOn              // advance N ticks
+	TickBack            // rewind N ticks
+	Next                // advance to the next milestone event
+	Previous            // rewind to the previous milestone event
+	RunFor              // advance by Duration, or by N ticks if Duration is 0
+	RunUntil            // advance until Until holds, for at most Duration or N ticks (both 0: default)
+	Mark                // name this position Name (empty: next free letter), with caption Message
+	Goto                // jump to a mark, event or time; see Call.Target
+	Undo                // undo the last simulation command
+	Fork                // create the branch Name at this position
+	Switch              // switch to the branch Name
+	DropBranch          // delete the branch Name
+	Renew               // start over with the configuration changed by Difference
+	Reset               // start over with the same configuration
 	Save                // write the session to the file Name
 	Load                // read a session from the file Name
-	Export              // write the data directory of member N (0: of all) into the directory Name
-	BackupStatus        // say what the snapshot file Name holds
-	Share               // show the share code of this moment
+	Export              // export the data directory of member N (0: all members) to the directory Name
+	BackupStatus        // describe the snapshot file Name
+	Share               // print the share code for this position
 	Help                // explain the command Name, or list them all
 	Branches            // list the branches
-	Glossary            // explain the word Name, or list them all; package i18n has the words
-	Twin                // run beside it what Other says; Name off ends that; neither explains it
-	Follow              // show the way of the write that Name means (empty: of the newest)
-	Requests            // show the requests of all clients on one axis
-	Serve               // open ports for real programs from number N on (0: the usual ones); Name off closes them
+	Glossary            // define the term Name, or list all terms
+	Twin                // start a twin run with Difference; stop it if Name is "off"; else show usage
+	Follow              // trace the request Name (empty: the latest write)
+	Requests            // show the requests of all clients on a shared time axis
+	Serve               // serve gRPC from port N (0: default ports); stop if Name is "off"
 
-	Note   // Words, for the speaker
-	Ask    // the question Words, with Answers
-	Show   // the screen Name: the stage or a pane
-	Wait   // For of the time of those who watch
-	Slower // until the next mark
-	Faster // until the next mark
-	Expect // Until to hold now
-	Repeat // the Lines, N times
+	Note   // add the speaker note Message
+	Ask    // ask the audience the question Message, with the choices Answers
+	Show   // switch to the view Name
+	Wait   // pause playback for Duration of real time
+	Slower // slow playback down until the next mark
+	Faster // speed playback up until the next mark
+	Expect // assert that Until holds
+	Repeat // execute Lines N times
 )
 
-// Call is one parsed line: either a command of the world or an action of the session.
+// Call is a parsed line: either a simulation command or a session action.
 //
-// A duration in ticks cannot be turned into time here, because the length of a tick is the configuration's: it
-// stands in N (RunFor, RunUntil, Goto) or in an order's Ticks with For 0 until Resolve is called.
+// The parser does not know the tick length. A duration given in ticks is therefore stored in N (for RunFor, RunUntil
+// and Goto) or in the cluster action's Ticks, with Duration 0, until Resolve is called.
 type Call struct {
 	Spec    *Spec
-	Text    string           // canonical: parsing it again gives the same call
-	Command *control.Command // nil: it is an action
+	Text    string           // canonical text, which parses to the same call
+	Command *control.Command // nil for a session action
 	Action  Action
 	N       int
 	For     clock.Time
 	Name    string
 	Until   *predicate.Predicate
-	Anyway  bool        // RunUntil: it is no error when Until does not come to hold
-	Other   *Difference // of a Twin and of Renew
+	Anyway  bool        // for RunUntil: reaching the limit is not an error
+	Other   *Difference // for Twin and Recreate
 
-	Words   locale.String   // what people read
-	Answers []locale.String // of an Ask
+	Words   locale.String   // caption, note or question
+	Answers []locale.String // choices for Ask
 	Lines   []string
 }
 
-// Resolve turns what the line gave in ticks into virtual time, with a tick of the configuration
-// (Timing.Tick). Text stays as it was typed; calling Resolve twice changes nothing more.
+// Resolve converts durations given in ticks into virtual time, using the tick length from config.Timing. It does not
+// change Text and is idempotent.
 func (c *Call) Resolve(tick clock.Time) {
 	switch {
 	case c.Command != nil:
@@ -87,13 +87,13 @@ func (c *Call) Resolve(tick clock.Time) {
 	}
 }
 
-// ticking is an order that may name a number of ticks.
+// tickResolver is implemented by cluster actions whose duration may be given in ticks.
 type ticking interface {
 	resolve(tick clock.Time) control.ClusterAction
 }
 
-// Target says where a Goto leads: to a mark, or after an event (mark is "", isEvent), or to a time. Resolve
-// must have been called for a time that was given in ticks.
+// Target returns the destination of a Goto: a mark name, an event number (isEvent is true), or a time. If the time was
+// given in ticks, Resolve must be called first.
 func (c *Call) Target() (mark string, event uint64, isEvent bool, at clock.Time) {
 	switch {
 	case c.Name != "" && c.Name[0] == '@':
@@ -104,19 +104,19 @@ func (c *Call) Target() (mark string, event uint64, isEvent bool, at clock.Time)
 	return c.Name, 0, false, 0
 }
 
-// Spec is one command of the language: everything that completion and the reference page need. What it does is said by
-// lessons/i18n/manual, by its name.
+// Spec describes the syntax of a command for parsing, completion and the reference page. The command's description is
+// in the message catalog, keyed by Name; see package lessons/i18n/manual.
 type Spec struct {
 	Name    string
 	Aliases []string
-	Group   string // time, nodes, network, timers, clients, session
-	Usage   string // "put KEY VALUE [--via MEMBER] [--tag NAME]"
+	Group   string // section of the reference page, such as "time" or "network"
+	Usage   string // synopsis, such as "put KEY VALUE [flags]"
 	Example string
 	Flags   []Flag
 
-	names func() []string // that the first argument may be, where somebody has to look them up; or nil
+	names func() []string // values of the first argument to list in help; may be nil
 	parse func(*lineParser) *Call
-	words func(api.Body) []string // of a request, behind its name; nil: only the members that are asked
-	slots []slot                  // what may stand at each place; the last one repeats
-	uncut bool                    // parse cuts the rest of the line into words itself
+	words func(api.Body) []string // formats a request's arguments; if nil, its endpoints are used
+	slots []slot                  // completions for each argument position; the last one repeats
+	uncut bool                    // whether parse tokenizes the rest of the line itself
 }

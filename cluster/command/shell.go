@@ -11,15 +11,16 @@ import (
 	"etcdscope/raft"
 )
 
-// A line of a shell, as course notes have it, works as it stands: ETCDCTL_API=3 etcdctl --endpoints n1:2379 get x.
+// apiVersion is ignored at the start of a line, so that shell commands can be pasted unchanged, for example
+// "ETCDCTL_API=3 etcdctl --endpoints n1:2379 get x".
 
 const apiVersion = "ETCDCTL_API=3"
 
-// programs may stand before a command.
+// programs are the program names that may precede a command.
 var programs = []string{"etcdctl", "etcdutl"}
 
-// ignored are flags of these programs that change nothing here, where connections need no keys and directories no
-// names; true: with a value.
+// ignored lists the etcdctl and etcdutl flags that have no effect in the simulator. The map value reports whether the
+// flag takes an argument.
 var ignored = map[string]bool{
 	"--cacert": true, "--cert": true, "--key": true, "--dial-timeout": true, "--command-timeout": true,
 	"--keepalive-time": true, "--keepalive-timeout": true, "--insecure-transport": false,
@@ -29,7 +30,8 @@ var ignored = map[string]bool{
 	"--name": true, "--data-dir": true, "--initial-cluster-token": true, "--initial-advertise-peer-urls": true,
 }
 
-// begin reads up to the command's first word. Flags between a program's name and the command join those behind it.
+// begin returns the first word of the command name. Global flags between the program name and the command are kept and
+// parsed with the command's own flags.
 func (p *lineParser) begin() shellwords.Word {
 	for {
 		switch w, ok := p.read(); {
@@ -48,7 +50,7 @@ func (p *lineParser) begin() shellwords.Word {
 	}
 }
 
-// adapt turns the flags of a program into words of this language, or drops them.
+// adapt translates or drops the flags of etcdctl and etcdutl.
 func (p *lineParser) adapt() {
 	words := withPassword(p.words)
 	p.words = nil
@@ -56,7 +58,7 @@ func (p *lineParser) adapt() {
 		p.words = append(p.words, shellwords.Word{Text: "--write-out=simple", Col: 1, Bare: true})
 	}
 	if p.program == "etcdctl" && p.spec.Name == "defrag" && !slices.ContainsFunc(words, namesEndpoint) {
-		p.words = append(p.words, shellwords.Word{Text: "n1", Col: 1, Bare: true}) // etcdctl asks its own machine
+		p.words = append(p.words, shellwords.Word{Text: "n1", Col: 1, Bare: true}) // etcdctl's default endpoint
 	}
 	for i := 0; i < len(words); i++ {
 		w := words[i]
@@ -79,7 +81,7 @@ func (p *lineParser) adapt() {
 	}
 }
 
-// withPassword writes --user NAME --password TEXT as one flag.
+// withPassword merges "--user NAME --password TEXT" into "--user NAME:TEXT".
 func withPassword(words []shellwords.Word) []shellwords.Word {
 	name, password := valueOf(words, "--user"), valueOf(words, "--password")
 	if name < 0 || password < 0 {
@@ -97,7 +99,7 @@ func withPassword(words []shellwords.Word) []shellwords.Word {
 	return slices.Delete(out, password-1, password+1)
 }
 
-// valueOf is the word that has the value of a flag: the flag itself, or the one behind it; -1: there is none.
+// valueOf returns the index of the word that contains the value of flag, or -1 if there is none.
 func valueOf(words []shellwords.Word, flag string) int {
 	for i, w := range words {
 		switch {
@@ -115,7 +117,7 @@ func namesEndpoint(w shellwords.Word) bool {
 	return !strings.HasPrefix(w.Text, "-") || strings.HasPrefix(w.Text, "--endpoints") || w.Text == "--cluster"
 }
 
-// translate writes a flag in this language, where it has a meaning.
+// translate appends the simulator's equivalent of an etcdctl or etcdutl flag, if there is one.
 func (p *lineParser) translate(name, value string, col int) {
 	add := func(text string) { p.words = append(p.words, shellwords.Word{Text: text, Col: col, Bare: true}) }
 	switch {
@@ -141,7 +143,7 @@ func (p *lineParser) translate(name, value string, col int) {
 	}
 }
 
-// at is the member with an address for clients, or with a name before the port; None: another machine.
+// at returns the member whose client address or name matches address, or raft.None.
 func (p *lineParser) at(address string) raft.ID {
 	_, host, found := strings.Cut(address, "://")
 	if !found {
@@ -156,7 +158,7 @@ func (p *lineParser) at(address string) raft.ID {
 	return raft.None
 }
 
-// takes says whether a command has a flag.
+// hasFlag reports whether the command accepts the flag.
 func (s *Spec) takes(flag string) bool {
 	f, _, _ := s.flag(flag)
 	return f != nil

@@ -17,12 +17,13 @@ var slowDiskSpec = &Spec{
 	parse: parseSlowDisk, slots: []slot{aMemberOf, anything, aDiskFile},
 }
 
-// SlowDisk lets every fsync of a file take For, or so many Ticks before it is resolved. 0 is as long as before.
+// SlowDisk sets the fsync latency of members; 0 restores the default. A latency given in Ticks is converted to Duration
+// by Call.Resolve.
 type SlowDisk struct {
 	Members []raft.ID
 	For     clock.Time
 	Ticks   int
-	Disk    fault.DiskSpec // its file
+	Disk    fault.DiskSpec // only File is used
 }
 
 func parseSlowDisk(p *lineParser) *Call {
@@ -32,7 +33,7 @@ func parseSlowDisk(p *lineParser) *Call {
 	return order(opcode.SlowDisk, o)
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *SlowDisk) Args() []string {
 	words := append(memberWords(o.Members), clock.FormatSpan(o.For, o.Ticks))
 	if o.Disk.File != "" {
@@ -51,12 +52,12 @@ func (o *SlowDisk) Do(w *cluster.Cluster, e *event.Event) {
 	w.SlowDisks(o.Members, o.Disk.File, o.For, e)
 }
 
-// Fit implements Fitting.
+// Resize implements Resizable.
 func (o *SlowDisk) Fit(had, have int) control.ClusterAction {
 	return &SlowDisk{fitMembers(o.Members, had, have), o.For, o.Ticks, o.Disk}
 }
 
-// resolve implements ticking.
+// resolve implements tickResolver.
 func (o *SlowDisk) resolve(tick clock.Time) control.ClusterAction {
 	if o.For != 0 {
 		return o

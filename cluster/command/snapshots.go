@@ -16,18 +16,18 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// snapshotSpecs are the commands of etcdctl and etcdutl about snapshot files.
+// snapshotSpecs are the snapshot commands of etcdctl and etcdutl.
 var snapshotSpecs = []*Spec{
 	{
 		Name: "snapshot restore", Usage: "snapshot restore FILE | snapshot restore n1=FILE n2=FILE … [flags]",
 		Example: "snapshot restore backup.db",
 		parse:   parseRestore, slots: []slot{anything},
 		Flags: []Flag{
-			field("nodes", "N", "members of the new cluster; as many as now otherwise",
+			field("nodes", "N", "size of the new cluster (default: the current size)",
 				func(o *Restore) *int { return &o.How.Nodes }, between[int](1, config.MaxNodes), decimal, nil),
-			field("bump-revision", "N", "how far the revision jumps, so that no watcher takes the past for new",
+			field("bump-revision", "N", "amount to add to the revision, so that clients never see it decrease",
 				func(o *Restore) *int64 { return &o.How.BumpRevision }, between[int64](1, math.MaxInt32), decimal, nil),
-			toggle("mark-compacted", "what lies before the jump counts as compacted",
+			toggle("mark-compacted", "mark the revisions before the bump as compacted",
 				func(o *Restore) *bool { return &o.How.MarkCompacted }),
 		},
 	},
@@ -42,7 +42,7 @@ var snapshotSpecs = []*Spec{
 	},
 }
 
-// parseBackup reads where a database goes: a request to the world, and a file for the session.
+// parseSnapshotSave parses the destination file. The simulation serves the request and the session writes the file.
 func parseBackup(p *lineParser) *Call {
 	o := &api.SnapshotSave{}
 	r := p.asks(o, 1)
@@ -54,7 +54,7 @@ func parseBackup(p *lineParser) *Call {
 	return r.call()
 }
 
-// Backup is how a command asks for the database, or nil.
+// SnapshotSaveOf returns the request of a "snapshot save" command, or nil if c is a different command.
 func Backup(c *control.Command) *api.SnapshotSave {
 	if c.ClientAction != nil {
 		o, _ := c.ClientAction.Body.(*api.SnapshotSave)
@@ -63,10 +63,11 @@ func Backup(c *control.Command) *api.SnapshotSave {
 	return nil
 }
 
-// Restore asks for another cluster that begins with the data of snapshot files. The session puts their content in.
+// Restore replaces the cluster with a new one restored from snapshot files. The session loads the file contents into
+// Spec.
 type Restore struct{ How *control.Restore }
 
-// parseRestore reads a file, or one for each member.
+// parseRestore parses a snapshot file for all members, or MEMBER=FILE pairs.
 func parseRestore(p *lineParser) *Call {
 	how := &control.Restore{}
 	r := p.flagged(control.Command{Kind: opcode.SnapshotRestore, Action: &Restore{how}}, 1)
@@ -99,7 +100,7 @@ func parseRestore(p *lineParser) *Call {
 	return r.call()
 }
 
-// Args implements control.Order. Flags write the rest.
+// Args implements control.ClusterAction. The restore options are formatted as flags.
 func (o *Restore) Args() (words []string) {
 	if o.How.File != "" {
 		words = append(words, shellwords.Quote(o.How.File))
@@ -116,13 +117,14 @@ func (o *Restore) Check(w *cluster.Cluster) error { return w.CheckRestore(o.How)
 // Do implements cluster.Action.
 func (o *Restore) Do(w *cluster.Cluster, e *event.Event) { w.Restore(o.How, e) }
 
-// PastFile names the snapshot that is restored when somebody has changed what real programs were told.
+// RewindSnapshot is the file name of the snapshot that is restored automatically when the user rewrites history that
+// external clients have already observed.
 const PastFile = "the past"
 
-// External says whether it is such a restore, which the user has not asked for and cannot take back.
+// External reports whether o restores RewindSnapshot. The user did not issue such a restore and cannot undo it.
 func (o *Restore) External() bool { return o.How.File == PastFile }
 
-// Restoring is how a command restores snapshots, or nil.
+// RestoreOf returns the parameters of a "snapshot restore" command, or nil if c is a different command.
 func Restoring(c *control.Command) *control.Restore {
 	if o, ok := c.Action.(*Restore); ok {
 		return o.How

@@ -10,5 +10,5 @@ var spreadSpec = &Spec{
 	slots: []slot{aMemberOf},
 }
 
-// spread lets election timers run out far apart: of its members, or of all if it names none.
+// spread staggers the election timers of the given members (by default all) so that they expire far apart.
 var spread = &deed{kind: opcode.Spread, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).SpreadTimers}

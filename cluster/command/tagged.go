@@ -7,14 +7,15 @@ import (
 	"etcdscope/cluster/opcode"
 )
 
-// tagDeed is all there is to a command about what a client has begun under a tag: a watch, a lock, an election.
+// tagOp defines a command that acts on a tagged client operation, such as a watch, lock or election.
 type tagDeed struct {
 	kind  opcode.Code
 	check func(*client.Clients, string) error
 	do    func(*client.Clients, string, *event.Event)
 }
 
-// Tagged is the order to do such a deed.
+// TagAction is the cluster action of a command such as unwatch or unlock, which acts on the client operation with the
+// given tag.
 type Tagged struct {
 	Tag  string
 	deed *tagDeed
@@ -24,7 +25,7 @@ func onTag(d *tagDeed) func(*lineParser) *Call {
 	return func(p *lineParser) *Call { return order(d.kind, &Tagged{p.tag(), d}) }
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Tagged) Args() []string { return []string{o.Tag} }
 
 // Check implements cluster.Action.

@@ -19,7 +19,7 @@ var timerSpec = &Spec{
 	slots: []slot{aMemberOf, anything},
 }
 
-// Timer leaves the election timers of members so many ticks.
+// Timer sets the number of ticks left on the election timers of members.
 type Timer struct {
 	Members []raft.ID
 	Ticks   int
@@ -29,7 +29,7 @@ func parseTimer(p *lineParser) *Call {
 	return order(opcode.SetTimer, &Timer{p.firstMembers(), int(p.number(1, clock.MaxTicks))})
 }
 
-// Args implements control.Order.
+// Args implements control.ClusterAction.
 func (o *Timer) Args() []string {
 	return []string{strings.Join(memberWords(o.Members), ","), strconv.Itoa(o.Ticks)}
 }
@@ -43,16 +43,16 @@ func (o *Timer) Check(w *cluster.Cluster) error {
 // Do implements cluster.Action.
 func (o *Timer) Do(w *cluster.Cluster, e *event.Event) {
 	able, _ := w.Eligible(o.Members, untimed)
-	e.Command().Action = &Timer{able, o.Ticks} // history knows whom it was done to
+	e.Command().Action = &Timer{able, o.Ticks} // record only the affected members
 	w.SetTimers(able, o.Ticks, e)
 }
 
-// Fit implements Fitting.
+// Resize implements Resizable.
 func (o *Timer) Fit(had, have int) control.ClusterAction {
 	return &Timer{fitMembers(o.Members, had, have), o.Ticks}
 }
 
-// untimed refuses members without an election timer.
+// requireTimer returns the reason why m has no election timer, or "" if it has one.
 func untimed(m *state.MemberView) errdefs.Reason {
 	if m.InitialCheck {
 		return errdefs.MemberInInitialCheck

@@ -12,18 +12,18 @@ import (
 	"etcdscope/raft"
 )
 
-// deed is all there is to a command that does something to members and needs no other argument. Each has a file of its
-// own, such as crash.go.
+// memberOp defines a command whose only arguments are members. Each one has its own file, such as crash.go.
 type deed struct {
 	kind   opcode.Code
-	refuse func(*state.MemberView) errdefs.Reason  // why it cannot be done to one; who names all means the others
-	check  func(*cluster.Cluster, []raft.ID) error // why it cannot be done to all of them; without refuse
+	refuse func(*state.MemberView) errdefs.Reason  // why a member is ineligible, or ""; "all" skips it
+	check  func(*cluster.Cluster, []raft.ID) error // validates the whole list; used if reject is nil
 	do     func(*cluster.Cluster, []raft.ID, *event.Event)
 }
 
 var deeds = []*deed{align, campaign, crash, isolate, moveLeader, pause, poweroff, resume, spread, wipe}
 
-// ToMembers is a command that needs to know no more than its members.
+// MemberCommand returns a command of the given kind whose only arguments are members. If kind is not such a command,
+// the result has no Action.
 func ToMembers(kind opcode.Code, ids ...raft.ID) control.Command {
 	if kind == opcode.Restart {
 		return control.Command{Kind: kind, Action: &Restart{Members: ids}}
@@ -35,7 +35,7 @@ func ToMembers(kind opcode.Code, ids ...raft.ID) control.Command {
 	return control.Command{Kind: kind, Action: &toMembers{ids, deeds[i]}}
 }
 
-// toMembers is the order to do a deed.
+// memberAction is the cluster action that applies a memberOp.
 type toMembers struct {
 	Members []raft.ID
 	deed    *deed
@@ -50,7 +50,7 @@ func (o *toMembers) Check(w *cluster.Cluster) error {
 
 func (o *toMembers) Do(w *cluster.Cluster, e *event.Event) {
 	able, _ := o.able(w)
-	if len(able) < len(o.Members) { // history knows whom it was done to
+	if len(able) < len(o.Members) { // record only the affected members
 		e.Command().Action = &toMembers{able, o.deed}
 	}
 	o.deed.do(w, able, e)
@@ -67,7 +67,7 @@ func (o *toMembers) Fit(had, have int) control.ClusterAction {
 	return &toMembers{fitMembers(o.Members, had, have), o.deed}
 }
 
-// rests refuses what only a process can do.
+// requireUp returns the reason why m is not running, or "" if it is.
 func rests(m *state.MemberView) errdefs.Reason {
 	switch {
 	case m.Up:

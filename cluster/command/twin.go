@@ -10,13 +10,14 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// Difference is the one thing that a twin does otherwise: its configuration, or a command that it alone is given.
+// Difference is the single respect in which a twin run differs from the original: a configuration change, or a command
+// issued only to the twin.
 type Difference struct {
 	config.Change
-	Command *control.Command // nil: none
+	Command *control.Command // nil for a configuration change
 }
 
-// words writes the difference as the command twin has it.
+// words formats d as the arguments of the twin command.
 func (d *Difference) words() []string {
 	switch {
 	case d == nil:
@@ -29,7 +30,7 @@ func (d *Difference) words() []string {
 	return []string{d.What, d.Value}
 }
 
-// parseTwin reads what a twin does otherwise. The words are still uncut: a command may follow.
+// parseTwin parses the arguments of twin. The line has not been tokenized yet, because they may be a nested command.
 func parseTwin(p *lineParser) *Call {
 	if p.lex.AtEnd() {
 		return &Call{Action: Twin}
@@ -59,7 +60,7 @@ func parseTwin(p *lineParser) *Call {
 	return &Call{Action: Twin, Other: &Difference{Change: x}}
 }
 
-// possible refuses what no configuration has, whatever the present one is.
+// validateChange records an error if x is invalid regardless of the current configuration.
 func (p *lineParser) possible(x config.Change, name, value shellwords.Word) {
 	among := func(w shellwords.Word, what errdefs.Noun, valid []string) {
 		if !slices.Contains(valid, w.Text) {
@@ -81,7 +82,7 @@ func (p *lineParser) possible(x config.Change, name, value shellwords.Word) {
 	}
 }
 
-// aloneGiven reads a command of the world that only the twin is given.
+// twinCommand parses a simulation command that is issued only to the twin.
 func (p *lineParser) aloneGiven(first shellwords.Word) *Call {
 	inner := &lineParser{line: p.line, lex: p.lex, nodes: p.nodes, leader: p.leader, table: p.table}
 	c := p.again(inner)
@@ -95,10 +96,10 @@ func (p *lineParser) aloneGiven(first shellwords.Word) *Call {
 	return &Call{Action: Twin, Other: &Difference{Command: c.Command}}
 }
 
-// twinSlots are what may stand behind twin.
+// twinSlots completes the arguments of twin.
 var twinSlots = []slot{oneOf(append(config.Changes(), "off")...), (*completion).changed, onOrOff}
 
-// changed lists what the second word behind twin may be.
+// changed completes the second argument of twin.
 func (c *completion) changed() []string {
 	switch c.words[1] {
 	case config.ChangeRule:

@@ -20,8 +20,8 @@ var txnSpec = &Spec{
 	words: says(func(o *api.Txn) []string { return []string{txnText(&o.TxnRequest)} }), Flags: withAsk(hexFlag),
 }
 
-// parseTxn reads "if CONDITION and ... then OP; ... else OP; ...", with etcdctl's conditions and operations. A nested
-// transaction stands in parentheses.
+// parseTxn parses "if COMPARE and ... then OP; ... else OP; ...", with etcdctl's syntax for comparisons and operations.
+// A nested transaction is enclosed in parentheses.
 func parseTxn(p *lineParser) *Call {
 	o := &api.Txn{}
 	t := &txnParser{
@@ -37,13 +37,13 @@ func parseTxn(p *lineParser) *Call {
 	return t.call()
 }
 
-// txnParser reads a transaction from the words of a line.
+// txnParser parses a transaction.
 type txnParser struct{ request }
 
-// key words of a transaction; as keys and values they are quoted.
+// txnWords are the keywords of a transaction. They must be quoted when used as keys or values.
 var txnWords = []string{"if", "and", "then", "else", "put", "get", "del"}
 
-// options takes the options of the whole request out of the words.
+// options parses and removes the flags that apply to the whole request.
 func (t *txnParser) options() {
 	var out []shellwords.Word
 	for t.more() {
@@ -58,7 +58,7 @@ func (t *txnParser) options() {
 	t.lineParser.words, t.pos = out, 0
 }
 
-// txn reads a transaction up to a closing parenthesis or the end.
+// txn parses a transaction up to a closing parenthesis or the end of the line.
 func (t *txnParser) txn() *mvcc.TxnRequest {
 	r := &mvcc.TxnRequest{}
 	if t.accept("if") {
@@ -87,7 +87,7 @@ var compareTargets = []string{
 
 var compareResults = []string{mvcc.Equal: "=", mvcc.Greater: ">", mvcc.Less: "<", mvcc.NotEqual: "!="}
 
-// compare reads "mod(KEY) = 2".
+// compare parses a comparison such as "mod(KEY) = 2".
 func (t *txnParser) compare() (c mvcc.Compare) {
 	w := t.take()
 	name, key, ok := strings.Cut(w.Text, "(")
@@ -128,7 +128,7 @@ func (t *txnParser) compare() (c mvcc.Compare) {
 	return c
 }
 
-// leaseID reads the ID of a lease; inside a transaction a tag cannot stand for it.
+// leaseID parses a hexadecimal lease ID. Tags are not accepted inside a transaction.
 func (t *txnParser) leaseID(w shellwords.Word) int64 {
 	id, err := strconv.ParseInt(w.Text, 16, 64)
 	if err != nil {
@@ -137,7 +137,7 @@ func (t *txnParser) leaseID(w shellwords.Word) int64 {
 	return id
 }
 
-// ops reads operations parted by semicolons.
+// ops parses operations separated by semicolons.
 func (t *txnParser) ops() (ops []mvcc.Op) {
 	for t.err == nil {
 		if !t.more() || t.at("else") || t.at(")") {
@@ -158,7 +158,7 @@ func (t *txnParser) at(text string) bool {
 
 func (t *txnParser) oneOp() mvcc.Op {
 	if t.accept("(") {
-		t.accept("txn") // who writes the command's name once more means the same
+		t.accept("txn") // optional in a nested transaction
 		inner := t.txn()
 		if !t.accept(")") {
 			t.refuse(t.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: ")"})
@@ -176,7 +176,7 @@ func (t *txnParser) oneOp() mvcc.Op {
 	return t.operation(spec)
 }
 
-// operation reads the words of one operation as the command of the same name does.
+// operation parses one operation with the parser of the command of the same name.
 func (t *txnParser) operation(spec *Spec) mvcc.Op {
 	sub := *t.lineParser
 	sub.words, sub.pos, sub.spec = nil, 0, spec
@@ -193,7 +193,7 @@ func (t *txnParser) operation(spec *Spec) mvcc.Op {
 	return api.TraitsOf(call.Command.ClientAction.Body).KVOp
 }
 
-// txnText writes a transaction as parseTxn reads it.
+// txnText formats a transaction in the syntax that parseTxn accepts.
 func txnText(r *mvcc.TxnRequest) string {
 	var parts []string
 	for i := range r.Compare {
@@ -257,7 +257,7 @@ func opText(op *mvcc.Op) string {
 	return spec.Name + " " + strings.Join(words, " ")
 }
 
-// txnQuote quotes a word that would be a sign or a key word of a transaction.
+// txnQuote is like shellwords.Quote but also quotes transaction keywords and punctuation.
 func txnQuote(text string) string {
 	if strings.ContainsAny(text, "();") || slices.Contains(txnWords, text) {
 		return shellwords.Quoted(text)

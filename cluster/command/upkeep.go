@@ -7,7 +7,7 @@ import (
 	"etcdscope/raft"
 )
 
-// upkeepSpecs are etcdctl's commands about maintenance, and two of ours: clock and flag.
+// maintenanceSpecs are etcdctl's maintenance commands, plus the simulator's clock and flag commands.
 var upkeepSpecs = []*Spec{
 	{
 		Name: "alarm disarm", Usage: "alarm disarm [flags]", Example: "alarm disarm --by c2",
@@ -21,7 +21,7 @@ var upkeepSpecs = []*Spec{
 	{
 		Name: "compact", Aliases: []string{"compaction"}, Usage: "compact REVISION|now [flags]",
 		Example: "compact 10 --physical", parse: parseCompact, words: says(compactWords),
-		Flags: withAsk(toggle("physical", "answer when the old revisions are deleted from the file",
+		Flags: withAsk(toggle("physical", "wait until the old revisions are removed from the backend",
 			func(o *api.Compact) *bool { return &o.Physical })),
 	},
 	{
@@ -61,7 +61,8 @@ func compactWords(o *api.Compact) []string {
 	return []string{decimal(o.Rev)}
 }
 
-// onEndpoints reads a request that every member answers for itself.
+// onEndpoints returns a parser for a request that is sent to each listed member, by default to all. least is the
+// minimum number of arguments.
 func onEndpoints[B any, P bodyOf[B]](least int) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		r := p.asks(P(new(B)), least)
@@ -74,12 +75,12 @@ func onEndpoints[B any, P bodyOf[B]](least int) func(*lineParser) *Call {
 	}
 }
 
-// named are the members that words name.
+// named resolves the positional arguments as members.
 func (r *request) named() (ids []raft.ID) {
 	for _, w := range r.words {
 		ids = appendNew(ids, r.memberList(w)...)
 	}
-	if len(ids) == 0 && len(r.words) > 0 && r.err == nil { // nothing but commas
+	if len(ids) == 0 && len(r.words) > 0 && r.err == nil { // only commas were given
 		r.misfit(r.words[0], r.spec.Usage)
 	}
 	return ids

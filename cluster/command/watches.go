@@ -11,11 +11,11 @@ var watchSpec = &Spec{
 	words: rangeWords,
 	Flags: withAsk(
 		prefixFlag, fromKeyFlag, hexFlag,
-		number("rev", "N", "from revision N on; 0 is from now on", func(w *api.Watch) *int64 { return &w.Rev }),
+		number("rev", "N", "start revision (0: only new events)", func(w *api.Watch) *int64 { return &w.Rev }),
 		prevFlag(func(w *api.Watch) *bool { return &w.PrevKV }),
-		toggle("progress-notify", "tell every ten minutes how far the watch is",
+		toggle("progress-notify", "request progress notifications (every ten minutes by default)",
 			func(w *api.Watch) *bool { return &w.ProgressNotify }),
-		toggle("require-leader", "end when the member has known no leader for three election timeouts",
+		toggle("require-leader", "cancel the watch if the member has no leader for three election timeouts",
 			func(w *api.Watch) *bool { return &w.RequireLeader }),
 	),
 }
@@ -27,7 +27,7 @@ func parseWatch(p *lineParser) *Call {
 	return r.call()
 }
 
-// Commands about a watch that a client has begun. unwatch ends whatever goes on until somebody ends it.
+// Commands that control an existing watch. unwatch also cancels other streaming operations, such as a lease keep-alive.
 var (
 	fastSpec = &Spec{
 		Name: "fast", Usage: "fast TAG | fast", Example: "fast jobs", parse: paced(Faster, onTag(fast)),
@@ -46,7 +46,7 @@ var (
 	}
 )
 
-// What is done to a watch, or to what goes on like one.
+// The operations of the watch control commands.
 var (
 	fast     = &tagDeed{opcode.FastWatch, (*client.Clients).CheckWatch, (*client.Clients).ResumeReading}
 	progress = &tagDeed{opcode.WatchProgress, (*client.Clients).CheckWatch, (*client.Clients).RequestProgress}

@@ -10,5 +10,5 @@ var wipeSpec = &Spec{
 	slots: []slot{aMemberOf},
 }
 
-// wipe deletes the files of members that are down.
+// wipe deletes the data directories of stopped members.
 var wipe = &deed{kind: opcode.Wipe, check: (*cluster.Cluster).CheckWipe, do: (*cluster.Cluster).Wipe}

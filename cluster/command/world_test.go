@@ -21,7 +21,7 @@ import (
 	"etcdscope/watch"
 )
 
-// fakeWorld is a World whose parts are set by hand.
+// fakeEnv is a predicate.Env with fixed contents.
 type fakeWorld struct {
 	view     *state.View
 	events   []*event.Event
@@ -48,7 +48,7 @@ func (w *fakeWorld) EventsNamed(name string) []*event.Event {
 	var out []*event.Event
 	for _, e := range w.events {
 		for _, have := range e.Names(nil) {
-			if have == name { // once for every time, as a session does
+			if have == name { // one element per occurrence, as in a session
 				out = append(out, e)
 			}
 		}
@@ -60,7 +60,7 @@ func (w *fakeWorld) Commands(name string) int { return w.commands[name] }
 func (w *fakeWorld) Answer(id string) string  { return w.answers[id] }
 func (w *fakeWorld) Violations() []string     { return w.broken }
 
-// putEntry is an entry as a member writes it for a put.
+// putEntry returns the Raft entry for a put request.
 func putEntry(t testing.TB, index, term int, key, value string) raft.Entry {
 	t.Helper()
 	data, err := proto.Marshal(&etcdserverpb.InternalRaftRequest{
@@ -86,7 +86,7 @@ func deleteEntry(t testing.TB, index, term int, key, end string) raft.Entry {
 
 var fiveVoters = raft.ConfState{Voters: []raft.ID{1, 2, 3, 4, 5}}
 
-// raftView is a node's view with this log; the rest is set by the caller.
+// raftView returns the view of a node with the given log. The caller sets the remaining fields.
 func raftView(t testing.TB, id raft.ID, entries ...raft.Entry) raft.View {
 	t.Helper()
 	node, err := raft.New(raft.Config{ID: id, ElectionTick: 15, HeartbeatTick: 5}, raft.Persisted{
@@ -98,7 +98,7 @@ func raftView(t testing.TB, id raft.ID, entries ...raft.Entry) raft.View {
 	return node.View()
 }
 
-// storeView is a store in which x was put twice and y deleted: revision 5.
+// storeView returns a store at revision 5, in which x was put twice and y was put and deleted.
 func storeView(t testing.TB) *mvcc.View {
 	t.Helper()
 	backend, err := mvcc.NewBackend(t.TempDir())
@@ -122,8 +122,8 @@ func storeView(t testing.TB) *mvcc.View {
 	return store.View()
 }
 
-// fiveMembers: n1 leads term 3 and n2 follows with the same log, n3 is behind, n4 is a candidate of term 4
-// behind a cut, n5 is down.
+// fiveMembers returns a cluster in which n1 is the leader of term 3, n2 is up to date, n3 lags, n4 is a partitioned
+// candidate in term 4, and n5 is down.
 func fiveMembers(t testing.TB) *fakeWorld {
 	t.Helper()
 	config, err := config.Config{Nodes: 5, Off: []string{"prevote"}}.Complete()
@@ -209,7 +209,7 @@ func addTraffic(t testing.TB, v *state.View) {
 	}
 }
 
-// fiveEvents is a short history.
+// fiveEvents returns a short history.
 func fiveEvents(t testing.TB) []*event.Event {
 	t.Helper()
 	rules := raft.AllRules()
@@ -263,7 +263,7 @@ func links(n int, cut [][2]int) *transport.Links {
 	return transport.NewLinks(n, all)
 }
 
-// leaderless is fiveMembers without n1, n4: n2 and n3 are candidates of term 5 and nobody else can vote.
+// leaderless is like fiveMembers, but only n2 and n3 are up and both are candidates in term 5.
 func leaderless(t testing.TB) *fakeWorld {
 	w := fiveMembers(t)
 	for _, m := range w.view.Members {
@@ -277,7 +277,7 @@ func leaderless(t testing.TB) *fakeWorld {
 	return w
 }
 
-// dark is fiveMembers with everybody down.
+// allDown is like fiveMembers, but every member is down.
 func dark(t testing.TB) *fakeWorld {
 	w := fiveMembers(t)
 	for _, m := range w.view.Members {

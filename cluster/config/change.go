@@ -7,14 +7,14 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// Change is one difference between two configurations, as a user writes it: rule fsync off, nodes 4.
+// Change is a single configuration change as written in a command, such as "rule fsync off" or "nodes 4".
 type Change struct {
-	What  string // one of Changes; empty: none
-	Name  string // of the rule or the flag
+	What  string // one of Changes(), or "" for no change
+	Name  string // name of the rule or flag
 	Value string
 }
 
-// What a change may be about.
+// Values of Change.Kind.
 const (
 	ChangeRule    = "rule"
 	ChangeNodes   = "nodes"
@@ -23,15 +23,15 @@ const (
 	ChangeFlag    = "flag"
 )
 
-// Changes lists what a change may be about, sorted.
+// Changes returns the valid values of Change.Kind, sorted.
 func Changes() []string {
 	return []string{ChangeFlag, ChangeNodes, ChangeProfile, ChangeRule, ChangeSeed}
 }
 
-// Named says whether a change of this sort names what it changes.
+// HasName reports whether this kind of change uses the Name field.
 func (x *Change) Named() bool { return x.What == ChangeRule || x.What == ChangeFlag }
 
-// With returns the completed configuration with one difference, or why there is none.
+// With returns a copy of c with x applied and defaults filled in. It fails if x or the result is invalid.
 func (c Config) With(x Change) (Config, error) {
 	var err error
 	switch x.What {

@@ -1,6 +1,6 @@
 package config
 
-// The rules that etcd's client follows, by name. Each is read at the one place where it acts.
+// Names of the client rules.
 const (
 	RuleWatchResume  = "watch-resume"
 	RuleNoBlindRetry = "no-blind-retry"
@@ -13,7 +13,7 @@ const (
 	RuleSessionEnds     = "session-ends-with-lease"
 )
 
-// ClientRules are the rules of etcd's client.
+// ClientRules lists the rules of etcd's client library and its concurrency package.
 var ClientRules = []Rule{
 	{Name: RuleWatchResume, Source: "etcd clientv3 watchGrpcStream.resume"},
 	{Name: RuleNoBlindRetry, Source: "etcd clientv3 isSafeRetryMutableRPC"},

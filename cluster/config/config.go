@@ -12,45 +12,45 @@ import (
 	"etcdscope/raft/quorum"
 )
 
-// MaxNodes is the largest cluster that is drawn and simulated.
+// MaxNodes is the maximum number of members in a cluster.
 const MaxNodes = 9
 
-// Config is everything that a run depends on besides its commands. It is saved with every recording.
+// Config holds every input of a run other than its commands. It is saved with each recording.
 type Config struct {
 	Seed    uint64   `json:"seed"`
 	Nodes   int      `json:"nodes"`           // 1 to MaxNodes; 0 means 5
 	Profile string   `json:"profile"`         // "paper" (default) or "etcd"
 	Timing  Timing   `json:"timing,omitzero"` // zero fields take the profile's value
-	Off     []string `json:"off,omitempty"`   // names of the rules that are switched off, see Rules
+	Off     []string `json:"off,omitempty"`   // names of the disabled rules; see Rules
 	Flags   Flags    `json:"flags,omitzero"`
 }
 
-// Timing is how long things take; ticks are multiples of Tick.
+// Timing holds the simulated timeouts and latencies. Values in ticks are multiples of Tick.
 type Timing struct {
 	Tick          clock.Time `json:"tick,omitempty"`
 	Heartbeat     int        `json:"heartbeat,omitempty"` // ticks between heartbeats
 	ElectionMin   int        `json:"electionMin,omitempty"`
-	ElectionMax   int        `json:"electionMax,omitempty"` // ticks; the timeout is drawn from [min, max]
+	ElectionMax   int        `json:"electionMax,omitempty"` // timeout range in ticks, with ElectionMin
 	LinkMin       clock.Time `json:"linkMin,omitempty"`
-	LinkMax       clock.Time `json:"linkMax,omitempty"` // one way between members
-	Client        clock.Time `json:"client,omitempty"`  // one way between client and member
+	LinkMax       clock.Time `json:"linkMax,omitempty"` // one-way peer latency range, with LinkMin
+	Client        clock.Time `json:"client,omitempty"`  // one-way latency between client and member
 	Fsync         clock.Time `json:"fsync,omitempty"`
-	Handle        clock.Time `json:"handle,omitempty"`        // from the inbox to being handled
-	Apply         clock.Time `json:"apply,omitempty"`         // one entry
+	Handle        clock.Time `json:"handle,omitempty"`        // time to process a message from the inbox
+	Apply         clock.Time `json:"apply,omitempty"`         // time to apply one entry
 	BatchInterval clock.Time `json:"batchInterval,omitempty"` // etcd --backend-batch-interval
 	BatchLimit    int        `json:"batchLimit,omitempty"`    // etcd --backend-batch-limit, operations
-	WatchSync     clock.Time `json:"watchSync,omitempty"`     // period of the round for unsynced watchers
-	Request       clock.Time `json:"request,omitempty"`       // how long a client waits for an answer
-	SnapshotRate  int64      `json:"snapshotRate,omitempty"`  // bytes of a database per second on a link
+	WatchSync     clock.Time `json:"watchSync,omitempty"`     // interval of the sync loop for unsynced watchers
+	Request       clock.Time `json:"request,omitempty"`       // client request timeout
+	SnapshotRate  int64      `json:"snapshotRate,omitempty"`  // snapshot transfer rate in bytes per second
 }
 
-// The names of the profiles.
+// Names of the timing profiles.
 const (
 	profilePaper = "paper"
 	ProfileEtcd  = "etcd"
 )
 
-// Profiles are the two sets of times: the Raft paper's and etcd's defaults.
+// profiles holds the timing of the Raft paper and etcd's default timing.
 var profiles = []struct {
 	name   string
 	timing Timing
@@ -71,8 +71,8 @@ var profiles = []struct {
 	}},
 }
 
-// OneMachine is a cluster with etcd's timers whose members stand on one computer with a fast disk, as those of a test
-// do. Real programs get their answers from it as fast as they can be worked out.
+// Localhost returns a configuration with etcd's timeouts and the negligible network and disk latencies of a test
+// cluster on one machine, so that external clients get responses as fast as they can be computed.
 func OneMachine(nodes int, seed uint64) Config {
 	return Config{Seed: seed, Nodes: nodes, Profile: ProfileEtcd, Timing: Timing{
 		LinkMin: 20 * clock.Microsecond, LinkMax: 40 * clock.Microsecond, Client: 5 * clock.Microsecond,
@@ -80,19 +80,21 @@ func OneMachine(nodes int, seed uint64) Config {
 	}, Flags: Flags{WALSegmentBytes: ShortSegment}}
 }
 
-// ShortSegment is the size of WAL files for clusters that run long. A member keeps five, and its disk is our memory.
+// SmallWALSegment is the WAL segment size in bytes for long-running clusters. Each member keeps five segments, and
+// simulated disks are held in memory.
 const ShortSegment = 4 << 20
 
-// ProfileNames lists the timing profiles.
+// ProfileNames returns the names of the timing profiles.
 func ProfileNames() []string { return []string{profiles[0].name, profiles[1].name} }
 
-// On says whether a rule is in force.
+// On reports whether the rule is enabled.
 func (c *Config) On(rule string) bool { return !slices.Contains(c.Off, rule) }
 
-// Majority is how many of so many voters decide. Without a configuration every rule is in force.
+// Majority returns the quorum size for the given number of voters, which is smaller if RuleMajority is disabled. c may
+// be nil, in which case the rule is enabled.
 func (c *Config) Majority(of int) int { return quorum.Threshold(of, c != nil && !c.On(RuleMajority)) }
 
-// Complete returns the config with every default filled in, or everything that is wrong with it.
+// Complete returns a copy of c with all defaults filled in. The error joins all validation errors.
 func (c Config) Complete() (Config, error) {
 	if c.Nodes == 0 {
 		c.Nodes = 5
@@ -113,7 +115,7 @@ func (c Config) Complete() (Config, error) {
 	for _, name := range c.Off {
 		if err := KnownRule(name); err != nil {
 			problems = append(problems, err)
-			break // a file may hold a million
+			break // an untrusted file may list very many names
 		}
 	}
 	return c, errors.Join(append(problems, c.Timing.validate(), c.Flags.validate())...)
@@ -128,7 +130,7 @@ func profileTiming(name string) (Timing, bool) {
 	return profiles[0].timing, false
 }
 
-// over fills the zero fields of t from base.
+// withDefaults returns t with its zero fields taken from base.
 func (t Timing) over(base Timing) Timing {
 	fill(&t.Tick, base.Tick)
 	fill(&t.Heartbeat, base.Heartbeat)
@@ -155,10 +157,10 @@ func fill[T comparable](field *T, base T) {
 	}
 }
 
-// Ticks is how long n ticks last.
+// Ticks returns the duration of n ticks.
 func (t *Timing) Ticks(n int) clock.Time { return clock.Time(n) * t.Tick }
 
-// validate names fields as a saved session does.
+// validate checks the lower bound of each field. Errors use the fields' JSON names.
 func (t Timing) validate() error {
 	var problems []error
 	for _, f := range []struct {
@@ -189,7 +191,7 @@ func (t Timing) validate() error {
 	return errors.Join(problems...)
 }
 
-// WrongSize refuses a cluster of n members.
+// SizeError returns the error for an unsupported cluster size n.
 func WrongSize(n int) error {
 	return &errdefs.CommandError{Reason: errdefs.BadSize, N: int64(n), Of: MaxNodes}
 }

@@ -2,11 +2,11 @@ package config
 
 import "slices"
 
-// notInEtcd are rules of this program that an etcd server does not follow: it applies while it saves, writes the commit
-// index last, and leaves it to programs whether their writes look at a lock.
+// notInEtcd lists the simulator's rules that etcd does not follow. etcd applies entries while it persists them, writes
+// the commit index last, and leaves lock fencing to applications.
 var notInEtcd = []string{"apply-after-fsync", RuleLockFencing, "wal-commit-before-config"}
 
-// FollowedByEtcd says whether etcd follows a rule, as far as its flags here want it to.
+// FollowedByEtcd reports whether etcd, started with the flags in c, follows the rule.
 func (c *Config) FollowedByEtcd(rule string) bool {
 	if rule == "lease-checkpoint-kept" || rule == "lease-checkpoint-saved" {
 		return c.Flags.LeaseCheckpoint
@@ -14,7 +14,7 @@ func (c *Config) FollowedByEtcd(rule string) bool {
 	return !slices.Contains(notInEtcd, rule)
 }
 
-// Unlike lists the rules that are off and that etcd follows.
+// DisabledEtcdRules returns the disabled rules that etcd follows.
 func (c *Config) Unlike() (rules []string) {
 	for _, rule := range c.Off {
 		if c.FollowedByEtcd(rule) {
@@ -24,7 +24,7 @@ func (c *Config) Unlike() (rules []string) {
 	return rules
 }
 
-// Hasty says whether a leader that is not heard is replaced sooner than with etcd's defaults.
+// HasShortElectionTimeout reports whether the minimum election timeout is shorter than etcd's default.
 func (c *Config) Hasty() bool {
 	etcd, _ := profileTiming(ProfileEtcd)
 	return c.Timing.Ticks(c.Timing.ElectionMin) < etcd.Ticks(etcd.ElectionMin)

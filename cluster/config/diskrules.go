@@ -1,12 +1,12 @@
 package config
 
-// StopOnFsyncError is the rule that a member which cannot sync stops.
+// StopOnFsyncError names the rule that a member exits when fsync fails.
 const StopOnFsyncError = "stop-on-fsync-error"
 
-// RuleFsync is the rule that what is written is synced. Without it a member takes the page cache for its disk.
+// RuleFsync names the rule that writes are synced. Without it, a member treats data in the page cache as durable.
 const RuleFsync = "fsync"
 
-// DiskRules are the rules about what a member does when its disk fails.
+// DiskRules lists the rules for handling disk errors.
 var DiskRules = []Rule{{
 	Name:   StopOnFsyncError,
 	Source: "etcd raft loop (Fatal); Rebello et al., ATC'20",

@@ -1,6 +1,6 @@
-// Package config is what a cluster is started with: size, seed, times, etcd's flags, and the rules that can be switched
-// off. It decides nothing; each rule is read at the place where it acts.
+// Package config defines the configuration of a simulated cluster: its size, random seed, timing and etcd flags, and
+// the rules that can be disabled. It only names the rules; each is implemented by the component that it affects.
 //
-// Start reading at config.go; rules.go joins the lists of rules in the files beside it with those that the parts of a
-// member name in the tags of their Rules.
+// Start reading at config.go. rules.go merges the rule lists in this package with the rules that other packages declare
+// in struct tags.
 package config

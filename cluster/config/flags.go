@@ -14,9 +14,9 @@ import (
 	"etcdscope/raft"
 )
 
-// Flags are etcd's command-line flags about the store, the same for all members. Zero values are etcd's defaults.
+// Flags holds the etcd server flags, which are the same for all members. A zero field selects the default.
 type Flags struct {
-	QuotaBackendBytes       int64      `json:"quotaBackendBytes,omitempty"` // 0: 2 GiB; below 0: no limit
+	QuotaBackendBytes       int64      `json:"quotaBackendBytes,omitempty"` // 0: 2 GiB; negative: no limit
 	MaxRequestBytes         int        `json:"maxRequestBytes,omitempty"`
 	MaxTxnOps               int        `json:"maxTxnOps,omitempty"`
 	AutoCompactionMode      string     `json:"autoCompactionMode,omitempty"`      // periodic (or empty), revision
@@ -34,7 +34,7 @@ type Flags struct {
 	WatchProgressInterval   clock.Time `json:"watchProgressInterval,omitempty"`  // 0: ten minutes
 }
 
-// etcd's defaults.
+// Default and permitted flag values.
 const (
 	defaultMaxRequest = 3 << 19 // 1.5 MiB
 	ModePeriodic      = "periodic"
@@ -49,22 +49,24 @@ const (
 	leastProgress   = 100 * clock.Millisecond
 )
 
-// MaxRequest is the size in bytes of the largest request that a server takes.
+// MaxRequest returns the size in bytes of the largest request that a server accepts.
 func (f *Flags) MaxRequest() int { return cmp.Or(f.MaxRequestBytes, defaultMaxRequest) }
 
-// MaxMessage is the size in bytes of the largest message that a server takes in (etcd grpcOverheadBytes).
+// MaxMessage returns the size in bytes of the largest gRPC message that a server accepts: MaxRequest plus etcd's
+// grpcOverheadBytes.
 func (f *Flags) MaxMessage() int { return min(f.MaxRequest(), math.MaxInt32-512<<10) + 512<<10 }
 
-// Quota is how many bytes the database may have.
+// Quota returns the backend quota in bytes. A negative value means no limit.
 func (f *Flags) Quota() int64 { return cmp.Or(f.QuotaBackendBytes, mvcc.DefaultQuota) }
 
-// EntriesPerSnapshot is after how many applied entries a snapshot file is written.
+// EntriesPerSnapshot returns the number of applied entries that triggers a snapshot (--snapshot-count).
 func (f *Flags) EntriesPerSnapshot() int { return cmp.Or(f.SnapshotCount, defaultSnapshotCount) }
 
-// CatchUp is how many entries the log in memory keeps behind a snapshot, for followers that are a little behind.
+// CatchUpEntries returns the number of entries kept in memory after compacting the Raft log, so that slow followers can
+// catch up without a snapshot.
 func (f *Flags) CatchUp() int { return cmp.Or(f.SnapshotCatchUpEntries, defaultCatchUp) }
 
-// ReadOnly says how a leader makes sure that it still leads before it answers a read.
+// ReadOnly returns how a leader confirms its leadership for linearizable reads.
 func (f *Flags) ReadOnly() raft.ReadOnly {
 	if f.ReadOnlyOption == ReadsByLease {
 		return raft.ReadOnlyLeaseBased
@@ -72,19 +74,18 @@ func (f *Flags) ReadOnly() raft.ReadOnly {
 	return raft.ReadOnlySafe
 }
 
-// HashCost is bcrypt's cost for passwords. The default is the lowest, where etcd's is 10.
+// HashCost returns the bcrypt cost for passwords. The default is bcrypt's minimum, whereas etcd's is 10.
 func (f *Flags) HashCost() int { return cmp.Or(f.BcryptCost, auth.MinCost) }
 
-// ProgressEvery is how often a watch that wants to know is told how far it is. As in etcd, a time that is too short
-// counts as the shortest.
+// ProgressInterval returns the interval between watch progress notifications. As in etcd, it is at least 100 ms.
 func (f *Flags) ProgressEvery() clock.Time {
 	return max(cmp.Or(f.WatchProgressInterval, defaultProgress), leastProgress)
 }
 
-// Mode is that of the automatic compaction: periodic or revision.
+// Mode returns the auto-compaction mode: ModePeriodic or ModeRevision.
 func (f *Flags) Mode() string { return cmp.Or(f.AutoCompactionMode, ModePeriodic) }
 
-// flagTable lists the flags by name, each with what reads it.
+// flagTable lists each flag with a function that sets it and reports whether the value is valid.
 var flagTable = [...]struct {
 	name string
 	set  func(f *Flags, value string) bool
@@ -150,13 +151,13 @@ var flagTable = [...]struct {
 	}},
 }
 
-// The feature gates of etcd that the program knows. All are off by default.
+// The supported etcd feature gates. Both are disabled by default.
 const (
 	gateInitialCheck    = "InitialCorruptCheck"
 	gateLeaseCheckpoint = "LeaseCheckpoint"
 )
 
-// setGates reads a list such as LeaseCheckpoint=true; what it does not name stays as it is.
+// setGates parses a list such as LeaseCheckpoint=true. Gates that are not listed keep their value.
 func setGates(f *Flags, v string) bool {
 	for gate := range strings.SplitSeq(v, ",") {
 		name, value, _ := strings.Cut(gate, "=")
@@ -175,7 +176,7 @@ func setGates(f *Flags, v string) bool {
 	return true
 }
 
-// setTime reads a duration as etcd's flags have it.
+// setTime parses a non-negative duration in the syntax of time.ParseDuration.
 func setTime(at *clock.Time, v string) bool {
 	d, err := time.ParseDuration(v)
 	*at = clock.Time(d.Microseconds())
@@ -194,7 +195,7 @@ func setRetention(f *Flags, v string) bool {
 	return ok
 }
 
-// FlagNames lists the flags that a command may set, sorted.
+// FlagNames returns the names of the flags that Flags.With accepts.
 func FlagNames() []string {
 	names := make([]string, len(flagTable))
 	for i := range flagTable {
@@ -203,7 +204,7 @@ func FlagNames() []string {
 	return names
 }
 
-// With returns the flags with one of them set.
+// With returns a copy of f with the named flag set. It fails if the name is unknown or the value is invalid.
 func (f Flags) With(name, value string) (Flags, error) {
 	for i := range flagTable {
 		if t := &flagTable[i]; t.name == name {
@@ -216,7 +217,7 @@ func (f Flags) With(name, value string) (Flags, error) {
 	return f, errdefs.NoSuch(errdefs.Flag, name, FlagNames())
 }
 
-// validate refuses values that no command can set: a saved session may hold them.
+// validate rejects invalid values, which can only come from a saved session.
 func (f *Flags) validate() error {
 	mode, cost := f.Mode(), f.HashCost()
 	switch {
@@ -236,14 +237,14 @@ func (f *Flags) validate() error {
 
 func badFlag(name string) error { return &errdefs.CommandError{Reason: errdefs.BadFlag, Text: name} }
 
-// etcd's numbers of the auto-compactor (v3compactor).
+// Constants of etcd's auto-compactor (package v3compactor).
 const (
-	CompactAtMost = 3600 * clock.Second // a periodic compactor compacts at least so often
-	compactParts  = 10                  // checks within the retention time
-	revisionEvery = 300 * clock.Second  // between two looks in the mode revision
+	CompactAtMost = 3600 * clock.Second // longest interval between periodic compactions
+	compactParts  = 10                  // checks per compaction interval
+	revisionEvery = 300 * clock.Second  // interval between checks in revision mode
 )
 
-// CompactorEvery is the time between two checks of the automatic compaction; 0 is never.
+// CompactorInterval returns the interval between the auto-compactor's checks, or 0 if auto-compaction is disabled.
 func (f *Flags) CompactorEvery() clock.Time {
 	switch {
 	case f.AutoCompactionRetention == 0:

@@ -6,10 +6,11 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// OffInPaper are the rules of etcd that figure 2 of the Raft paper does not have; some stand in its later sections.
+// OffInPaper lists the etcd rules that are not in Figure 2 of the Raft paper. Some appear in later sections of the
+// paper.
 var OffInPaper = []string{"checkquorum", "lost-election", "noop", "prevote", "vote-lease"}
 
-// presets are the rules of two worlds by name, as those that are off in them: all others are in force.
+// presets lists the rule presets, each with the rules that it disables.
 var presets = []struct {
 	name string
 	off  []string
@@ -18,7 +19,7 @@ var presets = []struct {
 	{profilePaper, OffInPaper},
 }
 
-// PresetNames lists the presets, sorted.
+// PresetNames returns the sorted names of the rule presets.
 func PresetNames() (names []string) {
 	for _, p := range presets {
 		names = append(names, p.name)
@@ -26,7 +27,7 @@ func PresetNames() (names []string) {
 	return names
 }
 
-// Preset is which rules are off in a preset.
+// Preset returns the rules that the named preset disables, or an error if there is no such preset.
 func Preset(name string) ([]string, error) {
 	for _, p := range presets {
 		if p.name == name {

@@ -14,7 +14,7 @@ import (
 	"etcdscope/watch"
 )
 
-// The rules of raft and of leases that others ask for too: the server around them, and who explains a run.
+// Names of Raft and lease rules that are also needed outside the packages that implement them.
 const (
 	RuleMajority      = "majority"
 	RulePreVote       = "prevote"
@@ -26,15 +26,15 @@ const (
 	RuleLeaseByLeader = "lease-only-leader-expires"
 )
 
-// Rule is a safety or liveness rule of the running code that can be switched off.
+// Rule is a safety or liveness mechanism that can be disabled to demonstrate its purpose.
 type Rule struct {
 	Name, Source string
-	Safety       bool // without it an acknowledged write may be lost; else only progress suffers
+	Safety       bool // whether disabling the rule can violate safety, not only liveness
 
-	Off func(*RuleSet) *bool // the field that is true without it; nil: the members look into the configuration
+	Off func(*RuleSet) *bool // returns the field that disables the rule; nil if it is read through Config.On
 }
 
-// RuleSet is what the parts of a member are told of the rules.
+// RuleSet holds the rule switches of a member's components.
 type RuleSet struct {
 	Raft  raft.Switches
 	Mvcc  mvcc.Rules
@@ -44,7 +44,7 @@ type RuleSet struct {
 	Auth  auth.Rules
 }
 
-// OnlyProgress are the rules without which the cluster is slow or stuck, but never wrong.
+// LivenessRules lists the rules without which the cluster may be slow or unavailable but remains correct.
 var OnlyProgress = []string{
 	"backpressure", "backtrack", "checkquorum", "config-on-apply", "forward-proposals", "inflight-limit",
 	"keep-catch-up-entries", "keep-log-while-sending", "learner-ready", "learners-do-not-count", "learners-vote",
@@ -53,7 +53,7 @@ var OnlyProgress = []string{
 	"step-down", "strict-reconfig", "transfer-caught-up", "vote-lease", "watch-requires-leader",
 }
 
-// allRules are the switches that act in a cluster: those of the server, and those that have a field in RuleSet.
+// allRules holds the rules declared in this package and in the tags of RuleSet, sorted by name.
 var allRules = func() []Rule {
 	all := slices.Concat(ServerRules, DiskRules, SnapshotRules, StoreRules, ClientRules, AuthRules)
 	for _, r := range rule.All[RuleSet]() {
@@ -66,15 +66,15 @@ var allRules = func() []Rule {
 	return all
 }()
 
-// Rules lists the rules that Config.Off and the command rule may name, sorted.
+// Rules returns the rules that Config.Off and the rule command accept, sorted by name.
 func Rules() []Rule { return slices.Clone(allRules) }
 
-// RuleNamed is the rule with a name that is known to exist.
+// RuleNamed returns the rule with the given name. It panics if there is none.
 func RuleNamed(name string) *Rule {
 	return &allRules[slices.IndexFunc(allRules, func(r Rule) bool { return r.Name == name })]
 }
 
-// KnownRule refuses a name that no rule has.
+// ValidateRule returns an error if there is no rule with the given name.
 func KnownRule(name string) error {
 	if slices.ContainsFunc(allRules, func(r Rule) bool { return r.Name == name }) {
 		return nil
@@ -86,7 +86,7 @@ func KnownRule(name string) error {
 	return errdefs.NoSuchSeeDocs(errdefs.Rule, name, names, "etcdscope rules")
 }
 
-// RuleSet is the configuration's rules as the parts of a member know them.
+// RuleSet returns the component switches that correspond to c.Off.
 func (c *Config) RuleSet() (set RuleSet) {
 	for i := range allRules {
 		if r := &allRules[i]; r.Off != nil && !c.On(r.Name) {

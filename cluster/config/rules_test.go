@@ -6,8 +6,8 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestRules: every rule has a name of its own and a source, and without it a part is told so by a field that no other
-// rule has. A tag that is missing, misspelt or copied from another field fails here.
+// TestRules checks that every rule has a unique name and a source, and that each tagged rule sets its own field of
+// RuleSet. It catches missing, misspelled and duplicated tags.
 func TestRules(t *testing.T) {
 	names, fields := map[string]bool{}, map[config.RuleSet]string{}
 	for _, r := range config.Rules() {
@@ -18,7 +18,7 @@ func TestRules(t *testing.T) {
 		c := config.Config{Off: []string{r.Name}}
 		set := c.RuleSet()
 		if own := r.Off == nil; own != (set == config.RuleSet{}) || !own && fields[set] != "" {
-			t.Errorf("%s tells the parts what %q does, or nothing", r.Name, fields[set])
+			t.Errorf("%s sets no field of RuleSet, or the same field as %q", r.Name, fields[set])
 		}
 		fields[set] = r.Name
 	}
@@ -27,7 +27,7 @@ func TestRules(t *testing.T) {
 		config.RuleReadIndex, config.RuleReadOpens, config.RuleLeaseByLeader,
 	}, config.OnlyProgress...) {
 		if !names[name] {
-			t.Errorf("nobody has a rule %q", name)
+			t.Errorf("rule %q does not exist", name)
 		}
 	}
 }

@@ -1,6 +1,6 @@
 package config
 
-// The rules of the server itself, by name. Each is read at the one place where it acts.
+// Names of the server rules.
 const (
 	RuleStrictReconfig  = "strict-reconfig"
 	RuleLearnerReady    = "learner-ready"
@@ -12,7 +12,7 @@ const (
 	RuleWatchRequiresLeader    = "watch-requires-leader"
 )
 
-// ServerRules are the rules of what stands around Raft and the store.
+// ServerRules lists the rules of the server layer around Raft and the store.
 var ServerRules = []Rule{
 	{Name: RuleStrictReconfig, Source: "etcd --strict-reconfig-check"},
 	{Name: RuleLearnerReady, Source: "etcd readyPercentThreshold"},

@@ -1,6 +1,6 @@
 package config
 
-// The rules about snapshots and the log behind them, by name. Each is read at the one place where it acts.
+// Names of the snapshot rules.
 const (
 	RuleSnapshotFileFirst = "snapshot-before-record"
 	RuleSnapshotOfNow     = "snapshot-index-of-database"
@@ -9,7 +9,7 @@ const (
 	RuleKeepWhileSending  = "keep-log-while-sending"
 )
 
-// SnapshotRules are the rules about snapshots and the log behind them.
+// SnapshotRules lists the rules for snapshots and log compaction.
 var SnapshotRules = []Rule{
 	{Name: RuleSnapshotFileFirst, Source: "etcd storage.SaveSnap, Release"},
 	{Name: RuleSnapshotOfNow, Source: "etcd createMergedSnapshotMessage"},

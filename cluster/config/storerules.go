@@ -1,6 +1,6 @@
 package config
 
-// The rules that a member follows about its store, by name. Each is read at the one place where it acts.
+// Names of the store rules.
 const (
 	RuleAckAfterApply   = "ack-after-apply"
 	RuleApplyInOrder    = "apply-in-order"
@@ -13,10 +13,10 @@ const (
 	RuleReplayLog       = "replay-log"
 	RuleRevokeByLeader  = "lease-revoke-by-leader"
 
-	RuleIndexInTransaction = "consistent-index-in-transaction" // of mvcc
+	RuleIndexInTransaction = "consistent-index-in-transaction" // implemented in package mvcc
 )
 
-// StoreRules are the rules that a member follows about its store.
+// StoreRules lists the rules for applying entries to the store and reading from it.
 var StoreRules = []Rule{
 	{Name: RuleAckAfterApply, Source: "etcd applyWait"},
 	{Name: RuleDeterministic, Source: "etcd EtcdServer.LeaseGrant"},

@@ -47,7 +47,7 @@ func authResponse(verb api.AuthVerb, a *api.AuthResult, h *pb.ResponseHeader) pr
 	return nil
 }
 
-// details prints a user with all that his roles may do: one answer behind the other.
+// details prints the output of "user get --detail": the user, followed by the permissions of each role.
 func (p *page) details(o *api.Op, user string) {
 	p.line("User: " + user)
 	for _, r := range o.Auth.Roles {
@@ -59,7 +59,7 @@ func (p *page) details(o *api.Op, user string) {
 	}
 }
 
-// revoked names the permission that a role has lost.
+// revoked describes a revoked permission in etcdctl's wording.
 func revoked(key, end string) string {
 	switch end {
 	case "":
@@ -70,7 +70,7 @@ func revoked(key, end string) string {
 	return "Permission of range [" + key + ", " + end + ")"
 }
 
-// rights lists what a role may read and write.
+// role prints the read and write permissions of a role.
 func (p *page) rights(role string, all []*authpb.Permission) {
 	p.line("Role " + role)
 	for _, list := range []struct {
@@ -89,7 +89,7 @@ func (p *page) rights(role string, all []*authpb.Permission) {
 	}
 }
 
-// keysOf writes the keys of a permission.
+// keysOf formats the key range of a permission.
 func keysOf(key, end string) string {
 	if end == "" {
 		return key

@@ -1,5 +1,5 @@
-// Package etcdctl prints answers as etcdctl 3.7 does, in the form that was asked for: simple, json, table or fields.
+// Package etcdctl formats responses as etcdctl 3.7 does, in the output formats simple, json, table and fields.
 //
-// Response makes the message of etcd's protocol out of what a client remembers, Text prints it, and a Screen knows what
-// of it is still to be printed. cluster/interop compares every line with etcdctl's own printer.
+// Response converts a client operation into the etcd API message, Text formats it, and Printer tracks which output is
+// still outstanding. The tests in cluster/interop compare the output with that of etcdctl's own printer.
 package etcdctl

@@ -12,7 +12,7 @@ import (
 	"etcdscope/cluster/apitext"
 )
 
-// field prints one line; text stands in quotes.
+// field prints one "name : value" line. String values are quoted.
 func (p *page) field(name string, value any) {
 	if text, ok := value.(string); ok {
 		value = fmt.Sprintf("%q", text)
@@ -20,7 +20,7 @@ func (p *page) field(name string, value any) {
 	p.linef("%q : %v", name, value)
 }
 
-// hasFields says whether etcdctl can print a response as fields.
+// hasFields reports whether etcdctl supports the fields format for r.
 func hasFields(r proto.Message) bool {
 	switch r.(type) {
 	case *pb.MemberAddResponse, *pb.MemberRemoveResponse, *pb.MemberUpdateResponse, *pb.MemberPromoteResponse,
@@ -31,7 +31,7 @@ func hasFields(r proto.Message) bool {
 	return true
 }
 
-// fields prints a response as one field a line.
+// fields prints a response in the fields format, one field per line.
 func (p *page) fields(r proto.Message) {
 	if r, ok := r.(interface{ GetHeader() *pb.ResponseHeader }); ok {
 		p.header(r.GetHeader())

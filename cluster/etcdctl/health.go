@@ -7,7 +7,7 @@ import (
 	"etcdscope/cluster/apitext"
 )
 
-// healths prints which members are healthy. That one is not is an error.
+// health prints the output of "endpoint health", followed by an error line if any member is unhealthy.
 func (p *page) healths(form string, ops []*api.Op) {
 	type health struct {
 		Endpoint string `json:"endpoint"`

@@ -11,7 +11,7 @@ import (
 	"etcdscope/cluster/api"
 )
 
-// json prints a response on one line, with the names that etcd's client library gives to the fields.
+// json prints a response as one line of JSON, with the field names used by clientv3.
 func (p *page) json(r proto.Message) { p.marshal(shaped(r)) }
 
 func (p *page) marshal(v any) {
@@ -23,7 +23,7 @@ func (p *page) marshal(v any) {
 	p.line(string(text))
 }
 
-// shaped is a response as the client library hands it out: leases and watches have types of their own there.
+// jsonValue converts r into the value that etcdctl marshals. clientv3 has its own types for lease and watch responses.
 func shaped(r proto.Message) any {
 	switch r := r.(type) {
 	case *pb.TxnResponse:
@@ -113,7 +113,7 @@ func shapedTxn(r *pb.TxnResponse) *txnJSON {
 	return out
 }
 
-// shapedEndpoints are the answers of several members with their addresses.
+// endpointsJSON pairs each member's response with its endpoint.
 func shapedEndpoints(ops []*api.Op) any {
 	type answer struct {
 		Endpoint string

@@ -8,8 +8,8 @@ import (
 	"etcdscope/cluster/api"
 )
 
-// Answer is the message that a real program gets for a request. It is Response, and where etcdctl prints no message,
-// what it reads.
+// GRPCResponse returns the message that an external client receives for o. It extends Response to the requests whose
+// response etcdctl does not print.
 func Answer(o *api.Op) proto.Message {
 	switch b := o.Body.(type) {
 	case *api.Compact:
@@ -30,11 +30,11 @@ func Answer(o *api.Op) proto.Message {
 	return Response(o)
 }
 
-// wholeStream is the watch ID of an answer that is about all watches of a stream.
+// allWatches is the watch ID of a response that applies to every watch on a stream.
 const wholeStream = -1
 
-// WatchAnswers are the messages that a real program gets in the event after which o is its watch. Their watch ID is 0,
-// which is the caller's to set, or -1.
+// WatchResponses returns the messages that an external client receives for the latest update of the watch o. Their
+// watch ID is either 0, which the caller must replace, or -1 for the whole stream.
 func WatchAnswers(o *api.Op) (out []*pb.WatchResponse) {
 	if len(o.LatestBatches) == 0 {
 		last := &pb.WatchResponse{Header: Header(o), Created: o.Watch == 0, Canceled: o.Err != "", CancelReason: o.Err}
@@ -49,7 +49,7 @@ func WatchAnswers(o *api.Op) (out []*pb.WatchResponse) {
 			r.WatchId = wholeStream
 		}
 		if r.Canceled {
-			r.Header.Revision = 0 // as etcd's
+			r.Header.Revision = 0 // as in etcd
 		}
 		out = append(out, r)
 	}

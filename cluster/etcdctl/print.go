@@ -18,21 +18,22 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// Formats are the forms in which answers can be printed, sorted.
+// Formats lists the values of --write-out, sorted.
 var Formats = []string{"fields", "json", "simple", "table"}
 
-// page collects what is printed.
+// page accumulates output.
 type page struct {
 	strings.Builder
-	hex       bool // keys and values as hexadecimal digits
-	valueOnly bool // no keys
+	hex       bool // print keys and values in hexadecimal
+	valueOnly bool // omit keys
 }
 
 func (p *page) line(words ...any) { p.WriteString(fmt.Sprintln(words...)) }
 
 func (p *page) linef(format string, args ...any) { p.line(fmt.Sprintf(format, args...)) }
 
-// Text is what etcdctl prints of the answers to one command: of one operation, or of one for each member asked.
+// Text returns etcdctl's output for one command. ops holds the command's operation, or one operation per endpoint, and
+// must not be empty.
 func Text(ops []*api.Op) string {
 	p := &page{}
 	form := ops[0].Caller.WriteOut
@@ -52,9 +53,9 @@ func Text(ops []*api.Op) string {
 	var answered []*api.Op
 	for _, o := range ops {
 		switch {
-		case o.State == api.OpDone, o.State == api.OpPending: // of a watch or a keep-alive: what came by now
+		case o.State == api.OpDone, o.State == api.OpPending: // streams print what has arrived so far
 			answered = append(answered, o)
-		case o.AuthFailed(): // it asks nobody else
+		case o.AuthFailed(): // etcdctl does not try the other endpoints
 			return Complaint(o)
 		}
 		if o.Kind() == opcode.ClientDefrag || !slices.Contains(answered, o) {
@@ -79,7 +80,7 @@ func lastFailed(ops []*api.Op) *api.Op {
 	return ops[0]
 }
 
-// took is how long etcdctl waited for an answer: 5 s at most.
+// took formats how long etcdctl waited for a response. Its default command timeout is 5 s.
 func took(o *api.Op) string {
 	if apitext.EtcdctlError(o) == apierr.ErrDeadlineExceeded {
 		return "5.0s"
@@ -87,7 +88,7 @@ func took(o *api.Op) string {
 	return fmt.Sprint(o.Returned - o.Called)
 }
 
-// outcome prints the line that one member gets for itself.
+// outcome prints the error of a failed operation, or the per-member result of a defragmentation.
 func (p *page) outcome(o *api.Op) {
 	why := apitext.EtcdctlError(o)
 	switch b := o.Body.(type) {
@@ -113,7 +114,7 @@ func (p *page) outcome(o *api.Op) {
 	p.WriteString(Complaint(o))
 }
 
-// answers prints what a command got.
+// responses prints the successful responses to a command.
 func (p *page) answers(answered []*api.Op) {
 	first := answered[0]
 	p.hex = first.Caller.Hex
@@ -121,10 +122,10 @@ func (p *page) answers(answered []*api.Op) {
 	case *api.SnapshotSave:
 		p.linef("Snapshot saved at %s\nServer version %s", b.File, mvcc.StorageVersion)
 		return
-	case *api.Compact: // one line, whatever form is asked for
+	case *api.Compact: // the same line in every format
 		p.line(apitext.Summary(first))
 		return
-	case *api.Defrag: // each member has its line
+	case *api.Defrag: // already printed by outcome
 		return
 	case *api.EndpointStatus, *api.EndpointHashKV:
 		p.endpoints(first.Caller.WriteOut, answered)
@@ -140,10 +141,10 @@ func (p *page) answers(answered []*api.Op) {
 	p.answer(first, Response(first))
 }
 
-// Complaint is the last line that etcdctl prints of an operation that failed.
+// ErrorLine returns the final line that etcdctl prints for a failed operation.
 func Complaint(o *api.Op) string { return "Error: " + apitext.EtcdctlError(o) + "\n" }
 
-// answer prints the response to one operation.
+// response prints the response to one operation in the requested format.
 func (p *page) answer(o *api.Op, r proto.Message) {
 	switch form := o.Caller.WriteOut; {
 	case r == nil:
@@ -164,7 +165,7 @@ func (p *page) answer(o *api.Op, r proto.Message) {
 	}
 }
 
-// endpoint is how a member is named on etcdctl's command line.
+// endpoint returns the host:port of the member that served o.
 func endpoint(o *api.Op) string {
 	return strings.TrimPrefix(api.ClientURL(uint64(o.Via)), "http://")
 }

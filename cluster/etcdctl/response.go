@@ -12,10 +12,10 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// version is the release that members behave like.
+// version is the etcd version that members report.
 const version = "3.7.3"
 
-// Response is the message with which a server answered an operation; nil for one that has no message of its own.
+// Response returns the etcd API response to a completed operation, or nil if etcdctl prints none for it.
 func Response(o *api.Op) proto.Message {
 	h := Header(o)
 	if o.Txn != nil {
@@ -51,12 +51,12 @@ func Response(o *api.Op) proto.Message {
 	case *api.LeaseGrant, *api.LeaseRevoke, *api.LeaseKeepAlive, *api.LeaseTimeToLive, *api.LeaseList:
 		return leaseResponse(o, h)
 	}
-	h.Revision = 0 // etcd's answers about members have none
+	h.Revision = 0 // etcd sets no revision in membership responses
 	return memberResponse(o, h)
 }
 
-// lastOfWatch is what ends a watch. When compaction does, it names the revision from which on a new one works; else
-// etcd's client makes it up.
+// lastOfWatch returns the final response of a canceled watch. After a compaction it carries the compact revision.
+// Otherwise clientv3 synthesizes it with an empty header.
 func lastOfWatch(o *api.Op, h *pb.ResponseHeader) proto.Message {
 	if h.Revision = 0; o.Compacted == 0 {
 		h = &pb.ResponseHeader{}
@@ -64,7 +64,7 @@ func lastOfWatch(o *api.Op, h *pb.ResponseHeader) proto.Message {
 	return &pb.WatchResponse{Header: h, CompactRevision: o.Compacted, Canceled: true}
 }
 
-// Header is what stands before the answer to an operation.
+// Header returns the ResponseHeader of the response to o.
 func Header(o *api.Op) *pb.ResponseHeader {
 	return &pb.ResponseHeader{
 		ClusterId: o.Header.ClusterID, MemberId: uint64(o.Via), Revision: o.Rev, RaftTerm: uint64(o.Header.Term),

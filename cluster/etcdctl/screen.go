@@ -9,21 +9,21 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// Screen remembers the commands that were typed as for etcdctl until all their output is printed. The zero value is
-// empty.
+// Printer tracks etcdctl-style commands until all their output has been printed. The zero value is ready to use.
 type Screen struct {
 	running []running
-	noted   *event.Event // the last command, or what was looked at in its place
+	noted   *event.Event // the event last passed to Track
 }
 
-// running is one command without its last answer.
+// running is a command that has not received its final response.
 type running struct {
 	api.OpRange
 	command string
-	seen    int // events of a watch, renewals of a lease that were printed
+	seen    int // number of watch events or lease renewals already printed
 }
 
-// Note takes note of a command, once. It returns what that asks for whose answer etcdctl does not print.
+// Track registers the command of e if it asks for etcdctl output. Otherwise it returns the operations that the command
+// started, for the caller to report. Passing the same event again has no effect.
 func (s *Screen) Note(e *event.Event) api.OpRange {
 	a := e.StartedOps()
 	if e == s.noted {
@@ -41,10 +41,10 @@ func (s *Screen) Note(e *event.Event) api.OpRange {
 	return api.OpRange{}
 }
 
-// Output is what a command prints, and the event that brought it.
+// Output is a piece of a command's output and the ID of the event that produced it.
 type Output struct {
 	Event   uint64
-	Command string // as it can be typed in a shell
+	Command string // the equivalent shell command
 	Text    string
 }
 
@@ -52,12 +52,12 @@ func typed(command string) string {
 	return "etcdctl " + strings.Replace(command, " --write-out simple", "", 1)
 }
 
-// Print returns what has come since its last call.
+// Print returns the output produced since the previous call.
 func (s *Screen) Print(v *state.View) (out []Output) {
 	left := s.running[:0]
 	for _, r := range s.running {
 		ops, all := v.OpsInRange(r.OpRange)
-		if len(ops) == 0 { // the user went back to before it
+		if len(ops) == 0 { // the session was rewound to before the command
 			continue
 		}
 		text := r.news(ops, all)
@@ -79,7 +79,8 @@ func (s *Screen) Print(v *state.View) (out []Output) {
 	return out
 }
 
-// news is what a command prints now.
+// newOutput returns the command's output that has not been printed yet. all reports whether all its operations have
+// finished.
 func (r *running) news(ops []*api.Op, all bool) string {
 	o := ops[0]
 	switch {
@@ -111,7 +112,8 @@ func (r *running) news(ops []*api.Op, all bool) string {
 	return ""
 }
 
-// Waits says whether a command still runs that will end by itself: until then a shell shows no prompt.
+// Blocking reports whether a command that terminates on its own is still running, in which case a shell would not show
+// a prompt.
 func (s *Screen) Waits(v *state.View) bool {
 	return slices.ContainsFunc(s.running, func(r running) bool {
 		ops, all := v.OpsInRange(r.OpRange)

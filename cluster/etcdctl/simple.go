@@ -13,7 +13,7 @@ import (
 	"etcdscope/cluster/apitext"
 )
 
-// simple prints what etcdctl prints when no form is asked for.
+// simple prints a response in etcdctl's default format.
 func (p *page) simple(o *api.Op, r proto.Message) {
 	switch r := r.(type) {
 	case *pb.PutResponse, *pb.RangeResponse, *pb.DeleteRangeResponse, *pb.TxnResponse:
@@ -56,12 +56,12 @@ func (p *page) simple(o *api.Op, r proto.Message) {
 	case *pb.AuthRoleRevokePermissionResponse:
 		a := o.Body.(*api.Auth)
 		p.line(revoked(string(a.Key), string(api.EncodeRangeEnd(a.End))) + " is revoked from role " + a.Role)
-	default: // one line, which operations know
+	default: // the remaining responses are a single line
 		p.line(apitext.Summary(o))
 	}
 }
 
-// keys prints answers about keys; those in a transaction stand behind an empty line each.
+// keys prints a KV response. Each response in a transaction is preceded by an empty line.
 func (p *page) keys(r proto.Message) {
 	switch r := r.(type) {
 	case *pb.PutResponse:
@@ -83,7 +83,7 @@ func (p *page) keys(r proto.Message) {
 		for _, one := range r.GetResponses() {
 			p.line()
 			if inner, ok := answerIn(one).(*pb.TxnResponse); ok {
-				p.linef("unexpected response %+v", inner) // etcdctl knows no transaction in a transaction
+				p.linef("unexpected response %+v", inner) // etcdctl does not support nested transactions
 				continue
 			}
 			p.keys(answerIn(one))
@@ -91,7 +91,7 @@ func (p *page) keys(r proto.Message) {
 	}
 }
 
-// answerIn is the answer to one operation of a transaction.
+// opResponse unwraps the response to one operation of a transaction.
 func answerIn(r *pb.ResponseOp) proto.Message {
 	switch r := r.GetResponse().(type) {
 	case *pb.ResponseOp_ResponseRange:
@@ -119,7 +119,7 @@ func (p *page) pair(kvs ...*mvccpb.KeyValue) {
 	}
 }
 
-// hexadecimal writes each byte as \x and two digits.
+// hexadecimal formats each byte of text as \xNN.
 func hexadecimal(text string) string {
 	var b strings.Builder
 	for _, c := range []byte(text) {
@@ -134,7 +134,7 @@ func (p *page) list(names []string) {
 	}
 }
 
-// membership prints a change, and the flags with which a new member starts.
+// membership prints the result of a membership change.
 func (p *page) membership(o *api.Op, r proto.Message) {
 	member, cluster := api.TraitsOf(o.Body).Members[0], o.Header.ClusterID
 	id := uint64(member)
@@ -155,7 +155,7 @@ func (p *page) membership(o *api.Op, r proto.Message) {
 	}
 }
 
-// flags are the environment variables with which a new member finds its cluster.
+// memberEnv prints the environment variables needed to start a newly added member.
 func (p *page) flags(name string, r *pb.MemberAddResponse) {
 	var all []string
 	for _, m := range r.GetMembers() {

@@ -23,7 +23,7 @@ var (
 	hashColumns = []string{"ENDPOINT", "HASH", "HASH REVISION"}
 )
 
-// endpoints prints what members say of themselves.
+// endpoints prints the output of "endpoint status" or "endpoint hashkv".
 func (p *page) endpoints(form string, ops []*api.Op) {
 	columns := statusColumns
 	rows := make([][]string, len(ops))
@@ -105,7 +105,7 @@ func memberRows(r *pb.MemberListResponse) [][]string {
 	return rows
 }
 
-// table draws a frame around rows: titles in the middle, cells at the right.
+// table prints a bordered table with centered headings and right-aligned cells.
 func (p *page) table(columns []string, rows [][]string) {
 	widths := make([]int, len(columns))
 	for i := range columns {
@@ -123,7 +123,7 @@ func (p *page) table(columns []string, rows [][]string) {
 			}
 		}
 	}
-	cells := func(row []string, share int) { // of the free cells, that part stands at the left
+	cells := func(row []string, share int) { // 1/share of the padding goes on the left
 		for i, w := range widths {
 			free := w - displaywidth.String(row[i])
 			left := free / share

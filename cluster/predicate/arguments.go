@@ -15,20 +15,20 @@ import (
 	"etcdscope/raft"
 )
 
-// param says what an argument of a function is.
+// param is the type of a function parameter.
 type param uint8
 
-// What arguments are.
+// Parameter types.
 const (
-	ANode       param = iota // a member: n1, leader, a node word, a number
-	aNumber                  // a whole number
-	AText                    // text; a bare word is text
+	ANode       param = iota // a member name, "leader", a quantifier or an ID
+	aNumber                  // an integer
+	AText                    // a string, which may be an unquoted word
 	aList                    // a list, usually of members
-	AnEvent                  // the name of an event, and filters behind it
-	ARule                    // a rule that can be switched off
-	ASpecName                // a command of the language
-	AnInvariant              // an invariant
-	AKindName                // a kind of message
+	AnEvent                  // an event name, optionally followed by filters
+	ARule                    // a rule name
+	ASpecName                // a command name
+	AnInvariant              // an invariant name
+	AKindName                // a message type
 )
 
 var paramNames = [...]string{
@@ -36,7 +36,7 @@ var paramNames = [...]string{
 	ASpecName: "COMMAND", AnInvariant: "INVARIANT", AKindName: "KIND",
 }
 
-// call resolves a call: its function, then every argument for what it is.
+// call resolves a function call and each of its arguments according to the parameter's type.
 func (r *resolver) call(n *ast.CallNode) ast.Node {
 	name, ok := n.Callee.(*ast.IdentifierNode)
 	if !ok {
@@ -76,7 +76,7 @@ func sameName(args []ast.Node) bool {
 	return ok && ok2 && a.Value == b.Value
 }
 
-// logMatchAll is log_match(all): every pair of members that are up.
+// logMatchAll resolves log_match(all), which compares every pair of running members.
 func (r *resolver) logMatchAll(n *ast.CallNode) ast.Node {
 	if id, ok := n.Arguments[0].(*ast.IdentifierNode); !ok || id.Value != "all" && id.Value != "everyone" {
 		r.misfit(n, written(n), "log_match(n1, n2), log_match(all)")
@@ -104,7 +104,7 @@ func (r *resolver) argument(f *Function, p param, n ast.Node) ast.Node {
 	return r.value(n)
 }
 
-// RuleNames lists the rules that can be switched off.
+// RuleNames returns the sorted names of the rules that can be disabled.
 func RuleNames() []string {
 	var out []string
 	for _, rule := range config.Rules() {
@@ -113,7 +113,8 @@ func RuleNames() []string {
 	return out
 }
 
-// node resolves an argument that is a member: words become numbers below 0 that the scene looks up.
+// node resolves a member argument. "leader" and quantifiers become negative numbers, which evalContext.member looks up
+// at evaluation time.
 func (r *resolver) node(f *Function, n ast.Node) ast.Node {
 	id, ok := n.(*ast.IdentifierNode)
 	switch {
@@ -137,7 +138,7 @@ func (r *resolver) node(f *Function, n ast.Node) ast.Node {
 	return n
 }
 
-// nodeWord binds a word; the same word in one comparison is the same member.
+// quantifier binds a quantifier. Repeated uses of one quantifier in a comparison refer to the same member.
 func (r *resolver) nodeWord(f *Function, id *ast.IdentifierNode) ast.Node {
 	if r.loops > 0 {
 		r.misfit(id, id.Value, "#")
@@ -155,7 +156,7 @@ func (r *resolver) nodeWord(f *Function, id *ast.IdentifierNode) ast.Node {
 	return located(&ast.IntegerNode{Value: -1 - i}, id)
 }
 
-// text resolves an argument that is text: a bare word stands for itself.
+// text resolves a string argument. An identifier that is not a variable is treated as a string literal.
 func (r *resolver) text(n ast.Node) ast.Node {
 	if id, ok := n.(*ast.IdentifierNode); ok && !slices.Contains(r.lets, id.Value) {
 		return located(&ast.StringNode{Value: id.Value}, n)
@@ -163,7 +164,7 @@ func (r *resolver) text(n ast.Node) ast.Node {
 	return r.value(n)
 }
 
-// closed resolves a name out of a closed list.
+// enum resolves an argument that must be one of the valid names.
 func (r *resolver) closed(n ast.Node, what errdefs.Noun, valid []string) ast.Node {
 	n = r.text(n)
 	if s, ok := n.(*ast.StringNode); !ok {
@@ -174,7 +175,7 @@ func (r *resolver) closed(n ast.Node, what errdefs.Noun, valid []string) ast.Nod
 	return n
 }
 
-// kind resolves a kind of message, by our name or etcd's.
+// kind resolves a message type given by its short name or by etcd's name.
 func (r *resolver) kind(n ast.Node) raft.MessageType {
 	if s, ok := r.text(n).(*ast.StringNode); ok {
 		if kind, known := KindOf(s.Value); known {
@@ -185,7 +186,7 @@ func (r *resolver) kind(n ast.Node) raft.MessageType {
 	return 0
 }
 
-// command resolves a command's name; an alias counts as its command.
+// command resolves a command name or alias to the canonical name.
 func (r *resolver) command(n ast.Node) ast.Node {
 	n = r.closed(n, errdefs.Command, r.table.names())
 	if s, ok := n.(*ast.StringNode); ok && r.err == nil {
@@ -198,7 +199,7 @@ var tokenName = regexp.MustCompile(`unexpected token \w+\("(.*)"\)`)
 
 var internalCall = regexp.MustCompile(`too (many|few) arguments|not enough arguments|cannot use`)
 
-// foreign turns an error of expr into ours.
+// convertError converts an error from the expr library into a CommandError with a position.
 func (r *resolver) foreign(err error) *errdefs.CommandError {
 	var e *file.Error
 	if !errors.As(err, &e) {
@@ -209,7 +210,7 @@ func (r *resolver) foreign(err error) *errdefs.CommandError {
 	return out
 }
 
-// meaning says in our words what expr does not understand.
+// classify maps an expr error message to a CommandError, with a hint where possible.
 func (r *resolver) meaning(message string) *errdefs.CommandError {
 	has := func(part string) bool { return strings.Contains(message, part) }
 	token := tokenName.FindStringSubmatch(message)

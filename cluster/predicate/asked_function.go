@@ -8,11 +8,11 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// askedFunction finds a request by its words: those of real programs have no tag.
+// askedFunction looks up a request by its command text, since requests from external clients have no tag.
 var askedFunction = Function{
 	Name: "asked", Params: []param{AText}, result: (*respObject)(nil), Example: `asked("put x").ok`,
-	Help: "What became of the newest request whose command has all these words, whoever sent it: " +
-		"the same parts as resp.",
+	Help: "The result of the latest request, from any client, whose command contains all these words. " +
+		"It has the same fields as resp.",
 	call: func(s *scene, a []any) (any, error) {
 		wanted := strings.Fields(a[0].(string))
 		for _, e := range slices.Backward(s.world.EventsNamed(event.UserCommand.String())) {
@@ -20,10 +20,10 @@ var askedFunction = Function{
 				continue
 			}
 			ops, _ := s.view.OpsInRange(e.StartedOps())
-			if len(ops) == 0 { // it is so old that its answer is forgotten
+			if len(ops) == 0 { // the operation has been evicted from the view
 				break
 			}
-			// Of several members, the one that has not agreed says more.
+			// If the command was sent to several members, prefer an operation that has not succeeded.
 			i := slices.IndexFunc(ops, func(o *api.Op) bool { return o.State != api.OpDone })
 			return s.response(ops[max(i, 0)])
 		}
@@ -31,7 +31,8 @@ var askedFunction = Function{
 	},
 }
 
-// hasWords looks at the name and the key of a request, too: the line of a real program may hold only its message.
+// hasWords reports whether the command of e contains all wanted words. It also matches the request's name and key,
+// because the command text of an external request may hold only the encoded message.
 func hasWords(e *event.Event, wanted []string) bool {
 	words := strings.Fields(e.CommandLine())
 	if r := e.Request(); r.Body != nil {

@@ -6,7 +6,8 @@ import (
 	"unicode"
 )
 
-// OpenCall finds the function whose parenthesis is still open at the end of text, and which argument is next.
+// OpenCall returns the function of the innermost unclosed call at the end of text and the index of the current
+// argument. f is nil if there is no such call or the function is unknown.
 func OpenCall(text string) (f *Function, arg int) {
 	depth := 0
 	for i := len(text) - 1; i >= 0; i-- {
@@ -28,7 +29,8 @@ func OpenCall(text string) (f *Function, arg int) {
 	return nil, 0
 }
 
-// QuotedRules are the names of rules as a predicate takes them: a hyphen would be a minus.
+// QuotedRules returns the rule names as they are written in a predicate. Names with a hyphen are quoted, since it would
+// parse as a minus sign.
 func QuotedRules() []string {
 	var out []string
 	for _, name := range RuleNames() {

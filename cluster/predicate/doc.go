@@ -1,7 +1,9 @@
-// Package predicate is the language of questions about a run, such as size(leaders()) == 1. Lessons wait for the
-// answer, run until stops at it. A predicate is compiled once and asked after every event.
+// Package predicate implements boolean expressions over the state and history of a run, such as size(leaders()) == 1.
+// They are used for lesson goals, breakpoints and "run until". A predicate is compiled once and evaluated after every
+// event.
 //
-// What does not exist makes a comparison false, never an error. A predicate changes nothing and costs a bounded time.
+// A comparison that refers to something that does not exist is false rather than an error. Evaluation has no side
+// effects and its cost is bounded.
 //
-// Start reading at predicate.go, then functions.go (what can be asked) and resolve.go (how names get their meaning).
+// Start reading at predicate.go, then functions.go (the function registry) and resolve.go (name resolution).
 package predicate

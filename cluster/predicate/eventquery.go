@@ -15,7 +15,7 @@ import (
 	"etcdscope/raft"
 )
 
-// EventNames lists the names of events that count and ticks_since know, sorted.
+// EventNames returns the sorted event names that count and ticks_since accept.
 func EventNames() []string {
 	var out []string
 	for _, group := range event.NameGroups() {
@@ -28,17 +28,18 @@ func EventNames() []string {
 // FilterKeys are the names of filters, sorted.
 var FilterKeys = []string{"by", "from", "index", "kind", "reason", "term", "text", "to"}
 
-// eventQuery is an event's name with filters. Members are numbers as in node arguments; 0 filters nothing.
+// eventQuery is an event name with filters. Members are encoded as in member arguments. A zero field matches
+// everything.
 type eventQuery struct {
 	name             string
 	by, from, to     int
 	term, index      int
 	reason, text     string
 	kind             raft.MessageType
-	filters, leading bool // any filter at all; one that names the leader
+	filters, leading bool // whether there is any filter; whether one refers to the leader
 }
 
-// events resolves count(EVENT, filters...) and its like into one constant.
+// events resolves a call such as count(EVENT, filters...), folding its arguments into a constant eventQuery.
 func (r *resolver) events(f *Function, n *ast.CallNode) ast.Node {
 	if len(n.Arguments) == 0 {
 		r.misfit(n, written(n), f.Usage())
@@ -46,7 +47,7 @@ func (r *resolver) events(f *Function, n *ast.CallNode) ast.Node {
 	}
 	q := &eventQuery{}
 	first := n.Arguments[0]
-	if call, ok := first.(*ast.CallNode); ok { // append_ok(n2): the event names its member
+	if call, ok := first.(*ast.CallNode); ok { // append_ok(n2) is short for append_ok, by=n2
 		if name, ok := call.Callee.(*ast.IdentifierNode); ok && len(call.Arguments) == 1 {
 			r.filterBy(q, call.Arguments[0])
 			first = located(&ast.StringNode{Value: name.Value}, call)
@@ -64,7 +65,7 @@ func (r *resolver) events(f *Function, n *ast.CallNode) ast.Node {
 	return r.invoke(f.Name, n, located(&ast.ConstantNode{Value: q}, n))
 }
 
-// ordered turns the name or the alias of a command, such as delete or "member add", into the event that it causes.
+// commandEvent converts a command name or alias, such as delete or "member add", into the name of its event.
 func (r *resolver) ordered(n ast.Node) ast.Node {
 	n = r.text(n)
 	if s, ok := n.(*ast.StringNode); ok && !slices.Contains(EventNames(), s.Value) {
@@ -75,7 +76,7 @@ func (r *resolver) ordered(n ast.Node) ast.Node {
 	return n
 }
 
-// filter reads one filter: by=n1, {by: n1}, "by=n1 to=n2", or a member alone.
+// filter parses one filter argument: by=n1, {by: n1}, "by=n1 to=n2", or a bare member.
 func (r *resolver) filter(q *eventQuery, n ast.Node) {
 	switch n := n.(type) {
 	case *ast.BinaryNode:
@@ -153,7 +154,7 @@ func (r *resolver) filterNumber(n ast.Node) int {
 	switch n := n.(type) {
 	case *ast.IntegerNode:
 		return n.Value
-	case *ast.IdentifierNode: // out of a filter in quotes
+	case *ast.IdentifierNode: // from a quoted filter string
 		if v, err := strconv.Atoi(n.Value); err == nil {
 			return v
 		}
@@ -175,7 +176,7 @@ func (r *resolver) filterText(n ast.Node) string {
 	return ""
 }
 
-// occurrence is one time that an event carries a name, with what filters look at.
+// occurrence holds the filterable attributes of one occurrence of an event name.
 type occurrence struct {
 	by, from, to raft.ID
 	peer         raft.ID
@@ -183,10 +184,11 @@ type occurrence struct {
 	index        raft.Index
 	kind         raft.MessageType
 	rule         *raft.Rule
-	texts        func(text string) bool // nil: no text
+	texts        func(text string) bool // reports whether the occurrence contains text; may be nil
 }
 
-// countAll counts over the history. An event may stand in the list once for every time it carries the name.
+// countAll counts the matches in the whole history. EventsNamed repeats an event once per occurrence, so consecutive
+// duplicates are skipped.
 func (q *eventQuery) countAll(s *scene) int {
 	n, before := 0, (*event.Event)(nil)
 	for _, e := range s.world.EventsNamed(q.name) {
@@ -198,7 +200,7 @@ func (q *eventQuery) countAll(s *scene) int {
 	return n
 }
 
-// count is how often e carries the name and passes the filters.
+// count returns the number of occurrences in e that match the name and the filters.
 func (q *eventQuery) count(s *scene, e *event.Event) int {
 	n := 0
 	add := func(o *occurrence) {
@@ -248,7 +250,7 @@ func ofMessage(m *transport.Message, by raft.ID) *occurrence {
 	return &occurrence{by: by, from: m.From, to: m.To, term: m.Term, index: m.Index, kind: m.Type, texts: texts}
 }
 
-// textAt looks at the entry that a fact is about, in the log of the member as it is in this moment.
+// textAt returns a matcher for the text of the entry at index in the current log of e's member.
 func textAt(s *scene, e *event.Event, index raft.Index) func(string) bool {
 	return func(text string) bool {
 		m := s.view.Member(uint64(e.Member))
@@ -260,7 +262,7 @@ func textAt(s *scene, e *event.Event, index raft.Index) func(string) bool {
 	}
 }
 
-// countCommand counts a command once, whatever number of members it meets.
+// countCommand returns 1 if the command of e matches for any member that it affects, and 0 otherwise.
 func (q *eventQuery) countCommand(s *scene, e *event.Event) int {
 	c := e.Command()
 	x := fault.Change{}
@@ -289,7 +291,7 @@ func (q *eventQuery) countCommand(s *scene, e *event.Event) int {
 	return 0
 }
 
-// matches says whether an occurrence passes every filter. Facts know one peer: it counts as from and as to.
+// matches reports whether o passes every filter. The peer of a Raft trace event matches both from and to.
 func (q *eventQuery) matches(s *scene, o *occurrence) bool {
 	return s.same(q.by, o.by) &&
 		(s.same(q.from, o.from) || o.from == 0 && s.same(q.from, o.peer)) &&
@@ -301,7 +303,7 @@ func (q *eventQuery) matches(s *scene, o *occurrence) bool {
 		(q.text == "" || o.texts != nil && o.texts(q.text))
 }
 
-// same says whether a filter (0: none) names id.
+// same reports whether a member filter matches id. The filter 0 matches every member.
 func (s *scene) same(filter int, id raft.ID) bool {
 	if filter == leaderNode {
 		m := s.view.Leader()

@@ -11,21 +11,22 @@ import (
 	"etcdscope/raft"
 )
 
-// Truth has a third value (Kleene's logic): a statement about what does not exist is neither true nor false,
-// and neither is its negation. At the end it counts as false.
+// Truth is a value in Kleene's three-valued logic. A statement about something that does not exist is Missing, and so
+// is its negation. A predicate that evaluates to Missing does not hold.
 type Truth uint8
 
-// What a statement may be.
+// The truth values.
 const (
 	No Truth = iota
 	Yes
 	Missing
 )
 
-// errMissing stops the evaluation of one comparison: it is about something that does not exist.
+// errMissing aborts the evaluation of a comparison that refers to something that does not exist.
 var errMissing = errors.New("missing")
 
-// formula is a predicate cut at its and, or and not, so that what is missing in one part leaves the others alone.
+// formula is a tree of and, or and not over atoms. Atoms are evaluated separately so that a missing value in one does
+// not abort the others.
 type formula interface {
 	eval(*scene) (Truth, error)
 }
@@ -71,22 +72,22 @@ func (f negation) eval(s *scene) (Truth, error) {
 	return t, err
 }
 
-// atom is a comparison or a call: one program for expr's machine. Node words (all, any, …) make it a statement
-// about several members.
+// atom is a comparison or call compiled to an expr program. With quantifiers (all, any, ...) it is evaluated once for
+// each member that they range over.
 type atom struct {
 	program *vm.Program
 	words   []nodeWord
-	leader  bool // it is missing whenever there is no leader
+	leader  bool // whether the atom is Missing whenever there is no leader
 }
 
-// nodeWord is a word that stands for several members; with downToo also for those that are down, because the atom only
-// asks whether they are up.
+// quantifier is a word such as "all" that ranges over members. It includes stopped members if includeDown is set, which
+// is the case when it is only passed to up.
 type nodeWord struct {
 	text    string
 	downToo bool
 }
 
-// NodeWords are the words that stand for several members, sorted.
+// Quantifiers returns the sorted words that range over several members.
 func NodeWords() []string {
 	return []string{"all", "any", "anyone", "everyone", "followers", "majority", "voters"}
 }
@@ -98,7 +99,7 @@ func (a *atom) eval(s *scene) (Truth, error) {
 	return a.over(s, 0)
 }
 
-// over evaluates the atom for the members that the i-th word stands for.
+// over evaluates the atom for each member in the range of quantifier i and of the quantifiers after it.
 func (a *atom) over(s *scene, i int) (Truth, error) {
 	if i == len(a.words) {
 		return a.run(s)
@@ -119,7 +120,7 @@ func (a *atom) over(s *scene, i int) (Truth, error) {
 	return s.judge(word, seen), nil
 }
 
-// covers says whether m is one of the members that the word stands for.
+// covers reports whether m is in the range of w.
 func (s *scene) covers(w *nodeWord, m *state.MemberView) bool {
 	switch w.text {
 	case "followers":
@@ -130,7 +131,7 @@ func (s *scene) covers(w *nodeWord, m *state.MemberView) bool {
 	return m.Up || w.downToo
 }
 
-// judge joins what was found for the members of a word.
+// combine applies w to the per-member results, which seen counts by truth value.
 func (s *scene) judge(w *nodeWord, seen [3]int) Truth {
 	asked := seen[No] + seen[Yes] + seen[Missing]
 	switch {
@@ -153,7 +154,7 @@ func firstOf(seen [3]int, order ...Truth) Truth {
 	return Missing
 }
 
-// majority: voters that are down or were not asked hold nothing.
+// majority evaluates the majority quantifier. Voters that are down count as False.
 func (s *scene) majority(holds, unknown int) Truth {
 	need := len(s.voters())/2 + 1
 	switch {
@@ -165,8 +166,8 @@ func (s *scene) majority(holds, unknown int) Truth {
 	return No
 }
 
-// run lets expr's machine work out the atom. What goes wrong there is about what does not exist (an index
-// out of range, a word compared with a number); only cost and our own faults are errors.
+// run executes the atom's program. Runtime errors, such as an index out of range or a type mismatch, yield Missing.
+// Only an exceeded memory budget or a panic in one of our functions is returned as an error.
 func (a *atom) run(s *scene) (Truth, error) {
 	out, err := a.result(s)
 	if err != nil {

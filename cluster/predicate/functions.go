@@ -11,22 +11,22 @@ import (
 	"github.com/expr-lang/expr/conf"
 )
 
-// Function is one function of the predicate language.
+// Function describes a function of the predicate language.
 type Function struct {
 	Name      string
 	Group     string
 	Params    []param
-	optional  int  // how many of the last parameters may be left out
-	result    any  // a zero value of what it returns; nil: number or text
-	members   bool // the numbers that it returns are members
+	optional  int  // number of trailing parameters that may be omitted
+	result    any  // zero value of the result type; nil if the type is dynamic
+	members   bool // whether the result is a member ID or a list of them
 	Help      string
 	Example   string
-	words     []string            // the closed list of texts that it returns
-	partWords map[string][]string // the same for parts of an object
+	words     []string            // possible results, if the result is an enumeration
+	partWords map[string][]string // possible values of the result's enumerated fields
 	call      func(*scene, []any) (any, error)
 }
 
-// Usage is the function as it is written, such as kv(MEMBER, TEXT[, N]).
+// Usage returns the function's synopsis, such as kv(MEMBER, TEXT[, N]).
 func (f *Function) Usage() string {
 	var b strings.Builder
 	b.WriteString(f.Name + "(")
@@ -50,7 +50,7 @@ func (f *Function) Usage() string {
 	return b.String()
 }
 
-// parts lists the parts of the object that the function returns.
+// fields returns the field names of the object that f returns, or nil if it returns no object.
 func (f *Function) parts() []string {
 	t := reflect.TypeOf(f.result)
 	if t == nil || t.Kind() != reflect.Pointer {
@@ -63,7 +63,7 @@ func (f *Function) parts() []string {
 	return out
 }
 
-// signature is the function's type for expr's checker: the scene comes first.
+// signature returns the function's type for expr's type checker. The first parameter is the evaluation context.
 func (f *Function) signature() reflect.Type {
 	in := []reflect.Type{reflect.TypeFor[*scene]()}
 	for _, p := range f.Params {
@@ -85,7 +85,7 @@ func (f *Function) signature() reflect.Type {
 	return reflect.FuncOf(in, []reflect.Type{out}, false)
 }
 
-// signatures are all types that the function may be called with, for its optional arguments.
+// signatures returns one function type for each permitted number of arguments.
 func (f *Function) signatures() []reflect.Type {
 	full := f.signature()
 	types := []reflect.Type{full}
@@ -99,7 +99,7 @@ func (f *Function) signatures() []reflect.Type {
 	return types
 }
 
-// Functions is the registry of predicates: checks, help and the reference page are made from it.
+// Functions is the registry of predicate functions. Type checking, help and the reference page are derived from it.
 var Functions = slices.Concat(
 	inGroup("Time", timeFunctions), inGroup("Roles and terms", roleFunctions), inGroup("Quorum and network",
 		quorumFunctions),
@@ -116,11 +116,11 @@ func inGroup(group string, list []Function) []Function {
 	return list
 }
 
-// ExprFunctions are the functions of expr that are allowed, sorted; the others cost too much, read the wall
-// clock or have no use here.
+// ExprFunctions lists the permitted expr builtins, sorted. The others are too expensive, read the wall clock or are not
+// useful here.
 var ExprFunctions = []string{"abs", "all", "any", "filter", "len", "map", "max", "min", "none", "one", "sum"}
 
-// FindFunction returns the function with a name, or nil.
+// FindFunction returns the function with the given name, or nil.
 func FindFunction(name string) *Function {
 	if name == "argmin" {
 		name = "argmin_timer"
@@ -133,7 +133,7 @@ func FindFunction(name string) *Function {
 	return nil
 }
 
-// FunctionNames lists ours and those of expr, sorted.
+// FunctionNames returns the sorted names of all callable functions, including ExprFunctions.
 func FunctionNames() []string {
 	out := slices.Clone(ExprFunctions)
 	for i := range Functions {
@@ -145,12 +145,12 @@ func FunctionNames() []string {
 	return out
 }
 
-// panicError is a panic of ours or of the World, which must not pass for something that is missing.
+// panicError wraps a panic in a predicate function or in Env, so that it is not mistaken for a missing value.
 type panicError struct{ reason any }
 
 func (f *panicError) Error() string { return fmt.Sprint(f.reason) }
 
-// guarded calls the function and keeps its panics apart from those of expr's machine.
+// guarded calls f and converts a panic into a panicError, to distinguish it from the runtime errors of expr's VM.
 func (f *Function) guarded(s *scene, args []any) (out any, err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -160,7 +160,7 @@ func (f *Function) guarded(s *scene, args []any) (out any, err error) {
 	return f.call(s, args)
 }
 
-// newConfig tells expr about our functions and nothing else.
+// newConfig returns an expr configuration that has only Functions and ExprFunctions enabled.
 func newConfig() *conf.Config {
 	c := conf.CreateNew()
 	c.WithEnv(&scene{})
@@ -182,10 +182,10 @@ func newConfig() *conf.Config {
 	return c
 }
 
-// CodeList joins words for a page in Markdown.
+// CodeList formats words as a comma-separated list of Markdown code spans.
 func CodeList(words []string) string { return "`" + strings.Join(words, "`, `") + "`" }
 
-// Meaning is the help with the closed lists of words that the function can answer.
+// Description returns Help followed by the possible values of enumerated results, in Markdown.
 func (f *Function) Meaning() string {
 	out := f.Help
 	if len(f.words) > 0 {

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// InvariantNames lists what ok and violated can be asked about, sorted: the names of cluster/invariant, "panic" of
-// the session, lessons' own words ack_after_fsync and index_monotonic, and all_invariants.
+// InvariantNames returns the sorted names that ok and violated accept: those of package invariant, the session's
+// "panic", the lesson names ack_after_fsync and index_monotonic, and all_invariants.
 func InvariantNames() []string {
 	return []string{
 		"ack_after_fsync",
@@ -48,7 +48,7 @@ func InvariantNames() []string {
 var historyFunctions = []Function{
 	{
 		Name: "count", Params: []param{AnEvent}, result: 0, Example: "count(append_ok, by=n2) >= 1",
-		Help: "How many events of this name there were, those that pass the filters.",
+		Help: "The number of events with this name that match the filters.",
 		call: func(s *scene, a []any) (any, error) {
 			q := a[0].(*eventQuery)
 			if !q.filters {
@@ -93,12 +93,12 @@ func (s *scene) violated(name string) bool {
 var lessonFunctions = []Function{
 	{
 		Name: "cmds", Params: []param{ASpecName}, result: 0,
-		Help: "How often the command was given since the step began.", Example: "cmds(step) > 25 and cmds(next) == 0",
+		Help: "How often the command was issued since the lesson step began.", Example: "cmds(step) > 25 and cmds(next) == 0",
 		call: func(s *scene, a []any) (any, error) { return s.world.Commands(a[0].(string)), nil },
 	},
 	{
 		Name: "answer", Params: []param{AText}, optional: 1,
-		Help:    "What the learner answered to a question, or to the last one: a number, a member or text.",
+		Help:    "The user's answer to a quiz question (by default the latest): a number, a member or text.",
 		Example: "answer() == term(leader)", call: func(s *scene, a []any) (any, error) {
 			text, err := answerText(s, a)
 			if err != nil {
@@ -109,13 +109,13 @@ var lessonFunctions = []Function{
 	},
 	{
 		Name: "rule", Params: []param{ARule}, result: false,
-		Help: "Whether the rule is on; a name with a hyphen stands in quotes.", Example: `rule("vote-once")`,
+		Help: "Whether the rule is enabled. Quote names that contain a hyphen.", Example: `rule("vote-once")`,
 		call: func(s *scene, a []any) (any, error) {
 			return s.view.Config != nil && s.view.Config.On(a[0].(string)), nil
 		},
 	},
 	{
-		Name: "size", Params: []param{aList}, result: 0, Help: "How long a list or a text is.",
+		Name: "size", Params: []param{aList}, result: 0, Help: "The length of a list or string.",
 		Example: "size(leaders()) == 1",
 		call: func(_ *scene, a []any) (any, error) {
 			switch list := a[0].(type) {
@@ -134,7 +134,7 @@ var lessonFunctions = []Function{
 	},
 }
 
-// hiddenFunctions are called by the resolver only.
+// hiddenFunctions cannot be named in a predicate. The resolver generates calls to them.
 var hiddenFunctions = []Function{
 	{Name: "$leader", result: 0, call: func(s *scene, _ []any) (any, error) {
 		m := s.view.Leader()
@@ -147,7 +147,7 @@ var hiddenFunctions = []Function{
 	{Name: "$answer_text", Params: []param{AText}, optional: 1, result: "", call: answerText},
 }
 
-// answerText: no answer yet is missing, not empty.
+// answerText returns the answer to a quiz question as text, or errMissing if it has not been answered.
 func answerText(s *scene, a []any) (any, error) {
 	id := ""
 	if len(a) > 0 {

@@ -10,7 +10,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// leaseObject is what lease answers.
+// leaseObject is the result of the lease function.
 type leaseObject struct {
 	Alive     bool     `expr:"alive"`
 	TTL       int      `expr:"ttl"`
@@ -23,7 +23,7 @@ var alarmNames = []string{"CORRUPT", "NOSPACE"}
 var leaseFunctions = []Function{
 	{
 		Name: "alarm", Params: []param{AText}, result: false, Example: "not alarm(NOSPACE)",
-		Help: "Whether an alarm of this kind stands on a member that is up: NOSPACE or CORRUPT.",
+		Help: "Whether the alarm (NOSPACE or CORRUPT) is active on any running member.",
 		call: func(s *scene, a []any) (any, error) {
 			kind := slices.Index(alarmNames, a[0].(string))
 			if kind < 0 {
@@ -38,7 +38,7 @@ var leaseFunctions = []Function{
 	},
 	{
 		Name: "db_in_use", Params: []param{ANode}, result: 0, Example: "db_in_use(n1) <= db_size(n1)",
-		Help: "The part of the member's db file that rows need, in bytes.",
+		Help: "The number of bytes in use in the member's db file.",
 		call: ofStore(func(v *mvcc.View) int { return int(v.SizeInUse) }),
 	},
 	{
@@ -48,7 +48,7 @@ var leaseFunctions = []Function{
 	},
 	{
 		Name: "hash", Params: []param{ANode}, result: 0, Example: "hash(n1) == hash(n2)",
-		Help: "A fingerprint of the member's keys with their history: equal where the same was applied.",
+		Help: "A hash of the member's keys and their history; equal on members that applied the same entries.",
 		call: ofStore(func(v *mvcc.View) int { return int(v.Digest >> 12) }),
 	},
 	{
@@ -59,7 +59,7 @@ var leaseFunctions = []Function{
 	},
 }
 
-// lease describes a lease that was granted; one that has ended is not alive.
+// lease describes the lease with the given tag or hexadecimal ID. Alive is false if the leader does not have it.
 func (s *scene) lease(name string) (any, error) {
 	lead := s.view.Leader()
 	if lead == nil {

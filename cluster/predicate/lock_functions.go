@@ -10,7 +10,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// claimObject is what claim answers.
+// claimObject is the result of the claim function: a client's view of its lock or election attempt.
 type claimObject struct {
 	State    string `expr:"state"`
 	Key      string `expr:"key"`
@@ -24,19 +24,19 @@ type claimObject struct {
 	Requests int    `expr:"requests"`
 }
 
-// queueObject is what lock and election answer.
+// queueObject is the result of the lock and election functions.
 type queueObject struct {
 	Holder    int    `expr:"holder"`
-	Leader    int    `expr:"leader"` // the same as Holder, for elections
+	Leader    int    `expr:"leader"` // alias of Holder, for elections
 	Token     int    `expr:"token"`
 	Value     string `expr:"value"`
 	Waiters   []int  `expr:"waiters"`
 	Believers []int  `expr:"believers"`
 }
 
-const queueHelp = "as the keys in the store of the cluster's leader say: holder (or leader; 0 is nobody, -1 somebody " +
-	"unknown), token (create revision of his key), value, waiters (in order); and believers, who believe that they " +
-	"hold it."
+const queueHelp = "according to the Raft leader's store: holder or leader (a client; 0 if none, -1 if " +
+	"unknown), token (create revision of its key), value, waiters (in order), believers (clients that think they " +
+	"hold it)."
 
 var claimFunctions = []Function{
 	{
@@ -45,9 +45,9 @@ var claimFunctions = []Function{
 		result:    (*claimObject)(nil),
 		Example:   "claim(a).token < claim(b).token",
 		partWords: map[string][]string{"state": api.LockStateNames()},
-		Help: "The lock, the election or the observation with this tag, as its client sees it: state, key, token (create " +
+		Help: "The client's view of the lock, election or observer with this tag: state, key, token (create " +
 			"revision of the key), behind (the key that it waits for), waits_for (the tag of that key's owner), value, " +
-			"client, over (it knows that its session has ended), requests; and exists: the cluster's leader has its key.",
+			"client, over (it knows that its session has expired), requests, exists (the Raft leader has the key).",
 		call: func(s *scene, a []any) (any, error) {
 			o := s.claim(a[0].(string))
 			if o == nil {
@@ -63,7 +63,7 @@ var claimFunctions = []Function{
 	},
 	{
 		Name: "holds", Params: []param{AText}, result: false, Example: "holds(a) and not holds(b)",
-		Help: "Whether the client of the lock, or of the election, with this tag believes that it holds it.",
+		Help: "Whether the client believes that it holds the lock or election with this tag.",
 		call: func(s *scene, a []any) (any, error) {
 			o := s.claim(a[0].(string))
 			return o != nil && o.HoldsLock(), nil
@@ -80,7 +80,7 @@ var claimFunctions = []Function{
 		Params:  []param{AText},
 		result:  "",
 		Example: "waits_for(b) == \"a\"",
-		Help:    "The tag of the lock or the election whose key the one with this tag waits for; missing when it does not.",
+		Help:    "The tag of this contender's predecessor in a lock or election queue; missing if it has none.",
 		call: func(s *scene, a []any) (any, error) {
 			o := s.claim(a[0].(string))
 			if o == nil || o.Contender.Predecessor == "" {
@@ -91,7 +91,7 @@ var claimFunctions = []Function{
 	},
 }
 
-// claim is the newest lock, election or observation with a tag, or nil.
+// claim returns the latest lock, election or observe operation with the given tag, or nil.
 func (s *scene) claim(tag string) *api.Op {
 	if o := s.view.OpByTag(tag); o != nil && o.Contender != nil {
 		return o
@@ -114,8 +114,8 @@ func (s *scene) claimOf(o *api.Op) *claimObject {
 	return out
 }
 
-// queue returns the holder and the waiters of a name, by the keys in the leader's store, and the clients that believe
-// that they hold it.
+// queue returns the holder and waiters of a lock or election according to the leader's store, and the clients that
+// believe they hold it.
 func (s *scene) queue(name string) (any, error) {
 	lead := s.view.Leader()
 	if lead == nil || lead.Store == nil {
@@ -137,7 +137,7 @@ func (s *scene) queue(name string) (any, error) {
 	return out, nil
 }
 
-// keysUnder lists the keys with a prefix in the order of their creation.
+// keysUnder returns the keys with the given prefix, sorted by create revision.
 func keysUnder(v *mvcc.View, prefix string) (out []mvcc.KeyValue) {
 	for _, h := range v.Keys(v.Len()) {
 		if !strings.HasPrefix(h.Key, prefix) {

@@ -8,7 +8,7 @@ import (
 	"etcdscope/raft"
 )
 
-// entryObject is what entry answers.
+// entryObject is the result of the entry function.
 type entryObject struct {
 	Term  int    `expr:"term"`
 	Index int    `expr:"index"`
@@ -36,7 +36,7 @@ var logFunctions = []Function{
 	},
 	{
 		Name: "stable", Params: []param{ANode}, result: 0,
-		Help:    "Index of the last entry on the member's platter, even while it is down.",
+		Help:    "Index of the last entry on the member's stable storage, even while it is down.",
 		Example: "stable(n1) < last(n1)", call: func(s *scene, a []any) (any, error) {
 			m, err := s.member(a[0])
 			if err != nil {
@@ -76,7 +76,7 @@ var logFunctions = []Function{
 	},
 	{
 		Name: "replicas", Params: []param{aNumber}, result: 0,
-		Help:    "How many members that are up hold the same entry at this index.",
+		Help:    "The largest number of running members that have the same entry at this index.",
 		Example: "replicas(1) == 3",
 		call:    func(s *scene, a []any) (any, error) { return s.replicas(raft.Index(a[0].(int))), nil },
 	},
@@ -93,7 +93,7 @@ var logFunctions = []Function{
 	},
 	{
 		Name: "log_match", Params: []param{ANode, ANode}, result: false, Example: "log_match(n1, n2)",
-		Help: "Whether both logs hold the same entries wherever both reach, " +
+		Help: "Whether both logs have the same entries where they overlap " +
 			"and end at the same index; log_match(all) compares every pair.",
 		call: func(s *scene, a []any) (any, error) {
 			m, err := s.running(a[0])
@@ -106,7 +106,7 @@ var logFunctions = []Function{
 	},
 	{
 		Name: "match", Params: []param{ANode, ANode}, result: 0,
-		Help:    "Up to where a leader knows that a member stores its log.",
+		Help:    "The leader's match index for the member.",
 		Example: "match(leader, n2) == 3", call: ofProgress(func(p *raft.Progress) any { return int(p.Match) }),
 	},
 	{
@@ -119,12 +119,12 @@ var logFunctions = []Function{
 			"probe", "replicate",
 			"snapshot",
 		},
-		Help: "How a leader sends to a member.", Example: "progress(leader, n3) == probe",
+		Help: "The leader's replication state for the member.", Example: "progress(leader, n3) == probe",
 		call: ofProgress(func(p *raft.Progress) any { return p.State.String() }),
 	},
 }
 
-// ofProgress asks a leader what it believes about a peer.
+// ofProgress returns a function that applies get to a leader's Progress for a peer.
 func ofProgress(get func(*raft.Progress) any) func(*scene, []any) (any, error) {
 	return func(s *scene, a []any) (any, error) {
 		leader, err := s.running(a[0])
@@ -166,8 +166,8 @@ func hasEntry(m *state.MemberView, text string) bool {
 	return false
 }
 
-// replicas counts the largest group of members whose entry at i has the same term: same index and term is the
-// same entry (Log Matching).
+// replicas returns the size of the largest set of running members that have the same entry at index i. By the Log
+// Matching property it is enough to compare terms.
 func (s *scene) replicas(i raft.Index) int {
 	var terms [config.MaxNodes]raft.Term
 	most := 0
@@ -212,7 +212,7 @@ func sameLog(a, b *raft.View) bool {
 	return true
 }
 
-// logsMatch compares every pair of members that are up.
+// logsMatch reports whether the logs of all running members match.
 func (s *scene) logsMatch() (any, error) {
 	var first *state.MemberView
 	for _, m := range s.view.Members {

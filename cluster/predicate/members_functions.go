@@ -6,7 +6,7 @@ import (
 	"etcdscope/raft"
 )
 
-// roleWords are what role answers; a learner is a member that does not vote.
+// roleWords lists the possible results of the role function.
 var roleWords = []string{"candidate", "down", "follower", "leader", "learner", "precandidate"}
 
 var timeFunctions = []Function{
@@ -23,13 +23,13 @@ var timeFunctions = []Function{
 var roleFunctions = []Function{
 	{
 		Name: "leaders", result: []int(nil), members: true,
-		Help:    "The members that are up and believe that they lead, also one that stands still.",
+		Help:    "The running members in the leader role, including paused ones.",
 		Example: "leaders() == [n1]",
 		call:    func(s *scene, _ []any) (any, error) { return s.list((*state.MemberView).IsLeader), nil },
 	},
 	{
 		Name: "role", Params: []param{ANode}, result: "", words: roleWords, Example: "role(any) == candidate",
-		Help: "What the member is doing; a member that is not running is down.",
+		Help: "The member's role, or down if it is not running.",
 		call: func(s *scene, a []any) (any, error) {
 			m, err := s.member(a[0])
 			if err != nil {
@@ -40,7 +40,7 @@ var roleFunctions = []Function{
 	},
 	{
 		Name: "up", Params: []param{ANode}, result: false,
-		Help:    "Whether the member runs; all and any range over members that are down, too.",
+		Help:    "Whether the member is running. Here all and any include members that are down.",
 		Example: "up(all)", call: func(s *scene, a []any) (any, error) {
 			m, err := s.member(a[0])
 			return err == nil && m.Up, err
@@ -56,18 +56,18 @@ var roleFunctions = []Function{
 	},
 	{
 		Name: "vote", Params: []param{ANode}, result: 0, members: true,
-		Help:    "Whom the member voted for in its term; 0 is nobody.",
+		Help:    "The candidate that the member voted for in its current term, or 0.",
 		Example: "vote(n2) == n1",
 		call:    ofRaft(func(v *raft.View) int { return int(v.Vote) }),
 	},
 	{
 		Name: "known_leader", Params: []param{ANode}, result: 0, members: true,
-		Help:    "Whom the member believes to lead; 0 is nobody.",
+		Help:    "The leader known to the member, or 0.",
 		Example: "known_leader(all) == leader", call: ofRaft(func(v *raft.View) int { return int(v.Lead) }),
 	},
 	{
 		Name: "timer", Params: []param{ANode}, result: 0,
-		Help:    "Ticks until the member's election timer runs out; a leader or learner has none.",
+		Help:    "Ticks until the member's election timer expires; missing for a leader or learner.",
 		Example: "timer(n2) <= 3", call: func(s *scene, a []any) (any, error) {
 			m, err := s.running(a[0])
 			if err != nil {
@@ -82,17 +82,17 @@ var roleFunctions = []Function{
 	},
 	{
 		Name: "argmin_timer", result: 0, members: true,
-		Help:    "The member whose election timer runs out first; of equal ones the lowest.",
+		Help:    "The member whose election timer expires first; the lowest ID wins a tie.",
 		Example: "argmin_timer() == n2", call: func(s *scene, _ []any) (any, error) { return s.firstTimer() },
 	},
 	{
 		Name: "split_vote", result: false,
-		Help:    "Whether nobody can win the highest term any more: its candidates and the votes left are too few.",
+		Help:    "Whether the highest term has several candidates and none can still reach a quorum.",
 		Example: "split_vote()", call: func(s *scene, _ []any) (any, error) { return s.splitVote(), nil },
 	},
 }
 
-// ofRaft asks the Raft of a member that is up.
+// ofRaft returns a function that applies get to the Raft state of a running member.
 func ofRaft(get func(*raft.View) int) func(*scene, []any) (any, error) {
 	return func(s *scene, a []any) (any, error) {
 		m, err := s.running(a[0])
@@ -146,8 +146,8 @@ func (s *scene) firstTimer() (any, error) {
 	return int(best.ID), nil
 }
 
-// splitVote looks from outside, which no member can: every voter that is up has used its vote of the highest
-// term or can no longer make a majority with it.
+// splitVote reports whether the highest term has several candidates, none of which can reach a quorum even with all
+// remaining votes. It uses global state that no member can see.
 func (s *scene) splitVote() bool {
 	term, open, candidates := raft.Term(s.maxTerm()), 0, 0
 	var got [config.MaxNodes + 1]int
@@ -206,7 +206,7 @@ var quorumFunctions = []Function{
 	},
 	{
 		Name: "has_quorum", result: false,
-		Help: "Whether some group of members that are up and can talk is a majority.", Example: "not has_quorum()",
+		Help: "Whether the running members of some partition form a quorum.", Example: "not has_quorum()",
 		call: func(s *scene, _ []any) (any, error) {
 			group, n := s.groups(func(m *state.MemberView) bool { return m.Up })
 			for g := 1; g <= n; g++ {
@@ -219,7 +219,7 @@ var quorumFunctions = []Function{
 	},
 	{
 		Name: "partitions", result: 0,
-		Help:    "The number of groups of members that can talk both ways; a whole network is one.",
+		Help:    "The number of network partitions; 1 if all members are connected.",
 		Example: "partitions() == 2", call: func(s *scene, _ []any) (any, error) {
 			_, n := s.groups(func(*state.MemberView) bool { return true })
 			return n, nil

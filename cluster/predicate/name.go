@@ -6,7 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// IsName says whether s can be the name of a mark or a branch.
+// IsName reports whether s is a valid mark or branch name: a letter followed by letters, digits, hyphens and
+// underscores, at most 32 runes in all.
 func IsName(s string) bool {
 	if s == "" || utf8.RuneCountInString(s) > 32 {
 		return false
@@ -19,5 +20,5 @@ func IsName(s string) bool {
 	return true
 }
 
-// IsTag says whether s can be a tag: predicates name it without quotes.
+// IsTag reports whether s is a valid request tag: a name without hyphens, so that predicates can use it unquoted.
 func IsTag(s string) bool { return IsName(s) && !strings.Contains(s, "-") }

@@ -7,12 +7,12 @@ import (
 	"etcdscope/raft"
 )
 
-// IsDigits says whether s is a whole number.
+// IsDigits reports whether s is a non-empty string of ASCII digits.
 func IsDigits(s string) bool {
 	return s != "" && strings.Trim(s, "0123456789") == ""
 }
 
-// MemberNames lists n1 to the last member.
+// MemberNames returns the names n1, n2, ... of a cluster of the given size.
 func MemberNames(nodes int) []string {
 	out := make([]string, nodes)
 	for i := range out {
@@ -21,10 +21,10 @@ func MemberNames(nodes int) []string {
 	return out
 }
 
-// MemberName is what people call a member, such as n1.
+// MemberName returns the display name of a member, such as n1.
 func MemberName(id raft.ID) string { return "n" + strconv.FormatUint(uint64(id), 10) }
 
-// MessageKinds are the words for message types, in order of name; etcd's own names (MsgApp, …) are understood too.
+// MessageKinds lists the short name and etcd's name of each Raft message type, sorted by short name. Both are accepted.
 var MessageKinds = []struct {
 	Name, Etcd string
 	kind       raft.MessageType
@@ -45,7 +45,7 @@ var MessageKinds = []struct {
 	{"voteresp", "MsgVoteResp", raft.MsgVoteResp},
 }
 
-// KindNames lists the words for message types, sorted.
+// KindNames returns the sorted short names of the message types.
 func KindNames() []string {
 	out := make([]string, len(MessageKinds))
 	for i, k := range MessageKinds {
@@ -54,7 +54,7 @@ func KindNames() []string {
 	return out
 }
 
-// KindOf is the kind of message that a word means, ours or etcd's.
+// KindOf returns the message type with the given short name or etcd name. The latter is case-insensitive.
 func KindOf(text string) (raft.MessageType, bool) {
 	for _, k := range MessageKinds {
 		if k.Name == text || strings.EqualFold(k.Etcd, text) {
@@ -64,7 +64,7 @@ func KindOf(text string) (raft.MessageType, bool) {
 	return 0, false
 }
 
-// KindName is our word for a kind of message.
+// KindName returns the short name of a message type, or "unknown".
 func KindName(t raft.MessageType) string {
 	for _, k := range MessageKinds {
 		if k.kind == t {

@@ -10,38 +10,37 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// MaxPredicate is the longest predicate in bytes.
+// MaxPredicate is the maximum length of a predicate's source in bytes.
 const MaxPredicate = 4096
 
-// Predicate is a compiled boolean expression. Make it with Compile; it never changes, so several
-// goroutines may evaluate it.
+// Predicate is a compiled boolean expression, created by Compile. It is immutable and safe for concurrent use.
 type Predicate struct {
 	Source   string
 	formula  formula
 	commands Commands
 }
 
-// World is what a predicate may ask.
+// Env is the environment in which a predicate is evaluated: the current state and the history of a run.
 type World interface {
 	View() *state.View
-	// Count is how many events up to now carry the name (event.Event.Names).
+	// Count returns the number of occurrences of the event name so far; see event.Event.Names.
 	Count(name string) int
-	// EventsNamed returns up to now the events that carry the name, oldest first, for filters.
+	// EventsNamed returns the events so far that have the given name, oldest first.
 	EventsNamed(name string) []*event.Event
-	// Commands is how often the user gave the command since the last step of a lesson began.
+	// Commands returns how often the user has issued the command since the current lesson step began.
 	Commands(name string) int
-	// Answer is what the learner answered to the question id ("" the latest), or "".
+	// Answer returns the user's answer to quiz question id (the latest if id is ""), or "" if there is none.
 	Answer(id string) string
-	// Violations lists the names of the invariants that are violated.
+	// Violations returns the names of the violated invariants.
 	Violations() []string
 }
 
-// Commands are the names under which commands are known, aliases too, each with the one that counts.
+// Commands maps command names and aliases to canonical command names.
 type Commands map[string]string
 
 func (c Commands) names() []string { return slices.Sorted(maps.Keys(c)) }
 
-// Compile checks and compiles source. Commands are those that it may ask for.
+// Compile parses, type-checks and compiles source. table lists the commands that the predicate may refer to.
 func Compile(source string, table Commands) (*Predicate, *errdefs.CommandError) {
 	if len(source) > MaxPredicate {
 		return nil, errdefs.AtColumn(1, errdefs.TooLongError(source, MaxPredicate))
@@ -58,8 +57,8 @@ func Compile(source string, table Commands) (*Predicate, *errdefs.CommandError) 
 	return &Predicate{Source: source, formula: f, commands: table}, nil
 }
 
-// Eval says whether p holds. What does not exist (a member that is down has no log) makes it false, never an
-// error; an error means that the expression costs too much, or a panic of the program.
+// Eval reports whether p holds. A reference to something that does not exist, such as the log of a stopped member, is
+// not an error; see Truth. Eval fails only if the expression is too expensive or evaluation panics.
 func (p *Predicate) Eval(w World) (holds bool, err error) {
 	defer func() {
 		if r := recover(); r != nil {

@@ -19,16 +19,16 @@ import (
 )
 
 const (
-	maxNodes     = 500    // of a predicate's syntax tree
-	memoryBudget = 20_000 // values that an evaluation may make
-	maxLoops     = 2      // closures inside each other
-	maxWords     = 3      // different node words in one comparison
+	maxNodes     = 500    // syntax tree nodes in a predicate
+	memoryBudget = 20_000 // values that one evaluation may allocate
+	maxLoops     = 2      // nesting depth of closures
+	maxWords     = 3      // distinct quantifiers in one comparison
 )
 
-// leaderNode stands for the leader where a member is expected; -1 and below stand for node words.
+// leaderNode encodes "leader" in a member argument. Quantifier i is encoded as -1-i.
 const leaderNode = -1000
 
-// resolver gives names their meaning: it turns a parsed expression into formulas over our functions.
+// resolver resolves the names in a parsed expression and compiles it into a formula.
 type resolver struct {
 	source string
 	table  Commands
@@ -36,13 +36,13 @@ type resolver struct {
 	err    *errdefs.CommandError
 
 	lets   []string   // names declared with let
-	words  []nodeWord // of the atom at hand
-	leader bool       // the atom at hand names the leader
-	branch bool       // the atom at hand may skip parts of itself
+	words  []nodeWord // quantifiers of the current atom
+	leader bool       // whether the current atom refers to the leader
+	branch bool       // whether the current atom can short-circuit
 	loops  int
 }
 
-// parse reads the source as expr does, except that a filter is written name=value.
+// parse parses the source with expr's parser, extended to accept filters of the form name=value.
 func (r *resolver) parse() ast.Node {
 	tree, err := parser.ParseWithConfig(markFilters(r.source), r.config)
 	if err != nil {
@@ -52,8 +52,8 @@ func (r *resolver) parse() ast.Node {
 	return tree.Node
 }
 
-// markFilters turns the = of filters into expr's operator ^, which is of the same length and binds tighter
-// than any other, so positions stay right.
+// markFilters replaces the = of each filter with expr's operator ^. It has the same length, which preserves error
+// positions, and binds more tightly than the comparison operators.
 func markFilters(source string) string {
 	tokens, err := lexer.Lex(file.NewSource(source))
 	if err != nil || !strings.Contains(source, "=") {
@@ -69,7 +69,7 @@ func markFilters(source string) string {
 	return string(runes)
 }
 
-// formula cuts n at and, or and not.
+// formula splits n at and, or and not, and compiles the operands as atoms.
 func (r *resolver) formula(n ast.Node) formula {
 	switch n := n.(type) {
 	case *ast.BinaryNode:
@@ -87,7 +87,7 @@ func (r *resolver) formula(n ast.Node) formula {
 	return r.atom(n)
 }
 
-// atom resolves and compiles a part that formula has cut out.
+// atom compiles a leaf of a formula and checks that it is boolean.
 func (r *resolver) atom(n ast.Node) formula {
 	at := n.Location()
 	a, got := r.compile(n)
@@ -101,7 +101,7 @@ func (r *resolver) atom(n ast.Node) formula {
 	return a
 }
 
-// compile makes a program of an expression; nil is an error that r has.
+// compile compiles an expression and returns its type. On failure it returns nil and sets r.err.
 func (r *resolver) compile(n ast.Node) (*atom, reflect.Type) {
 	r.words, r.leader, r.branch = nil, false, false
 	n = r.value(n)
@@ -125,7 +125,7 @@ func (r *resolver) compile(n ast.Node) (*atom, reflect.Type) {
 	return &atom{program: program, words: r.words, leader: r.leader && !r.branch}, got
 }
 
-// value resolves the names in an expression that stands for a value.
+// value resolves the names in an expression, rewriting the tree in place.
 func (r *resolver) value(n ast.Node) ast.Node {
 	if r.err != nil {
 		return n
@@ -179,7 +179,7 @@ func (r *resolver) optional(n ast.Node) ast.Node {
 	return r.value(n)
 }
 
-// set: an empty {} is an empty list; other sets are not expr's.
+// set converts {} into an empty list and rejects any other map literal.
 func (r *resolver) set(n *ast.MapNode) ast.Node {
 	if len(n.Pairs) > 0 {
 		r.misfit(n, "{}", "[n1, n2]")
@@ -190,7 +190,7 @@ func (r *resolver) set(n *ast.MapNode) ast.Node {
 	return list
 }
 
-// name resolves a name that stands for a value: a member, or a variable.
+// name resolves an identifier: a variable, a member, a client or "leader".
 func (r *resolver) name(n *ast.IdentifierNode) ast.Node {
 	if slices.Contains(r.lets, n.Value) {
 		return n
@@ -215,7 +215,7 @@ func (r *resolver) name(n *ast.IdentifierNode) ast.Node {
 	return n
 }
 
-// memberNumber reads n1 to n9.
+// memberNumber parses a member name from n1 to n9.
 func memberNumber(name string) (int, bool) {
 	if len(name) != 2 || name[0] != 'n' || name[1] < '1' || name[1] > '9' {
 		return 0, false
@@ -223,7 +223,7 @@ func memberNumber(name string) (int, bool) {
 	return int(name[1] - '0'), true
 }
 
-// ClientNumber reads c1 to c99.
+// ClientNumber parses a client name from c1 to c99.
 func ClientNumber(name string) (int, bool) {
 	digits, ok := strings.CutPrefix(name, "c")
 	if !ok || !IsDigits(digits) || digits[0] == '0' || len(digits) > 2 {
@@ -233,7 +233,8 @@ func ClientNumber(name string) (int, bool) {
 	return id, err == nil
 }
 
-// binary resolves both sides; words such as candidate have a meaning only opposite to what can be one.
+// binary resolves both operands. An enumeration constant such as candidate is recognized only if the other operand has
+// that type.
 func (r *resolver) binary(n *ast.BinaryNode) {
 	switch n.Operator {
 	case "..":
@@ -249,7 +250,8 @@ func (r *resolver) binary(n *ast.BinaryNode) {
 	n.Left, n.Right = r.value(n.Left), r.value(n.Right)
 }
 
-// wordSides handles comparisons with one of a closed list of words, such as role(n1) == candidate.
+// wordSides resolves a comparison with an enumeration constant, such as role(n1) == candidate, or between answer() and
+// a string. It reports whether n is such a comparison.
 func (r *resolver) wordSides(n *ast.BinaryNode) bool {
 	left, right := wordsOf(n.Left), wordsOf(n.Right)
 	switch {
@@ -265,7 +267,7 @@ func (r *resolver) wordSides(n *ast.BinaryNode) bool {
 	return true
 }
 
-// word resolves a word of a closed list, or a list of such words.
+// word resolves an enumeration constant or a list of them.
 func (r *resolver) word(n ast.Node, valid []string) ast.Node {
 	switch n := n.(type) {
 	case *ast.IdentifierNode:
@@ -290,7 +292,7 @@ func (r *resolver) word(n ast.Node, valid []string) ast.Node {
 	return r.value(n)
 }
 
-// wordsOf lists the words that a call or a part of an object can be, or nil.
+// wordsOf returns the possible values of a call or field, or nil if it is not an enumeration.
 func wordsOf(n ast.Node) []string {
 	switch n := n.(type) {
 	case *ast.CallNode:
@@ -308,7 +310,7 @@ func wordsOf(n ast.Node) []string {
 	return nil
 }
 
-// asText makes a resolved answer() give what was typed, even where it is a number.
+// asText makes a resolved call of answer return the answer as typed, even if it is a number.
 func asText(n ast.Node) ast.Node {
 	if call, ok := n.(*ast.CallNode); ok {
 		call.Callee.(*ast.IdentifierNode).Value = "$answer_text"
@@ -338,7 +340,7 @@ func calledFunction(n ast.Node) *Function {
 	return FindFunction(name.Value)
 }
 
-// part resolves object.part and list[index].
+// selector resolves object.field and list[index].
 func (r *resolver) part(n *ast.MemberNode) {
 	if f := calledFunction(n.Node); f != nil && len(f.parts()) > 0 {
 		if name, ok := n.Property.(*ast.StringNode); ok && !slices.Contains(f.parts(), name.Value) {
@@ -352,7 +354,7 @@ func (r *resolver) part(n *ast.MemberNode) {
 	}
 }
 
-// builtin allows the functions of expr that work on lists and numbers and cost little.
+// builtin resolves a call of an expr builtin and limits the nesting of closures.
 func (r *resolver) builtin(n *ast.BuiltinNode) {
 	if !slices.Contains(ExprFunctions, n.Name) {
 		r.unknown(n, errdefs.Function, n.Name, FunctionNames())
@@ -374,7 +376,7 @@ func (r *resolver) builtin(n *ast.BuiltinNode) {
 	}
 }
 
-// invoke calls one of our functions; the scene is always the first argument.
+// invoke builds a call of a predicate function, passing the evaluation context as the first argument.
 func (r *resolver) invoke(name string, at ast.Node, args ...ast.Node) ast.Node {
 	env := located(&ast.IdentifierNode{Value: "$env"}, at)
 	call := &ast.CallNode{
@@ -393,7 +395,7 @@ func (r *resolver) unknown(n ast.Node, what errdefs.Noun, got string, valid []st
 	r.refuseAt(n.Location(), errdefs.NoSuchSeeDocs(what, got, valid, "docs/predicates.md"))
 }
 
-// misfit complains about what cannot stand where it does.
+// invalid records that text is not valid at n. write is the hint shown to the user.
 func (r *resolver) misfit(n ast.Node, text, write string) {
 	r.refuseAt(n.Location(), &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: text, Hint: write})
 }
@@ -402,7 +404,7 @@ func (r *resolver) refuse(n ast.Node, why errdefs.Reason) {
 	r.refuseAt(n.Location(), &errdefs.CommandError{Reason: why})
 }
 
-// refuseAt keeps the first refusal, with its place.
+// failAt records an error at the given location, unless one has already been recorded.
 func (r *resolver) refuseAt(at file.Location, why *errdefs.CommandError) {
 	if r.err == nil {
 		r.err = why
@@ -410,7 +412,7 @@ func (r *resolver) refuseAt(at file.Location, why *errdefs.CommandError) {
 	}
 }
 
-// position turns a rune offset into line and column, both from 1; line 0 means that there is only one.
+// position converts a rune offset into a 1-based line and column. The line is 0 if source has only one line.
 func position(source string, offset int) (row, col int) {
 	row, col = 1, 1
 	for i, c := range []rune(source) {

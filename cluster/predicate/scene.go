@@ -13,15 +13,15 @@ import (
 	"etcdscope/raft"
 )
 
-// scene is what one evaluation sees. The functions of the predicate language get it as their first argument.
+// evalContext holds the state of one evaluation. It is the first argument of every predicate function.
 type scene struct {
 	world   World
 	view    *state.View
 	machine vm.VM
-	bound   [maxWords]raft.ID // what the node words of the atom stand for at the moment
+	bound   [maxWords]raft.ID // the member currently bound to each quantifier
 }
 
-// member looks up a node argument: a member's number, the leader, or a node word.
+// member looks up a member argument: an ID, leaderNode or a quantifier.
 func (s *scene) member(arg any) (*state.MemberView, error) {
 	n, _ := arg.(int)
 	var m *state.MemberView
@@ -39,7 +39,7 @@ func (s *scene) member(arg any) (*state.MemberView, error) {
 	return m, nil
 }
 
-// running is member, but a member that is down has nothing to ask about.
+// running is like member but returns errMissing if the member is down.
 func (s *scene) running(arg any) (*state.MemberView, error) {
 	m, err := s.member(arg)
 	if err == nil && !m.Up {
@@ -48,7 +48,7 @@ func (s *scene) running(arg any) (*state.MemberView, error) {
 	return m, err
 }
 
-// store is the key space of a member that is up.
+// store returns the MVCC store of a running member.
 func (s *scene) store(arg any) (*mvcc.View, error) {
 	m, err := s.running(arg)
 	if err == nil && m.Store == nil {
@@ -60,7 +60,7 @@ func (s *scene) store(arg any) (*mvcc.View, error) {
 	return m.Store, nil
 }
 
-// voters lists the voting members; before a configuration is known all members vote.
+// voters returns the voting members, or all members if no configuration is known yet.
 func (s *scene) voters() []raft.ID {
 	if conf := s.view.Conf(); conf != nil {
 		return conf.Voters
@@ -70,7 +70,7 @@ func (s *scene) voters() []raft.ID {
 
 func (s *scene) votes(id raft.ID) bool { return slices.Contains(s.voters(), id) }
 
-// ids lists the members that pass, in order.
+// ids returns the IDs of the members that satisfy pass, in order.
 func (s *scene) ids(pass func(*state.MemberView) bool) []raft.ID {
 	var out []raft.ID
 	for _, m := range s.view.Members {
@@ -81,7 +81,7 @@ func (s *scene) ids(pass func(*state.MemberView) bool) []raft.ID {
 	return out
 }
 
-// list lists the members that pass as numbers, which is what expressions compare.
+// list is like ids but returns ints, the type that expressions use for members.
 func (s *scene) list(pass func(*state.MemberView) bool) []int {
 	out := make([]int, 0, len(s.view.Members))
 	for _, m := range s.view.Members {
@@ -92,7 +92,8 @@ func (s *scene) list(pass func(*state.MemberView) bool) []int {
 	return out
 }
 
-// isQuorum says whether the members form a majority of every half of the configuration.
+// isQuorum reports whether the members selected by in form a quorum. A joint configuration requires a majority of both
+// halves.
 func (s *scene) isQuorum(in func(raft.ID) bool) bool {
 	majority := func(voters []raft.ID) bool {
 		n := 0
@@ -108,8 +109,8 @@ func (s *scene) isQuorum(in func(raft.ID) bool) bool {
 	return majority(s.voters()) && (!joint || majority(conf.VotersOutgoing))
 }
 
-// groups gives every member the number of its group: members are in one group when messages can go both ways
-// between them, over others if need be.
+// groups computes the connected components of the members selected by take, using only links that work in both
+// directions. It returns each member's 1-based component number and the number of components.
 func (s *scene) groups(take func(*state.MemberView) bool) (group [config.MaxNodes + 1]int, n int) {
 	var join func(m *state.MemberView)
 	join = func(m *state.MemberView) {
@@ -135,7 +136,7 @@ func (s *scene) connected(a, b *state.MemberView) bool {
 		(links == nil || a == b || !links.At(a.ID, b.ID).Cut && !links.At(b.ID, a.ID).Cut)
 }
 
-// ticks is how many ticks of virtual time passed between two moments.
+// ticks returns the number of whole ticks between two virtual times.
 func (s *scene) ticks(from, to int64) (int, error) {
 	if s.view.Config == nil || s.view.Config.Timing.Tick <= 0 {
 		return 0, errMissing
@@ -143,8 +144,8 @@ func (s *scene) ticks(from, to int64) (int, error) {
 	return int((to - from) / int64(s.view.Config.Timing.Tick)), nil
 }
 
-// entryText shows the request in an entry as it was typed: "put x 1" or "delete x"; an entry without a
-// request is empty, and every other shows its bytes.
+// entryText formats a put or delete entry as a command, such as "put x 1" or "delete x". For any other entry it returns
+// the raw data.
 func entryText(e *raft.Entry) string {
 	switch info := logentry.Decode(e); info.Kind {
 	case logentry.Put:
@@ -158,7 +159,7 @@ func entryText(e *raft.Entry) string {
 	return string(e.Data)
 }
 
-// answerValue makes a typed answer comparable: a number and a member become numbers.
+// answerValue converts a quiz answer that is a number or a member name to an int, and returns other text unchanged.
 func answerValue(text string) any {
 	if n, err := strconv.Atoi(text); err == nil {
 		return n

@@ -11,26 +11,26 @@ import (
 	"etcdscope/raft"
 )
 
-// State says what the predicate compares as things are, such as "leaders() = [n2, n3]", in whatever language: a learner
-// who waits for it in vain sees what is missing. Of what and joins, the parts that hold are left out.
+// State returns the current values of the predicate's operands, such as "leaders() = [n2, n3]", to show why it does not
+// hold. Conjuncts that already hold are omitted. The result is not localized.
 func (p *Predicate) State(w World) string {
 	r := &resolver{source: p.Source, table: p.commands, config: newConfig()}
 	s := &scene{world: w, view: w.View()}
 	var out []string
 	for _, n := range r.missed(s, r.parse(), r.parse()) {
-		text := written(n) // before names get their meaning
+		text := written(n) // must precede compile, which rewrites n
 		f := functionOf(n)
 		members := text == "leader" || f != nil && f.members
 		if a, _ := r.compile(n); a != nil {
 			out = append(out, text+" = "+strings.Join(a.values(s, members, 0, ""), ", "))
 		}
 	}
-	slices.Sort(out) // a value that is asked for twice is shown once
+	slices.Sort(out) // sort so that Compact removes duplicates
 	return strings.Join(slices.Compact(out), "; ")
 }
 
-// missed lists what has a value in the parts that do not hold. The same expression comes twice, because evaluating it
-// changes it.
+// unmetOperands returns the operands of the conjuncts of n that do not hold. same is a second parse of n, needed
+// because compilation rewrites the tree.
 func (r *resolver) missed(s *scene, n, same ast.Node) []ast.Node {
 	if b, ok := n.(*ast.BinaryNode); ok && (b.Operator == "and" || b.Operator == "&&") {
 		twin := same.(*ast.BinaryNode)
@@ -44,10 +44,10 @@ func (r *resolver) missed(s *scene, n, same ast.Node) []ast.Node {
 	return asked(n)
 }
 
-// written returns an expression as its author wrote it, see markFilters.
+// written formats an expression in its original syntax, undoing markFilters.
 func written(n ast.Node) string { return strings.ReplaceAll(n.String(), " ^ ", "=") }
 
-// asked lists the parts of an expression that have a value of their own. Of a size, the list says more.
+// operands returns the non-constant operands of n. For size(f()) it returns f(), which is more informative.
 func asked(n ast.Node) []ast.Node {
 	switch n := n.(type) {
 	case *ast.BinaryNode:
@@ -69,7 +69,7 @@ func asked(n ast.Node) []ast.Node {
 	return nil
 }
 
-// functionOf is the function that an expression calls, or nil.
+// functionOf returns the function that n calls, or nil.
 func functionOf(n ast.Node) *Function {
 	if call, ok := n.(*ast.CallNode); ok {
 		if name, ok := call.Callee.(*ast.IdentifierNode); ok {
@@ -79,7 +79,7 @@ func functionOf(n ast.Node) *Function {
 	return nil
 }
 
-// values lists what the atom is; for words that stand for several members, on each of them.
+// values formats the atom's value for each combination of members that its quantifiers range over.
 func (a *atom) values(s *scene, members bool, i int, on string) (out []string) {
 	if i == len(a.words) {
 		v, err := a.result(s)
@@ -97,7 +97,7 @@ func (a *atom) values(s *scene, members bool, i int, on string) (out []string) {
 	return out
 }
 
-// valueText writes a value; numbers may be those of members.
+// valueText formats a value. If members is set, integers are formatted as member names.
 func valueText(v any, members bool) string {
 	list, isList := v.([]int)
 	number, isNumber := v.(int)

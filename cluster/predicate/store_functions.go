@@ -8,7 +8,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// keyObject is what key answers.
+// keyObject is the result of the key function.
 type keyObject struct {
 	Create  int `expr:"create"`
 	Mod     int `expr:"mod"`
@@ -56,7 +56,7 @@ var storeFunctions = []Function{
 	},
 	{
 		Name: "tombstone", Params: []param{ANode, AText}, result: false,
-		Help: "Whether the newest version of the key is a delete.", Example: "tombstone(n1, x)",
+		Help: "Whether the key's latest revision is a tombstone.", Example: "tombstone(n1, x)",
 		call: func(s *scene, a []any) (any, error) {
 			st, err := s.store(a[0])
 			if err != nil {
@@ -78,7 +78,7 @@ var storeFunctions = []Function{
 	},
 	{
 		Name: "pending", Params: []param{ANode}, result: 0,
-		Help:    "Operations that wait in the member's buffer for the next commit of the backend.",
+		Help:    "The number of buffered operations awaiting the member's next backend commit.",
 		Example: "pending(n1) >= 1", call: ofStore(func(v *mvcc.View) int { return v.Pending }),
 	},
 	{
@@ -114,7 +114,7 @@ func valueOf(s *scene, a []any) (any, error) {
 	return string(kv.Value), nil
 }
 
-// respObject is what resp answers.
+// respObject is the result of the resp and asked functions.
 type respObject struct {
 	OK      bool   `expr:"ok"`
 	Failed  bool   `expr:"failed"`
@@ -122,14 +122,14 @@ type respObject struct {
 	Unknown bool   `expr:"unknown"`
 	Value   string `expr:"value"`
 	Err     string `expr:"err"`
-	Error   string `expr:"error"` // the same: both words are used in lessons
+	Error   string `expr:"error"` // alias of Err
 	Etcdctl string `expr:"etcdctl"`
 	Rev     int    `expr:"rev"`
 	Count   int    `expr:"count"`
 	Took    int    `expr:"took"`
 }
 
-// watchObject is what watch answers.
+// watchObject is the result of the watch function.
 type watchObject struct {
 	State   string `expr:"state"`
 	Seen    int    `expr:"seen"`
@@ -144,8 +144,8 @@ var clientFunctions = []Function{
 	{
 		Name: "resp", Params: []param{AText}, result: (*respObject)(nil),
 		Example: "resp(w).ok and resp(w).took >= 10",
-		Help: "What became of the request with this tag: ok, failed (refused), pending, unknown (no answer in time), " +
-			"value, err or error (the server's words, also when the client asked again), " +
+		Help: "The result of the request with this tag: ok, failed (rejected), pending, unknown (timed out), " +
+			"value, err or error (the server's error message, even if the client retried), " +
 			"etcdctl (the error that etcdctl prints with default flags), rev, count, " +
 			"took (ticks).",
 		call: func(s *scene, a []any) (any, error) {
@@ -162,7 +162,7 @@ var clientFunctions = []Function{
 		partWords: map[string][]string{"state": watchStates},
 		Help: "The watch with this tag: state (pending, synced, unsynced, victim, cancelled, ended), " +
 			"seen (events that reached the client), batches, " +
-			"next (revision that it has not been given), lag (revisions behind its member).",
+			"next (next revision to send), lag (revisions behind its member).",
 		call: func(s *scene, a []any) (any, error) {
 			op := s.view.OpByTag(a[0].(string))
 			if op == nil || op.Mode() != api.Streaming {
@@ -196,7 +196,7 @@ func (s *scene) response(op *api.Op) (any, error) {
 	return r, nil
 }
 
-// watch joins what the client saw with the watcher on the member that serves it.
+// watch combines the client's state of a watch with that of the server-side watcher.
 func (s *scene) watch(op *api.Op) *watchObject {
 	w := &watchObject{State: "ended", Seen: len(op.Received), Batches: op.Batches}
 	m := s.view.Member(uint64(op.Via))

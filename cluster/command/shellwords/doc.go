@@ -1,5 +1,6 @@
-// Package shellwords cuts a line into words as a shell does, and quotes text so that it reads as one word again.
+// Package shellwords splits a line into words using shell-like quoting rules, and quotes text so that it parses as a
+// single word.
 //
-// What a word means is the business of package command. Start reading at words.go, then pieces.go, which cuts a line at
-// the semicolons between its commands and leaves those inside a transaction.
+// Package command interprets the words. words.go contains the tokenizer and the quoting functions; pieces.go splits a
+// line into semicolon-separated commands.
 package shellwords

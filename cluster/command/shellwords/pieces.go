@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// Pieces cuts a line at the semicolons between its commands. One before a put, get or del belongs to a transaction.
+// SplitCommands splits line at the semicolons that separate commands. In a txn command, a semicolon followed by put,
+// get or del separates operations and is kept.
 func Pieces(line string) (out []string) {
 	for _, piece := range (&Reader{runs: []rune(line)}).Pieces() {
 		out = append(out, piece.Text)
@@ -13,7 +14,7 @@ func Pieces(line string) (out []string) {
 	return out
 }
 
-// Pieces cuts the rest of the line at its semicolons.
+// SplitCommands splits the rest of the line like the function SplitCommands, and returns each command with its column.
 func (l *Reader) Pieces() (out []Word) {
 	l.Signs = true
 	start, txn := l.pos, false
@@ -26,7 +27,7 @@ func (l *Reader) Pieces() (out []Word) {
 		at := l.pos
 		w, ok, err := l.Next()
 		switch {
-		case err != nil: // whoever reads the piece finds it again
+		case err != nil: // the error recurs when the command is parsed
 			cut(len(l.runs))
 			return out
 		case !ok:
@@ -42,7 +43,7 @@ func (l *Reader) Pieces() (out []Word) {
 	}
 }
 
-// operation says whether the next word begins an operation of a transaction.
+// operation reports whether the next word starts a transaction operation.
 func (l *Reader) operation() bool {
 	ahead := *l
 	w, _, _ := ahead.Next()

@@ -9,29 +9,30 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// MaxLine is the longest line that is typed, in bytes.
+// MaxLine is the maximum length of an input line in bytes.
 const MaxLine = 4096
 
-// Word is one word of a line with its quotes and escapes taken away.
+// Word is a token with its quotes and escapes removed.
 type Word struct {
 	Text string
 	Col  int  // 1-based rune position
-	Bare bool // begins without quote and escape: only then may it be a flag, a member, a key word
+	Bare bool // does not start with a quote or escape, so it may be a flag or keyword
 }
 
-// Reader cuts a line into words as a shell does: blanks part them, "…" and \ escape, '…' is literal, and a
-// Word that is a lone # begins a comment.
+// Reader splits a line into words like a shell. Spaces separate words, double quotes allow backslash escapes, single
+// quotes are literal, and a lone # starts a comment.
 type Reader struct {
 	runs []rune
 	pos  int
 
-	Signs bool // ; ( and ) are words of their own, unless the parentheses stand behind a name: mod(x)
+	// Punctuation makes ";", "(" and ")" separate words, except for parentheses within a word, as in mod(x).
+	Signs bool
 }
 
-// New returns a Reader at the beginning of a line, or what is wrong with the line.
+// New returns a Reader for line. It fails if line contains invalid UTF-8 or a control character other than tab.
 func New(line string) (*Reader, *errdefs.CommandError) {
 	l := &Reader{runs: []rune(line)}
-	for i, r := range l.runs { // a byte that is no UTF-8 has become a RuneError
+	for i, r := range l.runs { // invalid UTF-8 was decoded as RuneError
 		if r != '\t' && unicode.IsControl(r) || r == utf8.RuneError && !utf8.ValidString(line) {
 			return nil, errdefs.AtColumn(i+1, &errdefs.CommandError{Reason: errdefs.BadCharacter})
 		}
@@ -39,7 +40,7 @@ func New(line string) (*Reader, *errdefs.CommandError) {
 	return l, nil
 }
 
-// IsBlank says whether a sign parts words; Chinese keyboards have a blank of their own.
+// IsSpace reports whether r separates words. It includes the ideographic space that Chinese input methods produce.
 func IsBlank(r rune) bool { return r == ' ' || r == '\t' || r == '\u3000' || r == '\u00a0' }
 
 func (l *Reader) skipBlanks() {
@@ -48,7 +49,7 @@ func (l *Reader) skipBlanks() {
 	}
 }
 
-// AtEnd skips blanks and says whether no word is left.
+// AtEnd skips spaces and reports whether no words remain.
 func (l *Reader) AtEnd() bool {
 	l.skipBlanks()
 	if l.pos == len(l.runs) {
@@ -57,13 +58,13 @@ func (l *Reader) AtEnd() bool {
 	return l.runs[l.pos] == '#' && (l.pos+1 == len(l.runs) || IsBlank(l.runs[l.pos+1]))
 }
 
-// Rest returns what is left of the line as it was written, and its column.
+// Rest returns the unread part of the line verbatim, without surrounding spaces, and its column.
 func (l *Reader) Rest() (string, int) {
 	l.skipBlanks()
 	return strings.TrimRightFunc(string(l.runs[l.pos:]), IsBlank), l.pos + 1
 }
 
-// Nothing is a word without text behind the end of the line.
+// EndOfLine returns an empty word positioned just after the end of the line, for error reporting.
 func (l *Reader) Nothing() Word { return Word{Col: len(l.runs) + 1} }
 
 // Next returns the next word; ok is false at the end.
@@ -86,7 +87,7 @@ func (l *Reader) Next() (w Word, ok bool, err *errdefs.CommandError) {
 		}
 		switch r {
 		case '"', '\'':
-			w.Bare = w.Bare && b.Len() > 0 // --user="a b" is an option
+			w.Bare = w.Bare && b.Len() > 0 // --user="a b" is still a flag
 			if err := l.quoted(&b, r); err != nil {
 				return w, false, err
 			}
@@ -104,7 +105,7 @@ func (l *Reader) Next() (w Word, ok bool, err *errdefs.CommandError) {
 	return w, true, nil
 }
 
-// ends says whether a sign behind a word ends it.
+// ends reports whether the punctuation character r terminates the current word. depth tracks open parentheses.
 func (l *Reader) ends(r rune, depth *int) bool {
 	switch {
 	case !l.Signs:
@@ -117,7 +118,7 @@ func (l *Reader) ends(r rune, depth *int) bool {
 	return r == ';' || *depth < 0
 }
 
-// quoted reads from an opening quote to behind the closing one.
+// quoted consumes a quoted string, including both quotes, and appends its contents to b.
 func (l *Reader) quoted(b *strings.Builder, quote rune) *errdefs.CommandError {
 	start := l.pos
 	l.pos++
@@ -138,7 +139,7 @@ func (l *Reader) quoted(b *strings.Builder, quote rune) *errdefs.CommandError {
 	return errdefs.AtColumn(start+1, &errdefs.CommandError{Reason: errdefs.UnterminatedQuote, Text: string(quote)})
 }
 
-// escape reads a backslash and what follows.
+// escape consumes a backslash escape and appends its value to b.
 func (l *Reader) escape(b *strings.Builder) *errdefs.CommandError {
 	start := l.pos
 	l.pos++
@@ -185,7 +186,7 @@ func badEscape(start int, text string) *errdefs.CommandError {
 	return errdefs.AtColumn(start+1, &errdefs.CommandError{Reason: errdefs.BadEscape, Text: text})
 }
 
-// Quote writes text so that a Reader reads it back as one word that is not a key word, flag or member.
+// Quote returns text quoted if necessary, so that a Reader parses it as one word that is not a flag, option or comment.
 func Quote(text string) string {
 	if IsPlain(text) {
 		return text
@@ -193,7 +194,7 @@ func Quote(text string) string {
 	return Quoted(text)
 }
 
-// Quoted writes text in quotes.
+// ForceQuote returns text in double quotes, with special characters escaped.
 func Quoted(text string) string {
 	var b strings.Builder
 	b.WriteByte('"')
@@ -222,7 +223,7 @@ func Quoted(text string) string {
 	return b.String()
 }
 
-// IsPlain says whether text may stand without quotes wherever a key or a value is expected.
+// IsPlain reports whether text can be used as a key or value without quotes.
 func IsPlain(text string) bool {
 	if text == "" || text[0] == '-' || text[0] == '#' || IsOption(text) {
 		return false
@@ -236,7 +237,7 @@ func IsPlain(text string) bool {
 	return true
 }
 
-// IsOption says whether text is an option in the notation without dashes.
+// IsOption reports whether text is an option name that may be written without dashes.
 func IsOption(text string) bool {
 	return text == "via" || text == "by" || text == "tag" || text == "max"
 }

@@ -1,9 +1,9 @@
-// Package rule finds the rules that a part of a member can do without. The part has a struct with a field for each of
-// them, which is true when the rule is off, and whose tags say what the rule is called and where it comes from:
+// Package rule uses reflection to find the rules that a component allows to be disabled. The component declares a
+// struct with one bool field per rule, which is true when the rule is off. Struct tags give the rule's name and source:
 //
 //	NoNoop bool `rule:"noop" source:"Raft §8, thesis §6.4"`
 //
-// The parts read their fields and know nothing of this package, which holds no rule itself.
+// Components read these fields directly and do not import this package.
 //
 // Start reading at All.
 package rule
@@ -14,19 +14,19 @@ import (
 	"slices"
 )
 
-// Rule is a rule that has a field in the struct S, or in a struct inside it.
+// Rule is a rule declared by a field of the struct S or of a nested struct.
 type Rule[S any] struct {
-	Name   string // kebab-case and stable: lessons and scripts name it
-	Source string // where etcd follows it, or where it did not
+	Name   string // stable kebab-case name, used by lessons and scripts
+	Source string // reference to the paper, etcd source or issue that motivates the rule
 
-	field []int // for reflect: the indexes on the way to it
+	field []int // index path for reflect.Value.FieldByIndex
 }
 
-// All lists the rules of S in the order of its fields.
+// All returns the rules of S in field order.
 func All[S any]() []Rule[S] { return within[S](reflect.TypeFor[S](), nil) }
 
-// within lists the rules of a struct that lies in S, behind some fields. A field without tags is a rule without a name,
-// so that a test can find it.
+// within returns the rules of the struct type part, whose index path in S is prefix. A field without tags yields a rule
+// with an empty name, so that tests can detect it.
 func within[S any](part reflect.Type, behind []int) (all []Rule[S]) {
 	for f := range part.Fields() {
 		field := slices.Concat(behind, f.Index)
@@ -39,12 +39,12 @@ func within[S any](part reflect.Type, behind []int) (all []Rule[S]) {
 	return all
 }
 
-// Off is the field of the rule in set: true when the rule is off.
+// Off returns a pointer to the rule's field in set, which is true when the rule is disabled.
 func (r Rule[S]) Off(set *S) *bool {
 	return reflect.ValueOf(set).Elem().FieldByIndex(r.field).Addr().Interface().(*bool)
 }
 
-// Switch puts the rule called name in force or out of force; an unknown name is an error.
+// Switch enables or disables the named rule in set. It returns an error if there is no such rule.
 func Switch[S any](set *S, name string, on bool) error {
 	for _, r := range All[S]() {
 		if r.Name == name {
