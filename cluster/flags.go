@@ -18,7 +18,7 @@ func (c *Cluster) SetFlag(name, value string, e *event.Event) {
 	if err != nil {
 		return // unreachable after CheckFlag
 	}
-	if value == config.ReadsByLease {
+	if value == config.ReadOnlyLeaseBased {
 		e.AddChange(fault.Change{Kind: fault.LeaseReadsEnabled})
 	}
 	next := *c.config // views share the old config

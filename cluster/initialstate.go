@@ -20,7 +20,7 @@ import (
 // CheckInitialState returns an error if s has an invalid number of members or no execution of Raft can reach it.
 func CheckInitialState(s *control.InitialState) error {
 	if len(s.Members) < 1 || len(s.Members) > config.MaxNodes {
-		return config.WrongSize(len(s.Members))
+		return config.SizeError(len(s.Members))
 	}
 	if reachable.Check(s.Members).Kind == reachable.None {
 		if verdict, _ := reachable.Find(s.Members); verdict != reachable.No {

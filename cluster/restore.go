@@ -22,7 +22,7 @@ func (c *Cluster) CheckRestore(r *control.Restore) error {
 	case r == nil || r.Snapshot == nil:
 		return &errdefs.CommandError{Reason: errdefs.NoSnapshot}
 	case r.Nodes < 0 || r.Nodes > config.MaxNodes:
-		return config.WrongSize(r.Nodes)
+		return config.SizeError(r.Nodes)
 	}
 	_, err := c.tryRestore(r, 1)
 	for i := range r.PerMember {

@@ -18,7 +18,7 @@ import (
 )
 
 func init() {
-	cluster.ToMembers = command.ToMembers
+	cluster.ToMembers = command.MemberCommand
 	cluster.Line = func(line string) control.Command {
 		call, err := command.Parse(line, config.MaxNodes, 0)
 		if err != nil {
@@ -140,7 +140,7 @@ func (w *runner) line(line string) {
 		}
 		w.print(&e)
 	case call.Action == command.RunFor:
-		w.run(call.For)
+		w.run(call.Duration)
 	default:
 		fmt.Fprintln(&w.out, "error: only cluster commands, run and until are supported")
 	}

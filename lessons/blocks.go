@@ -156,7 +156,7 @@ func (r *reader) readChoose(f fenceBlock) {
 		o := Option{At: l.At}
 		r.shortOption(&o, "|"+words, nil)
 		c := Choice{At: l.At, Text: o.Reason}
-		for _, piece := range shellwords.Pieces(commands) {
+		for _, piece := range shellwords.SplitCommands(commands) {
 			c.Commands = append(c.Commands, Line{piece, l.At})
 		}
 		if !isItem || len(c.Commands) == 0 || !r.whole(c.Text) {

@@ -163,7 +163,7 @@ func (c *compiler) join(w *control.Command) {
 // outside lists what a lesson, which may come from a stranger, may not do. Its snapshots lie in a private directory.
 func outside() []command.Action {
 	return []command.Action{
-		command.Save, command.Load, command.Export, command.Renew, command.Reset, command.Share, command.Switch,
+		command.Save, command.Load, command.Export, command.Recreate, command.Reset, command.Share, command.SwitchBranch,
 		command.DropBranch, command.Twin, command.Repeat,
 	}
 }
@@ -177,14 +177,14 @@ func (c *compiler) charge(call *command.Call, at int) {
 	tick := c.tick()
 	ticks := int64(0)
 	switch call.Action {
-	case command.TickOn:
+	case command.TickForward:
 		ticks = int64(call.N)
 	case command.Step:
 		c.spend(int64(call.N), at)
 	case command.RunFor, command.RunUntil:
 		ticks = int64(call.N)
-		if call.For > 0 {
-			ticks = int64(call.For / tick)
+		if call.Duration > 0 {
+			ticks = int64(call.Duration / tick)
 		}
 		if call.Action == command.RunUntil && ticks == 0 {
 			ticks = int64(untilLimit / tick)

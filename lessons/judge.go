@@ -86,7 +86,7 @@ func (p *Player) Check() error {
 // judge evaluates predicates; its first error sticks.
 type judge struct {
 	p   *Player
-	w   predicate.World
+	w   predicate.Env
 	err error
 }
 
@@ -178,7 +178,7 @@ func (p *Player) Hint() bool {
 	return false
 }
 
-func commandCount(w predicate.World) (n int) {
+func commandCount(w predicate.Env) (n int) {
 	for _, s := range command.Specs() {
 		n += w.Commands(s.Name)
 	}

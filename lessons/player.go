@@ -392,7 +392,7 @@ func harmless() []command.Action {
 
 // restarts lists the actions that would replace the session's history, or put another one beside it.
 func restarts() []command.Action {
-	return []command.Action{command.Renew, command.Reset, command.Load, command.Twin, command.Repeat}
+	return []command.Action{command.Recreate, command.Reset, command.Load, command.Twin, command.Repeat}
 }
 
 func texts(lines []Line) []string {

@@ -54,7 +54,7 @@ type Cluster struct {
 // commands are executed first, for example "nodes 5", "seed 3" or "flag quota-backend-bytes 65536".
 func New(t testing.TB, lines ...string) *Cluster {
 	t.Helper()
-	s, err := session.New(config.OneMachine(3, 1), session.Options{})
+	s, err := session.New(config.Localhost(3, 1), session.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

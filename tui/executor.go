@@ -80,10 +80,10 @@ func (x *executor) execute(line string, call *command.Call) {
 	before := faults{a}.unsyncedMembers()
 	result, err := a.mode.run(call)
 	switch call.Action {
-	case command.Step, command.Back, command.TickOn, command.TickBack, command.Next, command.Previous, command.Goto,
-		command.RunFor, command.RunUntil, command.Switch:
+	case command.Step, command.Back, command.TickForward, command.TickBack, command.Next, command.Previous, command.Goto,
+		command.RunFor, command.RunUntil, command.SwitchBranch:
 		a.clock.running = false // the user wants to look at this point in time
-	case command.Renew, command.Load: // it is a different cluster now
+	case command.Recreate, command.Load: // it is a different cluster now
 		x.reset()
 		a.display.deselect()
 		a.clock.breakpoint = nil
@@ -119,7 +119,7 @@ func (x *executor) printResult(line string, result *reply.Result, unsynced []*st
 			a.notices.say(a.look.t("result-more.lucky-disk", "members", i18n.Members(a.look.lang, lucky)))
 		}
 	}
-	if asked := x.responses.etcdctl.Note(e); asked != (api.OpRange{}) && !(x.fromKey && a.web.trackRequest()) {
+	if asked := x.responses.etcdctl.Track(e); asked != (api.OpRange{}) && !(x.fromKey && a.web.trackRequest()) {
 		x.responses.await(asked, x.fromKey)
 	}
 	x.showResponses()

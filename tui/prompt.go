@@ -101,7 +101,7 @@ func (p *prompt) submitCommand(line string) {
 	}
 	p.Open = false
 	line = addVia(line, call, a.display.selection.Member)
-	if call != nil && call.Command == nil && (call.Action == command.Renew || call.Action == command.Load) {
+	if call != nil && call.Command == nil && (call.Action == command.Recreate || call.Action == command.Load) {
 		a.confirmLeave(func() { p.run(line) })
 		return
 	}

@@ -259,7 +259,7 @@ func TestUndoAsksFirst(t *testing.T) {
 // TestKeysInACrowd lets 100 clients write, in real time, while the user looks at everything, and history is forgotten
 // under what is open.
 func TestKeysInACrowd(t *testing.T) {
-	v := serve(t, config.OneMachine(3, 7), 20_000)
+	v := serve(t, config.Localhost(3, 7), 20_000)
 	ctx, stop := context.WithCancel(t.Context())
 	var crowd sync.WaitGroup
 	answered, began := make(chan struct{}, 1<<20), time.Now()

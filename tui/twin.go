@@ -55,7 +55,7 @@ func (t *twinController) beforeCommand(_ string, call *command.Call) bool {
 	if call.Action != command.Twin {
 		return false
 	}
-	if call.Other == nil && call.Name == "" {
+	if call.Difference == nil && call.Name == "" {
 		a.showText(call.Text, manual.Explain(a.look.lang, call.Spec.Name))
 		return true
 	}

@@ -13,12 +13,12 @@ import (
 )
 
 // withCount returns a parser for a session action with an optional repeat count.
-func times(a Action) func(*lineParser) *Call {
+func withCount(a Action) func(*lineParser) *Call {
 	return func(p *lineParser) *Call { return &Call{Action: a, N: p.count()} }
 }
 
 // withName returns a parser for a session action that takes a name, which may be omitted if optional is set.
-func named(a Action, optional bool) func(*lineParser) *Call {
+func withName(a Action, optional bool) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		if optional && !p.more() {
 			return &Call{Action: a}
@@ -68,14 +68,14 @@ func parseServe(p *lineParser) *Call {
 }
 
 // parseRecreate returns a parser for a command that recreates the cluster with a different seed, size or profile.
-func renewed(what string) func(*lineParser) *Call {
+func parseRecreate(what string) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
 		w := p.take()
-		x := config.Change{What: what, Value: w.Text}
+		x := config.Change{Kind: what, Value: w.Text}
 		if p.err == nil {
-			p.possible(x, shellwords.Word{}, w)
+			p.validateChange(x, shellwords.Word{}, w)
 		}
-		return &Call{Action: Renew, Other: &Difference{Change: x}}
+		return &Call{Action: Recreate, Difference: &Difference{Change: x}}
 	}
 }
 
@@ -86,7 +86,7 @@ func parseHelp(p *lineParser) *Call {
 	}
 	w := p.take()
 	name, known := w.Text, names(p.table)
-	if second := under(p.table, name); len(second) > 0 {
+	if second := subcommands(p.table, name); len(second) > 0 {
 		if !p.more() {
 			c.Name = name
 			return c
@@ -124,10 +124,10 @@ func parseGoto(p *lineParser) *Call {
 		if predicate.IsDigits(w.Text) && (p.accept("ticks") || p.accept("tick")) {
 			w.Text += "ticks"
 		}
-		c.For, c.N = p.durationOf(w)
-		c.Name = clock.FormatSpan(c.For, c.N)
+		c.Duration, c.N = p.durationOf(w)
+		c.Name = clock.FormatSpan(c.Duration, c.N)
 	case !predicate.IsName(w.Text):
-		p.misfit(w, "goto start, goto @120, goto 250ms")
+		p.invalid(w, "goto start, goto @120, goto 250ms")
 	}
 	return c
 }
@@ -139,8 +139,8 @@ func parseRun(p *lineParser) *Call {
 	}
 	at := p.peek()
 	c := &Call{Action: RunFor}
-	c.For, c.N = p.duration()
-	p.notNothing(at, c)
+	c.Duration, c.N = p.duration()
+	p.requireNonZero(at, c)
 	return c
 }
 
@@ -148,8 +148,8 @@ func parseRun(p *lineParser) *Call {
 func (p *lineParser) runUntil() *Call {
 	source, col := p.lex.Rest()
 	c := &Call{Action: RunUntil}
-	if rest, ok := strings.CutSuffix(source, "anyway"); ok && strings.TrimRightFunc(rest, shellwords.IsBlank) != rest {
-		source, c.Anyway = strings.TrimRightFunc(rest, shellwords.IsBlank), true
+	if rest, ok := strings.CutSuffix(source, "anyway"); ok && strings.TrimRightFunc(rest, shellwords.IsSpace) != rest {
+		source, c.Anyway = strings.TrimRightFunc(rest, shellwords.IsSpace), true
 	}
 	end := col + len([]rune(source))
 	source, limit := cutMax(source)
@@ -159,8 +159,8 @@ func (p *lineParser) runUntil() *Call {
 			limit = number + "ticks"
 		}
 		w := shellwords.Word{Text: limit, Col: at}
-		c.For, c.N = p.durationOf(w)
-		p.notNothing(w, c)
+		c.Duration, c.N = p.durationOf(w)
+		p.requireNonZero(w, c)
 	}
 	if source == "" && p.err == nil {
 		p.missing()
@@ -173,7 +173,7 @@ func (p *lineParser) runUntil() *Call {
 // cutMax removes a trailing "max 60", "--max 2s" or "max 60 ticks" from source. The limit must start with a digit and
 // contain no quotes or parentheses, which distinguishes it from the function max(a, b) and from quoted text.
 func cutMax(source string) (predicate, limit string) {
-	words := strings.FieldsFunc(source, shellwords.IsBlank)
+	words := strings.FieldsFunc(source, shellwords.IsSpace)
 	tail := 2
 	if n := len(words); n >= 3 && (words[n-1] == "ticks" || words[n-1] == "tick") {
 		tail = 3
@@ -186,11 +186,11 @@ func cutMax(source string) (predicate, limit string) {
 		return source, ""
 	}
 	i := strings.LastIndex(source, last[0])
-	return strings.TrimRightFunc(source[:i], shellwords.IsBlank), strings.Join(last[1:], " ")
+	return strings.TrimRightFunc(source[:i], shellwords.IsSpace), strings.Join(last[1:], " ")
 }
 
-func (p *lineParser) notNothing(w shellwords.Word, c *Call) {
-	if p.err == nil && c.For == 0 && c.N == 0 {
+func (p *lineParser) requireNonZero(w shellwords.Word, c *Call) {
+	if p.err == nil && c.Duration == 0 && c.N == 0 {
 		p.noDuration(w)
 	}
 }

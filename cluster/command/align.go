@@ -11,4 +11,4 @@ var alignSpec = &Spec{
 }
 
 // align makes the election timers of the given members (by default all) expire on the same tick.
-var align = &deed{kind: opcode.Align, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).AlignTimers}
+var align = &memberOp{kind: opcode.Align, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).AlignTimers}

@@ -12,7 +12,7 @@ import (
 )
 
 // permissionTypes lists etcdctl's names of the permission types, indexed by auth.Access.
-var accesses = []string{auth.Read: "read", auth.Write: "write", auth.ReadWrite: "readwrite"}
+var permissionTypes = []string{auth.Read: "read", auth.Write: "write", auth.ReadWrite: "readwrite"}
 
 // onAuth returns the parser for an auth, user or role command.
 func onAuth(verb api.AuthVerb) func(*lineParser) *Call {
@@ -20,15 +20,15 @@ func onAuth(verb api.AuthVerb) func(*lineParser) *Call {
 		a := &api.Auth{Verb: verb}
 		switch verb {
 		case api.RoleGrantPermission:
-			return p.asks(a, 3).permission(a, 2)
+			return p.request(a, 3).permission(a, 2)
 		case api.RoleRevokePermission:
-			return p.asks(a, 2).permission(a, 1)
+			return p.request(a, 2).permission(a, 1)
 		case api.UserAdd, api.UserPasswd:
-			return p.asks(a, 1).newUser(a)
+			return p.request(a, 1).newUser(a)
 		}
 		names := authNames(a)
-		r := p.asks(a, len(names))
-		r.wants(len(names), len(names))
+		r := p.request(a, len(names))
+		r.arity(len(names), len(names))
 		for i, to := range names {
 			if r.err == nil {
 				*to = r.authName(r.words[i], r.words[i].Text)
@@ -54,7 +54,7 @@ func authNames(a *api.Auth) []*string {
 // authName validates a user or role name. It must not contain a colon, which separates a name from a password.
 func (r *request) authName(w shellwords.Word, name string) string {
 	if name == "" || !utf8.ValidString(name) || strings.Contains(name, ":") {
-		r.misfit(w, r.spec.Usage)
+		r.invalid(w, r.spec.Usage)
 	}
 	return name
 }
@@ -72,16 +72,16 @@ func (r *request) credentials(w shellwords.Word) (name, password string) {
 func (r *request) password(w shellwords.Word, password string) string {
 	switch {
 	case password == "" || !utf8.ValidString(password):
-		r.misfit(w, r.spec.Usage)
+		r.invalid(w, r.spec.Usage)
 	case len(password) > auth.LongestPassword:
-		r.refuse(w, errdefs.TooLongError(password, auth.LongestPassword))
+		r.fail(w, errdefs.TooLongError(password, auth.LongestPassword))
 	}
 	return password
 }
 
 // newUser parses the user name and password of "user add" and "user passwd".
 func (r *request) newUser(a *api.Auth) *Call {
-	if r.wants(1, 1); r.err != nil {
+	if r.arity(1, 1); r.err != nil {
 		return nil
 	}
 	given := a.Password
@@ -89,7 +89,7 @@ func (r *request) newUser(a *api.Auth) *Call {
 		a.Password = given
 	}
 	if a.NoPassword && a.Password != "" {
-		r.apart(shellwords.Word{Text: "--no-password", Col: r.words[0].Col}, "PASSWORD")
+		r.conflict(shellwords.Word{Text: "--no-password", Col: r.words[0].Col}, "PASSWORD")
 	} else if !a.NoPassword && a.Password == "" {
 		r.missing()
 	}
@@ -105,9 +105,9 @@ func (r *request) permission(a *api.Auth, before int) *Call {
 	}
 	a.Role = r.authName(r.words[0], r.words[0].Text)
 	if before == 2 {
-		at := slices.Index(accesses, strings.ToLower(r.words[1].Text))
+		at := slices.Index(permissionTypes, strings.ToLower(r.words[1].Text))
 		if at < 0 {
-			r.unknown(r.words[1], errdefs.Value, accesses)
+			r.unknown(r.words[1], errdefs.Value, permissionTypes)
 			return nil
 		}
 		a.Access = auth.Access(at)
@@ -125,7 +125,7 @@ func authWords(a *api.Auth) (words []string) {
 			words = []string{shellwords.Quote(a.User)}
 		}
 	case api.RoleGrantPermission:
-		words = append([]string{shellwords.Quote(a.Role), accesses[a.Access]}, rangeWords(a)...)
+		words = append([]string{shellwords.Quote(a.Role), permissionTypes[a.Access]}, rangeWords(a)...)
 	case api.RoleRevokePermission:
 		words = append([]string{shellwords.Quote(a.Role)}, rangeWords(a)...)
 	}

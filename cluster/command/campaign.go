@@ -13,16 +13,16 @@ var campaignSpec = &Spec{
 }
 
 // campaign makes the election timers of members expire immediately.
-var campaign = &deed{
+var campaign = &memberOp{
 	kind: opcode.Campaign,
 	do:   (*cluster.Cluster).Campaign,
-	refuse: func(m *state.MemberView) errdefs.Reason {
+	reject: func(m *state.MemberView) errdefs.Reason {
 		switch {
 		case m.InitialCheck:
 			return errdefs.MemberInInitialCheck
 		case m.Up && m.Paused:
 			return errdefs.MemberPaused
 		}
-		return rests(m)
+		return requireUp(m)
 	},
 }

@@ -24,23 +24,23 @@ var clockSpec = &Spec{
 // Clock changes the clocks of members. If Duration is nonzero, their wall clocks jump by that amount. Otherwise their
 // clock rate is set to Rate, in thousandths of the nominal rate.
 type Clock struct {
-	Members []raft.ID
-	For     clock.Time
-	Rate    int64
+	Members  []raft.ID
+	Duration clock.Time
+	Rate     int64
 }
 
 func parseClock(p *lineParser) *Call {
 	ids := p.firstMembers()
 	rate := p.take()
 	if strings.HasPrefix(rate.Text, "+") || strings.HasPrefix(rate.Text, "-") {
-		return order(opcode.SetClock, &Clock{Members: ids, For: p.jump(rate)})
+		return actionCall(opcode.SetClock, &Clock{Members: ids, Duration: p.jump(rate)})
 	}
 	value, err := strconv.ParseFloat(rate.Text, 64)
 	thousandths := math.Round(value * clock.NominalRate)
 	if p.err == nil && (err != nil || !clock.IsDecimal(rate.Text) || thousandths > maxRate*clock.NominalRate) {
-		p.misfit(rate, clockUsage)
+		p.invalid(rate, clockUsage)
 	}
-	return order(opcode.SetClock, &Clock{Members: ids, Rate: int64(thousandths)})
+	return actionCall(opcode.SetClock, &Clock{Members: ids, Rate: int64(thousandths)})
 }
 
 // jump parses a signed wall clock offset such as +1h or -30s.
@@ -48,7 +48,7 @@ func (p *lineParser) jump(w shellwords.Word) clock.Time {
 	sign := w.Text[:1]
 	by, ticks := p.durationOf(shellwords.Word{Text: w.Text[1:], Col: w.Col + 1})
 	if p.err == nil && (ticks != 0 || by == 0) {
-		p.misfit(w, clockUsage)
+		p.invalid(w, clockUsage)
 	}
 	if sign == "-" {
 		return -by
@@ -66,10 +66,10 @@ const maxRate = 100
 func (o *Clock) Args() []string {
 	rate := strconv.FormatFloat(float64(o.Rate)/clock.NominalRate, 'f', -1, 64)
 	switch {
-	case o.For > 0:
-		rate = "+" + o.For.Short()
-	case o.For < 0:
-		rate = "-" + (-o.For).Short()
+	case o.Duration > 0:
+		rate = "+" + o.Duration.Short()
+	case o.Duration < 0:
+		rate = "-" + (-o.Duration).Short()
 	}
 	return []string{strings.Join(memberWords(o.Members), ","), rate}
 }
@@ -79,12 +79,12 @@ func (o *Clock) Check(w *cluster.Cluster) error {
 	if len(o.Members) == 0 {
 		return &errdefs.CommandError{Reason: errdefs.MembersRequired}
 	}
-	return cmp.Or(w.CheckMembers(o.Members), cluster.CheckDuration(max(o.For, -o.For)))
+	return cmp.Or(w.CheckMembers(o.Members), cluster.CheckDuration(max(o.Duration, -o.Duration)))
 }
 
 // Do implements cluster.Action.
 func (o *Clock) Do(w *cluster.Cluster, e *event.Event) {
-	if o.For != 0 {
+	if o.Duration != 0 {
 		w.SetWallClock(o.Members, e)
 		return
 	}
@@ -92,6 +92,6 @@ func (o *Clock) Do(w *cluster.Cluster, e *event.Event) {
 }
 
 // Resize implements Resizable.
-func (o *Clock) Fit(had, have int) control.ClusterAction {
-	return &Clock{fitMembers(o.Members, had, have), o.For, o.Rate}
+func (o *Clock) Resize(had, have int) control.ClusterAction {
+	return &Clock{resizeMembers(o.Members, had, have), o.Duration, o.Rate}
 }

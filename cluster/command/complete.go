@@ -21,9 +21,9 @@ func Complete(line string, v *state.View) []string {
 	if v == nil {
 		v = &state.View{}
 	}
-	words := strings.FieldsFunc(line, shellwords.IsBlank)
+	words := strings.FieldsFunc(line, shellwords.IsSpace)
 	last := ""
-	if end, _ := utf8.DecodeLastRuneInString(line); len(words) > 0 && !shellwords.IsBlank(end) {
+	if end, _ := utf8.DecodeLastRuneInString(line); len(words) > 0 && !shellwords.IsSpace(end) {
 		last = words[len(words)-1]
 		words = words[:len(words)-1]
 	}
@@ -58,13 +58,13 @@ func (c *completion) candidates() []string {
 	for len(c.words) > 0 && (c.words[0] == apiVersion || slices.Contains(programs, c.words[0])) {
 		c.words = c.words[1:]
 	}
-	if len(c.words) > 1 && c.words[0] == "twin" && len(c.changed()) == 0 && Begins(c.words[1]) {
+	if len(c.words) > 1 && c.words[0] == "twin" && len(c.changed()) == 0 && IsCommandWord(c.words[1]) {
 		c.words = c.words[1:] // complete the nested command
 	}
 	if len(c.words) == 0 {
 		return firstWords(specs)
 	}
-	if second := under(specs, c.words[0]); len(second) > 0 {
+	if second := subcommands(specs, c.words[0]); len(second) > 0 {
 		if len(c.words) == 1 {
 			return second
 		}
@@ -127,8 +127,8 @@ type slot func(*completion) []string
 
 var (
 	anything  slot
-	aMemberOf slot = func(c *completion) []string { return c.unnamed(append(c.members(), "all")) }
-	aGroup    slot = func(c *completion) []string { return append(c.unnamed(c.members()), "/") }
+	aMemberOf slot = func(c *completion) []string { return c.unused(append(c.members(), "all")) }
+	aGroup    slot = func(c *completion) []string { return append(c.unused(c.members()), "/") }
 	anEnd     slot = (*completion).ends
 	aMessage  slot = func(c *completion) []string { return c.messages(false) }
 	aLink     slot = func(c *completion) []string { return append(c.messages(false), c.arrows()...) }
@@ -143,13 +143,13 @@ var (
 	anUntil        = oneOf("until")
 	aDiskVerb slot = func(*completion) []string { return diskVerbNames() }
 	aDiskFile      = oneOf(diskFiles...)
-	aLease    slot = func(c *completion) []string { return append(c.tags(opcode.ClientLeaseGrant), c.claims()...) }
+	aLease    slot = func(c *completion) []string { return append(c.tags(opcode.ClientLeaseGrant), c.lockTags()...) }
 	aFlag     slot = func(*completion) []string { return config.FlagNames() }
 	aClient   slot = (*completion).clients
-	aClaim    slot = (*completion).claims
+	aLockTag  slot = (*completion).lockTags
 	aUser     slot = (*completion).users
 	aRole     slot = (*completion).roles
-	anAccess       = oneOf(accesses...)
+	anAccess       = oneOf(permissionTypes...)
 )
 
 func oneOf(words ...string) slot { return func(*completion) []string { return slices.Clone(words) } }
@@ -186,7 +186,7 @@ func (c *completion) members() []string {
 }
 
 // unused removes from list the members that the line already mentions.
-func (c *completion) unnamed(list []string) []string {
+func (c *completion) unused(list []string) []string {
 	return slices.DeleteFunc(list, func(s string) bool {
 		return slices.ContainsFunc(c.words[1:], func(w string) bool {
 			return slices.Contains(
@@ -204,7 +204,7 @@ func (c *completion) ends() []string {
 	case len(given) >= 2, len(given) == 1 && strings.Contains(given[0], "->"):
 		return nil
 	case len(given) == 1:
-		return c.unnamed(append(c.members(), "any"))
+		return c.unused(append(c.members(), "any"))
 	}
 	return append(append(c.members(), "any"), c.arrows()...)
 }
@@ -275,7 +275,7 @@ func (c *completion) writes() []string {
 }
 
 // lockTags returns the tags of lock and election operations.
-func (c *completion) claims() []string {
+func (c *completion) lockTags() []string {
 	return append(c.tags(opcode.ClientLock), c.tags(opcode.ClientElect)...)
 }
 
@@ -297,19 +297,19 @@ func (c *completion) predicateWords(head string) []string {
 	f, arg := predicate.OpenCall(strings.Join(append(slices.Clone(c.words[2:]), head), " "))
 	if f != nil && arg < len(f.Params) {
 		switch f.Params[arg] {
-		case predicate.AnEvent:
+		case predicate.EventArg:
 			return predicate.EventNames()
-		case predicate.AnInvariant:
+		case predicate.InvariantArg:
 			return predicate.InvariantNames()
-		case predicate.ARule:
+		case predicate.RuleArg:
 			return predicate.QuotedRules()
-		case predicate.ASpecName:
+		case predicate.CommandArg:
 			return names(specs)
-		case predicate.AKindName:
+		case predicate.MessageArg:
 			return predicate.KindNames()
-		case predicate.ANode:
-			return append(c.members(), predicate.NodeWords()...)
-		case predicate.AText:
+		case predicate.MemberArg:
+			return append(c.members(), predicate.Quantifiers()...)
+		case predicate.TextArg:
 			return c.texts(f)
 		}
 	}
@@ -326,7 +326,7 @@ func (c *completion) texts(f *predicate.Function) []string {
 	case "resp":
 		return c.tags(0)
 	case "claim", "holds", "waits_for":
-		return append(c.claims(), c.tags(opcode.ClientObserve)...)
+		return append(c.lockTags(), c.tags(opcode.ClientObserve)...)
 	case "watch":
 		return c.tags(opcode.ClientWatch)
 	}

@@ -14,13 +14,13 @@ var crashSpec = &Spec{
 }
 
 // crash kills members like kill -9. Their memory is lost, but data written to files survives.
-var crash = &deed{
+var crash = &memberOp{
 	kind: opcode.Crash,
 	do:   (*cluster.Cluster).Kill,
-	refuse: func(m *state.MemberView) errdefs.Reason {
+	reject: func(m *state.MemberView) errdefs.Reason {
 		if m.DownReason == state.DownRestoring {
 			return ""
 		}
-		return rests(m)
+		return requireUp(m)
 	},
 }

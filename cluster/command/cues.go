@@ -26,14 +26,14 @@ var cueSpecs = []*Spec{
 		parse: parseAsk,
 	},
 	{
-		Name: "expect", Usage: "expect PREDICATE", Example: "expect size(leaders()) == 1", parse: parseExpect, uncut: true,
+		Name: "expect", Usage: "expect PREDICATE", Example: "expect size(leaders()) == 1", parse: parseExpect, rawArgs: true,
 	},
 	{
 		Name: "note", Usage: `note "TEXT" ["CHINESE"]`, Example: `note "Wait for a guess."`, parse: parseNote,
 	},
 	{
 		Name: "repeat", Usage: "repeat N COMMAND; COMMAND...", Example: "repeat 3 put x 1; run 100ms",
-		parse: parseRepeat, uncut: true,
+		parse: parseRepeat, rawArgs: true,
 	},
 	{
 		Name: "show", Usage: "show " + strings.Join(cue.Screens(), "|"), Example: "show member", parse: parseShow,
@@ -45,7 +45,7 @@ var cueSpecs = []*Spec{
 }
 
 // IsCue reports whether c is a presentation command, which does not advance or change the simulation.
-func (c *Call) Cue() bool {
+func (c *Call) IsCue() bool {
 	switch c.Action {
 	case Mark, Note, Ask, Show, Wait, Slower, Faster, Expect:
 		return true
@@ -55,7 +55,7 @@ func (c *Call) Cue() bool {
 
 // message parses a text and, if it is English, an optional Chinese translation. The texts carry no language tag, so a
 // translation is recognized by its script.
-func (p *lineParser) said() (s locale.String) {
+func (p *lineParser) message() (s locale.String) {
 	text := p.take().Text
 	first := locale.Detect(text)
 	s[first] = text
@@ -66,15 +66,15 @@ func (p *lineParser) said() (s locale.String) {
 }
 
 // finalMessage parses a message that ends the line. If the quotes were omitted, the error suggests the quoted form.
-func (p *lineParser) saidLast() locale.String {
+func (p *lineParser) finalMessage() locale.String {
 	first := p.pos
-	w := p.said()
+	w := p.message()
 	if p.more() && p.words[first].Bare {
 		var text []string
 		for _, w := range p.words[first:] {
 			text = append(text, w.Text)
 		}
-		p.misfit(p.peek(), shellwords.Quoted(strings.Join(text, " ")))
+		p.invalid(p.peek(), shellwords.ForceQuote(strings.Join(text, " ")))
 	}
 	return w
 }
@@ -86,7 +86,7 @@ func parseMark(p *lineParser) *Call {
 		c.Name = p.name()
 	}
 	if p.more() {
-		c.Words = p.saidLast()
+		c.Message = p.finalMessage()
 	}
 	return c
 }
@@ -101,15 +101,15 @@ func paced(a Action, about func(*lineParser) *Call) func(*lineParser) *Call {
 	}
 }
 
-func parseNote(p *lineParser) *Call { return &Call{Action: Note, Words: p.saidLast()} }
+func parseNote(p *lineParser) *Call { return &Call{Action: Note, Message: p.finalMessage()} }
 
 func parseAsk(p *lineParser) *Call {
-	c := &Call{Action: Ask, Words: p.said()}
+	c := &Call{Action: Ask, Message: p.message()}
 	for p.more() {
 		w := p.take()
 		c.Answers = append(c.Answers, locale.Split(w.Text))
 		if len(c.Answers) > maxAnswers {
-			p.refuse(w, &errdefs.CommandError{Reason: errdefs.TooManyArguments, Text: w.Text, Hint: p.spec.Usage})
+			p.fail(w, &errdefs.CommandError{Reason: errdefs.TooManyArguments, Text: w.Text, Hint: p.spec.Usage})
 		}
 	}
 	if len(c.Answers) == 1 {
@@ -134,8 +134,8 @@ func parseWait(p *lineParser) *Call {
 	}
 	c := &Call{Action: Wait}
 	var ticks int
-	if c.For, ticks = p.durationOf(w); ticks > 0 || c.For > maxWait*clock.Second {
-		p.refuse(w, &errdefs.CommandError{Reason: errdefs.BadNumber, Text: w.Text, N: 0, Of: maxWait})
+	if c.Duration, ticks = p.durationOf(w); ticks > 0 || c.Duration > maxWait*clock.Second {
+		p.fail(w, &errdefs.CommandError{Reason: errdefs.BadNumber, Text: w.Text, N: 0, Of: maxWait})
 	}
 	return c
 }
@@ -153,7 +153,7 @@ func parseExpect(p *lineParser) *Call {
 func (p *lineParser) predicate(source string, col int) *predicate.Predicate {
 	compiled, err := predicate.Compile(source, commandNames(p.table))
 	if err != nil {
-		p.refuse(shellwords.Word{Col: err.Column + col - 1}, err)
+		p.fail(shellwords.Word{Col: err.Column + col - 1}, err)
 	}
 	return compiled
 }
@@ -167,18 +167,18 @@ func parseRepeat(p *lineParser) *Call {
 		return nil
 	}
 	c := &Call{Action: Repeat, N: int(p.numberIn(w, w.Text, 1, MaxRepeat))}
-	for _, piece := range p.lex.Pieces() {
+	for _, piece := range p.lex.SplitCommands() {
 		lex, err := shellwords.New(piece.Text)
 		inner := &lineParser{line: piece.Text, lex: lex, nodes: p.nodes, leader: max(p.leader, 1), table: p.table}
-		inner.again = p.again
+		inner.nested = p.nested
 		if err == nil && !lex.AtEnd() {
-			if call := p.again(inner); call != nil && slices.Contains(onlyOnce(), call.Action) {
-				p.misfit(piece, p.spec.Usage)
+			if call := p.nested(inner); call != nil && slices.Contains(unrepeatable(), call.Action) {
+				p.invalid(piece, p.spec.Usage)
 			}
 			err = inner.err
 		}
 		if err != nil {
-			p.refuse(shellwords.Word{Col: piece.Col + err.Column - 1}, err)
+			p.fail(shellwords.Word{Col: piece.Col + err.Column - 1}, err)
 		}
 		c.Lines = append(c.Lines, piece.Text)
 	}
@@ -190,7 +190,7 @@ func parseRepeat(p *lineParser) *Call {
 
 // unrepeatable returns the actions that are not allowed inside repeat: repeat itself, and those that identify a unique
 // position in a script.
-func onlyOnce() []Action { return []Action{Repeat, Mark, Note, Ask} }
+func unrepeatable() []Action { return []Action{Repeat, Mark, Note, Ask} }
 
 // cueWords formats the arguments of mark, note and ask.
 func cueWords(c *Call) []string {
@@ -198,9 +198,9 @@ func cueWords(c *Call) []string {
 	if c.Name != "" {
 		out = append(out, c.Name)
 	}
-	for _, text := range c.Words {
+	for _, text := range c.Message {
 		if text != "" {
-			out = append(out, shellwords.Quoted(text))
+			out = append(out, shellwords.ForceQuote(text))
 		}
 	}
 	for _, a := range c.Answers {

@@ -15,7 +15,7 @@ var cutSpec = &Spec{
 // Cut disconnects the link between two members, in one or both directions.
 type Cut struct{ transport.LinkSelector }
 
-func parseCut(p *lineParser) *Call { return order(opcode.Cut, &Cut{p.links(false)}) }
+func parseCut(p *lineParser) *Call { return actionCall(opcode.Cut, &Cut{p.links(false)}) }
 
 // Args implements control.ClusterAction.
 func (o *Cut) Args() []string { return []string{linkWords(o.LinkSelector)} }

@@ -19,33 +19,33 @@ var delaySpec = &Spec{
 // Delay adds latency to links until they are healed. A delay given in Ticks is converted to Duration by Call.Resolve.
 type Delay struct {
 	transport.LinkSelector
-	For   clock.Time
-	Ticks int
+	Duration clock.Time
+	Ticks    int
 }
 
 func parseDelay(p *lineParser) *Call {
 	l := p.links(false)
 	t, ticks := p.duration()
-	return order(opcode.Delay, &Delay{l, t, ticks})
+	return actionCall(opcode.Delay, &Delay{l, t, ticks})
 }
 
 // Args implements control.ClusterAction.
 func (o *Delay) Args() []string {
-	return []string{linkWords(o.LinkSelector), clock.FormatSpan(o.For, o.Ticks)}
+	return []string{linkWords(o.LinkSelector), clock.FormatSpan(o.Duration, o.Ticks)}
 }
 
 // Check implements cluster.Action.
 func (o *Delay) Check(w *cluster.Cluster) error {
-	return cmp.Or(w.CheckLinks(o.LinkSelector), cluster.CheckDuration(o.For))
+	return cmp.Or(w.CheckLinks(o.LinkSelector), cluster.CheckDuration(o.Duration))
 }
 
 // Do implements cluster.Action.
-func (o *Delay) Do(w *cluster.Cluster, e *event.Event) { w.Delay(o.LinkSelector, o.For, e) }
+func (o *Delay) Do(w *cluster.Cluster, e *event.Event) { w.Delay(o.LinkSelector, o.Duration, e) }
 
 // resolve implements tickResolver.
 func (o *Delay) resolve(tick clock.Time) control.ClusterAction {
-	if o.For != 0 {
+	if o.Duration != 0 {
 		return o
 	}
-	return &Delay{LinkSelector: o.LinkSelector, For: clock.Time(o.Ticks) * tick}
+	return &Delay{LinkSelector: o.LinkSelector, Duration: clock.Time(o.Ticks) * tick}
 }

@@ -42,7 +42,7 @@ func parseDisk(p *lineParser) *Call {
 	o.Members = p.firstMembers()
 	o.Disk.File = p.diskFile()
 	p.diskNumbers(&o.Disk)
-	return order(opcode.Disk, o)
+	return actionCall(opcode.Disk, o)
 }
 
 // diskNumbers parses the fault-specific arguments that follow the file name.
@@ -60,7 +60,7 @@ func (p *lineParser) diskNumbers(d *fault.DiskSpec) {
 		d.Persisted = p.accept("kept")
 	case fault.DiskMisdirect, fault.DiskFlip:
 		if d.File == "" {
-			p.misfit(p.peek(), "disk "+diskVerbName(d.Verb)+" n1 wal 100")
+			p.invalid(p.peek(), "disk "+diskVerbName(d.Verb)+" n1 wal 100")
 		}
 		d.N = p.number(0, maxOffset)
 		if d.Verb == fault.DiskFlip && p.more() {
@@ -107,6 +107,6 @@ func (o *Disk) Check(w *cluster.Cluster) error {
 func (o *Disk) Do(w *cluster.Cluster, e *event.Event) { w.InjectDiskFault(o.Members, o.Disk, e) }
 
 // Resize implements Resizable.
-func (o *Disk) Fit(had, have int) control.ClusterAction {
-	return &Disk{fitMembers(o.Members, had, have), o.Disk}
+func (o *Disk) Resize(had, have int) control.ClusterAction {
+	return &Disk{resizeMembers(o.Members, had, have), o.Disk}
 }

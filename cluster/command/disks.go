@@ -63,7 +63,7 @@ func (p *lineParser) firstMembers() []raft.ID {
 		ids = appendNew(ids, p.memberList(p.take())...)
 	}
 	if p.err == nil && len(ids) == 0 {
-		p.misfit(first, p.spec.Usage)
+		p.invalid(first, p.spec.Usage)
 	}
 	return ids
 }

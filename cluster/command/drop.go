@@ -27,15 +27,15 @@ type Loss struct {
 }
 
 func parseDrop(p *lineParser) *Call {
-	if id, ok := p.message(); ok || p.err != nil {
-		return order(opcode.Drop, &Drop{transport.MessageSelector{MsgID: id}})
+	if id, ok := p.messageID(); ok || p.err != nil {
+		return actionCall(opcode.Drop, &Drop{transport.MessageSelector{MsgID: id}})
 	}
 	l := p.links(true)
 	if w := p.peek(); strings.HasSuffix(w.Text, "%") && p.more() {
 		p.take()
-		return order(opcode.Loss, &Loss{l, int(p.numberIn(w, strings.TrimSuffix(w.Text, "%"), 0, 100))})
+		return actionCall(opcode.Loss, &Loss{l, int(p.numberIn(w, strings.TrimSuffix(w.Text, "%"), 0, 100))})
 	}
-	return order(opcode.Drop, &Drop{transport.MessageSelector{LinkSelector: l, Types: p.kinds()}})
+	return actionCall(opcode.Drop, &Drop{transport.MessageSelector{LinkSelector: l, Types: p.kinds()}})
 }
 
 // Args implements control.ClusterAction.

@@ -15,13 +15,13 @@ var duplicateSpec = &Spec{
 type Duplicate struct{ transport.MessageSelector }
 
 func parseDuplicate(p *lineParser) *Call {
-	id, ok := p.message()
+	id, ok := p.messageID()
 	if !ok && p.more() {
-		p.misfit(p.peek(), p.spec.Usage)
+		p.invalid(p.peek(), p.spec.Usage)
 	} else if !ok {
 		p.missing()
 	}
-	return order(opcode.Duplicate, &Duplicate{transport.MessageSelector{MsgID: id}})
+	return actionCall(opcode.Duplicate, &Duplicate{transport.MessageSelector{MsgID: id}})
 }
 
 // Args implements control.ClusterAction.

@@ -28,7 +28,7 @@ func (p *lineParser) durationOf(w shellwords.Word) (t clock.Time, ticks int) {
 }
 
 func (p *lineParser) noDuration(w shellwords.Word) {
-	p.refuse(w, &errdefs.CommandError{Reason: errdefs.NotADuration, Text: w.Text})
+	p.fail(w, &errdefs.CommandError{Reason: errdefs.NotADuration, Text: w.Text})
 }
 
 // isTime reports whether s is a time rather than a mark name, which cannot start with a digit.

@@ -24,7 +24,7 @@ func parseFlag(p *lineParser) *Call {
 	if p.err == nil && !slices.Contains(config.FlagNames(), name.Text) {
 		p.unknown(name, errdefs.Flag, config.FlagNames())
 	}
-	return order(opcode.SetFlag, &SetFlag{name.Text, value.Text})
+	return actionCall(opcode.SetFlag, &SetFlag{name.Text, value.Text})
 }
 
 // Args implements control.ClusterAction.

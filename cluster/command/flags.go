@@ -54,7 +54,7 @@ var (
 			r.command.ClientAction.User, r.command.ClientAction.Password = r.credentials(v)
 		},
 		func(c *command) string {
-			return given(c.ClientAction.User, func(string) string { return userWord(&c.ClientAction.Caller) })
+			return nonZero(c.ClientAction.User, func(string) string { return userWord(&c.ClientAction.Caller) })
 		},
 		aUser,
 	}
@@ -64,25 +64,25 @@ var (
 		func(a *api.Caller) *string { return &a.WriteOut }, among(etcdctl.Formats), asIs, oneOf(etcdctl.Formats...))
 	hexFlag = toggle("hex", "print keys and values in hex", func(a *api.Caller) *bool { return &a.Hex })
 
-	claimFlags  = []Flag{viaFlag, byFlag, userFlag, tagFlag}
-	memberFlags = []Flag{byFlag, userFlag, tagFlag, writeOutFlag} // for requests that take members as arguments
-	askFlags    = append([]Flag{viaFlag}, memberFlags...)
+	lockFlags    = []Flag{viaFlag, byFlag, userFlag, tagFlag}
+	memberFlags  = []Flag{byFlag, userFlag, tagFlag, writeOutFlag} // for requests that take members as arguments
+	requestFlags = append([]Flag{viaFlag}, memberFlags...)
 )
 
-func withAsk(flags ...Flag) []Flag { return append(flags, askFlags...) }
+func withCommon(flags ...Flag) []Flag { return append(flags, requestFlags...) }
 
 // Flags that select a key range.
 var (
 	prefixFlag = Flag{
 		"prefix", "", "select the keys with prefix KEY", func(r *request, v shellwords.Word) { r.prefix = v.Text == "true" },
-		func(c *command) string { return mark(api.TraitsOf(c.ClientAction.Body).Prefix()) }, nil,
+		func(c *command) string { return boolText(api.TraitsOf(c.ClientAction.Body).Prefix()) }, nil,
 	}
 	fromKeyFlag = Flag{
 		"from-key",
 		"",
 		"select the keys greater than or equal to KEY in byte order",
 		func(r *request, v shellwords.Word) { r.fromKey = v.Text == "true" },
-		func(c *command) string { return mark(api.TraitsOf(c.ClientAction.Body).FromKey()) },
+		func(c *command) string { return boolText(api.TraitsOf(c.ClientAction.Body).FromKey()) },
 		nil,
 	}
 )
@@ -96,14 +96,14 @@ func revFlag[T any](at func(*T) *int64) Flag {
 }
 
 // readFlags returns the flags that choose between a linearizable and a serializable read.
-func readFlags[T any](alone func(*T) *bool) []Flag {
+func readFlags[T any](serializable func(*T) *bool) []Flag {
 	return []Flag{
 		{
 			"consistency", "l|s", "linearizable (l) or serializable (s)", func(r *request, v shellwords.Word) {
-				*alone(part[T](&r.command)) = among([]string{"l", "s"})(r, v) == "s"
+				*serializable(part[T](&r.command)) = among([]string{"l", "s"})(r, v) == "s"
 			}, nil, oneOf("l", "s"),
 		},
-		toggle("serializable", "same as --consistency s", alone),
+		toggle("serializable", "same as --consistency s", serializable),
 	}
 }
 
@@ -114,7 +114,7 @@ func field[T any, V comparable](
 ) Flag {
 	return Flag{
 		name, value, help, func(r *request, v shellwords.Word) { *at(part[T](&r.command)) = read(r, v) },
-		func(c *command) string { return given(*at(part[T](c)), write) }, offer,
+		func(c *command) string { return nonZero(*at(part[T](c)), write) }, offer,
 	}
 }
 
@@ -122,7 +122,7 @@ func field[T any, V comparable](
 func toggle[T any](name, help string, at func(*T) *bool) Flag {
 	return Flag{
 		name, "", help, func(r *request, v shellwords.Word) { *at(part[T](&r.command)) = v.Text == "true" },
-		func(c *command) string { return mark(*at(part[T](c))) }, nil,
+		func(c *command) string { return boolText(*at(part[T](c))) }, nil,
 	}
 }
 
@@ -159,12 +159,12 @@ func among(known []string) func(*request, shellwords.Word) string {
 }
 
 // tagOf parses a request tag.
-func (r *request) tagOf(v shellwords.Word) string { return r.called(v, predicate.IsTag) }
+func (r *request) tagOf(v shellwords.Word) string { return r.identifier(v, predicate.IsTag) }
 
 func asIs(text string) string { return text }
 
 // nonZero formats v with write, or returns "" if v is the zero value.
-func given[T comparable](v T, write func(T) string) string {
+func nonZero[T comparable](v T, write func(T) string) string {
 	var usual T
 	if v == usual {
 		return ""
@@ -174,7 +174,7 @@ func given[T comparable](v T, write func(T) string) string {
 
 func decimal[V int | int64](n V) string { return strconv.FormatInt(int64(n), 10) }
 
-func mark(on bool) string {
+func boolText(on bool) string {
 	if on {
 		return "true"
 	}
@@ -191,8 +191,8 @@ func (s *Spec) flag(text string) (f *Flag, value string, hasValue bool) {
 	if i := slices.IndexFunc(s.Flags, named); i >= 0 {
 		return &s.Flags[i], value, hasValue
 	}
-	if i := slices.IndexFunc(outsideFlags, named); i >= 0 {
-		return &outsideFlags[i], value, hasValue
+	if i := slices.IndexFunc(externalFlags, named); i >= 0 {
+		return &externalFlags[i], value, hasValue
 	}
 	return nil, "", false
 }
@@ -207,7 +207,7 @@ func (s *Spec) flagNames() []string {
 
 // flagWords formats the non-default flags of c in the order in which s declares them.
 func (s *Spec) flagWords(c *command) (words []string) {
-	for _, f := range slices.Concat(s.Flags, outsideFlags) {
+	for _, f := range slices.Concat(s.Flags, externalFlags) {
 		if f.write == nil {
 			continue
 		}

@@ -34,7 +34,7 @@ func format(s *Spec, c *Call) string {
 	words := []string{s.Name}
 	switch {
 	case c.Command != nil:
-		words = append(append(words, s.worldWords(c.Command)...), s.flagWords(c.Command)...)
+		words = append(append(words, s.commandArgs(c.Command)...), s.flagWords(c.Command)...)
 	case c.Action == Help && s.Name != "help": // "rule" without arguments shows help
 	default:
 		words = append(words, actionWords(c)...)
@@ -44,7 +44,7 @@ func format(s *Spec, c *Call) string {
 
 func actionWords(c *Call) []string {
 	switch c.Action {
-	case Step, Back, TickOn, TickBack:
+	case Step, Back, TickForward, TickBack:
 		if c.N <= 1 {
 			return nil
 		}
@@ -53,22 +53,22 @@ func actionWords(c *Call) []string {
 		if c.N != 0 {
 			return []string{strconv.Itoa(c.N)}
 		}
-	case Renew:
-		return []string{c.Other.Value}
+	case Recreate:
+		return []string{c.Difference.Value}
 	case Mark, Note, Ask:
 		return cueWords(c)
 	case Wait:
-		return []string{c.For.Short()}
+		return []string{c.Duration.Short()}
 	case Expect:
 		return []string{c.Until.Source}
 	case Repeat:
 		return []string{strconv.Itoa(c.N), strings.Join(c.Lines, "; ")}
 	case RunFor:
-		return []string{clock.FormatSpan(c.For, c.N)}
+		return []string{clock.FormatSpan(c.Duration, c.N)}
 	case RunUntil:
 		words := []string{"until", c.Until.Source}
-		if c.For != 0 || c.N != 0 {
-			words = append(words, "max", clock.FormatSpan(c.For, c.N))
+		if c.Duration != 0 || c.N != 0 {
+			words = append(words, "max", clock.FormatSpan(c.Duration, c.N))
 		}
 		if c.Anyway {
 			words = append(words, "anyway")
@@ -79,15 +79,15 @@ func actionWords(c *Call) []string {
 			return []string{"all", shellwords.Quote(c.Name)}
 		}
 		return []string{predicate.MemberName(raft.ID(c.N)), shellwords.Quote(c.Name)}
-	case Save, Load, BackupStatus:
+	case Save, Load, SnapshotStatus:
 		return []string{shellwords.Quote(c.Name)}
 	case Follow, Glossary:
 		if c.Name != "" {
 			return []string{shellwords.Quote(c.Name)}
 		}
 	}
-	if c.Other != nil {
-		return c.Other.words()
+	if c.Difference != nil {
+		return c.Difference.words()
 	}
 	if c.Name == "" {
 		return nil
@@ -96,7 +96,7 @@ func actionWords(c *Call) []string {
 }
 
 // commandArgs formats the positional arguments of a simulation command.
-func (s *Spec) worldWords(c *control.Command) []string {
+func (s *Spec) commandArgs(c *control.Command) []string {
 	switch {
 	case c.Action != nil:
 		return c.Action.Args()
@@ -109,12 +109,12 @@ func (s *Spec) worldWords(c *control.Command) []string {
 }
 
 // typedArgs adapts a formatter for one request type to api.Body.
-func says[B api.Body](words func(B) []string) func(api.Body) []string {
+func typedArgs[B api.Body](words func(B) []string) func(api.Body) []string {
 	return func(b api.Body) []string { return words(b.(B)) }
 }
 
 // withArgs sets the argument formatter of every spec in list and returns list.
-func worded(words func(api.Body) []string, list []*Spec) []*Spec {
+func withArgs(words func(api.Body) []string, list []*Spec) []*Spec {
 	for _, s := range list {
 		s.words = words
 	}

@@ -68,7 +68,7 @@ func parseGenericFault(p *lineParser, t *fault.Type) *Call {
 	default:
 		f.arg = p.number(0, maxOffset)
 	}
-	return order(t.Opcode, f)
+	return actionCall(t.Opcode, f)
 }
 
 // Args implements control.ClusterAction.
@@ -102,9 +102,9 @@ func (f *genericFault) Do(c *cluster.Cluster, e *event.Event) {
 }
 
 // Resize implements Resizable.
-func (f *genericFault) Fit(had, have int) control.ClusterAction {
+func (f *genericFault) Resize(had, have int) control.ClusterAction {
 	fitted := *f
-	fitted.members = fitMembers(f.members, had, have)
+	fitted.members = resizeMembers(f.members, had, have)
 	return &fitted
 }
 

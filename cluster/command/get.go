@@ -35,14 +35,14 @@ var getFlags = slices.Concat([]Flag{
 		func(g *api.Get) *int64 { return &g.Options.MinCreate }),
 	number("max-create-rev", "N", "maximum create revision",
 		func(g *api.Get) *int64 { return &g.Options.MaxCreate }),
-}, askFlags)
+}, requestFlags)
 
 func parseGet(p *lineParser) *Call {
 	o := &api.Get{}
-	r := p.asks(o, 1)
+	r := p.request(o, 1)
 	o.Key, o.End = r.keyRange()
 	if r.err == nil && o.Options.KeysOnly && o.Options.CountOnly {
-		r.apart(shellwords.Word{Text: "--keys-only", Col: 1}, "--count-only")
+		r.conflict(shellwords.Word{Text: "--keys-only", Col: 1}, "--count-only")
 	}
 	return r.call()
 }
@@ -50,12 +50,12 @@ func parseGet(p *lineParser) *Call {
 var deleteSpec = &Spec{
 	Name: "del", Aliases: []string{"delete"}, Usage: "del KEY [RANGE_END] [flags]", Example: "del job/ --prefix",
 	parse: parseDelete, words: rangeWords,
-	Flags: withAsk(prefixFlag, fromKeyFlag, prevFlag(func(d *api.Delete) *bool { return &d.PrevKV }), hexFlag),
+	Flags: withCommon(prefixFlag, fromKeyFlag, prevFlag(func(d *api.Delete) *bool { return &d.PrevKV }), hexFlag),
 }
 
 func parseDelete(p *lineParser) *Call {
 	o := &api.Delete{}
-	r := p.asks(o, 1)
+	r := p.request(o, 1)
 	o.Key, o.End = r.keyRange()
 	return r.call()
 }

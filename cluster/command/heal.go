@@ -17,14 +17,14 @@ type Heal struct{ transport.LinkSelector }
 
 func parseHeal(p *lineParser) *Call {
 	if !p.more() {
-		return order(opcode.Heal, &Heal{})
+		return actionCall(opcode.Heal, &Heal{})
 	}
 	first := p.peek()
 	l := p.links(false)
 	if p.err == nil && l.OneWay && l.From == 0 {
-		p.misfit(first, "heal, heal n1 any")
+		p.invalid(first, "heal, heal n1 any")
 	}
-	return order(opcode.Heal, &Heal{l})
+	return actionCall(opcode.Heal, &Heal{l})
 }
 
 // Args implements control.ClusterAction.

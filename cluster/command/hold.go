@@ -18,10 +18,10 @@ var holdSpec = &Spec{
 type Hold struct{ transport.MessageSelector }
 
 func parseHold(p *lineParser) *Call {
-	if id, ok := p.message(); ok || p.err != nil {
-		return order(opcode.Hold, &Hold{transport.MessageSelector{MsgID: id}})
+	if id, ok := p.messageID(); ok || p.err != nil {
+		return actionCall(opcode.Hold, &Hold{transport.MessageSelector{MsgID: id}})
 	}
-	return order(opcode.Hold, &Hold{transport.MessageSelector{LinkSelector: p.links(true), Types: p.kinds()}})
+	return actionCall(opcode.Hold, &Hold{transport.MessageSelector{LinkSelector: p.links(true), Types: p.kinds()}})
 }
 
 // Args implements control.ClusterAction.

@@ -11,4 +11,4 @@ var isolateSpec = &Spec{
 }
 
 // isolate cuts all links to and from the given members.
-var isolate = &deed{kind: opcode.Isolate, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).Isolate}
+var isolate = &memberOp{kind: opcode.Isolate, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).Isolate}

@@ -29,7 +29,7 @@ func (p *lineParser) links(arrow bool) transport.LinkSelector {
 	first := p.peek()
 	if !p.atArrow() && arrow {
 		if p.more() {
-			p.misfit(first, p.spec.Usage)
+			p.invalid(first, p.spec.Usage)
 		}
 		p.missing()
 		return transport.LinkSelector{}
@@ -44,7 +44,7 @@ func (p *lineParser) links(arrow bool) transport.LinkSelector {
 		}
 	}
 	if p.err == nil && l.From == l.To && l.From != 0 {
-		p.refuse(first, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: l.From})
+		p.fail(first, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: l.From})
 	}
 	return l
 }
@@ -74,8 +74,8 @@ func (p *lineParser) end(w shellwords.Word) raft.ID {
 	return p.memberOf(w, w.Text, "any")
 }
 
-// message parses an optional message ID of the form "#ID".
-func (p *lineParser) message() (id uint64, ok bool) {
+// messageID parses an optional message ID of the form "#ID".
+func (p *lineParser) messageID() (id uint64, ok bool) {
 	if !p.more() || !strings.HasPrefix(p.peek().Text, "#") {
 		return 0, false
 	}

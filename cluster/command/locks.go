@@ -26,24 +26,24 @@ var lockSpecs = []*Spec{
 		Name: "elect", Usage: "elect NAME PROPOSAL [flags] | elect NAME --listen [flags]",
 		Example: "elect e first --by c2 --tag a", parse: parseElect, words: electWords,
 		slots: []slot{anything, anything},
-		Flags: append([]Flag{listenFlag, ttlFlag(electTTL, func(o *api.Elect) *int64 { return &o.TTL })}, claimFlags...),
+		Flags: append([]Flag{listenFlag, ttlFlag(electTTL, func(o *api.Elect) *int64 { return &o.TTL })}, lockFlags...),
 	},
 	{
 		Name: "lock", Usage: "lock NAME [flags]", Example: "lock l --by c2 --tag b", parse: parseLock,
-		words: says(func(o *api.Lock) []string { return []string{shellwords.Quote(string(o.Key))} }),
-		Flags: append([]Flag{ttlFlag(lockTTL, func(o *api.Lock) *int64 { return &o.TTL })}, claimFlags...),
+		words: typedArgs(func(o *api.Lock) []string { return []string{shellwords.Quote(string(o.Key))} }),
+		Flags: append([]Flag{ttlFlag(lockTTL, func(o *api.Lock) *int64 { return &o.TTL })}, lockFlags...),
 	},
 	{
 		Name: "proclaim", Usage: "proclaim TAG VALUE", Example: "proclaim a second", parse: parseProclaim,
-		slots: []slot{aClaim, anything},
+		slots: []slot{aLockTag, anything},
 	},
 	{
 		Name: "resign", Usage: "resign TAG", Example: "resign a", parse: onTag(resign),
-		slots: []slot{aClaim},
+		slots: []slot{aLockTag},
 	},
 	{
 		Name: "unlock", Usage: "unlock TAG", Example: "unlock b", parse: onTag(unlock),
-		slots: []slot{aClaim},
+		slots: []slot{aLockTag},
 	},
 }
 
@@ -51,7 +51,7 @@ var lockSpecs = []*Spec{
 var listenFlag = Flag{
 	"listen", "", "observe the election without campaigning",
 	func(r *request, v shellwords.Word) { r.listen = v.Text == "true" },
-	func(c *command) string { return mark(c.Kind == opcode.ClientObserve) }, nil,
+	func(c *command) string { return boolText(c.Kind == opcode.ClientObserve) }, nil,
 }
 
 // ttlFlag returns the flag that sets a session's TTL in seconds. usual is the default.
@@ -68,8 +68,8 @@ func ttlFlag[T any](usual int64, at func(*T) *int64) Flag {
 
 func parseLock(p *lineParser) *Call {
 	o := &api.Lock{TTL: lockTTL}
-	r := p.asks(o, 1)
-	if r.wants(1, 1); r.err == nil {
+	r := p.request(o, 1)
+	if r.arity(1, 1); r.err == nil {
 		o.Key = r.key(r.words[0])
 	}
 	return r.call()
@@ -77,11 +77,11 @@ func parseLock(p *lineParser) *Call {
 
 func parseElect(p *lineParser) *Call {
 	o := &api.Elect{TTL: electTTL}
-	r := p.asks(o, 1)
+	r := p.request(o, 1)
 	if r.listen {
 		return r.observe()
 	}
-	if r.wants(2, 2); r.err == nil {
+	if r.arity(2, 2); r.err == nil {
 		o.Key, o.Value = r.key(r.words[0]), r.bytes(r.words[1])
 	}
 	return r.call()
@@ -90,7 +90,7 @@ func parseElect(p *lineParser) *Call {
 // observe converts "elect --listen" into an Observe request.
 func (r *request) observe() *Call {
 	o := &api.Observe{}
-	if r.wants(1, 1); r.err == nil {
+	if r.arity(1, 1); r.err == nil {
 		o.Key = r.key(r.words[0])
 	}
 	r.command.Kind, r.command.ClientAction.Body = opcode.ClientObserve, o
@@ -106,8 +106,8 @@ func electWords(b api.Body) []string {
 }
 
 var (
-	resign = &tagDeed{opcode.Resign, (*client.Clients).CheckElection, (*client.Clients).Release}
-	unlock = &tagDeed{opcode.Unlock, (*client.Clients).CheckLock, (*client.Clients).Release}
+	resign = &tagOp{opcode.Resign, (*client.Clients).CheckElection, (*client.Clients).Release}
+	unlock = &tagOp{opcode.Unlock, (*client.Clients).CheckLock, (*client.Clients).Release}
 )
 
 // Proclaim makes the leader of an election announce a new value, like concurrency.Election.Proclaim.
@@ -121,7 +121,7 @@ func parseProclaim(p *lineParser) *Call {
 	if w := p.take(); p.err == nil {
 		o.Value = p.bytes(w)
 	}
-	return order(opcode.Proclaim, o)
+	return actionCall(opcode.Proclaim, o)
 }
 
 // Args implements control.ClusterAction.

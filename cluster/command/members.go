@@ -17,7 +17,7 @@ import (
 func (p *lineParser) memberOf(w shellwords.Word, text string, also ...string) raft.ID {
 	if text == "leader" {
 		if p.leader == 0 {
-			p.refuse(w, &errdefs.CommandError{Reason: errdefs.LeaderUnknown})
+			p.fail(w, &errdefs.CommandError{Reason: errdefs.LeaderUnknown})
 		}
 		return p.leader
 	}
@@ -35,7 +35,7 @@ func (p *lineParser) memberOf(w shellwords.Word, text string, also ...string) ra
 	case predicate.IsDigits(number): // a similar number would be a misleading suggestion
 		r.Suggestion = ""
 	}
-	p.refuse(w, r)
+	p.fail(w, r)
 	return 0
 }
 
@@ -66,7 +66,7 @@ func (p *lineParser) memberList(w shellwords.Word) []raft.ID {
 		col += len([]rune(text)) + 1
 		switch {
 		case text == "all":
-			ids = appendNew(ids, everyone(p.nodes)...)
+			ids = appendNew(ids, allMembers(p.nodes)...)
 		case text != "" || w.Text == "":
 			ids = appendNew(ids, p.memberOf(at, text, "all"))
 		}
@@ -74,7 +74,7 @@ func (p *lineParser) memberList(w shellwords.Word) []raft.ID {
 	return ids
 }
 
-func everyone(nodes int) []raft.ID {
+func allMembers(nodes int) []raft.ID {
 	ids := make([]raft.ID, nodes)
 	for i := range ids {
 		ids[i] = raft.ID(i + 1)
@@ -93,7 +93,7 @@ func appendNew(ids []raft.ID, more ...raft.ID) []raft.ID {
 
 // onMembers returns a parser for a command that takes one or more members.
 func onMembers(kind opcode.Code) func(*lineParser) *Call {
-	return func(p *lineParser) *Call { return world(ToMembers(kind, p.someMembers()...)) }
+	return func(p *lineParser) *Call { return commandCall(MemberCommand(kind, p.someMembers()...)) }
 }
 
 // onTimers returns the parser for align or spread. An empty member list means all members.
@@ -103,6 +103,6 @@ func onTimers(kind opcode.Code) func(*lineParser) *Call {
 		if len(ids) == p.nodes {
 			ids = nil
 		}
-		return world(ToMembers(kind, ids...))
+		return commandCall(MemberCommand(kind, ids...))
 	}
 }

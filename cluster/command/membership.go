@@ -14,7 +14,7 @@ var memberSpecs = []*Spec{
 	{
 		Name: "member add", Usage: "member add [MEMBER] [flags]", Example: "member add n4 --learner",
 		parse: parseMemberAdd, words: aboutMembers, slots: []slot{anything},
-		Flags: withAsk(
+		Flags: withCommon(
 			toggle("learner", "add as a learner (non-voting member)",
 				func(m *api.MemberAdd) *bool { return &m.Learner }),
 			urlFlag("peer URL of the new member (default: its own address)",
@@ -23,26 +23,26 @@ var memberSpecs = []*Spec{
 	},
 	{
 		Name: api.LeaveJoint, Usage: "member leave-joint [flags]", Example: "member leave-joint",
-		parse: onNothing[api.MemberSet], Flags: askFlags,
+		parse: flagsOnly[api.MemberSet], Flags: requestFlags,
 	},
 	{
-		Name: "member list", Usage: "member list [flags]", Example: "member list", parse: onNothing[api.MemberList],
-		Flags: append(readFlags(func(m *api.MemberList) *bool { return &m.Serializable }), askFlags...),
+		Name: "member list", Usage: "member list [flags]", Example: "member list", parse: flagsOnly[api.MemberList],
+		Flags: append(readFlags(func(m *api.MemberList) *bool { return &m.Serializable }), requestFlags...),
 	},
 	{
 		Name: "member promote", Usage: "member promote MEMBER [flags]", Example: "member promote n4",
 		parse: func(p *lineParser) *Call { o := &api.MemberPromote{}; return p.onMember(o, &o.ID).call() },
-		words: aboutMembers, slots: []slot{aMemberOf}, Flags: askFlags,
+		words: aboutMembers, slots: []slot{aMemberOf}, Flags: requestFlags,
 	},
 	{
 		Name: "member remove", Usage: "member remove MEMBER [flags]", Example: "member remove n3",
 		parse: func(p *lineParser) *Call { o := &api.MemberRemove{}; return p.onMember(o, &o.ID).call() },
-		words: aboutMembers, slots: []slot{aMemberOf}, Flags: askFlags,
+		words: aboutMembers, slots: []slot{aMemberOf}, Flags: requestFlags,
 	},
 	{
 		Name: "member set", Usage: "member set MEMBER,MEMBER... [flags]", Example: "member set n1,n2,n4",
 		parse: parseMemberSet, words: aboutMembers, slots: []slot{anything},
-		Flags: withAsk(choice("transition", "HOW",
+		Flags: withCommon(choice("transition", "HOW",
 			"auto (joint if several change), implicit (always joint), explicit (until member leave-joint)",
 			[]string{"auto", "implicit", "explicit"}, // indexed by raftpb.ConfChangeTransition
 			func(m *api.MemberSet) *raft.ConfChangeTransition { return &m.Transition })),
@@ -51,7 +51,7 @@ var memberSpecs = []*Spec{
 		Name: "member update", Usage: "member update MEMBER --peer-urls URL [flags]",
 		Example: "member update n4 --peer-urls http://10.0.0.4:2380",
 		parse:   parseMemberUpdate, words: aboutMembers, slots: []slot{aMemberOf},
-		Flags: withAsk(urlFlag("new peer URL of the member",
+		Flags: withCommon(urlFlag("new peer URL of the member",
 			func(m *api.MemberUpdate) *string { return &m.Addr })),
 	},
 }
@@ -64,8 +64,8 @@ func urlFlag[T any](help string, at func(*T) *string) Flag {
 
 // onMember parses a request whose only argument is an existing member, and stores that member in id.
 func (p *lineParser) onMember(o api.Body, id *raft.ID) *request {
-	r := p.asks(o, 0)
-	if r.wants(1, 1); r.err == nil {
+	r := p.request(o, 0)
+	if r.arity(1, 1); r.err == nil {
 		*id = r.memberOf(r.words[0], r.words[0].Text)
 	}
 	return r
@@ -74,8 +74,8 @@ func (p *lineParser) onMember(o api.Body, id *raft.ID) *request {
 // parseMemberAdd parses the optional name of the new member.
 func parseMemberAdd(p *lineParser) *Call {
 	o := &api.MemberAdd{}
-	r := p.asks(o, 0)
-	if r.wants(0, 1); r.err == nil && len(r.words) > 0 {
+	r := p.request(o, 0)
+	if r.arity(0, 1); r.err == nil && len(r.words) > 0 {
 		o.ID = r.anyMember(r.words[0], r.words[0].Text)
 	}
 	return r.call()
@@ -102,8 +102,8 @@ func (p *lineParser) anyMember(w shellwords.Word, text string) raft.ID {
 // parseMemberSet parses the new set of voters.
 func parseMemberSet(p *lineParser) *Call {
 	o := &api.MemberSet{}
-	r := p.asks(o, 0)
-	r.wants(1, config.MaxNodes)
+	r := p.request(o, 0)
+	r.arity(1, config.MaxNodes)
 	for _, w := range r.words {
 		for _, text := range strings.Split(w.Text, ",") {
 			if r.err == nil && text != "" {
@@ -112,7 +112,7 @@ func parseMemberSet(p *lineParser) *Call {
 		}
 	}
 	if r.err == nil && len(o.Voters) == 0 { // only commas were given
-		r.misfit(r.words[0], r.spec.Usage)
+		r.invalid(r.words[0], r.spec.Usage)
 	}
 	return r.call()
 }

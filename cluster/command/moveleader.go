@@ -11,6 +11,6 @@ var moveLeaderSpec = &Spec{
 }
 
 // moveLeader transfers leadership to the given member.
-var moveLeader = &deed{
+var moveLeader = &memberOp{
 	kind: opcode.MoveLeader, check: (*cluster.Cluster).CheckMoveLeader, do: (*cluster.Cluster).MoveLeader,
 }

@@ -22,7 +22,7 @@ const maxSteps = 1_000_000
 // resolves to; if it is 0, using that word is an error. A blank line or a comment (#) yields nil, nil. A non-nil error
 // is a *errdefs.CommandError with the column set.
 func Parse(line string, nodes int, leader uint64) (*Call, error) {
-	if strings.HasPrefix(strings.TrimLeftFunc(line, shellwords.IsBlank), "#") {
+	if strings.HasPrefix(strings.TrimLeftFunc(line, shellwords.IsSpace), "#") {
 		return nil, nil
 	}
 	if len(line) > shellwords.MaxLine {
@@ -37,7 +37,7 @@ func Parse(line string, nodes int, leader uint64) (*Call, error) {
 
 // ParseRecorded parses a journal line. Unlike Parse it has no length limit, since the line may hold a request from an
 // external client.
-func Recorded(line string) (*Call, error) { return parse(line, config.MaxNodes, 0) }
+func ParseRecorded(line string) (*Call, error) { return parse(line, config.MaxNodes, 0) }
 
 func parse(line string, nodes int, leader uint64) (*Call, error) {
 	lex, lexErr := shellwords.New(line)
@@ -48,7 +48,7 @@ func parse(line string, nodes int, leader uint64) (*Call, error) {
 		return nil, nil
 	}
 	p := &lineParser{line: line, lex: lex, nodes: max(nodes, 0), leader: raft.ID(leader), table: specs}
-	p.again = (*lineParser).call
+	p.nested = (*lineParser).call
 	call := p.call()
 	if p.err != nil {
 		return nil, p.err
@@ -73,7 +73,7 @@ type lineParser struct {
 	raw     bool   // whether "--" has been seen, which ends flag parsing
 	program string // "etcdctl" or "etcdutl" if the line starts with it
 
-	again func(*lineParser) *Call // parses a nested command; also avoids an initialization cycle
+	nested func(*lineParser) *Call // parses a nested command; also avoids an initialization cycle
 }
 
 // call parses the whole line.
@@ -86,8 +86,8 @@ func (p *lineParser) call() *Call {
 		p.unknown(first, errdefs.Command, names(p.table))
 		return nil
 	}
-	p.lex.Signs = p.spec.Name == "txn"
-	if !p.spec.uncut && !(p.spec.Name == "run" && p.untilFollows()) {
+	p.lex.Punctuation = p.spec.Name == "txn"
+	if !p.spec.rawArgs && !(p.spec.Name == "run" && p.untilFollows()) {
 		p.split()
 		p.adapt()
 	}
@@ -110,7 +110,7 @@ func (p *lineParser) call() *Call {
 func (p *lineParser) read() (shellwords.Word, bool) {
 	w, ok, err := p.lex.Next()
 	if p.err = err; !ok {
-		return p.lex.Nothing(), false
+		return p.lex.EndOfLine(), false
 	}
 	p.raw = p.raw || w.Bare && w.Text == "--"
 	if form, found := strings.CutPrefix(w.Text, "-w"); found && w.Bare && !p.raw && (form == "" || form[0] == '=') {
@@ -121,13 +121,13 @@ func (p *lineParser) read() (shellwords.Word, bool) {
 
 // command looks up a one-word command, or a two-word command such as "member add".
 func (p *lineParser) command(first shellwords.Word) *Spec {
-	second := under(p.table, first.Text)
+	second := subcommands(p.table, first.Text)
 	if len(second) == 0 {
 		return find(p.table, first.Text)
 	}
 	w, ok := p.read()
 	if !ok {
-		p.refuse(w, &errdefs.CommandError{Reason: errdefs.Missing, Hint: first.Text + " " + strings.Join(second, "|")})
+		p.fail(w, &errdefs.CommandError{Reason: errdefs.Missing, Hint: first.Text + " " + strings.Join(second, "|")})
 		return nil
 	}
 	s := find(p.table, first.Text+" "+w.Text)
@@ -161,7 +161,7 @@ func (p *lineParser) more() bool { return p.err == nil && p.pos < len(p.words) }
 // peek returns the next word without consuming it, or an empty word at the end of the line.
 func (p *lineParser) peek() shellwords.Word {
 	if !p.more() {
-		return p.lex.Nothing()
+		return p.lex.EndOfLine()
 	}
 	return p.words[p.pos]
 }
@@ -170,7 +170,7 @@ func (p *lineParser) peek() shellwords.Word {
 func (p *lineParser) take() shellwords.Word {
 	if !p.more() {
 		p.missing()
-		return p.lex.Nothing()
+		return p.lex.EndOfLine()
 	}
 	w := p.words[p.pos]
 	p.pos++
@@ -188,19 +188,19 @@ func (p *lineParser) accept(text string) bool {
 
 // missing records a missing-argument error.
 func (p *lineParser) missing() {
-	p.refuse(p.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: p.spec.Usage})
+	p.fail(p.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: p.spec.Usage})
 }
 
 // noMore records an error if any words remain.
 func (p *lineParser) noMore() {
 	if p.more() {
-		p.misfit(p.peek(), p.spec.Usage)
+		p.invalid(p.peek(), p.spec.Usage)
 	}
 }
 
 // invalid records that w is not valid at its position. write is the hint shown to the user.
-func (p *lineParser) misfit(w shellwords.Word, write string) {
-	p.refuse(w, &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: w.Text, Hint: write})
+func (p *lineParser) invalid(w shellwords.Word, write string) {
+	p.fail(w, &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: w.Text, Hint: write})
 }
 
 // unknown records that w is not one of the valid values.
@@ -209,11 +209,11 @@ func (p *lineParser) unknown(w shellwords.Word, what errdefs.Noun, valid []strin
 	if p.spec != nil && p.spec.names != nil {
 		page += " " + p.spec.Name
 	}
-	p.refuse(w, errdefs.NoSuchSeeDocs(what, w.Text, valid, page))
+	p.fail(w, errdefs.NoSuchSeeDocs(what, w.Text, valid, page))
 }
 
 // fail records r at the column of w, unless an error has already been recorded.
-func (p *lineParser) refuse(w shellwords.Word, r *errdefs.CommandError) {
+func (p *lineParser) fail(w shellwords.Word, r *errdefs.CommandError) {
 	if p.err == nil {
 		p.err, r.Column = r, w.Col
 	}
@@ -228,7 +228,7 @@ func (p *lineParser) number(lo, hi int64) int64 {
 func (p *lineParser) numberIn(w shellwords.Word, text string, lo, hi int64) int64 {
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || n < lo || n > hi {
-		p.refuse(w, &errdefs.CommandError{Reason: errdefs.BadNumber, Text: text, N: lo, Of: hi})
+		p.fail(w, &errdefs.CommandError{Reason: errdefs.BadNumber, Text: text, N: lo, Of: hi})
 		return 0
 	}
 	return n
@@ -243,14 +243,14 @@ func (p *lineParser) count() int {
 }
 
 // name parses the name of a mark or branch.
-func (p *lineParser) name() string { return p.called(p.take(), predicate.IsName) }
+func (p *lineParser) name() string { return p.identifier(p.take(), predicate.IsName) }
 
 // tag parses a request tag, which must be usable unquoted in predicates.
-func (p *lineParser) tag() string { return p.called(p.take(), predicate.IsTag) }
+func (p *lineParser) tag() string { return p.identifier(p.take(), predicate.IsTag) }
 
-func (p *lineParser) called(w shellwords.Word, fits func(string) bool) string {
+func (p *lineParser) identifier(w shellwords.Word, fits func(string) bool) string {
 	if !fits(w.Text) {
-		p.refuse(w, &errdefs.CommandError{Reason: errdefs.BadName, Text: w.Text})
+		p.fail(w, &errdefs.CommandError{Reason: errdefs.BadName, Text: w.Text})
 	}
 	return w.Text
 }
@@ -259,7 +259,7 @@ func (p *lineParser) called(w shellwords.Word, fits func(string) bool) string {
 func (p *lineParser) file() string {
 	w := p.take()
 	if w.Text == "" {
-		p.misfit(w, p.spec.Usage)
+		p.invalid(w, p.spec.Usage)
 	}
 	return w.Text
 }
@@ -268,10 +268,10 @@ func action(a Action) func(*lineParser) *Call {
 	return func(*lineParser) *Call { return &Call{Action: a} }
 }
 
-func world(c control.Command) *Call { return &Call{Command: &c} }
+func commandCall(c control.Command) *Call { return &Call{Command: &c} }
 
-func order(kind opcode.Code, o cluster.Action) *Call {
-	return world(control.Command{Kind: kind, Action: o})
+func actionCall(kind opcode.Code, o cluster.Action) *Call {
+	return commandCall(control.Command{Kind: kind, Action: o})
 }
 
 const maxSeed = math.MaxInt64

@@ -50,7 +50,7 @@ func describe(l i18n.Lang, c *Call, err error) string {
 	case c == nil:
 		return "(nothing)"
 	case c.Command == nil:
-		return fmt.Sprintf("%s  action=%d n=%d for=%d name=%q", c.Text, c.Action, c.N, c.For, c.Name)
+		return fmt.Sprintf("%s  action=%d n=%d for=%d name=%q", c.Text, c.Action, c.N, c.Duration, c.Name)
 	}
 	w := c.Command
 	head := []string{fmt.Sprintf("Kind=%v", w.Kind)}
@@ -59,7 +59,7 @@ func describe(l i18n.Lang, c *Call, err error) string {
 		if len(w.ClientAction.Endpoints) > 0 {
 			head = append(head, fmt.Sprintf("Members=%v", w.ClientAction.Endpoints))
 		}
-		return c.Text + "  " + braced(head) + braced(asked(w.ClientAction))
+		return c.Text + "  " + braced(head) + braced(requestFields(w.ClientAction))
 	case c.Spec.Group == "clients": // client actions are printed in their own braces
 		return c.Text + "  " + braced(head) + braced(list(reflect.ValueOf(w.Action).Elem()))
 	}
@@ -70,19 +70,19 @@ func braced(fields []string) string { return "{" + strings.Join(fields, " ") + "
 
 // goldenFields lists request fields in the order used by the golden files. FIELD=LABEL prints a field under another
 // name.
-var filed = strings.Fields(`Key End Value PatternLen=Piece Via Client Tag Rev Limit Serializable PrevKV Target=SortBy
-	Order MinMod MaxCreate IgnoreValue LeaseName=Lease Name=Lease LockTag=Lock TTL Keys Once RequireLeader Physical
-	AtCurrent=Now File User Password WriteOut`)
+var goldenFields = strings.Fields(`Key End Value PatternLen=Piece Via Client Tag Rev Limit Serializable PrevKV
+	Target=SortBy Order MinMod MaxCreate IgnoreValue LeaseName=Lease Name=Lease LockTag=Lock TTL Keys Once RequireLeader
+	Physical AtCurrent=Now File User Password WriteOut`)
 
 // requestFields lists the nonzero fields of a client request. For auth, membership and transaction requests the
 // canonical text is sufficient, so only their key range is listed.
-func asked(a *control.ClientAction) (out []string) {
+func requestFields(a *control.ClientAction) (out []string) {
 	body, t := a.Body, api.TraitsOf(a.Body)
 	if t.Kind == opcode.ClientAuth || t.Mode == api.ConfChange || t.KVOp.Txn != nil {
 		body = &api.Watch{Key: t.Key, End: t.End}
 	}
 	all := append(list(reflect.ValueOf(body).Elem()), list(reflect.ValueOf(&a.Caller).Elem())...)
-	for _, name := range filed {
+	for _, name := range goldenFields {
 		name, old, _ := strings.Cut(name, "=")
 		for _, f := range all {
 			if value, ok := strings.CutPrefix(f, name+"="); ok {

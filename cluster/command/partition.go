@@ -43,7 +43,7 @@ func parsePartition(p *lineParser) *Call {
 			case part != ",":
 				id := p.memberOf(at, part)
 				if p.err == nil && slices.Contains(seen, id) {
-					p.refuse(at, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: id})
+					p.fail(at, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: id})
 				}
 				seen = append(seen, id)
 				last := &groups[len(groups)-1]
@@ -51,7 +51,7 @@ func parsePartition(p *lineParser) *Call {
 			}
 		}
 	}
-	return order(opcode.Partition, &Partition{p.parted(groups, len(seen), start)})
+	return actionCall(opcode.Partition, &Partition{p.normalizeGroups(groups, len(seen), start)})
 }
 
 // splitGroups splits "n1,n2/n3" into "n1" "," "n2" "/" "n3".
@@ -72,13 +72,13 @@ func splitGroups(text string) []string {
 
 // normalizeGroups drops empty groups, sorts the members of each group, and checks that there are at least two groups,
 // counting the implicit one.
-func (p *lineParser) parted(groups [][]raft.ID, named int, start shellwords.Word) [][]raft.ID {
+func (p *lineParser) normalizeGroups(groups [][]raft.ID, named int, start shellwords.Word) [][]raft.ID {
 	groups = slices.DeleteFunc(groups, func(g []raft.ID) bool { return len(g) == 0 })
 	for _, g := range groups {
 		slices.Sort(g)
 	}
 	if p.err == nil && (len(groups) == 0 || len(groups) == 1 && named == p.nodes) {
-		p.misfit(start, p.spec.Usage)
+		p.invalid(start, p.spec.Usage)
 	}
 	return groups
 }
@@ -99,7 +99,7 @@ func (o *Partition) Check(w *cluster.Cluster) error { return w.CheckGroups(o.Gro
 func (o *Partition) Do(w *cluster.Cluster, e *event.Event) { w.Partition(o.Groups, e) }
 
 // Resize implements Resizable. Members that no longer exist are removed, and new members join the largest group.
-func (o *Partition) Fit(had, have int) control.ClusterAction {
+func (o *Partition) Resize(had, have int) control.ClusterAction {
 	var out [][]raft.ID
 	largest := 0
 	for _, g := range o.Groups {
@@ -113,7 +113,7 @@ func (o *Partition) Fit(had, have int) control.ClusterAction {
 		}
 	}
 	if have > had && len(out) > 0 {
-		out[largest] = append(out[largest], everyone(have)[had:]...)
+		out[largest] = append(out[largest], allMembers(have)[had:]...)
 	}
 	return &Partition{out}
 }

@@ -13,13 +13,13 @@ var pauseSpec = &Spec{
 }
 
 // pause suspends members like SIGSTOP. Their clocks keep running.
-var pause = &deed{
+var pause = &memberOp{
 	kind: opcode.Pause,
 	do:   (*cluster.Cluster).Pause,
-	refuse: func(m *state.MemberView) errdefs.Reason {
+	reject: func(m *state.MemberView) errdefs.Reason {
 		if m.Up && m.Paused {
 			return errdefs.MemberAlreadyPaused
 		}
-		return rests(m)
+		return requireUp(m)
 	},
 }

@@ -28,7 +28,7 @@ func onPause(pause bool) func(*lineParser) *Call {
 	if pause {
 		kind = opcode.PauseClient
 	}
-	return func(p *lineParser) *Call { return order(kind, &PauseClient{p.client(p.take()), pause}) }
+	return func(p *lineParser) *Call { return actionCall(kind, &PauseClient{p.client(p.take()), pause}) }
 }
 
 // Args implements control.ClusterAction.

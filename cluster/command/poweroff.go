@@ -15,10 +15,10 @@ var poweroffSpec = &Spec{
 
 // poweroff simulates a power loss: unsynced data is lost and the last write may be torn. It also applies to a member
 // whose process has already crashed.
-var poweroff = &deed{
+var poweroff = &memberOp{
 	kind: opcode.Poweroff,
 	do:   (*cluster.Cluster).PowerOff,
-	refuse: func(m *state.MemberView) errdefs.Reason {
+	reject: func(m *state.MemberView) errdefs.Reason {
 		if !m.Up && m.DownReason == state.DownPowerOff {
 			return errdefs.MemberDown
 		}

@@ -21,25 +21,25 @@ import (
 
 // TestPredicate evaluates each line against a fixture and prints the result or the error.
 func TestPredicate(t *testing.T) {
-	worlds := map[string]*fakeWorld{"five": fiveMembers(t), "leaderless": leaderless(t), "dark": dark(t)}
+	envs := map[string]*fakeEnv{"five": fiveMembers(t), "leaderless": leaderless(t), "all-down": allDown(t)}
 	datadriven.Walk(t, "testdata/predicate", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			name := "five"
-			d.MaybeScanArgs(t, "world", &name)
+			d.MaybeScanArgs(t, "env", &name)
 			sources := strings.Split(d.Input, "\n")
 			if d.Cmd == "whole" {
 				sources = []string{d.Input}
 			}
 			var b strings.Builder
 			for _, source := range sources {
-				b.WriteString(source + "  " + evaluate(source, worlds[name]) + "\n")
+				b.WriteString(source + "  " + evaluate(source, envs[name]) + "\n")
 			}
 			return b.String()
 		})
 	})
 }
 
-func evaluate(source string, w predicate.World) string {
+func evaluate(source string, w predicate.Env) string {
 	p, err := CompilePredicate(source)
 	if err != nil {
 		return "ERROR " + i18n.Error(i18n.English, err)
@@ -65,7 +65,7 @@ func TestFunctionExamples(t *testing.T) {
 		if !strings.Contains(f.Example, f.Name+"(") || f.Help == "" {
 			t.Errorf("%s: no help, or an example without it: %q", f.Name, f.Example)
 		}
-		for _, w := range []predicate.World{fiveMembers(t), leaderless(t), dark(t), &fakeWorld{view: &state.View{}}} {
+		for _, w := range []predicate.Env{fiveMembers(t), leaderless(t), allDown(t), &fakeEnv{view: &state.View{}}} {
 			if _, err := p.Eval(w); err != nil {
 				t.Errorf("%s: %v", f.Name, err)
 			}
@@ -99,7 +99,7 @@ func TestCommandNames(t *testing.T) {
 // TestNames checks that the name lists documented as sorted are sorted and free of duplicates.
 func TestNames(t *testing.T) {
 	for _, list := range [][]string{
-		predicate.NodeWords(), predicate.KindNames(), predicate.InvariantNames(), predicate.EventNames(),
+		predicate.Quantifiers(), predicate.KindNames(), predicate.InvariantNames(), predicate.EventNames(),
 		predicate.FunctionNames(), predicate.FilterKeys, predicate.ExprFunctions, names(specs),
 	} {
 		if !slices.IsSorted(list) || len(slices.Compact(slices.Clone(list))) != len(list) {
@@ -113,7 +113,7 @@ func TestLogic(t *testing.T) {
 	atoms := []struct {
 		source string
 		value  predicate.Truth
-	}{{"up(n1)", predicate.Yes}, {"up(n5)", predicate.No}, {"term(n5) == 3", predicate.Missing}}
+	}{{"up(n1)", predicate.True}, {"up(n5)", predicate.False}, {"term(n5) == 3", predicate.Missing}}
 	w := fiveMembers(t)
 	rapid.Check(t, func(t *rapid.T) {
 		var grow func(depth int) (string, predicate.Truth)
@@ -125,33 +125,33 @@ func TestLogic(t *testing.T) {
 			}
 			left, a := grow(depth - 1)
 			if kind == 1 {
-				return "not (" + left + ")", [...]predicate.Truth{predicate.Yes, predicate.No, predicate.Missing}[a]
+				return "not (" + left + ")", [...]predicate.Truth{predicate.True, predicate.False, predicate.Missing}[a]
 			}
 			right, b := grow(depth - 1)
-			rank := [...]int{predicate.No: 0, predicate.Missing: 1, predicate.Yes: 2}
+			rank := [...]int{predicate.False: 0, predicate.Missing: 1, predicate.True: 2}
 			if (rank[a] < rank[b]) == (kind == 2) {
 				b = a
 			}
 			return "(" + left + [...]string{2: ") and (", 3: ") or ("}[kind] + right + ")", b
 		}
 		source, want := grow(4)
-		if got := evaluate(source, w); got != fmt.Sprint(want == predicate.Yes) {
+		if got := evaluate(source, w); got != fmt.Sprint(want == predicate.True) {
 			t.Fatalf("%s: got %s, want %v", source, got, want)
 		}
 	})
 }
 
-type panickingWorld struct{ fakeWorld }
+type panickingEnv struct{ fakeEnv }
 
-func (*panickingWorld) Count(string) int { panic("no history") }
+func (*panickingEnv) Count(string) int { panic("no history") }
 
 func TestEvalNeverPanics(t *testing.T) {
-	w := &panickingWorld{*fiveMembers(t)}
+	w := &panickingEnv{*fiveMembers(t)}
 	if got := evaluate("count(elected) == 1", w); !strings.HasPrefix(got, "FAULT") || !strings.Contains(got,
 		"no history") {
 		t.Errorf("panicking Env: %s", got)
 	}
-	if got := evaluate("up(n1)", &fakeWorld{}); !strings.HasPrefix(got, "FAULT") {
+	if got := evaluate("up(n1)", &fakeEnv{}); !strings.HasPrefix(got, "FAULT") {
 		t.Errorf("Env without a view: %s", got)
 	}
 	var empty predicate.Predicate

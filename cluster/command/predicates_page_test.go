@@ -22,7 +22,7 @@ func PredicateReference() string {
 			group = f.Group
 			fmt.Fprintf(&b, "\n## %s\n\n| function | meaning | example |\n|---|---|---|\n", group)
 		}
-		fmt.Fprintf(&b, "| `%s` | %s | `%s` |\n", f.Usage(), f.Meaning(), f.Example)
+		fmt.Fprintf(&b, "| `%s` | %s | `%s` |\n", f.Usage(), f.Description(), f.Example)
 	}
 	fmt.Fprintf(&b, "\nBuiltins of expr: %s. In their closures, # is the element: `all(members(), term(#) >= 2)`.\n",
 		predicate.CodeList(predicate.ExprFunctions))

@@ -12,17 +12,17 @@ import (
 
 var putSpec = &Spec{
 	Name: "put", Usage: "put KEY VALUE [flags]", Example: "put x 1 --via n1 --tag w", parse: parsePut,
-	words: says(putWords), slots: []slot{anything, anything}, Flags: putFlags,
+	words: typedArgs(putWords), slots: []slot{anything, anything}, Flags: putFlags,
 }
 
-var putFlags = withAsk(
+var putFlags = withCommon(
 	field("lease", "LEASE", "lease to attach to the key: the tag of its grant, or its ID in hex",
 		func(p *api.Put) *string { return &p.LeaseName }, (*request).lease, asIs, aLease),
 	toggle("ignore-value", "keep the key's current value; omit VALUE",
 		func(p *api.Put) *bool { return &p.IgnoreValue }),
 	toggle("ignore-lease", "keep the key's current lease", func(p *api.Put) *bool { return &p.IgnoreLease }),
 	field("lock", "TAG", "write only if the client still holds the lock or election with this tag",
-		func(p *api.Put) *string { return &p.LockTag }, (*request).tagOf, asIs, aClaim),
+		func(p *api.Put) *string { return &p.LockTag }, (*request).tagOf, asIs, aLockTag),
 	Flag{
 		"val-size", "BYTES", "repeat the value to this length (etcd's default request limit is 1.5 MiB)",
 		func(r *request, v shellwords.Word) { r.size = int(r.numberIn(v, v.Text, 1, maxFill)) },
@@ -40,12 +40,12 @@ var putFlags = withAsk(
 
 func parsePut(p *lineParser) *Call {
 	o := &api.Put{}
-	r := p.asks(o, 2)
+	r := p.request(o, 2)
 	least := 2
 	if o.IgnoreValue {
 		least = 1
 	}
-	if r.wants(least, 2); r.err != nil {
+	if r.arity(least, 2); r.err != nil {
 		return nil
 	}
 	o.Key = r.key(r.words[0])
@@ -56,9 +56,9 @@ func parsePut(p *lineParser) *Call {
 	switch {
 	case r.err != nil:
 	case o.IgnoreValue && len(o.Value) > 0:
-		r.apart(r.words[1], "--ignore-value")
+		r.conflict(r.words[1], "--ignore-value")
 	case o.IgnoreLease && o.LeaseName != "":
-		r.apart(shellwords.Word{Text: "--lease", Col: 1}, "--ignore-lease")
+		r.conflict(shellwords.Word{Text: "--lease", Col: 1}, "--ignore-lease")
 	}
 	return r.call()
 }

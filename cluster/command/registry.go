@@ -16,13 +16,13 @@ var specs = slices.Concat(
 	group("time", timeSpecs), group("nodes", slices.Concat(nodeSpecs, diskSpecs, genericFaultSpecs(fault.OnMember))),
 	group("network", slices.Concat(networkSpecs, genericFaultSpecs(fault.OnLink))),
 	group("timers", timerSpecs), group("clients", slices.Concat(clientSpecs, leaseSpecs, []*Spec{txnSpec}, lockSpecs)),
-	group("admin", slices.Concat(authSpecs, memberSpecs, snapshotSpecs, upkeepSpecs)),
+	group("admin", slices.Concat(authSpecs, memberSpecs, snapshotSpecs, maintenanceSpecs)),
 	group("session", slices.Concat(sessionSpecs, sceneSpecs)), group("audience", cueSpecs),
 )
 
 var timeSpecs = []*Spec{
 	{
-		Name: "back", Usage: "back [N]", Example: "back 5", parse: times(Back),
+		Name: "back", Usage: "back [N]", Example: "back 5", parse: withCount(Back),
 	},
 	{
 		Name: "goto", Usage: "goto MARK|@EVENT|TIME", Example: "goto @120", parse: parseGoto,
@@ -42,13 +42,13 @@ var timeSpecs = []*Spec{
 		Example: "run until size(leaders()) == 1 max 60", parse: parseRun, slots: []slot{anUntil, anything},
 	},
 	{
-		Name: "step", Usage: "step [N]", Example: "step 3", parse: times(Step),
+		Name: "step", Usage: "step [N]", Example: "step 3", parse: withCount(Step),
 	},
 	{
-		Name: "tick", Usage: "tick [N]", Example: "tick 10", parse: times(TickOn),
+		Name: "tick", Usage: "tick [N]", Example: "tick 10", parse: withCount(TickForward),
 	},
 	{
-		Name: "tickback", Usage: "tickback [N]", Example: "tickback", parse: times(TickBack),
+		Name: "tickback", Usage: "tickback [N]", Example: "tickback", parse: withCount(TickBack),
 	},
 	{
 		Name: "undo", Usage: "undo", Example: "undo", parse: action(Undo),
@@ -74,14 +74,14 @@ var clientSpecs = []*Spec{
 var sessionSpecs = []*Spec{
 	{
 		Name: "branch", Aliases: []string{"switch"}, Usage: "branch NAME", Example: "branch A",
-		parse: named(Switch, false),
+		parse: withName(SwitchBranch, false),
 	},
 	{
 		Name: "branches", Usage: "branches", Example: "branches", parse: action(Branches),
 	},
 	{
 		Name: "drop-branch", Usage: "drop-branch NAME", Example: "drop-branch B",
-		parse: named(DropBranch, false),
+		parse: withName(DropBranch, false),
 	},
 	{
 		Name: "export", Usage: "export MEMBER|all DIR", Example: "export n1 n1.etcd", parse: parseExport,
@@ -92,7 +92,7 @@ var sessionSpecs = []*Spec{
 		slots: []slot{aWrite},
 	},
 	{
-		Name: "fork", Usage: "fork [NAME]", Example: "fork whatif", parse: named(Fork, true),
+		Name: "fork", Usage: "fork [NAME]", Example: "fork whatif", parse: withName(Fork, true),
 	},
 	{
 		Name: "glossary", Usage: "glossary [WORD]", Example: "glossary quorum", parse: parseGlossary,
@@ -104,10 +104,10 @@ var sessionSpecs = []*Spec{
 		Name: "load", Usage: "load FILE", Example: "load lesson.json", parse: onFile(Load),
 	},
 	{
-		Name: "nodes", Usage: "nodes N", Example: "nodes 3", parse: renewed(config.ChangeNodes),
+		Name: "nodes", Usage: "nodes N", Example: "nodes 3", parse: parseRecreate(config.ChangeNodes),
 	},
 	{
-		Name: "profile", Usage: "profile paper|etcd", Example: "profile etcd", parse: renewed(config.ChangeProfile),
+		Name: "profile", Usage: "profile paper|etcd", Example: "profile etcd", parse: parseRecreate(config.ChangeProfile),
 		slots: []slot{oneOf(config.ProfileNames()...)},
 	},
 	{
@@ -120,7 +120,7 @@ var sessionSpecs = []*Spec{
 		Name: "save", Usage: "save FILE", Example: "save lesson.json", parse: onFile(Save),
 	},
 	{
-		Name: "seed", Usage: "seed N", Example: "seed 7", parse: renewed(config.ChangeSeed),
+		Name: "seed", Usage: "seed N", Example: "seed 7", parse: parseRecreate(config.ChangeSeed),
 	},
 	{
 		Name: "serve", Usage: "serve [PORT|off]", Example: "serve 4000", parse: parseServe, slots: []slot{oneOf("off")},
@@ -130,7 +130,7 @@ var sessionSpecs = []*Spec{
 	},
 	{
 		Name: "twin", Usage: "twin rule NAME on|off | twin nodes N | twin seed N | twin COMMAND | twin off",
-		Example: "twin rule fsync off", parse: parseTwin, slots: twinSlots, uncut: true,
+		Example: "twin rule fsync off", parse: parseTwin, slots: twinSlots, rawArgs: true,
 	},
 }
 
@@ -161,7 +161,7 @@ func Lookup(name string) (*Spec, bool) {
 
 // SpecOf returns the command named by the first one or two words of line, or an empty Spec if there is none.
 func SpecOf(line string) *Spec {
-	words := strings.FieldsFunc(line, shellwords.IsBlank)
+	words := strings.FieldsFunc(line, shellwords.IsSpace)
 	for len(words) > 0 && slices.Contains(programs, words[0]) {
 		words = words[1:]
 	}
@@ -183,10 +183,12 @@ func find(table []*Spec, name string) *Spec {
 }
 
 // IsCommandWord reports whether word is the first word of a command name or alias.
-func Begins(word string) bool { return find(specs, word) != nil || len(under(specs, word)) > 0 }
+func IsCommandWord(word string) bool {
+	return find(specs, word) != nil || len(subcommands(specs, word)) > 0
+}
 
 // subcommands returns the sorted second words of the two-word commands that start with first.
-func under(table []*Spec, first string) []string {
+func subcommands(table []*Spec, first string) []string {
 	var out []string
 	for _, s := range table {
 		if second, ok := strings.CutPrefix(s.Name, first+" "); ok {

@@ -18,14 +18,14 @@ type Release struct{ transport.MessageSelector }
 
 func parseRelease(p *lineParser) *Call {
 	if !p.more() {
-		return order(opcode.Release, &Release{})
+		return actionCall(opcode.Release, &Release{})
 	}
-	if id, ok := p.message(); ok || p.err != nil {
-		return order(opcode.Release, &Release{transport.MessageSelector{MsgID: id}})
+	if id, ok := p.messageID(); ok || p.err != nil {
+		return actionCall(opcode.Release, &Release{transport.MessageSelector{MsgID: id}})
 	}
 	l := p.links(true)
 	l.OneWay = l.From != 0 || l.To != 0 // any->any selects all held messages
-	return order(opcode.Release, &Release{transport.MessageSelector{LinkSelector: l}})
+	return actionCall(opcode.Release, &Release{transport.MessageSelector{LinkSelector: l}})
 }
 
 // Args implements control.ClusterAction.

@@ -20,7 +20,7 @@ const maxClient = 99
 type request struct {
 	*lineParser
 	command control.Command   // the command being built; flags set its fields
-	needs   int               // number of positional arguments before dashless options are recognized
+	minArgs int               // number of positional arguments before dashless options are recognized
 	words   []shellwords.Word // positional arguments
 	prefix  bool
 	fromKey bool
@@ -30,7 +30,7 @@ type request struct {
 }
 
 // request parses the flags of a client request into body and collects the positional arguments.
-func (p *lineParser) asks(body api.Body, needs int) *request {
+func (p *lineParser) request(body api.Body, needs int) *request {
 	return p.flagged(control.Command{
 		Kind: api.TraitsOf(body).Kind, ClientAction: &control.ClientAction{Body: body},
 	}, needs)
@@ -38,13 +38,13 @@ func (p *lineParser) asks(body api.Body, needs int) *request {
 
 // flagged parses the flags of c and collects the positional arguments.
 func (p *lineParser) flagged(c control.Command, needs int) *request {
-	r := &request{lineParser: p, command: c, needs: needs}
+	r := &request{lineParser: p, command: c, minArgs: needs}
 	r.read()
 	return r
 }
 
 // call returns the parsed command as a Call.
-func (r *request) call() *Call { return world(r.command) }
+func (r *request) call() *Call { return commandCall(r.command) }
 
 // bodyOf constrains a type to *B, where *B is a request body.
 type bodyOf[B any] interface {
@@ -53,9 +53,9 @@ type bodyOf[B any] interface {
 }
 
 // flagsOnly parses a request that has no positional arguments.
-func onNothing[B any, P bodyOf[B]](p *lineParser) *Call {
-	r := p.asks(P(new(B)), 0)
-	r.wants(0, 0)
+func flagsOnly[B any, P bodyOf[B]](p *lineParser) *Call {
+	r := p.request(P(new(B)), 0)
+	r.arity(0, 0)
 	return r.call()
 }
 
@@ -66,7 +66,7 @@ func (r *request) read() {
 		f, value, hasValue := r.spec.flag(w.Text)
 		dashed := len(w.Text) > 1 && w.Text[0] == '-'
 		switch {
-		case r.literal || !w.Bare || !dashed && (f == nil || len(r.words) < r.needs || !r.more()):
+		case r.literal || !w.Bare || !dashed && (f == nil || len(r.words) < r.minArgs || !r.more()):
 			r.words = append(r.words, w)
 		case w.Text == "--":
 			r.literal = true
@@ -76,7 +76,7 @@ func (r *request) read() {
 			w.Text, _, _ = strings.Cut(w.Text, "=")
 			r.unknown(w, errdefs.Flag, r.spec.flagNames())
 		default:
-			r.misfit(w, "-- "+w.Text)
+			r.invalid(w, "-- "+w.Text)
 		}
 	}
 }
@@ -86,13 +86,13 @@ func (r *request) set(f *Flag, w shellwords.Word, value string, hasValue bool) {
 	v := shellwords.Word{Text: value, Col: w.Col + len([]rune(w.Text)) - len([]rune(value))}
 	switch {
 	case f.Value != "" && !hasValue && !r.more():
-		r.refuse(r.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: "--" + f.Name + " " + f.Value})
+		r.fail(r.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: "--" + f.Name + " " + f.Value})
 	case f.Value != "" && !hasValue:
 		v = r.take()
 	case f.Value == "" && !hasValue:
 		v = shellwords.Word{Text: "true", Col: w.Col}
 	case f.Value == "" && value != "true" && value != "false":
-		r.misfit(w, "--"+f.Name+", --"+f.Name+"=false")
+		r.invalid(w, "--"+f.Name+", --"+f.Name+"=false")
 	}
 	if r.err == nil {
 		f.read(r, v)
@@ -103,7 +103,7 @@ func (r *request) set(f *Flag, w shellwords.Word, value string, hasValue bool) {
 func (p *lineParser) client(v shellwords.Word) int {
 	id, ok := predicate.ClientNumber(v.Text)
 	if !ok {
-		p.refuse(v, &errdefs.CommandError{Reason: errdefs.NoSuchClient, Text: v.Text, N: maxClient})
+		p.fail(v, &errdefs.CommandError{Reason: errdefs.NoSuchClient, Text: v.Text, N: maxClient})
 	}
 	return id
 }
@@ -116,13 +116,13 @@ func (r *request) keyRange() (key, end []byte) {
 	}
 	switch {
 	case r.prefix && r.fromKey:
-		r.apart(shellwords.Word{Text: "--prefix", Col: 1}, "--from-key")
+		r.conflict(shellwords.Word{Text: "--prefix", Col: 1}, "--from-key")
 	case r.prefix && len(r.words) == 2:
-		r.apart(r.words[1], "--prefix")
+		r.conflict(r.words[1], "--prefix")
 	case r.fromKey && len(r.words) == 2:
-		r.apart(r.words[1], "--from-key")
+		r.conflict(r.words[1], "--from-key")
 	}
-	r.wants(1, most)
+	r.arity(1, most)
 	if r.err != nil {
 		return nil, nil
 	}
@@ -143,37 +143,37 @@ func (r *request) keyRange() (key, end []byte) {
 }
 
 // arity records an error unless the number of positional arguments is in [least, most].
-func (r *request) wants(least, most int) {
+func (r *request) arity(least, most int) {
 	switch {
 	case len(r.words) < least:
 		r.missing()
 	case len(r.words) > most && most == 0:
-		r.misfit(r.words[0], r.spec.Usage)
+		r.invalid(r.words[0], r.spec.Usage)
 	case len(r.words) > most:
 		w := r.words[most]
-		r.refuse(w, &errdefs.CommandError{Reason: errdefs.TooManyArguments, Text: w.Text, Hint: r.spec.Usage})
+		r.fail(w, &errdefs.CommandError{Reason: errdefs.TooManyArguments, Text: w.Text, Hint: r.spec.Usage})
 	}
 }
 
 // conflict records that w and other are mutually exclusive.
-func (r *request) apart(w shellwords.Word, other string) {
-	r.refuse(w, &errdefs.CommandError{Reason: errdefs.MutuallyExclusive, Text: w.Text, Hint: other})
+func (r *request) conflict(w shellwords.Word, other string) {
+	r.fail(w, &errdefs.CommandError{Reason: errdefs.MutuallyExclusive, Text: w.Text, Hint: other})
 }
 
 func (r *request) key(w shellwords.Word) []byte {
 	switch {
 	case w.Text != "":
-	case r.spec.takes("--prefix"):
-		r.refuse(w, &errdefs.CommandError{Reason: errdefs.EmptyKey})
+	case r.spec.hasFlag("--prefix"):
+		r.fail(w, &errdefs.CommandError{Reason: errdefs.EmptyKey})
 	default:
-		r.misfit(w, r.spec.Usage)
+		r.invalid(w, r.spec.Usage)
 	}
 	return r.bytes(w)
 }
 
 func (p *lineParser) bytes(w shellwords.Word) []byte {
 	if len(w.Text) > MaxValue {
-		p.refuse(w, errdefs.TooLongError(w.Text, MaxValue))
+		p.fail(w, errdefs.TooLongError(w.Text, MaxValue))
 	}
 	if w.Text == "" {
 		return nil // protobuf decodes empty bytes as nil

@@ -24,7 +24,7 @@ var restartFlags = []Flag{
 		"data-dir", "DIR", "start from a copy of this data directory, such as one written by export",
 		func(r *request, v shellwords.Word) {
 			if part[Restart](&r.command).Data = (&attachment.DataDir{Name: v.Text}); v.Text == "" {
-				r.misfit(v, r.spec.Usage)
+				r.invalid(v, r.spec.Usage)
 			}
 		},
 		func(c *command) string {
@@ -43,7 +43,7 @@ var restartFlags = []Flag{
 	field("token", "NAME",
 		"--initial-cluster-token (default etcd-cluster); on an empty disk, another token bootstraps another cluster",
 		func(o *Restart) *string { return &o.Token },
-		func(r *request, v shellwords.Word) string { return r.called(v, predicate.IsName) }, asIs, nil),
+		func(r *request, v shellwords.Word) string { return r.identifier(v, predicate.IsName) }, asIs, nil),
 }
 
 // Restart starts members from their data directories. Members that are running are killed first.
@@ -55,7 +55,7 @@ type Restart struct {
 func parseRestart(p *lineParser) *Call {
 	o := &Restart{}
 	r := p.flagged(control.Command{Kind: opcode.Restart, Action: o}, 1)
-	r.wants(1, p.nodes+1)
+	r.arity(1, p.nodes+1)
 	p.spare = len(r.words) // non-members may be started; the server rejects them, as etcd does
 	o.Members = r.named()
 	return r.call()
@@ -72,14 +72,14 @@ func (o *Restart) Check(w *cluster.Cluster) error {
 
 // Do implements cluster.Action.
 func (o *Restart) Do(w *cluster.Cluster, e *event.Event) {
-	able, _ := w.CheckStart(o.Members, &o.StartOptions)
-	e.Command().Action = &Restart{able, o.StartOptions} // record only the members that actually start
-	w.Start(able, &o.StartOptions, e)
+	eligible, _ := w.CheckStart(o.Members, &o.StartOptions)
+	e.Command().Action = &Restart{eligible, o.StartOptions} // record only the members that actually start
+	w.Start(eligible, &o.StartOptions, e)
 }
 
 // Resize implements Resizable.
-func (o *Restart) Fit(had, have int) control.ClusterAction {
-	return &Restart{fitMembers(o.Members, had, have), o.StartOptions}
+func (o *Restart) Resize(had, have int) control.ClusterAction {
+	return &Restart{resizeMembers(o.Members, had, have), o.StartOptions}
 }
 
 // DataDir returns the --data-dir of a restart command, or nil if c has none.

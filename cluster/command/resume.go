@@ -13,13 +13,13 @@ var resumeSpec = &Spec{
 }
 
 // resume continues paused members like SIGCONT.
-var resume = &deed{
+var resume = &memberOp{
 	kind: opcode.Resume,
 	do:   (*cluster.Cluster).Resume,
-	refuse: func(m *state.MemberView) errdefs.Reason {
+	reject: func(m *state.MemberView) errdefs.Reason {
 		if m.Up && !m.Paused {
 			return errdefs.MemberNotPaused
 		}
-		return rests(m)
+		return requireUp(m)
 	},
 }

@@ -42,7 +42,7 @@ func parseRule(p *lineParser) *Call {
 	case state.Text != "on" && state.Text != "off":
 		p.unknown(state, errdefs.Value, []string{"on", "off"})
 	}
-	return order(opcode.SetRule, &Rule{name.Text, state.Text == "off"})
+	return actionCall(opcode.SetRule, &Rule{name.Text, state.Text == "off"})
 }
 
 // Value returns "on" or "off".
@@ -57,7 +57,7 @@ func (o *Rule) Value() string {
 func (o *Rule) Args() []string { return []string{o.Name, o.Value()} }
 
 // Check implements cluster.Action.
-func (o *Rule) Check(*cluster.Cluster) error { return config.KnownRule(o.Name) }
+func (o *Rule) Check(*cluster.Cluster) error { return config.ValidateRule(o.Name) }
 
 // Do implements cluster.Action.
 func (o *Rule) Do(w *cluster.Cluster, e *event.Event) { w.SetRule(o.Name, !o.Off, e) }
@@ -74,7 +74,7 @@ func parseRules(p *lineParser) *Call {
 	if !slices.Contains(config.PresetNames(), name.Text) {
 		p.unknown(name, errdefs.Value, config.PresetNames())
 	}
-	return order(opcode.SetRules, &Rules{name.Text})
+	return actionCall(opcode.SetRules, &Rules{name.Text})
 }
 
 // Args implements control.ClusterAction.

@@ -28,7 +28,7 @@ var sceneSpecs = []*Spec{
 }
 
 // SetInitialState restarts the simulation with the given Raft logs, terms and votes. It implements "scene logs".
-type Scene struct{ Begin *control.InitialState }
+type SetInitialState struct{ State *control.InitialState }
 
 // sceneParser parses the arguments of "scene logs".
 type sceneParser struct {
@@ -47,7 +47,7 @@ func parseScene(p *lineParser) *Call {
 		switch {
 		case p.err != nil:
 		case !ok:
-			p.misfit(w, p.spec.Usage)
+			p.invalid(w, p.spec.Usage)
 		case name == "commit" || name == "term" || name == "vote":
 			rest = append(rest, w)
 		default:
@@ -55,7 +55,7 @@ func parseScene(p *lineParser) *Call {
 		}
 	}
 	if i := slices.Index(s.given, false); i >= 0 {
-		p.refuse(p.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: api.MemberName(raft.ID(i+1)) + "="})
+		p.fail(p.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: api.MemberName(raft.ID(i+1)) + "="})
 	}
 	for _, w := range rest {
 		name, text, _ := strings.Cut(w.Text, "=")
@@ -68,7 +68,7 @@ func parseScene(p *lineParser) *Call {
 			s.votes(w, text)
 		}
 	}
-	return order(opcode.SetInitialState, &Scene{s.scene})
+	return actionCall(opcode.SetInitialState, &SetInitialState{s.scene})
 }
 
 // member returns the zero-based index of the named member among the first most members, or -1.
@@ -92,7 +92,7 @@ func (s *sceneParser) log(w shellwords.Word, name, text string) {
 		s.scene.Members = append(s.scene.Members, reachable.Member{AnyTerm: true, AnyVote: true})
 	}
 	if s.given[i] {
-		s.refuse(w, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: raft.ID(i + 1)})
+		s.fail(w, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: raft.ID(i + 1)})
 		return
 	}
 	s.given[i] = true
@@ -100,10 +100,10 @@ func (s *sceneParser) log(w shellwords.Word, name, text string) {
 		return
 	}
 	for j, text := range strings.Split(text, ",") {
-		number, value, said := strings.Cut(text, ":")
+		number, value, hasValue := strings.Cut(text, ":")
 		term := raft.Term(s.numberIn(w, number, 1, MaxTerm))
 		s.scene.Members[i].Log = append(s.scene.Members[i].Log, term)
-		if said {
+		if hasValue {
 			s.value(w, control.InitialEntry{Term: term, Index: raft.Index(j + 1)}, value)
 		}
 	}
@@ -119,7 +119,7 @@ func (s *sceneParser) value(w shellwords.Word, v control.InitialEntry, text stri
 	if v.Key, v.Value, ok = strings.Cut(text, "="); text == control.Noop {
 		v.Key = ""
 	} else if !ok || v.Key == "" {
-		s.misfit(shellwords.Word{Text: text, Col: w.Col}, "y=5")
+		s.invalid(shellwords.Word{Text: text, Col: w.Col}, "y=5")
 		return
 	}
 	all := &s.scene.Values
@@ -127,7 +127,7 @@ func (s *sceneParser) value(w shellwords.Word, v control.InitialEntry, text stri
 	if !found {
 		*all = slices.Insert(*all, i, v)
 	} else if (*all)[i] != v {
-		s.refuse(w, &errdefs.CommandError{Reason: errdefs.ConflictingEntry, N: int64(v.Index), Of: int64(v.Term)})
+		s.fail(w, &errdefs.CommandError{Reason: errdefs.ConflictingEntry, N: int64(v.Index), Of: int64(v.Term)})
 	}
 }
 
@@ -169,7 +169,7 @@ func (s *sceneParser) votes(w shellwords.Word, text string) {
 	for _, text := range strings.Split(text, ",") {
 		name, vote, ok := strings.Cut(text, ":")
 		if !ok {
-			s.misfit(shellwords.Word{Text: text, Col: w.Col}, "n2:n1")
+			s.invalid(shellwords.Word{Text: text, Col: w.Col}, "n2:n1")
 			return
 		}
 		i := s.member(w, name, len(s.scene.Members))
@@ -185,18 +185,18 @@ func (s *sceneParser) votes(w shellwords.Word, text string) {
 }
 
 // Args implements control.ClusterAction.
-func (o *Scene) Args() []string {
-	words := o.Begin.Args()
+func (o *SetInitialState) Args() []string {
+	words := o.State.Args()
 	for i, w := range words {
 		if !shellwords.IsPlain(w) {
-			words[i] = shellwords.Quoted(w)
+			words[i] = shellwords.ForceQuote(w)
 		}
 	}
 	return words
 }
 
 // Check implements cluster.Action.
-func (o *Scene) Check(*cluster.Cluster) error { return cluster.CheckInitialState(o.Begin) }
+func (o *SetInitialState) Check(*cluster.Cluster) error { return cluster.CheckInitialState(o.State) }
 
 // Do implements cluster.Action.
-func (o *Scene) Do(w *cluster.Cluster, e *event.Event) { w.Reinitialize(o.Begin, e) }
+func (o *SetInitialState) Do(w *cluster.Cluster, e *event.Event) { w.Reinitialize(o.State, e) }

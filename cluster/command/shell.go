@@ -54,7 +54,7 @@ func (p *lineParser) begin() shellwords.Word {
 func (p *lineParser) adapt() {
 	words := withPassword(p.words)
 	p.words = nil
-	if p.program == "etcdctl" && p.spec.takes("--write-out") {
+	if p.program == "etcdctl" && p.spec.hasFlag("--write-out") {
 		p.words = append(p.words, shellwords.Word{Text: "--write-out=simple", Col: 1, Bare: true})
 	}
 	if p.program == "etcdctl" && p.spec.Name == "defrag" && !slices.ContainsFunc(words, namesEndpoint) {
@@ -64,7 +64,7 @@ func (p *lineParser) adapt() {
 		w := words[i]
 		name, value, given := strings.Cut(w.Text, "=")
 		valued, drop := ignored[name]
-		drop = drop && p.program != "" && !p.spec.takes(name) || name == "--write-out" && !p.spec.takes(name)
+		drop = drop && p.program != "" && !p.spec.hasFlag(name) || name == "--write-out" && !p.spec.hasFlag(name)
 		special := p.program != "" && (name == "--endpoints" || name == "--initial-cluster")
 		switch {
 		case w.Text == "--":
@@ -133,7 +133,7 @@ func (p *lineParser) translate(name, value string, col int) {
 			}
 		}
 		switch {
-		case !p.spec.takes("--via"):
+		case !p.spec.hasFlag("--via"):
 			for _, m := range members {
 				add(m)
 			}
@@ -159,7 +159,7 @@ func (p *lineParser) at(address string) raft.ID {
 }
 
 // hasFlag reports whether the command accepts the flag.
-func (s *Spec) takes(flag string) bool {
+func (s *Spec) hasFlag(flag string) bool {
 	f, _, _ := s.flag(flag)
 	return f != nil
 }

@@ -24,38 +24,39 @@ var snapshotSpecs = []*Spec{
 		parse:   parseRestore, slots: []slot{anything},
 		Flags: []Flag{
 			field("nodes", "N", "size of the new cluster (default: the current size)",
-				func(o *Restore) *int { return &o.How.Nodes }, between[int](1, config.MaxNodes), decimal, nil),
+				func(o *Restore) *int { return &o.Spec.Nodes }, between[int](1, config.MaxNodes), decimal, nil),
 			field("bump-revision", "N", "amount to add to the revision, so that clients never see it decrease",
-				func(o *Restore) *int64 { return &o.How.BumpRevision }, between[int64](1, math.MaxInt32), decimal, nil),
+				func(o *Restore) *int64 { return &o.Spec.BumpRevision }, between[int64](1, math.MaxInt32), decimal, nil),
 			toggle("mark-compacted", "mark the revisions before the bump as compacted",
-				func(o *Restore) *bool { return &o.How.MarkCompacted }),
+				func(o *Restore) *bool { return &o.Spec.MarkCompacted }),
 		},
 	},
 	{
 		Name: "snapshot save", Usage: "snapshot save FILE [flags]", Example: "snapshot save backup.db --via n2",
-		parse: parseBackup, words: says(func(o *api.SnapshotSave) []string { return []string{shellwords.Quote(o.File)} }),
-		slots: []slot{anything}, Flags: askFlags,
+		parse: parseSnapshotSave,
+		words: typedArgs(func(o *api.SnapshotSave) []string { return []string{shellwords.Quote(o.File)} }),
+		slots: []slot{anything}, Flags: requestFlags,
 	},
 	{
 		Name: "snapshot status", Usage: "snapshot status FILE", Example: "snapshot status backup.db",
-		parse: onFile(BackupStatus), slots: []slot{anything},
+		parse: onFile(SnapshotStatus), slots: []slot{anything},
 	},
 }
 
 // parseSnapshotSave parses the destination file. The simulation serves the request and the session writes the file.
-func parseBackup(p *lineParser) *Call {
+func parseSnapshotSave(p *lineParser) *Call {
 	o := &api.SnapshotSave{}
-	r := p.asks(o, 1)
-	if r.wants(1, 1); r.err == nil {
+	r := p.request(o, 1)
+	if r.arity(1, 1); r.err == nil {
 		if o.File = r.words[0].Text; o.File == "" {
-			r.misfit(r.words[0], p.spec.Usage)
+			r.invalid(r.words[0], p.spec.Usage)
 		}
 	}
 	return r.call()
 }
 
 // SnapshotSaveOf returns the request of a "snapshot save" command, or nil if c is a different command.
-func Backup(c *control.Command) *api.SnapshotSave {
+func SnapshotSaveOf(c *control.Command) *api.SnapshotSave {
 	if c.ClientAction != nil {
 		o, _ := c.ClientAction.Body.(*api.SnapshotSave)
 		return o
@@ -65,13 +66,13 @@ func Backup(c *control.Command) *api.SnapshotSave {
 
 // Restore replaces the cluster with a new one restored from snapshot files. The session loads the file contents into
 // Spec.
-type Restore struct{ How *control.Restore }
+type Restore struct{ Spec *control.Restore }
 
 // parseRestore parses a snapshot file for all members, or MEMBER=FILE pairs.
 func parseRestore(p *lineParser) *Call {
 	how := &control.Restore{}
 	r := p.flagged(control.Command{Kind: opcode.SnapshotRestore, Action: &Restore{how}}, 1)
-	r.wants(1, p.nodes+1)
+	r.arity(1, p.nodes+1)
 	if r.err != nil {
 		return nil
 	}
@@ -81,7 +82,7 @@ func parseRestore(p *lineParser) *Call {
 		case own && isMemberList(id):
 			member := r.memberOf(w, id)
 			if slices.ContainsFunc(how.PerMember, func(o control.MemberFile) bool { return o.Member == member }) {
-				r.refuse(w, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: member})
+				r.fail(w, &errdefs.CommandError{Reason: errdefs.Duplicate, Member: member})
 			}
 			how.PerMember = append(how.PerMember, control.MemberFile{Member: member, File: file})
 		case i == 0:
@@ -90,11 +91,11 @@ func parseRestore(p *lineParser) *Call {
 			file = ""
 		}
 		if file == "" {
-			r.misfit(w, p.spec.Usage)
+			r.invalid(w, p.spec.Usage)
 		}
 	}
 	if how.MarkCompacted != (how.BumpRevision > 0) {
-		r.refuse(r.words[0],
+		r.fail(r.words[0],
 			&errdefs.CommandError{Reason: errdefs.RequiresOther, Text: "--bump-revision", Hint: "--mark-compacted"})
 	}
 	return r.call()
@@ -102,32 +103,32 @@ func parseRestore(p *lineParser) *Call {
 
 // Args implements control.ClusterAction. The restore options are formatted as flags.
 func (o *Restore) Args() (words []string) {
-	if o.How.File != "" {
-		words = append(words, shellwords.Quote(o.How.File))
+	if o.Spec.File != "" {
+		words = append(words, shellwords.Quote(o.Spec.File))
 	}
-	for _, own := range o.How.PerMember {
+	for _, own := range o.Spec.PerMember {
 		words = append(words, predicate.MemberName(own.Member)+"="+shellwords.Quote(own.File))
 	}
 	return words
 }
 
 // Check implements cluster.Action.
-func (o *Restore) Check(w *cluster.Cluster) error { return w.CheckRestore(o.How) }
+func (o *Restore) Check(w *cluster.Cluster) error { return w.CheckRestore(o.Spec) }
 
 // Do implements cluster.Action.
-func (o *Restore) Do(w *cluster.Cluster, e *event.Event) { w.Restore(o.How, e) }
+func (o *Restore) Do(w *cluster.Cluster, e *event.Event) { w.Restore(o.Spec, e) }
 
 // RewindSnapshot is the file name of the snapshot that is restored automatically when the user rewrites history that
 // external clients have already observed.
-const PastFile = "the past"
+const RewindSnapshot = "the past"
 
 // External reports whether o restores RewindSnapshot. The user did not issue such a restore and cannot undo it.
-func (o *Restore) External() bool { return o.How.File == PastFile }
+func (o *Restore) External() bool { return o.Spec.File == RewindSnapshot }
 
 // RestoreOf returns the parameters of a "snapshot restore" command, or nil if c is a different command.
-func Restoring(c *control.Command) *control.Restore {
+func RestoreOf(c *control.Command) *control.Restore {
 	if o, ok := c.Action.(*Restore); ok {
-		return o.How
+		return o.Spec
 	}
 	return nil
 }

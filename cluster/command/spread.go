@@ -11,4 +11,4 @@ var spreadSpec = &Spec{
 }
 
 // spread staggers the election timers of the given members (by default all) so that they expire far apart.
-var spread = &deed{kind: opcode.Spread, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).SpreadTimers}
+var spread = &memberOp{kind: opcode.Spread, check: (*cluster.Cluster).CheckMembers, do: (*cluster.Cluster).SpreadTimers}

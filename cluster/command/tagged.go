@@ -8,7 +8,7 @@ import (
 )
 
 // tagOp defines a command that acts on a tagged client operation, such as a watch, lock or election.
-type tagDeed struct {
+type tagOp struct {
 	kind  opcode.Code
 	check func(*client.Clients, string) error
 	do    func(*client.Clients, string, *event.Event)
@@ -16,20 +16,20 @@ type tagDeed struct {
 
 // TagAction is the cluster action of a command such as unwatch or unlock, which acts on the client operation with the
 // given tag.
-type Tagged struct {
-	Tag  string
-	deed *tagDeed
+type TagAction struct {
+	Tag string
+	op  *tagOp
 }
 
-func onTag(d *tagDeed) func(*lineParser) *Call {
-	return func(p *lineParser) *Call { return order(d.kind, &Tagged{p.tag(), d}) }
+func onTag(d *tagOp) func(*lineParser) *Call {
+	return func(p *lineParser) *Call { return actionCall(d.kind, &TagAction{p.tag(), d}) }
 }
 
 // Args implements control.ClusterAction.
-func (o *Tagged) Args() []string { return []string{o.Tag} }
+func (o *TagAction) Args() []string { return []string{o.Tag} }
 
 // Check implements cluster.Action.
-func (o *Tagged) Check(w *cluster.Cluster) error { return o.deed.check(w.Clients(), o.Tag) }
+func (o *TagAction) Check(w *cluster.Cluster) error { return o.op.check(w.Clients(), o.Tag) }
 
 // Do implements cluster.Action.
-func (o *Tagged) Do(w *cluster.Cluster, e *event.Event) { o.deed.do(w.Clients(), o.Tag, e) }
+func (o *TagAction) Do(w *cluster.Cluster, e *event.Event) { o.op.do(w.Clients(), o.Tag, e) }

@@ -26,7 +26,7 @@ type Timer struct {
 }
 
 func parseTimer(p *lineParser) *Call {
-	return order(opcode.SetTimer, &Timer{p.firstMembers(), int(p.number(1, clock.MaxTicks))})
+	return actionCall(opcode.SetTimer, &Timer{p.firstMembers(), int(p.number(1, clock.MaxTicks))})
 }
 
 // Args implements control.ClusterAction.
@@ -36,26 +36,26 @@ func (o *Timer) Args() []string {
 
 // Check implements cluster.Action.
 func (o *Timer) Check(w *cluster.Cluster) error {
-	_, err := w.Eligible(o.Members, untimed)
+	_, err := w.Eligible(o.Members, requireTimer)
 	return err
 }
 
 // Do implements cluster.Action.
 func (o *Timer) Do(w *cluster.Cluster, e *event.Event) {
-	able, _ := w.Eligible(o.Members, untimed)
-	e.Command().Action = &Timer{able, o.Ticks} // record only the affected members
-	w.SetTimers(able, o.Ticks, e)
+	eligible, _ := w.Eligible(o.Members, requireTimer)
+	e.Command().Action = &Timer{eligible, o.Ticks} // record only the affected members
+	w.SetTimers(eligible, o.Ticks, e)
 }
 
 // Resize implements Resizable.
-func (o *Timer) Fit(had, have int) control.ClusterAction {
-	return &Timer{fitMembers(o.Members, had, have), o.Ticks}
+func (o *Timer) Resize(had, have int) control.ClusterAction {
+	return &Timer{resizeMembers(o.Members, had, have), o.Ticks}
 }
 
 // requireTimer returns the reason why m has no election timer, or "" if it has one.
-func untimed(m *state.MemberView) errdefs.Reason {
+func requireTimer(m *state.MemberView) errdefs.Reason {
 	if m.InitialCheck {
 		return errdefs.MemberInInitialCheck
 	}
-	return rests(m)
+	return requireUp(m)
 }

@@ -24,10 +24,10 @@ func (d *Difference) words() []string {
 		return nil
 	case d.Command != nil:
 		return []string{d.Command.Text}
-	case d.Named():
-		return []string{d.What, d.Name, d.Value}
+	case d.HasName():
+		return []string{d.Kind, d.Name, d.Value}
 	}
-	return []string{d.What, d.Value}
+	return []string{d.Kind, d.Value}
 }
 
 // parseTwin parses the arguments of twin. The line has not been tokenized yet, because they may be a nested command.
@@ -45,29 +45,29 @@ func parseTwin(p *lineParser) *Call {
 		return &Call{Action: Twin, Name: w.Text}
 	case !slices.Contains(config.Changes(), w.Text):
 		*p.lex = before
-		return p.aloneGiven(w)
+		return p.twinCommand(w)
 	}
 	p.split()
-	x, name := config.Change{What: w.Text}, shellwords.Word{}
-	if x.Named() {
+	x, name := config.Change{Kind: w.Text}, shellwords.Word{}
+	if x.HasName() {
 		name = p.take()
 	}
 	value := p.take()
 	x.Name, x.Value = name.Text, value.Text
 	if p.err == nil {
-		p.possible(x, name, value)
+		p.validateChange(x, name, value)
 	}
-	return &Call{Action: Twin, Other: &Difference{Change: x}}
+	return &Call{Action: Twin, Difference: &Difference{Change: x}}
 }
 
 // validateChange records an error if x is invalid regardless of the current configuration.
-func (p *lineParser) possible(x config.Change, name, value shellwords.Word) {
+func (p *lineParser) validateChange(x config.Change, name, value shellwords.Word) {
 	among := func(w shellwords.Word, what errdefs.Noun, valid []string) {
 		if !slices.Contains(valid, w.Text) {
 			p.unknown(w, what, valid)
 		}
 	}
-	switch x.What {
+	switch x.Kind {
 	case config.ChangeRule:
 		among(name, errdefs.Rule, predicate.RuleNames())
 		among(value, errdefs.Value, []string{"on", "off"})
@@ -83,17 +83,17 @@ func (p *lineParser) possible(x config.Change, name, value shellwords.Word) {
 }
 
 // twinCommand parses a simulation command that is issued only to the twin.
-func (p *lineParser) aloneGiven(first shellwords.Word) *Call {
+func (p *lineParser) twinCommand(first shellwords.Word) *Call {
 	inner := &lineParser{line: p.line, lex: p.lex, nodes: p.nodes, leader: p.leader, table: p.table}
-	c := p.again(inner)
+	c := p.nested(inner)
 	if p.err = inner.err; p.err != nil {
 		return nil
 	}
 	if c.Command == nil {
-		p.misfit(first, p.spec.Usage)
+		p.invalid(first, p.spec.Usage)
 		return nil
 	}
-	return &Call{Action: Twin, Other: &Difference{Command: c.Command}}
+	return &Call{Action: Twin, Difference: &Difference{Command: c.Command}}
 }
 
 // twinSlots completes the arguments of twin.

@@ -17,7 +17,7 @@ import (
 var txnSpec = &Spec{
 	Name: "txn", Usage: "txn [if COMPARE [and COMPARE]...] [then OP [; OP]...] [else OP [; OP]...] [flags]",
 	Example: `txn if mod(x) = 2 then put x 3; get y else get x --tag t`, parse: parseTxn,
-	words: says(func(o *api.Txn) []string { return []string{txnText(&o.TxnRequest)} }), Flags: withAsk(hexFlag),
+	words: typedArgs(func(o *api.Txn) []string { return []string{txnText(&o.TxnRequest)} }), Flags: withCommon(hexFlag),
 }
 
 // parseTxn parses "if COMPARE and ... then OP; ... else OP; ...", with etcdctl's syntax for comparisons and operations.
@@ -32,7 +32,7 @@ func parseTxn(p *lineParser) *Call {
 	t.options()
 	o.TxnRequest = *t.txn()
 	if t.more() {
-		t.misfit(t.peek(), p.spec.Usage)
+		t.invalid(t.peek(), p.spec.Usage)
 	}
 	return t.call()
 }
@@ -98,7 +98,7 @@ func (t *txnParser) compare() (c mvcc.Compare) {
 	case name == "ver":
 		target = int(mvcc.CompareVersion)
 	case !ok || !strings.HasSuffix(key, ")"):
-		t.misfit(w, "mod(x) = 2")
+		t.invalid(w, "mod(x) = 2")
 		return c
 	}
 	if target < 0 {
@@ -107,7 +107,7 @@ func (t *txnParser) compare() (c mvcc.Compare) {
 	}
 	c.Target = mvcc.CompareTarget(target)
 	if c.Key = []byte(strings.TrimSuffix(key, ")")); len(c.Key) == 0 {
-		t.misfit(w, name+"(KEY)")
+		t.invalid(w, name+"(KEY)")
 	}
 	sign := t.take()
 	result := slices.Index(compareResults, sign.Text)
@@ -132,7 +132,7 @@ func (t *txnParser) compare() (c mvcc.Compare) {
 func (t *txnParser) leaseID(w shellwords.Word) int64 {
 	id, err := strconv.ParseInt(w.Text, 16, 64)
 	if err != nil {
-		t.misfit(w, "LEASE_ID")
+		t.invalid(w, "LEASE_ID")
 	}
 	return id
 }
@@ -161,7 +161,7 @@ func (t *txnParser) oneOp() mvcc.Op {
 		t.accept("txn") // optional in a nested transaction
 		inner := t.txn()
 		if !t.accept(")") {
-			t.refuse(t.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: ")"})
+			t.fail(t.peek(), &errdefs.CommandError{Reason: errdefs.Missing, Hint: ")"})
 		}
 		return mvcc.Op{Txn: inner}
 	}
@@ -260,7 +260,7 @@ func opText(op *mvcc.Op) string {
 // txnQuote is like shellwords.Quote but also quotes transaction keywords and punctuation.
 func txnQuote(text string) string {
 	if strings.ContainsAny(text, "();") || slices.Contains(txnWords, text) {
-		return shellwords.Quoted(text)
+		return shellwords.ForceQuote(text)
 	}
 	return shellwords.Quote(text)
 }

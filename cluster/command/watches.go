@@ -9,7 +9,7 @@ import (
 var watchSpec = &Spec{
 	Name: "watch", Usage: "watch KEY [RANGE_END] [flags]", Example: "watch job/ --prefix --tag jobs", parse: parseWatch,
 	words: rangeWords,
-	Flags: withAsk(
+	Flags: withCommon(
 		prefixFlag, fromKeyFlag, hexFlag,
 		number("rev", "N", "start revision (0: only new events)", func(w *api.Watch) *int64 { return &w.Rev }),
 		prevFlag(func(w *api.Watch) *bool { return &w.PrevKV }),
@@ -22,7 +22,7 @@ var watchSpec = &Spec{
 
 func parseWatch(p *lineParser) *Call {
 	o := &api.Watch{}
-	r := p.asks(o, 1)
+	r := p.request(o, 1)
 	o.Key, o.End = r.keyRange()
 	return r.call()
 }
@@ -48,8 +48,8 @@ var (
 
 // The operations of the watch control commands.
 var (
-	fast     = &tagDeed{opcode.FastWatch, (*client.Clients).CheckWatch, (*client.Clients).ResumeReading}
-	progress = &tagDeed{opcode.WatchProgress, (*client.Clients).CheckWatch, (*client.Clients).RequestProgress}
-	slow     = &tagDeed{opcode.SlowWatch, (*client.Clients).CheckWatch, (*client.Clients).StopReading}
-	unwatch  = &tagDeed{opcode.Unwatch, (*client.Clients).CheckStream, (*client.Clients).Cancel}
+	fast     = &tagOp{opcode.FastWatch, (*client.Clients).CheckWatch, (*client.Clients).ResumeReading}
+	progress = &tagOp{opcode.WatchProgress, (*client.Clients).CheckWatch, (*client.Clients).RequestProgress}
+	slow     = &tagOp{opcode.SlowWatch, (*client.Clients).CheckWatch, (*client.Clients).StopReading}
+	unwatch  = &tagOp{opcode.Unwatch, (*client.Clients).CheckStream, (*client.Clients).Cancel}
 )

@@ -11,4 +11,4 @@ var wipeSpec = &Spec{
 }
 
 // wipe deletes the data directories of stopped members.
-var wipe = &deed{kind: opcode.Wipe, check: (*cluster.Cluster).CheckWipe, do: (*cluster.Cluster).Wipe}
+var wipe = &memberOp{kind: opcode.Wipe, check: (*cluster.Cluster).CheckWipe, do: (*cluster.Cluster).Wipe}

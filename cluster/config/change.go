@@ -9,7 +9,7 @@ import (
 
 // Change is a single configuration change as written in a command, such as "rule fsync off" or "nodes 4".
 type Change struct {
-	What  string // one of Changes(), or "" for no change
+	Kind  string // one of Changes(), or "" for no change
 	Name  string // name of the rule or flag
 	Value string
 }
@@ -29,21 +29,21 @@ func Changes() []string {
 }
 
 // HasName reports whether this kind of change uses the Name field.
-func (x *Change) Named() bool { return x.What == ChangeRule || x.What == ChangeFlag }
+func (x *Change) HasName() bool { return x.Kind == ChangeRule || x.Kind == ChangeFlag }
 
 // With returns a copy of c with x applied and defaults filled in. It fails if x or the result is invalid.
 func (c Config) With(x Change) (Config, error) {
 	var err error
-	switch x.What {
+	switch x.Kind {
 	case ChangeRule:
-		err = KnownRule(x.Name)
+		err = ValidateRule(x.Name)
 		c.Off = slices.DeleteFunc(slices.Clone(c.Off), func(name string) bool { return name == x.Name })
 		if x.Value == "off" {
 			c.Off = append(c.Off, x.Name)
 		}
 	case ChangeNodes:
 		if c.Nodes, err = strconv.Atoi(x.Value); err != nil || c.Nodes < 1 || c.Nodes > MaxNodes {
-			err = WrongSize(c.Nodes)
+			err = SizeError(c.Nodes)
 		}
 	case ChangeSeed:
 		c.Seed, err = strconv.ParseUint(x.Value, 10, 64)
@@ -52,7 +52,7 @@ func (c Config) With(x Change) (Config, error) {
 	case ChangeFlag:
 		c.Flags, err = c.Flags.With(x.Name, x.Value)
 	default:
-		err = errdefs.NoSuch(errdefs.Value, x.What, Changes())
+		err = errdefs.NoSuch(errdefs.Value, x.Kind, Changes())
 	}
 	if err != nil {
 		return c, err

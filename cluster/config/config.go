@@ -73,16 +73,16 @@ var profiles = []struct {
 
 // Localhost returns a configuration with etcd's timeouts and the negligible network and disk latencies of a test
 // cluster on one machine, so that external clients get responses as fast as they can be computed.
-func OneMachine(nodes int, seed uint64) Config {
+func Localhost(nodes int, seed uint64) Config {
 	return Config{Seed: seed, Nodes: nodes, Profile: ProfileEtcd, Timing: Timing{
 		LinkMin: 20 * clock.Microsecond, LinkMax: 40 * clock.Microsecond, Client: 5 * clock.Microsecond,
 		Fsync: 30 * clock.Microsecond, Handle: clock.Microsecond, Apply: clock.Microsecond,
-	}, Flags: Flags{WALSegmentBytes: ShortSegment}}
+	}, Flags: Flags{WALSegmentBytes: SmallWALSegment}}
 }
 
 // SmallWALSegment is the WAL segment size in bytes for long-running clusters. Each member keeps five segments, and
 // simulated disks are held in memory.
-const ShortSegment = 4 << 20
+const SmallWALSegment = 4 << 20
 
 // ProfileNames returns the names of the timing profiles.
 func ProfileNames() []string { return []string{profiles[0].name, profiles[1].name} }
@@ -107,13 +107,13 @@ func (c Config) Complete() (Config, error) {
 	if !ok {
 		problems = append(problems, errdefs.NoSuch(errdefs.Profile, c.Profile, ProfileNames()))
 	}
-	c.Timing = c.Timing.over(base)
+	c.Timing = c.Timing.withDefaults(base)
 	c.Off = slices.Compact(slices.Sorted(slices.Values(c.Off)))
 	if c.Nodes < 1 || c.Nodes > MaxNodes {
-		problems = append(problems, WrongSize(c.Nodes))
+		problems = append(problems, SizeError(c.Nodes))
 	}
 	for _, name := range c.Off {
-		if err := KnownRule(name); err != nil {
+		if err := ValidateRule(name); err != nil {
 			problems = append(problems, err)
 			break // an untrusted file may list very many names
 		}
@@ -131,7 +131,7 @@ func profileTiming(name string) (Timing, bool) {
 }
 
 // withDefaults returns t with its zero fields taken from base.
-func (t Timing) over(base Timing) Timing {
+func (t Timing) withDefaults(base Timing) Timing {
 	fill(&t.Tick, base.Tick)
 	fill(&t.Heartbeat, base.Heartbeat)
 	fill(&t.ElectionMin, base.ElectionMin)
@@ -192,6 +192,6 @@ func (t Timing) validate() error {
 }
 
 // SizeError returns the error for an unsupported cluster size n.
-func WrongSize(n int) error {
+func SizeError(n int) error {
 	return &errdefs.CommandError{Reason: errdefs.BadSize, N: int64(n), Of: MaxNodes}
 }

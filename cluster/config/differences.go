@@ -15,7 +15,7 @@ func (c *Config) FollowedByEtcd(rule string) bool {
 }
 
 // DisabledEtcdRules returns the disabled rules that etcd follows.
-func (c *Config) Unlike() (rules []string) {
+func (c *Config) DisabledEtcdRules() (rules []string) {
 	for _, rule := range c.Off {
 		if c.FollowedByEtcd(rule) {
 			rules = append(rules, rule)
@@ -25,7 +25,7 @@ func (c *Config) Unlike() (rules []string) {
 }
 
 // HasShortElectionTimeout reports whether the minimum election timeout is shorter than etcd's default.
-func (c *Config) Hasty() bool {
+func (c *Config) HasShortElectionTimeout() bool {
 	etcd, _ := profileTiming(ProfileEtcd)
 	return c.Timing.Ticks(c.Timing.ElectionMin) < etcd.Ticks(etcd.ElectionMin)
 }

@@ -42,11 +42,11 @@ const (
 
 	defaultSnapshotCount = 10_000
 	defaultCatchUp       = 5_000
-	readsSafe            = "safe"
-	ReadsByLease         = "lease-based"
+	readOnlySafe         = "safe"
+	ReadOnlyLeaseBased   = "lease-based"
 
 	defaultProgress = 600 * clock.Second
-	leastProgress   = 100 * clock.Millisecond
+	minProgress     = 100 * clock.Millisecond
 )
 
 // MaxRequest returns the size in bytes of the largest request that a server accepts.
@@ -64,11 +64,11 @@ func (f *Flags) EntriesPerSnapshot() int { return cmp.Or(f.SnapshotCount, defaul
 
 // CatchUpEntries returns the number of entries kept in memory after compacting the Raft log, so that slow followers can
 // catch up without a snapshot.
-func (f *Flags) CatchUp() int { return cmp.Or(f.SnapshotCatchUpEntries, defaultCatchUp) }
+func (f *Flags) CatchUpEntries() int { return cmp.Or(f.SnapshotCatchUpEntries, defaultCatchUp) }
 
 // ReadOnly returns how a leader confirms its leadership for linearizable reads.
 func (f *Flags) ReadOnly() raft.ReadOnly {
-	if f.ReadOnlyOption == ReadsByLease {
+	if f.ReadOnlyOption == ReadOnlyLeaseBased {
 		return raft.ReadOnlyLeaseBased
 	}
 	return raft.ReadOnlySafe
@@ -78,8 +78,8 @@ func (f *Flags) ReadOnly() raft.ReadOnly {
 func (f *Flags) HashCost() int { return cmp.Or(f.BcryptCost, auth.MinCost) }
 
 // ProgressInterval returns the interval between watch progress notifications. As in etcd, it is at least 100 ms.
-func (f *Flags) ProgressEvery() clock.Time {
-	return max(cmp.Or(f.WatchProgressInterval, defaultProgress), leastProgress)
+func (f *Flags) ProgressInterval() clock.Time {
+	return max(cmp.Or(f.WatchProgressInterval, defaultProgress), minProgress)
 }
 
 // Mode returns the auto-compaction mode: ModePeriodic or ModeRevision.
@@ -129,7 +129,7 @@ var flagTable = [...]struct {
 	}},
 	{"read-only-option", func(f *Flags, v string) bool {
 		f.ReadOnlyOption = v
-		return v == readsSafe || v == ReadsByLease
+		return v == readOnlySafe || v == ReadOnlyLeaseBased
 	}},
 	{"snapshot-catchup-entries", func(f *Flags, v string) bool {
 		n, err := strconv.Atoi(v)
@@ -239,18 +239,18 @@ func badFlag(name string) error { return &errdefs.CommandError{Reason: errdefs.B
 
 // Constants of etcd's auto-compactor (package v3compactor).
 const (
-	CompactAtMost = 3600 * clock.Second // longest interval between periodic compactions
-	compactParts  = 10                  // checks per compaction interval
-	revisionEvery = 300 * clock.Second  // interval between checks in revision mode
+	MaxCompactInterval = 3600 * clock.Second // longest interval between periodic compactions
+	compactParts       = 10                  // checks per compaction interval
+	revisionInterval   = 300 * clock.Second  // interval between checks in revision mode
 )
 
 // CompactorInterval returns the interval between the auto-compactor's checks, or 0 if auto-compaction is disabled.
-func (f *Flags) CompactorEvery() clock.Time {
+func (f *Flags) CompactorInterval() clock.Time {
 	switch {
 	case f.AutoCompactionRetention == 0:
 		return 0
 	case f.Mode() == ModeRevision:
-		return revisionEvery
+		return revisionInterval
 	}
-	return max(1, min(clock.Time(f.AutoCompactionRetention), CompactAtMost)/compactParts)
+	return max(1, min(clock.Time(f.AutoCompactionRetention), MaxCompactInterval)/compactParts)
 }

@@ -45,7 +45,7 @@ type RuleSet struct {
 }
 
 // LivenessRules lists the rules without which the cluster may be slow or unavailable but remains correct.
-var OnlyProgress = []string{
+var LivenessRules = []string{
 	"backpressure", "backtrack", "checkquorum", "config-on-apply", "forward-proposals", "inflight-limit",
 	"keep-catch-up-entries", "keep-log-while-sending", "learner-ready", "learners-do-not-count", "learners-vote",
 	"lock-waits-for-predecessor", "lost-election", "no-proposals-in-transfer", "noop", "prevote", "probe-after-reject",
@@ -60,7 +60,7 @@ var allRules = func() []Rule {
 		all = append(all, Rule{Name: r.Name, Source: r.Source, Off: r.Off})
 	}
 	for i := range all {
-		all[i].Safety = !slices.Contains(OnlyProgress, all[i].Name)
+		all[i].Safety = !slices.Contains(LivenessRules, all[i].Name)
 	}
 	slices.SortFunc(all, func(a, b Rule) int { return strings.Compare(a.Name, b.Name) })
 	return all
@@ -75,7 +75,7 @@ func RuleNamed(name string) *Rule {
 }
 
 // ValidateRule returns an error if there is no rule with the given name.
-func KnownRule(name string) error {
+func ValidateRule(name string) error {
 	if slices.ContainsFunc(allRules, func(r Rule) bool { return r.Name == name }) {
 		return nil
 	}

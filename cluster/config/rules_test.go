@@ -25,7 +25,7 @@ func TestRules(t *testing.T) {
 	for _, name := range append([]string{
 		config.RuleMajority, config.RulePreVote, config.RuleLogCheck, config.RuleLastTermFirst, config.RuleNoop,
 		config.RuleReadIndex, config.RuleReadOpens, config.RuleLeaseByLeader,
-	}, config.OnlyProgress...) {
+	}, config.LivenessRules...) {
 		if !names[name] {
 			t.Errorf("rule %q does not exist", name)
 		}

@@ -3,7 +3,7 @@ package config
 // Names of the snapshot rules.
 const (
 	RuleSnapshotFileFirst = "snapshot-before-record"
-	RuleSnapshotOfNow     = "snapshot-index-of-database"
+	RuleSnapshotIndex     = "snapshot-index-of-database"
 	RuleDatabaseCovers    = "database-covers-snapshot"
 	RuleKeepCatchUp       = "keep-catch-up-entries"
 	RuleKeepWhileSending  = "keep-log-while-sending"
@@ -12,7 +12,7 @@ const (
 // SnapshotRules lists the rules for snapshots and log compaction.
 var SnapshotRules = []Rule{
 	{Name: RuleSnapshotFileFirst, Source: "etcd storage.SaveSnap, Release"},
-	{Name: RuleSnapshotOfNow, Source: "etcd createMergedSnapshotMessage"},
+	{Name: RuleSnapshotIndex, Source: "etcd createMergedSnapshotMessage"},
 	{Name: RuleDatabaseCovers, Source: "etcd recoverSnapshotBackend"},
 	{Name: RuleKeepCatchUp, Source: "etcd --snapshot-catchup-entries"},
 	{Name: RuleKeepWhileSending, Source: "etcd compactRaftLog, inflightSnapshots"},

@@ -55,7 +55,7 @@ func (p *page) details(o *api.Op, user string) {
 		one := *o
 		one.Body = &api.Auth{Verb: api.RoleGet, Role: r.Name}
 		one.Auth = &api.AuthResult{Permissions: r.Permissions}
-		p.answer(&one, Response(&one))
+		p.response(&one, Response(&one))
 	}
 }
 
@@ -71,7 +71,7 @@ func revoked(key, end string) string {
 }
 
 // role prints the read and write permissions of a role.
-func (p *page) rights(role string, all []*authpb.Permission) {
+func (p *page) role(role string, all []*authpb.Permission) {
 	p.line("Role " + role)
 	for _, list := range []struct {
 		title string

@@ -111,7 +111,7 @@ func (p *page) keyFields(r proto.Message) {
 				p.field("Unknown", fmt.Sprintf("%+v", inner))
 				continue
 			}
-			p.fields(answerIn(one))
+			p.fields(opResponse(one))
 		}
 	}
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // health prints the output of "endpoint health", followed by an error line if any member is unhealthy.
-func (p *page) healths(form string, ops []*api.Op) {
+func (p *page) health(form string, ops []*api.Op) {
 	type health struct {
 		Endpoint string `json:"endpoint"`
 		Health   bool   `json:"health"`

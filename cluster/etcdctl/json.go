@@ -12,7 +12,7 @@ import (
 )
 
 // json prints a response as one line of JSON, with the field names used by clientv3.
-func (p *page) json(r proto.Message) { p.marshal(shaped(r)) }
+func (p *page) json(r proto.Message) { p.marshal(jsonValue(r)) }
 
 func (p *page) marshal(v any) {
 	text, err := json.Marshal(v)
@@ -24,10 +24,10 @@ func (p *page) marshal(v any) {
 }
 
 // jsonValue converts r into the value that etcdctl marshals. clientv3 has its own types for lease and watch responses.
-func shaped(r proto.Message) any {
+func jsonValue(r proto.Message) any {
 	switch r := r.(type) {
 	case *pb.TxnResponse:
-		return shapedTxn(r)
+		return newTxnJSON(r)
 	case *pb.WatchResponse:
 		return struct {
 			Header          *pb.ResponseHeader
@@ -59,12 +59,12 @@ func shaped(r proto.Message) any {
 			Keys       [][]byte `json:"keys"`
 		}{r.GetHeader(), r.GetID(), r.GetTTL(), r.GetGrantedTTL(), r.GetKeys()}
 	case *pb.LeaseLeasesResponse:
-		return shapedLeases(r)
+		return leasesJSON(r)
 	}
 	return r
 }
 
-func shapedLeases(r *pb.LeaseLeasesResponse) any {
+func leasesJSON(r *pb.LeaseLeasesResponse) any {
 	type status struct {
 		ID int64 `json:"id"`
 	}
@@ -94,11 +94,11 @@ type (
 	}
 )
 
-func shapedTxn(r *pb.TxnResponse) *txnJSON {
+func newTxnJSON(r *pb.TxnResponse) *txnJSON {
 	out := &txnJSON{Header: r.GetHeader(), Succeeded: r.GetSucceeded()}
 	for _, one := range r.GetResponses() {
 		var op opJSON
-		switch a := answerIn(one).(type) {
+		switch a := opResponse(one).(type) {
 		case *pb.RangeResponse:
 			op.Response.Range = a
 		case *pb.PutResponse:
@@ -106,7 +106,7 @@ func shapedTxn(r *pb.TxnResponse) *txnJSON {
 		case *pb.DeleteRangeResponse:
 			op.Response.Delete = a
 		case *pb.TxnResponse:
-			op.Response.Txn = shapedTxn(a)
+			op.Response.Txn = newTxnJSON(a)
 		}
 		out.Responses = append(out.Responses, op)
 	}
@@ -114,7 +114,7 @@ func shapedTxn(r *pb.TxnResponse) *txnJSON {
 }
 
 // endpointsJSON pairs each member's response with its endpoint.
-func shapedEndpoints(ops []*api.Op) any {
+func endpointsJSON(ops []*api.Op) any {
 	type answer struct {
 		Endpoint string
 		Status   *pb.StatusResponse `json:",omitempty"`

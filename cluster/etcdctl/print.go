@@ -47,26 +47,26 @@ func Text(ops []*api.Op) string {
 			return "Error: " + lease.ErrNotFound.Error() + "\n"
 		}
 	case *api.EndpointHealth:
-		p.healths(form, ops)
+		p.health(form, ops)
 		return p.String()
 	}
-	var answered []*api.Op
+	var succeeded []*api.Op
 	for _, o := range ops {
 		switch {
 		case o.State == api.OpDone, o.State == api.OpPending: // streams print what has arrived so far
-			answered = append(answered, o)
+			succeeded = append(succeeded, o)
 		case o.AuthFailed(): // etcdctl does not try the other endpoints
-			return Complaint(o)
+			return ErrorLine(o)
 		}
-		if o.Kind() == opcode.ClientDefrag || !slices.Contains(answered, o) {
+		if o.Kind() == opcode.ClientDefrag || !slices.Contains(succeeded, o) {
 			p.outcome(o)
 		}
 	}
-	if len(answered) > 0 {
-		p.answers(answered)
+	if len(succeeded) > 0 {
+		p.responses(succeeded)
 	}
-	if last := ops[len(ops)-1]; last.Kind() == opcode.ClientEndpointHashKV && len(answered) < len(ops) {
-		p.WriteString(Complaint(lastFailed(ops)))
+	if last := ops[len(ops)-1]; last.Kind() == opcode.ClientEndpointHashKV && len(succeeded) < len(ops) {
+		p.WriteString(ErrorLine(lastFailed(ops)))
 	}
 	return p.String()
 }
@@ -111,12 +111,12 @@ func (p *page) outcome(o *api.Op) {
 			return
 		}
 	}
-	p.WriteString(Complaint(o))
+	p.WriteString(ErrorLine(o))
 }
 
 // responses prints the successful responses to a command.
-func (p *page) answers(answered []*api.Op) {
-	first := answered[0]
+func (p *page) responses(succeeded []*api.Op) {
+	first := succeeded[0]
 	p.hex = first.Caller.Hex
 	switch b := first.Body.(type) {
 	case *api.SnapshotSave:
@@ -128,7 +128,7 @@ func (p *page) answers(answered []*api.Op) {
 	case *api.Defrag: // already printed by outcome
 		return
 	case *api.EndpointStatus, *api.EndpointHashKV:
-		p.endpoints(first.Caller.WriteOut, answered)
+		p.endpoints(first.Caller.WriteOut, succeeded)
 		return
 	case *api.Get:
 		p.valueOnly = b.ValueOnly
@@ -138,14 +138,14 @@ func (p *page) answers(answered []*api.Op) {
 			return
 		}
 	}
-	p.answer(first, Response(first))
+	p.response(first, Response(first))
 }
 
 // ErrorLine returns the final line that etcdctl prints for a failed operation.
-func Complaint(o *api.Op) string { return "Error: " + apitext.EtcdctlError(o) + "\n" }
+func ErrorLine(o *api.Op) string { return "Error: " + apitext.EtcdctlError(o) + "\n" }
 
 // response prints the response to one operation in the requested format.
-func (p *page) answer(o *api.Op, r proto.Message) {
+func (p *page) response(o *api.Op, r proto.Message) {
 	switch form := o.Caller.WriteOut; {
 	case r == nil:
 		p.line(cmp.Or(apitext.Summary(o), "OK"))

@@ -52,7 +52,7 @@ func (p *page) simple(o *api.Op, r proto.Message) {
 	case *pb.AuthRoleListResponse:
 		p.list(r.GetRoles())
 	case *pb.AuthRoleGetResponse:
-		p.rights(o.Body.(*api.Auth).Role, r.GetPerm())
+		p.role(o.Body.(*api.Auth).Role, r.GetPerm())
 	case *pb.AuthRoleRevokePermissionResponse:
 		a := o.Body.(*api.Auth)
 		p.line(revoked(string(a.Key), string(api.EncodeRangeEnd(a.End))) + " is revoked from role " + a.Role)
@@ -82,17 +82,17 @@ func (p *page) keys(r proto.Message) {
 		}
 		for _, one := range r.GetResponses() {
 			p.line()
-			if inner, ok := answerIn(one).(*pb.TxnResponse); ok {
+			if inner, ok := opResponse(one).(*pb.TxnResponse); ok {
 				p.linef("unexpected response %+v", inner) // etcdctl does not support nested transactions
 				continue
 			}
-			p.keys(answerIn(one))
+			p.keys(opResponse(one))
 		}
 	}
 }
 
 // opResponse unwraps the response to one operation of a transaction.
-func answerIn(r *pb.ResponseOp) proto.Message {
+func opResponse(r *pb.ResponseOp) proto.Message {
 	switch r := r.GetResponse().(type) {
 	case *pb.ResponseOp_ResponseRange:
 		return r.ResponseRange
@@ -151,12 +151,12 @@ func (p *page) membership(o *api.Op, r proto.Message) {
 			as = " as learner "
 		}
 		p.linef("Member %16x added%sto cluster %16x", id, as, cluster)
-		p.flags(api.MemberName(member), r)
+		p.memberEnv(api.MemberName(member), r)
 	}
 }
 
 // memberEnv prints the environment variables needed to start a newly added member.
-func (p *page) flags(name string, r *pb.MemberAddResponse) {
+func (p *page) memberEnv(name string, r *pb.MemberAddResponse) {
 	var all []string
 	for _, m := range r.GetMembers() {
 		for _, u := range m.GetPeerURLs() {

@@ -38,7 +38,7 @@ func (p *page) endpoints(form string, ops []*api.Op) {
 	}
 	switch form {
 	case "json":
-		p.marshal(shapedEndpoints(ops))
+		p.marshal(endpointsJSON(ops))
 	case "fields":
 		for _, o := range ops {
 			p.endpointFields(o)

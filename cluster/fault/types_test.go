@@ -122,7 +122,7 @@ func TestFuzzed(t *testing.T) {
 
 func TestEveryOpcodeHasACommand(t *testing.T) {
 	for _, op := range opcode.All() {
-		if op.Name() == "" || !command.Begins(strings.Fields(op.Name())[0]) {
+		if op.Name() == "" || !command.IsCommandWord(strings.Fields(op.Name())[0]) {
 			t.Errorf("opcode %d (%q) has no command; if it is a fault, add it to fault.Types", op, op.Name())
 		}
 	}

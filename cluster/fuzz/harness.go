@@ -65,13 +65,13 @@ func (t *harness) parse(line *string) (*command.Call, error) {
 // localizePaths redirects the file arguments of c into the harness's directory.
 func (t *harness) localizePaths(c *command.Call) {
 	switch {
-	case c.Command != nil && command.Backup(c.Command) != nil:
-		backup := command.Backup(c.Command)
+	case c.Command != nil && command.SnapshotSaveOf(c.Command) != nil:
+		backup := command.SnapshotSaveOf(c.Command)
 		backup.File = filepath.Join(t.dir, backup.File)
-	case c.Command != nil && command.Restoring(c.Command) != nil:
-		how := command.Restoring(c.Command)
+	case c.Command != nil && command.RestoreOf(c.Command) != nil:
+		how := command.RestoreOf(c.Command)
 		how.File = filepath.Join(t.dir, how.File)
-	case c.Action == command.BackupStatus:
+	case c.Action == command.SnapshotStatus:
 		c.Name = filepath.Join(t.dir, c.Name)
 	}
 }

@@ -62,7 +62,7 @@ func (f *Server) roundTrip(ctx context.Context, m proto.Message) (*api.Op, error
 func invoke[M proto.Message](ctx context.Context, f *Server, m proto.Message) (out M, err error) {
 	o, err := f.roundTrip(ctx, m)
 	if err == nil {
-		out = etcdctl.Answer(o).(M)
+		out = etcdctl.GRPCResponse(o).(M)
 	}
 	return out, err
 }
@@ -83,7 +83,7 @@ func (f *Server) prepare(ctx context.Context, rpc api.RPC, m proto.Message) (*ca
 	if !utf8.ValidString(header(ctx, rpctypes.MetadataClientAPIVersionKey)) {
 		return nil, rpctypes.ErrGRPCInvalidClientAPIVersion
 	}
-	made, err := command.FromOutside(by, m)
+	made, err := command.FromExternal(by, m)
 	if err != nil {
 		return nil, asStatus(err.Error())
 	}
@@ -109,7 +109,7 @@ const (
 
 // externalAction returns the command that applies an action to the given calls, or to all if none are given.
 func externalAction(what string, calls ...api.RPC) control.Command {
-	c := control.Command{Kind: opcode.ExternalCall, Action: &command.Outside{Deed: what, Calls: calls}}
+	c := control.Command{Kind: opcode.ExternalCall, Action: &command.ExternalCall{Verb: what, Calls: calls}}
 	c.Text = command.Text(&c)
 	return c
 }

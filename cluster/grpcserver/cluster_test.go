@@ -65,7 +65,7 @@ func onLoopback(t *testing.T) *rig {
 
 func (r *rig) start(o Options) {
 	t := r.t
-	r.s = must(session.New(config.OneMachine(3, 1), session.Options{}))(t)
+	r.s = must(session.New(config.Localhost(3, 1), session.Options{}))(t)
 	ok(t, r.s.AwaitLeader(10*clock.Second))
 	r.Server = must(New(r.s, o))(t)
 	r.run()

@@ -78,7 +78,7 @@ func (f *Server) handleUnary(ctx context.Context, request proto.Message) (proto.
 	if err != nil {
 		return nil, err
 	}
-	m := etcdctl.Answer(o)
+	m := etcdctl.GRPCResponse(o)
 	if list, ok := m.(interface{ GetMembers() []*pb.Member }); ok {
 		f.setClientURLs(connOf(ctx), list.GetMembers())
 	}

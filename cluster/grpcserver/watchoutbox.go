@@ -98,7 +98,7 @@ func (n *notification) responses() ([]*pb.WatchResponse, error) {
 		n.op.ID == 0: // rejected by the session
 		return nil, asStatus(why)
 	}
-	all := etcdctl.WatchAnswers(n.op)
+	all := etcdctl.WatchResponses(n.op)
 	for _, r := range all {
 		switch r.Created = n.first; {
 		case r.Created && r.Canceled:

@@ -158,9 +158,9 @@ func TestExport(t *testing.T) {
 		victim := raft.ID(round%3 + 1)
 		switch round % 4 {
 		case 1:
-			w.do(t, command.ToMembers(opcode.Crash, victim))
+			w.do(t, command.MemberCommand(opcode.Crash, victim))
 		case 2:
-			w.do(t, command.ToMembers(opcode.Poweroff, 1, 2, 3))
+			w.do(t, command.MemberCommand(opcode.Poweroff, 1, 2, 3))
 		}
 		for id := raft.ID(1); id <= 3; id++ {
 			what := fmt.Sprintf("event %d, member %d", c.Events(), id)
@@ -177,7 +177,7 @@ func TestExport(t *testing.T) {
 			read += compareAll(t, r.ours, r.etcd)
 			r.close(t)
 		}
-		w.do(t, command.ToMembers(opcode.Restart, 1, 2, 3))
+		w.do(t, command.MemberCommand(opcode.Restart, 1, 2, 3))
 	}
 	check(t, c.Close())
 	t.Logf("%d reads, %d torn tails", read, repaired)

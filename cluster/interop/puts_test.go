@@ -31,7 +31,7 @@ var figures = flag.Bool("figures", false, "compare puts per second with etcd's; 
 
 // glassCluster is three members behind ports that the system chooses, with the judge on.
 func glassCluster(tb testing.TB, lines ...string) *grpcserver.Server {
-	s, err := session.New(config.OneMachine(3, 1), session.Options{})
+	s, err := session.New(config.Localhost(3, 1), session.Options{})
 	check(tb, err)
 	for _, line := range lines {
 		_, err := s.Exec(line)

@@ -141,7 +141,7 @@ type ourCluster struct {
 }
 
 func startOurs(t *testing.T, places []place, size int) served {
-	s, err := session.New(config.OneMachine(size, 1), session.Options{})
+	s, err := session.New(config.Localhost(size, 1), session.Options{})
 	check(t, err)
 	f, err := grpcserver.New(s, grpcserver.Options{
 		Listen: func(id raft.ID) (net.Listener, error) {

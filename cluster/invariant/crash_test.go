@@ -74,8 +74,8 @@ func (d *driver) crashTwin() {
 		kind = opcode.Poweroff
 	}
 	everybody := []raft.ID{1, 2, 3}
-	x.do(command.ToMembers(kind, everybody...))
-	x.do(command.ToMembers(opcode.Restart, everybody...))
+	x.do(command.MemberCommand(kind, everybody...))
+	x.do(command.MemberCommand(opcode.Restart, everybody...))
 	x.settle()
 	if err := twin.Close(); err != nil {
 		d.t.Fatal(err)

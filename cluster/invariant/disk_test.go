@@ -33,12 +33,12 @@ func (d *driver) diskFault() []control.Command {
 		}
 		spec.Verb, spec.N = fault.DiskTear, int64(draw>>20%5)-1
 		return []control.Command{
-			{Kind: opcode.Disk, Action: &command.Disk{Members: id, Disk: spec}}, command.ToMembers(opcode.Poweroff, id...),
+			{Kind: opcode.Disk, Action: &command.Disk{Members: id, Disk: spec}}, command.MemberCommand(opcode.Poweroff, id...),
 		}
 	case 3:
 		return []control.Command{{
 			Kind: opcode.SlowDisk, Action: &command.SlowDisk{
-				Members: id, Disk: fault.DiskSpec{File: file}, For: clock.Time(draw>>20%400) * clock.Millisecond,
+				Members: id, Disk: fault.DiskSpec{File: file}, Duration: clock.Time(draw>>20%400) * clock.Millisecond,
 			},
 		}}
 	default:
@@ -60,9 +60,9 @@ func (d *driver) recovery() []control.Command {
 			continue
 		}
 		if m.DownReason != "power off" {
-			cmds = append(cmds, command.ToMembers(opcode.Poweroff, id...))
+			cmds = append(cmds, command.MemberCommand(opcode.Poweroff, id...))
 		}
-		cmds = append(cmds, command.ToMembers(opcode.Restart, id...))
+		cmds = append(cmds, command.MemberCommand(opcode.Restart, id...))
 	}
 	return cmds
 }
@@ -140,7 +140,7 @@ func TestRetriedFsync(t *testing.T) {
 		follow(1050 * clock.Millisecond) // before the backend commits it
 		acked := d.c.View().Ops[0].State == api.OpDone
 		for _, kind := range []opcode.Code{opcode.Poweroff, opcode.Restart} {
-			d.execute(command.ToMembers(kind, n1...))
+			d.execute(command.MemberCommand(kind, n1...))
 		}
 		follow(3 * clock.Second)
 		_, kept := d.c.View().Member(1).Store.Get("x", 0)

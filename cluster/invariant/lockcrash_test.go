@@ -99,7 +99,7 @@ func (x *contest) survives(victim raft.ID) {
 	}()
 	y := contest{driver: &driver{t: x.t, c: world, checker: x.checker.Clone(), nodes: x.nodes}}
 	var e event.Event
-	killed := command.ToMembers(opcode.Crash, victim)
+	killed := command.MemberCommand(opcode.Crash, victim)
 	y.one(&e, &killed)
 	y.run(clock.Second)
 	for _, client := range []string{"c1", "c2"} { // remove the remaining waiters and holders
@@ -108,7 +108,7 @@ func (x *contest) survives(victim raft.ID) {
 			y.one(&e, &leaves)
 		}
 	}
-	started := command.ToMembers(opcode.Restart, victim)
+	started := command.MemberCommand(opcode.Restart, victim)
 	y.one(&e, &started)
 	comes := lockAs("c3")
 	y.one(&e, &comes)

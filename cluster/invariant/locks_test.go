@@ -85,7 +85,7 @@ func (x *contest) step() {
 		_ = x.c.Do(x.turn(), &e)
 	}
 	if e.ID == 0 && !x.c.Step(&e) { // all members are down
-		if err := x.c.Do(command.ToMembers(opcode.Restart, 1, 2, 3), &e); err != nil {
+		if err := x.c.Do(command.MemberCommand(opcode.Restart, 1, 2, 3), &e); err != nil {
 			x.t.Fatal(err)
 		}
 	}

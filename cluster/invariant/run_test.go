@@ -180,13 +180,13 @@ func (d *driver) fault() control.Command {
 	}
 	switch draw % 11 {
 	case 0:
-		return command.ToMembers(opcode.Crash, a)
+		return command.MemberCommand(opcode.Crash, a)
 	case 1:
-		return command.ToMembers(opcode.Poweroff, a)
+		return command.MemberCommand(opcode.Poweroff, a)
 	case 2:
-		return command.ToMembers(opcode.Restart, all...)
+		return command.MemberCommand(opcode.Restart, all...)
 	case 3:
-		return command.ToMembers(opcode.Restart, a)
+		return command.MemberCommand(opcode.Restart, a)
 	case 4:
 		return control.Command{Kind: opcode.Partition, Action: &command.Partition{Groups: [][]raft.ID{{a, b}}}}
 	case 5, 6:
@@ -196,7 +196,7 @@ func (d *driver) fault() control.Command {
 	case 8:
 		return control.Command{Kind: opcode.Release, Action: &command.Release{}}
 	case 9:
-		return command.ToMembers(opcode.Campaign, a)
+		return command.MemberCommand(opcode.Campaign, a)
 	}
 	return control.Command{Kind: opcode.Duplicate, Action: &command.Duplicate{MessageSelector: between(a, raft.None)}}
 }

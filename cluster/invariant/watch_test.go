@@ -43,17 +43,17 @@ func (w *watching) command() control.Command {
 	case 6:
 		return typed("del %s", key)
 	case 7:
-		return command.ToMembers(opcode.Crash, one...)
+		return command.MemberCommand(opcode.Crash, one...)
 	case 8, 9:
-		return command.ToMembers(opcode.Restart, one...)
+		return command.MemberCommand(opcode.Restart, one...)
 	case 10:
-		return command.ToMembers(opcode.Isolate, one...)
+		return command.MemberCommand(opcode.Isolate, one...)
 	case 11, 12:
 		return control.Command{Kind: opcode.Heal, Action: &command.Heal{}}
 	case 13:
-		return command.ToMembers(opcode.Pause, one...)
+		return command.MemberCommand(opcode.Pause, one...)
 	case 14, 15:
-		return command.ToMembers(opcode.Resume, one...)
+		return command.MemberCommand(opcode.Resume, one...)
 	}
 	return typed("put %s v", key)
 }

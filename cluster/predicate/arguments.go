@@ -20,27 +20,27 @@ type param uint8
 
 // Parameter types.
 const (
-	ANode       param = iota // a member name, "leader", a quantifier or an ID
-	aNumber                  // an integer
-	AText                    // a string, which may be an unquoted word
-	aList                    // a list, usually of members
-	AnEvent                  // an event name, optionally followed by filters
-	ARule                    // a rule name
-	ASpecName                // a command name
-	AnInvariant              // an invariant name
-	AKindName                // a message type
+	MemberArg    param = iota // a member name, "leader", a quantifier or an ID
+	intArg                    // an integer
+	TextArg                   // a string, which may be an unquoted word
+	listArg                   // a list, usually of members
+	EventArg                  // an event name, optionally followed by filters
+	RuleArg                   // a rule name
+	CommandArg                // a command name
+	InvariantArg              // an invariant name
+	MessageArg                // a message type
 )
 
 var paramNames = [...]string{
-	ANode: "MEMBER", aNumber: "N", AText: "TEXT", aList: "LIST", AnEvent: "EVENT", ARule: "RULE",
-	ASpecName: "COMMAND", AnInvariant: "INVARIANT", AKindName: "KIND",
+	MemberArg: "MEMBER", intArg: "N", TextArg: "TEXT", listArg: "LIST", EventArg: "EVENT", RuleArg: "RULE",
+	CommandArg: "COMMAND", InvariantArg: "INVARIANT", MessageArg: "KIND",
 }
 
 // call resolves a function call and each of its arguments according to the parameter's type.
 func (r *resolver) call(n *ast.CallNode) ast.Node {
 	name, ok := n.Callee.(*ast.IdentifierNode)
 	if !ok {
-		r.misfit(n, "()", "term(n1)")
+		r.invalid(n, "()", "term(n1)")
 		return n
 	}
 	f := FindFunction(name.Value)
@@ -53,15 +53,15 @@ func (r *resolver) call(n *ast.CallNode) ast.Node {
 	case f.Name == "log_match" && len(n.Arguments) == 1:
 		return r.logMatchAll(n)
 	}
-	if len(f.Params) > 0 && f.Params[0] == AnEvent {
+	if len(f.Params) > 0 && f.Params[0] == EventArg {
 		return r.events(f, n)
 	}
 	if len(n.Arguments) < len(f.Params)-f.optional || len(n.Arguments) > len(f.Params) {
-		r.misfit(n, written(n), f.Usage())
+		r.invalid(n, written(n), f.Usage())
 		return n
 	}
 	if f.Name == "log_match" && sameName(n.Arguments) {
-		r.misfit(n, written(n), "log_match(all)")
+		r.invalid(n, written(n), "log_match(all)")
 		return n
 	}
 	for i := range n.Arguments {
@@ -79,7 +79,7 @@ func sameName(args []ast.Node) bool {
 // logMatchAll resolves log_match(all), which compares every pair of running members.
 func (r *resolver) logMatchAll(n *ast.CallNode) ast.Node {
 	if id, ok := n.Arguments[0].(*ast.IdentifierNode); !ok || id.Value != "all" && id.Value != "everyone" {
-		r.misfit(n, written(n), "log_match(n1, n2), log_match(all)")
+		r.invalid(n, written(n), "log_match(n1, n2), log_match(all)")
 		return n
 	}
 	return r.invoke("$log_match_all", n)
@@ -88,17 +88,17 @@ func (r *resolver) logMatchAll(n *ast.CallNode) ast.Node {
 // argument resolves one argument.
 func (r *resolver) argument(f *Function, p param, n ast.Node) ast.Node {
 	switch p {
-	case ANode:
+	case MemberArg:
 		return r.node(f, n)
-	case AText:
+	case TextArg:
 		return r.text(n)
-	case ARule:
-		return r.closed(n, errdefs.Rule, RuleNames())
-	case ASpecName:
+	case RuleArg:
+		return r.enum(n, errdefs.Rule, RuleNames())
+	case CommandArg:
 		return r.command(n)
-	case AnInvariant:
-		return r.closed(n, errdefs.Invariant, InvariantNames())
-	case AKindName:
+	case InvariantArg:
+		return r.enum(n, errdefs.Invariant, InvariantNames())
+	case MessageArg:
 		return located(&ast.IntegerNode{Value: int(r.kind(n))}, n)
 	}
 	return r.value(n)
@@ -120,7 +120,7 @@ func (r *resolver) node(f *Function, n ast.Node) ast.Node {
 	switch {
 	case !ok:
 		if s, isText := n.(*ast.StringNode); isText {
-			r.misfit(n, strconv.Quote(s.Value), "n1, leader, all")
+			r.invalid(n, strconv.Quote(s.Value), "n1, leader, all")
 		}
 		return r.value(n)
 	case slices.Contains(r.lets, id.Value):
@@ -128,31 +128,31 @@ func (r *resolver) node(f *Function, n ast.Node) ast.Node {
 	case id.Value == "leader":
 		r.leader = true
 		return located(&ast.IntegerNode{Value: leaderNode}, n)
-	case slices.Contains(NodeWords(), id.Value):
-		return r.nodeWord(f, id)
+	case slices.Contains(Quantifiers(), id.Value):
+		return r.quantifier(f, id)
 	}
 	if number, isMember := memberNumber(id.Value); isMember {
 		return located(&ast.IntegerNode{Value: number}, n)
 	}
-	r.unknown(n, errdefs.Member, id.Value, append(append(MemberNames(config.MaxNodes), "leader"), NodeWords()...))
+	r.unknown(n, errdefs.Member, id.Value, append(append(MemberNames(config.MaxNodes), "leader"), Quantifiers()...))
 	return n
 }
 
 // quantifier binds a quantifier. Repeated uses of one quantifier in a comparison refer to the same member.
-func (r *resolver) nodeWord(f *Function, id *ast.IdentifierNode) ast.Node {
+func (r *resolver) quantifier(f *Function, id *ast.IdentifierNode) ast.Node {
 	if r.loops > 0 {
-		r.misfit(id, id.Value, "#")
+		r.invalid(id, id.Value, "#")
 	}
-	i := slices.IndexFunc(r.words, func(w nodeWord) bool { return w.text == id.Value })
+	i := slices.IndexFunc(r.words, func(w quantifier) bool { return w.text == id.Value })
 	if i < 0 {
-		if len(r.words) == maxWords {
-			r.refuse(id, errdefs.TooComplex)
+		if len(r.words) == maxQuantifiers {
+			r.fail(id, errdefs.TooComplex)
 			return id
 		}
 		i = len(r.words)
-		r.words = append(r.words, nodeWord{text: id.Value, downToo: true})
+		r.words = append(r.words, quantifier{text: id.Value, includeDown: true})
 	}
-	r.words[i].downToo = r.words[i].downToo && f.Name == "up"
+	r.words[i].includeDown = r.words[i].includeDown && f.Name == "up"
 	return located(&ast.IntegerNode{Value: -1 - i}, id)
 }
 
@@ -165,7 +165,7 @@ func (r *resolver) text(n ast.Node) ast.Node {
 }
 
 // enum resolves an argument that must be one of the valid names.
-func (r *resolver) closed(n ast.Node, what errdefs.Noun, valid []string) ast.Node {
+func (r *resolver) enum(n ast.Node, what errdefs.Noun, valid []string) ast.Node {
 	n = r.text(n)
 	if s, ok := n.(*ast.StringNode); !ok {
 		r.unknown(n, what, written(n), valid)
@@ -182,13 +182,13 @@ func (r *resolver) kind(n ast.Node) raft.MessageType {
 			return kind
 		}
 	}
-	r.closed(n, errdefs.MessageKind, KindNames())
+	r.enum(n, errdefs.MessageKind, KindNames())
 	return 0
 }
 
 // command resolves a command name or alias to the canonical name.
 func (r *resolver) command(n ast.Node) ast.Node {
-	n = r.closed(n, errdefs.Command, r.table.names())
+	n = r.enum(n, errdefs.Command, r.table.names())
 	if s, ok := n.(*ast.StringNode); ok && r.err == nil {
 		s.Value = r.table[s.Value]
 	}
@@ -200,18 +200,18 @@ var tokenName = regexp.MustCompile(`unexpected token \w+\("(.*)"\)`)
 var internalCall = regexp.MustCompile(`too (many|few) arguments|not enough arguments|cannot use`)
 
 // convertError converts an error from the expr library into a CommandError with a position.
-func (r *resolver) foreign(err error) *errdefs.CommandError {
+func (r *resolver) convertError(err error) *errdefs.CommandError {
 	var e *file.Error
 	if !errors.As(err, &e) {
 		return errdefs.AtColumn(1, &errdefs.CommandError{Reason: errdefs.BadPredicate, Detail: err.Error()})
 	}
-	out := r.meaning(strings.TrimSpace(e.Message))
+	out := r.classify(strings.TrimSpace(e.Message))
 	out.Line, out.Column = position(r.source, e.From)
 	return out
 }
 
 // classify maps an expr error message to a CommandError, with a hint where possible.
-func (r *resolver) meaning(message string) *errdefs.CommandError {
+func (r *resolver) classify(message string) *errdefs.CommandError {
 	has := func(part string) bool { return strings.Contains(message, part) }
 	token := tokenName.FindStringSubmatch(message)
 	switch {

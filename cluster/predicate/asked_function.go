@@ -10,12 +10,12 @@ import (
 
 // askedFunction looks up a request by its command text, since requests from external clients have no tag.
 var askedFunction = Function{
-	Name: "asked", Params: []param{AText}, result: (*respObject)(nil), Example: `asked("put x").ok`,
+	Name: "asked", Params: []param{TextArg}, result: (*respObject)(nil), Example: `asked("put x").ok`,
 	Help: "The result of the latest request, from any client, whose command contains all these words. " +
 		"It has the same fields as resp.",
-	call: func(s *scene, a []any) (any, error) {
+	call: func(s *evalContext, a []any) (any, error) {
 		wanted := strings.Fields(a[0].(string))
-		for _, e := range slices.Backward(s.world.EventsNamed(event.UserCommand.String())) {
+		for _, e := range slices.Backward(s.env.EventsNamed(event.UserCommand.String())) {
 			if e.Op == 0 || !hasWords(e, wanted) {
 				continue
 			}

@@ -42,7 +42,7 @@ type eventQuery struct {
 // events resolves a call such as count(EVENT, filters...), folding its arguments into a constant eventQuery.
 func (r *resolver) events(f *Function, n *ast.CallNode) ast.Node {
 	if len(n.Arguments) == 0 {
-		r.misfit(n, written(n), f.Usage())
+		r.invalid(n, written(n), f.Usage())
 		return n
 	}
 	q := &eventQuery{}
@@ -53,7 +53,7 @@ func (r *resolver) events(f *Function, n *ast.CallNode) ast.Node {
 			first = located(&ast.StringNode{Value: name.Value}, call)
 		}
 	}
-	name, _ := r.closed(r.ordered(first), errdefs.Event, EventNames()).(*ast.StringNode)
+	name, _ := r.enum(r.commandEvent(first), errdefs.Event, EventNames()).(*ast.StringNode)
 	if name == nil {
 		return n
 	}
@@ -66,7 +66,7 @@ func (r *resolver) events(f *Function, n *ast.CallNode) ast.Node {
 }
 
 // commandEvent converts a command name or alias, such as delete or "member add", into the name of its event.
-func (r *resolver) ordered(n ast.Node) ast.Node {
+func (r *resolver) commandEvent(n ast.Node) ast.Node {
 	n = r.text(n)
 	if s, ok := n.(*ast.StringNode); ok && !slices.Contains(EventNames(), s.Value) {
 		if name := r.table[s.Value]; name != "" {
@@ -159,7 +159,7 @@ func (r *resolver) filterNumber(n ast.Node) int {
 			return v
 		}
 	}
-	r.misfit(n, written(n), "term=2")
+	r.invalid(n, written(n), "term=2")
 	return 0
 }
 
@@ -172,7 +172,7 @@ func (r *resolver) filterText(n ast.Node) string {
 	case *ast.IntegerNode:
 		return strconv.Itoa(n.Value)
 	}
-	r.misfit(n, written(n), `text="x 1"`)
+	r.invalid(n, written(n), `text="x 1"`)
 	return ""
 }
 
@@ -189,9 +189,9 @@ type occurrence struct {
 
 // countAll counts the matches in the whole history. EventsNamed repeats an event once per occurrence, so consecutive
 // duplicates are skipped.
-func (q *eventQuery) countAll(s *scene) int {
+func (q *eventQuery) countAll(s *evalContext) int {
 	n, before := 0, (*event.Event)(nil)
-	for _, e := range s.world.EventsNamed(q.name) {
+	for _, e := range s.env.EventsNamed(q.name) {
 		if e != before {
 			n += q.count(s, e)
 		}
@@ -201,7 +201,7 @@ func (q *eventQuery) countAll(s *scene) int {
 }
 
 // count returns the number of occurrences in e that match the name and the filters.
-func (q *eventQuery) count(s *scene, e *event.Event) int {
+func (q *eventQuery) count(s *evalContext, e *event.Event) int {
 	n := 0
 	add := func(o *occurrence) {
 		if q.matches(s, o) {
@@ -251,7 +251,7 @@ func ofMessage(m *transport.Message, by raft.ID) *occurrence {
 }
 
 // textAt returns a matcher for the text of the entry at index in the current log of e's member.
-func textAt(s *scene, e *event.Event, index raft.Index) func(string) bool {
+func textAt(s *evalContext, e *event.Event, index raft.Index) func(string) bool {
 	return func(text string) bool {
 		m := s.view.Member(uint64(e.Member))
 		if m == nil || index == 0 {
@@ -263,7 +263,7 @@ func textAt(s *scene, e *event.Event, index raft.Index) func(string) bool {
 }
 
 // countCommand returns 1 if the command of e matches for any member that it affects, and 0 otherwise.
-func (q *eventQuery) countCommand(s *scene, e *event.Event) int {
+func (q *eventQuery) countCommand(s *evalContext, e *event.Event) int {
 	c := e.Command()
 	x := fault.Change{}
 	if len(e.Changes) > 0 {
@@ -292,7 +292,7 @@ func (q *eventQuery) countCommand(s *scene, e *event.Event) int {
 }
 
 // matches reports whether o passes every filter. The peer of a Raft trace event matches both from and to.
-func (q *eventQuery) matches(s *scene, o *occurrence) bool {
+func (q *eventQuery) matches(s *evalContext, o *occurrence) bool {
 	return s.same(q.by, o.by) &&
 		(s.same(q.from, o.from) || o.from == 0 && s.same(q.from, o.peer)) &&
 		(s.same(q.to, o.to) || o.to == 0 && s.same(q.to, o.peer)) &&
@@ -304,7 +304,7 @@ func (q *eventQuery) matches(s *scene, o *occurrence) bool {
 }
 
 // same reports whether a member filter matches id. The filter 0 matches every member.
-func (s *scene) same(filter int, id raft.ID) bool {
+func (s *evalContext) same(filter int, id raft.ID) bool {
 	if filter == leaderNode {
 		m := s.view.Leader()
 		return m != nil && m.ID == id

@@ -17,8 +17,8 @@ type Truth uint8
 
 // The truth values.
 const (
-	No Truth = iota
-	Yes
+	False Truth = iota
+	True
 	Missing
 )
 
@@ -28,7 +28,7 @@ var errMissing = errors.New("missing")
 // formula is a tree of and, or and not over atoms. Atoms are evaluated separately so that a missing value in one does
 // not abort the others.
 type formula interface {
-	eval(*scene) (Truth, error)
+	eval(*evalContext) (Truth, error)
 }
 
 type (
@@ -37,37 +37,37 @@ type (
 	negation    struct{ of formula }
 )
 
-func (f conjunction) eval(s *scene) (Truth, error) {
+func (f conjunction) eval(s *evalContext) (Truth, error) {
 	a, err := f.left.eval(s)
-	if a == No || err != nil {
+	if a == False || err != nil {
 		return a, err
 	}
 	b, err := f.right.eval(s)
-	if b == Yes {
+	if b == True {
 		return a, err
 	}
 	return b, err
 }
 
-func (f disjunction) eval(s *scene) (Truth, error) {
+func (f disjunction) eval(s *evalContext) (Truth, error) {
 	a, err := f.left.eval(s)
-	if a == Yes || err != nil {
+	if a == True || err != nil {
 		return a, err
 	}
 	b, err := f.right.eval(s)
-	if b == No {
+	if b == False {
 		return a, err
 	}
 	return b, err
 }
 
-func (f negation) eval(s *scene) (Truth, error) {
+func (f negation) eval(s *evalContext) (Truth, error) {
 	t, err := f.of.eval(s)
 	switch t {
-	case Yes:
-		return No, err
-	case No:
-		return Yes, err
+	case True:
+		return False, err
+	case False:
+		return True, err
 	}
 	return t, err
 }
@@ -76,23 +76,23 @@ func (f negation) eval(s *scene) (Truth, error) {
 // each member that they range over.
 type atom struct {
 	program *vm.Program
-	words   []nodeWord
+	words   []quantifier
 	leader  bool // whether the atom is Missing whenever there is no leader
 }
 
 // quantifier is a word such as "all" that ranges over members. It includes stopped members if includeDown is set, which
 // is the case when it is only passed to up.
-type nodeWord struct {
-	text    string
-	downToo bool
+type quantifier struct {
+	text        string
+	includeDown bool
 }
 
 // Quantifiers returns the sorted words that range over several members.
-func NodeWords() []string {
+func Quantifiers() []string {
 	return []string{"all", "any", "anyone", "everyone", "followers", "majority", "voters"}
 }
 
-func (a *atom) eval(s *scene) (Truth, error) {
+func (a *atom) eval(s *evalContext) (Truth, error) {
 	if a.leader && s.view.Leader() == nil {
 		return Missing, nil
 	}
@@ -100,7 +100,7 @@ func (a *atom) eval(s *scene) (Truth, error) {
 }
 
 // over evaluates the atom for each member in the range of quantifier i and of the quantifiers after it.
-func (a *atom) over(s *scene, i int) (Truth, error) {
+func (a *atom) over(s *evalContext, i int) (Truth, error) {
 	if i == len(a.words) {
 		return a.run(s)
 	}
@@ -113,36 +113,36 @@ func (a *atom) over(s *scene, i int) (Truth, error) {
 		s.bound[i] = m.ID
 		t, err := a.over(s, i+1)
 		if err != nil {
-			return No, err
+			return False, err
 		}
 		seen[t]++
 	}
-	return s.judge(word, seen), nil
+	return s.combine(word, seen), nil
 }
 
 // covers reports whether m is in the range of w.
-func (s *scene) covers(w *nodeWord, m *state.MemberView) bool {
+func (s *evalContext) covers(w *quantifier, m *state.MemberView) bool {
 	switch w.text {
 	case "followers":
 		return m.Up && m.Raft.Role == raft.Follower
 	case "majority", "voters":
-		return (m.Up || w.downToo) && s.votes(m.ID)
+		return (m.Up || w.includeDown) && s.votes(m.ID)
 	}
-	return m.Up || w.downToo
+	return m.Up || w.includeDown
 }
 
 // combine applies w to the per-member results, which seen counts by truth value.
-func (s *scene) judge(w *nodeWord, seen [3]int) Truth {
-	asked := seen[No] + seen[Yes] + seen[Missing]
+func (s *evalContext) combine(w *quantifier, seen [3]int) Truth {
+	asked := seen[False] + seen[True] + seen[Missing]
 	switch {
 	case w.text == "majority":
-		return s.majority(seen[Yes], seen[Missing])
+		return s.majority(seen[True], seen[Missing])
 	case asked == 0:
 		return Missing
 	case w.text == "any" || w.text == "anyone":
-		return firstOf(seen, Yes, Missing, No)
+		return firstOf(seen, True, Missing, False)
 	}
-	return firstOf(seen, No, Missing, Yes)
+	return firstOf(seen, False, Missing, True)
 }
 
 func firstOf(seen [3]int, order ...Truth) Truth {
@@ -155,39 +155,39 @@ func firstOf(seen [3]int, order ...Truth) Truth {
 }
 
 // majority evaluates the majority quantifier. Voters that are down count as False.
-func (s *scene) majority(holds, unknown int) Truth {
+func (s *evalContext) majority(holds, unknown int) Truth {
 	need := len(s.voters())/2 + 1
 	switch {
 	case holds >= need:
-		return Yes
+		return True
 	case holds+unknown >= need:
 		return Missing
 	}
-	return No
+	return False
 }
 
 // run executes the atom's program. Runtime errors, such as an index out of range or a type mismatch, yield Missing.
 // Only an exceeded memory budget or a panic in one of our functions is returned as an error.
-func (a *atom) run(s *scene) (Truth, error) {
+func (a *atom) run(s *evalContext) (Truth, error) {
 	out, err := a.result(s)
 	if err != nil {
-		return Missing, realFault(err)
+		return Missing, fatalError(err)
 	}
 	switch out {
 	case true:
-		return Yes, nil
+		return True, nil
 	case false:
-		return No, nil
+		return False, nil
 	}
 	return Missing, nil
 }
 
-func (a *atom) result(s *scene) (any, error) {
+func (a *atom) result(s *evalContext) (any, error) {
 	s.machine.MemoryBudget = memoryBudget
 	return s.machine.Run(a.program, s)
 }
 
-func realFault(err error) error {
+func fatalError(err error) error {
 	var ours *panicError
 	switch {
 	case errors.Is(err, errMissing):

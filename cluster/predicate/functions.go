@@ -13,17 +13,17 @@ import (
 
 // Function describes a function of the predicate language.
 type Function struct {
-	Name      string
-	Group     string
-	Params    []param
-	optional  int  // number of trailing parameters that may be omitted
-	result    any  // zero value of the result type; nil if the type is dynamic
-	members   bool // whether the result is a member ID or a list of them
-	Help      string
-	Example   string
-	words     []string            // possible results, if the result is an enumeration
-	partWords map[string][]string // possible values of the result's enumerated fields
-	call      func(*scene, []any) (any, error)
+	Name       string
+	Group      string
+	Params     []param
+	optional   int  // number of trailing parameters that may be omitted
+	result     any  // zero value of the result type; nil if the type is dynamic
+	members    bool // whether the result is a member ID or a list of them
+	Help       string
+	Example    string
+	words      []string            // possible results, if the result is an enumeration
+	fieldWords map[string][]string // possible values of the result's enumerated fields
+	call       func(*evalContext, []any) (any, error)
 }
 
 // Usage returns the function's synopsis, such as kv(MEMBER, TEXT[, N]).
@@ -39,7 +39,7 @@ func (f *Function) Usage() string {
 			b.WriteString(", ")
 		}
 		b.WriteString(paramNames[p])
-		if p == AnEvent {
+		if p == EventArg {
 			b.WriteString("[, FILTER...]")
 		}
 		if optional {
@@ -51,7 +51,7 @@ func (f *Function) Usage() string {
 }
 
 // fields returns the field names of the object that f returns, or nil if it returns no object.
-func (f *Function) parts() []string {
+func (f *Function) fields() []string {
 	t := reflect.TypeOf(f.result)
 	if t == nil || t.Kind() != reflect.Pointer {
 		return nil
@@ -65,14 +65,14 @@ func (f *Function) parts() []string {
 
 // signature returns the function's type for expr's type checker. The first parameter is the evaluation context.
 func (f *Function) signature() reflect.Type {
-	in := []reflect.Type{reflect.TypeFor[*scene]()}
+	in := []reflect.Type{reflect.TypeFor[*evalContext]()}
 	for _, p := range f.Params {
 		switch p {
-		case ANode, aNumber, AKindName:
+		case MemberArg, intArg, MessageArg:
 			in = append(in, reflect.TypeFor[int]())
-		case aList:
+		case listArg:
 			in = append(in, reflect.TypeFor[any]())
-		case AnEvent:
+		case EventArg:
 			in = append(in, reflect.TypeFor[*eventQuery]())
 		default:
 			in = append(in, reflect.TypeFor[string]())
@@ -151,7 +151,7 @@ type panicError struct{ reason any }
 func (f *panicError) Error() string { return fmt.Sprint(f.reason) }
 
 // guarded calls f and converts a panic into a panicError, to distinguish it from the runtime errors of expr's VM.
-func (f *Function) guarded(s *scene, args []any) (out any, err error) {
+func (f *Function) guarded(s *evalContext, args []any) (out any, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			out, err = nil, &panicError{fmt.Errorf("%s: %v", f.Name, r)}
@@ -163,7 +163,7 @@ func (f *Function) guarded(s *scene, args []any) (out any, err error) {
 // newConfig returns an expr configuration that has only Functions and ExprFunctions enabled.
 func newConfig() *conf.Config {
 	c := conf.CreateNew()
-	c.WithEnv(&scene{})
+	c.WithEnv(&evalContext{})
 	c.MaxNodes = maxNodes
 	for _, name := range slices.Sorted(maps.Keys(c.Builtins)) {
 		if !slices.Contains(ExprFunctions, name) {
@@ -176,7 +176,7 @@ func newConfig() *conf.Config {
 		c.Functions[f.Name] = &builtin.Function{Name: f.Name, Types: f.signatures(), Func: func(args ...any) (any,
 			error,
 		) {
-			return f.guarded(args[0].(*scene), args[1:])
+			return f.guarded(args[0].(*evalContext), args[1:])
 		}}
 	}
 	return c
@@ -186,13 +186,13 @@ func newConfig() *conf.Config {
 func CodeList(words []string) string { return "`" + strings.Join(words, "`, `") + "`" }
 
 // Description returns Help followed by the possible values of enumerated results, in Markdown.
-func (f *Function) Meaning() string {
+func (f *Function) Description() string {
 	out := f.Help
 	if len(f.words) > 0 {
 		out += " One of " + CodeList(f.words) + "."
 	}
-	for _, part := range slices.Sorted(maps.Keys(f.partWords)) {
-		out += fmt.Sprintf(" %s is one of %s.", part, CodeList(f.partWords[part]))
+	for _, part := range slices.Sorted(maps.Keys(f.fieldWords)) {
+		out += fmt.Sprintf(" %s is one of %s.", part, CodeList(f.fieldWords[part]))
 	}
 	return out
 }

@@ -47,22 +47,22 @@ func InvariantNames() []string {
 
 var historyFunctions = []Function{
 	{
-		Name: "count", Params: []param{AnEvent}, result: 0, Example: "count(append_ok, by=n2) >= 1",
+		Name: "count", Params: []param{EventArg}, result: 0, Example: "count(append_ok, by=n2) >= 1",
 		Help: "The number of events with this name that match the filters.",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			q := a[0].(*eventQuery)
 			if !q.filters {
-				return s.world.Count(q.name), nil
+				return s.env.Count(q.name), nil
 			}
 			return q.countAll(s), nil
 		},
 	},
 	{
-		Name: "ticks_since", Params: []param{AnEvent}, result: 0,
+		Name: "ticks_since", Params: []param{EventArg}, result: 0,
 		Help:    "Ticks since the last event of this name; missing when there was none.",
-		Example: "ticks_since(propose) < 5", call: func(s *scene, a []any) (any, error) {
+		Example: "ticks_since(propose) < 5", call: func(s *evalContext, a []any) (any, error) {
 			q := a[0].(*eventQuery)
-			for _, e := range slices.Backward(s.world.EventsNamed(q.name)) {
+			for _, e := range slices.Backward(s.env.EventsNamed(q.name)) {
 				if !q.filters || q.count(s, e) > 0 {
 					return s.ticks(int64(e.At), int64(s.view.At))
 				}
@@ -71,19 +71,19 @@ var historyFunctions = []Function{
 		},
 	},
 	{
-		Name: "ok", Params: []param{AnInvariant}, result: false,
+		Name: "ok", Params: []param{InvariantArg}, result: false,
 		Help: "Whether the invariant holds; all_invariants is all of them.", Example: "ok(election_safety)",
-		call: func(s *scene, a []any) (any, error) { return !s.violated(a[0].(string)), nil },
+		call: func(s *evalContext, a []any) (any, error) { return !s.violated(a[0].(string)), nil },
 	},
 	{
-		Name: "violated", Params: []param{AnInvariant}, result: false, Help: "Whether the invariant is violated.",
+		Name: "violated", Params: []param{InvariantArg}, result: false, Help: "Whether the invariant is violated.",
 		Example: "violated(durability)",
-		call:    func(s *scene, a []any) (any, error) { return s.violated(a[0].(string)), nil },
+		call:    func(s *evalContext, a []any) (any, error) { return s.violated(a[0].(string)), nil },
 	},
 }
 
-func (s *scene) violated(name string) bool {
-	list := s.world.Violations()
+func (s *evalContext) violated(name string) bool {
+	list := s.env.Violations()
 	if name == "all_invariants" {
 		return len(list) > 0
 	}
@@ -92,14 +92,14 @@ func (s *scene) violated(name string) bool {
 
 var lessonFunctions = []Function{
 	{
-		Name: "cmds", Params: []param{ASpecName}, result: 0,
+		Name: "cmds", Params: []param{CommandArg}, result: 0,
 		Help: "How often the command was issued since the lesson step began.", Example: "cmds(step) > 25 and cmds(next) == 0",
-		call: func(s *scene, a []any) (any, error) { return s.world.Commands(a[0].(string)), nil },
+		call: func(s *evalContext, a []any) (any, error) { return s.env.Commands(a[0].(string)), nil },
 	},
 	{
-		Name: "answer", Params: []param{AText}, optional: 1,
+		Name: "answer", Params: []param{TextArg}, optional: 1,
 		Help:    "The user's answer to a quiz question (by default the latest): a number, a member or text.",
-		Example: "answer() == term(leader)", call: func(s *scene, a []any) (any, error) {
+		Example: "answer() == term(leader)", call: func(s *evalContext, a []any) (any, error) {
 			text, err := answerText(s, a)
 			if err != nil {
 				return nil, err
@@ -108,16 +108,16 @@ var lessonFunctions = []Function{
 		},
 	},
 	{
-		Name: "rule", Params: []param{ARule}, result: false,
+		Name: "rule", Params: []param{RuleArg}, result: false,
 		Help: "Whether the rule is enabled. Quote names that contain a hyphen.", Example: `rule("vote-once")`,
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			return s.view.Config != nil && s.view.Config.On(a[0].(string)), nil
 		},
 	},
 	{
-		Name: "size", Params: []param{aList}, result: 0, Help: "The length of a list or string.",
+		Name: "size", Params: []param{listArg}, result: 0, Help: "The length of a list or string.",
 		Example: "size(leaders()) == 1",
-		call: func(_ *scene, a []any) (any, error) {
+		call: func(_ *evalContext, a []any) (any, error) {
 			switch list := a[0].(type) {
 			case []int:
 				return len(list), nil
@@ -136,24 +136,24 @@ var lessonFunctions = []Function{
 
 // hiddenFunctions cannot be named in a predicate. The resolver generates calls to them.
 var hiddenFunctions = []Function{
-	{Name: "$leader", result: 0, call: func(s *scene, _ []any) (any, error) {
+	{Name: "$leader", result: 0, call: func(s *evalContext, _ []any) (any, error) {
 		m := s.view.Leader()
 		if m == nil {
 			return nil, errMissing
 		}
 		return int(m.ID), nil
 	}},
-	{Name: "$log_match_all", result: false, call: func(s *scene, _ []any) (any, error) { return s.logsMatch() }},
-	{Name: "$answer_text", Params: []param{AText}, optional: 1, result: "", call: answerText},
+	{Name: "$log_match_all", result: false, call: func(s *evalContext, _ []any) (any, error) { return s.logsMatch() }},
+	{Name: "$answer_text", Params: []param{TextArg}, optional: 1, result: "", call: answerText},
 }
 
 // answerText returns the answer to a quiz question as text, or errMissing if it has not been answered.
-func answerText(s *scene, a []any) (any, error) {
+func answerText(s *evalContext, a []any) (any, error) {
 	id := ""
 	if len(a) > 0 {
 		id = a[0].(string)
 	}
-	text := s.world.Answer(id)
+	text := s.env.Answer(id)
 	if text == "" {
 		return nil, errMissing
 	}

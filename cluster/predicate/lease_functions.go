@@ -22,9 +22,9 @@ var alarmNames = []string{"CORRUPT", "NOSPACE"}
 
 var leaseFunctions = []Function{
 	{
-		Name: "alarm", Params: []param{AText}, result: false, Example: "not alarm(NOSPACE)",
+		Name: "alarm", Params: []param{TextArg}, result: false, Example: "not alarm(NOSPACE)",
 		Help: "Whether the alarm (NOSPACE or CORRUPT) is active on any running member.",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			kind := slices.Index(alarmNames, a[0].(string))
 			if kind < 0 {
 				return nil, errMissing
@@ -37,30 +37,30 @@ var leaseFunctions = []Function{
 		},
 	},
 	{
-		Name: "db_in_use", Params: []param{ANode}, result: 0, Example: "db_in_use(n1) <= db_size(n1)",
+		Name: "db_in_use", Params: []param{MemberArg}, result: 0, Example: "db_in_use(n1) <= db_size(n1)",
 		Help: "The number of bytes in use in the member's db file.",
 		call: ofStore(func(v *mvcc.View) int { return int(v.SizeInUse) }),
 	},
 	{
-		Name: "db_size", Params: []param{ANode}, result: 0, Example: "db_size(n1) >= 20480",
+		Name: "db_size", Params: []param{MemberArg}, result: 0, Example: "db_size(n1) >= 20480",
 		Help: "The size of the member's db file, in bytes.",
 		call: ofStore(func(v *mvcc.View) int { return int(v.Size) }),
 	},
 	{
-		Name: "hash", Params: []param{ANode}, result: 0, Example: "hash(n1) == hash(n2)",
+		Name: "hash", Params: []param{MemberArg}, result: 0, Example: "hash(n1) == hash(n2)",
 		Help: "A hash of the member's keys and their history; equal on members that applied the same entries.",
 		call: ofStore(func(v *mvcc.View) int { return int(v.Digest >> 12) }),
 	},
 	{
-		Name: "lease", Params: []param{AText}, result: (*leaseObject)(nil), Example: "lease(l).remaining >= 1",
+		Name: "lease", Params: []param{TextArg}, result: (*leaseObject)(nil), Example: "lease(l).remaining >= 1",
 		Help: "The lease with this tag of its grant, or this ID in hex, as the leader sees it: alive, ttl and " +
 			"remaining (seconds), keys.",
-		call: func(s *scene, a []any) (any, error) { return s.lease(a[0].(string)) },
+		call: func(s *evalContext, a []any) (any, error) { return s.lease(a[0].(string)) },
 	},
 }
 
 // lease describes the lease with the given tag or hexadecimal ID. Alive is false if the leader does not have it.
-func (s *scene) lease(name string) (any, error) {
+func (s *evalContext) lease(name string) (any, error) {
 	lead := s.view.Leader()
 	if lead == nil {
 		return nil, errMissing

@@ -40,15 +40,15 @@ const queueHelp = "according to the Raft leader's store: holder or leader (a cli
 
 var claimFunctions = []Function{
 	{
-		Name:      "claim",
-		Params:    []param{AText},
-		result:    (*claimObject)(nil),
-		Example:   "claim(a).token < claim(b).token",
-		partWords: map[string][]string{"state": api.LockStateNames()},
+		Name:       "claim",
+		Params:     []param{TextArg},
+		result:     (*claimObject)(nil),
+		Example:    "claim(a).token < claim(b).token",
+		fieldWords: map[string][]string{"state": api.LockStateNames()},
 		Help: "The client's view of the lock, election or observer with this tag: state, key, token (create " +
 			"revision of the key), behind (the key that it waits for), waits_for (the tag of that key's owner), value, " +
 			"client, over (it knows that its session has expired), requests, exists (the Raft leader has the key).",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			o := s.claim(a[0].(string))
 			if o == nil {
 				return nil, errMissing
@@ -57,31 +57,31 @@ var claimFunctions = []Function{
 		},
 	},
 	{
-		Name: "election", Params: []param{AText}, result: (*queueObject)(nil), Example: "election(e).leader == c1",
+		Name: "election", Params: []param{TextArg}, result: (*queueObject)(nil), Example: "election(e).leader == c1",
 		Help: "The election of this name, " + queueHelp,
-		call: func(s *scene, a []any) (any, error) { return s.queue(a[0].(string)) },
+		call: func(s *evalContext, a []any) (any, error) { return s.queue(a[0].(string)) },
 	},
 	{
-		Name: "holds", Params: []param{AText}, result: false, Example: "holds(a) and not holds(b)",
+		Name: "holds", Params: []param{TextArg}, result: false, Example: "holds(a) and not holds(b)",
 		Help: "Whether the client believes that it holds the lock or election with this tag.",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			o := s.claim(a[0].(string))
 			return o != nil && o.HoldsLock(), nil
 		},
 	},
 	{
-		Name: "lock", Params: []param{AText}, result: (*queueObject)(nil),
+		Name: "lock", Params: []param{TextArg}, result: (*queueObject)(nil),
 		Example: "lock(l).holder == c2 and size(lock(l).waiters) == 1",
 		Help:    "The lock of this name, " + queueHelp,
-		call:    func(s *scene, a []any) (any, error) { return s.queue(a[0].(string)) },
+		call:    func(s *evalContext, a []any) (any, error) { return s.queue(a[0].(string)) },
 	},
 	{
 		Name:    "waits_for",
-		Params:  []param{AText},
+		Params:  []param{TextArg},
 		result:  "",
 		Example: "waits_for(b) == \"a\"",
 		Help:    "The tag of this contender's predecessor in a lock or election queue; missing if it has none.",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			o := s.claim(a[0].(string))
 			if o == nil || o.Contender.Predecessor == "" {
 				return nil, errMissing
@@ -92,14 +92,14 @@ var claimFunctions = []Function{
 }
 
 // claim returns the latest lock, election or observe operation with the given tag, or nil.
-func (s *scene) claim(tag string) *api.Op {
+func (s *evalContext) claim(tag string) *api.Op {
 	if o := s.view.OpByTag(tag); o != nil && o.Contender != nil {
 		return o
 	}
 	return nil
 }
 
-func (s *scene) claimOf(o *api.Op) *claimObject {
+func (s *evalContext) claimOf(o *api.Op) *claimObject {
 	l := o.Contender
 	out := &claimObject{
 		State: l.State.String(), Key: l.Key, Token: int(l.Token), Behind: l.Predecessor, Value: l.Value,
@@ -116,7 +116,7 @@ func (s *scene) claimOf(o *api.Op) *claimObject {
 
 // queue returns the holder and waiters of a lock or election according to the leader's store, and the clients that
 // believe they hold it.
-func (s *scene) queue(name string) (any, error) {
+func (s *evalContext) queue(name string) (any, error) {
 	lead := s.view.Leader()
 	if lead == nil || lead.Store == nil {
 		return nil, errMissing
@@ -152,7 +152,7 @@ func keysUnder(v *mvcc.View, prefix string) (out []mvcc.KeyValue) {
 }
 
 // owner returns the client that a key belongs to, or -1 if none is known.
-func (s *scene) owner(key []byte) int {
+func (s *evalContext) owner(key []byte) int {
 	for _, o := range s.view.Contenders() {
 		if o.Kind() != opcode.ClientObserve && o.Contender.Key == string(key) {
 			return o.Client()

@@ -20,24 +20,24 @@ var entryTypes = []string{"confchange", "noop", "normal"}
 
 var logFunctions = []Function{
 	{
-		Name: "last", Params: []param{ANode}, result: 0, Help: "Index of the last entry of the member's log.",
+		Name: "last", Params: []param{MemberArg}, result: 0, Help: "Index of the last entry of the member's log.",
 		Example: "last(n1) == 1",
 		call:    ofRaft(func(v *raft.View) int { return int(v.Last) }),
 	},
 	{
-		Name: "commit", Params: []param{ANode}, result: 0, Help: "The member's commit index.",
+		Name: "commit", Params: []param{MemberArg}, result: 0, Help: "The member's commit index.",
 		Example: "commit(majority) >= 3",
 		call:    ofRaft(func(v *raft.View) int { return int(v.Commit) }),
 	},
 	{
-		Name: "applied", Params: []param{ANode}, result: 0, Help: "Index of the last entry that the member applied.",
+		Name: "applied", Params: []param{MemberArg}, result: 0, Help: "Index of the last entry that the member applied.",
 		Example: "applied(all) == 1",
 		call:    ofRaft(func(v *raft.View) int { return int(v.Applied) }),
 	},
 	{
-		Name: "stable", Params: []param{ANode}, result: 0,
+		Name: "stable", Params: []param{MemberArg}, result: 0,
 		Help:    "Index of the last entry on the member's stable storage, even while it is down.",
-		Example: "stable(n1) < last(n1)", call: func(s *scene, a []any) (any, error) {
+		Example: "stable(n1) < last(n1)", call: func(s *evalContext, a []any) (any, error) {
 			m, err := s.member(a[0])
 			if err != nil {
 				return nil, err
@@ -46,12 +46,12 @@ var logFunctions = []Function{
 		},
 	},
 	{
-		Name: "entry", Params: []param{ANode, aNumber}, result: (*entryObject)(nil),
-		Example:   "entry(n1, 2).term == 1",
-		partWords: map[string][]string{"type": entryTypes},
+		Name: "entry", Params: []param{MemberArg, intArg}, result: (*entryObject)(nil),
+		Example:    "entry(n1, 2).term == 1",
+		fieldWords: map[string][]string{"type": entryTypes},
 		Help: "The entry at an index of the member's log: term, index, type (normal, noop, confchange) " +
 			"and data as it was typed.",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			m, err := s.running(a[0])
 			if err != nil {
 				return nil, err
@@ -60,30 +60,30 @@ var logFunctions = []Function{
 		},
 	},
 	{
-		Name: "has_entry", Params: []param{ANode, AText}, result: false,
+		Name: "has_entry", Params: []param{MemberArg, TextArg}, result: false,
 		Help:    "Whether the member's log has an entry with this text in it.",
-		Example: `has_entry(any, "x 1")`, call: func(s *scene, a []any) (any, error) {
+		Example: `has_entry(any, "x 1")`, call: func(s *evalContext, a []any) (any, error) {
 			m, err := s.running(a[0])
 			return err == nil && hasEntry(m, a[1].(string)), err
 		},
 	},
 	{
-		Name: "on", Params: []param{AText}, result: []int(nil), members: true,
+		Name: "on", Params: []param{TextArg}, result: []int(nil), members: true,
 		Help:    "The members that are up and have an entry with this text.",
-		Example: `on("x 1") == [n1, n2]`, call: func(s *scene, a []any) (any, error) {
+		Example: `on("x 1") == [n1, n2]`, call: func(s *evalContext, a []any) (any, error) {
 			return s.list(func(m *state.MemberView) bool { return m.Up && hasEntry(m, a[0].(string)) }), nil
 		},
 	},
 	{
-		Name: "replicas", Params: []param{aNumber}, result: 0,
+		Name: "replicas", Params: []param{intArg}, result: 0,
 		Help:    "The largest number of running members that have the same entry at this index.",
 		Example: "replicas(1) == 3",
-		call:    func(s *scene, a []any) (any, error) { return s.replicas(raft.Index(a[0].(int))), nil },
+		call:    func(s *evalContext, a []any) (any, error) { return s.replicas(raft.Index(a[0].(int))), nil },
 	},
 	{
-		Name: "terms", Params: []param{ANode}, result: []int(nil),
+		Name: "terms", Params: []param{MemberArg}, result: []int(nil),
 		Help: "The terms of all entries of the member's log.", Example: "terms(n1) == [1, 1, 2]",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			m, err := s.running(a[0])
 			if err != nil {
 				return nil, err
@@ -92,10 +92,10 @@ var logFunctions = []Function{
 		},
 	},
 	{
-		Name: "log_match", Params: []param{ANode, ANode}, result: false, Example: "log_match(n1, n2)",
+		Name: "log_match", Params: []param{MemberArg, MemberArg}, result: false, Example: "log_match(n1, n2)",
 		Help: "Whether both logs have the same entries where they overlap " +
 			"and end at the same index; log_match(all) compares every pair.",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			m, err := s.running(a[0])
 			peer, err2 := s.running(a[1])
 			if err != nil || err2 != nil {
@@ -105,17 +105,17 @@ var logFunctions = []Function{
 		},
 	},
 	{
-		Name: "match", Params: []param{ANode, ANode}, result: 0,
+		Name: "match", Params: []param{MemberArg, MemberArg}, result: 0,
 		Help:    "The leader's match index for the member.",
 		Example: "match(leader, n2) == 3", call: ofProgress(func(p *raft.Progress) any { return int(p.Match) }),
 	},
 	{
-		Name: "next", Params: []param{ANode, ANode}, result: 0,
+		Name: "next", Params: []param{MemberArg, MemberArg}, result: 0,
 		Help:    "The next index that a leader will send to a member.",
 		Example: "next(leader, n2) == 4", call: ofProgress(func(p *raft.Progress) any { return int(p.Next) }),
 	},
 	{
-		Name: "progress", Params: []param{ANode, ANode}, result: "", words: []string{
+		Name: "progress", Params: []param{MemberArg, MemberArg}, result: "", words: []string{
 			"probe", "replicate",
 			"snapshot",
 		},
@@ -125,8 +125,8 @@ var logFunctions = []Function{
 }
 
 // ofProgress returns a function that applies get to a leader's Progress for a peer.
-func ofProgress(get func(*raft.Progress) any) func(*scene, []any) (any, error) {
-	return func(s *scene, a []any) (any, error) {
+func ofProgress(get func(*raft.Progress) any) func(*evalContext, []any) (any, error) {
+	return func(s *evalContext, a []any) (any, error) {
 		leader, err := s.running(a[0])
 		peer, err2 := s.member(a[1])
 		if err != nil || err2 != nil {
@@ -168,7 +168,7 @@ func hasEntry(m *state.MemberView, text string) bool {
 
 // replicas returns the size of the largest set of running members that have the same entry at index i. By the Log
 // Matching property it is enough to compare terms.
-func (s *scene) replicas(i raft.Index) int {
+func (s *evalContext) replicas(i raft.Index) int {
 	var terms [config.MaxNodes]raft.Term
 	most := 0
 	for at, m := range s.view.Members {
@@ -213,7 +213,7 @@ func sameLog(a, b *raft.View) bool {
 }
 
 // logsMatch reports whether the logs of all running members match.
-func (s *scene) logsMatch() (any, error) {
+func (s *evalContext) logsMatch() (any, error) {
 	var first *state.MemberView
 	for _, m := range s.view.Members {
 		switch {

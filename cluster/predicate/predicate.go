@@ -21,7 +21,7 @@ type Predicate struct {
 }
 
 // Env is the environment in which a predicate is evaluated: the current state and the history of a run.
-type World interface {
+type Env interface {
 	View() *state.View
 	// Count returns the number of occurrences of the event name so far; see event.Event.Names.
 	Count(name string) int
@@ -59,16 +59,16 @@ func Compile(source string, table Commands) (*Predicate, *errdefs.CommandError) 
 
 // Eval reports whether p holds. A reference to something that does not exist, such as the log of a stopped member, is
 // not an error; see Truth. Eval fails only if the expression is too expensive or evaluation panics.
-func (p *Predicate) Eval(w World) (holds bool, err error) {
+func (p *Predicate) Eval(w Env) (holds bool, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			holds, err = false, fmt.Errorf("%q: %v", p.Source, r)
 		}
 	}()
-	s := scene{world: w, view: w.View()}
+	s := evalContext{env: w, view: w.View()}
 	t, err := p.formula.eval(&s)
 	if err != nil {
 		return false, fmt.Errorf("%q: %w", p.Source, err)
 	}
-	return t == Yes, nil
+	return t == True, nil
 }

@@ -19,10 +19,10 @@ import (
 )
 
 const (
-	maxNodes     = 500    // syntax tree nodes in a predicate
-	memoryBudget = 20_000 // values that one evaluation may allocate
-	maxLoops     = 2      // nesting depth of closures
-	maxWords     = 3      // distinct quantifiers in one comparison
+	maxNodes       = 500    // syntax tree nodes in a predicate
+	memoryBudget   = 20_000 // values that one evaluation may allocate
+	maxLoops       = 2      // nesting depth of closures
+	maxQuantifiers = 3      // distinct quantifiers in one comparison
 )
 
 // leaderNode encodes "leader" in a member argument. Quantifier i is encoded as -1-i.
@@ -35,10 +35,10 @@ type resolver struct {
 	config *conf.Config
 	err    *errdefs.CommandError
 
-	lets   []string   // names declared with let
-	words  []nodeWord // quantifiers of the current atom
-	leader bool       // whether the current atom refers to the leader
-	branch bool       // whether the current atom can short-circuit
+	lets   []string     // names declared with let
+	words  []quantifier // quantifiers of the current atom
+	leader bool         // whether the current atom refers to the leader
+	branch bool         // whether the current atom can short-circuit
 	loops  int
 }
 
@@ -46,7 +46,7 @@ type resolver struct {
 func (r *resolver) parse() ast.Node {
 	tree, err := parser.ParseWithConfig(markFilters(r.source), r.config)
 	if err != nil {
-		r.err = r.foreign(err)
+		r.err = r.convertError(err)
 		return nil
 	}
 	return tree.Node
@@ -95,7 +95,7 @@ func (r *resolver) atom(n ast.Node) formula {
 		return nil
 	}
 	if k := got.Kind(); k != reflect.Bool && k != reflect.Interface {
-		r.refuseAt(at, &errdefs.CommandError{Reason: errdefs.NotBoolean})
+		r.failAt(at, &errdefs.CommandError{Reason: errdefs.NotBoolean})
 		return nil
 	}
 	return a
@@ -114,12 +114,12 @@ func (r *resolver) compile(n ast.Node) (*atom, reflect.Type) {
 		err = optimizer.Optimize(&tree.Node, r.config)
 	}
 	if err != nil {
-		r.err = r.foreign(err)
+		r.err = r.convertError(err)
 		return nil, nil
 	}
 	program, err := compiler.Compile(tree, r.config)
 	if err != nil {
-		r.err = r.foreign(err)
+		r.err = r.convertError(err)
 		return nil, nil
 	}
 	return &atom{program: program, words: r.words, leader: r.leader && !r.branch}, got
@@ -140,7 +140,7 @@ func (r *resolver) value(n ast.Node) ast.Node {
 	case *ast.UnaryNode:
 		n.Node = r.value(n.Node)
 	case *ast.MemberNode:
-		r.part(n)
+		r.selector(n)
 	case *ast.ChainNode:
 		n.Node = r.value(n.Node)
 	case *ast.SliceNode:
@@ -182,7 +182,7 @@ func (r *resolver) optional(n ast.Node) ast.Node {
 // set converts {} into an empty list and rejects any other map literal.
 func (r *resolver) set(n *ast.MapNode) ast.Node {
 	if len(n.Pairs) > 0 {
-		r.misfit(n, "{}", "[n1, n2]")
+		r.invalid(n, "{}", "[n1, n2]")
 		return n
 	}
 	list := &ast.ArrayNode{}
@@ -205,10 +205,10 @@ func (r *resolver) name(n *ast.IdentifierNode) ast.Node {
 	case n.Value == "leader":
 		r.leader = true
 		return r.invoke("$leader", n)
-	case slices.Contains(NodeWords(), n.Value):
-		r.misfit(n, n.Value, "up("+n.Value+")")
+	case slices.Contains(Quantifiers(), n.Value):
+		r.invalid(n, n.Value, "up("+n.Value+")")
 	case FindFunction(n.Value) != nil:
-		r.misfit(n, n.Value, FindFunction(n.Value).Usage())
+		r.invalid(n, n.Value, FindFunction(n.Value).Usage())
 	default:
 		r.unknown(n, errdefs.Name, n.Value, append([]string{"leader"}, append(MemberNames(9), FunctionNames()...)...))
 	}
@@ -238,7 +238,7 @@ func ClientNumber(name string) (int, bool) {
 func (r *resolver) binary(n *ast.BinaryNode) {
 	switch n.Operator {
 	case "..":
-		r.misfit(n, "..", "<=, >=")
+		r.invalid(n, "..", "<=, >=")
 		return
 	case "and", "&&", "or", "||", "??":
 		r.branch = true
@@ -303,7 +303,7 @@ func wordsOf(n ast.Node) []string {
 		name, ok := n.Property.(*ast.StringNode)
 		if call, isCall := n.Node.(*ast.CallNode); ok && isCall {
 			if f := calledFunction(call); f != nil {
-				return f.partWords[name.Value]
+				return f.fieldWords[name.Value]
 			}
 		}
 	}
@@ -341,10 +341,10 @@ func calledFunction(n ast.Node) *Function {
 }
 
 // selector resolves object.field and list[index].
-func (r *resolver) part(n *ast.MemberNode) {
-	if f := calledFunction(n.Node); f != nil && len(f.parts()) > 0 {
-		if name, ok := n.Property.(*ast.StringNode); ok && !slices.Contains(f.parts(), name.Value) {
-			r.unknown(n.Property, errdefs.Part, name.Value, f.parts())
+func (r *resolver) selector(n *ast.MemberNode) {
+	if f := calledFunction(n.Node); f != nil && len(f.fields()) > 0 {
+		if name, ok := n.Property.(*ast.StringNode); ok && !slices.Contains(f.fields(), name.Value) {
+			r.unknown(n.Property, errdefs.Part, name.Value, f.fields())
 			return
 		}
 	}
@@ -367,7 +367,7 @@ func (r *resolver) builtin(n *ast.BuiltinNode) {
 			r.branch = true
 		}
 		if r.loops > maxLoops {
-			r.refuse(n, errdefs.TooComplex)
+			r.fail(n, errdefs.TooComplex)
 		}
 		n.Arguments[i] = r.value(arg)
 		if closure {
@@ -392,20 +392,20 @@ func located(n, at ast.Node) ast.Node {
 }
 
 func (r *resolver) unknown(n ast.Node, what errdefs.Noun, got string, valid []string) {
-	r.refuseAt(n.Location(), errdefs.NoSuchSeeDocs(what, got, valid, "docs/predicates.md"))
+	r.failAt(n.Location(), errdefs.NoSuchSeeDocs(what, got, valid, "docs/predicates.md"))
 }
 
 // invalid records that text is not valid at n. write is the hint shown to the user.
-func (r *resolver) misfit(n ast.Node, text, write string) {
-	r.refuseAt(n.Location(), &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: text, Hint: write})
+func (r *resolver) invalid(n ast.Node, text, write string) {
+	r.failAt(n.Location(), &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: text, Hint: write})
 }
 
-func (r *resolver) refuse(n ast.Node, why errdefs.Reason) {
-	r.refuseAt(n.Location(), &errdefs.CommandError{Reason: why})
+func (r *resolver) fail(n ast.Node, why errdefs.Reason) {
+	r.failAt(n.Location(), &errdefs.CommandError{Reason: why})
 }
 
 // failAt records an error at the given location, unless one has already been recorded.
-func (r *resolver) refuseAt(at file.Location, why *errdefs.CommandError) {
+func (r *resolver) failAt(at file.Location, why *errdefs.CommandError) {
 	if r.err == nil {
 		r.err = why
 		why.Line, why.Column = position(r.source, at.From)

@@ -13,11 +13,11 @@ import (
 
 // State returns the current values of the predicate's operands, such as "leaders() = [n2, n3]", to show why it does not
 // hold. Conjuncts that already hold are omitted. The result is not localized.
-func (p *Predicate) State(w World) string {
+func (p *Predicate) State(w Env) string {
 	r := &resolver{source: p.Source, table: p.commands, config: newConfig()}
-	s := &scene{world: w, view: w.View()}
+	s := &evalContext{env: w, view: w.View()}
 	var out []string
-	for _, n := range r.missed(s, r.parse(), r.parse()) {
+	for _, n := range r.unmetOperands(s, r.parse(), r.parse()) {
 		text := written(n) // must precede compile, which rewrites n
 		f := functionOf(n)
 		members := text == "leader" || f != nil && f.members
@@ -31,29 +31,29 @@ func (p *Predicate) State(w World) string {
 
 // unmetOperands returns the operands of the conjuncts of n that do not hold. same is a second parse of n, needed
 // because compilation rewrites the tree.
-func (r *resolver) missed(s *scene, n, same ast.Node) []ast.Node {
+func (r *resolver) unmetOperands(s *evalContext, n, same ast.Node) []ast.Node {
 	if b, ok := n.(*ast.BinaryNode); ok && (b.Operator == "and" || b.Operator == "&&") {
 		twin := same.(*ast.BinaryNode)
-		return append(r.missed(s, b.Left, twin.Left), r.missed(s, b.Right, twin.Right)...)
+		return append(r.unmetOperands(s, b.Left, twin.Left), r.unmetOperands(s, b.Right, twin.Right)...)
 	}
 	if f := r.formula(same); f != nil {
-		if t, err := f.eval(s); t == Yes && err == nil {
+		if t, err := f.eval(s); t == True && err == nil {
 			return nil
 		}
 	}
-	return asked(n)
+	return operands(n)
 }
 
 // written formats an expression in its original syntax, undoing markFilters.
 func written(n ast.Node) string { return strings.ReplaceAll(n.String(), " ^ ", "=") }
 
 // operands returns the non-constant operands of n. For size(f()) it returns f(), which is more informative.
-func asked(n ast.Node) []ast.Node {
+func operands(n ast.Node) []ast.Node {
 	switch n := n.(type) {
 	case *ast.BinaryNode:
-		return append(asked(n.Left), asked(n.Right)...)
+		return append(operands(n.Left), operands(n.Right)...)
 	case *ast.UnaryNode:
-		return asked(n.Node)
+		return operands(n.Node)
 	case *ast.IdentifierNode:
 		if n.Value == "leader" {
 			return []ast.Node{n}
@@ -80,7 +80,7 @@ func functionOf(n ast.Node) *Function {
 }
 
 // values formats the atom's value for each combination of members that its quantifiers range over.
-func (a *atom) values(s *scene, members bool, i int, on string) (out []string) {
+func (a *atom) values(s *evalContext, members bool, i int, on string) (out []string) {
 	if i == len(a.words) {
 		v, err := a.result(s)
 		if err != nil {

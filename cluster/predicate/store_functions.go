@@ -17,20 +17,20 @@ type keyObject struct {
 
 var storeFunctions = []Function{
 	{
-		Name: "kv", Params: []param{ANode, AText, aNumber}, optional: 1, result: "", Example: `kv(all, x) == "1"`,
+		Name: "kv", Params: []param{MemberArg, TextArg, intArg}, optional: 1, result: "", Example: `kv(all, x) == "1"`,
 		Help: "The value of a key in the member's store, or at a revision; missing when there is none.",
 		call: valueOf,
 	},
 	{
-		Name: "kv_at", Params: []param{ANode, AText, aNumber}, result: "", Help: "The value of a key at a revision.",
+		Name: "kv_at", Params: []param{MemberArg, TextArg, intArg}, result: "", Help: "The value of a key at a revision.",
 		Example: `kv_at(n1, x, 2) == "1"`,
 		call:    valueOf,
 	},
 	{
-		Name: "has_key", Params: []param{ANode, AText}, result: false,
+		Name: "has_key", Params: []param{MemberArg, TextArg}, result: false,
 		Help:    "Whether the member's store has the key.",
 		Example: "not has_key(n3, x)",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			st, err := s.store(a[0])
 			if err != nil {
 				return nil, err
@@ -40,9 +40,9 @@ var storeFunctions = []Function{
 		},
 	},
 	{
-		Name: "key", Params: []param{ANode, AText}, result: (*keyObject)(nil),
+		Name: "key", Params: []param{MemberArg, TextArg}, result: (*keyObject)(nil),
 		Help:    "The revisions of a key: create, mod and version.",
-		Example: "key(n1, x).version == 2", call: func(s *scene, a []any) (any, error) {
+		Example: "key(n1, x).version == 2", call: func(s *evalContext, a []any) (any, error) {
 			st, err := s.store(a[0])
 			if err != nil {
 				return nil, err
@@ -55,9 +55,9 @@ var storeFunctions = []Function{
 		},
 	},
 	{
-		Name: "tombstone", Params: []param{ANode, AText}, result: false,
+		Name: "tombstone", Params: []param{MemberArg, TextArg}, result: false,
 		Help: "Whether the key's latest revision is a tombstone.", Example: "tombstone(n1, x)",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			st, err := s.store(a[0])
 			if err != nil {
 				return nil, err
@@ -67,29 +67,29 @@ var storeFunctions = []Function{
 		},
 	},
 	{
-		Name: "rev", Params: []param{ANode}, result: 0, Help: "The revision of the member's store.",
+		Name: "rev", Params: []param{MemberArg}, result: 0, Help: "The revision of the member's store.",
 		Example: "rev(leader) == 5",
 		call:    ofStore(func(v *mvcc.View) int { return int(v.Revision) }),
 	},
 	{
-		Name: "compact_rev", Params: []param{ANode}, result: 0,
+		Name: "compact_rev", Params: []param{MemberArg}, result: 0,
 		Help:    "The revision up to which the member's store is compacted; -1 when it is not.",
 		Example: "compact_rev(n1) == -1", call: ofStore(func(v *mvcc.View) int { return int(v.CompactRevision) }),
 	},
 	{
-		Name: "pending", Params: []param{ANode}, result: 0,
+		Name: "pending", Params: []param{MemberArg}, result: 0,
 		Help:    "The number of buffered operations awaiting the member's next backend commit.",
 		Example: "pending(n1) >= 1", call: ofStore(func(v *mvcc.View) int { return v.Pending }),
 	},
 	{
-		Name: "cindex", Params: []param{ANode}, result: 0, Help: "The member's consistent index.",
+		Name: "cindex", Params: []param{MemberArg}, result: 0, Help: "The member's consistent index.",
 		Example: "cindex(n1) == applied(n1)",
 		call:    ofStore(func(v *mvcc.View) int { return int(v.ConsistentIndex) }),
 	},
 }
 
-func ofStore(get func(*mvcc.View) int) func(*scene, []any) (any, error) {
-	return func(s *scene, a []any) (any, error) {
+func ofStore(get func(*mvcc.View) int) func(*evalContext, []any) (any, error) {
+	return func(s *evalContext, a []any) (any, error) {
 		st, err := s.store(a[0])
 		if err != nil {
 			return nil, err
@@ -98,7 +98,7 @@ func ofStore(get func(*mvcc.View) int) func(*scene, []any) (any, error) {
 	}
 }
 
-func valueOf(s *scene, a []any) (any, error) {
+func valueOf(s *evalContext, a []any) (any, error) {
 	st, err := s.store(a[0])
 	if err != nil {
 		return nil, err
@@ -142,13 +142,13 @@ var watchStates = []string{"cancelled", "ended", "pending", "synced", "unsynced"
 
 var clientFunctions = []Function{
 	{
-		Name: "resp", Params: []param{AText}, result: (*respObject)(nil),
+		Name: "resp", Params: []param{TextArg}, result: (*respObject)(nil),
 		Example: "resp(w).ok and resp(w).took >= 10",
 		Help: "The result of the request with this tag: ok, failed (rejected), pending, unknown (timed out), " +
 			"value, err or error (the server's error message, even if the client retried), " +
 			"etcdctl (the error that etcdctl prints with default flags), rev, count, " +
 			"took (ticks).",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			op := s.view.OpByTag(a[0].(string))
 			if op == nil {
 				return nil, errMissing
@@ -158,12 +158,12 @@ var clientFunctions = []Function{
 	},
 	askedFunction,
 	{
-		Name: "watch", Params: []param{AText}, result: (*watchObject)(nil), Example: "watch(w).seen == 2",
-		partWords: map[string][]string{"state": watchStates},
+		Name: "watch", Params: []param{TextArg}, result: (*watchObject)(nil), Example: "watch(w).seen == 2",
+		fieldWords: map[string][]string{"state": watchStates},
 		Help: "The watch with this tag: state (pending, synced, unsynced, victim, cancelled, ended), " +
 			"seen (events that reached the client), batches, " +
 			"next (next revision to send), lag (revisions behind its member).",
-		call: func(s *scene, a []any) (any, error) {
+		call: func(s *evalContext, a []any) (any, error) {
 			op := s.view.OpByTag(a[0].(string))
 			if op == nil || op.Mode() != api.Streaming {
 				return nil, errMissing
@@ -173,7 +173,7 @@ var clientFunctions = []Function{
 	},
 }
 
-func (s *scene) response(op *api.Op) (any, error) {
+func (s *evalContext) response(op *api.Op) (any, error) {
 	until := op.Returned
 	if op.State == api.OpPending {
 		until = s.view.At
@@ -182,10 +182,10 @@ func (s *scene) response(op *api.Op) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	said := cmp.Or(op.Err, op.RetriedErr)
+	message := cmp.Or(op.Err, op.RetriedErr)
 	r := &respObject{
 		OK: op.State == api.OpDone, Failed: op.State == api.OpFailed, Pending: op.State == api.OpPending,
-		Unknown: op.State == api.OpUnknown, Err: said, Error: said, Rev: int(op.Rev),
+		Unknown: op.State == api.OpUnknown, Err: message, Error: message, Rev: int(op.Rev),
 		Count: int(op.Count), Took: took, Etcdctl: apitext.EtcdctlError(op),
 	}
 	for _, kvs := range [][]mvcc.KeyValue{op.Prev, op.KVs} {
@@ -197,7 +197,7 @@ func (s *scene) response(op *api.Op) (any, error) {
 }
 
 // watch combines the client's state of a watch with that of the server-side watcher.
-func (s *scene) watch(op *api.Op) *watchObject {
+func (s *evalContext) watch(op *api.Op) *watchObject {
 	w := &watchObject{State: "ended", Seen: len(op.Received), Batches: op.Batches}
 	m := s.view.Member(uint64(op.Via))
 	switch {

@@ -38,7 +38,7 @@ func (c *autoCompactor) start(cause uint64) {
 }
 
 func (c *autoCompactor) schedule(cause uint64) {
-	c.nextRun = c.afterLocal(c.config.Flags.CompactorEvery(), event.Task{Kind: event.AutoCompact, Cause: cause})
+	c.nextRun = c.afterLocal(c.config.Flags.CompactorInterval(), event.Task{Kind: event.AutoCompact, Cause: cause})
 }
 
 // run proposes a compaction if one is due, and schedules the next run.
@@ -68,11 +68,11 @@ func (c *autoCompactor) targetRevision() int64 {
 	}
 	oldest, interval := c.revisions[0], clock.Time(f.AutoCompactionRetention)
 	c.revisions = append(slices.Clip(c.revisions), current)
-	if len(c.revisions) > int(interval/f.CompactorEvery())+1 {
+	if len(c.revisions) > int(interval/f.CompactorInterval())+1 {
 		c.revisions = c.revisions[1:]
 	}
 	if c.lastRev != 0 {
-		interval = min(interval, config.CompactAtMost)
+		interval = min(interval, config.MaxCompactInterval)
 	}
 	if c.localNow()-c.lastSuccess < interval {
 		return 0

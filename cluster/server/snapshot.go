@@ -69,7 +69,7 @@ func (s *snapshotter) snapshotToMemory() {
 	sending := func(p raft.Progress) bool {
 		return p.State == raft.StateSnapshot && s.ruleOn(config.RuleKeepWhileSending)
 	}
-	keep := raft.Index(s.config.Flags.CatchUp())
+	keep := raft.Index(s.config.Flags.CatchUpEntries())
 	if !s.ruleOn(config.RuleKeepCatchUp) {
 		keep = 0
 	}
@@ -138,7 +138,7 @@ func (s *snapshotter) mergeSnapshot(msg *transport.Message) error {
 		return err
 	}
 	meta := msg.Snapshot.Meta
-	if s.ruleOn(config.RuleSnapshotOfNow) {
+	if s.ruleOn(config.RuleSnapshotIndex) {
 		meta = s.currentMeta()
 	}
 	msg.Snapshot = &raft.Snapshot{Meta: meta, Data: s.state.cluster.Encode()}

@@ -113,7 +113,7 @@ func (w *watchServer) sync(e *event.Event) bool {
 
 func (w *watchServer) scheduleProgress(op api.OpID, cause uint64) {
 	task := event.Task{Kind: event.ProgressRequest, Op: op, Generation: periodicProgress, Cause: cause}
-	w.after(w.config.Flags.ProgressEvery(), task)
+	w.after(w.config.Flags.ProgressInterval(), task)
 }
 
 // progress sends a progress notification. It sends none while the watcher has undelivered events, because a client that

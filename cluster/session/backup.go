@@ -92,7 +92,7 @@ func (s *Session) backupStatus(name string) (a reply.Result, err error) {
 
 // restore issues a snapshot restore command with the file contents attached, so that replay does not need the files.
 func (s *Session) restore(c control.Command) (a reply.Result, err error) {
-	how := *command.Restoring(&c)
+	how := *command.RestoreOf(&c)
 	how.Snapshot, how.PerMember = nil, slices.Clone(how.PerMember)
 	if how.File != "" {
 		if how.Snapshot, err = s.snapshotFile(how.File); err != nil {
@@ -111,7 +111,7 @@ func (s *Session) restore(c control.Command) (a reply.Result, err error) {
 		}
 		own.Size, how.Snapshot = len(data), append(how.Snapshot, data...)
 	}
-	c.Action = &command.Restore{How: &how}
+	c.Action = &command.Restore{Spec: &how}
 	if err := s.Do(c); err != nil {
 		return a, fmt.Errorf("%s: %w", name, err)
 	}

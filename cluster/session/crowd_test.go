@@ -14,7 +14,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-var loopback = config.OneMachine(3, 7)
+var loopback = config.Localhost(3, 7)
 
 // crowd is a set of clients that each always have one request in flight.
 type crowd struct {

@@ -90,12 +90,12 @@ func (s *Session) call(c *command.Call) (reply.Result, error) {
 	c.Resolve(s.config.Timing.Tick)
 	if c.Command != nil {
 		switch {
-		case command.Restoring(c.Command) != nil:
+		case command.RestoreOf(c.Command) != nil:
 			return s.restore(*c.Command)
 		case command.DataDir(c.Command) != nil:
 			return s.restartOn(*c.Command)
 		}
-		backup := command.Backup(c.Command)
+		backup := command.SnapshotSaveOf(c.Command)
 		if backup != nil {
 			if err := s.options.Files.CheckWrite(backup.File, s.overwrite); err != nil {
 				return reply.Result{}, err
@@ -113,10 +113,10 @@ func (s *Session) call(c *command.Call) (reply.Result, error) {
 		s.count(c.Spec.Name, false, 1)
 	}
 	switch c.Action {
-	case command.Step, command.Back, command.TickOn, command.TickBack, command.Next, command.Previous,
+	case command.Step, command.Back, command.TickForward, command.TickBack, command.Next, command.Previous,
 		command.RunFor, command.RunUntil, command.Goto:
 		return s.travel(c)
-	case command.Mark, command.Undo, command.Fork, command.Switch, command.DropBranch, command.Branches:
+	case command.Mark, command.Undo, command.Fork, command.SwitchBranch, command.DropBranch, command.Branches:
 		return s.editHistory(c)
 	}
 	return s.manage(c)
@@ -173,7 +173,7 @@ func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 		err = s.Forward(n)
 	case command.Back:
 		err = s.Back(n)
-	case command.TickOn:
+	case command.TickForward:
 		err = s.ForwardTicks(n)
 	case command.TickBack:
 		err = s.BackTicks(n)
@@ -182,10 +182,10 @@ func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 	case command.Previous:
 		err = s.PreviousMilestone()
 	case command.RunFor:
-		_, err = s.RunTo(s.at+c.For, 0)
+		_, err = s.RunTo(s.at+c.Duration, 0)
 	case command.RunUntil:
 		var holds bool
-		if holds, err = s.RunUntil(c.Until, c.For); err == nil && !holds {
+		if holds, err = s.RunUntil(c.Until, c.Duration); err == nil && !holds {
 			if a.Code = reply.ConditionNotMet; !c.Anyway {
 				err = s.unmet(c)
 			}
@@ -199,7 +199,7 @@ func (s *Session) move(c *command.Call, a *reply.Result) (err error) {
 // unmet returns the error for a condition that did not become true in time.
 func (s *Session) unmet(c *command.Call) error {
 	return &errdefs.CommandError{
-		Reason: errdefs.ConditionTimeout, Text: c.Until.Source, Duration: cmp.Or(c.For, defaultRun),
+		Reason: errdefs.ConditionTimeout, Text: c.Until.Source, Duration: cmp.Or(c.Duration, defaultRun),
 		Detail: c.Until.State(s.PredicateState()),
 	}
 }
@@ -252,7 +252,7 @@ func (s *Session) editHistory(c *command.Call) (reply.Result, error) {
 		return reply.Result{Code: reply.Undone, Text: last.CommandLine()}, nil
 	case command.Fork:
 		return here, s.Fork(c.Name)
-	case command.Switch:
+	case command.SwitchBranch:
 		return here, s.Switch(c.Name)
 	case command.DropBranch:
 		return reply.Result{Code: reply.BranchDeleted, Text: c.Name}, s.DropBranch(c.Name)

@@ -108,11 +108,11 @@ func (s *Session) RewritesExternalHistory(c *command.Call) bool {
 	case c.Action == command.Undo:
 		id := s.cur.lastCommand(s.pos, true)
 		return o.on != nil && id != 0 && id <= o.last
-	case c.Action == command.Switch:
+	case c.Action == command.SwitchBranch:
 		b := s.named(c.Name)
 		return b != nil && !o.partOf(b)
 	}
-	return o.on != nil && (c.Action == command.Reset || c.Action == command.Renew || c.Action == command.Load)
+	return o.on != nil && (c.Action == command.Reset || c.Action == command.Recreate || c.Action == command.Load)
 }
 
 // notifyExternal passes the responses in a new event to the subscriber and records that clients have observed it.
@@ -151,7 +151,7 @@ func (s *Session) RestoreAbove() (int64, error) {
 		return 0, err
 	}
 	how := &control.Restore{
-		File: command.PastFile, Snapshot: file.Bytes(), Nodes: s.lastVoter(), BumpRevision: 1, MarkCompacted: true,
+		File: command.RewindSnapshot, Snapshot: file.Bytes(), Nodes: s.lastVoter(), BumpRevision: 1, MarkCompacted: true,
 	}
 	// The bump is relative to the latest row, which can be older than the store's revision.
 	least, err := s.live.RestoredRevision(how)
@@ -161,8 +161,8 @@ func (s *Session) RestoreAbove() (int64, error) {
 	above := (max(s.external.maxRev, revision)/roundRevision + 1) * roundRevision
 	how.BumpRevision += above - least
 	for _, c := range []control.Command{
-		{Kind: opcode.ExternalCall, Action: &command.Outside{Deed: "cancel"}},
-		{Kind: opcode.SnapshotRestore, Action: &command.Restore{How: how}},
+		{Kind: opcode.ExternalCall, Action: &command.ExternalCall{Verb: "cancel"}},
+		{Kind: opcode.SnapshotRestore, Action: &command.Restore{Spec: how}},
 	} {
 		c.Text = command.Text(&c)
 		if err := s.Do(c); err != nil {

@@ -72,7 +72,7 @@ func execLine(t *testing.T, s *Session, line string, out *strings.Builder) error
 	if err != nil || !ok {
 		t.Fatalf("%s: %v", line, err)
 	}
-	c, err := command.FromOutside(api.Caller{Via: raft.ID(words[1][1] - '0'), RPC: rpc}, m)
+	c, err := command.FromExternal(api.Caller{Via: raft.ID(words[1][1] - '0'), RPC: rpc}, m)
 	if err == nil {
 		err = s.Do(c)
 	}
@@ -90,10 +90,10 @@ func responseText(t *testing.T, s *Session, o *api.Op) string {
 		if o.Err != "" {
 			return out + o.Err + "\n"
 		}
-		return out + asJSON(t, etcdctl.Answer(o)) + "\n"
+		return out + asJSON(t, etcdctl.GRPCResponse(o)) + "\n"
 	}
 	var all []string
-	for _, m := range etcdctl.WatchAnswers(o) {
+	for _, m := range etcdctl.WatchResponses(o) {
 		all = append(all, asJSON(t, m))
 	}
 	return out + strings.Join(all, "; ") + "\n"

@@ -154,10 +154,10 @@ func (s *Session) playCommand(g *journalEntry) error {
 	if early != nil {
 		err = inconsistent(fmt.Errorf("at %v it would come after the event at %v", c.At, early.At))
 	}
-	if before := command.Restoring(&c); err == nil && before != nil {
+	if before := command.RestoreOf(&c); err == nil && before != nil {
 		how := *before
 		how.Snapshot, err = g.packed.Decode()
-		c.Action = &command.Restore{How: &how}
+		c.Action = &command.Restore{Spec: &how}
 	}
 	if dir := command.DataDir(&c); err == nil && dir != nil {
 		data := *dir

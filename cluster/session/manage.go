@@ -16,13 +16,13 @@ import (
 // manage executes the commands that act on the session as a whole.
 func (s *Session) manage(c *command.Call) (reply.Result, error) {
 	switch c.Action {
-	case command.Renew:
-		return reply.Result{Code: reply.Reset, Text: c.Text}, s.renew(c.Other.Change)
+	case command.Recreate:
+		return reply.Result{Code: reply.Reset, Text: c.Text}, s.renew(c.Difference.Change)
 	case command.Reset:
 		return s.reset()
 	case command.Save:
 		return reply.Result{Code: reply.Saved, Text: c.Name}, s.saveFile(c.Name)
-	case command.BackupStatus:
+	case command.SnapshotStatus:
 		return s.backupStatus(c.Name)
 	case command.Export:
 		return s.exportTo(s.options.Files, raft.ID(c.N), c.Name)

@@ -59,7 +59,7 @@ func (b *branch) indexNames(id uint64) {
 type predicateState struct{ s *Session }
 
 // PredicateState returns the state against which predicates are evaluated. It follows the session's position.
-func (s *Session) PredicateState() predicate.World { return predicateState{s} }
+func (s *Session) PredicateState() predicate.Env { return predicateState{s} }
 
 func (w predicateState) View() *state.View { return w.s.View() }
 

@@ -128,7 +128,7 @@ func (w *writer) journal(commands []journalEntry) {
 	for i := range commands {
 		g := &commands[i]
 		c := savedCommand{Event: g.event, TimeUs: g.at, Text: g.command.Text}
-		if how := command.Restoring(&g.command); how != nil {
+		if how := command.RestoreOf(&g.command); how != nil {
 			c.Snapshot = how.Snapshot.Encode()
 			for _, own := range how.PerMember {
 				c.Sizes = append(c.Sizes, own.Size)
@@ -139,8 +139,8 @@ func (w *writer) journal(commands []journalEntry) {
 			c.DataDir = data.Archive.Encode()
 		}
 		back, err := c.command(w.config)
-		if how := command.Restoring(&back); err == nil && how != nil && command.Restoring(&g.command) != nil {
-			how.Snapshot = command.Restoring(&g.command).Snapshot
+		if how := command.RestoreOf(&back); err == nil && how != nil && command.RestoreOf(&g.command) != nil {
+			how.Snapshot = command.RestoreOf(&g.command).Snapshot
 		}
 		if dir := command.DataDir(&back); err == nil && dir != nil && data != nil {
 			dir.Archive = data.Archive
@@ -189,7 +189,7 @@ func (c *savedCommand) command(cfg config.Config) (control.Command, error) {
 	if strings.TrimSpace(c.Text) != c.Text || strings.ContainsAny(c.Text, "\r\n") {
 		return control.Command{}, fmt.Errorf("want one line without surrounding spaces")
 	}
-	call, err := command.Recorded(c.Text)
+	call, err := command.ParseRecorded(c.Text)
 	if err != nil {
 		return control.Command{}, err
 	}
@@ -202,7 +202,7 @@ func (c *savedCommand) command(cfg config.Config) (control.Command, error) {
 	call.Resolve(cfg.Timing.Tick)
 	given := *call.Command
 	given.Text = c.Text
-	if how := command.Restoring(&given); how != nil {
+	if how := command.RestoreOf(&given); how != nil {
 		for i := range min(len(c.Sizes), len(how.PerMember)) {
 			how.PerMember[i].Size = c.Sizes[i]
 		}

@@ -48,7 +48,7 @@ func TestSceneOfAnyRun(t *testing.T) {
 			_, _ = s.Exec(line) // fails if the member is already down
 		}
 		scene := sceneOf(s.View())
-		text := command.Text(&control.Command{Kind: opcode.SetInitialState, Action: &command.Scene{Begin: scene}})
+		text := command.Text(&control.Command{Kind: opcode.SetInitialState, Action: &command.SetInitialState{State: scene}})
 		mustExec(t, s, text)
 		for i, m := range s.View().Members {
 			want := &scene.Members[i]
@@ -56,7 +56,7 @@ func TestSceneOfAnyRun(t *testing.T) {
 				t.Fatalf("%s: n%d has term %d, vote %d, commit %d", text, i+1, m.Raft.Term, m.Raft.Vote, m.Raft.Commit)
 			}
 		}
-		again := &command.Scene{Begin: sceneOf(s.View())}
+		again := &command.SetInitialState{State: sceneOf(s.View())}
 		if got := command.Text(&control.Command{Kind: opcode.SetInitialState, Action: again}); got != text {
 			t.Fatalf("%s\nbecame %s", text, got)
 		}

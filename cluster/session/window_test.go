@@ -115,7 +115,7 @@ func TestWindowSaved(t *testing.T) {
 // TestWindowOfLargeCommands checks that large rejected requests, which do not count toward the quota, do not exhaust
 // memory.
 func TestWindowOfLargeCommands(t *testing.T) {
-	s := begin(t, config.OneMachine(1, 1), Options{})
+	s := begin(t, config.Localhost(1, 1), Options{})
 	give(t, s, "run 3s")
 	put := &api.Put{PutOp: mvcc.PutOp{Key: []byte("x"), Value: make([]byte, 3<<20)}}
 	large := control.Command{

@@ -94,7 +94,7 @@ func (k *checking) read() (err error) {
 		return err
 	}
 	if k.Nodes < 0 || k.Nodes > config.MaxNodes {
-		return fmt.Errorf("--nodes: %w", config.WrongSize(k.Nodes))
+		return fmt.Errorf("--nodes: %w", config.SizeError(k.Nodes))
 	}
 	if k.Profile, err = fuzz.ParseProfile(k.profile); err != nil {
 		return fmt.Errorf("--profile: %w", errdefs.NoSuch(errdefs.Profile, k.profile, fuzz.ProfileNames()))

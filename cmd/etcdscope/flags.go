@@ -65,13 +65,13 @@ const rulesHelp = "etcdscope rules lists the safety rules that --rule switches o
 func (w *setup) config() (config.Config, error) {
 	c := config.Config{Seed: w.seed, Nodes: w.nodes, Profile: w.profile}
 	if w.nodes < 1 || w.nodes > config.MaxNodes {
-		return c, fmt.Errorf("--nodes: %w", config.WrongSize(w.nodes))
+		return c, fmt.Errorf("--nodes: %w", config.SizeError(w.nodes))
 	}
 	if near := config.ProfileNames(); !slices.Contains(near, w.profile) {
 		return c, fmt.Errorf("--profile: %w", errdefs.NoSuch(errdefs.Profile, w.profile, near))
 	}
 	if w.fast {
-		c.Timing = config.OneMachine(w.nodes, w.seed).Timing
+		c.Timing = config.Localhost(w.nodes, w.seed).Timing
 	}
 	off, err := config.Preset(w.preset)
 	if err != nil {
@@ -96,7 +96,7 @@ func rulesOff(off, settings []string) ([]string, error) {
 		at := slices.Index(names, name)
 		switch {
 		case at < 0:
-			return nil, fmt.Errorf("--rule: %w", config.KnownRule(name))
+			return nil, fmt.Errorf("--rule: %w", config.ValidateRule(name))
 		case value != "off" && value != "on":
 			return nil, fmt.Errorf("--rule: %w",
 				&errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: text, Hint: name + "=off, " + name + "=on"})

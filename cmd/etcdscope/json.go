@@ -209,7 +209,7 @@ func makeCommand(c *control.Command) *commandJSON {
 		}
 	}
 	switch o := c.Action.(type) { // to a client: c1, where the tag alone says which
-	case *command.Tagged:
+	case *command.TagAction:
 		j.Client, j.Tag = 1, o.Tag
 	case *command.Proclaim:
 		j.Client, j.Tag, j.Value = 1, o.Tag, valid(o.Value)

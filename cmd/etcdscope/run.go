@@ -36,7 +36,7 @@ type headless struct {
 	export string
 	out    string
 
-	screen  etcdctl.Screen    // what the lines ask as for etcdctl
+	screen  etcdctl.Printer   // what the lines ask as for etcdctl
 	printed map[uint64]string // what it printed, by the event that brought it
 }
 
@@ -116,7 +116,7 @@ func (h *headless) run(name string, out *bufio.Writer) error {
 		return errors.Join(err, out.Flush())
 	}
 	limit.Resolve(s.Config().Timing.Tick)
-	missed, err := finish(s, until, limit.For)
+	missed, err := finish(s, until, limit.Duration)
 	h.shell(s)
 	if err != nil && len(s.Violations()) > 0 { // a panic of the program is one
 		err = failed{err}
@@ -209,11 +209,11 @@ func (h *headless) answer(out *bufio.Writer, s *session.Session, c *command.Call
 	case command.Help:
 		text = manual.Explain(h.app.words(), c.Name)
 	case command.Mark, command.Ask:
-		if words := c.Words.In(h.app.words()); words != "" {
+		if words := c.Message.In(h.app.words()); words != "" {
 			h.printed[s.Pos()] += "— " + words + "\n"
 		}
 		return
-	case command.Share, command.Branches, command.BackupStatus, command.Twin:
+	case command.Share, command.Branches, command.SnapshotStatus, command.Twin:
 	case command.Glossary:
 		var err error
 		if text, err = glossary.Explain(h.app.words(), c.Name); err != nil {
@@ -230,8 +230,8 @@ func (h *headless) answer(out *bufio.Writer, s *session.Session, c *command.Call
 // shell lets time pass until etcdctl would have ended, if the line before was one for it, and keeps what it prints. An
 // error comes up again when the run goes on.
 func (h *headless) shell(s *session.Session) {
-	h.screen.Note(s.Event(s.Pos()))
-	for err := error(nil); err == nil && h.screen.Waits(s.View()); {
+	h.screen.Track(s.Event(s.Pos()))
+	for err := error(nil); err == nil && h.screen.Blocking(s.View()); {
 		_, err = s.RunTo(s.Now()+s.Config().Timing.Tick, 0)
 	}
 	for _, out := range h.screen.Print(s.View()) {

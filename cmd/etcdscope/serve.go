@@ -109,7 +109,7 @@ func (w *setup) served(args []string) (*session.Session, error) {
 	if err != nil {
 		return nil, err
 	}
-	c.Flags.WALSegmentBytes, c.Flags.QuotaBackendBytes = config.ShortSegment, servedQuota
+	c.Flags.WALSegmentBytes, c.Flags.QuotaBackendBytes = config.SmallWALSegment, servedQuota
 	o, err := w.sessions()
 	if err != nil {
 		return nil, err

@@ -229,7 +229,7 @@ func (w *setup) give(s *session.Session, c *command.Call) (out string, err error
 	case c.Action != command.Twin:
 		brought, err := s.Run(c)
 		return i18n.Result(w.app.words(), &brought), err
-	case c.Other != nil || c.Name != "":
+	case c.Difference != nil || c.Name != "":
 		w.twin, err = twin.Order(w.twin, s, c)
 		return "", err
 	case w.twin == nil:

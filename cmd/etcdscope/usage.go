@@ -20,7 +20,7 @@ func noArgs(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
-	if line := strings.Join(args, " "); !c.HasParent() && command.Begins(args[0]) {
+	if line := strings.Join(args, " "); !c.HasParent() && command.IsCommandWord(args[0]) {
 		return &errdefs.CommandError{Reason: errdefs.SimulatorCommand, Text: line}
 	}
 	return errdefs.NoSuch(errdefs.Command, args[0], commandNames(c))

@@ -13,8 +13,8 @@ type Deviation struct {
 
 // DeviationFromEtcd reads it from how things stand.
 func DeviationFromEtcd(v *state.View) Deviation {
-	u := Deviation{Off: v.Config.Unlike()}
-	if v.Config.Hasty() {
+	u := Deviation{Off: v.Config.DisabledEtcdRules()}
+	if v.Config.HasShortElectionTimeout() {
 		for _, m := range v.Members {
 			u.ShortTimeout = u.ShortTimeout || m.IsLeader() && heldUp(v, m)
 		}

@@ -16,7 +16,7 @@ func TestEveryDeviationHasText(t *testing.T) {
 	c := config.Config{Flags: config.Flags{LeaseCheckpoint: true}}
 	for _, r := range config.Rules() {
 		c.Off = []string{r.Name}
-		u := explain.Deviation{Off: c.Unlike()}
+		u := explain.Deviation{Off: c.DisabledEtcdRules()}
 		en, zh := Deviation(English, u, 1), Deviation(Chinese, u, 1)
 		if !c.FollowedByEtcd(r.Name) {
 			if en != "" || zh != "" {
@@ -33,7 +33,7 @@ func TestEveryDeviationHasText(t *testing.T) {
 		i18ntest.CheckSpacing(t, zh)
 	}
 	for _, rule := range deviationOrder {
-		if config.KnownRule(rule) != nil {
+		if config.ValidateRule(rule) != nil {
 			t.Errorf("%s is not a rule", rule)
 		}
 	}

@@ -67,13 +67,13 @@ var sideNames = Texts("change.*")
 // both.
 func Sides(l Lang, x config.Change, command string, left, right *config.Config) (names [2]string) {
 	unchanged := Text("twin.as-it-was")[l]
-	if x.What != "" && command != "" {
+	if x.Kind != "" && command != "" {
 		names = Sides(l, x, "", left, right)
 		names[1] += " + " + command
 		return names
 	}
 	values := [2]string{"", x.Value}
-	switch x.What {
+	switch x.Kind {
 	case config.ChangeRule:
 		onOff := map[bool]String{true: Text("twin.on"), false: Text("twin.off")}
 		return [2]string{x.Name + onOff[left.On(x.Name)][l], x.Name + onOff[right.On(x.Name)][l]}
@@ -84,7 +84,7 @@ func Sides(l Lang, x config.Change, command string, left, right *config.Config) 
 	case config.ChangeProfile:
 		values[0] = left.Profile
 	case config.ChangeFlag:
-		return [2]string{unchanged, locale.Format(sideNames[x.What][l], "name", x.Name, "value", x.Value)}
+		return [2]string{unchanged, locale.Format(sideNames[x.Kind][l], "name", x.Name, "value", x.Value)}
 	default:
 		if command == "" {
 			return [2]string{unchanged, unchanged}
@@ -92,7 +92,7 @@ func Sides(l Lang, x config.Change, command string, left, right *config.Config) 
 		return [2]string{unchanged, "+ " + command}
 	}
 	for i := range names {
-		names[i] = locale.Format(sideNames[x.What][l], "value", values[i])
+		names[i] = locale.Format(sideNames[x.Kind][l], "value", values[i])
 	}
 	return names
 }

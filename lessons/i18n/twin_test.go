@@ -47,14 +47,14 @@ func TestSides(t *testing.T) {
 		command string
 		want    [2]string
 	}{
-		{config.Change{What: "rule", Name: "fsync", Value: "off"}, "", [2]string{"fsync ON", "fsync OFF"}},
-		{config.Change{What: "nodes", Value: "4"}, "", [2]string{"5 members", "4 members"}},
-		{config.Change{What: "nodes", Value: "1"}, "", [2]string{"5 members", "1 member"}},
-		{config.Change{What: "seed", Value: "9"}, "", [2]string{"seed 7", "seed 9"}},
-		{config.Change{What: "profile", Value: "etcd"}, "", [2]string{"paper timing", "etcd timing"}},
-		{config.Change{What: "flag", Name: "snapshot-count", Value: "5"}, "", [2]string{"unchanged", "snapshot-count 5"}},
+		{config.Change{Kind: "rule", Name: "fsync", Value: "off"}, "", [2]string{"fsync ON", "fsync OFF"}},
+		{config.Change{Kind: "nodes", Value: "4"}, "", [2]string{"5 members", "4 members"}},
+		{config.Change{Kind: "nodes", Value: "1"}, "", [2]string{"5 members", "1 member"}},
+		{config.Change{Kind: "seed", Value: "9"}, "", [2]string{"seed 7", "seed 9"}},
+		{config.Change{Kind: "profile", Value: "etcd"}, "", [2]string{"paper timing", "etcd timing"}},
+		{config.Change{Kind: "flag", Name: "snapshot-count", Value: "5"}, "", [2]string{"unchanged", "snapshot-count 5"}},
 		{config.Change{}, "crash n2", [2]string{"unchanged", "+ crash n2"}},
-		{config.Change{What: "seed", Value: "9"}, "crash n2", [2]string{"seed 7", "seed 9 + crash n2"}},
+		{config.Change{Kind: "seed", Value: "9"}, "crash n2", [2]string{"seed 7", "seed 9 + crash n2"}},
 		{config.Change{}, "", [2]string{"unchanged", "unchanged"}},
 	} {
 		if got := Sides(English, c.x, c.command, left, right); got != c.want {

@@ -84,18 +84,18 @@ func (r *reader) line(at int, text string, c *command.Call) {
 	r.begun = true
 	switch {
 	case c.Action == command.Mark:
-		r.begin(Scene{Name: c.Name, At: at, Caption: c.Words})
+		r.begin(Scene{Name: c.Name, At: at, Caption: c.Message})
 	case c.Action == command.Note:
-		s.Notes = append(s.Notes, c.Words)
+		s.Notes = append(s.Notes, c.Message)
 	case c.Action == command.Ask:
 		if r.moved || s.Question != nil {
 			s = r.begin(Scene{At: at})
 		}
-		s.Question = &Question{At: at, Text: c.Words, Answers: c.Answers}
+		s.Question = &Question{At: at, Text: c.Message, Answers: c.Answers}
 	case c.Action == command.Show && !r.moved:
 		r.shown, s.Show = c.Name, c.Name
 	default:
-		r.moved = r.moved || !c.Cue()
+		r.moved = r.moved || !c.IsCue()
 		if c.Action == command.Show {
 			r.shown = c.Name
 		}
@@ -114,7 +114,7 @@ func (r *reader) begin(s Scene) *Scene {
 func (r *reader) kept(at int, text string, c *command.Call) Line {
 	l := Line{At: at, Text: strings.TrimSpace(text)}
 	switch {
-	case c.Cue():
+	case c.IsCue():
 		l.Cue = c
 	case c.Action == command.Repeat:
 		l.often = c.N
@@ -130,7 +130,7 @@ func (r *reader) kept(at int, text string, c *command.Call) Line {
 // isHead says whether a line is about the cluster as it begins.
 func isHead(c *command.Call) bool {
 	if c.Command == nil {
-		return c.Action == command.Renew
+		return c.Action == command.Recreate
 	}
 	switch c.Command.Action.(type) {
 	case *command.Rule, *command.Rules:
@@ -141,11 +141,11 @@ func isHead(c *command.Call) bool {
 
 // with is a configuration after a line about the cluster as it begins.
 func with(c config.Config, call *command.Call) (config.Config, error) {
-	if call.Action == command.Renew {
-		return c.With(call.Other.Change)
+	if call.Action == command.Recreate {
+		return c.With(call.Difference.Change)
 	}
 	if o, ok := call.Command.Action.(*command.Rule); ok {
-		return c.With(config.Change{What: config.ChangeRule, Name: o.Name, Value: o.Value()})
+		return c.With(config.Change{Kind: config.ChangeRule, Name: o.Name, Value: o.Value()})
 	}
 	var err error
 	c.Off, err = config.Preset(call.Command.Action.(*command.Rules).Preset)
@@ -163,7 +163,7 @@ func (r *reader) build(at int, c *command.Call) {
 // join notes whether a line may bring in members.
 func (r *reader) join(at int, c *command.Call) {
 	switch {
-	case c.Action == command.Renew:
+	case c.Action == command.Recreate:
 		r.build(at, c)
 		r.open = false
 	case c.Action == command.Load, c.Action == command.Twin, c.Action == command.Repeat,

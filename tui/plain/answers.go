@@ -17,7 +17,7 @@ import (
 
 // noteAsked remembers what the command before asked of the cluster, if it asked.
 func (t *talk) noteAsked() {
-	if a := t.screen.Note(t.s.Event(t.s.Pos())); a != (api.OpRange{}) {
+	if a := t.screen.Track(t.s.Event(t.s.Pos())); a != (api.OpRange{}) {
 		t.asked = append(t.asked, a)
 	}
 }
@@ -25,8 +25,8 @@ func (t *talk) noteAsked() {
 // shell lets time pass until etcdctl would have ended, and prints what it prints.
 func (t *talk) shell() error {
 	var err error
-	for t.screen.Waits(t.s.View()) && err == nil {
-		err = t.carryOut(&command.Call{Action: command.RunFor, For: t.s.Config().Timing.Tick})
+	for t.screen.Blocking(t.s.View()) && err == nil {
+		err = t.carryOut(&command.Call{Action: command.RunFor, Duration: t.s.Config().Timing.Tick})
 	}
 	for _, out := range t.screen.Print(t.s.View()) {
 		t.print(strings.TrimSuffix(out.Text, "\n"))

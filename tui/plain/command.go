@@ -144,8 +144,8 @@ func (t *talk) brief(call *command.Call, brought *reply.Result) string {
 	switch {
 	case call.Action == command.Help:
 		out = manual.Explain(t.lang(), call.Name)
-	case !call.Words.Empty():
-		out = call.Words.In(t.opt.Lang)
+	case !call.Message.Empty():
+		out = call.Message.In(t.opt.Lang)
 	case call.Command != nil || out == "":
 		return ""
 	case t.detail < event.LevelSummary:
@@ -163,7 +163,7 @@ func (t *talk) brief(call *command.Call, brought *reply.Result) string {
 // goesOn says whether a call leads from the present moment onward, so that what lies between can be told.
 func goesOn(c *command.Call) bool {
 	switch c.Action {
-	case command.None, command.Step, command.TickOn, command.Next, command.RunFor, command.RunUntil, command.Goto:
+	case command.None, command.Step, command.TickForward, command.Next, command.RunFor, command.RunUntil, command.Goto:
 		return true
 	}
 	return false
@@ -183,7 +183,7 @@ func (t *talk) present(call *command.Call) {
 	sc, e, changes := t.scene(), t.s.Event(t.s.Pos()), t.given(call).Changes
 	m := t.reader.Steady(sc)
 	switch {
-	case call.Cue():
+	case call.IsCue():
 		t.say("plain.ok", "text", call.Text)
 	case call.Action == command.Previous:
 		if m = explain.AfterEvent(sc); t.s.Pos() == 0 {
@@ -210,7 +210,7 @@ func (t *talk) present(call *command.Call) {
 		t.say("plain.ok", "text", call.Text)
 	case t.moment(&m) != t.stood:
 		t.stands(&m)
-	case call.Action == command.TickOn || call.Action == command.TickBack:
+	case call.Action == command.TickForward || call.Action == command.TickBack:
 		t.timers(t.s.View(), true)
 	case e != nil && (call.Action == command.Step || call.Action == command.Next):
 		t.sentence(i18n.Event(t.lang(), e) + t.pick("word.full-stop"))
@@ -232,7 +232,7 @@ func (t *talk) rule(name string) {
 func suggestWord(line string, err error) error {
 	var wrong *errdefs.CommandError
 	first, _, _ := strings.Cut(strings.TrimSpace(line), " ")
-	if errors.As(err, &wrong) && wrong.Suggestion == "" && !command.Begins(first) {
+	if errors.As(err, &wrong) && wrong.Suggestion == "" && !command.IsCommandWord(first) {
 		var names []string
 		for _, w := range words() {
 			names = append(names, w.name)

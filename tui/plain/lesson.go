@@ -130,7 +130,7 @@ func (t *talk) notePrinted() {
 	if e := t.s.Event(t.s.Pos()); e.StartedOps() != (api.OpRange{}) && e.Request().Caller.WriteOut == "table" {
 		t.asked = append(t.asked, e.StartedOps())
 	} else {
-		t.screen.Note(e)
+		t.screen.Track(e)
 	}
 }
 

@@ -53,7 +53,7 @@ type talk struct {
 	selected raft.ID          // None: words alone mean the leader
 	met      bool             // the goal of the step has been announced
 	asked    []api.OpRange    // what has no answer yet
-	screen   etcdctl.Screen   // what was typed as for etcdctl
+	screen   etcdctl.Printer  // what was typed as for etcdctl
 	advised  map[int]int      // how often which advice was given
 	unsure   int              // how often it was said how to find out about a write without an answer
 	twin     *twin.Twin       // a run beside s, or nil
@@ -178,13 +178,13 @@ func (t *talk) narrow(line string) string {
 
 func typedCommand(line string) bool {
 	name, _, _ := strings.Cut(line, " ")
-	return command.Begins(name)
+	return command.IsCommandWord(name)
 }
 
 // attach makes a session the one that is talked about.
 func (t *talk) attach(s *session.Session, owned bool) {
 	known := t.s == s && s.Event(s.Pos()) == t.last // a lesson goes on where it was
-	t.s, t.owned, t.selected, t.asked, t.screen = s, owned, raft.None, nil, etcdctl.Screen{}
+	t.s, t.owned, t.selected, t.asked, t.screen = s, owned, raft.None, nil, etcdctl.Printer{}
 	if t.detail < event.LevelSummary {
 		s.SetDetail(t.detail)
 	}

@@ -19,7 +19,7 @@ func Compare(l i18n.Lang, t *twin.Twin) []string {
 
 // orderTwin carries out the command twin.
 func (t *talk) orderTwin(c *command.Call) {
-	if c.Other == nil && c.Name == "" {
+	if c.Difference == nil && c.Name == "" {
 		t.explain("twin")
 		t.compared = nil
 		t.beside()

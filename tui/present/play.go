@@ -82,7 +82,7 @@ func (p *Presenter) do(l talk.Line, give func(line string) error) bool {
 	}
 	switch l.Cue.Action {
 	case command.Wait:
-		p.waits = time.Duration(l.Cue.For/clock.Millisecond) * time.Millisecond
+		p.waits = time.Duration(l.Cue.Duration/clock.Millisecond) * time.Millisecond
 	case command.Slower:
 		p.lead.Speed = p.faster(1.0 / pace)
 	case command.Faster:

@@ -83,7 +83,7 @@ func (t *Twin) undo() (*Twin, error) {
 		return t, err
 	}
 	t.alone = slices.Delete(t.alone, i, i+1)
-	if t.change.What == "" && len(t.Difference().Commands) == 0 {
+	if t.change.Kind == "" && len(t.Difference().Commands) == 0 {
 		return nil, t.Close()
 	}
 	return t, t.Follow()

@@ -50,17 +50,17 @@ func New(s *session.Session, d command.Difference) (*Twin, error) {
 // now on, or nil: after an error, that is still t.
 func Order(t *Twin, s *session.Session, c *command.Call) (*Twin, error) {
 	switch {
-	case c.Other == nil && t == nil:
+	case c.Difference == nil && t == nil:
 		return nil, &errdefs.CommandError{Reason: errdefs.NoTwin}
 	case c.Name == undo:
 		return t.undo()
-	case c.Other == nil:
+	case c.Difference == nil:
 		return nil, t.Close()
-	case c.Other.Command != nil && t != nil:
-		t.GiveRight(*c.Other.Command)
+	case c.Difference.Command != nil && t != nil:
+		t.GiveRight(*c.Difference.Command)
 		return t, t.Follow()
 	}
-	next, err := New(s, *c.Other)
+	next, err := New(s, *c.Difference)
 	if err != nil {
 		return t, err
 	}
@@ -74,13 +74,13 @@ func Order(t *Twin, s *session.Session, c *command.Call) (*Twin, error) {
 func (t *Twin) begin() error {
 	base := t.left.Config()
 	other := base
-	if x := t.change; x.What != "" {
+	if x := t.change; x.Kind != "" {
 		var err error
 		if other, err = base.With(x); err != nil {
 			return err
 		}
 		if reflect.DeepEqual(other, base) && !t.switched() {
-			text := strings.TrimSpace(x.What + " " + strings.TrimSpace(x.Name+" "+x.Value))
+			text := strings.TrimSpace(x.Kind + " " + strings.TrimSpace(x.Name+" "+x.Value))
 			return &errdefs.CommandError{Reason: errdefs.TwinIdentical, Text: text}
 		}
 	}
@@ -105,7 +105,7 @@ func (t *Twin) switched() bool {
 // skips says whether the right side is not given a command: its rule stays as the difference has it.
 func (t *Twin) skips(e *event.Event) bool {
 	switches := func(x fault.Change) bool { return x.Rule == t.change.Name }
-	return t.change.What == config.ChangeRule && slices.ContainsFunc(e.Changes, switches)
+	return t.change.Kind == config.ChangeRule && slices.ContainsFunc(e.Changes, switches)
 }
 
 // Close frees the right side.

@@ -22,17 +22,17 @@ type Word struct {
 // Reader splits a line into words like a shell. Spaces separate words, double quotes allow backslash escapes, single
 // quotes are literal, and a lone # starts a comment.
 type Reader struct {
-	runs []rune
-	pos  int
+	runes []rune
+	pos   int
 
 	// Punctuation makes ";", "(" and ")" separate words, except for parentheses within a word, as in mod(x).
-	Signs bool
+	Punctuation bool
 }
 
 // New returns a Reader for line. It fails if line contains invalid UTF-8 or a control character other than tab.
 func New(line string) (*Reader, *errdefs.CommandError) {
-	l := &Reader{runs: []rune(line)}
-	for i, r := range l.runs { // invalid UTF-8 was decoded as RuneError
+	l := &Reader{runes: []rune(line)}
+	for i, r := range l.runes { // invalid UTF-8 was decoded as RuneError
 		if r != '\t' && unicode.IsControl(r) || r == utf8.RuneError && !utf8.ValidString(line) {
 			return nil, errdefs.AtColumn(i+1, &errdefs.CommandError{Reason: errdefs.BadCharacter})
 		}
@@ -41,31 +41,31 @@ func New(line string) (*Reader, *errdefs.CommandError) {
 }
 
 // IsSpace reports whether r separates words. It includes the ideographic space that Chinese input methods produce.
-func IsBlank(r rune) bool { return r == ' ' || r == '\t' || r == '\u3000' || r == '\u00a0' }
+func IsSpace(r rune) bool { return r == ' ' || r == '\t' || r == '\u3000' || r == '\u00a0' }
 
-func (l *Reader) skipBlanks() {
-	for l.pos < len(l.runs) && IsBlank(l.runs[l.pos]) {
+func (l *Reader) skipSpaces() {
+	for l.pos < len(l.runes) && IsSpace(l.runes[l.pos]) {
 		l.pos++
 	}
 }
 
 // AtEnd skips spaces and reports whether no words remain.
 func (l *Reader) AtEnd() bool {
-	l.skipBlanks()
-	if l.pos == len(l.runs) {
+	l.skipSpaces()
+	if l.pos == len(l.runes) {
 		return true
 	}
-	return l.runs[l.pos] == '#' && (l.pos+1 == len(l.runs) || IsBlank(l.runs[l.pos+1]))
+	return l.runes[l.pos] == '#' && (l.pos+1 == len(l.runes) || IsSpace(l.runes[l.pos+1]))
 }
 
 // Rest returns the unread part of the line verbatim, without surrounding spaces, and its column.
 func (l *Reader) Rest() (string, int) {
-	l.skipBlanks()
-	return strings.TrimRightFunc(string(l.runs[l.pos:]), IsBlank), l.pos + 1
+	l.skipSpaces()
+	return strings.TrimRightFunc(string(l.runes[l.pos:]), IsSpace), l.pos + 1
 }
 
 // EndOfLine returns an empty word positioned just after the end of the line, for error reporting.
-func (l *Reader) Nothing() Word { return Word{Col: len(l.runs) + 1} }
+func (l *Reader) EndOfLine() Word { return Word{Col: len(l.runes) + 1} }
 
 // Next returns the next word; ok is false at the end.
 func (l *Reader) Next() (w Word, ok bool, err *errdefs.CommandError) {
@@ -73,15 +73,15 @@ func (l *Reader) Next() (w Word, ok bool, err *errdefs.CommandError) {
 		return Word{}, false, nil
 	}
 	w = Word{Col: l.pos + 1, Bare: true}
-	if l.Signs && strings.ContainsRune(";()", l.runs[l.pos]) {
-		w.Text = string(l.runs[l.pos])
+	if l.Punctuation && strings.ContainsRune(";()", l.runes[l.pos]) {
+		w.Text = string(l.runes[l.pos])
 		l.pos++
 		return w, true, nil
 	}
 	var b strings.Builder
 	depth := 0
-	for l.pos < len(l.runs) && !IsBlank(l.runs[l.pos]) {
-		r := l.runs[l.pos]
+	for l.pos < len(l.runes) && !IsSpace(l.runes[l.pos]) {
+		r := l.runes[l.pos]
 		if l.ends(r, &depth) {
 			break
 		}
@@ -108,7 +108,7 @@ func (l *Reader) Next() (w Word, ok bool, err *errdefs.CommandError) {
 // ends reports whether the punctuation character r terminates the current word. depth tracks open parentheses.
 func (l *Reader) ends(r rune, depth *int) bool {
 	switch {
-	case !l.Signs:
+	case !l.Punctuation:
 		return false
 	case r == '(':
 		*depth++
@@ -122,8 +122,8 @@ func (l *Reader) ends(r rune, depth *int) bool {
 func (l *Reader) quoted(b *strings.Builder, quote rune) *errdefs.CommandError {
 	start := l.pos
 	l.pos++
-	for l.pos < len(l.runs) {
-		switch r := l.runs[l.pos]; {
+	for l.pos < len(l.runes) {
+		switch r := l.runes[l.pos]; {
 		case r == quote:
 			l.pos++
 			return nil
@@ -143,10 +143,10 @@ func (l *Reader) quoted(b *strings.Builder, quote rune) *errdefs.CommandError {
 func (l *Reader) escape(b *strings.Builder) *errdefs.CommandError {
 	start := l.pos
 	l.pos++
-	if l.pos == len(l.runs) {
+	if l.pos == len(l.runes) {
 		return badEscape(start, `\`)
 	}
-	r := l.runs[l.pos]
+	r := l.runes[l.pos]
 	l.pos++
 	switch {
 	case r == 'n':
@@ -169,8 +169,8 @@ func (l *Reader) hex(b *strings.Builder, start int) *errdefs.CommandError {
 	value := 0
 	for range 2 {
 		digit := -1
-		if l.pos < len(l.runs) {
-			digit = strings.IndexRune("0123456789abcdef", unicode.ToLower(l.runs[l.pos]))
+		if l.pos < len(l.runes) {
+			digit = strings.IndexRune("0123456789abcdef", unicode.ToLower(l.runes[l.pos]))
 		}
 		if digit < 0 {
 			return badEscape(start, `\x`)
@@ -191,11 +191,11 @@ func Quote(text string) string {
 	if IsPlain(text) {
 		return text
 	}
-	return Quoted(text)
+	return ForceQuote(text)
 }
 
 // ForceQuote returns text in double quotes, with special characters escaped.
-func Quoted(text string) string {
+func ForceQuote(text string) string {
 	var b strings.Builder
 	b.WriteByte('"')
 	for i := 0; i < len(text); {
@@ -230,7 +230,7 @@ func IsPlain(text string) bool {
 	}
 	for _, r := range text {
 		switch {
-		case r == utf8.RuneError, r == '"', r == '\'', r == '\\', IsBlank(r), unicode.IsControl(r):
+		case r == utf8.RuneError, r == '"', r == '\'', r == '\\', IsSpace(r), unicode.IsControl(r):
 			return false
 		}
 	}

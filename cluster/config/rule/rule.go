@@ -27,9 +27,9 @@ func All[S any]() []Rule[S] { return within[S](reflect.TypeFor[S](), nil) }
 
 // within returns the rules of the struct type part, whose index path in S is prefix. A field without tags yields a rule
 // with an empty name, so that tests can detect it.
-func within[S any](part reflect.Type, behind []int) (all []Rule[S]) {
+func within[S any](part reflect.Type, prefix []int) (all []Rule[S]) {
 	for f := range part.Fields() {
-		field := slices.Concat(behind, f.Index)
+		field := slices.Concat(prefix, f.Index)
 		if f.Type.Kind() == reflect.Struct {
 			all = append(all, within[S](f.Type, field)...)
 		} else {

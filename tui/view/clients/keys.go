@@ -105,7 +105,7 @@ func (v *View) query(in *view.Input) string {
 		return "lease timetolive " + apitext.LeaseID(v.leases.list[i].ID) + " --keys --via " + api.MemberName(in.Member().ID)
 	}
 	if i := v.selectedContender(in); i >= 0 {
-		return "get " + shellwords.Quoted(v.contenders[i].LockName()+"/") + " --prefix --sort-by CREATE --order ASCEND"
+		return "get " + shellwords.ForceQuote(v.contenders[i].LockName()+"/") + " --prefix --sort-by CREATE --order ASCEND"
 	}
 	return ""
 }

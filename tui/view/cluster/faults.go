@@ -25,7 +25,7 @@ func (f problem) String() string {
 // faults lists the faults, those first that nothing else in the picture shows.
 func (p *painter) faults() (list []problem) {
 	v := p.in.View
-	for _, rule := range v.Config.Unlike() {
+	for _, rule := range v.Config.DisabledEtcdRules() {
 		list = append(list, problem{text: p.in.T("view.cluster.fault.rule", "rule", rule)})
 	}
 	if sides := p.partition.sides; len(sides) > 1 {

@@ -35,7 +35,7 @@ type Cluster struct {
 
 // Start starts the members with flags, and without the rules that are off. With a nil secure there is no TLS.
 func Start(flags config.Flags, off []string, secure *tls.Config, members ...Member) (*Cluster, error) {
-	c := config.OneMachine(len(members), 1)
+	c := config.Localhost(len(members), 1)
 	c.Flags, c.Off = flags, off
 	s, err := session.New(c, session.Options{})
 	if err != nil {

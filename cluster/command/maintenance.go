@@ -8,20 +8,20 @@ import (
 )
 
 // maintenanceSpecs are etcdctl's maintenance commands, plus the simulator's clock and flag commands.
-var upkeepSpecs = []*Spec{
+var maintenanceSpecs = []*Spec{
 	{
 		Name: "alarm disarm", Usage: "alarm disarm [flags]", Example: "alarm disarm --by c2",
-		parse: onNothing[api.AlarmDisarm], Flags: askFlags,
+		parse: flagsOnly[api.AlarmDisarm], Flags: requestFlags,
 	},
 	{
-		Name: "alarm list", Usage: "alarm list [flags]", Example: "alarm list", parse: onNothing[api.AlarmList],
-		Flags: askFlags,
+		Name: "alarm list", Usage: "alarm list [flags]", Example: "alarm list", parse: flagsOnly[api.AlarmList],
+		Flags: requestFlags,
 	},
 	clockSpec,
 	{
 		Name: "compact", Aliases: []string{"compaction"}, Usage: "compact REVISION|now [flags]",
-		Example: "compact 10 --physical", parse: parseCompact, words: says(compactWords),
-		Flags: withAsk(toggle("physical", "wait until the old revisions are removed from the backend",
+		Example: "compact 10 --physical", parse: parseCompact, words: typedArgs(compactWords),
+		Flags: withCommon(toggle("physical", "wait until the old revisions are removed from the backend",
 			func(o *api.Compact) *bool { return &o.Physical })),
 	},
 	{
@@ -46,8 +46,8 @@ var upkeepSpecs = []*Spec{
 
 func parseCompact(p *lineParser) *Call {
 	o := &api.Compact{}
-	r := p.asks(o, 1)
-	if r.wants(1, 1); r.err == nil && !(r.words[0].Bare && r.words[0].Text == "now") {
+	r := p.request(o, 1)
+	if r.arity(1, 1); r.err == nil && !(r.words[0].Bare && r.words[0].Text == "now") {
 		o.Rev = r.numberIn(r.words[0], r.words[0].Text, 1, math.MaxInt64)
 	}
 	o.AtCurrent = o.Rev == 0
@@ -65,11 +65,11 @@ func compactWords(o *api.Compact) []string {
 // minimum number of arguments.
 func onEndpoints[B any, P bodyOf[B]](least int) func(*lineParser) *Call {
 	return func(p *lineParser) *Call {
-		r := p.asks(P(new(B)), least)
-		r.wants(least, p.nodes+1)
+		r := p.request(P(new(B)), least)
+		r.arity(least, p.nodes+1)
 		r.command.ClientAction.Endpoints = r.named()
 		if len(r.words) == 0 && r.err == nil {
-			r.command.ClientAction.Endpoints = everyone(p.nodes)
+			r.command.ClientAction.Endpoints = allMembers(p.nodes)
 		}
 		return r.call()
 	}
@@ -81,7 +81,7 @@ func (r *request) named() (ids []raft.ID) {
 		ids = appendNew(ids, r.memberList(w)...)
 	}
 	if len(ids) == 0 && len(r.words) > 0 && r.err == nil { // only commas were given
-		r.misfit(r.words[0], r.spec.Usage)
+		r.invalid(r.words[0], r.spec.Usage)
 	}
 	return ids
 }

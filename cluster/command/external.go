@@ -23,15 +23,15 @@ var ErrNoSuchRequest = wire.ErrUnsupportedRequest
 
 // FromExternal converts a gRPC request from an external client into a command. The command's text is an ordinary
 // command line if one round-trips exactly, and otherwise a "call" command that embeds the encoded message.
-func FromOutside(by api.Caller, m proto.Message) (control.Command, error) {
+func FromExternal(by api.Caller, m proto.Message) (control.Command, error) {
 	body, err := wire.ParseRequest(m)
 	if err != nil {
 		return control.Command{}, err
 	}
 	c := control.Command{Kind: api.TraitsOf(body).Kind, ClientAction: &control.ClientAction{Caller: by, Body: body}}
 	c.Text = Text(&c)
-	back, refused := Parse(c.Text, config.MaxNodes, 0)
-	if refused == nil && back != nil && reflect.DeepEqual(back.Command, &c) {
+	back, parseErr := Parse(c.Text, config.MaxNodes, 0)
+	if parseErr == nil && back != nil && reflect.DeepEqual(back.Command, &c) {
 		return c, nil
 	}
 	c.ClientAction.RawRequest, err = wire.FormatCall(m)
@@ -41,7 +41,7 @@ func FromOutside(by api.Caller, m proto.Message) (control.Command, error) {
 
 // externalFlags record the metadata of external clients' requests in journals. They are hidden from help and
 // completion.
-var outsideFlags = []Flag{
+var externalFlags = []Flag{
 	field("outside", "CALL", "", func(a *api.Caller) *api.RPC { return &a.RPC }, (*request).rpc, api.RPC.String, nil),
 	field("token", "TEXT", "", func(a *api.Caller) *string { return &a.Token },
 		func(_ *request, v shellwords.Word) string { return v.Text }, shellwords.Quote, nil),
@@ -52,7 +52,7 @@ var outsideFlags = []Flag{
 func (p *lineParser) rpc(w shellwords.Word) api.RPC {
 	r, ok := api.ParseRPC(w.Text)
 	if !ok {
-		p.misfit(w, "7, 7/2")
+		p.invalid(w, "7, 7/2")
 	}
 	return r
 }
@@ -64,7 +64,7 @@ var callSpec = &Spec{
 
 func parseCall(p *lineParser) *Call {
 	r := p.flagged(control.Command{ClientAction: &control.ClientAction{}}, 1)
-	if r.wants(1, 2); r.err != nil {
+	if r.arity(1, 2); r.err != nil {
 		return nil
 	}
 	a := r.command.ClientAction
@@ -72,7 +72,7 @@ func parseCall(p *lineParser) *Call {
 		a.RawRequest = strings.TrimSpace(a.RawRequest + " " + w.Text)
 	}
 	if a.Body, _ = wire.ParseCall(a.RawRequest); a.Body == nil || !a.External() {
-		r.misfit(r.words[0], r.spec.Example)
+		r.invalid(r.words[0], r.spec.Example)
 		return nil
 	}
 	r.command.Kind = api.TraitsOf(a.Body).Kind
@@ -81,29 +81,29 @@ func parseCall(p *lineParser) *Call {
 
 var outsideSpec = &Spec{
 	Name: "outside", Usage: "outside cancel|fast|progress|slow CALL...|all", Example: "outside cancel 7",
-	parse: parseOutside, slots: []slot{oneOf(client.ExternalActions...), anything},
+	parse: parseExternalCall, slots: []slot{oneOf(client.ExternalActions...), anything},
 }
 
 // ExternalCall is an external client's action on its RPCs in progress: cancel, fast, progress or slow.
-type Outside struct {
-	Deed  string
+type ExternalCall struct {
+	Verb  string
 	Calls []api.RPC // empty means all
 }
 
-func parseOutside(p *lineParser) *Call {
-	deed, o := p.take(), &Outside{}
-	if o.Deed = deed.Text; !slices.Contains(client.ExternalActions, o.Deed) {
-		p.misfit(deed, p.spec.Usage)
+func parseExternalCall(p *lineParser) *Call {
+	verb, o := p.take(), &ExternalCall{}
+	if o.Verb = verb.Text; !slices.Contains(client.ExternalActions, o.Verb) {
+		p.invalid(verb, p.spec.Usage)
 	}
 	for all := p.accept("all"); p.more() || !all && len(o.Calls) == 0; {
 		o.Calls = append(o.Calls, p.rpc(p.take()))
 	}
-	return order(opcode.ExternalCall, o)
+	return actionCall(opcode.ExternalCall, o)
 }
 
 // Args implements control.ClusterAction.
-func (o *Outside) Args() []string {
-	words := []string{o.Deed}
+func (o *ExternalCall) Args() []string {
+	words := []string{o.Verb}
 	for _, c := range o.Calls {
 		words = append(words, c.String())
 	}
@@ -114,9 +114,9 @@ func (o *Outside) Args() []string {
 }
 
 // Check implements cluster.Action. It never fails, because an RPC may finish before the client learns of it.
-func (*Outside) Check(*cluster.Cluster) error { return nil }
+func (*ExternalCall) Check(*cluster.Cluster) error { return nil }
 
 // Do implements cluster.Action.
-func (o *Outside) Do(w *cluster.Cluster, e *event.Event) {
-	w.Clients().ApplyExternal(o.Deed, o.Calls, e)
+func (o *ExternalCall) Do(w *cluster.Cluster, e *event.Event) {
+	w.Clients().ApplyExternal(o.Verb, o.Calls, e)
 }

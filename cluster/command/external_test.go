@@ -30,7 +30,7 @@ var rpcs = []proto.Message{
 
 // TestExternalRequestRoundTrip checks that every external request is recorded as a line that parses back to the same
 // command.
-func TestWhatProgramsAskIsRecorded(t *testing.T) {
+func TestExternalRequestRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := proto.Clone(rapid.SampledFrom(rpcs).Draw(t, "request"))
 		fill(t, m.ProtoReflect(), 3)
@@ -49,11 +49,11 @@ func TestWhatProgramsAskIsRecorded(t *testing.T) {
 
 			RequireLeader: rapid.Bool().Draw(t, "leader"),
 		}
-		c, err := FromOutside(by, m)
+		c, err := FromExternal(by, m)
 		if err != nil {
 			t.Skip("request has invalid enum values")
 		}
-		back, err := Recorded(c.Text)
+		back, err := ParseRecorded(c.Text)
 		if err != nil {
 			t.Fatalf("%s: %v", c.Text, err)
 		}

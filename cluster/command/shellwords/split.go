@@ -7,19 +7,19 @@ import (
 
 // SplitCommands splits line at the semicolons that separate commands. In a txn command, a semicolon followed by put,
 // get or del separates operations and is kept.
-func Pieces(line string) (out []string) {
-	for _, piece := range (&Reader{runs: []rune(line)}).Pieces() {
+func SplitCommands(line string) (out []string) {
+	for _, piece := range (&Reader{runes: []rune(line)}).SplitCommands() {
 		out = append(out, piece.Text)
 	}
 	return out
 }
 
 // SplitCommands splits the rest of the line like the function SplitCommands, and returns each command with its column.
-func (l *Reader) Pieces() (out []Word) {
-	l.Signs = true
+func (l *Reader) SplitCommands() (out []Word) {
+	l.Punctuation = true
 	start, txn := l.pos, false
 	cut := func(end int) {
-		if text := strings.TrimFunc(string(l.runs[start:end]), IsBlank); text != "" {
+		if text := strings.TrimFunc(string(l.runes[start:end]), IsSpace); text != "" {
 			out = append(out, Word{Text: text, Col: start + 1})
 		}
 	}
@@ -28,14 +28,14 @@ func (l *Reader) Pieces() (out []Word) {
 		w, ok, err := l.Next()
 		switch {
 		case err != nil: // the error recurs when the command is parsed
-			cut(len(l.runs))
+			cut(len(l.runes))
 			return out
 		case !ok:
 			cut(l.pos)
 			return out
 		case w.Text == ";" && !(txn && l.operation()):
 			cut(at)
-			l.skipBlanks()
+			l.skipSpaces()
 			start, txn = l.pos, false
 		case at == start && w.Text == "txn":
 			txn = true

@@ -16,7 +16,7 @@ import (
 
 // TestInvalidActions checks that actions with unknown targets or out-of-range arguments are rejected. Such actions can
 // come from untrusted files.
-func TestNonsense(t *testing.T) {
+func TestInvalidActions(t *testing.T) {
 	c, err := cluster.New(config.Config{Nodes: 3, Seed: 1}, t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -37,18 +37,21 @@ func TestNonsense(t *testing.T) {
 			&Drop{messages}, &Duplicate{messages}, &Hold{messages}, &Release{messages},
 			&Drop{unknown}, &Duplicate{unknown}, &Hold{unknown}, &Release{unknown},
 			&Partition{[][]raft.ID{{1, raft.None}}}, &Partition{[][]raft.ID{{1}, {2, 1}}},
-			&Delay{For: -5}, &Delay{For: clock.MaxSpan + clock.Microsecond}, &Loss{Percent: -1}, &Loss{Percent: 101},
-			ToMembers(opcode.Isolate, 1, id).Action, ToMembers(opcode.Crash, raft.None).Action, ToMembers(opcode.Crash).Action,
-			ToMembers(opcode.Wipe, 1).Action, ToMembers(opcode.MoveLeader, id).Action, &Timer{[]raft.ID{id}, 1},
+			&Delay{Duration: -5}, &Delay{Duration: clock.MaxSpan + clock.Microsecond}, &Loss{Percent: -1}, &Loss{Percent: 101},
+			MemberCommand(opcode.Isolate, 1, id).Action, MemberCommand(opcode.Crash, raft.None).Action,
+			MemberCommand(opcode.Crash).Action,
+			MemberCommand(opcode.Wipe, 1).Action, MemberCommand(opcode.MoveLeader, id).Action, &Timer{[]raft.ID{id}, 1},
 			&Clock{[]raft.ID{id}, 0, 1}, &Clock{[]raft.ID{1}, -clock.MaxSpan - 1, 0}, &SlowDisk{Members: []raft.ID{id}},
-			&SlowDisk{Members: one, For: -1}, &SlowDisk{Members: one, Disk: fault.DiskSpec{File: "../x"}},
+			&SlowDisk{Members: one, Duration: -1}, &SlowDisk{Members: one, Disk: fault.DiskSpec{File: "../x"}},
 			&Disk{nil, fault.DiskSpec{Verb: fault.DiskFill}}, &Disk{one, fault.DiskSpec{}},
 			&Disk{one, fault.DiskSpec{Verb: 250}},
 			&Disk{one, fault.DiskSpec{Verb: fault.DiskFill, N: -1}}, &Disk{one, fault.DiskSpec{Verb: fault.DiskTear, N: -2}},
 			&Disk{one, fault.DiskSpec{Verb: fault.DiskFlip, File: "wal", Bit: 8}},
 			&Disk{one, fault.DiskSpec{Verb: fault.DiskFlip, File: "wal", N: 1 << 60}},
-			&Rule{Name: "no"}, &Rules{"no"}, &SetFlag{"no", "no"}, &Scene{&control.InitialState{}}, &Restore{&control.Restore{}},
-			&Proclaim{Tag: "no"}, &PauseClient{Client: 7}, &Tagged{"no", slow}, &Tagged{"no", unwatch}, &Tagged{"no", unlock},
+			&Rule{Name: "no"}, &Rules{"no"}, &SetFlag{"no", "no"}, &SetInitialState{&control.InitialState{}},
+			&Restore{&control.Restore{}},
+			&Proclaim{Tag: "no"}, &PauseClient{Client: 7},
+			&TagAction{"no", slow}, &TagAction{"no", unwatch}, &TagAction{"no", unlock},
 		} {
 			if c.Do(control.Command{Kind: opcode.Cut, Action: o}, &e) == nil {
 				t.Errorf("action %d, %+v, was accepted", i, o)

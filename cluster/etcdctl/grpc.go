@@ -10,7 +10,7 @@ import (
 
 // GRPCResponse returns the message that an external client receives for o. It extends Response to the requests whose
 // response etcdctl does not print.
-func Answer(o *api.Op) proto.Message {
+func GRPCResponse(o *api.Op) proto.Message {
 	switch b := o.Body.(type) {
 	case *api.Compact:
 		return &pb.CompactionResponse{Header: Header(o)}
@@ -31,11 +31,11 @@ func Answer(o *api.Op) proto.Message {
 }
 
 // allWatches is the watch ID of a response that applies to every watch on a stream.
-const wholeStream = -1
+const allWatches = -1
 
 // WatchResponses returns the messages that an external client receives for the latest update of the watch o. Their
 // watch ID is either 0, which the caller must replace, or -1 for the whole stream.
-func WatchAnswers(o *api.Op) (out []*pb.WatchResponse) {
+func WatchResponses(o *api.Op) (out []*pb.WatchResponse) {
 	if len(o.LatestBatches) == 0 {
 		last := &pb.WatchResponse{Header: Header(o), Created: o.Watch == 0, Canceled: o.Err != "", CancelReason: o.Err}
 		return []*pb.WatchResponse{last}
@@ -46,7 +46,7 @@ func WatchAnswers(o *api.Op) (out []*pb.WatchResponse) {
 			Header: Header(o), Events: changes(b.Events), CompactRevision: b.CompactRevision, Canceled: b.CompactRevision != 0,
 		}
 		if r.Header.Revision = b.Revision; b.Watcher == 0 {
-			r.WatchId = wholeStream
+			r.WatchId = allWatches
 		}
 		if r.Canceled {
 			r.Header.Revision = 0 // as in etcd

@@ -10,9 +10,9 @@ import (
 )
 
 // Printer tracks etcdctl-style commands until all their output has been printed. The zero value is ready to use.
-type Screen struct {
+type Printer struct {
 	running []running
-	noted   *event.Event // the event last passed to Track
+	last    *event.Event // the event last passed to Track
 }
 
 // running is a command that has not received its final response.
@@ -24,12 +24,12 @@ type running struct {
 
 // Track registers the command of e if it asks for etcdctl output. Otherwise it returns the operations that the command
 // started, for the caller to report. Passing the same event again has no effect.
-func (s *Screen) Note(e *event.Event) api.OpRange {
+func (s *Printer) Track(e *event.Event) api.OpRange {
 	a := e.StartedOps()
-	if e == s.noted {
+	if e == s.last {
 		return api.OpRange{}
 	}
-	s.noted = e
+	s.last = e
 	if a == (api.OpRange{}) {
 		return a
 	}
@@ -53,14 +53,14 @@ func typed(command string) string {
 }
 
 // Print returns the output produced since the previous call.
-func (s *Screen) Print(v *state.View) (out []Output) {
+func (s *Printer) Print(v *state.View) (out []Output) {
 	left := s.running[:0]
 	for _, r := range s.running {
 		ops, all := v.OpsInRange(r.OpRange)
 		if len(ops) == 0 { // the session was rewound to before the command
 			continue
 		}
-		text := r.news(ops, all)
+		text := r.newOutput(ops, all)
 		if !all {
 			left = append(left, r)
 		}
@@ -81,7 +81,7 @@ func (s *Screen) Print(v *state.View) (out []Output) {
 
 // newOutput returns the command's output that has not been printed yet. all reports whether all its operations have
 // finished.
-func (r *running) news(ops []*api.Op, all bool) string {
+func (r *running) newOutput(ops []*api.Op, all bool) string {
 	o := ops[0]
 	switch {
 	case o.Mode() == api.Streaming:
@@ -96,8 +96,8 @@ func (r *running) news(ops []*api.Op, all bool) string {
 		if o.State == api.OpFailed {
 			p := &page{}
 			p.linef("watch was canceled (%s)", o.Err)
-			p.answer(o, Response(o))
-			text += p.String() + Complaint(o)
+			p.response(o, Response(o))
+			text += p.String() + ErrorLine(o)
 		}
 		return text
 	case o.IsStreaming():
@@ -114,7 +114,7 @@ func (r *running) news(ops []*api.Op, all bool) string {
 
 // Blocking reports whether a command that terminates on its own is still running, in which case a shell would not show
 // a prompt.
-func (s *Screen) Waits(v *state.View) bool {
+func (s *Printer) Blocking(v *state.View) bool {
 	return slices.ContainsFunc(s.running, func(r running) bool {
 		ops, all := v.OpsInRange(r.OpRange)
 		return !all && !ops[0].Cancellable()

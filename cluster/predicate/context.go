@@ -14,21 +14,21 @@ import (
 )
 
 // evalContext holds the state of one evaluation. It is the first argument of every predicate function.
-type scene struct {
-	world   World
+type evalContext struct {
+	env     Env
 	view    *state.View
 	machine vm.VM
-	bound   [maxWords]raft.ID // the member currently bound to each quantifier
+	bound   [maxQuantifiers]raft.ID // the member currently bound to each quantifier
 }
 
 // member looks up a member argument: an ID, leaderNode or a quantifier.
-func (s *scene) member(arg any) (*state.MemberView, error) {
+func (s *evalContext) member(arg any) (*state.MemberView, error) {
 	n, _ := arg.(int)
 	var m *state.MemberView
 	switch {
 	case n == leaderNode:
 		m = s.view.Leader()
-	case n < 0 && n >= -maxWords:
+	case n < 0 && n >= -maxQuantifiers:
 		m = s.view.Member(uint64(s.bound[-1-n]))
 	case n > 0:
 		m = s.view.Member(uint64(n))
@@ -40,7 +40,7 @@ func (s *scene) member(arg any) (*state.MemberView, error) {
 }
 
 // running is like member but returns errMissing if the member is down.
-func (s *scene) running(arg any) (*state.MemberView, error) {
+func (s *evalContext) running(arg any) (*state.MemberView, error) {
 	m, err := s.member(arg)
 	if err == nil && !m.Up {
 		return nil, errMissing
@@ -49,7 +49,7 @@ func (s *scene) running(arg any) (*state.MemberView, error) {
 }
 
 // store returns the MVCC store of a running member.
-func (s *scene) store(arg any) (*mvcc.View, error) {
+func (s *evalContext) store(arg any) (*mvcc.View, error) {
 	m, err := s.running(arg)
 	if err == nil && m.Store == nil {
 		return nil, errMissing
@@ -61,17 +61,17 @@ func (s *scene) store(arg any) (*mvcc.View, error) {
 }
 
 // voters returns the voting members, or all members if no configuration is known yet.
-func (s *scene) voters() []raft.ID {
+func (s *evalContext) voters() []raft.ID {
 	if conf := s.view.Conf(); conf != nil {
 		return conf.Voters
 	}
 	return s.ids(func(*state.MemberView) bool { return true })
 }
 
-func (s *scene) votes(id raft.ID) bool { return slices.Contains(s.voters(), id) }
+func (s *evalContext) votes(id raft.ID) bool { return slices.Contains(s.voters(), id) }
 
 // ids returns the IDs of the members that satisfy pass, in order.
-func (s *scene) ids(pass func(*state.MemberView) bool) []raft.ID {
+func (s *evalContext) ids(pass func(*state.MemberView) bool) []raft.ID {
 	var out []raft.ID
 	for _, m := range s.view.Members {
 		if pass(m) {
@@ -82,7 +82,7 @@ func (s *scene) ids(pass func(*state.MemberView) bool) []raft.ID {
 }
 
 // list is like ids but returns ints, the type that expressions use for members.
-func (s *scene) list(pass func(*state.MemberView) bool) []int {
+func (s *evalContext) list(pass func(*state.MemberView) bool) []int {
 	out := make([]int, 0, len(s.view.Members))
 	for _, m := range s.view.Members {
 		if pass(m) {
@@ -94,7 +94,7 @@ func (s *scene) list(pass func(*state.MemberView) bool) []int {
 
 // isQuorum reports whether the members selected by in form a quorum. A joint configuration requires a majority of both
 // halves.
-func (s *scene) isQuorum(in func(raft.ID) bool) bool {
+func (s *evalContext) isQuorum(in func(raft.ID) bool) bool {
 	majority := func(voters []raft.ID) bool {
 		n := 0
 		for _, id := range voters {
@@ -111,7 +111,7 @@ func (s *scene) isQuorum(in func(raft.ID) bool) bool {
 
 // groups computes the connected components of the members selected by take, using only links that work in both
 // directions. It returns each member's 1-based component number and the number of components.
-func (s *scene) groups(take func(*state.MemberView) bool) (group [config.MaxNodes + 1]int, n int) {
+func (s *evalContext) groups(take func(*state.MemberView) bool) (group [config.MaxNodes + 1]int, n int) {
 	var join func(m *state.MemberView)
 	join = func(m *state.MemberView) {
 		group[m.ID] = n
@@ -130,14 +130,14 @@ func (s *scene) groups(take func(*state.MemberView) bool) (group [config.MaxNode
 	return group, n
 }
 
-func (s *scene) connected(a, b *state.MemberView) bool {
+func (s *evalContext) connected(a, b *state.MemberView) bool {
 	links := s.view.Links
 	return !s.view.ClusterIDMismatch(a, b) &&
 		(links == nil || a == b || !links.At(a.ID, b.ID).Cut && !links.At(b.ID, a.ID).Cut)
 }
 
 // ticks returns the number of whole ticks between two virtual times.
-func (s *scene) ticks(from, to int64) (int, error) {
+func (s *evalContext) ticks(from, to int64) (int, error) {
 	if s.view.Config == nil || s.view.Config.Timing.Tick <= 0 {
 		return 0, errMissing
 	}

@@ -22,17 +22,17 @@ import (
 )
 
 // fakeEnv is a predicate.Env with fixed contents.
-type fakeWorld struct {
-	view     *state.View
-	events   []*event.Event
-	commands map[string]int
-	answers  map[string]string
-	broken   []string
+type fakeEnv struct {
+	view       *state.View
+	events     []*event.Event
+	commands   map[string]int
+	answers    map[string]string
+	violations []string
 }
 
-func (w *fakeWorld) View() *state.View { return w.view }
+func (w *fakeEnv) View() *state.View { return w.view }
 
-func (w *fakeWorld) Count(name string) int {
+func (w *fakeEnv) Count(name string) int {
 	n := 0
 	for _, e := range w.events {
 		for _, have := range e.Names(nil) {
@@ -44,7 +44,7 @@ func (w *fakeWorld) Count(name string) int {
 	return n
 }
 
-func (w *fakeWorld) EventsNamed(name string) []*event.Event {
+func (w *fakeEnv) EventsNamed(name string) []*event.Event {
 	var out []*event.Event
 	for _, e := range w.events {
 		for _, have := range e.Names(nil) {
@@ -56,9 +56,9 @@ func (w *fakeWorld) EventsNamed(name string) []*event.Event {
 	return out
 }
 
-func (w *fakeWorld) Commands(name string) int { return w.commands[name] }
-func (w *fakeWorld) Answer(id string) string  { return w.answers[id] }
-func (w *fakeWorld) Violations() []string     { return w.broken }
+func (w *fakeEnv) Commands(name string) int { return w.commands[name] }
+func (w *fakeEnv) Answer(id string) string  { return w.answers[id] }
+func (w *fakeEnv) Violations() []string     { return w.violations }
 
 // putEntry returns the Raft entry for a put request.
 func putEntry(t testing.TB, index, term int, key, value string) raft.Entry {
@@ -124,7 +124,7 @@ func storeView(t testing.TB) *mvcc.View {
 
 // fiveMembers returns a cluster in which n1 is the leader of term 3, n2 is up to date, n3 lags, n4 is a partitioned
 // candidate in term 4, and n5 is down.
-func fiveMembers(t testing.TB) *fakeWorld {
+func fiveMembers(t testing.TB) *fakeEnv {
 	t.Helper()
 	config, err := config.Config{Nodes: 5, Off: []string{"prevote"}}.Complete()
 	if err != nil {
@@ -161,8 +161,8 @@ func fiveMembers(t testing.TB) *fakeWorld {
 	n4.Raft.Role, n4.Raft.Term, n4.Raft.Vote, n4.Raft.Lead = raft.Candidate, 4, 4, 0
 	v.Links = links(5, [][2]int{{4, 1}, {1, 4}, {4, 2}, {2, 4}, {4, 3}, {3, 4}, {4, 5}, {5, 1}})
 	addTraffic(t, v)
-	return &fakeWorld{
-		view: v, events: fiveEvents(t), broken: []string{"durability"},
+	return &fakeEnv{
+		view: v, events: fiveEvents(t), violations: []string{"durability"},
 		commands: map[string]int{"step": 30, "crash": 2, "drop-branch": 1},
 		answers:  map[string]string{"": "3", "who": "n2", "word": "impossible"},
 	}
@@ -264,7 +264,7 @@ func links(n int, cut [][2]int) *transport.Links {
 }
 
 // leaderless is like fiveMembers, but only n2 and n3 are up and both are candidates in term 5.
-func leaderless(t testing.TB) *fakeWorld {
+func leaderless(t testing.TB) *fakeEnv {
 	w := fiveMembers(t)
 	for _, m := range w.view.Members {
 		m.Up = m.ID == 2 || m.ID == 3
@@ -273,12 +273,12 @@ func leaderless(t testing.TB) *fakeWorld {
 		}
 	}
 	w.view.Links = links(5, nil)
-	w.answers, w.broken = nil, nil
+	w.answers, w.violations = nil, nil
 	return w
 }
 
 // allDown is like fiveMembers, but every member is down.
-func dark(t testing.TB) *fakeWorld {
+func allDown(t testing.TB) *fakeEnv {
 	w := fiveMembers(t)
 	for _, m := range w.view.Members {
 		m.Up, m.Store = false, nil
