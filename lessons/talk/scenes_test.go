@@ -148,7 +148,7 @@ func table() string {
 				last = s.Caption
 			}
 		}
-		fmt.Fprintf(&b, "| [%s](../talk/scenes/%s) | %s<br>%s | %s<br>%s |\n",
+		fmt.Fprintf(&b, "| [%s](../lessons/talk/scenes/%s) | %s<br>%s | %s<br>%s |\n",
 			talk.Name(), talk.File, talk.Title[i18n.English], talk.Title[i18n.Chinese], last[i18n.English], last[i18n.Chinese])
 	}
 	return b.String()

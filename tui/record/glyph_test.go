@@ -7,6 +7,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"etcdscope/tui/frame"
+	"etcdscope/tui/theme"
 )
 
 // TestLetters draws a text as pixels, two rows of them in one of text. Its look is the command.
@@ -40,6 +41,18 @@ func TestSignsFit(t *testing.T) {
 			if m, _ := size.sign(r); m == (mask{}) || m.without(size.all()) != (mask{}) {
 				t.Errorf("%c leaves its cell of %v", r, size)
 			}
+		}
+	}
+}
+
+// Every rune that the views may draw has an ASCII replacement, so the table of those lists what recordings need.
+func TestRunesOfTheViewsHaveGlyphs(t *testing.T) {
+	for r := range theme.Twins() { // order: each rune is checked by itself
+		if strings.ContainsRune("░▒▓", r) {
+			continue // shades are drawn as a blend of the two colors
+		}
+		if g := pixelCell.glyph(&frame.Cell{R: r, W: 1}); g == (glyph{}) || g == pixelCell.missing(1) {
+			t.Errorf("%c has no glyph", r)
 		}
 	}
 }

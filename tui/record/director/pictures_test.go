@@ -28,18 +28,24 @@ func TestReadmePictures(t *testing.T) {
 		file, scene, mark string
 		make              func(io.Writer, record.Options) record.Writer
 	}{
-		{"leader-crash.gif", "leader-crash", "", record.NewGIF},
-		{"committed.svg", "one-write", "committed", record.NewSVG},
-		{"cut.svg", "cut-and-heal", "cut", record.NewSVG},
+		{"put.gif", "put.scope", "", record.NewGIF},
+		{"cluster.png", "views.scope", "cluster", record.NewPNG},
+		{"sequence.png", "views.scope", "sequence", record.NewPNG},
+		{"revisions.png", "views.scope", "revisions", record.NewPNG},
+		{"clients.png", "views.scope", "clients", record.NewPNG},
 	} {
 		t.Run(p.file, func(t *testing.T) {
-			script, ok := talk.Find(p.scene)
-			if !ok {
-				t.Fatalf("there is no scene %s", p.scene)
+			text, err := os.ReadFile(filepath.Join(pictures, p.scene))
+			if err != nil {
+				t.Fatal(err)
+			}
+			script, err := talk.Read(p.scene, string(text))
+			if err != nil {
+				t.Fatal(err)
 			}
 			var file bytes.Buffer
 			m := open(t, tui.Options{})
-			m.Resize(100, 34)
+			m.Resize(120, 40)
 			says := script.Title[i18n.English]
 			for _, s := range script.Scenes {
 				if s.Name == p.mark && p.mark != "" {
