@@ -9,17 +9,18 @@ import (
 	"etcdscope/raft"
 )
 
-// copyOrder is in which order a leader heard that members store an entry.
+// ackOrder caches the order in which members acknowledged an entry to a leader.
 type copyOrder struct {
 	leader raft.ID
 	term   raft.Term
 	index  raft.Index
-	yes    uint32       // the members that had said so, a bit each
-	last   *event.Event // when that was worked out
+	yes    uint32       // bit set of the members that had acknowledged
+	last   *event.Event // latest event when ids was computed
 	ids    []raft.ID
 }
 
-// arrivals are all members of a leader's, first those that store an entry, in the order in which it heard of that.
+// arrivals returns all members that the leader tracks. Those that have acknowledged entry i come first, in the order of
+// their acknowledgments.
 func (r *Reader) arrivals(s *Instant, leader *state.MemberView, i raft.Index) []raft.ID {
 	yes := uint32(0)
 	for k := range leader.Raft.Progress {
@@ -33,7 +34,7 @@ func (r *Reader) arrivals(s *Instant, leader *state.MemberView, i raft.Index) []
 		*o = copyOrder{leader.ID, leader.Raft.Term, i, yes, r.last, o.ids[:0]}
 		r.heard(s)
 		if yes>>leader.ID&1 == 1 {
-			o.add(leader.ID) // it had the entry before it led
+			o.add(leader.ID) // it had the entry before it became leader
 		}
 		slices.Reverse(o.ids)
 		for k := range leader.Raft.Progress {
@@ -43,8 +44,8 @@ func (r *Reader) arrivals(s *Instant, leader *state.MemberView, i raft.Index) []
 	return o.ids
 }
 
-// heard looks back for the moments at which the leader heard of copies, until it has them all or the leader's term
-// begins.
+// collectAcks scans the history backwards for acknowledgments, until it has found all of them or reaches the leader's
+// election.
 func (r *Reader) heard(s *Instant) {
 	o, most := &r.order, bits.OnesCount32(r.order.yes)
 	for id := s.Pos; r.last != nil && id > 0 && len(o.ids) < most; id-- {

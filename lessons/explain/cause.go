@@ -10,8 +10,8 @@ import (
 	"etcdscope/raft"
 )
 
-// cause is the event that explains the moment, as a teacher would name it: an election, a commit, a timer that ran out,
-// a command. It is 0 where that is the moment itself.
+// cause returns the ID of the notable event that explains the situation: an election, a commit, a timeout or a command.
+// It returns 0 if the situation is itself the root cause.
 func (q *answerer) cause() uint64 {
 	m := &q.a.Situation
 	e := q.event(m.Event)
@@ -37,7 +37,7 @@ func (q *answerer) cause() uint64 {
 	return q.origin(e)
 }
 
-// origin follows the causes of an event to the nearest that is worth a moment of its own.
+// origin follows the causes of e back to the nearest notable event. It returns 0 if there is none.
 func (q *answerer) origin(e *event.Event) uint64 {
 	for e = q.before(e); e != nil; e = q.before(e) {
 		if IsNotable(e) {
@@ -47,7 +47,7 @@ func (q *answerer) origin(e *event.Event) uint64 {
 	return 0
 }
 
-// before is the cause of an event that says more, or nil at the root.
+// before returns the more informative of the two causes of e, or nil if e has no cause.
 func (q *answerer) before(e *event.Event) *event.Event {
 	next, other := q.event(e.Causes[0]), q.event(e.Causes[1])
 	if other != nil && (next == nil || next.Kind == event.Tick && len(next.Trace) == 0) {
@@ -59,7 +59,7 @@ func (q *answerer) before(e *event.Event) *event.Event {
 	return next
 }
 
-// IsNotable says whether an event is worth a moment of its own when it is told why something happened.
+// IsNotable reports whether an event deserves its own step in a causal explanation.
 func IsNotable(e *event.Event) bool {
 	if e.Kind == event.UserCommand || e.Kind == event.SnapshotInstall || e.Kind == event.MemberStop {
 		return true
@@ -70,7 +70,7 @@ func IsNotable(e *event.Event) bool {
 	})
 }
 
-// AfterEvent is the moment that the last event of a scene brought.
+// AfterEvent returns the situation produced by the event at s.Pos.
 func AfterEvent(s *Instant) Situation {
 	var r Reader
 	still := *s
@@ -95,8 +95,8 @@ func AfterEvent(s *Instant) Situation {
 	return out
 }
 
-// state is the command to which a state goes back: members are missing since a command took them away, and a write
-// waits since a client asked for it.
+// state returns the event that caused a lasting situation, such as the command that stopped a member or issued a
+// pending write. It returns 0 if there is none.
 func (q *answerer) state() uint64 {
 	m := q.g.Member(q.a.Situation.Who)
 	if q.a.Situation.Kind == Following || q.a.Situation.Kind == AwaitingHeartbeat {
@@ -123,7 +123,7 @@ func (q *answerer) state() uint64 {
 	return 0
 }
 
-// newest is the last event in which a member did something.
+// newest returns the ID of the latest event in which m traced the given kind, or 0.
 func (q *answerer) newest(m *state.MemberView, did raft.TraceKind) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
@@ -137,7 +137,7 @@ func (q *answerer) newest(m *state.MemberView, did raft.TraceKind) uint64 {
 	return 0
 }
 
-// silenced is the command for which a member does not hear its leader any more, or which set its timer.
+// silenced returns the command that set a member's election timer or kept it from hearing its leader, or 0.
 func (q *answerer) silenced() uint64 {
 	for _, id := range q.event(q.a.Situation.Event).Causes {
 		if e := q.event(id); e != nil && e.Kind == event.UserCommand {
@@ -151,7 +151,7 @@ func (q *answerer) silenced() uint64 {
 	return q.blame(func(id raft.ID) bool { return id == lead })
 }
 
-// silences says whether a change is why a member in question is not heard now.
+// silences reports whether the change x currently blocks the heartbeats of a leader selected by about.
 func (q *answerer) silences(x *fault.Change, about func(raft.ID) bool) bool {
 	caused, may := map[fault.Kind]Silence{
 		fault.DiskSlowed: DiskHangs, fault.ClockChanged: ClockStopped, fault.Lossy: HeartbeatsLost, fault.Held: HeartbeatsHeld,
@@ -170,8 +170,8 @@ func (q *answerer) silences(x *fault.Change, about func(raft.ID) bool) bool {
 	return false
 }
 
-// blame is the newest event that took away a member of those in question, or cut the network, where that lasts. Of all
-// that the event changed, the answer names what lasts: members may run again while the network is still cut.
+// blame returns the latest event whose fault is still in effect and either disables a member selected by about or
+// partitions the network. It records that one change in Blamed, because the event's other changes may have been undone.
 func (q *answerer) blame(about func(raft.ID) bool) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
@@ -188,7 +188,7 @@ func (q *answerer) blame(about func(raft.ID) bool) uint64 {
 	return 0
 }
 
-// lasts says whether a change still keeps a member in question away, or the network apart.
+// lasts reports whether the change x still disables a member selected by about or still partitions the network.
 func (q *answerer) lasts(x *fault.Change, about func(raft.ID) bool) bool {
 	switch x.Kind {
 	case fault.Killed, fault.PowerLost, fault.Paused:

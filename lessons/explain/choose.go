@@ -11,8 +11,8 @@ import (
 	"etcdscope/raft"
 )
 
-// Read says what the run is about at a moment. The order is that in which a teacher would point at things: a broken
-// promise, what has just happened, what is going on, and how things stand.
+// Read returns the most important situation at s. In order of priority, that is an invariant violation, a recent event,
+// an operation in progress, or the steady state.
 func (r *Reader) Read(s *Instant) Situation {
 	r.follow(s)
 	g := &r.reach
@@ -22,7 +22,7 @@ func (r *Reader) Read(s *Instant) Situation {
 	if m, ok := r.conclusion(s); ok {
 		return g.counted(m)
 	}
-	if s.Ends && s.Brief && s.Violation.Name == "" { // what happened before it has been told
+	if s.Ends && s.Brief && s.Violation.Name == "" { // earlier events have already been reported
 		return r.Steady(s)
 	}
 	m, ok := r.broken(s)
@@ -38,8 +38,8 @@ func (r *Reader) Read(s *Instant) Situation {
 	return g.counted(m)
 }
 
-// conclusion is what something led to that is over now: a broken promise, or the last thing that changed much, or
-// else the last one worth telling, or the last of all.
+// conclusion returns the outcome of a finished sequence of events: an invariant violation if there is one, otherwise
+// the latest situation in the highest band of ranks that has any.
 func (r *Reader) conclusion(s *Instant) (Situation, bool) {
 	if !s.Ends {
 		return Situation{}, false
@@ -61,13 +61,13 @@ func (r *Reader) conclusion(s *Instant) (Situation, bool) {
 	return Situation{}, false
 }
 
-// outlived says whether the client of a note has heard something else since.
+// superseded reports whether the client of r.notes[i] appears in a later note.
 func (r *Reader) outlived(i int) bool {
 	c := r.notes[i].Client
 	return c != 0 && slices.ContainsFunc(r.notes[i+1:], func(n Situation) bool { return n.Client == c })
 }
 
-// Steady says how things are, whatever has just happened: what is on its way, or else how the members stand.
+// Steady returns the operation in progress, or else the steady state of the cluster. It ignores recent events.
 func (r *Reader) Steady(s *Instant) Situation {
 	r.follow(s)
 	if r.reach.Conf == nil {
@@ -80,19 +80,20 @@ func (r *Reader) Steady(s *Instant) Situation {
 	return r.reach.counted(m)
 }
 
-// counted adds to a moment how many members decide.
+// withQuorum returns m with its quorum and safety fields filled in.
 func (g *Connectivity) counted(m Situation) Situation {
 	conf := g.confOf(&m)
-	if m.Joint = len(conf.VotersOutgoing) > 0; m.Joint || m.Voters == 0 { // else it was decided by those of then
+	// otherwise keep the voter count at the time of the decision
+	if m.Joint = len(conf.VotersOutgoing) > 0; m.Joint || m.Voters == 0 {
 		m.Voters = len(conf.Voters)
 	}
 	m.Quorum, m.NoFsync, m.Uncertain = g.enough(m.Voters), !g.Syncs(), m.Uncertain || g.unguarded(m.Kind) != ""
 	return m
 }
 
-// broken is the promise that was broken first, for as long as a decisive moment is told: after that, a learner who
-// broke it wants to see the consequences. A write that is lost says more than the name of a promise, and says it for
-// good; only a blow that comes later is told before it.
+// violation returns the first invariant violation. It is reported only as long as any other decisive situation, so that
+// its consequences can be seen afterwards. If an acknowledged write was lost, it returns LostWrite instead, which does
+// not expire and is displaced only by a later fault.
 func (r *Reader) broken(s *Instant) (Situation, bool) {
 	if s.Violation.Name == "" {
 		return Situation{}, false
@@ -110,12 +111,12 @@ func (r *Reader) broken(s *Instant) (Situation, bool) {
 	return m, true
 }
 
-// latest is the most telling of what has just happened, as far as it is still so.
+// latest returns the highest-ranking recent situation that still holds.
 func (r *Reader) latest(s *Instant) (Situation, bool) {
 	best, found := Situation{}, false
 	for i := len(r.notes) - 1; i >= 0; i-- {
 		n := &r.notes[i]
-		if !r.holds(n) || s.Brief && n.Event <= s.Since { // the shot before has told that
+		if !r.holds(n) || s.Brief && n.Event <= s.Since { // already reported by the previous step
 			continue
 		}
 		if s.Paused && n.Event == s.Pos {
@@ -125,26 +126,26 @@ func (r *Reader) latest(s *Instant) (Situation, bool) {
 		if told && (!found || table[n.Kind].rank > table[best.Kind].rank) {
 			best, found = *n, true
 		}
-		if table[n.Kind].rank == blow || n.Kind == Restarted && r.reach.Belongs(n.Who) { // what was before it is no news now
+		if table[n.Kind].rank == blow || n.Kind == Restarted && r.reach.Belongs(n.Who) { // earlier notes are obsolete
 			break
 		}
 	}
 	return best, found
 }
 
-// stays is for how long something that happened is told: what lost against a more telling moment gets its turn behind
-// it.
+// lifetime returns how long a situation is reported after its event. Non-decisive situations last longer, so that they
+// are shown once the decisive one that outranked them has expired.
 func (r *Reader) stays(s *Instant, n *Situation) clock.Time {
 	switch {
 	case n.Kind.Decisive():
 		return linger * flight(s.View)
-	case n.Kind == WatchEvent: // it comes right behind the commit
+	case n.Kind == WatchEvent: // it immediately follows the commit
 		return horizon(s.View)
 	}
 	return linger * flight(s.View) * 3 / 2
 }
 
-// holds says whether what happened is still so.
+// holds reports whether the situation n is still true.
 func (r *Reader) holds(n *Situation) bool {
 	g := &r.reach
 	switch n.Kind {
@@ -187,7 +188,8 @@ func (r *Reader) holds(n *Situation) bool {
 	return true
 }
 
-// late says whether a vote was asked for in a term that had its leader already. Before that, the candidates matter.
+// late reports whether a vote was requested after the term's leader had been elected. Before that, the campaign is more
+// important than a rejected vote.
 func (r *Reader) late(n *Situation) bool {
 	lead := r.reach.Lead
 	return lead != nil && lead.Raft.Term == n.Term && !slices.ContainsFunc(r.notes, func(m Situation) bool {
@@ -195,7 +197,7 @@ func (r *Reader) late(n *Situation) bool {
 	})
 }
 
-// going is what is on its way: an election, a write, a snapshot, a read.
+// inProgress returns the election, write, snapshot transfer or read that is in progress, if any.
 func (r *Reader) going(s *Instant) (Situation, bool) {
 	if m, ok := r.campaign(); ok {
 		if late, ok := r.unaware(); ok {
@@ -215,7 +217,8 @@ func (r *Reader) going(s *Instant) (Situation, bool) {
 	return r.transfer(s)
 }
 
-// waitsForDisk is a committed write whose client has no answer yet, because the member that it asked has a slow disk.
+// waitsForDisk returns a committed write whose response is delayed by a slow disk on the member that the client
+// contacted.
 func (r *Reader) waitsForDisk(s *Instant) (Situation, bool) {
 	for _, o := range slices.Backward(s.View.Ops) {
 		if o.State != api.OpPending || o.Index == 0 || !r.reach.Runs(o.Via) {
@@ -232,8 +235,8 @@ func (r *Reader) waitsForDisk(s *Instant) (Situation, bool) {
 	return Situation{}, false
 }
 
-// campaign is the election that can change the leader. Beside a leader that works, two kinds of members campaign in
-// vain: those that are cut from it, and those that have not heard yet that the term is won.
+// campaign returns the election that could change the leader. While the leader can commit, it ignores candidates that
+// are disconnected from it or have not yet learned that they lost the term.
 func (r *Reader) campaign() (Situation, bool) {
 	g := &r.reach
 	star := g.candidate()
@@ -244,8 +247,9 @@ func (r *Reader) campaign() (Situation, bool) {
 	m := Situation{Kind: Campaign, Who: star.ID, Term: star.Raft.Term}
 	if star.Raft.Role == raft.PreCandidate {
 		m.Kind, m.Term = PreVote, star.Raft.Term+1
-		unheard := !g.asking(star) && len(star.Raft.Votes) <= 1 // what it asked was lost: the timers decide again
-		// Where too few are left, that is the news, and not who asks in vain.
+		// If its requests were lost, the next timeout decides.
+		unheard := !g.asking(star) && len(star.Raft.Votes) <= 1
+		// If too few members remain, NoQuorum is more informative than a futile pre-vote.
 		return m, g.Works || g.Best >= g.Need && !unheard
 	}
 	if rival := g.rival(star); rival != raft.None && g.split(star.Raft.Term) {
@@ -254,8 +258,8 @@ func (r *Reader) campaign() (Situation, bool) {
 	return m, true
 }
 
-// unaware is a member that still asks for votes when the network has just healed: that is no election, for the next
-// heartbeat of the leader ends it.
+// unaware returns a member that is still campaigning just after a partition has healed. That is not reported as an
+// election, because the leader's next heartbeat ends it.
 func (r *Reader) unaware() (Situation, bool) {
 	g := &r.reach
 	star := g.candidate()
@@ -263,12 +267,12 @@ func (r *Reader) unaware() (Situation, bool) {
 		return Situation{}, false
 	}
 	fresh := slices.ContainsFunc(r.notes, func(n Situation) bool { return n.Kind == Healed })
-	unheard := !g.asking(star) && granted(star) == len(star.Raft.Votes) // what it asked was lost: nobody has said no
+	// No rejection has arrived, so its requests were lost.
+	unheard := !g.asking(star) && granted(star) == len(star.Raft.Votes)
 	return Situation{Kind: Healed, Who: star.ID, Other: g.Lead.ID}, fresh || unheard
 }
 
-// candidate is the one with the best prospects: those that ask for votes go before those that only ask whether they
-// could win.
+// candidate returns the campaigning member most likely to win, or nil. Candidates rank above pre-candidates.
 func (g *Connectivity) candidate() (star *state.MemberView) {
 	for _, m := range g.View.Members {
 		asks := m.Raft.Role == raft.Candidate || m.Raft.Role == raft.PreCandidate
@@ -279,8 +283,8 @@ func (g *Connectivity) candidate() (star *state.MemberView) {
 	return star
 }
 
-// prospects are compared by term, then by votes, also those that the candidate has not heard of; of equals the first
-// counts.
+// prospects returns a score that orders candidates by term, then by votes (including those not yet received), then by
+// time spent campaigning.
 func (g *Connectivity) prospects(m *state.MemberView) int {
 	votes, term := granted(m), 0
 	if m.Raft.Role == raft.Candidate {
@@ -303,8 +307,7 @@ func granted(m *state.MemberView) (n int) {
 	return n
 }
 
-// write is the newest write of a client that the leader has and that is not committed, or that has not reached a
-// leader.
+// write returns the latest client write that is uncommitted in the leader's log or has not yet reached a leader.
 func (r *Reader) write(s *Instant) (Situation, bool) {
 	g := &r.reach
 	if g.Lead == nil {
@@ -316,7 +319,7 @@ func (r *Reader) write(s *Instant) (Situation, bool) {
 	}
 	for i := leader.Raft.Last; i > leader.Raft.Commit; i-- {
 		entry, ok := leader.Raft.Entry(i)
-		if !ok || s.View.Committed(&entry) { // after a restart a leader does not know
+		if !ok || s.View.Committed(&entry) { // a restarted leader's commit index may lag
 			break
 		}
 		v := r.Written(s.View, &entry)
@@ -335,7 +338,7 @@ func (r *Reader) write(s *Instant) (Situation, bool) {
 	return r.asked(s)
 }
 
-// copies is how many voters store an entry, as far as the leader knows.
+// replicaCount returns the number of voters that have entry i according to the leader's progress.
 func copies(leader *state.MemberView, i raft.Index) (n int) {
 	for _, p := range leader.Raft.Progress {
 		if p.Match >= i && !p.Learner {
@@ -345,7 +348,7 @@ func copies(leader *state.MemberView, i raft.Index) (n int) {
 	return n
 }
 
-// asked is a client's write that no leader has in its log yet.
+// unproposed returns the latest pending client write that no leader has appended yet.
 func (r *Reader) asked(s *Instant) (Situation, bool) {
 	for i := len(s.View.Ops) - 1; i >= 0; i-- {
 		o := s.View.Ops[i]
@@ -362,8 +365,8 @@ func (r *Reader) asked(s *Instant) (Situation, bool) {
 	return Situation{}, false
 }
 
-// LeaderlessWrite is a write that gets nowhere while no leader works, whatever else the moment is about: it is Astray, or else
-// it waits for one.
+// LeaderlessWrite returns a write that cannot proceed because no leader can commit, regardless of what Read would
+// report. The write was either lost while being forwarded (ProposalLost) or is waiting for a leader.
 func (r *Reader) LeaderlessWrite(s *Instant) (Situation, bool) {
 	if r.follow(s); r.reach.Conf == nil || r.reach.Works {
 		return Situation{}, false
@@ -372,13 +375,13 @@ func (r *Reader) LeaderlessWrite(s *Instant) (Situation, bool) {
 	return m, ok && r.reach.Runs(m.Who)
 }
 
-// unheard says whether a member that was asked does not reach the leader, so that it can pass nothing on.
+// cannotForward reports whether the member via is disconnected from a working leader.
 func (r *Reader) unheard(via raft.ID) bool {
 	g := &r.reach
 	return g.Runs(via) && g.Works && via != g.Lead.ID && !g.Talk(via, g.Lead.ID)
 }
 
-// transfer is a snapshot on its way, or a read whose leader asks whether it still leads.
+// transfer returns a snapshot in flight, or a read whose ReadIndex round is pending.
 func (r *Reader) transfer(s *Instant) (Situation, bool) {
 	for i := range s.View.InFlight {
 		if f := &s.View.InFlight[i]; f.Type == raft.MsgSnap {
@@ -395,12 +398,12 @@ func (r *Reader) transfer(s *Instant) (Situation, bool) {
 	return Situation{}, false
 }
 
-// stands is how things are while nothing happens.
+// steadyState returns the situation when no operation is in progress.
 func (g *Connectivity) stands() Situation {
 	switch {
 	case g.Works && g.Old != nil:
 		m := Situation{Kind: TwoLeaders, Who: g.Lead.ID, Other: g.Old.ID}
-		if g.Old.Raft.Term == g.Lead.Raft.Term { // which only happens where a rule is off
+		if g.Old.Raft.Term == g.Lead.Raft.Term { // only possible if a safety rule is disabled
 			m.Term = g.Lead.Raft.Term
 		}
 		return m
@@ -438,5 +441,5 @@ func (g *Connectivity) stands() Situation {
 	return Situation{Kind: Leading, Who: g.Lead.ID}
 }
 
-// full says whether the cluster takes no new data because a member reached its limit.
+// full reports whether the NOSPACE alarm is active.
 func (g *Connectivity) full() bool { return g.Lead.HasAlarm(api.AlarmNoSpace) }

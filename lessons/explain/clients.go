@@ -13,10 +13,11 @@ import (
 	"etcdscope/raft"
 )
 
-// answer notes what a client was told, or that it stopped waiting.
+// noteResponse records a client's response or timeout.
 func (r *Reader) answer(s *Instant, e *event.Event) {
 	o := find(s.View, e.Op)
-	if o == nil || o.Parent != 0 || o.State == api.OpPending || o.Returned != e.At { // it asked again after this answer
+	// the client retried after this response
+	if o == nil || o.Parent != 0 || o.State == api.OpPending || o.Returned != e.At {
 		return
 	}
 	m := Situation{Client: o.Client(), Who: o.Via, Value: ValueOf(o), Index: o.Index, Term: o.Term}
@@ -45,7 +46,8 @@ func (r *Reader) answer(s *Instant, e *event.Event) {
 	}
 }
 
-// declined says which change of the members etcd did not make, because it could cost the cluster its majority.
+// rejectedConfChange returns the kind and target of a membership change that was rejected because it would endanger the
+// quorum. It returns Nothing for other errors.
 func declined(o *api.Op) (Kind, raft.ID) {
 	few := o.Err == apierr.ErrNotEnoughStartedMembers.Error() || o.Err == apierr.ErrUnhealthy.Error()
 	switch b := o.Body.(type) {
@@ -65,7 +67,7 @@ func declined(o *api.Op) (Kind, raft.ID) {
 	return Nothing, raft.None
 }
 
-// hasRead says what became of a read.
+// describeRead fills in m with the result of the read o.
 func (r *Reader) hasRead(s *Instant, o *api.Op, m *Situation) {
 	rev := int(o.KVOp().Range.Options.Rev)
 	m.Value = Value{Key: string(o.Key())}
@@ -81,7 +83,7 @@ func (r *Reader) hasRead(s *Instant, o *api.Op, m *Situation) {
 	}
 }
 
-// found is what a read of one key brought.
+// found returns the result of a single-key read.
 func found(o *api.Op) Value {
 	if len(o.KVs) == 0 {
 		return Value{Key: string(o.Key()), None: true}
@@ -89,7 +91,7 @@ func found(o *api.Op) Value {
 	return Value{Key: string(o.Key()), Value: string(o.KVs[0].Value)}
 }
 
-// find is an operation of the view, or nil.
+// find returns the operation with the given ID, or nil if the view does not have it.
 func find(v *state.View, id api.OpID) *api.Op {
 	i, ok := slices.BinarySearchFunc(v.Ops, id, func(o *api.Op, id api.OpID) int { return int(o.ID) - int(id) })
 	if !ok {
@@ -98,7 +100,7 @@ func find(v *state.View, id api.OpID) *api.Op {
 	return v.Ops[i]
 }
 
-// fresh says whether a read brought what was the newest value when it was asked for.
+// classifyRead returns the Kind that describes how up to date the result of a read was.
 func (r *Reader) fresh(s *Instant, o *api.Op) Kind {
 	w := newer(s.View, o)
 	switch {
@@ -112,13 +114,14 @@ func (r *Reader) fresh(s *Instant, o *api.Op) Kind {
 	return FreshRead
 }
 
-// unseen says whether a write is later than what a read brought. A restore counts the revisions anew, so those of the
-// writes before it say nothing.
+// unseen reports whether write has a later revision than read returned. Revisions from before and after a snapshot
+// restore are not comparable.
 func unseen(v *state.View, write, read *api.Op) bool {
 	return write.Rev > read.Rev && (write.ReturnEvent > v.RestoreEvent) == (read.ReturnEvent > v.RestoreEvent)
 }
 
-// newer is the first write of a key that a read did not see although it was done before the read was; nil is none.
+// newer returns the first write to the key that completed before the read returned but that the read did not observe,
+// or nil.
 func newer(v *state.View, read *api.Op) *api.Op {
 	for _, w := range v.Ops {
 		done := w.State == api.OpDone && w.ReturnEvent < read.ReturnEvent && unseen(v, w, read)
@@ -129,7 +132,7 @@ func newer(v *state.View, read *api.Op) *api.Op {
 	return nil
 }
 
-// seen notes that a watching client got a change, or that there is none for it any more.
+// noteWatch records that a watcher received an event or that its revision was compacted.
 func (r *Reader) seen(s *Instant, e *event.Event) {
 	o := find(s.View, e.Op)
 	if o == nil || o.Parent != 0 {
@@ -144,7 +147,7 @@ func (r *Reader) seen(s *Instant, e *event.Event) {
 	}
 }
 
-// change is the newest change up to a revision that a watch has brought.
+// change returns the latest event at or below rev that the watch o has received.
 func change(o *api.Op, rev int64) (Value, bool) {
 	for _, x := range slices.Backward(o.Received) {
 		if x.KV.ModRevision <= rev {
@@ -154,7 +157,7 @@ func change(o *api.Op, rev int64) (Value, bool) {
 	return Value{}, false
 }
 
-// intervened notes what a command did to the world.
+// noteChange records the effect of a command on the simulation.
 func (r *Reader) intervened(e *event.Event, x *fault.Change) {
 	switch x.Kind {
 	case fault.Killed:
@@ -171,7 +174,7 @@ func (r *Reader) intervened(e *event.Event, x *fault.Change) {
 		r.note(e, Situation{Kind: ClientPaused, Client: x.Client})
 	case fault.ClientResumed:
 		r.note(e, Situation{Kind: ClientResumed, Client: x.Client})
-	case fault.Partitioned: // whether that is so still is seen when it is told
+	case fault.Partitioned: // holds checks later whether it is still partitioned
 		r.note(e, Situation{Kind: Partitioned})
 	case fault.Healed:
 		r.note(e, Situation{Kind: Healed})
@@ -180,15 +183,15 @@ func (r *Reader) intervened(e *event.Event, x *fault.Change) {
 	}
 }
 
-// befell notes what happened to members.
+// noteFault records a fault that affected the members of x.
 func (r *Reader) befell(e *event.Event, x *fault.Change, kind Kind) {
 	if len(x.Members) > 0 {
 		r.note(e, Situation{Kind: kind, Who: x.Members[0], N: len(x.Members), All: crowd(x.Members)})
 	}
 }
 
-// back notes the members that started again: one that was added has never run before, and one whose disk is damaged or
-// has forgotten its promises does not run.
+// noteStart records members that were started. A first start is not a restart, and a member with a damaged or wiped
+// disk may have failed to start.
 func (r *Reader) back(e *event.Event, x *fault.Change) {
 	var again []raft.ID
 	for _, id := range x.Members {
@@ -198,7 +201,7 @@ func (r *Reader) back(e *event.Event, x *fault.Change) {
 			r.note(e, Situation{Kind: fallen(o), Who: id})
 			return
 		case o.DownWithError():
-			r.note(e, Situation{Kind: Stopped, Who: id, Uncertain: x.ReplacedData}) // its own disk is as it was
+			r.note(e, Situation{Kind: Stopped, Who: id, Uncertain: x.ReplacedData}) // its own disk is intact
 			return
 		case o.Incarnation < 2:
 		default:
@@ -213,7 +216,7 @@ func (r *Reader) back(e *event.Event, x *fault.Change) {
 	}
 }
 
-// fallen is how a member comes to be down: the others may not have let it in.
+// downKind returns the Kind that describes why m is down, distinguishing rejected joins from crashes.
 func fallen(m *state.MemberView) Kind {
 	switch {
 	case m.AlreadyBootstrapped():
@@ -226,7 +229,7 @@ func fallen(m *state.MemberView) Kind {
 	return Crashed
 }
 
-// returned notes that members run again, and what one of them found on its disk.
+// noteRestart records restarted members and, for a single member, the state in which it found its disk.
 func (r *Reader) returned(e *event.Event, again []raft.ID) {
 	m := Situation{Kind: Restarted, Who: again[0]}
 	switch {

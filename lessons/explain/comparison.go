@@ -12,29 +12,30 @@ import (
 	"etcdscope/raft"
 )
 
-// Milestones holds what mattered in a run and when, so that two runs can be compared. The zero value is empty.
+// Milestones records the significant events of a run and their times, so that two runs can be compared. The zero value
+// is ready to use.
 type Milestones struct {
-	InitialMembers int // how many members the run began with
+	InitialMembers int // number of members at the start of the run
 
 	deeds  []entry
-	first  map[deed]int                    // where it stands in deeds
-	last   *event.Event                    // that was read
-	to     uint64                          // the present: what was read behind it has not happened yet
-	joined [config.MaxNodes + 1]clock.Time // when a member that is no founder came to life; 0: it has not
+	first  map[deed]int                    // index into deeds
+	last   *event.Event                    // last event read
+	to     uint64                          // current position; later milestones are ignored
+	joined [config.MaxNodes + 1]clock.Time // start time of each member added later, or 0
 	writes map[api.OpID]*write
 	logged map[raft.Index][]logged
-	behind [config.MaxNodes + 1][]*write // what a member has written and its disk has not
+	behind [config.MaxNodes + 1][]*write // writes in each member's WAL that are not yet synced
 	asked  map[Value]int
-	leads  int          // elections so far
-	faults map[deed]int // how often a command took a member or a link away
+	leads  int          // number of elections so far
+	faults map[deed]int // number of occurrences of each fault
 }
 
-// deed is what happened, without when: two runs have it in common or not.
+// milestone identifies a significant event independently of its time, so that it can be matched across runs.
 type deed struct {
 	kind  Kind
 	who   raft.ID
 	value Value
-	n     int // 1 for the first of its sort, 2 for the second: the same value may be written twice
+	n     int // occurrence number, from 1; the same value may be written twice
 }
 
 type entry struct {
@@ -43,19 +44,20 @@ type entry struct {
 	event uint64
 }
 
-// write is what a client asked for.
+// write is a write requested by a client.
 type write struct {
 	value Value
 	n     int
 }
 
-// logged is a write that a leader has put into its log.
+// logged is a write that a leader has appended to its log.
 type logged struct {
 	term raft.Term
 	*write
 }
 
-// Read brings the milestones to an event of a history, onwards or back. Another history than before begins them anew.
+// Read moves the milestones forward or backward to the event with ID to. It starts over if the history differs from
+// that of the previous call.
 func (d *Milestones) Read(history func(id uint64) *event.Event, to uint64) {
 	from := uint64(1)
 	if d.last != nil {
@@ -79,7 +81,7 @@ func (d *Milestones) Read(history func(id uint64) *event.Event, to uint64) {
 	}
 }
 
-// add notes what happened, once: after a restart much is done again.
+// add records the first occurrence of x. A restart replays many events.
 func (d *Milestones) add(e *event.Event, x deed) {
 	if _, known := d.first[x]; !known {
 		d.first[x] = len(d.deeds)
@@ -87,13 +89,13 @@ func (d *Milestones) add(e *event.Event, x deed) {
 	}
 }
 
-// past is what has happened by the present.
+// past returns the milestones up to the current position.
 func (d *Milestones) past() []entry {
 	n := sort.Search(len(d.deeds), func(i int) bool { return d.deeds[i].event > d.to })
 	return d.deeds[:n]
 }
 
-// when is the time at which something happened, if it has by the present.
+// when returns the time of x and whether it has occurred by the current position.
 func (d *Milestones) when(x deed) (clock.Time, bool) {
 	i, known := d.first[x]
 	if !known || d.deeds[i].event > d.to {
@@ -102,15 +104,15 @@ func (d *Milestones) when(x deed) (clock.Time, bool) {
 	return d.deeds[i].at, true
 }
 
-// join notes that a member is alive.
+// join records the time at which a member was first seen running.
 func (d *Milestones) join(id raft.ID, at clock.Time) {
 	if d.joined[id] == 0 {
 		d.joined[id] = at
 	}
 }
 
-// has says whether the run had a member at a time: what others do elsewhere is no difference, also when it gets a
-// member of that name later.
+// has reports whether the member existed in this run at the given time. Milestones of members that exist in only one
+// run do not count as divergence.
 func (d *Milestones) has(id raft.ID, at clock.Time) bool {
 	return int(id) <= d.InitialMembers || d.joined[id] > 0 && d.joined[id] <= at
 }
@@ -166,7 +168,7 @@ func (d *Milestones) fact(e *event.Event, f *raft.TraceEvent) {
 	}
 }
 
-// at is the write that stands at an index of a log which ends in a term: no log has an older entry behind a newer one.
+// at returns the write at index i of a log whose last term is term. It relies on terms never decreasing within a log.
 func (d *Milestones) at(term raft.Term, i raft.Index) *write {
 	var newest logged
 	for _, l := range d.logged[i] {
@@ -177,7 +179,7 @@ func (d *Milestones) at(term raft.Term, i raft.Index) *write {
 	return newest.write
 }
 
-// intervened notes the members that a command takes away or starts.
+// noteChange records the faults and member starts caused by a command.
 func (d *Milestones) intervened(e *event.Event, x *fault.Change) {
 	switch x.Kind {
 	case fault.Killed, fault.PowerLost:
@@ -198,14 +200,14 @@ func (d *Milestones) intervened(e *event.Event, x *fault.Change) {
 	}
 }
 
-// asks notes a write that a client asks for.
+// noteRequest records a write requested by a client.
 func (d *Milestones) asks(e *event.Event) {
 	asked := e.Request()
 	if asked.ID == 0 || asked.Body == nil {
 		return
 	}
 	v := ValueOf(&api.Op{Request: asked})
-	if !v.IsZero() && !v.If { // no event says whether a condition held
+	if !v.IsZero() && !v.If { // events do not record whether a comparison succeeded
 		d.asked[v]++
 		d.writes[e.Op] = &write{value: v, n: d.asked[v]}
 	}
@@ -232,18 +234,18 @@ func (d *Milestones) answer(e *event.Event) {
 	d.add(e, deed{kind: kind, value: w.value, n: w.n})
 }
 
-// Divergence is where two runs part: something happened in one of them and not in the other.
+// Divergence is a milestone that occurred in only one of two runs.
 type Divergence struct {
-	Kind  Kind // Nothing: they have not parted
+	Kind  Kind // Nothing if the runs have not diverged
 	Who   raft.ID
 	Value Value
 	At    clock.Time
-	Right bool    // it happened in the second run
-	Other raft.ID // of Elected: the leader of the other run by then
+	Right bool    // whether it occurred in the second run
+	Other raft.ID // for Elected, the other run's leader at that time
 }
 
-// FindDivergence finds where two runs part, as far as that can be said at a time. What the other run does too, only a little
-// earlier or later, is no difference: patience is how much that may be.
+// FindDivergence returns the first point at which two runs diverge, as far as is known at time now. Milestones that
+// occur in both runs within tolerance of each other are considered equal.
 func FindDivergence(left, right *Milestones, now, patience clock.Time) Divergence {
 	p := left.without(right, now, patience)
 	if q := right.without(left, now, patience); p.Kind == Nothing || q.Kind != Nothing && q.At < p.At {
@@ -252,7 +254,7 @@ func FindDivergence(left, right *Milestones, now, patience clock.Time) Divergenc
 	return p
 }
 
-// without is the first thing that the other run does not do as well.
+// without returns the first milestone of d that other lacks.
 func (d *Milestones) without(other *Milestones, now, patience clock.Time) Divergence {
 	past := d.past()
 	for i := range past {
@@ -261,7 +263,7 @@ func (d *Milestones) without(other *Milestones, now, patience clock.Time) Diverg
 			break
 		}
 		until := x.at + patience
-		if x.kind == Crashed || x.kind == Partitioned { // commands reach both at the same time
+		if x.kind == Crashed || x.kind == Partitioned { // commands reach both runs at the same time
 			until = x.at
 		}
 		at, also := other.when(x.deed)
@@ -289,11 +291,11 @@ func (d *Milestones) leader(n int, by clock.Time) raft.ID {
 	return raft.None
 }
 
-// Comparison is what two runs are about at the same time: the left one and the right one.
+// Comparison describes two runs at the same simulated time. Index 0 is the left run and index 1 the right.
 type Comparison struct {
 	Situations [2]Situation
-	Violated   [2]string // the promise that is broken, by its name, or nothing
+	Violated   [2]string // name of the violated invariant, or ""
 	Divergence Divergence
-	Lost       Situation // a write that is done in both and gone in one; Nothing: there is none
-	InRight    bool      // it is gone in the right one
+	Lost       Situation // a write acknowledged in both runs and lost in one; zero if none
+	InRight    bool      // whether it was lost in the right run
 }

@@ -4,8 +4,8 @@ import (
 	"etcdscope/raft"
 )
 
-// confOf is the configuration by which a moment counts: a candidate counts by its own, which may be older than the
-// leader's.
+// confOf returns the configuration in which the quorum of m is counted. A candidate uses its own, which may be older
+// than the leader's.
 func (g *Connectivity) confOf(m *Situation) *raft.ConfState {
 	switch m.Kind {
 	case PreVote, Campaign, SplitVote, Elected:

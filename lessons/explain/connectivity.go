@@ -9,21 +9,21 @@ import (
 	"etcdscope/raft"
 )
 
-// Connectivity is how the members stand to each other at a moment.
+// Connectivity describes which members can reach each other in one view.
 type Connectivity struct {
 	View     *state.View
-	Conf     *raft.ConfState   // the leader's configuration, or else that of the member that has applied most; nil: none
+	Conf     *raft.ConfState   // configuration of the leader, else of the most up-to-date member; may be nil
 	Lead     *state.MemberView // the leader, or nil
-	Old      *state.MemberView // another member that believes that it leads, or nil
-	Works    bool              // Lead reaches a majority and is heard, so that it can commit
-	Need, Of int               // how many voters decide, of how many
-	Up       int               // voters that run
-	Best     int               // the most voters that run and that one of them talks to, itself included
-	Groups   int               // in how many groups the members are that no whole link joins
+	Old      *state.MemberView // another member that believes it is leader, or nil
+	Works    bool              // whether Leader reaches a quorum and its heartbeats arrive
+	Need, Of int               // quorum size and number of voters
+	Up       int               // number of running voters
+	Best     int               // most running voters that any one voter reaches, including itself
+	Groups   int               // number of network partitions; 1 if the network is connected
 	side     [config.MaxNodes]int
 }
 
-// Survey looks at a view.
+// ConnectivityOf computes the connectivity of a view.
 func Survey(v *state.View) Connectivity {
 	g := Connectivity{View: v, Lead: v.Leader()}
 	for _, m := range v.Members {
@@ -46,29 +46,29 @@ func Survey(v *state.View) Connectivity {
 	return g
 }
 
-// enough is how many of so many voters decide, as the members that run count now.
+// quorumOf returns the quorum size for the given number of voters under the current rules.
 func (g *Connectivity) enough(of int) int { return g.View.Config.Majority(of) }
 
-// Voter says whether a member votes; in a joint configuration those of both halves do.
+// IsVoter reports whether id is a voter. In a joint configuration, voters of either half count.
 func (g *Connectivity) Voter(id raft.ID) bool {
 	return g.Conf != nil && votes(g.Conf, id)
 }
 
-// Learner says whether a member copies the log and does not vote.
+// IsLearner reports whether id is a learner, which replicates the log but does not vote.
 func (g *Connectivity) Learner(id raft.ID) bool {
 	return g.Conf != nil && !g.Voter(id) && slices.Contains(g.Conf.Learners, id)
 }
 
-// Belongs says whether a member is part of the cluster.
+// IsMember reports whether id is a voter or learner of the cluster.
 func (g *Connectivity) Belongs(id raft.ID) bool { return g.Voter(id) || g.Learner(id) }
 
-// Runs says whether a member is up and works.
+// Running reports whether a member is up and not paused.
 func (g *Connectivity) Runs(id raft.ID) bool {
 	m := g.Member(id)
 	return m != nil && m.Up && !m.Paused
 }
 
-// Member is the member with the ID, or nil.
+// Member returns the member with the given ID, or nil.
 func (g *Connectivity) Member(id raft.ID) *state.MemberView {
 	if id == raft.None || int(id) > len(g.View.Members) {
 		return nil
@@ -76,7 +76,7 @@ func (g *Connectivity) Member(id raft.ID) *state.MemberView {
 	return g.View.Members[id-1]
 }
 
-// Link is the link from one member to another; where a view has no links they are whole.
+// Link returns the link from one member to another. If the view has no such link, it returns a link without faults.
 func (g *Connectivity) Link(from, to raft.ID) transport.Link {
 	l := g.View.Links
 	if l == nil || from == to || from == raft.None || to == raft.None || int(max(from, to)) > l.Size() {
@@ -85,18 +85,18 @@ func (g *Connectivity) Link(from, to raft.ID) transport.Link {
 	return l.At(from, to)
 }
 
-// Talk says whether two members that run hear each other.
+// Connected reports whether both members are running and can exchange messages in both directions.
 func (g *Connectivity) Talk(a, b raft.ID) bool {
 	return g.Runs(a) && g.Runs(b) && g.open(a, b) && g.open(b, a) && !g.View.ClusterIDMismatch(g.Member(a), g.Member(b))
 }
 
-// open says whether anything that one member sends can reach another.
+// open reports whether any message can pass over the link from one member to another.
 func (g *Connectivity) open(from, to raft.ID) bool {
 	l := g.Link(from, to)
 	return !l.Cut && l.Loss < 100 && (!l.Hold || len(l.Types) > 0)
 }
 
-// stranger returns the first of some members that runs and belongs to another cluster, or raft.None.
+// foreign returns the first of the given members that is running with a different cluster ID, or raft.None.
 func (g *Connectivity) stranger(of ...raft.ID) raft.ID {
 	for _, id := range of {
 		if g.Runs(id) && g.View.IsForeign(g.Member(id)) {
@@ -106,7 +106,8 @@ func (g *Connectivity) stranger(of ...raft.ID) raft.ID {
 	return raft.None
 }
 
-// Reaches says whether a member and those that it talks to make a majority: of both halves, while the voters change.
+// HasQuorum reports whether a member and those connected to it form a quorum. A joint configuration requires a quorum
+// in both halves.
 func (g *Connectivity) Reaches(id raft.ID) bool {
 	half := func(voters []raft.ID) bool {
 		n := 0
@@ -120,7 +121,7 @@ func (g *Connectivity) Reaches(id raft.ID) bool {
 	return half(g.Conf.Voters) && half(g.Conf.VotersOutgoing)
 }
 
-// Side is the number of the group that a member is in, from 0; -1 for one that does not belong to the cluster.
+// Group returns the zero-based index of the partition that a member is in, or -1 if it is not in the cluster.
 func (g *Connectivity) Side(id raft.ID) int {
 	if id == raft.None || int(id) > len(g.side) {
 		return -1
@@ -128,7 +129,7 @@ func (g *Connectivity) Side(id raft.ID) int {
 	return g.side[id-1]
 }
 
-// group finds the sides of a cut network. Members that are down keep their side: their links are as whole as before.
+// group assigns members to partitions. Only links matter, so a member that is down stays in its partition.
 func (g *Connectivity) group() {
 	for i := range g.side {
 		g.side[i] = -1
@@ -141,7 +142,7 @@ func (g *Connectivity) group() {
 	}
 }
 
-// spread puts member i+1 and all that it is joined to into the next group.
+// spread adds member i+1 and all members transitively linked to it to the next partition.
 func (g *Connectivity) spread(i int) {
 	g.side[i] = g.Groups
 	for j := range g.View.Members {
@@ -152,7 +153,7 @@ func (g *Connectivity) spread(i int) {
 	}
 }
 
-// whole says whether no link between members is cut.
+// fullyConnected reports whether no link between cluster members is cut.
 func (g *Connectivity) whole() bool {
 	for _, a := range g.View.Members {
 		for _, b := range g.View.Members {
@@ -181,8 +182,8 @@ func (g *Connectivity) count() {
 	}
 }
 
-// Minority is the leader with its next neighbours: as many voters as possible without a majority. Members that are down
-// go with the leader, so that the other side can go on.
+// Minority returns the leader and the voters that follow it in ID order, as many as possible without forming a
+// majority. Members that are down are chosen first, so that the remaining voters can make progress.
 func (g *Connectivity) Minority() []raft.ID {
 	voters := g.View.Voters()
 	first := voters[0]

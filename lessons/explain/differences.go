@@ -5,13 +5,13 @@ import (
 	"etcdscope/raft"
 )
 
-// Deviation is by what a run may end otherwise than it would in etcd.
+// Deviation lists the settings that can make a run behave differently from etcd.
 type Deviation struct {
-	Off          []string // rules that are off here and on in etcd
-	ShortTimeout bool     // a leader that is only slow is replaced: etcd would wait longer for it
+	Off          []string // rules that are disabled here but enabled in etcd
+	ShortTimeout bool     // whether a slow leader may be replaced that etcd's longer timeout would tolerate
 }
 
-// DeviationFromEtcd reads it from how things stand.
+// DeviationFromEtcd returns the deviations that apply to v.
 func DeviationFromEtcd(v *state.View) Deviation {
 	u := Deviation{Off: v.Config.DisabledEtcdRules()}
 	if v.Config.HasShortElectionTimeout() {
@@ -22,7 +22,7 @@ func DeviationFromEtcd(v *state.View) Deviation {
 	return u
 }
 
-// heldUp says whether something keeps a member's heartbeats back for so long that others may give it up.
+// heartbeatsDelayed reports whether m's heartbeats may be delayed long enough to trigger an election.
 func heldUp(v *state.View, m *state.MemberView) bool {
 	t := &v.Config.Timing
 	patience := t.Ticks(t.ElectionMin - t.Heartbeat)

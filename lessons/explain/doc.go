@@ -1,11 +1,10 @@
-// Package explain says what a run is about at a moment: which member leads, which asks for votes, which write waits for
-// which member.
+// Package explain classifies the state of a cluster for narration: which member is leader, which is campaigning, and
+// what a write is waiting for.
 //
-// It reads a view and the newest events and answers with codes and numbers, the same for the same moment, whatever was
-// shown before; package i18n has the words, tui/stage the picture. It changes nothing, judges nothing, and never says
-// what is not so: every seat is a member that answered.
+// It reads a view and the recent events and returns codes and numbers, which package i18n turns into text. The result
+// depends only on the Instant, not on earlier calls. The package does not modify the simulation or check invariants.
 //
-// Start reading at moment.go, then choose.go.
+// Start reading at situation.go, then choose.go. Causal explanations begin in why.go.
 package explain
 
 //go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Kind,Reason,Statement,Cause,Silence -output names_string.go

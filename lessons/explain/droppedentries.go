@@ -8,21 +8,18 @@ import (
 	"etcdscope/raft"
 )
 
-// What a picture of logs shows beside the logs themselves: what they have thrown away, and which members have the write
-// that its client waits for.
-
-// DroppedEntry is an entry that a member's log has lost.
+// DroppedEntry is an entry that was truncated from a member's log.
 type DroppedEntry struct {
 	Who   raft.ID
-	Event uint64 // that took it away
+	Event uint64 // ID of the event that truncated it
 	raft.Entry
 }
 
-// Dropped are the last entries that logs have lost, one for each place of a log, newest first.
+// Dropped returns the recently truncated entries, newest first, with at most one per member and index.
 func (r *Reader) Dropped(s *Instant) (out []DroppedEntry) {
 	for id := s.Pos; s.Event != nil && id > 0 && s.Pos-id < lookBack; id-- {
 		e := s.Event(id)
-		if e == nil || e.HasChange(fault.Restored) || e.HasChange(fault.Reinitialized) { // other logs stand there now
+		if e == nil || e.HasChange(fault.Restored) || e.HasChange(fault.Reinitialized) { // the logs were replaced
 			break
 		}
 		for _, gone := range e.DroppedEntries {
@@ -35,8 +32,8 @@ func (r *Reader) Dropped(s *Instant) (out []DroppedEntry) {
 	return out
 }
 
-// Waiting is the write that is stored and may still be committed: of several the one that most voters have. It needs no
-// leader.
+// Waiting returns the uncommitted write that may still be committed. If there are several, it returns the one stored on
+// the most voters. It does not require a leader.
 func (r *Reader) Waiting(s *Instant) (Situation, bool) {
 	r.follow(s)
 	best, most := Situation{}, 0
@@ -63,10 +60,10 @@ func (r *Reader) Waiting(s *Instant) (Situation, bool) {
 	return best, most > 0
 }
 
-// newest is how many entries of a log are looked at.
+// newest is the number of entries that Waiting examines at the end of each log.
 const newest = 64
 
-// decided says whether an entry is committed at a place, so that no other one ever will be.
+// decided reports whether an entry is committed at index i.
 func (r *Reader) decided(i raft.Index) bool {
 	v := r.reach.View
 	return slices.ContainsFunc(v.Members, func(m *state.MemberView) bool {
@@ -75,7 +72,7 @@ func (r *Reader) decided(i raft.Index) bool {
 	})
 }
 
-// Replicas are the voters that store a write, in order, whether the leader knows that or not.
+// Replicas returns the voters that store the write of m, in ID order, whether or not the leader knows of them.
 func (r *Reader) Replicas(m *Situation) Tally {
 	g := &r.reach
 	if g.Conf == nil {

@@ -5,8 +5,8 @@ import (
 	"etcdscope/raft"
 )
 
-// EventMeant is the event that a "why?" is about that names none: that which sent the chosen message, or else the last
-// one worth a sentence of the selected member, or of any member.
+// EventToExplain returns the event that "why?" refers to by default: the event that sent the given in-flight message,
+// or else the latest significant event of the selected member. If selected is raft.None, any member qualifies.
 func EventMeant(s *Instant, message uint64, selected raft.ID) uint64 {
 	for _, f := range s.View.InFlight {
 		if f.ID == message {
@@ -21,7 +21,7 @@ func EventMeant(s *Instant, message uint64, selected raft.ID) uint64 {
 	return s.Pos
 }
 
-// meantWithin bounds how far a "why?" looks for the last event of a member that is worth a sentence.
+// searchLimit is the maximum number of events that lastEvent examines.
 const meantWithin = 1 << 18
 
 func lastEvent(s *Instant, id raft.ID, level event.Level) uint64 {

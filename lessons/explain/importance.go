@@ -1,26 +1,26 @@
 package explain
 
-// Announcement is when a moment is said aloud, where there is no picture that shows it all the time.
+// Announcement specifies when a situation is announced in output that has no permanent banner, such as plain mode.
 type Announcement uint8
 
-// When a moment is said.
+// The announcement policies.
 const (
-	AnnounceAtEnd    Announcement = iota // where a turn ends and nothing else was said
-	AnnounceOnEvent                      // when an event brings it
-	AnnounceOnChange                     // as soon as things stand so, whatever brought that
+	AnnounceAtEnd    Announcement = iota // at the end of a step, if nothing else was announced
+	AnnounceOnEvent                      // when an event produces it
+	AnnounceOnChange                     // whenever the state changes to it
 )
 
-// importance is how much a moment matters: a column for each use.
+// importance holds the presentation priorities of a Kind.
 type importance struct {
-	rank     uint8        // the highest of what has just happened is the headline; 0: only while time stands on it
-	decisive bool         // it changes what is true for good: it gets a band across the screen, and a film shows it longer
-	telling  Announcement // when it is said aloud
+	rank     uint8        // the highest-ranking recent situation is shown; 0 shows it only when paused on its event
+	decisive bool         // whether it has a lasting effect; it is highlighted, and shown longer in playback
+	telling  Announcement // when it is announced
 }
 
-// blow is the rank of what takes members or links away.
+// faultRank is the rank of situations that disable members or links.
 const blow = 9
 
-// table has every moment that matters beyond its own time.
+// table holds the importance of each Kind. Kinds that are not listed have the zero value.
 var table = [kinds]importance{
 	NoLeader:            {telling: AnnounceOnChange},
 	Campaign:            {telling: AnnounceOnChange},
@@ -93,9 +93,9 @@ var table = [kinds]importance{
 	CompareFailed:       {rank: 6, telling: AnnounceOnEvent},
 }
 
-// Decisive says whether the moment is one that no viewer should miss: a leader is elected, a write is committed or
-// dropped, a member is down, the network is cut, a promise is broken.
+// Decisive reports whether k is a situation that viewers should not miss, such as an election, a commit, a truncation,
+// a crash, a partition or an invariant violation.
 func (k Kind) Decisive() bool { return table[k].decisive }
 
-// Telling says when the moment is said aloud.
+// Announcement returns when situations of kind k are announced.
 func (k Kind) Telling() Announcement { return table[k].telling }

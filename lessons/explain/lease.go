@@ -8,8 +8,8 @@ import (
 	"etcdscope/raft"
 )
 
-// Changes is what an entry of a log does to the keys, as its picture shows it: a client's write, or the end of a lease
-// that takes a key with it.
+// Changes returns the effect of a log entry on the keys: a client's write, or the deletion of a key whose lease the
+// entry revokes.
 func (r *Reader) Changes(v *state.View, log *raft.View, e *raft.Entry) Value {
 	if value := r.Written(v, e); !value.IsZero() {
 		return value
@@ -18,7 +18,7 @@ func (r *Reader) Changes(v *state.View, log *raft.View, e *raft.Entry) Value {
 	if !end.ends {
 		return Value{}
 	}
-	var later []string // keys that were written after what is looked at
+	var later []string // keys overwritten after entry i
 	for i := e.Index - 1; i > 0 && i+leaseWrites > e.Index; i-- {
 		x, _ := log.Entry(i)
 		value := r.Written(v, &x)
@@ -33,10 +33,10 @@ func (r *Reader) Changes(v *state.View, log *raft.View, e *raft.Entry) Value {
 	return Value{}
 }
 
-// leaseWrites bounds the entries before the end of a lease among which its newest key is searched.
+// leaseWrites is the number of entries before a lease revocation that are searched for the lease's latest key.
 const leaseWrites = 64
 
-// owner is the client that asked for a lease or renews it; 0: the view has forgotten it.
+// owner returns the client that was granted a lease or keeps it alive, or 0 if the view no longer has that operation.
 func (g *Connectivity) owner(lease int64) int {
 	for _, o := range g.View.Ops {
 		granted := o.Kind() == opcode.ClientLeaseGrant && o.Lease != nil && int64(o.Lease.ID) == lease

@@ -9,7 +9,7 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// turn notes which client gets a lock and which loses it. Elections among clients are left out.
+// noteLock records that a client acquired or lost a lock. Client elections are ignored.
 func (r *Reader) turn(s *Instant, e *event.Event) {
 	o := find(s.View, e.Lock.Op)
 	if o == nil || e.Lock.Election {
@@ -30,7 +30,7 @@ func (r *Reader) turn(s *Instant, e *event.Event) {
 	r.note(e, m)
 }
 
-// twoHold finds a lock that two clients believe to have.
+// twoHolders finds a lock that two clients both believe they hold.
 func (g *Connectivity) twoHold() (Situation, bool) {
 	for _, o := range g.View.Ops {
 		if m, ok := g.rivals(o); ok {
@@ -40,7 +40,7 @@ func (g *Connectivity) twoHold() (Situation, bool) {
 	return Situation{}, false
 }
 
-// rivals says whether another client, too, believes that it has the lock of a client.
+// rivals reports whether another client also believes that it holds the lock of o.
 func (g *Connectivity) rivals(o *api.Op) (Situation, bool) {
 	if !holds(o) {
 		return Situation{}, false
@@ -54,7 +54,7 @@ func (g *Connectivity) rivals(o *api.Op) (Situation, bool) {
 	return Situation{}, false
 }
 
-// deadlock finds two clients of which each is next in line for a lock that the other one has.
+// deadlock finds two clients that are each next in line for a lock that the other holds.
 func (g *Connectivity) deadlock() (Situation, bool) {
 	for _, a := range g.View.Ops {
 		theirs := g.awaited(a)
@@ -73,7 +73,7 @@ func (g *Connectivity) deadlock() (Situation, bool) {
 	return Situation{}, false
 }
 
-// awaited is the lock right before one that waits in line, if its client has it; else nil.
+// awaited returns the lock operation directly ahead of the waiter o if it holds the lock, and nil otherwise.
 func (g *Connectivity) awaited(o *api.Op) *api.Op {
 	if o.Kind() != opcode.ClientLock || o.Contender == nil || o.Contender.State != api.LockWaiting {
 		return nil
@@ -84,17 +84,17 @@ func (g *Connectivity) awaited(o *api.Op) *api.Op {
 	return nil
 }
 
-// holds says whether an operation is a lock that its client believes to have.
+// holds reports whether o is a lock operation whose client believes that it holds the lock.
 func holds(o *api.Op) bool { return o.Kind() == opcode.ClientLock && o.HoldsLock() }
 
-// has says whether a client believes that it has the lock of a name.
+// has reports whether a client believes that it holds the named lock.
 func (g *Connectivity) has(client int, name string) bool {
 	return slices.ContainsFunc(g.View.Ops, func(o *api.Op) bool {
 		return holds(o) && o.Client() == client && o.LockName() == name
 	})
 }
 
-// overdue is the client that loses a lock with a lease, without knowing it.
+// overdue returns a LockExpired situation for the client that still believes it holds a lock under the given lease.
 func (g *Connectivity) overdue(lease int64) (Situation, bool) {
 	for _, o := range g.View.Ops {
 		if holds(o) && int64(o.Contender.Lease) == lease {
@@ -104,7 +104,7 @@ func (g *Connectivity) overdue(lease int64) (Situation, bool) {
 	return Situation{}, false
 }
 
-// sleeps says whether a client stands still.
+// clientPaused reports whether a client is paused.
 func (g *Connectivity) sleeps(client int) bool {
 	for _, c := range g.View.Clients {
 		if c.ID == client {
@@ -114,8 +114,8 @@ func (g *Connectivity) sleeps(client int) bool {
 	return false
 }
 
-// RunsOut finds a client that stands still and so does not renew its lease, and how many seconds the lease has in all;
-// 0: there is none.
+// ExpiringLease returns a paused client whose lease is no longer kept alive, and the granted TTL in seconds. It returns
+// 0, 0 if there is none.
 func RunsOut(v *state.View) (client int, ttl int64) {
 	lead := v.Leader()
 	for _, c := range v.Clients {

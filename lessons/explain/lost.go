@@ -8,7 +8,7 @@ import (
 	"etcdscope/raft"
 )
 
-// Lost is the newest write that is done and gone, or that the leader does not have, if there is one.
+// Lost returns the latest acknowledged write that no member has, or that the current leader lacks.
 func (r *Reader) Lost(s *Instant) (Situation, bool) {
 	r.follow(s)
 	return r.gone(s)
@@ -28,9 +28,9 @@ func (r *Reader) gone(s *Instant) (Situation, bool) {
 	return Situation{}, false
 }
 
-// lost says whether a write that is done is lost: no member has it any more, or a leader that can commit goes on
-// without it. That leader is named, since the write may still come back from those that have it. A leader of an older
-// term is only late.
+// lost reports whether an acknowledged write is lost: either no member has it, or a leader that can commit lacks it. In
+// the second case it also returns that leader, since the write may still be recovered from other members. A leader of
+// an earlier term does not count.
 func (r *Reader) lost(o *api.Op) (without raft.ID, lost bool) {
 	have := r.holders(o)
 	g := &r.reach
@@ -43,8 +43,8 @@ func (r *Reader) lost(o *api.Op) (without raft.ID, lost bool) {
 	return raft.None, false
 }
 
-// holders are the members that have a write in their log, a snapshot in its place, or what it wrote in their data.
-// Where terms are lost too, another write may stand in the same place.
+// holders returns the members that have a write in their log, in a snapshot or in their MVCC store. It also compares
+// the key and value, because a term can be reused if it was not persisted.
 func (r *Reader) holders(o *api.Op) (have Members) {
 	v := ValueOf(o)
 	for _, m := range r.reach.View.Members {
@@ -58,7 +58,7 @@ func (r *Reader) holders(o *api.Op) (have Members) {
 	return have
 }
 
-// shows says whether what a write wrote is in a member's data.
+// inStore reports whether the value written by o is in m's MVCC store.
 func shows(m *state.MemberView, o *api.Op) bool {
 	v := ValueOf(o)
 	if m.Store == nil || v.Gone {

@@ -7,8 +7,7 @@ import (
 	"etcdscope/raft"
 )
 
-// Members is a short list of members, in the order in which they came. It has a fixed size, so that it can be compared
-// and costs no memory.
+// Members is a list of member IDs in insertion order. It has a fixed size, so it is comparable and does not allocate.
 type Members struct {
 	ids [config.MaxNodes]raft.ID
 	n   int
@@ -17,13 +16,13 @@ type Members struct {
 // All returns the members in order; the slice is valid as long as m is.
 func (m *Members) All() []raft.ID { return m.ids[:m.n] }
 
-// Len is how many they are.
+// Len returns the number of members.
 func (m *Members) Len() int { return m.n }
 
-// Has says whether id is among them.
+// Has reports whether id is in the list.
 func (m *Members) Has(id raft.ID) bool { return slices.Contains(m.ids[:m.n], id) }
 
-// add puts a member behind the others, once.
+// add appends id unless it is already in the list.
 func (m *Members) add(id raft.ID) {
 	if m.n < len(m.ids) && !m.Has(id) {
 		m.ids[m.n] = id

@@ -6,137 +6,138 @@ import (
 	"etcdscope/raft"
 )
 
-// Kind is what a moment is about. Each has its words in package i18n.
+// Kind identifies a type of Situation. Package i18n has the text for each kind.
 type Kind uint8
 
-// The moments. Their comments name fields of Moment, such as Who and Value; fields that a kind does not name are zero.
+// The kinds of situations. Their comments refer to fields of Situation, such as Who and Value.
 const (
 	Nothing Kind = iota // there is no cluster
 
-	// A leader is needed.
-	NoLeader            // there is no leader, and the timers of Need members and more run
-	PreVote             // Who asks whether it could win
-	Campaign            // Who asks for votes in Term
-	SplitVote           // no candidate can win Term any more: Who and Other share the votes
-	AlreadyVoted        // Who does not vote for Other in Term, which has a leader already: it has voted
-	Elected             // Who has a majority of the votes of Term
-	Leading             // Who leads, and nothing else happens
-	SteppedDown         // Who led until it heard of Term, which Other leads, or no member yet
-	CheckQuorumFailed   // Who led until it heard too few members
-	LeaderWithoutQuorum // Who leads, and too few members follow it to commit anything
-	SilentLeader        // Who leads, and those who could elect another do not hear it, because of Silence
-	TwoLeaders          // Who leads and reaches a majority; Other believes that it leads, in the same Term if there is one
-	NoQuorum            // N members reach each other, Need have to
+	// Elections.
+	NoLeader            // there is no leader, and a quorum's election timers are running
+	PreVote             // Who is a pre-candidate
+	Campaign            // Who is a candidate in Term
+	SplitVote           // no candidate can win Term; Who and Other split the votes
+	AlreadyVoted        // Who rejected Other because it has already voted in Term, which has a leader
+	Elected             // Who won the election of Term
+	Leading             // Who is leader and the cluster is idle
+	SteppedDown         // Who stepped down on learning of Term, whose leader, if any, is Other
+	CheckQuorumFailed   // Who stepped down because it did not hear from a quorum
+	LeaderWithoutQuorum // Who is leader but reaches too few members to commit
+	SilentLeader        // a quorum does not hear the leader Who, because of Silence
+	TwoLeaders          // Who is leader with a quorum; Other also believes it leads, in the same Term if set
+	NoQuorum            // only N members are connected, fewer than Quorum
 
-	// A client wants to write.
-	WriteRequested    // Client asks for Value, and the leader has not got it yet
-	Replicating       // members store Value, which the leader Who sends them
+	// Writes.
+	WriteRequested    // Client requested Value, which has not reached the leader yet
+	Replicating       // the leader Who is replicating Value
 	CommitBlocked     // Who reaches too few members to commit Value
-	SlowDisk          // Client waits for the slow disk of Who, though Value is committed
-	PriorTermEntry    // Need members store Value, but it is of an older term
-	Committed         // Need members store Value
-	Applied           // Who is the first to apply Value
-	WriteAcknowledged // Client was told that Value is done
-	WriteTimedOut     // Client stopped waiting for Value
-	ReadTimedOut      // Client stopped waiting for what the key of Value holds
-	RequestRejected   // Client was told that Value is not done
-	LogTruncated      // Who threw away N writes that were never committed, Value last
-	LogMismatch       // Who refuses the entries of Other, because another one stands before them
-	EntryReplaced     // Instead took its place, and is committed
-	AwaitingLeader    // Client asks Who for Value, and Who knows no leader
-	ProposalLost      // Who passed Value on to the leader Other, where it never arrived, and Client still waits
+	SlowDisk          // Value is committed, but Client waits for the slow disk of Who
+	PriorTermEntry    // a quorum stores Value, but its entry is from an earlier term
+	Committed         // a quorum stores Value
+	Applied           // the leader Who applied Value
+	WriteAcknowledged // Client received a successful response for Value
+	WriteTimedOut     // Client timed out waiting for Value
+	ReadTimedOut      // Client timed out reading the key of Value
+	RequestRejected   // Client received an error for Value
+	LogTruncated      // Who truncated N uncommitted writes, of which Value is the last
+	LogMismatch       // Who rejected entries from Other because the preceding entry conflicts
+	EntryReplaced     // Value was truncated and replaced by the committed write Instead
+	AwaitingLeader    // Client sent Value to Who, which cannot reach the leader
+	ProposalLost      // Who forwarded Value to the leader Other, but it was lost; Client still waits
 
-	// Something happens to members and their links.
-	Partitioned         // the members are in N groups that do not reach each other; the largest has Need members or more
-	Healed              // all members reach each other again; Who may still ask for votes, until it hears the leader Other
+	// Faults, membership, reads, watches, leases and locks.
+	Partitioned         // the network is split into N partitions, one of which has a quorum
+	Healed              // the partition has healed; Who may campaign until it hears the leader Other
 	Crashed             // Who was killed
-	PowerLost           // Who lost its power
-	Stopped             // Who stopped by itself: its disk or its membership is to blame
-	Restarted           // Who started again
-	RestartedEmpty      // Who started again with an empty disk
-	AlreadyBootstrapped // Who may not start: it has lost its files, and the others know it
-	PeersUnreachable    // Who may not start: its disk is empty, and no peer tells it the members of the cluster
-	NotAMember          // Who may not start: it was never added, or was removed
-	WALRepaired         // Who started again and removed the half-written end of its log
-	ClusterIDMismatch   // Who belongs to another cluster: the others take nothing from it
-	Paused              // Who stands still
-	SnapshotSending     // the leader sends Who all its data
-	SnapshotInstalled   // Who has them
-	LearnerAdded        // Who joined and does not vote
-	VoterAdded          // Who may vote now
-	MemberRemoved       // Who does not belong to the cluster any more
-	AddRejected         // Client was told that Who may not join
-	RemoveRejected      // Client was told that Who may not leave
-	LearnerNotReady     // Client was told that Who may not vote yet: it lacks too much of the log
-	JointConsensus      // the voters change: two majorities must agree
-	ReadIndexPending    // Client reads, and Who asks the others whether it still leads
-	FreshRead           // Client got the newest value of Value
-	LocalRead           // Client got Value from Who, which did not check that it is the newest
-	StaleRead           // Client got a value that Who alone knows, and it is old
-	ConcurrentRead      // Client got Value while a newer one was written: either is right
-	HistoricalRead      // Client got Value, as it was at revision N
-	ReadCompacted       // Client wanted to read revision N, which is deleted
-	WatchEvent          // Client watches a key and got the change Value
-	WatchCompacted      // Client wanted changes that are deleted: only those from revision N on are left
-	Compacted           // old values up to revision N are deleted
-	Restored            // all members begin again with the data of a snapshot, at revision N
-	LeaseExpired        // the lease of Client, or of an unknown client, ended, and its keys are deleted
-	LockExpired         // the lease of Client ended, and the lock Value with it, which Client does not know
-	LockAcquired        // Client got the lock Value
-	TwoLockHolders      // Client and client N both believe that they have the lock Value
-	Deadlock            // Client has the lock Value and client N the lock Instead, and each waits for the other one
+	PowerLost           // Who lost power
+	Stopped             // Who exited with an error caused by its disk or its membership
+	Restarted           // Who restarted
+	RestartedEmpty      // Who restarted with an empty disk
+	AlreadyBootstrapped // Who cannot start: its data is gone, but its peers know that it has run before
+	PeersUnreachable    // Who cannot start: its disk is empty and no peer returns the member list
+	NotAMember          // Who cannot start: it was never added, or was removed
+	WALRepaired         // Who restarted and truncated the torn tail of its WAL
+	ClusterIDMismatch   // Who has a different cluster ID, so its peers reject its messages
+	Paused              // the process of Who is paused
+	SnapshotSending     // the leader is sending a snapshot to Who
+	SnapshotInstalled   // Who installed a snapshot
+	LearnerAdded        // Who was added as a learner
+	VoterAdded          // Who became a voter
+	MemberRemoved       // Who was removed from the cluster
+	AddRejected         // the request of Client to add Who was rejected
+	RemoveRejected      // the request of Client to remove Who was rejected
+	LearnerNotReady     // Client cannot promote Who, whose log is too far behind
+	JointConsensus      // the configuration is joint, so decisions need two quorums
+	ReadIndexPending    // Who is confirming its leadership for a read by Client
+	FreshRead           // Client read Value, which is the latest
+	LocalRead           // Client read Value from Who without a ReadIndex round
+	StaleRead           // Client read a stale Value from Who
+	ConcurrentRead      // Client read Value during a concurrent write; either value is linearizable
+	HistoricalRead      // Client read Value at revision N
+	ReadCompacted       // Client tried to read revision N, which is compacted
+	WatchEvent          // the watch of Client received Value
+	WatchCompacted      // the watch of Client was canceled because history before revision N is compacted
+	Compacted           // history was compacted at revision N
+	Restored            // the cluster was restored from a snapshot at revision N
+	LeaseExpired        // the lease of Client (0 if unknown) expired and its keys were deleted
+	LockExpired         // the lease of Client expired, releasing the lock Value without its knowledge
+	LockAcquired        // Client acquired the lock Value
+	TwoLockHolders      // Client and client N both believe that they hold the lock Value
+	Deadlock            // Client holds the lock Value, client N holds Instead, and each waits for the other
 	LockLost            // Client lost the lock Value
-	Fenced              // Client was told that Value is not done, because the lock is gone for which it writes
-	ClientPaused        // Client stands still; without an event it does so while its lease runs out
-	ClientResumed       // Client goes on
-	NoSpace             // Who leads, and the alarm is on that a member reached its limit of space
-	DiskError           // the disk of Who refused something
-	LostWrite           // Client was told that Value is done, and no member has it, or Who leads without it
-	InvariantViolated   // the promise that Broke names is broken
-	CompareFailed       // a condition of Client's transaction, on the key of Value, does not hold
+	Fenced              // the write Value was rejected because Client no longer holds its lock
+	ClientPaused        // Client was paused, or is still paused while its lease runs out
+	ClientResumed       // Client was resumed
+	NoSpace             // Who is leader and the NOSPACE alarm is active
+	DiskError           // a disk operation of Who failed
+	LostWrite           // Value was acknowledged to Client, but no member has it or the leader Who lacks it
+	InvariantViolated   // the invariant in Violation was violated
+	CompareFailed       // a comparison on the key of Value failed in a transaction of Client
 
-	// What only "why?" speaks of.
-	ElectionTimeout   // Who heard no leader until its timer ran out
-	Following         // Who follows Other
-	AwaitingHeartbeat // Who does not hear its leader Other any more, or never heard one, and its timer runs
-	VoteGranted       // Who votes for Other
-	VoteRejected      // Who does not vote for Other
-	UserCommand       // the user gave the command whose text is the key of Value
+	// Kinds used mainly by Why.
+	ElectionTimeout   // the election timer of Who expired
+	Following         // Who is a follower of Other
+	AwaitingHeartbeat // Who hears no leader (the last was Other, if any) and its election timer is running
+	VoteGranted       // Who voted for Other
+	VoteRejected      // Who rejected the vote request of Other
+	UserCommand       // the user issued the command whose text is in Value.Key
 	kinds
 )
 
-// Situation is what a run is about. Two moments are equal when the same is said of them.
+// Situation describes what is happening in the cluster at one point in time. It is comparable, and equal situations
+// produce the same text.
 type Situation struct {
 	Kind         Kind
 	Who          raft.ID
 	Other        raft.ID
 	Client       int
 	Value        Value
-	Instead      Value // of Stays, which Term and Index are about, and of Deadlock
+	Instead      Value // for EntryReplaced, the write at Term and Index; for Deadlock, the second lock
 	Term         raft.Term
-	Index        raft.Index // of the entry that carries Value
+	Index        raft.Index // index of the entry that contains Value
 	N            int
-	Quorum       int                 // how many members make a majority
-	Voters       int                 // of how many
-	All          IDSet               // all members that the command met, Who included; empty if only one
-	Silence      Silence             // of SilentLeader
-	Joint        bool                // the voters change: two majorities must agree, and Need is that of the new voters alone
-	NoFsync      bool                // members count on what is in memory only: the rule fsync is off
-	Uncertain    bool                // what is else said of such a moment need not be so here: a rule is off, say
-	Violation    invariant.Violation // of BrokenRule
-	Disconnected bool                // of NoAnswer: the connection broke, and no time was over
-	Joins        bool                // of Votes: Who was no member before, and so no learner
-	Partitioned  bool                // of NoMajority: the network is cut, and N is the largest side
-	Err          string              // of NoAnswer and Unread: the error that a real program got; "": what etcdctl says
-	Suspect      Suspect             // what most likely broke the promise
-	Event        uint64              // what brought it about, where "why?" begins; 0 where it is a state that no event began
+	Quorum       int                 // number of voters that form a quorum
+	Voters       int                 // total number of voters
+	All          IDSet               // all affected members, including Who; empty if there is only one
+	Silence      Silence             // cause of a SilentLeader
+	Joint        bool                // whether the configuration is joint; Quorum then refers to the incoming voters
+	NoFsync      bool                // whether the fsync rule is disabled
+	Uncertain    bool                // whether the usual explanation may be false, as when a rule is disabled
+	Violation    invariant.Violation // set for InvariantViolated and LostWrite
+	Disconnected bool                // for WriteTimedOut, whether the connection was reset before the timeout
+	Joins        bool                // for VoterAdded, whether Who is new rather than a promoted learner
+	Partitioned  bool                // for NoQuorum, whether a partition is the cause; N is its largest side
+	Err          string              // for timeouts, the error that an external client received, or ""
+	Suspect      Suspect             // most likely cause of Violation
+	Event        uint64              // ID of the event that produced the situation, or 0 for a lasting state
 	At           clock.Time
 }
 
-// IDSet is a set of members. Moments are compared, so it is no slice.
+// IDSet is a bit set of member IDs. Unlike a slice, it keeps Situation comparable.
 type IDSet uint16
 
-// crowd returns the members that a command met, if it met several.
+// setOfSeveral returns members as a set, or the empty set if there are fewer than two.
 func crowd(members []raft.ID) (c IDSet) {
 	if len(members) < 2 {
 		return 0
@@ -147,7 +148,7 @@ func crowd(members []raft.ID) (c IDSet) {
 	return c
 }
 
-// Members are those of the set, in order.
+// Members returns the IDs in the set in ascending order.
 func (c IDSet) Members() (ids []raft.ID) {
 	for id := raft.ID(1); c>>id > 0; id++ {
 		if c>>id&1 == 1 {
@@ -157,5 +158,5 @@ func (c IDSet) Members() (ids []raft.ID) {
 	return ids
 }
 
-// NumKinds is how many kinds there are, for tables.
+// NumKinds is the number of Kind values.
 const NumKinds = int(kinds)

@@ -11,7 +11,7 @@ import (
 	"etcdscope/raft"
 )
 
-// read notes what an event brought about.
+// read records the situations that an event produced.
 func (r *Reader) read(s *Instant, e *event.Event) {
 	for i := range e.Trace {
 		r.fact(s, e, &e.Trace[i])
@@ -22,7 +22,7 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 	if s.Asked != nil && e.ID == s.Pos {
 		r.intervened(e, s.Asked)
 	} else {
-		for i := range slices.Backward(e.Changes) { // what is noted last is told: of several deeds the first
+		for i := range slices.Backward(e.Changes) { // the last note wins, so the first change is noted last
 			r.intervened(e, &e.Changes[i])
 		}
 	}
@@ -50,13 +50,13 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 	}
 }
 
-// note remembers a moment that an event brought.
+// note records a situation produced by e.
 func (r *Reader) note(e *event.Event, m Situation) {
 	m.Event, m.At = e.ID, e.At
 	r.notes = append(r.notes, m)
 }
 
-// fact notes what a member did in Raft.
+// noteTrace records the situation for a Raft trace event, if there is one.
 func (r *Reader) fact(s *Instant, e *event.Event, f *raft.TraceEvent) {
 	switch f.Kind {
 	case raft.TraceElected:
@@ -66,7 +66,7 @@ func (r *Reader) fact(s *Instant, e *event.Event, f *raft.TraceEvent) {
 			r.note(e, Situation{Kind: AlreadyVoted, Who: e.Member, Other: f.Peer, Term: f.Term})
 		}
 	case raft.TraceAppendRejected:
-		if f.Rule.ID != "append-entry-missing" { // a member that is only behind refuses, too: that is normal
+		if f.Rule.ID != "append-entry-missing" { // rejections by a follower that merely lags are routine
 			r.note(e, Situation{Kind: LogMismatch, Who: e.Member, Other: f.Peer})
 		}
 	case raft.TraceCommit:
@@ -80,7 +80,7 @@ func (r *Reader) fact(s *Instant, e *event.Event, f *raft.TraceEvent) {
 	}
 }
 
-// stepsDown notes why a member does not lead any more.
+// noteStepDown records why a leader stepped down.
 func (r *Reader) stepsDown(e *event.Event, f *raft.TraceEvent) {
 	for i := range e.Trace {
 		if e.Trace[i].Kind == raft.TraceQuorumLost {
@@ -101,8 +101,8 @@ func (r *Reader) stepsDown(e *event.Event, f *raft.TraceEvent) {
 	r.note(e, m)
 }
 
-// committed notes the newest write of a client among the entries that a leader committed. Whether the condition of a
-// write holds is known later, so there the answer is told instead.
+// committed records the latest client write among the newly committed entries. Conditional writes are skipped, because
+// their outcome is not known until they are applied.
 func (r *Reader) committed(s *Instant, e *event.Event, f *raft.TraceEvent) {
 	m := r.reach.Member(e.Member)
 	for i := f.Index; m != nil && i > raft.Index(f.Old); i-- {
@@ -111,7 +111,7 @@ func (r *Reader) committed(s *Instant, e *event.Event, f *raft.TraceEvent) {
 			return
 		}
 		if o := opOf(s.View, entry.Term, i); o != nil && o.State == api.OpDone && o.ReturnEvent < e.ID {
-			return // after a restart a leader commits again what is long done: that is no news
+			return // a restarted leader commits old entries again
 		}
 		if v := r.Written(s.View, &entry); !v.IsZero() && !v.If {
 			r.note(e, Situation{Kind: Committed, Who: e.Member, Value: v, Term: entry.Term, Index: i, Voters: f.Of})
@@ -120,7 +120,7 @@ func (r *Reader) committed(s *Instant, e *event.Event, f *raft.TraceEvent) {
 	}
 }
 
-// dropped notes the newest write that a log lost, and how many it lost.
+// dropped records the latest client write that a log truncated, and the number of truncated writes.
 func (r *Reader) dropped(s *Instant, e *event.Event) {
 	writes := 0
 	for i := range e.DroppedEntries {
@@ -144,8 +144,7 @@ func (r *Reader) dropped(s *Instant, e *event.Event) {
 	}
 }
 
-// kept is the newest write that is committed and that came with the message which made a log lose what stood from an
-// index on.
+// replacement returns the latest committed write at or after index from in the message that caused a truncation.
 func (r *Reader) kept(s *Instant, e *event.Event, from raft.Index) (raft.Entry, bool) {
 	if e.Msg == nil {
 		return raft.Entry{}, false
@@ -159,7 +158,8 @@ func (r *Reader) kept(s *Instant, e *event.Event, from raft.Index) (raft.Entry, 
 	return raft.Entry{}, false
 }
 
-// applied notes the first member that applies a client's write, and what a change of the membership means.
+// applied records a write, compaction or lease expiry applied by the leader, or a membership change applied by any
+// member.
 func (r *Reader) applied(s *Instant, e *event.Event) {
 	m, applied := r.reach.Member(e.Member), e.Applied()
 	if m == nil {
@@ -182,8 +182,7 @@ func (r *Reader) applied(s *Instant, e *event.Event) {
 	}
 }
 
-// cleaned notes that data went without a client's delete: old values, or the keys of a lease whose time ran out.
-// A lease that a client ended is no such thing.
+// noteCleanup records a compaction or a lease expiry. Leases revoked by a client are ignored.
 func (r *Reader) cleaned(s *Instant, e *event.Event, entry *raft.Entry) {
 	info := logentry.Decode(entry)
 	switch {
@@ -199,8 +198,8 @@ func (r *Reader) cleaned(s *Instant, e *event.Event, entry *raft.Entry) {
 	}
 }
 
-// changed notes what an applied change of the configuration means. Every member applies it, some much later or once
-// more after a restart: it is news until the client has its answer.
+// noteConfChange records an applied configuration change. Members may apply it much later, or again after a restart, so
+// it is recorded only until the client has received its response.
 func (r *Reader) changed(s *Instant, e *event.Event, entry *raft.Entry) {
 	c, err := raft.DecodeConfChange(entry.Type, entry.Data)
 	o := find(s.View, e.Op)
@@ -216,7 +215,7 @@ func (r *Reader) changed(s *Instant, e *event.Event, entry *raft.Entry) {
 	}
 }
 
-// changes are the moments that changes of the configuration bring.
+// changes maps each type of configuration change to its Kind.
 var changes = [...]Kind{
 	raft.ConfChangeAddNode: VoterAdded, raft.ConfChangeRemoveNode: MemberRemoved, raft.ConfChangeUpdateNode: Nothing,
 	raft.ConfChangeAddLearnerNode: LearnerAdded,

@@ -6,8 +6,8 @@ import (
 	"etcdscope/raft"
 )
 
-// OnDisk says whether a power cut spares an entry that a member has. Without the rule fsync the member itself takes
-// its memory for the disk.
+// OnDisk reports whether m's entry at index i would survive a power loss. If the fsync rule is disabled, the member's
+// own DurableIndex includes unsynced entries.
 func (g *Connectivity) OnDisk(m *state.MemberView, i raft.Index) bool {
 	switch {
 	case i > m.Raft.DurableIndex:
@@ -18,12 +18,13 @@ func (g *Connectivity) OnDisk(m *state.MemberView, i raft.Index) bool {
 	return m.Disk.Persisted(i)
 }
 
-// Syncs says whether members wait for their disks before they count on what they wrote.
+// FsyncEnabled reports whether members wait for fsync before they treat a write as durable.
 func (g *Connectivity) Syncs() bool {
 	return g.View.Config == nil || g.View.Config.On(config.RuleFsync)
 }
 
-// Powered are the members that a power cut can still harm: those that run, and those whose machine outlived them.
+// PoweredOn returns the members that a power loss can affect: those that are up, and those whose process crashed on a
+// machine that is still running.
 func Powered(v *state.View) (ids []raft.ID) {
 	for _, m := range v.Members {
 		if m.Up || m.DownReason == state.DownCrashed {
@@ -33,8 +34,8 @@ func Powered(v *state.View) (ids []raft.ID) {
 	return ids
 }
 
-// Lucky returns the members whose disk kept everything in a power cut, though some of it was not synced: a disk may
-// write without an fsync. The arguments are the members before the cut and after it.
+// UnsyncedSurvivors returns the members whose unsynced WAL data all survived a power loss, as it can because a disk may
+// write data back without an fsync. The arguments are the members before and after the power loss.
 func Lucky(before, after []*state.MemberView) (lucky []raft.ID) {
 	for i, m := range after {
 		if i >= len(before) || m.Up || m.Disk.Torn {
@@ -49,7 +50,7 @@ func Lucky(before, after []*state.MemberView) (lucky []raft.ID) {
 	return lucky
 }
 
-// written is how much of a file a member has written, and how much of that its disk has stored.
+// written returns the numbers of written and synced bytes in one of m's files.
 func written(m *state.MemberView, file string) (all, stored int64) {
 	for _, f := range m.Disk.Files {
 		if f.Name == file {

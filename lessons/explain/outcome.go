@@ -8,16 +8,16 @@ import (
 	"etcdscope/raft"
 )
 
-// Outcome is how far one read or write has come, whatever else the moment is about. We see more than its client.
+// Outcome is the progress of one read or write as an observer sees it, which may be more than its client knows.
 type Outcome struct {
-	Situation // Client asked Who for Value; N members have the write, and it needs Need
+	Situation // Client sent Value to Who; N voters store the write, and it needs Quorum
 	Result    OutcomeKind
 }
 
-// OutcomeKind is the kind of an Outcome; the book has a sentence of that name.
+// OutcomeKind classifies an Outcome. Its value is part of a message catalog key.
 type OutcomeKind string
 
-// The fates.
+// The outcomes of reads and writes.
 const (
 	ReadWaits           OutcomeKind = "read-waits"
 	ReadNoLeader        OutcomeKind = "read-unled"
@@ -25,17 +25,17 @@ const (
 	ReadNothing         OutcomeKind = "read-nothing"
 	ReadFailed          OutcomeKind = "read-failed"
 	WriteWaits          OutcomeKind = "waits"
-	WriteLacksQuorum    OutcomeKind = "short" // of copies
+	WriteLacksQuorum    OutcomeKind = "short" // it has too few replicas
 	WriteDone           OutcomeKind = "done"
 	WriteDropped        OutcomeKind = "dropped"
 	WriteRejected       OutcomeKind = "refused"
-	AbandonedPending    OutcomeKind = "untold" // its client has given up
+	AbandonedPending    OutcomeKind = "untold" // the client has timed out
 	AbandonedUnproposed OutcomeKind = "untold-nowhere"
 	AbandonedCommitted  OutcomeKind = "untold-done"
 	AbandonedTruncated  OutcomeKind = "untold-dropped"
 )
 
-// OutcomeOf follows a get or a put of one key.
+// OutcomeOf returns the outcome of a single-key get or put.
 func OutcomeOf(v *state.View, o *api.Op) Outcome {
 	out := Outcome{Situation: Situation{Client: o.Client(), Who: o.Via, Value: ValueOf(o)}}
 	reach := Survey(v)
@@ -84,8 +84,8 @@ func readFate(o *api.Op) (OutcomeKind, Value) {
 	return ReadFound, v
 }
 
-// inLogs says how many voters have the entry of a write. It is dropped for good once nobody has it, and another
-// one is committed in its place.
+// inLogs returns the number of voters that have the entry of a write, and whether it is committed. The write counts as
+// dropped once no voter has it and a different entry is committed at its index.
 func inLogs(v *state.View, o *api.Op) (copies int, committed, dropped bool) {
 	if o.Index == 0 {
 		return 0, false, false
@@ -101,7 +101,8 @@ func inLogs(v *state.View, o *api.Op) (copies int, committed, dropped bool) {
 	return copies, v.Committed(&raft.Entry{Index: o.Index, Term: o.Term}), dropped && copies == 0
 }
 
-// Decided is the event that settled a request: where its write was dropped last, or else where it ended. 0 is none.
+// DecidingEvent returns the ID of the event that settled a request: the last truncation of its entry if it was dropped,
+// and otherwise the event in which it returned. It returns 0 if there is none.
 func Decided(at *Instant, o *api.Op) uint64 {
 	own := func(e raft.Entry) bool { return e.Index == o.Index && e.Term == o.Term }
 	if _, _, dropped := inLogs(at.View, o); dropped {

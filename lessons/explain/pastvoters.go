@@ -2,8 +2,9 @@ package explain
 
 import "etcdscope/raft"
 
-// asDecided counts by the voters that there were when something was decided: others may have come or gone since. It
-// returns how many had agreed then; 0: nothing was decided, or the voters were changing.
+// asDecided sets the situation's voter count and quorum to those at the time of the decision selected by is, since
+// membership may have changed. It returns the number of voters that had agreed, or 0 if there was no such decision or
+// the configuration is joint.
 func (q *answerer) asDecided(is func(f *raft.TraceEvent) bool) int {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
@@ -23,13 +24,14 @@ func (q *answerer) asDecided(is func(f *raft.TraceEvent) bool) int {
 	return 0
 }
 
-// commits finds the leader's commit of an entry, elects the election of a term's leader.
+// commits returns a predicate that matches the commit of entry i.
 func commits(i raft.Index) func(f *raft.TraceEvent) bool {
 	return func(f *raft.TraceEvent) bool {
 		return f.Kind == raft.TraceCommit && raft.Index(f.Old) < i && i <= f.Index
 	}
 }
 
+// elects returns a predicate that matches the election of the leader of term.
 func elects(term raft.Term) func(f *raft.TraceEvent) bool {
 	return func(f *raft.TraceEvent) bool { return f.Kind == raft.TraceElected && f.Term == term }
 }

@@ -8,46 +8,46 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// Instant is what a moment is read from: the cluster at one time, with the events that led there.
+// Instant is the input to a Reader: the state of the cluster at one time and the events that led to it.
 type Instant struct {
 	View      *state.View
-	Now       clock.Time                   // what is shown: at or after View.At
-	Pos       uint64                       // the last event that has happened
-	Event     func(id uint64) *event.Event // the history; nil: none
-	Paused    bool                         // time stands: what happened last is what is looked at
-	Ends      bool                         // what began behind the event Since is over: its conclusion stays
-	Since     uint64                       // the last event before it
-	Brief     bool                         // little has happened since: the last thing worth telling is its conclusion
-	Violation invariant.Violation          // the first promise that was broken, if one was
-	Asked     *fault.Change                // what the last event changed, where only that is asked about; nil: all it did
+	Now       clock.Time                   // displayed time, at or after View.At
+	Pos       uint64                       // ID of the latest event
+	Event     func(id uint64) *event.Event // looks up an event; nil if there is no history
+	Paused    bool                         // whether playback is paused, which favors the latest event
+	Ends      bool                         // whether the sequence after Since is over and its outcome is wanted
+	Since     uint64                       // ID of the last event before that sequence
+	Brief     bool                         // whether the sequence is short, so that minor events count
+	Violation invariant.Violation          // first invariant violation, if any
+	Asked     *fault.Change                // if set, the only change of the latest event to consider
 }
 
-// Reader reads moments one after the other. What it says depends on nothing but the instant; it remembers only what
-// would cost something to work out again. The zero value is ready.
+// Reader computes the Situation at successive instants. Its results depend only on the Instant; its fields are caches.
+// The zero value is ready to use.
 type Reader struct {
-	notes  []Situation  // what the newest events brought about, as the view of reach shows it
-	last   *event.Event // the newest of them
-	ends   bool         // they reach further back
+	notes  []Situation  // situations produced by the recent events
+	last   *event.Event // latest event read
+	ends   bool         // whether notes covers the longer window of Instant.Finished
 	order  copyOrder
 	reach  Connectivity
 	blamed blamed
 
-	contents map[*byte]content // by the data of an entry, which never changes
+	contents map[*byte]content // decoded entries, keyed by their immutable data
 }
 
-// linger is for how long a moment is told after it happened, in flights of a message.
+// linger is how long a situation is reported after its event, in message latencies.
 const linger = 2
 
-// farewell is how much further back the last thing worth telling may be, in flights of a message.
+// conclusionWindow is how much further back a conclusion is searched for, in message latencies.
 const farewell = 30
 
-// lookBack bounds the events that are read for a moment.
+// lookBack is the maximum number of events read for one situation.
 const lookBack = 5000
 
-// horizon is for how long anything is told: see stays.
+// horizon returns the longest time for which any situation is reported. See Reader.lifetime.
 func horizon(v *state.View) clock.Time { return 2 * linger * flight(v) }
 
-// flight is how long a message is on its way.
+// flight returns the maximum one-way latency of a message on a healthy link.
 func flight(v *state.View) clock.Time {
 	if v.Config == nil {
 		return 20 * clock.Millisecond
@@ -55,11 +55,11 @@ func flight(v *state.View) clock.Time {
 	return max(v.Config.Timing.LinkMax, v.Config.Timing.LinkMin, clock.Microsecond)
 }
 
-// Connectivity is how the members stood to each other at the moment that was read last.
+// Connectivity returns the connectivity at the instant that was read last.
 func (r *Reader) Connectivity() *Connectivity { return &r.reach }
 
-// follow reads the events that may still be told. They are read anew for every view, because their consequences are
-// told as they are now: a new Reader says the same.
+// follow rebuilds the notes from the recent events. It does so for every new view, because notes depend on the current
+// state and must match those of a new Reader.
 func (r *Reader) follow(s *Instant) {
 	var last *event.Event
 	if s.Event != nil {
@@ -79,7 +79,7 @@ func (r *Reader) follow(s *Instant) {
 	}
 }
 
-// oldest is the first event that may still be told.
+// oldest returns the ID of the earliest event that is recent enough to report.
 func (r *Reader) oldest(s *Instant) uint64 {
 	from, since := s.Pos+1, s.View.At-horizon(s.View)
 	if s.Ends {

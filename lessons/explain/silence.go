@@ -11,27 +11,27 @@ import (
 	"etcdscope/raft"
 )
 
-// Silence is why a member does not hear another one that leads.
+// Silence is the reason why a member does not hear from a leader.
 type Silence uint8
 
-// The silences. The last ends by itself.
+// The reasons for silence. Only DiskHangs ends without intervention.
 const (
 	Heard          Silence = iota
-	ProcessPaused          // its process is paused
-	ClockStopped           // its clock stands still, so no heartbeat is ever due
-	OneWayCut              // the link from it is cut, the one to it is not
-	LinkCut                // the link is cut
-	HeartbeatsLost         // the link loses its heartbeats
-	HeartbeatsHeld         // the link holds them back
-	DiskHangs              // it waits for its disk and does nothing else
+	ProcessPaused          // the leader's process is paused
+	ClockStopped           // the leader's clock is stopped, so no heartbeat is ever due
+	OneWayCut              // only the link from the leader is cut
+	LinkCut                // the link is cut in both directions
+	HeartbeatsLost         // the link drops heartbeats
+	HeartbeatsHeld         // the link holds heartbeats back
+	DiskHangs              // the leader is blocked on its disk
 	NumSilences
 )
 
-// never is a time that does not come.
+// never is later than any simulated time.
 const never = clock.Time(math.MaxInt64)
 
-// mute is why nothing that a leader says from now on reaches another member. A disk that hangs is one reason as long as
-// it does, and a lossy link as soon as a heartbeat is late.
+// silence returns the reason why new messages from lead do not reach to, or Heard. A busy disk counts while it is busy,
+// and a lossy link once a heartbeat is overdue.
 func (g *Connectivity) mute(lead, to *state.MemberView) Silence {
 	l := g.Link(lead.ID, to.ID)
 	switch {
@@ -53,7 +53,7 @@ func (g *Connectivity) mute(lead, to *state.MemberView) Silence {
 	return Heard
 }
 
-// Hears says whether a member that runs hears another one that leads.
+// Hears reports whether lead is a leader from which the running member m receives heartbeats.
 func (g *Connectivity) Hears(m, lead *state.MemberView) bool {
 	if !lead.IsLeader() || g.View.ClusterIDMismatch(lead, m) {
 		return false
@@ -64,16 +64,16 @@ func (g *Connectivity) Hears(m, lead *state.MemberView) bool {
 	case ProcessPaused, LinkCut, OneWayCut:
 		return false
 	}
-	return !g.misses(m) // nothing is missing yet
+	return !g.misses(m) // no heartbeat is overdue yet
 }
 
-// misses says whether a member has heard no leader for longer than heartbeats are apart.
+// heartbeatOverdue reports whether m has not heard from a leader for longer than the heartbeat interval plus latency.
 func (g *Connectivity) misses(m *state.MemberView) bool {
 	t := g.timing()
 	return m.Raft.Role != raft.Follower || m.Raft.Elapsed > t.Heartbeat+int(t.LinkMax/t.Tick)
 }
 
-// hears is when a member hears again what a leader says from now on, if everything stays as it is.
+// nextHeartbeat returns when m will next receive a newly sent heartbeat if nothing changes, or never.
 func (g *Connectivity) hears(m *state.MemberView) clock.Time {
 	next, t := never, g.timing()
 	for _, lead := range g.View.Members {
@@ -94,15 +94,16 @@ func (g *Connectivity) hears(m *state.MemberView) clock.Time {
 	return next
 }
 
-// leads says whether a member leads and another one would follow it.
+// leads reports whether lead is a leader that m would follow.
 func (g *Connectivity) leads(lead, m *state.MemberView) bool {
 	return lead != m && lead.IsLeader() && lead.Raft.Term >= m.Raft.Term && !g.View.ClusterIDMismatch(lead, m) && !gone(m, lead)
 }
 
-// gone says whether a member takes nothing from another one any more, because it knows that the cluster removed it.
+// knowsRemoved reports whether m knows that from was removed from the cluster, and therefore rejects its messages.
 func gone(m, from *state.MemberView) bool { return slices.Contains(m.Removed, uint64(from.ID)) }
 
-// wound returns when the last message that a leader has sent arrives and resets the timer once more; 0: there is none.
+// lastTimerReset returns the arrival time of the last message already sent by a leader that will reset m's election
+// timer, or 0 if there is none.
 func (g *Connectivity) wound(m *state.MemberView) (last clock.Time) {
 	says := func(x *transport.Message) bool {
 		return x.To == m.ID && (x.Type == raft.MsgHeartbeat || x.Type == raft.MsgApp || x.Type == raft.MsgSnap) &&
@@ -119,7 +120,7 @@ func (g *Connectivity) wound(m *state.MemberView) (last clock.Time) {
 	return last
 }
 
-// after is when the clock of a member will have ticked so many times after a moment.
+// after returns the time at which m's clock will have advanced by the given number of ticks since from, or never.
 func (g *Connectivity) after(m *state.MemberView, from clock.Time, ticks int) clock.Time {
 	if ticks <= 0 {
 		return from
@@ -132,10 +133,9 @@ func (g *Connectivity) after(m *state.MemberView, from clock.Time, ticks int) cl
 	return at
 }
 
-// timing is how long things take.
 func (g *Connectivity) timing() *config.Timing { return &g.View.Config.Timing }
 
-// Silent is the leader that a majority of the voters does not hear, so that they can elect another one, and why.
+// SilentLeader returns a SilentLeader situation if a quorum of voters does not hear the leader and could elect another.
 func (g *Connectivity) Silent() (Situation, bool) {
 	if g.Lead == nil {
 		return Situation{}, false

@@ -9,8 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// split says whether a term can have no winner any more: neither a candidate nor a member that would stand for election
-// in it only now.
+// split reports whether no member can win term any more, including members that have not started to campaign.
 func (g *Connectivity) split(term raft.Term) bool {
 	undecided := 0
 	for _, m := range g.View.Members {
@@ -24,7 +23,8 @@ func (g *Connectivity) split(term raft.Term) bool {
 	return undecided < g.Need
 }
 
-// rival returns the member with most votes in the term of a candidate besides that one, whether or not it still hopes.
+// rival returns the member other than the given candidate that has the most votes in the candidate's term, even if it
+// has stopped campaigning.
 func (g *Connectivity) rival(star *state.MemberView) (best raft.ID) {
 	var votes [config.MaxNodes + 1]int
 	for _, m := range g.View.Members {
@@ -38,13 +38,13 @@ func (g *Connectivity) rival(star *state.MemberView) (best raft.ID) {
 	return best
 }
 
-// voted says whether a member can give no vote in a term any more.
+// voted reports whether m can no longer grant a vote in term.
 func voted(m *state.MemberView, term raft.Term) bool {
 	return m.Raft.Term > term || m.Raft.Term == term && m.Raft.Vote != raft.None
 }
 
-// canWin says whether a candidate has or may still get a majority: of votes that are given, and of members that have
-// not voted in its term and are still to be asked.
+// canWin reports whether a candidate can still reach a quorum, counting granted votes and undecided voters that its
+// request will reach.
 func (g *Connectivity) canWin(c *state.MemberView) bool {
 	n := 0
 	for _, id := range c.Raft.Conf.Voters {
@@ -61,7 +61,7 @@ func (g *Connectivity) canWin(c *state.MemberView) bool {
 	return n >= g.enough(len(c.Raft.Conf.Voters))
 }
 
-// asks says whether a candidate's request is on its way to a member, or leaves together with its own vote.
+// requestPending reports whether c's vote request is in flight to m, or will be sent once c has persisted its own vote.
 func (g *Connectivity) asks(c, m *state.MemberView) bool {
 	ask := func(x *transport.Message) bool {
 		return x.Type == raft.MsgVote && x.From == c.ID && x.To == m.ID && x.Term == c.Raft.Term

@@ -10,21 +10,21 @@ import (
 	"etcdscope/raft"
 )
 
-// Stall is what keeps one request from being answered, whatever else the moment is about.
+// Stall describes why one request has not received a response.
 type Stall struct {
 	Why      StallReason
-	Via, Who raft.ID // the member that was asked, and the one that it waits for
+	Via, Who raft.ID // the member that received the request, and the member it waits for
 }
 
-// StallReason is the kind of a Stall; the book has a sentence of that name. "" is none that can be seen.
+// StallReason classifies a Stall. Its value is part of a message catalog key. It is "" if no reason is evident.
 type StallReason string
 
-// The hindrances.
+// The reasons for a stall. Via is the member that received the request.
 const (
 	ViaPaused                StallReason = "paused"
 	ViaStarts                StallReason = "starts"
 	ViaDefrags               StallReason = "defrags"
-	ViaWithoutQuorum         StallReason = "alone" // it knows no leader, and reaches too few to get one
+	ViaWithoutQuorum         StallReason = "alone" // no leader, and too few peers to elect one
 	ViaWithoutLeader         StallReason = "unled"
 	ForwardedToDown          StallReason = "passed-to-down"
 	ForwardedAcrossPartition StallReason = "passed-into-cut"
@@ -37,7 +37,7 @@ const (
 	EntryIsGone              StallReason = "entry-gone"
 )
 
-// StallOf finds out what the call of a real program waits for at a member.
+// StallOf returns what an external client's call to the member via is waiting for.
 func StallOf(at *Instant, via raft.ID, call api.RPC) Stall {
 	v := at.View
 	g, s := Survey(v), Stall{Via: via}
@@ -67,7 +67,7 @@ func StallOf(at *Instant, via raft.ID, call api.RPC) Stall {
 	return s
 }
 
-// lostAt is the member to which a write was passed on in vain, or None if that is not among the newest events.
+// lostAt returns the destination of the lost MsgProp that forwarded o, or raft.None if it finds no such message.
 func lostAt(at *Instant, o *api.Op) raft.ID {
 	const looked = 10_000
 	for id := o.CallEvent; id <= min(at.Pos, o.CallEvent+looked); id++ {
@@ -78,7 +78,7 @@ func lostAt(at *Instant, o *api.Op) raft.ID {
 	return raft.None
 }
 
-// astray is the member to which a write was passed on in vain, if no copy of it is left; else None.
+// lostProposal is like lostAt, but returns raft.None if a copy of the proposal is still in flight.
 func (g *Connectivity) astray(at *Instant, o *api.Op) raft.ID {
 	awaits := func(m *state.MemberView) bool { return g.travels(o, m) }
 	if at.Event == nil || slices.ContainsFunc(g.View.Members, awaits) {
@@ -87,7 +87,7 @@ func (g *Connectivity) astray(at *Instant, o *api.Op) raft.ID {
 	return lostAt(at, o)
 }
 
-// hinders looks at the leader that a member believes in.
+// stallAtLeader diagnoses a stall at a member that knows a leader.
 func (g *Connectivity) hinders(via *state.MemberView, o *api.Op) (StallReason, raft.ID) {
 	lead := g.Member(via.Raft.Lead)
 	if lead == nil {
@@ -122,7 +122,7 @@ func (g *Connectivity) hinders(via *state.MemberView, o *api.Op) (StallReason, r
 	return "", raft.None
 }
 
-// travels says whether a write is on its way to the leader, or lies there unread.
+// travels reports whether a message for o is in flight or in the leader's inbox.
 func (g *Connectivity) travels(o *api.Op, lead *state.MemberView) bool {
 	carries := func(m *transport.Message) bool { return m.Op == o.ID }
 	return slices.ContainsFunc(lead.Inbox, carries) ||

@@ -6,7 +6,7 @@ import (
 	"etcdscope/raft"
 )
 
-// OfMember is the moment that describes one member, as "why?" explains it.
+// OfMember returns the situation that describes one member, for use with Why.
 func OfMember(v *state.View, id raft.ID) Situation {
 	g := Survey(v)
 	m := g.Member(id)
@@ -17,7 +17,8 @@ func OfMember(v *state.View, id raft.ID) Situation {
 	switch {
 	case !m.Up:
 		out.Kind = fallen(m)
-		out.Uncertain = out.Kind == Crashed && (m.DownWithError() || len(m.Disk.Files) == 0) // its disk may have kept nothing
+		// Its disk may have lost everything.
+		out.Uncertain = out.Kind == Crashed && (m.DownWithError() || len(m.Disk.Files) == 0)
 	case m.Paused:
 		out.Kind = Paused
 	case m.IsLeader():
@@ -40,7 +41,7 @@ func OfMember(v *state.View, id raft.ID) Situation {
 	return out
 }
 
-// OfMessage is the moment that explains why a message was sent.
+// OfMessage returns the situation that explains why a message was sent.
 func OfMessage(v *state.View, m *transport.Message) Situation {
 	g := Survey(v)
 	out := Situation{
@@ -74,14 +75,14 @@ func OfMessage(v *state.View, m *transport.Message) Situation {
 	return out
 }
 
-// carries makes the moment one about the write of an entry, if a client wrote it.
+// carries turns m into a Replicating situation if e contains a client write.
 func (m *Situation) carries(v *state.View, e *raft.Entry) {
 	value := new(Reader).Written(v, e)
 	if value.IsZero() {
 		return
 	}
 	if m.Kind == Following {
-		m.Who = m.Other // the leader, which wants to know
+		m.Who = m.Other // the leader that receives the acknowledgment
 	}
 	m.Kind, m.Value, m.Index, m.Term = Replicating, value, e.Index, e.Term
 }

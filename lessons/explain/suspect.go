@@ -10,42 +10,42 @@ import (
 	"etcdscope/raft"
 )
 
-// Suspect is what most likely broke a promise. The zero value means that it was not looked for.
+// Suspect is the most likely cause of an invariant violation. The zero value means that no search was made.
 type Suspect struct {
 	Cause    Cause
 	Who      raft.ID
 	Rule     string
 	From, To int64  // revisions
-	Event    uint64 // that brought it; 0: the run began so
+	Event    uint64 // ID of the event that introduced it, or 0 if it was present from the start
 }
 
-// Cause is what may break a promise.
+// Cause is a type of fault or setting that can lead to an invariant violation.
 type Cause uint8
 
-// The deeds, those first that explain most where they explain anything.
+// The causes, in decreasing order of precedence.
 const (
 	NoCause             Cause = iota
-	RevisionRolledBack        // a restore took the revision back from From to To
-	InconsistentRestore       // it gave members different data
-	RequestDuplicated         // a command doubled a request on its way
-	RuleDisabled              // Rule was off
-	FsyncIgnored              // the disk of Who said that it had stored what it had not
-	DiskCorrupted             // it damaged what it had stored
+	RevisionRolledBack        // a restore rolled the revision back from From to To
+	InconsistentRestore       // a restore gave members different data
+	RequestDuplicated         // a command duplicated a request in flight
+	RuleDisabled              // Rule was disabled
+	FsyncIgnored              // the disk of Who acknowledged an fsync without persisting the data
+	DiskCorrupted             // the disk of Who corrupted stored data
 	SyncFailed                // an fsync of Who failed
-	DataWiped                 // Who started again with an empty disk
-	DataReplaced              // Who started on other data than it had left
-	ForcedNewCluster          // Who was made a cluster of its own
-	LeaseRead                 // leaders answer reads by their lease
-	Unexplained               // nothing that happened explains it
-	NumCauses                 // how many there are
+	DataWiped                 // Who restarted with an empty disk
+	DataReplaced              // Who restarted with a different data directory
+	ForcedNewCluster          // Who was started with --force-new-cluster
+	LeaseRead                 // leaders serve lease-based reads
+	Unexplained               // no known cause applies
+	NumCauses                 // number of Cause values
 )
 
-// only are the deeds that break certain promises and no others.
+// causeScope lists the invariants that each cause can violate. An empty string means any invariant.
 var only = [NumCauses]string{
 	RevisionRolledBack: "watch_ordered watch_complete", RequestDuplicated: "write_once", LeaseRead: "linearizable",
 }
 
-// reach says what rules can break that keep one service of the store, by how their names begin. All others reach far.
+// ruleScope lists, by rule name prefix, the invariants that disabling a rule can violate. Other rules can violate any.
 var reach = []struct{ rules, promises string }{
 	{"lock-", "lock_fencing"},
 	{"session-", "lock_fencing lease_keys"},
@@ -55,7 +55,7 @@ var reach = []struct{ rules, promises string }{
 	{"password-", "write_rights same_state"},
 }
 
-// mayBreak says whether a suspect can have broken a promise.
+// mayViolate reports whether x can have violated the named invariant.
 func (x *Suspect) mayBreak(promise string) bool {
 	promises := only[x.Cause]
 	for _, r := range reach {
@@ -66,10 +66,10 @@ func (x *Suspect) mayBreak(promise string) bool {
 	return promises == "" || slices.Contains(strings.Fields(promises), promise)
 }
 
-// suspect searches what happened in a run up to an event for what broke a promise there.
+// suspect searches the history up to the violation in m for the most likely cause of violating the named invariant.
 func (s *Instant) suspect(promise string, m *Situation) Suspect {
 	var best suspicion
-	for _, x := range s.charges(m.Violation.Event) { // the newest of those that weigh the same
+	for _, x := range s.charges(m.Violation.Event) { // the latest wins ties
 		if x.worked && x.mayBreak(promise) && (best.Cause == NoCause || x.compare(&best, m) >= 0) {
 			best = x
 		}
@@ -80,7 +80,7 @@ func (s *Instant) suspect(promise string, m *Situation) Suspect {
 	return best.Suspect
 }
 
-// charges lists all that may break a promise, oldest first.
+// suspicions returns all possible causes up to the event until, oldest first.
 func (s *Instant) charges(until uint64) (all []suspicion) {
 	newest := int64(0)
 	if c := s.View.Config; c != nil {
@@ -91,9 +91,9 @@ func (s *Instant) charges(until uint64) (all []suspicion) {
 	for id := uint64(1); id <= s.Pos; id++ {
 		e := s.Event(id)
 		switch {
-		case e == nil: // it is forgotten
+		case e == nil: // no longer in the history
 			continue
-		case id > until: // it only tells which rules were on then
+		case id > until: // later events only show which rules were still enabled
 			all = slices.DeleteFunc(all, func(x suspicion) bool { return x.Event == 0 && switches(e, fault.RuleOff, x.Rule) })
 			continue
 		case e.Kind == event.Apply:
@@ -109,12 +109,12 @@ func (s *Instant) charges(until uint64) (all []suspicion) {
 	return slices.DeleteFunc(all, func(x suspicion) bool { return x.Cause == RuleDisabled && !safety(x.Rule) })
 }
 
-// safety says whether a cluster may break its promises without a rule.
+// isSafetyRule reports whether disabling the rule can lead to an invariant violation.
 func safety(rule string) bool {
 	return slices.ContainsFunc(config.Rules(), func(r config.Rule) bool { return r.Name == rule && r.Safety })
 }
 
-// suspicious is what a change may be blamed for, when the newest revision was so.
+// suspicious returns the possible causes introduced by the change c. newest is the highest revision applied before it.
 func suspicious(e *event.Event, c *fault.Change, newest int64) (out []suspicion) {
 	x := Suspect{Event: e.ID}
 	switch c.Kind {
@@ -152,13 +152,13 @@ func suspicious(e *event.Event, c *fault.Change, newest int64) (out []suspicion)
 	return out
 }
 
-// spoils says what a disk may be blamed for that was made to fail.
+// diskCauses maps disk faults to causes.
 var spoils = map[fault.DiskVerb]Cause{
 	fault.DiskLoseFsync: FsyncIgnored, fault.DiskMisdirect: DiskCorrupted, fault.DiskFlip: DiskCorrupted,
 	fault.DiskFsyncError: SyncFailed,
 }
 
-// startsOtherwise is what a start may be blamed for.
+// startCause returns the cause introduced by starting a member with unusual options, or NoCause.
 func startsOtherwise(c *fault.Change) Cause {
 	switch {
 	case c.ForceNewCluster:
@@ -169,7 +169,7 @@ func startsOtherwise(c *fault.Change) Cause {
 	return NoCause
 }
 
-// blames finds the suspect of a broken promise, once: looking for it costs a look at the whole run.
+// blames returns the suspect for the violation in m. The result is cached, because the search scans the whole run.
 func (r *Reader) blames(s *Instant, m *Situation) Suspect {
 	if m.Violation.Name == "" {
 		return Suspect{}
@@ -186,10 +186,10 @@ func (r *Reader) blames(s *Instant, m *Situation) Suspect {
 	return r.blamed.suspect
 }
 
-// lostWrites is the promise that a write which is done is never lost.
+// lostWrites is the name of the invariant that acknowledged writes are never lost.
 const lostWrites = "durability"
 
-// blamed is the suspect that was found last, and what for.
+// blamed caches the last result of Reader.blames.
 type blamed struct {
 	event   *event.Event
 	promise string

@@ -9,18 +9,18 @@ import (
 	"etcdscope/raft"
 )
 
-// suspicion is a suspect with what speaks against it.
+// suspicion is a Suspect together with the evidence against it.
 type suspicion struct {
 	Suspect
-	worked bool   // it had an effect
-	over   bool   // the rule is on again, or the disk is repaired
-	owes   uint64 // the kinds of events, as bits, that a disk called stored and did not store
+	worked bool   // whether it has had an effect
+	over   bool   // whether the rule was enabled again or the disk repaired
+	owes   uint64 // bit set of event kinds whose data the disk acknowledged but did not persist
 }
 
-// later are the deeds that may have no effect.
+// later marks the causes that take effect only later, if at all.
 var later = [NumCauses]bool{FsyncIgnored: true, SyncFailed: true, DataWiped: true, ForcedNewCluster: true, DataReplaced: true}
 
-// follow looks for the effect of a deed in an event after it.
+// follow updates x with any effect that the later event e shows.
 func (x *suspicion) follow(e *event.Event) {
 	own := e.Member == x.Who && e.Kind != event.UserCommand
 	switch x.Cause {
@@ -30,17 +30,17 @@ func (x *suspicion) follow(e *event.Event) {
 		x.lies(e, own)
 	case SyncFailed:
 		x.worked = x.worked || own && e.DiskFailed
-	case DataWiped, ForcedNewCluster, DataReplaced: // a start may be refused
+	case DataWiped, ForcedNewCluster, DataReplaced: // the start may fail
 		x.worked = x.worked || own && e.Kind != event.Lost || e.Err == "" && e.HasMemberChange(x.Who, fault.Started)
 	}
 }
 
-// switches says whether an event switches a rule off, or on.
+// switches reports whether e enables or disables the rule, as selected by how.
 func switches(e *event.Event, how fault.Kind, rule string) bool {
 	return slices.ContainsFunc(e.Changes, func(x fault.Change) bool { return x.Kind == how && x.Rule == rule })
 }
 
-// lies follows a disk that stores nothing. That costs data if the power fails before an honest fsync.
+// followLostFsync tracks a disk that ignores fsync. Data is lost only if power fails before a successful fsync.
 func (x *suspicion) lies(e *event.Event, own bool) {
 	x.over = x.over || e.HasMemberChange(x.Who, fault.DiskRepaired)
 	x.worked = x.worked || x.owes != 0 && e.HasMemberChange(x.Who, fault.PowerLost)
@@ -53,8 +53,9 @@ func (x *suspicion) lies(e *event.Event, own bool) {
 	}
 }
 
-// compare says which of two suspects explains a broken promise better: one that broke it on the spot, then one that was
-// not over, then one whose member is concerned. Only then does the kind of deed count.
+// compare returns a positive number if x explains the violation better than o. It prefers a suspect introduced by the
+// violating event, then one still in effect, then one on an involved member, and finally the Cause with higher
+// precedence.
 func (x *suspicion) compare(o *suspicion, m *Situation) int {
 	score := func(x *suspicion) (n int) {
 		if x.Event == m.Violation.Event {

@@ -9,22 +9,22 @@ import (
 	"etcdscope/raft"
 )
 
-// Tally shows the voters that have said yes, one seat each: to a candidate, to a write, to a leader that asks whether
-// it still leads. While the voters change there are two rows, and both need their majority.
+// Tally lists the voters that have granted a vote, acknowledged an entry or confirmed a ReadIndex round. A joint
+// configuration has two rows, each of which needs its own quorum.
 type Tally struct {
 	Rows [2]Row
-	N    int // rows in use; 0: the moment is not about a majority
+	N    int // number of rows in use; 0 if the situation involves no quorum
 }
 
-// Row is one majority.
+// Row is the tally for one set of voters.
 type Row struct {
 	Of, Need int
-	Yes      Members // their answer counts, in the order in which it came
-	Coming   Members // they have said yes, and it is on its way
-	Rival    Members // they have voted for another candidate, and no candidate can win
+	Yes      Members // voters whose response has been counted, in order of arrival
+	Coming   Members // voters whose positive response has not arrived yet
+	Rival    Members // in a split vote, voters that chose the other candidate
 }
 
-// Tally counts for a moment that this reader has read last.
+// Tally returns the tally for m, which must be the situation that r read last.
 func (r *Reader) Tally(s *Instant, m *Situation) Tally {
 	switch m.Kind {
 	case PreVote, Campaign, SplitVote, Elected:
@@ -37,7 +37,7 @@ func (r *Reader) Tally(s *Instant, m *Situation) Tally {
 	return Tally{}
 }
 
-// rows makes the seats of a configuration. pick says where a voter sits.
+// rows builds a tally for conf by calling pick for each voter in the given order.
 func (g *Connectivity) rows(conf *raft.ConfState, order []raft.ID, pick func(row *Row, id raft.ID)) Tally {
 	out := Tally{N: 1}
 	halves := [2][]raft.ID{conf.Voters, conf.VotersOutgoing}
@@ -56,7 +56,7 @@ func (g *Connectivity) rows(conf *raft.ConfState, order []raft.ID, pick func(row
 	return out
 }
 
-// voteSeats are the votes for a member: while it stands for election, and after it has won.
+// voteTally returns the votes for a candidate or a newly elected leader.
 func (r *Reader) voteSeats(m *Situation) Tally {
 	g := &r.reach
 	c := g.Member(m.Who)
@@ -75,15 +75,14 @@ func (r *Reader) voteSeats(m *Situation) Tally {
 			row.Yes.add(id)
 		case o == nil || m.Kind == Elected:
 		case m.Kind == SplitVote && o.Raft.Term == m.Term && o.Raft.Vote == m.Other:
-			row.Rival.add(id) // also one that has said no already
+			row.Rival.add(id) // includes voters whose rejection has arrived
 		case i < 0 && g.coming(o, m):
 			row.Coming.add(id)
 		}
 	})
 }
 
-// coming says whether a yes to a candidate is on its way: on the link, in the candidate's inbox, or at the voter, whose
-// disk has to store it first.
+// coming reports whether a granted vote is in flight, in the candidate's inbox, or waiting for the voter's fsync.
 func (g *Connectivity) coming(from *state.MemberView, m *Situation) bool {
 	kind := raft.MsgVoteResp
 	if m.Kind == PreVote {
@@ -93,12 +92,13 @@ func (g *Connectivity) coming(from *state.MemberView, m *Situation) bool {
 		return x.Type == kind && x.From == from.ID && x.To == m.Who && x.Term == m.Term && !x.Reject
 	}
 	gave := from.Up && from.Raft.Term == m.Term && from.Raft.Vote == m.Who
-	stores := gave && from.Raft.Lead == raft.None && !from.Disk.Synced() // a follower stores entries, not the vote
+	// A member that already has a leader is syncing entries, not its vote.
+	stores := gave && from.Raft.Lead == raft.None && !from.Disk.Synced()
 	return stores || slices.ContainsFunc(g.Member(m.Who).Inbox, yes) ||
 		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return yes(f.Message) })
 }
 
-// byArrival are the members that said yes, in the order in which their answers came.
+// byArrival returns the members that granted their vote, in the order in which their responses arrived.
 func byArrival(votes []raft.Vote) []raft.ID {
 	order := make([]raft.ID, 0, 2*config.MaxNodes)
 	for nth := 1; nth <= len(votes); nth++ {
@@ -111,7 +111,7 @@ func byArrival(votes []raft.Vote) []raft.ID {
 	return order
 }
 
-// copySeats are the members that store a write, as its leader knows, in the order in which it heard of them.
+// replicaTally returns the members that the leader knows to store a write, in the order of their acknowledgments.
 func (r *Reader) copySeats(s *Instant, m *Situation) Tally {
 	g := &r.reach
 	leader := g.keeper(m)
@@ -139,7 +139,7 @@ func (g *Connectivity) entry(id raft.ID, i raft.Index) (raft.Entry, bool) {
 	return m.Raft.Entry(i)
 }
 
-// keeper is the leader whose log has the write of a moment, the newest first.
+// leaderWith returns the leader whose log has the write of m, preferring the current leader to a stale one, or nil.
 func (g *Connectivity) keeper(m *Situation) *state.MemberView {
 	for _, l := range [...]*state.MemberView{g.Lead, g.Old} {
 		if l == nil {
@@ -152,7 +152,7 @@ func (g *Connectivity) keeper(m *Situation) *state.MemberView {
 	return nil
 }
 
-// readSeats are the members that still follow the leader, as far as the oldest read knows.
+// readTally returns the members that have confirmed the leader's oldest pending ReadIndex round.
 func (r *Reader) readSeats() Tally {
 	lead := r.reach.Lead
 	if lead == nil {

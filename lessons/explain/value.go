@@ -14,26 +14,28 @@ import (
 	"etcdscope/raft"
 )
 
-// Value is what a client's write does, in the client's own bytes: the code that draws it must make it safe and short.
+// Value summarizes a client's write or the result of a read. Key and Value are untrusted bytes, which callers must
+// escape and shorten before display.
 type Value struct {
 	Key, Value string
-	Unsaid     bool // the write does not say the value: the key keeps the one that it has
-	Gone       bool // the write deletes the key
-	Range      bool // the key is only where a range of keys begins
-	None       bool // a read found no such key
-	More       int  // how many writes the same transaction has behind this one
-	If, Else   bool // it is written only if a condition holds when it is applied, or only if it does not
+	Unsaid     bool // whether the put keeps the key's current value
+	Gone       bool // whether the write deletes the key
+	Range      bool // whether Key is the start of a range
+	None       bool // whether a read found no such key
+	More       int  // number of further writes in the same transaction branch
+	If, Else   bool // whether the write is conditional, and whether it is in the failure branch
 }
 
-// IsZero says whether there is no write to speak of.
+// IsZero reports whether v is the zero Value, which means no write.
 func (v Value) IsZero() bool { return v == Value{} }
 
-// Made says whether a change of the data is what the write does.
+// Matches reports whether x is the MVCC event that the write v produces.
 func (v Value) Made(x *mvcc.Event) bool {
 	return string(x.KV.Key) == v.Key && x.Delete == v.Gone && (v.Unsaid || string(x.KV.Value) == v.Value)
 }
 
-// Written is what a client wrote with an entry; steps of locks and elections are no writes to speak of.
+// Written returns the client write in an entry. It returns the zero Value for the internal writes of locks and
+// elections.
 func (r *Reader) Written(v *state.View, e *raft.Entry) Value {
 	value := r.carries(e).Value
 	if value.IsZero() {
@@ -45,13 +47,14 @@ func (r *Reader) Written(v *state.View, e *raft.Entry) Value {
 	return value
 }
 
-// TookEffect says whether the write of an entry that a member has applied changed anything: it may hang on a condition, such
-// as a lock that its client has. Until the client has its answer, the keys tell.
+// TookEffect reports whether the write in an applied entry changed the store; a conditional write may not have. Until
+// the client has its response, the answer is derived from the store's recent events.
 func (r *Reader) TookEffect(v *state.View, e *raft.Entry) bool {
 	value, data, o := r.Written(v, e), v.Store(), opOf(v, e.Term, e.Index)
-	full := o != nil && o.Err == apierr.ErrNoSpace.Error() // the write that finds no room is still done, the next is not
+	// The write that exceeds the quota is still applied; later ones are not.
+	full := o != nil && o.Err == apierr.ErrNoSpace.Error()
 	switch {
-	case o != nil && o.State == api.OpFailed && !o.NoResponse() && !full: // such as a client that may not write the key
+	case o != nil && o.State == api.OpFailed && !o.NoResponse() && !full: // for example, permission denied
 		return false
 	case !value.If && !full || data == nil:
 		return true
@@ -62,8 +65,7 @@ func (r *Reader) TookEffect(v *state.View, e *raft.Entry) bool {
 	return slices.ContainsFunc(data.Recent(lookBack), func(x mvcc.Event) bool { return value.Made(&x) })
 }
 
-// content is what an entry writes, whichever client asked for it, and the lease on which the key hangs, or which it
-// ends.
+// content is a decoded entry: its write, and the lease that it attaches to the key or revokes.
 type content struct {
 	Value
 	lease int64
@@ -85,10 +87,10 @@ func (r *Reader) carries(e *raft.Entry) content {
 	return c
 }
 
-// contentsKept is how many entries are decoded only once.
+// contentsKept is the capacity of the cache of decoded entries.
 const contentsKept = 512
 
-// opOf is the operation that an entry carries, or nil.
+// opOf returns the operation proposed in the given entry, or nil.
 func opOf(v *state.View, term raft.Term, index raft.Index) *api.Op {
 	for i := len(v.Ops) - 1; i >= 0; i-- {
 		if o := v.Ops[i]; o.Index == index && o.Term == term {
@@ -98,7 +100,7 @@ func opOf(v *state.View, term raft.Term, index raft.Index) *api.Op {
 	return nil
 }
 
-// contentOf decodes an entry; what the cluster writes for itself is no Value.
+// contentOf decodes an entry. Entries internal to the cluster have a zero Value.
 func contentOf(e *raft.Entry) content {
 	switch info := logentry.Decode(e); info.Kind {
 	case logentry.Put:
@@ -118,7 +120,8 @@ func contentOf(e *raft.Entry) content {
 	return content{}
 }
 
-// firstWrite is the first write of a transaction, of its first branch that has one, and how many that branch has more.
+// firstWrite returns the first write in the first branch of a transaction that has one. It counts the other writes of
+// that branch in More.
 func firstWrite[O any](depends bool, success, failure []O, read func(O) content) content {
 	for i, ops := range [][]O{success, failure} {
 		var first content
@@ -139,7 +142,7 @@ func firstWrite[O any](depends bool, success, failure []O, read func(O) content)
 	return content{}
 }
 
-// wired is what an operation of a transaction writes that is in a log.
+// contentOfProto returns the write of a transaction operation decoded from the log.
 func wired(op *etcdserverpb.RequestOp) content {
 	if p := op.GetRequestPut(); p != nil {
 		return content{Value: Value{Key: string(p.Key), Value: string(p.Value), Unsaid: p.IgnoreValue}, lease: p.Lease}
@@ -150,7 +153,7 @@ func wired(op *etcdserverpb.RequestOp) content {
 	return content{}
 }
 
-// asked is wired for an operation that a client asks for.
+// contentOfOp returns the write of an operation requested by a client.
 func asked(op mvcc.Op) content {
 	switch {
 	case op.Put != nil:
@@ -161,14 +164,14 @@ func asked(op mvcc.Op) content {
 	return content{}
 }
 
-// ValueOf is what an operation asks to write, zero for one that writes no key: also for a transaction that is known to
-// have left the key alone, because of its condition.
+// ValueOf returns the write that o requests. It returns the zero Value if o writes no key, or is a transaction known to
+// have taken the other branch.
 func ValueOf(o *api.Op) Value {
 	t := o.KVOp().Txn
 	switch {
 	case t == nil:
 		return asked(o.KVOp()).Value
-	case o.Parent != 0: // steps of locks and elections are no writes to speak of
+	case o.Parent != 0: // internal writes of locks and elections are not reported
 		return Value{}
 	}
 	v := firstWrite(len(t.Compare) > 0, t.Success, t.Failure, asked).Value
@@ -178,7 +181,8 @@ func ValueOf(o *api.Op) Value {
 	return Value{}
 }
 
-// ValueTo is what an operation asks to write to one key; zero is nothing. Steps of locks are no writes here either.
+// ValueTo returns the write that o requests for one key. It returns the zero Value if there is none or if o is internal
+// to a lock or election.
 func ValueTo(o *api.Op, key []byte) Value {
 	if o.Parent != 0 {
 		return Value{}

@@ -12,8 +12,8 @@ import (
 	"etcdscope/raft"
 )
 
-// Electability is whether a member can win the next election that it stands for, and with whose votes, if no other member
-// stands and nothing else changes. A member that asks for votes already is judged by the votes of its term.
+// Electability predicts whether a member can win its next election, and with whose votes, assuming that no other member
+// campaigns and nothing else changes. For a candidate, the prediction is about its current term.
 type Electability struct {
 	Who     raft.ID
 	Wins    bool
@@ -21,23 +21,23 @@ type Electability struct {
 	Blocker VoteBlocker // why it cannot win
 }
 
-// VoteBlocker is why a member does not vote for another, or why that does not even ask.
+// VoteBlocker is the reason why a member does not get a vote or does not start a campaign.
 type VoteBlocker uint8
 
-// The hurdles: first those of the candidate alone, then those of the voters, and first what says most.
+// The blockers. Those of the candidate precede those of voters, and within each group the most informative is first.
 const (
 	NotBlocked         VoteBlocker = iota
-	BlockedByClock                 // its clock stands still, so its timer never runs out
-	BlockedByDisk                  // its disk is so slow that its requests leave too late
-	CandidateHasLeader             // it hears a leader before its timer runs out
-	VoterAlreadyVoted              // the voter has voted for another in this term, or the term is over
-	LogTooOld                      // the voter's log has entries that the candidate's log has not
-	VoterHasLeader                 // the voter still hears another leader
-	VoterUnreachable               // the voter is down or hangs, or cannot be reached
+	BlockedByClock                 // its clock is stopped, so its election timer never expires
+	BlockedByDisk                  // its disk is too slow to send vote requests in time
+	CandidateHasLeader             // it will hear from a leader before its timer expires
+	VoterAlreadyVoted              // the voter has voted for another member in this term, or is in a later term
+	LogTooOld                      // the voter's log is more up to date than the candidate's
+	VoterHasLeader                 // the voter still hears from another leader
+	VoterUnreachable               // the voter is down, stalled or unreachable
 	hurdles
 )
 
-// Chances says for each voter that runs, and does not lead, whether it can win an election.
+// Electabilities returns the Electability of each running voter that is not a leader.
 func (g *Connectivity) Chances() []Electability {
 	if g.Conf == nil {
 		return nil
@@ -60,7 +60,7 @@ func (g *Connectivity) chance(c *state.MemberView) Electability {
 	if out.Wins || stands && out.Blocker == VoterAlreadyVoted {
 		return out
 	}
-	for _, m := range g.View.Members { // it hears of newer terms
+	for _, m := range g.View.Members { // it will learn of later terms
 		term = max(term, m.Raft.Term+1)
 	}
 	out = g.attempt(c, term, 1)
@@ -70,10 +70,10 @@ func (g *Connectivity) chance(c *state.MemberView) Electability {
 	return out
 }
 
-// mostTries is how often a member asks before the last has noticed that the leader is silent, however slow its clock.
+// maxAttempts bounds the campaigns simulated while waiting for voters with slow clocks to give up on a silent leader.
 const mostTries = 10
 
-// attempt is whether a member wins a term when it asks for votes, after it has done so in vain a few times.
+// attempt predicts whether c wins term after the given number of failed campaigns.
 func (g *Connectivity) attempt(c *state.MemberView, term raft.Term, vain int) Electability {
 	out := Electability{Who: c.ID}
 	asks := g.asksAt(c)
@@ -97,14 +97,14 @@ func (g *Connectivity) attempt(c *state.MemberView, term raft.Term, vain int) El
 	out.Blocker = VoterUnreachable
 	for h := VoterAlreadyVoted; h < VoterUnreachable; h++ {
 		if out.Votes.Len()+against[h] >= g.enough(len(c.Raft.Conf.Voters)) {
-			out.Blocker = h // but for this it would win
+			out.Blocker = h // it would win without this blocker
 			break
 		}
 	}
 	return out
 }
 
-// Evidence is a chance as a line of an answer.
+// Evidence returns c as one line of an Explanation.
 func (c *Electability) Evidence() Evidence {
 	p := Evidence{Mark: Holds, Statement: CanWin, Who: c.Who, Members: c.Votes}
 	if !c.Wins {
@@ -117,12 +117,12 @@ func (c *Electability) Evidence() Evidence {
 	return p
 }
 
-// votes says whether a member votes in a configuration; in a joint one those of both halves do.
+// isVoter reports whether id is a voter in conf, in either half if conf is joint.
 func votes(conf *raft.ConfState, id raft.ID) bool {
 	return slices.Contains(conf.Voters, id) || slices.Contains(conf.VotersOutgoing, id)
 }
 
-// decides says whether members are a majority: of both halves, while the voters change.
+// isQuorum reports whether m is a quorum of conf, in both halves if conf is joint.
 func (g *Connectivity) decides(conf *raft.ConfState, m *Members) bool {
 	for _, half := range [...][]raft.ID{conf.Voters, conf.VotersOutgoing} {
 		n := 0
@@ -138,8 +138,8 @@ func (g *Connectivity) decides(conf *raft.ConfState, m *Members) bool {
 	return true
 }
 
-// asksAt is when a member asks for votes: now, if it does already, or when its timer runs out. A pre-candidate follows
-// again when it hears a leader.
+// campaignTime returns when c will request votes: now if it is campaigning, or else when its timer expires. A
+// pre-candidate reverts to follower when it hears from a leader.
 func (g *Connectivity) asksAt(c *state.MemberView) clock.Time {
 	if c.Raft.Role == raft.Candidate || g.handed(c) {
 		return g.View.At
@@ -154,7 +154,7 @@ func (g *Connectivity) asksAt(c *state.MemberView) clock.Time {
 	return asks
 }
 
-// keptFromAsking is why a member does not get to ask for votes.
+// candidateBlocker returns the reason why c will not request votes, or NotBlocked.
 func (g *Connectivity) keptFromAsking(c *state.MemberView, asks clock.Time) VoteBlocker {
 	switch {
 	case asks == never, g.after(c, g.View.At, 1) == never && !g.asking(c):
@@ -167,7 +167,7 @@ func (g *Connectivity) keptFromAsking(c *state.MemberView, asks clock.Time) Vote
 	return NotBlocked
 }
 
-// asking says whether a member's requests for votes, or answers to them, are on their way.
+// votesInFlight reports whether any of c's vote requests, or responses to them, are outstanding.
 func (g *Connectivity) asking(c *state.MemberView) bool {
 	about := func(m *transport.Message) bool {
 		switch m.Type {
@@ -183,22 +183,21 @@ func (g *Connectivity) asking(c *state.MemberView) bool {
 		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return about(f.Message) }))
 }
 
-// tooSlow says whether a member's disk takes longer to store a vote than an election lasts, or fails, which ends the
-// member.
+// tooSlow reports whether persisting a vote would take m longer than the election timeout or would fail fatally.
 func (g *Connectivity) tooSlow(m *state.MemberView) bool {
 	t := g.timing()
 	return max(m.Disk.FsyncLatency, m.Disk.BusyUntil-g.View.At) > t.Ticks(t.ElectionMin) || g.breaks(m)
 }
 
-// breaks says whether the next thing that a member writes to its log ends it.
+// nextWriteFatal reports whether m's next WAL write will fail and stop the member.
 func (g *Connectivity) breaks(m *state.MemberView) bool {
 	return g.View.Config.On(config.StopOnFsyncError) && slices.ContainsFunc(m.Disk.Faults, func(f disk.Fault) bool {
 		return (f.File == "" || f.File == "wal") && (f.Kind == disk.SyncError || f.Kind == disk.Full && f.N == 0)
 	})
 }
 
-// held says whether a link keeps back what a member needs to get another one's vote, or its answer comes too late for
-// the longest election. What has been asked is not asked again.
+// held reports whether a link holds back the messages that c needs to get v's vote, or delays them beyond the longest
+// election timeout. A request that has already arrived is not affected.
 func (g *Connectivity) held(c, v *state.MemberView) bool {
 	there, back := g.Link(c.ID, v.ID), g.Link(v.ID, c.ID)
 	takes := back.Delay
@@ -211,8 +210,8 @@ func (g *Connectivity) held(c, v *state.MemberView) bool {
 		takes > 0 && takes >= g.after(c, g.View.At, g.timing().ElectionMax)-g.View.At
 }
 
-// hurdle is why v does not vote for c, which asks for votes of a term at a time or later (Raft §5.2, §5.4.1):
-// its log, its one vote a term, or a leader that it hears.
+// voterBlocker returns the reason why v would reject a vote request that c sends for term at time asks or later, or
+// NotBlocked (Raft §5.2, §5.4.1).
 func (g *Connectivity) hurdle(c, v *state.MemberView, term raft.Term, asks clock.Time, vain int) VoteBlocker {
 	stands := c.Raft.Role == raft.Candidate
 	o := &v.Raft
@@ -231,7 +230,7 @@ func (g *Connectivity) hurdle(c, v *state.MemberView, term raft.Term, asks clock
 	return NotBlocked
 }
 
-// given says whether a candidate has the vote of a member, or that is on its way.
+// given reports whether v's vote for c has been counted or is on the way.
 func (g *Connectivity) given(c, v *state.MemberView) bool {
 	yes := func(m *transport.Message) bool {
 		return m.Type == raft.MsgVoteResp && m.From == v.ID && m.To == c.ID && m.Term == c.Raft.Term && !m.Reject
@@ -242,19 +241,19 @@ func (g *Connectivity) given(c, v *state.MemberView) bool {
 		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return !f.Lost && !f.Held && yes(f.Message) })
 }
 
-// stores says whether a member's vote for a candidate leaves as soon as its disk has it.
+// persistingVote reports whether v has voted for c and will respond once the vote is synced.
 func stores(v, c *state.MemberView) bool {
 	return v.Up && v != c && v.Raft.Vote == c.ID && v.Raft.Term == c.Raft.Term && v.Disk.Saving
 }
 
-// asked says whether a candidate's request has reached a member that can still answer.
+// requestDelivered reports whether c's vote request is in the inbox of v, and v can respond.
 func (g *Connectivity) asked(c, v *state.MemberView) bool {
 	return g.Runs(v.ID) && g.open(v.ID, c.ID) && slices.ContainsFunc(v.Inbox, func(m *transport.Message) bool {
 		return m.Type == raft.MsgVote && m.From == c.ID && m.Term == c.Raft.Term
 	})
 }
 
-// listens says whether a member ignores a candidate, because it has heard a leader within the election timeout.
+// inLease reports whether v would ignore c's request because it has heard from a leader within the election timeout.
 func (g *Connectivity) listens(c, v *state.MemberView, asks clock.Time, vain int) bool {
 	switch {
 	case v.Raft.Lease == 0, g.handed(c):
@@ -269,7 +268,7 @@ func (g *Connectivity) listens(c, v *state.MemberView, asks clock.Time, vain int
 		free = g.after(v, max(g.View.At, v.Disk.BusyUntil), v.Raft.Lease-v.Raft.Elapsed)
 	}
 	if free > g.View.At && free != never {
-		free += g.timing().Tick // a tick that is due at this moment may still come
+		free += g.timing().Tick // a tick that is due now may not have fired yet
 	}
 	if free <= asks {
 		return g.hears(v) <= asks
@@ -278,8 +277,8 @@ func (g *Connectivity) listens(c, v *state.MemberView, asks clock.Time, vain int
 	return free > asks || g.hears(v) <= asks || g.hears(c) <= asks
 }
 
-// handed says whether a leader hands its leadership to a member, so that the others do not ignore its requests for
-// votes.
+// isTransferee reports whether leadership is being transferred to the member, in which case voters do not ignore its
+// requests.
 func (g *Connectivity) handed(to *state.MemberView) bool {
 	told := func(m *transport.Message) bool {
 		return m.Type == raft.MsgTimeoutNow && m.To == to.ID || m.Type == raft.MsgVote && m.Transfer && m.From == to.ID
@@ -289,7 +288,8 @@ func (g *Connectivity) handed(to *state.MemberView) bool {
 		slices.ContainsFunc(g.View.Members, func(m *state.MemberView) bool { return m.IsLeader() && g.willHand(m, to) })
 }
 
-// willHand says whether a leader has still to tell a member to take over: as soon as that has all of its log.
+// willTransfer reports whether lead has yet to send MsgTimeoutNow to the member, which it does once that member has
+// caught up.
 func (g *Connectivity) willHand(lead, to *state.MemberView) bool {
 	if lead.Raft.Transferee != to.ID {
 		return false
@@ -300,7 +300,7 @@ func (g *Connectivity) willHand(lead, to *state.MemberView) bool {
 	return to.Raft.Role == raft.Candidate || g.Talk(lead.ID, to.ID) && (lags || lead.Disk.BusyUntil > g.View.At)
 }
 
-// behind says whether a log is behind another one: its last term is lower, or that is the same and it is shorter.
+// behind reports whether log a is less up to date than b: it has a lower last term, or the same term and fewer entries.
 func (g *Connectivity) behind(a, b *raft.View) bool {
 	c := g.View.Config
 	switch x, y := a.LastTerm(), b.LastTerm(); {
@@ -312,7 +312,8 @@ func (g *Connectivity) behind(a, b *raft.View) bool {
 	return a.Last < b.Last
 }
 
-// FirstTimeout is when the first timer runs out, from now.
+// FirstTimeout returns the time remaining until the first election timer expires, or the request timeout if no timer is
+// running.
 func FirstTimeout(v *state.View) clock.Time {
 	least := math.MaxInt32
 	for _, m := range v.Members {

@@ -7,49 +7,49 @@ import (
 	"etcdscope/raft"
 )
 
-// Explanation says why a moment is as it is.
+// Explanation is the answer to "why?" for one Situation.
 type Explanation struct {
-	Situation Situation     // what is explained
-	Reason    Reason        // a sentence of its own; Usual: the moment's
-	Evidence  []Evidence    // what shows it, in a few short lines
-	Cause     uint64        // the event that the next "why?" is about; 0: it began here
-	Blamed    *fault.Change // what of it is to blame, where that is one of its changes; nil: all of it
+	Situation Situation     // the situation being explained
+	Reason    Reason        // overrides the situation's usual reason unless DefaultReason
+	Evidence  []Evidence    // supporting observations, one per line
+	Cause     uint64        // ID of the event to explain next, or 0 at the root cause
+	Blamed    *fault.Change // the responsible change within that event, or nil for the whole event
 }
 
-// Reason is why something is so, where that depends on how the members stand.
+// Reason identifies an explanation that depends on the state of the cluster.
 type Reason uint8
 
-// The reasons.
+// The reasons. Their comments refer to fields of Explanation.Situation.
 const (
 	DefaultReason    Reason = iota
-	TimersRun               // no timer has run out yet
-	TooFewConnected         // N members reach each other, a leader needs Need votes
-	NobodyWins              // no member can get Need votes
+	TimersRun               // no election timer has expired yet
+	TooFewConnected         // N members are connected, but a leader needs Quorum votes
+	NobodyWins              // no member can get Quorum votes
 	NoLeaderHas             // no leader has Value in its log
-	TooFewReplicas          // Value has not Need copies yet
-	AcksPending             // Need members store Value, and Who has not heard of them all
+	TooFewReplicas          // Value has fewer than Quorum replicas
+	AcksPending             // a quorum stores Value, but Who has not received all acknowledgments
 	Killed                  // a command killed Who
-	PowerCut                // a command cut its power
-	NotStarted              // it has never run
-	Removed                 // it does not belong to the cluster any more
-	CannotStart             // it found something that it cannot trust
-	SerializableRead        // Who alone answered a read that may bring an old value
-	UnconfirmedRead         // Who answered a read by itself
-	TrustedLease            // the leader answered a read by its lease
-	LockHeld                // all that a lock needs is there
-	BothHold                // all that it needs is there for two clients at once
-	FirstTimedOut           // the timer of Who ran out first, and Need members voted for it
-	QuorumRuleOff           // the rule that more than half decide is off: Need of Of are enough
-	FsyncRuleOff            // the rule that a disk stores first is off
-	OtherRuleOff            // another rule is off on which the usual reason rests
-	UnsyncedDataLost        // the power cut took what Who had in memory only, and others counted on
+	PowerCut                // a command powered Who off
+	NotStarted              // Who has never been started
+	Removed                 // Who was removed from the cluster
+	CannotStart             // Who exited with an error
+	SerializableRead        // Who served a read locally, which may return a stale value
+	UnconfirmedRead         // Who served a read without confirming it with a quorum
+	TrustedLease            // the leader served a lease-based read
+	LockHeld                // all conditions for holding the lock are met
+	BothHold                // all conditions for holding the lock are met for two clients
+	FirstTimedOut           // the timer of Who expired first, and a quorum voted for it
+	QuorumRuleOff           // the majority rule is disabled, so Quorum of Voters suffice
+	FsyncRuleOff            // the fsync rule is disabled
+	OtherRuleOff            // another rule that the usual reason depends on is disabled
+	UnsyncedDataLost        // a power loss destroyed unsynced data that Who had acknowledged
 	LostValue               // Who did not find Value on its disk
 	LostEntries             // Who did not find N entries on its disk
-	FastClock               // the clock of Who, which counts the time of leases, runs too fast
+	FastClock               // the clock of Who, which times leases, runs too fast
 	NumReasons
 )
 
-// Evidence is one line that shows why.
+// Evidence is one observation that supports an Explanation.
 type Evidence struct {
 	Mark      Mark
 	Statement Statement
@@ -58,15 +58,15 @@ type Evidence struct {
 	Members   Members
 	Value     Value
 	N, Need   int
-	Silence   Silence // of NotHeard
-	Text      string  // words of a client or of the engine
+	Silence   Silence // set for NotHeard
+	Text      string  // client input or a server message
 	Span      Span
 }
 
-// Span is the time that something took; the zero value is none.
+// Span is an interval of simulated time. The zero value means no interval.
 type Span struct{ From, To clock.Time }
 
-// Mark says whether what a line says helps or is missing.
+// Mark indicates whether a line of Evidence is neutral, a condition that holds, or one that fails.
 type Mark uint8
 
 // The marks.
@@ -76,87 +76,87 @@ const (
 	Fails
 )
 
-// Statement is what a line says.
+// Statement identifies what a line of Evidence states.
 type Statement uint8
 
-// The facts. Those with Members are about them.
+// The statements. Their comments refer to fields of Evidence.
 const (
 	NoStatement           Statement = iota
 	CanWin                          // Who has or can get the votes of Members
 	LogBehind                       // Who cannot win: its log is too old
-	LogUpToDate                     // the log of Who is not behind
+	LogUpToDate                     // the log of Who is up to date
 	VotedFor                        // Who voted for Members
-	VotesTaken                      // Who cannot win: the votes of its term are given
-	VotersHaveLeader                // Who cannot win: others hear a leader
-	TimerStopped                    // Who cannot win: its clock stands still
-	DiskStalled                     // Who cannot win: its disk hangs
-	HasLeader                       // Who hears a leader before its timer runs out
-	TooFewVotes                     // Who cannot get more votes than those of Members
-	NextTimer                       // the timer of Who has N ms left
-	VoteCount                       // there are N votes, Need are needed
-	ReplicaCount                    // there are N copies, Need are needed
-	AckCount                        // Who has heard of N copies
-	ConnectedCount                  // N members reach each other, Need have to
-	ReplicatedOn                    // Members store it
-	InFlightTo                      // it is on its way to Members
+	VotesTaken                      // Who cannot win: the votes of its term are taken
+	VotersHaveLeader                // Who cannot win: the voters hear from a leader
+	TimerStopped                    // Who cannot win: its clock is stopped
+	DiskStalled                     // Who cannot win: its disk is stalled
+	HasLeader                       // Who will hear from a leader before its timer expires
+	TooFewVotes                     // Who can get only the votes of Members
+	NextTimer                       // the election timer of Who expires in N ms
+	VoteCount                       // there are N votes, and Quorum are needed
+	ReplicaCount                    // there are N replicas, and Quorum are needed
+	AckCount                        // Who knows of N replicas
+	ConnectedCount                  // N members are connected, and Quorum are needed
+	ReplicatedOn                    // Members store the entry
+	InFlightTo                      // the entry is in flight to Members
 	Unreachable                     // Members cannot be reached
 	AreDown                         // Members are down
-	ArePaused                       // Members stand still
-	OlderTerm                       // the entry is of an older term
-	LeaderHas                       // Who leads and has Value in its place
-	OtherEntry                      // Who leads and has an entry of its own in its place
-	ClientAcknowledged              // Client was told that it is done
-	ClientNotAcknowledged           // Client was never told so
-	GrantedBy                       // Members voted for it
-	RejectedBy                      // Members did not
+	ArePaused                       // Members are paused
+	OlderTerm                       // the entry is from an earlier term
+	LeaderHas                       // the leader Who has Value at that index
+	OtherEntry                      // the leader Who has an internal entry at that index
+	ClientAcknowledged              // Client received a successful response
+	ClientNotAcknowledged           // Client never received a successful response
+	GrantedBy                       // Members granted their votes
+	RejectedBy                      // Members rejected the vote request
 	Reached                         // Who reaches Members
-	Running                         // Members run
-	AllConnected                    // all members reach each other
-	LastHeard                       // Who was heard last
-	Silent                          // nothing was heard for N ms
-	NotHeard                        // Who leads and is not heard, because of Silence
-	Compared                        // the condition Text was asked for
-	Found                           // Value is what was found
-	FoundNumber                     // Text is what was found
+	Running                         // Members are running
+	AllConnected                    // all members are connected
+	LastHeard                       // Members holds the leader that was last heard from
+	Silent                          // no leader was heard from for N ms
+	NotHeard                        // the leader Who is not heard, because of Silence
+	Compared                        // the transaction has the comparison Text
+	Found                           // the comparison found Value
+	FoundNumber                     // the comparison found the number Text
 	NoSuchKey                       // there is no such key
-	Newest                          // Value is the newest
+	Newest                          // Value is the latest value
 	HasValue                        // Who has Value
-	ServedLocally                   // Who asked no other member
-	ReadInterval                    // Client read Value in the time of Span
-	WriteInterval                   // Client wrote Value in the time of Span
-	AssumesLock                     // Client believes that it has the lock
-	LeaseAlive                      // its lease lives
-	KeyExists                       // its key is there
-	FirstInLine                     // no key is before it
-	HoldsLock                       // Client has the lock Value
+	ServedLocally                   // Who contacted no other member
+	ReadInterval                    // Client read Value during Span
+	WriteInterval                   // Client wrote Value during Span
+	AssumesLock                     // Client believes that it holds the lock
+	LeaseAlive                      // the lock's lease is alive
+	KeyExists                       // the lock's key exists
+	FirstInLine                     // the lock's key has the lowest create revision
+	HoldsLock                       // Client holds the lock Value
 	WantsLock                       // Client waits for the lock Value
-	ServerMessage                   // Text is what the member said itself
-	RuleOff                         // the rule Text is off
+	ServerMessage                   // Text is the member's error message
+	RuleOff                         // the rule Text is disabled
 	WereKilled                      // Members were killed
-	LostPower                       // Members lost their power
-	WereRestarted                   // Members started again
+	LostPower                       // Members lost power
+	WereRestarted                   // Members restarted
 	BecameLeader                    // Who became leader
 	InNoLog                         // Value is in no log
-	StillStoredOn                   // Members have Value all the same
-	RootCause                       // nothing in the cluster came before it
-	ResponsePending                 // Client has no answer yet
-	CommandIssued                   // Text is the command that the user gave
-	RequestSent                     // Client asked Who
-	MessageReceived                 // Who heard another member
-	WALWritten                      // Who wrote to its log, which is not on the disk yet
-	WALSynced                       // it is on the disk
-	EntryApplied                    // Who changed its data
-	ResponseReceived                // Client got the answer of Who
+	StillStoredOn                   // Members still store Value
+	RootCause                       // no earlier event caused this one
+	ResponsePending                 // Client has not received a response yet
+	CommandIssued                   // the user issued the command Text
+	RequestSent                     // Client sent a request to Who
+	MessageReceived                 // Who received a message from Members
+	WALWritten                      // Who wrote to its WAL without syncing yet
+	WALSynced                       // Who synced its WAL
+	EntryApplied                    // Who applied an entry
+	ResponseReceived                // Client received a response from Who
 	ValueMissing                    // Who did not find Value on its disk
 	EntriesMissing                  // Who did not find N entries on its disk
-	InMemory                        // Members have it in memory only
-	CompactedTo                     // old values are deleted up to revision N
+	InMemory                        // Members have the entry in memory only
+	CompactedTo                     // history is compacted at revision N
 	InCluster                       // Members belong to the cluster whose ID is Text
-	ClockRate                       // the clock of Who runs Text times as fast as time
+	ClockRate                       // the clock of Who runs at Text times the nominal rate
 	NumStatements
 )
 
-// answerer collects the answer to one question.
+// explainer builds one Explanation.
 type answerer struct {
 	r *Reader
 	s *Instant
@@ -164,7 +164,7 @@ type answerer struct {
 	a Explanation
 }
 
-// Why explains a moment of a scene.
+// Why explains the situation m at the instant s.
 func Why(s *Instant, m *Situation) Explanation {
 	var r Reader
 	r.follow(s)
@@ -185,7 +185,7 @@ func Why(s *Instant, m *Situation) Explanation {
 	return q.a
 }
 
-// proofs find what shows a moment; one that has none here speaks for itself.
+// evidenceFor holds the function that collects the evidence for each Kind, or nil if the kind needs none.
 var proofs = [kinds]func(*answerer){
 	NoLeader: (*answerer).nobodyLeads, SilentLeader: (*answerer).nobodyLeads,
 	PreVote: (*answerer).nobodyLeads, Campaign: (*answerer).nobodyLeads,
@@ -209,20 +209,20 @@ var proofs = [kinds]func(*answerer){
 	ClusterIDMismatch: (*answerer).clusters, LostWrite: (*answerer).broken, InvariantViolated: (*answerer).broken,
 }
 
-// add puts a line into the answer.
+// add appends a line of evidence.
 func (q *answerer) add(mark Mark, fact Statement, p Evidence) {
 	p.Mark, p.Statement = mark, fact
 	q.a.Evidence = append(q.a.Evidence, p)
 }
 
-// group adds a line about members, if there are any.
+// group appends a line about the given members, unless there are none.
 func (q *answerer) group(mark Mark, fact Statement, who *Members) {
 	if who.Len() > 0 {
 		q.add(mark, fact, Evidence{Members: *who})
 	}
 }
 
-// together adds a line about members that reach each other, with the one that leads them, if one does.
+// together appends a line about a set of connected members and their leader, if any.
 func (q *answerer) together(mark Mark, lead raft.ID, who *Members) {
 	if who.Len() == len(q.g.Conf.Voters)+len(q.g.Conf.Learners) {
 		q.add(mark, AllConnected, Evidence{})
@@ -231,7 +231,7 @@ func (q *answerer) together(mark Mark, lead raft.ID, who *Members) {
 	q.add(mark, Reached, Evidence{Who: lead, Members: *who})
 }
 
-// enough adds a line that counts.
+// compareToQuorum appends a line that compares n with the quorum size.
 func (q *answerer) enough(fact Statement, n int) {
 	mark := Holds
 	if n < q.a.Situation.Quorum {
@@ -240,7 +240,7 @@ func (q *answerer) enough(fact Statement, n int) {
 	q.add(mark, fact, Evidence{N: n, Need: q.a.Situation.Quorum})
 }
 
-// pick are the members of which something is true.
+// pick returns the cluster members that satisfy is.
 func (q *answerer) pick(is func(m *state.MemberView) bool) (out Members) {
 	for _, m := range q.g.View.Members {
 		if q.g.Belongs(m.ID) && is(m) {

@@ -11,8 +11,8 @@ import (
 	"etcdscope/raft"
 )
 
-// broken tells in a few steps how a promise came to be broken. A write is lost because of what happened after it; any
-// other promise because of what led to the event that broke it.
+// violation summarizes how an invariant came to be violated. For a lost write it lists the events after the write;
+// otherwise it lists the causes of the violating event.
 func (q *answerer) broken() {
 	if q.a.Situation.Violation.Name == "" {
 		q.a.Situation.Violation = q.s.Violation
@@ -40,7 +40,7 @@ func (q *answerer) broken() {
 	}
 }
 
-// rulesOff lists the rules that keep a cluster safe and are off.
+// rulesOff lists the safety rules that are disabled.
 func (q *answerer) rulesOff() {
 	c := q.g.View.Config
 	if c == nil {
@@ -53,7 +53,7 @@ func (q *answerer) rulesOff() {
 	}
 }
 
-// ordered shows the command that is to blame, if there is one; a rule that is off is shown already.
+// blamedCommand adds the command that introduced x and reports whether it did. Disabled rules are left to rulesOff.
 func (q *answerer) ordered(x *Suspect) bool {
 	e := q.event(x.Event)
 	if e == nil || e.Command() == nil || x.Cause == RuleDisabled {
@@ -63,7 +63,7 @@ func (q *answerer) ordered(x *Suspect) bool {
 	return true
 }
 
-// fewVotes shows the votes that made a leader, and how many it should have had.
+// fewVotes adds the votes that elected a leader and the number that it should have needed.
 func (q *answerer) fewVotes(b *invariant.Violation) {
 	var yes Members
 	if m := q.g.Member(b.Member); m != nil && m.Raft.Term == b.Term {
@@ -76,10 +76,10 @@ func (q *answerer) fewVotes(b *invariant.Violation) {
 	q.add(Fails, BecameLeader, Evidence{Who: b.Member})
 }
 
-// stepsMost is how many steps tell how a promise was broken.
+// maxSteps is the maximum number of steps in the explanation of a violation.
 const stepsMost = 4
 
-// since lists the falls and elections after a write, the newest ones.
+// since lists the latest crashes, restarts and elections after a write.
 func (q *answerer) since(op *api.Op) {
 	var steps []Evidence
 	for id := q.began(op.ID) + 1; id <= q.s.Pos; id++ {
@@ -94,12 +94,12 @@ func (q *answerer) since(op *api.Op) {
 	q.a.Evidence = append(q.a.Evidence, steps[max(0, len(steps)-stepsMost+1):]...)
 }
 
-// falls are the changes that are steps of the story of a lost write.
+// faultStatements maps the changes that can contribute to a lost write to statements.
 var falls = map[fault.Kind]Statement{
 	fault.Killed: WereKilled, fault.PowerLost: LostPower, fault.Started: WereRestarted,
 }
 
-// fall is an event as a step of that story, if it is one.
+// lossStep returns e as a step in the loss of a write, or the zero Evidence if e is irrelevant.
 func fall(e *event.Event) Evidence {
 	for i := range e.Changes {
 		p := Evidence{Statement: falls[e.Changes[i].Kind]}
@@ -117,13 +117,13 @@ func fall(e *event.Event) Evidence {
 	return Evidence{}
 }
 
-// deeds are the events that are steps towards another.
+// eventStatements maps the kinds of events shown in a causal chain to statements.
 var deeds = map[event.Kind]Statement{
 	event.UserCommand: CommandIssued, event.ClientRequest: RequestSent, event.Handle: MessageReceived, event.WALWrite: WALWritten,
 	event.FsyncDone: WALSynced, event.Apply: EntryApplied, event.ClientResponse: ResponseReceived,
 }
 
-// led lists the events that led to the one that broke the promise, oldest first.
+// causalChain lists the events that led to the violation, oldest first.
 func (q *answerer) led() {
 	var steps []Evidence
 	for e := q.event(q.a.Situation.Event); e != nil && len(steps) < stepsMost; e = q.before(e) {
@@ -152,7 +152,7 @@ func (q *answerer) deed(e *event.Event, fact Statement) Evidence {
 	return p
 }
 
-// lostOp is the write that was lost, or nil.
+// lostOp returns the operation whose write was lost, or nil.
 func (q *answerer) lostOp() *api.Op {
 	m := &q.a.Situation
 	if m.Kind != LostWrite {
@@ -169,7 +169,7 @@ func (q *answerer) lostOp() *api.Op {
 	return nil
 }
 
-// began is the command that began an operation.
+// began returns the ID of the command event that started an operation.
 func (q *answerer) began(op api.OpID) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		if e := q.event(id); e == nil || e.Kind == event.UserCommand && e.Op == op {

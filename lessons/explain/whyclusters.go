@@ -8,7 +8,7 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// clusters shows which members belong together.
+// clusters lists the members grouped by cluster ID.
 func (q *answerer) clusters() {
 	var seen []uint64
 	for _, m := range q.g.View.Members {
@@ -23,7 +23,7 @@ func (q *answerer) clusters() {
 	}
 }
 
-// short is the beginning of an ID, enough to tell it from another one.
+// short abbreviates an ID to its first eight characters.
 func short(id string) string {
 	const most = 8
 	if len(id) <= most {
@@ -32,7 +32,7 @@ func short(id string) string {
 	return id[:most] + "…"
 }
 
-// begun is the command with which a stranger began another cluster.
+// bootstrapEvent returns the command with which the foreign member bootstrapped a new cluster, or 0.
 func (q *answerer) begun() uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)

@@ -8,17 +8,18 @@ import (
 	"etcdscope/cluster/clock"
 )
 
-// lock shows what holds and what is missing for the lock of a client.
+// lock lists which conditions for holding a client's lock are met.
 func (q *answerer) lock() {
 	if m := &q.a.Situation; q.claims(m.Client, m.Value.Key) {
 		q.a.Reason = LockHeld
 	}
 }
 
-// renewals is how often a client renews a lease in its time. A clock that runs so much too fast ends it before.
+// renewals is the number of keep-alives that a client sends per TTL. A leader's clock that is fast by this factor
+// expires the lease between two of them.
 const renewals = 3
 
-// lease shows why a lease has ended: it was not renewed, or the clock of the leader ended it all the same.
+// lease explains a lease expiry: either the lease was not renewed or the leader's clock is fast.
 func (q *answerer) lease() {
 	if q.a.Situation.Kind == LockExpired {
 		q.lock()
@@ -36,7 +37,7 @@ func (q *answerer) lease() {
 	}
 }
 
-// locks shows the same for each of two clients that believe that they have the lock.
+// locks lists the lock conditions for both clients that believe they hold the lock.
 func (q *answerer) locks() {
 	m := &q.a.Situation
 	a, b := q.claims(m.Client, m.Value.Key), q.claims(m.N, m.Value.Key)
@@ -45,7 +46,7 @@ func (q *answerer) locks() {
 	}
 }
 
-// deadlock shows what each of two clients has, and what it waits for.
+// deadlock lists the lock that each of two clients holds and the one it waits for.
 func (q *answerer) deadlock() {
 	m := &q.a.Situation
 	q.add(Holds, HoldsLock, Evidence{Client: m.Client, Value: m.Value})
@@ -54,7 +55,7 @@ func (q *answerer) deadlock() {
 	q.add(Fails, WantsLock, Evidence{Client: m.N, Value: m.Value})
 }
 
-// fenced shows the same for the lock under which a client wrote.
+// fenced lists the conditions of the lock that guarded a rejected write.
 func (q *answerer) fenced() {
 	for _, o := range q.g.View.Ops {
 		if o.Client() == q.a.Situation.Client && o.Err == apierr.ErrNotOwner {
@@ -66,7 +67,8 @@ func (q *answerer) fenced() {
 	}
 }
 
-// claims shows what a lock of a client needs, up to what is missing, and says whether all of it is there.
+// lockConditions lists the conditions for a client to hold a lock, up to the first that fails on the server, and
+// reports whether all are met.
 func (q *answerer) claims(client int, name string) (all bool) {
 	var o *api.Op
 	for _, x := range q.g.View.Contenders() {
@@ -86,13 +88,13 @@ func (q *answerer) claims(client int, name string) (all bool) {
 		}
 		q.add(mark, facts[min(i, len(facts)-1)], Evidence{Client: client})
 		if i > 0 && !c.Holds {
-			break // without a lease there is no key, and without a key no place in the line
+			break // each remaining condition depends on this one
 		}
 	}
 	return all
 }
 
-// compacted shows how far the history is deleted.
+// compacted adds the compaction revision.
 func (q *answerer) compacted() {
 	if lead := q.g.Lead; lead != nil && lead.Store != nil {
 		q.add(Fails, CompactedTo, Evidence{N: int(lead.Store.CompactRevision)})

@@ -9,21 +9,20 @@ import (
 	"etcdscope/raft"
 )
 
-// agreement are the rules without which two sides may decide at the same time.
+// agreementRules are the rules that prevent two partitions from both making decisions.
 var agreement = []string{
 	config.RuleMajority, "one-at-a-time", "one-pending-change", "conf-needs-own-term-commit",
 	"campaign-needs-applied-config", "vote-once", "persist-vote", "persist-term", "vote-after-fsync",
 	"votes-of-own-term", "acks-of-own-term", "wal-sync-vote", config.RuleWipedStaysOut,
 }
 
-// lasting are the rules without which a write that is committed may be lost.
+// durabilityRules are the rules that prevent committed writes from being lost.
 var lasting = []string{
 	config.RuleMajority, config.RuleFsync, "log-check-on-vote", "last-term-first", "one-at-a-time",
 	"commit-current-term-only",
 }
 
-// rests names for a moment the rules without which its usual reason is false, and all that is said of it beside what
-// one sees.
+// assumedRules lists, for each Kind, the rules on which its usual explanation depends.
 var rests = [kinds][]string{
 	Partitioned: agreement, TwoLeaders: agreement,
 	Elected: {config.RuleMajority, "vote-once", "persist-vote"}, Campaign: {"vote-once", "persist-vote"},
@@ -32,7 +31,7 @@ var rests = [kinds][]string{
 	Restarted: {config.RuleFsync, "persist-vote", "persist-term"},
 }
 
-// unguarded is the first rule that is off and on which rests what is said of a kind of moment, or "".
+// disabledAssumption returns the first disabled rule on which the usual explanation of k depends, or "".
 func (g *Connectivity) unguarded(k Kind) string {
 	if c := g.View.Config; c != nil && len(c.Off) > 0 {
 		for _, rule := range rests[k] {
@@ -44,7 +43,7 @@ func (g *Connectivity) unguarded(k Kind) string {
 	return ""
 }
 
-// without is the reason that takes the place of the usual one while a rule is off on which that rests.
+// without returns the reason that replaces the usual one if a rule that it depends on is disabled.
 func (q *answerer) without(k Kind) Reason {
 	rule := q.g.unguarded(k)
 	if rule == "" {
@@ -60,16 +59,16 @@ func (q *answerer) without(k Kind) Reason {
 	return OtherRuleOff
 }
 
-// loss is what a member did not find on its disk when it started again.
+// loss describes the entries that a member was missing after a restart.
 type loss struct {
 	who   raft.ID
-	cut   uint64     // the power cut that took it
-	from  raft.Index // the log ended here then
-	to    raft.Index // and here before; 0: nothing is known to be lost
-	value Value      // the newest write of a client among it
+	cut   uint64     // ID of the power loss event
+	from  raft.Index // last index after the restart
+	to    raft.Index // last index before it, or 0 if no loss is known
+	value Value      // latest client write among the lost entries
 }
 
-// forgot compares what a member wrote last before its newest restart with where its log began again.
+// lostEntries compares a member's last WAL write before its latest restart with the end of its log afterwards.
 func (q *answerer) forgot(who raft.ID) loss {
 	m := q.g.Member(who)
 	if m == nil || !m.Up {
@@ -102,12 +101,12 @@ func (q *answerer) forgot(who raft.ID) loss {
 	return loss{}
 }
 
-// truncates says whether a member threw away a part of its log, after which its length says nothing.
+// truncates reports whether the member truncated its log in e, after which its length is no evidence of loss.
 func truncates(e *event.Event, who raft.ID) bool {
 	return e.Member == who && slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceTruncated })
 }
 
-// newestOf is the newest write of a client behind one entry and up to another.
+// newestOf returns the latest client write with an index in (from, to].
 func (q *answerer) newestOf(from, to raft.Index) (best Value) {
 	var at raft.Index
 	for _, o := range q.g.View.Ops {
@@ -118,7 +117,7 @@ func (q *answerer) newestOf(from, to raft.Index) (best Value) {
 	return best
 }
 
-// back shows what a member lost that started again.
+// restarted explains what a restarted member lost.
 func (q *answerer) back() {
 	l := q.forgot(q.a.Situation.Who)
 	if l.to == 0 {
@@ -134,8 +133,8 @@ func (q *answerer) back() {
 	q.group(Fails, LostPower, &one)
 }
 
-// emptied shows the power cut that emptied the log of a member before it broke a promise, if one did, and what was
-// lost with it.
+// emptied adds the power loss, if any, that destroyed entries of a member before the violation, and reports whether
+// there was one.
 func (q *answerer) emptied(who raft.ID) bool {
 	l := q.forgot(who)
 	if l.to == 0 || l.cut > q.a.Situation.Event {
@@ -152,7 +151,7 @@ func (q *answerer) emptied(who raft.ID) bool {
 	return true
 }
 
-// robbed is the newest power cut that took entries from a member whose log matters to a broken promise; 0: none did.
+// lossEvent returns the latest power loss that destroyed entries relevant to the violation, or 0.
 func (q *answerer) robbed() (cut uint64) {
 	b := &q.a.Situation
 	for _, m := range q.g.View.Members {

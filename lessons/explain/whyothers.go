@@ -11,7 +11,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// down shows why a member does not run.
+// down explains why a member is not running.
 func (q *answerer) down() {
 	m := q.g.Member(q.a.Situation.Who)
 	if m == nil || m.Up {
@@ -41,7 +41,7 @@ func (q *answerer) down() {
 	q.enough(ConnectedCount, q.g.Best)
 }
 
-// read shows how a read found its value, and whether there is a newer one.
+// read explains how a read was served and whether a newer value exists.
 func (q *answerer) read() {
 	m := &q.a.Situation
 	o := q.lastRead()
@@ -49,7 +49,7 @@ func (q *answerer) read() {
 		return
 	}
 	allowed, mark := o.Mode() == api.Local || o.LeaseRead, Fails
-	if allowed { // nothing went wrong
+	if allowed { // a stale result is permitted
 		mark = Plain
 	}
 	if o.State == api.OpDone {
@@ -89,7 +89,7 @@ func (q *answerer) read() {
 	}
 }
 
-// lastRead is the newest read of the moment's client.
+// lastRead returns the latest read of the situation's client, or nil.
 func (q *answerer) lastRead() *api.Op {
 	for _, o := range slices.Backward(q.g.View.Ops) {
 		if o.Kind() == opcode.ClientGet && o.Client() == q.a.Situation.Client {
@@ -99,7 +99,7 @@ func (q *answerer) lastRead() *api.Op {
 	return nil
 }
 
-// unmet shows which condition of a transaction did not hold, and what was found.
+// unmet adds the comparison that failed in a transaction and the value that it found.
 func (q *answerer) unmet() {
 	for _, o := range slices.Backward(q.g.View.Ops) {
 		if o.Txn == nil || o.Txn.Unmet == nil || o.Client() != q.a.Situation.Client {
@@ -119,7 +119,7 @@ func (q *answerer) unmet() {
 	}
 }
 
-// refused shows the error that a client got.
+// rejected adds the error that a client received.
 func (q *answerer) refused() {
 	for _, o := range slices.Backward(q.g.View.Ops) {
 		if o.State == api.OpFailed && o.Client() == q.a.Situation.Client && o.Err != "" {
@@ -129,7 +129,7 @@ func (q *answerer) refused() {
 	}
 }
 
-// condition is a condition as the command txn has it.
+// condition formats a comparison in the syntax of the txn command.
 func condition(c *mvcc.Compare) string {
 	target := [...]string{"version", "create", "mod", "value", "lease"}[c.Target]
 	sign := [...]string{"=", ">", "<", "!="}[c.Result]

@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// nobodyLeads shows which members can win now, and when the next timer runs out.
+// noLeader lists which members can win an election and when the next election timer expires.
 func (q *answerer) nobodyLeads() {
 	chances := q.g.Chances()
 	wins := slices.ContainsFunc(chances, func(c Electability) bool { return c.Wins })
@@ -35,7 +35,7 @@ func (q *answerer) nobodyLeads() {
 	}
 }
 
-// absent names those of some members that are down or frozen.
+// absent lists the members selected by of that are down or paused.
 func (q *answerer) absent(of func(id raft.ID) bool) {
 	down := q.pick(func(m *state.MemberView) bool { return !m.Up && of(m.ID) })
 	frozen := q.pick(func(m *state.MemberView) bool { return m.Up && m.Paused && of(m.ID) })
@@ -43,7 +43,7 @@ func (q *answerer) absent(of func(id raft.ID) bool) {
 	q.group(Fails, ArePaused, &frozen)
 }
 
-// nextTimer is the voter whose timer runs out first, and how many milliseconds it has left.
+// nextTimer returns the voter whose election timer expires first and its remaining time in milliseconds.
 func (q *answerer) nextTimer() (who raft.ID, left int) {
 	best := 0
 	for _, m := range q.g.View.Members {
@@ -55,7 +55,7 @@ func (q *answerer) nextTimer() (who raft.ID, left int) {
 	return who, q.millis(best)
 }
 
-// millis are ticks of a member's clock in milliseconds.
+// millis converts ticks to milliseconds.
 func (q *answerer) millis(ticks int) int {
 	tick := 10 * clock.Millisecond
 	if c := q.g.View.Config; c != nil {
@@ -64,7 +64,7 @@ func (q *answerer) millis(ticks int) int {
 	return int(clock.Time(max(0, ticks)) * tick / clock.Millisecond)
 }
 
-// votes shows the members that voted for the leader.
+// votes lists the members that voted for the leader.
 func (q *answerer) votes() {
 	who := q.a.Situation.Who
 	if q.a.Situation.Kind == Following {
@@ -101,7 +101,7 @@ func (q *answerer) votes() {
 	}
 }
 
-// ranFirst says whether a leader's timer was the first to run out since the election before.
+// timedOutFirst reports whether the leader's timer was the first to expire since the previous election.
 func (q *answerer) ranFirst(lead *state.MemberView) bool {
 	first := raft.None
 	for id := q.newest(lead, raft.TraceElected); id > 1; id-- {
@@ -116,7 +116,7 @@ func (q *answerer) ranFirst(lead *state.MemberView) bool {
 	return first == lead.ID
 }
 
-// vote shows why a member votes for another, or does not.
+// vote explains why a member granted or rejected a vote.
 func (q *answerer) vote() {
 	c, v := q.g.Member(q.a.Situation.Other), q.g.Member(q.a.Situation.Who)
 	if c == nil || v == nil {
@@ -134,7 +134,7 @@ func (q *answerer) vote() {
 	}
 }
 
-// silence shows the member that another one heard last before its timer ran out.
+// silence explains an election timeout: how long the member waited and which leader it last heard from.
 func (q *answerer) silence() {
 	m := q.g.Member(q.a.Situation.Who)
 	if m == nil {
@@ -150,7 +150,7 @@ func (q *answerer) silence() {
 	q.lost(q.lastHeard(q.a.Situation.Event))
 }
 
-// waits shows when a member will ask for votes, and whether it can win.
+// waits adds when a member will campaign and whether it can win.
 func (q *answerer) waits() {
 	m := q.g.Member(q.a.Situation.Who)
 	if m == nil {
@@ -164,7 +164,7 @@ func (q *answerer) waits() {
 	}
 }
 
-// lost says why a member does not hear its leader any more.
+// lost explains why a member no longer hears from its leader.
 func (q *answerer) lost(lead raft.ID) {
 	if lead == raft.None {
 		return
@@ -182,7 +182,7 @@ func (q *answerer) lost(lead raft.ID) {
 	}
 }
 
-// lastHeard is the leader that a member heard last before its timer ran out in an event.
+// lastHeard returns the leader that a member last heard from before the given timeout event, or raft.None.
 func (q *answerer) lastHeard(timeout uint64) raft.ID {
 	e := q.event(timeout)
 	if e == nil {

@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// copies shows the members that store a write, and why the others do not.
+// replicas lists the members that store a write and explains why the others do not.
 func (q *answerer) copies() {
 	m := &q.a.Situation
 	op := q.op()
@@ -47,14 +47,14 @@ func (q *answerer) copies() {
 	q.told(op)
 }
 
-// asked shows why a write is in no log. The moment in which a client asks for it needs no proof.
+// requested explains why a write is not in any log. It adds nothing for the event that issued the write.
 func (q *answerer) asked() {
 	if e := q.event(q.a.Situation.Event); e == nil || e.Kind != event.UserCommand {
 		q.copies()
 	}
 }
 
-// astray shows where a write that was passed on has ended.
+// proposalLost explains a write that was lost while being forwarded.
 func (q *answerer) astray() {
 	m, op := &q.a.Situation, q.op()
 	q.add(Plain, RequestSent, Evidence{Client: m.Client, Who: m.Who})
@@ -62,7 +62,7 @@ func (q *answerer) astray() {
 	q.told(op)
 }
 
-// voters is how many of some members vote.
+// voters returns the number of voters in who.
 func (q *answerer) voters(who *Members) (n int) {
 	for _, id := range who.All() {
 		if q.g.Voter(id) {
@@ -72,7 +72,7 @@ func (q *answerer) voters(who *Members) (n int) {
 	return n
 }
 
-// known is how many voters store a write as far as its leader has heard.
+// known returns the number of voters that the leader knows to store the write of m.
 func (q *answerer) known(m *Situation) (n int) {
 	l := q.g.keeper(m)
 	if l == nil {
@@ -86,7 +86,7 @@ func (q *answerer) known(m *Situation) (n int) {
 	return n
 }
 
-// value is what the moment says was written, or what the operation asks for.
+// value returns the situation's write, or that of op if the situation has none.
 func (q *answerer) value(op *api.Op) Value {
 	if q.a.Situation.Value.IsZero() && op != nil {
 		return ValueOf(op)
@@ -94,7 +94,7 @@ func (q *answerer) value(op *api.Op) Value {
 	return q.a.Situation.Value
 }
 
-// missing says why those that do not store a write do not.
+// missing explains why the members outside have do not store the write.
 func (q *answerer) missing(have *Members) {
 	from := q.a.Situation.Who
 	if l := q.g.keeper(&q.a.Situation); l != nil {
@@ -111,7 +111,7 @@ func (q *answerer) missing(have *Members) {
 	}
 }
 
-// stores says whether a member has the entry of a moment on its disk, or a snapshot that holds it.
+// stores reports whether o has persisted the entry of m or a snapshot that covers it.
 func (q *answerer) stores(o *state.MemberView, m *Situation) bool {
 	e, ok := o.Raft.Entry(m.Index)
 	if !ok {
@@ -120,12 +120,12 @@ func (q *answerer) stores(o *state.MemberView, m *Situation) bool {
 	return e.Term == m.Term && m.Index <= o.Raft.DurableIndex
 }
 
-// committed says whether the entry of a moment is committed.
+// committed reports whether the entry of m is committed.
 func (q *answerer) committed(m *Situation) bool {
 	return m.Index > 0 && q.g.View.Committed(&raft.Entry{Term: m.Term, Index: m.Index})
 }
 
-// keeperEntry is the entry of a moment in the log of a leader that has it, and that leader.
+// leaderEntry returns the entry of m and the leader whose log has it, or a nil leader if there is none.
 func (g *Connectivity) keeperEntry(m *Situation) (raft.Entry, *state.MemberView) {
 	l := g.keeper(m)
 	if l == nil {
@@ -135,7 +135,7 @@ func (g *Connectivity) keeperEntry(m *Situation) (raft.Entry, *state.MemberView)
 	return e, l
 }
 
-// op is the operation that a moment is about, or nil.
+// op returns the operation that the situation refers to, or nil.
 func (q *answerer) op() *api.Op {
 	m := &q.a.Situation
 	if m.Index > 0 {
@@ -149,7 +149,7 @@ func (q *answerer) op() *api.Op {
 	return nil
 }
 
-// told says what the client of a write knows.
+// clientStatus adds what the client of o knows about its result.
 func (q *answerer) told(o *api.Op) {
 	switch {
 	case o == nil:
@@ -162,8 +162,8 @@ func (q *answerer) told(o *api.Op) {
 	}
 }
 
-// dropped shows why an entry had to go: too few copies, another one in its place, and a client that was promised
-// nothing.
+// dropped explains a truncation: which members still have the entry, what replaced it, and whether its client was
+// acknowledged.
 func (q *answerer) dropped() {
 	m := &q.a.Situation
 	have := q.pick(func(o *state.MemberView) bool { return q.stores(o, m) })
@@ -180,7 +180,7 @@ func (q *answerer) dropped() {
 	q.told(opOf(q.g.View, m.Term, m.Index))
 }
 
-// sides shows the members that each side of a cut network reaches.
+// sides lists the members of each partition.
 func (q *answerer) sides() {
 	for side := range q.g.Groups {
 		with := q.pick(func(m *state.MemberView) bool { return q.g.Side(m.ID) == side })

@@ -10,17 +10,17 @@ import (
 	"etcdscope/raft"
 )
 
-// blocked is a time in which a member could not go on.
+// blocked is an interval during which a member could not make progress.
 type blocked struct {
 	who      raft.ID
 	why      Delay
 	from, to clock.Time
 }
 
-// forever is the end of a hold that has none yet.
+// forever is the end time of an interval that is still open.
 const forever = clock.Time(math.MaxInt64)
 
-// keepBusy notes what keeps members from their work: a disk that writes, a pause, a crash.
+// trackBlocked records the disk writes, pauses and crashes that block members.
 func (f *finder) keepBusy(e *event.Event) {
 	switch e.Kind {
 	case event.Tick:
@@ -37,7 +37,7 @@ func (f *finder) keepBusy(e *event.Event) {
 	}
 }
 
-// changed notes that a command stopped a member, or let it go on.
+// changed records that a command stopped, paused, started or resumed a member.
 func (f *finder) changed(id raft.ID, how fault.Kind, at clock.Time) {
 	switch how {
 	case fault.Paused:
@@ -58,7 +58,7 @@ func (f *finder) begins(id raft.ID, why Delay, at clock.Time) {
 	f.holds = append(f.holds, blocked{id, why, at, forever})
 }
 
-// ends closes the newest hold of a member, or one that began before the request.
+// ends closes the member's latest open interval. If there is none, the interval began before the request.
 func (f *finder) ends(id raft.ID, why Delay, at clock.Time) {
 	for i := len(f.holds) - 1; i >= 0; i-- {
 		if h := &f.holds[i]; h.who == id && h.why == why && h.to == forever {
@@ -69,7 +69,7 @@ func (f *finder) ends(id raft.ID, why Delay, at clock.Time) {
 	f.holds = append(f.holds, blocked{id, why, f.w.Begin, at})
 }
 
-// held says which of some reasons kept a member from its work for most of a time, if one did.
+// held returns the first of reasons that blocked a member for more than half of the given interval.
 func (f *finder) held(id raft.ID, from, to clock.Time, reasons ...Delay) (Delay, bool) {
 	var sums [NumDelays]clock.Time
 	for _, h := range f.holds {
@@ -85,15 +85,15 @@ func (f *finder) held(id raft.ID, from, to clock.Time, reasons ...Delay) (Delay,
 	return 0, false
 }
 
-// until says whether a member was held to the very end of a wait. If the member was free before the end, it waited for
-// another one: a new leader sends a member nothing more until it has answered once.
+// until reports whether a member was blocked right up to end. If not, it was waiting for a peer: a new leader sends a
+// follower nothing more until it has responded once.
 func (f *finder) until(id raft.ID, why Delay, end clock.Time) bool {
 	return slices.ContainsFunc(f.holds, func(h blocked) bool {
 		return h.who == id && h.why == why && h.from < end && h.to >= end-clock.Millisecond
 	})
 }
 
-// stillHeld notes the members that are down or paused now and were so before the request.
+// stillHeld records the members that have been down or paused since before the request.
 func (f *finder) stillHeld() {
 	for _, m := range f.r.View.Members {
 		why, stands := Down, !m.Up

@@ -13,52 +13,52 @@ import (
 	"etcdscope/mvcc"
 )
 
-// Chart is the requests of all clients on one axis, with the faults.
+// Chart is a timeline of all clients' requests and of the faults that affected them.
 type Chart struct {
-	Bars   []Bar // in the order of their calls
+	Bars   []Bar // ordered by call time
 	Faults []Fault
 }
 
-// Bar is a request, from its call to its answer.
+// Bar is one request in a Chart, from its call to its response.
 type Bar struct {
 	Op      *api.Op
 	Verdict Verdict
-	Newer   *api.Op // what the verdict is about: another write, or a read that brought a newer value
+	Newer   *api.Op // the write, or read of a newer value, that Verdict refers to
 }
 
-// Fault is a change that disturbed members, links or disks, or repaired them.
+// Fault is the injection or repair of a member, network or disk fault.
 type Fault struct {
 	At    clock.Time
 	Event uint64
 	Kind  fault.Kind
-	Text  string // the command that brought it
+	Text  string // text of the command
 }
 
-// Verdict says whether a read brought the newest value, and if not, why that may be so.
+// Verdict classifies a request by how it is ordered relative to other requests for the same key.
 type Verdict uint8
 
 // The verdicts.
 const (
-	Unclassified      Verdict = iota // it is no read of one key, or it has no answer
-	ConcurrentWrite                  // it is a write, and Newer was under way at the same time: their revisions have an order
-	Fresh                            // nothing newer was there
-	ConcurrentRead                   // Newer was under way at the same time: either value is right
-	StaleSerializable                // Newer was done before, but only one member was asked: it may be behind
-	StaleLeaseRead                   // likewise, but the leader trusted its lease
-	NotLinearizable                  // Newer was done before, and the read had to see it
+	Unclassified      Verdict = iota // neither a completed single-key read nor a concurrent write
+	ConcurrentWrite                  // a write that overlaps the write Newer; their revisions order them
+	Fresh                            // the read returned the latest value
+	ConcurrentRead                   // the read overlaps Newer, so either value is linearizable
+	StaleSerializable                // Newer completed first, but a serializable read may be stale
+	StaleLeaseRead                   // Newer completed first, but the leader served a lease-based read
+	NotLinearizable                  // Newer completed first, and the read should have observed it
 	NumVerdicts
 )
 
-// ChartBuilder draws up charts, one after the other. The zero value is ready.
+// ChartBuilder builds successive charts incrementally. The zero value is ready to use.
 type ChartBuilder struct {
-	ops    []*api.Op // the operations from which bars was made
+	ops    []*api.Op // operations from which bars was computed
 	bars   []Bar
 	faults []Fault
-	next   uint64       // the first event that was not read for faults
-	last   *event.Event // the one before it
+	next   uint64       // ID of the next event to scan for faults
+	last   *event.Event // last event scanned
 }
 
-// Chart lists what the present knows of requests, and the faults since shortly before the first of them.
+// Chart returns the requests in r.View and the faults from shortly before the first request up to the event pos.
 func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 	c.read(r, pos)
 	if !slices.Equal(c.ops, r.View.Ops) { // classifying takes quadratic time
@@ -78,7 +78,7 @@ func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 	first := out.Bars[0].Op.Called
 	past := c.faults[:sort.Search(len(c.faults), func(i int) bool { return c.faults[i].Event > pos })]
 	for i := range past {
-		if past[i].At >= first-settles { // what broke just before matters too
+		if past[i].At >= first-settles { // include faults just before the first request
 			out.Faults = past[i:]
 			break
 		}
@@ -86,36 +86,36 @@ func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 	return out
 }
 
-// Charted says whether an operation reads or writes keys for a client.
+// Charted reports whether o is a client's key-value request, and so appears in a Chart.
 func Charted(o *api.Op) bool {
 	return o.KVOp() != (mvcc.Op{}) && o.Parent == 0 && !o.Login
 }
 
-// read goes on with the events where it stopped, unless the past is another one now.
+// read scans the new events for faults. It starts over if the history has changed.
 func (c *ChartBuilder) read(r *Run, pos uint64) {
 	if c.next == 0 || c.last != nil && r.Event(c.last.ID) != c.last {
 		*c = ChartBuilder{next: 1, faults: c.faults[:0:0]}
 	}
 	for ; c.next <= pos; c.next++ {
 		e := r.Event(c.next)
-		if e == nil { // it is forgotten
+		if e == nil { // no longer in the history
 			continue
 		}
 		c.last = e
 		i := slices.IndexFunc(e.Changes, func(x fault.Change) bool { return x.Kind.AffectsRequests() })
-		if i >= 0 { // of several that one command brought, one says enough
+		if i >= 0 { // one fault per command is enough
 			c.faults = append(c.faults, Fault{e.At, e.ID, e.Changes[i].Kind, e.Command().Text})
 		}
 	}
 }
 
-// Classify is the verdict on one request.
+// Classify returns the verdict on one request.
 func Classify(v *state.View, o *api.Op) Verdict {
 	verdict, _ := judge(v, o)
 	return verdict
 }
 
-// judge compares a read with whatever else is known of its key.
+// classify compares o with the other operations on its key. It returns the verdict and the operation that it refers to.
 func judge(v *state.View, o *api.Op) (Verdict, *api.Op) {
 	if changes(o) && version(o) > 0 {
 		return tied(v, o)
@@ -141,12 +141,12 @@ func judge(v *state.View, o *api.Op) (Verdict, *api.Op) {
 	return Fresh, nil
 }
 
-// knows says whether an operation writes a key or reads its newest value.
+// touches reports whether o writes key or reads its latest value.
 func knows(o *api.Op, key []byte) bool {
 	return o.MutationOf(key) != mvcc.Op{} || o.ReadsLatest() && bytes.Equal(o.Key(), key)
 }
 
-// tied finds a write of the same key that was under way at the same time, and has an answer too.
+// concurrentWrite finds a completed write to the same key that overlaps o in time.
 func tied(v *state.View, o *api.Op) (Verdict, *api.Op) {
 	for _, w := range v.Ops {
 		beside := w.CallEvent < o.ReturnEvent && o.CallEvent < w.ReturnEvent
@@ -157,7 +157,7 @@ func tied(v *state.View, o *api.Op) (Verdict, *api.Op) {
 	return Unclassified, nil
 }
 
-// meet says whether an operation writes a key that another one writes, too, or with which its range begins.
+// sharesKey reports whether o writes a key that other puts, or at which a delete range of other starts.
 func meet(o, other *api.Op) bool {
 	for w := range other.Mutations() {
 		if w.Put != nil && o.MutationOf(w.Put.Key) != (mvcc.Op{}) || w.Delete != nil && o.MutationOf(w.Delete.Key) != (mvcc.Op{}) {
@@ -167,7 +167,7 @@ func meet(o, other *api.Op) bool {
 	return false
 }
 
-// found says whether a read knew of what another operation did or found: its answer has the revision of all data.
+// observed reports whether the read o reflects the result of w. It relies on the store revision in the response.
 func found(o, w *api.Op) bool {
 	if w.Rev != 0 || w.State == api.OpFailed {
 		return version(w) <= o.Rev
@@ -176,7 +176,7 @@ func found(o, w *api.Op) bool {
 	return put != nil && !put.IgnoreValue && len(o.KVs) == 1 && bytes.Equal(o.KVs[0].Value, put.Value)
 }
 
-// missed says why a read may have missed what was done before it was asked for.
+// missed returns the verdict on a read that missed a write which completed before the read was called.
 func missed(o *api.Op) Verdict {
 	switch {
 	case o.Mode() == api.Local:
@@ -187,7 +187,7 @@ func missed(o *api.Op) Verdict {
 	return NotLinearizable
 }
 
-// changes says whether an operation may have changed keys: one that was refused did not.
+// mayMutate reports whether o may have changed keys. A rejected operation has not.
 func changes(o *api.Op) bool {
 	for range o.Mutations() {
 		return o.State != api.OpFailed
@@ -195,7 +195,7 @@ func changes(o *api.Op) bool {
 	return false
 }
 
-// version is the revision that an operation gave its key or found there; 0 is not known.
+// version returns the revision that o wrote or read for its key, or 0 if it is unknown.
 func version(o *api.Op) int64 {
 	switch {
 	case o.ReadsLatest() && len(o.KVs) == 1:

@@ -8,7 +8,7 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// disk reads what a member writes, applies and stores.
+// disk records the WAL, apply, backend and watch stages that e starts or completes.
 func (f *finder) disk(e *event.Event) {
 	id, index := e.Member, f.w.Index
 	if index == 0 || !f.has(id) {
@@ -52,7 +52,7 @@ func (f *finder) disk(e *event.Event) {
 	}
 }
 
-// watched says whether a watch follows the key of the write.
+// watched reports whether the given watch covers the key of the write.
 func (f *finder) watched(id api.OpID) bool {
 	i := slices.IndexFunc(f.r.View.Ops, func(o *api.Op) bool { return o.ID == id })
 	if i < 0 || len(f.key) == 0 {

@@ -1,10 +1,10 @@
-// Package trace says what became of clients' requests: the way of one write through every layer of every member, and
-// all requests side by side on one axis with the faults.
+// Package trace reconstructs the progress of client requests: the path of one write or read through each layer of each
+// member, and a timeline of all requests and faults.
 //
-// It reads recorded events and a view and answers with times, stages and codes; package i18n has the words. It judges
-// one thing only: what an answer waited for, and why an old value may be an answer.
+// It reads recorded events and a view and returns times, stages and codes, which package i18n turns into text. It also
+// determines what a response waited for and why a read may have been stale.
 //
-// Start reading at requestpath.go, then path.go; chart.go has the requests on their axis.
+// Start reading at writepath.go, then criticalpath.go. The timeline is in chart.go.
 package trace
 
 //go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Delay,Stage,Step,Verdict -output names_string.go

@@ -10,50 +10,50 @@ import (
 	"etcdscope/raft"
 )
 
-// Delay is what an answer can wait for.
+// Delay is the reason why a response had to wait.
 type Delay uint8
 
-// What an answer waits for.
+// The reasons for a delay. Who and Other are fields of Leg and Bottleneck.
 const (
-	Work           Delay = iota // Who works on it, which takes hardly any time
-	Client                      // it is between the client and Who
-	Disk                        // the disk of Who
-	Link                        // messages between Who and Other
-	LossyLink                   // the same, and some of them were lost
-	NoQuorum                    // Who leads and reaches too few members
-	Leaderless                  // Who knows no leader
-	Paused                      // Who stands still
+	Work           Delay = iota // processing on Who, which is usually negligible
+	Client                      // network latency between the client and Who
+	Disk                        // disk I/O on Who
+	Link                        // network latency between Who and Other
+	LossyLink                   // like Link, but messages were lost
+	NoQuorum                    // the leader Who reaches too few members
+	Leaderless                  // Who has no leader
+	Paused                      // Who is paused
 	Down                        // Who is down
-	LeadershipLost              // Who led and does not any more, for no reason that is known
+	LeadershipLost              // Who lost leadership for an unknown reason
 	NumDelays
 )
 
-// Leg is a part of the way for which the answer waited. The next one begins where it ends.
+// Leg is one segment of a write's critical path. Each leg starts where the previous one ends.
 type Leg struct {
 	Stage      Stage
-	Member     raft.ID // whose stage it is
+	Member     raft.ID // member on which Stage runs
 	Why        Delay
-	Who, Other raft.ID // the members that Why is about
+	Who, Other raft.ID // members that Why refers to
 	From, To   clock.Time
-	Open       bool // it did not end before the client's wait did
+	Open       bool // whether it was unfinished when the client stopped waiting
 }
 
-// Took is how long the leg lasted.
+// Took returns the duration of the leg.
 func (l *Leg) Took() clock.Time { return l.To - l.From }
 
-// path finds what the answer waited for, from the call on.
+// path computes the critical path from the call to the response.
 func (f *finder) path() {
 	at := f.w.Begin
 	for _, l := range f.plan() {
 		s := f.span(l.Member, l.Stage)
-		if l.To > 0 { // until another one led
+		if l.To > 0 { // it lasts until the next leader's election
 			s = &Span{To: l.To, Event: math.MaxUint64}
 		}
 		if s.Done() && s.To < at {
-			continue // it was over before: the answer did not wait for it
+			continue // it finished earlier, so it is not on the critical path
 		}
 		if !s.Done() && f.w.State == api.OpDone {
-			continue // the answer came without it, as where a rule is off
+			continue // the response did not need it, as when a rule is disabled
 		}
 		l.From, l.To, l.Open = at, s.To, !s.Done() || s.To > f.w.End
 		if l.Open {
@@ -66,8 +66,8 @@ func (f *finder) path() {
 	}
 }
 
-// plan is the way that leads to an answer: through the asked member, the leader, and that member whose copy makes the
-// majority.
+// plan returns the stages that lead to a response. They run on the contacted member, the leader, and the member whose
+// replica completes the quorum.
 func (f *finder) plan() []Leg {
 	w := f.w
 	plan := []Leg{{Stage: Request, Member: w.Via, Why: Client}, {Stage: Admission, Member: w.Via, Why: Leaderless}}
@@ -87,7 +87,8 @@ func (f *finder) plan() []Leg {
 	if f.decided != raft.None && f.decided != w.Leader {
 		plan = append(plan, Leg{Stage: Commit, Member: w.Leader, Why: LeadershipLost, Other: f.successor, To: f.crowned})
 	}
-	last, judge := cmp.Or(f.by, f.decided), f.decided // by is empty if the leader's own copy made the majority
+	// f.by is None if the leader's own replica completed the quorum.
+	last, judge := cmp.Or(f.by, f.decided), f.decided
 	if judge == raft.None {
 		last, judge = f.nearest(), w.Leader
 	}
@@ -105,7 +106,7 @@ func (f *finder) plan() []Leg {
 	return append(plan, Leg{Stage: Apply, Member: w.Via, Why: Work}, answer)
 }
 
-// walk adds a leg, and says what was behind it. A message may have waited at its sender before it left.
+// walk appends a leg and determines its cause. A network leg is split if its message waited at the sender.
 func (f *finder) walk(l Leg, s *Span) {
 	l.Who = l.Member
 	if l.Why == LeadershipLost {
@@ -140,18 +141,18 @@ func (f *finder) walk(l Leg, s *Span) {
 		}
 		f.w.Path = append(f.w.Path, first)
 	}
-	if why, ok := f.held(to, l.From, l.To, Down, Paused); ok { // it reads messages while its disk works
+	if why, ok := f.held(to, l.From, l.To, Down, Paused); ok { // a busy disk does not block receiving
 		l.Why, l.Who, l.Other = why, to, raft.None
 	} else if s.lost && s.sent == 0 {
 		l.Why = LossyLink
-		if l.Stage == Append && !f.w.Committed { // the nearest of those that are missing
+		if l.Stage == Append && !f.w.Committed { // the most advanced of the missing members
 			l.Why, l.Who, l.Other = NoQuorum, from, raft.None
 		}
 	}
 	f.w.Path = append(f.w.Path, l)
 }
 
-// nearest is the member whose copy would make the majority, if those that are ahead of others stay so.
+// nearest returns the member whose replica would complete the quorum if the members keep their current order.
 func (f *finder) nearest() raft.ID {
 	conf := f.r.View.Conf()
 	if conf == nil {

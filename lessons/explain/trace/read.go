@@ -11,27 +11,27 @@ import (
 	"etcdscope/raft"
 )
 
-// finder reads the events of a run for one write.
+// finder builds a WritePath from the events of a run.
 type finder struct {
 	r   *Run
 	w   *WritePath
 	key []byte
 
-	handed    clock.Time            // when the asked member passed it on
-	target    raft.ID               // the member that it was passed to
-	by        raft.ID               // the member whose copy made the majority
-	decided   raft.ID               // the leader that found so
-	gone      [config.MaxNodes]bool // members that have dropped the entry
-	works     [config.MaxNodes]bool // members that have been seen at work since the call
-	holds     []blocked             // what kept members busy meanwhile
-	successor raft.ID               // the leader that was elected after the write had come to the one before
-	crowned   clock.Time            // when that was
-	left      clock.Time            // when the leader before knew; 0: not yet
+	handed    clock.Time            // when the contacted member forwarded the write
+	target    raft.ID               // member to which it was forwarded
+	by        raft.ID               // member whose replica completed the quorum
+	decided   raft.ID               // leader that committed the entry
+	gone      [config.MaxNodes]bool // members that have truncated the entry
+	works     [config.MaxNodes]bool // members seen running since the call
+	holds     []blocked             // intervals during which members were blocked
+	successor raft.ID               // next leader after the one that received the write
+	crowned   clock.Time            // when successor was elected
+	left      clock.Time            // when the previous leader stepped down, or 0
 }
 
 func (f *finder) span(id raft.ID, s Stage) *Span { return f.w.Span(id, s) }
 
-// reach ends a stage, unless it is over.
+// reach completes a stage, unless it is already complete.
 func (f *finder) reach(id raft.ID, s Stage, from clock.Time, e *event.Event) *Span {
 	x := f.span(id, s)
 	if !x.Done() {
@@ -41,7 +41,7 @@ func (f *finder) reach(id raft.ID, s Stage, from clock.Time, e *event.Event) *Sp
 	return x
 }
 
-// by says which of the rules that an event followed is that of the stage.
+// by attributes the stage to rule r, if r is not nil.
 func (s *Span) by(r *raft.Rule) *Span {
 	if r != nil {
 		s.Rule, s.Source = r.ID, r.Source
@@ -49,7 +49,7 @@ func (s *Span) by(r *raft.Rule) *Span {
 	return s
 }
 
-// since is when a member was done with what comes before a stage.
+// since returns when a member completed the last stage before s.
 func (f *finder) since(id raft.ID, s Stage) clock.Time {
 	at := f.w.Begin
 	for before := range s {
@@ -75,7 +75,7 @@ func (f *finder) read(e *event.Event) {
 	}
 }
 
-// client reads what its client does and hears.
+// client records the request, response or timeout of the write's client.
 func (f *finder) client(e *event.Event) {
 	w := f.w
 	switch e.Kind {
@@ -85,7 +85,7 @@ func (f *finder) client(e *event.Event) {
 		f.reach(w.Via, Request, w.Begin, e)
 		if e.Err != "" {
 			f.reach(w.Via, Admission, e.At, e)
-			w.RejectedBy, w.Index = w.Via, 0 // what may stand in the log is an alarm
+			w.RejectedBy, w.Index = w.Via, 0 // the entry in the log, if any, is an alarm
 		}
 	case event.ClientResponse:
 		if w.State != api.OpPending || e.Note.Code == event.RequestRetried {
@@ -109,7 +109,7 @@ func (f *finder) client(e *event.Event) {
 	}
 }
 
-// message reads what a message brings, or that it is lost.
+// message records the delivery or loss of a message that concerns the write.
 func (f *finder) message(e *event.Event) {
 	m := e.Msg
 	if m == nil {
@@ -130,19 +130,19 @@ func (f *finder) message(e *event.Event) {
 	case e.Kind == event.Lost && m.Type == raft.MsgAppResp && m.Index >= f.w.Index && !m.Reject:
 		f.span(m.From, Ack).lost = true
 	case e.Kind == event.Handle && carries && f.appends(e):
-		f.gone[m.To-1] = false // a later leader may bring it back
+		f.gone[m.To-1] = false // a later leader may replicate it again
 		f.reach(m.To, Append, f.span(m.From, Append).To, e).sent = m.SentAt
 	}
 }
 
-// appends says whether a member took entries into its log.
+// appends reports whether the member appended entries up to at least the write's index in e.
 func (f *finder) appends(e *event.Event) bool {
 	return slices.ContainsFunc(e.Trace, func(x raft.TraceEvent) bool {
 		return x.Kind == raft.TraceAppended && x.Index >= f.w.Index
 	})
 }
 
-// fact reads what Raft did.
+// raftTrace records the stages that a Raft trace event completes.
 func (f *finder) fact(e *event.Event, x *raft.TraceEvent) {
 	w, id := f.w, e.Member
 	covers := w.Index > 0 && raft.Index(x.Old) < w.Index && x.Index >= w.Index
@@ -182,10 +182,10 @@ func (f *finder) fact(e *event.Event, x *raft.TraceEvent) {
 	}
 }
 
-// has says whether the entry is in a member's log: another one may have taken its place.
+// has reports whether the entry is in a member's log and has not been truncated.
 func (f *finder) has(id raft.ID) bool { return f.span(id, Append).Done() && !f.gone[id-1] }
 
-// proposed notes that the leader takes the write into its log.
+// proposed records that the leader appended the write to its log.
 func (f *finder) proposed(e *event.Event) {
 	w, id := f.w, e.Member
 	w.Leader = id
@@ -201,7 +201,7 @@ func (f *finder) proposed(e *event.Event) {
 	f.reach(id, Append, from, e)
 }
 
-// committed notes that a member learns that a majority has the write.
+// committed records that a member learned of the entry's commit.
 func (f *finder) committed(e *event.Event, x *raft.TraceEvent) {
 	from := e.At
 	if x.Of > 0 && f.decided == raft.None {

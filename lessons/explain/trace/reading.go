@@ -9,47 +9,47 @@ import (
 	"etcdscope/raft"
 )
 
-// Step is a part of the way of a read.
+// Step is one phase of a read.
 type Step uint8
 
-// The steps, in their order. Who does them; Other is of the same sentence.
+// The steps, in order. Who, Other and Index are fields of Hop.
 const (
 	RequestArrives    Step = iota // the request reaches Who
-	ServeLocally                  // Who answers by itself: the client asked for that
-	ForwardReadIndex              // Who asks the leader Other, which gets the question
-	ConfirmLeadership             // a majority tells Who that it still leads
-	TrustLease                    // Who trusts its lease and does not ask whether it still leads
-	ReceiveReadIndex              // Who hears from Other that the entry Index is enough
-	WaitForApply                  // Who has applied that entry
-	Respond                       // the client has its answer
+	ServeLocally                  // Who serves a serializable read locally
+	ForwardReadIndex              // Who sends MsgReadIndex to the leader Other
+	ConfirmLeadership             // a quorum confirms that Who is still leader
+	TrustLease                    // Who relies on its lease instead of confirming its leadership
+	ReceiveReadIndex              // Who receives the read index Index from Other
+	WaitForApply                  // Who applies entries up to the read index
+	Respond                       // the client receives the response
 	NumSteps
 )
 
-// Hop is one step of a read, and what it waited for.
+// Hop is one timed step of a ReadPath.
 type Hop struct {
 	Step       Step
 	Who, Other raft.ID
 	From, To   clock.Time
-	Event      uint64 // that ended it; 0: the client still waits for it, or has given up
-	Rule       string // that was followed
+	Event      uint64 // ID of the event that completed it, or 0 if it is unfinished
+	Rule       string // ID of the rule that was applied
 	Index      raft.Index
 }
 
-// Took is how long the step lasted.
+// Took returns the duration of the step.
 func (h *Hop) Took() clock.Time { return h.To - h.From }
 
-// ReadPath is what became of one read.
+// ReadPath is the trace of one read.
 type ReadPath struct {
 	Op         *api.Op
 	Begin, End clock.Time
 	Hops       []Hop
 
-	asked []uint64 // by which the leader's answer is known
-	round int      // of heartbeats that must be answered; 0: none
-	lead  raft.ID  // the leader that asks the others
+	asked []uint64 // contexts of the MsgReadIndex requests sent
+	round int      // heartbeat round that must be acknowledged, or 0
+	lead  raft.ID  // leader that runs the round
 }
 
-// Read follows a read from the call to the answer, or as far as it has come.
+// Read traces a read from its call to its response, or as far as it has progressed.
 func Read(r *Run, o *api.Op) *ReadPath {
 	x := &ReadPath{Op: o, Begin: o.Called, End: o.Called}
 	for id := o.CallEvent; id <= r.End; id++ {
@@ -70,7 +70,7 @@ func Read(r *Run, o *api.Op) *ReadPath {
 	return x
 }
 
-// waits adds the step that has not come to its end.
+// waits appends the step that is still unfinished.
 func (x *ReadPath) waits() {
 	if len(x.Hops) == 0 {
 		return
@@ -88,7 +88,7 @@ func (x *ReadPath) waits() {
 	x.Hops = append(x.Hops, open)
 }
 
-// read takes in one event on the way.
+// read processes one event.
 func (x *ReadPath) read(e *event.Event) {
 	o := x.Op
 	if e.Kind == event.ClientRequest && e.Op == o.ID {
@@ -97,7 +97,7 @@ func (x *ReadPath) read(e *event.Event) {
 	if e.Member == raft.None || len(x.Hops) == 0 {
 		return
 	}
-	for _, m := range e.Sent { // it asks again when no answer comes
+	for _, m := range e.Sent { // the member retries if no response arrives
 		if m.Type == raft.MsgReadIndex && m.From == o.Via {
 			x.asked = append(x.asked, m.Context)
 		}
@@ -113,7 +113,7 @@ func (x *ReadPath) read(e *event.Event) {
 	}
 }
 
-// index takes in what a leader finds out about the index of the read, or what its member hears of it.
+// index records the leader's progress in determining the read index, or its arrival at the contacted member.
 func (x *ReadPath) index(e *event.Event, f *raft.TraceEvent) {
 	last := x.Hops[len(x.Hops)-1].Step
 	mine := x.lead == e.Member && f.N == x.round
@@ -130,14 +130,14 @@ func (x *ReadPath) index(e *event.Event, f *raft.TraceEvent) {
 		if last == ConfirmLeadership || last == TrustLease {
 			x.hop(e, Hop{Step: ReceiveReadIndex, Who: e.Member, Other: f.Peer, Index: f.Index})
 		}
-	default: // by lease, alone, or with the rule off
+	default: // lease-based read, single voter, or rule disabled
 		if last == RequestArrives || last == ForwardReadIndex {
 			x.hop(e, Hop{Step: TrustLease, Who: e.Member, Rule: f.Rule.ID, Index: f.Index})
 		}
 	}
 }
 
-// ends adds what was left: the member that answers may have had to apply something first.
+// ends appends the final steps, including any wait for the applied index to catch up.
 func (x *ReadPath) ends(r *Run, e *event.Event) {
 	if len(x.Hops) == 0 || e.Kind == event.ClientTimeout {
 		return
@@ -151,7 +151,7 @@ func (x *ReadPath) ends(r *Run, e *event.Event) {
 	x.hop(e, Hop{Step: Respond, Who: x.Op.Via})
 }
 
-// hop adds a step that begins where the one before ended.
+// hop appends a step that starts where the previous one ended.
 func (x *ReadPath) hop(e *event.Event, h Hop) {
 	h.From, h.To, h.Event = x.Begin, e.At, e.ID
 	if n := len(x.Hops); n > 0 {

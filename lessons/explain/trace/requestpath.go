@@ -10,84 +10,84 @@ import (
 	"etcdscope/raft"
 )
 
-// Run is a run as far as it is recorded. After going back in time it reaches beyond the present.
+// Run is the recorded history of a simulation. After a rewind it extends beyond the current position.
 type Run struct {
-	View  *state.View // the present
-	End   uint64      // the last recorded event
+	View  *state.View // state at the current position
+	End   uint64      // ID of the last recorded event
 	Event func(id uint64) *event.Event
 }
 
-// Stage is a layer that a write goes through, in the order of its way.
+// Stage is one phase of a write. Stages are numbered in the order in which a write passes through them.
 type Stage uint8
 
 // The stages.
 const (
-	Request       Stage = iota // the request reaches the member that its client asks
-	Admission                  // that member lets it in: it may refuse it, or know no leader
-	Forward                    // a follower passes it on to the leader
-	Append                     // it is in the member's log, in memory
-	Write                      // in the member's WAL, not yet on disk
-	Sync                       // on disk
-	Ack                        // the leader knows that
-	Commit                     // the member knows that a majority has it
-	Apply                      // the member's data has changed
-	Revision                   // and has this revision now
-	BackendCommit              // the change is in the db file
-	Watch                      // a client that watches the key knows
-	Response                   // the client that asked knows
+	Request       Stage = iota // the request reaches the contacted member
+	Admission                  // that member admits it; it may reject it or wait for a leader
+	Forward                    // a follower forwards it to the leader
+	Append                     // the entry is appended to the in-memory log
+	Write                      // the entry is written to the WAL but not yet synced
+	Sync                       // the WAL is synced
+	Ack                        // the leader receives the member's acknowledgment
+	Commit                     // the member learns that the entry is committed
+	Apply                      // the entry is applied to the MVCC store
+	Revision                   // the store reaches the new revision
+	BackendCommit              // the change is committed to the bbolt backend
+	Watch                      // a watcher of the key receives the event
+	Response                   // the client receives the response
 	NumStages
 )
 
-// Span is a stage at one member.
+// Span is the execution of one Stage on one member.
 type Span struct {
 	From, To clock.Time
-	Event    uint64     // which ended it; 0: it has not come to that
-	Rev      int64      // of Apply and Revision
-	Rule     string     // that was followed, as Event.Reason has it
-	Source   string     // where that rule is written
-	sent     clock.Time // when the message left that brought it
-	lost     bool       // a message that should have brought it was lost
+	Event    uint64     // ID of the event that completed it, or 0 if it is unfinished
+	Rev      int64      // store revision, for Apply and Revision
+	Rule     string     // ID of the rule that was applied; see event.Event.Reason
+	Source   string     // citation for Rule
+	sent     clock.Time // send time of the message that completed it
+	lost     bool       // whether a message that would have completed it was lost
 }
 
-// Done says whether the stage is over.
+// Done reports whether the stage is complete.
 func (s *Span) Done() bool { return s.Event != 0 }
 
-// Took is how long the stage lasted.
+// Took returns the duration of the stage.
 func (s *Span) Took() clock.Time { return max(0, s.To-s.From) }
 
-// WritePath is what became of one write.
+// WritePath is the trace of one write.
 type WritePath struct {
 	ID          api.OpID
-	Title       string // c1#3
+	Title       string // operation label, such as "c1#3"
 	Client      int
-	Value       explain.Value // what it writes; zero for one that writes no key
-	Via         raft.ID       // the member that was asked
-	Leader      raft.ID       // the first that put it into its log
-	Index       raft.Index    // of its entry; 0: it has none
+	Value       explain.Value // zero if the operation writes no key
+	Via         raft.ID       // member that the client contacted
+	Leader      raft.ID       // first leader that appended it
+	Index       raft.Index    // index of its entry, or 0 if it has none
 	Term        raft.Term
-	Begin, End  clock.Time // of the client's wait, as far as it is known
+	Begin, End  clock.Time // interval during which the client waited, so far
 	State       api.OpState
-	Err         string  // in etcd's words
-	RejectedBy  raft.ID // the member that refused it, at the gate or when it was applied; 0: none
-	Committed   bool    // it will stay, whatever the client heard
-	TruncatedBy raft.ID // the first member that dropped it from its log; 0: none
-	Successor   raft.ID // the next leader, if Leader could not commit it; 0: none
-	Replaced    bool    // another entry is committed in its place: it will never take effect
+	Err         string  // etcd error message, or ""
+	RejectedBy  raft.ID // member that rejected it on admission or apply, or 0
+	Committed   bool    // whether it is committed, regardless of the response
+	TruncatedBy raft.ID // first member that truncated it, or 0
+	Successor   raft.ID // next leader if Leader could not commit it, or 0
+	Replaced    bool    // whether another entry is committed at its index
 	Spans       [config.MaxNodes][NumStages]Span
-	CommittedAt clock.Time             // when a leader found it committed; 0: not yet
-	Spared      raft.ID                // a member whose slow disk did not delay the answer; 0: none
-	Held        [config.MaxNodes]Delay // Down or Paused: what a member was for most of the client's wait
-	Path        []Leg                  // what the answer waited for, without a gap
+	CommittedAt clock.Time             // when a leader committed it, or 0
+	Spared      raft.ID                // member whose slow disk did not delay the response, or 0
+	Held        [config.MaxNodes]Delay // Down or Paused if a member was so for most of the wait
+	Path        []Leg                  // critical path, without gaps
 	Slow        Bottleneck
 }
 
-// Span is a stage at a member.
+// Span returns the span of stage s on the given member.
 func (w *WritePath) Span(id raft.ID, s Stage) *Span { return &w.Spans[id-1][s] }
 
-// Total is how long the client waited, or has waited so far.
+// Total returns how long the client waited, or has waited so far.
 func (w *WritePath) Total() clock.Time { return max(0, w.End-w.Begin) }
 
-// OnPath says whether the answer waited for a stage of a member.
+// OnPath reports whether stage s on the given member is on the critical path.
 func (w *WritePath) OnPath(id raft.ID, s Stage) bool {
 	for i := range w.Path {
 		if w.Path[i].Member == id && w.Path[i].Stage == s {
@@ -97,7 +97,7 @@ func (w *WritePath) OnPath(id raft.ID, s Stage) bool {
 	return false
 }
 
-// Follow reads the way of a write. Its operation may be one of an earlier view.
+// Follow traces a write. The operation may come from an earlier view than r.View.
 func Follow(r *Run, o *api.Op) *WritePath {
 	w := &WritePath{
 		ID: o.ID, Title: o.Label(), Client: o.Client(), Value: explain.ValueOf(o), Via: o.Via, Begin: o.Called,
@@ -129,10 +129,10 @@ func Follow(r *Run, o *api.Op) *WritePath {
 	return w
 }
 
-// settles is for how long a way is followed behind the answer, so that slow members are seen too.
+// settles is how long a write is traced after its response, so that slow members are included.
 const settles = 2 * clock.Second
 
-// entryOf finds the entry of an operation that the present does not know yet.
+// entryOf searches the history for the entry of an operation that has no index at the current position.
 func entryOf(r *Run, o *api.Op) (term raft.Term, index raft.Index) {
 	for id := o.CallEvent; id <= r.End; id++ {
 		e := r.Event(id)

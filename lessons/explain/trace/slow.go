@@ -8,18 +8,18 @@ import (
 	"etcdscope/raft"
 )
 
-// Bottleneck is what an answer waited for longest, compared with how long that usually takes.
+// Bottleneck is the delay on a critical path that exceeded its usual duration the most.
 type Bottleneck struct {
 	Why        Delay
 	Who, Other raft.ID
-	Took       clock.Time // in all legs together
-	Stage      Stage      // where it shows best, and whose
+	Took       clock.Time // total over all legs with this cause
+	Stage      Stage      // the most representative stage, which runs on Member
 	Member     raft.ID
-	Usual      bool // no longer than usual
-	Open       bool // and it is not over
+	Usual      bool // whether it took no longer than usual
+	Open       bool // whether it is unfinished
 }
 
-// blame adds up the legs of the path by what was behind them, and finds what took longest beyond the usual.
+// blame sums the legs of the critical path by cause and sets the write's Bottleneck.
 func (f *finder) blame() {
 	w := f.w
 	if len(w.Path) == 0 {
@@ -32,7 +32,7 @@ func (f *finder) blame() {
 		}
 		return
 	}
-	if w.State == api.OpUnknown && w.Err == apierr.ErrConnReset { // it died before it could answer
+	if w.State == api.OpUnknown && w.Err == apierr.ErrConnReset { // the member went down before responding
 		w.Slow = Bottleneck{Why: Down, Who: w.Via, Took: w.Total(), Stage: Response, Member: w.Via, Open: true}
 		return
 	}
@@ -53,7 +53,7 @@ func (f *finder) blame() {
 	}
 }
 
-// sum adds up the legs with the same reason as leg i.
+// sum totals the legs that have the same cause as leg i. It also returns the time in excess of their usual duration.
 func (f *finder) sum(i int) (s Bottleneck, extra clock.Time) {
 	one := &f.w.Path[i]
 	s = Bottleneck{Why: one.Why, Who: one.Who, Other: one.Other}
@@ -72,12 +72,12 @@ func (f *finder) sum(i int) (s Bottleneck, extra clock.Time) {
 		extra += max(0, l.Took()-usual(f.r.View.Config, l))
 	}
 	if s.Why == Disk && f.span(s.Who, Sync).Done() {
-		s.Stage, s.Member = Sync, s.Who // others may wait for it elsewhere
+		s.Stage, s.Member = Sync, s.Who // the wait may have occurred in another stage
 	}
 	return s, extra
 }
 
-// usual is how long a leg takes while nothing is wrong.
+// usual returns the duration of a leg in the absence of faults.
 func usual(c *config.Config, l *Leg) clock.Time {
 	if c == nil {
 		return 0
@@ -96,8 +96,8 @@ func usual(c *config.Config, l *Leg) clock.Time {
 	return 0
 }
 
-// spared is the member whose disk took longest over the write, and far longer than usual, though the answer did not
-// wait for it.
+// maskedSlowDisk returns the member with the slowest fsync if that was far slower than usual but did not delay the
+// response. Otherwise it returns raft.None.
 func (f *finder) spared() (who raft.ID) {
 	conf := f.r.View.Config
 	if !f.w.Slow.Usual || conf == nil {
@@ -118,8 +118,8 @@ func (f *finder) spared() (who raft.ID) {
 	return who
 }
 
-// Own says whether the disk that is slow had to finish though the write was committed: a member that works on its disk
-// neither applies nor tells others.
+// DiskDelayedAfterCommit reports whether the bottleneck is a disk that delayed the response after the write was
+// committed. A member that is blocked on its disk neither applies entries nor sends messages.
 func (w *WritePath) Own() bool {
 	s := &w.Slow
 	if s.Usual || s.Why != Disk || w.CommittedAt == 0 {

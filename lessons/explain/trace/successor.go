@@ -5,7 +5,7 @@ import (
 	"etcdscope/raft"
 )
 
-// noteSuccessor notes the successor: the next leader after the one that took the write.
+// noteSuccessor records when the leader that received the write stepped down, and which member was elected next.
 func (f *finder) noteSuccessor(e *event.Event, x *raft.TraceEvent) {
 	switch {
 	case f.w.Leader == raft.None:
@@ -18,7 +18,7 @@ func (f *finder) noteSuccessor(e *event.Event, x *raft.TraceEvent) {
 	}
 }
 
-// dropped notes that a member takes another entry instead.
+// dropped records that a member truncated the entry.
 func (f *finder) dropped(e *event.Event) {
 	f.gone[e.Member-1] = true
 	if f.w.TruncatedBy == raft.None {
@@ -28,14 +28,14 @@ func (f *finder) dropped(e *event.Event) {
 		return
 	}
 	if e.Msg.Commit >= f.w.Index {
-		f.w.Replaced = !f.w.Committed // its sender has committed another entry there
+		f.w.Replaced = !f.w.Committed // the sender has committed another entry at that index
 	}
 	if f.successor == raft.None {
-		f.successor = e.Msg.From // it led before the write came
+		f.successor = e.Msg.From // it was elected before the write arrived
 	}
 }
 
-// setSuccessor sets Way.Successor, the leader in place of the one that took the write, if that one could not commit it.
+// setSuccessor sets WritePath.Successor if the leader that received the write could not commit it.
 func (f *finder) setSuccessor() {
 	w := f.w
 	if w.Committed || w.Leader == raft.None {
@@ -44,12 +44,12 @@ func (f *finder) setSuccessor() {
 	w.Successor = f.successor
 	for _, m := range f.r.View.Members {
 		if w.Successor == raft.None && m.Up && m.ID != w.Leader && m.Raft.Role == raft.Leader && m.Raft.Term > w.Term {
-			w.Successor = m.ID // it led before the write came
+			w.Successor = m.ID // it was elected before the write arrived
 		}
 	}
 }
 
-// ousted says what cost the leader that took the write its lead, if that is known: what held it until another one led.
+// leadershipLossCause returns why the leader that received the write lost its leadership, if that is known.
 func (f *finder) ousted() (Delay, bool) {
 	until := f.crowned
 	if until == 0 {
