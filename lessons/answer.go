@@ -9,11 +9,11 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// ErrUnanswered says that the question of the step comes first.
+// ErrUnanswered is returned while the current step's question has not been answered.
 var ErrUnanswered error = &errdefs.CommandError{Reason: errdefs.AnswerRequired}
 
-// Answer takes the learner's answer to the question of the step: the letter of an option, or what was typed. Where
-// there is nothing to do but to look, what follows is played at once.
+// Answer submits the learner's answer to the current question: an option letter or free text. If the step is
+// watch-only, its solution is played immediately.
 func (p *Player) Answer(option string) error {
 	step, run, _, ok := p.step()
 	if !ok || step.Question == nil {
@@ -34,7 +34,7 @@ func (p *Player) Answer(option string) error {
 	return p.Check()
 }
 
-// parse makes the letter of an option, or trimmed text, of what was given.
+// parse normalizes an answer to a lower-case option letter or trimmed text.
 func (q *Question) parse(option string) (string, error) {
 	given := strings.TrimSpace(option)
 	if len(q.Options) == 0 {
@@ -54,7 +54,7 @@ func (q *Question) parse(option string) (string, error) {
 
 func letter(i int) string { return string(rune('a' + i)) }
 
-// right is the right answer, as Answer takes it.
+// right returns the correct answer in the form that Player.Answer accepts.
 func (q *Question) right() string {
 	for i, o := range q.Options {
 		if o.Right {
@@ -71,7 +71,7 @@ func (q *Question) isRight(answer string) bool {
 	return slices.ContainsFunc(q.Answer[:], func(right string) bool { return right != "" && strings.EqualFold(answer, right) })
 }
 
-// words are an answer's words in both languages.
+// words returns the localized text of an answer.
 func (q *Question) words(answer string) i18n.String {
 	for i, o := range q.Options {
 		if answer == letter(i) {
@@ -81,7 +81,7 @@ func (q *Question) words(answer string) i18n.String {
 	return locale.Same(answer)
 }
 
-// reason is why an option is right or wrong, or empty.
+// reason returns the explanation of why an option is right or wrong, if there is one.
 func (q *Question) reason(answer string) i18n.String {
 	for i, o := range q.Options {
 		if answer == letter(i) {

@@ -12,14 +12,14 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// fenceBlock is one ``` block: its name, what stands behind the name, and its lines.
+// fenceBlock is a fenced code block: its name, the arguments after the name, and its lines.
 type fenceBlock struct {
 	name, args string
 	at         int
 	lines      []Line
 }
 
-// fences lists every block that a lesson knows, with what reads it.
+// fences returns the supported block names and their parsers.
 func fences() []struct {
 	name string
 	read func(*reader, fenceBlock)
@@ -51,7 +51,7 @@ func fences() []struct {
 	}
 }
 
-// fence reads one fenced block.
+// fence parses one fenced block.
 func (r *reader) fence(n *ast.FencedCodeBlock, at int) {
 	f := fenceBlock{at: at, lines: r.segment(n)}
 	if n.Info != nil {
@@ -93,7 +93,7 @@ func (r *reader) dispatch(f fenceBlock) {
 	}
 }
 
-// mayStand says whether the block is inside a step; the review may hold predict blocks too.
+// allowedHere reports whether the block is in a valid position: inside a step or, for predict blocks, in the review.
 func (r *reader) mayStand(f fenceBlock) bool {
 	if f.args != "" && f.name != "hint" && !strings.HasPrefix(f.args, "#") {
 		r.problem(f.at, i18n.Text("fix.behind-block"), "text", short(f.args), "block", f.name)
@@ -107,7 +107,7 @@ func (r *reader) mayStand(f fenceBlock) bool {
 	return false
 }
 
-// meaningful returns the lines that say something: no blank lines, no comments.
+// meaningful returns the trimmed lines that are neither blank nor comments.
 func meaningful(lines []Line) []Line {
 	var out []Line
 	for _, l := range lines {
@@ -148,7 +148,7 @@ func (r *reader) readFilm(f fenceBlock) {
 	r.step.Film = append(r.step.Film, lines...)
 }
 
-// readChoose reads the actions of a step: "- cut n1 n2; run 5 | en: … | zh: …".
+// readChoose parses the choices of a step, such as "- cut n1 n2; run 5 | en: … | zh: …".
 func (r *reader) readChoose(f fenceBlock) {
 	for _, l := range meaningful(f.lines) {
 		action, isItem := strings.CutPrefix(l.Text, "- ")
@@ -171,7 +171,8 @@ func (r *reader) readChoose(f fenceBlock) {
 	}
 }
 
-// readObserve reads what is true after the solution, and which promise is broken by then.
+// readObserve parses the predicates that must hold after the solution, and the invariant that it is expected to
+// violate.
 func (r *reader) readObserve(f fenceBlock) {
 	for _, l := range meaningful(f.lines) {
 		rest, breaks := strings.CutPrefix(l.Text, "breaks:")
@@ -226,7 +227,7 @@ func (r *reader) readGoal(f fenceBlock) {
 	}
 }
 
-// amount reads "60 ticks".
+// amount parses a number with an optional unit, such as "60 ticks".
 func (r *reader) amount(at int, s, unit string) int {
 	number, _ := strings.CutSuffix(strings.TrimSpace(s), strings.TrimSuffix(unit, "s"))
 	number = strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(number), unit))
@@ -315,7 +316,7 @@ func (r *reader) readScene(f fenceBlock) {
 	}
 }
 
-// source is the text inside the block, for the YAML parser.
+// source returns the contents of the block for the YAML parser.
 func (f fenceBlock) source() []byte {
 	var b strings.Builder
 	for _, l := range f.lines {

@@ -14,18 +14,18 @@ import (
 	"etcdscope/raft"
 )
 
-// Who plays on behind a demo goes on with its example: clients with names book seats. Each gets one of its own: a
-// booking that replaces another looks to a newcomer like a seat that is sold twice.
+// After a demo, free play continues its example of named clients booking seats. Each booking uses a new key, because
+// overwriting one would look like a seat being sold twice.
 
-// seat is the key of the first one; the next is seat2.
+// seat is the key of the first booking. Later keys are seat2, seat3 and so on.
 const seat = "seat"
 
-// IsSeat says whether a request is about a seat.
+// IsSeat reports whether the key of a request is a seat.
 func IsSeat(o *api.Op) bool { return strings.TrimRight(string(o.Key()), "0123456789") == seat }
 
 var guests = []string{"Ana", "Ben", "Carl", "Dora", "Eva", "Finn", "Gus", "Hana", "Ivo"}
 
-// Guests are these names, and one for every other client.
+// Guests returns the given client names, extended with default names for the remaining clients.
 func Guests(named i18n.Names) i18n.Names {
 	all := slices.Clone(named)
 	for _, name := range guests {
@@ -36,12 +36,13 @@ func Guests(named i18n.Names) i18n.Names {
 	return all
 }
 
-// NextBooking is the line with which the next guest books a seat, through a member or through one of its choice.
+// NextBooking returns the command with which the next client books a seat. If via is raft.None, the client chooses the
+// member.
 func NextBooking(names i18n.Names, v *state.View, via raft.ID) string {
 	last, n := 0, 0
 	for _, o := range v.Writes() {
 		if IsSeat(o) {
-			number, _ := strconv.Atoi(string(o.Key()[len(seat):])) // the first has none
+			number, _ := strconv.Atoi(string(o.Key()[len(seat):])) // the first key has no number
 			last, n = o.Client(), max(n, 1, min(number, mostSeats))
 		}
 	}
@@ -54,7 +55,8 @@ func NextBooking(names i18n.Names, v *state.View, via raft.ID) string {
 
 const mostSeats = 1 << 30
 
-// NextRead is the line that reads the key that was written last, by the client that wrote it if that can.
+// NextRead returns the command that reads the most recently written key, using the client that wrote it if that client
+// is idle.
 func NextRead(v *state.View, via raft.ID) string {
 	key, writer := seat, 1
 	if o := v.FindWrite(""); o != nil && len(o.Key()) > 0 {
@@ -63,8 +65,8 @@ func NextRead(v *state.View, via raft.ID) string {
 	return asks("get "+shellwords.Quote(key), via, idleAfter(v, writer-1))
 }
 
-// Holder is the newest lock that a client has and can give back, or nil; one for which somebody waits comes first.
-// used says whether there were locks at all.
+// HeldLock returns the latest lock that a running client holds and can release, or nil. Locks with waiters are
+// preferred. used reports whether there are any lock operations.
 func Holder(v *state.View) (lock *api.Op, used bool) {
 	all := v.Contenders()
 	wanted := func(held *api.Op) bool {
@@ -97,7 +99,8 @@ func asks(line string, via raft.ID, client int) string {
 	return line
 }
 
-// idleAfter is the next client behind one that neither waits for something nor is frozen, or else the first.
+// idleAfter returns the first client after last that is neither waiting for a response nor paused, or 1 if there is
+// none.
 func idleAfter(v *state.View, last int) int {
 	for i := range guests {
 		c := (max(0, last)+i)%len(guests) + 1

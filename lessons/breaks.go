@@ -7,15 +7,16 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// A lesson that breaks a promise says which rule keeps it. The proof is the same story with that rule on.
+// A lesson that violates an invariant names the rule that would have prevented it. Verify checks that claim by
+// replaying the lesson with the rule enabled.
 
-// breaks says whether a promise is broken in a session.
+// violated reports whether the named invariant has been violated in a session.
 func breaks(s *session.Session, promise string) bool {
 	return slices.ContainsFunc(s.Violations(), func(v session.Violation) bool { return v.Name == promise })
 }
 
-// breaksAnyway plays the world of step i up to its end with the rule on, and says whether a promise is broken even so.
-// Some of the lesson's commands may be refused then: they had counted on what the rule forbids.
+// violatedWithRule replays the lesson through step i with b's rule enabled and reports whether any invariant is still
+// violated. Command errors are ignored, because the commands may rely on what the rule forbids.
 func (l *Lesson) breaksAnyway(i int, b *Broken) bool {
 	first, scene := l.world(i)
 	with := *scene
@@ -38,7 +39,7 @@ func (l *Lesson) breaksAnyway(i int, b *Broken) bool {
 	return s.Close() == nil && broken
 }
 
-// world is the scene in which step i happens, and the first step that happens in it.
+// sceneOf returns the scene in effect at step i and the index of its first step.
 func (l *Lesson) world(i int) (first int, scene *Scene) {
 	for ; i > 0; i-- {
 		if l.Steps[i].Scene != nil {
@@ -51,7 +52,7 @@ func (l *Lesson) world(i int) (first int, scene *Scene) {
 	return 0, &l.Scene
 }
 
-// way is the solution with the commands of the choices in it.
+// expandedSolution returns the solution with each "pick" replaced by the commands of that choice.
 func (s *Step) way() []Line {
 	var lines []Line
 	for _, l := range s.Solution {
@@ -64,7 +65,7 @@ func (s *Step) way() []Line {
 	return lines
 }
 
-// Picks are the choices that the solution makes, in their order.
+// Picks returns the choices that the solution makes, in order.
 func (s *Step) Picks() (picks []Choice) {
 	for _, l := range s.Solution {
 		if option, picked := strings.CutPrefix(l.Text, "pick "); picked {

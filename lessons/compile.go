@@ -18,23 +18,23 @@ type program struct {
 	steps []stepProgram
 }
 
-// stepProgram holds the predicates of a step, in the order in which they stand in it.
+// stepProgram holds the compiled predicates of a step, in source order.
 type stepProgram struct {
 	goal, keep, never, observe []*predicate.Predicate
-	hints                      []*predicate.Predicate // nil for hints without one
-	verify                     *predicate.Predicate   // nil without a question
+	hints                      []*predicate.Predicate // nil for hints without a predicate
+	verify                     *predicate.Predicate   // nil if the step has no question
 }
 
-// compiler checks everything in a lesson that is not prose.
+// compiler checks the commands and predicates of a lesson.
 type compiler struct {
 	lesson   *Lesson
-	scene    *Scene // the one in force
-	joined   int    // the highest number of a member that a command brings in
-	work     int64  // events that the commands read so far may cause, about
+	scene    *Scene // scene currently in effect
+	joined   int    // highest member ID added by a command
+	work     int64  // estimated number of events caused by the commands so far
 	problems Problems
 }
 
-// compile checks commands and predicates. Without problems, every line of the lesson may be run.
+// compile checks commands and compiles predicates. If it reports no problems, the lesson is safe to run.
 func compile(l *Lesson) (*program, Problems) {
 	c := &compiler{lesson: l, scene: &l.Scene}
 	p := &program{steps: make([]stepProgram, len(l.Steps))}
@@ -90,7 +90,7 @@ func (c *compiler) step(s *Step) stepProgram {
 	return p
 }
 
-// way checks the lines of a solution or of a mistake, in which "pick a" is a choice of the learner.
+// script checks the lines of a solution or mistake, in which "pick a" selects one of the step's choices.
 func (c *compiler) way(s *Step, lines []Line) {
 	for _, l := range lines {
 		option, picks := strings.CutPrefix(l.Text, "pick ")
@@ -103,7 +103,7 @@ func (c *compiler) way(s *Step, lines []Line) {
 	}
 }
 
-// broken checks the names of a promise and of the rule that keeps it.
+// violation checks that the invariant and rule named by b exist.
 func (c *compiler) broken(b *Broken) {
 	if _, err := command.CompilePredicate("violated(" + b.Promise + ")"); err != nil {
 		c.problem(b.At, i18n.Text("fix.because"), "why", err)
@@ -133,7 +133,7 @@ func (c *compiler) predicate(l Line) *predicate.Predicate {
 	return p
 }
 
-// lines checks commands against the scene in force. Any member may be the leader when they run.
+// lines parses commands for the current scene. The leader is not known yet, so n1 is assumed.
 func (c *compiler) lines(lines []Line) {
 	for _, l := range lines {
 		call, err := command.Parse(l.Text, max(c.scene.Nodes, c.joined), 1)
@@ -150,7 +150,7 @@ func (c *compiler) lines(lines []Line) {
 	}
 }
 
-// join notes the members that commands bring in: later lines may name them.
+// join records members added by a command, so that later lines may refer to them.
 func (c *compiler) join(w *control.Command) {
 	if w == nil || w.ClientAction == nil {
 		return
@@ -160,7 +160,8 @@ func (c *compiler) join(w *control.Command) {
 	}
 }
 
-// outside lists what a lesson, which may come from a stranger, may not do. Its snapshots lie in a private directory.
+// forbiddenActions returns the actions that lessons, which are untrusted, may not use. Snapshots are allowed because
+// they go to a private directory.
 func outside() []command.Action {
 	return []command.Action{
 		command.Save, command.Load, command.Export, command.Recreate, command.Reset, command.Share, command.SwitchBranch,
@@ -168,11 +169,10 @@ func outside() []command.Action {
 	}
 }
 
-// untilLimit is how long "run until" goes on when the line names no limit.
+// untilLimit is the duration of "run until" without an explicit limit.
 const untilLimit = 60 * clock.Second
 
-// charge adds up how many events the commands may cause: every member's clock ticks are events, and there are
-// about as many messages again.
+// charge estimates the events that a command causes: one tick per member, and about as many messages.
 func (c *compiler) charge(call *command.Call, at int) {
 	tick := c.tick()
 	ticks := int64(0)
@@ -201,7 +201,7 @@ func (c *compiler) spend(events int64, at int) {
 	}
 }
 
-// tick is how long a tick is in the scene in force.
+// tick returns the tick duration of the current scene.
 func (c *compiler) tick() clock.Time {
 	config, err := config.Config{Nodes: c.scene.Nodes, Profile: c.scene.Profile}.Complete()
 	if err != nil {
@@ -210,7 +210,7 @@ func (c *compiler) tick() clock.Time {
 	return config.Timing.Tick
 }
 
-// names checks the names of commands.
+// names checks that each line names an existing command.
 func (c *compiler) names(lines []Line) {
 	for _, l := range lines {
 		if _, ok := command.Lookup(l.Text); !ok {

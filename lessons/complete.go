@@ -6,7 +6,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// complete reports the required parts that are missing, unless an earlier problem explains that.
+// complete reports required parts that are missing, unless an earlier problem accounts for them.
 func (r *reader) complete() {
 	l := r.lesson
 	r.completeMeta()
@@ -45,12 +45,12 @@ func (r *reader) need(ok bool, at int, words i18n.String, args ...any) {
 	}
 }
 
-// troubled says whether the lines from first up to, but not including, end have a problem already.
+// hasProblem reports whether a problem has been recorded for a line in [first, end).
 func (r *reader) troubled(first, end int) bool {
 	return slices.ContainsFunc(r.problems, func(p Problem) bool { return p.Line >= first && p.Line < end && p.Line > 0 })
 }
 
-// completeMeta requires every field that has no default. A field that is there and wrong has its problem already.
+// completeMeta reports missing front matter fields that have no default.
 func (r *reader) completeMeta() {
 	for _, f := range []struct{ name, example string }{
 		{"id", "id: race"},
@@ -74,7 +74,7 @@ func (r *reader) completeStep(s *Step) {
 	}
 }
 
-// completeQuestion wants one right option and a reason for every wrong one.
+// completeQuestion checks that q has exactly one correct option and a reason for each wrong one.
 func (r *reader) completeQuestion(q *Question) {
 	if len(q.Options) == 0 {
 		r.need(!q.Answer.Empty(), q.At, i18n.Text("fix.no-options"))

@@ -15,7 +15,7 @@ import (
 //go:embed course/order course/*.md demos/order demos/*.md
 var courseFS embed.FS
 
-// Chapter is a group of lessons that belong together.
+// Chapter is a titled group of lessons.
 type Chapter struct {
 	Title   i18n.String
 	Lessons []*Lesson
@@ -30,8 +30,8 @@ var (
 // Course returns the built-in lessons in order. The result is shared between callers and must not be modified.
 func Course() []Chapter { return slices.Clip(builtInCourse()) }
 
-// chapters reads the lessons of a directory as its file "order" lists them: names, and above each group its title in
-// both languages.
+// chapters parses the lessons listed in a directory's "order" file, in which a localized "# title" line starts each
+// chapter.
 func chapters(dir string) []Chapter {
 	order, err := courseFS.ReadFile(dir + "/order")
 	must(err == nil, "%v", err)
@@ -52,17 +52,17 @@ func chapters(dir string) []Chapter {
 	return out
 }
 
-// must stops the program when its own embedded files are broken, which its tests exclude.
+// must panics if ok is false. It guards against invalid embedded files, which the tests rule out.
 func must(ok bool, format string, args ...any) {
 	if !ok {
 		panic(fmt.Sprintf("lessons: "+format, args...))
 	}
 }
 
-// CourseFS holds the lessons that come with the program, and CourseNames lists their files in order, for Verify.
+// CourseFS returns the files of the built-in lessons, for use with CourseNames and Verify.
 func CourseFS() fs.FS { return directory("course") }
 
-// Shipped says whether a lesson or a demo with this ID comes with the program. It reads none, and so takes no time.
+// IsBuiltIn reports whether a built-in lesson or demo has the given ID. It does not parse any files.
 func Shipped(kind, id string) bool {
 	dir := "course"
 	if kind == KindDemo {
@@ -78,7 +78,7 @@ func directory(name string) fs.FS {
 	return sub
 }
 
-// CourseNames lists the files of the course in its order.
+// CourseNames returns the file names of the built-in lessons in order.
 func CourseNames() []string {
 	var names []string
 	for _, c := range Course() {
@@ -89,7 +89,7 @@ func CourseNames() []string {
 	return names
 }
 
-// Find returns the lesson of the course with this ID, in large or small letters, or with this file name.
+// Find returns the built-in lesson with the given case-insensitive ID or file name.
 func Find(id string) (*Lesson, bool) {
 	id = strings.ToLower(strings.TrimSuffix(id, ".md"))
 	return parseBuiltIn("course", id)

@@ -1,8 +1,8 @@
 package lessons
 
-// Astray says whether the solution of the step no longer reaches its goal from here. It tries that in a copy of the
-// world; what was done already is refused there a second time, which does no harm. What etcdctl has done cannot be
-// undone, so a lesson with ports leaves that to its hints.
+// DeadEnd reports whether the step's solution can no longer reach the goal from the current state. It runs the solution
+// in a clone of the session and ignores errors from commands that were already issued. It always returns false for
+// lessons with ports, because requests from etcdctl cannot be undone.
 func (p *Player) Astray() (bool, error) {
 	step, run, prog, ok := p.step()
 	if !ok || run.met || run.waits(step) || step.Watched() || p.now() == run.start || p.lesson.Ports {
@@ -27,7 +27,7 @@ func (p *Player) Astray() (bool, error) {
 			break
 		}
 		_, _ = ghost.Exec(l.Text)
-		_ = ghost.ForkIfRewound() // as act does; a copy has room for branches
+		_ = ghost.ForkIfRewound() // as in act; a clone has no branches yet
 		astray = !reaches()
 	}
 	return astray, ghost.Close()

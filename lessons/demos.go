@@ -10,7 +10,7 @@ import (
 // Demos returns the built-in demos in order. The result is shared between callers and must not be modified.
 func Demos() []Chapter { return slices.Clip(builtInDemos()) }
 
-// DemoNames lists the demos in their order.
+// DemoNames returns the IDs of the built-in demos in order.
 func DemoNames() []string {
 	var names []string
 	for _, c := range Demos() {
@@ -21,13 +21,13 @@ func DemoNames() []string {
 	return names
 }
 
-// Demo returns the demo of this name, in large or small letters.
+// Demo returns the built-in demo with the given case-insensitive name.
 func Demo(name string) (*Lesson, bool) { return parseBuiltIn("demos", strings.ToLower(name)) }
 
-// Reply is the answer to the question in the title of a demo.
+// Conclusion returns the answer to the question in a demo's title.
 func (l *Lesson) Reply() i18n.String { return l.Steps[len(l.Steps)-1].Explain }
 
-// completeDemo wants of a demo what it is: an answer that is seen.
+// completeDemo checks that a demo links to a lesson and has a single, fully narrated step with an explanation.
 func (r *reader) completeDemo() {
 	l := r.lesson
 	good := l.Leads != "" && len(l.Steps) == 1

@@ -1,9 +1,10 @@
-// Package lessons reads, plays and checks guided lessons: one Markdown file each, in English and Simplified Chinese.
+// Package lessons parses, plays and verifies guided lessons. Each is one Markdown file, in English, Simplified Chinese
+// or both.
 //
-// A lesson is data: it can start no program, open no file and reach no network. What it does to the world it does
-// with the commands of cluster/command, what it asks about the world it asks with its predicates. The package draws
-// nothing (tui does, from Player.View) and decides no path on a disk (Progress takes a reader and a writer).
+// A lesson is data: it cannot start programs, open files or use the network. It changes the simulation through the
+// commands of package command and inspects it through predicates. Rendering is left to package tui, which uses
+// Player.View, and storage to the callers of Progress.Save and LoadProgress.
 //
-// Start reading at lesson.go (what a lesson is) and parse.go (how it is written), then player.go and verify.go.
-// The lessons themselves are course/*.md; docs/lessons.md explains the format by example.
+// Start reading at lesson.go (the data model) and parse.go (the file format), then player.go and verify.go. The
+// built-in lessons are course/*.md; docs/lessons.md describes the format.
 package lessons

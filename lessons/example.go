@@ -11,18 +11,18 @@ import (
 //go:embed example.md
 var example string
 
-// Chinese stands in lines of its own, behind a bar, and in the title.
+// chineseParts matches Chinese text: on its own line, after a bar, and in the title.
 var chineseParts = regexp.MustCompile(`(?m)^ *zh:.*\n| *\| zh:.*$|, zh: [^}]*[^ }]`)
 
-// English does so too, and its words before a bar are needed no more.
+// englishParts matches English text in the same positions.
 var englishParts = regexp.MustCompile(`(?m)^en:.*\n|\| en:[^|\n]*|en: [^}]*, `)
 
-// NewLesson is the example under another name, to begin one's own lesson with.
+// NewLesson returns the example lesson with the given ID and language, as a template for a new lesson.
 func NewLesson(id string, lang i18n.Lang) string {
 	return strings.Replace(exampleIn(lang), "id: dead-member", "id: "+id, 1)
 }
 
-// IsID says whether a word may name a lesson.
+// IsID reports whether id is a valid lesson ID.
 func IsID(id string) bool { return lessonID.MatchString(id) }
 
 // Example returns a complete lesson in English and Chinese, which docs/lessons.md explains.
@@ -36,7 +36,7 @@ func exampleIn(lang i18n.Lang) string {
 	return chineseParts.ReplaceAllString(example, "")
 }
 
-// inChineseOnly puts the Chinese half of an option that has two lines into the place of the English one.
+// inChineseOnly replaces the English line of each two-line option with its Chinese line.
 func inChineseOnly(s string) string {
 	lines := strings.Split(s, "\n")
 	var out []string

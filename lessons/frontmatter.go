@@ -20,7 +20,7 @@ import (
 	"etcdscope/raft"
 )
 
-// front reads the front matter and returns the offset behind it.
+// front parses the front matter and returns the offset of the first byte after it.
 func (r *reader) front() (int, bool) {
 	if !bytes.HasPrefix(r.src, []byte("---\n")) {
 		r.problem(1, i18n.Text("fix.front-begins"))
@@ -37,13 +37,13 @@ func (r *reader) front() (int, bool) {
 		return 0, false
 	}
 	node, ok := r.yaml(block, 1)
-	if ok { // else what the rest should be is not known, such as its languages
+	if ok { // otherwise the lesson's languages are unknown, so parsing stops
 		r.frontMatter(node, 1)
 	}
 	return end + len("\n---\n"), ok
 }
 
-// yaml parses a block that begins below line above and holds one mapping.
+// yaml parses a block that contains one YAML mapping. above is the number of the line before the block.
 func (r *reader) yaml(block []byte, above int) (*ast.MappingNode, bool) {
 	file, err := yamlparser.ParseBytes(block, 0)
 	if err != nil {
@@ -75,7 +75,7 @@ type field struct {
 	at    int
 }
 
-// fields lists the fields of a mapping whose keys are known; the others are problems.
+// fields returns the fields of a mapping that have known keys, and reports the others as problems.
 func (r *reader) fields(m *ast.MappingNode, above int, what i18n.String, known []string) []field {
 	var out []field
 	for _, v := range m.Values {
@@ -102,7 +102,7 @@ var (
 	memberName = regexp.MustCompile(`^n[1-9]$`)
 )
 
-// frontMatter reads all its fields.
+// frontMatter parses the fields of the front matter.
 func (r *reader) frontMatter(m *ast.MappingNode, above int) {
 	l := r.lesson
 	for _, f := range r.fields(m, above, i18n.Text("part.field"), metaKeys) {
@@ -167,7 +167,7 @@ func (r *reader) sceneField(f field, above int) Scene {
 	return r.scene(m, above, f.at)
 }
 
-// scene reads the fields of a scene, in the front matter or in a block.
+// scene parses the fields of a scene, in the front matter or in a scene block.
 func (r *reader) scene(m *ast.MappingNode, above, at int) Scene {
 	s := Scene{At: at, Nodes: 3, Profile: config.ProfileNames()[0], Seed: 1}
 	for _, f := range r.fields(m, above, i18n.Text("part.scene-field"), sceneKeys) {
@@ -199,7 +199,7 @@ func (r *reader) scene(m *ast.MappingNode, above, at int) Scene {
 	return s
 }
 
-// rules reads { prevote: off, … } or the name of a preset into the sorted names that are off.
+// rules parses { prevote: off, … } or a preset name and returns the sorted names of the disabled rules.
 func (r *reader) rules(f field, above int) []string {
 	if word, ok := f.value.(*ast.StringNode); ok {
 		if off, err := config.Preset(word.Value); err == nil {
@@ -255,7 +255,7 @@ func (r *reader) pane(l Line) string {
 	return l.Text
 }
 
-// word is the text of a plain value.
+// word returns the text of a scalar value.
 func (r *reader) word(f field) string {
 	switch f.value.(type) {
 	case *ast.StringNode, *ast.IntegerNode, *ast.BoolNode, *ast.FloatNode:
@@ -302,7 +302,7 @@ func (r *reader) member(f field) raft.ID {
 	return raft.ID(w[1] - '0')
 }
 
-// list reads a sequence of plain values.
+// list parses a sequence of scalar values.
 func (r *reader) list(f field, above int, want i18n.String) []Line {
 	seq, ok := f.value.(*ast.SequenceNode)
 	if !ok {

@@ -10,24 +10,24 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// stepRun is how far the learner is in one step.
+// stepRun is the learner's progress in one step.
 type stepRun struct {
 	begun      bool
-	film       moment      // where the film of the step begins
-	chosen     []moment    // before each of the learner's choices
-	choice     i18n.String // the last of them
+	film       moment      // position before the step's Prelude
+	chosen     []moment    // position before each of the learner's choices
+	choice     i18n.String // text of the latest choice
 	start      moment
 	startAt    clock.Time
-	commands   int    // of the world, on the branch, at the start
-	checked    moment // up to which keep and never have been judged
-	conditions []bool // which conditions of the goal hold at the present moment
-	hints      []bool // which hints are on the screen
-	answer     string // a letter, or what was typed
-	told       bool   // ShowMe answered
-	watched    bool   // the solution of a step without an action was played
-	met        bool   // the goal was reached, at metAt
+	commands   int    // number of commands on the branch at the start
+	checked    moment // position up to which keep and never have been checked
+	conditions []bool // which goal conditions currently hold
+	hints      []bool // which hints are shown
+	answer     string // option letter or free text
+	told       bool   // whether ShowMe supplied the answer
+	watched    bool   // whether the solution of a watch-only step has been played
+	met        bool   // whether the goal was reached, at metAt
 	metAt      moment
-	proved     bool // when the goal was reached, the question's verify held
+	proved     bool // whether the question's verify predicate held at metAt
 	failure    Failure
 	story      []ShotView
 }
@@ -36,21 +36,22 @@ func newStepRun(s *Step) stepRun {
 	return stepRun{begun: true, conditions: make([]bool, len(s.Goal.Conditions)), hints: make([]bool, len(s.Hints))}
 }
 
-// Failure is why a step cannot succeed any more without going back.
+// Failure is the reason why a step can no longer succeed without a rewind.
 type Failure struct {
 	Text  i18n.String
 	Line  int
 	event uint64
 }
 
-// Failed says whether there is a failure.
+// Failed reports whether f describes a failure.
 func (f Failure) Failed() bool { return f.Line > 0 }
 
-// waits says whether the question of the step comes first.
+// waits reports whether the step's question is still unanswered.
 func (r *stepRun) waits(s *Step) bool { return s.Question != nil && r.answer == "" }
 
-// Check judges the step: the conditions of its goal and its hints at the present moment, keep and never at every moment
-// since the last Check. Run, Exec and RunTo do it; a caller that moves the session in another way calls it afterwards.
+// Check evaluates the current step: goal conditions and hints at the current position, and keep and never at every
+// event since the last check. Run, Exec and RunTo call it; callers that advance the session directly must call it
+// afterwards.
 func (p *Player) Check() error {
 	step, run, prog, ok := p.step()
 	if !ok {
@@ -83,7 +84,7 @@ func (p *Player) Check() error {
 	return j.err
 }
 
-// judge evaluates predicates; its first error sticks.
+// evaluator evaluates predicates and retains the first error.
 type judge struct {
 	p   *Player
 	w   predicate.Env
@@ -101,7 +102,8 @@ func (j *judge) holds(c *predicate.Predicate, at Line) bool {
 	return ok && err == nil
 }
 
-// rules judges keep, never, within and budget at the present moment. What was reached stays reached.
+// rules checks keep, never, within and budget at the current position. It does nothing once the step has succeeded or
+// failed.
 func (j *judge) rules(step *Step, run *stepRun, prog *stepProgram) {
 	if run.met || run.failure.Failed() {
 		return
@@ -130,13 +132,14 @@ func (j *judge) rules(step *Step, run *stepRun, prog *stepProgram) {
 	}
 }
 
-// ticks is how much virtual time the step has taken.
+// ticks returns the simulated time since the start of the step, in ticks.
 func (p *Player) ticks() int64 {
 	s := p.Session()
 	return int64((s.View().At - p.runs[p.at].startAt) / s.Config().Timing.Tick)
 }
 
-// hints brings up the hints that the state or the number of commands asks for. One about a state goes with it.
+// hints activates the hints triggered by the state or the number of commands. A HintWhen hint is withdrawn when its
+// predicate stops holding.
 func (j *judge) hints(step *Step, run *stepRun, prog *stepProgram) {
 	for i, h := range step.Hints {
 		switch h.Kind {
@@ -148,8 +151,8 @@ func (j *judge) hints(step *Step, run *stepRun, prog *stepProgram) {
 	}
 }
 
-// hinted says whether hint i is on the screen. Of several that speak of the state only the last does: what an earlier
-// one said of an older mistake is still so, but no longer the point.
+// hinted reports whether hint i is shown. Of several active HintWhen hints, only the last is shown, because it is the
+// most specific.
 func (r *stepRun) hinted(step *Step, i int) bool {
 	if !r.hints[i] || step.Hints[i].Kind != HintWhen {
 		return r.hints[i]
@@ -162,8 +165,8 @@ func (r *stepRun) hinted(step *Step, i int) bool {
 	return true
 }
 
-// Hint brings up the next hint that is not on the screen, and says whether there was one. A hint that waits for a
-// state comes only with that state: it would speak of what is not so.
+// Hint reveals the next hidden hint and reports whether there was one. It skips HintWhen hints, which would be
+// misleading unless their predicate holds.
 func (p *Player) Hint() bool {
 	step, run, _, ok := p.step()
 	if !ok {
@@ -185,7 +188,7 @@ func commandCount(w predicate.Env) (n int) {
 	return n
 }
 
-// walk goes from one event of the present branch to another and judges the rules of the step behind each.
+// walk replays the current branch between two events and checks the step's rules after each event.
 func (j *judge) walk(from, to uint64, step *Step, run *stepRun, prog *stepProgram) error {
 	s := j.p.Session()
 	if err := s.Seek(from); err != nil {

@@ -8,40 +8,40 @@ import (
 	"etcdscope/raft"
 )
 
-// Line is one line of a file: a command, a predicate, a name.
+// Line is a command, predicate or name together with its position in the lesson file.
 type Line struct {
 	Text string
 	At   int // line number, from 1
 }
 
-// Lesson is one parsed file.
+// Lesson is a parsed lesson file.
 type Lesson struct {
-	File    string // as given to Parse; stands in errors
-	ID      string // "election"
+	File    string // file name as given to Parse, used in errors
+	ID      string // for example, "election"
 	Title   i18n.String
-	TitleAt int    // its line
-	Kind    string // one of kinds
-	Form    string // one of forms: what the learner is asked to do most
+	TitleAt int    // line number of the title
+	Kind    string // KindLesson, KindChallenge or KindDemo
+	Form    string // predominant type of exercise; one of forms
 	Minutes int
-	Needs   []Line     // IDs of the lessons that come before
-	Leads   string     // ID of the lesson that a demo is the beginning of
-	Covers  []Line     // rows of the curriculum's inventory, such as "EL01"
-	Clients i18n.Names // what the clients are called: c1, c2, …
-	Ports   bool       // it is played from another terminal: see terminal.go
-	BuiltIn bool       // it comes with the program, and not from a stranger
+	Needs   []Line     // IDs of prerequisite lessons
+	Leads   string     // for a demo, ID of the lesson that it introduces
+	Covers  []Line     // curriculum topic IDs, such as "EL01"
+	Clients i18n.Names // display names of the clients c1, c2, …
+	Ports   bool       // whether it is played with etcdctl in another terminal; see terminal.go
+	BuiltIn bool       // whether it is embedded in the program, and therefore trusted
 	Scene   Scene
 	View    View
-	Goal    i18n.String // what the learner can do afterwards
-	End     i18n.String // what the learner can explain now, and the next question
-	Work    i18n.String // how one does it with a real etcd: a command, a flag, a metric
+	Goal    i18n.String // learning objective
+	End     i18n.String // closing summary and follow-up question
+	Work    i18n.String // the equivalent command, flag or metric in a real etcd
 	Steps   []Step
-	Review  []Question // they come back days later
+	Review  []Question // questions for spaced repetition
 }
 
 // The kinds of lessons.
 const (
 	KindLesson    = "lesson"
-	KindChallenge = "challenge" // a goal, and no way to it is shown
+	KindChallenge = "challenge" // a goal without guidance
 	KindDemo      = "demo"      // one step that answers the question in its title
 )
 
@@ -50,79 +50,79 @@ var (
 	forms = []string{"bet", "detective", "sabotage", "repair", "score", "scheduler"}
 )
 
-// Scene is the world in which a lesson, or a step, begins.
+// Scene is the initial state of the simulation for a lesson or step.
 type Scene struct {
 	At       int // line number
 	Nodes    int
 	Profile  string
 	Seed     uint64
-	Off      []string // rules that are switched off, sorted
-	Leader   raft.ID  // this member is made leader before the scene begins; 0: none is
-	Client   raft.ID  // the member that the client of key c asks; 0 lets the client choose
-	Writes   []Line   // what the client of key c writes, in turn: "seat=ana"
-	Commands []Line   // carried out after the leader is there
+	Off      []string // sorted names of the disabled rules
+	Leader   raft.ID  // member that is elected first, or 0
+	Client   raft.ID  // member that the c key's client contacts, or 0 for any
+	Writes   []Line   // successive writes of the c key, such as "seat=ana"
+	Commands []Line   // commands run after Leader is elected
 }
 
-// View is what a lesson puts before the learner's eyes.
+// View selects the views that a lesson displays.
 type View struct {
 	Focus []string // names of views, as in the show command; the first is shown
 	Zoom  string   // a view that takes precedence over Focus, or ""
 }
 
-// Step is one section of a lesson: something happens, a question, an action or a look at what follows, an explanation.
+// Step is one section of a lesson. It consists of a prelude, a question, an action or observation, and an explanation.
 type Step struct {
 	ID       string
 	At       int
-	Film     []Line // commands that are carried out before the learner reads and acts
+	Film     []Line // commands run before the learner acts; the film block
 	Text     i18n.String
-	Question *Question   // asked before anything else goes on, or nil
-	Do       i18n.String // what to press or type
-	Choices  []Choice    // or the actions to choose from, again and again
-	Solution []Line      // reaches the goal; a step without Do and Choices plays it
-	Story    []Shot      // of a demo: its Solution, in parts that are told
+	Question *Question   // question to answer first, or nil
+	Do       i18n.String // instruction on what to press or type
+	Choices  []Choice    // alternative to Do: actions that can be chosen repeatedly
+	Solution []Line      // commands that reach the goal; played automatically if WatchOnly
+	Story    []Shot      // for a demo, Solution split into narrated segments
 	Goal     Goal
-	Breaks   *Broken // the promise that this step is meant to break, or nil
+	Breaks   *Broken // invariant that the step violates on purpose, or nil
 	Hints    []Hint
 	Mistakes []Mistake
-	Observe  []Line      // predicates on which the text relies, true after the solution
+	Observe  []Line      // predicates that the text relies on; they hold after Solution
 	Explain  i18n.String // shown once the goal is reached
-	Note     string      // for the speaker
+	Note     string      // speaker notes
 	Links    []Link
-	Pause    bool     // a class stops here: time does not run by itself
-	Curtain  []string // panes, or the Headline, that stay covered until the question is answered
-	View     *View    // from this step on, or nil
-	Allow    []Line   // only these commands may be given; empty: all
-	Deny     []Line   // these may not
-	Scene    *Scene   // the step begins in a world of its own, or nil
+	Pause    bool     // whether the simulation is paused during the step
+	Curtain  []string // views, or Headline, hidden until the question is answered
+	View     *View    // view from this step on, or nil
+	Allow    []Line   // permitted commands; empty permits all
+	Deny     []Line   // forbidden commands
+	Scene    *Scene   // if not nil, the step starts a new simulation
 }
 
-// Watched says whether there is nothing to do in the step but to look.
+// WatchOnly reports whether the step requires no action from the learner.
 func (s *Step) Watched() bool { return s.Do.Empty() && len(s.Choices) == 0 }
 
-// Choice is something that the learner can do by pressing its letter.
+// Choice is an action that the learner selects by pressing its letter.
 type Choice struct {
 	At       int
 	Text     i18n.String
 	Commands []Line
 }
 
-// Broken is a promise that falls because a rule is off.
+// ExpectedViolation names an invariant that a step violates, and the disabled rule that allows it, if any.
 type Broken struct {
 	At            int
 	Promise, Rule string
 }
 
-// Question is a prediction, an open question or a question of the review.
+// Question is a multiple-choice or free-text question in a step or in the review.
 type Question struct {
-	ID      string // of the step, or "review-1"
+	ID      string // ID of the step, or "review-N"
 	At      int
 	Text    i18n.String
-	Options []Option    // empty: the answer is typed
-	Answer  i18n.String // what to type, when there are no options
-	Verify  Line        // the predicate that proves the right answer from the state after the step, or empty
+	Options []Option    // empty for a free-text question
+	Answer  i18n.String // expected answer to a free-text question
+	Verify  Line        // predicate that confirms the correct answer after the step, if any
 }
 
-// Option is one answer to choose.
+// Option is one answer to a multiple-choice question.
 type Option struct {
 	At     int
 	Right  bool
@@ -130,51 +130,51 @@ type Option struct {
 	Reason i18n.String
 }
 
-// Goal is what a step wants of the world.
+// Goal holds the conditions for completing a step.
 type Goal struct {
 	At         int
-	Conditions []Line // predicates, all of which must hold at one moment
-	Keep       []Line // must hold at every moment of the step
-	Never      []Line // must hold at no moment of the step
-	Within     int    // ticks; 0: no limit for the learner, DefaultTicks for Verify
-	Budget     int    // fault commands; -1: no limit
-	Par        int    // the fewest commands that are known to do; 0: not counted
+	Conditions []Line // predicates that must all hold at the same time
+	Keep       []Line // predicates that must hold throughout the step
+	Never      []Line // predicates that must never hold during the step
+	Within     int    // time limit in ticks; if 0, only Verify applies DefaultTicks
+	Budget     int    // maximum number of fault commands, or -1 for no limit
+	Par        int    // fewest commands known to reach the goal, or 0
 }
 
-// HintKind is what brings a hint up.
+// HintKind specifies what triggers a hint.
 type HintKind uint8
 
-// The kinds of hints, from the gentlest to the one that tells the command.
+// The kinds of hints, from least to most explicit.
 const (
-	HintWhen  HintKind = iota + 1 // the state of the world asks for it
-	HintAfter                     // many commands were given in vain
-	HintShow                      // the learner asks and it is the last one
+	HintWhen  HintKind = iota + 1 // shown while a predicate holds
+	HintAfter                     // shown after a number of commands
+	HintShow                      // shown last, on request; it may reveal the solution
 )
 
-// Hint is help for a step.
+// Hint is a piece of advice for a step.
 type Hint struct {
 	At    int
 	Kind  HintKind
-	When  Line // predicate of HintWhen
-	After int  // commands of HintAfter
+	When  Line // predicate, for HintWhen
+	After int  // number of commands, for HintAfter
 	Text  i18n.String
 }
 
-// Mistake is a wrong way: it must miss the goal and bring up a hint.
+// Mistake is an anticipated wrong solution. Verify checks that it misses the goal and triggers its hint.
 type Mistake struct {
 	At       int
 	Commands []Line
 	Hint     int // index in the step's Hints
 }
 
-// Link is a source to read on.
+// Link is a reference for further reading.
 type Link struct {
 	At    int
 	Title string
 	URL   string // may be empty
 }
 
-// Headline is what a curtain may cover beside panes: the words of the film that leads to the question.
+// Headline is the name in Step.Hidden for the narration of the prelude.
 const Headline = "headline"
 
 // Screen returns the name of what v shows, as in the show command.

@@ -8,9 +8,9 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// measure is how long a text may be, so that it is understood at first sight.
+// lengthLimit is the maximum length of one kind of lesson text.
 type measure struct {
-	sentences, words, chinese int // words of English, Chinese characters
+	sentences, words, chinese int // sentences, English words and Chinese characters
 }
 
 var (
@@ -20,28 +20,28 @@ var (
 	optionMeasure   = measure{1, 9, 18}
 	reasonMeasure   = measure{2, 18, 34}
 	cardMeasure     = measure{3, 40, 70}
-	titleMeasure    = measure{1, 10, 18} // of a demo, and its answer
+	titleMeasure    = measure{1, 10, 18} // title of a demo
 	replyMeasure    = measure{2, 28, 50}
 	shotMeasure     = measure{2, 20, 36}
 )
 
-// maxLetters is how long the title of a lesson may be; a Chinese character is as wide as two letters.
+// maxLetters is the maximum width of a lesson title in columns. A Chinese character takes two.
 const maxLetters = 28
 
-// maxSteps is the length of a lesson that learners still finish.
+// maxSteps is the maximum number of steps in a lesson.
 const maxSteps = 5
 
-// belittling words tell a learner who finds it hard that it is not.
+// belittling lists words that imply a task is easy, which discourages learners who find it hard.
 var belittling = strings.Split(strings.Join(pair("fix.belittling"), ", "), ", ")
 
-// pair is an entry of the book in both languages.
+// pair returns a catalog entry in all languages.
 func pair(key string) []string {
 	p := i18n.Text(key)
 	return p[:]
 }
 
-// Lint checks a lesson that parsed: how long its texts are, how they speak, and that every predicate compiles
-// and every command parses. It plays nothing; Verify does.
+// Lint checks the length and wording of a lesson's texts, and that its predicates compile and its commands parse.
+// Unlike Verify, it does not run the lesson.
 func Lint(l *Lesson) Problems {
 	_, problems := compile(l)
 	w := &writing{file: l.File, problems: problems}
@@ -69,7 +69,7 @@ func Lint(l *Lesson) Problems {
 	return w.problems.sorted()
 }
 
-// writing checks prose.
+// linter checks the texts of a lesson.
 type writing struct {
 	file     string
 	problems Problems
@@ -79,7 +79,7 @@ func (w *writing) problem(at int, words i18n.String, args ...any) {
 	w.problems = append(w.problems, Problem{w.file, at, i18n.FormatAll(words, args...)})
 }
 
-// title checks that the title of a lesson stands in one row, in the list and beside the smallest stage.
+// title checks that the title fits on one line in the lesson list and in the narrowest layout.
 func (w *writing) title(l *Lesson) {
 	for _, t := range []struct {
 		text string
@@ -118,7 +118,7 @@ func (w *writing) step(s *Step) {
 	}
 }
 
-// secretive reports a hint that tells a whole command of the solution before the last level.
+// checkSpoiler reports a hint that reveals a complete command of the solution.
 func (w *writing) secretive(h Hint, s *Step) {
 	for _, l := range s.Solution {
 		if strings.Contains(l.Text, " ") && strings.Contains(h.Text[i18n.English]+"\n"+h.Text[i18n.Chinese], l.Text) {
@@ -136,7 +136,7 @@ func (w *writing) question(q *Question, m measure) {
 	}
 }
 
-// text checks one text in both languages.
+// text checks the length and wording of t in English and Chinese.
 func (w *writing) text(at int, what i18n.String, t i18n.String, m measure) {
 	for _, c := range []struct {
 		n, most int
@@ -170,7 +170,7 @@ func says(t i18n.String, word string) bool {
 	return false
 }
 
-// sentences counts ends of sentences; a point inside a word, a number or `code` is none.
+// sentences counts the sentences in s, ignoring periods inside words, numbers and `code`.
 func sentences(s string) int {
 	n, code, pending := 0, false, false
 	runes := []rune(s)
@@ -198,7 +198,7 @@ func isInner(next rune) bool {
 	return unicode.IsLetter(next) || unicode.IsDigit(next) || strings.ContainsRune(".!?`", next)
 }
 
-// englishWords are the words with a letter or a digit in them.
+// englishWords returns the fields of s that contain a letter or digit.
 func englishWords(s string) []string {
 	var words []string
 	for _, f := range strings.Fields(s) {

@@ -2,9 +2,9 @@ package lessons
 
 import "maps"
 
-// Several windows of the program share one file. Each changes in it what its learner has done there, and nothing else.
+// Several instances of the program may share one progress file. Each writes back only its own changes.
 
-// Kept says that the file now holds this progress: only what changes from here on is news for it.
+// MarkSaved records that the file matches p. Merge uses that state as its base.
 func (p *Progress) Kept() {
 	p.kept = make(map[string]LessonProgress, len(p.Lessons))
 	for id, l := range p.Lessons { // order: each lesson is copied by itself
@@ -13,7 +13,7 @@ func (p *Progress) Kept() {
 	}
 }
 
-// Merge takes over what the file holds by now, but for what has changed here since it was read or written.
+// Merge updates p from the current contents of the file, keeping the changes made to p since MarkSaved.
 func (p *Progress) Merge(file *Progress) {
 	if p.Lessons == nil {
 		p.Lessons = map[string]LessonProgress{}
@@ -27,7 +27,7 @@ func (p *Progress) Merge(file *Progress) {
 	p.strange = file.strange
 }
 
-// merged is one lesson: was is what both began from.
+// merged returns the three-way merge of one lesson's progress, with was as the base.
 func merged(was, ours, theirs LessonProgress) LessonProgress {
 	out := LessonProgress{Done: ours.Done || theirs.Done, At: theirs.At}
 	out.Answers = changed(was.Answers, ours.Answers, theirs.Answers)
@@ -35,13 +35,13 @@ func merged(was, ours, theirs LessonProgress) LessonProgress {
 		out.At = ours.At
 	}
 	out.Cards = theirs.Cards
-	if was.Done || !theirs.Done { // else both have laid the same new cards, and some of theirs may be known by now
+	if was.Done || !theirs.Done { // otherwise both created the same cards, and theirs may have advanced
 		out.Cards = changed(was.Cards, ours.Cards, theirs.Cards)
 	}
 	return out
 }
 
-// changed is theirs with what ours has changed.
+// changed returns a copy of theirs with the changes from was to ours applied.
 func changed[V comparable](was, ours, theirs map[string]V) map[string]V {
 	out := maps.Clone(theirs)
 	if out == nil {

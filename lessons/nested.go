@@ -6,11 +6,11 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// nested finds a line that begins with more than 16 lists or quotes in one another. goldmark takes the square of their
-// number, and a lesson has neither.
+// nested matches a line that starts with more than 16 nested lists or block quotes. goldmark takes quadratic time on
+// those, and lessons use neither.
 var nested = regexp.MustCompile(`(?m)^[ \t]*(?:(>|[-+*][ \t]|[0-9]{1,9}[.)][ \t])[ \t]*){17}`)
 
-// unnested refuses such a line before goldmark sees it.
+// unnested reports whether the source is free of such lines, and records a problem if not.
 func (r *reader) unnested() bool {
 	at := nested.FindSubmatchIndex(r.src)
 	if at == nil {

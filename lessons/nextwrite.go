@@ -11,13 +11,11 @@ import (
 	"etcdscope/raft"
 )
 
-// writtenKey is the key that is written if the user names none. It is no letter that does harm when it is pressed as a
-// key by mistake.
+// writtenKey is the default key for writes. The letter is harmless if pressed as a shortcut by mistake.
 const writtenKey = "a"
 
-// NextPut is the line with which a client writes the next value through a member, or through one of its choice. Outside
-// of lessons, where p is nil, the client is one that does not wait for an answer: for every write there is a client
-// that got an answer or not.
+// NextPut returns the command that writes the next value through the member via, or through any member if via is
+// raft.None. Outside lessons, where p is nil, it picks an idle client so that each write has its own visible outcome.
 func NextPut(p *Player, v *state.View, via raft.ID) string {
 	client := 1
 	if p == nil {
@@ -26,8 +24,8 @@ func NextPut(p *Player, v *state.View, via raft.ID) string {
 	return asks(NextValue(p, v), via, client)
 }
 
-// NextValue writes the first value of the lesson that no client has written yet. Without one it is one more than the
-// largest so far.
+// NextValue returns a put command for the lesson's first value that has not been written yet. If there is none, it
+// writes one more than the largest number written so far.
 func NextValue(p *Player, v *state.View) string {
 	if p != nil {
 		for _, l := range p.View().Writes {
@@ -36,7 +34,7 @@ func NextValue(p *Player, v *state.View) string {
 			}
 		}
 	}
-	const most = 1 << 30 // after a larger value it begins again
+	const most = 1 << 30 // larger values are ignored, to avoid overflow
 	n := 0
 	for _, o := range v.Ops {
 		put := o.KVOp().Put
@@ -57,8 +55,8 @@ func wrote(v *state.View, key, value string) bool {
 	})
 }
 
-// PutsTo is the member that the next write goes to: the one that the user picked, in a lesson the one that its client
-// talks to, else the leader of the newest term.
+// PutTarget returns the member that receives the next write: the one the user picked, else the lesson's default, else
+// the leader with the highest term.
 func PutsTo(p *Player, v *state.View, picked raft.ID) raft.ID {
 	switch {
 	case picked != raft.None:

@@ -15,21 +15,21 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// The limits of a lesson: it may come from a stranger.
+// Size limits for lessons, which are untrusted input.
 const (
-	MaxBytes    = 256 << 10 // of a file
+	MaxBytes    = 256 << 10 // bytes per file
 	MaxSections = 64        // headings
 	MaxCommands = 10_000    // lines of scenes, solutions and mistakes
-	MaxEvents   = 1_000_000 // of a run of the whole lesson
-	MaxValue    = 4 << 10   // bytes of one command line, and so of a value
+	MaxEvents   = 1_000_000 // events in a run of the whole lesson
+	MaxValue    = 4 << 10   // bytes per command line, and therefore per value
 	maxFront    = 16 << 10  // bytes of front matter
 )
 
-// reader is a file being parsed.
+// reader holds the state of parsing one file.
 type reader struct {
 	lesson   *Lesson
 	src      []byte
-	starts   []int // offset of every line
+	starts   []int // offset of each line
 	section  string
 	step     *Step // the step being read, or nil
 	sections int
@@ -38,23 +38,23 @@ type reader struct {
 	endAt    int
 	workAt   int
 	reviewAt int
-	lost     bool        // a heading was unknown, so what is missing may stand below it
+	lost     bool        // whether an unknown heading may hide required parts
 	langs    []i18n.Lang // languages of the title, which every text must have
-	meta     []string    // the fields of the front matter that are there
+	meta     []string    // front matter keys seen
 	problems Problems
 }
 
-// lost is the section below an unknown heading: what stands there is not judged again.
+// unknownSection is the section under an unknown heading. Its contents are not reported again.
 const lost = "?"
 
-// Parse reads a lesson. The error is of type Problems and names everything that is wrong, with file and line.
+// Parse parses a lesson. A non-nil error has type Problems and lists every problem with its file and line.
 func Parse(file string, src []byte) (*Lesson, error) {
 	r := &reader{lesson: &Lesson{File: file}}
 	if at, msg := damaged(src); msg != (i18n.String{}) {
 		r.problem(at, msg)
 		return nil, r.problems.Err()
 	}
-	src = bytes.TrimPrefix(src, []byte("\ufeff")) // Windows editors like to begin with it
+	src = bytes.TrimPrefix(src, []byte("\ufeff")) // byte order mark, common on Windows
 	r.src = bytes.ReplaceAll(src, []byte("\r\n"), []byte("\n"))
 	r.starts = lineStarts(r.src)
 	if r.unnested() {
@@ -69,7 +69,7 @@ func Parse(file string, src []byte) (*Lesson, error) {
 	return r.lesson, nil
 }
 
-// damaged says at which line src is no text of bearable size, and why.
+// checkText returns a line number and message if src is too large, is not UTF-8 or contains control characters.
 func damaged(src []byte) (int, i18n.String) {
 	if len(src) > MaxBytes {
 		return 0, i18n.FormatAll(i18n.Text("fix.bytes"), "n", len(src), "of", MaxBytes)
@@ -100,12 +100,12 @@ func lineStarts(src []byte) []int {
 	return starts
 }
 
-// line is the number, from 1, of the line at an offset of src.
+// line returns the 1-based number of the line that contains offset.
 func (r *reader) line(offset int) int {
 	return sort.Search(len(r.starts), func(i int) bool { return r.starts[i] > offset })
 }
 
-// lineText is the line with number n, without its end.
+// lineText returns line n without its newline.
 func (r *reader) lineText(n int) string {
 	if n < 1 || n > len(r.starts) {
 		return ""
@@ -121,9 +121,9 @@ func (r *reader) problem(line int, words i18n.String, args ...any) {
 	r.problems = append(r.problems, Problem{r.lesson.File, line, i18n.FormatAll(words, args...)})
 }
 
-// body reads everything below the front matter, which ends at offset from.
+// body parses everything after the front matter, which ends at offset from.
 func (r *reader) body(from int) {
-	// goldmark sees blank lines instead of the front matter, so that its offsets are those of the file.
+	// Blank out the front matter, so that goldmark's offsets match the file.
 	masked := bytes.Clone(r.src)
 	for i := range masked[:from] {
 		if masked[i] != '\n' {
@@ -160,7 +160,7 @@ func blockName(n ast.Node) i18n.String {
 	return i18n.Literal(name)
 }
 
-// segment returns the lines of a block as they stand in the file, indentation included.
+// segment returns the source lines of a block, including indentation.
 func (r *reader) segment(n ast.Node) []Line {
 	lines := make([]Line, n.Lines().Len())
 	for i := range lines {
@@ -171,7 +171,7 @@ func (r *reader) segment(n ast.Node) []Line {
 	return lines
 }
 
-// heading begins a section.
+// heading starts a new section.
 func (r *reader) heading(h *ast.Heading, at int) {
 	r.sections++
 	if r.sections == MaxSections+1 {
@@ -218,7 +218,7 @@ func nearestHeading(level int, word, rest string) string {
 	}
 }
 
-// enter begins the section goal, end, work or review, of which there is one each.
+// enter starts the goal, end, work or review section, each of which may appear once.
 func (r *reader) enter(section string, first *int, at int) {
 	if *first > 0 {
 		r.problem(at, i18n.Text("fix.section"), "what", section, "line", *first)
@@ -251,7 +251,7 @@ func isName(s string) bool {
 	return s != "" && len(s) <= 40
 }
 
-// paragraph reads en: and zh: lines of a section.
+// paragraph parses the en: and zh: lines of the current section.
 func (r *reader) paragraph(lines []Line) {
 	switch r.section {
 	case "goal":
@@ -271,7 +271,7 @@ func (r *reader) paragraph(lines []Line) {
 	}
 }
 
-// once fills t from a pair of lines, which may come once in a section.
+// once parses lines into t, and reports a problem if t is already set.
 func (r *reader) once(t *i18n.String, what i18n.String, lines []Line) {
 	if !t.Empty() {
 		r.problem(lines[0].At, i18n.Text("fix.two-texts"), "what", what)

@@ -13,36 +13,36 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Player leads through one lesson. It owns the sessions in which the lesson happens; its caller uses its Run, Exec and
-// RunTo instead of the session's, so that goals are judged at the right moments. It is not safe for concurrent use.
+// Player runs one lesson and owns its sessions. Callers use the Player's Run, Exec and RunTo rather than the session's,
+// so that goals are evaluated at the right times. A Player is not safe for concurrent use.
 type Player struct {
 	lesson  *Lesson
 	program *program
 	options session.Options
 	stages  []*stage
 	runs    []stepRun
-	at      int // index of the step; len(runs) is the end
+	at      int // index of the current step; len(runs) when finished
 	reel    *moment
 
 	beforeJump func(*session.Session) // may be nil
 }
 
-// stage is a world, and the first step that happens in it.
+// stage is a session and the index of the first step that runs in it.
 type stage struct {
 	from    int
 	scene   *Scene
 	session *session.Session
 }
 
-// moment is a place in a session's history, and the time that has passed there.
+// position is a point in a session's history, with its simulated time.
 type moment struct {
 	branch string
 	event  uint64
 	at     clock.Time
 }
 
-// New builds the world of the lesson's scene and enters its first step. A lesson with a command that does not
-// parse or a predicate that does not compile is refused with Problems.
+// New sets up the lesson's scene and enters its first step. It returns Problems if a command does not parse or a
+// predicate does not compile.
 func New(l *Lesson, o session.Options) (*Player, error) {
 	program, problems := compile(l)
 	if err := problems.Err(); err != nil {
@@ -65,13 +65,13 @@ func (p *Player) Close() error {
 	return errors.Join(errs...)
 }
 
-// Lesson is the lesson being played.
+// Lesson returns the lesson being played.
 func (p *Player) Lesson() *Lesson { return p.lesson }
 
-// Session is the world of the present step. A step with a scene of its own has another one than the step before.
+// Session returns the session of the current step. It changes at each step that has its own scene.
 func (p *Player) Session() *session.Session { return p.stage().session }
 
-// step is the present step with its run and its program, or false at the end.
+// step returns the current step with its progress and predicates, or false if the lesson is finished.
 func (p *Player) step() (*Step, *stepRun, *stepProgram, bool) {
 	if p.at >= len(p.runs) {
 		return nil, nil, nil, false
@@ -79,7 +79,7 @@ func (p *Player) step() (*Step, *stepRun, *stepProgram, bool) {
 	return &p.lesson.Steps[p.at], &p.runs[p.at], &p.program.steps[p.at], true
 }
 
-// stage is the world of the present step; the end keeps the last one.
+// stage returns the stage of the current step, or the last one if the lesson is finished.
 func (p *Player) stage() *stage {
 	found := p.stages[0]
 	for _, s := range p.stages {
@@ -90,13 +90,13 @@ func (p *Player) stage() *stage {
 	return found
 }
 
-// enter goes to step i: to its start if it was played before, else its film begins at the present moment.
+// enter moves to step i. It rewinds a step that has been played before, and otherwise runs its prelude.
 func (p *Player) enter(i int) error {
 	if i >= len(p.runs) {
 		p.at = i
 		return nil
 	}
-	if err := p.openStage(i); err != nil { // as when the user quits meanwhile: the step before stays
+	if err := p.openStage(i); err != nil { // on error, such as cancellation, stay at the previous step
 		return err
 	}
 	p.at = i
@@ -118,7 +118,7 @@ func (p *Player) enter(i int) error {
 	return p.begin()
 }
 
-// project carries out the film of a step, whatever the learner may do in it.
+// runPrelude runs the prelude of a step, ignoring its Allow and Deny lists.
 func (p *Player) project(film []Line) error {
 	for _, l := range film {
 		p.jump()
@@ -129,15 +129,15 @@ func (p *Player) project(film []Line) error {
 	return nil
 }
 
-// show keeps from where on the lesson itself has let time pass.
+// show records where the next playback starts, unless that is already set.
 func (p *Player) show(from moment) {
 	if p.reel == nil {
 		p.reel = &from
 	}
 }
 
-// Film says from which event on the lesson itself has let time pass since the last call: the screen plays that to the
-// learner.
+// TakePlayback returns the event from which the lesson itself has advanced the simulation since the last call. The UI
+// plays those events back to the learner.
 func (p *Player) Film() (from uint64, ok bool) {
 	reel := p.reel
 	p.reel = nil
@@ -147,7 +147,7 @@ func (p *Player) Film() (from uint64, ok bool) {
 	return reel.event, true
 }
 
-// openStage makes the world in which step i happens, once.
+// openStage creates the session for step i if the step has a scene that is not open yet.
 func (p *Player) openStage(i int) error {
 	scene := p.lesson.Steps[i].Scene
 	if i == 0 && scene == nil {
@@ -164,8 +164,8 @@ func (p *Player) openStage(i int) error {
 	return nil
 }
 
-// begin counts the learner's commands anew and judges the start of the step. A step that asks nothing and wants
-// nothing goes on by itself.
+// begin resets the command count and evaluates the start of the step. A watch-only step without a question is played
+// immediately.
 func (p *Player) begin() error {
 	s, run, step := p.Session(), &p.runs[p.at], &p.lesson.Steps[p.at]
 	s.BeginStep()
@@ -178,7 +178,7 @@ func (p *Player) begin() error {
 	return p.Check()
 }
 
-// watch plays the solution of the step to a learner who only looks.
+// watch plays the solution of a watch-only step.
 func (p *Player) watch() (err error) {
 	run, step := &p.runs[p.at], &p.lesson.Steps[p.at]
 	p.show(p.now())
@@ -191,8 +191,8 @@ func (p *Player) watch() (err error) {
 	return errors.Join(err, p.Check())
 }
 
-// now is the present moment. It names the branch on which its event happened: others that share the event come from
-// there, too.
+// now returns the current position. It names the branch on which the event was first recorded, from which all branches
+// that share the event descend.
 func (p *Player) now() moment {
 	at, b := p.Session().Pos(), p.branch()
 	for branches := p.Session().Branches(); b.Parent != "" && at <= b.ForkAt; {
@@ -211,11 +211,11 @@ func (p *Player) branch() session.Branch {
 	return session.Branch{}
 }
 
-// commands is how many commands of the world lie behind the present branch.
+// commands returns the number of simulation commands on the current branch.
 func (p *Player) commands() int { return p.branch().Commands }
 
-// travel goes to a moment. The present branch is kept where it shares that moment, unless commands were given
-// after it: running on would give them again.
+// travel moves to a position. It stays on the current branch if that includes the position, but forks if there are
+// later commands, which would otherwise be replayed.
 func (p *Player) travel(to moment) error {
 	p.jump()
 	s := p.Session()
@@ -230,14 +230,14 @@ func (p *Player) travel(to moment) error {
 	if err := s.ForkIfRewound(); err != nil {
 		return err
 	}
-	if s.Now() >= to.at { // more may happen at the very time of that event
+	if s.Now() >= to.at { // more events may be due at exactly that time
 		return nil
 	}
 	_, err := s.RunTo(to.at, 0)
 	return err
 }
 
-// shares says whether the present branch has the same history as m's up to m.
+// shares reports whether the history of the current branch includes m.
 func (p *Player) shares(m moment) bool {
 	branches := p.Session().Branches()
 	name := p.branch().Name
@@ -254,7 +254,7 @@ func (p *Player) shares(m moment) bool {
 	return false
 }
 
-// rewind goes to the start of the step; what was reached and answered stays.
+// rewind returns to the start of the step, keeping its answer and whether its goal was reached.
 func (p *Player) rewind() error {
 	run := &p.runs[p.at]
 	if err := p.travel(run.start); err != nil {
@@ -264,7 +264,7 @@ func (p *Player) rewind() error {
 	return p.begin()
 }
 
-// Replay goes back to the start of the step and forgets what was answered and reached in it.
+// Replay restarts the current step, discarding its answer and progress.
 func (p *Player) Replay() error {
 	step, run, _, ok := p.step()
 	if !ok {
@@ -282,7 +282,7 @@ func (p *Player) Replay() error {
 	return p.rewind()
 }
 
-// forgetLater makes later steps begin where this one will end.
+// forgetLater discards the state of later steps, so that they start where this one will end.
 func (p *Player) forgetLater() {
 	for i := p.at + 1; i < len(p.runs); i++ {
 		p.runs[i] = stepRun{}
@@ -290,15 +290,15 @@ func (p *Player) forgetLater() {
 	p.stages = slices.DeleteFunc(p.stages, func(s *stage) bool {
 		later := s.from > p.at
 		if later {
-			// The world is gone either way; an error here would say that its private files are gone too.
+			// The session is discarded either way; an error can only concern its temporary files.
 			_ = s.session.Close()
 		}
 		return later
 	})
 }
 
-// Next goes to the next step, or to the end. It stays, and says false, while the goal is not reached. The next step
-// begins at the moment at which the goal was reached, so that nothing is given away.
+// Next moves to the next step, or to the end. It returns false if the goal has not been reached. The next step starts
+// at the position where the goal was reached, so that later events do not reveal its answer.
 func (p *Player) Next() (bool, error) {
 	_, run, _, ok := p.step()
 	if !ok || !run.met {
@@ -310,7 +310,8 @@ func (p *Player) Next() (bool, error) {
 	return true, p.enter(p.at + 1)
 }
 
-// Resume goes on at the step with this ID, as if those before it had been done. An unknown one is the first.
+// Resume advances to the step with the given ID by playing the solutions of the earlier steps. It does nothing if the
+// ID is unknown.
 func (p *Player) Resume(id string) error {
 	at := slices.IndexFunc(p.lesson.Steps, func(s Step) bool { return s.ID == id })
 	for p.at < at {
@@ -324,7 +325,7 @@ func (p *Player) Resume(id string) error {
 	return nil
 }
 
-// Prev goes to the start of the step before.
+// Prev moves to the start of the previous step. It returns false at the first step.
 func (p *Player) Prev() (bool, error) {
 	if p.at == 0 {
 		return false, nil
@@ -332,7 +333,7 @@ func (p *Player) Prev() (bool, error) {
 	return true, p.enter(p.at - 1)
 }
 
-// Exec carries out one typed line and judges the step.
+// Exec parses and runs one command line, then evaluates the step.
 func (p *Player) Exec(line string) (reply.Result, error) {
 	s := p.Session()
 	call, err := command.Parse(line, len(s.View().Members), s.View().LeaderID())
@@ -342,17 +343,17 @@ func (p *Player) Exec(line string) (reply.Result, error) {
 	return p.Run(call)
 }
 
-// Run carries out a parsed line, unless the step forbids it, and judges the step.
+// Run runs a parsed command, unless the step forbids it, then evaluates the step.
 func (p *Player) Run(c *command.Call) (reply.Result, error) {
 	if err := p.mayRun(c); err != nil {
 		return reply.Result{}, err
 	}
 	s := p.Session()
 	out, err := s.Run(c)
-	return out, errors.Join(err, p.Check()) // the world may have moved before it failed
+	return out, errors.Join(err, p.Check()) // a failed command may still have advanced the simulation
 }
 
-// mayRun says why a command may not be given in this step.
+// mayRun returns an error if the command is not permitted in the current step.
 func (p *Player) mayRun(c *command.Call) error {
 	step, run, _, ok := p.step()
 	if !ok {
@@ -381,7 +382,7 @@ func (p *Player) mayRun(c *command.Call) error {
 	return nil
 }
 
-// harmless lists the actions that change neither the world nor the moment.
+// harmless returns the actions that change neither the simulation nor the position.
 func harmless() []command.Action {
 	return []command.Action{
 		command.Help, command.Glossary, command.Share, command.Save, command.Mark, command.Branches, command.Follow,
@@ -390,7 +391,7 @@ func harmless() []command.Action {
 	}
 }
 
-// restarts lists the actions that would replace the session's history, or put another one beside it.
+// restarts returns the actions that would replace the session's history or add a second one.
 func restarts() []command.Action {
 	return []command.Action{command.Recreate, command.Reset, command.Load, command.Twin, command.Repeat}
 }
@@ -403,7 +404,7 @@ func texts(lines []Line) []string {
 	return texts
 }
 
-// ShowMe goes to the start of the step and carries out its solution. It answers what was not answered.
+// ShowMe rewinds the step and plays its solution. It answers the question if the learner has not.
 func (p *Player) ShowMe() error {
 	step, run, _, ok := p.step()
 	if !ok {
@@ -426,7 +427,7 @@ func (p *Player) ShowMe() error {
 	return p.carryOut(step.Solution)
 }
 
-// Choose does one of the things that the step offers, by its letter.
+// Choose runs the step's choice with the given letter.
 func (p *Player) Choose(option string) error {
 	step, run, _, ok := p.step()
 	if !ok || len(step.Choices) == 0 {
@@ -443,13 +444,13 @@ func (p *Player) Choose(option string) error {
 			if err := p.act(l); err != nil {
 				return errors.Join(err, p.travel(before))
 			}
-			if !back && p.Session().Pos() < before.event { // it begins with a way back: an experiment of its own
+			if !back && p.Session().Pos() < before.event { // the choice rewound, so play back from there
 				p.reel, back = nil, true
 				p.show(p.now())
 			}
 		}
 		run.chosen, run.choice = append(run.chosen, before), c.Text
-		if run.met && !met { // the next step goes on from what is seen then
+		if run.met && !met { // the next step starts after the whole choice
 			run.metAt = p.now()
 		}
 		return nil
@@ -457,7 +458,7 @@ func (p *Player) Choose(option string) error {
 	return &errdefs.CommandError{Reason: errdefs.NoSuchOption, Text: option, Hint: letter(len(step.Choices) - 1)}
 }
 
-// TakeBack undoes the learner's last choice with all that came of it, and says whether there was one.
+// UndoChoice reverts the learner's last choice and its effects, and reports whether there was one.
 func (p *Player) TakeBack() (bool, error) {
 	_, run, _, ok := p.step()
 	if !ok || len(run.chosen) == 0 {
@@ -472,7 +473,7 @@ func (p *Player) TakeBack() (bool, error) {
 	return true, p.Check()
 }
 
-// carryOut gives the commands of the lesson itself; "pick a" is the learner's choice.
+// runLines runs commands from the lesson file, in which "pick a" selects a choice.
 func (p *Player) carryOut(lines []Line) error {
 	for _, l := range lines {
 		if option, picks := strings.CutPrefix(l.Text, "pick "); picks {
@@ -488,8 +489,7 @@ func (p *Player) carryOut(lines []Line) error {
 	return nil
 }
 
-// act carries out one line of a choice or a solution. Where it leads back, what was tried from there does not happen
-// again.
+// act runs one line of a choice or solution. If the line rewinds, act forks so that later commands are not replayed.
 func (p *Player) act(l Line) error {
 	p.jump()
 	if err := carry(p.Session(), l.Text, p.Exec); err != nil {

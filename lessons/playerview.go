@@ -5,7 +5,7 @@ import (
 	"etcdscope/raft"
 )
 
-// PlayerView is everything that is drawn of a lesson, as plain values in both languages.
+// PlayerView is a snapshot of everything needed to render a lesson, in all its languages.
 type PlayerView struct {
 	ID        string
 	Title     i18n.String
@@ -14,54 +14,54 @@ type PlayerView struct {
 	StepID    string // "" at the end
 	Step      int    // from 1; Steps+1 at the end
 	Steps     int
-	Text      i18n.String  // what to read
-	Story     []ShotView   // of a demo
-	Do        i18n.String  // what to press or type
-	ShellLine string       // of a lesson with ports: what to type now, or ""
-	Choices   []OptionView // or the actions to choose from
-	Choice    i18n.String  // what was chosen last
-	Chosen    bool         // one was chosen, and can be taken back
+	Text      i18n.String  // text of the step
+	Story     []ShotView   // narration of a demo
+	Do        i18n.String  // instruction on what to press or type
+	ShellLine string       // next etcdctl command in a lesson with ports, or ""
+	Choices   []OptionView // alternative to Do: actions to choose from
+	Choice    i18n.String  // text of the latest choice
+	Chosen    bool         // whether there is a choice to undo
 	Question  *QuestionView
 	Goal      []Condition
-	Used, Par int           // commands of the learner in this step, and how few would do; Par 0: not counted
-	Met       bool          // the goal was reached; Next goes on
-	Since     uint64        // the last event before the learner's part: what the film of the step ended with
-	Failure   Failure       // why the step cannot succeed without going back
-	Explain   i18n.String   // once the goal is reached
-	Hints     []i18n.String // those on the screen
-	MoreHints int           // how many the learner may still ask for
-	Waiting   bool          // the question comes first: time stands still and commands are refused
-	Pause     bool          // a class stops here
+	Used, Par int           // commands used in this step, and Goal.Par
+	Met       bool          // whether the goal was reached, so that Next succeeds
+	Since     uint64        // ID of the last event before the learner's turn
+	Failure   Failure       // why the step can no longer succeed, if so
+	Explain   i18n.String   // set once the goal is reached
+	Hints     []i18n.String // hints currently shown
+	MoreHints int           // number of hints still available on request
+	Waiting   bool          // whether time and commands are blocked until the question is answered
+	Pause     bool          // see Step.Pause
 	Covered   []string
 	Focus     []string // see View
 	Zoom      string
-	Client    raft.ID // the member that the client of key c asks; 0 lets it choose
+	Client    raft.ID // see Scene.Client
 	Links     []Link
-	Note      string      // for the speaker
-	Breaks    string      // the promise that this step is meant to break, or ""
-	Writes    []Line      // what the client of key c writes, in turn
-	Finished  bool        // every step is done
-	End       i18n.String // what can be explained now, and the next question
-	Work      i18n.String // how one does it with a real etcd
+	Note      string      // speaker notes
+	Breaks    string      // invariant that the step violates on purpose, or ""
+	Writes    []Line      // see Scene.Writes
+	Finished  bool        // whether all steps are complete
+	End       i18n.String // see Lesson.End
+	Work      i18n.String // see Lesson.InPractice
 }
 
 // Condition is one line of the goal.
 type Condition struct {
 	Source string
-	Met    bool // at the present moment
+	Met    bool // whether it currently holds
 }
 
-// QuestionView is a question with what was answered.
+// QuestionView is a question and the learner's answer.
 type QuestionView struct {
 	ID       string
 	Text     i18n.String
-	Options  []OptionView // empty: the answer is typed
-	Answer   string       // a letter or what was typed; "" is unanswered
-	Told     bool         // ShowMe answered it
-	Feedback *Feedback    // once the outcome is known
+	Options  []OptionView // empty for a free-text question
+	Answer   string       // option letter or free text; "" if unanswered
+	Told     bool         // whether ShowMe supplied the answer
+	Feedback *Feedback    // nil until the outcome is known
 }
 
-// OptionView is an answer to choose.
+// OptionView is an option or choice with the letter that selects it.
 type OptionView struct {
 	Letter string
 	Text   i18n.String
@@ -72,12 +72,12 @@ type Feedback struct {
 	Said   i18n.String
 	Was    i18n.String
 	Right  bool
-	Proved bool        // the state of the world proved Was; if not, this run went another way than the lesson's
-	Reason i18n.String // why what was said is right or wrong
-	Rule   i18n.String // why what was is right, when something else was said
+	Proved bool        // whether the run confirmed Expected; false if it diverged from the lesson
+	Reason i18n.String // why the given answer is right or wrong
+	Rule   i18n.String // why Expected is correct, if the given answer was wrong
 }
 
-// View is the lesson at the present moment.
+// View returns the current state of the lesson.
 func (p *Player) View() PlayerView {
 	l := p.lesson
 	v := PlayerView{
@@ -87,7 +87,7 @@ func (p *Player) View() PlayerView {
 	}
 	look := p.look()
 	v.Focus, v.Zoom = look.Focus, look.Zoom
-	if n := len(l.Steps); p.at == n && n > 0 { // what the last step led to stays in sight
+	if n := len(l.Steps); p.at == n && n > 0 { // keep the outcome of the last step visible
 		v.conclude(&l.Steps[n-1], &p.runs[n-1])
 	}
 	step, run, _, ok := p.step()
@@ -128,12 +128,12 @@ func (p *Player) View() PlayerView {
 	return v
 }
 
-// TriesBet says whether the learner has bet and now finds out by choosing what happens.
+// AwaitsChoice reports whether the learner has made a prediction and must now make a choice to test it.
 func (v *PlayerView) TriesBet() bool {
 	return v.Question != nil && v.Question.Answer != "" && len(v.Choices) > 0 && !v.Chosen && !v.Met
 }
 
-// Explained is what the steps have explained so far, the newest first.
+// Explained returns the explanations of the completed steps, newest first.
 func (p *Player) Explained() (out []i18n.String) {
 	for i := min(p.at, len(p.runs)-1); i >= 0; i-- {
 		if text := p.lesson.Steps[i].Explain; p.runs[i].met && !text.Empty() {
@@ -143,7 +143,7 @@ func (p *Player) Explained() (out []i18n.String) {
 	return out
 }
 
-// conclude says what the outcome of a step is about.
+// conclude sets the fields of v that describe the outcome of a step.
 func (v *PlayerView) conclude(step *Step, run *stepRun) {
 	if v.Since = run.start.event; step.Breaks != nil {
 		v.Breaks = step.Breaks.Promise
@@ -153,7 +153,7 @@ func (v *PlayerView) conclude(step *Step, run *stepRun) {
 	}
 }
 
-// look is the newest view that the lesson asks for up to the present step.
+// look returns the View in effect at the current step.
 func (p *Player) look() View {
 	look := p.lesson.View
 	for i := range p.lesson.Steps[:min(p.at+1, len(p.lesson.Steps))] {
@@ -185,7 +185,7 @@ func viewQuestion(q *Question, answer string, known, proved bool) *QuestionView 
 	return v
 }
 
-// Typed says whether the open question wants an answer that is typed.
+// AwaitsText reports whether an unanswered question expects free text.
 func (v *PlayerView) Typed() bool {
 	return v.Question != nil && v.Question.Answer == "" && len(v.Question.Options) == 0
 }

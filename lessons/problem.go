@@ -10,14 +10,14 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Problem is one thing to fix in a lesson's file.
+// Problem is an error in a lesson file.
 type Problem struct {
 	File string
-	Line int // from 1; 0 concerns the whole file
+	Line int // 1-based line number, or 0 for the whole file
 	Msg  i18n.String
 }
 
-// In renders the problem as "file:line: what to do".
+// In formats the problem as "file:line: message" in the given language.
 func (p Problem) In(l i18n.Lang) string {
 	if p.Line == 0 {
 		return p.File + ": " + p.Msg[l]
@@ -27,15 +27,15 @@ func (p Problem) In(l i18n.Lang) string {
 
 func (p Problem) Error() string { return p.In(i18n.English) }
 
-// told is an error in both languages, without a place.
+// localizedError is a localized error without a source position.
 type told struct{ text i18n.String }
 
 func (t told) Error() string { return t.text[i18n.English] }
 
-// In is the error in a language.
+// In returns the message in the given language.
 func (t told) In(l i18n.Lang) string { return t.text[l] }
 
-// Problems is everything that is wrong at once, sorted by file and line.
+// Problems is a list of problems that implements error.
 type Problems []Problem
 
 // In renders one problem per line.
@@ -49,7 +49,7 @@ func (ps Problems) In(l i18n.Lang) string {
 
 func (ps Problems) Error() string { return ps.In(i18n.English) }
 
-// unlisted says that a word is not in a list, and which one was probably meant.
+// unlisted returns the message for an unknown word, with a suggestion if a known word is similar.
 func unlisted(what i18n.String, word string, known []string) i18n.String {
 	if near := suggest.Word(word, known); near != "" {
 		return i18n.FormatAll(i18n.Text("fix.near"), "what", what, "word", short(word), "near", near)
@@ -57,7 +57,7 @@ func unlisted(what i18n.String, word string, known []string) i18n.String {
 	return i18n.FormatAll(i18n.Text("fix.unlisted"), "what", what, "word", short(word), "known", known)
 }
 
-// Err returns the problems as an error, sorted and each once, or nil when there are none.
+// Err returns the sorted, deduplicated problems as an error, or nil if there are none.
 func (ps Problems) Err() error {
 	if len(ps) == 0 {
 		return nil

@@ -12,27 +12,28 @@ import (
 	"time"
 )
 
-// Progress is what a learner has done, by the ID of the lesson. Its zero value is a beginner's.
+// Progress is a learner's progress, keyed by lesson ID. The zero value is ready to use.
 type Progress struct {
 	Lessons map[string]LessonProgress
-	kept    map[string]LessonProgress // what was in the file when it was read or written last
-	strange []string                  // lines of a later version, or damaged ones
+	kept    map[string]LessonProgress // contents of the file when last read or written
+	strange []string                  // unrecognized lines, preserved by Save
 }
 
-// LessonProgress is what was done in one lesson.
+// LessonProgress is a learner's progress in one lesson.
 type LessonProgress struct {
 	Done    bool
-	At      string            // ID of the step that comes next; "" is the first
-	Answers map[string]string // by the ID of the step
-	Cards   map[string]Card   // by the ID of the question of the review
+	At      string            // ID of the next step, or "" for the first
+	Answers map[string]string // keyed by step ID
+	Cards   map[string]Card   // keyed by review question ID
 }
 
 const progressHeader = "etcdscope progress 1"
 
-// maxProgress bounds what Load reads, in bytes: the file may have been damaged.
+// maxProgress is the maximum number of bytes that LoadProgress reads.
 const maxProgress = 1 << 20
 
-// Record keeps what the player's learner has done until today. A lesson that was done stays done.
+// Record updates p from the state of a player. A completed lesson stays completed, and its review cards are scheduled
+// relative to today.
 func (p *Progress) Record(pl *Player, today time.Time) {
 	if p.Lessons == nil {
 		p.Lessons = map[string]LessonProgress{}
@@ -80,8 +81,8 @@ func (p *Progress) Save(w io.Writer) error {
 	return err
 }
 
-// LoadProgress reads what Save wrote, in this version or in a later one: lines that it does not understand are kept as
-// they are. An error, which begins with name:line, says that the file is something else.
+// LoadProgress parses the output of Save. Unrecognized lines, such as those from a later version, are preserved. It
+// returns an error prefixed with name if the header is wrong or reading fails.
 func LoadProgress(name string, r io.Reader) (*Progress, error) {
 	p := &Progress{Lessons: map[string]LessonProgress{}}
 	scanner := bufio.NewScanner(io.LimitReader(r, maxProgress))
@@ -100,10 +101,10 @@ func LoadProgress(name string, r io.Reader) (*Progress, error) {
 	return p, nil
 }
 
-// progressID is more than lessonID: it may be the name of a lesson that the course had once.
+// progressID is more permissive than lessonID, so that it accepts the IDs of former lessons.
 var progressID = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9-]{0,39}$`)
 
-// read takes one line behind the header.
+// read parses one line after the header.
 func (p *Progress) read(text string) error {
 	fields := strings.Fields(text)
 	if len(fields) == 0 {

@@ -8,10 +8,10 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// maxOptions is how many letters there are to press, a to d.
+// maxOptions is the maximum number of options, which are labeled a to d.
 const maxOptions = 4
 
-// readPredict reads a question with options, in a step or in the review.
+// readPredict parses a multiple-choice question in a step or in the review.
 func (r *reader) readPredict(f fenceBlock) {
 	q := Question{At: f.at}
 	var head []Line
@@ -40,8 +40,8 @@ func (r *reader) readPredict(f fenceBlock) {
 	r.addQuestion(q)
 }
 
-// option reads one answer. It is either "- same words | en: reason | zh: reason" or
-// "- en: words | reason" with an indented "zh: words | reason" below.
+// option parses one option. It is either "- text | en: reason | zh: reason", or "- en: text | reason" followed by an
+// indented "zh: text | reason".
 func (r *reader) option(lines []Line) Option {
 	o := Option{At: lines[0].At, Right: lines[0].Text[0] == '*'}
 	first := strings.TrimSpace(lines[0].Text[1:])
@@ -87,7 +87,7 @@ func (r *reader) shortOption(o *Option, line string, more []Line) {
 	}
 }
 
-// readAsk reads an open question with its answer.
+// readAsk parses a free-text question and its answer.
 func (r *reader) readAsk(f fenceBlock) {
 	q := Question{At: f.at}
 	var head []Line
@@ -108,7 +108,7 @@ func (r *reader) readAsk(f fenceBlock) {
 	r.addQuestion(q)
 }
 
-// addQuestion puts a question into the step or the review.
+// addQuestion adds q to the current step or to the review.
 func (r *reader) addQuestion(q Question) {
 	switch {
 	case r.step == nil:
@@ -122,7 +122,7 @@ func (r *reader) addQuestion(q Question) {
 	}
 }
 
-// cards reads "question = answer" pairs of the review.
+// cards parses the "question = answer" pairs of the review.
 func (r *reader) cards(lines []Line) {
 	for _, pair := range r.pairs(r.spoken(lines)) {
 		q := Question{At: pair.at}

@@ -2,18 +2,18 @@ package lessons
 
 import "time"
 
-// Questions of lessons that are done come back: the better they are known, the later.
+// The review questions of completed lessons are scheduled with the Leitner system of spaced repetition.
 
-// Card is a question of a review that the learner meets again.
+// Card is the schedule of one review question.
 type Card struct {
-	Box int       // from 1: how often it was known in a row, and one more
-	Due time.Time // the day
+	Box int       // Leitner box: one more than the number of consecutive correct answers
+	Due time.Time // date of the next review
 }
 
-// pauses are the days until a card comes back, by its box.
+// intervals holds the number of days until the next review for each box.
 var pauses = []int{1, 2, 4, 8, 16}
 
-// newCards lay the questions of a lesson that was done today into the first box.
+// newCards returns cards in the first box for a lesson completed today.
 func newCards(l *Lesson, today time.Time) map[string]Card {
 	cards := map[string]Card{}
 	for _, q := range l.Review {
@@ -24,7 +24,7 @@ func newCards(l *Lesson, today time.Time) map[string]Card {
 
 func day(t time.Time) time.Time { return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC) }
 
-// Due lists the questions that come back today, mixed across the lessons, at most most.
+// Due returns up to most review questions that are due today, interleaved across lessons.
 func (p *Progress) Due(course []Chapter, today time.Time, most int) []Recall {
 	var due []Recall
 	for round := 0; len(due) < most; round++ {
@@ -48,13 +48,13 @@ func (p *Progress) Due(course []Chapter, today time.Time, most int) []Recall {
 	return due
 }
 
-// Recall is a question that comes back, and the lesson from which it is.
+// ReviewItem is a review question and the lesson that it belongs to.
 type Recall struct {
 	Lesson   *Lesson
 	Question *Question
 }
 
-// Grade takes an answer, the letter of an option or what was typed, and decides when the question comes back.
+// Grade checks an answer, an option letter or free text, and schedules the question's next review.
 func (p *Progress) Grade(r Recall, answer string, today time.Time) Feedback {
 	view := viewQuestion(r.Question, answer, true, true)
 	cards := p.Lessons[r.Lesson.ID].Cards

@@ -5,14 +5,14 @@ import (
 	"etcdscope/cluster/predicate"
 )
 
-// RunTo advances until virtual time t, at most maxEvents (0: no limit), judging the step after every event. It
-// stops at the event that reaches the goal or fails the step, and says whether t was reached.
+// RunTo advances to simulated time t, by at most maxEvents events (0 for no limit), evaluating the step after each. It
+// stops early if the step succeeds or fails, and reports whether t was reached.
 func (p *Player) RunTo(t clock.Time, maxEvents int) (bool, error) {
 	step, run, _, ok := p.step()
 	if !ok {
 		return p.Session().RunTo(t, maxEvents)
 	}
-	if run.waits(step) && !p.lesson.Ports { // etcdctl does not wait for a bet
+	if run.waits(step) && !p.lesson.Ports { // etcdctl requests must be served even before the answer
 		return false, ErrUnanswered
 	}
 	before := p.verdict()
@@ -31,8 +31,7 @@ func (p *Player) RunTo(t clock.Time, maxEvents int) (bool, error) {
 	return false, nil
 }
 
-// RunUntil is RunTo without a limit of events, which also stops where c holds, and says whether it does in the end.
-// Where c holds already it stays.
+// RunUntil is like RunTo without an event limit, but also stops as soon as c holds. It reports whether c holds.
 func (p *Player) RunUntil(c *predicate.Predicate, t clock.Time) (bool, error) {
 	world, before := p.Session().PredicateState(), p.verdict()
 	for {
@@ -50,7 +49,7 @@ func (p *Player) RunUntil(c *predicate.Predicate, t clock.Time) (bool, error) {
 	}
 }
 
-// verdict is what has become of a step.
+// verdict is the status of a step.
 type verdict struct{ met, failed bool }
 
 func (p *Player) verdict() verdict {

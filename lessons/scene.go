@@ -13,8 +13,8 @@ import (
 	"etcdscope/raft"
 )
 
-// openScene builds the world of a scene: a session in which the leader leads, every member knows it, and the
-// scene's commands are done. Errors stand at the line that cannot be carried out.
+// openScene creates a session in which the scene's leader is known to all members and its commands have run. On error
+// it also returns the number of the offending line.
 func openScene(scene *Scene, o session.Options) (*session.Session, int, error) {
 	s, err := session.New(scene.config(), o)
 	if err != nil {
@@ -26,7 +26,7 @@ func openScene(scene *Scene, o session.Options) (*session.Session, int, error) {
 	return s, 0, nil
 }
 
-// Open is the world in which a lesson begins, before anything is shown or done in it.
+// Open returns a new session in the lesson's initial state.
 func (l *Lesson) Open(o session.Options) (*session.Session, error) {
 	s, _, err := openScene(&l.Scene, o)
 	return s, err
@@ -50,7 +50,8 @@ func (scene *Scene) prepare(s *session.Session) (int, error) {
 	return 0, nil
 }
 
-// carry carries out a line of the lesson itself: the files that it names are none of the learner's.
+// runScripted runs a line from the lesson file. File names in it refer to a private directory, not to the learner's
+// files.
 func carry(s *session.Session, line string, exec func(string) (reply.Result, error)) error {
 	err := s.RunScripted(func() error {
 		_, err := exec(line)
@@ -62,7 +63,7 @@ func carry(s *session.Session, line string, exec func(string) (reply.Result, err
 	return err
 }
 
-// bounded stops a lesson, which may come from a stranger, before it fills the memory.
+// bounded returns an error if the session exceeds MaxEvents, so that an untrusted lesson cannot exhaust memory.
 func bounded(s *session.Session) error {
 	if s.End() > MaxEvents {
 		return told{i18n.FormatAll(i18n.Text("fix.many-events"), "n", s.End(), "of", MaxEvents)}
@@ -70,7 +71,7 @@ func bounded(s *session.Session) error {
 	return nil
 }
 
-// crown lets a member campaign and waits until all the others know that it leads.
+// elect makes a member campaign and runs until all members recognize it as leader.
 func crown(s *session.Session, id raft.ID) error {
 	if _, err := s.Exec(fmt.Sprintf("campaign n%d", id)); err != nil {
 		return err
@@ -87,7 +88,7 @@ func crown(s *session.Session, id raft.ID) error {
 	return told{i18n.FormatAll(i18n.Text("fix.scene-leader"), "member", i18n.Member(id), "n", setupTicks)}
 }
 
-// setupTicks is how long a scene may wait for its leader.
+// setupTicks is the number of ticks that a scene waits for its leader.
 const setupTicks = 500
 
 func leads(v *state.View, id raft.ID) bool {

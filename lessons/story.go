@@ -8,21 +8,22 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Shot is one part of the story of a demo: something happens, and a sentence tells it.
+// Segment is one part of a demo's narration: some commands and a sentence that describes their effect.
 type Shot struct {
-	At       int    // line of the sentence
-	Commands []Line // at least one of them is an expect, which holds the sentence to the run
+	At       int    // line number of the sentence
+	Commands []Line // includes at least one expect, which verifies the sentence
 	Text     i18n.String
 }
 
-// ShotView is a shot that has happened.
+// SegmentView is a segment that has been played.
 type ShotView struct {
 	Text     i18n.String
-	From, To uint64     // the last event before it, and its own last one
-	Ends     clock.Time // time may have passed behind that event
+	From, To uint64     // IDs of the event before the segment and of its last event
+	Ends     clock.Time // end time, which may be later than its last event
 }
 
-// readStory reads shots: commands, then the sentence about them. Together they are the solution of the step.
+// readStory parses the segments of a story block, each a list of commands followed by a sentence. Together they form
+// the step's solution.
 func (r *reader) readStory(f fenceBlock) {
 	tells := func(l Line) bool {
 		_, _, found := cutLang(l.Text)
@@ -48,7 +49,7 @@ func (r *reader) readStory(f fenceBlock) {
 	r.need(r.lesson.Kind == KindDemo, f.at, i18n.Text("fix.story"))
 }
 
-// onlyTold says whether all that happens in a step is part of its story.
+// fullyNarrated reports whether every command of the step belongs to a segment.
 func (s *Step) onlyTold() bool {
 	told := 0
 	for _, shot := range s.Story {
@@ -57,7 +58,7 @@ func (s *Step) onlyTold() bool {
 	return told > 0 && told == len(s.Solution) && len(s.Film) == 0
 }
 
-// tell carries out a story, and keeps where each shot ends.
+// playSegments runs the segments and records where each ends.
 func (p *Player) tell(story []Shot) (seen []ShotView, err error) {
 	s := p.Session()
 	for _, shot := range story {
@@ -70,7 +71,7 @@ func (p *Player) tell(story []Shot) (seen []ShotView, err error) {
 	return seen, nil
 }
 
-// Story is what happens in a demo, sentence by sentence.
+// Narration returns the sentences of a demo in order.
 func (l *Lesson) Story() (all []i18n.String) {
 	for _, shot := range l.Steps[0].Story {
 		all = append(all, shot.Text)

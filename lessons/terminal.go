@@ -9,14 +9,14 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// A lesson with "ports: loopback" is played from another terminal, with the real etcdctl. What the learner is told to
-// type there are lines of the solution, so Verify has played them. The ports are the screen's: without them the same
-// lines are typed at the prompt.
+// A lesson with "ports: loopback" is played with the real etcdctl in another terminal. The commands shown to the
+// learner come from the solution, so Verify has tested them. The UI opens the ports; without them, the same commands
+// can be typed at its prompt.
 
-// etcdctl begins a line for the other terminal.
+// etcdctl is the prefix of commands meant for the other terminal.
 const etcdctl = "etcdctl "
 
-// ShellLines are what the learner is told to type in a step: the first for the first line of its goal, and so on.
+// ShellLines returns the etcdctl commands that the learner types in a step, one for each goal condition.
 func (l *Lesson) ShellLines(s *Step) []Line {
 	if !l.Ports || s.Do.Empty() {
 		return nil
@@ -24,7 +24,7 @@ func (l *Lesson) ShellLines(s *Step) []Line {
 	return slices.DeleteFunc(slices.Clone(s.Solution), func(l Line) bool { return !strings.HasPrefix(l.Text, etcdctl) })
 }
 
-// shellLine is the one that is to be typed now, or "".
+// shellLine returns the command to type next, or "".
 func (p *Player) shellLine(step *Step, run *stepRun) string {
 	lines, missing := p.lesson.ShellLines(step), slices.Index(run.conditions, false)
 	if run.met || run.waits(step) || run.failure.Failed() || missing < 0 || missing >= len(lines) {
@@ -33,19 +33,19 @@ func (p *Player) shellLine(step *Step, run *stepRun) string {
 	return lines[missing].Text
 }
 
-// longestShellLine leaves room for an address in a row of 80 cells.
+// longestShellLine leaves space for an endpoint address in an 80-column line.
 const longestShellLine = 46
 
 var (
-	// plainWords mean the same to every shell: they start nothing else, and name no computer by its port.
+	// shellSafe matches text without shell metacharacters or host:port addresses.
 	plainWords = regexp.MustCompile(`^[a-zA-Z0-9 =/._-]+$`)
-	// leadsAway finds what makes etcdctl ask another cluster, or start a program.
+	// unsafeArgs matches arguments that make etcdctl contact another cluster or start a program.
 	leadsAway = regexp.MustCompile(` (--endpoints|--discovery|-d|-- |lock )`)
-	// ownFile is a snapshot that takes the place of none of the learner's settings or documents.
+	// snapshotSave matches a snapshot command that can only write a .db file in the current directory.
 	ownFile = regexp.MustCompile(`^etcdctl snapshot save [a-z0-9-]+\.db$`)
 )
 
-// shell checks the lines that a learner copies into a shell: the lesson may come from a stranger.
+// shell checks that the lines a learner copies into a shell are safe, since lessons are untrusted.
 func (c *compiler) shell(s *Step) {
 	lines := c.lesson.ShellLines(s)
 	for _, l := range lines {
@@ -62,8 +62,8 @@ func (c *compiler) shell(s *Step) {
 	}
 }
 
-// BeforeJump lets f hear of the session in which the lesson is about to go back, or to play commands of its own. Real
-// programs can follow neither: their connections must break first.
+// BeforeJump registers f to be called before the lesson rewinds a session or runs its own commands in it. External
+// clients cannot follow either, so f must close their connections.
 func (p *Player) BeforeJump(f func(*session.Session)) { p.beforeJump = f }
 
 func (p *Player) jump() {
@@ -72,7 +72,7 @@ func (p *Player) jump() {
 	}
 }
 
-// leaveStep goes to where the next step begins. What etcdctl has done since the goal was reached stays done.
+// leaveStep moves to where the next step starts. Requests that etcdctl made after the goal was reached are kept.
 func (p *Player) leaveStep(run *stepRun) error {
 	s := p.Session()
 	switch {
@@ -84,8 +84,8 @@ func (p *Player) leaveStep(run *stepRun) error {
 	return nil
 }
 
-// mayUndo says whether the learner has given a command in this step. The request of a real program is none: undo
-// would pass it by, and take back a command of the lesson.
+// mayUndo reports whether the learner has issued a command in this step. Requests from external clients do not count,
+// because undo would skip them and revert one of the lesson's own commands.
 func (p *Player) mayUndo(run *stepRun) bool {
 	if !p.lesson.Ports {
 		return p.commands() > run.commands

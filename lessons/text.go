@@ -9,14 +9,14 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// spoken is one en: or zh: line with its continuation.
+// langLine is one en: or zh: line joined with its continuation lines.
 type spoken struct {
 	lang i18n.Lang
 	text string
 	at   int
 }
 
-// spoken splits lines into en: and zh: texts; a continuation is indented.
+// langLines splits lines into en: and zh: texts. Continuation lines are indented.
 func (r *reader) spoken(lines []Line) []spoken {
 	var out []spoken
 	for _, l := range lines {
@@ -39,7 +39,7 @@ func (r *reader) spoken(lines []Line) []spoken {
 	return out
 }
 
-// cutLang cuts "en:" or "zh:" off a line that is not indented.
+// cutLang removes the "en:" or "zh:" prefix from an unindented line.
 func cutLang(line string) (lang i18n.Lang, rest string, found bool) {
 	for _, lang := range i18n.Langs() {
 		if rest, ok := strings.CutPrefix(line, lang.Tag()+":"); ok {
@@ -49,7 +49,7 @@ func cutLang(line string) (lang i18n.Lang, rest string, found bool) {
 	return i18n.English, "", false
 }
 
-// pair makes one Text of exactly one en: and one zh:.
+// pair parses lines as exactly one localized text.
 func (r *reader) pair(lines []Line) i18n.String {
 	pairs := r.pairs(r.spoken(lines))
 	if len(pairs) == 0 {
@@ -110,7 +110,7 @@ func (r *reader) pairs(texts []spoken) []textAt {
 	return out
 }
 
-// join puts a continuation behind a line; between two Chinese characters there is no space.
+// join appends a continuation line, with a space unless both sides are Chinese.
 func join(a, b string) string {
 	last, _ := utf8.DecodeLastRuneInString(a)
 	first, _ := utf8.DecodeRuneInString(b)
@@ -125,7 +125,7 @@ func isChinese(c rune) bool {
 	return unicode.Is(unicode.Han, c) || wide || c == '“' || c == '”'
 }
 
-// short is the beginning of a text, for errors.
+// short truncates s to 40 runes for use in error messages.
 func short(s string) string {
 	if utf8.RuneCountInString(s) <= 40 {
 		return s

@@ -9,8 +9,8 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Trace plays the solutions of a lesson and writes down what happens, command by command: the story events with
-// their tick. It is what a golden file of the lesson holds, in the form of a datadriven test.
+// Trace plays the solutions of a lesson and returns its summary-level events with their ticks, step by step. The output
+// is in the datadriven format of the lesson's golden file.
 func Trace(l *Lesson) (string, error) {
 	p, err := New(l, session.Options{})
 	if err != nil {
@@ -44,7 +44,7 @@ func (t *tracer) lesson() error {
 	return nil
 }
 
-// step plays one: its film, which has been carried out when it began, and what follows.
+// step plays one step and writes its events, including those of its prelude.
 func (t *tracer) step(step *Step) error {
 	fmt.Fprintf(&t.text, "\nstep %s\n", step.ID)
 	if q := step.Question; q != nil {
@@ -67,7 +67,7 @@ func outcomeWord(met bool) string {
 	return "missed"
 }
 
-// events writes the story events behind an event, up to the present moment.
+// events writes the summary-level events after from, up to the current position.
 func (t *tracer) events(from uint64) {
 	s := t.p.Session()
 	tick := s.Config().Timing.Tick

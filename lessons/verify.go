@@ -12,26 +12,25 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// DefaultTicks is how much virtual time the solutions of a lesson may take together, besides steps with a
-// "within:" line of their own.
+// DefaultTicks is the total simulated time allowed for the solutions of all steps that have no "within:" limit.
 const DefaultTicks = 2000
 
-// Report is what Verify found.
+// Report is the result of Verify.
 type Report struct {
 	Lessons  []Verified
-	Problems Problems // empty: every lesson is good
+	Problems Problems // empty if all lessons passed
 }
 
-// Verified is one lesson that was played to its end.
+// Verified holds the statistics of one lesson that Verify played.
 type Verified struct {
 	ID     string
 	File   string
 	Steps  int
-	Ticks  int64  // virtual time of the solutions
-	Events uint64 // of the run with the most events
+	Ticks  int64  // simulated time taken by the solutions
+	Events uint64 // number of events in the longest run
 }
 
-// OK says whether no problem was found.
+// OK reports whether no problems were found.
 func (r Report) OK() bool { return len(r.Problems) == 0 }
 
 // In renders one line per lesson, then one per problem.
@@ -48,10 +47,10 @@ func (r Report) In(l i18n.Lang) string {
 	return b.String()
 }
 
-// Verify parses, lints and plays the named files without a terminal. Of every step it checks that its goal is
-// false at the start and true after the solution, that the prediction and the observations hold then, that each
-// mistake misses the goal and brings up its hint, that no invariant breaks, and that going back restores the
-// start exactly and the same solution leads to the same state again.
+// Verify parses, lints and plays the named files without a terminal. For each step it checks that the goal is false at
+// the start and true after the solution, that the prediction and observations then hold, that each mistake misses the
+// goal and triggers its hint, that no invariant is violated unexpectedly, and that replaying the step reproduces the
+// same state.
 func Verify(files fs.FS, names []string) Report {
 	var r Report
 	var lessons []*Lesson
@@ -80,10 +79,10 @@ func Verify(files fs.FS, names []string) Report {
 	return r
 }
 
-// maxSource is the longest lesson in bytes.
+// maxSource is the maximum number of bytes read from a lesson file.
 const maxSource = 1 << 20
 
-// read is the text of a lesson; a file that never ends is none.
+// read returns the contents of a lesson file, or an error if it exceeds maxSource.
 func read(files fs.FS, name string) ([]byte, error) {
 	f, err := files.Open(name)
 	if err != nil {
@@ -104,7 +103,7 @@ func reason(err error) error {
 	return err
 }
 
-// add takes the problems of an error, or makes one of it.
+// add appends the Problems in err, or converts any other error to a Problem.
 func (r *Report) add(file string, err error) {
 	var ps Problems
 	if !errors.As(err, &ps) {
@@ -113,7 +112,7 @@ func (r *Report) add(file string, err error) {
 	r.Problems = append(r.Problems, ps...)
 }
 
-// order checks the graph of needs: what a lesson needs is here or in the course, and nothing needs itself.
+// order checks that IDs are unique and that prerequisites exist, among lessons or in the course, and form no cycle.
 func order(lessons []*Lesson) Problems {
 	var ps Problems
 	needs := map[string][]Line{}
@@ -152,13 +151,13 @@ func reaches(needs map[string][]Line, from, to string, path []string) bool {
 	return slices.ContainsFunc(needs[from], func(n Line) bool { return reaches(needs, n.Text, to, append(path, from)) })
 }
 
-// rehearsal plays one lesson for Verify.
+// verifier plays one lesson for Verify.
 type rehearsal struct {
 	lesson   *Lesson
 	player   *Player
 	verified Verified
-	loose    int64 // ticks of steps without a limit of their own
-	breaks   bool  // the world is one in which the lesson has broken a promise
+	loose    int64 // ticks used by steps without their own limit
+	breaks   bool  // whether the lesson has violated an invariant on purpose in this session
 	problems Problems
 }
 
@@ -184,7 +183,7 @@ func (h *rehearsal) problem(at int, words i18n.String, args ...any) {
 	h.problems = append(h.problems, Problem{h.lesson.File, at, i18n.FormatAll(words, args...)})
 }
 
-// take keeps the problems of an error; another error becomes a problem at the line.
+// take appends the Problems in err, or converts any other error to a Problem at the given line.
 func (h *rehearsal) take(err error, at int) {
 	var ps Problems
 	if !errors.As(err, &ps) {
@@ -193,7 +192,7 @@ func (h *rehearsal) take(err error, at int) {
 	h.problems = append(h.problems, ps...)
 }
 
-// steps plays every step; it stops at the first that cannot be finished, because the next would begin elsewhere.
+// steps plays each step. It stops at the first that fails, because the next would start from the wrong state.
 func (h *rehearsal) steps() error {
 	for i := range h.lesson.Steps {
 		step := &h.lesson.Steps[i]
@@ -230,7 +229,7 @@ func (h *rehearsal) step(step *Step, i int) (bool, error) {
 
 func allTrue(list []bool) bool { return len(list) > 0 && !slices.Contains(list, false) }
 
-// mistake goes a wrong way from the start of the step, then back.
+// mistake plays a mistake from the start of the step, checks its result and restarts the step.
 func (h *rehearsal) mistake(step *Step, m *Mistake, run *stepRun) error {
 	p := h.player
 	if step.Question != nil {
@@ -250,7 +249,7 @@ func (h *rehearsal) mistake(step *Step, m *Mistake, run *stepRun) error {
 	return p.Replay()
 }
 
-// solve carries out the solution and says whether the goal was reached.
+// solve plays the solution and reports whether it reached the goal.
 func (h *rehearsal) solve(step *Step, run *stepRun) bool {
 	p := h.player
 	if err := p.ShowMe(); err != nil {
@@ -274,7 +273,7 @@ func (h *rehearsal) solve(step *Step, run *stepRun) bool {
 	return false
 }
 
-// outcome judges the moment after the solution.
+// outcome checks the state after the solution.
 func (h *rehearsal) outcome(step *Step, run *stepRun, i int) {
 	p := h.player
 	s := p.Session()
@@ -302,8 +301,8 @@ func (h *rehearsal) outcome(step *Step, run *stepRun, i int) {
 	h.promises(step, i)
 }
 
-// promises holds that a promise is broken only where the lesson means it, and that it holds with the rule on. One
-// that is broken often breaks others.
+// invariants checks that invariants are violated only where the lesson expects it, and not with the named rule enabled.
+// After an expected violation others are tolerated, since one often causes more.
 func (h *rehearsal) promises(step *Step, i int) {
 	h.breaks = h.breaks && step.Scene == nil
 	if b := step.Breaks; b != nil {
@@ -323,8 +322,8 @@ func (h *rehearsal) promises(step *Step, i int) {
 	}
 }
 
-// again goes back to the start of the step and solves it once more: the start must be the same state, and the
-// second run must be the same history.
+// again restarts the step and solves it a second time, checking that the start state, end state and history are
+// identical.
 func (h *rehearsal) again(step *Step, run *stepRun, start uint64) error {
 	p := h.player
 	state, events := p.Session().StateHash(), p.Session().EventHash()

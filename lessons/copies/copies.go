@@ -1,53 +1,53 @@
-// Package copies is a model of what people did before Raft: one value on several machines, kept equal in five ways.
+// Package copies models naive replication of a single value, with five strategies that predate consensus.
 //
-// It is not etcd, and nothing here is true of etcd. It shows what goes wrong without elections and a log: a write that
-// was answered is lost with the first copy, or one copy that is down stops all writes. A Model changes by Put, Step,
-// Toggle and Read only, and always in the same way.
+// It does not describe etcd. It shows what goes wrong without elections and a log: an acknowledged write is lost with
+// the primary, or one failed replica blocks all writes. A Model is deterministic and changes only through Put, Step and
+// Toggle.
 package copies
 
 import "slices"
 
 //go:generate go run golang.org/x/tools/cmd/stringer@v0.54.0 -type Kind,Code -output names_string.go
 
-// Kind is a way to keep copies equal.
+// Kind is a replication strategy.
 type Kind uint8
 
-// The ways.
+// The replication strategies.
 const (
-	One   Kind = iota // there is one copy
-	Async             // copy 1 answers at once and tells the others later
-	Semi              // copy 1 answers when one other copy has the write
-	Full              // copy 1 answers when all others have it
-	Votes             // no copy is first: W copies must have a write, and R are read
+	One   Kind = iota // a single replica
+	Async             // the primary responds immediately and replicates later
+	Semi              // the primary responds once one other replica has the write
+	Full              // the primary responds once all replicas have the write
+	Votes             // no primary; a write needs W replicas and a read needs R
 	Kinds
 )
 
-// Model is a client and its copies. Writes have numbers; 0 is what was there before.
+// Model is one client and a set of replicas. Writes are numbered from 1; 0 is the initial value.
 type Model struct {
 	Kind   Kind
-	W, R   int // of Votes
-	First  int // the copy that the client asks, from 1 on
+	W, R   int // write and read quorum sizes, for Quorum
+	First  int // number of the primary replica, from 1
 	Copies []Copy
-	Newest int // the newest write that copies may still take over
-	Done   int // the newest of these of which the client was told that it is done
-	Told   int // the newest write of which the client was ever told so; above Done: it is lost
+	Newest int // latest write that can still be replicated
+	Done   int // latest such write that was acknowledged
+	Told   int // latest write ever acknowledged; it is lost if greater than Done
 	last   int
 	way    []message
 }
 
-// Copy is one machine.
+// Copy is one replica.
 type Copy struct {
 	Up  bool
-	Has int // the write whose value it has
+	Has int // number of the write that it stores
 }
 
-// message is a write on its way to a copy.
+// message is a write in flight to a replica.
 type message struct{ to, write int }
 
-// Most is the number of copies that fit on a screen.
+// MaxReplicas is the number of replicas that fit on the screen.
 const Most = 7
 
-// New returns n copies of the same value.
+// New returns a model with n running replicas and the quorum sizes w and r.
 func New(k Kind, n, w, r int) *Model {
 	if k == One {
 		n = 1
@@ -59,28 +59,28 @@ func New(k Kind, n, w, r int) *Model {
 	return world
 }
 
-// Code says what has happened.
+// Code identifies the type of an Event.
 type Code uint8
 
-// The codes.
+// The event codes. Copy and Write are fields of Event.
 const (
 	Begins   Code = iota // nothing has happened yet
-	Asked                // the client wants Write, and no copy has it yet but perhaps Copy
-	Arrived              // Copy has Write now
-	Answered             // the client hears that Write is done
-	Refused              // no copy takes a write, or too few answer a read
-	Stops                // Copy is down
-	Returns              // Copy is up again
-	Leads                // Copy is first now, and has all that was done
-	Lost                 // Copy is first now and lacks Write, of which the client had heard that it is done
-	ReadNew              // the client reads Write, the newest that is done
-	ReadOld              // the client reads Write, though a newer one is done
-	Waits                // the client waits for copies that are down
-	Rests                // there is nothing to wait for
+	Asked                // the client sent Write, which at most Copy has so far
+	Arrived              // Copy received Write
+	Answered             // Write was acknowledged to the client
+	Refused              // too few replicas are up to serve the request
+	Stops                // Copy went down
+	Returns              // Copy came back up
+	Leads                // Copy became primary and has all acknowledged writes
+	Lost                 // Copy became primary without the acknowledged Write
+	ReadNew              // the client read Write, which is up to date
+	ReadOld              // the client read Write, although a later one was acknowledged
+	Waits                // the client is waiting for replicas that are down
+	Rests                // nothing is in progress
 	Codes
 )
 
-// News is what has happened.
+// Event is the result of one operation on a Model.
 type News struct {
 	Code        Code
 	Copy, Write int
@@ -95,7 +95,7 @@ func (w *Model) Put() News {
 	}
 	w.last++
 	w.Newest = w.last
-	for to := len(w.Copies); to >= 1; to-- { // the farthest number is the nearest machine
+	for to := len(w.Copies); to >= 1; to-- { // higher-numbered replicas receive it first
 		if w.Kind == Votes || to != w.First {
 			w.way = append(w.way, message{to, w.Newest})
 		}
@@ -110,7 +110,7 @@ func (w *Model) Put() News {
 	return News{Asked, w.First, w.Newest}
 }
 
-// settle tells the client that the newest write is done, if enough copies have it.
+// settle acknowledges the latest write if enough replicas have it, and reports whether it did.
 func (w *Model) settle() bool {
 	have := 0
 	for i := range w.Copies {
@@ -126,7 +126,7 @@ func (w *Model) settle() bool {
 	return true
 }
 
-// Step lets the next thing happen: another copy takes the place of a dead first one, or a write arrives.
+// Step advances the model by one event: a failover if the primary is down, or else the delivery of a write.
 func (w *Model) Step() News {
 	if w.Kind != Votes && !w.copy(w.First).Up {
 		return w.replace()
@@ -150,8 +150,7 @@ func (w *Model) Step() News {
 	return News{Code: Rests}
 }
 
-// replace makes the next running copy the first one, whatever it has: it is not compared with the others, which follow
-// it.
+// replace promotes the first running replica to primary, without comparing its data with that of the others.
 func (w *Model) replace() News {
 	next := slices.IndexFunc(w.Copies, func(c Copy) bool { return c.Up }) + 1
 	if next == 0 {
@@ -171,7 +170,7 @@ func (w *Model) replace() News {
 	return News{Leads, next, has}
 }
 
-// follow lets a copy that is up take the value of the first one: at once what is older, later what is newer.
+// follow makes replica n adopt the primary's value: immediately if that is older than its own, by message if newer.
 func (w *Model) follow(n int) {
 	switch c := w.copy(n); {
 	case w.Kind == Votes || !c.Up || n == w.First:
@@ -182,7 +181,7 @@ func (w *Model) follow(n int) {
 	}
 }
 
-// Toggle stops a copy, or starts it again with what it had. What the first copy had not sent yet dies with it.
+// Toggle stops replica n, or restarts it with its previous value. Stopping the primary discards its undelivered writes.
 func (w *Model) Toggle(n int) News {
 	c := w.copy(n)
 	c.Up = !c.Up
@@ -198,7 +197,7 @@ func (w *Model) Toggle(n int) News {
 	return News{Code: Returns, Copy: n}
 }
 
-// Read asks the first copy, or R copies: those with the oldest values, for that is what may happen.
+// Read reads from the primary or, for Quorum, from the R replicas with the oldest values, which is the worst case.
 func (w *Model) Read() News {
 	var has []int
 	for i, c := range w.Copies {
@@ -220,12 +219,13 @@ func (w *Model) Read() News {
 	return News{Code: ReadNew, Write: has[need-1]}
 }
 
-// Coming says whether the newest write is on its way to a copy.
+// InFlight reports whether replica n is up and a newer write is in flight to it.
 func (w *Model) Coming(n int) bool {
 	return slices.ContainsFunc(w.way, func(m message) bool { return m.to == n && m.write > w.copy(n).Has }) && w.copy(n).Up
 }
 
-// Fate is what becomes of a write when copy 1 dies right after the client was told that it is done.
+// CrashAfterAck simulates a crash of replica 1 right after a write is acknowledged. It returns the result of the write
+// and that of the following failover or read.
 func Fate(k Kind, n, w, r int) (answered, after News) {
 	world := New(k, n, w, r)
 	answered = world.Put()

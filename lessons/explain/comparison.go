@@ -18,7 +18,7 @@ type Milestones struct {
 	InitialMembers int // number of members at the start of the run
 
 	deeds  []entry
-	first  map[deed]int                    // index into deeds
+	first  map[deed]int                    // index into entries
 	last   *event.Event                    // last event read
 	to     uint64                          // current position; later milestones are ignored
 	joined [config.MaxNodes + 1]clock.Time // start time of each member added later, or 0

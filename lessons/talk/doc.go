@@ -1,7 +1,7 @@
-// Package talk reads a script as something that is shown to people: stops with a caption, and what happens between.
+// Package talk parses a script as a presentation: a sequence of captioned scenes and the commands between them.
 //
-// A script is a text of commands of cluster/command, one a line. The same file runs without a screen, is played,
-// presented and recorded; this package opens no file, runs nothing and draws nothing.
+// A script has one command of package command per line. The same file can be run headless, played, presented or
+// recorded. This package only parses it.
 //
-// Start reading at talk.go. The scenes that every course needs are scenes/*.txt; docs/talks.md says how to write one.
+// Start reading at talk.go. The built-in talks are scenes/*.txt; docs/talks.md explains how to write one.
 package talk

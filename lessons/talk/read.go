@@ -15,22 +15,22 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// reader reads a script from its first line to its last.
+// reader holds the state of parsing one script.
 type reader struct {
 	*Talk
-	config   config.Config // of the cluster that the lines are about
-	open     bool          // members may come, so that their number is not known
-	begun    bool          // the lines about the cluster are over
-	moved    bool          // something has happened since the scene began
+	config   config.Config // cluster configuration so far
+	open     bool          // whether members may have been added
+	begun    bool          // whether the configuration lines at the top have ended
+	moved    bool          // whether the current scene has changed the simulation
 	shown    string
 	problems []error
 }
 
-// Read reads the text of a script. The error names everything that is wrong, each with file and line.
+// Read parses a script. The error lists every problem with its file and line.
 func Read(name, text string) (*Talk, error) { return ReadFor(config.Config{}, name, text) }
 
-// ReadFor is Read for a cluster that the user has chosen, as far as the script's first lines do not: whether a line is
-// right depends on the members that there are.
+// ReadFor is like Read, but uses base for the settings that the script does not specify. Whether a line is valid
+// depends on which members exist.
 func ReadFor(base config.Config, name, text string) (*Talk, error) {
 	r := &reader{Talk: &Talk{File: name, Title: i18n.String{i18n.English: name}, Text: text, Body: 1}, shown: cue.Cluster}
 	var err error
@@ -59,7 +59,7 @@ func ReadFor(base config.Config, name, text string) (*Talk, error) {
 	return r.Talk, errors.Join(r.problems...)
 }
 
-// parse reads a line without a run: any member may lead when it is carried out, and which have joined is not known.
+// parse parses a line without running it. The leader is unknown, so the line is accepted if it is valid for any leader.
 func (r *reader) parse(text string) (call *command.Call, err error) {
 	nodes := r.config.Nodes
 	if r.open {
@@ -73,7 +73,7 @@ func (r *reader) parse(text string) (call *command.Call, err error) {
 	return nil, err
 }
 
-// line finds the place of a line in the talk.
+// line adds a parsed line to the talk.
 func (r *reader) line(at int, text string, c *command.Call) {
 	s := &r.Scenes[len(r.Scenes)-1]
 	if !r.begun && isHead(c) {
@@ -110,7 +110,8 @@ func (r *reader) begin(s Scene) *Scene {
 	return &r.Scenes[len(r.Scenes)-1]
 }
 
-// kept returns what a player needs of a line. The leader was only guessed, so the session reads the text again.
+// newLine converts a call to a Line. It keeps the text for the session to parse again, because the leader was only
+// guessed.
 func (r *reader) kept(at int, text string, c *command.Call) Line {
 	l := Line{At: at, Text: strings.TrimSpace(text)}
 	switch {
@@ -127,7 +128,7 @@ func (r *reader) kept(at int, text string, c *command.Call) Line {
 	return l
 }
 
-// isHead says whether a line is about the cluster as it begins.
+// isHead reports whether a command sets the initial cluster configuration.
 func isHead(c *command.Call) bool {
 	if c.Command == nil {
 		return c.Action == command.Recreate
@@ -139,7 +140,7 @@ func isHead(c *command.Call) bool {
 	return false
 }
 
-// with is a configuration after a line about the cluster as it begins.
+// with returns c as modified by a configuration command.
 func with(c config.Config, call *command.Call) (config.Config, error) {
 	if call.Action == command.Recreate {
 		return c.With(call.Difference.Change)
@@ -152,7 +153,7 @@ func with(c config.Config, call *command.Call) (config.Config, error) {
 	return c, err
 }
 
-// build notes what a line says of the cluster.
+// build applies a configuration command.
 func (r *reader) build(at int, c *command.Call) {
 	var err error
 	if r.config, err = with(r.config, c); err != nil {
@@ -160,7 +161,7 @@ func (r *reader) build(at int, c *command.Call) {
 	}
 }
 
-// join notes whether a line may bring in members.
+// join records whether a command may add members.
 func (r *reader) join(at int, c *command.Call) {
 	switch {
 	case c.Action == command.Recreate:

@@ -9,7 +9,7 @@ import (
 //go:embed scenes/order scenes/*.txt
 var scenesFS embed.FS
 
-// Scenes returns the talks that come with the program, in the order of a course. A test plays them.
+// Scenes returns the built-in talks in course order.
 func Scenes() []*Talk {
 	order, err := scenesFS.ReadFile("scenes/order")
 	must(err)
@@ -21,7 +21,7 @@ func Scenes() []*Talk {
 	return out
 }
 
-// Find returns the talk of this name that comes with the program, such as split-vote.
+// Find returns the built-in talk with the given name, such as "split-vote".
 func Find(name string) (*Talk, bool) {
 	name = strings.TrimSuffix(strings.ToLower(name), ".txt") + ".txt"
 	text, err := scenesFS.ReadFile("scenes/" + name)
@@ -33,7 +33,7 @@ func Find(name string) (*Talk, bool) {
 	return t, true
 }
 
-// must stops the program when its own embedded files are broken, which a test excludes.
+// must panics on an error in the embedded files, which the tests rule out.
 func must(err error) {
 	if err != nil {
 		panic(fmt.Sprintf("talk: %v", err))

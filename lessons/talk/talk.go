@@ -9,13 +9,14 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Talk is a script to show to an audience.
+// Talk is a parsed presentation script.
 type Talk struct {
-	File  string      // as given to Read; stands in errors
-	Title i18n.String // a comment in the first line; without one, File
-	Text  string      // all of it
+	File  string      // file name as given to Read, used in errors
+	Title i18n.String // the comment on the first line, or else File
+	Text  string      // complete source text
 
-	// Body is the line behind those that say which cluster it is. A caller that carries out the text itself begins there.
+	// Body is the number of the first line after the cluster configuration. Callers that execute Text themselves start
+	// there.
 	Body int
 
 	Scenes []Scene
@@ -23,40 +24,39 @@ type Talk struct {
 	head []*command.Call
 }
 
-// Scene is what happens from one stop to the next. It begins at a mark: a presenter stops there, and a recording lets
-// viewers read. What stands before the first mark is a scene without a name, and so is what follows a question that is
-// asked on the way.
+// Scene is one slide of a talk. It starts at a mark, where a presenter stops and a recording pauses. The lines before
+// the first mark form an unnamed scene, as do the lines after a question in the middle of a scene.
 type Scene struct {
-	Name     string // of the mark
-	At       int    // the line where it begins
+	Name     string // name of the mark
+	At       int    // number of its first line
 	Caption  i18n.String
-	Notes    []i18n.String // for the speaker
+	Notes    []i18n.String // speaker notes
 	Question *Question
 	Show     string // the view at its start, as in the show command
-	Lines    []Line // what happens then, up to the next scene
+	Lines    []Line // commands up to the next scene
 }
 
-// Question is asked before the lines of its scene give the answer.
+// Question is a question for the audience, which the lines of its scene then answer.
 type Question struct {
 	At      int
 	Text    i18n.String
-	Answers []i18n.String // none: people think
+	Answers []i18n.String // options; empty for an open question
 }
 
-// Line is a line that does something.
+// Line is an executable line of a script.
 type Line struct {
 	At   int
 	Text string
 
-	// Cue is what the line means if it is only for the audience: show, wait, slow, fast or expect. Otherwise it is nil,
-	// and the line is for the session.
+	// Cue is the parsed command if it affects only the presentation: show, wait, slow, fast or expect. Otherwise it is nil
+	// and the session executes Text.
 	Cue *command.Call
 
 	often int
-	lines []Line // of a repeat: carried out so often, in place of Text
+	lines []Line // body of a repeat, run count times instead of Text
 }
 
-// Play goes through the lines of a scene in the order in which they are carried out: what is repeated comes again.
+// Play returns the lines of a scene in execution order, with repeats expanded.
 func (s *Scene) Play() iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		for _, l := range s.Lines {
@@ -74,10 +74,10 @@ func (s *Scene) Play() iter.Seq[Line] {
 	}
 }
 
-// Name is what a talk that comes with the program is called, or the file without its ending.
+// Name returns the talk's file name without the .txt extension.
 func (t *Talk) Name() string { return strings.TrimSuffix(t.File, ".txt") }
 
-// Start is the scene with which the talk begins: what stands before the first mark only prepares it.
+// Start returns the index of the first scene to present. Lines before the first mark are only setup.
 func (t *Talk) Start() int {
 	if first := &t.Scenes[0]; len(t.Scenes) > 1 && first.Name == "" && first.Question == nil {
 		return 1
@@ -85,7 +85,7 @@ func (t *Talk) Start() int {
 	return 0
 }
 
-// Config is the cluster of the talk: what its first lines do not say is as in base.
+// Config returns base as modified by the talk's configuration lines.
 func (t *Talk) Config(base config.Config) (config.Config, error) {
 	for _, c := range t.head {
 		var err error
@@ -96,7 +96,8 @@ func (t *Talk) Config(base config.Config) (config.Config, error) {
 	return base, nil
 }
 
-// Says whether the first lines decide a part of the cluster: seed, nodes, profile, rules or rule.
+// Configures reports whether the talk's configuration lines include the given command: seed, nodes, profile, rules or
+// rule.
 func (t *Talk) Says(part string) bool {
 	for _, c := range t.head {
 		if c.Spec.Name == part {
