@@ -28,7 +28,7 @@ func (p *Player) Answer(option string) error {
 	}
 	run.answer = given
 	p.Session().SetAnswer(step.ID, given)
-	if step.Watched() {
+	if step.WatchOnly() {
 		return p.watch()
 	}
 	return p.Check()

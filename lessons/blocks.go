@@ -80,7 +80,7 @@ func isFenceEnd(line string) bool {
 func (r *reader) dispatch(f fenceBlock) {
 	var known []string
 	for _, k := range fences() {
-		if k.name == f.name && r.mayStand(f) {
+		if k.name == f.name && r.allowedHere(f) {
 			k.read(r, f)
 		}
 		known = append(known, k.name)
@@ -94,14 +94,14 @@ func (r *reader) dispatch(f fenceBlock) {
 }
 
 // allowedHere reports whether the block is in a valid position: inside a step or, for predict blocks, in the review.
-func (r *reader) mayStand(f fenceBlock) bool {
+func (r *reader) allowedHere(f fenceBlock) bool {
 	if f.args != "" && f.name != "hint" && !strings.HasPrefix(f.args, "#") {
 		r.problem(f.at, i18n.Text("fix.behind-block"), "text", short(f.args), "block", f.name)
 	}
 	if r.step != nil || (r.section == "review" && f.name == "predict") {
 		return true
 	}
-	if r.section != lost {
+	if r.section != unknownSection {
 		r.problem(f.at, i18n.Text("fix.outside"), "block", f.name)
 	}
 	return false
@@ -145,7 +145,7 @@ func (r *reader) countCommands(lines []Line) {
 func (r *reader) readFilm(f fenceBlock) {
 	lines := meaningful(f.lines)
 	r.countCommands(lines)
-	r.step.Film = append(r.step.Film, lines...)
+	r.step.Prelude = append(r.step.Prelude, lines...)
 }
 
 // readChoose parses the choices of a step, such as "- cut n1 n2; run 5 | en: … | zh: …".
@@ -180,12 +180,12 @@ func (r *reader) readObserve(f fenceBlock) {
 			r.step.Observe = append(r.step.Observe, l)
 			continue
 		}
-		promise, rule, blames := strings.Cut(rest, " without ")
-		if r.step.Breaks != nil || blames == (rule == "") {
+		name, rule, blames := strings.Cut(rest, " without ")
+		if r.step.Violates != nil || blames == (rule == "") {
 			r.problem(l.At, i18n.Text("fix.broken"))
 			continue
 		}
-		r.step.Breaks = &Broken{At: l.At, Promise: strings.TrimSpace(promise), Rule: strings.TrimSpace(rule)}
+		r.step.Violates = &ExpectedViolation{At: l.At, Invariant: strings.TrimSpace(name), Rule: strings.TrimSpace(rule)}
 	}
 }
 
@@ -295,9 +295,9 @@ func (r *reader) readCurtain(f fenceBlock) {
 		if w.Text != Headline {
 			r.pane(w)
 		}
-		r.step.Curtain = append(r.step.Curtain, w.Text)
+		r.step.Hidden = append(r.step.Hidden, w.Text)
 	}
-	if len(r.step.Curtain) == 0 {
+	if len(r.step.Hidden) == 0 {
 		r.problem(f.at, i18n.Text("fix.curtain"))
 	}
 }

@@ -50,7 +50,7 @@ func NextBooking(names i18n.Names, v *state.View, via raft.ID) string {
 	if n > 0 {
 		key += strconv.Itoa(n + 1)
 	}
-	return asks("put "+key+" "+shellwords.Quote(strings.ToLower(names[c-1])), via, c)
+	return withClientFlags("put "+key+" "+shellwords.Quote(strings.ToLower(names[c-1])), via, c)
 }
 
 const mostSeats = 1 << 30
@@ -62,12 +62,12 @@ func NextRead(v *state.View, via raft.ID) string {
 	if o := v.FindWrite(""); o != nil && len(o.Key()) > 0 {
 		key, writer = string(o.Key()), o.Client()
 	}
-	return asks("get "+shellwords.Quote(key), via, idleAfter(v, writer-1))
+	return withClientFlags("get "+shellwords.Quote(key), via, idleAfter(v, writer-1))
 }
 
 // HeldLock returns the latest lock that a running client holds and can release, or nil. Locks with waiters are
 // preferred. used reports whether there are any lock operations.
-func Holder(v *state.View) (lock *api.Op, used bool) {
+func HeldLock(v *state.View) (lock *api.Op, used bool) {
 	all := v.Contenders()
 	wanted := func(held *api.Op) bool {
 		return slices.ContainsFunc(all, func(o *api.Op) bool {
@@ -78,18 +78,18 @@ func Holder(v *state.View) (lock *api.Op, used bool) {
 		if o.Kind() != opcode.ClientLock {
 			continue
 		}
-		if used = true; o.HoldsLock() && o.Caller.Tag != "" && !frozen(v, o.Client()) && (lock == nil || wanted(o) || !wanted(lock)) {
+		if used = true; o.HoldsLock() && o.Caller.Tag != "" && !isPaused(v, o.Client()) && (lock == nil || wanted(o) || !wanted(lock)) {
 			lock = o
 		}
 	}
 	return lock, used
 }
 
-func frozen(v *state.View, client int) bool {
+func isPaused(v *state.View, client int) bool {
 	return slices.ContainsFunc(v.Clients, func(c *state.ClientView) bool { return c.ID == client && c.Paused })
 }
 
-func asks(line string, via raft.ID, client int) string {
+func withClientFlags(line string, via raft.ID, client int) string {
 	if via != raft.None {
 		line += fmt.Sprintf(" --via n%d", via)
 	}
@@ -105,7 +105,7 @@ func idleAfter(v *state.View, last int) int {
 	for i := range guests {
 		c := (max(0, last)+i)%len(guests) + 1
 		waits := slices.ContainsFunc(v.Ops, func(o *api.Op) bool { return o.Client() == c && o.State == api.OpPending })
-		if !waits && !frozen(v, c) {
+		if !waits && !isPaused(v, c) {
 			return c
 		}
 	}

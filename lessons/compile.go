@@ -63,14 +63,14 @@ func (c *compiler) step(s *Step) stepProgram {
 		goal: c.predicates(s.Goal.Conditions), keep: c.predicates(s.Goal.Keep),
 		never: c.predicates(s.Goal.Never), observe: c.predicates(s.Observe),
 	}
-	c.lines(s.Film)
+	c.lines(s.Prelude)
 	for i := range s.Choices {
 		c.lines(s.Choices[i].Commands)
 	}
-	c.way(s, s.Solution)
+	c.script(s, s.Solution)
 	c.shell(s)
-	if b := s.Breaks; b != nil {
-		c.broken(b)
+	if b := s.Violates; b != nil {
+		c.violation(b)
 	}
 	for _, h := range s.Hints {
 		var when *predicate.Predicate
@@ -80,7 +80,7 @@ func (c *compiler) step(s *Step) stepProgram {
 		p.hints = append(p.hints, when)
 	}
 	for _, m := range s.Mistakes {
-		c.way(s, m.Commands)
+		c.script(s, m.Commands)
 	}
 	if s.Question != nil {
 		p.verify = c.predicate(s.Question.Verify)
@@ -91,7 +91,7 @@ func (c *compiler) step(s *Step) stepProgram {
 }
 
 // script checks the lines of a solution or mistake, in which "pick a" selects one of the step's choices.
-func (c *compiler) way(s *Step, lines []Line) {
+func (c *compiler) script(s *Step, lines []Line) {
 	for _, l := range lines {
 		option, picks := strings.CutPrefix(l.Text, "pick ")
 		switch {
@@ -104,8 +104,8 @@ func (c *compiler) way(s *Step, lines []Line) {
 }
 
 // violation checks that the invariant and rule named by b exist.
-func (c *compiler) broken(b *Broken) {
-	if _, err := command.CompilePredicate("violated(" + b.Promise + ")"); err != nil {
+func (c *compiler) violation(b *ExpectedViolation) {
+	if _, err := command.CompilePredicate("violated(" + b.Invariant + ")"); err != nil {
 		c.problem(b.At, i18n.Text("fix.because"), "why", err)
 	}
 	var names []string
@@ -141,7 +141,7 @@ func (c *compiler) lines(lines []Line) {
 		case err != nil:
 			c.problem(l.At, i18n.Text("fix.because"), "why", err)
 		case call == nil:
-		case slices.Contains(outside(), call.Action):
+		case slices.Contains(forbiddenActions(), call.Action):
 			c.problem(l.At, i18n.Text("fix.not-for-lessons"), "command", call.Spec.Name)
 		default:
 			c.join(call.Command)
@@ -162,7 +162,7 @@ func (c *compiler) join(w *control.Command) {
 
 // forbiddenActions returns the actions that lessons, which are untrusted, may not use. Snapshots are allowed because
 // they go to a private directory.
-func outside() []command.Action {
+func forbiddenActions() []command.Action {
 	return []command.Action{
 		command.Save, command.Load, command.Export, command.Recreate, command.Reset, command.Share, command.SwitchBranch,
 		command.DropBranch, command.Twin, command.Repeat,

@@ -14,10 +14,10 @@ func (r *reader) complete() {
 		r.need(r.goalAt > 0 || l.Kind == KindDemo, 0, i18n.Text("fix.no-goal"))
 		r.need(len(l.Steps) > 0, 0, i18n.Text("fix.no-step"))
 	}
-	if r.goalAt > 0 && l.Goal.Empty() && !r.troubled(r.goalAt, r.goalAt+3) {
+	if r.goalAt > 0 && l.Goal.Empty() && !r.hasProblem(r.goalAt, r.goalAt+3) {
 		r.problem(r.goalAt, i18n.Text("fix.goal-empty"))
 	}
-	if r.reviewAt > 0 && len(l.Review) == 0 && !r.troubled(r.reviewAt, len(r.starts)+1) {
+	if r.reviewAt > 0 && len(l.Review) == 0 && !r.hasProblem(r.reviewAt, len(r.starts)+1) {
 		r.problem(r.reviewAt, i18n.Text("fix.review-empty"))
 	}
 	for i := range l.Steps {
@@ -25,12 +25,12 @@ func (r *reader) complete() {
 		if i+1 < len(l.Steps) {
 			end = l.Steps[i+1].At
 		}
-		if !r.troubled(l.Steps[i].At, end) {
+		if !r.hasProblem(l.Steps[i].At, end) {
 			r.completeStep(&l.Steps[i])
 		}
 	}
 	for i := range l.Review {
-		if at := l.Review[i].At; !r.troubled(at, at+1) {
+		if at := l.Review[i].At; !r.hasProblem(at, at+1) {
 			r.completeQuestion(&l.Review[i])
 		}
 	}
@@ -46,7 +46,7 @@ func (r *reader) need(ok bool, at int, words i18n.String, args ...any) {
 }
 
 // hasProblem reports whether a problem has been recorded for a line in [first, end).
-func (r *reader) troubled(first, end int) bool {
+func (r *reader) hasProblem(first, end int) bool {
 	return slices.ContainsFunc(r.problems, func(p Problem) bool { return p.Line >= first && p.Line < end && p.Line > 0 })
 }
 
@@ -64,10 +64,10 @@ func (r *reader) completeMeta() {
 
 func (r *reader) completeStep(s *Step) {
 	r.need(!s.Text.Empty() || r.lesson.Kind == KindDemo, s.At, i18n.Text("fix.step-text"), "step", s.ID)
-	r.need(s.Watched() == (s.Goal.At == 0), s.At, i18n.Text("fix.step-goal"), "step", s.ID)
+	r.need(s.WatchOnly() == (s.Goal.At == 0), s.At, i18n.Text("fix.step-goal"), "step", s.ID)
 	r.need(s.Do.Empty() || len(s.Choices) == 0, s.At, i18n.Text("fix.two-actions"), "step", s.ID)
-	r.need(s.Watched() || len(s.Solution) > 0, s.At, i18n.Text("fix.step-solved"), "step", s.ID)
-	r.need(len(s.Curtain) == 0 || s.Question != nil, s.At, i18n.Text("fix.step-hides"), "step", s.ID)
+	r.need(s.WatchOnly() || len(s.Solution) > 0, s.At, i18n.Text("fix.step-solved"), "step", s.ID)
+	r.need(len(s.Hidden) == 0 || s.Question != nil, s.At, i18n.Text("fix.step-hides"), "step", s.ID)
 	if s.Question != nil {
 		r.completeQuestion(s.Question)
 		r.need(s.Question.Verify.Text != "", s.Question.At, i18n.Text("fix.no-proof"))

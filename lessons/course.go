@@ -63,7 +63,7 @@ func must(ok bool, format string, args ...any) {
 func CourseFS() fs.FS { return directory("course") }
 
 // IsBuiltIn reports whether a built-in lesson or demo has the given ID. It does not parse any files.
-func Shipped(kind, id string) bool {
+func IsBuiltIn(kind, id string) bool {
 	dir := "course"
 	if kind == KindDemo {
 		dir = "demos"

@@ -3,16 +3,16 @@ package lessons
 // DeadEnd reports whether the step's solution can no longer reach the goal from the current state. It runs the solution
 // in a clone of the session and ignores errors from commands that were already issued. It always returns false for
 // lessons with ports, because requests from etcdctl cannot be undone.
-func (p *Player) Astray() (bool, error) {
+func (p *Player) DeadEnd() (bool, error) {
 	step, run, prog, ok := p.step()
-	if !ok || run.met || run.waits(step) || step.Watched() || p.now() == run.start || p.lesson.Ports {
+	if !ok || run.met || run.waits(step) || step.WatchOnly() || p.now() == run.start || p.lesson.Ports {
 		return false, nil
 	}
-	ghost, err := p.Session().Clone()
+	clone, err := p.Session().Clone()
 	if err != nil {
 		return false, err
 	}
-	j := judge{p: p, w: ghost.PredicateState()}
+	j := evaluator{p: p, w: clone.PredicateState()}
 	reaches := func() bool {
 		for i, c := range prog.goal {
 			if !j.holds(c, step.Goal.Conditions[i]) {
@@ -21,14 +21,14 @@ func (p *Player) Astray() (bool, error) {
 		}
 		return true
 	}
-	astray := !reaches()
-	for _, l := range step.way() {
-		if !astray || bounded(ghost) != nil {
+	stuck := !reaches()
+	for _, l := range step.expandedSolution() {
+		if !stuck || bounded(clone) != nil {
 			break
 		}
-		_, _ = ghost.Exec(l.Text)
-		_ = ghost.ForkIfRewound() // as in act; a clone has no branches yet
-		astray = !reaches()
+		_, _ = clone.Exec(l.Text)
+		_ = clone.ForkIfRewound() // as in act; a clone has no branches yet
+		stuck = !reaches()
 	}
-	return astray, ghost.Close()
+	return stuck, clone.Close()
 }

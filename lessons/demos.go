@@ -25,15 +25,15 @@ func DemoNames() []string {
 func Demo(name string) (*Lesson, bool) { return parseBuiltIn("demos", strings.ToLower(name)) }
 
 // Conclusion returns the answer to the question in a demo's title.
-func (l *Lesson) Reply() i18n.String { return l.Steps[len(l.Steps)-1].Explain }
+func (l *Lesson) Conclusion() i18n.String { return l.Steps[len(l.Steps)-1].Explain }
 
 // completeDemo checks that a demo links to a lesson and has a single, fully narrated step with an explanation.
 func (r *reader) completeDemo() {
 	l := r.lesson
-	good := l.Leads != "" && len(l.Steps) == 1
+	good := l.NextLesson != "" && len(l.Steps) == 1
 	for i := range l.Steps {
 		s := &l.Steps[i]
-		good = good && s.Watched() && s.Question == nil && s.onlyTold() && r.whole(s.Explain)
+		good = good && s.WatchOnly() && s.Question == nil && s.fullyNarrated() && r.whole(s.Explain)
 	}
 	r.need(good, 0, i18n.Text("fix.demo"))
 }

@@ -8,7 +8,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestDemos plays every demo: what it answers is so.
+// TestDemos verifies every demo by playing it.
 func TestDemos(t *testing.T) {
 	files, err := fs.Glob(DemoFS(), "*.md")
 	if err != nil {
@@ -23,9 +23,9 @@ func TestDemos(t *testing.T) {
 	}
 	for _, name := range DemoNames() {
 		if l, ok := Demo(name); !ok || l.ID != name || l.Kind != KindDemo || l.Title[i18n.English] == "" || l.Title[i18n.Chinese] == "" {
-			t.Errorf("demos/%s.md is no demo of this name in both languages", name)
-		} else if _, ok := Find(l.Leads); !ok {
-			t.Errorf("demos/%s.md leads to a lesson %q that does not exist", name, l.Leads)
+			t.Errorf("demos/%s.md is not a bilingual demo with this ID", name)
+		} else if _, ok := Find(l.NextLesson); !ok {
+			t.Errorf("demos/%s.md leads to a lesson %q that does not exist", name, l.NextLesson)
 		}
 	}
 }

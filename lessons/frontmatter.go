@@ -121,7 +121,7 @@ func (r *reader) frontMatter(m *ast.MappingNode, above int) {
 		case "needs":
 			l.Needs = r.matchingList(f, above, lessonID, i18n.Text("form.ids"))
 		case "lesson":
-			l.Leads = r.matching(f, lessonID, i18n.Text("form.id"))
+			l.NextLesson = r.matching(f, lessonID, i18n.Text("form.id"))
 		case "clients":
 			for _, name := range r.matchingList(f, above, personName, i18n.Text("form.clients")) {
 				l.Clients = append(l.Clients, name.Text)

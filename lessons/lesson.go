@@ -16,26 +16,26 @@ type Line struct {
 
 // Lesson is a parsed lesson file.
 type Lesson struct {
-	File    string // file name as given to Parse, used in errors
-	ID      string // for example, "election"
-	Title   i18n.String
-	TitleAt int    // line number of the title
-	Kind    string // KindLesson, KindChallenge or KindDemo
-	Form    string // predominant type of exercise; one of forms
-	Minutes int
-	Needs   []Line     // IDs of prerequisite lessons
-	Leads   string     // for a demo, ID of the lesson that it introduces
-	Covers  []Line     // curriculum topic IDs, such as "EL01"
-	Clients i18n.Names // display names of the clients c1, c2, …
-	Ports   bool       // whether it is played with etcdctl in another terminal; see terminal.go
-	BuiltIn bool       // whether it is embedded in the program, and therefore trusted
-	Scene   Scene
-	View    View
-	Goal    i18n.String // learning objective
-	End     i18n.String // closing summary and follow-up question
-	Work    i18n.String // the equivalent command, flag or metric in a real etcd
-	Steps   []Step
-	Review  []Question // questions for spaced repetition
+	File       string // file name as given to Parse, used in errors
+	ID         string // for example, "election"
+	Title      i18n.String
+	TitleAt    int    // line number of the title
+	Kind       string // KindLesson, KindChallenge or KindDemo
+	Form       string // predominant type of exercise; one of forms
+	Minutes    int
+	Needs      []Line     // IDs of prerequisite lessons
+	NextLesson string     // for a demo, ID of the lesson that it introduces
+	Covers     []Line     // curriculum topic IDs, such as "EL01"
+	Clients    i18n.Names // display names of the clients c1, c2, …
+	Ports      bool       // whether it is played with etcdctl in another terminal; see terminal.go
+	BuiltIn    bool       // whether it is embedded in the program, and therefore trusted
+	Scene      Scene
+	View       View
+	Goal       i18n.String // learning objective
+	End        i18n.String // closing summary and follow-up question
+	InPractice i18n.String // the equivalent command, flag or metric in a real etcd
+	Steps      []Step
+	Review     []Question // questions for spaced repetition
 }
 
 // The kinds of lessons.
@@ -73,15 +73,15 @@ type View struct {
 type Step struct {
 	ID       string
 	At       int
-	Film     []Line // commands run before the learner acts; the film block
+	Prelude  []Line // commands run before the learner acts; the film block
 	Text     i18n.String
 	Question *Question   // question to answer first, or nil
 	Do       i18n.String // instruction on what to press or type
 	Choices  []Choice    // alternative to Do: actions that can be chosen repeatedly
 	Solution []Line      // commands that reach the goal; played automatically if WatchOnly
-	Story    []Shot      // for a demo, Solution split into narrated segments
+	Segments []Segment   // for a demo, Solution split into narrated segments
 	Goal     Goal
-	Breaks   *Broken // invariant that the step violates on purpose, or nil
+	Violates *ExpectedViolation // invariant that the step violates on purpose, or nil
 	Hints    []Hint
 	Mistakes []Mistake
 	Observe  []Line      // predicates that the text relies on; they hold after Solution
@@ -89,7 +89,7 @@ type Step struct {
 	Note     string      // speaker notes
 	Links    []Link
 	Pause    bool     // whether the simulation is paused during the step
-	Curtain  []string // views, or Headline, hidden until the question is answered
+	Hidden   []string // views, or Headline, hidden until the question is answered
 	View     *View    // view from this step on, or nil
 	Allow    []Line   // permitted commands; empty permits all
 	Deny     []Line   // forbidden commands
@@ -97,7 +97,7 @@ type Step struct {
 }
 
 // WatchOnly reports whether the step requires no action from the learner.
-func (s *Step) Watched() bool { return s.Do.Empty() && len(s.Choices) == 0 }
+func (s *Step) WatchOnly() bool { return s.Do.Empty() && len(s.Choices) == 0 }
 
 // Choice is an action that the learner selects by pressing its letter.
 type Choice struct {
@@ -107,9 +107,9 @@ type Choice struct {
 }
 
 // ExpectedViolation names an invariant that a step violates, and the disabled rule that allows it, if any.
-type Broken struct {
-	At            int
-	Promise, Rule string
+type ExpectedViolation struct {
+	At              int
+	Invariant, Rule string
 }
 
 // Question is a multiple-choice or free-text question in a step or in the review.

@@ -9,20 +9,20 @@ import (
 )
 
 // lengthLimit is the maximum length of one kind of lesson text.
-type measure struct {
+type lengthLimit struct {
 	sentences, words, chinese int // sentences, English words and Chinese characters
 }
 
 var (
-	textMeasure     = measure{2, 30, 55}
-	taskMeasure     = measure{1, 16, 28}
-	questionMeasure = measure{1, 16, 30}
-	optionMeasure   = measure{1, 9, 18}
-	reasonMeasure   = measure{2, 18, 34}
-	cardMeasure     = measure{3, 40, 70}
-	titleMeasure    = measure{1, 10, 18} // title of a demo
-	replyMeasure    = measure{2, 28, 50}
-	shotMeasure     = measure{2, 20, 36}
+	textLimit       = lengthLimit{2, 30, 55}
+	taskLimit       = lengthLimit{1, 16, 28}
+	questionLimit   = lengthLimit{1, 16, 30}
+	optionLimit     = lengthLimit{1, 9, 18}
+	reasonLimit     = lengthLimit{2, 18, 34}
+	cardLimit       = lengthLimit{3, 40, 70}
+	titleLimit      = lengthLimit{1, 10, 18} // title of a demo
+	conclusionLimit = lengthLimit{2, 28, 50}
+	segmentLimit    = lengthLimit{2, 20, 36}
 )
 
 // maxLetters is the maximum width of a lesson title in columns. A Chinese character takes two.
@@ -44,43 +44,43 @@ func pair(key string) []string {
 // Unlike Verify, it does not run the lesson.
 func Lint(l *Lesson) Problems {
 	_, problems := compile(l)
-	w := &writing{file: l.File, problems: problems}
-	w.text(l.Scene.At, i18n.Text("part.lesson-goal"), l.Goal, textMeasure)
-	w.text(l.Scene.At, i18n.Text("part.end"), l.End, cardMeasure)
-	w.text(l.Scene.At, i18n.Text("part.work"), l.Work, textMeasure)
+	w := &linter{file: l.File, problems: problems}
+	w.text(l.Scene.At, i18n.Text("part.lesson-goal"), l.Goal, textLimit)
+	w.text(l.Scene.At, i18n.Text("part.end"), l.End, cardLimit)
+	w.text(l.Scene.At, i18n.Text("part.work"), l.InPractice, textLimit)
 	for i := range l.Steps {
 		w.step(&l.Steps[i])
 	}
 	for i := range l.Review {
-		w.question(&l.Review[i], cardMeasure)
+		w.question(&l.Review[i], cardLimit)
 	}
 	if n := len(l.Steps); n > maxSteps {
 		w.problem(0, i18n.Text("fix.steps"), "n", n, "of", maxSteps)
 	}
 	if l.Kind == KindDemo {
-		w.text(l.TitleAt, i18n.Text("part.question"), l.Title, titleMeasure)
-		w.text(l.Steps[0].At, i18n.Text("part.answer"), l.Reply(), replyMeasure)
+		w.text(l.TitleAt, i18n.Text("part.question"), l.Title, titleLimit)
+		w.text(l.Steps[0].At, i18n.Text("part.answer"), l.Conclusion(), conclusionLimit)
 		return w.problems.sorted()
 	}
 	w.title(l)
-	if s := &l.Steps[0]; s.Watched() && s.Question == nil {
+	if s := &l.Steps[0]; s.WatchOnly() && s.Question == nil {
 		w.problem(s.At, i18n.Text("fix.begins"))
 	}
 	return w.problems.sorted()
 }
 
 // linter checks the texts of a lesson.
-type writing struct {
+type linter struct {
 	file     string
 	problems Problems
 }
 
-func (w *writing) problem(at int, words i18n.String, args ...any) {
+func (w *linter) problem(at int, words i18n.String, args ...any) {
 	w.problems = append(w.problems, Problem{w.file, at, i18n.FormatAll(words, args...)})
 }
 
 // title checks that the title fits on one line in the lesson list and in the narrowest layout.
-func (w *writing) title(l *Lesson) {
+func (w *linter) title(l *Lesson) {
 	for _, t := range []struct {
 		text string
 		most int
@@ -91,35 +91,35 @@ func (w *writing) title(l *Lesson) {
 	}
 }
 
-func (w *writing) step(s *Step) {
-	w.text(s.At, i18n.Text("part.text"), s.Text, textMeasure)
-	w.text(s.At, i18n.Text("part.task"), s.Do, taskMeasure)
-	w.text(s.At, i18n.Text("part.explained"), s.Explain, textMeasure)
-	for _, shot := range s.Story {
-		w.text(shot.At, i18n.Text("part.text"), shot.Text, shotMeasure)
+func (w *linter) step(s *Step) {
+	w.text(s.At, i18n.Text("part.text"), s.Text, textLimit)
+	w.text(s.At, i18n.Text("part.task"), s.Do, taskLimit)
+	w.text(s.At, i18n.Text("part.explained"), s.Explain, textLimit)
+	for _, seg := range s.Segments {
+		w.text(seg.At, i18n.Text("part.text"), seg.Text, segmentLimit)
 	}
 	for _, c := range s.Choices {
-		w.text(c.At, i18n.Text("part.choice"), c.Text, optionMeasure)
+		w.text(c.At, i18n.Text("part.choice"), c.Text, optionLimit)
 	}
 	for _, h := range s.Hints {
-		w.text(h.At, i18n.Text("part.hint"), h.Text, textMeasure)
+		w.text(h.At, i18n.Text("part.hint"), h.Text, textLimit)
 		if h.Text.Empty() {
 			w.problem(h.At, i18n.Text("fix.hint-empty"))
 		}
 		if h.Kind != HintShow {
-			w.secretive(h, s)
+			w.checkSpoiler(h, s)
 		}
 	}
-	if !s.Watched() && len(s.Hints) == 0 {
+	if !s.WatchOnly() && len(s.Hints) == 0 {
 		w.problem(s.At, i18n.Text("fix.hints"), "step", s.ID)
 	}
 	if s.Question != nil {
-		w.question(s.Question, questionMeasure)
+		w.question(s.Question, questionLimit)
 	}
 }
 
 // checkSpoiler reports a hint that reveals a complete command of the solution.
-func (w *writing) secretive(h Hint, s *Step) {
+func (w *linter) checkSpoiler(h Hint, s *Step) {
 	for _, l := range s.Solution {
 		if strings.Contains(l.Text, " ") && strings.Contains(h.Text[i18n.English]+"\n"+h.Text[i18n.Chinese], l.Text) {
 			w.problem(h.At, i18n.Text("fix.hint-tells"), "command", short(l.Text))
@@ -127,17 +127,17 @@ func (w *writing) secretive(h Hint, s *Step) {
 	}
 }
 
-func (w *writing) question(q *Question, m measure) {
+func (w *linter) question(q *Question, m lengthLimit) {
 	w.text(q.At, i18n.Text("part.question"), q.Text, m)
-	w.text(q.At, i18n.Text("part.answer"), q.Answer, reasonMeasure)
+	w.text(q.At, i18n.Text("part.answer"), q.Answer, reasonLimit)
 	for _, o := range q.Options {
-		w.text(o.At, i18n.Text("part.option"), o.Text, optionMeasure)
-		w.text(o.At, i18n.Text("part.reason"), o.Reason, reasonMeasure)
+		w.text(o.At, i18n.Text("part.option"), o.Text, optionLimit)
+		w.text(o.At, i18n.Text("part.reason"), o.Reason, reasonLimit)
 	}
 }
 
 // text checks the length and wording of t in English and Chinese.
-func (w *writing) text(at int, what i18n.String, t i18n.String, m measure) {
+func (w *linter) text(at int, what i18n.String, t i18n.String, m lengthLimit) {
 	for _, c := range []struct {
 		n, most int
 		words   i18n.String
@@ -152,13 +152,13 @@ func (w *writing) text(at int, what i18n.String, t i18n.String, m measure) {
 		}
 	}
 	for _, word := range belittling {
-		if says(t, word) {
+		if containsWord(t, word) {
 			w.problem(at, i18n.Text("fix.belittles"), "what", what, "word", word)
 		}
 	}
 }
 
-func says(t i18n.String, word string) bool {
+func containsWord(t i18n.String, word string) bool {
 	if word[0] >= 0x80 {
 		return strings.Contains(t[i18n.Chinese], word)
 	}

@@ -5,11 +5,11 @@ import "maps"
 // Several instances of the program may share one progress file. Each writes back only its own changes.
 
 // MarkSaved records that the file matches p. Merge uses that state as its base.
-func (p *Progress) Kept() {
-	p.kept = make(map[string]LessonProgress, len(p.Lessons))
+func (p *Progress) MarkSaved() {
+	p.saved = make(map[string]LessonProgress, len(p.Lessons))
 	for id, l := range p.Lessons { // order: each lesson is copied by itself
 		l.Answers, l.Cards = maps.Clone(l.Answers), maps.Clone(l.Cards)
-		p.kept[id] = l
+		p.saved[id] = l
 	}
 }
 
@@ -20,11 +20,11 @@ func (p *Progress) Merge(file *Progress) {
 	}
 	for id, theirs := range file.Lessons { // order: each lesson is merged by itself
 		if ours, known := p.Lessons[id]; known {
-			theirs = merged(p.kept[id], ours, theirs)
+			theirs = merged(p.saved[id], ours, theirs)
 		}
 		p.Lessons[id] = theirs
 	}
-	p.strange = file.strange
+	p.unknown = file.unknown
 }
 
 // merged returns the three-way merge of one lesson's progress, with was as the base.

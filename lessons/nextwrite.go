@@ -21,7 +21,7 @@ func NextPut(p *Player, v *state.View, via raft.ID) string {
 	if p == nil {
 		client = idleAfter(v, 0)
 	}
-	return asks(NextValue(p, v), via, client)
+	return withClientFlags(NextValue(p, v), via, client)
 }
 
 // NextValue returns a put command for the lesson's first value that has not been written yet. If there is none, it
@@ -57,7 +57,7 @@ func wrote(v *state.View, key, value string) bool {
 
 // PutTarget returns the member that receives the next write: the one the user picked, else the lesson's default, else
 // the leader with the highest term.
-func PutsTo(p *Player, v *state.View, picked raft.ID) raft.ID {
+func PutTarget(p *Player, v *state.View, picked raft.ID) raft.ID {
 	switch {
 	case picked != raft.None:
 		return picked

@@ -13,13 +13,13 @@ import (
 
 func TestNotesPage(t *testing.T) { golden(t, "../docs/notes.md", NotesPage()) }
 
-// TestNotes: something that exists shows each idea, and lessons and demos cover no idea that is not there.
+// TestNotes checks that each topic is demonstrated by something that exists, and that lessons cover only listed topics.
 func TestNotes(t *testing.T) {
 	known := map[string]bool{}
 	for _, g := range Notes() {
 		for _, n := range g.Notes {
 			if known[n.ID] {
-				t.Errorf("%s stands there twice", n.ID)
+				t.Errorf("%s is listed twice", n.ID)
 			}
 			known[n.ID] = true
 			for _, s := range n.Shown {
@@ -79,7 +79,7 @@ func exists(t *testing.T, kind, name string) bool {
 	return kind == "nothing"
 }
 
-// demoIn is the name of a demo that is no lesson, if a file of the program has one.
+// demoIn returns name if a built-in file defines it as a demo outside the course.
 func demoIn(source string) string {
 	_, name, _ := strings.Cut(source, `Demo = "`)
 	name, _, _ = strings.Cut(name, `"`)

@@ -11,7 +11,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// CoursePage is the list of lessons as Markdown: docs/course.md.
+// CoursePage returns the list of lessons as Markdown, for docs/course.md.
 func CoursePage() string {
 	var b strings.Builder
 	b.WriteString("# The course\n\nMade from lessons/course/order by `go test ./lessons -rewrite`; do not edit by hand.\n")
@@ -32,15 +32,15 @@ func CoursePage() string {
 	return b.String()
 }
 
-// still is the picture of a lesson on a page of docs. Package tui/record/director makes them.
+// still returns the Markdown for a lesson's screenshot, which package tui/record/director generates.
 func still(dir string, l *Lesson) string {
 	return fmt.Sprintf(`<img src="pictures/%s/%s.png" width="400" alt="%s">`, dir, l.ID, html.EscapeString(l.Title[i18n.English]))
 }
 
-// DemoFS holds the files of the demos, for Verify.
+// DemoFS returns the files of the demos, for Verify.
 func DemoFS() fs.FS { return directory("demos") }
 
-// DemosPage is the list of demos as Markdown: docs/demos.md.
+// DemosPage returns the list of demos as Markdown, for docs/demos.md.
 func DemosPage() string {
 	var b strings.Builder
 	b.WriteString("# Questions and answers\n\n" +
@@ -50,15 +50,15 @@ func DemosPage() string {
 	for _, c := range Demos() {
 		fmt.Fprintf(&b, "\n## %s · %s\n\n| | question | answer | lesson |\n|---|---|---|---|\n", c.Title[i18n.English], c.Title[i18n.Chinese])
 		for _, l := range c.Lessons {
-			a := l.Reply()
+			a := l.Conclusion()
 			fmt.Fprintf(&b, "| %s<br>[%s](../lessons/demos/%s) | %s<br>%s | %s<br>%s | %s |\n",
-				still("demos", l), l.ID, l.File, l.Title[i18n.English], l.Title[i18n.Chinese], a[i18n.English], a[i18n.Chinese], l.Leads)
+				still("demos", l), l.ID, l.File, l.Title[i18n.English], l.Title[i18n.Chinese], a[i18n.English], a[i18n.Chinese], l.NextLesson)
 		}
 	}
 	return b.String()
 }
 
-// NotesPage is the list of these ideas as Markdown: docs/notes.md.
+// NotesPage returns the list of topics as Markdown, for docs/notes.md.
 func NotesPage() string {
 	var b strings.Builder
 	b.WriteString("# " + beside("page.notes") + "\n\n" +
@@ -90,7 +90,7 @@ func oneTitle(t i18n.String) string {
 	return t[i18n.English] + " · " + t[i18n.Chinese]
 }
 
-// shownLink leads to what shows an idea.
+// shownLink returns a link to the feature that demonstrates a topic.
 func shownLink(shown string) string {
 	kind, name, _ := strings.Cut(shown, " ")
 	switch kind {
@@ -116,27 +116,27 @@ func shownLink(shown string) string {
 	return "–"
 }
 
-// beside is an entry of the book in both languages on one line, and bothLines on two.
+// beside returns a catalog entry in both languages on one line; bothLines uses two.
 func beside(key string) string    { return strings.Join(pair(key), " · ") }
 func bothLines(key string) string { return strings.Join(pair(key), "\n") + "\n" }
 
 //go:embed notes
 var notesFile string
 
-// Note is one idea of the notes with which the project began.
+// Note is one topic of the curriculum.
 type Note struct {
 	ID    string      // "EL01"
-	Idea  i18n.String // in our own words
-	Shown []string    // by what: a kind and a name, such as "command put"
+	Idea  i18n.String // description of the topic
+	Shown []string    // features that demonstrate it, such as "command put"
 }
 
-// NoteGroup is a heading of the notes.
+// NoteGroup is a titled group of topics.
 type NoteGroup struct {
 	Title i18n.String
 	Notes []Note
 }
 
-// Notes reads the file notes, and adds the lessons and demos that cover an idea. A test holds that each is shown.
+// Notes parses the file "notes" and adds the lessons and demos that cover each topic.
 func Notes() []NoteGroup {
 	covered := map[string][]string{}
 	cover := func(kind string, all []Chapter) {

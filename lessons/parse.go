@@ -45,12 +45,12 @@ type reader struct {
 }
 
 // unknownSection is the section under an unknown heading. Its contents are not reported again.
-const lost = "?"
+const unknownSection = "?"
 
 // Parse parses a lesson. A non-nil error has type Problems and lists every problem with its file and line.
 func Parse(file string, src []byte) (*Lesson, error) {
 	r := &reader{lesson: &Lesson{File: file}}
-	if at, msg := damaged(src); msg != (i18n.String{}) {
+	if at, msg := checkText(src); msg != (i18n.String{}) {
 		r.problem(at, msg)
 		return nil, r.problems.Err()
 	}
@@ -70,7 +70,7 @@ func Parse(file string, src []byte) (*Lesson, error) {
 }
 
 // checkText returns a line number and message if src is too large, is not UTF-8 or contains control characters.
-func damaged(src []byte) (int, i18n.String) {
+func checkText(src []byte) (int, i18n.String) {
 	if len(src) > MaxBytes {
 		return 0, i18n.FormatAll(i18n.Text("fix.bytes"), "n", len(src), "of", MaxBytes)
 	}
@@ -184,7 +184,7 @@ func (r *reader) heading(h *ast.Heading, at int) {
 	rest = strings.TrimSpace(rest)
 	switch {
 	case !strings.HasPrefix(written, "#"):
-		r.section = lost
+		r.section = unknownSection
 		r.problem(at, i18n.Text("fix.underlined"))
 	case written == "# goal":
 		r.enter("goal", &r.goalAt, at)
@@ -197,7 +197,7 @@ func (r *reader) heading(h *ast.Heading, at int) {
 	case h.Level == 2 && word == "step":
 		r.beginStep(rest, at)
 	default:
-		r.section = lost
+		r.section = unknownSection
 		r.lost = true
 		r.problem(at, i18n.Text("fix.heading"), "word", written, "near", nearestHeading(h.Level, word, rest))
 	}
@@ -222,7 +222,7 @@ func nearestHeading(level int, word, rest string) string {
 func (r *reader) enter(section string, first *int, at int) {
 	if *first > 0 {
 		r.problem(at, i18n.Text("fix.section"), "what", section, "line", *first)
-		r.section = lost
+		r.section = unknownSection
 		return
 	}
 	*first, r.section = at, section
@@ -259,7 +259,7 @@ func (r *reader) paragraph(lines []Line) {
 	case "end":
 		r.once(&r.lesson.End, i18n.Text("part.end"), lines)
 	case "work":
-		r.once(&r.lesson.Work, i18n.Text("part.work"), lines)
+		r.once(&r.lesson.InPractice, i18n.Text("part.work"), lines)
 	case "step":
 		r.once(&r.step.Text, i18n.Text("part.step-text"), lines)
 	case "review":

@@ -15,7 +15,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// TestParse breaks one good lesson in many ways and shows what its author reads.
+// TestParse introduces errors into a valid lesson and checks the resulting messages.
 func TestParse(t *testing.T) {
 	datadriven.Walk(t, "testdata/format", func(t *testing.T, path string) {
 		base := ""
@@ -43,7 +43,7 @@ func TestParse(t *testing.T) {
 	})
 }
 
-// TestPresetOfRules: a scene names the rules of the paper with one word.
+// TestPresetOfRules checks that a scene can select the rules of the Raft paper by preset name.
 func TestPresetOfRules(t *testing.T) {
 	for word, want := range map[string][]string{"paper": config.OffInPaper, "etcd": nil, "{ noop: off }": {"noop"}} {
 		r := reader{lesson: &Lesson{}}
@@ -57,8 +57,8 @@ func TestPresetOfRules(t *testing.T) {
 	}
 }
 
-// TestNestedWithoutEnd refuses a lesson of nothing but nested lists or quotes, as large as one may be, at once: the
-// square of their number is minutes of work.
+// TestNestedWithoutEnd checks that a maximum-size file of nested lists or quotes is rejected quickly. Parsing it would
+// take quadratic time.
 func TestNestedWithoutEnd(t *testing.T) {
 	base := NewLesson("evil", i18n.English)
 	for _, mark := range []string{">", "> ", "- ", "1. ", "1) > ", "*\t"} {
@@ -66,7 +66,7 @@ func TestNestedWithoutEnd(t *testing.T) {
 		began := time.Now()
 		_, err := Parse("evil.md", []byte(text))
 		if took := time.Since(began); err == nil || took > 5*time.Second {
-			t.Errorf("%q over and over: refused after %v: %v", mark, took, err)
+			t.Errorf("repeated %q: rejected after %v: %v", mark, took, err)
 		}
 		inChinese(t, err)
 		if _, plain := Parse("evil.md", []byte(base+"\n"+mark+"x")); plain == nil || plain.Error() != err.Error() {
@@ -75,10 +75,10 @@ func TestNestedWithoutEnd(t *testing.T) {
 	}
 }
 
-// argument is a place in a sentence that nothing filled.
+// argument matches an unfilled placeholder in a message.
 var argument = regexp.MustCompile(`\{[a-z]+\}`)
 
-// inChinese holds that an author who reads Chinese gets each problem in Chinese.
+// inChinese checks that each problem has a Chinese message.
 func inChinese(t *testing.T, err error) {
 	t.Helper()
 	for line := range strings.SplitSeq(i18n.Error(i18n.Chinese, err), "\n") {
@@ -97,7 +97,7 @@ func change(t *testing.T, d *datadriven.TestData, base string) string {
 		case strings.HasPrefix(line, "+"):
 			after.WriteString(strings.TrimPrefix(strings.TrimPrefix(line, "+"), " ") + "\n")
 		case before.Len() > 0 && after.Len() > 0:
-			d.Fatalf(t, "%q behind a + line", line)
+			d.Fatalf(t, "%q follows a + line", line)
 		default:
 			before.WriteString(strings.TrimPrefix(strings.TrimPrefix(line, "-"), " ") + "\n")
 		}
@@ -108,7 +108,7 @@ func change(t *testing.T, d *datadriven.TestData, base string) string {
 	return strings.Replace(base, before.String(), after.String(), 1)
 }
 
-// describe shows what was read, one line per thing.
+// describe prints a parsed lesson, one item per line.
 func describe(l *Lesson) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s %s / %s, %s %s, %d min, needs %v covers %v\n",
@@ -147,14 +147,14 @@ func describeStep(b *strings.Builder, s *Step) {
 			fmt.Fprintf(b, "  %s %s\n", name, text)
 		}
 	}
-	show("film", joinLines(s.Film))
+	show("film", joinLines(s.Prelude))
 	for _, c := range s.Choices {
 		show("choose", joinLines(c.Commands)+": "+c.Text[i18n.English]+" / "+c.Text[i18n.Chinese])
 	}
-	if b := s.Breaks; b != nil {
-		show("breaks", strings.TrimSuffix(b.Promise+" without "+b.Rule, " without "))
+	if b := s.Violates; b != nil {
+		show("breaks", strings.TrimSuffix(b.Invariant+" without "+b.Rule, " without "))
 	}
-	show("curtain", strings.Join(s.Curtain, " "))
+	show("curtain", strings.Join(s.Hidden, " "))
 	show("do", strings.TrimSuffix(s.Do[i18n.English]+" / "+s.Do[i18n.Chinese], " / "))
 	show("solution", joinLines(s.Solution))
 	fmt.Fprintf(b, "  goal %s; keep %s; never %s; within %d; budget %d; par %d\n", joinLines(s.Goal.Conditions),
@@ -186,7 +186,7 @@ func describeQuestion(b *strings.Builder, q *Question) {
 	}
 }
 
-// FuzzParse holds that no file, however broken, makes the parser panic, and that what it accepts can be linted.
+// FuzzParse checks that the parser never panics and that every lesson it accepts can be linted.
 func FuzzParse(f *testing.F) {
 	for _, name := range CourseNames() {
 		src, err := courseFS.ReadFile("course/" + name)
@@ -208,7 +208,7 @@ func FuzzParse(f *testing.F) {
 	})
 }
 
-// TestParseBytes holds what a datadriven file cannot show: how bytes that are no good text are met.
+// TestParseBytes covers invalid encodings and control characters, which a datadriven file cannot contain.
 func TestParseBytes(t *testing.T) {
 	good, err := courseFS.ReadFile("course/election.md")
 	if err != nil {

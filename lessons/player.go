@@ -16,13 +16,13 @@ import (
 // Player runs one lesson and owns its sessions. Callers use the Player's Run, Exec and RunTo rather than the session's,
 // so that goals are evaluated at the right times. A Player is not safe for concurrent use.
 type Player struct {
-	lesson  *Lesson
-	program *program
-	options session.Options
-	stages  []*stage
-	runs    []stepRun
-	at      int // index of the current step; len(runs) when finished
-	reel    *moment
+	lesson   *Lesson
+	program  *program
+	options  session.Options
+	stages   []*stage
+	runs     []stepRun
+	at       int // index of the current step; len(runs) when finished
+	playback *position
 
 	beforeJump func(*session.Session) // may be nil
 }
@@ -35,7 +35,7 @@ type stage struct {
 }
 
 // position is a point in a session's history, with its simulated time.
-type moment struct {
+type position struct {
 	branch string
 	event  uint64
 	at     clock.Time
@@ -106,23 +106,23 @@ func (p *Player) enter(i int) error {
 	}
 	step, s := &p.lesson.Steps[i], p.Session()
 	*run = newStepRun(step)
-	run.film = p.now()
-	if err := p.project(step.Film); err != nil {
+	run.prelude = p.now()
+	if err := p.runPrelude(step.Prelude); err != nil {
 		return err
 	}
 	run.start, run.startAt = p.now(), s.View().At
 	run.commands = p.commands()
 	run.checked = run.start
 	s.SetMark(step.ID, "lesson")
-	p.show(run.film)
+	p.show(run.prelude)
 	return p.begin()
 }
 
 // runPrelude runs the prelude of a step, ignoring its Allow and Deny lists.
-func (p *Player) project(film []Line) error {
-	for _, l := range film {
+func (p *Player) runPrelude(lines []Line) error {
+	for _, l := range lines {
 		p.jump()
-		if err := carry(p.Session(), l.Text, p.Session().Exec); err != nil {
+		if err := runScripted(p.Session(), l.Text, p.Session().Exec); err != nil {
 			return Problems{{p.lesson.File, l.At, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
 		}
 	}
@@ -130,21 +130,21 @@ func (p *Player) project(film []Line) error {
 }
 
 // show records where the next playback starts, unless that is already set.
-func (p *Player) show(from moment) {
-	if p.reel == nil {
-		p.reel = &from
+func (p *Player) show(from position) {
+	if p.playback == nil {
+		p.playback = &from
 	}
 }
 
 // TakePlayback returns the event from which the lesson itself has advanced the simulation since the last call. The UI
 // plays those events back to the learner.
-func (p *Player) Film() (from uint64, ok bool) {
-	reel := p.reel
-	p.reel = nil
-	if reel == nil || reel.event >= p.Session().Pos() || !p.shares(*reel) {
+func (p *Player) TakePlayback() (from uint64, ok bool) {
+	start := p.playback
+	p.playback = nil
+	if start == nil || start.event >= p.Session().Pos() || !p.shares(*start) {
 		return 0, false
 	}
-	return reel.event, true
+	return start.event, true
 }
 
 // openStage creates the session for step i if the step has a scene that is not open yet.
@@ -172,7 +172,7 @@ func (p *Player) begin() error {
 	if run.answer != "" {
 		s.SetAnswer(step.ID, run.answer)
 	}
-	if step.Watched() && step.Question == nil && !run.met {
+	if step.WatchOnly() && step.Question == nil && !run.met {
 		return p.watch()
 	}
 	return p.Check()
@@ -182,10 +182,10 @@ func (p *Player) begin() error {
 func (p *Player) watch() (err error) {
 	run, step := &p.runs[p.at], &p.lesson.Steps[p.at]
 	p.show(p.now())
-	if len(step.Story) > 0 {
-		run.story, err = p.tell(step.Story)
+	if len(step.Segments) > 0 {
+		run.segments, err = p.playSegments(step.Segments)
 	} else {
-		err = p.carryOut(step.Solution)
+		err = p.runLines(step.Solution)
 	}
 	run.watched = err == nil
 	return errors.Join(err, p.Check())
@@ -193,12 +193,12 @@ func (p *Player) watch() (err error) {
 
 // now returns the current position. It names the branch on which the event was first recorded, from which all branches
 // that share the event descend.
-func (p *Player) now() moment {
+func (p *Player) now() position {
 	at, b := p.Session().Pos(), p.branch()
 	for branches := p.Session().Branches(); b.Parent != "" && at <= b.ForkAt; {
 		b = branches[slices.IndexFunc(branches, func(o session.Branch) bool { return o.Name == b.Parent })]
 	}
-	return moment{b.Name, at, p.Session().Now()}
+	return position{b.Name, at, p.Session().Now()}
 }
 
 func (p *Player) branch() session.Branch {
@@ -216,7 +216,7 @@ func (p *Player) commands() int { return p.branch().Commands }
 
 // travel moves to a position. It stays on the current branch if that includes the position, but forks if there are
 // later commands, which would otherwise be replayed.
-func (p *Player) travel(to moment) error {
+func (p *Player) travel(to position) error {
 	p.jump()
 	s := p.Session()
 	if !p.shares(to) {
@@ -238,7 +238,7 @@ func (p *Player) travel(to moment) error {
 }
 
 // shares reports whether the history of the current branch includes m.
-func (p *Player) shares(m moment) bool {
+func (p *Player) shares(m position) bool {
 	branches := p.Session().Branches()
 	name := p.branch().Name
 	for range branches {
@@ -272,13 +272,13 @@ func (p *Player) Replay() error {
 	}
 	was := *run
 	*run = newStepRun(step)
-	run.film, run.start, run.startAt, run.commands = was.film, was.start, was.startAt, was.commands
+	run.prelude, run.start, run.startAt, run.commands = was.prelude, was.start, was.startAt, was.commands
 	p.forgetLater()
 	if err := p.travel(run.start); err != nil {
 		return err
 	}
-	p.reel = nil
-	p.show(run.film)
+	p.playback = nil
+	p.show(run.prelude)
 	return p.rewind()
 }
 
@@ -413,18 +413,18 @@ func (p *Player) ShowMe() error {
 	if err := p.rewind(); err != nil {
 		return err
 	}
-	p.reel, run.watched = nil, false
+	p.playback, run.watched = nil, false
 	p.show(p.now())
 	if step.Question != nil && run.answer == "" {
-		run.told = true
+		run.revealed = true
 		if err := p.Answer(step.Question.right()); err != nil || run.watched {
 			return err
 		}
 	}
-	if step.Watched() {
+	if step.WatchOnly() {
 		return p.watch()
 	}
-	return p.carryOut(step.Solution)
+	return p.runLines(step.Solution)
 }
 
 // Choose runs the step's choice with the given letter.
@@ -438,14 +438,14 @@ func (p *Player) Choose(option string) error {
 			continue
 		}
 		before, back, met := p.now(), false, run.met
-		p.reel = nil
+		p.playback = nil
 		p.show(before)
 		for _, l := range c.Commands {
 			if err := p.act(l); err != nil {
 				return errors.Join(err, p.travel(before))
 			}
 			if !back && p.Session().Pos() < before.event { // the choice rewound, so play back from there
-				p.reel, back = nil, true
+				p.playback, back = nil, true
 				p.show(p.now())
 			}
 		}
@@ -459,7 +459,7 @@ func (p *Player) Choose(option string) error {
 }
 
 // UndoChoice reverts the learner's last choice and its effects, and reports whether there was one.
-func (p *Player) TakeBack() (bool, error) {
+func (p *Player) UndoChoice() (bool, error) {
 	_, run, _, ok := p.step()
 	if !ok || len(run.chosen) == 0 {
 		return false, nil
@@ -474,7 +474,7 @@ func (p *Player) TakeBack() (bool, error) {
 }
 
 // runLines runs commands from the lesson file, in which "pick a" selects a choice.
-func (p *Player) carryOut(lines []Line) error {
+func (p *Player) runLines(lines []Line) error {
 	for _, l := range lines {
 		if option, picks := strings.CutPrefix(l.Text, "pick "); picks {
 			if err := p.Choose(option); err != nil {
@@ -492,7 +492,7 @@ func (p *Player) carryOut(lines []Line) error {
 // act runs one line of a choice or solution. If the line rewinds, act forks so that later commands are not replayed.
 func (p *Player) act(l Line) error {
 	p.jump()
-	if err := carry(p.Session(), l.Text, p.Exec); err != nil {
+	if err := runScripted(p.Session(), l.Text, p.Exec); err != nil {
 		return err
 	}
 	return p.Session().ForkIfRewound()

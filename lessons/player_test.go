@@ -57,7 +57,7 @@ func openPlayer(t *testing.T, d *datadriven.TestData, dir string) *Player {
 	return p
 }
 
-// difference shows the lines that came (+) and went (-).
+// difference returns the added (+) and removed (-) lines.
 func difference(before, after string) string {
 	var b strings.Builder
 	old, present := strings.Split(before, "\n"), strings.Split(after, "\n")
@@ -77,7 +77,7 @@ func difference(before, after string) string {
 	return b.String()
 }
 
-// press does what a key would do and returns what it answers.
+// press performs the action of a key and returns its result.
 func press(t *testing.T, p *Player, d *datadriven.TestData) string {
 	t.Helper()
 	var err error
@@ -113,14 +113,14 @@ func press(t *testing.T, p *Player, d *datadriven.TestData) string {
 		err = p.Choose(strings.TrimSpace(d.Input))
 	case "takeback":
 		var back bool
-		back, err = p.TakeBack()
+		back, err = p.UndoChoice()
 		word = fmt.Sprintf("%t\n", back)
 	case "astray":
-		var astray bool
-		astray, err = p.Astray()
-		word = fmt.Sprintf("%t\n", astray)
+		var stuck bool
+		stuck, err = p.DeadEnd()
+		word = fmt.Sprintf("%t\n", stuck)
 	case "film":
-		from, ok := p.Film()
+		from, ok := p.TakePlayback()
 		word = fmt.Sprintf("from %d %t\n", from, ok)
 	case "resume":
 		err = p.Resume(strings.TrimSpace(d.Input))
@@ -149,7 +149,7 @@ func press(t *testing.T, p *Player, d *datadriven.TestData) string {
 	return word
 }
 
-// show renders the English half of what is drawn.
+// show renders a PlayerView in English.
 func show(v PlayerView) string {
 	var b strings.Builder
 	if v.Finished {
@@ -163,7 +163,7 @@ func show(v PlayerView) string {
 		}
 	}
 	line("panes", len(v.Focus) > 0, "%v zoom %q", v.Focus, v.Zoom)
-	line("covered", len(v.Covered) > 0, "%v", v.Covered)
+	line("covered", len(v.Hidden) > 0, "%v", v.Hidden)
 	showQuestion(v.Question, line)
 	line("waiting", v.Waiting, "for an answer")
 	line("do", !v.Do.Empty(), "%s", v.Do[i18n.English])
@@ -193,9 +193,9 @@ func showQuestion(q *QuestionView, line func(string, bool, string, ...any)) {
 	for _, o := range q.Options {
 		line("  "+o.Letter, true, "%s", o.Text[i18n.English])
 	}
-	line("said", q.Answer != "", "%q told %t", q.Answer, q.Told)
+	line("said", q.Answer != "", "%q told %t", q.Answer, q.Revealed)
 	if f := q.Feedback; f != nil {
 		line("you said", true, "%q, it was %q, right %t, proved %t; %s; %s",
-			f.Said[i18n.English], f.Was[i18n.English], f.Right, f.Proved, f.Reason[i18n.English], f.Rule[i18n.English])
+			f.Given[i18n.English], f.Expected[i18n.English], f.Right, f.Proved, f.Reason[i18n.English], f.ExpectedReason[i18n.English])
 	}
 }

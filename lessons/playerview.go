@@ -7,42 +7,42 @@ import (
 
 // PlayerView is a snapshot of everything needed to render a lesson, in all its languages.
 type PlayerView struct {
-	ID        string
-	Title     i18n.String
-	Objective i18n.String
-	Kind      string
-	StepID    string // "" at the end
-	Step      int    // from 1; Steps+1 at the end
-	Steps     int
-	Text      i18n.String  // text of the step
-	Story     []ShotView   // narration of a demo
-	Do        i18n.String  // instruction on what to press or type
-	ShellLine string       // next etcdctl command in a lesson with ports, or ""
-	Choices   []OptionView // alternative to Do: actions to choose from
-	Choice    i18n.String  // text of the latest choice
-	Chosen    bool         // whether there is a choice to undo
-	Question  *QuestionView
-	Goal      []Condition
-	Used, Par int           // commands used in this step, and Goal.Par
-	Met       bool          // whether the goal was reached, so that Next succeeds
-	Since     uint64        // ID of the last event before the learner's turn
-	Failure   Failure       // why the step can no longer succeed, if so
-	Explain   i18n.String   // set once the goal is reached
-	Hints     []i18n.String // hints currently shown
-	MoreHints int           // number of hints still available on request
-	Waiting   bool          // whether time and commands are blocked until the question is answered
-	Pause     bool          // see Step.Pause
-	Covered   []string
-	Focus     []string // see View
-	Zoom      string
-	Client    raft.ID // see Scene.Client
-	Links     []Link
-	Note      string      // speaker notes
-	Breaks    string      // invariant that the step violates on purpose, or ""
-	Writes    []Line      // see Scene.Writes
-	Finished  bool        // whether all steps are complete
-	End       i18n.String // see Lesson.End
-	Work      i18n.String // see Lesson.InPractice
+	ID         string
+	Title      i18n.String
+	Objective  i18n.String
+	Kind       string
+	StepID     string // "" at the end
+	Step       int    // from 1; Steps+1 at the end
+	Steps      int
+	Text       i18n.String   // text of the step
+	Segments   []SegmentView // narration of a demo
+	Do         i18n.String   // instruction on what to press or type
+	ShellLine  string        // next etcdctl command in a lesson with ports, or ""
+	Choices    []OptionView  // alternative to Do: actions to choose from
+	Choice     i18n.String   // text of the latest choice
+	Chosen     bool          // whether there is a choice to undo
+	Question   *QuestionView
+	Goal       []Condition
+	Used, Par  int           // commands used in this step, and Goal.Par
+	Met        bool          // whether the goal was reached, so that Next succeeds
+	Since      uint64        // ID of the last event before the learner's turn
+	Failure    Failure       // why the step can no longer succeed, if so
+	Explain    i18n.String   // set once the goal is reached
+	Hints      []i18n.String // hints currently shown
+	MoreHints  int           // number of hints still available on request
+	Waiting    bool          // whether time and commands are blocked until the question is answered
+	Pause      bool          // see Step.Pause
+	Hidden     []string
+	Focus      []string // see View
+	Zoom       string
+	Client     raft.ID // see Scene.Client
+	Links      []Link
+	Note       string      // speaker notes
+	Violates   string      // invariant that the step violates on purpose, or ""
+	Writes     []Line      // see Scene.Writes
+	Finished   bool        // whether all steps are complete
+	End        i18n.String // see Lesson.End
+	InPractice i18n.String // see Lesson.InPractice
 }
 
 // Condition is one line of the goal.
@@ -57,7 +57,7 @@ type QuestionView struct {
 	Text     i18n.String
 	Options  []OptionView // empty for a free-text question
 	Answer   string       // option letter or free text; "" if unanswered
-	Told     bool         // whether ShowMe supplied the answer
+	Revealed bool         // whether ShowMe supplied the answer
 	Feedback *Feedback    // nil until the outcome is known
 }
 
@@ -69,12 +69,12 @@ type OptionView struct {
 
 // Feedback compares a prediction with the outcome.
 type Feedback struct {
-	Said   i18n.String
-	Was    i18n.String
-	Right  bool
-	Proved bool        // whether the run confirmed Expected; false if it diverged from the lesson
-	Reason i18n.String // why the given answer is right or wrong
-	Rule   i18n.String // why Expected is correct, if the given answer was wrong
+	Given          i18n.String
+	Expected       i18n.String
+	Right          bool
+	Proved         bool        // whether the run confirmed Expected; false if it diverged from the lesson
+	Reason         i18n.String // why the given answer is right or wrong
+	ExpectedReason i18n.String // why Expected is correct, if the given answer was wrong
 }
 
 // View returns the current state of the lesson.
@@ -82,7 +82,7 @@ func (p *Player) View() PlayerView {
 	l := p.lesson
 	v := PlayerView{
 		ID: l.ID, Title: l.Title, Objective: l.Goal, Kind: l.Kind, Step: p.at + 1, Steps: len(l.Steps),
-		End: l.End, Work: l.Work,
+		End: l.End, InPractice: l.InPractice,
 		Client: p.stage().scene.Client, Writes: p.stage().scene.Writes, Finished: p.at == len(l.Steps),
 	}
 	look := p.look()
@@ -110,9 +110,9 @@ func (p *Player) View() PlayerView {
 	}
 	if step.Question != nil {
 		v.Question = viewQuestion(step.Question, run.answer, run.met && run.answer != "", run.proved)
-		v.Question.Told = run.told
+		v.Question.Revealed = run.revealed
 		if run.answer == "" && !run.met {
-			v.Covered = step.Curtain
+			v.Hidden = step.Hidden
 		}
 	}
 	for i, c := range step.Goal.Conditions {
@@ -129,7 +129,7 @@ func (p *Player) View() PlayerView {
 }
 
 // AwaitsChoice reports whether the learner has made a prediction and must now make a choice to test it.
-func (v *PlayerView) TriesBet() bool {
+func (v *PlayerView) AwaitsChoice() bool {
 	return v.Question != nil && v.Question.Answer != "" && len(v.Choices) > 0 && !v.Chosen && !v.Met
 }
 
@@ -145,11 +145,11 @@ func (p *Player) Explained() (out []i18n.String) {
 
 // conclude sets the fields of v that describe the outcome of a step.
 func (v *PlayerView) conclude(step *Step, run *stepRun) {
-	if v.Since = run.start.event; step.Breaks != nil {
-		v.Breaks = step.Breaks.Promise
+	if v.Since = run.start.event; step.Violates != nil {
+		v.Violates = step.Violates.Invariant
 	}
-	if v.Story = run.story; len(v.Story) > 0 {
-		v.Since = v.Story[len(v.Story)-1].From
+	if v.Segments = run.segments; len(v.Segments) > 0 {
+		v.Since = v.Segments[len(v.Segments)-1].From
 	}
 }
 
@@ -174,19 +174,19 @@ func viewQuestion(q *Question, answer string, known, proved bool) *QuestionView 
 	}
 	right := q.right()
 	v.Feedback = &Feedback{
-		Said: q.words(answer), Was: q.words(right), Right: q.isRight(answer), Proved: proved, Reason: q.reason(answer),
+		Given: q.words(answer), Expected: q.words(right), Right: q.isRight(answer), Proved: proved, Reason: q.reason(answer),
 	}
 	if len(q.Options) == 0 {
-		v.Feedback.Was = q.Answer
+		v.Feedback.Expected = q.Answer
 	}
 	if !v.Feedback.Right {
-		v.Feedback.Rule = q.reason(right)
+		v.Feedback.ExpectedReason = q.reason(right)
 	}
 	return v
 }
 
 // AwaitsText reports whether an unanswered question expects free text.
-func (v *PlayerView) Typed() bool {
+func (v *PlayerView) AwaitsText() bool {
 	return v.Question != nil && v.Question.Answer == "" && len(v.Question.Options) == 0
 }
 

@@ -28,12 +28,12 @@ func (p Problem) In(l i18n.Lang) string {
 func (p Problem) Error() string { return p.In(i18n.English) }
 
 // localizedError is a localized error without a source position.
-type told struct{ text i18n.String }
+type localizedError struct{ text i18n.String }
 
-func (t told) Error() string { return t.text[i18n.English] }
+func (t localizedError) Error() string { return t.text[i18n.English] }
 
 // In returns the message in the given language.
-func (t told) In(l i18n.Lang) string { return t.text[l] }
+func (t localizedError) In(l i18n.Lang) string { return t.text[l] }
 
 // Problems is a list of problems that implements error.
 type Problems []Problem

@@ -15,8 +15,8 @@ import (
 // Progress is a learner's progress, keyed by lesson ID. The zero value is ready to use.
 type Progress struct {
 	Lessons map[string]LessonProgress
-	kept    map[string]LessonProgress // contents of the file when last read or written
-	strange []string                  // unrecognized lines, preserved by Save
+	saved   map[string]LessonProgress // contents of the file when last read or written
+	unknown []string                  // unrecognized lines, preserved by Save
 }
 
 // LessonProgress is a learner's progress in one lesson.
@@ -49,7 +49,7 @@ func (p *Progress) Record(pl *Player, today time.Time) {
 		entry.Cards = newCards(pl.lesson, today)
 	}
 	for i := range pl.runs {
-		if run := &pl.runs[i]; run.answer != "" && !run.told {
+		if run := &pl.runs[i]; run.answer != "" && !run.revealed {
 			entry.Answers[pl.lesson.Steps[i].ID] = run.answer
 		}
 	}
@@ -74,7 +74,7 @@ func (p *Progress) Save(w io.Writer) error {
 			fmt.Fprintf(&b, "card %s %s %d %s\n", id, q, l.Cards[q].Box, l.Cards[q].Due.Format(time.DateOnly))
 		}
 	}
-	for _, line := range p.strange {
+	for _, line := range p.unknown {
 		b.WriteString(line + "\n")
 	}
 	_, err := io.WriteString(w, b.String())
@@ -91,13 +91,13 @@ func LoadProgress(name string, r io.Reader) (*Progress, error) {
 	}
 	for scanner.Scan() {
 		if text := strings.TrimRight(scanner.Text(), "\r"); p.read(text) != nil {
-			p.strange = append(p.strange, text)
+			p.unknown = append(p.unknown, text)
 		}
 	}
 	if err := scanner.Err(); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	p.Kept()
+	p.MarkSaved()
 	return p, nil
 }
 
@@ -149,8 +149,8 @@ func (p *Progress) readCard(fields []string) error {
 	l, ok := p.Lessons[fields[1]]
 	box, err := strconv.Atoi(fields[3])
 	due, bad := time.Parse(time.DateOnly, fields[4])
-	if !ok || err != nil || bad != nil || box < 1 || box > len(pauses) || !isName(fields[2]) {
-		return fmt.Errorf("%q: want a box from 1 to %d and a date, below its lesson", strings.Join(fields, " "), len(pauses))
+	if !ok || err != nil || bad != nil || box < 1 || box > len(intervals) || !isName(fields[2]) {
+		return fmt.Errorf("%q: want a box from 1 to %d and a date, below its lesson", strings.Join(fields, " "), len(intervals))
 	}
 	l.Cards[fields[2]] = Card{Box: box, Due: due}
 	return nil

@@ -9,7 +9,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// monday is the day on which these tests happen.
+// monday is the current date in these tests.
 var monday = time.Date(2026, 3, 2, 13, 0, 0, 0, time.UTC)
 
 // small is a lesson with two steps and a review.
@@ -69,7 +69,7 @@ func smallLesson(t *testing.T) (*Lesson, *Player) {
 	return l, p
 }
 
-// TestProgress stops in the middle of a lesson, goes on there the next day, and meets its questions again.
+// TestProgress interrupts a lesson, resumes it the next day and reviews its questions.
 func TestProgress(t *testing.T) {
 	l, p := smallLesson(t)
 	var progress Progress
@@ -105,11 +105,11 @@ func TestProgress(t *testing.T) {
 
 	course := []Chapter{{Lessons: []*Lesson{l}}}
 	if due := loaded.Due(course, monday, 5); len(due) > 0 {
-		t.Fatalf("%d questions come back on the same day", len(due))
+		t.Fatalf("%d questions are due on the same day", len(due))
 	}
 	due := loaded.Due(course, monday.AddDate(0, 0, 1), 5)
 	if len(due) != 2 {
-		t.Fatalf("%d questions come back, want 2", len(due))
+		t.Fatalf("%d questions are due, want 2", len(due))
 	}
 	if f := loaded.Grade(due[0], "2", monday.AddDate(0, 0, 1)); !f.Right {
 		t.Fatalf("2 is not right: %+v", f)
@@ -132,8 +132,8 @@ func wantSaved(t *testing.T, p *Progress, want string) {
 	}
 }
 
-// TestNothingLearntIsLost loads files with unknown lines, and merges what two windows have learnt.
-func TestNothingLearntIsLost(t *testing.T) {
+// TestProgressIsPreserved loads files with unknown lines and merges the progress of two instances.
+func TestProgressIsPreserved(t *testing.T) {
 	strange := "lesson O1 maybe\nanswer election first \"a\"\nmedal election gold\ncard election review-1 9 2026-01-01\n"
 	p, err := LoadProgress("p", strings.NewReader(progressHeader+"\nlesson election done\n"+strange))
 	if err != nil {

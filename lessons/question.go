@@ -124,7 +124,7 @@ func (r *reader) addQuestion(q Question) {
 
 // cards parses the "question = answer" pairs of the review.
 func (r *reader) cards(lines []Line) {
-	for _, pair := range r.pairs(r.spoken(lines)) {
+	for _, pair := range r.pairs(r.langLines(lines)) {
 		q := Question{At: pair.at}
 		valid := true
 		for _, l := range r.languages() {

@@ -11,13 +11,13 @@ type Card struct {
 }
 
 // intervals holds the number of days until the next review for each box.
-var pauses = []int{1, 2, 4, 8, 16}
+var intervals = []int{1, 2, 4, 8, 16}
 
 // newCards returns cards in the first box for a lesson completed today.
 func newCards(l *Lesson, today time.Time) map[string]Card {
 	cards := map[string]Card{}
 	for _, q := range l.Review {
-		cards[q.ID] = Card{Box: 1, Due: day(today).AddDate(0, 0, pauses[0])}
+		cards[q.ID] = Card{Box: 1, Due: day(today).AddDate(0, 0, intervals[0])}
 	}
 	return cards
 }
@@ -25,8 +25,8 @@ func newCards(l *Lesson, today time.Time) map[string]Card {
 func day(t time.Time) time.Time { return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC) }
 
 // Due returns up to most review questions that are due today, interleaved across lessons.
-func (p *Progress) Due(course []Chapter, today time.Time, most int) []Recall {
-	var due []Recall
+func (p *Progress) Due(course []Chapter, today time.Time, most int) []ReviewItem {
+	var due []ReviewItem
 	for round := 0; len(due) < most; round++ {
 		more := false
 		for _, c := range course {
@@ -37,7 +37,7 @@ func (p *Progress) Due(course []Chapter, today time.Time, most int) []Recall {
 				more = true
 				q := &l.Review[round]
 				if card, ok := p.Lessons[l.ID].Cards[q.ID]; ok && !card.Due.After(day(today)) && len(due) < most {
-					due = append(due, Recall{Lesson: l, Question: q})
+					due = append(due, ReviewItem{Lesson: l, Question: q})
 				}
 			}
 		}
@@ -49,20 +49,20 @@ func (p *Progress) Due(course []Chapter, today time.Time, most int) []Recall {
 }
 
 // ReviewItem is a review question and the lesson that it belongs to.
-type Recall struct {
+type ReviewItem struct {
 	Lesson   *Lesson
 	Question *Question
 }
 
 // Grade checks an answer, an option letter or free text, and schedules the question's next review.
-func (p *Progress) Grade(r Recall, answer string, today time.Time) Feedback {
+func (p *Progress) Grade(r ReviewItem, answer string, today time.Time) Feedback {
 	view := viewQuestion(r.Question, answer, true, true)
 	cards := p.Lessons[r.Lesson.ID].Cards
 	card := cards[r.Question.ID]
-	if card.Box = min(card.Box+1, len(pauses)); !view.Feedback.Right {
+	if card.Box = min(card.Box+1, len(intervals)); !view.Feedback.Right {
 		card.Box = 1
 	}
-	card.Due = day(today).AddDate(0, 0, pauses[card.Box-1])
+	card.Due = day(today).AddDate(0, 0, intervals[card.Box-1])
 	cards[r.Question.ID] = card
 	return *view.Feedback
 }

@@ -33,9 +33,9 @@ func (p *Player) RunTo(t clock.Time, maxEvents int) (bool, error) {
 
 // RunUntil is like RunTo without an event limit, but also stops as soon as c holds. It reports whether c holds.
 func (p *Player) RunUntil(c *predicate.Predicate, t clock.Time) (bool, error) {
-	world, before := p.Session().PredicateState(), p.verdict()
+	env, before := p.Session().PredicateState(), p.verdict()
 	for {
-		holds, err := c.Eval(world)
+		holds, err := c.Eval(env)
 		if holds || err != nil {
 			return holds, err
 		}

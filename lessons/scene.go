@@ -38,12 +38,12 @@ func (scene *Scene) config() config.Config {
 
 func (scene *Scene) prepare(s *session.Session) (int, error) {
 	if scene.Leader != 0 {
-		if err := crown(s, scene.Leader); err != nil {
+		if err := elect(s, scene.Leader); err != nil {
 			return scene.At, err
 		}
 	}
 	for _, l := range scene.Commands {
-		if err := carry(s, l.Text, s.Exec); err != nil {
+		if err := runScripted(s, l.Text, s.Exec); err != nil {
 			return l.At, fmt.Errorf("%s: %w", l.Text, err)
 		}
 	}
@@ -52,7 +52,7 @@ func (scene *Scene) prepare(s *session.Session) (int, error) {
 
 // runScripted runs a line from the lesson file. File names in it refer to a private directory, not to the learner's
 // files.
-func carry(s *session.Session, line string, exec func(string) (reply.Result, error)) error {
+func runScripted(s *session.Session, line string, exec func(string) (reply.Result, error)) error {
 	err := s.RunScripted(func() error {
 		_, err := exec(line)
 		return err
@@ -66,13 +66,13 @@ func carry(s *session.Session, line string, exec func(string) (reply.Result, err
 // bounded returns an error if the session exceeds MaxEvents, so that an untrusted lesson cannot exhaust memory.
 func bounded(s *session.Session) error {
 	if s.End() > MaxEvents {
-		return told{i18n.FormatAll(i18n.Text("fix.many-events"), "n", s.End(), "of", MaxEvents)}
+		return localizedError{i18n.FormatAll(i18n.Text("fix.many-events"), "n", s.End(), "of", MaxEvents)}
 	}
 	return nil
 }
 
 // elect makes a member campaign and runs until all members recognize it as leader.
-func crown(s *session.Session, id raft.ID) error {
+func elect(s *session.Session, id raft.ID) error {
 	if _, err := s.Exec(fmt.Sprintf("campaign n%d", id)); err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func crown(s *session.Session, id raft.ID) error {
 			return fmt.Errorf("tick %d: %w", n, err)
 		}
 	}
-	return told{i18n.FormatAll(i18n.Text("fix.scene-leader"), "member", i18n.Member(id), "n", setupTicks)}
+	return localizedError{i18n.FormatAll(i18n.Text("fix.scene-leader"), "member", i18n.Member(id), "n", setupTicks)}
 }
 
 // setupTicks is the number of ticks that a scene waits for its leader.

@@ -38,11 +38,11 @@ const longestShellLine = 46
 
 var (
 	// shellSafe matches text without shell metacharacters or host:port addresses.
-	plainWords = regexp.MustCompile(`^[a-zA-Z0-9 =/._-]+$`)
+	shellSafe = regexp.MustCompile(`^[a-zA-Z0-9 =/._-]+$`)
 	// unsafeArgs matches arguments that make etcdctl contact another cluster or start a program.
-	leadsAway = regexp.MustCompile(` (--endpoints|--discovery|-d|-- |lock )`)
+	unsafeArgs = regexp.MustCompile(` (--endpoints|--discovery|-d|-- |lock )`)
 	// snapshotSave matches a snapshot command that can only write a .db file in the current directory.
-	ownFile = regexp.MustCompile(`^etcdctl snapshot save [a-z0-9-]+\.db$`)
+	snapshotSave = regexp.MustCompile(`^etcdctl snapshot save [a-z0-9-]+\.db$`)
 )
 
 // shell checks that the lines a learner copies into a shell are safe, since lessons are untrusted.
@@ -51,7 +51,7 @@ func (c *compiler) shell(s *Step) {
 	for _, l := range lines {
 		saves := strings.Contains(l.Text, " snapshot ")
 		switch {
-		case !plainWords.MatchString(l.Text), leadsAway.MatchString(l.Text), saves && !ownFile.MatchString(l.Text):
+		case !shellSafe.MatchString(l.Text), unsafeArgs.MatchString(l.Text), saves && !snapshotSave.MatchString(l.Text):
 			c.problem(l.At, i18n.Text("fix.shell-line"))
 		case len(l.Text) > longestShellLine:
 			c.problem(l.At, i18n.Text("fix.shell-long"), "n", len(l.Text), "of", longestShellLine)

@@ -7,8 +7,8 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// TestShellLinesHarmNobody: a stranger's lesson cannot put anything else into the row that learners copy.
-func TestShellLinesHarmNobody(t *testing.T) {
+// TestShellLinesAreSafe checks that an untrusted lesson cannot show a harmful command for the learner to copy.
+func TestShellLinesAreSafe(t *testing.T) {
 	src := page(t, "course/etcdctl.md")
 	for line, want := range map[string]string{
 		"etcdctl get x --prefix":                   "",

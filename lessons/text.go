@@ -10,15 +10,15 @@ import (
 )
 
 // langLine is one en: or zh: line joined with its continuation lines.
-type spoken struct {
+type langLine struct {
 	lang i18n.Lang
 	text string
 	at   int
 }
 
 // langLines splits lines into en: and zh: texts. Continuation lines are indented.
-func (r *reader) spoken(lines []Line) []spoken {
-	var out []spoken
+func (r *reader) langLines(lines []Line) []langLine {
+	var out []langLine
 	for _, l := range lines {
 		trimmed := strings.TrimSpace(l.Text)
 		lang, rest, found := cutLang(l.Text)
@@ -26,7 +26,7 @@ func (r *reader) spoken(lines []Line) []spoken {
 		switch {
 		case trimmed == "":
 		case found:
-			out = append(out, spoken{lang, rest, l.At})
+			out = append(out, langLine{lang, rest, l.At})
 		case indented && len(out) > 0:
 			last := &out[len(out)-1]
 			last.text = join(last.text, trimmed)
@@ -51,7 +51,7 @@ func cutLang(line string) (lang i18n.Lang, rest string, found bool) {
 
 // pair parses lines as exactly one localized text.
 func (r *reader) pair(lines []Line) i18n.String {
-	pairs := r.pairs(r.spoken(lines))
+	pairs := r.pairs(r.langLines(lines))
 	if len(pairs) == 0 {
 		return i18n.String{}
 	}
@@ -81,7 +81,7 @@ func (r *reader) whole(t i18n.String) bool {
 
 // pairs groups consecutive lines into texts. A text has one line for each language of the lesson, in the order of
 // locale.Langs; an incomplete group is reported as a problem.
-func (r *reader) pairs(texts []spoken) []textAt {
+func (r *reader) pairs(texts []langLine) []textAt {
 	var out []textAt
 	langs := r.languages()
 	for len(texts) > 0 {

@@ -51,7 +51,7 @@ func (t *tracer) step(step *Step) error {
 		fmt.Fprintf(&t.text, "answer %s\n", q.right())
 	}
 	t.text.WriteString("----\n")
-	from := t.p.runs[t.p.at].film.event
+	from := t.p.runs[t.p.at].prelude.event
 	if err := t.p.ShowMe(); err != nil {
 		return err
 	}

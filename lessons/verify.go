@@ -90,7 +90,7 @@ func read(files fs.FS, name string) ([]byte, error) {
 	}
 	src, err := io.ReadAll(io.LimitReader(f, maxSource+1))
 	if err = errors.Join(err, f.Close()); err == nil && len(src) > maxSource {
-		err = told{i18n.FormatAll(i18n.Text("fix.endless"), "of", maxSource)}
+		err = localizedError{i18n.FormatAll(i18n.Text("fix.endless"), "of", maxSource)}
 	}
 	return src, err
 }
@@ -152,7 +152,7 @@ func reaches(needs map[string][]Line, from, to string, path []string) bool {
 }
 
 // verifier plays one lesson for Verify.
-type rehearsal struct {
+type verifier struct {
 	lesson   *Lesson
 	player   *Player
 	verified Verified
@@ -167,7 +167,7 @@ func (r *Report) play(l *Lesson) {
 		r.add(l.File, err)
 		return
 	}
-	h := &rehearsal{lesson: l, player: p, verified: Verified{ID: l.ID, File: l.File, Steps: len(l.Steps)}}
+	h := &verifier{lesson: l, player: p, verified: Verified{ID: l.ID, File: l.File, Steps: len(l.Steps)}}
 	err = h.steps()
 	if closing := p.Close(); err == nil {
 		err = closing
@@ -179,12 +179,12 @@ func (r *Report) play(l *Lesson) {
 	r.Lessons = append(r.Lessons, h.verified)
 }
 
-func (h *rehearsal) problem(at int, words i18n.String, args ...any) {
+func (h *verifier) problem(at int, words i18n.String, args ...any) {
 	h.problems = append(h.problems, Problem{h.lesson.File, at, i18n.FormatAll(words, args...)})
 }
 
 // take appends the Problems in err, or converts any other error to a Problem at the given line.
-func (h *rehearsal) take(err error, at int) {
+func (h *verifier) take(err error, at int) {
 	var ps Problems
 	if !errors.As(err, &ps) {
 		ps = Problems{{h.lesson.File, at, i18n.FormatAll(i18n.Text("fix.because"), "why", err)}}
@@ -193,14 +193,14 @@ func (h *rehearsal) take(err error, at int) {
 }
 
 // steps plays each step. It stops at the first that fails, because the next would start from the wrong state.
-func (h *rehearsal) steps() error {
+func (h *verifier) steps() error {
 	for i := range h.lesson.Steps {
 		step := &h.lesson.Steps[i]
 		if done, err := h.step(step, i); err != nil || !done {
 			return err
 		}
 		if _, err := h.player.Next(); err != nil {
-			return told{i18n.FormatAll(i18n.Text("fix.at-step"), "step", step.ID, "why", err)}
+			return localizedError{i18n.FormatAll(i18n.Text("fix.at-step"), "step", step.ID, "why", err)}
 		}
 	}
 	if h.loose > DefaultTicks {
@@ -209,9 +209,9 @@ func (h *rehearsal) steps() error {
 	return nil
 }
 
-func (h *rehearsal) step(step *Step, i int) (bool, error) {
+func (h *verifier) step(step *Step, i int) (bool, error) {
 	run := &h.player.runs[i]
-	if !step.Watched() && (run.met || allTrue(run.conditions)) {
+	if !step.WatchOnly() && (run.met || allTrue(run.conditions)) {
 		h.problem(step.Goal.At, i18n.Text("fix.holds-before"), "step", step.ID)
 	}
 	for m := range step.Mistakes {
@@ -230,14 +230,14 @@ func (h *rehearsal) step(step *Step, i int) (bool, error) {
 func allTrue(list []bool) bool { return len(list) > 0 && !slices.Contains(list, false) }
 
 // mistake plays a mistake from the start of the step, checks its result and restarts the step.
-func (h *rehearsal) mistake(step *Step, m *Mistake, run *stepRun) error {
+func (h *verifier) mistake(step *Step, m *Mistake, run *stepRun) error {
 	p := h.player
 	if step.Question != nil {
 		if err := p.Answer(step.Question.right()); err != nil {
 			return err
 		}
 	}
-	if err := p.carryOut(m.Commands); err != nil {
+	if err := p.runLines(m.Commands); err != nil {
 		h.take(err, m.At)
 	}
 	if run.met {
@@ -250,7 +250,7 @@ func (h *rehearsal) mistake(step *Step, m *Mistake, run *stepRun) error {
 }
 
 // solve plays the solution and reports whether it reached the goal.
-func (h *rehearsal) solve(step *Step, run *stepRun) bool {
+func (h *verifier) solve(step *Step, run *stepRun) bool {
 	p := h.player
 	if err := p.ShowMe(); err != nil {
 		h.take(err, step.At)
@@ -274,7 +274,7 @@ func (h *rehearsal) solve(step *Step, run *stepRun) bool {
 }
 
 // outcome checks the state after the solution.
-func (h *rehearsal) outcome(step *Step, run *stepRun, i int) {
+func (h *verifier) outcome(step *Step, run *stepRun, i int) {
 	p := h.player
 	s := p.Session()
 	ticks := int64((s.View().At - run.startAt) / s.Config().Timing.Tick)
@@ -286,7 +286,7 @@ func (h *rehearsal) outcome(step *Step, run *stepRun, i int) {
 	if q := step.Question; q != nil && !run.proved {
 		h.problem(q.Verify.At, i18n.Text("fix.unproved"), "step", step.ID, "text", q.Verify.Text)
 	}
-	j := judge{p: p, w: s.PredicateState()}
+	j := evaluator{p: p, w: s.PredicateState()}
 	for k, c := range p.program.steps[i].observe {
 		if !j.holds(c, step.Observe[k]) && j.err == nil {
 			h.problem(step.Observe[k].At, i18n.Text("fix.unseen"), "step", step.ID, "text", step.Observe[k].Text)
@@ -298,19 +298,19 @@ func (h *rehearsal) outcome(step *Step, run *stepRun, i int) {
 	if par := step.Goal.Par; par > 0 && p.commands()-run.commands != par {
 		h.problem(step.Goal.At, i18n.Text("fix.par"), "step", step.ID, "n", p.commands()-run.commands, "of", par)
 	}
-	h.promises(step, i)
+	h.invariants(step, i)
 }
 
 // invariants checks that invariants are violated only where the lesson expects it, and not with the named rule enabled.
 // After an expected violation others are tolerated, since one often causes more.
-func (h *rehearsal) promises(step *Step, i int) {
+func (h *verifier) invariants(step *Step, i int) {
 	h.breaks = h.breaks && step.Scene == nil
-	if b := step.Breaks; b != nil {
+	if b := step.Violates; b != nil {
 		h.breaks = true
-		if !breaks(h.player.Session(), b.Promise) {
-			h.problem(b.At, i18n.Text("fix.stands"), "step", step.ID, "promise", b.Promise)
-		} else if b.Rule != "" && h.lesson.breaksAnyway(i, b) {
-			h.problem(b.At, i18n.Text("fix.guiltless"), "step", step.ID, "promise", b.Promise, "rule", b.Rule)
+		if !violated(h.player.Session(), b.Invariant) {
+			h.problem(b.At, i18n.Text("fix.stands"), "step", step.ID, "promise", b.Invariant)
+		} else if b.Rule != "" && h.lesson.violatedWithRule(i, b) {
+			h.problem(b.At, i18n.Text("fix.guiltless"), "step", step.ID, "promise", b.Invariant, "rule", b.Rule)
 		}
 	}
 	if h.breaks {
@@ -324,7 +324,7 @@ func (h *rehearsal) promises(step *Step, i int) {
 
 // again restarts the step and solves it a second time, checking that the start state, end state and history are
 // identical.
-func (h *rehearsal) again(step *Step, run *stepRun, start uint64) error {
+func (h *verifier) again(step *Step, run *stepRun, start uint64) error {
 	p := h.player
 	state, events := p.Session().StateHash(), p.Session().EventHash()
 	if err := p.Replay(); err != nil {

@@ -16,7 +16,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestVerify breaks a good lesson so that only playing it shows what is wrong.
+// TestVerify introduces errors that can be detected only by playing the lesson.
 func TestVerify(t *testing.T) {
 	datadriven.Walk(t, "testdata/verify", func(t *testing.T, path string) {
 		base := ""
@@ -61,17 +61,17 @@ func TestCourse(t *testing.T) {
 		}
 		for _, l := range c.Lessons {
 			if l.Title[i18n.English] == "" || l.Title[i18n.Chinese] == "" || l.End.Empty() {
-				t.Errorf("%s: the course speaks both languages, and every lesson has an end", l.ID)
+				t.Errorf("%s: want both languages and an end section", l.ID)
 			}
 			if l.Form == form || l.Form == "" {
-				t.Errorf("%s: neighbours differ in form, and this is %q again", l.ID, form)
+				t.Errorf("%s: form %q repeats that of the previous lesson", l.ID, form)
 			}
 			form = l.Form
 		}
 	}
 }
 
-// TestLessonsNameNoKeys: who listens in plain mode has no keys, and who reads in a browser has buttons.
+// TestLessonsNameNoKeys checks that lessons do not mention shortcut keys, which plain mode and the browser lack.
 func TestLessonsNameNoKeys(t *testing.T) {
 	marked := regexp.MustCompile("`([^`]+)`")
 	signs := map[string]bool{}
@@ -124,8 +124,8 @@ func golden(t *testing.T, path, got string) {
 	}
 }
 
-// TestFormatPage holds that the example of docs/lessons.md is a good lesson in each language, and that the page
-// explains every block.
+// TestFormatPage checks that the example in docs/lessons.md is valid in each language and that the page documents every
+// block.
 func TestFormatPage(t *testing.T) {
 	page, err := os.ReadFile("../docs/lessons.md")
 	if err != nil {

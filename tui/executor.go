@@ -115,7 +115,7 @@ func (x *executor) printResult(line string, result *reply.Result, unsynced []*st
 	e := a.session.Event(a.session.Pos())
 	if e != nil && e.HasChange(fault.PowerLost) {
 		// A disk may flush data that was never synced. The user must not take that for the rule.
-		if lucky := explain.Lucky(unsynced, faults{a}.unsyncedMembers()); len(lucky) > 0 {
+		if lucky := explain.UnsyncedSurvivors(unsynced, faults{a}.unsyncedMembers()); len(lucky) > 0 {
 			a.notices.say(a.look.t("result-more.lucky-disk", "members", i18n.Members(a.look.lang, lucky)))
 		}
 	}

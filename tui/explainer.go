@@ -78,11 +78,11 @@ func (x *explainer) pastEvent(now *explain.Instant, banner *explain.Situation) u
 		return s.Event
 	case s.Kind == view.Request:
 		if op := x.selectedRequest(); op != nil && op.State != api.OpPending {
-			return explain.Decided(now, op)
+			return explain.DecidingEvent(now, op)
 		}
 	}
 	if op := a.web.trackedRequest(); op != nil {
-		if id := explain.Decided(now, op); x.isLatestNews(id, banner) {
+		if id := explain.DecidingEvent(now, op); x.isLatestNews(id, banner) {
 			return id
 		}
 	}
@@ -126,7 +126,7 @@ func (x *explainer) defaultEvent() uint64 {
 		return selected.Event
 	}
 	now := explain.Instant{View: s.View(), Pos: s.Pos(), Event: s.Event}
-	return explain.EventMeant(&now, selected.Message, selected.Member)
+	return explain.EventToExplain(&now, selected.Message, selected.Member)
 }
 
 // showCauses shows the sequence view with an event selected and its causal chain highlighted.

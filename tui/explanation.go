@@ -71,7 +71,7 @@ func (e *explanation) followCause() error {
 	}
 	if err = clone.Seek(e.why.Cause); err == nil {
 		v := clone.View()
-		at := explain.Instant{View: v, Now: v.At, Pos: clone.Pos(), Event: s.Event, Paused: true, Asked: e.why.Blamed}
+		at := explain.Instant{View: v, Now: v.At, Pos: clone.Pos(), Event: s.Event, Paused: true, Change: e.why.Blamed}
 		e.explain(at, explain.AfterEvent(&at))
 		e.rewound, e.hang, e.checklist = true, nil, nil
 	}

@@ -151,7 +151,7 @@ func (f faults) partition() {
 		a.dialogs.Open(dialog.Cut(v, min(max(int(f.target()), 1), len(v.Members))-1, a.exec.run))
 		return
 	}
-	connectivity := explain.Survey(v)
+	connectivity := explain.ConnectivityOf(v)
 	a.exec.run(dialog.CutOff(v, connectivity.Minority()))
 }
 
@@ -217,7 +217,7 @@ func (f faults) powerTargets() string {
 	if f.app.display.member() != raft.None || f.fsyncOn() {
 		return memberName(f.target())
 	}
-	ids := explain.Powered(f.view())
+	ids := explain.PoweredOn(f.view())
 	if len(ids) == len(f.view().Members) {
 		return "all"
 	}

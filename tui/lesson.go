@@ -88,8 +88,8 @@ func (l *lessonMode) enterStep() {
 func (l *lessonMode) showEffects() {
 	c := &l.app.clock
 	c.sync()
-	shots := l.player.View().Story
-	if from, ok := l.player.Film(); ok && (!l.app.opt.ReducedMotion || len(shots) > 0) {
+	shots := l.player.View().Segments
+	if from, ok := l.player.TakePlayback(); ok && (!l.app.opt.ReducedMotion || len(shots) > 0) {
 		c.playFrom(from)
 	}
 	if len(shots) > 0 && c.player.Playing() {
@@ -152,7 +152,7 @@ func (l *lessonMode) afterMove() {
 	l.goalMet = v.Met
 	if a.clock.running && l.runEnd > 0 && a.session.Now() > l.runEnd {
 		a.clock.running, l.runEnd = false, 0
-		astray, err := l.player.Astray()
+		astray, err := l.player.DeadEnd()
 		if a.notices.report(err); astray {
 			a.notices.say(a.look.t("lesson-page.wrong-way"))
 		}
@@ -180,14 +180,14 @@ func (l *lessonMode) locked() string {
 
 // hidesView never hides the cluster view; decorate leaves out its covered layers instead.
 func (l *lessonMode) hidesView(name string) bool {
-	return name != cue.Cluster && slices.ContainsFunc(l.player.View().Covered, func(covered string) bool {
+	return name != cue.Cluster && slices.ContainsFunc(l.player.View().Hidden, func(covered string) bool {
 		return cue.ViewOf(covered) == name
 	})
 }
 
 func (l *lessonMode) nextPut(selected raft.ID) (string, raft.ID) {
 	v := l.app.session.View()
-	via := lessons.PutsTo(l.player, v, selected)
+	via := lessons.PutTarget(l.player, v, selected)
 	return lessons.NextPut(l.player, v, via), via
 }
 
@@ -199,7 +199,7 @@ func (l *lessonMode) featured(all []session.Violation) session.Violation {
 	}
 	step := l.player.View()
 	for _, v := range all {
-		if repaired := step.Met && len(step.Choices) > 0 && v.Event <= step.Since; v.Name == step.Breaks && !repaired {
+		if repaired := step.Met && len(step.Choices) > 0 && v.Event <= step.Since; v.Name == step.Violates && !repaired {
 			return v
 		}
 	}
@@ -220,11 +220,11 @@ func (l *lessonMode) takeOver() {
 	}
 	s.MarkSaved() // the user has done nothing yet that could be lost
 	step := l.player.View()
-	mode := &freePlay{app: a, names: lessons.Guests(l.clientNames()), invariant: step.Breaks}
+	mode := &freePlay{app: a, names: lessons.Guests(l.clientNames()), invariant: step.Violates}
 	a.attach(s, a.look.t("menu.sandbox-title"), mode)
 	a.display.show(step.Screen())
 	a.clock.running = true
-	switch holder, _ := lessons.Holder(s.View()); {
+	switch holder, _ := lessons.HeldLock(s.View()); {
 	case !faults{a}.healthy():
 		a.notices.say(a.look.t("notice.broken-is-yours"))
 	case holder != nil && a.opt.Buttons:
@@ -236,7 +236,7 @@ func (l *lessonMode) takeOver() {
 
 // takeBack undoes the learner's last choice with all its effects, and reports whether there was one.
 func (l *lessonMode) takeBack() bool {
-	undone, err := l.player.TakeBack()
+	undone, err := l.player.UndoChoice()
 	if l.app.notices.report(err); undone {
 		l.app.clock.running = false
 		l.app.clock.sync()

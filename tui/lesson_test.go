@@ -264,8 +264,8 @@ func TestStoryInStills(t *testing.T) {
 			t.Fatalf("shot %d does not show what it tells", shot)
 		}
 	}
-	if len(shown) != len(l.Story()) {
-		t.Errorf("%d of %d shots were seen", len(shown), len(l.Story()))
+	if len(shown) != len(l.Narration()) {
+		t.Errorf("%d of %d shots were seen", len(shown), len(l.Narration()))
 	}
 }
 
@@ -277,7 +277,7 @@ func TestLessonChoosesTheView(t *testing.T) {
 		t.Errorf("Figure 8 is not shown with large logs:\n%s", s.text())
 	}
 	l := exampleLesson(t)
-	l.View.Focus, l.Steps[0].Curtain = []string{"events"}, []string{"keys"}
+	l.View.Focus, l.Steps[0].Hidden = []string{"events"}, []string{"keys"}
 	s = open(t, Options{Lesson: l}, 80, 24).press("space")
 	if got := s.m.display.main.Current(); got != cue.Sequence {
 		t.Errorf("the focus events shows the view %s", got)
@@ -307,7 +307,7 @@ func (r robot) answer(q *lessons.Question) {
 
 // follow does what a solution or a mistake says, where there is something to do.
 func (r robot) follow(step *lessons.Step, lines []lessons.Line) {
-	if step.Watched() {
+	if step.WatchOnly() {
 		return
 	}
 	for _, l := range lines {

@@ -20,9 +20,9 @@ var coveredLayers = map[string]view.Layers{
 func (l *lessonMode) decorate(in *screen.Input) {
 	a, v := l.app, l.player.View()
 	in.Side, in.NoHints, in.Single = l.drawPage, true, true
-	in.Ends, in.Since, in.Brief = (v.Met || v.Finished) && in.Paused, v.Since, len(v.Story) > 0
+	in.Finished, in.Since, in.Brief = (v.Met || v.Finished) && in.Paused, v.Since, len(v.Segments) > 0
 	in.Simple = in.Brief
-	for _, name := range v.Covered {
+	for _, name := range v.Hidden {
 		in.Hidden |= coveredLayers[name]
 	}
 	prompt := func(headline, text string) {
@@ -32,8 +32,8 @@ func (l *lessonMode) decorate(in *screen.Input) {
 	switch n, shot := player.Shot(); {
 	case n > 0: // while the shot's last frame is held, the headline is its conclusion
 		in.Cue = &screen.Cue{Words: i18n.Narration{Text: shot.Text.In(in.Lang)}}
-		in.Since, in.Ends, in.Paused = shot.From, player.Holding(), player.Holding()
-	case player.Playing() && slices.Contains(v.Covered, lessons.Headline):
+		in.Since, in.Finished, in.Paused = shot.From, player.Holding(), player.Holding()
+	case player.Playing() && slices.Contains(v.Hidden, lessons.Headline):
 		prompt(a.look.t("screen.look"), a.look.t("screen.look-then-bet"))
 	case player.Playing():
 	case v.Waiting:

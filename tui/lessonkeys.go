@@ -82,7 +82,7 @@ func (k lessonActions) nextStep() {
 	a, v := k.app, k.player.View()
 	over := v.Finished || v.Met && v.Kind == lessons.KindDemo
 	switch {
-	case v.Typed():
+	case v.AwaitsText():
 		a.prompt.askAnswer(k.answer)
 	case over && k.next != nil:
 		a.menu.lessonStarter(k.next)()
@@ -169,7 +169,7 @@ func (k lessonActions) replay() {
 func (k lessonActions) lastLetter() string {
 	v := k.player.View()
 	options := v.Choices
-	if v.Waiting && !v.Typed() {
+	if v.Waiting && !v.AwaitsText() {
 		options = v.Question.Options
 	}
 	return options[len(options)-1].Letter
@@ -192,25 +192,25 @@ func (k lessonActions) needsReplay() bool {
 
 func (k lessonActions) cannotContinue() string {
 	switch v := k.player.View(); {
-	case v.Typed(), v.Finished, v.Met:
+	case v.AwaitsText(), v.Finished, v.Met:
 		return ""
 	case v.Waiting:
 		return k.app.look.t("lesson-page.answer-first")
-	case v.TriesBet():
+	case v.AwaitsChoice():
 		return k.app.look.t("lesson-page.you-decide", "last", k.lastLetter())
 	}
 	return k.app.look.t("lesson-page.not-done")
 }
 
 func (k lessonActions) noOptions() string {
-	if v := k.player.View(); v.Waiting && !v.Typed() || !v.Waiting && len(v.Choices) > 0 && !v.Met {
+	if v := k.player.View(); v.Waiting && !v.AwaitsText() || !v.Waiting && len(v.Choices) > 0 && !v.Met {
 		return ""
 	}
 	return k.app.look.t("lesson-page.nothing-to-choose")
 }
 
 func (k lessonActions) noTypedQuestion() string {
-	if v := k.player.View(); !v.Typed() {
+	if v := k.player.View(); !v.AwaitsText() {
 		return k.app.look.t("lesson-page.no-question")
 	}
 	return ""

@@ -132,7 +132,7 @@ func (m *menu) nextLesson(current *lessons.Lesson) *lessons.Lesson {
 	for _, chapter := range m.course() {
 		for _, l := range chapter.Lessons {
 			switch {
-			case demo && l.ID == current.Leads:
+			case demo && l.ID == current.NextLesson:
 				return l
 			case demo:
 			case current != nil && current.ID == l.ID:
@@ -151,11 +151,13 @@ func (m *menu) nextLesson(current *lessons.Lesson) *lessons.Lesson {
 // reviewLength is the maximum number of questions in one review.
 const reviewLength = 5
 
-func (m *menu) due() []lessons.Recall { return m.progress.Due(m.course(), time.Now(), reviewLength) }
+func (m *menu) due() []lessons.ReviewItem {
+	return m.progress.Due(m.course(), time.Now(), reviewLength)
+}
 
 // openReview asks the questions that are due for review.
 func (m *menu) openReview() {
-	grade := func(r lessons.Recall, answer string) lessons.Feedback {
+	grade := func(r lessons.ReviewItem, answer string) lessons.Feedback {
 		defer m.saveProgress()
 		return m.progress.Grade(r, answer, time.Now())
 	}

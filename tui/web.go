@@ -133,7 +133,7 @@ func (w *webController) demoAction() *screentext.Choice {
 		return nil
 	}
 	v := a.session.View()
-	switch holder, hasLocks := lessons.Holder(v); {
+	switch holder, hasLocks := lessons.HeldLock(v); {
 	case holder != nil:
 		text := a.look.t("buttons.unlock", "key", frame.Safe(holder.LockName()))
 		return &screentext.Choice{Text: text, Do: func() { w.unlock(holder) }}

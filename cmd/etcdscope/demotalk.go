@@ -19,7 +19,7 @@ import (
 // shown is a demo as a talk: its question, a scene for every shot of its story, and the answer.
 func shown(l *lessons.Lesson) (*talk.Talk, error) {
 	lines := []string{"mark question"}
-	for i, shot := range l.Steps[0].Story {
+	for i, shot := range l.Steps[0].Segments {
 		for _, line := range shot.Commands {
 			lines = append(lines, line.Text)
 		}
@@ -31,7 +31,7 @@ func shown(l *lessons.Lesson) (*talk.Talk, error) {
 		return nil, err
 	}
 	t.Title = l.Title
-	for i, says := range slices.Concat([]i18n.String{l.Title}, l.Story(), []i18n.String{l.Reply()}) {
+	for i, says := range slices.Concat([]i18n.String{l.Title}, l.Narration(), []i18n.String{l.Conclusion()}) {
 		t.Scenes[i].Caption, t.Scenes[i].Show = says, l.View.Screen()
 	}
 	return t, nil

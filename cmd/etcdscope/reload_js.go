@@ -46,7 +46,7 @@ func (l *last) keep(m *tui.App) {
 // linkTo names a demo, or the step of a lesson. One from a file has no link.
 func linkTo(v *lessons.PlayerView) string {
 	switch {
-	case !lessons.Shipped(v.Kind, v.ID):
+	case !lessons.IsBuiltIn(v.Kind, v.ID):
 		return ""
 	case v.Kind == lessons.KindDemo:
 		return "demo=" + v.ID

@@ -127,7 +127,7 @@ func (w *setup) tryOut(s *session.Session, t *talk.Talk) error {
 // configOf is the configuration of a scenario: its first lines say what no flag may say otherwise.
 func (w *setup) configOf(t *talk.Talk) (config.Config, error) {
 	for _, flag := range setupFlags {
-		if w.cmd.Flags().Changed(flag) && (t.Says(flag) || flag == "rule" && t.Says("rules")) {
+		if w.cmd.Flags().Changed(flag) && (t.Configures(flag) || flag == "rule" && t.Configures("rules")) {
 			return config.Config{}, &errdefs.CommandError{Reason: errdefs.ConfigConflict, Text: t.File, Hint: "--" + flag}
 		}
 	}

@@ -12,13 +12,13 @@ func _() {
 	_ = x[Async-1]
 	_ = x[Semi-2]
 	_ = x[Full-3]
-	_ = x[Votes-4]
-	_ = x[Kinds-5]
+	_ = x[Quorum-4]
+	_ = x[NumKinds-5]
 }
 
-const _Kind_name = "OneAsyncSemiFullVotesKinds"
+const _Kind_name = "OneAsyncSemiFullQuorumNumKinds"
 
-var _Kind_index = [...]uint8{0, 3, 8, 12, 16, 21, 26}
+var _Kind_index = [...]uint8{0, 3, 8, 12, 16, 22, 30}
 
 func (i Kind) String() string {
 	if i < 0 || i > 5 {
@@ -31,25 +31,25 @@ func _() {
 	// An "invalid array index" compiler error signifies that the constant values have changed.
 	// Re-run the stringer command to generate them again.
 	var x [1]struct{}
-	_ = x[Begins-0]
-	_ = x[Asked-1]
+	_ = x[Initial-0]
+	_ = x[Requested-1]
 	_ = x[Arrived-2]
-	_ = x[Answered-3]
-	_ = x[Refused-4]
-	_ = x[Stops-5]
-	_ = x[Returns-6]
-	_ = x[Leads-7]
+	_ = x[Acknowledged-3]
+	_ = x[Rejected-4]
+	_ = x[Stopped-5]
+	_ = x[Restarted-6]
+	_ = x[Promoted-7]
 	_ = x[Lost-8]
-	_ = x[ReadNew-9]
-	_ = x[ReadOld-10]
-	_ = x[Waits-11]
-	_ = x[Rests-12]
-	_ = x[Codes-13]
+	_ = x[FreshRead-9]
+	_ = x[StaleRead-10]
+	_ = x[Blocked-11]
+	_ = x[Idle-12]
+	_ = x[NumCodes-13]
 }
 
-const _Code_name = "BeginsAskedArrivedAnsweredRefusedStopsReturnsLeadsLostReadNewReadOldWaitsRestsCodes"
+const _Code_name = "InitialRequestedArrivedAcknowledgedRejectedStoppedRestartedPromotedLostFreshReadStaleReadBlockedIdleNumCodes"
 
-var _Code_index = [...]uint8{0, 6, 11, 18, 26, 33, 38, 45, 50, 54, 61, 68, 73, 78, 83}
+var _Code_index = [...]uint8{0, 7, 16, 23, 35, 43, 50, 59, 67, 71, 80, 89, 96, 100, 108}
 
 func (i Code) String() string {
 	if i < 0 || i > 13 {

@@ -12,17 +12,17 @@ import (
 
 // cause returns the ID of the notable event that explains the situation: an election, a commit, a timeout or a command.
 // It returns 0 if the situation is itself the root cause.
-func (q *answerer) cause() uint64 {
+func (q *explainer) cause() uint64 {
 	m := &q.a.Situation
 	e := q.event(m.Event)
 	if m.Kind == LostWrite || m.Kind == InvariantViolated {
-		if cut := q.robbed(); cut != 0 {
+		if cut := q.lossEvent(); cut != 0 {
 			return cut
 		}
 	}
 	switch {
 	case e == nil && m.Kind == ClusterIDMismatch:
-		return q.begun()
+		return q.bootstrapEvent()
 	case e == nil, m.Kind == WriteTimedOut, m.Kind == ReadTimedOut:
 		return q.state()
 	case e.Kind == event.UserCommand:
@@ -30,15 +30,15 @@ func (q *answerer) cause() uint64 {
 	case m.Kind == ElectionTimeout:
 		return q.silenced()
 	case m.Kind == ClusterIDMismatch:
-		return q.begun()
-	case (m.Kind == LogTruncated || m.Kind == EntryReplaced) && q.g.Lead != nil:
-		return q.newest(q.g.Lead, raft.TraceElected)
+		return q.bootstrapEvent()
+	case (m.Kind == LogTruncated || m.Kind == EntryReplaced) && q.g.Leader != nil:
+		return q.newest(q.g.Leader, raft.TraceElected)
 	}
 	return q.origin(e)
 }
 
 // origin follows the causes of e back to the nearest notable event. It returns 0 if there is none.
-func (q *answerer) origin(e *event.Event) uint64 {
+func (q *explainer) origin(e *event.Event) uint64 {
 	for e = q.before(e); e != nil; e = q.before(e) {
 		if IsNotable(e) {
 			return e.ID
@@ -48,7 +48,7 @@ func (q *answerer) origin(e *event.Event) uint64 {
 }
 
 // before returns the more informative of the two causes of e, or nil if e has no cause.
-func (q *answerer) before(e *event.Event) *event.Event {
+func (q *explainer) before(e *event.Event) *event.Event {
 	next, other := q.event(e.Causes[0]), q.event(e.Causes[1])
 	if other != nil && (next == nil || next.Kind == event.Tick && len(next.Trace) == 0) {
 		next = other
@@ -97,19 +97,19 @@ func AfterEvent(s *Instant) Situation {
 
 // state returns the event that caused a lasting situation, such as the command that stopped a member or issued a
 // pending write. It returns 0 if there is none.
-func (q *answerer) state() uint64 {
+func (q *explainer) state() uint64 {
 	m := q.g.Member(q.a.Situation.Who)
 	if q.a.Situation.Kind == Following || q.a.Situation.Kind == AwaitingHeartbeat {
 		m = q.g.Member(q.a.Situation.Other)
 	}
 	switch {
 	case m == nil:
-	case !q.g.Runs(m.ID), q.a.Situation.Kind == SilentLeader:
+	case !q.g.Running(m.ID), q.a.Situation.Kind == SilentLeader:
 		return q.blame(func(id raft.ID) bool { return id == m.ID })
 	case m.IsLeader() && q.a.Situation.Value.IsZero():
 		return q.newest(m, raft.TraceElected)
 	}
-	if q.g.Best < q.g.Need || q.g.Groups > 1 || q.g.Lead == nil {
+	if q.g.MaxConnected < q.g.Quorum || q.g.Groups > 1 || q.g.Leader == nil {
 		if id := q.blame(func(raft.ID) bool { return true }); id != 0 {
 			return id
 		}
@@ -124,7 +124,7 @@ func (q *answerer) state() uint64 {
 }
 
 // newest returns the ID of the latest event in which m traced the given kind, or 0.
-func (q *answerer) newest(m *state.MemberView, did raft.TraceKind) uint64 {
+func (q *explainer) newest(m *state.MemberView, did raft.TraceKind) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
 		if e == nil {
@@ -138,21 +138,21 @@ func (q *answerer) newest(m *state.MemberView, did raft.TraceKind) uint64 {
 }
 
 // silenced returns the command that set a member's election timer or kept it from hearing its leader, or 0.
-func (q *answerer) silenced() uint64 {
+func (q *explainer) silenced() uint64 {
 	for _, id := range q.event(q.a.Situation.Event).Causes {
 		if e := q.event(id); e != nil && e.Kind == event.UserCommand {
 			return id
 		}
 	}
 	lead := q.lastHeard(q.a.Situation.Event)
-	if lead == raft.None || q.g.Runs(lead) && q.g.Hears(q.g.Member(q.a.Situation.Who), q.g.Member(lead)) {
+	if lead == raft.None || q.g.Running(lead) && q.g.Hears(q.g.Member(q.a.Situation.Who), q.g.Member(lead)) {
 		return 0
 	}
 	return q.blame(func(id raft.ID) bool { return id == lead })
 }
 
 // silences reports whether the change x currently blocks the heartbeats of a leader selected by about.
-func (q *answerer) silences(x *fault.Change, about func(raft.ID) bool) bool {
+func (q *explainer) silences(x *fault.Change, about func(raft.ID) bool) bool {
 	caused, may := map[fault.Kind]Silence{
 		fault.DiskSlowed: DiskHangs, fault.ClockChanged: ClockStopped, fault.Lossy: HeartbeatsLost, fault.Held: HeartbeatsHeld,
 	}[x.Kind]
@@ -162,7 +162,7 @@ func (q *answerer) silences(x *fault.Change, about func(raft.ID) bool) bool {
 	for _, from := range q.g.View.Members {
 		for _, to := range q.g.View.Members {
 			named := slices.Contains(x.Members, from.ID) || len(x.Members) == 0 && x.Covers(from.ID, to.ID)
-			if from != to && from.IsLeader() && about(from.ID) && named && q.g.mute(from, to) == caused {
+			if from != to && from.IsLeader() && about(from.ID) && named && q.g.silence(from, to) == caused {
 				return true
 			}
 		}
@@ -172,7 +172,7 @@ func (q *answerer) silences(x *fault.Change, about func(raft.ID) bool) bool {
 
 // blame returns the latest event whose fault is still in effect and either disables a member selected by about or
 // partitions the network. It records that one change in Blamed, because the event's other changes may have been undone.
-func (q *answerer) blame(about func(raft.ID) bool) uint64 {
+func (q *explainer) blame(about func(raft.ID) bool) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
 		if e == nil {
@@ -189,10 +189,10 @@ func (q *answerer) blame(about func(raft.ID) bool) uint64 {
 }
 
 // lasts reports whether the change x still disables a member selected by about or still partitions the network.
-func (q *answerer) lasts(x *fault.Change, about func(raft.ID) bool) bool {
+func (q *explainer) lasts(x *fault.Change, about func(raft.ID) bool) bool {
 	switch x.Kind {
 	case fault.Killed, fault.PowerLost, fault.Paused:
-		return slices.ContainsFunc(x.Members, func(m raft.ID) bool { return about(m) && !q.g.Runs(m) })
+		return slices.ContainsFunc(x.Members, func(m raft.ID) bool { return about(m) && !q.g.Running(m) })
 	case fault.Partitioned:
 		return q.g.Groups > 1
 	}

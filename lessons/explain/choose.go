@@ -15,19 +15,19 @@ import (
 // an operation in progress, or the steady state.
 func (r *Reader) Read(s *Instant) Situation {
 	r.follow(s)
-	g := &r.reach
+	g := &r.conn
 	if g.Conf == nil {
 		return Situation{}
 	}
 	if m, ok := r.conclusion(s); ok {
-		return g.counted(m)
+		return g.withQuorum(m)
 	}
-	if s.Ends && s.Brief && s.Violation.Name == "" { // earlier events have already been reported
+	if s.Finished && s.Brief && s.Violation.Name == "" { // earlier events have already been reported
 		return r.Steady(s)
 	}
-	m, ok := r.broken(s)
-	if news, new := r.latest(s); new && (!ok || news.Event > m.Event && table[news.Kind].rank >= blow) {
-		m, ok = news, true
+	m, ok := r.violation(s)
+	if recent, new := r.latest(s); new && (!ok || recent.Event > m.Event && table[recent.Kind].rank >= faultRank) {
+		m, ok = recent, true
 	}
 	if !ok {
 		return r.Steady(s)
@@ -35,17 +35,17 @@ func (r *Reader) Read(s *Instant) Situation {
 	if late, ok := r.unaware(); ok && m.Kind == Healed {
 		m.Who, m.Other = late.Who, late.Other
 	}
-	return g.counted(m)
+	return g.withQuorum(m)
 }
 
 // conclusion returns the outcome of a finished sequence of events: an invariant violation if there is one, otherwise
 // the latest situation in the highest band of ranks that has any.
 func (r *Reader) conclusion(s *Instant) (Situation, bool) {
-	if !s.Ends {
+	if !s.Finished {
 		return Situation{}, false
 	}
 	if s.Violation.Name != "" && s.Violation.Event > s.Since {
-		return r.broken(s)
+		return r.violation(s)
 	}
 	ranks := []uint8{table[Committed].rank, table[WriteAcknowledged].rank, 0}
 	if s.Brief {
@@ -53,7 +53,7 @@ func (r *Reader) conclusion(s *Instant) (Situation, bool) {
 	}
 	for _, least := range ranks {
 		for i, n := range slices.Backward(r.notes) {
-			if n.Event > s.Since && table[n.Kind].rank >= least && r.holds(&n) && !r.outlived(i) {
+			if n.Event > s.Since && table[n.Kind].rank >= least && r.holds(&n) && !r.superseded(i) {
 				return n, true
 			}
 		}
@@ -62,7 +62,7 @@ func (r *Reader) conclusion(s *Instant) (Situation, bool) {
 }
 
 // superseded reports whether the client of r.notes[i] appears in a later note.
-func (r *Reader) outlived(i int) bool {
+func (r *Reader) superseded(i int) bool {
 	c := r.notes[i].Client
 	return c != 0 && slices.ContainsFunc(r.notes[i+1:], func(n Situation) bool { return n.Client == c })
 }
@@ -70,41 +70,41 @@ func (r *Reader) outlived(i int) bool {
 // Steady returns the operation in progress, or else the steady state of the cluster. It ignores recent events.
 func (r *Reader) Steady(s *Instant) Situation {
 	r.follow(s)
-	if r.reach.Conf == nil {
+	if r.conn.Conf == nil {
 		return Situation{}
 	}
-	m, ok := r.going(s)
+	m, ok := r.inProgress(s)
 	if !ok {
-		m = r.reach.stands()
+		m = r.conn.steadyState()
 	}
-	return r.reach.counted(m)
+	return r.conn.withQuorum(m)
 }
 
 // withQuorum returns m with its quorum and safety fields filled in.
-func (g *Connectivity) counted(m Situation) Situation {
+func (g *Connectivity) withQuorum(m Situation) Situation {
 	conf := g.confOf(&m)
 	// otherwise keep the voter count at the time of the decision
 	if m.Joint = len(conf.VotersOutgoing) > 0; m.Joint || m.Voters == 0 {
 		m.Voters = len(conf.Voters)
 	}
-	m.Quorum, m.NoFsync, m.Uncertain = g.enough(m.Voters), !g.Syncs(), m.Uncertain || g.unguarded(m.Kind) != ""
+	m.Quorum, m.NoFsync, m.Uncertain = g.quorumOf(m.Voters), !g.FsyncEnabled(), m.Uncertain || g.disabledAssumption(m.Kind) != ""
 	return m
 }
 
 // violation returns the first invariant violation. It is reported only as long as any other decisive situation, so that
 // its consequences can be seen afterwards. If an acknowledged write was lost, it returns LostWrite instead, which does
 // not expire and is displaced only by a later fault.
-func (r *Reader) broken(s *Instant) (Situation, bool) {
+func (r *Reader) violation(s *Instant) (Situation, bool) {
 	if s.Violation.Name == "" {
 		return Situation{}, false
 	}
-	if m, ok := r.gone(s); ok {
+	if m, ok := r.lostWrite(s); ok {
 		m.Violation, m.Event = s.Violation, s.Violation.Event
 		m.Suspect = r.blames(s, &m)
 		return m, true
 	}
 	m := Situation{Kind: InvariantViolated, Violation: s.Violation, Event: s.Violation.Event}
-	if e := s.Event(m.Event); e != nil && !s.Ends && s.Now-e.At > r.stays(s, &m) {
+	if e := s.Event(m.Event); e != nil && !s.Finished && s.Now-e.At > r.lifetime(s, &m) {
 		return Situation{}, false
 	}
 	m.Suspect = r.blames(s, &m)
@@ -122,11 +122,11 @@ func (r *Reader) latest(s *Instant) (Situation, bool) {
 		if s.Paused && n.Event == s.Pos {
 			return *n, true
 		}
-		told := s.Now-n.At <= r.stays(s, n) && table[n.Kind].rank > 0
+		told := s.Now-n.At <= r.lifetime(s, n) && table[n.Kind].rank > 0
 		if told && (!found || table[n.Kind].rank > table[best.Kind].rank) {
 			best, found = *n, true
 		}
-		if table[n.Kind].rank == blow || n.Kind == Restarted && r.reach.Belongs(n.Who) { // earlier notes are obsolete
+		if table[n.Kind].rank == faultRank || n.Kind == Restarted && r.conn.IsMember(n.Who) { // earlier notes are obsolete
 			break
 		}
 	}
@@ -135,7 +135,7 @@ func (r *Reader) latest(s *Instant) (Situation, bool) {
 
 // lifetime returns how long a situation is reported after its event. Non-decisive situations last longer, so that they
 // are shown once the decisive one that outranked them has expired.
-func (r *Reader) stays(s *Instant, n *Situation) clock.Time {
+func (r *Reader) lifetime(s *Instant, n *Situation) clock.Time {
 	switch {
 	case n.Kind.Decisive():
 		return linger * flight(s.View)
@@ -147,43 +147,43 @@ func (r *Reader) stays(s *Instant, n *Situation) clock.Time {
 
 // holds reports whether the situation n is still true.
 func (r *Reader) holds(n *Situation) bool {
-	g := &r.reach
+	g := &r.conn
 	switch n.Kind {
 	case Elected:
 		m := g.Member(n.Who)
 		return m != nil && m.IsLeader() && m.Raft.Term == n.Term &&
-			granted(m) >= g.Need // the voters may have changed since
+			granted(m) >= g.Quorum // the voters may have changed since
 	case Crashed:
 		m := g.Member(n.Who)
 		return m != nil && !m.Up && len(m.Disk.Files) > 0 // a member with a wiped disk has kept nothing
 	case PowerLost, Stopped, AlreadyBootstrapped, PeersUnreachable, NotAMember:
-		return !g.Runs(n.Who)
+		return !g.Running(n.Who)
 	case AlreadyVoted:
 		return r.late(n)
 	case Restarted, RestartedEmpty, WALRepaired:
-		return g.Runs(n.Who) && g.Member(n.Who).Raft.Role == raft.Follower
+		return g.Running(n.Who) && g.Member(n.Who).Raft.Role == raft.Follower
 	case ClusterIDMismatch:
-		return n.Who != raft.None && g.stranger(n.Who) == n.Who
+		return n.Who != raft.None && g.foreign(n.Who) == n.Who
 	case Paused:
 		m := g.Member(n.Who)
 		return m != nil && m.Paused
 	case Committed:
-		l := g.keeper(n)
-		return l == nil || copies(l, n.Index) >= g.enough(len(l.Raft.Conf.Voters)) // the voters may have changed since
+		l := g.leaderWith(n)
+		return l == nil || replicaCount(l, n.Index) >= g.quorumOf(len(l.Raft.Conf.Voters)) // the voters may have changed since
 	case Partitioned:
 		return g.Groups > 1
 	case Healed:
-		return g.whole()
+		return g.fullyConnected()
 	case LearnerAdded:
-		return g.Learner(n.Who)
+		return g.IsLearner(n.Who)
 	case VoterAdded:
-		return g.Voter(n.Who)
+		return g.IsVoter(n.Who)
 	case MemberRemoved:
-		return !g.Belongs(n.Who)
+		return !g.IsMember(n.Who)
 	case LockAcquired:
 		return g.has(n.Client, n.Value.Key)
 	case ClientPaused, ClientResumed:
-		return g.sleeps(n.Client) == (n.Kind == ClientPaused)
+		return g.clientPaused(n.Client) == (n.Kind == ClientPaused)
 	}
 	return true
 }
@@ -191,21 +191,21 @@ func (r *Reader) holds(n *Situation) bool {
 // late reports whether a vote was requested after the term's leader had been elected. Before that, the campaign is more
 // important than a rejected vote.
 func (r *Reader) late(n *Situation) bool {
-	lead := r.reach.Lead
+	lead := r.conn.Leader
 	return lead != nil && lead.Raft.Term == n.Term && !slices.ContainsFunc(r.notes, func(m Situation) bool {
 		return m.Kind == Elected && m.Term == n.Term && m.Event > n.Event
 	})
 }
 
 // inProgress returns the election, write, snapshot transfer or read that is in progress, if any.
-func (r *Reader) going(s *Instant) (Situation, bool) {
+func (r *Reader) inProgress(s *Instant) (Situation, bool) {
 	if m, ok := r.campaign(); ok {
 		if late, ok := r.unaware(); ok {
 			return late, true
 		}
 		return m, true
 	}
-	if m, ok := r.reach.Silent(); ok {
+	if m, ok := r.conn.SilentLeader(); ok {
 		return m, true
 	}
 	if m, ok := r.write(s); ok {
@@ -221,10 +221,10 @@ func (r *Reader) going(s *Instant) (Situation, bool) {
 // contacted.
 func (r *Reader) waitsForDisk(s *Instant) (Situation, bool) {
 	for _, o := range slices.Backward(s.View.Ops) {
-		if o.State != api.OpPending || o.Index == 0 || !r.reach.Runs(o.Via) {
+		if o.State != api.OpPending || o.Index == 0 || !r.conn.Running(o.Via) {
 			continue
 		}
-		m, v := r.reach.Member(o.Via), ValueOf(o)
+		m, v := r.conn.Member(o.Via), ValueOf(o)
 		if entry, ok := m.Raft.Entry(o.Index); !ok || !s.View.Committed(&entry) {
 			continue
 		}
@@ -238,21 +238,21 @@ func (r *Reader) waitsForDisk(s *Instant) (Situation, bool) {
 // campaign returns the election that could change the leader. While the leader can commit, it ignores candidates that
 // are disconnected from it or have not yet learned that they lost the term.
 func (r *Reader) campaign() (Situation, bool) {
-	g := &r.reach
-	star := g.candidate()
-	if star == nil || g.Works && (!g.Talk(star.ID, g.Lead.ID) ||
-		star.Raft.Role == raft.Candidate && star.Raft.Term <= g.Lead.Raft.Term) {
+	g := &r.conn
+	cand := g.candidate()
+	if cand == nil || g.CanCommit && (!g.Connected(cand.ID, g.Leader.ID) ||
+		cand.Raft.Role == raft.Candidate && cand.Raft.Term <= g.Leader.Raft.Term) {
 		return Situation{}, false
 	}
-	m := Situation{Kind: Campaign, Who: star.ID, Term: star.Raft.Term}
-	if star.Raft.Role == raft.PreCandidate {
-		m.Kind, m.Term = PreVote, star.Raft.Term+1
+	m := Situation{Kind: Campaign, Who: cand.ID, Term: cand.Raft.Term}
+	if cand.Raft.Role == raft.PreCandidate {
+		m.Kind, m.Term = PreVote, cand.Raft.Term+1
 		// If its requests were lost, the next timeout decides.
-		unheard := !g.asking(star) && len(star.Raft.Votes) <= 1
+		unheard := !g.votesInFlight(cand) && len(cand.Raft.Votes) <= 1
 		// If too few members remain, NoQuorum is more informative than a futile pre-vote.
-		return m, g.Works || g.Best >= g.Need && !unheard
+		return m, g.CanCommit || g.MaxConnected >= g.Quorum && !unheard
 	}
-	if rival := g.rival(star); rival != raft.None && g.split(star.Raft.Term) {
+	if rival := g.rival(cand); rival != raft.None && g.split(cand.Raft.Term) {
 		m.Kind, m.Other = SplitVote, rival
 	}
 	return m, true
@@ -261,26 +261,26 @@ func (r *Reader) campaign() (Situation, bool) {
 // unaware returns a member that is still campaigning just after a partition has healed. That is not reported as an
 // election, because the leader's next heartbeat ends it.
 func (r *Reader) unaware() (Situation, bool) {
-	g := &r.reach
-	star := g.candidate()
-	if star == nil || !g.Works || !g.whole() || star.Raft.Term > g.Lead.Raft.Term || g.mute(g.Lead, star) != Heard {
+	g := &r.conn
+	cand := g.candidate()
+	if cand == nil || !g.CanCommit || !g.fullyConnected() || cand.Raft.Term > g.Leader.Raft.Term || g.silence(g.Leader, cand) != Heard {
 		return Situation{}, false
 	}
 	fresh := slices.ContainsFunc(r.notes, func(n Situation) bool { return n.Kind == Healed })
 	// No rejection has arrived, so its requests were lost.
-	unheard := !g.asking(star) && granted(star) == len(star.Raft.Votes)
-	return Situation{Kind: Healed, Who: star.ID, Other: g.Lead.ID}, fresh || unheard
+	unheard := !g.votesInFlight(cand) && granted(cand) == len(cand.Raft.Votes)
+	return Situation{Kind: Healed, Who: cand.ID, Other: g.Leader.ID}, fresh || unheard
 }
 
 // candidate returns the campaigning member most likely to win, or nil. Candidates rank above pre-candidates.
-func (g *Connectivity) candidate() (star *state.MemberView) {
+func (g *Connectivity) candidate() (cand *state.MemberView) {
 	for _, m := range g.View.Members {
 		asks := m.Raft.Role == raft.Candidate || m.Raft.Role == raft.PreCandidate
-		if asks && g.Runs(m.ID) && !g.View.IsForeign(m) && (star == nil || g.prospects(m) > g.prospects(star)) {
-			star = m
+		if asks && g.Running(m.ID) && !g.View.IsForeign(m) && (cand == nil || g.prospects(m) > g.prospects(cand)) {
+			cand = m
 		}
 	}
-	return star
+	return cand
 }
 
 // prospects returns a score that orders candidates by term, then by votes (including those not yet received), then by
@@ -309,12 +309,12 @@ func granted(m *state.MemberView) (n int) {
 
 // write returns the latest client write that is uncommitted in the leader's log or has not yet reached a leader.
 func (r *Reader) write(s *Instant) (Situation, bool) {
-	g := &r.reach
-	if g.Lead == nil {
+	g := &r.conn
+	if g.Leader == nil {
 		return Situation{}, false
 	}
-	leader := g.Lead
-	if g.Old != nil && leader.Raft.Last == leader.Raft.Commit {
+	leader := g.Leader
+	if g.StaleLeader != nil && leader.Raft.Last == leader.Raft.Commit {
 		return Situation{}, false
 	}
 	for i := leader.Raft.Last; i > leader.Raft.Commit; i-- {
@@ -328,18 +328,18 @@ func (r *Reader) write(s *Instant) (Situation, bool) {
 		}
 		m := Situation{Kind: Replicating, Who: leader.ID, Value: v, Term: entry.Term, Index: i}
 		switch {
-		case !g.Works:
+		case !g.CanCommit:
 			m.Kind = CommitBlocked
-		case entry.Term < leader.Raft.Term && copies(leader, i) >= g.Need:
+		case entry.Term < leader.Raft.Term && replicaCount(leader, i) >= g.Quorum:
 			m.Kind = PriorTermEntry
 		}
 		return m, true
 	}
-	return r.asked(s)
+	return r.unproposed(s)
 }
 
 // replicaCount returns the number of voters that have entry i according to the leader's progress.
-func copies(leader *state.MemberView, i raft.Index) (n int) {
+func replicaCount(leader *state.MemberView, i raft.Index) (n int) {
 	for _, p := range leader.Raft.Progress {
 		if p.Match >= i && !p.Learner {
 			n++
@@ -349,14 +349,14 @@ func copies(leader *state.MemberView, i raft.Index) (n int) {
 }
 
 // unproposed returns the latest pending client write that no leader has appended yet.
-func (r *Reader) asked(s *Instant) (Situation, bool) {
+func (r *Reader) unproposed(s *Instant) (Situation, bool) {
 	for i := len(s.View.Ops) - 1; i >= 0; i-- {
 		o := s.View.Ops[i]
 		if v := ValueOf(o); o.State == api.OpPending && o.Index == 0 && o.Parent == 0 && !v.IsZero() {
 			m := Situation{Kind: WriteRequested, Client: o.Client(), Who: o.Via, Value: v}
-			if r.unheard(o.Via) {
+			if r.cannotForward(o.Via) {
 				m.Kind = AwaitingLeader
-			} else if to := r.reach.astray(s, o); to != raft.None {
+			} else if to := r.conn.lostProposal(s, o); to != raft.None {
 				m.Kind, m.Other = ProposalLost, to
 			}
 			return m, true
@@ -368,17 +368,17 @@ func (r *Reader) asked(s *Instant) (Situation, bool) {
 // LeaderlessWrite returns a write that cannot proceed because no leader can commit, regardless of what Read would
 // report. The write was either lost while being forwarded (ProposalLost) or is waiting for a leader.
 func (r *Reader) LeaderlessWrite(s *Instant) (Situation, bool) {
-	if r.follow(s); r.reach.Conf == nil || r.reach.Works {
+	if r.follow(s); r.conn.Conf == nil || r.conn.CanCommit {
 		return Situation{}, false
 	}
-	m, ok := r.asked(s)
-	return m, ok && r.reach.Runs(m.Who)
+	m, ok := r.unproposed(s)
+	return m, ok && r.conn.Running(m.Who)
 }
 
 // cannotForward reports whether the member via is disconnected from a working leader.
-func (r *Reader) unheard(via raft.ID) bool {
-	g := &r.reach
-	return g.Runs(via) && g.Works && via != g.Lead.ID && !g.Talk(via, g.Lead.ID)
+func (r *Reader) cannotForward(via raft.ID) bool {
+	g := &r.conn
+	return g.Running(via) && g.CanCommit && via != g.Leader.ID && !g.Connected(via, g.Leader.ID)
 }
 
 // transfer returns a snapshot in flight, or a read whose ReadIndex round is pending.
@@ -388,7 +388,7 @@ func (r *Reader) transfer(s *Instant) (Situation, bool) {
 			return Situation{Kind: SnapshotSending, Who: f.To, Other: f.From}, true
 		}
 	}
-	lead := r.reach.Lead
+	lead := r.conn.Leader
 	for i := len(s.View.Ops) - 1; lead != nil && lead.Raft.Reads.Pending > 0 && i >= 0; i-- {
 		if o := s.View.Ops[i]; o.Kind() == opcode.ClientGet && o.State == api.OpPending && o.Parent == 0 {
 			key := Value{Key: string(o.Key()), Range: o.End() != nil}
@@ -399,47 +399,47 @@ func (r *Reader) transfer(s *Instant) (Situation, bool) {
 }
 
 // steadyState returns the situation when no operation is in progress.
-func (g *Connectivity) stands() Situation {
+func (g *Connectivity) steadyState() Situation {
 	switch {
-	case g.Works && g.Old != nil:
-		m := Situation{Kind: TwoLeaders, Who: g.Lead.ID, Other: g.Old.ID}
-		if g.Old.Raft.Term == g.Lead.Raft.Term { // only possible if a safety rule is disabled
-			m.Term = g.Lead.Raft.Term
+	case g.CanCommit && g.StaleLeader != nil:
+		m := Situation{Kind: TwoLeaders, Who: g.Leader.ID, Other: g.StaleLeader.ID}
+		if g.StaleLeader.Raft.Term == g.Leader.Raft.Term { // only possible if a safety rule is disabled
+			m.Term = g.Leader.Raft.Term
 		}
 		return m
-	case len(g.Conf.VotersOutgoing) > 0 && g.Works:
-		return Situation{Kind: JointConsensus, Who: g.Lead.ID}
-	case !g.Works && g.Best < g.Need:
-		return Situation{Kind: NoQuorum, N: g.Best, Partitioned: g.Groups > 1 && g.Best > 0}
-	case !g.Works && g.Lead != nil && g.Runs(g.Lead.ID):
-		return Situation{Kind: LeaderWithoutQuorum, Who: g.Lead.ID}
-	case !g.Works && g.Old != nil && g.Runs(g.Old.ID):
-		return Situation{Kind: LeaderWithoutQuorum, Who: g.Old.ID}
-	case !g.Works && g.Groups > 1:
+	case len(g.Conf.VotersOutgoing) > 0 && g.CanCommit:
+		return Situation{Kind: JointConsensus, Who: g.Leader.ID}
+	case !g.CanCommit && g.MaxConnected < g.Quorum:
+		return Situation{Kind: NoQuorum, N: g.MaxConnected, Partitioned: g.Groups > 1 && g.MaxConnected > 0}
+	case !g.CanCommit && g.Leader != nil && g.Running(g.Leader.ID):
+		return Situation{Kind: LeaderWithoutQuorum, Who: g.Leader.ID}
+	case !g.CanCommit && g.StaleLeader != nil && g.Running(g.StaleLeader.ID):
+		return Situation{Kind: LeaderWithoutQuorum, Who: g.StaleLeader.ID}
+	case !g.CanCommit && g.Groups > 1:
 		return Situation{Kind: Partitioned, N: g.Groups}
-	case !g.Works:
+	case !g.CanCommit:
 		return Situation{Kind: NoLeader}
 	case g.Groups > 1:
-		return Situation{Kind: Partitioned, N: g.Groups, Who: g.Lead.ID}
+		return Situation{Kind: Partitioned, N: g.Groups, Who: g.Leader.ID}
 	case g.full():
-		return Situation{Kind: NoSpace, Who: g.Lead.ID}
+		return Situation{Kind: NoSpace, Who: g.Leader.ID}
 	}
-	if m, ok := g.twoHold(); ok {
+	if m, ok := g.twoHolders(); ok {
 		return m
 	}
-	if client, _ := RunsOut(g.View); client != 0 {
+	if client, _ := ExpiringLease(g.View); client != 0 {
 		return Situation{Kind: ClientPaused, Client: client}
 	}
 	if m, ok := g.deadlock(); ok {
 		return m
 	}
 	for _, m := range g.View.Members {
-		if g.stranger(m.ID) != raft.None {
+		if g.foreign(m.ID) != raft.None {
 			return Situation{Kind: ClusterIDMismatch, Who: m.ID}
 		}
 	}
-	return Situation{Kind: Leading, Who: g.Lead.ID}
+	return Situation{Kind: Leading, Who: g.Leader.ID}
 }
 
 // full reports whether the NOSPACE alarm is active.
-func (g *Connectivity) full() bool { return g.Lead.HasAlarm(api.AlarmNoSpace) }
+func (g *Connectivity) full() bool { return g.Leader.HasAlarm(api.AlarmNoSpace) }

@@ -14,7 +14,7 @@ import (
 )
 
 // noteResponse records a client's response or timeout.
-func (r *Reader) answer(s *Instant, e *event.Event) {
+func (r *Reader) noteResponse(s *Instant, e *event.Event) {
 	o := find(s.View, e.Op)
 	// the client retried after this response
 	if o == nil || o.Parent != 0 || o.State == api.OpPending || o.Returned != e.At {
@@ -23,11 +23,11 @@ func (r *Reader) answer(s *Instant, e *event.Event) {
 	m := Situation{Client: o.Client(), Who: o.Via, Value: ValueOf(o), Index: o.Index, Term: o.Term}
 	switch {
 	case o.Kind() == opcode.ClientGet:
-		r.hasRead(s, o, &m)
+		r.describeRead(s, o, &m)
 	case o.Txn != nil && o.Txn.Unmet != nil:
 		m.Kind, m.Value = CompareFailed, Value{Key: string(o.Txn.Unmet.Compare.Key)}
 	case o.Mode() == api.ConfChange && o.State == api.OpFailed:
-		m.Kind, m.Who = declined(o)
+		m.Kind, m.Who = rejectedConfChange(o)
 	case m.Value.IsZero():
 	case o.State == api.OpDone:
 		m.Kind = WriteAcknowledged
@@ -48,7 +48,7 @@ func (r *Reader) answer(s *Instant, e *event.Event) {
 
 // rejectedConfChange returns the kind and target of a membership change that was rejected because it would endanger the
 // quorum. It returns Nothing for other errors.
-func declined(o *api.Op) (Kind, raft.ID) {
+func rejectedConfChange(o *api.Op) (Kind, raft.ID) {
 	few := o.Err == apierr.ErrNotEnoughStartedMembers.Error() || o.Err == apierr.ErrUnhealthy.Error()
 	switch b := o.Body.(type) {
 	case *api.MemberPromote:
@@ -68,7 +68,7 @@ func declined(o *api.Op) (Kind, raft.ID) {
 }
 
 // describeRead fills in m with the result of the read o.
-func (r *Reader) hasRead(s *Instant, o *api.Op, m *Situation) {
+func (r *Reader) describeRead(s *Instant, o *api.Op, m *Situation) {
 	rev := int(o.KVOp().Range.Options.Rev)
 	m.Value = Value{Key: string(o.Key())}
 	switch {
@@ -79,14 +79,14 @@ func (r *Reader) hasRead(s *Instant, o *api.Op, m *Situation) {
 	case o.ReadsHistorical():
 		m.Kind, m.N, m.Value = HistoricalRead, rev, found(o)
 	case o.ReadsLatest() && o.State == api.OpDone:
-		m.Kind, m.Value = r.fresh(s, o), found(o)
+		m.Kind, m.Value = r.classifyRead(s, o), found(o)
 	}
 }
 
 // found returns the result of a single-key read.
 func found(o *api.Op) Value {
 	if len(o.KVs) == 0 {
-		return Value{Key: string(o.Key()), None: true}
+		return Value{Key: string(o.Key()), NotFound: true}
 	}
 	return Value{Key: string(o.Key()), Value: string(o.KVs[0].Value)}
 }
@@ -101,7 +101,7 @@ func find(v *state.View, id api.OpID) *api.Op {
 }
 
 // classifyRead returns the Kind that describes how up to date the result of a read was.
-func (r *Reader) fresh(s *Instant, o *api.Op) Kind {
+func (r *Reader) classifyRead(s *Instant, o *api.Op) Kind {
 	w := newer(s.View, o)
 	switch {
 	case w != nil && w.Precedes(o):
@@ -133,7 +133,7 @@ func newer(v *state.View, read *api.Op) *api.Op {
 }
 
 // noteWatch records that a watcher received an event or that its revision was compacted.
-func (r *Reader) seen(s *Instant, e *event.Event) {
+func (r *Reader) noteWatch(s *Instant, e *event.Event) {
 	o := find(s.View, e.Op)
 	if o == nil || o.Parent != 0 {
 		return
@@ -151,23 +151,23 @@ func (r *Reader) seen(s *Instant, e *event.Event) {
 func change(o *api.Op, rev int64) (Value, bool) {
 	for _, x := range slices.Backward(o.Received) {
 		if x.KV.ModRevision <= rev {
-			return Value{Key: string(x.KV.Key), Value: string(x.KV.Value), Gone: x.Delete}, true
+			return Value{Key: string(x.KV.Key), Value: string(x.KV.Value), Deleted: x.Delete}, true
 		}
 	}
 	return Value{}, false
 }
 
 // noteChange records the effect of a command on the simulation.
-func (r *Reader) intervened(e *event.Event, x *fault.Change) {
+func (r *Reader) noteChange(e *event.Event, x *fault.Change) {
 	switch x.Kind {
 	case fault.Killed:
-		r.befell(e, x, Crashed)
+		r.noteFault(e, x, Crashed)
 	case fault.PowerLost:
-		r.befell(e, x, PowerLost)
+		r.noteFault(e, x, PowerLost)
 	case fault.Paused:
-		r.befell(e, x, Paused)
+		r.noteFault(e, x, Paused)
 	case fault.Started:
-		r.back(e, x)
+		r.noteStart(e, x)
 	case fault.Restored:
 		r.note(e, Situation{Kind: Restored, N: int(x.Rev)})
 	case fault.ClientPaused:
@@ -184,21 +184,21 @@ func (r *Reader) intervened(e *event.Event, x *fault.Change) {
 }
 
 // noteFault records a fault that affected the members of x.
-func (r *Reader) befell(e *event.Event, x *fault.Change, kind Kind) {
+func (r *Reader) noteFault(e *event.Event, x *fault.Change, kind Kind) {
 	if len(x.Members) > 0 {
-		r.note(e, Situation{Kind: kind, Who: x.Members[0], N: len(x.Members), All: crowd(x.Members)})
+		r.note(e, Situation{Kind: kind, Who: x.Members[0], N: len(x.Members), All: setOfSeveral(x.Members)})
 	}
 }
 
 // noteStart records members that were started. A first start is not a restart, and a member with a damaged or wiped
 // disk may have failed to start.
-func (r *Reader) back(e *event.Event, x *fault.Change) {
+func (r *Reader) noteStart(e *event.Event, x *fault.Change) {
 	var again []raft.ID
 	for _, id := range x.Members {
-		switch o := r.reach.Member(id); {
+		switch o := r.conn.Member(id); {
 		case o == nil:
 		case o.JoinRejected():
-			r.note(e, Situation{Kind: fallen(o), Who: id})
+			r.note(e, Situation{Kind: downKind(o), Who: id})
 			return
 		case o.DownWithError():
 			r.note(e, Situation{Kind: Stopped, Who: id, Uncertain: x.ReplacedData}) // its own disk is intact
@@ -212,12 +212,12 @@ func (r *Reader) back(e *event.Event, x *fault.Change) {
 	case e.Note.Code == event.NewClusterBootstrapped:
 		r.note(e, Situation{Kind: ClusterIDMismatch, Who: e.Note.Member})
 	case len(again) > 0:
-		r.returned(e, again)
+		r.noteRestart(e, again)
 	}
 }
 
 // downKind returns the Kind that describes why m is down, distinguishing rejected joins from crashes.
-func fallen(m *state.MemberView) Kind {
+func downKind(m *state.MemberView) Kind {
 	switch {
 	case m.AlreadyBootstrapped():
 		return AlreadyBootstrapped
@@ -230,11 +230,11 @@ func fallen(m *state.MemberView) Kind {
 }
 
 // noteRestart records restarted members and, for a single member, the state in which it found its disk.
-func (r *Reader) returned(e *event.Event, again []raft.ID) {
+func (r *Reader) noteRestart(e *event.Event, again []raft.ID) {
 	m := Situation{Kind: Restarted, Who: again[0]}
 	switch {
 	case len(again) > 1:
-		m.N, m.All = len(again), crowd(again)
+		m.N, m.All = len(again), setOfSeveral(again)
 	case e.Note.Code == event.StartedEmpty:
 		m.Kind = RestartedEmpty
 	case e.Note.Code == event.WALTailRepaired:

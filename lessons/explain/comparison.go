@@ -17,21 +17,21 @@ import (
 type Milestones struct {
 	InitialMembers int // number of members at the start of the run
 
-	deeds  []entry
-	first  map[deed]int                    // index into entries
-	last   *event.Event                    // last event read
-	to     uint64                          // current position; later milestones are ignored
-	joined [config.MaxNodes + 1]clock.Time // start time of each member added later, or 0
-	writes map[api.OpID]*write
-	logged map[raft.Index][]logged
-	behind [config.MaxNodes + 1][]*write // writes in each member's WAL that are not yet synced
-	asked  map[Value]int
-	leads  int          // number of elections so far
-	faults map[deed]int // number of occurrences of each fault
+	entries  []entry
+	first    map[milestone]int               // index into entries
+	last     *event.Event                    // last event read
+	to       uint64                          // current position; later milestones are ignored
+	joined   [config.MaxNodes + 1]clock.Time // start time of each member added later, or 0
+	writes   map[api.OpID]*write
+	logged   map[raft.Index][]logged
+	unsynced [config.MaxNodes + 1][]*write // writes in each member's WAL that are not yet synced
+	asked    map[Value]int
+	leads    int               // number of elections so far
+	faults   map[milestone]int // number of occurrences of each fault
 }
 
 // milestone identifies a significant event independently of its time, so that it can be matched across runs.
-type deed struct {
+type milestone struct {
 	kind  Kind
 	who   raft.ID
 	value Value
@@ -39,7 +39,7 @@ type deed struct {
 }
 
 type entry struct {
-	deed
+	milestone
 	at    clock.Time
 	event uint64
 }
@@ -67,7 +67,7 @@ func (d *Milestones) Read(history func(id uint64) *event.Event, to uint64) {
 		}
 	}
 	if d.first == nil {
-		d.first, d.asked, d.faults = map[deed]int{}, map[Value]int{}, map[deed]int{}
+		d.first, d.asked, d.faults = map[milestone]int{}, map[Value]int{}, map[milestone]int{}
 		d.writes, d.logged = map[api.OpID]*write{}, map[raft.Index][]logged{}
 	}
 	d.to = to
@@ -82,26 +82,26 @@ func (d *Milestones) Read(history func(id uint64) *event.Event, to uint64) {
 }
 
 // add records the first occurrence of x. A restart replays many events.
-func (d *Milestones) add(e *event.Event, x deed) {
+func (d *Milestones) add(e *event.Event, x milestone) {
 	if _, known := d.first[x]; !known {
-		d.first[x] = len(d.deeds)
-		d.deeds = append(d.deeds, entry{x, e.At, e.ID})
+		d.first[x] = len(d.entries)
+		d.entries = append(d.entries, entry{x, e.At, e.ID})
 	}
 }
 
 // past returns the milestones up to the current position.
 func (d *Milestones) past() []entry {
-	n := sort.Search(len(d.deeds), func(i int) bool { return d.deeds[i].event > d.to })
-	return d.deeds[:n]
+	n := sort.Search(len(d.entries), func(i int) bool { return d.entries[i].event > d.to })
+	return d.entries[:n]
 }
 
 // when returns the time of x and whether it has occurred by the current position.
-func (d *Milestones) when(x deed) (clock.Time, bool) {
+func (d *Milestones) when(x milestone) (clock.Time, bool) {
 	i, known := d.first[x]
-	if !known || d.deeds[i].event > d.to {
+	if !known || d.entries[i].event > d.to {
 		return 0, false
 	}
-	return d.deeds[i].at, true
+	return d.entries[i].at, true
 }
 
 // join records the time at which a member was first seen running.
@@ -122,39 +122,39 @@ func (d *Milestones) read(e *event.Event) {
 		d.join(e.Member, e.At)
 	}
 	for i := range e.Trace {
-		d.fact(e, &e.Trace[i])
+		d.noteTrace(e, &e.Trace[i])
 	}
 	for i := range e.Changes {
-		d.intervened(e, &e.Changes[i])
+		d.noteChange(e, &e.Changes[i])
 	}
 	switch e.EffectiveKind() {
 	case event.UserCommand:
-		d.asks(e)
+		d.noteRequest(e)
 	case event.WALWrite:
 		saved := e.WALSave()
 		for i := saved.Last; i > saved.PrevIndex; i-- {
 			if w := d.at(saved.Term, i); w != nil {
-				d.behind[e.Member] = append(d.behind[e.Member], w)
+				d.unsynced[e.Member] = append(d.unsynced[e.Member], w)
 			}
 		}
 	case event.FsyncDone:
-		for _, w := range d.behind[e.Member] {
-			d.add(e, deed{Replicating, e.Member, w.value, w.n})
+		for _, w := range d.unsynced[e.Member] {
+			d.add(e, milestone{Replicating, e.Member, w.value, w.n})
 		}
-		d.behind[e.Member] = nil
+		d.unsynced[e.Member] = nil
 	case event.ClientResponse, event.ClientTimeout:
-		d.answer(e)
+		d.noteResponse(e)
 	}
 	if e.DiskFailed {
-		d.add(e, deed{kind: DiskError, who: e.Member})
+		d.add(e, milestone{kind: DiskError, who: e.Member})
 	}
 }
 
-func (d *Milestones) fact(e *event.Event, f *raft.TraceEvent) {
+func (d *Milestones) noteTrace(e *event.Event, f *raft.TraceEvent) {
 	switch f.Kind {
 	case raft.TraceElected:
 		d.leads++
-		d.add(e, deed{kind: Elected, who: e.Member, n: d.leads})
+		d.add(e, milestone{kind: Elected, who: e.Member, n: d.leads})
 	case raft.TraceProposed:
 		if w := d.writes[e.Op]; w != nil {
 			d.logged[f.Index] = append(d.logged[f.Index], logged{f.Term, w})
@@ -162,7 +162,7 @@ func (d *Milestones) fact(e *event.Event, f *raft.TraceEvent) {
 	case raft.TraceCommit:
 		for i := raft.Index(f.Old) + 1; f.Of > 0 && i <= f.Index; i++ {
 			if w := d.at(f.Term, i); w != nil {
-				d.add(e, deed{kind: Committed, value: w.value, n: w.n})
+				d.add(e, milestone{kind: Committed, value: w.value, n: w.n})
 			}
 		}
 	}
@@ -180,13 +180,13 @@ func (d *Milestones) at(term raft.Term, i raft.Index) *write {
 }
 
 // noteChange records the faults and member starts caused by a command.
-func (d *Milestones) intervened(e *event.Event, x *fault.Change) {
+func (d *Milestones) noteChange(e *event.Event, x *fault.Change) {
 	switch x.Kind {
 	case fault.Killed, fault.PowerLost:
 		for _, id := range x.Members {
-			d.fault(e, deed{kind: Crashed, who: id})
+			d.fault(e, milestone{kind: Crashed, who: id})
 			if x.Kind == fault.PowerLost {
-				d.behind[id] = nil
+				d.unsynced[id] = nil
 			}
 		}
 	case fault.Started:
@@ -196,12 +196,12 @@ func (d *Milestones) intervened(e *event.Event, x *fault.Change) {
 			}
 		}
 	case fault.Partitioned:
-		d.fault(e, deed{kind: Partitioned})
+		d.fault(e, milestone{kind: Partitioned})
 	}
 }
 
 // noteRequest records a write requested by a client.
-func (d *Milestones) asks(e *event.Event) {
+func (d *Milestones) noteRequest(e *event.Event) {
 	asked := e.Request()
 	if asked.ID == 0 || asked.Body == nil {
 		return
@@ -213,13 +213,13 @@ func (d *Milestones) asks(e *event.Event) {
 	}
 }
 
-func (d *Milestones) fault(e *event.Event, x deed) {
+func (d *Milestones) fault(e *event.Event, x milestone) {
 	d.faults[x]++
 	x.n = d.faults[x]
 	d.add(e, x)
 }
 
-func (d *Milestones) answer(e *event.Event) {
+func (d *Milestones) noteResponse(e *event.Event) {
 	w := d.writes[e.Op]
 	if w == nil {
 		return
@@ -231,7 +231,7 @@ func (d *Milestones) answer(e *event.Event) {
 	case e.Err != "":
 		kind = RequestRejected
 	}
-	d.add(e, deed{kind: kind, value: w.value, n: w.n})
+	d.add(e, milestone{kind: kind, value: w.value, n: w.n})
 }
 
 // Divergence is a milestone that occurred in only one of two runs.
@@ -246,28 +246,28 @@ type Divergence struct {
 
 // FindDivergence returns the first point at which two runs diverge, as far as is known at time now. Milestones that
 // occur in both runs within tolerance of each other are considered equal.
-func FindDivergence(left, right *Milestones, now, patience clock.Time) Divergence {
-	p := left.without(right, now, patience)
-	if q := right.without(left, now, patience); p.Kind == Nothing || q.Kind != Nothing && q.At < p.At {
+func FindDivergence(left, right *Milestones, now, tolerance clock.Time) Divergence {
+	p := left.without(right, now, tolerance)
+	if q := right.without(left, now, tolerance); p.Kind == Nothing || q.Kind != Nothing && q.At < p.At {
 		p, p.Right = q, q.Kind != Nothing
 	}
 	return p
 }
 
 // without returns the first milestone of d that other lacks.
-func (d *Milestones) without(other *Milestones, now, patience clock.Time) Divergence {
+func (d *Milestones) without(other *Milestones, now, tolerance clock.Time) Divergence {
 	past := d.past()
 	for i := range past {
 		x := &past[i]
 		if x.at > now {
 			break
 		}
-		until := x.at + patience
+		until := x.at + tolerance
 		if x.kind == Crashed || x.kind == Partitioned { // commands reach both runs at the same time
 			until = x.at
 		}
-		at, also := other.when(x.deed)
-		if !other.has(x.who, x.at) || also && at >= x.at-patience && at <= min(until, now) {
+		at, also := other.when(x.milestone)
+		if !other.has(x.who, x.at) || also && at >= x.at-tolerance && at <= min(until, now) {
 			continue
 		}
 		rival := raft.None

@@ -11,59 +11,59 @@ import (
 
 // Connectivity describes which members can reach each other in one view.
 type Connectivity struct {
-	View     *state.View
-	Conf     *raft.ConfState   // configuration of the leader, else of the most up-to-date member; may be nil
-	Lead     *state.MemberView // the leader, or nil
-	Old      *state.MemberView // another member that believes it is leader, or nil
-	Works    bool              // whether Leader reaches a quorum and its heartbeats arrive
-	Need, Of int               // quorum size and number of voters
-	Up       int               // number of running voters
-	Best     int               // most running voters that any one voter reaches, including itself
-	Groups   int               // number of network partitions; 1 if the network is connected
-	side     [config.MaxNodes]int
+	View           *state.View
+	Conf           *raft.ConfState   // configuration of the leader, else of the most up-to-date member; may be nil
+	Leader         *state.MemberView // the leader, or nil
+	StaleLeader    *state.MemberView // another member that believes it is leader, or nil
+	CanCommit      bool              // whether Leader reaches a quorum and its heartbeats arrive
+	Quorum, Voters int               // quorum size and number of voters
+	Up             int               // number of running voters
+	MaxConnected   int               // most running voters that any one voter reaches, including itself
+	Groups         int               // number of network partitions; 1 if the network is connected
+	side           [config.MaxNodes]int
 }
 
 // ConnectivityOf computes the connectivity of a view.
-func Survey(v *state.View) Connectivity {
-	g := Connectivity{View: v, Lead: v.Leader()}
+func ConnectivityOf(v *state.View) Connectivity {
+	g := Connectivity{View: v, Leader: v.Leader()}
 	for _, m := range v.Members {
-		if m.IsLeader() && m != g.Lead {
-			g.Old = m
+		if m.IsLeader() && m != g.Leader {
+			g.StaleLeader = m
 		}
 	}
 	g.Conf = v.Conf()
 	if g.Conf == nil {
 		return g
 	}
-	g.Of = len(g.Conf.Voters)
-	g.Need = g.enough(g.Of)
-	g.Works = g.Lead != nil && g.Reaches(g.Lead.ID)
+	g.Voters = len(g.Conf.Voters)
+	g.Quorum = g.quorumOf(g.Voters)
+	g.CanCommit = g.Leader != nil && g.HasQuorum(g.Leader.ID)
 	g.group()
 	g.count()
-	if _, quiet := g.Silent(); quiet {
-		g.Works = false
+	if _, quiet := g.SilentLeader(); quiet {
+		g.CanCommit = false
 	}
 	return g
 }
 
 // quorumOf returns the quorum size for the given number of voters under the current rules.
-func (g *Connectivity) enough(of int) int { return g.View.Config.Majority(of) }
+func (g *Connectivity) quorumOf(of int) int { return g.View.Config.Majority(of) }
 
 // IsVoter reports whether id is a voter. In a joint configuration, voters of either half count.
-func (g *Connectivity) Voter(id raft.ID) bool {
-	return g.Conf != nil && votes(g.Conf, id)
+func (g *Connectivity) IsVoter(id raft.ID) bool {
+	return g.Conf != nil && isVoter(g.Conf, id)
 }
 
 // IsLearner reports whether id is a learner, which replicates the log but does not vote.
-func (g *Connectivity) Learner(id raft.ID) bool {
-	return g.Conf != nil && !g.Voter(id) && slices.Contains(g.Conf.Learners, id)
+func (g *Connectivity) IsLearner(id raft.ID) bool {
+	return g.Conf != nil && !g.IsVoter(id) && slices.Contains(g.Conf.Learners, id)
 }
 
 // IsMember reports whether id is a voter or learner of the cluster.
-func (g *Connectivity) Belongs(id raft.ID) bool { return g.Voter(id) || g.Learner(id) }
+func (g *Connectivity) IsMember(id raft.ID) bool { return g.IsVoter(id) || g.IsLearner(id) }
 
 // Running reports whether a member is up and not paused.
-func (g *Connectivity) Runs(id raft.ID) bool {
+func (g *Connectivity) Running(id raft.ID) bool {
 	m := g.Member(id)
 	return m != nil && m.Up && !m.Paused
 }
@@ -86,8 +86,8 @@ func (g *Connectivity) Link(from, to raft.ID) transport.Link {
 }
 
 // Connected reports whether both members are running and can exchange messages in both directions.
-func (g *Connectivity) Talk(a, b raft.ID) bool {
-	return g.Runs(a) && g.Runs(b) && g.open(a, b) && g.open(b, a) && !g.View.ClusterIDMismatch(g.Member(a), g.Member(b))
+func (g *Connectivity) Connected(a, b raft.ID) bool {
+	return g.Running(a) && g.Running(b) && g.open(a, b) && g.open(b, a) && !g.View.ClusterIDMismatch(g.Member(a), g.Member(b))
 }
 
 // open reports whether any message can pass over the link from one member to another.
@@ -97,9 +97,9 @@ func (g *Connectivity) open(from, to raft.ID) bool {
 }
 
 // foreign returns the first of the given members that is running with a different cluster ID, or raft.None.
-func (g *Connectivity) stranger(of ...raft.ID) raft.ID {
+func (g *Connectivity) foreign(of ...raft.ID) raft.ID {
 	for _, id := range of {
-		if g.Runs(id) && g.View.IsForeign(g.Member(id)) {
+		if g.Running(id) && g.View.IsForeign(g.Member(id)) {
 			return id
 		}
 	}
@@ -108,21 +108,21 @@ func (g *Connectivity) stranger(of ...raft.ID) raft.ID {
 
 // HasQuorum reports whether a member and those connected to it form a quorum. A joint configuration requires a quorum
 // in both halves.
-func (g *Connectivity) Reaches(id raft.ID) bool {
+func (g *Connectivity) HasQuorum(id raft.ID) bool {
 	half := func(voters []raft.ID) bool {
 		n := 0
 		for _, o := range voters {
-			if g.Talk(id, o) || o == id && g.Runs(id) {
+			if g.Connected(id, o) || o == id && g.Running(id) {
 				n++
 			}
 		}
-		return len(voters) == 0 || n >= g.enough(len(voters))
+		return len(voters) == 0 || n >= g.quorumOf(len(voters))
 	}
 	return half(g.Conf.Voters) && half(g.Conf.VotersOutgoing)
 }
 
 // Group returns the zero-based index of the partition that a member is in, or -1 if it is not in the cluster.
-func (g *Connectivity) Side(id raft.ID) int {
+func (g *Connectivity) Group(id raft.ID) int {
 	if id == raft.None || int(id) > len(g.side) {
 		return -1
 	}
@@ -135,7 +135,7 @@ func (g *Connectivity) group() {
 		g.side[i] = -1
 	}
 	for i := range g.View.Members {
-		if g.side[i] < 0 && g.Belongs(raft.ID(i+1)) {
+		if g.side[i] < 0 && g.IsMember(raft.ID(i+1)) {
 			g.spread(i)
 			g.Groups++
 		}
@@ -147,17 +147,17 @@ func (g *Connectivity) spread(i int) {
 	g.side[i] = g.Groups
 	for j := range g.View.Members {
 		a, b := raft.ID(i+1), raft.ID(j+1)
-		if g.side[j] < 0 && g.Belongs(b) && !g.Link(a, b).Cut && !g.Link(b, a).Cut {
+		if g.side[j] < 0 && g.IsMember(b) && !g.Link(a, b).Cut && !g.Link(b, a).Cut {
 			g.spread(j)
 		}
 	}
 }
 
 // fullyConnected reports whether no link between cluster members is cut.
-func (g *Connectivity) whole() bool {
+func (g *Connectivity) fullyConnected() bool {
 	for _, a := range g.View.Members {
 		for _, b := range g.View.Members {
-			if g.Belongs(a.ID) && g.Belongs(b.ID) && g.Link(a.ID, b.ID).Cut {
+			if g.IsMember(a.ID) && g.IsMember(b.ID) && g.Link(a.ID, b.ID).Cut {
 				return false
 			}
 		}
@@ -166,7 +166,7 @@ func (g *Connectivity) whole() bool {
 }
 
 func (g *Connectivity) count() {
-	runs := func(id raft.ID) bool { return g.Runs(id) && !g.View.IsForeign(g.Member(id)) }
+	runs := func(id raft.ID) bool { return g.Running(id) && !g.View.IsForeign(g.Member(id)) }
 	for _, id := range g.Conf.Voters {
 		if !runs(id) {
 			continue
@@ -174,11 +174,11 @@ func (g *Connectivity) count() {
 		g.Up++
 		with := 1
 		for _, other := range g.Conf.Voters {
-			if other != id && runs(other) && g.Talk(id, other) {
+			if other != id && runs(other) && g.Connected(id, other) {
 				with++
 			}
 		}
-		g.Best = max(g.Best, with)
+		g.MaxConnected = max(g.MaxConnected, with)
 	}
 }
 
@@ -187,8 +187,8 @@ func (g *Connectivity) count() {
 func (g *Connectivity) Minority() []raft.ID {
 	voters := g.View.Voters()
 	first := voters[0]
-	if g.Lead != nil {
-		first = g.Lead.ID
+	if g.Leader != nil {
+		first = g.Leader.ID
 	}
 	var next, down []raft.ID
 	n := len(g.View.Members)

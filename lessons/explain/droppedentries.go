@@ -38,7 +38,7 @@ func (r *Reader) Waiting(s *Instant) (Situation, bool) {
 	r.follow(s)
 	best, most := Situation{}, 0
 	for _, m := range s.View.Members {
-		if !r.reach.Belongs(m.ID) {
+		if !r.conn.IsMember(m.ID) {
 			continue
 		}
 		for i := m.Raft.Last; i > 0 && m.Raft.Last-i < newest; i-- {
@@ -65,7 +65,7 @@ const newest = 64
 
 // decided reports whether an entry is committed at index i.
 func (r *Reader) decided(i raft.Index) bool {
-	v := r.reach.View
+	v := r.conn.View
 	return slices.ContainsFunc(v.Members, func(m *state.MemberView) bool {
 		e, ok := m.Raft.Entry(i)
 		return ok && v.Committed(&e)
@@ -74,7 +74,7 @@ func (r *Reader) decided(i raft.Index) bool {
 
 // Replicas returns the voters that store the write of m, in ID order, whether or not the leader knows of them.
 func (r *Reader) Replicas(m *Situation) Tally {
-	g := &r.reach
+	g := &r.conn
 	if g.Conf == nil {
 		return Tally{}
 	}
@@ -88,7 +88,7 @@ func (r *Reader) Replicas(m *Situation) Tally {
 			return
 		}
 		e, ok := o.Raft.Entry(m.Index)
-		if ok && e.Term == m.Term && (!g.Syncs() || g.OnDisk(o, m.Index)) {
+		if ok && e.Term == m.Term && (!g.FsyncEnabled() || g.OnDisk(o, m.Index)) {
 			row.Yes.add(id)
 		}
 	})

@@ -10,9 +10,9 @@ import (
 	"etcdscope/raft"
 )
 
-// TestWhoStoresWhatWaits: the copies of a write are shown also when no member can count them, and when the write is
-// dropped, so is the member whose log lost it.
-func TestWhoStoresWhatWaits(t *testing.T) {
+// TestWaitingAndDropped checks that the replicas of a write are reported even without a leader, and that a truncation
+// names the member that lost the entry.
+func TestWaitingAndDropped(t *testing.T) {
 	s, err := session.New(config.Config{Seed: 14, Nodes: 5}, session.Options{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
@@ -48,13 +48,12 @@ func TestWhoStoresWhatWaits(t *testing.T) {
 		t.Errorf("%v waits, though x=2 is committed in its place", m.Value)
 	}
 	if thrown := r.Dropped(sc); len(thrown) != 2 || thrown[0].Who+thrown[1].Who != 3 {
-		t.Errorf("%v were thrown away, want x=1 of n1 and of n2", thrown)
+		t.Errorf("%v were truncated, want x=1 of n1 and of n2", thrown)
 	}
 }
 
-// TestNoOldNewsBehindABlow: after the news that all members lost their power, no older news follows of a write that was
-// done.
-func TestNoOldNewsBehindABlow(t *testing.T) {
+// TestNoStaleSituationAfterFault checks that an earlier acknowledgment is not reported after all members lose power.
+func TestNoStaleSituationAfterFault(t *testing.T) {
 	s, err := session.New(config.Config{Seed: 14, Nodes: 3}, session.Options{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
@@ -75,7 +74,7 @@ func TestNoOldNewsBehindABlow(t *testing.T) {
 		}
 		sc := &explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event}
 		if m := r.Read(sc); i > 4 && m.Kind == explain.WriteAcknowledged {
-			t.Fatalf("%v after the power was lost it is told that x=1 is done", s.Now())
+			t.Fatalf("%v after the power loss, x=1 is still reported as acknowledged", s.Now())
 		}
 	}
 }

@@ -25,7 +25,7 @@ func (r *Reader) Changes(v *state.View, log *raft.View, e *raft.Entry) Value {
 		switch {
 		case value.IsZero() || slices.Contains(later, value.Key) || !r.TookEffect(v, &x):
 		case r.carries(&x).lease == end.lease:
-			return Value{Key: value.Key, Gone: true}
+			return Value{Key: value.Key, Deleted: true}
 		default:
 			later = append(later, value.Key)
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 // noteLock records that a client acquired or lost a lock. Client elections are ignored.
-func (r *Reader) turn(s *Instant, e *event.Event) {
+func (r *Reader) noteLock(s *Instant, e *event.Event) {
 	o := find(s.View, e.Lock.Op)
 	if o == nil || e.Lock.Election {
 		return
@@ -19,7 +19,7 @@ func (r *Reader) turn(s *Instant, e *event.Event) {
 	switch e.Lock.State {
 	case api.LockHeld:
 		m.Kind = LockAcquired
-		if both, ok := r.reach.rivals(o); ok {
+		if both, ok := r.conn.rivals(o); ok {
 			m = both
 		}
 	case api.LockLost:
@@ -31,7 +31,7 @@ func (r *Reader) turn(s *Instant, e *event.Event) {
 }
 
 // twoHolders finds a lock that two clients both believe they hold.
-func (g *Connectivity) twoHold() (Situation, bool) {
+func (g *Connectivity) twoHolders() (Situation, bool) {
 	for _, o := range g.View.Ops {
 		if m, ok := g.rivals(o); ok {
 			return m, true
@@ -105,7 +105,7 @@ func (g *Connectivity) overdue(lease int64) (Situation, bool) {
 }
 
 // clientPaused reports whether a client is paused.
-func (g *Connectivity) sleeps(client int) bool {
+func (g *Connectivity) clientPaused(client int) bool {
 	for _, c := range g.View.Clients {
 		if c.ID == client {
 			return c.Paused
@@ -116,7 +116,7 @@ func (g *Connectivity) sleeps(client int) bool {
 
 // ExpiringLease returns a paused client whose lease is no longer kept alive, and the granted TTL in seconds. It returns
 // 0, 0 if there is none.
-func RunsOut(v *state.View) (client int, ttl int64) {
+func ExpiringLease(v *state.View) (client int, ttl int64) {
 	lead := v.Leader()
 	for _, c := range v.Clients {
 		if !c.Paused || lead == nil {

@@ -11,10 +11,10 @@ import (
 // Lost returns the latest acknowledged write that no member has, or that the current leader lacks.
 func (r *Reader) Lost(s *Instant) (Situation, bool) {
 	r.follow(s)
-	return r.gone(s)
+	return r.lostWrite(s)
 }
 
-func (r *Reader) gone(s *Instant) (Situation, bool) {
+func (r *Reader) lostWrite(s *Instant) (Situation, bool) {
 	for _, o := range slices.Backward(s.View.Ops) {
 		v := ValueOf(o)
 		if o.State != api.OpDone || v.IsZero() || o.Index == 0 {
@@ -33,12 +33,12 @@ func (r *Reader) gone(s *Instant) (Situation, bool) {
 // an earlier term does not count.
 func (r *Reader) lost(o *api.Op) (without raft.ID, lost bool) {
 	have := r.holders(o)
-	g := &r.reach
+	g := &r.conn
 	switch {
 	case have.Len() == 0:
 		return raft.None, true
-	case g.Works && g.Lead.Raft.Term >= o.Term && !have.Has(g.Lead.ID):
-		return g.Lead.ID, true
+	case g.CanCommit && g.Leader.Raft.Term >= o.Term && !have.Has(g.Leader.ID):
+		return g.Leader.ID, true
 	}
 	return raft.None, false
 }
@@ -47,11 +47,11 @@ func (r *Reader) lost(o *api.Op) (without raft.ID, lost bool) {
 // the key and value, because a term can be reused if it was not persisted.
 func (r *Reader) holders(o *api.Op) (have Members) {
 	v := ValueOf(o)
-	for _, m := range r.reach.View.Members {
+	for _, m := range r.conn.View.Members {
 		e, ok := m.Raft.Entry(o.Index)
 		w := r.carries(&e).Value
 		logged := ok && e.Term == o.Term && w.Key == v.Key && w.Value == v.Value
-		if logged || m.Raft.First > o.Index || shows(m, o) {
+		if logged || m.Raft.First > o.Index || inStore(m, o) {
 			have.add(m.ID)
 		}
 	}
@@ -59,11 +59,11 @@ func (r *Reader) holders(o *api.Op) (have Members) {
 }
 
 // inStore reports whether the value written by o is in m's MVCC store.
-func shows(m *state.MemberView, o *api.Op) bool {
+func inStore(m *state.MemberView, o *api.Op) bool {
 	v := ValueOf(o)
-	if m.Store == nil || v.Gone {
+	if m.Store == nil || v.Deleted {
 		return false
 	}
 	kv, ok := m.Store.Get(v.Key, 0)
-	return ok && kv.ModRevision == o.Rev && (v.Unsaid || string(kv.Value) == v.Value)
+	return ok && kv.ModRevision == o.Rev && (v.IgnoreValue || string(kv.Value) == v.Value)
 }

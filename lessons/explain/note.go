@@ -14,28 +14,28 @@ import (
 // read records the situations that an event produced.
 func (r *Reader) read(s *Instant, e *event.Event) {
 	for i := range e.Trace {
-		r.fact(s, e, &e.Trace[i])
+		r.noteTrace(s, e, &e.Trace[i])
 	}
 	if len(e.DroppedEntries) > 0 {
 		r.dropped(s, e)
 	}
-	if s.Asked != nil && e.ID == s.Pos {
-		r.intervened(e, s.Asked)
+	if s.Change != nil && e.ID == s.Pos {
+		r.noteChange(e, s.Change)
 	} else {
 		for i := range slices.Backward(e.Changes) { // the last note wins, so the first change is noted last
-			r.intervened(e, &e.Changes[i])
+			r.noteChange(e, &e.Changes[i])
 		}
 	}
 	switch e.EffectiveKind() {
 	case event.Apply:
 		r.applied(s, e)
 	case event.ClientResponse, event.ClientTimeout:
-		r.answer(s, e)
+		r.noteResponse(s, e)
 	case event.WatchEvent:
-		r.seen(s, e)
+		r.noteWatch(s, e)
 	case event.Lost:
 		if e.Err == apierr.ErrClusterIDMismatch {
-			r.note(e, Situation{Kind: ClusterIDMismatch, Who: r.reach.stranger(e.Msg.From, e.Msg.To)})
+			r.note(e, Situation{Kind: ClusterIDMismatch, Who: r.conn.foreign(e.Msg.From, e.Msg.To)})
 		}
 	case event.SnapshotInstall:
 		r.note(e, Situation{Kind: SnapshotInstalled, Who: e.Member})
@@ -43,7 +43,7 @@ func (r *Reader) read(s *Instant, e *event.Event) {
 		r.note(e, Situation{Kind: MemberRemoved, Who: e.Member})
 	}
 	if e.Lock != nil {
-		r.turn(s, e)
+		r.noteLock(s, e)
 	}
 	if e.DiskFailed {
 		r.note(e, Situation{Kind: DiskError, Who: e.Member})
@@ -57,7 +57,7 @@ func (r *Reader) note(e *event.Event, m Situation) {
 }
 
 // noteTrace records the situation for a Raft trace event, if there is one.
-func (r *Reader) fact(s *Instant, e *event.Event, f *raft.TraceEvent) {
+func (r *Reader) noteTrace(s *Instant, e *event.Event, f *raft.TraceEvent) {
 	switch f.Kind {
 	case raft.TraceElected:
 		r.note(e, Situation{Kind: Elected, Who: e.Member, Term: f.Term, Voters: f.Of})
@@ -75,13 +75,13 @@ func (r *Reader) fact(s *Instant, e *event.Event, f *raft.TraceEvent) {
 		}
 	case raft.TraceStepDown:
 		if raft.Role(f.Old) == raft.Leader {
-			r.stepsDown(e, f)
+			r.noteStepDown(e, f)
 		}
 	}
 }
 
 // noteStepDown records why a leader stepped down.
-func (r *Reader) stepsDown(e *event.Event, f *raft.TraceEvent) {
+func (r *Reader) noteStepDown(e *event.Event, f *raft.TraceEvent) {
 	for i := range e.Trace {
 		if e.Trace[i].Kind == raft.TraceQuorumLost {
 			r.note(e, Situation{Kind: CheckQuorumFailed, Who: e.Member, Term: f.Term})
@@ -95,7 +95,7 @@ func (r *Reader) stepsDown(e *event.Event, f *raft.TraceEvent) {
 		}
 	}
 	m := Situation{Kind: SteppedDown, Who: e.Member, Term: term}
-	if lead := r.reach.Lead; lead != nil && lead.ID != e.Member && lead.Raft.Term >= term {
+	if lead := r.conn.Leader; lead != nil && lead.ID != e.Member && lead.Raft.Term >= term {
 		m.Other = lead.ID
 	}
 	r.note(e, m)
@@ -104,7 +104,7 @@ func (r *Reader) stepsDown(e *event.Event, f *raft.TraceEvent) {
 // committed records the latest client write among the newly committed entries. Conditional writes are skipped, because
 // their outcome is not known until they are applied.
 func (r *Reader) committed(s *Instant, e *event.Event, f *raft.TraceEvent) {
-	m := r.reach.Member(e.Member)
+	m := r.conn.Member(e.Member)
 	for i := f.Index; m != nil && i > raft.Index(f.Old); i-- {
 		entry, ok := m.Raft.Entry(i)
 		if !ok {
@@ -135,7 +135,7 @@ func (r *Reader) dropped(s *Instant, e *event.Event) {
 			continue
 		}
 		m := Situation{Kind: LogTruncated, Who: e.Member, Value: v, Term: gone.Term, Index: gone.Index, N: writes}
-		if kept, ok := r.kept(s, e, gone.Index); ok {
+		if kept, ok := r.replacement(s, e, gone.Index); ok {
 			m.Kind, m.N, m.Instead = EntryReplaced, 0, r.Written(s.View, &kept)
 			m.Term, m.Index = kept.Term, kept.Index
 		}
@@ -145,7 +145,7 @@ func (r *Reader) dropped(s *Instant, e *event.Event) {
 }
 
 // replacement returns the latest committed write at or after index from in the message that caused a truncation.
-func (r *Reader) kept(s *Instant, e *event.Event, from raft.Index) (raft.Entry, bool) {
+func (r *Reader) replacement(s *Instant, e *event.Event, from raft.Index) (raft.Entry, bool) {
 	if e.Msg == nil {
 		return raft.Entry{}, false
 	}
@@ -161,7 +161,7 @@ func (r *Reader) kept(s *Instant, e *event.Event, from raft.Index) (raft.Entry, 
 // applied records a write, compaction or lease expiry applied by the leader, or a membership change applied by any
 // member.
 func (r *Reader) applied(s *Instant, e *event.Event) {
-	m, applied := r.reach.Member(e.Member), e.Applied()
+	m, applied := r.conn.Member(e.Member), e.Applied()
 	if m == nil {
 		return
 	}
@@ -169,7 +169,7 @@ func (r *Reader) applied(s *Instant, e *event.Event) {
 	switch {
 	case !ok || entry.Term != applied.Term:
 	case entry.Type != raft.EntryNormal:
-		r.changed(s, e, &entry)
+		r.noteConfChange(s, e, &entry)
 	case m.IsLeader():
 		if v := r.Written(s.View, &entry); !v.IsZero() {
 			if v.If {
@@ -178,21 +178,21 @@ func (r *Reader) applied(s *Instant, e *event.Event) {
 			r.note(e, Situation{Kind: Applied, Who: e.Member, Value: v, Index: entry.Index, Term: entry.Term})
 			return
 		}
-		r.cleaned(s, e, &entry)
+		r.noteCleanup(s, e, &entry)
 	}
 }
 
 // noteCleanup records a compaction or a lease expiry. Leases revoked by a client are ignored.
-func (r *Reader) cleaned(s *Instant, e *event.Event, entry *raft.Entry) {
+func (r *Reader) noteCleanup(s *Instant, e *event.Event, entry *raft.Entry) {
 	info := logentry.Decode(entry)
 	switch {
 	case e.Err != "":
 	case info.Kind == logentry.Compact:
 		r.note(e, Situation{Kind: Compacted, Who: e.Member, N: int(info.Number)})
 	case e.Applied().LeasesExpired && opOf(s.View, entry.Term, entry.Index) == nil:
-		m, ok := r.reach.overdue(info.Number)
+		m, ok := r.conn.overdue(info.Number)
 		if !ok {
-			m = Situation{Kind: LeaseExpired, Who: e.Member, Client: r.reach.owner(info.Number)}
+			m = Situation{Kind: LeaseExpired, Who: e.Member, Client: r.conn.owner(info.Number)}
 		}
 		r.note(e, m)
 	}
@@ -200,7 +200,7 @@ func (r *Reader) cleaned(s *Instant, e *event.Event, entry *raft.Entry) {
 
 // noteConfChange records an applied configuration change. Members may apply it much later, or again after a restart, so
 // it is recorded only until the client has received its response.
-func (r *Reader) changed(s *Instant, e *event.Event, entry *raft.Entry) {
+func (r *Reader) noteConfChange(s *Instant, e *event.Event, entry *raft.Entry) {
 	c, err := raft.DecodeConfChange(entry.Type, entry.Data)
 	o := find(s.View, e.Op)
 	if err != nil || e.Err != "" || o == nil || o.State == api.OpDone && o.ReturnEvent < e.ID {

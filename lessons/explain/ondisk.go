@@ -13,19 +13,19 @@ func (g *Connectivity) OnDisk(m *state.MemberView, i raft.Index) bool {
 	case i > m.Raft.DurableIndex:
 		return false
 	case !m.Up:
-		return m.DownReason != state.DownPowerOff || g.Syncs()
+		return m.DownReason != state.DownPowerOff || g.FsyncEnabled()
 	}
 	return m.Disk.Persisted(i)
 }
 
 // FsyncEnabled reports whether members wait for fsync before they treat a write as durable.
-func (g *Connectivity) Syncs() bool {
+func (g *Connectivity) FsyncEnabled() bool {
 	return g.View.Config == nil || g.View.Config.On(config.RuleFsync)
 }
 
 // PoweredOn returns the members that a power loss can affect: those that are up, and those whose process crashed on a
 // machine that is still running.
-func Powered(v *state.View) (ids []raft.ID) {
+func PoweredOn(v *state.View) (ids []raft.ID) {
 	for _, m := range v.Members {
 		if m.Up || m.DownReason == state.DownCrashed {
 			ids = append(ids, m.ID)
@@ -36,7 +36,7 @@ func Powered(v *state.View) (ids []raft.ID) {
 
 // UnsyncedSurvivors returns the members whose unsynced WAL data all survived a power loss, as it can because a disk may
 // write data back without an fsync. The arguments are the members before and after the power loss.
-func Lucky(before, after []*state.MemberView) (lucky []raft.ID) {
+func UnsyncedSurvivors(before, after []*state.MemberView) (lucky []raft.ID) {
 	for i, m := range after {
 		if i >= len(before) || m.Up || m.Disk.Torn {
 			continue

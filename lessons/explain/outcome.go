@@ -19,12 +19,12 @@ type OutcomeKind string
 
 // The outcomes of reads and writes.
 const (
-	ReadWaits           OutcomeKind = "read-waits"
+	ReadPending         OutcomeKind = "read-waits"
 	ReadNoLeader        OutcomeKind = "read-unled"
 	ReadFound           OutcomeKind = "read-found"
-	ReadNothing         OutcomeKind = "read-nothing"
+	ReadNotFound        OutcomeKind = "read-nothing"
 	ReadFailed          OutcomeKind = "read-failed"
-	WriteWaits          OutcomeKind = "waits"
+	WritePending        OutcomeKind = "waits"
 	WriteLacksQuorum    OutcomeKind = "short" // it has too few replicas
 	WriteDone           OutcomeKind = "done"
 	WriteDropped        OutcomeKind = "dropped"
@@ -38,15 +38,15 @@ const (
 // OutcomeOf returns the outcome of a single-key get or put.
 func OutcomeOf(v *state.View, o *api.Op) Outcome {
 	out := Outcome{Situation: Situation{Client: o.Client(), Who: o.Via, Value: ValueOf(o)}}
-	reach := Survey(v)
+	reach := ConnectivityOf(v)
 	if o.IsGet() {
-		if out.Result, out.Value = readFate(o); out.Result == ReadWaits && reach.Lead == nil {
+		if out.Result, out.Value = readOutcome(o); out.Result == ReadPending && reach.Leader == nil {
 			out.Result = ReadNoLeader
 		}
 		return out
 	}
 	copies, committed, dropped := inLogs(v, o)
-	out.N, out.Quorum = copies, reach.Need
+	out.N, out.Quorum = copies, reach.Quorum
 	switch gaveUp := o.NoResponse(); {
 	case o.State == api.OpDone:
 		out.Result = WriteDone
@@ -62,23 +62,23 @@ func OutcomeOf(v *state.View, o *api.Op) Outcome {
 		out.Result = WriteRejected
 	case dropped:
 		out.Result = WriteDropped
-	case !committed && copies > 0 && copies < out.Quorum && !reach.Reaches(o.Via):
+	case !committed && copies > 0 && copies < out.Quorum && !reach.HasQuorum(o.Via):
 		out.Result = WriteLacksQuorum
 	default:
-		out.Result = WriteWaits
+		out.Result = WritePending
 	}
 	return out
 }
 
-func readFate(o *api.Op) (OutcomeKind, Value) {
+func readOutcome(o *api.Op) (OutcomeKind, Value) {
 	v := Value{Key: string(o.Key())}
 	switch {
 	case o.State == api.OpPending:
-		return ReadWaits, v
+		return ReadPending, v
 	case o.State != api.OpDone:
 		return ReadFailed, v
 	case len(o.KVs) == 0:
-		return ReadNothing, v
+		return ReadNotFound, v
 	}
 	v.Value = string(o.KVs[0].Value)
 	return ReadFound, v
@@ -103,7 +103,7 @@ func inLogs(v *state.View, o *api.Op) (copies int, committed, dropped bool) {
 
 // DecidingEvent returns the ID of the event that settled a request: the last truncation of its entry if it was dropped,
 // and otherwise the event in which it returned. It returns 0 if there is none.
-func Decided(at *Instant, o *api.Op) uint64 {
+func DecidingEvent(at *Instant, o *api.Op) uint64 {
 	own := func(e raft.Entry) bool { return e.Index == o.Index && e.Term == o.Term }
 	if _, _, dropped := inLogs(at.View, o); dropped {
 		for id := at.Pos; id > o.CallEvent && id+lookBack > at.Pos; id-- {

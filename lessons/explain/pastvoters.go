@@ -5,7 +5,7 @@ import "etcdscope/raft"
 // asDecided sets the situation's voter count and quorum to those at the time of the decision selected by is, since
 // membership may have changed. It returns the number of voters that had agreed, or 0 if there was no such decision or
 // the configuration is joint.
-func (q *answerer) asDecided(is func(f *raft.TraceEvent) bool) int {
+func (q *explainer) asDecided(is func(f *raft.TraceEvent) bool) int {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
 		if e == nil {
@@ -16,7 +16,7 @@ func (q *answerer) asDecided(is func(f *raft.TraceEvent) bool) int {
 				if q.a.Situation.Joint || len(q.g.Conf.VotersOutgoing) > 0 {
 					return 0
 				}
-				q.a.Situation.Voters, q.a.Situation.Quorum = f.Of, q.g.enough(f.Of)
+				q.a.Situation.Voters, q.a.Situation.Quorum = f.Of, q.g.quorumOf(f.Of)
 				return f.N
 			}
 		}

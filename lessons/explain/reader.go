@@ -15,11 +15,11 @@ type Instant struct {
 	Pos       uint64                       // ID of the latest event
 	Event     func(id uint64) *event.Event // looks up an event; nil if there is no history
 	Paused    bool                         // whether playback is paused, which favors the latest event
-	Ends      bool                         // whether the sequence after Since is over and its outcome is wanted
+	Finished  bool                         // whether the sequence after Since is over and its outcome is wanted
 	Since     uint64                       // ID of the last event before that sequence
 	Brief     bool                         // whether the sequence is short, so that minor events count
 	Violation invariant.Violation          // first invariant violation, if any
-	Asked     *fault.Change                // if set, the only change of the latest event to consider
+	Change    *fault.Change                // if set, the only change of the latest event to consider
 }
 
 // Reader computes the Situation at successive instants. Its results depend only on the Instant; its fields are caches.
@@ -28,8 +28,8 @@ type Reader struct {
 	notes  []Situation  // situations produced by the recent events
 	last   *event.Event // latest event read
 	ends   bool         // whether notes covers the longer window of Instant.Finished
-	order  copyOrder
-	reach  Connectivity
+	order  ackOrder
+	conn   Connectivity
 	blamed blamed
 
 	contents map[*byte]content // decoded entries, keyed by their immutable data
@@ -39,7 +39,7 @@ type Reader struct {
 const linger = 2
 
 // conclusionWindow is how much further back a conclusion is searched for, in message latencies.
-const farewell = 30
+const conclusionWindow = 30
 
 // lookBack is the maximum number of events read for one situation.
 const lookBack = 5000
@@ -56,7 +56,7 @@ func flight(v *state.View) clock.Time {
 }
 
 // Connectivity returns the connectivity at the instant that was read last.
-func (r *Reader) Connectivity() *Connectivity { return &r.reach }
+func (r *Reader) Connectivity() *Connectivity { return &r.conn }
 
 // follow rebuilds the notes from the recent events. It does so for every new view, because notes depend on the current
 // state and must match those of a new Reader.
@@ -65,10 +65,10 @@ func (r *Reader) follow(s *Instant) {
 	if s.Event != nil {
 		last = s.Event(s.Pos)
 	}
-	if r.reach.View == s.View && r.last == last && r.ends == s.Ends {
+	if r.conn.View == s.View && r.last == last && r.ends == s.Finished {
 		return
 	}
-	r.reach, r.last, r.ends, r.notes = Survey(s.View), last, s.Ends, r.notes[:0]
+	r.conn, r.last, r.ends, r.notes = ConnectivityOf(s.View), last, s.Finished, r.notes[:0]
 	if last == nil {
 		return
 	}
@@ -82,8 +82,8 @@ func (r *Reader) follow(s *Instant) {
 // oldest returns the ID of the earliest event that is recent enough to report.
 func (r *Reader) oldest(s *Instant) uint64 {
 	from, since := s.Pos+1, s.View.At-horizon(s.View)
-	if s.Ends {
-		since -= farewell * flight(s.View)
+	if s.Finished {
+		since -= conclusionWindow * flight(s.View)
 	}
 	for from > 1 && s.Pos+1-from < lookBack {
 		e := s.Event(from - 1)

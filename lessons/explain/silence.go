@@ -32,7 +32,7 @@ const never = clock.Time(math.MaxInt64)
 
 // silence returns the reason why new messages from lead do not reach to, or Heard. A busy disk counts while it is busy,
 // and a lossy link once a heartbeat is overdue.
-func (g *Connectivity) mute(lead, to *state.MemberView) Silence {
+func (g *Connectivity) silence(lead, to *state.MemberView) Silence {
 	l := g.Link(lead.ID, to.ID)
 	switch {
 	case lead.Paused:
@@ -43,7 +43,7 @@ func (g *Connectivity) mute(lead, to *state.MemberView) Silence {
 		return OneWayCut
 	case l.Cut:
 		return LinkCut
-	case l.Loss == 100, l.Loss > 0 && g.misses(to):
+	case l.Loss == 100, l.Loss > 0 && g.heartbeatOverdue(to):
 		return HeartbeatsLost
 	case l.Holds(raft.MsgHeartbeat):
 		return HeartbeatsHeld
@@ -58,30 +58,30 @@ func (g *Connectivity) Hears(m, lead *state.MemberView) bool {
 	if !lead.IsLeader() || g.View.ClusterIDMismatch(lead, m) {
 		return false
 	}
-	switch g.mute(lead, m) {
+	switch g.silence(lead, m) {
 	case Heard:
 		return true
 	case ProcessPaused, LinkCut, OneWayCut:
 		return false
 	}
-	return !g.misses(m) // no heartbeat is overdue yet
+	return !g.heartbeatOverdue(m) // no heartbeat is overdue yet
 }
 
 // heartbeatOverdue reports whether m has not heard from a leader for longer than the heartbeat interval plus latency.
-func (g *Connectivity) misses(m *state.MemberView) bool {
+func (g *Connectivity) heartbeatOverdue(m *state.MemberView) bool {
 	t := g.timing()
 	return m.Raft.Role != raft.Follower || m.Raft.Elapsed > t.Heartbeat+int(t.LinkMax/t.Tick)
 }
 
 // nextHeartbeat returns when m will next receive a newly sent heartbeat if nothing changes, or never.
-func (g *Connectivity) hears(m *state.MemberView) clock.Time {
+func (g *Connectivity) nextHeartbeat(m *state.MemberView) clock.Time {
 	next, t := never, g.timing()
 	for _, lead := range g.View.Members {
 		if !g.leads(lead, m) {
 			continue
 		}
 		says := never
-		switch g.mute(lead, m) {
+		switch g.silence(lead, m) {
 		case Heard:
 			says = g.after(lead, g.View.At, t.Heartbeat-lead.Raft.HeartbeatElapsed)
 		case DiskHangs:
@@ -96,15 +96,15 @@ func (g *Connectivity) hears(m *state.MemberView) clock.Time {
 
 // leads reports whether lead is a leader that m would follow.
 func (g *Connectivity) leads(lead, m *state.MemberView) bool {
-	return lead != m && lead.IsLeader() && lead.Raft.Term >= m.Raft.Term && !g.View.ClusterIDMismatch(lead, m) && !gone(m, lead)
+	return lead != m && lead.IsLeader() && lead.Raft.Term >= m.Raft.Term && !g.View.ClusterIDMismatch(lead, m) && !knowsRemoved(m, lead)
 }
 
 // knowsRemoved reports whether m knows that from was removed from the cluster, and therefore rejects its messages.
-func gone(m, from *state.MemberView) bool { return slices.Contains(m.Removed, uint64(from.ID)) }
+func knowsRemoved(m, from *state.MemberView) bool { return slices.Contains(m.Removed, uint64(from.ID)) }
 
 // lastTimerReset returns the arrival time of the last message already sent by a leader that will reset m's election
 // timer, or 0 if there is none.
-func (g *Connectivity) wound(m *state.MemberView) (last clock.Time) {
+func (g *Connectivity) lastTimerReset(m *state.MemberView) (last clock.Time) {
 	says := func(x *transport.Message) bool {
 		return x.To == m.ID && (x.Type == raft.MsgHeartbeat || x.Type == raft.MsgApp || x.Type == raft.MsgSnap) &&
 			x.Term >= m.Raft.Term
@@ -136,23 +136,23 @@ func (g *Connectivity) after(m *state.MemberView, from clock.Time, ticks int) cl
 func (g *Connectivity) timing() *config.Timing { return &g.View.Config.Timing }
 
 // SilentLeader returns a SilentLeader situation if a quorum of voters does not hear the leader and could elect another.
-func (g *Connectivity) Silent() (Situation, bool) {
-	if g.Lead == nil {
+func (g *Connectivity) SilentLeader() (Situation, bool) {
+	if g.Leader == nil {
 		return Situation{}, false
 	}
 	why, deaf, others := Heard, Members{}, 0
 	for _, m := range g.View.Members {
-		if m == g.Lead || !g.Voter(m.ID) || !g.Runs(m.ID) {
+		if m == g.Leader || !g.IsVoter(m.ID) || !g.Running(m.ID) {
 			continue
 		}
 		others++
-		if s := g.mute(g.Lead, m); s == ProcessPaused || s != Heard && g.misses(m) {
+		if s := g.silence(g.Leader, m); s == ProcessPaused || s != Heard && g.heartbeatOverdue(m) {
 			deaf.add(m.ID)
 			why = s
 		}
 	}
-	if why == Heard || why == LinkCut || deaf.Len() < others && !g.decides(g.Conf, &deaf) {
+	if why == Heard || why == LinkCut || deaf.Len() < others && !g.isQuorum(g.Conf, &deaf) {
 		return Situation{}, false
 	}
-	return Situation{Kind: SilentLeader, Who: g.Lead.ID, Silence: why}, true
+	return Situation{Kind: SilentLeader, Who: g.Leader.ID, Silence: why}, true
 }

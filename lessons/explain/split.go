@@ -16,19 +16,19 @@ func (g *Connectivity) split(term raft.Term) bool {
 		if m.Raft.Role == raft.Candidate && m.Raft.Term == term && g.canWin(m) {
 			return false
 		}
-		if g.Voter(m.ID) && !voted(m, term) {
+		if g.IsVoter(m.ID) && !voted(m, term) {
 			undecided++
 		}
 	}
-	return undecided < g.Need
+	return undecided < g.Quorum
 }
 
 // rival returns the member other than the given candidate that has the most votes in the candidate's term, even if it
 // has stopped campaigning.
-func (g *Connectivity) rival(star *state.MemberView) (best raft.ID) {
+func (g *Connectivity) rival(cand *state.MemberView) (best raft.ID) {
 	var votes [config.MaxNodes + 1]int
 	for _, m := range g.View.Members {
-		if v := m.Raft.Vote; m.Raft.Term == star.Raft.Term && v != star.ID && v != raft.None {
+		if v := m.Raft.Vote; m.Raft.Term == cand.Raft.Term && v != cand.ID && v != raft.None {
 			votes[v]++
 			if votes[v] > votes[best] {
 				best = v
@@ -54,15 +54,15 @@ func (g *Connectivity) canWin(c *state.MemberView) bool {
 		}
 		counted := slices.ContainsFunc(c.Raft.Votes, func(v raft.Vote) bool { return v.ID == id && v.Granted })
 		given := m.Raft.Term == c.Raft.Term && m.Raft.Vote == c.ID
-		if counted || given || !voted(m, c.Raft.Term) && g.asks(c, m) {
+		if counted || given || !voted(m, c.Raft.Term) && g.requestPending(c, m) {
 			n++
 		}
 	}
-	return n >= g.enough(len(c.Raft.Conf.Voters))
+	return n >= g.quorumOf(len(c.Raft.Conf.Voters))
 }
 
 // requestPending reports whether c's vote request is in flight to m, or will be sent once c has persisted its own vote.
-func (g *Connectivity) asks(c, m *state.MemberView) bool {
+func (g *Connectivity) requestPending(c, m *state.MemberView) bool {
 	ask := func(x *transport.Message) bool {
 		return x.Type == raft.MsgVote && x.From == c.ID && x.To == m.ID && x.Term == c.Raft.Term
 	}

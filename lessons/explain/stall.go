@@ -22,8 +22,8 @@ type StallReason string
 // The reasons for a stall. Via is the member that received the request.
 const (
 	ViaPaused                StallReason = "paused"
-	ViaStarts                StallReason = "starts"
-	ViaDefrags               StallReason = "defrags"
+	ViaStarting              StallReason = "starts"
+	ViaDefragmenting         StallReason = "defrags"
 	ViaWithoutQuorum         StallReason = "alone" // no leader, and too few peers to elect one
 	ViaWithoutLeader         StallReason = "unled"
 	ForwardedToDown          StallReason = "passed-to-down"
@@ -40,7 +40,7 @@ const (
 // StallOf returns what an external client's call to the member via is waiting for.
 func StallOf(at *Instant, via raft.ID, call api.RPC) Stall {
 	v := at.View
-	g, s := Survey(v), Stall{Via: via}
+	g, s := ConnectivityOf(v), Stall{Via: via}
 	m := g.Member(via)
 	i := slices.IndexFunc(v.Ops, func(o *api.Op) bool { return o.Caller.RPC == call && o.State == api.OpPending })
 	switch {
@@ -49,15 +49,15 @@ func StallOf(at *Instant, via raft.ID, call api.RPC) Stall {
 		s.Why = ViaPaused
 	case i < 0:
 	case m.Defrag.Total > 0:
-		s.Why = ViaDefrags
-	case m.Raft.Lead == raft.None && !g.Reaches(via):
+		s.Why = ViaDefragmenting
+	case m.Raft.Lead == raft.None && !g.HasQuorum(via):
 		s.Why = ViaWithoutQuorum
 	case m.Raft.Lead == raft.None:
 		s.Why = ViaWithoutLeader
 	case !m.Serving:
-		s.Why = ViaStarts
+		s.Why = ViaStarting
 	default:
-		s.Why, s.Who = g.hinders(m, v.Ops[i])
+		s.Why, s.Who = g.stallAtLeader(m, v.Ops[i])
 	}
 	if s.Why == ForwardedAndLost {
 		if to := g.Member(lostAt(at, v.Ops[i])); to != nil && !to.Up {
@@ -79,7 +79,7 @@ func lostAt(at *Instant, o *api.Op) raft.ID {
 }
 
 // lostProposal is like lostAt, but returns raft.None if a copy of the proposal is still in flight.
-func (g *Connectivity) astray(at *Instant, o *api.Op) raft.ID {
+func (g *Connectivity) lostProposal(at *Instant, o *api.Op) raft.ID {
 	awaits := func(m *state.MemberView) bool { return g.travels(o, m) }
 	if at.Event == nil || slices.ContainsFunc(g.View.Members, awaits) {
 		return raft.None
@@ -88,7 +88,7 @@ func (g *Connectivity) astray(at *Instant, o *api.Op) raft.ID {
 }
 
 // stallAtLeader diagnoses a stall at a member that knows a leader.
-func (g *Connectivity) hinders(via *state.MemberView, o *api.Op) (StallReason, raft.ID) {
+func (g *Connectivity) stallAtLeader(via *state.MemberView, o *api.Op) (StallReason, raft.ID) {
 	lead := g.Member(via.Raft.Lead)
 	if lead == nil {
 		return "", raft.None
@@ -101,11 +101,11 @@ func (g *Connectivity) hinders(via *state.MemberView, o *api.Op) (StallReason, r
 		return LeaderDown, lead.ID
 	case lead.Paused:
 		return LeaderPaused, lead.ID
-	case lead != via && !g.Talk(via.ID, lead.ID) && nowhere:
+	case lead != via && !g.Connected(via.ID, lead.ID) && nowhere:
 		return ForwardedAcrossPartition, lead.ID
-	case lead != via && !g.Talk(via.ID, lead.ID):
+	case lead != via && !g.Connected(via.ID, lead.ID):
 		return LeaderUnreachable, lead.ID
-	case !g.Reaches(lead.ID):
+	case !g.HasQuorum(lead.ID):
 		return LeaderIsolated, lead.ID
 	}
 	for _, m := range append([]*state.MemberView{via, lead}, g.View.Members...) {

@@ -8,29 +8,29 @@ import (
 
 // OfMember returns the situation that describes one member, for use with Why.
 func OfMember(v *state.View, id raft.ID) Situation {
-	g := Survey(v)
+	g := ConnectivityOf(v)
 	m := g.Member(id)
 	if m == nil || g.Conf == nil {
 		return Situation{}
 	}
-	out := Situation{Who: id, Term: m.Raft.Term, Quorum: g.Need, Voters: g.Of}
+	out := Situation{Who: id, Term: m.Raft.Term, Quorum: g.Quorum, Voters: g.Voters}
 	switch {
 	case !m.Up:
-		out.Kind = fallen(m)
+		out.Kind = downKind(m)
 		// Its disk may have lost everything.
 		out.Uncertain = out.Kind == Crashed && (m.DownWithError() || len(m.Disk.Files) == 0)
 	case m.Paused:
 		out.Kind = Paused
 	case m.IsLeader():
-		if quiet, ok := g.Silent(); ok && quiet.Who == id {
-			return g.counted(quiet)
+		if quiet, ok := g.SilentLeader(); ok && quiet.Who == id {
+			return g.withQuorum(quiet)
 		}
 		out.Kind = Leading
 	case m.Raft.Role == raft.Candidate:
 		out.Kind = Campaign
 	case m.Raft.Role == raft.PreCandidate:
 		out.Kind = PreVote
-	case g.Learner(id):
+	case g.IsLearner(id):
 		out.Kind = LearnerAdded
 	default:
 		out.Kind, out.Other = AwaitingHeartbeat, m.Raft.Lead
@@ -43,9 +43,9 @@ func OfMember(v *state.View, id raft.ID) Situation {
 
 // OfMessage returns the situation that explains why a message was sent.
 func OfMessage(v *state.View, m *transport.Message) Situation {
-	g := Survey(v)
+	g := ConnectivityOf(v)
 	out := Situation{
-		Kind: Leading, Who: m.From, Other: m.To, Term: m.Term, Event: m.SentBy, At: m.SentAt, Quorum: g.Need, Voters: g.Of,
+		Kind: Leading, Who: m.From, Other: m.To, Term: m.Term, Event: m.SentBy, At: m.SentAt, Quorum: g.Quorum, Voters: g.Voters,
 	}
 	switch m.Type {
 	case raft.MsgVote:

@@ -41,12 +41,12 @@ const (
 )
 
 // causeScope lists the invariants that each cause can violate. An empty string means any invariant.
-var only = [NumCauses]string{
+var causeScope = [NumCauses]string{
 	RevisionRolledBack: "watch_ordered watch_complete", RequestDuplicated: "write_once", LeaseRead: "linearizable",
 }
 
 // ruleScope lists, by rule name prefix, the invariants that disabling a rule can violate. Other rules can violate any.
-var reach = []struct{ rules, promises string }{
+var ruleScope = []struct{ rules, promises string }{
 	{"lock-", "lock_fencing"},
 	{"session-", "lock_fencing lease_keys"},
 	{"lease-", "lease_lifetime lease_keys lease_remaining lock_fencing same_state"},
@@ -56,21 +56,21 @@ var reach = []struct{ rules, promises string }{
 }
 
 // mayViolate reports whether x can have violated the named invariant.
-func (x *Suspect) mayBreak(promise string) bool {
-	promises := only[x.Cause]
-	for _, r := range reach {
+func (x *Suspect) mayViolate(name string) bool {
+	promises := causeScope[x.Cause]
+	for _, r := range ruleScope {
 		if strings.HasPrefix(x.Rule, r.rules) {
 			promises = r.promises
 		}
 	}
-	return promises == "" || slices.Contains(strings.Fields(promises), promise)
+	return promises == "" || slices.Contains(strings.Fields(promises), name)
 }
 
 // suspect searches the history up to the violation in m for the most likely cause of violating the named invariant.
-func (s *Instant) suspect(promise string, m *Situation) Suspect {
+func (s *Instant) suspect(name string, m *Situation) Suspect {
 	var best suspicion
-	for _, x := range s.charges(m.Violation.Event) { // the latest wins ties
-		if x.worked && x.mayBreak(promise) && (best.Cause == NoCause || x.compare(&best, m) >= 0) {
+	for _, x := range s.suspicions(m.Violation.Event) { // the latest wins ties
+		if x.worked && x.mayViolate(name) && (best.Cause == NoCause || x.compare(&best, m) >= 0) {
 			best = x
 		}
 	}
@@ -81,7 +81,7 @@ func (s *Instant) suspect(promise string, m *Situation) Suspect {
 }
 
 // suspicions returns all possible causes up to the event until, oldest first.
-func (s *Instant) charges(until uint64) (all []suspicion) {
+func (s *Instant) suspicions(until uint64) (all []suspicion) {
 	newest := int64(0)
 	if c := s.View.Config; c != nil {
 		for _, rule := range c.Off {
@@ -106,11 +106,11 @@ func (s *Instant) charges(until uint64) (all []suspicion) {
 			all = append(all, suspicious(e, &e.Changes[i], newest)...)
 		}
 	}
-	return slices.DeleteFunc(all, func(x suspicion) bool { return x.Cause == RuleDisabled && !safety(x.Rule) })
+	return slices.DeleteFunc(all, func(x suspicion) bool { return x.Cause == RuleDisabled && !isSafetyRule(x.Rule) })
 }
 
 // isSafetyRule reports whether disabling the rule can lead to an invariant violation.
-func safety(rule string) bool {
+func isSafetyRule(rule string) bool {
 	return slices.ContainsFunc(config.Rules(), func(r config.Rule) bool { return r.Name == rule && r.Safety })
 }
 
@@ -130,11 +130,11 @@ func suspicious(e *event.Event, c *fault.Change, newest int64) (out []suspicion)
 	case fault.MessageDuplicated:
 		x.Cause = RequestDuplicated
 	case fault.DiskFaulty:
-		x.Cause = spoils[c.Disk]
+		x.Cause = diskCauses[c.Disk]
 	case fault.Wiped:
 		x.Cause = DataWiped
 	case fault.Started:
-		x.Cause = startsOtherwise(c)
+		x.Cause = startCause(c)
 	case fault.LeaseReadsEnabled:
 		x.Cause = LeaseRead
 	}
@@ -153,13 +153,13 @@ func suspicious(e *event.Event, c *fault.Change, newest int64) (out []suspicion)
 }
 
 // diskCauses maps disk faults to causes.
-var spoils = map[fault.DiskVerb]Cause{
+var diskCauses = map[fault.DiskVerb]Cause{
 	fault.DiskLoseFsync: FsyncIgnored, fault.DiskMisdirect: DiskCorrupted, fault.DiskFlip: DiskCorrupted,
 	fault.DiskFsyncError: SyncFailed,
 }
 
 // startCause returns the cause introduced by starting a member with unusual options, or NoCause.
-func startsOtherwise(c *fault.Change) Cause {
+func startCause(c *fault.Change) Cause {
 	switch {
 	case c.ForceNewCluster:
 		return ForcedNewCluster
@@ -174,13 +174,13 @@ func (r *Reader) blames(s *Instant, m *Situation) Suspect {
 	if m.Violation.Name == "" {
 		return Suspect{}
 	}
-	promise := m.Violation.Name
+	name := m.Violation.Name
 	if m.Kind == LostWrite {
-		promise = lostWrites
+		name = lostWrites
 	}
-	b := blamed{s.Event(m.Violation.Event), promise, Suspect{}}
-	if b.event != r.blamed.event || promise != r.blamed.promise {
-		b.suspect = s.suspect(promise, m)
+	b := blamed{s.Event(m.Violation.Event), name, Suspect{}}
+	if b.event != r.blamed.event || name != r.blamed.invariant {
+		b.suspect = s.suspect(name, m)
 		r.blamed = b
 	}
 	return r.blamed.suspect
@@ -191,7 +191,7 @@ const lostWrites = "durability"
 
 // blamed caches the last result of Reader.blames.
 type blamed struct {
-	event   *event.Event
-	promise string
-	suspect Suspect
+	event     *event.Event
+	invariant string
+	suspect   Suspect
 }

@@ -27,7 +27,7 @@ func (x *suspicion) follow(e *event.Event) {
 	case RuleDisabled:
 		x.over = x.over || e.HasChange(fault.PresetApplied) || switches(e, fault.RuleOn, x.Rule)
 	case FsyncIgnored:
-		x.lies(e, own)
+		x.followLostFsync(e, own)
 	case SyncFailed:
 		x.worked = x.worked || own && e.DiskFailed
 	case DataWiped, ForcedNewCluster, DataReplaced: // the start may fail
@@ -41,7 +41,7 @@ func switches(e *event.Event, how fault.Kind, rule string) bool {
 }
 
 // followLostFsync tracks a disk that ignores fsync. Data is lost only if power fails before a successful fsync.
-func (x *suspicion) lies(e *event.Event, own bool) {
+func (x *suspicion) followLostFsync(e *event.Event, own bool) {
 	x.over = x.over || e.HasMemberChange(x.Who, fault.DiskRepaired)
 	x.worked = x.worked || x.owes != 0 && e.HasMemberChange(x.Who, fault.PowerLost)
 	switch {

@@ -18,21 +18,21 @@ type Tally struct {
 
 // Row is the tally for one set of voters.
 type Row struct {
-	Of, Need int
-	Yes      Members // voters whose response has been counted, in order of arrival
-	Coming   Members // voters whose positive response has not arrived yet
-	Rival    Members // in a split vote, voters that chose the other candidate
+	Voters, Quorum int
+	Yes            Members // voters whose response has been counted, in order of arrival
+	InFlight       Members // voters whose positive response has not arrived yet
+	Rival          Members // in a split vote, voters that chose the other candidate
 }
 
 // Tally returns the tally for m, which must be the situation that r read last.
 func (r *Reader) Tally(s *Instant, m *Situation) Tally {
 	switch m.Kind {
 	case PreVote, Campaign, SplitVote, Elected:
-		return r.voteSeats(m)
+		return r.voteTally(m)
 	case Replicating, CommitBlocked, PriorTermEntry, Committed, Applied, WriteAcknowledged, EntryReplaced:
-		return r.copySeats(s, m)
+		return r.replicaTally(s, m)
 	case ReadIndexPending:
-		return r.readSeats()
+		return r.readTally()
 	}
 	return Tally{}
 }
@@ -46,7 +46,7 @@ func (g *Connectivity) rows(conf *raft.ConfState, order []raft.ID, pick func(row
 	}
 	for i := range out.N {
 		row := &out.Rows[i]
-		row.Of, row.Need = len(halves[i]), g.enough(len(halves[i]))
+		row.Voters, row.Quorum = len(halves[i]), g.quorumOf(len(halves[i]))
 		for _, id := range order {
 			if slices.Contains(halves[i], id) {
 				pick(row, id)
@@ -57,8 +57,8 @@ func (g *Connectivity) rows(conf *raft.ConfState, order []raft.ID, pick func(row
 }
 
 // voteTally returns the votes for a candidate or a newly elected leader.
-func (r *Reader) voteSeats(m *Situation) Tally {
-	g := &r.reach
+func (r *Reader) voteTally(m *Situation) Tally {
+	g := &r.conn
 	c := g.Member(m.Who)
 	if c == nil {
 		return Tally{}
@@ -77,7 +77,7 @@ func (r *Reader) voteSeats(m *Situation) Tally {
 		case m.Kind == SplitVote && o.Raft.Term == m.Term && o.Raft.Vote == m.Other:
 			row.Rival.add(id) // includes voters whose rejection has arrived
 		case i < 0 && g.coming(o, m):
-			row.Coming.add(id)
+			row.InFlight.add(id)
 		}
 	})
 }
@@ -112,9 +112,9 @@ func byArrival(votes []raft.Vote) []raft.ID {
 }
 
 // replicaTally returns the members that the leader knows to store a write, in the order of their acknowledgments.
-func (r *Reader) copySeats(s *Instant, m *Situation) Tally {
-	g := &r.reach
-	leader := g.keeper(m)
+func (r *Reader) replicaTally(s *Instant, m *Situation) Tally {
+	g := &r.conn
+	leader := g.leaderWith(m)
 	if leader == nil {
 		return Tally{}
 	}
@@ -125,8 +125,8 @@ func (r *Reader) copySeats(s *Instant, m *Situation) Tally {
 			return
 		}
 		e, ok := g.entry(id, m.Index)
-		if ok && e.Term == m.Term && m.Index <= g.Member(id).Raft.DurableIndex && g.Talk(id, leader.ID) {
-			row.Coming.add(id)
+		if ok && e.Term == m.Term && m.Index <= g.Member(id).Raft.DurableIndex && g.Connected(id, leader.ID) {
+			row.InFlight.add(id)
 		}
 	})
 }
@@ -140,8 +140,8 @@ func (g *Connectivity) entry(id raft.ID, i raft.Index) (raft.Entry, bool) {
 }
 
 // leaderWith returns the leader whose log has the write of m, preferring the current leader to a stale one, or nil.
-func (g *Connectivity) keeper(m *Situation) *state.MemberView {
-	for _, l := range [...]*state.MemberView{g.Lead, g.Old} {
+func (g *Connectivity) leaderWith(m *Situation) *state.MemberView {
+	for _, l := range [...]*state.MemberView{g.Leader, g.StaleLeader} {
 		if l == nil {
 			continue
 		}
@@ -153,8 +153,8 @@ func (g *Connectivity) keeper(m *Situation) *state.MemberView {
 }
 
 // readTally returns the members that have confirmed the leader's oldest pending ReadIndex round.
-func (r *Reader) readSeats() Tally {
-	lead := r.reach.Lead
+func (r *Reader) readTally() Tally {
+	lead := r.conn.Leader
 	if lead == nil {
 		return Tally{}
 	}
@@ -164,5 +164,5 @@ func (r *Reader) readSeats() Tally {
 			order = append(order, p.ID)
 		}
 	}
-	return r.reach.rows(r.reach.Conf, order, func(row *Row, id raft.ID) { row.Yes.add(id) })
+	return r.conn.rows(r.conn.Conf, order, func(row *Row, id raft.ID) { row.Yes.add(id) })
 }

@@ -21,14 +21,14 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// plot is a run as text: its configuration, and lines of the command language; "step N" lets N events happen.
-type plot struct {
+// scenario is a configuration and a list of commands; "step N" runs N events.
+type scenario struct {
 	config.Config
 	lines []string
 }
 
-// text is a file of testdata/truth, below its sentence.
-func (p *plot) text() string {
+// text returns the scenario in the format of testdata/truth, without the description line.
+func (p *scenario) text() string {
 	config, err := json.Marshal(p.Config)
 	if err != nil {
 		return err.Error()
@@ -36,9 +36,9 @@ func (p *plot) text() string {
 	return string(config) + "\n" + strings.Join(p.lines, "\n") + "\n"
 }
 
-// TestMomentsAreTrue lets random runs go through trouble. After every event a witness, which knows nothing but events
-// and view, judges what package explain says.
-func TestMomentsAreTrue(t *testing.T) {
+// TestSituationsAreTrue runs random scenarios with faults. After every event, it compares the output of package explain
+// with an independent oracle.
+func TestSituationsAreTrue(t *testing.T) {
 	runs := effort.Pick(20, 500, 2000)
 	if testing.Short() {
 		runs /= 10
@@ -50,16 +50,16 @@ func TestMomentsAreTrue(t *testing.T) {
 			t.Run(strconv.Itoa(w), func(t *testing.T) {
 				t.Parallel()
 				for i := w; i < runs && !t.Failed(); i += workers {
-					p := invent(effort.Seed() + uint64(i))
+					p := generate(effort.Seed() + uint64(i))
 					if err := p.play(t.TempDir(), &told[w]); err != nil {
-						p.shrink(err, func(p *plot) error { return p.play(t.TempDir(), new([explain.NumKinds]int)) })
-						t.Fatalf("%v\nwrite what is wrong above it, and keep it in testdata/truth:\n%s", err, p.text())
+						p.shrink(err, func(p *scenario) error { return p.play(t.TempDir(), new([explain.NumKinds]int)) })
+						t.Fatalf("%v\nadd a description line and save it in testdata/truth:\n%s", err, p.text())
 					}
 				}
 			})
 		}
 	})
-	for _, p := range keptPlots(t, "testdata/truth") {
+	for _, p := range savedScenarios(t, "testdata/truth") {
 		if err := p.play(t.TempDir(), &told[0]); err != nil {
 			t.Error(err)
 		}
@@ -69,27 +69,27 @@ func TestMomentsAreTrue(t *testing.T) {
 		for w := range told {
 			n += told[w][kind]
 		}
-		if _, judged := judges[kind]; judged && n == 0 {
-			t.Errorf("no run has told moment %d: the runs show less than they say", kind)
+		if _, judged := checks[kind]; judged && n == 0 {
+			t.Errorf("no run produced situation kind %d", kind)
 		}
 	}
 }
 
-// keptPlots are the runs of a directory by their first sentence: they have once brought something false, or they bring
-// what chance seldom brings.
-func keptPlots(t *testing.T, dir string) map[string]plot {
+// savedScenarios returns the scenarios in a directory, keyed by description. They are regressions or cases that random
+// runs rarely reach.
+func savedScenarios(t *testing.T, dir string) map[string]scenario {
 	files, err := filepath.Glob(dir + "/*")
 	if err != nil || len(files) == 0 {
 		t.Fatal("no runs in", dir, err)
 	}
-	out := map[string]plot{}
+	out := map[string]scenario{}
 	for _, name := range files {
 		text, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
 		}
 		lines := strings.Split(strings.TrimSpace(string(text)), "\n")
-		p := plot{lines: lines[2:]}
+		p := scenario{lines: lines[2:]}
 		if err := json.Unmarshal([]byte(lines[1]), &p.Config); err != nil {
 			t.Fatal(name, err)
 		}
@@ -98,9 +98,9 @@ func keptPlots(t *testing.T, dir string) map[string]plot {
 	return out
 }
 
-// TestKeptRuns plays them.
-func TestKeptRuns(t *testing.T) {
-	for sentence, p := range keptPlots(t, "testdata/truth") {
+// TestSavedScenarios plays the scenarios in testdata/truth.
+func TestSavedScenarios(t *testing.T) {
+	for sentence, p := range savedScenarios(t, "testdata/truth") {
 		t.Run(sentence, func(t *testing.T) {
 			if err := p.play(t.TempDir(), new([explain.NumKinds]int)); err != nil {
 				t.Error(err)
@@ -109,38 +109,38 @@ func TestKeptRuns(t *testing.T) {
 	}
 }
 
-// shrink leaves out every line without which the run is still wrong in the same way.
-func (p *plot) shrink(why error, play func(*plot) error) {
+// shrink removes every command that is not needed to reproduce the failure.
+func (p *scenario) shrink(why error, play func(*scenario) error) {
 	kind := func(err error) string {
 		word, _, _ := strings.Cut(fmt.Sprint(err), ":")
 		return word
 	}
 	for i := len(p.lines) - 1; i >= 0; i-- {
-		less := plot{p.Config, slices.Delete(slices.Clone(p.lines), i, i+1)}
+		less := scenario{p.Config, slices.Delete(slices.Clone(p.lines), i, i+1)}
 		if err := play(&less); err != nil && kind(err) == kind(why) {
 			p.lines = less.lines
 		}
 	}
 }
 
-// stand is a run that is watched.
-type stand struct {
+// harness is a run under observation.
+type harness struct {
 	c      *cluster.Cluster
 	events []*event.Event
 	reader explain.Reader
-	eye    witness
+	eye    oracle
 	told   *[explain.NumKinds]int
-	blind  bool // the moments are not checked
+	blind  bool // whether to skip checking situations
 }
 
-// play lets the run happen and returns the first falsehood.
-func (p *plot) play(dir string, told *[explain.NumKinds]int) (err error) {
+// play runs the scenario and returns the first mismatch.
+func (p *scenario) play(dir string, told *[explain.NumKinds]int) (err error) {
 	c, err := cluster.New(p.Config, dir)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
-	s := stand{c: c, eye: newWitness(), told: told}
+	s := harness{c: c, eye: newOracle(), told: told}
 	for _, line := range p.lines {
 		if err := s.line(line); err != nil {
 			return err
@@ -149,7 +149,7 @@ func (p *plot) play(dir string, told *[explain.NumKinds]int) (err error) {
 	return nil
 }
 
-func (s *stand) line(line string) error {
+func (s *harness) line(line string) error {
 	if count, ok := strings.CutPrefix(line, "step "); ok {
 		n, err := strconv.Atoi(count)
 		for ; err == nil && n > 0; n-- {
@@ -167,18 +167,18 @@ func (s *stand) line(line string) error {
 	}
 	call, err := command.Parse(line, len(s.c.View().Members), lead)
 	if err != nil || call.Command == nil {
-		return nil // a word such as "leader" means no member now
+		return nil // a name such as "leader" matches no member at this point
 	}
 	call.Resolve(s.c.View().Config.Timing.Tick)
 	e := new(event.Event)
 	if s.c.Do(*call.Command, e) != nil {
-		return nil // a command that makes no sense now changes nothing
+		return nil // a command that is invalid at this point has no effect
 	}
 	return s.after(e)
 }
 
-// after compares what is told after an event with what the witness knows, and with what a new Reader tells.
-func (s *stand) after(e *event.Event) error {
+// after compares the situation after an event with the oracle and with the result of a new Reader.
+func (s *harness) after(e *event.Event) error {
 	if s.blind {
 		return nil
 	}
@@ -194,8 +194,8 @@ func (s *stand) after(e *event.Event) error {
 	m := s.reader.Read(&sc)
 	seats := s.reader.Tally(&sc, &m)
 	s.told[m.Kind]++
-	if why := s.eye.judge(&m, &seats); why != "" {
-		return fmt.Errorf("moment %d: event %d at %v: %s\n%+v\n%+v", m.Kind, e.ID, e.At, why, m, seats)
+	if why := s.eye.check(&m, &seats); why != "" {
+		return fmt.Errorf("situation %d: event %d at %v: %s\n%+v\n%+v", m.Kind, e.ID, e.At, why, m, seats)
 	}
 	if lost, found := s.reader.Lost(&sc); found {
 		return fmt.Errorf("lost: event %d at %v: all rules for safety are on, yet a write is lost:\n%+v", e.ID, e.At, lost)
@@ -206,19 +206,19 @@ func (s *stand) after(e *event.Event) error {
 	var fresh explain.Reader
 	other := fresh.Read(&sc)
 	if fresh := fresh.Tally(&sc, &other); other != m || !reflect.DeepEqual(fresh, seats) {
-		return fmt.Errorf("fresh: event %d at %v: who followed the run says\n%+v %+v\nand who comes now\n%+v %+v",
+		return fmt.Errorf("fresh: event %d at %v: the reused Reader returns\n%+v %+v\nbut a new Reader returns\n%+v %+v",
 			e.ID, e.At, m, seats, other, fresh)
 	}
 	return nil
 }
 
-// paperRules are the rules of etcd that the Raft paper does without.
+// paperRules are the rules of etcd that the Raft paper does not have.
 var paperRules = []string{"prevote", "checkquorum", "lost-election", "noop", "vote-lease"}
 
-// invent makes a run of a seed.
-func invent(seed uint64) plot {
+// generate returns the scenario for a seed.
+func generate(seed uint64) scenario {
 	draw := clock.Rand(seed, 700, 0, 0, 0)
-	p := plot{Config: config.Config{Seed: seed, Nodes: int(3 + draw%7), Profile: config.ProfileNames()[draw>>8%2]}}
+	p := scenario{Config: config.Config{Seed: seed, Nodes: int(3 + draw%7), Profile: config.ProfileNames()[draw>>8%2]}}
 	if draw>>16%2 == 0 {
 		p.Off = paperRules
 	}
@@ -237,7 +237,7 @@ func invent(seed uint64) plot {
 	return p
 }
 
-// troubles are the commands of the random runs: %a and %b are members, %c is a client, %v a value.
+// troubles are the command templates of random runs: %a and %b are members, %c is a client, %v a value.
 var troubles = strings.Split(strings.TrimSpace(`
 put x %v --by %c
 put x %v --by %c --via %a
@@ -296,7 +296,7 @@ release
 dup %a
 put x %v --lease 77`), "\n")
 
-// fill is one of some lines, with names for what it leaves open.
+// fill picks a template and fills in its placeholders.
 func fill(lines []string, draw, nodes uint64) string {
 	member := func(x uint64) string { return "n" + strconv.Itoa(int(x%nodes+1)) }
 	return strings.NewReplacer(

@@ -17,21 +17,21 @@ import (
 // Value summarizes a client's write or the result of a read. Key and Value are untrusted bytes, which callers must
 // escape and shorten before display.
 type Value struct {
-	Key, Value string
-	Unsaid     bool // whether the put keeps the key's current value
-	Gone       bool // whether the write deletes the key
-	Range      bool // whether Key is the start of a range
-	None       bool // whether a read found no such key
-	More       int  // number of further writes in the same transaction branch
-	If, Else   bool // whether the write is conditional, and whether it is in the failure branch
+	Key, Value  string
+	IgnoreValue bool // whether the put keeps the key's current value
+	Deleted     bool // whether the write deletes the key
+	Range       bool // whether Key is the start of a range
+	NotFound    bool // whether a read found no such key
+	More        int  // number of further writes in the same transaction branch
+	If, Else    bool // whether the write is conditional, and whether it is in the failure branch
 }
 
 // IsZero reports whether v is the zero Value, which means no write.
 func (v Value) IsZero() bool { return v == Value{} }
 
 // Matches reports whether x is the MVCC event that the write v produces.
-func (v Value) Made(x *mvcc.Event) bool {
-	return string(x.KV.Key) == v.Key && x.Delete == v.Gone && (v.Unsaid || string(x.KV.Value) == v.Value)
+func (v Value) Matches(x *mvcc.Event) bool {
+	return string(x.KV.Key) == v.Key && x.Delete == v.Deleted && (v.IgnoreValue || string(x.KV.Value) == v.Value)
 }
 
 // Written returns the client write in an entry. It returns the zero Value for the internal writes of locks and
@@ -62,7 +62,7 @@ func (r *Reader) TookEffect(v *state.View, e *raft.Entry) bool {
 	if o != nil && (o.Txn != nil || o.Err == apierr.ErrNotOwner) {
 		return (o.Txn != nil && o.Txn.Unmet == nil) != value.Else
 	}
-	return slices.ContainsFunc(data.Recent(lookBack), func(x mvcc.Event) bool { return value.Made(&x) })
+	return slices.ContainsFunc(data.Recent(lookBack), func(x mvcc.Event) bool { return value.Matches(&x) })
 }
 
 // content is a decoded entry: its write, and the lease that it attaches to the key or revokes.
@@ -104,17 +104,17 @@ func opOf(v *state.View, term raft.Term, index raft.Index) *api.Op {
 func contentOf(e *raft.Entry) content {
 	switch info := logentry.Decode(e); info.Kind {
 	case logentry.Put:
-		v := Value{Key: string(info.Key), Value: string(info.Value), Unsaid: info.IgnoreValue}
+		v := Value{Key: string(info.Key), Value: string(info.Value), IgnoreValue: info.IgnoreValue}
 		return content{Value: v, lease: info.Number}
 	case logentry.Delete:
-		return content{Value: Value{Key: string(info.Key), Gone: true, Range: len(info.End) > 0}}
+		return content{Value: Value{Key: string(info.Key), Deleted: true, Range: len(info.End) > 0}}
 	case logentry.LeaseRevoke:
 		return content{lease: info.Number, ends: true}
 	case logentry.Txn:
 		var req etcdserverpb.InternalRaftRequest
 		if proto.Unmarshal(e.Data, &req) == nil {
 			t := req.Txn
-			return firstWrite(len(t.Compare) > 0, t.Success, t.Failure, wired)
+			return firstWrite(len(t.Compare) > 0, t.Success, t.Failure, contentOfProto)
 		}
 	}
 	return content{}
@@ -143,23 +143,23 @@ func firstWrite[O any](depends bool, success, failure []O, read func(O) content)
 }
 
 // contentOfProto returns the write of a transaction operation decoded from the log.
-func wired(op *etcdserverpb.RequestOp) content {
+func contentOfProto(op *etcdserverpb.RequestOp) content {
 	if p := op.GetRequestPut(); p != nil {
-		return content{Value: Value{Key: string(p.Key), Value: string(p.Value), Unsaid: p.IgnoreValue}, lease: p.Lease}
+		return content{Value: Value{Key: string(p.Key), Value: string(p.Value), IgnoreValue: p.IgnoreValue}, lease: p.Lease}
 	}
 	if d := op.GetRequestDeleteRange(); d != nil {
-		return content{Value: Value{Key: string(d.Key), Gone: true, Range: len(d.RangeEnd) > 0}}
+		return content{Value: Value{Key: string(d.Key), Deleted: true, Range: len(d.RangeEnd) > 0}}
 	}
 	return content{}
 }
 
 // contentOfOp returns the write of an operation requested by a client.
-func asked(op mvcc.Op) content {
+func contentOfOp(op mvcc.Op) content {
 	switch {
 	case op.Put != nil:
-		return content{Value: Value{Key: string(op.Put.Key), Value: string(op.Put.Value), Unsaid: op.Put.IgnoreValue}}
+		return content{Value: Value{Key: string(op.Put.Key), Value: string(op.Put.Value), IgnoreValue: op.Put.IgnoreValue}}
 	case op.Delete != nil:
-		return content{Value: Value{Key: string(op.Delete.Key), Gone: true, Range: op.Delete.End != nil}}
+		return content{Value: Value{Key: string(op.Delete.Key), Deleted: true, Range: op.Delete.End != nil}}
 	}
 	return content{}
 }
@@ -170,11 +170,11 @@ func ValueOf(o *api.Op) Value {
 	t := o.KVOp().Txn
 	switch {
 	case t == nil:
-		return asked(o.KVOp()).Value
+		return contentOfOp(o.KVOp()).Value
 	case o.Parent != 0: // internal writes of locks and elections are not reported
 		return Value{}
 	}
-	v := firstWrite(len(t.Compare) > 0, t.Success, t.Failure, asked).Value
+	v := firstWrite(len(t.Compare) > 0, t.Success, t.Failure, contentOfOp).Value
 	if !v.If || o.Txn == nil || (o.Txn.Unmet == nil) != v.Else {
 		return v
 	}
@@ -187,5 +187,5 @@ func ValueTo(o *api.Op, key []byte) Value {
 	if o.Parent != 0 {
 		return Value{}
 	}
-	return asked(o.MutationOf(key)).Value
+	return contentOfOp(o.MutationOf(key)).Value
 }

@@ -8,9 +8,8 @@ import (
 	"etcdscope/lessons/explain"
 )
 
-// TestARefusedWriteTookNothing: an entry that is refused when it is applied, because its client may not write the key,
-// is committed and changes nothing.
-func TestARefusedWriteTookNothing(t *testing.T) {
+// TestRejectedWriteHasNoEffect checks that a committed entry that fails authorization when applied changes nothing.
+func TestRejectedWriteHasNoEffect(t *testing.T) {
 	s, err := session.New(config.Config{Nodes: 3, Seed: 4, Profile: "etcd"}, session.Options{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)

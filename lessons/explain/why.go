@@ -57,7 +57,7 @@ type Evidence struct {
 	Client    int
 	Members   Members
 	Value     Value
-	N, Need   int
+	N, Quorum int
 	Silence   Silence // set for NotHeard
 	Text      string  // client input or a server message
 	Span      Span
@@ -157,7 +157,7 @@ const (
 )
 
 // explainer builds one Explanation.
-type answerer struct {
+type explainer struct {
 	r *Reader
 	s *Instant
 	g *Connectivity
@@ -168,12 +168,12 @@ type answerer struct {
 func Why(s *Instant, m *Situation) Explanation {
 	var r Reader
 	r.follow(s)
-	q := answerer{r: &r, s: s, g: &r.reach, a: Explanation{Situation: *m}}
+	q := explainer{r: &r, s: s, g: &r.conn, a: Explanation{Situation: *m}}
 	if q.g.Conf == nil {
 		return q.a
 	}
-	q.a.Situation.Quorum, q.a.Situation.Voters = q.g.Need, q.g.Of
-	if prove := proofs[m.Kind]; prove != nil {
+	q.a.Situation.Quorum, q.a.Situation.Voters = q.g.Quorum, q.g.Voters
+	if prove := evidenceFor[m.Kind]; prove != nil {
 		prove(&q)
 	}
 	if q.a.Reason == DefaultReason {
@@ -186,44 +186,44 @@ func Why(s *Instant, m *Situation) Explanation {
 }
 
 // evidenceFor holds the function that collects the evidence for each Kind, or nil if the kind needs none.
-var proofs = [kinds]func(*answerer){
-	NoLeader: (*answerer).nobodyLeads, SilentLeader: (*answerer).nobodyLeads,
-	PreVote: (*answerer).nobodyLeads, Campaign: (*answerer).nobodyLeads,
-	SplitVote: (*answerer).nobodyLeads, NoQuorum: (*answerer).nobodyLeads, CheckQuorumFailed: (*answerer).nobodyLeads,
-	AwaitingLeader: (*answerer).nobodyLeads, ElectionTimeout: (*answerer).silence, AwaitingHeartbeat: (*answerer).waits,
-	Elected: (*answerer).votes, Leading: (*answerer).votes, Following: (*answerer).votes,
-	VoteGranted: (*answerer).vote, VoteRejected: (*answerer).vote, AlreadyVoted: (*answerer).vote,
-	WriteRequested: (*answerer).asked, Replicating: (*answerer).copies, CommitBlocked: (*answerer).copies, PriorTermEntry: (*answerer).copies,
-	Committed: (*answerer).copies, Applied: (*answerer).copies, WriteAcknowledged: (*answerer).copies,
-	WriteTimedOut: (*answerer).copies, EntryReplaced: (*answerer).copies, LogTruncated: (*answerer).dropped,
-	ProposalLost: (*answerer).astray, TwoLeaders: (*answerer).sides, LeaderWithoutQuorum: (*answerer).sides,
-	Partitioned: (*answerer).sides, Healed: (*answerer).sides,
-	Crashed: (*answerer).down, PowerLost: (*answerer).down, Stopped: (*answerer).down, AlreadyBootstrapped: (*answerer).down,
-	PeersUnreachable: (*answerer).down, NotAMember: (*answerer).down,
-	FreshRead: (*answerer).read, StaleRead: (*answerer).read, LocalRead: (*answerer).read, ReadIndexPending: (*answerer).read,
-	ConcurrentRead: (*answerer).read, ReadTimedOut: (*answerer).read, CompareFailed: (*answerer).unmet, LockAcquired: (*answerer).lock,
-	LockLost: (*answerer).lock, TwoLockHolders: (*answerer).locks, Fenced: (*answerer).fenced,
-	Deadlock: (*answerer).deadlock, LockExpired: (*answerer).lease, LeaseExpired: (*answerer).lease,
-	ReadCompacted: (*answerer).compacted, Restarted: (*answerer).back, RestartedEmpty: (*answerer).rulesOff,
-	RequestRejected: (*answerer).refused, WALRepaired: (*answerer).back, SlowDisk: (*answerer).copies,
-	ClusterIDMismatch: (*answerer).clusters, LostWrite: (*answerer).broken, InvariantViolated: (*answerer).broken,
+var evidenceFor = [kinds]func(*explainer){
+	NoLeader: (*explainer).noLeader, SilentLeader: (*explainer).noLeader,
+	PreVote: (*explainer).noLeader, Campaign: (*explainer).noLeader,
+	SplitVote: (*explainer).noLeader, NoQuorum: (*explainer).noLeader, CheckQuorumFailed: (*explainer).noLeader,
+	AwaitingLeader: (*explainer).noLeader, ElectionTimeout: (*explainer).silence, AwaitingHeartbeat: (*explainer).waits,
+	Elected: (*explainer).votes, Leading: (*explainer).votes, Following: (*explainer).votes,
+	VoteGranted: (*explainer).vote, VoteRejected: (*explainer).vote, AlreadyVoted: (*explainer).vote,
+	WriteRequested: (*explainer).requested, Replicating: (*explainer).replicas, CommitBlocked: (*explainer).replicas, PriorTermEntry: (*explainer).replicas,
+	Committed: (*explainer).replicas, Applied: (*explainer).replicas, WriteAcknowledged: (*explainer).replicas,
+	WriteTimedOut: (*explainer).replicas, EntryReplaced: (*explainer).replicas, LogTruncated: (*explainer).dropped,
+	ProposalLost: (*explainer).proposalLost, TwoLeaders: (*explainer).sides, LeaderWithoutQuorum: (*explainer).sides,
+	Partitioned: (*explainer).sides, Healed: (*explainer).sides,
+	Crashed: (*explainer).down, PowerLost: (*explainer).down, Stopped: (*explainer).down, AlreadyBootstrapped: (*explainer).down,
+	PeersUnreachable: (*explainer).down, NotAMember: (*explainer).down,
+	FreshRead: (*explainer).read, StaleRead: (*explainer).read, LocalRead: (*explainer).read, ReadIndexPending: (*explainer).read,
+	ConcurrentRead: (*explainer).read, ReadTimedOut: (*explainer).read, CompareFailed: (*explainer).unmet, LockAcquired: (*explainer).lock,
+	LockLost: (*explainer).lock, TwoLockHolders: (*explainer).locks, Fenced: (*explainer).fenced,
+	Deadlock: (*explainer).deadlock, LockExpired: (*explainer).lease, LeaseExpired: (*explainer).lease,
+	ReadCompacted: (*explainer).compacted, Restarted: (*explainer).restarted, RestartedEmpty: (*explainer).rulesOff,
+	RequestRejected: (*explainer).rejected, WALRepaired: (*explainer).restarted, SlowDisk: (*explainer).replicas,
+	ClusterIDMismatch: (*explainer).clusters, LostWrite: (*explainer).violation, InvariantViolated: (*explainer).violation,
 }
 
 // add appends a line of evidence.
-func (q *answerer) add(mark Mark, fact Statement, p Evidence) {
-	p.Mark, p.Statement = mark, fact
+func (q *explainer) add(mark Mark, stmt Statement, p Evidence) {
+	p.Mark, p.Statement = mark, stmt
 	q.a.Evidence = append(q.a.Evidence, p)
 }
 
 // group appends a line about the given members, unless there are none.
-func (q *answerer) group(mark Mark, fact Statement, who *Members) {
+func (q *explainer) group(mark Mark, stmt Statement, who *Members) {
 	if who.Len() > 0 {
-		q.add(mark, fact, Evidence{Members: *who})
+		q.add(mark, stmt, Evidence{Members: *who})
 	}
 }
 
 // together appends a line about a set of connected members and their leader, if any.
-func (q *answerer) together(mark Mark, lead raft.ID, who *Members) {
+func (q *explainer) together(mark Mark, lead raft.ID, who *Members) {
 	if who.Len() == len(q.g.Conf.Voters)+len(q.g.Conf.Learners) {
 		q.add(mark, AllConnected, Evidence{})
 		return
@@ -232,18 +232,18 @@ func (q *answerer) together(mark Mark, lead raft.ID, who *Members) {
 }
 
 // compareToQuorum appends a line that compares n with the quorum size.
-func (q *answerer) enough(fact Statement, n int) {
+func (q *explainer) compareToQuorum(stmt Statement, n int) {
 	mark := Holds
 	if n < q.a.Situation.Quorum {
 		mark = Fails
 	}
-	q.add(mark, fact, Evidence{N: n, Need: q.a.Situation.Quorum})
+	q.add(mark, stmt, Evidence{N: n, Quorum: q.a.Situation.Quorum})
 }
 
 // pick returns the cluster members that satisfy is.
-func (q *answerer) pick(is func(m *state.MemberView) bool) (out Members) {
+func (q *explainer) pick(is func(m *state.MemberView) bool) (out Members) {
 	for _, m := range q.g.View.Members {
-		if q.g.Belongs(m.ID) && is(m) {
+		if q.g.IsMember(m.ID) && is(m) {
 			out.add(m.ID)
 		}
 	}

@@ -51,8 +51,8 @@ func TestWhy(t *testing.T) {
 					fmt.Fprintf(&out, "%s | %s\n", strings.TrimSpace(w.Name+" "+w.Headline), w.Text)
 				}
 			case "winners":
-				g := explain.Survey(s.View())
-				for _, c := range g.Chances() {
+				g := explain.ConnectivityOf(s.View())
+				for _, c := range g.Electabilities() {
 					fmt.Fprintf(&out, "n%d wins %v, votes %v, hurdle %d\n", c.Who, c.Wins, c.Votes.All(), c.Blocker)
 				}
 			default:
@@ -86,7 +86,7 @@ func begin(t *testing.T, d *datadriven.TestData) *session.Session {
 	return s
 }
 
-// scene is the present of a session, as the stage sees it when time stands.
+// scene returns the Instant at a session's current position, as the UI builds it while paused.
 func scene(s *session.Session) *explain.Instant {
 	out := &explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true}
 	if broken := s.Violations(); len(broken) > 0 {
@@ -129,7 +129,7 @@ func tellWhy(t *testing.T, d *datadriven.TestData, s *session.Session, out *stri
 			t.Fatal(err)
 		}
 		now = scene(s)
-		now.Asked = a.Blamed
+		now.Change = a.Blamed
 		m = explain.AfterEvent(now)
 	}
 	if err := s.Seek(present); err != nil {

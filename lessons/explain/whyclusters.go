@@ -9,7 +9,7 @@ import (
 )
 
 // clusters lists the members grouped by cluster ID.
-func (q *answerer) clusters() {
+func (q *explainer) clusters() {
 	var seen []uint64
 	for _, m := range q.g.View.Members {
 		if slices.Contains(seen, m.ClusterID) {
@@ -33,7 +33,7 @@ func short(id string) string {
 }
 
 // bootstrapEvent returns the command with which the foreign member bootstrapped a new cluster, or 0.
-func (q *answerer) begun() uint64 {
+func (q *explainer) bootstrapEvent() uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		e := q.event(id)
 		if e == nil {

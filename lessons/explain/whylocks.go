@@ -9,8 +9,8 @@ import (
 )
 
 // lock lists which conditions for holding a client's lock are met.
-func (q *answerer) lock() {
-	if m := &q.a.Situation; q.claims(m.Client, m.Value.Key) {
+func (q *explainer) lock() {
+	if m := &q.a.Situation; q.lockConditions(m.Client, m.Value.Key) {
 		q.a.Reason = LockHeld
 	}
 }
@@ -20,7 +20,7 @@ func (q *answerer) lock() {
 const renewals = 3
 
 // lease explains a lease expiry: either the lease was not renewed or the leader's clock is fast.
-func (q *answerer) lease() {
+func (q *explainer) lease() {
 	if q.a.Situation.Kind == LockExpired {
 		q.lock()
 	}
@@ -38,16 +38,16 @@ func (q *answerer) lease() {
 }
 
 // locks lists the lock conditions for both clients that believe they hold the lock.
-func (q *answerer) locks() {
+func (q *explainer) locks() {
 	m := &q.a.Situation
-	a, b := q.claims(m.Client, m.Value.Key), q.claims(m.N, m.Value.Key)
+	a, b := q.lockConditions(m.Client, m.Value.Key), q.lockConditions(m.N, m.Value.Key)
 	if a && b {
 		q.a.Reason = BothHold
 	}
 }
 
 // deadlock lists the lock that each of two clients holds and the one it waits for.
-func (q *answerer) deadlock() {
+func (q *explainer) deadlock() {
 	m := &q.a.Situation
 	q.add(Holds, HoldsLock, Evidence{Client: m.Client, Value: m.Value})
 	q.add(Fails, WantsLock, Evidence{Client: m.Client, Value: m.Instead})
@@ -56,11 +56,11 @@ func (q *answerer) deadlock() {
 }
 
 // fenced lists the conditions of the lock that guarded a rejected write.
-func (q *answerer) fenced() {
+func (q *explainer) fenced() {
 	for _, o := range q.g.View.Ops {
 		if o.Client() == q.a.Situation.Client && o.Err == apierr.ErrNotOwner {
 			if l := q.g.View.OpByTag(o.Body.(*api.Put).LockTag); l != nil {
-				q.claims(l.Client(), l.LockName())
+				q.lockConditions(l.Client(), l.LockName())
 				return
 			}
 		}
@@ -69,7 +69,7 @@ func (q *answerer) fenced() {
 
 // lockConditions lists the conditions for a client to hold a lock, up to the first that fails on the server, and
 // reports whether all are met.
-func (q *answerer) claims(client int, name string) (all bool) {
+func (q *explainer) lockConditions(client int, name string) (all bool) {
 	var o *api.Op
 	for _, x := range q.g.View.Contenders() {
 		if x.Client() == client && x.LockName() == name {
@@ -95,8 +95,8 @@ func (q *answerer) claims(client int, name string) (all bool) {
 }
 
 // compacted adds the compaction revision.
-func (q *answerer) compacted() {
-	if lead := q.g.Lead; lead != nil && lead.Store != nil {
+func (q *explainer) compacted() {
+	if lead := q.g.Leader; lead != nil && lead.Store != nil {
 		q.add(Fails, CompactedTo, Evidence{N: int(lead.Store.CompactRevision)})
 	}
 }

@@ -10,31 +10,31 @@ import (
 )
 
 // agreementRules are the rules that prevent two partitions from both making decisions.
-var agreement = []string{
+var agreementRules = []string{
 	config.RuleMajority, "one-at-a-time", "one-pending-change", "conf-needs-own-term-commit",
 	"campaign-needs-applied-config", "vote-once", "persist-vote", "persist-term", "vote-after-fsync",
 	"votes-of-own-term", "acks-of-own-term", "wal-sync-vote", config.RuleWipedStaysOut,
 }
 
 // durabilityRules are the rules that prevent committed writes from being lost.
-var lasting = []string{
+var durabilityRules = []string{
 	config.RuleMajority, config.RuleFsync, "log-check-on-vote", "last-term-first", "one-at-a-time",
 	"commit-current-term-only",
 }
 
 // assumedRules lists, for each Kind, the rules on which its usual explanation depends.
-var rests = [kinds][]string{
-	Partitioned: agreement, TwoLeaders: agreement,
+var assumedRules = [kinds][]string{
+	Partitioned: agreementRules, TwoLeaders: agreementRules,
 	Elected: {config.RuleMajority, "vote-once", "persist-vote"}, Campaign: {"vote-once", "persist-vote"},
 	Leading: {config.RuleMajority}, Replicating: {config.RuleFsync}, PowerLost: {config.RuleFsync},
-	Committed: lasting, WriteAcknowledged: lasting, FreshRead: lasting, LogTruncated: lasting, EntryReplaced: lasting,
+	Committed: durabilityRules, WriteAcknowledged: durabilityRules, FreshRead: durabilityRules, LogTruncated: durabilityRules, EntryReplaced: durabilityRules,
 	Restarted: {config.RuleFsync, "persist-vote", "persist-term"},
 }
 
 // disabledAssumption returns the first disabled rule on which the usual explanation of k depends, or "".
-func (g *Connectivity) unguarded(k Kind) string {
+func (g *Connectivity) disabledAssumption(k Kind) string {
 	if c := g.View.Config; c != nil && len(c.Off) > 0 {
-		for _, rule := range rests[k] {
+		for _, rule := range assumedRules[k] {
 			if !c.On(rule) {
 				return rule
 			}
@@ -44,8 +44,8 @@ func (g *Connectivity) unguarded(k Kind) string {
 }
 
 // without returns the reason that replaces the usual one if a rule that it depends on is disabled.
-func (q *answerer) without(k Kind) Reason {
-	rule := q.g.unguarded(k)
+func (q *explainer) without(k Kind) Reason {
+	rule := q.g.disabledAssumption(k)
 	if rule == "" {
 		return DefaultReason
 	}
@@ -69,7 +69,7 @@ type loss struct {
 }
 
 // lostEntries compares a member's last WAL write before its latest restart with the end of its log afterwards.
-func (q *answerer) forgot(who raft.ID) loss {
+func (q *explainer) lostEntries(who raft.ID) loss {
 	m := q.g.Member(who)
 	if m == nil || !m.Up {
 		return loss{}
@@ -107,7 +107,7 @@ func truncates(e *event.Event, who raft.ID) bool {
 }
 
 // newestOf returns the latest client write with an index in (from, to].
-func (q *answerer) newestOf(from, to raft.Index) (best Value) {
+func (q *explainer) newestOf(from, to raft.Index) (best Value) {
 	var at raft.Index
 	for _, o := range q.g.View.Ops {
 		if v := ValueOf(o); o.Index > max(from, at) && o.Index <= to && !v.IsZero() {
@@ -118,8 +118,8 @@ func (q *answerer) newestOf(from, to raft.Index) (best Value) {
 }
 
 // restarted explains what a restarted member lost.
-func (q *answerer) back() {
-	l := q.forgot(q.a.Situation.Who)
+func (q *explainer) restarted() {
+	l := q.lostEntries(q.a.Situation.Who)
 	if l.to == 0 {
 		return
 	}
@@ -135,27 +135,27 @@ func (q *answerer) back() {
 
 // emptied adds the power loss, if any, that destroyed entries of a member before the violation, and reports whether
 // there was one.
-func (q *answerer) emptied(who raft.ID) bool {
-	l := q.forgot(who)
+func (q *explainer) emptied(who raft.ID) bool {
+	l := q.lostEntries(who)
 	if l.to == 0 || l.cut > q.a.Situation.Event {
 		return false
 	}
 	one := Members{}
 	one.add(who)
 	q.group(Plain, LostPower, &one)
-	fact := ValueMissing
+	stmt := ValueMissing
 	if l.value.IsZero() {
-		fact = EntriesMissing
+		stmt = EntriesMissing
 	}
-	q.add(Fails, fact, Evidence{Who: who, Value: l.value, N: int(l.to - l.from)})
+	q.add(Fails, stmt, Evidence{Who: who, Value: l.value, N: int(l.to - l.from)})
 	return true
 }
 
 // lossEvent returns the latest power loss that destroyed entries relevant to the violation, or 0.
-func (q *answerer) robbed() (cut uint64) {
+func (q *explainer) lossEvent() (cut uint64) {
 	b := &q.a.Situation
 	for _, m := range q.g.View.Members {
-		l := q.forgot(m.ID)
+		l := q.lostEntries(m.ID)
 		if l.to > 0 && (b.Kind == LostWrite || m.ID == b.Violation.Member && l.cut < b.Event) {
 			cut = max(cut, l.cut)
 		}

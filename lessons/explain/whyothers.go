@@ -12,7 +12,7 @@ import (
 )
 
 // down explains why a member is not running.
-func (q *answerer) down() {
+func (q *explainer) down() {
 	m := q.g.Member(q.a.Situation.Who)
 	if m == nil || m.Up {
 		return
@@ -22,7 +22,7 @@ func (q *answerer) down() {
 		q.a.Reason = Killed
 	case state.DownPowerOff:
 		q.a.Reason = PowerCut
-		if !q.g.Syncs() {
+		if !q.g.FsyncEnabled() {
 			q.a.Reason = UnsyncedDataLost
 			q.add(Fails, RuleOff, Evidence{Text: config.RuleFsync})
 		}
@@ -36,13 +36,13 @@ func (q *answerer) down() {
 		}
 		q.add(Fails, ServerMessage, Evidence{Text: m.DownReason})
 	}
-	up := q.pick(func(o *state.MemberView) bool { return q.g.Voter(o.ID) && q.g.Runs(o.ID) })
+	up := q.pick(func(o *state.MemberView) bool { return q.g.IsVoter(o.ID) && q.g.Running(o.ID) })
 	q.group(Holds, Running, &up)
-	q.enough(ConnectedCount, q.g.Best)
+	q.compareToQuorum(ConnectedCount, q.g.MaxConnected)
 }
 
 // read explains how a read was served and whether a newer value exists.
-func (q *answerer) read() {
+func (q *explainer) read() {
 	m := &q.a.Situation
 	o := q.lastRead()
 	if o == nil {
@@ -82,7 +82,7 @@ func (q *answerer) read() {
 	case o.LeaseRead:
 		q.a.Reason = TrustedLease
 	}
-	if lead := q.g.Lead; q.g.Member(o.Via) != nil && lead != nil && o.Via != lead.ID && !q.g.Talk(o.Via, lead.ID) {
+	if lead := q.g.Leader; q.g.Member(o.Via) != nil && lead != nil && o.Via != lead.ID && !q.g.Connected(o.Via, lead.ID) {
 		one := Members{}
 		one.add(o.Via)
 		q.group(mark, Unreachable, &one)
@@ -90,7 +90,7 @@ func (q *answerer) read() {
 }
 
 // lastRead returns the latest read of the situation's client, or nil.
-func (q *answerer) lastRead() *api.Op {
+func (q *explainer) lastRead() *api.Op {
 	for _, o := range slices.Backward(q.g.View.Ops) {
 		if o.Kind() == opcode.ClientGet && o.Client() == q.a.Situation.Client {
 			return o
@@ -100,7 +100,7 @@ func (q *answerer) lastRead() *api.Op {
 }
 
 // unmet adds the comparison that failed in a transaction and the value that it found.
-func (q *answerer) unmet() {
+func (q *explainer) unmet() {
 	for _, o := range slices.Backward(q.g.View.Ops) {
 		if o.Txn == nil || o.Txn.Unmet == nil || o.Client() != q.a.Situation.Client {
 			continue
@@ -120,7 +120,7 @@ func (q *answerer) unmet() {
 }
 
 // rejected adds the error that a client received.
-func (q *answerer) refused() {
+func (q *explainer) rejected() {
 	for _, o := range slices.Backward(q.g.View.Ops) {
 		if o.State == api.OpFailed && o.Client() == q.a.Situation.Client && o.Err != "" {
 			q.add(Fails, ServerMessage, Evidence{Text: o.Err})

@@ -10,19 +10,19 @@ import (
 )
 
 // noLeader lists which members can win an election and when the next election timer expires.
-func (q *answerer) nobodyLeads() {
-	chances := q.g.Chances()
+func (q *explainer) noLeader() {
+	chances := q.g.Electabilities()
 	wins := slices.ContainsFunc(chances, func(c Electability) bool { return c.Wins })
 	switch kind := q.a.Situation.Kind; {
-	case q.g.Best < q.g.Need:
-		q.a.Reason, q.a.Situation.N = TooFewConnected, q.g.Best
-	case !wins && kind != SplitVote && !q.g.Works:
+	case q.g.MaxConnected < q.g.Quorum:
+		q.a.Reason, q.a.Situation.N = TooFewConnected, q.g.MaxConnected
+	case !wins && kind != SplitVote && !q.g.CanCommit:
 		q.a.Reason = NobodyWins
 	case kind == NoLeader:
 		q.a.Reason = TimersRun
 	}
 	silent := raft.None
-	if quiet, ok := q.g.Silent(); ok {
+	if quiet, ok := q.g.SilentLeader(); ok {
 		silent = quiet.Who
 		q.add(Fails, NotHeard, Evidence{Who: quiet.Who, Silence: quiet.Silence})
 	}
@@ -36,7 +36,7 @@ func (q *answerer) nobodyLeads() {
 }
 
 // absent lists the members selected by of that are down or paused.
-func (q *answerer) absent(of func(id raft.ID) bool) {
+func (q *explainer) absent(of func(id raft.ID) bool) {
 	down := q.pick(func(m *state.MemberView) bool { return !m.Up && of(m.ID) })
 	frozen := q.pick(func(m *state.MemberView) bool { return m.Up && m.Paused && of(m.ID) })
 	q.group(Fails, AreDown, &down)
@@ -44,11 +44,11 @@ func (q *answerer) absent(of func(id raft.ID) bool) {
 }
 
 // nextTimer returns the voter whose election timer expires first and its remaining time in milliseconds.
-func (q *answerer) nextTimer() (who raft.ID, left int) {
+func (q *explainer) nextTimer() (who raft.ID, left int) {
 	best := 0
 	for _, m := range q.g.View.Members {
 		ticks := m.Raft.Timeout - m.Raft.Elapsed
-		if q.g.Voter(m.ID) && q.g.Runs(m.ID) && !m.IsLeader() && (who == raft.None || ticks < best) {
+		if q.g.IsVoter(m.ID) && q.g.Running(m.ID) && !m.IsLeader() && (who == raft.None || ticks < best) {
 			who, best = m.ID, ticks
 		}
 	}
@@ -56,7 +56,7 @@ func (q *answerer) nextTimer() (who raft.ID, left int) {
 }
 
 // millis converts ticks to milliseconds.
-func (q *answerer) millis(ticks int) int {
+func (q *explainer) millis(ticks int) int {
 	tick := 10 * clock.Millisecond
 	if c := q.g.View.Config; c != nil {
 		tick = c.Timing.Tick
@@ -65,7 +65,7 @@ func (q *answerer) millis(ticks int) int {
 }
 
 // votes lists the members that voted for the leader.
-func (q *answerer) votes() {
+func (q *explainer) votes() {
 	who := q.a.Situation.Who
 	if q.a.Situation.Kind == Following {
 		who = q.a.Situation.Other
@@ -85,15 +85,15 @@ func (q *answerer) votes() {
 	q.group(Holds, GrantedBy, &yes)
 	q.group(Fails, RejectedBy, &no)
 	if yes.Len() > 0 {
-		q.enough(VoteCount, yes.Len())
+		q.compareToQuorum(VoteCount, yes.Len())
 	}
 	won := yes.Len() >= q.a.Situation.Quorum && len(q.g.Conf.VotersOutgoing) == 0
-	if q.a.Situation.Kind != Following && won && q.ranFirst(lead) {
+	if q.a.Situation.Kind != Following && won && q.timedOutFirst(lead) {
 		q.a.Reason = FirstTimedOut
 	}
-	with := q.pick(func(m *state.MemberView) bool { return m.ID == who || q.g.Talk(m.ID, who) })
+	with := q.pick(func(m *state.MemberView) bool { return m.ID == who || q.g.Connected(m.ID, who) })
 	mark := Holds
-	if !q.g.Reaches(who) {
+	if !q.g.HasQuorum(who) {
 		mark = Fails
 	}
 	if q.a.Situation.Kind != Elected {
@@ -102,7 +102,7 @@ func (q *answerer) votes() {
 }
 
 // timedOutFirst reports whether the leader's timer was the first to expire since the previous election.
-func (q *answerer) ranFirst(lead *state.MemberView) bool {
+func (q *explainer) timedOutFirst(lead *state.MemberView) bool {
 	first := raft.None
 	for id := q.newest(lead, raft.TraceElected); id > 1; id-- {
 		e := q.event(id - 1)
@@ -117,7 +117,7 @@ func (q *answerer) ranFirst(lead *state.MemberView) bool {
 }
 
 // vote explains why a member granted or rejected a vote.
-func (q *answerer) vote() {
+func (q *explainer) vote() {
 	c, v := q.g.Member(q.a.Situation.Other), q.g.Member(q.a.Situation.Who)
 	if c == nil || v == nil {
 		return
@@ -135,7 +135,7 @@ func (q *answerer) vote() {
 }
 
 // silence explains an election timeout: how long the member waited and which leader it last heard from.
-func (q *answerer) silence() {
+func (q *explainer) silence() {
 	m := q.g.Member(q.a.Situation.Who)
 	if m == nil {
 		return
@@ -151,21 +151,21 @@ func (q *answerer) silence() {
 }
 
 // waits adds when a member will campaign and whether it can win.
-func (q *answerer) waits() {
+func (q *explainer) waits() {
 	m := q.g.Member(q.a.Situation.Who)
 	if m == nil {
 		return
 	}
 	q.lost(q.a.Situation.Other)
 	q.add(Plain, NextTimer, Evidence{Who: m.ID, N: q.millis(m.Raft.Timeout - m.Raft.Elapsed)})
-	if q.g.Voter(m.ID) {
-		chance := q.g.chance(m)
+	if q.g.IsVoter(m.ID) {
+		chance := q.g.electability(m)
 		q.a.Evidence = append(q.a.Evidence, chance.Evidence())
 	}
 }
 
 // lost explains why a member no longer hears from its leader.
-func (q *answerer) lost(lead raft.ID) {
+func (q *explainer) lost(lead raft.ID) {
 	if lead == raft.None {
 		return
 	}
@@ -175,15 +175,15 @@ func (q *answerer) lost(lead raft.ID) {
 	l, m := q.g.Member(lead), q.g.Member(q.a.Situation.Who)
 	if !l.Up {
 		q.group(Fails, AreDown, &one)
-	} else if why := q.g.mute(l, m); why == LinkCut {
+	} else if why := q.g.silence(l, m); why == LinkCut {
 		q.group(Fails, Unreachable, &one)
-	} else if why != Heard && q.g.misses(m) {
+	} else if why != Heard && q.g.heartbeatOverdue(m) {
 		q.add(Fails, NotHeard, Evidence{Who: lead, Silence: why})
 	}
 }
 
 // lastHeard returns the leader that a member last heard from before the given timeout event, or raft.None.
-func (q *answerer) lastHeard(timeout uint64) raft.ID {
+func (q *explainer) lastHeard(timeout uint64) raft.ID {
 	e := q.event(timeout)
 	if e == nil {
 		return raft.None
@@ -199,7 +199,7 @@ func (q *answerer) lastHeard(timeout uint64) raft.ID {
 	return raft.None
 }
 
-func (q *answerer) event(id uint64) *event.Event {
+func (q *explainer) event(id uint64) *event.Event {
 	if q.s.Event == nil || id == 0 {
 		return nil
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // replicas lists the members that store a write and explains why the others do not.
-func (q *answerer) copies() {
+func (q *explainer) replicas() {
 	m := &q.a.Situation
 	op := q.op()
 	if m.Index == 0 && op != nil {
@@ -22,11 +22,11 @@ func (q *answerer) copies() {
 		n = max(n, q.asDecided(commits(m.Index)))
 	}
 	known := q.known(m)
-	late := !done && n >= q.g.Need && known < q.g.Need && q.g.keeper(m) != nil
+	late := !done && n >= q.g.Quorum && known < q.g.Quorum && q.g.leaderWith(m) != nil
 	switch {
 	case late:
-		q.a.Reason, m.Who = AcksPending, q.g.keeper(m).ID
-	case q.g.keeper(m) == nil && !done && m.Kind != WriteTimedOut:
+		q.a.Reason, m.Who = AcksPending, q.g.leaderWith(m).ID
+	case q.g.leaderWith(m) == nil && !done && m.Kind != WriteTimedOut:
 		m.Value, q.a.Reason = q.value(op), NoLeaderHas
 	case m.Kind == Replicating:
 		q.a.Reason = TooFewReplicas
@@ -38,34 +38,34 @@ func (q *answerer) copies() {
 	if !done || n < m.Quorum {
 		q.missing(&have)
 	}
-	if q.enough(ReplicaCount, n); late {
+	if q.compareToQuorum(ReplicaCount, n); late {
 		q.add(Fails, AckCount, Evidence{Who: m.Who, N: known})
 	}
-	if e, lead := q.g.keeperEntry(m); lead != nil && !done && e.Term < lead.Raft.Term {
+	if e, lead := q.g.leaderEntry(m); lead != nil && !done && e.Term < lead.Raft.Term {
 		q.add(Fails, OlderTerm, Evidence{})
 	}
-	q.told(op)
+	q.clientStatus(op)
 }
 
 // requested explains why a write is not in any log. It adds nothing for the event that issued the write.
-func (q *answerer) asked() {
+func (q *explainer) requested() {
 	if e := q.event(q.a.Situation.Event); e == nil || e.Kind != event.UserCommand {
-		q.copies()
+		q.replicas()
 	}
 }
 
 // proposalLost explains a write that was lost while being forwarded.
-func (q *answerer) astray() {
+func (q *explainer) proposalLost() {
 	m, op := &q.a.Situation, q.op()
 	q.add(Plain, RequestSent, Evidence{Client: m.Client, Who: m.Who})
 	q.add(Fails, InNoLog, Evidence{Value: m.Value})
-	q.told(op)
+	q.clientStatus(op)
 }
 
 // voters returns the number of voters in who.
-func (q *answerer) voters(who *Members) (n int) {
+func (q *explainer) voters(who *Members) (n int) {
 	for _, id := range who.All() {
-		if q.g.Voter(id) {
+		if q.g.IsVoter(id) {
 			n++
 		}
 	}
@@ -73,13 +73,13 @@ func (q *answerer) voters(who *Members) (n int) {
 }
 
 // known returns the number of voters that the leader knows to store the write of m.
-func (q *answerer) known(m *Situation) (n int) {
-	l := q.g.keeper(m)
+func (q *explainer) known(m *Situation) (n int) {
+	l := q.g.leaderWith(m)
 	if l == nil {
 		return 0
 	}
 	for _, p := range l.Raft.Progress {
-		if p.Match >= m.Index && q.g.Voter(p.ID) {
+		if p.Match >= m.Index && q.g.IsVoter(p.ID) {
 			n++
 		}
 	}
@@ -87,7 +87,7 @@ func (q *answerer) known(m *Situation) (n int) {
 }
 
 // value returns the situation's write, or that of op if the situation has none.
-func (q *answerer) value(op *api.Op) Value {
+func (q *explainer) value(op *api.Op) Value {
 	if q.a.Situation.Value.IsZero() && op != nil {
 		return ValueOf(op)
 	}
@@ -95,9 +95,9 @@ func (q *answerer) value(op *api.Op) Value {
 }
 
 // missing explains why the members outside have do not store the write.
-func (q *answerer) missing(have *Members) {
+func (q *explainer) missing(have *Members) {
 	from := q.a.Situation.Who
-	if l := q.g.keeper(&q.a.Situation); l != nil {
+	if l := q.g.leaderWith(&q.a.Situation); l != nil {
 		from = l.ID
 	}
 	rest := func(is func(id raft.ID) bool) *Members {
@@ -105,14 +105,14 @@ func (q *answerer) missing(have *Members) {
 		return &out
 	}
 	q.absent(func(id raft.ID) bool { return !have.Has(id) })
-	q.group(Fails, Unreachable, rest(func(id raft.ID) bool { return q.g.Runs(id) && id != from && !q.g.Talk(from, id) }))
-	if q.g.keeper(&q.a.Situation) != nil {
-		q.group(Plain, InFlightTo, rest(func(id raft.ID) bool { return id == from || q.g.Talk(from, id) }))
+	q.group(Fails, Unreachable, rest(func(id raft.ID) bool { return q.g.Running(id) && id != from && !q.g.Connected(from, id) }))
+	if q.g.leaderWith(&q.a.Situation) != nil {
+		q.group(Plain, InFlightTo, rest(func(id raft.ID) bool { return id == from || q.g.Connected(from, id) }))
 	}
 }
 
 // stores reports whether o has persisted the entry of m or a snapshot that covers it.
-func (q *answerer) stores(o *state.MemberView, m *Situation) bool {
+func (q *explainer) stores(o *state.MemberView, m *Situation) bool {
 	e, ok := o.Raft.Entry(m.Index)
 	if !ok {
 		return m.Index > 0 && m.Index < o.Raft.First
@@ -121,13 +121,13 @@ func (q *answerer) stores(o *state.MemberView, m *Situation) bool {
 }
 
 // committed reports whether the entry of m is committed.
-func (q *answerer) committed(m *Situation) bool {
+func (q *explainer) committed(m *Situation) bool {
 	return m.Index > 0 && q.g.View.Committed(&raft.Entry{Term: m.Term, Index: m.Index})
 }
 
 // leaderEntry returns the entry of m and the leader whose log has it, or a nil leader if there is none.
-func (g *Connectivity) keeperEntry(m *Situation) (raft.Entry, *state.MemberView) {
-	l := g.keeper(m)
+func (g *Connectivity) leaderEntry(m *Situation) (raft.Entry, *state.MemberView) {
+	l := g.leaderWith(m)
 	if l == nil {
 		return raft.Entry{}, nil
 	}
@@ -136,7 +136,7 @@ func (g *Connectivity) keeperEntry(m *Situation) (raft.Entry, *state.MemberView)
 }
 
 // op returns the operation that the situation refers to, or nil.
-func (q *answerer) op() *api.Op {
+func (q *explainer) op() *api.Op {
 	m := &q.a.Situation
 	if m.Index > 0 {
 		return opOf(q.g.View, m.Term, m.Index)
@@ -150,7 +150,7 @@ func (q *answerer) op() *api.Op {
 }
 
 // clientStatus adds what the client of o knows about its result.
-func (q *answerer) told(o *api.Op) {
+func (q *explainer) clientStatus(o *api.Op) {
 	switch {
 	case o == nil:
 	case o.State == api.OpPending:
@@ -164,29 +164,29 @@ func (q *answerer) told(o *api.Op) {
 
 // dropped explains a truncation: which members still have the entry, what replaced it, and whether its client was
 // acknowledged.
-func (q *answerer) dropped() {
+func (q *explainer) dropped() {
 	m := &q.a.Situation
 	have := q.pick(func(o *state.MemberView) bool { return q.stores(o, m) })
 	q.group(Plain, ReplicatedOn, &have)
-	if q.g.Lead != nil {
-		if e, ok := q.g.Lead.Raft.Entry(m.Index); ok && e.Term != m.Term {
-			fact, v := LeaderHas, q.r.Written(q.g.View, &e)
+	if q.g.Leader != nil {
+		if e, ok := q.g.Leader.Raft.Entry(m.Index); ok && e.Term != m.Term {
+			stmt, v := LeaderHas, q.r.Written(q.g.View, &e)
 			if v.IsZero() {
-				fact = OtherEntry
+				stmt = OtherEntry
 			}
-			q.add(Holds, fact, Evidence{Who: q.g.Lead.ID, Value: v})
+			q.add(Holds, stmt, Evidence{Who: q.g.Leader.ID, Value: v})
 		}
 	}
-	q.told(opOf(q.g.View, m.Term, m.Index))
+	q.clientStatus(opOf(q.g.View, m.Term, m.Index))
 }
 
 // sides lists the members of each partition.
-func (q *answerer) sides() {
+func (q *explainer) sides() {
 	for side := range q.g.Groups {
-		with := q.pick(func(m *state.MemberView) bool { return q.g.Side(m.ID) == side })
+		with := q.pick(func(m *state.MemberView) bool { return q.g.Group(m.ID) == side })
 		up, speaker, leads := 0, raft.None, raft.None
 		for _, id := range with.All() {
-			if q.g.Voter(id) && q.g.Runs(id) {
+			if q.g.IsVoter(id) && q.g.Running(id) {
 				up++
 				speaker = id
 				if q.g.Member(id).IsLeader() {
@@ -198,10 +198,10 @@ func (q *answerer) sides() {
 			continue
 		}
 		mark := Fails
-		if q.g.Reaches(speaker) {
+		if q.g.HasQuorum(speaker) {
 			mark = Holds
 		}
 		q.together(mark, leads, &with)
 	}
-	q.enough(ConnectedCount, q.g.Best)
+	q.compareToQuorum(ConnectedCount, q.g.MaxConnected)
 }

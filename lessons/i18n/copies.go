@@ -8,12 +8,12 @@ import (
 
 // The name of each replication scheme, its rule, and an experiment to try.
 var (
-	copyNames = Each("copies-kind.*", copies.Kinds)
-	copyRules = Each("copies-kind.*.rule", copies.Kinds)
-	copyTries = Each("copies-kind.*.try", copies.Kinds)
+	copyNames = Each("copies-kind.*", copies.NumKinds)
+	copyRules = Each("copies-kind.*.rule", copies.NumKinds)
+	copyTries = Each("copies-kind.*.try", copies.NumKinds)
 )
 
-var copyNews = Each("copies-news.*", copies.Codes)
+var copyNews = Each("copies-news.*", copies.NumCodes)
 
 // guests book the seat in turn.
 var guests = [...]string{"free", "ana", "ben", "eva", "tom", "zoe"}
@@ -33,7 +33,7 @@ func CopyKind(l Lang, w *copies.Model) (name, rule, try string) {
 }
 
 // CopyNews describes an event in the model.
-func CopyNews(l Lang, n copies.News) string {
+func CopyNews(l Lang, n copies.Event) string {
 	who := Guest(n.Write)
 	return copyNews[n.Code].In(l, "n", Number(n.Copy), "who", who, "name", strings.ToUpper(who[:1])+who[1:])
 }
@@ -50,7 +50,7 @@ func CopyKeys(l Lang, w *copies.Model) [2][]string {
 	begin := []String{
 		Text("copies-key.another-way"), Text("copies-key.more"), Text("copies-key.fewer"), Text("copies-key.again"),
 	}
-	if w.Kind == copies.Votes {
+	if w.Kind == copies.Quorum {
 		begin = append(begin, Text("copies-key.change"))
 	}
 	var keys [2][]string
@@ -68,13 +68,13 @@ func CopiesTable(l Lang) [][]string {
 	rows := [][]string{{"", Text("copies-table.at-first")[l], Text("copies-table.then")[l]}}
 	add := func(k copies.Kind, w, r int) {
 		name, _, _ := CopyKind(l, copies.New(k, 3, w, r))
-		answered, after := copies.Fate(k, 3, w, r)
+		answered, after := copies.CrashAfterAck(k, 3, w, r)
 		rows = append(rows, []string{name, CopyNews(l, answered), CopyNews(l, after)})
 	}
-	for k := copies.One; k < copies.Votes; k++ {
+	for k := copies.One; k < copies.Quorum; k++ {
 		add(k, 0, 0)
 	}
-	add(copies.Votes, 1, 1)
-	add(copies.Votes, 2, 2)
+	add(copies.Quorum, 1, 1)
+	add(copies.Quorum, 2, 2)
 	return rows
 }

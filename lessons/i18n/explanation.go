@@ -59,7 +59,7 @@ func (n Names) evidence(l Lang, p *explain.Evidence) EvidenceLine {
 	out.Text = locale.Format(evidenceTexts[p.Statement][l],
 		"members", strings.Join(MemberNames(p.Members.All()), " "), "client", n.Client(l, p.Client),
 		"value", Value(l, p.Value), "key", truncate(p.Value.Key, keyRunes),
-		"n", strconv.Itoa(p.N), "need", strconv.Itoa(p.Need), "text", p.Text,
+		"n", strconv.Itoa(p.N), "need", strconv.Itoa(p.Quorum), "text", p.Text,
 	)
 	if p.Statement == explain.NotHeard && p.Silence != explain.Heard {
 		out.Text = Text("silence." + p.Silence.String() + ".short")[l]

@@ -24,7 +24,7 @@ func TestEveryExplanationHasText(t *testing.T) {
 	}
 	value := explain.Value{Key: "a", Value: "1"}
 	for fact := explain.NoStatement + 1; fact < explain.NumStatements; fact++ {
-		p := explain.Evidence{Statement: fact, Who: 1, Client: 1, Value: value, N: 2, Need: 3, Text: "x"}
+		p := explain.Evidence{Statement: fact, Who: 1, Client: 1, Value: value, N: 2, Quorum: 3, Text: "x"}
 		for _, l := range []Lang{English, Chinese} {
 			line := Evidence(l, &p)
 			known := line.Text != "" || strings.Contains(evidenceTexts[fact][l], "{members}")
@@ -40,7 +40,7 @@ func TestEveryStatementHasSpokenText(t *testing.T) {
 		for _, mark := range []explain.Mark{explain.Holds, explain.Fails} {
 			p := explain.Evidence{
 				Mark: mark, Statement: fact, Who: 1, Client: 1, Value: explain.Value{Key: "a", Value: "1"},
-				N: 2, Need: 3, Text: "x",
+				N: 2, Quorum: 3, Text: "x",
 			}
 			i18ntest.CheckSentence(t, Names(nil).EvidenceAloud(English, &p), Names(nil).EvidenceAloud(Chinese, &p))
 		}

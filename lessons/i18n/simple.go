@@ -22,7 +22,7 @@ func simpleTemplate(l Lang, m *explain.Situation) Narration {
 	case m.Joint || m.NoFsync || m.Uncertain || m.Disconnected || m.Value.If || m.Voters < 2,
 		m.Kind == explain.TwoLeaders && m.Term != 0, m.Kind == explain.LogTruncated && m.N > 1:
 		return Narration{}
-	case m.Kind == explain.FreshRead && m.Value.None:
+	case m.Kind == explain.FreshRead && m.Value.NotFound:
 		return template(l, "plainly.not-found")
 	case m.Partitioned:
 		return template(l, "plainly.parted")

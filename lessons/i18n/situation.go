@@ -123,7 +123,7 @@ func (n Names) arguments(l Lang, s *explain.Situation) []string {
 		"client", n.Client(l, s.Client), "rival", n.Client(l, s.N), "c", n.abbreviation(s.Client),
 		"value", Value(l, s.Value), "seen", changeText(l, s.Value), "instead", Value(l, s.Instead), "key", key,
 		"term", Number(s.Term), "index", Number(s.Index), "n", strconv.Itoa(s.N),
-		"need", strconv.Itoa(s.Quorum), "of", strconv.Itoa(s.Voters), "gone", when(s.Value.Gone, "1"),
+		"need", strconv.Itoa(s.Quorum), "of", strconv.Itoa(s.Voters), "gone", when(s.Value.Deleted, "1"),
 		"error", cmp.Or(s.Err, apierr.ErrDeadlineExceeded),
 	}
 }

@@ -34,7 +34,7 @@ func (n Names) EvidenceAloud(l Lang, p *explain.Evidence) string {
 	return locale.Format(text.in(l, p.Mark != explain.Fails),
 		"who", Member(p.Who), "members", MembersAloud(l, p.Members.All()), "client", n.Client(l, p.Client),
 		"value", Value(l, p.Value), "key", truncate(p.Value.Key, keyRunes),
-		"n", strconv.Itoa(p.N), "need", strconv.Itoa(p.Need), "text", p.Text,
+		"n", strconv.Itoa(p.N), "need", strconv.Itoa(p.Quorum), "text", p.Text,
 	)
 }
 

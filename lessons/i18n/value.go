@@ -58,11 +58,11 @@ func Value(l Lang, v explain.Value) string {
 		n := Number(v.More)
 		v.More = 0
 		return Text("word.and-more").In(l, "value", Value(l, v), "n", n)
-	case v.Unsaid:
+	case v.IgnoreValue:
 		return key + "=?"
-	case v.None:
+	case v.NotFound:
 		return Text("word.no")[l] + key
-	case v.Gone:
+	case v.Deleted:
 		return Text("word.delete")[l] + key
 	}
 	return key + "=" + truncate(v.Value, valueRunes)
@@ -70,7 +70,7 @@ func Value(l Lang, v explain.Value) string {
 
 // changeText is like Value, but describes a deletion as an event that happened rather than as a request.
 func changeText(l Lang, v explain.Value) string {
-	if v.Gone {
+	if v.Deleted {
 		return Key(v) + Text("word.is-deleted")[l]
 	}
 	return Value(l, v)
@@ -108,7 +108,7 @@ func OpValue(l Lang, o *api.Op) string {
 	case o.Count > 1 || read.Options.CountOnly:
 		return Text("word.keys-read").In(l, "n", Number(o.Count))
 	case len(o.KVs) == 0:
-		v = explain.Value{Key: string(read.Key), Range: read.End != nil, None: true}
+		v = explain.Value{Key: string(read.Key), Range: read.End != nil, NotFound: true}
 	case read.Options.KeysOnly:
 		return Key(explain.Value{Key: string(o.KVs[0].Key)})
 	default:

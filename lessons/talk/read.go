@@ -99,7 +99,7 @@ func (r *reader) line(at int, text string, c *command.Call) {
 		if c.Action == command.Show {
 			r.shown = c.Name
 		}
-		s.Lines = append(s.Lines, r.kept(at, text, c))
+		s.Lines = append(s.Lines, r.newLine(at, text, c))
 		r.join(at, c)
 	}
 }
@@ -112,16 +112,16 @@ func (r *reader) begin(s Scene) *Scene {
 
 // newLine converts a call to a Line. It keeps the text for the session to parse again, because the leader was only
 // guessed.
-func (r *reader) kept(at int, text string, c *command.Call) Line {
+func (r *reader) newLine(at int, text string, c *command.Call) Line {
 	l := Line{At: at, Text: strings.TrimSpace(text)}
 	switch {
 	case c.IsCue():
 		l.Cue = c
 	case c.Action == command.Repeat:
-		l.often = c.N
+		l.count = c.N
 		for _, text := range c.Lines {
 			if c, err := r.parse(text); err == nil && c != nil {
-				l.lines = append(l.lines, r.kept(at, text, c))
+				l.lines = append(l.lines, r.newLine(at, text, c))
 			}
 		}
 	}

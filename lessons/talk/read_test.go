@@ -11,7 +11,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// TestRead shows what a presenter gets of a script, or everything that is wrong with it.
+// TestRead checks the parsed form of scripts, or their errors.
 func TestRead(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(_ *testing.T, d *datadriven.TestData) string {

@@ -19,7 +19,7 @@ import (
 	"etcdscope/lessons/i18n/i18ntest"
 )
 
-// TestScenes plays every talk that comes with the program: its captions are proved by what it expects.
+// TestScenes plays every built-in talk, whose expect commands verify its captions.
 func TestScenes(t *testing.T) {
 	files, err := fs.Glob(scenesFS, "scenes/*.txt")
 	if err != nil || len(files) != len(Scenes()) {
@@ -30,22 +30,22 @@ func TestScenes(t *testing.T) {
 			if err := play(t, talk); err != nil {
 				t.Errorf("%s", i18n.Error(i18n.English, err))
 			}
-			judge(t, talk)
+			check(t, talk)
 		})
 	}
 }
 
-// TestScenesAreNoLessons: a name means one thing, as record takes both.
-func TestScenesAreNoLessons(t *testing.T) {
+// TestNamesDifferFromLessons checks that no talk shares a name with a lesson, since the record command accepts both.
+func TestNamesDifferFromLessons(t *testing.T) {
 	for _, talk := range Scenes() {
 		name := strings.TrimSuffix(talk.File, ".txt")
 		if l, taken := lessons.Find(name); taken {
-			t.Errorf("the scene %s is called as the lesson %s", name, l.ID)
+			t.Errorf("the scene %s has the same name as the lesson %s", name, l.ID)
 		}
 	}
 }
 
-// play carries out a talk as a presenter does.
+// play runs a talk as a presenter would.
 func play(t *testing.T, talk *Talk) (err error) {
 	c, err := talk.Config(config.Config{Nodes: 5, Seed: 7})
 	if err != nil {
@@ -59,7 +59,7 @@ func play(t *testing.T, talk *Talk) (err error) {
 	for i := range talk.Scenes {
 		if who := leads.FindStringSubmatch(talk.Scenes[i].Caption[i18n.English]); who != nil {
 			if _, err := s.Exec("expect leader == " + who[1]); err != nil {
-				return errors.Join(fmt.Errorf("%q is not so", talk.Scenes[i].Caption[i18n.English]), err)
+				return errors.Join(fmt.Errorf("%q does not hold", talk.Scenes[i].Caption[i18n.English]), err)
 			}
 		}
 		for l := range talk.Scenes[i].Play() {
@@ -71,11 +71,11 @@ func play(t *testing.T, talk *Talk) (err error) {
 	return nil
 }
 
-// leads is a caption that names the leader.
+// leads matches a caption that names the leader.
 var leads = regexp.MustCompile(`\b(n\d) (?:leads|wins|is the new leader)\b`)
 
-// judge wants of a talk what a lecturer needs: two to five marks, each proved and short, a question and a note.
-func judge(t *testing.T, talk *Talk) {
+// check requires two to five short, verified marks, a question and a speaker note.
+func check(t *testing.T, talk *Talk) {
 	marks, questions, notes, proofs := 0, 0, 0, 0
 	for i := range talk.Scenes {
 		s := &talk.Scenes[i]
@@ -110,7 +110,7 @@ func judge(t *testing.T, talk *Talk) {
 	}
 }
 
-// TestPage holds docs/talks.md to the program: its example runs, and it lists every scene.
+// TestPage checks that the example in docs/talks.md runs and that the page lists every talk.
 func TestPage(t *testing.T) {
 	page, err := os.ReadFile("../../docs/talks.md")
 	if err != nil {
@@ -138,7 +138,7 @@ func TestPage(t *testing.T) {
 
 const tableHead = "| scene | | the decisive moment |\n|---|---|---|\n"
 
-// table lists the scenes with their last captions.
+// table lists the talks with their last captions.
 func table() string {
 	var b strings.Builder
 	for _, talk := range Scenes() {
@@ -159,8 +159,8 @@ func rewriting() bool {
 	return f != nil && f.Value.String() == "true"
 }
 
-// TestNothingOffInVain holds that a scene goes without a rule of etcd only where its story needs that.
-func TestNothingOffInVain(t *testing.T) {
+// TestDisabledRulesAreNeeded checks that a talk disables a rule only if its outcome depends on that.
+func TestDisabledRulesAreNeeded(t *testing.T) {
 	off := 0
 	for _, talk := range Scenes() {
 		for i, line := range strings.Split(talk.Text, "\n")[:talk.Body-1] {
@@ -174,11 +174,11 @@ func TestNothingOffInVain(t *testing.T) {
 				t.Fatal(err)
 			}
 			if play(t, with) == nil {
-				t.Errorf("%s:%d: the story is the same without %q", talk.File, i+1, line)
+				t.Errorf("%s:%d: the outcome is the same without %q", talk.File, i+1, line)
 			}
 		}
 	}
 	if off == 0 {
-		t.Error("every scene has all rules: then no story shows what one is for")
+		t.Error("no scene disables a rule")
 	}
 }

@@ -52,7 +52,7 @@ type Line struct {
 	// and the session executes Text.
 	Cue *command.Call
 
-	often int
+	count int
 	lines []Line // body of a repeat, run count times instead of Text
 }
 
@@ -60,10 +60,10 @@ type Line struct {
 func (s *Scene) Play() iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		for _, l := range s.Lines {
-			if l.often == 0 && !yield(l) {
+			if l.count == 0 && !yield(l) {
 				return
 			}
-			for range l.often {
+			for range l.count {
 				for _, l := range l.lines {
 					if !yield(l) {
 						return
@@ -98,7 +98,7 @@ func (t *Talk) Config(base config.Config) (config.Config, error) {
 
 // Configures reports whether the talk's configuration lines include the given command: seed, nodes, profile, rules or
 // rule.
-func (t *Talk) Says(part string) bool {
+func (t *Talk) Configures(part string) bool {
 	for _, c := range t.head {
 		if c.Spec.Name == part {
 			return true

@@ -9,7 +9,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// TestTeachingPage plays the example of docs/teaching.md, and finds every scene that the page wants to be shown.
+// TestTeachingPage plays the example in docs/teaching.md and checks that every talk it mentions exists.
 func TestTeachingPage(t *testing.T) {
 	page, err := os.ReadFile("../../docs/teaching.md")
 	if err != nil {

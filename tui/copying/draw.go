@@ -29,7 +29,7 @@ func (m *Model) Draw(f *frame.Frame) {
 	boxes, below := below.SplitTop(boxHeight)
 	m.drawCopies(f, boxes)
 	said := m.th.Strong
-	if m.news.Code == copies.Lost || m.news.Code == copies.ReadOld {
+	if m.news.Code == copies.Lost || m.news.Code == copies.StaleRead {
 		said = m.th.Error
 	}
 	f.TextIn(below.Row(1), frame.Left, said, i18n.CopyNews(m.lang, m.news))
@@ -41,8 +41,8 @@ func (m *Model) drawClient(f *frame.Frame, r frame.Rect) {
 	f.TextIn(r, frame.Left, m.th.Faint, i18n.Text("copies.asks").In(m.lang))
 	_, r = r.SplitLeft(10)
 	switch w := m.world; {
-	case w.Told > w.Done:
-		f.TextIn(r, frame.Left, m.th.Error, "seat="+i18n.Guest(w.Told)+"  "+i18n.Text("copies.lost").In(m.lang))
+	case w.EverAcked > w.Done:
+		f.TextIn(r, frame.Left, m.th.Error, "seat="+i18n.Guest(w.EverAcked)+"  "+i18n.Text("copies.lost").In(m.lang))
 	case w.Newest > w.Done:
 		f.TextIn(r, frame.Left, m.th.Faint, "seat="+i18n.Guest(w.Newest)+" ...")
 	case w.Done > 0:
@@ -56,7 +56,7 @@ func (m *Model) drawCopies(f *frame.Frame, r frame.Rect) {
 	for i, c := range m.world.Copies {
 		n := i + 1
 		border, style, text := m.th.Glyph.Border, m.th.Border, m.th.Text
-		first := m.world.Kind != copies.Votes && n == m.world.First
+		first := m.world.Kind != copies.Quorum && n == m.world.Primary
 		switch {
 		case !c.Up:
 			style, text = m.th.Faint, m.th.Faint
@@ -72,7 +72,7 @@ func (m *Model) drawCopies(f *frame.Frame, r frame.Rect) {
 		switch {
 		case !c.Up:
 			f.TextIn(in.Row(2), frame.Center, m.th.Faint, i18n.Text("copies.down").In(m.lang))
-		case m.world.Coming(n):
+		case m.world.InFlight(n):
 			coming := string(m.th.Glyph.ArrowLeft) + " " + i18n.Guest(m.world.Newest)
 			f.TextIn(in.Row(1), frame.Center, m.th.Colors.Leader.Text, coming)
 		case first:

@@ -23,7 +23,7 @@ type Model struct {
 	f    *frame.Frame
 
 	world *copies.Model
-	news  copies.News
+	news  copies.Event
 	kind  copies.Kind
 	n     int
 	w, r  int
@@ -62,7 +62,7 @@ func Run(m *Model, in io.Reader, out io.Writer, environ []string) error {
 // again begins with the same value everywhere.
 func (m *Model) again() {
 	m.w, m.r = min(m.w, m.n), min(m.r, m.n)
-	m.world, m.news = copies.New(m.kind, m.n, m.w, m.r), copies.News{}
+	m.world, m.news = copies.New(m.kind, m.n, m.w, m.r), copies.Event{}
 }
 
 // Init is part of tea.Model.
@@ -107,13 +107,13 @@ func (m *Model) Press(key string) {
 func (m *Model) choose(key string) {
 	switch key {
 	case "m":
-		m.kind = (m.kind + 1) % copies.Kinds
+		m.kind = (m.kind + 1) % copies.NumKinds
 	case "W":
 		m.w = m.w%m.n + 1
 	case "R":
 		m.r = m.r%m.n + 1
 	case "+":
-		m.n = min(m.n+1, copies.Most)
+		m.n = min(m.n+1, copies.MaxReplicas)
 	case "-":
 		m.n = max(m.n-1, 2)
 	case "0":

@@ -10,8 +10,8 @@ import (
 // Review asks questions of lessons again, one after the other.
 type Review struct {
 	Host
-	Due   func() []lessons.Recall // the questions that are left for today
-	Grade func(r lessons.Recall, answer string) lessons.Feedback
+	Due   func() []lessons.ReviewItem // the questions that are left for today
+	Grade func(r lessons.ReviewItem, answer string) lessons.Feedback
 	Live  func() bool // whether time goes on behind the questions
 }
 
@@ -40,7 +40,7 @@ func (v *Review) Ask() {
 }
 
 // askKnown shows the answer to a question without options: the learner knows best whether it was known.
-func (v *Review) askKnown(r lessons.Recall) {
+func (v *Review) askKnown(r lessons.ReviewItem) {
 	v.Close()
 	right := r.Question.Answer.In(v.lang())
 	grade := func(answer string) func() {
@@ -59,12 +59,12 @@ func (v *Review) askKnown(r lessons.Recall) {
 }
 
 // graded says whether the answer was right, and leads on.
-func (v *Review) graded(r lessons.Recall, answer string) {
+func (v *Review) graded(r lessons.ReviewItem, answer string) {
 	f := v.Grade(r, answer)
 	v.Close()
-	above := []string{r.Question.Text.In(v.lang()), "", v.verdict(f.Right, f.Said, f.Reason)}
+	above := []string{r.Question.Text.In(v.lang()), "", v.verdict(f.Right, f.Given, f.Reason)}
 	if !f.Right {
-		above = append(above, v.verdict(true, f.Was, f.Rule))
+		above = append(above, v.verdict(true, f.Expected, f.ExpectedReason))
 	}
 	next := func() { v.Close(); v.Ask() }
 	v.Open(&List{

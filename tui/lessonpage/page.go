@@ -73,7 +73,7 @@ func At(v *lessons.PlayerView, s Style) *Page {
 
 // given repeats what the learner has answered, while it turns out.
 func (n *Page) given(q *lessons.QuestionView) {
-	if q == nil || q.Answer == "" || q.Told {
+	if q == nil || q.Answer == "" || q.Revealed {
 		return
 	}
 	n.say(rankQuestion, screentext.Question, q.Text.In(n.Lang))
@@ -121,7 +121,7 @@ func (n *Page) act(v *lessons.PlayerView) {
 		n.mark(rankStays, screentext.Strong, string(n.Theme.Glyph.HeadRight), v.Do.In(n.Lang))
 	}
 	n.shell(v)
-	if v.TriesBet() {
+	if v.AwaitsChoice() {
 		n.say(rankQuestion, screentext.Plain, n.word("lesson-page.try-bet"))
 	}
 	for i, c := range v.Choices {
@@ -183,9 +183,9 @@ func (n *Page) feedback(q *lessons.QuestionView) {
 	if !f.Right {
 		mark, kind = string(t.Glyph.No), screentext.Bad
 	}
-	n.mark(rankStays, kind, mark, n.sentence(f.Said.In(lang), f.Reason.In(lang)))
+	n.mark(rankStays, kind, mark, n.sentence(f.Given.In(lang), f.Reason.In(lang)))
 	if !f.Right {
-		n.mark(rankStays, screentext.Good, string(t.Glyph.Yes), n.sentence(f.Was.In(lang), f.Rule.In(lang)))
+		n.mark(rankStays, screentext.Good, string(t.Glyph.Yes), n.sentence(f.Expected.In(lang), f.ExpectedReason.In(lang)))
 	}
 	if !f.Proved {
 		n.say(rankCount, screentext.Faint, n.word("lesson-page.another-way"))
@@ -210,8 +210,8 @@ func (n *Page) end(v *lessons.PlayerView) {
 		n.key(rankStays, screentext.Strong, "enter", n.Next)
 	}
 	n.key(rankCount, screentext.Faint, "o", n.word("lesson-page.all-lessons"))
-	if !v.Work.Empty() {
-		n.say(rankText, screentext.Hint, n.word("lesson-page.with-etcd")+v.Work.In(n.Lang))
+	if !v.InPractice.Empty() {
+		n.say(rankText, screentext.Hint, n.word("lesson-page.with-etcd")+v.InPractice.In(n.Lang))
 	}
 }
 

@@ -9,8 +9,8 @@ import (
 // Answer is a demo as text, to paste where its question was asked.
 func Answer(l i18n.Lang, d *lessons.Lesson) string {
 	var story []string
-	for _, t := range d.Story() {
+	for _, t := range d.Narration() {
 		story = append(story, t.In(l))
 	}
-	return frame.SafeLines(i18n.Demo(l, d.Title.In(l), story, d.Reply().In(l), "`etcdscope demo "+d.ID+"`"))
+	return frame.SafeLines(i18n.Demo(l, d.Title.In(l), story, d.Conclusion().In(l), "`etcdscope demo "+d.ID+"`"))
 }

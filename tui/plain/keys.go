@@ -36,13 +36,13 @@ func (t *talk) key(line string) bool {
 			break
 		}
 		// a member that forgets a write gets it back from the others, so all lose power
-		t.command("poweroff " + strings.Join(i18n.MemberNames(explain.Powered(t.s.View())), " "))
+		t.command("poweroff " + strings.Join(i18n.MemberNames(explain.PoweredOn(t.s.View())), " "))
 	case "restart":
 		t.restart()
 	case "cut", "partition":
 		t.cut()
 	case "put":
-		t.command(lessons.NextPut(t.lesson, t.s.View(), lessons.PutsTo(t.lesson, t.s.View(), t.selected)))
+		t.command(lessons.NextPut(t.lesson, t.s.View(), lessons.PutTarget(t.lesson, t.s.View(), t.selected)))
 	case "run":
 		t.command("run 300ms")
 	case "rule":
@@ -131,7 +131,7 @@ func down(v *state.View) (ids []raft.ID) {
 
 // cut cuts the leader off, with a minority.
 func (t *talk) cut() {
-	g := explain.Survey(t.s.View())
+	g := explain.ConnectivityOf(t.s.View())
 	if len(g.View.Members) < 2 {
 		t.say("plain.one-member")
 		return

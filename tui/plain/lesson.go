@@ -67,9 +67,9 @@ func (t *talk) enterStep() {
 
 // watchFilm tells what the lesson itself has let happen.
 func (t *talk) watchFilm() {
-	from, ok := t.lesson.Film()
+	from, ok := t.lesson.TakePlayback()
 	switch {
-	case ok && slices.Contains(t.lesson.View().Covered, lessons.Headline):
+	case ok && slices.Contains(t.lesson.View().Hidden, lessons.Headline):
 		t.last = t.s.Event(t.s.Pos())
 	case ok:
 		t.narrate(from)
@@ -175,14 +175,14 @@ func (t *talk) question(v *lessons.PlayerView) {
 }
 
 func (t *talk) feedback(f *lessons.Feedback) {
-	said := strings.TrimRight(i18n.Aloud(f.Said.In(t.opt.Lang)), ".。")
-	was := strings.TrimRight(i18n.Aloud(f.Was.In(t.opt.Lang)), ".。")
+	said := strings.TrimRight(i18n.Aloud(f.Given.In(t.opt.Lang)), ".。")
+	was := strings.TrimRight(i18n.Aloud(f.Expected.In(t.opt.Lang)), ".。")
 	if f.Right {
 		t.remark(t.pick("plain.right", "said", said), f.Reason)
 		return
 	}
 	t.remark(t.pick("plain.not-so", "said", said), f.Reason)
-	t.remark(t.pick("plain.it-was", "was", was), f.Rule)
+	t.remark(t.pick("plain.it-was", "was", was), f.ExpectedReason)
 }
 
 // remark prints a sentence and what explains it, if anything does.
@@ -193,7 +193,7 @@ func (t *talk) remark(sentence string, text i18n.String) {
 // lessonLine answers the lines that mean something else in a lesson than elsewhere, and says whether it was one.
 func (t *talk) lessonLine(line string) bool {
 	v := t.lesson.View()
-	open := v.Waiting && !v.Typed() || len(v.Choices) > 0 && !v.Met
+	open := v.Waiting && !v.AwaitsText() || len(v.Choices) > 0 && !v.Met
 	switch {
 	case line == "":
 		if t.mayContinue() {

@@ -18,7 +18,7 @@ func (t *talk) log(of string) {
 		t.look("logs " + of)
 		return
 	}
-	if t.lesson != nil && slices.Contains(t.lesson.View().Covered, "logs") {
+	if t.lesson != nil && slices.Contains(t.lesson.View().Hidden, "logs") {
 		t.complain(lessons.ErrUnanswered)
 		return
 	}

@@ -140,7 +140,7 @@ func typed(l *lessons.Lesson) []string {
 			lines = append(lines, answerTo(step.Question))
 		}
 		for _, c := range step.Solution {
-			if !step.Watched() && !strings.HasPrefix(c.Text, "run until") { // time runs on by itself
+			if !step.WatchOnly() && !strings.HasPrefix(c.Text, "run until") { // time runs on by itself
 				lines = append(lines, strings.TrimPrefix(c.Text, "pick "))
 			}
 		}
@@ -163,7 +163,7 @@ func TestCurtainsCannotBeHeard(t *testing.T) {
 	l, _ := lessons.Find("election")
 	covered := *l
 	covered.Steps = slices.Clone(l.Steps)
-	covered.Steps[0].Curtain = []string{"lanes"}
+	covered.Steps[0].Hidden = []string{"lanes"}
 	text := converse(t, Options{Lesson: &covered}, "look lanes", "b", "look lanes")
 	before, behind, _ := strings.Cut(text, "Incorrect: ")
 	if strings.Contains(before, "Raft log:") || !strings.Contains(before, "answer the question first") || !strings.Contains(behind, "Raft log:") {

@@ -53,7 +53,7 @@ func (t *talk) status() {
 		}
 	}
 	t.timers(v, v.Leader() == nil)
-	if explain.Survey(v).Groups > 1 {
+	if explain.ConnectivityOf(v).Groups > 1 {
 		t.sides()
 	}
 	t.links(v)
@@ -130,10 +130,10 @@ func (t *talk) member(m *state.MemberView) {
 
 // links names the links that are not whole, but for those between the sides of a cut network.
 func (t *talk) links(v *state.View) {
-	ground := explain.Survey(v)
+	ground := explain.ConnectivityOf(v)
 	for _, a := range v.Members {
 		for _, b := range v.Members {
-			if a.ID == b.ID || ground.Side(a.ID) != ground.Side(b.ID) {
+			if a.ID == b.ID || ground.Group(a.ID) != ground.Group(b.ID) {
 				continue
 			}
 			if what := t.trouble(v.Links.At(a.ID, b.ID)); what != "" {

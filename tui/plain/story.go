@@ -80,7 +80,7 @@ func (t *talk) relive(before uint64, look func(*event.Event)) {
 // happened says what an event has brought, and how things stand since.
 func (t *talk) happened(e *event.Event) {
 	sc := t.scene()
-	if m := t.reader.Read(sc); m.Event == e.ID && m.Kind.Telling() == explain.AnnounceOnEvent {
+	if m := t.reader.Read(sc); m.Event == e.ID && m.Kind.Announcement() == explain.AnnounceOnEvent {
 		t.once(&m)
 		if m.Kind == explain.Partitioned {
 			t.sides()
@@ -92,13 +92,13 @@ func (t *talk) happened(e *event.Event) {
 		t.sentence(i18n.Aloud(t.names().LockTransition(t.lang(), e.Lock)))
 	}
 	t.warn(sc)
-	if quiet, ok := t.reader.Connectivity().Silent(); ok && quiet != t.unheard {
+	if quiet, ok := t.reader.Connectivity().SilentLeader(); ok && quiet != t.unheard {
 		t.unheard = quiet
 		t.utter(t.moment(&quiet), &quiet)
 	}
 	switch m := t.reader.Steady(sc); {
 	case m.Kind == explain.SilentLeader: // it was said
-	case m.Kind.Telling() == explain.AnnounceOnChange:
+	case m.Kind.Announcement() == explain.AnnounceOnChange:
 		t.stands(&m)
 	case m.Kind == explain.Leading: // the election was told before
 		t.stood = t.moment(&m)

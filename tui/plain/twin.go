@@ -79,7 +79,7 @@ func (t *talk) forgetting() []*state.MemberView {
 
 // luck says after a power cut which disks kept what was not synced: a user who wants to see a loss tries again.
 func (t *talk) luck(before []*state.MemberView) {
-	if lucky := explain.Lucky(before, t.forgetting()); len(lucky) > 0 {
+	if lucky := explain.UnsyncedSurvivors(before, t.forgetting()); len(lucky) > 0 {
 		t.sentence(i18n.Text("result-more.lucky-disk").In(t.lang(), "members", i18n.MembersAloud(t.lang(), lucky)))
 	}
 }

@@ -32,7 +32,7 @@ func (t *talk) look(rest string) {
 // describe reads out a view, unless it would answer the open question of a lesson.
 func (t *talk) describe(name, member string) {
 	covers := func(covered string) bool { return cue.ViewOf(covered) == cue.ViewOf(name) }
-	if t.lesson != nil && slices.ContainsFunc(t.lesson.View().Covered, covers) {
+	if t.lesson != nil && slices.ContainsFunc(t.lesson.View().Hidden, covers) {
 		t.complain(lessons.ErrUnanswered)
 		return
 	}

@@ -61,8 +61,8 @@ func (t *talk) whyMember(id raft.ID) {
 
 // whyNoLeader says what a member lacks to be elected.
 func (t *talk) whyNoLeader(m *state.MemberView) {
-	ground := explain.Survey(t.s.View())
-	for _, c := range ground.Chances() {
+	ground := explain.ConnectivityOf(t.s.View())
+	for _, c := range ground.Electabilities() {
 		if c.Who == m.ID && !m.IsLeader() {
 			p := c.Evidence()
 			t.print(t.names().EvidenceAloud(t.lang(), &p))
@@ -113,7 +113,7 @@ func (t *talk) lookBack(about topic) {
 	}
 	t.complain(t.s.WithReplay(about.at, func() error {
 		sc := t.scene()
-		sc.Asked = about.blamed
+		sc.Change = about.blamed
 		if about.moment == (explain.Situation{}) {
 			about.moment = explain.AfterEvent(sc)
 			t.sentence(t.moment(&about.moment))
@@ -171,7 +171,7 @@ func (t *talk) whyNot() {
 			return
 		}
 	}
-	if m := t.reader.Steady(sc); !t.reader.Connectivity().Works {
+	if m := t.reader.Steady(sc); !t.reader.Connectivity().CanCommit {
 		t.reason(sc, &m)
 		return
 	}

@@ -17,7 +17,7 @@ import (
 // demo is the progress through the shots of a demo. Each caption is shown while its shot plays, and the shot's last
 // frame is then held until the caption has been read.
 type demo struct {
-	shots   []lessons.ShotView // empty if the playback has none
+	shots   []lessons.SegmentView // empty if the playback has none
 	current int
 	elapsed time.Duration // wall time in the current shot
 	holdEnd time.Duration // value of elapsed at which the next shot starts; 0 while the shot is still moving
@@ -27,10 +27,10 @@ type demo struct {
 const minHold = 1200 * time.Millisecond
 
 // Narrate divides the playback that has just started into shots, of which there must be at least one.
-func (p *Player) Narrate(shots []lessons.ShotView) { p.startShot(shots, 0) }
+func (p *Player) Narrate(shots []lessons.SegmentView) { p.startShot(shots, 0) }
 
-func (p *Player) startShot(shots []lessons.ShotView, i int) {
-	p.demo, p.end, p.elapsed = demo{shots: shots, current: i}, shots[i].Ends, 0
+func (p *Player) startShot(shots []lessons.SegmentView, i int) {
+	p.demo, p.end, p.elapsed = demo{shots: shots, current: i}, shots[i].EndTime, 0
 }
 
 // advanceDemo is Advance for a demo. With reduced motion it shows only the last frame of each shot.
@@ -51,11 +51,11 @@ func (p *Player) advanceDemo(v *Viewer, wall time.Duration) (done bool, err erro
 }
 
 // Shot returns the current shot and its number, from 1. The number is 0 if the playback has no shots.
-func (p *Player) Shot() (int, lessons.ShotView) {
+func (p *Player) Shot() (int, lessons.SegmentView) {
 	if d := &p.demo; len(d.shots) > 0 {
 		return d.current + 1, d.shots[d.current]
 	}
-	return 0, lessons.ShotView{}
+	return 0, lessons.SegmentView{}
 }
 
 // Holding reports whether the last frame of a shot is being held.

@@ -56,7 +56,7 @@ func (p *Pacer) Rate(v *state.View, s explain.Situation, lang i18n.Lang, wall ti
 		}
 		return p.electionRate
 	case explain.ClientPaused:
-		_, ttl := explain.RunsOut(v)
+		_, ttl := explain.ExpiringLease(v)
 		return max(hop, float64(clock.Time(ttl)*clock.Second)/countdownSeconds)
 	case explain.Leading, explain.TwoLockHolders, explain.Deadlock:
 		return heartbeat

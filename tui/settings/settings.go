@@ -118,7 +118,7 @@ func SaveProgress(path string, p *lessons.Progress) error {
 	if err := writeWhole(path, p.Save); err != nil {
 		return err
 	}
-	p.Kept()
+	p.MarkSaved()
 	return nil
 }
 

@@ -132,7 +132,7 @@ func (p *page) Shows() template.HTML {
 	if p.Subject.Kind != "demo" {
 		return ""
 	}
-	story := p.Subject.Lesson.Story()
+	story := p.Subject.Lesson.Narration()
 	return p.Rich(story[len(story)-1])
 }
 
@@ -149,7 +149,7 @@ func (p *page) Note() string {
 
 // seat says what the write in the picture means, if it is a booking.
 func (p *page) seat() string {
-	for _, t := range p.Subject.Lesson.Story() {
+	for _, t := range p.Subject.Lesson.Narration() {
 		for _, name := range lessons.Guests(p.Subject.Lesson.Clients) {
 			if value := strings.ToLower(name); strings.Contains(t[i18n.English], "seat="+value) {
 				return p.Say("web.seat", "value", value, "who", name)
@@ -186,7 +186,7 @@ func (p *page) Words() (all []*glossary.Entry) {
 
 func (p *page) mentioned() []*glossary.Concept {
 	said := p.Title + " " + p.About + " " + p.Legend()
-	for _, t := range p.Subject.Lesson.Story() {
+	for _, t := range p.Subject.Lesson.Narration() {
 		said += " " + p.Text(t)
 	}
 	return glossary.Mentioned(p.Lang, said)
@@ -197,7 +197,7 @@ func (p *page) Leads() *subject {
 	for _, shelf := range p.Shelves {
 		for _, c := range shelf.Chapters {
 			for _, s := range c.Subjects {
-				if s.Kind == "lesson" && s.ID == p.Subject.Lesson.Leads {
+				if s.Kind == "lesson" && s.ID == p.Subject.Lesson.NextLesson {
 					return s
 				}
 			}

@@ -58,7 +58,7 @@ func taught(kind string, all []lessons.Chapter) (chapters []*chapter) {
 		for _, l := range from.Lessons {
 			s := &subject{Kind: kind, ID: l.ID, Title: l.Title, Says: l.Goal, Lesson: l, Chapter: c, mark: l.Steps[0].ID}
 			if l.Kind == lessons.KindDemo {
-				s.Says = l.Reply()
+				s.Says = l.Conclusion()
 			} else {
 				s.mark += "?"
 			}

@@ -21,7 +21,7 @@ type blocked struct {
 const forever = clock.Time(math.MaxInt64)
 
 // trackBlocked records the disk writes, pauses and crashes that block members.
-func (f *finder) keepBusy(e *event.Event) {
+func (f *finder) trackBlocked(e *event.Event) {
 	switch e.Kind {
 	case event.Tick:
 		f.works[e.Member-1] = true

@@ -66,7 +66,7 @@ func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 		for _, o := range c.ops {
 			if Charted(o) {
 				b := Bar{Op: o}
-				b.Verdict, b.Newer = judge(r.View, o)
+				b.Verdict, b.Newer = classify(r.View, o)
 				c.bars = append(c.bars, b)
 			}
 		}
@@ -111,27 +111,27 @@ func (c *ChartBuilder) read(r *Run, pos uint64) {
 
 // Classify returns the verdict on one request.
 func Classify(v *state.View, o *api.Op) Verdict {
-	verdict, _ := judge(v, o)
+	verdict, _ := classify(v, o)
 	return verdict
 }
 
 // classify compares o with the other operations on its key. It returns the verdict and the operation that it refers to.
-func judge(v *state.View, o *api.Op) (Verdict, *api.Op) {
-	if changes(o) && version(o) > 0 {
-		return tied(v, o)
+func classify(v *state.View, o *api.Op) (Verdict, *api.Op) {
+	if mayMutate(o) && version(o) > 0 {
+		return concurrentWrite(v, o)
 	}
 	if o.State != api.OpDone || !o.ReadsLatest() {
 		return Unclassified, nil
 	}
 	var beside *api.Op
 	for _, w := range v.Ops {
-		if w == o || !Charted(w) || !knows(w, o.Key()) || found(o, w) {
+		if w == o || !Charted(w) || !touches(w, o.Key()) || observed(o, w) {
 			continue
 		}
 		switch {
 		case w.State == api.OpDone && w.Precedes(o):
 			return missed(o), w
-		case changes(w) && w.CallEvent < o.ReturnEvent && !w.Precedes(o):
+		case mayMutate(w) && w.CallEvent < o.ReturnEvent && !w.Precedes(o):
 			beside = w
 		}
 	}
@@ -142,15 +142,15 @@ func judge(v *state.View, o *api.Op) (Verdict, *api.Op) {
 }
 
 // touches reports whether o writes key or reads its latest value.
-func knows(o *api.Op, key []byte) bool {
+func touches(o *api.Op, key []byte) bool {
 	return o.MutationOf(key) != mvcc.Op{} || o.ReadsLatest() && bytes.Equal(o.Key(), key)
 }
 
 // concurrentWrite finds a completed write to the same key that overlaps o in time.
-func tied(v *state.View, o *api.Op) (Verdict, *api.Op) {
+func concurrentWrite(v *state.View, o *api.Op) (Verdict, *api.Op) {
 	for _, w := range v.Ops {
 		beside := w.CallEvent < o.ReturnEvent && o.CallEvent < w.ReturnEvent
-		if w != o && Charted(w) && beside && changes(w) && version(w) > 0 && (meet(w, o) || meet(o, w)) {
+		if w != o && Charted(w) && beside && mayMutate(w) && version(w) > 0 && (sharesKey(w, o) || sharesKey(o, w)) {
 			return ConcurrentWrite, w
 		}
 	}
@@ -158,7 +158,7 @@ func tied(v *state.View, o *api.Op) (Verdict, *api.Op) {
 }
 
 // sharesKey reports whether o writes a key that other puts, or at which a delete range of other starts.
-func meet(o, other *api.Op) bool {
+func sharesKey(o, other *api.Op) bool {
 	for w := range other.Mutations() {
 		if w.Put != nil && o.MutationOf(w.Put.Key) != (mvcc.Op{}) || w.Delete != nil && o.MutationOf(w.Delete.Key) != (mvcc.Op{}) {
 			return true
@@ -168,7 +168,7 @@ func meet(o, other *api.Op) bool {
 }
 
 // observed reports whether the read o reflects the result of w. It relies on the store revision in the response.
-func found(o, w *api.Op) bool {
+func observed(o, w *api.Op) bool {
 	if w.Rev != 0 || w.State == api.OpFailed {
 		return version(w) <= o.Rev
 	}
@@ -188,7 +188,7 @@ func missed(o *api.Op) Verdict {
 }
 
 // mayMutate reports whether o may have changed keys. A rejected operation has not.
-func changes(o *api.Op) bool {
+func mayMutate(o *api.Op) bool {
 	for range o.Mutations() {
 		return o.State != api.OpFailed
 	}
@@ -200,7 +200,7 @@ func version(o *api.Op) int64 {
 	switch {
 	case o.ReadsLatest() && len(o.KVs) == 1:
 		return o.KVs[0].ModRevision
-	case changes(o) && o.State == api.OpDone:
+	case mayMutate(o) && o.State == api.OpDone:
 		return o.Rev
 	}
 	return 0

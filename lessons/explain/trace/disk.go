@@ -45,8 +45,8 @@ func (f *finder) disk(e *event.Event) {
 			f.reach(id, BackendCommit, s.From, e)
 		}
 	case event.WatchEvent:
-		told := e.ClientResult()
-		if told.N > 0 && applied.Done() && applied.Rev > 0 && told.Rev >= applied.Rev && f.watched(e.Op) {
+		result := e.ClientResult()
+		if result.N > 0 && applied.Done() && applied.Rev > 0 && result.Rev >= applied.Rev && f.watched(e.Op) {
 			f.reach(id, Watch, applied.To, e)
 		}
 	}

@@ -14,7 +14,7 @@ func (f *finder) noteSuccessor(e *event.Event, x *raft.TraceEvent) {
 			f.left = e.At
 		}
 	case f.successor == raft.None && e.Member != f.w.Leader:
-		f.successor, f.crowned = e.Member, e.At
+		f.successor, f.electedAt = e.Member, e.At
 	}
 }
 
@@ -50,8 +50,8 @@ func (f *finder) setSuccessor() {
 }
 
 // leadershipLossCause returns why the leader that received the write lost its leadership, if that is known.
-func (f *finder) ousted() (Delay, bool) {
-	until := f.crowned
+func (f *finder) leadershipLossCause() (Delay, bool) {
+	until := f.electedAt
 	if until == 0 {
 		until = max(f.left, f.w.End)
 	}

@@ -122,7 +122,7 @@ func writeWay(out *strings.Builder, members int, w *trace.WritePath) {
 	if w.RejectedBy != 0 || w.TruncatedBy != 0 || !w.Committed {
 		fmt.Fprintf(out, "refused by n%d, dropped by n%d, committed %v\n", w.RejectedBy, w.TruncatedBy, w.Committed)
 	}
-	slow := &w.Slow
+	slow := &w.Bottleneck
 	fmt.Fprintf(out, "slow: %s n%d n%d took %v, seen at n%d %s, usual %v, open %v\n",
 		whys[slow.Why], slow.Who, slow.Other, slow.Took, slow.Member, stages[slow.Stage], slow.Usual, slow.Open)
 	at := w.Begin
@@ -167,7 +167,7 @@ func writeChart(out *strings.Builder, c trace.Chart) {
 	}
 }
 
-// written is the value that an operation puts.
+// written returns the value that an operation puts.
 func written(o *api.Op) []byte {
 	if put := o.KVOp().Put; put != nil {
 		return put.Value

@@ -43,7 +43,7 @@ func Millis(t clock.Time) string {
 
 // Bottleneck states in one sentence what the response to a write waited for the longest.
 func Bottleneck(l i18n.Lang, w *trace.WritePath) string {
-	s := &w.Slow
+	s := &w.Bottleneck
 	who, message := s.Who, i18n.Text("write-path.usual")
 	switch {
 	case w.RejectedBy != raft.None:
@@ -57,8 +57,8 @@ func Bottleneck(l i18n.Lang, w *trace.WritePath) string {
 		who, s = w.Leader, &trace.Bottleneck{Other: w.Successor}
 	case s.Usual && w.State == api.OpPending:
 		message = i18n.Text("write-path.starts")
-	case w.Spared != raft.None:
-		who, message = w.Spared, i18n.Text("write-path.spared")
+	case w.MaskedSlowDisk != raft.None:
+		who, message = w.MaskedSlowDisk, i18n.Text("write-path.spared")
 	case s.Usual && s.Why == trace.Link:
 		message = i18n.Text("write-path.links")
 		s = &trace.Bottleneck{Took: networkTime(w)}
@@ -88,14 +88,14 @@ func SlowRequest(l i18n.Lang, v *state.View, o *api.Op) string {
 
 // DiskWait explains why a response waited for a disk after the write was committed. It returns "" if it did not.
 func DiskWait(l i18n.Lang, w *trace.WritePath) string {
-	if !w.Own() || w.RejectedBy != raft.None {
+	if !w.DiskDelayedAfterCommit() || w.RejectedBy != raft.None {
 		return ""
 	}
 	message := i18n.Text("write-path.own")
-	if w.Slow.Who != w.Via {
+	if w.Bottleneck.Who != w.Via {
 		message = i18n.Text("write-path.tells")
 	}
-	return message.In(l, "value", writeLabel(l, w), "who", i18n.Member(w.Slow.Who), "at", Millis(w.CommittedAt-w.Begin))
+	return message.In(l, "value", writeLabel(l, w), "who", i18n.Member(w.Bottleneck.Who), "at", Millis(w.CommittedAt-w.Begin))
 }
 
 // rejection states which member rejected a write, and why.
@@ -134,7 +134,7 @@ func Outcome(l i18n.Lang, w *trace.WritePath) string {
 	case w.Committed:
 		message = i18n.Text("write-path.stays")
 	}
-	return formatDelay(l, message, w, w.TruncatedBy, &w.Slow)
+	return formatDelay(l, message, w, w.TruncatedBy, &w.Bottleneck)
 }
 
 func formatDelay(l i18n.Lang, message i18n.String, w *trace.WritePath, who raft.ID, s *trace.Bottleneck) string {

@@ -28,13 +28,13 @@ func TestEveryDelayHasText(t *testing.T) {
 			w := &trace.WritePath{
 				ID: 3, Title: "c1#3", Client: 1, Value: explain.Value{Key: "a", Value: "1"}, Via: 2, End: 120 * clock.Millisecond,
 				State: api.OpState(bits & 3), Committed: is(2),
-				Slow: trace.Bottleneck{Why: why, Who: 3, Other: 2, Usual: is(3), Open: is(4)},
+				Bottleneck: trace.Bottleneck{Why: why, Who: 3, Other: 2, Usual: is(3), Open: is(4)},
 			}
-			w.Slow.Took = 80 * clock.Millisecond
-			w.Path = []trace.Leg{{Why: trace.Link, To: w.Slow.Took}}
+			w.Bottleneck.Took = 80 * clock.Millisecond
+			w.Path = []trace.Leg{{Why: trace.Link, To: w.Bottleneck.Took}}
 			checkSentence(t, func(l i18n.Lang) string { return Bottleneck(l, w) })
-			if w.Slow.Who, w.CommittedAt = 2+raft.ID(bits&1), 20*clock.Millisecond; why == trace.Disk && !w.Slow.Usual {
-				w.Path[0] = trace.Leg{Why: trace.Disk, Who: w.Slow.Who, From: w.CommittedAt, To: w.Slow.Took}
+			if w.Bottleneck.Who, w.CommittedAt = 2+raft.ID(bits&1), 20*clock.Millisecond; why == trace.Disk && !w.Bottleneck.Usual {
+				w.Path[0] = trace.Leg{Why: trace.Disk, Who: w.Bottleneck.Who, From: w.CommittedAt, To: w.Bottleneck.Took}
 				checkSentence(t, func(l i18n.Lang) string { return DiskWait(l, w) })
 			}
 			if w.State == api.OpUnknown {

@@ -50,7 +50,7 @@ func WriteLines(l i18n.Lang, w *trace.WritePath, members int) []string {
 		}
 	}
 	for id := raft.ID(1); int(id) <= members; id++ {
-		if held := w.Held[id-1]; held != trace.Work {
+		if held := w.Unavailable[id-1]; held != trace.Work {
 			out = append(out, absences[held].In(l, "who", i18n.Member(id)))
 		}
 		if line := stagesOf(l, w, id); line != "" {

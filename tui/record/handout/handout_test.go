@@ -64,7 +64,7 @@ func TestTheCourseOnPaper(t *testing.T) {
 			asks, answers := learner.Markdown(), teacher.Markdown()
 			for i := range l.Steps {
 				step := &l.Steps[i]
-				if asked := step.Question != nil || !step.Watched(); !asked {
+				if asked := step.Question != nil || !step.WatchOnly(); !asked {
 					continue
 				}
 				if strings.Contains(asks, escape(step.Explain[i18n.Chinese])) || !strings.Contains(answers, escape(step.Explain[i18n.English])) {

@@ -78,7 +78,7 @@ func (w *writer) task(s *lessons.Step, works []bool) {
 	for _, l := range w.lesson.ShellLines(s) {
 		w.say("`%s`", l.Text)
 	}
-	if w.Answers || s.Watched() && s.Question == nil { // there is nothing to find out
+	if w.Answers || s.WatchOnly() && s.Question == nil { // there is nothing to find out
 		w.say("%s", w.words(s.Explain))
 	}
 	w.parts[len(w.parts)-1].after = w.take()
@@ -175,9 +175,9 @@ func (w *writer) end() {
 		w.say("%s", w.words(w.lesson.End))
 		w.parts = append(w.parts, part{before: w.take()})
 	}
-	if !w.lesson.Work.Empty() {
+	if !w.lesson.InPractice.Empty() {
 		w.say("## %s", w.word(i18n.Text("handout.work")))
-		w.say("%s", w.words(w.lesson.Work))
+		w.say("%s", w.words(w.lesson.InPractice))
 		w.parts = append(w.parts, part{before: w.take()})
 	}
 	for i := range w.lesson.Review {

@@ -90,9 +90,9 @@ func (p *painter) badge(m *state.MemberView, faults []problem) span {
 		return span{p.in.T("view.cluster.card.installing"), bold(p.c.WAL.Text)}
 	case m.Defrag.Total > 0:
 		return span{"defrag " + number(100*m.Defrag.Rows/m.Defrag.Total) + "%", bold(p.c.MVCC.Text)}
-	case !g.Belongs(m.ID):
+	case !g.IsMember(m.ID):
 		return span{p.in.T("view.cluster.card.not-member"), p.c.Dim}
-	case len(g.Conf.VotersOutgoing) > 0 && g.Voter(m.ID):
+	case len(g.Conf.VotersOutgoing) > 0 && g.IsVoter(m.ID):
 		return span{jointHalves(g.Conf, m.ID), p.c.Candidate.Text}
 	}
 	return span{}

@@ -122,7 +122,7 @@ func (p *painter) describeStory() []string {
 	for i := range p.story.campaigns {
 		c := &p.story.campaigns[i]
 		for _, row := range c.votes.Rows[:c.votes.N] {
-			count := number(row.Yes.Len()) + "/" + number(row.Of)
+			count := number(row.Yes.Len()) + "/" + number(row.Voters)
 			lines = append(lines, "  "+p.campaignText(c)+": "+names(row.Yes.All())+", "+count+", "+p.quorumText(&row))
 		}
 	}

@@ -36,12 +36,12 @@ func summarizeLogs(in *view.Input, reader *explain.Reader) logSummary {
 		for _, o := range v.Members[:i] {
 			if at := firstConflict(m, o); at > 0 && hasLog(o) {
 				s.divergesAt(at)
-				s.unsettled = s.unsettled || g.Lead == nil && g.Talk(m.ID, o.ID)
+				s.unsettled = s.unsettled || g.Leader == nil && g.Connected(m.ID, o.ID)
 			}
 		}
-		if g.Lead != nil && g.Lead.Raft.Term >= m.Raft.LastTerm() {
-			s.conflict[i] = firstConflict(m, g.Lead)
-			s.unsettled = s.unsettled || s.conflict[i] > 0 && g.Talk(m.ID, g.Lead.ID)
+		if g.Leader != nil && g.Leader.Raft.Term >= m.Raft.LastTerm() {
+			s.conflict[i] = firstConflict(m, g.Leader)
+			s.unsettled = s.unsettled || s.conflict[i] > 0 && g.Connected(m.ID, g.Leader.ID)
 		}
 	}
 	s.truncated = recentTruncations(in, reader)

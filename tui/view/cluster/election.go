@@ -75,7 +75,7 @@ func (p *painter) votesOf(c *campaign) *tally {
 
 // caption says whose votes a tally counts, and explains the seats of those that have not arrived.
 func (p *painter) caption(c *campaign) string {
-	if n := c.votes.Rows[0].Coming.Len(); n > 0 && c.votes.N == 1 {
+	if n := c.votes.Rows[0].InFlight.Len(); n > 0 && c.votes.N == 1 {
 		return p.in.T("view.cluster.election.coming", "votes", p.campaignText(c), "n", number(n))
 	}
 	return p.campaignText(c)
@@ -95,12 +95,12 @@ func (p *painter) campaignText(c *campaign) string {
 // lacksQuorum reports whether there is no leader and no member reaches enough voters to become one.
 func (p *painter) lacksQuorum() bool {
 	g := p.in.Connectivity
-	return g.Conf != nil && g.Lead == nil && g.Best < g.Need
+	return g.Conf != nil && g.Leader == nil && g.MaxConnected < g.Quorum
 }
 
 func (p *painter) leaderlessText() string {
 	if g := p.in.Connectivity; p.lacksQuorum() {
-		return p.in.T("view.cluster.election.no-quorum", "need", number(g.Need), "of", number(g.Of))
+		return p.in.T("view.cluster.election.no-quorum", "need", number(g.Quorum), "of", number(g.Voters))
 	}
 	return p.in.T("view.cluster.election.race")
 }

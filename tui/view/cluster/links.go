@@ -114,7 +114,7 @@ func (w *network) inUse(a, b *state.MemberView) bool {
 
 // addresses reports whether a, as a leader or a candidate, keeps sending to b.
 func (w *network) addresses(a, b *state.MemberView) bool {
-	return a.Up && a.Raft.Role != raft.Follower && w.in.Connectivity.Belongs(b.ID)
+	return a.Up && a.Raft.Role != raft.Follower && w.in.Connectivity.IsMember(b.ID)
 }
 
 func (w *network) labelLinks() {

@@ -9,7 +9,7 @@ import (
 func (t *table) drawLogs() {
 	r := t.log
 	r.W--
-	if lead := t.in.Connectivity.Lead; t.enlarged && lead != nil && r.W >= 66 {
+	if lead := t.in.Connectivity.Leader; t.enlarged && lead != nil && r.W >= 66 {
 		var progress frame.Rect
 		r, progress = r.SplitLeft(r.W - len(" match next"))
 		t.drawProgress(progress, lead)

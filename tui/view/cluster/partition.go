@@ -22,14 +22,14 @@ func findPartition(g *explain.Connectivity) partition {
 	// A member outside the configuration joins a side, but does not connect two.
 	for _, outsiders := range []bool{false, true} {
 		for i, first := range g.View.Members {
-			if seen[i] || !outsiders && !g.Belongs(first.ID) {
+			if seen[i] || !outsiders && !g.IsMember(first.ID) {
 				continue
 			}
 			seen[i] = true
 			queue := []raft.ID{first.ID}
 			for k := 0; k < len(queue); k++ {
 				for j, m := range g.View.Members {
-					relays := outsiders || g.Belongs(queue[k])
+					relays := outsiders || g.IsMember(queue[k])
 					if !seen[j] && relays && (!g.Link(queue[k], m.ID).Cut || !g.Link(m.ID, queue[k]).Cut) {
 						seen[j], queue = true, append(queue, m.ID)
 					}

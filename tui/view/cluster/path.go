@@ -147,7 +147,7 @@ func (p *painter) drawSteps(r frame.Rect, steps []step, seatHeight int) {
 		rows, text := pitch, p.drawStep(r.Row(0), &steps[i])
 		if t := steps[i].tally; t != nil {
 			left := text.X - r.X
-			if text.W < 5*t.Rows[0].Of+3 || t.N > 1 {
+			if text.W < 5*t.Rows[0].Voters+3 || t.N > 1 {
 				left = 2
 			}
 			p.drawTally(indent(below(r, 1), left), t, seatHeight)

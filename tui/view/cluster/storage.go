@@ -42,7 +42,7 @@ func (t *table) drawWALs(r frame.Rect) {
 			continue
 		}
 		pending := span{t.in.T("view.cluster.wal.syncing"), t.c.Strong}
-		if !m.Up || !t.in.Connectivity.Syncs() {
+		if !m.Up || !t.in.Connectivity.FsyncEnabled() {
 			pending = span{t.in.T("view.cluster.wal.unsynced"), t.c.Fault.Text}
 		}
 		t.line(rest, span{fitting(rest.W, "("+index(m.Raft.Last)+")", "…"), pending.style})

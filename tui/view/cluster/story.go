@@ -40,7 +40,7 @@ func (s *summary) chooseStory(in *view.Input) story {
 		st.acks = s.reader.Tally(&in.Instant, &explain.Situation{Kind: explain.Replicating, Term: o.Term, Index: o.Index})
 	case o.Mode() == api.Linearizable && in.Event != nil:
 		st.hops = trace.Read(&trace.Run{View: in.View, End: in.Pos, Event: in.Event}, o).Hops
-		lead := in.Connectivity.Lead
+		lead := in.Connectivity.Leader
 		if n := len(st.hops); n > 0 && lead != nil && lead.Raft.Reads.Pending > 0 {
 			if h := &st.hops[n-1]; h.Step == trace.ConfirmLeadership && h.Event == 0 && h.Who == lead.ID {
 				st.acks = s.reader.Tally(&in.Instant, &explain.Situation{Kind: explain.ReadIndexPending})
@@ -91,14 +91,14 @@ func currentRequest(in *view.Input) *api.Op {
 	if o := find(func(o *api.Op) bool { return now.Index > 0 && o.Index == now.Index && o.Term == now.Term }); o != nil {
 		return o
 	}
-	if g.Lead == nil || in.HideTimers || in.Choosing {
+	if g.Leader == nil || in.HideTimers || in.Choosing {
 		return nil
 	}
 	o := find(func(o *api.Op) bool { return o.Parent == 0 })
 	switch {
 	case o == nil, o.State == api.OpPending, now.Client == o.Client():
 		return o
-	case g.Works && (o.Term == g.Lead.Raft.Term || o.Term == 0 && isRecent(o, in.View, in.View.At)):
+	case g.CanCommit && (o.Term == g.Leader.Raft.Term || o.Term == 0 && isRecent(o, in.View, in.View.At)):
 		return o
 	}
 	return nil
@@ -120,7 +120,7 @@ func (s *summary) findCampaigns(in *view.Input) (list []campaign) {
 			now.Kind, now.Term = explain.PreVote, now.Term+1
 		case m.Raft.Role == raft.Candidate:
 			now.Kind = explain.Campaign
-		case m == in.Connectivity.Lead:
+		case m == in.Connectivity.Leader:
 			now.Kind = explain.Elected
 		default:
 			continue
@@ -128,7 +128,7 @@ func (s *summary) findCampaigns(in *view.Input) (list []campaign) {
 		list = append(list, campaign{m, now.Term, s.reader.Tally(&in.Instant, &now)})
 	}
 	weight := func(c campaign) int {
-		if c.member.IsLeader() && in.Connectivity.Works {
+		if c.member.IsLeader() && in.Connectivity.CanCommit {
 			return math.MaxInt32 // a member that is cut off keeps campaigning, to no effect
 		}
 		return int(c.term)<<2 + int(c.member.Raft.Role)

@@ -119,5 +119,5 @@ func (s *summary) findRequests(in *view.Input) {
 
 // hasQuorum reports whether a member exchanges messages with a majority of the voters.
 func hasQuorum(in *view.Input, id raft.ID) bool {
-	return in.Connectivity.Conf != nil && in.Connectivity.Reaches(id)
+	return in.Connectivity.Conf != nil && in.Connectivity.HasQuorum(id)
 }

@@ -22,7 +22,7 @@ func (p *painter) emptyTally() *tally {
 	if g.Conf == nil || len(g.Conf.VotersOutgoing) > 0 {
 		return nil
 	}
-	return &tally{Tally: explain.Tally{N: 1, Rows: [2]explain.Row{{Of: g.Of, Need: g.Need}}}, hue: p.c.Neutral}
+	return &tally{Tally: explain.Tally{N: 1, Rows: [2]explain.Row{{Voters: g.Voters, Quorum: g.Quorum}}}, hue: p.c.Neutral}
 }
 
 // rows returns the height of the tally with seats of the given height. Height 0 is one line without a bracket.
@@ -45,11 +45,11 @@ func (p *painter) drawTally(r frame.Rect, t *tally, seatHeight int) {
 
 func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int) {
 	hue := t.hue
-	if row.Yes.Len() >= row.Need {
+	if row.Yes.Len() >= row.Quorum {
 		hue = p.c.Committed
 	}
-	count := number(row.Yes.Len()) + "/" + number(row.Of)
-	pitch := min((r.W-len(count)-1)/max(1, row.Of), [...]int{5, 5, 7, 7}[height])
+	count := number(row.Yes.Len()) + "/" + number(row.Voters)
+	pitch := min((r.W-len(count)-1)/max(1, row.Voters), [...]int{5, 5, 7, 7}[height])
 	if pitch%2 == 0 {
 		pitch-- // a name is centered only in an even width
 	}
@@ -65,15 +65,15 @@ func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int
 	for _, id := range row.Yes.All() {
 		put(hue.Solid, name(id))
 	}
-	for _, id := range row.Coming.All() {
+	for _, id := range row.InFlight.All() {
 		put(t.coming.Soft, t.brackets[:1]+name(id)+t.brackets[1:], "…")
 	}
-	for range row.Of - row.Yes.Len() - row.Coming.Len() {
+	for range row.Voters - row.Yes.Len() - row.InFlight.Len() {
 		put(p.c.Neutral.Soft, "··")
 	}
 	p.f.Text(seat.X, r.Y+(seat.H-1)/2, bold(hue.Text), count)
 
-	width := row.Need*pitch - 1
+	width := row.Quorum*pitch - 1
 	if height == 0 {
 		p.f.Rune(r.X+width, r.Y, p.c.Strong, '┃')
 		rest := indent(r, seat.X+len(count)+1-r.X)
@@ -93,7 +93,7 @@ func (p *painter) drawSeat(r frame.Rect, style frame.Style, text string) {
 }
 
 func (p *painter) quorumText(row *explain.Row) string {
-	return p.in.T("view.cluster.quorum", "n", number(row.Need))
+	return p.in.T("view.cluster.quorum", "n", number(row.Quorum))
 }
 
 // drawBracket underlines the first width cells of r, with a label inside the bracket or after it.
@@ -114,11 +114,11 @@ func (p *painter) drawBracket(r frame.Rect, width int, label string, hue theme.H
 // drawBigTally draws the count in large digits beside a caption, above tall seats. It returns the space that is left.
 func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rect {
 	row, hue := &t.Rows[0], t.hue
-	if row.Yes.Len() >= row.Need {
+	if row.Yes.Len() >= row.Quorum {
 		hue = p.c.Committed
 	}
 	if t.N == 1 && r.H >= bigRows+4 && usesBig(p.in) {
-		end := p.drawBig(r.X, r.Y, hue.Text, number(row.Yes.Len())+"/"+number(row.Of))
+		end := p.drawBig(r.X, r.Y, hue.Text, number(row.Yes.Len())+"/"+number(row.Voters))
 		p.f.TextWrap(frame.Rect{X: end + 1, Y: r.Y, W: r.Right() - end - 1, H: bigRows}, p.c.Strong, caption)
 		r = below(r, bigRows)
 	} else {

@@ -41,7 +41,7 @@ func (t *table) tiles(m *state.MemberView, i raft.Index) (list [2]tile, n int) {
 	}
 	list[n] = tile{Entry: e, state: t.stateOf(m, i)}
 	if n++; n == 1 && list[0].state == overwritten && t.enlarged {
-		if next, ok := t.in.Connectivity.Lead.Raft.Entry(i); ok {
+		if next, ok := t.in.Connectivity.Leader.Raft.Entry(i); ok {
 			list[1], n = tile{next, replacement}, 2
 		}
 	}

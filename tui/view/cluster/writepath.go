@@ -98,7 +98,7 @@ func (p *painter) commitStep(w *write) step {
 	if acks.N > 0 {
 		s.tally = &tally{Tally: *acks, hue: p.c.Motion, coming: p.c.WAL, brackets: "[]"}
 		s.text = p.in.T("view.cluster.path.acks", "n", number(len(counted(acks))))
-		if coming := acks.Rows[0].Coming.Len(); coming > 0 && acks.N == 1 {
+		if coming := acks.Rows[0].InFlight.Len(); coming > 0 && acks.N == 1 {
 			s.text = p.in.T("view.cluster.path.acks-coming", "n", number(len(counted(acks))), "coming", number(coming))
 		}
 	} else if w.Index == 0 {
@@ -109,7 +109,7 @@ func (p *painter) commitStep(w *write) step {
 		s.text, s.state = p.in.T("view.cluster.path.committed", "index", index(w.Index)), done
 	case w.overwritten:
 		s.text, s.state = p.in.T("view.cluster.path.overwritten", "index", index(w.Index)), failed
-	case acks.N == 1 && acks.Rows[0].Yes.Len() >= acks.Rows[0].Need:
+	case acks.N == 1 && acks.Rows[0].Yes.Len() >= acks.Rows[0].Quorum:
 		s.text = p.in.T("view.cluster.path.old-term")
 	}
 	return s

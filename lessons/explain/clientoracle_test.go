@@ -11,26 +11,26 @@ import (
 	"etcdscope/lessons/explain"
 )
 
-// clerk is what a witness remembers of data and clients.
-type clerk struct {
-	written   map[int64]explain.Value // what every revision wrote; a deletion leaves None
+// clientOracle is the part of the oracle that tracks data and clients.
+type clientOracle struct {
+	written   map[int64]explain.Value // write of each revision; NotFound for a deletion
 	last      int64
 	compacted int64
 	asleep    map[int]bool
-	locks     map[api.OpID]int // which client believes that it has a lock
+	locks     map[api.OpID]int // client that believes it holds each lock
 }
 
-func newClerk() clerk {
-	return clerk{written: map[int64]explain.Value{}, asleep: map[int]bool{}, locks: map[api.OpID]int{}}
+func newClerk() clientOracle {
+	return clientOracle{written: map[int64]explain.Value{}, asleep: map[int]bool{}, locks: map[api.OpID]int{}}
 }
 
-// note remembers what an event did to data and clients.
-func (c *clerk) note(e *event.Event, v *state.View) {
+// note records the effect of an event on data and clients.
+func (c *clientOracle) note(e *event.Event, v *state.View) {
 	switch e.Kind {
 	case event.Apply:
 		store := v.Members[e.Member-1].Store
 		for _, x := range store.Changes(c.last+1, store.Revision) {
-			c.written[x.KV.ModRevision] = explain.Value{Key: string(x.KV.Key), Value: string(x.KV.Value), None: x.Delete}
+			c.written[x.KV.ModRevision] = explain.Value{Key: string(x.KV.Key), Value: string(x.KV.Value), NotFound: x.Delete}
 		}
 		c.last, c.compacted = max(c.last, store.Revision), max(c.compacted, store.CompactRevision)
 	case event.UserCommand:
@@ -47,8 +47,8 @@ func (c *clerk) note(e *event.Event, v *state.View) {
 	}
 }
 
-// believes says whether a client believes that it has a lock.
-func (c *clerk) believes(client int) bool {
+// believes reports whether a client believes that it holds a lock.
+func (c *clientOracle) believes(client int) bool {
 	for _, x := range c.locks {
 		if x == client {
 			return true
@@ -57,9 +57,9 @@ func (c *clerk) believes(client int) bool {
 	return false
 }
 
-// judgePast compares what a read of the past brought with what the key held then.
-func (w *witness) judgePast(m *explain.Situation) string {
-	want := explain.Value{Key: m.Value.Key, None: true}
+// checkPast compares the result of a historical read with the key's value at that revision.
+func (w *oracle) checkPast(m *explain.Situation) string {
+	want := explain.Value{Key: m.Value.Key, NotFound: true}
 	for rev := int64(1); rev <= int64(m.N); rev++ {
 		if v, ok := w.written[rev]; ok && v.Key == m.Value.Key {
 			want = v
@@ -71,10 +71,10 @@ func (w *witness) judgePast(m *explain.Situation) string {
 	return ""
 }
 
-// judgeDeleted holds that history is deleted further than what a client asks for.
-func (w *witness) judgeDeleted(m *explain.Situation) string {
+// checkDeleted checks that the revision requested by a client has been compacted.
+func (w *oracle) checkDeleted(m *explain.Situation) string {
 	gone := int64(m.N)
-	if m.Kind == explain.WatchCompacted { // it says what is left
+	if m.Kind == explain.WatchCompacted { // N is the oldest remaining revision
 		gone--
 	}
 	if gone >= w.compacted {
@@ -83,28 +83,28 @@ func (w *witness) judgeDeleted(m *explain.Situation) string {
 	return ""
 }
 
-func (w *witness) judgeSeen(m *explain.Situation) string {
+func (w *oracle) checkSeen(m *explain.Situation) string {
 	if w.events[m.Event].Kind != event.WatchEvent {
 		return "no watch brought it"
 	}
 	return ""
 }
 
-func (w *witness) judgeSleeps(m *explain.Situation) string {
+func (w *oracle) checkSleeps(m *explain.Situation) string {
 	if w.asleep[m.Client] != (m.Kind == explain.ClientPaused) {
 		return "it does not"
 	}
 	return ""
 }
 
-func (w *witness) judgeTwoHold(m *explain.Situation) string {
+func (w *oracle) checkTwoHold(m *explain.Situation) string {
 	if m.Client == m.N || !w.believes(m.Client) || !w.believes(m.N) {
 		return fmt.Sprint("they do not both believe that they have it: ", w.locks)
 	}
 	return ""
 }
 
-func (w *witness) judgeDeadlock(m *explain.Situation) string {
+func (w *oracle) checkDeadlock(m *explain.Situation) string {
 	has := func(client int, name string, held bool) bool {
 		return slices.ContainsFunc(w.view.Contenders(), func(o *api.Op) bool {
 			return o.Client() == client && o.LockName() == name && o.Contender.Active() && (w.locks[o.ID] == client) == held
@@ -118,7 +118,7 @@ func (w *witness) judgeDeadlock(m *explain.Situation) string {
 	return ""
 }
 
-func (w *witness) judgeOverdue(m *explain.Situation) string {
+func (w *oracle) checkOverdue(m *explain.Situation) string {
 	if e := w.events[m.Event]; !e.Applied().LeasesExpired || !w.believes(m.Client) {
 		return fmt.Sprint("no lease ended, or the client has no lock: ", w.locks)
 	}

@@ -9,17 +9,17 @@ import (
 )
 
 // Segment is one part of a demo's narration: some commands and a sentence that describes their effect.
-type Shot struct {
+type Segment struct {
 	At       int    // line number of the sentence
 	Commands []Line // includes at least one expect, which verifies the sentence
 	Text     i18n.String
 }
 
 // SegmentView is a segment that has been played.
-type ShotView struct {
+type SegmentView struct {
 	Text     i18n.String
 	From, To uint64     // IDs of the event before the segment and of its last event
-	Ends     clock.Time // end time, which may be later than its last event
+	EndTime  clock.Time // end time, which may be later than its last event
 }
 
 // readStory parses the segments of a story block, each a list of commands followed by a sentence. Together they form
@@ -39,42 +39,42 @@ func (r *reader) readStory(f fenceBlock) {
 		for end < len(rest) && tells(rest[end]) {
 			end++
 		}
-		s := Shot{At: rest[begins].At, Commands: meaningful(rest[:begins]), Text: r.pair(rest[begins:end])}
+		s := Segment{At: rest[begins].At, Commands: meaningful(rest[:begins]), Text: r.pair(rest[begins:end])}
 		checks := slices.ContainsFunc(s.Commands, func(l Line) bool { return strings.HasPrefix(l.Text, "expect ") })
 		r.need(checks, s.At, i18n.Text("fix.unchecked"))
 		r.countCommands(s.Commands)
-		r.step.Story, r.step.Solution = append(r.step.Story, s), append(r.step.Solution, s.Commands...)
+		r.step.Segments, r.step.Solution = append(r.step.Segments, s), append(r.step.Solution, s.Commands...)
 		rest = rest[end:]
 	}
 	r.need(r.lesson.Kind == KindDemo, f.at, i18n.Text("fix.story"))
 }
 
 // fullyNarrated reports whether every command of the step belongs to a segment.
-func (s *Step) onlyTold() bool {
+func (s *Step) fullyNarrated() bool {
 	told := 0
-	for _, shot := range s.Story {
-		told += len(shot.Commands)
+	for _, seg := range s.Segments {
+		told += len(seg.Commands)
 	}
-	return told > 0 && told == len(s.Solution) && len(s.Film) == 0
+	return told > 0 && told == len(s.Solution) && len(s.Prelude) == 0
 }
 
 // playSegments runs the segments and records where each ends.
-func (p *Player) tell(story []Shot) (seen []ShotView, err error) {
+func (p *Player) playSegments(segments []Segment) (seen []SegmentView, err error) {
 	s := p.Session()
-	for _, shot := range story {
+	for _, seg := range segments {
 		from := s.Pos()
-		if err := p.carryOut(shot.Commands); err != nil {
+		if err := p.runLines(seg.Commands); err != nil {
 			return nil, err
 		}
-		seen = append(seen, ShotView{Text: shot.Text, From: from, To: s.Pos(), Ends: s.Now()})
+		seen = append(seen, SegmentView{Text: seg.Text, From: from, To: s.Pos(), EndTime: s.Now()})
 	}
 	return seen, nil
 }
 
 // Narration returns the sentences of a demo in order.
-func (l *Lesson) Story() (all []i18n.String) {
-	for _, shot := range l.Steps[0].Story {
-		all = append(all, shot.Text)
+func (l *Lesson) Narration() (all []i18n.String) {
+	for _, seg := range l.Steps[0].Segments {
+		all = append(all, seg.Text)
 	}
 	return all
 }

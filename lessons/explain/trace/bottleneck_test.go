@@ -12,14 +12,15 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestTheGuiltyIsNamed breaks one thing at a time, in clusters of any size and seed, and wants it named.
-func TestTheGuiltyIsNamed(t *testing.T) {
+// TestBottleneckNamesTheFault injects one fault at a time, for various cluster sizes and seeds, and checks that it is
+// reported as the bottleneck.
+func TestBottleneckNamesTheFault(t *testing.T) {
 	for _, c := range []struct {
 		name  string
-		lines string // {lead} and {via} are the leader and the member that is asked
-		via   bool   // another one than the leader
+		lines string // {lead} is the leader and {via} the contacted member
+		via   bool   // whether to contact a follower
 		why   trace.Delay
-		who   string // the member to blame
+		who   string // member expected in the bottleneck
 	}{
 		{"the leader's disk", "slow-disk {lead} 150ms\nput x 1 --via {lead}\nrun 900ms", false, trace.Disk, "{lead}"},
 		{"the asked member's disk", "slow-disk {via} 150ms\nput x 1 --via {via}\nrun 900ms", true, trace.Disk, "{via}"},
@@ -44,9 +45,9 @@ func TestTheGuiltyIsNamed(t *testing.T) {
 				names := strings.NewReplacer("{lead}", fmt.Sprint("n", lead), "{via}", fmt.Sprint("n", via))
 				do(s, names.Replace(c.lines), &out)
 				w := trace.Follow(run(s), s.View().FindWrite(""))
-				blamed := []string{fmt.Sprint("n", w.Slow.Who), fmt.Sprint("n", w.Slow.Other)}
-				if want := names.Replace(c.who); w.Slow.Usual || w.Slow.Why != c.why || blamed[0] != want && blamed[1] != want {
-					t.Errorf("seed %d: %s of %v is blamed, want %s of %s", seed+1, whys[w.Slow.Why], blamed, whys[c.why], want)
+				blamed := []string{fmt.Sprint("n", w.Bottleneck.Who), fmt.Sprint("n", w.Bottleneck.Other)}
+				if want := names.Replace(c.who); w.Bottleneck.Usual || w.Bottleneck.Why != c.why || blamed[0] != want && blamed[1] != want {
+					t.Errorf("seed %d: %s of %v is blamed, want %s of %s", seed+1, whys[w.Bottleneck.Why], blamed, whys[c.why], want)
 					writeWay(&out, len(s.View().Members), w)
 					t.Log(out.String())
 				}

@@ -11,63 +11,63 @@ import (
 	"etcdscope/raft"
 )
 
-// judges say what is false about a moment, or "".
-var judges = map[explain.Kind]func(w *witness, m *explain.Situation) string{
-	explain.NoLeader:            (*witness).judgeRace,
-	explain.PreVote:             (*witness).judgeCampaign,
-	explain.Campaign:            (*witness).judgeCampaign,
-	explain.SplitVote:           (*witness).judgeSplit,
-	explain.AlreadyVoted:        (*witness).judgeVoteUsed,
-	explain.Elected:             (*witness).judgeElected,
-	explain.Leading:             (*witness).judgeLeading,
-	explain.SteppedDown:         (*witness).judgeFollows,
-	explain.CheckQuorumFailed:   (*witness).judgeFollows,
-	explain.LeaderWithoutQuorum: (*witness).judgePowerless,
-	explain.TwoLeaders:          (*witness).judgeTwo,
-	explain.NoQuorum:            (*witness).judgeNoMajority,
-	explain.WriteRequested:      (*witness).judgeAsked,
-	explain.ProposalLost:        (*witness).judgeAstray,
-	explain.Replicating:         (*witness).judgeStored,
-	explain.CommitBlocked:       (*witness).judgeStuck,
-	explain.PriorTermEntry:      (*witness).judgeOldTerm,
-	explain.Committed:           (*witness).judgeCommitted,
-	explain.Applied:             (*witness).judgeApplied,
-	explain.WriteAcknowledged:   (*witness).judgeAnswer,
-	explain.WriteTimedOut:       (*witness).judgeAnswer,
-	explain.RequestRejected:     (*witness).judgeAnswer,
-	explain.ReadTimedOut:        (*witness).judgeAnswer,
-	explain.LogTruncated:        (*witness).judgeDropped,
-	explain.EntryReplaced:       (*witness).judgeStays,
-	explain.Partitioned:         (*witness).judgeCut,
-	explain.Healed:              (*witness).judgeHealed,
-	explain.Crashed:             (*witness).judgeDown,
-	explain.PowerLost:           (*witness).judgeDown,
-	explain.Restarted:           (*witness).judgeBack,
-	explain.Paused:              (*witness).judgePaused,
-	explain.SnapshotSending:     (*witness).judgeSnapshot,
-	explain.SnapshotInstalled:   (*witness).judgeInstalled,
-	explain.LearnerAdded:        (*witness).judgeMember,
-	explain.VoterAdded:          (*witness).judgeMember,
-	explain.MemberRemoved:       (*witness).judgeMember,
-	explain.ReadIndexPending:    (*witness).judgeReading,
-	explain.FreshRead:           (*witness).judgeRead,
-	explain.LocalRead:           (*witness).judgeRead,
-	explain.StaleRead:           (*witness).judgeRead,
-	explain.ConcurrentRead:      (*witness).judgeRead,
-	explain.Fenced:              (*witness).judgeAnswer,
-	explain.HistoricalRead:      (*witness).judgePast,
-	explain.ReadCompacted:       (*witness).judgeDeleted,
-	explain.WatchCompacted:      (*witness).judgeDeleted,
-	explain.WatchEvent:          (*witness).judgeSeen,
-	explain.ClientPaused:        (*witness).judgeSleeps,
-	explain.ClientResumed:       (*witness).judgeSleeps,
-	explain.Deadlock:            (*witness).judgeDeadlock,
-	explain.TwoLockHolders:      (*witness).judgeTwoHold,
-	explain.LockExpired:         (*witness).judgeOverdue,
+// checks holds a function for each Kind that returns what is false about a situation, or "".
+var checks = map[explain.Kind]func(w *oracle, m *explain.Situation) string{
+	explain.NoLeader:            (*oracle).checkRace,
+	explain.PreVote:             (*oracle).checkCampaign,
+	explain.Campaign:            (*oracle).checkCampaign,
+	explain.SplitVote:           (*oracle).checkSplit,
+	explain.AlreadyVoted:        (*oracle).checkVoteUsed,
+	explain.Elected:             (*oracle).checkElected,
+	explain.Leading:             (*oracle).checkLeading,
+	explain.SteppedDown:         (*oracle).checkFollows,
+	explain.CheckQuorumFailed:   (*oracle).checkFollows,
+	explain.LeaderWithoutQuorum: (*oracle).checkPowerless,
+	explain.TwoLeaders:          (*oracle).checkTwo,
+	explain.NoQuorum:            (*oracle).checkNoMajority,
+	explain.WriteRequested:      (*oracle).checkAsked,
+	explain.ProposalLost:        (*oracle).checkAstray,
+	explain.Replicating:         (*oracle).checkStored,
+	explain.CommitBlocked:       (*oracle).checkStuck,
+	explain.PriorTermEntry:      (*oracle).checkOldTerm,
+	explain.Committed:           (*oracle).checkCommitted,
+	explain.Applied:             (*oracle).checkApplied,
+	explain.WriteAcknowledged:   (*oracle).checkAnswer,
+	explain.WriteTimedOut:       (*oracle).checkAnswer,
+	explain.RequestRejected:     (*oracle).checkAnswer,
+	explain.ReadTimedOut:        (*oracle).checkAnswer,
+	explain.LogTruncated:        (*oracle).checkDropped,
+	explain.EntryReplaced:       (*oracle).checkStays,
+	explain.Partitioned:         (*oracle).checkCut,
+	explain.Healed:              (*oracle).checkHealed,
+	explain.Crashed:             (*oracle).checkDown,
+	explain.PowerLost:           (*oracle).checkDown,
+	explain.Restarted:           (*oracle).checkBack,
+	explain.Paused:              (*oracle).checkPaused,
+	explain.SnapshotSending:     (*oracle).checkSnapshot,
+	explain.SnapshotInstalled:   (*oracle).checkInstalled,
+	explain.LearnerAdded:        (*oracle).checkMember,
+	explain.VoterAdded:          (*oracle).checkMember,
+	explain.MemberRemoved:       (*oracle).checkMember,
+	explain.ReadIndexPending:    (*oracle).checkReading,
+	explain.FreshRead:           (*oracle).checkRead,
+	explain.LocalRead:           (*oracle).checkRead,
+	explain.StaleRead:           (*oracle).checkRead,
+	explain.ConcurrentRead:      (*oracle).checkRead,
+	explain.Fenced:              (*oracle).checkAnswer,
+	explain.HistoricalRead:      (*oracle).checkPast,
+	explain.ReadCompacted:       (*oracle).checkDeleted,
+	explain.WatchCompacted:      (*oracle).checkDeleted,
+	explain.WatchEvent:          (*oracle).checkSeen,
+	explain.ClientPaused:        (*oracle).checkSleeps,
+	explain.ClientResumed:       (*oracle).checkSleeps,
+	explain.Deadlock:            (*oracle).checkDeadlock,
+	explain.TwoLockHolders:      (*oracle).checkTwoHold,
+	explain.LockExpired:         (*oracle).checkOverdue,
 }
 
-// judge says what is false about a moment and its seats, or "".
-func (w *witness) judge(m *explain.Situation, seats *explain.Tally) string {
+// check returns what is false about a situation and its tally, or "".
+func (w *oracle) check(m *explain.Situation, seats *explain.Tally) string {
 	if w.wrong != "" {
 		return w.wrong
 	}
@@ -78,42 +78,42 @@ func (w *witness) judge(m *explain.Situation, seats *explain.Tally) string {
 			return fmt.Sprintf("the view is wrong about whether entry %d of n%d is committed", e.Index, o.ID)
 		}
 	}
-	if f := judges[m.Kind]; f != nil {
+	if f := checks[m.Kind]; f != nil {
 		if why := f(w, m); why != "" {
 			return why
 		}
 	}
 	for i := range seats.N {
-		if why := w.judgeRow(m, &seats.Rows[i], seats.N); why != "" {
+		if why := w.checkRow(m, &seats.Rows[i], seats.N); why != "" {
 			return why
 		}
 	}
 	return ""
 }
 
-// judgeRow holds what is true of all seats: no member sits twice, and the line stands behind the majority.
-func (w *witness) judgeRow(m *explain.Situation, row *explain.Row, rows int) string {
-	taken := slices.Concat(row.Yes.All(), row.Coming.All(), row.Rival.All())
+// checkRow checks that no member appears twice in a row and that its quorum is correct.
+func (w *oracle) checkRow(m *explain.Situation, row *explain.Row, rows int) string {
+	taken := slices.Concat(row.Yes.All(), row.InFlight.All(), row.Rival.All())
 	slices.Sort(taken)
 	switch {
-	case len(taken) > row.Of || len(slices.Compact(taken)) != len(taken):
+	case len(taken) > row.Voters || len(slices.Compact(taken)) != len(taken):
 		return "somebody has two seats, or none"
-	case row.Need != row.Of/2+1:
+	case row.Quorum != row.Voters/2+1:
 		return "the line is not behind the majority"
-	case rows == 1 && (row.Of != m.Voters || row.Need != m.Quorum):
+	case rows == 1 && (row.Voters != m.Voters || row.Quorum != m.Quorum):
 		return "the seats say another majority than the words"
 	}
 	switch m.Kind {
 	case explain.PreVote, explain.Campaign, explain.SplitVote, explain.Elected:
-		return w.judgeVotes(m, row, rows)
+		return w.checkVotes(m, row, rows)
 	case explain.Replicating, explain.CommitBlocked, explain.PriorTermEntry, explain.Committed, explain.Applied, explain.WriteAcknowledged:
-		return w.judgeCopies(m, row)
+		return w.checkCopies(m, row)
 	}
 	return ""
 }
 
-// judgeVotes compares seats with votes: each was counted, in this order, or is on its way.
-func (w *witness) judgeVotes(m *explain.Situation, row *explain.Row, rows int) string {
+// checkVotes checks that each vote in a tally was counted, in that order, or is in flight.
+func (w *oracle) checkVotes(m *explain.Situation, row *explain.Row, rows int) string {
 	b := ballot{m.Who, m.Term, m.Kind == explain.PreVote}
 	at := 0
 	for _, v := range w.votes[b] {
@@ -126,10 +126,10 @@ func (w *witness) judgeVotes(m *explain.Situation, row *explain.Row, rows int) s
 		return "a seat is taken by somebody whose vote was not counted, or in another order"
 	case rows == 1 && counted != row.Yes.Len():
 		return fmt.Sprintf("%d votes were counted", counted)
-	case m.Kind == explain.Elected && row.Yes.Len() < row.Need:
+	case m.Kind == explain.Elected && row.Yes.Len() < row.Quorum:
 		return "elected without a majority"
 	}
-	for _, id := range row.Coming.All() {
+	for _, id := range row.InFlight.All() {
 		if v := w.vote(b, id); v == nil || v.counted || v.lost {
 			return fmt.Sprintf("the vote of n%d is not on its way", id)
 		}
@@ -142,20 +142,20 @@ func (w *witness) judgeVotes(m *explain.Situation, row *explain.Row, rows int) s
 	return ""
 }
 
-// judgeCopies holds that a member with a seat has the entry on its disk.
-func (w *witness) judgeCopies(m *explain.Situation, row *explain.Row) string {
-	for _, id := range slices.Concat(row.Yes.All(), row.Coming.All()) {
+// checkCopies checks that each member in a tally has the entry on disk.
+func (w *oracle) checkCopies(m *explain.Situation, row *explain.Row) string {
+	for _, id := range slices.Concat(row.Yes.All(), row.InFlight.All()) {
 		if !w.keeps(id, m.Index, m.Term) {
 			return fmt.Sprintf("the disk of n%d does not have the entry", id)
 		}
 	}
-	if m.Kind == explain.Committed && row.Yes.Len() < row.Need {
+	if m.Kind == explain.Committed && row.Yes.Len() < row.Quorum {
 		return "committed without a majority"
 	}
 	return ""
 }
 
-func (w *witness) judgeRace(*explain.Situation) string {
+func (w *oracle) checkRace(*explain.Situation) string {
 	for id := range w.leads {
 		if !w.view.Members[id-1].Paused {
 			return fmt.Sprint("somebody leads: ", w.leads)
@@ -164,48 +164,48 @@ func (w *witness) judgeRace(*explain.Situation) string {
 	return ""
 }
 
-func (w *witness) judgeCampaign(m *explain.Situation) string {
+func (w *oracle) checkCampaign(m *explain.Situation) string {
 	if want := (ballot{m.Who, m.Term, m.Kind == explain.PreVote}); w.stands[m.Who] != want {
 		return fmt.Sprint("it does not ask for that: ", w.stands[m.Who])
 	}
 	return ""
 }
 
-func (w *witness) judgeSplit(m *explain.Situation) string {
+func (w *oracle) checkSplit(m *explain.Situation) string {
 	w.split[m.Term] = true
-	return w.judgeCampaign(m)
+	return w.checkCampaign(m)
 }
 
-func (w *witness) judgeElected(m *explain.Situation) string {
+func (w *oracle) checkElected(m *explain.Situation) string {
 	if w.leads[m.Who] != m.Term {
 		return fmt.Sprint("it does not lead that term: ", w.leads)
 	}
 	return ""
 }
 
-func (w *witness) judgeLeading(m *explain.Situation) string {
+func (w *oracle) checkLeading(m *explain.Situation) string {
 	if !w.leader(m.Who) || !w.decides(m.Who) {
 		return fmt.Sprint("it does not lead a majority: ", w.leads)
 	}
 	return ""
 }
 
-func (w *witness) judgeFollows(m *explain.Situation) string {
+func (w *oracle) checkFollows(m *explain.Situation) string {
 	if w.leader(m.Who) {
 		return "it leads again"
 	}
 	return ""
 }
 
-func (w *witness) judgePowerless(m *explain.Situation) string {
+func (w *oracle) checkPowerless(m *explain.Situation) string {
 	if !w.leader(m.Who) || w.obeyed(m.Who) {
 		return "it does not lead, or a majority follows it"
 	}
 	return ""
 }
 
-// obeyed says whether a majority hears a leader and knows of no newer term.
-func (w *witness) obeyed(id raft.ID) bool {
+// obeyed reports whether a quorum hears a leader and knows of no later term.
+func (w *oracle) obeyed(id raft.ID) bool {
 	n, voters := 0, w.view.Members[id-1].Raft.Conf.Voters
 	for _, o := range voters {
 		if w.hears(id, o) && w.view.Members[o-1].Raft.Term <= w.leads[id] {
@@ -215,21 +215,21 @@ func (w *witness) obeyed(id raft.ID) bool {
 	return 2*n > len(voters)
 }
 
-func (w *witness) judgeTwo(m *explain.Situation) string {
+func (w *oracle) checkTwo(m *explain.Situation) string {
 	if !w.leader(m.Who) || !w.leader(m.Other) || !w.decides(m.Who) || w.obeyed(m.Other) {
 		return fmt.Sprint("they do not both lead, or another of them can commit: ", w.leads)
 	}
 	return ""
 }
 
-func (w *witness) judgeNoMajority(m *explain.Situation) string {
+func (w *oracle) checkNoMajority(m *explain.Situation) string {
 	if w.works() || m.N >= m.Quorum {
 		return "a majority is there"
 	}
 	return ""
 }
 
-func (w *witness) judgeAsked(m *explain.Situation) string {
+func (w *oracle) checkAsked(m *explain.Situation) string {
 	for _, o := range w.view.Ops {
 		if w.answers[o.ID] == nil && o.Client() == m.Client && string(o.Key()) == m.Value.Key {
 			return ""
@@ -238,7 +238,7 @@ func (w *witness) judgeAsked(m *explain.Situation) string {
 	return "no such client waits"
 }
 
-func (w *witness) judgeAstray(m *explain.Situation) string {
+func (w *oracle) checkAstray(m *explain.Situation) string {
 	for _, o := range w.view.Ops {
 		if w.answers[o.ID] == nil && o.Client() == m.Client && explain.ValueOf(o) == m.Value && o.Index == 0 {
 			return ""
@@ -247,7 +247,7 @@ func (w *witness) judgeAstray(m *explain.Situation) string {
 	return "no client waits for such a write that is in no log"
 }
 
-func (w *witness) judgeStored(m *explain.Situation) string {
+func (w *oracle) checkStored(m *explain.Situation) string {
 	switch {
 	case !w.leader(m.Who) || !w.decides(m.Who):
 		return "its leader does not lead a majority"
@@ -257,7 +257,7 @@ func (w *witness) judgeStored(m *explain.Situation) string {
 	return ""
 }
 
-func (w *witness) judgeStuck(m *explain.Situation) string {
+func (w *oracle) checkStuck(m *explain.Situation) string {
 	switch {
 	case !w.leader(m.Who) || w.decides(m.Who):
 		return "its leader reaches a majority"
@@ -267,15 +267,15 @@ func (w *witness) judgeStuck(m *explain.Situation) string {
 	return ""
 }
 
-func (w *witness) judgeOldTerm(m *explain.Situation) string {
+func (w *oracle) checkOldTerm(m *explain.Situation) string {
 	if n := w.copies(m); w.leads[m.Who] <= m.Term || w.committed[m.Index] == m.Term || n < m.Quorum {
 		return fmt.Sprintf("it is of this term, or committed, or has %d copies", n)
 	}
 	return ""
 }
 
-// copies is on how many disks the entry of a moment is.
-func (w *witness) copies(m *explain.Situation) (n int) {
+// copies returns the number of disks that store the entry of a situation.
+func (w *oracle) copies(m *explain.Situation) (n int) {
 	for _, o := range w.view.Members {
 		if w.keeps(o.ID, m.Index, m.Term) {
 			n++
@@ -284,22 +284,22 @@ func (w *witness) copies(m *explain.Situation) (n int) {
 	return n
 }
 
-func (w *witness) judgeCommitted(m *explain.Situation) string {
+func (w *oracle) checkCommitted(m *explain.Situation) string {
 	if n := w.copies(m); w.committed[m.Index] != m.Term || n < m.Quorum {
 		return fmt.Sprintf("no leader has committed it, or %d copies are too few", n)
 	}
 	return ""
 }
 
-func (w *witness) judgeApplied(m *explain.Situation) string {
+func (w *oracle) checkApplied(m *explain.Situation) string {
 	if !w.applied[holding{m.Who, m.Index, m.Term}] {
 		return "it has not applied it"
 	}
 	return ""
 }
 
-// judgeAnswer compares a moment with the answer that its event brought.
-func (w *witness) judgeAnswer(m *explain.Situation) string {
+// checkAnswer compares a situation with the response in its event.
+func (w *oracle) checkAnswer(m *explain.Situation) string {
 	e := w.events[m.Event]
 	answer := w.answers[e.Op]
 	switch {
@@ -311,7 +311,7 @@ func (w *witness) judgeAnswer(m *explain.Situation) string {
 	return ""
 }
 
-func (w *witness) judgeStays(m *explain.Situation) string {
+func (w *oracle) checkStays(m *explain.Situation) string {
 	switch {
 	case w.committed[m.Index] != m.Term:
 		return "what stays was not committed"
@@ -321,7 +321,7 @@ func (w *witness) judgeStays(m *explain.Situation) string {
 	return ""
 }
 
-func (w *witness) judgeDropped(m *explain.Situation) string {
+func (w *oracle) checkDropped(m *explain.Situation) string {
 	x, ok := w.view.Members[m.Who-1].Raft.Entry(m.Index)
 	switch {
 	case !w.had[holding{m.Who, m.Index, m.Term}]:
@@ -334,8 +334,8 @@ func (w *witness) judgeDropped(m *explain.Situation) string {
 	return ""
 }
 
-// conf is the configuration of the member that has applied most.
-func (w *witness) conf() *raft.ConfState {
+// conf returns the configuration of the member with the highest applied index.
+func (w *oracle) conf() *raft.ConfState {
 	best := w.view.Members[0]
 	for _, m := range w.view.Members {
 		if m.Raft.Applied > best.Raft.Applied {
@@ -345,8 +345,8 @@ func (w *witness) conf() *raft.ConfState {
 	return &best.Raft.Conf
 }
 
-// cuts is how many pairs of members cannot talk because of their links.
-func (w *witness) cuts() (n int) {
+// cuts returns the number of member pairs that are disconnected by their links.
+func (w *oracle) cuts() (n int) {
 	c := w.conf()
 	all := slices.Concat(c.Voters, c.VotersOutgoing, c.Learners)
 	for _, a := range all {
@@ -359,7 +359,7 @@ func (w *witness) cuts() (n int) {
 	return n
 }
 
-func (w *witness) judgeCut(*explain.Situation) string {
+func (w *oracle) checkCut(*explain.Situation) string {
 	for _, a := range w.view.Members {
 		for _, b := range w.view.Members {
 			if a != b && w.view.Links.At(a.ID, b.ID).Cut {
@@ -370,21 +370,21 @@ func (w *witness) judgeCut(*explain.Situation) string {
 	return "no link is cut"
 }
 
-func (w *witness) judgeHealed(*explain.Situation) string {
+func (w *oracle) checkHealed(*explain.Situation) string {
 	if n := w.cuts(); n > 0 {
 		return fmt.Sprintf("%d links are cut", n)
 	}
 	return ""
 }
 
-func (w *witness) judgeDown(m *explain.Situation) string {
+func (w *oracle) checkDown(m *explain.Situation) string {
 	if w.view.Members[m.Who-1].Up {
 		return "it is up"
 	}
 	return ""
 }
 
-func (w *witness) judgeBack(m *explain.Situation) string {
+func (w *oracle) checkBack(m *explain.Situation) string {
 	if o := w.view.Members[m.Who-1]; !o.Up || w.leader(m.Who) || w.stands[m.Who] != (ballot{}) {
 		return "it is down, or no follower any more"
 	} else if o.Incarnation < 2 {
@@ -393,21 +393,21 @@ func (w *witness) judgeBack(m *explain.Situation) string {
 	return ""
 }
 
-func (w *witness) judgeVoteUsed(m *explain.Situation) string {
+func (w *oracle) checkVoteUsed(m *explain.Situation) string {
 	if v := w.view.Members[m.Who-1].Raft; v.Term == m.Term && (v.Vote == m.Other || v.Vote == raft.None) {
 		return "its vote was free, or is that candidate's"
 	}
 	return ""
 }
 
-func (w *witness) judgePaused(m *explain.Situation) string {
+func (w *oracle) checkPaused(m *explain.Situation) string {
 	if o := w.view.Members[m.Who-1]; !o.Up || !o.Paused {
 		return "it runs, or is down"
 	}
 	return ""
 }
 
-func (w *witness) judgeSnapshot(m *explain.Situation) string {
+func (w *oracle) checkSnapshot(m *explain.Situation) string {
 	flies := func(f transport.InFlight) bool { return f.Type == raft.MsgSnap && f.To == m.Who }
 	if !slices.ContainsFunc(w.view.InFlight, flies) {
 		return "no snapshot is on its way"
@@ -415,14 +415,14 @@ func (w *witness) judgeSnapshot(m *explain.Situation) string {
 	return ""
 }
 
-func (w *witness) judgeInstalled(m *explain.Situation) string {
+func (w *oracle) checkInstalled(m *explain.Situation) string {
 	if w.installed[m.Who] == 0 {
 		return "it has installed nothing"
 	}
 	return ""
 }
 
-func (w *witness) judgeMember(m *explain.Situation) string {
+func (w *oracle) checkMember(m *explain.Situation) string {
 	c := w.conf()
 	votes, learns := slices.Contains(c.Voters, m.Who), slices.Contains(c.Learners, m.Who)
 	if votes != (m.Kind == explain.VoterAdded) || learns != (m.Kind == explain.LearnerAdded) {
@@ -431,15 +431,15 @@ func (w *witness) judgeMember(m *explain.Situation) string {
 	return ""
 }
 
-func (w *witness) judgeReading(m *explain.Situation) string {
+func (w *oracle) checkReading(m *explain.Situation) string {
 	if !w.leader(m.Who) {
 		return "it does not lead"
 	}
-	return w.judgeAsked(m)
+	return w.checkAsked(m)
 }
 
-// judgeRead compares what a read brought with what was written before it was asked for.
-func (w *witness) judgeRead(m *explain.Situation) string {
+// checkRead compares the result of a read with the writes that completed before it was called.
+func (w *oracle) checkRead(m *explain.Situation) string {
 	e := w.events[m.Event]
 	i := slices.IndexFunc(w.view.Ops, func(o *api.Op) bool { return o.ID == e.Op })
 	if i < 0 {

@@ -10,7 +10,7 @@ import (
 )
 
 // ackOrder caches the order in which members acknowledged an entry to a leader.
-type copyOrder struct {
+type ackOrder struct {
 	leader raft.ID
 	term   raft.Term
 	index  raft.Index
@@ -31,8 +31,8 @@ func (r *Reader) arrivals(s *Instant, leader *state.MemberView, i raft.Index) []
 	o := &r.order
 	same := o.leader == leader.ID && o.term == leader.Raft.Term && o.index == i && o.yes == yes
 	if !same || o.last == nil || r.last == nil || o.last.ID > s.Pos || s.Event(o.last.ID) != o.last {
-		*o = copyOrder{leader.ID, leader.Raft.Term, i, yes, r.last, o.ids[:0]}
-		r.heard(s)
+		*o = ackOrder{leader.ID, leader.Raft.Term, i, yes, r.last, o.ids[:0]}
+		r.collectAcks(s)
 		if yes>>leader.ID&1 == 1 {
 			o.add(leader.ID) // it had the entry before it became leader
 		}
@@ -46,7 +46,7 @@ func (r *Reader) arrivals(s *Instant, leader *state.MemberView, i raft.Index) []
 
 // collectAcks scans the history backwards for acknowledgments, until it has found all of them or reaches the leader's
 // election.
-func (r *Reader) heard(s *Instant) {
+func (r *Reader) collectAcks(s *Instant) {
 	o, most := &r.order, bits.OnesCount32(r.order.yes)
 	for id := s.Pos; r.last != nil && id > 0 && len(o.ids) < most; id-- {
 		e := s.Event(id)
@@ -64,7 +64,7 @@ func (r *Reader) heard(s *Instant) {
 	}
 }
 
-func (o *copyOrder) add(id raft.ID) {
+func (o *ackOrder) add(id raft.ID) {
 	if !slices.Contains(o.ids, id) {
 		o.ids = append(o.ids, id)
 	}

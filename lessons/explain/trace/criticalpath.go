@@ -85,23 +85,23 @@ func (f *finder) plan() []Leg {
 		return append(plan, Leg{Stage: Commit, Member: w.Leader, Why: LeadershipLost, Other: w.Successor})
 	}
 	if f.decided != raft.None && f.decided != w.Leader {
-		plan = append(plan, Leg{Stage: Commit, Member: w.Leader, Why: LeadershipLost, Other: f.successor, To: f.crowned})
+		plan = append(plan, Leg{Stage: Commit, Member: w.Leader, Why: LeadershipLost, Other: f.successor, To: f.electedAt})
 	}
 	// f.by is None if the leader's own replica completed the quorum.
-	last, judge := cmp.Or(f.by, f.decided), f.decided
-	if judge == raft.None {
-		last, judge = f.nearest(), w.Leader
+	last, committer := cmp.Or(f.by, f.decided), f.decided
+	if committer == raft.None {
+		last, committer = f.nearest(), w.Leader
 	}
 	if last != w.Leader {
-		plan = append(plan, Leg{Stage: Append, Member: last, Why: Link, Other: judge})
+		plan = append(plan, Leg{Stage: Append, Member: last, Why: Link, Other: committer})
 	}
 	plan = append(plan, Leg{Stage: Write, Member: last, Why: Disk}, Leg{Stage: Sync, Member: last, Why: Disk})
-	if last != judge {
-		plan = append(plan, Leg{Stage: Ack, Member: last, Why: Link, Other: judge})
+	if last != committer {
+		plan = append(plan, Leg{Stage: Ack, Member: last, Why: Link, Other: committer})
 	}
-	plan = append(plan, Leg{Stage: Commit, Member: judge, Why: Leaderless})
-	if judge != w.Via {
-		plan = append(plan, Leg{Stage: Commit, Member: w.Via, Why: Link, Other: judge})
+	plan = append(plan, Leg{Stage: Commit, Member: committer, Why: Leaderless})
+	if committer != w.Via {
+		plan = append(plan, Leg{Stage: Commit, Member: w.Via, Why: Link, Other: committer})
 	}
 	return append(plan, Leg{Stage: Apply, Member: w.Via, Why: Work}, answer)
 }
@@ -110,7 +110,7 @@ func (f *finder) plan() []Leg {
 func (f *finder) walk(l Leg, s *Span) {
 	l.Who = l.Member
 	if l.Why == LeadershipLost {
-		if why, ok := f.ousted(); ok {
+		if why, ok := f.leadershipLossCause(); ok {
 			l.Why, l.Other = why, raft.None
 		}
 		f.w.Path = append(f.w.Path, l)

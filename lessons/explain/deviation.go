@@ -16,21 +16,21 @@ func DeviationFromEtcd(v *state.View) Deviation {
 	u := Deviation{Off: v.Config.DisabledEtcdRules()}
 	if v.Config.HasShortElectionTimeout() {
 		for _, m := range v.Members {
-			u.ShortTimeout = u.ShortTimeout || m.IsLeader() && heldUp(v, m)
+			u.ShortTimeout = u.ShortTimeout || m.IsLeader() && heartbeatsDelayed(v, m)
 		}
 	}
 	return u
 }
 
 // heartbeatsDelayed reports whether m's heartbeats may be delayed long enough to trigger an election.
-func heldUp(v *state.View, m *state.MemberView) bool {
+func heartbeatsDelayed(v *state.View, m *state.MemberView) bool {
 	t := &v.Config.Timing
-	patience := t.Ticks(t.ElectionMin - t.Heartbeat)
-	late := m.Paused || m.Disk.SlowerBy(patience)
+	tolerance := t.Ticks(t.ElectionMin - t.Heartbeat)
+	late := m.Paused || m.Disk.SlowerBy(tolerance)
 	for id := raft.ID(1); int(id) <= len(v.Members); id++ {
 		if id != m.ID {
 			l := v.Links.At(m.ID, id)
-			late = late || l.Delay >= patience || l.Loss > 0 || l.Holds(raft.MsgHeartbeat)
+			late = late || l.Delay >= tolerance || l.Loss > 0 || l.Holds(raft.MsgHeartbeat)
 		}
 	}
 	return late

@@ -34,69 +34,69 @@ const (
 	LogTooOld                      // the voter's log is more up to date than the candidate's
 	VoterHasLeader                 // the voter still hears from another leader
 	VoterUnreachable               // the voter is down, stalled or unreachable
-	hurdles
+	numBlockers
 )
 
 // Electabilities returns the Electability of each running voter that is not a leader.
-func (g *Connectivity) Chances() []Electability {
+func (g *Connectivity) Electabilities() []Electability {
 	if g.Conf == nil {
 		return nil
 	}
 	var out []Electability
 	for _, c := range g.View.Members {
-		if g.Runs(c.ID) && !c.IsLeader() && votes(&c.Raft.Conf, c.ID) && !g.View.IsRemoved(c.ID) {
-			out = append(out, g.chance(c))
+		if g.Running(c.ID) && !c.IsLeader() && isVoter(&c.Raft.Conf, c.ID) && !g.View.IsRemoved(c.ID) {
+			out = append(out, g.electability(c))
 		}
 	}
 	return out
 }
 
-func (g *Connectivity) chance(c *state.MemberView) Electability {
-	term, stands := c.Raft.Term+1, c.Raft.Role == raft.Candidate
-	if stands {
+func (g *Connectivity) electability(c *state.MemberView) Electability {
+	term, campaigning := c.Raft.Term+1, c.Raft.Role == raft.Candidate
+	if campaigning {
 		term = c.Raft.Term
 	}
 	out := g.attempt(c, term, 0)
-	if out.Wins || stands && out.Blocker == VoterAlreadyVoted {
+	if out.Wins || campaigning && out.Blocker == VoterAlreadyVoted {
 		return out
 	}
 	for _, m := range g.View.Members { // it will learn of later terms
 		term = max(term, m.Raft.Term+1)
 	}
 	out = g.attempt(c, term, 1)
-	for try := 2; out.Blocker == VoterHasLeader && try < mostTries; try++ {
+	for try := 2; out.Blocker == VoterHasLeader && try < maxAttempts; try++ {
 		out = g.attempt(c, term, try)
 	}
 	return out
 }
 
 // maxAttempts bounds the campaigns simulated while waiting for voters with slow clocks to give up on a silent leader.
-const mostTries = 10
+const maxAttempts = 10
 
 // attempt predicts whether c wins term after the given number of failed campaigns.
-func (g *Connectivity) attempt(c *state.MemberView, term raft.Term, vain int) Electability {
+func (g *Connectivity) attempt(c *state.MemberView, term raft.Term, failed int) Electability {
 	out := Electability{Who: c.ID}
-	asks := g.asksAt(c)
-	var against [hurdles]int
+	asks := g.campaignTime(c)
+	var against [numBlockers]int
 	for _, v := range g.View.Members {
-		if !votes(&c.Raft.Conf, v.ID) {
+		if !isVoter(&c.Raft.Conf, v.ID) {
 			continue
 		}
-		h := g.hurdle(c, v, term, asks, vain)
+		h := g.voterBlocker(c, v, term, asks, failed)
 		if h == NotBlocked {
 			out.Votes.add(v.ID)
 		}
 		against[h]++
 	}
-	if out.Blocker = g.keptFromAsking(c, asks); out.Blocker != NotBlocked {
+	if out.Blocker = g.candidateBlocker(c, asks); out.Blocker != NotBlocked {
 		return out
 	}
-	if out.Wins = g.decides(&c.Raft.Conf, &out.Votes); out.Wins {
+	if out.Wins = g.isQuorum(&c.Raft.Conf, &out.Votes); out.Wins {
 		return out
 	}
 	out.Blocker = VoterUnreachable
 	for h := VoterAlreadyVoted; h < VoterUnreachable; h++ {
-		if out.Votes.Len()+against[h] >= g.enough(len(c.Raft.Conf.Voters)) {
+		if out.Votes.Len()+against[h] >= g.quorumOf(len(c.Raft.Conf.Voters)) {
 			out.Blocker = h // it would win without this blocker
 			break
 		}
@@ -109,7 +109,7 @@ func (c *Electability) Evidence() Evidence {
 	p := Evidence{Mark: Holds, Statement: CanWin, Who: c.Who, Members: c.Votes}
 	if !c.Wins {
 		p.Mark = Fails
-		p.Statement = [hurdles]Statement{
+		p.Statement = [numBlockers]Statement{
 			BlockedByClock: TimerStopped, BlockedByDisk: DiskStalled, CandidateHasLeader: HasLeader,
 			LogTooOld: LogBehind, VoterAlreadyVoted: VotesTaken, VoterHasLeader: VotersHaveLeader, VoterUnreachable: TooFewVotes,
 		}[c.Blocker]
@@ -118,12 +118,12 @@ func (c *Electability) Evidence() Evidence {
 }
 
 // isVoter reports whether id is a voter in conf, in either half if conf is joint.
-func votes(conf *raft.ConfState, id raft.ID) bool {
+func isVoter(conf *raft.ConfState, id raft.ID) bool {
 	return slices.Contains(conf.Voters, id) || slices.Contains(conf.VotersOutgoing, id)
 }
 
 // isQuorum reports whether m is a quorum of conf, in both halves if conf is joint.
-func (g *Connectivity) decides(conf *raft.ConfState, m *Members) bool {
+func (g *Connectivity) isQuorum(conf *raft.ConfState, m *Members) bool {
 	for _, half := range [...][]raft.ID{conf.Voters, conf.VotersOutgoing} {
 		n := 0
 		for _, id := range half {
@@ -131,7 +131,7 @@ func (g *Connectivity) decides(conf *raft.ConfState, m *Members) bool {
 				n++
 			}
 		}
-		if len(half) > 0 && n < g.enough(len(half)) {
+		if len(half) > 0 && n < g.quorumOf(len(half)) {
 			return false
 		}
 	}
@@ -140,35 +140,35 @@ func (g *Connectivity) decides(conf *raft.ConfState, m *Members) bool {
 
 // campaignTime returns when c will request votes: now if it is campaigning, or else when its timer expires. A
 // pre-candidate reverts to follower when it hears from a leader.
-func (g *Connectivity) asksAt(c *state.MemberView) clock.Time {
-	if c.Raft.Role == raft.Candidate || g.handed(c) {
+func (g *Connectivity) campaignTime(c *state.MemberView) clock.Time {
+	if c.Raft.Role == raft.Candidate || g.isTransferee(c) {
 		return g.View.At
 	}
 	asks := g.View.At
 	if c.Raft.Role == raft.Follower {
 		asks = g.after(c, max(asks, c.Disk.BusyUntil), max(1, c.Raft.Timeout-c.Raft.Elapsed))
 	}
-	if last := g.wound(c); last > 0 && (last <= asks || c.Raft.Role == raft.PreCandidate) {
+	if last := g.lastTimerReset(c); last > 0 && (last <= asks || c.Raft.Role == raft.PreCandidate) {
 		return g.after(c, last, c.Raft.Timeout)
 	}
 	return asks
 }
 
 // candidateBlocker returns the reason why c will not request votes, or NotBlocked.
-func (g *Connectivity) keptFromAsking(c *state.MemberView, asks clock.Time) VoteBlocker {
+func (g *Connectivity) candidateBlocker(c *state.MemberView, asks clock.Time) VoteBlocker {
 	switch {
-	case asks == never, g.after(c, g.View.At, 1) == never && !g.asking(c):
+	case asks == never, g.after(c, g.View.At, 1) == never && !g.votesInFlight(c):
 		return BlockedByClock
-	case g.tooSlow(c) && !(c.Raft.Role == raft.Candidate && g.asking(c)):
+	case g.tooSlow(c) && !(c.Raft.Role == raft.Candidate && g.votesInFlight(c)):
 		return BlockedByDisk
-	case c.Raft.Role != raft.Candidate && g.hears(c) <= asks && !g.handed(c):
+	case c.Raft.Role != raft.Candidate && g.nextHeartbeat(c) <= asks && !g.isTransferee(c):
 		return CandidateHasLeader
 	}
 	return NotBlocked
 }
 
 // votesInFlight reports whether any of c's vote requests, or responses to them, are outstanding.
-func (g *Connectivity) asking(c *state.MemberView) bool {
+func (g *Connectivity) votesInFlight(c *state.MemberView) bool {
 	about := func(m *transport.Message) bool {
 		switch m.Type {
 		case raft.MsgVote, raft.MsgPreVote:
@@ -178,7 +178,7 @@ func (g *Connectivity) asking(c *state.MemberView) bool {
 		}
 		return false
 	}
-	waits := func(m *state.MemberView) bool { return slices.ContainsFunc(m.Inbox, about) || stores(m, c) }
+	waits := func(m *state.MemberView) bool { return slices.ContainsFunc(m.Inbox, about) || persistingVote(m, c) }
 	return c.Raft.Role != raft.Follower && (c.Disk.Saving || slices.ContainsFunc(g.View.Members, waits) ||
 		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return about(f.Message) }))
 }
@@ -186,11 +186,11 @@ func (g *Connectivity) asking(c *state.MemberView) bool {
 // tooSlow reports whether persisting a vote would take m longer than the election timeout or would fail fatally.
 func (g *Connectivity) tooSlow(m *state.MemberView) bool {
 	t := g.timing()
-	return max(m.Disk.FsyncLatency, m.Disk.BusyUntil-g.View.At) > t.Ticks(t.ElectionMin) || g.breaks(m)
+	return max(m.Disk.FsyncLatency, m.Disk.BusyUntil-g.View.At) > t.Ticks(t.ElectionMin) || g.nextWriteFatal(m)
 }
 
 // nextWriteFatal reports whether m's next WAL write will fail and stop the member.
-func (g *Connectivity) breaks(m *state.MemberView) bool {
+func (g *Connectivity) nextWriteFatal(m *state.MemberView) bool {
 	return g.View.Config.On(config.StopOnFsyncError) && slices.ContainsFunc(m.Disk.Faults, func(f disk.Fault) bool {
 		return (f.File == "" || f.File == "wal") && (f.Kind == disk.SyncError || f.Kind == disk.Full && f.N == 0)
 	})
@@ -204,7 +204,7 @@ func (g *Connectivity) held(c, v *state.MemberView) bool {
 	if c.Raft.Role != raft.Candidate {
 		takes += there.Delay
 	}
-	return back.Holds(raft.MsgVoteResp) || there.Holds(raft.MsgVote) && !g.asked(c, v) ||
+	return back.Holds(raft.MsgVoteResp) || there.Holds(raft.MsgVote) && !g.requestDelivered(c, v) ||
 		c.Raft.Role == raft.Follower && g.View.Config.On(config.RulePreVote) &&
 			(there.Holds(raft.MsgPreVote) || back.Holds(raft.MsgPreVoteResp)) ||
 		takes > 0 && takes >= g.after(c, g.View.At, g.timing().ElectionMax)-g.View.At
@@ -212,19 +212,19 @@ func (g *Connectivity) held(c, v *state.MemberView) bool {
 
 // voterBlocker returns the reason why v would reject a vote request that c sends for term at time asks or later, or
 // NotBlocked (Raft §5.2, §5.4.1).
-func (g *Connectivity) hurdle(c, v *state.MemberView, term raft.Term, asks clock.Time, vain int) VoteBlocker {
-	stands := c.Raft.Role == raft.Candidate
+func (g *Connectivity) voterBlocker(c, v *state.MemberView, term raft.Term, asks clock.Time, failed int) VoteBlocker {
+	campaigning := c.Raft.Role == raft.Candidate
 	o := &v.Raft
 	switch {
-	case v == c, stands && g.given(c, v):
+	case v == c, campaigning && g.given(c, v):
 		return NotBlocked
-	case !g.Talk(c.ID, v.ID) && !g.asked(c, v), g.tooSlow(v), gone(v, c), g.held(c, v):
+	case !g.Connected(c.ID, v.ID) && !g.requestDelivered(c, v), g.tooSlow(v), knowsRemoved(v, c), g.held(c, v):
 		return VoterUnreachable
 	case g.behind(&c.Raft, o):
 		return LogTooOld
 	case term < o.Term, term == o.Term && o.Vote != c.ID && (o.Vote != raft.None || o.Lead != raft.None):
 		return VoterAlreadyVoted
-	case term > o.Term && g.listens(c, v, asks, vain):
+	case term > o.Term && g.inLease(c, v, asks, failed):
 		return VoterHasLeader
 	}
 	return NotBlocked
@@ -236,33 +236,33 @@ func (g *Connectivity) given(c, v *state.MemberView) bool {
 		return m.Type == raft.MsgVoteResp && m.From == v.ID && m.To == c.ID && m.Term == c.Raft.Term && !m.Reject
 	}
 	return slices.ContainsFunc(c.Raft.Votes, func(x raft.Vote) bool { return x.ID == v.ID && x.Granted }) ||
-		g.Runs(v.ID) && stores(v, c) && g.open(v.ID, c.ID) && !g.Link(v.ID, c.ID).Holds(raft.MsgVoteResp) ||
+		g.Running(v.ID) && persistingVote(v, c) && g.open(v.ID, c.ID) && !g.Link(v.ID, c.ID).Holds(raft.MsgVoteResp) ||
 		slices.ContainsFunc(c.Inbox, yes) ||
 		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return !f.Lost && !f.Held && yes(f.Message) })
 }
 
 // persistingVote reports whether v has voted for c and will respond once the vote is synced.
-func stores(v, c *state.MemberView) bool {
+func persistingVote(v, c *state.MemberView) bool {
 	return v.Up && v != c && v.Raft.Vote == c.ID && v.Raft.Term == c.Raft.Term && v.Disk.Saving
 }
 
 // requestDelivered reports whether c's vote request is in the inbox of v, and v can respond.
-func (g *Connectivity) asked(c, v *state.MemberView) bool {
-	return g.Runs(v.ID) && g.open(v.ID, c.ID) && slices.ContainsFunc(v.Inbox, func(m *transport.Message) bool {
+func (g *Connectivity) requestDelivered(c, v *state.MemberView) bool {
+	return g.Running(v.ID) && g.open(v.ID, c.ID) && slices.ContainsFunc(v.Inbox, func(m *transport.Message) bool {
 		return m.Type == raft.MsgVote && m.From == c.ID && m.Term == c.Raft.Term
 	})
 }
 
 // inLease reports whether v would ignore c's request because it has heard from a leader within the election timeout.
-func (g *Connectivity) listens(c, v *state.MemberView, asks clock.Time, vain int) bool {
+func (g *Connectivity) inLease(c, v *state.MemberView, asks clock.Time, failed int) bool {
 	switch {
-	case v.Raft.Lease == 0, g.handed(c):
+	case v.Raft.Lease == 0, g.isTransferee(c):
 		return false
 	case v.IsLeader():
 		return true
 	}
 	free := g.View.At
-	if last := g.wound(v); last > 0 {
+	if last := g.lastTimerReset(v); last > 0 {
 		free = g.after(v, last, v.Raft.Lease)
 	} else if v.Raft.Lead != raft.None {
 		free = g.after(v, max(g.View.At, v.Disk.BusyUntil), v.Raft.Lease-v.Raft.Elapsed)
@@ -271,33 +271,33 @@ func (g *Connectivity) listens(c, v *state.MemberView, asks clock.Time, vain int
 		free += g.timing().Tick // a tick that is due now may not have fired yet
 	}
 	if free <= asks {
-		return g.hears(v) <= asks
+		return g.nextHeartbeat(v) <= asks
 	}
-	asks = g.after(c, asks, vain*c.Raft.Timeout)
-	return free > asks || g.hears(v) <= asks || g.hears(c) <= asks
+	asks = g.after(c, asks, failed*c.Raft.Timeout)
+	return free > asks || g.nextHeartbeat(v) <= asks || g.nextHeartbeat(c) <= asks
 }
 
 // isTransferee reports whether leadership is being transferred to the member, in which case voters do not ignore its
 // requests.
-func (g *Connectivity) handed(to *state.MemberView) bool {
+func (g *Connectivity) isTransferee(to *state.MemberView) bool {
 	told := func(m *transport.Message) bool {
 		return m.Type == raft.MsgTimeoutNow && m.To == to.ID || m.Type == raft.MsgVote && m.Transfer && m.From == to.ID
 	}
 	return slices.ContainsFunc(to.Inbox, told) ||
 		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return !f.Lost && !f.Held && told(f.Message) }) ||
-		slices.ContainsFunc(g.View.Members, func(m *state.MemberView) bool { return m.IsLeader() && g.willHand(m, to) })
+		slices.ContainsFunc(g.View.Members, func(m *state.MemberView) bool { return m.IsLeader() && g.willTransfer(m, to) })
 }
 
 // willTransfer reports whether lead has yet to send MsgTimeoutNow to the member, which it does once that member has
 // caught up.
-func (g *Connectivity) willHand(lead, to *state.MemberView) bool {
+func (g *Connectivity) willTransfer(lead, to *state.MemberView) bool {
 	if lead.Raft.Transferee != to.ID {
 		return false
 	}
 	lags := slices.ContainsFunc(lead.Raft.Progress, func(p raft.Progress) bool {
 		return p.ID == to.ID && p.Match < lead.Raft.Last
 	})
-	return to.Raft.Role == raft.Candidate || g.Talk(lead.ID, to.ID) && (lags || lead.Disk.BusyUntil > g.View.At)
+	return to.Raft.Role == raft.Candidate || g.Connected(lead.ID, to.ID) && (lags || lead.Disk.BusyUntil > g.View.At)
 }
 
 // behind reports whether log a is less up to date than b: it has a lower last term, or the same term and fewer entries.

@@ -13,15 +13,15 @@ import (
 
 // violation summarizes how an invariant came to be violated. For a lost write it lists the events after the write;
 // otherwise it lists the causes of the violating event.
-func (q *answerer) broken() {
+func (q *explainer) violation() {
 	if q.a.Situation.Violation.Name == "" {
 		q.a.Situation.Violation = q.s.Violation
 	}
 	q.a.Situation.Suspect = q.r.blames(q.s, &q.a.Situation)
 	q.rulesOff()
-	ordered := q.ordered(&q.a.Situation.Suspect)
+	ordered := q.blamedCommand(&q.a.Situation.Suspect)
 	if op := q.lostOp(); op != nil {
-		q.told(op)
+		q.clientStatus(op)
 		q.since(op)
 		if have := q.r.holders(op); have.Len() > 0 {
 			q.add(Plain, StillStoredOn, Evidence{Value: q.a.Situation.Value, Members: have})
@@ -36,12 +36,12 @@ func (q *answerer) broken() {
 		return
 	}
 	if !q.emptied(b.Member) && !ordered {
-		q.led()
+		q.causalChain()
 	}
 }
 
 // rulesOff lists the safety rules that are disabled.
-func (q *answerer) rulesOff() {
+func (q *explainer) rulesOff() {
 	c := q.g.View.Config
 	if c == nil {
 		return
@@ -54,7 +54,7 @@ func (q *answerer) rulesOff() {
 }
 
 // blamedCommand adds the command that introduced x and reports whether it did. Disabled rules are left to rulesOff.
-func (q *answerer) ordered(x *Suspect) bool {
+func (q *explainer) blamedCommand(x *Suspect) bool {
 	e := q.event(x.Event)
 	if e == nil || e.Command() == nil || x.Cause == RuleDisabled {
 		return false
@@ -64,7 +64,7 @@ func (q *answerer) ordered(x *Suspect) bool {
 }
 
 // fewVotes adds the votes that elected a leader and the number that it should have needed.
-func (q *answerer) fewVotes(b *invariant.Violation) {
+func (q *explainer) fewVotes(b *invariant.Violation) {
 	var yes Members
 	if m := q.g.Member(b.Member); m != nil && m.Raft.Term == b.Term {
 		for _, id := range byArrival(m.Raft.Votes) {
@@ -72,37 +72,37 @@ func (q *answerer) fewVotes(b *invariant.Violation) {
 		}
 	}
 	q.group(Plain, GrantedBy, &yes)
-	q.add(Fails, VoteCount, Evidence{N: b.N, Need: b.Of/2 + 1})
+	q.add(Fails, VoteCount, Evidence{N: b.N, Quorum: b.Of/2 + 1})
 	q.add(Fails, BecameLeader, Evidence{Who: b.Member})
 }
 
 // maxSteps is the maximum number of steps in the explanation of a violation.
-const stepsMost = 4
+const maxSteps = 4
 
 // since lists the latest crashes, restarts and elections after a write.
-func (q *answerer) since(op *api.Op) {
+func (q *explainer) since(op *api.Op) {
 	var steps []Evidence
 	for id := q.began(op.ID) + 1; id <= q.s.Pos; id++ {
 		e := q.event(id)
 		if e == nil {
 			break
 		}
-		if p := fall(e); p.Statement != NoStatement {
+		if p := lossStep(e); p.Statement != NoStatement {
 			steps = append(steps, p)
 		}
 	}
-	q.a.Evidence = append(q.a.Evidence, steps[max(0, len(steps)-stepsMost+1):]...)
+	q.a.Evidence = append(q.a.Evidence, steps[max(0, len(steps)-maxSteps+1):]...)
 }
 
 // faultStatements maps the changes that can contribute to a lost write to statements.
-var falls = map[fault.Kind]Statement{
+var faultStatements = map[fault.Kind]Statement{
 	fault.Killed: WereKilled, fault.PowerLost: LostPower, fault.Started: WereRestarted,
 }
 
 // lossStep returns e as a step in the loss of a write, or the zero Evidence if e is irrelevant.
-func fall(e *event.Event) Evidence {
+func lossStep(e *event.Event) Evidence {
 	for i := range e.Changes {
-		p := Evidence{Statement: falls[e.Changes[i].Kind]}
+		p := Evidence{Statement: faultStatements[e.Changes[i].Kind]}
 		if p.Statement == NoStatement {
 			continue
 		}
@@ -118,17 +118,17 @@ func fall(e *event.Event) Evidence {
 }
 
 // eventStatements maps the kinds of events shown in a causal chain to statements.
-var deeds = map[event.Kind]Statement{
+var eventStatements = map[event.Kind]Statement{
 	event.UserCommand: CommandIssued, event.ClientRequest: RequestSent, event.Handle: MessageReceived, event.WALWrite: WALWritten,
 	event.FsyncDone: WALSynced, event.Apply: EntryApplied, event.ClientResponse: ResponseReceived,
 }
 
 // causalChain lists the events that led to the violation, oldest first.
-func (q *answerer) led() {
+func (q *explainer) causalChain() {
 	var steps []Evidence
-	for e := q.event(q.a.Situation.Event); e != nil && len(steps) < stepsMost; e = q.before(e) {
-		if fact := deeds[e.EffectiveKind()]; fact != NoStatement {
-			steps = append(steps, q.deed(e, fact))
+	for e := q.event(q.a.Situation.Event); e != nil && len(steps) < maxSteps; e = q.before(e) {
+		if stmt := eventStatements[e.EffectiveKind()]; stmt != NoStatement {
+			steps = append(steps, q.eventEvidence(e, stmt))
 		}
 	}
 	if len(steps) > 0 {
@@ -138,8 +138,8 @@ func (q *answerer) led() {
 	q.a.Evidence = append(q.a.Evidence, steps...)
 }
 
-func (q *answerer) deed(e *event.Event, fact Statement) Evidence {
-	p := Evidence{Statement: fact, Who: e.Member}
+func (q *explainer) eventEvidence(e *event.Event, stmt Statement) Evidence {
+	p := Evidence{Statement: stmt, Who: e.Member}
 	if o := find(q.g.View, e.Op); o != nil {
 		p.Client = o.Client()
 	}
@@ -153,7 +153,7 @@ func (q *answerer) deed(e *event.Event, fact Statement) Evidence {
 }
 
 // lostOp returns the operation whose write was lost, or nil.
-func (q *answerer) lostOp() *api.Op {
+func (q *explainer) lostOp() *api.Op {
 	m := &q.a.Situation
 	if m.Kind != LostWrite {
 		return nil
@@ -170,7 +170,7 @@ func (q *answerer) lostOp() *api.Op {
 }
 
 // began returns the ID of the command event that started an operation.
-func (q *answerer) began(op api.OpID) uint64 {
+func (q *explainer) began(op api.OpID) uint64 {
 	for id := q.s.Pos; id > 0; id-- {
 		if e := q.event(id); e == nil || e.Kind == event.UserCommand && e.Op == op {
 			return id

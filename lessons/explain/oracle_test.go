@@ -10,28 +10,28 @@ import (
 	"etcdscope/raft"
 )
 
-// witness has seen every event and remembers all of it: leaders, votes, what is on which disk, what clients were told.
-// It works all of that out from what happened, where package explain looks at how things are.
-type witness struct {
+// oracle tracks leaders, votes, disk contents and client responses. It derives them from all events, whereas package
+// explain mostly reads the current view.
+type oracle struct {
 	view      *state.View
 	events    map[uint64]*event.Event
 	lives     map[raft.ID]uint32 // incarnations
 	leads     map[raft.ID]raft.Term
-	stands    map[raft.ID]ballot // members that ask for votes, or whether they could win
+	stands    map[raft.ID]ballot // candidates and pre-candidates
 	votes     map[ballot][]vote
-	logs      map[raft.ID]map[raft.Index]raft.Term // all that a log ever had, newest term
+	logs      map[raft.ID]map[raft.Index]raft.Term // every entry a log ever had, with its latest term
 	had       map[holding]bool
 	disks     map[raft.ID]map[raft.Index]raft.Term
 	installed map[raft.ID]raft.Index
 	committed map[raft.Index]raft.Term
-	last      raft.Index // of committed
+	last      raft.Index // last index in committed
 	applied   map[holding]bool
-	acked     map[string]int64     // newest revision of a key that a client knows to be written
-	asked     map[api.OpID]int64   // that revision, when a read was asked for
-	answers   map[api.OpID]*string // what clients were told, "" is done
-	split     map[raft.Term]bool   // terms of which it was said that no candidate can win them
+	acked     map[string]int64     // latest acknowledged revision of each key
+	asked     map[api.OpID]int64   // that revision at the time of each read's call
+	answers   map[api.OpID]*string // error returned to each client; "" for success
+	split     map[raft.Term]bool   // terms that were reported as split
 	wrong     string
-	clerk
+	clientOracle
 }
 
 type ballot struct {
@@ -40,7 +40,7 @@ type ballot struct {
 	pre  bool
 }
 
-// vote is a yes on its way to a candidate.
+// vote is a granted vote, which may still be in flight.
 type vote struct {
 	from    raft.ID
 	counted bool
@@ -53,26 +53,26 @@ type holding struct {
 	term  raft.Term
 }
 
-func newWitness() witness {
-	return witness{
+func newOracle() oracle {
+	return oracle{
 		events: map[uint64]*event.Event{}, lives: map[raft.ID]uint32{}, leads: map[raft.ID]raft.Term{},
 		stands: map[raft.ID]ballot{},
 		votes:  map[ballot][]vote{}, logs: map[raft.ID]map[raft.Index]raft.Term{}, had: map[holding]bool{},
 		disks: map[raft.ID]map[raft.Index]raft.Term{}, installed: map[raft.ID]raft.Index{},
 		committed: map[raft.Index]raft.Term{}, applied: map[holding]bool{}, acked: map[string]int64{},
 		asked: map[api.OpID]int64{}, answers: map[api.OpID]*string{}, split: map[raft.Term]bool{},
-		clerk: newClerk(),
+		clientOracle: newClerk(),
 	}
 }
 
-// see remembers what an event brought about.
-func (w *witness) see(e *event.Event, v *state.View) {
+// see records the effects of an event.
+func (w *oracle) see(e *event.Event, v *state.View) {
 	w.view, w.events[e.ID] = v, e
 	w.note(e, v)
 	for _, m := range v.Members {
 		if !m.Up || m.Incarnation != w.lives[m.ID] {
 			if w.lives[m.ID] != m.Incarnation {
-				w.store(m, m.Raft.Last) // it has read back what its files have
+				w.store(m, m.Raft.Last) // it has replayed its WAL
 			}
 			w.lives[m.ID] = m.Incarnation
 			delete(w.leads, m.ID)
@@ -106,8 +106,8 @@ func (w *witness) see(e *event.Event, v *state.View) {
 	}
 }
 
-// fact remembers what a member did in Raft.
-func (w *witness) fact(e *event.Event, f *raft.TraceEvent) {
+// fact records a Raft trace event.
+func (w *oracle) fact(e *event.Event, f *raft.TraceEvent) {
 	switch f.Kind {
 	case raft.TraceElected:
 		w.leads[e.Member] = f.Term
@@ -119,7 +119,7 @@ func (w *witness) fact(e *event.Event, f *raft.TraceEvent) {
 		b := ballot{e.Member, f.Term, f.Kind == raft.TracePreCandidate}
 		w.stands[e.Member] = b
 		for i := range w.votes[b] {
-			w.votes[b][i].counted = false // it asks once more whether it could win the same term
+			w.votes[b][i].counted = false // it repeats the pre-vote for the same term
 		}
 		if w.vote(b, e.Member) == nil {
 			w.votes[b] = append(w.votes[b], vote{from: e.Member})
@@ -133,7 +133,8 @@ func (w *witness) fact(e *event.Event, f *raft.TraceEvent) {
 			w.votes[b] = append(w.votes[b], vote{from: e.Member})
 		}
 	case raft.TraceVoteCounted:
-		if b := (ballot{e.Member, f.Term, f.PreVote}); f.Old == 0 && f.N > w.counted(b) { // the first answer counts
+		// Only the first response counts.
+		if b := (ballot{e.Member, f.Term, f.PreVote}); f.Old == 0 && f.N > w.counted(b) {
 			w.count(b, f.Peer)
 		}
 	case raft.TraceCommit:
@@ -143,7 +144,7 @@ func (w *witness) fact(e *event.Event, f *raft.TraceEvent) {
 	}
 }
 
-func (w *witness) vote(b ballot, from raft.ID) *vote {
+func (w *oracle) vote(b ballot, from raft.ID) *vote {
 	for i := range w.votes[b] {
 		if w.votes[b][i].from == from {
 			return &w.votes[b][i]
@@ -152,8 +153,8 @@ func (w *witness) vote(b ballot, from raft.ID) *vote {
 	return nil
 }
 
-// counted is how many votes were counted.
-func (w *witness) counted(b ballot) (n int) {
+// counted returns the number of votes that the candidate has counted.
+func (w *oracle) counted(b ballot) (n int) {
 	for _, v := range w.votes[b] {
 		if v.counted {
 			n++
@@ -162,20 +163,20 @@ func (w *witness) counted(b ballot) (n int) {
 	return n
 }
 
-// count moves a vote behind those that were counted before it.
-func (w *witness) count(b ballot, from raft.ID) {
+// count marks a vote as counted and orders it after those counted earlier.
+func (w *oracle) count(b ballot, from raft.ID) {
 	all := slices.DeleteFunc(w.votes[b], func(x vote) bool { return x.from == from })
 	w.votes[b] = all
 	w.votes[b] = slices.Insert(all, w.counted(b), vote{from: from, counted: true})
 }
 
-func (w *witness) lose(b ballot, from raft.ID) {
+func (w *oracle) lose(b ballot, from raft.ID) {
 	if x := w.vote(b, from); x != nil {
 		x.lost = true
 	}
 }
 
-func (w *witness) commit(e *event.Event, f *raft.TraceEvent) {
+func (w *oracle) commit(e *event.Event, f *raft.TraceEvent) {
 	m := w.view.Members[e.Member-1]
 	for i := raft.Index(f.Old) + 1; i <= f.Index; i++ {
 		if x, ok := m.Raft.Entry(i); ok {
@@ -185,8 +186,8 @@ func (w *witness) commit(e *event.Event, f *raft.TraceEvent) {
 	}
 }
 
-// log remembers what a member's log has had, from the end to what is known.
-func (w *witness) log(m *state.MemberView) {
+// log records a member's entries, from the end of its log back to those already known.
+func (w *oracle) log(m *state.MemberView) {
 	known := w.logs[m.ID]
 	if known == nil {
 		known = map[raft.Index]raft.Term{}
@@ -202,8 +203,8 @@ func (w *witness) log(m *state.MemberView) {
 	}
 }
 
-// store remembers what has reached a disk: the log up to an index.
-func (w *witness) store(m *state.MemberView, last raft.Index) {
+// store records that a member's log is on disk up to an index.
+func (w *oracle) store(m *state.MemberView, last raft.Index) {
 	on := w.disks[m.ID]
 	if on == nil {
 		on = map[raft.Index]raft.Term{}
@@ -218,8 +219,8 @@ func (w *witness) store(m *state.MemberView, last raft.Index) {
 	}
 }
 
-// told remembers the answer to a client.
-func (w *witness) told(e *event.Event) {
+// told records the response to a client.
+func (w *oracle) told(e *event.Event) {
 	i := slices.IndexFunc(w.view.Ops, func(o *api.Op) bool { return o.ID == e.Op })
 	if i < 0 || w.view.Ops[i].State == api.OpPending {
 		return
@@ -234,11 +235,11 @@ func (w *witness) told(e *event.Event) {
 	}
 }
 
-// leader says whether a member leads a term.
-func (w *witness) leader(id raft.ID) bool { return w.leads[id] > 0 }
+// leader reports whether a member is the leader of a term.
+func (w *oracle) leader(id raft.ID) bool { return w.leads[id] > 0 }
 
-// hears says whether what one member sends reaches the other and comes back.
-func (w *witness) hears(a, b raft.ID) bool {
+// hears reports whether two members can exchange messages in both directions.
+func (w *oracle) hears(a, b raft.ID) bool {
 	for _, id := range []raft.ID{a, b} {
 		if m := w.view.Members[id-1]; !m.Up || m.Paused {
 			return false
@@ -247,14 +248,14 @@ func (w *witness) hears(a, b raft.ID) bool {
 	return a == b || w.open(a, b) && w.open(b, a)
 }
 
-// open says whether anything gets over a link.
-func (w *witness) open(from, to raft.ID) bool {
+// open reports whether any message can pass over a link.
+func (w *oracle) open(from, to raft.ID) bool {
 	l := w.view.Links.At(from, to)
-	return !l.Cut && l.Loss < 100 && !l.Holds(raft.MsgSnap) // which is held with everything else
+	return !l.Cut && l.Loss < 100 && !l.Holds(raft.MsgSnap) // MsgSnap is held only if all types are
 }
 
-// decides says whether a member can commit alone with those it hears.
-func (w *witness) decides(id raft.ID) bool {
+// decides reports whether a member and those it hears form a quorum.
+func (w *oracle) decides(id raft.ID) bool {
 	conf := &w.view.Members[id-1].Raft.Conf
 	for _, half := range [][]raft.ID{conf.Voters, conf.VotersOutgoing} {
 		n := 0
@@ -270,8 +271,8 @@ func (w *witness) decides(id raft.ID) bool {
 	return true
 }
 
-// works says whether there is a leader that can commit.
-func (w *witness) works() bool {
+// works reports whether there is a leader that can commit.
+func (w *oracle) works() bool {
 	for id := range w.leads {
 		if w.decides(id) {
 			return true
@@ -280,7 +281,7 @@ func (w *witness) works() bool {
 	return false
 }
 
-// keeps says whether a disk has an entry, or a snapshot in its place.
-func (w *witness) keeps(id raft.ID, i raft.Index, term raft.Term) bool {
+// keeps reports whether a disk has an entry or a snapshot that covers it.
+func (w *oracle) keeps(id raft.ID, i raft.Index, term raft.Term) bool {
 	return w.disks[id][i] == term || w.installed[id] >= i
 }

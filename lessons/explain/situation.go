@@ -138,7 +138,7 @@ type Situation struct {
 type IDSet uint16
 
 // setOfSeveral returns members as a set, or the empty set if there are fewer than two.
-func crowd(members []raft.ID) (c IDSet) {
+func setOfSeveral(members []raft.ID) (c IDSet) {
 	if len(members) < 2 {
 		return 0
 	}

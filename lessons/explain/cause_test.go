@@ -11,8 +11,8 @@ import (
 	"etcdscope/raft"
 )
 
-// TestDeedsOfOneCommand: of several deeds the first is told, whatever the command is called.
-func TestDeedsOfOneCommand(t *testing.T) {
+// TestFirstChangeIsReported checks that the first of a command's changes is reported, regardless of the command.
+func TestFirstChangeIsReported(t *testing.T) {
 	s := played(t, 5, "run 500ms", "isolate n2", "poweroff n2")
 	dark := fault.Change{Kind: fault.PowerLost, Members: []raft.ID{2}}
 	apart := fault.Change{Kind: fault.Partitioned}
@@ -23,14 +23,14 @@ func TestDeedsOfOneCommand(t *testing.T) {
 		sc := forged(s, &unplug)
 		var r explain.Reader
 		if m := r.Read(sc); m.Kind != want || m.Event != unplug.ID {
-			t.Errorf("%v is told as %v of event %d: want %v", deeds, m.Kind, m.Event, want)
+			t.Errorf("%v is reported as %v of event %d: want %v", deeds, m.Kind, m.Event, want)
 		}
 	}
 }
 
-// TestBlameOfOneDeed: where members run again and the network is still cut, the cut is to blame, not the loss of power
-// that the same command brought.
-func TestBlameOfOneDeed(t *testing.T) {
+// TestBlameOfOneChange checks that a lasting partition is blamed, not an already repaired power loss from the same
+// command.
+func TestBlameOfOneChange(t *testing.T) {
 	s := played(t, 3, "run 500ms", "isolate n2,n3", "poweroff n2,n3")
 	unplug := event.Event{ID: s.Pos(), At: s.Now(), Kind: event.UserCommand, Changes: []fault.Change{
 		{Kind: fault.PowerLost, Members: []raft.ID{2, 3}}, {Kind: fault.Partitioned, Members: []raft.ID{2, 3}},
@@ -46,7 +46,7 @@ func TestBlameOfOneDeed(t *testing.T) {
 			t.Fatal(err)
 		}
 		then := forged(s, &unplug)
-		then.Asked = why.Blamed
+		then.Change = why.Blamed
 		if m := explain.AfterEvent(then); m.Kind != want || m.Event != unplug.ID {
 			t.Errorf("%v of event %d is to blame, want %v", m.Kind, m.Event, want)
 		}
@@ -59,7 +59,7 @@ func TestBlameOfOneDeed(t *testing.T) {
 	}
 }
 
-// played is a run in which some lines were given.
+// played returns a session in which the given commands have run.
 func played(t *testing.T, nodes int, lines ...string) *session.Session {
 	s, err := session.New(config.Config{Nodes: nodes}, session.Options{Dir: t.TempDir()})
 	if err != nil {
@@ -78,7 +78,7 @@ func played(t *testing.T, nodes int, lines ...string) *session.Session {
 	return s
 }
 
-// forged is the present of a run in whose past another event stands.
+// forged returns the current instant of a run with one past event replaced.
 func forged(s *session.Session, other *event.Event) *explain.Instant {
 	sc := scene(s)
 	sc.Event = func(id uint64) *event.Event {

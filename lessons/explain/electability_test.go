@@ -21,35 +21,34 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestWhoCanWinDoes asks in random runs which members can win an election. Then a clone of the world goes on, in which
-// only the member in question stands for election. One that is said to be unable to win must not win before something
-// else changes; one that is said to be able to must win when its messages get through.
-func TestWhoCanWinDoes(t *testing.T) {
+// TestElectability checks predictions in random runs against a clone in which only the member in question campaigns. A
+// predicted loser must not win before something else changes; a predicted winner must win if its messages arrive.
+func TestElectability(t *testing.T) {
 	runs := effort.Pick(30, 1000, 4000)
 	if testing.Short() {
 		runs /= 10
 	}
 	seen := map[explain.VoteBlocker]int{}
-	for sentence, p := range keptPlots(t, "testdata/forecast") {
-		if err := p.foretell(t.TempDir(), seen); err != nil {
+	for sentence, p := range savedScenarios(t, "testdata/forecast") {
+		if err := p.checkForecasts(t.TempDir(), seen); err != nil {
 			t.Errorf("%s\n%v", sentence, err)
 		}
 	}
 	for i := 0; i < runs && !t.Failed(); i++ {
-		p := foretold(effort.Seed() + uint64(i))
-		if err := p.foretell(t.TempDir(), seen); err != nil {
-			p.shrink(err, func(p *plot) error { return p.foretell(t.TempDir(), map[explain.VoteBlocker]int{}) })
-			t.Errorf("%v\nwrite what is wrong above it, and keep it in testdata/forecast:\n%s", err, p.text())
+		p := forecastScenario(effort.Seed() + uint64(i))
+		if err := p.checkForecasts(t.TempDir(), seen); err != nil {
+			p.shrink(err, func(p *scenario) error { return p.checkForecasts(t.TempDir(), map[explain.VoteBlocker]int{}) })
+			t.Errorf("%v\nadd a description line and save it in testdata/forecast:\n%s", err, p.text())
 		}
 	}
 	for h := explain.NotBlocked; h <= explain.VoterUnreachable; h++ {
 		if seen[h] == 0 && !effort.Quick() {
-			t.Errorf("hurdle %d never came up, or something else always changed first", h)
+			t.Errorf("blocker %d was never exercised", h)
 		}
 	}
 }
 
-// silencers are what keeps members from hearing each other: see troubles.
+// silencers are command templates that keep members from hearing each other; see troubles.
 var silencers = strings.Split(strings.TrimSpace(`
 slow-disk leader 3s wal
 slow-disk %a 700ms
@@ -88,10 +87,10 @@ member remove %a
 member set %a,%b
 move-leader %a`), "\n")
 
-// foretold makes a run of a seed.
-func foretold(seed uint64) plot {
+// forecastScenario generates a scenario from a seed.
+func forecastScenario(seed uint64) scenario {
 	draw := clock.Rand(seed, 702, 0, 0, 0)
-	p := plot{Config: config.Config{Seed: seed, Nodes: int(2 + draw%4), Profile: config.ProfileNames()[draw>>8%2]}}
+	p := scenario{Config: config.Config{Seed: seed, Nodes: int(2 + draw%4), Profile: config.ProfileNames()[draw>>8%2]}}
 	if draw>>16%4 == 0 {
 		p.Off = paperRules
 	}
@@ -107,14 +106,14 @@ func foretold(seed uint64) plot {
 	return p
 }
 
-// foretell plays a run and compares every answer.
-func (p *plot) foretell(dir string, seen map[explain.VoteBlocker]int) (err error) {
+// checkForecasts plays a scenario and checks every prediction.
+func (p *scenario) checkForecasts(dir string, seen map[explain.VoteBlocker]int) (err error) {
 	c, err := cluster.New(p.Config, dir)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
-	s := stand{c: c, eye: newWitness(), told: new([explain.NumKinds]int), blind: true}
+	s := harness{c: c, eye: newOracle(), told: new([explain.NumKinds]int), blind: true}
 	for _, line := range p.lines {
 		if line != "ask" {
 			err = s.line(line)
@@ -128,14 +127,14 @@ func (p *plot) foretell(dir string, seen map[explain.VoteBlocker]int) (err error
 	return nil
 }
 
-// compare holds every chance against what a clone does.
+// compare checks each Electability against the behavior of a clone.
 func compare(c *cluster.Cluster, seen map[explain.VoteBlocker]int) error {
 	v := c.View()
-	g := explain.Survey(v)
-	for _, chance := range g.Chances() {
+	g := explain.ConnectivityOf(v)
+	for _, chance := range g.Electabilities() {
 		f := future{chance: chance, start: v, stood: v.Members[chance.Who-1].Raft.Term}
 		if err := f.live(c); err != nil {
-			return fmt.Errorf("hurdle %d: event %d at %v: %w\n%+v", chance.Blocker, v.Event, v.At, err, chance)
+			return fmt.Errorf("blocker %d: event %d at %v: %w\n%+v", chance.Blocker, v.Event, v.At, err, chance)
 		}
 		if f.changed == "" {
 			seen[chance.Blocker]++
@@ -144,18 +143,18 @@ func compare(c *cluster.Cluster, seen map[explain.VoteBlocker]int) error {
 	return nil
 }
 
-// future is what becomes of a member that is said to win, or not to.
+// future tracks the actual outcome for a member whose election was predicted.
 type future struct {
 	chance  explain.Electability
 	start   *state.View
 	won     bool
 	over    bool
-	stood   raft.Term // the term for which it asked for votes last
-	refusal raft.ID   // a member that is said to vote for it, and did not when it last stood
-	changed string    // what else changed before
+	stood   raft.Term // term of its latest campaign
+	refusal raft.ID   // predicted supporter that rejected its latest campaign
+	changed string    // unrelated change that invalidated the prediction
 }
 
-// live lets a clone go on until the member wins, something else changes, or it has had its time.
+// live runs a clone until the member wins, something else changes or the limit is reached.
 func (f *future) live(c *cluster.Cluster) (err error) {
 	w, err := c.Clone()
 	if err != nil {
@@ -174,16 +173,16 @@ func (f *future) live(c *cluster.Cluster) (err error) {
 	}
 	switch {
 	case f.changed == "" && f.won && f.chance.Wins && f.refusal != raft.None:
-		return fmt.Errorf("n%d wins, but n%d, which is said to vote for it, does not", f.chance.Who, f.refusal)
+		return fmt.Errorf("n%d wins, but n%d, which was predicted to vote for it, does not", f.chance.Who, f.refusal)
 	case f.changed != "" || f.won == f.chance.Wins:
 		return nil
 	case f.won:
-		return fmt.Errorf("n%d wins at %v, and is said to be unable to", f.chance.Who, w.Now())
+		return fmt.Errorf("n%d wins at %v, but was predicted to lose", f.chance.Who, w.Now())
 	}
-	return fmt.Errorf("n%d does not win until %v, and is said to be able to", f.chance.Who, w.Now())
+	return fmt.Errorf("n%d does not win until %v, but was predicted to win", f.chance.Who, w.Now())
 }
 
-// limit is when the member has had its time: a few elections, and one more for each term that it is behind.
+// limit returns the deadline: a few election timeouts, plus one for each term that the member lags.
 func (f *future) limit() clock.Time {
 	tries, t := 4, &f.start.Config.Timing
 	for _, m := range f.start.Members {
@@ -192,8 +191,7 @@ func (f *future) limit() clock.Time {
 	return f.start.At + clock.Time(tries)*t.Ticks(t.ElectionMax)
 }
 
-// prepare keeps the others from standing for election. A forecast assumes good links: none loses a message by chance,
-// and none that lost some brings a leader's heartbeats.
+// prepare keeps the other members from campaigning and removes random message loss, which predictions ignore.
 func (f *future) prepare(w *cluster.Cluster) error {
 	var commands []control.Command
 	for _, m := range f.start.Members {
@@ -221,14 +219,14 @@ func (f *future) prepare(w *cluster.Cluster) error {
 	return nil
 }
 
-// look sees whether an event decides the matter.
+// look checks whether an event settles the prediction.
 func (f *future) look(e *event.Event) {
 	for i := range e.Trace {
 		switch x := &e.Trace[i]; {
 		case x.Kind == raft.TraceCandidate && e.Member == f.chance.Who:
 			f.refusal, f.stood = raft.None, x.Term
 			if f.chance.Blocker == explain.VoterAlreadyVoted {
-				f.over = true // the votes that were meant are those of the term before
+				f.over = true // the prediction was about the previous term
 			}
 		case x.Kind == raft.TraceVoteRejected && x.Peer == f.chance.Who && f.breaks(e.Member, x):
 			f.refusal = e.Member
@@ -259,14 +257,14 @@ func (f *future) look(e *event.Event) {
 	}
 }
 
-// breaks says whether a member refuses a vote that it is said to give, and not because a rival has been faster.
+// breaks reports whether a predicted supporter rejects the vote for a reason other than a faster rival.
 func (f *future) breaks(who raft.ID, x *raft.TraceEvent) bool {
 	was := &f.start.Members[who-1].Raft
 	faster := x.Rule.ID == "vote-once" && (was.Term < x.Term || was.Vote == raft.None)
 	return f.chance.Votes.Has(who) && !x.PreVote && !faster && x.Term == f.stood
 }
 
-// grows says whether another log than before may decide: the member's own, if that is too old, or a voter's.
+// grows reports whether a log that matters to the prediction has changed.
 func (f *future) grows(who raft.ID) bool {
 	return who == f.chance.Who && f.chance.Blocker == explain.LogTooOld || who != f.chance.Who && f.chance.Votes.Has(who)
 }

@@ -12,16 +12,16 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// troubles are lines that make writes wait, or that let them go on.
+// troubles are commands that delay writes or remove the delay.
 var troubles = []string{
 	"put x 1", "put x 2 --via n3", "put x 3 --via n1 --by c2", "isolate leader", "heal", "crash leader", "restart all",
 	"pause n2", "resume n2", "slow-disk n3 80ms", "slow-disk leader 50ms", "delay n1 n2 50ms", "drop n1->n2 50%",
 	"run 70ms", "run 400ms", "run 2500ms", "back 40",
 }
 
-// TestPathsAreWhole holds for any run that the stages for which an answer waited follow each other without a gap, from
-// the call to the answer, and that none of them ends before it begins.
-func TestPathsAreWhole(t *testing.T) {
+// TestPathsAreContiguous checks that in any run the critical path covers the time from call to response without gaps,
+// and that no leg has a negative duration.
+func TestPathsAreContiguous(t *testing.T) {
 	dir := t.TempDir()
 	effort.QuickChecks(t, 20)
 	rapid.Check(t, func(t *rapid.T) {
@@ -32,7 +32,7 @@ func TestPathsAreWhole(t *testing.T) {
 		}
 		defer func() { _ = s.Close() }()
 		for range rapid.IntRange(3, 14).Draw(t, "lines") {
-			_, _ = s.Exec(rapid.SampledFrom(troubles).Draw(t, "line")) // some make no sense at that moment
+			_, _ = s.Exec(rapid.SampledFrom(troubles).Draw(t, "line")) // some are invalid in the current state
 		}
 		for _, o := range s.View().Writes() {
 			w := trace.Follow(run(s), o)
@@ -45,7 +45,7 @@ func TestPathsAreWhole(t *testing.T) {
 				at = l.To
 			}
 			if answered := w.State == api.OpDone; answered && at != w.End {
-				t.Fatalf("%s: the way ends at %v, the answer came at %v", w.Title, at, w.End)
+				t.Fatalf("%s: the path ends at %v, but the response arrived at %v", w.Title, at, w.End)
 			}
 		}
 	})

@@ -57,28 +57,28 @@ func (s *Span) Took() clock.Time { return max(0, s.To-s.From) }
 
 // WritePath is the trace of one write.
 type WritePath struct {
-	ID          api.OpID
-	Title       string // operation label, such as "c1#3"
-	Client      int
-	Value       explain.Value // zero if the operation writes no key
-	Via         raft.ID       // member that the client contacted
-	Leader      raft.ID       // first leader that appended it
-	Index       raft.Index    // index of its entry, or 0 if it has none
-	Term        raft.Term
-	Begin, End  clock.Time // interval during which the client waited, so far
-	State       api.OpState
-	Err         string  // etcd error message, or ""
-	RejectedBy  raft.ID // member that rejected it on admission or apply, or 0
-	Committed   bool    // whether it is committed, regardless of the response
-	TruncatedBy raft.ID // first member that truncated it, or 0
-	Successor   raft.ID // next leader if Leader could not commit it, or 0
-	Replaced    bool    // whether another entry is committed at its index
-	Spans       [config.MaxNodes][NumStages]Span
-	CommittedAt clock.Time             // when a leader committed it, or 0
-	Spared      raft.ID                // member whose slow disk did not delay the response, or 0
-	Held        [config.MaxNodes]Delay // Down or Paused if a member was so for most of the wait
-	Path        []Leg                  // critical path, without gaps
-	Slow        Bottleneck
+	ID             api.OpID
+	Title          string // operation label, such as "c1#3"
+	Client         int
+	Value          explain.Value // zero if the operation writes no key
+	Via            raft.ID       // member that the client contacted
+	Leader         raft.ID       // first leader that appended it
+	Index          raft.Index    // index of its entry, or 0 if it has none
+	Term           raft.Term
+	Begin, End     clock.Time // interval during which the client waited, so far
+	State          api.OpState
+	Err            string  // etcd error message, or ""
+	RejectedBy     raft.ID // member that rejected it on admission or apply, or 0
+	Committed      bool    // whether it is committed, regardless of the response
+	TruncatedBy    raft.ID // first member that truncated it, or 0
+	Successor      raft.ID // next leader if Leader could not commit it, or 0
+	Replaced       bool    // whether another entry is committed at its index
+	Spans          [config.MaxNodes][NumStages]Span
+	CommittedAt    clock.Time             // when a leader committed it, or 0
+	MaskedSlowDisk raft.ID                // member whose slow disk did not delay the response, or 0
+	Unavailable    [config.MaxNodes]Delay // Down or Paused if a member was so for most of the wait
+	Path           []Leg                  // critical path, without gaps
+	Bottleneck     Bottleneck
 }
 
 // Span returns the span of stage s on the given member.
@@ -122,9 +122,9 @@ func Follow(r *Run, o *api.Op) *WritePath {
 	f.setSuccessor()
 	f.path()
 	f.blame()
-	w.Spared = f.spared()
-	for i := range w.Held {
-		w.Held[i], _ = f.held(raft.ID(i+1), w.Begin, w.End, Down, Paused)
+	w.MaskedSlowDisk = f.maskedSlowDisk()
+	for i := range w.Unavailable {
+		w.Unavailable[i], _ = f.held(raft.ID(i+1), w.Begin, w.End, Down, Paused)
 	}
 	return w
 }

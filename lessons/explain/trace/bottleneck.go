@@ -26,14 +26,14 @@ func (f *finder) blame() {
 		return
 	}
 	if w.RejectedBy != raft.None {
-		w.Slow = Bottleneck{Who: w.RejectedBy, Member: w.RejectedBy, Stage: Admission}
+		w.Bottleneck = Bottleneck{Who: w.RejectedBy, Member: w.RejectedBy, Stage: Admission}
 		if w.Index > 0 {
-			w.Slow.Stage = Apply
+			w.Bottleneck.Stage = Apply
 		}
 		return
 	}
 	if w.State == api.OpUnknown && w.Err == apierr.ErrConnReset { // the member went down before responding
-		w.Slow = Bottleneck{Why: Down, Who: w.Via, Took: w.Total(), Stage: Response, Member: w.Via, Open: true}
+		w.Bottleneck = Bottleneck{Why: Down, Who: w.Via, Took: w.Total(), Stage: Response, Member: w.Via, Open: true}
 		return
 	}
 	var worst, longest Bottleneck
@@ -47,9 +47,9 @@ func (f *finder) blame() {
 			worst, most = s, extra
 		}
 	}
-	if w.Slow = worst; most <= w.Total()/8 {
-		w.Slow = longest
-		w.Slow.Usual = true
+	if w.Bottleneck = worst; most <= w.Total()/8 {
+		w.Bottleneck = longest
+		w.Bottleneck.Usual = true
 	}
 }
 
@@ -98,9 +98,9 @@ func usual(c *config.Config, l *Leg) clock.Time {
 
 // maskedSlowDisk returns the member with the slowest fsync if that was far slower than usual but did not delay the
 // response. Otherwise it returns raft.None.
-func (f *finder) spared() (who raft.ID) {
+func (f *finder) maskedSlowDisk() (who raft.ID) {
 	conf := f.r.View.Config
-	if !f.w.Slow.Usual || conf == nil {
+	if !f.w.Bottleneck.Usual || conf == nil {
 		return raft.None
 	}
 	most := 3 * conf.Timing.Fsync
@@ -120,8 +120,8 @@ func (f *finder) spared() (who raft.ID) {
 
 // DiskDelayedAfterCommit reports whether the bottleneck is a disk that delayed the response after the write was
 // committed. A member that is blocked on its disk neither applies entries nor sends messages.
-func (w *WritePath) Own() bool {
-	s := &w.Slow
+func (w *WritePath) DiskDelayedAfterCommit() bool {
+	s := &w.Bottleneck
 	if s.Usual || s.Why != Disk || w.CommittedAt == 0 {
 		return false
 	}

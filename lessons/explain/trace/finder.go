@@ -17,16 +17,16 @@ type finder struct {
 	w   *WritePath
 	key []byte
 
-	handed    clock.Time            // when the contacted member forwarded the write
-	target    raft.ID               // member to which it was forwarded
-	by        raft.ID               // member whose replica completed the quorum
-	decided   raft.ID               // leader that committed the entry
-	gone      [config.MaxNodes]bool // members that have truncated the entry
-	works     [config.MaxNodes]bool // members seen running since the call
-	holds     []blocked             // intervals during which members were blocked
-	successor raft.ID               // next leader after the one that received the write
-	crowned   clock.Time            // when successor was elected
-	left      clock.Time            // when the previous leader stepped down, or 0
+	forwardedAt clock.Time            // when the contacted member forwarded the write
+	target      raft.ID               // member to which it was forwarded
+	by          raft.ID               // member whose replica completed the quorum
+	decided     raft.ID               // leader that committed the entry
+	gone        [config.MaxNodes]bool // members that have truncated the entry
+	works       [config.MaxNodes]bool // members seen running since the call
+	holds       []blocked             // intervals during which members were blocked
+	successor   raft.ID               // next leader after the one that received the write
+	electedAt   clock.Time            // when successor was elected
+	left        clock.Time            // when the previous leader stepped down, or 0
 }
 
 func (f *finder) span(id raft.ID, s Stage) *Span { return f.w.Span(id, s) }
@@ -61,7 +61,7 @@ func (f *finder) since(id raft.ID, s Stage) clock.Time {
 }
 
 func (f *finder) read(e *event.Event) {
-	f.keepBusy(e)
+	f.trackBlocked(e)
 	if e.Op == f.w.ID {
 		f.client(e)
 	}
@@ -71,7 +71,7 @@ func (f *finder) read(e *event.Event) {
 	f.disk(e)
 	f.message(e)
 	for i := range e.Trace {
-		f.fact(e, &e.Trace[i])
+		f.raftTrace(e, &e.Trace[i])
 	}
 }
 
@@ -143,14 +143,14 @@ func (f *finder) appends(e *event.Event) bool {
 }
 
 // raftTrace records the stages that a Raft trace event completes.
-func (f *finder) fact(e *event.Event, x *raft.TraceEvent) {
+func (f *finder) raftTrace(e *event.Event, x *raft.TraceEvent) {
 	w, id := f.w, e.Member
 	covers := w.Index > 0 && raft.Index(x.Old) < w.Index && x.Index >= w.Index
 	switch x.Kind {
 	case raft.TraceForwarded:
 		if e.Op == w.ID {
 			f.reach(id, Admission, f.since(id, Admission), e)
-			f.handed, f.target = e.At, x.Peer
+			f.forwardedAt, f.target = e.At, x.Peer
 		}
 	case raft.TraceProposed:
 		if x.Index == w.Index && x.Term == w.Term {
@@ -192,8 +192,8 @@ func (f *finder) proposed(e *event.Event) {
 	from := e.At
 	if id == w.Via {
 		f.reach(id, Admission, f.since(id, Admission), e)
-	} else if f.handed > 0 {
-		s := f.reach(w.Via, Forward, f.handed, e)
+	} else if f.forwardedAt > 0 {
+		s := f.reach(w.Via, Forward, f.forwardedAt, e)
 		if e.Msg != nil {
 			s.sent = e.Msg.SentAt
 		}

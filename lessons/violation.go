@@ -11,14 +11,14 @@ import (
 // replaying the lesson with the rule enabled.
 
 // violated reports whether the named invariant has been violated in a session.
-func breaks(s *session.Session, promise string) bool {
-	return slices.ContainsFunc(s.Violations(), func(v session.Violation) bool { return v.Name == promise })
+func violated(s *session.Session, name string) bool {
+	return slices.ContainsFunc(s.Violations(), func(v session.Violation) bool { return v.Name == name })
 }
 
 // violatedWithRule replays the lesson through step i with b's rule enabled and reports whether any invariant is still
 // violated. Command errors are ignored, because the commands may rely on what the rule forbids.
-func (l *Lesson) breaksAnyway(i int, b *Broken) bool {
-	first, scene := l.world(i)
+func (l *Lesson) violatedWithRule(i int, b *ExpectedViolation) bool {
+	first, scene := l.sceneOf(i)
 	with := *scene
 	with.Off = slices.DeleteFunc(slices.Clone(scene.Off), func(rule string) bool { return rule == b.Rule })
 	with.Commands = nil
@@ -28,7 +28,7 @@ func (l *Lesson) breaksAnyway(i int, b *Broken) bool {
 	}
 	lines := slices.Clone(scene.Commands)
 	for k := first; k <= i; k++ {
-		lines = append(append(lines, l.Steps[k].Film...), l.Steps[k].way()...)
+		lines = append(append(lines, l.Steps[k].Prelude...), l.Steps[k].expandedSolution()...)
 	}
 	for _, line := range lines {
 		if !strings.HasPrefix(strings.Join(strings.Fields(line.Text), " "), "rule "+b.Rule+" ") && bounded(s) == nil {
@@ -40,7 +40,7 @@ func (l *Lesson) breaksAnyway(i int, b *Broken) bool {
 }
 
 // sceneOf returns the scene in effect at step i and the index of its first step.
-func (l *Lesson) world(i int) (first int, scene *Scene) {
+func (l *Lesson) sceneOf(i int) (first int, scene *Scene) {
 	for ; i > 0; i-- {
 		if l.Steps[i].Scene != nil {
 			return i, l.Steps[i].Scene
@@ -53,7 +53,7 @@ func (l *Lesson) world(i int) (first int, scene *Scene) {
 }
 
 // expandedSolution returns the solution with each "pick" replaced by the commands of that choice.
-func (s *Step) way() []Line {
+func (s *Step) expandedSolution() []Line {
 	var lines []Line
 	for _, l := range s.Solution {
 		if option, picks := strings.CutPrefix(l.Text, "pick "); picks {

@@ -13,23 +13,23 @@ import (
 // stepRun is the learner's progress in one step.
 type stepRun struct {
 	begun      bool
-	film       moment      // position before the step's Prelude
-	chosen     []moment    // position before each of the learner's choices
+	prelude    position    // position before the step's Prelude
+	chosen     []position  // position before each of the learner's choices
 	choice     i18n.String // text of the latest choice
-	start      moment
+	start      position
 	startAt    clock.Time
-	commands   int    // number of commands on the branch at the start
-	checked    moment // position up to which keep and never have been checked
-	conditions []bool // which goal conditions currently hold
-	hints      []bool // which hints are shown
-	answer     string // option letter or free text
-	told       bool   // whether ShowMe supplied the answer
-	watched    bool   // whether the solution of a watch-only step has been played
-	met        bool   // whether the goal was reached, at metAt
-	metAt      moment
+	commands   int      // number of commands on the branch at the start
+	checked    position // position up to which keep and never have been checked
+	conditions []bool   // which goal conditions currently hold
+	hints      []bool   // which hints are shown
+	answer     string   // option letter or free text
+	revealed   bool     // whether ShowMe supplied the answer
+	watched    bool     // whether the solution of a watch-only step has been played
+	met        bool     // whether the goal was reached, at metAt
+	metAt      position
 	proved     bool // whether the question's verify predicate held at metAt
 	failure    Failure
-	story      []ShotView
+	segments   []SegmentView
 }
 
 func newStepRun(s *Step) stepRun {
@@ -61,13 +61,13 @@ func (p *Player) Check() error {
 	if run.failure.event > now.event {
 		run.failure = Failure{}
 	}
-	j := judge{p: p, w: p.Session().PredicateState()}
+	j := evaluator{p: p, w: p.Session().PredicateState()}
 	if len(prog.keep)+len(prog.never) > 0 && now.event > run.checked.event+1 && p.shares(run.checked) {
 		j.err = j.walk(run.checked.event, now.event, step, run, prog)
 	}
 	run.checked = now
 	j.rules(step, run, prog)
-	all := !step.Watched() || run.watched
+	all := !step.WatchOnly() || run.watched
 	for i, c := range prog.goal {
 		run.conditions[i] = j.holds(c, step.Goal.Conditions[i])
 		all = all && run.conditions[i]
@@ -85,13 +85,13 @@ func (p *Player) Check() error {
 }
 
 // evaluator evaluates predicates and retains the first error.
-type judge struct {
+type evaluator struct {
 	p   *Player
 	w   predicate.Env
 	err error
 }
 
-func (j *judge) holds(c *predicate.Predicate, at Line) bool {
+func (j *evaluator) holds(c *predicate.Predicate, at Line) bool {
 	if j.err != nil {
 		return false
 	}
@@ -104,7 +104,7 @@ func (j *judge) holds(c *predicate.Predicate, at Line) bool {
 
 // rules checks keep, never, within and budget at the current position. It does nothing once the step has succeeded or
 // failed.
-func (j *judge) rules(step *Step, run *stepRun, prog *stepProgram) {
+func (j *evaluator) rules(step *Step, run *stepRun, prog *stepProgram) {
 	if run.met || run.failure.Failed() {
 		return
 	}
@@ -140,7 +140,7 @@ func (p *Player) ticks() int64 {
 
 // hints activates the hints triggered by the state or the number of commands. A HintWhen hint is withdrawn when its
 // predicate stops holding.
-func (j *judge) hints(step *Step, run *stepRun, prog *stepProgram) {
+func (j *evaluator) hints(step *Step, run *stepRun, prog *stepProgram) {
 	for i, h := range step.Hints {
 		switch h.Kind {
 		case HintWhen:
@@ -189,7 +189,7 @@ func commandCount(w predicate.Env) (n int) {
 }
 
 // walk replays the current branch between two events and checks the step's rules after each event.
-func (j *judge) walk(from, to uint64, step *Step, run *stepRun, prog *stepProgram) error {
+func (j *evaluator) walk(from, to uint64, step *Step, run *stepRun, prog *stepProgram) error {
 	s := j.p.Session()
 	if err := s.Seek(from); err != nil {
 		return err

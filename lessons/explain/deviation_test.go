@@ -9,8 +9,8 @@ import (
 	"etcdscope/lessons/explain"
 )
 
-// TestUnlikeEtcd: a rule that is off matters, and short timers do while a leader is only held up.
-func TestUnlikeEtcd(t *testing.T) {
+// TestDeviationFromEtcd checks that disabled rules are reported, and short timeouts only while the leader is delayed.
+func TestDeviationFromEtcd(t *testing.T) {
 	for _, c := range []struct {
 		profile, line string
 		off           []string
@@ -18,13 +18,13 @@ func TestUnlikeEtcd(t *testing.T) {
 	}{
 		{"paper", "run 1", nil, false},
 		{"paper", "rule prevote off", []string{"prevote"}, false},
-		{"paper", "rule lock-fencing off", nil, false},          // etcd leaves that to programs
-		{"paper", "rule lease-checkpoint-kept off", nil, false}, // etcd's default does not keep them
+		{"paper", "rule lock-fencing off", nil, false},          // etcd leaves fencing to applications
+		{"paper", "rule lease-checkpoint-kept off", nil, false}, // off by default in etcd
 		{"paper", "pause n1", nil, true},
 		{"paper", "slow-disk n1 200ms", nil, true},
-		{"paper", "slow-disk n1 30ms", nil, false}, // the heartbeats still come in time
+		{"paper", "slow-disk n1 30ms", nil, false}, // heartbeats still arrive in time
 		{"paper", "delay n1->n2 500ms", nil, true},
-		{"paper", "delay n2->n3 500ms", nil, false}, // n2 does not lead
+		{"paper", "delay n2->n3 500ms", nil, false}, // n2 is not the leader
 		{"paper", "crash n1", nil, false},
 		{"etcd", "pause n1", nil, false},
 	} {

@@ -7,7 +7,7 @@ import (
 
 // EventToExplain returns the event that "why?" refers to by default: the event that sent the given in-flight message,
 // or else the latest significant event of the selected member. If selected is raft.None, any member qualifies.
-func EventMeant(s *Instant, message uint64, selected raft.ID) uint64 {
+func EventToExplain(s *Instant, message uint64, selected raft.ID) uint64 {
 	for _, f := range s.View.InFlight {
 		if f.ID == message {
 			return f.SentBy
@@ -22,10 +22,10 @@ func EventMeant(s *Instant, message uint64, selected raft.ID) uint64 {
 }
 
 // searchLimit is the maximum number of events that lastEvent examines.
-const meantWithin = 1 << 18
+const searchLimit = 1 << 18
 
 func lastEvent(s *Instant, id raft.ID, level event.Level) uint64 {
-	for at := s.Pos; at > 0 && s.Pos-at < meantWithin; at-- {
+	for at := s.Pos; at > 0 && s.Pos-at < searchLimit; at-- {
 		if e := s.Event(at); e != nil && (id == raft.None || e.Member == id) && e.Level >= level {
 			return at
 		}
