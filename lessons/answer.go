@@ -68,7 +68,9 @@ func (q *Question) isRight(answer string) bool {
 	if len(q.Options) > 0 {
 		return answer == q.right()
 	}
-	return slices.ContainsFunc(q.Answer[:], func(right string) bool { return right != "" && strings.EqualFold(answer, right) })
+	return slices.ContainsFunc(q.Answer[:], func(right string) bool {
+		return right != "" && strings.EqualFold(answer, right)
+	})
 }
 
 // words returns the localized text of an answer.

@@ -78,7 +78,8 @@ func HeldLock(v *state.View) (lock *api.Op, used bool) {
 		if o.Kind() != opcode.ClientLock {
 			continue
 		}
-		if used = true; o.HoldsLock() && o.Caller.Tag != "" && !isPaused(v, o.Client()) && (lock == nil || wanted(o) || !wanted(lock)) {
+		if used = true; o.HoldsLock() && o.Caller.Tag != "" && !isPaused(v, o.Client()) &&
+			(lock == nil || wanted(o) || !wanted(lock)) {
 			lock = o
 		}
 	}

@@ -22,7 +22,8 @@ func TestDemos(t *testing.T) {
 		t.Errorf("demos/order names %d of %d files", n, len(files))
 	}
 	for _, name := range DemoNames() {
-		if l, ok := Demo(name); !ok || l.ID != name || l.Kind != KindDemo || l.Title[i18n.English] == "" || l.Title[i18n.Chinese] == "" {
+		if l, ok := Demo(name); !ok || l.ID != name || l.Kind != KindDemo || l.Title[i18n.English] == "" ||
+			l.Title[i18n.Chinese] == "" {
 			t.Errorf("demos/%s.md is not a bilingual demo with this ID", name)
 		} else if _, ok := Find(l.NextLesson); !ok {
 			t.Errorf("demos/%s.md leads to a lesson %q that does not exist", name, l.NextLesson)

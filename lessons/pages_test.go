@@ -25,7 +25,8 @@ func CoursePage() string {
 				needs = "–"
 			}
 			fmt.Fprintf(&b, "| %s<br>[%s](../lessons/course/%s) | %s · %s | %s<br>%s | %d | %s |\n",
-				still("lessons", l), l.ID, l.File, l.Title[i18n.English], l.Title[i18n.Chinese], l.Goal[i18n.English], l.Goal[i18n.Chinese], l.Minutes, needs)
+				still("lessons", l), l.ID, l.File, l.Title[i18n.English], l.Title[i18n.Chinese], l.Goal[i18n.English],
+				l.Goal[i18n.Chinese], l.Minutes, needs)
 		}
 	}
 	b.WriteString("\nOpen one with `etcdscope lesson ID`. How lessons are written stands in [lessons.md](lessons.md).\n")
@@ -34,7 +35,8 @@ func CoursePage() string {
 
 // still returns the Markdown for a lesson's screenshot, which package tui/record/director generates.
 func still(dir string, l *Lesson) string {
-	return fmt.Sprintf(`<img src="pictures/%s/%s.png" width="400" alt="%s">`, dir, l.ID, html.EscapeString(l.Title[i18n.English]))
+	return fmt.Sprintf(`<img src="pictures/%s/%s.png" width="400" alt="%s">`, dir, l.ID,
+		html.EscapeString(l.Title[i18n.English]))
 }
 
 // DemoFS returns the files of the demos, for Verify.
@@ -48,11 +50,13 @@ func DemosPage() string {
 		"`etcdscope demo NAME` answers a question in half a minute, with a cluster that does what the answer says.\n" +
 		"`etcdscope demo NAME --plain` prints the answer, to paste it where somebody has asked.\n")
 	for _, c := range Demos() {
-		fmt.Fprintf(&b, "\n## %s · %s\n\n| | question | answer | lesson |\n|---|---|---|---|\n", c.Title[i18n.English], c.Title[i18n.Chinese])
+		fmt.Fprintf(&b, "\n## %s · %s\n\n| | question | answer | lesson |\n|---|---|---|---|\n", c.Title[i18n.English],
+			c.Title[i18n.Chinese])
 		for _, l := range c.Lessons {
 			a := l.Conclusion()
 			fmt.Fprintf(&b, "| %s<br>[%s](../lessons/demos/%s) | %s<br>%s | %s<br>%s | %s |\n",
-				still("demos", l), l.ID, l.File, l.Title[i18n.English], l.Title[i18n.Chinese], a[i18n.English], a[i18n.Chinese], l.NextLesson)
+				still("demos", l), l.ID, l.File, l.Title[i18n.English], l.Title[i18n.Chinese], a[i18n.English], a[i18n.Chinese],
+				l.NextLesson)
 		}
 	}
 	return b.String()

@@ -174,7 +174,8 @@ func show(v PlayerView) string {
 	for _, c := range v.Goal {
 		line("goal", true, "%t %s", c.Met, c.Source)
 	}
-	line("failed", v.Failure.Failed(), "line %d: %s / %s", v.Failure.Line, v.Failure.Text[i18n.English], v.Failure.Text[i18n.Chinese])
+	line("failed", v.Failure.Failed(), "line %d: %s / %s", v.Failure.Line, v.Failure.Text[i18n.English],
+		v.Failure.Text[i18n.Chinese])
 	for _, h := range v.Hints {
 		line("hint", true, "%s", h[i18n.English])
 	}
@@ -196,6 +197,7 @@ func showQuestion(q *QuestionView, line func(string, bool, string, ...any)) {
 	line("said", q.Answer != "", "%q told %t", q.Answer, q.Revealed)
 	if f := q.Feedback; f != nil {
 		line("you said", true, "%q, it was %q, right %t, proved %t; %s; %s",
-			f.Given[i18n.English], f.Expected[i18n.English], f.Right, f.Proved, f.Reason[i18n.English], f.ExpectedReason[i18n.English])
+			f.Given[i18n.English], f.Expected[i18n.English], f.Right, f.Proved, f.Reason[i18n.English],
+			f.ExpectedReason[i18n.English])
 	}
 }

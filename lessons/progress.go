@@ -150,7 +150,8 @@ func (p *Progress) readCard(fields []string) error {
 	box, err := strconv.Atoi(fields[3])
 	due, bad := time.Parse(time.DateOnly, fields[4])
 	if !ok || err != nil || bad != nil || box < 1 || box > len(intervals) || !isName(fields[2]) {
-		return fmt.Errorf("%q: want a box from 1 to %d and a date, below its lesson", strings.Join(fields, " "), len(intervals))
+		return fmt.Errorf("%q: want a box from 1 to %d and a date, below its lesson", strings.Join(fields, " "),
+			len(intervals))
 	}
 	l.Cards[fields[2]] = Card{Box: box, Due: due}
 	return nil

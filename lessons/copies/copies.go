@@ -221,7 +221,9 @@ func (w *Model) Read() Event {
 
 // InFlight reports whether replica n is up and a newer write is in flight to it.
 func (w *Model) InFlight(n int) bool {
-	return slices.ContainsFunc(w.inFlight, func(m message) bool { return m.to == n && m.write > w.copy(n).Has }) && w.copy(n).Up
+	return slices.ContainsFunc(w.inFlight, func(m message) bool {
+		return m.to == n && m.write > w.copy(n).Has
+	}) && w.copy(n).Up
 }
 
 // CrashAfterAck simulates a crash of replica 1 right after a write is acknowledged. It returns the result of the write

@@ -154,7 +154,8 @@ func (q *explainer) silenced() uint64 {
 // silences reports whether the change x currently blocks the heartbeats of a leader selected by about.
 func (q *explainer) silences(x *fault.Change, about func(raft.ID) bool) bool {
 	caused, may := map[fault.Kind]Silence{
-		fault.DiskSlowed: DiskHangs, fault.ClockChanged: ClockStopped, fault.Lossy: HeartbeatsLost, fault.Held: HeartbeatsHeld,
+		fault.DiskSlowed: DiskHangs, fault.ClockChanged: ClockStopped, fault.Lossy: HeartbeatsLost,
+		fault.Held: HeartbeatsHeld,
 	}[x.Kind]
 	if !may {
 		return false

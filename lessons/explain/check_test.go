@@ -106,7 +106,8 @@ func (w *oracle) checkRow(m *explain.Situation, row *explain.Row, rows int) stri
 	switch m.Kind {
 	case explain.PreVote, explain.Campaign, explain.SplitVote, explain.Elected:
 		return w.checkVotes(m, row, rows)
-	case explain.Replicating, explain.CommitBlocked, explain.PriorTermEntry, explain.Committed, explain.Applied, explain.WriteAcknowledged:
+	case explain.Replicating, explain.CommitBlocked, explain.PriorTermEntry, explain.Committed, explain.Applied,
+		explain.WriteAcknowledged:
 		return w.checkCopies(m, row)
 	}
 	return ""

@@ -87,7 +87,8 @@ func (g *Connectivity) withQuorum(m Situation) Situation {
 	if m.Joint = len(conf.VotersOutgoing) > 0; m.Joint || m.Voters == 0 {
 		m.Voters = len(conf.Voters)
 	}
-	m.Quorum, m.NoFsync, m.Uncertain = g.quorumOf(m.Voters), !g.FsyncEnabled(), m.Uncertain || g.disabledAssumption(m.Kind) != ""
+	m.Quorum, m.NoFsync = g.quorumOf(m.Voters), !g.FsyncEnabled()
+	m.Uncertain = m.Uncertain || g.disabledAssumption(m.Kind) != ""
 	return m
 }
 
@@ -169,7 +170,8 @@ func (r *Reader) holds(n *Situation) bool {
 		return m != nil && m.Paused
 	case Committed:
 		l := g.leaderWith(n)
-		return l == nil || replicaCount(l, n.Index) >= g.quorumOf(len(l.Raft.Conf.Voters)) // the voters may have changed since
+		// The voters may have changed since.
+		return l == nil || replicaCount(l, n.Index) >= g.quorumOf(len(l.Raft.Conf.Voters))
 	case Partitioned:
 		return g.Groups > 1
 	case Healed:
@@ -263,7 +265,8 @@ func (r *Reader) campaign() (Situation, bool) {
 func (r *Reader) unaware() (Situation, bool) {
 	g := &r.conn
 	cand := g.candidate()
-	if cand == nil || !g.CanCommit || !g.fullyConnected() || cand.Raft.Term > g.Leader.Raft.Term || g.silence(g.Leader, cand) != Heard {
+	if cand == nil || !g.CanCommit || !g.fullyConnected() || cand.Raft.Term > g.Leader.Raft.Term ||
+		g.silence(g.Leader, cand) != Heard {
 		return Situation{}, false
 	}
 	fresh := slices.ContainsFunc(r.notes, func(n Situation) bool { return n.Kind == Healed })

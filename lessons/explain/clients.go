@@ -139,7 +139,8 @@ func (r *Reader) noteWatch(s *Instant, e *event.Event) {
 		return
 	}
 	if e.Err == apierr.ErrCompacted {
-		r.note(e, Situation{Kind: WatchCompacted, Client: o.Client(), Value: Value{Key: string(o.Key())}, N: int(o.Compacted)})
+		key := Value{Key: string(o.Key())}
+		r.note(e, Situation{Kind: WatchCompacted, Client: o.Client(), Value: key, N: int(o.Compacted)})
 		return
 	}
 	if v, ok := change(o, e.ClientResult().Rev); ok {

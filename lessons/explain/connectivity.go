@@ -87,7 +87,8 @@ func (g *Connectivity) Link(from, to raft.ID) transport.Link {
 
 // Connected reports whether both members are running and can exchange messages in both directions.
 func (g *Connectivity) Connected(a, b raft.ID) bool {
-	return g.Running(a) && g.Running(b) && g.open(a, b) && g.open(b, a) && !g.View.ClusterIDMismatch(g.Member(a), g.Member(b))
+	return g.Running(a) && g.Running(b) && g.open(a, b) && g.open(b, a) &&
+		!g.View.ClusterIDMismatch(g.Member(a), g.Member(b))
 }
 
 // open reports whether any message can pass over the link from one member to another.

@@ -284,7 +284,9 @@ func (g *Connectivity) isTransferee(to *state.MemberView) bool {
 		return m.Type == raft.MsgTimeoutNow && m.To == to.ID || m.Type == raft.MsgVote && m.Transfer && m.From == to.ID
 	}
 	return slices.ContainsFunc(to.Inbox, told) ||
-		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool { return !f.Lost && !f.Held && told(f.Message) }) ||
+		slices.ContainsFunc(g.View.InFlight, func(f transport.InFlight) bool {
+			return !f.Lost && !f.Held && told(f.Message)
+		}) ||
 		slices.ContainsFunc(g.View.Members, func(m *state.MemberView) bool { return m.IsLeader() && g.willTransfer(m, to) })
 }
 

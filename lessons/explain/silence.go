@@ -96,7 +96,8 @@ func (g *Connectivity) nextHeartbeat(m *state.MemberView) clock.Time {
 
 // leads reports whether lead is a leader that m would follow.
 func (g *Connectivity) leads(lead, m *state.MemberView) bool {
-	return lead != m && lead.IsLeader() && lead.Raft.Term >= m.Raft.Term && !g.View.ClusterIDMismatch(lead, m) && !knowsRemoved(m, lead)
+	return lead != m && lead.IsLeader() && lead.Raft.Term >= m.Raft.Term && !g.View.ClusterIDMismatch(lead, m) &&
+		!knowsRemoved(m, lead)
 }
 
 // knowsRemoved reports whether m knows that from was removed from the cluster, and therefore rejects its messages.

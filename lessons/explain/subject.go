@@ -45,7 +45,8 @@ func OfMember(v *state.View, id raft.ID) Situation {
 func OfMessage(v *state.View, m *transport.Message) Situation {
 	g := ConnectivityOf(v)
 	out := Situation{
-		Kind: Leading, Who: m.From, Other: m.To, Term: m.Term, Event: m.SentBy, At: m.SentAt, Quorum: g.Quorum, Voters: g.Voters,
+		Kind: Leading, Who: m.From, Other: m.To, Term: m.Term, Event: m.SentBy, At: m.SentAt, Quorum: g.Quorum,
+		Voters: g.Voters,
 	}
 	switch m.Type {
 	case raft.MsgVote:

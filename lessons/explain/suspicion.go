@@ -18,7 +18,9 @@ type suspicion struct {
 }
 
 // later marks the causes that take effect only later, if at all.
-var later = [NumCauses]bool{FsyncIgnored: true, SyncFailed: true, DataWiped: true, ForcedNewCluster: true, DataReplaced: true}
+var later = [NumCauses]bool{
+	FsyncIgnored: true, SyncFailed: true, DataWiped: true, ForcedNewCluster: true, DataReplaced: true,
+}
 
 // follow updates x with any effect that the later event e shows.
 func (x *suspicion) follow(e *event.Event) {

@@ -27,7 +27,8 @@ var assumedRules = [kinds][]string{
 	Partitioned: agreementRules, TwoLeaders: agreementRules,
 	Elected: {config.RuleMajority, "vote-once", "persist-vote"}, Campaign: {"vote-once", "persist-vote"},
 	Leading: {config.RuleMajority}, Replicating: {config.RuleFsync}, PowerLost: {config.RuleFsync},
-	Committed: durabilityRules, WriteAcknowledged: durabilityRules, FreshRead: durabilityRules, LogTruncated: durabilityRules, EntryReplaced: durabilityRules,
+	Committed: durabilityRules, WriteAcknowledged: durabilityRules, FreshRead: durabilityRules,
+	LogTruncated: durabilityRules, EntryReplaced: durabilityRules,
 	Restarted: {config.RuleFsync, "persist-vote", "persist-term"},
 }
 
@@ -103,7 +104,9 @@ func (q *explainer) lostEntries(who raft.ID) loss {
 
 // truncates reports whether the member truncated its log in e, after which its length is no evidence of loss.
 func truncates(e *event.Event, who raft.ID) bool {
-	return e.Member == who && slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool { return f.Kind == raft.TraceTruncated })
+	return e.Member == who && slices.ContainsFunc(e.Trace, func(f raft.TraceEvent) bool {
+		return f.Kind == raft.TraceTruncated
+	})
 }
 
 // newestOf returns the latest client write with an index in (from, to].

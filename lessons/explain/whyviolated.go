@@ -119,7 +119,8 @@ func lossStep(e *event.Event) Evidence {
 
 // eventStatements maps the kinds of events shown in a causal chain to statements.
 var eventStatements = map[event.Kind]Statement{
-	event.UserCommand: CommandIssued, event.ClientRequest: RequestSent, event.Handle: MessageReceived, event.WALWrite: WALWritten,
+	event.UserCommand: CommandIssued, event.ClientRequest: RequestSent, event.Handle: MessageReceived,
+	event.WALWrite:  WALWritten,
 	event.FsyncDone: WALSynced, event.Apply: EntryApplied, event.ClientResponse: ResponseReceived,
 }
 

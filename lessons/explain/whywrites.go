@@ -105,7 +105,9 @@ func (q *explainer) missing(have *Members) {
 		return &out
 	}
 	q.absent(func(id raft.ID) bool { return !have.Has(id) })
-	q.group(Fails, Unreachable, rest(func(id raft.ID) bool { return q.g.Running(id) && id != from && !q.g.Connected(from, id) }))
+	q.group(Fails, Unreachable, rest(func(id raft.ID) bool {
+		return q.g.Running(id) && id != from && !q.g.Connected(from, id)
+	}))
 	if q.g.leaderWith(&q.a.Situation) != nil {
 		q.group(Plain, InFlightTo, rest(func(id raft.ID) bool { return id == from || q.g.Connected(from, id) }))
 	}

@@ -25,11 +25,15 @@ var advices = []advice{
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return v.At == 0 }, "advice.time-stands-still"},
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return frozen(v) }, "advice.mend"},
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return restoring(v) }, "advice.restoring"},
-	{2, true, func(g *explain.Connectivity, _ *state.View) bool { return g.MaxConnected < g.Quorum }, "situation.NoQuorum.do"},
+	{2, true, func(g *explain.Connectivity, _ *state.View) bool {
+		return g.MaxConnected < g.Quorum
+	}, "situation.NoQuorum.do"},
 	{1, true, func(g *explain.Connectivity, v *state.View) bool { return g.Groups > 1 && !waits(v) }, "advice.one-side"},
 	{3, true, func(g *explain.Connectivity, v *state.View) bool { return !g.CanCommit || waits(v) }, "advice.next"},
 	{1, false, func(_ *explain.Connectivity, v *state.View) bool { return len(v.Ops) == 0 }, "advice.why-or-put"},
-	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Up == g.Voters && g.Groups == 1 }, "advice.crash"},
+	{1, false, func(g *explain.Connectivity, _ *state.View) bool {
+		return g.Up == g.Voters && g.Groups == 1
+	}, "advice.crash"},
 	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Up < g.Voters }, "advice.restart"},
 	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Groups == 1 && g.Voters > 2 }, "advice.cut"},
 	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Groups > 1 }, "advice.heal"},

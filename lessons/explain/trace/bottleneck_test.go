@@ -46,7 +46,8 @@ func TestBottleneckNamesTheFault(t *testing.T) {
 				do(s, names.Replace(c.lines), &out)
 				w := trace.Follow(run(s), s.View().FindWrite(""))
 				blamed := []string{fmt.Sprint("n", w.Bottleneck.Who), fmt.Sprint("n", w.Bottleneck.Other)}
-				if want := names.Replace(c.who); w.Bottleneck.Usual || w.Bottleneck.Why != c.why || blamed[0] != want && blamed[1] != want {
+				if want := names.Replace(c.who); w.Bottleneck.Usual || w.Bottleneck.Why != c.why ||
+					blamed[0] != want && blamed[1] != want {
 					t.Errorf("seed %d: %s of %v is blamed, want %s of %s", seed+1, whys[w.Bottleneck.Why], blamed, whys[c.why], want)
 					writeWay(&out, len(s.View().Members), w)
 					t.Log(out.String())

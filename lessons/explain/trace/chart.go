@@ -160,7 +160,8 @@ func concurrentWrite(v *state.View, o *api.Op) (Verdict, *api.Op) {
 // sharesKey reports whether o writes a key that other puts, or at which a delete range of other starts.
 func sharesKey(o, other *api.Op) bool {
 	for w := range other.Mutations() {
-		if w.Put != nil && o.MutationOf(w.Put.Key) != (mvcc.Op{}) || w.Delete != nil && o.MutationOf(w.Delete.Key) != (mvcc.Op{}) {
+		if w.Put != nil && o.MutationOf(w.Put.Key) != (mvcc.Op{}) ||
+			w.Delete != nil && o.MutationOf(w.Delete.Key) != (mvcc.Op{}) {
 			return true
 		}
 	}

@@ -117,7 +117,8 @@ func choose(v *state.View, tag string) *api.Op {
 func writeWay(out *strings.Builder, members int, w *trace.WritePath) {
 	fmt.Fprintf(out, "c%d asks n%d, state %d after %v %s\n", w.Client, w.Via, w.State, w.Total(), w.Err)
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {
-		fmt.Fprintln(out, strings.TrimSpace(requesttext.Bottleneck(l, w)+" "+requesttext.DiskWait(l, w)+requesttext.Outcome(l, w)))
+		fmt.Fprintln(out, strings.TrimSpace(requesttext.Bottleneck(l, w)+" "+requesttext.DiskWait(l,
+			w)+requesttext.Outcome(l, w)))
 	}
 	if w.RejectedBy != 0 || w.TruncatedBy != 0 || !w.Committed {
 		fmt.Fprintf(out, "refused by n%d, dropped by n%d, committed %v\n", w.RejectedBy, w.TruncatedBy, w.Committed)

@@ -95,7 +95,8 @@ func DiskWait(l i18n.Lang, w *trace.WritePath) string {
 	if w.Bottleneck.Who != w.Via {
 		message = i18n.Text("write-path.tells")
 	}
-	return message.In(l, "value", writeLabel(l, w), "who", i18n.Member(w.Bottleneck.Who), "at", Millis(w.CommittedAt-w.Begin))
+	return message.In(l, "value", writeLabel(l, w), "who", i18n.Member(w.Bottleneck.Who), "at",
+		Millis(w.CommittedAt-w.Begin))
 }
 
 // rejection states which member rejected a write, and why.

@@ -33,7 +33,8 @@ func TestEveryDelayHasText(t *testing.T) {
 			w.Bottleneck.Took = 80 * clock.Millisecond
 			w.Path = []trace.Leg{{Why: trace.Link, To: w.Bottleneck.Took}}
 			checkSentence(t, func(l i18n.Lang) string { return Bottleneck(l, w) })
-			if w.Bottleneck.Who, w.CommittedAt = 2+raft.ID(bits&1), 20*clock.Millisecond; why == trace.Disk && !w.Bottleneck.Usual {
+			if w.Bottleneck.Who, w.CommittedAt = 2+raft.ID(bits&1), 20*clock.Millisecond; why == trace.Disk &&
+				!w.Bottleneck.Usual {
 				w.Path[0] = trace.Leg{Why: trace.Disk, Who: w.Bottleneck.Who, From: w.CommittedAt, To: w.Bottleneck.Took}
 				checkSentence(t, func(l i18n.Lang) string { return DiskWait(l, w) })
 			}
