@@ -13,35 +13,36 @@ import (
 
 var errClosed = errors.New("mvcc: the backend is closed")
 
-// fileBytesMax is the largest db file that is read: etcd's advice for --quota-backend-bytes.
+// maxFileBytes is the size of the largest db file that can be loaded. It is etcd's suggested maximum for
+// --quota-backend-bytes.
 const fileBytesMax = 8 << 30
 
-// Backend is a real bbolt file in a private directory, opened only when it is needed, with NoSync.
+// Backend is a bbolt database in a private directory. The file is created on first use and opened with NoSync.
 //
-// No write transaction stays open between calls, so the file is always whole in between.
+// No write transaction stays open between calls, so the file is always consistent between them.
 type Backend struct {
 	dir    string
-	image  *image // the file as last read or cloned; nil: nothing was ever written
-	fresh  int64  // bytes of image that came with this backend
-	dirty  bool   // the file was changed since image was taken
+	image  *image // contents of the file when last captured; nil if nothing has been written
+	fresh  int64  // bytes of image not shared with an earlier image
+	dirty  bool   // whether the file has changed since image was captured
 	db     *bolt.DB
 	read   reading
 	path   string
 	closed bool
-	broken error // a call of bbolt panicked: the file is given up
+	broken error // set after bbolt has panicked; the file is then unusable
 
-	bare   bool      // a new file gets buckets, but no row
-	used   int64     // bytes of all rows
-	counts rowCounts // of rows
-	high   int64     // most pages that were ever needed since the file was made or defragmented
-	defrag *defrag   // nil: not running
-	mark   fileMark  // for observers
+	bare   bool      // whether to omit the storage version from a new file
+	used   int64     // total size of all rows, in bytes
+	counts rowCounts // number of rows in each bucket
+	high   int64     // high-water mark in pages, reset by defragmentation
+	defrag *defrag   // nil unless a defragmentation is in progress
+	mark   fileMark  // reported by Info
 
-	device  Device     // nil: one without faults
-	platter *fileState // what a power cut takes the file back to, if the device has lost commits; nil: none
+	device  Device     // nil means a fault-free device
+	platter *fileState // state to revert to on power loss, or nil if all commits are durable
 }
 
-// NewBackend makes a backend with etcd's buckets whose file will live in dir (a private temporary directory).
+// NewBackend returns an empty backend whose file will be created in dir, a private temporary directory.
 func NewBackend(dir string) (*Backend, error) {
 	info, err := os.Stat(dir)
 	if err != nil {
@@ -53,8 +54,8 @@ func NewBackend(dir string) (*Backend, error) {
 	return &Backend{dir: dir}, nil
 }
 
-// OpenBytes makes a backend over the content of an etcd db file, refused when it is damaged. It may be that of a
-// snapshot with its SHA-256 at the end.
+// OpenBytes returns a backend initialized from the contents of an etcd db file, or of a snapshot file with its trailing
+// SHA-256. It returns ErrDamaged or ErrNotEtcdDB if the data is invalid.
 func OpenBytes(dir string, data []byte) (*Backend, error) {
 	b, err := openAsIs(dir, data)
 	if err != nil {
@@ -69,7 +70,7 @@ func OpenBytes(dir string, data []byte) (*Backend, error) {
 	return b, nil
 }
 
-// openAsIs makes a backend over the content of a file and adds nothing to it.
+// openAsIs is like OpenBytes, but does not create missing buckets.
 func openAsIs(dir string, data []byte) (*Backend, error) {
 	b, err := NewBackend(dir)
 	if err != nil {
@@ -82,7 +83,7 @@ func openAsIs(dir string, data []byte) (*Backend, error) {
 	return b, err
 }
 
-// complete refuses the file of another program, and adds the buckets that older versions of etcd did not have.
+// upgradeSchema checks that the file is an etcd database and creates the buckets that older etcd versions lack.
 func complete(tx *bolt.Tx) error {
 	if err := ofEtcd(tx); err != nil {
 		return err
@@ -90,7 +91,7 @@ func complete(tx *bolt.Tx) error {
 	return makeBuckets(tx)
 }
 
-// makeBuckets makes the buckets of etcd's schema that are missing.
+// makeBuckets creates any missing buckets of etcd's schema.
 func makeBuckets(tx *bolt.Tx) error {
 	for _, name := range buckets {
 		if _, err := tx.CreateBucketIfNotExists([]byte(name)); err != nil {
@@ -100,8 +101,8 @@ func makeBuckets(tx *bolt.Tx) error {
 	return nil
 }
 
-// Clone returns an independent copy. It holds only an image, which shares equal pages with earlier ones; its first
-// use writes a file of its own. It lies on the same device until On moves it.
+// Clone returns an independent copy. The copy holds only an in-memory image, which shares unchanged pages with earlier
+// images, and creates its own file on first use. It uses the same device until SetDevice is called.
 func (b *Backend) Clone() (*Backend, error) {
 	fresh, err := b.snap()
 	if err != nil {
@@ -117,7 +118,7 @@ func (b *Backend) Clone() (*Backend, error) {
 	return c, nil
 }
 
-// snap brings the image up to the file and returns the bytes that it shares with no earlier image.
+// captureImage updates the image from the file and returns the number of bytes not shared with the previous image.
 func (b *Backend) snap() (fresh int64, err error) {
 	if b.closed {
 		return 0, errClosed
@@ -133,14 +134,14 @@ func (b *Backend) snap() (fresh int64, err error) {
 	return fresh, nil
 }
 
-// Close releases the file and removes it. Closing twice is fine.
+// Close closes and removes the file. It is safe to call more than once.
 func (b *Backend) Close() error {
 	err := errors.Join(b.abandonDefrag(), b.release())
 	b.closed, b.image, b.fresh = true, nil, 0
 	return err
 }
 
-// release closes and removes the file, and keeps the image.
+// release closes and removes the file, but keeps the image.
 func (b *Backend) release() error {
 	if b.path == "" {
 		return nil
@@ -157,11 +158,11 @@ func (b *Backend) release() error {
 	return err
 }
 
-// ImageBytes estimates the memory of this backend's image that no other image shares.
+// ImageBytes estimates the memory used by the backend's image, excluding shared pages.
 func (b *Backend) ImageBytes() int64 {
 	total := b.fresh
 	if b.image != nil {
-		total += int64(len(b.image.pages)) * 12 // where its pages are, and their sums
+		total += int64(len(b.image.pages)) * 12 // one pointer and one checksum per page
 	}
 	if b.defrag != nil && b.defrag.target != nil {
 		total += b.defrag.target.fresh
@@ -169,7 +170,7 @@ func (b *Backend) ImageBytes() int64 {
 	return total
 }
 
-// WriteTo writes the file as of the last commit: what a snapshot or an export holds.
+// WriteTo writes the db file as of the last commit to w.
 func (b *Backend) WriteTo(w io.Writer) (int64, error) {
 	if err := b.materialise(); err != nil {
 		return 0, err
@@ -180,8 +181,8 @@ func (b *Backend) WriteTo(w io.Writer) (int64, error) {
 	return b.image.WriteTo(w)
 }
 
-// FlipBit damages one bit of the file behind bbolt's back, as a bad disk does. The next use finds the
-// checksum wrong and returns ErrDamaged. An offset outside the file and its Size is an error.
+// FlipBit simulates disk corruption by flipping one bit of the file. The next access fails the checksum test and
+// returns ErrDamaged. It is an error if offset is beyond both Size and the end of the file.
 func (b *Backend) FlipBit(offset int64, bit uint) error {
 	if err := b.materialise(); err != nil {
 		return err
@@ -192,11 +193,11 @@ func (b *Backend) FlipBit(offset int64, bit uint) error {
 	if offset < 0 || offset >= max(b.Size(), b.image.size()) {
 		return fmt.Errorf("offset %d is outside the file of %d bytes", offset, b.image.size())
 	}
-	b.image = b.image.withFlippedBit(offset%b.image.size(), bit) // the length of the file may differ from run to run
+	b.image = b.image.withFlippedBit(offset%b.image.size(), bit) // the file length may vary between runs
 	return b.release()
 }
 
-// materialise makes sure that the file exists and bbolt has opened it.
+// ensureOpen creates the file and opens it with bbolt, if it is not open yet.
 func (b *Backend) materialise() error {
 	switch {
 	case b.closed:
@@ -226,7 +227,7 @@ func (b *Backend) materialise() error {
 	return nil
 }
 
-// writeFile puts the image into a file of its own; without an image the file stays empty.
+// writeFile writes the image to a new file. The file is empty if there is no image.
 func (b *Backend) writeFile() error {
 	f, err := os.CreateTemp(b.dir, "db-*")
 	if err != nil {
@@ -241,10 +242,10 @@ func (b *Backend) writeFile() error {
 
 func (b *Backend) openFile() error {
 	db, err := bolt.Open(b.path, 0o600, &bolt.Options{
-		Timeout:        time.Second, // no other process opens a private file: fail rather than hang
+		Timeout:        time.Second, // the file is private, so fail instead of waiting for its lock
 		PageSize:       imagePage,
 		FreelistType:   bolt.FreelistMapType,
-		NoSync:         true, // durability is the simulated disk's
+		NoSync:         true, // durability is simulated by Device
 		NoGrowSync:     true,
 		NoFreelistSync: true,
 		NoStatistics:   true,
@@ -253,7 +254,7 @@ func (b *Backend) openFile() error {
 	return err
 }
 
-// makeFile fills a file that has just been made.
+// makeFile initializes a newly created file.
 func (b *Backend) makeFile(w *rowWriter) error {
 	if err := makeBuckets(w.tx); err != nil || b.bare {
 		return err

@@ -244,7 +244,7 @@ func TestFileCanBeOpenedAgain(t *testing.T) {
 	}
 }
 
-// A process that died inside a compaction left the mark of its start: what it compacts may be half gone.
+// After a crash during compaction, the scheduled revision counts as compacted, because some rows may be gone.
 func TestUnfinishedCompaction(t *testing.T) {
 	s := newStore(t, t.TempDir())
 	put(s, "a", "1")
@@ -265,7 +265,7 @@ func TestUnfinishedCompaction(t *testing.T) {
 	}
 }
 
-// What was read must not point into the file: bbolt unmaps it. A small bucket would be a copy anyway.
+// Results must not alias the file, which bbolt unmaps. The value is large because bbolt may copy inline buckets.
 func TestAnswersOutliveTheFile(t *testing.T) {
 	s, value := newStore(t, t.TempDir()), strings.Repeat("v", imagePage)
 	put(s, "a", value)
@@ -286,7 +286,7 @@ func TestAnswersOutliveTheFile(t *testing.T) {
 	}
 }
 
-// The history is long enough for full blocks, which both sides share.
+// The history is long enough to have sealed blocks, which the store and its clone share.
 func TestClonesShareHistory(t *testing.T) {
 	a := newStore(t, t.TempDir())
 	for i := range 3*blockEvents + 5 {

@@ -33,8 +33,7 @@ func benchKeys(n int) [][]byte {
 	return keys
 }
 
-// BenchmarkPut is one put in a transaction of its own, with a commit every 1000 and, in "drawn", a view after
-// each.
+// BenchmarkPut measures single-put transactions, with a commit every 1000 and optionally a View after each.
 func BenchmarkPut(b *testing.B) {
 	for _, drawn := range []bool{false, true} {
 		b.Run(fmt.Sprintf("drawn=%v", drawn), func(b *testing.B) {
@@ -59,7 +58,7 @@ func BenchmarkPut(b *testing.B) {
 	}
 }
 
-// BenchmarkClone is a checkpoint of a store with 1000 keys: after a put (buffer), after a commit (file).
+// BenchmarkClone measures cloning a store with 1000 keys after a put, with and without a commit.
 func BenchmarkClone(b *testing.B) {
 	for _, commit := range []bool{false, true} {
 		b.Run(fmt.Sprintf("commit=%v", commit), func(b *testing.B) {
@@ -88,7 +87,7 @@ func BenchmarkClone(b *testing.B) {
 	}
 }
 
-// BenchmarkCommit is a batch of puts and the bbolt transaction that writes it.
+// BenchmarkCommit measures a batch of puts and its commit.
 func BenchmarkCommit(b *testing.B) {
 	for _, batch := range []int{1, 100} {
 		b.Run(fmt.Sprintf("batch=%d", batch), func(b *testing.B) {
@@ -109,7 +108,7 @@ func BenchmarkCommit(b *testing.B) {
 	}
 }
 
-// BenchmarkRange reads one key out of buffer and file.
+// BenchmarkRange measures reading one key from the buffer or from the file.
 func BenchmarkRange(b *testing.B) {
 	for _, committed := range []bool{false, true} {
 		b.Run(fmt.Sprintf("committed=%v", committed), func(b *testing.B) {
@@ -135,7 +134,7 @@ func BenchmarkRange(b *testing.B) {
 	}
 }
 
-// BenchmarkApply is a compare-and-swap of one key that holds.
+// BenchmarkApply measures a successful compare-and-swap of one key.
 func BenchmarkApply(b *testing.B) {
 	s, keys := open(b), benchKeys(1000)
 	b.ReportAllocs()
@@ -157,7 +156,7 @@ func BenchmarkApply(b *testing.B) {
 	}
 }
 
-// BenchmarkCompact gives up ten versions of each of 1000 keys; "index" is the part that happens at once.
+// BenchmarkCompact measures compacting ten versions of each of 1000 keys, separately for the index and the file.
 func BenchmarkCompact(b *testing.B) {
 	for _, part := range []string{"index", "file"} {
 		b.Run(part, func(b *testing.B) {

@@ -8,14 +8,14 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// reading is a read transaction that is kept open until the next write, as etcd's readTx is: to begin one takes
-// longer than to read a row.
+// readTx is a read transaction that stays open until the next write, like etcd's readTx. Beginning a transaction costs
+// more than reading a row.
 type reading struct {
 	tx   *bolt.Tx
-	rows *bolt.Cursor // of the key bucket
+	rows *bolt.Cursor // cursor over the key bucket
 }
 
-// view runs fn in a read transaction; slices that bbolt returns are good only inside it. fn must not write.
+// view runs fn in a read transaction. Slices returned by bbolt are valid only until fn returns. fn must not write.
 func (b *Backend) view(fn func(*bolt.Tx) error) error {
 	if err := b.materialise(); err != nil {
 		return err
@@ -31,12 +31,12 @@ func (b *Backend) view(fn func(*bolt.Tx) error) error {
 		return fn(b.read.tx)
 	})
 	if err != nil {
-		_ = b.endReading() // what went wrong is in err
+		_ = b.endReading() // err takes precedence
 	}
 	return err
 }
 
-// rows is a cursor of the key bucket, in the read transaction that is open.
+// rows returns a cursor over the key bucket in the open read transaction.
 func (b *Backend) rows() *bolt.Cursor {
 	if b.read.rows == nil {
 		b.read.rows = b.read.tx.Bucket([]byte(bucketKey)).Cursor()
@@ -44,7 +44,7 @@ func (b *Backend) rows() *bolt.Cursor {
 	return b.read.rows
 }
 
-// endReading ends the read transaction: bbolt can then reuse old pages, and need not wait when its file grows.
+// closeReadTx ends the read transaction, so that bbolt can reuse old pages and remap the file without blocking.
 func (b *Backend) endReading() error {
 	tx := b.read.tx
 	if b.read = (reading{}); tx == nil {
@@ -53,7 +53,7 @@ func (b *Backend) endReading() error {
 	return b.guard(tx.Rollback)
 }
 
-// update runs fn in a write transaction: all of it reaches the file, or nothing.
+// update runs fn in an atomic write transaction.
 func (b *Backend) update(fn func(*bolt.Tx) error) error {
 	if err := b.materialise(); err != nil {
 		return err
@@ -65,8 +65,8 @@ func (b *Backend) update(fn func(*bolt.Tx) error) error {
 	return b.guard(func() error { return b.db.Update(fn) })
 }
 
-// guard runs a call of bbolt. After a panic bbolt may still hold its locks, and closing the file would wait for ever:
-// the backend drops file and handle, and returns ErrDamaged from then on.
+// guard runs fn, which calls bbolt. After a panic bbolt may still hold its locks, so closing the file could deadlock.
+// The backend instead abandons the handle and returns ErrDamaged from then on.
 func (b *Backend) guard(fn func() error) error {
 	err := guard(fn)
 	if errors.Is(err, errGaveUp) {
@@ -75,10 +75,10 @@ func (b *Backend) guard(fn func() error) error {
 	return err
 }
 
-// errGaveUp marks a panic of bbolt.
+// errBoltPanic marks an error recovered from a bbolt panic.
 var errGaveUp = errors.New("bbolt gave up")
 
-// guard turns a panic of bbolt, or its read beyond the end of the file, into an error.
+// guard converts a panic or memory fault in bbolt into an error.
 func guard(fn func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {

@@ -5,18 +5,18 @@ import (
 	"sort"
 )
 
-// buffer holds the changes since the last commit, in order of revision. Reads take from it first, so a
-// write is seen before the file has it (etcd's txWriteBuffer and readTx buffer).
+// buffer holds the changes since the last commit, in revision order. Reads check it first, so writes are visible before
+// they are committed (etcd's txWriteBuffer and txReadBuffer).
 type buffer struct {
 	changes []change
 	rows    []bucketRow
-	shared  bool   // a clone shares the slices: they may not be reused
-	encoded []byte // room for what a commit writes
+	shared  bool   // whether a clone shares the slices, which prevents their reuse
+	encoded []byte // scratch space for encoding values during a commit
 
-	entry struct{ changes, rows int } // what was here when the newest entry began to take effect
+	entry struct{ changes, rows int } // slice lengths before the latest entry was applied
 }
 
-// bucketRow is a row of another bucket than key that waits for the commit.
+// bucketRow is an uncommitted write to a bucket other than the key bucket.
 type bucketRow struct {
 	bucket  Bucket
 	key     string
@@ -26,26 +26,26 @@ type bucketRow struct {
 
 func (b *buffer) len() int { return len(b.changes) + len(b.rows) }
 
-// share returns a copy for a clone; an append to either does not reach the other.
+// share returns a copy for a clone. Appending to either does not affect the other.
 func (b *buffer) share() buffer {
 	b.shared = true
 	return buffer{changes: slices.Clip(b.changes), rows: slices.Clip(b.rows), shared: true, entry: b.entry}
 }
 
-// nextEntry notes that later changes are the effect of another entry.
+// nextEntry marks the start of the changes made by the next log entry.
 func (b *buffer) nextEntry() { b.entry.changes, b.entry.rows = len(b.changes), len(b.rows) }
 
-// split parts the effects of the newest entry from those of the ones before.
+// split separates the changes of the latest entry from those of earlier entries.
 func (b *buffer) split() (before, newest buffer) {
 	before = buffer{changes: b.changes[:b.entry.changes], rows: b.rows[:b.entry.rows]}
 	newest = buffer{changes: b.changes[b.entry.changes:], rows: b.rows[b.entry.rows:], shared: b.shared}
 	return before, newest
 }
 
-// put adds a change; its revision is newer than all others.
+// put appends a change, whose revision must be greater than all others.
 func (b *buffer) put(c *change) { b.changes = append(b.changes, *c) }
 
-// get returns the put at a revision; pending is false when the file must have it.
+// get returns the key-value pair written at rev. pending is false if rev is not in the buffer.
 func (b *buffer) get(rev Revision) (kv *KeyValue, pending bool) {
 	if len(b.changes) == 0 || rev.Compare(b.changes[0].rev) < 0 {
 		return nil, false
@@ -57,16 +57,15 @@ func (b *buffer) get(rev Revision) (kv *KeyValue, pending bool) {
 	return &b.changes[i].KV, true
 }
 
-// from is the position of the first change at or after rev.
+// from returns the index of the first change at or after rev.
 func (b *buffer) from(rev Revision) int {
 	return sort.Search(len(b.changes), func(i int) bool { return b.changes[i].rev.Compare(rev) >= 0 })
 }
 
-// set adds a row; the last one of a key wins.
+// set appends a row. The last write to a key wins.
 func (b *buffer) set(r bucketRow) { b.rows = append(b.rows, r) }
 
-// row returns the waiting row of a key. It ignores rows that wait to be deleted: etcd's buffer does not hold them
-// either.
+// row returns the uncommitted value of a key. It ignores pending deletes, which etcd's buffer does not record either.
 func (b *buffer) row(bucket Bucket, key string) (value []byte, pending bool) {
 	for _, row := range slices.Backward(b.rows) {
 		if row.key == key && row.bucket == bucket && !row.deleted {
@@ -76,7 +75,7 @@ func (b *buffer) row(bucket Bucket, key string) (value []byte, pending bool) {
 	return nil, false
 }
 
-// deletes says whether a row waits to be deleted.
+// deletes reports whether the buffer contains a pending row deletion.
 func (b *buffer) deletes() bool {
 	return slices.ContainsFunc(b.rows, func(r bucketRow) bool { return r.deleted })
 }

@@ -8,8 +8,8 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// Commit writes the buffer and the consistent index in one bbolt transaction and empties the buffer.
-// Without anything to write it does not touch the file. After an error the buffer is as it was.
+// Commit writes the buffer and the consistent index in one bbolt transaction and empties the buffer. It does nothing if
+// there is nothing to write. On error, the buffer is unchanged.
 func (s *Store) Commit() error {
 	for {
 		if done, err := s.CommitStep(); done || err != nil {
@@ -18,8 +18,8 @@ func (s *Store) Commit() error {
 	}
 }
 
-// CommitStep is one bbolt transaction of a Commit. With all rules in force there is only one: a process
-// that dies between two of them leaves a file that no correct member ever has.
+// CommitStep runs one bbolt transaction of a Commit and reports whether the commit is complete. A commit takes more
+// than one step only if a rule is disabled, in which case a crash between steps leaves the file inconsistent.
 func (s *Store) CommitStep() (done bool, err error) {
 	if s.err != nil {
 		return true, s.err
@@ -43,8 +43,8 @@ func (s *Store) CommitStep() (done bool, err error) {
 	return s.buffer.len() == 0 && s.applied == s.saved, nil
 }
 
-// indexFirst is the commit that etcd 3.5.0 could make at the wrong moment: it saves the index of the newest entry, but
-// not its effects, because the entry still waited for the lock of the batch.
+// indexFirst reproduces the data inconsistency bug of etcd 3.5.0. It commits the index of the latest entry without that
+// entry's changes, as happened when the entry was still waiting for the batch lock.
 func (s *Store) indexFirst() (write func(*rowWriter) error, after func()) {
 	before, newest := s.buffer.split()
 	write = func(w *rowWriter) error {
@@ -56,15 +56,15 @@ func (s *Store) indexFirst() (write func(*rowWriter) error, after func()) {
 	return write, func() { s.buffer, s.saved, s.committed = newest, s.applied, s.revision }
 }
 
-// committedAll notes that the file holds everything that was in memory.
+// committedAll records that all in-memory changes are in the file.
 func (s *Store) committedAll() {
 	s.buffer.reset()
 	s.saved, s.committed, s.view = s.applied, s.revision, nil
 	s.markFile()
 }
 
-// writeAll writes the buffer and the consistent index in one transaction: with two, a crash in between would apply
-// an entry twice or never.
+// writeAll writes the buffer and the consistent index in one transaction. With two transactions, a crash between them
+// would cause an entry to be applied twice or not at all.
 func (s *Store) writeAll(w *rowWriter) error {
 	if err := s.buffer.write(w); err != nil {
 		return err
@@ -72,8 +72,8 @@ func (s *Store) writeAll(w *rowWriter) error {
 	return s.writePosition(w)
 }
 
-// write puts the buffer into the buckets. bbolt keeps the value slices until the transaction ends, so each row gets
-// its own piece of the room, which the next commit uses again.
+// write writes the buffer to the buckets. bbolt retains value slices until the transaction ends, so each row gets its
+// own part of b.encoded.
 func (b *buffer) write(w *rowWriter) error {
 	var row [tombstoneBytes]byte
 	b.encoded = b.encoded[:0]
@@ -88,7 +88,7 @@ func (b *buffer) write(w *rowWriter) error {
 	return b.writeRows(w)
 }
 
-// writeRows writes the rows of the other buckets.
+// writeRows writes the rows of buckets other than the key bucket.
 func (b *buffer) writeRows(w *rowWriter) error {
 	for _, r := range b.rows {
 		var err error
@@ -104,7 +104,7 @@ func (b *buffer) writeRows(w *rowWriter) error {
 	return nil
 }
 
-// writePosition stores the consistent index.
+// writePosition writes the consistent index and its term.
 func (s *Store) writePosition(w *rowWriter) error {
 	if s.applied.index == 0 {
 		return nil
@@ -116,10 +116,10 @@ func (s *Store) writePosition(w *rowWriter) error {
 	return w.set(bucketMeta, []byte(metaTerm), binary.BigEndian.AppendUint64(nil, s.applied.term))
 }
 
-// Meta returns a row of the meta bucket as the next Commit leaves it; ok is false when there is none.
+// Meta is Row for the meta bucket.
 func (s *Store) Meta(key string) (value []byte, ok bool, err error) { return s.Row(BucketMeta, key) }
 
-// Row returns a row of a bucket, from the buffer or else from the file; ok is false when there is none.
+// Row returns the value of key in a bucket, checking the buffer before the file. ok is false if the key does not exist.
 func (s *Store) Row(bucket Bucket, key string) (value []byte, ok bool, err error) {
 	if value, ok = s.buffer.row(bucket, key); ok {
 		return value, true, nil
@@ -132,8 +132,8 @@ func (s *Store) Row(bucket Bucket, key string) (value []byte, ok bool, err error
 	return value, ok, err
 }
 
-// Rows calls fn for every row of a bucket in the file, in order of key: a start reads leases, members and alarms
-// so. fn may keep the slices.
+// Rows calls fn for every committed row of a bucket, in key order. The server uses it to load leases, members and
+// alarms at startup. fn may retain the slices.
 func (s *Store) Rows(bucket Bucket, fn func(key, value []byte) error) error {
 	return s.read(func(tx *bolt.Tx) error {
 		return tx.Bucket([]byte(bucket)).ForEach(func(k, v []byte) error {

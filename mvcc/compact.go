@@ -7,20 +7,21 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// CompactBatch is how many rows etcd looks at in one batch of a compaction.
+// CompactBatch is the number of rows that etcd scans in one compaction batch.
 const CompactBatch = 1000
 
-// compaction is a compaction whose rows are still in the file; the index has forgotten them.
+// compaction is a compaction that has been applied to the index, but whose rows are still in the file.
 type compaction struct {
-	rev, prev int64     // the revision compacted at, and the one before it
-	kept      revisions // what stays of the revisions up to rev
-	next      Revision  // where the next batch begins
+	rev, prev int64     // revisions of this compaction and of the previous one
+	kept      revisions // revisions up to rev that survive
+	next      Revision  // first revision of the next batch
 	sum       hashSum
-	hashed    bool // no rows were missing when it began: its hash is worth keeping
+	hashed    bool // whether to record sum; false if the previous compaction was unfinished
 }
 
-// Compact gives up the history before rev: reads below it fail from now on, and CompactStep deletes the rows.
-// It commits, so that a restart goes on with it. Errors are ErrCompacted, ErrFutureRev, or the backend's.
+// Compact discards the history before rev. Reads below rev fail immediately, and CompactStep deletes the rows later.
+// Compact commits the scheduled revision, so that the compaction resumes after a restart. It returns ErrCompacted,
+// ErrFutureRev or a backend error.
 func (s *Store) Compact(rev int64) error {
 	switch {
 	case s.txn.store != nil:
@@ -46,7 +47,7 @@ func (s *Store) Compact(rev int64) error {
 	return nil
 }
 
-// startCompaction removes old revisions from index and history, and queues the compaction for the file.
+// startCompaction removes old revisions from the index and the history, and queues the deletion of their rows.
 func (s *Store) startCompaction(c compaction) {
 	c.kept = s.index.compact(c.rev, s.rules)
 	c.sum = newHashSum(c.prev, c.rev, len(c.kept) > 0)
@@ -57,11 +58,11 @@ func (s *Store) startCompaction(c compaction) {
 	s.view, s.shown = nil, nil
 }
 
-// Compacting says whether CompactStep has something to do.
+// Compacting reports whether any compaction still has rows to delete.
 func (s *Store) Compacting() bool { return len(s.compactions) > 0 }
 
-// CompactStep deletes the compacted among the next limit rows (0: CompactBatch) in one bbolt transaction, which
-// also commits the buffer. done says that nothing is left to compact.
+// CompactStep scans the next limit rows (CompactBatch if limit is 0) and deletes the compacted ones in one bbolt
+// transaction, which also commits the buffer. done reports whether all compactions are finished.
 func (s *Store) CompactStep(limit int) (done bool, err error) {
 	if s.err != nil || len(s.compactions) == 0 {
 		return true, s.err
@@ -105,8 +106,7 @@ func (s *Store) finishCompaction(c *compaction) {
 	}
 }
 
-// batch deletes what the compaction does not keep of the next limit rows, hashes all of them, and returns how
-// many there were.
+// batch scans and hashes up to limit rows, deletes those that are compacted, and returns the number scanned.
 func (c *compaction) batch(w *rowWriter, limit int) (rows int, err error) {
 	b, err := w.bucket(bucketKey)
 	if err != nil {
@@ -127,13 +127,13 @@ func (c *compaction) batch(w *rowWriter, limit int) (rows int, err error) {
 		stays := kept.pass(rev)
 		c.sum.row(rev, tombstone, stays, k, v)
 		if !stays {
-			doomed = append(doomed, k) // bbolt's, and good until the transaction ends
+			doomed = append(doomed, k) // k is valid until the transaction ends
 		}
 	}
 	return rows, w.removeAll(doomed)
 }
 
-// doomed says whether a row of the file waits for a compaction batch to delete it.
+// awaitsDeletion reports whether an unfinished compaction will delete the row at rev.
 func (s *Store) doomed(rev Revision) bool {
 	for i := range s.compactions {
 		c := &s.compactions[i]
@@ -147,7 +147,7 @@ func (s *Store) doomed(rev Revision) bool {
 	return false
 }
 
-// RowCount returns how many rows the key bucket of the file has, also those that a compaction has still to delete.
+// RowCount returns the number of committed rows in the key bucket, including those that await deletion.
 func (s *Store) RowCount() (rows int, err error) {
 	err = s.read(func(tx *bolt.Tx) error {
 		rows = tx.Bucket([]byte(bucketKey)).Stats().KeyN

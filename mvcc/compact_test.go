@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// busyStore has keys that were put, overwritten, deleted and put again, by revision 14.
+// busyStore returns a store at revision 14 whose keys have been put, overwritten, deleted and recreated.
 func busyStore(t *testing.T) *Store {
 	t.Helper()
 	s := newStore(t, t.TempDir())
@@ -23,7 +23,7 @@ func busyStore(t *testing.T) *Store {
 	return s
 }
 
-// reads is what can be read from a revision on, in every way.
+// reads returns the results of Range, HashKV and History for all revisions starting at from.
 func reads(t *testing.T, s *Store, from int64) (all []string) {
 	t.Helper()
 	for rev := from; rev <= s.Revision(); rev++ {
@@ -41,8 +41,8 @@ func reads(t *testing.T, s *Store, from int64) (all []string) {
 	return append(all, fmt.Sprint(events, err))
 }
 
-// M5 at every revision, with a crash behind every batch: what may be read is the same before the first batch, in
-// between, behind a restart and at the end; and the file has what the index has.
+// Compact at every revision and crash after every batch. Reads must be the same before, during and after the compaction
+// and the restart, and the file must end up matching the index.
 func TestCompactionAndRestartEverywhere(t *testing.T) {
 	for rev := int64(1); rev <= 14; rev++ {
 		var want []string
@@ -84,7 +84,7 @@ func TestCompactionAndRestartEverywhere(t *testing.T) {
 	}
 }
 
-// Two compactions follow close on each other, and a crash falls between them or behind both.
+// Crash at every step of two overlapping compactions.
 func TestCompactionsInARow(t *testing.T) {
 	for steps := range 40 {
 		s := busyStore(t)
@@ -122,7 +122,7 @@ func compactOn(t *testing.T, s *Store) {
 	}
 }
 
-// A compaction never changes what a revision reads that it leaves.
+// Compaction must not change the result of reads at or after its revision.
 func TestCompactionKeepsReads(t *testing.T) {
 	before := busyStore(t)
 	for rev := int64(1); rev <= 14; rev++ {
@@ -144,7 +144,7 @@ func TestCompactionKeepsReads(t *testing.T) {
 	}
 }
 
-// Maintenance.Hash is of everything but the member's own place in the log.
+// Maintenance.Hash covers everything except the consistent index and its term.
 func TestBackendHash(t *testing.T) {
 	a, b := busyStore(t), busyStore(t)
 	a.SetConsistentIndex(7, 1)
@@ -180,7 +180,7 @@ func TestBackendHash(t *testing.T) {
 	}
 }
 
-// The hash of a compaction is HashKV of what it compacts; ten are kept, and none of one that was interrupted.
+// The hash of a compaction equals HashKV at its revision. Ten hashes are kept, and an interrupted compaction has none.
 func TestCompactionHashes(t *testing.T) {
 	s := busyStore(t)
 	for rev := int64(1); rev <= 12; rev++ {
@@ -201,7 +201,7 @@ func TestCompactionHashes(t *testing.T) {
 	if err := s.Compact(13); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.Compact(14); err != nil { // before the one before it has finished
+	if err := s.Compact(14); err != nil { // while the previous compaction is unfinished
 		t.Fatal(err)
 	}
 	compactOn(t, s)
@@ -223,7 +223,7 @@ func TestCompactionHashes(t *testing.T) {
 	}
 }
 
-// The digest is that of what is left, wherever a compaction cuts the history: inside a block, between two, behind all.
+// The digest must match the remaining history whether compaction ends inside a block, between blocks or after the last.
 func TestDigestAfterCompaction(t *testing.T) {
 	for _, rev := range []int64{2, 65, 66, 150, 299, 300} {
 		s := newStore(t, t.TempDir())

@@ -5,10 +5,10 @@ import (
 	"cmp"
 )
 
-// CompareTarget is the field of a version that a Compare looks at.
+// CompareTarget selects the KeyValue field that a Compare tests.
 type CompareTarget int8
 
-// The targets of etcd's Compare, with its numbers.
+// The values match etcd's Compare.CompareTarget.
 const (
 	CompareVersion CompareTarget = iota
 	CompareCreate
@@ -17,10 +17,10 @@ const (
 	CompareLease
 )
 
-// CompareResult is how the field must compare to the operand.
+// CompareResult is the comparison operator of a Compare.
 type CompareResult int8
 
-// The results of etcd's Compare, with its numbers.
+// The values match etcd's Compare.CompareResult.
 const (
 	Equal CompareResult = iota
 	Greater
@@ -28,17 +28,17 @@ const (
 	NotEqual
 )
 
-// Compare is one condition of a transaction on the keys of [Key, End), end as in Store.Range.
+// Compare is a transaction condition on the keys in [Key, End). End is interpreted as in Store.Range.
 type Compare struct {
 	Key, End []byte
 	Target   CompareTarget
 	Result   CompareResult
-	Number   int64  // operand for all targets but the value
-	Value    []byte // operand for the value
+	Number   int64  // operand for all targets except CompareValue
+	Value    []byte // operand for CompareValue
 }
 
-// Holds says whether the condition is true of every version that its range has. A range without keys counts as
-// one key whose numbers are all 0. It has no value, and no condition on a value holds then, not even NotEqual.
+// Holds reports whether the condition is true for all of kvs. An empty kvs is treated as one key whose numeric fields
+// are 0. A value comparison always fails in that case, even with NotEqual.
 func (c *Compare) Holds(kvs []KeyValue) bool {
 	if len(kvs) == 0 {
 		return c.Target != CompareValue && c.holds(&KeyValue{})
@@ -75,5 +75,5 @@ func (c *Compare) holds(kv *KeyValue) bool {
 	case NotEqual:
 		return order != 0
 	}
-	return true // etcd takes a result it does not know for a condition that holds
+	return true // etcd treats an unknown operator as true
 }

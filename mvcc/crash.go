@@ -6,9 +6,9 @@ import (
 	"hash/crc32"
 )
 
-// crashImage returns the file after a power cut in the middle of a commit: before, with those of the n changed pages
-// that keep selects. bbolt writes the meta page last and after an fsync, so an image with metaToo is legal only with
-// every page.
+// crashImage returns the file left by a power loss during a commit: before, plus those of the n changed pages that keep
+// selects. bbolt writes the meta page last, after an fsync, so on a correct disk metaToo implies that all pages are
+// kept.
 func crashImage(before, after *image, keep func(i, n int) bool, metaToo bool) *image {
 	m := &image{pages: append([]*pageData(nil), before.pages...)}
 	changed := changedPages(before, after)
@@ -26,7 +26,7 @@ func crashImage(before, after *image, keep func(i, n int) bool, metaToo bool) *i
 	return m
 }
 
-// changedPages lists the pages that a commit wrote before its meta page.
+// changedPages returns the non-meta pages that a commit wrote.
 func changedPages(before, after *image) []int {
 	var out []int
 	for i := 2; i < len(after.pages); i++ {
@@ -37,7 +37,7 @@ func changedPages(before, after *image) []int {
 	return out
 }
 
-// put stores a page; what lies between it and the old end is zeros.
+// put sets page i, extending the image with zero pages if necessary.
 func (m *image) put(i int, p *pageData) {
 	for len(m.pages) <= i {
 		m.pages = append(m.pages, &pageData{})
@@ -45,8 +45,8 @@ func (m *image) put(i int, p *pageData) {
 	m.pages[i] = p
 }
 
-// judge finds out whether bbolt would find a whole commit in a crash image: every page that can be reached from the
-// meta page must be the one that this commit wrote or kept. If so the image is sound, whatever its other pages hold.
+// checkCrash sets m.damage unless the crash image contains a complete commit: every page reachable from the current
+// meta page must match that commit. Unreachable pages are ignored.
 func (m *image) judge(before, after *image) {
 	m.sums = make([]uint32, len(m.pages))
 	for i, page := range m.pages {
@@ -74,7 +74,7 @@ func (m *image) judge(before, after *image) {
 	}
 }
 
-// compare marks the image as damaged when the bytes from off on are not those of want.
+// compare marks the image as damaged if the n bytes at off differ from those in want.
 func (m *image) compare(want *image, off, n uint64) {
 	for i := off / imagePage; i*imagePage < off+n; i++ {
 		if m.damage == nil && (int(i) >= len(want.sums) || m.sums[i] != want.sums[i]) {
@@ -84,8 +84,8 @@ func (m *image) compare(want *image, off, n uint64) {
 	}
 }
 
-// misdirected returns the file of a commit whose first page was written over another one. The checksums stay those of
-// the intended content.
+// misdirected returns the file left by a commit whose first changed page was written to the wrong offset. The checksums
+// remain those of the intended contents.
 func misdirected(before, after *image, place int) *image {
 	from := 0
 	if changed := changedPages(before, after); len(changed) > 0 {
@@ -103,10 +103,10 @@ func misdirected(before, after *image, place int) *image {
 	return m
 }
 
-// bytes is the file that the image is a copy of.
+// bytes returns the contents of the file.
 func (m *image) bytes() []byte {
 	var b bytes.Buffer
 	b.Grow(int(m.size()))
-	_, _ = m.WriteTo(&b) // a buffer takes everything
+	_, _ = m.WriteTo(&b) // writing to a bytes.Buffer cannot fail
 	return b.Bytes()
 }

@@ -14,10 +14,10 @@ import (
 // crashImages returns the number of images that each test in this file tries.
 func crashImages() int { return effort.Pick(200, 1200, 50_000) }
 
-// chance is a sequence of numbers that is the same in every run (splitmix64).
+// prng is a deterministic random number generator (splitmix64).
 type chance uint64
 
-// intN draws 0 <= x < n.
+// intN returns a random number in [0, n).
 func (c *chance) intN(n int) int {
 	*c += 0x9e3779b97f4a7c15
 	x := uint64(*c)
@@ -26,10 +26,10 @@ func (c *chance) intN(n int) int {
 	return int((x ^ x>>31) % uint64(n))
 }
 
-// sectorBytes is what a disk writes at once.
+// sectorBytes is the unit of atomic disk writes.
 const sectorBytes = 512
 
-// life is a store on a device that takes an image of the file at every fsync.
+// workload runs random operations on a store. It is also the store's Device, and captures an image at every fsync.
 type life struct {
 	t      testing.TB
 	r      chance
@@ -47,7 +47,7 @@ func (l *life) Sync(string) (durable bool, err error) {
 	return true, nil
 }
 
-// live begins another store and lets it live: the images of its file, one transaction apart.
+// run runs the workload on a new store and returns the image of its file after each transaction.
 func (l *life) live() []*image {
 	l.keys, l.photos = 1<<(1+l.r.intN(9)), nil
 	l.store = newStore(l.t, l.dir)
@@ -91,7 +91,7 @@ func (l *life) change() {
 	}
 }
 
-// content is a hash of all rows, and of the store that a restart finds in the file.
+// content returns a hash of all rows in m, and the hash of a store opened on it.
 func content(t testing.TB, dir string, m *image) (rows uint32, store uint64) {
 	t.Helper()
 	b := &Backend{dir: dir, image: m}
@@ -114,7 +114,7 @@ func content(t testing.TB, dir string, m *image) (rows uint32, store uint64) {
 	return status.Hash, h
 }
 
-// tear returns page p as it is when only some of its sectors were written.
+// tear returns the result of writing only some sectors of p over old.
 func (l *life) tear(old, p *pageData) *pageData {
 	torn := *old
 	for s := 0; s < imagePage; s += sectorBytes {
@@ -125,7 +125,7 @@ func (l *life) tear(old, p *pageData) *pageData {
 	return &torn
 }
 
-// legal makes an image that a power cut during the commit may leave, and says whether the commit had ended.
+// legal returns an image that a power loss during the commit could leave, and whether the commit completed.
 func (l *life) legal(before, after *image) (m *image, ended bool) {
 	m = &image{pages: append([]*pageData(nil), before.pages...)}
 	all := l.r.intN(3) == 0
@@ -150,7 +150,7 @@ func (l *life) legal(before, after *image) (m *image, ended bool) {
 	return m, ended
 }
 
-// meta writes the meta page, up to a random byte of it.
+// meta writes a random prefix of the meta page and reports whether the result is the complete page.
 func (l *life) meta(m, before, after *image) (whole bool) {
 	for i := range 2 {
 		if *before.pages[i] == *after.pages[i] {
@@ -164,8 +164,8 @@ func (l *life) meta(m, before, after *image) (whole bool) {
 	return whole
 }
 
-// TestLegalCrashImages: whatever subset of its pages and sectors a commit has written when the power goes, the file
-// can be read and holds the commit before, or this one if its meta page is whole.
+// TestLegalCrashImages checks that a power loss leaves a readable file, whichever pages and sectors were written. The
+// file must hold the new commit if the meta page is complete, and the previous commit otherwise.
 func TestLegalCrashImages(t *testing.T) {
 	l := &life{t: t, r: chance(effort.Seed() + 1), dir: t.TempDir()}
 	ended, left := 0, crashImages()
@@ -197,14 +197,14 @@ func TestLegalCrashImages(t *testing.T) {
 	}
 }
 
-// damage makes an image that only a disk leaves that breaks its promises, and says what it did.
+// damage returns an image that only a faulty disk could leave, and the name of the fault.
 func (l *life) damage(before, after *image) (*image, string) {
 	kind, changed := l.r.intN(5), changedPages(before, after)
 	if kind == 0 && len(changed) == 0 {
 		kind = 1 // the commit wrote nothing but its meta page
 	}
 	switch kind {
-	case 0: // the meta page reached the platter before the data: an fsync between them is missing
+	case 0: // the meta page reached stable storage before the data, as if an fsync were missing
 		lost := l.r.intN(len(changed))
 		keep := func(i, _ int) bool { return i != lost && l.r.intN(3) > 0 }
 		return crashImage(before, after, keep, true), "meta before data"
@@ -225,7 +225,7 @@ func (l *life) damage(before, after *image) (*image, string) {
 	}
 }
 
-// TestDamagedImagesAreRefused: what a disk leaves that breaks its promises is refused before bbolt opens it.
+// TestDamagedImagesAreRejected checks that files corrupted by a faulty disk are rejected before bbolt opens them.
 func TestDamagedImagesAreRefused(t *testing.T) {
 	l := &life{t: t, r: chance(effort.Seed() + 2), dir: t.TempDir()}
 	for left := crashImages(); left > 0; {

@@ -7,18 +7,18 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// DefragBatch is how many rows etcd copies in one transaction of a defragmentation.
+// DefragBatch is the number of rows that etcd copies in one defragmentation transaction.
 const DefragBatch = 10_000
 
-// ErrDefragmenting is returned by writes while the file is defragmented; etcd's writers wait instead.
+// ErrDefragmenting is returned by writes during a defragmentation. In etcd, writers block instead.
 var ErrDefragmenting = errors.New("mvcc: the db file is being defragmented")
 
-// defrag is a defragmentation between two steps.
+// defrag is the state of a defragmentation in progress.
 type defrag struct {
-	target *Backend // the copy so far; nil when the file is rewritten in place
-	bucket int      // the place in buckets of the next row
+	target *Backend // the partial copy; nil if the file is rewritten in place
+	bucket int      // index into buckets of the next row to copy
 	from   []byte   // key of the next row
-	rows   []dbRow  // in place: what must be written back, never changed
+	rows   []dbRow  // rows still to be written back when rewriting in place; immutable
 }
 
 // dbRow is a row of any bucket.
@@ -41,9 +41,10 @@ func (d *defrag) clone() (*defrag, error) {
 	return &c, nil
 }
 
-// DefragStep frees the unused pages: it commits, copies limit rows (0: DefragBatch) with each call into a new file,
-// and with the last one replaces the old file by it. Until then nothing may be written, and a member that dies keeps
-// the old file. If the disk refuses the copy the old file stays, too, and Err is nil.
+// DefragStep runs one step of a defragmentation, which releases free pages. The first step commits the buffer. Each
+// step copies limit rows (DefragBatch if limit is 0) to a new file, and the last one replaces the old file. Writes fail
+// until then, and a crash leaves the old file intact. If the copy cannot be written, the old file is kept and Err
+// remains nil.
 func (s *Store) DefragStep(limit int) (done bool, err error) {
 	if s.backend.defrag == nil {
 		if err := s.Commit(); err != nil {
@@ -58,10 +59,10 @@ func (s *Store) DefragStep(limit int) (done bool, err error) {
 	return done, err
 }
 
-// Defragmenting says whether a defragmentation has begun and not ended.
+// Defragmenting reports whether a defragmentation is in progress.
 func (b *Backend) Defragmenting() bool { return b.defrag != nil }
 
-// DefragStep is Store.DefragStep for a file that no store has open, as etcdutl does it.
+// DefragStep is like Store.DefragStep, for a backend that no store is using (etcdutl defrag).
 func (b *Backend) DefragStep(limit int) (done bool, err error) { return b.defragStep(limit, false) }
 
 func (b *Backend) defragStep(limit int, inPlace bool) (done bool, err error) {
@@ -93,7 +94,7 @@ func (b *Backend) defragStep(limit int, inPlace bool) (done bool, err error) {
 	return false, nil
 }
 
-// nextRows reads the next rows of the file and moves d behind them.
+// nextRows reads up to limit rows and advances d past them.
 func (b *Backend) nextRows(d *defrag, limit int) (rows []dbRow, err error) {
 	err = b.view(func(tx *bolt.Tx) error {
 		for ; d.bucket < len(buckets); d.bucket, d.from = d.bucket+1, nil {
@@ -116,7 +117,7 @@ func (b *Backend) nextRows(d *defrag, limit int) (rows []dbRow, err error) {
 	return rows, err
 }
 
-// copy writes rows that the file does not have.
+// copy inserts rows that are not yet in the file.
 func (w *rowWriter) copy(rows []dbRow) error {
 	for _, r := range rows {
 		b, err := w.bucket(r.bucket)
@@ -133,7 +134,7 @@ func (w *rowWriter) copy(rows []dbRow) error {
 	return nil
 }
 
-// takePlace replaces the file by its copy c, as etcd does by a rename.
+// replaceWith replaces the file with its copy c. etcd does this with a rename.
 func (b *Backend) takePlace(c *Backend) error {
 	if _, err := b.snap(); err != nil {
 		return err
@@ -151,7 +152,7 @@ func (b *Backend) takePlace(c *Backend) error {
 	return err
 }
 
-// empty begins a defragmentation in place: it takes all rows out of the file.
+// empty starts an in-place defragmentation by moving all rows from the file to memory.
 func (b *Backend) empty() error {
 	d := &defrag{}
 	rows, err := b.nextRows(d, int(^uint(0)>>1))
@@ -170,7 +171,7 @@ func (b *Backend) empty() error {
 	return err
 }
 
-// writeBack goes on with a defragmentation in place.
+// writeBack runs one step of an in-place defragmentation.
 func (b *Backend) writeBack(limit int) (done bool, err error) {
 	d := b.defrag
 	n := min(limit, len(d.rows))
@@ -184,7 +185,7 @@ func (b *Backend) writeBack(limit int) (done bool, err error) {
 	return true, nil
 }
 
-// abandonDefrag removes what a defragmentation has copied so far, as etcd does when it starts.
+// abandonDefrag removes the partial copy of an unfinished defragmentation, as etcd does at startup.
 func (b *Backend) abandonDefrag() error {
 	d := b.defrag
 	b.defrag = nil

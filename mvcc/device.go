@@ -6,22 +6,23 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// DeviceFile is the name under which a device knows the db file.
+// DeviceFile is the name of the db file in calls to a Device.
 const DeviceFile = "db"
 
-// Device is the disk that a db file lies on; cluster/disk is one. Without a device no commit fails.
+// Device simulates the disk that holds a db file, in order to inject faults into commits. Package cluster/disk
+// implements it.
 type Device interface {
-	// HasWriteFault says whether anything may go wrong with a commit.
+	// HasWriteFault reports whether a fault may affect writes to the file.
 	HasWriteFault(name string) bool
-	// Reserve finds room for n bytes, or says how many fit.
+	// Reserve reserves space for n bytes. If there is not enough, it returns the number that fit and an error.
 	Reserve(name string, n int64) (fits int64, err error)
-	// WriteOffset is where a write for off lands, at most at last.
+	// WriteOffset returns the offset, at most last, that a write intended for off actually goes to.
 	WriteOffset(name string, off, last int64) int64
-	// Sync is an fsync: whether the bytes become durable, and the error that the caller sees.
+	// Sync simulates fsync. It reports whether the data became durable, and the error that the caller sees.
 	Sync(name string) (durable bool, err error)
 }
 
-// On puts the file on a device.
+// SetDevice sets the device that holds the file.
 func (b *Backend) On(d Device) {
 	b.device = d
 	if b.defrag != nil && b.defrag.target != nil {
@@ -29,7 +30,7 @@ func (b *Backend) On(d Device) {
 	}
 }
 
-// fileState is a file at the end of a commit.
+// fileState is the state of a file after a commit.
 type fileState struct {
 	image      *image
 	used, high int64
@@ -43,10 +44,11 @@ func (b *Backend) setState(s fileState) {
 	b.image, b.used, b.high, b.counts, b.mark = s.image, s.used, s.high, s.rows, s.mark
 }
 
-// Lost says whether a power cut would take back commits that were reported as durable.
+// HasLostCommits reports whether a power loss would revert commits that were reported as durable.
 func (b *Backend) Lost() bool { return b.platter != nil }
 
-// Poweroff takes back the commits that a lying disk did not keep. The store over the file must be dropped before.
+// Poweroff simulates a power loss by reverting commits whose fsync was lost. The caller must first discard the Store
+// that uses the backend.
 func (b *Backend) Poweroff() error {
 	if b.platter == nil {
 		return nil
@@ -57,8 +59,8 @@ func (b *Backend) Poweroff() error {
 	return err
 }
 
-// writeRows writes rows in one transaction. If the device lets it fail, the file is what an interrupted commit leaves,
-// and the store over it must be dropped, as etcd's process ends.
+// writeRows runs fn in one transaction, subject to the device's faults. If the device fails, the file is left as after
+// an interrupted commit and the Store must be discarded. etcd exits in that case.
 func (b *Backend) writeRows(fn func(*rowWriter) error) error {
 	if b.device == nil || !b.device.HasWriteFault(DeviceFile) {
 		_, err := b.writeWhole(fn)
@@ -82,7 +84,7 @@ func (b *Backend) writeRows(fn func(*rowWriter) error) error {
 	}
 	durable, syncErr := b.device.Sync(DeviceFile)
 	switch {
-	case syncErr != nil: // bbolt syncs its pages before it writes the meta page: that is still the old one
+	case syncErr != nil: // bbolt syncs data pages first, so the meta page is still the old one
 		return b.interrupt(before, func(int, int) bool { return durable }, errors.Join(syncErr, err))
 	case durable:
 		b.platter = nil
@@ -92,7 +94,7 @@ func (b *Backend) writeRows(fn func(*rowWriter) error) error {
 	return err
 }
 
-// tryWrite commits and returns the state before the commit.
+// tryWrite commits fn and returns the previous state of the file.
 func (b *Backend) tryWrite(fn func(*rowWriter) error) (before fileState, written int64, err error) {
 	if err := b.materialise(); err != nil {
 		return before, 0, err
@@ -108,8 +110,8 @@ func (b *Backend) tryWrite(fn func(*rowWriter) error) (before fileState, written
 	return before, written, err
 }
 
-// interrupt leaves the file as a commit that ended early does: only those of its n pages were written that keep
-// selects, and the meta page was not.
+// interrupt turns the last commit into a partial one: of its n pages, only those that keep selects are written, and the
+// meta page is not.
 func (b *Backend) interrupt(before fileState, keep func(i, n int) bool, cause error) error {
 	m := crashImage(before.image, b.image, keep, false)
 	err := b.release()
@@ -117,12 +119,12 @@ func (b *Backend) interrupt(before fileState, keep func(i, n int) bool, cause er
 	return errors.Join(cause, err)
 }
 
-// commitBytes estimates what a commit of that many bytes of rows writes: leaves, root and meta page. It counts rows,
-// because bbolt's pages are not the same in every run.
+// commitBytes estimates the bytes that a commit writes to disk (leaves, root and meta page) from the size of its rows.
+// bbolt's actual page count is not used, because it varies between runs.
 func commitBytes(written int64) int64 { return ((written+rowsInPage-1)/rowsInPage + 2) * pageBytes }
 
-// CommitTorn is a Commit during which the power goes: only those of its n pages reach the platter that keep selects,
-// and the meta page does not. The store must be dropped afterwards.
+// CommitTorn simulates a power loss during Commit. Of the commit's n pages, only those that keep selects reach stable
+// storage, and the meta page does not. The store must be discarded afterwards.
 func (s *Store) CommitTorn(keep func(i, n int) bool) error {
 	b := s.backend
 	if b.defrag != nil || b.Lost() || s.Pending() == 0 && s.applied == s.saved {
@@ -135,7 +137,7 @@ func (s *Store) CommitTorn(keep func(i, n int) bool) error {
 	return b.interrupt(before, keep, nil)
 }
 
-// writeWhole writes rows in one transaction, counts them, and returns how many bytes it wrote.
+// writeWhole runs fn in one fault-free transaction, updates the row counts, and returns the number of bytes written.
 func (b *Backend) writeWhole(fn func(*rowWriter) error) (written int64, err error) {
 	var w rowWriter
 	err = b.update(func(tx *bolt.Tx) error {

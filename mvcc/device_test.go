@@ -7,10 +7,10 @@ import (
 	"testing"
 )
 
-// badDevice fails in the ways that its fields say.
+// badDevice is a Device with configurable faults.
 type badDevice struct {
-	room    int64 // bytes that fit; negative is no limit
-	at      int64 // where the next write lands; negative is where it should
+	room    int64 // free space in bytes; negative means unlimited
+	at      int64 // offset that writes are misdirected to; negative means none
 	syncErr error
 	durable bool
 }
@@ -33,7 +33,7 @@ func (d *badDevice) WriteOffset(_ string, off, last int64) int64 {
 
 func (d *badDevice) Sync(string) (bool, error) { return d.durable, d.syncErr }
 
-// onBadDevice is a store with one key in its file, whose next commit meets d.
+// onBadDevice returns a store on d with one committed key and one uncommitted key.
 func onBadDevice(t *testing.T, d *badDevice) *Store {
 	s := newStore(t, t.TempDir())
 	put(s, "kept", "1")
@@ -43,7 +43,7 @@ func onBadDevice(t *testing.T, d *badDevice) *Store {
 	return s
 }
 
-// reopened is what a restart finds.
+// reopened returns the store as it would be after a restart.
 func reopened(t *testing.T, s *Store) *Store {
 	t.Helper()
 	s.Backend().On(nil)
@@ -132,7 +132,7 @@ func TestTornCommit(t *testing.T) {
 	}
 }
 
-// A defragmentation that finds no room is given up, and the member goes on with the file that it has.
+// A defragmentation that runs out of space is abandoned, and the member keeps using the old file.
 func TestDefragOnFullDevice(t *testing.T) {
 	d := &badDevice{at: -1, room: -1, durable: true}
 	s := onBadDevice(t, d)

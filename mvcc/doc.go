@@ -1,15 +1,14 @@
-// Package mvcc keeps every revision of every key.
+// Package mvcc implements etcd's multi-version key-value store.
 //
-// Keys live in an in-memory index (key to revisions, google/btree), values in a real bbolt file with
-// etcd's buckets and encodings; a write waits in a buffer until a batch commit. A third copy, the history,
-// serves pictures only: reads and watchers are answered from index, buffer and file, as in etcd.
+// An in-memory B-tree index maps each key to its revisions. Values are stored in a bbolt file with etcd's buckets and
+// encodings, and writes are buffered until the next batch commit. As in etcd, reads and watchers are served from the
+// index, the buffer and the file. An additional in-memory history is used only by views.
 //
-// All of it is copy-on-write: views and cloned stores share index, history, buffer and pages of the file with the
-// store, which copies a part before it changes it.
+// All state is copy-on-write: views and clones share the index, history, buffer and file pages with the store.
 //
-// It never reads a clock and never starts a goroutine: the caller decides when a batch is committed. It
-// hands no damaged file to bbolt, which answers one with a panic, a hang or a dead process.
+// The package does not read the clock or start goroutines; the caller decides when to commit. Files are validated
+// before bbolt opens them, because a corrupt file can make bbolt panic, hang or crash the process.
 //
-// Start reading at revision.go, then keyindex.go, store.go and backend.go; then txnapply.go, compact.go and
-// defrag.go; device.go and crash.go are what a bad disk does. Every rule that may be switched off stands in rules.go.
+// Start reading at revision.go, keyindex.go, store.go and backend.go, then txnapply.go, compact.go and defrag.go. Disk
+// faults are simulated in device.go and crash.go. The safety rules that can be disabled are listed in rules.go.
 package mvcc

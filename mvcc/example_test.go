@@ -7,7 +7,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// A write does not replace what was there: the past can be read until it is compacted.
+// A put creates a new version. Older versions can be read until they are compacted.
 func ExampleStore_Range() {
 	dir, err := os.MkdirTemp("", "example")
 	if err != nil {

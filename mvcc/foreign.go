@@ -10,10 +10,10 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// ErrForeign says that a file never was a database of etcd.
+// ErrNotEtcdDB is returned for a file that is not an etcd database at all, as opposed to a damaged one.
 var ErrForeign = errors.New("not a database of etcd")
 
-// kinds are the files that are often taken for a database, each with a test and advice.
+// fileTypes lists the types of file that are often mistaken for a database, with a hint for the user.
 var kinds = []struct {
 	what, advice string
 	is           func(data []byte) bool
@@ -21,10 +21,10 @@ var kinds = []struct {
 	{"empty", "name a snapshot file", func(data []byte) bool { return len(data) == 0 }},
 	{"a compressed file", "unpack it first", func(data []byte) bool { return bytes.HasPrefix(data, []byte("\x1f\x8b")) }},
 	{"a part of a WAL", "the keys are in member/snap/db", func(data []byte) bool {
-		return len(data) > 8 && bytes.HasPrefix(data[8:], []byte{8, 4, 16}) // each begins with a record of type 4, a checksum
+		return len(data) > 8 && bytes.HasPrefix(data[8:], []byte{8, 4, 16}) // a WAL segment starts with a CRC record (type 4)
 	}},
 	{"a .snap file", "the keys are in the file db beside it", func(data []byte) bool {
-		_, n := binary.Uvarint(data[min(1, len(data)):]) // a checksum in front of what it is of
+		_, n := binary.Uvarint(data[min(1, len(data)):]) // the CRC field precedes the data field
 		return n > 0 && data[0] == 8 && bytes.HasPrefix(data[1+n:], []byte{18})
 	}},
 	{"a text file", "name a snapshot file", func(data []byte) bool {
@@ -33,12 +33,13 @@ var kinds = []struct {
 	}},
 	{"a file of an unknown kind", "name a snapshot file", func(data []byte) bool {
 		magic := binary.LittleEndian.AppendUint32(nil, boltMagic)
-		begins := bytes.HasPrefix(data, []byte{0, 0, 0, 0, 0, 0, 0, 0, 4}) // page 0, which is a meta page
+		begins := bytes.HasPrefix(data, []byte{0, 0, 0, 0, 0, 0, 0, 0, 4}) // header of meta page 0
 		return !begins && !bytes.Contains(data[:min(len(data), 2*pageSizeMax)], magic)
 	}},
 }
 
-// foreign names the kind of a file that bbolt cannot open; nil means a damaged database.
+// detectFileType returns an ErrNotEtcdDB that names the type of a file that bbolt cannot open, or nil if the file looks
+// like a damaged database.
 func foreign(data []byte) error {
 	for _, k := range kinds {
 		if k.is(data) {
@@ -48,7 +49,7 @@ func foreign(data []byte) error {
 	return nil
 }
 
-// ofEtcd refuses the bbolt file of another program.
+// checkEtcdSchema rejects a bbolt file that was not written by etcd.
 func ofEtcd(tx *bolt.Tx) error {
 	if tx.Bucket([]byte(bucketKey)) == nil {
 		return fmt.Errorf("it is the bbolt file of another program, %w: it has no bucket %q", ErrForeign, bucketKey)

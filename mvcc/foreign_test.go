@@ -10,7 +10,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// TestForeignFiles: a file that is no database is refused with its kind.
+// TestFileTypes checks that the error for a file that is not a database names the type of the file.
 func TestForeignFiles(t *testing.T) {
 	for name, want := range map[string]string{
 		"../raft/wal/testdata/b3/0000000000000000-0000000000000000.wal": "a part of a WAL",
@@ -35,7 +35,7 @@ func TestForeignFiles(t *testing.T) {
 	}
 }
 
-// otherProgram makes a bbolt file that is none of etcd.
+// otherProgram creates a bbolt file without etcd's buckets and returns its path.
 func otherProgram(t *testing.T) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "other.db")

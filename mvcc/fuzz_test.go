@@ -9,7 +9,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// FuzzRowKey: a row key is refused, or is the encoding of what was read from it; and keys sort as revisions do.
+// FuzzRowKey checks that valid row keys round-trip and sort in revision order.
 func FuzzRowKey(f *testing.F) {
 	f.Add(appendRowKey(nil, Revision{5, 0}, false), appendRowKey(nil, Revision{4, 0}, true))
 	f.Add(appendRowKey(nil, Revision{maxRevision, maxRevision}, true), []byte("main_sub"))
@@ -29,7 +29,7 @@ func FuzzRowKey(f *testing.F) {
 	})
 }
 
-// FuzzKeyValue: a value is refused, or means the same when it is written again.
+// FuzzKeyValue checks that any value that parses also round-trips.
 func FuzzKeyValue(f *testing.F) {
 	f.Add(AppendKeyValue(nil, &KeyValue{[]byte("a"), []byte("1"), 5, 5, 1, 0}))
 	f.Add(AppendKeyValue(nil, &KeyValue{[]byte("k"), nil, 1, maxRevision, -1, 7}))
@@ -63,7 +63,7 @@ func FuzzKeyValue(f *testing.F) {
 	})
 }
 
-// rowsOf cuts data into rows: a byte says how long the key is, the next how long the value.
+// rowsOf splits data into rows. Each starts with one byte for the key length and one for the value length.
 func rowsOf(data []byte, fn func(key, value []byte)) {
 	for len(data) >= 2 {
 		k, v := int(data[0]), int(data[1])
@@ -83,14 +83,14 @@ func appendRows(data []byte, rows ...[]byte) []byte {
 	return data
 }
 
-// useStore does with a store what a member does, and wants no error but that the file is damaged.
+// useStore exercises s as a server would. It allows only ErrDamaged and ErrCompacted.
 func useStore(t *testing.T, s *Store) {
 	put(s, "afterwards", "1")
 	txn := s.Write()
 	txn.DeleteRange([]byte{}, []byte{}, true)
 	txn.End()
 	if s.Revision() > 1 && s.Revision() > s.CompactRevision() {
-		_ = s.Compact(s.Revision()) // a future or compacted revision is refused
+		_ = s.Compact(s.Revision()) // a future or compacted revision is rejected
 	}
 	for range 50 {
 		if done, err := s.CompactStep(20); done || err != nil {
@@ -108,7 +108,7 @@ func useStore(t *testing.T, s *Store) {
 	s.Hash()
 }
 
-// FuzzRows: whatever rows the buckets key and meta hold, a store refuses them or lives with them.
+// FuzzRows checks that a store either rejects or tolerates arbitrary rows in the key and meta buckets.
 func FuzzRows(f *testing.F) {
 	kv := func(key string, rev, create, version int64) []byte {
 		return AppendKeyValue(nil, &KeyValue{[]byte(key), []byte("v"), create, rev, version, 0})
@@ -133,7 +133,7 @@ func FuzzRows(f *testing.F) {
 		err = b.update(func(tx *bolt.Tx) error {
 			for name, rows := range map[string][]byte{bucketKey: keys, bucketMeta: meta} {
 				bucket := tx.Bucket([]byte(name))
-				rowsOf(rows, func(k, v []byte) { _ = bucket.Put(k, v) }) // an empty key is refused
+				rowsOf(rows, func(k, v []byte) { _ = bucket.Put(k, v) }) // bbolt rejects an empty key
 			}
 			return nil
 		})
@@ -151,8 +151,8 @@ func FuzzRows(f *testing.F) {
 	})
 }
 
-// FuzzPages: bytes of pages are changed behind bbolt's back, and the sums of its meta pages are right: the file is
-// refused or can be used, and nothing panics, hangs or dies.
+// FuzzPages corrupts page bytes while keeping the meta page checksums valid. The file must be rejected or usable, with
+// no panic, hang or crash.
 func FuzzPages(f *testing.F) {
 	whole := largeFile(f)
 	meta, err := currentMeta(whole)

@@ -17,7 +17,7 @@ import (
 // The files under testdata were written by real etcd 3.7.3; the hashes were printed by etcdutl hashkv and
 // etcdctl endpoint hashkv.
 
-// unpackDB unpacks the db file of a data directory in a tar file.
+// unpackDB extracts the db file from an archived data directory and returns its path.
 func unpackDB(t testing.TB, archive string) string {
 	t.Helper()
 	f, err := os.Open(filepath.Join("testdata", archive))
@@ -49,7 +49,7 @@ func unpackDB(t testing.TB, archive string) string {
 	}
 }
 
-// openFile opens a store over a copy of a file.
+// openFile opens a store on a copy of the file at path.
 func openFile(t testing.TB, path string) *Store {
 	t.Helper()
 	data, err := readFile(path)
@@ -152,7 +152,7 @@ func dumpLine(c change) string {
 		at, c.KV.Key, c.KV.Value, c.KV.CreateRevision, mod, c.KV.Version)
 }
 
-// What etcdctl answered when this member stood at revision 22, asked of its file at revision 54.
+// Reading revision 22 from the file at revision 54 must match what etcdctl printed at revision 22.
 func TestRealFilePast(t *testing.T) {
 	s := openFile(t, unpackDB(t, "single-v3.7.3.tar.gz"))
 	for _, c := range []struct {
@@ -214,8 +214,7 @@ func TestRealFilePast(t *testing.T) {
 	}
 }
 
-// The same writes give the same bytes: replayed into an empty store, the history of the real member hashes
-// as etcd did before it compacted.
+// Replaying the real member's writes into an empty store must give the hashes that etcd reported before it compacted.
 func TestReplayHashesLikeEtcd(t *testing.T) {
 	real := openFile(t, unpackDB(t, "single-v3.7.3.tar.gz"))
 	b, err := NewBackend(t.TempDir())
@@ -226,7 +225,7 @@ func TestReplayHashesLikeEtcd(t *testing.T) {
 	if hash, compacted, err := s.HashKV(0); hash != 1084519789 || compacted != -1 || err != nil {
 		t.Errorf("hash of an empty store %d, compacted %d, %v, etcd has 1084519789, -1", hash, compacted, err)
 	}
-	// Revisions 2 to 9 were compacted; etcdctl watch had shown them before.
+	// Revisions 2 to 9 are compacted in the file. Their values were recorded with etcdctl watch.
 	for _, value := range []string{"bar", "bar2", "bar2", "bar2", "bar2", "bar2", "bar3", "bar3"} {
 		txn := s.Write()
 		txn.Put([]byte("foo"), []byte(value), 0, false)

@@ -5,12 +5,12 @@ import (
 	"math/bits"
 )
 
-// digest folds values into 64 bits. It is for comparing states of one version of this program: it is not
-// etcd's hash (HashKV is) and no defence against deliberate collisions.
+// digest is a 64-bit non-cryptographic hash for comparing states within one version of this program. For etcd's hash,
+// see HashKV.
 type digest uint64
 
 const (
-	digestSeedA = 0x9e3779b97f4a7c15 // odd, half of its bits set: the golden ratio
+	digestSeedA = 0x9e3779b97f4a7c15 // 2^64 divided by the golden ratio
 	digestSeedB = 0xd6e8feb86659fd93
 )
 
@@ -32,7 +32,7 @@ func (d digest) bytes(b []byte) digest {
 	return d
 }
 
-// change folds in a row of the key bucket.
+// change hashes a row of the key bucket.
 func (d digest) change(c *change) digest {
 	d = d.word(uint64(c.rev.Main)).word(uint64(c.rev.Sub)).bytes(c.KV.Key)
 	if c.Delete {

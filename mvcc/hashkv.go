@@ -7,28 +7,29 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// hashesKept is how many hashes of compactions a member remembers for the comparison with others.
+// hashesKept is the number of compaction hashes that a member retains for corruption checks.
 const hashesKept = 10
 
-// RevisionHash is etcd's hash of the key bucket from one compacted revision up to a revision.
+// RevisionHash is etcd's hash of the key bucket from CompactRevision to Revision.
 type RevisionHash struct {
 	Hash                      uint32
-	CompactRevision, Revision int64 // CompactRevision -1: nothing was compacted before
+	CompactRevision, Revision int64 // CompactRevision is -1 if there was no earlier compaction
 }
 
-// hashSum is etcd's hash of rows of the key bucket.
+// kvHasher computes etcd's hash of the key bucket.
 type hashSum struct {
 	crc           uint32
 	compacted, to int64
-	some          bool // something was kept
+	some          bool // whether the set of kept revisions is non-empty
 }
 
 func newHashSum(compacted, to int64, some bool) hashSum {
 	return hashSum{crc32.Update(0, castagnoli, []byte(bucketKey)), compacted, to, some}
 }
 
-// row adds a row. At or below the compacted revision only kept rows count, and no tombstone at that revision: older
-// etcd removed it. If nothing was kept etcd leaves out no row; the hashes must be equal.
+// row adds a row to the hash, following etcd's kvHasher. At or below the compacted revision only kept rows count,
+// unless the set of kept revisions is empty. A tombstone at the compacted revision is skipped, because older etcd
+// versions deleted it.
 func (h *hashSum) row(at Revision, tombstone, kept bool, row, value []byte) {
 	if at.Main > h.to || (tombstone && at.Main == h.compacted) {
 		return
@@ -40,10 +41,11 @@ func (h *hashSum) row(at Revision, tombstone, kept bool, row, value []byte) {
 	h.crc = crc32.Update(h.crc, castagnoli, value)
 }
 
-// HashKV is etcd's hash of the key bucket up to rev (0: current), equal on all members that compacted
-// alike. compactRev is -1 when nothing was compacted. It counts the buffer too, where etcd commits first, and
-// leaves out rows that a compaction is going to delete; the hash is the same. Errors are those of Range, or
-// the backend's.
+// HashKV returns etcd's hash of the key bucket up to rev, or up to the current revision if rev is 0. It is equal on all
+// members with the same compacted revision. compactRev is -1 if the store has never been compacted.
+//
+// Instead of committing first as etcd does, it includes the buffer and skips rows that await deletion, which gives the
+// same result. It returns ErrCompacted, ErrFutureRev or a backend error.
 func (s *Store) HashKV(rev int64) (hash uint32, compactRev int64, err error) {
 	switch {
 	case rev > s.revision:
@@ -53,7 +55,7 @@ func (s *Store) HashKV(rev int64) (hash uint32, compactRev int64, err error) {
 	case rev < s.compacted:
 		return 0, 0, ErrCompacted
 	}
-	kept := s.index.keep(rev) // at rev, as real hashes show
+	kept := s.index.keep(rev) // matches the hashes that etcd computes
 	sum := newHashSum(s.compacted, rev, len(kept) > 0)
 	err = s.rows(Revision{}, func(row, value []byte) error {
 		at, tombstone, err := parseRowKey(row)
@@ -68,8 +70,8 @@ func (s *Store) HashKV(rev int64) (hash uint32, compactRev int64, err error) {
 	return sum.crc, s.compacted, nil
 }
 
-// HashByRev answers a peer that looks for corruption: with the hash that a compaction at rev left, or else with
-// HashKV.
+// HashByRev serves a peer's corruption check. It returns the hash recorded by a compaction at rev if there is one, and
+// the result of HashKV otherwise.
 func (s *Store) HashByRev(rev int64) (RevisionHash, error) {
 	for _, h := range s.hashes {
 		if rev == h.Revision {
@@ -83,11 +85,11 @@ func (s *Store) HashByRev(rev int64) (RevisionHash, error) {
 	return RevisionHash{Hash: hash, CompactRevision: compacted, Revision: rev}, err
 }
 
-// Hashes lists the hashes of the last ten compactions, oldest revision first. A restart forgets them, and a
-// compaction that was interrupted has none.
+// Hashes returns the hashes of the last ten compactions, oldest first. They are lost on restart, and an interrupted
+// compaction has none.
 func (s *Store) Hashes() []RevisionHash { return slices.Clone(s.hashes) }
 
-// Hash is etcd's Maintenance.Hash: of every row in the file, but for the rows of the meta bucket that differ between
+// Hash implements etcd's Maintenance.Hash. It covers every row in the file except the meta rows that differ between
 // members or versions.
 func (b *Backend) Hash() (crc uint32, err error) {
 	own := []string{metaConsistentIndex, metaTerm, metaStorageVersion}
@@ -107,7 +109,7 @@ func (b *Backend) Hash() (crc uint32, err error) {
 	return crc, err
 }
 
-// keepHash adds the hash of a compaction. The list is copy-on-write: clones share it.
+// keepHash records the hash of a compaction. It copies the list, which clones share.
 func (s *Store) keepHash(h RevisionHash) {
 	s.hashes = append(slices.Clip(s.hashes), h)
 	slices.SortFunc(s.hashes, func(a, b RevisionHash) int { return int(a.Revision - b.Revision) })

@@ -6,21 +6,21 @@ import (
 	"sort"
 )
 
-// blockEvents is how many events a block of history holds before the next is begun.
+// blockEvents is the number of events at which a history block is sealed.
 const blockEvents = 64
 
-// history holds every change since the last compaction, with values, for pictures. Blocks are append-only
-// and shared by views and clones; one main revision never spans two blocks.
+// history holds all uncompacted changes in memory, with their values, for use by views. Blocks are append-only and
+// shared by views and clones. A main revision never spans two blocks.
 type history struct {
 	sealed []block
 	tail   block
 }
 
-// block is a run of changes: their events, and beside them the rest of their revisions.
+// block is a sequence of changes. subs[i] is the sub revision of events[i].
 type block struct {
 	events []Event
 	subs   []int64
-	sum    digest // sum of their digests
+	sum    digest // sum of the digests of the changes
 }
 
 func (b block) len() int { return len(b.events) }
@@ -29,7 +29,7 @@ func (b block) clip() block { return block{slices.Clip(b.events), slices.Clip(b.
 
 func (b block) rev(i int) Revision { return Revision{b.events[i].KV.ModRevision, b.subs[i]} }
 
-// share returns a copy for a view or a clone; an append to either does not reach the other.
+// share returns a copy for a view or a clone. Appending to either does not affect the other.
 func (h *history) share() history {
 	return history{sealed: slices.Clip(h.sealed), tail: h.tail.clip()}
 }
@@ -38,7 +38,7 @@ func (h *history) share() history {
 func (h *history) append(c *change, d digest) {
 	if h.tail.events == nil {
 		room := blockEvents
-		if n := len(h.sealed); n > 0 { // a transaction is never divided, and the next is often as long as the last
+		if n := len(h.sealed); n > 0 { // large transactions overfill blocks and tend to recur
 			room = max(room, h.sealed[n-1].len())
 		}
 		h.tail = block{events: make([]Event, 0, room), subs: make([]int64, 0, room)}
@@ -48,7 +48,7 @@ func (h *history) append(c *change, d digest) {
 	h.tail.sum += d
 }
 
-// seal begins another block when the tail is full; call it between transactions.
+// seal starts a new block if the tail is full. It must be called only between transactions.
 func (h *history) seal() {
 	if h.tail.len() >= blockEvents {
 		h.sealed = append(h.sealed, h.tail.clip())
@@ -111,8 +111,8 @@ func (h *history) between(first, last int64) (out []Event) {
 	return out
 }
 
-// compact returns the history without the changes up to rev that are not kept, and the digest of those. Blocks behind
-// rev stay shared.
+// compact returns the history without the changes up to rev that are not in kept, and the digest of the removed
+// changes. Blocks after rev remain shared.
 func (h *history) compact(rev int64, kept revisions) (n history, dropped digest) {
 	for i, b := range append(slices.Clip(h.sealed), h.tail) {
 		if b.len() == 0 {
@@ -136,7 +136,7 @@ func (h *history) compact(rev int64, kept revisions) (n history, dropped digest)
 	return n, dropped
 }
 
-// take adds what a compaction leaves of a block, and returns the digest of what it removes.
+// take appends the changes of b that survive a compaction, and returns the digest of the others.
 func (h *history) take(b block, rev int64, kept revisions) (dropped digest) {
 	for i, e := range b.events {
 		c := change{b.rev(i), e}

@@ -8,8 +8,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// TestChanges: the changes between two revisions are those of the whole history that lie between them, over the borders
-// of blocks and behind a compaction.
+// TestChanges compares Changes with the filtered full history, across block boundaries and after a compaction.
 func TestChanges(t *testing.T) {
 	s := open(t)
 	for i := range 300 {

@@ -8,27 +8,27 @@ import (
 	"os"
 )
 
-// ErrDamaged says that a db file or image must not be opened.
+// ErrDamaged is returned when a db file is corrupt.
 var ErrDamaged = errors.New("mvcc: the db file is damaged")
 
-// imagePage is the unit in which images are shared and checked. It is etcd's page size on most machines,
-// but need not be that of the file.
+// imagePage is the unit in which images are shared and checksummed. It is etcd's page size on most machines, but may
+// differ from the page size of the file.
 const imagePage = 4096
 
 type pageData [imagePage]byte
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// image is an immutable copy of a db file. bbolt checksums only its two meta pages, so every page carries
-// our own sum, checked before bbolt sees it.
+// image is an immutable in-memory copy of a db file. bbolt checksums only its two meta pages, so image keeps a checksum
+// for every page, which is verified before bbolt opens the file.
 type image struct {
 	pages  []*pageData
 	sums   []uint32
-	damage error // found when the image was made
+	damage error // corruption detected when the image was created
 }
 
-// readImage copies size bytes of r, sharing pages with prev (may be nil) where they are equal at the same
-// place. fresh is how many bytes it could not share.
+// readImage copies size bytes from r. Pages that are unchanged from prev, which may be nil, are shared with it. fresh
+// is the number of bytes not shared.
 func readImage(r io.ReaderAt, size int64, prev *image) (m *image, fresh int64, err error) {
 	n := int((size + imagePage - 1) / imagePage)
 	m = &image{pages: make([]*pageData, n), sums: make([]uint32, n)}
@@ -47,7 +47,7 @@ func readImage(r io.ReaderAt, size int64, prev *image) (m *image, fresh int64, e
 	return m, fresh, nil
 }
 
-// set fills page i with p, or with prev's page when that is equal; it returns the bytes it copied.
+// set sets page i to p, sharing prev's page if it is equal. It returns the number of bytes copied.
 func (m *image) set(i int, p *pageData, prev *image) int64 {
 	if prev != nil && i < len(prev.pages) && *prev.pages[i] == *p {
 		m.pages[i], m.sums[i] = prev.pages[i], prev.sums[i]
@@ -58,8 +58,8 @@ func (m *image) set(i int, p *pageData, prev *image) int64 {
 	return imagePage
 }
 
-// verify checks every page against its sum. It does not say which page is wrong: bbolt's layout differs from run to
-// run, and what happens in a run must not.
+// verify checks every page against its checksum. The error omits the page number, because bbolt's layout varies between
+// runs and the simulation must be deterministic.
 func (m *image) verify() error {
 	if m.damage != nil {
 		return m.damage
@@ -75,7 +75,7 @@ func (m *image) verify() error {
 	return nil
 }
 
-// withFlippedBit returns an image with one bit of one byte changed and the sums left as they were.
+// withFlippedBit returns a copy with one bit flipped and the checksums unchanged.
 func (m *image) withFlippedBit(offset int64, bit uint) *image {
 	n := &image{pages: append([]*pageData(nil), m.pages...), sums: m.sums, damage: m.damage}
 	i := offset / imagePage
@@ -87,7 +87,7 @@ func (m *image) withFlippedBit(offset int64, bit uint) *image {
 
 func (m *image) size() int64 { return int64(len(m.pages)) * imagePage }
 
-// WriteTo writes the file that the image is a copy of.
+// WriteTo writes the contents of the file to w.
 func (m *image) WriteTo(w io.Writer) (int64, error) {
 	buf := make([]byte, 0, min(len(m.pages), 64)*imagePage)
 	var total int64
@@ -106,7 +106,7 @@ func (m *image) WriteTo(w io.Writer) (int64, error) {
 	return total, nil
 }
 
-// readFileImage takes an image of the file at path.
+// readFileImage returns an image of the file at path.
 func readFileImage(path string, prev *image) (m *image, fresh int64, err error) {
 	f, err := os.Open(path)
 	if err != nil {

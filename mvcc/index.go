@@ -6,16 +6,16 @@ import (
 	"github.com/google/btree"
 )
 
-// degree keeps nodes small: after a view or clone, a change copies the path from the root.
+// degree keeps B-tree nodes small, because a write after a view or clone copies the path from the root.
 const degree = 12
 
-// treeIndex is etcd's treeIndex: all keyIndex values in the order of their keys. Tree and keys are copy-on-write.
+// treeIndex maps keys to their keyIndex, in key order, like etcd's treeIndex. It is copy-on-write.
 type treeIndex struct {
 	tree    *btree.BTreeG[*keyIndex]
-	owner   *lineage  // of the keys made since the last clone, which are changed in place
-	lineage *lineage  // of the slices that this index may append to in place
-	pivot   keyIndex  // scratch for searches, so that they do not allocate
-	room    []keyRoom // for the next keys that a start finds
+	owner   *lineage  // marks keys created since the last clone, which can be modified in place
+	lineage *lineage  // marks slices that this index may append to in place
+	pivot   keyIndex  // scratch key that keeps searches from allocating
+	room    []keyRoom // preallocated keys for restore
 }
 
 func newTreeIndex() *treeIndex {
@@ -24,7 +24,7 @@ func newTreeIndex() *treeIndex {
 
 func keyBefore(a, b *keyIndex) bool { return bytes.Compare(a.key, b.key) < 0 }
 
-// clone forks the index: neither side sees the other's changes.
+// clone returns an independent copy of the index.
 func (t *treeIndex) clone() *treeIndex {
 	t.owner = new(lineage)
 	return &treeIndex{tree: t.tree.Clone(), owner: new(lineage), lineage: new(lineage)}
@@ -45,7 +45,7 @@ func (t *treeIndex) get(key []byte, atRev int64) (version, bool) {
 	return k.get(atRev)
 }
 
-// put adds a revision of key and returns the version before, if the key lived.
+// put adds a revision of key and returns the previous version, if the key existed.
 func (t *treeIndex) put(key []byte, rev Revision) (before version, lived bool) {
 	k := t.find(key)
 	if k == nil {
@@ -68,7 +68,7 @@ func (t *treeIndex) put(key []byte, rev Revision) (before version, lived bool) {
 	return before, lived
 }
 
-// tombstone ends the life of key.
+// tombstone marks key as deleted at rev.
 func (t *treeIndex) tombstone(key []byte, rev Revision) error {
 	k := t.find(key)
 	if k == nil {
@@ -86,10 +86,10 @@ func (t *treeIndex) tombstone(key []byte, rev Revision) error {
 	return err
 }
 
-// restoreKeys is how many keys a start allocates at once.
+// restoreKeys is the number of keys that restore allocates at a time.
 const restoreKeys = 32
 
-// restoredKey makes the keyIndex of a key from its first row.
+// restoredKey creates the keyIndex of a key from its first row.
 func (t *treeIndex) restoredKey(c *change) *keyIndex {
 	if len(t.room) == 0 {
 		t.room = make([]keyRoom, restoreKeys)
@@ -99,10 +99,10 @@ func (t *treeIndex) restoredKey(c *change) *keyIndex {
 	return k
 }
 
-// restore adds a row of the file at a start; rows come in the order of their revisions. No view or clone shares the
-// index yet, so its keys are changed in place.
+// restore adds a row while the index is rebuilt at startup. Rows must arrive in revision order. The index is not shared
+// yet, so keys are modified in place.
 func (t *treeIndex) restore(c *change) {
-	if !c.Delete && c.KV.Version == 1 { // most likely new: put it where it would be looked for
+	if !c.Delete && c.KV.Version == 1 { // probably a new key, so skip the lookup
 		k := t.restoredKey(c)
 		if old, lived := t.tree.ReplaceOrInsert(k); lived {
 			*k = *old.put(t.lineage, c.rev)
@@ -115,11 +115,11 @@ func (t *treeIndex) restore(c *change) {
 	case !c.Delete:
 		k.add(c.rev)
 	default:
-		_ = k.tombstone(c.rev) // it fails for a second tombstone, whose put was compacted
+		_ = k.tombstone(c.rev) // fails for a second tombstone whose put was compacted
 	}
 }
 
-// visit calls fn for the keys of [key, end) in order until it returns false; end as in Store.Range.
+// visit calls fn for the keys in [key, end), in order, until it returns false. end is interpreted as in Store.Range.
 func (t *treeIndex) visit(key, end []byte, fn func(*keyIndex) bool) {
 	if end == nil {
 		if k := t.find(key); k != nil {
@@ -136,7 +136,7 @@ func (t *treeIndex) visit(key, end []byte, fn func(*keyIndex) bool) {
 	})
 }
 
-// keep returns the revisions at or below rev that a compaction at rev would leave, without tombstones.
+// keep returns the revisions at or below rev that would survive a compaction at rev, excluding tombstones.
 func (t *treeIndex) keep(rev int64) revisions {
 	var kept []Revision
 	t.tree.Ascend(func(k *keyIndex) bool {
@@ -148,7 +148,7 @@ func (t *treeIndex) keep(rev int64) revisions {
 	return sorted(kept)
 }
 
-// compact forgets old revisions of all keys and returns those at or below rev that must stay in the file.
+// compact removes old revisions of all keys and returns those at or below rev that must remain in the file.
 func (t *treeIndex) compact(rev int64, rules Rules) revisions {
 	var kept []Revision
 	t.tree.Clone().Ascend(func(k *keyIndex) bool {

@@ -7,9 +7,9 @@ import (
 
 var errRevisionNotFound = errors.New("mvcc: revision not found")
 
-// generation is the life of a key from its creation to its tombstone.
+// generation holds the revisions of a key from its creation to its tombstone.
 type generation struct {
-	ver     int64 // changes since creation, tombstone included; compaction does not lower it
+	ver     int64 // number of changes since creation, including the tombstone; unaffected by compaction
 	created Revision
 	revs    []Revision
 }
@@ -18,7 +18,7 @@ func (g *generation) empty() bool { return len(g.revs) == 0 }
 
 func (g *generation) lastRev() Revision { return g.revs[len(g.revs)-1] }
 
-// newest returns the place of the newest revision at or below a main revision, or -1.
+// newest returns the index of the latest revision at or below atRev, or -1.
 func (g *generation) newest(atRev int64) int {
 	at := len(g.revs) - 1
 	for at >= 0 && g.revs[at].Main > atRev {
@@ -27,22 +27,21 @@ func (g *generation) newest(atRev int64) int {
 	return at
 }
 
-// lineage is a mark that is compared by address; the field keeps the addresses distinct. An index marks the keys and
-// slices that it alone may change in place.
+// cowToken is a copy-on-write ownership token. An index uses it to mark the keys and slices that it may modify in
+// place. Tokens are compared by address, so the type must not have size zero.
 type lineage struct{ _ byte }
 
-// keyIndex holds all revisions of one key. It is copy-on-write: a store copies it before the first change, because
-// views and cloned stores share it.
+// keyIndex holds all revisions of one key. It is copy-on-write, because views and clones share it.
 type keyIndex struct {
 	key      []byte
 	modified Revision
-	owner    *lineage     // of the index that made it, and may change it in place until its next clone
-	lineage  *lineage     // of the index that may append to its slices in place; others copy them
+	owner    *lineage     // token of the index that may modify the struct in place
+	lineage  *lineage     // token of the index that may append to the slices in place
 	past     []generation // each ends with its tombstone
 	last     generation   // empty after a tombstone
 }
 
-// next returns a copy that may append to its slices.
+// next returns a copy whose slices the holder of l may append to.
 func (k *keyIndex) next(l *lineage) *keyIndex {
 	n := *k
 	if n.lineage != l {
@@ -53,14 +52,14 @@ func (k *keyIndex) next(l *lineage) *keyIndex {
 	return &n
 }
 
-// put returns a copy with one more revision, which must be newer than all others.
+// put returns a copy with rev added. rev must be greater than all existing revisions.
 func (k *keyIndex) put(l *lineage, rev Revision) *keyIndex {
 	n := k.next(l)
 	n.append(rev)
 	return n
 }
 
-// append is put in place, for a key that is not shared.
+// append is like put, but modifies k, which must not be shared.
 func (k *keyIndex) append(rev Revision) {
 	if rev.Compare(k.modified) <= 0 {
 		panic(fmt.Sprintf("mvcc: put of %q at revision %v, want one after %v", k.key, rev, k.modified))
@@ -77,7 +76,8 @@ func (k *keyIndex) add(rev Revision) {
 	k.modified = rev
 }
 
-// tombstone ends the last generation of a key that is not shared; errRevisionNotFound means that the key does not live.
+// tombstone ends the last generation of k, which must not be shared. It returns errRevisionNotFound if the key is
+// already deleted.
 func (k *keyIndex) tombstone(rev Revision) error {
 	if k.isEmpty() {
 		panic(fmt.Sprintf("mvcc: tombstone of %q, which has no revision", k.key))
@@ -91,13 +91,13 @@ func (k *keyIndex) tombstone(rev Revision) error {
 	return nil
 }
 
-// keyRoom is memory for a key and its first revision.
+// keySlot holds a keyIndex and its first revision in one allocation.
 type keyRoom struct {
 	keyIndex
 	revs [1]Revision
 }
 
-// restore makes a key from the first row that a start finds of it; versions before it were compacted.
+// restore initializes the key from its first row in the file. Earlier versions may have been compacted.
 func (r *keyRoom) restore(l *lineage, c *change) *keyIndex {
 	k := &r.keyIndex
 	k.key, k.lineage, k.last.revs = c.KV.Key, l, r.revs[:0]
@@ -113,7 +113,7 @@ func (r *keyRoom) restore(l *lineage, c *change) *keyIndex {
 	return k
 }
 
-// isEmpty says whether no revision of the key is left.
+// isEmpty reports whether the key has no revisions left.
 func (k *keyIndex) isEmpty() bool { return len(k.past) == 0 && k.last.empty() }
 
 func (k *keyIndex) generations() int { return len(k.past) + 1 }
@@ -125,7 +125,7 @@ func (k *keyIndex) generation(i int) *generation {
 	return &k.past[i]
 }
 
-// findGeneration returns the generation in which the key lives at a main revision, or nil.
+// findGeneration returns the generation in which the key exists at atRev, or nil.
 func (k *keyIndex) findGeneration(atRev int64) *generation {
 	for i := k.generations() - 1; i >= 0; i-- {
 		g := k.generation(i)
@@ -142,7 +142,7 @@ func (k *keyIndex) findGeneration(atRev int64) *generation {
 	return nil
 }
 
-// version is what the index knows of one version of a key.
+// version is the index metadata of one version of a key.
 type version struct {
 	modified, created Revision
 	ver               int64
@@ -162,8 +162,8 @@ func (k *keyIndex) get(atRev int64) (version, bool) {
 	return version{}, false
 }
 
-// compactPoint finds the generation that a compaction at atRev reaches into, and in it the newest
-// revision at or below atRev (-1: none). That one is what a read at atRev, or a watcher from atRev, needs.
+// compactPoint returns the first generation that survives a compaction at atRev, and the index in it of the latest
+// revision at or below atRev, or -1. Reads and watchers at atRev need that revision.
 func (k *keyIndex) compactPoint(atRev int64) (gen, at int) {
 	for gen < len(k.past) && k.outlived(gen, atRev) {
 		gen++
@@ -171,16 +171,16 @@ func (k *keyIndex) compactPoint(atRev int64) (gen, at int) {
 	return gen, k.generation(gen).newest(atRev)
 }
 
-// outlived says whether a compaction at atRev reaches beyond a generation that ended: its tombstone is older, or
-// the key came back in the same main revision.
+// obsolete reports whether a compaction at atRev removes all of a past generation: either its tombstone is before
+// atRev, or the key was both deleted and recreated at atRev.
 func (k *keyIndex) outlived(gen int, atRev int64) bool {
 	end, next := k.past[gen].lastRev().Main, k.generation(gen+1)
 	return end < atRev || (end == atRev && !next.empty() && next.revs[0].Main == atRev)
 }
 
-// keep returns the newest revision at or below atRev that counts in HashKV, whose result must equal etcd's. A
-// tombstone does not: older etcd removed it. Nor does a key that came back in the main revision of its tombstone: no
-// request can do that, and etcd's compaction would lose the key; ours does not.
+// keep returns the latest revision at or below atRev that HashKV must include to match etcd. Tombstones are excluded,
+// because older etcd versions deleted them. So is a key that was recreated in the main revision of its tombstone. No
+// valid request does that; etcd's compaction would lose such a key, whereas this one keeps it.
 func (k *keyIndex) keep(atRev int64) (Revision, bool) {
 	gen := 0
 	for gen < len(k.past) && k.past[gen].lastRev().Main < atRev {
@@ -193,8 +193,8 @@ func (k *keyIndex) keep(atRev int64) (Revision, bool) {
 	return k.generation(gen).revs[at], true
 }
 
-// compact removes the revisions that no read at or after atRev can see, and returns the one kept, if any. n is k when
-// there was nothing to remove.
+// compact removes the revisions that are invisible to reads at or after atRev, and returns the one kept at or below
+// atRev, if any. n is k if there was nothing to remove.
 func (k *keyIndex) compact(l *lineage, atRev int64) (n *keyIndex, kept Revision, ok bool) {
 	gen, at := k.compactPoint(atRev)
 	if gen == 0 && at < 0 {
@@ -211,7 +211,8 @@ func (k *keyIndex) compact(l *lineage, atRev int64) (n *keyIndex, kept Revision,
 	return n, kept, true
 }
 
-// drop removes the revision that compact kept, where a rule that keeps it is off. k must not be shared.
+// drop removes the revision that compact kept, if the rule that protects it is disabled, and reports whether it did. k
+// must not be shared.
 func (k *keyIndex) drop(r Rules) bool {
 	tombstone := len(k.past) > 0 && len(k.past[0].revs) == 1
 	switch {

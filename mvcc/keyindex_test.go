@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// exampleKey is the worked example of the textbook: put@2, put@3, del@5, put@7, put@9.1, del@9.3, put@12.
+// exampleKey returns a key with three generations: put@2, put@3, del@5, put@7, put@9.1, del@9.3, put@12.
 func exampleKey(t *testing.T) (*treeIndex, *keyIndex) {
 	t.Helper()
 	ix, key := newTreeIndex(), []byte("k")
@@ -23,7 +23,7 @@ func exampleKey(t *testing.T) (*treeIndex, *keyIndex) {
 	return ix, ix.find(key)
 }
 
-// String writes generations as {2,3,5t}{7}.
+// String formats the generations as {2,3,5t}{7}.
 func (k *keyIndex) String() string {
 	var b strings.Builder
 	for i := range k.generations() {
@@ -69,7 +69,7 @@ func TestKeyIndexGet(t *testing.T) {
 	}
 }
 
-// No client can do it, but a transaction of ours can: a key that dies and comes back in one revision is there.
+// A key that is deleted and recreated in one revision survives compaction. Clients cannot do this, but a Txn can.
 func TestCompactKeepsKeyThatCameBack(t *testing.T) {
 	for at, want := range map[int64]string{2: "{2,3t}{3.1}", 3: "{3.1}", 4: "{3.1}"} {
 		ix, key := newTreeIndex(), []byte("k")
@@ -123,7 +123,7 @@ func names(revs revisions) string {
 	return strings.Join(all, " ")
 }
 
-// A deleted key leaves the index only when its tombstone is older than the compaction.
+// A deleted key is removed from the index only when its tombstone is older than the compaction.
 func TestIndexForgetsDeletedKey(t *testing.T) {
 	for at, want := range map[int64]string{3: "{3t}{}", 4: ""} {
 		ix := newTreeIndex()
@@ -175,7 +175,7 @@ func TestTombstoneOfMissingKey(t *testing.T) {
 	}
 }
 
-// A file whose first row of a key is a tombstone: what stood before it was compacted.
+// The first row of a key can be a tombstone, if the earlier rows were compacted.
 func TestRestoreLoneTombstone(t *testing.T) {
 	ix := newTreeIndex()
 	ix.restore(&change{Revision{Main: 5}, Event{Delete: true, KV: KeyValue{Key: []byte("k")}}})
@@ -184,7 +184,7 @@ func TestRestoreLoneTombstone(t *testing.T) {
 	}
 }
 
-// A fork must not write into slices that the other side appends to.
+// An index and its clone must not append to the same backing arrays.
 func TestForkedIndexesAreIndependent(t *testing.T) {
 	a, key, dead := newTreeIndex(), []byte("k"), []byte("dead")
 	for rev := range int64(5) {

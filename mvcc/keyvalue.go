@@ -6,7 +6,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// KeyValue is mvccpb.KeyValue: one version of one key. Slices are never changed after it is made.
+// KeyValue is one version of a key, like mvccpb.KeyValue. Its slices must not be modified.
 type KeyValue struct {
 	Key, Value                  []byte
 	CreateRevision, ModRevision int64
@@ -14,14 +14,14 @@ type KeyValue struct {
 	Lease                       int64
 }
 
-// Event is one change of one key, as a watcher sees it.
+// Event is a put or delete of one key, as delivered to watchers.
 type Event struct {
 	Delete bool
-	KV     KeyValue // of a delete: only Key and ModRevision
+	KV     KeyValue // for a delete, only Key and ModRevision are set
 	Prev   *KeyValue
 }
 
-// change is an event with its full revision: a row of the key bucket.
+// change is an event with its full revision. It corresponds to one row of the key bucket.
 type change struct {
 	rev Revision
 	Event
@@ -37,8 +37,7 @@ const (
 	fieldLease
 )
 
-// AppendKeyValue appends kv as mvccpb.KeyValue: fields in order, zero ones left out, byte-equal to
-// etcd's encoding.
+// AppendKeyValue appends the mvccpb.KeyValue encoding of kv to dst. The bytes are identical to etcd's.
 func AppendKeyValue(dst []byte, kv *KeyValue) []byte {
 	dst = appendBytes(dst, fieldKey, kv.Key)
 	dst = appendInt(dst, fieldCreateRevision, kv.CreateRevision)
@@ -64,7 +63,7 @@ func appendInt(dst []byte, field protowire.Number, n int64) []byte {
 	return protowire.AppendVarint(dst, uint64(n))
 }
 
-// rowValue appends the value stored for a change: a tombstone keeps only the key.
+// rowValue appends the stored value of c to dst. A tombstone stores only the key.
 func (c *change) rowValue(dst []byte) []byte {
 	if c.Delete {
 		return appendBytes(dst, fieldKey, c.KV.Key)
@@ -72,7 +71,7 @@ func (c *change) rowValue(dst []byte) []byte {
 	return AppendKeyValue(dst, &c.KV)
 }
 
-// ParseKeyValue decodes an mvccpb.KeyValue; its slices point into b.
+// ParseKeyValue decodes an mvccpb.KeyValue. The slices in the result alias b.
 func ParseKeyValue(b []byte) (KeyValue, error) {
 	var kv KeyValue
 	for len(b) > 0 {
@@ -89,7 +88,7 @@ func ParseKeyValue(b []byte) (KeyValue, error) {
 	return kv, nil
 }
 
-// consume reads one field and returns its length, or a protowire error code.
+// consume parses one field and returns its length, or a protowire error code.
 func (kv *KeyValue) consume(field protowire.Number, wire protowire.Type, b []byte) (n int) {
 	switch protowire.EncodeTag(field, wire) {
 	case fieldKey<<3 | uint64(protowire.BytesType):
@@ -116,7 +115,7 @@ func consumeInt(to *int64, b []byte) int {
 	return n
 }
 
-// parseRow turns a row of the key bucket into a change that points into k and v.
+// parseRow decodes a row of the key bucket. The result aliases v.
 func parseRow(k, v []byte) (change, error) {
 	rev, tombstone, err := parseRowKey(k)
 	if err != nil {

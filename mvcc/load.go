@@ -7,7 +7,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// load reads one version from the buffer or else from the file.
+// load reads the version at rev into kv.
 func (s *Store) load(kv *KeyValue, rev Revision) error {
 	kvs := [1]KeyValue{*kv}
 	err := s.loadAll(kvs[:], []Revision{rev})
@@ -15,7 +15,7 @@ func (s *Store) load(kv *KeyValue, rev Revision) error {
 	return err
 }
 
-// loadAll fills kvs with the versions at revs, from the buffer first and then from the file.
+// loadAll reads the versions at revs into kvs, checking the buffer before the file.
 func (s *Store) loadAll(kvs []KeyValue, revs []Revision) error {
 	missing := 0
 	for i, rev := range revs {
@@ -42,16 +42,16 @@ func (s *Store) loadAll(kvs []KeyValue, revs []Revision) error {
 	})
 }
 
-// rowReader reads puts out of the key bucket. Revisions that follow each other have neighbouring rows, so it tries the
-// next row before it lets bbolt search.
+// rowReader reads puts from the key bucket. Consecutive revisions are adjacent, so it tries the next row before
+// seeking.
 type rowReader struct {
 	cursor *bolt.Cursor
 	placed bool
-	left   int // how many rows are still wanted: room is made for all of them at once
+	left   int // number of rows still to read, used to size the arena
 	room   arena
 }
 
-// read fills kv with the put at a revision.
+// read reads the put at rev into kv.
 func (r *rowReader) read(kv *KeyValue, rev Revision) error {
 	var row [tombstoneBytes]byte
 	want := appendRowKey(row[:0], rev, false)
@@ -75,13 +75,13 @@ func (r *rowReader) read(kv *KeyValue, rev Revision) error {
 	return nil
 }
 
-// arena keeps copies of rows, many in one piece of memory: bbolt's slices are invalid after the transaction.
+// arena copies rows into shared allocations, because bbolt's slices are invalid after the transaction ends.
 type arena []byte
 
-// arenaMax bounds the memory that one surviving row keeps alive.
+// arenaMax limits the memory that one retained row can pin.
 const arenaMax = 64 << 10
 
-// keep copies b; more says how many bytes are likely to come, b included.
+// keep returns a copy of b. more is an estimate of the bytes still to be copied, including b.
 func (a *arena) keep(b []byte, more int) []byte {
 	if cap(*a)-len(*a) < len(b) {
 		*a = make([]byte, 0, max(len(b), min(more, arenaMax)))
@@ -91,7 +91,8 @@ func (a *arena) keep(b []byte, more int) []byte {
 	return (*a)[start:len(*a):len(*a)]
 }
 
-// rows calls fn for every change from revision from on, file first and then buffer. fn must not keep its slices.
+// rows calls fn for every row at or after from, first in the file and then in the buffer. fn must not retain its
+// arguments.
 func (s *Store) rows(from Revision, fn func(row, value []byte) error) error {
 	err := s.read(func(tx *bolt.Tx) error {
 		c := tx.Bucket([]byte(bucketKey)).Cursor()
@@ -111,8 +112,8 @@ func (s *Store) rows(from Revision, fn func(row, value []byte) error) error {
 	return err
 }
 
-// History returns the changes of [key, end) with from <= revision <= to in order, read from buffer and
-// backend; ErrCompacted when from was compacted. This is what a watcher catches up with.
+// History returns the changes to [key, end) in revisions from through to, in order, or ErrCompacted if from has been
+// compacted. It reads the backend and the buffer. Unsynced watchers use it to catch up.
 func (s *Store) History(key, end []byte, from, to int64) ([]Event, error) {
 	from = max(from, 0)
 	if from < s.compacted {
@@ -144,7 +145,7 @@ func (s *Store) History(key, end []byte, from, to int64) ([]Event, error) {
 	return events, nil
 }
 
-// historyRows is the part of History that the file has, without what a compaction is going to delete.
+// historyRows returns the committed part of History, skipping rows that await deletion.
 func (s *Store) historyRows(rows *bolt.Bucket, key, end []byte, from, to int64) (events []Event, err error) {
 	c := rows.Cursor()
 	for k, v := c.Seek(appendRowKey(nil, Revision{Main: from}, false)); k != nil; k, v = c.Next() {

@@ -13,23 +13,23 @@ import (
 const (
 	pageHeaderBytes = 16
 	metaBytes       = 64
-	metaSummed      = 56 // the sum covers all before itself
+	metaSummed      = 56 // length of the prefix covered by the checksum
 	boltMagic       = uint32(0xED0CDAED)
 	boltVersion     = 2
-	noFreelist      = ^uint64(0) // the freelist is not stored but found by a scan
+	noFreelist      = ^uint64(0) // the freelist is not stored, but rebuilt by a scan
 	pageSizeMin     = 1 << 10
 	pageSizeMax     = 1 << 16
-	txidMax         = 1 << 62 // beyond, counting on would overflow
+	txidMax         = 1 << 62 // larger transaction IDs could overflow
 )
 
-// metaPage is what the walk needs of a bbolt meta page.
+// metaPage holds the fields of a bbolt meta page that are needed for validation.
 type metaPage struct {
 	pageSize, root, freelist uint64
-	highWater                uint64 // pages from here on are not part of the db
+	highWater                uint64 // first page ID beyond the database
 	txid                     uint64
 }
 
-// readMeta reads the meta page at an offset, if there is a valid one.
+// readMeta parses and validates the meta page at offset.
 func readMeta(data []byte, offset uint64) (metaPage, error) {
 	if offset+pageHeaderBytes+metaBytes > uint64(len(data)) {
 		return metaPage{}, errors.New("the file ends before it")
@@ -52,8 +52,8 @@ func readMeta(data []byte, offset uint64) (metaPage, error) {
 	}, nil
 }
 
-// findPageSize finds the page size as bbolt does: from the first meta page, or else from the first place
-// where the second may stand.
+// findPageSize determines the page size as bbolt does: from the first meta page or, if that is invalid, by probing the
+// possible offsets of the second.
 func findPageSize(data []byte) (uint64, error) {
 	m, first := readMeta(data, 0)
 	if first != nil {
@@ -73,7 +73,7 @@ func findPageSize(data []byte) (uint64, error) {
 	return m.pageSize, nil
 }
 
-// currentMeta returns the valid meta page of the last transaction.
+// currentMeta returns the valid meta page with the highest transaction ID.
 func currentMeta(data []byte) (metaPage, error) {
 	size, err := findPageSize(data)
 	if err != nil {
@@ -98,7 +98,8 @@ func currentMeta(data []byte) (metaPage, error) {
 	return m, nil
 }
 
-// stripSnapshotSum checks and removes the SHA-256 at the end of a snapshot file, known by its odd size.
+// stripSnapshotSum verifies and removes the SHA-256 at the end of a snapshot file. Its presence is inferred from the
+// size of the file.
 func stripSnapshotSum(data []byte) ([]byte, error) {
 	if len(data)%512 != sha256.Size {
 		return data, nil
@@ -110,8 +111,7 @@ func stripSnapshotSum(data []byte) ([]byte, error) {
 	return db, nil
 }
 
-// checkFile finds out whether bbolt may open a file with this content, and returns the part of it that
-// belongs to the db.
+// checkFile verifies that bbolt can safely open data, and returns the prefix of data that holds the database.
 func checkFile(data []byte) ([]byte, error) {
 	db, err := stripSnapshotSum(data)
 	if err == nil {

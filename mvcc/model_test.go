@@ -15,16 +15,16 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// model is a store as a list of everything that ever happened.
+// model is a naive reference implementation of Store: a list of all events.
 type model struct {
 	log       []mvcc.Event
 	rev       int64
-	committed int // events in the file
+	committed int // number of events in the file
 	inFile    int64
-	compacted int64 // -1: never
+	compacted int64 // compacted revision, or -1
 }
 
-// at returns the living keys at a revision, in order.
+// at returns the keys that exist at rev, in order.
 func (m *model) at(rev int64) []mvcc.KeyValue {
 	var kvs []mvcc.KeyValue
 	for _, e := range m.log {
@@ -70,10 +70,10 @@ func (m *model) delete(key, end []byte) (prev []mvcc.KeyValue) {
 	return prev
 }
 
-// commit notes that the file has everything.
+// commit marks all events as committed.
 func (m *model) commit() { m.committed, m.inFile = len(m.log), m.rev }
 
-// compact leaves of every key what a reader or a watcher at rev needs, and what comes later.
+// compact keeps only the events that a reader or watcher at rev or later needs.
 func (m *model) compact(rev int64) {
 	var left []mvcc.Event
 	for i, e := range m.log {
@@ -88,7 +88,7 @@ func (m *model) compact(rev int64) {
 	m.log, m.compacted = left, rev
 }
 
-// pair is a store, its model and a picture taken earlier.
+// pair holds a store and its model, and an earlier view with the model at that time.
 type pair struct {
 	store *mvcc.Store
 	model model
@@ -138,7 +138,7 @@ func (p *pair) write(t *rapid.T) {
 	}
 }
 
-// same compares lists of which the empty one may be nil.
+// same reports whether a and b are equal, treating nil and empty alike.
 func same[T any](a, b []T) bool { return len(a) == len(b) && (len(a) == 0 || reflect.DeepEqual(a, b)) }
 
 func (p *pair) commit(t *rapid.T) {
@@ -168,7 +168,7 @@ func (p *pair) compact(t *rapid.T) {
 	}
 }
 
-// compactStep deletes some of the compacted rows; when none are left the file has what the model has.
+// compactStep runs one compaction batch. After the last one, the file must match the model.
 func (p *pair) compactStep(t *rapid.T) {
 	working := p.store.Compacting()
 	done, err := p.store.CompactStep(rapid.IntRange(1, 9).Draw(t, "rows"))
@@ -187,7 +187,7 @@ func (p *pair) compactStep(t *rapid.T) {
 	}
 }
 
-// defrag defragments the file, dies in the middle, or forks there.
+// defrag defragments the file, and may crash or clone the store partway through.
 func (p *pair) defrag(t *rapid.T) (fork *pair) {
 	for {
 		done, err := p.store.DefragStep(rapid.IntRange(1, 30).Draw(t, "rows"))
@@ -247,7 +247,7 @@ func (p *pair) finishDefrag(t *rapid.T) {
 	p.check(t)
 }
 
-// check compares every way to read with the model.
+// check compares Range, History and the views with the model.
 func (p *pair) check(t *rapid.T) {
 	m := &p.model
 	rev := rapid.Int64Range(0, m.rev+1).Draw(t, "rev")
@@ -332,7 +332,7 @@ func (p *pair) checkView(t *rapid.T, v *mvcc.View, m *model) {
 	}
 }
 
-// fingerprint says all that Hash should depend on.
+// fingerprint describes everything that Hash should depend on.
 func (p *pair) fingerprint() string {
 	var b strings.Builder
 	for _, e := range p.model.log {
@@ -399,7 +399,7 @@ func TestStoreAgainstModel(t *testing.T) {
 			}
 			sums[state] = sum
 			if p.store.Compacting() {
-				continue // how far it is depends on more than the model knows
+				continue // the model does not track compaction progress
 			}
 			if old, ok := hashes[state]; ok && old != hash {
 				t.Fatalf("one state, two hashes: %x and %x of %s", old, hash, state)

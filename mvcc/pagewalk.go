@@ -14,27 +14,27 @@ const (
 	elementBytes      = 16 // of leaf and branch elements alike
 	bucketElement     = 0x01
 	bucketHeaderBytes = 16
-	manyFree          = 0xFFFF // the freelist's count stands in its first word
-	depthMax          = 32     // far beyond any tree of pages that hold two keys or more
+	manyFree          = 0xFFFF // the actual count is stored in the freelist's first word
+	depthMax          = 32     // far deeper than any valid tree
 )
 
-// pageWalk follows every page that bbolt can reach, before bbolt does: bbolt trusts page numbers, and follows them in
-// a goroutine of its own, where a panic cannot be recovered.
+// pageWalk validates every reachable page before bbolt opens the file. bbolt trusts page IDs and follows them in its
+// own goroutine, where a panic cannot be recovered.
 type pageWalk struct {
 	data []byte
 	meta metaPage
-	seen []bool // pages that have an owner
+	seen []bool // whether each page has been referenced
 }
 
-// page is one page with its overflow, or the content of an inline bucket.
+// page is a bbolt page with its overflow pages, or the contents of an inline bucket.
 type page struct {
 	id           uint64
 	flags, count uint16
-	body         []byte // header included: element positions count from their element
+	body         []byte // includes the header
 }
 
-// walkPages checks that the pages of a db form a tree of buckets and rows in key order, within bounds,
-// each page with one owner.
+// walkPages checks that the pages form a tree of buckets and rows, that keys are ordered, that all offsets are in
+// bounds, and that no page is referenced twice.
 func walkPages(data []byte, m metaPage) (*pageWalk, error) {
 	w := &pageWalk{data: data, meta: m, seen: make([]bool, m.highWater)}
 	if err := w.tree(m.root, nil, nil, w.bucket, 0); err != nil {
@@ -46,7 +46,7 @@ func walkPages(data []byte, m metaPage) (*pageWalk, error) {
 	return w, w.freelist()
 }
 
-// claim returns page id and marks it and its overflow as owned.
+// claim returns page id and marks it and its overflow pages as referenced.
 func (w *pageWalk) claim(id uint64) (page, error) {
 	if id < 2 || id >= w.meta.highWater {
 		return page{}, fmt.Errorf("page %d is outside the db of %d pages", id, w.meta.highWater)
@@ -71,7 +71,7 @@ func (w *pageWalk) claim(id uint64) (page, error) {
 	return p, nil
 }
 
-// element returns the bytes of an element's key and what follows it.
+// element returns the header of element i, and the rest of the page starting at that header.
 func (p page) element(i int) (head, rest []byte, err error) {
 	at := pageHeaderBytes + i*elementBytes
 	if at+elementBytes > len(p.body) {
@@ -80,7 +80,7 @@ func (p page) element(i int) (head, rest []byte, err error) {
 	return p.body[at : at+elementBytes], p.body[at:], nil
 }
 
-// cut returns n bytes of b from position pos on.
+// subslice returns b[pos:pos+n] and reports whether that range is in bounds.
 func cut(b []byte, pos, n uint64) ([]byte, bool) {
 	if pos > uint64(len(b)) || n > uint64(len(b))-pos {
 		return nil, false
@@ -103,7 +103,7 @@ func (p page) leafElement(i int) (key, value []byte, flags uint32, err error) {
 	return both[:ksize], both[ksize:], le.Uint32(head), nil
 }
 
-// branchElement returns child i of a branch page and the key where it begins.
+// branchElement returns the first key and the page ID of child i of a branch page.
 func (p page) branchElement(i int) (key []byte, child uint64, err error) {
 	head, rest, err := p.element(i)
 	if err != nil {
@@ -119,7 +119,7 @@ func (p page) branchElement(i int) (key []byte, child uint64, err error) {
 // rowFunc checks one row of a leaf page.
 type rowFunc func(p page, key, value []byte, flags uint32) error
 
-// tree checks the subtree of page id, whose keys must lie in [low, high); nil is open.
+// tree checks the subtree rooted at page id, whose keys must be in [low, high). A nil bound is open.
 func (w *pageWalk) tree(id uint64, low, high []byte, row rowFunc, depth int) error {
 	if depth > depthMax {
 		return fmt.Errorf("page %d: the tree is more than %d pages deep", id, depthMax)
@@ -143,8 +143,9 @@ func (w *pageWalk) tree(id uint64, low, high []byte, row rowFunc, depth int) err
 	return fmt.Errorf("page %d has flags %#x, want a branch or a leaf", id, p.flags)
 }
 
-// begins checks that a page begins with the key that its parent has for it; nil is a root. bbolt finds the parent
-// again by that key: with another one, the next commit leaves a tree that crashes every program that opens it.
+// checkFirstKey checks that a page starts with the key that its parent records for it. key is nil for a root. bbolt
+// locates a node in its parent by that key, so after a mismatch the next commit would produce a tree that crashes any
+// program that opens it.
 func (p page) begins(key []byte) error {
 	if key == nil {
 		return nil
@@ -178,7 +179,7 @@ func (w *pageWalk) branch(p page, low, high []byte, row rowFunc, depth int) erro
 		if err := w.tree(child, key, end, row, depth+1); err != nil {
 			return err
 		}
-		low = append(bytes.Clone(key), 0) // the least key behind key
+		low = append(bytes.Clone(key), 0) // the smallest key after key
 		key, child = next, nextChild
 	}
 	return nil
@@ -205,7 +206,7 @@ func outOfOrder(key, low, high []byte) bool {
 	return bytes.Compare(key, low) < 0 || (high != nil && bytes.Compare(key, high) >= 0)
 }
 
-// bucket checks a row of the root: etcd has nothing but buckets there.
+// bucket checks a row of the root bucket, which in etcd contains only buckets.
 func (w *pageWalk) bucket(p page, name, value []byte, flags uint32) error {
 	if flags != bucketElement {
 		return fmt.Errorf("page %d: %q is no bucket: not the db of an etcd member", p.id, name)
@@ -225,7 +226,7 @@ func (w *pageWalk) bucket(p page, name, value []byte, flags uint32) error {
 	return nil
 }
 
-// inline checks a bucket so small that its only page is its value.
+// inline checks an inline bucket, whose only page is stored in its value.
 func (w *pageWalk) inline(body []byte) error {
 	if len(body) < pageHeaderBytes {
 		return fmt.Errorf("an inline page of %d bytes", len(body))

@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// largeFile is a db whose key bucket has branch pages, written by bbolt.
+// largeFile returns a db file whose key bucket has branch pages.
 func largeFile(t testing.TB) []byte {
 	s := newStore(t, t.TempDir())
 	for i := range 2000 {
@@ -26,13 +26,13 @@ func largeFile(t testing.TB) []byte {
 	return fileBytes(t, s.Backend())
 }
 
-// damage is a db under the knife.
+// damage is a db file that a test corrupts.
 type damage struct {
 	data []byte
 	meta metaPage
 }
 
-// element is element i of a page.
+// element returns the header of element i of a page.
 func element(page []byte, i int) []byte { return page[pageHeaderBytes+i*elementBytes:][:elementBytes] }
 
 func (d *damage) page(id uint64) []byte { return d.data[id*d.meta.pageSize:][:d.meta.pageSize] }
@@ -51,7 +51,7 @@ func (d *damage) find(flags, n uint16) []byte {
 
 func (d *damage) branch() []byte { return d.find(branchPage, 2) }
 
-// setMeta changes a word of both meta pages and makes their sums right again.
+// setMeta sets a word in both meta pages and updates their checksums.
 func (d *damage) setMeta(at int, value uint64) {
 	for id := range uint64(2) {
 		binary.LittleEndian.PutUint64(d.page(id)[pageHeaderBytes+at:], value)
@@ -59,7 +59,7 @@ func (d *damage) setMeta(at int, value uint64) {
 	d.reseal()
 }
 
-// reseal makes the sums of both meta pages right.
+// reseal recomputes the checksums of both meta pages.
 func (d *damage) reseal() {
 	for id := range uint64(2) {
 		b := d.page(id)[pageHeaderBytes:]
@@ -69,12 +69,12 @@ func (d *damage) reseal() {
 	}
 }
 
-// leafOf is child i of a branch page.
+// leafOf returns child i of a branch page.
 func (d *damage) leafOf(branch []byte, i int) []byte {
 	return d.page(binary.LittleEndian.Uint64(element(branch, i)[8:]))
 }
 
-// leaf is the first leaf below a branch.
+// leaf returns the first child of a branch page.
 func (d *damage) leaf() []byte { return d.leafOf(d.branch(), 0) }
 
 func TestDamagedFilesAreRefused(t *testing.T) {
@@ -115,7 +115,7 @@ func TestDamagedFilesAreRefused(t *testing.T) {
 		{"lies outside the page", func(d *damage) { le.PutUint32(element(d.leaf(), 0)[12:], 1<<31) }},
 		{"lies outside the page", func(d *damage) { le.PutUint32(element(d.branch(), 0)[4:], 0) }},
 		{"not the db of an etcd member", func(d *damage) { element(d.leaf(), 0)[0] = bucketElement }},
-		{"out of order", func(d *damage) { // the first two rows change places
+		{"out of order", func(d *damage) { // swap the first two rows
 			p := d.leaf()
 			a, b := element(p, 0), element(p, 1)
 			pa, pb := le.Uint32(a[4:])+16, le.Uint32(b[4:])
@@ -123,7 +123,7 @@ func TestDamagedFilesAreRefused(t *testing.T) {
 			le.PutUint32(b[4:], pa-32)
 		}},
 		{"freelist: page 1 is outside", func(d *damage) { d.setMeta(32, 1) }},
-		{"want a freelist", func(d *damage) { // a free page that is no freelist
+		{"want a freelist", func(d *damage) { // the freelist pointer refers to a page of another type
 			d.setMeta(40, d.meta.highWater+1)
 			d.setMeta(32, d.meta.highWater)
 			p := make([]byte, d.meta.pageSize)
@@ -144,7 +144,7 @@ func TestDamagedFilesAreRefused(t *testing.T) {
 	}
 }
 
-// The list of free pages is part of a file that was written with it; bbolt would hand out what it names.
+// A stored freelist must be validated too, because bbolt allocates the pages that it lists.
 func TestDamagedFreelistIsRefused(t *testing.T) {
 	path := t.TempDir() + "/db"
 	db, err := bolt.Open(path, 0o600, &bolt.Options{PageSize: 4096})
@@ -208,8 +208,8 @@ func TestSnapshotSumIsChecked(t *testing.T) {
 	}
 }
 
-// Whatever a stranger's file holds, it is refused or read: no panic, no hang, no dead process. What this
-// test cannot see is a wrong value, which only a checksum of the whole would show.
+// An untrusted file must be rejected or readable, with no panic, hang or crash. The test cannot detect corrupted
+// values, which would take a checksum of the whole file.
 func TestNoFileKillsTheProcess(t *testing.T) {
 	dir := t.TempDir()
 	whole := largeFile(t)
@@ -225,7 +225,7 @@ func TestNoFileKillsTheProcess(t *testing.T) {
 		}
 		put(s, "another", "value")
 		if s.Commit() == nil {
-			_, _, _ = s.HashKV(0) // only that it returns
+			_, _, _ = s.HashKV(0) // it only has to return
 		}
 	}
 	for n := 0; n < len(whole); n += imagePage / 2 {
@@ -235,7 +235,7 @@ func TestNoFileKillsTheProcess(t *testing.T) {
 		data := append([]byte(nil), whole...)
 		for range rapid.IntRange(1, 4).Draw(t, "bytes") {
 			page := rapid.IntRange(0, len(data)/imagePage-1).Draw(t, "page")
-			// Headers and elements stand at the beginning of a page.
+			// Favor the start of a page, which holds the header and the elements.
 			at := rapid.OneOf(rapid.IntRange(0, 64), rapid.IntRange(0, imagePage-1)).Draw(t, "at")
 			data[page*imagePage+at] = rapid.Byte().Draw(t, "byte")
 		}

@@ -5,15 +5,15 @@ import (
 	"slices"
 )
 
-// Txn is one write transaction: all its changes share one main revision.
+// Txn is a write transaction. All of its changes share one main revision.
 type Txn struct {
-	store *Store   // nil: ended
-	rev   Revision // of the next change
-	last  int64    // main revision of the last change; 0: none yet
-	first int      // position of its first event in the tail of the history
+	store *Store   // nil after End
+	rev   Revision // revision of the next change
+	last  int64    // main revision of the last change, or 0
+	first int      // index of the first event in the history's tail block
 }
 
-// Write begins a transaction; End it before anything else is done with the store.
+// Write begins a transaction. The store must not be used until the transaction's End has been called.
 func (s *Store) Write() *Txn {
 	if s.txn.store != nil {
 		panic("mvcc: a transaction inside a transaction")
@@ -23,8 +23,8 @@ func (s *Store) Write() *Txn {
 	return &s.txn
 }
 
-// Put stores value under key. If needPrev is set it returns the version before, or nil where there was none.
-// The store keeps key and value: do not change them afterwards.
+// Put sets the value of key. If needPrev is set, it returns the previous version, or nil if there was none. The store
+// retains key and value, which must not be modified afterwards.
 func (t *Txn) Put(key, value []byte, lease int64, needPrev bool) (prev *KeyValue) {
 	before, lived := t.store.index.put(key, t.rev)
 	rev := t.rev.Main
@@ -39,19 +39,19 @@ func (t *Txn) Put(key, value []byte, lease int64, needPrev bool) (prev *KeyValue
 	return prev
 }
 
-// before returns the version that a change replaces.
+// before loads the version that a change replaces.
 func (t *Txn) before(key []byte, at version) *KeyValue {
 	kv := headerOf(key, at)
-	_ = t.store.load(&kv, at.modified) // the store notes a failure
+	_ = t.store.load(&kv, at.modified) // a failure is recorded in Store.Err
 	return &kv
 }
 
-// headerOf is the part of a version that the index knows: all but value and lease.
+// headerOf returns the fields of a version that the index holds: all except Value and Lease.
 func headerOf(key []byte, at version) KeyValue {
 	return KeyValue{Key: key, CreateRevision: at.created.Main, ModRevision: at.modified.Main, Version: at.ver}
 }
 
-// record adds a change to buffer, history and digest. The index has it already.
+// record adds a change, which is already in the index, to the buffer, the history and the digest.
 func (t *Txn) record(c *change) {
 	s := t.store
 	s.buffer.put(c)
@@ -65,7 +65,8 @@ func (t *Txn) record(c *change) {
 	}
 }
 
-// DeleteRange deletes the keys of [key, end) and returns how many (needPrev: the versions before).
+// DeleteRange deletes the keys in [key, end) and returns their number. If needPrev is set, it also returns their
+// previous versions.
 func (t *Txn) DeleteRange(key, end []byte, needPrev bool) (deleted int64, prev []KeyValue) {
 	s := t.store
 	found := s.found[:0]
@@ -89,16 +90,16 @@ func (t *Txn) DeleteRange(key, end []byte, needPrev bool) (deleted int64, prev [
 	return int64(len(found)), prev
 }
 
-// Range reads inside the transaction and sees its own writes.
+// Range is like Store.Range, but sees the transaction's own writes.
 func (t *Txn) Range(key, end []byte, o RangeOptions) (RangeResult, error) {
 	return t.store.rangeAt(key, end, o, t.revision())
 }
 
-// revision returns the newest revision that the transaction sees.
+// revision returns the latest revision visible to the transaction.
 func (t *Txn) revision() int64 { return max(t.store.revision, t.last) }
 
-// End makes the changes visible, moves the revision if there were any, and returns them in order.
-// The events have no Prev; the slice is shared with the history and must not be changed.
+// End makes the changes visible and returns them in order. It increments the revision if there were any. The events
+// have no Prev. The slice is shared with the history and must not be modified.
 func (t *Txn) End() []Event {
 	s := t.store
 	t.store = nil

@@ -6,14 +6,14 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// A db file as the quota sees it: the pages of rows at bbolt's fill, and those that every file has.
+// Parameters for estimating the size of a db file from the size of its rows.
 const (
 	pageBytes  = 4096
 	fixedPages = 4 // two meta pages, the freelist and the root
 	rowsInPage = pageBytes * 9 / 10
 )
 
-// pagesFor is how many pages a file with so many bytes of rows needs.
+// pagesFor returns the number of pages in a file with used bytes of rows.
 func pagesFor(used int64) int64 { return fixedPages + max(1, (used+rowsInPage-1)/rowsInPage) }
 
 func (b *Backend) count(bytes int64, rows *rowCounts) {
@@ -24,7 +24,7 @@ func (b *Backend) count(bytes int64, rows *rowCounts) {
 	b.high = max(b.high, pagesFor(b.used))
 }
 
-// recount counts the rows of a file that came from elsewhere.
+// recount recomputes the size and row counts by scanning the file.
 func (b *Backend) recount() error {
 	b.used, b.high, b.counts = 0, 0, rowCounts{}
 	var used int64
@@ -43,25 +43,24 @@ func (b *Backend) recount() error {
 	return err
 }
 
-// Size is the length of the db file in bytes: it grows with the rows and shrinks only by defragmentation. It is
-// counted from the rows, because bbolt's layout differs from run to run, and must not decide which writes the quota
-// refuses.
+// Size returns the size of the db file in bytes. It shrinks only by defragmentation. It is estimated from the rows,
+// because bbolt's layout varies between runs and quota checks must be deterministic.
 func (b *Backend) Size() int64 { return max(b.high, pagesFor(0)) * pageBytes }
 
-// SizeInUse is the part of Size that rows need; the rest are free pages, which compaction leaves behind.
+// SizeInUse returns Size minus the free pages, such as those left by compaction.
 func (b *Backend) SizeInUse() int64 { return pagesFor(b.used) * pageBytes }
 
-// DefaultQuota is etcd's --quota-backend-bytes when none is set.
+// DefaultQuota is the default of etcd's --quota-backend-bytes.
 const DefaultQuota = 2 << 30
 
-// What a request costs beside its bytes (etcd storage/quota.go).
+// Fixed costs of requests in bytes, from etcd's storage/quota.go.
 const (
 	putOverhead = 256 // index entry, revision and page
 	leaseCost   = 64
 )
 
-// QuotaAllows says whether a db file of size bytes has room for a request that costs cost. A quota of 0 is etcd's
-// default; a negative one has no limit.
+// QuotaAllows reports whether a request of the given cost fits in a db file of the given size. All values are in bytes.
+// A quota of 0 means DefaultQuota, and a negative quota means no limit.
 func QuotaAllows(quota, size, cost int64) bool {
 	if quota == 0 {
 		quota = DefaultQuota
@@ -69,8 +68,8 @@ func QuotaAllows(quota, size, cost int64) bool {
 	return quota < 0 || size+cost < quota
 }
 
-// PutCost is what etcd's quota counts for a put, in bytes.
+// PutCost returns the quota cost of a put, in bytes.
 func PutCost(key, value []byte) int64 { return putOverhead + int64(len(key)+len(value)) }
 
-// LeaseCost is what etcd's quota counts for granting a lease, in bytes.
+// LeaseCost returns the quota cost of a lease grant, in bytes.
 func LeaseCost() int64 { return leaseCost }

@@ -32,8 +32,7 @@ func TestQuotaTable(t *testing.T) {
 	}
 }
 
-// The size is that of the rows, whichever way they came into the file, and free pages stay until the end of a
-// defragmentation.
+// SizeInUse depends only on the rows, and Size includes free pages until a defragmentation finishes.
 func TestSize(t *testing.T) {
 	s := newStore(t, t.TempDir())
 	b := s.Backend()
@@ -79,7 +78,7 @@ func mustOpenBytes(t *testing.T, data []byte) *Backend {
 	return b
 }
 
-// While a file is defragmented nothing is written into it, and what was begun is gone after a crash.
+// Commits fail during a defragmentation, and a crash discards the partial copy.
 func TestDefragHoldsWriters(t *testing.T) {
 	dir := t.TempDir()
 	s := newStore(t, dir)
@@ -121,7 +120,7 @@ func TestDefragHoldsWriters(t *testing.T) {
 	}
 }
 
-// TestBuckets follows the rows of each bucket through commits, a deletion, a compaction and a defragmentation.
+// TestBuckets checks the row counts after commits, a deletion, a compaction and a defragmentation.
 func TestBuckets(t *testing.T) {
 	s := newStore(t, t.TempDir())
 	want := func(when string, rows map[Bucket]int64, pending int) {

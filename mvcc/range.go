@@ -8,13 +8,13 @@ import (
 	"slices"
 )
 
-// ErrInvalidSort is returned for a sort order or target that etcd does not know.
+// ErrInvalidSort is returned for an unknown sort order or target.
 var ErrInvalidSort = errors.New("etcdserver: invalid sort option")
 
-// SortTarget is the field of a version that a Range is sorted by.
+// SortTarget selects the KeyValue field that a Range sorts by.
 type SortTarget int8
 
-// The targets of etcd's RangeRequest, with its numbers.
+// The values match etcd's RangeRequest.SortTarget.
 const (
 	SortByKey SortTarget = iota
 	SortByVersion
@@ -26,36 +26,36 @@ const (
 // SortOrder is the direction of a sort.
 type SortOrder int8
 
-// The orders of etcd's RangeRequest, with its numbers. SortNone ascends, for every target.
+// The values match etcd's RangeRequest.SortOrder. SortNone sorts in ascending order.
 const (
 	SortNone SortOrder = iota
 	SortAscend
 	SortDescend
 )
 
-// RangeOptions are the options of etcd's Range that the store answers.
+// RangeOptions holds the RangeRequest options that the store implements.
 type RangeOptions struct {
-	Rev       int64 // 0: current
-	Limit     int64 // 0: all
+	Rev       int64 // revision to read at, or 0 for the current one
+	Limit     int64 // maximum number of keys, or 0 for no limit
 	CountOnly bool
-	KeysOnly  bool // key, revisions and version, from the index alone: no value, no lease (etcd 3.7)
+	KeysOnly  bool // read only the index, omitting Value and Lease (as in etcd 3.7)
 
 	Target SortTarget
 	Order  SortOrder
 
-	MinMod, MaxMod, MinCreate, MaxCreate int64 // only versions with revisions in these bounds; 0: no bound
+	MinMod, MaxMod, MinCreate, MaxCreate int64 // inclusive revision filters; 0 means no bound
 }
 
-// sorted says whether the answer is in another order than that of keys.
+// sorted reports whether the result needs an order other than ascending by key.
 func (o *RangeOptions) sorted() bool { return o.Target != SortByKey || o.Order == SortDescend }
 
-// filtered says whether versions may be left out.
+// filtered reports whether any revision filter is set.
 func (o *RangeOptions) filtered() bool {
 	return o.MinMod != 0 || o.MaxMod != 0 || o.MinCreate != 0 || o.MaxCreate != 0
 }
 
-// fetch returns how many versions are taken in order of key before anything is sorted. As in etcd, a target without
-// an order is sorted after the limit, with one version more: a client that wants the smallest must ask for an order.
+// fetch returns the number of versions to collect, in key order, before sorting. As in etcd, a target with SortNone
+// sorts only the first Limit+1 keys, so a client that wants the overall smallest must specify an order.
 func (o *RangeOptions) fetch() int64 {
 	switch {
 	case o.Limit <= 0 || o.Limit == math.MaxInt64:
@@ -68,14 +68,14 @@ func (o *RangeOptions) fetch() int64 {
 	return math.MaxInt64
 }
 
-// admits says whether the filters let a version pass.
+// admits reports whether a version passes the revision filters.
 func (o *RangeOptions) admits(at version) bool {
 	mod, create := at.modified.Main, at.created.Main
 	return (o.MaxMod == 0 || mod <= o.MaxMod) && (o.MinMod == 0 || mod >= o.MinMod) &&
 		(o.MaxCreate == 0 || create <= o.MaxCreate) && (o.MinCreate == 0 || create >= o.MinCreate)
 }
 
-// compare puts two versions in the order of the options.
+// compare compares two versions by the sort target and order.
 func (o *RangeOptions) compare(a, b *KeyValue) int {
 	var c int
 	switch o.Target {
@@ -96,21 +96,21 @@ func (o *RangeOptions) compare(a, b *KeyValue) int {
 	return c
 }
 
-// RangeResult is the answer to a Range.
+// RangeResult is the result of a Range.
 type RangeResult struct {
 	KVs   []KeyValue
-	Count int64 // keys in range at the revision, whatever limit and filters say
-	More  bool  // Limit cut the answer
-	Rev   int64 // revision of the store
+	Count int64 // number of keys in the range, ignoring the limit and filters
+	More  bool  // whether Limit truncated the result
+	Rev   int64 // current revision of the store
 }
 
-// Range reads [key, end) at a revision. end nil: the single key; end empty and not nil: all keys >= key
-// (etcd: RangeRequest.range_end). It returns ErrCompacted or ErrFutureRev for a revision out of reach.
+// Range returns the keys in [key, end) at a revision. A nil end selects the single key, and an empty non-nil end
+// selects all keys >= key. It returns ErrCompacted or ErrFutureRev if the revision is not available.
 func (s *Store) Range(key, end []byte, o RangeOptions) (RangeResult, error) {
 	return s.rangeAt(key, end, o, s.revision)
 }
 
-// reach returns the revision to read at, if current is the newest that the reader may see.
+// resolveRev validates a requested revision and returns the one to read at. current is the latest visible revision.
 func (s *Store) reach(rev, current int64) (int64, error) {
 	switch {
 	case rev > current:
@@ -123,7 +123,7 @@ func (s *Store) reach(rev, current int64) (int64, error) {
 	return rev, nil
 }
 
-// rangeAt is Range for a reader that may see revisions up to current.
+// rangeAt is Range with current as the latest visible revision.
 func (s *Store) rangeAt(key, end []byte, o RangeOptions, current int64) (RangeResult, error) {
 	rev, err := s.reach(o.Rev, current)
 	if err != nil {
@@ -137,7 +137,7 @@ func (s *Store) rangeAt(key, end []byte, o RangeOptions, current int64) (RangeRe
 	}
 	res := RangeResult{Rev: current}
 	found := s.found[:0]
-	var hits int64 // versions that the filters admit
+	var hits int64 // number of versions that pass the filters
 	fetch := o.fetch()
 	s.index.visit(key, end, func(k *keyIndex) bool {
 		at, ok := k.get(rev)
@@ -161,14 +161,14 @@ func (s *Store) rangeAt(key, end []byte, o RangeOptions, current int64) (RangeRe
 	return res, nil
 }
 
-// hit is a version that the index found.
+// hit is a version found in the index.
 type hit struct {
 	key []byte
 	at  version
 }
 
-// complete sorts and limits what the index found. It reads values before a sort by value, and else only those that are
-// returned.
+// complete sorts and limits the hits and loads their values. Unless it sorts by value, it loads only the values that it
+// returns.
 func (s *Store) complete(res *RangeResult, found []hit, o *RangeOptions) error {
 	if len(found) == 0 {
 		return nil
@@ -204,7 +204,7 @@ func (s *Store) complete(res *RangeResult, found []hit, o *RangeOptions) error {
 	return nil
 }
 
-// sortTogether sorts kvs in place, equal ones in order of key, and returns revs in the same order.
+// sortTogether stably sorts kvs in place and returns revs in the same order.
 func sortTogether(kvs []KeyValue, revs []Revision, o *RangeOptions) []Revision {
 	type pair struct {
 		kv KeyValue
@@ -221,7 +221,7 @@ func sortTogether(kvs []KeyValue, revs []Revision, o *RangeOptions) []Revision {
 	return revs
 }
 
-// inRange says whether key lies in [first, end); end as in Store.Range.
+// inRange reports whether key is in [first, end). end is interpreted as in Store.Range.
 func inRange(key, first, end []byte) bool {
 	if end == nil {
 		return bytes.Equal(key, first)

@@ -7,11 +7,11 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// Open is OpenWith with all rules in force.
+// Open is OpenWith with all rules enabled.
 func Open(b *Backend) (*Store, error) { return OpenWith(b, Rules{}) }
 
-// OpenWith builds the index from the backend's key bucket, as etcd does at start. A compaction that was
-// scheduled and not finished is taken up again: CompactStep goes on with it from its beginning.
+// OpenWith opens a store on b, rebuilding the index from the key bucket as etcd does at startup. An unfinished
+// compaction is rescheduled, and CompactStep runs it again from the beginning.
 func OpenWith(b *Backend, r Rules) (*Store, error) {
 	if err := b.abandonDefrag(); err != nil {
 		return nil, err
@@ -19,7 +19,7 @@ func OpenWith(b *Backend, r Rules) (*Store, error) {
 	s := &Store{backend: b, rules: r, index: newTreeIndex(), revision: 1, compacted: -1, finished: -1}
 	if b.image == nil && b.db == nil && !b.closed {
 		s.committed = s.revision
-		return s, nil // nothing was ever written: no need for a file yet
+		return s, nil // the backend is empty, so avoid creating its file
 	}
 	if err := b.view(s.restore); err != nil {
 		return nil, err
@@ -28,7 +28,7 @@ func OpenWith(b *Backend, r Rules) (*Store, error) {
 	return s, nil
 }
 
-// lastRevision is the highest revision that a file may have: the rest is more than any member can use up.
+// lastRevision is the highest revision accepted in a file. It leaves enough headroom that the revision cannot overflow.
 const lastRevision = maxRevision - 1<<40
 
 // restore reads the meta bucket and then every row of the key bucket.
@@ -57,7 +57,7 @@ func (s *Store) restore(tx *bolt.Tx) error {
 	return nil
 }
 
-// restoreArena is small, because one row that the history keeps holds all of it in memory.
+// restoreArena is small, because a single row retained by the history pins the whole arena.
 const restoreArena = 4 << 10
 
 func (s *Store) restoreRow(k, v []byte) error {
@@ -70,7 +70,7 @@ func (s *Store) restoreRow(k, v []byte) error {
 	}
 	s.index.restore(&c)
 	s.revision = max(s.revision, c.rev.Main)
-	if len(c.KV.Key) == 0 { // it only marks how far a restore has bumped the revision
+	if len(c.KV.Key) == 0 { // placeholder row written by bumpRevision
 		return nil
 	}
 	d := digest(0).change(&c)
@@ -79,8 +79,8 @@ func (s *Store) restoreRow(k, v []byte) error {
 	return nil
 }
 
-// restoreMeta reads where the member stood. A compaction that was scheduled and not finished counts: its
-// rows may be half gone.
+// restoreMeta loads the consistent index and the compaction revisions. An unfinished compaction counts as compacted,
+// because some of its rows may already be deleted.
 func (s *Store) restoreMeta(meta *bolt.Bucket) error {
 	var err error
 	if s.finished, err = metaRevision(meta, metaFinishedCompact); err != nil {
@@ -98,7 +98,7 @@ func (s *Store) restoreMeta(meta *bolt.Bucket) error {
 	return err
 }
 
-// metaRevision reads the mark of a compaction; -1 when there is none.
+// metaRevision returns the compaction revision stored under name, or -1 if there is none.
 func metaRevision(meta *bolt.Bucket, name string) (int64, error) {
 	row := meta.Get([]byte(name))
 	if row == nil {
@@ -111,7 +111,8 @@ func metaRevision(meta *bolt.Bucket, name string) (int64, error) {
 	return rev.Main, nil
 }
 
-// Leased calls fn for every living key that has a lease, in order of key: a start attaches them to their leases again.
+// ForEachLeasedKey calls fn, in key order, for every key that has a lease. The server uses it to reattach keys to their
+// leases at startup.
 func (s *Store) Leased(fn func(key []byte, lease int64) error) error {
 	res, err := s.Range([]byte{}, []byte{}, RangeOptions{})
 	if err != nil {

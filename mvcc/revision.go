@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// Revision is the main revision of a transaction and the number of the change inside it.
+// Revision identifies one change. Main numbers the transaction, and Sub the change within it.
 type Revision struct{ Main, Sub int64 }
 
 // Compare orders revisions by Main, then Sub.
@@ -19,7 +19,7 @@ func (r Revision) Compare(o Revision) int {
 	return cmp.Compare(r.Sub, o.Sub)
 }
 
-// String writes 9 for the first change of revision 9 and 9.1 for the second.
+// String returns "9" for the first change of revision 9 and "9.1" for the second.
 func (r Revision) String() string {
 	if r.Sub == 0 {
 		return fmt.Sprint(r.Main)
@@ -27,11 +27,11 @@ func (r Revision) String() string {
 	return fmt.Sprintf("%d.%d", r.Main, r.Sub)
 }
 
-// maxRevision is the last main revision there is.
+// maxRevision is the largest possible main revision.
 const maxRevision = math.MaxInt64
 
-// A row key of the key bucket is main, '_' and sub, big-endian so that bytes sort as revisions do; a
-// tombstone has one more byte.
+// A key in the key bucket consists of the main revision, '_' and the sub revision. Both are big-endian, so that byte
+// order matches revision order. A tombstone has a trailing 't'.
 const (
 	revisionBytes  = 17
 	tombstoneBytes = 18
@@ -76,13 +76,14 @@ func (r revisions) has(rev Revision) bool {
 	return found
 }
 
-// from returns the part of the set from a revision on.
+// from returns the revisions at or after rev.
 func (r revisions) from(rev Revision) revisions {
 	at, _ := slices.BinarySearchFunc(r, rev, Revision.Compare)
 	return r[at:]
 }
 
-// pass is has for a caller that asks in ascending order: it drops what lies before rev.
+// advanceTo drops the revisions before rev and reports whether the set contains rev. Successive calls must pass
+// ascending revisions.
 func (r *revisions) pass(rev Revision) bool {
 	for len(*r) > 0 && (*r)[0].Compare(rev) < 0 {
 		*r = (*r)[1:]

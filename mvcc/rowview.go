@@ -6,7 +6,7 @@ import (
 	"sort"
 )
 
-// RowState is where a row of the key bucket is.
+// RowState describes where a row of the key bucket is stored.
 type RowState uint8
 
 // The states of a row, in the order in which it passes through them.
@@ -147,7 +147,7 @@ type FileInfo struct {
 	Size, SizeInUse int64  // in bytes
 }
 
-// fileMark is how far the file has got. The store leaves it in the backend, so that it outlives the process.
+// fileMark is the consistent index and revision of the file. It is kept in the backend, so that it survives a crash.
 type fileMark struct {
 	index    uint64
 	revision int64

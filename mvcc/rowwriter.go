@@ -8,28 +8,28 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// fillPercent is how full bbolt makes a page of the key bucket: rows only come at the end.
+// fillPercent is the page fill factor of the key bucket. It is high because rows are only appended.
 const fillPercent = 0.9
 
-// rowWriter writes rows in one transaction of the file and counts their bytes.
+// rowWriter writes rows in one bbolt transaction and tracks their number and size.
 type rowWriter struct {
 	tx      *bolt.Tx
-	key     *bolt.Bucket // the key bucket, once a row was added to it
-	open    []openBucket // those that were used
-	bytes   int64        // by how much the rows of the file grew
-	rows    rowCounts    // and by how many each bucket
-	written int64        // bytes of the rows that were put
+	key     *bolt.Bucket // the key bucket, set by the first call to add
+	open    []openBucket // buckets used so far
+	bytes   int64        // net change in the total size of rows
+	rows    rowCounts    // net change in the number of rows per bucket
+	written int64        // total size of the rows written
 }
 
-// openBucket is a bucket with a cursor to look for rows: bbolt makes a new one for every Get.
+// openBucket is a bucket with a reusable cursor. bbolt's Get would allocate a new cursor on every call.
 type openBucket struct {
 	*bolt.Bucket
 	name   string
-	at     int // in buckets
+	at     int // index into buckets
 	cursor *bolt.Cursor
 }
 
-// rowBytes is what a row takes in a page of bbolt.
+// rowBytes returns the space that a row occupies in a bbolt page.
 func rowBytes(key, value []byte) int64 { return int64(elementBytes + len(key) + len(value)) }
 
 func (w *rowWriter) bucket(name string) (openBucket, error) {
@@ -47,7 +47,7 @@ func (w *rowWriter) bucket(name string) (openBucket, error) {
 	return o, nil
 }
 
-// add writes a row of the key bucket that is not there yet.
+// add inserts a new row into the key bucket.
 func (w *rowWriter) add(row, value []byte) error {
 	if w.key == nil {
 		b, err := w.bucket(bucketKey)
@@ -62,7 +62,7 @@ func (w *rowWriter) add(row, value []byte) error {
 	return w.key.Put(row, value)
 }
 
-// set writes a row that may be there already.
+// set inserts or overwrites a row.
 func (w *rowWriter) set(bucket string, key, value []byte) error {
 	b, err := w.bucket(bucket)
 	if err != nil {
@@ -82,7 +82,7 @@ func (w *rowWriter) put(key, value []byte) {
 	w.written += rowBytes(key, value)
 }
 
-// remove deletes a row, if it is there.
+// remove deletes a row, if it exists.
 func (w *rowWriter) remove(bucket string, key []byte) error {
 	b, err := w.bucket(bucket)
 	if err != nil {
@@ -97,8 +97,8 @@ func (w *rowWriter) remove(bucket string, key []byte) error {
 	return b.cursor.Delete()
 }
 
-// removeAll deletes rows of the key bucket, which are there and in order. It goes from the last to the first: bbolt's
-// cursor then stands where it should after each.
+// removeAll deletes rows from the key bucket. They must exist and be sorted. It iterates backwards, which keeps bbolt's
+// cursor valid after each deletion.
 func (w *rowWriter) removeAll(rows [][]byte) error {
 	b, err := w.bucket(bucketKey)
 	if err != nil || len(rows) == 0 {
@@ -114,7 +114,7 @@ func (w *rowWriter) removeAll(rows [][]byte) error {
 				return err
 			}
 			left--
-			if n := w.pagesRead(); n != pages { // a new search finds what was read; else each Delete looks for it
+			if n := w.pagesRead(); n != pages { // seek again so that the cursor caches the new node
 				pages = n
 				k, old = b.cursor.Seek(rows[left])
 				continue
@@ -125,13 +125,13 @@ func (w *rowWriter) removeAll(rows [][]byte) error {
 	return fmt.Errorf("%w: key bucket: row %x is gone", ErrDamaged, rows[left])
 }
 
-// pagesRead returns how many pages bbolt has read into nodes, to change them.
+// pagesRead returns the number of pages that bbolt has loaded into nodes for modification.
 func (w *rowWriter) pagesRead() int64 {
 	stats := w.tx.Stats()
 	return stats.GetNodeCount()
 }
 
-// write runs fn in a write transaction of the file and counts the bytes of its rows.
+// write is like writeRows, but returns ErrDefragmenting during a defragmentation.
 func (b *Backend) write(fn func(*rowWriter) error) error {
 	if b.defrag != nil {
 		return ErrDefragmenting

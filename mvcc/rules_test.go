@@ -9,8 +9,7 @@ import (
 	"etcdscope/cluster/config/rule"
 )
 
-// broken plays a scene in a store with all rules in force and in one without the named rule, and wants the second
-// to go wrong. The scene returns what is wrong, or nil.
+// checkRule checks that scenario succeeds with all rules enabled and fails with the named rules disabled.
 func broken(t *testing.T, rules string, scene func(t *testing.T, s *Store) error) {
 	t.Helper()
 	if err := scene(t, ruled(t, "")); err != nil {
@@ -23,7 +22,7 @@ func broken(t *testing.T, rules string, scene func(t *testing.T, s *Store) error
 	}
 }
 
-// ruled opens an empty store without some rules.
+// storeWithout opens an empty store with the given space-separated rules disabled.
 func ruled(t *testing.T, off string) *Store {
 	t.Helper()
 	var r Rules
@@ -48,7 +47,7 @@ func ruled(t *testing.T, off string) *Store {
 	return s
 }
 
-// die drops a store and opens its file again, as a killed process does.
+// crashAndReopen discards a store and opens its backend again, as after kill -9.
 func die(t *testing.T, s *Store) *Store {
 	t.Helper()
 	again, err := OpenWith(s.Backend(), s.rules)
@@ -77,7 +76,7 @@ func compact(t *testing.T, s *Store, rev int64, batch int) {
 	}
 }
 
-// Mutation 39, M5 and W3: a tombstone at the compacted revision is all that tells a watcher of the delete.
+// A watcher that starts at the compacted revision needs the tombstone at that revision to see the delete.
 func TestMutation39DroppedTombstone(t *testing.T) {
 	broken(t, "compact-keeps-tombstone", func(t *testing.T, s *Store) error {
 		put(s, "a", "1")
@@ -91,7 +90,7 @@ func TestMutation39DroppedTombstone(t *testing.T) {
 	})
 }
 
-// Mutation 40, M1: with the mark not saved first, a crash in the middle of a compaction takes the revision back.
+// Unless scheduledCompactRev is persisted first, a crash during compaction can decrease the revision.
 func TestMutation40RevisionAfterCrash(t *testing.T) {
 	scene := func(s *Store) (before, after int64) {
 		put(s, "k", "1")
@@ -107,7 +106,7 @@ func TestMutation40RevisionAfterCrash(t *testing.T) {
 		}
 		return before, die(t, s).Revision()
 	}
-	const old = "compact-keeps-tombstone" // as in etcd before 3.5.16: the newest revision may go
+	const old = "compact-keeps-tombstone" // as in etcd before 3.5.16, the latest row may be deleted
 	if before, after := scene(ruled(t, old)); after != before {
 		t.Errorf("revision %d, and %d after the crash", before, after)
 	}
@@ -116,7 +115,7 @@ func TestMutation40RevisionAfterCrash(t *testing.T) {
 	}
 }
 
-// Mutation 40, M4: with the last mark saved first, a restart leaves half of the rows for ever.
+// If finishedCompactRev is persisted first, an interrupted compaction is never resumed.
 func TestMutation40NotResumed(t *testing.T) {
 	broken(t, "compact-finish-last", func(t *testing.T, s *Store) error {
 		for i := range 10 {
@@ -142,7 +141,7 @@ func TestMutation40NotResumed(t *testing.T) {
 	})
 }
 
-// Mutation 46, M1: what changes nothing does not move the revision.
+// A transaction without changes does not increment the revision.
 func TestMutation46RevisionOfNothing(t *testing.T) {
 	broken(t, "revision-counts-changes", func(t *testing.T, s *Store) error {
 		put(s, "a", "1")
@@ -159,7 +158,7 @@ func TestMutation46RevisionOfNothing(t *testing.T) {
 	})
 }
 
-// Mutation 47, M7: a read at a revision sees that revision.
+// A read at a past revision returns the version at that revision.
 func TestMutation47ReadsNewest(t *testing.T) {
 	broken(t, "read-at-revision", func(t *testing.T, s *Store) error {
 		put(s, "a", "1")
@@ -172,8 +171,7 @@ func TestMutation47ReadsNewest(t *testing.T) {
 	})
 }
 
-// Mutation 50, L2 and M3: the row of a lease and its keys leave the file together, or a crash makes keys that never
-// expire.
+// A lease and its keys must be deleted in one transaction, or a crash can leave keys that never expire.
 func TestMutation50LeaseRowApart(t *testing.T) {
 	broken(t, "one-transaction-in-file", func(t *testing.T, s *Store) error {
 		s.SetRow(BucketLease, "lease7", []byte("row"))
@@ -201,7 +199,8 @@ func TestMutation50LeaseRowApart(t *testing.T) {
 	})
 }
 
-// C7, mutation 31, the bug of etcd 3.5.0: a file that knows of an entry without its effects makes a restart skip it.
+// If the consistent index is committed before its entry's changes, a restart skips the entry. This is the data
+// inconsistency bug of etcd 3.5.0.
 func TestIndexEarly(t *testing.T) {
 	broken(t, "consistent-index-in-transaction", func(t *testing.T, s *Store) error {
 		s.SetConsistentIndex(4, 1)
@@ -222,7 +221,7 @@ func TestIndexEarly(t *testing.T) {
 	})
 }
 
-// C9: a row that was deleted is not read again.
+// A deleted row must not be readable.
 func TestDeletesCommitAtOnce(t *testing.T) {
 	broken(t, "deletes-commit-at-once", func(t *testing.T, s *Store) error {
 		s.SetRow(BucketLease, "l", []byte("row"))
@@ -241,7 +240,7 @@ func TestDeletesCommitAtOnce(t *testing.T) {
 	})
 }
 
-// C12: a process that dies during a defragmentation finds the file it had.
+// A crash during defragmentation leaves the old file intact.
 func TestDefragInPlace(t *testing.T) {
 	broken(t, "defrag-copy-and-rename", func(t *testing.T, s *Store) error {
 		for i := range 20 {
@@ -260,7 +259,7 @@ func TestDefragInPlace(t *testing.T) {
 	})
 }
 
-// F1: no read sees half of a transaction, not even a read at a revision.
+// No read sees part of a transaction, even at a past revision.
 func TestOneRevision(t *testing.T) {
 	broken(t, "txn-one-revision", func(t *testing.T, s *Store) error {
 		txn := s.Write()
@@ -275,7 +274,7 @@ func TestOneRevision(t *testing.T) {
 	})
 }
 
-// F9: compaction never takes a key that lives.
+// Compaction never removes the current version of a key.
 func TestDroppedNewest(t *testing.T) {
 	broken(t, "compact-keeps-newest", func(t *testing.T, s *Store) error {
 		put(s, "k", "1")
@@ -288,7 +287,7 @@ func TestDroppedNewest(t *testing.T) {
 	})
 }
 
-// F10: a read below the compacted revision would find holes.
+// A read below the compacted revision must fail, because it would return incomplete data.
 func TestReadCompacted(t *testing.T) {
 	broken(t, "compacted-reads-fail", func(t *testing.T, s *Store) error {
 		put(s, "k", "1")

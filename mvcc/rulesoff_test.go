@@ -11,7 +11,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// loose is a store without some rules: it may answer wrongly, and nothing else.
+// faultyStore is a store with some rules disabled. It may return wrong results, but must not fail otherwise.
 type loose struct {
 	store *mvcc.Store
 	rules mvcc.Rules
@@ -62,7 +62,7 @@ func (l *loose) crash() (err error) {
 	return err
 }
 
-// A run in which rules are off must go wrong as the rules say, and not end in a panic or an error of the file.
+// Disabling any combination of rules must not cause a panic or a backend error.
 func TestRulesOffNeverPanic(t *testing.T) {
 	dir := t.TempDir()
 	effort.QuickChecks(t, 25)

@@ -9,9 +9,9 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// ScanFile hands every bucket of a db or snapshot file to visit, in order of name, each with its rows in order of key.
-// The file is only read; dir is for a copy of it, which is checked before it is opened. Slices are good inside
-// visit only. With ErrDamaged the file cannot be trusted, or was written to while it was copied.
+// ScanFile calls visit for every bucket of a db or snapshot file, in name order, with the bucket's rows in key order.
+// It validates the file and opens a copy in dir, leaving the original untouched. Slices are valid only during visit.
+// ErrDamaged means that the file is corrupt or was modified while being copied.
 func ScanFile(dir, path string, visit func(bucket string, rows iter.Seq2[[]byte, []byte]) error) (err error) {
 	data, err := readFile(path)
 	if err != nil {
@@ -33,7 +33,7 @@ func ScanFile(dir, path string, visit func(bucket string, rows iter.Seq2[[]byte,
 	})
 }
 
-// readFile reads a db file whole. It does not wait for the lock that a running member holds.
+// readFile reads a whole db file, ignoring the lock that a running member holds on it.
 func readFile(path string) ([]byte, error) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -45,5 +45,5 @@ func readFile(path string) ([]byte, error) {
 	return os.ReadFile(path)
 }
 
-// ParseRowKey takes the key of a row of the bucket key apart.
+// ParseRowKey decodes a key of the key bucket.
 func ParseRowKey(b []byte) (rev Revision, tombstone bool, err error) { return parseRowKey(b) }

@@ -1,9 +1,9 @@
 package mvcc
 
-// Bucket names a bucket of an etcd db; all stand at the top level and are made even when they stay empty.
+// Bucket is the name of a bucket in an etcd database. All buckets are top-level and exist even when empty.
 type Bucket string
 
-// The buckets whose rows the store keeps for its callers.
+// Buckets that callers can access through Row and SetRow.
 const (
 	BucketAlarm          Bucket = "alarm"
 	BucketAuth           Bucket = "auth"
@@ -21,41 +21,41 @@ const (
 	bucketMeta = string(BucketMeta)
 )
 
-// buckets lists all of them, sorted.
+// buckets lists all bucket names, sorted.
 var buckets = [...]string{
 	string(BucketAlarm), string(BucketAuth), string(BucketAuthRoles), string(BucketAuthUsers),
 	string(BucketCluster), bucketKey, string(BucketLease), string(BucketMembers),
 	string(BucketMembersRemoved), bucketMeta,
 }
 
-// keyBucketAt is the place of the key bucket.
+// keyBucketAt is the index of the key bucket in buckets.
 const keyBucketAt = 5
 
-// rowCounts is how many rows each bucket has, in the order of buckets.
+// rowCounts holds the number of rows in each bucket, indexed like buckets.
 type rowCounts [len(buckets)]int64
 
-// add counts n rows of a bucket. A file from elsewhere may have buckets that are none of etcd's: at is -1 for those.
+// add adds n to the count of a bucket. at is -1 for a bucket outside etcd's schema, which is ignored.
 func (r *rowCounts) add(at int, n int64) {
 	if at >= 0 {
 		r[at] += n
 	}
 }
 
-// BucketView is a bucket of the db file.
+// BucketView describes one bucket of the db file.
 type BucketView struct {
 	Name Bucket
 	Rows int64
 }
 
-// The rows of the meta bucket that the store writes or reads itself.
+// Keys of the meta bucket.
 const (
 	metaConsistentIndex  = "consistent_index" // 8 bytes big-endian
 	metaTerm             = "term"             // 8 bytes big-endian
 	metaStorageVersion   = "storageVersion"
-	metaScheduledCompact = "scheduledCompactRev" // row key of a revision
-	metaFinishedCompact  = "finishedCompactRev"  // row key of a revision
-	metaConfState        = "confState"           // JSON of raftpb.ConfState
+	metaScheduledCompact = "scheduledCompactRev" // encoded revision
+	metaFinishedCompact  = "finishedCompactRev"  // encoded revision
+	metaConfState        = "confState"           // raftpb.ConfState as JSON
 )
 
-// StorageVersion is the schema of etcd 3.7.
+// StorageVersion is the storage schema version of etcd 3.7.
 const StorageVersion = "3.7.0"

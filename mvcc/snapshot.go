@@ -15,8 +15,8 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// Snapshot commits and returns a copy of the file to be sent. Commits that a faulty disk would lose in a power cut are
-// safe in the copy.
+// Snapshot commits and returns a copy of the backend to send to another member. All commits are durable in the copy,
+// even those whose fsync was lost.
 func (s *Store) Snapshot() (*Backend, error) {
 	if err := s.Commit(); err != nil {
 		return nil, err
@@ -32,7 +32,7 @@ func (s *Store) Snapshot() (*Backend, error) {
 	return c, nil
 }
 
-// WriteSnapshot writes what etcdctl snapshot save leaves: the db file as of the last commit and its SHA-256.
+// WriteSnapshot writes the db file as of the last commit, followed by its SHA-256, like etcdctl snapshot save.
 func (b *Backend) WriteSnapshot(w io.Writer) (int64, error) {
 	sum := sha256.New()
 	n, err := b.WriteTo(io.MultiWriter(w, sum))
@@ -43,16 +43,16 @@ func (b *Backend) WriteSnapshot(w io.Writer) (int64, error) {
 	return n + int64(more), err
 }
 
-// SnapshotStatus is what etcdutl snapshot status prints of a file.
+// SnapshotStatus holds the fields that etcdutl snapshot status prints.
 type SnapshotStatus struct {
-	Hash      uint32 // of all buckets
+	Hash      uint32 // CRC of all buckets
 	Revision  int64
-	TotalKey  int   // keys that live
-	TotalSize int64 // bytes of the db without the checksum behind it
+	TotalKey  int   // number of keys that are not deleted
+	TotalSize int64 // size of the database in bytes, excluding the trailing SHA-256
 	Version   string
 }
 
-// ReadSnapshotStatus inspects the content of a snapshot or db file; dir is for a copy of it.
+// ReadSnapshotStatus returns the status of the snapshot or db file in data. It makes a temporary copy in dir.
 func ReadSnapshotStatus(dir string, data []byte) (status SnapshotStatus, err error) {
 	b, err := openAsIs(dir, data)
 	if err != nil {
@@ -69,7 +69,7 @@ func ReadSnapshotStatus(dir string, data []byte) (status SnapshotStatus, err err
 	return status, err
 }
 
-// read hashes every bucket in order and counts what the status shows.
+// read fills in s by scanning all buckets in order.
 func (s *SnapshotStatus) read(tx *bolt.Tx) error {
 	living := map[string]bool{}
 	err := tx.ForEach(func(name []byte, b *bolt.Bucket) error {
@@ -100,7 +100,7 @@ func (s *SnapshotStatus) read(tx *bolt.Tx) error {
 	return err
 }
 
-// Member is a row of the bucket members, as etcd writes it in JSON.
+// Member is the JSON value that etcd stores in the members bucket.
 type Member struct {
 	ID         uint64   `json:"id"`
 	PeerURLs   []string `json:"peerURLs"`
@@ -109,15 +109,16 @@ type Member struct {
 	ClientURLs []string `json:"clientURLs,omitempty"`
 }
 
-// RestoreOptions say which cluster a snapshot becomes a member of.
+// RestoreOptions describes the cluster that a snapshot is restored into.
 type RestoreOptions struct {
 	Members       []Member
-	BumpRevision  int64 // how far the revision jumps, so that no watcher takes the restored past for the future
-	MarkCompacted bool  // everything up to the jump is compacted
+	BumpRevision  int64 // amount to add to the revision, so that clients do not see it decrease
+	MarkCompacted bool  // whether to mark everything before the bumped revision as compacted
 }
 
-// RestoreSnapshot turns the file into that of a member of another cluster, as etcdutl snapshot restore does:
-// its members are those of o, its log begins with one entry for each in term 1, and its keys stay.
+// RestoreSnapshot prepares the file for a member of a new cluster, like etcdutl snapshot restore. It keeps the keys,
+// replaces the members with o.Members, and sets the consistent index to that of a log with one entry per member, in
+// term 1.
 func (b *Backend) RestoreSnapshot(o RestoreOptions) error {
 	switch {
 	case len(o.Members) == 0:
@@ -135,7 +136,7 @@ func (b *Backend) RestoreSnapshot(o RestoreOptions) error {
 	})
 }
 
-// replaceMembers writes the members of another cluster and where its log begins.
+// replaceMembers writes the members, the ConfState and the consistent index of a new cluster.
 func (w *rowWriter) replaceMembers(members []Member) error {
 	for _, name := range [...]Bucket{BucketMembers, BucketMembersRemoved} {
 		if err := w.clear(string(name)); err != nil {
@@ -189,7 +190,7 @@ func (w *rowWriter) clear(bucket string) error {
 	return nil
 }
 
-// bumpRevision adds an empty row behind the last one, and marks all up to it as compacted.
+// bumpRevision appends an empty row at the bumped revision and schedules a compaction at that revision.
 func (w *rowWriter) bumpRevision(by int64) error {
 	b, err := w.bucket(bucketKey)
 	if err != nil {

@@ -153,7 +153,7 @@ func TestDamagedSnapshot(t *testing.T) {
 	}
 }
 
-// FuzzSnapshot: whatever is in a file, it is refused or read; nothing panics or hangs.
+// FuzzSnapshot checks that any file is either rejected or readable, with no panic or hang.
 func FuzzSnapshot(f *testing.F) {
 	s := newStore(f, f.TempDir())
 	for i := range 30 {

@@ -6,16 +6,16 @@ import (
 	bolt "go.etcd.io/bbolt"
 )
 
-// The errors of etcd's store, with etcd's meaning.
+// Errors for unavailable revisions, as in etcd.
 var (
 	ErrCompacted = errors.New("mvcc: required revision has been compacted")
 	ErrFutureRev = errors.New("mvcc: required revision is a future revision")
 )
 
-// Store is one member's key space: index, write buffer and backend. It is copy-on-write: clones and views share what
-// is in memory, and the store copies a part before it changes it.
+// Store is the key space of one member: an index, a write buffer and a backend. It is copy-on-write: clones and views
+// share its in-memory state.
 //
-// A dying process loses index and buffer and keeps the backend's file: drop the store and Open the
+// A crash loses the index and the buffer, but not the backend's file. To simulate one, discard the store and Open the
 // backend again.
 type Store struct {
 	backend *Backend
@@ -23,31 +23,31 @@ type Store struct {
 	index   *treeIndex
 	buffer  buffer
 	history history
-	removed []removedRow // for observers: the newest rows that compactions removed; never changed in place
+	removed []removedRow // latest compacted rows, for View.Removed; immutable
 
 	revision  int64
-	compacted int64 // -1: never
-	finished  int64 // compaction up to here is done in the file too; <= compacted
+	compacted int64 // compacted revision, or -1
+	finished  int64 // revision of the last finished compaction; <= compacted
 	committed int64 // highest revision in the file; <= revision
 
-	applied, saved position // of the raft log: in memory, in the file
+	applied, saved position // consistent index in memory and in the file
 
-	compactions []compaction   // scheduled and not finished, oldest first
-	hashes      []RevisionHash // of the last compactions, by revision
+	compactions []compaction   // unfinished compactions, oldest first
+	hashes      []RevisionHash // hashes of recent compactions, sorted by revision
 
-	digest digest     // sum of the digests of all changes that were not compacted
-	view   *View      // the last View; nil after a change
-	shown  *treeIndex // copy of the index for views; nil after a change of a key
+	digest digest     // sum of the digests of all uncompacted changes
+	view   *View      // cached result of View, or nil
+	shown  *treeIndex // cached copy of the index for views, or nil
 	txn    Txn
-	found  []hit      // scratch of Range and DeleteRange
-	revs   []Revision // scratch of Range
-	err    error      // the first failure of the file
+	found  []hit      // scratch space for Range and DeleteRange
+	revs   []Revision // scratch space for Range
+	err    error      // first backend error
 }
 
-// position is a place in the raft log.
+// position identifies an entry in the Raft log.
 type position struct{ index, term uint64 }
 
-// Clone returns an independent copy over b, a clone of this store's backend.
+// Clone returns an independent copy that uses b, which must be a clone of the store's backend.
 func (s *Store) Clone(b *Backend) *Store {
 	if s.txn.store != nil {
 		panic("mvcc: clone inside a transaction")
@@ -59,63 +59,62 @@ func (s *Store) Clone(b *Backend) *Store {
 	return &c
 }
 
-// SetRules switches rules on or off from now on; what was done under the old ones stays.
+// SetRules replaces the rules for subsequent operations.
 func (s *Store) SetRules(r Rules) { s.rules = r }
 
-// Backend is the file under the store.
+// Backend returns the store's backend.
 func (s *Store) Backend() *Backend { return s.backend }
 
-// Revision is the revision of the last write; an empty store is at 1.
+// Revision returns the revision of the last write. An empty store is at revision 1.
 func (s *Store) Revision() int64 { return s.revision }
 
-// CompactRevision is the oldest revision that may be read, or -1 when nothing was compacted.
+// CompactRevision returns the oldest readable revision, or -1 if the store has never been compacted.
 func (s *Store) CompactRevision() int64 { return s.compacted }
 
-// SetConsistentIndex remembers the raft index and term of the entry that takes effect next; Commit stores it in the
-// same bbolt transaction as the entry's effects.
+// SetConsistentIndex records the Raft index and term of the entry about to be applied. Commit writes them in the same
+// bbolt transaction as the entry's changes.
 func (s *Store) SetConsistentIndex(index, term uint64) {
 	s.applied = position{index, term}
 	s.buffer.nextEntry()
 	s.view = nil
 }
 
-// SavedIndex is the consistent index that the file has.
+// SavedIndex returns the consistent index as of the last commit.
 func (s *Store) SavedIndex() uint64 { return s.saved.index }
 
-// ConsistentIndex is the raft index of the last entry applied.
+// ConsistentIndex returns the Raft index of the last applied entry.
 func (s *Store) ConsistentIndex() uint64 { return s.applied.index }
 
-// ConsistentTerm is the raft term of the last entry applied.
+// ConsistentTerm returns the Raft term of the last applied entry.
 func (s *Store) ConsistentTerm() uint64 { return s.applied.term }
 
-// Pending is how many operations wait in the buffer for the next Commit.
+// Pending returns the number of uncommitted operations in the buffer.
 func (s *Store) Pending() int { return s.buffer.len() }
 
-// SetMeta is SetRow for the meta bucket (confState, for one).
+// SetMeta is SetRow for the meta bucket.
 func (s *Store) SetMeta(key string, value []byte) { s.SetRow(BucketMeta, key, value) }
 
-// SetRow sets a row of a bucket. Row returns it at once, the next Commit writes it. The store keeps
-// value: do not change it.
+// SetRow sets the value of key in a bucket. The value is visible to Row immediately and is written by the next Commit.
+// The store retains value, which must not be modified afterwards.
 func (s *Store) SetRow(bucket Bucket, key string, value []byte) {
 	s.buffer.set(bucketRow{bucket: bucket, key: key, value: value})
 	s.view = nil
 }
 
-// DeleteRow deletes a row of a bucket with the next Commit. Until then Row still returns it, because etcd's buffer
-// holds no deletes either; that is why CommitDue asks for a commit.
+// DeleteRow deletes key from a bucket at the next Commit. Until then Row still returns it, because etcd's buffer does
+// not record deletes. CommitDue therefore requests an immediate commit.
 func (s *Store) DeleteRow(bucket Bucket, key string) {
 	s.buffer.set(bucketRow{bucket: bucket, key: key, deleted: true})
 	s.view = nil
 }
 
-// CommitDue says whether the batch must be committed at once, however small it is.
+// CommitDue reports whether the batch must be committed immediately, regardless of its size.
 func (s *Store) CommitDue() bool { return !s.rules.NoCommitAfterDeletes && s.buffer.deletes() }
 
-// Err returns the first failure of the file, in whichever call. A store with an error must be dropped: etcd's process
-// ends.
+// Err returns the first backend error of any call. A store with an error must be discarded; etcd exits in that case.
 func (s *Store) Err() error { return s.err }
 
-// fail notes a failure of the file and returns it.
+// fail records a backend error and returns it.
 func (s *Store) fail(err error) error {
 	if err != nil && s.err == nil && !errors.Is(err, ErrDefragmenting) {
 		s.err = err
@@ -123,17 +122,17 @@ func (s *Store) fail(err error) error {
 	return err
 }
 
-// read is Backend.view; a failure ends the store.
+// read calls Backend.view and records any error.
 func (s *Store) read(fn func(*bolt.Tx) error) error { return s.fail(s.backend.view(fn)) }
 
-// Digest is a fingerprint of the keys alone: equal on members that have applied the same entries, whatever their files
-// hold already. It costs nothing, where HashKV reads every row.
+// Digest returns a hash of the key space in constant time, whereas HashKV reads every row. It is equal on members that
+// have applied the same entries, regardless of what they have committed.
 func (s *Store) Digest() uint64 {
 	return uint64(s.digest.word(uint64(s.revision)).word(uint64(s.compacted)))
 }
 
-// Hash is a fingerprint of the logical content (index, history since compaction, how far compaction is,
-// consistent index, pending), never of bbolt's bytes. Rows of SetRow are left out.
+// Hash returns a hash of the store's logical state: the uncompacted history, compaction progress, consistent index and
+// number of pending changes. It does not depend on bbolt's layout or on rows written with SetRow.
 func (s *Store) Hash() uint64 {
 	d := s.digest.word(uint64(s.revision)).word(uint64(s.compacted))
 	d = d.word(s.applied.index).word(s.applied.term).word(uint64(s.finished))

@@ -16,13 +16,14 @@ import (
 type script struct {
 	t      *testing.T
 	stores map[string]*mvcc.Store
-	on     string // the store that commands go to
+	on     string // name of the current store
 	hashes map[string]uint64
 	views  map[string]*mvcc.View
 }
 
-// TestStore plays testdata/store. Commands: put K=V… and del K [END] and get K [END], one per line, inside
-// txn; apply (see txnText), range, compact, batch, defrag, commit, index, crash, clone, on, view, meta, history, hash.
+// TestStore runs the scripts in testdata/store. The commands are txn, apply (see txnText), range, compact, batch,
+// defrag, commit, index, crash, clone, on, view, meta, history and hash. Each input line of txn is "put K=V", "del K
+// [END]" or "get K [END]".
 func TestStore(t *testing.T) {
 	datadriven.Walk(t, "testdata/store", func(t *testing.T, path string) {
 		stores := map[string]*mvcc.Store{"main": open(t)}
@@ -79,7 +80,7 @@ func (s *script) run(t *testing.T, d *datadriven.TestData) string {
 	return out.String()
 }
 
-// endOf reads a range end: none is the single key, * is everything behind.
+// endOf parses a range end. No word selects the single key, and * means no upper bound.
 func endOf(words []string) []byte {
 	switch {
 	case len(words) == 0:
@@ -160,7 +161,7 @@ func (s *script) get(out *strings.Builder, d *datadriven.TestData) {
 	writeResult(out, res, err)
 }
 
-// maintain compacts (at=REV), deletes rows of a compaction (rows=N) or copies rows of a defragmentation (rows=N).
+// maintain runs Compact (at=REV), CompactStep (rows=N) or DefragStep (rows=N).
 func (s *script) maintain(out *strings.Builder, d *datadriven.TestData) {
 	var at int64
 	var rows int
@@ -217,7 +218,7 @@ func (s *script) meta(out *strings.Builder, d *datadriven.TestData) {
 	fmt.Fprintf(out, "%q %v\n", got, ok)
 }
 
-// crash drops the store, as a dying process does, and opens its file again.
+// crash discards the store and opens its backend again.
 func (s *script) crash() {
 	again, err := mvcc.Open(s.store().Backend())
 	if err != nil {
@@ -239,7 +240,7 @@ func (s *script) clone(name string) {
 	s.stores[name] = s.store().Clone(b)
 }
 
-// view draws the store; keep=NAME remembers the view, of=NAME draws a remembered one.
+// view prints a view of the store. keep=NAME saves the view, and of=NAME prints a saved one.
 func (s *script) view(out *strings.Builder, d *datadriven.TestData) {
 	v, name := s.store().View(), ""
 	if d.MaybeScanArgs(s.t, "keep", &name) {
@@ -266,7 +267,7 @@ func (s *script) view(out *strings.Builder, d *datadriven.TestData) {
 	}
 }
 
-// hash says whether the store hashes like the named moments before; set=NAME remembers it.
+// hash saves the store's hash (set=NAME), compares it with a saved one (like=NAME), or prints HashKV (kv).
 func (s *script) hash(out *strings.Builder, d *datadriven.TestData) {
 	var name string
 	hash := s.store().Hash()

@@ -80,7 +80,7 @@ func TestCompareTable(t *testing.T) {
 	}
 }
 
-// Rows of two buckets may have one key.
+// The same key can be used in two buckets.
 func TestRowsOfTwoBuckets(t *testing.T) {
 	s := newStore(t, t.TempDir())
 	s.SetRow(BucketAlarm, "k", []byte("alarm"))

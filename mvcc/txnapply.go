@@ -2,21 +2,21 @@ package mvcc
 
 import "errors"
 
-// The errors of a request that cannot be done, with etcd's texts.
+// Errors returned when a request is applied, with etcd's messages.
 var (
 	ErrKeyNotFound   = errors.New("etcdserver: key not found")
 	ErrLeaseNotFound = errors.New("etcdserver: requested lease not found")
 )
 
-// Apply does a transaction: it decides the whole path, checks every operation on it, and then does them in order
-// as one revision. leases says whether a lease exists; nil knows none. An error means that nothing was written.
-// The caller must pass the events on to watchers and leases.
+// Apply executes a transaction. It evaluates all comparisons, checks every operation on the selected path, and then
+// executes the operations in order as one revision. leases reports whether a lease exists; if it is nil, none does. On
+// error, nothing is written. The caller must pass the events to the watchers and the lessor.
 func (s *Store) Apply(r *TxnRequest, leases func(id int64) bool) (TxnResult, []Event, error) {
 	p := s.decide(r)
 	if err := s.check(r, &p, leases); err != nil {
 		return TxnResult{Rev: s.revision}, nil, err
 	}
-	if r.ReadOnly() { // nothing begins and nothing ends: any member may answer at any time
+	if r.ReadOnly() { // no write transaction is needed
 		a := applier{&Txn{store: s}, leases}
 		res, err := a.txn(r, &p)
 		res.Rev = s.revision
@@ -29,7 +29,7 @@ func (s *Store) Apply(r *TxnRequest, leases func(id int64) bool) (TxnResult, []E
 	return res, events, err
 }
 
-// check returns the error that a transaction would meet on its path, before anything is done.
+// check returns the error that executing r along p would cause, without modifying the store.
 func (s *Store) check(r *TxnRequest, p *path, leases func(int64) bool) error {
 	nested := p.nested
 	for _, op := range p.branch(r) {
@@ -56,13 +56,13 @@ func (s *Store) checkRange(op *RangeOp) error {
 		return ErrInvalidSort
 	}
 	if o.Rev < 0 && o.Rev < s.compacted {
-		return ErrCompacted // outside of transactions etcd reads the newest revision
+		return ErrCompacted // outside a transaction, etcd reads the current revision instead
 	}
 	_, err := s.reach(o.Rev, s.revision)
 	return err
 }
 
-// checkPut checks that the lease of a put exists, and the key whose value or lease it keeps.
+// checkPut checks that the lease of a put exists, and that the key exists if IgnoreValue or IgnoreLease is set.
 func (s *Store) checkPut(op *PutOp, rev int64, leases func(int64) bool) error {
 	if op.Lease != 0 && (leases == nil || !leases(op.Lease)) {
 		return ErrLeaseNotFound
@@ -75,7 +75,7 @@ func (s *Store) checkPut(op *PutOp, rev int64, leases func(int64) bool) error {
 	return nil
 }
 
-// applier does the operations of a transaction.
+// applier executes the operations of a transaction.
 type applier struct {
 	*Txn
 	leases func(int64) bool

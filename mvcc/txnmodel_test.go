@@ -13,7 +13,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// rangeLike answers a Range from the model: everything is found, filtered, sorted and then cut.
+// rangeLike is the model's Range. It collects all keys and then filters, sorts and limits them.
 func (m *model) rangeLike(key, end []byte, o mvcc.RangeOptions, current int64) (mvcc.RangeResult, error) {
 	rev := cmp.Or(o.Rev, current)
 	switch {
@@ -64,7 +64,7 @@ func (m *model) rangeLike(key, end []byte, o mvcc.RangeOptions, current int64) (
 	return res, nil
 }
 
-// apply does a transaction on the model: a path first, then a rehearsal on a copy, then the changes.
+// apply executes a transaction on the model: it selects the path, checks it, and then makes the changes.
 func (m *model) apply(r *mvcc.TxnRequest, alive func(int64) bool) (mvcc.TxnResult, []mvcc.Event, error) {
 	before := len(m.log)
 	path := m.branches(r)
@@ -79,13 +79,13 @@ func (m *model) apply(r *mvcc.TxnRequest, alive func(int64) bool) (mvcc.TxnResul
 	return res, m.log[before:], nil
 }
 
-// step is one operation of a path, or where a nested transaction begins.
+// step is one operation on a path, or the start of a nested transaction.
 type step struct {
 	op    mvcc.Op
-	unmet *mvcc.Unmet // of the nested transaction
+	unmet *mvcc.Unmet // set if the transaction that starts here takes its failure branch
 }
 
-// unmet is the first condition that does not hold, with the first version of which it is not true.
+// firstFailed returns the first comparison that fails, with the first version that makes it fail.
 func (m *model) unmet(conditions []mvcc.Compare) *mvcc.Unmet {
 	for _, c := range conditions {
 		kvs := m.find(c.Key, c.End, m.rev)
@@ -118,7 +118,7 @@ func holds(c *mvcc.Compare, kv mvcc.KeyValue) bool {
 	}[c.Result]
 }
 
-// branches lists the operations that will be done, each nested transaction before its own.
+// branches flattens the selected path. Each transaction is followed by its operations.
 func (m *model) branches(r *mvcc.TxnRequest) []step {
 	unmet := m.unmet(r.Compare)
 	ops := r.Failure
@@ -155,7 +155,7 @@ func (m *model) refuse(steps []step, alive func(int64) bool) error {
 	return nil
 }
 
-// do does the steps of one transaction and takes them off the list.
+// do executes the steps of one transaction and removes them from the list.
 func (m *model) do(r *mvcc.TxnRequest, steps *[]step) mvcc.TxnResult {
 	next := func() (s step) { s, *steps = (*steps)[0], (*steps)[1:]; return s }
 	seen := func() int64 {
@@ -276,7 +276,7 @@ func drawTxn(t *rapid.T, depth int) *mvcc.TxnRequest {
 	return r
 }
 
-// Whatever a transaction nests and whichever way it goes, it does what the list of everything says.
+// TestApplyAgainstModel compares random nested transactions with the model.
 func TestApplyAgainstModel(t *testing.T) {
 	dir := t.TempDir()
 	alive := func(id int64) bool { return id != 3 }
@@ -320,7 +320,7 @@ func TestApplyAgainstModel(t *testing.T) {
 	})
 }
 
-// tidy makes empty lists nil, so that results can be compared.
+// tidy replaces empty slices with nil, so that results can be compared.
 func tidy(r mvcc.TxnResult) mvcc.TxnResult {
 	r.Results = slices.Clone(r.Results)
 	for i := range r.Results {

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// TxnRequest is etcd's transaction: if all of Compare hold, Success is done, else Failure.
+// TxnRequest is an etcd transaction. If all comparisons hold, Success is executed, and otherwise Failure.
 type TxnRequest struct {
 	Compare          []Compare
 	Success, Failure []Op
@@ -19,12 +19,12 @@ type Op struct {
 	Txn    *TxnRequest
 }
 
-// Writes says whether the operation puts or deletes a key. A transaction does neither by itself.
+// Writes reports whether the operation puts or deletes key. It does not look into nested transactions.
 func (op Op) Writes(key []byte) bool {
 	return op.Put != nil && bytes.Equal(op.Put.Key, key) || op.Delete != nil && inRange(key, op.Delete.Key, op.Delete.End)
 }
 
-// RangeOp reads [Key, End), end as in Store.Range.
+// RangeOp reads the keys in [Key, End). End is interpreted as in Store.Range.
 type RangeOp struct {
 	Key, End []byte
 	Options  RangeOptions
@@ -35,49 +35,49 @@ type PutOp struct {
 	Key, Value  []byte
 	Lease       int64
 	PrevKV      bool
-	IgnoreValue bool // keep the value that the key has
-	IgnoreLease bool // keep the lease that the key has
+	IgnoreValue bool // keep the key's current value
+	IgnoreLease bool // keep the key's current lease
 }
 
-// DeleteOp deletes [Key, End), end as in Store.Range.
+// DeleteOp deletes the keys in [Key, End). End is interpreted as in Store.Range.
 type DeleteOp struct {
 	Key, End []byte
 	PrevKV   bool
 }
 
-// TxnResult is what a transaction did.
+// TxnResult is the result of a transaction.
 type TxnResult struct {
-	Succeeded bool       // the conditions held
-	Results   []OpResult // of the path taken, in order
-	Rev       int64      // of the store after the transaction
-	Unmet     *Unmet     // the first condition that did not hold, or nil: etcd does not tell
+	Succeeded bool       // whether all comparisons held
+	Results   []OpResult // one per operation of the executed branch
+	Rev       int64      // store revision after the transaction
+	Unmet     *Unmet     // first comparison that failed, or nil; etcd does not report this
 }
 
-// Unmet is a condition that did not hold, and why.
+// FailedCompare is a comparison that did not hold, with the version that made it fail.
 type Unmet struct {
 	Compare Compare
-	Found   *KeyValue // the version of which it is not true; nil: there is no such key
+	Found   *KeyValue // nil if the key does not exist
 }
 
-// OpResult is the answer to one operation: the field of the operation is set.
+// OpResult is the result of one operation. Only the pointer that corresponds to the operation is set.
 type OpResult struct {
 	Range  *RangeResult
 	Put    *PutResult
 	Delete *DeleteResult
 	Txn    *TxnResult
-	Rev    int64 // of the store as this operation saw it, as etcd's header says; 0 for a nested transaction
+	Rev    int64 // revision in the operation's response header; 0 for a nested transaction
 }
 
-// PutResult is the answer to a put.
-type PutResult struct{ Prev *KeyValue } // nil without PrevKV, or when the key did not live
+// PutResult is the result of a put.
+type PutResult struct{ Prev *KeyValue } // nil unless PrevKV was set and the key existed
 
-// DeleteResult is the answer to a delete.
+// DeleteResult is the result of a delete.
 type DeleteResult struct {
 	Deleted int64
-	Prev    []KeyValue // with PrevKV
+	Prev    []KeyValue // set only if PrevKV was set
 }
 
-// ReadOnly says whether no path of the transaction writes: etcd answers it without the log.
+// ReadOnly reports whether no branch of the transaction writes. etcd serves such a transaction without a proposal.
 func (r *TxnRequest) ReadOnly() bool { return readOnly(r.Success) && readOnly(r.Failure) }
 
 func readOnly(ops []Op) bool {
@@ -89,7 +89,7 @@ func readOnly(ops []Op) bool {
 	return true
 }
 
-// Cost is what etcd's quota counts for the transaction: the more expensive branch, in bytes.
+// Cost returns the quota cost of the more expensive branch, in bytes.
 func (r *TxnRequest) Cost() int64 { return max(opsCost(r.Success), opsCost(r.Failure)) }
 
 func opsCost(ops []Op) (cost int64) {
@@ -99,7 +99,7 @@ func opsCost(ops []Op) (cost int64) {
 	return cost
 }
 
-// Cost is what etcd's quota counts for the operation.
+// Cost returns the quota cost of the operation, in bytes.
 func (op Op) Cost() int64 {
 	switch {
 	case op.Put != nil:
@@ -110,13 +110,14 @@ func (op Op) Cost() int64 {
 	return 0
 }
 
-// path is the branch that a transaction takes, decided for the whole tree before anything is done.
+// path records the branches that a transaction and its nested transactions take. It is computed before any operation is
+// executed.
 type path struct {
-	unmet  *Unmet // nil: all conditions hold
-	nested []path // of the nested transactions on the branch, in order
+	unmet  *Unmet // nil if all comparisons hold
+	nested []path // one per nested transaction in the selected branch
 }
 
-// decide evaluates the conditions of a transaction and of those nested on the branch it takes.
+// decide evaluates the comparisons of r and of the nested transactions in the selected branch.
 func (s *Store) decide(r *TxnRequest) path {
 	p := path{unmet: s.unmet(r.Compare)}
 	for _, op := range p.branch(r) {
@@ -134,7 +135,7 @@ func (p *path) branch(r *TxnRequest) []Op {
 	return r.Failure
 }
 
-// unmet returns the first condition that does not hold, or nil. One whose keys cannot be read does not hold.
+// firstFailed returns the first comparison that does not hold, or nil. A comparison fails if its keys cannot be read.
 func (s *Store) unmet(conditions []Compare) *Unmet {
 	for i := range conditions {
 		c := &conditions[i]
@@ -152,7 +153,7 @@ func (s *Store) unmet(conditions []Compare) *Unmet {
 	return nil
 }
 
-// WithoutReads returns the transaction with its writes only.
+// WithoutReads returns a copy of the transaction with all range operations removed.
 func (r *TxnRequest) WithoutReads() *TxnRequest {
 	return &TxnRequest{Compare: r.Compare, Success: writesOf(r.Success), Failure: writesOf(r.Failure)}
 }

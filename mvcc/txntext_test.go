@@ -9,9 +9,9 @@ import (
 	"etcdscope/mvcc"
 )
 
-// txnText reads a transaction. Lines: "if TARGET(KEY [END]) OP OPERAND" with etcdctl's words, "then OP" and
-// "else OP"; an OP is "put K=V [lease=N] [prev-kv] [ignore-value] [ignore-lease]", "del K [END] [prev-kv]", "get K
-// [END] [rev=N]" or "txn" with the nested transaction indented below.
+// txnText parses a transaction. Each line is "if TARGET(KEY [END]) OP OPERAND" in etcdctl's syntax, "then OP" or "else
+// OP". An OP is "put K=V [lease=N] [prev-kv] [ignore-value] [ignore-lease]", "del K [END] [prev-kv]", "get K [END]
+// [rev=N]", or "txn" followed by an indented nested transaction.
 type txnText struct {
 	t     *testing.T
 	lines []string
@@ -100,7 +100,7 @@ func (x *txnText) op(text, indent string) mvcc.Op {
 	return mvcc.Op{Txn: x.read(indent + "  ")}
 }
 
-// apply does a transaction; lease 1 is the only one there is.
+// apply executes a transaction. Only lease 1 exists.
 func (s *script) apply(out *strings.Builder, input string) {
 	x := &txnText{s.t, strings.Split(strings.TrimRight(input, "\n"), "\n")}
 	r := x.read("")

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// The errors of a request that every member refuses, with etcd's texts.
+// Errors for invalid requests, with etcd's messages.
 var (
 	ErrEmptyKey      = errors.New("etcdserver: key is not provided")
 	ErrValueProvided = errors.New("etcdserver: value is provided")
@@ -15,10 +15,10 @@ var (
 	ErrDuplicateKey  = errors.New("etcdserver: duplicate key given in txn request")
 )
 
-// DefaultMaxOps is etcd's --max-txn-ops.
+// DefaultMaxOps is the default of etcd's --max-txn-ops.
 const DefaultMaxOps = 128
 
-// Validate says why a put is refused before it is proposed.
+// Validate checks a put before it is proposed.
 func (op *PutOp) Validate() error {
 	switch {
 	case len(op.Key) == 0:
@@ -31,9 +31,9 @@ func (op *PutOp) Validate() error {
 	return nil
 }
 
-// Validate says why a transaction is refused before it is proposed. A list may have maxOps entries (0:
-// DefaultMaxOps); a nested transaction has what is left. On one path a key may be put once, and not be deleted
-// too.
+// Validate checks a transaction before it is proposed. Each list may have at most maxOps entries (DefaultMaxOps if
+// maxOps is 0), and nested transactions get the remainder. Within one branch, a key must not be put twice, or both put
+// and deleted.
 func (r *TxnRequest) Validate(maxOps int) error {
 	if maxOps <= 0 {
 		maxOps = DefaultMaxOps
@@ -67,7 +67,7 @@ func (r *TxnRequest) validate(budget int) error {
 	return nil
 }
 
-// Validate is that of TxnRequest, for one operation.
+// Validate is like TxnRequest.Validate, for a single operation.
 func (op Op) Validate(limit int) error {
 	if op.Txn != nil {
 		return op.Txn.Validate(limit)
@@ -87,13 +87,13 @@ func (op *Op) validate(budget int) error {
 	return nil
 }
 
-// touched is what a list of operations may write: keys that are put, ranges that are deleted.
+// writeSet holds the keys that a list of operations may put and the ranges that it may delete.
 type touched struct {
 	puts    [][]byte // sorted
 	deletes []DeleteOp
 }
 
-// touchedBy collects what operations write, or finds the key that is written twice.
+// writeSetOf returns the write set of ops, or ErrDuplicateKey if two of them conflict.
 func touchedBy(ops []Op) (touched, error) {
 	var all touched
 	for _, op := range ops {
@@ -117,7 +117,7 @@ func touchedBy(ops []Op) (touched, error) {
 	return all, nil
 }
 
-// touched is what either branch of a nested transaction may write; only one of them will.
+// writeSet returns the union of the write sets of both branches. They cannot conflict, because only one is executed.
 func (r *TxnRequest) touched() (touched, error) {
 	success, err := touchedBy(r.Success)
 	if err != nil {
@@ -128,7 +128,7 @@ func (r *TxnRequest) touched() (touched, error) {
 	return success, err
 }
 
-// conflicts says whether a put of t meets a put or a delete of o.
+// conflicts reports whether t puts a key that o puts or deletes.
 func (t *touched) conflicts(o *touched) bool {
 	for _, key := range t.puts {
 		if _, twice := slices.BinarySearchFunc(o.puts, key, bytes.Compare); twice {

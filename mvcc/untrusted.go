@@ -6,8 +6,8 @@ import (
 	"io"
 )
 
-// AsFound makes a backend over the content of an untrusted db file. A damaged one is kept as it is: its first use
-// returns ErrDamaged.
+// OpenUntrusted is like OpenBytes, but defers errors: an invalid file is kept unchanged, and the error is returned when
+// the backend is first used.
 func AsFound(dir string, data []byte) (*Backend, error) {
 	b, damage := OpenBytes(dir, data)
 	if damage == nil {
@@ -24,7 +24,7 @@ func AsFound(dir string, data []byte) (*Backend, error) {
 	return b, nil
 }
 
-// WriteAsFound writes the file as it lies on the disk, also one too damaged to be opened.
+// WriteRaw is like WriteTo, but also writes a file that is too damaged to open.
 func (b *Backend) WriteAsFound(w io.Writer) (int64, error) {
 	err := b.materialise()
 	if err != nil && !b.closed && b.image != nil {

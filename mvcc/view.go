@@ -1,30 +1,30 @@
 package mvcc
 
-// View is a store at one moment. It stays valid when the store moves on or is closed.
+// View is an immutable snapshot of a Store. It remains valid after the store is modified or closed.
 type View struct {
 	Revision, CompactRevision int64
 	ConsistentIndex           uint64
-	Pending                   int   // operations in the buffer
+	Pending                   int   // number of uncommitted operations
 	CommittedRevision         int64 // highest revision in the bbolt file
-	FinishedRevision          int64 // the file has been compacted up to here; -1: never
-	Compacting                int64 // the oldest compaction whose rows are being deleted; 0: none
-	Size, SizeInUse           int64 // of the db file, in bytes, as in Backend
+	FinishedRevision          int64 // revision of the last finished compaction, or -1
+	Compacting                int64 // revision of the oldest unfinished compaction, or 0
+	Size, SizeInUse           int64 // in bytes; see Backend.Size
 	CompactingNext            int64 // revision at which the next batch of that compaction begins
 	Defragmenting             bool
 	Digest                    uint64 // see Store.Digest
-	PendingRows               int    // operations in the buffer that concern other buckets than key's
+	PendingRows               int    // number of uncommitted operations outside the key bucket
 	SavedIndex                uint64 // consistent index in the bbolt file
 
 	buffered Revision // oldest revision in the buffer; zero if there is none
 	next     Revision // where the next batch of the running compaction begins
 	removed  []removedRow
 	rows     rowCounts
-	index    *treeIndex // never changed
+	index    *treeIndex // immutable
 	history  history
 }
 
-// View returns what may be drawn; it is immutable and cheap (O(1): it shares index and history). Values come
-// from the history in memory, never from buffer or file.
+// View returns an immutable snapshot of the store in constant time. The view reads values from the in-memory history,
+// never from the buffer or the file.
 func (s *Store) View() *View {
 	if s.txn.store != nil {
 		panic("mvcc: view inside a transaction")
@@ -52,7 +52,7 @@ func (s *Store) View() *View {
 	return s.view
 }
 
-// Buckets lists the buckets of the db file with how many rows each has there.
+// Buckets returns the buckets of the db file with their committed row counts.
 func (v *View) Buckets() []BucketView {
 	list := make([]BucketView, len(buckets))
 	for i, name := range buckets {
@@ -61,12 +61,12 @@ func (v *View) Buckets() []BucketView {
 	return list
 }
 
-// lookup finds a key without the index's scratch space: several goroutines may draw one view.
+// lookup finds a key without using the index's scratch space, because views may be read concurrently.
 func (v *View) lookup(key string) (*keyIndex, bool) {
 	return v.index.tree.Get(&keyIndex{key: []byte(key)})
 }
 
-// Get returns the version of key at rev (0: current); ok is false when there is none.
+// Get returns the version of key at rev, or at the current revision if rev is 0. ok is false if there is none.
 func (v *View) Get(key string, rev int64) (kv KeyValue, ok bool) {
 	if rev == 0 {
 		rev = v.Revision
@@ -86,10 +86,10 @@ func (v *View) Get(key string, rev int64) (kv KeyValue, ok bool) {
 	return e.KV, ok
 }
 
-// Len is how many keys the index has, deleted ones among them.
+// Len returns the number of keys in the index, including deleted ones.
 func (v *View) Len() int { return v.index.tree.Len() }
 
-// Keys lists up to limit keys in order with their generations, deleted keys among them.
+// Keys returns up to limit keys with their generations, in key order, including deleted keys.
 func (v *View) Keys(limit int) []KeyHistory {
 	var keys []KeyHistory
 	v.index.tree.Ascend(func(k *keyIndex) bool {
@@ -102,7 +102,7 @@ func (v *View) Keys(limit int) []KeyHistory {
 	return keys
 }
 
-// Key returns one key's generations.
+// Key returns the generations of one key.
 func (v *View) Key(key string) (KeyHistory, bool) {
 	k, ok := v.lookup(key)
 	if !ok {
@@ -114,10 +114,10 @@ func (v *View) Key(key string) (KeyHistory, bool) {
 // Recent returns up to n of the newest changes, oldest first.
 func (v *View) Recent(n int) []Event { return v.history.newest(n) }
 
-// Changes lists what the main revisions first to last changed, oldest first, without what compaction has dropped.
+// Changes returns the uncompacted changes of the main revisions first to last, oldest first.
 func (v *View) Changes(first, last int64) []Event { return v.history.between(first, last) }
 
-// Changes is View.Changes without a view.
+// Changes is like View.Changes, but does not create a view.
 func (s *Store) Changes(first, last int64) []Event { return s.history.between(first, last) }
 
 // KeyHistory is a key of the index with its generations, oldest first.
@@ -126,11 +126,11 @@ type KeyHistory struct {
 	Generations []Generation
 }
 
-// Generation is the life of a key from its creation to its tombstone.
+// Generation holds the revisions of a key from its creation to its tombstone.
 type Generation struct {
 	Created   Revision
-	Revisions []Revision // shared with the index: read only
-	Tombstone bool       // the last revision is a delete
+	Revisions []Revision // shared with the index; must not be modified
+	Tombstone bool       // whether the last revision is a delete
 }
 
 func (k *keyIndex) describe() KeyHistory {

@@ -8,7 +8,7 @@ import (
 	"etcdscope/watch"
 )
 
-// BenchmarkNotify tells a hub of one put; every watcher has a key of its own.
+// BenchmarkNotify measures notifying a hub of one put, with each watcher on a different key.
 func BenchmarkNotify(b *testing.B) {
 	for _, watchers := range []int{0, 1, 1000} {
 		b.Run(fmt.Sprintf("watchers=%d", watchers), func(b *testing.B) {

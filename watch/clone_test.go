@@ -8,7 +8,7 @@ import (
 	"etcdscope/watch"
 )
 
-// Both sides go on filling the buffer that they shared.
+// A hub and its clone append to a previously shared buffer independently.
 func TestClonesFillTheirOwnBuffers(t *testing.T) {
 	s := openStore(t, t.TempDir())
 	h := watch.New(s, watch.Config{})

@@ -9,8 +9,8 @@ import (
 	"etcdscope/watch"
 )
 
-// compactedStore is the snapshot of a real etcd 3.7.3: foo was put in revisions 2 and 3 and deleted in 4, a
-// and b were put in 5, and revision 4 is the compacted one.
+// compactedStore opens a snapshot from etcd 3.7.3. foo was put at revisions 2 and 3 and deleted at 4, a and b were put
+// at 5, and the store was compacted at 4.
 func compactedStore(t *testing.T) *mvcc.Store {
 	t.Helper()
 	data, err := os.ReadFile("../mvcc/testdata/etcd-3.7.3-snapshot.db")
@@ -54,7 +54,7 @@ func TestWatchFromCompactedRevision(t *testing.T) {
 	if got := h.Take(late); len(got) != 1 || got[0].CompactRevision != 4 || len(got[0].Events) != 0 {
 		t.Errorf("from revision 3: %+v, want a cancellation with compact revision 4", got)
 	}
-	// The tombstone in the compacted revision is there, or this watcher would keep foo for ever.
+	// Without the tombstone at the compacted revision, this watcher would never see foo deleted.
 	want := [][]string{{"4:-foo", "5:a=1", "5:b=2"}}
 	if got := texts(h.Take(just)); !reflect.DeepEqual(got, want) {
 		t.Errorf("from revision 4: %v, want %v", got, want)
@@ -77,7 +77,7 @@ func TestWatchFromCompactedRevision(t *testing.T) {
 	}
 }
 
-// A member that fell behind gets another member's store: its watchers go on where they were.
+// After a lagging member applies a snapshot, its watchers resume where they left off.
 func TestRestoreResumesWatchers(t *testing.T) {
 	old := openStore(t, t.TempDir())
 	h := watch.New(old, watch.Config{Buffer: 1})

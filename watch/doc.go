@@ -1,8 +1,9 @@
-// Package watch follows mvcc's history from a revision and never skips one.
+// Package watch implements etcd's watchable store, which delivers the changes of an mvcc.Store in order and without
+// gaps.
 //
-// A watcher is a cursor over history: synced watchers get each change as it is applied, unsynced ones catch
-// up from the store in a sync round, and one whose buffer is full is a victim until there is room. It owns no
-// data, reads no clock and starts no goroutine: the caller decides when a sync round runs.
+// Synced watchers receive each change as it is applied. Unsynced watchers catch up from the store during sync rounds. A
+// watcher whose buffer is full becomes a victim until the buffer has space again. The package does not read the clock
+// or start goroutines; the caller decides when to run a sync round.
 //
-// Start reading at hub.go, then notify.go (the fast way), sync.go (the slow way) and progress.go.
+// Start reading at hub.go, then notify.go (synced watchers), sync.go (unsynced watchers and victims) and progress.go.
 package watch

@@ -8,7 +8,7 @@ import (
 	"etcdscope/watch"
 )
 
-// A watcher that starts in the past catches up in a sync round, and then follows.
+// A watcher that starts at a past revision catches up in a sync round and then receives new events directly.
 func ExampleHub() {
 	dir, err := os.MkdirTemp("", "example")
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// digest folds values into 64 bits, to compare states of one version of this program.
+// digest is a 64-bit hash for comparing states within one version of this program.
 type digest uint64
 
 const (
@@ -38,8 +38,8 @@ func (d digest) flag(b bool) digest {
 	return d.word(0)
 }
 
-// Hash is a fingerprint of all cursors and buffers. An event counts with its key and revision: its value
-// follows from the store.
+// Hash returns a hash of all watchers and their buffers. Event values are omitted, because key and revision determine
+// them.
 func (h *Hub) Hash() uint64 {
 	d := digest(0).word(uint64(h.lastID)).word(uint64(h.nextSync))
 	for _, w := range h.watchers {

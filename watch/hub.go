@@ -7,43 +7,44 @@ import (
 	"etcdscope/mvcc"
 )
 
-// Hub holds the watchers of one member. It is copy-on-write: a clone shares watchers and key table until one of the two
-// hubs changes them.
+// Hub holds the watchers of one member. It is copy-on-write: a clone shares the watchers and the key table until either
+// hub modifies them.
 type Hub struct {
 	store  *mvcc.Store
 	config Config
 	lastID ID
 
-	watchers []*watcher // by ID
+	watchers []*watcher // sorted by ID
 	keys     keyTable
-	owner    *owner // of the watchers that this hub may change in place
-	shared   bool   // a clone shares the slices: unshare copies them
+	owner    *owner // marks the watchers that this hub may modify in place
+	shared   bool   // whether a clone shares the slices; see unshare
 
 	count    [states]int
-	waiting  int // watchers with responses
-	nextSync ID  // where the next round starts, so that no watcher starves
+	waiting  int // number of watchers with queued responses
+	nextSync ID  // first watcher of the next sync round, to prevent starvation
 	touched  []ID
 
-	late []mvcc.Event // with Rules.NotifyLate: events that no watcher has been given yet
+	late []mvcc.Event // events delayed by Rules.NotifyLate
 
-	cancelled []Watcher // for observers; never changed in place
+	cancelled []Watcher // see Cancelled; immutable
 }
 
-// Config of a hub; zero values are etcd's (128 responses, 512 watchers a round, 1000 revisions a batch).
+// Config configures a Hub. Zero values select etcd's defaults: 128 buffered responses per watcher, 512 watchers per
+// sync round, and 1000 revisions per batch.
 type Config struct {
 	Buffer, MaxPerSync, MaxBatchRevs int
 
 	Rules Rules
 }
 
-// etcd's sizes (mvcc/watchable_store.go, watcher_group.go).
+// Defaults from etcd's mvcc/watchable_store.go and watcher_group.go.
 const (
 	defaultBuffer       = 128
 	defaultMaxPerSync   = 512
 	defaultMaxBatchRevs = 1000
 )
 
-// New returns a hub over s.
+// New returns a hub that watches s.
 func New(s *mvcc.Store, c Config) *Hub {
 	c.Buffer = cmp.Or(c.Buffer, defaultBuffer)
 	c.MaxPerSync = cmp.Or(c.MaxPerSync, defaultMaxPerSync)
@@ -51,7 +52,7 @@ func New(s *mvcc.Store, c Config) *Hub {
 	return &Hub{store: s, config: c, owner: new(owner)}
 }
 
-// Clone returns an independent copy over s, a clone of this hub's store.
+// Clone returns an independent copy that watches s, which must be a clone of the hub's store.
 func (h *Hub) Clone(s *mvcc.Store) *Hub {
 	h.owner, h.shared = new(owner), true
 	c := *h
@@ -59,11 +60,11 @@ func (h *Hub) Clone(s *mvcc.Store) *Hub {
 	return &c
 }
 
-// SetRules switches rules on or off from now on; what was done under the old ones stays.
+// SetRules replaces the rules for subsequent operations.
 func (h *Hub) SetRules(r Rules) { h.config.Rules = r }
 
-// Restore moves the hub to the store that a snapshot brought. No watcher has seen what lies between the two stores, so
-// every synced watcher catches up from where the old store ended.
+// Restore switches the hub to a store restored from a snapshot. Synced watchers become unsynced, so that they catch up
+// on the revisions between the old store and the new one.
 func (h *Hub) Restore(s *mvcc.Store) {
 	next := h.store.Revision() + 1
 	h.store = s
@@ -81,14 +82,14 @@ func (h *Hub) Watch(key, end []byte, startRev int64, prevKV bool) ID {
 	return h.Open(Options{Key: key, End: end, StartRev: startRev, PrevKV: prevKV})
 }
 
-// Options choose the changes that a watcher gets.
+// Options selects the events that a watcher receives.
 type Options struct {
-	Key, End []byte // [Key, End) as in Range; the hub keeps them: do not change them
-	StartRev int64  // 0: from now on; a start in the future is silent until then
-	PrevKV   bool   // with the version before each change
-	NoPut    bool   // without puts
-	NoDelete bool   // without deletes
-	AtOnce   bool   // who starts from now on may hear of progress before the next write
+	Key, End []byte // key range, as in mvcc.Store.Range; retained, so must not be modified
+	StartRev int64  // first revision to deliver, which may be in the future; 0 means the next one
+	PrevKV   bool   // include the previous version in each event
+	NoPut    bool   // filter out puts
+	NoDelete bool   // filter out deletes
+	AtOnce   bool   // if StartRev is 0, allow progress notifications before the next write
 	Request  uint64 // identifies the caller's request to observers; the hub does not use it
 }
 
@@ -116,7 +117,7 @@ func (h *Hub) Open(o Options) ID {
 	return w.id
 }
 
-// Cancel removes a watcher; an unknown one is ignored.
+// Cancel removes a watcher. It ignores an unknown ID.
 func (h *Hub) Cancel(id ID) {
 	i, ok := h.find(id)
 	if !ok {
@@ -133,7 +134,7 @@ func (h *Hub) Cancel(id ID) {
 	h.watchers = slices.Delete(h.watchers, i, i+1)
 }
 
-// cancelledKept is how many removed watchers Cancelled returns.
+// cancelledKept is the maximum number of watchers that Cancelled returns.
 const cancelledKept = 8
 
 func (h *Hub) noteCancelled(w *watcher) {
@@ -146,8 +147,8 @@ func (h *Hub) noteCancelled(w *watcher) {
 // must not modify the result.
 func (h *Hub) Cancelled() []Watcher { return h.cancelled }
 
-// Take removes and returns the responses waiting for id, oldest first: all of them or, with Rules.SplitRevisions, one
-// event and the rest later.
+// Take removes and returns the queued responses of a watcher, oldest first. With Rules.SplitRevisions, it splits off
+// only the first event of a response that has several.
 func (h *Hub) Take(id ID) []Response {
 	i, ok := h.find(id)
 	if !ok || len(h.watchers[i].queue) == 0 {
@@ -165,7 +166,7 @@ func (h *Hub) Take(id ID) []Response {
 	return queue
 }
 
-// Waiting lists the watchers that have responses waiting, in order of ID.
+// Waiting returns the sorted IDs of the watchers that have queued responses.
 func (h *Hub) Waiting() []ID {
 	if h.waiting == 0 {
 		return nil
@@ -179,7 +180,7 @@ func (h *Hub) Waiting() []ID {
 	return ids
 }
 
-// View lists all watchers in order of ID; the slice is new and the caller's.
+// View returns a newly allocated description of all watchers, sorted by ID.
 func (h *Hub) View() []Watcher {
 	all := make([]Watcher, len(h.watchers))
 	for i, w := range h.watchers {
@@ -200,7 +201,7 @@ func (h *Hub) unshare() {
 	}
 }
 
-// edit returns watcher i for a change, copied first if a clone may hold it.
+// edit returns a modifiable version of watcher i, copying it first if a clone may share it.
 func (h *Hub) edit(i int) *watcher {
 	w := h.watchers[i]
 	if w.owner == h.owner {
@@ -219,7 +220,7 @@ func (h *Hub) setState(w *watcher, s State) {
 	h.count[s]++
 }
 
-// send queues r, or says that there is no room.
+// send queues r and reports whether the buffer had space for it.
 func (h *Hub) send(w *watcher, r Response) bool {
 	if len(w.queue) >= h.config.Buffer {
 		return false
@@ -231,7 +232,7 @@ func (h *Hub) send(w *watcher, r Response) bool {
 	return true
 }
 
-// give sends r, or makes w a victim that keeps it. A slow watcher is never skipped.
+// sendOrRetain queues r. If the buffer is full, w becomes a victim and retains r, so that no event is lost.
 func (h *Hub) give(w *watcher, r Response) (sent bool) {
 	if h.send(w, r) || h.config.Rules.DropWhenFull {
 		return true

@@ -36,8 +36,8 @@ type script struct {
 	hub   *watch.Hub
 }
 
-// TestHub plays testdata/hub. Commands: hub (sizes), write (a transaction a line), watch, cancel, sync, take,
-// progress, view.
+// TestHub runs the scripts in testdata/hub. The commands are hub (sets the Config), write (one transaction per line),
+// watch, cancel, sync, take, progress and view.
 func TestHub(t *testing.T) {
 	datadriven.Walk(t, "testdata/hub", func(t *testing.T, path string) {
 		store := openStore(t, t.TempDir())
@@ -112,7 +112,7 @@ func (s *script) id(d *datadriven.TestData) watch.ID {
 	return watch.ID(id)
 }
 
-// write plays one line as one transaction: K=V puts, -K deletes.
+// write executes one line as a transaction. K=V is a put, and -K is a delete.
 func (s *script) write(line string) {
 	txn := s.store.Write()
 	for _, word := range strings.Fields(line) {
@@ -160,7 +160,7 @@ func (s *script) take(out *strings.Builder, id watch.ID) {
 	}
 }
 
-// formatEvent writes 3:a=1 for a put in revision 3, 4:-a for a delete, and what was there before in brackets.
+// formatEvent returns "3:a=1" for a put at revision 3 and "4:-a" for a delete. Prev is appended in brackets.
 func formatEvent(e mvcc.Event) string {
 	s := fmt.Sprintf("%d:%s=%s", e.KV.ModRevision, e.KV.Key, e.KV.Value)
 	if e.Delete {

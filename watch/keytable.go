@@ -6,10 +6,10 @@ import (
 	"slices"
 )
 
-// keyTable finds the watchers of a key: those of one key by search, those of a range by a scan up to the first range
-// that begins behind the key.
+// keyTable finds the watchers of a key. Single-key watchers are found by binary search, and range watchers by a linear
+// scan that stops at the first range starting after the key.
 type keyTable struct {
-	singles, spans []keyEntry // in order of key, then ID
+	singles, spans []keyEntry // sorted by key, then ID
 }
 
 type keyEntry struct {
@@ -48,7 +48,7 @@ func (t *keyTable) remove(w *watcher) {
 	}
 }
 
-// visit calls fn for every watcher whose range holds key.
+// visit calls fn for every watcher whose range contains key.
 func (t *keyTable) visit(key []byte, fn func(ID)) {
 	i, _ := slices.BinarySearchFunc(t.singles, keyEntry{key: key}, keyEntry.compare)
 	for ; i < len(t.singles) && bytes.Equal(t.singles[i].key, key); i++ {

@@ -12,7 +12,7 @@ import (
 	"etcdscope/watch"
 )
 
-// follower is what a watcher should be given, and what it got.
+// consumer holds the options of a watcher and the events received from it.
 type follower struct {
 	id       watch.ID
 	key, end []byte
@@ -21,9 +21,9 @@ type follower struct {
 	noPut    bool
 	noDelete bool
 	got      []mvcc.Event
-	lastRev  int64 // of the last response with events
-	progress int64 // the last that was reported
-	gone     bool  // told that its history is compacted
+	lastRev  int64 // last revision received in an event
+	progress int64 // revision of the last progress notification
+	gone     bool  // whether it was cancelled by a compaction
 }
 
 func (f *follower) wants(e mvcc.Event) bool {
@@ -36,7 +36,7 @@ func (f *follower) wants(e mvcc.Event) bool {
 	return bytes.Compare(e.KV.Key, f.key) >= 0 && (len(f.end) == 0 || bytes.Compare(e.KV.Key, f.end) < 0)
 }
 
-// world is a hub, and everything that ever happened as a list.
+// model is a hub together with a list of all events, against which the hub is checked.
 type world struct {
 	config    watch.Config
 	store     *mvcc.Store
@@ -102,7 +102,7 @@ func (w *world) watch(t *rapid.T) {
 	w.followers = append(w.followers, f)
 }
 
-// take gives a follower what waits for it and checks what must hold for every response.
+// take receives and checks the queued responses of f.
 func (w *world) take(t *rapid.T, f *follower) {
 	responses := w.hub.Take(f.id)
 	if len(responses) > w.config.Buffer {
@@ -134,7 +134,7 @@ func (w *world) take(t *rapid.T, f *follower) {
 	w.checkPrefix(t, f)
 }
 
-// told checks a response without events: a cancellation, or progress with nothing left behind it.
+// checkNotification checks a response without events: a cancellation or a progress notification.
 func (w *world) told(t *rapid.T, f *follower, r watch.Response) {
 	if r.CompactRevision != 0 {
 		if f.gone || r.CompactRevision > w.compacted || f.start > w.compacted && f.lastRev >= w.compacted {
@@ -149,7 +149,7 @@ func (w *world) told(t *rapid.T, f *follower, r watch.Response) {
 	f.progress = r.Revision
 }
 
-// wanted counts the changes up to a revision that a follower wants.
+// wanted returns the number of events up to rev that match f.
 func (w *world) wanted(f *follower, rev int64) (n int) {
 	for _, e := range w.log {
 		if e.KV.ModRevision <= rev && f.wants(e) {
@@ -159,7 +159,7 @@ func (w *world) wanted(f *follower, rev int64) (n int) {
 	return n
 }
 
-// checkPrefix checks that a follower got the first of the changes that it wants, each once and in order.
+// checkPrefix checks that f has received a prefix of its matching events, in order and without duplicates.
 func (w *world) checkPrefix(t *rapid.T, f *follower) {
 	n := 0
 	for _, e := range w.log {
@@ -169,7 +169,7 @@ func (w *world) checkPrefix(t *rapid.T, f *follower) {
 		if !f.wants(e) {
 			continue
 		}
-		// As in etcd, what creates a key has nothing before it, not even what its transaction deleted.
+		// As in etcd, a put that creates a key has no Prev, even if the same transaction deleted the key.
 		if creates := !e.Delete && e.KV.CreateRevision == e.KV.ModRevision; f.prevKV && !creates {
 			e.Prev = w.before(e.KV.Key, e.KV.ModRevision)
 		}
@@ -186,7 +186,7 @@ func (w *world) checkPrefix(t *rapid.T, f *follower) {
 	}
 }
 
-// before is the version that stood before a revision.
+// before returns the version of key just before rev, or nil.
 func (w *world) before(key []byte, rev int64) (prev *mvcc.KeyValue) {
 	for _, e := range w.log {
 		if e.KV.ModRevision < rev && bytes.Equal(e.KV.Key, key) {
@@ -199,7 +199,7 @@ func (w *world) before(key []byte, rev int64) (prev *mvcc.KeyValue) {
 	return prev
 }
 
-// drain lets all watchers catch up and checks that nothing is missing.
+// drain syncs until all watchers have caught up, and checks that no event is missing.
 func (w *world) drain(t *rapid.T) {
 	for rounds := 0; w.hub.NeedsSync() || len(w.hub.Waiting()) > 0; rounds++ {
 		if rounds > 10000 {
@@ -228,7 +228,7 @@ func (w *world) drain(t *rapid.T) {
 	}
 }
 
-// progress asks for the progress of one follower, and of all.
+// progress requests a progress notification for all watchers and for a random one.
 func (w *world) progress(t *rapid.T) {
 	ids := []watch.ID{}
 	all := true
@@ -245,7 +245,8 @@ func (w *world) progress(t *rapid.T) {
 	}
 }
 
-// compact gives up the history before a revision in which no key was changed twice: of those, one change stays.
+// compact compacts at a random revision. It skips revisions that change a key twice, because compaction would keep only
+// the second change.
 func (w *world) compact(t *rapid.T) {
 	rev := rapid.Int64Range(w.compacted+1, w.store.Revision()+1).Draw(t, "compact")
 	twice := map[string]int{}
@@ -308,8 +309,8 @@ func (w *world) step(t *rapid.T) {
 	}
 }
 
-// Whatever the order of writes, rounds and takes, and however small the buffers: every watcher gets every
-// change that it wants, once, in order, and never half a revision.
+// For any interleaving of operations and any buffer size, each watcher must receive every matching event exactly once,
+// in order, and with no revision split across responses.
 func TestHubAgainstModel(t *testing.T) {
 	dir := t.TempDir()
 	rapid.Check(t, func(t *rapid.T) {

@@ -7,11 +7,12 @@ import (
 	"etcdscope/mvcc"
 )
 
-// Notify queues the changes of one transaction for synced watchers; call it before the revision becomes
-// readable. rev is that of the last event, and of all others unless the store lets a transaction have several.
+// Notify queues the events of one transaction for the synced watchers. It must be called before the revision becomes
+// visible to reads. rev is the revision of the last event; the others have the same one unless
+// mvcc.Rules.RevisionPerChange is set.
 //
-// A watcher without room becomes a victim with its batch. Either way its cursor moves behind rev: what it
-// was not given waits for it, and nothing comes twice.
+// A watcher whose buffer is full becomes a victim and retains its batch. In both cases the watcher advances past rev,
+// so that no event is delivered twice.
 func (h *Hub) Notify(rev int64, events []mvcc.Event) {
 	h.notifyLate()
 	switch {
@@ -33,7 +34,7 @@ func (h *Hub) notifyLate() {
 	}
 }
 
-// notify is Notify for one revision after the other.
+// notify calls notifyRevision for each revision in events.
 func (h *Hub) notify(rev int64, events []mvcc.Event) {
 	for len(events) > 0 {
 		first := events[0].KV.ModRevision
@@ -49,7 +50,7 @@ func (h *Hub) notify(rev int64, events []mvcc.Event) {
 	}
 }
 
-// notifyRevision is Notify for one revision.
+// notifyRevision delivers the events of one revision.
 func (h *Hub) notifyRevision(rev int64, events []mvcc.Event) {
 	h.touched = h.touched[:0]
 	for i := range events {
@@ -84,8 +85,8 @@ func (h *Hub) deliver(w *watcher, rev int64) {
 	h.give(w, r)
 }
 
-// withPrev adds the versions before, if the watcher asked for them. Other watchers share the events, so
-// they are copied first. A version that was compacted is left out, as etcd does.
+// withPrev sets Prev in each event if the watcher requested it. It copies the events, which other watchers share. As in
+// etcd, Prev is nil if the previous version has been compacted.
 func (h *Hub) withPrev(w *watcher, events []mvcc.Event) []mvcc.Event {
 	if !w.prevKV {
 		return events
@@ -102,7 +103,7 @@ func (h *Hub) withPrev(w *watcher, events []mvcc.Event) []mvcc.Event {
 
 func (h *Hub) versionAt(key []byte, rev int64) *mvcc.KeyValue {
 	res, err := h.store.Range(key, nil, mvcc.RangeOptions{Rev: rev})
-	if err != nil || len(res.KVs) == 0 { // compacted, or a failure that the store notes
+	if err != nil || len(res.KVs) == 0 { // compacted, or a backend error recorded in Store.Err
 		return nil
 	}
 	return &res.KVs[0]

@@ -1,7 +1,7 @@
 package watch
 
-// RequestProgress queues a response without events: the watcher has been given everything up to its revision.
-// It does nothing and returns false when the watcher is behind, or has no room: etcd does not answer then either.
+// RequestProgress queues a progress notification: a response without events, meaning that all events up to its revision
+// have been delivered. It returns false and queues nothing if the watcher is not synced or its buffer is full.
 func (h *Hub) RequestProgress(id ID) bool {
 	i, ok := h.find(id)
 	if !ok || !h.mayReport(h.watchers[i]) || len(h.watchers[i].queue) >= h.config.Buffer {
@@ -10,9 +10,9 @@ func (h *Hub) RequestProgress(id ID) bool {
 	return h.send(h.edit(i), Response{Watcher: id, Revision: h.store.Revision()})
 }
 
-// RequestProgressAll returns the revision up to which all watchers of one client stream have been given everything.
-// The caller must send it to the client at once, as an answer without a watcher, so ok is false while something waits
-// to be taken, or one of the watchers is behind.
+// RequestProgressAll returns the revision up to which all the given watchers of one client stream have received their
+// events. The caller must send it immediately as a stream-wide progress notification, so ok is false if any of the
+// watchers has queued responses or is not synced.
 func (h *Hub) RequestProgressAll(ids []ID) (rev int64, ok bool) {
 	for _, id := range ids {
 		i, found := h.find(id)
@@ -26,8 +26,8 @@ func (h *Hub) RequestProgressAll(ids []ID) (rev int64, ok bool) {
 	return h.store.Revision(), true
 }
 
-// mayReport says whether a watcher has been given all that there is: progress ahead of events would make its client
-// resume behind them.
+// canNotifyProgress reports whether w is up to date. A progress notification that overtook events would make the client
+// skip them when it resumes.
 func (h *Hub) mayReport(w *watcher) bool {
 	if h.config.Rules.ProgressAnyway {
 		return true

@@ -1,22 +1,22 @@
 package watch
 
-// Rules are the rules of watching that may be switched off, to see what they are for. The zero value has all of them
-// in force. Each is read at the one place where it acts.
+// Rules disables safety rules of the hub, to demonstrate why they are needed. The zero value enables all rules. Each
+// field describes the faulty behavior that it turns on.
 type Rules struct {
-	// a watcher from the past counts as synced
+	// a watcher that starts at a past revision is treated as synced
 	JoinWithoutCatchUp bool `rule:"watch-catches-up" source:"etcd watchableStore.watch"`
-	// progress is reported to watchers that are behind
+	// progress notifications are sent to watchers that are not synced
 	ProgressAnyway bool `rule:"watch-progress-synced" source:"etcd progressIfSync; issue 15220"`
-	// what does not fit into a buffer is dropped
+	// responses are dropped when the buffer is full
 	DropWhenFull bool `rule:"watch-victim-retries" source:"etcd watchableStore.notify; issue 17529"`
-	// a watcher from a compacted revision goes on at the compaction
+	// a watcher at a compacted revision skips ahead instead of being cancelled
 	SkipCompacted bool `rule:"watch-compacted-cancels" source:"etcd watcherGroup.choose; issue 17529"`
-	// a snapshot leaves synced watchers synced
+	// watchers remain synced after a snapshot is applied
 	RestoreAsSynced bool `rule:"watch-restore-resyncs" source:"etcd watchableStore.Restore; issue 15271"`
-	// a watcher from a future revision gets changes at once
+	// a watcher that starts at a future revision receives earlier events
 	FutureFiresEarly bool `rule:"watch-future-waits" source:"etcd issue 20221"`
-	// one revision may come in several responses
+	// the events of one revision may be split across responses
 	SplitRevisions bool `rule:"watch-whole-revisions" source:"etcd watchBatch"`
-	// a revision can be read before watchers are given its events
+	// a revision becomes readable before watchers are notified of it
 	NotifyLate bool `rule:"watch-notified-first" source:"etcd watchableStoreTxnWrite.End"`
 }

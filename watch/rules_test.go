@@ -11,7 +11,7 @@ import (
 	"etcdscope/watch"
 )
 
-// scene is a store and a hub over it, in which something may go wrong.
+// fixture is a store and its hub.
 type scene struct {
 	store *mvcc.Store
 	hub   *watch.Hub
@@ -24,7 +24,7 @@ func (s *scene) put(key, value string) {
 	s.hub.Notify(s.store.Revision(), events)
 }
 
-// got lists what a watcher was given: responses in brackets.
+// got takes the responses of a watcher and formats each in brackets.
 func (s *scene) got(id watch.ID) string {
 	var all []string
 	for _, r := range s.hub.Take(id) {
@@ -56,7 +56,7 @@ func (s *scene) settle() {
 	}
 }
 
-// broken plays a scene with all rules in force and without the named one, and wants only the second to go wrong.
+// checkRule checks that scenario succeeds with all rules enabled and fails with the named rule disabled.
 func broken(t *testing.T, name string, c watch.Config, play func(s *scene) error) {
 	t.Helper()
 	for _, off := range []bool{false, true} {
@@ -79,7 +79,7 @@ func broken(t *testing.T, name string, c watch.Config, play func(s *scene) error
 	}
 }
 
-// Mutation 39, W3: a watcher from the compacted revision sees the delete that stands there.
+// A watcher that starts at the compacted revision receives a delete at that revision.
 func TestMutation39TombstoneAtFence(t *testing.T) {
 	for _, off := range []bool{false, true} {
 		b, err := mvcc.NewBackend(t.TempDir())
@@ -110,7 +110,7 @@ func TestMutation39TombstoneAtFence(t *testing.T) {
 	}
 }
 
-// F2: progress up to a revision comes behind its events.
+// A progress notification for a revision is sent only after its events.
 func TestNotifyLate(t *testing.T) {
 	broken(t, "watch-notified-first", watch.Config{}, func(s *scene) error {
 		w := s.hub.Watch([]byte("a"), nil, 0, false)
@@ -123,7 +123,7 @@ func TestNotifyLate(t *testing.T) {
 	})
 }
 
-// F3, W2 and W3: a watcher from the past gets everything once.
+// A watcher that starts at a past revision receives every event exactly once.
 func TestJoinWithoutCatchUp(t *testing.T) {
 	broken(t, "watch-catches-up", watch.Config{}, func(s *scene) error {
 		s.put("a", "1")
@@ -135,7 +135,7 @@ func TestJoinWithoutCatchUp(t *testing.T) {
 	})
 }
 
-// F4 and mutation 42, W6: progress never runs ahead of events.
+// An unsynced watcher gets no progress notification.
 func TestMutation42ProgressAhead(t *testing.T) {
 	broken(t, "watch-progress-synced", watch.Config{}, func(s *scene) error {
 		s.put("a", "1")
@@ -150,7 +150,7 @@ func TestMutation42ProgressAhead(t *testing.T) {
 	})
 }
 
-// F5, W3: a slow watcher gets everything in the end.
+// A slow watcher eventually receives every event.
 func TestDropWhenFull(t *testing.T) {
 	broken(t, "watch-victim-retries", watch.Config{Buffer: 1}, func(s *scene) error {
 		w := s.hub.Watch([]byte("a"), nil, 0, false)
@@ -169,7 +169,7 @@ func TestDropWhenFull(t *testing.T) {
 	})
 }
 
-// F6 and mutation 41, W3: a watcher whose history is gone is told so.
+// A watcher at a compacted revision is cancelled.
 func TestMutation41SkipsCompacted(t *testing.T) {
 	broken(t, "watch-compacted-cancels", watch.Config{}, func(s *scene) error {
 		s.put("a", "1")
@@ -184,7 +184,7 @@ func TestMutation41SkipsCompacted(t *testing.T) {
 	})
 }
 
-// F7 and mutation 44, W3: what a snapshot brought is not skipped, and nothing comes twice.
+// Events contained in a snapshot are delivered exactly once.
 func TestMutation44Restore(t *testing.T) {
 	broken(t, "watch-restore-resyncs", watch.Config{}, func(s *scene) error {
 		s.put("a", "1")
@@ -213,7 +213,7 @@ func TestMutation44Restore(t *testing.T) {
 	})
 }
 
-// F8 and mutation 45, W8: a watcher from a future revision is silent until then.
+// A watcher that starts at a future revision receives no earlier events.
 func TestMutation45FutureRevision(t *testing.T) {
 	broken(t, "watch-future-waits", watch.Config{}, func(s *scene) error {
 		w := s.hub.Watch([]byte("a"), nil, 4, false)
@@ -224,7 +224,7 @@ func TestMutation45FutureRevision(t *testing.T) {
 	})
 }
 
-// Mutation 43, W4: the changes of one transaction come together.
+// The events of one transaction are delivered in one response.
 func TestMutation43SplitRevision(t *testing.T) {
 	broken(t, "watch-whole-revisions", watch.Config{MaxBatchRevs: 1}, func(s *scene) error {
 		w := s.hub.Watch([]byte("a"), []byte("c"), 0, false)
@@ -236,7 +236,7 @@ func TestMutation43SplitRevision(t *testing.T) {
 	})
 }
 
-// A store without one revision for a transaction tells its watchers of several.
+// With RevisionPerChange, one transaction produces one response per revision.
 func TestNotifyOfSeveralRevisions(t *testing.T) {
 	b, err := mvcc.NewBackend(t.TempDir())
 	if err != nil {

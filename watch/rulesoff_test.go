@@ -10,8 +10,7 @@ import (
 	"etcdscope/watch"
 )
 
-// A run in which rules are off, of watching or of the store, must go wrong as the rules say, and not end in a panic,
-// in a round that never ends, or in a failure of the store.
+// Disabling any combination of watch and store rules must not cause a panic, an endless sync or a backend error.
 func TestRulesOffNeverPanic(t *testing.T) {
 	dir := t.TempDir()
 	rapid.Check(t, func(t *rapid.T) {
@@ -36,7 +35,7 @@ func TestRulesOffNeverPanic(t *testing.T) {
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {
 			w.stepLoosely(t)
 		}
-		for range 300 { // a watcher that is behind catches up, whatever it is given
+		for range 300 { // lagging watchers must still catch up
 			for _, f := range w.followers {
 				w.hub.Take(f.id)
 			}
@@ -48,7 +47,7 @@ func TestRulesOffNeverPanic(t *testing.T) {
 	})
 }
 
-// stepLoosely does what step does, and looks at nothing.
+// stepUnchecked is like step, but does not check the responses.
 func (w *world) stepLoosely(t *rapid.T) {
 	switch rapid.IntRange(0, 7).Draw(t, "step") {
 	case 0, 1:

@@ -2,11 +2,11 @@ package watch
 
 import "etcdscope/mvcc"
 
-// NeedsSync says whether some watcher is unsynced or a victim, or was not notified in time.
+// NeedsSync reports whether there are unsynced watchers, victims or delayed events.
 func (h *Hub) NeedsSync() bool { return h.count[Unsynced]+h.count[Victim]+len(h.late) > 0 }
 
-// Sync is one sync round: victims first, then up to MaxPerSync unsynced watchers. It says whether it changed
-// anything.
+// Sync runs one sync round: it retries the victims and then syncs up to MaxPerSync unsynced watchers. It reports
+// whether anything changed.
 func (h *Hub) Sync() bool {
 	changed := len(h.late) > 0
 	h.notifyLate()
@@ -14,8 +14,8 @@ func (h *Hub) Sync() bool {
 	return h.syncUnsynced() || changed
 }
 
-// retryVictims sends what victims retained, where there is room. One that missed changes meanwhile has to
-// catch up.
+// retryVictims queues the retained response of each victim whose buffer has space. A victim that missed later revisions
+// becomes unsynced.
 func (h *Hub) retryVictims() (changed bool) {
 	if h.count[Victim] == 0 {
 		return false
@@ -33,7 +33,7 @@ func (h *Hub) retryVictims() (changed bool) {
 	return changed
 }
 
-// groupOf returns the group of a watcher that has been given all below its minRev.
+// groupOf returns the state of a watcher whose events below minRev have all been queued.
 func (h *Hub) groupOf(w *watcher) State {
 	if w.minRev <= h.store.Revision() {
 		return Unsynced
@@ -41,7 +41,7 @@ func (h *Hub) groupOf(w *watcher) State {
 	return Synced
 }
 
-// syncUnsynced reads history once for all chosen watchers and gives each its part.
+// syncUnsynced reads the history once and distributes it to the watchers chosen for this round.
 func (h *Hub) syncUnsynced() (changed bool) {
 	chosen := h.choose()
 	var behind []int // watchers whose history is not compacted
@@ -61,7 +61,7 @@ func (h *Hub) syncUnsynced() (changed bool) {
 		return changed
 	}
 	events, err := h.history(behind, from)
-	if err != nil { // the store notes it
+	if err != nil { // recorded in Store.Err
 		return changed
 	}
 	for _, i := range behind {
@@ -70,7 +70,7 @@ func (h *Hub) syncUnsynced() (changed bool) {
 	return true
 }
 
-// choose returns up to MaxPerSync unsynced watchers, beginning where the last round ended.
+// choose returns the indexes of up to MaxPerSync unsynced watchers, in round-robin order.
 func (h *Hub) choose() []int {
 	if h.count[Unsynced] == 0 {
 		return nil
@@ -91,7 +91,8 @@ func (h *Hub) choose() []int {
 	return chosen
 }
 
-// cancelCompacted tells a watcher that its history is gone; without room it is told in a later round.
+// cancelCompacted cancels a watcher whose next revision has been compacted. If its buffer is full, it returns false and
+// a later round retries.
 func (h *Hub) cancelCompacted(i int, compacted int64) bool {
 	if h.config.Rules.SkipCompacted {
 		h.edit(i).minRev = compacted
@@ -107,7 +108,8 @@ func (h *Hub) cancelCompacted(i int, compacted int64) bool {
 	return true
 }
 
-// history reads the changes from a revision on: of one watcher's range, or of all keys for several.
+// history reads the events starting at revision from. It reads only the watcher's range if there is one watcher, and
+// all keys otherwise.
 func (h *Hub) history(behind []int, from int64) ([]mvcc.Event, error) {
 	key, end := []byte{}, []byte{}
 	if len(behind) == 1 {
@@ -117,7 +119,7 @@ func (h *Hub) history(behind []int, from int64) ([]mvcc.Event, error) {
 	return h.store.History(key, end, from, h.store.Revision())
 }
 
-// catchUp gives w its part of the history. A batch ends between two revisions, never inside one.
+// catchUp sends w its events from history. A batch never splits a revision.
 func (h *Hub) catchUp(w *watcher, history []mvcc.Event) {
 	current := h.store.Revision()
 	events, moreRev := h.batchFor(w, history)
@@ -134,8 +136,8 @@ func (h *Hub) catchUp(w *watcher, history []mvcc.Event) {
 	h.setState(w, h.groupOf(w))
 }
 
-// batchFor selects the events of w from history, at most MaxBatchRevs revisions of them; moreRev is the
-// first revision left over, or 0.
+// batchFor selects up to MaxBatchRevs revisions of w's events from history. moreRev is the first revision that did not
+// fit, or 0.
 func (h *Hub) batchFor(w *watcher, history []mvcc.Event) (events []mvcc.Event, moreRev int64) {
 	var revs int
 	var last int64

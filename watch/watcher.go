@@ -6,44 +6,44 @@ import (
 	"etcdscope/mvcc"
 )
 
-// State is which group a watcher is in (etcd watchable_store).
+// State is the watcher group that a watcher belongs to in etcd's watchable store.
 type State uint8
 
-// The groups of etcd's watchable store.
+// The states of a watcher.
 const (
 	Synced State = iota
 	Unsynced
-	Victim    // its buffer was full; the batch waits
-	Cancelled // asked for a compacted revision
+	Victim    // its buffer was full, so it retains a batch
+	Cancelled // its next revision was compacted, or it was removed
 	states
 )
 
-// String is the name of the group.
+// String returns the name of the state.
 func (s State) String() string {
 	return [...]string{"synced", "unsynced", "victim", "cancelled"}[s]
 }
 
-// ID names a watcher inside its hub; IDs count up and are never reused.
+// ID identifies a watcher within its hub. IDs increase and are never reused.
 type ID uint64
 
-// Response is one batch for one watcher; it never splits a revision. Without events and compact revision it tells
-// of progress: all changes up to Revision have come.
+// Response is a batch of events for one watcher. It never splits a revision. A response with no events and no
+// CompactRevision is a progress notification: all events up to Revision have been delivered.
 type Response struct {
 	Watcher         ID
-	Events          []mvcc.Event // shared with other watchers: read only
-	Revision        int64        // of the store when the batch was made
-	CompactRevision int64        // not 0: cancelled, the start revision was compacted
+	Events          []mvcc.Event // shared with other watchers; must not be modified
+	Revision        int64        // store revision when the response was created
+	CompactRevision int64        // if non-zero, the watcher was cancelled by a compaction at this revision
 }
 
 // Watcher describes one watcher.
 type Watcher struct {
 	ID       ID
 	Key, End []byte
-	StartRev int64 // 0 was asked: the revision after the store's
-	NextRev  int64 // the next revision it has not been given
+	StartRev int64 // Options.StartRev, with 0 resolved to the next revision
+	NextRev  int64 // first revision not yet delivered
 	State    State
-	Queued   int // responses in its buffer
-	Buffer   int // how many fit
+	Queued   int // number of responses in the buffer
+	Buffer   int // capacity of the buffer
 
 	Request  uint64 // Options.Request
 	Retained int    // number of events that a victim holds back
@@ -57,8 +57,7 @@ type Watcher struct {
 	CompactRevision int64
 }
 
-// watcher is a cursor over the history of [key, end). It is copy-on-write: a hub copies it before the first change,
-// because clones of the hub share it.
+// watcher is a cursor over the history of [key, end). It is copy-on-write: call Hub.edit before modifying it.
 type watcher struct {
 	id       ID
 	key, end []byte
@@ -68,23 +67,23 @@ type watcher struct {
 	noDelete bool
 	atOnce   bool
 	request  uint64
-	owner    *owner // the mark of the hub that may change it in place
+	owner    *owner // token of the hub that may modify it in place
 
 	state  State
-	minRev int64        // everything of interest below it was queued, or is in retained
+	minRev int64        // all matching events below it are queued, sent or retained
 	queue  []Response   // at most Config.Buffer
-	batch  []mvcc.Event // while Notify collects; empty otherwise
+	batch  []mvcc.Event // events collected during Notify; otherwise empty
 
-	retained Response // of a victim: what did not fit
+	retained Response // the response that did not fit in a victim's buffer
 
 	compacted int64 // the compaction that cancelled it, or 0
 }
 
-// owner marks the watchers that one hub may change in place. Marks are compared by address, which the field keeps
-// distinct.
+// owner is a copy-on-write ownership token that marks the watchers a hub may modify in place. Tokens are compared by
+// address, so the type must not have size zero.
 type owner struct{ _ byte }
 
-// wants says whether key lies in the watcher's range; end as in mvcc.Store.Range.
+// wants reports whether key is in the watcher's range.
 func (w *watcher) wants(key []byte) bool {
 	if w.end == nil {
 		return bytes.Equal(key, w.key)
@@ -92,7 +91,7 @@ func (w *watcher) wants(key []byte) bool {
 	return bytes.Compare(key, w.key) >= 0 && (len(w.end) == 0 || bytes.Compare(key, w.end) < 0)
 }
 
-// admits says whether the filters let an event pass.
+// admits reports whether e passes the watcher's filters.
 func (w *watcher) admits(e *mvcc.Event) bool {
 	if e.Delete {
 		return !w.noDelete

@@ -1,7 +1,6 @@
-// Package suggest finds the known word that the user probably meant.
+// Package suggest finds the closest match for a misspelled word.
 //
-// Errors about commands, lessons, flags and themes end with what it finds, so that they all judge alike. It never
-// guesses when nothing is close. Start reading at Word.
+// It provides the "did you mean" hints in errors about commands, lessons, flags and themes.
 package suggest
 
 import (
@@ -9,8 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// Word returns the candidate that word was most likely meant to be, or "". A candidate that word begins
-// counts as close; otherwise the edit distance must be small for the length of the word. Case does not count.
+// Word returns the candidate closest to word, ignoring case, or "" if none is close. A candidate is close if word is a
+// prefix of it, or if their edit distance is small relative to the length of word.
 func Word(word string, candidates []string) string {
 	word = strings.ToLower(word)
 	best, bestCost := "", allowedEdits(word)+1
@@ -40,7 +39,8 @@ func allowedEdits(word string) int {
 	return 0
 }
 
-// distance counts the insertions, deletions, substitutions and swaps of neighbours between a and b.
+// distance returns the edit distance between a and b, counting insertions, deletions, substitutions and transpositions.
+// It returns 4 if their lengths differ by more than 3.
 func distance(a, b string) int {
 	x, y := []rune(a), []rune(b)
 	if abs(len(x)-len(y)) > 3 {

@@ -7,13 +7,13 @@ import (
 	"os"
 )
 
-// This system cannot lock a directory, so Sweep cannot know whose program is gone: the system's own cleaning has to do.
+// Directories cannot be locked on this platform, so Sweep cannot detect stale ones and leaves them to the system.
 
 func hold(string) (*os.File, error) { return nil, nil }
 
 func mine(fs.FileInfo) bool { return false }
 
-// foreign says whether a file belongs to another user: here each has a directory for temporary files.
+// ownedByOther always returns false, because these platforms give each user a separate temporary directory.
 func foreign(fs.FileInfo) bool { return false }
 
 func room(info fs.FileInfo) int64 { return info.Size() }

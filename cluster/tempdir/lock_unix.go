@@ -9,7 +9,7 @@ import (
 	"syscall"
 )
 
-// hold locks a directory, or says errSwept if another program holds it or has just removed it.
+// lockDir locks a directory. It returns errSwept if another process holds the lock or has just removed the directory.
 func hold(path string) (*os.File, error) {
 	f, err := os.OpenFile(path, os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_DIRECTORY, 0)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -21,7 +21,7 @@ func hold(path string) (*os.File, error) {
 	switch err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); {
 	case errors.Is(err, syscall.EWOULDBLOCK):
 		return nil, errors.Join(errSwept, f.Close())
-	case err != nil: // this file system has no locks
+	case err != nil: // the file system does not support locks
 		return nil, f.Close()
 	}
 	held, err := f.Stat()
@@ -32,16 +32,16 @@ func hold(path string) (*os.File, error) {
 	return f, nil
 }
 
-// mine says whether a file belongs to the user of this program.
+// ownedByUser reports whether a file belongs to the current user.
 func mine(info fs.FileInfo) bool {
 	s, ok := info.Sys().(*syscall.Stat_t)
 	return ok && int(s.Uid) == os.Getuid()
 }
 
-// foreign says whether a file belongs to another user.
+// ownedByOther reports whether a file belongs to another user.
 func foreign(info fs.FileInfo) bool { return !mine(info) }
 
-// room is what a file takes: etcd's logs are mostly preallocated, which costs nothing.
+// diskUsage returns the bytes allocated to a file. WAL segments are mostly sparse, so this can be far below their size.
 func room(info fs.FileInfo) int64 {
 	if s, ok := info.Sys().(*syscall.Stat_t); ok {
 		return s.Blocks * 512

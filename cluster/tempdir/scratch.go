@@ -1,7 +1,7 @@
-// Package tempdir makes private directories that do not outlive their program.
+// Package tempdir creates private temporary directories that are cleaned up even if their process is killed.
 //
-// A program that is killed cannot clean up, so the next one does. Each directory is locked for as long as its program
-// lives: the system lets go of the lock, however the program ends, and no number of a process is ever trusted.
+// Each directory is locked by the process that created it, and the operating system releases the lock when that process
+// exits. A later process can therefore identify and remove stale directories without relying on process IDs.
 package tempdir
 
 import (
@@ -16,19 +16,19 @@ import (
 	"time"
 )
 
-// prefix begins the name of every directory. The number of the process behind it is for people.
+// prefix starts the name of every directory. The process ID that follows it is informational only.
 const prefix = "etcdscope-scratch-"
 
-// memoryBacked is a file system that most Linux systems keep in memory.
+// memoryBacked is a tmpfs on most Linux systems.
 const memoryBacked = "/dev/shm"
 
-// Dir is a private directory.
+// Dir is a private temporary directory.
 type Dir struct {
 	Path string
-	lock *os.File // nil where a directory cannot be locked
+	lock *os.File // nil if directories cannot be locked
 }
 
-// New makes a directory in parent. "" is where the system keeps files in memory, or else temporary files.
+// New creates a directory in parent. If parent is empty, it tries /dev/shm and then os.TempDir.
 func New(parent string) (*Dir, error) {
 	if parent != "" {
 		return newIn(parent)
@@ -40,7 +40,7 @@ func New(parent string) (*Dir, error) {
 	return d, err
 }
 
-// errSwept says that another program took the new directory for an old one, before it was locked.
+// errSwept means that another process mistook the new directory for a stale one before it was locked.
 var errSwept = errors.New("another program removes it")
 
 func newIn(parent string) (*Dir, error) {
@@ -60,7 +60,7 @@ func newIn(parent string) (*Dir, error) {
 	}
 }
 
-// Remove deletes the directory and all that is in it.
+// Remove deletes the directory and its contents.
 func (d *Dir) Remove() error {
 	err := os.RemoveAll(d.Path)
 	if d.lock != nil {
@@ -69,12 +69,12 @@ func (d *Dir) Remove() error {
 	return err
 }
 
-// Bytes is how much room the files take.
+// DiskUsage returns the number of bytes allocated to the files in the directory.
 func (d *Dir) Bytes() int64 {
 	sum := int64(0)
 	_ = filepath.WalkDir(d.Path, func(_ string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
-			return nil // files come and go meanwhile
+			return nil // files may be removed concurrently
 		}
 		if info, err := e.Info(); err == nil {
 			sum += room(info)
@@ -84,7 +84,7 @@ func (d *Dir) Bytes() int64 {
 	return sum
 }
 
-// Sweep removes the directories of this user whose programs are gone. What it cannot remove is left to the next Sweep.
+// Sweep removes the current user's directories whose processes have exited. It ignores errors.
 func Sweep() {
 	for _, parent := range []string{memoryBacked, os.TempDir()} {
 		sweep(parent)
@@ -103,7 +103,7 @@ func sweep(parent string) {
 	}
 }
 
-// directories are those that programs have made in parent.
+// directories iterates over the directories in parent that were created by this package.
 func directories(parent string) iter.Seq2[string, fs.FileInfo] {
 	return func(yield func(string, fs.FileInfo) bool) {
 		entries, _ := os.ReadDir(parent)
@@ -119,8 +119,8 @@ func directories(parent string) iter.Seq2[string, fs.FileInfo] {
 	}
 }
 
-// Find lists the files of a name that programs of this user have in their private directories, that of the newest
-// directory first. Programs that are gone are swept before.
+// Find returns the paths of the files with the given name in the current user's directories, most recently modified
+// directory first. It calls Sweep first.
 func Find(name string) (paths []string) {
 	Sweep()
 	made := map[string]time.Time{}

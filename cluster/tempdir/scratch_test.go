@@ -13,7 +13,7 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// TestManyAtOnce lets directories be made while others are swept: no caller loses a directory that it has got.
+// TestConcurrentNewAndSweep checks that a concurrent sweep never removes a directory that New has returned.
 func TestManyAtOnce(t *testing.T) {
 	parent := t.TempDir()
 	var all sync.WaitGroup
@@ -38,7 +38,7 @@ func TestManyAtOnce(t *testing.T) {
 	all.Wait()
 }
 
-// TestBytes counts what files take, and not the holes in them.
+// TestDiskUsage checks that holes in sparse files are not counted.
 func TestBytes(t *testing.T) {
 	d, err := New("")
 	if err != nil {
@@ -59,7 +59,7 @@ func TestBytes(t *testing.T) {
 	}
 }
 
-// TestFind finds the file of a program that lives, and of no other.
+// TestFind checks that Find returns only files in directories that are still in use.
 func TestFind(t *testing.T) {
 	const name = "etcdscope-find-test"
 	d, err := New("")

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// TestMain lets a test be the program that is killed: it makes a directory, says where, and waits.
+// TestMain also acts as the child process of TestSweep, which creates a directory, prints its path and blocks.
 func TestMain(m *testing.M) {
 	if parent := os.Getenv("SCRATCH_PARENT"); parent != "" {
 		d, err := New(parent)
@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// TestSweep removes the directory of a program that was killed, and nothing else.
+// TestSweep checks that sweep removes the directory of a killed process, and nothing else.
 func TestSweep(t *testing.T) {
 	parent, outside := t.TempDir(), t.TempDir()
 	other := exec.Command(os.Args[0])
@@ -60,7 +60,7 @@ func TestSweep(t *testing.T) {
 		t.Fatal("the directory of a program that lives was removed")
 	}
 	_ = other.Process.Kill()
-	_ = other.Wait() // it was killed, and says so
+	_ = other.Wait() // the error only reports the kill
 	sweep(parent)
 	if exists(theirs) {
 		t.Error("the directory of a killed program is still there")

@@ -11,14 +11,14 @@ type named interface {
 	GetName() []byte
 }
 
-// book lists users or roles in order of name. It is copy-on-write, because stores and views share it.
+// table holds users or roles sorted by name. It is copy-on-write, because stores and views share it.
 type book[E named] []E
 
 func (b book[E]) find(name string) (int, bool) {
 	return slices.BinarySearchFunc(b, name, func(e E, name string) int { return cmp.Compare(string(e.GetName()), name) })
 }
 
-// get returns the user or role of that name, or nil.
+// get returns the user or role with the given name, or nil.
 func (b book[E]) get(name string) (e E) {
 	if i, ok := b.find(name); ok {
 		return b[i]
@@ -26,7 +26,7 @@ func (b book[E]) get(name string) (e E) {
 	return e
 }
 
-// with returns a copy that also holds e, in the place of its namesake if there is one.
+// with returns a copy that contains e, replacing any element with the same name.
 func (b book[E]) with(e E) book[E] {
 	i, ok := b.find(string(e.GetName()))
 	if ok {

@@ -1,20 +1,20 @@
 package auth
 
-// Info is the user behind a request, and the auth revision at which the member checked the token. The zero value is no
-// user.
+// Info identifies the user who sent a request and the auth revision at which the token was checked. The zero value
+// means that the request is unauthenticated.
 type Info struct {
 	User     string
 	Revision uint64
 }
 
-// MayPut says whether a key may be written. Errors, also of the two below, are ErrUserEmpty without a user,
-// ErrAuthOldRevision when users or roles have changed since Revision, and ErrPermissionDenied.
+// IsPutPermitted returns nil if the user may write key. It returns ErrUserEmpty if there is no user, ErrAuthOldRevision
+// if users or roles have changed since info.Revision, and ErrPermissionDenied otherwise.
 func (s *Store) MayPut(who Info, key []byte) error { return s.may(who, key, nil, Write) }
 
-// MayRange says whether a range of keys may be read; end is as in etcd's protocol.
+// IsRangePermitted is like IsPutPermitted, for reading a key range. end is etcd's range_end.
 func (s *Store) MayRange(who Info, key, end []byte) error { return s.may(who, key, end, Read) }
 
-// MayDelete says whether a range of keys may be deleted; end is as in etcd's protocol.
+// IsDeleteRangePermitted is like IsPutPermitted, for deleting a key range. end is etcd's range_end.
 func (s *Store) MayDelete(who Info, key, end []byte) error { return s.may(who, key, end, Write) }
 
 func (s *Store) may(who Info, key, end []byte, a Access) error {
@@ -33,7 +33,7 @@ func (s *Store) may(who Info, key, end []byte, a Access) error {
 	return ErrPermissionDenied
 }
 
-// MayAdminister says whether a user may change users, roles and members, whatever the revision. Errors are
+// IsAdminPermitted returns nil if the user may change users, roles and members. It ignores info.Revision. Errors are
 // ErrUserEmpty, ErrUserNotFound and ErrPermissionDenied.
 func (s *Store) MayAdminister(who Info) error {
 	if !s.enabled {

@@ -1,11 +1,11 @@
-// Package auth keeps the users, roles and permissions of one member, and decides what a user may do.
+// Package auth implements etcd's auth store: the users, roles and permissions of one member.
 //
-// All of it is replicated: changes come from the log, and every member makes the same ones. What a change means for the
-// file is returned as rows, which the caller writes in the transaction of the entry that it applies. Only tokens are
-// the member's own: they live in memory, and a restart forgets them.
+// Users and roles are replicated through the Raft log. Methods that change them return backend rows, which the caller
+// must write in the same transaction as the entry being applied. Tokens are kept in memory only and are lost on
+// restart.
 //
-// The package reads no clock and draws no salt: the caller passes the time, in units of its own, and the random bytes.
-// It knows no store and no raft.
+// The package is deterministic: the caller supplies the time, in units of its choice, and all random bytes. It does not
+// depend on packages mvcc or raft.
 //
-// Start reading at store.go, then check.go (may this user do that?) and permission.go (which keys the roles cover).
+// Start reading at store.go, then check.go (authorization) and permission.go (the permission cache).
 package auth

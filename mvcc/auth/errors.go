@@ -2,7 +2,7 @@ package auth
 
 import "errors"
 
-// The errors of users and roles, as etcd's clients read them.
+// Errors returned by the auth store, with the messages that etcd clients see.
 var (
 	ErrRootUserNotExist     = errors.New("etcdserver: root user does not exist")
 	ErrRootRoleNotExist     = errors.New("etcdserver: root user does not have root role")

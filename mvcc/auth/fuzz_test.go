@@ -7,8 +7,7 @@ import (
 	"go.etcd.io/etcd/api/v3/authpb"
 )
 
-// FuzzRows opens files with any users and roles in them, and lets them be used: whatever stands there, nothing panics
-// or hangs. Such a file may come with a data directory or a snapshot.
+// FuzzRows checks that arbitrary user and role rows, as from an untrusted snapshot, cause no panic or hang.
 func FuzzRows(f *testing.F) {
 	user := encode(&authpb.User{Name: []byte("a"), Roles: []string{"r", "root", "r"}})
 	role := encode(&authpb.Role{Name: []byte("r"), KeyPermission: []*authpb.Permission{
@@ -38,7 +37,7 @@ func FuzzRows(f *testing.F) {
 	})
 }
 
-// use does everything that a member may be asked for.
+// use calls the methods of s that a server would call.
 func use(s *Store, name, role string) {
 	who := Info{User: name, Revision: s.Revision()}
 	_, _ = s.Enable()

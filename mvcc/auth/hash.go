@@ -5,11 +5,10 @@ import (
 	"hash/fnv"
 )
 
-// Digest is a fingerprint of all that is replicated, equal on members that have applied the same entries; 0 while
-// nothing was ever changed.
+// Digest returns a hash of the replicated state. It is equal on members that have applied the same entries, and 0 if
+// the store has never been modified.
 func (s *Store) Digest() uint64 { return s.digest }
 
-// reckon computes the digest.
 func (s *Store) reckon() uint64 {
 	if s.revision == firstRevision {
 		return 0
@@ -31,7 +30,7 @@ func (s *Store) reckon() uint64 {
 	return h.Sum64()
 }
 
-// Hash is a fingerprint of the whole state, tokens included; 0 while nothing was ever changed.
+// Hash is like Digest, but also covers the tokens.
 func (s *Store) Hash() uint64 {
 	if len(s.tokens) == 0 {
 		return s.digest

@@ -6,17 +6,17 @@ import (
 	"sync"
 )
 
-// memo holds the results of slow password functions. A run that goes back in time calls them again, and a costly hash
-// takes a second. They are pure, so an old result is still right.
+// memo caches the results of bcrypt calls. Replaying a run repeats them, and one call can take a second at high cost.
+// The functions are pure, so cached results never become stale.
 var memo = struct {
-	sync.Mutex // runs live on several goroutines
+	sync.Mutex // simulations may run concurrently
 	known      map[[sha256.Size]byte]any
 }{known: map[[sha256.Size]byte]any{}}
 
-// remembered bounds the results; when it is reached, memo is cleared.
+// maxMemoEntries is the size at which memo is cleared.
 const remembered = 1024
 
-// once returns what work returns for some inputs, from memo if it is known.
+// memoize returns the cached result for inputs, or calls work and caches its result.
 func once[T any](work func() T, inputs ...[]byte) T {
 	var all []byte
 	for _, in := range inputs {

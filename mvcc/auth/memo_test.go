@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestHashesAreWorkedOutOnce counts how often work is done that was done before, and changes what it gave.
+// TestMemoize checks that results are cached, and that modifying a returned hash does not affect the cache.
 func TestHashesAreWorkedOutOnce(t *testing.T) {
 	runs := 0
 	work := func() int { runs++; return runs }

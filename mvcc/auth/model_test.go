@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// model is a naive store: what each role may do, and which roles each user has, as lists that are searched.
+// model is a naive reference implementation of Store that uses linear search.
 type model struct {
 	revision uint64
 	enabled  bool
@@ -17,7 +17,7 @@ type model struct {
 	roles    map[string][]Permission
 }
 
-// holds says whether a point of the order of keys is in a range of etcd's protocol.
+// holds reports whether point is in the range given by etcd's key and range_end.
 func holds(key, end, point []byte) bool {
 	switch {
 	case len(end) == 0:
@@ -28,8 +28,8 @@ func holds(key, end, point []byte) bool {
 	return bytes.Compare(point, key) >= 0 && bytes.Compare(point, end) < 0
 }
 
-// may says whether every point of a range is in some permission. Whether it is changes only where a range begins or
-// ends, so those are the points that are looked at.
+// may reports whether every key in a range is covered by some permission. Coverage changes only at the boundaries of
+// permissions, so only those are tested.
 func (m *model) may(user string, key, end []byte, a Access) bool {
 	roles, known := m.users[user]
 	if !m.enabled || slices.Contains(roles, Root) {
@@ -46,7 +46,7 @@ func (m *model) may(user string, key, end []byte, a Access) bool {
 		}
 	}
 	if openEnded(end) {
-		points = append(points, []byte("\xff\xff\xff\xff")) // behind all
+		points = append(points, []byte("\xff\xff\xff\xff")) // greater than all generated keys
 	}
 	return known && !slices.ContainsFunc(points, func(point []byte) bool {
 		asked := bytes.Equal(point, key) || len(end) > 0 && holds(key, end, point)
@@ -60,7 +60,7 @@ var (
 	someRole = rapid.SampledFrom([]string{Root, "r", "s"})
 )
 
-// someRange draws a key, a range, or everything from a key on.
+// someRange generates a single key, a bounded range or an open-ended range.
 func someRange(t *rapid.T) (key, end []byte) {
 	key = someKey.Draw(t, "key")
 	switch rapid.IntRange(0, 3).Draw(t, "shape") {
@@ -76,8 +76,8 @@ func someRange(t *rapid.T) (key, end []byte) {
 	return key, end
 }
 
-// TestModel: whatever changes users and roles, the same is allowed as by looking through all permissions; a clone goes
-// its own way; and a restart finds the same users and roles.
+// TestModel applies random changes and checks that permission checks agree with the model, that clones and views are
+// unaffected, and that a restart recovers the same users and roles.
 func TestModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s, f := New(Config{}), file{}
@@ -120,7 +120,7 @@ func TestModel(t *testing.T) {
 	})
 }
 
-// change does one random thing to the store, and to the model if the store says that it is done.
+// change applies one random operation to the store and, if it takes effect, to the model.
 func (m *model) change(t *rapid.T, s *Store) (rows []Row, err error) {
 	user, role := someUser.Draw(t, "user"), someRole.Draw(t, "role")
 	key, end := someRange(t)
@@ -179,7 +179,7 @@ func (m *model) change(t *rapid.T, s *Store) (rows []Row, err error) {
 	return rows, err
 }
 
-// permits lists the permissions of a role as they are kept, also of root.
+// permits returns the stored permissions of a role, without RoleGet's special case for root.
 func (s *Store) permits(role string) ([]Permission, error) {
 	r := s.roles.get(role)
 	if r == nil {

@@ -9,25 +9,25 @@ import (
 	"golang.org/x/crypto/blowfish" //nolint:staticcheck // bcrypt, which etcd's file has, is made of it
 )
 
-// SaltBytes is how many random bytes a hash needs.
+// SaltBytes is the length of a bcrypt salt.
 const SaltBytes = 16
 
-// The bcrypt costs that a login accepts; one more takes twice as long.
+// The range of accepted bcrypt costs. Each increment doubles the hashing time.
 const (
 	MinCost = bcrypt.MinCost
-	MaxCost = 14 // a second; bcrypt goes to 31, which takes days, and a db file may hold such a hash
+	MaxCost = 14 // about a second; an untrusted db file could specify up to 31, which takes days
 )
 
-// LongestPassword is how many bytes a password may have.
+// MaxPasswordLen is bcrypt's limit on the length of a password, in bytes.
 const LongestPassword = 72
 
-// alphabet is bcrypt's own order of the characters of base64.
+// alphabet is bcrypt's variant of base64.
 var alphabet = base64.NewEncoding("./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789").
 	WithPadding(base64.NoPadding)
 
-// HashPassword is the bcrypt hash of a password, as etcd keeps it. golang.org/x/crypto/bcrypt draws the salt itself;
-// here the caller gives it, so that a run is the same every time. The error is bcrypt's for a password that is too
-// long.
+// HashPassword returns the bcrypt hash of password, as etcd stores it. Unlike golang.org/x/crypto/bcrypt, it takes the
+// salt as an argument, so that runs are reproducible. It returns bcrypt.ErrPasswordTooLong if password exceeds
+// MaxPasswordLen.
 func HashPassword(password string, salt [SaltBytes]byte, cost int) ([]byte, error) {
 	if len(password) > LongestPassword {
 		return nil, bcrypt.ErrPasswordTooLong
@@ -36,11 +36,11 @@ func HashPassword(password string, salt [SaltBytes]byte, cost int) ([]byte, erro
 	return slices.Clone(hash), nil
 }
 
-// hashed is the hash of a password that is not too long.
+// bcryptHash hashes a password of at most MaxPasswordLen bytes.
 func hashed(password string, salt [SaltBytes]byte, cost int) []byte {
-	key := append([]byte(password), 0) // a zero at the end, as in the first bcrypt, which was written in C
+	key := append([]byte(password), 0) // bcrypt includes the trailing NUL of a C string
 	c, err := blowfish.NewSaltedCipher(key, salt[:])
-	if err != nil { // only for a key without a byte
+	if err != nil { // only if the key is empty
 		panic(err)
 	}
 	for range 1 << cost {
@@ -58,7 +58,7 @@ func hashed(password string, salt [SaltBytes]byte, cost int) []byte {
 	return fmt.Appendf(nil, "$2a$%02d$%s%s", cost, salted, alphabet.EncodeToString(text[:kept]))
 }
 
-// matches says whether a hash is that of a password. A hash above MaxCost matches no password.
+// matches reports whether hash is the hash of password. A hash with a cost above MaxCost never matches.
 func matches(hash []byte, password string) bool {
 	cost, err := bcrypt.Cost(hash)
 	return err == nil && cost <= MaxCost && once(func() bool {

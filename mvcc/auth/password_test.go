@@ -9,8 +9,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestHashPassword: the hash is the one that bcrypt makes with the same salt, and bcrypt knows the password again, and
-// no other.
+// TestHashPassword checks that HashPassword matches bcrypt for the same salt, and that the hash accepts only the
+// original password.
 func TestHashPassword(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		password := rapid.SliceOfN(rapid.Byte(), 0, 72).Draw(t, "password")

@@ -9,22 +9,22 @@ import (
 	"go.etcd.io/etcd/api/v3/authpb"
 )
 
-// span is the keys from begin up to end; an end of nil is behind all keys.
+// span is the key range [begin, end). A nil end is unbounded.
 type span struct{ begin, end []byte }
 
-// spans are disjoint, sorted, and do not touch.
+// spans is a sorted list of ranges that neither overlap nor touch.
 type spans []span
 
-// rights are the keys that the roles of one user cover.
+// userPerms holds the key ranges that a user's roles grant access to.
 type rights struct {
 	user        string
 	read, write spans
 }
 
-// openEnded says whether the end of a range, as etcd's protocol has it, is behind all keys.
+// openEnded reports whether end is the range_end "\x00", which means no upper bound.
 func openEnded(end []byte) bool { return len(end) == 1 && end[0] == 0 }
 
-// spanOf is the range of keys of a permission or a request: no end is one key.
+// spanOf converts etcd's key and range_end to a span. An empty end selects the single key.
 func spanOf(key, end []byte) span {
 	switch {
 	case len(end) == 0:
@@ -35,12 +35,12 @@ func spanOf(key, end []byte) span {
 	return span{key, end}
 }
 
-// valid says whether a permission is for any keys at all.
+// valid reports whether p describes a non-empty key range.
 func (p *Permission) valid() bool {
 	return len(p.Key) > 0 && (len(p.End) == 0 || openEnded(p.End) || bytes.Compare(p.Key, p.End) < 0)
 }
 
-// compareEnds orders ends of ranges, of which nil is the last.
+// compareEnds compares two range ends. Nil sorts last.
 func compareEnds(a, b []byte) int {
 	switch {
 	case a == nil && b == nil:
@@ -53,7 +53,7 @@ func compareEnds(a, b []byte) int {
 	return bytes.Compare(a, b)
 }
 
-// union joins ranges that overlap or touch.
+// union merges ranges that overlap or touch.
 func union(all []span) (out spans) {
 	slices.SortStableFunc(all, func(a, b span) int { return bytes.Compare(a.begin, b.begin) })
 	for _, x := range all {
@@ -67,7 +67,7 @@ func union(all []span) (out spans) {
 	return out
 }
 
-// cover says whether s holds all keys of x. An empty range is covered if its first key would be.
+// cover reports whether s contains every key in x. An empty x is covered if s contains x.begin.
 func (s spans) cover(x span) bool {
 	i, found := slices.BinarySearchFunc(s, x.begin, func(a span, key []byte) int { return bytes.Compare(a.begin, key) })
 	if !found {
@@ -76,7 +76,7 @@ func (s spans) cover(x span) bool {
 	return i >= 0 && compareEnds(x.begin, s[i].end) < 0 && compareEnds(x.end, s[i].end) <= 0
 }
 
-// renew computes the rights of all users again (etcd's rangePermCache).
+// refreshPermCache recomputes the permissions of all users (etcd's rangePermCache).
 func (s *Store) renew() {
 	s.rights = make([]rights, 0, len(s.users))
 	for _, u := range s.users {
@@ -84,7 +84,7 @@ func (s *Store) renew() {
 	}
 }
 
-// merge joins the permissions of all roles of a user.
+// merge returns the union of the permissions of u's roles.
 func (s *Store) merge(u *authpb.User) rights {
 	var read, write []span
 	for _, name := range u.Roles {
@@ -101,7 +101,7 @@ func (s *Store) merge(u *authpb.User) rights {
 	return rights{string(u.Name), union(read), union(write)}
 }
 
-// covered says whether the rights of a user, as renew last computed them, cover a range.
+// covered reports whether the user's cached permissions grant access a to the range.
 func (s *Store) covered(user string, key, end []byte, a Access) bool {
 	i, ok := slices.BinarySearchFunc(s.rights, user, func(r rights, user string) int { return cmp.Compare(r.user, user) })
 	if !ok {
@@ -113,7 +113,8 @@ func (s *Store) covered(user string, key, end []byte, a Access) bool {
 	return s.rights[i].write.cover(spanOf(key, end))
 }
 
-// byKey sorts permissions as etcd does: by key alone and with sort.Sort, whose order of equal keys reaches the file.
+// byKey sorts permissions by key only. It must be used with sort.Sort, as in etcd, because the order of equal keys is
+// visible in the backend.
 type byKey []*authpb.Permission
 
 func (p byKey) Len() int           { return len(p) }

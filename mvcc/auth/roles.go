@@ -7,26 +7,26 @@ import (
 	"go.etcd.io/etcd/api/v3/authpb"
 )
 
-// Permission lets a role read or write a key or a range of keys; End is as in etcd's protocol.
+// Permission grants a role access to a key or a key range. End is etcd's range_end.
 type Permission struct {
 	Access   Access
 	Key, End []byte
 }
 
-// Access is what a permission allows; the numbers are etcd's.
+// Access is the type of a permission. Its values match authpb.Permission_Type.
 type Access uint8
 
-// The kinds of access.
+// The permission types.
 const (
 	Read Access = iota
 	Write
 	ReadWrite
 )
 
-// String is etcd's name of the access.
+// String returns etcd's name for a.
 func (a Access) String() string { return authpb.Permission_Type(a).String() }
 
-// RoleAdd adds a role that may do nothing. Errors are ErrRoleEmpty and ErrRoleAlreadyExist.
+// RoleAdd adds a role with no permissions. Errors are ErrRoleEmpty and ErrRoleAlreadyExist.
 func (s *Store) RoleAdd(name string) ([]Row, error) {
 	switch {
 	case name == "":
@@ -37,8 +37,8 @@ func (s *Store) RoleAdd(name string) ([]Row, error) {
 	return s.putRole(&authpb.Role{Name: []byte(name)}), nil
 }
 
-// RoleDelete removes a role and takes it from all users. Errors are ErrRoleNotFound, and ErrInvalidAuthMgmt for root
-// while authentication is enabled.
+// RoleDelete deletes a role and revokes it from all users. Errors are ErrRoleNotFound, and ErrInvalidAuthMgmt for the
+// root role while authentication is enabled.
 func (s *Store) RoleDelete(name string) ([]Row, error) {
 	switch {
 	case s.enabled && name == Root:
@@ -59,7 +59,7 @@ func (s *Store) RoleDelete(name string) ([]Row, error) {
 }
 
 // RoleGrantPermission adds a permission to a role, or replaces the one for the same range. Errors are
-// ErrPermissionNotGiven, ErrInvalidAuthMgmt for no range of keys, and ErrRoleNotFound.
+// ErrPermissionNotGiven, ErrInvalidAuthMgmt for an empty key range, and ErrRoleNotFound.
 func (s *Store) RoleGrantPermission(name string, p *Permission) ([]Row, error) {
 	if p == nil {
 		return nil, ErrPermissionNotGiven
@@ -73,8 +73,8 @@ func (s *Store) RoleGrantPermission(name string, p *Permission) ([]Row, error) {
 	}
 	next := &authpb.Role{Name: r.Name, KeyPermission: slices.Clone(r.KeyPermission)}
 	one := &authpb.Permission{PermType: authpb.Permission_Type(p.Access), Key: p.Key, RangeEnd: p.End}
-	// etcd looks at the first permission with this key only: of several ranges from one key all but the first are
-	// granted a second time, not changed.
+	// etcd examines only the first permission with this key. If several ranges start at the same key, granting any but the
+	// first adds a duplicate instead of updating it.
 	at, _ := slices.BinarySearchFunc(next.KeyPermission, p.Key, func(x *authpb.Permission, key []byte) int {
 		return bytes.Compare(x.Key, key)
 	})
@@ -87,7 +87,7 @@ func (s *Store) RoleGrantPermission(name string, p *Permission) ([]Row, error) {
 	return s.putRole(next), nil
 }
 
-// RoleRevokePermission takes a permission from a role. Errors are ErrRoleNotFound and ErrPermissionNotGranted.
+// RoleRevokePermission removes a permission from a role. Errors are ErrRoleNotFound and ErrPermissionNotGranted.
 func (s *Store) RoleRevokePermission(name string, key, end []byte) ([]Row, error) {
 	r := s.roles.get(name)
 	if r == nil {
@@ -102,7 +102,7 @@ func (s *Store) RoleRevokePermission(name string, key, end []byte) ([]Row, error
 	return s.putRole(&authpb.Role{Name: r.Name, KeyPermission: left}), nil
 }
 
-// RoleGet lists what a role may do. The role root, if it was added, may do everything. The error is ErrRoleNotFound.
+// RoleGet returns the permissions of a role, or ErrRoleNotFound. The root role, if it exists, has access to all keys.
 func (s *Store) RoleGet(name string) ([]Permission, error) {
 	r := s.roles.get(name)
 	switch {
@@ -114,10 +114,10 @@ func (s *Store) RoleGet(name string) ([]Permission, error) {
 	return permissions(r), nil
 }
 
-// RoleList lists the names of all roles, sorted.
+// RoleList returns the sorted names of all roles.
 func (s *Store) RoleList() []string { return s.roles.names() }
 
-// putRole stores a role and makes the next revision.
+// putRole stores r and increments the auth revision.
 func (s *Store) putRole(r *authpb.Role) []Row {
 	s.roles = s.roles.with(r)
 	return s.commit(roleRow(r))

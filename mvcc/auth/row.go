@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Bucket names a bucket of etcd's file.
+// Bucket is the name of a backend bucket.
 type Bucket string
 
 // The buckets that hold users and roles.
@@ -19,13 +19,13 @@ const (
 	BucketRoles Bucket = "authRoles"
 )
 
-// Row is a row of one of the buckets; one without a value is to be deleted.
+// Row is a key-value pair to write to a bucket. A nil Value means that the key must be deleted.
 type Row struct {
 	Bucket     Bucket
 	Key, Value []byte
 }
 
-// The rows of the bucket auth.
+// Keys of the auth bucket.
 const (
 	keyEnabled  = "authEnabled"  // 1 byte
 	keyRevision = "authRevision" // 8 bytes big-endian
@@ -46,7 +46,7 @@ func revisionRow(revision uint64) Row {
 func userRow(u *authpb.User) Row { return Row{BucketUsers, u.Name, encode(u)} }
 func roleRow(r *authpb.Role) Row { return Row{BucketRoles, r.Name, encode(r)} }
 
-// encode never returns nil: a row without a value would be deleted.
+// encode marshals m. It never returns nil, which in a Row would mean deletion.
 func encode(m proto.Message) []byte {
 	data, err := proto.MarshalOptions{Deterministic: true}.MarshalAppend([]byte{}, m)
 	if err != nil {
@@ -55,10 +55,10 @@ func encode(m proto.Message) []byte {
 	return data
 }
 
-// Rows calls row for every row of a bucket of a file, in order of key.
+// RowScanner calls row for every key-value pair in a backend bucket, in key order.
 type Rows func(b Bucket, row func(key, value []byte) error) error
 
-// Open returns a store with the users and roles of its member's file.
+// Open loads a store from the member's backend.
 func Open(c Config, rows Rows) (*Store, error) {
 	s := New(c)
 	err := errors.Join(rows(BucketAuth, s.readState), rows(BucketUsers, s.readUser), rows(BucketRoles, s.readRole))
@@ -70,7 +70,7 @@ func Open(c Config, rows Rows) (*Store, error) {
 	return s, nil
 }
 
-// Recover replaces all users and roles by those of a leader's file. Tokens stay, as in etcd.
+// Recover replaces all users and roles with those in a snapshot. Tokens are kept, as in etcd.
 func (s *Store) Recover(rows Rows) error {
 	next, err := Open(s.config, rows)
 	if err != nil {

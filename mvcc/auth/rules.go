@@ -1,8 +1,8 @@
 package auth
 
-// Rules are the rules of users and roles that may be switched off, to see what they are for. The zero value has all of
-// them in force. Each is read at the one place where it acts.
+// Rules disables safety rules of the auth store, to demonstrate why they are needed. The zero value enables all rules.
+// Each field describes the faulty behavior that it turns on.
 type Rules struct {
-	// after a snapshot, rights stay as they were computed before
+	// the permission cache is not refreshed after a snapshot is applied
 	StaleRights bool `rule:"auth-cache-renewed" source:"etcd authStore.Recover; issues 14571, 11651"`
 }

@@ -9,8 +9,8 @@ import (
 	"etcdscope/cluster/config/rule"
 )
 
-// TestStaleRights: a member that got a snapshot, but keeps the rights of the users that it had before, refuses what the
-// others allow, until users or roles change the next time.
+// TestStalePermCache checks that a member that keeps its old permission cache after a snapshot rejects permitted
+// requests until the next change to users or roles.
 func TestStaleRights(t *testing.T) {
 	leader, f := New(Config{}), file{}
 	do := func(rows []Row, err error) {
@@ -32,7 +32,7 @@ func TestStaleRights(t *testing.T) {
 		if err := rule.Switch(&rules, "auth-cache-renewed", on); err != nil {
 			t.Fatal(err)
 		}
-		s := New(Config{}) // it runs, and has applied nothing yet
+		s := New(Config{}) // a running member that has applied nothing yet
 		s.SetRules(rules)
 		if err := s.Recover(f.read); err != nil || s.Digest() != leader.Digest() {
 			t.Fatal("other users and roles", err)
@@ -51,7 +51,7 @@ func TestStaleRights(t *testing.T) {
 	}
 }
 
-// TestUnknownAccess: a permission of a type that only a later etcd knows allows nothing.
+// TestUnknownAccess checks that a permission of an unknown type grants nothing.
 func TestUnknownAccess(t *testing.T) {
 	role := &authpb.Role{Name: []byte("r"), KeyPermission: []*authpb.Permission{{PermType: 7, Key: []byte("k")}}}
 	user := &authpb.User{Name: []byte("alice"), Roles: []string{"r"}}
@@ -69,7 +69,7 @@ func TestUnknownAccess(t *testing.T) {
 	}
 }
 
-// TestDamagedRows: a file whose rows cannot be right is refused.
+// TestDamagedRows checks that Open rejects malformed rows.
 func TestDamagedRows(t *testing.T) {
 	for _, row := range []Row{
 		{BucketAuth, []byte(keyRevision), []byte{1}},

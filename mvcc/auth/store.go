@@ -7,25 +7,25 @@ import (
 	"go.etcd.io/etcd/api/v3/authpb"
 )
 
-// Root is the name of the user that must exist before authentication is enabled, and of the role that may do
-// everything.
+// Root is the name of the user that must exist before authentication is enabled, and of the role that has all
+// permissions.
 const Root = "root"
 
-// Time is a moment of the caller's virtual time.
+// Time is a point in the caller's virtual time.
 type Time int64
 
-// TokenTTL is how long etcd keeps an unused token, in seconds.
+// TokenTTL is the lifetime of an unused token, in seconds. It is etcd's default.
 const TokenTTL = 300
 
-// Config of a store; zero values are etcd's.
+// Config configures a Store.
 type Config struct {
-	Second Time // units of Time in a second; 0: 1,000,000
+	Second Time // units of Time per second; defaults to 1,000,000
 	Rules  Rules
 }
 
 const defaultSecond = 1_000_000
 
-// Store holds the users and roles of one member. It is copy-on-write: clones and views share both lists.
+// Store holds the users and roles of one member. It is copy-on-write: clones and views share both tables.
 type Store struct {
 	config   Config
 	enabled  bool
@@ -33,17 +33,17 @@ type Store struct {
 	users    book[*authpb.User]
 	roles    book[*authpb.Role]
 
-	rights []rights // of each user, in order of name
-	tokens []token  // in order of text
+	rights []rights // sorted by user name
+	tokens []token  // sorted by text
 
-	digest uint64 // of what is replicated; 0: nothing was ever changed
-	view   *View  // the last View; nil after a change
+	digest uint64 // see Digest
+	view   *View  // cached result of View, or nil
 }
 
-// firstRevision is the revision of a store in which nothing was ever changed.
+// firstRevision is the auth revision of a store that has never been modified.
 const firstRevision = 1
 
-// New returns a store without users and roles, and with authentication off: every client may do everything.
+// New returns an empty store with authentication disabled.
 func New(c Config) *Store {
 	c.Second = cmp.Or(c.Second, defaultSecond)
 	return &Store{config: c, revision: firstRevision}
@@ -56,17 +56,18 @@ func (s *Store) Clone() *Store {
 	return &c
 }
 
-// SetRules switches rules on or off from now on; what was done under the old ones stays.
+// SetRules replaces the rules for subsequent operations.
 func (s *Store) SetRules(rules Rules) { s.config.Rules = rules }
 
-// Enabled says whether authentication is on: clients must log in.
+// Enabled reports whether authentication is enabled.
 func (s *Store) Enabled() bool { return s.enabled }
 
-// Revision counts the changes of users and roles.
+// Revision returns the auth revision, which increases with every change to users or roles.
 func (s *Store) Revision() uint64 { return s.revision }
 
-// Enable turns authentication on: requests without a user are refused. The user root must exist and have the role root,
-// or no user could change users and roles. Errors are ErrRootUserNotExist and ErrRootRoleNotExist.
+// Enable turns authentication on, after which unauthenticated requests are rejected. The root user must exist and have
+// the root role, or the cluster could no longer be administered. Errors are ErrRootUserNotExist and
+// ErrRootRoleNotExist.
 func (s *Store) Enable() ([]Row, error) {
 	if s.enabled {
 		return nil, nil
@@ -84,7 +85,7 @@ func (s *Store) Enable() ([]Row, error) {
 	return []Row{enabledRow(true)}, nil
 }
 
-// Disable turns authentication off, and forgets all tokens.
+// Disable turns authentication off and invalidates all tokens.
 func (s *Store) Disable() []Row {
 	if !s.enabled {
 		return nil
@@ -93,7 +94,7 @@ func (s *Store) Disable() []Row {
 	return s.commit(enabledRow(false))
 }
 
-// commit makes a new revision for a change, and adds its row. Any change may affect rights, so all are computed again.
+// commit increments the auth revision, refreshes the permission cache, and appends the revision's row to rows.
 func (s *Store) commit(rows ...Row) []Row {
 	s.revision++
 	s.renew()
@@ -105,7 +106,7 @@ func (s *Store) changed() {
 	s.digest, s.view = s.reckon(), nil
 }
 
-// isRoot says whether a user has the role that may do everything.
+// isRoot reports whether u has the root role.
 func isRoot(u *authpb.User) bool {
 	_, ok := slices.BinarySearch(u.Roles, Root)
 	return ok

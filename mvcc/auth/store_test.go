@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 )
 
-// file is what the rows of a store are in its member's file.
+// file is an in-memory stand-in for the backend.
 type file map[Bucket]map[string][]byte
 
 func (f file) write(rows []Row) {
@@ -45,7 +45,7 @@ type script struct {
 	file  file
 }
 
-// TestStore plays testdata/store. One line is one command; what it answers follows it.
+// TestStore runs the scripts in testdata/store. Each input line is one command.
 func TestStore(t *testing.T) {
 	datadriven.Walk(t, "testdata/store", func(t *testing.T, path string) {
 		s := &script{store: New(Config{Second: 1}), file: file{}}
@@ -62,7 +62,7 @@ func TestStore(t *testing.T) {
 	})
 }
 
-// line carries out a command; ranges of keys are KEY, KEY..END or KEY.. up to the end of all keys.
+// line executes one command. Key ranges are written KEY, KEY..END, or KEY.. for an open end.
 func (s *script) line(t *testing.T, out *strings.Builder, words []string) error {
 	if rows, changed, err := s.change(words); changed {
 		s.file.write(rows)
@@ -106,7 +106,7 @@ func (s *script) line(t *testing.T, out *strings.Builder, words []string) error 
 	return nil
 }
 
-// change carries out a command that writes rows.
+// change executes a command that writes rows.
 func (s *script) change(words []string) (rows []Row, changed bool, err error) {
 	w := append(words, "", "", "")
 	key, end := keys(w[3])
@@ -143,7 +143,7 @@ func (s *script) change(words []string) (rows []Row, changed bool, err error) {
 	return rows, true, err
 }
 
-// may asks whether a user may do something with a range of keys, with the newest revision or an older one.
+// may checks a user's permission for a key range, at the current auth revision or at a given one.
 func (s *script) may(out *strings.Builder, w []string) (err error) {
 	who := Info{User: w[1], Revision: s.store.Revision()}
 	if w[4] != "" {

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// token is what a client shows after a login. A member keeps its tokens in memory only.
+// token is an etcd simple token, which a client presents after authenticating. Tokens are not persisted.
 type token struct {
 	text, user string
 	expiry     Time
@@ -20,7 +20,7 @@ const (
 	tokenLength = 16
 )
 
-// TokenPrefix makes the letters of a token; draw gives one random number for each.
+// TokenPrefix returns the random part of a token. It calls random once for each letter.
 func TokenPrefix(draw func(i int) uint64) string {
 	var b [tokenLength]byte
 	for i := range b {
@@ -29,8 +29,8 @@ func TokenPrefix(draw func(i int) uint64) string {
 	return string(b[:])
 }
 
-// CheckPassword compares a password with that of a user, and returns the revision at which it did. Errors are
-// ErrAuthNotEnabled, ErrAuthFailed and ErrNoPasswordUser.
+// CheckPassword verifies a user's password and returns the current auth revision. Errors are ErrAuthNotEnabled,
+// ErrAuthFailed and ErrNoPasswordUser.
 func (s *Store) CheckPassword(user, password string) (revision uint64, err error) {
 	u := s.users.get(user)
 	switch {
@@ -46,8 +46,8 @@ func (s *Store) CheckPassword(user, password string) (revision uint64, err error
 	return s.revision, nil
 }
 
-// Authenticate gives a token to a user whose password was right; index is that of the log entry, so that no two
-// tokens are the same. Errors are ErrAuthNotEnabled and ErrAuthFailed.
+// Authenticate issues a token to a user whose password has been verified. index is the index of the log entry, which
+// makes the token unique. Errors are ErrAuthNotEnabled and ErrAuthFailed.
 func (s *Store) Authenticate(user, prefix string, index uint64, now Time) (string, error) {
 	u := s.users.get(user)
 	switch {
@@ -64,15 +64,16 @@ func (s *Store) Authenticate(user, prefix string, index uint64, now Time) (strin
 	return text, nil
 }
 
-// TokenIndex returns the index of the log entry that made a token: a member that has not applied it does not know the
-// token yet. ok is false for a text that cannot be a token.
+// TokenIndex returns the index of the log entry that issued a token. A member cannot validate the token until it has
+// applied that entry. ok is false if text is malformed.
 func TokenIndex(text string) (index uint64, ok bool) {
 	prefix, number, _ := strings.Cut(text, ".")
 	index, err := strconv.ParseUint(number, 10, 64)
 	return index, err == nil && prefix != text
 }
 
-// Who returns the user of a token, and extends the life of the token. The error is ErrInvalidAuthToken.
+// AuthInfoFromToken returns the user that a token belongs to and resets the token's TTL. It returns ErrInvalidAuthToken
+// if the token is unknown or has expired.
 func (s *Store) Who(text string, now Time) (Info, error) {
 	i, ok := s.token(text)
 	if !ok || now > s.tokens[i].expiry {
@@ -86,7 +87,7 @@ func (s *Store) token(text string) (int, bool) {
 	return slices.BinarySearchFunc(s.tokens, text, func(t token, text string) int { return cmp.Compare(t.text, text) })
 }
 
-// forget removes the tokens of a user.
+// invalidateTokens removes all tokens of a user.
 func (s *Store) forget(user string) {
 	s.tokens = slices.DeleteFunc(s.tokens, func(t token) bool { return t.user == user })
 }

@@ -6,8 +6,8 @@ import (
 	"go.etcd.io/etcd/api/v3/authpb"
 )
 
-// UserAdd adds a user with the hash of a password, or one that can never log in with one. Errors are ErrUserEmpty and
-// ErrUserAlreadyExist.
+// UserAdd adds a user with the given password hash. If noPassword is set, the user cannot authenticate with a password.
+// Errors are ErrUserEmpty and ErrUserAlreadyExist.
 func (s *Store) UserAdd(name string, hash []byte, noPassword bool) ([]Row, error) {
 	switch {
 	case name == "":
@@ -22,8 +22,8 @@ func (s *Store) UserAdd(name string, hash []byte, noPassword bool) ([]Row, error
 	}), nil
 }
 
-// UserDelete removes a user with all tokens. Errors are ErrUserNotFound, and ErrInvalidAuthMgmt
-// for root while authentication is enabled.
+// UserDelete deletes a user and invalidates the user's tokens. Errors are ErrUserNotFound, and ErrInvalidAuthMgmt for
+// root while authentication is enabled.
 func (s *Store) UserDelete(name string) ([]Row, error) {
 	switch {
 	case s.enabled && name == Root:
@@ -36,7 +36,7 @@ func (s *Store) UserDelete(name string) ([]Row, error) {
 	return s.commit(Row{Bucket: BucketUsers, Key: []byte(name)}), nil
 }
 
-// UserChangePassword gives a user another password, and removes the tokens. The error is ErrUserNotFound.
+// UserChangePassword sets a user's password hash and invalidates the user's tokens. The only error is ErrUserNotFound.
 func (s *Store) UserChangePassword(name string, hash []byte) ([]Row, error) {
 	u := s.users.get(name)
 	if u == nil {
@@ -50,8 +50,8 @@ func (s *Store) UserChangePassword(name string, hash []byte) ([]Row, error) {
 	return s.putUser(next), nil
 }
 
-// UserGrantRole gives a user a role; one that the user has changes nothing. The role root need not exist. Errors are
-// ErrUserNotFound and ErrRoleNotFound.
+// UserGrantRole grants a role to a user. It does nothing if the user already has the role. The root role can be granted
+// without having been added. Errors are ErrUserNotFound and ErrRoleNotFound.
 func (s *Store) UserGrantRole(name, role string) ([]Row, error) {
 	u := s.users.get(name)
 	switch {
@@ -67,8 +67,8 @@ func (s *Store) UserGrantRole(name, role string) ([]Row, error) {
 	return s.putUser(withRoles(u, slices.Insert(slices.Clone(u.Roles), at, role))), nil
 }
 
-// UserRevokeRole takes a role from a user. Errors are ErrUserNotFound, ErrRoleNotGranted, and ErrInvalidAuthMgmt for
-// root's role root while authentication is enabled.
+// UserRevokeRole revokes a role from a user. Errors are ErrUserNotFound, ErrRoleNotGranted, and ErrInvalidAuthMgmt for
+// revoking the root role from the root user while authentication is enabled.
 func (s *Store) UserRevokeRole(name, role string) ([]Row, error) {
 	u := s.users.get(name)
 	switch {
@@ -82,7 +82,7 @@ func (s *Store) UserRevokeRole(name, role string) ([]Row, error) {
 	return s.putUser(withRoles(u, without(u.Roles, role))), nil
 }
 
-// UserGet lists the roles of a user, sorted. The error is ErrUserNotFound.
+// UserGet returns the sorted roles of a user, or ErrUserNotFound.
 func (s *Store) UserGet(name string) ([]string, error) {
 	u := s.users.get(name)
 	if u == nil {
@@ -91,16 +91,16 @@ func (s *Store) UserGet(name string) ([]string, error) {
 	return u.Roles, nil
 }
 
-// UserList lists the names of all users, sorted.
+// UserList returns the sorted names of all users.
 func (s *Store) UserList() []string { return s.users.names() }
 
-// HasRole says whether there is such a user with such a role.
+// HasRole reports whether user exists and has role.
 func (s *Store) HasRole(user, role string) bool {
 	u := s.users.get(user)
 	return u != nil && slices.Contains(u.Roles, role)
 }
 
-// putUser stores a user and makes the next revision.
+// putUser stores u and increments the auth revision.
 func (s *Store) putUser(u *authpb.User) []Row {
 	s.users = s.users.with(u)
 	return s.commit(userRow(u))

@@ -2,30 +2,30 @@ package auth
 
 import "slices"
 
-// View is a store at one moment. It stays valid when the store moves on.
+// View is an immutable snapshot of a Store.
 type View struct {
 	Enabled  bool
 	Revision uint64
-	Users    []User // in order of name
-	Roles    []Role // in order of name
-	Tokens   int    // that the member keeps; some may have expired
-	Digest   uint64 // of all that is replicated
+	Users    []User // sorted by name
+	Roles    []Role // sorted by name
+	Tokens   int    // number of tokens in memory, including expired ones
+	Digest   uint64 // see Store.Digest
 }
 
-// User is what may be drawn or asked of one user.
+// User describes one user in a View.
 type User struct {
 	Name       string
 	Roles      []string // sorted
 	NoPassword bool
 }
 
-// Role is what may be drawn or asked of one role.
+// Role describes one role in a View.
 type Role struct {
 	Name        string
 	Permissions []Permission
 }
 
-// View returns what may be drawn; it is immutable.
+// View returns an immutable snapshot of the store.
 func (s *Store) View() *View {
 	if s.view != nil {
 		return s.view
@@ -41,7 +41,7 @@ func (s *Store) View() *View {
 	return v
 }
 
-// MayWrite says whether the roles of a user let him write a key, or a range of keys; end is as in etcd's protocol.
+// CanWrite reports whether the user's roles permit writing a key or key range. end is etcd's range_end.
 func (v *View) MayWrite(user string, key, end []byte) bool {
 	i := slices.IndexFunc(v.Users, func(u User) bool { return u.Name == user })
 	if !v.Enabled || i >= 0 && slices.Contains(v.Users[i].Roles, Root) {

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Detach frees a key from its lease, if it has one.
+// Detach detaches a key from its lease, if it has one.
 func (r *Lessor) Detach(key string) {
 	a, ok := r.owners.Delete(attachment{key: key})
 	if ok {
@@ -14,8 +14,8 @@ func (r *Lessor) Detach(key string) {
 	}
 }
 
-// Assign follows a change of a key: a put attaches it to the lease of the put (0: to none), and a delete (lease 0)
-// detaches it. A lease that does not exist leaves the key without one.
+// Assign attaches key to lease id, replacing any previous attachment. If id is 0 or does not exist, the key is left
+// without a lease. Call it after every put, and with id 0 after every delete.
 func (r *Lessor) Assign(key string, id ID) {
 	if old := r.Of(key); old == id {
 		return
@@ -28,13 +28,13 @@ func (r *Lessor) Assign(key string, id ID) {
 	}
 }
 
-// Of returns the lease of a key; 0: none.
+// GetLease returns the lease that key is attached to, or 0.
 func (r *Lessor) Of(key string) ID {
 	a, _ := r.owners.Get(attachment{key: key})
 	return a.id
 }
 
-// Keys lists the keys of a lease, sorted.
+// Keys returns the sorted keys attached to a lease.
 func (r *Lessor) Keys(id ID) (keys []string) {
 	r.keys.AscendGreaterOrEqual(attachment{id: id}, func(a attachment) bool {
 		if a.id == id {
@@ -45,7 +45,7 @@ func (r *Lessor) Keys(id ID) (keys []string) {
 	return keys
 }
 
-// shuffle puts keys into an order that differs between members, as the order of a map does.
+// shuffle sorts keys in an order that differs between members, to simulate map iteration order.
 func shuffle(keys []string, member uint64) {
 	slices.SortStableFunc(keys, func(a, b string) int {
 		return cmp.Compare(digest(member).text(a), digest(member).text(b))

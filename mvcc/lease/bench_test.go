@@ -19,7 +19,7 @@ func crowd(b *testing.B, n lease.ID) *lease.Lessor {
 	return r
 }
 
-// BenchmarkRenew is a keep-alive among 10,000 leases; "cloned" with a checkpoint of the run before each.
+// BenchmarkRenew measures a keep-alive among 10,000 leases, optionally with a Clone before each.
 func BenchmarkRenew(b *testing.B) {
 	for _, cloned := range []bool{false, true} {
 		b.Run(fmt.Sprintf("cloned=%v", cloned), func(b *testing.B) {
@@ -38,7 +38,7 @@ func BenchmarkRenew(b *testing.B) {
 	}
 }
 
-// BenchmarkAssign is a put that moves a key from one lease to another.
+// BenchmarkAssign measures moving a key from one lease to another.
 func BenchmarkAssign(b *testing.B) {
 	r, keys := crowd(b, 1000), make([]string, 5000)
 	for i := range keys {
@@ -51,7 +51,7 @@ func BenchmarkAssign(b *testing.B) {
 	}
 }
 
-// BenchmarkPromote is a leader that finds 10,000 leases, and spreads them.
+// BenchmarkPromote measures a promotion that spreads out the expiries of 10,000 leases.
 func BenchmarkPromote(b *testing.B) {
 	r := crowd(b, 10_000)
 	b.ReportAllocs()

@@ -1,19 +1,20 @@
 package lease
 
-// CheckpointBatch is how many leases etcd puts into one checkpoint request.
+// CheckpointBatch is the maximum number of leases in one checkpoint request, as in etcd.
 const CheckpointBatch = 1000
 
-// Checkpoint says how many seconds a lease has left. A leader replicates it, because the next leader would give the
-// lease its whole time again. 0 withdraws the one before.
+// Checkpoint records the remaining TTL of a lease, in seconds. The leader replicates it so that the next leader does
+// not reset the lease to its full TTL. A value of 0 clears the previous checkpoint.
 type Checkpoint struct {
 	ID        ID
 	Remaining int64
 }
 
-// plan plans the next checkpoint of a lease whose time was just set.
+// scheduleCheckpoint schedules the next checkpoint of a lease whose expiry was just set.
 func (r *Lessor) plan(l *lease, now Time) { r.planFrom(l, l.left(), now) }
 
-// planFrom plans the next checkpoint; a lease that has no more left than the interval needs none.
+// scheduleCheckpointFor schedules the next checkpoint of a lease with left seconds remaining. None is needed if that is
+// within the checkpoint interval.
 func (r *Lessor) planFrom(l *lease, left int64, now Time) {
 	next := Forever
 	if r.counts() && left > r.config.CheckpointInterval && r.config.Checkpoints {
@@ -22,7 +23,7 @@ func (r *Lessor) planFrom(l *lease, left int64, now Time) {
 	r.checkpoints.move(l, &l.checkpoint, next)
 }
 
-// SetCheckpoints says whether checkpoints are made from now on.
+// SetCheckpoints enables or disables checkpointing.
 func (r *Lessor) SetCheckpoints(on bool, now Time) {
 	if r.config.Checkpoints == on {
 		return
@@ -33,8 +34,8 @@ func (r *Lessor) SetCheckpoints(on bool, now Time) {
 	}
 }
 
-// DueCheckpoints returns up to limit checkpoints (0: CheckpointBatch) that are to be proposed. The next ones are
-// planned at once, in case that a proposal is lost, and again when it is applied.
+// DueCheckpoints returns up to limit checkpoints to propose (CheckpointBatch if limit is 0). It schedules each lease's
+// next checkpoint immediately, in case the proposal is lost. Applying the checkpoint reschedules it.
 func (r *Lessor) DueCheckpoints(now Time, limit int) (due []Checkpoint) {
 	if limit <= 0 {
 		limit = CheckpointBatch
@@ -54,13 +55,13 @@ func (r *Lessor) DueCheckpoints(now Time, limit int) (due []Checkpoint) {
 	return due
 }
 
-// NextCheckpoint returns when DueCheckpoints has something to return; ok is false when that is never.
+// NextCheckpoint returns the time at which the next checkpoint is due. ok is false if none is scheduled.
 func (r *Lessor) NextCheckpoint() (at Time, ok bool) {
 	l, at := r.first(r.checkpoints, (*lease).checkpointAt)
 	return at, l != nil
 }
 
-// Checkpoint applies a checkpoint and returns the lease's row. The error is ErrNotFound.
+// Checkpoint applies a checkpoint and returns the lease's updated row, or ErrNotFound.
 func (r *Lessor) Checkpoint(c Checkpoint, now Time) (Row, error) {
 	l := r.find(c.ID)
 	if l == nil {

@@ -1,10 +1,10 @@
-// Package lease keeps the leases of one member: how long each lives, and which keys die with it.
+// Package lease implements etcd's lessor, which tracks the TTL and the attached keys of each lease.
 //
-// Only the member that leads counts time; on the others no lease expires. Time alone deletes nothing: the
-// leader proposes a revoke, and all members delete the keys when they apply it. What a lease keeps in the file is
-// returned as rows, which the caller writes in the transaction of the entry that it applies.
+// Leases expire only on the primary lessor, which is the leader's. Expiry itself deletes nothing: the leader proposes a
+// revoke, and every member deletes the keys when it applies that entry. Methods that change persistent state return
+// backend rows, which the caller must write in the same transaction as the entry being applied.
 //
-// The package reads no clock: the caller passes the time, in units of its own. It knows no store and no raft.
+// The caller supplies the time, in units of its choice. The package does not depend on packages mvcc or raft.
 //
-// Start reading at lessor.go, then promote.go (a new leader), expiry.go (deadlines) and checkpoint.go (what it knows).
+// Start reading at lessor.go, then promote.go (leader changes), expiry.go and checkpoint.go.
 package lease

@@ -1,15 +1,15 @@
 package lease
 
-// etcd's numbers of the revoke loop (lease/lessor.go).
+// Parameters of the revoke loop, from etcd's lease/lessor.go.
 const (
-	RevokeBatch  = 500 // leases that one round proposes to revoke
-	retrySeconds = 3   // until an unanswered revoke is proposed again
+	RevokeBatch  = 500 // maximum number of leases revoked per round
+	retrySeconds = 3   // delay before a revoke is proposed again
 )
 
-// counts says whether leases have deadlines on this member: only the leader may find one expired.
+// tracksExpiry reports whether leases expire on this member. Normally they do so only on the leader.
 func (r *Lessor) counts() bool { return r.primary || r.config.Rules.EverybodyExpires }
 
-// refresh sets the deadline of a lease to what it has left, and extend more.
+// refresh sets the expiry of l to now plus its remaining TTL plus extend.
 func (r *Lessor) refresh(l *lease, now, extend Time) { r.expireAt(l, now+extend+r.seconds(l.left())) }
 
 func (r *Lessor) expireAt(l *lease, at Time) {
@@ -17,9 +17,11 @@ func (r *Lessor) expireAt(l *lease, at Time) {
 	r.deadlines.move(l, &l.due, at)
 }
 
-// Renew gives a lease its whole time to live again and returns it, in seconds. clear says that a checkpoint of 0
-// must be proposed: other members still know of less time. Errors are ErrNotPrimary, ErrNotFound, and ErrExpired
-// after the deadline: the server then waits until the revoke is applied, and answers ErrNotFound.
+// Renew resets a lease to its full TTL and returns that TTL in seconds. clear reports whether the caller must propose a
+// checkpoint of 0, because other members still hold a shorter remaining TTL.
+//
+// Errors are ErrNotPrimary, ErrNotFound and ErrExpired. After ErrExpired, the server waits for the revoke to be applied
+// and then responds with ErrNotFound.
 func (r *Lessor) Renew(id ID, now Time) (ttl int64, clear bool, err error) {
 	if !r.primary {
 		return 0, false, ErrNotPrimary
@@ -37,8 +39,8 @@ func (r *Lessor) Renew(id ID, now Time) (ttl int64, clear bool, err error) {
 	return l.ttl, l.remaining > 0, nil
 }
 
-// Expired returns up to limit leases (0: RevokeBatch) whose deadline has passed, the earliest first. It returns each
-// again after three seconds, unless the lease was revoked.
+// Expired returns up to limit expired leases (RevokeBatch if limit is 0), earliest first. A lease that is not revoked
+// is returned again three seconds later.
 func (r *Lessor) Expired(now Time, limit int) (ids []ID) {
 	if limit <= 0 {
 		limit = RevokeBatch
@@ -55,14 +57,14 @@ func (r *Lessor) Expired(now Time, limit int) (ids []ID) {
 	return ids
 }
 
-// NextExpiry returns when Expired has something to return; ok is false when that is never.
+// NextExpiry returns the time at which Expired will next return a lease. ok is false if there is no such time.
 func (r *Lessor) NextExpiry() (at Time, ok bool) {
 	l, at := r.first(r.deadlines, (*lease).dueAt)
 	return at, l != nil
 }
 
-// Revoke removes a lease and returns its keys in the order in which every member deletes them, and its row to be
-// deleted with them. The error is ErrNotFound.
+// Revoke removes a lease, or returns ErrNotFound. The caller must delete the returned keys, in order, and the returned
+// row in one transaction.
 func (r *Lessor) Revoke(id ID) (keys []string, row Row, err error) {
 	l := r.find(id)
 	if l == nil {

@@ -5,7 +5,7 @@ import (
 	"math/bits"
 )
 
-// digest folds values into 64 bits, to compare states of one version of this program.
+// digest is a 64-bit hash for comparing states within one version of this program.
 type digest uint64
 
 const (
@@ -29,7 +29,7 @@ func (d digest) text(s string) digest {
 	return d
 }
 
-// Hash is a fingerprint of all leases, deadlines and keys.
+// Hash returns a hash of all leases, their deadlines and their keys.
 func (r *Lessor) Hash() uint64 {
 	d := digest(0).word(uint64(r.leases.Len()))
 	if r.primary {

@@ -8,19 +8,19 @@ import (
 	"github.com/google/btree"
 )
 
-// ID names a lease; 0 is none.
+// ID identifies a lease. Zero means no lease.
 type ID int64
 
-// Time is a moment of the caller's virtual time.
+// Time is a point in the caller's virtual time.
 type Time int64
 
-// Forever is the deadline of a lease on a member that does not count time.
+// Forever is the expiry of every lease on a non-primary lessor.
 const Forever Time = math.MaxInt64
 
-// TTLMax is the longest time to live that etcd grants, in seconds.
+// MaxLeaseTTL is the longest TTL that etcd grants, in seconds.
 const TTLMax = 9_000_000_000
 
-// The errors of leases, with etcd's texts; ErrExpired is ours: etcd waits for the revoke instead.
+// Errors returned by a Lessor. ErrExpired has no counterpart in etcd, which blocks until the lease is revoked.
 var (
 	ErrNotFound    = errors.New("etcdserver: requested lease not found")
 	ErrExists      = errors.New("etcdserver: lease already exists")
@@ -29,24 +29,23 @@ var (
 	ErrExpired     = errors.New("lease: expired, and waits for its revoke")
 )
 
-// Config of a lessor; zero values are etcd's.
+// Config configures a Lessor.
 type Config struct {
-	Second             Time   // units of Time in a second; 0: 1,000,000
-	MinTTL             int64  // seconds; shorter leases are lengthened; see MinTTL
-	Checkpoints        bool   // a leader tells the others how much is left of long leases
-	CheckpointInterval int64  // seconds; 0: 300
-	Member             uint64 // makes members differ where a rule is off
+	Second             Time   // units of Time per second; defaults to 1,000,000
+	MinTTL             int64  // shorter TTLs are raised to this many seconds; see function MinTTL
+	Checkpoints        bool   // whether the leader replicates the remaining TTL of long leases
+	CheckpointInterval int64  // in seconds; defaults to 300
+	Member             uint64 // member ID; seeds the key order under Rules.UnsortedRevoke
 	Rules              Rules
 }
 
-// etcd's numbers (lease/lessor.go).
+// Defaults for Config. The checkpoint interval is from etcd's lease/lessor.go.
 const (
 	defaultSecond     = 1_000_000
 	defaultCheckpoint = 300
 )
 
-// MinTTL is the shortest time to live that a cluster grants, in seconds: one and a half election timeouts, counted
-// in whole ticks and rounded up.
+// MinTTL returns the shortest TTL that a cluster grants: 1.5 election timeouts in whole ticks, rounded up to seconds.
 func MinTTL(electionTicks int, tick, second Time) int64 {
 	return int64((Time(3*electionTicks/2)*tick + second - 1) / second)
 }
@@ -59,42 +58,42 @@ type Lessor struct {
 	leases      *btree.BTreeG[*lease]     // by ID
 	owners      *btree.BTreeG[attachment] // by key
 	keys        *btree.BTreeG[attachment] // by lease, then key
-	deadlines   queue                     // what expires when; only leases that the member counts
-	checkpoints queue                     // what is checkpointed when
+	deadlines   queue                     // ordered by lease.due
+	checkpoints queue                     // ordered by lease.checkpoint
 
 	lineage *lineage
-	pivot   lease // scratch for searches, so that they do not allocate
-	view    *View // the last View; nil after a change
+	pivot   lease // scratch lease that keeps searches from allocating
+	view    *View // cached result of View, or nil
 }
 
-// lineage marks the leases that a lessor made since its last clone or view: no other shares them, so it changes them
-// in place. Marks are compared by address, which the field keeps distinct.
+// cowToken marks the leases that a lessor has created or copied since its last clone or view, and may therefore modify
+// in place. Tokens are compared by address, so the type must not have size zero.
 type lineage struct{ _ byte }
 
-// lease is one lease. It is copy-on-write: own copies it before the first change if clones or views share it.
+// lease is the state of one lease. It is copy-on-write: call Lessor.mutable before modifying it.
 type lease struct {
 	id         ID
-	ttl        int64 // granted, seconds
-	remaining  int64 // of the last checkpoint, seconds; 0: none since the last renewal
+	ttl        int64 // granted TTL, in seconds
+	remaining  int64 // seconds left at the last checkpoint, or 0 if there is none
 	expiry     Time
-	checkpoint Time // when the next one is due; Forever: none is planned
-	due        Time // when its revoke is to be proposed (again); Forever: its time is not counted
+	checkpoint Time // time of the next checkpoint, or Forever
+	due        Time // time at which to propose its revoke, or Forever
 	lineage    *lineage
 }
 
-// left returns the seconds that a new leader gives the lease.
+// left returns the TTL that a new leader gives the lease, in seconds.
 func (l *lease) left() int64 { return cmp.Or(l.remaining, l.ttl) }
 
-// attachment is a key and the lease it dies with.
+// attachment associates a key with its lease.
 type attachment struct {
 	key string
 	id  ID
 }
 
-// degree is that of the trees: a larger one makes searches shorter, but a change after a clone copies a longer path.
+// degree is the degree of the B-trees. Larger nodes make searches faster, but cost more to copy after a clone.
 const degree = 32
 
-// New returns a lessor without leases that does not count time.
+// New returns an empty, non-primary lessor.
 func New(c Config) *Lessor {
 	c.Second = cmp.Or(c.Second, defaultSecond)
 	c.CheckpointInterval = cmp.Or(c.CheckpointInterval, defaultCheckpoint)
@@ -118,11 +117,11 @@ func (r *Lessor) Clone() *Lessor {
 	return &c
 }
 
-// SetRules switches rules on or off from now on; what was done under the old ones stays.
+// SetRules replaces the rules for subsequent operations.
 func (r *Lessor) SetRules(rules Rules) { r.config.Rules = rules }
 
-// Grant adds a lease of ttl seconds and returns the seconds it got and its row. Errors are ErrNotFound for ID 0,
-// ErrTTLTooLarge and ErrExists.
+// Grant creates a lease of ttl seconds and returns the TTL actually granted and the row to write. Errors are
+// ErrNotFound for ID 0, ErrTTLTooLarge and ErrExists.
 func (r *Lessor) Grant(id ID, ttl int64, now Time) (granted int64, row Row, err error) {
 	switch {
 	case id == 0:
@@ -140,20 +139,20 @@ func (r *Lessor) Grant(id ID, ttl int64, now Time) (granted int64, row Row, err 
 	return l.ttl, rowOf(l), nil
 }
 
-// Exists says whether there is such a lease: what a put with a lease asks.
+// Exists reports whether the lease exists.
 func (r *Lessor) Exists(id ID) bool { return r.find(id) != nil }
 
-// Len returns how many leases there are.
+// Len returns the number of leases.
 func (r *Lessor) Len() int { return r.leases.Len() }
 
-// find returns a lease to be read, or nil.
+// find returns the lease with the given ID, or nil. The result must not be modified.
 func (r *Lessor) find(id ID) *lease {
 	r.pivot.id = id
 	l, _ := r.leases.Get(&r.pivot)
 	return l
 }
 
-// add stores a lease that is not there yet; its time is not counted.
+// add stores a new lease with no expiry.
 func (r *Lessor) add(l lease) *lease {
 	l.expiry, l.due, l.checkpoint, l.lineage = Forever, Forever, Forever, r.lineage
 	r.leases.ReplaceOrInsert(&l)
@@ -161,7 +160,7 @@ func (r *Lessor) add(l lease) *lease {
 	return &l
 }
 
-// own returns l to be changed, or a copy in its place if clones or views share l.
+// mutable returns a modifiable version of l, replacing it with a copy if a clone or view shares it.
 func (r *Lessor) own(l *lease) *lease {
 	r.view = nil
 	if l.lineage == r.lineage {
@@ -173,7 +172,7 @@ func (r *Lessor) own(l *lease) *lease {
 	return &c
 }
 
-// all lists the leases in order of ID.
+// all returns the leases sorted by ID.
 func (r *Lessor) all() []*lease {
 	all := make([]*lease, 0, r.leases.Len())
 	r.leases.Ascend(func(l *lease) bool {
@@ -183,7 +182,7 @@ func (r *Lessor) all() []*lease {
 	return all
 }
 
-// seconds turns seconds into time, without overflow.
+// seconds converts n seconds to a Time, saturating to avoid overflow.
 func (r *Lessor) seconds(n int64) Time {
 	if n > int64(Forever/2/r.config.Second) {
 		return Forever / 2

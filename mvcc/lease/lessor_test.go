@@ -9,15 +9,15 @@ import (
 	"github.com/cockroachdb/datadriven"
 )
 
-// script runs the commands of testdata/lessor on lessors named by their member. Time is in seconds.
+// script runs the commands of testdata/lessor on one lessor per member. Time is in seconds.
 type script struct {
 	t       *testing.T
 	config  Config
 	members map[string]*Lessor
-	rows    map[string]map[string][]byte // what each member has in its file
+	rows    map[string]map[string][]byte // lease bucket of each member
 }
 
-// TestLessor plays testdata/lessor. Every command takes on=MEMBER (default a) and now=SECONDS.
+// TestLessor runs the scripts in testdata/lessor. Every command accepts on=MEMBER (default a) and now=SECONDS.
 func TestLessor(t *testing.T) {
 	datadriven.Walk(t, "testdata/lessor", func(t *testing.T, path string) {
 		s := &script{t: t, config: Config{Second: 10, Checkpoints: true}, members: map[string]*Lessor{}}
@@ -129,7 +129,7 @@ func TestMinTTL(t *testing.T) {
 	}
 }
 
-// A crowd of leases that a new leader finds does not expire all at once: 750 in a second, in order.
+// After a promotion with many leases, at most 750 expire per second.
 func TestPromoteSpreadsACrowd(t *testing.T) {
 	r := New(Config{Second: 100})
 	for id := range ID(3000) {

@@ -21,13 +21,13 @@ const (
 	noTime   = lease.Time(-1)
 )
 
-// known is what the model knows of a lease. All times are plain numbers; there are no queues.
+// modelLease is a lease in the model.
 type known struct {
 	ttl, left           int64
-	expiry, retry, plan lease.Time // noTime: none
+	expiry, retry, plan lease.Time // noTime if unset
 }
 
-// model is a lessor as maps that are searched from end to end.
+// model is a naive reference implementation of Lessor that uses maps and linear search.
 type model struct {
 	primary bool
 	leases  map[lease.ID]known
@@ -39,7 +39,7 @@ func (m *model) clone() *model {
 	return &model{m.primary, maps.Clone(m.leases), maps.Clone(m.owner), maps.Clone(m.file)}
 }
 
-// start gives a lease its time.
+// start sets the expiry of a lease and schedules its checkpoint.
 func (m *model) start(l known, left int64, now, extend lease.Time) known {
 	l.expiry = now + lease.Time(left)*second + extend
 	l.retry = l.expiry
@@ -64,7 +64,7 @@ func (m *model) keys(id lease.ID) []string {
 	return keys
 }
 
-// due lists leases by a time that lies not behind now, in order of it.
+// due returns up to limit leases whose deadline is at or before now, earliest first.
 func (m *model) due(now lease.Time, at func(known) lease.Time, limit int) []lease.ID {
 	var ids []lease.ID
 	for id, l := range m.leases {
@@ -78,7 +78,7 @@ func (m *model) due(now lease.Time, at func(known) lease.Time, limit int) []leas
 	return ids[:min(limit, len(ids))]
 }
 
-// member is a lessor, its model and the time.
+// member holds a lessor, its model and the current time.
 type member struct {
 	lessor *lease.Lessor
 	model  *model
@@ -237,7 +237,7 @@ func (p *member) apply(t *rapid.T, c lease.Checkpoint) {
 	}
 }
 
-// restart loses all but the file and the keys.
+// restart rebuilds the lessor from the persisted rows and keys.
 func (p *member) restart(t *rapid.T) {
 	p.lessor = lease.New(config)
 	for _, key := range slices.Sorted(maps.Keys(p.model.file)) {
@@ -251,7 +251,7 @@ func (p *member) restart(t *rapid.T) {
 	p.demote()
 }
 
-// state is all that Hash should depend on.
+// state describes everything that Hash should depend on.
 func (p *member) state() string { return fmt.Sprint(p.model.primary, p.model.leases, p.model.owner) }
 
 func (p *member) check(t *rapid.T, view *lease.View, m *model, now lease.Time) {
@@ -272,7 +272,7 @@ func (p *member) check(t *rapid.T, view *lease.View, m *model, now lease.Time) {
 	}
 }
 
-// checkQueues compares what is due next.
+// checkQueues compares the next expiry and the next checkpoint with the model.
 func (p *member) checkQueues(t *rapid.T) {
 	expiry, checkpoint := noTime, noTime
 	for _, l := range p.model.leases {

@@ -5,18 +5,18 @@ import (
 	"slices"
 )
 
-// etcd's numbers of a promotion (lease/lessor.go).
+// Limits on the expiry rate after a promotion, from etcd's lease/lessor.go.
 const (
-	crowd     = 1000 // with so many leases a promotion spreads their deadlines
-	perSecond = 750  // leases that may then expire in one second
+	crowd     = 1000 // minimum number of leases for which expiries are spread out
+	perSecond = 750  // maximum expiries per second after spreading
 )
 
-// Primary says whether the member counts time, as a leader does.
+// IsPrimary reports whether the lessor has been promoted, and so expires leases.
 func (r *Lessor) Primary() bool { return r.primary }
 
-// Promote makes the member count time: it leads, and has applied the first entry of its term. No client could renew
-// while there was no leader, so every lease gets what it had left and an election timeout more. The deadlines of very
-// many leases are spread, or their revokes would hold up all other requests.
+// Promote makes the lessor primary. Call it when a new leader has applied the first entry of its term. Clients could
+// not renew while there was no leader, so every lease gets its remaining TTL plus an election timeout. If there are
+// many leases, their expiries are spread out so that the revokes do not starve other requests.
 func (r *Lessor) Promote(electionTimeout, now Time) {
 	r.primary, r.view = true, nil
 	if r.config.Rules.PromoteWithoutExtension {
@@ -37,7 +37,7 @@ func (r *Lessor) Promote(electionTimeout, now Time) {
 	}
 }
 
-// spread puts deadlines off until no second has more than perSecond of them.
+// spread postpones expiries so that at most perSecond of them fall within any second.
 func (r *Lessor) spread(all []*lease) {
 	slices.SortStableFunc(all, func(a, b *lease) int { return cmp.Compare(a.expiry, b.expiry) })
 	for i := perSecond; i < len(all); i++ {
@@ -47,7 +47,7 @@ func (r *Lessor) spread(all []*lease) {
 	}
 }
 
-// Demote makes the member stop counting time: it does not lead any more.
+// Demote makes the lessor non-primary, so that its leases no longer expire. Call it when the member loses leadership.
 func (r *Lessor) Demote() {
 	if r.primary, r.view = false, nil; r.counts() {
 		return

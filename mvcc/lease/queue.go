@@ -2,15 +2,14 @@ package lease
 
 import "github.com/google/btree"
 
-// moment is something that is due for a lease.
+// queueItem is a deadline of a lease.
 type moment struct {
 	at Time
 	id ID
 }
 
-// queue finds the lease for which something is due first. It holds a moment for every lease, at its time or earlier:
-// a lease that is put off keeps its old moment until method first reaches that. So a renewal costs nothing here, and
-// a revoked lease need not be looked for.
+// queue is a priority queue of leases, ordered by a deadline. It is updated lazily: a postponed or revoked lease keeps
+// its old item until Lessor.first reaches it. Renewals and revokes therefore do not touch the tree.
 type queue struct{ tree *btree.BTreeG[moment] }
 
 func newQueue() queue {
@@ -19,7 +18,7 @@ func newQueue() queue {
 
 func (q queue) clone() queue { return queue{q.tree.Clone()} }
 
-// move changes the time of a lease, from Forever if it had none, and to Forever if it shall have none.
+// move sets the deadline *time of l to at. Forever means no deadline.
 func (q queue) move(l *lease, time *Time, at Time) {
 	if at < *time {
 		q.tree.ReplaceOrInsert(moment{at, l.id})
@@ -27,14 +26,14 @@ func (q queue) move(l *lease, time *Time, at Time) {
 	*time = at
 }
 
-// putOff moves the lease that is first to a later time.
+// postpone moves l, which must be at the head of the queue, to a later time.
 func (q queue) putOff(l *lease, time *Time, at Time) {
 	q.tree.DeleteMin()
 	*time = Forever
 	q.move(l, time, at)
 }
 
-// first returns the lease whose time comes first, and that time; nil when there is none.
+// first returns the lease with the earliest deadline, and that deadline. It returns nil if q is empty.
 func (r *Lessor) first(q queue, time func(*lease) Time) (*lease, Time) {
 	for {
 		m, ok := q.tree.Min()

@@ -7,7 +7,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// Row is a row of the bucket lease; one without a value is to be deleted.
+// Row is a key-value pair to write to the lease bucket. A nil Value means that the key must be deleted.
 type Row struct{ Key, Value []byte }
 
 // The field numbers of leasepb.Lease.
@@ -19,9 +19,9 @@ const (
 
 func rowKey(id ID) []byte { return binary.BigEndian.AppendUint64(nil, uint64(id)) }
 
-// rowOf encodes a lease as etcd does: fields in order, zero ones left out.
+// rowOf encodes l as a leasepb.Lease. The bytes are identical to etcd's.
 func rowOf(l *lease) Row {
-	value := make([]byte, 0, 24) // the tags, and numbers of the usual size
+	value := make([]byte, 0, 24) // enough for three tags and typical values
 	for i, n := range [...]int64{int64(l.id), l.ttl, l.remaining} {
 		if n != 0 {
 			value = protowire.AppendTag(value, protowire.Number(fieldID+i), protowire.VarintType)
@@ -31,7 +31,7 @@ func rowOf(l *lease) Row {
 	return Row{rowKey(l.id), value}
 }
 
-// parseRow decodes a row; fields it does not know are passed over.
+// parseRow decodes a row, skipping unknown fields.
 func parseRow(row Row) (lease, error) {
 	var l lease
 	for b := row.Value; len(b) > 0; {
@@ -68,7 +68,7 @@ func parseRow(row Row) (lease, error) {
 	return l, nil
 }
 
-// Restore adds a lease that the file has; keys are attached when the store has been read.
+// Restore adds a lease loaded from the backend. The caller reattaches its keys with Assign.
 func (r *Lessor) Restore(row Row) error {
 	l, err := parseRow(row)
 	if err != nil {

@@ -18,7 +18,7 @@ func TestRowIsEtcds(t *testing.T) {
 	}
 }
 
-// FuzzRow: whatever is in a row, reading it ends in an error or in a lease that writes the same row again.
+// FuzzRow checks that any row that parses also round-trips.
 func FuzzRow(f *testing.F) {
 	for _, l := range []lease{{id: 1, ttl: 60}, {id: 1 << 62, ttl: TTLMax, remaining: 5}, {id: -1, ttl: 1}} {
 		row := rowOf(&l)

@@ -1,16 +1,16 @@
 package lease
 
-// Rules are the rules of leases that may be switched off, to see what they are for. The zero value has all of them
-// in force. Each is read at the one place where it acts.
+// Rules disables safety rules of the lessor, to demonstrate why they are needed. The zero value enables all rules. Each
+// field describes the faulty behavior that it turns on.
 type Rules struct {
-	// every member finds leases expired by its own clock
+	// every member expires leases by its own clock
 	EverybodyExpires bool `rule:"lease-only-leader-expires" source:"etcd lessor.isPrimary"`
-	// a leader gives leases no time for the election
+	// a new leader does not extend leases by an election timeout
 	PromoteWithoutExtension bool `rule:"lease-promote-extends" source:"etcd lessor.Promote"`
-	// a leader forgets what was left of a lease
+	// a new leader ignores checkpoints and restores the full TTL
 	PromoteToFullTTL bool `rule:"lease-checkpoint-kept" source:"etcd issues 13491, 17132"`
-	// what is left of a lease is not in the file
+	// checkpoints are not persisted
 	CheckpointNotSaved bool `rule:"lease-checkpoint-saved" source:"etcd LeaseCheckpointPersist"`
-	// every member deletes the keys of a lease in an order of its own
+	// members delete the keys of a revoked lease in different orders
 	UnsortedRevoke bool `rule:"lease-revoke-sorted" source:"etcd lessor.Revoke"`
 }

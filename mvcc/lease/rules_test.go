@@ -8,7 +8,7 @@ import (
 	"etcdscope/cluster/config/rule"
 )
 
-// broken plays a scene with all rules in force and without the named rule, and wants only the second to go wrong.
+// checkRule checks that scenario succeeds with all rules enabled and fails with the named rule disabled.
 func broken(t *testing.T, name string, scene func(r Rules) error) {
 	t.Helper()
 	if err := scene(Rules{}); err != nil {
@@ -55,7 +55,7 @@ func (g *group) all(apply func(i int) (Row, error)) {
 	}
 }
 
-// lead makes a member count time from one moment to another, and applies the checkpoints it asks for.
+// lead makes a member the leader during [from, to) and applies its checkpoints on all members.
 func (g *group) lead(leader int, from, to Time) {
 	g.members[leader].Promote(1, from)
 	for now := from; now < to; now++ {
@@ -66,11 +66,11 @@ func (g *group) lead(leader int, from, to Time) {
 	g.members[leader].Demote()
 }
 
-// Mutation 49, L4: after two changes of the leader a lease has no more time than the last checkpoint left it.
+// After two leader changes, a lease has no more time left than its last checkpoint recorded.
 func TestMutation49FullTTLAfterLeaderChanges(t *testing.T) {
 	broken(t, "lease-checkpoint-kept", func(r Rules) error {
 		g := newGroup(r, 600)
-		g.lead(0, 0, 400)   // 301 left at the checkpoint of 300
+		g.lead(0, 0, 400)   // the checkpoint at 300 records 301 seconds
 		g.lead(1, 400, 450) // too short for a checkpoint
 		g.members[2].Promote(1, 450)
 		if l, _ := g.members[2].TimeToLive(1, 450); l.Remaining > 301+1 {
@@ -80,7 +80,7 @@ func TestMutation49FullTTLAfterLeaderChanges(t *testing.T) {
 	})
 }
 
-// L4 across a restart: what the checkpoint left is in the file.
+// A checkpoint survives a restart.
 func TestCheckpointSaved(t *testing.T) {
 	broken(t, "lease-checkpoint-saved", func(r Rules) error {
 		g := newGroup(r, 600)
@@ -97,7 +97,7 @@ func TestCheckpointSaved(t *testing.T) {
 	})
 }
 
-// Mutation 52, M3: members that delete the keys of a lease in different orders give them different revisions.
+// Members must delete the keys of a lease in the same order, or the tombstones get different revisions.
 func TestMutation52OrderOfRevoke(t *testing.T) {
 	broken(t, "lease-revoke-sorted", func(r Rules) error {
 		g := newGroup(r, 60)
@@ -119,7 +119,7 @@ func TestMutation52OrderOfRevoke(t *testing.T) {
 	})
 }
 
-// Mutation 50, L2: a revoke names every key that dies, and none that has another lease by now.
+// Revoke returns exactly the keys that are currently attached to the lease.
 func TestMutation50KeysOfRevoke(t *testing.T) {
 	r := New(Config{})
 	for id := range ID(2) {
@@ -139,7 +139,7 @@ func TestMutation50KeysOfRevoke(t *testing.T) {
 	}
 }
 
-// G1: only the leader finds a lease expired.
+// Only the leader expires leases.
 func TestOnlyLeaderExpires(t *testing.T) {
 	broken(t, "lease-only-leader-expires", func(r Rules) error {
 		g := newGroup(r, 60)
@@ -150,7 +150,7 @@ func TestOnlyLeaderExpires(t *testing.T) {
 	})
 }
 
-// G2: a lease outlives an election, in which no client could renew it.
+// A lease is extended after an election, during which clients could not renew it.
 func TestPromoteExtends(t *testing.T) {
 	broken(t, "lease-promote-extends", func(r Rules) error {
 		g := newGroup(r, 5)

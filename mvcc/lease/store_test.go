@@ -9,7 +9,7 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// replica is a member's store and leases, joined as an apply loop joins them.
+// replica connects a store and a lessor as the server's apply loop does.
 type replica struct {
 	store  *mvcc.Store
 	leases *lease.Lessor
@@ -29,7 +29,7 @@ func newReplica(t *testing.T, c lease.Config, r mvcc.Rules) *replica {
 	return m
 }
 
-// open starts a member on a file: leases from their rows, keys from the store.
+// open starts a member on b, restoring its leases and reattaching their keys.
 func (m *replica) open(t *testing.T, b *mvcc.Backend) {
 	t.Helper()
 	var err error
@@ -92,7 +92,7 @@ func (m *replica) revoke(t *testing.T, id lease.ID) {
 	m.follow(txn.End())
 }
 
-// Mutation 50, L2: whatever a crash leaves of a revoke, no key has a lease that is not there.
+// A crash during a revoke must not leave keys whose lease no longer exists.
 func TestMutation50CrashInRevoke(t *testing.T) {
 	for _, off := range []bool{false, true} {
 		m := newReplica(t, lease.Config{}, mvcc.Rules{RowsApart: off})
@@ -120,7 +120,7 @@ func TestMutation50CrashInRevoke(t *testing.T) {
 	}
 }
 
-// Mutation 52, M3: members that revoke one lease hash alike.
+// Members that revoke the same lease must have the same HashKV.
 func TestMutation52RevokeHashesAlike(t *testing.T) {
 	for _, off := range []bool{false, true} {
 		var hashes []uint32
@@ -147,7 +147,7 @@ func TestMutation52RevokeHashesAlike(t *testing.T) {
 	}
 }
 
-// A restart gives every lease its keys back: the ones of the last put, and none that were deleted.
+// A restart attaches each existing key to the lease of its last put.
 func TestRestartAttachesKeys(t *testing.T) {
 	m := newReplica(t, lease.Config{}, mvcc.Rules{})
 	m.grant(t, 1)

@@ -7,27 +7,27 @@ import (
 	"github.com/google/btree"
 )
 
-// Lease describes one lease, for pictures and answers.
+// Lease describes one lease, for views and responses.
 type Lease struct {
 	ID         ID
-	TTL        int64    // granted, seconds
-	Checkpoint int64    // seconds left at the last checkpoint; 0: none since the last renewal
-	Remaining  int64    // whole seconds left, not below 0; the granted time where time is not counted
-	Expiry     Time     // Forever where time is not counted
+	TTL        int64    // granted TTL, in seconds
+	Checkpoint int64    // seconds left at the last checkpoint, or 0 if there is none
+	Remaining  int64    // whole seconds left, at least 0; equal to TTL on a non-primary lessor
+	Expiry     Time     // Forever on a non-primary lessor
 	Keys       []string // sorted
 }
 
-// View is a lessor at one moment. It stays valid when the lessor moves on.
+// View is an immutable snapshot of a Lessor.
 type View struct {
 	Primary bool
 	Len     int
 
 	second Time
-	leases *btree.BTreeG[*lease] // never changed
+	leases *btree.BTreeG[*lease] // immutable
 	keys   *btree.BTreeG[attachment]
 }
 
-// View returns what may be drawn; it is immutable and cheap (O(1): it shares the trees).
+// View returns an immutable snapshot of the lessor in constant time.
 func (r *Lessor) View() *View {
 	if r.view == nil {
 		r.lineage = new(lineage)
@@ -39,7 +39,7 @@ func (r *Lessor) View() *View {
 	return r.view
 }
 
-// TimeToLive describes a lease; ok is false when there is none.
+// TimeToLive describes a lease and reports whether it exists.
 func (v *View) TimeToLive(id ID, now Time) (Lease, bool) {
 	l, ok := v.leases.Get(&lease{id: id})
 	if !ok {
@@ -48,7 +48,7 @@ func (v *View) TimeToLive(id ID, now Time) (Lease, bool) {
 	return v.describe(l, now), true
 }
 
-// Leases lists all leases in order of expiry, then ID, as etcd does.
+// Leases returns all leases sorted by expiry, as in etcd, and then by ID.
 func (v *View) Leases(now Time) []Lease {
 	all := make([]Lease, 0, v.Len)
 	v.leases.Ascend(func(l *lease) bool {
@@ -73,8 +73,8 @@ func (v *View) describe(l *lease, now Time) Lease {
 	return d
 }
 
-// TimeToLive describes a lease as View.TimeToLive does.
+// TimeToLive is shorthand for r.View().TimeToLive.
 func (r *Lessor) TimeToLive(id ID, now Time) (Lease, bool) { return r.View().TimeToLive(id, now) }
 
-// Leases lists all leases as View.Leases does.
+// Leases is shorthand for r.View().Leases.
 func (r *Lessor) Leases(now Time) []Lease { return r.View().Leases(now) }
