@@ -15,7 +15,7 @@ var errClosed = errors.New("mvcc: the backend is closed")
 
 // maxFileBytes is the size of the largest db file that can be loaded. It is etcd's suggested maximum for
 // --quota-backend-bytes.
-const fileBytesMax = 8 << 30
+const maxFileBytes = 8 << 30
 
 // Backend is a bbolt database in a private directory. The file is created on first use and opened with NoSync.
 //
@@ -26,7 +26,7 @@ type Backend struct {
 	fresh  int64  // bytes of image not shared with an earlier image
 	dirty  bool   // whether the file has changed since image was captured
 	db     *bolt.DB
-	read   reading
+	read   readTx
 	path   string
 	closed bool
 	broken error // set after bbolt has panicked; the file is then unusable
@@ -39,7 +39,7 @@ type Backend struct {
 	mark   fileMark  // reported by Info
 
 	device  Device     // nil means a fault-free device
-	platter *fileState // state to revert to on power loss, or nil if all commits are durable
+	durable *fileState // state to revert to on power loss, or nil if all commits are durable
 }
 
 // NewBackend returns an empty backend whose file will be created in dir, a private temporary directory.
@@ -61,7 +61,7 @@ func OpenBytes(dir string, data []byte) (*Backend, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := b.update(complete); err != nil {
+	if err := b.update(upgradeSchema); err != nil {
 		return nil, errors.Join(err, b.Close())
 	}
 	if err := b.recount(); err != nil {
@@ -84,8 +84,8 @@ func openAsIs(dir string, data []byte) (*Backend, error) {
 }
 
 // upgradeSchema checks that the file is an etcd database and creates the buckets that older etcd versions lack.
-func complete(tx *bolt.Tx) error {
-	if err := ofEtcd(tx); err != nil {
+func upgradeSchema(tx *bolt.Tx) error {
+	if err := checkEtcdSchema(tx); err != nil {
 		return err
 	}
 	return makeBuckets(tx)
@@ -104,13 +104,13 @@ func makeBuckets(tx *bolt.Tx) error {
 // Clone returns an independent copy. The copy holds only an in-memory image, which shares unchanged pages with earlier
 // images, and creates its own file on first use. It uses the same device until SetDevice is called.
 func (b *Backend) Clone() (*Backend, error) {
-	fresh, err := b.snap()
+	fresh, err := b.captureImage()
 	if err != nil {
 		return nil, err
 	}
 	c := &Backend{
 		dir: b.dir, image: b.image, fresh: fresh, bare: b.bare, used: b.used, counts: b.counts, high: b.high,
-		device: b.device, platter: b.platter, broken: b.broken, mark: b.mark,
+		device: b.device, durable: b.durable, broken: b.broken, mark: b.mark,
 	}
 	if c.defrag, err = b.defrag.clone(); err != nil {
 		return nil, err
@@ -119,7 +119,7 @@ func (b *Backend) Clone() (*Backend, error) {
 }
 
 // captureImage updates the image from the file and returns the number of bytes not shared with the previous image.
-func (b *Backend) snap() (fresh int64, err error) {
+func (b *Backend) captureImage() (fresh int64, err error) {
 	if b.closed {
 		return 0, errClosed
 	}
@@ -148,7 +148,7 @@ func (b *Backend) release() error {
 	}
 	var err error
 	if b.db != nil {
-		err = b.endReading()
+		err = b.closeReadTx()
 	}
 	if b.db != nil {
 		err = errors.Join(err, b.guard(b.db.Close))
@@ -172,10 +172,10 @@ func (b *Backend) ImageBytes() int64 {
 
 // WriteTo writes the db file as of the last commit to w.
 func (b *Backend) WriteTo(w io.Writer) (int64, error) {
-	if err := b.materialise(); err != nil {
+	if err := b.ensureOpen(); err != nil {
 		return 0, err
 	}
-	if _, err := b.snap(); err != nil {
+	if _, err := b.captureImage(); err != nil {
 		return 0, err
 	}
 	return b.image.WriteTo(w)
@@ -184,10 +184,10 @@ func (b *Backend) WriteTo(w io.Writer) (int64, error) {
 // FlipBit simulates disk corruption by flipping one bit of the file. The next access fails the checksum test and
 // returns ErrDamaged. It is an error if offset is beyond both Size and the end of the file.
 func (b *Backend) FlipBit(offset int64, bit uint) error {
-	if err := b.materialise(); err != nil {
+	if err := b.ensureOpen(); err != nil {
 		return err
 	}
-	if _, err := b.snap(); err != nil {
+	if _, err := b.captureImage(); err != nil {
 		return err
 	}
 	if offset < 0 || offset >= max(b.Size(), b.image.size()) {
@@ -198,7 +198,7 @@ func (b *Backend) FlipBit(offset int64, bit uint) error {
 }
 
 // ensureOpen creates the file and opens it with bbolt, if it is not open yet.
-func (b *Backend) materialise() error {
+func (b *Backend) ensureOpen() error {
 	switch {
 	case b.closed:
 		return errClosed

@@ -78,7 +78,7 @@ func fileBytes(t testing.TB, b *Backend) []byte {
 	return buf.Bytes()
 }
 
-func TestFileAppearsWhenItIsNeeded(t *testing.T) {
+func TestFileIsCreatedLazily(t *testing.T) {
 	dir := t.TempDir()
 	s := newStore(t, dir)
 	put(s, "a", "1")
@@ -163,7 +163,7 @@ func TestGrowingFileSharesPages(t *testing.T) {
 	}
 }
 
-func TestCloneKeepsItsMoment(t *testing.T) {
+func TestClonesAreIsolated(t *testing.T) {
 	s := newStore(t, t.TempDir())
 	var past []*Store
 	for i := range 50 {
@@ -197,7 +197,7 @@ func mustClone(t testing.TB, b *Backend) *Backend {
 	return c
 }
 
-func TestFlippedBitIsFound(t *testing.T) {
+func TestFlippedBitIsDetected(t *testing.T) {
 	s := newStore(t, t.TempDir())
 	for i := range 200 {
 		put(s, fmt.Sprint("key", i), "value")
@@ -266,7 +266,7 @@ func TestUnfinishedCompaction(t *testing.T) {
 }
 
 // Results must not alias the file, which bbolt unmaps. The value is large because bbolt may copy inline buckets.
-func TestAnswersOutliveTheFile(t *testing.T) {
+func TestResultsOutliveFile(t *testing.T) {
 	s, value := newStore(t, t.TempDir()), strings.Repeat("v", imagePage)
 	put(s, "a", value)
 	commit(t, s)
@@ -323,13 +323,13 @@ func TestClonesShareHistory(t *testing.T) {
 
 func TestBackendErrors(t *testing.T) {
 	if _, err := NewBackend("no such directory"); err == nil {
-		t.Error("a missing directory was taken")
+		t.Error("a missing directory was accepted")
 	}
 	if err := ScanFile(t.TempDir(), t.TempDir(), nil); err == nil {
-		t.Error("a directory was taken for a file")
+		t.Error("a directory was accepted as a file")
 	}
 	if err := ScanFile(t.TempDir(), "no such file", nil); err == nil {
-		t.Error("a missing file was taken")
+		t.Error("a missing file was accepted")
 	}
 	dir := t.TempDir()
 	b, err := NewBackend(dir)

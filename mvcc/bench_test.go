@@ -35,8 +35,8 @@ func benchKeys(n int) [][]byte {
 
 // BenchmarkPut measures single-put transactions, with a commit every 1000 and optionally a View after each.
 func BenchmarkPut(b *testing.B) {
-	for _, drawn := range []bool{false, true} {
-		b.Run(fmt.Sprintf("drawn=%v", drawn), func(b *testing.B) {
+	for _, withView := range []bool{false, true} {
+		b.Run(fmt.Sprintf("view=%v", withView), func(b *testing.B) {
 			s, keys, value := open(b), benchKeys(1000), make([]byte, 16)
 			b.ReportAllocs()
 			b.ResetTimer()
@@ -45,7 +45,7 @@ func BenchmarkPut(b *testing.B) {
 				txn.Put(keys[i%len(keys)], value, 0, false)
 				txn.End()
 				s.SetConsistentIndex(uint64(i+1), 1)
-				if drawn {
+				if withView {
 					s.View()
 				}
 				if i%1000 == 999 {

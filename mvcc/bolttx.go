@@ -10,14 +10,14 @@ import (
 
 // readTx is a read transaction that stays open until the next write, like etcd's readTx. Beginning a transaction costs
 // more than reading a row.
-type reading struct {
+type readTx struct {
 	tx   *bolt.Tx
 	rows *bolt.Cursor // cursor over the key bucket
 }
 
 // view runs fn in a read transaction. Slices returned by bbolt are valid only until fn returns. fn must not write.
 func (b *Backend) view(fn func(*bolt.Tx) error) error {
-	if err := b.materialise(); err != nil {
+	if err := b.ensureOpen(); err != nil {
 		return err
 	}
 	err := b.guard(func() error {
@@ -31,7 +31,7 @@ func (b *Backend) view(fn func(*bolt.Tx) error) error {
 		return fn(b.read.tx)
 	})
 	if err != nil {
-		_ = b.endReading() // err takes precedence
+		_ = b.closeReadTx() // err takes precedence
 	}
 	return err
 }
@@ -45,9 +45,9 @@ func (b *Backend) rows() *bolt.Cursor {
 }
 
 // closeReadTx ends the read transaction, so that bbolt can reuse old pages and remap the file without blocking.
-func (b *Backend) endReading() error {
+func (b *Backend) closeReadTx() error {
 	tx := b.read.tx
-	if b.read = (reading{}); tx == nil {
+	if b.read = (readTx{}); tx == nil {
 		return nil
 	}
 	return b.guard(tx.Rollback)
@@ -55,10 +55,10 @@ func (b *Backend) endReading() error {
 
 // update runs fn in an atomic write transaction.
 func (b *Backend) update(fn func(*bolt.Tx) error) error {
-	if err := b.materialise(); err != nil {
+	if err := b.ensureOpen(); err != nil {
 		return err
 	}
-	if err := b.endReading(); err != nil {
+	if err := b.closeReadTx(); err != nil {
 		return err
 	}
 	b.dirty = true
@@ -69,21 +69,21 @@ func (b *Backend) update(fn func(*bolt.Tx) error) error {
 // The backend instead abandons the handle and returns ErrDamaged from then on.
 func (b *Backend) guard(fn func() error) error {
 	err := guard(fn)
-	if errors.Is(err, errGaveUp) {
-		b.broken, b.read, b.db, b.dirty = err, reading{}, nil, false
+	if errors.Is(err, errBoltPanic) {
+		b.broken, b.read, b.db, b.dirty = err, readTx{}, nil, false
 	}
 	return err
 }
 
 // errBoltPanic marks an error recovered from a bbolt panic.
-var errGaveUp = errors.New("bbolt gave up")
+var errBoltPanic = errors.New("bbolt panicked")
 
 // guard converts a panic or memory fault in bbolt into an error.
 func guard(fn func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if r := recover(); r != nil {
-			err = fmt.Errorf("%w: %w: %v", ErrDamaged, errGaveUp, r)
+			err = fmt.Errorf("%w: %w: %v", ErrDamaged, errBoltPanic, r)
 		}
 	}()
 	return fn()

@@ -29,7 +29,7 @@ func (s *Store) CommitStep() (done bool, err error) {
 	}
 	write, after := s.writeAll, s.committedAll
 	switch {
-	case s.rules.RowsApart && len(s.buffer.rows) > 0 && len(s.buffer.changes) > 0:
+	case s.rules.SeparateBucketCommit && len(s.buffer.rows) > 0 && len(s.buffer.changes) > 0:
 		write, after = s.buffer.writeRows, func() { s.buffer.rows, s.buffer.entry.rows = nil, 0 }
 	case s.rules.IndexEarly && s.applied != s.saved:
 		write, after = s.indexFirst()

@@ -15,7 +15,7 @@ type compaction struct {
 	rev, prev int64     // revisions of this compaction and of the previous one
 	kept      revisions // revisions up to rev that survive
 	next      Revision  // first revision of the next batch
-	sum       hashSum
+	sum       kvHasher
 	hashed    bool // whether to record sum; false if the previous compaction was unfinished
 }
 
@@ -50,12 +50,12 @@ func (s *Store) Compact(rev int64) error {
 // startCompaction removes old revisions from the index and the history, and queues the deletion of their rows.
 func (s *Store) startCompaction(c compaction) {
 	c.kept = s.index.compact(c.rev, s.rules)
-	c.sum = newHashSum(c.prev, c.rev, len(c.kept) > 0)
+	c.sum = newKVHasher(c.prev, c.rev, len(c.kept) > 0)
 	s.noteRemoved(&c)
 	history, dropped := s.history.compact(c.rev, c.kept)
 	s.history, s.digest = history, s.digest-dropped
 	s.compactions = append(slices.Clip(s.compactions), c)
-	s.view, s.shown = nil, nil
+	s.view, s.viewIndex = nil, nil
 }
 
 // Compacting reports whether any compaction still has rows to delete.
@@ -113,7 +113,7 @@ func (c *compaction) batch(w *rowWriter, limit int) (rows int, err error) {
 		return 0, err
 	}
 	kept := c.kept.from(c.next)
-	doomed := make([][]byte, 0, min(limit, CompactBatch))
+	toDelete := make([][]byte, 0, min(limit, CompactBatch))
 	for k, v := b.cursor.Seek(appendRowKey(nil, c.next, false)); k != nil && rows < limit; k, v = b.cursor.Next() {
 		rev, tombstone, err := parseRowKey(k)
 		if err != nil {
@@ -124,17 +124,17 @@ func (c *compaction) batch(w *rowWriter, limit int) (rows int, err error) {
 		}
 		rows++
 		c.next = Revision{rev.Main, rev.Sub + 1}
-		stays := kept.pass(rev)
+		stays := kept.advanceTo(rev)
 		c.sum.row(rev, tombstone, stays, k, v)
 		if !stays {
-			doomed = append(doomed, k) // k is valid until the transaction ends
+			toDelete = append(toDelete, k) // k is valid until the transaction ends
 		}
 	}
-	return rows, w.removeAll(doomed)
+	return rows, w.removeAll(toDelete)
 }
 
 // awaitsDeletion reports whether an unfinished compaction will delete the row at rev.
-func (s *Store) doomed(rev Revision) bool {
+func (s *Store) awaitsDeletion(rev Revision) bool {
 	for i := range s.compactions {
 		c := &s.compactions[i]
 		if rev.Main > c.rev {

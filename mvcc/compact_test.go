@@ -43,7 +43,7 @@ func reads(t *testing.T, s *Store, from int64) (all []string) {
 
 // Compact at every revision and crash after every batch. Reads must be the same before, during and after the compaction
 // and the restart, and the file must end up matching the index.
-func TestCompactionAndRestartEverywhere(t *testing.T) {
+func TestCrashDuringCompaction(t *testing.T) {
 	for rev := int64(1); rev <= 14; rev++ {
 		var want []string
 		for batches := range 20 {
@@ -62,14 +62,14 @@ func TestCompactionAndRestartEverywhere(t *testing.T) {
 				}
 			}
 			live := reads(t, s, rev)
-			s = die(t, s)
+			s = crashAndReopen(t, s)
 			if s.Compacting() == finished || s.Revision() != 14 || s.CompactRevision() != rev {
 				t.Fatalf("compact(%d), %d batches, restart: compacting %v, revision %d, compacted %d",
 					rev, batches, s.Compacting(), s.Revision(), s.CompactRevision())
 			}
 			again := reads(t, s, rev)
-			compactOn(t, s)
-			for _, got := range [][]string{live, again, reads(t, s, rev), reads(t, die(t, s), rev)} {
+			finishCompactions(t, s)
+			for _, got := range [][]string{live, again, reads(t, s, rev), reads(t, crashAndReopen(t, s), rev)} {
 				if !slices.Equal(got, want) {
 					t.Fatalf("compact(%d), %d batches:\n%q, want\n%q", rev, batches, got, want)
 				}
@@ -85,7 +85,7 @@ func TestCompactionAndRestartEverywhere(t *testing.T) {
 }
 
 // Crash at every step of two overlapping compactions.
-func TestCompactionsInARow(t *testing.T) {
+func TestOverlappingCompactions(t *testing.T) {
 	for steps := range 40 {
 		s := busyStore(t)
 		compact(t, s, 5, 10)
@@ -100,8 +100,8 @@ func TestCompactionsInARow(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		s = die(t, s)
-		compactOn(t, s)
+		s = crashAndReopen(t, s)
+		finishCompactions(t, s)
 		rows, err := s.RowCount()
 		if got := reads(t, s, 7); err != nil || !slices.Equal(got, want) || rows != len(s.View().Recent(100)) {
 			t.Fatalf("%d steps: %d rows, %v\n%q, want\n%q", steps, rows, err, got, want)
@@ -112,7 +112,7 @@ func TestCompactionsInARow(t *testing.T) {
 	}
 }
 
-func compactOn(t *testing.T, s *Store) {
+func finishCompactions(t *testing.T, s *Store) {
 	t.Helper()
 	for done := false; !done; {
 		var err error
@@ -204,7 +204,7 @@ func TestCompactionHashes(t *testing.T) {
 	if err := s.Compact(14); err != nil { // while the previous compaction is unfinished
 		t.Fatal(err)
 	}
-	compactOn(t, s)
+	finishCompactions(t, s)
 	if last := s.Hashes()[9]; last.Revision != 13 {
 		t.Errorf("the last hash is of %d, want 13", last.Revision)
 	}
@@ -212,14 +212,14 @@ func TestCompactionHashes(t *testing.T) {
 	if err := s.Compact(15); err != nil {
 		t.Fatal(err)
 	}
-	s = die(t, s)
-	compactOn(t, s)
+	s = crashAndReopen(t, s)
+	finishCompactions(t, s)
 	if got := s.Hashes(); len(got) != 0 {
 		t.Errorf("a compaction that was interrupted has hash %+v", got)
 	}
 	hash, _, err := s.HashKV(0)
 	if got, wrong := s.HashByRev(0); err != nil || wrong != nil || got != (RevisionHash{hash, 15, 15}) {
-		t.Errorf("hash of the present %+v, %v, want %d", got, wrong, hash)
+		t.Errorf("hash at the current revision %+v, %v, want %d", got, wrong, hash)
 	}
 }
 
@@ -233,10 +233,10 @@ func TestDigestAfterCompaction(t *testing.T) {
 		compact(t, s, rev, CompactBatch)
 		again := reopened(t, s)
 		if got, want := s.Digest(), again.Digest(); got != want {
-			t.Errorf("compacted at %d: digest %x, behind a restart %x", rev, got, want)
+			t.Errorf("compacted at %d: digest %x, after a restart %x", rev, got, want)
 		}
 		if got, want := s.View().Recent(999), again.View().Recent(999); !reflect.DeepEqual(got, want) {
-			t.Errorf("compacted at %d: %v is left, behind a restart %v", rev, got, want)
+			t.Errorf("compacted at %d: %v is left, after a restart %v", rev, got, want)
 		}
 	}
 }

@@ -22,7 +22,7 @@ func crashImage(before, after *image, keep func(i, n int) bool, metaToo bool) *i
 			m.put(page, after.pages[page])
 		}
 	}
-	m.judge(before, after)
+	m.checkCrash(before, after)
 	return m
 }
 
@@ -47,7 +47,7 @@ func (m *image) put(i int, p *pageData) {
 
 // checkCrash sets m.damage unless the crash image contains a complete commit: every page reachable from the current
 // meta page must match that commit. Unreachable pages are ignored.
-func (m *image) judge(before, after *image) {
+func (m *image) checkCrash(before, after *image) {
 	m.sums = make([]uint32, len(m.pages))
 	for i, page := range m.pages {
 		m.sums[i] = crc32.Checksum(page[:], castagnoli)
@@ -78,7 +78,7 @@ func (m *image) judge(before, after *image) {
 func (m *image) compare(want *image, off, n uint64) {
 	for i := off / imagePage; i*imagePage < off+n; i++ {
 		if m.damage == nil && (int(i) >= len(want.sums) || m.sums[i] != want.sums[i]) {
-			m.damage = fmt.Errorf("%w: page %d is not the one that its commit wrote: checksum %08x",
+			m.damage = fmt.Errorf("%w: page %d does not match its commit: checksum %08x",
 				ErrDamaged, i, m.sums[i])
 		}
 	}

@@ -15,10 +15,10 @@ import (
 func crashImages() int { return effort.Pick(200, 1200, 50_000) }
 
 // prng is a deterministic random number generator (splitmix64).
-type chance uint64
+type prng uint64
 
 // intN returns a random number in [0, n).
-func (c *chance) intN(n int) int {
+func (c *prng) intN(n int) int {
 	*c += 0x9e3779b97f4a7c15
 	x := uint64(*c)
 	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
@@ -30,28 +30,28 @@ func (c *chance) intN(n int) int {
 const sectorBytes = 512
 
 // workload runs random operations on a store. It is also the store's Device, and captures an image at every fsync.
-type life struct {
+type workload struct {
 	t      testing.TB
-	r      chance
+	r      prng
 	dir    string
 	store  *Store
 	keys   int
-	photos []*image
+	images []*image
 }
 
-func (l *life) HasWriteFault(string) bool                { return true }
-func (l *life) Reserve(_ string, n int64) (int64, error) { return n, nil }
-func (l *life) WriteOffset(_ string, off, _ int64) int64 { return off }
-func (l *life) Sync(string) (durable bool, err error) {
-	l.photos = append(l.photos, l.store.Backend().image)
+func (l *workload) HasWriteFault(string) bool                { return true }
+func (l *workload) Reserve(_ string, n int64) (int64, error) { return n, nil }
+func (l *workload) WriteOffset(_ string, off, _ int64) int64 { return off }
+func (l *workload) Sync(string) (durable bool, err error) {
+	l.images = append(l.images, l.store.Backend().image)
 	return true, nil
 }
 
 // run runs the workload on a new store and returns the image of its file after each transaction.
-func (l *life) live() []*image {
-	l.keys, l.photos = 1<<(1+l.r.intN(9)), nil
+func (l *workload) run() []*image {
+	l.keys, l.images = 1<<(1+l.r.intN(9)), nil
 	l.store = newStore(l.t, l.dir)
-	l.store.Backend().On(l)
+	l.store.Backend().SetDevice(l)
 	for i := range 1 + l.r.intN(25) {
 		for range 1 + l.r.intN(12) {
 			l.change()
@@ -62,10 +62,10 @@ func (l *life) live() []*image {
 	if err := l.store.Backend().Close(); err != nil {
 		l.t.Fatal(err)
 	}
-	return l.photos
+	return l.images
 }
 
-func (l *life) change() {
+func (l *workload) change() {
 	key := fmt.Sprintf("key%03d", l.r.intN(l.keys))
 	switch l.r.intN(12) {
 	case 0:
@@ -115,7 +115,7 @@ func content(t testing.TB, dir string, m *image) (rows uint32, store uint64) {
 }
 
 // tear returns the result of writing only some sectors of p over old.
-func (l *life) tear(old, p *pageData) *pageData {
+func (l *workload) tear(old, p *pageData) *pageData {
 	torn := *old
 	for s := 0; s < imagePage; s += sectorBytes {
 		if l.r.intN(2) == 0 {
@@ -126,7 +126,7 @@ func (l *life) tear(old, p *pageData) *pageData {
 }
 
 // legal returns an image that a power loss during the commit could leave, and whether the commit completed.
-func (l *life) legal(before, after *image) (m *image, ended bool) {
+func (l *workload) legal(before, after *image) (m *image, ended bool) {
 	m = &image{pages: append([]*pageData(nil), before.pages...)}
 	all := l.r.intN(3) == 0
 	for _, i := range changedPages(before, after) {
@@ -146,12 +146,12 @@ func (l *life) legal(before, after *image) (m *image, ended bool) {
 	if all {
 		ended = l.meta(m, before, after)
 	}
-	m.judge(before, after)
+	m.checkCrash(before, after)
 	return m, ended
 }
 
 // meta writes a random prefix of the meta page and reports whether the result is the complete page.
-func (l *life) meta(m, before, after *image) (whole bool) {
+func (l *workload) meta(m, before, after *image) (whole bool) {
 	for i := range 2 {
 		if *before.pages[i] == *after.pages[i] {
 			continue
@@ -167,19 +167,19 @@ func (l *life) meta(m, before, after *image) (whole bool) {
 // TestLegalCrashImages checks that a power loss leaves a readable file, whichever pages and sectors were written. The
 // file must hold the new commit if the meta page is complete, and the previous commit otherwise.
 func TestLegalCrashImages(t *testing.T) {
-	l := &life{t: t, r: chance(effort.Seed() + 1), dir: t.TempDir()}
+	l := &workload{t: t, r: prng(effort.Seed() + 1), dir: t.TempDir()}
 	ended, left := 0, crashImages()
 	for left > 0 {
-		photos := l.live()
-		for i, after := range photos[1:] {
-			before := photos[i]
+		images := l.run()
+		for i, after := range images[1:] {
+			before := images[i]
 			oldRows, oldStore := content(t, l.dir, before)
 			newRows, newStore := content(t, l.dir, after)
 			for range 8 {
 				m, done := l.legal(before, after)
 				left--
 				if m.damage != nil {
-					t.Fatalf("refused: %v", m.damage)
+					t.Fatalf("rejected: %v", m.damage)
 				}
 				wantRows, wantStore := oldRows, oldStore
 				if done {
@@ -193,12 +193,12 @@ func TestLegalCrashImages(t *testing.T) {
 		}
 	}
 	if ended == 0 {
-		t.Error("no commit ended: the images show one half only")
+		t.Error("no image contained a completed commit")
 	}
 }
 
 // damage returns an image that only a faulty disk could leave, and the name of the fault.
-func (l *life) damage(before, after *image) (*image, string) {
+func (l *workload) damage(before, after *image) (*image, string) {
 	kind, changed := l.r.intN(5), changedPages(before, after)
 	if kind == 0 && len(changed) == 0 {
 		kind = 1 // the commit wrote nothing but its meta page
@@ -211,7 +211,7 @@ func (l *life) damage(before, after *image) (*image, string) {
 	case 1:
 		return after.withFlippedBit(int64(l.r.intN(int(after.size()))), uint(l.r.intN(8))), "flipped bit"
 	case 2:
-		return &image{pages: after.pages[:l.r.intN(len(after.pages))], sums: after.sums}, "cut file"
+		return &image{pages: after.pages[:l.r.intN(len(after.pages))], sums: after.sums}, "truncated file"
 	case 3:
 		m := &image{pages: append([]*pageData(nil), after.pages...), sums: after.sums}
 		i := l.r.intN(len(m.pages))
@@ -226,13 +226,13 @@ func (l *life) damage(before, after *image) (*image, string) {
 }
 
 // TestDamagedImagesAreRejected checks that files corrupted by a faulty disk are rejected before bbolt opens them.
-func TestDamagedImagesAreRefused(t *testing.T) {
-	l := &life{t: t, r: chance(effort.Seed() + 2), dir: t.TempDir()}
+func TestDamagedImagesAreRejected(t *testing.T) {
+	l := &workload{t: t, r: prng(effort.Seed() + 2), dir: t.TempDir()}
 	for left := crashImages(); left > 0; {
-		photos := l.live()
-		for i, after := range photos[1:] {
+		images := l.run()
+		for i, after := range images[1:] {
 			for range 8 {
-				m, what := l.damage(photos[i], after)
+				m, what := l.damage(images[i], after)
 				left--
 				b := &Backend{dir: l.dir, image: m}
 				if _, err := Open(b); !errors.Is(err, ErrDamaged) || b.db != nil {

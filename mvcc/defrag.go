@@ -89,7 +89,7 @@ func (b *Backend) defragStep(limit int, inPlace bool) (done bool, err error) {
 		return true, errors.Join(err, b.abandonDefrag())
 	}
 	if len(rows) < limit {
-		return true, b.takePlace(b.defrag.target)
+		return true, b.replaceWith(b.defrag.target)
 	}
 	return false, nil
 }
@@ -135,17 +135,17 @@ func (w *rowWriter) copy(rows []dbRow) error {
 }
 
 // replaceWith replaces the file with its copy c. etcd does this with a rename.
-func (b *Backend) takePlace(c *Backend) error {
-	if _, err := b.snap(); err != nil {
+func (b *Backend) replaceWith(c *Backend) error {
+	if _, err := b.captureImage(); err != nil {
 		return err
 	}
-	before, err := b.state(), errors.Join(b.release(), c.endReading())
+	before, err := b.state(), errors.Join(b.release(), c.closeReadTx())
 	b.defrag = nil
 	switch {
-	case c.platter == nil:
-		b.platter = nil
-	case b.platter == nil:
-		b.platter = &before // the copy is in the page cache only
+	case c.durable == nil:
+		b.durable = nil
+	case b.durable == nil:
+		b.durable = &before // the copy is in the page cache only
 	}
 	b.image, b.fresh, b.dirty, b.db, b.path = c.image, c.fresh, c.dirty, c.db, c.path
 	b.used, b.counts, b.high = c.used, c.counts, pagesFor(c.used)

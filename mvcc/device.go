@@ -23,7 +23,7 @@ type Device interface {
 }
 
 // SetDevice sets the device that holds the file.
-func (b *Backend) On(d Device) {
+func (b *Backend) SetDevice(d Device) {
 	b.device = d
 	if b.defrag != nil && b.defrag.target != nil {
 		b.defrag.target.device = d
@@ -45,17 +45,17 @@ func (b *Backend) setState(s fileState) {
 }
 
 // HasLostCommits reports whether a power loss would revert commits that were reported as durable.
-func (b *Backend) Lost() bool { return b.platter != nil }
+func (b *Backend) HasLostCommits() bool { return b.durable != nil }
 
 // Poweroff simulates a power loss by reverting commits whose fsync was lost. The caller must first discard the Store
 // that uses the backend.
 func (b *Backend) Poweroff() error {
-	if b.platter == nil {
+	if b.durable == nil {
 		return nil
 	}
 	err := b.release()
-	b.setState(*b.platter)
-	b.platter = nil
+	b.setState(*b.durable)
+	b.durable = nil
 	return err
 }
 
@@ -65,7 +65,7 @@ func (b *Backend) writeRows(fn func(*rowWriter) error) error {
 	if b.device == nil || !b.device.HasWriteFault(DeviceFile) {
 		_, err := b.writeWhole(fn)
 		if err == nil {
-			b.platter = nil
+			b.durable = nil
 		}
 		return err
 	}
@@ -87,26 +87,26 @@ func (b *Backend) writeRows(fn func(*rowWriter) error) error {
 	case syncErr != nil: // bbolt syncs data pages first, so the meta page is still the old one
 		return b.interrupt(before, func(int, int) bool { return durable }, errors.Join(syncErr, err))
 	case durable:
-		b.platter = nil
-	case b.platter == nil:
-		b.platter = &before
+		b.durable = nil
+	case b.durable == nil:
+		b.durable = &before
 	}
 	return err
 }
 
 // tryWrite commits fn and returns the previous state of the file.
 func (b *Backend) tryWrite(fn func(*rowWriter) error) (before fileState, written int64, err error) {
-	if err := b.materialise(); err != nil {
+	if err := b.ensureOpen(); err != nil {
 		return before, 0, err
 	}
-	if _, err := b.snap(); err != nil {
+	if _, err := b.captureImage(); err != nil {
 		return before, 0, err
 	}
 	before = b.state()
 	if written, err = b.writeWhole(fn); err != nil {
 		return before, 0, err
 	}
-	_, err = b.snap()
+	_, err = b.captureImage()
 	return before, written, err
 }
 
@@ -127,7 +127,7 @@ func commitBytes(written int64) int64 { return ((written+rowsInPage-1)/rowsInPag
 // storage, and the meta page does not. The store must be discarded afterwards.
 func (s *Store) CommitTorn(keep func(i, n int) bool) error {
 	b := s.backend
-	if b.defrag != nil || b.Lost() || s.Pending() == 0 && s.applied == s.saved {
+	if b.defrag != nil || b.HasLostCommits() || s.Pending() == 0 && s.applied == s.saved {
 		return nil
 	}
 	before, _, err := b.tryWrite(s.writeAll)

@@ -77,7 +77,7 @@ func openBackend(t testing.TB, b *Backend) *Store {
 	return s
 }
 
-func TestRealFilesHashAlike(t *testing.T) {
+func TestHashKVMatchesEtcd(t *testing.T) {
 	small, large := unpackDB(t, "etcd-3.7.3-datadir.tgz"), unpackDB(t, "single-v3.7.3.tar.gz")
 	for _, c := range []struct {
 		path           string
@@ -153,7 +153,7 @@ func dumpLine(c change) string {
 }
 
 // Reading revision 22 from the file at revision 54 must match what etcdctl printed at revision 22.
-func TestRealFilePast(t *testing.T) {
+func TestRealFileHistoricalReads(t *testing.T) {
 	s := openFile(t, unpackDB(t, "single-v3.7.3.tar.gz"))
 	for _, c := range []struct {
 		key, end string

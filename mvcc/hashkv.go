@@ -17,24 +17,24 @@ type RevisionHash struct {
 }
 
 // kvHasher computes etcd's hash of the key bucket.
-type hashSum struct {
+type kvHasher struct {
 	crc           uint32
 	compacted, to int64
-	some          bool // whether the set of kept revisions is non-empty
+	anyKept       bool // whether the set of kept revisions is non-empty
 }
 
-func newHashSum(compacted, to int64, some bool) hashSum {
-	return hashSum{crc32.Update(0, castagnoli, []byte(bucketKey)), compacted, to, some}
+func newKVHasher(compacted, to int64, anyKept bool) kvHasher {
+	return kvHasher{crc32.Update(0, castagnoli, []byte(bucketKey)), compacted, to, anyKept}
 }
 
 // row adds a row to the hash, following etcd's kvHasher. At or below the compacted revision only kept rows count,
 // unless the set of kept revisions is empty. A tombstone at the compacted revision is skipped, because older etcd
 // versions deleted it.
-func (h *hashSum) row(at Revision, tombstone, kept bool, row, value []byte) {
+func (h *kvHasher) row(at Revision, tombstone, kept bool, row, value []byte) {
 	if at.Main > h.to || (tombstone && at.Main == h.compacted) {
 		return
 	}
-	if at.Main <= h.compacted && h.some && !kept {
+	if at.Main <= h.compacted && h.anyKept && !kept {
 		return
 	}
 	h.crc = crc32.Update(h.crc, castagnoli, row)
@@ -56,11 +56,11 @@ func (s *Store) HashKV(rev int64) (hash uint32, compactRev int64, err error) {
 		return 0, 0, ErrCompacted
 	}
 	kept := s.index.keep(rev) // matches the hashes that etcd computes
-	sum := newHashSum(s.compacted, rev, len(kept) > 0)
+	sum := newKVHasher(s.compacted, rev, len(kept) > 0)
 	err = s.rows(Revision{}, func(row, value []byte) error {
 		at, tombstone, err := parseRowKey(row)
-		if err == nil && !s.doomed(at) {
-			sum.row(at, tombstone, kept.pass(at), row, value)
+		if err == nil && !s.awaitsDeletion(at) {
+			sum.row(at, tombstone, kept.advanceTo(at), row, value)
 		}
 		return err
 	})

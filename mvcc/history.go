@@ -37,11 +37,11 @@ func (h *history) share() history {
 // append adds a change with its digest.
 func (h *history) append(c *change, d digest) {
 	if h.tail.events == nil {
-		room := blockEvents
+		capacity := blockEvents
 		if n := len(h.sealed); n > 0 { // large transactions overfill blocks and tend to recur
-			room = max(room, h.sealed[n-1].len())
+			capacity = max(capacity, h.sealed[n-1].len())
 		}
-		h.tail = block{events: make([]Event, 0, room), subs: make([]int64, 0, room)}
+		h.tail = block{events: make([]Event, 0, capacity), subs: make([]int64, 0, capacity)}
 	}
 	h.tail.events = append(h.tail.events, c.Event)
 	h.tail.subs = append(h.tail.subs, c.rev.Sub)
@@ -141,7 +141,7 @@ func (h *history) take(b block, rev int64, kept revisions) (dropped digest) {
 	for i, e := range b.events {
 		c := change{b.rev(i), e}
 		d := digest(0).change(&c)
-		if c.rev.Main <= rev && !kept.pass(c.rev) {
+		if c.rev.Main <= rev && !kept.advanceTo(c.rev) {
 			dropped += d
 			continue
 		}

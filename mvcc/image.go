@@ -65,11 +65,11 @@ func (m *image) verify() error {
 		return m.damage
 	}
 	if len(m.pages) != len(m.sums) {
-		return fmt.Errorf("%w: it was cut", ErrDamaged)
+		return fmt.Errorf("%w: file is truncated", ErrDamaged)
 	}
 	for i, page := range m.pages {
 		if sum := crc32.Checksum(page[:], castagnoli); sum != m.sums[i] {
-			return fmt.Errorf("%w: a page does not have the checksum that it was written with", ErrDamaged)
+			return fmt.Errorf("%w: page checksum mismatch", ErrDamaged)
 		}
 	}
 	return nil

@@ -11,23 +11,23 @@ const degree = 12
 
 // treeIndex maps keys to their keyIndex, in key order, like etcd's treeIndex. It is copy-on-write.
 type treeIndex struct {
-	tree    *btree.BTreeG[*keyIndex]
-	owner   *lineage  // marks keys created since the last clone, which can be modified in place
-	lineage *lineage  // marks slices that this index may append to in place
-	pivot   keyIndex  // scratch key that keeps searches from allocating
-	room    []keyRoom // preallocated keys for restore
+	tree       *btree.BTreeG[*keyIndex]
+	owner      *cowToken // marks keys created since the last clone, which can be modified in place
+	sliceOwner *cowToken // marks slices that this index may append to in place
+	pivot      keyIndex  // scratch key that keeps searches from allocating
+	slots      []keySlot // preallocated keys for restore
 }
 
 func newTreeIndex() *treeIndex {
-	return &treeIndex{tree: btree.NewG(degree, keyBefore), owner: new(lineage), lineage: new(lineage)}
+	return &treeIndex{tree: btree.NewG(degree, keyBefore), owner: new(cowToken), sliceOwner: new(cowToken)}
 }
 
 func keyBefore(a, b *keyIndex) bool { return bytes.Compare(a.key, b.key) < 0 }
 
 // clone returns an independent copy of the index.
 func (t *treeIndex) clone() *treeIndex {
-	t.owner = new(lineage)
-	return &treeIndex{tree: t.tree.Clone(), owner: new(lineage), lineage: new(lineage)}
+	t.owner = new(cowToken)
+	return &treeIndex{tree: t.tree.Clone(), owner: new(cowToken), sliceOwner: new(cowToken)}
 }
 
 func (t *treeIndex) find(key []byte) *keyIndex {
@@ -46,26 +46,26 @@ func (t *treeIndex) get(key []byte, atRev int64) (version, bool) {
 }
 
 // put adds a revision of key and returns the previous version, if the key existed.
-func (t *treeIndex) put(key []byte, rev Revision) (before version, lived bool) {
+func (t *treeIndex) put(key []byte, rev Revision) (before version, existed bool) {
 	k := t.find(key)
 	if k == nil {
-		k = &keyIndex{key: key, owner: t.owner, lineage: t.lineage}
+		k = &keyIndex{key: key, owner: t.owner, sliceOwner: t.sliceOwner}
 		k.last.revs = make([]Revision, 0, 2)
 		k.add(rev)
 		t.tree.ReplaceOrInsert(k)
 		return version{}, false
 	}
 	if g := &k.last; !g.empty() {
-		before, lived = version{g.lastRev(), g.created, g.ver}, true
+		before, existed = version{g.lastRev(), g.created, g.ver}, true
 	}
 	if k.owner == t.owner {
 		k.append(rev)
-		return before, lived
+		return before, existed
 	}
-	n := k.put(t.lineage, rev)
+	n := k.put(t.sliceOwner, rev)
 	n.owner = t.owner
 	t.tree.ReplaceOrInsert(n)
-	return before, lived
+	return before, existed
 }
 
 // tombstone marks key as deleted at rev.
@@ -77,7 +77,7 @@ func (t *treeIndex) tombstone(key []byte, rev Revision) error {
 	if k.owner == t.owner {
 		return k.tombstone(rev)
 	}
-	n := k.next(t.lineage)
+	n := k.next(t.sliceOwner)
 	n.owner = t.owner
 	err := n.tombstone(rev)
 	if err == nil {
@@ -91,11 +91,11 @@ const restoreKeys = 32
 
 // restoredKey creates the keyIndex of a key from its first row.
 func (t *treeIndex) restoredKey(c *change) *keyIndex {
-	if len(t.room) == 0 {
-		t.room = make([]keyRoom, restoreKeys)
+	if len(t.slots) == 0 {
+		t.slots = make([]keySlot, restoreKeys)
 	}
-	k := t.room[0].restore(t.lineage, c)
-	t.room = t.room[1:]
+	k := t.slots[0].restore(t.sliceOwner, c)
+	t.slots = t.slots[1:]
 	return k
 }
 
@@ -104,8 +104,8 @@ func (t *treeIndex) restoredKey(c *change) *keyIndex {
 func (t *treeIndex) restore(c *change) {
 	if !c.Delete && c.KV.Version == 1 { // probably a new key, so skip the lookup
 		k := t.restoredKey(c)
-		if old, lived := t.tree.ReplaceOrInsert(k); lived {
-			*k = *old.put(t.lineage, c.rev)
+		if old, existed := t.tree.ReplaceOrInsert(k); existed {
+			*k = *old.put(t.sliceOwner, c.rev)
 		}
 		return
 	}
@@ -152,7 +152,7 @@ func (t *treeIndex) keep(rev int64) revisions {
 func (t *treeIndex) compact(rev int64, rules Rules) revisions {
 	var kept []Revision
 	t.tree.Clone().Ascend(func(k *keyIndex) bool {
-		n, r, ok := k.compact(t.lineage, rev)
+		n, r, ok := k.compact(t.sliceOwner, rev)
 		if ok && n.drop(rules) {
 			ok = false
 		}

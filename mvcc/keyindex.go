@@ -29,31 +29,31 @@ func (g *generation) newest(atRev int64) int {
 
 // cowToken is a copy-on-write ownership token. An index uses it to mark the keys and slices that it may modify in
 // place. Tokens are compared by address, so the type must not have size zero.
-type lineage struct{ _ byte }
+type cowToken struct{ _ byte }
 
 // keyIndex holds all revisions of one key. It is copy-on-write, because views and clones share it.
 type keyIndex struct {
-	key      []byte
-	modified Revision
-	owner    *lineage     // token of the index that may modify the struct in place
-	lineage  *lineage     // token of the index that may append to the slices in place
-	past     []generation // each ends with its tombstone
-	last     generation   // empty after a tombstone
+	key        []byte
+	modified   Revision
+	owner      *cowToken    // token of the index that may modify the struct in place
+	sliceOwner *cowToken    // token of the index that may append to the slices in place
+	past       []generation // each ends with its tombstone
+	last       generation   // empty after a tombstone
 }
 
 // next returns a copy whose slices the holder of l may append to.
-func (k *keyIndex) next(l *lineage) *keyIndex {
+func (k *keyIndex) next(l *cowToken) *keyIndex {
 	n := *k
-	if n.lineage != l {
+	if n.sliceOwner != l {
 		n.past = n.past[:len(n.past):len(n.past)]
 		n.last.revs = n.last.revs[:len(n.last.revs):len(n.last.revs)]
-		n.lineage = l
+		n.sliceOwner = l
 	}
 	return &n
 }
 
 // put returns a copy with rev added. rev must be greater than all existing revisions.
-func (k *keyIndex) put(l *lineage, rev Revision) *keyIndex {
+func (k *keyIndex) put(l *cowToken, rev Revision) *keyIndex {
 	n := k.next(l)
 	n.append(rev)
 	return n
@@ -92,15 +92,15 @@ func (k *keyIndex) tombstone(rev Revision) error {
 }
 
 // keySlot holds a keyIndex and its first revision in one allocation.
-type keyRoom struct {
+type keySlot struct {
 	keyIndex
 	revs [1]Revision
 }
 
 // restore initializes the key from its first row in the file. Earlier versions may have been compacted.
-func (r *keyRoom) restore(l *lineage, c *change) *keyIndex {
+func (r *keySlot) restore(l *cowToken, c *change) *keyIndex {
 	k := &r.keyIndex
-	k.key, k.lineage, k.last.revs = c.KV.Key, l, r.revs[:0]
+	k.key, k.sliceOwner, k.last.revs = c.KV.Key, l, r.revs[:0]
 	k.add(c.rev)
 	if c.Delete {
 		k.past, k.last = []generation{k.last}, generation{}
@@ -165,7 +165,7 @@ func (k *keyIndex) get(atRev int64) (version, bool) {
 // compactPoint returns the first generation that survives a compaction at atRev, and the index in it of the latest
 // revision at or below atRev, or -1. Reads and watchers at atRev need that revision.
 func (k *keyIndex) compactPoint(atRev int64) (gen, at int) {
-	for gen < len(k.past) && k.outlived(gen, atRev) {
+	for gen < len(k.past) && k.obsolete(gen, atRev) {
 		gen++
 	}
 	return gen, k.generation(gen).newest(atRev)
@@ -173,7 +173,7 @@ func (k *keyIndex) compactPoint(atRev int64) (gen, at int) {
 
 // obsolete reports whether a compaction at atRev removes all of a past generation: either its tombstone is before
 // atRev, or the key was both deleted and recreated at atRev.
-func (k *keyIndex) outlived(gen int, atRev int64) bool {
+func (k *keyIndex) obsolete(gen int, atRev int64) bool {
 	end, next := k.past[gen].lastRev().Main, k.generation(gen+1)
 	return end < atRev || (end == atRev && !next.empty() && next.revs[0].Main == atRev)
 }
@@ -195,7 +195,7 @@ func (k *keyIndex) keep(atRev int64) (Revision, bool) {
 
 // compact removes the revisions that are invisible to reads at or after atRev, and returns the one kept at or below
 // atRev, if any. n is k if there was nothing to remove.
-func (k *keyIndex) compact(l *lineage, atRev int64) (n *keyIndex, kept Revision, ok bool) {
+func (k *keyIndex) compact(l *cowToken, atRev int64) (n *keyIndex, kept Revision, ok bool) {
 	gen, at := k.compactPoint(atRev)
 	if gen == 0 && at < 0 {
 		return k, Revision{}, false

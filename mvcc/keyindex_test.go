@@ -56,21 +56,21 @@ func TestKeyIndexState(t *testing.T) {
 
 func TestKeyIndexGet(t *testing.T) {
 	_, k := exampleKey(t)
-	type answer struct{ modified, created, ver int64 } // zero: not found
-	want := map[int64]answer{
+	type result struct{ modified, created, ver int64 } // zero: not found
+	want := map[int64]result{
 		1: {}, 2: {2, 2, 1}, 3: {3, 2, 2}, 4: {3, 2, 2}, 5: {}, 6: {}, 7: {7, 7, 1}, 8: {7, 7, 1},
 		9: {}, 10: {}, 11: {}, 12: {12, 12, 1}, 99: {12, 12, 1},
 	}
 	for rev, w := range want {
 		at, ok := k.get(rev)
-		if got := (answer{at.modified.Main, at.created.Main, at.ver}); got != w || ok != (w != answer{}) {
+		if got := (result{at.modified.Main, at.created.Main, at.ver}); got != w || ok != (w != result{}) {
 			t.Errorf("get(%d) = %+v, %v, want %+v", rev, got, ok, w)
 		}
 	}
 }
 
 // A key that is deleted and recreated in one revision survives compaction. Clients cannot do this, but a Txn can.
-func TestCompactKeepsKeyThatCameBack(t *testing.T) {
+func TestCompactKeepsRecreatedKey(t *testing.T) {
 	for at, want := range map[int64]string{2: "{2,3t}{3.1}", 3: "{3.1}", 4: "{3.1}"} {
 		ix, key := newTreeIndex(), []byte("k")
 		ix.put(key, Revision{2, 0})
@@ -110,7 +110,7 @@ func TestKeyIndexCompact(t *testing.T) {
 			t.Errorf("after compact(%d): %s, want %s", c.at, got, c.left)
 		}
 		if got := k.String(); got != "{2,3,5t}{7,9.1,9.3t}{12}" {
-			t.Errorf("compact(%d) changed the index that others hold: %s", c.at, got)
+			t.Errorf("compact(%d) modified a shared keyIndex: %s", c.at, got)
 		}
 	}
 }
@@ -124,7 +124,7 @@ func names(revs revisions) string {
 }
 
 // A deleted key is removed from the index only when its tombstone is older than the compaction.
-func TestIndexForgetsDeletedKey(t *testing.T) {
+func TestCompactRemovesDeletedKey(t *testing.T) {
 	for at, want := range map[int64]string{3: "{3t}{}", 4: ""} {
 		ix := newTreeIndex()
 		ix.put([]byte("k"), Revision{Main: 2})
@@ -164,7 +164,7 @@ func TestIndexAfterCompaction(t *testing.T) {
 func TestTombstoneOfMissingKey(t *testing.T) {
 	ix, key := newTreeIndex(), []byte("k")
 	if err := ix.tombstone(key, Revision{Main: 2}); err == nil {
-		t.Error("a key that never was got a tombstone")
+		t.Error("a nonexistent key got a tombstone")
 	}
 	ix.put(key, Revision{Main: 2})
 	if err := ix.tombstone(key, Revision{Main: 3}); err != nil {
@@ -226,7 +226,7 @@ func TestPutOfOldRevisionPanics(t *testing.T) {
 	ix, _ := exampleKey(t)
 	defer func() {
 		if recover() == nil {
-			t.Error("a put at an old revision was taken")
+			t.Error("a put at an old revision was accepted")
 		}
 	}()
 	ix.put([]byte("k"), Revision{Main: 12})

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestRowsAreEtcdsBytes(t *testing.T) {
+func TestRowEncodingMatchesEtcd(t *testing.T) {
 	for _, c := range []struct {
 		name, row, value string
 		change           change
@@ -55,7 +55,7 @@ func TestKeyValueRoundTrip(t *testing.T) {
 	})
 }
 
-func TestCutKeyValueIsRefused(t *testing.T) {
+func TestTruncatedKeyValueIsRejected(t *testing.T) {
 	whole := AppendKeyValue(nil, &KeyValue{Key: []byte("a"), Value: []byte("1"), Lease: 1 << 40})
 	ends := map[int]bool{0: true, 3: true, 6: true, len(whole): true} // between two fields
 	for n := range len(whole) + 1 {
@@ -81,10 +81,10 @@ func TestRowKeyOrderIsRevisionOrder(t *testing.T) {
 	})
 }
 
-func TestBadRowKeysAreRefused(t *testing.T) {
+func TestBadRowKeysAreRejected(t *testing.T) {
 	for _, b := range []string{"", "short", "00000000_00000000x", "00000000-00000000", "\xff0000000_00000000"} {
 		if _, _, err := parseRowKey([]byte(b)); err == nil {
-			t.Errorf("%q was taken for a revision", b)
+			t.Errorf("%q was accepted as a revision", b)
 		}
 	}
 }

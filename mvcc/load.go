@@ -48,7 +48,7 @@ type rowReader struct {
 	cursor *bolt.Cursor
 	placed bool
 	left   int // number of rows still to read, used to size the arena
-	room   arena
+	arena  arena
 }
 
 // read reads the put at rev into kv.
@@ -66,7 +66,7 @@ func (r *rowReader) read(kv *KeyValue, rev Revision) error {
 	if !bytes.Equal(k, want) {
 		return fmt.Errorf("%w: no row for revision %v of key %q", ErrDamaged, rev, kv.Key)
 	}
-	got, err := ParseKeyValue(r.room.keep(v, r.left*len(v)))
+	got, err := ParseKeyValue(r.arena.keep(v, r.left*len(v)))
 	if err != nil {
 		return fmt.Errorf("%w: revision %v: %w", ErrDamaged, rev, err)
 	}
@@ -156,7 +156,7 @@ func (s *Store) historyRows(rows *bolt.Bucket, key, end []byte, from, to int64) 
 		if ch.rev.Main > to {
 			break
 		}
-		if !inRange(ch.KV.Key, key, end) || s.doomed(ch.rev) {
+		if !inRange(ch.KV.Key, key, end) || s.awaitsDeletion(ch.rev) {
 			continue
 		}
 		if ch, err = parseRow(k, bytes.Clone(v)); err != nil {

@@ -32,7 +32,7 @@ type metaPage struct {
 // readMeta parses and validates the meta page at offset.
 func readMeta(data []byte, offset uint64) (metaPage, error) {
 	if offset+pageHeaderBytes+metaBytes > uint64(len(data)) {
-		return metaPage{}, errors.New("the file ends before it")
+		return metaPage{}, errors.New("the file ends before the meta page")
 	}
 	b := data[offset+pageHeaderBytes:][:metaBytes]
 	sum := fnv.New64a()
@@ -89,9 +89,9 @@ func currentMeta(data []byte) (metaPage, error) {
 	}
 	switch {
 	case m.pageSize != size:
-		return metaPage{}, fmt.Errorf("two page sizes, %d and %d", size, m.pageSize)
+		return metaPage{}, fmt.Errorf("conflicting page sizes %d and %d", size, m.pageSize)
 	case m.txid > txidMax:
-		return metaPage{}, fmt.Errorf("transaction %d: cannot count on from there", m.txid)
+		return metaPage{}, fmt.Errorf("transaction ID %d is too large", m.txid)
 	case m.highWater > uint64(len(data))/size:
 		return metaPage{}, fmt.Errorf("the file ends at page %d of %d", uint64(len(data))/size, m.highWater)
 	}
@@ -122,7 +122,7 @@ func checkFile(data []byte) ([]byte, error) {
 		}
 	}
 	if err != nil {
-		return nil, cmp.Or(foreign(data), fmt.Errorf("%w: %w", ErrDamaged, err))
+		return nil, cmp.Or(detectFileType(data), fmt.Errorf("%w: %w", ErrDamaged, err))
 	}
 	return db, nil
 }

@@ -183,7 +183,7 @@ func (p *pair) compactStep(t *rapid.T) {
 		t.Fatalf("compaction left %d rows, want %d: %v", rows, len(p.model.log), err)
 	}
 	if v := p.store.View(); done && v.FinishedRevision != p.model.compacted {
-		t.Fatalf("the last batch says it is finished at %d, want %d", v.FinishedRevision, p.model.compacted)
+		t.Fatalf("the last batch finished at %d, want %d", v.FinishedRevision, p.model.compacted)
 	}
 }
 
@@ -275,8 +275,8 @@ func (p *pair) check(t *rapid.T) {
 	if o.Limit > 0 {
 		want = want[:min(o.Limit, count)]
 	}
-	answered := res.Count == count && res.More == (count > int64(len(want))) && res.Rev == m.rev
-	if err != nil || !same(res.KVs, want) || !answered {
+	matches := res.Count == count && res.More == (count > int64(len(want))) && res.Rev == m.rev
+	if err != nil || !same(res.KVs, want) || !matches {
 		t.Fatalf("range %q %q %+v: %+v, %v, want %+v of %d", key, end, o, res, err, want, count)
 	}
 	from := rapid.Int64Range(max(0, m.compacted), m.rev+1).Draw(t, "from")
@@ -301,7 +301,7 @@ func (p *pair) checkView(t *rapid.T, v *mvcc.View, m *model) {
 	}
 	rev, key := rapid.Int64Range(1, m.rev).Draw(t, "rev"), drawKey.Draw(t, "key")
 	if _, ok := v.Get(string(key), m.compacted-1); ok && m.compacted > 1 || v.CompactRevision != m.compacted {
-		t.Fatalf("view behind the fence of %d, want %d", v.CompactRevision, m.compacted)
+		t.Fatalf("view has compacted revision %d, want %d", v.CompactRevision, m.compacted)
 	}
 	rev = max(rev, m.compacted)
 	var got []mvcc.KeyValue

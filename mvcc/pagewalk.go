@@ -56,14 +56,14 @@ func (w *pageWalk) claim(id uint64) (page, error) {
 	p := page{id, binary.LittleEndian.Uint16(b[8:]), binary.LittleEndian.Uint16(b[10:]), nil}
 	n := 1 + uint64(binary.LittleEndian.Uint32(b[12:]))
 	if self := binary.LittleEndian.Uint64(b); self != id {
-		return page{}, fmt.Errorf("page %d says that it is page %d", id, self)
+		return page{}, fmt.Errorf("page %d has ID %d in its header", id, self)
 	}
 	if n > w.meta.highWater-id {
 		return page{}, fmt.Errorf("page %d: its %d pages do not fit into the db", id, n)
 	}
 	for i := id; i < id+n; i++ {
 		if w.seen[i] {
-			return page{}, fmt.Errorf("page %d has two owners", i)
+			return page{}, fmt.Errorf("page %d is referenced twice", i)
 		}
 		w.seen[i] = true
 	}
@@ -81,7 +81,7 @@ func (p page) element(i int) (head, rest []byte, err error) {
 }
 
 // subslice returns b[pos:pos+n] and reports whether that range is in bounds.
-func cut(b []byte, pos, n uint64) ([]byte, bool) {
+func subslice(b []byte, pos, n uint64) ([]byte, bool) {
 	if pos > uint64(len(b)) || n > uint64(len(b))-pos {
 		return nil, false
 	}
@@ -96,9 +96,9 @@ func (p page) leafElement(i int) (key, value []byte, flags uint32, err error) {
 	}
 	le := binary.LittleEndian
 	pos, ksize, vsize := uint64(le.Uint32(head[4:])), uint64(le.Uint32(head[8:])), uint64(le.Uint32(head[12:]))
-	both, ok := cut(rest, pos, ksize+vsize)
+	both, ok := subslice(rest, pos, ksize+vsize)
 	if !ok || ksize == 0 {
-		return nil, nil, 0, fmt.Errorf("page %d: row %d lies outside the page or has no key", p.id, i)
+		return nil, nil, 0, fmt.Errorf("page %d: row %d is outside the page or has no key", p.id, i)
 	}
 	return both[:ksize], both[ksize:], le.Uint32(head), nil
 }
@@ -109,9 +109,9 @@ func (p page) branchElement(i int) (key []byte, child uint64, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	key, ok := cut(rest, uint64(binary.LittleEndian.Uint32(head)), uint64(binary.LittleEndian.Uint32(head[4:])))
+	key, ok := subslice(rest, uint64(binary.LittleEndian.Uint32(head)), uint64(binary.LittleEndian.Uint32(head[4:])))
 	if !ok || len(key) == 0 {
-		return nil, 0, fmt.Errorf("page %d: child %d lies outside the page or has no key", p.id, i)
+		return nil, 0, fmt.Errorf("page %d: child %d is outside the page or has no key", p.id, i)
 	}
 	return key, binary.LittleEndian.Uint64(head[8:]), nil
 }
@@ -131,7 +131,7 @@ func (w *pageWalk) tree(id uint64, low, high []byte, row rowFunc, depth int) err
 	if p.count == 0 && (depth > 0 || p.flags == branchPage) {
 		return fmt.Errorf("page %d is empty", id)
 	}
-	if err := p.begins(low); err != nil {
+	if err := p.checkFirstKey(low); err != nil {
 		return err
 	}
 	switch p.flags {
@@ -146,7 +146,7 @@ func (w *pageWalk) tree(id uint64, low, high []byte, row rowFunc, depth int) err
 // checkFirstKey checks that a page starts with the key that its parent records for it. key is nil for a root. bbolt
 // locates a node in its parent by that key, so after a mismatch the next commit would produce a tree that crashes any
 // program that opens it.
-func (p page) begins(key []byte) error {
+func (p page) checkFirstKey(key []byte) error {
 	if key == nil {
 		return nil
 	}
@@ -155,7 +155,7 @@ func (p page) begins(key []byte) error {
 		first, _, err = p.branchElement(0)
 	}
 	if err == nil && !bytes.Equal(first, key) {
-		err = fmt.Errorf("page %d: child 0 or row 0 is out of order: its parent knows it by another key", p.id)
+		err = fmt.Errorf("page %d: first key is out of order: it differs from the key in its parent", p.id)
 	}
 	return err
 }
@@ -209,7 +209,7 @@ func outOfOrder(key, low, high []byte) bool {
 // bucket checks a row of the root bucket, which in etcd contains only buckets.
 func (w *pageWalk) bucket(p page, name, value []byte, flags uint32) error {
 	if flags != bucketElement {
-		return fmt.Errorf("page %d: %q is no bucket: not the db of an etcd member", p.id, name)
+		return fmt.Errorf("page %d: %q is not a bucket: not the db of an etcd member", p.id, name)
 	}
 	if len(value) < bucketHeaderBytes {
 		return fmt.Errorf("bucket %q has a header of %d bytes", name, len(value))

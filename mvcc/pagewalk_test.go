@@ -77,7 +77,7 @@ func (d *damage) leafOf(branch []byte, i int) []byte {
 // leaf returns the first child of a branch page.
 func (d *damage) leaf() []byte { return d.leafOf(d.branch(), 0) }
 
-func TestDamagedFilesAreRefused(t *testing.T) {
+func TestDamagedFilesAreRejected(t *testing.T) {
 	le := binary.LittleEndian
 	whole := largeFile(t)
 	for _, c := range []struct {
@@ -89,7 +89,7 @@ func TestDamagedFilesAreRefused(t *testing.T) {
 		{"wrong checksum", func(d *damage) { d.page(0)[40]++; d.page(1)[40]++ }},
 		{"page size 4095", func(d *damage) { d.setMeta(8, 4095) }},
 		{"ends at page", func(d *damage) { d.setMeta(40, 1<<40) }},
-		{"cannot count on", func(d *damage) { d.setMeta(48, 1<<63) }},
+		{"is too large", func(d *damage) { d.setMeta(48, 1<<63) }},
 		{"the file ends", func(d *damage) { d.data = d.data[:4096] }},
 		{"ends at page", func(d *damage) { d.data = d.data[:len(d.data)-1] }},
 		{"page 1 is outside", func(d *damage) { d.setMeta(16, 1) }},
@@ -99,21 +99,21 @@ func TestDamagedFilesAreRefused(t *testing.T) {
 			le.PutUint64(d.page(3), 3)
 			d.setMeta(16, 3)
 		}},
-		{"says that it is page", func(d *damage) { d.leaf()[0]++ }},
+		{"in its header", func(d *damage) { d.leaf()[0]++ }},
 		{"do not fit into the db", func(d *damage) { le.PutUint32(d.leaf()[12:], 1<<31) }},
-		{"two owners", func(d *damage) { // a cycle
+		{"referenced twice", func(d *damage) { // a cycle
 			b := d.branch()
 			le.PutUint64(element(b, 0)[8:], le.Uint64(b))
 		}},
-		{"two owners", func(d *damage) { // one page under two parents
+		{"referenced twice", func(d *damage) { // one page under two parents
 			b := d.branch()
 			copy(element(b, 1)[8:], element(b, 0)[8:])
 		}},
 		{"is empty", func(d *damage) { le.PutUint16(d.leaf()[10:], 0) }},
-		{"lies outside the page", func(d *damage) { le.PutUint16(d.leaf()[10:], 0xffff) }},
-		{"lies outside the page", func(d *damage) { le.PutUint32(element(d.leaf(), 0)[4:], 1<<31) }},
-		{"lies outside the page", func(d *damage) { le.PutUint32(element(d.leaf(), 0)[12:], 1<<31) }},
-		{"lies outside the page", func(d *damage) { le.PutUint32(element(d.branch(), 0)[4:], 0) }},
+		{"is outside the page", func(d *damage) { le.PutUint16(d.leaf()[10:], 0xffff) }},
+		{"is outside the page", func(d *damage) { le.PutUint32(element(d.leaf(), 0)[4:], 1<<31) }},
+		{"is outside the page", func(d *damage) { le.PutUint32(element(d.leaf(), 0)[12:], 1<<31) }},
+		{"is outside the page", func(d *damage) { le.PutUint32(element(d.branch(), 0)[4:], 0) }},
 		{"not the db of an etcd member", func(d *damage) { element(d.leaf(), 0)[0] = bucketElement }},
 		{"out of order", func(d *damage) { // swap the first two rows
 			p := d.leaf()
@@ -145,7 +145,7 @@ func TestDamagedFilesAreRefused(t *testing.T) {
 }
 
 // A stored freelist must be validated too, because bbolt allocates the pages that it lists.
-func TestDamagedFreelistIsRefused(t *testing.T) {
+func TestDamagedFreelistIsRejected(t *testing.T) {
 	path := t.TempDir() + "/db"
 	db, err := bolt.Open(path, 0o600, &bolt.Options{PageSize: 4096})
 	if err != nil {
@@ -210,7 +210,7 @@ func TestSnapshotSumIsChecked(t *testing.T) {
 
 // An untrusted file must be rejected or readable, with no panic, hang or crash. The test cannot detect corrupted
 // values, which would take a checksum of the whole file.
-func TestNoFileKillsTheProcess(t *testing.T) {
+func TestCorruptFilesNeverCrash(t *testing.T) {
 	dir := t.TempDir()
 	whole := largeFile(t)
 	use := func(data []byte) {

@@ -16,7 +16,7 @@ type Txn struct {
 // Write begins a transaction. The store must not be used until the transaction's End has been called.
 func (s *Store) Write() *Txn {
 	if s.txn.store != nil {
-		panic("mvcc: a transaction inside a transaction")
+		panic("mvcc: Write called inside a transaction")
 	}
 	s.history.seal()
 	s.txn = Txn{store: s, rev: Revision{Main: s.revision + 1}, first: len(s.history.tail.events)}
@@ -26,13 +26,13 @@ func (s *Store) Write() *Txn {
 // Put sets the value of key. If needPrev is set, it returns the previous version, or nil if there was none. The store
 // retains key and value, which must not be modified afterwards.
 func (t *Txn) Put(key, value []byte, lease int64, needPrev bool) (prev *KeyValue) {
-	before, lived := t.store.index.put(key, t.rev)
+	before, existed := t.store.index.put(key, t.rev)
 	rev := t.rev.Main
 	kv := KeyValue{Key: key, Value: value, CreateRevision: rev, ModRevision: rev, Version: 1, Lease: lease}
-	if lived {
+	if existed {
 		kv.CreateRevision, kv.Version = before.created.Main, before.ver+1
 	}
-	if lived && needPrev {
+	if existed && needPrev {
 		prev = t.before(key, before)
 	}
 	t.record(&change{t.rev, Event{KV: kv}})
@@ -82,7 +82,7 @@ func (t *Txn) DeleteRange(key, end []byte, needPrev bool) (deleted int64, prev [
 			prev = append(prev, *t.before(f.key, f.at))
 		}
 		if err := s.index.tombstone(f.key, t.rev); err != nil {
-			panic(fmt.Sprintf("mvcc: delete of living key %q: %v", f.key, err))
+			panic(fmt.Sprintf("mvcc: delete of existing key %q: %v", f.key, err))
 		}
 		kv := KeyValue{Key: f.key, ModRevision: t.rev.Main}
 		t.record(&change{t.rev, Event{Delete: true, KV: kv}})
@@ -110,6 +110,6 @@ func (t *Txn) End() []Event {
 		return nil
 	}
 	s.revision = t.last
-	s.view, s.shown = nil, nil
+	s.view, s.viewIndex = nil, nil
 	return slices.Clip(s.history.tail.events[t.first:])
 }

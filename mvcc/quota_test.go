@@ -79,7 +79,7 @@ func mustOpenBytes(t *testing.T, data []byte) *Backend {
 }
 
 // Commits fail during a defragmentation, and a crash discards the partial copy.
-func TestDefragHoldsWriters(t *testing.T) {
+func TestDefragRejectsCommits(t *testing.T) {
 	dir := t.TempDir()
 	s := newStore(t, dir)
 	for i := range 100 {
@@ -114,7 +114,7 @@ func TestDefragHoldsWriters(t *testing.T) {
 	if n := filesIn(t, dir); n != 2 {
 		t.Errorf("%d files during a defragmentation, want 2", n)
 	}
-	s = die(t, s)
+	s = crashAndReopen(t, s)
 	if n := filesIn(t, dir); n != 1 || s.Backend().Defragmenting() || get(t, s, "late") != "1" {
 		t.Errorf("%d files after the crash, want 1", n)
 	}

@@ -111,7 +111,7 @@ func (s *Store) Range(key, end []byte, o RangeOptions) (RangeResult, error) {
 }
 
 // resolveRev validates a requested revision and returns the one to read at. current is the latest visible revision.
-func (s *Store) reach(rev, current int64) (int64, error) {
+func (s *Store) resolveRev(rev, current int64) (int64, error) {
 	switch {
 	case rev > current:
 		return 0, ErrFutureRev
@@ -125,7 +125,7 @@ func (s *Store) reach(rev, current int64) (int64, error) {
 
 // rangeAt is Range with current as the latest visible revision.
 func (s *Store) rangeAt(key, end []byte, o RangeOptions, current int64) (RangeResult, error) {
-	rev, err := s.reach(o.Rev, current)
+	rev, err := s.resolveRev(o.Rev, current)
 	if err != nil {
 		return RangeResult{}, err
 	}

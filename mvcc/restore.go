@@ -48,7 +48,7 @@ func (s *Store) restore(tx *bolt.Tx) error {
 		}
 	}
 	if max(s.revision, s.compacted) > lastRevision {
-		return fmt.Errorf("%w: revision %d: cannot count on from there", ErrDamaged, max(s.revision, s.compacted))
+		return fmt.Errorf("%w: revision %d is too large", ErrDamaged, max(s.revision, s.compacted))
 	}
 	if s.revision = max(s.revision, s.compacted); s.finished < s.compacted {
 		s.startCompaction(compaction{rev: s.compacted, prev: s.finished})
@@ -113,7 +113,7 @@ func metaRevision(meta *bolt.Bucket, name string) (int64, error) {
 
 // ForEachLeasedKey calls fn, in key order, for every key that has a lease. The server uses it to reattach keys to their
 // leases at startup.
-func (s *Store) Leased(fn func(key []byte, lease int64) error) error {
+func (s *Store) ForEachLeasedKey(fn func(key []byte, lease int64) error) error {
 	res, err := s.Range([]byte{}, []byte{}, RangeOptions{})
 	if err != nil {
 		return err

@@ -84,7 +84,7 @@ func (r revisions) from(rev Revision) revisions {
 
 // advanceTo drops the revisions before rev and reports whether the set contains rev. Successive calls must pass
 // ascending revisions.
-func (r *revisions) pass(rev Revision) bool {
+func (r *revisions) advanceTo(rev Revision) bool {
 	for len(*r) > 0 && (*r)[0].Compare(rev) < 0 {
 		*r = (*r)[1:]
 	}

@@ -22,7 +22,7 @@ type Rules struct {
 	// the consistent index of the latest entry is committed before that entry's changes
 	IndexEarly bool `rule:"consistent-index-in-transaction" source:"etcd OnPreCommitUnsafe; issue 13766"`
 	// other buckets are committed before the key bucket, in a separate transaction
-	RowsApart bool `rule:"one-transaction-in-file" source:"etcd lessor.Revoke"`
+	SeparateBucketCommit bool `rule:"one-transaction-in-file" source:"etcd lessor.Revoke"`
 	// deleting a row does not force an immediate commit
 	NoCommitAfterDeletes bool `rule:"deletes-commit-at-once" source:"etcd batch_tx.go Unlock"`
 	// defragmentation rewrites the file in place

@@ -10,20 +10,20 @@ import (
 )
 
 // checkRule checks that scenario succeeds with all rules enabled and fails with the named rules disabled.
-func broken(t *testing.T, rules string, scene func(t *testing.T, s *Store) error) {
+func checkRule(t *testing.T, rules string, scenario func(t *testing.T, s *Store) error) {
 	t.Helper()
-	if err := scene(t, ruled(t, "")); err != nil {
+	if err := scenario(t, storeWithout(t, "")); err != nil {
 		t.Errorf("with all rules: %v", err)
 	}
-	if err := scene(t, ruled(t, rules)); err == nil {
-		t.Errorf("without %s nothing went wrong", rules)
+	if err := scenario(t, storeWithout(t, rules)); err == nil {
+		t.Errorf("the scenario passed with %s disabled", rules)
 	} else {
 		t.Logf("without %s: %v", rules, err)
 	}
 }
 
 // storeWithout opens an empty store with the given space-separated rules disabled.
-func ruled(t *testing.T, off string) *Store {
+func storeWithout(t *testing.T, off string) *Store {
 	t.Helper()
 	var r Rules
 	for _, name := range strings.Fields(off) {
@@ -48,7 +48,7 @@ func ruled(t *testing.T, off string) *Store {
 }
 
 // crashAndReopen discards a store and opens its backend again, as after kill -9.
-func die(t *testing.T, s *Store) *Store {
+func crashAndReopen(t *testing.T, s *Store) *Store {
 	t.Helper()
 	again, err := OpenWith(s.Backend(), s.rules)
 	if err != nil {
@@ -77,8 +77,8 @@ func compact(t *testing.T, s *Store, rev int64, batch int) {
 }
 
 // A watcher that starts at the compacted revision needs the tombstone at that revision to see the delete.
-func TestMutation39DroppedTombstone(t *testing.T) {
-	broken(t, "compact-keeps-tombstone", func(t *testing.T, s *Store) error {
+func TestDroppedTombstone(t *testing.T) {
+	checkRule(t, "compact-keeps-tombstone", func(t *testing.T, s *Store) error {
 		put(s, "a", "1")
 		del(s, "a")
 		compact(t, s, 3, 10)
@@ -91,8 +91,8 @@ func TestMutation39DroppedTombstone(t *testing.T) {
 }
 
 // Unless scheduledCompactRev is persisted first, a crash during compaction can decrease the revision.
-func TestMutation40RevisionAfterCrash(t *testing.T) {
-	scene := func(s *Store) (before, after int64) {
+func TestRevisionAfterCompactionCrash(t *testing.T) {
+	scenario := func(s *Store) (before, after int64) {
 		put(s, "k", "1")
 		put(s, "j", "1")
 		del(s, "k")
@@ -104,20 +104,20 @@ func TestMutation40RevisionAfterCrash(t *testing.T) {
 		if _, err := s.CompactStep(3); err != nil {
 			t.Fatal(err)
 		}
-		return before, die(t, s).Revision()
+		return before, crashAndReopen(t, s).Revision()
 	}
 	const old = "compact-keeps-tombstone" // as in etcd before 3.5.16, the latest row may be deleted
-	if before, after := scene(ruled(t, old)); after != before {
+	if before, after := scenario(storeWithout(t, old)); after != before {
 		t.Errorf("revision %d, and %d after the crash", before, after)
 	}
-	if before, after := scene(ruled(t, old+" compact-schedule-first")); after >= before {
-		t.Errorf("without the mark nothing went wrong: revision %d, then %d", before, after)
+	if before, after := scenario(storeWithout(t, old+" compact-schedule-first")); after >= before {
+		t.Errorf("the revision should decrease without scheduledCompactRev: revision %d, then %d", before, after)
 	}
 }
 
 // If finishedCompactRev is persisted first, an interrupted compaction is never resumed.
-func TestMutation40NotResumed(t *testing.T) {
-	broken(t, "compact-finish-last", func(t *testing.T, s *Store) error {
+func TestCompactionResumes(t *testing.T) {
+	checkRule(t, "compact-finish-last", func(t *testing.T, s *Store) error {
 		for i := range 10 {
 			put(s, "k", fmt.Sprint(i))
 		}
@@ -127,7 +127,7 @@ func TestMutation40NotResumed(t *testing.T) {
 		if _, err := s.CompactStep(4); err != nil {
 			return err
 		}
-		s = die(t, s)
+		s = crashAndReopen(t, s)
 		for done := false; !done; {
 			var err error
 			if done, err = s.CompactStep(4); err != nil {
@@ -142,8 +142,8 @@ func TestMutation40NotResumed(t *testing.T) {
 }
 
 // A transaction without changes does not increment the revision.
-func TestMutation46RevisionOfNothing(t *testing.T) {
-	broken(t, "revision-counts-changes", func(t *testing.T, s *Store) error {
+func TestEmptyTxnKeepsRevision(t *testing.T) {
+	checkRule(t, "revision-counts-changes", func(t *testing.T, s *Store) error {
 		put(s, "a", "1")
 		del(s, "none")
 		_, events, err := s.Apply(&TxnRequest{
@@ -159,8 +159,8 @@ func TestMutation46RevisionOfNothing(t *testing.T) {
 }
 
 // A read at a past revision returns the version at that revision.
-func TestMutation47ReadsNewest(t *testing.T) {
-	broken(t, "read-at-revision", func(t *testing.T, s *Store) error {
+func TestReadAtRevision(t *testing.T) {
+	checkRule(t, "read-at-revision", func(t *testing.T, s *Store) error {
 		put(s, "a", "1")
 		put(s, "a", "2")
 		res, err := s.Range([]byte("a"), nil, RangeOptions{Rev: 2})
@@ -172,8 +172,8 @@ func TestMutation47ReadsNewest(t *testing.T) {
 }
 
 // A lease and its keys must be deleted in one transaction, or a crash can leave keys that never expire.
-func TestMutation50LeaseRowApart(t *testing.T) {
-	broken(t, "one-transaction-in-file", func(t *testing.T, s *Store) error {
+func TestRevokeCommitsAtomically(t *testing.T) {
+	checkRule(t, "one-transaction-in-file", func(t *testing.T, s *Store) error {
 		s.SetRow(BucketLease, "lease7", []byte("row"))
 		txn := s.Write()
 		txn.Put([]byte("a"), []byte("1"), 7, false)
@@ -190,7 +190,7 @@ func TestMutation50LeaseRowApart(t *testing.T) {
 		if _, err := s.CommitStep(); err != nil {
 			return err
 		}
-		s = die(t, s)
+		s = crashAndReopen(t, s)
 		_, lease, err := s.Row(BucketLease, "lease7")
 		if keys := get(t, s, "a") + get(t, s, "b"); err != nil || lease != (keys != "") {
 			return fmt.Errorf("after the crash: lease %v, keys %q, %v", lease, keys, err)
@@ -202,7 +202,7 @@ func TestMutation50LeaseRowApart(t *testing.T) {
 // If the consistent index is committed before its entry's changes, a restart skips the entry. This is the data
 // inconsistency bug of etcd 3.5.0.
 func TestIndexEarly(t *testing.T) {
-	broken(t, "consistent-index-in-transaction", func(t *testing.T, s *Store) error {
+	checkRule(t, "consistent-index-in-transaction", func(t *testing.T, s *Store) error {
 		s.SetConsistentIndex(4, 1)
 		put(s, "a", "1")
 		s.SetConsistentIndex(5, 1)
@@ -210,12 +210,12 @@ func TestIndexEarly(t *testing.T) {
 		if _, err := s.CommitStep(); err != nil {
 			return err
 		}
-		s = die(t, s)
+		s = crashAndReopen(t, s)
 		if s.ConsistentIndex() != 5 || get(t, s, "a") != "1" {
 			t.Errorf("the file has a=%q and consistent index %d", get(t, s, "a"), s.ConsistentIndex())
 		}
 		if get(t, s, "b") != "1" {
-			return errors.New("the file has consistent index 5, and not what entry 5 did")
+			return errors.New("the file has consistent index 5 without the changes of entry 5")
 		}
 		return nil
 	})
@@ -223,7 +223,7 @@ func TestIndexEarly(t *testing.T) {
 
 // A deleted row must not be readable.
 func TestDeletesCommitAtOnce(t *testing.T) {
-	broken(t, "deletes-commit-at-once", func(t *testing.T, s *Store) error {
+	checkRule(t, "deletes-commit-at-once", func(t *testing.T, s *Store) error {
 		s.SetRow(BucketLease, "l", []byte("row"))
 		commit(t, s)
 		if s.CommitDue() {
@@ -242,7 +242,7 @@ func TestDeletesCommitAtOnce(t *testing.T) {
 
 // A crash during defragmentation leaves the old file intact.
 func TestDefragInPlace(t *testing.T) {
-	broken(t, "defrag-copy-and-rename", func(t *testing.T, s *Store) error {
+	checkRule(t, "defrag-copy-and-rename", func(t *testing.T, s *Store) error {
 		for i := range 20 {
 			put(s, fmt.Sprint("key", i), "v")
 		}
@@ -252,7 +252,7 @@ func TestDefragInPlace(t *testing.T) {
 			}
 		}
 		hash := s.Hash()
-		if s = die(t, s); s.Hash() != hash {
+		if s = crashAndReopen(t, s); s.Hash() != hash {
 			return fmt.Errorf("the file has revision %d, key19=%q", s.Revision(), get(t, s, "key19"))
 		}
 		return nil
@@ -261,7 +261,7 @@ func TestDefragInPlace(t *testing.T) {
 
 // No read sees part of a transaction, even at a past revision.
 func TestOneRevision(t *testing.T) {
-	broken(t, "txn-one-revision", func(t *testing.T, s *Store) error {
+	checkRule(t, "txn-one-revision", func(t *testing.T, s *Store) error {
 		txn := s.Write()
 		txn.Put([]byte("a"), []byte("1"), 0, false)
 		txn.Put([]byte("b"), []byte("1"), 0, false)
@@ -276,12 +276,12 @@ func TestOneRevision(t *testing.T) {
 
 // Compaction never removes the current version of a key.
 func TestDroppedNewest(t *testing.T) {
-	broken(t, "compact-keeps-newest", func(t *testing.T, s *Store) error {
+	checkRule(t, "compact-keeps-newest", func(t *testing.T, s *Store) error {
 		put(s, "k", "1")
 		put(s, "j", "1")
 		compact(t, s, 3, 1)
-		if s = die(t, s); get(t, s, "k") != "1" {
-			return errors.New("k is gone though nobody deleted it")
+		if s = crashAndReopen(t, s); get(t, s, "k") != "1" {
+			return errors.New("k was lost without being deleted")
 		}
 		return nil
 	})
@@ -289,13 +289,13 @@ func TestDroppedNewest(t *testing.T) {
 
 // A read below the compacted revision must fail, because it would return incomplete data.
 func TestReadCompacted(t *testing.T) {
-	broken(t, "compacted-reads-fail", func(t *testing.T, s *Store) error {
+	checkRule(t, "compacted-reads-fail", func(t *testing.T, s *Store) error {
 		put(s, "k", "1")
 		put(s, "k", "2")
 		compact(t, s, 3, 10)
 		res, err := s.Range([]byte("k"), nil, RangeOptions{Rev: 2})
 		if !errors.Is(err, ErrCompacted) {
-			return fmt.Errorf("at revision 2 k is said to be %+v, %v", res.KVs, err)
+			return fmt.Errorf("at revision 2 k is %+v, %v", res.KVs, err)
 		}
 		return nil
 	})

@@ -12,12 +12,12 @@ import (
 )
 
 // faultyStore is a store with some rules disabled. It may return wrong results, but must not fail otherwise.
-type loose struct {
+type faultyStore struct {
 	store *mvcc.Store
 	rules mvcc.Rules
 }
 
-func (l *loose) step(t *rapid.T) error {
+func (l *faultyStore) step(t *rapid.T) error {
 	switch rapid.IntRange(0, 8).Draw(t, "step") {
 	case 0, 1, 2:
 		r := drawTxn(t, 1)
@@ -27,7 +27,7 @@ func (l *loose) step(t *rapid.T) error {
 		_, events, err := l.store.Apply(r, func(id int64) bool { return id != 3 })
 		for _, e := range events {
 			if e.KV.ModRevision > l.store.Revision() {
-				t.Fatalf("%+v lies behind revision %d", e, l.store.Revision())
+				t.Fatalf("%+v is after revision %d", e, l.store.Revision())
 			}
 		}
 		return err
@@ -57,7 +57,7 @@ func (l *loose) step(t *rapid.T) error {
 	return l.crash()
 }
 
-func (l *loose) crash() (err error) {
+func (l *faultyStore) crash() (err error) {
 	l.store, err = mvcc.OpenWith(l.store.Backend(), l.rules)
 	return err
 }
@@ -67,7 +67,7 @@ func TestRulesOffNeverPanic(t *testing.T) {
 	dir := t.TempDir()
 	effort.QuickChecks(t, 25)
 	rapid.Check(t, func(t *rapid.T) {
-		l := &loose{}
+		l := &faultyStore{}
 		for _, r := range rule.All[mvcc.Rules]() {
 			*r.Off(&l.rules) = rapid.IntRange(0, 3).Draw(t, r.Name) == 0
 		}

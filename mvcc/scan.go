@@ -39,8 +39,8 @@ func readFile(path string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !info.Mode().IsRegular() || info.Size() > fileBytesMax {
-		return nil, fmt.Errorf("%s: want a regular file of at most %d bytes", path, int64(fileBytesMax))
+	if !info.Mode().IsRegular() || info.Size() > maxFileBytes {
+		return nil, fmt.Errorf("%s: want a regular file of at most %d bytes", path, int64(maxFileBytes))
 	}
 	return os.ReadFile(path)
 }

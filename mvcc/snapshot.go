@@ -28,7 +28,7 @@ func (s *Store) Snapshot() (*Backend, error) {
 	if err != nil {
 		return nil, s.fail(err)
 	}
-	c.platter = nil
+	c.durable = nil
 	return c, nil
 }
 
@@ -61,7 +61,7 @@ func ReadSnapshotStatus(dir string, data []byte) (status SnapshotStatus, err err
 	defer func() { err = errors.Join(err, b.Close()) }()
 	err = b.view(func(tx *bolt.Tx) error {
 		status.TotalSize = tx.Size()
-		if err := ofEtcd(tx); err != nil {
+		if err := checkEtcdSchema(tx); err != nil {
 			return err
 		}
 		return status.read(tx)
@@ -71,7 +71,7 @@ func ReadSnapshotStatus(dir string, data []byte) (status SnapshotStatus, err err
 
 // read fills in s by scanning all buckets in order.
 func (s *SnapshotStatus) read(tx *bolt.Tx) error {
-	living := map[string]bool{}
+	live := map[string]bool{}
 	err := tx.ForEach(func(name []byte, b *bolt.Bucket) error {
 		s.Hash = crc32.Update(s.Hash, castagnoli, name)
 		return b.ForEach(func(k, v []byte) error {
@@ -86,14 +86,14 @@ func (s *SnapshotStatus) read(tx *bolt.Tx) error {
 			}
 			s.Revision = c.rev.Main
 			if c.Delete {
-				delete(living, string(c.KV.Key))
+				delete(live, string(c.KV.Key))
 			} else {
-				living[string(c.KV.Key)] = true
+				live[string(c.KV.Key)] = true
 			}
 			return nil
 		})
 	})
-	s.TotalKey = len(living)
+	s.TotalKey = len(live)
 	if meta := tx.Bucket([]byte(bucketMeta)); meta != nil {
 		s.Version = string(meta.Get([]byte(metaStorageVersion)))
 	}
@@ -122,11 +122,11 @@ type RestoreOptions struct {
 func (b *Backend) RestoreSnapshot(o RestoreOptions) error {
 	switch {
 	case len(o.Members) == 0:
-		return errors.New("a restored cluster has no members: name them")
+		return errors.New("a restored cluster needs at least one member")
 	case o.BumpRevision < 0:
 		return fmt.Errorf("bump revision %d: want a number above 0", o.BumpRevision)
 	case o.MarkCompacted != (o.BumpRevision > 0):
-		return errors.New("mark-compacted and bump-revision belong together: give both or none")
+		return errors.New("mark-compacted and bump-revision must be used together")
 	}
 	return b.write(func(w *rowWriter) error {
 		if err := w.replaceMembers(o.Members); err != nil || o.BumpRevision == 0 {
@@ -203,7 +203,7 @@ func (w *rowWriter) bumpRevision(by int64) error {
 		}
 	}
 	if last.Main > lastRevision-by {
-		return fmt.Errorf("bump revision %d: behind %d there are not so many", by, last.Main)
+		return fmt.Errorf("bump revision %d: too large for a snapshot at revision %d", by, last.Main)
 	}
 	row := appendRowKey(nil, Revision{Main: last.Main + by}, false)
 	if err := w.add(row, nil); err != nil {

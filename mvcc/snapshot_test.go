@@ -33,7 +33,7 @@ func TestSnapshotStatusOfRealFile(t *testing.T) {
 	}
 }
 
-func TestSnapshotStatusIsOfContent(t *testing.T) {
+func TestSnapshotStatusDependsOnContent(t *testing.T) {
 	s := newStore(t, t.TempDir())
 	for i := range 500 {
 		put(s, fmt.Sprint("key", i%50), strings.Repeat("v", i))
@@ -93,12 +93,12 @@ func TestRestoredSnapshot(t *testing.T) {
 			r.Revision(), r.CompactRevision(), r.ConsistentIndex(), r.ConsistentTerm())
 	}
 	begins := r.Digest()
-	compactOn(t, r)
+	finishCompactions(t, r)
 	if again := reopened(t, r); r.Digest() != begins || again.Digest() != begins {
-		t.Errorf("keys: %x, behind the compaction %x, after a start %x", begins, r.Digest(), again.Digest())
+		t.Errorf("keys: %x, after the compaction %x, after a start %x", begins, r.Digest(), again.Digest())
 	}
 	if _, err := r.History([]byte("key1"), nil, 11, 1011); !errors.Is(err, ErrCompacted) {
-		t.Errorf("a watcher of the old cluster goes on: %v", err)
+		t.Errorf("a watcher from the old cluster can resume: %v", err)
 	}
 	if got := get(t, r, "key0") + get(t, r, "key1") + get(t, r, "key2"); got != "978" {
 		t.Errorf("the keys are %s, want 9, 7, 8", got)

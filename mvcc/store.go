@@ -35,13 +35,13 @@ type Store struct {
 	compactions []compaction   // unfinished compactions, oldest first
 	hashes      []RevisionHash // hashes of recent compactions, sorted by revision
 
-	digest digest     // sum of the digests of all uncompacted changes
-	view   *View      // cached result of View, or nil
-	shown  *treeIndex // cached copy of the index for views, or nil
-	txn    Txn
-	found  []hit      // scratch space for Range and DeleteRange
-	revs   []Revision // scratch space for Range
-	err    error      // first backend error
+	digest    digest     // sum of the digests of all uncompacted changes
+	view      *View      // cached result of View, or nil
+	viewIndex *treeIndex // cached copy of the index for views, or nil
+	txn       Txn
+	found     []hit      // scratch space for Range and DeleteRange
+	revs      []Revision // scratch space for Range
+	err       error      // first backend error
 }
 
 // position identifies an entry in the Raft log.

@@ -185,7 +185,7 @@ func (s *script) maintain(out *strings.Builder, d *datadriven.TestData) {
 		s.t.Fatal(countErr)
 	}
 	v, b := s.store().View(), s.store().Backend()
-	fmt.Fprintf(out, "done %v, fence at %d, file compacted at %d, compacting %d, %d rows\n",
+	fmt.Fprintf(out, "done %v, compacted at %d, file compacted at %d, compacting %d, %d rows\n",
 		done, v.CompactRevision, v.FinishedRevision, v.Compacting, left)
 	if d.Cmd == "defrag" {
 		fmt.Fprintf(out, "size %d, in use %d\n", b.Size(), b.SizeInUse())
@@ -311,6 +311,6 @@ func TestViewOutlivesTheStore(t *testing.T) {
 	txn.Put([]byte("a"), []byte("2"), 0, true)
 	txn.End()
 	if s.Err() == nil || !errors.Is(s.Commit(), s.Err()) {
-		t.Errorf("a put that could not read the version before: error %v, then commit %v", s.Err(), s.Commit())
+		t.Errorf("put with an unreadable previous version: error %v, then commit %v", s.Err(), s.Commit())
 	}
 }

@@ -58,7 +58,7 @@ func (s *Store) checkRange(op *RangeOp) error {
 	if o.Rev < 0 && o.Rev < s.compacted {
 		return ErrCompacted // outside a transaction, etcd reads the current revision instead
 	}
-	_, err := s.reach(o.Rev, s.revision)
+	_, err := s.resolveRev(o.Rev, s.revision)
 	return err
 }
 
@@ -83,7 +83,7 @@ type applier struct {
 
 func (a *applier) txn(r *TxnRequest, p *path) (TxnResult, error) {
 	ops, nested := p.branch(r), p.nested
-	res := TxnResult{Succeeded: p.unmet == nil, Unmet: p.unmet, Results: make([]OpResult, 0, len(ops))}
+	res := TxnResult{Succeeded: p.failed == nil, FailedCompare: p.failed, Results: make([]OpResult, 0, len(ops))}
 	for _, op := range ops {
 		var done OpResult
 		var err error

@@ -68,7 +68,7 @@ func (m *model) rangeLike(key, end []byte, o mvcc.RangeOptions, current int64) (
 func (m *model) apply(r *mvcc.TxnRequest, alive func(int64) bool) (mvcc.TxnResult, []mvcc.Event, error) {
 	before := len(m.log)
 	path := m.branches(r)
-	if err := m.refuse(path, alive); err != nil {
+	if err := m.validate(path, alive); err != nil {
 		return mvcc.TxnResult{Rev: m.rev}, nil, err
 	}
 	res := m.do(r, &path)
@@ -81,16 +81,16 @@ func (m *model) apply(r *mvcc.TxnRequest, alive func(int64) bool) (mvcc.TxnResul
 
 // step is one operation on a path, or the start of a nested transaction.
 type step struct {
-	op    mvcc.Op
-	unmet *mvcc.Unmet // set if the transaction that starts here takes its failure branch
+	op     mvcc.Op
+	failed *mvcc.FailedCompare // set if the transaction that starts here takes its failure branch
 }
 
 // firstFailed returns the first comparison that fails, with the first version that makes it fail.
-func (m *model) unmet(conditions []mvcc.Compare) *mvcc.Unmet {
+func (m *model) firstFailed(conditions []mvcc.Compare) *mvcc.FailedCompare {
 	for _, c := range conditions {
 		kvs := m.find(c.Key, c.End, m.rev)
 		if len(kvs) == 0 && (c.Target == mvcc.CompareValue || !holds(&c, mvcc.KeyValue{})) {
-			return &mvcc.Unmet{Compare: c}
+			return &mvcc.FailedCompare{Compare: c}
 		}
 		for _, kv := range kvs {
 			if holds(&c, kv) {
@@ -99,7 +99,7 @@ func (m *model) unmet(conditions []mvcc.Compare) *mvcc.Unmet {
 			if c.Target != mvcc.CompareValue && c.Target != mvcc.CompareLease {
 				kv.Value, kv.Lease = nil, 0 // the comparison did not read them
 			}
-			return &mvcc.Unmet{Compare: c, Found: &kv}
+			return &mvcc.FailedCompare{Compare: c, Found: &kv}
 		}
 	}
 	return nil
@@ -120,12 +120,12 @@ func holds(c *mvcc.Compare, kv mvcc.KeyValue) bool {
 
 // branches flattens the selected path. Each transaction is followed by its operations.
 func (m *model) branches(r *mvcc.TxnRequest) []step {
-	unmet := m.unmet(r.Compare)
+	failed := m.firstFailed(r.Compare)
 	ops := r.Failure
-	if unmet == nil {
+	if failed == nil {
 		ops = r.Success
 	}
-	steps := []step{{unmet: unmet}}
+	steps := []step{{failed: failed}}
 	for _, op := range ops {
 		if op.Txn != nil {
 			steps = append(steps, m.branches(op.Txn)...)
@@ -136,7 +136,7 @@ func (m *model) branches(r *mvcc.TxnRequest) []step {
 	return steps
 }
 
-func (m *model) refuse(steps []step, alive func(int64) bool) error {
+func (m *model) validate(steps []step, alive func(int64) bool) error {
 	for _, s := range steps {
 		if r := s.op.Range; r != nil {
 			if _, err := m.rangeLike(r.Key, r.End, r.Options, m.rev); err != nil {
@@ -164,8 +164,8 @@ func (m *model) do(r *mvcc.TxnRequest, steps *[]step) mvcc.TxnResult {
 		}
 		return m.rev
 	}
-	unmet := next().unmet
-	res := mvcc.TxnResult{Succeeded: unmet == nil, Unmet: unmet, Results: []mvcc.OpResult{}}
+	failed := next().failed
+	res := mvcc.TxnResult{Succeeded: failed == nil, FailedCompare: failed, Results: []mvcc.OpResult{}}
 	ops := r.Failure
 	if res.Succeeded {
 		ops = r.Success
@@ -296,10 +296,10 @@ func TestApplyAgainstModel(t *testing.T) {
 			if r.Validate(0) != nil {
 				continue
 			}
-			want, events, refused := m.apply(r, alive)
+			want, events, wantErr := m.apply(r, alive)
 			got, did, err := s.Apply(r, alive)
-			if !errors.Is(err, refused) || !reflect.DeepEqual(tidy(got), tidy(want)) || !same(did, events) {
-				t.Fatalf("transaction %+v:\n%+v %+v %v, want\n%+v %+v %v", r, got, did, err, want, events, refused)
+			if !errors.Is(err, wantErr) || !reflect.DeepEqual(tidy(got), tidy(want)) || !same(did, events) {
+				t.Fatalf("transaction %+v:\n%+v %+v %v, want\n%+v %+v %v", r, got, did, err, want, events, wantErr)
 			}
 			if r.ReadOnly() && len(did) > 0 {
 				t.Fatalf("a transaction that only reads did %+v", did)

@@ -47,14 +47,14 @@ type DeleteOp struct {
 
 // TxnResult is the result of a transaction.
 type TxnResult struct {
-	Succeeded bool       // whether all comparisons held
-	Results   []OpResult // one per operation of the executed branch
-	Rev       int64      // store revision after the transaction
-	Unmet     *Unmet     // first comparison that failed, or nil; etcd does not report this
+	Succeeded     bool           // whether all comparisons held
+	Results       []OpResult     // one per operation of the executed branch
+	Rev           int64          // store revision after the transaction
+	FailedCompare *FailedCompare // first comparison that failed, or nil; etcd does not report this
 }
 
 // FailedCompare is a comparison that did not hold, with the version that made it fail.
-type Unmet struct {
+type FailedCompare struct {
 	Compare Compare
 	Found   *KeyValue // nil if the key does not exist
 }
@@ -113,13 +113,13 @@ func (op Op) Cost() int64 {
 // path records the branches that a transaction and its nested transactions take. It is computed before any operation is
 // executed.
 type path struct {
-	unmet  *Unmet // nil if all comparisons hold
-	nested []path // one per nested transaction in the selected branch
+	failed *FailedCompare // nil if all comparisons hold
+	nested []path         // one per nested transaction in the selected branch
 }
 
 // decide evaluates the comparisons of r and of the nested transactions in the selected branch.
 func (s *Store) decide(r *TxnRequest) path {
-	p := path{unmet: s.unmet(r.Compare)}
+	p := path{failed: s.firstFailed(r.Compare)}
 	for _, op := range p.branch(r) {
 		if op.Txn != nil {
 			p.nested = append(p.nested, s.decide(op.Txn))
@@ -129,14 +129,14 @@ func (s *Store) decide(r *TxnRequest) path {
 }
 
 func (p *path) branch(r *TxnRequest) []Op {
-	if p.unmet == nil {
+	if p.failed == nil {
 		return r.Success
 	}
 	return r.Failure
 }
 
 // firstFailed returns the first comparison that does not hold, or nil. A comparison fails if its keys cannot be read.
-func (s *Store) unmet(conditions []Compare) *Unmet {
+func (s *Store) firstFailed(conditions []Compare) *FailedCompare {
 	for i := range conditions {
 		c := &conditions[i]
 		o := RangeOptions{KeysOnly: c.Target != CompareValue && c.Target != CompareLease}
@@ -144,7 +144,7 @@ func (s *Store) unmet(conditions []Compare) *Unmet {
 		if err == nil && c.Holds(res.KVs) {
 			continue
 		}
-		out := &Unmet{Compare: *c}
+		out := &FailedCompare{Compare: *c}
 		if k := slices.IndexFunc(res.KVs, func(kv KeyValue) bool { return !c.holds(&kv) }); k >= 0 {
 			out.Found = &res.KVs[k]
 		}

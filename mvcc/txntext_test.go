@@ -105,7 +105,7 @@ func (s *script) apply(out *strings.Builder, input string) {
 	x := &txnText{s.t, strings.Split(strings.TrimRight(input, "\n"), "\n")}
 	r := x.read("")
 	if err := r.Validate(0); err != nil {
-		fmt.Fprintf(out, "refused: %v\n", err)
+		fmt.Fprintf(out, "rejected: %v\n", err)
 		return
 	}
 	res, events, err := s.store().Apply(r, func(id int64) bool { return id == 1 })

@@ -42,7 +42,7 @@ func (r *TxnRequest) Validate(maxOps int) error {
 		return err
 	}
 	for _, ops := range [...][]Op{r.Success, r.Failure} {
-		if _, err := touchedBy(ops); err != nil {
+		if _, err := writeSetOf(ops); err != nil {
 			return err
 		}
 	}
@@ -88,16 +88,16 @@ func (op *Op) validate(budget int) error {
 }
 
 // writeSet holds the keys that a list of operations may put and the ranges that it may delete.
-type touched struct {
+type writeSet struct {
 	puts    [][]byte // sorted
 	deletes []DeleteOp
 }
 
 // writeSetOf returns the write set of ops, or ErrDuplicateKey if two of them conflict.
-func touchedBy(ops []Op) (touched, error) {
-	var all touched
+func writeSetOf(ops []Op) (writeSet, error) {
+	var all writeSet
 	for _, op := range ops {
-		var t touched
+		var t writeSet
 		switch {
 		case op.Put != nil:
 			t.puts = [][]byte{op.Put.Key}
@@ -105,12 +105,12 @@ func touchedBy(ops []Op) (touched, error) {
 			t.deletes = []DeleteOp{*op.Delete}
 		case op.Txn != nil:
 			var err error
-			if t, err = op.Txn.touched(); err != nil {
-				return touched{}, err
+			if t, err = op.Txn.writeSet(); err != nil {
+				return writeSet{}, err
 			}
 		}
 		if all.conflicts(&t) || t.conflicts(&all) {
-			return touched{}, ErrDuplicateKey
+			return writeSet{}, ErrDuplicateKey
 		}
 		all.merge(&t)
 	}
@@ -118,18 +118,18 @@ func touchedBy(ops []Op) (touched, error) {
 }
 
 // writeSet returns the union of the write sets of both branches. They cannot conflict, because only one is executed.
-func (r *TxnRequest) touched() (touched, error) {
-	success, err := touchedBy(r.Success)
+func (r *TxnRequest) writeSet() (writeSet, error) {
+	success, err := writeSetOf(r.Success)
 	if err != nil {
-		return touched{}, err
+		return writeSet{}, err
 	}
-	failure, err := touchedBy(r.Failure)
+	failure, err := writeSetOf(r.Failure)
 	success.merge(&failure)
 	return success, err
 }
 
 // conflicts reports whether t puts a key that o puts or deletes.
-func (t *touched) conflicts(o *touched) bool {
+func (t *writeSet) conflicts(o *writeSet) bool {
 	for _, key := range t.puts {
 		if _, twice := slices.BinarySearchFunc(o.puts, key, bytes.Compare); twice {
 			return true
@@ -143,7 +143,7 @@ func (t *touched) conflicts(o *touched) bool {
 	return false
 }
 
-func (t *touched) merge(o *touched) {
+func (t *writeSet) merge(o *writeSet) {
 	t.puts = append(t.puts, o.puts...)
 	slices.SortFunc(t.puts, bytes.Compare)
 	t.deletes = append(t.deletes, o.deletes...)

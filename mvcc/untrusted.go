@@ -8,7 +8,7 @@ import (
 
 // OpenUntrusted is like OpenBytes, but defers errors: an invalid file is kept unchanged, and the error is returned when
 // the backend is first used.
-func AsFound(dir string, data []byte) (*Backend, error) {
+func OpenUntrusted(dir string, data []byte) (*Backend, error) {
 	b, damage := OpenBytes(dir, data)
 	if damage == nil {
 		return b, nil
@@ -25,8 +25,8 @@ func AsFound(dir string, data []byte) (*Backend, error) {
 }
 
 // WriteRaw is like WriteTo, but also writes a file that is too damaged to open.
-func (b *Backend) WriteAsFound(w io.Writer) (int64, error) {
-	err := b.materialise()
+func (b *Backend) WriteRaw(w io.Writer) (int64, error) {
+	err := b.ensureOpen()
 	if err != nil && !b.closed && b.image != nil {
 		return b.image.WriteTo(w)
 	}

@@ -32,14 +32,14 @@ func (s *Store) View() *View {
 	if s.view != nil {
 		return s.view
 	}
-	if s.shown == nil {
-		s.shown = s.index.clone()
+	if s.viewIndex == nil {
+		s.viewIndex = s.index.clone()
 	}
 	s.view = &View{
 		Revision: s.revision, CompactRevision: s.compacted, ConsistentIndex: s.applied.index,
 		Pending: s.buffer.len(), CommittedRevision: s.committed,
 		FinishedRevision: s.finished, Size: s.backend.Size(), SizeInUse: s.backend.SizeInUse(),
-		Defragmenting: s.backend.Defragmenting(), Digest: s.Digest(), index: s.shown, history: s.history.share(),
+		Defragmenting: s.backend.Defragmenting(), Digest: s.Digest(), index: s.viewIndex, history: s.history.share(),
 		PendingRows: len(s.buffer.rows), rows: s.backend.counts, SavedIndex: s.saved.index, removed: s.removed,
 	}
 	if len(s.buffer.changes) > 0 {

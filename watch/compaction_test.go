@@ -63,7 +63,7 @@ func TestWatchFromCompactedRevision(t *testing.T) {
 		t.Errorf("from revision 3: %v, want cancelled", got)
 	}
 	if h.Sync() {
-		t.Error("a cancelled watcher was told again")
+		t.Error("a watcher was cancelled twice")
 	}
 	last := h.Watch(all, all, 5, false)
 	h.Sync()
@@ -93,7 +93,7 @@ func TestRestoreResumesWatchers(t *testing.T) {
 
 	h.Restore(compactedStore(t))
 	if !h.Sync() || !h.NeedsSync() {
-		t.Error("watcher 1 should still wait for room")
+		t.Error("watcher 1 should still be waiting for buffer space")
 	}
 	if got, want := texts(h.Take(resumed)), [][]string{{"4:-foo", "5:b=2"}}; !reflect.DeepEqual(got, want) {
 		t.Errorf("resumed from 4: %v, want %v", got, want)
@@ -102,13 +102,13 @@ func TestRestoreResumesWatchers(t *testing.T) {
 		t.Errorf("from revision 9: %v", got)
 	}
 	if h.Sync() {
-		t.Error("a round without room changed something")
+		t.Error("a sync round with a full buffer changed something")
 	}
 	if got, want := texts(h.Take(full)), [][]string{{"2:foo=x"}}; !reflect.DeepEqual(got, want) {
 		t.Errorf("before the restore: %v, want %v", got, want)
 	}
 	if !h.Sync() || h.NeedsSync() {
-		t.Error("watcher 1 should have been told")
+		t.Error("watcher 1 should have been cancelled")
 	}
 	if got := h.Take(full); len(got) != 1 || got[0].CompactRevision != 4 {
 		t.Errorf("revision 3 is compacted: got %+v", got)
@@ -132,12 +132,12 @@ func TestFailingStoreIsReported(t *testing.T) {
 	}
 }
 
-func TestNotifyRefusesAnotherRevision(t *testing.T) {
+func TestNotifyPanicsOnWrongRevision(t *testing.T) {
 	h := watch.New(openStore(t, t.TempDir()), watch.Config{})
 	h.Watch([]byte("a"), nil, 0, false)
 	defer func() {
 		if recover() == nil {
-			t.Error("an event of another revision was taken")
+			t.Error("an event of another revision was accepted")
 		}
 	}()
 	h.Notify(2, []mvcc.Event{{KV: mvcc.KeyValue{Key: []byte("a"), ModRevision: 3}}})

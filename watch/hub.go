@@ -84,13 +84,13 @@ func (h *Hub) Watch(key, end []byte, startRev int64, prevKV bool) ID {
 
 // Options selects the events that a watcher receives.
 type Options struct {
-	Key, End []byte // key range, as in mvcc.Store.Range; retained, so must not be modified
-	StartRev int64  // first revision to deliver, which may be in the future; 0 means the next one
-	PrevKV   bool   // include the previous version in each event
-	NoPut    bool   // filter out puts
-	NoDelete bool   // filter out deletes
-	AtOnce   bool   // if StartRev is 0, allow progress notifications before the next write
-	Request  uint64 // identifies the caller's request to observers; the hub does not use it
+	Key, End      []byte // key range, as in mvcc.Store.Range; retained, so must not be modified
+	StartRev      int64  // first revision to deliver, which may be in the future; 0 means the next one
+	PrevKV        bool   // include the previous version in each event
+	NoPut         bool   // filter out puts
+	NoDelete      bool   // filter out deletes
+	EarlyProgress bool   // if StartRev is 0, allow progress notifications before the next write
+	Request       uint64 // identifies the caller's request to observers; the hub does not use it
 }
 
 // Open adds a watcher.
@@ -101,7 +101,7 @@ func (h *Hub) Open(o Options) ID {
 	w.noPut, w.noDelete, w.request = o.NoPut, o.NoDelete, o.Request
 	w.startRev = o.StartRev
 	if o.StartRev == 0 {
-		w.startRev, w.atOnce = current+1, o.AtOnce
+		w.startRev, w.earlyProgress = current+1, o.EarlyProgress
 	}
 	w.minRev = w.startRev
 	if w.minRev > current && h.config.Rules.FutureFiresEarly {
@@ -233,7 +233,7 @@ func (h *Hub) send(w *watcher, r Response) bool {
 }
 
 // sendOrRetain queues r. If the buffer is full, w becomes a victim and retains r, so that no event is lost.
-func (h *Hub) give(w *watcher, r Response) (sent bool) {
+func (h *Hub) sendOrRetain(w *watcher, r Response) (sent bool) {
 	if h.send(w, r) || h.config.Rules.DropWhenFull {
 		return true
 	}

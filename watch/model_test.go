@@ -13,7 +13,7 @@ import (
 )
 
 // consumer holds the options of a watcher and the events received from it.
-type follower struct {
+type consumer struct {
 	id       watch.ID
 	key, end []byte
 	start    int64
@@ -26,7 +26,7 @@ type follower struct {
 	gone     bool  // whether it was cancelled by a compaction
 }
 
-func (f *follower) wants(e mvcc.Event) bool {
+func (f *consumer) wants(e mvcc.Event) bool {
 	if e.KV.ModRevision < f.start || e.Delete && f.noDelete || !e.Delete && f.noPut {
 		return false
 	}
@@ -37,16 +37,16 @@ func (f *follower) wants(e mvcc.Event) bool {
 }
 
 // model is a hub together with a list of all events, against which the hub is checked.
-type world struct {
+type model struct {
 	config    watch.Config
 	store     *mvcc.Store
 	hub       *watch.Hub
 	log       []mvcc.Event
-	followers []follower
+	consumers []consumer
 	compacted int64
 }
 
-func (w *world) clone(t *rapid.T) *world {
+func (w *model) clone(t *rapid.T) *model {
 	b, err := w.store.Backend().Clone()
 	if err != nil {
 		t.Fatal(err)
@@ -56,10 +56,10 @@ func (w *world) clone(t *rapid.T) *world {
 	c.hub = w.hub.Clone(c.store)
 	w.log = slices.Clip(w.log)
 	c.log = w.log
-	c.followers = slices.Clone(w.followers)
-	for i := range c.followers {
-		w.followers[i].got = slices.Clip(w.followers[i].got)
-		c.followers[i].got = w.followers[i].got
+	c.consumers = slices.Clone(w.consumers)
+	for i := range c.consumers {
+		w.consumers[i].got = slices.Clip(w.consumers[i].got)
+		c.consumers[i].got = w.consumers[i].got
 	}
 	if c.hub.Hash() != w.hub.Hash() || !reflect.DeepEqual(c.hub.View(), w.hub.View()) {
 		t.Fatalf("a clone differs: %+v, want %+v", c.hub.View(), w.hub.View())
@@ -71,7 +71,7 @@ var drawKey = rapid.Custom(func(t *rapid.T) []byte {
 	return []byte(rapid.StringMatching(`[a-c]{1,2}`).Draw(t, "key"))
 })
 
-func (w *world) write(t *rapid.T) {
+func (w *model) write(t *rapid.T) {
 	txn := w.store.Write()
 	for range rapid.IntRange(1, 3).Draw(t, "operations") {
 		if rapid.IntRange(0, 3).Draw(t, "operation") == 0 {
@@ -86,8 +86,8 @@ func (w *world) write(t *rapid.T) {
 	}
 }
 
-func (w *world) watch(t *rapid.T) {
-	f := follower{key: drawKey.Draw(t, "key"), prevKV: rapid.Bool().Draw(t, "prevKV")}
+func (w *model) watch(t *rapid.T) {
+	f := consumer{key: drawKey.Draw(t, "key"), prevKV: rapid.Bool().Draw(t, "prevKV")}
 	f.end = rapid.OneOf(rapid.Just([]byte(nil)), rapid.Just([]byte{}), drawKey).Draw(t, "end")
 	f.start = rapid.Int64Range(0, w.store.Revision()+3).Draw(t, "start")
 	if rapid.IntRange(0, 3).Draw(t, "filter") == 0 {
@@ -99,18 +99,18 @@ func (w *world) watch(t *rapid.T) {
 	if f.start == 0 {
 		f.start = w.store.Revision() + 1
 	}
-	w.followers = append(w.followers, f)
+	w.consumers = append(w.consumers, f)
 }
 
 // take receives and checks the queued responses of f.
-func (w *world) take(t *rapid.T, f *follower) {
+func (w *model) take(t *rapid.T, f *consumer) {
 	responses := w.hub.Take(f.id)
 	if len(responses) > w.config.Buffer {
 		t.Fatalf("watcher %d: %d responses in a buffer of %d", f.id, len(responses), w.config.Buffer)
 	}
 	for _, r := range responses {
 		if len(r.Events) == 0 {
-			w.told(t, f, r)
+			w.checkNotification(t, f, r)
 			continue
 		}
 		revs := make(map[int64]bool)
@@ -135,7 +135,7 @@ func (w *world) take(t *rapid.T, f *follower) {
 }
 
 // checkNotification checks a response without events: a cancellation or a progress notification.
-func (w *world) told(t *rapid.T, f *follower, r watch.Response) {
+func (w *model) checkNotification(t *rapid.T, f *consumer, r watch.Response) {
 	if r.CompactRevision != 0 {
 		if f.gone || r.CompactRevision > w.compacted || f.start > w.compacted && f.lastRev >= w.compacted {
 			t.Fatalf("watcher %d from %d is cancelled at %d, compacted at %d", f.id, f.start, r.CompactRevision, w.compacted)
@@ -150,7 +150,7 @@ func (w *world) told(t *rapid.T, f *follower, r watch.Response) {
 }
 
 // wanted returns the number of events up to rev that match f.
-func (w *world) wanted(f *follower, rev int64) (n int) {
+func (w *model) wanted(f *consumer, rev int64) (n int) {
 	for _, e := range w.log {
 		if e.KV.ModRevision <= rev && f.wants(e) {
 			n++
@@ -160,7 +160,7 @@ func (w *world) wanted(f *follower, rev int64) (n int) {
 }
 
 // checkPrefix checks that f has received a prefix of its matching events, in order and without duplicates.
-func (w *world) checkPrefix(t *rapid.T, f *follower) {
+func (w *model) checkPrefix(t *rapid.T, f *consumer) {
 	n := 0
 	for _, e := range w.log {
 		if n == len(f.got) {
@@ -182,12 +182,12 @@ func (w *world) checkPrefix(t *rapid.T, f *follower) {
 		n++
 	}
 	if n < len(f.got) {
-		t.Fatalf("watcher %d got %+v too much", f.id, f.got[n:])
+		t.Fatalf("watcher %d got extra events %+v", f.id, f.got[n:])
 	}
 }
 
 // before returns the version of key just before rev, or nil.
-func (w *world) before(key []byte, rev int64) (prev *mvcc.KeyValue) {
+func (w *model) before(key []byte, rev int64) (prev *mvcc.KeyValue) {
 	for _, e := range w.log {
 		if e.KV.ModRevision < rev && bytes.Equal(e.KV.Key, key) {
 			prev = &e.KV
@@ -200,24 +200,24 @@ func (w *world) before(key []byte, rev int64) (prev *mvcc.KeyValue) {
 }
 
 // drain syncs until all watchers have caught up, and checks that no event is missing.
-func (w *world) drain(t *rapid.T) {
+func (w *model) drain(t *rapid.T) {
 	for rounds := 0; w.hub.NeedsSync() || len(w.hub.Waiting()) > 0; rounds++ {
 		if rounds > 10000 {
-			t.Fatalf("nobody catches up: %+v", w.hub.View())
+			t.Fatalf("watchers never catch up: %+v", w.hub.View())
 		}
-		for i := range w.followers {
-			w.take(t, &w.followers[i])
+		for i := range w.consumers {
+			w.take(t, &w.consumers[i])
 		}
 		needed := w.hub.NeedsSync()
 		if w.hub.Sync() != needed {
 			t.Fatalf("a round with empty buffers: changed %v, needed %v", !needed, needed)
 		}
 	}
-	for i := range w.followers {
-		f := &w.followers[i]
+	for i := range w.consumers {
+		f := &w.consumers[i]
 		want := w.wanted(f, w.store.Revision())
 		if w.hub.RequestProgress(f.id) != (!f.gone && f.start <= w.store.Revision()) {
-			t.Fatalf("watcher %d has everything; cancelled %v, start %d, and progress says otherwise", f.id, f.gone, f.start)
+			t.Fatalf("watcher %d (cancelled %v, start %d): wrong RequestProgress result", f.id, f.gone, f.start)
 		}
 		if !f.gone && len(f.got) != want {
 			t.Fatalf("watcher %d got %d events, want %d", f.id, len(f.got), want)
@@ -229,25 +229,25 @@ func (w *world) drain(t *rapid.T) {
 }
 
 // progress requests a progress notification for all watchers and for a random one.
-func (w *world) progress(t *rapid.T) {
+func (w *model) progress(t *rapid.T) {
 	ids := []watch.ID{}
 	all := true
-	for i := range w.followers {
-		f := &w.followers[i]
+	for i := range w.consumers {
+		f := &w.consumers[i]
 		ids = append(ids, f.id)
 		all = all && (f.gone || len(f.got) == w.wanted(f, w.store.Revision()))
 	}
 	if rev, ok := w.hub.RequestProgressAll(ids); ok && (!all || rev != w.store.Revision()) {
-		t.Fatalf("progress %d of all, who have everything: %v", rev, all)
+		t.Fatalf("stream progress at revision %d, all events delivered: %v", rev, all)
 	}
 	if len(ids) > 0 {
-		w.hub.RequestProgress(rapid.SampledFrom(ids).Draw(t, "follower"))
+		w.hub.RequestProgress(rapid.SampledFrom(ids).Draw(t, "consumer"))
 	}
 }
 
 // compact compacts at a random revision. It skips revisions that change a key twice, because compaction would keep only
 // the second change.
-func (w *world) compact(t *rapid.T) {
+func (w *model) compact(t *rapid.T) {
 	rev := rapid.Int64Range(w.compacted+1, w.store.Revision()+1).Draw(t, "compact")
 	twice := map[string]int{}
 	for _, e := range w.log {
@@ -274,7 +274,7 @@ func (w *world) compact(t *rapid.T) {
 	w.compacted = rev
 }
 
-func (w *world) step(t *rapid.T) {
+func (w *model) step(t *rapid.T) {
 	steps := []string{"write", "write", "watch", "take", "sync", "commit", "cancel", "progress", "compact"}
 	switch rapid.SampledFrom(steps).Draw(t, "step") {
 	case "write":
@@ -282,13 +282,13 @@ func (w *world) step(t *rapid.T) {
 	case "watch":
 		w.watch(t)
 	case "take":
-		if len(w.followers) > 0 {
-			w.take(t, &w.followers[rapid.IntRange(0, len(w.followers)-1).Draw(t, "follower")])
+		if len(w.consumers) > 0 {
+			w.take(t, &w.consumers[rapid.IntRange(0, len(w.consumers)-1).Draw(t, "consumer")])
 		}
 	case "sync":
 		before := w.hub.Hash()
 		if changed := w.hub.Sync(); changed != (w.hub.Hash() != before) {
-			t.Fatalf("a round says changed %v, the hash says %v", changed, !changed)
+			t.Fatalf("Sync returned %v, but hash changed is %v", changed, !changed)
 		}
 	case "commit":
 		if err := w.store.Commit(); err != nil {
@@ -299,12 +299,12 @@ func (w *world) step(t *rapid.T) {
 	case "compact":
 		w.compact(t)
 	case "cancel":
-		if len(w.followers) > 3 {
-			w.hub.Cancel(w.followers[1].id)
-			if w.hub.Take(w.followers[1].id) != nil {
+		if len(w.consumers) > 3 {
+			w.hub.Cancel(w.consumers[1].id)
+			if w.hub.Take(w.consumers[1].id) != nil {
 				t.Fatal("a cancelled watcher has responses")
 			}
-			w.followers = slices.Delete(slices.Clone(w.followers), 1, 2)
+			w.consumers = slices.Delete(slices.Clone(w.consumers), 1, 2)
 		}
 	}
 }
@@ -327,22 +327,22 @@ func TestHubAgainstModel(t *testing.T) {
 			MaxPerSync:   rapid.IntRange(1, 3).Draw(t, "per sync"),
 			MaxBatchRevs: rapid.IntRange(1, 3).Draw(t, "batch"),
 		}
-		worlds := []*world{{config: c, store: s, hub: watch.New(s, c)}}
+		models := []*model{{config: c, store: s, hub: watch.New(s, c)}}
 		defer func() {
-			for _, w := range worlds {
+			for _, w := range models {
 				if err := w.store.Backend().Close(); err != nil {
 					t.Error(err)
 				}
 			}
 		}()
 		for range rapid.IntRange(1, 80).Draw(t, "steps") {
-			w := worlds[rapid.IntRange(0, len(worlds)-1).Draw(t, "world")]
-			if len(worlds) < 3 && rapid.IntRange(0, 19).Draw(t, "clone") == 0 {
-				worlds = append(worlds, w.clone(t))
+			w := models[rapid.IntRange(0, len(models)-1).Draw(t, "model")]
+			if len(models) < 3 && rapid.IntRange(0, 19).Draw(t, "clone") == 0 {
+				models = append(models, w.clone(t))
 			}
 			w.step(t)
 		}
-		for _, w := range worlds {
+		for _, w := range models {
 			w.drain(t)
 		}
 	})

@@ -82,7 +82,7 @@ func (h *Hub) collect(id ID, rev int64, event []mvcc.Event) {
 func (h *Hub) deliver(w *watcher, rev int64) {
 	r := Response{Watcher: w.id, Events: h.withPrev(w, w.batch), Revision: rev}
 	w.batch, w.minRev = nil, rev+1
-	h.give(w, r)
+	h.sendOrRetain(w, r)
 }
 
 // withPrev sets Prev in each event if the watcher requested it. It copies the events, which other watchers share. As in

@@ -4,7 +4,7 @@ package watch
 // have been delivered. It returns false and queues nothing if the watcher is not synced or its buffer is full.
 func (h *Hub) RequestProgress(id ID) bool {
 	i, ok := h.find(id)
-	if !ok || !h.mayReport(h.watchers[i]) || len(h.watchers[i].queue) >= h.config.Buffer {
+	if !ok || !h.canNotifyProgress(h.watchers[i]) || len(h.watchers[i].queue) >= h.config.Buffer {
 		return false
 	}
 	return h.send(h.edit(i), Response{Watcher: id, Revision: h.store.Revision()})
@@ -19,7 +19,7 @@ func (h *Hub) RequestProgressAll(ids []ID) (rev int64, ok bool) {
 		if !found {
 			continue
 		}
-		if w := h.watchers[i]; w.state != Cancelled && !h.mayReport(w) || len(w.queue) > 0 {
+		if w := h.watchers[i]; w.state != Cancelled && !h.canNotifyProgress(w) || len(w.queue) > 0 {
 			return 0, false
 		}
 	}
@@ -28,9 +28,9 @@ func (h *Hub) RequestProgressAll(ids []ID) (rev int64, ok bool) {
 
 // canNotifyProgress reports whether w is up to date. A progress notification that overtook events would make the client
 // skip them when it resumes.
-func (h *Hub) mayReport(w *watcher) bool {
-	if h.config.Rules.ProgressAnyway {
+func (h *Hub) canNotifyProgress(w *watcher) bool {
+	if h.config.Rules.ProgressWhenUnsynced {
 		return true
 	}
-	return w.state == Synced && (w.atOnce || h.store.Revision() >= w.startRev)
+	return w.state == Synced && (w.earlyProgress || h.store.Revision() >= w.startRev)
 }

@@ -6,7 +6,7 @@ type Rules struct {
 	// a watcher that starts at a past revision is treated as synced
 	JoinWithoutCatchUp bool `rule:"watch-catches-up" source:"etcd watchableStore.watch"`
 	// progress notifications are sent to watchers that are not synced
-	ProgressAnyway bool `rule:"watch-progress-synced" source:"etcd progressIfSync; issue 15220"`
+	ProgressWhenUnsynced bool `rule:"watch-progress-synced" source:"etcd progressIfSync; issue 15220"`
 	// responses are dropped when the buffer is full
 	DropWhenFull bool `rule:"watch-victim-retries" source:"etcd watchableStore.notify; issue 17529"`
 	// a watcher at a compacted revision skips ahead instead of being cancelled

@@ -12,12 +12,12 @@ import (
 )
 
 // fixture is a store and its hub.
-type scene struct {
+type fixture struct {
 	store *mvcc.Store
 	hub   *watch.Hub
 }
 
-func (s *scene) put(key, value string) {
+func (s *fixture) put(key, value string) {
 	txn := s.store.Write()
 	txn.Put([]byte(key), []byte(value), 0, false)
 	events := txn.End()
@@ -25,7 +25,7 @@ func (s *scene) put(key, value string) {
 }
 
 // got takes the responses of a watcher and formats each in brackets.
-func (s *scene) got(id watch.ID) string {
+func (s *fixture) got(id watch.ID) string {
 	var all []string
 	for _, r := range s.hub.Take(id) {
 		var events []string
@@ -43,21 +43,21 @@ func (s *scene) got(id watch.ID) string {
 	return strings.Join(all, " ")
 }
 
-func (s *scene) want(id watch.ID, want string) error {
+func (s *fixture) want(id watch.ID, want string) error {
 	if got := s.got(id); got != want {
 		return fmt.Errorf("the watcher got %s, want %s", got, want)
 	}
 	return nil
 }
 
-func (s *scene) settle() {
+func (s *fixture) settle() {
 	for i := 0; i < 100 && s.hub.Sync(); i++ {
 		continue
 	}
 }
 
 // checkRule checks that scenario succeeds with all rules enabled and fails with the named rule disabled.
-func broken(t *testing.T, name string, c watch.Config, play func(s *scene) error) {
+func checkRule(t *testing.T, name string, c watch.Config, scenario func(s *fixture) error) {
 	t.Helper()
 	for _, off := range []bool{false, true} {
 		if off {
@@ -66,13 +66,13 @@ func broken(t *testing.T, name string, c watch.Config, play func(s *scene) error
 			}
 		}
 		store := openStore(t, t.TempDir())
-		s := &scene{store, watch.New(store, c)}
-		err := play(s)
+		s := &fixture{store, watch.New(store, c)}
+		err := scenario(s)
 		switch {
 		case !off && err != nil:
 			t.Errorf("with all rules: %v", err)
 		case off && err == nil:
-			t.Errorf("without %s nothing went wrong", name)
+			t.Errorf("the scenario passed with %s disabled", name)
 		case off:
 			t.Logf("without %s: %v", name, err)
 		}
@@ -80,7 +80,7 @@ func broken(t *testing.T, name string, c watch.Config, play func(s *scene) error
 }
 
 // A watcher that starts at the compacted revision receives a delete at that revision.
-func TestMutation39TombstoneAtFence(t *testing.T) {
+func TestTombstoneAtCompactedRevision(t *testing.T) {
 	for _, off := range []bool{false, true} {
 		b, err := mvcc.NewBackend(t.TempDir())
 		if err != nil {
@@ -91,7 +91,7 @@ func TestMutation39TombstoneAtFence(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s := &scene{store, watch.New(store, watch.Config{})}
+		s := &fixture{store, watch.New(store, watch.Config{})}
 		s.put("a", "1")
 		txn := store.Write()
 		txn.DeleteRange([]byte("a"), nil, false)
@@ -112,11 +112,11 @@ func TestMutation39TombstoneAtFence(t *testing.T) {
 
 // A progress notification for a revision is sent only after its events.
 func TestNotifyLate(t *testing.T) {
-	broken(t, "watch-notified-first", watch.Config{}, func(s *scene) error {
+	checkRule(t, "watch-notified-first", watch.Config{}, func(s *fixture) error {
 		w := s.hub.Watch([]byte("a"), nil, 0, false)
 		s.put("a", "1")
 		if rev, ok := s.hub.RequestProgressAll([]watch.ID{w}); ok {
-			return fmt.Errorf("told to be at revision %d, and has nothing of it", rev)
+			return fmt.Errorf("progress at revision %d before its events", rev)
 		}
 		s.settle()
 		return s.want(w, "[2:a=1]")
@@ -125,7 +125,7 @@ func TestNotifyLate(t *testing.T) {
 
 // A watcher that starts at a past revision receives every event exactly once.
 func TestJoinWithoutCatchUp(t *testing.T) {
-	broken(t, "watch-catches-up", watch.Config{}, func(s *scene) error {
+	checkRule(t, "watch-catches-up", watch.Config{}, func(s *fixture) error {
 		s.put("a", "1")
 		s.put("a", "2")
 		w := s.hub.Watch([]byte("a"), nil, 2, false)
@@ -136,12 +136,12 @@ func TestJoinWithoutCatchUp(t *testing.T) {
 }
 
 // An unsynced watcher gets no progress notification.
-func TestMutation42ProgressAhead(t *testing.T) {
-	broken(t, "watch-progress-synced", watch.Config{}, func(s *scene) error {
+func TestProgressRequiresSync(t *testing.T) {
+	checkRule(t, "watch-progress-synced", watch.Config{}, func(s *fixture) error {
 		s.put("a", "1")
 		w := s.hub.Watch([]byte("a"), nil, 2, false)
 		if rev, ok := s.hub.RequestProgressAll([]watch.ID{w}); ok {
-			return fmt.Errorf("progress %d of all, before event 2", rev)
+			return fmt.Errorf("stream progress at revision %d before event 2", rev)
 		}
 		s.hub.RequestProgress(w)
 		s.settle()
@@ -152,7 +152,7 @@ func TestMutation42ProgressAhead(t *testing.T) {
 
 // A slow watcher eventually receives every event.
 func TestDropWhenFull(t *testing.T) {
-	broken(t, "watch-victim-retries", watch.Config{Buffer: 1}, func(s *scene) error {
+	checkRule(t, "watch-victim-retries", watch.Config{Buffer: 1}, func(s *fixture) error {
 		w := s.hub.Watch([]byte("a"), nil, 0, false)
 		for i := range 3 {
 			s.put("a", fmt.Sprint(i))
@@ -170,8 +170,8 @@ func TestDropWhenFull(t *testing.T) {
 }
 
 // A watcher at a compacted revision is cancelled.
-func TestMutation41SkipsCompacted(t *testing.T) {
-	broken(t, "watch-compacted-cancels", watch.Config{}, func(s *scene) error {
+func TestCompactedWatcherIsCancelled(t *testing.T) {
+	checkRule(t, "watch-compacted-cancels", watch.Config{}, func(s *fixture) error {
 		s.put("a", "1")
 		s.put("a", "2")
 		s.put("a", "3")
@@ -185,8 +185,8 @@ func TestMutation41SkipsCompacted(t *testing.T) {
 }
 
 // Events contained in a snapshot are delivered exactly once.
-func TestMutation44Restore(t *testing.T) {
-	broken(t, "watch-restore-resyncs", watch.Config{}, func(s *scene) error {
+func TestRestoreResyncs(t *testing.T) {
+	checkRule(t, "watch-restore-resyncs", watch.Config{}, func(s *fixture) error {
 		s.put("a", "1")
 		b, err := s.store.Backend().Clone()
 		if err != nil {
@@ -214,8 +214,8 @@ func TestMutation44Restore(t *testing.T) {
 }
 
 // A watcher that starts at a future revision receives no earlier events.
-func TestMutation45FutureRevision(t *testing.T) {
-	broken(t, "watch-future-waits", watch.Config{}, func(s *scene) error {
+func TestFutureRevision(t *testing.T) {
+	checkRule(t, "watch-future-waits", watch.Config{}, func(s *fixture) error {
 		w := s.hub.Watch([]byte("a"), nil, 4, false)
 		for i := range 4 {
 			s.put("a", fmt.Sprint(i))
@@ -225,8 +225,8 @@ func TestMutation45FutureRevision(t *testing.T) {
 }
 
 // The events of one transaction are delivered in one response.
-func TestMutation43SplitRevision(t *testing.T) {
-	broken(t, "watch-whole-revisions", watch.Config{MaxBatchRevs: 1}, func(s *scene) error {
+func TestSplitRevisions(t *testing.T) {
+	checkRule(t, "watch-whole-revisions", watch.Config{MaxBatchRevs: 1}, func(s *fixture) error {
 		w := s.hub.Watch([]byte("a"), []byte("c"), 0, false)
 		txn := s.store.Write()
 		txn.Put([]byte("a"), []byte("1"), 0, false)
@@ -247,7 +247,7 @@ func TestNotifyOfSeveralRevisions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &scene{store, watch.New(store, watch.Config{})}
+	s := &fixture{store, watch.New(store, watch.Config{})}
 	w := s.hub.Watch([]byte("a"), []byte("c"), 0, false)
 	txn := store.Write()
 	txn.Put([]byte("a"), []byte("1"), 0, false)

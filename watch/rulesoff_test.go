@@ -31,12 +31,12 @@ func TestRulesOffNeverPanic(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		w := &world{config: c, store: s, hub: watch.New(s, c)}
+		w := &model{config: c, store: s, hub: watch.New(s, c)}
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {
-			w.stepLoosely(t)
+			w.stepUnchecked(t)
 		}
 		for range 300 { // lagging watchers must still catch up
-			for _, f := range w.followers {
+			for _, f := range w.consumers {
 				w.hub.Take(f.id)
 			}
 			w.hub.Sync()
@@ -48,7 +48,7 @@ func TestRulesOffNeverPanic(t *testing.T) {
 }
 
 // stepUnchecked is like step, but does not check the responses.
-func (w *world) stepLoosely(t *rapid.T) {
+func (w *model) stepUnchecked(t *rapid.T) {
 	switch rapid.IntRange(0, 7).Draw(t, "step") {
 	case 0, 1:
 		w.write(t)
@@ -57,11 +57,11 @@ func (w *world) stepLoosely(t *rapid.T) {
 	case 3:
 		w.hub.Sync()
 	case 4:
-		for _, f := range w.followers {
+		for _, f := range w.consumers {
 			w.hub.RequestProgress(f.id)
 		}
 	case 5:
-		for _, f := range w.followers {
+		for _, f := range w.consumers {
 			w.hub.Take(f.id)
 		}
 	case 6:

@@ -129,7 +129,7 @@ func (h *Hub) catchUp(w *watcher, history []mvcc.Event) {
 	}
 	if len(events) > 0 {
 		r := Response{Watcher: w.id, Events: h.withPrev(w, events), Revision: current}
-		if !h.give(w, r) {
+		if !h.sendOrRetain(w, r) {
 			return
 		}
 	}

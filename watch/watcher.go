@@ -59,15 +59,15 @@ type Watcher struct {
 
 // watcher is a cursor over the history of [key, end). It is copy-on-write: call Hub.edit before modifying it.
 type watcher struct {
-	id       ID
-	key, end []byte
-	startRev int64
-	prevKV   bool
-	noPut    bool
-	noDelete bool
-	atOnce   bool
-	request  uint64
-	owner    *owner // token of the hub that may modify it in place
+	id            ID
+	key, end      []byte
+	startRev      int64
+	prevKV        bool
+	noPut         bool
+	noDelete      bool
+	earlyProgress bool
+	request       uint64
+	owner         *owner // token of the hub that may modify it in place
 
 	state  State
 	minRev int64        // all matching events below it are queued, sent or retained

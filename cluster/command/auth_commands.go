@@ -73,8 +73,8 @@ func (r *request) password(w shellwords.Word, password string) string {
 	switch {
 	case password == "" || !utf8.ValidString(password):
 		r.invalid(w, r.spec.Usage)
-	case len(password) > auth.LongestPassword:
-		r.fail(w, errdefs.TooLongError(password, auth.LongestPassword))
+	case len(password) > auth.MaxPasswordLen:
+		r.fail(w, errdefs.TooLongError(password, auth.MaxPasswordLen))
 	}
 	return password
 }

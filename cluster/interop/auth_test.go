@@ -347,7 +347,7 @@ func (p *authPair) compareTokens(t *rapid.T) {
 		if !p.ours.Enabled() {
 			return // then etcd looks at no token
 		}
-		ours, err := p.ours.Who(token, 0)
+		ours, err := p.ours.AuthInfoFromToken(token, 0)
 		ctx := metadata.NewIncomingContext(t.Context(), metadata.Pairs(rpctypes.TokenFieldNameGRPC, token))
 		etcd, etcdErr := p.etcd.AuthInfoFromCtx(ctx)
 		sameErrors(t, token, err, etcdErr)
@@ -390,10 +390,11 @@ func (p *authPair) compareRights(t *rapid.T) {
 		rev := p.ours.Revision() - min(p.ours.Revision(), uint64(rapid.IntRange(0, 9).Draw(t, "age")/8))
 		who, etcd := auth.Info{User: user, Revision: rev}, &etcdauth.AuthInfo{Username: user, Revision: rev}
 		what := fmt.Sprintf("%s at revision %d with %q to %q: ", user, rev, key, end)
-		sameErrors(t, what+"read", p.ours.MayRange(who, key, end), p.etcd.IsRangePermitted(etcd, key, end))
-		sameErrors(t, what+"delete", p.ours.MayDelete(who, key, end), p.etcd.IsDeleteRangePermitted(etcd, key, end))
-		sameErrors(t, what+"put", p.ours.MayPut(who, key), p.etcd.IsPutPermitted(etcd, key))
-		sameErrors(t, what+"administer", p.ours.MayAdminister(who), p.etcd.IsAdminPermitted(etcd))
+		sameErrors(t, what+"read", p.ours.IsRangePermitted(who, key, end), p.etcd.IsRangePermitted(etcd, key, end))
+		sameErrors(t, what+"delete",
+			p.ours.IsDeleteRangePermitted(who, key, end), p.etcd.IsDeleteRangePermitted(etcd, key, end))
+		sameErrors(t, what+"put", p.ours.IsPutPermitted(who, key), p.etcd.IsPutPermitted(etcd, key))
+		sameErrors(t, what+"administer", p.ours.IsAdminPermitted(who), p.etcd.IsAdminPermitted(etcd))
 	}
 	role := authRole.Draw(t, "role")
 	perms, err := p.ours.RoleGet(role)

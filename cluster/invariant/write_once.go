@@ -38,7 +38,7 @@ func (c *Checker) checkPermission() {
 		} else {
 			key, end = w.Delete.Key, api.EncodeRangeEnd(w.Delete.End)
 		}
-		if !users.MayWrite(op.Caller.User, key, end) {
+		if !users.CanWrite(op.Caller.User, key, end) {
 			c.violate(UnauthorizedWrite, Violation{Client: op.Client(), Text: string(key)})
 			return
 		}

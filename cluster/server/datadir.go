@@ -66,9 +66,9 @@ func (d *DataDir) unshare() (err error) {
 // mount subjects the backend to the faults of the simulated disk.
 func (d *DataDir) mount() {
 	if d.ruleOn(config.RuleFsync) {
-		d.backend.On(d.disk)
+		d.backend.SetDevice(d.disk)
 	} else {
-		d.backend.On(noSyncDisk{d.disk})
+		d.backend.SetDevice(noSyncDisk{d.disk})
 	}
 }
 

@@ -39,9 +39,9 @@ func (s *Server) Files() (files []File) {
 		}})
 	}
 	for _, received := range d.snapDBs {
-		files = append(files, File{path.Join("member/snap", snap.DBName(received.index)), 0, received.db.WriteAsFound})
+		files = append(files, File{path.Join("member/snap", snap.DBName(received.index)), 0, received.db.WriteRaw})
 	}
-	return append(files, File{"member/snap/db", 0, d.backend.WriteAsFound})
+	return append(files, File{"member/snap/db", 0, d.backend.WriteRaw})
 }
 
 // ImportFiles fills the data directory of a member that has none. The files are not validated until the next start.
@@ -61,14 +61,14 @@ func (d *DataDir) importFile(f *attachment.DataFile) (err error) {
 	hexIndex, isSnapDB := strings.CutSuffix(f.Name, ".snap.db")
 	switch {
 	case f.Name == mvcc.DeviceFile:
-		d.backend, err = mvcc.AsFound(d.path, f.Data)
+		d.backend, err = mvcc.OpenUntrusted(d.path, f.Data)
 		return err
 	case isSnapDB:
 		index, err := strconv.ParseUint(hexIndex, 16, 64)
 		if err != nil {
 			return nil // a member would never open a file with this name
 		}
-		db, err := mvcc.AsFound(d.path, f.Data)
+		db, err := mvcc.OpenUntrusted(d.path, f.Data)
 		d.snapDBs = append(d.snapDBs, snapDB{raft.Index(index), db})
 		return err
 	}

@@ -16,7 +16,7 @@ func (s *Server) HashInto(h *hashing.Hasher) {
 	if s.restore.running {
 		h.Uint(uint64(s.restore.next))
 	}
-	if s.dir.backend != nil && s.dir.backend.Lost() {
+	if s.dir.backend != nil && s.dir.backend.HasLostCommits() {
 		h.Uint(3) // distinct from the two values of Flag
 	}
 	h.Uint(uint64(s.clock.Rate) ^ uint64(s.clock.Base)<<16 ^ uint64(s.clock.From)<<32)

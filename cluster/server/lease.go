@@ -198,7 +198,7 @@ func (l *leaseServer) serveQuery(q *leaseQuery, e *event.Event) {
 	switch body, isTTL := q.Body.(*api.LeaseTimeToLive); {
 	case l.mustWaitForApply(q):
 		l.park(q)
-	case !l.state.lessor.Primary(): // just elected, or no longer the leader
+	case !l.state.lessor.IsPrimary(): // just elected, or no longer the leader
 		l.retryLater(q.Request, q.from, e)
 	case isTTL:
 		resp = l.timeToLive(body)

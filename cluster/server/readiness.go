@@ -61,7 +61,7 @@ func (r *readiness) advance(e *event.Event) {
 		r.startServing(e)
 	case !published: // wait for publish
 	case status.Role == raft.Leader:
-		if r.state.lessor.Primary() { // the leader has applied an entry of its own term
+		if r.state.lessor.IsPrimary() { // the leader has applied an entry of its own term
 			r.startServing(e)
 		}
 	case r.barrier.passed(r.state.applied):

@@ -80,7 +80,7 @@ func validateRequest(req *api.Request, flags *config.Flags) error {
 			)
 		}
 	case *api.LeaseGrant:
-		if body.TTL > lease.TTLMax {
+		if body.TTL > lease.MaxLeaseTTL {
 			return lease.ErrTTLTooLarge
 		}
 	}

@@ -90,7 +90,7 @@ func (r *restorer) interrupt(powerLoss bool, cause uint64) error {
 		return nil
 	}
 	backup := r.dir.origin.SnapshotFor(r.id)
-	truncated, err := mvcc.AsFound(r.dir.path, backup[:r.tearRand(cause)%uint64(len(backup))])
+	truncated, err := mvcc.OpenUntrusted(r.dir.path, backup[:r.tearRand(cause)%uint64(len(backup))])
 	if err == nil {
 		err = r.dir.close()
 	}
@@ -102,7 +102,7 @@ func (r *restorer) copyDB() (err error) {
 	if r.dir.backend, err = mvcc.OpenBytes(r.dir.path, r.dir.origin.SnapshotFor(r.id)); err != nil {
 		return err
 	}
-	r.dir.backend.On(r.dir.disk)
+	r.dir.backend.SetDevice(r.dir.disk)
 	return nil
 }
 

@@ -114,7 +114,7 @@ func (sm *stateMachine) load() (err error) {
 	if err := sm.alarms.restore(sm.kv); err != nil {
 		return err
 	}
-	return sm.kv.Leased(func(key []byte, id int64) error {
+	return sm.kv.ForEachLeasedKey(func(key []byte, id int64) error {
 		sm.lessor.Assign(string(key), lease.ID(id))
 		return nil
 	})
@@ -212,7 +212,7 @@ func (sm *stateMachine) authorize(req *api.Request) (user auth.Info, err error) 
 		return user, nil
 	}
 	if req.Token != "" {
-		if user, err = sm.auth.Who(req.Token, auth.Time(sm.localNow())); err != nil {
+		if user, err = sm.auth.AuthInfoFromToken(req.Token, auth.Time(sm.localNow())); err != nil {
 			return user, err
 		}
 	}

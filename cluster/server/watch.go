@@ -66,7 +66,7 @@ func (w *watchServer) create(req *api.Request, e *event.Event) {
 	}
 	resp.Created = w.state.watchers.Open(watch.Options{
 		Key: body.Key, End: body.End, StartRev: req.NextRev, PrevKV: body.PrevKV, NoPut: body.NoPut,
-		NoDelete: body.NoDelete, AtOnce: req.Caller.External(), Request: uint64(req.ID),
+		NoDelete: body.NoDelete, EarlyProgress: req.Caller.External(), Request: uint64(req.ID),
 	})
 	w.streams = append(w.streams, watchStream{Request: req, watcher: resp.Created})
 	w.respond(req, resp, e)

@@ -14,7 +14,7 @@ func TestWord(t *testing.T) {
 		}
 	}
 	if got := Word("put", nil); got != "" {
-		t.Errorf("nothing is near %q when nothing is known, got %q", "put", got)
+		t.Errorf("Word(%q, nil) = %q, want no match", "put", got)
 	}
 }
 

@@ -9,11 +9,11 @@ import (
 
 // Directories cannot be locked on this platform, so Sweep cannot detect stale ones and leaves them to the system.
 
-func hold(string) (*os.File, error) { return nil, nil }
+func lockDir(string) (*os.File, error) { return nil, nil }
 
-func mine(fs.FileInfo) bool { return false }
+func ownedByUser(fs.FileInfo) bool { return false }
 
 // ownedByOther always returns false, because these platforms give each user a separate temporary directory.
-func foreign(fs.FileInfo) bool { return false }
+func ownedByOther(fs.FileInfo) bool { return false }
 
-func room(info fs.FileInfo) int64 { return info.Size() }
+func diskUsage(info fs.FileInfo) int64 { return info.Size() }

@@ -10,7 +10,7 @@ import (
 )
 
 // lockDir locks a directory. It returns errSwept if another process holds the lock or has just removed the directory.
-func hold(path string) (*os.File, error) {
+func lockDir(path string) (*os.File, error) {
 	f, err := os.OpenFile(path, os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_DIRECTORY, 0)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, errSwept
@@ -33,16 +33,16 @@ func hold(path string) (*os.File, error) {
 }
 
 // ownedByUser reports whether a file belongs to the current user.
-func mine(info fs.FileInfo) bool {
+func ownedByUser(info fs.FileInfo) bool {
 	s, ok := info.Sys().(*syscall.Stat_t)
 	return ok && int(s.Uid) == os.Getuid()
 }
 
 // ownedByOther reports whether a file belongs to another user.
-func foreign(info fs.FileInfo) bool { return !mine(info) }
+func ownedByOther(info fs.FileInfo) bool { return !ownedByUser(info) }
 
 // diskUsage returns the bytes allocated to a file. WAL segments are mostly sparse, so this can be far below their size.
-func room(info fs.FileInfo) int64 {
+func diskUsage(info fs.FileInfo) int64 {
 	if s, ok := info.Sys().(*syscall.Stat_t); ok {
 		return s.Blocks * 512
 	}

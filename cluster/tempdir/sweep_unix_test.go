@@ -57,7 +57,7 @@ func TestSweep(t *testing.T) {
 	}
 	sweep(parent)
 	if !exists(theirs) || !exists(mine.Path) {
-		t.Fatal("the directory of a program that lives was removed")
+		t.Fatal("the directory of a running process was removed")
 	}
 	_ = other.Process.Kill()
 	_ = other.Wait() // the error only reports the kill

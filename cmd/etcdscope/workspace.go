@@ -65,7 +65,7 @@ func (w *workspace) bounded() error {
 	}
 	w.looked.Store(now)
 	held := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	if metrics.Read(held); int64(held[0].Value.Uint64())+w.dir.Bytes() > mostMemory {
+	if metrics.Read(held); int64(held[0].Value.Uint64())+w.dir.DiskUsage() > mostMemory {
 		return errMemory
 	}
 	return nil

@@ -24,8 +24,8 @@ func (r *Reader) noteResponse(s *Instant, e *event.Event) {
 	switch {
 	case o.Kind() == opcode.ClientGet:
 		r.describeRead(s, o, &m)
-	case o.Txn != nil && o.Txn.Unmet != nil:
-		m.Kind, m.Value = CompareFailed, Value{Key: string(o.Txn.Unmet.Compare.Key)}
+	case o.Txn != nil && o.Txn.FailedCompare != nil:
+		m.Kind, m.Value = CompareFailed, Value{Key: string(o.Txn.FailedCompare.Compare.Key)}
 	case o.Mode() == api.ConfChange && o.State == api.OpFailed:
 		m.Kind, m.Who = rejectedConfChange(o)
 	case m.Value.IsZero():

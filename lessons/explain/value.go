@@ -60,7 +60,7 @@ func (r *Reader) TookEffect(v *state.View, e *raft.Entry) bool {
 		return true
 	}
 	if o != nil && (o.Txn != nil || o.Err == apierr.ErrNotOwner) {
-		return (o.Txn != nil && o.Txn.Unmet == nil) != value.Else
+		return (o.Txn != nil && o.Txn.FailedCompare == nil) != value.Else
 	}
 	return slices.ContainsFunc(data.Recent(lookBack), func(x mvcc.Event) bool { return value.Matches(&x) })
 }
@@ -175,7 +175,7 @@ func ValueOf(o *api.Op) Value {
 		return Value{}
 	}
 	v := firstWrite(len(t.Compare) > 0, t.Success, t.Failure, contentOfOp).Value
-	if !v.If || o.Txn == nil || (o.Txn.Unmet == nil) != v.Else {
+	if !v.If || o.Txn == nil || (o.Txn.FailedCompare == nil) != v.Else {
 		return v
 	}
 	return Value{}

@@ -102,10 +102,10 @@ func (q *explainer) lastRead() *api.Op {
 // unmet adds the comparison that failed in a transaction and the value that it found.
 func (q *explainer) unmet() {
 	for _, o := range slices.Backward(q.g.View.Ops) {
-		if o.Txn == nil || o.Txn.Unmet == nil || o.Client() != q.a.Situation.Client {
+		if o.Txn == nil || o.Txn.FailedCompare == nil || o.Client() != q.a.Situation.Client {
 			continue
 		}
-		u := o.Txn.Unmet
+		u := o.Txn.FailedCompare
 		q.add(Plain, Compared, Evidence{Text: condition(&u.Compare)})
 		switch {
 		case u.Found == nil:

@@ -9,25 +9,31 @@ type Info struct {
 
 // IsPutPermitted returns nil if the user may write key. It returns ErrUserEmpty if there is no user, ErrAuthOldRevision
 // if users or roles have changed since info.Revision, and ErrPermissionDenied otherwise.
-func (s *Store) MayPut(who Info, key []byte) error { return s.may(who, key, nil, Write) }
+func (s *Store) IsPutPermitted(info Info, key []byte) error {
+	return s.isOpPermitted(info, key, nil, Write)
+}
 
 // IsRangePermitted is like IsPutPermitted, for reading a key range. end is etcd's range_end.
-func (s *Store) MayRange(who Info, key, end []byte) error { return s.may(who, key, end, Read) }
+func (s *Store) IsRangePermitted(info Info, key, end []byte) error {
+	return s.isOpPermitted(info, key, end, Read)
+}
 
 // IsDeleteRangePermitted is like IsPutPermitted, for deleting a key range. end is etcd's range_end.
-func (s *Store) MayDelete(who Info, key, end []byte) error { return s.may(who, key, end, Write) }
+func (s *Store) IsDeleteRangePermitted(info Info, key, end []byte) error {
+	return s.isOpPermitted(info, key, end, Write)
+}
 
-func (s *Store) may(who Info, key, end []byte, a Access) error {
+func (s *Store) isOpPermitted(info Info, key, end []byte, a Access) error {
 	switch {
 	case !s.enabled:
 		return nil
-	case who.Revision == 0:
+	case info.Revision == 0:
 		return ErrUserEmpty
-	case who.Revision < s.revision:
+	case info.Revision < s.revision:
 		return ErrAuthOldRevision
 	}
-	u := s.users.get(who.User)
-	if u != nil && (isRoot(u) || s.covered(who.User, key, end, a)) {
+	u := s.users.get(info.User)
+	if u != nil && (isRoot(u) || s.covered(info.User, key, end, a)) {
 		return nil
 	}
 	return ErrPermissionDenied
@@ -35,14 +41,14 @@ func (s *Store) may(who Info, key, end []byte, a Access) error {
 
 // IsAdminPermitted returns nil if the user may change users, roles and members. It ignores info.Revision. Errors are
 // ErrUserEmpty, ErrUserNotFound and ErrPermissionDenied.
-func (s *Store) MayAdminister(who Info) error {
+func (s *Store) IsAdminPermitted(info Info) error {
 	if !s.enabled {
 		return nil
 	}
-	if who.User == "" {
+	if info.User == "" {
 		return ErrUserEmpty
 	}
-	switch u := s.users.get(who.User); {
+	switch u := s.users.get(info.User); {
 	case u == nil:
 		return ErrUserNotFound
 	case !isRoot(u):

@@ -32,20 +32,22 @@ func FuzzRows(f *testing.F) {
 		}
 		use(s, name, role)
 		if s.Clone().Digest() != s.Digest() {
-			t.Error("a clone has another digest")
+			t.Error("clone has a different digest")
 		}
 	})
 }
 
 // use calls the methods of s that a server would call.
 func use(s *Store, name, role string) {
-	who := Info{User: name, Revision: s.Revision()}
+	info := Info{User: name, Revision: s.Revision()}
 	_, _ = s.Enable()
 	_, _ = s.CheckPassword(name, "pw")
 	_, _ = s.Authenticate(name, "prefix", 1, 1)
-	_, _ = s.Who("prefix.1", 2)
-	_, _, _ = s.MayRange(who, []byte("k"), []byte{0}), s.MayPut(who, nil), s.MayDelete(who, []byte("k"), []byte("a"))
-	_ = s.MayAdminister(who)
+	_, _ = s.AuthInfoFromToken("prefix.1", 2)
+	_ = s.IsRangePermitted(info, []byte("k"), []byte{0})
+	_ = s.IsPutPermitted(info, nil)
+	_ = s.IsDeleteRangePermitted(info, []byte("k"), []byte("a"))
+	_ = s.IsAdminPermitted(info)
 	_, _ = s.UserGrantRole(name, role)
 	_, _ = s.UserGet(name)
 	_, _ = s.RoleGet(role)

@@ -9,7 +9,7 @@ import (
 // the store has never been modified.
 func (s *Store) Digest() uint64 { return s.digest }
 
-func (s *Store) reckon() uint64 {
+func (s *Store) computeDigest() uint64 {
 	if s.revision == firstRevision {
 		return 0
 	}

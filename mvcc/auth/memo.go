@@ -14,10 +14,10 @@ var memo = struct {
 }{known: map[[sha256.Size]byte]any{}}
 
 // maxMemoEntries is the size at which memo is cleared.
-const remembered = 1024
+const maxMemoEntries = 1024
 
 // memoize returns the cached result for inputs, or calls work and caches its result.
-func once[T any](work func() T, inputs ...[]byte) T {
+func memoize[T any](work func() T, inputs ...[]byte) T {
 	var all []byte
 	for _, in := range inputs {
 		all = append(binary.AppendUvarint(all, uint64(len(in))), in...)
@@ -32,7 +32,7 @@ func once[T any](work func() T, inputs ...[]byte) T {
 	out := work()
 	memo.Lock()
 	defer memo.Unlock()
-	if len(memo.known) >= remembered {
+	if len(memo.known) >= maxMemoEntries {
 		clear(memo.known)
 	}
 	memo.known[key] = out

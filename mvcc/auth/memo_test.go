@@ -6,11 +6,13 @@ import (
 )
 
 // TestMemoize checks that results are cached, and that modifying a returned hash does not affect the cache.
-func TestHashesAreWorkedOutOnce(t *testing.T) {
+func TestMemoize(t *testing.T) {
 	runs := 0
 	work := func() int { runs++; return runs }
-	if a, b, c := once(work, []byte("ab"), []byte("c")), once(work, []byte("ab"), []byte("c")), once(work, []byte("a"),
-		[]byte("bc")); a != 1 || b != 1 || c != 2 {
+	a := memoize(work, []byte("ab"), []byte("c"))
+	b := memoize(work, []byte("ab"), []byte("c"))
+	c := memoize(work, []byte("a"), []byte("bc"))
+	if a != 1 || b != 1 || c != 2 {
 		t.Errorf("got %d, %d and %d, want 1, 1 and 2", a, b, c)
 	}
 	first, err := HashPassword("secret", [SaltBytes]byte{1}, MinCost)
@@ -20,6 +22,6 @@ func TestHashesAreWorkedOutOnce(t *testing.T) {
 	kept := bytes.Clone(first)
 	first[0] = 0
 	if again, err := HashPassword("secret", [SaltBytes]byte{1}, MinCost); err != nil || !bytes.Equal(again, kept) {
-		t.Errorf("whoever changes a hash changes the next one: %q, %v", again, err)
+		t.Errorf("modifying a returned hash corrupted the cache: %q, %v", again, err)
 	}
 }

@@ -100,18 +100,18 @@ func TestModel(t *testing.T) {
 			"restart": func(t *rapid.T) {
 				again, err := Open(Config{}, f.read)
 				if err != nil || again.Digest() != s.Digest() {
-					t.Fatalf("other users and roles after a restart: %v", err)
+					t.Fatalf("users and roles differ after a restart: %v", err)
 				}
 				s = again
 			},
 			"": func(t *rapid.T) {
 				key, end := someRange(t)
 				for _, user := range []string{Root, "alice", "bob"} {
-					who := Info{User: user, Revision: s.Revision()}
-					if got := s.MayRange(who, key, end) == nil; got != m.may(user, key, end, Read) {
+					info := Info{User: user, Revision: s.Revision()}
+					if got := s.IsRangePermitted(info, key, end) == nil; got != m.may(user, key, end, Read) {
 						t.Fatalf("%s may read %q to %q: %v", user, key, end, got)
 					}
-					if got := s.MayDelete(who, key, end) == nil; got != m.may(user, key, end, Write) {
+					if got := s.IsDeleteRangePermitted(info, key, end) == nil; got != m.may(user, key, end, Write) {
 						t.Fatalf("%s may delete %q to %q: %v", user, key, end, got)
 					}
 				}

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"golang.org/x/crypto/bcrypt"
-	"golang.org/x/crypto/blowfish" //nolint:staticcheck // bcrypt, which etcd's file has, is made of it
+	"golang.org/x/crypto/blowfish" //nolint:staticcheck // needed to implement bcrypt
 )
 
 // SaltBytes is the length of a bcrypt salt.
@@ -19,7 +19,7 @@ const (
 )
 
 // MaxPasswordLen is bcrypt's limit on the length of a password, in bytes.
-const LongestPassword = 72
+const MaxPasswordLen = 72
 
 // alphabet is bcrypt's variant of base64.
 var alphabet = base64.NewEncoding("./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789").
@@ -29,15 +29,16 @@ var alphabet = base64.NewEncoding("./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopq
 // salt as an argument, so that runs are reproducible. It returns bcrypt.ErrPasswordTooLong if password exceeds
 // MaxPasswordLen.
 func HashPassword(password string, salt [SaltBytes]byte, cost int) ([]byte, error) {
-	if len(password) > LongestPassword {
+	if len(password) > MaxPasswordLen {
 		return nil, bcrypt.ErrPasswordTooLong
 	}
-	hash := once(func() []byte { return hashed(password, salt, cost) }, []byte(password), salt[:], []byte{byte(cost)})
+	work := func() []byte { return bcryptHash(password, salt, cost) }
+	hash := memoize(work, []byte(password), salt[:], []byte{byte(cost)})
 	return slices.Clone(hash), nil
 }
 
 // bcryptHash hashes a password of at most MaxPasswordLen bytes.
-func hashed(password string, salt [SaltBytes]byte, cost int) []byte {
+func bcryptHash(password string, salt [SaltBytes]byte, cost int) []byte {
 	key := append([]byte(password), 0) // bcrypt includes the trailing NUL of a C string
 	c, err := blowfish.NewSaltedCipher(key, salt[:])
 	if err != nil { // only if the key is empty
@@ -61,7 +62,7 @@ func hashed(password string, salt [SaltBytes]byte, cost int) []byte {
 // matches reports whether hash is the hash of password. A hash with a cost above MaxCost never matches.
 func matches(hash []byte, password string) bool {
 	cost, err := bcrypt.Cost(hash)
-	return err == nil && cost <= MaxCost && once(func() bool {
+	return err == nil && cost <= MaxCost && memoize(func() bool {
 		return bcrypt.CompareHashAndPassword(hash, []byte(password)) == nil
 	}, hash, []byte(password))
 }

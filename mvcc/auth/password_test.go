@@ -28,7 +28,7 @@ func TestHashPassword(t *testing.T) {
 			t.Fatalf("the hash of %q is %s (%v), want %s", password, ours, err, theirs)
 		}
 		if !matches(ours, string(password)) || matches(ours, string(password)+"x") != (len(password) == 72) {
-			t.Fatalf("%s is not taken for the hash of %q and of nothing else", ours, password)
+			t.Fatalf("%s should match %q and no other password", ours, password)
 		}
 	})
 }

@@ -16,7 +16,7 @@ type span struct{ begin, end []byte }
 type spans []span
 
 // userPerms holds the key ranges that a user's roles grant access to.
-type rights struct {
+type userPerms struct {
 	user        string
 	read, write spans
 }
@@ -77,15 +77,15 @@ func (s spans) cover(x span) bool {
 }
 
 // refreshPermCache recomputes the permissions of all users (etcd's rangePermCache).
-func (s *Store) renew() {
-	s.rights = make([]rights, 0, len(s.users))
+func (s *Store) refreshPermCache() {
+	s.permCache = make([]userPerms, 0, len(s.users))
 	for _, u := range s.users {
-		s.rights = append(s.rights, s.merge(u))
+		s.permCache = append(s.permCache, s.merge(u))
 	}
 }
 
 // merge returns the union of the permissions of u's roles.
-func (s *Store) merge(u *authpb.User) rights {
+func (s *Store) merge(u *authpb.User) userPerms {
 	var read, write []span
 	for _, name := range u.Roles {
 		for _, p := range s.roles.get(name).GetKeyPermission() {
@@ -98,19 +98,21 @@ func (s *Store) merge(u *authpb.User) rights {
 			}
 		}
 	}
-	return rights{string(u.Name), union(read), union(write)}
+	return userPerms{string(u.Name), union(read), union(write)}
 }
 
 // covered reports whether the user's cached permissions grant access a to the range.
 func (s *Store) covered(user string, key, end []byte, a Access) bool {
-	i, ok := slices.BinarySearchFunc(s.rights, user, func(r rights, user string) int { return cmp.Compare(r.user, user) })
+	i, ok := slices.BinarySearchFunc(s.permCache, user, func(r userPerms, user string) int {
+		return cmp.Compare(r.user, user)
+	})
 	if !ok {
 		return false
 	}
 	if a == Read {
-		return s.rights[i].read.cover(spanOf(key, end))
+		return s.permCache[i].read.cover(spanOf(key, end))
 	}
-	return s.rights[i].write.cover(spanOf(key, end))
+	return s.permCache[i].write.cover(spanOf(key, end))
 }
 
 // byKey sorts permissions by key only. It must be used with sort.Sort, as in etcd, because the order of equal keys is

@@ -50,35 +50,35 @@ func roleRow(r *authpb.Role) Row { return Row{BucketRoles, r.Name, encode(r)} }
 func encode(m proto.Message) []byte {
 	data, err := proto.MarshalOptions{Deterministic: true}.MarshalAppend([]byte{}, m)
 	if err != nil {
-		panic(fmt.Sprintf("a user or a role is plain data: %v", err))
+		panic(fmt.Sprintf("auth: marshal user or role: %v", err))
 	}
 	return data
 }
 
 // RowScanner calls row for every key-value pair in a backend bucket, in key order.
-type Rows func(b Bucket, row func(key, value []byte) error) error
+type RowScanner func(b Bucket, row func(key, value []byte) error) error
 
 // Open loads a store from the member's backend.
-func Open(c Config, rows Rows) (*Store, error) {
+func Open(c Config, rows RowScanner) (*Store, error) {
 	s := New(c)
 	err := errors.Join(rows(BucketAuth, s.readState), rows(BucketUsers, s.readUser), rows(BucketRoles, s.readRole))
 	if err != nil {
 		return nil, err
 	}
-	s.renew()
+	s.refreshPermCache()
 	s.changed()
 	return s, nil
 }
 
 // Recover replaces all users and roles with those in a snapshot. Tokens are kept, as in etcd.
-func (s *Store) Recover(rows Rows) error {
+func (s *Store) Recover(rows RowScanner) error {
 	next, err := Open(s.config, rows)
 	if err != nil {
 		return err
 	}
 	s.enabled, s.revision, s.users, s.roles = next.enabled, next.revision, next.users, next.roles
-	if !s.config.Rules.StaleRights {
-		s.rights = next.rights
+	if !s.config.Rules.StalePermCache {
+		s.permCache = next.permCache
 	}
 	s.changed()
 	return nil

@@ -4,5 +4,5 @@ package auth
 // Each field describes the faulty behavior that it turns on.
 type Rules struct {
 	// the permission cache is not refreshed after a snapshot is applied
-	StaleRights bool `rule:"auth-cache-renewed" source:"etcd authStore.Recover; issues 14571, 11651"`
+	StalePermCache bool `rule:"auth-cache-renewed" source:"etcd authStore.Recover; issues 14571, 11651"`
 }

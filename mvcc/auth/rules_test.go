@@ -11,7 +11,7 @@ import (
 
 // TestStalePermCache checks that a member that keeps its old permission cache after a snapshot rejects permitted
 // requests until the next change to users or roles.
-func TestStaleRights(t *testing.T) {
+func TestStalePermCache(t *testing.T) {
 	leader, f := New(Config{}), file{}
 	do := func(rows []Row, err error) {
 		t.Helper()
@@ -35,17 +35,17 @@ func TestStaleRights(t *testing.T) {
 		s := New(Config{}) // a running member that has applied nothing yet
 		s.SetRules(rules)
 		if err := s.Recover(f.read); err != nil || s.Digest() != leader.Digest() {
-			t.Fatal("other users and roles", err)
+			t.Fatal("users and roles differ after Recover:", err)
 		}
-		who := Info{User: "alice", Revision: s.Revision()}
-		if err := s.MayPut(who, []byte("k")); on != (err == nil) || !on && !errors.Is(err, ErrPermissionDenied) {
+		info := Info{User: "alice", Revision: s.Revision()}
+		if err := s.IsPutPermitted(info, []byte("k")); on != (err == nil) || !on && !errors.Is(err, ErrPermissionDenied) {
 			t.Errorf("with the rule %v: %v", on, err)
 		}
 		if _, err := s.RoleAdd("s"); err != nil {
 			t.Fatal(err)
 		}
-		who.Revision++
-		if err := s.MayPut(who, []byte("k")); err != nil {
+		info.Revision++
+		if err := s.IsPutPermitted(info, []byte("k")); err != nil {
 			t.Errorf("after the next change: %v", err)
 		}
 	}
@@ -61,8 +61,8 @@ func TestUnknownAccess(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	who := Info{User: "alice", Revision: 9}
-	for _, err := range []error{s.MayPut(who, []byte("k")), s.MayRange(who, []byte("k"), nil)} {
+	info := Info{User: "alice", Revision: 9}
+	for _, err := range []error{s.IsPutPermitted(info, []byte("k")), s.IsRangePermitted(info, []byte("k"), nil)} {
 		if !errors.Is(err, ErrPermissionDenied) {
 			t.Error(err)
 		}
@@ -81,7 +81,7 @@ func TestDamagedRows(t *testing.T) {
 		f := file{}
 		f.write([]Row{row})
 		if s, err := Open(Config{}, f.read); err == nil || s != nil {
-			t.Errorf("%s %q %q was taken", row.Bucket, row.Key, row.Value)
+			t.Errorf("%s %q %q was accepted", row.Bucket, row.Key, row.Value)
 		}
 	}
 }

@@ -30,11 +30,11 @@ type Store struct {
 	config   Config
 	enabled  bool
 	revision uint64
-	users    book[*authpb.User]
-	roles    book[*authpb.Role]
+	users    table[*authpb.User]
+	roles    table[*authpb.Role]
 
-	rights []rights // sorted by user name
-	tokens []token  // sorted by text
+	permCache []userPerms // sorted by user name
+	tokens    []token     // sorted by text
 
 	digest uint64 // see Digest
 	view   *View  // cached result of View, or nil
@@ -80,7 +80,7 @@ func (s *Store) Enable() ([]Row, error) {
 		return nil, ErrRootRoleNotExist
 	}
 	s.enabled = true
-	s.renew()
+	s.refreshPermCache()
 	s.changed()
 	return []Row{enabledRow(true)}, nil
 }
@@ -97,13 +97,13 @@ func (s *Store) Disable() []Row {
 // commit increments the auth revision, refreshes the permission cache, and appends the revision's row to rows.
 func (s *Store) commit(rows ...Row) []Row {
 	s.revision++
-	s.renew()
+	s.refreshPermCache()
 	s.changed()
 	return append(rows, revisionRow(s.revision))
 }
 
 func (s *Store) changed() {
-	s.digest, s.view = s.reckon(), nil
+	s.digest, s.view = s.computeDigest(), nil
 }
 
 // isRoot reports whether u has the root role.

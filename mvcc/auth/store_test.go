@@ -80,9 +80,9 @@ func (s *script) line(t *testing.T, out *strings.Builder, words []string) error 
 		}
 		return err
 	case "who":
-		who, err := s.store.Who(w[1], Time(number(w[2])))
+		info, err := s.store.AuthInfoFromToken(w[1], Time(number(w[2])))
 		if err == nil {
-			fmt.Fprintf(out, "%s, revision %d\n", who.User, who.Revision)
+			fmt.Fprintf(out, "%s, revision %d\n", info.User, info.Revision)
 		}
 		return err
 	case "may":
@@ -145,22 +145,22 @@ func (s *script) change(words []string) (rows []Row, changed bool, err error) {
 
 // may checks a user's permission for a key range, at the current auth revision or at a given one.
 func (s *script) may(out *strings.Builder, w []string) (err error) {
-	who := Info{User: w[1], Revision: s.store.Revision()}
+	info := Info{User: w[1], Revision: s.store.Revision()}
 	if w[4] != "" {
-		who.Revision = number(w[4])
+		info.Revision = number(w[4])
 	}
 	key, end := keys(w[3])
 	switch w[2] {
 	case "put":
-		err = s.store.MayPut(who, key)
+		err = s.store.IsPutPermitted(info, key)
 	case "read":
-		err = s.store.MayRange(who, key, end)
+		err = s.store.IsRangePermitted(info, key, end)
 	case "delete":
-		err = s.store.MayDelete(who, key, end)
+		err = s.store.IsDeleteRangePermitted(info, key, end)
 	case "administer":
-		err = s.store.MayAdminister(who)
+		err = s.store.IsAdminPermitted(info)
 	default:
-		return fmt.Errorf("nobody can %s", w[2])
+		return fmt.Errorf("unknown action %s", w[2])
 	}
 	if err == nil {
 		fmt.Fprintf(out, "%s: yes\n", strings.TrimSpace(strings.Join(w[:5], " ")))

@@ -21,10 +21,10 @@ const (
 )
 
 // TokenPrefix returns the random part of a token. It calls random once for each letter.
-func TokenPrefix(draw func(i int) uint64) string {
+func TokenPrefix(random func(i int) uint64) string {
 	var b [tokenLength]byte
 	for i := range b {
-		b[i] = letters[draw(i)%uint64(len(letters))]
+		b[i] = letters[random(i)%uint64(len(letters))]
 	}
 	return string(b[:])
 }
@@ -74,7 +74,7 @@ func TokenIndex(text string) (index uint64, ok bool) {
 
 // AuthInfoFromToken returns the user that a token belongs to and resets the token's TTL. It returns ErrInvalidAuthToken
 // if the token is unknown or has expired.
-func (s *Store) Who(text string, now Time) (Info, error) {
+func (s *Store) AuthInfoFromToken(text string, now Time) (Info, error) {
 	i, ok := s.token(text)
 	if !ok || now > s.tokens[i].expiry {
 		return Info{}, ErrInvalidAuthToken
@@ -88,6 +88,6 @@ func (s *Store) token(text string) (int, bool) {
 }
 
 // invalidateTokens removes all tokens of a user.
-func (s *Store) forget(user string) {
+func (s *Store) invalidateTokens(user string) {
 	s.tokens = slices.DeleteFunc(s.tokens, func(t token) bool { return t.user == user })
 }

@@ -32,7 +32,7 @@ func (s *Store) UserDelete(name string) ([]Row, error) {
 		return nil, ErrUserNotFound
 	}
 	s.users = s.users.without(name)
-	s.forget(name)
+	s.invalidateTokens(name)
 	return s.commit(Row{Bucket: BucketUsers, Key: []byte(name)}), nil
 }
 
@@ -46,7 +46,7 @@ func (s *Store) UserChangePassword(name string, hash []byte) ([]Row, error) {
 	if u.Options.GetNoPassword() {
 		next.Password = nil
 	}
-	s.forget(name)
+	s.invalidateTokens(name)
 	return s.putUser(next), nil
 }
 

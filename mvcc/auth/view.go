@@ -42,7 +42,7 @@ func (s *Store) View() *View {
 }
 
 // CanWrite reports whether the user's roles permit writing a key or key range. end is etcd's range_end.
-func (v *View) MayWrite(user string, key, end []byte) bool {
+func (v *View) CanWrite(user string, key, end []byte) bool {
 	i := slices.IndexFunc(v.Users, func(u User) bool { return u.Name == user })
 	if !v.Enabled || i >= 0 && slices.Contains(v.Users[i].Roles, Root) {
 		return true

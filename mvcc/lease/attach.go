@@ -17,7 +17,7 @@ func (r *Lessor) Detach(key string) {
 // Assign attaches key to lease id, replacing any previous attachment. If id is 0 or does not exist, the key is left
 // without a lease. Call it after every put, and with id 0 after every delete.
 func (r *Lessor) Assign(key string, id ID) {
-	if old := r.Of(key); old == id {
+	if old := r.GetLease(key); old == id {
 		return
 	}
 	r.Detach(key)
@@ -29,7 +29,7 @@ func (r *Lessor) Assign(key string, id ID) {
 }
 
 // GetLease returns the lease that key is attached to, or 0.
-func (r *Lessor) Of(key string) ID {
+func (r *Lessor) GetLease(key string) ID {
 	a, _ := r.owners.Get(attachment{key: key})
 	return a.id
 }

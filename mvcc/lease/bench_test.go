@@ -7,7 +7,7 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-func crowd(b *testing.B, n lease.ID) *lease.Lessor {
+func lessorWith(b *testing.B, n lease.ID) *lease.Lessor {
 	b.Helper()
 	r := lease.New(lease.Config{})
 	for id := range n {
@@ -23,7 +23,7 @@ func crowd(b *testing.B, n lease.ID) *lease.Lessor {
 func BenchmarkRenew(b *testing.B) {
 	for _, cloned := range []bool{false, true} {
 		b.Run(fmt.Sprintf("cloned=%v", cloned), func(b *testing.B) {
-			r := crowd(b, 10_000)
+			r := lessorWith(b, 10_000)
 			b.ReportAllocs()
 			b.ResetTimer()
 			for i := range b.N {
@@ -40,7 +40,7 @@ func BenchmarkRenew(b *testing.B) {
 
 // BenchmarkAssign measures moving a key from one lease to another.
 func BenchmarkAssign(b *testing.B) {
-	r, keys := crowd(b, 1000), make([]string, 5000)
+	r, keys := lessorWith(b, 1000), make([]string, 5000)
 	for i := range keys {
 		keys[i] = fmt.Sprint("key/", i)
 	}
@@ -53,7 +53,7 @@ func BenchmarkAssign(b *testing.B) {
 
 // BenchmarkPromote measures a promotion that spreads out the expiries of 10,000 leases.
 func BenchmarkPromote(b *testing.B) {
-	r := crowd(b, 10_000)
+	r := lessorWith(b, 10_000)
 	b.ReportAllocs()
 	b.ResetTimer()
 	for i := range b.N {

@@ -11,13 +11,13 @@ type Checkpoint struct {
 }
 
 // scheduleCheckpoint schedules the next checkpoint of a lease whose expiry was just set.
-func (r *Lessor) plan(l *lease, now Time) { r.planFrom(l, l.left(), now) }
+func (r *Lessor) scheduleCheckpoint(l *lease, now Time) { r.scheduleCheckpointFor(l, l.left(), now) }
 
 // scheduleCheckpointFor schedules the next checkpoint of a lease with left seconds remaining. None is needed if that is
 // within the checkpoint interval.
-func (r *Lessor) planFrom(l *lease, left int64, now Time) {
+func (r *Lessor) scheduleCheckpointFor(l *lease, left int64, now Time) {
 	next := Forever
-	if r.counts() && left > r.config.CheckpointInterval && r.config.Checkpoints {
+	if r.tracksExpiry() && left > r.config.CheckpointInterval && r.config.Checkpoints {
 		next = now + r.seconds(r.config.CheckpointInterval)
 	}
 	r.checkpoints.move(l, &l.checkpoint, next)
@@ -30,7 +30,7 @@ func (r *Lessor) SetCheckpoints(on bool, now Time) {
 	}
 	r.config.Checkpoints = on
 	for _, l := range r.all() {
-		r.plan(r.own(l), now)
+		r.scheduleCheckpoint(r.mutable(l), now)
 	}
 }
 
@@ -45,9 +45,9 @@ func (r *Lessor) DueCheckpoints(now Time, limit int) (due []Checkpoint) {
 		if l == nil || at > now {
 			break
 		}
-		l = r.own(l)
+		l = r.mutable(l)
 		left := int64((l.expiry - now + r.config.Second - 1) / r.config.Second)
-		r.planFrom(l, left, now)
+		r.scheduleCheckpointFor(l, left, now)
 		if l.expiry > now && left < l.ttl {
 			due = append(due, Checkpoint{l.id, left})
 		}
@@ -67,9 +67,9 @@ func (r *Lessor) Checkpoint(c Checkpoint, now Time) (Row, error) {
 	if l == nil {
 		return Row{}, ErrNotFound
 	}
-	l = r.own(l)
+	l = r.mutable(l)
 	l.remaining = c.Remaining
-	r.plan(l, now)
+	r.scheduleCheckpoint(l, now)
 	saved := *l
 	if r.config.Rules.CheckpointNotSaved {
 		saved.remaining = 0

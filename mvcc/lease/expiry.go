@@ -7,7 +7,7 @@ const (
 )
 
 // tracksExpiry reports whether leases expire on this member. Normally they do so only on the leader.
-func (r *Lessor) counts() bool { return r.primary || r.config.Rules.EverybodyExpires }
+func (r *Lessor) tracksExpiry() bool { return r.primary || r.config.Rules.FollowersExpire }
 
 // refresh sets the expiry of l to now plus its remaining TTL plus extend.
 func (r *Lessor) refresh(l *lease, now, extend Time) { r.expireAt(l, now+extend+r.seconds(l.left())) }
@@ -33,9 +33,9 @@ func (r *Lessor) Renew(id ID, now Time) (ttl int64, clear bool, err error) {
 	case l.expiry <= now:
 		return 0, false, ErrExpired
 	}
-	l = r.own(l)
+	l = r.mutable(l)
 	r.expireAt(l, now+r.seconds(l.ttl))
-	r.planFrom(l, l.ttl, now)
+	r.scheduleCheckpointFor(l, l.ttl, now)
 	return l.ttl, l.remaining > 0, nil
 }
 
@@ -51,8 +51,8 @@ func (r *Lessor) Expired(now Time, limit int) (ids []ID) {
 			break
 		}
 		ids = append(ids, l.id)
-		l = r.own(l)
-		r.deadlines.putOff(l, &l.due, now+min(retrySeconds*r.config.Second, Forever-now))
+		l = r.mutable(l)
+		r.deadlines.postpone(l, &l.due, now+min(retrySeconds*r.config.Second, Forever-now))
 	}
 	return ids
 }

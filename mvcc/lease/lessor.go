@@ -18,7 +18,7 @@ type Time int64
 const Forever Time = math.MaxInt64
 
 // MaxLeaseTTL is the longest TTL that etcd grants, in seconds.
-const TTLMax = 9_000_000_000
+const MaxLeaseTTL = 9_000_000_000
 
 // Errors returned by a Lessor. ErrExpired has no counterpart in etcd, which blocks until the lease is revoked.
 var (
@@ -26,7 +26,7 @@ var (
 	ErrExists      = errors.New("etcdserver: lease already exists")
 	ErrTTLTooLarge = errors.New("etcdserver: too large lease TTL")
 	ErrNotPrimary  = errors.New("lease: not primary lessor")
-	ErrExpired     = errors.New("lease: expired, and waits for its revoke")
+	ErrExpired     = errors.New("lease: expired and awaiting revocation")
 )
 
 // Config configures a Lessor.
@@ -61,14 +61,14 @@ type Lessor struct {
 	deadlines   queue                     // ordered by lease.due
 	checkpoints queue                     // ordered by lease.checkpoint
 
-	lineage *lineage
-	pivot   lease // scratch lease that keeps searches from allocating
-	view    *View // cached result of View, or nil
+	owner *cowToken
+	pivot lease // scratch lease that keeps searches from allocating
+	view  *View // cached result of View, or nil
 }
 
 // cowToken marks the leases that a lessor has created or copied since its last clone or view, and may therefore modify
 // in place. Tokens are compared by address, so the type must not have size zero.
-type lineage struct{ _ byte }
+type cowToken struct{ _ byte }
 
 // lease is the state of one lease. It is copy-on-write: call Lessor.mutable before modifying it.
 type lease struct {
@@ -78,7 +78,7 @@ type lease struct {
 	expiry     Time
 	checkpoint Time // time of the next checkpoint, or Forever
 	due        Time // time at which to propose its revoke, or Forever
-	lineage    *lineage
+	owner      *cowToken
 }
 
 // left returns the TTL that a new leader gives the lease, in seconds.
@@ -98,7 +98,7 @@ func New(c Config) *Lessor {
 	c.Second = cmp.Or(c.Second, defaultSecond)
 	c.CheckpointInterval = cmp.Or(c.CheckpointInterval, defaultCheckpoint)
 	return &Lessor{
-		config: c, lineage: new(lineage),
+		config: c, owner: new(cowToken),
 		leases: btree.NewG(degree, func(a, b *lease) bool { return a.id < b.id }),
 		owners: btree.NewG(degree, func(a, b attachment) bool { return a.key < b.key }),
 		keys: btree.NewG(degree, func(a, b attachment) bool {
@@ -113,7 +113,7 @@ func (r *Lessor) Clone() *Lessor {
 	c := *r
 	c.leases, c.owners, c.keys = r.leases.Clone(), r.owners.Clone(), r.keys.Clone()
 	c.deadlines, c.checkpoints = r.deadlines.clone(), r.checkpoints.clone()
-	c.lineage, r.lineage = new(lineage), new(lineage)
+	c.owner, r.owner = new(cowToken), new(cowToken)
 	return &c
 }
 
@@ -126,15 +126,15 @@ func (r *Lessor) Grant(id ID, ttl int64, now Time) (granted int64, row Row, err 
 	switch {
 	case id == 0:
 		return 0, Row{}, ErrNotFound
-	case ttl > TTLMax:
+	case ttl > MaxLeaseTTL:
 		return 0, Row{}, ErrTTLTooLarge
 	case r.Exists(id):
 		return 0, Row{}, ErrExists
 	}
 	l := r.add(lease{id: id, ttl: max(ttl, r.config.MinTTL)})
-	if r.counts() {
+	if r.tracksExpiry() {
 		r.refresh(l, now, 0)
-		r.plan(l, now)
+		r.scheduleCheckpoint(l, now)
 	}
 	return l.ttl, rowOf(l), nil
 }
@@ -154,20 +154,20 @@ func (r *Lessor) find(id ID) *lease {
 
 // add stores a new lease with no expiry.
 func (r *Lessor) add(l lease) *lease {
-	l.expiry, l.due, l.checkpoint, l.lineage = Forever, Forever, Forever, r.lineage
+	l.expiry, l.due, l.checkpoint, l.owner = Forever, Forever, Forever, r.owner
 	r.leases.ReplaceOrInsert(&l)
 	r.view = nil
 	return &l
 }
 
 // mutable returns a modifiable version of l, replacing it with a copy if a clone or view shares it.
-func (r *Lessor) own(l *lease) *lease {
+func (r *Lessor) mutable(l *lease) *lease {
 	r.view = nil
-	if l.lineage == r.lineage {
+	if l.owner == r.owner {
 		return l
 	}
 	c := *l
-	c.lineage = r.lineage
+	c.owner = r.owner
 	r.leases.ReplaceOrInsert(&c)
 	return &c
 }

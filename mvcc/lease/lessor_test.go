@@ -130,7 +130,7 @@ func TestMinTTL(t *testing.T) {
 }
 
 // After a promotion with many leases, at most 750 expire per second.
-func TestPromoteSpreadsACrowd(t *testing.T) {
+func TestPromoteSpreadsExpiries(t *testing.T) {
 	r := New(Config{Second: 100})
 	for id := range ID(3000) {
 		if _, _, err := r.Grant(id+1, 10+int64(id)/2000, 0); err != nil {
@@ -167,8 +167,8 @@ func TestGrantErrors(t *testing.T) {
 		want error
 	}{
 		{0, 5, ErrNotFound},
-		{1, TTLMax + 1, ErrTTLTooLarge},
-		{1, TTLMax, nil},
+		{1, MaxLeaseTTL + 1, ErrTTLTooLarge},
+		{1, MaxLeaseTTL, nil},
 		{1, 5, ErrExists},
 	} {
 		if _, _, err := r.Grant(c.id, c.ttl, 0); !errors.Is(err, c.want) {
@@ -179,7 +179,7 @@ func TestGrantErrors(t *testing.T) {
 	if got := r.Expired(Forever-1, 0); len(got) != 1 {
 		t.Errorf("the longest lease expires as %v", got)
 	}
-	if r.Assign("k", 9); r.Of("k") != 0 {
-		t.Errorf("a key has lease %d, which does not exist", r.Of("k"))
+	if r.Assign("k", 9); r.GetLease("k") != 0 {
+		t.Errorf("a key has lease %d, which does not exist", r.GetLease("k"))
 	}
 }

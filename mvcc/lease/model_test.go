@@ -22,7 +22,7 @@ const (
 )
 
 // modelLease is a lease in the model.
-type known struct {
+type modelLease struct {
 	ttl, left           int64
 	expiry, retry, plan lease.Time // noTime if unset
 }
@@ -30,7 +30,7 @@ type known struct {
 // model is a naive reference implementation of Lessor that uses maps and linear search.
 type model struct {
 	primary bool
-	leases  map[lease.ID]known
+	leases  map[lease.ID]modelLease
 	owner   map[string]lease.ID
 	file    map[string]string // rows by key
 }
@@ -40,13 +40,13 @@ func (m *model) clone() *model {
 }
 
 // start sets the expiry of a lease and schedules its checkpoint.
-func (m *model) start(l known, left int64, now, extend lease.Time) known {
+func (m *model) start(l modelLease, left int64, now, extend lease.Time) modelLease {
 	l.expiry = now + lease.Time(left)*second + extend
 	l.retry = l.expiry
 	return m.plan(l, left, now)
 }
 
-func (m *model) plan(l known, left int64, now lease.Time) known {
+func (m *model) plan(l modelLease, left int64, now lease.Time) modelLease {
 	if l.plan = noTime; m.primary && left > interval {
 		l.plan = now + interval*second
 	}
@@ -65,7 +65,7 @@ func (m *model) keys(id lease.ID) []string {
 }
 
 // due returns up to limit leases whose deadline is at or before now, earliest first.
-func (m *model) due(now lease.Time, at func(known) lease.Time, limit int) []lease.ID {
+func (m *model) due(now lease.Time, at func(modelLease) lease.Time, limit int) []lease.ID {
 	var ids []lease.ID
 	for id, l := range m.leases {
 		if at(l) != noTime && at(l) <= now {
@@ -104,7 +104,7 @@ func (p *member) grant(t *rapid.T, id lease.ID) {
 		}
 		return
 	}
-	l := known{ttl: max(ttl, minTTL), expiry: noTime, retry: noTime, plan: noTime}
+	l := modelLease{ttl: max(ttl, minTTL), expiry: noTime, retry: noTime, plan: noTime}
 	if err != nil || granted != l.ttl {
 		t.Fatalf("granted %d s, want %d, %v", granted, l.ttl, err)
 	}
@@ -119,7 +119,7 @@ func (p *member) revoke(t *rapid.T, id lease.ID) {
 	keys, row, err := p.lessor.Revoke(id)
 	if _, exists := p.model.leases[id]; !exists {
 		if !errors.Is(err, lease.ErrNotFound) {
-			t.Fatalf("revoke of no lease: %v", err)
+			t.Fatalf("revoke of a missing lease: %v", err)
 		}
 		return
 	}
@@ -188,7 +188,7 @@ func (p *member) demote() {
 
 func (p *member) expire(t *rapid.T) {
 	limit := rapid.IntRange(1, 4).Draw(t, "limit")
-	want := p.model.due(p.now, func(l known) lease.Time { return l.retry }, limit)
+	want := p.model.due(p.now, func(l modelLease) lease.Time { return l.retry }, limit)
 	got := p.lessor.Expired(p.now, limit)
 	if !slices.Equal(got, want) {
 		t.Fatalf("at %d expired %v, want %v", p.now, got, want)
@@ -205,7 +205,7 @@ func (p *member) checkpoint(t *rapid.T, id lease.ID) {
 		p.apply(t, lease.Checkpoint{ID: id, Remaining: rapid.Int64Range(0, 50).Draw(t, "remaining")})
 		return
 	}
-	ids := p.model.due(p.now, func(l known) lease.Time { return l.plan }, 1000)
+	ids := p.model.due(p.now, func(l modelLease) lease.Time { return l.plan }, 1000)
 	var want []lease.Checkpoint
 	for _, id := range ids {
 		l := p.model.leases[id]
@@ -293,7 +293,7 @@ func (p *member) checkQueues(t *rapid.T) {
 
 func TestLessorAgainstModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		m := &model{leases: map[lease.ID]known{}, owner: map[string]lease.ID{}, file: map[string]string{}}
+		m := &model{leases: map[lease.ID]modelLease{}, owner: map[string]lease.ID{}, file: map[string]string{}}
 		all := []*member{{lease.New(config), m, 0}}
 		hashes, states := map[string]uint64{}, map[uint64]string{}
 		for range rapid.IntRange(1, 80).Draw(t, "steps") {

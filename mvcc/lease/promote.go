@@ -7,12 +7,12 @@ import (
 
 // Limits on the expiry rate after a promotion, from etcd's lease/lessor.go.
 const (
-	crowd     = 1000 // minimum number of leases for which expiries are spread out
-	perSecond = 750  // maximum expiries per second after spreading
+	spreadThreshold = 1000 // minimum number of leases for which expiries are spread out
+	perSecond       = 750  // maximum expiries per second after spreading
 )
 
 // IsPrimary reports whether the lessor has been promoted, and so expires leases.
-func (r *Lessor) Primary() bool { return r.primary }
+func (r *Lessor) IsPrimary() bool { return r.primary }
 
 // Promote makes the lessor primary. Call it when a new leader has applied the first entry of its term. Clients could
 // not renew while there was no leader, so every lease gets its remaining TTL plus an election timeout. If there are
@@ -24,15 +24,15 @@ func (r *Lessor) Promote(electionTimeout, now Time) {
 	}
 	all := r.all()
 	for i, l := range all {
-		l = r.own(l)
+		l = r.mutable(l)
 		if r.config.Rules.PromoteToFullTTL {
 			l.remaining = 0
 		}
 		r.refresh(l, now, electionTimeout)
-		r.plan(l, now)
+		r.scheduleCheckpoint(l, now)
 		all[i] = l
 	}
-	if len(all) >= crowd {
+	if len(all) >= spreadThreshold {
 		r.spread(all)
 	}
 }
@@ -49,11 +49,11 @@ func (r *Lessor) spread(all []*lease) {
 
 // Demote makes the lessor non-primary, so that its leases no longer expire. Call it when the member loses leadership.
 func (r *Lessor) Demote() {
-	if r.primary, r.view = false, nil; r.counts() {
+	if r.primary, r.view = false, nil; r.tracksExpiry() {
 		return
 	}
 	for _, l := range r.all() {
-		l = r.own(l)
+		l = r.mutable(l)
 		l.expiry, l.due, l.checkpoint = Forever, Forever, Forever
 	}
 	r.deadlines, r.checkpoints = newQueue(), newQueue()

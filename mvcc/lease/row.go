@@ -63,7 +63,7 @@ func parseRow(row Row) (lease, error) {
 	case l.id == 0 || string(rowKey(l.id)) != string(row.Key):
 		return l, fmt.Errorf("lease row %x holds lease %x", row.Key, uint64(l.id))
 	case l.ttl < 0 || l.remaining < 0:
-		return l, fmt.Errorf("lease row %x: a time to live of %d and %d seconds", row.Key, l.ttl, l.remaining)
+		return l, fmt.Errorf("lease row %x: negative TTL (granted %d, remaining %d)", row.Key, l.ttl, l.remaining)
 	}
 	return l, nil
 }

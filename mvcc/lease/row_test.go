@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestRowIsEtcds(t *testing.T) {
+func TestRowEncodingMatchesEtcd(t *testing.T) {
 	r := New(Config{})
 	_, row, err := r.Grant(0x3cf19e2cb1a5d204, 100, 0)
 	want := []byte{0x08, 0x84, 0xa4, 0x97, 0x8d, 0xcb, 0xc5, 0xe7, 0xf8, 0x3c, 0x10, 0x64}
@@ -14,13 +14,13 @@ func TestRowIsEtcds(t *testing.T) {
 		t.Errorf("row %x = %x, want %x, %v", row.Key, row.Value, want, err)
 	}
 	if err := New(Config{}).Restore(Row{rowKey(7), row.Value}); err == nil {
-		t.Error("a row was taken for another lease")
+		t.Error("a row was accepted as another lease")
 	}
 }
 
 // FuzzRow checks that any row that parses also round-trips.
 func FuzzRow(f *testing.F) {
-	for _, l := range []lease{{id: 1, ttl: 60}, {id: 1 << 62, ttl: TTLMax, remaining: 5}, {id: -1, ttl: 1}} {
+	for _, l := range []lease{{id: 1, ttl: 60}, {id: 1 << 62, ttl: MaxLeaseTTL, remaining: 5}, {id: -1, ttl: 1}} {
 		row := rowOf(&l)
 		f.Add(row.Key, row.Value)
 	}

@@ -4,7 +4,7 @@ package lease
 // field describes the faulty behavior that it turns on.
 type Rules struct {
 	// every member expires leases by its own clock
-	EverybodyExpires bool `rule:"lease-only-leader-expires" source:"etcd lessor.isPrimary"`
+	FollowersExpire bool `rule:"lease-only-leader-expires" source:"etcd lessor.isPrimary"`
 	// a new leader does not extend leases by an election timeout
 	PromoteWithoutExtension bool `rule:"lease-promote-extends" source:"etcd lessor.Promote"`
 	// a new leader ignores checkpoints and restores the full TTL

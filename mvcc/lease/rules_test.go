@@ -9,17 +9,17 @@ import (
 )
 
 // checkRule checks that scenario succeeds with all rules enabled and fails with the named rule disabled.
-func broken(t *testing.T, name string, scene func(r Rules) error) {
+func checkRule(t *testing.T, name string, scenario func(r Rules) error) {
 	t.Helper()
-	if err := scene(Rules{}); err != nil {
+	if err := scenario(Rules{}); err != nil {
 		t.Errorf("with all rules: %v", err)
 	}
 	var r Rules
 	if err := rule.Switch(&r, name, false); err != nil {
 		t.Fatal(err)
 	}
-	if err := scene(r); err == nil {
-		t.Errorf("without %s nothing went wrong", name)
+	if err := scenario(r); err == nil {
+		t.Errorf("the scenario passed with %s disabled", name)
 	} else {
 		t.Logf("without %s: %v", name, err)
 	}
@@ -67,8 +67,8 @@ func (g *group) lead(leader int, from, to Time) {
 }
 
 // After two leader changes, a lease has no more time left than its last checkpoint recorded.
-func TestMutation49FullTTLAfterLeaderChanges(t *testing.T) {
-	broken(t, "lease-checkpoint-kept", func(r Rules) error {
+func TestCheckpointSurvivesLeaderChanges(t *testing.T) {
+	checkRule(t, "lease-checkpoint-kept", func(r Rules) error {
 		g := newGroup(r, 600)
 		g.lead(0, 0, 400)   // the checkpoint at 300 records 301 seconds
 		g.lead(1, 400, 450) // too short for a checkpoint
@@ -82,7 +82,7 @@ func TestMutation49FullTTLAfterLeaderChanges(t *testing.T) {
 
 // A checkpoint survives a restart.
 func TestCheckpointSaved(t *testing.T) {
-	broken(t, "lease-checkpoint-saved", func(r Rules) error {
+	checkRule(t, "lease-checkpoint-saved", func(r Rules) error {
 		g := newGroup(r, 600)
 		g.lead(0, 0, 400)
 		again := New(Config{Second: 1, Rules: r})
@@ -98,8 +98,8 @@ func TestCheckpointSaved(t *testing.T) {
 }
 
 // Members must delete the keys of a lease in the same order, or the tombstones get different revisions.
-func TestMutation52OrderOfRevoke(t *testing.T) {
-	broken(t, "lease-revoke-sorted", func(r Rules) error {
+func TestRevokeOrder(t *testing.T) {
+	checkRule(t, "lease-revoke-sorted", func(r Rules) error {
 		g := newGroup(r, 60)
 		var orders []string
 		for _, m := range g.members {
@@ -120,7 +120,7 @@ func TestMutation52OrderOfRevoke(t *testing.T) {
 }
 
 // Revoke returns exactly the keys that are currently attached to the lease.
-func TestMutation50KeysOfRevoke(t *testing.T) {
+func TestRevokeReturnsAttachedKeys(t *testing.T) {
 	r := New(Config{})
 	for id := range ID(2) {
 		if _, _, err := r.Grant(id+1, 60, 0); err != nil {
@@ -134,14 +134,14 @@ func TestMutation50KeysOfRevoke(t *testing.T) {
 	if err != nil || !slices.Equal(keys, []string{"a", "c"}) || row.Value != nil || string(row.Key) != string(rowKey(1)) {
 		t.Errorf("revoke deletes %q and row %x=%x, %v, want a and c and the lease's row", keys, row.Key, row.Value, err)
 	}
-	if r.Of("a") != 0 || r.Of("b") != 2 || r.Exists(1) || r.Of("e") != 0 {
+	if r.GetLease("a") != 0 || r.GetLease("b") != 2 || r.Exists(1) || r.GetLease("e") != 0 {
 		t.Error("the revoked lease still has keys, or another lost its own")
 	}
 }
 
 // Only the leader expires leases.
 func TestOnlyLeaderExpires(t *testing.T) {
-	broken(t, "lease-only-leader-expires", func(r Rules) error {
+	checkRule(t, "lease-only-leader-expires", func(r Rules) error {
 		g := newGroup(r, 60)
 		if ids := g.members[1].Expired(1000, 0); len(ids) > 0 {
 			return fmt.Errorf("a follower finds %v expired", ids)
@@ -152,11 +152,11 @@ func TestOnlyLeaderExpires(t *testing.T) {
 
 // A lease is extended after an election, during which clients could not renew it.
 func TestPromoteExtends(t *testing.T) {
-	broken(t, "lease-promote-extends", func(r Rules) error {
+	checkRule(t, "lease-promote-extends", func(r Rules) error {
 		g := newGroup(r, 5)
 		g.members[1].Promote(2, 10)
 		if ids := g.members[1].Expired(10+5, 0); len(ids) > 0 {
-			return fmt.Errorf("%v expired without the time of the election", ids)
+			return fmt.Errorf("%v expired without the election timeout extension", ids)
 		}
 		return nil
 	})

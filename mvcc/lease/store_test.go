@@ -43,7 +43,7 @@ func (m *replica) open(t *testing.T, b *mvcc.Backend) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = m.store.Leased(func(key []byte, id int64) error {
+	err = m.store.ForEachLeasedKey(func(key []byte, id int64) error {
 		m.leases.Assign(string(key), lease.ID(id))
 		return nil
 	})
@@ -93,9 +93,9 @@ func (m *replica) revoke(t *testing.T, id lease.ID) {
 }
 
 // A crash during a revoke must not leave keys whose lease no longer exists.
-func TestMutation50CrashInRevoke(t *testing.T) {
+func TestCrashDuringRevoke(t *testing.T) {
 	for _, off := range []bool{false, true} {
-		m := newReplica(t, lease.Config{}, mvcc.Rules{RowsApart: off})
+		m := newReplica(t, lease.Config{}, mvcc.Rules{SeparateBucketCommit: off})
 		m.grant(t, 1)
 		m.put(t, "a", 1)
 		m.put(t, "b", 1)
@@ -108,7 +108,7 @@ func TestMutation50CrashInRevoke(t *testing.T) {
 		}
 		m.open(t, m.store.Backend())
 		var orphans []string
-		err := m.store.Leased(func(key []byte, id int64) error {
+		err := m.store.ForEachLeasedKey(func(key []byte, id int64) error {
 			if !m.leases.Exists(lease.ID(id)) {
 				orphans = append(orphans, string(key))
 			}
@@ -121,7 +121,7 @@ func TestMutation50CrashInRevoke(t *testing.T) {
 }
 
 // Members that revoke the same lease must have the same HashKV.
-func TestMutation52RevokeHashesAlike(t *testing.T) {
+func TestHashKVAfterRevoke(t *testing.T) {
 	for _, off := range []bool{false, true} {
 		var hashes []uint32
 		for member := range uint64(4) {

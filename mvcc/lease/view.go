@@ -30,7 +30,7 @@ type View struct {
 // View returns an immutable snapshot of the lessor in constant time.
 func (r *Lessor) View() *View {
 	if r.view == nil {
-		r.lineage = new(lineage)
+		r.owner = new(cowToken)
 		r.view = &View{
 			Primary: r.primary, Len: r.leases.Len(), second: r.config.Second,
 			leases: r.leases.Clone(), keys: r.keys.Clone(),

@@ -82,7 +82,7 @@ func toldTxn(o *api.Op) bool {
 	switch t := o.Txn; {
 	case t == nil:
 		return !explain.ValueOf(o).IsZero()
-	case t.Unmet != nil:
+	case t.FailedCompare != nil:
 		return len(t.Results) == 0
 	default:
 		reads := func(r mvcc.OpResult) bool { return r.Range != nil || r.Txn != nil }

@@ -36,26 +36,26 @@ func (c Checker) CheckApply(req *pb.InternalRaftRequest, user auth.Info) error {
 	case req.AuthRoleGet != nil && c.Users.HasRole(user.User, req.AuthRoleGet.Role):
 		return nil
 	case wire.IsAuthRequest(req) && req.AuthStatus == nil:
-		return c.Users.MayAdminister(user)
+		return c.Users.IsAdminPermitted(user)
 	}
 	return nil
 }
 
 func (c Checker) checkPut(r *pb.PutRequest, user auth.Info) error {
-	err := c.Users.MayPut(user, r.Key)
+	err := c.Users.IsPutPermitted(user, r.Key)
 	if err == nil {
 		err = c.checkLeasePuts(lease.ID(r.Lease), user)
 	}
 	if err == nil && r.PrevKv {
-		err = c.Users.MayRange(user, r.Key, nil)
+		err = c.Users.IsRangePermitted(user, r.Key, nil)
 	}
 	return err
 }
 
 func (c Checker) checkDelete(r *pb.DeleteRangeRequest, user auth.Info) error {
-	err := c.Users.MayDelete(user, r.Key, r.RangeEnd)
+	err := c.Users.IsDeleteRangePermitted(user, r.Key, r.RangeEnd)
 	if err == nil && r.PrevKv {
-		err = c.Users.MayRange(user, r.Key, r.RangeEnd)
+		err = c.Users.IsRangePermitted(user, r.Key, r.RangeEnd)
 	}
 	return err
 }
@@ -64,7 +64,7 @@ func (c Checker) checkDelete(r *pb.DeleteRangeRequest, user auth.Info) error {
 // user may not read.
 func (c Checker) checkTxn(r *pb.TxnRequest, user auth.Info) error {
 	for _, x := range r.Compare {
-		if err := c.Users.MayRange(user, x.Key, x.RangeEnd); err != nil {
+		if err := c.Users.IsRangePermitted(user, x.Key, x.RangeEnd); err != nil {
 			return err
 		}
 	}
@@ -82,7 +82,7 @@ func (c Checker) checkOp(op *pb.RequestOp, user auth.Info) error {
 	switch {
 	case op.GetRequestRange() != nil:
 		r := op.GetRequestRange()
-		return c.Users.MayRange(user, r.Key, r.RangeEnd)
+		return c.Users.IsRangePermitted(user, r.Key, r.RangeEnd)
 	case op.GetRequestPut() != nil:
 		return c.checkPut(op.GetRequestPut(), user)
 	case op.GetRequestDeleteRange() != nil:
@@ -96,11 +96,11 @@ func (c Checker) checkOp(op *pb.RequestOp, user auth.Info) error {
 // checkLeasePuts returns an error unless user may write all keys attached to a lease. That is required to revoke or
 // renew the lease, or to attach a key to it, because revoking a lease deletes its keys.
 func (c Checker) checkLeasePuts(id lease.ID, user auth.Info) error {
-	if c.Users.MayAdminister(user) == nil {
+	if c.Users.IsAdminPermitted(user) == nil {
 		return nil
 	}
 	for _, key := range c.Leases.Keys(id) {
-		if err := c.Users.MayPut(user, []byte(key)); err != nil {
+		if err := c.Users.IsPutPermitted(user, []byte(key)); err != nil {
 			return err
 		}
 	}
@@ -109,11 +109,11 @@ func (c Checker) checkLeasePuts(id lease.ID, user auth.Info) error {
 
 // checkLeaseReads returns an error unless user may read all the given keys of a lease.
 func (c Checker) checkLeaseReads(user auth.Info, keys []string) error {
-	if c.Users.MayAdminister(user) == nil {
+	if c.Users.IsAdminPermitted(user) == nil {
 		return nil
 	}
 	for _, key := range keys {
-		if err := c.Users.MayRange(user, []byte(key), nil); err != nil {
+		if err := c.Users.IsRangePermitted(user, []byte(key), nil); err != nil {
 			return err
 		}
 	}

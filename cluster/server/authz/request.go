@@ -11,7 +11,7 @@ import (
 func (c Checker) CheckRequest(req *api.Request, user auth.Info) error {
 	switch {
 	case needsAdmin(req):
-		return c.Users.MayAdminister(user)
+		return c.Users.IsAdminPermitted(user)
 	case needsUser(req) && user == auth.Info{}:
 		return auth.ErrUserEmpty
 	}
@@ -22,7 +22,7 @@ func (c Checker) CheckRequest(req *api.Request, user auth.Info) error {
 func (c Checker) checkKeyAccess(req *api.Request, user auth.Info) error {
 	switch b := req.Body.(type) {
 	case *api.Get, *api.Watch:
-		return c.Users.MayRange(user, req.Key(), api.EncodeRangeEnd(req.End()))
+		return c.Users.IsRangePermitted(user, req.Key(), api.EncodeRangeEnd(req.End()))
 	case *api.Txn:
 		if !req.IsProposal() {
 			return c.checkTxn(wire.TxnRequest(&b.TxnRequest), user)

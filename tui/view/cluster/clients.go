@@ -47,7 +47,7 @@ func (p *painter) outcome(o *api.Op, width int) (symbol string, text span) {
 		return "✗", span{p.in.T("view.cluster.client.lost"), bad}
 	case o.Contender != nil:
 		return "✓", span{p.in.T("view.cluster.client.released"), p.c.Dim}
-	case o.Txn != nil && o.Txn.Unmet != nil:
+	case o.Txn != nil && o.Txn.FailedCompare != nil:
 		return "✗", span{p.in.T("view.cluster.client.unmet"), bold(p.c.Candidate.Text)}
 	case !o.IsGet():
 		return "✓", span{"OK", good}

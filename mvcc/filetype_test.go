@@ -11,12 +11,12 @@ import (
 )
 
 // TestFileTypes checks that the error for a file that is not a database names the type of the file.
-func TestForeignFiles(t *testing.T) {
+func TestFileTypes(t *testing.T) {
 	for name, want := range map[string]string{
-		"../raft/wal/testdata/b3/0000000000000000-0000000000000000.wal": "a part of a WAL",
+		"../raft/wal/testdata/b3/0000000000000000-0000000000000000.wal": "a WAL segment",
 		"../raft/snap/testdata/0000000000000002-0000000000000033.snap":  "a .snap file",
 		"testdata/etcd-3.7.3-datadir.tgz":                               "a compressed file",
-		"foreign.go":                                                    "a text file",
+		"filetype.go":                                                   "a text file",
 		os.Args[0]:                                                      "an unknown kind",
 		os.DevNull:                                                      "empty",
 		otherProgram(t):                                                 "the bbolt file of another program",
@@ -28,7 +28,7 @@ func TestForeignFiles(t *testing.T) {
 		_, opened := OpenBytes(t.TempDir(), data)
 		_, status := ReadSnapshotStatus(t.TempDir(), data)
 		for _, err := range []error{opened, status} {
-			if !errors.Is(err, ErrForeign) || !strings.Contains(err.Error(), want) {
+			if !errors.Is(err, ErrNotEtcdDB) || !strings.Contains(err.Error(), want) {
 				t.Errorf("%s: %v, want something with %q", name, err, want)
 			}
 		}

@@ -14,7 +14,7 @@ func exists(path string) bool {
 }
 
 // TestConcurrentNewAndSweep checks that a concurrent sweep never removes a directory that New has returned.
-func TestManyAtOnce(t *testing.T) {
+func TestConcurrentNewAndSweep(t *testing.T) {
 	parent := t.TempDir()
 	var all sync.WaitGroup
 	for range 8 {
@@ -27,7 +27,7 @@ func TestManyAtOnce(t *testing.T) {
 				}
 				sweep(parent)
 				if !exists(d.Path) {
-					t.Error("a directory was removed under its owner")
+					t.Error("a directory in use was removed")
 				}
 				if err := d.Remove(); err != nil {
 					t.Error(err)
@@ -39,7 +39,7 @@ func TestManyAtOnce(t *testing.T) {
 }
 
 // TestDiskUsage checks that holes in sparse files are not counted.
-func TestBytes(t *testing.T) {
+func TestDiskUsage(t *testing.T) {
 	d, err := New("")
 	if err != nil {
 		t.Fatal(err)
@@ -51,7 +51,7 @@ func TestBytes(t *testing.T) {
 	if err := os.Truncate(file, 64_000_000); err != nil {
 		t.Fatal(err)
 	}
-	if n := d.Bytes(); n < 100_000 || n > 1_000_000 {
+	if n := d.DiskUsage(); n < 100_000 || n > 1_000_000 {
 		t.Errorf("%d bytes", n)
 	}
 	if err := d.Remove(); err != nil {

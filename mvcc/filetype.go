@@ -11,19 +11,19 @@ import (
 )
 
 // ErrNotEtcdDB is returned for a file that is not an etcd database at all, as opposed to a damaged one.
-var ErrForeign = errors.New("not a database of etcd")
+var ErrNotEtcdDB = errors.New("not a database of etcd")
 
 // fileTypes lists the types of file that are often mistaken for a database, with a hint for the user.
-var kinds = []struct {
+var fileTypes = []struct {
 	what, advice string
 	is           func(data []byte) bool
 }{
 	{"empty", "name a snapshot file", func(data []byte) bool { return len(data) == 0 }},
 	{"a compressed file", "unpack it first", func(data []byte) bool { return bytes.HasPrefix(data, []byte("\x1f\x8b")) }},
-	{"a part of a WAL", "the keys are in member/snap/db", func(data []byte) bool {
+	{"a WAL segment", "the keys are in member/snap/db", func(data []byte) bool {
 		return len(data) > 8 && bytes.HasPrefix(data[8:], []byte{8, 4, 16}) // a WAL segment starts with a CRC record (type 4)
 	}},
-	{"a .snap file", "the keys are in the file db beside it", func(data []byte) bool {
+	{"a .snap file", "the keys are in the db file in the same directory", func(data []byte) bool {
 		_, n := binary.Uvarint(data[min(1, len(data)):]) // the CRC field precedes the data field
 		return n > 0 && data[0] == 8 && bytes.HasPrefix(data[1+n:], []byte{18})
 	}},
@@ -40,19 +40,19 @@ var kinds = []struct {
 
 // detectFileType returns an ErrNotEtcdDB that names the type of a file that bbolt cannot open, or nil if the file looks
 // like a damaged database.
-func foreign(data []byte) error {
-	for _, k := range kinds {
+func detectFileType(data []byte) error {
+	for _, k := range fileTypes {
 		if k.is(data) {
-			return fmt.Errorf("it is %s, %w: %s", k.what, ErrForeign, k.advice)
+			return fmt.Errorf("it is %s, %w: %s", k.what, ErrNotEtcdDB, k.advice)
 		}
 	}
 	return nil
 }
 
 // checkEtcdSchema rejects a bbolt file that was not written by etcd.
-func ofEtcd(tx *bolt.Tx) error {
+func checkEtcdSchema(tx *bolt.Tx) error {
 	if tx.Bucket([]byte(bucketKey)) == nil {
-		return fmt.Errorf("it is the bbolt file of another program, %w: it has no bucket %q", ErrForeign, bucketKey)
+		return fmt.Errorf("it is the bbolt file of another program, %w: it has no bucket %q", ErrNotEtcdDB, bucketKey)
 	}
 	return nil
 }

@@ -41,16 +41,16 @@ func New(parent string) (*Dir, error) {
 }
 
 // errSwept means that another process mistook the new directory for a stale one before it was locked.
-var errSwept = errors.New("another program removes it")
+var errSwept = errors.New("removed by another process")
 
 func newIn(parent string) (*Dir, error) {
-	name := fmt.Sprintf("%s%d-*", prefix, os.Getpid()) //nolint:forbidigo // no run hears of it
+	name := fmt.Sprintf("%s%d-*", prefix, os.Getpid()) //nolint:forbidigo // the PID never reaches the simulation
 	for {
 		path, err := os.MkdirTemp(parent, name)
 		if err != nil {
 			return nil, fmt.Errorf("private directory: %w", err)
 		}
-		lock, err := hold(path)
+		lock, err := lockDir(path)
 		if err == nil {
 			return &Dir{path, lock}, nil
 		}
@@ -70,14 +70,14 @@ func (d *Dir) Remove() error {
 }
 
 // DiskUsage returns the number of bytes allocated to the files in the directory.
-func (d *Dir) Bytes() int64 {
+func (d *Dir) DiskUsage() int64 {
 	sum := int64(0)
 	_ = filepath.WalkDir(d.Path, func(_ string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
 			return nil // files may be removed concurrently
 		}
 		if info, err := e.Info(); err == nil {
-			sum += room(info)
+			sum += diskUsage(info)
 		}
 		return nil
 	})
@@ -93,10 +93,10 @@ func Sweep() {
 
 func sweep(parent string) {
 	for path, info := range directories(parent) {
-		if !mine(info) {
+		if !ownedByUser(info) {
 			continue
 		}
-		if lock, err := hold(path); err == nil && lock != nil {
+		if lock, err := lockDir(path); err == nil && lock != nil {
 			_ = os.RemoveAll(path)
 			_ = lock.Close()
 		}
@@ -127,7 +127,7 @@ func Find(name string) (paths []string) {
 	for _, parent := range []string{memoryBacked, os.TempDir()} {
 		for dir, info := range directories(parent) {
 			path := filepath.Join(dir, name)
-			if file, err := os.Lstat(path); err == nil && !foreign(info) && !foreign(file) && file.Mode().IsRegular() {
+			if file, err := os.Lstat(path); err == nil && !ownedByOther(info) && !ownedByOther(file) && file.Mode().IsRegular() {
 				made[path] = info.ModTime()
 				paths = append(paths, path)
 			}

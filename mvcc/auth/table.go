@@ -12,14 +12,14 @@ type named interface {
 }
 
 // table holds users or roles sorted by name. It is copy-on-write, because stores and views share it.
-type book[E named] []E
+type table[E named] []E
 
-func (b book[E]) find(name string) (int, bool) {
+func (b table[E]) find(name string) (int, bool) {
 	return slices.BinarySearchFunc(b, name, func(e E, name string) int { return cmp.Compare(string(e.GetName()), name) })
 }
 
 // get returns the user or role with the given name, or nil.
-func (b book[E]) get(name string) (e E) {
+func (b table[E]) get(name string) (e E) {
 	if i, ok := b.find(name); ok {
 		return b[i]
 	}
@@ -27,7 +27,7 @@ func (b book[E]) get(name string) (e E) {
 }
 
 // with returns a copy that contains e, replacing any element with the same name.
-func (b book[E]) with(e E) book[E] {
+func (b table[E]) with(e E) table[E] {
 	i, ok := b.find(string(e.GetName()))
 	if ok {
 		b = slices.Clone(b)
@@ -37,7 +37,7 @@ func (b book[E]) with(e E) book[E] {
 	return slices.Insert(slices.Clone(b), i, e)
 }
 
-func (b book[E]) without(name string) book[E] {
+func (b table[E]) without(name string) table[E] {
 	i, ok := b.find(name)
 	if !ok {
 		return b
@@ -45,7 +45,7 @@ func (b book[E]) without(name string) book[E] {
 	return slices.Delete(slices.Clone(b), i, i+1)
 }
 
-func (b book[E]) names() []string {
+func (b table[E]) names() []string {
 	out := make([]string, len(b))
 	for i, e := range b {
 		out[i] = string(e.GetName())
