@@ -4,6 +4,7 @@ package tempdir
 
 import (
 	"bufio"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,7 +21,9 @@ func TestMain(m *testing.M) {
 		if _, err := os.Stdout.WriteString(d.Path + "\n"); err != nil {
 			panic(err)
 		}
-		select {}
+		_, _ = io.Copy(io.Discard, os.Stdin) // blocks for as long as the parent keeps the pipe open
+		_ = d.Remove()
+		return
 	}
 	os.Exit(m.Run())
 }
@@ -30,6 +33,9 @@ func TestSweep(t *testing.T) {
 	parent, outside := t.TempDir(), t.TempDir()
 	other := exec.Command(os.Args[0])
 	other.Env = append(os.Environ(), "SCRATCH_PARENT="+parent)
+	if _, err := other.StdinPipe(); err != nil {
+		t.Fatal(err)
+	}
 	out, err := other.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
