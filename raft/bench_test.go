@@ -6,7 +6,7 @@ import (
 	"etcdscope/raft"
 )
 
-// loop is three members whose disks and links take no time.
+// loop is a cluster of three members with no disk or network latency.
 type loop struct {
 	nodes   []*raft.Node
 	network []raft.Message
@@ -53,7 +53,7 @@ func (l *loop) run() {
 	}
 }
 
-// BenchmarkPut is one proposal from the leader's call until all three members have applied it.
+// BenchmarkPut measures one proposal, from Propose until all three members have applied it.
 func BenchmarkPut(b *testing.B) {
 	l := newLoop(b)
 	data := []byte("sixteen bytes...")
@@ -70,7 +70,7 @@ func BenchmarkPut(b *testing.B) {
 	}
 }
 
-// BenchmarkTick is one tick of the leader with the heartbeats and their answers.
+// BenchmarkTick measures one leader tick, including the heartbeats and their responses.
 func BenchmarkTick(b *testing.B) {
 	l := newLoop(b)
 	b.ReportAllocs()

@@ -11,7 +11,7 @@ var conditionNames = [NumConditions]string{
 	IfNoLeaderInTerm: "nobody_leads", IfLogTerm: "log_term", IfLogLength: "log_length",
 }
 
-// String is the condition in codes and numbers, such as "true stored n=2 of=3 need=2".
+// String formats the check compactly, such as "true replicated n=2 of=3 need=2".
 func (c ConditionCheck) String() string {
 	return fmt.Sprint(c.Holds, " ", conditionNames[c.Condition]) + numbers(
 		number{"peer", uint64(c.Peer)}, number{"term", uint64(c.Term)}, number{"index", uint64(c.Index)},

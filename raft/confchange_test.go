@@ -31,7 +31,7 @@ func drawConfChange(t *rapid.T) raft.ConfChange {
 	return c
 }
 
-// asEtcdChange reads the bytes of an entry with etcd's own code.
+// asEtcdChange decodes an entry's data with etcd's protobuf types.
 func asEtcdChange(t *rapid.T, kind raft.EntryType, data []byte) pb.ConfChangeI {
 	var c proto.Message = &pb.ConfChangeV2{}
 	if kind == raft.EntryConfChange {
@@ -43,7 +43,7 @@ func asEtcdChange(t *rapid.T, kind raft.EntryType, data []byte) pb.ConfChangeI {
 	return c.(pb.ConfChangeI)
 }
 
-// TestConfChangeBytes writes a change, and reads it back with our code and with etcd's.
+// TestConfChangeBytes encodes a change and decodes it with both implementations.
 func TestConfChangeBytes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := drawConfChange(t)
@@ -132,7 +132,7 @@ func etcdChange(c confchange.Changer, cc *pb.ConfChangeV2) (tracker.Config, trac
 	return c.Simple(cc.Changes...)
 }
 
-// TestLimitsCountEncodedBytes checks, by what fits into a message, that an entry counts as etcd encodes it.
+// TestLimitsCountEncodedBytes checks that MaxSizePerMsg is applied to etcd's encoded entry size.
 func TestLimitsCountEncodedBytes(t *testing.T) {
 	for _, e := range []raft.Entry{
 		{Term: 1, Index: 2},
@@ -149,7 +149,7 @@ func TestLimitsCountEncodedBytes(t *testing.T) {
 	}
 }
 
-// sentTogether returns how many of two entries like e leave in the first message that carries any.
+// sentTogether returns how many of two entries like e are sent in the first non-empty MsgApp.
 func sentTogether(t *testing.T, e raft.Entry, limit uint64) int {
 	cfg := raft.Config{ID: 1, ElectionTick: 10, HeartbeatTick: 1, MaxSizePerMsg: limit, Rules: raft.Switches{NoNoop: true}}
 	disk := raft.Persisted{Snapshot: raft.SnapshotMeta{Conf: confOf(2, 0)}}

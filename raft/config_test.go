@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// TestNewNamesEveryProblem gives New several wrong arguments at once.
+// TestNewReportsEveryProblem passes several invalid arguments to New at once.
 func TestNewNamesEveryProblem(t *testing.T) {
 	entries := []raft.Entry{{Index: 1, Term: 1}, {Index: 3, Term: 1}}
 	_, err := raft.New(raft.Config{ElectionTick: 1, HeartbeatTick: 1, MaxInflight: -1}, raft.Persisted{
@@ -55,7 +55,7 @@ func TestNewTakesWhatAWALRecovers(t *testing.T) {
 	}
 }
 
-// TestRulesAreReadable checks what lessons and the why pane rely on.
+// TestRulesAreReadable checks the format of rule IDs and sources, which lessons and explanations rely on.
 func TestRulesAreReadable(t *testing.T) {
 	id := regexp.MustCompile(`^[a-z]+(-[a-z]+)*$`)
 	rules := raft.AllRules()
@@ -72,7 +72,7 @@ func TestRulesAreReadable(t *testing.T) {
 	}
 }
 
-// TestWhyInJointConfiguration checks that both halves are listed.
+// TestWhyInJointConfiguration checks that both the incoming and the outgoing voters are listed.
 func TestWhyInJointConfiguration(t *testing.T) {
 	conf := raft.ConfState{Voters: []raft.ID{1, 2, 3}, VotersOutgoing: []raft.ID{1, 4, 5}}
 	leader := raft.View{
@@ -97,7 +97,7 @@ func has(list []raft.ConditionCheck, text string) bool {
 	return slices.ContainsFunc(list, func(c raft.ConditionCheck) bool { return c.String() == text })
 }
 
-// TestHalfMayWin holds that a view counts votes as its node does, also while half of the voters decides.
+// TestCanWinWithSmallQuorum checks that a view counts votes like its node, even with SmallQuorum.
 func TestHalfMayWin(t *testing.T) {
 	for _, small := range []bool{false, true} {
 		node, err := raft.New(raft.Config{
@@ -120,7 +120,7 @@ func TestHalfMayWin(t *testing.T) {
 	}
 }
 
-// TestSameInputsSameFacts runs one script of inputs twice.
+// TestSameInputsSameTrace checks determinism by running one script twice.
 func TestSameInputsSameFacts(t *testing.T) {
 	play := func() string {
 		e := newEnv()
@@ -137,8 +137,8 @@ func TestSameInputsSameFacts(t *testing.T) {
 	}
 }
 
-// TestBootstrap starts a member as etcd does: its log begins with one committed change for every member, and
-// it campaigns only when they are applied.
+// TestBootstrap starts a member as etcd does: its log begins with one committed configuration change per member, and it
+// campaigns only after applying them.
 func TestBootstrap(t *testing.T) {
 	disk := raft.Persisted{HardState: raft.HardState{Term: 1, Commit: 3}}
 	for id := range raft.ID(3) {
@@ -166,8 +166,8 @@ func TestBootstrap(t *testing.T) {
 	}
 }
 
-// TestRestartFindsConfiguration restarts with a state machine that is ahead of the snapshot: the changes between
-// the two are in force, or the configuration that the driver names.
+// TestRestartFindsConfiguration restarts with a state machine that is ahead of the snapshot. The configuration must
+// include the changes in between, unless the driver supplies one.
 func TestRestartFindsConfiguration(t *testing.T) {
 	kind, data := raft.ConfChange{Changes: []raft.ConfChangeSingle{{Node: 4}}}.Encode()
 	disk := raft.Persisted{

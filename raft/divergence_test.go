@@ -10,8 +10,8 @@ import (
 	"etcdscope/raft"
 )
 
-// divergences are the known and wanted differences between package raft and etcd's: the beginning of each line of
-// docs/DIVERGENCE.md, and the test that shows what both sides do.
+// divergences lists the intentional differences from etcd's Raft library: the start of each item in docs/DIVERGENCE.md,
+// and a test that demonstrates both behaviors.
 var divergences = []struct {
 	line string
 	test func(*testing.T)
@@ -34,7 +34,7 @@ var divergences = []struct {
 	{"A leader asks a follower once a heartbeat", refusesWhatItHas},
 }
 
-// TestDivergences compares the list of docs/DIVERGENCE.md with the tests, and runs them.
+// TestDivergences checks that docs/DIVERGENCE.md matches the table, and runs the tests.
 func TestDivergences(t *testing.T) {
 	text, err := os.ReadFile("../docs/DIVERGENCE.md")
 	if err != nil {
@@ -103,7 +103,8 @@ func appliedWhenDurable(t *testing.T) {
 	}
 }
 
-// voteRequestWaits: our driver holds vote requests back until the disk is done, etcd's raft sends them at once.
+// voteRequestWaits shows that our driver holds vote requests until they are durable, while etcd's library sends them
+// immediately.
 func voteRequestWaits(t *testing.T) {
 	p := newPair(t, raft.Persisted{}, nil)
 	p.check(p.shadow.node.Campaign())
@@ -125,7 +126,7 @@ func durableOfOldTerm(t *testing.T) {
 	p := newPair(t, raft.Persisted{}, nil)
 	p.step(appendOne(1))
 	p.step(heartbeat(2, 0))
-	p.durable(false) // the entry, but not yet the new term
+	p.durable(false) // persists the entry, but not yet the new term
 	if p.ours.apply != 1 || p.theirs.apply != 0 {
 		t.Errorf("%d entries to apply, etcd %d", p.ours.apply, p.theirs.apply)
 	}
@@ -172,7 +173,7 @@ func waitingReadsLost(t *testing.T) {
 	}
 }
 
-// heartbeats counts the heartbeats among sent messages.
+// heartbeats returns the number of heartbeats in sent.
 func heartbeats(sent []string) (count int) {
 	for _, line := range sent {
 		count += strings.Count(line, "MsgHeartbeat")
@@ -213,7 +214,7 @@ func singletonReads(t *testing.T) {
 		p.node.Campaign()
 		p.check(p.shadow.node.Campaign())
 		p.look()
-		p.durable(false) // the vote, but not yet the empty entry
+		p.durable(false) // persists the vote, but not yet the no-op entry
 		p.readIndex(1)
 		p.look()
 		if len(p.ours.reads) != asInt(asEtcd) || len(p.theirs.reads) != 1 {
@@ -249,7 +250,7 @@ func refusedChange(t *testing.T) {
 	p := newPair(t, raft.Persisted{}, nil)
 	p.lead()
 	p.propose(parseConf([]string{"v4"}))
-	p.propose(parseConf([]string{"v5"})) // the one before is not applied
+	p.propose(parseConf([]string{"v5"})) // the previous change is not applied yet
 	v := p.node.View()
 	e, _ := v.Entry(v.Last)
 	theirs := p.shadow.log[len(p.shadow.log)-1]
@@ -285,7 +286,8 @@ func transferPassedOn(t *testing.T) {
 	}
 }
 
-// refusesWhatItHas: a follower refuses again and again what it has acknowledged, as one with an old copy of its log.
+// repeatedRejection has a follower repeatedly reject entries that it has acknowledged, as if restored from an old
+// backup.
 func refusesWhatItHas(t *testing.T) {
 	p := newPair(t, raft.Persisted{}, nil)
 	p.lead()
@@ -296,7 +298,7 @@ func refusesWhatItHas(t *testing.T) {
 		p.step(raft.Message{Type: raft.MsgAppResp, Term: 1, Index: i, Reject: true, RejectHint: i})
 	}
 	refuses(2)
-	refuses(1) // as an answer that is late
+	refuses(1) // treated as a stale response
 	for range 5 {
 		if refuses(1); len(p.ours.sent) != 0 || len(p.theirs.sent) != 1 {
 			t.Errorf("one more refusal brings %q, in etcd %q", p.ours.sent, p.theirs.sent)

@@ -8,20 +8,20 @@ import (
 	"etcdscope/raft"
 )
 
-// env is a cluster of members and the messages between them. Nothing moves unless a command says so,
-// except that disks and state machines work at once where manual is false.
+// env is a test cluster and its in-flight messages. It advances only on commands, except that disks and state machines
+// complete their work immediately unless manual is set.
 type env struct {
 	members []*member // members[0] is n1
 	flight  []raft.Message
-	manual  bool // durable and apply are commands
-	eager   bool // a driver that lets vote requests leave before term and log are on disk
-	quiet   bool // print no facts
-	mute    bool // print nothing
+	manual  bool // persist and apply only on the durable and apply commands
+	eager   bool // send vote requests before the term and the log are durable
+	quiet   bool // suppress trace events
+	mute    bool // suppress all output
 	out     strings.Builder
 	guard   *guard
-	counts  map[string]int      // of messages sent
-	off     []string            // rules that are switched off, beside those of the script
-	rules   map[*raft.Rule]bool // recorded so far
+	counts  map[string]int      // statistics of sent messages
+	off     []string            // rules to disable in addition to the script's
+	rules   map[*raft.Rule]bool // rules cited so far
 }
 
 func newEnv() *env {
@@ -47,14 +47,14 @@ func (e *env) add(cfg raft.Config, p raft.Persisted) error {
 	return nil
 }
 
-// settle prints what the last input did to each member and takes its effects, until there are none.
+// settle prints each member's trace and processes its Readys until there are none.
 func (e *env) settle() {
 	for _, m := range e.members {
 		e.settleOne(m)
 	}
 }
 
-// settleOne is settle where only one member had an input.
+// settleOne is like settle for a single member.
 func (e *env) settleOne(m *member) {
 	if !m.down {
 		e.printFacts(m)
@@ -62,7 +62,7 @@ func (e *env) settleOne(m *member) {
 	}
 }
 
-// effects takes what m wants done, until there is nothing.
+// effects processes m's Readys until there are none.
 func (e *env) effects(m *member) {
 	for readys := 0; e.drain(m); readys++ {
 		if readys == 1000 {
@@ -103,7 +103,7 @@ func (e *env) drain(m *member) bool {
 
 func (e *env) printFacts(m *member) { e.told(m, m.node.TakeTrace()) }
 
-// told hands facts to the guard and prints them.
+// recordTrace passes trace events to the checker and prints them.
 func (e *env) told(m *member, facts []raft.TraceEvent) {
 	e.guard.observe(m, facts)
 	if e.mute {
@@ -154,8 +154,8 @@ func (e *env) durable(m *member, count int) {
 	m.queue = slices.Delete(m.queue, 0, count)
 }
 
-// apply applies the oldest count entries of m. The guard looks after each configuration change, because the entries
-// before it were committed under the configuration before.
+// apply applies the oldest count entries of m. The checker runs after each configuration change, because the preceding
+// entries were committed under the previous configuration.
 func (e *env) apply(m *member, count int) {
 	applied := raft.Index(0)
 	for len(m.pending) > 0 && count > 0 {
@@ -186,7 +186,7 @@ func entryText(entry raft.Entry) string {
 	return fmt.Sprintf("%d/t%d=%s", entry.Index, entry.Term, entry.Data)
 }
 
-// deliver hands the message at position i of the flight to its addressee; a member that is down loses it.
+// deliver delivers the in-flight message at position i. It is dropped if the recipient is down.
 func (e *env) deliver(i int) {
 	msg := e.flight[i]
 	e.flight = slices.Delete(e.flight, i, i+1)
@@ -210,7 +210,7 @@ func (e *env) deliver(i int) {
 	e.effects(to)
 }
 
-// crash loses everything that is not durable.
+// crash discards all of m's state that is not durable.
 func (e *env) crash(m *member) {
 	if m.down {
 		return
@@ -219,8 +219,8 @@ func (e *env) crash(m *member) {
 	m.down, m.queue, m.pending = true, nil, nil
 }
 
-// restart boots m from its disk. Its state machine is as old as the snapshot there, or knows everything up to kept
-// if it had come so far.
+// restart boots m from its disk. Its state machine restarts from the snapshot, or from index kept if it had applied
+// that far.
 func (e *env) restart(m *member, kept raft.Index) error {
 	e.crash(m)
 	if err := m.boot(min(kept, m.at.Index)); err != nil {
@@ -231,7 +231,7 @@ func (e *env) restart(m *member, kept raft.Index) error {
 	return nil
 }
 
-// stabilize delivers among ids (all if none) and lets their disks work until nothing moves.
+// stabilize delivers messages among ids (or all members) and completes their disk writes until the cluster is idle.
 func (e *env) stabilize(ids []int) {
 	within := func(id raft.ID) bool { return len(ids) == 0 || slices.Contains(ids, int(id)) }
 	delivered := 0
@@ -282,7 +282,7 @@ func (e *env) state(m *member) {
 	}
 }
 
-// readAcks lists the members that have answered the oldest round that reads wait for.
+// readAcks returns the members that have acknowledged the oldest pending read round.
 func readAcks(v *raft.View) (ids []raft.ID) {
 	for _, p := range v.Progress {
 		if v.Reads.Pending > 0 && p.ReadAck >= v.Reads.Oldest && p.ID != v.ID {
@@ -305,7 +305,7 @@ func logText(v *raft.View) string {
 	return text
 }
 
-// confNote writes the configuration, unless all members are in it as at the beginning.
+// confNote formats the configuration, or returns "" if it is not joint and includes every member.
 func confNote(c raft.ConfState, members int) string {
 	if len(c.Voters)+len(c.Learners) == members && !c.Joint() {
 		return ""

@@ -12,9 +12,8 @@ import (
 	"go.etcd.io/raft/v3/rafttest"
 )
 
-// TestEtcdInteractionFiles plays the files with which etcd tests its own raft, and compares the state of every node
-// after every command. No file is left out. The files come with the module that the tests need anyway, so no
-// network is used.
+// TestEtcdInteractionFiles runs all interaction tests of etcd's Raft library and compares the state of every node after
+// each command. The files come from the module cache, so no network access is needed.
 func TestEtcdInteractionFiles(t *testing.T) {
 	dir, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "go.etcd.io/raft/v3").Output()
 	if err != nil {

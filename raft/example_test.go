@@ -6,8 +6,8 @@ import (
 	"etcdscope/raft"
 )
 
-// Three members elect a leader. The driver is the whole world around them: it moves messages and
-// decides when a disk is done. Here disks are fast, and messages arrive in the order in which they left.
+// Three members elect a leader. The driver delivers messages and decides when disk writes complete. In this example,
+// writes complete immediately and messages arrive in order.
 func Example() {
 	conf := raft.ConfState{Voters: []raft.ID{1, 2, 3}}
 	nodes := make([]*raft.Node, 3)
@@ -27,10 +27,10 @@ func Example() {
 		for _, node := range nodes {
 			for rd, ok := node.Ready(); ok; rd, ok = node.Ready() {
 				leads := node.View().Role == raft.Leader
-				if leads { // only a leader's messages may overtake its disk
+				if leads { // only a leader may send before its Ready is durable
 					network = append(network, rd.Msgs...)
 				}
-				// Here the driver writes rd.HardState and rd.Entries, and waits for the disk if rd.MustSync says so.
+				// A real driver would write rd.HardState and rd.Entries here, and fsync if rd.MustSync is set.
 				node.Durable(rd.Seq)
 				if !leads {
 					network = append(network, rd.Msgs...)

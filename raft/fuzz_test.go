@@ -2,8 +2,8 @@ package raft_test
 
 import "strconv"
 
-// fuzz gives any member any input in any order. Messages are lost, doubled and overtaken, disks and state machines
-// lag as far as luck has it. How wild it is depends on the seed.
+// fuzz gives random inputs to random members. Messages are dropped, duplicated and reordered, and disks and state
+// machines lag arbitrarily. The fault rate depends on the seed.
 func fuzz(s *sim) {
 	faults := []int{0, 3, 10, 30}[s.luck.below(4)]
 	calm := []int{0, 2, 5, 12}[s.luck.below(4)]
@@ -46,14 +46,14 @@ func fuzz(s *sim) {
 	}
 }
 
-// some lets a disk or a state machine do some of its work.
+// some makes a disk or a state machine do a random part of its pending work.
 func (s *sim) some(m *member, verb string, all int) {
 	if count := s.luck.below(all + 1); count > 0 {
 		s.on(m, verb, count)
 	}
 }
 
-// propose writes a little or a lot, somewhere or where a leader is.
+// propose makes proposals on the leader or on a random member.
 func (s *sim) propose() {
 	m := s.any()
 	if leader := s.leader(); leader != nil && s.luck.oneIn(2) {
@@ -64,7 +64,7 @@ func (s *sim) propose() {
 	}
 }
 
-// settleSome lets some members do all that they can do among themselves; the others fall behind.
+// settleSome stabilizes a random subset of the members, so that the others fall behind.
 func (s *sim) settleSome() {
 	line := []string{"stabilize"}
 	for i := range s.members {
@@ -75,7 +75,7 @@ func (s *sim) settleSome() {
 	s.do(line...)
 }
 
-// unrest lets a member campaign, or loses what it was sent.
+// disrupt makes a member campaign, or drops the messages sent to it.
 func (s *sim) unrest(m *member) {
 	switch s.luck.below(4) {
 	case 0:
@@ -92,7 +92,7 @@ func (s *sim) unrest(m *member) {
 	}
 }
 
-// fuzzMessage loses, doubles or delivers one message; how often in the wrong order depends on the seed.
+// fuzzMessage drops, duplicates or delivers one message. The rate of reordering depends on the seed.
 func (s *sim) fuzzMessage(faults int) {
 	if len(s.flight) == 0 {
 		return
@@ -111,7 +111,7 @@ func (s *sim) fuzzMessage(faults int) {
 	}
 }
 
-// rare is what happens less often: what an operator or a driver does.
+// rare performs an infrequent operator or driver action.
 func (s *sim) rare(m *member) {
 	other := 1 + s.luck.below(len(s.members))
 	if s.wild && s.luck.oneIn(4) {
@@ -141,7 +141,7 @@ func (s *sim) rare(m *member) {
 	}
 }
 
-// changeRule switches one rule of one member on or off in the middle of everything.
+// changeRule toggles one rule on one running member.
 func (s *sim) changeRule(m *member) {
 	change := switches[s.luck.below(len(switches))]
 	s.do("rule", change.Name, []string{"off", "on"}[asInt(*change.Off(&m.cfg.Rules))], strconv.Itoa(int(m.cfg.ID)))

@@ -6,8 +6,8 @@ import (
 	"etcdscope/raft"
 )
 
-// confChanges checks when configurations may change: no member campaigns with one that is committed and not applied,
-// and a leader proposes one after the other.
+// confChanges checks that no member campaigns with an unapplied committed configuration change, and that a leader has
+// at most one change pending.
 func (g *guard) confChanges(before, v *raft.View) {
 	if v.Role == raft.Candidate && before.Role != raft.Candidate && unappliedConfs(v, 0, v.Commit) > 0 {
 		g.breaks("ConfSafety", "n%d campaigns with a committed configuration that it has not applied", v.ID)
@@ -18,7 +18,7 @@ func (g *guard) confChanges(before, v *raft.View) {
 	}
 }
 
-// unappliedConfs counts the configuration changes (of one term, 0: any) up to last that are not applied.
+// unappliedConfs counts the unapplied configuration changes up to last that are from term, or from any term if it is 0.
 func unappliedConfs(v *raft.View, term raft.Term, last raft.Index) (count int) {
 	for i := v.Applied + 1; i <= last; i++ {
 		if e, ok := v.Entry(i); ok && e.Type != raft.EntryNormal && (term == 0 || e.Term == term) {
@@ -28,11 +28,10 @@ func unappliedConfs(v *raft.View, term raft.Term, last raft.Index) (count int) {
 	return count
 }
 
-// sameConf checks that all members have the same configuration after the same entry, and that it follows from the one
-// before in a safe step.
+// sameConf checks that all members have the same configuration after the same entry, and that each transition is safe.
 func (g *guard) sameConf(m *member, before raft.ConfState) {
 	if m.cfg.Rules.ConfigOnAppend {
-		return // in force is that of the log's end
+		return // the current configuration is the last one in the log
 	}
 	if was, ok := g.confs[m.at.Index]; ok && !was.Equal(m.conf) {
 		g.breaks("ConfSafety", "behind entry %d the configuration of n%d is %v, that of another member %v",
@@ -56,7 +55,7 @@ func (g *guard) sameConf(m *member, before raft.ConfState) {
 	}
 }
 
-// changedVoters counts the members that only one of two lists holds.
+// changedVoters returns the size of the symmetric difference of a and b.
 func changedVoters(a, b []raft.ID) int {
 	missing := func(from, of []raft.ID) int {
 		return countIf(from, func(id raft.ID) bool { return !slices.Contains(of, id) })
@@ -64,7 +63,7 @@ func changedVoters(a, b []raft.ID) int {
 	return missing(a, b) + missing(b, a)
 }
 
-// installed checks a snapshot that replaces the log in this step.
+// installed checks a snapshot that replaced the log in this step.
 func (g *guard) installed(before, v *raft.View) {
 	if v.Snapshot == 0 || v.Snapshot == before.Snapshot {
 		return
@@ -84,17 +83,17 @@ func (g *guard) installed(before, v *raft.View) {
 	}
 }
 
-// snapshotHandedOut checks that a snapshot knows the member that it is for.
+// checkSnapshotConf checks that a snapshot's configuration includes its recipient.
 func (g *guard) snapshotHandedOut(m *member, s *raft.Snapshot) {
 	if c := s.Meta.Conf; !inConf(c, m.cfg.ID) && !m.cfg.Rules.ConfigOnAppend {
 		g.breaks("ConfSafety", "n%d installs a snapshot whose configuration %v lacks it", m.cfg.ID, c)
 	}
 }
 
-// restored checks that the state machine inside a snapshot is the committed one.
+// restored checks that the state in a snapshot matches the committed state.
 func (g *guard) restored(m *member) {
 	if raft.Index(len(g.states)) <= m.at.Index || g.states[m.at.Index] == 0 || m.image == 0 {
-		return // made up by a script, or before anything was applied
+		return // injected by a script, or taken before anything was applied
 	}
 	if g.states[m.at.Index] != m.state {
 		g.breaks("SnapshotSafety", "the snapshot of %d that n%d installs holds another state", m.at.Index, m.cfg.ID)

@@ -2,10 +2,10 @@ package raft_test
 
 import "etcdscope/raft"
 
-// chainedLog is a log as hashes, each over everything before it.
+// chainedLog represents a log as a hash chain.
 type chainedLog struct {
-	base raft.Index // the entry before the first one
-	sum  uint64     // its hash
+	base raft.Index // index before the first entry
+	sum  uint64     // hash at base
 	sums []uint64
 }
 
@@ -25,7 +25,7 @@ func (l *chainedLog) append(e raft.Entry) uint64 {
 	return sum
 }
 
-// hashOf is FNV-1a over what was before and the entry.
+// hashOf returns the FNV-1a hash of the previous hash and the entry.
 func hashOf(before uint64, e raft.Entry) uint64 {
 	const prime = 1099511628211
 	sum := uint64(14695981039346656037)
@@ -41,7 +41,7 @@ func hashOf(before uint64, e raft.Entry) uint64 {
 	return sum
 }
 
-// handedOut checks log matching on what is to be written, and what leaves at once.
+// checkReady checks log matching for the entries of a Ready, and checks the messages that are sent immediately.
 func (g *guard) handedOut(m *member, rd raft.Ready) {
 	if rd.Snapshot != nil {
 		g.logs[m.cfg.ID] = g.chained(rd.Snapshot.Meta)
@@ -68,7 +68,7 @@ func (g *guard) handedOut(m *member, rd raft.Ready) {
 	}
 }
 
-// promised checks persist-before-send: a vote or an acknowledgement that leaves is on disk, or outdated there.
+// checkPersistedBeforeSend checks that an outgoing vote or acknowledgement is durable or superseded on disk.
 func (g *guard) promised(m *member, msg raft.Message) {
 	if msg.Reject || msg.Type != raft.MsgVoteResp && msg.Type != raft.MsgAppResp {
 		return
@@ -79,7 +79,7 @@ func (g *guard) promised(m *member, msg raft.Message) {
 		g.vote(msg.Term, m.cfg.ID, msg.To)
 	}
 	switch {
-	case disk.Term > msg.Term: // no member may rely on it any more
+	case disk.Term > msg.Term: // superseded by a later term
 		g.often["promise of a term that the disk has left"]++
 	case msg.Type == raft.MsgVoteResp && (disk.Term != msg.Term || disk.Vote != msg.To):
 		g.breaks("PersistBeforeSend", "n%d: %v leaves, but on disk are term %d and vote %d",
@@ -90,14 +90,14 @@ func (g *guard) promised(m *member, msg raft.Message) {
 	}
 }
 
-// persisted checks that the term on disk never goes back.
+// persisted checks that the persisted term never decreases.
 func (g *guard) persisted(m *member, before raft.HardState) {
 	if m.disk.HardState.Term < before.Term {
 		g.breaks("TermMonotonic", "the disk of n%d goes from term %d to %d", m.cfg.ID, before.Term, m.disk.HardState.Term)
 	}
 }
 
-// commits checks what a leader has committed: a majority of disks holds it, and it is never another entry.
+// commits checks that the entries committed by a leader are durable on a quorum and agree with earlier commits.
 func (g *guard) commits(before, v *raft.View) {
 	for i := g.last() + 1; i <= v.Commit; i++ {
 		was := commitment{}
@@ -119,7 +119,7 @@ func (g *guard) commits(before, v *raft.View) {
 	}
 	led := before != nil && before.Role == raft.Leader && before.Term == v.Term
 	switch {
-	case led && before.Commit == v.Commit: // committed earlier, maybe under another configuration
+	case led && before.Commit == v.Commit: // committed earlier, possibly under another configuration
 	case e.Term == v.Term:
 		g.onMajority(v, e)
 		g.countCommit(before, v)
@@ -129,7 +129,7 @@ func (g *guard) commits(before, v *raft.View) {
 	}
 }
 
-// onMajority checks that a majority of disks holds what a leader commits.
+// onMajority checks that a quorum has persisted e.
 func (g *guard) onMajority(v *raft.View, e raft.Entry) {
 	for _, half := range halves(v.Conf) {
 		holds := func(id raft.ID) bool {
@@ -142,7 +142,7 @@ func (g *guard) onMajority(v *raft.View, e raft.Entry) {
 	}
 }
 
-// countCommit counts the ways of committing that are interesting.
+// countCommit updates the coverage counters for a commit.
 func (g *guard) countCommit(before, v *raft.View) {
 	if before == nil {
 		return
@@ -158,7 +158,7 @@ func (g *guard) countCommit(before, v *raft.View) {
 	}
 }
 
-// applied checks that every state machine takes the committed entries, in order, each once, and only from disk.
+// applied checks that state machines apply only committed, locally durable entries, in order and exactly once.
 func (g *guard) applied(m *member, e raft.Entry, before raft.SnapshotMeta) {
 	if e.Index != before.Index+1 {
 		g.breaks("StateMachineSafety", "n%d applies %d after %d", m.cfg.ID, e.Index, before.Index)
@@ -177,7 +177,7 @@ func (g *guard) applied(m *member, e raft.Entry, before raft.SnapshotMeta) {
 	}
 }
 
-// sameState compares a state machine with that of the first member that came so far.
+// sameState compares a state machine with that of the first member to reach the same index.
 func (g *guard) sameState(m *member, how string) {
 	for raft.Index(len(g.states)) <= m.at.Index {
 		g.states = append(g.states, 0)

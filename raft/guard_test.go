@@ -7,51 +7,50 @@ import (
 	"etcdscope/raft"
 )
 
-// guarantees are the names under which a guard says what is broken. The first fifteen are those of Raft itself
-// and of the contract with the disk; then come the ends that a cluster must reach, and what only one script says.
+// invariants lists the names under which the checker reports violations: first the safety properties of Raft and its
+// storage contract, then liveness properties, then checks specific to a node or script.
 var guarantees = []string{
-	"ElectionSafety",     // a term has at most one leader, over all time
+	"ElectionSafety",     // a term has at most one leader
 	"VoteOnce",           // a member votes for at most one candidate in a term, across crashes
-	"VoteQuorum",         // a leader has the durable votes of a majority, in a joint configuration of both
-	"AppendOnly",         // a leader never changes what it has appended
-	"LogMatching",        // two logs with the same entry agree up to it
-	"LeaderCompleteness", // what was committed in a term is in the log of every leader of a later term
-	"StateMachineSafety", // every member applies the committed entries, in order, each once
-	"TermMonotonic",      // no term goes back, on disk or in memory, or below one that was promised
-	"CommitMonotonic",    // the commit index never goes back while a member runs, and stays in the log
-	"DurableQuorum",      // what a leader commits is on the disks of a majority, in a joint configuration of both
-	"PersistBeforeSend",  // a promise leaves only when the disk holds it or something newer
-	"CommitOwnTerm",      // a rule: a leader commits by counting only entries of its own term
-	"ConfSafety",         // configurations change one voter at a time or jointly, and one after the other
-	"SnapshotSafety",     // a snapshot brings something new, removes nothing that agrees, and holds what was committed
-	"LinearizableRead",   // a read sees what was committed when it began
-	"AppliedOnDisk",      // a member applies only what its own disk holds
-	"Recovery",           // once the faults have ended, there is a leader and all members catch up
-	"QuietRecovery",      // once the faults have ended, the leader's log commits without new proposals
-	"Livelock",           // an input has an end of effects
-	"Fact",               // a member has noticed a violation itself
-	"Reasons",            // the reasons for and against a vote are the ones that the node follows
-	"Expectation",        // what a script expects
+	"VoteQuorum",         // a leader has durable votes from a quorum, or from both quorums if joint
+	"AppendOnly",         // a leader never overwrites its own entries
+	"LogMatching",        // two logs that share an entry are identical up to it
+	"LeaderCompleteness", // a committed entry is in the log of every later leader
+	"StateMachineSafety", // every member applies the committed entries in order, exactly once
+	"TermMonotonic",      // a term never decreases, in memory, on disk or in votes and acknowledgements
+	"CommitMonotonic",    // while a member runs, its commit index never decreases or exceeds its log
+	"DurableQuorum",      // a committed entry is durable on a quorum, or on both quorums if joint
+	"PersistBeforeSend",  // a vote or acknowledgement is sent only once it is durable or superseded
+	"CommitOwnTerm",      // a leader commits by counting replicas only for entries of its term
+	"ConfSafety",         // changes are serialized, and are either joint or affect one voter
+	"SnapshotSafety",     // a snapshot is newer, keeps a matching suffix and contains committed state
+	"LinearizableRead",   // a read observes everything committed before it began
+	"AppliedOnDisk",      // a member applies only locally durable entries
+	"Recovery",           // after the faults end, a leader is elected and all members catch up
+	"QuietRecovery",      // after the faults end, the leader's log commits without new proposals
+	"Livelock",           // an input produces a finite number of Readys
+	"Fact",               // a node recorded a TraceViolation
+	"Reasons",            // WhyVoteRejected agrees with the node's decision
+	"Expectation",        // an expect command in a script failed
 }
 
-// guard watches a cluster from outside and remembers, over all time, what must stay true. It collects what
-// is broken: the name of the guarantee, and what happened.
+// checker observes a cluster, keeps the history needed to check the invariants, and collects violations.
 type guard struct {
 	members   []*member
-	leaders   map[raft.Term]*raft.View          // at the election
-	votes     map[raft.Term]map[raft.ID]raft.ID // promised: term, voter, candidate
-	promises  map[raft.ID]raft.Term             // highest term of a promise
-	chains    map[position]uint64               // hash of the log up to an entry
-	committed []commitment                      // by leaders; committed[i] is entry i
-	states    []uint64                          // the state machine after each entry, as the first member had it
-	confs     map[raft.Index]raft.ConfState     // after an entry, as the first member had it
+	leaders   map[raft.Term]*raft.View          // each leader's view when it was elected
+	votes     map[raft.Term]map[raft.ID]raft.ID // votes sent, by term and voter
+	promises  map[raft.ID]raft.Term             // highest term of a vote or acknowledgement sent
+	chains    map[position]uint64               // hash of the log up to each entry
+	committed []commitment                      // committed[i] describes entry i
+	states    []uint64                          // state machine hash after each entry, as first observed
+	confs     map[raft.Index]raft.ConfState     // configuration after each entry, as first observed
 	reads     map[uint64]readPoint
-	answered  int                    // reads
-	seen      map[raft.ID]*raft.View // after the last input
+	answered  int                    // number of reads served
+	seen      map[raft.ID]*raft.View // each member's view after its last input
 	logs      map[raft.ID]*chainedLog
-	handed    map[raft.Term]raft.ID // transfers: the term that may follow, and the member that is to lead it
-	often     map[string]int        // what happened, and how often
-	broken    []string              // "Name: what happened"
+	handed    map[raft.Term]raft.ID // expected leader of the term that follows a transfer
+	often     map[string]int        // coverage counters
+	broken    []string              // violations, as "Name: description"
 }
 
 type position struct {
@@ -59,11 +58,11 @@ type position struct {
 	term  raft.Term
 }
 
-// commitment is a committed entry: its term, and that of the leader that committed it. Term 0 is one that no
-// leader was seen to commit.
+// commitment holds the term of a committed entry and that of the leader that committed it. The term is 0 if no leader
+// was observed to commit the entry.
 type commitment struct{ term, by raft.Term }
 
-// readPoint is the beginning of a read: what was committed, and the highest term.
+// readPoint holds the commit index and the highest term at the start of a read.
 type readPoint struct {
 	index raft.Index
 	term  raft.Term
@@ -88,10 +87,10 @@ func (g *guard) breaks(name, format string, args ...any) {
 	}
 }
 
-// last is the highest committed index.
+// last returns the highest committed index.
 func (g *guard) last() raft.Index { return raft.Index(len(g.committed) - 1) }
 
-// brokenNames are the guarantees that are broken, each once.
+// violatedNames returns the names of the violated invariants, without duplicates.
 func (g *guard) brokenNames() (names []string) {
 	for _, name := range guarantees {
 		if slices.ContainsFunc(g.broken, func(b string) bool { return len(b) > len(name) && b[:len(name)+1] == name+":" }) {
@@ -101,7 +100,7 @@ func (g *guard) brokenNames() (names []string) {
 	return names
 }
 
-// restarted forgets what a crash may take back.
+// restarted discards the observations of m that a crash invalidates.
 func (g *guard) restarted(m *member) {
 	delete(g.seen, m.cfg.ID)
 	log := g.chained(m.disk.Snapshot)
@@ -115,7 +114,7 @@ func (g *guard) restarted(m *member) {
 	}
 }
 
-// crashed counts crashes that are interesting.
+// crashed updates the coverage counters for a crash.
 func (g *guard) crashed(m *member) {
 	v := g.seen[m.cfg.ID]
 	if v == nil || v.Role != raft.Leader {
@@ -165,7 +164,7 @@ func (g *guard) observe(m *member, facts []raft.TraceEvent) {
 	g.commits(before, &v)
 }
 
-// moved checks what never goes back while a member runs, and what a leader never does.
+// checkMonotonic checks the values that must not decrease while a member runs, and that a leader only appends.
 func (g *guard) moved(before, v *raft.View) {
 	if v.Term < before.Term {
 		g.breaks("TermMonotonic", "n%d goes from term %d to %d", v.ID, before.Term, v.Term)
@@ -186,7 +185,7 @@ func (g *guard) moved(before, v *raft.View) {
 	}
 }
 
-// elected checks leader completeness: what was committed in earlier terms is in the log of every later leader.
+// elected checks leader completeness: a new leader's log must contain all entries committed in earlier terms.
 func (g *guard) elected(v *raft.View) {
 	g.leaders[v.Term] = v
 	for i := range g.committed {
@@ -197,7 +196,7 @@ func (g *guard) elected(v *raft.View) {
 		if id != v.ID {
 			return g.votes[v.Term][id] == v.ID
 		}
-		disk := g.members[v.ID-1].disk.HardState // the own vote counts if it is on disk
+		disk := g.members[v.ID-1].disk.HardState // the leader's own vote counts only if it is durable
 		return disk.Term == v.Term && disk.Vote == v.ID
 	}
 	for _, half := range halves(v.Conf) {
@@ -213,7 +212,7 @@ func (g *guard) elected(v *raft.View) {
 	}
 }
 
-// vote notes a vote that is given, and checks that it is the only one.
+// vote records a granted vote and checks that it is the voter's only one in that term.
 func (g *guard) vote(term raft.Term, voter, candidate raft.ID) {
 	if g.votes[term] == nil {
 		g.votes[term] = map[raft.ID]raft.ID{}
@@ -224,7 +223,7 @@ func (g *guard) vote(term raft.Term, voter, candidate raft.ID) {
 	g.votes[term][voter] = candidate
 }
 
-// reasons compares the reasons for and against a vote with what the node did.
+// reasons checks that WhyVoteRejected agrees with the node's decision.
 func (g *guard) reasons(m *member, before *raft.View, msg raft.Message, facts []raft.TraceEvent) {
 	if msg.Type != raft.MsgVote && msg.Type != raft.MsgPreVote || m.cfg.Rules != (raft.Switches{}) {
 		return

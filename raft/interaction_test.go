@@ -13,31 +13,31 @@ import (
 	"etcdscope/raft"
 )
 
-// TestInteraction plays the scripts of testdata/interaction. Each line of a command block is one command:
+// TestInteraction runs the scripts in testdata/interaction. Each line of a command block is one command:
 //
-//	nodes N [learners=K] [spare=K] [prevote] [checkquorum] [nonoop] [oneentry] [raft.inflight=K] [manual] [lease]
-//	        [eager] (nothing that raft.Ready.Msgs holds waits for the disk)
+//	nodes N [learners=K] [spare=K] [prevote] [checkquorum] [nonoop] [oneentry] [inflight=K] [manual] [lease]
 //	        [singleton] [stepdown] [maxsize=B] [inflightbytes=B] [uncommitted=B] [off=RULE]
-//	log ID [from=I/T] TERM...   restarts the member with a log of these terms, behind a snapshot at I
+//	        [eager] (send Ready.Msgs without waiting for the disk)
+//	log ID [from=I/T] TERM...   (restart with a log of these terms, after a snapshot at I)
 //	campaign ID             tick ID [COUNT]            timer ID TICKS
 //	propose ID DATA         read ID NUMBER...
 //	deliver [A>B[#NTH]] [COUNT]   drop [A>B[#NTH]]     duplicate A>B[#NTH]   inflight
 //	durable ID [COUNT]      apply ID [COUNT]           (with manual only; Readys or entries, default all)
-//	crash ID                lose ID COUNT              (entries of the disk)
-//	restart ID [INDEX]      stabilize [raft.ID...]          (a state machine that knows what it applied up to INDEX)
-//	conf ID CHANGE... [implicit|explicit] [v1]         (v4 l5 r1 u2, none to leave a joint configuration)
-//	hold ID                 take ID                    (its effects: several inputs share a Ready)
-//	clone ID                (goes on with a clone; what is done to the original must not show)
-//	compact ID [INDEX]      snapshot ID                (of what is applied; compact takes one, too)
+//	crash ID                stabilize [ID...]          lose ID COUNT (remove the last entries from the disk)
+//	restart ID [INDEX]      (the state machine has applied up to INDEX)
+//	conf ID CHANGE... [implicit|explicit] [v1]         (v4 l5 r1 u2; no change leaves a joint configuration)
+//	hold ID                 take ID                    (postpone and take a Ready, so that inputs share it)
+//	clone ID                (continue with a clone, which changes to the original must not affect)
+//	compact ID [INDEX]      snapshot ID                (at the applied index; compact also takes a snapshot)
 //	transfer ID TO          forget ID                  unreachable ID PEER       arrived|failed ID PEER
-//	state [raft.ID...]           why-committed ID INDEX     why-leader ID             why-vote ID CANDIDATE [transfer]
+//	state [ID...]           why-committed ID INDEX     why-leader ID             why-vote ID CANDIDATE [transfer]
 //	inject TYPE A>B [term=] [index=] [logterm=] [commit=] [reject] [entries=I/T[/CHANGE],...] [snapshot=I/T] [at=ID]
 //	raw-applied ID INDEX    raw-durable ID SEQ         raw-compact ID INDEX      raw-snapshot ID INDEX
-//	quiet on|off            ticks N                    (of all members, then everything is delivered)
-//	expect ID|all FIELD =|<|> VALUE                    mark (counts from here)
-//	keep A>B (loses all other messages)                broken (guarantees, so far)
-//	recover                 (no faults from here on: all members must catch up)
-//	rule NAME on|off [raft.ID]   (of all members, from here on)
+//	quiet on|off            ticks N                    (tick all members, delivering all messages each time)
+//	expect ID|all FIELD =|<|> VALUE                    mark (reset the message counters)
+//	keep A>B (drop all other messages)                 broken (print the violations so far)
+//	recover                 (end all faults and check that every member catches up)
+//	rule NAME on|off [ID]   (all members by default)
 func TestInteraction(t *testing.T) {
 	seen := map[*raft.Rule]bool{}
 	datadriven.Walk(t, "testdata/interaction", func(t *testing.T, path string) {
@@ -124,7 +124,7 @@ func (e *env) run(args []string) {
 	}
 }
 
-// runOn runs a command that concerns one member.
+// runOn runs a command that targets one member.
 func (e *env) runOn(m *member, args []string) {
 	var err error
 	number := numberAt(args, 2, 1)
@@ -178,7 +178,7 @@ func (e *env) runOn(m *member, args []string) {
 	}
 }
 
-// inspect runs the commands that ask, and those that only a broken driver would give.
+// inspect runs the query commands and those that simulate a faulty driver.
 func (e *env) inspect(m *member, args []string, number int) error {
 	v := m.node.View()
 	switch args[0] {
@@ -205,7 +205,7 @@ func (e *env) inspect(m *member, args []string, number int) error {
 			request.Term--
 		}
 		e.conjuncts(raft.WhyVoteRejected(&v, request))
-	case "lose": // the disk forgets its last entries
+	case "lose": // remove the last entries from the disk
 		m.disk.Entries = slices.Clip(m.disk.Entries[:len(m.disk.Entries)-number])
 	case "raw-compact":
 		m.node.Compact(raft.Index(number))
@@ -221,7 +221,7 @@ func (e *env) inspect(m *member, args []string, number int) error {
 	return nil
 }
 
-// inject makes a message that no member has sent, and delivers it at once.
+// inject creates a message and delivers it immediately.
 func (e *env) inject(args []string) {
 	last := len(args) - 1
 	if at, found := strings.CutPrefix(args[last], "at="); found {
@@ -233,7 +233,7 @@ func (e *env) inject(args []string) {
 	e.deliver(len(e.flight) - 1)
 }
 
-// diskOfTerms returns a disk that holds a log of these terms.
+// diskOfTerms returns persisted state whose log has entries of the given terms.
 func diskOfTerms(conf raft.ConfState, args []string) raft.Persisted {
 	p := raft.Persisted{Snapshot: raft.SnapshotMeta{Conf: conf}}
 	if from, found := strings.CutPrefix(args[0], "from="); found {
@@ -294,7 +294,7 @@ func (e *env) start(args []string) {
 	}
 }
 
-// option sets one field of the configuration, or says that there is none of that name.
+// option sets the named configuration field and reports whether it exists.
 func option(cfg *raft.Config, name string, number int) bool {
 	switch name {
 	case "prevote":
@@ -325,14 +325,14 @@ func option(cfg *raft.Config, name string, number int) bool {
 	return true
 }
 
-// switchRule puts the rule called name in force or out of force.
+// switchRule enables or disables the named rule.
 func (e *env) switchRule(rules *raft.Switches, name string, on bool) {
 	if err := rule.Switch(rules, name, on); err != nil {
 		e.printf("%v", err)
 	}
 }
 
-// setRule switches a rule of one member on or off, or of all if id is 0.
+// setRule enables or disables a rule on one member, or on all if id is 0.
 func (e *env) setRule(name string, off bool, id int) {
 	for _, m := range e.members {
 		if id != 0 && m != e.member(id) {
@@ -344,7 +344,7 @@ func (e *env) setRule(name string, off bool, id int) {
 	e.settle()
 }
 
-// link delivers, drops or duplicates messages of one link, in their order or only the nth, or all there are.
+// link delivers, drops or duplicates the selected in-flight messages, on one link or on all.
 func (e *env) link(args []string) {
 	from, to, nth, count := raft.None, raft.None, 0, len(e.flight)
 	if len(args) > 1 {
@@ -370,7 +370,7 @@ func (e *env) link(args []string) {
 	}
 }
 
-// find returns where the nth message of a link is in flight; 0 and 1 are the oldest one.
+// find returns the position in e.flight of the nth message on a link. Both 0 and 1 select the oldest.
 func (e *env) find(from, to raft.ID, nth int) int {
 	for at := range e.flight {
 		if m := &e.flight[at]; from == raft.None || m.From == from && m.To == to {

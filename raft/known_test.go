@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// known are the schedules that are known best in the literature on Raft: where they are, and which guarantee they
-// break with the rule off. testdata has more.
+// known lists well-known failure scenarios from the Raft literature, with their scripts and the invariant that each
+// violates when its rule is disabled. testdata contains more.
 var known = []struct{ schedule, folder, script, ends string }{
 	{"figure 8 of the paper", "switches", "commit-current-term-only", "StateMachineSafety"},
 	{"a vote forgotten in a crash", "switches", "vote-after-fsync", "StateMachineSafety"},
@@ -35,7 +35,7 @@ var known = []struct{ schedule, folder, script, ends string }{
 	{"a vote request that leaves too early", "schedules", "vote-request-after-fsync", "StateMachineSafety"},
 }
 
-// TestKnownSchedules plays them.
+// TestKnownSchedules runs the scripts listed in known.
 func TestKnownSchedules(t *testing.T) {
 	for _, k := range known {
 		t.Run(k.schedule, func(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"etcdscope/raft"
 )
 
-// disturb makes what few quiet clusters see: logs that part, several campaigns in one term, answers that come
-// after everything has changed.
+// disturb provokes situations that are rare in a healthy cluster: diverging logs, competing candidates and very late
+// responses.
 func (s *lockstep) disturb(m *lockMember) {
 	switch s.luck.below(7) {
 	case 0, 1:
@@ -39,7 +39,7 @@ func asInt(b bool) int {
 	return 0
 }
 
-// rare is what happens less often.
+// rare performs an infrequent operator or driver action.
 func (s *lockstep) rare(m *lockMember) {
 	other := raft.ID(1 + s.luck.below(len(s.members)))
 	switch s.luck.below(16) {
@@ -88,11 +88,11 @@ func (s *lockstep) campaign(m *lockMember) {
 	m.node.Campaign()
 	_ = m.shadow.node.Campaign()
 	if v := m.node.View(); v.Role == raft.PreCandidate && v.Elapsed == 0 {
-		m.shadow.set("electionElapsed", 0) // etcd leaves the timer running when a pre-vote is asked for by hand
+		m.shadow.set("electionElapsed", 0) // etcd does not reset the timer when Campaign starts a pre-vote
 	}
 }
 
-// changeConf proposes changes that make sense, and some that do not.
+// changeConf proposes a random configuration change, which may be invalid.
 func (s *lockstep) changeConf(m *lockMember) {
 	if !s.confs {
 		return
@@ -121,7 +121,7 @@ func (s *lockstep) sameError(m *lockMember, ours, theirs error) {
 	}
 }
 
-// compact takes a snapshot of the state machine and discards some of what it holds.
+// compact takes a snapshot and compacts part of the log that it covers.
 func (s *lockstep) compact(m *lockMember) {
 	if len(m.states) == 0 {
 		return
@@ -150,9 +150,9 @@ func (s *lockstep) compact(m *lockMember) {
 	m.disk.HardState.Commit = max(m.disk.HardState.Commit, meta.Index)
 }
 
-// read asks for a read point. etcd numbers the reads that wait for the first commit of a term one by one, we give
-// them one round: the harness lets only one wait. Where etcd does not count again after a
-// change of the configuration we do, so reads are left out of small clusters that change.
+// read starts a ReadIndex request. It avoids two known divergences. etcd gives each read that waits for the first
+// commit of a term its own round, so only one may wait. And etcd does not recount acknowledgements after a
+// configuration change, so small clusters with such changes get no reads.
 func (s *lockstep) read(m *lockMember) {
 	if !s.mayRead(m) || m.node.View().Lead == raft.None {
 		return

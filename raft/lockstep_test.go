@@ -13,22 +13,22 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// lockstep is a cluster of ours with a shadow beside every member: messages are lost, doubled and
-// reordered, disks stall, members crash and come back with what was on disk.
+// lockstep is a cluster in which every member is shadowed by a node of etcd's Raft library. Messages are dropped,
+// duplicated and reordered, disks stall, and members crash and restart from disk.
 type lockstep struct {
 	t       *testing.T
 	luck    chance
 	members []*lockMember
 	flight  []raft.Message
 	history []string
-	confs   bool // configuration changes are proposed
+	confs   bool // whether to propose configuration changes
 	reads   uint64
-	faults  int  // percent
-	calm    int  // percent of steps that let everything settle
-	unrest  int  // percent of steps with elections, partitions and lost backlogs
-	hunting bool // a rule is off: a difference is what is looked for
+	faults  int  // fault rate in percent
+	calm    int  // percentage of steps that stabilize the cluster
+	unrest  int  // percentage of steps with elections, partitions and bursts of message loss
+	hunting bool // a rule is disabled, so a difference is expected
 	found   string
-	island  int // members, as bits, that hear only each other
+	island  int // bit set of the members on one side of a partition
 	seen    map[string]int
 }
 
@@ -36,10 +36,10 @@ type lockstep struct {
 type lockMember struct {
 	member
 	shadow *shadow
-	marks  []int // of each queued Ready: how many appends etcd had emitted when it was taken
+	marks  []int // for each queued Ready, the number of appends that etcd had emitted by then
 	conf   raft.ConfState
-	states []raft.SnapshotMeta // the state machine after each entry since the disk's snapshot
-	waits  raft.Term           // a read waits for the first commit of this term
+	states []raft.SnapshotMeta // state machine position after each entry since the persisted snapshot
+	waits  raft.Term           // term whose first commit a read is waiting for
 }
 
 func newLockstep(t *testing.T, seed int, off ...func(*raft.Switches) *bool) *lockstep {
@@ -66,7 +66,7 @@ func newLockstep(t *testing.T, seed int, off ...func(*raft.Switches) *bool) *loc
 	switch {
 	case s.luck.below(3) == 0:
 		cfg.OneEntryPerMsg = true
-	case !s.confs || cfg.Rules.ManyPendingChanges: // a refused change takes two bytes more in etcd
+	case !s.confs || cfg.Rules.ManyPendingChanges: // a rejected change is two bytes larger in etcd
 		cfg.MaxSizePerMsg = uint64(1 + s.luck.below(63))
 	}
 	if s.luck.below(3) == 0 && !s.confs {
@@ -89,8 +89,8 @@ func newLockstep(t *testing.T, seed int, off ...func(*raft.Switches) *bool) *loc
 	return s
 }
 
-// start boots both sides from the same disk, with a state machine that is as old as the disk's
-// snapshot or as young as the synced commit index.
+// start boots both implementations from the same disk, with an applied index between the snapshot index and the
+// persisted commit index.
 func (s *lockstep) start(m *lockMember) {
 	m.disk.Applied, m.disk.Conf = m.disk.Snapshot.Index, nil
 	m.conf = m.disk.Snapshot.Conf
@@ -158,7 +158,7 @@ func (s *lockstep) step() {
 	s.drain(m)
 }
 
-// settle delivers everything for a while: without quiet times nothing would ever be committed.
+// settle delivers all messages for a few rounds. Without such periods, nothing would be committed.
 func (s *lockstep) settle() {
 	for range 4 {
 		for range len(s.flight) {
@@ -175,7 +175,7 @@ func (s *lockstep) settle() {
 	}
 }
 
-// deliver moves one message, often the oldest, and sometimes loses or doubles it.
+// deliver delivers one message, usually the oldest. It sometimes drops or duplicates it.
 func (s *lockstep) deliver() {
 	if len(s.flight) == 0 {
 		return
@@ -198,21 +198,21 @@ func (s *lockstep) deliver() {
 		return
 	}
 	if msg.Type == raft.MsgTransferLeader && m.node.View().Role != raft.Leader {
-		return // etcd panics when it passes it on a second time
+		return // etcd panics when it forwards this a second time
 	}
 	_ = m.node.Step(msg)
 	_ = m.shadow.node.Step(asShadowMessage(msg))
 	s.drain(m)
 }
 
-// durable syncs the oldest count Readys, one by one: what one of them commits leaves before the next.
+// durable syncs the oldest count Readys one at a time, sending the resulting messages after each.
 func (s *lockstep) durable(m *lockMember, count int) {
 	for range count {
 		rd := m.queue[0]
 		s.note("durable n%d %d of %d", m.cfg.ID, rd.Seq, len(m.queue))
 		if rd.Snapshot != nil {
 			m.states, m.conf = nil, rd.Snapshot.Meta.Conf
-			if n := len(m.shadow.pending); n > 0 { // the snapshot has overtaken them
+			if n := len(m.shadow.pending); n > 0 { // superseded by the snapshot
 				m.shadow.applied(m.shadow.pending[n-1].GetIndex())
 			}
 			m.pending = nil
@@ -232,10 +232,10 @@ func (s *lockstep) durable(m *lockMember, count int) {
 	}
 }
 
-// diskDiffers compares what both sides have on disk: after a crash they begin with it.
+// diskDiffers compares the persisted state of both implementations.
 func (s *lockstep) diskDiffers(m *lockMember) string {
 	if len(m.marks) > 0 && m.marks[0] <= m.shadow.emitted-len(m.shadow.appends) {
-		return "" // etcd has written in one piece what we write in several
+		return "" // etcd has batched what we write in several steps
 	}
 	hard, _, err := m.shadow.storage.MemoryStorage.InitialState()
 	m.shadow.check(err)
@@ -248,7 +248,7 @@ func (s *lockstep) diskDiffers(m *lockMember) string {
 	return ""
 }
 
-// apply lets both state machines take what both sides have handed out.
+// apply applies the entries that both implementations have returned.
 func (s *lockstep) apply(m *lockMember) {
 	if len(m.pending) == 0 || len(m.shadow.pending) == 0 {
 		return
@@ -268,13 +268,13 @@ func (s *lockstep) apply(m *lockMember) {
 	m.shadow.applied(uint64(index))
 }
 
-// applyConf leaves out what etcd would panic on.
+// applyConf applies a configuration change, except where etcd would panic.
 func (s *lockstep) applyConf(m *lockMember, e raft.Entry) {
 	c, err := raft.DecodeConfChange(e.Type, e.Data)
 	if err != nil {
 		s.fail(m, err.Error())
 	}
-	if v := m.node.View(); v.Snapshot != 0 { // etcd would change the snapshot's configuration
+	if v := m.node.View(); v.Snapshot != 0 { // etcd would modify the snapshot's configuration
 		_, err = m.node.ApplyConfChange(c)
 		m.shadow.check(err)
 		return
@@ -315,7 +315,7 @@ func sortedConf(c *pb.ConfState) *pb.ConfState {
 	return c
 }
 
-// drain takes the Readys of both sides and compares everything that can be seen.
+// drain processes the Readys of both implementations and compares all observable state.
 func (s *lockstep) drain(m *lockMember) {
 	var sent, reads []string
 	event := len(m.queue)
@@ -348,7 +348,7 @@ func (s *lockstep) drain(m *lockMember) {
 		m.shadow.loseWaitingReads()
 	}
 	diff += strings.Join(m.shadow.differences(&v), "\n")
-	// What a disk holds counts a little later in etcd after a change of term, so a limit can cut elsewhere.
+	// After a term change, etcd counts entries as durable slightly later, so a size limit can split batches differently.
 	unlimited := m.cfg.MaxCommittedSizePerReady == 0
 	if unlimited && len(m.queue) == 0 && len(m.pending) != len(m.shadow.pending) {
 		diff += fmt.Sprintf("to apply: ours %d entries, etcd %d", len(m.pending), len(m.shadow.pending))
@@ -368,8 +368,8 @@ func (s *lockstep) fail(m *lockMember, diff string) {
 		strings.Join(s.history[max(0, len(s.history)-25):], "\n  "), diff)
 }
 
-// TestLockstepWithEtcd gives go.etcd.io/raft the same inputs and expects the same state after each of
-// them, the same messages, and the same effects. Each seed runs for 500 steps.
+// TestLockstepWithEtcd gives this package and go.etcd.io/raft the same inputs, and expects the same state, messages and
+// Readys after each one. Each seed runs for 500 steps.
 func TestLockstepWithEtcd(t *testing.T) {
 	first, seeds := int(effort.Seed()), effort.Pick(25, 500, 2000)
 	total, seen := 0, map[string]int{}
@@ -397,8 +397,8 @@ func TestLockstepWithEtcd(t *testing.T) {
 	}
 }
 
-// hunt says whether the lock-step run of one seed notices that a rule is off: by a difference, or because etcd
-// panics at what our side sends.
+// hunt reports whether the lock-step run of one seed detects a disabled rule, either as a difference or as a panic in
+// etcd.
 func hunt(t *testing.T, seed int, off func(*raft.Switches) *bool) (found bool) {
 	defer func() {
 		if recover() != nil {
@@ -414,9 +414,9 @@ func hunt(t *testing.T, seed int, off func(*raft.Switches) *bool) (found bool) {
 	return false
 }
 
-// noticed are the rules whose absence the lock-step run must notice within a few seeds. Missing are those that
-// etcd's side is told about as well, that concern only the disk from which both sides start, that etcd has
-// no counterpart for, and that need rarer schedules; testdata/switches has one for each of them.
+// noticed lists the rules whose absence the lock-step run must detect within a few seeds. It omits rules that are also
+// disabled in etcd, affect only the shared disk, have no counterpart in etcd, or need rarer schedules.
+// testdata/switches covers those.
 const noticed = "prevote checkquorum vote-lease majority vote-once log-check-on-vote step-down " +
 	"ignore-lower-term vote-after-fsync campaign-needs-applied-config noop commit-current-term-only " +
 	"ack-after-fsync own-ack-after-fsync persist-vote persist-term truncate-only-on-conflict truncate-conflicts " +
@@ -424,12 +424,12 @@ const noticed = "prevote checkquorum vote-lease majority vote-once log-check-on-
 	"inflight-limit forward-proposals read-index one-at-a-time conf-needs-own-term-commit config-on-apply " +
 	"learners-do-not-count transfer-caught-up no-proposals-in-transfer votes-of-own-term learners-vote"
 
-// noticedLate are rules that need rarer schedules, with a seed that is near the first one that notices.
+// noticedLate maps the rules that need rarer schedules to a seed close to the first one that detects them.
 var noticedLate = map[string]int{
 	"last-term-first": 240, "prev-check": 240, "snapshot-keeps-suffix": 440, "ignore-old-snapshot": 560,
 }
 
-// TestLockstepNotices checks the check: with a rule of ours off, the comparison with etcd must fail.
+// TestLockstepDetectsDisabledRules checks that the comparison with etcd fails when a rule is disabled.
 func TestLockstepNotices(t *testing.T) {
 	names, noticed := strings.Fields(noticed), map[string]bool{}
 	for _, s := range switches {
@@ -455,7 +455,7 @@ func TestLockstepNotices(t *testing.T) {
 		t.Errorf("no rules are called %v", names)
 	}
 	missed := 0
-	for _, m := range mutations[:29] { // a cluster of one answers early on both sides
+	for _, m := range mutations[:29] { // in the last one, a single-member cluster responds early in etcd too
 		if !noticed[m.script] {
 			t.Logf("left to its script: %s", m.what)
 			missed++

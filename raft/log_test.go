@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// modelLog is the naive log: every copy is a full copy, and what is discarded stays, below gone.
+// modelLog is a naive log without sharing. It keeps compacted entries, and gone is their number.
 type modelLog struct {
 	terms []Term
 	gone  int
@@ -23,8 +23,8 @@ func (m modelLog) backtrack(i Index, t Term) Index {
 	return i
 }
 
-// TestLogSharesSafely drives logs, their clones and views with random appends, truncations and compactions: none
-// may ever see what another did after they parted.
+// TestLogSharesSafely applies random appends, truncations and compactions to logs, their clones and their views, and
+// checks that none affects another.
 func TestLogSharesSafely(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		logs, models := []*entryLog{{}}, []modelLog{{}}
@@ -36,7 +36,7 @@ func TestLogSharesSafely(t *testing.T) {
 			l, m := logs[i], &models[i]
 			switch rapid.IntRange(0, 5).Draw(t, "op") {
 			case 0, 1:
-				term++ // every entry differs from every other, so a leak cannot go unseen
+				term++ // unique terms make any aliasing visible
 				l.append(Entry{Index: l.lastIndex() + 1, Term: term})
 				m.terms = append(m.terms, term)
 			case 2:
@@ -149,8 +149,8 @@ func TestInflightsAgainstQueue(t *testing.T) {
 	})
 }
 
-// TestCompactFreesMemory discards most of a long log bit by bit: what is left must not keep the rest alive, and
-// nothing may be copied again and again.
+// TestCompactFreesMemory compacts most of a long log in small steps. The remainder must not retain the compacted
+// entries or be copied repeatedly.
 func TestCompactFreesMemory(t *testing.T) {
 	l, moved := &entryLog{}, 0
 	for i := range Index(10_000) {

@@ -7,24 +7,24 @@ import (
 	"etcdscope/raft"
 )
 
-// member is one node with the driver around it: a disk, Readys that are not durable, a state machine.
+// member is a node with its driver: a disk, a queue of Readys and a state machine.
 type member struct {
 	node    *raft.Node
 	cfg     raft.Config
-	disk    raft.Persisted        // what is synced
-	image   uint64                // the state machine inside the disk's snapshot
-	queue   []raft.Ready          // handed out, not durable
-	pending []raft.Entry          // handed out, not applied
-	applied []raft.Entry          // what the state machine took, except what came by snapshot
-	conf    raft.ConfState        // after applied
-	at      raft.SnapshotMeta     // how far the state machine is
-	state   uint64                // the state machine: a hash of all that it took
-	images  map[raft.Index]uint64 // state machines inside the snapshots that can be sent
+	disk    raft.Persisted        // synced state
+	image   uint64                // state machine hash in the persisted snapshot
+	queue   []raft.Ready          // Readys that are not durable yet
+	pending []raft.Entry          // committed entries that are not applied yet
+	applied []raft.Entry          // applied entries, excluding those restored from snapshots
+	conf    raft.ConfState        // configuration after the applied entries
+	at      raft.SnapshotMeta     // position of the state machine
+	state   uint64                // the state machine: a hash of all applied entries
+	images  map[raft.Index]uint64 // state machine hashes of the snapshots that can be sent
 	down    bool
-	held    bool // several inputs share a Ready
+	held    bool // whether Ready is postponed, so that several inputs share one
 }
 
-// boot starts the node from its disk, with a state machine that knows everything up to applied.
+// boot starts the node from its disk with the given applied index.
 func (m *member) boot(applied raft.Index) error {
 	m.disk.Applied = max(applied, m.disk.Snapshot.Index)
 	m.conf, m.at, m.state = m.disk.Snapshot.Conf, m.disk.Snapshot, m.image
@@ -43,7 +43,7 @@ func (m *member) boot(applied raft.Index) error {
 	return nil
 }
 
-// take applies an entry to the state machine, without telling the node.
+// take applies an entry to the state machine without notifying the node.
 func (m *member) take(e raft.Entry) {
 	if c, err := raft.DecodeConfChange(e.Type, e.Data); e.Type != raft.EntryNormal && err == nil {
 		if next, err := m.conf.Change(c); err == nil {
@@ -55,7 +55,7 @@ func (m *member) take(e raft.Entry) {
 	m.at = raft.SnapshotMeta{Index: e.Index, Term: e.Term, Conf: m.conf}
 }
 
-// apply applies the oldest pending entry and puts its configuration into force.
+// apply applies the oldest pending entry, including any configuration change.
 func (m *member) apply() raft.Entry {
 	e := m.pending[0]
 	m.pending = m.pending[1:]
@@ -71,7 +71,7 @@ func (m *member) apply() raft.Entry {
 	return e
 }
 
-// persist writes a Ready to disk, as a WAL does: snapshot, truncate, append, state. A snapshot also replaces the
+// persist writes a Ready to disk in WAL order: snapshot, truncation, entries, HardState. A snapshot also replaces the
 // state machine.
 func (m *member) persist(rd raft.Ready) {
 	persist(&m.disk, rd)
@@ -84,8 +84,8 @@ func (m *member) persist(rd raft.Ready) {
 	m.pending = slices.DeleteFunc(m.pending, func(e raft.Entry) bool { return e.Index <= m.at.Index })
 }
 
-// holdBack lets only a leader's messages leave while its disk works. A vote request speaks of the log and of the term:
-// a candidate that forgets either could use the votes of the same term for another log.
+// holdBack postpones a non-leader's messages until the Ready is durable. A vote request describes a log and a term, and
+// a candidate that lost either in a crash could reuse the votes of that term for a different log.
 func (m *member) holdBack(rd raft.Ready) raft.Ready {
 	if !rd.MustSync || m.node.View().Role == raft.Leader {
 		return rd
@@ -93,7 +93,7 @@ func (m *member) holdBack(rd raft.Ready) raft.Ready {
 	var now, later []raft.Message
 	for _, msg := range rd.Msgs {
 		switch msg.Type {
-		case raft.MsgAppResp, raft.MsgVoteResp: // a rule is off
+		case raft.MsgAppResp, raft.MsgVoteResp: // only if a rule is disabled
 			now = append(now, msg)
 		default:
 			later = append(later, msg)
@@ -103,7 +103,7 @@ func (m *member) holdBack(rd raft.Ready) raft.Ready {
 	return rd
 }
 
-// imageIn reads the state machine inside a snapshot. A snapshot that no member has sent holds an empty one.
+// imageIn returns the state machine hash in a snapshot, or 0 for an injected snapshot.
 func imageIn(s *raft.Snapshot) uint64 {
 	if len(s.Data) == 0 {
 		return 0
@@ -111,7 +111,7 @@ func imageIn(s *raft.Snapshot) uint64 {
 	return binary.LittleEndian.Uint64(s.Data)
 }
 
-// attach puts the state machine into a snapshot that is being sent.
+// attach adds the state machine hash to an outgoing snapshot.
 func (m *member) attach(msg raft.Message) raft.Message {
 	if msg.Snapshot != nil {
 		image := m.images[msg.Snapshot.Meta.Index]
@@ -134,8 +134,8 @@ func persist(disk *raft.Persisted, rd raft.Ready) {
 	}
 }
 
-// snapshot takes a snapshot of the state machine and keeps it on disk, unless there is nothing new in it, raft does
-// not know yet how far the state machine is, or a snapshot from a leader is on its way to the disk.
+// snapshot takes and persists a snapshot of the state machine. It does nothing if there is no new state, the node's
+// applied index lags behind, or a snapshot from the leader is pending.
 func (m *member) snapshot() {
 	v := m.node.View()
 	if m.at.Index <= m.disk.Snapshot.Index || v.Snapshot != 0 || m.at.Index > min(v.Applied, m.lastOnDisk()) {
@@ -148,7 +148,7 @@ func (m *member) snapshot() {
 	m.node.OfferSnapshot(m.at)
 }
 
-// replaceByClone goes on with a clone and does things to the original that the clone must not notice.
+// replaceByClone continues with a clone and then mutates the original, which must not affect the clone.
 func (m *member) replaceByClone() {
 	old, v := m.node, m.node.View()
 	m.node = old.Clone()
@@ -162,7 +162,7 @@ func (m *member) replaceByClone() {
 	})
 }
 
-// holds says whether the disk holds the entry, or a snapshot of something behind it.
+// holds reports whether the disk has the entry or a snapshot that covers it.
 func (m *member) holds(i raft.Index, t raft.Term) bool {
 	if i <= m.disk.Snapshot.Index {
 		return true
@@ -171,7 +171,7 @@ func (m *member) holds(i raft.Index, t raft.Term) bool {
 	return at < raft.Index(len(m.disk.Entries)) && m.disk.Entries[at].Term == t
 }
 
-// lastOnDisk is the last index that the disk holds.
+// lastOnDisk returns the last persisted index.
 func (m *member) lastOnDisk() raft.Index {
 	return m.disk.Snapshot.Index + raft.Index(len(m.disk.Entries))
 }

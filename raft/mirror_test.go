@@ -16,32 +16,32 @@ import (
 	"etcdscope/raft"
 )
 
-// mirror plays etcd's own interaction files on our nodes: every command has the effect that
-// go.etcd.io/raft/v3/rafttest gives it, without the text.
+// mirror runs etcd's interaction files on our nodes. Each command has the same effect as in
+// go.etcd.io/raft/v3/rafttest, but prints nothing.
 type mirror struct {
 	t      *testing.T
 	nodes  []*mirrored
 	flight []mirrorMessage
 }
 
-// mirrored is one node with the driver of rafttest around it.
+// mirrored is a node with a driver that imitates rafttest's.
 type mirrored struct {
 	member
 	async   bool
-	work    []raft.Ready   // handed out, not on disk
-	batches [][]raft.Entry // handed out, not applied
+	work    []raft.Ready   // Readys that are not durable yet
+	batches [][]raft.Entry // committed entries that are not applied yet
 }
 
-// mirrorMessage is a message, or what a thread of the member's own reports to it.
+// mirrorMessage is a Raft message, or a completion from the member's append or apply thread.
 type mirrorMessage struct {
 	raft.Message
-	durable uint64     // number of a Ready
-	applied raft.Index // last entry of a batch
+	durable uint64     // Seq of a persisted Ready
+	applied raft.Index // last index of an applied batch
 }
 
 func (m mirrorMessage) local() bool { return m.durable > 0 || m.applied > 0 }
 
-// id reads the i-th argument as a node.
+// id parses argument i as a node ID.
 func (r *mirror) id(d *datadriven.TestData, i int) int {
 	n, err := strconv.Atoi(d.CmdArgs[i].Key)
 	if err != nil {
@@ -52,7 +52,7 @@ func (r *mirror) id(d *datadriven.TestData, i int) int {
 
 func (r *mirror) node(id int) *mirrored { return r.nodes[id-1] }
 
-// ids are the arguments that name nodes; all nodes if there are none.
+// ids returns the node IDs among the arguments, or all IDs if there are none.
 func (r *mirror) ids(d *datadriven.TestData) (ids []int) {
 	for i, arg := range d.CmdArgs {
 		if len(arg.Vals) == 0 {
@@ -108,7 +108,7 @@ func (r *mirror) play(d *datadriven.TestData) {
 	}
 }
 
-// input gives one node one input.
+// input runs a command that targets one node.
 func (r *mirror) input(d *datadriven.TestData, m *mirrored) {
 	v := m.node.View()
 	switch d.Cmd {
@@ -148,7 +148,7 @@ func mirrorChange(d *datadriven.TestData) raft.ConfChange {
 	return parseConf(words)
 }
 
-// add starts nodes as rafttest does: behind a snapshot if one is described.
+// add starts nodes as rafttest does, optionally from a snapshot.
 func (r *mirror) add(d *datadriven.TestData) {
 	cfg := raft.Config{
 		ElectionTick: 3, HeartbeatTick: 1, MaxInflight: math.MaxInt32, SingletonReads: true,
@@ -164,7 +164,7 @@ func (r *mirror) add(d *datadriven.TestData) {
 	}
 	async := argument(d, "async-storage-writes") == "true"
 	cfg.Rules.ManyPendingChanges = argument(d, "disable-conf-change-validation") == "true"
-	// Without asynchronous writes etcd hands out committed entries together with the write that makes them durable.
+	// Without asynchronous writes, etcd returns committed entries in the same Ready that persists them.
 	cfg.Rules.ApplyBeforeSync = !async
 	meta := raft.SnapshotMeta{Index: raft.Index(number(argument(d, "index")))}
 	if meta.Index > 0 {
@@ -206,7 +206,7 @@ func (r *mirror) process(what string, m *mirrored) bool {
 	return r.processApply(m)
 }
 
-// processReady takes one Ready and, unless the threads are on their own, does all of it.
+// processReady takes one Ready and, unless storage writes are asynchronous, processes it completely.
 func (r *mirror) processReady(m *mirrored) bool {
 	rd, ok := m.node.Ready()
 	switch {
@@ -278,7 +278,7 @@ func (r *mirror) deliverMessages(d *datadriven.TestData) {
 	}
 }
 
-// deliver hands over or drops everything on its way to one node, and says whether there was anything.
+// deliver delivers or drops the messages in flight to one node, and reports whether there were any.
 func (r *mirror) deliver(to raft.ID, kind string, drop bool) bool {
 	var chosen []mirrorMessage
 	r.flight = slices.DeleteFunc(slices.Clone(r.flight), func(m mirrorMessage) bool {
@@ -302,7 +302,7 @@ func (r *mirror) deliver(to raft.ID, kind string, drop bool) bool {
 	return len(chosen) > 0
 }
 
-// stabilize lets the chosen nodes work until nothing is left to do.
+// stabilize runs the given nodes until they are idle.
 func (r *mirror) stabilize(ids []int) {
 	for busy := true; busy; {
 		busy = false
@@ -325,7 +325,8 @@ func (r *mirror) stabilize(ids []int) {
 	}
 }
 
-// compare says how our nodes differ from etcd's. The timers are set to etcd's, which draws them from its own generator.
+// compare returns the differences between our nodes and etcd's. It copies etcd's election timeouts, which come from
+// etcd's own random generator.
 func (r *mirror) compare(env *rafttest.InteractionEnv) (lines []string) {
 	for i, m := range r.nodes {
 		theirs := &shadow{t: r.t, node: env.Nodes[i].RawNode}
@@ -343,7 +344,7 @@ func (r *mirror) compare(env *rafttest.InteractionEnv) (lines []string) {
 	return lines
 }
 
-// readLog joins what etcd has in its storage with what it has not handed out yet.
+// readLog concatenates etcd's stable and unstable entries.
 func (s *shadow) readLog(storage rafttest.Storage) {
 	unstable := s.pointer("raftLog").Elem().FieldByName("unstable")
 	entries := *(*[]*pb.Entry)(unsafe.Pointer(unstable.FieldByName("entries").UnsafeAddr()))

@@ -10,16 +10,15 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// mutation is a way to break Raft that the tests must notice.
+// mutation is a deliberate Raft bug that the tests must detect.
 type mutation struct {
 	what    string
-	script  string // in testdata/switches, or in testdata/schedules where more than one rule is off
-	reports string // the guarantees that the script breaks
-	found   string // the generators that find it by chance, within a hundred seeds
+	script  string // file in testdata/switches, or in testdata/schedules if it disables several rules
+	reports string // the invariants that the script violates
+	found   string // the generators that find it within 100 seeds
 }
 
-// mutations are thirty ways to break Raft. What the random schedules do not find by chance has a script; so has
-// everything else.
+// mutations lists thirty deliberate bugs. Each has a script, whether or not the random schedules find it.
 var mutations = []mutation{
 	{"commit older terms by counting", "commit-current-term-only", "LeaderCompleteness CommitOwnTerm", "fuzz swarm"},
 	{"vote twice in a term", "vote-once", "VoteOnce ElectionSafety", "fuzz swarm"},
@@ -60,8 +59,8 @@ func (m mutation) ending(t *testing.T) ending {
 	return readEnding(t, "schedules", m.script)
 }
 
-// TestMutations plays the script of each mutation with the rule off, and expects that the guard reports what the table
-// says, and with the rule on, when it must be silent.
+// TestMutations runs the script of each mutation. The checker must report the listed violations with the rule disabled,
+// and none with it enabled.
 func TestMutations(t *testing.T) {
 	reported := map[string]bool{}
 	for _, m := range mutations {
@@ -74,13 +73,13 @@ func TestMutations(t *testing.T) {
 		})
 	}
 	for _, name := range guarantees[:slices.Index(guarantees, "Livelock")] {
-		if !reported[name] && name != "AppendOnly" { // the switches leave no way to it: see TestGuardForged
+		if !reported[name] && name != "AppendOnly" { // no switch can violate it; see TestCheckerForgedLog
 			t.Errorf("no mutation breaks %s", name)
 		}
 	}
 }
 
-// TestGeneratorsFindMutations checks that the random schedules notice by chance what the table says.
+// TestGeneratorsFindMutations checks that the random schedules find the mutations as listed in the table.
 func TestGeneratorsFindMutations(t *testing.T) {
 	for _, m := range effort.Sample(mutations, 6) {
 		off := m.ending(t).off
@@ -99,7 +98,8 @@ func TestGeneratorsFindMutations(t *testing.T) {
 	}
 }
 
-// TestGuardForged shows the guard what no node does, whichever rules are off: a leader with another log in one term.
+// TestCheckerForgedLog shows the checker a violation that no switch can cause: a leader whose log changes within a
+// term.
 func TestGuardForged(t *testing.T) {
 	g := newGuard()
 	leads := func(terms ...string) *raft.View {
@@ -120,7 +120,7 @@ func TestGuardForged(t *testing.T) {
 	}
 }
 
-// TestShrink cuts a long schedule that breaks something down to what matters.
+// TestShrink checks that a failing schedule is reduced to a minimal one.
 func TestShrink(t *testing.T) {
 	s := playSeed(generators[0], 0, "majority")
 	for seed := 1; !slices.Contains(s.guard.brokenNames(), "VoteQuorum"); seed++ {

@@ -7,8 +7,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestOutboxSharesSafely drives outboxes and their clones: each hands out its own messages in order, and what is out
-// stays as it was, whatever is queued later.
+// TestOutboxSharesSafely checks that an outbox and its clones each return their own messages in order, and that
+// messages are never overwritten once taken.
 func TestOutboxSharesSafely(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		boxes, models := []*outbox{{}}, [][]Index{nil}

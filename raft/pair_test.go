@@ -13,7 +13,7 @@ import (
 	"etcdscope/raft"
 )
 
-// pair is a node of ours and one of etcd's that get the same inputs, to show where the two differ on purpose.
+// pair is one of our nodes and one of etcd's that receive the same inputs. It demonstrates intentional divergences.
 type pair struct {
 	t            *testing.T
 	node         *raft.Node
@@ -23,13 +23,13 @@ type pair struct {
 	ours, theirs effects
 }
 
-// effects are what came out since the last look.
+// effects is the output since the last call to look.
 type effects struct {
 	sent, reads []string
-	apply       int // entries to apply
+	apply       int // number of entries to apply
 }
 
-// newPair starts both sides as n1 of three voters, unless the disk says otherwise.
+// newPair starts both nodes as n1, of three voters unless disk has a configuration.
 func newPair(t *testing.T, disk raft.Persisted, change func(*raft.Config)) *pair {
 	cfg := raft.Config{ID: 1, ElectionTick: 10, HeartbeatTick: 1, MaxInflight: 8}
 	cfg.Timeout = func(raft.ID, raft.Term) int { return 13 }
@@ -48,7 +48,7 @@ func newPair(t *testing.T, disk raft.Persisted, change func(*raft.Config)) *pair
 	return p
 }
 
-// look takes the Readys of both sides.
+// look takes the Readys of both nodes.
 func (p *pair) look() {
 	p.ours.reads, p.theirs.reads = nil, nil
 	p.ours.sent, p.theirs.sent = nil, nil
@@ -65,7 +65,7 @@ func (p *pair) look() {
 	p.ours.apply, p.theirs.apply = len(p.pending), len(p.shadow.pending)
 }
 
-// step gives both sides a message of n2.
+// step delivers a message to both nodes, from n2 by default.
 func (p *pair) step(m raft.Message) {
 	m.To = 1
 	if m.From == raft.None {
@@ -83,7 +83,7 @@ func (p *pair) check(err error) {
 	}
 }
 
-// durable lets both disks write everything, or only the first Ready.
+// durable persists all Readys of both nodes, or only the first.
 func (p *pair) durable(all bool) {
 	for len(p.queue) > 0 {
 		p.node.Durable(p.queue[0].Seq)
@@ -100,7 +100,7 @@ func (p *pair) durable(all bool) {
 	p.look()
 }
 
-// apply lets both state machines take what is committed, changes of the configuration included.
+// apply applies the committed entries on both nodes, including configuration changes.
 func (p *pair) apply() {
 	for _, e := range p.pending {
 		if c, err := raft.DecodeConfChange(e.Type, e.Data); e.Type != raft.EntryNormal && err == nil {
@@ -115,7 +115,7 @@ func (p *pair) apply() {
 	p.look()
 }
 
-// change puts a change of the configuration into force on both sides.
+// change applies a configuration change on both nodes.
 func (p *pair) change(c raft.ConfChange) {
 	_, _ = p.node.ApplyConfChange(c)
 	p.shadow.node.ApplyConfChange(asConfChange(p.t, c))
@@ -130,7 +130,7 @@ func asConfChange(t *testing.T, c raft.ConfChange) *pb.ConfChangeV2 {
 	return change
 }
 
-// lead makes both sides leader of the next term, with the vote of n2.
+// lead makes both nodes leader of the next term, with n2's vote.
 func (p *pair) lead() {
 	p.node.Campaign()
 	p.check(p.shadow.node.Campaign())
@@ -145,13 +145,13 @@ func (p *pair) lead() {
 	}
 }
 
-// acknowledge says that n2 holds everything.
+// acknowledge delivers n2's acknowledgement of the whole log.
 func (p *pair) acknowledge() {
 	v := p.node.View()
 	p.step(raft.Message{Type: raft.MsgAppResp, Term: v.Term, Index: v.Last})
 }
 
-// propose proposes a change of the configuration.
+// propose proposes a configuration change on both nodes.
 func (p *pair) propose(c raft.ConfChange) {
 	kind, data := c.Encode()
 	p.check(p.node.ProposeConfChange(c))
@@ -161,13 +161,13 @@ func (p *pair) propose(c raft.ConfChange) {
 	p.look()
 }
 
-// readIndex asks both sides for a read point.
+// readIndex calls ReadIndex on both nodes.
 func (p *pair) readIndex(context uint64) {
 	_ = p.node.ReadIndex(context)
 	p.shadow.node.ReadIndex(asShadowMessage(raft.Message{Context: context}).Context)
 }
 
-// synchronous is etcd's raft as the etcd server drives it: one Ready after the other, with Advance between.
+// synchronous returns an etcd node configured as in the etcd server: one Ready at a time, followed by Advance.
 func synchronous(t *testing.T) *etcd.RawNode {
 	storage := etcd.NewMemoryStorage()
 	meta := raft.SnapshotMeta{Index: 1, Term: 1, Conf: confOf(3, 0)}
@@ -184,7 +184,7 @@ func synchronous(t *testing.T) *etcd.RawNode {
 	return node
 }
 
-// panics says whether f does.
+// panics reports whether f panics.
 func panics(f func()) (yes bool) {
 	defer func() { yes = recover() != nil }()
 	f()

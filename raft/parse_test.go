@@ -7,7 +7,7 @@ import (
 	"etcdscope/raft"
 )
 
-// parseConf reads a change such as "v4 l5 r1 u2 implicit".
+// parseConf parses a change such as "v4 l5 r1 u2 implicit".
 func parseConf(args []string) (c raft.ConfChange) {
 	types := map[byte]raft.ConfChangeType{
 		'v': raft.ConfChangeAddNode, 'l': raft.ConfChangeAddLearnerNode, 'r': raft.ConfChangeRemoveNode,
@@ -29,7 +29,7 @@ func parseConf(args []string) (c raft.ConfChange) {
 	return c
 }
 
-// confOf returns voters 1..v and learners behind them.
+// confOf returns a configuration with voters 1 to v, followed by the given number of learners.
 func confOf(v, learners int) (conf raft.ConfState) {
 	for i := range v + learners {
 		if id := raft.ID(i + 1); i < v {
@@ -41,7 +41,7 @@ func confOf(v, learners int) (conf raft.ConfState) {
 	return conf
 }
 
-// parseLink reads "1>2", or "1>2#3" for the third message of the link.
+// parseLink parses "1>2", or "1>2#3" for the third message on the link.
 func parseLink(s string) (from, to raft.ID, nth int) {
 	s, order, _ := strings.Cut(s, "#")
 	if nth = 0; order != "" {
@@ -73,7 +73,7 @@ func parseMessage(args []string) (m raft.Message) {
 			m.Reject = true
 		case "commit":
 			m.Commit = raft.Index(number)
-		case "snapshot": // with the configuration of three voters
+		case "snapshot": // its configuration has three voters
 			index, term, _ := strings.Cut(value, "/")
 			n := numbers([]string{index, term})
 			m.Snapshot = &raft.Snapshot{Meta: raft.SnapshotMeta{

@@ -2,5 +2,5 @@
 
 package raft_test
 
-// raceDetector says that everything takes ten times as long.
+// raceDetector reports whether the race detector is enabled, which slows the tests about tenfold.
 const raceDetector = true

@@ -9,10 +9,10 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// schedules is the number of random schedules that the gate runs, half of them with each generator.
+// schedules is the number of random schedules at gate effort, split evenly between the generators.
 const schedules = 10000
 
-// sometimes is what must happen in some of the schedules, or they are too tame to test anything.
+// sometimes lists the situations that at least one schedule must reach, as a coverage check.
 var sometimes = []string{
 	"commit in a joint configuration",
 	"election in a joint configuration",
@@ -31,7 +31,7 @@ var sometimes = []string{
 	"transfer completed",
 }
 
-// playSeed plays the schedule of a seed, lets the cluster recover and returns what was done.
+// playSeed runs the schedule for a seed, followed by a recovery phase.
 func playSeed(g generator, seed int, off ...string) *sim {
 	s := newSim(seed, off...)
 	g.play(s)
@@ -41,13 +41,13 @@ func playSeed(g generator, seed int, off ...string) *sim {
 	return s
 }
 
-// report says what a schedule broke, with the shortest script that breaks the same.
+// report describes a schedule's first violation, with a minimized script that reproduces it.
 func (s *sim) report(g generator, seed int) string {
 	name := s.guard.brokenNames()[0]
 	return fmt.Sprintf("%s seed %d: %s\n%s", g.name, seed, s.guard.broken[0], script(shrink(s.lines, name, s.off...)))
 }
 
-// TestRandomSchedules looks for a schedule that breaks a guarantee of Raft.
+// TestRandomSchedules searches for a schedule that violates an invariant.
 func TestRandomSchedules(t *testing.T) {
 	first, seeds := int(effort.Seed()), effort.Pick(150, schedules, 2*schedules)
 	if testing.Short() || raceDetector {
@@ -85,8 +85,8 @@ func TestRandomSchedules(t *testing.T) {
 	}
 }
 
-// TestNothingCrashesWithoutRules plays random schedules with rules switched off, some of them in the middle of
-// everything: whatever breaks, the node goes on.
+// TestNothingCrashesWithoutRules runs random schedules with rules disabled, some of them mid-run. Invariants may be
+// violated, but no node may panic.
 func TestNothingCrashesWithoutRules(t *testing.T) {
 	first, seeds := int(effort.Seed()), effort.Pick(1, 4, 16)*len(switches)
 	broken := 0

@@ -6,11 +6,11 @@ import (
 	"etcdscope/raft"
 )
 
-// recoveryTicks is ten election timeouts, in which there must be a leader whose log is committed and on all members.
+// recoveryTicks is the time within which a leader must be elected and its log committed on all members. It equals ten
+// of the longest election timeouts.
 const recoveryTicks = 200
 
-// recover is the command that ends all faults and checks that the cluster recovers: first without new proposals,
-// then with one.
+// recover ends all faults and checks that the cluster recovers, first without new proposals and then with one.
 func (e *env) recover() {
 	for _, m := range e.members {
 		m.held = false
@@ -32,8 +32,8 @@ func (e *env) recover() {
 	}
 }
 
-// catchesUp lets time pass until all members have what the leader has. Meanwhile the leader's driver does
-// what a driver must: it sends a snapshot whose configuration holds the newest member, and reports a lost one.
+// catchesUp advances time until all members match the leader. Meanwhile it performs the driver's duties: offering a
+// snapshot that includes the newest member, and reporting lost snapshots.
 func (e *env) catchesUp() (wrong string) {
 	for range recoveryTicks {
 		e.ticks(1)
@@ -66,7 +66,7 @@ func (e *env) leader() (leader *member) {
 	return leader
 }
 
-// disagreement names a member that lacks something that the leader has, or returns "".
+// disagreement describes a member that lags behind the leader, or returns "".
 func (e *env) disagreement() string {
 	leader := e.leader()
 	if leader == nil {

@@ -19,23 +19,22 @@ import (
 	"etcdscope/raft"
 )
 
-// shadow is etcd's own raft beside one member. It gets the same inputs, and what it sends is compared and
-// thrown away. It runs with asynchronous storage writes, whose contract is the one of package raft.
+// shadow is a node of etcd's Raft library that receives the same inputs as one member. Its messages are compared and
+// discarded. It uses asynchronous storage writes, which have the same contract as package raft.
 type shadow struct {
 	t       *testing.T
 	id      uint64
 	node    *etcd.RawNode
 	storage *shadowStorage
 	cfg     etcd.Config
-	appends []*pb.Message // MsgStorageAppend, waiting for the disk
-	emitted int           // how many there ever were
-	pending []*pb.Entry   // committed, to apply
-	log     []*pb.Entry   // handed out so far, from first on
+	appends []*pb.Message // pending MsgStorageAppend messages
+	emitted int           // total number of MsgStorageAppend messages
+	pending []*pb.Entry   // committed entries that are not applied yet
+	log     []*pb.Entry   // entries returned so far, starting at index first
 	first   uint64
 }
 
-// shadowStorage adds what etcd's memory storage does not keep apart: the configuration at Applied, and the
-// snapshot that can be sent.
+// shadowStorage extends etcd's MemoryStorage with the configuration at the applied index and the snapshot to send.
 type shadowStorage struct {
 	*etcd.MemoryStorage
 	conf    *pb.ConfState
@@ -54,7 +53,7 @@ func (s *shadowStorage) Snapshot() (*pb.Snapshot, error) {
 	return s.offered, nil
 }
 
-// newShadow starts etcd's raft from the same disk.
+// newShadow starts an etcd node from the same persisted state.
 func newShadow(t *testing.T, c raft.Config, p raft.Persisted) *shadow {
 	s := &shadow{t: t, id: uint64(c.ID)}
 	s.cfg = etcd.Config{
@@ -112,7 +111,7 @@ func (s *shadow) check(err error) {
 	}
 }
 
-// field returns a field of etcd's raft that it fills from its own generator or at another moment, or hides.
+// field gives access to an unexported integer field of etcd's node, such as its randomized timeout.
 func (s *shadow) field(name string) reflect.Value {
 	v := s.pointer(name)
 	if v.Kind() != reflect.Int && v.Kind() != reflect.Uint64 {
@@ -129,13 +128,13 @@ func (s *shadow) set(name string, ticks int) {
 	*(*int)(unsafe.Pointer(s.field(name).UnsafeAddr())) = ticks
 }
 
-// loseWaitingReads drops the reads that wait for the first commit of a term. etcd keeps them when the leadership
-// ends and answers them in the next one, if there is any; we lose them with the other reads.
+// loseWaitingReads drops the reads that wait for the first commit of a term. etcd keeps them after stepping down and
+// serves them if it becomes leader again, whereas we drop them.
 func (s *shadow) loseWaitingReads() {
 	*(*[]*pb.Message)(unsafe.Pointer(s.pointer("pendingReadIndexMessages").UnsafeAddr())) = nil
 }
 
-// drain takes all Readys. It returns what leaves at once, and the reads that may be served.
+// drain takes all Readys. It returns the messages to send immediately and the reads that may be served.
 func (s *shadow) drain() (sent, reads []string) {
 	for s.node.HasReady() {
 		rd := s.node.Ready()
@@ -163,8 +162,7 @@ func (s *shadow) drain() (sent, reads []string) {
 	return sent, reads
 }
 
-// durable lets the disk work until it has done the first upTo of all that were emitted, and returns
-// the messages that leave.
+// durable completes the first upTo storage appends and returns the resulting messages.
 func (s *shadow) durable(upTo int) (sent []string) {
 	for s.emitted-len(s.appends) < upTo {
 		m := s.appends[0]
@@ -189,7 +187,7 @@ func (s *shadow) durable(upTo int) (sent []string) {
 	return sent
 }
 
-// applied tells etcd that the pending entries up to index are applied.
+// applied notifies etcd that the pending entries up to index are applied.
 func (s *shadow) applied(index uint64) {
 	n := 0
 	for n < len(s.pending) && s.pending[n].GetIndex() <= index {
@@ -201,14 +199,14 @@ func (s *shadow) applied(index uint64) {
 	s.pending = s.pending[n:]
 }
 
-// compact discards up to index behind the snapshot meta.
+// compact discards the entries up to index.
 func (s *shadow) compact(index raft.Index) {
 	s.check(s.storage.Compact(uint64(index)))
 	s.log = s.log[uint64(index)+1-s.first:]
 	s.first = uint64(index) + 1
 }
 
-// sentText writes what matters of a message, in one line.
+// sentText formats the compared fields of a message on one line.
 func sentText(m *pb.Message) string {
 	var first, context uint64
 	if len(m.Entries) > 0 {
@@ -220,7 +218,7 @@ func sentText(m *pb.Message) string {
 	case len(m.Context) == 8:
 		context = binary.LittleEndian.Uint64(m.Context)
 	case len(m.Context) > 0:
-		context = 1 << 60 // a campaign for a transfer
+		context = 1 << 60 // marks a leadership transfer
 	}
 	meta := m.GetSnapshot().GetMetadata()
 	return fmt.Sprintf("%d>%d %v t%d %d/%d commit %d entries %d from %d reject %v %d context %d snapshot %d/%d %v",
@@ -229,7 +227,7 @@ func sentText(m *pb.Message) string {
 		meta.GetConfState().GetVoters())
 }
 
-// differences says how the two sides differ, one line for each way.
+// differences returns one line for each difference between the two nodes.
 func (s *shadow) differences(v *raft.View) (lines []string) {
 	differ := func(name string, ours, theirs any) {
 		if ours != theirs {
@@ -255,7 +253,7 @@ func (s *shadow) differences(v *raft.View) (lines []string) {
 		differ(fmt.Sprintf("term of entry %d", i), uint64(e.Term), s.log[i-v.First].GetTerm())
 	}
 	conf := v.Conf
-	conf.AutoLeave = false // etcd's copy for the outside leaves it out
+	conf.AutoLeave = false // etcd's Status omits it
 	differ("configuration", fmt.Sprint(conf), etcdConfText(st.Config))
 	if v.Role == raft.Leader {
 		differ("transferee", uint64(v.Transferee), st.LeadTransferee)
@@ -322,7 +320,7 @@ func asSnapshot(meta raft.SnapshotMeta) *pb.Snapshot {
 	}}
 }
 
-// asEntry leaves the type of a normal entry out, as etcd does: limits count encoded bytes.
+// asEntry converts an entry. Like etcd, it omits the type of a normal entry, because size limits count encoded bytes.
 func asEntry(e raft.Entry) *pb.Entry {
 	entry := &pb.Entry{Data: e.Data, Term: new(uint64(e.Term)), Index: new(uint64(e.Index))}
 	if e.Type != raft.EntryNormal {
@@ -331,7 +329,7 @@ func asEntry(e raft.Entry) *pb.Entry {
 	return entry
 }
 
-// asShadowMessage writes a message as etcd would.
+// asShadowMessage converts a message to etcd's representation.
 func asShadowMessage(m raft.Message) *pb.Message {
 	out := &pb.Message{
 		Type: pb.MessageType(m.Type).Enum(),

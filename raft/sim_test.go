@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// chance is a small seeded generator (splitmix64), so that a schedule depends on nothing but its seed.
+// prng is a SplitMix64 generator, so that a schedule depends only on its seed.
 type chance uint64
 
 func (c *chance) below(n int) int {
@@ -20,21 +20,21 @@ func (c *chance) below(n int) int {
 	return int((z ^ z>>31) % uint64(n))
 }
 
-// oneIn says yes once in n times.
+// oneIn returns true with probability 1/n.
 func (c *chance) oneIn(n int) bool { return c.below(n) == 0 }
 
-// sim is a random schedule: a generator writes a script, command by command, looking at the cluster that it has
-// made so far. What it did can be played again, cut down and kept in testdata.
+// sim is a random schedule. A generator writes a script one command at a time, based on the current state of the
+// cluster. The script can be replayed, minimized and saved in testdata.
 type sim struct {
 	*env
 	luck  chance
 	lines [][]string
-	confs bool // configuration changes, transfers and snapshots
+	confs bool // whether to include configuration changes, transfers and snapshots
 	reads int
-	wild  bool // goes on whatever breaks
+	wild  bool // whether to continue after a violation
 }
 
-// generator is a way to write schedules.
+// generator is a strategy for generating schedules.
 type generator struct {
 	name string
 	play func(*sim)
@@ -42,7 +42,7 @@ type generator struct {
 
 var generators = []generator{{"fuzz", fuzz}, {"swarm", swarm}}
 
-// newSim starts the cluster of a seed, with rules switched off by name. Every other seed sends one entry per append.
+// newSim starts the cluster for a seed, with the named rules disabled. Every other seed sends one entry per MsgApp.
 func newSim(seed int, off ...string) *sim {
 	s := &sim{env: newEnv(), luck: chance(seed)*7919 + 1}
 	s.mute, s.off = true, off
@@ -54,7 +54,7 @@ func newSim(seed int, off ...string) *sim {
 		nodes += learners + spare
 		args = append(args, fmt.Sprint("learners=", learners), fmt.Sprint("spare=", spare))
 		if s.luck.oneIn(8) {
-			args = append(args, "off=config-on-apply") // the paper's form is as safe
+			args = append(args, "off=config-on-apply") // the paper's variant is equally safe
 		}
 	} else if s.luck.oneIn(8) {
 		nodes = 7
@@ -63,7 +63,7 @@ func newSim(seed int, off ...string) *sim {
 	if seed%2 == 0 {
 		args = append(args, "oneentry")
 	}
-	// Not stepdown: with it a leader that is demoted can leave the others behind without a leader (see
+	// The stepdown option is excluded, because a demoted leader can then leave the cluster unable to elect another (see
 	// testdata/interaction/conf_stepdown_stuck).
 	for _, option := range []string{"prevote", "checkquorum"} {
 		if s.luck.oneIn(2) {
@@ -74,7 +74,7 @@ func newSim(seed int, off ...string) *sim {
 	return s
 }
 
-// over says whether something is broken; a wild schedule goes on unless that takes for ever.
+// over reports whether the schedule should stop: on any violation, or only on a livelock if keepGoing is set.
 func (s *sim) over() bool {
 	if s.wild {
 		return slices.Contains(s.guard.brokenNames(), "Livelock")
@@ -82,13 +82,13 @@ func (s *sim) over() bool {
 	return len(s.guard.broken) > 0
 }
 
-// do plays a command and notes it.
+// do runs a command and records it.
 func (s *sim) do(args ...string) {
 	s.lines = append(s.lines, args)
 	s.run(args)
 }
 
-// on plays a command about one member.
+// on runs a command that targets one member.
 func (s *sim) on(m *member, verb string, args ...int) {
 	line := make([]string, 2, 4)
 	line[0], line[1] = verb, strconv.Itoa(int(m.cfg.ID))
@@ -98,7 +98,7 @@ func (s *sim) on(m *member, verb string, args ...int) {
 	s.do(line...)
 }
 
-// message plays a command about the message at a place in flight.
+// message runs a command on the in-flight message at the given position.
 func (s *sim) message(verb string, at int) {
 	m, nth := &s.flight[at], 1
 	for i := range at {
@@ -107,7 +107,7 @@ func (s *sim) message(verb string, at int) {
 		}
 	}
 	link := strconv.Itoa(int(m.From)) + ">" + strconv.Itoa(int(m.To))
-	if nth > 1 || verb == "drop" { // a drop without a number loses them all
+	if nth > 1 || verb == "drop" { // without a number, drop would drop all messages on the link
 		link += "#" + strconv.Itoa(nth)
 	}
 	s.do(verb, link)
@@ -116,13 +116,13 @@ func (s *sim) message(verb string, at int) {
 // any returns a random member.
 func (s *sim) any() *member { return s.members[s.luck.below(len(s.members))] }
 
-// read begins a read.
+// read starts a read.
 func (s *sim) read(m *member) {
 	s.reads++
 	s.on(m, "read", s.reads)
 }
 
-// changeConf proposes what an operator might.
+// changeConf proposes a plausible configuration change.
 func (s *sim) changeConf(m *member) {
 	var words []string
 	for range 1 + s.luck.below(2) {
@@ -137,7 +137,8 @@ func (s *sim) changeConf(m *member) {
 	}
 }
 
-// keepsMajority leaves out changes that leave one voter: the rest of the schedule would wait for it.
+// keepsMajority reports whether a change is valid and leaves at least two voters. With one, the rest of the schedule
+// would depend on that member.
 func keepsMajority(conf raft.ConfState, c raft.ConfChange) bool {
 	next, err := conf.Change(c)
 	return err == nil && len(next.Voters) > 1
@@ -147,7 +148,7 @@ func inConf(c raft.ConfState, id raft.ID) bool {
 	return slices.Contains(c.Voters, id) || slices.Contains(c.VotersOutgoing, id) || slices.Contains(c.Learners, id)
 }
 
-// script is what was done, as text.
+// script formats commands as a script.
 func script(lines [][]string) string {
 	var text strings.Builder
 	for _, line := range lines {
@@ -156,7 +157,7 @@ func script(lines [][]string) string {
 	return text.String()
 }
 
-// shrink leaves out lines as long as the same guarantee is broken (ddmin). Every command is valid in every state.
+// shrink removes lines as long as the same invariant is violated (ddmin). Every command is valid in every state.
 func shrink(lines [][]string, name string, off ...string) [][]string {
 	tries := 0
 	fails := func(lines [][]string) bool {

@@ -6,27 +6,27 @@ import (
 	"etcdscope/raft"
 )
 
-// tickTime is a tick of a member whose clock is right, in units of the swarm's time.
+// tickTime is the tick interval of a clock without drift, in the swarm's time units.
 const tickTime = 10
 
-// timed is a swarm: a cluster in time, with links, disks and clocks of its own speed, and with the faults that its seed
-// allows. Each class of faults is in or out for a whole run.
+// timed is a swarm test: a cluster whose links, disks and clocks run at individual speeds. The seed enables or disables
+// each class of faults for the whole run.
 type timed struct {
 	*sim
 	now     int
-	due     []int // when the messages in flight arrive
+	due     []int // arrival times of the in-flight messages
 	parts   []part
-	island  int // members, as bits, that hear only each other
+	island  int // bit set of the members on one side of a partition
 	oneWay  bool
 	latency int
 
 	partitions, crashes, stalls, skew, pauses, loss, doubles, operator bool
 }
 
-// part is the clockwork of one member.
+// part is the timing state of one member.
 type part struct {
-	tick, period    int // the next tick, and the time between two
-	synced, stall   int // when the disk is done, and until when it hangs
+	tick, period    int // time of the next tick, and the tick interval
+	synced, stall   int // when the current write completes, and when a disk stall ends
 	applies         int
 	paused, comesUp int
 }
@@ -51,7 +51,7 @@ func swarm(s *sim) {
 	}
 }
 
-// step is one unit of time.
+// step advances time by one unit.
 func (w *timed) step() {
 	for i, m := range w.members {
 		p := &w.parts[i]
@@ -71,7 +71,7 @@ func (w *timed) step() {
 	}
 }
 
-// work lets a member do what is due.
+// work runs a member's tasks that are due.
 func (w *timed) work(m *member, p *part) {
 	if w.now >= p.tick {
 		w.on(m, "tick")
@@ -92,7 +92,7 @@ func (w *timed) work(m *member, p *part) {
 	}
 }
 
-// move delivers what has arrived. What was sent since the last time is given its time here.
+// move assigns arrival times to new messages and delivers those that are due.
 func (w *timed) move() {
 	for at := 0; at < len(w.due) || at < len(w.flight); {
 		for len(w.due) < len(w.flight) {
@@ -117,13 +117,13 @@ func (w *timed) move() {
 	}
 }
 
-// cut says whether a partition lies between the sender and the addressee.
+// cut reports whether a partition separates the sender from the recipient.
 func (w *timed) cut(m raft.Message) bool {
 	from, to := w.island>>(m.From-1)&1, w.island>>(m.To-1)&1
 	return from != to && (!w.oneWay || from == 1)
 }
 
-// client writes and reads wherever it likes; an operator moves leadership, members and logs.
+// client issues writes, reads and operator actions on random members.
 func (w *timed) client() {
 	m := w.any()
 	switch dice := w.luck.below(60); {
@@ -131,7 +131,7 @@ func (w *timed) client() {
 		w.propose()
 	case m.down:
 	case dice < 20:
-		for _, other := range w.members { // several may believe that they lead
+		for _, other := range w.members { // several members may believe that they are the leader
 			if v := w.guard.seen[other.cfg.ID]; w.luck.oneIn(2) && v != nil && v.Role == raft.Leader && !other.down {
 				m = other
 			}
@@ -142,11 +142,11 @@ func (w *timed) client() {
 	}
 }
 
-// fault begins or ends a fault.
+// fault starts or ends a fault.
 func (w *timed) fault() {
 	i := w.luck.below(len(w.members))
 	m, p, long := w.members[i], &w.parts[i], w.luck.below(15*tickTime)
-	if leader := w.leader(); leader != nil && w.luck.oneIn(2) { // they hurt most where a leader is
+	if leader := w.leader(); leader != nil && w.luck.oneIn(2) { // faults on the leader are the most disruptive
 		i = int(leader.cfg.ID) - 1
 		m, p = leader, &w.parts[i]
 	}
@@ -155,7 +155,7 @@ func (w *timed) fault() {
 		if w.partitions {
 			w.island, w.oneWay = w.luck.below(1<<len(w.members)), w.luck.oneIn(3)
 			if w.luck.oneIn(2) {
-				w.island = w.luck.below(2) << i // no partition, or one member alone
+				w.island = w.luck.below(2) << i // no partition, or one isolated member
 			}
 		}
 	case 2:

@@ -13,12 +13,12 @@ import (
 	"etcdscope/raft"
 )
 
-// switches are the rules of package raft that can be switched off.
+// switches lists the rules of package raft that can be disabled.
 var switches = rule.All[raft.Switches]()
 
-// ending is a script of testdata that ends badly with something off and well with it on. Its head says what is off (the
-// rule that the file is called after, if it says nothing) and what then is broken; lines that begin with "on:" or
-// "off:" are played only so.
+// scenario is a testdata script that violates invariants with some rules disabled, and none with them enabled. Its
+// header lists those rules (by default, the file name) and the expected violations. Lines prefixed with "on:" or "off:"
+// run only in that mode.
 type ending struct {
 	name   string
 	off    []string
@@ -50,7 +50,7 @@ func readEnding(t *testing.T, folder, name string) ending {
 	return s
 }
 
-// play plays the script with its rules off or in force.
+// play runs the script with its rules disabled or enabled.
 func (s *ending) play(off bool) *env {
 	e, only, never := newEnv(), "on:", "off:"
 	if off {
@@ -69,7 +69,7 @@ func (s *ending) play(off bool) *env {
 	return e
 }
 
-// test expects that the script breaks the guarantees that it names with its rules off, and nothing with them in force.
+// test checks that the script violates the wanted invariants with its rules disabled, and none with them enabled.
 func (s *ending) test(t *testing.T, want []string) {
 	if len(want) == 0 {
 		t.Fatal("the script names nothing that breaks")
@@ -85,8 +85,7 @@ func (s *ending) test(t *testing.T, want []string) {
 	}
 }
 
-// TestSwitches plays, for every rule that can be switched off, the schedule in testdata/switches that goes
-// wrong without it: each guarantee that the script names is broken then, and none with the rule on.
+// TestSwitches runs the script in testdata/switches for every rule that can be disabled.
 func TestSwitches(t *testing.T) {
 	for _, s := range switches {
 		t.Run(s.Name, func(t *testing.T) {
@@ -100,8 +99,7 @@ func TestSwitches(t *testing.T) {
 	}
 }
 
-// TestSchedules plays the schedules of testdata/schedules, which are about more than one rule, about the
-// configuration or about the driver.
+// TestSchedules runs the scripts in testdata/schedules, which involve several rules, the configuration or the driver.
 func TestSchedules(t *testing.T) {
 	files, err := os.ReadDir("testdata/schedules")
 	if err != nil {
@@ -115,14 +113,13 @@ func TestSchedules(t *testing.T) {
 	}
 }
 
-// tail is the end of what was printed.
+// tail returns the last lines of output.
 func (e *env) tail() string {
 	lines := strings.Split(e.out.String(), "\n")
 	return strings.Join(lines[max(0, len(lines)-12):], "\n")
 }
 
-// expect is the command "expect ID|all FIELD =|<|> VALUE": what a script says must be true where no
-// guarantee is at stake, but progress or cost.
+// expect implements the command "expect ID|all FIELD =|<|> VALUE", which asserts progress or cost rather than safety.
 func (e *env) expect(args []string) {
 	got := ""
 	if args[0] == "all" {
@@ -146,14 +143,14 @@ func (e *env) expect(args []string) {
 	}
 }
 
-// count counts what is sent, for scripts about cost.
+// count updates the message statistics that expect can query.
 func (e *env) count(m raft.Message) {
 	e.counts["messages"]++
 	e.counts["entries"] += len(m.Entries)
 	e.counts[m.Type.String()]++
 }
 
-// ticks gives every member count ticks, and delivers everything after each.
+// ticks ticks every member count times, delivering all messages after each tick.
 func (e *env) ticks(count int) {
 	for range count {
 		for _, m := range e.members {
@@ -166,7 +163,7 @@ func (e *env) ticks(count int) {
 	}
 }
 
-// keep loses all messages but those of one link.
+// keep drops all messages except those on one link.
 func (e *env) keep(link string) {
 	from, to, _ := parseLink(link)
 	e.flight = slices.DeleteFunc(e.flight, func(m raft.Message) bool { return m.From != from || m.To != to })

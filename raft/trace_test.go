@@ -6,7 +6,7 @@ import (
 	"etcdscope/raft"
 )
 
-// TestFactsDoNotPileUp: a driver that never takes the facts of a node does not pay for them for ever.
+// TestTraceIsBounded checks that trace events do not accumulate if the driver never calls TakeTrace.
 func TestFactsDoNotPileUp(t *testing.T) {
 	node, err := raft.New(raft.Config{ID: 1, ElectionTick: 10, HeartbeatTick: 1}, raft.Persisted{
 		Snapshot: raft.SnapshotMeta{Conf: raft.ConfState{Voters: []raft.ID{1, 2, 3}}},

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestQueueAgainstModel compares the queue with a list that is sorted anew each time.
+// TestQueueAgainstModel compares the queue with a sorted slice.
 func TestQueueAgainstModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var q Queue[int]

@@ -2,7 +2,7 @@ package clock
 
 import "testing"
 
-// TestDrawIsFixed pins draws: recorded runs depend on them on every machine.
+// TestRandIsStable pins the output of Rand, on which recorded runs depend.
 func TestDrawIsFixed(t *testing.T) {
 	for _, c := range []struct {
 		seed uint64
@@ -21,7 +21,7 @@ func TestDrawIsFixed(t *testing.T) {
 	}
 }
 
-// TestDrawIsEven counts draws in ten boxes.
+// TestRandIsUniform counts random values in ten buckets.
 func TestDrawIsEven(t *testing.T) {
 	var boxes [10]int
 	const draws = 100_000

@@ -21,7 +21,7 @@ func filled(t testing.TB, n int) *Disk {
 	return d
 }
 
-// TestCloneSharesBytes: a clone holds nothing of its own, an append after it copies one chunk on each side.
+// TestCloneSharesBytes checks that a new clone owns no memory, and that an append copies one chunk on each side.
 func TestCloneSharesBytes(t *testing.T) {
 	d := filled(t, 100*chunkBytes+100)
 	if got := d.Bytes(); got != 101*chunkBytes {
@@ -50,7 +50,7 @@ func TestCloneSharesBytes(t *testing.T) {
 	}
 }
 
-// TestHash: each thing that can differ between two disks changes the fingerprint, and nothing else does.
+// TestHash checks that every observable difference between two disks changes the hash, and nothing else does.
 func TestHash(t *testing.T) {
 	changes := map[string]func(d *Disk) error{
 		"nothing":      func(*Disk) error { return nil },
@@ -90,7 +90,7 @@ func TestHash(t *testing.T) {
 	}
 }
 
-// goldenHash is the fingerprint of filled(4000). It may change with the code, not with the machine.
+// goldenHash is the hash of filled(4000). It may change with the code, but must not depend on the platform.
 const goldenHash = 0x145d42fedd7872e9
 
 func firstError(errs ...error) error {
@@ -102,7 +102,7 @@ func firstError(errs ...error) error {
 	return nil
 }
 
-// TestAppendDoesNotAllocate: a write and its fsync cost no memory but the chunks that they fill.
+// TestAppendDoesNotAllocate checks that a write and its fsync allocate nothing but chunks.
 func TestAppendDoesNotAllocate(t *testing.T) {
 	d, off := filled(t, 64), int64(64)
 	p := []byte("a record of a few bytes ")

@@ -2,7 +2,7 @@ package disk
 
 import "testing"
 
-// TestMendWithoutAFile ends a slow file of a disk that is as fast as before, and no other fault.
+// TestClearFault checks that ClearFault removes only the faults that match its kind and file.
 func TestMendWithoutAFile(t *testing.T) {
 	d := New()
 	d.Inject(Fault{Kind: Slow, File: "wal", N: 1000})

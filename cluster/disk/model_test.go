@@ -10,23 +10,23 @@ import (
 	"pgregory.net/rapid"
 )
 
-// model is a disk as a beginner would write it: whole copies of everything, no sharing, no undo.
+// model is a naive disk that uses full copies instead of sharing and undo records.
 type model struct {
-	names, durable map[string]int // to an inode
-	now            map[int][]byte // with preallocated zeros
+	names, durable map[string]int // name to inode
+	now            map[int][]byte // content by inode, including preallocated zeros
 	synced         map[int]version
 	marks          []snapshot
 	clock          int
 	next           int
 }
 
-// version is content and when it was written.
+// version is a file's content and the time at which it was written.
 type version struct {
 	at   int
 	data []byte
 }
 
-// snapshot is a mark of the disk and what the model held then; dead after a crash.
+// snapshot is a sync point and the model's content at that time. A crash invalidates it.
 type snapshot struct {
 	mark SyncPoint
 	at   int
@@ -48,7 +48,7 @@ func (m *model) clone() *model {
 	return &c
 }
 
-// set replaces an inode's content; contents are never changed in place, so that clones may share them.
+// set replaces an inode's content. Contents are immutable, so that clones can share them.
 func (m *model) set(name string, f func(old []byte) []byte) {
 	id := m.names[name]
 	m.now[id] = f(slices.Clone(m.now[id]))
@@ -75,7 +75,7 @@ func (m *model) poweroff() {
 
 var names = []string{"0.tmp", "a.wal", "b.wal", "c.snap"}
 
-// pair is a disk and the model of it.
+// pair is a disk and its model.
 type pair struct {
 	d *Disk
 	m *model
@@ -111,7 +111,7 @@ func (p pair) check(t *rapid.T) {
 	}
 }
 
-// TestModel: a disk and its clones behave like naive ones under random operations.
+// TestModel compares a disk and its clones with the model under random operations.
 func TestModel(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		pairs := []pair{{New(), newModel()}}
@@ -136,7 +136,7 @@ func TestModel(t *testing.T) {
 	})
 }
 
-// step does one random operation on both.
+// step applies one random operation to both.
 func (p pair) step(t *rapid.T) {
 	name := rapid.SampledFrom(names).Draw(t, "name")
 	_, exists := p.m.names[name]
@@ -175,7 +175,7 @@ func (p pair) step(t *rapid.T) {
 	}
 }
 
-// places are offsets where something may go wrong: sectors and chunks begin or end near them.
+// places are offsets near sector and chunk boundaries.
 var places = []int{0, 1, 7, 8, 500, 512, 513, 1024, chunkBytes - 1, chunkBytes, chunkBytes + 8, 2*chunkBytes + 3}
 
 func (p pair) write(t *rapid.T, name string) {
@@ -209,8 +209,8 @@ func (p pair) directory(t *rapid.T, op int, name string) {
 	p.m.names[to] = id
 }
 
-// poweroff tears: each sector of each file must be the synced or the written one. The model then takes over what the
-// disk drew.
+// poweroff checks that after a power loss each sector has either its synced or its written content. The model then
+// adopts the disk's result.
 func (p pair) poweroff(t *rapid.T) {
 	written := maps.Clone(p.m.now)
 	draws := rapid.SliceOfN(rapid.IntRange(0, 1), 1, 40).Draw(t, "draws")
@@ -242,7 +242,7 @@ func (p pair) poweroff(t *rapid.T) {
 		p.m.now[id], p.m.synced[id] = got, version{p.m.clock, got}
 	}
 	if seen[1] == 0 && i > 0 {
-		p.check(t) // nothing survived: the platter as it was
+		p.check(t) // no dirty sector survived, so the durable content is unchanged
 	}
 }
 

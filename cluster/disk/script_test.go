@@ -11,7 +11,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 )
 
-// TestScripts runs testdata/script: each command acts on the disk and prints what changed for a reader.
+// TestScripts runs the scripts in testdata/script. Each command acts on the disk and prints the visible result.
 func TestScripts(t *testing.T) {
 	datadriven.Walk(t, "testdata/script", func(t *testing.T, path string) {
 		s := &scripted{disks: map[string]*Disk{}, marks: map[string]SyncPoint{}, d: New()}
@@ -99,7 +99,7 @@ func (s *scripted) run(td *datadriven.TestData) (string, error) {
 	return "", nil
 }
 
-// poweroff takes the draws as arguments: "poweroff 1 0" lets the first dirty sector survive and loses the second.
+// poweroff takes the random values as arguments: "poweroff 1 0" keeps the first dirty sector and loses the second.
 func (s *scripted) poweroff(td *datadriven.TestData) string {
 	var random func(int) int
 	i := 0
@@ -117,7 +117,7 @@ var faultKinds = map[string]FaultKind{
 	"slow": Slow, "full": Full, "syncerror": SyncError, "lostsync": LostSync, "torn": Torn, "misdirect": Misdirect,
 }
 
-// broken takes "break KIND [file=NAME] [n=N] [kept]" and lists all faults.
+// inject implements "break KIND [file=NAME] [n=N] [kept]" and lists all faults.
 func (s *scripted) broken(td *datadriven.TestData) string {
 	f := Fault{Kind: faultKinds[td.CmdArgs[0].Key], Persisted: td.HasArg("kept")}
 	var t testing.T
@@ -147,7 +147,7 @@ func (s *scripted) files() string {
 	return b.String()
 }
 
-// unfold reads "a*600+b*3" as 600 a's and 3 b's; '.' is a zero byte.
+// unfold expands "a*600+b*3" to 600 a's and 3 b's. A '.' is a zero byte.
 func unfold(text string) []byte {
 	var out []byte
 	for _, part := range strings.Split(text, "+") {
@@ -166,7 +166,7 @@ func unfold(text string) []byte {
 	return out
 }
 
-// fold is the inverse of unfold: runs of four and more are counted.
+// fold is the inverse of unfold. It abbreviates runs of four or more.
 func fold(p []byte) string {
 	var parts []string
 	plain := ""
@@ -196,7 +196,7 @@ func fold(p []byte) string {
 	return strings.Join(parts, "+")
 }
 
-// TestErrors: the errors are those of a file system.
+// TestErrors checks that errors wrap the standard file system errors.
 func TestErrors(t *testing.T) {
 	d := New()
 	if err := d.Create("a"); err != nil {

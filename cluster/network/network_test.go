@@ -13,7 +13,7 @@ const (
 	longest  = 20 * clock.Millisecond
 )
 
-// TestRouteKeepsOrder sends many messages at once: each takes a latency of its own, none overtakes another.
+// TestRouteKeepsOrder checks that messages on one link arrive in order despite their random latencies.
 func TestRouteKeepsOrder(t *testing.T) {
 	x := New(1, 3, shortest, longest)
 	var before clock.Time
@@ -28,7 +28,7 @@ func TestRouteKeepsOrder(t *testing.T) {
 	}
 }
 
-// TestLinksShareNoLuck uses one link and compares another with a network in which the first was never used.
+// TestLinksAreIndependent checks that traffic on one link does not change the latencies of another.
 func TestLinksShareNoLuck(t *testing.T) {
 	x, y := New(1, 3, shortest, longest), New(1, 3, shortest, longest)
 	for range 10 {
@@ -63,7 +63,7 @@ func TestFates(t *testing.T) {
 	}
 }
 
-// TestLossIsAboutRight counts what a lossy link loses.
+// TestLossRate checks that a lossy link drops about the configured percentage.
 func TestLossIsAboutRight(t *testing.T) {
 	x := New(9, 2, shortest, longest)
 	x.Set(1, 2, transport.Link{Loss: 30}, 0)
@@ -78,7 +78,7 @@ func TestLossIsAboutRight(t *testing.T) {
 	}
 }
 
-// TestViewStays changes a link after a view of it was taken.
+// TestViewIsImmutable checks that a view is not affected by later changes to a link.
 func TestViewStays(t *testing.T) {
 	x := New(1, 2, shortest, longest)
 	v := x.View()

@@ -65,7 +65,7 @@ func votersOf(n int) quorum.Majority[id] {
 
 func in(acked []uint64) func(id) uint64 { return func(v id) uint64 { return acked[v-1] } }
 
-// TestJointAgainstCounting compares with the definition: more than half of each half that is not empty.
+// TestJointAgainstCounting compares Joint with its definition: more than half of each non-empty set.
 func TestJointAgainstCounting(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		acked := rapid.SliceOfN(rapid.Uint64Range(0, 20), 12, 12).Draw(t, "acked")
@@ -126,7 +126,7 @@ func TestJointIDs(t *testing.T) {
 	}
 }
 
-// TestHalf counts with half of the voters, which is what a lesson shows to be too few.
+// TestHalf checks the unsafe mode in which half of the voters is a quorum.
 func TestHalf(t *testing.T) {
 	const y, n, s = quorum.Yes, quorum.No, quorum.Missing
 	for _, test := range []struct {

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// FuzzMessages: what we can read as an entry, a hard state or a snapshot, etcd reads as the same.
+// FuzzMessages checks that etcd decodes every input that we accept to the same value.
 func FuzzMessages(f *testing.F) {
 	f.Add(append(AppendEntryHeader(nil, &raft.Entry{Term: 1, Index: 300, Type: 1, Data: []byte("ab")}), "ab"...))
 	f.Add(AppendHardState(nil, raft.HardState{Term: 1, Vote: 2, Commit: 3}))

@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestEtcd: whatever raft says, the bytes are those of etcd's own messages, and are read back as they were.
+// TestEtcd checks that random values encode to the same bytes as in etcd and survive a round trip.
 func TestEtcd(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		number := rapid.Uint64Range(1, 1<<63)
@@ -85,7 +85,7 @@ func equal[T any](t *rapid.T, got, want T, err error) {
 	}
 }
 
-// TestRefused: bytes that etcd never writes are not taken for something else.
+// TestRejected checks that the decoders reject input that etcd never writes.
 func TestRefused(t *testing.T) {
 	for _, c := range []struct {
 		data   string
@@ -95,9 +95,9 @@ func TestRefused(t *testing.T) {
 		{"", entry, ErrEntry},
 		{"\x10\x01\x18\x00", entry, ErrEntry},                 // index 0
 		{"\x08\x01\x10\x01\x18\x01", entry, ErrEntry},         // a configuration change without data
-		{"\x08\x03\x10\x01\x18\x01\x22\x00", entry, ErrEntry}, // no such type
-		{"\x12\x00", entry, ErrField},                         // a term of bytes
-		{"\x15\x00\x00\x00\x00", entry, ErrField},             // a fixed number
+		{"\x08\x03\x10\x01\x18\x01\x22\x00", entry, ErrEntry}, // unknown type
+		{"\x12\x00", entry, ErrField},                         // term encoded as bytes
+		{"\x15\x00\x00\x00\x00", entry, ErrField},             // fixed32 wire type
 		{"\x10", entry, ErrMalformed},
 		{"\x00", entry, ErrMalformed},
 		{"\x20\x01", state, ErrField},

@@ -8,8 +8,8 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestFindAgainstModel asks about every state that three members can be written to have. Find and Check must let pass
-// exactly those which the model reaches.
+// TestFindAgainstModel enumerates all bounded states of three members. Check and Find must accept exactly those that
+// the model reaches.
 func TestFindAgainstModel(t *testing.T) {
 	limits := []bounds{{terms: 1, log: 3}, {terms: 2, log: 1}, {terms: 2, log: 2}, {terms: 2, log: 3}, {terms: 3, log: 2}}
 	for _, b := range limits[:effort.Pick(2, 3, 5)] { // the last two take ten minutes
@@ -50,7 +50,7 @@ func (d disk) member() Member {
 	return m
 }
 
-// disks returns everything that a disk can hold within the bounds, if its log begins with log.
+// disks returns every persisted state within the bounds whose log starts with log.
 func (b bounds) disks(log modelLog) (all []disk) {
 	for term := log.last(); term <= b.terms; term++ {
 		for vote := range uint8(nodes + 1) {
@@ -69,11 +69,11 @@ func (b bounds) disks(log modelLog) (all []disk) {
 	return all
 }
 
-// five are the logs of five members, sorted: for each a sign per entry, its term.
+// five holds the sorted logs of five members. Each character is the term of one entry.
 type five [5]string
 
-// TestFindAgainstTerms has more members, and asks only which logs they can have. Here the oracle goes from term to
-// term, as Find does, but forwards, and with every leader, vote and copy that there can be.
+// TestFindAgainstTerms checks five members, considering only their logs. The oracle proceeds term by term like Find,
+// but forwards, enumerating every leader, vote and replication.
 func TestFindAgainstTerms(t *testing.T) {
 	limits := []bounds{{terms: 4, log: 2}, {terms: 7, log: 2}, {terms: 5, log: 3}}
 	for _, b := range limits[:effort.Pick(1, 1, 3)] {
@@ -107,7 +107,7 @@ func TestFindAgainstTerms(t *testing.T) {
 	}
 }
 
-// logs returns all logs within the bounds that begin with log.
+// logs returns all logs within the bounds that start with log.
 func (b bounds) logs(log string) []string {
 	all := []string{log}
 	if len(log) < int(b.log) {
@@ -120,7 +120,7 @@ func (b bounds) logs(log string) []string {
 	return all
 }
 
-// each calls f with all sorted ways to give the members from one on a log.
+// each calls f for every sorted assignment of logs to the members from index from on.
 func each(logs []string, d five, from int, f func(five)) {
 	if from == len(d) {
 		f(d)
@@ -132,7 +132,7 @@ func each(logs []string, d five, from int, f func(five)) {
 	}
 }
 
-// elections adds to out every result of a term in which some member leads.
+// elections adds to out every possible result of a term that has a leader.
 func (s five) elections(term string, longest int, out map[five]bool) {
 	for p := range s {
 		votes := 0
@@ -155,7 +155,8 @@ func newer(a, b string) bool {
 	return last(a) > last(b) || last(a) == last(b) && len(a) > len(b)
 }
 
-// copies lets members from one on take what they may of the leader's log; its own disk may lack the newest entries.
+// copies replicates every possible prefix of the leader's log to the members from index from on. The leader itself may
+// not have persisted its latest entries.
 func (s five) copies(leader int, log string, from int, out map[five]bool) {
 	if from == len(s) {
 		slices.Sort(s[:])

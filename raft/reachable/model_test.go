@@ -1,7 +1,7 @@
 package reachable
 
-// The oracle: a model of Raft as simple as it can be, all of whose states are visited. Messages are never removed, so
-// that each may be lost, late, doubled and overtaken: what was sent in a term is remembered as facts about the term.
+// The oracle is a minimal model of Raft whose states are explored exhaustively. Messages are summarized per term and
+// never removed, which models loss, delay, duplication and reordering.
 
 const (
 	nodes    = 3
@@ -46,16 +46,16 @@ type modelMember struct {
 	log                      modelLog
 }
 
-// sent is all that was ever sent in a term.
+// sent summarizes all messages sent in a term.
 type sent struct {
-	asked   [nodes]bool // members that ask for votes, and their last entries:
+	asked   [nodes]bool // the candidates; at and len describe their last entries
 	at, len [nodes]uint8
-	votes   [nodes]uint8 // of each candidate: the members that said yes, as bits
-	leader  uint8        // 0: none
-	log     modelLog     // the longest that the leader sent
-	commit  uint8        // the highest
-	stored  [nodes]uint8 // up to where members said that they store it; the leader's is its own disk
-	base    uint8        // entries that the leader had when it was elected
+	votes   [nodes]uint8 // for each candidate, the bit set of granted votes
+	leader  uint8        // 0 if none
+	log     modelLog     // the longest log that the leader sent
+	commit  uint8        // the highest commit index sent
+	stored  [nodes]uint8 // acknowledged index of each member; for the leader, its durable index
+	base    uint8        // length of the leader's log when it was elected
 }
 
 type model struct {
@@ -63,7 +63,7 @@ type model struct {
 	sent [maxTerms + 1]sent
 }
 
-// tidy forgets what cannot matter any more.
+// tidy clears state that can no longer matter, to reduce the state space.
 func (s *model) tidy() {
 	for t := range s.sent {
 		x := &s.sent[t]
@@ -86,7 +86,7 @@ func (s *model) tidy() {
 
 type bounds struct{ terms, log uint8 }
 
-// steps calls f with every state that comes next.
+// steps calls f with every successor state.
 func (s *model) steps(b bounds, f func(model)) {
 	for i := range s.m {
 		m := s.m[i]
@@ -128,12 +128,12 @@ func (s *model) leads(i int, b bounds, f func(model)) {
 		n.sent[m.term].log = n.m[i].log
 		f(n)
 	}
-	if x.stored[i] < m.log.len { // its own disk has all of it
+	if x.stored[i] < m.log.len { // the leader persists its log
 		n := *s
 		n.sent[m.term].stored[i] = m.log.len
 		f(n)
 	}
-	for keep := x.stored[i]; keep <= m.log.len; keep++ { // it loses power
+	for keep := x.stored[i]; keep <= m.log.len; keep++ { // the leader loses power
 		n := *s
 		n.m[i].log, n.m[i].role = m.log.cut(keep), follower
 		n.m[i].commit = min(m.commit, keep)
@@ -156,7 +156,7 @@ func (s *model) leads(i int, b bounds, f func(model)) {
 
 func (s *model) hears(i int, t uint8, f func(model)) {
 	m, x := s.m[i], s.sent[t]
-	if t > m.term && x.asked != ([nodes]bool{}) { // by whatever message, such as a no to a pre-vote
+	if t > m.term && x.asked != ([nodes]bool{}) { // the term may spread by any message, such as a rejected pre-vote
 		n := *s
 		n.m[i].term, n.m[i].vote, n.m[i].role = t, 0, follower
 		f(n)
@@ -203,14 +203,13 @@ func (s *model) hears(i int, t uint8, f func(model)) {
 	}
 }
 
-// disk is what is left when all members stop.
+// disk is a member's persisted state.
 type disk struct {
 	term, vote, commit uint8
 	log                modelLog
 }
 
-// stops notes what members can find on their disks. Commit indexes are written without an fsync: the newest may be
-// lost.
+// stops records the states that the members could recover. Commit indexes are not synced, so the latest may be lost.
 func stops(d [nodes]disk, i int, found map[[nodes]disk]bool) {
 	if i == nodes {
 		found[d] = true

@@ -7,7 +7,7 @@ import (
 	"etcdscope/raft"
 )
 
-// FuzzDecode: what can be read as a snapshot file is written and read again as the same.
+// FuzzDecode checks that a decodable snapshot file survives a round trip.
 func FuzzDecode(f *testing.F) {
 	conf := raft.ConfState{Voters: []raft.ID{1}, VotersOutgoing: []raft.ID{1, 2}, AutoLeave: true}
 	f.Add(Encode(&raft.Snapshot{Meta: raft.SnapshotMeta{Index: 1 << 40, Term: 7, Conf: conf}, Data: []byte("{}")}))
@@ -23,7 +23,7 @@ func FuzzDecode(f *testing.F) {
 	})
 }
 
-// FuzzMembership: what can be read as a membership is written and read again as the same.
+// FuzzMembership checks that a decodable membership survives a round trip.
 func FuzzMembership(f *testing.F) {
 	f.Add([]byte(`{"Root":{"Children":{"0":{"Children":{"removed_members":{"Children":{"9":{}}},` +
 		`"version":{"Value":"3.7.0"}}}}}}`))

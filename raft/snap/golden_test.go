@@ -11,7 +11,7 @@ import (
 	"etcdscope/raft"
 )
 
-// TestGolden: the smallest snapshot, as etcd 3.7.3 wrote it.
+// TestGolden compares a minimal snapshot with the one that etcd 3.7.3 wrote.
 func TestGolden(t *testing.T) {
 	want, err := hex.DecodeString("08d2d9e2a60512100a027b7d120a0a040801280010011801")
 	check(t, err)
@@ -32,7 +32,7 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// TestRealFile: a file of a running etcd 3.7.3 is written again byte for byte, from what it says about the members.
+// TestRealFile decodes a snapshot file from etcd 3.7.3 and reproduces it byte for byte from its membership.
 func TestRealFile(t *testing.T) {
 	const name = "0000000000000002-0000000000000033.snap"
 	data, err := os.ReadFile("testdata/" + name)
@@ -58,7 +58,7 @@ func TestRealFile(t *testing.T) {
 	}
 }
 
-// TestMembership: learners, members that have not said their names, removed members, and more than the history holds.
+// TestMembership covers learners, unpublished members, removed members and an overflow of the v2 event history.
 func TestMembership(t *testing.T) {
 	m := Membership{
 		Members: []Member{

@@ -12,7 +12,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 )
 
-// TestScripts runs testdata/script: which files a member saves, what happens to its disk, what it finds again.
+// TestScripts runs the scripts in testdata/script, which save snapshots, inject disk faults and load them again.
 func TestScripts(t *testing.T) {
 	datadriven.Walk(t, "testdata/script", func(t *testing.T, path string) {
 		s := &scripted{t: t, d: disk.New()}
@@ -44,7 +44,7 @@ func (s *scripted) run(td *datadriven.TestData) (out string, err error) {
 		return name + "\n", err
 	case "sync":
 		return "", Sync(s.d, td.CmdArgs[0].Key)
-	case "load": // the WAL's records: index/term; none: of all files
+	case "load": // arguments are the WAL's records as index/term; by default, one per file
 		var records []raft.SnapshotMeta
 		for _, name := range List(s.d) {
 			if len(td.CmdArgs) == 0 {
@@ -73,7 +73,7 @@ func (s *scripted) run(td *datadriven.TestData) (out string, err error) {
 		return "", s.d.WriteAt(td.CmdArgs[0].Key, int64(s.number(td, 1)), []byte{0xff})
 	case "cut":
 		return "", s.d.Truncate(td.CmdArgs[0].Key, int64(s.number(td, 1)))
-	case "save-db": // as a real etcd leaves them
+	case "save-db": // creates a .snap.db file as etcd would
 		name := DBName(raft.Index(s.number(td, 0)))
 		check(s.t, write(s.d, name, []byte(td.Input)))
 		return "", Sync(s.d, name)
@@ -85,7 +85,7 @@ func (s *scripted) run(td *datadriven.TestData) (out string, err error) {
 	return "", nil
 }
 
-// snapshot takes "index/term data".
+// snapshot parses "index/term data".
 func (s *scripted) snapshot(td *datadriven.TestData) *raft.Snapshot {
 	out := raft.Snapshot{Meta: s.meta(td, 0), Data: []byte(td.CmdArgs[1].Key)}
 	out.Meta.Conf.Voters = []raft.ID{1, 2, 3}

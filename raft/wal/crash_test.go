@@ -9,11 +9,11 @@ import (
 	"pgregory.net/rapid"
 )
 
-// crashImages is how many images each run of TestCrashImages tries: 2,000 together, and more with -rapid.checks=N.
+// crashImages is the number of images per run of TestCrashImages: 2,000 in total, or more with -rapid.checks=N.
 const crashImages = 20
 
-// TestCrashImages: a power cut leaves any of the sectors that were being written. Whichever it leaves, the log
-// is read, holds all that was synced and nothing that was not written, and takes new entries.
+// TestCrashImages simulates power losses that keep arbitrary subsets of the dirty sectors. The WAL must open, contain
+// everything that was synced and nothing that was not written, and accept new entries.
 func TestCrashImages(t *testing.T) {
 	images, torn := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
@@ -37,7 +37,7 @@ func TestCrashImages(t *testing.T) {
 			}
 			images++
 			c.reopen(t, c.durable)
-			c.save(t) // over what was cut off
+			c.save(t) // overwrites the truncated tail
 			c.d.Crash()
 			c.reopen(t, len(c.records))
 		}
@@ -54,7 +54,7 @@ func (m *member) clone() *member {
 	}
 }
 
-// scramble makes the next number of a sequence that is as good as random (splitmix64).
+// scramble returns the next value of a SplitMix64 sequence.
 func scramble(x uint64) uint64 {
 	x += 0x9e3779b97f4a7c15
 	z := (x ^ x>>30) * 0xbf58476d1ce4e5b9

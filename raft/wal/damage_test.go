@@ -12,16 +12,16 @@ import (
 	"etcdscope/raft"
 )
 
-// sample is a WAL on a simulated disk and where its records stand.
+// sample is a WAL on a simulated disk, with the locations of its records.
 type sample struct {
 	d       *disk.Disk
-	name    string // of the last segment
-	data    []byte // of it, with preallocated zeros
+	name    string // name of the last segment
+	data    []byte // content of the last segment, including preallocated zeros
 	frames  []RecordInfo
-	entries []raft.Entry // all of them; none is overwritten
+	entries []raft.Entry // all entries; none is overwritten
 }
 
-// newSample writes a WAL of one segment whose entries hold size bytes each.
+// newSample writes a single-segment WAL whose entries have size bytes of data each.
 func newSample(t *testing.T, entries, size int) *sample {
 	t.Helper()
 	d := disk.New()
@@ -46,7 +46,7 @@ func (s *sample) finish(t *testing.T, w *WAL) {
 	s.frames = w.Records(recentRecords)
 }
 
-// with returns the disk with other bytes in the last segment.
+// with returns a copy of the disk with the last segment replaced by data.
 func (s *sample) with(t *testing.T, data []byte) *disk.Disk {
 	t.Helper()
 	d := s.d.Clone()
@@ -56,7 +56,7 @@ func (s *sample) with(t *testing.T, data []byte) *disk.Disk {
 	return d
 }
 
-// before returns the entries whose frames end at or before off, and where the records end that do.
+// before returns the entries whose frames end at or before off, and the end of the last such frame.
 func (s *sample) before(off int64) (entries []raft.Entry, end int64) {
 	for _, f := range s.frames {
 		if f.File != s.name || f.Offset+f.Length > off {
@@ -70,7 +70,8 @@ func (s *sample) before(off int64) (entries []raft.Entry, end int64) {
 	return entries, end
 }
 
-// open opens d; when it is refused, nothing may have changed, and when it is not, a second Open must find the same.
+// open opens the WAL on d. If that fails, the disk must be unchanged. Otherwise a second Open must recover the same
+// state.
 func open(t *testing.T, d *disk.Disk) (Recovered, *Damage) {
 	t.Helper()
 	before := d.Hash()
@@ -108,13 +109,13 @@ func sameEntries(a, b []raft.Entry) bool {
 	return same(Recovered{Entries: a}, Recovered{Entries: b})
 }
 
-// TestCut: a file that ends anywhere behind its head is repaired to the records that are whole.
+// TestTruncated checks that a file truncated anywhere after its header is repaired to its complete records.
 func TestCut(t *testing.T) {
 	s := newSample(t, 8, 90)
 	head := s.frames[2].Offset + s.frames[2].Length // crc, metadata, snapshot
 	for n := range int64(len(s.data)) {
 		if end := s.frames[len(s.frames)-1]; n > end.Offset+end.Length+64 {
-			break // only zeros are cut from here on
+			break // only zeros remain
 		}
 		r, damage := open(t, s.with(t, s.data[:n]))
 		entries, end := s.before(n)
@@ -135,8 +136,8 @@ func TestCut(t *testing.T) {
 	}
 }
 
-// TestBitFlip: no single flipped bit, in records or in the zeros behind them, loses or invents an entry. Flips
-// that mean nothing (padding, the zeros) are survived, all others are refused: none of them looks like a torn write.
+// TestBitFlip checks that no single bit flip loses or invents an entry. Flips in padding or trailing zeros are
+// tolerated, and all others are reported as corruption rather than as a torn write.
 func TestBitFlip(t *testing.T) {
 	samples := map[string]*sample{"one segment": newSample(t, 5, 10)}
 	g := &sample{d: disk.New()}
@@ -151,7 +152,7 @@ func TestBitFlip(t *testing.T) {
 		last := s.frames[len(s.frames)-1]
 		for bit := range min(8*int64(len(s.data)), 8*(last.Offset+last.Length+600)) {
 			if bit/8 >= last.Offset+last.Length && bit%8 != bit/8%8 {
-				continue // one bit of each zero byte will do
+				continue // one bit per zero byte is enough
 			}
 			data := bytes.Clone(s.data)
 			data[bit/8] ^= 1 << (bit % 8)
@@ -170,8 +171,8 @@ func TestBitFlip(t *testing.T) {
 	}
 }
 
-// TestZeroSector: a sector of the last segment that was never written is a torn write, and everything before its
-// record is recovered. In an earlier segment it is corruption.
+// TestZeroSector checks that a zeroed sector in the last segment is a torn write, and that all earlier records are
+// recovered. In an earlier segment it is corruption.
 func TestZeroSector(t *testing.T) {
 	s := newSample(t, 10, 700)
 	last := s.frames[len(s.frames)-1]
@@ -196,8 +197,8 @@ func TestZeroSector(t *testing.T) {
 	}
 }
 
-// TestDamagedLength: a length field that points beyond the file looks like a torn write to etcd, which would cut all
-// that follows off. The records that follow give it away.
+// TestDamagedLength checks that a length field pointing past the end of the file is reported as corruption if intact
+// records follow. etcd would treat it as a torn write and discard them.
 func TestDamagedLength(t *testing.T) {
 	s := newSample(t, 6, 50)
 	for i, f := range s.frames {
@@ -207,7 +208,7 @@ func TestDamagedLength(t *testing.T) {
 			if _, damage := open(t, s.with(t, data)); damage == nil || damage.Offset != f.Offset {
 				t.Errorf("record %d, length %#x: %v", i, length, damage)
 			}
-			// The record itself is spoilt as well: those behind it still tell, if there are two.
+			// Corrupt the record too. The damage is still detected if at least two records follow.
 			data[f.Offset+f.Length-9] ^= 0x10
 			if _, damage := open(t, s.with(t, data)); i < len(s.frames)-2 && damage == nil {
 				t.Errorf("spoilt record %d, length %#x was cut off", i, length)
@@ -216,8 +217,8 @@ func TestDamagedLength(t *testing.T) {
 	}
 }
 
-// TestRepairedTail: what a torn record leaves behind is zeroed, so that a shorter record written over it is
-// followed by nothing; the copy keeps it.
+// TestRepairedTail checks that the remains of a torn record are zeroed, so that they do not follow a shorter record
+// written in its place, and that the .broken copy keeps them.
 func TestRepairedTail(t *testing.T) {
 	s := newSample(t, 3, 1200)
 	end := s.frames[len(s.frames)-1]
@@ -248,7 +249,7 @@ func TestRepairedTail(t *testing.T) {
 	}
 }
 
-// TestDamageText: the error tells a learner the file, the place and what is wrong.
+// TestDamageText checks that the error names the file, the offset and the problem.
 func TestDamageText(t *testing.T) {
 	s := newSample(t, 2, 10)
 	data := bytes.Clone(s.data)

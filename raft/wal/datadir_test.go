@@ -14,10 +14,10 @@ import (
 	"etcdscope/raft/raftpb"
 )
 
-// member1 is the member whose files etcd-dump-logs printed.
+// member1 is the member whose WAL is in the etcd-dump-logs output.
 const member1 = raft.ID(0x1506f11b88fb91be)
 
-// dataDirs are data directories of real members, and what is in their WAL.
+// dataDirs lists data directories of real etcd members, with the expected content of their WALs.
 var dataDirs = []struct {
 	archive  string
 	meta     Metadata
@@ -26,7 +26,7 @@ var dataDirs = []struct {
 	entries  int
 	records  int
 	tail     int64
-	rewrites bool // written by 3.7, whose encoding is ours
+	rewrites bool // written by etcd 3.7, whose encoding we reproduce
 }{
 	{
 		"etcd-3.7.3-datadir.tgz",
@@ -54,7 +54,7 @@ var dataDirs = []struct {
 	},
 }
 
-// TestDataDirs: the WAL of a real member is read, and written again byte for byte.
+// TestDataDirs reads the WALs of real members and reproduces them byte for byte.
 func TestDataDirs(t *testing.T) {
 	for _, tc := range dataDirs {
 		t.Run(tc.archive, func(t *testing.T) {
@@ -86,7 +86,7 @@ func TestDataDirs(t *testing.T) {
 	}
 }
 
-// rewrite gives our writer the same calls and compares the files.
+// rewrite writes the same records with our writer and compares the files.
 func rewrite(t *testing.T, d Disk, name string) {
 	t.Helper()
 	m, err := load(d, name, true)
@@ -134,7 +134,7 @@ func rewrite(t *testing.T, d Disk, name string) {
 	}
 }
 
-// TestDumpHeader: what etcd-dump-logs says of the whole log, we say too.
+// TestDumpHeader compares the recovered state with the summary printed by etcd-dump-logs.
 func TestDumpHeader(t *testing.T) {
 	_, r, err := Open(unpack(t, "single-v3.7.3.tar.gz"), Options{})
 	check(t, err)
@@ -159,7 +159,7 @@ func TestDumpHeader(t *testing.T) {
 	}
 }
 
-// TestDumpRaw: every record of a real WAL reads as etcd-dump-logs -raw prints it, data included.
+// TestDumpRaw compares every record of a real WAL, including its data, with the output of etcd-dump-logs -raw.
 func TestDumpRaw(t *testing.T) {
 	d := unpack(t, "single-v3.7.3.tar.gz")
 	m, err := load(d, d.Names()[0], true)
@@ -186,7 +186,7 @@ func TestDumpRaw(t *testing.T) {
 	}
 }
 
-// rawLine prints a record as etcd-dump-logs -raw does; zero fields are left out.
+// rawLine formats a record like etcd-dump-logs -raw, omitting zero fields.
 func rawLine(t *testing.T, f frame) string {
 	t.Helper()
 	switch f.kind {

@@ -12,7 +12,7 @@ import (
 	"etcdscope/raft"
 )
 
-// TestDir: a WAL in a real directory is written, cut, torn, repaired and read again.
+// TestDir writes, tears, repairs and rereads a WAL in a real directory.
 func TestDir(t *testing.T) {
 	path := t.TempDir()
 	d, err := OpenDir(path)
@@ -49,7 +49,7 @@ func TestDir(t *testing.T) {
 	}
 }
 
-// TestDirStays: names cannot lead out of the directory, and errors are those of the file system.
+// TestDirConfinesNames checks that names cannot escape the directory, and that file system errors are passed through.
 func TestDirStays(t *testing.T) {
 	parent := t.TempDir()
 	inside := filepath.Join(parent, "wal")

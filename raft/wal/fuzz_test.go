@@ -13,7 +13,7 @@ import (
 	"etcdscope/raft"
 )
 
-// seedSegments adds etcd's own segments, whole, cut and joined.
+// seedSegments seeds the corpus with segments written by etcd: complete, truncated and concatenated.
 func seedSegments(f *testing.F, add func(data []byte, split, zeros uint16)) {
 	golden, err := filepath.Glob("testdata/b3/*.wal")
 	check(f, err)
@@ -29,7 +29,7 @@ func seedSegments(f *testing.F, add func(data []byte, split, zeros uint16)) {
 	add(chain, 392, 8)
 }
 
-// fuzzDisk holds the bytes as a WAL. split cuts them into two segments; zeros are preallocated behind the last.
+// fuzzDisk stores data as a WAL. split divides it into two segments, and zeros bytes are preallocated after the last.
 func fuzzDisk(t *testing.T, data []byte, split, zeros uint16) *disk.Disk {
 	d := disk.New()
 	put := func(name string, p []byte, size int) {
@@ -48,8 +48,8 @@ func fuzzDisk(t *testing.T, data []byte, split, zeros uint16) *disk.Disk {
 	return d
 }
 
-// FuzzDecode: whatever bytes a directory holds, Open returns; what it refuses it leaves alone, what it repairs is sound
-// afterwards, and what it opens can be written on.
+// FuzzDecode checks Open on arbitrary bytes: a rejected WAL is left unchanged, a repaired one is valid afterwards, and
+// an opened one accepts writes.
 func FuzzDecode(f *testing.F) {
 	seedSegments(f, func(data []byte, split, zeros uint16) { f.Add(data, split, zeros) })
 	f.Fuzz(func(t *testing.T, data []byte, split, zeros uint16) {
@@ -71,14 +71,14 @@ func FuzzDecode(f *testing.F) {
 	})
 }
 
-// FuzzWithoutRules: whichever rules are off, whatever bytes a directory holds, nothing panics. What was opened can be
-// written on and cut.
+// FuzzWithoutRules checks that no combination of disabled rules and file content causes a panic, and that an opened WAL
+// accepts writes and new segments.
 func FuzzWithoutRules(f *testing.F) {
 	seedSegments(f, func(data []byte, split, zeros uint16) {
 		f.Add(data, split, zeros, ^uint16(0))
 		f.Add(data, split, zeros, uint16(1))
 	})
-	byName := rule.All[Rules]() // as the bits of off mean them
+	byName := rule.All[Rules]() // in the order of the bits of off
 	slices.SortFunc(byName, func(a, b rule.Rule[Rules]) int { return strings.Compare(a.Name, b.Name) })
 	f.Fuzz(func(t *testing.T, data []byte, split, zeros, off uint16) {
 		d := fuzzDisk(t, data, split, zeros)
@@ -99,11 +99,11 @@ func FuzzWithoutRules(f *testing.F) {
 		w.Release(r.Snapshot.Index)
 		_, err = w.Purge(1)
 		check(t, err)
-		_, _, _ = Open(d, o) // may be refused
+		_, _, _ = Open(d, o) // may fail
 	})
 }
 
-// FuzzRecord: a record that can be read is written again as it was, but for the room that numbers take.
+// FuzzRecord checks that a decodable record survives a round trip.
 func FuzzRecord(f *testing.F) {
 	data, err := os.ReadFile("testdata/b3/0000000000000000-0000000000000000.wal")
 	check(f, err)

@@ -15,16 +15,16 @@ import (
 	"etcdscope/raft"
 )
 
-// The disks that the package is used with.
+// The implementations of Disk.
 var (
 	_ Disk = (*disk.Disk)(nil)
 	_ Disk = (*Dir)(nil)
 )
 
-// goldenOptions is what the golden segments in testdata/b3 were written with.
+// goldenOptions are the options with which the segments in testdata/b3 were written.
 var goldenOptions = Options{SegmentSize: 300}
 
-// writeGolden makes the calls that real etcd 3.7.3 made for testdata/b3.
+// writeGolden repeats the calls that produced testdata/b3 with etcd 3.7.3.
 func writeGolden(t *testing.T, d Disk) *WAL {
 	t.Helper()
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, goldenOptions)
@@ -45,7 +45,7 @@ func writeGolden(t *testing.T, d Disk) *WAL {
 	return w
 }
 
-// TestGoldenBytes: what we write is byte for byte what etcd wrote, on the simulated disk and in a directory.
+// TestGoldenBytes checks that our output is identical to etcd's, on both a simulated and a real disk.
 func TestGoldenBytes(t *testing.T) {
 	dir, err := OpenDir(t.TempDir())
 	check(t, err)
@@ -67,7 +67,7 @@ func TestGoldenBytes(t *testing.T) {
 	}
 }
 
-// fullFile is a file with its preallocated zeros.
+// fullFile returns a file's content, including preallocated zeros.
 func fullFile(t *testing.T, d Disk, name string) []byte {
 	t.Helper()
 	data, err := d.ReadFile(name)
@@ -109,7 +109,7 @@ func unpack(t *testing.T, archive string) *Dir {
 	return dir
 }
 
-// extract writes a file with holes where it is zero.
+// extract writes a sparse file.
 func extract(t *testing.T, r io.Reader, path string, size int64) {
 	t.Helper()
 	out, err := os.Create(path)

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// TestHugeFile: a file with one byte behind a gigabyte of zeros is read without memory for the zeros.
+// TestHugeFile checks that a file with one byte after a gigabyte of zeros is rejected instead of being loaded.
 func TestHugeFile(t *testing.T) {
 	path := t.TempDir()
 	f, err := os.Create(filepath.Join(path, "huge.wal"))

@@ -10,8 +10,8 @@ import (
 	"etcdscope/raft/raftpb"
 )
 
-// TestImpossibleRecords: records whose checksum is right, but which no member writes there. A record's type is not
-// covered by the checksum, so some of them are one flipped bit away.
+// TestImpossibleRecords checks that records with a valid checksum but invalid content or position are rejected. The
+// checksum does not cover the record type, so a single bit flip can produce some of them.
 func TestImpossibleRecords(t *testing.T) {
 	state := func(term raft.Term, vote raft.ID, commit raft.Index) []byte {
 		return raftpb.AppendHardState(nil, raft.HardState{Term: term, Vote: vote, Commit: commit})
@@ -55,7 +55,7 @@ func TestImpossibleRecords(t *testing.T) {
 	}
 }
 
-// TestPackedConf: lists in a configuration are read in both forms of protobuf.
+// TestPackedConf checks that the lists of a ConfState may be packed or unpacked.
 func TestPackedConf(t *testing.T) {
 	c, err := raftpb.DecodeConfState([]byte{10, 2, 1, 2, 8, 3, 16, 4, 24, 5, 32, 6, 40, 1})
 	if err != nil || len(c.Voters) != 3 || c.Voters[2] != 3 || c.Learners[0] != 4 || c.VotersOutgoing[0] != 5 ||
@@ -67,7 +67,7 @@ func TestPackedConf(t *testing.T) {
 	}
 }
 
-// TestOtherMember: a segment that continues the chain but names another member.
+// TestOtherMember checks that a segment with another member's metadata is rejected even if it continues the chain.
 func TestOtherMember(t *testing.T) {
 	d := disk.New()
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{})
@@ -79,7 +79,8 @@ func TestOtherMember(t *testing.T) {
 	}
 }
 
-// TestHeadIsNotTorn: a segment gets its name when its head is durable; without it, it is refused.
+// TestHeaderIsNotTorn checks that a segment with an incomplete header is rejected, because a segment is renamed into
+// place only after its header is durable.
 func TestHeadIsNotTorn(t *testing.T) {
 	d := disk.New()
 	w := writeGolden(t, d)
@@ -94,7 +95,7 @@ func TestHeadIsNotTorn(t *testing.T) {
 	}
 }
 
-// TestOpenSyncsDirectory: a member that acts on a file whose name was not durable must not lose it.
+// TestOpenSyncsDirectory checks that Open makes the segment names durable before the member acts on their content.
 func TestOpenSyncsDirectory(t *testing.T) {
 	d := disk.New()
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{})
@@ -110,8 +111,8 @@ func TestOpenSyncsDirectory(t *testing.T) {
 	}
 }
 
-// TestWhereToCut: etcd looks at what its buffer has flushed, so commit indexes that were not synced do not fill
-// a segment. The next segment is named after the entry behind the last one, or behind the snapshot.
+// TestWhereToCut checks when segments are cut and how they are named. etcd counts only flushed bytes, so unsynced
+// commit indexes do not fill a segment. A new segment is named after the index that follows the last entry or snapshot.
 func TestWhereToCut(t *testing.T) {
 	d := disk.New()
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{SegmentSize: 120})
@@ -138,8 +139,8 @@ func TestWhereToCut(t *testing.T) {
 	tail(segmentName(1, 9))
 }
 
-// TestFirstEntryAsState: the first entry of a log, with one bit of its type flipped, reads as a hard state that has no
-// term.
+// TestFirstEntryAsState checks that the first entry is rejected if a bit flip changes its type to a state record,
+// because it then has no term.
 func TestFirstEntryAsState(t *testing.T) {
 	d := disk.New()
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{})
@@ -158,7 +159,8 @@ func TestFirstEntryAsState(t *testing.T) {
 	}
 }
 
-// TestSnapshotWithoutConf: etcd 3.4 wrote such records. They are no damage, but a member of ours cannot begin there.
+// TestSnapshotWithoutConf checks a snapshot record as written by etcd 3.4. It is not damage, but Open cannot start from
+// it.
 func TestSnapshotWithoutConf(t *testing.T) {
 	d := disk.New()
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{})

@@ -12,14 +12,14 @@ import (
 	"pgregory.net/rapid"
 )
 
-// written is one record that a member wrote, as raft sees it: one of the three is set.
+// written is one record in decoded form. Exactly one of the fields is set.
 type written struct {
 	entry *raft.Entry
 	state *raft.HardState
 	snap  *raft.SnapshotMeta
 }
 
-// expected is what must be recovered when just these records survive, computed without any cleverness.
+// expected is a naive model of the state that must be recovered from records.
 func expected(records []written) (r Recovered) {
 	for _, w := range records {
 		if w.state != nil {
@@ -64,11 +64,11 @@ type member struct {
 	d       *disk.Disk
 	w       *WAL
 	records []written
-	durable int // of records
+	durable int // number of durable records
 	marks   []pending
 }
 
-// pending is an fsync that has begun, and how many records it covers.
+// pending is an fsync in progress, and the number of records that it covers.
 type pending struct {
 	mark disk.SyncPoint
 	n    int
@@ -76,10 +76,10 @@ type pending struct {
 
 var modelOptions = Options{SegmentSize: 700}
 
-// log is what the member holds in memory.
+// log returns the member's in-memory state.
 func (m *member) log() Recovered { return expected(m.records) }
 
-// save writes random entries and a hard state that a raft member could write.
+// save writes random entries and a HardState that Raft could have produced.
 func (m *member) save(t *rapid.T) {
 	now := m.log()
 	last := now.Snapshot.Index + raft.Index(len(now.Entries))
@@ -110,7 +110,7 @@ func (m *member) save(t *rapid.T) {
 	m.write(t, &st, entries)
 }
 
-// write saves, and checks what Save says about fsync and where it cut.
+// write calls Save and checks its mustSync result and any segment cut.
 func (m *member) write(t *rapid.T, st *raft.HardState, entries []raft.Entry) {
 	before := m.log().HardState
 	tail, _ := m.w.Tail()
@@ -133,11 +133,11 @@ func (m *member) write(t *rapid.T, st *raft.HardState, entries []raft.Entry) {
 		m.records = append(m.records, written{state: st})
 	}
 	if name, _ := m.w.Tail(); name != tail {
-		m.durable = len(m.records) // a cut syncs
+		m.durable = len(m.records) // starting a new segment syncs
 	}
 }
 
-// snapshot records a local snapshot, or one that a leader sent.
+// snapshot records a local snapshot or one received from a leader.
 func (m *member) snapshot(t *rapid.T) {
 	now := m.log()
 	conf := raft.ConfState{Voters: []raft.ID{1, 2, 3}}
@@ -166,8 +166,8 @@ func (m *member) saveSnapshot(t *rapid.T, s raft.SnapshotMeta) {
 	m.durable = len(m.records)
 }
 
-// resend installs a snapshot again that the member died over: what is at its index is decided, no leader can send
-// another.
+// resend reinstalls a snapshot whose installation was interrupted by a crash. Its index is committed, so no leader can
+// send a different one.
 func (m *member) resend(t *rapid.T) {
 	st := m.log().HardState
 	for _, w := range slices.Clone(m.records) {
@@ -178,8 +178,8 @@ func (m *member) resend(t *rapid.T) {
 	}
 }
 
-// reopen reads the WAL as a restarted member does. The result must be what some prefix of the records says, and the
-// prefix must hold every durable record.
+// reopen opens the WAL as a restarted member does. The result must match a prefix of the records that includes every
+// durable one.
 func (m *member) reopen(t *rapid.T, least int) {
 	w, r, err := Open(m.d, modelOptions)
 	if err != nil {
@@ -195,8 +195,8 @@ func (m *member) reopen(t *rapid.T, least int) {
 	t.Fatalf("recovered %+v\nof %d records, %d durable", r, len(m.records), m.durable)
 }
 
-// TestMember: whatever a member wrote, was killed or lost power at, it recovers all that was synced and
-// nothing that was not written (reliability S1), also when the disk was torn, and on diverging clones.
+// TestMember checks that after any crash or power loss, including torn writes and on diverging clones, a member
+// recovers everything that was synced and nothing that was not written.
 func TestMember(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		d := disk.New()
@@ -220,7 +220,7 @@ func TestMember(t *testing.T) {
 	})
 }
 
-// step does one random thing; it returns a clone if that was it.
+// step performs one random operation. If that is a clone, it returns the clone.
 func (m *member) step(t *rapid.T) *member {
 	switch op := rapid.IntRange(0, 12).Draw(t, "op"); op {
 	case 0:
@@ -259,7 +259,7 @@ func (m *member) poweroff(t *rapid.T) {
 	m.reopen(t, m.durable)
 }
 
-// String names the record for a failing test.
+// String describes the record in failure messages.
 func (w written) String() string {
 	switch {
 	case w.entry != nil:

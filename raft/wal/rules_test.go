@@ -15,8 +15,8 @@ import (
 	"github.com/cockroachdb/datadriven"
 )
 
-// TestRules plays testdata/rules, one schedule for each rule, with all rules in force and without the one that the file
-// is called after. What differs is shown twice. In the end only the second member may have broken a promise.
+// TestRules runs each script in testdata/rules twice: with all rules enabled, and without the rule that the file is
+// named after. Output that differs is shown for both. Only the second run may lose acknowledged state.
 func TestRules(t *testing.T) {
 	datadriven.Walk(t, "testdata/rules", func(t *testing.T, path string) {
 		on, off := newPromised(t), newPromised(t)
@@ -47,13 +47,13 @@ func indent(title, text string) string {
 	return title + ":\n  " + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n  ") + "\n"
 }
 
-// promised is a member that tells others what it has stored as soon as Save lets it, and what it must find again.
+// acknowledger is a member that acknowledges data as soon as Save allows, and remembers what it must recover.
 type promised struct {
 	scripted
 	entries []raft.Entry
 	state   raft.HardState
-	damaged bool   // by something else than a death: then refusing to start is right
-	broken  string // the first promise that was broken
+	damaged bool   // corrupted other than by a crash, so failing to start is correct
+	broken  string // the first durability violation
 }
 
 func newPromised(t *testing.T) *promised { return &promised{scripted: scripted{t: t, d: disk.New()}} }
@@ -85,7 +85,7 @@ func (p *promised) play(td *datadriven.TestData) string {
 	return out
 }
 
-// promise saves, syncs if it is told to, and then tells the others.
+// acknowledge saves, syncs if Save requires it, and records the data as acknowledged.
 func (p *promised) promise(td *datadriven.TestData) error {
 	st, entries := p.saved(td)
 	must, err := p.w.Save(st, entries)
@@ -104,7 +104,7 @@ func (p *promised) promise(td *datadriven.TestData) error {
 	return nil
 }
 
-// judge compares what a member finds with what it has promised.
+// checkRecovered compares the recovered state with what was acknowledged.
 func (p *promised) judge(r Recovered, err error) string {
 	broken := ""
 	switch {
@@ -129,8 +129,7 @@ func (p *promised) judge(r Recovered, err error) string {
 	return "broken: " + broken + "\n"
 }
 
-// behind counts the configuration changes of which the log does not say that they are committed. All but the newest
-// are.
+// uncommittedConfs counts the configuration changes above the recovered commit index. At most one is allowed.
 func behind(r Recovered) (n int) {
 	for _, e := range r.Entries {
 		if e.Type != raft.EntryNormal && e.Index > r.HardState.Commit {

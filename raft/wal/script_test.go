@@ -13,7 +13,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 )
 
-// TestScripts runs testdata/script: what a member writes, what happens to its disk, what it reads back.
+// TestScripts runs the scripts in testdata/script, which write a WAL, inject disk faults and read it back.
 func TestScripts(t *testing.T) {
 	datadriven.Walk(t, "testdata/script", func(t *testing.T, path string) {
 		s := &scripted{t: t, d: disk.New()}
@@ -88,7 +88,7 @@ func snapshots(all []raft.SnapshotMeta) string {
 
 func (s *scripted) arg(td *datadriven.TestData, i int) int64 { return s.number(td.CmdArgs[i].Key) }
 
-// disk runs the commands that change the disk behind the WAL's back.
+// disk runs the commands that modify the disk directly.
 func (s *scripted) disk(td *datadriven.TestData) (out string, err error) {
 	switch td.Cmd {
 	case "files":
@@ -100,7 +100,7 @@ func (s *scripted) disk(td *datadriven.TestData) (out string, err error) {
 		return "", s.d.SyncDir()
 	case "crash":
 		s.d.Crash()
-	case "poweroff": // which of the sectors that were being written survive: 0 or 1 each
+	case "poweroff": // one argument per dirty sector: 1 if it survives, 0 if not
 		s.d.Poweroff(func(int) int {
 			if len(td.CmdArgs) == 0 {
 				return 0
@@ -133,8 +133,8 @@ func (s *scripted) number(text string) int64 {
 	return n
 }
 
-// save takes "state=(term,vote,commit)" and entries "index/term", "index/term=data" or, for a configuration change,
-// "index/term=(conf,data)".
+// save accepts "state=(term,vote,commit)" and entries written as "index/term", "index/term=data" or, for a
+// configuration change, "index/term=(conf,data)".
 func (s *scripted) save(td *datadriven.TestData) (string, error) {
 	must, err := s.w.Save(s.saved(td))
 	return fmt.Sprintf("must sync: %v\n", must), err

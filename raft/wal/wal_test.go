@@ -11,7 +11,7 @@ import (
 	"etcdscope/raft"
 )
 
-// TestCloneDiverges: a clone and its original go on independently, each on its own disk.
+// TestCloneDiverges checks that a WAL and its clone are independent.
 func TestCloneDiverges(t *testing.T) {
 	d := disk.New()
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{SegmentSize: 300})
@@ -43,7 +43,7 @@ func TestCloneDiverges(t *testing.T) {
 	}
 }
 
-// TestRecords: the ring holds the last 64 records, also after Open, and fewer when there are fewer.
+// TestRecords checks that Records returns up to the last 64 records, including after Open.
 func TestRecords(t *testing.T) {
 	d := disk.New()
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{})
@@ -76,7 +76,7 @@ func TestRecords(t *testing.T) {
 	}
 }
 
-// TestSaveDoesNotAllocate: the simulation saves a hundred thousand times per second.
+// TestSaveDoesNotAllocate guards a hot path: the simulation calls Save about 100,000 times per second.
 func TestSaveDoesNotAllocate(t *testing.T) {
 	d := disk.New()
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{})
@@ -91,7 +91,7 @@ func TestSaveDoesNotAllocate(t *testing.T) {
 		check(t, d.CompleteSync(d.BeginSync()))
 	}
 	save()
-	if allocs := testing.AllocsPerRun(1000, save); allocs > 0.1 { // a chunk of the disk now and then
+	if allocs := testing.AllocsPerRun(1000, save); allocs > 0.1 { // the disk occasionally allocates a chunk
 		t.Errorf("%.2f allocations per save", allocs)
 	}
 	if files := d.Files(); len(files) != 1 || files[0].Size != SegmentSizeBytes || d.Bytes() > 256<<10 {
@@ -99,7 +99,7 @@ func TestSaveDoesNotAllocate(t *testing.T) {
 	}
 }
 
-// TestUnchangedWritesNothing: neither nil nor the hard state that is there already makes a record.
+// TestUnchangedWritesNothing checks that a nil or unchanged HardState writes no record.
 func TestUnchangedWritesNothing(t *testing.T) {
 	d := disk.New()
 	w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{})
@@ -115,7 +115,7 @@ func TestUnchangedWritesNothing(t *testing.T) {
 	}
 }
 
-// failing is a disk whose operations fail after a number of them.
+// failing is a disk that fails after a given number of operations.
 type failing struct {
 	*disk.Disk
 	left int
@@ -156,7 +156,7 @@ func (f *failing) ReadFile(name string) ([]byte, error) {
 	return p, errors.Join(f.use(), err)
 }
 
-// TestDiskErrors: whichever operation of the disk fails, the caller hears of it.
+// TestDiskErrors checks that an error from any disk operation reaches the caller.
 func TestDiskErrors(t *testing.T) {
 	life := func(d Disk) error {
 		w, err := Create(d, Metadata{NodeID: 1, ClusterID: 2}, Options{SegmentSize: 100})
@@ -193,7 +193,7 @@ func TestDiskErrors(t *testing.T) {
 	}
 }
 
-// TestNotExist: the error for a directory without a WAL can be told from damage.
+// TestNotExist checks that a missing WAL can be distinguished from a damaged one.
 func TestNotExist(t *testing.T) {
 	d := disk.New()
 	check(t, d.Create("0000000000000000-0000000000000000.wal.broken"))
@@ -203,7 +203,7 @@ func TestNotExist(t *testing.T) {
 	}
 }
 
-// TestRecordTypes: the names that a learner reads.
+// TestRecordTypes checks the user-visible names of the record types.
 func TestRecordTypes(t *testing.T) {
 	for kind, want := range []string{"unknown", "metadata", "entry", "state", "crc", "snapshot", "unknown"} {
 		if got := RecordType(kind).String(); got != want {

@@ -10,7 +10,7 @@ import (
 	"etcdscope/cluster/disk"
 )
 
-// walked lists what Walk finds on a disk, one line a record.
+// walked returns the records that Walk visits, one per line.
 func walked(t testing.TB, d Disk) string {
 	var b strings.Builder
 	check(t, Walk(d, func(r *Record) error {
@@ -37,7 +37,7 @@ func walked(t testing.TB, d Disk) string {
 	return b.String()
 }
 
-// TestUnpadded reads the log of an etcd 2, whose frames have no padding: it is intact, and holds the same records.
+// TestUnpadded checks that a WAL without frame padding, as written by etcd 2, yields the same records.
 func TestUnpadded(t *testing.T) {
 	old, golden := disk.New(), disk.New()
 	writeGolden(t, golden)
