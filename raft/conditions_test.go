@@ -3,12 +3,32 @@ package raft
 import "fmt"
 
 var conditionNames = [NumConditions]string{
-	IfCommitted: "committed", IfInLog: "in_log", IfLeaderKnown: "follows", IfLeaderCommit: "told_commit", IfReplicated: "stored",
-	IfReplicatedOutgoing: "stored_before", IfCurrentTerm: "own_term", IfCommitPending: "counted", IfLeader: "leads", IfVoter: "voter",
-	IfTimeout: "timeout", IfCandidate: "stands", IfPreCandidate: "asks_first", IfVoteQuorum: "votes", IfVoteQuorumOutgoing: "votes_before",
-	IfPreVoteQuorum: "pre_votes", IfPreVoteQuorumOutgoing: "pre_votes_before", IfElectionWon: "real_vote", IfTermNotStale: "term_new",
-	IfTransfer: "handed_over", IfNoLeader: "leaderless", IfLeaseExpired: "leader_silent", IfNotVoted: "vote_free",
-	IfNoLeaderInTerm: "nobody_leads", IfLogTerm: "log_term", IfLogLength: "log_length",
+	IfCommitted:             "committed",
+	IfInLog:                 "in_log",
+	IfLeaderKnown:           "leader_known",
+	IfLeaderCommit:          "leader_commit",
+	IfReplicated:            "replicated",
+	IfReplicatedOutgoing:    "replicated_outgoing",
+	IfCurrentTerm:           "current_term",
+	IfCommitPending:         "commit_pending",
+	IfLeader:                "leader",
+	IfVoter:                 "voter",
+	IfTimeout:               "timeout",
+	IfCandidate:             "candidate",
+	IfPreCandidate:          "pre_candidate",
+	IfVoteQuorum:            "vote_quorum",
+	IfVoteQuorumOutgoing:    "vote_quorum_outgoing",
+	IfPreVoteQuorum:         "pre_vote_quorum",
+	IfPreVoteQuorumOutgoing: "pre_vote_quorum_outgoing",
+	IfElectionWon:           "election_won",
+	IfTermNotStale:          "term_not_stale",
+	IfTransfer:              "transfer",
+	IfNoLeader:              "no_leader",
+	IfLeaseExpired:          "lease_expired",
+	IfNotVoted:              "not_voted",
+	IfNoLeaderInTerm:        "no_leader_in_term",
+	IfLogTerm:               "log_term",
+	IfLogLength:             "log_length",
 }
 
 // String formats the check compactly, such as "true replicated n=2 of=3 need=2".

@@ -116,7 +116,7 @@ func TestConfStateAgainstEtcd(t *testing.T) {
 			ours = next
 			config := raft.Config{ID: 1, ElectionTick: 10, HeartbeatTick: 1}
 			if _, err := raft.New(config, raft.Persisted{Snapshot: raft.SnapshotMeta{Conf: ours}}); err != nil {
-				t.Fatalf("%v is refused: %v", ours, err)
+				t.Fatalf("%v is rejected: %v", ours, err)
 			}
 		}
 	})

@@ -52,7 +52,7 @@ func (c Config) Validate() error {
 	var problems []error
 	wrong := func(format string, args ...any) { problems = append(problems, fmt.Errorf(format, args...)) }
 	if c.ID == None {
-		wrong("ID is 0, which means no member: give every member its own number from 1")
+		wrong("ID is 0, which means no member: each member needs a unique nonzero ID")
 	}
 	if c.HeartbeatTick < 1 {
 		wrong("HeartbeatTick is %d ticks: it must be at least 1", c.HeartbeatTick)
@@ -67,7 +67,7 @@ func (c Config) Validate() error {
 		wrong("MaxInflightBytes is %d: it must not be below MaxSizePerMsg (%d)", c.MaxInflightBytes, c.MaxSizePerMsg)
 	}
 	if c.ReadOnly == ReadOnlyLeaseBased && !c.CheckQuorum {
-		wrong("ReadOnlyLease needs CheckQuorum: without it a leader that nobody hears never stops answering")
+		wrong("ReadOnlyLeaseBased requires CheckQuorum: otherwise an isolated leader serves reads forever")
 	}
 	return errors.Join(problems...)
 }
@@ -143,10 +143,10 @@ func (c ConfState) problems() []error {
 	var problems []error
 	check := func(name string, ids []ID) {
 		if !slices.IsSorted(ids) || len(slices.Compact(slices.Clone(ids))) != len(ids) {
-			problems = append(problems, fmt.Errorf("%s %v must be sorted and without repetition", name, ids))
+			problems = append(problems, fmt.Errorf("%s %v must be sorted and free of duplicates", name, ids))
 		}
 		if slices.Contains(ids, None) {
-			problems = append(problems, fmt.Errorf("%s %v holds the number 0, which means no member", name, ids))
+			problems = append(problems, fmt.Errorf("%s %v contains the invalid ID 0", name, ids))
 		}
 	}
 	check("Voters", c.Voters)

@@ -10,22 +10,22 @@ import (
 )
 
 // TestNewReportsEveryProblem passes several invalid arguments to New at once.
-func TestNewNamesEveryProblem(t *testing.T) {
+func TestNewReportsEveryProblem(t *testing.T) {
 	entries := []raft.Entry{{Index: 1, Term: 1}, {Index: 3, Term: 1}}
 	_, err := raft.New(raft.Config{ElectionTick: 1, HeartbeatTick: 1, MaxInflight: -1}, raft.Persisted{
 		HardState: raft.HardState{Commit: 9}, Entries: entries, Applied: 7,
 		Snapshot: raft.SnapshotMeta{Conf: raft.ConfState{Voters: []raft.ID{2, 1, 1}, Learners: []raft.ID{0, 2}}},
 	})
 	if err == nil {
-		t.Fatal("New took it all")
+		t.Fatal("New accepted invalid arguments")
 	}
 	for _, want := range []string{
 		"ID is 0", "ElectionTick is 1", "MaxInflight is -1", "Voters [2 1 1] must be sorted",
-		"Learners [0 2] holds the number 0", "member 2 is in Learners and votes",
+		"Learners [0 2] contains the invalid ID 0", "member 2 is in Learners and votes",
 		"entry 3 of term 1 follows entry 1", "commit index is 9", "entry 7 is applied",
 	} {
 		if !strings.Contains(err.Error(), want) {
-			t.Errorf("the error does not say %q:\n%v", want, err)
+			t.Errorf("the error does not contain %q:\n%v", want, err)
 		}
 	}
 }
@@ -83,12 +83,12 @@ func TestWhyInJointConfiguration(t *testing.T) {
 		ID: 1, Role: raft.Candidate, Term: 3, Conf: conf,
 		Votes: []raft.Vote{{ID: 1, Granted: true}, {ID: 2, Granted: true}, {ID: 4, Granted: false}},
 	}
-	if got := raft.WhyNotLeader(&candidate); !has(got, "true votes n=2 of=3 need=2") ||
-		!has(got, "false votes_before n=1 of=3 need=2") {
+	if got := raft.WhyNotLeader(&candidate); !has(got, "true vote_quorum n=2 of=3 need=2") ||
+		!has(got, "false vote_quorum_outgoing n=1 of=3 need=2") {
 		t.Errorf("WhyNotLeader = %v", got)
 	}
-	if got := raft.WhyNotCommitted(&leader, 1); !has(got, "true stored n=2 of=3 need=2") ||
-		!has(got, "false stored_before n=1 of=3 need=2") {
+	if got := raft.WhyNotCommitted(&leader, 1); !has(got, "true replicated n=2 of=3 need=2") ||
+		!has(got, "false replicated_outgoing n=1 of=3 need=2") {
 		t.Errorf("WhyNotCommitted = %v", got)
 	}
 }
@@ -98,7 +98,7 @@ func has(list []raft.ConditionCheck, text string) bool {
 }
 
 // TestCanWinWithSmallQuorum checks that a view counts votes like its node, even with SmallQuorum.
-func TestHalfMayWin(t *testing.T) {
+func TestCanWinWithSmallQuorum(t *testing.T) {
 	for _, small := range []bool{false, true} {
 		node, err := raft.New(raft.Config{
 			ID: 1, ElectionTick: 10, HeartbeatTick: 1, Rules: raft.Switches{SmallQuorum: small, StayCandidate: true},
@@ -121,7 +121,7 @@ func TestHalfMayWin(t *testing.T) {
 }
 
 // TestSameInputsSameTrace checks determinism by running one script twice.
-func TestSameInputsSameFacts(t *testing.T) {
+func TestSameInputsSameTrace(t *testing.T) {
 	play := func() string {
 		e := newEnv()
 		for _, line := range []string{
@@ -133,7 +133,7 @@ func TestSameInputsSameFacts(t *testing.T) {
 		return e.out.String()
 	}
 	if first := play(); first != play() || !strings.Contains(first, "leader") {
-		t.Error("the same inputs gave different facts, or no leader at all")
+		t.Error("the same inputs gave different traces, or no leader at all")
 	}
 }
 

@@ -7,8 +7,8 @@ import (
 
 // Errors for configuration changes that cannot be applied. etcd panics in the same cases.
 var (
-	errAlreadyJoint  = errors.New("the configuration is joint already")
-	errNotJoint      = errors.New("the configuration is not joint, there is nothing to leave")
+	errAlreadyJoint  = errors.New("the configuration is already joint")
+	errNotJoint      = errors.New("cannot leave a configuration that is not joint")
 	errSimpleInJoint = errors.New("a joint configuration must be left before anything else changes")
 	errNoVoters      = errors.New("no voter would be left")
 	errManyVoters    = errors.New("several voters change at once without a joint configuration")

@@ -26,12 +26,12 @@ var divergences = []struct {
 	{"They share one round", waitingReadsShare},
 	{"When the configuration changes, the answers to a read round", readsCountedAgain},
 	{"A leader that is the only voter waits", singletonReads},
-	{"A configuration change that a snapshot has overtaken", overtakenChange},
+	{"A configuration change that a snapshot has overtaken", supersededChange},
 	{"A configuration change that is impossible", impossibleChange},
-	{"A configuration change that has to wait", refusedChange},
+	{"A configuration change that has to wait", rejectedChange},
 	{"A pre-vote that is asked for by hand", preVoteByHand},
-	{"A leadership transfer is passed on", transferPassedOn},
-	{"A leader asks a follower once a heartbeat", refusesWhatItHas},
+	{"A leadership transfer is passed on", transferForwarded},
+	{"A leader asks a follower once a heartbeat", repeatedRejection},
 }
 
 // TestDivergences checks that docs/DIVERGENCE.md matches the table, and runs the tests.
@@ -140,8 +140,8 @@ func impossibleMessage(t *testing.T) {
 	if !panics(func() { p.step(heartbeat(1, 9)) }) {
 		t.Error("etcd does not panic")
 	}
-	facts := p.node.TakeTrace()
-	if last := facts[len(facts)-1]; last.Kind != raft.TraceViolation || p.node.View().Commit != 0 {
+	trace := p.node.TakeTrace()
+	if last := trace[len(trace)-1]; last.Kind != raft.TraceViolation || p.node.View().Commit != 0 {
 		t.Errorf("commit %d after %s", p.node.View().Commit, last)
 	}
 }
@@ -169,7 +169,7 @@ func waitingReadsLost(t *testing.T) {
 	p.acknowledge()
 	p.step(raft.Message{Type: raft.MsgHeartbeatResp, Term: 3, Context: 7})
 	if len(p.ours.reads) != 0 || len(p.theirs.reads) != 1 {
-		t.Errorf("%d reads are answered by the next leader, in etcd %d", len(p.ours.reads), len(p.theirs.reads))
+		t.Errorf("%d reads are served by the next leader, in etcd %d", len(p.ours.reads), len(p.theirs.reads))
 	}
 }
 
@@ -203,7 +203,7 @@ func readsCountedAgain(t *testing.T) {
 	p.readIndex(5)
 	p.apply()
 	if len(p.ours.reads) != 1 || len(p.theirs.reads) != 0 {
-		t.Errorf("%d reads are answered when only n1 is left, in etcd %d", len(p.ours.reads), len(p.theirs.reads))
+		t.Errorf("%d reads are served when only n1 is left, in etcd %d", len(p.ours.reads), len(p.theirs.reads))
 	}
 }
 
@@ -218,12 +218,12 @@ func singletonReads(t *testing.T) {
 		p.readIndex(1)
 		p.look()
 		if len(p.ours.reads) != asInt(asEtcd) || len(p.theirs.reads) != 1 {
-			t.Errorf("SingletonReads %v: %d reads are answered, in etcd %d", asEtcd, len(p.ours.reads), len(p.theirs.reads))
+			t.Errorf("SingletonReads %v: %d reads are served, in etcd %d", asEtcd, len(p.ours.reads), len(p.theirs.reads))
 		}
 	}
 }
 
-func overtakenChange(t *testing.T) {
+func supersededChange(t *testing.T) {
 	p := newPair(t, raft.Persisted{}, nil)
 	p.step(raft.Message{
 		Type: raft.MsgSnap, Term: 1, Snapshot: &raft.Snapshot{Meta: raft.SnapshotMeta{Index: 5, Term: 1, Conf: confOf(4, 0)}},
@@ -246,7 +246,7 @@ func impossibleChange(t *testing.T) {
 	}
 }
 
-func refusedChange(t *testing.T) {
+func rejectedChange(t *testing.T) {
 	p := newPair(t, raft.Persisted{}, nil)
 	p.lead()
 	p.propose(parseConf([]string{"v4"}))
@@ -273,7 +273,7 @@ func preVoteByHand(t *testing.T) {
 	}
 }
 
-func transferPassedOn(t *testing.T) {
+func transferForwarded(t *testing.T) {
 	p := newPair(t, raft.Persisted{}, nil)
 	p.step(heartbeat(1, 0))
 	m := raft.Message{Type: raft.MsgTransferLeader, From: 3, To: 1, Term: 1}
@@ -288,7 +288,7 @@ func transferPassedOn(t *testing.T) {
 
 // repeatedRejection has a follower repeatedly reject entries that it has acknowledged, as if restored from an old
 // backup.
-func refusesWhatItHas(t *testing.T) {
+func repeatedRejection(t *testing.T) {
 	p := newPair(t, raft.Persisted{}, nil)
 	p.lead()
 	p.acknowledge()
@@ -301,11 +301,11 @@ func refusesWhatItHas(t *testing.T) {
 	refuses(1) // treated as a stale response
 	for range 5 {
 		if refuses(1); len(p.ours.sent) != 0 || len(p.theirs.sent) != 1 {
-			t.Errorf("one more refusal brings %q, in etcd %q", p.ours.sent, p.theirs.sent)
+			t.Errorf("another rejection sends %q, in etcd %q", p.ours.sent, p.theirs.sent)
 		}
 	}
 	p.step(raft.Message{Type: raft.MsgHeartbeatResp, Term: 1})
 	if len(p.ours.sent) != 1 || len(p.theirs.sent) != 1 {
-		t.Errorf("a heartbeat's answer brings %q, in etcd %q", p.ours.sent, p.theirs.sent)
+		t.Errorf("a heartbeat response sends %q, in etcd %q", p.ours.sent, p.theirs.sent)
 	}
 }

@@ -18,14 +18,14 @@ type env struct {
 	quiet   bool // suppress trace events
 	mute    bool // suppress all output
 	out     strings.Builder
-	guard   *guard
+	checker *checker
 	counts  map[string]int      // statistics of sent messages
 	off     []string            // rules to disable in addition to the script's
 	rules   map[*raft.Rule]bool // rules cited so far
 }
 
 func newEnv() *env {
-	return &env{rules: map[*raft.Rule]bool{}, guard: newGuard(), counts: map[string]int{}}
+	return &env{rules: map[*raft.Rule]bool{}, checker: newChecker(), counts: map[string]int{}}
 }
 
 func (e *env) printf(format string, args ...any) {
@@ -42,8 +42,8 @@ func (e *env) add(cfg raft.Config, p raft.Persisted) error {
 		return err
 	}
 	e.members = append(e.members, m)
-	e.guard.members = e.members
-	e.guard.restarted(m)
+	e.checker.members = e.members
+	e.checker.restarted(m)
 	return nil
 }
 
@@ -57,7 +57,7 @@ func (e *env) settle() {
 // settleOne is like settle for a single member.
 func (e *env) settleOne(m *member) {
 	if !m.down {
-		e.printFacts(m)
+		e.printTrace(m)
 		e.effects(m)
 	}
 }
@@ -66,7 +66,7 @@ func (e *env) settleOne(m *member) {
 func (e *env) effects(m *member) {
 	for readys := 0; e.drain(m); readys++ {
 		if readys == 1000 {
-			e.guard.breaks("Livelock", "n%d has effects without end", m.cfg.ID)
+			e.checker.violatef("Livelock", "n%d has effects without end", m.cfg.ID)
 			return
 		}
 	}
@@ -78,7 +78,7 @@ func (e *env) drain(m *member) bool {
 	}
 	rd, ok := m.node.Ready()
 	if ok {
-		e.guard.handedOut(m, rd)
+		e.checker.checkReady(m, rd)
 		if rd.Snapshot != nil {
 			m.images[rd.Snapshot.Meta.Index] = imageIn(rd.Snapshot)
 		}
@@ -97,19 +97,19 @@ func (e *env) drain(m *member) bool {
 	}
 	e.durable(m, len(m.queue))
 	e.apply(m, len(m.pending))
-	e.printFacts(m)
+	e.printTrace(m)
 	return ok
 }
 
-func (e *env) printFacts(m *member) { e.told(m, m.node.TakeTrace()) }
+func (e *env) printTrace(m *member) { e.recordTrace(m, m.node.TakeTrace()) }
 
 // recordTrace passes trace events to the checker and prints them.
-func (e *env) told(m *member, facts []raft.TraceEvent) {
-	e.guard.observe(m, facts)
+func (e *env) recordTrace(m *member, trace []raft.TraceEvent) {
+	e.checker.observe(m, trace)
 	if e.mute {
 		return
 	}
-	for _, f := range facts {
+	for _, f := range trace {
 		e.rules[f.Rule] = true
 		if !e.quiet {
 			e.printf("n%d %v", m.cfg.ID, f)
@@ -137,17 +137,17 @@ func (e *env) durable(m *member, count int) {
 	for _, rd := range m.queue[:count] {
 		before := m.disk.HardState
 		m.persist(rd)
-		e.guard.persisted(m, before)
+		e.checker.persisted(m, before)
 		if rd.Snapshot != nil {
-			e.guard.restored(m)
+			e.checker.restored(m)
 			e.printf("n%d: install snapshot %d", m.cfg.ID, rd.Snapshot.Meta.Index)
 		}
 		for _, msg := range rd.AfterSync {
-			e.guard.promised(m, msg)
+			e.checker.checkPersistedBeforeSend(m, msg)
 		}
 	}
 	m.node.Durable(m.queue[count-1].Seq)
-	e.printFacts(m)
+	e.printTrace(m)
 	for _, rd := range m.queue[:count] {
 		e.sendAll(m, rd.AfterSync)
 	}
@@ -162,12 +162,12 @@ func (e *env) apply(m *member, count int) {
 		before := m.at
 		entry := m.apply()
 		applied = entry.Index
-		e.guard.applied(m, entry, before)
+		e.checker.applied(m, entry, before)
 		if !e.mute {
 			e.printf("n%d: apply %s", m.cfg.ID, entryText(entry))
 		}
 		if entry.Type != raft.EntryNormal {
-			e.printFacts(m)
+			e.printTrace(m)
 		}
 		count--
 	}
@@ -204,9 +204,9 @@ func (e *env) deliver(i int) {
 	if err := to.node.Step(msg); err != nil {
 		e.printf("n%d: %v", to.cfg.ID, err)
 	}
-	facts := to.node.TakeTrace()
-	e.guard.reasons(to, &before, msg, facts)
-	e.told(to, facts)
+	trace := to.node.TakeTrace()
+	e.checker.reasons(to, &before, msg, trace)
+	e.recordTrace(to, trace)
 	e.effects(to)
 }
 
@@ -215,7 +215,7 @@ func (e *env) crash(m *member) {
 	if m.down {
 		return
 	}
-	e.guard.crashed(m)
+	e.checker.crashed(m)
 	m.down, m.queue, m.pending = true, nil, nil
 }
 
@@ -226,7 +226,7 @@ func (e *env) restart(m *member, kept raft.Index) error {
 	if err := m.boot(min(kept, m.at.Index)); err != nil {
 		return err
 	}
-	e.guard.restarted(m)
+	e.checker.restarted(m)
 	e.settleOne(m)
 	return nil
 }
@@ -252,7 +252,7 @@ func (e *env) stabilize(ids []int) {
 			again = true
 		}
 		if delivered > 20000 {
-			e.guard.breaks("Livelock", "messages without end")
+			e.checker.violatef("Livelock", "messages without end")
 			return
 		}
 	}

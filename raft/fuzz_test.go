@@ -5,25 +5,25 @@ import "strconv"
 // fuzz gives random inputs to random members. Messages are dropped, duplicated and reordered, and disks and state
 // machines lag arbitrarily. The fault rate depends on the seed.
 func fuzz(s *sim) {
-	faults := []int{0, 3, 10, 30}[s.luck.below(4)]
-	calm := []int{0, 2, 5, 12}[s.luck.below(4)]
-	unrest := []int{1, 2, 4, 10}[s.luck.below(4)]
+	faults := []int{0, 3, 10, 30}[s.rand.below(4)]
+	calm := []int{0, 2, 5, 12}[s.rand.below(4)]
+	unrest := []int{1, 2, 4, 10}[s.rand.below(4)]
 	for range 1500 {
 		if s.over() {
 			return
 		}
 		m := s.any()
 		if m.down {
-			if s.luck.oneIn(10) {
-				s.on(m, "restart", s.luck.below(int(m.at.Index)+1))
+			if s.rand.oneIn(10) {
+				s.on(m, "restart", s.rand.below(int(m.at.Index)+1))
 			}
 			continue
 		}
-		switch dice := s.luck.below(100); {
+		switch dice := s.rand.below(100); {
 		case dice < calm:
 			s.settleSome()
 		case dice < calm+unrest:
-			s.unrest(m)
+			s.disrupt(m)
 		case dice < 50:
 			for range min(3, len(s.flight)) {
 				s.fuzzMessage(faults)
@@ -40,7 +40,7 @@ func fuzz(s *sim) {
 			s.read(m)
 		case dice < 98:
 			s.rare(m)
-		case s.luck.below(60) < faults:
+		case s.rand.below(60) < faults:
 			s.on(m, "crash")
 		}
 	}
@@ -48,7 +48,7 @@ func fuzz(s *sim) {
 
 // some makes a disk or a state machine do a random part of its pending work.
 func (s *sim) some(m *member, verb string, all int) {
-	if count := s.luck.below(all + 1); count > 0 {
+	if count := s.rand.below(all + 1); count > 0 {
 		s.on(m, verb, count)
 	}
 }
@@ -56,11 +56,11 @@ func (s *sim) some(m *member, verb string, all int) {
 // propose makes proposals on the leader or on a random member.
 func (s *sim) propose() {
 	m := s.any()
-	if leader := s.leader(); leader != nil && s.luck.oneIn(2) {
+	if leader := s.leader(); leader != nil && s.rand.oneIn(2) {
 		m = leader
 	}
-	for range 1 + s.luck.below(2)*s.luck.below(4) {
-		s.do("propose", strconv.Itoa(int(m.cfg.ID)), strconv.Itoa(s.luck.below(1000)))
+	for range 1 + s.rand.below(2)*s.rand.below(4) {
+		s.do("propose", strconv.Itoa(int(m.cfg.ID)), strconv.Itoa(s.rand.below(1000)))
 	}
 }
 
@@ -68,7 +68,7 @@ func (s *sim) propose() {
 func (s *sim) settleSome() {
 	line := []string{"stabilize"}
 	for i := range s.members {
-		if !s.luck.oneIn(3) {
+		if !s.rand.oneIn(3) {
 			line = append(line, strconv.Itoa(i+1))
 		}
 	}
@@ -76,8 +76,8 @@ func (s *sim) settleSome() {
 }
 
 // disrupt makes a member campaign, or drops the messages sent to it.
-func (s *sim) unrest(m *member) {
-	switch s.luck.below(4) {
+func (s *sim) disrupt(m *member) {
+	switch s.rand.below(4) {
 	case 0:
 		for i := range s.members {
 			if id := int(m.cfg.ID); i+1 != id {
@@ -98,10 +98,10 @@ func (s *sim) fuzzMessage(faults int) {
 		return
 	}
 	i := 0
-	if s.luck.below(100) < 2*faults {
-		i = s.luck.below(len(s.flight))
+	if s.rand.below(100) < 2*faults {
+		i = s.rand.below(len(s.flight))
 	}
-	switch dice := s.luck.below(100); {
+	switch dice := s.rand.below(100); {
 	case dice < faults:
 		s.message("drop", i)
 	case dice < 2*faults:
@@ -113,20 +113,20 @@ func (s *sim) fuzzMessage(faults int) {
 
 // rare performs an infrequent operator or driver action.
 func (s *sim) rare(m *member) {
-	other := 1 + s.luck.below(len(s.members))
-	if s.wild && s.luck.oneIn(4) {
+	other := 1 + s.rand.below(len(s.members))
+	if s.keepGoing && s.rand.oneIn(4) {
 		s.changeRule(m)
 		return
 	}
-	switch dice := s.luck.below(16); {
+	switch dice := s.rand.below(16); {
 	case dice == 0:
 		s.on(m, "clone")
 	case dice == 1:
-		s.on(m, "timer", 1+s.luck.below(10))
+		s.on(m, "timer", 1+s.rand.below(10))
 	case dice == 2:
 		s.on(m, "unreachable", other)
 	case dice == 3:
-		s.on(m, []string{"arrived", "failed"}[s.luck.below(2)], other)
+		s.on(m, []string{"arrived", "failed"}[s.rand.below(2)], other)
 	case dice == 4:
 		s.on(m, "forget")
 	case dice < 7:
@@ -135,7 +135,7 @@ func (s *sim) rare(m *member) {
 	case dice == 7:
 		s.on(m, "transfer", other)
 	case dice < 12:
-		s.on(m, "compact", s.luck.below(int(m.at.Index)+1))
+		s.on(m, "compact", s.rand.below(int(m.at.Index)+1))
 	default:
 		s.changeConf(m)
 	}
@@ -143,6 +143,6 @@ func (s *sim) rare(m *member) {
 
 // changeRule toggles one rule on one running member.
 func (s *sim) changeRule(m *member) {
-	change := switches[s.luck.below(len(switches))]
+	change := switches[s.rand.below(len(switches))]
 	s.do("rule", change.Name, []string{"off", "on"}[asInt(*change.Off(&m.cfg.Rules))], strconv.Itoa(int(m.cfg.ID)))
 }

@@ -57,7 +57,7 @@ func TestInteraction(t *testing.T) {
 		}
 	})
 	for _, s := range switches {
-		script := readEnding(t, "switches", s.Name)
+		script := readScenario(t, "switches", s.Name)
 		for _, off := range []bool{false, true} {
 			for r := range script.play(off).rules {
 				seen[r] = true
@@ -105,7 +105,7 @@ func (e *env) run(args []string) {
 	case "rule":
 		e.setRule(args[1], args[2] == "off", numberAt(args, 3, 0))
 	case "broken":
-		for _, what := range e.guard.broken {
+		for _, what := range e.checker.violations {
 			e.printf("%s", what)
 		}
 	case "mark":
@@ -159,7 +159,7 @@ func (e *env) runOn(m *member, args []string) {
 		err = m.node.Propose([]byte(args[2]))
 	case "read":
 		for _, context := range numbers(args[2:]) {
-			e.guard.readBegins(uint64(context))
+			e.checker.readBegins(uint64(context))
 			err = m.node.ReadIndex(uint64(context))
 		}
 	case "durable":
@@ -186,9 +186,9 @@ func (e *env) inspect(m *member, args []string, number int) error {
 		m.disk = diskOfTerms(v.Conf, args[2:])
 		return e.restart(m, 0)
 	case "why-committed":
-		e.conjuncts(raft.WhyNotCommitted(&v, raft.Index(number)))
+		e.printConditions(raft.WhyNotCommitted(&v, raft.Index(number)))
 	case "why-leader":
-		e.conjuncts(raft.WhyNotLeader(&v))
+		e.printConditions(raft.WhyNotLeader(&v))
 	case "compact", "snapshot":
 		m.snapshot()
 		if args[0] == "compact" {
@@ -204,7 +204,7 @@ func (e *env) inspect(m *member, args []string, number int) error {
 		if candidate.Role == raft.Candidate {
 			request.Term--
 		}
-		e.conjuncts(raft.WhyVoteRejected(&v, request))
+		e.printConditions(raft.WhyVoteRejected(&v, request))
 	case "lose": // remove the last entries from the disk
 		m.disk.Entries = slices.Clip(m.disk.Entries[:len(m.disk.Entries)-number])
 	case "raw-compact":
@@ -249,7 +249,7 @@ func diskOfTerms(conf raft.ConfState, args []string) raft.Persisted {
 	return p
 }
 
-func (e *env) conjuncts(list []raft.ConditionCheck) {
+func (e *env) printConditions(list []raft.ConditionCheck) {
 	for _, c := range list {
 		e.printf("%v", c)
 	}

@@ -13,13 +13,13 @@ import (
 // disturb provokes situations that are rare in a healthy cluster: diverging logs, competing candidates and very late
 // responses.
 func (s *lockstep) disturb(m *lockMember) {
-	switch s.luck.below(7) {
+	switch s.rand.below(7) {
 	case 0, 1:
 		s.campaign(m)
 	case 4, 5:
 		s.compact(m)
 	case 2:
-		s.island = s.luck.below(1 << len(s.members))
+		s.island = s.rand.below(1 << len(s.members))
 		s.note("partition %b", s.island)
 	case 3:
 		s.note("backlog: what n%d sent comes last", m.cfg.ID)
@@ -41,8 +41,8 @@ func asInt(b bool) int {
 
 // rare performs an infrequent operator or driver action.
 func (s *lockstep) rare(m *lockMember) {
-	other := raft.ID(1 + s.luck.below(len(s.members)))
-	switch s.luck.below(16) {
+	other := raft.ID(1 + s.rand.below(len(s.members)))
+	switch s.rand.below(16) {
 	case 0:
 		s.campaign(m)
 	case 1, 2, 12, 13, 14:
@@ -60,7 +60,7 @@ func (s *lockstep) rare(m *lockMember) {
 		m.node.ReportUnreachable(other)
 		m.shadow.node.ReportUnreachable(uint64(other))
 	case 6, 7:
-		arrived := s.luck.below(2) == 0
+		arrived := s.rand.below(2) == 0
 		s.note("snapshot-report n%d n%d %v", m.cfg.ID, other, arrived)
 		m.node.ReportSnapshot(other, arrived)
 		status := etcd.SnapshotFinish
@@ -73,10 +73,10 @@ func (s *lockstep) rare(m *lockMember) {
 	case 10:
 		s.read(m)
 	case 11:
-		s.island = s.luck.below(2) * s.luck.below(1<<len(s.members))
+		s.island = s.rand.below(2) * s.rand.below(1<<len(s.members))
 		s.note("partition %b", s.island)
 	default:
-		if s.luck.below(100) < 5*s.faults {
+		if s.rand.below(100) < 5*s.faults {
 			s.note("crash n%d", m.cfg.ID)
 			m.down = true
 		}
@@ -97,13 +97,13 @@ func (s *lockstep) changeConf(m *lockMember) {
 	if !s.confs {
 		return
 	}
-	c := raft.ConfChange{Transition: raft.ConfChangeTransition(s.luck.below(3))}
-	for range s.luck.below(4) {
+	c := raft.ConfChange{Transition: raft.ConfChangeTransition(s.rand.below(3))}
+	for range s.rand.below(4) {
 		c.Changes = append(c.Changes, raft.ConfChangeSingle{
-			Type: raft.ConfChangeType(s.luck.below(4)), Node: raft.ID(s.luck.below(len(s.members) + 1)),
+			Type: raft.ConfChangeType(s.rand.below(4)), Node: raft.ID(s.rand.below(len(s.members) + 1)),
 		})
 	}
-	if len(c.Changes) < 2 && s.luck.below(2) == 0 {
+	if len(c.Changes) < 2 && s.rand.below(2) == 0 {
 		c.Transition, c.V1 = raft.TransitionAuto, len(c.Changes) == 1
 	}
 	s.note("conf n%d %v", m.cfg.ID, c)
@@ -126,18 +126,18 @@ func (s *lockstep) compact(m *lockMember) {
 	if len(m.states) == 0 {
 		return
 	}
-	at := s.luck.below(len(m.states))
+	at := s.rand.below(len(m.states))
 	meta := m.states[at]
 	v := m.node.View()
-	if s.luck.below(3) == 0 {
+	if s.rand.below(3) == 0 {
 		meta, at = m.states[len(m.states)-1], len(m.states)-1
 	}
 	if v.Snapshot != 0 || meta.Index > v.DurableIndex {
 		return
 	}
 	index := meta.Index
-	if s.luck.below(2) == 0 {
-		index = v.First + raft.Index(s.luck.below(int(meta.Index-v.First)+1))
+	if s.rand.below(2) == 0 {
+		index = v.First + raft.Index(s.rand.below(int(meta.Index-v.First)+1))
 	}
 	s.note("compact n%d snapshot %d discard %d", m.cfg.ID, meta.Index, index)
 	m.node.OfferSnapshot(meta)

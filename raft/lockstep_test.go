@@ -16,20 +16,20 @@ import (
 // lockstep is a cluster in which every member is shadowed by a node of etcd's Raft library. Messages are dropped,
 // duplicated and reordered, disks stall, and members crash and restart from disk.
 type lockstep struct {
-	t       *testing.T
-	luck    chance
-	members []*lockMember
-	flight  []raft.Message
-	history []string
-	confs   bool // whether to propose configuration changes
-	reads   uint64
-	faults  int  // fault rate in percent
-	calm    int  // percentage of steps that stabilize the cluster
-	unrest  int  // percentage of steps with elections, partitions and bursts of message loss
-	hunting bool // a rule is disabled, so a difference is expected
-	found   string
-	island  int // bit set of the members on one side of a partition
-	seen    map[string]int
+	t          *testing.T
+	rand       prng
+	members    []*lockMember
+	flight     []raft.Message
+	history    []string
+	confs      bool // whether to propose configuration changes
+	reads      uint64
+	faults     int  // fault rate in percent
+	calm       int  // percentage of steps that stabilize the cluster
+	disruption int  // percentage of steps with elections, partitions and bursts of message loss
+	hunting    bool // a rule is disabled, so a difference is expected
+	found      string
+	island     int // bit set of the members on one side of a partition
+	seen       map[string]int
 }
 
 // lockMember is a member with its shadow.
@@ -43,42 +43,42 @@ type lockMember struct {
 }
 
 func newLockstep(t *testing.T, seed int, off ...func(*raft.Switches) *bool) *lockstep {
-	s := &lockstep{t: t, luck: chance(seed)*104729 + 3, seen: map[string]int{}, hunting: len(off) > 0}
-	s.faults = []int{0, 2, 5, 20}[s.luck.below(4)]
-	s.calm = []int{0, 2, 10, 20}[s.luck.below(4)]
-	s.unrest = []int{0, 0, 3, 8}[s.luck.below(4)]
-	s.confs = s.luck.below(2) == 0
+	s := &lockstep{t: t, rand: prng(seed)*104729 + 3, seen: map[string]int{}, hunting: len(off) > 0}
+	s.faults = []int{0, 2, 5, 20}[s.rand.below(4)]
+	s.calm = []int{0, 2, 10, 20}[s.rand.below(4)]
+	s.disruption = []int{0, 0, 3, 8}[s.rand.below(4)]
+	s.confs = s.rand.below(2) == 0
 	cfg := raft.Config{
-		ElectionTick: 6, HeartbeatTick: 1, PreVote: s.luck.below(2) == 0, CheckQuorum: s.luck.below(2) == 0,
-		MaxInflight: 1 + s.luck.below(5), SingletonReads: true, StepDownOnRemoval: s.luck.below(2) == 0,
+		ElectionTick: 6, HeartbeatTick: 1, PreVote: s.rand.below(2) == 0, CheckQuorum: s.rand.below(2) == 0,
+		MaxInflight: 1 + s.rand.below(5), SingletonReads: true, StepDownOnRemoval: s.rand.below(2) == 0,
 		Timeout: func(id raft.ID, term raft.Term) int { return 6 + int(uint64(id)*31+uint64(term)*17)%6 },
 	}
-	if cfg.CheckQuorum && s.luck.below(4) == 0 {
+	if cfg.CheckQuorum && s.rand.below(4) == 0 {
 		cfg.ReadOnly = raft.ReadOnlyLeaseBased
 	}
-	if s.luck.below(3) == 0 {
-		cfg.MaxUncommittedSize = uint64(1 + s.luck.below(60))
+	if s.rand.below(3) == 0 {
+		cfg.MaxUncommittedSize = uint64(1 + s.rand.below(60))
 	}
-	cfg.Rules.ManyPendingChanges = s.luck.below(4) == 0
+	cfg.Rules.ManyPendingChanges = s.rand.below(4) == 0
 	for _, rule := range off {
 		*rule(&cfg.Rules) = true
 	}
 	switch {
-	case s.luck.below(3) == 0:
+	case s.rand.below(3) == 0:
 		cfg.OneEntryPerMsg = true
 	case !s.confs || cfg.Rules.ManyPendingChanges: // a rejected change is two bytes larger in etcd
-		cfg.MaxSizePerMsg = uint64(1 + s.luck.below(63))
+		cfg.MaxSizePerMsg = uint64(1 + s.rand.below(63))
 	}
-	if s.luck.below(3) == 0 && !s.confs {
-		cfg.MaxCommittedSizePerReady = uint64(1 + s.luck.below(100))
+	if s.rand.below(3) == 0 && !s.confs {
+		cfg.MaxCommittedSizePerReady = uint64(1 + s.rand.below(100))
 	}
-	if s.luck.below(2) == 0 && (cfg.OneEntryPerMsg || cfg.MaxSizePerMsg > 0) {
-		cfg.MaxInflightBytes = uint64(64 + s.luck.below(60))
+	if s.rand.below(2) == 0 && (cfg.OneEntryPerMsg || cfg.MaxSizePerMsg > 0) {
+		cfg.MaxInflightBytes = uint64(64 + s.rand.below(60))
 	}
-	conf := confOf(1+s.luck.below(5), s.luck.below(2))
+	conf := confOf(1+s.rand.below(5), s.rand.below(2))
 	spare := 0
 	if s.confs {
-		spare = s.luck.below(3)
+		spare = s.rand.below(3)
 	}
 	for i := range min(7, len(conf.Voters)+len(conf.Learners)+spare) {
 		cfg.ID = raft.ID(i + 1)
@@ -98,7 +98,7 @@ func (s *lockstep) start(m *lockMember) {
 	for kept < len(m.states) && m.states[kept].Index <= m.disk.HardState.Commit {
 		kept++
 	}
-	if m.states = m.states[:kept]; kept > 0 && s.luck.below(2) == 0 {
+	if m.states = m.states[:kept]; kept > 0 && s.rand.below(2) == 0 {
 		last := m.states[kept-1]
 		m.disk.Applied, m.disk.Conf, m.conf = last.Index, &last.Conf, last.Conf
 	} else {
@@ -123,18 +123,18 @@ func (s *lockstep) note(format string, args ...any) {
 }
 
 func (s *lockstep) step() {
-	m := s.members[s.luck.below(len(s.members))]
+	m := s.members[s.rand.below(len(s.members))]
 	if m.down {
-		if s.luck.below(8) == 0 {
+		if s.rand.below(8) == 0 {
 			s.note("restart n%d", m.cfg.ID)
 			s.start(m)
 		}
 		return
 	}
-	switch dice := s.luck.below(100); {
+	switch dice := s.rand.below(100); {
 	case dice < s.calm:
 		s.settle()
-	case dice < s.calm+s.unrest:
+	case dice < s.calm+s.disruption:
 		s.disturb(m)
 	case dice < 44:
 		for range min(2+3*len(s.members), len(s.flight)) {
@@ -145,11 +145,11 @@ func (s *lockstep) step() {
 		m.node.Tick()
 		m.shadow.node.Tick()
 	case dice < 76:
-		s.durable(m, len(m.queue)-s.luck.below(len(m.queue)+1)*s.luck.below(2))
+		s.durable(m, len(m.queue)-s.rand.below(len(m.queue)+1)*s.rand.below(2))
 	case dice < 86:
 		s.apply(m)
 	case dice < 95:
-		data := make([]byte, s.luck.below(40))
+		data := make([]byte, s.rand.below(40))
 		s.note("propose n%d %d bytes", m.cfg.ID, len(data))
 		s.sameError(m, m.node.Propose(data), m.shadow.node.Propose(data))
 	default:
@@ -181,16 +181,16 @@ func (s *lockstep) deliver() {
 		return
 	}
 	i := 0
-	if s.luck.below(4) == 0 {
-		i = s.luck.below(len(s.flight))
+	if s.rand.below(4) == 0 {
+		i = s.rand.below(len(s.flight))
 	}
 	msg := s.flight[i]
-	if s.luck.below(100) >= s.faults {
+	if s.rand.below(100) >= s.faults {
 		s.flight = slices.Delete(s.flight, i, i+1)
 	}
 	m := s.members[msg.To-1]
 	cut := s.island>>(msg.From-1)&1 != s.island>>(msg.To-1)&1
-	if m.down || cut || s.luck.below(100) < s.faults || msg.Type == raft.MsgReadIndex && !s.mayRead(m) {
+	if m.down || cut || s.rand.below(100) < s.faults || msg.Type == raft.MsgReadIndex && !s.mayRead(m) {
 		return
 	}
 	s.note("deliver %v", msg)
@@ -253,7 +253,7 @@ func (s *lockstep) apply(m *lockMember) {
 	if len(m.pending) == 0 || len(m.shadow.pending) == 0 {
 		return
 	}
-	index := min(m.pending[s.luck.below(len(m.pending))].Index,
+	index := min(m.pending[s.rand.below(len(m.pending))].Index,
 		raft.Index(m.shadow.pending[len(m.shadow.pending)-1].GetIndex()))
 	s.note("apply n%d up to %d", m.cfg.ID, index)
 	for len(m.pending) > 0 && m.pending[0].Index <= index {
@@ -282,7 +282,7 @@ func (s *lockstep) applyConf(m *lockMember, e raft.Entry) {
 	want, wrong := m.conf.Change(c)
 	conf, err := m.node.ApplyConfChange(c)
 	if (err == nil) != (wrong == nil) {
-		s.fail(m, fmt.Sprintf("ApplyConfChange says %v, Change says %v", err, wrong))
+		s.fail(m, fmt.Sprintf("ApplyConfChange returns %v, Change returns %v", err, wrong))
 	}
 	if err != nil {
 		s.note("conf-impossible n%d %v: %v", m.cfg.ID, c, err)
@@ -430,7 +430,7 @@ var noticedLate = map[string]int{
 }
 
 // TestLockstepDetectsDisabledRules checks that the comparison with etcd fails when a rule is disabled.
-func TestLockstepNotices(t *testing.T) {
+func TestLockstepDetectsDisabledRules(t *testing.T) {
 	names, noticed := strings.Fields(noticed), map[string]bool{}
 	for _, s := range switches {
 		first, late := noticedLate[s.Name]

@@ -84,7 +84,7 @@ func compareView(t *rapid.T, v *View, m modelLog) {
 		}
 	}
 	if _, ok := v.Entry(v.Last + 1); ok {
-		t.Fatalf("a view shows entry %d behind its end", v.Last+1)
+		t.Fatalf("a view shows entry %d after its end", v.Last+1)
 	}
 }
 
@@ -164,6 +164,6 @@ func TestCompactFreesMemory(t *testing.T) {
 		}
 	}
 	if cap(l.entries) > 100 || moved > 10_000 {
-		t.Errorf("room for %d entries behind 10, %d were moved", cap(l.entries), moved)
+		t.Errorf("capacity %d for 10 entries, %d were moved", cap(l.entries), moved)
 	}
 }

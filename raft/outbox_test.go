@@ -37,10 +37,10 @@ func TestOutboxSharesSafely(t *testing.T) {
 		}
 		for i := range taken {
 			if !slices.EqualFunc(taken[i], want[i], func(m Message, at Index) bool { return m.Index == at }) {
-				t.Fatalf("handed out %v, want %v", taken[i], want[i])
+				t.Fatalf("took %v, want %v", taken[i], want[i])
 			}
 			if cap(taken[i]) > len(taken[i]) {
-				t.Fatal("an append to what was handed out would reach into the queue")
+				t.Fatal("appending to the taken messages would overwrite the queue")
 			}
 		}
 	})

@@ -22,7 +22,7 @@ var sometimes = []string{
 	"leader commits what its own disk lacks",
 	"leader crashes in a joint configuration",
 	"leader crashes with entries that are not on its disk",
-	"promise of a term that the disk has left",
+	"vote or acknowledgement superseded on disk",
 	"read confirmed after a change of leaders",
 	"read confirmed at a follower",
 	"snapshot installed",
@@ -35,7 +35,7 @@ var sometimes = []string{
 func playSeed(g generator, seed int, off ...string) *sim {
 	s := newSim(seed, off...)
 	g.play(s)
-	if len(s.guard.broken) == 0 {
+	if len(s.checker.violations) == 0 {
 		s.do("recover")
 	}
 	return s
@@ -43,8 +43,9 @@ func playSeed(g generator, seed int, off ...string) *sim {
 
 // report describes a schedule's first violation, with a minimized script that reproduces it.
 func (s *sim) report(g generator, seed int) string {
-	name := s.guard.brokenNames()[0]
-	return fmt.Sprintf("%s seed %d: %s\n%s", g.name, seed, s.guard.broken[0], script(shrink(s.lines, name, s.off...)))
+	name := s.checker.violatedNames()[0]
+	return fmt.Sprintf("%s seed %d: %s\n%s", g.name, seed, s.checker.violations[0],
+		script(shrink(s.lines, name, s.off...)))
 }
 
 // TestRandomSchedules searches for a schedule that violates an invariant.
@@ -58,18 +59,18 @@ func TestRandomSchedules(t *testing.T) {
 		elections, commits, reads, lines := 0, 0, 0, 0
 		for seed := first; seed < first+seeds/len(generators); seed++ {
 			s := playSeed(g, seed)
-			if len(s.guard.broken) > 0 {
+			if len(s.checker.violations) > 0 {
 				t.Fatal(s.report(g, seed))
 			}
-			elections += len(s.guard.leaders)
-			commits += int(s.guard.last())
-			reads += s.guard.answered
+			elections += len(s.checker.leaders)
+			commits += int(s.checker.last())
+			reads += s.checker.answered
 			lines += len(s.lines)
-			for what, n := range s.guard.often {
+			for what, n := range s.checker.coverage {
 				often[what] += n
 			}
 		}
-		t.Logf("%s: %d commands, %d elections, %d committed entries, %d reads answered",
+		t.Logf("%s: %d commands, %d elections, %d committed entries, %d reads served",
 			g.name, lines, elections, commits, reads)
 		if elections < seeds || commits < 4*seeds || reads < seeds/2 {
 			t.Error("the schedules do too little to test anything")
@@ -91,17 +92,17 @@ func TestNothingCrashesWithoutRules(t *testing.T) {
 	first, seeds := int(effort.Seed()), effort.Pick(1, 4, 16)*len(switches)
 	broken := 0
 	for seed := first; seed < first+seeds; seed++ {
-		luck := chance(seed)
+		luck := prng(seed)
 		off := []string{switches[seed%len(switches)].Name}
 		for range luck.below(3) {
 			off = append(off, switches[luck.below(len(switches))].Name)
 		}
 		s := newSim(seed, off...)
-		s.wild = true
+		s.keepGoing = true
 		fuzz(s)
-		broken += min(1, len(s.guard.broken))
+		broken += min(1, len(s.checker.violations))
 	}
-	if t.Logf("%d of %d schedules broke something", broken, seeds); broken < seeds/3 {
-		t.Error("hardly anything was broken: the switches do nothing")
+	if t.Logf("%d of %d schedules violated an invariant", broken, seeds); broken < seeds/3 {
+		t.Error("too few violations: the switches have no effect")
 	}
 }

@@ -26,9 +26,9 @@ func (e *env) recover() {
 	switch leader := e.leader(); {
 	case wrong == "":
 	case leader != nil && leader.node.View().Commit < leader.node.View().Last:
-		e.guard.breaks("QuietRecovery", "%s", wrong)
+		e.checker.violatef("QuietRecovery", "%s", wrong)
 	default:
-		e.guard.breaks("Recovery", "%s", wrong)
+		e.checker.violatef("Recovery", "%s", wrong)
 	}
 }
 
@@ -37,7 +37,7 @@ func (e *env) recover() {
 func (e *env) catchesUp() (wrong string) {
 	for range recoveryTicks {
 		e.ticks(1)
-		if wrong = e.disagreement(); wrong == "" || len(e.guard.broken) > 0 {
+		if wrong = e.disagreement(); wrong == "" || len(e.checker.violations) > 0 {
 			return wrong
 		}
 		leader := e.leader()
@@ -59,7 +59,7 @@ func (e *env) catchesUp() (wrong string) {
 func (e *env) leader() (leader *member) {
 	term := raft.Term(0)
 	for _, m := range e.members {
-		if v := e.guard.seen[m.cfg.ID]; v != nil && !m.down && v.Role == raft.Leader && v.Term > term {
+		if v := e.checker.seen[m.cfg.ID]; v != nil && !m.down && v.Role == raft.Leader && v.Term > term {
 			leader, term = m, v.Term
 		}
 	}

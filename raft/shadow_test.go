@@ -276,7 +276,8 @@ func progressText(p raft.Progress) string {
 
 func etcdProgressText(p *tracker.Progress) string {
 	states := [...]raft.ProgressState{
-		tracker.StateProbe: raft.StateProbe, tracker.StateReplicate: raft.StateReplicate, tracker.StateSnapshot: raft.StateSnapshot,
+		tracker.StateProbe: raft.StateProbe, tracker.StateReplicate: raft.StateReplicate,
+		tracker.StateSnapshot: raft.StateSnapshot,
 	}
 	if p.Inflights == nil {
 		return "none"

@@ -10,9 +10,9 @@ import (
 )
 
 // prng is a SplitMix64 generator, so that a schedule depends only on its seed.
-type chance uint64
+type prng uint64
 
-func (c *chance) below(n int) int {
+func (c *prng) below(n int) int {
 	*c += 0x9e3779b97f4a7c15
 	z := uint64(*c)
 	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
@@ -21,17 +21,17 @@ func (c *chance) below(n int) int {
 }
 
 // oneIn returns true with probability 1/n.
-func (c *chance) oneIn(n int) bool { return c.below(n) == 0 }
+func (c *prng) oneIn(n int) bool { return c.below(n) == 0 }
 
 // sim is a random schedule. A generator writes a script one command at a time, based on the current state of the
 // cluster. The script can be replayed, minimized and saved in testdata.
 type sim struct {
 	*env
-	luck  chance
-	lines [][]string
-	confs bool // whether to include configuration changes, transfers and snapshots
-	reads int
-	wild  bool // whether to continue after a violation
+	rand      prng
+	lines     [][]string
+	confs     bool // whether to include configuration changes, transfers and snapshots
+	reads     int
+	keepGoing bool // whether to continue after a violation
 }
 
 // generator is a strategy for generating schedules.
@@ -44,19 +44,19 @@ var generators = []generator{{"fuzz", fuzz}, {"swarm", swarm}}
 
 // newSim starts the cluster for a seed, with the named rules disabled. Every other seed sends one entry per MsgApp.
 func newSim(seed int, off ...string) *sim {
-	s := &sim{env: newEnv(), luck: chance(seed)*7919 + 1}
+	s := &sim{env: newEnv(), rand: prng(seed)*7919 + 1}
 	s.mute, s.off = true, off
-	s.confs = !s.luck.oneIn(3)
-	nodes := 1 + s.luck.below(5)
-	args := []string{"nodes", "", "manual", "inflight=" + strconv.Itoa(1+s.luck.below(4))}
+	s.confs = !s.rand.oneIn(3)
+	nodes := 1 + s.rand.below(5)
+	args := []string{"nodes", "", "manual", "inflight=" + strconv.Itoa(1+s.rand.below(4))}
 	if s.confs {
-		learners, spare := s.luck.below(2), s.luck.below(3)
+		learners, spare := s.rand.below(2), s.rand.below(3)
 		nodes += learners + spare
 		args = append(args, fmt.Sprint("learners=", learners), fmt.Sprint("spare=", spare))
-		if s.luck.oneIn(8) {
+		if s.rand.oneIn(8) {
 			args = append(args, "off=config-on-apply") // the paper's variant is equally safe
 		}
-	} else if s.luck.oneIn(8) {
+	} else if s.rand.oneIn(8) {
 		nodes = 7
 	}
 	args[1] = strconv.Itoa(nodes)
@@ -66,7 +66,7 @@ func newSim(seed int, off ...string) *sim {
 	// The stepdown option is excluded, because a demoted leader can then leave the cluster unable to elect another (see
 	// testdata/interaction/conf_stepdown_stuck).
 	for _, option := range []string{"prevote", "checkquorum"} {
-		if s.luck.oneIn(2) {
+		if s.rand.oneIn(2) {
 			args = append(args, option)
 		}
 	}
@@ -76,10 +76,10 @@ func newSim(seed int, off ...string) *sim {
 
 // over reports whether the schedule should stop: on any violation, or only on a livelock if keepGoing is set.
 func (s *sim) over() bool {
-	if s.wild {
-		return slices.Contains(s.guard.brokenNames(), "Livelock")
+	if s.keepGoing {
+		return slices.Contains(s.checker.violatedNames(), "Livelock")
 	}
-	return len(s.guard.broken) > 0
+	return len(s.checker.violations) > 0
 }
 
 // do runs a command and records it.
@@ -114,7 +114,7 @@ func (s *sim) message(verb string, at int) {
 }
 
 // any returns a random member.
-func (s *sim) any() *member { return s.members[s.luck.below(len(s.members))] }
+func (s *sim) any() *member { return s.members[s.rand.below(len(s.members))] }
 
 // read starts a read.
 func (s *sim) read(m *member) {
@@ -125,11 +125,11 @@ func (s *sim) read(m *member) {
 // changeConf proposes a plausible configuration change.
 func (s *sim) changeConf(m *member) {
 	var words []string
-	for range 1 + s.luck.below(2) {
-		words = append(words, fmt.Sprintf("%c%d", "vvrl"[s.luck.below(4)], 1+s.luck.below(len(s.members))))
+	for range 1 + s.rand.below(2) {
+		words = append(words, fmt.Sprintf("%c%d", "vvrl"[s.rand.below(4)], 1+s.rand.below(len(s.members))))
 	}
-	words = append(words, [][]string{nil, {"implicit"}, {"explicit"}}[s.luck.below(3)]...)
-	if s.luck.oneIn(3) {
+	words = append(words, [][]string{nil, {"implicit"}, {"explicit"}}[s.rand.below(3)]...)
+	if s.rand.oneIn(3) {
 		words = nil
 	}
 	if c := parseConf(words); m.conf.Joint() || keepsMajority(m.conf, c) {
@@ -168,7 +168,7 @@ func shrink(lines [][]string, name string, off ...string) [][]string {
 		e.mute, e.off = true, off
 		for _, line := range lines {
 			e.run(line)
-			if slices.Contains(e.guard.brokenNames(), name) {
+			if slices.Contains(e.checker.violatedNames(), name) {
 				return true
 			}
 		}

@@ -32,18 +32,18 @@ type part struct {
 }
 
 func swarm(s *sim) {
-	w := &timed{sim: s, parts: make([]part, len(s.members)), latency: 1 + s.luck.below(3*tickTime)>>s.luck.below(5)}
+	w := &timed{sim: s, parts: make([]part, len(s.members)), latency: 1 + s.rand.below(3*tickTime)>>s.rand.below(5)}
 	for _, class := range []*bool{
 		&w.partitions, &w.crashes, &w.stalls, &w.skew, &w.pauses, &w.loss, &w.doubles, &w.operator,
 	} {
-		*class = s.luck.oneIn(2)
+		*class = s.rand.oneIn(2)
 	}
 	for i := range w.parts {
 		w.parts[i].period = tickTime
 		if w.skew {
-			w.parts[i].period += s.luck.below(8) - 3
+			w.parts[i].period += s.rand.below(8) - 3
 		}
-		w.parts[i].tick = s.luck.below(w.parts[i].period)
+		w.parts[i].tick = s.rand.below(w.parts[i].period)
 	}
 	for w.now < 120*tickTime && !w.over() {
 		w.step()
@@ -56,17 +56,17 @@ func (w *timed) step() {
 	for i, m := range w.members {
 		p := &w.parts[i]
 		if m.down && w.now >= p.comesUp {
-			w.on(m, "restart", w.luck.below(int(m.at.Index)+1))
+			w.on(m, "restart", w.rand.below(int(m.at.Index)+1))
 		}
 		if !m.down && w.now >= p.paused {
 			w.work(m, p)
 		}
 	}
 	w.move()
-	if w.luck.oneIn(4) {
+	if w.rand.oneIn(4) {
 		w.client()
 	}
-	if w.luck.oneIn(5 * tickTime) {
+	if w.rand.oneIn(5 * tickTime) {
 		w.fault()
 	}
 }
@@ -81,14 +81,14 @@ func (w *timed) work(m *member, p *part) {
 	case len(m.queue) == 0 || w.now < p.stall:
 		p.synced = 0
 	case p.synced == 0:
-		p.synced = w.now + 1 + w.luck.below(2)
+		p.synced = w.now + 1 + w.rand.below(2)
 	case w.now >= p.synced:
-		w.on(m, "durable", 1+w.luck.below(len(m.queue)))
+		w.on(m, "durable", 1+w.rand.below(len(m.queue)))
 		p.synced = 0
 	}
 	if len(m.pending) > 0 && w.now >= p.applies {
-		w.on(m, "apply", 1+w.luck.below(len(m.pending)))
-		p.applies = w.now + w.luck.below(3)
+		w.on(m, "apply", 1+w.rand.below(len(m.pending)))
+		p.applies = w.now + w.rand.below(3)
 	}
 }
 
@@ -96,20 +96,20 @@ func (w *timed) work(m *member, p *part) {
 func (w *timed) move() {
 	for at := 0; at < len(w.due) || at < len(w.flight); {
 		for len(w.due) < len(w.flight) {
-			w.due = append(w.due, w.now+1+w.luck.below(w.latency))
-			if w.luck.oneIn(20) {
-				w.due[len(w.due)-1] += w.luck.below(6 * w.latency)
+			w.due = append(w.due, w.now+1+w.rand.below(w.latency))
+			if w.rand.oneIn(20) {
+				w.due[len(w.due)-1] += w.rand.below(6 * w.latency)
 			}
 		}
 		if w.due[at] > w.now {
 			at++
 			continue
 		}
-		if w.doubles && w.luck.oneIn(20) {
+		if w.doubles && w.rand.oneIn(20) {
 			w.message("duplicate", at)
 		}
 		verb := "deliver"
-		if msg := w.flight[at]; w.cut(msg) || w.loss && w.luck.oneIn(10) {
+		if msg := w.flight[at]; w.cut(msg) || w.loss && w.rand.oneIn(10) {
 			verb = "drop"
 		}
 		w.due = slices.Delete(w.due, at, at+1)
@@ -126,13 +126,13 @@ func (w *timed) cut(m raft.Message) bool {
 // client issues writes, reads and operator actions on random members.
 func (w *timed) client() {
 	m := w.any()
-	switch dice := w.luck.below(60); {
+	switch dice := w.rand.below(60); {
 	case dice < 10:
 		w.propose()
 	case m.down:
 	case dice < 20:
 		for _, other := range w.members { // several members may believe that they are the leader
-			if v := w.guard.seen[other.cfg.ID]; w.luck.oneIn(2) && v != nil && v.Role == raft.Leader && !other.down {
+			if v := w.checker.seen[other.cfg.ID]; w.rand.oneIn(2) && v != nil && v.Role == raft.Leader && !other.down {
 				m = other
 			}
 		}
@@ -144,18 +144,18 @@ func (w *timed) client() {
 
 // fault starts or ends a fault.
 func (w *timed) fault() {
-	i := w.luck.below(len(w.members))
-	m, p, long := w.members[i], &w.parts[i], w.luck.below(15*tickTime)
-	if leader := w.leader(); leader != nil && w.luck.oneIn(2) { // faults on the leader are the most disruptive
+	i := w.rand.below(len(w.members))
+	m, p, long := w.members[i], &w.parts[i], w.rand.below(15*tickTime)
+	if leader := w.leader(); leader != nil && w.rand.oneIn(2) { // faults on the leader are the most disruptive
 		i = int(leader.cfg.ID) - 1
 		m, p = leader, &w.parts[i]
 	}
-	switch w.luck.below(5) {
+	switch w.rand.below(5) {
 	case 0, 1:
 		if w.partitions {
-			w.island, w.oneWay = w.luck.below(1<<len(w.members)), w.luck.oneIn(3)
-			if w.luck.oneIn(2) {
-				w.island = w.luck.below(2) << i // no partition, or one isolated member
+			w.island, w.oneWay = w.rand.below(1<<len(w.members)), w.rand.oneIn(3)
+			if w.rand.oneIn(2) {
+				w.island = w.rand.below(2) << i // no partition, or one isolated member
 			}
 		}
 	case 2:

@@ -19,19 +19,19 @@ var switches = rule.All[raft.Switches]()
 // scenario is a testdata script that violates invariants with some rules disabled, and none with them enabled. Its
 // header lists those rules (by default, the file name) and the expected violations. Lines prefixed with "on:" or "off:"
 // run only in that mode.
-type ending struct {
+type scenario struct {
 	name   string
 	off    []string
 	breaks []string
 	lines  []string
 }
 
-func readEnding(t *testing.T, folder, name string) ending {
+func readScenario(t *testing.T, folder, name string) scenario {
 	text, err := os.ReadFile(filepath.Join("testdata", folder, name))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := ending{name: name}
+	s := scenario{name: name}
 	if folder == "switches" {
 		s.off = []string{name}
 	}
@@ -51,7 +51,7 @@ func readEnding(t *testing.T, folder, name string) ending {
 }
 
 // play runs the script with its rules disabled or enabled.
-func (s *ending) play(off bool) *env {
+func (s *scenario) play(off bool) *env {
 	e, only, never := newEnv(), "on:", "off:"
 	if off {
 		e.off, only, never = s.off, never, only
@@ -70,17 +70,17 @@ func (s *ending) play(off bool) *env {
 }
 
 // test checks that the script violates the wanted invariants with its rules disabled, and none with them enabled.
-func (s *ending) test(t *testing.T, want []string) {
+func (s *scenario) test(t *testing.T, want []string) {
 	if len(want) == 0 {
-		t.Fatal("the script names nothing that breaks")
+		t.Fatal("the script lists no expected violation")
 	}
-	if e := s.play(false); len(e.guard.broken) > 0 {
-		t.Errorf("with everything on: %s\n%s", strings.Join(e.guard.broken, "\n"), e.tail())
+	if e := s.play(false); len(e.checker.violations) > 0 {
+		t.Errorf("with everything on: %s\n%s", strings.Join(e.checker.violations, "\n"), e.tail())
 	}
 	e := s.play(true)
-	for _, guarantee := range want {
-		if !slices.Contains(e.guard.brokenNames(), guarantee) {
-			t.Errorf("with %v off %s is not broken, but %q\n%s", s.off, guarantee, e.guard.broken, e.tail())
+	for _, invariant := range want {
+		if !slices.Contains(e.checker.violatedNames(), invariant) {
+			t.Errorf("with %v disabled, want a violation of %s, got %q\n%s", s.off, invariant, e.checker.violations, e.tail())
 		}
 	}
 }
@@ -89,7 +89,7 @@ func (s *ending) test(t *testing.T, want []string) {
 func TestSwitches(t *testing.T) {
 	for _, s := range switches {
 		t.Run(s.Name, func(t *testing.T) {
-			script := readEnding(t, "switches", s.Name)
+			script := readScenario(t, "switches", s.Name)
 			script.test(t, script.breaks)
 		})
 	}
@@ -107,7 +107,7 @@ func TestSchedules(t *testing.T) {
 	}
 	for _, file := range files {
 		t.Run(file.Name(), func(t *testing.T) {
-			script := readEnding(t, "schedules", file.Name())
+			script := readScenario(t, "schedules", file.Name())
 			script.test(t, script.breaks)
 		})
 	}
@@ -139,7 +139,7 @@ func (e *env) expect(args []string) {
 	limit, _ := strconv.Atoi(args[3])
 	holds := args[2] == "=" && got == args[3] || args[2] == "<" && have < limit || args[2] == ">" && have > limit
 	if !holds {
-		e.guard.breaks("Expectation", "%s, but it is %s", strings.Join(args, " "), got)
+		e.checker.violatef("Expectation", "%s, but it is %s", strings.Join(args, " "), got)
 	}
 }
 

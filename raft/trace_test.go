@@ -7,7 +7,7 @@ import (
 )
 
 // TestTraceIsBounded checks that trace events do not accumulate if the driver never calls TakeTrace.
-func TestFactsDoNotPileUp(t *testing.T) {
+func TestTraceIsBounded(t *testing.T) {
 	node, err := raft.New(raft.Config{ID: 1, ElectionTick: 10, HeartbeatTick: 1}, raft.Persisted{
 		Snapshot: raft.SnapshotMeta{Conf: raft.ConfState{Voters: []raft.ID{1, 2, 3}}},
 	})
@@ -22,6 +22,6 @@ func TestFactsDoNotPileUp(t *testing.T) {
 		}
 	}
 	if n := len(node.TakeTrace()); n == 0 || n >= campaigns {
-		t.Errorf("%d facts of %d campaigns wait to be taken", n, campaigns)
+		t.Errorf("%d trace events are buffered after %d campaigns", n, campaigns)
 	}
 }

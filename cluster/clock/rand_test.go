@@ -3,7 +3,7 @@ package clock
 import "testing"
 
 // TestRandIsStable pins the output of Rand, on which recorded runs depend.
-func TestDrawIsFixed(t *testing.T) {
+func TestRandIsStable(t *testing.T) {
 	for _, c := range []struct {
 		seed uint64
 		p    Purpose
@@ -16,13 +16,13 @@ func TestDrawIsFixed(t *testing.T) {
 		{8, ForLatency, 1, 2, 3, 0xcd6da508eec12b9e},
 	} {
 		if got := Rand(c.seed, c.p, c.a, c.b, c.n); got != c.want {
-			t.Errorf("Draw(%d, %d, %d, %d, %d) = %#x, want %#x", c.seed, c.p, c.a, c.b, c.n, got, c.want)
+			t.Errorf("Rand(%d, %d, %d, %d, %d) = %#x, want %#x", c.seed, c.p, c.a, c.b, c.n, got, c.want)
 		}
 	}
 }
 
 // TestRandIsUniform counts random values in ten buckets.
-func TestDrawIsEven(t *testing.T) {
+func TestRandIsUniform(t *testing.T) {
 	var boxes [10]int
 	const draws = 100_000
 	for n := range uint64(draws) {
@@ -35,14 +35,14 @@ func TestDrawIsEven(t *testing.T) {
 	}
 }
 
-func TestBetween(t *testing.T) {
+func TestInRange(t *testing.T) {
 	for _, c := range []struct {
 		draw   uint64
 		lo, hi int64
 		want   int64
 	}{{0, 5, 9, 5}, {4, 5, 9, 9}, {5, 5, 9, 5}, {3, 5, 5, 5}, {3, 5, 2, 5}} {
 		if got := InRange(c.draw, c.lo, c.hi); got != c.want {
-			t.Errorf("Between(%d, %d, %d) = %d, want %d", c.draw, c.lo, c.hi, got, c.want)
+			t.Errorf("InRange(%d, %d, %d) = %d, want %d", c.draw, c.lo, c.hi, got, c.want)
 		}
 	}
 }

@@ -43,9 +43,9 @@ func (f *Fault) String() string {
 	case SyncError:
 		return fmt.Sprintf("the next fsync of %s fails with EIO", file)
 	case LostSync:
-		return fmt.Sprintf("an fsync of %s says that it is done and keeps nothing", file)
+		return fmt.Sprintf("an fsync of %s reports success but persists nothing", file)
 	case Torn:
-		return fmt.Sprintf("the next power cut tears the last write to %s", file)
+		return fmt.Sprintf("the next power loss tears the last write to %s", file)
 	case Misdirect:
 		return fmt.Sprintf("the next write to %s lands at offset %d", file, f.N)
 	}

@@ -3,7 +3,7 @@ package disk
 import "testing"
 
 // TestClearFault checks that ClearFault removes only the faults that match its kind and file.
-func TestMendWithoutAFile(t *testing.T) {
+func TestClearFault(t *testing.T) {
 	d := New()
 	d.Inject(Fault{Kind: Slow, File: "wal", N: 1000})
 	d.Inject(Fault{Kind: Full, File: "wal"})

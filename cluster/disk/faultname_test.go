@@ -2,7 +2,7 @@ package disk
 
 import "testing"
 
-func TestFaultSentences(t *testing.T) {
+func TestFaultString(t *testing.T) {
 	seen := map[string]bool{}
 	for kind := Slow; kind <= Misdirect; kind++ {
 		f := Fault{Kind: kind, File: "wal", N: 7}

@@ -100,7 +100,7 @@ func (p pair) check(t *rapid.T) {
 		}
 		n := min(int(f.Synced), len(want))
 		if !bytes.Equal(resize(synced, n), want[:n]) {
-			t.Fatalf("%s: %d bytes are said to be synced and differ from the platter", f.Name, n)
+			t.Fatalf("%s: %d bytes are reported as synced but differ from stable storage", f.Name, n)
 		}
 	}
 	for i := range p.d.files {

@@ -74,7 +74,7 @@ func (s *scripted) run(td *datadriven.TestData) (string, error) {
 	case "use":
 		s.disks[arg(1)], s.d = s.d, s.disks[arg(0)]
 	case "break":
-		return s.broken(td), nil
+		return s.inject(td), nil
 	case "repair":
 		name := ""
 		if len(td.CmdArgs) > 0 {
@@ -118,7 +118,7 @@ var faultKinds = map[string]FaultKind{
 }
 
 // inject implements "break KIND [file=NAME] [n=N] [kept]" and lists all faults.
-func (s *scripted) broken(td *datadriven.TestData) string {
+func (s *scripted) inject(td *datadriven.TestData) string {
 	f := Fault{Kind: faultKinds[td.CmdArgs[0].Key], Persisted: td.HasArg("kept")}
 	var t testing.T
 	td.MaybeScanArgs(&t, "file", &f.File)

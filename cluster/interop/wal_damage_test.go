@@ -58,7 +58,7 @@ var differences = []struct {
 		why: "etcd takes the lost sector for the end of the log, too, but keeps no copy of what it zeroes",
 	},
 	{
-		verdict: verdict{refused, whole}, reason: "record stands only, and always",
+		verdict: verdict{refused, whole}, reason: "misplaced record",
 		why: "no checksum covers the type of a record, and etcd does not ask where a segment's head is",
 	},
 	{

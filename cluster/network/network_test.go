@@ -19,17 +19,17 @@ func TestRouteKeepsOrder(t *testing.T) {
 	var before clock.Time
 	for i := range 500 {
 		now := clock.Time(i) * clock.Millisecond
-		at, fate := x.Route(1, 2, raft.MsgApp, now)
-		if fate != transport.Delivered || at <= before || at < now+shortest ||
+		at, delivery := x.Route(1, 2, raft.MsgApp, now)
+		if delivery != transport.Delivered || at <= before || at < now+shortest ||
 			at > max(now+longest, before+clock.Microsecond) {
-			t.Fatalf("message %d sent at %v arrives at %v (%v) after %v", i, now, at, fate, before)
+			t.Fatalf("message %d sent at %v arrives at %v (%v) after %v", i, now, at, delivery, before)
 		}
 		before = at
 	}
 }
 
 // TestLinksAreIndependent checks that traffic on one link does not change the latencies of another.
-func TestLinksShareNoLuck(t *testing.T) {
+func TestLinksAreIndependent(t *testing.T) {
 	x, y := New(1, 3, shortest, longest), New(1, 3, shortest, longest)
 	for range 10 {
 		x.Route(2, 3, raft.MsgApp, 0)
@@ -42,7 +42,7 @@ func TestLinksShareNoLuck(t *testing.T) {
 	}
 }
 
-func TestFates(t *testing.T) {
+func TestDelivery(t *testing.T) {
 	x := New(1, 2, shortest, longest)
 	for _, c := range []struct {
 		link transport.Link
@@ -58,18 +58,18 @@ func TestFates(t *testing.T) {
 	} {
 		x.Set(1, 2, c.link, 0)
 		if _, got := x.Route(1, 2, c.t, 0); got != c.want {
-			t.Errorf("link %+v and %v: fate %v, want %v", c.link, c.t, got, c.want)
+			t.Errorf("link %+v and %v: delivery %v, want %v", c.link, c.t, got, c.want)
 		}
 	}
 }
 
 // TestLossRate checks that a lossy link drops about the configured percentage.
-func TestLossIsAboutRight(t *testing.T) {
+func TestLossRate(t *testing.T) {
 	x := New(9, 2, shortest, longest)
 	x.Set(1, 2, transport.Link{Loss: 30}, 0)
 	lost := 0
 	for range 10_000 {
-		if _, fate := x.Route(1, 2, raft.MsgApp, 0); fate == transport.DroppedByLoss {
+		if _, delivery := x.Route(1, 2, raft.MsgApp, 0); delivery == transport.DroppedByLoss {
 			lost++
 		}
 	}
@@ -79,13 +79,13 @@ func TestLossIsAboutRight(t *testing.T) {
 }
 
 // TestViewIsImmutable checks that a view is not affected by later changes to a link.
-func TestViewStays(t *testing.T) {
+func TestViewIsImmutable(t *testing.T) {
 	x := New(1, 2, shortest, longest)
 	v := x.View()
 	clone := x.Clone()
 	x.Set(1, 2, transport.Link{Cut: true}, 0)
 	if v.At(1, 2).Cut || clone.Link(1, 2).Cut {
-		t.Fatal("a view or a clone felt a later cut")
+		t.Fatal("a later cut changed a view or a clone")
 	}
 	if !x.View().At(1, 2).Cut || x.View().At(2, 1).Cut {
 		t.Fatal("the cut is not where it was made")

@@ -122,7 +122,7 @@ func TestJointIDs(t *testing.T) {
 		t.Errorf("IDs() = %v", got)
 	}
 	if joint.Contains(5) || !joint.Contains(3) || !joint.Contains(4) {
-		t.Error("Contains must be true for the voters of either half, and for nobody else")
+		t.Error("Contains must be true for the voters of either half, and false otherwise")
 	}
 }
 

@@ -86,7 +86,7 @@ func equal[T any](t *rapid.T, got, want T, err error) {
 }
 
 // TestRejected checks that the decoders reject input that etcd never writes.
-func TestRefused(t *testing.T) {
+func TestRejected(t *testing.T) {
 	for _, c := range []struct {
 		data   string
 		decode func([]byte) error

@@ -22,7 +22,7 @@ func TestFindAgainstModel(t *testing.T) {
 					d := [nodes]disk{x, y, z}
 					members := []Member{x.member(), y.member(), z.member()}
 					if got := answer(members); (got == Yes) != found[d] {
-						t.Fatalf("%+v: reachable %v, we say %v", members, found[d], got)
+						t.Fatalf("%+v: reachable is %v, got %v", members, found[d], got)
 					}
 					if asked++; found[d] {
 						yes++
@@ -99,7 +99,7 @@ func TestFindAgainstTerms(t *testing.T) {
 				members = append(members, m)
 			}
 			if got := answer(members); (got == Yes) != now[d] {
-				t.Fatalf("%q: reachable %v, we say %v", d, now[d], got)
+				t.Fatalf("%q: reachable is %v, got %v", d, now[d], got)
 			}
 			asked++
 		})

@@ -40,7 +40,7 @@ func TestRealFile(t *testing.T) {
 	s, err := Decode(data)
 	check(t, err)
 	if Name(s.Meta) != name {
-		t.Errorf("the file says %s", Name(s.Meta))
+		t.Errorf("name from the metadata is %s", Name(s.Meta))
 	}
 	m, err := DecodeMembership(s.Data)
 	check(t, err)

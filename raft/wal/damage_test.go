@@ -86,12 +86,12 @@ func open(t *testing.T, d *disk.Disk) (Recovered, *Damage) {
 			t.Fatalf("Open: %v; Verify: %v", err, verr)
 		}
 		if d.Hash() != before {
-			t.Fatalf("refused, but the disk changed: %v", err)
+			t.Fatalf("Open failed, but the disk changed: %v", err)
 		}
 		return r, damage
 	}
 	if (verr == nil) != (r.Repaired == nil) {
-		t.Fatalf("Verify says %v, Open repaired %v", verr, r.Repaired)
+		t.Fatalf("Verify returned %v, Open repaired %v", verr, r.Repaired)
 	}
 	if r.Repaired != nil {
 		name, _ := w.Tail()
@@ -110,7 +110,7 @@ func sameEntries(a, b []raft.Entry) bool {
 }
 
 // TestTruncated checks that a file truncated anywhere after its header is repaired to its complete records.
-func TestCut(t *testing.T) {
+func TestTruncated(t *testing.T) {
 	s := newSample(t, 8, 90)
 	head := s.frames[2].Offset + s.frames[2].Length // crc, metadata, snapshot
 	for n := range int64(len(s.data)) {
@@ -166,7 +166,7 @@ func TestBitFlip(t *testing.T) {
 			}
 		}
 		if bits := int(8 * (last.Offset + last.Length)); refused < bits*3/4 {
-			t.Errorf("%s: only %d flips refused, the records have %d bits", name, refused, bits)
+			t.Errorf("%s: only %d flips detected, the records have %d bits", name, refused, bits)
 		}
 	}
 }
@@ -211,7 +211,7 @@ func TestDamagedLength(t *testing.T) {
 			// Corrupt the record too. The damage is still detected if at least two records follow.
 			data[f.Offset+f.Length-9] ^= 0x10
 			if _, damage := open(t, s.with(t, data)); i < len(s.frames)-2 && damage == nil {
-				t.Errorf("spoilt record %d, length %#x was cut off", i, length)
+				t.Errorf("corrupt record %d, length %#x was truncated", i, length)
 			}
 		}
 	}
@@ -236,7 +236,7 @@ func TestRepairedTail(t *testing.T) {
 		t.Error("the copy is not what the file was")
 	}
 	if got := fullFile(t, d, s.name); len(got) != len(data) || !allZero(got[torn.Offset:]) {
-		t.Errorf("%d bytes, or bytes behind the records", len(got))
+		t.Errorf("%d bytes, or data after the records", len(got))
 	}
 	_, err = w.Save(nil, []raft.Entry{{Term: 5, Index: 3, Data: []byte("short")}})
 	check(t, err)

@@ -143,7 +143,7 @@ func TestDumpHeader(t *testing.T) {
 		len(r.Entries), r.Entries[len(r.Entries)-1].Index)
 	dump := readDump(t, "d-dump-logs.txt")
 	if !strings.Contains(dump, got) {
-		t.Errorf("we say\n%s", got)
+		t.Errorf("got\n%s", got)
 	}
 	line := regexp.MustCompile(`(?m)^ +(\d+)\t +(\d+)\t(norm|conf)\t`)
 	lines := line.FindAllStringSubmatch(dump, -1)

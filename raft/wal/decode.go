@@ -168,9 +168,9 @@ func frameLength(field uint64) (n, padding int64, ok bool) {
 func (c *chain) checkPosition(m *image, f frame, position int) *Damage {
 	switch {
 	case (f.kind == CRCType) != (position == 0):
-		return m.corrupt(f.offset, "a crc record stands only, and always, at the start of a segment")
+		return m.corrupt(f.offset, "misplaced record: a segment must have exactly one crc record, at its start")
 	case f.kind == MetadataType && position != 1, f.kind != MetadataType && position == 1 && c.headerRecords() == 2:
-		return m.corrupt(f.offset, "a metadata record stands only, and always, behind the crc record")
+		return m.corrupt(f.offset, "misplaced record: a segment must have exactly one metadata record, after the crc record")
 	case f.kind == CRCType && (f.data != nil || c.started && f.crc != c.crc && !c.rules.BreakChain):
 		return m.corrupt(f.offset, "the crc chain is broken: the segment does not continue the one before it")
 	}

@@ -50,7 +50,7 @@ func TestDir(t *testing.T) {
 }
 
 // TestDirConfinesNames checks that names cannot escape the directory, and that file system errors are passed through.
-func TestDirStays(t *testing.T) {
+func TestDirConfinesNames(t *testing.T) {
 	parent := t.TempDir()
 	inside := filepath.Join(parent, "wal")
 	check(t, os.Mkdir(inside, 0o700))

@@ -26,8 +26,8 @@ func TestImpossibleRecords(t *testing.T) {
 		{"configuration change without data", EntryType, state(1, 3, 2)},
 		{"configuration change without data", EntryType, state(0, 3, 2)[2:4]},
 		{"type is not known", 6, nil},
-		{"metadata record stands only", MetadataType, appendMetadata(nil, Metadata{1, 2})},
-		{"crc record stands only", CRCType, nil},
+		{"exactly one metadata record", MetadataType, appendMetadata(nil, Metadata{1, 2})},
+		{"exactly one crc record", CRCType, nil},
 		{"field that etcd does not write", StateType, []byte{8, 9, 32, 1}},
 		{"not valid protobuf", StateType, []byte{8}},
 		{"field that etcd does not write there", EntryType, []byte{13, 0, 0, 0, 0}},
@@ -81,7 +81,7 @@ func TestOtherMember(t *testing.T) {
 
 // TestHeaderIsNotTorn checks that a segment with an incomplete header is rejected, because a segment is renamed into
 // place only after its header is durable.
-func TestHeadIsNotTorn(t *testing.T) {
+func TestHeaderIsNotTorn(t *testing.T) {
 	d := disk.New()
 	w := writeGolden(t, d)
 	name, _ := w.Tail()
@@ -107,7 +107,7 @@ func TestOpenSyncsDirectory(t *testing.T) {
 	check(t, err)
 	d.Poweroff(nil)
 	if !Exist(d) {
-		t.Error("the power cut took the segment back")
+		t.Error("the segment did not survive the power loss")
 	}
 }
 

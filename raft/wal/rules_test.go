@@ -19,7 +19,7 @@ import (
 // named after. Output that differs is shown for both. Only the second run may lose acknowledged state.
 func TestRules(t *testing.T) {
 	datadriven.Walk(t, "testdata/rules", func(t *testing.T, path string) {
-		on, off := newPromised(t), newPromised(t)
+		on, off := newAcknowledger(t), newAcknowledger(t)
 		check(t, rule.Switch(&off.o.Rules, filepath.Base(path), false))
 		datadriven.RunTest(t, path, func(_ *testing.T, td *datadriven.TestData) string {
 			again := *td
@@ -31,7 +31,7 @@ func TestRules(t *testing.T) {
 			return indent("with the rule", with) + indent("without it", without)
 		})
 		if on.broken != "" || off.broken == "" {
-			t.Errorf("broken with the rule: %q, without it: %q; want only the second", on.broken, off.broken)
+			t.Errorf("violation with the rule: %q, without it: %q; want only the second", on.broken, off.broken)
 		}
 	})
 	files, err := os.ReadDir("testdata/rules")
@@ -48,7 +48,7 @@ func indent(title, text string) string {
 }
 
 // acknowledger is a member that acknowledges data as soon as Save allows, and remembers what it must recover.
-type promised struct {
+type acknowledger struct {
 	scripted
 	entries []raft.Entry
 	state   raft.HardState
@@ -56,9 +56,11 @@ type promised struct {
 	broken  string // the first durability violation
 }
 
-func newPromised(t *testing.T) *promised { return &promised{scripted: scripted{t: t, d: disk.New()}} }
+func newAcknowledger(t *testing.T) *acknowledger {
+	return &acknowledger{scripted: scripted{t: t, d: disk.New()}}
+}
 
-func (p *promised) play(td *datadriven.TestData) string {
+func (p *acknowledger) play(td *datadriven.TestData) string {
 	var out string
 	var err error
 	switch td.Cmd {
@@ -66,13 +68,13 @@ func (p *promised) play(td *datadriven.TestData) string {
 		p.o.SegmentSize = p.arg(td, 0)
 		p.w, err = Create(p.d, Metadata{NodeID: 1, ClusterID: 2}, p.o)
 	case "promise":
-		err = p.promise(td)
+		err = p.acknowledge(td)
 	case "copy":
 		err = p.copy(td.CmdArgs[0].Key, td.CmdArgs[1].Key)
 	case "open":
 		w, r, openErr := Open(p.d, p.o)
 		out, err = p.opened(w, r, openErr)
-		out += p.judge(r, openErr)
+		out += p.checkRecovered(r, openErr)
 	case "spoil", "rename":
 		p.damaged = true
 		out, err = p.run(td)
@@ -86,7 +88,7 @@ func (p *promised) play(td *datadriven.TestData) string {
 }
 
 // acknowledge saves, syncs if Save requires it, and records the data as acknowledged.
-func (p *promised) promise(td *datadriven.TestData) error {
+func (p *acknowledger) acknowledge(td *datadriven.TestData) error {
 	st, entries := p.saved(td)
 	must, err := p.w.Save(st, entries)
 	if err == nil && must {
@@ -105,7 +107,7 @@ func (p *promised) promise(td *datadriven.TestData) error {
 }
 
 // checkRecovered compares the recovered state with what was acknowledged.
-func (p *promised) judge(r Recovered, err error) string {
+func (p *acknowledger) checkRecovered(r Recovered, err error) string {
 	broken := ""
 	switch {
 	case err != nil && p.damaged:
@@ -115,8 +117,8 @@ func (p *promised) judge(r Recovered, err error) string {
 		broken = fmt.Sprintf("it is member %d of cluster %d", r.Metadata.NodeID, r.Metadata.ClusterID)
 	case r.HardState.Term != p.state.Term || r.HardState.Vote != p.state.Vote:
 		broken = fmt.Sprintf("it voted for %d in term %d", p.state.Vote, p.state.Term)
-	case behind(r) > 1:
-		broken = fmt.Sprintf("it does not know that %d configuration changes are committed", behind(r))
+	case uncommittedConfs(r) > 1:
+		broken = fmt.Sprintf("it does not know that %d configuration changes are committed", uncommittedConfs(r))
 	default:
 		broken = p.missing(r)
 	}
@@ -130,7 +132,7 @@ func (p *promised) judge(r Recovered, err error) string {
 }
 
 // uncommittedConfs counts the configuration changes above the recovered commit index. At most one is allowed.
-func behind(r Recovered) (n int) {
+func uncommittedConfs(r Recovered) (n int) {
 	for _, e := range r.Entries {
 		if e.Type != raft.EntryNormal && e.Index > r.HardState.Commit {
 			n++
@@ -139,7 +141,7 @@ func behind(r Recovered) (n int) {
 	return n
 }
 
-func (p *promised) missing(r Recovered) string {
+func (p *acknowledger) missing(r Recovered) string {
 	for _, want := range p.entries[min(int(r.Snapshot.Index), len(p.entries)):] {
 		i := slices.IndexFunc(r.Entries, func(e raft.Entry) bool {
 			return e.Index == want.Index && e.Term == want.Term && string(e.Data) == string(want.Data)
@@ -151,7 +153,7 @@ func (p *promised) missing(r Recovered) string {
 	return ""
 }
 
-func (p *promised) copy(from, to string) error {
+func (p *acknowledger) copy(from, to string) error {
 	data, err := p.d.ReadFile(from)
 	if err != nil {
 		return err

@@ -9,7 +9,7 @@ type chainedLog struct {
 	sums []uint64
 }
 
-func (g *guard) chained(s raft.SnapshotMeta) *chainedLog {
+func (g *checker) chained(s raft.SnapshotMeta) *chainedLog {
 	return &chainedLog{base: s.Index, sum: g.chains[position{s.Index, s.Term}]}
 }
 
@@ -42,63 +42,63 @@ func hashOf(before uint64, e raft.Entry) uint64 {
 }
 
 // checkReady checks log matching for the entries of a Ready, and checks the messages that are sent immediately.
-func (g *guard) handedOut(m *member, rd raft.Ready) {
+func (g *checker) checkReady(m *member, rd raft.Ready) {
 	if rd.Snapshot != nil {
 		g.logs[m.cfg.ID] = g.chained(rd.Snapshot.Meta)
-		g.snapshotHandedOut(m, rd.Snapshot)
+		g.checkSnapshotConf(m, rd.Snapshot)
 	}
 	log := g.logs[m.cfg.ID]
 	for _, e := range rd.Entries {
 		if e.Index > log.last()+1 || e.Index <= log.base {
-			g.breaks("LogMatching", "n%d: entry %d handed out behind %d", m.cfg.ID, e.Index, log.last())
+			g.violatef("LogMatching", "n%d: Ready has entry %d after %d", m.cfg.ID, e.Index, log.last())
 			break
 		}
 		log.sums = log.sums[:e.Index-log.base-1]
 		sum, at := log.append(e), position{e.Index, e.Term}
 		if known, ok := g.chains[at]; ok && known != sum {
-			g.breaks("LogMatching", "n%d: two logs with entry %d of term %d differ up to it", m.cfg.ID, e.Index, e.Term)
+			g.violatef("LogMatching", "n%d: two logs with entry %d of term %d differ up to it", m.cfg.ID, e.Index, e.Term)
 		}
 		g.chains[at] = sum
 	}
 	g.served(m, rd.Reads)
 	for _, msg := range rd.Msgs {
 		if msg.Type == raft.MsgVoteResp || msg.Type == raft.MsgAppResp {
-			g.promised(m, msg)
+			g.checkPersistedBeforeSend(m, msg)
 		}
 	}
 }
 
 // checkPersistedBeforeSend checks that an outgoing vote or acknowledgement is durable or superseded on disk.
-func (g *guard) promised(m *member, msg raft.Message) {
+func (g *checker) checkPersistedBeforeSend(m *member, msg raft.Message) {
 	if msg.Reject || msg.Type != raft.MsgVoteResp && msg.Type != raft.MsgAppResp {
 		return
 	}
 	disk := m.disk.HardState
-	g.promises[m.cfg.ID] = max(g.promises[m.cfg.ID], msg.Term)
+	g.ackedTerms[m.cfg.ID] = max(g.ackedTerms[m.cfg.ID], msg.Term)
 	if msg.Type == raft.MsgVoteResp {
 		g.vote(msg.Term, m.cfg.ID, msg.To)
 	}
 	switch {
 	case disk.Term > msg.Term: // superseded by a later term
-		g.often["promise of a term that the disk has left"]++
+		g.coverage["vote or acknowledgement superseded on disk"]++
 	case msg.Type == raft.MsgVoteResp && (disk.Term != msg.Term || disk.Vote != msg.To):
-		g.breaks("PersistBeforeSend", "n%d: %v leaves, but on disk are term %d and vote %d",
+		g.violatef("PersistBeforeSend", "n%d: %v leaves, but on disk are term %d and vote %d",
 			m.cfg.ID, msg, disk.Term, disk.Vote)
 	case msg.Type == raft.MsgAppResp && (disk.Term < msg.Term || msg.Index > m.lastOnDisk()):
-		g.breaks("PersistBeforeSend", "n%d: %v leaves, but on disk are term %d and entries up to %d",
+		g.violatef("PersistBeforeSend", "n%d: %v leaves, but on disk are term %d and entries up to %d",
 			m.cfg.ID, msg, disk.Term, m.lastOnDisk())
 	}
 }
 
 // persisted checks that the persisted term never decreases.
-func (g *guard) persisted(m *member, before raft.HardState) {
+func (g *checker) persisted(m *member, before raft.HardState) {
 	if m.disk.HardState.Term < before.Term {
-		g.breaks("TermMonotonic", "the disk of n%d goes from term %d to %d", m.cfg.ID, before.Term, m.disk.HardState.Term)
+		g.violatef("TermMonotonic", "the disk of n%d goes from term %d to %d", m.cfg.ID, before.Term, m.disk.HardState.Term)
 	}
 }
 
 // commits checks that the entries committed by a leader are durable on a quorum and agree with earlier commits.
-func (g *guard) commits(before, v *raft.View) {
+func (g *checker) commits(before, v *raft.View) {
 	for i := g.last() + 1; i <= v.Commit; i++ {
 		was := commitment{}
 		if e, ok := v.Entry(i); ok {
@@ -114,7 +114,7 @@ func (g *guard) commits(before, v *raft.View) {
 		return
 	}
 	if was := g.committed[v.Commit]; was.term != 0 && e.Term != was.term {
-		g.breaks("LeaderCompleteness", "n%d commits %d of term %d, but it was committed with term %d",
+		g.violatef("LeaderCompleteness", "n%d commits %d of term %d, but it was committed with term %d",
 			v.ID, v.Commit, e.Term, was.term)
 	}
 	led := before != nil && before.Role == raft.Leader && before.Term == v.Term
@@ -124,66 +124,66 @@ func (g *guard) commits(before, v *raft.View) {
 		g.onMajority(v, e)
 		g.countCommit(before, v)
 	case led:
-		g.breaks("CommitOwnTerm", "leader n%d of term %d commits entry %d of term %d by counting",
+		g.violatef("CommitOwnTerm", "leader n%d of term %d commits entry %d of term %d by counting",
 			v.ID, v.Term, v.Commit, e.Term)
 	}
 }
 
 // onMajority checks that a quorum has persisted e.
-func (g *guard) onMajority(v *raft.View, e raft.Entry) {
+func (g *checker) onMajority(v *raft.View, e raft.Entry) {
 	for _, half := range halves(v.Conf) {
 		holds := func(id raft.ID) bool {
 			return int(id) <= len(g.members) && g.members[id-1].holds(e.Index, e.Term)
 		}
 		if count := countIf(half, holds); count <= len(half)/2 {
-			g.breaks("DurableQuorum", "n%d commits entry %d of term %d, which is on %d of %d disks",
+			g.violatef("DurableQuorum", "n%d commits entry %d of term %d, which is on %d of %d disks",
 				v.ID, e.Index, e.Term, count, len(half))
 		}
 	}
 }
 
 // countCommit updates the coverage counters for a commit.
-func (g *guard) countCommit(before, v *raft.View) {
+func (g *checker) countCommit(before, v *raft.View) {
 	if before == nil {
 		return
 	}
 	if e, ok := v.Entry(before.Commit + 1); ok && e.Term < v.Term {
-		g.often["entries of older terms commit with one of the own term"]++
+		g.coverage["entries of older terms commit with one of the own term"]++
 	}
 	if v.DurableIndex < v.Commit {
-		g.often["leader commits what its own disk lacks"]++
+		g.coverage["leader commits what its own disk lacks"]++
 	}
 	if v.Conf.Joint() {
-		g.often["commit in a joint configuration"]++
+		g.coverage["commit in a joint configuration"]++
 	}
 }
 
 // applied checks that state machines apply only committed, locally durable entries, in order and exactly once.
-func (g *guard) applied(m *member, e raft.Entry, before raft.SnapshotMeta) {
+func (g *checker) applied(m *member, e raft.Entry, before raft.SnapshotMeta) {
 	if e.Index != before.Index+1 {
-		g.breaks("StateMachineSafety", "n%d applies %d after %d", m.cfg.ID, e.Index, before.Index)
+		g.violatef("StateMachineSafety", "n%d applies %d after %d", m.cfg.ID, e.Index, before.Index)
 	}
 	switch {
 	case e.Index > g.last():
-		g.breaks("StateMachineSafety", "n%d applies %d, which no leader has committed", m.cfg.ID, e.Index)
+		g.violatef("StateMachineSafety", "n%d applies %d, which no leader has committed", m.cfg.ID, e.Index)
 	case g.committed[e.Index].term != 0 && g.committed[e.Index].term != e.Term:
-		g.breaks("StateMachineSafety", "n%d applies %d of term %d, but it was committed with term %d",
+		g.violatef("StateMachineSafety", "n%d applies %d of term %d, but it was committed with term %d",
 			m.cfg.ID, e.Index, e.Term, g.committed[e.Index].term)
 	}
 	g.sameState(m, "applies")
 	g.sameConf(m, before.Conf)
 	if !m.holds(e.Index, e.Term) {
-		g.breaks("AppliedOnDisk", "n%d applies %d, which its disk does not hold", m.cfg.ID, e.Index)
+		g.violatef("AppliedOnDisk", "n%d applies %d, which its disk does not hold", m.cfg.ID, e.Index)
 	}
 }
 
 // sameState compares a state machine with that of the first member to reach the same index.
-func (g *guard) sameState(m *member, how string) {
+func (g *checker) sameState(m *member, how string) {
 	for raft.Index(len(g.states)) <= m.at.Index {
 		g.states = append(g.states, 0)
 	}
 	if was := g.states[m.at.Index]; was != 0 && was != m.state {
-		g.breaks("StateMachineSafety", "n%d %s %d and differs from somebody else", m.cfg.ID, how, m.at.Index)
+		g.violatef("StateMachineSafety", "n%d %s %d and differs from somebody else", m.cfg.ID, how, m.at.Index)
 	}
 	g.states[m.at.Index] = m.state
 }
