@@ -20,13 +20,13 @@ import (
 // TestWhy plays the files of testdata/why.
 //
 //	new nodes=5 seed=7 [off=(RULE,…)] [profile=paper]   starts a cluster
-//	do                                                  lines of the command language; what they refuse is printed
-//	why [member=1] [lang=zh] [deep]                     why the present moment, or a member, is as it is; deep: and the
-//	                                                    causes of that, to the root
-//	why unbroken                                        as if no promise was broken
-//	why promise, why broken=1                           how the first promise was broken, or the first by this member
-//	headline                                            what the present moment is about, in both languages
-//	winners                                             who can win an election now, and with whose votes
+//	do                                                  runs commands and prints their errors
+//	why [member=1] [lang=zh] [deep]                     explains the current situation or a member; deep follows
+//	                                                    the causes to the root
+//	why unbroken                                        ignores invariant violations
+//	why promise, why broken=1                           explains the first violation, or the first on a member
+//	headline                                            prints the current situation in both languages
+//	winners                                             lists who can win an election, and with whose votes
 func TestWhy(t *testing.T) {
 	datadriven.Walk(t, "testdata/why", func(t *testing.T, path string) {
 		var s *session.Session

@@ -31,9 +31,9 @@ var verdicts = [trace.NumVerdicts]string{"", "tied", "fresh", "overlaps", "lone"
 // TestRuns plays the files of testdata.
 //
 //	new [nodes=3] [seed=7] [off=(RULE,…)]   starts a cluster that has a leader
-//	do                                      lines of the command language; what they refuse is printed
+//	do                                      runs commands and prints their errors
 //	flood                                   5200 writes through n3, which are not listed
-//	follow [tag=w]                          the way of the newest write, or of the request with the tag
+//	follow [tag=w]                          traces the latest write, or the request with the tag
 //	chart                                   all requests with the faults
 func TestRuns(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
