@@ -147,7 +147,7 @@ func TestLongKeysAreElided(t *testing.T) {
 
 func TestSingleMemberClusterUsesSingular(t *testing.T) {
 	for kind, want := range map[explain.Kind]string{
-		explain.Committed: "1 of 1 member has", explain.Replicating: "1 of 1 member.", explain.Elected: "1 of 1 vote ",
+		explain.Committed: "1 of 1, has", explain.Replicating: "1 of 1 member.", explain.Elected: "1 of 1 vote ",
 	} {
 		s := example(kind)
 		s.Quorum, s.Voters = 1, 1
