@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -61,8 +62,8 @@ func exists(t *testing.T, kind, name string) bool {
 		return strings.Contains(page(t, "../docs/keys.md"), "\n| `"+name+"` |")
 	case "rule":
 		return strings.Contains(page(t, "../docs/rules.md"), "`"+name+"`")
-	case "pane":
-		return cue.IsScreen(name)
+	case "view":
+		return slices.Contains(cue.Views(), name)
 	case "page":
 		return page(t, "../docs/"+name) != ""
 	case "program":

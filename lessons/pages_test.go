@@ -14,11 +14,11 @@ import (
 // CoursePage returns the list of lessons as Markdown, for docs/course.md.
 func CoursePage() string {
 	var b strings.Builder
-	b.WriteString("# The course\n\nMade from lessons/course/order by `go test ./lessons -rewrite`; do not edit by hand.\n")
+	b.WriteString("# The course\n\nGenerated from lessons/course by `go test ./lessons -rewrite`. Do not edit.\n")
 	b.WriteString("\n" + bothLines("page.course"))
 	for _, c := range Course() {
 		fmt.Fprintf(&b, "\n## %s · %s\n\n", c.Title[i18n.English], c.Title[i18n.Chinese])
-		b.WriteString("| lesson | | what you can do afterwards | minutes | after |\n|---|---|---|---|---|\n")
+		b.WriteString("| Lesson | Title | Objective | Minutes | Prerequisites |\n|---|---|---|---|---|\n")
 		for _, l := range c.Lessons {
 			needs := joinLines(l.Needs)
 			if needs == "" {
@@ -29,7 +29,7 @@ func CoursePage() string {
 				l.Goal[i18n.Chinese], l.Minutes, needs)
 		}
 	}
-	b.WriteString("\nOpen one with `etcdscope lesson ID`. How lessons are written stands in [lessons.md](lessons.md).\n")
+	b.WriteString("\nStart a lesson with `etcdscope lesson ID`. To write your own, see [lessons.md](lessons.md).\n")
 	return b.String()
 }
 
@@ -46,11 +46,11 @@ func DemoFS() fs.FS { return directory("demos") }
 func DemosPage() string {
 	var b strings.Builder
 	b.WriteString("# Questions and answers\n\n" +
-		"Made from lessons/demos by `go test ./lessons -rewrite`; do not edit by hand.\n\n" +
-		"`etcdscope demo NAME` answers a question in half a minute, with a cluster that does what the answer says.\n" +
-		"`etcdscope demo NAME --plain` prints the answer, to paste it where somebody has asked.\n")
+		"Generated from lessons/demos by `go test ./lessons -rewrite`. Do not edit.\n\n" +
+		"`etcdscope demo NAME` answers a question in half a minute by demonstrating it on a simulated cluster.\n" +
+		"`etcdscope demo NAME --plain` prints the answer as text, which you can paste into a chat or an issue.\n")
 	for _, c := range Demos() {
-		fmt.Fprintf(&b, "\n## %s · %s\n\n| | question | answer | lesson |\n|---|---|---|---|\n", c.Title[i18n.English],
+		fmt.Fprintf(&b, "\n## %s · %s\n\n| Demo | Question | Answer | Lesson |\n|---|---|---|---|\n", c.Title[i18n.English],
 			c.Title[i18n.Chinese])
 		for _, l := range c.Lessons {
 			a := l.Conclusion()
@@ -66,8 +66,8 @@ func DemosPage() string {
 func NotesPage() string {
 	var b strings.Builder
 	b.WriteString("# " + beside("page.notes") + "\n\n" +
-		"Made from lessons/notes and from what lessons and demos say that they cover, by `go test ./lessons -rewrite`;\n" +
-		"do not edit by hand.\n\n" + bothLines("page.notes-begin"))
+		"Generated from lessons/notes and the `covers` field of lessons and demos by `go test ./lessons -rewrite`.\n" +
+		"Do not edit.\n\n" + bothLines("page.notes-begin"))
 	sameLeft := i18n.Text("page.as-left")[i18n.Chinese]
 	for _, g := range Notes() {
 		fmt.Fprintf(&b, "\n## %s\n\n| | %s | %s |\n|---|---|---|\n",
@@ -105,15 +105,15 @@ func shownLink(shown string) string {
 	case "command":
 		return fmt.Sprintf("[`%s`](commands.md#%s)", name, strings.ReplaceAll(name, " ", "-"))
 	case "word":
-		return fmt.Sprintf("word [%s](glossary.md)", name)
+		return fmt.Sprintf("term [%s](glossary.md)", name)
 	case "key":
 		return fmt.Sprintf("key [`%s`](keys.md)", name)
 	case "rule":
 		return fmt.Sprintf("rule [`%s`](rules.md)", name)
 	case "page":
 		return fmt.Sprintf("[%s](%s)", strings.TrimSuffix(name, ".md"), name)
-	case "pane":
-		return "pane " + name
+	case "view":
+		return fmt.Sprintf("[%s view](../README.md#the-views)", name)
 	case "program":
 		return "`etcdscope " + name + "`"
 	}

@@ -136,7 +136,7 @@ func TestPage(t *testing.T) {
 	}
 }
 
-const tableHead = "| scene | | the decisive moment |\n|---|---|---|\n"
+const tableHead = "| Scene | Title | Key moment |\n|---|---|---|\n"
 
 // table lists the talks with their last captions.
 func table() string {
