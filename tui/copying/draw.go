@@ -8,13 +8,13 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// The size of the picture, which stands in the middle of the screen.
+// Size of the centred box and height of each replica's box, in cells.
 const (
 	width, height = 78, 20
 	boxHeight     = 5
 )
 
-// Draw draws the picture.
+// Draw draws the screen into f.
 func (m *Model) Draw(f *frame.Frame) {
 	w, h := f.Size()
 	f.Clear(f.Bounds(), m.th.Text)
@@ -36,7 +36,7 @@ func (m *Model) Draw(f *frame.Frame) {
 	m.drawKeys(f, below.Row(3), below.Row(4))
 }
 
-// drawClient says what the client was told last.
+// drawClient draws the status of the client's latest write.
 func (m *Model) drawClient(f *frame.Frame, r frame.Rect) {
 	f.TextIn(r, frame.Left, m.th.Faint, i18n.Text("copies.asks").In(m.lang))
 	_, r = r.SplitLeft(10)
@@ -50,7 +50,7 @@ func (m *Model) drawClient(f *frame.Frame, r frame.Rect) {
 	}
 }
 
-// drawCopies draws each machine with its value and with what is on its way.
+// drawReplicas draws each replica with its value and any write in flight to it.
 func (m *Model) drawCopies(f *frame.Frame, r frame.Rect) {
 	each := min(r.W/len(m.world.Copies), 16)
 	for i, c := range m.world.Copies {
@@ -81,7 +81,7 @@ func (m *Model) drawCopies(f *frame.Frame, r frame.Rect) {
 	}
 }
 
-// drawKeys names the keys: those that do something in the first row, those that begin again in the second.
+// drawKeys draws the key hints: actions in the first row, and settings that restart the model in the second.
 func (m *Model) drawKeys(f *frame.Frame, rows ...frame.Rect) {
 	for i, keys := range i18n.CopyKeys(m.lang, m.world) {
 		f.PushClip(rows[i])

@@ -1,5 +1,5 @@
-// Package copying shows package copies, a model that is not etcd, as a picture of its own: viewers must not take it for
-// the stage, on which everything is true of etcd.
+// Package copying is the user interface for the naive replication models of package copies. These are not etcd, so they
+// get a separate screen that cannot be mistaken for the views of a cluster.
 package copying
 
 import (
@@ -16,7 +16,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Model is the program for a terminal.
+// Model is the Bubble Tea model of the replication screen.
 type Model struct {
 	lang i18n.Lang
 	th   theme.Theme
@@ -29,7 +29,7 @@ type Model struct {
 	w, r  int
 }
 
-// New begins with three copies of which the first answers at once.
+// New returns a Model with three replicas and asynchronous replication.
 func New(l i18n.Lang, th *theme.Theme) *Model {
 	m := &Model{lang: l, th: *th, f: frame.New(0, 0), kind: copies.Async, n: 3, w: 1, r: 1}
 	m.f.Ellipsis = th.Glyph.Ellipsis
@@ -37,7 +37,8 @@ func New(l i18n.Lang, th *theme.Theme) *Model {
 	return m
 }
 
-// Choose is New with the theme that was asked for, or with the one that suits the terminal.
+// NewForTerminal is like New, but chooses a theme from the environment if th is nil, and uses only ASCII glyphs if
+// ascii is set.
 func Choose(l i18n.Lang, th *theme.Theme, ascii bool, env func(string) string) *Model {
 	if th == nil {
 		suits := theme.Choose(env, terminal.Profile(env), true)
@@ -59,16 +60,16 @@ func Run(m *Model, in io.Reader, out io.Writer, environ []string) error {
 	return err
 }
 
-// again begins with the same value everywhere.
+// reset restarts the simulation with the same value on all replicas.
 func (m *Model) again() {
 	m.w, m.r = min(m.w, m.n), min(m.r, m.n)
 	m.world, m.news = copies.New(m.kind, m.n, m.w, m.r), copies.Event{}
 }
 
-// Init is part of tea.Model.
+// Init implements tea.Model.
 func (m *Model) Init() tea.Cmd { return nil }
 
-// Update takes a key or the size of the screen.
+// Update implements tea.Model. It handles key presses and resizes.
 func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
@@ -83,7 +84,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	return m, nil
 }
 
-// Press does what a key says.
+// Press handles a key press.
 func (m *Model) Press(key string) {
 	switch key {
 	case "c":
@@ -103,7 +104,7 @@ func (m *Model) Press(key string) {
 	}
 }
 
-// choose begins again with another rule.
+// configure handles the keys that change the replication scheme, and restarts the simulation.
 func (m *Model) choose(key string) {
 	switch key {
 	case "m":
@@ -123,7 +124,7 @@ func (m *Model) choose(key string) {
 	m.again()
 }
 
-// Frame is the picture. It changes with the next call.
+// Frame draws and returns the screen. The frame is valid until the next call.
 func (m *Model) Frame() *frame.Frame {
 	m.Draw(m.f)
 	if m.th.Glyph.ASCII {
@@ -132,7 +133,7 @@ func (m *Model) Frame() *frame.Frame {
 	return m.f
 }
 
-// View is part of tea.Model.
+// View implements tea.Model.
 func (m *Model) View() tea.View {
 	v := tea.NewView(string(m.Frame().AppendANSI(nil)))
 	v.AltScreen, v.WindowTitle = true, "etcdscope"

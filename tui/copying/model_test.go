@@ -12,7 +12,8 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// TestScreens plays testdata/screens. press opens the model (w=, h=, lang=), gives it keys and shows the screen.
+// TestScreens runs testdata/screens. The press command creates a model (w=, h=, lang=), sends it keys and prints the
+// screen.
 func TestScreens(t *testing.T) {
 	datadriven.RunTest(t, "testdata/screens", func(t *testing.T, d *datadriven.TestData) string {
 		w, h, lang := 80, 24, i18n.English

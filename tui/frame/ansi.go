@@ -5,8 +5,9 @@ import (
 	"unicode/utf8"
 )
 
-// AppendANSI appends the whole frame as styled lines with \n between them: what Bubble Tea takes as the content
-// of a view. Each line begins and ends in the terminal's default style; unstyled space at its end is left out.
+// AppendANSI appends the whole frame to dst as styled lines separated by
+// , the format of a Bubble Tea view. Each line begins and ends in the terminal's default style. Trailing unstyled
+// spaces are omitted.
 func (f *Frame) AppendANSI(dst []byte) []byte {
 	for y := range f.h {
 		if y > 0 {
@@ -28,10 +29,10 @@ func (f *Frame) AppendANSI(dst []byte) []byte {
 	return dst
 }
 
-// appendCell appends the cell's rune, changing the pen first where that can be seen.
+// appendCell appends the cell's rune, preceded by a style change if the change would be visible.
 func appendCell(dst []byte, pen *Style, c *Cell) []byte {
 	if c.FG != pen.FG || c.BG != pen.BG || c.A != pen.A {
-		// On a space without ink only the background shows.
+		// A plain space shows only its background.
 		if c.R != ' ' || c.A != 0 || c.BG != pen.BG || pen.A&inked != 0 {
 			dst = appendPen(dst, pen, c.style())
 		}
@@ -55,7 +56,7 @@ var attrCodes = [...]struct {
 	{Strike, "9;", "29;"},
 }
 
-// appendPen appends the shortest SGR sequence that turns the pen into to, nothing if they are the same.
+// appendPen appends the shortest SGR sequence that changes the current style, pen, to the style to, and updates pen.
 func appendPen(dst []byte, pen *Style, to Style) []byte {
 	from := *pen
 	if from == to {
@@ -73,11 +74,11 @@ func appendPen(dst []byte, pen *Style, to Style) []byte {
 	if from.BG != to.BG {
 		dst = appendColor(dst, to.BG, 10)
 	}
-	dst[len(dst)-1] = 'm' // every parameter ends in a semicolon; the last one becomes the end of the sequence
+	dst[len(dst)-1] = 'm' // replace the last parameter's semicolon with the terminator
 	return dst
 }
 
-// appendAttrs appends the parameters that turn the attributes from into to.
+// appendAttrs appends the SGR parameters that change the attributes from one set to another.
 func appendAttrs(dst []byte, from, to Attr) []byte {
 	if from == to {
 		return dst
@@ -97,7 +98,7 @@ func appendAttrs(dst []byte, from, to Attr) []byte {
 	return dst
 }
 
-// appendColor appends the parameters of a foreground colour; shift 10 makes them those of a background.
+// appendColor appends the SGR parameters for c. shift is 0 for the foreground and 10 for the background.
 func appendColor(dst []byte, c Color, shift int64) []byte {
 	if hex, ok := c.RGB(); ok {
 		dst = strconv.AppendInt(dst, 38+shift, 10)

@@ -5,10 +5,10 @@ import (
 	"testing"
 )
 
-// member is a row of the lanes, prepared once as a pane would.
+// member holds the precomputed text of one row.
 type member struct{ name, role, note string }
 
-// cluster returns five members as a pane would hold them.
+// cluster returns rows for five members.
 func cluster() []member {
 	roles := []string{"○ follower", "★ LEADER", "○ follower", "◐ candidate", "✖ down"}
 	out := make([]member, len(roles))
@@ -18,8 +18,7 @@ func cluster() []member {
 	return out
 }
 
-// drawScreen fills a frame as a busy screen does: boxes with titles, lanes with bars and messages, a log grid,
-// text in English and Chinese, a key bar.
+// drawScreen draws a typical busy screen: titled boxes, bars, a log grid, English and Chinese text, and a key bar.
 func drawScreen(f *Frame, members []member, tick int) {
 	sky, grey, bold := Style{FG: RGB(0x56B4E9)}, Style{FG: RGB(0x8A8A8A)}, Style{A: Bold}
 	key := Style{FG: RGB(0xE69F00), A: Bold}

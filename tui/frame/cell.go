@@ -1,21 +1,21 @@
 package frame
 
-// Color is a colour as a terminal knows it: the default, one of 256 numbered colours, or 24 bits of red, green
-// and blue. The zero value is the terminal's default.
+// Color is a terminal colour: the default, one of 256 indexed colours, or 24-bit RGB. The zero value is the terminal's
+// default.
 type Color uint32
 
-// The kind of a colour stands in its top byte.
+// The top byte of a Color holds its kind.
 const (
 	kindShift   = 24
 	kindIndexed = 1
 	kindRGB     = 2
 )
 
-// Index returns the numbered colour n: 0-15 are the colours that the user's terminal defines, 16-255 the usual
-// cube and greys.
+// Index returns the indexed colour n. Colours 0-15 are defined by the user's terminal; 16-255 are the xterm colour cube
+// and greys.
 func Index(n uint8) Color { return kindIndexed<<kindShift | Color(n) }
 
-// RGB returns a 24-bit colour, written as on the web: RGB(0x56B4E9).
+// RGB returns a 24-bit colour, such as RGB(0x56B4E9).
 func RGB(hex uint32) Color { return kindRGB<<kindShift | Color(hex&0xffffff) }
 
 // Index returns the number of an indexed colour; ok is false for any other kind.
@@ -27,7 +27,7 @@ func (c Color) RGB() (hex uint32, ok bool) { return uint32(c & 0xffffff), c>>kin
 // Attr is a set of text attributes.
 type Attr uint8
 
-// The attributes that a cell may carry.
+// Text attributes.
 const (
 	Bold Attr = 1 << iota
 	Faint
@@ -36,11 +36,11 @@ const (
 	Reverse
 	Strike
 
-	// inked are the attributes that can be seen on a space.
+	// visibleOnSpace is the set of attributes that are visible on a space.
 	inked = Underline | Reverse | Strike
 )
 
-// Style is how text looks: foreground, background, attributes. The zero value is the terminal's plain text.
+// Style is a foreground colour, a background colour and attributes. The zero value is the terminal's default style.
 type Style struct {
 	FG, BG Color
 	A      Attr
@@ -58,7 +58,7 @@ func (s Style) On(bg Color) Style {
 	return s
 }
 
-// Over returns s laid over base: what s leaves at its default is taken from base, attributes add up.
+// Over returns s with its default colours replaced by those of base and the attributes of both combined.
 func (s Style) Over(base Style) Style {
 	if s.FG == 0 {
 		s.FG = base.FG
@@ -70,22 +70,21 @@ func (s Style) Over(base Style) Style {
 	return s
 }
 
-// Cell is one place of the grid, 16 bytes. R is always visible, or a space.
+// Cell is one position in the grid and occupies 16 bytes. R is always a visible rune or a space.
 type Cell struct {
 	R      rune
 	FG, BG Color
 	A      Attr
-	W      uint8 // cells that R covers: 1, or 2 for a wide rune; 0 marks the right half of a wide rune
+	W      uint8 // width of R in cells, 1 or 2; 0 marks the right half of a wide rune
 }
 
 // blank is an empty cell.
 var blank = Cell{R: ' ', W: 1}
 
-// style returns the look of the cell.
 func (c Cell) style() Style { return Style{FG: c.FG, BG: c.BG, A: c.A} }
 
-// newCell returns the one form of a cell: a space on which no ink shows has neither foreground nor attributes,
-// so that two cells that look the same are equal.
+// newCell returns a cell in canonical form, so that cells that look the same compare equal: a plain space has no
+// foreground and no attributes.
 func newCell(r rune, st Style, width int) Cell {
 	c := Cell{R: r, FG: st.FG, BG: st.BG, A: st.A, W: uint8(width)}
 	if r == ' ' && st.A&inked == 0 {

@@ -2,8 +2,8 @@ package frame
 
 import "strings"
 
-// Columns sets rows of cells in columns, two blanks apart. A row with fewer cells than the first does not widen the
-// column that its last cell stands in: that cell runs on over the others.
+// Columns aligns rows of cells in columns separated by two spaces and returns one line per row. If a row has fewer
+// cells than the first, its last cell spans the remaining columns and does not widen its own.
 func Columns(rows [][]string) []string {
 	var width []int
 	for i, row := range rows {

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestColumns sets a table with wide characters, a control byte, and a row whose last cell runs on over the others.
+// TestColumns formats a table with wide characters, a control byte and a cell that spans columns.
 func TestColumns(t *testing.T) {
 	got := Columns([][]string{
 		{"ENDPOINT", "HASH", "REV"},

@@ -2,16 +2,16 @@ package frame
 
 import "strconv"
 
-// bridge is the longest gap of unchanged cells that is written again instead of jumped over: a jump costs at
+// maxRewriteGap is the longest run of unchanged cells that is rewritten rather than skipped. A cursor move costs at
 // least three bytes.
 const bridge = 3
 
-// cursor is where the terminal's cursor stands; x is -1 where that is not known.
+// cursor is the position of the terminal's cursor. x is -1 if it is unknown.
 type cursor struct{ x, y int }
 
-// AppendDiff appends what turns a terminal that shows prev into one that shows f: colour sequences, cursor
-// moves and text, nothing if both look the same. With prev nil, or of another size, every cell is written. The
-// terminal must be at the default style, and is left so.
+// AppendDiff appends the escape sequences and text that update a terminal showing prev to show f. It appends nothing if
+// the frames look the same, and every cell if prev is nil or differs in size. The terminal must be in the default
+// style, and is left in it.
 func (f *Frame) AppendDiff(dst []byte, prev *Frame) []byte {
 	if prev != nil && (prev.w != f.w || prev.h != f.h) {
 		prev = nil
@@ -32,7 +32,7 @@ func (f *Frame) AppendDiff(dst []byte, prev *Frame) []byte {
 	return appendPen(dst, &pen, Style{})
 }
 
-// appendMove brings the cursor from one place to another, rightwards or downwards.
+// appendMove appends a cursor move. to must be to the right of or below from.
 func (f *Frame) appendMove(dst []byte, from, to cursor, pen *Style) []byte {
 	if from == to {
 		return dst
@@ -56,7 +56,8 @@ func (f *Frame) appendMove(dst []byte, from, to cursor, pen *Style) []byte {
 	return append(dst, 'C')
 }
 
-// cheap reports whether writing the gap again costs no more than a jump: a few ASCII cells in the pen's style.
+// cheapToRewrite reports whether rewriting gap costs no more than a cursor move, which is the case for a few ASCII
+// cells in the current style.
 func cheap(gap []Cell, pen Style) bool {
 	if len(gap) > bridge {
 		return false

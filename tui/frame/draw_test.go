@@ -9,9 +9,9 @@ import (
 	"github.com/cockroachdb/datadriven"
 )
 
-// TestDraw runs testdata/draw: drawing commands, one per line, then the picture. In the picture a dot is an
-// empty cell, so that the width can be seen; after "ansi" it is the encoder's output instead, after "diff" what
-// was drawn since the line "shown".
+// TestDraw runs the drawing commands in testdata/draw, one per line. The output is the frame, with dots for empty cells
+// so that its width is visible. For "ansi" it is the encoder's output instead, and for "diff" the changes since the
+// line "shown".
 func TestDraw(t *testing.T) {
 	datadriven.RunTest(t, "testdata/draw", func(t *testing.T, d *datadriven.TestData) string {
 		var w, h int
@@ -37,8 +37,8 @@ func TestDraw(t *testing.T) {
 	})
 }
 
-// obey draws what the words of one line of testdata/draw say. In a text, an underscore stands for a space and
-// an escape is written as in Go.
+// exec runs one drawing command from testdata/draw. In text arguments, an underscore means a space and escapes use Go
+// syntax.
 func (f *Frame) obey(words []string) error {
 	var n []int
 	var text []string

@@ -2,13 +2,13 @@ package frame
 
 import "strings"
 
-// Fold makes printed lines fit. The columns of a framed table go below each other, its first column before each part;
-// other lines are wrapped.
+// Fold fits lines of output into width cells. A box-drawn table that is too wide is split by columns into several
+// tables, each of which repeats the first column. Other lines are wrapped.
 func Fold(lines []string, width int) []string {
 	if len(lines) == 0 || width < 2 || !strings.HasPrefix(lines[0], "┌") {
 		return Wrap(strings.Join(lines, "\n"), width)
 	}
-	var ends []int // behind which rune each column ends
+	var ends []int // rune index of each column's right border
 	for i, r := range []rune(lines[0]) {
 		if r == '┬' || r == '┐' {
 			ends = append(ends, i)
@@ -22,7 +22,7 @@ func Fold(lines []string, width int) []string {
 		}
 		for _, line := range lines {
 			r := []rune(line)
-			if len(r) <= ends[len(ends)-1] { // what stands behind the table
+			if len(r) <= ends[len(ends)-1] { // text after the table
 				out = append(out, Wrap(line, width)...)
 				continue
 			}

@@ -5,9 +5,10 @@ import (
 	"unicode/utf8"
 )
 
-// Frame is a grid of cells with a stack of clips and a list of mouse regions. Its zero value is an empty frame.
+// Frame is a grid of cells with a stack of clip rectangles and a list of mouse regions. The zero value is an empty
+// frame.
 type Frame struct {
-	// Ellipsis is the rune that stands for text that was cut off; 0 means '…'. Reset keeps it.
+	// Ellipsis is the rune that ends truncated text; 0 means '…'. Reset preserves it.
 	Ellipsis rune
 
 	// OnOverlap, if not nil, is called before text is drawn over a letter or a digit. Tests use it to find labels that
@@ -15,9 +16,9 @@ type Frame struct {
 	OnOverlap func(x, y int, text string)
 
 	w, h  int
-	cells []Cell // row by row, w*h of them
+	cells []Cell // w*h cells in row-major order
 	clip  Rect   // always inside the frame
-	stack []Rect // the clips that PopClip goes back to
+	stack []Rect // outer clip rectangles, restored by PopClip
 	hits  []Hit
 }
 
@@ -28,7 +29,7 @@ func New(w, h int) *Frame {
 	return f
 }
 
-// Reset makes the frame blank, with a new size, no clip and no region. It reuses the memory that it has.
+// Reset resizes and clears the frame and removes all clips and regions. It reuses the frame's memory.
 func (f *Frame) Reset(w, h int) {
 	w, h = max(0, w), max(0, h)
 	n := w * h
@@ -67,7 +68,7 @@ func (f *Frame) Cell(x, y int) Cell {
 	return f.cells[y*f.w+x]
 }
 
-// Row returns the cells of row y, nil outside the frame. They are the frame's own: read them, do not write.
+// Row returns the cells of row y, or nil if y is outside the frame. The caller must not modify them.
 func (f *Frame) Row(y int) []Cell {
 	if y < 0 || y >= f.h {
 		return nil
@@ -75,13 +76,13 @@ func (f *Frame) Row(y int) []Cell {
 	return f.cells[y*f.w : (y+1)*f.w]
 }
 
-// PushClip limits drawing to r, within the clip in force, until PopClip.
+// PushClip limits drawing to the intersection of r and the current clip until the matching PopClip.
 func (f *Frame) PushClip(r Rect) {
 	f.stack = append(f.stack, f.clip)
 	f.clip = f.clip.Intersect(r)
 }
 
-// PopClip goes back to the clip before the last PushClip.
+// PopClip restores the clip that was in effect before the last PushClip.
 func (f *Frame) PopClip() {
 	if n := len(f.stack); n > 0 {
 		f.clip, f.stack = f.stack[n-1], f.stack[:n-1]
@@ -96,14 +97,14 @@ func (f *Frame) Equal(o *Frame) bool {
 	return f.w == o.w && f.h == o.h && slices.Equal(f.cells, o.cells)
 }
 
-// CopyFrom makes f the same picture as o, regions included, with no clip.
+// CopyFrom makes f a copy of o, including its regions but not its clips.
 func (f *Frame) CopyFrom(o *Frame) {
 	f.Reset(o.w, o.h)
 	copy(f.cells, o.cells)
 	f.hits = append(f.hits, o.hits...)
 }
 
-// Resized returns the same picture in another size, with no region: cut off, or with room at the right and the bottom.
+// Resized returns a copy of f, without regions, that is cropped or padded at the right and bottom to w by h cells.
 func (f *Frame) Resized(w, h int) *Frame {
 	out := New(w, h)
 	for y := range min(f.h, out.h) {
@@ -115,9 +116,9 @@ func (f *Frame) Resized(w, h int) *Frame {
 	return out
 }
 
-// put writes a cell of width 1 or 2 at (x, y), within the clip. A wide rune that the clip cuts in half becomes
-// a space in the half that is inside. The one write outside the clip that it may cause is forced: the other
-// half of a wide rune that it destroys becomes a space.
+// put writes a cell of width 1 or 2 at (x, y), subject to the clip. If only half of a wide rune is inside the clip,
+// that half becomes a space. Overwriting half of an existing wide rune turns its other half into a space, even outside
+// the clip.
 func (f *Frame) put(x, y int, c Cell) {
 	if y < f.clip.Y || y >= f.clip.Bottom() {
 		return
@@ -154,7 +155,8 @@ func breakWide(row []Cell, x int) {
 	}
 }
 
-// Replace puts other signs in the place of some, each one cell wide.
+// Replace substitutes non-ASCII runes throughout the frame according to replacements. Old and new runes must be one
+// cell wide.
 func (f *Frame) Replace(twins map[rune]rune) {
 	for i := range f.cells {
 		if c := &f.cells[i]; c.R >= utf8.RuneSelf && c.W == 1 {

@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestSafeJSON: whatever a text holds, a terminal shows the line, and a program reads the text.
+// TestSafeJSON checks that the output is safe for a terminal and still decodes to the original text.
 func TestSafeJSON(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		want := rapid.String().Draw(t, "text") + "\u009b5m\u202e\U0001f1e6\x7f中"

@@ -8,7 +8,7 @@ import (
 // Plain returns the text of the frame without styles: every row in full width, each ended by a newline.
 func (f *Frame) Plain() string { return f.plain(false) }
 
-// Trimmed is [Frame.Plain] without the spaces at the end of the rows: for golden files and for pipes.
+// Trimmed is like [Frame.Plain] but omits trailing spaces. It is meant for golden files and pipes.
 func (f *Frame) Trimmed() string { return f.plain(true) }
 
 func (f *Frame) plain(trim bool) string {
@@ -31,11 +31,11 @@ func (f *Frame) plain(trim bool) string {
 	return out.String()
 }
 
-// PlainIn is what can be read in a row of the frame, or in a part of it.
+// PlainIn returns the unstyled text in the first row of r.
 func (f *Frame) PlainIn(r Rect) string {
 	var b strings.Builder
 	for x := r.X; x < r.Right(); x++ {
-		if c := f.Cell(x, r.Y); c.W > 0 { // not the second half of a wide sign
+		if c := f.Cell(x, r.Y); c.W > 0 { // skip the right half of a wide rune
 			b.WriteRune(c.R)
 		}
 	}

@@ -1,23 +1,23 @@
 package frame
 
-// Hit is a region of the frame that the mouse can point at: what it is, and where it was drawn.
+// Hit is a named region of the frame, used for mouse hit testing.
 type Hit struct {
 	ID   string
-	N    int // which of several with the same ID, as a member or a row; 0 where there is but one
+	N    int // distinguishes regions with the same ID, such as members or rows; otherwise 0
 	Rect Rect
 }
 
-// Region names a rectangle for the mouse. What the clip hides cannot be hit.
+// Region registers the part of r that is inside the clip as a mouse region.
 func (f *Frame) Region(id string, r Rect) { f.RegionN(id, 0, r) }
 
-// RegionN is [Frame.Region] with a number, so that many regions need no string each.
+// RegionN is like [Frame.Region] but adds a number, so that a series of regions can share one ID.
 func (f *Frame) RegionN(id string, n int, r Rect) {
 	if r = r.Intersect(f.clip); !r.Empty() {
 		f.hits = append(f.hits, Hit{ID: id, N: n, Rect: r})
 	}
 }
 
-// HitAt returns the region at (x, y) that was named last, which is the one drawn on top.
+// HitAt returns the topmost region at (x, y), which is the one registered last.
 func (f *Frame) HitAt(x, y int) (Hit, bool) {
 	for i := len(f.hits) - 1; i >= 0; i-- {
 		if f.hits[i].Rect.Contains(x, y) {

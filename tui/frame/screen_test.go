@@ -9,7 +9,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// screen is a terminal that knows only what the encoders may send: SGR, CUP, CUF, \n and visible runes.
+// screen is a terminal emulator that accepts only what the encoders may emit: SGR, CUP, CUF,
+// and visible runes.
 type screen struct {
 	t    interface{ Fatalf(string, ...any) }
 	f    *Frame
@@ -17,7 +18,7 @@ type screen struct {
 	pen  Style
 }
 
-// screenOf returns what a blank terminal shows after in.
+// screenOf returns the contents of a blank terminal after it has received in.
 func screenOf(t interface{ Fatalf(string, ...any) }, w, h int, in []byte) *Frame {
 	s := &screen{t: t, f: New(w, h)}
 	s.write(in)
@@ -85,7 +86,7 @@ func (s *screen) control(final byte, args []int) {
 	}
 }
 
-// sgr obeys the first parameter, with those that belong to it, and returns how many it took.
+// sgr applies the first SGR parameter and its arguments, and returns the number of values consumed.
 func (s *screen) sgr(args []int) int {
 	on := map[int]Attr{1: Bold, 2: Faint, 3: Italic, 4: Underline, 7: Reverse, 9: Strike}
 	off := map[int]Attr{22: Bold | Faint, 23: Italic, 24: Underline, 27: Reverse, 29: Strike}
@@ -149,7 +150,7 @@ func rectGen(w, h int) *rapid.Generator[Rect] {
 	})
 }
 
-// scribble draws one random thing.
+// scribble performs one random drawing operation.
 func scribble(t *rapid.T, f *Frame) {
 	w, h := f.Size()
 	r, st, s := rectGen(w, h).Draw(t, "rect"), styleGen.Draw(t, "style"), textGen.Draw(t, "text")

@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestLongWordsAreCutAtSeams: a command, a flag or the name of a metric stays readable where a line is too short for
-// it.
+// TestLongWordsBreakAtPunctuation checks that commands, flags and metric names stay readable when they are longer than
+// a line.
 func TestLongWordsAreCutAtSeams(t *testing.T) {
 	for text, want := range map[string][]string{
 		"watch etcd_disk_wal_fsync_duration_seconds": {"watch", "etcd_disk_wal_", "fsync_duration_", "seconds"},

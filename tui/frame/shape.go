@@ -8,8 +8,7 @@ type Border struct {
 	TopLeft, TopRight, BottomLeft, BottomRight rune
 }
 
-// Light, Heavy, Double and Rounded are the borders of Unicode's box drawing, ASCII the one for terminals
-// without it.
+// Border styles. ASCII is for terminals that lack Unicode box-drawing characters.
 var (
 	Light   = Border{'─', '│', '┌', '┐', '└', '┘'}
 	Heavy   = Border{'━', '┃', '┏', '┓', '┗', '┛'}
@@ -18,8 +17,7 @@ var (
 	ASCII   = Border{'-', '|', '+', '+', '+', '+'}
 )
 
-// Fill sets every cell of r to the rune ch, which should be one cell wide; a wide or hidden one becomes a
-// space.
+// Fill sets every cell of r to ch. If ch is wide or not visible, Fill uses a space instead.
 func (f *Frame) Fill(r Rect, st Style, ch rune) {
 	if runeWidth(ch) != 1 {
 		ch = ' '
@@ -36,7 +34,7 @@ func (f *Frame) Fill(r Rect, st Style, ch rune) {
 	}
 }
 
-// Clear makes r blank in the style st, which matters for its background.
+// Clear fills r with spaces in the style st.
 func (f *Frame) Clear(r Rect, st Style) { f.Fill(r, st, ' ') }
 
 // HLine draws n cells of ch to the right from (x, y).
@@ -45,7 +43,8 @@ func (f *Frame) HLine(x, y, n int, st Style, ch rune) { f.Fill(Rect{x, y, n, 1},
 // VLine draws n cells of ch downwards from (x, y).
 func (f *Frame) VLine(x, y, n int, st Style, ch rune) { f.Fill(Rect{x, y, 1, n}, st, ch) }
 
-// Tint lays st over what stands in r, as for a selected row: colours that st sets replace, attributes add.
+// Tint applies st on top of the contents of r, for example to highlight a row. Colours set in st replace the existing
+// ones, and attributes are added.
 func (f *Frame) Tint(r Rect, st Style) {
 	r = r.Intersect(f.clip)
 	for y := r.Y; y < r.Bottom(); y++ {
@@ -60,8 +59,8 @@ func (f *Frame) Tint(r Rect, st Style) {
 	}
 }
 
-// Box draws a border along the inner edge of r with a title in its top line, and returns the room inside. A box
-// of less than 2 by 2 cells draws nothing and has no room.
+// Box draws a border along the inner edge of r, with a title in the top line, and returns the interior. If r is smaller
+// than 2 by 2 cells, Box draws nothing and returns an empty rectangle.
 func (f *Frame) Box(r Rect, st Style, b Border, title string, titleStyle Style) Rect {
 	if r.W < 2 || r.H < 2 {
 		return Rect{X: r.X, Y: r.Y}
@@ -79,11 +78,10 @@ func (f *Frame) Box(r Rect, st Style, b Border, title string, titleStyle Style) 
 	return r.Inset(1, 1)
 }
 
-// BoxFoot writes s into the bottom line of a box that was drawn along r, as Box writes its title into the top
-// line.
+// BoxFooter draws s in the bottom border of the box r, in the same way as Box draws the title.
 func (f *Frame) BoxFoot(r Rect, st Style, s string) { f.label(r, r.Bottom()-1, st, s) }
 
-// label writes s with a space on either side into a border line of r, two cells after its corner.
+// label draws s, padded with a space on each side, in the border of r at row y.
 func (f *Frame) label(r Rect, y int, st Style, s string) {
 	room := r.W - len("+- ") - len(" -+")
 	if s == "" || room < 1 || r.H < 2 {
@@ -94,9 +92,9 @@ func (f *Frame) label(r Rect, y int, st Style, s string) {
 	f.Rune(end, y, st, ' ')
 }
 
-// Bar draws a horizontal bar of n cells from (x, y) of which value/total is filled. The last rune of steps is a
-// full cell, the ones before it are parts of a cell in equal steps, as in "▏▎▍▌▋▊▉█" or "#". Cells with nothing
-// in them are left as they are. A value below 0 counts as 0, one above total as total.
+// Bar draws a horizontal bar of n cells starting at (x, y), filled to the fraction value/total. steps lists the runes
+// for increasing fractions of a cell and ends with the full cell, as in "▏▎▍▌▋▊▉█" or "#". Unfilled cells are left
+// unchanged. value is clamped to [0, total].
 func (f *Frame) Bar(x, y, n int, st Style, value, total int64, steps string) {
 	glyphs := [16]rune{}
 	count := 0

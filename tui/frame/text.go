@@ -2,8 +2,8 @@ package frame
 
 import "unicode"
 
-// Text draws s on one line from (x, y) and returns the column after it. It is the one way in for words, the
-// program's own and a stranger's alike: what is not plainly visible is drawn as an escape (see [Safe]).
+// Text draws s on one line starting at (x, y) and returns the column after it. s may be untrusted: runes that are not
+// plainly visible are drawn as escapes (see [Safe]).
 func (f *Frame) Text(x, y int, st Style, s string) int {
 	if f.OnOverlap != nil {
 		f.reportOverlap(x, y, s)
@@ -39,7 +39,7 @@ func (f *Frame) reportOverlap(x, y int, s string) {
 	}
 }
 
-// ascii draws the visible ASCII that s begins with and returns how many bytes, which are cells, it took.
+// ascii draws the leading printable ASCII of s and returns its length, which is the same in bytes and in cells.
 func (f *Frame) ascii(x, y int, st Style, s string) int {
 	n := 0
 	for n < len(s) && s[n] >= ' ' && s[n] <= '~' {
@@ -65,18 +65,18 @@ func (f *Frame) ascii(x, y int, st Style, s string) int {
 	return n
 }
 
-// Align says where text stands in a rectangle that is wider than the text.
+// Align is the horizontal alignment of text in a rectangle.
 type Align uint8
 
-// The alignments.
+// Horizontal alignments.
 const (
 	Left Align = iota
 	Center
 	Right
 )
 
-// TextIn draws s in the first row of r and nowhere else, and returns the column after it. Text that is too long
-// is cut and ends in the frame's ellipsis.
+// TextIn draws s in the first row of r and returns the column after it. Text that is too long is truncated and ends
+// with the frame's ellipsis.
 func (f *Frame) TextIn(r Rect, align Align, st Style, s string) int {
 	if r.Empty() {
 		return r.X
@@ -97,8 +97,8 @@ func (f *Frame) TextIn(r Rect, align Align, st Style, s string) int {
 	return f.Text(x, r.Y, st, s)
 }
 
-// TextWrap draws s wrapped into r (see [Wrap]) and returns how many lines s has, drawn or not. If not all lines
-// fit, the last row ends in the ellipsis.
+// TextWrap wraps s (see [Wrap]) and draws it in r. It returns the total number of lines, including those that do not
+// fit; in that case the last row ends with the ellipsis.
 func (f *Frame) TextWrap(r Rect, st Style, s string) int {
 	if r.Empty() {
 		return 0
@@ -124,8 +124,8 @@ func (f *Frame) Rune(x, y int, st Style, r rune) int {
 	return f.Text(x, y, st, string(r))
 }
 
-// Truncate returns s as [Safe] shows it, cut to width cells; tail, which must be visible and short, ends a cut
-// text.
+// Truncate returns s escaped as by [Safe] and truncated to width cells. If it truncates, the result ends with tail,
+// which must be short and visible.
 func Truncate(s string, width int, tail string) string {
 	if Width(s) <= width {
 		return Safe(s)
@@ -139,8 +139,8 @@ func Truncate(s string, width int, tail string) string {
 	return Safe(s[:keep] + tail)
 }
 
-// fit returns how many bytes of s can be shown in width cells, whole runes and whole escapes, and the cells
-// they take.
+// fit returns the length in bytes and the width in cells of the longest prefix of s that fits in width cells. It does
+// not split runes or escapes.
 func fit(s string, width int) (keep, used int) {
 	for keep < len(s) {
 		r, size, w := next(s[keep:])
@@ -153,7 +153,7 @@ func fit(s string, width int) (keep, used int) {
 	return keep, used
 }
 
-// ellipsis returns the rune for text that was cut off; it must be one cell wide.
+// ellipsis returns the rune that ends truncated text. It is always one cell wide.
 func (f *Frame) ellipsis() rune {
 	if f.Ellipsis == 0 || runeWidth(f.Ellipsis) != 1 {
 		return '…'

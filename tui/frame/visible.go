@@ -10,9 +10,9 @@ import (
 	"github.com/clipperhouse/displaywidth"
 )
 
-// joining are letters and symbols that a terminal merges with a neighbour or does not paint at all: conjoining
-// Hangul, letters that attach to the next or the previous one, halfwidth sound marks, Hangul fillers, flag
-// halves and skin tones. One rune could then no longer be one cell, so they are escaped like the marks.
+// joining contains the letters and symbols that terminals merge with a neighbour or do not draw: conjoining Hangul,
+// prepended and spacing letters, halfwidth sound marks, Hangul fillers, regional indicators and skin tone modifiers.
+// They would break the mapping of runes to cells, so they are escaped like combining marks.
 var joining = &unicode.RangeTable{
 	R16: []unicode.Range16{
 		{Lo: 0x0D4E, Hi: 0x0D4E, Stride: 1},
@@ -35,17 +35,16 @@ var joining = &unicode.RangeTable{
 	},
 }
 
-// runeWidth is the gate: it returns how many cells r covers, 1 or 2, or 0 if r must not reach a terminal as
-// itself. Visible are the space and the Unicode classes L, N, P and S, without the joining ones; not visible
-// are controls, bidirectional and other format characters, zero-width and odd spaces, marks, and what Unicode
-// has not assigned.
+// runeWidth returns the width of r in cells, 1 or 2, or 0 if r must be escaped. The space and the Unicode categories L,
+// N, P and S are allowed, except for the runes in joining. Control and format characters (including bidirectional
+// ones), other spaces, marks and unassigned code points are escaped.
 func runeWidth(r rune) int {
 	switch {
 	case r >= ' ' && r <= '~':
 		return 1
-	case r >= 0x2500 && r <= 0x25FC, r >= 0x2800 && r <= 0x28FF: // boxes, blocks and dots fill most of a screen
+	case r >= 0x2500 && r <= 0x25FC, r >= 0x2800 && r <= 0x28FF: // fast path: box drawing, blocks and braille
 		return 1
-	case r >= 0x4E00 && r <= 0x9FFF: // unified ideographs
+	case r >= 0x4E00 && r <= 0x9FFF: // CJK unified ideographs
 		return 2
 	case !strconv.IsPrint(r) || unicode.In(r, unicode.M, joining):
 		return 0
@@ -53,8 +52,8 @@ func runeWidth(r rune) int {
 	return displaywidth.Rune(r)
 }
 
-// next decodes the rune that s begins with, its bytes and its width; width 0 means that it is shown as an
-// escape.
+// next decodes the first rune of s and returns it with its size in bytes and its width in cells. A width of 0 means
+// that the rune must be escaped.
 func next(s string) (r rune, size, width int) {
 	if c := s[0]; c < utf8.RuneSelf {
 		if c >= ' ' && c <= '~' {
@@ -69,8 +68,8 @@ func next(s string) (r rune, size, width int) {
 	return r, size, runeWidth(r)
 }
 
-// appendEscape appends the visible form of the rune that s begins with, which is size bytes long: \x9b for a
-// control byte or a byte that is not UTF-8, \u{202e} for any other rune.
+// appendEscape appends the escape for r, the first rune of s, which is size bytes long. The form is \x9b for a control
+// byte or invalid UTF-8, and \u{202e} for any other rune.
 func appendEscape(dst []byte, s string, r rune, size int) []byte {
 	const hex = "0123456789abcdef"
 	if size == 1 {
@@ -81,16 +80,15 @@ func appendEscape(dst []byte, s string, r rune, size int) []byte {
 	return append(dst, '}')
 }
 
-// Safe returns s as one line that is harmless in any terminal: what [Frame.Text] would draw, as a string. It is
-// for text that does not pass through a frame, such as the --plain mode and error messages. Safe(Safe(s)) is
-// Safe(s).
+// Safe returns s as a single line that is safe to print on any terminal, escaped as [Frame.Text] would draw it. Use it
+// for text that does not pass through a frame, such as --plain output and error messages. Safe is idempotent.
 func Safe(s string) string { return safe(s, false) }
 
-// SafeLines is [Safe] for text of several lines: it leaves the newlines.
+// SafeLines is like [Safe] but preserves newlines.
 func SafeLines(s string) string { return safe(s, true) }
 
-// SafeJSON makes JSON harmless in any terminal: what Safe would change stands in it as \u escapes, which every reader
-// takes back.
+// SafeJSON makes a line of JSON safe to print on any terminal. Runes that Safe would escape are written as JSON \u
+// escapes, so the decoded value is unchanged.
 func SafeJSON(line []byte) []byte {
 	out := make([]byte, 0, len(line))
 	for s := string(line); s != ""; {
@@ -128,7 +126,7 @@ func safe(s string, lines bool) string {
 	return string(out)
 }
 
-// hiddenAt returns where the first rune at or after i stands that must be escaped, len(s) if there is none.
+// indexUnsafe returns the index of the first rune at or after i that must be escaped, or len(s) if there is none.
 func hiddenAt(s string, i int, lines bool) int {
 	for i < len(s) {
 		_, size, width := next(s[i:])
@@ -140,7 +138,7 @@ func hiddenAt(s string, i int, lines bool) int {
 	return i
 }
 
-// Width returns how many cells [Frame.Text] takes for s, escapes included.
+// Width returns the number of cells that [Frame.Text] uses for s, including escapes.
 func Width(s string) int {
 	total := 0
 	for i := 0; i < len(s); {
@@ -151,7 +149,7 @@ func Width(s string) int {
 	return total
 }
 
-// shownWidth returns the width of a rune as it is shown: its own, or that of its escape.
+// shownWidth returns the width of a rune, or of its escape if it needs one.
 func shownWidth(r rune, size, width int) int {
 	if width > 0 {
 		return width
@@ -159,7 +157,7 @@ func shownWidth(r rune, size, width int) int {
 	if size == 1 {
 		return len(`\x00`)
 	}
-	digits := 2 // no hidden rune of several bytes is below U+0080
+	digits := 2 // multi-byte runes start at U+0080
 	for v := r >> 8; v > 0; v >>= 4 {
 		digits++
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/clipperhouse/displaywidth"
 )
 
-// payloads are texts that would make a terminal do something, or show something that is not there.
+// payloads are inputs that would control a terminal or spoof its contents.
 var payloads = []struct{ name, text, want string }{
 	{"OSC 52 clipboard", "\x1b]52;c;cm0gLXJm\x07", `\x1b]52;c;cm0gLXJm\x07`},
 	{"OSC 0 title", "\x1b]0;owned\x07", `\x1b]0;owned\x07`},
@@ -44,7 +44,7 @@ var payloads = []struct{ name, text, want string }{
 	{"plain", "key ключ 键 ★ C:\\x 1€ 😀", "key ключ 键 ★ C:\\x 1€ 😀"},
 }
 
-// hostile returns what in s must never reach a terminal, "" if nothing. Newlines are allowed.
+// hostile describes the first part of s that must not reach a terminal, or returns "". Newlines are allowed.
 func hostile(s string) string {
 	if !utf8.ValidString(s) {
 		return "invalid UTF-8"
@@ -82,7 +82,7 @@ func TestPayloadsAreShownNotObeyed(t *testing.T) {
 	}
 }
 
-// drawEverywhere draws s by every function that takes text and checks all encoders' output.
+// drawEverywhere passes s to every function that takes text and checks the output of all encoders.
 func drawEverywhere(t *testing.T, s string) {
 	t.Helper()
 	f := New(40, 12)
@@ -112,8 +112,8 @@ func drawEverywhere(t *testing.T, s string) {
 	screenOf(t, 40, 12, f.AppendDiff(nil, New(40, 12)))
 }
 
-// checkRows checks that every row is exactly as wide as the frame, by the judgement of displaywidth, and that
-// the two halves of a wide rune belong together.
+// checkRows checks that displaywidth measures every row as exactly the width of the frame, and that the halves of each
+// wide rune match.
 func checkRows(t interface{ Fatalf(string, ...any) }, f *Frame) {
 	w, h := f.Size()
 	rows := strings.Split(f.Plain(), "\n")
@@ -132,8 +132,8 @@ func checkRows(t interface{ Fatalf(string, ...any) }, f *Frame) {
 	}
 }
 
-// TestEveryVisibleRuneIsItsOwnCell holds the gate against displaywidth's tables: whatever is let through must
-// keep its own width beside any neighbour. It fails when an update of either table brings a joining rune.
+// TestEveryVisibleRuneIsItsOwnCell checks runeWidth against displaywidth's tables: an allowed rune must keep its width
+// next to any neighbour. It fails if a Unicode update adds a joining rune.
 func TestEveryVisibleRuneIsItsOwnCell(t *testing.T) {
 	neighbours := []string{"a", "1", "가", "각", "中", "😀", "©", "ไ"}
 	for r := range rune(unicode.MaxRune + 1) {

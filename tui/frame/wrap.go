@@ -2,22 +2,22 @@ package frame
 
 import "strings"
 
-// Runes that may not begin a line, and runes that may not end one, where Chinese text is broken.
+// In Chinese text, a line must not begin with a closing rune or end with an opening one.
 const (
 	closing = "，。、；：！？）」』】》〉〕％…—·,.;:!?)]}”’%"
 	opening = "（「『【《〈〔([{“‘"
 )
 
-// seams are the signs behind which a word is cut that is longer than a line, if one stands in the second half: the
-// name of a metric, a flag, a path.
+// breakChars are the characters after which an overlong word, such as a metric name, flag or path, is preferably
+// broken, provided that one occurs in the second half of the line.
 const seams = "_-/.,:=&(|"
 
-// Wrap breaks text into lines of at most width cells: English between words, Chinese between characters but not
-// before a closing or after an opening punctuation mark; a word longer than a line is cut, at a seam if
-// it has one. A newline always
-// breaks, and spaces at the start of a paragraph stay. The lines are as [SafeLines] shows them; for a
-// stranger's text whose newlines should be seen, wrap [Safe] of it. A width below 1 gives no line; at width 1 a
-// wide rune stands alone and too wide.
+// Wrap breaks text into lines of at most width cells. English breaks between words. Chinese breaks between characters,
+// except before closing or after opening punctuation. A word longer than a line is split, at punctuation if possible. A
+// newline always ends a line, and a paragraph keeps its indentation.
+//
+// The lines are escaped as by [SafeLines]; to show the newlines in untrusted text, pass it through [Safe] first. Wrap
+// returns nil if width is less than 1. At width 1, a wide rune overflows a line of its own.
 func Wrap(text string, width int) []string {
 	if width < 1 {
 		return nil
@@ -30,15 +30,15 @@ func Wrap(text string, width int) []string {
 	return lines
 }
 
-// wrapper breaks one paragraph. All its numbers but width and used are byte offsets into text.
+// wrapper wraps one paragraph. start, end and next are byte offsets into text.
 type wrapper struct {
 	text  string
 	width int
 
-	start int // of the line being filled
-	used  int // cells from start on, trailing spaces included: those may hang over the edge
-	end   int // where the line ends if it is broken at the last place that allows it
-	next  int // where the next line begins in that case; start if there is no such place
+	start int // start of the current line
+	used  int // cells used since start, including trailing spaces, which may overflow
+	end   int // end of the current line if it is broken at the last break opportunity
+	next  int // start of the next line in that case; equal to start if there is no opportunity
 }
 
 func (p *wrapper) wrap(lines []string) []string {
@@ -63,8 +63,8 @@ func (p *wrapper) wrap(lines []string) []string {
 	return append(lines, strings.TrimRight(p.text[p.start:], " "))
 }
 
-// skipIndent takes the spaces that the paragraph begins with into the first line, but never more than half of
-// it and only beside a word, and returns where the words begin.
+// skipIndent adds the paragraph's leading spaces to the first line and returns the offset of the first word. The indent
+// is limited to half the width, and is dropped if no rune would fit after it.
 func (p *wrapper) skipIndent() int {
 	i := len(p.text) - len(strings.TrimLeft(p.text, " "))
 	p.used = min(i, p.width/2)
@@ -78,7 +78,7 @@ func (p *wrapper) skipIndent() int {
 	return i
 }
 
-// space notes that the line may be broken at the space at i; of several spaces all are dropped.
+// space records a break opportunity at the space at offset i. A break drops the whole run of spaces.
 func (p *wrapper) space(i int, prev rune) {
 	if prev != ' ' {
 		p.end = i
@@ -86,7 +86,7 @@ func (p *wrapper) space(i int, prev rune) {
 	p.next = i + 1
 }
 
-// line returns the line that is full when the rune at i no longer fits, and begins the next one.
+// line ends the current line because the rune at offset i does not fit, and returns it.
 func (p *wrapper) line(i int) string {
 	if p.next == p.start {
 		cut := i

@@ -1,7 +1,5 @@
-// Package fullwidth turns what a Chinese input method writes into the line that was meant: full-width letters, digits
-// and marks become their ASCII twins wherever the command language needs them. Keys and values stay as they were typed.
-//
-// Start reading at Line.
+// Package fullwidth normalizes commands typed with a Chinese input method. It converts full-width letters, digits and
+// punctuation to ASCII where the command syntax requires it, and leaves keys and values as typed.
 package fullwidth
 
 import (
@@ -13,14 +11,14 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// twins are the signs of Chinese input methods that stand on the keys of ASCII signs, besides the full-width forms.
+// asciiFor maps Chinese punctuation outside the full-width block to the ASCII character on the same key.
 var twins = map[rune]rune{
 	'\u3000': ' ', '。': '.', '、': '/', '《': '<', '》': '>', '【': '[', '】': ']', '「': '{', '」': '}',
 	'“': '"', '”': '"', '‘': '\'', '’': '\'',
 }
 
-// Narrow returns the ASCII twin of a sign that a Chinese input method wrote: a full-width letter, digit or mark. Every
-// other sign is its own.
+// Narrow returns the ASCII equivalent of a full-width letter, digit or punctuation mark. It returns other runes
+// unchanged.
 func Narrow(r rune) rune {
 	if r >= '！' && r <= '～' {
 		return r - '！' + '!'
@@ -31,9 +29,9 @@ func Narrow(r rune) rune {
 	return r
 }
 
-// Line returns the line that somebody means who types with a Chinese input method. Blanks and the quotes around words
-// become ASCII, and so does every word that the parser cannot understand otherwise. Keys and values therefore stay as
-// they were typed.
+// Line normalizes a command line. It converts spaces and the quotes around arguments to ASCII, as well as every token
+// that the parser would otherwise reject, so keys and values stay as typed. nodes and leader are passed to
+// [command.Parse].
 func Line(line string, nodes int, leader uint64) string {
 	runs := narrowQuotes([]rune(line))
 	for {
@@ -53,17 +51,18 @@ func Line(line string, nodes int, leader uint64) string {
 	return string(all)
 }
 
-// Predicate is Line for a predicate, which is ASCII all through but for its texts in quotes.
+// Predicate normalizes a predicate by converting everything outside string literals to ASCII.
 func Predicate(source string) string {
 	runs := narrowQuotes([]rune(source))
 	narrow(runs, 0, len(runs))
 	return string(runs)
 }
 
-// narrowQuotes makes blanks, and the quotes around a word, ASCII. “…” ends with its own sign, so a " in it is escaped.
+// narrowQuotes converts spaces and the quotes around arguments to ASCII. An ASCII quote inside “…” or ‘…’ is escaped so
+// that it does not end the string.
 func narrowQuotes(runs []rune) []rune {
 	var out []rune
-	end := rune(0) // the sign that closes the quotes we are in
+	end := rune(0) // closing quote of the current string, or 0
 	for i, r := range runs {
 		starts := i == 0 || blank(runs[i-1]) || strings.ContainsRune("(（,，", runs[i-1])
 		switch {
@@ -86,7 +85,7 @@ func narrowQuotes(runs []rune) []rune {
 	return out
 }
 
-// narrowWord makes the word at a place ASCII and says whether that changed it.
+// narrowWord converts the token at index at to ASCII and reports whether it changed.
 func narrowWord(runs []rune, at int) bool {
 	at = max(0, min(at, len(runs)))
 	from, to := at, at
@@ -99,8 +98,8 @@ func narrowWord(runs []rune, at int) bool {
 	return narrow(runs, from, to)
 }
 
-// narrow makes what stands outside of quotes between two places ASCII. The mark 、 stands on the key of the slash, but
-// inside a word it parts names, as a comma does.
+// narrow converts the unquoted runes between from and to to ASCII. 、 is on the slash key, but inside a token it
+// separates names, so there it becomes a comma.
 func narrow(runs []rune, from, to int) (changed bool) {
 	quote := rune(0)
 	for i, r := range runs[:to] {

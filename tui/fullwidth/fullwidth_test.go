@@ -11,7 +11,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// TestTyped shows what lines from a Chinese input method mean.
+// TestTyped normalizes the lines in testdata/fullwidth.
 func TestTyped(t *testing.T) {
 	datadriven.RunTest(t, "testdata/fullwidth", func(_ *testing.T, d *datadriven.TestData) string {
 		var b strings.Builder
@@ -31,7 +31,7 @@ func TestTyped(t *testing.T) {
 	})
 }
 
-// TestTypedLeavesAlone holds that a line that makes sense is not touched, and that no line is endless work.
+// TestValidLineIsUnchanged checks that Line does not change a valid command and terminates on any input.
 func TestTypedLeavesAlone(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		value := rapid.StringOfN(rapid.RuneFrom([]rune("ab，。！１ｗ你好")), 1, 9, -1).Draw(t, "value")

@@ -1,6 +1,5 @@
-// Package link makes what a user sends to others: the address of the program's web pages with a share code behind it.
-//
-// It opens nothing and asks no host. Start reading at To.
+// Package link builds share links, which consist of the URL of an etcdscope site and a share code. It does not access
+// the network.
 package link
 
 import (
@@ -10,7 +9,7 @@ import (
 	"etcdscope/cluster/errdefs"
 )
 
-// To is the line that opens a moment: a link where the pages are known, and else a command for a terminal.
+// Share returns a link that opens the share code on the given site, or the equivalent shell command if site is empty.
 func To(page, code string) string {
 	if page == "" {
 		return "etcdscope open " + code
@@ -18,17 +17,18 @@ func To(page, code string) string {
 	return page + "#" + code
 }
 
-// longest is the most bytes of an address.
+// maxURLLen is the maximum length of a site URL in bytes.
 const longest = 500
 
-// Page is the address of the pages, from what a user takes for it: their first page, or a whole link. It is printable
-// ASCII, and holds no password.
+// SiteURL extracts the base URL of the site from text, which may be its home page or a whole share link. The result is
+// printable ASCII and contains no credentials. SiteURL returns a *errdefs.CommandError if text is not an HTTP or HTTPS
+// URL or is too long.
 func Page(text string) (string, error) {
 	u, err := url.Parse(strings.TrimSpace(text))
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || len(text) > longest {
 		return "", &errdefs.CommandError{Reason: errdefs.NoSiteURL}
 	}
 	path := strings.TrimSuffix(strings.TrimSuffix(u.Path, "index.html"), "/")
-	path = strings.TrimSuffix(path, "/play") // where a browser shows the program
+	path = strings.TrimSuffix(path, "/play") // the page that runs the simulator
 	return (&url.URL{Scheme: u.Scheme, Host: u.Host, Path: path + "/"}).String(), nil
 }

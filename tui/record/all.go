@@ -7,7 +7,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// All makes several files of the same pictures.
+// MultiWriter is a Writer that duplicates every call to all of its elements.
 type All []Writer
 
 // Show implements Writer.
@@ -25,7 +25,7 @@ func (a All) End(at time.Duration) error {
 	return a.each(func(w Writer) error { return w.End(at) })
 }
 
-// each gives all of them their turn, whatever happens to one.
+// each calls do for every Writer, even after a failure, and joins the errors.
 func (a All) each(do func(Writer) error) error {
 	var errs []error
 	for _, w := range a {

@@ -6,28 +6,28 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// sequence makes a file of pictures each of which stands for some beats.
+// frameEncoder encodes a fixed-rate animation. Each frame is displayed during the ticks [from, to).
 type sequence interface {
 	picture(f *frame.Frame, from, to int) error
 	end() error
 }
 
-// beats is the Writer of a sequence that has so many pictures a second at most. Of several in one beat the last one
-// stays.
+// sampler is a Writer that resamples frames to rate ticks per second for a frameEncoder. Of several frames in one tick,
+// it keeps the last.
 type beats struct {
 	to    sequence
 	rate  int
-	last  int // beats that the last picture stands at least
+	last  int // minimum duration of the last frame, in ticks
 	now   frame.Frame
 	since int
 }
 
-// beat is the one that is nearest to a time.
+// tick returns the tick nearest to the time at.
 func (b *beats) beat(at time.Duration) int {
 	return int((at*time.Duration(b.rate) + time.Second/2) / time.Second)
 }
 
-// Show hands on the picture before, because it is known now how long that stood.
+// Show encodes the previous frame, whose duration is now known.
 func (b *beats) Show(at time.Duration, f *frame.Frame) error {
 	beat := b.beat(at)
 	if beat > b.since && !b.now.Equal(f) {
@@ -40,7 +40,7 @@ func (b *beats) Show(at time.Duration, f *frame.Frame) error {
 	return nil
 }
 
-// Mark does nothing: the frames say themselves what is told.
+// Mark does nothing, because the frames already contain the narration.
 func (b *beats) Mark(time.Duration, Caption) error { return nil }
 
 func (b *beats) End(at time.Duration) error {

@@ -13,7 +13,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// takes are the calls that a recording makes.
+// frameLog is a Writer that keeps all frames in memory.
 type takes struct {
 	frames []*frame.Frame
 	at     []time.Duration
@@ -34,7 +34,7 @@ func (t *takes) End(at time.Duration) error {
 	return nil
 }
 
-// size counts what is written.
+// size is an io.Writer that counts bytes.
 type size int
 
 func (s *size) Write(p []byte) (int, error) {
@@ -42,7 +42,7 @@ func (s *size) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// BenchmarkGIF makes the film of a demo of 20 seconds, at 120 by 40, whose pictures are drawn already.
+// BenchmarkGIF encodes the prerendered frames of a 20-second demo at 120 by 40 cells.
 func BenchmarkGIF(b *testing.B) {
 	demo, _ := lessons.Demo("two-leaders")
 	dark, err := theme.Named("dark")

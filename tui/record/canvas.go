@@ -1,9 +1,9 @@
 package record
 
-// canvas is the part of a picture that is made of areas: a colour for every unit.
+// canvas is a bitmap for the parts of a frame that are drawn as filled rectangles. It has one colour per unit.
 type canvas struct {
 	w, h   int
-	ground rgb // what has this colour needs no area
+	ground rgb // units of this colour need no rectangle
 	units  []rgb
 }
 
@@ -15,7 +15,7 @@ func newCanvas(w, h int, ground rgb) *canvas {
 	return c
 }
 
-// draw fills what has ink in a cell.
+// draw fills the units of cell (x, y) that are set in m.
 func (c *canvas) draw(x, y int, m mask, ink rgb) {
 	for dy, row := range m {
 		for dx := range cellW {
@@ -26,7 +26,7 @@ func (c *canvas) draw(x, y int, m mask, ink rgb) {
 	}
 }
 
-// areas cuts the picture into rectangles of one colour, from the top down, and leaves the canvas empty.
+// rects decomposes the canvas into single-colour rectangles, from top to bottom, and leaves it cleared.
 func (c *canvas) areas(each func(ink rgb, x, y, w, h int)) {
 	for y := range c.h {
 		for x := 0; x < c.w; x++ {
@@ -46,7 +46,7 @@ func (c *canvas) areas(each func(ink rgb, x, y, w, h int)) {
 	}
 }
 
-// run is how many units from (x, y) to the right have a colour.
+// run returns the number of consecutive units of the given colour from (x, y) to the right.
 func (c *canvas) run(x, y int, ink rgb) int {
 	n := 0
 	for x+n < c.w && c.units[y*c.w+x+n] == ink {

@@ -11,19 +11,19 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// captionWidth is what players have room for, in columns of Latin letters: 42, or 21 Chinese characters.
+// captionWidth is the line width that video players can display: 42 Latin or 21 Chinese characters.
 const captionWidth = 42
 
-// captions writes SubRip, which every video player reads.
+// captions writes subtitles in the SubRip (.srt) format.
 type captions struct {
 	out   *bufio.Writer
 	lang  i18n.Lang
 	n     int
-	words string // that stand there now, since a time
+	words string // current caption
 	since time.Duration
 }
 
-// NewCaptions returns a Writer for the captions alone, numbered, in one language.
+// NewCaptions returns a Writer that writes only the captions, as SubRip subtitles in o.Lang.
 func NewCaptions(w io.Writer, o Options) Writer {
 	return inMoments(&captions{out: bufio.NewWriter(w), lang: o.Lang})
 }
@@ -32,7 +32,7 @@ func (c *captions) moment(m *moment) error {
 	if len(m.marks) == 0 {
 		return nil
 	}
-	if words := m.marks[len(m.marks)-1].Text.In(c.lang); words != c.words { // or they would flicker
+	if words := m.marks[len(m.marks)-1].Text.In(c.lang); words != c.words { // repeating it would flicker
 		c.close(m.at)
 		c.words, c.since = words, m.at
 	}
@@ -44,7 +44,7 @@ func (c *captions) end(m *moment) error {
 	return c.out.Flush()
 }
 
-// close writes the caption that ends at a time.
+// close writes the current caption with the end time at.
 func (c *captions) close(at time.Duration) {
 	lines := captionLines(c.words)
 	if len(lines) == 0 {
@@ -59,8 +59,7 @@ func stamp(at time.Duration) string {
 	return fmt.Sprintf("%02d:%02d:%02d,%03d", ms/3600000, ms/60000%60, ms/1000%60, ms%1000)
 }
 
-// captionLines breaks a text into lines. Chinese has no spaces to break at: a line ends behind its punctuation, if one
-// fits.
+// captionLines breaks text into lines. Chinese has no spaces, so lines end after punctuation where possible.
 func captionLines(text string) (lines []string) {
 	text = frame.Safe(strings.Join(strings.Fields(text), " ")) // an empty line would end the caption
 	for text != "" {
@@ -78,7 +77,7 @@ func captionLines(text string) (lines []string) {
 	return lines
 }
 
-// balanced breaks a text into as few lines as it needs, of about the same length.
+// balanced wraps text into the minimum number of lines, keeping them about equally long.
 func balanced(text string, width int) []string {
 	lines := frame.Wrap(text, width)
 	for width--; ; width-- {

@@ -11,21 +11,21 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// cast writes an asciicast, version 2: a line of JSON for the terminal, and one for everything that it is sent.
-// https://docs.asciinema.org/manual/asciicast/v2/
+// cast writes asciicast version 2: a JSON header line, followed by one JSON line per event. See
+// https://docs.asciinema.org/manual/asciicast/v2/.
 type cast struct {
 	out  *bufio.Writer
 	o    Options
-	last frame.Frame // what the terminal shows
+	last frame.Frame // current contents of the terminal
 	data []byte
 }
 
-// NewCast returns a Writer for players of terminal recordings. Chapters are its markers.
+// NewCast returns a Writer for an asciinema recording. Chapters become markers.
 func NewCast(w io.Writer, o Options) Writer { return inMoments(newCast(w, o)) }
 
 func newCast(w io.Writer, o Options) *cast { return &cast{out: bufio.NewWriter(w), o: o} }
 
-// castHeader is the first line. It has no date: the same film is the same file.
+// castHeader is the first line of the file. It omits the timestamp so that the output is reproducible.
 type castHeader struct {
 	Version int       `json:"version"`
 	Width   int       `json:"width"`
@@ -40,14 +40,14 @@ type castTheme struct {
 	Palette string `json:"palette"`
 }
 
-// moment sends what has changed. A chapter begins with the whole picture, so that it can be cut out; the picture comes
-// before the marker, because players stop there.
+// writeBatch writes the changes since the previous frame. A chapter starts with a full redraw so that it can be
+// extracted, and the frame precedes the marker because players pause there.
 func (c *cast) moment(m *moment) error {
 	c.data = c.data[:0]
 	last := &c.last
 	if w, _ := last.Size(); w == 0 {
 		c.header(&m.frame)
-		c.data = append(c.data, "\x1b[?25l\x1b[2J"...) // no cursor, and nothing of what stood there
+		c.data = append(c.data, "\x1b[?25l\x1b[2J"...) // hide the cursor and clear the screen
 	}
 	chapters := chaptersOf(m.marks)
 	if len(chapters) > 0 {
@@ -63,7 +63,7 @@ func (c *cast) moment(m *moment) error {
 	return nil
 }
 
-// end gives the cursor back, below the picture if there is room.
+// end shows the cursor again, below the frame if the terminal is tall enough.
 func (c *cast) end(m *moment) error {
 	_, h := m.frame.Size()
 	c.event(m.at, "o", fmt.Sprintf("\x1b[%dH\x1b[?25h", h+1))
@@ -81,21 +81,21 @@ func (c *cast) header(f *frame.Frame) {
 	fmt.Fprintf(c.out, "%s\n", quoted(h))
 }
 
-// event writes a line: when, what kind, what.
+// event writes one event line.
 func (c *cast) event(at time.Duration, kind, data string) {
 	fmt.Fprintf(c.out, "[%d.%06d,%q,%s]\n", at/time.Second, at%time.Second/time.Microsecond, kind, quoted(data))
 }
 
-// quoted writes JSON in which no <, > or & stands: an HTML page can hold it.
+// marshalJSON encodes v as JSON with <, > and & escaped, so that it can be embedded in HTML.
 func quoted(v any) []byte {
 	out, err := json.Marshal(v)
 	if err != nil {
-		panic(err) // strings and numbers only
+		panic(err) // v contains only strings and numbers
 	}
 	return out
 }
 
-// chaptersOf are the names of the chapters that begin.
+// chaptersOf returns the names of the chapters that marks start.
 func chaptersOf(marks []Caption) []string {
 	var names []string
 	for _, m := range marks {

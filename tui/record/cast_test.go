@@ -13,7 +13,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// TestCastIsTheFilm: a terminal that gets the file shows the same pictures at the same times.
+// TestCastRoundTrip checks that a terminal emulator playing the file shows the same frames at the same times.
 func TestCastIsTheFilm(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w, h := rapid.IntRange(1, 12).Draw(t, "w"), rapid.IntRange(1, 4).Draw(t, "h")
@@ -55,7 +55,7 @@ func must(t *rapid.T, err error) {
 	}
 }
 
-// scribble changes a picture somewhere.
+// scribble draws random text into f.
 func scribble(t *rapid.T, f *frame.Frame) {
 	w, h := f.Size()
 	colors := rapid.SampledFrom([]frame.Color{0, frame.Index(1), frame.Index(12), frame.Index(208), frame.RGB(0x56b4e9)})
@@ -72,7 +72,7 @@ type sent struct {
 	data string
 }
 
-// castEvents are the events that a terminal is sent.
+// castEvents returns the output events in an asciicast file.
 func castEvents(t *rapid.T, file string) []sent {
 	var out []sent
 	for i, line := range strings.Split(strings.TrimSpace(file), "\n") {
@@ -91,7 +91,7 @@ func castEvents(t *rapid.T, file string) []sent {
 	return out
 }
 
-// compare holds what a terminal shows against a picture, letters and looks.
+// compare checks that the terminal shows the characters and colours of f.
 func compare(t *rapid.T, at time.Duration, f *frame.Frame, terminal *vt.Emulator) {
 	w, h := f.Size()
 	for i := range w * h {

@@ -7,52 +7,52 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// Cells tells player/cells.js what to draw: how cells look and the forms of blocks once, and of every picture what is
-// new in it.
+// CellEncoder encodes frames incrementally for player/cells.js. It sends each style and glyph shape once, and for each
+// frame only the cells that changed.
 type Cells struct {
 	paper  Paper
 	last   frame.Frame
-	looks  map[style]int // their numbers
-	formed map[rune]bool // signs whose form was told
+	looks  map[style]int // index of each style sent so far
+	formed map[rune]bool // runes whose shape has been sent
 }
 
-// News is what is new in a picture.
+// Delta is the difference between a frame and the previous one.
 type News struct {
-	Size   *Size             `json:"size,omitempty"` // that of the first picture, and of one with another size
+	Size   *Size             `json:"size,omitempty"` // set for the first frame and after a resize
 	Looks  []look            `json:"looks,omitempty"`
-	Shapes map[string]string `json:"shapes,omitempty"` // SVG paths of the signs that no font draws
-	Runs   []any             `json:"runs,omitempty"`   // of new cells that look alike: row, column, look and text by turns
+	Shapes map[string]string `json:"shapes,omitempty"` // SVG paths for glyphs drawn without a font
+	Runs   []any             `json:"runs,omitempty"`   // changed cells, as repeated row, column, style index, text
 }
 
-// Size is how many cells a picture has, and in which fonts.
+// Size is the size of a frame in cells, with the CSS font list to draw it in.
 type Size struct {
 	Width  int    `json:"width"`
 	Height int    `json:"height"`
 	Fonts  string `json:"fonts"`
 }
 
-// style is what looks differ by.
+// styleKey identifies a cellStyle.
 type style struct {
 	ink, ground rgb
 	attrs       frame.Attr
 	width       uint8
 }
 
-// look is how signs look, with colours as they are seen.
+// cellStyle is the appearance of a cell, with its colours resolved.
 type look struct {
 	Ink    string `json:"ink"`
 	Ground string `json:"ground"`
-	Font   string `json:"font,omitempty"` // words of CSS
+	Font   string `json:"font,omitempty"` // CSS font keywords
 	Wide   bool   `json:"wide,omitempty"`
-	Lines  string `json:"lines,omitempty"` // a path under and through the signs
+	Lines  string `json:"lines,omitempty"` // SVG path for underline and strikethrough
 }
 
-// NewCells returns Cells that have told nothing yet.
+// NewCellEncoder returns a CellEncoder that has sent nothing yet.
 func NewCells(paper Paper) *Cells {
 	return &Cells{paper: paper, looks: map[style]int{}, formed: map[rune]bool{}}
 }
 
-// Show returns what is new since the picture before; without anything new, nil.
+// Encode returns the difference between f and the previous frame, or nil if there is none.
 func (c *Cells) Show(f *frame.Frame) *News {
 	n := &News{Shapes: map[string]string{}}
 	w, h := f.Size()
@@ -86,7 +86,7 @@ func fresh(row, before []frame.Cell, x int) bool {
 	return row[x].W != 0 && (before == nil || before[x] != row[x])
 }
 
-// run is what begins at x, and where it ends.
+// run returns the style, text and end column of the run of changed cells that starts at column x.
 func (c *Cells) run(n *News, row, before []frame.Cell, x int) (look int, text string, end int) {
 	look = c.look(n, &row[x])
 	for end = x; end < len(row) && fresh(row, before, end) && c.look(n, &row[end]) == look; end += int(row[end].W) {
@@ -95,7 +95,7 @@ func (c *Cells) run(n *News, row, before []frame.Cell, x int) (look int, text st
 	return look, text, end
 }
 
-// look returns the number of how a cell looks.
+// styleIndex returns the index of the cell's style, adding the style to n if it is new.
 func (c *Cells) look(n *News, of *frame.Cell) int {
 	ink, ground := c.paper.colors(of)
 	key := style{ink, ground, of.A, of.W}
@@ -116,14 +116,15 @@ func (c *Cells) look(n *News, of *frame.Cell) int {
 	return number
 }
 
-// sign returns a sign as text, and tells its form if no font draws it.
+// cellText returns the text for a cell. If its glyph is drawn without a font, cellText adds the shape to n on first
+// use.
 func (c *Cells) sign(n *News, of *frame.Cell) string {
 	r := of.R
-	if boldDots(of) { // it has another form, so it needs another name
+	if boldDots(of) { // bold braille has its own shape, so it needs its own code point
 		r += privateSigns
 	}
 	if r >= '░' && r <= '▓' {
-		return " " // a mixed ground
+		return " " // shades are drawn as a blended background
 	}
 	s := string(r)
 	if c.formed[r] {
@@ -137,10 +138,10 @@ func (c *Cells) sign(n *News, of *frame.Cell) string {
 	return s
 }
 
-// privateSigns moves braille into the part of Unicode that is for private use.
+// privateUseOffset moves bold braille into a Unicode private use area.
 const privateSigns = 0xF0000
 
-// path draws what has ink, in each of some cells.
+// path returns an SVG path that fills m in each of the given number of adjacent cells.
 func path(m mask, cells int) string {
 	var b strings.Builder
 	c := newCanvas(cellW*cells, cellH, 0)
@@ -151,7 +152,7 @@ func path(m mask, cells int) string {
 	return b.String()
 }
 
-// dots draws the dots of a braille sign.
+// dots returns an SVG path for the dots of a braille character.
 func dots(r rune) string {
 	var b strings.Builder
 	for i, at := range brailleDots {

@@ -8,12 +8,12 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// rgb is a colour as files know it: red, green and blue, eight bits each.
+// rgb is a 24-bit colour, 0xRRGGBB.
 type rgb uint32
 
 func (c rgb) String() string { return fmt.Sprintf("#%06x", uint32(c)) }
 
-// toward mixes n quarters of another colour into c.
+// blend returns a mix of n quarters of o and 4-n quarters of c.
 func (c rgb) toward(o rgb, n rgb) rgb {
 	var out rgb
 	for shift := 0; shift < 24; shift += 8 {
@@ -23,10 +23,10 @@ func (c rgb) toward(o rgb, n rgb) rgb {
 	return out
 }
 
-// nothing is the colour of a cell that was not painted yet.
+// noColor is not a valid colour. It marks pixels that have not been painted.
 const nothing rgb = 1 << 24
 
-// distance grows with how different two colours are.
+// distance returns the squared Euclidean distance between two colours.
 func (c rgb) distance(o rgb) (d int) {
 	for shift := 0; shift < 24; shift += 8 {
 		by := int(c>>shift&0xff) - int(o>>shift&0xff)
@@ -35,17 +35,17 @@ func (c rgb) distance(o rgb) (d int) {
 	return d
 }
 
-// Paper is what a frame leaves to the terminal: the colour of plain text, and of the ground below it.
+// ColorScheme holds the default foreground and background colours, which a frame leaves to the terminal.
 type Paper struct{ text, ground rgb }
 
-// Dark and Light go with the themes of these names.
+// Dark and Light match the themes of the same names.
 var (
 	Dark  = Paper{text: 0xd8dce4, ground: 0x0e1116}
 	Light = Paper{text: 0x1a1d24, ground: 0xffffff}
 )
 
-// colors returns the colours in which a cell is seen. A shade is a mixed ground: dots would flicker when a picture is
-// made smaller.
+// colors returns the effective foreground and background of a cell. Shade characters become a blended background,
+// because a dot pattern would flicker when the image is scaled down.
 func (p Paper) colors(c *frame.Cell) (ink, ground rgb) {
 	ink, ground = resolve(c.FG, p.text), resolve(c.BG, p.ground)
 	if c.A&frame.Reverse != 0 {

@@ -1,8 +1,6 @@
-// Package record turns frames into files that show the same picture without a terminal.
+// Package record writes frames to files that can be viewed without a terminal: GIF, PNG, SVG, HTML, asciicast,
+// subtitles and plain text. Each format is a [Writer].
 //
-// No font has to have the blocks, lines and braille that the program draws with: in a file they are areas and dots that
-// fill their cells. Pictures of pixels (GIF, PNG) need no font of the machine at all. The same frame gives the same
-// bytes.
-//
-// Start reading in writer.go, then svg.go for pictures made of shapes and raster.go for those made of pixels.
+// In images, block, box-drawing and braille characters are drawn as shapes that fill their cells, so they do not depend
+// on a font. Raster formats use an embedded bitmap font for all other text. The output is deterministic.
 package record

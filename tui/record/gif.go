@@ -11,29 +11,28 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// giffer writes a film while it is drawn, for a long lesson has thousands of pictures; image/gif wants to have them all
-// at once.
+// gifEncoder writes a GIF incrementally. Package image/gif needs all frames in memory, and a long lesson has thousands.
 type giffer struct {
 	out    io.Writer
 	paper  Paper
 	sheet  func(f *frame.Frame) sheet
 	rate   int
 	raster *raster
-	before []rgb // the pixels of the last picture
+	before []rgb // pixels of the previous frame
 	inks   inks
-	file   bytes.Buffer // what has not been written yet
+	file   bytes.Buffer // buffered output
 	packed bytes.Buffer
 	lzw    lzw.Writer
 }
 
-// NewGIF returns a Writer for a web page: a film of at most twenty pictures a second. Before it begins again, the last
-// one stands for three seconds.
+// NewGIF returns a Writer for a looping GIF of at most 20 frames per second. The last frame is held for at least three
+// seconds.
 func NewGIF(w io.Writer, o Options) Writer {
 	const rate = 20
 	return &beats{to: &giffer{out: w, paper: o.Paper, sheet: borderless, rate: rate}, rate: rate, last: 3 * rate}
 }
 
-// picture writes the rectangle that has changed, in which unchanged pixels are transparent.
+// writeFrame writes the bounding rectangle of the changes, with unchanged pixels transparent.
 func (g *giffer) picture(f *frame.Frame, from, to int) error {
 	first := g.raster == nil
 	if first {
@@ -47,7 +46,7 @@ func (g *giffer) picture(f *frame.Frame, from, to int) error {
 	}
 	for left := to*100/g.rate - from*100/g.rate; left > 0; left -= longest {
 		if area.Empty() {
-			area = image.Rect(0, 0, 1, 1) // what looks the same still takes its time
+			area = image.Rect(0, 0, 1, 1) // an unchanged frame must still carry its delay
 		}
 		g.part(area, min(left, longest))
 		area = image.Rectangle{}
@@ -55,7 +54,7 @@ func (g *giffer) picture(f *frame.Frame, from, to int) error {
 	return g.write()
 }
 
-// longest is how many hundredths of a second one picture of a GIF can stand: eleven minutes.
+// maxDelay is the longest delay of a GIF frame, in hundredths of a second (about 11 minutes).
 const longest = 0xffff
 
 func (g *giffer) end() error {
@@ -68,22 +67,22 @@ func (g *giffer) write() error {
 	return err
 }
 
-// header says how large the film is, and that it begins again.
+// header writes the screen size and the extension that makes the GIF loop.
 func (g *giffer) header() {
 	g.file.WriteString("GIF89a")
 	g.numbers(g.raster.size.X, g.raster.size.Y)
 	g.file.WriteString("\x00\x00\x00" + "\x21\xff\x0bNETSCAPE2.0\x03\x01\x00\x00\x00")
 }
 
-// numbers writes numbers of two bytes.
+// writeUint16s writes little-endian 16-bit values.
 func (g *giffer) numbers(all ...int) {
 	for _, n := range all {
 		g.file.Write([]byte{byte(n), byte(n >> 8)})
 	}
 }
 
-// part writes an area and how many hundredths of a second it stands. Each picture has its own colours: they are few,
-// and those of the last one cannot be known when the first is written.
+// writeImage writes an area with its delay in hundredths of a second. Each image has a local colour table, because
+// later colours are not known when the header is written.
 func (g *giffer) part(area image.Rectangle, hundredths int) {
 	pixels := g.changes(area)
 	depth := max(2, bits.Len(uint(len(g.inks.list)-1)))
@@ -102,7 +101,7 @@ func (g *giffer) part(area image.Rectangle, hundredths int) {
 	g.compress(pixels, depth)
 }
 
-// changes returns the numbers of an area's colours, 0 where a pixel is as before.
+// changes returns the palette indexes of the pixels in area, with 0 (transparent) for unchanged pixels.
 func (g *giffer) changes(area image.Rectangle) []byte {
 	g.inks.reset(nothing)
 	out := make([]byte, 0, area.Dx()*area.Dy())
@@ -120,11 +119,11 @@ func (g *giffer) changes(area image.Rectangle) []byte {
 	return out
 }
 
-// compress writes the numbers of the colours, packed and in blocks.
+// compress writes palette indexes as LZW-compressed sub-blocks.
 func (g *giffer) compress(pixels []byte, depth int) {
 	g.packed.Reset()
 	g.lzw.Reset(&g.packed, lzw.LSB, depth)
-	_, _ = g.lzw.Write(pixels) // a Buffer takes everything, and no pixel is above its depth
+	_, _ = g.lzw.Write(pixels) // cannot fail: the output is a Buffer and all indexes fit in depth bits
 	_ = g.lzw.Close()
 	g.file.WriteByte(byte(depth))
 	for g.packed.Len() > 0 {

@@ -20,13 +20,13 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// TestGIFIsTheFilm: a player of the file shows, at every beat, the last picture that was shown by then.
+// TestGIFRoundTrip checks that at every tick the decoded GIF shows the latest frame written.
 func TestGIFIsTheFilm(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w, h := rapid.IntRange(1, 12).Draw(t, "w"), rapid.IntRange(1, 4).Draw(t, "h")
 		var file bytes.Buffer
 		writer, f := NewGIF(&file, Options{Paper: Dark}), frame.New(w, h)
-		var want []*image.Paletted // by beat
+		var want []*image.Paletted // indexed by tick
 		for range rapid.IntRange(1, 8).Draw(t, "pictures") {
 			scribble(t, f)
 			must(t, writer.Show(time.Duration(len(want))*time.Second/20, f))
@@ -49,7 +49,7 @@ func TestGIFIsTheFilm(t *testing.T) {
 	})
 }
 
-// watch returns what a browser shows at each beat.
+// decodeGIF returns the image that a browser shows at each tick.
 func watch(t fataler, file io.Reader, rate int) []image.Image {
 	film, err := gif.DecodeAll(file)
 	if err != nil {
@@ -81,7 +81,7 @@ func samePixels(t fataler, want, got image.Image) {
 	}
 }
 
-// full is a disk with room for so many bytes.
+// full is an io.Writer that fails after a given number of bytes.
 type full struct{ room int }
 
 var errFull = errors.New("no space left on device")
@@ -93,7 +93,7 @@ func (d *full) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// TestFullDisk: a film that cannot be written whole says why, wherever its file breaks off.
+// TestFullDisk checks that a write error at any offset is returned.
 func TestFullDisk(t *testing.T) {
 	const film = "0s show plain a=1\n200ms show bold a=2\n300ms show on a=3\n1s end"
 	var whole bytes.Buffer
@@ -107,7 +107,7 @@ func TestFullDisk(t *testing.T) {
 	}
 }
 
-// TestLongPause: a picture may stand for longer than a GIF can say in one number.
+// TestLongPause checks a frame that lasts longer than the maximum GIF delay.
 func TestLongPause(t *testing.T) {
 	var file bytes.Buffer
 	if err := play(t, NewGIF(&file, Options{Paper: Dark}), "0s show plain a=1\n20m end"); err != nil {
@@ -118,7 +118,7 @@ func TestLongPause(t *testing.T) {
 	}
 }
 
-// TestManyColors: a GIF has room for 255 colours in a picture. One more looks like its neighbour.
+// TestManyColors checks that a colour beyond the 255 that fit in the palette maps to the nearest one.
 func TestManyColors(t *testing.T) {
 	var inks inks
 	inks.reset(nothing)
@@ -132,7 +132,7 @@ func TestManyColors(t *testing.T) {
 	}
 }
 
-// TestPNG holds a picture with everything in it to testdata/still.png, pixel by pixel.
+// TestPNG compares a frame that uses every kind of glyph with testdata/still.png, pixel by pixel.
 func TestPNG(t *testing.T) {
 	const path = "testdata/still.png"
 	f := frame.New(24, 7)

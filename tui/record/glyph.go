@@ -7,10 +7,11 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// glyph is what has ink in a cell, or in the two cells of a wide sign: a number for each row, lowest bit at the left.
+// glyph is the bitmap of one cell, or of the two cells of a wide character. Each element is a row, with the lowest bit
+// on the left.
 type glyph [16]uint16
 
-// glyph returns a cell's ink in pixels. No font of the machine is asked.
+// glyph returns the bitmap for a cell. It does not use system fonts.
 func (g grid) glyph(c *frame.Cell) glyph {
 	var out glyph
 	m, drawn := g.shape(c.R)
@@ -34,7 +35,7 @@ func (g grid) glyph(c *frame.Cell) glyph {
 	return out
 }
 
-// letter returns a sign of the bitmap font, in the middle of its cells.
+// fontGlyph returns the bitmap font's glyph for r, centred in the given number of cells.
 func (g grid) letter(r rune, cells int) (out glyph) {
 	area, mask, at, _, ok := bitmapfont.FaceSC.Glyph(fixed.P(0, 0), r)
 	if !ok {
@@ -51,7 +52,7 @@ func (g grid) letter(r rune, cells int) (out glyph) {
 	return out
 }
 
-// missing is a frame, as browsers draw it for a sign that no font has.
+// missing returns the hollow box that represents a character missing from the font.
 func (g grid) missing(cells int) (out glyph) {
 	for y := 2; y < g.h-2; y++ {
 		out[y] = 1<<1 | 1<<(g.w*cells-2)
@@ -61,7 +62,7 @@ func (g grid) missing(cells int) (out glyph) {
 	return out
 }
 
-// bold makes every stroke wider by a pixel, unless it would run into the next one.
+// bold widens every stroke by one pixel, unless it would touch the next stroke.
 func (g glyph) bold() glyph {
 	for y, row := range g {
 		g[y] |= row << 1 &^ (row >> 1)
@@ -69,8 +70,8 @@ func (g glyph) bold() glyph {
 	return g
 }
 
-// dots are the dots of a braille sign. They are as large as their eighths of the cell: so lines and areas made of them
-// have no holes when the picture is made smaller.
+// dots returns the bitmap of a braille character. Each dot fills its eighth of the cell, so that lines and areas made
+// of dots have no holes when the image is scaled down.
 func (g grid) dots(r rune) (m mask) {
 	for i, at := range brailleDots {
 		if r>>i&1 != 0 {

@@ -10,7 +10,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// TestLetters draws a text as pixels, two rows of them in one of text. Its look is the command.
+// TestLetters prints the bitmap of a text, two pixel rows per line. The command names the style.
 func TestLetters(t *testing.T) {
 	datadriven.RunTest(t, "testdata/letters", func(_ *testing.T, d *datadriven.TestData) string {
 		f := frame.New(frame.Width(d.Input), 1)
@@ -30,10 +30,10 @@ func TestLetters(t *testing.T) {
 	})
 }
 
-// TestSignsFit: none of our signs leaves its cell, in any size that a picture can have.
+// TestCustomGlyphsFit checks that every custom glyph stays inside its cell at both cell sizes.
 func TestSignsFit(t *testing.T) {
 	all := []rune("╱╲╳①⑨⑩⑳")
-	for r := range signs { // order: each is looked at
+	for r := range signs { // order: all are checked
 		all = append(all, r)
 	}
 	for _, size := range []grid{pixelCell, lowCell} {

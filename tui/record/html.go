@@ -8,7 +8,7 @@ import (
 	"io"
 )
 
-// The page around a film. The program in it is the same in every file.
+// The page that contains the player. Its script is the same in every file.
 var (
 	//go:embed player/page.html
 	pageText string
@@ -18,19 +18,19 @@ var (
 	pageTemplate = template.Must(template.New("page").Parse(pageText))
 )
 
-// page writes a web page that plays the film by itself: it needs no network, and runs no program but the player. What
-// the film's texts say stays text, even if it looks like a program.
+// page writes a self-contained web page that plays the recording. The page makes no network requests and runs no script
+// other than the player; text in the recording is never interpreted as code.
 type page struct {
 	spool
 	o Options
 }
 
-// NewHTML returns a Writer for a web page with the film and its player inside.
+// NewHTML returns a Writer for a web page that embeds the recording and its player.
 func NewHTML(w io.Writer, o Options) Writer {
 	return inMoments(&page{spool{w, newPlayerData(o.Paper, o.Lang)}, o})
 }
 
-// start plays the film that stands in the page.
+// start is the script that plays the embedded recording.
 const start = `playFilm(document.body, JSON.parse(document.getElementById("film").textContent));` + "\n"
 
 func (p *page) end(m *moment) error {

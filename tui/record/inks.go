@@ -1,10 +1,10 @@
 package record
 
-// inks are the colours of one picture. Files have room for 256.
+// palette is the colour table of one image. It holds at most 256 colours.
 type inks struct {
 	list    []rgb
 	numbers map[rgb]byte
-	last    rgb // neighbours often look alike
+	last    rgb // cached, because adjacent pixels often have the same colour
 	n       byte
 }
 
@@ -12,7 +12,7 @@ func (i *inks) reset(first rgb) {
 	*i = inks{list: append(i.list[:0], first), numbers: map[rgb]byte{first: 0}, last: first}
 }
 
-// number returns the number of a colour. One that comes when there is no room left becomes the nearest that is there.
+// index returns the index of c, adding c if it is new. If the palette is full, it returns the nearest colour's index.
 func (i *inks) number(c rgb) byte {
 	if c == i.last {
 		return i.n
@@ -31,7 +31,7 @@ func (i *inks) number(c rgb) byte {
 }
 
 func (i *inks) nearest(c rgb) byte {
-	best, least := 1, 1<<30 // the first one may be no colour
+	best, least := 1, 1<<30 // skip entry 0, which may be transparent
 	for n, other := range i.list[1:] {
 		if d := c.distance(other); d < least {
 			best, least = n+1, d

@@ -6,22 +6,22 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// moment is all that is told of one time.
+// batch collects the Writer calls that have the same timestamp.
 type moment struct {
 	at    time.Duration
-	frame frame.Frame // what is seen from then on
-	marks []Caption   // what begins then
-	shown bool        // the frame is new
+	frame frame.Frame // frame displayed from this time on
+	marks []Caption   // captions that start at this time
+	shown bool        // whether Show was called at this time
 }
 
-// teller makes a file of moments.
+// batchEncoder encodes a recording one batch at a time.
 type teller interface {
 	moment(m *moment) error
-	// end gets the last moment again, with the time at which everything ends.
+	// end receives the last batch again, with its timestamp set to the end of the recording.
 	end(m *moment) error
 }
 
-// moments is the Writer of a teller: it gathers the calls of one time.
+// batcher is a Writer that groups calls by timestamp for a batchEncoder.
 type moments struct {
 	to  teller
 	now moment
@@ -50,7 +50,7 @@ func (w *moments) End(at time.Duration) error {
 	return w.to.end(&w.now)
 }
 
-// reach finishes the moment before a time.
+// advance flushes the current batch if at is later than its timestamp.
 func (w *moments) reach(at time.Duration) error {
 	if at <= w.now.at {
 		return nil

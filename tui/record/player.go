@@ -17,22 +17,22 @@ var (
 	//go:embed player/player.js
 	playerScript string
 
-	// CellsScript draws cells on a canvas: those of a film, or those of the program while it runs.
-	//
+	// CellsScript is the JavaScript that draws cells on a canvas, both for recordings and for the live application.
 	//go:embed player/cells.js
 	CellsScript string
 
 	playerTemplate = template.Must(template.New("player").Parse(playerText))
 )
 
-// Player plays the film of a NewReel in any page. Its script defines playFilm(place, film).
+// Player holds the parts needed to embed a recording made with NewJSON in any web page. Script defines
+// playFilm(container, recording).
 type Player struct {
 	Elements template.HTML
-	Style    string // CSS, for a page that says what --line, --mark and --caption are
+	Style    string // CSS; the page must define --line, --mark and --caption
 	Script   string
 }
 
-// NewPlayer returns the player of a film with this title and language.
+// NewPlayer returns a Player with the given title and with labels in the language l.
 func NewPlayer(title string, l i18n.Lang) (Player, error) {
 	var elements strings.Builder
 	err := playerTemplate.Execute(&elements, map[string]string{
@@ -43,13 +43,13 @@ func NewPlayer(title string, l i18n.Lang) (Player, error) {
 	return Player{template.HTML(elements.String()), playerStyle, CellsScript + playerScript}, err
 }
 
-// spool writes a film alone.
+// jsonEncoder writes the player's data without a page.
 type spool struct {
 	out  io.Writer
 	reel *playerData
 }
 
-// NewReel returns a Writer for a film without a page, as JSON: see Player.
+// NewJSON returns a Writer for a recording in the JSON format that [Player] plays.
 func NewReel(w io.Writer, o Options) Writer {
 	return inMoments(&spool{w, newPlayerData(o.Paper, o.Lang)})
 }

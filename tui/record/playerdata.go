@@ -10,14 +10,14 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// playerData is a film as the player in player/player.js wants it.
+// playerData accumulates a recording for player/player.js.
 type playerData struct {
 	cells    *Cells
 	looks    []look
 	shapes   map[string]string
-	lang     i18n.Lang // of everything that is said
-	chapters int       // so far: a question and its answer are one
-	about    string    // the name of the last one
+	lang     i18n.Lang // language of captions and answers
+	chapters int       // number of chapters so far; a question and its answer count as one
+	about    string    // name of the latest chapter
 	pictures []json.RawMessage
 	marks    []filmMark
 }
@@ -30,7 +30,7 @@ type filmMark struct {
 	Answers []string `json:"answers,omitempty"`
 }
 
-// playerFilm is all that the player gets.
+// playerRecording is the JSON document that the player reads.
 type playerFilm struct {
 	Width    int               `json:"width"`
 	Height   int               `json:"height"`
@@ -46,7 +46,7 @@ func newPlayerData(paper Paper, lang i18n.Lang) *playerData {
 	return &playerData{cells: NewCells(paper), shapes: map[string]string{}, lang: lang, marks: []filmMark{}}
 }
 
-// film returns what was gathered, which ends with a moment.
+// recording returns the accumulated data. m gives the frame size and the end time.
 func (r *playerData) film(m *moment) playerFilm {
 	w, h := m.frame.Size()
 	return playerFilm{w, h, m.at.Milliseconds(), fonts, r.looks, r.shapes, r.marks, r.pictures}
@@ -69,7 +69,7 @@ func (r *playerData) add(m *moment) {
 	}
 }
 
-// chapter is what a chapter is called. Names are English words, so in Chinese it has a number.
+// chapter returns the label of a chapter. Names are English words, so other languages use numbers.
 func (r *playerData) chapter(name string) string {
 	if name == "" || r.lang == i18n.English {
 		return name

@@ -10,12 +10,12 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// NewPNG returns a Writer for one picture made of pixels.
+// NewPNG returns a Writer for a single frame as a PNG image.
 func NewPNG(w io.Writer, o Options) Writer {
 	return photo(w, o, func(f *frame.Frame) (s sheet, zoom int) { return borderless(f), 1 })
 }
 
-// NewPreview returns a Writer for one picture of the size of a video, which others show beside a link.
+// NewPreview returns a Writer for a single frame as a video-sized PNG image, for use in link previews.
 func NewPreview(w io.Writer, o Options) Writer {
 	return photo(w, o, func(f *frame.Frame) (s sheet, zoom int) {
 		s = inVideo(f)
@@ -23,7 +23,7 @@ func NewPreview(w io.Writer, o Options) Writer {
 	})
 }
 
-// photo returns a Writer for one picture on a sheet, made larger.
+// newPNGWriter returns a Writer for a PNG image whose layout and zoom factor are computed from the frame.
 func photo(w io.Writer, o Options, on func(f *frame.Frame) (s sheet, zoom int)) Writer {
 	return picture(w, o, func(f *frame.Frame, o Options) ([]byte, error) {
 		sheet, zoom := on(f)
@@ -35,7 +35,7 @@ func photo(w io.Writer, o Options, on func(f *frame.Frame) (s sheet, zoom int)) 
 	})
 }
 
-// image returns the picture with a list of its colours, which makes small files. The ground is the first of them.
+// image returns the pixels as a paletted image, which compresses well. The background has index 0.
 func (r *raster) image() *image.Paletted {
 	var inks inks
 	inks.reset(r.paper.ground)

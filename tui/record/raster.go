@@ -7,27 +7,27 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// raster is a picture made of pixels. It follows the frames: only cells that look different are drawn again.
+// raster renders successive frames to pixels, redrawing only the cells that changed.
 type raster struct {
 	sheet
 	paper  Paper
 	pixels []rgb
 	seen   []frame.Cell
-	glyphs map[frame.Cell]glyph // by sign and attributes: these cells have no colours
+	glyphs map[frame.Cell]glyph // cache, keyed by cells without their colours
 }
 
-// sheet is what a picture is drawn on.
+// layout is the geometry of a raster image.
 type sheet struct {
-	w, h int         // in cells
-	cell grid        // the size of one
-	size image.Point // in pixels: what the cells leave is a margin
+	w, h int         // size in cells
+	cell grid        // size of one cell
+	size image.Point // size in pixels, including any margin
 }
 
-// pixelCell is a cell of a picture of pixels: half blocks are squares in it, as in a terminal, and the font's letters
-// of 6 by 13 have a little air.
+// pixelCell is the cell size in raster images. It makes half blocks square, as in a terminal, and leaves a little space
+// around the 6 by 13 font.
 var pixelCell = grid{7, 14}
 
-// borderless is a sheet without a margin.
+// borderless returns a layout without a margin.
 func borderless(f *frame.Frame) sheet {
 	w, h := f.Size()
 	return sheet{w, h, pixelCell, image.Pt(w*pixelCell.w, h*pixelCell.h)}
@@ -39,7 +39,7 @@ func newRaster(s sheet, paper Paper) *raster {
 	return r
 }
 
-// draw makes the picture that of a frame, and returns the rectangle outside of which nothing has changed.
+// draw renders f and returns the bounding rectangle of the changes.
 func (r *raster) draw(f *frame.Frame) image.Rectangle {
 	var changed image.Rectangle
 	for y := range r.h {
@@ -50,7 +50,7 @@ func (r *raster) draw(f *frame.Frame) image.Rectangle {
 			}
 			*seen = c
 			if c.W == 0 {
-				continue // the right half of a sign that is drawn as a whole
+				continue // drawn with the left half of the wide character
 			}
 			place := r.place(x, y, int(c.W))
 			r.paint(place, &c)
@@ -60,13 +60,13 @@ func (r *raster) draw(f *frame.Frame) image.Rectangle {
 	return changed
 }
 
-// place is where a row of cells lies.
+// cellRect returns the pixel rectangle of a horizontal run of cells that starts at cell (x, y).
 func (r *raster) place(x, y, cells int) image.Rectangle {
 	left, top := (r.size.X-r.w*r.cell.w)/2, (r.size.Y-r.h*r.cell.h)/2
 	return image.Rect(0, 0, cells*r.cell.w, r.cell.h).Add(image.Pt(left+x*r.cell.w, top+y*r.cell.h))
 }
 
-// paint draws a cell, or the two cells of a wide sign.
+// paint draws one cell, or the two cells of a wide character.
 func (r *raster) paint(place image.Rectangle, c *frame.Cell) {
 	ink, ground := r.paper.colors(c)
 	key := frame.Cell{R: c.R, A: c.A, W: c.W}
@@ -86,7 +86,7 @@ func (r *raster) paint(place image.Rectangle, c *frame.Cell) {
 	}
 }
 
-// row is the pixels of a row of an area.
+// row returns the pixels of row y of area.
 func (r *raster) row(area image.Rectangle, y int) []rgb {
 	from := (area.Min.Y+y)*r.size.X + area.Min.X
 	return r.pixels[from : from+area.Dx()]

@@ -7,13 +7,13 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// grid is how large a cell is, in the units of a picture: at most 8 by 16.
+// grid is the size of a cell in image units, at most 8 by 16.
 type grid struct{ w, h int }
 
-// mask says which units of a cell have ink: a byte for each row, its lowest bit at the left.
+// mask is the bitmap of a cell. Each byte is a row, with the lowest bit on the left.
 type mask [16]uint8
 
-// box is a rectangle of ink, from its upper left corner to before its lower right one.
+// box returns a filled rectangle. right and bottom are exclusive.
 func box(left, top, right, bottom int) mask {
 	var m mask
 	for y := top; y < bottom; y++ {
@@ -36,10 +36,10 @@ func (m mask) without(o mask) mask {
 	return m
 }
 
-// all is a whole cell.
+// all returns a completely filled cell.
 func (g grid) all() mask { return box(0, 0, g.w, g.h) }
 
-// ruled is the lines under and through a text.
+// ruled returns the underline and strikethrough selected by a.
 func (g grid) ruled(a frame.Attr) (m mask) {
 	if a&frame.Underline != 0 {
 		m = box(0, g.h-g.h/8, g.w, g.h-g.h/8+1)
@@ -50,8 +50,8 @@ func (g grid) ruled(a frame.Attr) (m mask) {
 	return m
 }
 
-// shape returns the form of a block or a line; ok is false for what a font draws. Where halves and eighths are no whole
-// numbers of units, two halves still make a whole.
+// shape returns the bitmap of a block or box-drawing character; ok is false for other runes. Fractions are rounded so
+// that complementary blocks still fill the cell.
 func (g grid) shape(r rune) (m mask, ok bool) {
 	switch {
 	case r == '▀':
@@ -72,9 +72,9 @@ func (g grid) shape(r rune) (m mask, ok bool) {
 	return g.line(r)
 }
 
-// quadrants are the blocks made of quarters.
+// quadrants returns the bitmap of a quadrant block character.
 func (g grid) quadrants(r rune) mask {
-	// Upper left 1, upper right 2, lower left 4, lower right 8, in Unicode's order.
+	// One entry per rune from ▖ to ▟. The bits are upper left 1, upper right 2, lower left 4, lower right 8.
 	bits := [...]int{4, 8, 1, 13, 9, 7, 11, 2, 6, 14}[r-'▖']
 	var m mask
 	for q := range 4 {
@@ -86,12 +86,12 @@ func (g grid) quadrants(r rune) mask {
 	return m
 }
 
-// families are the lines of boxes. Each has the same forms in the same order; arms says where a form leads: left 1,
-// up 2, right 4, down 8.
+// families lists the box-drawing characters by line style, each in the same order. For each position in that order,
+// arms holds the directions of the lines: left 1, up 2, right 4, down 8.
 var families = [...]struct {
 	forms  string
-	more   int  // units that a line is thicker, on both sides
-	hollow bool // its middle is empty
+	more   int  // extra thickness on each side, in units
+	hollow bool // whether it is a double line
 }{
 	{forms: "─│┌┐└┘├┤┬┴┼"},
 	{forms: "──╭╮╰╯"},
@@ -101,7 +101,7 @@ var families = [...]struct {
 
 var arms = [...]int{5, 10, 12, 9, 6, 3, 14, 11, 13, 7, 15}
 
-// dashes are light lines with gaps: the form that they are cut out of, and the units that stay, by column and by row.
+// dashes describes each dashed line as a solid form and bit masks of the columns and rows to keep.
 var dashes = map[rune]struct {
 	form    int
 	columns uint8
@@ -112,7 +112,7 @@ var dashes = map[rune]struct {
 	'┆': {10, 0xff, 0b0011110111101111}, '┊': {10, 0xff, 0b0011001100110011},
 }
 
-// line returns the form of a line.
+// line returns the bitmap of a box-drawing character.
 func (g grid) line(r rune) (m mask, ok bool) {
 	if d, ok := dashes[r]; ok {
 		m = g.lines(d.form, 0)
@@ -135,7 +135,8 @@ func (g grid) line(r rune) (m mask, ok bool) {
 	return m, false
 }
 
-// lines draws the arms of a form. A heavy line without the light one in it is a double line, at corners and crossings.
+// lines draws the arms of a form with the given extra thickness. Subtracting a light form from the heavy one gives a
+// double line, even at corners and crossings.
 func (g grid) lines(form, more int) mask {
 	x, y := g.w/2, g.h/2
 	m := box(x-more, y-more, x+1+more, y+1+more)

@@ -10,7 +10,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// TestShapes draws the forms of runes beside each other, two rows of units in one of text.
+// TestShapes prints the bitmaps of runes side by side, two rows per line.
 func TestShapes(t *testing.T) {
 	datadriven.RunTest(t, "testdata/shapes", func(t *testing.T, d *datadriven.TestData) string {
 		var out strings.Builder
@@ -32,7 +32,7 @@ func TestShapes(t *testing.T) {
 	})
 }
 
-// TestEveryBlockHasAShape: whatever fills a cell by Unicode's names is drawn, and so are the borders of the program.
+// TestEveryBlockHasAShape checks that all block elements and all border characters are drawn without a font.
 func TestEveryBlockHasAShape(t *testing.T) {
 	for r := '▀'; r <= '▟'; r++ {
 		if written(&frame.Cell{R: r, W: 1}) {
@@ -48,7 +48,7 @@ func TestEveryBlockHasAShape(t *testing.T) {
 	}
 }
 
-// TestAreasAreThePicture: the rectangles, painted one after the other, give the canvas that they came from.
+// TestRectsCoverCanvas checks that the rectangles do not overlap and reproduce the canvas.
 func TestAreasAreThePicture(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w, h := rapid.IntRange(1, 9).Draw(t, "w"), rapid.IntRange(1, 9).Draw(t, "h")

@@ -2,8 +2,8 @@ package record
 
 import "strings"
 
-// signs are those that the font lacks, or draws too small to tell them apart: seven pixels high, from the line that
-// letters stand on.
+// customGlyphs holds 7 by 7 bitmaps, aligned on the baseline, for symbols that the font lacks or draws too small to
+// distinguish.
 var signs = map[rune]string{
 	'★': "...#... ...#... ####### .#####. ..###.. .##.##. #.....#",
 	'●': "..###.. .#####. ####### ####### ####### .#####. ..###..",
@@ -23,13 +23,13 @@ var signs = map[rune]string{
 	'✓': "......# .....## ....##. #..##.. ##.#... .###... ..#....",
 }
 
-// digits are for numbers in a circle.
+// digits holds the bitmaps used for circled numbers.
 var digits = [...]string{
 	"### #.# #.# #.# ###", "#.. #.. #.. #.. #..", "### ..# ### #.. ###", "### ..# .## ..# ###", "#.# #.# ### ..# ..#",
 	"### #.. ### ..# ###", "### #.. ### #.# ###", "### ..# ..# .#. .#.", "### #.# ### #.# ###", "### #.# ### ..# ###",
 }
 
-// pixels reads what is drawn with signs, its upper left corner at a place.
+// parseBitmap parses space-separated rows of '#' and '.' into a mask, with the top left corner at (x, y).
 func pixels(x, y int, rows string) (m mask) {
 	for dy, row := range strings.Fields(rows) {
 		for dx, c := range row {
@@ -41,7 +41,7 @@ func pixels(x, y int, rows string) (m mask) {
 	return m
 }
 
-// sign returns one of our own signs.
+// customGlyph returns the built-in bitmap for r, if there is one.
 func (g grid) sign(r rune) (m mask, ok bool) {
 	switch {
 	case r >= '╱' && r <= '╳':
@@ -53,7 +53,7 @@ func (g grid) sign(r rune) (m mask, ok bool) {
 	return pixels(0, g.h-10, rows), ok
 }
 
-// numbered is a number of one or two digits, cut out of an area.
+// numbered returns a one- or two-digit number in reverse video.
 func (g grid) numbered(n int) mask {
 	y := g.h - 10
 	number := pixels(2, y, digits[n%10])
@@ -63,7 +63,7 @@ func (g grid) numbered(n int) mask {
 	return box(0, y-2, g.w, y+7).without(number)
 }
 
-// diagonal is a line from corner to corner, or two.
+// diagonal returns the bitmap of ╱, ╲ or ╳.
 func (g grid) diagonal(r rune) (m mask) {
 	for y := range g.h {
 		x := y * g.w / g.h

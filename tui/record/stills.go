@@ -7,7 +7,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// NoMark is the error of a still whose mark never came. It lists those that did.
+// MarkNotFoundError is returned by a single-frame Writer if the mark named in Options.At did not occur. Known lists the
+// marks that did.
 type NoMark struct {
 	Name  string
 	Known []string
@@ -15,32 +16,33 @@ type NoMark struct {
 
 func (e NoMark) Error() string { return fmt.Sprintf("there is no mark %q", e.Name) }
 
-// one keeps a single picture: the one at a mark, or the last.
+// stillEncoder keeps a single frame: the one at the requested mark, or else the last.
 type one struct {
 	out   io.Writer
 	o     Options
 	draw  func(f *frame.Frame, o Options) ([]byte, error)
 	kept  frame.Frame
 	found bool
-	names []string // of the marks so far
+	names []string // names of the marks seen so far
 }
 
-// picture returns a Writer for a file with one picture.
+// newStillWriter returns a Writer that encodes a single frame with draw.
 func picture(w io.Writer, o Options, draw func(f *frame.Frame, o Options) ([]byte, error)) Writer {
 	return inMoments(&one{out: w, o: o, draw: draw})
 }
 
-// NewSVG returns a Writer for a picture that stands still.
+// NewSVG returns a Writer for a single frame as an SVG image.
 func NewSVG(w io.Writer, o Options) Writer {
 	return picture(w, o, func(f *frame.Frame, o Options) ([]byte, error) { return SVG(f, o.Paper, o.Title), nil })
 }
 
-// NewText returns a Writer for a picture as plain text.
+// NewText returns a Writer for a single frame as plain text.
 func NewText(w io.Writer, o Options) Writer {
 	return picture(w, o, func(f *frame.Frame, _ Options) ([]byte, error) { return []byte(f.Trimmed()), nil })
 }
 
-// moment takes the picture at the mark. Its caption says better what is seen than the title of the whole.
+// writeBatch keeps the frame at the requested mark. The mark's caption becomes the title, because it describes the
+// frame better than the recording's title does.
 func (s *one) moment(m *moment) error {
 	s.names = append(s.names, chaptersOf(m.marks)...)
 	for _, mark := range m.marks {

@@ -9,7 +9,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// A cell is this large in an SVG: every block, and the place of every dot, is a whole number of its units.
+// Size of a cell in SVG units, chosen so that all blocks and dots have integer coordinates.
 const (
 	cellW = 8
 	cellH = 16
@@ -17,7 +17,7 @@ const (
 
 var cell = grid{cellW, cellH}
 
-// still is an SVG in the making. What looks alike is written together, in the order in which it came.
+// svgBuilder builds an SVG document. Elements with the same style are grouped, in order of first use.
 type still struct {
 	paper  Paper
 	canvas *canvas
@@ -26,7 +26,7 @@ type still struct {
 	texts  groups
 }
 
-// group is a part of a file in which everything looks the same.
+// group holds the elements that share a style.
 type group struct {
 	look string
 	body strings.Builder
@@ -34,7 +34,7 @@ type group struct {
 
 type groups []*group
 
-// of returns what has been written with a look.
+// of returns the body of the group with the given style, creating the group if necessary.
 func (g *groups) of(look string) *strings.Builder {
 	for _, one := range *g {
 		if one.look == look {
@@ -46,7 +46,7 @@ func (g *groups) of(look string) *strings.Builder {
 	return &one.body
 }
 
-// SVG returns the frame as a picture that stands still. The title says in a sentence what it shows, for screen readers.
+// SVG returns f as an SVG image. title is a one-sentence description for screen readers.
 func SVG(f *frame.Frame, paper Paper, title string) []byte {
 	w, h := f.Size()
 	s := still{paper: paper, canvas: newCanvas(w*cellW, h*cellH, paper.ground)}
@@ -65,7 +65,7 @@ func SVG(f *frame.Frame, paper Paper, title string) []byte {
 	return s.file(w*cellW, h*cellH, title)
 }
 
-// file puts the parts together. Areas have hard edges: soft ones would let the ground shine through between neighbours.
+// file assembles the document. Rectangles use crispEdges, because antialiasing would leave seams between them.
 func (s *still) file(w, h int, title string) []byte {
 	var b strings.Builder
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" `, w, h)
@@ -87,10 +87,10 @@ func (s *still) file(w, h int, title string) []byte {
 	return []byte(b.String())
 }
 
-// fonts are the monospace fonts of the usual systems.
+// fonts lists the monospace fonts of common systems.
 const fonts = "ui-monospace,SFMono-Regular,Menlo,Consolas,'DejaVu Sans Mono','Liberation Mono',monospace"
 
-// paint draws what needs no font: the ground of a cell, blocks, lines and dots.
+// paint draws the parts of a cell that need no font: background, blocks, lines and dots.
 func (s *still) paint(x, y int, c *frame.Cell) {
 	ink, ground := s.paper.colors(c)
 	s.canvas.draw(x, y, cell.all(), ground)
@@ -103,21 +103,22 @@ func (s *still) paint(x, y int, c *frame.Cell) {
 	}
 	for i, at := range brailleDots {
 		if c.R>>i&1 != 0 {
-			// A dot is a line with round ends and next to no length.
+			// A dot is a very short line with round caps.
 			fmt.Fprintf(s.dots.of(ink.String()), "M%d %dh.1", x*cellW+at[0]*4+2, y*cellH+at[1]*4+2)
 		}
 	}
 }
 
-// brailleDots are column and row of the dots, in the order of their bits.
+// brailleDots holds the column and row of each braille dot, in bit order.
 var brailleDots = [8][2]int{{0, 0}, {0, 1}, {0, 2}, {1, 0}, {1, 1}, {1, 2}, {0, 3}, {1, 3}}
 
 func braille(r rune) bool { return r >= 0x2800 && r <= 0x28FF }
 
-// boldDots says whether the dots of a cell touch each other: they are the strokes of a Chinese sign.
+// boldDots reports whether c is bold braille, whose dots are drawn touching because they form the strokes of a large
+// Chinese character.
 func boldDots(c *frame.Cell) bool { return braille(c.R) && c.A&frame.Bold != 0 }
 
-// shapeOf is the form of a cell that is made of areas.
+// shapeOf returns the bitmap of c if it is drawn as filled rectangles.
 func shapeOf(c *frame.Cell) (m mask, ok bool) {
 	if boldDots(c) {
 		return cell.dots(c.R), true
@@ -125,14 +126,14 @@ func shapeOf(c *frame.Cell) (m mask, ok bool) {
 	return cell.shape(c.R)
 }
 
-// written says whether a cell is left to a font.
+// usesFont reports whether c is drawn with a font.
 func written(c *frame.Cell) bool {
 	_, drawn := cell.shape(c.R)
 	return c.R != ' ' && c.W != 0 && !drawn && !braille(c.R) && (c.R < '░' || c.R > '▓')
 }
 
-// write writes the text that a row begins with, and returns how many cells it took. A run of ASCII is pinned to its
-// cells by its length. Other signs may come from any font, so each stands alone in the middle of its place.
+// write writes the text at the start of row and returns the number of cells consumed. A run of ASCII is aligned to its
+// cells with textLength. Other characters may come from fallback fonts, so each is centred in its cells separately.
 func (s *still) write(x, y int, row []frame.Cell) int {
 	first := &row[0]
 	if !written(first) {
@@ -155,7 +156,8 @@ func (s *still) write(x, y int, row []frame.Cell) int {
 	return n
 }
 
-// run is how many cells of ASCII look alike. Single spaces may stand between them; a file would lose a second one.
+// run returns the length of the leading run of ASCII cells with the given style. The run may contain single spaces
+// only, because SVG collapses consecutive ones.
 func (s *still) run(row []frame.Cell, look string) int {
 	n := 1
 	for i := 1; i < len(row) && row[i].W == 1 && row[i].R < utf8.RuneSelf && i-n < 2; i++ {
@@ -170,7 +172,7 @@ func (s *still) run(row []frame.Cell, look string) int {
 	return n
 }
 
-// look is how the letters of a cell look, as attributes.
+// textAttrs returns the SVG attributes for the text of c.
 func (s *still) look(c *frame.Cell) string {
 	ink, _ := s.paper.colors(c)
 	out := fmt.Sprintf(`fill="%v"`, ink)
@@ -185,6 +187,6 @@ func (s *still) look(c *frame.Cell) string {
 
 func escaped(s string) string {
 	var b strings.Builder
-	_ = xml.EscapeText(&b, []byte(s)) // a Builder takes everything
+	_ = xml.EscapeText(&b, []byte(s)) // writing to a Builder cannot fail
 	return b.String()
 }

@@ -14,7 +14,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// TestSVG shows whole files of small frames: one line of input is one row, and its first word the look.
+// TestSVG prints the SVG of small frames. Each input line is a row, and its first word names the style.
 func TestSVG(t *testing.T) {
 	datadriven.RunTest(t, "testdata/svg", func(t *testing.T, d *datadriven.TestData) string {
 		rows := strings.Split(d.Input, "\n")
@@ -35,8 +35,8 @@ func TestSVG(t *testing.T) {
 	})
 }
 
-// TestStrangersWriteText: whatever is drawn, the file is well-formed, holds drawings and letters only, and says every
-// letter once.
+// TestUntrustedTextIsEscaped checks that for any text the SVG is well-formed, contains only the expected elements and
+// includes every character once.
 func TestStrangersWriteText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.OneOf(rapid.String(), rapid.StringMatching(`[ <>&"'/a=中█⣿]*`)).Draw(t, "text")
@@ -56,7 +56,7 @@ func TestStrangersWriteText(t *testing.T) {
 	})
 }
 
-// lettersOf are the signs of a frame that no shape stands for.
+// lettersOf returns the runes of f that are drawn with a font.
 func lettersOf(f *frame.Frame) []rune {
 	var out []rune
 	w, h := f.Size()
@@ -68,7 +68,7 @@ func lettersOf(f *frame.Frame) []rune {
 	return out
 }
 
-// letters reads a file as a viewer does.
+// letters parses an SVG document and returns its text and title.
 func letters(t *rapid.T, svg []byte) (text []rune, title string) {
 	allowed := []string{"svg", "title", "path", "g", "text"}
 	in := ""

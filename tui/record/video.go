@@ -9,23 +9,23 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// A video has so many pixels, and so many pictures a second.
+// Size of a video in pixels, and its frames per second.
 const (
 	VideoWidth  = 1920
 	VideoHeight = 1080
 	VideoRate   = 30
 )
 
-// A video has room for so many cells; more are cut off.
+// Maximum size of a video in cells. Larger frames are cropped.
 const (
 	VideoColumns = VideoWidth / 7
 	VideoRows    = VideoHeight / 13
 )
 
-// lowCell lets 40 rows fill the height of a video, each pixel twice as large.
+// lowCell is a shorter cell, with which 40 rows at 2x zoom fill the height of a video.
 var lowCell = grid{7, 13}
 
-// inVideo is the sheet on which a frame fills a video best. A whole number of times larger, it is a video's size.
+// videoLayout returns the layout in which f best fills a video. The video size is an integer multiple of its size.
 func inVideo(f *frame.Frame) sheet {
 	w, h := f.Size()
 	w, h = min(w, VideoColumns), min(h, VideoRows)
@@ -36,7 +36,7 @@ func inVideo(f *frame.Frame) sheet {
 	return sheet{w, h, cell, image.Pt(VideoWidth/k, VideoHeight/k)}
 }
 
-// zoom is how many times larger a video can show cells of a size: 0 if they have no room.
+// zoom returns the largest integer factor at which w by h cells fit in a video, or 0 if they do not fit.
 func zoom(w, h int, cell grid) int {
 	k := min(VideoWidth/(w*cell.w), VideoHeight/(h*cell.h))
 	for k > 1 && (VideoWidth%k != 0 || VideoHeight%k != 0) {
@@ -45,20 +45,20 @@ func zoom(w, h int, cell grid) int {
 	return k
 }
 
-// NewFilm returns a Writer for a program that makes a video: a GIF with all its pictures, to be made larger by a whole
-// number.
+// NewVideoGIF returns a Writer for the input of a video encoder: a GIF at VideoRate, to be scaled up to the video size
+// by an integer factor.
 func NewFilm(w io.Writer, o Options) Writer {
 	return &beats{to: &giffer{out: w, paper: o.Paper, sheet: inVideo, rate: VideoRate}, rate: VideoRate, last: 1}
 }
 
-// stills hands over every picture of a video.
+// pngSequence encodes every frame of a video as a PNG image.
 type stills struct {
 	paper  Paper
 	raster *raster
 	put    func(n int, png []byte) error
 }
 
-// NewStills returns a Writer that hands over every picture of a video, numbered from 1.
+// NewPNGSequence returns a Writer that calls put with every frame of a video as a PNG image, numbered from 1.
 func NewStills(o Options, put func(n int, png []byte) error) Writer {
 	return &beats{to: &stills{paper: o.Paper, put: put}, rate: VideoRate, last: 1}
 }
@@ -83,7 +83,7 @@ func (s *stills) picture(f *frame.Frame, from, to int) error {
 
 func (s *stills) end() error { return nil }
 
-// enlarged makes each pixel k times as wide and high.
+// enlarged returns p scaled up by the factor k.
 func enlarged(p *image.Paletted, k int) *image.Paletted {
 	out := image.NewPaletted(image.Rectangle{Max: p.Rect.Max.Mul(k)}, p.Palette)
 	for y := range out.Rect.Max.Y {

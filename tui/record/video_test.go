@@ -10,7 +10,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// TestVideoFillsItsHeight: 40 rows are as large as they can be, and every size that is allowed fits.
+// TestVideoFillsItsHeight checks that each frame size gets the largest zoom that fits.
 func TestVideoFillsItsHeight(t *testing.T) {
 	for _, c := range []struct {
 		w, h int
@@ -34,7 +34,7 @@ func TestVideoFillsItsHeight(t *testing.T) {
 	}
 }
 
-// TestStillsAreTheVideo: the numbered pictures are those that ffmpeg gets.
+// TestPNGSequenceMatchesVideo checks that the PNG frames are the same as those passed to ffmpeg.
 func TestStillsAreTheVideo(t *testing.T) {
 	const story = "0s show plain a=1\n100ms show bold a=2\n200ms end"
 	var film bytes.Buffer
@@ -57,7 +57,7 @@ func TestStillsAreTheVideo(t *testing.T) {
 	}
 }
 
-// smaller is one pixel in the place of k by k.
+// smaller is an image scaled down by the factor k.
 type smaller struct {
 	image.Image
 	k int

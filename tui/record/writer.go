@@ -7,31 +7,31 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// Writer makes a file of what is seen. Its calls come in the order of time, which is counted and not measured: the same
-// calls give the same bytes. Calls of one time belong together, in whatever order they come.
+// Writer writes a recording in one file format. Timestamps are offsets from the start and must not decrease; calls with
+// the same timestamp may come in any order. The same calls always produce the same bytes.
 type Writer interface {
-	// Show says what is seen from a moment on. The frame belongs to the caller, which draws the next picture into it. The
-	// first one comes at the beginning, and all have its size.
+	// Show displays f from the time at. The caller may reuse f afterwards. The first frame must be at time 0, and all
+	// frames must have the same size.
 	Show(at time.Duration, f *frame.Frame) error
-	// Mark says that something is told from a moment on, until the next mark.
+	// Mark displays a caption from the time at until the next mark.
 	Mark(at time.Duration, m Caption) error
-	// End finishes the file. The last picture is seen until then.
+	// End completes the file. The last frame is displayed until the time at.
 	End(at time.Duration) error
 }
 
-// Caption is a sentence under the picture, and the beginning of a chapter if it has a name. Without words it ends the
-// caption before it.
+// Caption is a sentence displayed below the frame. If it has a Name, it also starts a chapter. A Caption with empty
+// Text clears the previous one.
 type Caption struct {
 	Name    string
-	Shot    int // its number in the story of a demo, or 0: a player can go there, but does not stop
+	Shot    int // number of the demo shot, or 0; the player can seek to a shot but does not pause there
 	Text    i18n.String
-	Answers []i18n.String // of a question; where people can press something, they bet on one
+	Answers []i18n.String // answers to a question; the HTML player offers them as buttons
 }
 
-// Options are what a file should be like.
+// Options configures a Writer.
 type Options struct {
 	Paper Paper
-	Title string    // one sentence: what is seen
-	Lang  i18n.Lang // en or zh: of captions that are shown, where a file holds one language
-	At    string    // the mark whose picture a still holds; empty: the last one
+	Title string    // one-sentence description of the content
+	Lang  i18n.Lang // caption language, for formats that hold only one
+	At    string    // name of the mark whose frame a still image shows; empty for the last frame
 }

@@ -13,15 +13,15 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// looks are the styles that test films name.
+// looks maps the style names used in test scripts to styles.
 var looks = map[string]frame.Style{
 	"plain": {}, "bold": {FG: frame.RGB(0xffd75f), A: frame.Bold}, "on": {FG: frame.Index(0), BG: frame.Index(208)},
 	"reverse": {A: frame.Reverse}, "faint": {A: frame.Faint | frame.Italic}, "lines": {A: frame.Underline | frame.Strike},
 }
 
-// TestWriters shows whole files of a small film. A line of input is a time and what happens then:
+// TestWriters prints the output of each Writer for a short script. Each input line is a time and a call:
 //
-//	1.5s show LOOK TEXT            the upper row of the picture
+//	1.5s show STYLE TEXT           the top row of the frame
 //	1.5s mark NAME|ENGLISH|CHINESE
 //	2s end
 func TestWriters(t *testing.T) {
@@ -47,7 +47,7 @@ func TestWriters(t *testing.T) {
 	})
 }
 
-// filmOf is what a page holds for its player, a line for each part and picture.
+// embeddedJSON returns the recording embedded in an HTML page, split into lines for readability.
 func filmOf(t *testing.T, page string) string {
 	t.Helper()
 	_, film, ok := strings.Cut(page, `<script type="application/json" id="film">`)
@@ -58,7 +58,7 @@ func filmOf(t *testing.T, page string) string {
 	return strings.NewReplacer("},{", "},\n{", "],[", "],\n[", `],"`, "],\n\"", `},"`, "},\n\"").Replace(film)
 }
 
-// play tells a Writer a film.
+// play runs a script against w.
 func play(t *testing.T, w Writer, film string) error {
 	t.Helper()
 	f := frame.New(14, 2)

@@ -1,5 +1,4 @@
-// Package settings has the files with what one start of the program remembers for the next: what the learner has done,
-// and settings.
+// Package settings loads and saves the user's settings and lesson progress.
 package settings
 
 import (
@@ -16,20 +15,20 @@ import (
 	"etcdscope/lessons"
 )
 
-// Settings is what one start of the program remembers for the next.
+// Settings holds the preferences that persist between runs.
 type Settings struct {
 	Lang *locale.Lang // nil if the user never chose one
-	Page string       // the address of the web pages, as the user has named it
-	Seen bool         // the first minute
+	Page string       // base URL for share links, as configured by the user
+	Seen bool         // whether the user has seen the onboarding
 }
 
-// seenFirst is the line that says that the first minute was seen.
+// onboardingSeenLine is the line in the settings file that records OnboardingSeen.
 const seenFirst = "first minute seen"
 
-// mostSettings bounds what is read, in bytes: the file may be anything by now.
+// maxSettingsSize limits how many bytes are read, in case the file has been replaced by something else.
 const mostSettings = 64 << 10
 
-// SettingsPath is the file beside the learner's progress, or "" when the system has no place for it.
+// SettingsPath returns the path of the settings file, or "" if the system has no configuration directory.
 func SettingsPath() string {
 	if progress := ProgressPath(); progress != "" {
 		return filepath.Join(filepath.Dir(progress), "settings")
@@ -37,7 +36,8 @@ func SettingsPath() string {
 	return ""
 }
 
-// LoadSettings reads what is there and passes over what it does not know.
+// LoadSettings reads the settings file at path. It ignores unknown lines, and returns the zero Settings if the file
+// cannot be opened.
 func LoadSettings(path string) (s Settings) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -61,7 +61,7 @@ func LoadSettings(path string) (s Settings) {
 	return s
 }
 
-// SaveSettings replaces the file in one step. Without a path it keeps nothing.
+// SaveSettings atomically replaces the settings file. It does nothing if path is empty.
 func SaveSettings(path string, s Settings) error {
 	if path == "" {
 		return nil
@@ -82,7 +82,7 @@ func SaveSettings(path string, s Settings) error {
 	})
 }
 
-// LoadProgress reads the learner's progress; a file that is something else counts as none.
+// LoadProgress reads the progress file at path. It returns empty progress if the file is missing or invalid.
 func LoadProgress(path string) *lessons.Progress {
 	if p, err := readProgress(path); err == nil {
 		return p
@@ -91,7 +91,7 @@ func LoadProgress(path string) *lessons.Progress {
 }
 
 func readProgress(path string) (*lessons.Progress, error) {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // a pipe would never end
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // reading a pipe could block forever
 		return nil, errors.Join(fs.ErrNotExist, err)
 	}
 	data, err := os.ReadFile(path)
@@ -101,8 +101,8 @@ func readProgress(path string) (*lessons.Progress, error) {
 	return lessons.LoadProgress(path, bytes.NewReader(data))
 }
 
-// SaveProgress replaces the file in one step, so that a kill in the middle loses nothing. What another window has
-// learnt meanwhile is taken over, and a file that is something else is put aside. Without a path it keeps nothing.
+// SaveProgress atomically replaces the progress file. It first merges in any progress that another process has saved.
+// An existing file that cannot be parsed is renamed to path+".old". SaveProgress does nothing if path is empty.
 func SaveProgress(path string, p *lessons.Progress) error {
 	if path == "" {
 		return nil
@@ -122,7 +122,7 @@ func SaveProgress(path string, p *lessons.Progress) error {
 	return nil
 }
 
-// writeWhole writes a file beside path and renames it into place.
+// writeAtomic writes a temporary file in the directory of path and renames it to path.
 func writeWhole(path string, write func(w io.Writer) error) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
@@ -143,7 +143,7 @@ func writeWhole(path string, write func(w io.Writer) error) error {
 	return err
 }
 
-// ProgressPath is where a learner's progress is kept, or "" when the system has no place for it.
+// ProgressPath returns the path of the progress file, or "" if the system has no configuration directory.
 func ProgressPath() string {
 	dir, err := os.UserConfigDir()
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"etcdscope/lessons"
 )
 
-// TestSettingsOfAnotherTime reads files of other versions and files that are none.
+// TestLoadSettingsToleratesUnknownInput loads files from other versions and files that are not settings at all.
 func TestSettingsOfAnotherTime(t *testing.T) {
 	for text, want := range map[string]string{
 		"lang zh": "zh", "size 3\nlang zh\r\nlang fr\n": "zh", "lang": "", "lang \x1b[31m\n": "",
@@ -30,8 +30,8 @@ func TestSettingsOfAnotherTime(t *testing.T) {
 	}
 }
 
-// TestTwoWindows: in one window an old review and a half-done lesson are open, in the other the review went well and
-// the lesson went on. The window that saves last undoes nothing of the other's.
+// TestTwoWindows checks that when two processes make progress in the same lessons, the one that saves last does not
+// undo the other's progress.
 func TestTwoWindows(t *testing.T) {
 	const header = "etcdscope progress 1\n"
 	path := filepath.Join(t.TempDir(), "progress")
@@ -57,7 +57,7 @@ func TestTwoWindows(t *testing.T) {
 	write(there)
 	saved(here, there)
 
-	l := here.Lessons["network-cut"] // now this window goes on, too
+	l := here.Lessons["network-cut"] // this process now makes progress too
 	l.At, l.Answers["two"] = "five", "a"
 	here.Lessons["network-cut"] = l
 	there = strings.Replace(there, "review-1 3 2027-01-05", "review-1 1 2027-01-06", 1)
@@ -68,7 +68,7 @@ func TestTwoWindows(t *testing.T) {
 	saved(here, strings.Replace(both, "begun five", "done", 1))
 }
 
-// TestProgressIsNeverLost saves over the file of another window, and over one that this version cannot read.
+// TestProgressIsNeverLost saves over a file written by another process, and over one that this version cannot parse.
 func TestProgressIsNeverLost(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "progress")
 	write := func(text string) {

@@ -2,5 +2,5 @@
 
 package terminal
 
-// Suspendable says whether a shell can bring the program back: there are no jobs here.
+// Suspendable reports whether a shell can resume the process. This platform has no job control.
 func Suspendable() bool { return false }

@@ -4,8 +4,8 @@ package terminal
 
 import "golang.org/x/sys/unix"
 
-// Suspendable says whether a shell with jobs stands above the program and can bring it back. Such a shell gives every
-// job a process group of its own; without one nothing would ever wake the program again.
+// Suspendable reports whether the process runs under a shell with job control, which gives each job its own process
+// group. Without such a shell, nothing would resume a suspended process.
 func Suspendable() bool {
 	session, err := unix.Getsid(0)
 	return err == nil && unix.Getpgrp() != session

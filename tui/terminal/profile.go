@@ -6,7 +6,7 @@ import (
 	"github.com/charmbracelet/colorprofile"
 )
 
-// Lookup reads one variable of an environment list.
+// Lookup returns a function like os.Getenv that reads from environ, a list of "name=value" strings.
 func Lookup(environ []string) func(string) string {
 	return func(name string) string {
 		for i := len(environ) - 1; i >= 0; i-- {
@@ -18,12 +18,12 @@ func Lookup(environ []string) func(string) string {
 	}
 }
 
-// colourVariables are what colorprofile reads of the environment.
+// colourVariables are the environment variables that package colorprofile reads.
 var colourVariables = []string{
 	"TERM", "COLORTERM", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "TMUX", "WT_SESSION", "GOOGLE_CLOUD_SHELL",
 }
 
-// Profile guesses the colours until the terminal has said which it has.
+// Profile guesses the terminal's colour profile from the environment, for use until the terminal reports it.
 func Profile(env func(string) string) colorprofile.Profile {
 	var environ []string
 	for _, name := range colourVariables {

@@ -1,5 +1,5 @@
-// Package terminal has what terminals and the renderer do and no option changes: signs that are drawn too wide, keys
-// that wait in a queue, and a program that never rests.
+// Package terminal detects terminal capabilities: the colour profile, the width of ambiguous-width characters, and job
+// control.
 package terminal
 
 import (
@@ -7,25 +7,25 @@ import (
 	"io"
 )
 
-// Some terminals, most of them made for Chinese, Japanese or Korean, draw signs such as ★ two cells wide, and every row
-// that holds one is sheared. No variable says so, so the first picture carries a question: some signs, where the cursor
-// stands behind them, and a blank in their place. The answer comes like a key; without one nothing happens.
+// Some terminals, mostly in CJK locales, draw characters such as ★ two cells wide, which misaligns every row that
+// contains one. No environment variable reveals this, so the probe prints a few such characters, requests the cursor
+// position and erases them. The reply arrives as input; if there is none, nothing changes.
 const (
 	probeSigns = "★○▓─"
 	probeWidth = 4
 	altScreen  = "\x1b[?1049h"
-	// Not in row 1, where the answer looks like F3.
+	// The probe avoids row 1, where the reply is indistinguishable from the F3 key.
 	probe = "\x1b[2;1H" + probeSigns + "\x1b[6n" + "\x1b[2;1H\x1b[2K\x1b[H"
 )
 
-// file is what Bubble Tea wants of a terminal.
+// file is the interface by which Bubble Tea recognizes a terminal.
 type file interface {
 	io.ReadWriteCloser
 	Fd() uintptr
 }
 
-// Probe lets a terminal ask the question once the alternate screen is there, before anything is drawn on it. It does
-// nothing with what is no terminal.
+// Probe wraps out so that the width probe is sent right after the switch to the alternate screen, before anything is
+// drawn. If out is not a file, Probe returns it unchanged and reports false.
 func Probe(out io.Writer) (probing io.Writer, asks bool) {
 	f, ok := out.(file)
 	if !ok {
@@ -34,10 +34,10 @@ func Probe(out io.Writer) (probing io.Writer, asks bool) {
 	return &prober{file: f}, true
 }
 
-// Wide says whether the answer, a column of the cursor, tells that signs are too wide.
+// Wide reports whether the cursor column in the reply to the probe shows that the characters were drawn wide.
 func Wide(column int) bool { return column != probeWidth }
 
-// prober asks the question.
+// prober inserts the probe into the output once.
 type prober struct {
 	file
 	asked bool

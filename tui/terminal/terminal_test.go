@@ -5,13 +5,13 @@ import (
 	"testing"
 )
 
-// paper is a terminal that only takes notes.
+// fakeTerminal records what is written to it.
 type paper struct{ bytes.Buffer }
 
 func (*paper) Close() error { return nil }
 func (*paper) Fd() uintptr  { return 0 }
 
-// TestProbeComesBeforeThePicture holds that the question is asked once, on the empty screen, and leaves nothing there.
+// TestProbePrecedesFirstFrame checks that the probe is sent once, right after the switch to the alternate screen.
 func TestProbeComesBeforeThePicture(t *testing.T) {
 	p := &paper{}
 	terminal, _ := Probe(p)

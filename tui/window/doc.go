@@ -1,5 +1,5 @@
-// Package window shows the program on a terminal, with Bubble Tea.
+// Package window is the terminal frontend, built on Bubble Tea.
 //
-// It passes on what the user does and draws the newest picture. It knows nothing of what the picture shows: package tui
-// does, and a web page has a front of its own. Start reading at run.go, then window.go.
+// It forwards input to the event loop of package tui and draws the latest frame, without interpreting either. The
+// browser has a separate frontend.
 package window

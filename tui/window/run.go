@@ -11,7 +11,7 @@ import (
 	"etcdscope/tui/terminal"
 )
 
-// Run shows the program on a terminal until the user quits. in and out must be a terminal.
+// Run runs the application on a terminal until the user quits. in and out must be a terminal.
 func Run(o tui.Options, in io.Reader, out io.Writer, environ []string) error {
 	if o.Env == nil {
 		o.Env = terminal.Lookup(environ)

@@ -10,18 +10,18 @@ import (
 	"etcdscope/tui/terminal"
 )
 
-// window is the front of a terminal, as Bubble Tea runs it.
+// window implements both tui.Frontend and tea.Model.
 type window struct {
 	owner   *tui.EventLoop
 	opt     tui.Options
-	probing bool // the terminal has been asked how wide it draws signs
-	wipes   bool // the next picture needs an empty screen; the owner's
+	probing bool // whether a reply to the width probe is expected
+	wipes   bool // whether to clear the screen before the next frame; event loop only
 
-	news chan struct{} // there is something below; closed at the end
+	news chan struct{} // signals that next or cmds has changed; closed when the event loop ends
 
 	lock  sync.Mutex
-	next  *frame.Frame // the newest picture, until it is drawn; nil: it is
-	cmds  []tea.Cmd    // for the terminal
+	next  *frame.Frame // latest frame, or nil if it has been drawn
+	cmds  []tea.Cmd    // pending terminal commands
 	buf   []byte
 	shown tea.View
 }
@@ -30,7 +30,7 @@ func newWindow(owner *tui.EventLoop, o tui.Options, probing bool) *window {
 	return &window{owner: owner, opt: o, probing: probing, news: make(chan struct{}, 1), next: frame.New(0, 0)}
 }
 
-// Show implements Front.
+// Show implements tui.Frontend.
 func (w *window) Show(f *frame.Frame) {
 	w.tell(func() {
 		w.next = f
@@ -41,29 +41,29 @@ func (w *window) Show(f *frame.Frame) {
 	w.wipes = false
 }
 
-// Copy implements Front.
+// Copy implements tui.Frontend.
 func (w *window) Copy(text string) {
 	w.tell(func() { w.cmds = append(w.cmds, tea.SetClipboard(text)) })
 }
 
-// Yield implements Front: there are threads for everybody.
+// Yield implements tui.Frontend. It does nothing, because goroutines are scheduled preemptively here.
 func (*window) Yield() {}
 
-// tell leaves news for the terminal, which may be slow.
+// publish runs update under the lock and wakes Bubble Tea. It does not wait for the terminal, which may be slow.
 func (w *window) tell(news func()) {
 	w.lock.Lock()
 	defer w.lock.Unlock()
 	news()
 	select {
 	case w.news <- struct{}{}:
-	default: // it will find these, too
+	default: // a wakeup is already pending
 	}
 }
 
-// newsMsg says that the owner has left something.
+// updateMsg signals that the event loop has published a frame or a command.
 type newsMsg struct{}
 
-// listen waits for news, or for the end.
+// listen waits until the event loop publishes an update or ends.
 func (w *window) listen() tea.Msg {
 	if _, on := <-w.news; !on {
 		return tea.Quit()
@@ -71,7 +71,7 @@ func (w *window) listen() tea.Msg {
 	return newsMsg{}
 }
 
-// Init implements tea.Model. It asks the terminal what it is.
+// Init implements tea.Model. It queries the background colour if that is needed to choose a theme.
 func (w *window) Init() tea.Cmd {
 	if w.opt.Theme == nil && w.opt.Env("NO_COLOR") == "" {
 		return tea.Batch(w.listen, tea.RequestBackgroundColor)
@@ -79,7 +79,7 @@ func (w *window) Init() tea.Cmd {
 	return w.listen
 }
 
-// Update implements tea.Model: it passes everything on.
+// Update implements tea.Model. It forwards input to the event loop.
 func (w *window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case newsMsg:
@@ -111,7 +111,7 @@ func (w *window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	return w, nil
 }
 
-// errands are what the owner has left for the terminal.
+// takeCmds removes and returns the pending terminal commands.
 func (w *window) errands() []tea.Cmd {
 	w.lock.Lock()
 	defer w.lock.Unlock()
@@ -120,7 +120,7 @@ func (w *window) errands() []tea.Cmd {
 	return cmds
 }
 
-// View implements tea.Model. Nothing is drawn again while nothing has changed.
+// View implements tea.Model. It encodes each frame only once.
 func (w *window) View() tea.View {
 	w.lock.Lock()
 	defer w.lock.Unlock()
@@ -135,11 +135,11 @@ func (w *window) View() tea.View {
 	return w.shown
 }
 
-// probed takes the answer to the question: where signs are too wide, ASCII stands for them.
+// handleProbe handles the reply to the width probe, and switches to ASCII if the terminal draws the glyphs wide.
 func (w *window) probed(column int) {
 	if w.probing && terminal.Wide(column) {
 		w.owner.Do(func(m *tui.App) {
-			w.wipes = true // what is on the screen is sheared
+			w.wipes = true // the current contents are misaligned
 			m.UseASCII()
 		})
 	}

@@ -9,7 +9,7 @@ import (
 	"etcdscope/tui"
 )
 
-// TestWideSignsBecomeLetters answers as both kinds of terminals do, and as one that was not asked.
+// TestWideGlyphsFallBackToASCII covers narrow and wide replies to the probe, and an unsolicited reply.
 func TestWideSignsBecomeLetters(t *testing.T) {
 	for _, c := range []struct {
 		asked  bool

@@ -1,9 +1,6 @@
-// Package director shows a lesson, a demo, a talk or a run by itself, as a teacher at the keyboard would who waits
-// until all have read. It has no clock: it counts the pictures, thirty a second, and hands them to a record.Writer.
-//
-// It never decides what happens: that is in the lesson or in the run.
-//
-// Start reading at Director.Play.
+// Package director plays a lesson, demo, presentation or session unattended and sends the frames to a record.Writer. It
+// pauses long enough for viewers to read each text. Time is counted in frames, so the result does not depend on the
+// wall clock.
 package director
 
 import (
@@ -16,35 +13,36 @@ import (
 	"etcdscope/tui/record"
 )
 
-// Rate is how many pictures a second has.
+// Rate is the number of frames per second.
 const Rate = 30
 
-// Director plays what a program has open.
+// Director drives a tui.App and records its frames.
 type Director struct {
 	m      *tui.App
 	lang   i18n.Lang
 	to     record.Writer
-	n      int            // pictures so far
-	shown  *frame.Frame   // the last one
-	said   i18n.String    // the last caption
-	stands time.Duration  // until when it stays
-	since  map[string]int // when a text was first on the screen
-	err    error          // of the writer: the first one ends everything
+	n      int            // number of frames so far
+	shown  *frame.Frame   // latest frame
+	said   i18n.String    // latest caption
+	stands time.Duration  // time until which the caption must stay
+	since  map[string]int // frame number at which each text first appeared
+	err    error          // first error, which ends the recording
 
-	Far func(done, of int) // is called with the progress; may be nil
+	Far func(done, of int) // called to report progress; may be nil
 }
 
-// New returns a Director that plays what the model has open. The model belongs to the caller, who has given it a size.
+// New returns a Director that records m to the Writer to. The caller must have set the size of m and remains
+// responsible for closing it.
 func New(m *tui.App, lang i18n.Lang, to record.Writer) *Director {
 	return &Director{m: m, lang: lang, to: to, shown: frame.New(0, 0), since: map[string]int{}}
 }
 
-// Play shows the lesson, or the run from its beginning to where it stands.
+// Play records the open lesson or, if there is none, the session from its start to its current position.
 func (d *Director) Play() error { return d.Since(0) }
 
-// Since shows the lesson, or the run from an event on.
+// PlayFrom is like Play but starts a session at the given event. Lessons ignore event.
 func (d *Director) Since(event uint64) error {
-	noKeys := func(*frame.Frame, frame.Rect) frame.Rect { return frame.Rect{} } // viewers of a film have no keys
+	noKeys := func(*frame.Frame, frame.Rect) frame.Rect { return frame.Rect{} } // recordings have no key bar
 	d.m.SetDriver(&tui.Driver{KeyBar: noKeys})
 	if _, ok := d.m.Lesson(); ok {
 		d.lesson()
@@ -61,17 +59,16 @@ func (d *Director) end() error {
 	return d.err
 }
 
-// reach says how far it is.
 func (d *Director) reach(done, of int) {
 	if d.Far != nil {
 		d.Far(done, of)
 	}
 }
 
-// now is how long everything has taken so far.
+// now returns the duration recorded so far.
 func (d *Director) now() time.Duration { return time.Duration(d.n) * time.Second / Rate }
 
-// picture shows what the program shows now, for a thirtieth of a second.
+// capture records the current screen for one frame.
 func (d *Director) picture() {
 	if f := d.m.Frame(); d.err == nil && !f.Equal(d.shown) {
 		d.shown.CopyFrom(f)
@@ -80,7 +77,7 @@ func (d *Director) picture() {
 	d.n++
 }
 
-// roll shows a film to its end.
+// playToEnd records the current animation until it ends.
 func (d *Director) roll() {
 	d.picture()
 	for d.err == nil && d.m.Advance(time.Second/Rate) {
@@ -89,15 +86,14 @@ func (d *Director) roll() {
 	}
 }
 
-// hold lets the picture stand.
+// hold records the current screen for the given duration.
 func (d *Director) hold(wall time.Duration) {
 	for end := d.now() + wall; d.err == nil && d.now() < end; {
 		d.picture()
 	}
 }
 
-// read lets the picture stand until viewers have read a text, and thought for a moment. A text that was on the screen
-// before needs less.
+// read holds the screen for the reading time of texts, less the time for which each has already been visible.
 func (d *Director) read(texts ...i18n.String) {
 	var need time.Duration
 	for _, t := range texts {
@@ -114,8 +110,7 @@ func (d *Director) read(texts ...i18n.String) {
 	d.hold(need)
 }
 
-// caption says in both languages what is told from now on. A name begins a chapter. To a
-// question there may be answers to bet on.
+// caption sets the caption to t. A non-empty name starts a chapter. If t is a question, answers lists its options.
 func (d *Director) caption(name string, t i18n.String, answers ...i18n.String) {
 	if d.err == nil && (name != "" || t != d.said) {
 		d.said, d.stands = t, d.now()+i18n.ReadingTime(t[i18n.English])
@@ -127,7 +122,7 @@ func (d *Director) caption(name string, t i18n.String, answers ...i18n.String) {
 	}
 }
 
-// follow makes the sentence of the stage the caption, once the one before has had its time.
+// updateCaption makes the banner's sentence the caption, once the previous caption has been shown long enough.
 func (d *Director) follow() {
 	if !d.shot() && d.now() >= d.stands {
 		d.caption("", d.sentence())
@@ -135,7 +130,7 @@ func (d *Director) follow() {
 	}
 }
 
-// shot makes the sentence of a story the caption, and says whether one is told.
+// shot makes the narration of the current demo shot the caption, and reports whether a shot is playing.
 func (d *Director) shot() bool {
 	n, t := d.m.Shot()
 	if n > 0 && t != d.said && d.err == nil {
@@ -145,15 +140,16 @@ func (d *Director) shot() bool {
 	return n > 0
 }
 
-// sentence is what the stage says.
+// sentence returns the banner's sentence in all languages.
 func (d *Director) sentence() i18n.String {
 	return locale.Build(d.m.Sentence)
 }
 
-// leastCaption is how long a sentence stands that the film itself says: the picture says it, too.
+// minCaptionTime is how long a caption taken from the banner stays. It can be short, because the frame shows the same
+// text.
 const leastCaption = time.Second
 
-// run shows what has happened since an event.
+// run replays the session from the given event to its current position.
 func (d *Director) run(from uint64) {
 	end := d.m.Session().Now()
 	if d.err = d.m.Replay(from); d.err != nil {
@@ -168,5 +164,5 @@ func (d *Director) run(from uint64) {
 	d.hold(lastPicture)
 }
 
-// lastPicture is how long the end is seen.
+// finalHold is how long the last frame is held.
 const lastPicture = 2 * time.Second

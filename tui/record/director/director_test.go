@@ -22,12 +22,12 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// tape writes down what a recording is told.
+// tape is a record.Writer that logs captions and hashes frames.
 type tape struct {
 	strings.Builder
 	pictures int
 	hash     uint64
-	breaks   int // the picture with which the disk is full; 0: never
+	breaks   int // number of the frame at which Show fails, or 0
 }
 
 var errFull = errors.New("no space left on device")
@@ -52,7 +52,7 @@ func (t *tape) End(at time.Duration) error {
 	return err
 }
 
-// open opens a program as record does.
+// open creates an App configured as by the record command.
 func open(t *testing.T, o tui.Options) *tui.App {
 	t.Helper()
 	dark, err := theme.Named("dark")
@@ -73,7 +73,7 @@ func open(t *testing.T, o tui.Options) *tui.App {
 	return m
 }
 
-// lesson finds a lesson or a demo.
+// lesson returns the options that open the named lesson or demo.
 func lesson(t *testing.T, name string) tui.Options {
 	t.Helper()
 	l, ok := lessons.Demo(name)
@@ -85,7 +85,7 @@ func lesson(t *testing.T, name string) tui.Options {
 	return tui.Options{Lesson: l}
 }
 
-// run is a session in which the lines have happened.
+// run returns the options that open a session in which the given commands have run.
 func run(t *testing.T, lines string) tui.Options {
 	t.Helper()
 	s, err := session.New(config.Config{Seed: 14}, session.Options{Dir: t.TempDir()})
@@ -100,7 +100,7 @@ func run(t *testing.T, lines string) tui.Options {
 	return tui.Options{Session: s, Title: "run"}
 }
 
-// presenter leads a program through a script.
+// presenter returns a Presenter that drives m through script.
 func presenter(t *testing.T, m *tui.App, script string) *present.Presenter {
 	t.Helper()
 	read, err := talk.Read("a.txt", script)
@@ -121,8 +121,8 @@ func presenter(t *testing.T, m *tui.App, script string) *present.Presenter {
 	return p
 }
 
-// TestCaptions shows when what is said, in both languages: lesson NAME, run with the lines that have happened, or talk
-// with a script.
+// TestCaptions prints the timed captions in both languages. The commands are "lesson NAME", "run" with commands as
+// input, and "talk" with a script as input.
 func TestCaptions(t *testing.T) {
 	datadriven.RunTest(t, "testdata/captions", func(t *testing.T, d *datadriven.TestData) string {
 		var to tape
@@ -143,7 +143,7 @@ func TestCaptions(t *testing.T) {
 	})
 }
 
-// TestSamePictures: two recordings of the same are the same, picture by picture.
+// TestSamePictures checks that two recordings of a demo are identical, frame by frame.
 func TestSamePictures(t *testing.T) {
 	var tapes [2]tape
 	for i := range tapes {
@@ -156,7 +156,7 @@ func TestSamePictures(t *testing.T) {
 	}
 }
 
-// TestFullDisk: the first error of a file ends the recording, and comes back.
+// TestFullDisk checks that the first write error ends the recording and is returned.
 func TestFullDisk(t *testing.T) {
 	to := tape{breaks: 5}
 	if err := New(open(t, lesson(t, "two-leaders")), i18n.English, &to).Play(); !errors.Is(err, errFull) || to.pictures != 5 {

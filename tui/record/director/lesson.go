@@ -7,8 +7,8 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// lesson plays a lesson as a user does who knows the answers: films, questions, and the time that each takes to read.
-// What people think about, and what they then learn, are chapters: a player stops there.
+// lesson plays the open lesson with the correct answers, allowing time to read. Each question and each explanation
+// starts a chapter, where the player pauses.
 func (d *Director) lesson() {
 	for d.err == nil {
 		v, _ := d.m.Lesson()
@@ -41,10 +41,10 @@ func (d *Director) lesson() {
 	}
 }
 
-// thinking is how long people think about a question that they have read.
+// thinkingTime is the pause after a question has been read.
 const thinking = 3 * time.Second
 
-// ask waits until viewers have read what there is to do, or to answer.
+// ask holds the screen while viewers read and consider the task or question.
 func (d *Director) ask(v *lessons.PlayerView) {
 	says, options := v.Do, v.Choices
 	var bets []i18n.String

@@ -18,11 +18,12 @@ import (
 	"etcdscope/tui/record"
 )
 
-// pictures is where those of the documents are. go test ./tui/record/director -run Pictures -rewrite renews them all.
+// pictures is the directory of the documentation's images. To regenerate them, run go test ./tui/record/director -run
+// Pictures -rewrite.
 const pictures = "../../../docs/pictures"
 
-// TestReadmePictures holds the pictures of README.md to what the program shows of its own talks: an animation, and
-// stills of marks. The words for readers who do not see them are the captions.
+// TestReadmePictures checks that the images in README.md match what the built-in presentations draw, and that their alt
+// texts are the captions.
 func TestReadmePictures(t *testing.T) {
 	for _, p := range []struct {
 		file, scene, mark string
@@ -65,8 +66,8 @@ func TestReadmePictures(t *testing.T) {
 	}
 }
 
-// TestLessonPictures holds the picture of every lesson and demo to what the program draws today: of a lesson its first
-// question, of a demo the answer.
+// TestLessonPictures checks that the image of each lesson (its first question) and each demo (its answer) is up to
+// date.
 func TestLessonPictures(t *testing.T) {
 	for _, of := range []struct {
 		dir      string
@@ -98,7 +99,7 @@ func TestLessonPictures(t *testing.T) {
 	}
 }
 
-// still is that picture, small enough to be read on a page.
+// still returns the PNG image for l, at 80 by 24 cells so that it is legible on a page.
 func still(t *testing.T, l *lessons.Lesson) []byte {
 	t.Helper()
 	var file bytes.Buffer
@@ -114,8 +115,8 @@ func still(t *testing.T, l *lessons.Lesson) []byte {
 	return file.Bytes()
 }
 
-// same compares a picture with the one that is kept: of a PNG the pixels, for how they are packed is the library's
-// affair.
+// same compares got with the file at path. PNG files are compared by pixels, because compression may vary between Go
+// versions.
 func same(t *testing.T, path string, got []byte) {
 	t.Helper()
 	if flag.Lookup("rewrite").Value.String() == "true" {

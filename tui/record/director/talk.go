@@ -7,8 +7,8 @@ import (
 	"etcdscope/tui/present"
 )
 
-// Talk shows a talk as a speaker does who lets all read, and think about the questions. A question is a chapter: a
-// player stops there.
+// PlayPresentation records a presentation, pausing for viewers to read and to think about questions. A question starts
+// a chapter, where the player pauses.
 func (d *Director) Talk(p *present.Presenter) error {
 	name := ""
 	for more := true; more && d.err == nil; more = p.Next() {
@@ -17,7 +17,7 @@ func (d *Director) Talk(p *present.Presenter) error {
 		mark, words, asks, answers := p.Stop()
 		says := i18n.String(words)
 		if says.Empty() {
-			d.picture() // the stage may say something new, now that time stands
+			d.picture() // the banner may change once the simulation is paused
 			says = d.sentence()
 		}
 		if asks {

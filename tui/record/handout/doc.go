@@ -1,7 +1,6 @@
-// Package handout is a lesson on paper: what happened, how the members stand, a question with boxes to tick.
+// Package handout generates printable worksheets from lessons. For each step, a sheet describes what happened, shows
+// the state of the members and asks the question.
 //
-// It plays the lesson to see the world at every question, and writes the same page twice: as Markdown, with a table of
-// the members, and as one HTML file without outside references, with the picture that the stage draws.
-//
-// Start reading at New, then write.go.
+// [New] plays the lesson to capture the cluster at every step. The result can be rendered as Markdown, with tables, or
+// as a self-contained HTML file, with SVG images of the views.
 package handout

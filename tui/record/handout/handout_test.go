@@ -22,7 +22,7 @@ func sheet(t *testing.T, l *lessons.Lesson, lang i18n.Lang, answers bool) (*Shee
 	return New(l, Options{Lang: lang, Answers: answers, Name: l.ID, Sessions: session.Options{Dir: t.TempDir()}})
 }
 
-// TestSheets shows whole sheets of a lesson that has every kind of step, and signs that Markdown and HTML obey.
+// TestSheets prints the sheets for a lesson that has every kind of step and contains Markdown and HTML metacharacters.
 func TestSheets(t *testing.T) {
 	var l *lessons.Lesson
 	datadriven.RunTest(t, "testdata/sheets", func(t *testing.T, d *datadriven.TestData) string {
@@ -38,7 +38,7 @@ func TestSheets(t *testing.T) {
 		if err != nil {
 			return err.Error()
 		}
-		if d.HasArg("html") { // the picture and the looks are judged by eye
+		if d.HasArg("html") { // omit the images and the style sheet
 			page := s.HTML()
 			_, page, _ = strings.Cut(page, "</style>")
 			return regexp.MustCompile(`(?s)<svg.*?</svg>`).ReplaceAllString(page, "<svg/>")
@@ -47,8 +47,8 @@ func TestSheets(t *testing.T) {
 	})
 }
 
-// TestTheCourseOnPaper: every lesson can be printed. A learner's sheet asks everything and answers nothing, and HTML
-// needs no other file.
+// TestEveryLessonPrints checks that a student's sheet has all questions and no answers, and that the HTML has no
+// external references.
 func TestTheCourseOnPaper(t *testing.T) {
 	outside := regexp.MustCompile(`(?i)<(script|link|img|iframe|a)\b|\b(src|href)=|url\(|@import`)
 	for _, c := range effort.Sample(lessons.Course(), 2) {
@@ -86,7 +86,7 @@ func TestTheCourseOnPaper(t *testing.T) {
 	}
 }
 
-// TestStrangersWriteText: whatever a lesson says is read as it was written, on GitHub and in a browser.
+// TestUntrustedTextIsEscaped checks that any lesson text is rendered literally after Markdown conversion.
 func TestStrangersWriteText(t *testing.T) {
 	tags := regexp.MustCompile(`<[^>]*>`)
 	rapid.Check(t, func(t *rapid.T) {

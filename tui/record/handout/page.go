@@ -13,7 +13,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// Markdown is the sheet as text, with tables for pictures.
+// Markdown returns the sheet as Markdown, with tables in place of images.
 func (s *Sheet) Markdown() string {
 	var b strings.Builder
 	for i := range s.parts {
@@ -26,7 +26,7 @@ func (s *Sheet) Markdown() string {
 //go:embed page.css
 var style string
 
-// HTML is the sheet as one file that needs no other.
+// HTML returns the sheet as a self-contained HTML document.
 func (s *Sheet) HTML() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "<!doctype html>\n<html lang=\"%s\">\n<meta charset=\"utf-8\">\n", s.lang)
@@ -44,32 +44,33 @@ func (s *Sheet) HTML() string {
 	return b.String()
 }
 
-// convert makes HTML of Markdown. What a lesson writes as HTML stays text.
+// convert renders Markdown as HTML. Raw HTML in the input is not passed through.
 func convert(text string) string {
 	var b strings.Builder
-	// It fails only if the writer does, and this one takes everything.
+	// Convert fails only if the writer does, and a Builder cannot.
 	_ = goldmark.New(goldmark.WithExtensions(extension.TaskList)).Convert([]byte(text), &b)
 	return code.ReplaceAllStringFunc(b.String(), func(command string) string {
 		return "<code>" + word.ReplaceAllString(code.FindStringSubmatch(command)[1], "<span>$0</span>") + "</code>"
 	})
 }
 
-// A browser breaks a line behind a hyphen, so that --rev would lose its name. page.css forbids it within each word.
+// Browsers may break a line after a hyphen, splitting flags such as --rev. convert wraps such words in spans, which
+// page.css keeps on one line.
 var (
 	code = regexp.MustCompile(`<code>([^<]*)</code>`)
 	word = regexp.MustCompile(`\S*-\S*`)
 )
 
-// escape makes text of what a lesson says. Only its `backticks` keep their meaning.
+// escape escapes the Markdown metacharacters in s, except for `code spans`.
 func escape(s string) string {
 	s = strings.Join(strings.Fields(frame.Safe(s)), " ")
 	spans := strings.Split(s, "`")
 	for i, span := range spans {
-		if i%2 == 0 || i == len(spans)-1 { // not between two backticks
+		if i%2 == 0 || i == len(spans)-1 { // outside a code span
 			spans[i] = special.ReplaceAllString(span, `\$0`)
 		}
 	}
-	if len(spans)%2 == 0 { // the last one stands alone
+	if len(spans)%2 == 0 { // unmatched final backtick
 		last := len(spans) - 1
 		spans[last-1] += "\\`" + spans[last]
 		spans = spans[:last]
@@ -79,5 +80,5 @@ func escape(s string) string {
 
 var (
 	special = regexp.MustCompile(`[\\*_<>\[\]|&~]`)
-	begins  = regexp.MustCompile(`^(\d*)([-+#=.)])`) // what would be a list or a heading
+	begins  = regexp.MustCompile(`^(\d*)([-+#=.)])`) // would start a list or a heading
 )

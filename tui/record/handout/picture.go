@@ -20,14 +20,14 @@ import (
 	"etcdscope/tui/view/views"
 )
 
-// The size of a picture in cells. It has no banner, which would answer the question.
+// Size of an image in cells. Images omit the banner, which would give away the answer.
 const pictureW, pictureH = 80, 24
 
-// look adds how things stand, as a picture and as a table.
+// addState adds the current state of the cluster, as an image and as a table.
 func (w *writer) look(p *lessons.Player) {
 	s, here := p.Session(), &w.parts[len(w.parts)-1]
 	here.before += w.differs(s.View())
-	th, _ := theme.Named("light") // there is one
+	th, _ := theme.Named("light") // this theme always exists
 	lesson := p.View()
 	name := lesson.Screen()
 	in := &view.Input{
@@ -52,7 +52,8 @@ func (w *writer) look(p *lessons.Player) {
 	here.picture = record.SVG(f, record.Light, aloud(rows))
 }
 
-// differs says by what a lesson may end otherwise than in etcd, once that changes.
+// deviationNote returns a note on how the lesson's configuration deviates from etcd, or "" if that has not changed
+// since the previous note.
 func (w *writer) differs(v *state.View) string {
 	before := w.unlike
 	if w.unlike = i18n.Deviation(w.Lang, explain.DeviationFromEtcd(v), len(v.Config.Off)); w.unlike == before || w.unlike == "" {
@@ -61,7 +62,7 @@ func (w *writer) differs(v *state.View) string {
 	return "*" + escape(w.unlike) + "*\n\n"
 }
 
-// copies says which members have the newest writes in their logs.
+// replicationCaption lists the latest writes and the members whose logs contain them.
 func (w *writer) copies(v *state.View) string {
 	var all []string
 	var who [][]raft.ID
@@ -72,7 +73,7 @@ func (w *writer) copies(v *state.View) string {
 				i = len(all)
 				all, who = append(all, text), append(who, nil)
 			}
-			if !slices.Contains(who[i], m.ID) { // it may write the same twice
+			if !slices.Contains(who[i], m.ID) { // the same write may occur twice
 				who[i] = append(who[i], m.ID)
 			}
 		}
@@ -85,10 +86,10 @@ func (w *writer) copies(v *state.View) string {
 	return strings.Join(lines, "  \n")
 }
 
-// mostCopies is how many writes a caption names.
+// maxCaptionWrites is the maximum number of writes listed in a caption.
 const mostCopies = 3
 
-// members says of each member what it is, how long its timer has left while there is no leader, and what is in its log.
+// members returns a table of each member's role, its remaining election timeout if there is no leader, and its log.
 func (w *writer) members(v *state.View, terms bool) [][]string {
 	rows := [][]string{{
 		w.word(i18n.Text("handout.member")), w.word(i18n.Text("handout.is")),
@@ -108,10 +109,10 @@ func (w *writer) members(v *state.View, terms bool) [][]string {
 	return filled(rows)
 }
 
-// log is what a member's log does to the keys, each entry with its term if that matters.
+// log describes the key changes in a member's log, with each entry's term if terms is set.
 func (w *writer) log(v *state.View, m *state.MemberView, terms bool) (out []string) {
 	var r explain.Reader
-	applied := raft.Index(0) // by any member: then it is known what an entry does
+	applied := raft.Index(0) // highest index applied by any member; outcomes are known up to here
 	for _, o := range v.Members {
 		applied = max(applied, o.Raft.Applied)
 	}
@@ -133,7 +134,7 @@ func (w *writer) log(v *state.View, m *state.MemberView, terms bool) (out []stri
 	return out
 }
 
-// history is what every revision changed.
+// history returns a table of the recent revisions and their changes.
 func (w *writer) history(s *session.Session) [][]string {
 	rows := [][]string{{w.word(i18n.Text("handout.revision")), w.word(i18n.Text("handout.change"))}}
 	for _, m := range s.View().Members {
@@ -152,7 +153,7 @@ func (w *writer) history(s *session.Session) [][]string {
 	return rows
 }
 
-// filled leaves out the columns in which nothing stands.
+// dropEmptyColumns removes the columns that are empty below the heading.
 func filled(rows [][]string) [][]string {
 	out := make([][]string, len(rows))
 	for c := range rows[0] {
@@ -169,7 +170,7 @@ func filled(rows [][]string) [][]string {
 	return out
 }
 
-// table writes rows as Markdown, the first as the heading.
+// table formats rows as a Markdown table. The first row is the heading.
 func table(rows [][]string) string {
 	var b strings.Builder
 	for i, row := range rows {
@@ -184,7 +185,7 @@ func table(rows [][]string) string {
 	return b.String() + "\n"
 }
 
-// aloud says the same as text, for readers who do not see the picture.
+// altText formats rows as alternative text for screen readers.
 func aloud(rows [][]string) string {
 	lines := make([]string, 0, len(rows))
 	for _, row := range rows[1:] {

@@ -9,30 +9,30 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Options are how a lesson is printed.
+// Options configures a Sheet.
 type Options struct {
 	Lang     i18n.Lang
-	Answers  bool   // for the teacher: what is right, and why
-	Name     string // of the lesson on the command line
+	Answers  bool   // whether to include answers and explanations, for the teacher
+	Name     string // lesson name, as given on the command line
 	Sessions session.Options
 }
 
-// Sheet is a lesson on paper.
+// Sheet is a printable worksheet for one lesson.
 type Sheet struct {
-	lang  i18n.Lang // en or zh
+	lang  i18n.Lang
 	title string
 	parts []part
 }
 
-// part is what belongs on one page: Markdown, with a picture between what happened and what is asked.
+// part is a section that is kept on one page: Markdown before and after an optional illustration.
 type part struct {
 	before, after string
-	table         string // the picture as Markdown
-	picture       []byte // and as SVG
-	caption       string // below that
+	table         string // illustration as Markdown
+	picture       []byte // illustration as SVG
+	caption       string // text below the SVG
 }
 
-// New plays a lesson and writes down what a learner reads.
+// New plays the lesson l and returns its worksheet. It returns an error if a step cannot be played or solved.
 func New(l *lessons.Lesson, o Options) (sheet *Sheet, err error) {
 	p, err := lessons.New(l, o.Sessions)
 	if err != nil {
@@ -58,7 +58,8 @@ func New(l *lessons.Lesson, o Options) (sheet *Sheet, err error) {
 	return &w.Sheet, nil
 }
 
-// try says which choices of a step reach its goal, if one is enough.
+// tryChoices reports for each choice of step whether it alone reaches the goal. All results are false unless the
+// solution is a single choice.
 func try(p *lessons.Player, step *lessons.Step) ([]bool, error) {
 	works := make([]bool, len(step.Choices))
 	if step.Question != nil || len(picked(step.Solution)) != 1 {
@@ -76,10 +77,10 @@ func try(p *lessons.Player, step *lessons.Step) ([]bool, error) {
 	return works, nil
 }
 
-// letter is the key for an option.
+// letter returns the key for option i.
 func letter(i int) string { return string(rune('a' + i)) }
 
-// picked are the letters that some lines of a lesson press.
+// picked returns the letters chosen by the pick commands in lines.
 func picked(lines []lessons.Line) (letters []string) {
 	for _, l := range lines {
 		if letter, ok := strings.CutPrefix(l.Text, "pick "); ok {
@@ -89,7 +90,7 @@ func picked(lines []lessons.Line) (letters []string) {
 	return letters
 }
 
-// solve goes on to the next step. A lesson that cannot be solved is no lesson.
+// solve applies the solution of step and advances. It returns an error if the solution does not complete the step.
 func solve(p *lessons.Player, step *lessons.Step) error {
 	if err := p.ShowMe(); err != nil {
 		return err

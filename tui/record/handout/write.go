@@ -14,7 +14,7 @@ type writer struct {
 	Options
 	lesson *lessons.Lesson
 	text   strings.Builder
-	unlike string // by what the lesson differs from etcd, as it was written last
+	unlike string // latest note on deviations from etcd
 }
 
 func newWriter(l *lessons.Lesson, o Options) *writer {
@@ -22,25 +22,25 @@ func newWriter(l *lessons.Lesson, o Options) *writer {
 	return &writer{Options: o, lesson: l, Sheet: Sheet{lang: lang, title: l.Title.In(lang)}}
 }
 
-// say writes a paragraph.
+// paragraph writes a formatted paragraph.
 func (w *writer) say(format string, args ...any) { fmt.Fprintf(&w.text, format+"\n\n", args...) }
 
-// word is one of the sheet's own words.
+// label returns a catalog message in the sheet's language.
 func (w *writer) word(p i18n.String) string { return p.In(w.Lang) }
 
-// words are a text of the lesson.
+// lessonText returns a text from the lesson, escaped, in the sheet's language.
 func (w *writer) words(t i18n.String) string { return escape(t.In(w.lang)) }
 
-// line is to be written on.
+// line is a blank to write an answer on.
 const line = "________________________________________________________________"
 
-// take ends what stands before a picture, or the part.
+// take returns and clears the text written so far.
 func (w *writer) take() string {
 	defer w.text.Reset()
 	return w.text.String()
 }
 
-// head is the title, for teachers or a learner's name, and the goal.
+// head writes the title, the teacher's note or a blank for the student's name, and the goal.
 func (w *writer) head() {
 	w.say("# %s", escape(w.title))
 	if w.Answers {
@@ -53,7 +53,7 @@ func (w *writer) head() {
 	w.parts = append(w.parts, part{before: w.take()})
 }
 
-// situation begins a step with what happened.
+// situation starts a step with its description.
 func (w *writer) situation(i int, s *lessons.Step) {
 	w.say("## %d", i+1)
 	if !s.Text.Empty() {
@@ -62,7 +62,7 @@ func (w *writer) situation(i int, s *lessons.Step) {
 	w.parts = append(w.parts, part{before: w.take()})
 }
 
-// task is what a step asks for, and its answer.
+// task writes the question or task of a step and, for the teacher, its answer.
 func (w *writer) task(s *lessons.Step, works []bool) {
 	switch {
 	case s.Question != nil:
@@ -78,13 +78,13 @@ func (w *writer) task(s *lessons.Step, works []bool) {
 	for _, l := range w.lesson.ShellLines(s) {
 		w.say("`%s`", l.Text)
 	}
-	if w.Answers || s.WatchOnly() && s.Question == nil { // there is nothing to find out
+	if w.Answers || s.WatchOnly() && s.Question == nil { // the explanation gives nothing away
 		w.say("%s", w.words(s.Explain))
 	}
 	w.parts[len(w.parts)-1].after = w.take()
 }
 
-// question asks, with boxes to tick and room for the reason.
+// question writes a question with checkboxes and space for the reasoning.
 func (w *writer) question(q *lessons.Question) {
 	w.say("**%s**", w.words(q.Text))
 	for i, o := range q.Options {
@@ -106,7 +106,7 @@ func (w *writer) question(q *lessons.Question) {
 	}
 }
 
-// option is one box, with the letter that the program gives it.
+// option writes one checkbox, with the same letter as on screen.
 func (w *writer) option(i int, t i18n.String, ticked bool) {
 	box := "[ ]"
 	if ticked {
@@ -115,7 +115,7 @@ func (w *writer) option(i int, t i18n.String, ticked bool) {
 	fmt.Fprintf(&w.text, "- %s %s) %s\n", box, letter(i), w.words(t))
 }
 
-// choices are what a learner may do in a step, by letter. Where one is not enough, their order is what is asked.
+// choices writes the actions available in a step. If the solution takes several, the task is to put them in order.
 func (w *writer) choices(s *lessons.Step, works []bool) {
 	way := picked(s.Solution)
 	if len(way) > 1 {
@@ -137,7 +137,7 @@ func (w *writer) choices(s *lessons.Step, works []bool) {
 	w.why()
 }
 
-// mistakes are wrong ways, each with the hint that it brings up. It says whether there are any.
+// mistakes writes, for the teacher, the hint for each known mistake that fits. It reports whether it wrote any.
 func (w *writer) mistakes(s *lessons.Step, mark string, fits func(way []string) bool) (some bool) {
 	for _, m := range s.Mistakes {
 		way := picked(m.Commands)
@@ -154,14 +154,14 @@ func (w *writer) mistakes(s *lessons.Step, mark string, fits func(way []string) 
 	return some
 }
 
-// why leaves room for the reason.
+// why leaves space for the student's reasoning.
 func (w *writer) why() {
 	if !w.Answers {
 		w.say("%s\n\n%s\n\n%s", w.word(i18n.Text("handout.why")), line, line)
 	}
 }
 
-// solution is what reaches the goal, as it is typed.
+// solution writes the commands that reach the goal.
 func (w *writer) solution(s *lessons.Step) {
 	for _, l := range s.Solution {
 		fmt.Fprintf(&w.text, "    %s\n", l.Text)
@@ -169,7 +169,7 @@ func (w *writer) solution(s *lessons.Step) {
 	w.text.WriteString("\n")
 }
 
-// end is what the class can explain now, for the teacher, and the questions that come back days later.
+// end writes the summary for the teacher, the homework and the review questions.
 func (w *writer) end() {
 	if w.Answers {
 		w.say("%s", w.words(w.lesson.End))

@@ -1,33 +1,33 @@
 "use strict";
-// Cells draws what the program draws, on a canvas: a grid of signs, each with its look. Signs only ever become letters
-// or areas there, whatever they say.
+// Cells draws a grid of styled characters on a canvas. Characters are only ever drawn as text or shapes, never
+// interpreted as markup.
 //
-// A cell is 8 by 16 units. An integral number of pixels to the cell leaves no gaps between blocks.
+// A cell is 8 by 16 units. An integer number of pixels per cell avoids gaps between blocks.
 class Cells {
   static #room = [, new Path2D("M0 0h8v16H0z"), new Path2D("M0 0h16v16H0z")];
 
   #canvas;
   #pen;
   #size = { width: 0, height: 0, fonts: "" };
-  #pixels = 2;           // to the unit
+  #pixels = 2;           // pixels per unit
   #looks = [];
-  #shapes = new Map();   // of the signs that no font draws
-  #cells = [];           // a sign and its look; the second half of a wide sign is empty
-  #changed = new Set();  // places to be painted
+  #shapes = new Map();   // paths of the glyphs that are drawn without a font
+  #cells = [];           // character and style of each cell; undefined for the right half of a wide character
+  #changed = new Set();  // indexes of the cells to repaint
 
   constructor(canvas) {
     this.#canvas = canvas;
     this.#pen = canvas.getContext("2d", { alpha: false });
   }
 
-  // resize makes an empty grid, for signs in these fonts.
+  // resize clears the grid and sets its size and fonts.
   resize({ width, height, fonts }) {
     this.#size = { width, height, fonts };
     this.clear();
     this.zoom(this.#pixels);
   }
 
-  // zoom gives each unit so many pixels.
+  // zoom sets the number of pixels per unit.
   zoom(pixels) {
     this.#pixels = pixels;
     this.#canvas.width = this.#size.width * 8 * pixels;
@@ -41,13 +41,13 @@ class Cells {
     this.#changed.clear();
   }
 
-  // learn takes more looks, and the paths of signs.
+  // learn adds styles and glyph paths.
   learn(looks = [], shapes = {}) {
     this.#looks.push(...looks);
     for (const [sign, path] of Object.entries(shapes)) this.#shapes.set(sign, new Path2D(path));
   }
 
-  // write takes what is new in a picture: row, column, look, text, row, column, look, text...
+  // write applies the changed cells of a frame, given as repeated row, column, style index, text.
   write(runs) {
     for (let i = 0; i < runs.length; i += 4) {
       let at = runs[i] * this.#size.width + runs[i + 1];
@@ -79,7 +79,7 @@ class Cells {
       pen.fill(this.#shapes.get(sign));
     } else if (sign !== " ") {
       pen.save();
-      pen.clip(Cells.#room[room / 8]); // a font may draw over the edge, where nobody would wipe it off
+      pen.clip(Cells.#room[room / 8]); // glyphs may overflow their cell, and the overflow would never be erased
       pen.font = `${look.font || ""} 13px ${this.#size.fonts}`;
       pen.fillText(sign, room / 2, 12, room);
       pen.restore();

@@ -1,7 +1,7 @@
 "use strict";
-// playFilm shows a film with Cells, in the elements of player.html. They lie somewhere inside place: there the keys are
-// listened to. Times are milliseconds. A picture is its time and what is new in it. Texts of the film only ever become the
-// text of an element, or letters on the canvas.
+// playFilm plays a recording with Cells, using the elements of player.html. place is an ancestor of those elements and
+// receives the key events. Times are in milliseconds. Each frame is a time followed by the changed cells. Text from
+// the recording is only ever set as textContent or drawn on the canvas.
 function playFilm(place, film) {
   const $ = id => document.getElementById(id);
   const { pictures, marks, end } = film;
@@ -13,11 +13,11 @@ function playFilm(place, film) {
   cells.learn(film.looks, film.shapes);
   place.style.setProperty("--ratio", canvas.width / canvas.height);
 
-  let seen;           // how many pictures are in the cells
-  let now = Infinity; // time in the film
-  let playing = 0;    // the request for the next picture
+  let seen;           // number of frames applied to cells
+  let now = Infinity; // current playback time
+  let playing = 0;    // ID of the pending animation frame request, or 0 if paused
 
-  // seek shows the film as it is at a time.
+  // seek shows the recording at the given time.
   function seek(time) {
     if (time < now) {
       cells.clear();
@@ -30,10 +30,10 @@ function playFilm(place, film) {
     name();
   }
 
-  let asked = -1;        // the question whose answers can be seen
-  const bets = new Map(); // what somebody has bet, by its question
+  let asked = -1;        // index of the question whose answers are shown, or -1
+  const bets = new Map(); // the viewer's answer to each question
 
-  // ask offers the answers to the question at a place among the marks.
+  // ask shows the answer buttons for the question at the given index in marks.
   function ask(question) {
     if (question === asked) return;
     asked = question;
@@ -50,21 +50,21 @@ function playFilm(place, film) {
     for (const [n, button] of [...$("answers").children].entries()) button.ariaPressed = bets.get(asked) === n;
   }
 
-  // bet keeps an answer. Who has bet wants to see what happens.
+  // bet records the viewer's answer and resumes playback.
   function bet(n) {
     bets.set(asked, n);
     show();
     if (!playing) play();
   }
 
-  // whole keeps words together: a browser would break a line behind a hyphen, and --rev is one word.
+  // whole inserts word joiners after hyphens, so that the browser does not split flags such as --rev.
   const whole = text => text.replace(/-(?=\S)/g, "-\u2060");
 
-  // rich are the parts of a text in which backticks stand around code.
+  // rich converts text with backticks to a list of strings and code elements.
   const rich = text => text.split("`").map((part, at) =>
     at % 2 ? Object.assign(document.createElement("code"), { textContent: part }) : part);
 
-  // tell says what belongs to the picture. A bet stands until what came of it has been told.
+  // tell updates the caption, answers and chapter buttons. Answers stay visible until the outcome has been explained.
   function tell() {
     const at = marks.findLastIndex(m => m.at <= now), says = whole(marks[at]?.says || "");
     if ($("caption").textContent !== says.replaceAll("`", "")) $("caption").replaceChildren(...rich(says));
@@ -81,7 +81,7 @@ function playFilm(place, film) {
 
   const chapter = () => chapters.findLastIndex(c => c.at <= now);
 
-  // over says whether nothing more will be shown or told.
+  // over reports whether all frames and captions have been shown.
   const over = () => now >= end || seen === pictures.length && marks.every(m => m.at <= now);
 
   function pause() {
@@ -90,23 +90,23 @@ function playFilm(place, film) {
     name();
   }
 
-  // name says on the button what it does while the film stands.
+  // name sets the label of the play button while playback is paused.
   function name() {
     if (!playing) $("play").textContent = over() ? words.again : words.play;
   }
 
-  // play goes on to the next chapter that has a name, and stops there.
-  // Who goes on has read: the time in which all stands still is over.
+  // play plays up to the next named chapter and pauses there.
+  // It skips the reading pause at the current position, since the viewer has chosen to continue.
   function play() {
     if (over()) seek(0);
     const stop = chapters.find(c => c.name && c.at > now)?.at ?? end;
     const next = Math.min(pictures[seen]?.[0] ?? end, marks.find(m => m.at > now)?.at ?? end);
-    const from = chapters[chapter()]?.shot ? now : next; // a story leaves its own time to read
+    const from = chapters[chapter()]?.shot ? now : next; // demo shots keep their reading time
     let start;
     const go = clock => {
       start ??= clock;
       const time = Math.min(from + clock - start, stop);
-      // Who wants less motion sees one picture a second.
+      // With reduced motion, show one frame per second.
       if (!calm.matches || time === stop || time - now >= 1000) seek(time);
       if (time < stop) playing = requestAnimationFrame(go);
       else pause();
@@ -117,14 +117,14 @@ function playFilm(place, film) {
 
   const toggle = () => playing ? pause() : play();
 
-  // step shows the next picture, or the one before.
+  // step shows the next or the previous frame.
   function step(by) {
     pause();
     const picture = pictures[by > 0 ? seen : seen - 2];
     seek(picture ? picture[0] : by > 0 ? end : 0);
   }
 
-  // turn goes to the beginning of another chapter; back goes to that of this one first.
+  // turn seeks to the next or previous chapter. Going back first returns to the start of the current one.
   function turn(by) {
     const here = chapter(), begun = here >= 0 && now > chapters[here].at;
     const to = chapters[here + (by < 0 && begun ? 0 : by)];
@@ -141,11 +141,11 @@ function playFilm(place, film) {
     const answer = e.key.length === 1 && $("answers").children[e.key.charCodeAt(0) - 97];
     if (answer) answer.click();
     if (!keys[e.key]) return;
-    if (e.key === " " && e.target instanceof HTMLButtonElement) return; // it is pressed
+    if (e.key === " " && e.target instanceof HTMLButtonElement) return; // space activates the button
     e.preventDefault();
     keys[e.key]();
   });
-  // After a click with the mouse the space key plays again.
+  // After a mouse click, focus the play button so that space toggles playback.
   place.addEventListener("click", e => { if (e.detail) $("play").focus(); });
   canvas.onclick = $("play").onclick = toggle;
   $("step").onclick = () => step(1);

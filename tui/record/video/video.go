@@ -1,7 +1,5 @@
-// Package video makes an MP4 of what is seen. Packing one is left to ffmpeg, a program that many have: package record
-// starts no programs and gives the same bytes everywhere, and an MP4 does so for one version of ffmpeg.
-//
-// Start reading at New.
+// Package video encodes recordings as MP4 by running ffmpeg. It is separate from package record, which starts no
+// processes and produces the same bytes everywhere; an MP4 is reproducible only with the same version of ffmpeg.
 package video
 
 import (
@@ -20,7 +18,7 @@ import (
 	"etcdscope/tui/record"
 )
 
-// mp4 keeps the film as a GIF, which is small, until it is known whole: so a recording that breaks off leaves no files.
+// mp4 buffers the recording in memory as a GIF until it is complete, so an aborted recording leaves no files.
 type mp4 struct {
 	record.Writer
 	film   bytes.Buffer
@@ -30,9 +28,9 @@ type mp4 struct {
 	out    io.Writer
 }
 
-// New returns a constructor of Writers that have their films packed by a program: the path of ffmpeg. That takes its
-// time, and far hears how much of the film is ready. What lies on the way lies in dir, which the caller removes even
-// when a signal ends the program.
+// New returns a constructor for Writers that encode with the ffmpeg executable at the given path. During encoding,
+// progress is called with the duration encoded so far and the total. Temporary files are created in dir, which the
+// caller must remove even if a signal ends the process.
 func New(ffmpeg, dir string, far func(done, of time.Duration)) func(w io.Writer, o record.Options) record.Writer {
 	return func(w io.Writer, o record.Options) record.Writer {
 		m := &mp4{ffmpeg: ffmpeg, dir: dir, out: w, far: far}
@@ -41,7 +39,8 @@ func New(ffmpeg, dir string, far func(done, of time.Duration)) func(w io.Writer,
 	}
 }
 
-// End packs the film. It goes through files, for ffmpeg reads a GIF twice, and writes the beginning of an MP4 last.
+// End runs ffmpeg. It uses files rather than pipes, because ffmpeg reads a GIF twice and writes the start of an MP4
+// last.
 func (m *mp4) End(at time.Duration) (err error) {
 	if err := m.Writer.End(at); err != nil {
 		return err
@@ -69,7 +68,7 @@ func (m *mp4) End(at time.Duration) (err error) {
 	return err
 }
 
-// meter reads how far ffmpeg is: lines such as out_time_us=1500000.
+// progressParser parses ffmpeg's progress lines, such as out_time_us=1500000.
 type meter struct {
 	far  func(done time.Duration)
 	line []byte
@@ -91,8 +90,7 @@ func (m *meter) Write(text []byte) (int, error) {
 	return len(text), nil
 }
 
-// how tells ffmpeg to make pixels larger and not softer, to keep colours as they are, and to give the same bytes each
-// time.
+// ffmpegArgs selects nearest-neighbour scaling, accurate colours and bit-exact output.
 var how = strings.Fields(fmt.Sprintf(`-nostdin -loglevel error -nostats -progress pipe:1
 	-vf scale=%d:%d:flags=neighbor:out_color_matrix=bt709,fps=%d,format=yuv420p
 	-colorspace bt709 -color_primaries bt709 -color_trc bt709

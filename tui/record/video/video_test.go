@@ -14,7 +14,7 @@ import (
 	"etcdscope/tui/record"
 )
 
-// TestMain lets the test stand in for ffmpeg, which not every machine has: it copies the film, or fails.
+// TestMain makes the test binary act as a fake ffmpeg, which either copies its input or fails.
 func TestMain(m *testing.M) {
 	switch os.Getenv("STAND_IN") {
 	case "copy":
@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 	}
 }
 
-// film records two pictures with the stand-in.
+// encode records two frames with the fake ffmpeg.
 func film(t *testing.T, standIn string) ([]byte, error) {
 	return filmed(t, standIn, func(_, _ time.Duration) {})
 }
@@ -59,7 +59,7 @@ func play(w record.Writer) error {
 	return errors.Join(err, w.Show(time.Second, f), w.End(2*time.Second))
 }
 
-// TestFilmReachesFFmpeg: the program gets the whole film, and what it makes of it is the file.
+// TestRecordingReachesFFmpeg checks that ffmpeg receives the whole recording and that its output becomes the file.
 func TestFilmReachesFFmpeg(t *testing.T) {
 	var want bytes.Buffer
 	if err := play(record.NewFilm(&want, record.Options{Paper: record.Dark})); err != nil {
@@ -75,7 +75,7 @@ func TestFilmReachesFFmpeg(t *testing.T) {
 	}
 }
 
-// TestFFmpegFails: what the program complains about comes back.
+// TestFFmpegFails checks that the error includes ffmpeg's standard error.
 func TestFFmpegFails(t *testing.T) {
 	if got, err := film(t, "fail"); err == nil || !strings.Contains(err.Error(), "libx264") || len(got) > 0 {
 		t.Fatalf("%v, %d bytes", err, len(got))
