@@ -101,7 +101,7 @@ func (h history) share() {
 		a.notices.report(err)
 		return
 	}
-	text := link.To(a.opt.SiteURL, code)
+	text := link.Share(a.opt.SiteURL, code)
 	if a.opt.SiteURL != "" {
 		a.showText(a.look.t("notice.link"), a.look.t("notice.link-copied")+"\n\n"+text)
 	} else {

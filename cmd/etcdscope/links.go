@@ -24,10 +24,10 @@ func (a *app) rememberPage() (err error) {
 	kept := settings.LoadSettings(path)
 	if a.page == noPage {
 		a.page = ""
-	} else if a.page, err = link.Page(a.page); err != nil {
+	} else if a.page, err = link.SiteURL(a.page); err != nil {
 		return fmt.Errorf("--page: %w", err)
 	}
-	kept.Page = a.page
+	kept.SiteURL = a.page
 	return settings.SaveSettings(path, kept)
 }
 
@@ -39,9 +39,9 @@ func (a *app) pages(opened string) string {
 	}
 	opened, _, _ = strings.Cut(opened, "#")
 	for _, text := range []string{
-		cmp.Or(a.page, a.env("ETCDSCOPE_PAGE")), settings.LoadSettings(settings.SettingsPath()).Page, published, opened,
+		cmp.Or(a.page, a.env("ETCDSCOPE_PAGE")), settings.LoadSettings(settings.SettingsPath()).SiteURL, published, opened,
 	} {
-		if page, err := link.Page(text); err == nil {
+		if page, err := link.SiteURL(text); err == nil {
 			return page
 		}
 	}

@@ -24,7 +24,7 @@ const lookEvery = time.Second
 
 // page is the front of the program.
 type page struct {
-	cells *record.Cells
+	cells *record.CellEncoder
 	m     *tui.App // nil: the program is a small one
 	said  string   // what the page was told last
 }
@@ -37,7 +37,7 @@ func (p *page) Show(f *frame.Frame) {
 			tell("says", text)
 		}
 	}
-	if news := p.cells.Show(f); news != nil {
+	if news := p.cells.Encode(f); news != nil {
 		tell("picture", jsonOf(news))
 	}
 }
@@ -116,12 +116,12 @@ func (terminal) run(o tui.Options) error {
 		}
 		o.Loop.Do(last.keep)
 	})
-	return o.Loop.Run(m, &page{cells: record.NewCells(record.Dark), m: m})
+	return o.Loop.Run(m, &page{cells: record.NewCellEncoder(record.Dark), m: m})
 }
 
 // runCopies shows the model that is not etcd.
 func (terminal) runCopies(m *copying.Model) error {
-	done, p := make(chan tea.Msg, 100), &page{cells: record.NewCells(record.Dark)}
+	done, p := make(chan tea.Msg, 100), &page{cells: record.NewCellEncoder(record.Dark)}
 	listen(func(what string, v []js.Value) {
 		var msg tea.Msg
 		switch what {

@@ -84,7 +84,7 @@ func (r *recording) start(args []string) error {
 		return err
 	}
 	m.Resize(r.w, r.h)
-	like := record.Options{Paper: paper(o.Theme), Title: title, Lang: o.Lang, At: r.at}
+	like := record.Options{Scheme: paper(o.Theme), Title: title, Lang: o.Lang, At: r.at}
 	return errors.Join(r.film(files, nil, m, like), m.Close())
 }
 
@@ -187,16 +187,16 @@ func taught(args []string) (*lessons.Lesson, error) {
 
 // film opens one file after the other, and plays when all are open. A file comes to its place when it is whole, so a
 // film that is stopped leaves nothing half.
-func (r *recording) film(left []file, open record.All, m *tui.App, o record.Options) error {
+func (r *recording) film(left []file, open record.MultiWriter, m *tui.App, o record.Options) error {
 	if len(left) == 0 {
 		d := director.New(m, o.Lang, open)
 		if r.app.films = true; !isTerminal(r.app.err) {
 			r.app.to = nil // a log file needs no progress
 		}
-		d.Far = func(done, of int) { r.app.tell(uint64(done), uint64(of)) }
+		d.Progress = func(done, of int) { r.app.tell(uint64(done), uint64(of)) }
 		defer r.app.tell(1, 1)
 		if r.talk != nil {
-			return known(d.Talk(r.talk))
+			return known(d.PlayPresentation(r.talk))
 		}
 		return known(d.Play())
 	}
@@ -218,7 +218,7 @@ func (r *recording) film(left []file, open record.All, m *tui.App, o record.Opti
 
 // known adds the known marks to the error about an unknown one.
 func known(err error) error {
-	var none record.NoMark
+	var none record.MarkNotFoundError
 	if errors.As(err, &none) {
 		return fmt.Errorf("--at: %w", errdefs.NoSuch(errdefs.Mark, none.Name, none.Known))
 	}
@@ -271,8 +271,8 @@ func (a *app) souvenir(o session.Options) func(tui.Clip) (string, error) {
 		}
 		m.Resize(of.W, of.H)
 		var made bytes.Buffer
-		film := record.NewGIF(&made, record.Options{Paper: paper(&of.Theme), Lang: of.Lang})
-		if err := errors.Join(director.New(m, of.Lang, film).Since(of.From), m.Close()); err != nil {
+		film := record.NewGIF(&made, record.Options{Scheme: paper(&of.Theme), Lang: of.Lang})
+		if err := errors.Join(director.New(m, of.Lang, film).PlayFrom(of.From), m.Close()); err != nil {
 			return "", err
 		}
 		return writeNext("etcdscope-%d.gif", made.Bytes())
@@ -289,7 +289,7 @@ func writeNext(pattern string, data []byte) (string, error) {
 	}
 }
 
-func paper(t *theme.Theme) record.Paper {
+func paper(t *theme.Theme) record.ColorScheme {
 	if t.Dark {
 		return record.Dark
 	}

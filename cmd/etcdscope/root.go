@@ -138,7 +138,7 @@ func (a *app) home() error {
 	if !a.interactive() {
 		return a.plainHome(o)
 	}
-	if o.SettingsPath != "" && !settings.LoadSettings(o.SettingsPath).Seen {
+	if o.SettingsPath != "" && !settings.LoadSettings(o.SettingsPath).OnboardingSeen {
 		o.Start = o.Onboarding
 	}
 	return a.screen(o)

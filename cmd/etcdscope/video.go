@@ -34,7 +34,7 @@ func (r *recording) pictures(folder string, o record.Options, play func(record.W
 		return err
 	}
 	r.app.half.Store(&folder)
-	err := play(record.NewStills(o, func(n int, png []byte) error {
+	err := play(record.NewPNGSequence(o, func(n int, png []byte) error {
 		return os.WriteFile(filepath.Join(folder, fmt.Sprintf(pictureName, n)), png, 0o644)
 	}))
 	if err != nil {

@@ -52,7 +52,7 @@ func main() {
 	flag.Parse()
 	var err error
 	if *address != "" {
-		*address, err = link.Page(*address)
+		*address, err = link.SiteURL(*address)
 	}
 	if err != nil {
 		err = errors.New("-address: " + i18n.Error(i18n.English, err))

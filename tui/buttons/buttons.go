@@ -1,7 +1,7 @@
-// Package buttons decides which buttons a web page shows below the picture, what they are called and where they stand:
-// first the few that a newcomer wants, in groups, and all others behind one button.
+// Package buttons chooses, labels and arranges the buttons that the web frontend shows below the frame. A few essential
+// buttons come first, in groups, and the rest are behind a More button.
 //
-// It knows neither the program nor a session: a State tells it what matters.
+// The package depends only on a [State], not on the application or a session.
 package buttons
 
 import (
@@ -12,28 +12,28 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// State is what the buttons depend on.
+// State holds the application state that determines the buttons.
 type State struct {
 	Lang   i18n.Lang
-	Lesson bool // one is played
-	Steady bool // the user plays freely: all buttons are always there, so that none moves under a finger
-	Runs   bool // time does
-	Books  bool // the writes are bookings of seats
+	Lesson bool // whether a lesson is open
+	Steady bool // whether to use the fixed layout of free play, in which buttons never move
+	Runs   bool // whether the simulation is running
+	Books  bool // whether writes are presented as seat bookings
 
-	Chosen string // the member that the user has chosen; "": none
-	Down   bool   // that member is
-	Write  string // what the key bar calls a write
+	Chosen string // name of the selected member, or ""
+	Down   bool   // whether the selected member is down
+	Write  string // the key bar's label for a write
 
-	Offers   []screentext.Offer                 // the keys of a lesson or a pane for which there is a reason now
-	Key      func(name string) screentext.Offer // any key of the program
-	Read     func()                             // lets a client read
-	PowerOff func()                             // cuts the power of all members
-	Deed     *screentext.Choice                 // what the demo before did, and no other button does; nil: nothing
-	Menu     func()                             // opens it; nil: its key does
-	Leave    func()                             // leads back to the picture; nil: that is seen
+	Offers   []screentext.Offer                 // keys that the lesson or view currently suggests
+	Key      func(name string) screentext.Offer // returns the hint for a named key binding
+	Read     func()                             // issues a client read
+	PowerOff func()                             // powers off all members
+	Deed     *screentext.Choice                 // the previous demo's action if no other button has it, or nil
+	Menu     func()                             // opens the menu; if nil, the menu key is used
+	Leave    func()                             // returns to the main view; nil if that is displayed
 }
 
-// Offer adds the buttons of this state to those that a page has.
+// AddTo adds the buttons for s to p.
 func (s *State) Offer(p *screentext.Page) {
 	if s.Steady {
 		p.Offer(s.steady()...)
@@ -57,13 +57,13 @@ func (s *State) Offer(p *screentext.Page) {
 	}
 }
 
-// leading are the keys that a lesson needs at hand also where it shows a pane, by name.
+// lessonKeys names the key bindings that stay visible when a lesson shows another view.
 var leading = []string{"continue", "hint", "show-me", "replay-step", "run", "next"}
 
-// steady are the buttons of free play. One that does nothing now says why.
+// freePlayButtons returns the buttons of free play. A disabled button explains why it is disabled.
 func (s *State) steady() []screentext.Choice {
 	write, read := s.button("put", s.Write), screentext.Choice{Text: s.word("buttons.read"), Do: s.Read}
-	if s.Write == s.word("notice.write") { // it names no member
+	if s.Write == s.word("notice.write") { // the label names no member
 		write.Text = s.word("buttons.write")
 	}
 	switch asked := s.Chosen != "" && !s.Down; {
@@ -74,7 +74,7 @@ func (s *State) steady() []screentext.Choice {
 	case s.Books:
 		read.Text = s.word("buttons.read-seat")
 	}
-	// A newcomer could not tell "kill n1" from "power off n1".
+	// Power off applies to all members, because newcomers cannot tell "power off n1" from "kill n1".
 	kill, power := s.button("crash", ""), screentext.Choice{Text: s.word("buttons.power-all"), Do: s.PowerOff}
 	if s.Down {
 		kill = s.button("restart", "")
@@ -92,7 +92,7 @@ func (s *State) steady() []screentext.Choice {
 	)
 }
 
-// pace is what the key that runs and pauses does now.
+// runLabel returns the current label of the run/pause button.
 func (s *State) pace() string {
 	if s.Runs {
 		return s.word("buttons.pause")
@@ -100,7 +100,7 @@ func (s *State) pace() string {
 	return s.word("buttons.run")
 }
 
-// button is that of a key. Without a text it has that of the key bar.
+// button returns the button for a named key binding. If text is empty, it uses the key bar's label.
 func (s *State) button(name, text string) screentext.Choice {
 	o := s.Key(name)
 	if text == "" {
@@ -116,13 +116,13 @@ func group(name string, all ...screentext.Choice) []screentext.Choice {
 	return all
 }
 
-// folded are the buttons behind "more", by the names of their keys.
+// folded names the key bindings whose buttons are behind More.
 var folded = []string{
 	"broken", "glossary", "undo", "share", "rules", "view", "views", "follow", "prompt", "help", "file", "escape",
 	"language", "quit",
 }
 
-// fold adds them. One whose key a lesson speaks of stays in sight, and so does the way out of a wrong choice.
+// fold adds the buttons behind More. In a lesson, undo and any key that the text mentions stay visible.
 func (s *State) fold(p *screentext.Page) {
 	p.More = &screentext.More{Open: s.word("buttons.more"), Close: s.word("buttons.close")}
 	for _, name := range folded {
@@ -145,7 +145,7 @@ func (s *State) fold(p *screentext.Page) {
 	}
 }
 
-// File is the button that opens a file, for where there is no "more".
+// File returns the button that opens a file, for pages without a More button.
 func File(l i18n.Lang) screentext.Choice {
 	return screentext.Choice{Text: i18n.Text("more.file").In(l), File: true}
 }

@@ -22,24 +22,24 @@ type Model struct {
 	th   theme.Theme
 	f    *frame.Frame
 
-	world *copies.Model
-	news  copies.Event
-	kind  copies.Kind
-	n     int
-	w, r  int
+	sim    *copies.Model
+	result copies.Event
+	kind   copies.Kind
+	n      int
+	w, r   int
 }
 
 // New returns a Model with three replicas and asynchronous replication.
 func New(l i18n.Lang, th *theme.Theme) *Model {
 	m := &Model{lang: l, th: *th, f: frame.New(0, 0), kind: copies.Async, n: 3, w: 1, r: 1}
 	m.f.Ellipsis = th.Glyph.Ellipsis
-	m.again()
+	m.reset()
 	return m
 }
 
 // NewForTerminal is like New, but chooses a theme from the environment if th is nil, and uses only ASCII glyphs if
 // ascii is set.
-func Choose(l i18n.Lang, th *theme.Theme, ascii bool, env func(string) string) *Model {
+func NewForTerminal(l i18n.Lang, th *theme.Theme, ascii bool, env func(string) string) *Model {
 	if th == nil {
 		suits := theme.Choose(env, terminal.Profile(env), true)
 		th = &suits
@@ -61,9 +61,9 @@ func Run(m *Model, in io.Reader, out io.Writer, environ []string) error {
 }
 
 // reset restarts the simulation with the same value on all replicas.
-func (m *Model) again() {
+func (m *Model) reset() {
 	m.w, m.r = min(m.w, m.n), min(m.r, m.n)
-	m.world, m.news = copies.New(m.kind, m.n, m.w, m.r), copies.Event{}
+	m.sim, m.result = copies.New(m.kind, m.n, m.w, m.r), copies.Event{}
 }
 
 // Init implements tea.Model.
@@ -88,24 +88,24 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 func (m *Model) Press(key string) {
 	switch key {
 	case "c":
-		m.news = m.world.Put()
+		m.result = m.sim.Put()
 	case "n", "space", "enter":
-		m.news = m.world.Step()
+		m.result = m.sim.Step()
 	case "r":
-		m.news = m.world.Read()
+		m.result = m.sim.Read()
 	case "L":
 		m.lang = m.lang.Next()
 	default:
-		if n := strings.Index("1234567", key) + 1; len(key) == 1 && n > 0 && n <= len(m.world.Copies) {
-			m.news = m.world.Toggle(n)
+		if n := strings.Index("1234567", key) + 1; len(key) == 1 && n > 0 && n <= len(m.sim.Copies) {
+			m.result = m.sim.Toggle(n)
 			break
 		}
-		m.choose(key)
+		m.configure(key)
 	}
 }
 
 // configure handles the keys that change the replication scheme, and restarts the simulation.
-func (m *Model) choose(key string) {
+func (m *Model) configure(key string) {
 	switch key {
 	case "m":
 		m.kind = (m.kind + 1) % copies.NumKinds
@@ -121,7 +121,7 @@ func (m *Model) choose(key string) {
 	default:
 		return
 	}
-	m.again()
+	m.reset()
 }
 
 // Frame draws and returns the screen. The frame is valid until the next call.

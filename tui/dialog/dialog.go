@@ -1,9 +1,8 @@
-// Package dialog has what lies over the picture to ask something: a list to choose from, the words of the glossary, the
-// sides of a cut network, the rules, the questions of a review, a yes or a no, and the command line.
+// Package dialog implements the modal overlays (lists, help, glossary, partition editor, rule menu, review questions
+// and confirmations) and the command prompt.
 //
-// A dialog gets the keys first and knows neither the program nor a session: its caller says what a choice does.
-//
-// Start reading here, then list.go.
+// An open dialog receives keys before the application. Dialogs do not access the application or a session; the caller
+// supplies callbacks for their actions.
 package dialog
 
 import (
@@ -13,35 +12,35 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Dialog is something that lies over the picture and gets the keys first.
+// Dialog is a modal overlay that receives keys before the application.
 type Dialog interface {
-	// Key takes a key, or leaves it to the program, where some keys mean the same everywhere.
+	// Key handles a key and reports whether it consumed it. Other keys go to the application's global bindings.
 	Key(st *Stack, key string) (taken bool)
-	// Click takes a click on a region that the dialog has drawn.
+	// Click handles a click on a region that the dialog registered.
 	Click(st *Stack, region string, n int)
 	Draw(s *Screen, r frame.Rect)
-	// Says is the same without the picture.
+	// ScreenText returns the dialog's content as text and choices.
 	Says(st *Stack, s *Screen) screentext.Page
-	Stops() bool // whether time stands still meanwhile
+	Stops() bool // whether the simulation pauses while the dialog is open
 }
 
-// The regions of dialogs for the mouse. Each choice has its number.
+// Mouse region IDs of dialogs. The region's number identifies the choice.
 const (
-	Region        = "dialog" // the mouse does not reach what is under it
+	Region        = "dialog" // the whole dialog, which hides the regions below it
 	regionChoice  = "choice"
 	regionConcept = "concept"
 	regionGroup   = "group"
 )
 
-// Chooses says whether a click on a region chooses something in a dialog.
+// IsChoiceRegion reports whether a click on region selects something in a dialog.
 func Chooses(region string) bool {
 	return region == regionChoice || region == regionConcept || region == regionGroup
 }
 
-// Stack is the open dialogs. The last one has the keys.
+// Stack holds the open dialogs. The last one has the focus.
 type Stack []Dialog
 
-// Top is the dialog that has the keys, or nil.
+// Top returns the dialog that has the focus, or nil.
 func (st Stack) Top() Dialog {
 	if len(st) == 0 {
 		return nil
@@ -49,13 +48,13 @@ func (st Stack) Top() Dialog {
 	return st[len(st)-1]
 }
 
-// Open lays a dialog over the others.
+// Open pushes d onto the stack.
 func (st *Stack) Open(d Dialog) { *st = append(*st, d) }
 
-// Close takes the last one away.
+// Close pops the top dialog, if there is one.
 func (st *Stack) Close() { *st = (*st)[:max(len(*st)-1, 0)] }
 
-// Draw draws the dialogs over each other; of the glossary one page is enough to look at.
+// Draw draws the dialogs from bottom to top. If a glossary entry is on top, the glossary pages below it are skipped.
 func (st Stack) Draw(s *Screen, r frame.Rect) {
 	last, reads := st.Top().(*Meaning)
 	for _, d := range st {
@@ -65,7 +64,7 @@ func (st Stack) Draw(s *Screen, r frame.Rect) {
 	}
 }
 
-// Translate makes the dialogs once more, in the present language, each at its place.
+// Translate rebuilds the dialogs in the current language, preserving their order and selections.
 func (st *Stack) Translate() {
 	old := *st
 	*st = nil
@@ -84,17 +83,17 @@ func (st *Stack) Translate() {
 	}
 }
 
-// Screen is what dialogs are drawn on, and how.
+// Screen is the frame, theme and language with which dialogs are drawn.
 type Screen struct {
 	*frame.Frame
 	Theme *theme.Theme
 	Lang  i18n.Lang
 }
 
-// word is an entry of the book, with its arguments.
+// text returns the catalog message key, formatted with args.
 func (s *Screen) word(key string, args ...any) string { return i18n.Text(key).With(s.Lang, args...) }
 
-// Box draws the frame of a dialog in the middle of r, clears what is under it and returns the inside.
+// Box clears an area of w by h cells in the centre of r, draws a dialog border and returns the interior.
 func (s *Screen) Box(r frame.Rect, w, h int, title string) frame.Rect {
 	out := r.Center(min(w, r.W), min(h, r.H))
 	s.Clear(out, s.Theme.Text)
@@ -102,31 +101,31 @@ func (s *Screen) Box(r frame.Rect, w, h int, title string) frame.Rect {
 	return s.Frame.Box(out, s.Theme.BorderFocus, s.Theme.Glyph.BorderDialog, title, s.Theme.TitleFocus)
 }
 
-// NoClick is for dialogs that the mouse does nothing in.
+// NoClick can be embedded in dialogs that ignore clicks.
 type NoClick struct{}
 
 // Click does nothing.
 func (NoClick) Click(*Stack, string, int) {}
 
-// Ask asks before something is lost.
+// Confirm is a yes-or-no question before a consequential action.
 type Ask struct {
 	NoClick
 	Text string
 	Yes  func()
 
-	Grants bool // yes lets somebody in, so q, which agrees to quit, says no
+	Grants bool // whether yes grants access; q then means no rather than "yes, quit"
 }
 
-// Asks says whether a dialog waits for a yes or a no.
+// IsConfirm reports whether d is a *Confirm.
 func Asks(d Dialog) bool {
 	_, ok := d.(*Ask)
 	return ok
 }
 
-// Stops says that time stands still.
+// Pauses implements Dialog.
 func (a *Ask) Stops() bool { return true }
 
-// Key takes the answer.
+// Key implements Dialog. It calls Yes if the user confirms.
 func (a *Ask) Key(st *Stack, key string) bool {
 	if key == "q" && a.Grants {
 		key = "n"
@@ -141,7 +140,7 @@ func (a *Ask) Key(st *Stack, key string) bool {
 	return key != "g"
 }
 
-// Draw draws the question.
+// Draw implements Dialog.
 func (a *Ask) Draw(s *Screen, r frame.Rect) {
 	lines := frame.Wrap(a.Text, min(60, r.W-4))
 	in := s.Box(r, 64, len(lines)+4, "etcdscope").Inset(1, 0)
@@ -151,7 +150,7 @@ func (a *Ask) Draw(s *Screen, r frame.Rect) {
 	screentext.DrawKeys(s.Frame, in.Row(len(lines)+1), s.Theme.Key, s.word("dialog.yes-no"))
 }
 
-// Says is the question with its answers.
+// ScreenText implements Dialog.
 func (a *Ask) Says(_ *Stack, s *Screen) screentext.Page {
 	keys := screentext.Keys(s.word("dialog.yes-no"))
 	for i := range keys {

@@ -11,7 +11,7 @@ import (
 type Help struct {
 	NoClick
 	Title string
-	Again func() // opens the help anew in the current language
+	Again func() // reopens the help in the current language
 
 	entries []helpEntry
 	query   string
@@ -45,7 +45,7 @@ func (h *Help) matches() (found []helpEntry) {
 	return found
 }
 
-// Stops implements Dialog.
+// Pauses implements Dialog.
 func (h *Help) Stops() bool { return true }
 
 // Key implements Dialog.
@@ -143,7 +143,7 @@ func (h *Help) Draw(s *Screen, r frame.Rect) {
 	screentext.DrawKeys(s.Frame, foot, s.Theme.Faint, keys)
 }
 
-// Says implements Dialog.
+// ScreenText implements Dialog.
 func (h *Help) Says(_ *Stack, s *Screen) screentext.Page {
 	p, group := screentext.Page{Title: h.Title, Choices: screentext.Keys(s.word("dialog.text-close"))}, ""
 	for _, e := range h.matches() {

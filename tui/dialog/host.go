@@ -5,12 +5,12 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Host is what lists that lead on to each other need of the program. They ask it anew for each list: the language may
-// change while one is open.
+// Host gives multi-step menus access to the application. They call it for each list they build, because the language
+// may change while one is open.
 type Host struct {
 	Open  func(d Dialog)
 	Close func()
-	Say   func(text string) // in the line below the picture
+	Say   func(text string) // shows a notice in the status line
 	Word  func(key string, args ...any) string
 	Look  func() (t *theme.Theme, lang i18n.Lang)
 }

@@ -5,37 +5,37 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// Choice is one line of a list.
+// Choice is one item of a List.
 type Choice struct {
 	Name, Note string
-	Mark       string // before the name, such as a tick
+	Mark       string // prefix of the name, such as a check mark
 	Do         func()
 }
 
-// List is a dialog to choose one of several things.
+// List is a dialog for choosing one of several items.
 type List struct {
 	search
 	Title   string
-	Above   []string // lines of text over the choices
+	Above   []string // paragraphs shown above the choices
 	Choices []Choice
 	At      int
-	first   int    // scroll
-	Live    bool   // time goes on behind it
-	Keep    bool   // esc does not close it
-	Again   func() // makes the list once more, in another language
-	Whole   func() // opens the list that this one is the beginning of; a search needs that
+	first   int    // index of the first visible choice
+	Live    bool   // whether the simulation keeps running
+	Keep    bool   // whether the list stays open after esc or a choice
+	Again   func() // reopens the list in the current language
+	Whole   func() // opens the full list that this one abridges, for searching
 }
 
-// Stops says whether time stands still meanwhile.
+// Pauses implements Dialog.
 func (l *List) Stops() bool { return !l.Live }
 
-// Key moves in the list, searches it or chooses.
+// Key implements Dialog. It moves the selection, searches or chooses.
 func (l *List) Key(st *Stack, key string) bool {
 	if l.searchKey(key) {
 		return true
 	}
 	n := max(len(l.Choices), 1)
-	l.At = max(l.At, 0) // a list may open without a line that is chosen
+	l.At = max(l.At, 0) // a list may open without a selection
 	switch key {
 	case "up", "k", "shift+tab":
 		l.At = (l.At + n - 1) % n
@@ -71,7 +71,7 @@ func (l *List) Key(st *Stack, key string) bool {
 	return true
 }
 
-// choose does what the line says. What opens over the list leads back to it; without that the list has done its work.
+// choose runs the selected choice and closes the list, unless the choice opened another dialog on top of it.
 func (l *List) choose(st *Stack) {
 	if l.At >= len(l.Choices) {
 		return
@@ -82,7 +82,7 @@ func (l *List) choose(st *Stack) {
 	}
 }
 
-// Click chooses what was clicked.
+// Click implements Dialog. It runs the clicked choice.
 func (l *List) Click(st *Stack, region string, n int) {
 	if region == regionChoice && n < len(l.Choices) {
 		l.At = n
@@ -90,7 +90,7 @@ func (l *List) Click(st *Stack, region string, n int) {
 	}
 }
 
-// Says is the list with all that it offers.
+// ScreenText implements Dialog.
 func (l *List) Says(st *Stack, s *Screen) screentext.Page {
 	p := screentext.Page{Title: l.Title}
 	for _, text := range l.Above {
@@ -107,7 +107,7 @@ func (l *List) Says(st *Stack, s *Screen) screentext.Page {
 	return p
 }
 
-// Draw draws the list in the middle.
+// Draw implements Dialog.
 func (l *List) Draw(s *Screen, r frame.Rect) {
 	width := frame.Width(l.Title) + 6
 	var above []string

@@ -9,13 +9,14 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// Meaning explains one word, and leads on to those beside it. g goes back to where it was opened, esc closes all.
+// GlossaryEntry is a dialog that defines one term and links to related terms. g goes back one page, and esc closes the
+// whole glossary.
 type Meaning struct{ Concept *glossary.Concept }
 
-// Stops says that time stands still.
+// Pauses implements Dialog.
 func (d *Meaning) Stops() bool { return true }
 
-// Key goes on to another word, or back.
+// Key implements Dialog. A digit opens a related term.
 func (d *Meaning) Key(st *Stack, key string) bool {
 	switch key {
 	case "esc", "q":
@@ -32,18 +33,19 @@ func (d *Meaning) Key(st *Stack, key string) bool {
 	return true
 }
 
-// Click goes on to a word beside this one.
+// Click implements Dialog. It opens a related term.
 func (d *Meaning) Click(st *Stack, region string, n int) {
 	if see := d.Concept.Related(); region == regionConcept && n >= 0 && n < len(see) {
 		st.Open(&Meaning{Concept: see[n]})
 	}
 }
 
-// Draw draws the word with an example and those beside it.
+// Draw implements Dialog.
 func (d *Meaning) Draw(s *Screen, r frame.Rect) {
 	l := s.Lang
 	e, title := d.Concept.In(l), d.Concept.In(l).Word
-	if s.Lang == i18n.Chinese && title != d.Concept.In(i18n.English).Word { // the word that books and documents use
+	// add the English term, which documentation uses
+	if s.Lang == i18n.Chinese && title != d.Concept.In(i18n.English).Word {
 		title += "  " + d.Concept.In(i18n.English).Word
 	}
 	width := min(glossaryWidth, r.W) - 4
@@ -68,7 +70,7 @@ func (d *Meaning) Draw(s *Screen, r frame.Rect) {
 	body, see := body.SplitBottom(2)
 	y := body.Y
 	for _, p := range lines {
-		if p.text == "" && len(lines) > body.H { // where room is short, air goes first
+		if p.text == "" && len(lines) > body.H { // drop blank lines if space is short
 			continue
 		}
 		s.TextIn(frame.Rect{X: body.X, Y: y, W: body.W, H: 1}, frame.Left, p.st, p.text)
@@ -78,7 +80,7 @@ func (d *Meaning) Draw(s *Screen, r frame.Rect) {
 	screentext.DrawKeys(s.Frame, foot, s.Theme.Key, s.word("dialog.meaning-keys"))
 }
 
-// Says is the word with what it means.
+// ScreenText implements Dialog.
 func (d *Meaning) Says(st *Stack, s *Screen) screentext.Page {
 	e := d.Concept.In(s.Lang)
 	p := screentext.Page{Title: e.Word, Text: e.Definition}
@@ -91,7 +93,7 @@ func (d *Meaning) Says(st *Stack, s *Screen) screentext.Page {
 	return p
 }
 
-// drawRelated offers the words to go on to, each with its digit.
+// drawRelated draws the related terms with their digit keys.
 func (d *Meaning) drawRelated(s *Screen, r frame.Rect) {
 	x, y := r.X, r.Y
 	for i, c := range d.Concept.Related() {

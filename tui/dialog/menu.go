@@ -2,7 +2,8 @@ package dialog
 
 import "etcdscope/tui/frame"
 
-// DrawMenu fills a column with the list, what a choice means below it. Where room is short the last ones do without.
+// DrawMenu draws the list as a full-column menu in r, with each note below its choice. If space is short, it omits the
+// notes of the last choices.
 func (l *List) DrawMenu(s *Screen, r frame.Rect) {
 	notes, rows := make([][]string, len(l.Choices)), len(l.Choices)
 	for i := range l.Choices {
@@ -33,7 +34,7 @@ func (l *List) drawMenuChoice(s *Screen, i int, r frame.Rect, note []string) {
 	if i == l.At {
 		name, key = s.Theme.Strong.With(frame.Reverse), s.Theme.Key.With(frame.Reverse)
 	}
-	if i < 9 { // the others have no digit
+	if i < 9 { // only the first nine have a digit key
 		s.Rune(r.X, r.Y, key, rune('1'+i))
 	}
 	c := &l.Choices[i]

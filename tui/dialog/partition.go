@@ -11,23 +11,24 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// Partition is the editor of network partitions: each member is put into one of three groups, or of as many as the
-// links form already.
+// Partition is a dialog for editing a network partition. The user assigns each member to one of three groups, or more
+// if the network already has more.
 type Partition struct {
-	group  []int // of member i+1
-	groups int   // how many there are to choose from
+	group  []int // group of the member with ID i+1
+	groups int   // number of groups
 	at     int
 	voters []raft.ID
-	need   int // how many of the voters decide
+	need   int // quorum size
 	do     func(line string)
 }
 
 const (
-	partitionGroups = 3  // at least
-	partitionWidth  = 56 // of the dialog, besides the members
+	partitionGroups = 3  // minimum number of groups
+	partitionWidth  = 56 // width of the dialog, excluding the member columns
 )
 
-// Cut lets the user cut the network, beginning with the sides that there are. do carries out the command.
+// NewPartition returns an editor for the current partition of v, with the member at index at selected. do executes the
+// resulting command.
 func Cut(v *state.View, at int, do func(line string)) *Partition {
 	p := &Partition{group: make([]int, len(v.Members)), at: at, voters: v.Voters(), do: do}
 	p.need = v.Config.Majority(len(p.voters))
@@ -44,7 +45,7 @@ func Cut(v *state.View, at int, do func(line string)) *Partition {
 	return p
 }
 
-// CutOff is the command that parts some members from all others.
+// IsolateCommand returns the command that partitions the given members from all others.
 func CutOff(v *state.View, some []raft.ID) string {
 	p := &Partition{group: make([]int, len(v.Members)), groups: 2}
 	for i := range p.group {
@@ -55,7 +56,8 @@ func CutOff(v *state.View, some []raft.ID) string {
 	return p.Command()
 }
 
-// firstInReach is the first member, by its place, that member i reaches over whole links, itself at the latest.
+// firstInReach returns the lowest index among the members connected to member i, including i, by links that work in
+// both directions.
 func firstInReach(v *state.View, i int) int {
 	members, links := v.Members, v.Links
 	seen, first := make([]bool, len(members)), i
@@ -74,10 +76,10 @@ func firstInReach(v *state.View, i int) int {
 	return first
 }
 
-// Stops says that time stands still.
+// Pauses implements Dialog.
 func (p *Partition) Stops() bool { return true }
 
-// Key chooses a member and moves it.
+// Key implements Dialog. It selects a member, moves it to the next group or applies the partition.
 func (p *Partition) Key(st *Stack, key string) bool {
 	switch key {
 	case "left", "h":
@@ -103,7 +105,7 @@ func (p *Partition) Key(st *Stack, key string) bool {
 	return key != "g"
 }
 
-// Click moves the member that was clicked.
+// Click implements Dialog. It moves the clicked member to the next group.
 func (p *Partition) Click(st *Stack, region string, n int) {
 	if region == regionGroup && n < len(p.group) {
 		p.at = n
@@ -111,7 +113,7 @@ func (p *Partition) Click(st *Stack, region string, n int) {
 	}
 }
 
-// Command is the partition as a line; one group only is no partition.
+// Command returns the partition command for the groups, or "heal" if there is only one.
 func (p *Partition) Command() string {
 	groups := make([][]string, p.groups)
 	for i, g := range p.group {
@@ -129,7 +131,7 @@ func (p *Partition) Command() string {
 	return "partition " + strings.Join(parts, " / ")
 }
 
-// Draw draws the sides, what each can do, and the command.
+// Draw implements Dialog.
 func (p *Partition) Draw(s *Screen, r frame.Rect) {
 	in := s.Box(r, partitionWidth+4*len(p.group), p.groups+8, s.word("dialog.cut-network")).Inset(1, 0)
 	s.TextIn(in.Row(0), frame.Left, s.Theme.Faint, s.word("dialog.cut-how"))
@@ -140,7 +142,7 @@ func (p *Partition) Draw(s *Screen, r frame.Rect) {
 	screentext.DrawKeys(s.Frame, in.Row(in.H-1), s.Theme.Key, s.word("dialog.cut-keys"))
 }
 
-// Says is what each side can do. A choice moves a member.
+// ScreenText implements Dialog. Each choice moves one member.
 func (p *Partition) Says(st *Stack, s *Screen) screentext.Page {
 	page := screentext.Page{Title: s.word("dialog.cut-network")}
 	for g := range p.groups {
@@ -164,7 +166,7 @@ func (p *Partition) Says(st *Stack, s *Screen) screentext.Page {
 	return page
 }
 
-// drawGroup draws one group with what it can do.
+// drawGroup draws the members of group g and whether they have a quorum.
 func (p *Partition) drawGroup(s *Screen, row frame.Rect, g int) {
 	x := s.Text(row.X, row.Y, s.Theme.Faint, s.word("dialog.group", "g", g+1))
 	for i, of := range p.group {
@@ -184,7 +186,8 @@ func (p *Partition) drawGroup(s *Screen, row frame.Rect, g int) {
 	}
 }
 
-// verdict is what a group can do: a majority of all voters, not of the living; learners do not count.
+// verdict describes whether group g has a quorum. That takes a majority of all voters, running or not; learners do not
+// count.
 func (p *Partition) verdict(s *Screen, g int) (string, frame.Style) {
 	votes := 0
 	for i, of := range p.group {

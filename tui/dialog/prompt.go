@@ -22,17 +22,17 @@ import (
 type Prompt struct {
 	textinput.Model
 	Open    bool
-	history []string            // of this kind of line, oldest first
-	others  map[string][]string // the histories by label: a predicate is no command
-	recall  int                 // index into history; len(history) is the line being written
-	draft   string              // what was being written before recalling
+	history []string            // history for the current label, oldest first
+	others  map[string][]string // histories of the other labels
+	recall  int                 // index into history; len(history) is the line being edited
+	draft   string              // the line being edited, saved while browsing history
 	options []string
 	picked  int
-	stem    string // the line that options complete
-	Label   string // "" is the command language; "break" completes "run until"
+	stem    string // the prefix that options complete
+	Label   string // "" for a command, "break" for a predicate, "answer" for an answer
 	err     *errdefs.CommandError
-	Message string // what is wrong with the line
-	full    bool   // the last text had no room in it
+	Message string // error message for the line
+	full    bool   // whether the latest insertion exceeded promptLimit
 }
 
 const (
@@ -40,7 +40,7 @@ const (
 	historyLimit = 200
 )
 
-// Start opens an empty line for commands, or for what the label says.
+// Start opens the prompt with an empty line and the given Label.
 func (p *Prompt) Start(label string) {
 	if p.others == nil {
 		p.others = map[string][]string{}
@@ -53,17 +53,17 @@ func (p *Prompt) Start(label string) {
 	p.recall = len(p.history)
 }
 
-// Set puts a line there, as it may have been typed.
+// Set replaces the line and moves the cursor to its end.
 func (p *Prompt) Set(line string) {
 	p.SetValue(line)
 	p.CursorEnd()
 	p.changed()
 }
 
-// changed forgets what belonged to the line before.
+// changed clears the completions and errors of the previous line.
 func (p *Prompt) changed() { p.options, p.err, p.Message, p.full = nil, nil, "", false }
 
-// Key edits the line, whose commands may name what the view holds.
+// Key handles a key. v supplies the names for completion.
 func (p *Prompt) Key(l i18n.Lang, v *state.View, name string) {
 	switch name {
 	case "esc":
@@ -81,7 +81,7 @@ func (p *Prompt) Key(l i18n.Lang, v *state.View, name string) {
 	}
 }
 
-// edit moves the cursor or changes the line.
+// edit handles the keys that move the cursor or change the line.
 func (p *Prompt) edit(name string) {
 	typed := tea.KeyPressMsg{Text: name}
 	k := &p.KeyMap
@@ -100,14 +100,14 @@ func (p *Prompt) edit(name string) {
 	}
 }
 
-// isText tells a sign that was typed from the name of a key, such as "f1" or "alt+x": names are plain letters, and a
-// sign of several runes, such as a flag, never begins with one.
+// isText reports whether key is typed text rather than a key name such as "f1" or "alt+x". Names are ASCII, and a
+// multi-rune grapheme such as a flag does not start with ASCII.
 func isText(key string) bool {
 	first, size := utf8.DecodeRuneInString(key)
 	return size == len(key) && size > 0 || first >= utf8.RuneSelf
 }
 
-// Insert puts a text where the cursor is.
+// Insert inserts s at the cursor, unless the line would become too long.
 func (p *Prompt) Insert(s string) {
 	if len(p.Value())+len(s) > promptLimit {
 		p.full = true
@@ -116,7 +116,7 @@ func (p *Prompt) Insert(s string) {
 	line := []rune(p.Value())[:p.Position()]
 	for _, r := range s {
 		if r == '\u3000' && !quoted(line) {
-			r = ' ' // as the parser reads it; the screen would spell it out
+			r = ' ' // the parser treats it as a space, but it would be drawn as an escape
 		}
 		line = append(line, r)
 	}
@@ -124,7 +124,7 @@ func (p *Prompt) Insert(s string) {
 	p.changed()
 }
 
-// quoted says whether a line ends inside quotes.
+// quoted reports whether line ends inside a quoted string.
 func quoted(line []rune) bool {
 	closing := map[rune]rune{'"': '"', '\'': '\'', '“': '”', '‘': '’'}
 	end := rune(0)
@@ -139,7 +139,7 @@ func quoted(line []rune) bool {
 	return end != 0
 }
 
-// Keep puts a line into the history.
+// AddHistory appends line to the history, unless it repeats the latest entry.
 func (p *Prompt) Keep(line string) {
 	if len(p.history) == 0 || p.history[len(p.history)-1] != line {
 		p.history = append(p.history, line)
@@ -150,17 +150,17 @@ func (p *Prompt) Keep(line string) {
 	p.recall = len(p.history)
 }
 
-// Refused says whether the line was wrong and was not changed since.
+// Rejected reports whether the line was rejected and has not been edited since.
 func (p *Prompt) Refused() bool { return p.err != nil }
 
-// Refuse leaves the line there with what is wrong in it, and the cursor at that place.
+// Reject shows line with its error and moves the cursor to the error's column.
 func (p *Prompt) Refuse(line string, wrong *errdefs.CommandError) {
 	p.Set(line)
 	p.err = wrong
 	p.SetCursor(wrong.Column - 1)
 }
 
-// remember walks through the history and keeps the line being written.
+// browseHistory moves through the history, saving the line being edited.
 func (p *Prompt) remember(by int) {
 	to := p.recall + by
 	if to < 0 || to > len(p.history) {
@@ -177,7 +177,7 @@ func (p *Prompt) remember(by int) {
 	p.Set(p.history[to])
 }
 
-// complete cycles through what could stand at the end of the line.
+// complete cycles through the completions of the text before the cursor.
 func (p *Prompt) complete(l i18n.Lang, v *state.View, by int) {
 	if p.Label == "answer" {
 		return
@@ -186,7 +186,7 @@ func (p *Prompt) complete(l i18n.Lang, v *state.View, by int) {
 		stem := string([]rune(p.Value())[:p.Position()])
 		options := p.complements(v, stem)
 		if len(options) == 0 {
-			stem = fullwidth.Predicate(stem) // without an input method it may be the beginning of something
+			stem = fullwidth.Predicate(stem) // retry with full-width characters converted to ASCII
 			options = p.complements(v, stem)
 		}
 		if len(options) == 0 {
@@ -212,7 +212,7 @@ func (p *Prompt) complements(v *state.View, stem string) []string {
 	return command.Complete(stem, v)
 }
 
-// label is what stands before the line.
+// label returns the text shown before the line.
 func (p *Prompt) label(s *Screen) string {
 	switch p.Label {
 	case "break":
@@ -223,19 +223,19 @@ func (p *Prompt) label(s *Screen) string {
 	return ":"
 }
 
-// Says is the line with what stands around it.
+// ScreenText returns the prompt's label, line and help as text.
 func (p *Prompt) Says(s *Screen) *screentext.Prompt {
 	help, bad := p.Help(s.Lang)
 	return &screentext.Prompt{Label: p.label(s), Value: p.Value(), Help: help, Bad: bad}
 }
 
-// Draw draws the line.
+// Draw draws the label, the line and the cursor in r.
 func (p *Prompt) Draw(s *Screen, r frame.Rect) {
 	x := s.Text(r.X, r.Y, s.Theme.Prompt, p.label(s))
 	line := []rune(p.Value())
 	at := p.Position()
 	from := at
-	for room := r.Right() - x - 1; from > 0; from-- { // what does not fit is left of the window
+	for room := r.Right() - x - 1; from > 0; from-- { // scroll so that the cursor is visible
 		if room -= frame.Width(string(line[from-1])); room < 0 {
 			break
 		}
@@ -251,10 +251,10 @@ func (p *Prompt) Draw(s *Screen, r frame.Rect) {
 	text(string(line[at+1 : min(len(line), at+1+r.W)]))
 }
 
-// TypedSpec is the command that a line gives, typed with an input method or without.
+// TypedSpec returns the Spec of the command in line, which may contain full-width characters.
 func TypedSpec(line string) *command.Spec { return command.SpecOf(fullwidth.Predicate(line)) }
 
-// DrawHelp draws what stands under the line.
+// DrawHelp draws the result of Help in r.
 func (p *Prompt) DrawHelp(s *Screen, r frame.Rect) {
 	text, bad := p.Help(s.Lang)
 	st := s.Theme.Hint
@@ -264,7 +264,8 @@ func (p *Prompt) DrawHelp(s *Screen, r frame.Rect) {
 	s.TextIn(r, frame.Left, st, text)
 }
 
-// Help is an error, the completions, or the usage of the command.
+// Help returns the text to show below the line: an error, the completions or the command's usage. bad reports whether
+// it is an error.
 func (p *Prompt) Help(l i18n.Lang) (text string, bad bool) {
 	switch {
 	case p.err != nil:

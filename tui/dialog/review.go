@@ -7,15 +7,15 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Review asks questions of lessons again, one after the other.
+// Review presents the lesson questions that are due for review, one at a time.
 type Review struct {
 	Host
-	Due   func() []lessons.ReviewItem // the questions that are left for today
+	Due   func() []lessons.ReviewItem // returns the questions that remain for today
 	Grade func(r lessons.ReviewItem, answer string) lessons.Feedback
-	Live  func() bool // whether time goes on behind the questions
+	Live  func() bool // reports whether the simulation keeps running
 }
 
-// Ask asks the next question that comes back, in the words of its lesson.
+// Ask opens the next due question, or shows a notice if there is none.
 func (v *Review) Ask() {
 	due := v.Due()
 	if len(due) == 0 {
@@ -39,7 +39,7 @@ func (v *Review) Ask() {
 	v.Open(l)
 }
 
-// askKnown shows the answer to a question without options: the learner knows best whether it was known.
+// askKnown reveals the answer to an open-ended question and lets the learner grade it.
 func (v *Review) askKnown(r lessons.ReviewItem) {
 	v.Close()
 	right := r.Question.Answer.In(v.lang())
@@ -58,7 +58,7 @@ func (v *Review) askKnown(r lessons.ReviewItem) {
 	})
 }
 
-// graded says whether the answer was right, and leads on.
+// graded grades an answer and shows the feedback.
 func (v *Review) graded(r lessons.ReviewItem, answer string) {
 	f := v.Grade(r, answer)
 	v.Close()

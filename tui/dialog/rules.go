@@ -14,7 +14,8 @@ type RuleMenu struct {
 	Command func(line string)
 }
 
-// Begin lists a handful of rules by what breaks without them, then those that are off, and leads on to all others.
+// Show lists the starter rules by what fails without them, then any other disabled rules, and an item that opens the
+// full list.
 func (m *RuleMenu) Begin() {
 	all := config.Rules()
 	whole := func() { m.listAll("", "") }
@@ -35,7 +36,7 @@ func (m *RuleMenu) Begin() {
 	m.Open(l)
 }
 
-// firstRule switches a rule and says how to see what that means.
+// starterRule returns a choice that toggles r. On disabling the rule, it explains how to observe the effect.
 func (m *RuleMenu) firstRule(r *i18n.StarterRule, on bool) Choice {
 	l := m.lang()
 	if !on {
@@ -47,7 +48,7 @@ func (m *RuleMenu) firstRule(r *i18n.StarterRule, on bool) Choice {
 	}}
 }
 
-// ruleOff switches a rule on again.
+// ruleOff returns a choice that re-enables a disabled rule.
 func (m *RuleMenu) ruleOff(name, text string) Choice {
 	return Choice{
 		Mark: string(m.theme().Glyph.No) + " ", Name: text, Note: name + m.Word("rules-menu.off"),
@@ -55,7 +56,7 @@ func (m *RuleMenu) ruleOff(name, text string) Choice {
 	}
 }
 
-// listAll opens the list at a rule, narrowed by what was searched for.
+// listAll opens the list of all rules, filtered by query and with the rule at selected.
 func (m *RuleMenu) listAll(at, find string) {
 	l := &List{
 		Title: m.Word("rules-menu.title"), Above: []string{m.Word("rules-menu.what-for"), m.Word("rules-menu.twin")},
@@ -69,7 +70,7 @@ func (m *RuleMenu) listAll(at, find string) {
 	m.Open(l)
 }
 
-// ruleChoice switches one rule and keeps the list open at its place.
+// ruleChoice returns a choice that toggles r and reopens the list at the same position.
 func (m *RuleMenu) ruleChoice(l *List, r config.Rule, on bool) Choice {
 	mark, line := string(m.theme().Glyph.Yes), "rule "+r.Name+" off"
 	if !on {

@@ -8,20 +8,20 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// search narrows a long list to the choices that hold what is typed behind a slash.
+// search filters a list by the query typed after a slash.
 type search struct {
-	all    []Choice // nil: the list is short and has no search
+	all    []Choice // unfiltered choices; nil if the list is not searchable
 	Find   string
 	typing bool
 }
 
-// Searchable lets / narrow the list; find is what it is narrowed by already.
+// EnableSearch makes / start a search, and applies the initial query.
 func (l *List) Searchable(find string) {
 	l.all, l.Find = l.Choices, find
 	l.narrow()
 }
 
-// searchKey handles a key that belongs to the search, and says whether it did.
+// searchKey handles a key for the search and reports whether it consumed it.
 func (l *List) searchKey(key string) bool {
 	if l.all == nil {
 		return false
@@ -62,7 +62,7 @@ func (l *List) searchKey(key string) bool {
 	return true
 }
 
-// narrow shows the choices that hold every word that is searched for.
+// filter shows the choices that contain every word of the query.
 func (l *List) narrow() {
 	l.Choices = nil
 	for _, c := range l.all {
@@ -77,7 +77,7 @@ func (l *List) narrow() {
 	l.At = max(0, min(l.At, len(l.Choices)-1))
 }
 
-// Current is the name of the choice in question.
+// Current returns the name of the selected choice, or "".
 func (l *List) Current() string {
 	if l.At < len(l.Choices) {
 		return l.Choices[l.At].Name
@@ -85,7 +85,7 @@ func (l *List) Current() string {
 	return ""
 }
 
-// drawSearch draws the line under the choices: what is searched for, or which keys there are.
+// drawSearch draws the query or the key hints below the choices.
 func (l *List) drawSearch(s *Screen, r frame.Rect) {
 	keys := s.word("dialog.list-open")
 	switch {
@@ -103,10 +103,10 @@ func (l *List) drawSearch(s *Screen, r frame.Rect) {
 	screentext.DrawKeys(s.Frame, r, s.Theme.Faint, keys)
 }
 
-// moreRows is how many rows the whole text of the choice in question has.
+// moreRows is the number of rows for the full note of the selected choice.
 const moreRows = 2
 
-// drawMore draws the whole text of the choice in question, whose line may be too short for it.
+// drawMore draws the note of the selected choice, which may be truncated in its row.
 func (l *List) drawMore(s *Screen, r frame.Rect) {
 	if l.At >= len(l.Choices) {
 		s.TextIn(r.Row(0), frame.Left, s.Theme.Warn, s.word("dialog.nothing-found"))

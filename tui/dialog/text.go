@@ -7,7 +7,7 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// Text is a dialog to read and scroll.
+// Text is a dialog that shows scrollable text.
 type Text struct {
 	NoClick
 	Title string
@@ -18,13 +18,13 @@ type Text struct {
 	page  int
 }
 
-// Lines is how many lines the text takes.
+// Lines returns the number of lines in the text when it was last drawn.
 func (t *Text) Lines() int { return len(t.lines) }
 
-// Stops says that time stands still.
+// Pauses implements Dialog.
 func (t *Text) Stops() bool { return true }
 
-// Key scrolls.
+// Key implements Dialog. It scrolls or closes the dialog.
 func (t *Text) Key(st *Stack, key string) bool {
 	switch key {
 	case "up", "k":
@@ -48,7 +48,7 @@ func (t *Text) Key(st *Stack, key string) bool {
 	return true
 }
 
-// Draw draws what there is room for.
+// Draw implements Dialog.
 func (t *Text) Draw(s *Screen, r frame.Rect) {
 	width := min(96, r.W)
 	if t.lines == nil || t.width != width {
@@ -70,7 +70,7 @@ func (t *Text) Draw(s *Screen, r frame.Rect) {
 	screentext.DrawKeys(s.Frame, foot, s.Theme.Faint, more)
 }
 
-// Says is the whole text.
+// ScreenText implements Dialog.
 func (t *Text) Says(_ *Stack, s *Screen) screentext.Page {
 	p := screentext.Page{Title: t.Title, Choices: screentext.Keys(s.word("dialog.text-close"))}
 	for line := range strings.SplitSeq(t.Body, "\n") {
@@ -81,8 +81,8 @@ func (t *Text) Says(_ *Stack, s *Screen) screentext.Page {
 	return p
 }
 
-// wrapColumns wraps lines that may have two columns, parted by two blanks or more: what goes on below stays in the
-// second column.
+// wrapColumns wraps body to width. If a line has two columns separated by two or more spaces, its continuation lines
+// are indented to the second column.
 func wrapColumns(body string, width int) []string {
 	var lines []string
 	for line := range strings.SplitSeq(frame.SafeLines(body), "\n") {
@@ -101,7 +101,7 @@ func wrapColumns(body string, width int) []string {
 	return lines
 }
 
-// secondColumn is where the second column of a line begins, in bytes; 0 if there is none.
+// secondColumn returns the byte offset of the second column of line, or 0 if there is none.
 func secondColumn(line string) int {
 	start := len(line) - len(strings.TrimLeft(line, " "))
 	gap := strings.Index(line[start:], "  ")

@@ -9,21 +9,21 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// Words lists the words of the field: first a few that stood on the screen when it opened, and on request all others.
-// Typing searches all.
+// Glossary is a dialog that lists the glossary's terms. It first shows a few that were on screen when it opened, and
+// the rest on request. Typing searches all terms.
 type Words struct {
 	here, rest []*glossary.Concept
-	all        bool // the rest is shown, too
+	all        bool // whether rest is shown too
 	Typed      string
-	at         int // which of the shown words is chosen
-	first      int // which row stands at the top
+	at         int // index of the selected term
+	first      int // index of the first visible row
 	page       int
 }
 
-// few is how many words it begins with at most.
+// maxOnScreenTerms is the maximum number of terms that are listed initially.
 const few = 6
 
-// WordsOf lists the words that a text speaks of first.
+// NewGlossary returns a Glossary that starts with the terms mentioned in text.
 func WordsOf(l i18n.Lang, text string) *Words {
 	g := &Words{here: glossary.Mentioned(l, text)}
 	g.here, g.all = g.here[:min(len(g.here), few)], len(g.here) == 0
@@ -31,7 +31,7 @@ func WordsOf(l i18n.Lang, text string) *Words {
 	return g
 }
 
-// Shown are the words that fit what was typed, or else the one that was probably meant.
+// Shown returns the listed terms: those that match the query or, if none does, the nearest one.
 func (g *Words) Shown() []*glossary.Concept {
 	if g.folded() {
 		return g.here
@@ -46,10 +46,10 @@ func (g *Words) Shown() []*glossary.Concept {
 	return found
 }
 
-// folded says whether one line behind the few words stands for all others.
+// folded reports whether the remaining terms are collapsed into one row.
 func (g *Words) folded() bool { return !g.all && g.Typed == "" }
 
-// nothing says that a search found no word, and which one may be meant; "" if it found some.
+// noMatchNotice returns the notice for a query without matches, or "" if there are matches.
 func (g *Words) nothing(s *Screen) string {
 	switch {
 	case g.Typed == "" || len(glossary.Search(g.Typed)) > 0:
@@ -60,10 +60,10 @@ func (g *Words) nothing(s *Screen) string {
 	return s.word("dialog.no-such-word", "typed", g.Typed)
 }
 
-// Stops says that time stands still.
+// Pauses implements Dialog.
 func (g *Words) Stops() bool { return true }
 
-// Key moves in the list, or changes what is searched for.
+// Key implements Dialog. It moves the selection or edits the query.
 func (g *Words) Key(st *Stack, key string) bool {
 	n := max(len(g.Shown()), 1)
 	if g.folded() {
@@ -92,14 +92,14 @@ func (g *Words) Key(st *Stack, key string) bool {
 	return true
 }
 
-// closeGlossary closes its list and every word that was opened from it: one key leads back to where it began.
+// closeGlossary closes the list and all entries opened from it.
 func (st *Stack) closeGlossary() {
 	for OfGlossary(st.Top()) {
 		st.Close()
 	}
 }
 
-// OfGlossary says whether a dialog is a page of the glossary.
+// IsGlossary reports whether d is a *Glossary or a *GlossaryEntry.
 func OfGlossary(d Dialog) bool {
 	switch d.(type) {
 	case *Words, *Meaning:
@@ -108,7 +108,7 @@ func OfGlossary(d Dialog) bool {
 	return false
 }
 
-// edit changes what is searched for.
+// edit applies a key to the query.
 func (g *Words) edit(key string) {
 	before := g.Typed
 	switch runes := []rune(g.Typed); {
@@ -126,10 +126,10 @@ func (g *Words) edit(key string) {
 	}
 }
 
-// longestSearch is how many signs a search has at most; no word is longer.
+// maxQueryLen is the maximum length of the query in runes. No term is longer.
 const longestSearch = 24
 
-// Click explains the word that was clicked, or shows all others.
+// Click implements Dialog. It opens the clicked term or expands the list.
 func (g *Words) Click(st *Stack, region string, n int) {
 	switch words := g.Shown(); {
 	case region != regionConcept:
@@ -141,13 +141,13 @@ func (g *Words) Click(st *Stack, region string, n int) {
 	}
 }
 
-// glossaryRow is one row of the list: a word with the beginning of its meaning, more of the meaning, or a title.
+// glossaryRow is one row of the list: a heading, a term with the start of its definition, or a continuation line.
 type glossaryRow struct {
-	of          int // which word; -1 is a title
+	of          int // index of the term, or -1 for a heading
 	name, means string
 }
 
-// rows lays the words out in a number of columns.
+// rows lays out the list in width cells. It also returns the width of the name column.
 func (g *Words) rows(s *Screen, width int) (rows []glossaryRow, names int) {
 	l, words := s.Lang, g.Shown()
 	for _, c := range words {
@@ -166,7 +166,7 @@ func (g *Words) rows(s *Screen, width int) (rows []glossaryRow, names int) {
 		}
 		name := c.In(l).Word
 		means := c.In(l).Definition
-		if by := c.FoundBy(l, g.Typed); by != "" { // why the word is here
+		if by := c.FoundBy(l, g.Typed); by != "" { // show which alias matched
 			means = "(" + by + ") " + means
 		}
 		for _, line := range frame.Wrap(means, width-names-4) {
@@ -182,15 +182,15 @@ func (g *Words) rows(s *Screen, width int) (rows []glossaryRow, names int) {
 
 func (g *Words) others(s *Screen) string { return s.word("dialog.words-all", "n", len(g.rest)) }
 
-// glossaryWidth is how wide the dialogs are at most: a meaning then fits into a line.
+// glossaryWidth is the maximum width of the glossary dialogs, which fits a definition on one line.
 const glossaryWidth = 90
 
-// Draw draws the list over the whole height, unless it has only the few words.
+// Draw implements Dialog. The list takes the full height unless it is folded.
 func (g *Words) Draw(s *Screen, r frame.Rect) {
 	high := r.H
 	if g.folded() {
 		rows, _ := g.rows(s, min(glossaryWidth, r.W)-4)
-		high = len(rows) + 4 // and the border, the search and the keys
+		high = len(rows) + 4 // plus the border, query and key hints
 	}
 	in := s.Box(r, glossaryWidth, high, s.word("dialog.words")).Inset(1, 0)
 	search, in := in.SplitTop(1)
@@ -209,7 +209,7 @@ func (g *Words) Draw(s *Screen, r frame.Rect) {
 	screentext.DrawKeys(s.Frame, foot, s.Theme.Key, s.word("dialog.words-keys"))
 }
 
-// Says is the list: those that stood on the screen first, with their meaning.
+// ScreenText implements Dialog. The terms that were on screen come first, with their definitions.
 func (g *Words) Says(st *Stack, s *Screen) screentext.Page {
 	p := screentext.Page{Title: s.word("dialog.words"), Choices: screentext.Keys(s.word("dialog.text-close"))}
 	opens := func(i int) func() { return func() { g.Click(st, regionConcept, i) } }
@@ -226,7 +226,7 @@ func (g *Words) Says(st *Stack, s *Screen) screentext.Page {
 	return p
 }
 
-// scroll keeps the chosen word in sight as a whole, and with the first word its title.
+// scroll keeps all rows of the selected term visible, including the heading above the first term.
 func (g *Words) scroll(rows []glossaryRow, h int) {
 	from := slices.IndexFunc(rows, func(r glossaryRow) bool { return r.of == g.at })
 	if from < 0 {
@@ -259,9 +259,9 @@ func (g *Words) drawRow(s *Screen, r frame.Rect, row glossaryRow, names int) {
 	s.RegionN(regionConcept, row.of, r)
 }
 
-// WordAt is the word of the glossary that stands in a cell of the screen, or nil.
+// TermAt returns the glossary term displayed at the cell (x, y), or nil.
 func (s *Screen) WordAt(x, y int) *glossary.Concept {
-	if s.Cell(x, y).W == 0 { // the second half of a wide sign
+	if s.Cell(x, y).W == 0 { // right half of a wide character
 		x--
 	}
 	before := s.PlainIn(frame.Rect{Y: y, W: x, H: 1})

@@ -33,7 +33,7 @@ func (f *Frame) AppendANSI(dst []byte) []byte {
 func appendCell(dst []byte, pen *Style, c *Cell) []byte {
 	if c.FG != pen.FG || c.BG != pen.BG || c.A != pen.A {
 		// A plain space shows only its background.
-		if c.R != ' ' || c.A != 0 || c.BG != pen.BG || pen.A&inked != 0 {
+		if c.R != ' ' || c.A != 0 || c.BG != pen.BG || pen.A&visibleOnSpace != 0 {
 			dst = appendPen(dst, pen, c.style())
 		}
 	}

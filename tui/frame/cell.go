@@ -37,7 +37,7 @@ const (
 	Strike
 
 	// visibleOnSpace is the set of attributes that are visible on a space.
-	inked = Underline | Reverse | Strike
+	visibleOnSpace = Underline | Reverse | Strike
 )
 
 // Style is a foreground colour, a background colour and attributes. The zero value is the terminal's default style.
@@ -87,7 +87,7 @@ func (c Cell) style() Style { return Style{FG: c.FG, BG: c.BG, A: c.A} }
 // foreground and no attributes.
 func newCell(r rune, st Style, width int) Cell {
 	c := Cell{R: r, FG: st.FG, BG: st.BG, A: st.A, W: uint8(width)}
-	if r == ' ' && st.A&inked == 0 {
+	if r == ' ' && st.A&visibleOnSpace == 0 {
 		c.FG, c.A = 0, 0
 	}
 	return c

@@ -4,7 +4,7 @@ import "strconv"
 
 // maxRewriteGap is the longest run of unchanged cells that is rewritten rather than skipped. A cursor move costs at
 // least three bytes.
-const bridge = 3
+const maxRewriteGap = 3
 
 // cursor is the position of the terminal's cursor. x is -1 if it is unknown.
 type cursor struct{ x, y int }
@@ -45,7 +45,7 @@ func (f *Frame) appendMove(dst []byte, from, to cursor, pen *Style) []byte {
 		return append(dst, 'H')
 	}
 	gap := f.Row(to.y)[from.x:to.x]
-	if cheap(gap, *pen) {
+	if cheapToRewrite(gap, *pen) {
 		for i := range gap {
 			dst = appendCell(dst, pen, &gap[i])
 		}
@@ -58,8 +58,8 @@ func (f *Frame) appendMove(dst []byte, from, to cursor, pen *Style) []byte {
 
 // cheapToRewrite reports whether rewriting gap costs no more than a cursor move, which is the case for a few ASCII
 // cells in the current style.
-func cheap(gap []Cell, pen Style) bool {
-	if len(gap) > bridge {
+func cheapToRewrite(gap []Cell, pen Style) bool {
+	if len(gap) > maxRewriteGap {
 		return false
 	}
 	for i := range gap {

@@ -22,7 +22,7 @@ func TestDraw(t *testing.T) {
 				shown.CopyFrom(f)
 				continue
 			}
-			if err := f.obey(strings.Fields(line)); err != nil {
+			if err := f.exec(strings.Fields(line)); err != nil {
 				d.Fatalf(t, "%s: %v", line, err)
 			}
 		}
@@ -39,7 +39,7 @@ func TestDraw(t *testing.T) {
 
 // exec runs one drawing command from testdata/draw. In text arguments, an underscore means a space and escapes use Go
 // syntax.
-func (f *Frame) obey(words []string) error {
+func (f *Frame) exec(words []string) error {
 	var n []int
 	var text []string
 	for _, word := range words[1:] {
@@ -67,7 +67,7 @@ func (f *Frame) obey(words []string) error {
 		f.TextWrap(r, Style{}, text[0])
 	case "box":
 		inside := f.Box(r, Style{}, Rounded, text[0], red)
-		f.BoxFoot(r, red, text[1])
+		f.BoxFooter(r, red, text[1])
 		f.Fill(inside, Style{}, ':')
 	case "fill":
 		f.Fill(r, Style{BG: Index(4)}, []rune(text[0])[0])
@@ -171,7 +171,7 @@ func TestAnySizeIsSafe(t *testing.T) {
 	}
 }
 
-func TestColorTellsItsKind(t *testing.T) {
+func TestColorKind(t *testing.T) {
 	if n, ok := Index(0).Index(); n != 0 || !ok || Index(0) == 0 {
 		t.Error("indexed colour 0 is black, not the default")
 	}

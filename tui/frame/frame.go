@@ -157,10 +157,10 @@ func breakWide(row []Cell, x int) {
 
 // Replace substitutes non-ASCII runes throughout the frame according to replacements. Old and new runes must be one
 // cell wide.
-func (f *Frame) Replace(twins map[rune]rune) {
+func (f *Frame) Replace(replacements map[rune]rune) {
 	for i := range f.cells {
 		if c := &f.cells[i]; c.R >= utf8.RuneSelf && c.W == 1 {
-			if r, ok := twins[c.R]; ok {
+			if r, ok := replacements[c.R]; ok {
 				c.R = r
 			}
 		}

@@ -37,22 +37,22 @@ func (r Rect) Row(i int) Rect {
 
 // SplitTop splits r into its top n rows, or as many as it has, and the rest.
 func (r Rect) SplitTop(n int) (top, rest Rect) {
-	n = cut(n, r.H)
+	n = clamp(n, r.H)
 	return Rect{r.X, r.Y, r.W, n}, Rect{r.X, r.Y + n, r.W, r.H - n}
 }
 
 // SplitBottom splits r into the rest and its bottom n rows, or as many as it has.
-func (r Rect) SplitBottom(n int) (rest, bottom Rect) { return r.SplitTop(r.H - cut(n, r.H)) }
+func (r Rect) SplitBottom(n int) (rest, bottom Rect) { return r.SplitTop(r.H - clamp(n, r.H)) }
 
 // SplitLeft splits r into its left n columns, or as many as it has, and the rest.
 func (r Rect) SplitLeft(n int) (left, rest Rect) {
-	n = cut(n, r.W)
+	n = clamp(n, r.W)
 	return Rect{r.X, r.Y, n, r.H}, Rect{r.X + n, r.Y, r.W - n, r.H}
 }
 
 // Center returns a rectangle of w by h cells centred in r. The size is limited to that of r.
 func (r Rect) Center(w, h int) Rect {
-	w, h = cut(w, r.W), cut(h, r.H)
+	w, h = clamp(w, r.W), clamp(h, r.H)
 	return Rect{r.X + (r.W-w)/2, r.Y + (r.H-h)/2, w, h}
 }
 
@@ -68,4 +68,4 @@ func (r Rect) Columns(n, gap int) []Rect {
 }
 
 // clamp limits n to the range [0, limit].
-func cut(n, most int) int { return max(0, min(n, most)) }
+func clamp(n, limit int) int { return max(0, min(n, limit)) }

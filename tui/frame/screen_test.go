@@ -157,7 +157,7 @@ func scribble(t *rapid.T, f *Frame) {
 	switch rapid.IntRange(0, 9).Draw(t, "what") {
 	case 0:
 		f.Box(r, st, Rounded, s, st)
-		f.BoxFoot(r, st, s)
+		f.BoxFooter(r, st, s)
 	case 1:
 		f.Fill(r, st, rapid.SampledFrom([]rune(" x中░")).Draw(t, "rune"))
 	case 2:

@@ -7,7 +7,7 @@ import (
 
 // TestLongWordsBreakAtPunctuation checks that commands, flags and metric names stay readable when they are longer than
 // a line.
-func TestLongWordsAreCutAtSeams(t *testing.T) {
+func TestLongWordsBreakAtPunctuation(t *testing.T) {
 	for text, want := range map[string][]string{
 		"watch etcd_disk_wal_fsync_duration_seconds": {"watch", "etcd_disk_wal_", "fsync_duration_", "seconds"},
 		"put x --write-out=table":                    {"put x", "--write-out=", "table"},

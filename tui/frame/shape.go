@@ -79,15 +79,15 @@ func (f *Frame) Box(r Rect, st Style, b Border, title string, titleStyle Style) 
 }
 
 // BoxFooter draws s in the bottom border of the box r, in the same way as Box draws the title.
-func (f *Frame) BoxFoot(r Rect, st Style, s string) { f.label(r, r.Bottom()-1, st, s) }
+func (f *Frame) BoxFooter(r Rect, st Style, s string) { f.label(r, r.Bottom()-1, st, s) }
 
 // label draws s, padded with a space on each side, in the border of r at row y.
 func (f *Frame) label(r Rect, y int, st Style, s string) {
-	room := r.W - len("+- ") - len(" -+")
-	if s == "" || room < 1 || r.H < 2 {
+	avail := r.W - len("+- ") - len(" -+")
+	if s == "" || avail < 1 || r.H < 2 {
 		return
 	}
-	end := f.TextIn(Rect{r.X + 3, y, room, 1}, Left, st, s)
+	end := f.TextIn(Rect{r.X + 3, y, avail, 1}, Left, st, s)
 	f.Rune(r.X+2, y, st, ' ')
 	f.Rune(end, y, st, ' ')
 }

@@ -130,12 +130,12 @@ func Truncate(s string, width int, tail string) string {
 	if Width(s) <= width {
 		return Safe(s)
 	}
-	room := width - Width(tail)
-	if room < 0 {
+	avail := width - Width(tail)
+	if avail < 0 {
 		keep, _ := fit(s, width)
 		return Safe(s[:keep])
 	}
-	keep, _ := fit(s, room)
+	keep, _ := fit(s, avail)
 	return Safe(s[:keep] + tail)
 }
 

@@ -108,7 +108,7 @@ func SafeJSON(line []byte) []byte {
 }
 
 func safe(s string, lines bool) string {
-	clean := hiddenAt(s, 0, lines)
+	clean := indexUnsafe(s, 0, lines)
 	if clean == len(s) {
 		return s
 	}
@@ -121,13 +121,13 @@ func safe(s string, lines bool) string {
 		r, size, _ := next(s[clean:])
 		out = appendEscape(out, s[clean:], r, size)
 		from = clean + size
-		clean = hiddenAt(s, from, lines)
+		clean = indexUnsafe(s, from, lines)
 	}
 	return string(out)
 }
 
 // indexUnsafe returns the index of the first rune at or after i that must be escaped, or len(s) if there is none.
-func hiddenAt(s string, i int, lines bool) int {
+func indexUnsafe(s string, i int, lines bool) int {
 	for i < len(s) {
 		_, size, width := next(s[i:])
 		if width == 0 && !(lines && s[i] == '\n') {

@@ -60,7 +60,7 @@ func hostile(s string) string {
 	return ""
 }
 
-func TestPayloadsAreShownNotObeyed(t *testing.T) {
+func TestPayloadsAreEscaped(t *testing.T) {
 	for _, p := range payloads {
 		t.Run(p.name, func(t *testing.T) {
 			if got := Safe(p.text); got != p.want {
@@ -88,7 +88,7 @@ func drawEverywhere(t *testing.T, s string) {
 	f := New(40, 12)
 	red := Style{FG: Index(1), A: Bold}
 	inner := f.Box(Rect{0, 0, 40, 6}, Style{}, Rounded, s, red)
-	f.BoxFoot(Rect{0, 0, 40, 6}, red, s)
+	f.BoxFooter(Rect{0, 0, 40, 6}, red, s)
 	f.TextWrap(inner, red, s)
 	f.TextIn(Rect{3, 7, 11, 1}, Right, red, s)
 	f.Text(-2, 8, red, s)
@@ -164,7 +164,7 @@ func graphemes(s string) int {
 	return n
 }
 
-func TestGateLetsThroughWhatIsVisible(t *testing.T) {
+func TestVisibleRunesAreNotEscaped(t *testing.T) {
 	for _, r := range "aZ09~ äßЖλक中文（），。가ñ★○◐◔◇✖▓▒░┆▸◂■✂─◌╳†●◍╭▏█⣿→…✓₂½€😀" {
 		if runeWidth(r) == 0 {
 			t.Errorf("%q is escaped", r)

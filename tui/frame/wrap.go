@@ -10,7 +10,7 @@ const (
 
 // breakChars are the characters after which an overlong word, such as a metric name, flag or path, is preferably
 // broken, provided that one occurs in the second half of the line.
-const seams = "_-/.,:=&(|"
+const breakChars = "_-/.,:=&(|"
 
 // Wrap breaks text into lines of at most width cells. English breaks between words. Chinese breaks between characters,
 // except before closing or after opening punctuation. A word longer than a line is split, at punctuation if possible. A
@@ -90,7 +90,7 @@ func (p *wrapper) space(i int, prev rune) {
 func (p *wrapper) line(i int) string {
 	if p.next == p.start {
 		cut := i
-		if seam := strings.LastIndexAny(p.text[p.start:i], seams); seam > (i-p.start)/2 {
+		if seam := strings.LastIndexAny(p.text[p.start:i], breakChars); seam > (i-p.start)/2 {
 			cut = p.start + seam + 1
 		}
 		p.end, p.next = cut, cut

@@ -12,7 +12,7 @@ import (
 )
 
 // asciiFor maps Chinese punctuation outside the full-width block to the ASCII character on the same key.
-var twins = map[rune]rune{
+var asciiFor = map[rune]rune{
 	'\u3000': ' ', '。': '.', '、': '/', '《': '<', '》': '>', '【': '[', '】': ']', '「': '{', '」': '}',
 	'“': '"', '”': '"', '‘': '\'', '’': '\'',
 }
@@ -23,8 +23,8 @@ func Narrow(r rune) rune {
 	if r >= '！' && r <= '～' {
 		return r - '！' + '!'
 	}
-	if twin, ok := twins[r]; ok {
-		return twin
+	if ascii, ok := asciiFor[r]; ok {
+		return ascii
 	}
 	return r
 }
@@ -33,38 +33,38 @@ func Narrow(r rune) rune {
 // that the parser would otherwise reject, so keys and values stay as typed. nodes and leader are passed to
 // [command.Parse].
 func Line(line string, nodes int, leader uint64) string {
-	runs := narrowQuotes([]rune(line))
+	runes := narrowQuotes([]rune(line))
 	for {
-		var wrong *errdefs.CommandError
-		if _, err := command.Parse(string(runs), nodes, leader); !errors.As(err, &wrong) {
-			return string(runs)
+		var parseErr *errdefs.CommandError
+		if _, err := command.Parse(string(runes), nodes, leader); !errors.As(err, &parseErr) {
+			return string(runes)
 		}
-		if !narrowWord(runs, wrong.Column-1) {
+		if !narrowWord(runes, parseErr.Column-1) {
 			break
 		}
 	}
-	all := slices.Clone(runs)
+	all := slices.Clone(runes)
 	narrow(all, 0, len(all))
 	if _, err := command.Parse(string(all), nodes, leader); err != nil {
-		return string(runs)
+		return string(runes)
 	}
 	return string(all)
 }
 
 // Predicate normalizes a predicate by converting everything outside string literals to ASCII.
 func Predicate(source string) string {
-	runs := narrowQuotes([]rune(source))
-	narrow(runs, 0, len(runs))
-	return string(runs)
+	runes := narrowQuotes([]rune(source))
+	narrow(runes, 0, len(runes))
+	return string(runes)
 }
 
 // narrowQuotes converts spaces and the quotes around arguments to ASCII. An ASCII quote inside “…” or ‘…’ is escaped so
 // that it does not end the string.
-func narrowQuotes(runs []rune) []rune {
+func narrowQuotes(runes []rune) []rune {
 	var out []rune
 	end := rune(0) // closing quote of the current string, or 0
-	for i, r := range runs {
-		starts := i == 0 || blank(runs[i-1]) || strings.ContainsRune("(（,，", runs[i-1])
+	for i, r := range runes {
+		starts := i == 0 || isSpace(runes[i-1]) || strings.ContainsRune("(（,，", runes[i-1])
 		switch {
 		case end != 0 && r == end:
 			r, end = Narrow(r), 0
@@ -77,7 +77,7 @@ func narrowQuotes(runs []rune) []rune {
 			r, end = '"', '”'
 		case starts && r == '‘':
 			r, end = '\'', '’'
-		case blank(r):
+		case isSpace(r):
 			r = ' '
 		}
 		out = append(out, r)
@@ -86,23 +86,23 @@ func narrowQuotes(runs []rune) []rune {
 }
 
 // narrowWord converts the token at index at to ASCII and reports whether it changed.
-func narrowWord(runs []rune, at int) bool {
-	at = max(0, min(at, len(runs)))
+func narrowWord(runes []rune, at int) bool {
+	at = max(0, min(at, len(runes)))
 	from, to := at, at
-	for from > 0 && !blank(runs[from-1]) {
+	for from > 0 && !isSpace(runes[from-1]) {
 		from--
 	}
-	for to < len(runs) && !blank(runs[to]) {
+	for to < len(runes) && !isSpace(runes[to]) {
 		to++
 	}
-	return narrow(runs, from, to)
+	return narrow(runes, from, to)
 }
 
 // narrow converts the unquoted runes between from and to to ASCII. 、 is on the slash key, but inside a token it
 // separates names, so there it becomes a comma.
-func narrow(runs []rune, from, to int) (changed bool) {
+func narrow(runes []rune, from, to int) (changed bool) {
 	quote := rune(0)
-	for i, r := range runs[:to] {
+	for i, r := range runes[:to] {
 		switch {
 		case quote != 0:
 			if r == quote {
@@ -112,13 +112,13 @@ func narrow(runs []rune, from, to int) (changed bool) {
 		case r == '"' || r == '\'':
 			quote = r
 		case i < from || Narrow(r) == r:
-		case r == '、' && i > from && !blank(runs[i-1]):
-			runs[i], changed = ',', true
+		case r == '、' && i > from && !isSpace(runes[i-1]):
+			runes[i], changed = ',', true
 		default:
-			runs[i], changed = Narrow(r), true
+			runes[i], changed = Narrow(r), true
 		}
 	}
 	return changed
 }
 
-func blank(r rune) bool { return r == ' ' || r == '\t' || r == '\u3000' || r == '\u00a0' }
+func isSpace(r rune) bool { return r == ' ' || r == '\t' || r == '\u3000' || r == '\u00a0' }

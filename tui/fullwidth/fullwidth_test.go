@@ -32,7 +32,7 @@ func TestTyped(t *testing.T) {
 }
 
 // TestValidLineIsUnchanged checks that Line does not change a valid command and terminates on any input.
-func TestTypedLeavesAlone(t *testing.T) {
+func TestValidLineIsUnchanged(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		value := rapid.StringOfN(rapid.RuneFrom([]rune("ab，。！１ｗ你好")), 1, 9, -1).Draw(t, "value")
 		line := "put " + value + " " + value

@@ -8,17 +8,17 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// block is one paragraph of the lesson, maybe behind a mark: a key, or a sign. Where the room is short the blocks with
-// the highest rank go first; rank 0 stays, because the learner could not go on without it.
+// block is one paragraph, optionally preceded by a mark, which is a key or a symbol. If space is short, the blocks with
+// the highest rank are dropped first. Blocks of rank 0 are essential and never dropped.
 type block struct {
 	rank int
 	kind screentext.Kind
 	mark string
 	text string
-	gap  bool // an empty row before it, where there is room
+	gap  bool // whether a blank row precedes it if space allows
 }
 
-// Ranks from what is missed most to what is missed least.
+// Ranks, from most to least important.
 const (
 	rankStays = iota
 	rankText
@@ -27,12 +27,12 @@ const (
 	rankOldHint
 )
 
-// Page is everything that the lesson says at one moment, from top to bottom.
+// Page is the text of a lesson at one point, as a list of paragraphs.
 type Page struct {
 	Style
 	blocks []block
-	tight  bool // no empty rows
-	Lost   int  // rows that found no room although nothing more could go
+	tight  bool // whether blank rows are omitted
+	Lost   int  // number of essential rows that did not fit, set by Fit
 }
 
 func (n *Page) say(rank int, kind screentext.Kind, text string) {
@@ -41,13 +41,13 @@ func (n *Page) say(rank int, kind screentext.Kind, text string) {
 	}
 }
 
-// mark says something behind a key or a sign. Several such lines belong together.
+// mark adds a paragraph preceded by a key or symbol. Consecutive marked paragraphs have no gap between them.
 func (n *Page) mark(rank int, kind screentext.Kind, mark, text string) {
 	apart := len(n.blocks) > 0 && n.blocks[len(n.blocks)-1].mark == "" && len(mark) != 1
 	n.blocks = append(n.blocks, block{rank: rank, kind: kind, mark: mark, text: text, gap: apart})
 }
 
-// Fit leaves out what is missed least until the rest has room in w columns and h rows.
+// Fit drops blank rows and then the least important paragraphs until the page fits in w columns and h rows.
 func (n *Page) Fit(w, h int) {
 	for n.rows(w) > h {
 		if !n.tight {
@@ -80,7 +80,7 @@ func (n *Page) rows(w int) int {
 	return rows
 }
 
-// indent is how far the text stands from the margin, so that marks can be found.
+// indent returns the hanging indent that leaves the mark in its own column.
 func (b *block) indent() int {
 	if b.mark == "" {
 		return 0
@@ -88,7 +88,7 @@ func (b *block) indent() int {
 	return frame.Width(b.mark) + 2
 }
 
-// Draw puts the page into r; what does not fit was left out by Fit.
+// Draw draws the page in r. Call Fit first.
 func (n *Page) Draw(f *frame.Frame, r frame.Rect) {
 	for i := range n.blocks {
 		b := &n.blocks[i]
@@ -115,7 +115,7 @@ func (n *Page) Draw(f *frame.Frame, r frame.Rect) {
 	}
 }
 
-// markStyle shows a key as keys are shown everywhere, and a sign like its text.
+// markStyle returns the key style for a key, and the paragraph's style for a symbol.
 func (b *block) markStyle(n *Page) frame.Style {
 	if b.isKey() {
 		return n.Theme.Key
@@ -123,10 +123,10 @@ func (b *block) markStyle(n *Page) frame.Style {
 	return b.kind.Style(n.Theme)
 }
 
-// isKey says whether the mark is a key.
+// isKey reports whether the mark is a key.
 func (b *block) isKey() bool { return b.mark != "" && b.mark[0] >= 'a' && b.mark[0] <= 'z' }
 
-// Says is the whole page without its picture: what is behind a key can be chosen.
+// ScreenText returns the page as lines of text. Paragraphs marked with a key become choices.
 func (n *Page) Says() (lines []screentext.Line, choices []screentext.Choice) {
 	for i := range n.blocks {
 		b := &n.blocks[i]
@@ -139,10 +139,10 @@ func (n *Page) Says() (lines []screentext.Line, choices []screentext.Choice) {
 	return lines, choices
 }
 
-// markup is text in which `backticks` mark what is typed or shown: they become a style.
+// markup is text whose `code spans` are drawn in a separate style, without the backticks.
 type markup struct {
 	plain string
-	code  []bool // of each rune of plain that is no space
+	code  []bool // for each non-space rune of plain, whether it is in a code span
 	at    int
 }
 
@@ -161,7 +161,7 @@ func newMarkup(s string) *markup {
 	return m
 }
 
-// draw draws one wrapped line; wrapping takes only spaces away, so the other runes keep their order.
+// draw draws the next wrapped line. Wrapping removes only spaces, so the other runes stay aligned with code.
 func (k *markup) draw(f *frame.Frame, code *frame.Style, r frame.Rect, st frame.Style, line string) {
 	x := r.X
 	for _, ch := range line {

@@ -1,7 +1,7 @@
-// Package lessonpage is what a lesson says at one moment: what happened, its question, what to do, and how it went.
-// What is missed least goes first where the room is short.
+// Package lessonpage lays out and draws the text of a lesson step: narration, question, task and feedback. If space is
+// short, it drops the least important paragraphs first.
 //
-// It draws plain values of package lessons and knows no session and no keys. Start reading at At.
+// It works on a lessons.PlayerView and neither accesses a session nor handles keys.
 package lessonpage
 
 import (
@@ -13,26 +13,26 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Style is in which colours and in which language a lesson speaks.
+// Style holds the theme, language and display state with which a Page is built.
 type Style struct {
 	Theme *theme.Theme
 	Lang  i18n.Lang
-	Film  bool   // something is being played: what comes after it is not said yet
-	Asked bool   // the open question stands over the picture
-	Next  string // the title of the next lesson
-	Shown bool   // to viewers without keys
-	Apart bool   // the page stands beside the picture, not in it
+	Film  bool   // whether a playback is running, so that its outcome must be withheld
+	Asked bool   // whether the open question is already displayed elsewhere
+	Next  string // title of the next lesson
+	Shown bool   // whether viewers have no keyboard, as in a recording
+	Apart bool   // whether the page is rendered outside the frame, as on the web
 	Shell Shell
 
-	Shot i18n.String // of the story that the film tells, where no stage says it
+	Shot i18n.String // caption of the current demo shot, if the banner does not show it
 }
 
-// word is an entry of the book, with its arguments.
+// text returns the catalog message key, formatted with args.
 func (m Style) word(key string, args ...any) string {
 	return i18n.Text(key).With(m.Lang, args...)
 }
 
-// Title is the lesson's title, and how far one is in it.
+// Title returns the lesson's title, followed by a progress indicator if it has several steps.
 func Title(v *lessons.PlayerView, m Style) string {
 	title := v.Title.In(m.Lang)
 	if v.Steps < 2 {
@@ -46,7 +46,7 @@ func Title(v *lessons.PlayerView, m Style) string {
 		strings.Repeat(string(g.Todo), max(v.Steps-done, 0))
 }
 
-// At collects what the lesson says at the present moment.
+// New returns the page for the lesson state v.
 func At(v *lessons.PlayerView, s Style) *Page {
 	n := &Page{Style: s}
 	switch {
@@ -71,7 +71,7 @@ func At(v *lessons.PlayerView, s Style) *Page {
 	return n
 }
 
-// given repeats what the learner has answered, while it turns out.
+// addAnswer repeats the question and the learner's answer while the outcome is pending.
 func (n *Page) given(q *lessons.QuestionView) {
 	if q == nil || q.Answer == "" || q.Revealed {
 		return
@@ -80,7 +80,7 @@ func (n *Page) given(q *lessons.QuestionView) {
 	n.mark(rankStays, screentext.Strong, string(n.Theme.Glyph.HeadRight), n.word("lesson-page.your-bet")+n.said(q))
 }
 
-// said is the learner's answer in words.
+// answerText returns the text of the learner's answer.
 func (n *Page) said(q *lessons.QuestionView) string {
 	for _, o := range q.Options {
 		if o.Letter == q.Answer {
@@ -90,7 +90,7 @@ func (n *Page) said(q *lessons.QuestionView) string {
 	return q.Answer
 }
 
-// ask says an open question with its options.
+// addQuestion adds the open question and its options.
 func (n *Page) ask(v *lessons.PlayerView) {
 	q := v.Question
 	if q == nil {
@@ -112,7 +112,7 @@ func (n *Page) ask(v *lessons.PlayerView) {
 	}
 }
 
-// act says what there is to do, and what helps.
+// addTask adds the task, its choices and the hints.
 func (n *Page) act(v *lessons.PlayerView) {
 	if v.Waiting {
 		return
@@ -140,7 +140,7 @@ func (n *Page) act(v *lessons.PlayerView) {
 	}
 }
 
-// met says how the step went, and why.
+// addResult adds the feedback and explanation of a completed step.
 func (n *Page) met(v *lessons.PlayerView) {
 	if v.Kind == lessons.KindDemo {
 		n.say(rankStays, screentext.Strong, v.Explain.In(n.Lang))
@@ -161,14 +161,14 @@ func (n *Page) met(v *lessons.PlayerView) {
 	n.key(rankStays, screentext.Plain, "enter", n.word("lesson-page.go-on"))
 }
 
-// key says what a key does.
+// key adds a key hint, unless viewers have no keyboard.
 func (n *Page) key(rank int, kind screentext.Kind, key, text string) {
 	if !n.Shown {
 		n.mark(rank, kind, key, text)
 	}
 }
 
-// score compares the learner's commands with the fewest that are known.
+// score compares the learner's number of commands with the best known solution.
 func (n *Page) score(v *lessons.PlayerView) string {
 	if v.Used <= v.Par {
 		return n.word("lesson-page.moves-fewest", "used", v.Used)
@@ -176,7 +176,8 @@ func (n *Page) score(v *lessons.PlayerView) string {
 	return n.word("lesson-page.moves-again", "used", v.Used, "par", v.Par)
 }
 
-// feedback says whether the answer was right, and why. What is right does not depend on what else the learner did.
+// feedback adds whether the answer was correct, and why. The correct answer does not depend on the learner's other
+// actions.
 func (n *Page) feedback(q *lessons.QuestionView) {
 	t, lang, f := n.Theme, n.Lang, q.Feedback
 	mark, kind := string(t.Glyph.Yes), screentext.Good
@@ -203,7 +204,7 @@ func (n *Page) sentence(answer, reason string) string {
 	return answer + n.word("lesson-page.behind-word") + reason
 }
 
-// end says what the lesson was good for, and what comes next.
+// end adds the lesson's summary and the keys to continue.
 func (n *Page) end(v *lessons.PlayerView) {
 	n.say(rankStays, screentext.Plain, v.End.In(n.Lang))
 	if n.Next != "" {
@@ -215,7 +216,7 @@ func (n *Page) end(v *lessons.PlayerView) {
 	}
 }
 
-// Failure says why the step cannot succeed from here, and how to go on.
+// Failure returns a message that explains why the step can no longer succeed and how to retry.
 func Failure(f *lessons.Failure, m Style) string {
 	return f.Text.In(m.Lang) + m.word("lesson-page.undo-replay")
 }

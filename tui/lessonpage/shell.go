@@ -6,13 +6,13 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// Shell is what a lesson with ports wants typed now.
+// Shell is the etcdctl command that a lesson expects next.
 type Shell struct {
-	Line  string // "": nothing
-	Ports bool   // it may be typed in another terminal
+	Line  string // empty if there is none
+	Ports bool   // whether it can be typed in another terminal
 }
 
-// where says where the line is typed.
+// where returns the instruction for where to type the command.
 func (m Style) where() string {
 	if m.Shell.Ports {
 		return m.word("lesson-page.type-there")
@@ -20,11 +20,11 @@ func (m Style) where() string {
 	return m.word("lesson-page.type-here")
 }
 
-// ShellRows is the room that DrawShell takes.
+// ShellRows is the number of rows that DrawShell uses.
 const ShellRows = 2
 
-// DrawShell draws the line in the last rows of r, and returns the room above. It has a row to itself, so that it is
-// whole and can be copied. The row below it is the one that the prompt covers.
+// DrawShell draws the command at the bottom of r and returns the space above. The command has its own row so that it
+// can be copied, and an open prompt covers only the row below it.
 func DrawShell(f *frame.Frame, r frame.Rect, m Style) frame.Rect {
 	rest, rows := r.SplitBottom(ShellRows)
 	if m.Shell.Line == "" {
@@ -38,7 +38,7 @@ func DrawShell(f *frame.Frame, r frame.Rect, m Style) frame.Rect {
 	return rest
 }
 
-// shell says what DrawShell has no room for, or all of it where the page stands beside the picture.
+// shell adds the note on installing etcdctl or, if the page is rendered outside the frame, the command itself.
 func (n *Page) shell(v *lessons.PlayerView) {
 	switch {
 	case n.Shell.Line == "":

@@ -10,22 +10,22 @@ import (
 )
 
 // Share returns a link that opens the share code on the given site, or the equivalent shell command if site is empty.
-func To(page, code string) string {
-	if page == "" {
+func Share(site, code string) string {
+	if site == "" {
 		return "etcdscope open " + code
 	}
-	return page + "#" + code
+	return site + "#" + code
 }
 
 // maxURLLen is the maximum length of a site URL in bytes.
-const longest = 500
+const maxURLLen = 500
 
 // SiteURL extracts the base URL of the site from text, which may be its home page or a whole share link. The result is
 // printable ASCII and contains no credentials. SiteURL returns a *errdefs.CommandError if text is not an HTTP or HTTPS
 // URL or is too long.
-func Page(text string) (string, error) {
+func SiteURL(text string) (string, error) {
 	u, err := url.Parse(strings.TrimSpace(text))
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || len(text) > longest {
+	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || len(text) > maxURLLen {
 		return "", &errdefs.CommandError{Reason: errdefs.NoSiteURL}
 	}
 	path := strings.TrimSuffix(strings.TrimSuffix(u.Path, "index.html"), "/")

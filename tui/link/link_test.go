@@ -2,7 +2,7 @@ package link
 
 import "testing"
 
-func TestPage(t *testing.T) {
+func TestSiteURL(t *testing.T) {
 	for text, want := range map[string]string{
 		"https://example.org":                          "https://example.org/",
 		"https://example.org/etcd":                     "https://example.org/etcd/",
@@ -16,7 +16,7 @@ func TestPage(t *testing.T) {
 		"example.org":                                  "",
 		"https://":                                     "",
 	} {
-		if got, err := Page(text); got != want || (err != nil) != (want == "") {
+		if got, err := SiteURL(text); got != want || (err != nil) != (want == "") {
 			t.Errorf("%q is %q (%v), want %q", text, got, err, want)
 		}
 	}

@@ -74,7 +74,7 @@ func (t *tour) lang() i18n.Lang {
 
 func (t *tour) step() *step { return &steps[t.current] }
 
-func (t *tour) markSeen() { t.app.SaveSetting(func(s *settings.Settings) { s.Seen = true }) }
+func (t *tour) markSeen() { t.app.SaveSetting(func(s *settings.Settings) { s.OnboardingSeen = true }) }
 
 // exit switches to free play with the same cluster.
 func (t *tour) exit() {

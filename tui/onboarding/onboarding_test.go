@@ -18,7 +18,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// begin shows the onboarding without a terminal: a test presses its keys and lets its time pass.
+// begin starts the onboarding without a terminal.
 func begin(t testing.TB, o tui.Options) *tui.App {
 	t.Helper()
 	dark, err := theme.Named("dark")
@@ -40,7 +40,7 @@ func begin(t testing.TB, o tui.Options) *tui.App {
 	return m
 }
 
-// play lets time pass until the picture stands, for a minute at most, and lists the sentences with the keys below them.
+// play advances time until the screen is idle, for at most a minute, and returns each sentence with its key bar.
 func play(m *tui.App) string {
 	var b strings.Builder
 	last := ""
@@ -58,8 +58,7 @@ func play(m *tui.App) string {
 	return b.String()
 }
 
-// TestOnboarding plays it by keys: `begin [LANGUAGE]`, `press KEY...`. What is said comes back, until the
-// picture stands or a minute is over.
+// TestOnboarding runs the commands "begin LANGUAGE" and "press KEY...". Each prints the result of play.
 func TestOnboarding(t *testing.T) {
 	var m *tui.App
 	datadriven.RunTest(t, "testdata/onboarding", func(t *testing.T, d *datadriven.TestData) string {
@@ -76,7 +75,7 @@ func TestOnboarding(t *testing.T) {
 	})
 }
 
-// TestQuitIsAsked holds that the question before the end hears its answer.
+// TestQuitIsConfirmed checks that the quit confirmation receives its keys during the onboarding.
 func TestQuitIsAsked(t *testing.T) {
 	m := begin(t, tui.Options{Lang: i18n.English})
 	m.Key("x")
@@ -89,8 +88,7 @@ func TestQuitIsAsked(t *testing.T) {
 	}
 }
 
-// TestAnyKey presses whatever comes to mind, on a terminal that has nothing but ASCII. Every picture has no other sign,
-// and esc leads to free play.
+// TestAnyKey presses random keys in ASCII mode. Every frame must be ASCII, and esc must lead to free play.
 func TestAnyKey(t *testing.T) {
 	keys := strings.Fields("x 1 2 3 4 5 w P c 0 N n enter enter enter space esc L q y z g ? : tab up")
 	effort.QuickChecks(t, 8)
@@ -116,12 +114,11 @@ func TestAnyKey(t *testing.T) {
 	})
 }
 
-// TestWhenever holds that the onboarding tells its story whenever its keys are pressed: the leaders come in turn, and two
-// of them lead when the network is healed.
+// TestKeyTimingDoesNotMatter checks that the onboarding reaches its end regardless of when the first key is pressed.
 func TestWhenever(t *testing.T) {
 	for wait := 0; wait < 12; wait += effort.Pick(7, 1, 1) {
 		m := begin(t, tui.Options{Lang: i18n.English})
-		for range wait * 7 { // while the first leader leads
+		for range wait * 7 { // while the first leader is up
 			m.Advance(time.Second / 30)
 		}
 		for _, key := range strings.Fields("x 2 w P c 0") {

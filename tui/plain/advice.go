@@ -12,15 +12,15 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// advice is what a newcomer can type next. It is given a few times and not for ever.
+// advice is a suggestion of what to type next. It is shown a limited number of times.
 type advice struct {
 	times int
-	alone bool // where it fits, nothing else is worth a try
+	alone bool // whether it suppresses later advice even when used up
 	fits  func(g *explain.Connectivity, v *state.View) bool
-	key   string // of its words in the book; {who} are the members that are down
+	key   string // message key; {who} is the list of members that are down
 }
 
-// advices are looked at in this order; the first that fits is given.
+// advices is checked in order, and the first that applies is shown.
 var advices = []advice{
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return v.At == 0 }, "advice.time-stands-still"},
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return frozen(v) }, "advice.mend"},
@@ -40,27 +40,27 @@ var advices = []advice{
 	{1, false, func(g *explain.Connectivity, _ *state.View) bool { return g.Groups == 1 }, "advice.help"},
 }
 
-// frozen says whether a member stands still that is not down.
+// anyPaused reports whether a running member is paused.
 func frozen(v *state.View) bool {
 	return slices.ContainsFunc(v.Members, func(m *state.MemberView) bool { return m.Up && m.Paused })
 }
 
-// restoring says whether a member is being restored: it starts by itself.
+// restoring reports whether a member is being restored, after which it restarts automatically.
 func restoring(v *state.View) bool {
 	return slices.ContainsFunc(v.Members, func(m *state.MemberView) bool { return m.DownReason == state.DownRestoring })
 }
 
-// waits says whether a client waits for the answer to a write or a read.
+// anyPending reports whether a client is waiting for the response to a read or write.
 func waits(v *state.View) bool {
 	return slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
 		return o.State == api.OpPending && (o.IsGet() || !explain.ValueOf(o).IsZero())
 	})
 }
 
-// plainWord is a key that can be typed as it is said.
+// plainWord matches keys that can be typed without quoting.
 var plainWord = regexp.MustCompile(`^\w{1,12}$`)
 
-// findOut says, after a write without an answer, what tells whether it is done.
+// suggestRead suggests a read to learn the outcome of a write that timed out, and reports whether it did.
 func (t *talk) findOut() bool {
 	m := &t.topic.moment
 	if m.Kind != explain.WriteTimedOut || !t.spoke || t.unsure == 2 || !plainWord.MatchString(m.Value.Key) {
@@ -71,7 +71,7 @@ func (t *talk) findOut() bool {
 	return true
 }
 
-// advise says what to type next, where a newcomer would be lost. Lessons say that themselves.
+// advise suggests what to type next. Lessons give their own instructions.
 func (t *talk) advise() {
 	if t.lesson != nil || t.detail < event.LevelSummary || t.sent {
 		return

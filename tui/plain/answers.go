@@ -15,14 +15,14 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// noteAsked remembers what the command before asked of the cluster, if it asked.
+// trackRequests records the operations that the latest command started, if any.
 func (t *talk) noteAsked() {
 	if a := t.screen.Track(t.s.Event(t.s.Pos())); a != (api.OpRange{}) {
 		t.asked = append(t.asked, a)
 	}
 }
 
-// shell lets time pass until etcdctl would have ended, and prints what it prints.
+// shell advances time until etcdctl would have exited, and prints its output.
 func (t *talk) shell() error {
 	var err error
 	for t.screen.Blocking(t.s.View()) && err == nil {
@@ -35,8 +35,8 @@ func (t *talk) shell() error {
 	return err
 }
 
-// answers says what the cluster answered, once all members that were asked have: as the table that etcdctl would print,
-// or in a sentence where the story has not said it.
+// printResponses prints the result of each request whose operations have all completed, either as etcdctl's table or,
+// if the narration has not covered it, as a sentence.
 func (t *talk) answers() {
 	waiting := t.asked[:0]
 	for _, a := range t.asked {
@@ -59,7 +59,7 @@ func (t *talk) answers() {
 	t.asked = waiting
 }
 
-// told says whether the story tells how an operation ends, and all that it brought.
+// narrated reports whether the narration fully covers the result of o.
 func told(o *api.Op) bool {
 	switch does := o.KVOp(); {
 	case does.Put != nil || does.Delete != nil:
@@ -76,8 +76,8 @@ func told(o *api.Op) bool {
 	return o.Contender != nil
 }
 
-// toldTxn is told for a transaction: the story has its writes, or that a condition does not hold, but nothing that is
-// read or done instead.
+// narratedTxn is narrated for a transaction. The narration covers its writes or its failed comparison, but not its
+// reads or its else branch.
 func toldTxn(o *api.Op) bool {
 	switch t := o.Txn; {
 	case t == nil:
@@ -90,7 +90,7 @@ func toldTxn(o *api.Op) bool {
 	}
 }
 
-// reply says how an operation ended.
+// reply prints the outcome of o.
 func (t *talk) reply(o *api.Op) {
 	client := t.names().Client(t.lang(), o.Client())
 	switch {

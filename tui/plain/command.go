@@ -17,14 +17,14 @@ import (
 	"etcdscope/tui/twin"
 )
 
-// command carries out one line of the command language, tells what came of it, and what to type next.
+// command executes a line of the command language, prints the result and suggests what to type next.
 func (t *talk) command(line string) {
-	if t.obey(line) && t.live() == nil { // the advice is about making time pass
+	if t.obey(line) && t.live() == nil { // advice is about advancing time, which a served session does itself
 		t.advise()
 	}
 }
 
-// obey is command without the advice. It says whether there is room for that.
+// execute is command without the advice. It reports whether advice is appropriate.
 func (t *talk) obey(line string) bool {
 	call, err := twin.Parse(t.twin, t.s, line)
 	if err != nil || call == nil {
@@ -76,10 +76,11 @@ func (t *talk) obey(line string) bool {
 	return true
 }
 
-// quietStops is how many stops without news the words next and prev pass by.
+// quietStops is the maximum number of uneventful stops that next and prev skip.
 const quietStops = 12
 
-// quiet says whether a move has brought nothing that was not said before. In a lesson every move counts.
+// quiet reports whether the command c led to nothing new, given the previous description was. It is always false in a
+// lesson.
 func (t *talk) quiet(c *command.Call, was string) bool {
 	switch {
 	case t.lesson != nil:
@@ -90,13 +91,13 @@ func (t *talk) quiet(c *command.Call, was string) bool {
 	return c.Action == command.Next && !t.ends
 }
 
-// about is what the present moment is about.
+// describeCurrent describes the situation after the current event.
 func (t *talk) about() string {
 	m := explain.AfterEvent(t.scene())
 	return t.moment(&m)
 }
 
-// carryOut does what a call says, and tells what it led to.
+// runAndReport runs call and narrates its effects.
 func (t *talk) carryOut(call *command.Call) error {
 	before := t.s.Pos()
 	brought, err := t.run(call)
@@ -124,7 +125,7 @@ func (t *talk) carryOut(call *command.Call) error {
 	return err
 }
 
-// run gives a call to the lesson, or to the session.
+// run passes call to the lesson, if there is one, or else to the session.
 func (t *talk) run(call *command.Call) (reply.Result, error) {
 	if t.lesson == nil {
 		return t.s.Run(call)
@@ -138,7 +139,7 @@ func (t *talk) run(call *command.Call) (reply.Result, error) {
 	return brought, err
 }
 
-// brief is what of the session's answer is worth hearing: the new moment is told in words.
+// brief returns the part of a command's result that the narration does not already cover.
 func (t *talk) brief(call *command.Call, brought *reply.Result) string {
 	out := i18n.Result(t.lang(), brought)
 	switch {
@@ -160,7 +161,7 @@ func (t *talk) brief(call *command.Call, brought *reply.Result) string {
 	return out
 }
 
-// goesOn says whether a call leads from the present moment onward, so that what lies between can be told.
+// movesForward reports whether c can advance from the current position, so that the events in between can be narrated.
 func goesOn(c *command.Call) bool {
 	switch c.Action {
 	case command.None, command.Step, command.TickForward, command.Next, command.RunFor, command.RunUntil, command.Goto:
@@ -169,7 +170,7 @@ func goesOn(c *command.Call) bool {
 	return false
 }
 
-// given is the event in which a call did something to the world, if it was about the world.
+// commandEvent returns the event of call, or an empty event if call did not act on the cluster.
 func (t *talk) given(call *command.Call) *event.Event {
 	all := t.s.CommandEvents()
 	if call.Command == nil || len(all) == 0 {
@@ -178,7 +179,8 @@ func (t *talk) given(call *command.Call) *event.Event {
 	return all[len(all)-1]
 }
 
-// present ends a turn that brought no news: it says what the command did, how things stand, or that nothing is new.
+// reportQuiet responds to a command that produced no narration. It prints the command's effect, the current state, or
+// that nothing has changed.
 func (t *talk) present(call *command.Call) {
 	sc, e, changes := t.scene(), t.s.Event(t.s.Pos()), t.given(call).Changes
 	m := t.reader.Steady(sc)
@@ -190,7 +192,7 @@ func (t *talk) present(call *command.Call) {
 			t.say("plain.beginning")
 		}
 		text := t.moment(&m)
-		if m.Kind == explain.UserCommand { // the picture has no room for the whole command
+		if m.Kind == explain.UserCommand { // the banner text abbreviates the command
 			text = i18n.Event(t.lang(), e) + t.pick("word.full-stop")
 		}
 		t.utter(text, &m)
@@ -198,7 +200,7 @@ func (t *talk) present(call *command.Call) {
 		t.rule(changes[0].Rule)
 	case call.Command != nil && e.Op != 0:
 		if m = explain.AfterEvent(sc); m.Kind != explain.WriteRequested {
-			if t.sent = t.lesson == nil; t.sent { // in a lesson time runs by itself
+			if t.sent = t.lesson == nil; t.sent { // lessons advance time automatically
 				t.say("plain.request-sent-next")
 			} else {
 				t.say("plain.request-sent")
@@ -219,7 +221,7 @@ func (t *talk) present(call *command.Call) {
 	}
 }
 
-// rule says whether a rule is in force, and what it wants.
+// rule prints whether a rule is enabled and what it requires.
 func (t *talk) rule(name string) {
 	is := t.pick("plain.on")
 	if !t.s.View().Config.On(name) {
@@ -228,7 +230,7 @@ func (t *talk) rule(name string) {
 	t.say("plain.rule-says", "name", name, "is", is, "says", i18n.Rule(t.lang(), name))
 }
 
-// suggestWord lets a refusal of an unknown command name a word of the text mode, when no command is near.
+// suggestWord adds a built-in as the suggestion to an unknown-command error that has none.
 func suggestWord(line string, err error) error {
 	var wrong *errdefs.CommandError
 	first, _, _ := strings.Cut(strings.TrimSpace(line), " ")
@@ -242,7 +244,7 @@ func suggestWord(line string, err error) error {
 	return err
 }
 
-// setDetail shows or changes how much is told, and how far step goes.
+// setDetail prints or changes the level of detail, which also determines how far step goes.
 func (t *talk) setDetail(level string) {
 	for l := event.LevelBytes; l <= event.LevelSummary; l++ {
 		if l.String() == level {

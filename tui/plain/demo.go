@@ -6,7 +6,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// Answer is a demo as text, to paste where its question was asked.
+// DemoText returns a demo as text that can be pasted as the answer to its question.
 func Answer(l i18n.Lang, d *lessons.Lesson) string {
 	var story []string
 	for _, t := range d.Narration() {

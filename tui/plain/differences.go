@@ -5,10 +5,10 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// mostRules is how many of the rules that are off are worth hearing at once.
+// maxListedRules is the maximum number of disabled rules that are listed.
 const mostRules = 2
 
-// differs says by what the run may end otherwise than in etcd, once that changes.
+// reportDeviation prints how the configuration deviates from etcd, if that has changed.
 func (t *talk) differs() {
 	now := i18n.Deviation(t.lang(), explain.DeviationFromEtcd(t.s.View()), mostRules)
 	if now != t.unlike && now != "" {

@@ -1,9 +1,8 @@
-// Package plain is etcdscope without a screen: lines in, sentences out.
+// Package plain implements the line-oriented interface (--plain) for screen readers, pipes, transcripts and dumb
+// terminals.
 //
-// It is what screen readers, pipes, transcripts and dumb terminals get. It tells the story that the stage shows: each
-// moment is chosen by lessons/explain, worded by lessons/i18n, and said once, when it becomes true. Every command of
-// cluster/command works, and every key of the screen has a word that can be typed. It never writes an escape code or a
-// sign that cannot be heard, never reads a wall clock and never redraws: what was said stays said.
-//
-// Start reading at Run, then story.go.
+// [Run] reads commands and narrates what happens. Package explain classifies each situation, package i18n turns it into
+// a sentence, and each is printed once, when it arises. All commands of package command are available, and built-ins
+// replace the keys of the full-screen interface. The output contains no escape sequences or symbols that cannot be
+// spoken, does not depend on the wall clock, and is never redrawn.
 package plain

@@ -8,7 +8,7 @@ import (
 	"etcdscope/lessons/i18n/glossary"
 )
 
-// glossary says what a word of the field means, or what all of them do. It needs no cluster.
+// glossary prints the definition of a term, or of all terms. It does not need a cluster.
 func (t *talk) glossary(word string) bool {
 	text, err := glossary.Explain(t.lang(), word)
 	var unknown *errdefs.CommandError

@@ -13,12 +13,12 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// heard finds what cannot be heard: all but letters, digits and ordinary punctuation. English is ASCII, too, as a dumb
-// terminal has nothing else.
+// checkSpeakable reports characters other than letters, digits and ordinary punctuation. English output must also be
+// ASCII, for dumb terminals.
 func heard(t *testing.T, lang i18n.Lang, text string) {
 	t.Helper()
 	for line := range strings.Lines(text) {
-		if strings.HasPrefix(line, `{"header":`) { // the learner has asked etcdctl for JSON
+		if strings.HasPrefix(line, `{"header":`) { // the user asked etcdctl for JSON
 			continue
 		}
 		for _, r := range line {
@@ -31,7 +31,7 @@ func heard(t *testing.T, lang i18n.Lang, text string) {
 	}
 }
 
-// TestEverythingCanBeHeard listens to all words, to every lesson, and to a cluster to which everything happens.
+// TestAllOutputIsSpeakable checks the output of all built-ins, commands and lessons.
 func TestEverythingCanBeHeard(t *testing.T) {
 	for _, lang := range i18n.Langs() {
 		o := Options{Lang: lang, Config: config.Config{Seed: 7, Nodes: 5}}

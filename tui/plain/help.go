@@ -9,7 +9,7 @@ import (
 	"etcdscope/lessons/i18n/manual"
 )
 
-// help explains a word, or lists those that a newcomer needs, or all.
+// help prints the help for one name, for all names, or, without an argument, the basics.
 func (t *talk) help(name string) bool {
 	for _, w := range words() {
 		if w.name == name {
@@ -27,14 +27,14 @@ func (t *talk) help(name string) bool {
 	case name != "":
 		t.explain(name)
 	default:
-		for _, name := range i18n.Keys("plain-first.*") { // what a newcomer needs, in that order
+		for _, name := range i18n.Keys("plain-first.*") { // in catalog order
 			t.say("plain-first." + name)
 		}
 	}
 	return true
 }
 
-// listWords says what can be typed now, one line each.
+// listBuiltins lists the built-ins and commands that are currently available, one per line.
 func (t *talk) listWords() {
 	for _, w := range words() {
 		if (!w.lesson || t.lesson != nil) && (!w.play || t.s != nil) {
@@ -46,7 +46,7 @@ func (t *talk) listWords() {
 	}
 }
 
-// explain is the help of commands of the language.
+// explain prints the manual entry for a command.
 func (t *talk) explain(name string) {
 	if _, err := command.Parse("help "+name, config.MaxNodes, 0); err != nil {
 		t.complain(err)

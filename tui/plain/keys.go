@@ -11,7 +11,7 @@ import (
 	"etcdscope/raft"
 )
 
-// keys has the words to type by the keys of the screen that do the same, for hands that know those.
+// keys maps the keys of the full-screen interface to the equivalent commands.
 var keys = typedKeys()
 
 func typedKeys() map[string]string {
@@ -24,8 +24,8 @@ func typedKeys() map[string]string {
 	return keys
 }
 
-// key carries out a word that stands alone and means a whole command, about the selected member or the leader. It says
-// whether the line was such a word.
+// shortcut executes a bare command name, filling in default arguments such as the selected member or the leader. It
+// reports whether line was a shortcut.
 func (t *talk) key(line string) bool {
 	switch line {
 	case "crash", "campaign", "pause":
@@ -35,7 +35,7 @@ func (t *talk) key(line string) bool {
 			t.toOne(line)
 			break
 		}
-		// a member that forgets a write gets it back from the others, so all lose power
+		// One member would recover a lost write from the others, so power off all of them.
 		t.command("poweroff " + strings.Join(i18n.MemberNames(explain.PoweredOn(t.s.View())), " "))
 	case "restart":
 		t.restart()
@@ -59,7 +59,7 @@ func (t *talk) key(line string) bool {
 	return true
 }
 
-// toOne gives a command for one member.
+// onTarget runs a command with the target member as its argument.
 func (t *talk) toOne(line string) {
 	if id := t.target(); id == raft.None {
 		t.fail("plain.nobody-leads", "line", line)
@@ -68,7 +68,7 @@ func (t *talk) toOne(line string) {
 	}
 }
 
-// target is the member that a word alone means: the selected one, or the leader; raft.None without a leader.
+// target returns the selected member, or else the leader, or raft.None.
 func (t *talk) target() raft.ID {
 	if t.selected != raft.None {
 		return t.selected
@@ -76,7 +76,7 @@ func (t *talk) target() raft.ID {
 	return raft.ID(t.s.View().LeaderID())
 }
 
-// choose selects a member; the same one again is let go.
+// choose selects a member.
 func (t *talk) choose(id raft.ID) {
 	switch {
 	case id == raft.None || int(id) > len(t.s.View().Members):
@@ -100,7 +100,7 @@ func (t *talk) restart() {
 	t.say("plain.nobody-down")
 }
 
-// mend puts everything right: the network, and who is down.
+// repair resumes paused members, heals the network and restarts the members that are down.
 func (t *talk) mend() {
 	var paused []string
 	for _, m := range t.s.View().Members {
@@ -119,7 +119,7 @@ func (t *talk) mend() {
 	t.restart()
 }
 
-// down lists who is down and can come back.
+// down returns the members that are down and can be restarted.
 func down(v *state.View) (ids []raft.ID) {
 	for _, m := range v.Members {
 		if v.AwaitsRestart(m) {
@@ -129,7 +129,7 @@ func down(v *state.View) (ids []raft.ID) {
 	return ids
 }
 
-// cut cuts the leader off, with a minority.
+// partition isolates the leader in a minority.
 func (t *talk) cut() {
 	g := explain.ConnectivityOf(t.s.View())
 	if len(g.View.Members) < 2 {

@@ -10,7 +10,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// openLesson begins the lesson that a line names, or the next one; "lesson list" lists them.
+// openLesson starts the lesson with the given ID, or the next lesson if id is empty. The ID "list" lists the lessons.
 func (t *talk) openLesson(id string) {
 	if id == "list" {
 		t.listLessons()
@@ -28,7 +28,7 @@ func (t *talk) openLesson(id string) {
 	t.startLesson(l, "")
 }
 
-// nextLesson is the first one that is not done, or the first.
+// nextLesson returns the first unfinished lesson, or the first lesson if all are finished.
 func (t *talk) nextLesson() *lessons.Lesson {
 	course := lessons.Course()
 	for _, chapter := range course {
@@ -56,7 +56,7 @@ func (t *talk) startLesson(l *lessons.Lesson, step string) {
 	t.enterStep()
 }
 
-// enterStep tells a step that was just entered.
+// enterStep presents a step that has just started.
 func (t *talk) enterStep() {
 	t.attach(t.lesson.Session(), false)
 	t.met = false
@@ -65,7 +65,7 @@ func (t *talk) enterStep() {
 	t.tell()
 }
 
-// watchFilm tells what the lesson itself has let happen.
+// narratePlayback narrates the events that the lesson's script has run.
 func (t *talk) watchFilm() {
 	from, ok := t.lesson.TakePlayback()
 	switch {
@@ -76,7 +76,7 @@ func (t *talk) watchFilm() {
 	}
 }
 
-// tell reads the present step out.
+// printStep prints the current step.
 func (t *talk) tell() {
 	v := t.lesson.View()
 	switch {
@@ -102,7 +102,7 @@ func (t *talk) tell() {
 	}
 }
 
-// task says what there is to do.
+// task prints the step's task and choices.
 func (t *talk) task(v *lessons.PlayerView) {
 	if v.Waiting || v.Met {
 		return
@@ -117,15 +117,15 @@ func (t *talk) task(v *lessons.PlayerView) {
 	}
 }
 
-// shellLine says what a lesson with ports wants typed: here it has none.
+// shellLine prints the etcdctl command that the lesson expects. In this mode it is typed at the prompt.
 func (t *talk) shellLine(v *lessons.PlayerView) {
 	if v.ShellLine != "" {
 		t.say("plain.type-line", "command", v.ShellLine)
 	}
 }
 
-// notePrinted remembers a line for etcdctl before the lesson lets time run on. A table that a lesson asks for comes
-// without its rules, which cannot be heard.
+// notePrinted tracks an etcdctl command before the lesson advances time. Table output is printed without borders, which
+// cannot be spoken.
 func (t *talk) notePrinted() {
 	if e := t.s.Event(t.s.Pos()); e.StartedOps() != (api.OpRange{}) && e.Request().Caller.WriteOut == "table" {
 		t.asked = append(t.asked, e.StartedOps())
@@ -134,7 +134,7 @@ func (t *talk) notePrinted() {
 	}
 }
 
-// afterRequest says how a lesson with ports goes on.
+// afterRequest prints new hints and the next etcdctl command of a lesson that uses them.
 func (t *talk) afterRequest() {
 	if t.lesson == nil {
 		return
@@ -145,14 +145,14 @@ func (t *talk) afterRequest() {
 	}
 }
 
-// paragraph prints a text without its marks for what is typed.
+// paragraph prints text after the prefix lead, without code markup.
 func (t *talk) paragraph(lead string, text i18n.String) {
 	if !text.Empty() {
 		t.print(lead + i18n.Aloud(text.In(t.opt.Lang)))
 	}
 }
 
-// question reads a question out that is not yet answered, or the feedback once it is known.
+// question prints the open question, or the feedback once it is available.
 func (t *talk) question(v *lessons.PlayerView) {
 	q := v.Question
 	switch {
@@ -185,12 +185,12 @@ func (t *talk) feedback(f *lessons.Feedback) {
 	t.remark(t.pick("plain.it-was", "was", was), f.ExpectedReason)
 }
 
-// remark prints a sentence and what explains it, if anything does.
+// remark prints a sentence followed by its explanation, if any.
 func (t *talk) remark(sentence string, text i18n.String) {
 	t.print(strings.TrimSpace(sentence + t.lang().Space() + i18n.Aloud(text.In(t.opt.Lang))))
 }
 
-// lessonLine answers the lines that mean something else in a lesson than elsewhere, and says whether it was one.
+// lessonLine handles the inputs that have a special meaning in a lesson, and reports whether line was one.
 func (t *talk) lessonLine(line string) bool {
 	v := t.lesson.View()
 	open := v.Waiting && !v.AwaitsText() || len(v.Choices) > 0 && !v.Met
@@ -221,7 +221,7 @@ func (t *talk) mayContinue() bool {
 	return t.lesson.View().Met
 }
 
-// next goes on, or says what is missing.
+// next advances to the next step, or prints what is still missing.
 func (t *talk) next(string) {
 	moved, err := t.lesson.Next()
 	t.record()
@@ -252,15 +252,15 @@ func (t *talk) answer(text string) {
 	t.afterMove()
 }
 
-// pickAction does one of the things that the step offers, and lets time run until something comes of it.
+// pickAction performs one of the step's choices and advances time until it has an outcome.
 func (t *talk) pickAction(letter string) {
 	before, at, known := t.s.Pos(), t.s.Now(), t.lesson.View().Hints
 	last := t.s.Event(before)
 	err := t.lesson.Choose(letter)
-	if t.s.Event(before) != last { // it began again behind the film: what was tried before never happened
+	if t.s.Event(before) != last { // the step was reset, discarding the earlier attempt
 		before, known = t.lesson.View().Since, nil
 	}
-	if err == nil && t.s.Now() == at { // the choice itself lets no time pass
+	if err == nil && t.s.Now() == at { // the choice did not advance time
 		err = t.outcome()
 	}
 	t.narrate(before)
@@ -273,7 +273,7 @@ func (t *talk) pickAction(letter string) {
 	}
 }
 
-// brings says the hints that a move has brought up.
+// printNewHints prints the hints that are not in known.
 func (t *talk) brings(v *lessons.PlayerView, known []i18n.String) {
 	for _, h := range v.Hints {
 		if !slices.Contains(known, h) {
@@ -282,7 +282,7 @@ func (t *talk) brings(v *lessons.PlayerView, known []i18n.String) {
 	}
 }
 
-// outcome lets time run after an action, until the step is done or nothing more can come of it.
+// outcome advances time after an action until the step is complete or a request timeout has passed.
 func (t *talk) outcome() error {
 	if v := t.lesson.View(); v.Met || v.Pause {
 		return nil
@@ -326,7 +326,7 @@ func (t *talk) earlier(string) {
 	}
 }
 
-// afterMove tells what the step thinks of what happened: a failure, or that its goal is reached.
+// afterMove reports whether the step has failed or reached its goal.
 func (t *talk) afterMove() {
 	if t.lesson == nil {
 		return
@@ -346,7 +346,7 @@ func (t *talk) afterMove() {
 	}
 }
 
-// record keeps what the learner has done.
+// record saves the learner's progress.
 func (t *talk) record() {
 	t.opt.Progress.Record(t.lesson, t.opt.Today)
 	if t.opt.SaveProgress != nil {

@@ -5,10 +5,10 @@ import (
 	"etcdscope/tui/serving"
 )
 
-// Live is a session that real programs talk to, so that its time passes by itself. Package cluster/grpcserver says what the
-// methods do.
+// Live is a session that serves external clients and so advances in real time. Package cluster/grpcserver documents the
+// methods.
 type Live interface {
-	// Pass lets time pass for a short while, or until something is typed.
+	// Pass advances time for a short interval or until there is input. It passes non-fatal errors to report.
 	Pass(complain func(error)) (typed bool, err error)
 	Serve() error
 	Connected() bool
@@ -17,7 +17,7 @@ type Live interface {
 	Restored() int64
 }
 
-// live is the session that programs talk to, if the talk is about that.
+// live returns Options.Live if its session is the current one, and otherwise nil.
 func (t *talk) live() Live {
 	if t.s != t.opt.Session {
 		return nil
@@ -25,10 +25,11 @@ func (t *talk) live() Live {
 	return t.opt.Live
 }
 
-// mostTold is how many events of one while are told. More would take longer to tell than to happen.
+// maxNarratedEvents is the most events per interval that are narrated. Narrating more would take longer than running
+// them.
 const mostTold = 1000
 
-// listen tells what programs do, until the user types.
+// listen narrates the activity of external clients until the user types something.
 func (t *talk) listen() error {
 	if t.live() == nil || t.in.Buffered() > 0 {
 		return nil
@@ -60,7 +61,8 @@ func (t *talk) listen() error {
 	return nil
 }
 
-// agreed says whether a call may be carried out. One that changes what programs were told must be given twice.
+// confirmed reports whether call may run. A command that rewrites history that clients have observed must be entered
+// twice.
 func (t *talk) agreed(call *command.Call) bool {
 	l, again := t.live(), t.breaking == call.Text
 	t.breaking = ""
@@ -77,7 +79,7 @@ func (t *talk) agreed(call *command.Call) bool {
 	return true
 }
 
-// tellRestore says it if the members had to be restored.
+// reportRestore prints a notice if the members had to be restored.
 func (t *talk) tellRestore() {
 	l := t.live()
 	if l == nil {

@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// log reads the log of a member out, its newest entries; without one it compares all logs.
+// log prints the latest entries of a member's log. Without a member, it compares all logs.
 func (t *talk) log(of string) {
 	if of == "" && t.selected != raft.None {
 		of = i18n.Member(t.selected)
@@ -39,7 +39,7 @@ func (t *talk) log(of string) {
 	}
 }
 
-// toldWrite says what an entry of a log writes, and how far the member is with it.
+// entry prints what a log entry writes and its state on the member.
 func (t *talk) entry(r *raft.View, e *raft.Entry) {
 	what := i18n.Value(t.lang(), t.reader.Changes(t.s.View(), r, e))
 	if what == "" {

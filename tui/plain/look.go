@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft"
 )
 
-// messages lists what is on its way, so that drop, dup and hold have something to name.
+// messages lists the messages in flight with the IDs that drop, dup and hold take.
 func (t *talk) messages(string) {
 	flights := t.s.View().InFlight
 	if len(flights) == 0 {
@@ -25,7 +25,8 @@ func (t *talk) messages(string) {
 	}
 }
 
-// which is the member that a line names, or the one that keys act on, or n1; nil after a complaint.
+// findMember returns the named member, defaulting to the target or n1. If there is no such member, it prints an error
+// and returns nil.
 func (t *talk) which(name string) *state.MemberView {
 	id := max(t.target(), 1)
 	if name != "" {
@@ -44,7 +45,7 @@ func (t *talk) which(name string) *state.MemberView {
 	return m
 }
 
-// marks lists the named moments.
+// marks lists the session's marks.
 func (t *talk) marks(string) {
 	list := t.s.Marks()
 	if len(list) == 0 {

@@ -18,10 +18,10 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// converse gives lines to a talk and returns what it says.
+// converse runs the REPL with the given input lines and returns its output.
 func converse(t testing.TB, o Options, lines ...string) string {
 	t.Helper()
-	if o.Sessions.Files == nil { // a lesson may tell the learner to save a snapshot
+	if o.Sessions.Files == nil { // a lesson may save a snapshot
 		dir := t.TempDir()
 		o.Sessions.Files = session.NewFiles(dir, dir)
 	}
@@ -33,7 +33,7 @@ func converse(t testing.TB, o Options, lines ...string) string {
 	return out.String()
 }
 
-// talked is a conversation as it stands on a terminal: what is typed stands behind the prompt.
+// transcript runs the REPL and returns its output with the input echoed after each prompt, as on a terminal.
 func talked(t testing.TB, o Options, input string) string {
 	t.Helper()
 	o.Sessions.Dir, o.Prompt = t.TempDir(), true
@@ -44,7 +44,7 @@ func talked(t testing.TB, o Options, input string) string {
 	return out.String()
 }
 
-// typist types one line after the other, when it is asked for one.
+// typist is an io.Reader that returns one line per call and echoes it.
 type typist struct {
 	lines []string
 	out   io.Writer
@@ -61,8 +61,8 @@ func (p *typist) Read(into []byte) (int, error) {
 	return p.out.Write(into[:n])
 }
 
-// TestTalks holds whole conversations: "talk" with the lines that are typed, and what is said to them. Lines above
-// three dashes stand in the file with which the talk begins.
+// TestTalks checks whole transcripts. The input of "talk" is typed at the prompt. Lines above "---" run in the session
+// before the REPL starts.
 func TestTalks(t *testing.T) {
 	datadriven.Walk(t, "testdata/talks", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
@@ -93,7 +93,7 @@ func TestTalks(t *testing.T) {
 	})
 }
 
-// TestTheLeaderIsHeardSoon counts the lines from the start to the first leader, typed ones included.
+// TestLeaderIsAnnouncedEarly limits the number of lines, including input, before the first leader is announced.
 func TestTheLeaderIsHeardSoon(t *testing.T) {
 	for seed := range effort.Pick[uint64](3, 20, 20) {
 		s, err := session.New(config.Config{Seed: seed, Nodes: 5}, session.Options{Dir: t.TempDir()})
@@ -111,7 +111,7 @@ func TestTheLeaderIsHeardSoon(t *testing.T) {
 	}
 }
 
-// TestEveryLessonCanBeTyped plays each lesson of the course with its own solution, through lines alone.
+// TestEveryLessonCanBeTyped completes each lesson by typing its solution.
 func TestEveryLessonCanBeTyped(t *testing.T) {
 	for _, chapter := range lessons.Course() {
 		for _, l := range effort.Sample(chapter.Lessons, 9) {
@@ -131,7 +131,7 @@ func TestEveryLessonCanBeTyped(t *testing.T) {
 	}
 }
 
-// typed returns the lines of a learner who knows every answer of a lesson.
+// typed returns the input that solves a lesson.
 func typed(l *lessons.Lesson) []string {
 	var lines []string
 	for i := range l.Steps {
@@ -140,7 +140,7 @@ func typed(l *lessons.Lesson) []string {
 			lines = append(lines, answerTo(step.Question))
 		}
 		for _, c := range step.Solution {
-			if !step.WatchOnly() && !strings.HasPrefix(c.Text, "run until") { // time runs on by itself
+			if !step.WatchOnly() && !strings.HasPrefix(c.Text, "run until") { // time advances automatically
 				lines = append(lines, strings.TrimPrefix(c.Text, "pick "))
 			}
 		}
@@ -158,7 +158,7 @@ func answerTo(q *lessons.Question) string {
 	return "answer " + q.Answer[i18n.English]
 }
 
-// TestCurtainsCannotBeHeard keeps what would answer a question hidden from who asks for it by name, too.
+// TestCurtainsHideViews checks that a view that would reveal an answer cannot be requested by name.
 func TestCurtainsCannotBeHeard(t *testing.T) {
 	l, _ := lessons.Find("election")
 	covered := *l
@@ -171,7 +171,7 @@ func TestCurtainsCannotBeHeard(t *testing.T) {
 	}
 }
 
-// TestHelpNamesEverything holds the promise that what can be typed is listed.
+// TestHelpNamesEverything checks that the help lists every built-in and command.
 func TestHelpNamesEverything(t *testing.T) {
 	l, _ := lessons.Find("election")
 	text := converse(t, Options{Lesson: l}, "help all")
@@ -187,7 +187,7 @@ func TestHelpNamesEverything(t *testing.T) {
 	}
 }
 
-// TestSessionOfTheCallerStaysOpen gives a session away and wants it back.
+// TestSessionOfTheCallerStaysOpen checks that Run does not close Options.Session.
 func TestSessionOfTheCallerStaysOpen(t *testing.T) {
 	s, err := session.New(config.Config{Seed: 7, Nodes: 3}, session.Options{Dir: t.TempDir()})
 	if err != nil {
@@ -200,7 +200,7 @@ func TestSessionOfTheCallerStaysOpen(t *testing.T) {
 	}
 }
 
-// TestAnyLinesDoNoHarm types random words and bytes: nothing panics, no escape code comes out.
+// TestAnyLinesDoNoHarm checks that random input causes no panic and no control characters in the output.
 func TestAnyLinesDoNoHarm(t *testing.T) {
 	pieces := []string{
 		"play", "lesson election", "lesson", "menu", "run 200ms", "step", "back", "undo", "put x \x1b[2J",
@@ -229,7 +229,7 @@ func TestAnyLinesDoNoHarm(t *testing.T) {
 	})
 }
 
-// TestBrokenPipesAreErrors reads and writes where that fails.
+// TestBrokenPipesAreErrors checks that Run returns read and write errors.
 func TestBrokenPipesAreErrors(t *testing.T) {
 	if err := Run(Options{}, failing{}, io.Discard); err == nil {
 		t.Error("a reader that fails is no error")

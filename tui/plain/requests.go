@@ -7,7 +7,8 @@ import (
 	"etcdscope/lessons/i18n/requesttext"
 )
 
-// Way tells the way of a write, what its answer waited for first, or that of a read.
+// RequestPath describes the path of the read or write that title identifies, including where it spent its time. It
+// returns nil if there is no such request.
 func Way(l i18n.Lang, s *session.Session, title string) []string {
 	o := s.View().FindOp(title)
 	if o == nil {
@@ -23,14 +24,15 @@ func Way(l i18n.Lang, s *session.Session, title string) []string {
 	return append(lines, requesttext.WriteLines(l, trace.Follow(recorded(s), o), len(s.View().Members))...)
 }
 
-// Requests tells of all requests and faults, in the order in which they began.
+// Requests describes all requests and faults in order of their start.
 func Requests(l i18n.Lang, s *session.Session) []string {
 	var c trace.ChartBuilder
 	chart := c.Chart(recorded(s), s.Pos())
 	return requesttext.ChartLines(l, &chart)
 }
 
-// lately says what came of the newest write and the newest read before the talk began, and whether an answer was slow.
+// reportRecent prints the outcomes of the latest write and read in a session that was just opened, and any slow
+// response. It reports whether there was such a request.
 func (t *talk) lately() bool {
 	v := t.s.View()
 	write, read := v.FindOp(""), v.FindOp("get")

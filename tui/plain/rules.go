@@ -5,7 +5,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// rules names rules that are worth a first try, and how to do harm without them.
+// rules suggests rules to disable first, and how to provoke a failure without each.
 func (t *talk) rules() {
 	t.say("plain.rules-begin")
 	for _, r := range i18n.StarterRules {

@@ -23,53 +23,53 @@ import (
 	"etcdscope/tui/twin"
 )
 
-// Options say what a talk is about; the zero value begins at the menu.
+// Options configures Run. The zero value starts at the menu.
 type Options struct {
-	Config       config.Config // of the cluster that the word play makes
+	Config       config.Config // configuration of the cluster that "play" creates
 	Sessions     session.Options
-	Session      *session.Session // begin with this one; the caller closes it
-	Twin         *twin.Twin       // that runs beside Session, or nil; the talk closes it
-	Lesson       *lessons.Lesson  // begin with this lesson
-	Step         string           // at which Lesson begins; "": the first
+	Session      *session.Session // session to start with, or nil; the caller closes it
+	Twin         *twin.Twin       // twin of Session, or nil; Run closes it
+	Lesson       *lessons.Lesson  // lesson to start with, or nil
+	Step         string           // ID of the step at which Lesson starts; empty for the first
 	Lang         i18n.Lang
-	Prompt       bool // a user types: show where
+	Prompt       bool // whether to print a prompt, for interactive use
 	Progress     *lessons.Progress
-	SaveProgress func(*lessons.Progress) error // called when something was learnt; may be nil
-	Today        time.Time                     // questions of a lesson come back some days later
+	SaveProgress func(*lessons.Progress) error // called when progress changes; may be nil
+	Today        time.Time                     // current date, for scheduling review questions
 
-	Live    Live   // lets real programs talk to Session; may be nil
-	Welcome string // says how they reach it
+	Live    Live   // serves Session to external clients; may be nil
+	Welcome string // message that explains how to connect
 }
 
-// talk is one conversation.
+// repl holds the state of one call to Run.
 type talk struct {
 	opt      Options
 	in       *bufio.Reader
 	out      *bufio.Writer
-	s        *session.Session // nil: the menu
-	owned    bool             // s is closed by the talk
-	lesson   *lessons.Player  // nil: free play
-	detail   event.Level      // how much is told
-	selected raft.ID          // None: words alone mean the leader
-	met      bool             // the goal of the step has been announced
-	asked    []api.OpRange    // what has no answer yet
-	screen   etcdctl.Printer  // what was typed as for etcdctl
-	advised  map[int]int      // how often which advice was given
-	unsure   int              // how often it was said how to find out about a write without an answer
-	twin     *twin.Twin       // a run beside s, or nil
-	compared []string         // what was said of both last
-	refused  *control.Command // the newest that the twin refused, once that was told
-	unlike   string           // by what the run differs from etcd, as it was said last
-	breaking string           // the line before, if it would have changed what programs were told
+	s        *session.Session // nil in the menu
+	owned    bool             // whether the repl must close s
+	lesson   *lessons.Player  // nil in free play
+	detail   event.Level      // level of detail of the narration
+	selected raft.ID          // default member for shortcuts; raft.None for the leader
+	met      bool             // whether the step's goal has been announced
+	asked    []api.OpRange    // requests whose results have not been printed
+	screen   etcdctl.Printer  // output of etcdctl commands
+	advised  map[int]int      // number of times each advice was shown
+	unsure   int              // number of times suggestRead printed its advice
+	twin     *twin.Twin       // twin of s, or nil
+	compared []string         // latest printed comparison with the twin
+	refused  *control.Command // latest command reported as rejected by the twin
+	unlike   string           // latest printed deviation from etcd
+	breaking string           // previous command, if it awaits confirmation
 	done     bool
 	narrator
 }
 
-// longestLine is how much of a line is read, in bytes; commands are shorter.
+// maxLineLen is the maximum number of bytes read from a line. Valid commands are shorter.
 const longestLine = 64 << 10
 
-// Run talks until in ends or a line says quit. What cannot be done is said in out and is no error; an error means that
-// reading, writing or closing failed.
+// Run reads commands from in and writes to out until EOF or "quit". Failed commands are reported on out. Run returns an
+// error only if reading, writing or closing fails, or after a panic.
 func Run(o Options, in io.Reader, out io.Writer) (err error) {
 	if o.Progress == nil {
 		o.Progress = &lessons.Progress{}
@@ -86,7 +86,7 @@ func Run(o Options, in io.Reader, out io.Writer) (err error) {
 	return errors.Join(err, t.leave(), t.out.Flush())
 }
 
-// begin opens what the options ask for.
+// begin opens the lesson, session or menu that the options select.
 func (t *talk) begin() {
 	switch {
 	case t.opt.Lesson != nil:
@@ -105,7 +105,7 @@ func (t *talk) begin() {
 	}
 }
 
-// loop reads lines and answers them.
+// loop reads and handles lines.
 func (t *talk) loop() error {
 	for !t.done {
 		if t.opt.Prompt && t.live() == nil {
@@ -126,7 +126,7 @@ func (t *talk) loop() error {
 	return nil
 }
 
-// readLine returns the next line. Of one that is too long the rest is dropped; the language refuses it anyway.
+// readLine returns the next line. It truncates an overlong line, which the parser rejects anyway.
 func (t *talk) readLine() (string, error) {
 	part, more, err := t.in.ReadLine()
 	line := string(part)
@@ -139,7 +139,7 @@ func (t *talk) readLine() (string, error) {
 	return line, err
 }
 
-// line answers one line.
+// line handles one line of input.
 func (t *talk) line(line string) {
 	line = t.narrow(strings.TrimSpace(strings.TrimLeft(strings.TrimSpace(line), ":：")))
 	if strings.HasPrefix(line, "#") {
@@ -164,7 +164,7 @@ func (t *talk) line(line string) {
 	}
 }
 
-// narrow is the line that the user means who types with a Chinese input method.
+// narrow normalizes a line typed with a Chinese input method.
 func (t *talk) narrow(line string) string {
 	nodes, leader := config.MaxNodes, uint64(0)
 	if t.s != nil {
@@ -173,7 +173,7 @@ func (t *talk) narrow(line string) string {
 	if line = fullwidth.Line(line, nodes, leader); typedCommand(line) {
 		return line
 	}
-	return fullwidth.Predicate(line) // a key, an answer or a word of this mode
+	return fullwidth.Predicate(line) // a shortcut, an answer or a built-in
 }
 
 func typedCommand(line string) bool {
@@ -181,9 +181,9 @@ func typedCommand(line string) bool {
 	return command.IsCommandWord(name)
 }
 
-// attach makes a session the one that is talked about.
+// attach makes s the current session.
 func (t *talk) attach(s *session.Session, owned bool) {
-	known := t.s == s && s.Event(s.Pos()) == t.last // a lesson goes on where it was
+	known := t.s == s && s.Event(s.Pos()) == t.last // a lesson continues at the same position
 	t.s, t.owned, t.selected, t.asked, t.screen = s, owned, raft.None, nil, etcdctl.Printer{}
 	if t.detail < event.LevelSummary {
 		s.SetDetail(t.detail)
@@ -193,7 +193,7 @@ func (t *talk) attach(s *session.Session, owned bool) {
 	}
 }
 
-// leave closes what the talk opened.
+// leave closes the twin, lesson and session that the repl owns.
 func (t *talk) leave() error {
 	err := t.endTwin()
 	switch {
@@ -206,20 +206,20 @@ func (t *talk) leave() error {
 	return err
 }
 
-// print writes one line; it may hold text from outside, so nothing but letters reaches the terminal.
+// print writes text and a newline. text may be untrusted, so control characters are escaped.
 func (t *talk) print(text string) {
 	heard := strings.NewReplacer("….", "...", "…", "...", "§", t.pick("plain.section"))
 	t.out.WriteString(heard.Replace(frame.SafeLines(text)))
 	t.out.WriteByte('\n')
 }
 
-// sentence prints what holds text from outside: it stays one line, whatever that text is.
+// sentence is like print but also escapes newlines, so that untrusted text stays on one line.
 func (t *talk) sentence(text string) { t.print(frame.Safe(text)) }
 
-// pick is an entry of the book in the language of the talk, with its arguments.
+// text returns the catalog message key, formatted with args.
 func (t *talk) pick(key string, args ...any) string { return i18n.Text(key).With(t.lang(), args...) }
 
-// say prints an entry of the book. With arguments it stays one line, whatever they hold.
+// say prints the catalog message key. A message with arguments is kept on one line, whatever they contain.
 func (t *talk) say(key string, args ...any) {
 	if text := t.pick(key, args...); len(args) == 0 {
 		t.print(text)
@@ -228,13 +228,12 @@ func (t *talk) say(key string, args ...any) {
 	}
 }
 
-// lang is the language for package i18n.
 func (t *talk) lang() i18n.Lang { return t.opt.Lang }
 
-// fail says what cannot be done.
+// fail prints the catalog message key as an error.
 func (t *talk) fail(key string, args ...any) { t.complain(errors.New(t.pick(key, args...))) }
 
-// complain says what went wrong, if anything did.
+// printError prints err unless it is nil.
 func (t *talk) complain(err error) {
 	if err != nil {
 		t.print(t.pick("plain.error") + i18n.Error(t.lang(), err))

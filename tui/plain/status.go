@@ -16,7 +16,7 @@ import (
 	"etcdscope/raft"
 )
 
-// groups are the members by what they do, in the order in which they are named.
+// groups lists the categories of members in the order in which status prints them.
 var groups = []struct {
 	kinds []explain.Kind
 	words i18n.String
@@ -30,7 +30,7 @@ var groups = []struct {
 	{[]explain.Kind{explain.Crashed}, i18n.Text("plain.down")},
 }
 
-// status says how the cluster is: what each member does, which links are not whole, and what is wrong.
+// status prints the state of the members, the faulty links, the disabled rules and the violated invariants.
 func (t *talk) status() {
 	v := t.s.View()
 	if t.detail < event.LevelSummary {
@@ -71,7 +71,7 @@ func (t *talk) status() {
 	}
 }
 
-// timers says what time it is, and if all is set, how long every timer has left.
+// timers prints the current time and, if all is set, each member's remaining election timeout.
 func (t *talk) timers(v *state.View, all bool) {
 	var left []string
 	var out []raft.ID
@@ -79,7 +79,7 @@ func (t *talk) timers(v *state.View, all bool) {
 		ticks, runs := m.ElectionTimer()
 		switch r := m.Raft.Role; {
 		case !all || !runs:
-		case r == raft.Candidate || r == raft.PreCandidate: // its timer runs again, for the next attempt
+		case r == raft.Candidate || r == raft.PreCandidate: // its timer is already running for the next attempt
 			out = append(out, m.ID)
 		default:
 			ms := clock.Time(ticks) * v.Config.Timing.Tick / clock.Millisecond
@@ -95,7 +95,7 @@ func (t *talk) timers(v *state.View, all bool) {
 	t.say("plain.time", "ms", int64(t.s.Now()/clock.Millisecond))
 }
 
-// figures say where the run is, and the numbers of every member.
+// figures prints the position in the run and the Raft state of each running member.
 func (t *talk) figures(v *state.View) {
 	branch := ""
 	for _, b := range t.s.Branches() {
@@ -112,7 +112,7 @@ func (t *talk) figures(v *state.View) {
 	}
 }
 
-// member says the numbers of one member.
+// member prints the term, vote, indexes and revision of m.
 func (t *talk) member(m *state.MemberView) {
 	r := &m.Raft
 	vote := t.pick("plain.nobody")
@@ -128,7 +128,7 @@ func (t *talk) member(m *state.MemberView) {
 		"last", r.Last, "commit", r.Commit, "applied", r.Applied, "revision", m.Store.Revision)
 }
 
-// links names the links that are not whole, but for those between the sides of a cut network.
+// links prints the faulty links, except those between the sides of a partition.
 func (t *talk) links(v *state.View) {
 	ground := explain.ConnectivityOf(v)
 	for _, a := range v.Members {
@@ -143,7 +143,7 @@ func (t *talk) links(v *state.View) {
 	}
 }
 
-// trouble says what is wrong with a link, or nothing.
+// linkFaults describes the faults of l, or returns "".
 func (t *talk) trouble(l transport.Link) string {
 	var what []string
 	if l.Cut {

@@ -8,24 +8,25 @@ import (
 	"etcdscope/raft"
 )
 
-// narrator remembers what was said of a run, so that everything is said once, when it becomes true.
+// narrator records what has been narrated, so that each situation is reported only once.
 type narrator struct {
 	reader  explain.Reader
 	said    map[toldWrite]bool
-	stood   string            // how things stood when that was said last
-	unheard explain.Situation // the silent leader that was told last
-	split   bool              // no candidate could win then
-	spoke   bool              // since the last line was typed
-	ends    bool              // what was said since then can end the word next; a request for votes cannot
-	warned  bool              // of a broken promise, since then
-	sent    bool              // it was said what to type now
-	broken  map[string]bool   // promises that are known to be broken
-	lost    explain.Situation // the lost write that was told last
+	stood   string            // latest printed description of the steady state
+	unheard explain.Situation // latest reported silent leader
+	split   bool              // whether the latest steady state was a split vote
+	spoke   bool              // whether anything was narrated for the current command
+	ends    bool              // whether that narration ends "next"; a campaign does not
+	warned  bool              // whether a violation was reported for the current command
+	sent    bool              // whether the user has already been told what to type next
+	broken  map[string]bool   // names of the invariants known to be violated
+	lost    explain.Situation // latest reported lost write
 	topic   topic
-	last    *event.Event // up to here everything was said
+	last    *event.Event // latest narrated event
 }
 
-// toldWrite is a write whose outcome was said. Several members may see the same of it, each in an event of its own.
+// writeOutcome identifies a narrated outcome of a write. Several members may report the same outcome in separate
+// events.
 type toldWrite struct {
 	kind  explain.Kind
 	value explain.Value
@@ -33,15 +34,15 @@ type toldWrite struct {
 	index raft.Index
 }
 
-// topic is what "why" is about: a moment, where it can be explained.
+// topic is the situation that "why" explains next.
 type topic struct {
 	moment explain.Situation
-	at     uint64        // the event behind which it is so
-	blamed *fault.Change // what of that event is meant; nil: all of it
-	aside  bool          // something else was asked since: say the moment again
+	at     uint64        // event after which the situation holds
+	blamed *fault.Change // the relevant change in that event; nil for all
+	aside  bool          // whether to restate the situation, because another question intervened
 }
 
-// elsewhere forgets what was said: the user went back, or to another run.
+// resetNarration forgets what was narrated. It is called after the user seeks back or switches runs.
 func (t *talk) elsewhere() {
 	t.narrator = narrator{said: map[toldWrite]bool{}, broken: map[string]bool{}, last: t.s.Event(t.s.Pos())}
 	for _, v := range t.s.Violations() {
@@ -49,19 +50,19 @@ func (t *talk) elsewhere() {
 	}
 }
 
-// scene is the present as package explain reads it.
+// instant returns the current state for package explain.
 func (t *talk) scene() *explain.Instant {
 	v := t.s.View()
 	return &explain.Instant{View: v, Now: v.At, Pos: t.s.Pos(), Event: t.s.Event, Paused: true}
 }
 
-// narrate tells what has happened behind an event.
+// narrate narrates the events after the event before.
 func (t *talk) narrate(before uint64) {
 	t.relive(before, t.happened)
 	t.last = t.s.Event(t.s.Pos())
 }
 
-// relive lives once more through what has happened behind an event, and stops where it matters.
+// replayEvents replays the events after the event before, and calls visit at each key event.
 func (t *talk) relive(before uint64, look func(*event.Event)) {
 	pos, before := t.s.Pos(), max(before, t.s.Oldest())
 	t.complain(t.s.WithReplay(before, func() error {
@@ -77,7 +78,7 @@ func (t *talk) relive(before uint64, look func(*event.Event)) {
 	}))
 }
 
-// happened says what an event has brought, and how things stand since.
+// narrateEvent narrates the effect of e and the resulting state.
 func (t *talk) happened(e *event.Event) {
 	sc := t.scene()
 	if m := t.reader.Read(sc); m.Event == e.ID && m.Kind.Announcement() == explain.AnnounceOnEvent {
@@ -86,7 +87,7 @@ func (t *talk) happened(e *event.Event) {
 			t.sides()
 		}
 	}
-	t.answers() // now, or what happens later would be heard before them
+	t.answers() // print them now, so that they precede later events
 	if e.Lock != nil && e.Lock.Election {
 		t.spoke, t.ends = true, true
 		t.sentence(i18n.Aloud(t.names().LockTransition(t.lang(), e.Lock)))
@@ -97,15 +98,15 @@ func (t *talk) happened(e *event.Event) {
 		t.utter(t.moment(&quiet), &quiet)
 	}
 	switch m := t.reader.Steady(sc); {
-	case m.Kind == explain.SilentLeader: // it was said
+	case m.Kind == explain.SilentLeader: // already reported above
 	case m.Kind.Announcement() == explain.AnnounceOnChange:
 		t.stands(&m)
-	case m.Kind == explain.Leading: // the election was told before
+	case m.Kind == explain.Leading: // the election has been reported
 		t.stood = t.moment(&m)
 	}
 }
 
-// once says a moment, and of a write only once what becomes of it.
+// once narrates m. Each outcome of a write is narrated only once.
 func (t *talk) once(m *explain.Situation) {
 	if m.Index > 0 {
 		e := toldWrite{m.Kind, m.Value, m.Term, m.Index}
@@ -117,21 +118,21 @@ func (t *talk) once(m *explain.Situation) {
 	t.utter(t.moment(m), m)
 }
 
-// stands says how things stand, if they stood otherwise when that was said last.
+// reportState prints the steady state m if it differs from the one printed last.
 func (t *talk) stands(m *explain.Situation) {
-	text, again := t.moment(m), t.split && m.Kind == explain.NoLeader // that they try again was said
+	text, again := t.moment(m), t.split && m.Kind == explain.NoLeader // the retry was already announced
 	if text != t.stood && !again {
 		t.utter(text, m)
 	}
 	t.stood, t.split = text, m.Kind == explain.SplitVote
 }
 
-// moment is the sentence about a moment.
+// situationText returns the sentence that describes m.
 func (t *talk) moment(m *explain.Situation) string {
 	return i18n.Aloud(t.names().Situation(t.lang(), m).Text)
 }
 
-// names are what the clients of the lesson are called.
+// names returns the lesson's names for its clients, or nil.
 func (t *talk) names() i18n.Names {
 	if t.lesson == nil {
 		return nil
@@ -139,16 +140,16 @@ func (t *talk) names() i18n.Names {
 	return t.lesson.Lesson().Clients
 }
 
-// utter says what a moment is about; the next "why?" is about that.
+// announce prints text and makes m the topic of the next "why".
 func (t *talk) utter(text string, m *explain.Situation) {
 	t.sentence(i18n.Aloud(text))
 	t.spoke, t.ends = true, t.ends || m.Kind != explain.Campaign
-	if !t.warned || m.Kind == explain.LostWrite || m.Kind == explain.InvariantViolated { // a broken promise is what matters
+	if !t.warned || m.Kind == explain.LostWrite || m.Kind == explain.InvariantViolated { // a violation takes precedence
 		t.topic = topic{moment: *m, at: t.s.Pos()}
 	}
 }
 
-// sides says which members are on which side of a cut network, and which side can go on.
+// sides prints the members on each side of a partition, and which side has a quorum.
 func (t *talk) sides() {
 	cut := explain.Why(t.scene(), &explain.Situation{Kind: explain.Partitioned})
 	for i := range cut.Evidence {
@@ -158,8 +159,8 @@ func (t *talk) sides() {
 	}
 }
 
-// warn tells at once that a promise is broken: in each turn one that was whole before, as the others follow from it. A
-// write that is lost says more than any of them.
+// warn reports new invariant violations. It reports only the first per command, because the others usually follow from
+// it. A lost write takes precedence.
 func (t *talk) warn(sc *explain.Instant) {
 	all := t.s.Violations()
 	if len(all) == 0 {
@@ -168,7 +169,7 @@ func (t *talk) warn(sc *explain.Instant) {
 	loud := *sc
 	loud.Violation = all[0]
 	m := t.reader.Read(&loud)
-	newly := m.Value != t.lost.Value || m.Who == raft.None && t.lost.Who != raft.None // now the others lose it too
+	newly := m.Value != t.lost.Value || m.Who == raft.None && t.lost.Who != raft.None // now it is lost on all members
 	if m.Kind == explain.LostWrite && newly {
 		t.lost = m
 		t.breach(&m)
@@ -183,13 +184,14 @@ func (t *talk) warn(sc *explain.Instant) {
 	}
 }
 
-// breach tells of one broken promise.
+// reportViolation reports one invariant violation.
 func (t *talk) breach(m *explain.Situation) {
 	t.warned = true
 	t.utter(t.pick("plain.promise-broken")+t.moment(m), m)
 }
 
-// protocol tells every event behind one, with its number and time, so that the user can go there.
+// protocol prints the events after the event before, at the current level of detail, with IDs and times that the user
+// can seek to.
 func (t *talk) protocol(before uint64) {
 	for id := max(before, t.s.Oldest()) + 1; id <= t.s.Pos(); id++ {
 		if e := t.s.Event(id); e.Level >= t.detail {
@@ -199,7 +201,7 @@ func (t *talk) protocol(before uint64) {
 	t.warn(t.scene())
 }
 
-// event is one event with its number and time.
+// event formats e with its ID and time.
 func (t *talk) event(e *event.Event) string {
 	return t.pick("plain.event", "event", e.ID, "at", e.At, "what", i18n.Event(t.lang(), e))
 }

@@ -14,8 +14,8 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestTellingChangesNothing gives the same lines to a talk and to a session alone: looking back to tell what happened
-// leaves the run where it is, and step and back lead to the same moments.
+// TestNarrationDoesNotChangeSession runs the same commands through the REPL and directly on a session. Replaying for
+// narration must not affect the position or the state.
 func TestTellingChangesNothing(t *testing.T) {
 	pieces := []string{
 		"run 200ms", "run 7ms", "step", "step 3", "back", "back 2", "tick", "tickback", "undo", "put x 1",
@@ -33,7 +33,7 @@ func TestTellingChangesNothing(t *testing.T) {
 			r.Fatal(err)
 		}
 		for _, line := range lines {
-			_, _ = alone.Exec(line) // what it refuses, the talk refuses too
+			_, _ = alone.Exec(line) // the REPL rejects the same commands
 		}
 		if told.Pos() != alone.Pos() || told.Now() != alone.Now() || told.End() != alone.End() ||
 			told.EventHash() != alone.EventHash() || told.StateHash() != alone.StateHash() {
@@ -51,8 +51,8 @@ func begin(r *rapid.T, t *testing.T) *session.Session {
 	return s
 }
 
-// TestTellingKeepsNoMore compares the memory that a run of many lines holds when it is told with that of the run alone:
-// looking back after every line must not leave copies of the logs behind.
+// TestNarrationRetainsNoCopies compares the memory retained by a long run with and without narration. Replaying after
+// each command must not leave copies of the logs.
 func TestTellingKeepsNoMore(t *testing.T) {
 	held := func(play func(s *session.Session, lines []string)) float64 {
 		s, err := session.New(config.Config{Seed: 7, Nodes: 3}, session.Options{Dir: t.TempDir(), NoCheck: true})
@@ -85,7 +85,7 @@ func TestTellingKeepsNoMore(t *testing.T) {
 	}
 }
 
-// heap is how much memory is in use.
+// heap returns the size of the live heap in bytes.
 func heap() int64 {
 	runtime.GC()
 	var m runtime.MemStats

@@ -10,14 +10,14 @@ import (
 	"etcdscope/tui/twin"
 )
 
-// Compare says how a run and its twin are, and where they parted.
+// Compare describes the state of a run and its twin, and where they diverged.
 func Compare(l i18n.Lang, t *twin.Twin) []string {
 	d, v := t.Difference(), t.Right().View()
 	c := t.Compare()
 	return i18n.Comparison(l, i18n.Sides(l, d.Change, d.Orders(), t.Left().View().Config, v.Config), &c)
 }
 
-// orderTwin carries out the command twin.
+// execTwin executes the twin command.
 func (t *talk) orderTwin(c *command.Call) {
 	if c.Difference == nil && c.Name == "" {
 		t.explain("twin")
@@ -36,7 +36,7 @@ func (t *talk) orderTwin(c *command.Call) {
 	}
 }
 
-// beside brings the twin along and says what has changed between the two runs.
+// followTwin synchronizes the twin and prints the comparison if it has changed.
 func (t *talk) beside() {
 	if t.twin == nil {
 		return
@@ -59,7 +59,7 @@ func (t *talk) beside() {
 	t.compared = lines
 }
 
-// endTwin frees the twin, if there is one.
+// endTwin closes the twin, if there is one.
 func (t *talk) endTwin() error {
 	if t.twin == nil {
 		return nil
@@ -69,7 +69,7 @@ func (t *talk) endTwin() error {
 	return err
 }
 
-// forgetting are the members that go on without fsync, as they are now.
+// membersWithoutFsync returns the current members of the side on which fsync is off, or nil.
 func (t *talk) forgetting() []*state.MemberView {
 	if s := t.twin.Forgetful(t.s); s != nil {
 		return slices.Clone(s.View().Members)
@@ -77,7 +77,8 @@ func (t *talk) forgetting() []*state.MemberView {
 	return nil
 }
 
-// luck says after a power cut which disks kept what was not synced: a user who wants to see a loss tries again.
+// reportSurvivingData lists the disks whose unsynced data survived a power loss, so that a user who wants to see data
+// loss knows to try again.
 func (t *talk) luck(before []*state.MemberView) {
 	if lucky := explain.UnsyncedSurvivors(before, t.forgetting()); len(lucky) > 0 {
 		t.sentence(i18n.Text("result-more.lucky-disk").In(t.lang(), "members", i18n.MembersAloud(t.lang(), lucky)))

@@ -8,7 +8,7 @@ import (
 	"etcdscope/raft"
 )
 
-// facts tells what the cluster is in the middle of: alarms, a hand-over, voters that change, failing disks.
+// reportOperations prints the conditions in progress: alarms, leadership transfers, membership changes and disk faults.
 func (t *talk) facts(v *state.View) {
 	if m := v.Leader(); m != nil {
 		t.leading(m)
@@ -18,14 +18,14 @@ func (t *talk) facts(v *state.View) {
 	}
 }
 
-// faults says what is wrong with the disk of a member.
+// faults prints the disk faults of m.
 func (t *talk) faults(m *state.MemberView) {
 	for i := range m.Disk.Faults {
 		t.say("plain.disk", "who", i18n.Member(m.ID), "fault", &m.Disk.Faults[i])
 	}
 }
 
-// leading says what the leader is busy with.
+// leading prints the operations in progress on the leader m.
 func (t *talk) leading(m *state.MemberView) {
 	r, who := &m.Raft, i18n.Member(m.ID)
 	for _, a := range m.Alarms {

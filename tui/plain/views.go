@@ -66,7 +66,7 @@ func describeView(name string, in *view.Input) []string {
 	return v.Describe(in)
 }
 
-// hear prints a line that was made for the eye, as far as it can be heard, and says whether anything is left of it.
+// printSpeakable prints line without the symbols that cannot be spoken, and reports whether anything was left.
 func (t *talk) hear(line string) bool {
 	line = quiet(i18n.Aloud(line))
 	if line != "" {
@@ -78,7 +78,7 @@ func (t *talk) hear(line string) bool {
 // firstLines is the number of log entries that are read out.
 const firstLines = 8
 
-// hearAll hears lines that answer a command.
+// printLines prints the output of a command with printSpeakable.
 func (t *talk) hearAll(lines []string) {
 	for _, line := range lines {
 		t.hear(line)
@@ -89,7 +89,7 @@ func (t *talk) hearAll(lines []string) {
 // signs is the theme for describing views.
 var signs = theme.Theme{Glyph: theme.Unicode()}
 
-// quiet leaves out the signs that mean nothing when they are read aloud.
+// stripSymbols removes the symbols that mean nothing when read aloud.
 func quiet(line string) string {
 	return strings.Join(strings.Fields(strings.Map(func(r rune) rune {
 		if r > unicode.MaxLatin1 && (unicode.IsSymbol(r) || theme.Twins()[r] != 0 && r != '…') {

@@ -16,8 +16,8 @@ import (
 	"etcdscope/raft"
 )
 
-// why explains what was said last; asked again, the cause of that. It can also be asked about a member, about an event,
-// and about what does not happen.
+// why explains the latest narration and, when repeated, its cause. The argument can instead name a member, an event
+// (@ID), or "not" to ask why something has not happened.
 func (t *talk) why(which string) {
 	number, isEvent := strings.CutPrefix(which, "@")
 	switch {
@@ -40,7 +40,7 @@ func (t *talk) why(which string) {
 			t.print(t.moment(&t.topic.moment))
 		}
 		sc := t.scene()
-		if now := t.reader.Steady(sc); now.Kind == t.topic.moment.Kind { // it is still so
+		if now := t.reader.Steady(sc); now.Kind == t.topic.moment.Kind { // the situation still holds
 			t.reason(sc, &now)
 			return
 		}
@@ -48,7 +48,7 @@ func (t *talk) why(which string) {
 	}
 }
 
-// whyMember explains what a member does. Where that has no cause, the next "why?" is again about what was said before.
+// whyMember explains a member's state. If that has no cause, the previous topic is restored.
 func (t *talk) whyMember(id raft.ID) {
 	sc, before := t.scene(), t.topic
 	subject := explain.OfMember(sc.View, id)
@@ -59,7 +59,7 @@ func (t *talk) whyMember(id raft.ID) {
 	}
 }
 
-// whyNoLeader says what a member lacks to be elected.
+// whyNoLeader explains what prevents m from being elected.
 func (t *talk) whyNoLeader(m *state.MemberView) {
 	ground := explain.ConnectivityOf(t.s.View())
 	for _, c := range ground.Electabilities() {
@@ -73,14 +73,14 @@ func (t *talk) whyNoLeader(m *state.MemberView) {
 	t.sentence(t.moment(&subject))
 }
 
-// whyEvent explains an event; where events are told one by one, it tells those that led to it, with their rules.
+// whyEvent explains an event. At a detailed level it prints the chain of causes with the rule behind each.
 func (t *talk) whyEvent(number string) {
 	id, err := strconv.ParseUint(number, 10, 64)
 	e := t.s.Event(id)
 	switch {
 	case err != nil || e == nil && (id == 0 || id >= t.s.Oldest()):
 		t.fail("plain.no-such-event", "number", number)
-	case t.detail == event.LevelSummary || e == nil: // the way back says what is forgotten
+	case t.detail == event.LevelSummary || e == nil: // if the event has been discarded, the replay reports it
 		t.lookBack(topic{at: id})
 	default:
 		t.because(e, "")
@@ -90,7 +90,7 @@ func (t *talk) whyEvent(number string) {
 	}
 }
 
-// longestChain is how many causes of an event are told.
+// maxChain is the maximum number of causes printed for an event.
 const longestChain = 12
 
 func (t *talk) because(e *event.Event, lead string) {
@@ -98,8 +98,8 @@ func (t *talk) because(e *event.Event, lead string) {
 	t.say("plain.rule", "lead", lead, "what", t.event(e), "rule", i18n.Rule(t.lang(), rule), "source", source)
 }
 
-// lookBack explains a moment where it happened. Of an event it first says what that brought. Of members that were taken
-// away together and of which some run again, it says which are still away now.
+// explainPast explains a topic in the state in which it arose, first describing the event if the topic has no
+// situation. If a command stopped several members and some are running again, it explains only the others.
 func (t *talk) lookBack(about topic) {
 	if away := t.stillAway(about); away != nil {
 		sc := t.scene()
@@ -123,7 +123,8 @@ func (t *talk) lookBack(about topic) {
 	}))
 }
 
-// stillAway returns the members that a command killed or froze and that do not run, if others that it met run again.
+// stillStopped returns the members that the topic's command stopped and that are still down or paused. It returns nil
+// if none has resumed.
 func (t *talk) stillAway(about topic) (away []raft.ID) {
 	var changes []fault.Change
 	if e := t.s.Event(about.at); about.blamed != nil {
@@ -149,7 +150,7 @@ func (t *talk) stillAway(about topic) (away []raft.ID) {
 	return away
 }
 
-// reason says why a moment is as it is, and what shows it. The next "why?" is about the cause.
+// reason prints the explanation of m with its evidence, and makes the cause the next topic.
 func (t *talk) reason(sc *explain.Instant, m *explain.Situation) {
 	a := explain.Why(sc, m)
 	words, _ := t.names().Explain(t.lang(), &a)
@@ -160,7 +161,7 @@ func (t *talk) reason(sc *explain.Instant, m *explain.Situation) {
 	t.topic = topic{at: a.Cause, blamed: a.Blamed}
 }
 
-// whyNot says what the newest write that waits still lacks, or an election, or a lock.
+// whyNot explains what the latest pending write, an election or a lock is waiting for.
 func (t *talk) whyNot() {
 	sc := t.scene()
 	for _, o := range slices.Backward(sc.View.Ops) {
@@ -186,16 +187,16 @@ func (t *talk) whyNot() {
 	}
 	switch o := sc.View.FindWrite(""); {
 	case waits:
-	case o != nil && o.State == api.OpUnknown: // its client has given up, but what became of it?
+	case o != nil && o.State == api.OpUnknown: // the client gave up, so report the actual outcome
 		w := trace.Follow(recorded(t.s), o)
 		for _, line := range []string{requesttext.Bottleneck(t.lang(), w), requesttext.Outcome(t.lang(), w)} {
 			if line != "" {
 				t.sentence(line)
 			}
 		}
-	case o != nil && o.State != api.OpDone: // it was refused
+	case o != nil && o.State != api.OpDone: // the write was rejected
 		about := topic{at: o.ReturnEvent}
-		if t.topic.at == o.ReturnEvent { // that was just said
+		if t.topic.at == o.ReturnEvent { // already the current topic
 			about = t.topic
 		}
 		t.lookBack(about)

@@ -9,19 +9,19 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// word is something to type that is no command of the language. The book says what it does: plain-word.NAME.
+// builtin is a command that exists only in this mode. Its help is the catalog message plain-word.NAME.
 type word struct {
 	name   string
 	usage  string
-	lesson bool // only in a lesson
-	play   bool // only with a cluster
+	lesson bool // whether it requires a lesson
+	play   bool // whether it requires a cluster
 	do     func(t *talk, rest string)
 }
 
-// words is every word outside the command language, in the order of the help. A function, because help reads it.
+// builtins returns all built-ins in the order of the help. It is a function to avoid an initialization cycle with help.
 func words() []word { return slices.Concat(lessonWords(), openingWords(), playWords()) }
 
-// lessonWords are the words for lessons.
+// lessonBuiltins returns the built-ins that control a lesson.
 func lessonWords() []word {
 	return []word{
 		{name: "continue", usage: "continue", lesson: true, do: (*talk).next},
@@ -36,7 +36,7 @@ func lessonWords() []word {
 	}
 }
 
-// openingWords open something, or end the talk.
+// menuBuiltins returns the built-ins that open something or quit.
 func openingWords() []word {
 	return []word{
 		{
@@ -53,7 +53,7 @@ func openingWords() []word {
 	}
 }
 
-// playWords look at the cluster.
+// clusterBuiltins returns the built-ins that inspect the cluster.
 func playWords() []word {
 	return []word{
 		{
@@ -84,7 +84,7 @@ func playWords() []word {
 	}
 }
 
-// word carries a word out, and says whether it was one.
+// runBuiltin runs the named built-in and reports whether it is available.
 func (t *talk) word(name, rest string) bool {
 	switch name {
 	case "q", "exit":
@@ -107,7 +107,7 @@ func (t *talk) word(name, rest string) bool {
 	return false
 }
 
-// menu says what this is and what can be typed.
+// menu prints the welcome message.
 func (t *talk) menu() {
 	t.say("plain.welcome")
 	t.say("plain.begin")
@@ -116,7 +116,7 @@ func (t *talk) menu() {
 	}
 }
 
-// sandbox begins free play.
+// sandbox starts free play.
 func (t *talk) sandbox(rest string) {
 	if rest != "" {
 		t.fail("plain.play-alone")
@@ -132,7 +132,7 @@ func (t *talk) sandbox(rest string) {
 	t.open()
 }
 
-// open says where a run begins, and what can be typed.
+// open describes the initial state of a run and suggests what to type.
 func (t *talk) open() {
 	v := t.s.View()
 	t.say("plain.cluster", "n", len(v.Members))

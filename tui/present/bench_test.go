@@ -6,7 +6,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// BenchmarkBack goes back to the plan at the end of a talk.
+// BenchmarkBack measures returning to the script at the last slide.
 func BenchmarkBack(b *testing.B) {
 	h := begin(b, i18n.English, "testdata/election.txt")
 	h.stand(len(h.stops) - 1)

@@ -1,9 +1,7 @@
-// Package present leads the program through a talk, in front of an audience: to the next mark as a film, then the
-// picture stands under its caption. A clicker's keys are enough for that. Every other key is free play, and the next
-// one of the clicker leads back to the plan.
+// Package present drives the application through a scripted presentation. Each press of a presentation clicker plays
+// the script up to the next mark and then holds the frame with its caption. Any other key switches to free play, and
+// the next clicker key returns to the script.
 //
-// The plan is a text, and a run is a function of its text: whatever the speaker tries out meanwhile, the plan is
-// carried out again up to the place where the talk stands.
-//
-// Start reading at Presenter.key.
+// Runs are deterministic, so returning replays the script up to the current slide and discards whatever the speaker did
+// in between.
 package present

@@ -8,7 +8,7 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// show puts on the screen what the present place has to say, and tells the speaker.
+// show updates the screen and the speaker's notes for the current position.
 func (p *Presenter) show() {
 	l, s := &p.lead, p.scene()
 	_, lang := p.m.Appearance()
@@ -31,7 +31,7 @@ func (p *Presenter) show() {
 	}
 }
 
-// choices are for who looks alone: an answer to the question, and the way on.
+// choices returns the buttons for a viewer without a speaker: the answers to the question and the navigation keys.
 func (p *Presenter) choices() (all []screentext.Choice) {
 	_, lang := p.m.Appearance()
 	if q := p.scene().Question; q != nil && p.asked {
@@ -44,8 +44,8 @@ func (p *Presenter) choices() (all []screentext.Choice) {
 	return append(all, keys...)
 }
 
-// drawFoot draws the place in the talk into the last row. While the speaker tries something out it says so, and which
-// key leads back; the program's keys have the rest.
+// drawFooter draws the slide number in the last row. During free play it instead shows the key that returns to the
+// script, and returns the remaining space for the application's key bar.
 func (p *Presenter) drawFoot(f *frame.Frame, r frame.Rect) frame.Rect {
 	th, lang := p.m.Appearance()
 	l, x := lang, r.Right()-1
@@ -65,7 +65,7 @@ func (p *Presenter) drawFoot(f *frame.Frame, r frame.Rect) frame.Rect {
 		f.TextIn(frame.Rect{X: r.X + 2, Y: r.Y, W: x - r.X - 2, H: 1}, frame.Left, th.Warn, i18n.Error(l, p.fault))
 	case p.leaves:
 		f.Text(r.X+2, r.Y, th.Strong, i18n.Text("talk.leaves").In(l))
-	case p.plan.Leave != nil && !p.m.HasButtons(): // the user opened the talk from the menu
+	case p.plan.Leave != nil && !p.m.HasButtons(): // the presentation was opened from the menu
 		f.Text(r.X+2, r.Y, th.Faint, i18n.Text("talk.alone").In(l))
 	}
 	return frame.Rect{}

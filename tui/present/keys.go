@@ -4,7 +4,7 @@ import (
 	"etcdscope/tui"
 )
 
-// press is what a key of a clicker means.
+// clickerAction is the meaning of a key sent by a presentation clicker.
 type press uint8
 
 const (
@@ -12,10 +12,10 @@ const (
 	onward
 	backward
 	black
-	nothing // some clickers begin and end a show with it
+	nothing // some clickers send these keys to start and end a slide show
 )
 
-// clicker is what the clickers send that there are.
+// clicker maps the keys that common clickers send to actions.
 func clicker(key string) press {
 	switch key {
 	case "pgdown", "right", "space", "enter":
@@ -30,16 +30,16 @@ func clicker(key string) press {
 	return other
 }
 
-// key hears a key before the program does.
+// key handles a key before the application does, and reports whether it consumed it.
 func (p *Presenter) key(key string) bool {
 	leaves := p.leaves
 	p.leaves = false
 	switch {
 	case p.asks:
 		return false
-	case key == tui.MouseKey: // a hand on the table changes no plan
+	case key == tui.MouseKey: // ignore accidental clicks outside free play
 		return !p.aside
-	case p.lead.Blank: // whatever is pressed: the picture comes back
+	case p.lead.Blank: // any key ends the blackout
 		p.lead.Blank = false
 		p.show()
 		return true
@@ -50,7 +50,7 @@ func (p *Presenter) key(key string) bool {
 	return true
 }
 
-// planKey is a key while the talk follows its plan.
+// planKey handles a key while the presentation follows its script.
 func (p *Presenter) planKey(key string, leaves bool) {
 	what := clicker(key)
 	switch {
@@ -61,7 +61,7 @@ func (p *Presenter) planKey(key string, leaves bool) {
 		p.back()
 	case what == black:
 		p.darken()
-	case key == "esc" && p.plan.Leave != nil: // it leads back, and is no slip
+	case key == "esc" && p.plan.Leave != nil: // returning to the menu needs no confirmation
 		p.leave(true)
 	case what == nothing:
 	case key == "q":
@@ -69,13 +69,13 @@ func (p *Presenter) planKey(key string, leaves bool) {
 	case key == "L":
 		p.free(key)
 	case p.m.HasKey(key):
-		p.note(p.m.StopPlayback()) // the key acts on the moment that is seen, not on the end of the film
+		p.note(p.m.StopPlayback()) // apply the key to the displayed state, not to the end of the playback
 		p.plays, p.lines, p.waits, p.lead.Busy, p.aside = false, nil, 0, false, true
 		p.free(key)
 	}
 }
 
-// asideKey is a key while the speaker tries something out. What is typed, or lies over the picture, has its own.
+// freePlayKey handles a key during free play. The prompt and dialogs keep their own keys.
 func (p *Presenter) asideKey(key string, leaves bool) bool {
 	typed, covered := p.m.Modal()
 	what := clicker(key)
@@ -97,12 +97,12 @@ func (p *Presenter) asideKey(key string, leaves bool) bool {
 	return true
 }
 
-// home leads back to the plan, exactly to where it was left.
+// home returns from free play to the current position in the script.
 func (p *Presenter) home() {
 	p.open()
 }
 
-// free gives a key to the program. After a command time runs, to show its consequences.
+// forwardKey passes a key to the application. If the key issued a command, time starts running to show its effect.
 func (p *Presenter) free(key string) {
 	p.show()
 	given := len(p.m.Session().CommandEvents())
@@ -115,7 +115,7 @@ func (p *Presenter) free(key string) {
 	p.show()
 }
 
-// leave ends the talk when it is asked for twice: a slip must not leave the speaker without a picture.
+// leave ends the presentation if sure is set. Otherwise it asks for a second press, to guard against accidents.
 func (p *Presenter) leave(sure bool) {
 	if sure && p.plan.Leave != nil {
 		p.plan.Leave()
@@ -134,7 +134,8 @@ func (p *Presenter) darken() {
 	p.show()
 }
 
-// vote counts an answer to the question on the screen. The capital letter takes one back.
+// vote counts a vote for an answer to the displayed question; the capital letter removes one. It reports whether key
+// was a vote.
 func (p *Presenter) vote(key string) bool {
 	if !p.asked || p.plays || p.over || len(key) != 1 {
 		return false

@@ -2,7 +2,7 @@ package present
 
 import "etcdscope/tui/present/speaker"
 
-// page is what the speaker sees now.
+// page returns the speaker's notes for the current position.
 func (p *Presenter) page() speaker.Page {
 	_, lang := p.m.Appearance()
 	s, now := p.scene(), p.stops[p.at]

@@ -9,10 +9,10 @@ import (
 	"etcdscope/lessons/talk"
 )
 
-// How much faster or slower a film becomes with every fast or slow.
+// speedStep is the factor by which each fast or slow cue changes the playback speed.
 const pace = 2
 
-// pass hears how time passes: when a film is over, the next line comes.
+// advance lets wall time pass, and runs the next line once playback and any wait have ended.
 func (p *Presenter) pass(wall time.Duration) {
 	if !p.plays || p.m.Playing() {
 		return
@@ -22,7 +22,7 @@ func (p *Presenter) pass(wall time.Duration) {
 	}
 }
 
-// step plays lines until one of them has something to show. Behind the last one the talk stands.
+// step runs lines until one starts a playback or a wait. After the last line it arrives at the next slide.
 func (p *Presenter) step() {
 	for p.plays && p.waits == 0 && !p.m.Playing() {
 		if len(p.lines) == 0 {
@@ -39,7 +39,7 @@ func (p *Presenter) step() {
 	p.lead.Busy = p.waits > 0
 }
 
-// finish skips the film: it carries out the rest of the way at once.
+// finish skips the playback and runs the remaining lines immediately.
 func (p *Presenter) finish() {
 	p.m.SkipPlayback()
 	p.waits, p.lead.Busy = 0, false
@@ -52,14 +52,14 @@ func (p *Presenter) finish() {
 	p.arrive()
 }
 
-// stop stays where a line did not hold: the last row says which, and the cluster is there to see why.
+// stop halts at a line that failed. The last row shows the error, and the cluster stays available for inspection.
 func (p *Presenter) stop() {
 	p.plays, p.lines, p.over = false, nil, true
 	p.m.Report(p.fault)
 	p.show()
 }
 
-// arrive ends the way to the next stop. At the end of a file the last picture stays.
+// arrive moves to the next slide. At the end of a file it keeps the last frame.
 func (p *Presenter) arrive() {
 	p.plays, p.lines = false, nil
 	if i := p.at + 1; i < len(p.stops) && p.stops[i].talk == p.stops[p.at].talk {
@@ -71,7 +71,7 @@ func (p *Presenter) arrive() {
 	p.show()
 }
 
-// do carries out a line, and says whether it held: give is with or without a film.
+// do executes a line and reports whether it succeeded. exec runs a command, with or without playback.
 func (p *Presenter) do(l talk.Line, give func(line string) error) bool {
 	if l.Cue == nil || l.Cue.Action == command.Show || l.Cue.Action == command.Expect {
 		err := give(l.Text)

@@ -12,16 +12,16 @@ import (
 	"etcdscope/tui/screen"
 )
 
-// Plan is what is shown.
+// Plan describes a presentation.
 type Plan struct {
 	Talks []*talk.Talk
-	Open  func(t *talk.Talk) (*session.Session, error) // the cluster of a talk, at its beginning
-	Names func(t *talk.Talk) i18n.Names                // what its clients are called; nil: c1, c2, …
-	Tell  func(p speaker.Page)                         // hears what only the speaker sees; may be nil
-	Leave func()                                       // ends the talk; nil: the program ends with it
+	Open  func(t *talk.Talk) (*session.Session, error) // creates the initial session for a script
+	Names func(t *talk.Talk) i18n.Names                // returns the client names; nil for c1, c2, …
+	Tell  func(p speaker.Page)                         // receives the speaker's notes; may be nil
+	Leave func()                                       // ends the presentation; nil to quit the application
 }
 
-// Presenter leads a program through a plan.
+// Presenter drives a tui.App through a Plan.
 type Presenter struct {
 	plan  Plan
 	m     *tui.App
@@ -29,16 +29,16 @@ type Presenter struct {
 	stops []stop
 	place
 
-	lines  []talk.Line   // that are still to be played
-	waits  time.Duration // for how long the picture stands between two of them
-	plays  bool          // the way to the next stop is shown
-	aside  bool          // the speaker tries something out
-	asks   bool          // a key is with the program
-	leaves bool          // the key before wanted to end the talk
-	fault  error         // of the plan, which worked when it was read
+	lines  []talk.Line   // lines that remain to be played
+	waits  time.Duration // remaining pause before the next line
+	plays  bool          // whether the transition to the next slide is playing
+	aside  bool          // whether the speaker has left the script
+	asks   bool          // whether a key is being forwarded to the application
+	leaves bool          // whether the previous key asked to quit
+	fault  error         // first error in running the script
 }
 
-// stop is a scene at whose beginning the talk stands.
+// slide is the start of a scene, where the presentation waits.
 type stop struct {
 	talk  *talk.Talk
 	scene int
@@ -46,30 +46,30 @@ type stop struct {
 
 func (s stop) get() *talk.Scene { return &s.talk.Scenes[s.scene] }
 
-// prepares says whether the stop only stands under the title: what prepares the talk has happened, unseen.
+// isSetup reports whether s is a title slide, whose setup commands run without being shown.
 func (s stop) prepares() bool { return s.scene < s.talk.Start() }
 
-// caption is what the stop says: what stands before the first mark stands under the title.
+// caption returns the slide's caption. A slide before the first mark uses the script's title.
 func (s stop) caption() i18n.String {
 	if now := s.get(); s.scene > 0 || now.Name != "" || now.Question != nil {
 		return now.Caption
 	}
-	if title := s.talk.Title; title[i18n.English] != s.talk.File { // its author wrote one
+	if title := s.talk.Title; title[i18n.English] != s.talk.File { // the script has an explicit title
 		return title
 	}
 	return i18n.String{}
 }
 
-// place is where the talk stands.
+// position is the current position in a presentation.
 type place struct {
-	at    int   // the stop
-	asked bool  // its question is on the screen
-	votes []int // for each answer
-	over  bool  // what follows the stop was shown: no other stop follows in its file, or a line did not hold
+	at    int   // index of the slide
+	asked bool  // whether its question is displayed
+	votes []int // number of votes for each answer
+	over  bool  // whether its lines have been played and ended the file or failed
 }
 
-// Lead leads a program through a plan, from its first stop on. A line that does not hold is no error: the picture shows
-// why.
+// Start makes m show the first slide of plan. It returns an error only if no session can be opened; a script line that
+// fails is reported on screen.
 func Lead(m *tui.App, plan Plan) (*Presenter, error) {
 	p := &Presenter{plan: plan, m: m, stops: stopsOf(plan.Talks)}
 	p.lead.Key, p.lead.Advance, p.lead.KeyBar, p.lead.Escape = p.key, p.pass, p.drawFoot, p.home
@@ -77,13 +77,13 @@ func Lead(m *tui.App, plan Plan) (*Presenter, error) {
 		p.lead.Decorate = func(s *screen.Input) { s.Names = plan.Names(p.stops[p.at].talk) }
 	}
 	p.stand(0)
-	if m.Session() == nil { // nothing could be opened
+	if m.Session() == nil {
 		return p, p.fault
 	}
 	return p, nil
 }
 
-// stopsOf lists the stops of all talks. A talk without a title begins at its first mark.
+// slidesOf returns the slides of all scripts. A script without a title starts at its first mark.
 func stopsOf(talks []*talk.Talk) (all []stop) {
 	for _, t := range talks {
 		for i := range t.Scenes {
@@ -95,17 +95,17 @@ func stopsOf(talks []*talk.Talk) (all []stop) {
 	return all
 }
 
-// scene is the present one.
+// scene returns the current scene.
 func (p *Presenter) scene() *talk.Scene { return p.stops[p.at].get() }
 
-// stand goes to a stop, whose picture is there at once.
+// jumpTo shows slide i immediately.
 func (p *Presenter) stand(i int) {
 	p.plays, p.lines = false, nil
 	p.reach(i)
 	p.open()
 }
 
-// reach makes a stop the present one. A question without a caption is on the screen at once.
+// setSlide makes slide i current. If it has a question and no caption, the question is displayed at once.
 func (p *Presenter) reach(i int) {
 	p.place = place{at: i}
 	s := p.scene()
@@ -114,7 +114,8 @@ func (p *Presenter) reach(i int) {
 	}
 }
 
-// open carries out the plan up to the present place. Where that fails, everything stays as it is, to be tried again.
+// open replays the script up to the current position in a new session. If the session cannot be opened, the current one
+// is kept so that the speaker can retry.
 func (p *Presenter) open() {
 	defer p.show()
 	now := p.stops[p.at]
@@ -132,7 +133,7 @@ func (p *Presenter) open() {
 	for i := range end {
 		for line := range now.talk.Scenes[i].Play() {
 			if !p.do(line, p.m.Do) && i == now.scene {
-				break // there the talk has stopped
+				break // the presentation stopped at this line
 			}
 		}
 	}
@@ -140,7 +141,7 @@ func (p *Presenter) open() {
 	p.turn()
 }
 
-// turn shows what the present scene begins with.
+// showSceneView switches to the view that the current scene starts with.
 func (p *Presenter) turn() {
 	if s := p.scene(); s.Show != "" && !p.over {
 		p.note(p.m.Do("show " + s.Show))
@@ -153,7 +154,8 @@ func (p *Presenter) note(err error) {
 	}
 }
 
-// next is one press of the clicker: the question, the way to the next stop, or the stop itself.
+// next handles the clicker's forward key. It shows the question, starts the transition to the next slide, or skips that
+// transition.
 func (p *Presenter) next() {
 	s := p.scene()
 	switch {
@@ -174,7 +176,7 @@ func (p *Presenter) next() {
 	p.show()
 }
 
-// back goes to the beginning of what is shown, or to the stop before.
+// back returns to the start of the current scene, or to the previous slide if it is already there.
 func (p *Presenter) back() {
 	if i := p.at; p.plays || p.over {
 		p.stand(i)

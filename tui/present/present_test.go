@@ -21,14 +21,14 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// hall is a talk without a terminal: a test presses its keys and lets its time pass.
+// harness runs a presentation without a terminal.
 type hall struct {
 	testing.TB
 	*Presenter
-	page speaker.Page // that the speaker sees
+	page speaker.Page // latest speaker's notes
 }
 
-// begin begins a talk of several files.
+// begin starts a presentation of the given script files.
 func begin(t testing.TB, lang i18n.Lang, files ...string) *hall {
 	t.Helper()
 	plan := Plan{}
@@ -73,7 +73,7 @@ func begin(t testing.TB, lang i18n.Lang, files ...string) *hall {
 	return h
 }
 
-// film lets time pass until the picture stands, and says how long that was.
+// play advances time until the screen is idle or limit has passed, and returns the elapsed time.
 func (h *hall) film(most time.Duration) (took time.Duration) {
 	for moves := true; moves && took < most; took += time.Second / 30 {
 		moves = h.m.Advance(time.Second / 30)
@@ -81,7 +81,7 @@ func (h *hall) film(most time.Duration) (took time.Duration) {
 	return took
 }
 
-// where says where the talk is.
+// where describes the current position.
 func (h *hall) where() string {
 	s, what := h.m.Session(), ""
 	for _, is := range []struct {
@@ -116,7 +116,7 @@ func (h *hall) screen() string {
 	return strings.Join(slices.DeleteFunc(lines, func(s string) bool { return s == "" }), "\n") + "\n"
 }
 
-// TestTalk goes through a talk by keys.
+// TestTalk drives presentations with the keys in testdata/talks.
 func TestTalk(t *testing.T) {
 	datadriven.Walk(t, "testdata/talks", func(t *testing.T, path string) {
 		var h *hall
@@ -155,11 +155,11 @@ func TestTalk(t *testing.T) {
 	})
 }
 
-// TestWhatIfNow: a key in the middle of a film acts on what is seen then, not on how the film ends.
+// TestKeyDuringPlayback checks that a key pressed during playback acts on the displayed state, not on the final one.
 func TestWhatIfNow(t *testing.T) {
 	h := begin(t, i18n.English, "testdata/election.txt")
 	end := func() clock.Time { return h.m.Session().Now() }
-	for !h.m.Playing() || end() < clock.Second/2 { // the leader has died, and another one is elected
+	for !h.m.Playing() || end() < clock.Second/2 { // until the new election is playing
 		if !h.Next() {
 			t.Fatalf("no film is played: %s", h.where())
 		}

@@ -10,7 +10,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// Print writes the talks as the speaker needs them on paper: captions, notes and questions.
+// Print writes the speaker's script for talks: captions, notes, questions and commands.
 func Print(to io.Writer, lang i18n.Lang, talks []*talk.Talk) error {
 	var b strings.Builder
 	n := 0

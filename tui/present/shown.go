@@ -4,20 +4,20 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// The methods below show a talk without a clicker, as a recording does.
+// The methods in this file let a recording drive a presentation.
 
-// Next is one press of the clicker. It says whether there was anything more to show.
+// Next acts like the clicker's forward key and reports whether there was anything more to show.
 func (p *Presenter) Next() bool {
 	at, asked, over := p.at, p.asked, p.over
 	p.next()
 	return p.plays || p.at != at || p.asked != asked || p.over != over
 }
 
-// Far says how many stops are behind it, and how many there are.
+// Progress returns the index of the current slide and the number of slides.
 func (p *Presenter) Far() (done, of int) { return p.at, len(p.stops) }
 
-// Stop is where the talk stands: the mark, what is said there, and whether people think about a question, with its
-// answers.
+// Current returns the current slide's mark and caption. If a question is displayed, it instead returns the question and
+// its answers, with asks set.
 func (p *Presenter) Stop() (mark string, says i18n.String, asks bool, answers []i18n.String) {
 	s := p.scene()
 	switch {

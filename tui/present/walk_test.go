@@ -14,7 +14,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// free are keys of free play, with some that open what has keys of its own.
+// free lists free-play keys, including some that open dialogs.
 var free = []string{
 	"x", "c", "P", "r", "0", "w", "W", "v", "V", "z", "n", "N", "u", "m", "d", "h", "t", "p", "X", "B", "A",
 	"1", "2", "tab",
@@ -22,12 +22,12 @@ var free = []string{
 	"L", "a",
 }
 
-// typed are lines that the speaker gives meanwhile: some leave nothing of the run.
+// typed lists commands for the prompt, including some that replace the whole run.
 var typed = []string{
 	"crash n1 n2", "seed 3", "reset", "put a 9", "rule fsync off", "twin rule fsync off", "goto start", "run 2s",
 }
 
-// TestPlanIsKept presses random keys. At every stop the talk is the same as without them.
+// TestPlanIsKept checks that random keys do not change the state at any slide.
 func TestPlanIsKept(t *testing.T) {
 	h := begin(t, i18n.English, "testdata/election.txt")
 	want := map[string]string{}
@@ -41,7 +41,7 @@ func TestPlanIsKept(t *testing.T) {
 			t.Fatalf("%s is %s, and was %s", where, got, want[where])
 		}
 	}
-	for range 3 * len(h.stops) { // once as it is planned
+	for range 3 * len(h.stops) { // record the undisturbed states
 		check(nil)
 		h.m.Key("pgdown")
 		h.film(time.Minute)
@@ -81,7 +81,7 @@ func TestPlanIsKept(t *testing.T) {
 	})
 }
 
-// TestNoWayBack: where the plan cannot be opened, what was tried out stays, and the next press tries again.
+// TestReopenFails checks that if the session cannot be reopened, free play continues and the next press retries.
 func TestNoWayBack(t *testing.T) {
 	h := begin(t, i18n.English, "testdata/election.txt")
 	h.m.Key("pgdown")
@@ -98,7 +98,7 @@ func TestNoWayBack(t *testing.T) {
 	}
 }
 
-// TestMouse: a click on a member chooses it while the speaker tries something out, and does nothing to the plan.
+// TestMouse checks that clicks take effect in free play and are ignored otherwise.
 func TestMouse(t *testing.T) {
 	h := begin(t, i18n.English, "testdata/election.txt")
 	click := func() string {

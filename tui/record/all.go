@@ -8,25 +8,25 @@ import (
 )
 
 // MultiWriter is a Writer that duplicates every call to all of its elements.
-type All []Writer
+type MultiWriter []Writer
 
 // Show implements Writer.
-func (a All) Show(at time.Duration, f *frame.Frame) error {
+func (a MultiWriter) Show(at time.Duration, f *frame.Frame) error {
 	return a.each(func(w Writer) error { return w.Show(at, f) })
 }
 
 // Mark implements Writer.
-func (a All) Mark(at time.Duration, m Caption) error {
+func (a MultiWriter) Mark(at time.Duration, m Caption) error {
 	return a.each(func(w Writer) error { return w.Mark(at, m) })
 }
 
 // End implements Writer.
-func (a All) End(at time.Duration) error {
+func (a MultiWriter) End(at time.Duration) error {
 	return a.each(func(w Writer) error { return w.End(at) })
 }
 
 // each calls do for every Writer, even after a failure, and joins the errors.
-func (a All) each(do func(Writer) error) error {
+func (a MultiWriter) each(do func(Writer) error) error {
 	var errs []error
 	for _, w := range a {
 		errs = append(errs, do(w))

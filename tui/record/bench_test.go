@@ -14,22 +14,22 @@ import (
 )
 
 // frameLog is a Writer that keeps all frames in memory.
-type takes struct {
+type frameLog struct {
 	frames []*frame.Frame
 	at     []time.Duration
 	end    time.Duration
 }
 
-func (t *takes) Show(at time.Duration, f *frame.Frame) error {
+func (t *frameLog) Show(at time.Duration, f *frame.Frame) error {
 	own := frame.New(0, 0)
 	own.CopyFrom(f)
 	t.frames, t.at = append(t.frames, own), append(t.at, at)
 	return nil
 }
 
-func (t *takes) Mark(time.Duration, record.Caption) error { return nil }
+func (t *frameLog) Mark(time.Duration, record.Caption) error { return nil }
 
-func (t *takes) End(at time.Duration) error {
+func (t *frameLog) End(at time.Duration) error {
 	t.end = at
 	return nil
 }
@@ -56,8 +56,8 @@ func BenchmarkGIF(b *testing.B) {
 		b.Fatal(err)
 	}
 	m.Resize(120, 40)
-	var film takes
-	if err := director.New(m, i18n.English, &film).Play(); err != nil {
+	var recording frameLog
+	if err := director.New(m, i18n.English, &recording).Play(); err != nil {
 		b.Fatal(err)
 	}
 	if err := m.Close(); err != nil {
@@ -66,13 +66,13 @@ func BenchmarkGIF(b *testing.B) {
 	b.ReportAllocs()
 	for b.Loop() {
 		var file size
-		w := record.NewGIF(&file, record.Options{Paper: record.Dark})
-		for i, f := range film.frames {
-			if err := w.Show(film.at[i], f); err != nil {
+		w := record.NewGIF(&file, record.Options{Scheme: record.Dark})
+		for i, f := range recording.frames {
+			if err := w.Show(recording.at[i], f); err != nil {
 				b.Fatal(err)
 			}
 		}
-		if err := w.End(film.end); err != nil {
+		if err := w.End(recording.end); err != nil {
 			b.Fatal(err)
 		}
 		b.ReportMetric(float64(file), "bytes")

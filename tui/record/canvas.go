@@ -2,54 +2,54 @@ package record
 
 // canvas is a bitmap for the parts of a frame that are drawn as filled rectangles. It has one colour per unit.
 type canvas struct {
-	w, h   int
-	ground rgb // units of this colour need no rectangle
-	units  []rgb
+	w, h  int
+	bg    rgb // units of this colour need no rectangle
+	units []rgb
 }
 
-func newCanvas(w, h int, ground rgb) *canvas {
-	c := &canvas{w: w, h: h, ground: ground, units: make([]rgb, w*h)}
+func newCanvas(w, h int, bg rgb) *canvas {
+	c := &canvas{w: w, h: h, bg: bg, units: make([]rgb, w*h)}
 	for i := range c.units {
-		c.units[i] = ground
+		c.units[i] = bg
 	}
 	return c
 }
 
 // draw fills the units of cell (x, y) that are set in m.
-func (c *canvas) draw(x, y int, m mask, ink rgb) {
+func (c *canvas) draw(x, y int, m mask, fg rgb) {
 	for dy, row := range m {
 		for dx := range cellW {
 			if row>>dx&1 != 0 {
-				c.units[(y*cellH+dy)*c.w+x*cellW+dx] = ink
+				c.units[(y*cellH+dy)*c.w+x*cellW+dx] = fg
 			}
 		}
 	}
 }
 
 // rects decomposes the canvas into single-colour rectangles, from top to bottom, and leaves it cleared.
-func (c *canvas) areas(each func(ink rgb, x, y, w, h int)) {
+func (c *canvas) rects(each func(fg rgb, x, y, w, h int)) {
 	for y := range c.h {
 		for x := 0; x < c.w; x++ {
-			ink := c.units[y*c.w+x]
-			if ink == c.ground {
+			fg := c.units[y*c.w+x]
+			if fg == c.bg {
 				continue
 			}
-			w, h := c.run(x, y, ink), 1
-			for y+h < c.h && c.run(x, y+h, ink) == w {
+			w, h := c.run(x, y, fg), 1
+			for y+h < c.h && c.run(x, y+h, fg) == w {
 				h++
 			}
 			for i := range w * h {
-				c.units[(y+i/w)*c.w+x+i%w] = c.ground
+				c.units[(y+i/w)*c.w+x+i%w] = c.bg
 			}
-			each(ink, x, y, w, h)
+			each(fg, x, y, w, h)
 		}
 	}
 }
 
 // run returns the number of consecutive units of the given colour from (x, y) to the right.
-func (c *canvas) run(x, y int, ink rgb) int {
+func (c *canvas) run(x, y int, fg rgb) int {
 	n := 0
-	for x+n < c.w && c.units[y*c.w+x+n] == ink {
+	for x+n < c.w && c.units[y*c.w+x+n] == fg {
 		n++
 	}
 	return n

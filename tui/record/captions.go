@@ -19,34 +19,34 @@ type captions struct {
 	out   *bufio.Writer
 	lang  i18n.Lang
 	n     int
-	words string // current caption
+	text  string // current caption
 	since time.Duration
 }
 
 // NewCaptions returns a Writer that writes only the captions, as SubRip subtitles in o.Lang.
 func NewCaptions(w io.Writer, o Options) Writer {
-	return inMoments(&captions{out: bufio.NewWriter(w), lang: o.Lang})
+	return newBatcher(&captions{out: bufio.NewWriter(w), lang: o.Lang})
 }
 
-func (c *captions) moment(m *moment) error {
+func (c *captions) writeBatch(m *batch) error {
 	if len(m.marks) == 0 {
 		return nil
 	}
-	if words := m.marks[len(m.marks)-1].Text.In(c.lang); words != c.words { // repeating it would flicker
+	if words := m.marks[len(m.marks)-1].Text.In(c.lang); words != c.text { // repeating it would flicker
 		c.close(m.at)
-		c.words, c.since = words, m.at
+		c.text, c.since = words, m.at
 	}
 	return nil
 }
 
-func (c *captions) end(m *moment) error {
+func (c *captions) end(m *batch) error {
 	c.close(m.at)
 	return c.out.Flush()
 }
 
 // close writes the current caption with the end time at.
 func (c *captions) close(at time.Duration) {
-	lines := captionLines(c.words)
+	lines := captionLines(c.text)
 	if len(lines) == 0 {
 		return
 	}

@@ -21,7 +21,7 @@ type cast struct {
 }
 
 // NewCast returns a Writer for an asciinema recording. Chapters become markers.
-func NewCast(w io.Writer, o Options) Writer { return inMoments(newCast(w, o)) }
+func NewCast(w io.Writer, o Options) Writer { return newBatcher(newCast(w, o)) }
 
 func newCast(w io.Writer, o Options) *cast { return &cast{out: bufio.NewWriter(w), o: o} }
 
@@ -42,7 +42,7 @@ type castTheme struct {
 
 // writeBatch writes the changes since the previous frame. A chapter starts with a full redraw so that it can be
 // extracted, and the frame precedes the marker because players pause there.
-func (c *cast) moment(m *moment) error {
+func (c *cast) writeBatch(m *batch) error {
 	c.data = c.data[:0]
 	last := &c.last
 	if w, _ := last.Size(); w == 0 {
@@ -64,7 +64,7 @@ func (c *cast) moment(m *moment) error {
 }
 
 // end shows the cursor again, below the frame if the terminal is tall enough.
-func (c *cast) end(m *moment) error {
+func (c *cast) end(m *batch) error {
 	_, h := m.frame.Size()
 	c.event(m.at, "o", fmt.Sprintf("\x1b[%dH\x1b[?25h", h+1))
 	return c.out.Flush()
@@ -77,17 +77,17 @@ func (c *cast) header(f *frame.Frame) {
 	}
 	h := castHeader{Version: 2, Title: c.o.Title}
 	h.Width, h.Height = f.Size()
-	h.Theme = castTheme{c.o.Paper.text.String(), c.o.Paper.ground.String(), strings.Join(palette, ":")}
-	fmt.Fprintf(c.out, "%s\n", quoted(h))
+	h.Theme = castTheme{c.o.Scheme.fg.String(), c.o.Scheme.bg.String(), strings.Join(palette, ":")}
+	fmt.Fprintf(c.out, "%s\n", marshalJSON(h))
 }
 
 // event writes one event line.
 func (c *cast) event(at time.Duration, kind, data string) {
-	fmt.Fprintf(c.out, "[%d.%06d,%q,%s]\n", at/time.Second, at%time.Second/time.Microsecond, kind, quoted(data))
+	fmt.Fprintf(c.out, "[%d.%06d,%q,%s]\n", at/time.Second, at%time.Second/time.Microsecond, kind, marshalJSON(data))
 }
 
 // marshalJSON encodes v as JSON with <, > and & escaped, so that it can be embedded in HTML.
-func quoted(v any) []byte {
+func marshalJSON(v any) []byte {
 	out, err := json.Marshal(v)
 	if err != nil {
 		panic(err) // v contains only strings and numbers

@@ -14,11 +14,11 @@ import (
 )
 
 // TestCastRoundTrip checks that a terminal emulator playing the file shows the same frames at the same times.
-func TestCastIsTheFilm(t *testing.T) {
+func TestCastRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w, h := rapid.IntRange(1, 12).Draw(t, "w"), rapid.IntRange(1, 4).Draw(t, "h")
 		var file strings.Builder
-		writer, f := NewCast(&file, Options{Paper: Dark}), frame.New(w, h)
+		writer, f := NewCast(&file, Options{Scheme: Dark}), frame.New(w, h)
 		want := map[time.Duration]*frame.Frame{}
 		at := time.Duration(0)
 		for range rapid.IntRange(1, 8).Draw(t, "pictures") {
@@ -60,10 +60,10 @@ func scribble(t *rapid.T, f *frame.Frame) {
 	w, h := f.Size()
 	colors := rapid.SampledFrom([]frame.Color{0, frame.Index(1), frame.Index(12), frame.Index(208), frame.RGB(0x56b4e9)})
 	for range rapid.IntRange(0, 4).Draw(t, "strokes") {
-		look := frame.Style{FG: colors.Draw(t, "fg"), BG: colors.Draw(t, "bg")}
-		look.A = frame.Attr(rapid.Uint8Max(63).Draw(t, "attributes"))
+		style := frame.Style{FG: colors.Draw(t, "fg"), BG: colors.Draw(t, "bg")}
+		style.A = frame.Attr(rapid.Uint8Max(63).Draw(t, "attributes"))
 		text := rapid.StringMatching(`[ ab█中─<"\\]{0,8}`).Draw(t, "text")
-		f.Text(rapid.IntRange(-2, w).Draw(t, "x"), rapid.IntRange(0, h-1).Draw(t, "y"), look, text)
+		f.Text(rapid.IntRange(-2, w).Draw(t, "x"), rapid.IntRange(0, h-1).Draw(t, "y"), style, text)
 	}
 }
 

@@ -14,7 +14,7 @@ type rgb uint32
 func (c rgb) String() string { return fmt.Sprintf("#%06x", uint32(c)) }
 
 // blend returns a mix of n quarters of o and 4-n quarters of c.
-func (c rgb) toward(o rgb, n rgb) rgb {
+func (c rgb) blend(o rgb, n rgb) rgb {
 	var out rgb
 	for shift := 0; shift < 24; shift += 8 {
 		a, b := c>>shift&0xff, o>>shift&0xff
@@ -24,7 +24,7 @@ func (c rgb) toward(o rgb, n rgb) rgb {
 }
 
 // noColor is not a valid colour. It marks pixels that have not been painted.
-const nothing rgb = 1 << 24
+const noColor rgb = 1 << 24
 
 // distance returns the squared Euclidean distance between two colours.
 func (c rgb) distance(o rgb) (d int) {
@@ -36,28 +36,28 @@ func (c rgb) distance(o rgb) (d int) {
 }
 
 // ColorScheme holds the default foreground and background colours, which a frame leaves to the terminal.
-type Paper struct{ text, ground rgb }
+type ColorScheme struct{ fg, bg rgb }
 
 // Dark and Light match the themes of the same names.
 var (
-	Dark  = Paper{text: 0xd8dce4, ground: 0x0e1116}
-	Light = Paper{text: 0x1a1d24, ground: 0xffffff}
+	Dark  = ColorScheme{fg: 0xd8dce4, bg: 0x0e1116}
+	Light = ColorScheme{fg: 0x1a1d24, bg: 0xffffff}
 )
 
 // colors returns the effective foreground and background of a cell. Shade characters become a blended background,
 // because a dot pattern would flicker when the image is scaled down.
-func (p Paper) colors(c *frame.Cell) (ink, ground rgb) {
-	ink, ground = resolve(c.FG, p.text), resolve(c.BG, p.ground)
+func (p ColorScheme) colors(c *frame.Cell) (fg, bg rgb) {
+	fg, bg = resolve(c.FG, p.fg), resolve(c.BG, p.bg)
 	if c.A&frame.Reverse != 0 {
-		ink, ground = ground, ink
+		fg, bg = bg, fg
 	}
 	if c.A&frame.Faint != 0 {
-		ink = ink.toward(ground, 2)
+		fg = fg.blend(bg, 2)
 	}
 	if shade := c.R - '░'; shade >= 0 && shade < 3 {
-		ground = ground.toward(ink, rgb(shade)+1)
+		bg = bg.blend(fg, rgb(shade)+1)
 	}
-	return ink, ground
+	return fg, bg
 }
 
 func resolve(c frame.Color, usual rgb) rgb {

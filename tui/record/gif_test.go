@@ -21,11 +21,11 @@ import (
 )
 
 // TestGIFRoundTrip checks that at every tick the decoded GIF shows the latest frame written.
-func TestGIFIsTheFilm(t *testing.T) {
+func TestGIFRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w, h := rapid.IntRange(1, 12).Draw(t, "w"), rapid.IntRange(1, 4).Draw(t, "h")
 		var file bytes.Buffer
-		writer, f := NewGIF(&file, Options{Paper: Dark}), frame.New(w, h)
+		writer, f := NewGIF(&file, Options{Scheme: Dark}), frame.New(w, h)
 		var want []*image.Paletted // indexed by tick
 		for range rapid.IntRange(1, 8).Draw(t, "pictures") {
 			scribble(t, f)
@@ -39,7 +39,7 @@ func TestGIFIsTheFilm(t *testing.T) {
 		end := time.Duration(len(want)) * time.Second / 20
 		must(t, writer.End(end))
 
-		seen := watch(t, &file, 20)
+		seen := decodeGIF(t, &file, 20)
 		if len(seen) < len(want) {
 			t.Fatalf("the film has %d beats, not %d", len(seen), len(want))
 		}
@@ -50,17 +50,17 @@ func TestGIFIsTheFilm(t *testing.T) {
 }
 
 // decodeGIF returns the image that a browser shows at each tick.
-func watch(t fataler, file io.Reader, rate int) []image.Image {
-	film, err := gif.DecodeAll(file)
+func decodeGIF(t fataler, file io.Reader, rate int) []image.Image {
+	recording, err := gif.DecodeAll(file)
 	if err != nil {
 		t.Fatalf("%v", err)
 	}
 	var seen []image.Image
-	now, until := image.NewRGBA(image.Rect(0, 0, film.Config.Width, film.Config.Height)), 0
-	for i, part := range film.Image {
+	now, until := image.NewRGBA(image.Rect(0, 0, recording.Config.Width, recording.Config.Height)), 0
+	for i, part := range recording.Image {
 		draw.Draw(now, part.Bounds(), part, part.Bounds().Min, draw.Over)
 		stands := &image.RGBA{Pix: slices.Clone(now.Pix), Stride: now.Stride, Rect: now.Rect}
-		for until += film.Delay[i]; len(seen)*100/rate < until; {
+		for until += recording.Delay[i]; len(seen)*100/rate < until; {
 			seen = append(seen, stands)
 		}
 	}
@@ -95,13 +95,13 @@ func (d *full) Write(p []byte) (int, error) {
 
 // TestFullDisk checks that a write error at any offset is returned.
 func TestFullDisk(t *testing.T) {
-	const film = "0s show plain a=1\n200ms show bold a=2\n300ms show on a=3\n1s end"
+	const recording = "0s show plain a=1\n200ms show bold a=2\n300ms show on a=3\n1s end"
 	var whole bytes.Buffer
-	if err := play(t, NewGIF(&whole, Options{Paper: Dark}), film); err != nil {
+	if err := play(t, NewGIF(&whole, Options{Scheme: Dark}), recording); err != nil {
 		t.Fatal(err)
 	}
 	for room := range whole.Len() {
-		if err := play(t, NewGIF(&full{room}, Options{Paper: Dark}), film); !errors.Is(err, errFull) {
+		if err := play(t, NewGIF(&full{room}, Options{Scheme: Dark}), recording); !errors.Is(err, errFull) {
 			t.Fatalf("%d of %d bytes: %v", room, whole.Len(), err)
 		}
 	}
@@ -110,24 +110,24 @@ func TestFullDisk(t *testing.T) {
 // TestLongPause checks a frame that lasts longer than the maximum GIF delay.
 func TestLongPause(t *testing.T) {
 	var file bytes.Buffer
-	if err := play(t, NewGIF(&file, Options{Paper: Dark}), "0s show plain a=1\n20m end"); err != nil {
+	if err := play(t, NewGIF(&file, Options{Scheme: Dark}), "0s show plain a=1\n20m end"); err != nil {
 		t.Fatal(err)
 	}
-	if beats := len(watch(t, &file, 20)); beats != 20*60*20 {
+	if beats := len(decodeGIF(t, &file, 20)); beats != 20*60*20 {
 		t.Fatalf("the picture stands for %d beats", beats)
 	}
 }
 
 // TestManyColors checks that a colour beyond the 255 that fit in the palette maps to the nearest one.
 func TestManyColors(t *testing.T) {
-	var inks inks
-	inks.reset(nothing)
+	var colors palette
+	colors.reset(noColor)
 	for c := range rgb(255) {
-		if got := inks.number(c << 8); got != byte(c)+1 {
+		if got := colors.index(c << 8); got != byte(c)+1 {
 			t.Fatalf("colour %d has the number %d", c, got)
 		}
 	}
-	if got := inks.list[inks.number(7<<8+1)]; got != 7<<8 {
+	if got := colors.list[colors.index(7<<8+1)]; got != 7<<8 {
 		t.Fatalf("the nearest colour to %v is %v", rgb(7<<8+1), got)
 	}
 }
@@ -143,7 +143,7 @@ func TestPNG(t *testing.T) {
 	f.Text(2, 4, looks["bold"], "领导者，已提交。")
 	f.Text(2, 5, looks["lines"], "gone 丢")
 	var file bytes.Buffer
-	w := NewPNG(&file, Options{Paper: Dark})
+	w := NewPNG(&file, Options{Scheme: Dark})
 	if err := errors.Join(w.Show(0, f), w.End(0)); err != nil {
 		t.Fatal(err)
 	}

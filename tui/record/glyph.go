@@ -16,14 +16,14 @@ func (g grid) glyph(c *frame.Cell) glyph {
 	var out glyph
 	m, drawn := g.shape(c.R)
 	if !drawn {
-		m, drawn = g.sign(c.R)
+		m, drawn = g.customGlyph(c.R)
 	}
 	switch {
 	case drawn:
 	case braille(c.R):
 		m = g.dots(c.R)
-	case written(c):
-		out = g.letter(c.R, int(c.W))
+	case usesFont(c):
+		out = g.fontGlyph(c.R, int(c.W))
 		if c.A&frame.Bold != 0 {
 			out = out.bold()
 		}
@@ -36,7 +36,7 @@ func (g grid) glyph(c *frame.Cell) glyph {
 }
 
 // fontGlyph returns the bitmap font's glyph for r, centred in the given number of cells.
-func (g grid) letter(r rune, cells int) (out glyph) {
+func (g grid) fontGlyph(r rune, cells int) (out glyph) {
 	area, mask, at, _, ok := bitmapfont.FaceSC.Glyph(fixed.P(0, 0), r)
 	if !ok {
 		return g.missing(cells)

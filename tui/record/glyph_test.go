@@ -31,14 +31,14 @@ func TestLetters(t *testing.T) {
 }
 
 // TestCustomGlyphsFit checks that every custom glyph stays inside its cell at both cell sizes.
-func TestSignsFit(t *testing.T) {
+func TestCustomGlyphsFit(t *testing.T) {
 	all := []rune("╱╲╳①⑨⑩⑳")
-	for r := range signs { // order: all are checked
+	for r := range customGlyphs { // order: all are checked
 		all = append(all, r)
 	}
 	for _, size := range []grid{pixelCell, lowCell} {
 		for _, r := range all {
-			if m, _ := size.sign(r); m == (mask{}) || m.without(size.all()) != (mask{}) {
+			if m, _ := size.customGlyph(r); m == (mask{}) || m.without(size.all()) != (mask{}) {
 				t.Errorf("%c leaves its cell of %v", r, size)
 			}
 		}

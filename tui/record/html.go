@@ -21,19 +21,19 @@ var (
 // page writes a self-contained web page that plays the recording. The page makes no network requests and runs no script
 // other than the player; text in the recording is never interpreted as code.
 type page struct {
-	spool
+	jsonEncoder
 	o Options
 }
 
 // NewHTML returns a Writer for a web page that embeds the recording and its player.
 func NewHTML(w io.Writer, o Options) Writer {
-	return inMoments(&page{spool{w, newPlayerData(o.Paper, o.Lang)}, o})
+	return newBatcher(&page{jsonEncoder{w, newPlayerData(o.Scheme, o.Lang)}, o})
 }
 
 // start is the script that plays the embedded recording.
 const start = `playFilm(document.body, JSON.parse(document.getElementById("film").textContent));` + "\n"
 
-func (p *page) end(m *moment) error {
+func (p *page) end(m *batch) error {
 	player, err := NewPlayer(p.o.Title, p.o.Lang)
 	if err != nil {
 		return err
@@ -44,6 +44,6 @@ func (p *page) end(m *moment) error {
 		"Title": p.o.Title, "Lang": p.o.Lang.Tag(),
 		"Hash": base64.StdEncoding.EncodeToString(hash[:]), "Player": player.Elements,
 		"Style": template.CSS(pageStyle + player.Style), "Script": template.JS(script),
-		"Film": template.JS(quoted(p.reel.film(m))),
+		"Film": template.JS(marshalJSON(p.data.recording(m))),
 	})
 }

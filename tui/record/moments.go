@@ -7,7 +7,7 @@ import (
 )
 
 // batch collects the Writer calls that have the same timestamp.
-type moment struct {
+type batch struct {
 	at    time.Duration
 	frame frame.Frame // frame displayed from this time on
 	marks []Caption   // captions that start at this time
@@ -15,35 +15,35 @@ type moment struct {
 }
 
 // batchEncoder encodes a recording one batch at a time.
-type teller interface {
-	moment(m *moment) error
+type batchEncoder interface {
+	writeBatch(m *batch) error
 	// end receives the last batch again, with its timestamp set to the end of the recording.
-	end(m *moment) error
+	end(m *batch) error
 }
 
 // batcher is a Writer that groups calls by timestamp for a batchEncoder.
-type moments struct {
-	to  teller
-	now moment
+type batcher struct {
+	to  batchEncoder
+	now batch
 }
 
-func inMoments(to teller) Writer { return &moments{to: to} }
+func newBatcher(to batchEncoder) Writer { return &batcher{to: to} }
 
-func (w *moments) Show(at time.Duration, f *frame.Frame) error {
-	err := w.reach(at)
+func (w *batcher) Show(at time.Duration, f *frame.Frame) error {
+	err := w.advance(at)
 	w.now.frame.CopyFrom(f)
 	w.now.shown = true
 	return err
 }
 
-func (w *moments) Mark(at time.Duration, m Caption) error {
-	err := w.reach(at)
+func (w *batcher) Mark(at time.Duration, m Caption) error {
+	err := w.advance(at)
 	w.now.marks = append(w.now.marks, m)
 	return err
 }
 
-func (w *moments) End(at time.Duration) error {
-	if err := w.tell(); err != nil {
+func (w *batcher) End(at time.Duration) error {
+	if err := w.flush(); err != nil {
 		return err
 	}
 	w.now.at = at
@@ -51,20 +51,20 @@ func (w *moments) End(at time.Duration) error {
 }
 
 // advance flushes the current batch if at is later than its timestamp.
-func (w *moments) reach(at time.Duration) error {
+func (w *batcher) advance(at time.Duration) error {
 	if at <= w.now.at {
 		return nil
 	}
-	err := w.tell()
+	err := w.flush()
 	w.now.at = at
 	return err
 }
 
-func (w *moments) tell() error {
+func (w *batcher) flush() error {
 	if !w.now.shown && len(w.now.marks) == 0 {
 		return nil
 	}
-	err := w.to.moment(&w.now)
+	err := w.to.writeBatch(&w.now)
 	w.now.marks, w.now.shown = nil, false
 	return err
 }

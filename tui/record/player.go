@@ -44,22 +44,22 @@ func NewPlayer(title string, l i18n.Lang) (Player, error) {
 }
 
 // jsonEncoder writes the player's data without a page.
-type spool struct {
+type jsonEncoder struct {
 	out  io.Writer
-	reel *playerData
+	data *playerData
 }
 
 // NewJSON returns a Writer for a recording in the JSON format that [Player] plays.
-func NewReel(w io.Writer, o Options) Writer {
-	return inMoments(&spool{w, newPlayerData(o.Paper, o.Lang)})
+func NewJSON(w io.Writer, o Options) Writer {
+	return newBatcher(&jsonEncoder{w, newPlayerData(o.Scheme, o.Lang)})
 }
 
-func (s *spool) moment(m *moment) error {
-	s.reel.add(m)
+func (s *jsonEncoder) writeBatch(m *batch) error {
+	s.data.add(m)
 	return nil
 }
 
-func (s *spool) end(m *moment) error {
-	_, err := s.out.Write(quoted(s.reel.film(m)))
+func (s *jsonEncoder) end(m *batch) error {
+	_, err := s.out.Write(marshalJSON(s.data.recording(m)))
 	return err
 }

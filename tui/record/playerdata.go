@@ -12,60 +12,60 @@ import (
 
 // playerData accumulates a recording for player/player.js.
 type playerData struct {
-	cells    *Cells
-	looks    []look
-	shapes   map[string]string
-	lang     i18n.Lang // language of captions and answers
-	chapters int       // number of chapters so far; a question and its answer count as one
-	about    string    // name of the latest chapter
-	pictures []json.RawMessage
-	marks    []filmMark
+	cells       *CellEncoder
+	styles      []cellStyle
+	shapes      map[string]string
+	lang        i18n.Lang // language of captions and answers
+	chapters    int       // number of chapters so far; a question and its answer count as one
+	lastChapter string    // name of the latest chapter
+	frames      []json.RawMessage
+	marks       []playerMark
 }
 
-type filmMark struct {
+type playerMark struct {
 	At      int64    `json:"at"`
 	Name    string   `json:"name,omitempty"`
 	Shot    int      `json:"shot,omitempty"`
-	Says    string   `json:"says,omitempty"`
+	Text    string   `json:"says,omitempty"`
 	Answers []string `json:"answers,omitempty"`
 }
 
 // playerRecording is the JSON document that the player reads.
-type playerFilm struct {
-	Width    int               `json:"width"`
-	Height   int               `json:"height"`
-	End      int64             `json:"end"`
-	Fonts    string            `json:"fonts"`
-	Looks    []look            `json:"looks"`
-	Shapes   map[string]string `json:"shapes"`
-	Marks    []filmMark        `json:"marks"`
-	Pictures []json.RawMessage `json:"pictures"`
+type playerRecording struct {
+	Width  int               `json:"width"`
+	Height int               `json:"height"`
+	End    int64             `json:"end"`
+	Fonts  string            `json:"fonts"`
+	Styles []cellStyle       `json:"looks"`
+	Shapes map[string]string `json:"shapes"`
+	Marks  []playerMark      `json:"marks"`
+	Frames []json.RawMessage `json:"pictures"`
 }
 
-func newPlayerData(paper Paper, lang i18n.Lang) *playerData {
-	return &playerData{cells: NewCells(paper), shapes: map[string]string{}, lang: lang, marks: []filmMark{}}
+func newPlayerData(scheme ColorScheme, lang i18n.Lang) *playerData {
+	return &playerData{cells: NewCellEncoder(scheme), shapes: map[string]string{}, lang: lang, marks: []playerMark{}}
 }
 
 // recording returns the accumulated data. m gives the frame size and the end time.
-func (r *playerData) film(m *moment) playerFilm {
+func (r *playerData) recording(m *batch) playerRecording {
 	w, h := m.frame.Size()
-	return playerFilm{w, h, m.at.Milliseconds(), fonts, r.looks, r.shapes, r.marks, r.pictures}
+	return playerRecording{w, h, m.at.Milliseconds(), fonts, r.styles, r.shapes, r.marks, r.frames}
 }
 
-func (r *playerData) add(m *moment) {
+func (r *playerData) add(m *batch) {
 	at := m.at.Milliseconds()
 	for _, mark := range m.marks {
-		says := filmMark{At: at, Name: r.chapter(mark.Name), Shot: mark.Shot, Says: mark.Text.In(r.lang)}
+		says := playerMark{At: at, Name: r.chapter(mark.Name), Shot: mark.Shot, Text: mark.Text.In(r.lang)}
 		r.chapters = max(r.chapters, mark.Shot)
 		for _, answer := range mark.Answers {
 			says.Answers = append(says.Answers, answer.In(r.lang))
 		}
 		r.marks = append(r.marks, says)
 	}
-	if news := r.cells.Show(&m.frame); news != nil {
-		r.looks = append(r.looks, news.Looks...)
-		maps.Copy(r.shapes, news.Shapes)
-		r.pictures = append(r.pictures, quoted(append([]any{at}, news.Runs...)))
+	if delta := r.cells.Encode(&m.frame); delta != nil {
+		r.styles = append(r.styles, delta.Styles...)
+		maps.Copy(r.shapes, delta.Shapes)
+		r.frames = append(r.frames, marshalJSON(append([]any{at}, delta.Runs...)))
 	}
 }
 
@@ -75,8 +75,8 @@ func (r *playerData) chapter(name string) string {
 		return name
 	}
 	about, asks := strings.CutSuffix(name, "?")
-	if about != r.about {
-		r.about = about
+	if about != r.lastChapter {
+		r.lastChapter = about
 		r.chapters++
 	}
 	if asks {

@@ -9,15 +9,15 @@ import (
 
 // raster renders successive frames to pixels, redrawing only the cells that changed.
 type raster struct {
-	sheet
-	paper  Paper
+	layout
+	scheme ColorScheme
 	pixels []rgb
 	seen   []frame.Cell
 	glyphs map[frame.Cell]glyph // cache, keyed by cells without their colours
 }
 
 // layout is the geometry of a raster image.
-type sheet struct {
+type layout struct {
 	w, h int         // size in cells
 	cell grid        // size of one cell
 	size image.Point // size in pixels, including any margin
@@ -28,14 +28,14 @@ type sheet struct {
 var pixelCell = grid{7, 14}
 
 // borderless returns a layout without a margin.
-func borderless(f *frame.Frame) sheet {
+func borderless(f *frame.Frame) layout {
 	w, h := f.Size()
-	return sheet{w, h, pixelCell, image.Pt(w*pixelCell.w, h*pixelCell.h)}
+	return layout{w, h, pixelCell, image.Pt(w*pixelCell.w, h*pixelCell.h)}
 }
 
-func newRaster(s sheet, paper Paper) *raster {
-	r := &raster{sheet: s, paper: paper, seen: make([]frame.Cell, s.w*s.h), glyphs: map[frame.Cell]glyph{}}
-	r.pixels = slices.Repeat([]rgb{paper.ground}, s.size.X*s.size.Y)
+func newRaster(s layout, scheme ColorScheme) *raster {
+	r := &raster{layout: s, scheme: scheme, seen: make([]frame.Cell, s.w*s.h), glyphs: map[frame.Cell]glyph{}}
+	r.pixels = slices.Repeat([]rgb{scheme.bg}, s.size.X*s.size.Y)
 	return r
 }
 
@@ -52,35 +52,35 @@ func (r *raster) draw(f *frame.Frame) image.Rectangle {
 			if c.W == 0 {
 				continue // drawn with the left half of the wide character
 			}
-			place := r.place(x, y, int(c.W))
-			r.paint(place, &c)
-			changed = changed.Union(place)
+			rect := r.cellRect(x, y, int(c.W))
+			r.paint(rect, &c)
+			changed = changed.Union(rect)
 		}
 	}
 	return changed
 }
 
 // cellRect returns the pixel rectangle of a horizontal run of cells that starts at cell (x, y).
-func (r *raster) place(x, y, cells int) image.Rectangle {
+func (r *raster) cellRect(x, y, cells int) image.Rectangle {
 	left, top := (r.size.X-r.w*r.cell.w)/2, (r.size.Y-r.h*r.cell.h)/2
 	return image.Rect(0, 0, cells*r.cell.w, r.cell.h).Add(image.Pt(left+x*r.cell.w, top+y*r.cell.h))
 }
 
 // paint draws one cell, or the two cells of a wide character.
-func (r *raster) paint(place image.Rectangle, c *frame.Cell) {
-	ink, ground := r.paper.colors(c)
+func (r *raster) paint(rect image.Rectangle, c *frame.Cell) {
+	fg, bg := r.scheme.colors(c)
 	key := frame.Cell{R: c.R, A: c.A, W: c.W}
 	glyph, known := r.glyphs[key]
 	if !known {
 		glyph = r.cell.glyph(c)
 		r.glyphs[key] = glyph
 	}
-	for y := range place.Dy() {
-		row, bits := r.row(place, y), glyph[y]
+	for y := range rect.Dy() {
+		row, bits := r.row(rect, y), glyph[y]
 		for x := range row {
-			row[x] = ground
+			row[x] = bg
 			if bits>>x&1 != 0 {
-				row[x] = ink
+				row[x] = fg
 			}
 		}
 	}

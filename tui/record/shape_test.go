@@ -35,7 +35,7 @@ func TestShapes(t *testing.T) {
 // TestEveryBlockHasAShape checks that all block elements and all border characters are drawn without a font.
 func TestEveryBlockHasAShape(t *testing.T) {
 	for r := '▀'; r <= '▟'; r++ {
-		if written(&frame.Cell{R: r, W: 1}) {
+		if usesFont(&frame.Cell{R: r, W: 1}) {
 			t.Errorf("%c is left to a font", r)
 		}
 	}
@@ -49,7 +49,7 @@ func TestEveryBlockHasAShape(t *testing.T) {
 }
 
 // TestRectsCoverCanvas checks that the rectangles do not overlap and reproduce the canvas.
-func TestAreasAreThePicture(t *testing.T) {
+func TestRectsCoverCanvas(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w, h := rapid.IntRange(1, 9).Draw(t, "w"), rapid.IntRange(1, 9).Draw(t, "h")
 		c, back := newCanvas(w, h, 0), newCanvas(w, h, 0)
@@ -57,13 +57,13 @@ func TestAreasAreThePicture(t *testing.T) {
 			c.units[i] = rgb(rapid.IntRange(0, 2).Draw(t, "unit"))
 		}
 		want := append([]rgb(nil), c.units...)
-		c.areas(func(ink rgb, x, y, w, h int) {
+		c.rects(func(fg rgb, x, y, w, h int) {
 			for i := range w * h {
 				at := &back.units[(y+i/w)*back.w+x+i%w]
 				if *at != 0 {
 					t.Fatalf("two areas meet at %d,%d", x+i%w, y+i/w)
 				}
-				*at = ink
+				*at = fg
 			}
 		})
 		for i := range want {

@@ -9,15 +9,15 @@ import (
 
 // MarkNotFoundError is returned by a single-frame Writer if the mark named in Options.At did not occur. Known lists the
 // marks that did.
-type NoMark struct {
+type MarkNotFoundError struct {
 	Name  string
 	Known []string
 }
 
-func (e NoMark) Error() string { return fmt.Sprintf("there is no mark %q", e.Name) }
+func (e MarkNotFoundError) Error() string { return fmt.Sprintf("there is no mark %q", e.Name) }
 
 // stillEncoder keeps a single frame: the one at the requested mark, or else the last.
-type one struct {
+type stillEncoder struct {
 	out   io.Writer
 	o     Options
 	draw  func(f *frame.Frame, o Options) ([]byte, error)
@@ -27,23 +27,23 @@ type one struct {
 }
 
 // newStillWriter returns a Writer that encodes a single frame with draw.
-func picture(w io.Writer, o Options, draw func(f *frame.Frame, o Options) ([]byte, error)) Writer {
-	return inMoments(&one{out: w, o: o, draw: draw})
+func newStillWriter(w io.Writer, o Options, draw func(f *frame.Frame, o Options) ([]byte, error)) Writer {
+	return newBatcher(&stillEncoder{out: w, o: o, draw: draw})
 }
 
 // NewSVG returns a Writer for a single frame as an SVG image.
 func NewSVG(w io.Writer, o Options) Writer {
-	return picture(w, o, func(f *frame.Frame, o Options) ([]byte, error) { return SVG(f, o.Paper, o.Title), nil })
+	return newStillWriter(w, o, func(f *frame.Frame, o Options) ([]byte, error) { return SVG(f, o.Scheme, o.Title), nil })
 }
 
 // NewText returns a Writer for a single frame as plain text.
 func NewText(w io.Writer, o Options) Writer {
-	return picture(w, o, func(f *frame.Frame, _ Options) ([]byte, error) { return []byte(f.Trimmed()), nil })
+	return newStillWriter(w, o, func(f *frame.Frame, _ Options) ([]byte, error) { return []byte(f.Trimmed()), nil })
 }
 
 // writeBatch keeps the frame at the requested mark. The mark's caption becomes the title, because it describes the
 // frame better than the recording's title does.
-func (s *one) moment(m *moment) error {
+func (s *stillEncoder) writeBatch(m *batch) error {
 	s.names = append(s.names, chaptersOf(m.marks)...)
 	for _, mark := range m.marks {
 		if !s.found && mark.Name != "" && mark.Name == s.o.At {
@@ -57,11 +57,11 @@ func (s *one) moment(m *moment) error {
 	return nil
 }
 
-func (s *one) end(m *moment) error {
+func (s *stillEncoder) end(m *batch) error {
 	f := &s.kept
 	if !s.found {
 		if s.o.At != "" {
-			return NoMark{s.o.At, s.names}
+			return MarkNotFoundError{s.o.At, s.names}
 		}
 		f = &m.frame
 	}

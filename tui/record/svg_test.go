@@ -21,23 +21,23 @@ func TestSVG(t *testing.T) {
 		f := frame.New(12, len(rows))
 		for y, row := range rows {
 			name, text, _ := strings.Cut(row, " ")
-			look, ok := looks[name]
+			style, ok := looks[name]
 			if !ok {
 				d.Fatalf(t, "no look %q", name)
 			}
-			f.Text(0, y, look, text)
+			f.Text(0, y, style, text)
 		}
-		paper := Dark
+		scheme := Dark
 		if d.Cmd == "light" {
-			paper = Light
+			scheme = Light
 		}
-		return string(SVG(f, paper, "What <it> shows."))
+		return string(SVG(f, scheme, "What <it> shows."))
 	})
 }
 
 // TestUntrustedTextIsEscaped checks that for any text the SVG is well-formed, contains only the expected elements and
 // includes every character once.
-func TestStrangersWriteText(t *testing.T) {
+func TestUntrustedTextIsEscaped(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.OneOf(rapid.String(), rapid.StringMatching(`[ <>&"'/a=中█⣿]*`)).Draw(t, "text")
 		f := frame.New(40, 2)
@@ -61,7 +61,7 @@ func lettersOf(f *frame.Frame) []rune {
 	var out []rune
 	w, h := f.Size()
 	for i := range w * h {
-		if c := f.Cell(i%w, i/w); written(&c) {
+		if c := f.Cell(i%w, i/w); usesFont(&c) {
 			out = append(out, c.R)
 		}
 	}

@@ -26,14 +26,14 @@ const (
 var lowCell = grid{7, 13}
 
 // videoLayout returns the layout in which f best fills a video. The video size is an integer multiple of its size.
-func inVideo(f *frame.Frame) sheet {
+func videoLayout(f *frame.Frame) layout {
 	w, h := f.Size()
 	w, h = min(w, VideoColumns), min(h, VideoRows)
 	cell, k := pixelCell, zoom(w, h, pixelCell)
 	if low := zoom(w, h, lowCell); low > k {
 		cell, k = lowCell, low
 	}
-	return sheet{w, h, cell, image.Pt(VideoWidth/k, VideoHeight/k)}
+	return layout{w, h, cell, image.Pt(VideoWidth/k, VideoHeight/k)}
 }
 
 // zoom returns the largest integer factor at which w by h cells fit in a video, or 0 if they do not fit.
@@ -47,25 +47,25 @@ func zoom(w, h int, cell grid) int {
 
 // NewVideoGIF returns a Writer for the input of a video encoder: a GIF at VideoRate, to be scaled up to the video size
 // by an integer factor.
-func NewFilm(w io.Writer, o Options) Writer {
-	return &beats{to: &giffer{out: w, paper: o.Paper, sheet: inVideo, rate: VideoRate}, rate: VideoRate, last: 1}
+func NewVideoGIF(w io.Writer, o Options) Writer {
+	return &sampler{to: &gifEncoder{out: w, scheme: o.Scheme, layout: videoLayout, rate: VideoRate}, rate: VideoRate, last: 1}
 }
 
 // pngSequence encodes every frame of a video as a PNG image.
-type stills struct {
-	paper  Paper
+type pngSequence struct {
+	scheme ColorScheme
 	raster *raster
 	put    func(n int, png []byte) error
 }
 
 // NewPNGSequence returns a Writer that calls put with every frame of a video as a PNG image, numbered from 1.
-func NewStills(o Options, put func(n int, png []byte) error) Writer {
-	return &beats{to: &stills{paper: o.Paper, put: put}, rate: VideoRate, last: 1}
+func NewPNGSequence(o Options, put func(n int, png []byte) error) Writer {
+	return &sampler{to: &pngSequence{scheme: o.Scheme, put: put}, rate: VideoRate, last: 1}
 }
 
-func (s *stills) picture(f *frame.Frame, from, to int) error {
+func (s *pngSequence) writeFrame(f *frame.Frame, from, to int) error {
 	if s.raster == nil {
-		s.raster = newRaster(inVideo(f), s.paper)
+		s.raster = newRaster(videoLayout(f), s.scheme)
 	}
 	s.raster.draw(f)
 	var file bytes.Buffer
@@ -81,7 +81,7 @@ func (s *stills) picture(f *frame.Frame, from, to int) error {
 	return nil
 }
 
-func (s *stills) end() error { return nil }
+func (s *pngSequence) end() error { return nil }
 
 // enlarged returns p scaled up by the factor k.
 func enlarged(p *image.Paletted, k int) *image.Paletted {

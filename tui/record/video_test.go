@@ -24,7 +24,7 @@ func TestVideoFillsItsHeight(t *testing.T) {
 		{VideoColumns, VideoRows, lowCell, 1},
 		{400, 150, lowCell, 1},
 	} {
-		s := inVideo(frame.New(c.w, c.h))
+		s := videoLayout(frame.New(c.w, c.h))
 		if s.cell != c.want || s.size != image.Pt(VideoWidth/c.zoom, VideoHeight/c.zoom) {
 			t.Errorf("%dx%d: cells of %v on %v", c.w, c.h, s.cell, s.size)
 		}
@@ -35,14 +35,14 @@ func TestVideoFillsItsHeight(t *testing.T) {
 }
 
 // TestPNGSequenceMatchesVideo checks that the PNG frames are the same as those passed to ffmpeg.
-func TestStillsAreTheVideo(t *testing.T) {
+func TestPNGSequenceMatchesVideo(t *testing.T) {
 	const story = "0s show plain a=1\n100ms show bold a=2\n200ms end"
-	var film bytes.Buffer
-	if err := play(t, NewFilm(&film, Options{Paper: Dark}), story); err != nil {
+	var recording bytes.Buffer
+	if err := play(t, NewVideoGIF(&recording, Options{Scheme: Dark}), story); err != nil {
 		t.Fatal(err)
 	}
-	video, n := watch(t, &film, VideoRate), 0
-	if err := play(t, NewStills(Options{Paper: Dark}, func(number int, file []byte) error {
+	video, n := decodeGIF(t, &recording, VideoRate), 0
+	if err := play(t, NewPNGSequence(Options{Scheme: Dark}, func(number int, file []byte) error {
 		if n++; number != n || n > len(video) {
 			t.Fatalf("picture %d has the number %d; there are %d", n, number, len(video))
 		}

@@ -30,7 +30,7 @@ func TestWriters(t *testing.T) {
 	}
 	datadriven.Walk(t, "testdata/writers", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			o := Options{Paper: Dark, Title: "A <film> & its \"title\"."}
+			o := Options{Scheme: Dark, Title: "A <film> & its \"title\"."}
 			if tag := ""; d.MaybeScanArgs(t, "lang", &tag) {
 				o.Lang, _ = locale.Parse(tag)
 			}
@@ -40,7 +40,7 @@ func TestWriters(t *testing.T) {
 				return "error: " + err.Error()
 			}
 			if d.Cmd == "html" {
-				return filmOf(t, out.String())
+				return embeddedJSON(t, out.String())
 			}
 			return out.String()
 		})
@@ -48,21 +48,21 @@ func TestWriters(t *testing.T) {
 }
 
 // embeddedJSON returns the recording embedded in an HTML page, split into lines for readability.
-func filmOf(t *testing.T, page string) string {
+func embeddedJSON(t *testing.T, page string) string {
 	t.Helper()
-	_, film, ok := strings.Cut(page, `<script type="application/json" id="film">`)
-	film, _, closed := strings.Cut(film, "</script>\n<script>")
+	_, recording, ok := strings.Cut(page, `<script type="application/json" id="film">`)
+	recording, _, closed := strings.Cut(recording, "</script>\n<script>")
 	if !ok || !closed {
 		t.Fatalf("no film in\n%s", page)
 	}
-	return strings.NewReplacer("},{", "},\n{", "],[", "],\n[", `],"`, "],\n\"", `},"`, "},\n\"").Replace(film)
+	return strings.NewReplacer("},{", "},\n{", "],[", "],\n[", `],"`, "],\n\"", `},"`, "},\n\"").Replace(recording)
 }
 
 // play runs a script against w.
-func play(t *testing.T, w Writer, film string) error {
+func play(t *testing.T, w Writer, recording string) error {
 	t.Helper()
 	f := frame.New(14, 2)
-	for line := range strings.SplitSeq(film, "\n") {
+	for line := range strings.SplitSeq(recording, "\n") {
 		when, what, _ := strings.Cut(line, " ")
 		at, err := time.ParseDuration(when)
 		if err != nil {
@@ -71,9 +71,9 @@ func play(t *testing.T, w Writer, film string) error {
 		what, rest, _ := strings.Cut(what, " ")
 		switch what {
 		case "show":
-			look, text, _ := strings.Cut(rest, " ")
+			style, text, _ := strings.Cut(rest, " ")
 			f.Clear(frame.Rect{W: 14, H: 1}, frame.Style{})
-			f.Text(0, 0, looks[look], text)
+			f.Text(0, 0, looks[style], text)
 			err = w.Show(at, f)
 		case "mark":
 			words := strings.SplitN(rest+"||", "|", 4)

@@ -1,8 +1,6 @@
-// Package screentext is what the screen says, without its picture: words to read, and what can be done now. A page in a
-// browser writes it in letters of its own and makes buttons of it, and screen readers speak it. The key bars of the
-// terminal are drawn from the same choices, so that the mouse can press what they offer.
+// Package screentext represents the screen as text and available actions. The web frontend renders a [Page] as HTML
+// text and buttons, which screen readers can use. The terminal's key bars are drawn from the same data, so that their
+// keys can be clicked.
 //
-// It holds plain values, has no words of its own, and does nothing by itself.
-//
-// Start reading at Page.
+// The package contains no user-visible text of its own.
 package screentext

@@ -7,10 +7,10 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// regionKey begins the name of a region on which a click is a key.
+// regionKey is the ID prefix of the mouse regions that act as keys.
 const regionKey = "key "
 
-// PressedAt is the key that a click on a region presses, or "".
+// RegionKey returns the key that a click on region presses, or "".
 func PressedAt(region string) string {
 	key, ok := strings.CutPrefix(region, regionKey)
 	if !ok {
@@ -19,17 +19,18 @@ func PressedAt(region string) string {
 	return key
 }
 
-// Presses lets a click into r press a key. What stands for several keys, such as 1-9, presses none.
+// AddKeyRegion makes a click in r press key. It ignores labels that represent several keys, such as 1-9.
 func Presses(f *frame.Frame, r frame.Rect, key string) {
 	if IsKey(key) {
 		f.Region(regionKey+key, r)
 	}
 }
 
-// keysApart is what stands between two keys in a line such as "y yes   n no".
+// keySeparator separates the items in a line of key hints.
 const keysApart = "   "
 
-// Keys are the keys that such a line offers.
+// Keys parses a line of key hints into choices. Items are separated by three spaces, and each is a key, a space and a
+// label.
 func Keys(line string) (all []Choice) {
 	for part := range strings.SplitSeq(line, keysApart) {
 		if key, text, ok := strings.Cut(part, " "); ok && IsKey(key) {
@@ -39,7 +40,7 @@ func Keys(line string) (all []Choice) {
 	return all
 }
 
-// IsKey tells a key from what stands for several, such as ↑ or 1-9.
+// IsKey reports whether s names a single key, unlike labels such as ↑ or 1-9.
 func IsKey(s string) bool {
 	switch s {
 	case "enter", "esc", "tab", "space", "backspace":
@@ -48,7 +49,7 @@ func IsKey(s string) bool {
 	return utf8.RuneCountInString(s) == 1 && s[0] < utf8.RuneSelf
 }
 
-// DrawKeys writes such a line, whose keys a click presses.
+// DrawKeys draws a line of key hints (see [Keys]) and makes its keys clickable.
 func DrawKeys(f *frame.Frame, r frame.Rect, st frame.Style, line string) {
 	f.TextIn(r, frame.Left, st, line)
 	x := r.X

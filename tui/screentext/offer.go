@@ -7,18 +7,18 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Offer is a key of the key bar with its words.
+// KeyHint is one item of the key bar.
 type Offer struct {
-	Name string // in the table of keys; "": it belongs to a pane or a dialog
-	Key  string // that a click on it presses; "": it stands for several
+	Name string // name of the key binding; empty for keys of a view or dialog
+	Key  string // key that a click presses; empty if the item represents several
 	Sign string
 	Text string
-	Off  bool // it does nothing now
+	Off  bool // whether the key is currently disabled
 }
 
 func (o *Offer) width() int { return frame.Width(o.Sign) + frame.Width(o.Text) + 3 }
 
-// DrawOffers draws keys from left to right, as far as there is room.
+// DrawKeyHints draws keys from left to right in r, skipping those that do not fit.
 func DrawOffers(f *frame.Frame, r frame.Rect, t *theme.Theme, keys []Offer) {
 	x := r.X
 	for i := range keys {
@@ -38,7 +38,8 @@ func DrawOffers(f *frame.Frame, r frame.Rect, t *theme.Theme, keys []Offer) {
 	}
 }
 
-// Spare leaves keys out until the others have room: those with these names or signs, the first one first.
+// FitKeyHints removes hints from keys until the rest fit in avail cells. dropOrder lists the names or key labels that
+// may be removed, in order. It modifies keys in place.
 func Spare(keys []Offer, room int, least ...string) []Offer {
 	width := 0
 	for i := range keys {

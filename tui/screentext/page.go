@@ -8,56 +8,56 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Page is all that the screen says at one moment.
+// Page is the textual content of the screen.
 type Page struct {
-	Title   string   `json:"title,omitempty"` // what is shown, such as a lesson
-	Head    string   `json:"head,omitempty"`  // what happens now, in a few words
-	Text    string   `json:"text,omitempty"`  // and in a sentence
+	Title   string   `json:"title,omitempty"` // for example, the lesson's title
+	Head    string   `json:"head,omitempty"`  // headline of the current situation
+	Text    string   `json:"text,omitempty"`  // one sentence about the current situation
 	Lines   []Line   `json:"lines,omitempty"`
-	Choices []Choice `json:"choices,omitempty"` // all that can be done now
-	Prompt  *Prompt  `json:"prompt,omitempty"`  // nil: no text is taken
-	More    *More    `json:"more,omitempty"`    // nil: no choice is Folded
+	Choices []Choice `json:"choices,omitempty"` // all available actions
+	Prompt  *Prompt  `json:"prompt,omitempty"`  // nil if no prompt is open
+	More    *More    `json:"more,omitempty"`    // nil if no choice is Folded
 }
 
-// Line is a paragraph, maybe behind a mark. `Backticks` stand around what is typed or shown as code.
+// Line is a paragraph with an optional leading mark. Backticks in Text delimit code.
 type Line struct {
 	Kind Kind   `json:"kind,omitempty"`
 	Mark string `json:"mark,omitempty"`
 	Text string `json:"text"`
 }
 
-// Choice is something that the user can do now.
+// Choice is an action that is available to the user.
 type Choice struct {
-	Key  string `json:"key,omitempty"` // that does it, in Bubble Tea's spelling; "": only Do does
+	Key  string `json:"key,omitempty"` // Bubble Tea key name; empty if only Do applies
 	Text string `json:"text"`
-	Note string `json:"note,omitempty"` // what it means
-	Main bool   `json:"main,omitempty"` // it answers what is asked, or leads on
+	Note string `json:"note,omitempty"` // longer description
+	Main bool   `json:"main,omitempty"` // whether it is a primary action, such as an answer
 
 	Place Place  `json:"place,omitempty"`
-	Group string `json:"group,omitempty"` // the heading over it and its neighbours, which keep their places
-	Off   bool   `json:"off,omitempty"`   // it only says why it does nothing now
-	File  bool   `json:"file,omitempty"`  // the front asks for a file, and opens it
+	Group string `json:"group,omitempty"` // heading of the fixed group that it belongs to
+	Off   bool   `json:"off,omitempty"`   // whether it is disabled and only explains why
+	File  bool   `json:"file,omitempty"`  // whether the frontend should open a file picker
 
-	Do func() `json:"-"` // nil: Key is pressed
+	Do func() `json:"-"` // if nil, Key is pressed instead
 }
 
-// Place says where a choice stands, if not simply among the others.
+// Place specifies where a choice is displayed. The zero value is the main list.
 type Place string
 
-// The places of choices.
+// Special places for choices.
 const (
-	Folded Place = "folded" // behind the button More: a newcomer can do without it
-	Back   Place = "back"   // always at hand: it leads back to the picture
-	Drawn  Place = "drawn"  // in a list that the picture has, too, unless it leaves the words to the front
+	Folded Place = "folded" // hidden until the More button is pressed
+	Back   Place = "back"   // always visible; returns to the main view
+	Drawn  Place = "drawn"  // in a list that the frame also draws, unless the frontend renders the text
 )
 
-// More are the words of the buttons that show the Folded choices, and that put them away.
+// More holds the labels of the buttons that show and hide the Folded choices.
 type More struct {
 	Open  string `json:"open"`
 	Close string `json:"close"`
 }
 
-// Offer adds choices, but none whose key has a button already.
+// AddChoices appends choices to the page, skipping key choices whose key is already present.
 func (p *Page) Offer(all ...Choice) {
 	for _, c := range all {
 		if c.Do != nil || c.File || !slices.ContainsFunc(p.Choices, func(o Choice) bool { return o.Key == c.Key }) {
@@ -66,13 +66,13 @@ func (p *Page) Offer(all ...Choice) {
 	}
 }
 
-// Names says whether the words of the page speak of a key.
+// MentionsKey reports whether the page's text contains key as a code span.
 func (p *Page) Names(key string) bool {
 	names := func(l Line) bool { return strings.Contains(l.Text, "`"+key+"`") }
 	return names(Line{Text: p.Text}) || slices.ContainsFunc(p.Lines, names)
 }
 
-// Covers gives their places to the choices of something that lies over the picture.
+// PlaceAsOverlay sets the places of the choices for a page that describes a dialog.
 func (p *Page) Covers() {
 	for i := range p.Choices {
 		switch c := &p.Choices[i]; c.Key {
@@ -84,15 +84,15 @@ func (p *Page) Covers() {
 	}
 }
 
-// Prompt is a text that the user writes.
+// Prompt is the state of a text input.
 type Prompt struct {
 	Label string `json:"label"`
 	Value string `json:"value"`
 	Help  string `json:"help"`
-	Bad   bool   `json:"bad,omitempty"` // Help says what is wrong
+	Bad   bool   `json:"bad,omitempty"` // whether Help is an error message
 }
 
-// Kind says what a line is, and so how it looks.
+// Kind is the role of a line, which determines its style.
 type Kind string
 
 // The kinds of lines.
@@ -107,7 +107,7 @@ const (
 	Warning  Kind = "warn"
 )
 
-// Style is how a terminal writes a line of this kind.
+// Style returns the terminal style for lines of kind k.
 func (k Kind) Style(t *theme.Theme) frame.Style {
 	switch k {
 	case Strong:

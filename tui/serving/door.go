@@ -1,9 +1,9 @@
-// Package serving is what the screen does while real programs talk to its cluster: how fast time passes for them, who
-// waits at which member, and which wait a "why?" is about.
+// Package serving connects the user interface to external gRPC clients such as etcdctl. It sets the pace of the
+// simulation while they are connected, shows their pending requests, and remembers a stalled request so that the user
+// can ask why it stalled.
 //
-// It knows the ports only as an interface, because the screen runs in browsers, too, where there are none.
-//
-// Start reading at Door.Serve, then pace.go.
+// The gRPC server is behind the [Server] interface, because the application also runs in browsers, which cannot listen on
+// ports.
 package serving
 
 import (
@@ -16,7 +16,7 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// Ports let real programs in. Package cluster/grpcserver has them, and says what each method does.
+// Server serves the etcd gRPC API for a session. It is implemented by *grpcserver.Server, which documents the methods.
 type Ports interface {
 	Attach(*session.Session)
 	Serve() error
@@ -30,38 +30,40 @@ type Ports interface {
 	Close()
 }
 
-// Offer is how the members of a session get ports.
+// Config describes how to open listeners for the members of a session.
 type Offer struct {
-	// Open opens them, that of n1 with a number; 0 is the usual one. They call wake when they want to be served.
+	// Open starts a server. first is the port of n1, or 0 for the default. The server calls wake when it needs Serve to be
+	// called.
 	Open   func(s *session.Session, first int, wake func()) (Ports, error)
-	Flags  string // that etcdctl needs beside the endpoints
-	Public bool   // other computers reach them
+	Flags  string // flags that etcdctl needs in addition to --endpoints
+	Public bool   // whether the listeners are reachable from other hosts
 
-	ForLessons *Offer // what a lesson gets instead: ports on loopback, and others if the usual ones are taken
-	Lesson     bool   // this is that one
+	// ForLessons is used instead in lessons. It listens on loopback and picks other ports if the defaults are taken.
+	ForLessons *Offer
+	Lesson     bool // whether this is the ForLessons of another Config
 }
 
-// Door is the ports of the session that is shown. A nil Door is closed: nobody is connected, and nothing is due. Only
-// the owner of the session may call it.
+// Listeners holds the gRPC listeners of the displayed session. A nil *Listeners behaves as closed: it has no
+// connections and nothing is due. Only the goroutine that owns the session may call its methods.
 type Door struct {
 	ports Ports
 	offer *Offer
 	s     *session.Session
 	woken atomic.Bool
 
-	served  time.Time             // when last
-	looked  time.Time             // at who waits
-	waiting []control.PendingCall // then
-	used    bool                  // somebody has asked
+	served  time.Time             // time of the latest Serve
+	looked  time.Time             // time at which waiting was refreshed
+	waiting []control.PendingCall // pending calls, oldest first
+	used    bool                  // whether any client has sent a request
 	pace    pace
 	hang    Hang
-	last    control.PendingCall // who waited last, until the session knows what became of the request
-	left    control.PendingCall // who gave up on a write while time stood still, until the next one asks
+	last    control.PendingCall // latest pending call, until the session knows its outcome
+	left    control.PendingCall // write abandoned during a pause, until the next call arrives
 }
 
-// Open opens the ports of a session. wake is called, by any goroutine, when Due has become now.
+// Open opens the listeners for s. wake is called, from any goroutine, when Serve is due immediately.
 func Open(o *Offer, s *session.Session, first int, wake func()) (*Door, error) {
-	d := &Door{offer: o, s: s, used: o.Lesson} // a lesson says itself what to type
+	d := &Door{offer: o, s: s, used: o.Lesson} // lessons give their own instructions
 	var err error
 	d.ports, err = o.Open(s, first, func() {
 		if !d.woken.Swap(true) {
@@ -74,22 +76,23 @@ func Open(o *Offer, s *session.Session, first int, wake func()) (*Door, error) {
 	return d, nil
 }
 
-// Close breaks all connections.
+// Close closes the listeners and all connections.
 func (d *Door) Close() {
 	if d != nil {
 		d.ports.Close()
 	}
 }
 
-// Connected says whether a program is there, for which time must go on.
+// Connected reports whether an external client is connected, in which case time must keep running.
 func (d *Door) Connected() bool { return d != nil && d.ports.Connected() }
 
-// WouldDisconnect says whether a call would change what programs were told.
+// WouldDisconnect reports whether c would rewrite history that external clients have observed. It is always false in a
+// lesson.
 func (d *Door) WouldDisconnect(c *command.Call) bool {
 	return d != nil && !d.ofLesson() && d.ports.WouldDisconnect(c)
 }
 
-// BeforeCommand gets ready for a call of the user.
+// BeforeCommand must be called before the user's command c is executed.
 func (d *Door) BeforeCommand(c *command.Call) error {
 	if d == nil {
 		return nil
@@ -101,11 +104,11 @@ func (d *Door) BeforeCommand(c *command.Call) error {
 	return d.ports.BeforeCommand(c)
 }
 
-// lookEvery is how often a crowd is counted.
+// pollInterval limits how often the pending calls are listed under load.
 const lookEvery = 20 * time.Millisecond
 
-// Serve lets the session hear what programs have asked. If a change of the past has made a restore necessary, it
-// returns the revision at which the cluster begins again.
+// Serve passes the clients' requests to the session s. If a change of history required a restore, it returns the
+// revision at which the cluster resumes, and otherwise 0.
 func (d *Door) Serve(s *session.Session, now time.Time) (restored int64, err error) {
 	if s != d.s {
 		d.s, d.hang = s, Hang{}
@@ -126,10 +129,11 @@ func (d *Door) Serve(s *session.Session, now time.Time) (restored int64, err err
 	return restored, err
 }
 
-// idleLook is how often the ports are looked at while nothing happens: the seconds of who waits go on.
+// idleInterval is how often Serve is due when nothing happens, so that displayed waiting times keep counting.
 const idleLook = 200 * time.Millisecond
 
-// Due is when Serve wants to be called, and time to pass if it flows. shown is how far it has come.
+// Due returns when Serve should next be called and, if running is set, when virtual time should next advance. shown is
+// the displayed virtual time. due is false if d is nil.
 func (d *Door) Due(flows bool, shown clock.Time) (at time.Time, due bool) {
 	switch {
 	case d == nil:

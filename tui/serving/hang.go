@@ -14,22 +14,23 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Hang is a request that had to wait for the cluster. When its user looks up, that is over: so it is remembered.
+// Stall is an external request that waited unusually long. It is remembered because it has often ended by the time the
+// user looks at the screen.
 type Hang struct {
 	control.PendingCall
-	Event uint64 // at which it had been waiting for a while; 0: there is no such request
+	Event uint64 // event at which the request was found stalled, or 0 if there is none
 
-	at    *event.Event // that one, to know it again
-	since clock.Time   // when the request was first seen
-	next  api.RPC      // the oldest one that waits now
-	seen  time.Time    // when it was last seen waiting
+	at    *event.Event // that event, to detect a change of history
+	since clock.Time   // when next was first seen
+	next  api.RPC      // oldest pending call
+	seen  time.Time    // when the stalled request was last seen pending
 }
 
-// remembered is for how long a "why?" is about a request that hung.
+// stallRetention is how long after a stall the question "why?" still refers to it.
 const remembered = 30 * time.Second
 
-// see notes the oldest request once it has waited longer than any does in a cluster that is well. Of several in a row
-// the first one is kept: it met the trouble when that began.
+// observe records the oldest pending request once it has waited longer than any would in a healthy cluster. Of several
+// consecutive stalls it keeps the first, which is closest to the cause.
 func (h *Hang) see(waiting []control.PendingCall, s *session.Session, now time.Time) {
 	if h.Event != 0 && (now.Sub(h.seen) > remembered || s.Event(h.Event) != h.at) {
 		*h = Hang{}
@@ -50,7 +51,7 @@ func (h *Hang) see(waiting []control.PendingCall, s *session.Session, now time.T
 	}
 }
 
-// Hung is the request that a "why?" is about, or nil. Once it is over, that is said only once.
+// Stalled returns the stalled request that "why?" refers to, or nil. A stall that has ended is returned only once.
 func (d *Door) Hung() *Hang {
 	if d == nil || d.hang.Event == 0 || d.s.Pos() < d.s.End() {
 		return nil
@@ -66,15 +67,16 @@ func (d *Door) waits(call api.RPC) bool { return len(d.waiting) > 0 && d.waiting
 
 var hindrances, remedies = i18n.Texts("stall.*"), i18n.Texts("remedy.*")
 
-// Because says what the request waited for at its Event, and what its program could do; nothing if that cannot be seen.
+// Explain returns what the request was waiting for in the state at, and what the client could do about it. why is empty
+// if no cause is found.
 func (h *Hang) Because(l i18n.Lang, at *explain.Instant) (why, remedy string) {
 	s := explain.StallOf(at, h.Via, h.RPC)
 	why = hindrances[string(s.Why)].With(l, "via", i18n.Member(s.Via), "who", i18n.Member(s.Who))
 	return why, cmp.Or(remedies[string(s.Why)][l], remedies["any"][l])
 }
 
-// Cause is the event that the next "why?" is about: the newest command that harmed the member that the request waited
-// for, or else the moment itself.
+// Cause returns the event to explain next: the latest fault injected into the member that the request waited for, or
+// else h.Event.
 func (h *Hang) Cause(at *explain.Instant, s *session.Session) uint64 {
 	stall := explain.StallOf(at, h.Via, h.RPC)
 	for _, e := range slices.Backward(s.CommandEvents()) {
@@ -85,8 +87,8 @@ func (h *Hang) Cause(at *explain.Instant, s *session.Session) uint64 {
 	return h.Event
 }
 
-// seeWhoLeft notes a write that its program has given up on although the cluster has hardly had it: time stood still.
-// It is on its way all the same.
+// noteAbandonedWrite records a write that its client gave up on without a stall, which means that the simulation was
+// paused. The write is still in flight.
 func (d *Door) seeWhoLeft() {
 	if len(d.waiting) > 0 {
 		d.left, d.last = control.PendingCall{}, d.waiting[0]
@@ -99,7 +101,7 @@ func (d *Door) seeWhoLeft() {
 		same := func(o *api.Op) bool { return o.Caller.RPC == d.last.RPC && o.State == state }
 		return slices.ContainsFunc(d.s.View().Ops, same)
 	}
-	if is(api.OpPending) { // the session hears a moment later than the port that a program has left
+	if is(api.OpPending) { // the session learns of the cancellation slightly later than the server
 		return
 	}
 	if is(api.OpUnknown) && d.hang.Event == 0 {

@@ -6,11 +6,11 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// A lesson decides what its cluster holds, down to the revisions. So where it goes back there is no restore:
-// connections break, and that is all. And its learner looks at the other terminal, so nothing on the screen keeps a
-// request waiting.
+// A lesson controls the contents of its cluster, including revisions, so going back in a lesson only drops the
+// connections and never restores. The learner is also watching another terminal, so nothing on screen may block a
+// request.
 
-// HangUp breaks all connections, before a lesson goes back or ahead in a session. The ports open again at once.
+// Disconnect drops all connections and attaches the listeners to s. Call it before a lesson seeks in its session.
 func (d *Door) HangUp(s *session.Session) {
 	if d != nil {
 		d.s, d.hang, d.waiting = s, Hang{}, nil
@@ -19,23 +19,25 @@ func (d *Door) HangUp(s *session.Session) {
 	}
 }
 
-// ofLesson says whether these are the ports of a lesson.
+// ofLesson reports whether the listeners belong to a lesson.
 func (d *Door) ofLesson() bool { return d != nil && d.offer.Lesson }
 
-// Insists says whether time must run for a program, whatever the learner has pressed.
+// MustRun reports whether a client is connected to a lesson, in which case time runs even if the learner has paused.
 func (d *Door) Insists() bool { return d.ofLesson() && d.ports.Connected() }
 
-// Called says whether a request waits at the ports of a lesson, which shows the present then.
+// HasLessonRequest reports whether a request to a lesson is pending, in which case the lesson must show its latest
+// state.
 func (d *Door) Called() bool { return d.ofLesson() && len(d.ports.Waiting()) > 0 }
 
-// finishes says whether the members do the rest of what was just answered, such as a compaction. That is not shown
-// slowly: who has the answer expects the lesson to go on.
+// finishing reports whether a lesson's members may still be completing a request that was just answered, such as a
+// compaction. That work runs in real time, because the learner expects the lesson to continue.
 func (d *Door) finishes() bool {
 	return d.ofLesson() && len(d.waiting) == 0 && d.served.Sub(d.pace.seen) < quiet
 }
 
-// address is what sends etcdctl to n1. It is said for the usual port, too: the learner's shell may have
-// ETCDCTL_ENDPOINTS, and then etcdctl refuses the line instead of giving it to another cluster.
+// address returns the etcdctl flag that selects n1, with a trailing space, or "" if there is no listener. It is given
+// even for the default port: if the learner has ETCDCTL_ENDPOINTS set, etcdctl then rejects the command instead of
+// sending it to another cluster.
 func (d *Door) address() string {
 	if !d.ofLesson() || d.ports.Endpoints()[0] == "" { // n1 has not run yet
 		return ""
@@ -43,11 +45,12 @@ func (d *Door) address() string {
 	return "--endpoints=" + strings.TrimPrefix(d.ports.Endpoints()[0], "http://") + " "
 }
 
-// Addressed is a lesson's line as it is typed in another terminal; ok is false if there are no ports for that.
+// AddEndpoint inserts the --endpoints flag into a lesson's etcdctl command, for use in another terminal. ok is false if
+// the lesson has no listeners.
 func (d *Door) Addressed(line string) (text string, ok bool) {
 	program, rest, _ := strings.Cut(line, " ")
 	return program + " " + d.address() + rest, d.address() != ""
 }
 
-// Unaddressed is such a line for the prompt, which knows no ports.
+// StripEndpoint removes the flag that AddEndpoint inserts, so that the command can be run at the prompt.
 func (d *Door) Unaddressed(line string) string { return strings.Replace(line, d.address(), "", 1) }

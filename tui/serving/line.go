@@ -20,7 +20,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Draw says in the last row of r who waits, or else how to get in. It returns the room above.
+// Draw draws the pending requests, or else how to connect, at the bottom of r. It returns the remaining space above.
 func (d *Door) Draw(f *frame.Frame, r frame.Rect, th *theme.Theme, l i18n.Lang, flows bool) frame.Rect {
 	if d == nil {
 		return r
@@ -43,7 +43,7 @@ func (d *Door) Draw(f *frame.Frame, r frame.Rect, th *theme.Theme, l i18n.Lang, 
 	return rest
 }
 
-// news tells of who waits, or has waited too long.
+// status describes the pending or recently stalled request, or returns "".
 func (d *Door) news(l i18n.Lang, flows bool) string {
 	past := d.s.Pos() < d.s.End()
 	hangs := d.hang.Event != 0 && d.waits(d.hang.RPC)
@@ -71,7 +71,7 @@ func (d *Door) wayIn(l i18n.Lang) string {
 	return i18n.Text("serve.ports").With(l, "ports", d.portList(), "n", d.ports.Connections())
 }
 
-// whoWaits tells of the oldest request, and how many more there are.
+// describePending describes the oldest pending request and counts the others.
 func (d *Door) whoWaits(l i18n.Lang) string {
 	text := tell("serve.waits", d.waiting[0], l)
 	if more := len(d.waiting) - 1; more > 0 {
@@ -80,10 +80,10 @@ func (d *Door) whoWaits(l i18n.Lang) string {
 	return text
 }
 
-// Words say who waited where, and for how long.
+// Describe says which client waited at which member, and for how long.
 func (h *Hang) Words(l i18n.Lang) string { return tell("serve.waited", h.PendingCall, l) }
 
-// Question is what the user is asked before a call changes the past.
+// Confirmation returns the question to ask before the command c rewrites history.
 func Question(l i18n.Lang, s *session.Session, c *command.Call, connected bool) (text string) {
 	if e := s.LastUserCommand(); c.Action == command.Undo && c.Command == nil && e != nil {
 		text = i18n.Text("serve.undoes").With(l, "line", frame.Truncate(frame.Safe(e.CommandLine()), 3*keyCells, "...")) + "\n"
@@ -94,7 +94,7 @@ func Question(l i18n.Lang, s *session.Session, c *command.Call, connected bool) 
 	return text + i18n.Text("serve.change-past-alone")[l]
 }
 
-// lostLease says which keys have gone with a lease a short while ago, if any have.
+// lostLease lists the keys that were recently deleted by lease expiry, or returns "" if no lease expired.
 func (d *Door) lostLease(l i18n.Lang) string {
 	var keys []string
 	ago := clock.Time(-1)
@@ -110,7 +110,7 @@ func (d *Door) lostLease(l i18n.Lang) string {
 	return i18n.Text("serve.lease-ended").With(l, "n", int64(ago/clock.Second), "keys", list)
 }
 
-// keyCells is how much of a key is shown.
+// keyCells is the maximum displayed width of a key.
 const keyCells = 16
 
 func tell(key string, w control.PendingCall, l i18n.Lang) string {
@@ -138,7 +138,7 @@ func (d *Door) portList() string {
 	return strings.Join(parts, " ")
 }
 
-// example is short: it names one member.
+// example returns a sample etcdctl command. It names only one endpoint, to stay short.
 func (d *Door) example() string {
 	all := known(d.ports.Endpoints())
 	return Example(all[:min(1, len(all))], d.offer.Flags)
@@ -148,10 +148,10 @@ func known(endpoints []string) []string {
 	return slices.DeleteFunc(slices.Clone(endpoints), func(e string) bool { return e == "" })
 }
 
-// usual is where etcdctl looks when it is told nothing.
+// defaultEndpoint is the endpoint that etcdctl uses by default.
 const usual = "http://127.0.0.1:2379"
 
-// Example is a line for another terminal.
+// Example returns a sample etcdctl command for the given endpoints and flags.
 func Example(endpoints []string, flags string) string {
 	words := []string{"etcdctl"}
 	if list := strings.Join(known(endpoints), ","); list != usual {
@@ -163,7 +163,7 @@ func Example(endpoints []string, flags string) string {
 	return strings.Join(append(words, "put seat ana"), " ")
 }
 
-// Welcome says where the members listen, and what to type.
+// Welcome returns a message that lists the members' endpoints and a sample command.
 func Welcome(l i18n.Lang, endpoints []string, o *Offer) string {
 	var b strings.Builder
 	b.WriteString(i18n.Text("serve.listening")[l] + "\n")
@@ -177,5 +177,5 @@ func Welcome(l i18n.Lang, endpoints []string, o *Offer) string {
 	return b.String()
 }
 
-// Welcome says where the members listen, and what to type.
+// Welcome is like the function [Welcome], for the endpoints of d.
 func (d *Door) Welcome(l i18n.Lang) string { return Welcome(l, d.ports.Endpoints(), d.offer) }

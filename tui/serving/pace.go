@@ -10,31 +10,32 @@ import (
 	"etcdscope/cluster/opcode"
 )
 
-// Who types a request wants to see it travel, and etcdctl waits five seconds for that. A program that stays, or asks
-// again and again, wants its answers and measures them. So the request of a new connection after a quiet while is shown
-// slowly, and all others take their real time.
+// A person who types an etcdctl command wants to watch the request, and etcdctl waits five seconds. A long-lived or
+// busy client wants prompt responses. So the request of a new connection after a quiet period is shown in slow motion,
+// and all others run in real time.
 
 const (
-	// Wall is the speed of the wall clock, in microseconds a second.
+	// RealTime is the rate of the wall clock, in microseconds of virtual time per second.
 	Wall = float64(clock.Second)
-	// longestShow is for how long a request is shown slowly. An election may come on top before etcdctl gives up.
+	// maxSlowMotion is the longest time for which a request is slowed. It leaves room for an election before etcdctl times
+	// out.
 	longestShow = 2200 * clock.Millisecond
-	// leastPatience is how long a program must be ready to wait if its request is to be shown slowly.
+	// minTimeout is the shortest client timeout that allows slow motion.
 	leastPatience = 2 * clock.Second
-	// justCame is for how long a connection is new.
+	// newConnectionAge is the age up to which a connection counts as new.
 	justCame = clock.Second / 2
-	// quiet is how long nobody must have asked before.
+	// quiet is the idle period that must precede a request for it to be slowed.
 	quiet = 1200 * time.Millisecond
 )
 
-// pace remembers which request is shown slowly.
+// pace tracks which request is shown in slow motion.
 type pace struct {
-	shown   api.RPC   // that one
-	seen    time.Time // when a request that could be was last seen waiting
-	crowded time.Time // when one was seen that is not
+	shown   api.RPC   // the request in slow motion
+	seen    time.Time // when an eligible request was last seen pending
+	crowded time.Time // when an eligible request other than shown was last seen
 }
 
-// busy says whether requests follow each other so closely that none of them is shown.
+// busy reports whether requests arrive too often for slow motion.
 func (p *pace) busy(now time.Time) bool { return now.Sub(p.crowded) < quiet }
 
 func (p *pace) see(waiting []control.PendingCall, now time.Time) {
@@ -51,7 +52,8 @@ func (p *pace) see(waiting []control.PendingCall, now time.Time) {
 	}
 }
 
-// worthSeeing is false for what clients ask by themselves, beside that which their user wants.
+// worthSeeing reports whether w is eligible for slow motion. Background requests, such as keep-alives, and requests
+// with short timeouts are not.
 func worthSeeing(w control.PendingCall) bool {
 	if w.Body == nil || w.Timeout != 0 && w.Timeout < leastPatience {
 		return false
@@ -60,7 +62,7 @@ func worthSeeing(w control.PendingCall) bool {
 	return t.Kind == opcode.ClientGet || t.Mutates && t.Kind != opcode.ClientLeaseKeepAlive
 }
 
-// allowance is for how long a request may be shown slowly.
+// allowance returns how long w may be shown in slow motion.
 func allowance(w control.PendingCall) clock.Time {
 	if w.Timeout == 0 {
 		return longestShow
@@ -68,8 +70,8 @@ func allowance(w control.PendingCall) clock.Time {
 	return min(longestShow, w.Timeout/2)
 }
 
-// hurried says whether somebody waits for whom time must be as fast as the wall clock. In the past nobody is helped by
-// that.
+// needsRealTime reports whether a pending request requires time to run at wall clock speed. It is false while the user
+// is viewing the past, where that would not help.
 func (d *Door) hurried() bool {
 	if d.s.Pos() < d.s.End() {
 		return false
@@ -79,19 +81,19 @@ func (d *Door) hurried() bool {
 	})
 }
 
-// Rate is how much virtual time passes in a second, in microseconds. told says at which rate the picture would show the
-// present moment, or 0; speed is the factor that the user has chosen.
+// Rate returns the microseconds of virtual time that should pass per second. paced returns the rate that suits the
+// current situation, or 0. speed is the user's speed factor.
 func (d *Door) Rate(told func() float64, speed float64) float64 {
 	if d.hurried() || d.finishes() {
 		return Wall
 	}
 	t := &d.s.View().Config.Timing
 	rate := told()
-	if rate == 0 || rate > 3*float64(t.LinkMax) { // it only waits for a timer
+	if rate == 0 || rate > 3*float64(t.LinkMax) { // only waiting for a timer
 		rate = Wall
 	}
 	if len(d.waiting) > 0 && d.s.Pos() == d.s.End() {
-		put := 2*t.Client + 3*t.LinkMax + 2*t.Fsync // about, by way of a follower
+		put := 2*t.Client + 3*t.LinkMax + 2*t.Fsync // approximate latency of a put via a follower
 		least := float64(put) / float64(allowance(d.waiting[0])) * Wall
 		return min(Wall, least*max(speed, 1))
 	}

@@ -17,16 +17,16 @@ import (
 
 // Settings holds the preferences that persist between runs.
 type Settings struct {
-	Lang *locale.Lang // nil if the user never chose one
-	Page string       // base URL for share links, as configured by the user
-	Seen bool         // whether the user has seen the onboarding
+	Lang           *locale.Lang // nil if the user never chose one
+	SiteURL        string       // base URL for share links, as configured by the user
+	OnboardingSeen bool         // whether the user has seen the onboarding
 }
 
 // onboardingSeenLine is the line in the settings file that records OnboardingSeen.
-const seenFirst = "first minute seen"
+const onboardingSeenLine = "first minute seen"
 
 // maxSettingsSize limits how many bytes are read, in case the file has been replaced by something else.
-const mostSettings = 64 << 10
+const maxSettingsSize = 64 << 10
 
 // SettingsPath returns the path of the settings file, or "" if the system has no configuration directory.
 func SettingsPath() string {
@@ -44,13 +44,13 @@ func LoadSettings(path string) (s Settings) {
 		return s
 	}
 	defer f.Close() //nolint:errcheck // nothing was written
-	for lines := bufio.NewScanner(io.LimitReader(f, mostSettings)); lines.Scan(); {
+	for lines := bufio.NewScanner(io.LimitReader(f, maxSettingsSize)); lines.Scan(); {
 		switch line := strings.TrimSpace(lines.Text()); line {
-		case seenFirst:
-			s.Seen = true
+		case onboardingSeenLine:
+			s.OnboardingSeen = true
 		default:
 			if page, ok := strings.CutPrefix(line, "page "); ok {
-				s.Page = page
+				s.SiteURL = page
 			} else if tag, ok := strings.CutPrefix(line, "lang "); ok {
 				if l, ok := locale.Parse(tag); ok {
 					s.Lang = &l
@@ -70,13 +70,13 @@ func SaveSettings(path string, s Settings) error {
 	if s.Lang != nil {
 		text = "lang " + s.Lang.Tag() + "\n"
 	}
-	if s.Page != "" {
-		text += "page " + s.Page + "\n"
+	if s.SiteURL != "" {
+		text += "page " + s.SiteURL + "\n"
 	}
-	if s.Seen {
-		text += seenFirst + "\n"
+	if s.OnboardingSeen {
+		text += onboardingSeenLine + "\n"
 	}
-	return writeWhole(path, func(w io.Writer) error {
+	return writeAtomic(path, func(w io.Writer) error {
 		_, err := io.WriteString(w, text)
 		return err
 	})
@@ -115,7 +115,7 @@ func SaveProgress(path string, p *lessons.Progress) error {
 			return err
 		}
 	}
-	if err := writeWhole(path, p.Save); err != nil {
+	if err := writeAtomic(path, p.Save); err != nil {
 		return err
 	}
 	p.MarkSaved()
@@ -123,7 +123,7 @@ func SaveProgress(path string, p *lessons.Progress) error {
 }
 
 // writeAtomic writes a temporary file in the directory of path and renames it to path.
-func writeWhole(path string, write func(w io.Writer) error) error {
+func writeAtomic(path string, write func(w io.Writer) error) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // TestLoadSettingsToleratesUnknownInput loads files from other versions and files that are not settings at all.
-func TestSettingsOfAnotherTime(t *testing.T) {
+func TestLoadSettingsToleratesUnknownInput(t *testing.T) {
 	for text, want := range map[string]string{
 		"lang zh": "zh", "size 3\nlang zh\r\nlang fr\n": "zh", "lang": "", "lang \x1b[31m\n": "",
 		strings.Repeat("x", 1<<20) + "\nlang zh": "", "\x00\xff\nlang en\n": "en",

@@ -6,14 +6,14 @@ import (
 )
 
 // fakeTerminal records what is written to it.
-type paper struct{ bytes.Buffer }
+type fakeTerminal struct{ bytes.Buffer }
 
-func (*paper) Close() error { return nil }
-func (*paper) Fd() uintptr  { return 0 }
+func (*fakeTerminal) Close() error { return nil }
+func (*fakeTerminal) Fd() uintptr  { return 0 }
 
 // TestProbePrecedesFirstFrame checks that the probe is sent once, right after the switch to the alternate screen.
-func TestProbeComesBeforeThePicture(t *testing.T) {
-	p := &paper{}
+func TestProbePrecedesFirstFrame(t *testing.T) {
+	p := &fakeTerminal{}
 	terminal, _ := Probe(p)
 	for _, text := range []string{"\x1b[?2026$p", "\x1b[?1049hpicture", "more", "\x1b[?1049hagain"} {
 		if n, err := terminal.Write([]byte(text)); n != len(text) || err != nil {

@@ -1,7 +1,6 @@
-// Package twin runs a session once more beside itself, with one difference and in lock-step of virtual time.
+// Package twin runs a second simulation beside a session, with one difference and synchronized in virtual time. The
+// original session is the left side and the twin is the right side.
 //
-// A twin never hears what the user does to the first session. It looks at the commands that led to the present there,
-// and at the time, and comes to the same place: so it cannot get out of step, however the user steps, undoes or forks.
-//
-// Start reading at twin.go, then follow.go.
+// A twin is not notified of user actions. [Twin.Follow] derives its state from the left side's command history and
+// current time, so it stays synchronized however the user steps, undoes or forks.
 package twin

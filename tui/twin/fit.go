@@ -6,7 +6,7 @@ import (
 	"etcdscope/cluster/control"
 )
 
-// fit is a command as the right side can be given it, which may have more or fewer members.
+// fit adapts c to the right side, which may have a different number of members.
 func (t *Twin) fit(c control.Command) control.Command {
 	if t.change.Kind != config.ChangeNodes {
 		return c

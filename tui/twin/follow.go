@@ -10,35 +10,35 @@ import (
 	"etcdscope/cluster/event"
 )
 
-// order is a command and its place in the history of the left side.
+// timedCommand is a command with its position in the history of the left side.
 type order struct {
 	command *control.Command
-	after   uint64 // the last event before it
+	after   uint64 // ID of the preceding event
 	at      clock.Time
-	last    *event.Event // of an order for the right side alone: that event
-	alone   bool         // it is for the right side alone, and about its members
+	last    *event.Event // the preceding event; set only if rightOnly
+	alone   bool         // whether it is for the right side only, and names that side's members
 }
 
-// before says whether an order comes before an event of the left side.
+// before reports whether the command precedes the left side's event e.
 func (o *order) before(e *event.Event) bool { return o.at < e.At || o.at == e.At && o.after < e.ID }
 
-// given is an order that reached the right side.
+// issuedCommand is a command that has been issued to the right side.
 type given struct {
 	order
-	from, to uint64 // where that side stood before and after it
+	from, to uint64 // position of the right side before and after the command
 	refused  error
 }
 
-// seen is the moment of the left side to which the right one was brought.
+// syncPoint identifies the state of the left side to which the right side was last synchronized.
 type seen struct {
 	event *event.Event
 	at    clock.Time
 	alone int
 }
 
-// Follow brings the right side to the present moment of the left one. It costs nothing where nothing has changed.
+// Follow synchronizes the right side with the current position of the left side. It is cheap if nothing has changed.
 func (t *Twin) Follow() error {
-	if !reflect.DeepEqual(t.left.Config(), t.base) { // it is another cluster
+	if !reflect.DeepEqual(t.left.Config(), t.base) { // the cluster was replaced
 		t.alone = nil
 		return errors.Join(t.Close(), t.begin())
 	}
@@ -65,7 +65,7 @@ func (t *Twin) Follow() error {
 	return t.goTo(t.left.Pos(), now.at, t.after(n))
 }
 
-// orders lists what the right side must have been given by now.
+// dueCommands returns the commands that the right side should have received by now, in order.
 func (t *Twin) orders() (out []order) {
 	alone := t.alone
 	for _, e := range t.left.CommandEvents() {
@@ -84,13 +84,13 @@ func (t *Twin) orders() (out []order) {
 	return out
 }
 
-// due says whether the right side must have been given an order of its own by now.
+// due reports whether the right-only command o is at or before the current position.
 func (t *Twin) due(o *order) bool {
 	now := t.left.Now()
 	return o.at < now || o.at == now && o.after <= t.left.Pos()
 }
 
-// after is where the right side stood after its n-th command.
+// after returns the position of the right side after its first n commands.
 func (t *Twin) after(n int) uint64 {
 	if n == 0 {
 		return 0
@@ -98,7 +98,7 @@ func (t *Twin) after(n int) uint64 {
 	return t.given[n-1].to
 }
 
-// takeBack lets the right side forget its commands from the n-th on.
+// rollBack removes the right side's commands from index n onward.
 func (t *Twin) takeBack(n int) error {
 	if err := t.right.Seek(t.given[n].from); err != nil {
 		return err
@@ -107,7 +107,7 @@ func (t *Twin) takeBack(n int) error {
 	return t.forget()
 }
 
-// forget drops what the right side has recorded behind its present. A branch would keep it.
+// discardFuture drops the right side's history after its current position, which would otherwise be kept as a branch.
 func (t *Twin) forget() error {
 	if t.right.Pos() == t.right.End() {
 		return nil
@@ -121,10 +121,10 @@ func (t *Twin) forget() error {
 	return old.Close()
 }
 
-// give lets the right side carry out a command where the left one did.
+// issue runs a command on the right side at the same point as on the left.
 func (t *Twin) give(o order) error {
 	after := o.after
-	if o.last != nil && t.left.Event(after) != o.last { // that was in another history
+	if o.last != nil && t.left.Event(after) != o.last { // the event belongs to another branch
 		after = 0
 	}
 	if err := t.goTo(after, o.at, t.after(len(t.given))); err != nil {
@@ -149,8 +149,8 @@ func (t *Twin) give(o order) error {
 	return nil
 }
 
-// goTo brings the right side to the moment of an event of the left one, or to the time shown there. It goes no further
-// back than behind its last command, after base.
+// goTo moves the right side to the point that corresponds to event id and time at on the left side. It does not go back
+// before base, the position after its latest command.
 func (t *Twin) goTo(id uint64, at clock.Time, base uint64) error {
 	r, events := t.right, t.since(id, at)
 	if events == 0 && r.Pos() == base && r.Now() == at {
@@ -176,8 +176,8 @@ func (t *Twin) goTo(id uint64, at clock.Time, base uint64) error {
 	return err
 }
 
-// since is how many events of the left side at a time happened up to event id, since the last command. Several members
-// act at the same time: without a difference the right side must stand between the same two of them. 0 is all.
+// since counts the left side's events at time at, from the latest command up to event id. Several events can share a
+// timestamp, and identical runs must stop between the same two. A result of 0 makes goTo run all events at that time.
 func (t *Twin) since(id uint64, at clock.Time) (n int) {
 	for ; id > 0; id-- {
 		e := t.left.Event(id)

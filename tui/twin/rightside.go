@@ -10,11 +10,12 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// undo is a command, and the name of the call for a twin that Parse makes of it.
+// undo is the name of the undo command, and of the twin call into which Parse converts it.
 const undo = "undo"
 
-// Parse reads a line for a session that has the twin t, or nil. What only the right side is given is about the members
-// and the leader there; and undo is a call for the twin when that was given last.
+// Parse parses a command line for the session s and its twin t, which may be nil. A right-only command is resolved
+// against the members and leader of the right side. If the latest command was right-only, undo is converted to a twin
+// call.
 func Parse(t *Twin, s *session.Session, line string) (*command.Call, error) {
 	v := s.View()
 	if t == nil {
@@ -34,15 +35,15 @@ func Parse(t *Twin, s *session.Session, line string) (*command.Call, error) {
 	return c, err
 }
 
-// Takes says whether a line is for the twin t, or nil, and not for its session: the command twin, and undo where the
-// right side alone was given something last.
+// Handles reports whether line is for the twin rather than its session: the twin command, or undo after a right-only
+// command. t may be nil.
 func (t *Twin) Takes(line string) bool {
 	name := command.SpecOf(line).Name
 	return name == "twin" || name == undo && t != nil && t.newest() >= 0
 }
 
-// GiveRight gives a command to the right side only, at the present moment; Follow carries it out. What it was given for
-// later stays behind it.
+// AddRightCommand schedules c for the right side only, at the current position and before any right-only commands at
+// later positions. Follow executes it.
 func (t *Twin) GiveRight(c control.Command) {
 	(&command.Call{Command: &c}).Resolve(t.left.Config().Timing.Tick)
 	pos := t.left.Pos()
@@ -54,13 +55,13 @@ func (t *Twin) GiveRight(c control.Command) {
 	t.alone = slices.Insert(t.alone, i, o)
 }
 
-// refuses says whether the right side refused an order: then it changed nothing.
+// rejected reports whether the right side rejected o, which then had no effect.
 func (t *Twin) refuses(o *order) bool {
 	return slices.ContainsFunc(t.given, func(g given) bool { return g.command == o.command && g.refused != nil })
 }
 
-// newest is the place of the last order that the right side alone was given by now, or -1: there is none, or the left
-// side was given something since.
+// latestRightOnly returns the index of the latest right-only command that is in effect, or -1 if there is none or a
+// command for both sides followed it.
 func (t *Twin) newest() int {
 	both := t.left.CommandEvents()
 	for i := len(t.alone) - 1; i >= 0; i-- {
@@ -74,8 +75,8 @@ func (t *Twin) newest() int {
 	return -1
 }
 
-// undo takes back the newest order of the right side alone. As after any undo, the present is the moment before it. A
-// twin that does nothing otherwise any more ends.
+// undo removes the latest right-only command and, like any undo, seeks to just before it. If no difference remains, it
+// closes the twin and returns nil.
 func (t *Twin) undo() (*Twin, error) {
 	i := t.newest()
 	o := t.alone[i]
@@ -89,21 +90,21 @@ func (t *Twin) undo() (*Twin, error) {
 	return t, t.Follow()
 }
 
-// backTo leads both sides to the moment of an order.
+// backTo seeks the left side to the position of o.
 func (t *Twin) backTo(o *order) error {
 	if o.last != nil && o.last.At == o.at && t.left.Event(o.after) == o.last {
-		return t.left.Seek(o.after) // more may have happened at that very time
+		return t.left.Seek(o.after) // by event, because several may share the timestamp
 	}
 	return t.left.SeekTime(o.at)
 }
 
-// Difference is what the right side does otherwise.
+// Difference describes how the right side differs from the left.
 type Difference struct {
 	config.Change
-	Commands []string // that it alone was given, as lines
+	Commands []string // text of the right-only commands
 }
 
-// Difference is what the right side does otherwise.
+// Difference returns how the right side differs from the left.
 func (t *Twin) Difference() *Difference {
 	d := &Difference{Change: t.change}
 	for i := range t.alone {
@@ -114,7 +115,8 @@ func (t *Twin) Difference() *Difference {
 	return d
 }
 
-// Orders names the commands in one short line. Of many, it names the first and the last.
+// CommandSummary lists the right-only commands on one line. If there are more than two, it gives only the first and the
+// last.
 func (d *Difference) Orders() string {
 	if n := len(d.Commands); n > 2 {
 		return d.Commands[0] + " + … + " + d.Commands[n-1]

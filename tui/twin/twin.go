@@ -20,21 +20,21 @@ import (
 	"etcdscope/lessons/explain"
 )
 
-// Twin is a run beside a session. It is not safe for concurrent use.
+// Twin is a second run that follows a session. It is not safe for concurrent use.
 type Twin struct {
 	left, right *session.Session
-	change      config.Change // what the right side's configuration does otherwise; empty: nothing
-	base        config.Config // of the left side
+	change      config.Change // configuration difference of the right side; may be empty
+	base        config.Config // configuration of the left side
 
-	alone []order // what only the right side is given, by time
-	given []given // what it was given
+	alone []order // commands for the right side only, in time order
+	given []given // commands issued to the right side so far
 	seen  seen
 
 	milestones [2]explain.Milestones
 	readers    [2]explain.Reader
 }
 
-// New runs beside a session what happened there, with one difference. The caller closes it.
+// New replays the history of s with the difference d. The caller must close the Twin.
 func New(s *session.Session, d command.Difference) (*Twin, error) {
 	t := &Twin{left: s, change: d.Change}
 	if d.Command != nil {
@@ -46,8 +46,8 @@ func New(s *session.Session, d command.Difference) (*Twin, error) {
 	return t, nil
 }
 
-// Order carries out the command twin beside a session that has the twin t, or nil. It returns the twin that runs from
-// now on, or nil: after an error, that is still t.
+// Exec executes the twin command c for the session s and its current twin t, which may be nil. It returns the twin to
+// use from now on, or nil if there is none. If a new twin cannot be created, it returns t with the error.
 func Order(t *Twin, s *session.Session, c *command.Call) (*Twin, error) {
 	switch {
 	case c.Difference == nil && t == nil:
@@ -70,7 +70,7 @@ func Order(t *Twin, s *session.Session, c *command.Call) (*Twin, error) {
 	return next, err
 }
 
-// begin starts the right side anew and brings it to the present.
+// begin restarts the right side and synchronizes it with the left.
 func (t *Twin) begin() error {
 	base := t.left.Config()
 	other := base
@@ -92,7 +92,7 @@ func (t *Twin) begin() error {
 	return t.Follow()
 }
 
-// switched says whether the user switched the rule that the difference is about.
+// switched reports whether the user has toggled the rule in which the sides differ.
 func (t *Twin) switched() bool {
 	for _, e := range t.left.CommandEvents() {
 		if t.skips(e) {
@@ -102,13 +102,14 @@ func (t *Twin) switched() bool {
 	return false
 }
 
-// skips says whether the right side is not given a command: its rule stays as the difference has it.
+// skips reports whether the command e is withheld from the right side because it toggles the rule in which the sides
+// differ.
 func (t *Twin) skips(e *event.Event) bool {
 	switches := func(x fault.Change) bool { return x.Rule == t.change.Name }
 	return t.change.Kind == config.ChangeRule && slices.ContainsFunc(e.Changes, switches)
 }
 
-// Close frees the right side.
+// Close closes the right side's session.
 func (t *Twin) Close() error {
 	if t.right == nil {
 		return nil
@@ -118,16 +119,16 @@ func (t *Twin) Close() error {
 	return err
 }
 
-// Left is the session that the twin runs beside.
+// Left returns the original session.
 func (t *Twin) Left() *session.Session { return t.left }
 
-// Right is the run beside the session. It stays the same only until Follow.
+// Right returns the twin's session. The result is valid until the next call to Follow.
 func (t *Twin) Right() *session.Session { return t.right }
 
-// Config is the configuration of the left side when the twin began.
+// Config returns the configuration that the left side had when the twin started.
 func (t *Twin) Config() *config.Config { return &t.base }
 
-// Refused is the newest command if the right side refused it, and why.
+// Rejected returns the latest command and its error if the right side rejected it, and otherwise nil, nil.
 func (t *Twin) Refused() (*control.Command, error) {
 	if n := len(t.given); n > 0 && t.given[n-1].refused != nil {
 		return t.given[n-1].command, t.given[n-1].refused
@@ -135,7 +136,7 @@ func (t *Twin) Refused() (*control.Command, error) {
 	return nil, nil
 }
 
-// Compare says what both runs are about, and where they parted as far as that can be said by now.
+// Compare returns the situation on each side and the point at which the runs diverged, if that is known yet.
 func (t *Twin) Compare() (c explain.Comparison) {
 	var lost [2]explain.Situation
 	var gone [2]bool
@@ -163,8 +164,8 @@ func (t *Twin) Compare() (c explain.Comparison) {
 	return c
 }
 
-// founding is what a run is about before any member has applied the list of members. With etcd's times that takes a
-// while.
+// bootstrapSituation returns the situation before any member has applied the initial membership, which takes noticeable
+// time with etcd's default timing.
 func founding(v *state.View) explain.Situation {
 	m := explain.Situation{Kind: explain.NoLeader, Voters: len(v.Members), Quorum: v.Config.Majority(len(v.Members))}
 	for _, member := range v.Members {
@@ -178,15 +179,15 @@ func founding(v *state.View) explain.Situation {
 	return m
 }
 
-// done says whether a client was told that a write is done.
+// acknowledged reports whether a client has received a successful response for the write of value.
 func done(v *state.View, value explain.Value) bool {
 	return slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
 		return o.State == api.OpDone && explain.ValueOf(o) == value
 	})
 }
 
-// Broke is the first promise broken on a side that a client can have noticed. That a member promises before its disk
-// has stored is what its name says already, where the rule for it is off; it matters once a write is gone.
+// Violation returns the first invariant violation on one side that a client could have noticed, or the zero Violation.
+// Durability violations follow trivially from disabling fsync, so they count only once a write has been lost.
 func (t *Twin) Broke(right bool) session.Violation {
 	s, side := t.left, 0
 	if right {
@@ -210,8 +211,8 @@ func (t *Twin) Broke(right bool) session.Violation {
 	return session.Violation{}
 }
 
-// Forgetful is the side that goes on without fsync, or nil: a power cut shows what that is for. Without a twin it can
-// only be the session.
+// WithoutFsync returns the side on which the fsync rule is off, preferring the session s, or nil if there is none. t
+// may be nil.
 func (t *Twin) Forgetful(s *session.Session) *session.Session {
 	switch {
 	case !s.View().Config.On(config.RuleFsync):

@@ -20,14 +20,14 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// judge is a test, or one check of a random one.
+// fataler is the subset of methods shared by *testing.T and *rapid.T.
 type judge interface {
 	Helper()
 	Fatal(...any)
 	Fatalf(string, ...any)
 }
 
-// pair is a session with a twin, driven by lines.
+// pair is a session and its twin, driven by command lines.
 type pair struct {
 	t    judge
 	s    *session.Session
@@ -61,7 +61,7 @@ func (p *pair) close() {
 	}
 }
 
-// do carries out lines that are parted by semicolons; one that begins with twin makes the twin.
+// do runs semicolon-separated commands. A twin command creates the twin.
 func (p *pair) do(lines string) *pair {
 	p.t.Helper()
 	for line := range strings.SplitSeq(lines, ";") {
@@ -90,10 +90,10 @@ func (p *pair) line(line string) error {
 	return nil
 }
 
-// noDifference is a twin that behaves the same without long transactions.
+// noDifference creates a twin that behaves identically unless transactions are very long.
 const noDifference = "twin flag max-txn-ops 200"
 
-// same wants both sides to be at the same event of the same history.
+// same checks that both sides are at the same event of the same history.
 func (p *pair) same(after string) {
 	p.t.Helper()
 	l, r := p.s, p.twin.Right()
@@ -103,7 +103,7 @@ func (p *pair) same(after string) {
 	}
 }
 
-// TestWithoutDifferenceBothAreTheSame goes through what a user can do, before and after the twin began.
+// TestWithoutDifferenceBothAreTheSame runs many kinds of commands, before and after the twin is created.
 func TestWithoutDifferenceBothAreTheSame(t *testing.T) {
 	p := begin(t, config.Config{Seed: 7}).do("run 300ms; put a 1; run 13ms; crash n2; step; step; put a 2; run 100ms")
 	p.do(noDifference)
@@ -121,14 +121,14 @@ func TestWithoutDifferenceBothAreTheSame(t *testing.T) {
 	}
 }
 
-// TestBothStopRightBehindACommand comes from before to a command that had more events at its very time behind it.
+// TestBothStopRightAfterACommand steps forward to a command that is followed by more events with the same timestamp.
 func TestBothStopRightBehindACommand(t *testing.T) {
 	p := begin(t, config.Config{}).do("run 200ms").do(noDifference)
 	p.do("back; step 7; partition n1,n2; goto 250ms; tickback 5; step 7")
 	p.same("step 7")
 }
 
-// TestTheRightKeepsWhatItAloneWasGiven changes the past before a command that only the right side was given.
+// TestRightOnlyCommandSurvivesRewrite changes the history before a right-only command.
 func TestTheRightKeepsWhatItAloneWasGiven(t *testing.T) {
 	p := begin(t, config.Config{Seed: 11, Off: []string{"noop"}}).do("run 200ms; twin crash n4; back 30; crash n1")
 	p.do("goto 150ms; tick 3; step 7; run 100ms")
@@ -137,14 +137,14 @@ func TestTheRightKeepsWhatItAloneWasGiven(t *testing.T) {
 	}
 }
 
-// anything is what a user may do, anywhere in time.
+// anything lists commands that are valid at any position.
 var anything = []string{
 	"step", "step 7", "back", "back 30", "tick 3", "tickback 5", "next", "prev", "run 1ms", "run 70ms", "run 400ms",
 	"undo", "put a 1", "put a 2 --via n3", "crash n1", "poweroff n2 n3", "restart all", "partition n1,n2", "heal",
 	"timer n4 1", "goto 150ms", "goto 250ms", "rule noop off", "pause n5", "resume n5", "branch A", "get a",
 }
 
-// TestRandomCommandsKeepStep wants both sides the same after random commands.
+// TestRandomCommandsKeepStep checks that both sides stay identical under random commands.
 func TestRandomCommandsKeepStep(t *testing.T) {
 	effort.QuickChecks(t, 15)
 	rapid.Check(t, func(r *rapid.T) {
@@ -152,14 +152,13 @@ func TestRandomCommandsKeepStep(t *testing.T) {
 		defer p.close()
 		p.do("run 200ms").do(noDifference)
 		for _, line := range rapid.SliceOfN(rapid.SampledFrom(anything), 1, 25).Draw(r, "lines") {
-			_ = p.line(line) // what makes no sense now changes nothing
+			_ = p.line(line) // a rejected command changes nothing
 			p.same(line)
 		}
 	})
 }
 
-// TestATwinIsWhatANewOneWouldBe compares the right side, which followed the left one everywhere, with one that begins
-// now.
+// TestFollowMatchesNewTwin compares a twin that followed every command with one that is created at the end.
 func TestATwinIsWhatANewOneWouldBe(t *testing.T) {
 	differences := []string{
 		"rule fsync off", "rule prevote off", "rule noop on", "nodes 4", "nodes 7", "seed 9", "profile etcd", "crash n4",
@@ -171,7 +170,7 @@ func TestATwinIsWhatANewOneWouldBe(t *testing.T) {
 		p.do("run 200ms").do("twin " + rapid.SampledFrom(differences).Draw(r, "difference"))
 		lines := append([]string{"twin crash n3", "twin restart n3", "twin put a 3"}, anything...)
 		for _, line := range rapid.SliceOfN(rapid.SampledFrom(lines), 1, 15).Draw(r, "lines") {
-			if _ = p.line(line); p.twin == nil { // its only difference was taken back
+			if _ = p.line(line); p.twin == nil { // its only difference was undone
 				return
 			}
 			p.twin.Compare()
@@ -194,7 +193,7 @@ func TestATwinIsWhatANewOneWouldBe(t *testing.T) {
 	})
 }
 
-// TestEveryWayLeadsToTheSameDifference comes to the same moments at once, step by step, and from the future.
+// TestDivergenceIsPathIndependent reaches the same positions by jumping, by stepping and by seeking back.
 func TestEveryWayLeadsToTheSameDifference(t *testing.T) {
 	const before, after = "run 300ms; twin rule fsync off; put a 1", "poweroff all; run 100ms; restart all"
 	ways := [3]*pair{}
@@ -232,7 +231,7 @@ func TestEveryWayLeadsToTheSameDifference(t *testing.T) {
 	}
 }
 
-// TestTheEndFreesTheOtherRun wants the files of the right side gone with it, also after it began anew many times.
+// TestCloseRemovesDirectories checks that the right side's files are removed, even after many restarts.
 func TestTheEndFreesTheOtherRun(t *testing.T) {
 	dir := t.TempDir()
 	p := open(t, config.Config{Seed: 7}, dir)
@@ -257,7 +256,7 @@ func TestTheEndFreesTheOtherRun(t *testing.T) {
 	}
 }
 
-// TestALongWayMayEnd: a user who waits for a twin may give up; the run goes on without one.
+// TestCatchUpCanBeAborted checks that the user can abort the creation of a twin and continue without one.
 func TestALongWayMayEnd(t *testing.T) {
 	waits := func(done, _ uint64) error {
 		if done > 0 {
@@ -278,8 +277,8 @@ func TestALongWayMayEnd(t *testing.T) {
 	p.do("run 1s")
 }
 
-// TestRuns plays the files of testdata. Each line is carried out; `compare` says what both sides are about, and where
-// they parted.
+// TestRuns runs the commands in the testdata files. The line "compare" prints the situation on both sides and where
+// they diverged.
 func TestRuns(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {

@@ -28,18 +28,18 @@ func Run(o tui.Options, in io.Reader, out io.Writer, environ []string) error {
 	if o.Env("NO_COLOR") != "" || m.Monochrome() {
 		options = append(options, tea.WithColorProfile(colorprofile.ASCII))
 	}
-	owner := o.Loop
-	if owner == nil {
-		owner = &tui.EventLoop{}
+	loop := o.Loop
+	if loop == nil {
+		loop = &tui.EventLoop{}
 	}
-	w, ended := newWindow(owner, o, probing), make(chan error)
+	w, ended := newWindow(loop, o, probing), make(chan error)
 	go func() {
-		err := owner.Run(m, w)
-		close(w.news)
+		err := loop.Run(m, w)
+		close(w.updated)
 		ended <- err
 	}()
 	_, err = tea.NewProgram(w, options...).Run()
-	owner.Quit()
+	loop.Quit()
 	if errors.Is(err, tea.ErrInterrupted) {
 		err = nil
 	}

@@ -12,12 +12,12 @@ import (
 
 // window implements both tui.Frontend and tea.Model.
 type window struct {
-	owner   *tui.EventLoop
-	opt     tui.Options
-	probing bool // whether a reply to the width probe is expected
-	wipes   bool // whether to clear the screen before the next frame; event loop only
+	loop       *tui.EventLoop
+	opt        tui.Options
+	probing    bool // whether a reply to the width probe is expected
+	needsClear bool // whether to clear the screen before the next frame; event loop only
 
-	news chan struct{} // signals that next or cmds has changed; closed when the event loop ends
+	updated chan struct{} // signals that next or cmds has changed; closed when the event loop ends
 
 	lock  sync.Mutex
 	next  *frame.Frame // latest frame, or nil if it has been drawn
@@ -26,49 +26,49 @@ type window struct {
 	shown tea.View
 }
 
-func newWindow(owner *tui.EventLoop, o tui.Options, probing bool) *window {
-	return &window{owner: owner, opt: o, probing: probing, news: make(chan struct{}, 1), next: frame.New(0, 0)}
+func newWindow(loop *tui.EventLoop, o tui.Options, probing bool) *window {
+	return &window{loop: loop, opt: o, probing: probing, updated: make(chan struct{}, 1), next: frame.New(0, 0)}
 }
 
 // Show implements tui.Frontend.
 func (w *window) Show(f *frame.Frame) {
-	w.tell(func() {
+	w.publish(func() {
 		w.next = f
-		if w.wipes {
+		if w.needsClear {
 			w.cmds = append(w.cmds, tea.ClearScreen)
 		}
 	})
-	w.wipes = false
+	w.needsClear = false
 }
 
 // Copy implements tui.Frontend.
 func (w *window) Copy(text string) {
-	w.tell(func() { w.cmds = append(w.cmds, tea.SetClipboard(text)) })
+	w.publish(func() { w.cmds = append(w.cmds, tea.SetClipboard(text)) })
 }
 
 // Yield implements tui.Frontend. It does nothing, because goroutines are scheduled preemptively here.
 func (*window) Yield() {}
 
 // publish runs update under the lock and wakes Bubble Tea. It does not wait for the terminal, which may be slow.
-func (w *window) tell(news func()) {
+func (w *window) publish(update func()) {
 	w.lock.Lock()
 	defer w.lock.Unlock()
-	news()
+	update()
 	select {
-	case w.news <- struct{}{}:
+	case w.updated <- struct{}{}:
 	default: // a wakeup is already pending
 	}
 }
 
 // updateMsg signals that the event loop has published a frame or a command.
-type newsMsg struct{}
+type updateMsg struct{}
 
 // listen waits until the event loop publishes an update or ends.
 func (w *window) listen() tea.Msg {
-	if _, on := <-w.news; !on {
+	if _, on := <-w.updated; !on {
 		return tea.Quit()
 	}
-	return newsMsg{}
+	return updateMsg{}
 }
 
 // Init implements tea.Model. It queries the background colour if that is needed to choose a theme.
@@ -82,37 +82,37 @@ func (w *window) Init() tea.Cmd {
 // Update implements tea.Model. It forwards input to the event loop.
 func (w *window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
-	case newsMsg:
-		return w, tea.Batch(append(w.errands(), w.listen)...)
+	case updateMsg:
+		return w, tea.Batch(append(w.takeCmds(), w.listen)...)
 	case tea.WindowSizeMsg:
-		w.owner.Resize(msg.Width, msg.Height)
+		w.loop.Resize(msg.Width, msg.Height)
 	case tea.KeyPressMsg:
 		if msg.String() == "ctrl+z" && terminal.Suspendable() {
 			return w, tea.Suspend
 		}
-		w.owner.Key(msg.String())
+		w.loop.Key(msg.String())
 	case tea.PasteMsg:
-		w.owner.Paste(msg.Content)
+		w.loop.Paste(msg.Content)
 	case tea.MouseClickMsg:
-		w.owner.Click(msg.X, msg.Y)
+		w.loop.Click(msg.X, msg.Y)
 	case tea.MouseMotionMsg:
 		if msg.Button == tea.MouseLeft {
-			w.owner.Drag(msg.X)
+			w.loop.Drag(msg.X)
 		}
 	case tea.MouseWheelMsg:
-		w.owner.Wheel(msg.Button == tea.MouseWheelUp)
+		w.loop.Wheel(msg.Button == tea.MouseWheelUp)
 	case tea.ColorProfileMsg:
-		w.owner.Do(func(m *tui.App) { m.SetProfile(msg.Profile) })
+		w.loop.Do(func(m *tui.App) { m.SetProfile(msg.Profile) })
 	case tea.BackgroundColorMsg:
-		w.owner.Do(func(m *tui.App) { m.SetBackground(msg.IsDark()) })
+		w.loop.Do(func(m *tui.App) { m.SetBackground(msg.IsDark()) })
 	case tea.CursorPositionMsg:
-		w.probed(msg.X)
+		w.handleProbe(msg.X)
 	}
 	return w, nil
 }
 
 // takeCmds removes and returns the pending terminal commands.
-func (w *window) errands() []tea.Cmd {
+func (w *window) takeCmds() []tea.Cmd {
 	w.lock.Lock()
 	defer w.lock.Unlock()
 	cmds := w.cmds
@@ -136,10 +136,10 @@ func (w *window) View() tea.View {
 }
 
 // handleProbe handles the reply to the width probe, and switches to ASCII if the terminal draws the glyphs wide.
-func (w *window) probed(column int) {
+func (w *window) handleProbe(column int) {
 	if w.probing && terminal.Wide(column) {
-		w.owner.Do(func(m *tui.App) {
-			w.wipes = true // the current contents are misaligned
+		w.loop.Do(func(m *tui.App) {
+			w.needsClear = true // the current contents are misaligned
 			m.UseASCII()
 		})
 	}

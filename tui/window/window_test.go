@@ -10,7 +10,7 @@ import (
 )
 
 // TestWideGlyphsFallBackToASCII covers narrow and wide replies to the probe, and an unsolicited reply.
-func TestWideSignsBecomeLetters(t *testing.T) {
+func TestWideGlyphsFallBackToASCII(t *testing.T) {
 	for _, c := range []struct {
 		asked  bool
 		column int
@@ -21,14 +21,14 @@ func TestWideSignsBecomeLetters(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		owner := &tui.EventLoop{}
-		w, ascii := newWindow(owner, o, c.asked), false
+		loop := &tui.EventLoop{}
+		w, ascii := newWindow(loop, o, c.asked), false
 		w.Update(tea.CursorPositionMsg{X: c.column, Y: 1})
-		owner.Do(func(m *tui.App) {
+		loop.Do(func(m *tui.App) {
 			ascii = m.ASCII()
 			m.Quit()
 		})
-		if err := owner.Run(m, w); err != nil || ascii != c.ascii {
+		if err := loop.Run(m, w); err != nil || ascii != c.ascii {
 			t.Errorf("%+v: ASCII is %v, and the error %v", c, ascii, err)
 		}
 	}

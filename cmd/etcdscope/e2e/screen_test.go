@@ -55,7 +55,7 @@ func newcomer(t testing.TB, extra ...string) []string {
 func environment(t testing.TB, extra ...string) []string {
 	t.Helper()
 	env := newcomer(t, extra...)
-	if err := settings.SaveSettings(kept(env, "settings"), settings.Settings{Seen: true}); err != nil {
+	if err := settings.SaveSettings(kept(env, "settings"), settings.Settings{OnboardingSeen: true}); err != nil {
 		t.Fatal(err)
 	}
 	return env

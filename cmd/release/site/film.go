@@ -44,14 +44,14 @@ var parts = []struct {
 	end  string
 	make func(io.Writer, record.Options) record.Writer
 }{
-	{".json", record.NewReel}, {".svg", record.NewSVG}, {".png", record.NewPreview},
+	{".json", record.NewJSON}, {".svg", record.NewSVG}, {".png", record.NewPreview},
 }
 
 // film shows a subject once, and returns its parts.
 func (s *subject) film(l i18n.Lang) ([][]byte, error) {
-	files, writers := make([]bytes.Buffer, len(parts)), record.All{}
+	files, writers := make([]bytes.Buffer, len(parts)), record.MultiWriter{}
 	for i, part := range parts {
-		o := record.Options{Paper: record.Dark, Title: s.Title.In(l), Lang: l, At: s.mark}
+		o := record.Options{Scheme: record.Dark, Title: s.Title.In(l), Lang: l, At: s.mark}
 		writers = append(writers, part.make(&files[i], o))
 	}
 	err := s.show(l, writers)
@@ -85,7 +85,7 @@ func (s *subject) show(lang i18n.Lang, to record.Writer) (err error) {
 	m.Resize(s.size())
 	d := director.New(m, lang, to)
 	if speaker != nil {
-		return d.Talk(speaker)
+		return d.PlayPresentation(speaker)
 	}
 	return d.Play()
 }

@@ -1,9 +1,7 @@
-// Package speaker is what only the speaker of a talk sees, in a second terminal: the notes, the question, what comes
-// next, and the time.
+// Package speaker shows the speaker's notes for a presentation in a second terminal: notes, question, next slide and
+// elapsed time.
 //
-// The talk writes it into a file in its private directory, and the other terminal looks there. So no port is open, only
-// the same user can read it, and it does not matter which of the two begins. A talk that was killed takes its directory
-// with it, see package tempdir.
-//
-// Start reading at Model.
+// The presentation writes a [Page] to a file in its private directory, and a [Model] polls that file. No port is
+// opened, only the same user can read the notes, and either process may start first. Package tempdir cleans up the
+// directory if the presentation is killed.
 package speaker

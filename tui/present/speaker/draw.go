@@ -16,7 +16,6 @@ type block struct {
 	st   frame.Style
 }
 
-// draw draws the page.
 func (m *Model) draw() {
 	w, h := m.f.Size()
 	m.f.Reset(w, h)
@@ -38,7 +37,7 @@ func (m *Model) draw() {
 	}
 }
 
-// drawClock says how long the talk has taken, where it is, and what time it is. It returns how many rows that takes.
+// drawClock draws the elapsed time, the slide number and the time of day. It returns the number of rows used.
 func (m *Model) drawClock(r frame.Rect) int {
 	took := m.now.Sub(m.page.Began).Truncate(time.Second)
 	parts := [3]string{
@@ -64,7 +63,7 @@ func (m *Model) drawClock(r frame.Rect) int {
 	return 1
 }
 
-// blocks are the paragraphs of the page.
+// blocks returns the paragraphs of the page.
 func (m *Model) blocks() (all []block) {
 	p, l := &m.page, m.page.Lang
 	add := func(st frame.Style, text string) {

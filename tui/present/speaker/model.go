@@ -14,19 +14,19 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Model is the speaker's screen. It is a tea.Model.
+// Model is the Bubble Tea model of the speaker's screen.
 type Model struct {
 	th   theme.Theme
-	lang i18n.Lang // before any talk says which
+	lang i18n.Lang // used while no presentation is running
 	f    *frame.Frame
 	now  time.Time
-	from string // the file that is read; "": no talk runs
+	from string // path of the displayed page; empty if no presentation is running
 	page Page
-	seen bool     // a talk has run
-	all  []string // the files of all talks that run
+	seen bool     // whether any presentation has been seen
+	all  []string // paths of the pages of all running presentations
 }
 
-// New returns the screen at a time. Without a theme it has the one that suits the terminal.
+// New returns a Model whose clock starts at now. If th is nil, it chooses a theme from the environment.
 func New(th *theme.Theme, lang i18n.Lang, ascii bool, env func(string) string, now time.Time) *Model {
 	if th == nil {
 		suits := theme.Choose(env, terminal.Profile(env), true)
@@ -49,7 +49,7 @@ func Run(m *Model, in io.Reader, out io.Writer, environ []string) error {
 	return nil
 }
 
-// lookEvery is how often the page is read: the speaker looks up a moment after pressing a key.
+// pollInterval is how often the page is reread. It is short because the speaker looks right after pressing a key.
 const lookEvery = 200 * time.Millisecond
 
 type lookMsg time.Time
@@ -58,13 +58,13 @@ func look() tea.Cmd {
 	return tea.Tick(lookEvery, func(at time.Time) tea.Msg { return lookMsg(at) })
 }
 
-// Init is part of tea.Model.
+// Init implements tea.Model.
 func (m *Model) Init() tea.Cmd {
 	m.read()
 	return look()
 }
 
-// Update reads the page again, or takes a key or the size of the screen.
+// Update implements tea.Model. It handles polling, keys and resizes.
 func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
@@ -85,7 +85,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	return m, nil
 }
 
-// read takes what the talk has written. What cannot be read is read again a moment later.
+// read loads the current page. After an error it keeps the old page until the next poll.
 func (m *Model) read() {
 	m.all = tempdir.Find(fileName)
 	if m.from = choose(m.all, m.from); m.from == "" {
@@ -97,7 +97,7 @@ func (m *Model) read() {
 	}
 }
 
-// View is part of tea.Model.
+// View implements tea.Model.
 func (m *Model) View() tea.View {
 	m.draw()
 	if m.th.Glyph.ASCII {

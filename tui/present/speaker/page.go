@@ -12,27 +12,27 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Page is what the speaker knows and the audience does not.
+// Page holds the speaker's notes for one slide.
 type Page struct {
 	Title    string
 	Lang     i18n.Lang
-	At, Of   int // the stop
+	At, Of   int // slide number, from 1, and number of slides
 	Caption  string
 	Notes    []string
-	Question string // also before it is asked
+	Question string // set even before the audience sees it
 	Answers  []string
 	Votes    []int
-	Next     string // what the next stop says
-	Last     bool   // there is none
-	Aside    bool   // something is tried out
-	Dark     bool   // the screen is black
+	Next     string // caption of the next slide
+	Last     bool   // whether this is the last slide
+	Aside    bool   // whether the speaker has left the script
+	Dark     bool   // whether the audience's screen is blacked out
 	Began    time.Time
 }
 
-// fileName is the name of the file in the directory of the talk.
+// fileName is the name of the page file in the presentation's directory.
 const fileName = "speaker.json"
 
-// Write puts the page into the private directory of the talk. A reader gets either the old page or the new one.
+// Write atomically replaces the page in dir, the presentation's private directory.
 func Write(dir string, p Page) error {
 	text, err := json.Marshal(p)
 	if err != nil {
@@ -45,11 +45,11 @@ func Write(dir string, p Page) error {
 	return os.Rename(path+".new", path)
 }
 
-// mostBytes bounds what is read.
+// maxPageSize limits the number of bytes read from a page file.
 const mostBytes = 1 << 20
 
-// choose picks the file to read among those of all talks that run, the newest first: the one that was read before, as
-// long as it is there. "" says that there is none.
+// choose returns the page file to display, given all of them, newest first. It keeps the previous one while that
+// exists, and returns "" if there is none.
 func choose(all []string, before string) string {
 	switch {
 	case len(all) == 0:
@@ -60,7 +60,7 @@ func choose(all []string, before string) string {
 	return all[0]
 }
 
-// after is the file behind another one, in a ring.
+// after returns the element of all that follows path, wrapping around.
 func after(all []string, path string) string {
 	if len(all) == 0 {
 		return ""
@@ -68,7 +68,7 @@ func after(all []string, path string) string {
 	return all[(slices.Index(all, path)+1)%len(all)]
 }
 
-// read reads the page of a talk.
+// read reads a page file.
 func read(path string) (p Page, err error) {
 	f, err := os.Open(path)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// TestScreen draws pages at the sizes of terminals.
+// TestScreen draws pages at several terminal sizes.
 func TestScreen(t *testing.T) {
 	began := time.Date(2026, 3, 2, 10, 15, 0, 0, time.UTC)
 	pages := map[string]Page{
@@ -56,7 +56,7 @@ func TestScreen(t *testing.T) {
 	})
 }
 
-// TestOneTalk: a second talk does not mix in, and follows when the first one is over.
+// TestOneTalk checks that a second presentation is shown only after the first has ended.
 func TestOneTalk(t *testing.T) {
 	from := ""
 	for _, step := range []struct {
@@ -69,7 +69,7 @@ func TestOneTalk(t *testing.T) {
 	}
 }
 
-// TestTab goes from talk to talk.
+// TestTab checks cycling through presentations.
 func TestTab(t *testing.T) {
 	all := []string{"three", "two", "one"}
 	if got := after(all, "three") + after(all, "one") + after(nil, "one"); got != "twothree" {
@@ -77,7 +77,7 @@ func TestTab(t *testing.T) {
 	}
 }
 
-// TestWrite reads what was written, and checks that other users cannot.
+// TestWrite checks that a page can be read back, and that other users have no access to it.
 func TestWrite(t *testing.T) {
 	dir := t.TempDir()
 	for _, title := range []string{"one", "two"} {

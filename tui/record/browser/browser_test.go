@@ -59,7 +59,7 @@ func film(t *testing.T, first int) (path string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, f := record.NewHTML(file, record.Options{Paper: record.Dark, Title: hostile, Lang: i18n.English}), frame.New(30, 4)
+	w, f := record.NewHTML(file, record.Options{Scheme: record.Dark, Title: hostile, Lang: i18n.English}), frame.New(30, 4)
 	marks := [...]record.Caption{
 		{Name: "one", Text: i18n.String{i18n.English: "One.", i18n.Chinese: "一。"}},
 		{Name: "two", Text: i18n.String{i18n.English: "Two?", i18n.Chinese: "二？"}, Answers: []i18n.String{{"Yes", "是"}, {hostile, hostile}}},

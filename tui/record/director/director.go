@@ -18,17 +18,17 @@ const Rate = 30
 
 // Director drives a tui.App and records its frames.
 type Director struct {
-	m      *tui.App
-	lang   i18n.Lang
-	to     record.Writer
-	n      int            // number of frames so far
-	shown  *frame.Frame   // latest frame
-	said   i18n.String    // latest caption
-	stands time.Duration  // time until which the caption must stay
-	since  map[string]int // frame number at which each text first appeared
-	err    error          // first error, which ends the recording
+	m            *tui.App
+	lang         i18n.Lang
+	to           record.Writer
+	n            int            // number of frames so far
+	shown        *frame.Frame   // latest frame
+	lastCaption  i18n.String    // latest caption
+	captionUntil time.Duration  // time until which the caption must stay
+	since        map[string]int // frame number at which each text first appeared
+	err          error          // first error, which ends the recording
 
-	Far func(done, of int) // called to report progress; may be nil
+	Progress func(done, of int) // called to report progress; may be nil
 }
 
 // New returns a Director that records m to the Writer to. The caller must have set the size of m and remains
@@ -38,10 +38,10 @@ func New(m *tui.App, lang i18n.Lang, to record.Writer) *Director {
 }
 
 // Play records the open lesson or, if there is none, the session from its start to its current position.
-func (d *Director) Play() error { return d.Since(0) }
+func (d *Director) Play() error { return d.PlayFrom(0) }
 
 // PlayFrom is like Play but starts a session at the given event. Lessons ignore event.
-func (d *Director) Since(event uint64) error {
+func (d *Director) PlayFrom(event uint64) error {
 	noKeys := func(*frame.Frame, frame.Rect) frame.Rect { return frame.Rect{} } // recordings have no key bar
 	d.m.SetDriver(&tui.Driver{KeyBar: noKeys})
 	if _, ok := d.m.Lesson(); ok {
@@ -59,9 +59,9 @@ func (d *Director) end() error {
 	return d.err
 }
 
-func (d *Director) reach(done, of int) {
-	if d.Far != nil {
-		d.Far(done, of)
+func (d *Director) reportProgress(done, of int) {
+	if d.Progress != nil {
+		d.Progress(done, of)
 	}
 }
 
@@ -69,7 +69,7 @@ func (d *Director) reach(done, of int) {
 func (d *Director) now() time.Duration { return time.Duration(d.n) * time.Second / Rate }
 
 // capture records the current screen for one frame.
-func (d *Director) picture() {
+func (d *Director) capture() {
 	if f := d.m.Frame(); d.err == nil && !f.Equal(d.shown) {
 		d.shown.CopyFrom(f)
 		d.err = d.to.Show(d.now(), d.shown)
@@ -78,18 +78,18 @@ func (d *Director) picture() {
 }
 
 // playToEnd records the current animation until it ends.
-func (d *Director) roll() {
-	d.picture()
+func (d *Director) playToEnd() {
+	d.capture()
 	for d.err == nil && d.m.Advance(time.Second/Rate) {
-		d.picture()
-		d.follow()
+		d.capture()
+		d.updateCaption()
 	}
 }
 
 // hold records the current screen for the given duration.
 func (d *Director) hold(wall time.Duration) {
 	for end := d.now() + wall; d.err == nil && d.now() < end; {
-		d.picture()
+		d.capture()
 	}
 }
 
@@ -112,8 +112,8 @@ func (d *Director) read(texts ...i18n.String) {
 
 // caption sets the caption to t. A non-empty name starts a chapter. If t is a question, answers lists its options.
 func (d *Director) caption(name string, t i18n.String, answers ...i18n.String) {
-	if d.err == nil && (name != "" || t != d.said) {
-		d.said, d.stands = t, d.now()+i18n.ReadingTime(t[i18n.English])
+	if d.err == nil && (name != "" || t != d.lastCaption) {
+		d.lastCaption, d.captionUntil = t, d.now()+i18n.ReadingTime(t[i18n.English])
 		m := record.Caption{Name: name, Text: t}
 		for _, a := range answers {
 			m.Answers = append(m.Answers, locale.Build(func(l i18n.Lang) string { return a.In(l) }))
@@ -123,18 +123,18 @@ func (d *Director) caption(name string, t i18n.String, answers ...i18n.String) {
 }
 
 // updateCaption makes the banner's sentence the caption, once the previous caption has been shown long enough.
-func (d *Director) follow() {
-	if !d.shot() && d.now() >= d.stands {
+func (d *Director) updateCaption() {
+	if !d.shot() && d.now() >= d.captionUntil {
 		d.caption("", d.sentence())
-		d.stands = min(d.stands, d.now()+leastCaption)
+		d.captionUntil = min(d.captionUntil, d.now()+minCaptionTime)
 	}
 }
 
 // shot makes the narration of the current demo shot the caption, and reports whether a shot is playing.
 func (d *Director) shot() bool {
 	n, t := d.m.Shot()
-	if n > 0 && t != d.said && d.err == nil {
-		d.said = t
+	if n > 0 && t != d.lastCaption && d.err == nil {
+		d.lastCaption = t
 		d.err = d.to.Mark(d.now(), record.Caption{Shot: n, Text: t})
 	}
 	return n > 0
@@ -147,7 +147,7 @@ func (d *Director) sentence() i18n.String {
 
 // minCaptionTime is how long a caption taken from the banner stays. It can be short, because the frame shows the same
 // text.
-const leastCaption = time.Second
+const minCaptionTime = time.Second
 
 // run replays the session from the given event to its current position.
 func (d *Director) run(from uint64) {
@@ -157,12 +157,12 @@ func (d *Director) run(from uint64) {
 	}
 	begins := d.m.Session().Now()
 	for d.err == nil && d.m.Session().Now() < end && d.m.Advance(time.Second/Rate) {
-		d.picture()
-		d.follow()
-		d.reach(int(d.m.Session().Now()-begins), int(end-begins)+1)
+		d.capture()
+		d.updateCaption()
+		d.reportProgress(int(d.m.Session().Now()-begins), int(end-begins)+1)
 	}
-	d.hold(lastPicture)
+	d.hold(finalHold)
 }
 
 // finalHold is how long the last frame is held.
-const lastPicture = 2 * time.Second
+const finalHold = 2 * time.Second

@@ -134,7 +134,7 @@ func TestCaptions(t *testing.T) {
 			err = New(open(t, run(t, d.Input)), i18n.English, &to).Play()
 		case "talk":
 			m := open(t, tui.Options{})
-			err = New(m, i18n.English, &to).Talk(presenter(t, m, d.Input))
+			err = New(m, i18n.English, &to).PlayPresentation(presenter(t, m, d.Input))
 		}
 		if err != nil {
 			t.Fatal(err)

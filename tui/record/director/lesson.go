@@ -12,29 +12,29 @@ import (
 func (d *Director) lesson() {
 	for d.err == nil {
 		v, _ := d.m.Lesson()
-		d.reach(v.Step-1, v.Steps+1)
+		d.reportProgress(v.Step-1, v.Steps+1)
 		if v.Finished {
 			d.caption("end", v.End)
 			d.read(v.End)
-			d.hold(lastPicture)
+			d.hold(finalHold)
 			return
 		}
 		if !d.shot() {
 			d.caption("", v.Text)
 			d.since[v.Text.In(d.lang)] = d.n
 		}
-		d.roll()
+		d.playToEnd()
 		if v, _ = d.m.Lesson(); !v.Met {
 			d.ask(&v)
 			d.m.Key("s")
-			d.roll()
+			d.playToEnd()
 			v, _ = d.m.Lesson()
 		}
 		d.caption(v.StepID, v.Explain)
 		d.read(v.Explain)
 		d.hold(time.Second)
 		if v.Kind == lessons.KindDemo {
-			d.hold(lastPicture)
+			d.hold(finalHold)
 			return
 		}
 		d.m.Key("enter")
@@ -42,7 +42,7 @@ func (d *Director) lesson() {
 }
 
 // thinkingTime is the pause after a question has been read.
-const thinking = 3 * time.Second
+const thinkingTime = 3 * time.Second
 
 // ask holds the screen while viewers read and consider the task or question.
 func (d *Director) ask(v *lessons.PlayerView) {
@@ -62,5 +62,5 @@ func (d *Director) ask(v *lessons.PlayerView) {
 	for _, o := range options {
 		d.read(o.Text)
 	}
-	d.hold(thinking)
+	d.hold(thinkingTime)
 }

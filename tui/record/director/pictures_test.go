@@ -53,8 +53,8 @@ func TestReadmePictures(t *testing.T) {
 					says = s.Caption[i18n.English]
 				}
 			}
-			w := p.make(&file, record.Options{Paper: record.Dark, Title: says, Lang: i18n.English, At: p.mark})
-			if err := New(m, i18n.English, w).Talk(presenter(t, m, script.Text)); err != nil {
+			w := p.make(&file, record.Options{Scheme: record.Dark, Title: says, Lang: i18n.English, At: p.mark})
+			if err := New(m, i18n.English, w).PlayPresentation(presenter(t, m, script.Text)); err != nil {
 				t.Fatal(err)
 			}
 			same(t, filepath.Join(pictures, p.file), file.Bytes())
@@ -109,7 +109,7 @@ func still(t *testing.T, l *lessons.Lesson) []byte {
 	if l.Kind != lessons.KindDemo {
 		at += "?"
 	}
-	if err := New(m, i18n.English, record.NewPNG(&file, record.Options{Paper: record.Dark, At: at})).Play(); err != nil {
+	if err := New(m, i18n.English, record.NewPNG(&file, record.Options{Scheme: record.Dark, At: at})).Play(); err != nil {
 		t.Fatal(err)
 	}
 	return file.Bytes()

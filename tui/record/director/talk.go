@@ -9,15 +9,15 @@ import (
 
 // PlayPresentation records a presentation, pausing for viewers to read and to think about questions. A question starts
 // a chapter, where the player pauses.
-func (d *Director) Talk(p *present.Presenter) error {
+func (d *Director) PlayPresentation(p *present.Presenter) error {
 	name := ""
 	for more := true; more && d.err == nil; more = p.Next() {
-		d.reach(p.Far())
-		d.roll()
+		d.reportProgress(p.Far())
+		d.playToEnd()
 		mark, words, asks, answers := p.Stop()
 		says := i18n.String(words)
 		if says.Empty() {
-			d.picture() // the banner may change once the simulation is paused
+			d.capture() // the banner may change once the simulation is paused
 			says = d.sentence()
 		}
 		if asks {
@@ -28,7 +28,7 @@ func (d *Director) Talk(p *present.Presenter) error {
 		d.read(says)
 		d.hold(time.Second)
 		if asks {
-			d.hold(thinking)
+			d.hold(thinkingTime)
 		}
 	}
 	return d.end()

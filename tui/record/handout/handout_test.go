@@ -49,7 +49,7 @@ func TestSheets(t *testing.T) {
 
 // TestEveryLessonPrints checks that a student's sheet has all questions and no answers, and that the HTML has no
 // external references.
-func TestTheCourseOnPaper(t *testing.T) {
+func TestEveryLessonPrints(t *testing.T) {
 	outside := regexp.MustCompile(`(?i)<(script|link|img|iframe|a)\b|\b(src|href)=|url\(|@import`)
 	for _, c := range effort.Sample(lessons.Course(), 2) {
 		for _, l := range effort.Sample(c.Lessons, 9) {
@@ -87,7 +87,7 @@ func TestTheCourseOnPaper(t *testing.T) {
 }
 
 // TestUntrustedTextIsEscaped checks that any lesson text is rendered literally after Markdown conversion.
-func TestStrangersWriteText(t *testing.T) {
+func TestUntrustedTextIsEscaped(t *testing.T) {
 	tags := regexp.MustCompile(`<[^>]*>`)
 	rapid.Check(t, func(t *rapid.T) {
 		word := rapid.StringMatching(`[ <>&"'*_\[\]()!|#=+~:;./\\0-9a-z中-]{0,12}`)

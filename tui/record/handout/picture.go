@@ -24,9 +24,9 @@ import (
 const pictureW, pictureH = 80, 24
 
 // addState adds the current state of the cluster, as an image and as a table.
-func (w *writer) look(p *lessons.Player) {
+func (w *writer) addState(p *lessons.Player) {
 	s, here := p.Session(), &w.parts[len(w.parts)-1]
-	here.before += w.differs(s.View())
+	here.before += w.deviationNote(s.View())
 	th, _ := theme.Named("light") // this theme always exists
 	lesson := p.View()
 	name := lesson.Screen()
@@ -46,24 +46,24 @@ func (w *writer) look(p *lessons.Player) {
 		rows = w.members(s.View(), true)
 	default:
 		rows = w.members(s.View(), false)
-		here.caption = w.copies(s.View())
+		here.caption = w.replicationCaption(s.View())
 	}
 	here.table = table(rows)
-	here.picture = record.SVG(f, record.Light, aloud(rows))
+	here.picture = record.SVG(f, record.Light, altText(rows))
 }
 
 // deviationNote returns a note on how the lesson's configuration deviates from etcd, or "" if that has not changed
 // since the previous note.
-func (w *writer) differs(v *state.View) string {
-	before := w.unlike
-	if w.unlike = i18n.Deviation(w.Lang, explain.DeviationFromEtcd(v), len(v.Config.Off)); w.unlike == before || w.unlike == "" {
+func (w *writer) deviationNote(v *state.View) string {
+	before := w.deviation
+	if w.deviation = i18n.Deviation(w.Lang, explain.DeviationFromEtcd(v), len(v.Config.Off)); w.deviation == before || w.deviation == "" {
 		return ""
 	}
-	return "*" + escape(w.unlike) + "*\n\n"
+	return "*" + escape(w.deviation) + "*\n\n"
 }
 
 // replicationCaption lists the latest writes and the members whose logs contain them.
-func (w *writer) copies(v *state.View) string {
+func (w *writer) replicationCaption(v *state.View) string {
 	var all []string
 	var who [][]raft.ID
 	for _, m := range v.Members {
@@ -79,7 +79,7 @@ func (w *writer) copies(v *state.View) string {
 		}
 	}
 	var lines []string
-	for i := max(0, len(all)-mostCopies); i < len(all); i++ {
+	for i := max(0, len(all)-maxCaptionWrites); i < len(all); i++ {
 		members := i18n.Members(w.Lang, who[i])
 		lines = append(lines, i18n.Text("handout.copies").In(w.Lang, "value", escape(all[i]), "members", members))
 	}
@@ -87,13 +87,13 @@ func (w *writer) copies(v *state.View) string {
 }
 
 // maxCaptionWrites is the maximum number of writes listed in a caption.
-const mostCopies = 3
+const maxCaptionWrites = 3
 
 // members returns a table of each member's role, its remaining election timeout if there is no leader, and its log.
 func (w *writer) members(v *state.View, terms bool) [][]string {
 	rows := [][]string{{
-		w.word(i18n.Text("handout.member")), w.word(i18n.Text("handout.is")),
-		w.word(i18n.Text("handout.timer")), w.word(i18n.Text("handout.log")),
+		w.label(i18n.Text("handout.member")), w.label(i18n.Text("handout.is")),
+		w.label(i18n.Text("handout.timer")), w.label(i18n.Text("handout.log")),
 	}}
 	for _, m := range v.Members {
 		if v.IsRemoved(m.ID) {
@@ -106,7 +106,7 @@ func (w *writer) members(v *state.View, terms bool) [][]string {
 		is := i18n.HandoutRole(w.Lang, explain.OfMember(v, m.ID).Kind)
 		rows = append(rows, []string{i18n.Member(m.ID), is, timer, i18n.List(w.Lang, w.log(v, m, terms))})
 	}
-	return filled(rows)
+	return dropEmptyColumns(rows)
 }
 
 // log describes the key changes in a member's log, with each entry's term if terms is set.
@@ -136,7 +136,7 @@ func (w *writer) log(v *state.View, m *state.MemberView, terms bool) (out []stri
 
 // history returns a table of the recent revisions and their changes.
 func (w *writer) history(s *session.Session) [][]string {
-	rows := [][]string{{w.word(i18n.Text("handout.revision")), w.word(i18n.Text("handout.change"))}}
+	rows := [][]string{{w.label(i18n.Text("handout.revision")), w.label(i18n.Text("handout.change"))}}
 	for _, m := range s.View().Members {
 		if m.Store == nil {
 			continue
@@ -154,7 +154,7 @@ func (w *writer) history(s *session.Session) [][]string {
 }
 
 // dropEmptyColumns removes the columns that are empty below the heading.
-func filled(rows [][]string) [][]string {
+func dropEmptyColumns(rows [][]string) [][]string {
 	out := make([][]string, len(rows))
 	for c := range rows[0] {
 		used := false
@@ -186,7 +186,7 @@ func table(rows [][]string) string {
 }
 
 // altText formats rows as alternative text for screen readers.
-func aloud(rows [][]string) string {
+func altText(rows [][]string) string {
 	lines := make([]string, 0, len(rows))
 	for _, row := range rows[1:] {
 		lines = append(lines, strings.TrimSpace(strings.Join(row, " ")))

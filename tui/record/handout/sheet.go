@@ -44,8 +44,8 @@ func New(l *lessons.Lesson, o Options) (sheet *Sheet, err error) {
 	for i := range l.Steps {
 		step := &l.Steps[i]
 		w.situation(i, step)
-		w.look(p)
-		works, err := try(p, step)
+		w.addState(p)
+		works, err := tryChoices(p, step)
 		if err != nil {
 			return nil, err
 		}
@@ -60,7 +60,7 @@ func New(l *lessons.Lesson, o Options) (sheet *Sheet, err error) {
 
 // tryChoices reports for each choice of step whether it alone reaches the goal. All results are false unless the
 // solution is a single choice.
-func try(p *lessons.Player, step *lessons.Step) ([]bool, error) {
+func tryChoices(p *lessons.Player, step *lessons.Step) ([]bool, error) {
 	works := make([]bool, len(step.Choices))
 	if step.Question != nil || len(picked(step.Solution)) != 1 {
 		return works, nil

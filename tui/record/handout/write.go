@@ -12,9 +12,9 @@ import (
 type writer struct {
 	Sheet
 	Options
-	lesson *lessons.Lesson
-	text   strings.Builder
-	unlike string // latest note on deviations from etcd
+	lesson    *lessons.Lesson
+	text      strings.Builder
+	deviation string // latest note on deviations from etcd
 }
 
 func newWriter(l *lessons.Lesson, o Options) *writer {
@@ -23,13 +23,13 @@ func newWriter(l *lessons.Lesson, o Options) *writer {
 }
 
 // paragraph writes a formatted paragraph.
-func (w *writer) say(format string, args ...any) { fmt.Fprintf(&w.text, format+"\n\n", args...) }
+func (w *writer) paragraph(format string, args ...any) { fmt.Fprintf(&w.text, format+"\n\n", args...) }
 
 // label returns a catalog message in the sheet's language.
-func (w *writer) word(p i18n.String) string { return p.In(w.Lang) }
+func (w *writer) label(p i18n.String) string { return p.In(w.Lang) }
 
 // lessonText returns a text from the lesson, escaped, in the sheet's language.
-func (w *writer) words(t i18n.String) string { return escape(t.In(w.lang)) }
+func (w *writer) lessonText(t i18n.String) string { return escape(t.In(w.lang)) }
 
 // line is a blank to write an answer on.
 const line = "________________________________________________________________"
@@ -42,22 +42,22 @@ func (w *writer) take() string {
 
 // head writes the title, the teacher's note or a blank for the student's name, and the goal.
 func (w *writer) head() {
-	w.say("# %s", escape(w.title))
+	w.paragraph("# %s", escape(w.title))
 	if w.Answers {
-		w.say("%s", w.word(i18n.Text("handout.for-teachers")))
+		w.paragraph("%s", w.label(i18n.Text("handout.for-teachers")))
 	} else {
-		w.say("%s", w.word(i18n.Text("handout.name"))+strings.Repeat("_", 40))
+		w.paragraph("%s", w.label(i18n.Text("handout.name"))+strings.Repeat("_", 40))
 	}
-	w.say("%s", i18n.Text("handout.goal").In(w.Lang, "goal", w.words(w.lesson.Goal)))
-	w.say("%s", i18n.Text("demo.see").In(w.Lang, "command", "`etcdscope lesson "+w.Name+"`"))
+	w.paragraph("%s", i18n.Text("handout.goal").In(w.Lang, "goal", w.lessonText(w.lesson.Goal)))
+	w.paragraph("%s", i18n.Text("demo.see").In(w.Lang, "command", "`etcdscope lesson "+w.Name+"`"))
 	w.parts = append(w.parts, part{before: w.take()})
 }
 
 // situation starts a step with its description.
 func (w *writer) situation(i int, s *lessons.Step) {
-	w.say("## %d", i+1)
+	w.paragraph("## %d", i+1)
 	if !s.Text.Empty() {
-		w.say("%s", w.words(s.Text))
+		w.paragraph("%s", w.lessonText(s.Text))
 	}
 	w.parts = append(w.parts, part{before: w.take()})
 }
@@ -70,27 +70,27 @@ func (w *writer) task(s *lessons.Step, works []bool) {
 	case len(s.Choices) > 0:
 		w.choices(s, works)
 	case !s.Do.Empty():
-		w.say("**%s**", w.words(s.Do))
+		w.paragraph("**%s**", w.lessonText(s.Do))
 		if w.Answers {
 			w.solution(s)
 		}
 	}
 	for _, l := range w.lesson.ShellLines(s) {
-		w.say("`%s`", l.Text)
+		w.paragraph("`%s`", l.Text)
 	}
 	if w.Answers || s.WatchOnly() && s.Question == nil { // the explanation gives nothing away
-		w.say("%s", w.words(s.Explain))
+		w.paragraph("%s", w.lessonText(s.Explain))
 	}
 	w.parts[len(w.parts)-1].after = w.take()
 }
 
 // question writes a question with checkboxes and space for the reasoning.
 func (w *writer) question(q *lessons.Question) {
-	w.say("**%s**", w.words(q.Text))
+	w.paragraph("**%s**", w.lessonText(q.Text))
 	for i, o := range q.Options {
 		w.option(i, o.Text, w.Answers && o.Right)
 		if w.Answers && !o.Reason.Empty() {
-			fmt.Fprintf(&w.text, "  - %s\n", w.words(o.Reason))
+			fmt.Fprintf(&w.text, "  - %s\n", w.lessonText(o.Reason))
 		}
 	}
 	if len(q.Options) > 0 {
@@ -98,9 +98,9 @@ func (w *writer) question(q *lessons.Question) {
 	}
 	switch {
 	case w.Answers && len(q.Options) == 0:
-		w.say("%s", i18n.Text("handout.answer").In(w.Lang, "answer", w.words(q.Answer)))
+		w.paragraph("%s", i18n.Text("handout.answer").In(w.Lang, "answer", w.lessonText(q.Answer)))
 	case !w.Answers && len(q.Options) == 0:
-		w.say("%s", line)
+		w.paragraph("%s", line)
 	default:
 		w.why()
 	}
@@ -112,25 +112,25 @@ func (w *writer) option(i int, t i18n.String, ticked bool) {
 	if ticked {
 		box = "[x]"
 	}
-	fmt.Fprintf(&w.text, "- %s %s) %s\n", box, letter(i), w.words(t))
+	fmt.Fprintf(&w.text, "- %s %s) %s\n", box, letter(i), w.lessonText(t))
 }
 
 // choices writes the actions available in a step. If the solution takes several, the task is to put them in order.
 func (w *writer) choices(s *lessons.Step, works []bool) {
-	way := picked(s.Solution)
-	if len(way) > 1 {
-		w.say("**%s**", w.word(i18n.Text("handout.order")))
+	picks := picked(s.Solution)
+	if len(picks) > 1 {
+		w.paragraph("**%s**", w.label(i18n.Text("handout.order")))
 	} else {
-		w.say("**%s**", w.word(i18n.Text("handout.choose")))
+		w.paragraph("**%s**", w.label(i18n.Text("handout.choose")))
 	}
 	for i, c := range s.Choices {
 		w.option(i, c.Text, w.Answers && works[i])
-		w.mistakes(s, "  - ", func(way []string) bool { return len(way) == 1 && way[0] == letter(i) })
+		w.mistakes(s, "  - ", func(picks []string) bool { return len(picks) == 1 && picks[0] == letter(i) })
 	}
 	w.text.WriteString("\n")
-	if len(way) > 1 && w.Answers {
-		w.say("%s", i18n.Text("handout.answer").In(w.Lang, "answer", i18n.List(w.Lang, way)))
-		if w.mistakes(s, "- ", func(way []string) bool { return len(way) > 1 }) {
+	if len(picks) > 1 && w.Answers {
+		w.paragraph("%s", i18n.Text("handout.answer").In(w.Lang, "answer", i18n.List(w.Lang, picks)))
+		if w.mistakes(s, "- ", func(picks []string) bool { return len(picks) > 1 }) {
 			w.text.WriteString("\n")
 		}
 	}
@@ -138,17 +138,17 @@ func (w *writer) choices(s *lessons.Step, works []bool) {
 }
 
 // mistakes writes, for the teacher, the hint for each known mistake that fits. It reports whether it wrote any.
-func (w *writer) mistakes(s *lessons.Step, mark string, fits func(way []string) bool) (some bool) {
+func (w *writer) mistakes(s *lessons.Step, mark string, fits func(picks []string) bool) (some bool) {
 	for _, m := range s.Mistakes {
-		way := picked(m.Commands)
-		if !w.Answers || !fits(way) {
+		picks := picked(m.Commands)
+		if !w.Answers || !fits(picks) {
 			continue
 		}
 		w.text.WriteString(mark)
-		if len(way) > 1 {
-			w.text.WriteString(i18n.List(w.Lang, way) + i18n.Text("handout.colon")[w.Lang])
+		if len(picks) > 1 {
+			w.text.WriteString(i18n.List(w.Lang, picks) + i18n.Text("handout.colon")[w.Lang])
 		}
-		w.text.WriteString(w.words(s.Hints[m.Hint].Text) + "\n")
+		w.text.WriteString(w.lessonText(s.Hints[m.Hint].Text) + "\n")
 		some = true
 	}
 	return some
@@ -157,7 +157,7 @@ func (w *writer) mistakes(s *lessons.Step, mark string, fits func(way []string) 
 // why leaves space for the student's reasoning.
 func (w *writer) why() {
 	if !w.Answers {
-		w.say("%s\n\n%s\n\n%s", w.word(i18n.Text("handout.why")), line, line)
+		w.paragraph("%s\n\n%s\n\n%s", w.label(i18n.Text("handout.why")), line, line)
 	}
 }
 
@@ -172,17 +172,17 @@ func (w *writer) solution(s *lessons.Step) {
 // end writes the summary for the teacher, the homework and the review questions.
 func (w *writer) end() {
 	if w.Answers {
-		w.say("%s", w.words(w.lesson.End))
+		w.paragraph("%s", w.lessonText(w.lesson.End))
 		w.parts = append(w.parts, part{before: w.take()})
 	}
 	if !w.lesson.InPractice.Empty() {
-		w.say("## %s", w.word(i18n.Text("handout.work")))
-		w.say("%s", w.words(w.lesson.InPractice))
+		w.paragraph("## %s", w.label(i18n.Text("handout.work")))
+		w.paragraph("%s", w.lessonText(w.lesson.InPractice))
 		w.parts = append(w.parts, part{before: w.take()})
 	}
 	for i := range w.lesson.Review {
 		if i == 0 {
-			w.say("## %s", w.word(i18n.Text("handout.later")))
+			w.paragraph("## %s", w.label(i18n.Text("handout.later")))
 		}
 		w.question(&w.lesson.Review[i])
 		w.parts = append(w.parts, part{before: w.take()})

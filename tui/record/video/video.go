@@ -21,20 +21,20 @@ import (
 // mp4 buffers the recording in memory as a GIF until it is complete, so an aborted recording leaves no files.
 type mp4 struct {
 	record.Writer
-	film   bytes.Buffer
-	ffmpeg string
-	dir    string
-	far    func(done, of time.Duration)
-	out    io.Writer
+	gif      bytes.Buffer
+	ffmpeg   string
+	dir      string
+	progress func(done, of time.Duration)
+	out      io.Writer
 }
 
 // New returns a constructor for Writers that encode with the ffmpeg executable at the given path. During encoding,
 // progress is called with the duration encoded so far and the total. Temporary files are created in dir, which the
 // caller must remove even if a signal ends the process.
-func New(ffmpeg, dir string, far func(done, of time.Duration)) func(w io.Writer, o record.Options) record.Writer {
+func New(ffmpeg, dir string, progress func(done, of time.Duration)) func(w io.Writer, o record.Options) record.Writer {
 	return func(w io.Writer, o record.Options) record.Writer {
-		m := &mp4{ffmpeg: ffmpeg, dir: dir, out: w, far: far}
-		m.Writer = record.NewFilm(&m.film, o)
+		m := &mp4{ffmpeg: ffmpeg, dir: dir, out: w, progress: progress}
+		m.Writer = record.NewVideoGIF(&m.gif, o)
 		return m
 	}
 }
@@ -51,14 +51,14 @@ func (m *mp4) End(at time.Duration) (err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	from, to := filepath.Join(dir, "film.gif"), filepath.Join(dir, "film.mp4")
-	if err := os.WriteFile(from, m.film.Bytes(), 0o600); err != nil {
+	if err := os.WriteFile(from, m.gif.Bytes(), 0o600); err != nil {
 		return err
 	}
-	pack := exec.Command(m.ffmpeg, slices.Concat([]string{"-i", from}, how, []string{to})...)
-	var complaint bytes.Buffer
-	pack.Stdout, pack.Stderr = &meter{far: func(done time.Duration) { m.far(min(done, at), at) }}, &complaint
+	pack := exec.Command(m.ffmpeg, slices.Concat([]string{"-i", from}, ffmpegArgs, []string{to})...)
+	var stderr bytes.Buffer
+	pack.Stdout, pack.Stderr = &progressParser{progress: func(done time.Duration) { m.progress(min(done, at), at) }}, &stderr
 	if err := pack.Run(); err != nil {
-		return fmt.Errorf("%s: %w: %s", m.ffmpeg, err, bytes.TrimSpace(complaint.Bytes()))
+		return fmt.Errorf("%s: %w: %s", m.ffmpeg, err, bytes.TrimSpace(stderr.Bytes()))
 	}
 	film, err := os.ReadFile(to)
 	if err != nil {
@@ -69,12 +69,12 @@ func (m *mp4) End(at time.Duration) (err error) {
 }
 
 // progressParser parses ffmpeg's progress lines, such as out_time_us=1500000.
-type meter struct {
-	far  func(done time.Duration)
-	line []byte
+type progressParser struct {
+	progress func(done time.Duration)
+	line     []byte
 }
 
-func (m *meter) Write(text []byte) (int, error) {
+func (m *progressParser) Write(text []byte) (int, error) {
 	for _, c := range text {
 		if c != '\n' {
 			m.line = append(m.line, c)
@@ -82,7 +82,7 @@ func (m *meter) Write(text []byte) (int, error) {
 		}
 		if us, ok := strings.CutPrefix(string(m.line), "out_time_us="); ok {
 			if n, err := strconv.ParseInt(us, 10, 64); err == nil {
-				m.far(time.Duration(n) * time.Microsecond)
+				m.progress(time.Duration(n) * time.Microsecond)
 			}
 		}
 		m.line = m.line[:0]
@@ -91,7 +91,7 @@ func (m *meter) Write(text []byte) (int, error) {
 }
 
 // ffmpegArgs selects nearest-neighbour scaling, accurate colours and bit-exact output.
-var how = strings.Fields(fmt.Sprintf(`-nostdin -loglevel error -nostats -progress pipe:1
+var ffmpegArgs = strings.Fields(fmt.Sprintf(`-nostdin -loglevel error -nostats -progress pipe:1
 	-vf scale=%d:%d:flags=neighbor:out_color_matrix=bt709,fps=%d,format=yuv420p
 	-colorspace bt709 -color_primaries bt709 -color_trc bt709
 	-c:v libx264 -preset veryfast -crf 18 -movflags +faststart

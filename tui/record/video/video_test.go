@@ -32,11 +32,11 @@ func TestMain(m *testing.M) {
 }
 
 // encode records two frames with the fake ffmpeg.
-func film(t *testing.T, standIn string) ([]byte, error) {
-	return filmed(t, standIn, func(_, _ time.Duration) {})
+func encode(t *testing.T, standIn string) ([]byte, error) {
+	return encodeWithProgress(t, standIn, func(_, _ time.Duration) {})
 }
 
-func filmed(t *testing.T, standIn string, far func(done, of time.Duration)) ([]byte, error) {
+func encodeWithProgress(t *testing.T, standIn string, progress func(done, of time.Duration)) ([]byte, error) {
 	t.Helper()
 	t.Setenv("STAND_IN", standIn)
 	dir := t.TempDir()
@@ -45,7 +45,7 @@ func filmed(t *testing.T, standIn string, far func(done, of time.Duration)) ([]b
 		t.Fatal(err)
 	}
 	var out bytes.Buffer
-	err = play(New(self, dir, far)(&out, record.Options{Paper: record.Dark}))
+	err = play(New(self, dir, progress)(&out, record.Options{Scheme: record.Dark}))
 	if left, _ := os.ReadDir(dir); len(left) > 0 {
 		t.Errorf("%v is left behind", left)
 	}
@@ -60,13 +60,13 @@ func play(w record.Writer) error {
 }
 
 // TestRecordingReachesFFmpeg checks that ffmpeg receives the whole recording and that its output becomes the file.
-func TestFilmReachesFFmpeg(t *testing.T) {
+func TestRecordingReachesFFmpeg(t *testing.T) {
 	var want bytes.Buffer
-	if err := play(record.NewFilm(&want, record.Options{Paper: record.Dark})); err != nil {
+	if err := play(record.NewVideoGIF(&want, record.Options{Scheme: record.Dark})); err != nil {
 		t.Fatal(err)
 	}
 	var heard []string
-	got, err := filmed(t, "copy", func(done, of time.Duration) { heard = append(heard, fmt.Sprint(done, " of ", of)) })
+	got, err := encodeWithProgress(t, "copy", func(done, of time.Duration) { heard = append(heard, fmt.Sprint(done, " of ", of)) })
 	if err != nil || !bytes.Equal(got, want.Bytes()) {
 		t.Fatalf("%v; %d bytes, want %d", err, len(got), want.Len())
 	}
@@ -77,7 +77,7 @@ func TestFilmReachesFFmpeg(t *testing.T) {
 
 // TestFFmpegFails checks that the error includes ffmpeg's standard error.
 func TestFFmpegFails(t *testing.T) {
-	if got, err := film(t, "fail"); err == nil || !strings.Contains(err.Error(), "libx264") || len(got) > 0 {
+	if got, err := encode(t, "fail"); err == nil || !strings.Contains(err.Error(), "libx264") || len(got) > 0 {
 		t.Fatalf("%v, %d bytes", err, len(got))
 	}
 }

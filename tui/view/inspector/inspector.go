@@ -99,7 +99,7 @@ func (p *Inspector) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	if hidden := len(lines) - inner.H; hidden > 0 {
 		foot = in.T("inspector.more", "n", i18n.Number(hidden))
 	}
-	f.BoxFoot(panel, in.Colors().Dim, foot)
+	f.BoxFooter(panel, in.Colors().Dim, foot)
 }
 
 func selectedOnRight(r frame.Rect, in *view.Input) bool {
