@@ -137,12 +137,12 @@ func (a *App) Done() bool { return a.effects.quit }
 
 // confirmQuit quits, after a question if unsaved commands would be lost.
 func (a *App) confirmQuit() {
-	if _, asking := a.dialogs.Top().(*dialog.Ask); asking || !a.mode.unsaved() {
+	if _, asking := a.dialogs.Top().(*dialog.Confirm); asking || !a.mode.unsaved() {
 		a.Quit()
 		return
 	}
 	a.prompt.Open = false
-	a.dialogs.Open(&dialog.Ask{Text: a.look.t("notice.quit-unsaved"), Yes: a.Quit})
+	a.dialogs.Open(&dialog.Confirm{Text: a.look.t("notice.quit-unsaved"), Yes: a.Quit})
 }
 
 // confirmLeave calls leave, which abandons the session, after a question if unsaved commands would be lost.
@@ -151,7 +151,7 @@ func (a *App) confirmLeave(leave func()) {
 		leave()
 		return
 	}
-	a.dialogs.Open(&dialog.Ask{Text: a.look.t("notice.leave-unsaved"), Yes: leave})
+	a.dialogs.Open(&dialog.Confirm{Text: a.look.t("notice.leave-unsaved"), Yes: leave})
 }
 
 func (a *App) showText(title, body string) { a.dialogs.Open(&dialog.Text{Title: title, Body: body}) }
@@ -159,7 +159,7 @@ func (a *App) showText(title, body string) { a.dialogs.Open(&dialog.Text{Title: 
 // dialogHost returns the callbacks for dialogs that open further dialogs.
 func (a *App) dialogHost() dialog.Host {
 	return dialog.Host{
-		Open: a.dialogs.Open, Close: a.dialogs.Close, Say: a.notices.say, Word: a.look.t, Look: a.Appearance,
+		Open: a.dialogs.Open, Close: a.dialogs.Close, Notify: a.notices.say, Message: a.look.t, Appearance: a.Appearance,
 	}
 }
 

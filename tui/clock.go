@@ -71,7 +71,7 @@ func (c *playClock) animating() bool {
 // flowing reports whether the session's time runs. Dialogs stop it, unless an external client is connected.
 func (c *playClock) flowing() bool {
 	door, top := c.app.server.door, c.app.dialogs.Top()
-	return door.Insists() || c.running && (top == nil || !top.Stops() || door.Connected())
+	return door.MustRun() || c.running && (top == nil || !top.Pauses() || door.Connected())
 }
 
 func (c *playClock) frameTime() time.Duration {

@@ -98,10 +98,10 @@ func (d *display) toggleMember() {
 // openList lets the user choose a view from a list.
 func (d *display) openList() {
 	look := &d.app.look
-	list := &dialog.List{Title: look.t("notice.views"), Again: d.openList}
+	list := &dialog.List{Title: look.t("notice.views"), Reopen: d.openList}
 	for i, name := range d.main.Names() {
 		if name == d.main.Current() {
-			list.At = i
+			list.Selected = i
 		}
 		list.Choices = append(list.Choices, dialog.Choice{
 			Name: look.t("view." + name + ".tab"), Note: look.t("view-summary." + name), Do: func() { d.show(name) },

@@ -17,7 +17,7 @@ func TestKeyBarKeepsTheEssentials(t *testing.T) {
 			bar := splitLines(s.text())[23]
 			want := []string{"> tick", ": command", "? help"}
 			if hints := (keyBar{s.m}).hints(); width >= 80 && (name != cue.Cluster || width >= 120) {
-				want = append(want, hints[0].Sign+" "+hints[0].Text)
+				want = append(want, hints[0].Label+" "+hints[0].Text)
 			}
 			for _, offer := range want {
 				if !strings.Contains(bar, offer) {

@@ -20,7 +20,7 @@ type explainer struct{ app *App }
 // current returns the open explanation, even if the glossary covers it, or nil.
 func (x *explainer) current() *explanation {
 	for _, d := range slices.Backward(x.app.dialogs) {
-		if e, ok := d.(*explanation); ok || !dialog.OfGlossary(d) {
+		if e, ok := d.(*explanation); ok || !dialog.IsGlossary(d) {
 			return e
 		}
 	}
@@ -44,7 +44,7 @@ func (x *explainer) why() {
 		x.open(&explanation{right: true}, in.Instant, in.Situation)
 		return
 	}
-	if hang := a.server.door.Hung(); hang != nil {
+	if hang := a.server.door.Stalled(); hang != nil {
 		if e := x.openAt(hang.Event); e != nil {
 			e.hang, e.why.Cause = hang, hang.Event
 			return

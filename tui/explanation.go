@@ -27,11 +27,11 @@ type explanation struct {
 	why     explain.Explanation
 	causes  []uint64 // causal chain of the explained event, in ascending order
 
-	rewound   bool          // whether the subject is not what the banner showed, so that it must be stated first
-	right     bool          // whether it is about the right side of a twin run
-	violation int           // number of the explained violation, from 1, or 0
-	hang      *serving.Hang // the stalled external request that is explained, or nil
-	checklist checklist     // conditions that replace the evidence, or nil
+	rewound   bool           // whether the subject is not what the banner showed, so that it must be stated first
+	right     bool           // whether it is about the right side of a twin run
+	violation int            // number of the explained violation, from 1, or 0
+	hang      *serving.Stall // the stalled external request that is explained, or nil
+	checklist checklist      // conditions that replace the evidence, or nil
 }
 
 func (e *explanation) session() *session.Session {
@@ -78,8 +78,8 @@ func (e *explanation) followCause() error {
 	return errors.Join(err, clone.Close())
 }
 
-// Stops implements dialog.Dialog.
-func (e *explanation) Stops() bool { return true }
+// Pauses implements dialog.Dialog.
+func (e *explanation) Pauses() bool { return true }
 
 // Draw implements dialog.Dialog. The screen draws the explanation; see decorate.
 func (e *explanation) Draw(*dialog.Screen, frame.Rect) {}
@@ -137,8 +137,8 @@ func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine)
 	switch {
 	case e.hang != nil:
 		text, _ := i18n.Explain(l, &e.why)
-		reason, remedy := e.hang.Because(l, &e.instant)
-		text.Text, text.Because = e.hang.Words(l), cmp.Or(reason, text.Text)
+		reason, remedy := e.hang.Explain(l, &e.instant)
+		text.Text, text.Because = e.hang.Describe(l), cmp.Or(reason, text.Text)
 		return text, []i18n.EvidenceLine{{Text: remedy}}
 	case e.checklist != nil:
 		verdict, lines := e.checklist(l)
@@ -169,8 +169,8 @@ func (e *explanation) decorate(in *screen.Input) {
 	}
 }
 
-// Says implements dialog.Dialog. It returns the evidence; the reason is in the banner.
-func (e *explanation) Says(_ *dialog.Stack, s *dialog.Screen) (p screentext.Page) {
+// ScreenText implements dialog.Dialog. It returns the evidence; the reason is in the banner.
+func (e *explanation) ScreenText(_ *dialog.Stack, s *dialog.Screen) (p screentext.Page) {
 	text, lines := e.narrate(s.Lang)
 	if e.rewound {
 		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Strong, Text: text.Because})
@@ -192,9 +192,9 @@ func (e *explanation) Says(_ *dialog.Stack, s *dialog.Screen) (p screentext.Page
 }
 
 // offers returns the keys for the key bar.
-func (e *explanation) offers() (offers []screentext.Offer) {
+func (e *explanation) offers() (offers []screentext.KeyHint) {
 	look := &e.app.look
-	add := func(key, text string) { offers = append(offers, screentext.Offer{Key: key, Sign: key, Text: text}) }
+	add := func(key, text string) { offers = append(offers, screentext.KeyHint{Key: key, Label: key, Text: text}) }
 	if e.why.Cause != 0 {
 		add("w", look.t("screen.why-that"))
 	} else if e.write() != nil {

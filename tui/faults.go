@@ -148,11 +148,11 @@ func (f faults) partition() {
 	a := f.app
 	v := a.session.View()
 	if v.Links.AnyCut() {
-		a.dialogs.Open(dialog.Cut(v, min(max(int(f.target()), 1), len(v.Members))-1, a.exec.run))
+		a.dialogs.Open(dialog.NewPartition(v, min(max(int(f.target()), 1), len(v.Members))-1, a.exec.run))
 		return
 	}
 	connectivity := explain.ConnectivityOf(v)
-	a.exec.run(dialog.CutOff(v, connectivity.Minority()))
+	a.exec.run(dialog.IsolateCommand(v, connectivity.Minority()))
 }
 
 // healAll heals the network, resumes paused members and restarts those that are down, as one undoable action.
@@ -183,7 +183,7 @@ func (f faults) healAll() {
 func (f faults) openRules() {
 	a := f.app
 	on := func(rule string) bool { return a.session.View().Config.On(rule) }
-	(&dialog.RuleMenu{Host: a.dialogHost(), On: on, Command: a.exec.run}).Begin()
+	(&dialog.RuleMenu{Host: a.dialogHost(), On: on, Command: a.exec.run}).Show()
 }
 
 // partitioned reports whether the network is split, so that it matters which member a client asks.
@@ -201,11 +201,11 @@ func (f faults) healthy() bool {
 }
 
 // fsyncOn reports whether every run syncs its WAL. Otherwise a power loss is the instructive fault, not a crash.
-func (f faults) fsyncOn() bool { return f.app.twin.run.Forgetful(f.app.session) == nil }
+func (f faults) fsyncOn() bool { return f.app.twin.run.WithoutFsync(f.app.session) == nil }
 
 // unsyncedMembers returns the members of the run without fsync, or nil.
 func (f faults) unsyncedMembers() []*state.MemberView {
-	if s := f.app.twin.run.Forgetful(f.app.session); s != nil {
+	if s := f.app.twin.run.WithoutFsync(f.app.session); s != nil {
 		return slices.Clone(s.View().Members)
 	}
 	return nil

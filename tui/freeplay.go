@@ -116,7 +116,7 @@ func (p *freePlay) drawFooter(r frame.Rect) frame.Rect {
 	}
 	rest, rows := drawStrip(a.frame, r, a.look.theme.Colors.Fault.Soft, text+a.look.t("screen.see-how"))
 	if a.dialogs.Top() == nil && !a.prompt.Open {
-		screentext.Presses(a.frame, rows, a.keys.named("broken").keys[0])
+		screentext.AddKeyRegion(a.frame, rows, a.keys.named("broken").keys[0])
 	}
 	return rest
 }

@@ -26,7 +26,7 @@ func (g glossaryLookup) open() {
 	for y := range below.H {
 		parts = append(parts, a.frame.PlainIn(below.Row(y)))
 	}
-	a.dialogs.Open(dialog.WordsOf(a.look.lang, strings.Join(parts, "\n")))
+	a.dialogs.Open(dialog.NewGlossary(a.look.lang, strings.Join(parts, "\n")))
 }
 
 // define implements the glossary command.
@@ -37,18 +37,18 @@ func (g glossaryLookup) define(term string) {
 	}
 	concept, err := glossary.Lookup(term)
 	if g.app.notices.report(err); err == nil {
-		g.app.dialogs.Open(&dialog.Meaning{Concept: concept})
+		g.app.dialogs.Open(&dialog.GlossaryEntry{Concept: concept})
 	}
 }
 
 // click explains the term in the cell (x, y), or all terms of the banner, and reports whether it did.
 func (g glossaryLookup) click(x, y int, region string) bool {
-	if dialog.Chooses(region) {
+	if dialog.IsChoiceRegion(region) {
 		return false
 	}
-	switch concept := g.app.canvas().WordAt(x, y); {
+	switch concept := g.app.canvas().TermAt(x, y); {
 	case concept != nil:
-		g.app.dialogs.Open(&dialog.Meaning{Concept: concept})
+		g.app.dialogs.Open(&dialog.GlossaryEntry{Concept: concept})
 	case region == screen.RegionBanner:
 		g.open()
 	default:

@@ -16,8 +16,8 @@ func TestGlossary(t *testing.T) {
 		for _, lang := range i18n.Langs() {
 			s := asked(t, lang, size[0], size[1], wrongSide...)
 			banner := s.m.ScreenText()
-			first := s.press("g").m.dialogs.Top().(*dialog.Words).Shown()[0]
-			if !slices.Contains(glossary.Mentioned(lang, banner.Head+"\n"+banner.Text), first) {
+			first := s.press("g").m.dialogs.Top().(*dialog.Glossary).Shown()[0]
+			if !slices.Contains(glossary.Mentioned(lang, banner.Headline+"\n"+banner.Text), first) {
 				t.Errorf("%q is not in the banner %q", first.In(lang).Word, banner.Text)
 			}
 			s.want(first.In(lang).Word).press("enter")
@@ -28,7 +28,7 @@ func TestGlossary(t *testing.T) {
 
 // opened is the word that is explained, or "".
 func (s *user) opened() string {
-	if d, ok := s.m.dialogs.Top().(*dialog.Meaning); ok {
+	if d, ok := s.m.dialogs.Top().(*dialog.GlossaryEntry); ok {
 		return d.Concept.In(i18n.English).Word
 	}
 	return ""
@@ -51,7 +51,7 @@ func TestGlossaryEverywhere(t *testing.T) {
 		s.m.notices.clear() // it ends with the next key
 		before := s.text()
 		s.press("g")
-		if _, ok := s.m.dialogs.Top().(*dialog.Words); !ok {
+		if _, ok := s.m.dialogs.Top().(*dialog.Glossary); !ok {
 			t.Errorf("after %v, g does not open the glossary", way)
 		}
 		if s.press("enter", "g", "esc"); s.text() != before {
@@ -74,7 +74,7 @@ func TestGlossaryClick(t *testing.T) {
 		t.Errorf("a click on a term explains %q", s.opened())
 	}
 	s.press("esc", "z").m.Click(9, 3)
-	if _, ok := s.m.dialogs.Top().(*dialog.Words); !ok {
+	if _, ok := s.m.dialogs.Top().(*dialog.Glossary); !ok {
 		t.Error("a click on the large headline does not explain its terms")
 	}
 	s.press("esc", "z").click("LEADER")

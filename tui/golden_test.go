@@ -92,7 +92,7 @@ func TestKeysPage(t *testing.T) {
 		s.write("show " + name).text()
 		var hints []string
 		for _, h := range (keyBar{s.m}).hints() {
-			hints = append(hints, "`"+h.Sign+"` "+h.Text)
+			hints = append(hints, "`"+h.Label+"` "+h.Text)
 		}
 		fmt.Fprintf(&b, "- **%s**: %s\n", name, strings.Join(hints, ", "))
 	}

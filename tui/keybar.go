@@ -40,12 +40,12 @@ func (k keyBar) draw(r frame.Rect) {
 	case nil:
 		if a.clock.scripted() {
 			f.TextIn(r, frame.Left, th.Faint, a.look.t("screen.playback-line"))
-			screentext.Presses(f, r, "enter")
+			screentext.AddKeyRegion(f, r, "enter")
 			return
 		}
-		screentext.DrawOffers(f, r, th, k.fit(k.offers(), r.W))
+		screentext.DrawKeyHints(f, r, th, k.fit(k.offers(), r.W))
 	case *explanation:
-		screentext.DrawOffers(f, r, th, screentext.Spare(d.offers(), r.W, "g", "W", "w"))
+		screentext.DrawKeyHints(f, r, th, screentext.FitKeyHints(d.offers(), r.W, "g", "W", "w"))
 	case *dialog.List:
 		screentext.DrawKeys(f, r.Inset(1, 0), th.Faint, a.look.t("screen.menu-line"))
 	}
@@ -53,11 +53,11 @@ func (k keyBar) draw(r frame.Rect) {
 
 // fit drops entries until the rest fit into width cells. On the cluster view the fault keys matter more than the view's
 // hints. The other views are operated by their hints, so the first two of those outlast the fault keys.
-func (k keyBar) fit(offers []screentext.Offer, width int) []screentext.Offer {
+func (k keyBar) fit(offers []screentext.KeyHint, width int) []screentext.KeyHint {
 	var hints []string
 	for _, o := range slices.Backward(offers) {
 		if o.Name == "" {
-			hints = append(hints, o.Sign)
+			hints = append(hints, o.Label)
 		}
 	}
 	minor := len(hints)
@@ -70,11 +70,11 @@ func (k keyBar) fit(offers []screentext.Offer, width int) []screentext.Offer {
 		order = slices.Delete(order, i, i+1)
 		order = slices.Insert(order, slices.Index(order, "put")+1, "run")
 	}
-	return screentext.Spare(offers, width, order...)
+	return screentext.FitKeyHints(offers, width, order...)
 }
 
 // offers returns the keys that are worth offering now.
-func (k keyBar) offers() (offers []screentext.Offer) {
+func (k keyBar) offers() (offers []screentext.KeyHint) {
 	a := k.app
 	for _, name := range a.mode.keyBar() {
 		if name == viewHints {
@@ -89,29 +89,30 @@ func (k keyBar) offers() (offers []screentext.Offer) {
 }
 
 // hints returns the keys of the current view and of the inspector.
-func (k keyBar) hints() (offers []screentext.Offer) {
+func (k keyBar) hints() (offers []screentext.KeyHint) {
 	p := k.app.twin.frontPanel()
 	for _, h := range p.Hints(&p.in) {
-		offers = append(offers, screentext.Offer{Key: h.Key, Sign: cmp.Or(h.Label, h.Key), Text: h.Text})
+		offers = append(offers, screentext.KeyHint{Key: h.Key, Label: cmp.Or(h.Label, h.Key), Text: h.Text})
 	}
 	switch {
 	case p.Inspecting():
-		return append(offers, screentext.Offer{Key: "enter", Sign: "enter", Text: k.app.look.t("screen.close-inspector")})
+		return append(offers, screentext.KeyHint{Key: "enter", Label: "enter", Text: k.app.look.t("screen.close-inspector")})
 	case k.app.display.selection.Kind != view.Nothing:
-		return slices.Insert(offers, 0, screentext.Offer{Key: "enter", Sign: "enter", Text: k.app.look.t("screen.inspect")})
+		inspect := screentext.KeyHint{Key: "enter", Label: "enter", Text: k.app.look.t("screen.inspect")}
+		return slices.Insert(offers, 0, inspect)
 	}
 	return offers
 }
 
-func (k keyBar) offer(b *binding) screentext.Offer {
+func (k keyBar) offer(b *binding) screentext.KeyHint {
 	a := k.app
-	o := screentext.Offer{
-		Name: b.name, Key: b.keys[0], Sign: b.sign(), Off: a.disabled(b) != "",
+	o := screentext.KeyHint{
+		Name: b.name, Key: b.keys[0], Label: b.sign(), Disabled: a.disabled(b) != "",
 		Text: faults{a}.expand(a.look.translate(b.barText())),
 	}
 	switch {
 	case b.label != nil: // a range of keys, so a click presses none
-		o.Key, o.Sign = "", b.label()
+		o.Key, o.Label = "", b.label()
 	case b.name == "run" && a.clock.running:
 		o.Text = a.look.t("screen.pause")
 	}
@@ -122,7 +123,7 @@ func (k keyBar) offer(b *binding) screentext.Offer {
 func (k keyBar) openHelp() {
 	a := k.app
 	a.Frame() // the hints depend on what was drawn
-	help := &dialog.Help{Title: a.look.t("notice.keys"), Again: k.openHelp}
+	help := &dialog.Help{Title: a.look.t("notice.keys"), Reopen: k.openHelp}
 	for i := range a.keys.bindings {
 		b := &a.keys.bindings[i]
 		if !b.isActive() {
@@ -131,7 +132,7 @@ func (k keyBar) openHelp() {
 		if b.name == "next-view" {
 			tab := a.look.t("view." + a.display.main.Current() + ".tab")
 			for _, h := range k.hints() {
-				help.Add(a.look.t("screen.in-view", "view", tab), h.Sign, h.Text)
+				help.Add(a.look.t("screen.in-view", "view", tab), h.Label, h.Text)
 			}
 		}
 		text := a.look.translate(b.help())

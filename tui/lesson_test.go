@@ -340,9 +340,9 @@ func (r robot) look(step *lessons.Step, when string) {
 	if r.lesson.Kind != lessons.KindDemo && len(title) > 1 {
 		r.t.Errorf("%s: the title of the page has no room in %d columns", r.where, room.W)
 	}
-	if n.Lost > 0 {
+	if n.Overflow > 0 {
 		r.t.Errorf("%s, step %s %s: %d rows are lost in %d×%d:\n%s",
-			r.where, step.ID, when, n.Lost, room.W, room.H, r.text())
+			r.where, step.ID, when, n.Overflow, room.W, room.H, r.text())
 	}
 }
 

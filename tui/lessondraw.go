@@ -48,10 +48,11 @@ func (l *lessonMode) decorate(in *screen.Input) {
 func (l *lessonMode) style() lessonpage.Style {
 	a := l.app
 	style := lessonpage.Style{
-		Theme: &a.look.theme, Lang: a.look.lang, Film: a.Playing(), Shown: a.driver.active(), Apart: a.web.externalText,
+		Theme: &a.look.theme, Lang: a.look.lang, Playing: a.Playing(), NoKeys: a.driver.active(),
+		Detached: a.web.externalText,
 	}
 	if line := l.player.View().ShellLine; line != "" && !a.Playing() {
-		style.Shell.Line, style.Shell.Ports = a.server.door.Addressed(line)
+		style.Shell.Line, style.Shell.Ports = a.server.door.AddEndpoint(line)
 	}
 	if l.next != nil {
 		style.Next = l.next.Title.In(a.look.lang)
@@ -62,7 +63,7 @@ func (l *lessonMode) style() lessonpage.Style {
 // layoutPage returns the lines of the title, the page fitted below them into r, and the space of the page.
 func (l *lessonMode) layoutPage(r frame.Rect) (title []string, page *lessonpage.Page, body frame.Rect) {
 	v, style := l.player.View(), l.style()
-	title, page = frame.Wrap(lessonpage.Title(&v, style), r.W), lessonpage.At(&v, style)
+	title, page = frame.Wrap(lessonpage.Title(&v, style), r.W), lessonpage.New(&v, style)
 	_, body = r.SplitTop(len(title) + 1)
 	page.Fit(body.W, body.H)
 	return title, page, body

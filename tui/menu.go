@@ -19,9 +19,9 @@ type menu struct {
 // open shows the main menu. On the home screen it cannot be closed.
 func (m *menu) open() {
 	a, home := m.app, m.app.atHome()
-	list := &dialog.List{Title: "etcdscope", Live: home, Keep: home, Choices: m.choices(), Again: m.open}
+	list := &dialog.List{Title: "etcdscope", Live: home, StayOpen: home, Choices: m.choices(), Reopen: m.open}
 	if home {
-		list.Above = []string{a.look.t("menu.what-runs")}
+		list.Intro = []string{a.look.t("menu.what-runs")}
 	}
 	a.dialogs.Open(list)
 }
@@ -80,7 +80,7 @@ func (m *menu) teaser(l *lessons.Lesson) string {
 
 func (m *menu) openDemos() {
 	a := m.app
-	list := &dialog.List{Title: a.look.t("menu.questions-title"), Live: a.atHome(), Again: m.openDemos}
+	list := &dialog.List{Title: a.look.t("menu.questions-title"), Live: a.atHome(), Reopen: m.openDemos}
 	for _, chapter := range lessons.Demos() {
 		for _, demo := range chapter.Lessons {
 			list.Choices = append(list.Choices, dialog.Choice{Name: demo.Title.In(a.look.lang), Do: m.lessonStarter(demo)})
@@ -91,7 +91,7 @@ func (m *menu) openDemos() {
 
 func (m *menu) openPresentations() {
 	a := m.app
-	list := &dialog.List{Title: a.look.t("menu.scenes-title"), Live: a.atHome(), Again: m.openPresentations}
+	list := &dialog.List{Title: a.look.t("menu.scenes-title"), Live: a.atHome(), Reopen: m.openPresentations}
 	for _, p := range a.opt.Presentations() {
 		list.Choices = append(list.Choices, dialog.Choice{Name: p.Title.In(a.look.lang), Do: m.starter(p.Open)})
 	}
@@ -101,7 +101,7 @@ func (m *menu) openPresentations() {
 // openLessons lists the course, with the cursor on the next lesson.
 func (m *menu) openLessons() {
 	a := m.app
-	list := &dialog.List{Title: a.look.t("menu.lessons-title"), Live: a.atHome(), Again: m.openLessons}
+	list := &dialog.List{Title: a.look.t("menu.lessons-title"), Live: a.atHome(), Reopen: m.openLessons}
 	next := m.nextLesson(nil)
 	if l := a.lesson(); l != nil {
 		next = l.next
@@ -109,7 +109,7 @@ func (m *menu) openLessons() {
 	for _, chapter := range m.course() {
 		for _, l := range chapter.Lessons {
 			if l == next {
-				list.At = len(list.Choices)
+				list.Selected = len(list.Choices)
 			}
 			mark := a.look.theme.Glyph.Todo
 			if m.progress.Lessons[l.ID].Done {

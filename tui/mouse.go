@@ -13,7 +13,7 @@ const MouseKey = "mouse"
 func (a *App) Click(x, y int) {
 	hit, _ := a.Frame().HitAt(x, y)
 	a.display.dragging = false
-	if key := screentext.PressedAt(hit.ID); key != "" {
+	if key := screentext.RegionKey(hit.ID); key != "" {
 		a.Key(key)
 		return
 	}

@@ -48,7 +48,7 @@ type Options struct {
 
 	Onboarding    func(a *App) error    // starts the onboarding when it is chosen in the menu
 	Presentations func() []Presentation // lists the presentations for the menu; may be nil
-	Ports         *serving.Offer        // opens ports for external clients; nil if that is impossible
+	Ports         *serving.Config       // opens ports for external clients; nil if that is impossible
 
 	// Record renders a clip and returns the name of the file. It is called on its own goroutine and may be nil.
 	Record func(Clip) (file string, err error)

@@ -38,7 +38,7 @@ func (p *prompt) key(key string) {
 	switch {
 	case key == "enter":
 		p.submit()
-	case key == ":" && p.Refused(): // the user starts over
+	case key == ":" && p.Rejected(): // the user starts over
 		p.Set("")
 	default:
 		p.Key(p.app.look.lang, p.app.session.View(), key)
@@ -65,13 +65,13 @@ func (p *prompt) submit() {
 	if p.Label == "" {
 		v := p.app.session.View()
 		line = strings.TrimLeft(line, ":： ") // lessons print a colon before commands
-		line = fullwidth.Line(p.app.server.door.Unaddressed(line), len(v.Members), v.LeaderID())
+		line = fullwidth.Line(p.app.server.door.StripEndpoint(line), len(v.Members), v.LeaderID())
 	}
 	if line == "" {
 		p.Open = false
 		return
 	}
-	p.Keep(line)
+	p.AddHistory(line)
 	switch {
 	case p.Label == breakPrompt:
 		p.submitBreakpoint(fullwidth.Predicate(line))
@@ -95,7 +95,7 @@ func (p *prompt) submitCommand(line string) {
 		if utf8.RuneCountInString(line) == 1 && a.HasKey(line) {
 			p.Message = a.look.t("notice.is-key", "key", line)
 		} else {
-			p.Refuse(line, invalid)
+			p.Reject(line, invalid)
 		}
 		return
 	}
@@ -121,7 +121,7 @@ func addVia(line string, c *command.Call, selected raft.ID) string {
 // which case the cluster of the home screen becomes the user's.
 func (p *prompt) run(line string) {
 	a := p.app
-	s, pos, mode, open := a.session, a.session.Pos(), a.mode, slices.DeleteFunc(a.dialogs, dialog.Asks)
+	s, pos, mode, open := a.session, a.session.Pos(), a.mode, slices.DeleteFunc(a.dialogs, dialog.IsConfirm)
 	a.dialogs = nil
 	a.exec.run(line)
 	switch {

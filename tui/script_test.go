@@ -240,7 +240,7 @@ func words(m *App) string {
 		}
 	}
 	say("# ", p.Title)
-	say("## ", p.Head)
+	say("## ", p.Headline)
 	say("", p.Text)
 	for _, l := range p.Lines {
 		say(strings.TrimLeft(string(l.Kind)+": ", ": "), strings.TrimSpace(l.Mark+" "+l.Text))
@@ -255,7 +255,7 @@ func words(m *App) string {
 			folded = append(folded, c.Text)
 			continue
 		}
-		if c.Off {
+		if c.Disabled {
 			mark = "- "
 		}
 		if where := c.Group + string(c.Place); where != "" && c.Place != screentext.Drawn {
@@ -285,11 +285,11 @@ func (s *user) says() string {
 		out += fmt.Sprintf(" | text %q of %d lines", d.Title, d.Lines())
 	case *dialog.List:
 		out += fmt.Sprintf(" | list %q", d.Title)
-	case *dialog.Ask:
+	case *dialog.Confirm:
 		out += " | asks: " + d.Text
-	case *dialog.Words:
-		out += fmt.Sprintf(" | glossary %q of %d words", d.Typed, len(d.Shown()))
-	case *dialog.Meaning:
+	case *dialog.Glossary:
+		out += fmt.Sprintf(" | glossary %q of %d words", d.Query, len(d.Shown()))
+	case *dialog.GlossaryEntry:
 		out += " | " + d.Concept.In(i18n.English).Word + " = " + d.Concept.In(i18n.English).Definition
 	case *dialog.Partition:
 		out += " | " + d.Command()

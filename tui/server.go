@@ -15,7 +15,7 @@ import (
 type serverController struct {
 	noHooks
 	app  *App
-	door *serving.Door // nil while the ports are closed
+	door *serving.Listeners // nil while the ports are closed
 
 	confirmed bool // whether the user has agreed that the running command contradicts what clients were told
 	serveNext bool // whether to serve after the running command
@@ -56,13 +56,13 @@ func (c *serverController) openForLesson(l *lessonMode) {
 	if a.opt.Ports == nil || a.opt.Loop == nil {
 		return
 	}
-	l.player.BeforeJump(func(s *session.Session) { c.door.HangUp(s) })
+	l.player.BeforeJump(func(s *session.Session) { c.door.Disconnect(s) })
 	open := func() { a.notices.report(c.open(0)) }
 	if l.player.Lesson().BuiltIn {
 		open()
 		return
 	}
-	a.dialogs.Open(&dialog.Ask{Text: a.look.t("serve.lesson-asks"), Yes: open, Grants: true})
+	a.dialogs.Open(&dialog.Confirm{Text: a.look.t("serve.lesson-asks"), Yes: open, GrantsAccess: true})
 }
 
 func (c *serverController) close() {
@@ -117,12 +117,12 @@ func (c *serverController) confirm(call *command.Call, do func()) bool {
 		return false
 	}
 	earlier := func() {}
-	if ask, ok := a.dialogs.Top().(*dialog.Ask); ok && ask.Grants {
+	if ask, ok := a.dialogs.Top().(*dialog.Confirm); ok && ask.GrantsAccess {
 		earlier = ask.Yes
 		a.dialogs.Close()
 	}
-	text := serving.Question(a.look.lang, a.session, call, c.door.Connected())
-	a.dialogs.Open(&dialog.Ask{Grants: true, Text: text, Yes: func() {
+	text := serving.Confirmation(a.look.lang, a.session, call, c.door.Connected())
+	a.dialogs.Open(&dialog.Confirm{GrantsAccess: true, Text: text, Yes: func() {
 		earlier()
 		c.confirmed = true
 		do()
@@ -154,7 +154,7 @@ func (c *serverController) serve(now time.Time) {
 // serveLesson treats a request as a move of the learner, which first returns to the end of the history.
 func (c *serverController) serveLesson(l *lessonMode, now time.Time) {
 	a := c.app
-	if c.door.Called() {
+	if c.door.HasLessonRequest() {
 		a.clock.endPlayback()
 		if a.session.Pos() < a.session.End() {
 			a.notices.report(a.session.Seek(a.session.End()))

@@ -37,7 +37,7 @@ type served struct {
 func serve(t *testing.T, c config.Config, window int) *served {
 	v := &served{viewer: &viewer{EventLoop: &EventLoop{}, t: t, newest: make(chan *frame.Frame, 1), ended: make(chan error, 1)}}
 	dark, _ := theme.Named("dark")
-	o := Options{Theme: &dark, Lang: i18n.English, Loop: v.EventLoop, Serve: true, Ports: &serving.Offer{Open: v.open}}
+	o := Options{Theme: &dark, Lang: i18n.English, Loop: v.EventLoop, Serve: true, Ports: &serving.Config{Open: v.open}}
 	s, err := session.New(c, session.Options{Dir: t.TempDir(), Stop: v.EventLoop.Yield, Window: window})
 	if err == nil {
 		o.Session, err = s, s.AwaitLeader(10*clock.Second)
@@ -55,7 +55,7 @@ func serve(t *testing.T, c config.Config, window int) *served {
 	return v
 }
 
-func (v *served) open(s *session.Session, _ int, wake func()) (serving.Ports, error) {
+func (v *served) open(s *session.Session, _ int, wake func()) (serving.Server, error) {
 	return grpcserver.New(s, grpcserver.Options{Wake: wake, Listen: func(id raft.ID) (net.Listener, error) {
 		l := bufconn.Listen(64 << 10)
 		v.ports.Store(fmt.Sprint("n", id), l)

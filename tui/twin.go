@@ -59,7 +59,7 @@ func (t *twinController) beforeCommand(_ string, call *command.Call) bool {
 		a.showText(call.Text, manual.Explain(a.look.lang, call.Spec.Name))
 		return true
 	}
-	next, err := twin.Order(t.run, a.session, call)
+	next, err := twin.Exec(t.run, a.session, call)
 	if err != nil {
 		t.run = next
 		a.notices.report(err)
@@ -113,7 +113,7 @@ func (t *twinController) afterMove() {
 		a.notices.report(errors.Join(err, t.close()))
 		return
 	}
-	if c, err := t.run.Refused(); err != nil && c != t.rejected {
+	if c, err := t.run.Rejected(); err != nil && c != t.rejected {
 		t.rejected = c
 		a.notices.warn(i18n.RejectedOnSide(a.look.lang, c.Text, true) + i18n.Error(a.look.lang, err))
 	}
@@ -148,7 +148,7 @@ func (t *twinController) panelAt(x int) *panel {
 
 // violated reports for each side whether it has a violation that a client can notice.
 func (t *twinController) violated() [2]bool {
-	return [2]bool{t.run.Broke(false).Name != "", t.run.Broke(true).Name != ""}
+	return [2]bool{t.run.Violation(false).Name != "", t.run.Violation(true).Name != ""}
 }
 
 // questionsRight reports whether "why?" is about the right run: it is in front, or both are visible and only it has a
@@ -187,7 +187,7 @@ func (t *twinController) limitRate(rate float64, wall time.Duration) float64 {
 
 func (t *twinController) decorate(in *screen.Input) {
 	if t.active() {
-		in.Violation, in.Single, in.Status.Title = t.run.Broke(false), true, ""
+		in.Violation, in.Single, in.Status.Title = t.run.Violation(false), true, ""
 	}
 }
 
@@ -198,7 +198,7 @@ func (t *twinController) rightInput() *screen.Input {
 		t.right.Show(name)
 	}
 	in := a.display.fill(&t.right, t.run.Right(), a.clock.shown)
-	in.Violation, in.Single, in.Status.Title = t.run.Broke(true), true, ""
+	in.Violation, in.Single, in.Status.Title = t.run.Violation(true), true, ""
 	a.web.decorate(in)
 	if e := a.explainer.current(); e != nil && e.right {
 		e.decorate(in)

@@ -67,7 +67,7 @@ func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 // drawName draws what sets one side apart, followed by its headline if that is not visible elsewhere.
 func (t *twinController) drawName(r frame.Rect, side int, inFront bool, headline string) {
 	a, d := t.app, t.run.Difference()
-	names := i18n.Sides(a.look.lang, d.Change, d.Orders(), a.session.View().Config, t.run.Right().View().Config)
+	names := i18n.Sides(a.look.lang, d.Change, d.CommandSummary(), a.session.View().Config, t.run.Right().View().Config)
 	hue, text := a.look.theme.Colors.Neutral, names[side]
 	if t.violated()[side] {
 		hue, text = a.look.theme.Colors.Fault, string(a.look.theme.Glyph.No)+" "+text

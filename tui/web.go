@@ -88,19 +88,19 @@ func (w *webController) buttonState() *buttons.State {
 	a := w.app
 	f, selected := faults{a}, a.display.member()
 	b := &buttons.State{
-		Lang: a.look.lang, Lesson: a.lesson() != nil, Steady: a.UserSession() != nil && !a.twin.active(),
-		Runs: a.clock.animating(), Books: w.booking(),
-		Chosen: memberName(selected), Down: selected != raft.None && !f.view().Members[selected-1].Up,
-		Write: f.putLabel(), Read: w.read, PowerOff: w.powerOff, Deed: w.demoAction(),
-		Key: func(name string) screentext.Offer { return keyBar{a}.offer(a.keys.named(name)) },
+		Lang: a.look.lang, Lesson: a.lesson() != nil, FreePlay: a.UserSession() != nil && !a.twin.active(),
+		Running: a.clock.animating(), Bookings: w.booking(),
+		Selected: memberName(selected), Down: selected != raft.None && !f.view().Members[selected-1].Up,
+		Write: f.putLabel(), Read: w.read, PowerOff: w.powerOff, DemoAction: w.demoAction(),
+		Key: func(name string) screentext.KeyHint { return keyBar{a}.offer(a.keys.named(name)) },
 	}
 	if !a.driver.active() { // esc would first clear the selection
 		b.Menu = a.menu.open
 	}
-	if b.Steady {
-		b.Offers = keyBar{a}.hints()
+	if b.FreePlay {
+		b.KeyHints = keyBar{a}.hints()
 	} else {
-		b.Offers = keyBar{a}.offers()
+		b.KeyHints = keyBar{a}.offers()
 	}
 	if !a.display.onCluster() {
 		b.Leave = a.display.toggleMember
@@ -139,7 +139,7 @@ func (w *webController) demoAction() *screentext.Choice {
 		return &screentext.Choice{Text: text, Do: func() { w.unlock(holder) }}
 	case hasLocks:
 		explainWhy := func() { a.notices.say(a.look.t("play.nobody-holds")) }
-		return &screentext.Choice{Text: a.look.t("buttons.no-lock"), Off: true, Do: explainWhy}
+		return &screentext.Choice{Text: a.look.t("buttons.no-lock"), Disabled: true, Do: explainWhy}
 	}
 	i := slices.IndexFunc(v.Ops, func(op *api.Op) bool { return op.IsGet() && op.Mode() == api.Local })
 	if i < 0 {

@@ -21,14 +21,14 @@ func (a *App) ScreenText() (p screentext.Page) {
 	if p.Text == "" && (a.atHome() || a.dialogs.Top() == nil || a.explainer.current() != nil) {
 		front := a.twin.frontPanel()
 		banner := front.Words(&front.in)
-		p.Head, p.Text = strings.TrimSpace(banner.Name+" "+banner.Headline), banner.Text
+		p.Headline, p.Text = strings.TrimSpace(banner.Name+" "+banner.Headline), banner.Text
 	}
 	if p.Text == "" {
 		p.Text = a.driver.caption()
 	}
 	if a.prompt.Open {
-		p.Prompt, p.Choices, p.More = a.prompt.Says(a.canvas()), screentext.Keys(a.look.t("dialog.prompt-keys")), nil
-		p.Covers()
+		p.Prompt, p.Choices, p.More = a.prompt.ScreenText(a.canvas()), screentext.Keys(a.look.t("dialog.prompt-keys")), nil
+		p.PlaceAsOverlay()
 	}
 	p.Lines = append(p.Lines, a.web.noticeLines()...)
 	return p
@@ -53,9 +53,9 @@ func (w *webController) page() (p screentext.Page) {
 	a := w.app
 	switch top := a.dialogs.Top(); {
 	case top != nil:
-		p = top.Says(&a.dialogs, a.canvas())
-		if p.Covers(); a.atHome() && len(a.dialogs) == 1 {
-			p.Offer(buttons.File(a.look.lang))
+		p = top.ScreenText(&a.dialogs, a.canvas())
+		if p.PlaceAsOverlay(); a.atHome() && len(a.dialogs) == 1 {
+			p.AddChoices(buttons.File(a.look.lang))
 		}
 	case a.driver.active() && a.driver.Choices != nil:
 		p.Choices = a.driver.Choices()
@@ -77,7 +77,7 @@ func (w *webController) playPage() (p screentext.Page) {
 	if l := a.lesson(); l != nil {
 		v, style := l.player.View(), l.style()
 		p.Title = lessonpage.Title(&v, style)
-		p.Lines, p.Choices = lessonpage.At(&v, style).Says()
+		p.Lines, p.Choices = lessonpage.New(&v, style).ScreenText()
 	} else if (!a.display.onCluster() || front.Inspecting()) && !a.clock.animating() { // moving text is unreadable
 		p.Title = a.look.t("view." + front.Current() + ".tab")
 		lines := front.Describe(front.Current(), &front.in)
@@ -91,7 +91,7 @@ func (w *webController) playPage() (p screentext.Page) {
 	if text := a.deviation(math.MaxInt16); text != "" { // a small frame abbreviates it
 		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Warning, Text: text})
 	}
-	w.buttonState().Offer(&p)
+	w.buttonState().AddTo(&p)
 	return p
 }
 

@@ -65,7 +65,7 @@ func (a *app) answer(l *lessons.Lesson, play bool) error {
 	if o.Lesson, o.TakeOver = l, play; a.interactive() {
 		return a.screen(o)
 	}
-	_, err = fmt.Fprint(a.out, plain.Answer(o.Lang, l))
+	_, err = fmt.Fprint(a.out, plain.DemoText(o.Lang, l))
 	return err
 }
 

@@ -86,7 +86,7 @@ func (a *app) scenes() (all []tui.Presentation) {
 				m.SetDriver(nil)
 				m.Report(m.Menu())
 			}
-			_, err := present.Lead(m, present.Plan{Talks: []*talk.Talk{t}, Open: s.open, Leave: leave})
+			_, err := present.Start(m, present.Plan{Talks: []*talk.Talk{t}, Open: s.open, Leave: leave})
 			return err
 		}})
 	}

@@ -72,12 +72,12 @@ func (p *presentation) start(names []string) error {
 	}
 	began := time.Now()
 	plan.Open, plan.Names = p.open, p.names
-	plan.Tell = func(page speaker.Page) {
+	plan.OnNotes = func(page speaker.Page) {
 		page.Began = began
 		_ = speaker.Write(p.app.dir.Path, page) // the talk goes on without notes
 	}
 	o.Start = func(m *tui.App) error {
-		_, err := present.Lead(m, plan)
+		_, err := present.Start(m, plan)
 		return err
 	}
 	return p.app.screen(o)

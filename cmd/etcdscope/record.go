@@ -142,7 +142,7 @@ func (r *recording) find(args []string, o *tui.Options) (title string, err error
 		return "", err
 	}
 	o.Start = func(m *tui.App) error {
-		r.talk, err = present.Lead(m, present.Plan{Talks: []*talk.Talk{t}, Open: r.cluster})
+		r.talk, err = present.Start(m, present.Plan{Talks: []*talk.Talk{t}, Open: r.cluster})
 		return err
 	}
 	return t.Title.In(o.Lang), nil

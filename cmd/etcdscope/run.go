@@ -203,7 +203,7 @@ func (h *headless) answer(out *bufio.Writer, s *session.Session, c *command.Call
 	h.shell(s)
 	switch c.Action {
 	case command.Follow:
-		text = strings.Join(plain.Way(h.app.words(), s, text), "\n")
+		text = strings.Join(plain.RequestPath(h.app.words(), s, text), "\n")
 	case command.Requests:
 		text = strings.Join(plain.Requests(h.app.words(), s), "\n")
 	case command.Help:

@@ -29,7 +29,7 @@ type listening struct {
 const loopback = "127.0.0.1"
 
 // usualPorts are those of the command serve in a sandbox.
-func usualPorts() *serving.Offer {
+func usualPorts() *serving.Config {
 	o, _ := (&listening{host: loopback, port: grpcserver.EtcdPort}).offer() // only certificates can be wrong
 	return o
 }
@@ -118,7 +118,7 @@ func (w *setup) served(args []string) (*session.Session, error) {
 }
 
 // offer checks the flags.
-func (l *listening) offer() (*serving.Offer, error) {
+func (l *listening) offer() (*serving.Config, error) {
 	if most := 65535 - config.MaxNodes; l.port < 0 || l.port > most {
 		return nil, fmt.Errorf("--port: %w",
 			&errdefs.CommandError{Reason: errdefs.BadNumber, Text: fmt.Sprint(l.port), Of: int64(most)})
@@ -131,7 +131,7 @@ func (l *listening) offer() (*serving.Offer, error) {
 		return nil, fmt.Errorf("--listen: %w",
 			&errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: l.host, Hint: "127.0.0.1, 0.0.0.0"})
 	}
-	o, options := &serving.Offer{
+	o, options := &serving.Config{
 		Public: !address.IsLoopback(), ForLessons: lessonPorts(grpcserver.EtcdPort),
 	}, grpcserver.Options{}
 	if l.tls != "" {
@@ -140,7 +140,7 @@ func (l *listening) offer() (*serving.Offer, error) {
 		}
 		o.Flags = clientFlags(l.tls)
 	}
-	o.Open = func(s *session.Session, first int, wake func()) (serving.Ports, error) {
+	o.Open = func(s *session.Session, first int, wake func()) (serving.Server, error) {
 		options.Listen, options.Wake = grpcserver.Ports(l.host, cmp.Or(first, l.port)), wake
 		f, err := grpcserver.New(s, options)
 		if at, ok := errors.AsType[*net.OpError](err); ok && at.Addr != nil {
@@ -155,8 +155,8 @@ func (l *listening) offer() (*serving.Offer, error) {
 
 // lessonPorts are on loopback, whatever the flags say. Where a usual one is taken they are the same others in
 // every lesson, because learners call their last line back; only if those are taken, too, the system chooses.
-func lessonPorts(usual int) *serving.Offer {
-	return &serving.Offer{Lesson: true, Open: func(s *session.Session, first int, wake func()) (serving.Ports, error) {
+func lessonPorts(usual int) *serving.Config {
+	return &serving.Config{Lesson: true, Open: func(s *session.Session, first int, wake func()) (serving.Server, error) {
 		var err error
 		for _, port := range []int{cmp.Or(first, usual), usual + 100, usual + 200, 0} {
 			var f *grpcserver.Server

@@ -8,6 +8,6 @@ import (
 
 // A page in a browser has no ports.
 
-func usualPorts() *serving.Offer { return nil }
+func usualPorts() *serving.Config { return nil }
 
 func (*app) servingCommands() []*cobra.Command { return nil }

@@ -230,7 +230,7 @@ func (w *setup) give(s *session.Session, c *command.Call) (out string, err error
 		brought, err := s.Run(c)
 		return i18n.Result(w.app.words(), &brought), err
 	case c.Difference != nil || c.Name != "":
-		w.twin, err = twin.Order(w.twin, s, c)
+		w.twin, err = twin.Exec(w.twin, s, c)
 		return "", err
 	case w.twin == nil:
 		return manual.Explain(w.app.words(), c.Spec.Name), nil

@@ -20,8 +20,8 @@ type Dialog interface {
 	Click(st *Stack, region string, n int)
 	Draw(s *Screen, r frame.Rect)
 	// ScreenText returns the dialog's content as text and choices.
-	Says(st *Stack, s *Screen) screentext.Page
-	Stops() bool // whether the simulation pauses while the dialog is open
+	ScreenText(st *Stack, s *Screen) screentext.Page
+	Pauses() bool // whether the simulation pauses while the dialog is open
 }
 
 // Mouse region IDs of dialogs. The region's number identifies the choice.
@@ -33,7 +33,7 @@ const (
 )
 
 // IsChoiceRegion reports whether a click on region selects something in a dialog.
-func Chooses(region string) bool {
+func IsChoiceRegion(region string) bool {
 	return region == regionChoice || region == regionConcept || region == regionGroup
 }
 
@@ -56,9 +56,9 @@ func (st *Stack) Close() { *st = (*st)[:max(len(*st)-1, 0)] }
 
 // Draw draws the dialogs from bottom to top. If a glossary entry is on top, the glossary pages below it are skipped.
 func (st Stack) Draw(s *Screen, r frame.Rect) {
-	last, reads := st.Top().(*Meaning)
+	last, reads := st.Top().(*GlossaryEntry)
 	for _, d := range st {
-		if !reads || !OfGlossary(d) || d == Dialog(last) {
+		if !reads || !IsGlossary(d) || d == Dialog(last) {
 			d.Draw(s, r)
 		}
 	}
@@ -71,12 +71,12 @@ func (st *Stack) Translate() {
 	for _, d := range old {
 		switch d := d.(type) {
 		case *List:
-			d.Again()
+			d.Reopen()
 			if l, ok := st.Top().(*List); ok {
-				l.At = min(d.At, len(l.Choices)-1)
+				l.Selected = min(d.Selected, len(l.Choices)-1)
 			}
 		case *Help:
-			d.Again()
+			d.Reopen()
 		default:
 			st.Open(d)
 		}
@@ -91,7 +91,7 @@ type Screen struct {
 }
 
 // text returns the catalog message key, formatted with args.
-func (s *Screen) word(key string, args ...any) string { return i18n.Text(key).With(s.Lang, args...) }
+func (s *Screen) text(key string, args ...any) string { return i18n.Text(key).With(s.Lang, args...) }
 
 // Box clears an area of w by h cells in the centre of r, draws a dialog border and returns the interior.
 func (s *Screen) Box(r frame.Rect, w, h int, title string) frame.Rect {
@@ -108,26 +108,26 @@ type NoClick struct{}
 func (NoClick) Click(*Stack, string, int) {}
 
 // Confirm is a yes-or-no question before a consequential action.
-type Ask struct {
+type Confirm struct {
 	NoClick
 	Text string
 	Yes  func()
 
-	Grants bool // whether yes grants access; q then means no rather than "yes, quit"
+	GrantsAccess bool // whether yes grants access; q then means no rather than "yes, quit"
 }
 
 // IsConfirm reports whether d is a *Confirm.
-func Asks(d Dialog) bool {
-	_, ok := d.(*Ask)
+func IsConfirm(d Dialog) bool {
+	_, ok := d.(*Confirm)
 	return ok
 }
 
 // Pauses implements Dialog.
-func (a *Ask) Stops() bool { return true }
+func (a *Confirm) Pauses() bool { return true }
 
 // Key implements Dialog. It calls Yes if the user confirms.
-func (a *Ask) Key(st *Stack, key string) bool {
-	if key == "q" && a.Grants {
+func (a *Confirm) Key(st *Stack, key string) bool {
+	if key == "q" && a.GrantsAccess {
 		key = "n"
 	}
 	switch key {
@@ -141,18 +141,18 @@ func (a *Ask) Key(st *Stack, key string) bool {
 }
 
 // Draw implements Dialog.
-func (a *Ask) Draw(s *Screen, r frame.Rect) {
+func (a *Confirm) Draw(s *Screen, r frame.Rect) {
 	lines := frame.Wrap(a.Text, min(60, r.W-4))
 	in := s.Box(r, 64, len(lines)+4, "etcdscope").Inset(1, 0)
 	for i, line := range lines {
 		s.TextIn(in.Row(i), frame.Left, s.Theme.Text, line)
 	}
-	screentext.DrawKeys(s.Frame, in.Row(len(lines)+1), s.Theme.Key, s.word("dialog.yes-no"))
+	screentext.DrawKeys(s.Frame, in.Row(len(lines)+1), s.Theme.Key, s.text("dialog.yes-no"))
 }
 
 // ScreenText implements Dialog.
-func (a *Ask) Says(_ *Stack, s *Screen) screentext.Page {
-	keys := screentext.Keys(s.word("dialog.yes-no"))
+func (a *Confirm) ScreenText(_ *Stack, s *Screen) screentext.Page {
+	keys := screentext.Keys(s.text("dialog.yes-no"))
 	for i := range keys {
 		keys[i].Main = true
 	}

@@ -10,8 +10,8 @@ import (
 // Help lists keys in groups. A slash starts a search that narrows the list.
 type Help struct {
 	NoClick
-	Title string
-	Again func() // reopens the help in the current language
+	Title  string
+	Reopen func() // reopens the help in the current language
 
 	entries []helpEntry
 	query   string
@@ -46,7 +46,7 @@ func (h *Help) matches() (found []helpEntry) {
 }
 
 // Pauses implements Dialog.
-func (h *Help) Stops() bool { return true }
+func (h *Help) Pauses() bool { return true }
 
 // Key implements Dialog.
 func (h *Help) Key(st *Stack, key string) bool {
@@ -131,12 +131,12 @@ func (h *Help) Draw(s *Screen, r frame.Rect) {
 		s.TextIn(text, frame.Left, s.Theme.Text, row.text)
 	}
 	if len(rows) == 0 {
-		s.TextIn(body.Row(0), frame.Left, s.Theme.Warn, s.word("dialog.nothing-found"))
+		s.TextIn(body.Row(0), frame.Left, s.Theme.Warn, s.text("dialog.nothing-found"))
 	}
-	keys := s.word("dialog.help-keys")
+	keys := s.text("dialog.help-keys")
 	switch {
 	case h.typing:
-		keys = "/" + h.query + "_   " + s.word("dialog.search-done")
+		keys = "/" + h.query + "_   " + s.text("dialog.search-done")
 	case h.query != "":
 		keys = "/" + h.query + "   " + keys
 	}
@@ -144,8 +144,8 @@ func (h *Help) Draw(s *Screen, r frame.Rect) {
 }
 
 // ScreenText implements Dialog.
-func (h *Help) Says(_ *Stack, s *Screen) screentext.Page {
-	p, group := screentext.Page{Title: h.Title, Choices: screentext.Keys(s.word("dialog.text-close"))}, ""
+func (h *Help) ScreenText(_ *Stack, s *Screen) screentext.Page {
+	p, group := screentext.Page{Title: h.Title, Choices: screentext.Keys(s.text("dialog.text-close"))}, ""
 	for _, e := range h.matches() {
 		if e.group != group {
 			group = e.group

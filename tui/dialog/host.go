@@ -8,19 +8,19 @@ import (
 // Host gives multi-step menus access to the application. They call it for each list they build, because the language
 // may change while one is open.
 type Host struct {
-	Open  func(d Dialog)
-	Close func()
-	Say   func(text string) // shows a notice in the status line
-	Word  func(key string, args ...any) string
-	Look  func() (t *theme.Theme, lang i18n.Lang)
+	Open       func(d Dialog)
+	Close      func()
+	Notify     func(text string) // shows a notice in the status line
+	Message    func(key string, args ...any) string
+	Appearance func() (t *theme.Theme, lang i18n.Lang)
 }
 
 func (h *Host) theme() *theme.Theme {
-	t, _ := h.Look()
+	t, _ := h.Appearance()
 	return t
 }
 
 func (h *Host) lang() i18n.Lang {
-	_, lang := h.Look()
+	_, lang := h.Appearance()
 	return lang
 }

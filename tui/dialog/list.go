@@ -15,19 +15,19 @@ type Choice struct {
 // List is a dialog for choosing one of several items.
 type List struct {
 	search
-	Title   string
-	Above   []string // paragraphs shown above the choices
-	Choices []Choice
-	At      int
-	first   int    // index of the first visible choice
-	Live    bool   // whether the simulation keeps running
-	Keep    bool   // whether the list stays open after esc or a choice
-	Again   func() // reopens the list in the current language
-	Whole   func() // opens the full list that this one abridges, for searching
+	Title    string
+	Intro    []string // paragraphs shown above the choices
+	Choices  []Choice
+	Selected int
+	first    int    // index of the first visible choice
+	Live     bool   // whether the simulation keeps running
+	StayOpen bool   // whether the list stays open after esc or a choice
+	Reopen   func() // reopens the list in the current language
+	OpenFull func() // opens the full list that this one abridges, for searching
 }
 
 // Pauses implements Dialog.
-func (l *List) Stops() bool { return !l.Live }
+func (l *List) Pauses() bool { return !l.Live }
 
 // Key implements Dialog. It moves the selection, searches or chooses.
 func (l *List) Key(st *Stack, key string) bool {
@@ -35,37 +35,37 @@ func (l *List) Key(st *Stack, key string) bool {
 		return true
 	}
 	n := max(len(l.Choices), 1)
-	l.At = max(l.At, 0) // a list may open without a selection
+	l.Selected = max(l.Selected, 0) // a list may open without a selection
 	switch key {
 	case "up", "k", "shift+tab":
-		l.At = (l.At + n - 1) % n
+		l.Selected = (l.Selected + n - 1) % n
 	case "down", "j", "tab":
-		l.At = (l.At + 1) % n
+		l.Selected = (l.Selected + 1) % n
 	case "home":
-		l.At = 0
+		l.Selected = 0
 	case "end":
-		l.At = n - 1
+		l.Selected = n - 1
 	case "pgdown":
-		l.At = min(l.At+10, n-1)
+		l.Selected = min(l.Selected+10, n-1)
 	case "pgup":
-		l.At = max(l.At-10, 0)
+		l.Selected = max(l.Selected-10, 0)
 	case "enter", "space":
 		l.choose(st)
 	case "/":
-		if l.Whole != nil {
+		if l.OpenFull != nil {
 			st.Close()
-			l.Whole()
+			l.OpenFull()
 			return st.Top().Key(st, key)
 		}
 	case "esc":
-		if !l.Keep {
+		if !l.StayOpen {
 			st.Close()
 		}
 	default:
 		if len(key) != 1 || key[0] < '1' || key[0] > '9' || int(key[0]-'1') >= len(l.Choices) {
 			return false
 		}
-		l.At = int(key[0] - '1')
+		l.Selected = int(key[0] - '1')
 		l.choose(st)
 	}
 	return true
@@ -73,11 +73,11 @@ func (l *List) Key(st *Stack, key string) bool {
 
 // choose runs the selected choice and closes the list, unless the choice opened another dialog on top of it.
 func (l *List) choose(st *Stack) {
-	if l.At >= len(l.Choices) {
+	if l.Selected >= len(l.Choices) {
 		return
 	}
-	l.Choices[l.At].Do()
-	if st.Top() == Dialog(l) && !l.Keep {
+	l.Choices[l.Selected].Do()
+	if st.Top() == Dialog(l) && !l.StayOpen {
 		st.Close()
 	}
 }
@@ -85,15 +85,15 @@ func (l *List) choose(st *Stack) {
 // Click implements Dialog. It runs the clicked choice.
 func (l *List) Click(st *Stack, region string, n int) {
 	if region == regionChoice && n < len(l.Choices) {
-		l.At = n
+		l.Selected = n
 		l.choose(st)
 	}
 }
 
 // ScreenText implements Dialog.
-func (l *List) Says(st *Stack, s *Screen) screentext.Page {
+func (l *List) ScreenText(st *Stack, s *Screen) screentext.Page {
 	p := screentext.Page{Title: l.Title}
-	for _, text := range l.Above {
+	for _, text := range l.Intro {
 		p.Lines = append(p.Lines, screentext.Line{Text: text})
 	}
 	for i, c := range l.Choices {
@@ -101,8 +101,8 @@ func (l *List) Says(st *Stack, s *Screen) screentext.Page {
 			Text: c.Mark + c.Name, Note: c.Note, Main: true, Do: func() { l.Click(st, regionChoice, i) },
 		})
 	}
-	if !l.Keep {
-		p.Choices = append(p.Choices, screentext.Keys(s.word("dialog.text-close"))...)
+	if !l.StayOpen {
+		p.Choices = append(p.Choices, screentext.Keys(s.text("dialog.text-close"))...)
 	}
 	return p
 }
@@ -111,7 +111,7 @@ func (l *List) Says(st *Stack, s *Screen) screentext.Page {
 func (l *List) Draw(s *Screen, r frame.Rect) {
 	width := frame.Width(l.Title) + 6
 	var above []string
-	for _, p := range l.Above {
+	for _, p := range l.Intro {
 		above = append(above, frame.Wrap(p, min(56, r.W-6))...)
 	}
 	for _, line := range above {
@@ -144,7 +144,7 @@ func (l *List) Draw(s *Screen, r frame.Rect) {
 }
 
 func (l *List) drawChoices(s *Screen, rows frame.Rect, names int) {
-	l.first = max(min(l.first, l.At), l.At-rows.H+1, 0)
+	l.first = max(min(l.first, l.Selected), l.Selected-rows.H+1, 0)
 	for i := l.first; i < len(l.Choices) && i-l.first < rows.H; i++ {
 		row := rows.Row(i - l.first)
 		c := &l.Choices[i]
@@ -155,7 +155,7 @@ func (l *List) drawChoices(s *Screen, rows frame.Rect, names int) {
 		if note := row.X + 3 + names + 2; x <= note {
 			s.TextIn(frame.Rect{X: note, Y: row.Y, W: row.Right() - note, H: 1}, frame.Left, s.Theme.Faint, c.Note)
 		}
-		if i == l.At {
+		if i == l.Selected {
 			s.Tint(row, s.Theme.Selected)
 			s.Rune(row.X+1, row.Y, s.Theme.Key, s.Theme.Glyph.Prompt)
 		}

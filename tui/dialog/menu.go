@@ -31,7 +31,7 @@ func (l *List) DrawMenu(s *Screen, r frame.Rect) {
 // drawMenuChoice draws one choice with its note.
 func (l *List) drawMenuChoice(s *Screen, i int, r frame.Rect, note []string) {
 	name, key := s.Theme.Text, s.Theme.Key
-	if i == l.At {
+	if i == l.Selected {
 		name, key = s.Theme.Strong.With(frame.Reverse), s.Theme.Key.With(frame.Reverse)
 	}
 	if i < 9 { // only the first nine have a digit key

@@ -18,7 +18,7 @@ type Partition struct {
 	groups int   // number of groups
 	at     int
 	voters []raft.ID
-	need   int // quorum size
+	quorum int // quorum size
 	do     func(line string)
 }
 
@@ -29,9 +29,9 @@ const (
 
 // NewPartition returns an editor for the current partition of v, with the member at index at selected. do executes the
 // resulting command.
-func Cut(v *state.View, at int, do func(line string)) *Partition {
+func NewPartition(v *state.View, at int, do func(line string)) *Partition {
 	p := &Partition{group: make([]int, len(v.Members)), at: at, voters: v.Voters(), do: do}
-	p.need = v.Config.Majority(len(p.voters))
+	p.quorum = v.Config.Majority(len(p.voters))
 	islands := 0
 	for i := range v.Members {
 		if with := firstInReach(v, i); with < i {
@@ -46,7 +46,7 @@ func Cut(v *state.View, at int, do func(line string)) *Partition {
 }
 
 // IsolateCommand returns the command that partitions the given members from all others.
-func CutOff(v *state.View, some []raft.ID) string {
+func IsolateCommand(v *state.View, some []raft.ID) string {
 	p := &Partition{group: make([]int, len(v.Members)), groups: 2}
 	for i := range p.group {
 		if !slices.Contains(some, raft.ID(i+1)) {
@@ -77,7 +77,7 @@ func firstInReach(v *state.View, i int) int {
 }
 
 // Pauses implements Dialog.
-func (p *Partition) Stops() bool { return true }
+func (p *Partition) Pauses() bool { return true }
 
 // Key implements Dialog. It selects a member, moves it to the next group or applies the partition.
 func (p *Partition) Key(st *Stack, key string) bool {
@@ -133,18 +133,18 @@ func (p *Partition) Command() string {
 
 // Draw implements Dialog.
 func (p *Partition) Draw(s *Screen, r frame.Rect) {
-	in := s.Box(r, partitionWidth+4*len(p.group), p.groups+8, s.word("dialog.cut-network")).Inset(1, 0)
-	s.TextIn(in.Row(0), frame.Left, s.Theme.Faint, s.word("dialog.cut-how"))
+	in := s.Box(r, partitionWidth+4*len(p.group), p.groups+8, s.text("dialog.cut-network")).Inset(1, 0)
+	s.TextIn(in.Row(0), frame.Left, s.Theme.Faint, s.text("dialog.cut-how"))
 	for g := range p.groups {
 		p.drawGroup(s, in.Row(2+g), g)
 	}
 	s.TextIn(in.Row(3+p.groups), frame.Left, s.Theme.Hint, ":"+p.Command())
-	screentext.DrawKeys(s.Frame, in.Row(in.H-1), s.Theme.Key, s.word("dialog.cut-keys"))
+	screentext.DrawKeys(s.Frame, in.Row(in.H-1), s.Theme.Key, s.text("dialog.cut-keys"))
 }
 
 // ScreenText implements Dialog. Each choice moves one member.
-func (p *Partition) Says(st *Stack, s *Screen) screentext.Page {
-	page := screentext.Page{Title: s.word("dialog.cut-network")}
+func (p *Partition) ScreenText(st *Stack, s *Screen) screentext.Page {
+	page := screentext.Page{Title: s.text("dialog.cut-network")}
 	for g := range p.groups {
 		var members []string
 		for i, of := range p.group {
@@ -159,16 +159,16 @@ func (p *Partition) Says(st *Stack, s *Screen) screentext.Page {
 	}
 	for i := range p.group {
 		page.Choices = append(page.Choices, screentext.Choice{
-			Text: s.word("dialog.cut-move", "n", raft.ID(i+1)), Do: func() { p.Click(st, regionGroup, i) },
+			Text: s.text("dialog.cut-move", "n", raft.ID(i+1)), Do: func() { p.Click(st, regionGroup, i) },
 		})
 	}
-	page.Choices = append(page.Choices, screentext.Keys(s.word("dialog.cut-keys"))...)
+	page.Choices = append(page.Choices, screentext.Keys(s.text("dialog.cut-keys"))...)
 	return page
 }
 
 // drawGroup draws the members of group g and whether they have a quorum.
 func (p *Partition) drawGroup(s *Screen, row frame.Rect, g int) {
-	x := s.Text(row.X, row.Y, s.Theme.Faint, s.word("dialog.group", "g", g+1))
+	x := s.Text(row.X, row.Y, s.Theme.Faint, s.text("dialog.group", "g", g+1))
 	for i, of := range p.group {
 		cell := frame.Rect{X: x, Y: row.Y, W: 4, H: 1}
 		if of == g {
@@ -195,9 +195,9 @@ func (p *Partition) verdict(s *Screen, g int) (string, frame.Style) {
 			votes++
 		}
 	}
-	st, verdict := s.Theme.Warn, s.word("dialog.group-cannot")
-	if votes >= p.need {
-		st, verdict = s.Theme.Ok, s.word("dialog.group-can")
+	st, verdict := s.Theme.Warn, s.text("dialog.group-cannot")
+	if votes >= p.quorum {
+		st, verdict = s.Theme.Ok, s.text("dialog.group-can")
 	}
-	return s.word("dialog.group-size", "size", votes, "n", len(p.voters), "need", p.need, "verdict", verdict), st
+	return s.text("dialog.group-size", "size", votes, "n", len(p.voters), "need", p.quorum, "verdict", verdict), st
 }

@@ -73,9 +73,9 @@ func (p *Prompt) Key(l i18n.Lang, v *state.View, name string) {
 	case "shift+tab":
 		p.complete(l, v, -1)
 	case "up", "ctrl+p":
-		p.remember(-1)
+		p.browseHistory(-1)
 	case "down", "ctrl+n":
-		p.remember(1)
+		p.browseHistory(1)
 	default:
 		p.edit(name)
 	}
@@ -140,7 +140,7 @@ func quoted(line []rune) bool {
 }
 
 // AddHistory appends line to the history, unless it repeats the latest entry.
-func (p *Prompt) Keep(line string) {
+func (p *Prompt) AddHistory(line string) {
 	if len(p.history) == 0 || p.history[len(p.history)-1] != line {
 		p.history = append(p.history, line)
 	}
@@ -151,17 +151,17 @@ func (p *Prompt) Keep(line string) {
 }
 
 // Rejected reports whether the line was rejected and has not been edited since.
-func (p *Prompt) Refused() bool { return p.err != nil }
+func (p *Prompt) Rejected() bool { return p.err != nil }
 
 // Reject shows line with its error and moves the cursor to the error's column.
-func (p *Prompt) Refuse(line string, wrong *errdefs.CommandError) {
+func (p *Prompt) Reject(line string, wrong *errdefs.CommandError) {
 	p.Set(line)
 	p.err = wrong
 	p.SetCursor(wrong.Column - 1)
 }
 
 // browseHistory moves through the history, saving the line being edited.
-func (p *Prompt) remember(by int) {
+func (p *Prompt) browseHistory(by int) {
 	to := p.recall + by
 	if to < 0 || to > len(p.history) {
 		return
@@ -184,10 +184,10 @@ func (p *Prompt) complete(l i18n.Lang, v *state.View, by int) {
 	}
 	if p.options == nil {
 		stem := string([]rune(p.Value())[:p.Position()])
-		options := p.complements(v, stem)
+		options := p.completions(v, stem)
 		if len(options) == 0 {
 			stem = fullwidth.Predicate(stem) // retry with full-width characters converted to ASCII
-			options = p.complements(v, stem)
+			options = p.completions(v, stem)
 		}
 		if len(options) == 0 {
 			p.Message = i18n.Text("dialog.nothing-to-complete")[l]
@@ -205,7 +205,7 @@ func (p *Prompt) complete(l i18n.Lang, v *state.View, by int) {
 	p.CursorEnd()
 }
 
-func (p *Prompt) complements(v *state.View, stem string) []string {
+func (p *Prompt) completions(v *state.View, stem string) []string {
 	if p.Label == "break" {
 		stem = "run until " + stem
 	}
@@ -216,15 +216,15 @@ func (p *Prompt) complements(v *state.View, stem string) []string {
 func (p *Prompt) label(s *Screen) string {
 	switch p.Label {
 	case "break":
-		return s.word("dialog.break-when")
+		return s.text("dialog.break-when")
 	case "answer":
-		return s.word("dialog.answer")
+		return s.text("dialog.answer")
 	}
 	return ":"
 }
 
 // ScreenText returns the prompt's label, line and help as text.
-func (p *Prompt) Says(s *Screen) *screentext.Prompt {
+func (p *Prompt) ScreenText(s *Screen) *screentext.Prompt {
 	help, bad := p.Help(s.Lang)
 	return &screentext.Prompt{Label: p.label(s), Value: p.Value(), Help: help, Bad: bad}
 }

@@ -19,13 +19,13 @@ type Review struct {
 func (v *Review) Ask() {
 	due := v.Due()
 	if len(due) == 0 {
-		v.Say(v.Word("review.all-done"))
+		v.Notify(v.Message("review.all-done"))
 		return
 	}
 	r := due[0]
 	l := &List{
-		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Above: []string{r.Question.Text.In(v.lang()), ""},
-		Again: v.Ask,
+		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Intro: []string{r.Question.Text.In(v.lang()), ""},
+		Reopen: v.Ask,
 	}
 	for i, o := range r.Question.Options {
 		answer := string(rune('a' + i))
@@ -34,7 +34,7 @@ func (v *Review) Ask() {
 	}
 	if len(l.Choices) == 0 {
 		show := func() { v.askKnown(r) }
-		l.Choices = []Choice{{Name: v.Word("review.show-answer"), Do: show}}
+		l.Choices = []Choice{{Name: v.Message("review.show-answer"), Do: show}}
 	}
 	v.Open(l)
 }
@@ -51,9 +51,9 @@ func (v *Review) askKnown(r lessons.ReviewItem) {
 		}
 	}
 	v.Open(&List{
-		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Above: []string{r.Question.Text.In(v.lang()), right, ""},
-		Again: v.Ask, Choices: []Choice{
-			{Name: v.Word("review.knew-it"), Do: grade(right)}, {Name: v.Word("review.did-not-know"), Do: grade("")},
+		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Intro: []string{r.Question.Text.In(v.lang()), right, ""},
+		Reopen: v.Ask, Choices: []Choice{
+			{Name: v.Message("review.knew-it"), Do: grade(right)}, {Name: v.Message("review.did-not-know"), Do: grade("")},
 		},
 	})
 }
@@ -68,8 +68,8 @@ func (v *Review) graded(r lessons.ReviewItem, answer string) {
 	}
 	next := func() { v.Close(); v.Ask() }
 	v.Open(&List{
-		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Above: append(above, ""), Again: v.Ask,
-		Choices: []Choice{{Name: v.Word("menu.go-on"), Do: next}},
+		Title: r.Lesson.Title.In(v.lang()), Live: v.Live(), Intro: append(above, ""), Reopen: v.Ask,
+		Choices: []Choice{{Name: v.Message("menu.go-on"), Do: next}},
 	})
 }
 

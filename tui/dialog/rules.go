@@ -16,14 +16,14 @@ type RuleMenu struct {
 
 // Show lists the starter rules by what fails without them, then any other disabled rules, and an item that opens the
 // full list.
-func (m *RuleMenu) Begin() {
+func (m *RuleMenu) Show() {
 	all := config.Rules()
 	whole := func() { m.listAll("", "") }
-	l := &List{Title: m.Word("rules-menu.title"), Again: m.Begin, Whole: whole, Above: []string{
-		m.Word("rules-menu.first"),
+	l := &List{Title: m.Message("rules-menu.title"), Reopen: m.Show, OpenFull: whole, Intro: []string{
+		m.Message("rules-menu.first"),
 	}}
 	for i := range i18n.StarterRules {
-		l.Choices = append(l.Choices, m.firstRule(&i18n.StarterRules[i], m.On(i18n.StarterRules[i].Name)))
+		l.Choices = append(l.Choices, m.starterRule(&i18n.StarterRules[i], m.On(i18n.StarterRules[i].Name)))
 	}
 	for _, r := range all {
 		first := slices.ContainsFunc(i18n.StarterRules, func(f i18n.StarterRule) bool { return f.Name == r.Name })
@@ -31,42 +31,42 @@ func (m *RuleMenu) Begin() {
 			l.Choices = append(l.Choices, m.ruleOff(r.Name, r.Name))
 		}
 	}
-	name := m.Word("rules-menu.all", "n", len(all))
+	name := m.Message("rules-menu.all", "n", len(all))
 	l.Choices = append(l.Choices, Choice{Mark: "  ", Name: name, Note: "/", Do: whole})
 	m.Open(l)
 }
 
 // starterRule returns a choice that toggles r. On disabling the rule, it explains how to observe the effect.
-func (m *RuleMenu) firstRule(r *i18n.StarterRule, on bool) Choice {
+func (m *RuleMenu) starterRule(r *i18n.StarterRule, on bool) Choice {
 	l := m.lang()
 	if !on {
 		return m.ruleOff(r.Name, r.Without.In(l))
 	}
 	return Choice{Mark: "  ", Name: r.Without.In(l), Note: r.Name, Do: func() {
 		m.Command("rule " + r.Name + " off")
-		m.Say(r.Steps.In(l))
+		m.Notify(r.Steps.In(l))
 	}}
 }
 
 // ruleOff returns a choice that re-enables a disabled rule.
 func (m *RuleMenu) ruleOff(name, text string) Choice {
 	return Choice{
-		Mark: string(m.theme().Glyph.No) + " ", Name: text, Note: name + m.Word("rules-menu.off"),
+		Mark: string(m.theme().Glyph.No) + " ", Name: text, Note: name + m.Message("rules-menu.off"),
 		Do: func() { m.Command("rule " + name + " on") },
 	}
 }
 
 // listAll opens the list of all rules, filtered by query and with the rule at selected.
-func (m *RuleMenu) listAll(at, find string) {
+func (m *RuleMenu) listAll(at, query string) {
 	l := &List{
-		Title: m.Word("rules-menu.title"), Above: []string{m.Word("rules-menu.what-for"), m.Word("rules-menu.twin")},
+		Title: m.Message("rules-menu.title"), Intro: []string{m.Message("rules-menu.what-for"), m.Message("rules-menu.twin")},
 	}
 	for _, r := range config.Rules() {
 		l.Choices = append(l.Choices, m.ruleChoice(l, r, m.On(r.Name)))
 	}
-	l.Searchable(find)
-	l.Again = func() { m.listAll(l.Current(), l.Find) }
-	l.At = max(0, slices.IndexFunc(l.Choices, func(c Choice) bool { return c.Name == at }))
+	l.EnableSearch(query)
+	l.Reopen = func() { m.listAll(l.Current(), l.Query) }
+	l.Selected = max(0, slices.IndexFunc(l.Choices, func(c Choice) bool { return c.Name == at }))
 	m.Open(l)
 }
 
@@ -84,6 +84,6 @@ func (m *RuleMenu) ruleChoice(l *List, r config.Rule, on bool) Choice {
 	return Choice{Mark: mark + " " + danger, Name: r.Name, Note: whole, Do: func() {
 		m.Close()
 		m.Command(line)
-		m.listAll(r.Name, l.Find)
+		m.listAll(r.Name, l.Query)
 	}}
 }

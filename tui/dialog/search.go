@@ -11,14 +11,14 @@ import (
 // search filters a list by the query typed after a slash.
 type search struct {
 	all    []Choice // unfiltered choices; nil if the list is not searchable
-	Find   string
+	Query  string
 	typing bool
 }
 
 // EnableSearch makes / start a search, and applies the initial query.
-func (l *List) Searchable(find string) {
-	l.all, l.Find = l.Choices, find
-	l.narrow()
+func (l *List) EnableSearch(query string) {
+	l.all, l.Query = l.Choices, query
+	l.filter()
 }
 
 // searchKey handles a key for the search and reports whether it consumed it.
@@ -30,9 +30,9 @@ func (l *List) searchKey(key string) bool {
 		switch {
 		case key == "/":
 			l.typing = true
-		case key == "esc" && l.Find != "":
-			l.Find = ""
-			l.narrow()
+		case key == "esc" && l.Query != "":
+			l.Query = ""
+			l.filter()
 		default:
 			return false
 		}
@@ -43,62 +43,62 @@ func (l *List) searchKey(key string) bool {
 		l.typing = false
 		return true
 	case "esc":
-		l.typing, l.Find = false, ""
+		l.typing, l.Query = false, ""
 	case "backspace", "ctrl+h":
-		if runes := []rune(l.Find); len(runes) > 0 {
-			l.Find = string(runes[:len(runes)-1])
+		if runes := []rune(l.Query); len(runes) > 0 {
+			l.Query = string(runes[:len(runes)-1])
 		}
 	case "ctrl+u":
-		l.Find = ""
+		l.Query = ""
 	case "space":
-		l.Find += " "
+		l.Query += " "
 	default:
 		if !isText(key) {
 			return false
 		}
-		l.Find += key
+		l.Query += key
 	}
-	l.narrow()
+	l.filter()
 	return true
 }
 
 // filter shows the choices that contain every word of the query.
-func (l *List) narrow() {
+func (l *List) filter() {
 	l.Choices = nil
 	for _, c := range l.all {
 		text, holds := strings.ToLower(c.Name+" "+c.Note), true
-		for _, word := range strings.Fields(strings.ToLower(l.Find)) {
+		for _, word := range strings.Fields(strings.ToLower(l.Query)) {
 			holds = holds && strings.Contains(text, word)
 		}
 		if holds {
 			l.Choices = append(l.Choices, c)
 		}
 	}
-	l.At = max(0, min(l.At, len(l.Choices)-1))
+	l.Selected = max(0, min(l.Selected, len(l.Choices)-1))
 }
 
 // Current returns the name of the selected choice, or "".
 func (l *List) Current() string {
-	if l.At < len(l.Choices) {
-		return l.Choices[l.At].Name
+	if l.Selected < len(l.Choices) {
+		return l.Choices[l.Selected].Name
 	}
 	return ""
 }
 
 // drawSearch draws the query or the key hints below the choices.
 func (l *List) drawSearch(s *Screen, r frame.Rect) {
-	keys := s.word("dialog.list-open")
+	keys := s.text("dialog.list-open")
 	switch {
 	case l.all == nil:
-	case l.typing, l.Find != "":
-		keys = fmt.Sprintf("/%s   %d/%d   ", l.Find, len(l.Choices), len(l.all))
+	case l.typing, l.Query != "":
+		keys = fmt.Sprintf("/%s   %d/%d   ", l.Query, len(l.Choices), len(l.all))
 		if l.typing {
-			keys += s.word("dialog.search-done")
+			keys += s.text("dialog.search-done")
 		} else {
-			keys += s.word("dialog.search-switch")
+			keys += s.text("dialog.search-switch")
 		}
 	default:
-		keys = s.word("dialog.list-switch")
+		keys = s.text("dialog.list-switch")
 	}
 	screentext.DrawKeys(s.Frame, r, s.Theme.Faint, keys)
 }
@@ -108,11 +108,11 @@ const moreRows = 2
 
 // drawMore draws the note of the selected choice, which may be truncated in its row.
 func (l *List) drawMore(s *Screen, r frame.Rect) {
-	if l.At >= len(l.Choices) {
-		s.TextIn(r.Row(0), frame.Left, s.Theme.Warn, s.word("dialog.nothing-found"))
+	if l.Selected >= len(l.Choices) {
+		s.TextIn(r.Row(0), frame.Left, s.Theme.Warn, s.text("dialog.nothing-found"))
 		return
 	}
-	for i, line := range frame.Wrap(l.Choices[l.At].Note, r.W) {
+	for i, line := range frame.Wrap(l.Choices[l.Selected].Note, r.W) {
 		if i < r.H {
 			s.TextIn(r.Row(i), frame.Left, s.Theme.Text, line)
 		}

@@ -22,7 +22,7 @@ type Text struct {
 func (t *Text) Lines() int { return len(t.lines) }
 
 // Pauses implements Dialog.
-func (t *Text) Stops() bool { return true }
+func (t *Text) Pauses() bool { return true }
 
 // Key implements Dialog. It scrolls or closes the dialog.
 func (t *Text) Key(st *Stack, key string) bool {
@@ -63,16 +63,16 @@ func (t *Text) Draw(s *Screen, r frame.Rect) {
 			s.TextIn(body.Row(i), frame.Left, s.Theme.Text, t.lines[t.first+i])
 		}
 	}
-	more := s.word("dialog.text-close")
+	more := s.text("dialog.text-close")
 	if len(t.lines) > t.page {
-		more = s.word("dialog.text-scroll")
+		more = s.text("dialog.text-scroll")
 	}
 	screentext.DrawKeys(s.Frame, foot, s.Theme.Faint, more)
 }
 
 // ScreenText implements Dialog.
-func (t *Text) Says(_ *Stack, s *Screen) screentext.Page {
-	p := screentext.Page{Title: t.Title, Choices: screentext.Keys(s.word("dialog.text-close"))}
+func (t *Text) ScreenText(_ *Stack, s *Screen) screentext.Page {
+	p := screentext.Page{Title: t.Title, Choices: screentext.Keys(s.text("dialog.text-close"))}
 	for line := range strings.SplitSeq(t.Body, "\n") {
 		if line != "" {
 			p.Lines = append(p.Lines, screentext.Line{Text: line})

@@ -23,6 +23,6 @@ func TestColumns(t *testing.T) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 	if Columns(nil) == nil || len(Columns(nil)) != 0 {
-		t.Error("no rows are no lines")
+		t.Error("Columns(nil) must return an empty, non-nil slice")
 	}
 }

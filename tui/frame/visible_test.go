@@ -143,7 +143,7 @@ func TestEveryVisibleRuneIsItsOwnCell(t *testing.T) {
 		}
 		s := string(r)
 		if bad := hostile(s); bad != "" || unicode.Is(unicode.Other_Default_Ignorable_Code_Point, r) {
-			t.Errorf("%U passes the gate: %s", r, bad)
+			t.Errorf("%U is not escaped: %s", r, bad)
 		}
 		if got := displaywidth.String(s); got != width {
 			t.Errorf("%U: width %d, displaywidth says %d", r, width, got)

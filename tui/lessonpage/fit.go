@@ -20,7 +20,7 @@ type block struct {
 
 // Ranks, from most to least important.
 const (
-	rankStays = iota
+	rankEssential = iota
 	rankText
 	rankQuestion
 	rankCount
@@ -30,12 +30,12 @@ const (
 // Page is the text of a lesson at one point, as a list of paragraphs.
 type Page struct {
 	Style
-	blocks []block
-	tight  bool // whether blank rows are omitted
-	Lost   int  // number of essential rows that did not fit, set by Fit
+	blocks   []block
+	tight    bool // whether blank rows are omitted
+	Overflow int  // number of essential rows that did not fit, set by Fit
 }
 
-func (n *Page) say(rank int, kind screentext.Kind, text string) {
+func (n *Page) add(rank int, kind screentext.Kind, text string) {
 	if text != "" {
 		n.blocks = append(n.blocks, block{rank: rank, kind: kind, text: text, gap: len(n.blocks) > 0})
 	}
@@ -61,7 +61,7 @@ func (n *Page) Fit(w, h int) {
 			}
 		}
 		if worst < 0 {
-			n.Lost = max(n.rows(w)-h, 0)
+			n.Overflow = max(n.rows(w)-h, 0)
 			return
 		}
 		n.blocks = slices.Delete(n.blocks, worst, worst+1)
@@ -109,7 +109,7 @@ func (n *Page) Draw(f *frame.Frame, r frame.Rect) {
 			marked.draw(f, &n.Theme.Code, row, st, line)
 		}
 		if b.isKey() {
-			screentext.Presses(f, frame.Rect{X: r.X, Y: r.Y, W: r.W, H: min(len(lines), r.H)}, b.mark)
+			screentext.AddKeyRegion(f, frame.Rect{X: r.X, Y: r.Y, W: r.W, H: min(len(lines), r.H)}, b.mark)
 		}
 		_, r = r.SplitTop(len(lines))
 	}
@@ -127,11 +127,11 @@ func (b *block) markStyle(n *Page) frame.Style {
 func (b *block) isKey() bool { return b.mark != "" && b.mark[0] >= 'a' && b.mark[0] <= 'z' }
 
 // ScreenText returns the page as lines of text. Paragraphs marked with a key become choices.
-func (n *Page) Says() (lines []screentext.Line, choices []screentext.Choice) {
+func (n *Page) ScreenText() (lines []screentext.Line, choices []screentext.Choice) {
 	for i := range n.blocks {
 		b := &n.blocks[i]
 		if b.isKey() {
-			choices = append(choices, screentext.Choice{Key: b.mark, Text: b.text, Main: b.rank == rankStays})
+			choices = append(choices, screentext.Choice{Key: b.mark, Text: b.text, Main: b.rank == rankEssential})
 			continue
 		}
 		lines = append(lines, screentext.Line{Kind: b.kind, Mark: b.mark, Text: b.text})

@@ -15,20 +15,20 @@ import (
 
 // Style holds the theme, language and display state with which a Page is built.
 type Style struct {
-	Theme *theme.Theme
-	Lang  i18n.Lang
-	Film  bool   // whether a playback is running, so that its outcome must be withheld
-	Asked bool   // whether the open question is already displayed elsewhere
-	Next  string // title of the next lesson
-	Shown bool   // whether viewers have no keyboard, as in a recording
-	Apart bool   // whether the page is rendered outside the frame, as on the web
-	Shell Shell
+	Theme         *theme.Theme
+	Lang          i18n.Lang
+	Playing       bool   // whether a playback is running, so that its outcome must be withheld
+	QuestionShown bool   // whether the open question is already displayed elsewhere
+	Next          string // title of the next lesson
+	NoKeys        bool   // whether viewers have no keyboard, as in a recording
+	Detached      bool   // whether the page is rendered outside the frame, as on the web
+	Shell         Shell
 
 	Shot i18n.String // caption of the current demo shot, if the banner does not show it
 }
 
 // text returns the catalog message key, formatted with args.
-func (m Style) word(key string, args ...any) string {
+func (m Style) text(key string, args ...any) string {
 	return i18n.Text(key).With(m.Lang, args...)
 }
 
@@ -39,7 +39,7 @@ func Title(v *lessons.PlayerView, m Style) string {
 		return title
 	}
 	g, done := &m.Theme.Glyph, v.Step-1
-	if v.Met && !m.Film {
+	if v.Met && !m.Playing {
 		done++
 	}
 	return title + "  " + strings.Repeat(string(g.Done), min(done, v.Steps)) +
@@ -47,41 +47,42 @@ func Title(v *lessons.PlayerView, m Style) string {
 }
 
 // New returns the page for the lesson state v.
-func At(v *lessons.PlayerView, s Style) *Page {
+func New(v *lessons.PlayerView, s Style) *Page {
 	n := &Page{Style: s}
 	switch {
 	case v.Finished:
 		n.end(v)
-	case s.Film:
-		n.say(rankStays, screentext.Plain, v.Text.In(s.Lang))
-		n.say(rankStays, screentext.Strong, s.Shot.In(s.Lang))
-		n.given(v.Question)
+	case s.Playing:
+		n.add(rankEssential, screentext.Plain, v.Text.In(s.Lang))
+		n.add(rankEssential, screentext.Strong, s.Shot.In(s.Lang))
+		n.addAnswer(v.Question)
 		if !v.Choice.Empty() {
-			n.mark(rankStays, screentext.Strong, string(n.Theme.Glyph.HeadRight), v.Choice.In(s.Lang))
+			n.mark(rankEssential, screentext.Strong, string(n.Theme.Glyph.HeadRight), v.Choice.In(s.Lang))
 		}
 	case v.Failure.Failed():
-		n.say(rankStays, screentext.Bad, Failure(&v.Failure, s))
+		n.add(rankEssential, screentext.Bad, Failure(&v.Failure, s))
 	case v.Met:
-		n.met(v)
+		n.addResult(v)
 	default:
-		n.say(rankText, screentext.Plain, v.Text.In(s.Lang))
-		n.ask(v)
-		n.act(v)
+		n.add(rankText, screentext.Plain, v.Text.In(s.Lang))
+		n.addQuestion(v)
+		n.addTask(v)
 	}
 	return n
 }
 
 // addAnswer repeats the question and the learner's answer while the outcome is pending.
-func (n *Page) given(q *lessons.QuestionView) {
+func (n *Page) addAnswer(q *lessons.QuestionView) {
 	if q == nil || q.Answer == "" || q.Revealed {
 		return
 	}
-	n.say(rankQuestion, screentext.Question, q.Text.In(n.Lang))
-	n.mark(rankStays, screentext.Strong, string(n.Theme.Glyph.HeadRight), n.word("lesson-page.your-bet")+n.said(q))
+	n.add(rankQuestion, screentext.Question, q.Text.In(n.Lang))
+	answer := n.text("lesson-page.your-bet") + n.answerText(q)
+	n.mark(rankEssential, screentext.Strong, string(n.Theme.Glyph.HeadRight), answer)
 }
 
 // answerText returns the text of the learner's answer.
-func (n *Page) said(q *lessons.QuestionView) string {
+func (n *Page) answerText(q *lessons.QuestionView) string {
 	for _, o := range q.Options {
 		if o.Letter == q.Answer {
 			return o.Text.In(n.Lang)
@@ -91,79 +92,79 @@ func (n *Page) said(q *lessons.QuestionView) string {
 }
 
 // addQuestion adds the open question and its options.
-func (n *Page) ask(v *lessons.PlayerView) {
+func (n *Page) addQuestion(v *lessons.PlayerView) {
 	q := v.Question
 	if q == nil {
 		return
 	}
 	if q.Answer != "" {
-		n.given(q)
+		n.addAnswer(q)
 		return
 	}
-	if !n.Asked {
-		n.say(rankStays, screentext.Question, q.Text.In(n.Lang))
+	if !n.QuestionShown {
+		n.add(rankEssential, screentext.Question, q.Text.In(n.Lang))
 	}
 	for i, o := range q.Options {
-		n.mark(rankStays, screentext.Strong, o.Letter, o.Text.In(n.Lang))
+		n.mark(rankEssential, screentext.Strong, o.Letter, o.Text.In(n.Lang))
 		n.blocks[len(n.blocks)-1].gap = i == 0
 	}
 	if len(q.Options) == 0 {
-		n.say(rankStays, screentext.Hint, n.word("lesson-page.type-answer"))
+		n.add(rankEssential, screentext.Hint, n.text("lesson-page.type-answer"))
 	}
 }
 
 // addTask adds the task, its choices and the hints.
-func (n *Page) act(v *lessons.PlayerView) {
+func (n *Page) addTask(v *lessons.PlayerView) {
 	if v.Waiting {
 		return
 	}
 	if !v.Do.Empty() {
-		n.mark(rankStays, screentext.Strong, string(n.Theme.Glyph.HeadRight), v.Do.In(n.Lang))
+		n.mark(rankEssential, screentext.Strong, string(n.Theme.Glyph.HeadRight), v.Do.In(n.Lang))
 	}
 	n.shell(v)
 	if v.AwaitsChoice() {
-		n.say(rankQuestion, screentext.Plain, n.word("lesson-page.try-bet"))
+		n.add(rankQuestion, screentext.Plain, n.text("lesson-page.try-bet"))
 	}
 	for i, c := range v.Choices {
-		n.mark(rankStays, screentext.Strong, c.Letter, c.Text.In(n.Lang))
+		n.mark(rankEssential, screentext.Strong, c.Letter, c.Text.In(n.Lang))
 		n.blocks[len(n.blocks)-1].gap = i == 0
 	}
 	if v.Par > 0 {
-		n.say(rankCount, screentext.Faint, n.word("lesson-page.moves", "used", v.Used, "par", v.Par))
+		n.add(rankCount, screentext.Faint, n.text("lesson-page.moves", "used", v.Used, "par", v.Par))
 	}
 	for i, h := range v.Hints {
 		rank := rankOldHint
 		if i == len(v.Hints)-1 {
-			rank = rankStays
+			rank = rankEssential
 		}
-		n.say(rank, screentext.Hint, h.In(n.Lang))
+		n.add(rank, screentext.Hint, h.In(n.Lang))
 	}
 }
 
 // addResult adds the feedback and explanation of a completed step.
-func (n *Page) met(v *lessons.PlayerView) {
+func (n *Page) addResult(v *lessons.PlayerView) {
 	if v.Kind == lessons.KindDemo {
-		n.say(rankStays, screentext.Strong, v.Explain.In(n.Lang))
+		n.add(rankEssential, screentext.Strong, v.Explain.In(n.Lang))
 		if n.Next != "" {
-			n.key(rankStays, screentext.Plain, "enter", n.word("lesson-page.next-lesson")+n.Next)
+			n.key(rankEssential, screentext.Plain, "enter", n.text("lesson-page.next-lesson")+n.Next)
 		}
-		n.key(rankStays, screentext.Plain, "p", n.word("lesson-page.take-over"))
+		n.key(rankEssential, screentext.Plain, "p", n.text("lesson-page.take-over"))
 		return
 	}
 	if q := v.Question; q != nil && q.Feedback != nil {
-		n.say(rankQuestion, screentext.Question, q.Text.In(n.Lang))
+		n.add(rankQuestion, screentext.Question, q.Text.In(n.Lang))
 		n.feedback(q)
 	}
 	if v.Par > 0 {
-		n.say(rankCount, screentext.Plain, n.score(v))
+		n.add(rankCount, screentext.Plain, n.score(v))
 	}
-	n.say(rankStays, screentext.Plain, v.Explain.In(n.Lang))
-	n.key(rankStays, screentext.Plain, "enter", n.word("lesson-page.go-on"))
+	n.add(rankEssential, screentext.Plain, v.Explain.In(n.Lang))
+	n.key(rankEssential, screentext.Plain, "enter", n.text("lesson-page.go-on"))
 }
 
 // key adds a key hint, unless viewers have no keyboard.
 func (n *Page) key(rank int, kind screentext.Kind, key, text string) {
-	if !n.Shown {
+	if !n.NoKeys {
 		n.mark(rank, kind, key, text)
 	}
 }
@@ -171,9 +172,9 @@ func (n *Page) key(rank int, kind screentext.Kind, key, text string) {
 // score compares the learner's number of commands with the best known solution.
 func (n *Page) score(v *lessons.PlayerView) string {
 	if v.Used <= v.Par {
-		return n.word("lesson-page.moves-fewest", "used", v.Used)
+		return n.text("lesson-page.moves-fewest", "used", v.Used)
 	}
-	return n.word("lesson-page.moves-again", "used", v.Used, "par", v.Par)
+	return n.text("lesson-page.moves-again", "used", v.Used, "par", v.Par)
 }
 
 // feedback adds whether the answer was correct, and why. The correct answer does not depend on the learner's other
@@ -184,12 +185,13 @@ func (n *Page) feedback(q *lessons.QuestionView) {
 	if !f.Right {
 		mark, kind = string(t.Glyph.No), screentext.Bad
 	}
-	n.mark(rankStays, kind, mark, n.sentence(f.Given.In(lang), f.Reason.In(lang)))
+	n.mark(rankEssential, kind, mark, n.sentence(f.Given.In(lang), f.Reason.In(lang)))
 	if !f.Right {
-		n.mark(rankStays, screentext.Good, string(t.Glyph.Yes), n.sentence(f.Expected.In(lang), f.ExpectedReason.In(lang)))
+		expected := n.sentence(f.Expected.In(lang), f.ExpectedReason.In(lang))
+		n.mark(rankEssential, screentext.Good, string(t.Glyph.Yes), expected)
 	}
 	if !f.Proved {
-		n.say(rankCount, screentext.Faint, n.word("lesson-page.another-way"))
+		n.add(rankCount, screentext.Faint, n.text("lesson-page.another-way"))
 	}
 }
 
@@ -201,22 +203,22 @@ func (n *Page) sentence(answer, reason string) string {
 	case strings.ContainsAny(answer[len(answer)-1:], ".!?") || strings.HasSuffix(answer, "。"):
 		return answer + n.Lang.Space() + reason
 	}
-	return answer + n.word("lesson-page.behind-word") + reason
+	return answer + n.text("lesson-page.behind-word") + reason
 }
 
 // end adds the lesson's summary and the keys to continue.
 func (n *Page) end(v *lessons.PlayerView) {
-	n.say(rankStays, screentext.Plain, v.End.In(n.Lang))
+	n.add(rankEssential, screentext.Plain, v.End.In(n.Lang))
 	if n.Next != "" {
-		n.key(rankStays, screentext.Strong, "enter", n.Next)
+		n.key(rankEssential, screentext.Strong, "enter", n.Next)
 	}
-	n.key(rankCount, screentext.Faint, "o", n.word("lesson-page.all-lessons"))
+	n.key(rankCount, screentext.Faint, "o", n.text("lesson-page.all-lessons"))
 	if !v.InPractice.Empty() {
-		n.say(rankText, screentext.Hint, n.word("lesson-page.with-etcd")+v.InPractice.In(n.Lang))
+		n.add(rankText, screentext.Hint, n.text("lesson-page.with-etcd")+v.InPractice.In(n.Lang))
 	}
 }
 
 // Failure returns a message that explains why the step can no longer succeed and how to retry.
 func Failure(f *lessons.Failure, m Style) string {
-	return f.Text.In(m.Lang) + m.word("lesson-page.undo-replay")
+	return f.Text.In(m.Lang) + m.text("lesson-page.undo-replay")
 }

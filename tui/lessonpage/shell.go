@@ -15,9 +15,9 @@ type Shell struct {
 // where returns the instruction for where to type the command.
 func (m Style) where() string {
 	if m.Shell.Ports {
-		return m.word("lesson-page.type-there")
+		return m.text("lesson-page.type-there")
 	}
-	return m.word("lesson-page.type-here")
+	return m.text("lesson-page.type-here")
 }
 
 // ShellRows is the number of rows that DrawShell uses.
@@ -32,7 +32,7 @@ func DrawShell(f *frame.Frame, r frame.Rect, m Style) frame.Rect {
 	}
 	rows = rows.Inset(2, 0)
 	f.TextIn(rows.Row(0), frame.Left, m.Theme.Key, m.Shell.Line)
-	if !m.Shown {
+	if !m.NoKeys {
 		f.TextIn(rows.Row(1), frame.Left, m.Theme.Text, m.where())
 	}
 	return rest
@@ -42,10 +42,10 @@ func DrawShell(f *frame.Frame, r frame.Rect, m Style) frame.Rect {
 func (n *Page) shell(v *lessons.PlayerView) {
 	switch {
 	case n.Shell.Line == "":
-	case n.Apart:
-		n.say(rankStays, screentext.Strong, "`"+n.Shell.Line+"`")
-		n.say(rankStays, screentext.Plain, n.where())
+	case n.Detached:
+		n.add(rankEssential, screentext.Strong, "`"+n.Shell.Line+"`")
+		n.add(rankEssential, screentext.Plain, n.where())
 	case n.Shell.Ports && v.Step == 1 && v.Used == 0:
-		n.say(rankQuestion, screentext.Faint, n.word("lesson-page.get-etcdctl"))
+		n.add(rankQuestion, screentext.Faint, n.text("lesson-page.get-etcdctl"))
 	}
 }

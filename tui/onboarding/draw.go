@@ -89,7 +89,7 @@ func (t *tour) drawKeyBar(f *frame.Frame, r frame.Rect) (rest frame.Rect) {
 	x := r.X + 1
 	write := func(style frame.Style, text, key string) {
 		end := f.Text(x, r.Y, style, text)
-		screentext.Presses(f, frame.Rect{X: x, Y: r.Y, W: end - x, H: 1}, key)
+		screentext.AddKeyRegion(f, frame.Rect{X: x, Y: r.Y, W: end - x, H: 1}, key)
 		x = end + 1
 	}
 	offer := func(label string, keys ...string) {

@@ -76,7 +76,7 @@ func TestOnboarding(t *testing.T) {
 }
 
 // TestQuitIsConfirmed checks that the quit confirmation receives its keys during the onboarding.
-func TestQuitIsAsked(t *testing.T) {
+func TestQuitIsConfirmed(t *testing.T) {
 	m := begin(t, tui.Options{Lang: i18n.English})
 	m.Key("x")
 	m.Key("q")
@@ -84,7 +84,7 @@ func TestQuitIsAsked(t *testing.T) {
 		t.Fatalf("nothing is asked:\n%s", m.Frame().Trimmed())
 	}
 	if m.Key("y"); !m.Done() {
-		t.Fatalf("yes is not heard:\n%s", m.Frame().Trimmed())
+		t.Fatalf("y did not quit:\n%s", m.Frame().Trimmed())
 	}
 }
 
@@ -109,13 +109,13 @@ func TestAnyKey(t *testing.T) {
 			m.Key("esc")
 		}
 		if text := m.Frame().Trimmed(); strings.Contains(text, "esc free play") {
-			rt.Fatalf("esc does not lead on:\n%s", text)
+			rt.Fatalf("esc did not exit the onboarding:\n%s", text)
 		}
 	})
 }
 
 // TestKeyTimingDoesNotMatter checks that the onboarding reaches its end regardless of when the first key is pressed.
-func TestWhenever(t *testing.T) {
+func TestKeyTimingDoesNotMatter(t *testing.T) {
 	for wait := 0; wait < 12; wait += effort.Pick(7, 1, 1) {
 		m := begin(t, tui.Options{Lang: i18n.English})
 		for range wait * 7 { // while the first leader is up
@@ -126,7 +126,7 @@ func TestWhenever(t *testing.T) {
 			play(m)
 		}
 		if text := m.Frame().Trimmed(); !strings.Contains(text, "rewind") {
-			t.Errorf("after %d pictures it does not come to its end:\n%s", wait*7, text)
+			t.Errorf("with a delay of %d frames the onboarding did not end:\n%s", wait*7, text)
 		}
 	}
 }

@@ -14,22 +14,24 @@ import (
 
 // advice is a suggestion of what to type next. It is shown a limited number of times.
 type advice struct {
-	times int
-	alone bool // whether it suppresses later advice even when used up
-	fits  func(g *explain.Connectivity, v *state.View) bool
-	key   string // message key; {who} is the list of members that are down
+	times     int
+	exclusive bool // whether it suppresses later advice even when used up
+	fits      func(g *explain.Connectivity, v *state.View) bool
+	key       string // message key; {who} is the list of members that are down
 }
 
 // advices is checked in order, and the first that applies is shown.
 var advices = []advice{
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return v.At == 0 }, "advice.time-stands-still"},
-	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return frozen(v) }, "advice.mend"},
+	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return anyPaused(v) }, "advice.mend"},
 	{2, true, func(_ *explain.Connectivity, v *state.View) bool { return restoring(v) }, "advice.restoring"},
 	{2, true, func(g *explain.Connectivity, _ *state.View) bool {
 		return g.MaxConnected < g.Quorum
 	}, "situation.NoQuorum.do"},
-	{1, true, func(g *explain.Connectivity, v *state.View) bool { return g.Groups > 1 && !waits(v) }, "advice.one-side"},
-	{3, true, func(g *explain.Connectivity, v *state.View) bool { return !g.CanCommit || waits(v) }, "advice.next"},
+	{1, true, func(g *explain.Connectivity, v *state.View) bool {
+		return g.Groups > 1 && !anyPending(v)
+	}, "advice.one-side"},
+	{3, true, func(g *explain.Connectivity, v *state.View) bool { return !g.CanCommit || anyPending(v) }, "advice.next"},
 	{1, false, func(_ *explain.Connectivity, v *state.View) bool { return len(v.Ops) == 0 }, "advice.why-or-put"},
 	{1, false, func(g *explain.Connectivity, _ *state.View) bool {
 		return g.Up == g.Voters && g.Groups == 1
@@ -41,7 +43,7 @@ var advices = []advice{
 }
 
 // anyPaused reports whether a running member is paused.
-func frozen(v *state.View) bool {
+func anyPaused(v *state.View) bool {
 	return slices.ContainsFunc(v.Members, func(m *state.MemberView) bool { return m.Up && m.Paused })
 }
 
@@ -51,7 +53,7 @@ func restoring(v *state.View) bool {
 }
 
 // anyPending reports whether a client is waiting for the response to a read or write.
-func waits(v *state.View) bool {
+func anyPending(v *state.View) bool {
 	return slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
 		return o.State == api.OpPending && (o.IsGet() || !explain.ValueOf(o).IsZero())
 	})
@@ -61,18 +63,18 @@ func waits(v *state.View) bool {
 var plainWord = regexp.MustCompile(`^\w{1,12}$`)
 
 // suggestRead suggests a read to learn the outcome of a write that timed out, and reports whether it did.
-func (t *talk) findOut() bool {
-	m := &t.topic.moment
-	if m.Kind != explain.WriteTimedOut || !t.spoke || t.unsure == 2 || !plainWord.MatchString(m.Value.Key) {
+func (t *repl) suggestRead() bool {
+	m := &t.topic.situation
+	if m.Kind != explain.WriteTimedOut || !t.spoke || t.readHints == 2 || !plainWord.MatchString(m.Value.Key) {
 		return false
 	}
-	t.unsure++
+	t.readHints++
 	t.say("advice.read-tells", "key", m.Value.Key)
 	return true
 }
 
 // advise suggests what to type next. Lessons give their own instructions.
-func (t *talk) advise() {
+func (t *repl) advise() {
 	if t.lesson != nil || t.detail < event.LevelSummary || t.sent {
 		return
 	}
@@ -82,7 +84,7 @@ func (t *talk) advise() {
 	}
 	v := t.s.View()
 	g := explain.ConnectivityOf(v)
-	if g.CanCommit && t.findOut() {
+	if g.CanCommit && t.suggestRead() {
 		return
 	}
 	for i := range advices {
@@ -94,7 +96,7 @@ func (t *talk) advise() {
 			who := i18n.MembersAloud(t.lang(), down(v))
 			t.print(strings.TrimSpace(i18n.Aloud(i18n.Typed(a.key).In(t.lang(), "who", who))))
 			return
-		case a.alone:
+		case a.exclusive:
 			return
 		}
 	}

@@ -18,56 +18,56 @@ import (
 )
 
 // command executes a line of the command language, prints the result and suggests what to type next.
-func (t *talk) command(line string) {
-	if t.obey(line) && t.live() == nil { // advice is about advancing time, which a served session does itself
+func (t *repl) command(line string) {
+	if t.execute(line) && t.live() == nil { // advice is about advancing time, which a served session does itself
 		t.advise()
 	}
 }
 
 // execute is command without the advice. It reports whether advice is appropriate.
-func (t *talk) obey(line string) bool {
+func (t *repl) execute(line string) bool {
 	call, err := twin.Parse(t.twin, t.s, line)
 	if err != nil || call == nil {
-		t.complain(suggestWord(line, err))
+		t.printError(suggestWord(line, err))
 		return false
 	}
 	if call.Action == command.Twin && t.lesson == nil {
-		t.orderTwin(call)
+		t.execTwin(call)
 		return false
 	}
 	if call.Action == command.Help && call.Spec.Name == "rule" {
 		t.rules()
 		return false
 	}
-	if !t.agreed(call) {
+	if !t.confirmed(call) {
 		return false
 	}
-	defer t.tellRestore()
+	defer t.reportRestore()
 	t.spoke, t.ends, t.warned, t.sent = false, false, false, false
-	before, was := t.forgetting(), t.about()
-	err = t.carryOut(call)
+	before, was := t.membersWithoutFsync(), t.describeCurrent()
+	err = t.runAndReport(call)
 	for n := 0; n < quietStops && t.quiet(call, was) && err == nil; n++ {
-		err = t.carryOut(call)
+		err = t.runAndReport(call)
 	}
-	t.noteAsked()
+	t.trackRequests()
 	if err == nil {
 		err = t.shell()
 	}
-	t.answers()
+	t.printResponses()
 	switch {
 	case errors.Is(err, errdefs.NoActivity) && t.lesson != nil && !t.lesson.View().Met:
 		t.say("plain.no-news")
 	case errors.Is(err, errdefs.NoActivity):
 		t.say("plain.nothing-happens")
 	case err != nil:
-		t.complain(err)
+		t.printError(err)
 	case !t.spoke:
-		t.present(call)
+		t.reportQuiet(call)
 	}
-	t.beside()
-	t.differs()
-	if t.given(call).HasChange(fault.PowerLost) {
-		t.luck(before)
+	t.followTwin()
+	t.reportDeviation()
+	if t.commandEvent(call).HasChange(fault.PowerLost) {
+		t.reportSurvivingData(before)
 	}
 	t.afterMove()
 	if call.Command != nil {
@@ -81,30 +81,30 @@ const quietStops = 12
 
 // quiet reports whether the command c led to nothing new, given the previous description was. It is always false in a
 // lesson.
-func (t *talk) quiet(c *command.Call, was string) bool {
+func (t *repl) quiet(c *command.Call, was string) bool {
 	switch {
 	case t.lesson != nil:
 		return false
 	case c.Action == command.Previous:
-		return t.s.Pos() > 0 && t.about() == was
+		return t.s.Pos() > 0 && t.describeCurrent() == was
 	}
 	return c.Action == command.Next && !t.ends
 }
 
 // describeCurrent describes the situation after the current event.
-func (t *talk) about() string {
-	m := explain.AfterEvent(t.scene())
-	return t.moment(&m)
+func (t *repl) describeCurrent() string {
+	m := explain.AfterEvent(t.instant())
+	return t.situationText(&m)
 }
 
 // runAndReport runs call and narrates its effects.
-func (t *talk) carryOut(call *command.Call) error {
+func (t *repl) runAndReport(call *command.Call) error {
 	before := t.s.Pos()
-	brought, err := t.run(call)
+	result, err := t.run(call)
 	switch {
-	case !goesOn(call) || t.s.Pos() < before:
+	case !movesForward(call) || t.s.Pos() < before:
 		if t.s.Event(t.s.Pos()) != t.last {
-			t.elsewhere()
+			t.resetNarration()
 		}
 	case t.detail < event.LevelSummary:
 		t.protocol(before)
@@ -114,11 +114,11 @@ func (t *talk) carryOut(call *command.Call) error {
 	switch {
 	case err != nil:
 	case call.Action == command.Follow:
-		t.hearAll(Way(t.lang(), t.s, brought.Text))
+		t.printLines(RequestPath(t.lang(), t.s, result.Text))
 	case call.Action == command.Requests:
-		t.hearAll(Requests(t.lang(), t.s))
+		t.printLines(Requests(t.lang(), t.s))
 	default:
-		if out := t.brief(call, &brought); out != "" {
+		if out := t.brief(call, &result); out != "" {
 			t.print(out)
 		}
 	}
@@ -126,22 +126,22 @@ func (t *talk) carryOut(call *command.Call) error {
 }
 
 // run passes call to the lesson, if there is one, or else to the session.
-func (t *talk) run(call *command.Call) (reply.Result, error) {
+func (t *repl) run(call *command.Call) (reply.Result, error) {
 	if t.lesson == nil {
 		return t.s.Run(call)
 	}
-	brought, err := t.lesson.Run(call)
+	result, err := t.lesson.Run(call)
 	t.s = t.lesson.Session()
 	if err == nil && call.Command != nil {
 		t.notePrinted()
 		err = t.outcome()
 	}
-	return brought, err
+	return result, err
 }
 
 // brief returns the part of a command's result that the narration does not already cover.
-func (t *talk) brief(call *command.Call, brought *reply.Result) string {
-	out := i18n.Result(t.lang(), brought)
+func (t *repl) brief(call *command.Call, result *reply.Result) string {
+	out := i18n.Result(t.lang(), result)
 	switch {
 	case call.Action == command.Help:
 		out = manual.Explain(t.lang(), call.Name)
@@ -150,19 +150,19 @@ func (t *talk) brief(call *command.Call, brought *reply.Result) string {
 	case call.Command != nil || out == "":
 		return ""
 	case t.detail < event.LevelSummary:
-	case brought.Code == reply.Undone:
-		return t.pick("plain.taken-back") + brought.Text + t.pick("word.full-stop")
-	case brought.Code == reply.Moved:
+	case result.Code == reply.Undone:
+		return t.text("plain.taken-back") + result.Text + t.text("word.full-stop")
+	case result.Code == reply.Moved:
 		return ""
-	case brought.Code == reply.Interrupted, brought.Code == reply.ConditionNotMet:
-		return i18n.ResultSummary(t.lang(), brought) + t.pick("word.full-stop")
+	case result.Code == reply.Interrupted, result.Code == reply.ConditionNotMet:
+		return i18n.ResultSummary(t.lang(), result) + t.text("word.full-stop")
 	}
 	t.spoke = true
 	return out
 }
 
 // movesForward reports whether c can advance from the current position, so that the events in between can be narrated.
-func goesOn(c *command.Call) bool {
+func movesForward(c *command.Call) bool {
 	switch c.Action {
 	case command.None, command.Step, command.TickForward, command.Next, command.RunFor, command.RunUntil, command.Goto:
 		return true
@@ -171,7 +171,7 @@ func goesOn(c *command.Call) bool {
 }
 
 // commandEvent returns the event of call, or an empty event if call did not act on the cluster.
-func (t *talk) given(call *command.Call) *event.Event {
+func (t *repl) commandEvent(call *command.Call) *event.Event {
 	all := t.s.CommandEvents()
 	if call.Command == nil || len(all) == 0 {
 		return &event.Event{}
@@ -181,8 +181,8 @@ func (t *talk) given(call *command.Call) *event.Event {
 
 // reportQuiet responds to a command that produced no narration. It prints the command's effect, the current state, or
 // that nothing has changed.
-func (t *talk) present(call *command.Call) {
-	sc, e, changes := t.scene(), t.s.Event(t.s.Pos()), t.given(call).Changes
+func (t *repl) reportQuiet(call *command.Call) {
+	sc, e, changes := t.instant(), t.s.Event(t.s.Pos()), t.commandEvent(call).Changes
 	m := t.reader.Steady(sc)
 	switch {
 	case call.IsCue():
@@ -191,11 +191,11 @@ func (t *talk) present(call *command.Call) {
 		if m = explain.AfterEvent(sc); t.s.Pos() == 0 {
 			t.say("plain.beginning")
 		}
-		text := t.moment(&m)
+		text := t.situationText(&m)
 		if m.Kind == explain.UserCommand { // the banner text abbreviates the command
-			text = i18n.Event(t.lang(), e) + t.pick("word.full-stop")
+			text = i18n.Event(t.lang(), e) + t.text("word.full-stop")
 		}
-		t.utter(text, &m)
+		t.announce(text, &m)
 	case len(changes) == 1 && changes[0].Rule != "":
 		t.rule(changes[0].Rule)
 	case call.Command != nil && e.Op != 0:
@@ -207,25 +207,25 @@ func (t *talk) present(call *command.Call) {
 			}
 			return
 		}
-		t.utter(t.moment(&m), &m)
+		t.announce(t.situationText(&m), &m)
 	case call.Command != nil:
 		t.say("plain.ok", "text", call.Text)
-	case t.moment(&m) != t.stood:
-		t.stands(&m)
+	case t.situationText(&m) != t.lastState:
+		t.reportState(&m)
 	case call.Action == command.TickForward || call.Action == command.TickBack:
 		t.timers(t.s.View(), true)
 	case e != nil && (call.Action == command.Step || call.Action == command.Next):
-		t.sentence(i18n.Event(t.lang(), e) + t.pick("word.full-stop"))
+		t.sentence(i18n.Event(t.lang(), e) + t.text("word.full-stop"))
 	default:
 		t.say("plain.nothing-new")
 	}
 }
 
 // rule prints whether a rule is enabled and what it requires.
-func (t *talk) rule(name string) {
-	is := t.pick("plain.on")
+func (t *repl) rule(name string) {
+	is := t.text("plain.on")
 	if !t.s.View().Config.On(name) {
-		is = t.pick("plain.off")
+		is = t.text("plain.off")
 	}
 	t.say("plain.rule-says", "name", name, "is", is, "says", i18n.Rule(t.lang(), name))
 }
@@ -236,7 +236,7 @@ func suggestWord(line string, err error) error {
 	first, _, _ := strings.Cut(strings.TrimSpace(line), " ")
 	if errors.As(err, &wrong) && wrong.Suggestion == "" && !command.IsCommandWord(first) {
 		var names []string
-		for _, w := range words() {
+		for _, w := range builtins() {
 			names = append(names, w.name)
 		}
 		wrong.Suggestion = suggest.Word(first, names)
@@ -245,7 +245,7 @@ func suggestWord(line string, err error) error {
 }
 
 // setDetail prints or changes the level of detail, which also determines how far step goes.
-func (t *talk) setDetail(level string) {
+func (t *repl) setDetail(level string) {
 	for l := event.LevelBytes; l <= event.LevelSummary; l++ {
 		if l.String() == level {
 			t.detail = l
@@ -253,7 +253,7 @@ func (t *talk) setDetail(level string) {
 		}
 	}
 	if now := t.detail.String(); level == "" || level == now {
-		t.print(t.pick("plain.detail") + now)
+		t.print(t.text("plain.detail") + now)
 		return
 	}
 	t.fail("plain.no-such-detail", "level", strconv.Quote(level))

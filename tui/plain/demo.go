@@ -7,7 +7,7 @@ import (
 )
 
 // DemoText returns a demo as text that can be pasted as the answer to its question.
-func Answer(l i18n.Lang, d *lessons.Lesson) string {
+func DemoText(l i18n.Lang, d *lessons.Lesson) string {
 	var story []string
 	for _, t := range d.Narration() {
 		story = append(story, t.In(l))

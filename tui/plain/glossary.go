@@ -9,18 +9,18 @@ import (
 )
 
 // glossary prints the definition of a term, or of all terms. It does not need a cluster.
-func (t *talk) glossary(word string) bool {
+func (t *repl) glossary(word string) bool {
 	text, err := glossary.Explain(t.lang(), word)
 	var unknown *errdefs.CommandError
 	if errors.As(err, &unknown) {
 		unknown.Hint = "glossary"
 	}
 	if err != nil {
-		t.complain(err)
+		t.printError(err)
 		return true
 	}
 	for line := range strings.Lines(text) {
-		t.hear(line)
+		t.printSpeakable(line)
 	}
 	return true
 }

@@ -10,16 +10,16 @@ import (
 )
 
 // help prints the help for one name, for all names, or, without an argument, the basics.
-func (t *talk) help(name string) bool {
-	for _, w := range words() {
+func (t *repl) help(name string) bool {
+	for _, w := range builtins() {
 		if w.name == name {
-			t.print(w.usage + "\n" + t.pick("plain-word."+w.name))
+			t.print(w.usage + "\n" + t.text("plain-word."+w.name))
 			return true
 		}
 	}
 	switch {
 	case name == "all":
-		t.listWords()
+		t.listBuiltins()
 	case name == "rule" && t.s != nil:
 		spec, _ := command.Lookup(name)
 		t.print(spec.Usage + "\n" + manual.Help(spec)[t.lang()])
@@ -35,10 +35,10 @@ func (t *talk) help(name string) bool {
 }
 
 // listBuiltins lists the built-ins and commands that are currently available, one per line.
-func (t *talk) listWords() {
-	for _, w := range words() {
+func (t *repl) listBuiltins() {
+	for _, w := range builtins() {
 		if (!w.lesson || t.lesson != nil) && (!w.play || t.s != nil) {
-			t.say("plain.usage-help", "usage", w.usage, "help", t.pick("plain-word."+w.name))
+			t.say("plain.usage-help", "usage", w.usage, "help", t.text("plain-word."+w.name))
 		}
 	}
 	for _, spec := range command.Specs() {
@@ -47,9 +47,9 @@ func (t *talk) listWords() {
 }
 
 // explain prints the manual entry for a command.
-func (t *talk) explain(name string) {
+func (t *repl) explain(name string) {
 	if _, err := command.Parse("help "+name, config.MaxNodes, 0); err != nil {
-		t.complain(err)
+		t.printError(err)
 		return
 	}
 	t.print(manual.Explain(t.lang(), strings.Join(strings.Fields(name), " ")))

@@ -11,7 +11,7 @@ import (
 )
 
 // openLesson starts the lesson with the given ID, or the next lesson if id is empty. The ID "list" lists the lessons.
-func (t *talk) openLesson(id string) {
+func (t *repl) openLesson(id string) {
 	if id == "list" {
 		t.listLessons()
 		return
@@ -29,7 +29,7 @@ func (t *talk) openLesson(id string) {
 }
 
 // nextLesson returns the first unfinished lesson, or the first lesson if all are finished.
-func (t *talk) nextLesson() *lessons.Lesson {
+func (t *repl) nextLesson() *lessons.Lesson {
 	course := lessons.Course()
 	for _, chapter := range course {
 		for _, l := range chapter.Lessons {
@@ -41,15 +41,15 @@ func (t *talk) nextLesson() *lessons.Lesson {
 	return course[0].Lessons[0]
 }
 
-func (t *talk) startLesson(l *lessons.Lesson, step string) {
+func (t *repl) startLesson(l *lessons.Lesson, step string) {
 	p, err := lessons.New(l, t.opt.Sessions)
 	if err != nil {
-		t.complain(err)
+		t.printError(err)
 		return
 	}
-	t.complain(t.leave())
+	t.printError(t.leave())
 	t.lesson = p
-	t.complain(p.Resume(step))
+	t.printError(p.Resume(step))
 	v := p.View()
 	t.print(v.Title.In(t.opt.Lang))
 	t.say("plain.status-tells")
@@ -57,16 +57,16 @@ func (t *talk) startLesson(l *lessons.Lesson, step string) {
 }
 
 // enterStep presents a step that has just started.
-func (t *talk) enterStep() {
+func (t *repl) enterStep() {
 	t.attach(t.lesson.Session(), false)
 	t.met = false
-	t.differs()
-	t.watchFilm()
-	t.tell()
+	t.reportDeviation()
+	t.narratePlayback()
+	t.printStep()
 }
 
 // narratePlayback narrates the events that the lesson's script has run.
-func (t *talk) watchFilm() {
+func (t *repl) narratePlayback() {
 	from, ok := t.lesson.TakePlayback()
 	switch {
 	case ok && slices.Contains(t.lesson.View().Hidden, lessons.Headline):
@@ -77,7 +77,7 @@ func (t *talk) watchFilm() {
 }
 
 // printStep prints the current step.
-func (t *talk) tell() {
+func (t *repl) printStep() {
 	v := t.lesson.View()
 	switch {
 	case v.Finished:
@@ -91,10 +91,10 @@ func (t *talk) tell() {
 	t.question(&v)
 	t.task(&v)
 	for _, h := range v.Hints {
-		t.paragraph(t.pick("plain.hint"), h)
+		t.paragraph(t.text("plain.hint"), h)
 	}
 	if v.Met {
-		t.remark(t.pick("plain.done"), v.Explain)
+		t.remark(t.text("plain.done"), v.Explain)
 		t.say("plain.type-continue")
 	}
 	if v.Failure.Failed() {
@@ -103,11 +103,11 @@ func (t *talk) tell() {
 }
 
 // task prints the step's task and choices.
-func (t *talk) task(v *lessons.PlayerView) {
+func (t *repl) task(v *lessons.PlayerView) {
 	if v.Waiting || v.Met {
 		return
 	}
-	t.paragraph(t.pick("plain.do"), v.Do)
+	t.paragraph(t.text("plain.do"), v.Do)
 	t.shellLine(v)
 	for _, c := range v.Choices {
 		t.paragraph("  "+c.Letter+") ", c.Text)
@@ -118,7 +118,7 @@ func (t *talk) task(v *lessons.PlayerView) {
 }
 
 // shellLine prints the etcdctl command that the lesson expects. In this mode it is typed at the prompt.
-func (t *talk) shellLine(v *lessons.PlayerView) {
+func (t *repl) shellLine(v *lessons.PlayerView) {
 	if v.ShellLine != "" {
 		t.say("plain.type-line", "command", v.ShellLine)
 	}
@@ -126,34 +126,34 @@ func (t *talk) shellLine(v *lessons.PlayerView) {
 
 // notePrinted tracks an etcdctl command before the lesson advances time. Table output is printed without borders, which
 // cannot be spoken.
-func (t *talk) notePrinted() {
+func (t *repl) notePrinted() {
 	if e := t.s.Event(t.s.Pos()); e.StartedOps() != (api.OpRange{}) && e.Request().Caller.WriteOut == "table" {
-		t.asked = append(t.asked, e.StartedOps())
+		t.pending = append(t.pending, e.StartedOps())
 	} else {
-		t.screen.Track(e)
+		t.printer.Track(e)
 	}
 }
 
 // afterRequest prints new hints and the next etcdctl command of a lesson that uses them.
-func (t *talk) afterRequest() {
+func (t *repl) afterRequest() {
 	if t.lesson == nil {
 		return
 	}
 	if v := t.lesson.View(); v.ShellLine != "" {
-		t.brings(&v, nil)
+		t.printNewHints(&v, nil)
 		t.shellLine(&v)
 	}
 }
 
 // paragraph prints text after the prefix lead, without code markup.
-func (t *talk) paragraph(lead string, text i18n.String) {
+func (t *repl) paragraph(lead string, text i18n.String) {
 	if !text.Empty() {
 		t.print(lead + i18n.Aloud(text.In(t.opt.Lang)))
 	}
 }
 
 // question prints the open question, or the feedback once it is available.
-func (t *talk) question(v *lessons.PlayerView) {
+func (t *repl) question(v *lessons.PlayerView) {
 	q := v.Question
 	switch {
 	case q == nil:
@@ -162,7 +162,7 @@ func (t *talk) question(v *lessons.PlayerView) {
 	case q.Answer != "":
 		t.say("plain.now-look", "answer", q.Answer)
 	default:
-		t.paragraph(t.pick("plain.predict"), q.Text)
+		t.paragraph(t.text("plain.predict"), q.Text)
 		for _, o := range q.Options {
 			t.paragraph("  "+o.Letter+") ", o.Text)
 		}
@@ -174,24 +174,24 @@ func (t *talk) question(v *lessons.PlayerView) {
 	}
 }
 
-func (t *talk) feedback(f *lessons.Feedback) {
+func (t *repl) feedback(f *lessons.Feedback) {
 	said := strings.TrimRight(i18n.Aloud(f.Given.In(t.opt.Lang)), ".。")
 	was := strings.TrimRight(i18n.Aloud(f.Expected.In(t.opt.Lang)), ".。")
 	if f.Right {
-		t.remark(t.pick("plain.right", "said", said), f.Reason)
+		t.remark(t.text("plain.right", "said", said), f.Reason)
 		return
 	}
-	t.remark(t.pick("plain.not-so", "said", said), f.Reason)
-	t.remark(t.pick("plain.it-was", "was", was), f.ExpectedReason)
+	t.remark(t.text("plain.not-so", "said", said), f.Reason)
+	t.remark(t.text("plain.it-was", "was", was), f.ExpectedReason)
 }
 
 // remark prints a sentence followed by its explanation, if any.
-func (t *talk) remark(sentence string, text i18n.String) {
+func (t *repl) remark(sentence string, text i18n.String) {
 	t.print(strings.TrimSpace(sentence + t.lang().Space() + i18n.Aloud(text.In(t.opt.Lang))))
 }
 
 // lessonLine handles the inputs that have a special meaning in a lesson, and reports whether line was one.
-func (t *talk) lessonLine(line string) bool {
+func (t *repl) lessonLine(line string) bool {
 	v := t.lesson.View()
 	open := v.Waiting && !v.AwaitsText() || len(v.Choices) > 0 && !v.Met
 	switch {
@@ -217,18 +217,18 @@ func (t *talk) lessonLine(line string) bool {
 	return true
 }
 
-func (t *talk) mayContinue() bool {
+func (t *repl) mayContinue() bool {
 	return t.lesson.View().Met
 }
 
 // next advances to the next step, or prints what is still missing.
-func (t *talk) next(string) {
+func (t *repl) next(string) {
 	moved, err := t.lesson.Next()
 	t.record()
 	v := t.lesson.View()
 	switch {
 	case err != nil:
-		t.complain(err)
+		t.printError(err)
 	case moved:
 		t.enterStep()
 	case v.Finished:
@@ -240,20 +240,20 @@ func (t *talk) next(string) {
 	}
 }
 
-func (t *talk) answer(text string) {
+func (t *repl) answer(text string) {
 	if err := t.lesson.Answer(text); err != nil {
-		t.complain(err)
+		t.printError(err)
 		return
 	}
 	t.record()
-	t.watchFilm()
+	t.narratePlayback()
 	v := t.lesson.View()
 	t.task(&v)
 	t.afterMove()
 }
 
 // pickAction performs one of the step's choices and advances time until it has an outcome.
-func (t *talk) pickAction(letter string) {
+func (t *repl) pickAction(letter string) {
 	before, at, known := t.s.Pos(), t.s.Now(), t.lesson.View().Hints
 	last := t.s.Event(before)
 	err := t.lesson.Choose(letter)
@@ -264,26 +264,26 @@ func (t *talk) pickAction(letter string) {
 		err = t.outcome()
 	}
 	t.narrate(before)
-	t.complain(err)
+	t.printError(err)
 	t.record()
 	t.afterMove()
 	if v := t.lesson.View(); !v.Met {
-		t.brings(&v, known)
+		t.printNewHints(&v, known)
 		t.task(&v)
 	}
 }
 
 // printNewHints prints the hints that are not in known.
-func (t *talk) brings(v *lessons.PlayerView, known []i18n.String) {
+func (t *repl) printNewHints(v *lessons.PlayerView, known []i18n.String) {
 	for _, h := range v.Hints {
 		if !slices.Contains(known, h) {
-			t.paragraph(t.pick("plain.hint"), h)
+			t.paragraph(t.text("plain.hint"), h)
 		}
 	}
 }
 
 // outcome advances time after an action until the step is complete or a request timeout has passed.
-func (t *talk) outcome() error {
+func (t *repl) outcome() error {
 	if v := t.lesson.View(); v.Met || v.Pause {
 		return nil
 	}
@@ -291,34 +291,34 @@ func (t *talk) outcome() error {
 	return err
 }
 
-func (t *talk) hint(string) {
+func (t *repl) hint(string) {
 	before := len(t.lesson.View().Hints)
 	if !t.lesson.Hint() {
 		t.say("plain.no-more-hints")
 		return
 	}
 	for _, h := range t.lesson.View().Hints[before:] {
-		t.paragraph(t.pick("plain.hint"), h)
+		t.paragraph(t.text("plain.hint"), h)
 	}
 }
 
-func (t *talk) show(string) {
+func (t *repl) show(string) {
 	err := t.lesson.ShowMe()
 	t.s = t.lesson.Session()
-	t.watchFilm()
-	t.complain(err)
+	t.narratePlayback()
+	t.printError(err)
 	t.record()
 	t.afterMove()
 }
 
-func (t *talk) replay(string) {
-	t.complain(t.lesson.Replay())
+func (t *repl) replay(string) {
+	t.printError(t.lesson.Replay())
 	t.enterStep()
 }
 
-func (t *talk) earlier(string) {
+func (t *repl) earlier(string) {
 	moved, err := t.lesson.Prev()
-	t.complain(err)
+	t.printError(err)
 	if moved {
 		t.enterStep()
 	} else if err == nil {
@@ -327,7 +327,7 @@ func (t *talk) earlier(string) {
 }
 
 // afterMove reports whether the step has failed or reached its goal.
-func (t *talk) afterMove() {
+func (t *repl) afterMove() {
 	if t.lesson == nil {
 		return
 	}
@@ -341,15 +341,15 @@ func (t *talk) afterMove() {
 		if v.Question != nil && v.Question.Feedback != nil {
 			t.feedback(v.Question.Feedback)
 		}
-		t.remark(t.pick("plain.done"), v.Explain)
+		t.remark(t.text("plain.done"), v.Explain)
 		t.say("plain.type-continue")
 	}
 }
 
 // record saves the learner's progress.
-func (t *talk) record() {
+func (t *repl) record() {
 	t.opt.Progress.Record(t.lesson, t.opt.Today)
 	if t.opt.SaveProgress != nil {
-		t.complain(t.opt.SaveProgress(t.opt.Progress))
+		t.printError(t.opt.SaveProgress(t.opt.Progress))
 	}
 }

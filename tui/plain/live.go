@@ -9,7 +9,7 @@ import (
 // methods.
 type Live interface {
 	// Pass advances time for a short interval or until there is input. It passes non-fatal errors to report.
-	Pass(complain func(error)) (typed bool, err error)
+	Pass(report func(error)) (typed bool, err error)
 	Serve() error
 	Connected() bool
 	WouldDisconnect(*command.Call) bool
@@ -18,7 +18,7 @@ type Live interface {
 }
 
 // live returns Options.Live if its session is the current one, and otherwise nil.
-func (t *talk) live() Live {
+func (t *repl) live() Live {
 	if t.s != t.opt.Session {
 		return nil
 	}
@@ -27,10 +27,10 @@ func (t *talk) live() Live {
 
 // maxNarratedEvents is the most events per interval that are narrated. Narrating more would take longer than running
 // them.
-const mostTold = 1000
+const maxNarratedEvents = 1000
 
 // listen narrates the activity of external clients until the user types something.
-func (t *talk) listen() error {
+func (t *repl) listen() error {
 	if t.live() == nil || t.in.Buffered() > 0 {
 		return nil
 	}
@@ -41,18 +41,18 @@ func (t *talk) listen() error {
 		before := t.s.Pos()
 		err := t.out.Flush()
 		if err == nil {
-			typed, err = t.live().Pass(t.complain)
+			typed, err = t.live().Pass(t.printError)
 		}
 		if err != nil {
 			return err
 		}
 		switch n := t.s.Pos() - before; {
-		case n > mostTold:
+		case n > maxNarratedEvents:
 			if data := t.s.View().Store(); !crowded && data != nil {
 				t.say("serve.too-much", "n", data.Revision)
 			}
 			crowded = true
-			t.warn(t.scene())
+			t.warn(t.instant())
 		case n > 0:
 			crowded = false
 			t.narrate(before)
@@ -63,31 +63,31 @@ func (t *talk) listen() error {
 
 // confirmed reports whether call may run. A command that rewrites history that clients have observed must be entered
 // twice.
-func (t *talk) agreed(call *command.Call) bool {
-	l, again := t.live(), t.breaking == call.Text
-	t.breaking = ""
+func (t *repl) confirmed(call *command.Call) bool {
+	l, again := t.live(), t.unconfirmed == call.Text
+	t.unconfirmed = ""
 	if l == nil {
 		return true
 	}
 	if l.WouldDisconnect(call) && !again {
-		t.breaking = call.Text
-		t.print(serving.Question(t.lang(), t.s, call, l.Connected()) + "\n" + t.pick("serve.say-again"))
+		t.unconfirmed = call.Text
+		t.print(serving.Confirmation(t.lang(), t.s, call, l.Connected()) + "\n" + t.text("serve.say-again"))
 		return false
 	}
-	t.complain(l.BeforeCommand(call))
-	t.tellRestore()
+	t.printError(l.BeforeCommand(call))
+	t.reportRestore()
 	return true
 }
 
 // reportRestore prints a notice if the members had to be restored.
-func (t *talk) tellRestore() {
+func (t *repl) reportRestore() {
 	l := t.live()
 	if l == nil {
 		return
 	}
-	t.complain(l.Serve())
+	t.printError(l.Serve())
 	if revision := l.Restored(); revision != 0 {
-		t.elsewhere()
+		t.resetNarration()
 		t.say("serve.restored", "n", revision)
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // log prints the latest entries of a member's log. Without a member, it compares all logs.
-func (t *talk) log(of string) {
+func (t *repl) log(of string) {
 	if of == "" && t.selected != raft.None {
 		of = i18n.Member(t.selected)
 	}
@@ -19,10 +19,10 @@ func (t *talk) log(of string) {
 		return
 	}
 	if t.lesson != nil && slices.Contains(t.lesson.View().Hidden, "logs") {
-		t.complain(lessons.ErrUnanswered)
+		t.printError(lessons.ErrUnanswered)
 		return
 	}
-	m := t.which(of)
+	m := t.findMember(of)
 	if m == nil {
 		return
 	}
@@ -40,23 +40,23 @@ func (t *talk) log(of string) {
 }
 
 // entry prints what a log entry writes and its state on the member.
-func (t *talk) entry(r *raft.View, e *raft.Entry) {
+func (t *repl) entry(r *raft.View, e *raft.Entry) {
 	what := i18n.Value(t.lang(), t.reader.Changes(t.s.View(), r, e))
 	if what == "" {
-		what = t.pick("entry.own")
+		what = t.text("entry.own")
 	}
-	state := t.pick("entry.stored")
+	state := t.text("entry.stored")
 	switch {
 	case e.Index <= r.Applied && !t.reader.TookEffect(t.s.View(), e):
-		state = t.pick("entry.changed-nothing")
+		state = t.text("entry.changed-nothing")
 	case e.Index <= r.Applied:
-		state = t.pick("entry.applied")
+		state = t.text("entry.applied")
 	case e.Index <= r.Commit:
-		state = t.pick("entry.committed")
+		state = t.text("entry.committed")
 	case e.Index > r.DurableIndex:
-		state = t.pick("entry.not-on-disk")
+		state = t.text("entry.not-on-disk")
 	case t.s.View().Committed(e):
-		state = t.pick("entry.not-known-here")
+		state = t.text("entry.not-known-here")
 	}
 	t.say("plain.entry", "index", e.Index, "what", what, "state", state)
 }

@@ -34,7 +34,7 @@ func converse(t testing.TB, o Options, lines ...string) string {
 }
 
 // transcript runs the REPL and returns its output with the input echoed after each prompt, as on a terminal.
-func talked(t testing.TB, o Options, input string) string {
+func transcript(t testing.TB, o Options, input string) string {
 	t.Helper()
 	o.Sessions.Dir, o.Prompt = t.TempDir(), true
 	var out strings.Builder
@@ -74,7 +74,7 @@ func TestTalks(t *testing.T) {
 			d.MaybeScanArgs(t, "seed", &o.Config.Seed)
 			file, typed, opened := strings.Cut(d.Input, "---\n")
 			if !opened {
-				return talked(t, o, d.Input)
+				return transcript(t, o, d.Input)
 			}
 			files := t.TempDir()
 			s, err := session.New(o.Config, session.Options{Dir: t.TempDir(), Files: session.NewFiles(files, files)})
@@ -88,19 +88,19 @@ func TestTalks(t *testing.T) {
 				}
 			}
 			o.Session = s
-			return talked(t, o, typed)
+			return transcript(t, o, typed)
 		})
 	})
 }
 
 // TestLeaderIsAnnouncedEarly limits the number of lines, including input, before the first leader is announced.
-func TestTheLeaderIsHeardSoon(t *testing.T) {
+func TestLeaderIsAnnouncedEarly(t *testing.T) {
 	for seed := range effort.Pick[uint64](3, 20, 20) {
 		s, err := session.New(config.Config{Seed: seed, Nodes: 5}, session.Options{Dir: t.TempDir()})
 		if err != nil {
 			t.Fatal(err)
 		}
-		text := talked(t, Options{Session: s}, "next\nnext")
+		text := transcript(t, Options{Session: s}, "next\nnext")
 		before, _, found := strings.Cut(text, "becomes the leader")
 		if lines := strings.Count(before, "\n") + 1; !found || lines > 12 {
 			t.Errorf("seed %d: %d lines and no leader\n%s", seed, lines, text)
@@ -159,7 +159,7 @@ func answerTo(q *lessons.Question) string {
 }
 
 // TestCurtainsHideViews checks that a view that would reveal an answer cannot be requested by name.
-func TestCurtainsCannotBeHeard(t *testing.T) {
+func TestCurtainsHideViews(t *testing.T) {
 	l, _ := lessons.Find("election")
 	covered := *l
 	covered.Steps = slices.Clone(l.Steps)
@@ -167,7 +167,7 @@ func TestCurtainsCannotBeHeard(t *testing.T) {
 	text := converse(t, Options{Lesson: &covered}, "look lanes", "b", "look lanes")
 	before, behind, _ := strings.Cut(text, "Incorrect: ")
 	if strings.Contains(before, "Raft log:") || !strings.Contains(before, "answer the question first") || !strings.Contains(behind, "Raft log:") {
-		t.Errorf("before the answer:\n%s\nbehind it:\n%s", before, behind)
+		t.Errorf("before the answer:\n%s\nafter it:\n%s", before, behind)
 	}
 }
 
@@ -175,7 +175,7 @@ func TestCurtainsCannotBeHeard(t *testing.T) {
 func TestHelpNamesEverything(t *testing.T) {
 	l, _ := lessons.Find("election")
 	text := converse(t, Options{Lesson: l}, "help all")
-	for _, w := range words() {
+	for _, w := range builtins() {
 		if !strings.Contains(text, w.usage+": ") {
 			t.Errorf("help lacks %s", w.usage)
 		}
@@ -232,10 +232,10 @@ func TestAnyLinesDoNoHarm(t *testing.T) {
 // TestBrokenPipesAreErrors checks that Run returns read and write errors.
 func TestBrokenPipesAreErrors(t *testing.T) {
 	if err := Run(Options{}, failing{}, io.Discard); err == nil {
-		t.Error("a reader that fails is no error")
+		t.Error("Run ignored a read error")
 	}
 	if err := Run(Options{}, strings.NewReader("help\n"), failing{}); err == nil {
-		t.Error("a writer that fails is no error")
+		t.Error("Run ignored a write error")
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 
 // RequestPath describes the path of the read or write that title identifies, including where it spent its time. It
 // returns nil if there is no such request.
-func Way(l i18n.Lang, s *session.Session, title string) []string {
+func RequestPath(l i18n.Lang, s *session.Session, title string) []string {
 	o := s.View().FindOp(title)
 	if o == nil {
 		return nil
@@ -33,7 +33,7 @@ func Requests(l i18n.Lang, s *session.Session) []string {
 
 // reportRecent prints the outcomes of the latest write and read in a session that was just opened, and any slow
 // response. It reports whether there was such a request.
-func (t *talk) lately() bool {
+func (t *repl) reportRecent() bool {
 	v := t.s.View()
 	write, read := v.FindOp(""), v.FindOp("get")
 	var c trace.ChartBuilder

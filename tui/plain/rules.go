@@ -6,7 +6,7 @@ import (
 )
 
 // rules suggests rules to disable first, and how to provoke a failure without each.
-func (t *talk) rules() {
+func (t *repl) rules() {
 	t.say("plain.rules-begin")
 	for _, r := range i18n.StarterRules {
 		t.say("plain.rule-try", "name", r.Name, "without", r.Without[t.lang()],
@@ -16,7 +16,7 @@ func (t *talk) rules() {
 }
 
 // allRules lists the rules that can be switched off.
-func (t *talk) allRules(string) {
+func (t *repl) allRules(string) {
 	for _, r := range config.Rules() {
 		t.say("plain.rule-line", "name", r.Name, "says", i18n.Rule(t.lang(), r.Name))
 	}

@@ -42,31 +42,31 @@ type Options struct {
 }
 
 // repl holds the state of one call to Run.
-type talk struct {
-	opt      Options
-	in       *bufio.Reader
-	out      *bufio.Writer
-	s        *session.Session // nil in the menu
-	owned    bool             // whether the repl must close s
-	lesson   *lessons.Player  // nil in free play
-	detail   event.Level      // level of detail of the narration
-	selected raft.ID          // default member for shortcuts; raft.None for the leader
-	met      bool             // whether the step's goal has been announced
-	asked    []api.OpRange    // requests whose results have not been printed
-	screen   etcdctl.Printer  // output of etcdctl commands
-	advised  map[int]int      // number of times each advice was shown
-	unsure   int              // number of times suggestRead printed its advice
-	twin     *twin.Twin       // twin of s, or nil
-	compared []string         // latest printed comparison with the twin
-	refused  *control.Command // latest command reported as rejected by the twin
-	unlike   string           // latest printed deviation from etcd
-	breaking string           // previous command, if it awaits confirmation
-	done     bool
+type repl struct {
+	opt         Options
+	in          *bufio.Reader
+	out         *bufio.Writer
+	s           *session.Session // nil in the menu
+	owned       bool             // whether the repl must close s
+	lesson      *lessons.Player  // nil in free play
+	detail      event.Level      // level of detail of the narration
+	selected    raft.ID          // default member for shortcuts; raft.None for the leader
+	met         bool             // whether the step's goal has been announced
+	pending     []api.OpRange    // requests whose results have not been printed
+	printer     etcdctl.Printer  // output of etcdctl commands
+	advised     map[int]int      // number of times each advice was shown
+	readHints   int              // number of times suggestRead printed its advice
+	twin        *twin.Twin       // twin of s, or nil
+	compared    []string         // latest printed comparison with the twin
+	rejected    *control.Command // latest command reported as rejected by the twin
+	deviation   string           // latest printed deviation from etcd
+	unconfirmed string           // previous command, if it awaits confirmation
+	done        bool
 	narrator
 }
 
 // maxLineLen is the maximum number of bytes read from a line. Valid commands are shorter.
-const longestLine = 64 << 10
+const maxLineLen = 64 << 10
 
 // Run reads commands from in and writes to out until EOF or "quit". Failed commands are reported on out. Run returns an
 // error only if reading, writing or closing fails, or after a panic.
@@ -74,7 +74,7 @@ func Run(o Options, in io.Reader, out io.Writer) (err error) {
 	if o.Progress == nil {
 		o.Progress = &lessons.Progress{}
 	}
-	t := &talk{opt: o, in: bufio.NewReaderSize(in, longestLine), out: bufio.NewWriter(out), detail: event.LevelSummary}
+	t := &repl{opt: o, in: bufio.NewReaderSize(in, maxLineLen), out: bufio.NewWriter(out), detail: event.LevelSummary}
 	t.advised = map[int]int{}
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -87,7 +87,7 @@ func Run(o Options, in io.Reader, out io.Writer) (err error) {
 }
 
 // begin opens the lesson, session or menu that the options select.
-func (t *talk) begin() {
+func (t *repl) begin() {
 	switch {
 	case t.opt.Lesson != nil:
 		t.startLesson(t.opt.Lesson, t.opt.Step)
@@ -99,14 +99,14 @@ func (t *talk) begin() {
 		} else {
 			t.open()
 		}
-		t.beside()
+		t.followTwin()
 	default:
 		t.menu()
 	}
 }
 
 // loop reads and handles lines.
-func (t *talk) loop() error {
+func (t *repl) loop() error {
 	for !t.done {
 		if t.opt.Prompt && t.live() == nil {
 			t.out.WriteString("> ")
@@ -127,7 +127,7 @@ func (t *talk) loop() error {
 }
 
 // readLine returns the next line. It truncates an overlong line, which the parser rejects anyway.
-func (t *talk) readLine() (string, error) {
+func (t *repl) readLine() (string, error) {
 	part, more, err := t.in.ReadLine()
 	line := string(part)
 	for more && err == nil {
@@ -140,7 +140,7 @@ func (t *talk) readLine() (string, error) {
 }
 
 // line handles one line of input.
-func (t *talk) line(line string) {
+func (t *repl) line(line string) {
 	line = t.narrow(strings.TrimSpace(strings.TrimLeft(strings.TrimSpace(line), ":：")))
 	if strings.HasPrefix(line, "#") {
 		return
@@ -155,17 +155,17 @@ func (t *talk) line(line string) {
 	rest = strings.TrimSpace(rest)
 	switch {
 	case line == "":
-	case t.word(name, rest):
+	case t.runBuiltin(name, rest):
 	case t.s == nil:
 		t.fail("plain.words-without-cluster")
-	case t.key(line):
+	case t.shortcut(line):
 	default:
 		t.command(line)
 	}
 }
 
 // narrow normalizes a line typed with a Chinese input method.
-func (t *talk) narrow(line string) string {
+func (t *repl) narrow(line string) string {
 	nodes, leader := config.MaxNodes, uint64(0)
 	if t.s != nil {
 		nodes, leader = len(t.s.View().Members), t.s.View().LeaderID()
@@ -182,19 +182,19 @@ func typedCommand(line string) bool {
 }
 
 // attach makes s the current session.
-func (t *talk) attach(s *session.Session, owned bool) {
+func (t *repl) attach(s *session.Session, owned bool) {
 	known := t.s == s && s.Event(s.Pos()) == t.last // a lesson continues at the same position
-	t.s, t.owned, t.selected, t.asked, t.screen = s, owned, raft.None, nil, etcdctl.Printer{}
+	t.s, t.owned, t.selected, t.pending, t.printer = s, owned, raft.None, nil, etcdctl.Printer{}
 	if t.detail < event.LevelSummary {
 		s.SetDetail(t.detail)
 	}
 	if !known {
-		t.elsewhere()
+		t.resetNarration()
 	}
 }
 
 // leave closes the twin, lesson and session that the repl owns.
-func (t *talk) leave() error {
+func (t *repl) leave() error {
 	err := t.endTwin()
 	switch {
 	case t.lesson != nil:
@@ -207,35 +207,35 @@ func (t *talk) leave() error {
 }
 
 // print writes text and a newline. text may be untrusted, so control characters are escaped.
-func (t *talk) print(text string) {
-	heard := strings.NewReplacer("….", "...", "…", "...", "§", t.pick("plain.section"))
+func (t *repl) print(text string) {
+	heard := strings.NewReplacer("….", "...", "…", "...", "§", t.text("plain.section"))
 	t.out.WriteString(heard.Replace(frame.SafeLines(text)))
 	t.out.WriteByte('\n')
 }
 
 // sentence is like print but also escapes newlines, so that untrusted text stays on one line.
-func (t *talk) sentence(text string) { t.print(frame.Safe(text)) }
+func (t *repl) sentence(text string) { t.print(frame.Safe(text)) }
 
 // text returns the catalog message key, formatted with args.
-func (t *talk) pick(key string, args ...any) string { return i18n.Text(key).With(t.lang(), args...) }
+func (t *repl) text(key string, args ...any) string { return i18n.Text(key).With(t.lang(), args...) }
 
 // say prints the catalog message key. A message with arguments is kept on one line, whatever they contain.
-func (t *talk) say(key string, args ...any) {
-	if text := t.pick(key, args...); len(args) == 0 {
+func (t *repl) say(key string, args ...any) {
+	if text := t.text(key, args...); len(args) == 0 {
 		t.print(text)
 	} else {
 		t.sentence(text)
 	}
 }
 
-func (t *talk) lang() i18n.Lang { return t.opt.Lang }
+func (t *repl) lang() i18n.Lang { return t.opt.Lang }
 
 // fail prints the catalog message key as an error.
-func (t *talk) fail(key string, args ...any) { t.complain(errors.New(t.pick(key, args...))) }
+func (t *repl) fail(key string, args ...any) { t.printError(errors.New(t.text(key, args...))) }
 
 // printError prints err unless it is nil.
-func (t *talk) complain(err error) {
+func (t *repl) printError(err error) {
 	if err != nil {
-		t.print(t.pick("plain.error") + i18n.Error(t.lang(), err))
+		t.print(t.text("plain.error") + i18n.Error(t.lang(), err))
 	}
 }

@@ -31,7 +31,7 @@ var groups = []struct {
 }
 
 // status prints the state of the members, the faulty links, the disabled rules and the violated invariants.
-func (t *talk) status() {
+func (t *repl) status() {
 	v := t.s.View()
 	if t.detail < event.LevelSummary {
 		t.figures(v)
@@ -57,22 +57,22 @@ func (t *talk) status() {
 		t.sides()
 	}
 	t.links(v)
-	t.facts(v)
+	t.reportOperations(v)
 	for _, r := range config.Rules() {
 		if !v.Config.On(r.Name) {
 			t.rule(r.Name)
 		}
 	}
-	if m, lost := t.reader.Lost(t.scene()); lost && len(t.broken) > 0 {
-		t.print(t.moment(&m))
+	if m, lost := t.reader.Lost(t.instant()); lost && len(t.violated) > 0 {
+		t.print(t.situationText(&m))
 	}
-	for _, name := range slices.Sorted(maps.Keys(t.broken)) {
+	for _, name := range slices.Sorted(maps.Keys(t.violated)) {
 		t.say("plain.broken-promise", "promise", i18n.Invariant(t.lang(), name))
 	}
 }
 
 // timers prints the current time and, if all is set, each member's remaining election timeout.
-func (t *talk) timers(v *state.View, all bool) {
+func (t *repl) timers(v *state.View, all bool) {
 	var left []string
 	var out []raft.ID
 	for _, m := range v.Members {
@@ -90,13 +90,13 @@ func (t *talk) timers(v *state.View, all bool) {
 		t.say("plain.timer-over", "who", i18n.MembersAloud(t.lang(), out))
 	}
 	if len(left) > 0 {
-		t.say("plain.timers", "list", strings.Join(left, t.pick("word.list-comma")))
+		t.say("plain.timers", "list", strings.Join(left, t.text("word.list-comma")))
 	}
 	t.say("plain.time", "ms", int64(t.s.Now()/clock.Millisecond))
 }
 
 // figures prints the position in the run and the Raft state of each running member.
-func (t *talk) figures(v *state.View) {
+func (t *repl) figures(v *state.View) {
 	branch := ""
 	for _, b := range t.s.Branches() {
 		if b.Current {
@@ -113,15 +113,15 @@ func (t *talk) figures(v *state.View) {
 }
 
 // member prints the term, vote, indexes and revision of m.
-func (t *talk) member(m *state.MemberView) {
+func (t *repl) member(m *state.MemberView) {
 	r := &m.Raft
-	vote := t.pick("plain.nobody")
+	vote := t.text("plain.nobody")
 	if r.Vote != raft.None {
 		vote = i18n.Member(r.Vote)
 	}
 	timer := ""
 	if ticks, runs := m.ElectionTimer(); runs {
-		timer = t.pick("plain.member-timer", "ticks", ticks)
+		timer = t.text("plain.member-timer", "ticks", ticks)
 	}
 	t.say("plain.member",
 		"who", i18n.Member(m.ID), "term", r.Term, "vote", vote, "timer", timer,
@@ -129,14 +129,14 @@ func (t *talk) member(m *state.MemberView) {
 }
 
 // links prints the faulty links, except those between the sides of a partition.
-func (t *talk) links(v *state.View) {
+func (t *repl) links(v *state.View) {
 	ground := explain.ConnectivityOf(v)
 	for _, a := range v.Members {
 		for _, b := range v.Members {
 			if a.ID == b.ID || ground.Group(a.ID) != ground.Group(b.ID) {
 				continue
 			}
-			if what := t.trouble(v.Links.At(a.ID, b.ID)); what != "" {
+			if what := t.linkFaults(v.Links.At(a.ID, b.ID)); what != "" {
 				t.say("plain.link", "who", i18n.Member(a.ID), "other", i18n.Member(b.ID), "what", what)
 			}
 		}
@@ -144,19 +144,19 @@ func (t *talk) links(v *state.View) {
 }
 
 // linkFaults describes the faults of l, or returns "".
-func (t *talk) trouble(l transport.Link) string {
+func (t *repl) linkFaults(l transport.Link) string {
 	var what []string
 	if l.Cut {
-		what = append(what, t.pick("plain.cut"))
+		what = append(what, t.text("plain.cut"))
 	}
 	if l.Hold {
-		what = append(what, t.pick("plain.messages-held"))
+		what = append(what, t.text("plain.messages-held"))
 	}
 	if l.Delay > 0 {
-		what = append(what, t.pick("plain.slower", "delay", l.Delay))
+		what = append(what, t.text("plain.slower", "delay", l.Delay))
 	}
 	if l.Loss > 0 {
-		what = append(what, t.pick("plain.loses-percent", "loss", l.Loss))
+		what = append(what, t.text("plain.loses-percent", "loss", l.Loss))
 	}
-	return strings.Join(what, t.pick("word.comma"))
+	return strings.Join(what, t.text("word.comma"))
 }

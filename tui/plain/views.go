@@ -17,7 +17,7 @@ import (
 )
 
 // look reads out a view, for one member if one is named. Without a name it lists the views.
-func (t *talk) look(rest string) {
+func (t *repl) look(rest string) {
 	name, member, _ := strings.Cut(rest, " ")
 	switch near := suggest.Word(name, cue.Views()); {
 	case cue.IsScreen(name):
@@ -25,24 +25,24 @@ func (t *talk) look(rest string) {
 	case near != "":
 		t.fail("plain.no-such-pane", "name", name, "near", near)
 	default:
-		t.say("plain.panes", "list", strings.Join(cue.Views(), t.pick("word.list-comma")))
+		t.say("plain.panes", "list", strings.Join(cue.Views(), t.text("word.list-comma")))
 	}
 }
 
 // describe reads out a view, unless it would answer the open question of a lesson.
-func (t *talk) describe(name, member string) {
+func (t *repl) describe(name, member string) {
 	covers := func(covered string) bool { return cue.ViewOf(covered) == cue.ViewOf(name) }
 	if t.lesson != nil && slices.ContainsFunc(t.lesson.View().Hidden, covers) {
-		t.complain(lessons.ErrUnanswered)
+		t.printError(lessons.ErrUnanswered)
 		return
 	}
 	s := t.s
 	in := &view.Input{
 		Instant: explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true},
-		End:     s.End(), Oldest: s.Oldest(), Theme: &signs, Lang: t.opt.Lang, LargeLogs: name == cue.Logs,
+		End:     s.End(), Oldest: s.Oldest(), Theme: &describeTheme, Lang: t.opt.Lang, LargeLogs: name == cue.Logs,
 	}
 	if in.Selection.Member = t.selected; member != "" {
-		m := t.which(member)
+		m := t.findMember(member)
 		if m == nil {
 			return
 		}
@@ -52,7 +52,7 @@ func (t *talk) describe(name, member string) {
 		in.Selection.Kind = view.Member
 	}
 	in.Read(new(explain.Reader))
-	t.hearAll(describeView(name, in))
+	t.printLines(describeView(name, in))
 }
 
 // describeView describes the view with the given name or alias. An alias may name a part of its view.
@@ -67,8 +67,8 @@ func describeView(name string, in *view.Input) []string {
 }
 
 // printSpeakable prints line without the symbols that cannot be spoken, and reports whether anything was left.
-func (t *talk) hear(line string) bool {
-	line = quiet(i18n.Aloud(line))
+func (t *repl) printSpeakable(line string) bool {
+	line = stripSymbols(i18n.Aloud(line))
 	if line != "" {
 		t.print(line)
 	}
@@ -79,18 +79,18 @@ func (t *talk) hear(line string) bool {
 const firstLines = 8
 
 // printLines prints the output of a command with printSpeakable.
-func (t *talk) hearAll(lines []string) {
+func (t *repl) printLines(lines []string) {
 	for _, line := range lines {
-		t.hear(line)
+		t.printSpeakable(line)
 	}
 	t.spoke = true
 }
 
-// signs is the theme for describing views.
-var signs = theme.Theme{Glyph: theme.Unicode()}
+// describeTheme is the theme for describing views.
+var describeTheme = theme.Theme{Glyph: theme.Unicode()}
 
 // stripSymbols removes the symbols that mean nothing when read aloud.
-func quiet(line string) string {
+func stripSymbols(line string) string {
 	return strings.Join(strings.Fields(strings.Map(func(r rune) rune {
 		if r > unicode.MaxLatin1 && (unicode.IsSymbol(r) || theme.Twins()[r] != 0 && r != '…') {
 			return ' '

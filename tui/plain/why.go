@@ -18,49 +18,49 @@ import (
 
 // why explains the latest narration and, when repeated, its cause. The argument can instead name a member, an event
 // (@ID), or "not" to ask why something has not happened.
-func (t *talk) why(which string) {
+func (t *repl) why(which string) {
 	number, isEvent := strings.CutPrefix(which, "@")
 	switch {
 	case which == "not":
 		t.whyNot()
 	case strings.HasPrefix(which, "not "):
-		if m := t.which(strings.TrimSpace(which[len("not "):])); m != nil {
+		if m := t.findMember(strings.TrimSpace(which[len("not "):])); m != nil {
 			t.whyNoLeader(m)
 		}
 	case isEvent:
 		t.whyEvent(number)
 	case which != "":
-		if m := t.which(which); m != nil {
+		if m := t.findMember(which); m != nil {
 			t.whyMember(m.ID)
 		}
 	case t.topic == topic{}:
 		t.say("plain.no-cause")
 	default:
 		if t.topic.aside {
-			t.print(t.moment(&t.topic.moment))
+			t.print(t.situationText(&t.topic.situation))
 		}
-		sc := t.scene()
-		if now := t.reader.Steady(sc); now.Kind == t.topic.moment.Kind { // the situation still holds
+		sc := t.instant()
+		if now := t.reader.Steady(sc); now.Kind == t.topic.situation.Kind { // the situation still holds
 			t.reason(sc, &now)
 			return
 		}
-		t.lookBack(t.topic)
+		t.explainPast(t.topic)
 	}
 }
 
 // whyMember explains a member's state. If that has no cause, the previous topic is restored.
-func (t *talk) whyMember(id raft.ID) {
-	sc, before := t.scene(), t.topic
+func (t *repl) whyMember(id raft.ID) {
+	sc, before := t.instant(), t.topic
 	subject := explain.OfMember(sc.View, id)
-	t.sentence(t.moment(&subject))
+	t.sentence(t.situationText(&subject))
 	t.reason(sc, &subject)
 	if t.topic == (topic{}) {
-		t.topic, t.topic.aside = before, before.moment.Kind != explain.Nothing
+		t.topic, t.topic.aside = before, before.situation.Kind != explain.Nothing
 	}
 }
 
 // whyNoLeader explains what prevents m from being elected.
-func (t *talk) whyNoLeader(m *state.MemberView) {
+func (t *repl) whyNoLeader(m *state.MemberView) {
 	ground := explain.ConnectivityOf(t.s.View())
 	for _, c := range ground.Electabilities() {
 		if c.Who == m.ID && !m.IsLeader() {
@@ -70,62 +70,62 @@ func (t *talk) whyNoLeader(m *state.MemberView) {
 		}
 	}
 	subject := explain.OfMember(t.s.View(), m.ID)
-	t.sentence(t.moment(&subject))
+	t.sentence(t.situationText(&subject))
 }
 
 // whyEvent explains an event. At a detailed level it prints the chain of causes with the rule behind each.
-func (t *talk) whyEvent(number string) {
+func (t *repl) whyEvent(number string) {
 	id, err := strconv.ParseUint(number, 10, 64)
 	e := t.s.Event(id)
 	switch {
 	case err != nil || e == nil && (id == 0 || id >= t.s.Oldest()):
 		t.fail("plain.no-such-event", "number", number)
 	case t.detail == event.LevelSummary || e == nil: // if the event has been discarded, the replay reports it
-		t.lookBack(topic{at: id})
+		t.explainPast(topic{at: id})
 	default:
 		t.because(e, "")
-		for _, cause := range t.s.CausalChain(id, longestChain) {
-			t.because(cause, t.pick("plain.because"))
+		for _, cause := range t.s.CausalChain(id, maxChain) {
+			t.because(cause, t.text("plain.because"))
 		}
 	}
 }
 
 // maxChain is the maximum number of causes printed for an event.
-const longestChain = 12
+const maxChain = 12
 
-func (t *talk) because(e *event.Event, lead string) {
+func (t *repl) because(e *event.Event, lead string) {
 	rule, source := e.Reason()
 	t.say("plain.rule", "lead", lead, "what", t.event(e), "rule", i18n.Rule(t.lang(), rule), "source", source)
 }
 
 // explainPast explains a topic in the state in which it arose, first describing the event if the topic has no
 // situation. If a command stopped several members and some are running again, it explains only the others.
-func (t *talk) lookBack(about topic) {
-	if away := t.stillAway(about); away != nil {
-		sc := t.scene()
+func (t *repl) explainPast(about topic) {
+	if away := t.stillStopped(about); away != nil {
+		sc := t.instant()
 		for _, id := range away {
 			m := explain.OfMember(sc.View, id)
 			m.Event = about.at
-			t.sentence(t.moment(&m))
+			t.sentence(t.situationText(&m))
 			t.reason(sc, &m)
 		}
 		return
 	}
-	t.complain(t.s.WithReplay(about.at, func() error {
-		sc := t.scene()
+	t.printError(t.s.WithReplay(about.at, func() error {
+		sc := t.instant()
 		sc.Change = about.blamed
-		if about.moment == (explain.Situation{}) {
-			about.moment = explain.AfterEvent(sc)
-			t.sentence(t.moment(&about.moment))
+		if about.situation == (explain.Situation{}) {
+			about.situation = explain.AfterEvent(sc)
+			t.sentence(t.situationText(&about.situation))
 		}
-		t.reason(sc, &about.moment)
+		t.reason(sc, &about.situation)
 		return nil
 	}))
 }
 
 // stillStopped returns the members that the topic's command stopped and that are still down or paused. It returns nil
 // if none has resumed.
-func (t *talk) stillAway(about topic) (away []raft.ID) {
+func (t *repl) stillStopped(about topic) (away []raft.ID) {
 	var changes []fault.Change
 	if e := t.s.Event(about.at); about.blamed != nil {
 		changes = []fault.Change{*about.blamed}
@@ -151,7 +151,7 @@ func (t *talk) stillAway(about topic) (away []raft.ID) {
 }
 
 // reason prints the explanation of m with its evidence, and makes the cause the next topic.
-func (t *talk) reason(sc *explain.Instant, m *explain.Situation) {
+func (t *repl) reason(sc *explain.Instant, m *explain.Situation) {
 	a := explain.Why(sc, m)
 	words, _ := t.names().Explain(t.lang(), &a)
 	t.sentence(words.Because)
@@ -162,8 +162,8 @@ func (t *talk) reason(sc *explain.Instant, m *explain.Situation) {
 }
 
 // whyNot explains what the latest pending write, an election or a lock is waiting for.
-func (t *talk) whyNot() {
-	sc := t.scene()
+func (t *repl) whyNot() {
+	sc := t.instant()
 	for _, o := range slices.Backward(sc.View.Ops) {
 		if v := explain.ValueOf(o); o.State == api.OpPending && o.Parent == 0 && !v.IsZero() {
 			t.reason(sc, &explain.Situation{
@@ -199,7 +199,7 @@ func (t *talk) whyNot() {
 		if t.topic.at == o.ReturnEvent { // already the current topic
 			about = t.topic
 		}
-		t.lookBack(about)
+		t.explainPast(about)
 	default:
 		t.say("plain.nobody-waits")
 	}

@@ -9,7 +9,7 @@ import (
 // BenchmarkBack measures returning to the script at the last slide.
 func BenchmarkBack(b *testing.B) {
 	h := begin(b, i18n.English, "testdata/election.txt")
-	h.stand(len(h.stops) - 1)
+	h.jumpTo(len(h.slides) - 1)
 	for b.Loop() {
 		h.home()
 	}

@@ -5,46 +5,46 @@ import (
 )
 
 // clickerAction is the meaning of a key sent by a presentation clicker.
-type press uint8
+type clickerAction uint8
 
 const (
-	other press = iota
-	onward
-	backward
-	black
-	nothing // some clickers send these keys to start and end a slide show
+	actionNone clickerAction = iota
+	actionNext
+	actionBack
+	actionBlackout
+	actionIgnore // some clickers send these keys to start and end a slide show
 )
 
 // clicker maps the keys that common clickers send to actions.
-func clicker(key string) press {
+func clicker(key string) clickerAction {
 	switch key {
 	case "pgdown", "right", "space", "enter":
-		return onward
+		return actionNext
 	case "pgup", "left", "backspace":
-		return backward
+		return actionBack
 	case "b", ".":
-		return black
+		return actionBlackout
 	case "esc", "f5", "shift+f5":
-		return nothing
+		return actionIgnore
 	}
-	return other
+	return actionNone
 }
 
 // key handles a key before the application does, and reports whether it consumed it.
 func (p *Presenter) key(key string) bool {
-	leaves := p.leaves
-	p.leaves = false
+	leaves := p.quitPending
+	p.quitPending = false
 	switch {
-	case p.asks:
+	case p.forwarding:
 		return false
 	case key == tui.MouseKey: // ignore accidental clicks outside free play
-		return !p.aside
-	case p.lead.Blank: // any key ends the blackout
-		p.lead.Blank = false
+		return !p.freePlay
+	case p.driver.Blank: // any key ends the blackout
+		p.driver.Blank = false
 		p.show()
 		return true
-	case p.aside:
-		return p.asideKey(key, leaves)
+	case p.freePlay:
+		return p.freePlayKey(key, leaves)
 	}
 	p.planKey(key, leaves)
 	return true
@@ -55,28 +55,28 @@ func (p *Presenter) planKey(key string, leaves bool) {
 	what := clicker(key)
 	switch {
 	case p.vote(key):
-	case what == onward:
+	case what == actionNext:
 		p.next()
-	case what == backward:
+	case what == actionBack:
 		p.back()
-	case what == black:
+	case what == actionBlackout:
 		p.darken()
 	case key == "esc" && p.plan.Leave != nil: // returning to the menu needs no confirmation
 		p.leave(true)
-	case what == nothing:
+	case what == actionIgnore:
 	case key == "q":
 		p.leave(leaves)
 	case key == "L":
-		p.free(key)
+		p.forwardKey(key)
 	case p.m.HasKey(key):
 		p.note(p.m.StopPlayback()) // apply the key to the displayed state, not to the end of the playback
-		p.plays, p.lines, p.waits, p.lead.Busy, p.aside = false, nil, 0, false, true
-		p.free(key)
+		p.playing, p.lines, p.pause, p.driver.Busy, p.freePlay = false, nil, 0, false, true
+		p.forwardKey(key)
 	}
 }
 
 // freePlayKey handles a key during free play. The prompt and dialogs keep their own keys.
-func (p *Presenter) asideKey(key string, leaves bool) bool {
+func (p *Presenter) freePlayKey(key string, leaves bool) bool {
 	typed, covered := p.m.Modal()
 	what := clicker(key)
 	switch {
@@ -84,13 +84,13 @@ func (p *Presenter) asideKey(key string, leaves bool) bool {
 		p.home()
 	case typed && key != "enter":
 		return false
-	case typed, covered, key == "space", what == other && key != "q", key == "esc":
-		p.free(key)
+	case typed, covered, key == "space", what == actionNone && key != "q", key == "esc":
+		p.forwardKey(key)
 	case key == "q":
 		p.leave(leaves)
-	case what == black:
+	case what == actionBlackout:
 		p.darken()
-	case what == nothing:
+	case what == actionIgnore:
 	default:
 		p.home()
 	}
@@ -103,13 +103,13 @@ func (p *Presenter) home() {
 }
 
 // forwardKey passes a key to the application. If the key issued a command, time starts running to show its effect.
-func (p *Presenter) free(key string) {
+func (p *Presenter) forwardKey(key string) {
 	p.show()
 	given := len(p.m.Session().CommandEvents())
-	p.asks = true
+	p.forwarding = true
 	p.m.Key(key)
-	p.asks = false
-	if p.aside && len(p.m.Session().CommandEvents()) > given {
+	p.forwarding = false
+	if p.freePlay && len(p.m.Session().CommandEvents()) > given {
 		p.m.Run()
 	}
 	p.show()
@@ -125,19 +125,19 @@ func (p *Presenter) leave(sure bool) {
 		p.m.Quit()
 		return
 	}
-	p.leaves = true
+	p.quitPending = true
 	p.show()
 }
 
 func (p *Presenter) darken() {
-	p.lead.Blank = true
+	p.driver.Blank = true
 	p.show()
 }
 
 // vote counts a vote for an answer to the displayed question; the capital letter removes one. It reports whether key
 // was a vote.
 func (p *Presenter) vote(key string) bool {
-	if !p.asked || p.plays || p.over || len(key) != 1 {
+	if !p.asked || p.playing || p.over || len(key) != 1 {
 		return false
 	}
 	by, i := 1, int(key[0])-'a'

@@ -5,10 +5,10 @@ import "etcdscope/tui/present/speaker"
 // page returns the speaker's notes for the current position.
 func (p *Presenter) page() speaker.Page {
 	_, lang := p.m.Appearance()
-	s, now := p.scene(), p.stops[p.at]
+	s, now := p.scene(), p.slides[p.at]
 	page := speaker.Page{
-		Title: now.talk.Title.In(lang), Lang: lang, At: p.at + 1, Of: len(p.stops), Caption: now.caption().In(lang),
-		Votes: p.votes, Aside: p.aside, Dark: p.lead.Blank, Last: p.at+1 == len(p.stops),
+		Title: now.talk.Title.In(lang), Lang: lang, At: p.at + 1, Of: len(p.slides), Caption: now.caption().In(lang),
+		Votes: p.votes, Aside: p.freePlay, Dark: p.driver.Blank, Last: p.at+1 == len(p.slides),
 	}
 	for _, n := range s.Notes {
 		page.Notes = append(page.Notes, n.In(lang))
@@ -20,7 +20,7 @@ func (p *Presenter) page() speaker.Page {
 		}
 	}
 	if !page.Last {
-		next := p.stops[p.at+1]
+		next := p.slides[p.at+1]
 		page.Next = next.caption().In(lang)
 		if q := next.get().Question; page.Next == "" && q != nil {
 			page.Next = q.Text.In(lang)

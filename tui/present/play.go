@@ -10,21 +10,21 @@ import (
 )
 
 // speedStep is the factor by which each fast or slow cue changes the playback speed.
-const pace = 2
+const speedStep = 2
 
 // advance lets wall time pass, and runs the next line once playback and any wait have ended.
-func (p *Presenter) pass(wall time.Duration) {
-	if !p.plays || p.m.Playing() {
+func (p *Presenter) advance(wall time.Duration) {
+	if !p.playing || p.m.Playing() {
 		return
 	}
-	if p.waits = max(0, p.waits-wall); p.waits == 0 {
+	if p.pause = max(0, p.pause-wall); p.pause == 0 {
 		p.step()
 	}
 }
 
 // step runs lines until one starts a playback or a wait. After the last line it arrives at the next slide.
 func (p *Presenter) step() {
-	for p.plays && p.waits == 0 && !p.m.Playing() {
+	for p.playing && p.pause == 0 && !p.m.Playing() {
 		if len(p.lines) == 0 {
 			p.arrive()
 			break
@@ -36,13 +36,13 @@ func (p *Presenter) step() {
 			break
 		}
 	}
-	p.lead.Busy = p.waits > 0
+	p.driver.Busy = p.pause > 0
 }
 
 // finish skips the playback and runs the remaining lines immediately.
 func (p *Presenter) finish() {
 	p.m.SkipPlayback()
-	p.waits, p.lead.Busy = 0, false
+	p.pause, p.driver.Busy = 0, false
 	for _, line := range p.lines {
 		if !p.do(line, p.m.Do) {
 			p.stop()
@@ -54,17 +54,17 @@ func (p *Presenter) finish() {
 
 // stop halts at a line that failed. The last row shows the error, and the cluster stays available for inspection.
 func (p *Presenter) stop() {
-	p.plays, p.lines, p.over = false, nil, true
-	p.m.Report(p.fault)
+	p.playing, p.lines, p.over = false, nil, true
+	p.m.Report(p.err)
 	p.show()
 }
 
 // arrive moves to the next slide. At the end of a file it keeps the last frame.
 func (p *Presenter) arrive() {
-	p.plays, p.lines = false, nil
-	if i := p.at + 1; i < len(p.stops) && p.stops[i].talk == p.stops[p.at].talk {
-		p.reach(i)
-		p.turn()
+	p.playing, p.lines = false, nil
+	if i := p.at + 1; i < len(p.slides) && p.slides[i].talk == p.slides[p.at].talk {
+		p.setSlide(i)
+		p.showSceneView()
 	} else {
 		p.over = true
 	}
@@ -72,28 +72,28 @@ func (p *Presenter) arrive() {
 }
 
 // do executes a line and reports whether it succeeded. exec runs a command, with or without playback.
-func (p *Presenter) do(l talk.Line, give func(line string) error) bool {
+func (p *Presenter) do(l talk.Line, exec func(line string) error) bool {
 	if l.Cue == nil || l.Cue.Action == command.Show || l.Cue.Action == command.Expect {
-		err := give(l.Text)
+		err := exec(l.Text)
 		if err != nil {
-			p.note(fmt.Errorf("%s:%d: %w", p.stops[p.at].talk.File, l.At, err))
+			p.note(fmt.Errorf("%s:%d: %w", p.slides[p.at].talk.File, l.At, err))
 		}
 		return err == nil
 	}
 	switch l.Cue.Action {
 	case command.Wait:
-		p.waits = time.Duration(l.Cue.Duration/clock.Millisecond) * time.Millisecond
+		p.pause = time.Duration(l.Cue.Duration/clock.Millisecond) * time.Millisecond
 	case command.Slower:
-		p.lead.Speed = p.faster(1.0 / pace)
+		p.driver.Speed = p.faster(1.0 / speedStep)
 	case command.Faster:
-		p.lead.Speed = p.faster(pace)
+		p.driver.Speed = p.faster(speedStep)
 	}
 	return true
 }
 
 func (p *Presenter) faster(by float64) float64 {
-	if p.lead.Speed == 0 {
+	if p.driver.Speed == 0 {
 		return by
 	}
-	return p.lead.Speed * by
+	return p.driver.Speed * by
 }

@@ -14,43 +14,43 @@ import (
 
 // Plan describes a presentation.
 type Plan struct {
-	Talks []*talk.Talk
-	Open  func(t *talk.Talk) (*session.Session, error) // creates the initial session for a script
-	Names func(t *talk.Talk) i18n.Names                // returns the client names; nil for c1, c2, …
-	Tell  func(p speaker.Page)                         // receives the speaker's notes; may be nil
-	Leave func()                                       // ends the presentation; nil to quit the application
+	Talks   []*talk.Talk
+	Open    func(t *talk.Talk) (*session.Session, error) // creates the initial session for a script
+	Names   func(t *talk.Talk) i18n.Names                // returns the client names; nil for c1, c2, …
+	OnNotes func(p speaker.Page)                         // receives the speaker's notes; may be nil
+	Leave   func()                                       // ends the presentation; nil to quit the application
 }
 
 // Presenter drives a tui.App through a Plan.
 type Presenter struct {
-	plan  Plan
-	m     *tui.App
-	lead  tui.Driver
-	stops []stop
-	place
+	plan   Plan
+	m      *tui.App
+	driver tui.Driver
+	slides []slide
+	position
 
-	lines  []talk.Line   // lines that remain to be played
-	waits  time.Duration // remaining pause before the next line
-	plays  bool          // whether the transition to the next slide is playing
-	aside  bool          // whether the speaker has left the script
-	asks   bool          // whether a key is being forwarded to the application
-	leaves bool          // whether the previous key asked to quit
-	fault  error         // first error in running the script
+	lines       []talk.Line   // lines that remain to be played
+	pause       time.Duration // remaining pause before the next line
+	playing     bool          // whether the transition to the next slide is playing
+	freePlay    bool          // whether the speaker has left the script
+	forwarding  bool          // whether a key is being forwarded to the application
+	quitPending bool          // whether the previous key asked to quit
+	err         error         // first error in running the script
 }
 
 // slide is the start of a scene, where the presentation waits.
-type stop struct {
+type slide struct {
 	talk  *talk.Talk
 	scene int
 }
 
-func (s stop) get() *talk.Scene { return &s.talk.Scenes[s.scene] }
+func (s slide) get() *talk.Scene { return &s.talk.Scenes[s.scene] }
 
 // isSetup reports whether s is a title slide, whose setup commands run without being shown.
-func (s stop) prepares() bool { return s.scene < s.talk.Start() }
+func (s slide) isSetup() bool { return s.scene < s.talk.Start() }
 
 // caption returns the slide's caption. A slide before the first mark uses the script's title.
-func (s stop) caption() i18n.String {
+func (s slide) caption() i18n.String {
 	if now := s.get(); s.scene > 0 || now.Name != "" || now.Question != nil {
 		return now.Caption
 	}
@@ -61,7 +61,7 @@ func (s stop) caption() i18n.String {
 }
 
 // position is the current position in a presentation.
-type place struct {
+type position struct {
 	at    int   // index of the slide
 	asked bool  // whether its question is displayed
 	votes []int // number of votes for each answer
@@ -70,24 +70,24 @@ type place struct {
 
 // Start makes m show the first slide of plan. It returns an error only if no session can be opened; a script line that
 // fails is reported on screen.
-func Lead(m *tui.App, plan Plan) (*Presenter, error) {
-	p := &Presenter{plan: plan, m: m, stops: stopsOf(plan.Talks)}
-	p.lead.Key, p.lead.Advance, p.lead.KeyBar, p.lead.Escape = p.key, p.pass, p.drawFoot, p.home
+func Start(m *tui.App, plan Plan) (*Presenter, error) {
+	p := &Presenter{plan: plan, m: m, slides: slidesOf(plan.Talks)}
+	p.driver.Key, p.driver.Advance, p.driver.KeyBar, p.driver.Escape = p.key, p.advance, p.drawFooter, p.home
 	if plan.Names != nil {
-		p.lead.Decorate = func(s *screen.Input) { s.Names = plan.Names(p.stops[p.at].talk) }
+		p.driver.Decorate = func(s *screen.Input) { s.Names = plan.Names(p.slides[p.at].talk) }
 	}
-	p.stand(0)
+	p.jumpTo(0)
 	if m.Session() == nil {
-		return p, p.fault
+		return p, p.err
 	}
 	return p, nil
 }
 
 // slidesOf returns the slides of all scripts. A script without a title starts at its first mark.
-func stopsOf(talks []*talk.Talk) (all []stop) {
+func slidesOf(talks []*talk.Talk) (all []slide) {
 	for _, t := range talks {
 		for i := range t.Scenes {
-			if s := (stop{t, i}); !s.prepares() || !s.caption().Empty() {
+			if s := (slide{t, i}); !s.isSetup() || !s.caption().Empty() {
 				all = append(all, s)
 			}
 		}
@@ -96,21 +96,21 @@ func stopsOf(talks []*talk.Talk) (all []stop) {
 }
 
 // scene returns the current scene.
-func (p *Presenter) scene() *talk.Scene { return p.stops[p.at].get() }
+func (p *Presenter) scene() *talk.Scene { return p.slides[p.at].get() }
 
 // jumpTo shows slide i immediately.
-func (p *Presenter) stand(i int) {
-	p.plays, p.lines = false, nil
-	p.reach(i)
+func (p *Presenter) jumpTo(i int) {
+	p.playing, p.lines = false, nil
+	p.setSlide(i)
 	p.open()
 }
 
 // setSlide makes slide i current. If it has a question and no caption, the question is displayed at once.
-func (p *Presenter) reach(i int) {
-	p.place = place{at: i}
+func (p *Presenter) setSlide(i int) {
+	p.position = position{at: i}
 	s := p.scene()
 	if s.Question != nil {
-		p.asked, p.votes = p.stops[i].caption().Empty(), make([]int, len(s.Question.Answers))
+		p.asked, p.votes = p.slides[i].caption().Empty(), make([]int, len(s.Question.Answers))
 	}
 }
 
@@ -118,16 +118,16 @@ func (p *Presenter) reach(i int) {
 // is kept so that the speaker can retry.
 func (p *Presenter) open() {
 	defer p.show()
-	now := p.stops[p.at]
+	now := p.slides[p.at]
 	s, err := p.plan.Open(now.talk)
-	if p.fault = err; err != nil {
+	if p.err = err; err != nil {
 		return
 	}
-	p.aside, p.plays = false, false
+	p.freePlay, p.playing = false, false
 	_, lang := p.m.Appearance()
 	p.m.Open(s, now.talk.Title.In(lang))
 	end := now.scene
-	if p.over || now.prepares() {
+	if p.over || now.isSetup() {
 		end++
 	}
 	for i := range end {
@@ -137,20 +137,20 @@ func (p *Presenter) open() {
 			}
 		}
 	}
-	p.waits, p.lead.Busy = 0, false
-	p.turn()
+	p.pause, p.driver.Busy = 0, false
+	p.showSceneView()
 }
 
 // showSceneView switches to the view that the current scene starts with.
-func (p *Presenter) turn() {
+func (p *Presenter) showSceneView() {
 	if s := p.scene(); s.Show != "" && !p.over {
 		p.note(p.m.Do("show " + s.Show))
 	}
 }
 
 func (p *Presenter) note(err error) {
-	if p.fault == nil {
-		p.fault = err
+	if p.err == nil {
+		p.err = err
 	}
 }
 
@@ -159,28 +159,28 @@ func (p *Presenter) note(err error) {
 func (p *Presenter) next() {
 	s := p.scene()
 	switch {
-	case p.plays:
+	case p.playing:
 		p.finish()
 	case s.Question != nil && !p.asked:
 		p.asked = true
-	case !p.over && len(s.Lines) > 0 && !p.stops[p.at].prepares():
-		p.plays, p.lines, p.lead.Speed = true, slices.Collect(s.Play()), 0
+	case !p.over && len(s.Lines) > 0 && !p.slides[p.at].isSetup():
+		p.playing, p.lines, p.driver.Speed = true, slices.Collect(s.Play()), 0
 		p.show()
 		p.step()
-	case p.at+1 == len(p.stops):
-	case !p.over && p.stops[p.at+1].talk == p.stops[p.at].talk:
+	case p.at+1 == len(p.slides):
+	case !p.over && p.slides[p.at+1].talk == p.slides[p.at].talk:
 		p.arrive()
 	default:
-		p.stand(p.at + 1)
+		p.jumpTo(p.at + 1)
 	}
 	p.show()
 }
 
 // back returns to the start of the current scene, or to the previous slide if it is already there.
 func (p *Presenter) back() {
-	if i := p.at; p.plays || p.over {
-		p.stand(i)
+	if i := p.at; p.playing || p.over {
+		p.jumpTo(i)
 	} else {
-		p.stand(max(0, i-1))
+		p.jumpTo(max(0, i-1))
 	}
 }

@@ -22,14 +22,14 @@ import (
 )
 
 // harness runs a presentation without a terminal.
-type hall struct {
+type harness struct {
 	testing.TB
 	*Presenter
 	page speaker.Page // latest speaker's notes
 }
 
 // begin starts a presentation of the given script files.
-func begin(t testing.TB, lang i18n.Lang, files ...string) *hall {
+func begin(t testing.TB, lang i18n.Lang, files ...string) *harness {
 	t.Helper()
 	plan := Plan{}
 	for _, name := range files {
@@ -43,8 +43,8 @@ func begin(t testing.TB, lang i18n.Lang, files ...string) *hall {
 		}
 		plan.Talks = append(plan.Talks, read)
 	}
-	h := &hall{TB: t}
-	plan.Tell = func(p speaker.Page) { h.page = p }
+	h := &harness{TB: t}
+	plan.OnNotes = func(p speaker.Page) { h.page = p }
 	dir := t.TempDir()
 	plan.Open = func(t *talk.Talk) (*session.Session, error) {
 		c, err := t.Config(config.Config{Seed: 7})
@@ -67,27 +67,27 @@ func begin(t testing.TB, lang i18n.Lang, files ...string) *hall {
 		}
 	})
 	m.Resize(80, 24)
-	if h.Presenter, err = Lead(m, plan); err != nil {
+	if h.Presenter, err = Start(m, plan); err != nil {
 		t.Fatal(err)
 	}
 	return h
 }
 
 // play advances time until the screen is idle or limit has passed, and returns the elapsed time.
-func (h *hall) film(most time.Duration) (took time.Duration) {
-	for moves := true; moves && took < most; took += time.Second / 30 {
+func (h *harness) play(limit time.Duration) (took time.Duration) {
+	for moves := true; moves && took < limit; took += time.Second / 30 {
 		moves = h.m.Advance(time.Second / 30)
 	}
 	return took
 }
 
 // where describes the current position.
-func (h *hall) where() string {
+func (h *harness) where() string {
 	s, what := h.m.Session(), ""
 	for _, is := range []struct {
 		so   bool
 		name string
-	}{{h.asked, ", asked"}, {h.over, ", over"}, {h.aside, ", what if"}, {h.lead.Blank, ", black"}} {
+	}{{h.asked, ", asked"}, {h.over, ", over"}, {h.freePlay, ", what if"}, {h.driver.Blank, ", black"}} {
 		if is.so {
 			what += is.name
 		}
@@ -97,7 +97,7 @@ func (h *hall) where() string {
 
 // screen returns the lines that the presentation controls: the banner, the answers with their votes, and the last row.
 // A black screen has none of them.
-func (h *hall) screen() string {
+func (h *harness) screen() string {
 	text := h.m.Frame().Plain()
 	if strings.TrimSpace(text) == "" {
 		return "(black)\n"
@@ -107,7 +107,7 @@ func (h *hall) screen() string {
 	if _, covered := h.m.Modal(); !covered && !strings.Contains(squeeze(text), squeeze(page.Text)) {
 		h.Errorf("%q is not on the screen:\n%s", page.Text, text)
 	}
-	lines := []string{page.Title, page.Head, page.Text}
+	lines := []string{page.Title, page.Headline, page.Text}
 	lines = append(lines, regexp.MustCompile(`(?m) [A-D]  \S[^│\n]*$|[█░]{20,} \d+`).FindAllString(text, -1)...)
 	lines = append(lines, rows[len(rows)-1])
 	for i := range lines {
@@ -119,7 +119,7 @@ func (h *hall) screen() string {
 // TestTalk drives presentations with the keys in testdata/talks.
 func TestTalk(t *testing.T) {
 	datadriven.Walk(t, "testdata/talks", func(t *testing.T, path string) {
-		var h *hall
+		var h *harness
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
 			case "begin":
@@ -143,7 +143,7 @@ func TestTalk(t *testing.T) {
 				for _, arg := range d.CmdArgs {
 					h.m.Key(arg.Key)
 				}
-				took := h.film(10 * time.Second)
+				took := h.play(10 * time.Second)
 				return fmt.Sprintf("%s, after %.0f s\n", h.where(), took.Seconds())
 			case "screen":
 				return h.screen()
@@ -156,22 +156,22 @@ func TestTalk(t *testing.T) {
 }
 
 // TestKeyDuringPlayback checks that a key pressed during playback acts on the displayed state, not on the final one.
-func TestWhatIfNow(t *testing.T) {
+func TestKeyDuringPlayback(t *testing.T) {
 	h := begin(t, i18n.English, "testdata/election.txt")
 	end := func() clock.Time { return h.m.Session().Now() }
 	for !h.m.Playing() || end() < clock.Second/2 { // until the new election is playing
 		if !h.Next() {
-			t.Fatalf("no film is played: %s", h.where())
+			t.Fatalf("no playback started: %s", h.where())
 		}
-		h.film(time.Second)
+		h.play(time.Second)
 	}
 	over := end()
 	h.m.Key("0")
-	if !h.aside || end() >= over {
-		t.Errorf("%s at %v: the film would have ended at %v", h.where(), end(), over)
+	if !h.freePlay || end() >= over {
+		t.Errorf("%s at %v: the playback would have ended at %v", h.where(), end(), over)
 	}
 	h.m.Key("pgdown")
-	if h.aside {
-		t.Errorf("pgdown does not lead back: %s", h.where())
+	if h.freePlay {
+		t.Errorf("pgdown did not return to the script: %s", h.where())
 	}
 }

@@ -15,7 +15,7 @@ func Print(to io.Writer, lang i18n.Lang, talks []*talk.Talk) error {
 	var b strings.Builder
 	n := 0
 	for _, t := range talks {
-		for _, s := range stopsOf([]*talk.Talk{t}) {
+		for _, s := range slidesOf([]*talk.Talk{t}) {
 			n++
 			printScene(&b, n, s, lang)
 		}
@@ -24,7 +24,7 @@ func Print(to io.Writer, lang i18n.Lang, talks []*talk.Talk) error {
 	return err
 }
 
-func printScene(b *strings.Builder, n int, at stop, lang i18n.Lang) {
+func printScene(b *strings.Builder, n int, at slide, lang i18n.Lang) {
 	s, caption := at.get(), at.caption().In(lang)
 	if caption == "" {
 		caption = s.Name

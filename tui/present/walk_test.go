@@ -41,16 +41,16 @@ func TestPlanIsKept(t *testing.T) {
 			t.Fatalf("%s is %s, and was %s", where, got, want[where])
 		}
 	}
-	for range 3 * len(h.stops) { // record the undisturbed states
+	for range 3 * len(h.slides) { // record the undisturbed states
 		check(nil)
 		h.m.Key("pgdown")
-		h.film(time.Minute)
+		h.play(time.Minute)
 	}
 	effort.QuickChecks(t, 8)
 	rapid.Check(t, func(t *rapid.T) {
 		for range rapid.IntRange(1, 6).Draw(t, "presses") {
 			h.m.Key(rapid.SampledFrom([]string{"pgdown", "pgup", "pgdown", "."}).Draw(t, "clicker"))
-			h.film(time.Duration(rapid.IntRange(0, 4).Draw(t, "seconds")) * time.Second)
+			h.play(time.Duration(rapid.IntRange(0, 4).Draw(t, "seconds")) * time.Second)
 		}
 		for range rapid.IntRange(0, 6).Draw(t, "what if") {
 			h.m.Key(rapid.SampledFrom(free).Draw(t, "key"))
@@ -60,41 +60,41 @@ func TestPlanIsKept(t *testing.T) {
 				}
 				h.m.Key("enter")
 			}
-			h.film(time.Duration(rapid.IntRange(0, 1).Draw(t, "wait")) * time.Second)
+			h.play(time.Duration(rapid.IntRange(0, 1).Draw(t, "wait")) * time.Second)
 		}
-		aside, at := h.aside, h.at
-		if h.lead.Blank {
+		aside, at := h.freePlay, h.at
+		if h.driver.Blank {
 			h.m.Key("x")
 		}
 		if aside {
 			h.m.Key("pgdown")
 			if h.at != at {
-				t.Fatalf("stop %d after stop %d", h.at, at)
+				t.Fatalf("returned to slide %d, want %d", h.at, at)
 			}
-		} else if h.plays {
+		} else if h.playing {
 			h.finish()
 		}
-		if h.aside || h.plays || h.fault != nil {
-			t.Fatalf("not back at the plan: aside %v, plays %v, %v", h.aside, h.plays, h.fault)
+		if h.freePlay || h.playing || h.err != nil {
+			t.Fatalf("not back at the script: freePlay %v, playing %v, error %v", h.freePlay, h.playing, h.err)
 		}
 		check(t)
 	})
 }
 
 // TestReopenFails checks that if the session cannot be reopened, free play continues and the next press retries.
-func TestNoWayBack(t *testing.T) {
+func TestReopenFails(t *testing.T) {
 	h := begin(t, i18n.English, "testdata/election.txt")
 	h.m.Key("pgdown")
-	h.film(time.Minute)
+	h.play(time.Minute)
 	before, opens := h.where(), h.plan.Open
 	h.m.Key("x")
 	h.plan.Open = func(*talk.Talk) (*session.Session, error) { return nil, errors.New("no space left on device") }
-	if h.m.Key("pgdown"); !h.aside || h.fault == nil {
-		t.Errorf("%s, %v", h.where(), h.fault)
+	if h.m.Key("pgdown"); !h.freePlay || h.err == nil {
+		t.Errorf("%s, %v", h.where(), h.err)
 	}
 	h.plan.Open = opens
-	if h.m.Key("pgdown"); h.where() != before || h.fault != nil {
-		t.Errorf("%s, %v; want %s", h.where(), h.fault, before)
+	if h.m.Key("pgdown"); h.where() != before || h.err != nil {
+		t.Errorf("%s, %v; want %s", h.where(), h.err, before)
 	}
 }
 
@@ -114,11 +114,11 @@ func TestMouse(t *testing.T) {
 		return "something"
 	}
 	if got := click(); got != "nothing" {
-		t.Errorf("%s happens to the plan", got)
+		t.Errorf("clicks changed %s outside free play", got)
 	}
 	h.m.Key("x")
 	h.m.Key("space")
 	if got := click(); got != "something" {
-		t.Errorf("%s happens when it may", got)
+		t.Errorf("clicks changed %s in free play", got)
 	}
 }

@@ -89,8 +89,9 @@ func cellChanged(row, before []frame.Cell, x int) bool {
 // run returns the style, text and end column of the run of changed cells that starts at column x.
 func (c *CellEncoder) run(n *Delta, row, before []frame.Cell, x int) (style int, text string, end int) {
 	style = c.styleIndex(n, &row[x])
-	for end = x; end < len(row) && cellChanged(row, before, end) && c.styleIndex(n, &row[end]) == style; end += int(row[end].W) {
+	for end = x; end < len(row) && cellChanged(row, before, end) && c.styleIndex(n, &row[end]) == style; {
 		text += c.cellText(n, &row[end])
+		end += int(row[end].W)
 	}
 	return style, text, end
 }

@@ -41,7 +41,7 @@ func TestGIFRoundTrip(t *testing.T) {
 
 		seen := decodeGIF(t, &file, 20)
 		if len(seen) < len(want) {
-			t.Fatalf("the film has %d beats, not %d", len(seen), len(want))
+			t.Fatalf("GIF has %d ticks, want %d", len(seen), len(want))
 		}
 		for i := range want {
 			samePixels(t, want[i], seen[i])
@@ -114,7 +114,7 @@ func TestLongPause(t *testing.T) {
 		t.Fatal(err)
 	}
 	if beats := len(decodeGIF(t, &file, 20)); beats != 20*60*20 {
-		t.Fatalf("the picture stands for %d beats", beats)
+		t.Fatalf("frame lasts %d ticks", beats)
 	}
 }
 
@@ -124,7 +124,7 @@ func TestManyColors(t *testing.T) {
 	colors.reset(noColor)
 	for c := range rgb(255) {
 		if got := colors.index(c << 8); got != byte(c)+1 {
-			t.Fatalf("colour %d has the number %d", c, got)
+			t.Fatalf("colour %d has index %d", c, got)
 		}
 	}
 	if got := colors.list[colors.index(7<<8+1)]; got != 7<<8 {

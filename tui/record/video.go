@@ -48,7 +48,8 @@ func zoom(w, h int, cell grid) int {
 // NewVideoGIF returns a Writer for the input of a video encoder: a GIF at VideoRate, to be scaled up to the video size
 // by an integer factor.
 func NewVideoGIF(w io.Writer, o Options) Writer {
-	return &sampler{to: &gifEncoder{out: w, scheme: o.Scheme, layout: videoLayout, rate: VideoRate}, rate: VideoRate, last: 1}
+	enc := &gifEncoder{out: w, scheme: o.Scheme, layout: videoLayout, rate: VideoRate}
+	return &sampler{to: enc, rate: VideoRate, last: 1}
 }
 
 // pngSequence encodes every frame of a video as a PNG image.

@@ -29,7 +29,7 @@ func TestVideoFillsItsHeight(t *testing.T) {
 			t.Errorf("%dx%d: cells of %v on %v", c.w, c.h, s.cell, s.size)
 		}
 		if s.w*s.cell.w > s.size.X || s.h*s.cell.h > s.size.Y {
-			t.Errorf("%dx%d leaves the video", c.w, c.h)
+			t.Errorf("%dx%d does not fit in the video", c.w, c.h)
 		}
 	}
 }
@@ -44,16 +44,16 @@ func TestPNGSequenceMatchesVideo(t *testing.T) {
 	video, n := decodeGIF(t, &recording, VideoRate), 0
 	if err := play(t, NewPNGSequence(Options{Scheme: Dark}, func(number int, file []byte) error {
 		if n++; number != n || n > len(video) {
-			t.Fatalf("picture %d has the number %d; there are %d", n, number, len(video))
+			t.Fatalf("frame %d is numbered %d; the video has %d", n, number, len(video))
 		}
 		still, err := png.Decode(bytes.NewReader(file))
 		if err == nil && still.Bounds().Size() != image.Pt(VideoWidth, VideoHeight) {
-			t.Errorf("a picture of %v", still.Bounds())
+			t.Errorf("frame bounds = %v", still.Bounds())
 		}
 		samePixels(t, video[n-1], smaller{still, VideoWidth / video[n-1].Bounds().Dx()})
 		return err
 	}), story); err != nil || n != len(video) {
-		t.Fatalf("%d pictures of %d, %v", n, len(video), err)
+		t.Fatalf("got %d frames, want %d; error %v", n, len(video), err)
 	}
 }
 

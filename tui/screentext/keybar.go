@@ -11,7 +11,7 @@ import (
 const regionKey = "key "
 
 // RegionKey returns the key that a click on region presses, or "".
-func PressedAt(region string) string {
+func RegionKey(region string) string {
 	key, ok := strings.CutPrefix(region, regionKey)
 	if !ok {
 		return ""
@@ -20,19 +20,19 @@ func PressedAt(region string) string {
 }
 
 // AddKeyRegion makes a click in r press key. It ignores labels that represent several keys, such as 1-9.
-func Presses(f *frame.Frame, r frame.Rect, key string) {
+func AddKeyRegion(f *frame.Frame, r frame.Rect, key string) {
 	if IsKey(key) {
 		f.Region(regionKey+key, r)
 	}
 }
 
 // keySeparator separates the items in a line of key hints.
-const keysApart = "   "
+const keySeparator = "   "
 
 // Keys parses a line of key hints into choices. Items are separated by three spaces, and each is a key, a space and a
 // label.
 func Keys(line string) (all []Choice) {
-	for part := range strings.SplitSeq(line, keysApart) {
+	for part := range strings.SplitSeq(line, keySeparator) {
 		if key, text, ok := strings.Cut(part, " "); ok && IsKey(key) {
 			all = append(all, Choice{Key: key, Text: text})
 		}
@@ -53,10 +53,10 @@ func IsKey(s string) bool {
 func DrawKeys(f *frame.Frame, r frame.Rect, st frame.Style, line string) {
 	f.TextIn(r, frame.Left, st, line)
 	x := r.X
-	for part := range strings.SplitSeq(line, keysApart) {
+	for part := range strings.SplitSeq(line, keySeparator) {
 		w := frame.Width(part)
 		key, _, _ := strings.Cut(part, " ")
-		Presses(f, frame.Rect{X: x, Y: r.Y, W: w, H: 1}, key)
-		x += w + len(keysApart)
+		AddKeyRegion(f, frame.Rect{X: x, Y: r.Y, W: w, H: 1}, key)
+		x += w + len(keySeparator)
 	}
 }

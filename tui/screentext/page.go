@@ -10,13 +10,13 @@ import (
 
 // Page is the textual content of the screen.
 type Page struct {
-	Title   string   `json:"title,omitempty"` // for example, the lesson's title
-	Head    string   `json:"head,omitempty"`  // headline of the current situation
-	Text    string   `json:"text,omitempty"`  // one sentence about the current situation
-	Lines   []Line   `json:"lines,omitempty"`
-	Choices []Choice `json:"choices,omitempty"` // all available actions
-	Prompt  *Prompt  `json:"prompt,omitempty"`  // nil if no prompt is open
-	More    *More    `json:"more,omitempty"`    // nil if no choice is Folded
+	Title    string   `json:"title,omitempty"` // for example, the lesson's title
+	Headline string   `json:"head,omitempty"`  // headline of the current situation
+	Text     string   `json:"text,omitempty"`  // one sentence about the current situation
+	Lines    []Line   `json:"lines,omitempty"`
+	Choices  []Choice `json:"choices,omitempty"` // all available actions
+	Prompt   *Prompt  `json:"prompt,omitempty"`  // nil if no prompt is open
+	More     *More    `json:"more,omitempty"`    // nil if no choice is Folded
 }
 
 // Line is a paragraph with an optional leading mark. Backticks in Text delimit code.
@@ -33,10 +33,10 @@ type Choice struct {
 	Note string `json:"note,omitempty"` // longer description
 	Main bool   `json:"main,omitempty"` // whether it is a primary action, such as an answer
 
-	Place Place  `json:"place,omitempty"`
-	Group string `json:"group,omitempty"` // heading of the fixed group that it belongs to
-	Off   bool   `json:"off,omitempty"`   // whether it is disabled and only explains why
-	File  bool   `json:"file,omitempty"`  // whether the frontend should open a file picker
+	Place    Place  `json:"place,omitempty"`
+	Group    string `json:"group,omitempty"` // heading of the fixed group that it belongs to
+	Disabled bool   `json:"off,omitempty"`   // whether it is disabled and only explains why
+	File     bool   `json:"file,omitempty"`  // whether the frontend should open a file picker
 
 	Do func() `json:"-"` // if nil, Key is pressed instead
 }
@@ -58,7 +58,7 @@ type More struct {
 }
 
 // AddChoices appends choices to the page, skipping key choices whose key is already present.
-func (p *Page) Offer(all ...Choice) {
+func (p *Page) AddChoices(all ...Choice) {
 	for _, c := range all {
 		if c.Do != nil || c.File || !slices.ContainsFunc(p.Choices, func(o Choice) bool { return o.Key == c.Key }) {
 			p.Choices = append(p.Choices, c)
@@ -67,13 +67,13 @@ func (p *Page) Offer(all ...Choice) {
 }
 
 // MentionsKey reports whether the page's text contains key as a code span.
-func (p *Page) Names(key string) bool {
+func (p *Page) MentionsKey(key string) bool {
 	names := func(l Line) bool { return strings.Contains(l.Text, "`"+key+"`") }
 	return names(Line{Text: p.Text}) || slices.ContainsFunc(p.Lines, names)
 }
 
 // PlaceAsOverlay sets the places of the choices for a page that describes a dialog.
-func (p *Page) Covers() {
+func (p *Page) PlaceAsOverlay() {
 	for i := range p.Choices {
 		switch c := &p.Choices[i]; c.Key {
 		case "esc":

@@ -16,14 +16,14 @@ import (
 
 const (
 	// RealTime is the rate of the wall clock, in microseconds of virtual time per second.
-	Wall = float64(clock.Second)
+	RealTime = float64(clock.Second)
 	// maxSlowMotion is the longest time for which a request is slowed. It leaves room for an election before etcdctl times
 	// out.
-	longestShow = 2200 * clock.Millisecond
+	maxSlowMotion = 2200 * clock.Millisecond
 	// minTimeout is the shortest client timeout that allows slow motion.
-	leastPatience = 2 * clock.Second
+	minTimeout = 2 * clock.Second
 	// newConnectionAge is the age up to which a connection counts as new.
-	justCame = clock.Second / 2
+	newConnectionAge = clock.Second / 2
 	// quiet is the idle period that must precede a request for it to be slowed.
 	quiet = 1200 * time.Millisecond
 )
@@ -38,12 +38,12 @@ type pace struct {
 // busy reports whether requests arrive too often for slow motion.
 func (p *pace) busy(now time.Time) bool { return now.Sub(p.crowded) < quiet }
 
-func (p *pace) see(waiting []control.PendingCall, now time.Time) {
+func (p *pace) observe(waiting []control.PendingCall, now time.Time) {
 	for _, w := range waiting {
 		switch {
 		case !worthSeeing(w):
 			continue
-		case now.Sub(p.seen) >= quiet && w.ConnectedFor < justCame:
+		case now.Sub(p.seen) >= quiet && w.ConnectedFor < newConnectionAge:
 			p.shown = w.RPC
 		case w.RPC != p.shown:
 			p.crowded = now
@@ -55,7 +55,7 @@ func (p *pace) see(waiting []control.PendingCall, now time.Time) {
 // worthSeeing reports whether w is eligible for slow motion. Background requests, such as keep-alives, and requests
 // with short timeouts are not.
 func worthSeeing(w control.PendingCall) bool {
-	if w.Body == nil || w.Timeout != 0 && w.Timeout < leastPatience {
+	if w.Body == nil || w.Timeout != 0 && w.Timeout < minTimeout {
 		return false
 	}
 	t := api.TraitsOf(w.Body)
@@ -65,14 +65,14 @@ func worthSeeing(w control.PendingCall) bool {
 // allowance returns how long w may be shown in slow motion.
 func allowance(w control.PendingCall) clock.Time {
 	if w.Timeout == 0 {
-		return longestShow
+		return maxSlowMotion
 	}
-	return min(longestShow, w.Timeout/2)
+	return min(maxSlowMotion, w.Timeout/2)
 }
 
 // needsRealTime reports whether a pending request requires time to run at wall clock speed. It is false while the user
 // is viewing the past, where that would not help.
-func (d *Door) hurried() bool {
+func (d *Listeners) needsRealTime() bool {
 	if d.s.Pos() < d.s.End() {
 		return false
 	}
@@ -83,22 +83,22 @@ func (d *Door) hurried() bool {
 
 // Rate returns the microseconds of virtual time that should pass per second. paced returns the rate that suits the
 // current situation, or 0. speed is the user's speed factor.
-func (d *Door) Rate(told func() float64, speed float64) float64 {
-	if d.hurried() || d.finishes() {
-		return Wall
+func (d *Listeners) Rate(paced func() float64, speed float64) float64 {
+	if d.needsRealTime() || d.finishing() {
+		return RealTime
 	}
 	t := &d.s.View().Config.Timing
-	rate := told()
+	rate := paced()
 	if rate == 0 || rate > 3*float64(t.LinkMax) { // only waiting for a timer
-		rate = Wall
+		rate = RealTime
 	}
 	if len(d.waiting) > 0 && d.s.Pos() == d.s.End() {
 		put := 2*t.Client + 3*t.LinkMax + 2*t.Fsync // approximate latency of a put via a follower
-		least := float64(put) / float64(allowance(d.waiting[0])) * Wall
-		return min(Wall, least*max(speed, 1))
+		least := float64(put) / float64(allowance(d.waiting[0])) * RealTime
+		return min(RealTime, least*max(speed, 1))
 	}
 	if rate *= speed; d.Connected() {
-		return min(rate, Wall)
+		return min(rate, RealTime)
 	}
 	return rate
 }

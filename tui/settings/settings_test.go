@@ -80,7 +80,7 @@ func TestProgressIsNeverLost(t *testing.T) {
 	ours := LoadProgress(path)
 	write("etcdscope progress 1\nlesson network-cut done\n")
 	if err := SaveProgress(path, ours); err != nil || !LoadProgress(path).Lessons["network-cut"].Done {
-		t.Fatalf("what the other window has learnt is gone: %v", err)
+		t.Fatalf("the other process's progress was lost: %v", err)
 	}
 	write("etcdscope progress 9\nlesson election splendid\n")
 	if err := SaveProgress(path, ours); err != nil {

@@ -11,69 +11,71 @@ import (
 )
 
 // timedCommand is a command with its position in the history of the left side.
-type order struct {
-	command *control.Command
-	after   uint64 // ID of the preceding event
-	at      clock.Time
-	last    *event.Event // the preceding event; set only if rightOnly
-	alone   bool         // whether it is for the right side only, and names that side's members
+type timedCommand struct {
+	command   *control.Command
+	after     uint64 // ID of the preceding event
+	at        clock.Time
+	last      *event.Event // the preceding event; set only if rightOnly
+	rightOnly bool         // whether it is for the right side only, and names that side's members
 }
 
 // before reports whether the command precedes the left side's event e.
-func (o *order) before(e *event.Event) bool { return o.at < e.At || o.at == e.At && o.after < e.ID }
+func (o *timedCommand) before(e *event.Event) bool {
+	return o.at < e.At || o.at == e.At && o.after < e.ID
+}
 
 // issuedCommand is a command that has been issued to the right side.
-type given struct {
-	order
+type issuedCommand struct {
+	timedCommand
 	from, to uint64 // position of the right side before and after the command
-	refused  error
+	err      error
 }
 
 // syncPoint identifies the state of the left side to which the right side was last synchronized.
-type seen struct {
-	event *event.Event
-	at    clock.Time
-	alone int
+type syncPoint struct {
+	event     *event.Event
+	at        clock.Time
+	rightOnly int
 }
 
 // Follow synchronizes the right side with the current position of the left side. It is cheap if nothing has changed.
 func (t *Twin) Follow() error {
 	if !reflect.DeepEqual(t.left.Config(), t.base) { // the cluster was replaced
-		t.alone = nil
+		t.rightOnly = nil
 		return errors.Join(t.Close(), t.begin())
 	}
-	now := seen{t.left.Event(t.left.Pos()), t.left.Now(), len(t.alone)}
-	if t.seen == now && now.event != nil {
+	now := syncPoint{t.left.Event(t.left.Pos()), t.left.Now(), len(t.rightOnly)}
+	if t.synced == now && now.event != nil {
 		return nil
 	}
-	orders := t.orders()
+	commands := t.dueCommands()
 	n := 0
-	for n < min(len(orders), len(t.given)) && t.given[n].command == orders[n].command {
+	for n < min(len(commands), len(t.issued)) && t.issued[n].command == commands[n].command {
 		n++
 	}
-	if n < len(t.given) && (n < len(orders) || t.given[n].at <= now.at) {
-		if err := t.takeBack(n); err != nil {
+	if n < len(t.issued) && (n < len(commands) || t.issued[n].at <= now.at) {
+		if err := t.rollBack(n); err != nil {
 			return err
 		}
 	}
-	for ; n < len(orders); n++ {
-		if err := t.give(orders[n]); err != nil {
+	for ; n < len(commands); n++ {
+		if err := t.issue(commands[n]); err != nil {
 			return err
 		}
 	}
-	t.seen = now
+	t.synced = now
 	return t.goTo(t.left.Pos(), now.at, t.after(n))
 }
 
 // dueCommands returns the commands that the right side should have received by now, in order.
-func (t *Twin) orders() (out []order) {
-	alone := t.alone
+func (t *Twin) dueCommands() (out []timedCommand) {
+	alone := t.rightOnly
 	for _, e := range t.left.CommandEvents() {
 		for len(alone) > 0 && alone[0].before(e) {
 			out, alone = append(out, alone[0]), alone[1:]
 		}
 		if !t.skips(e) {
-			out = append(out, order{command: e.Command(), after: e.ID - 1, at: e.At})
+			out = append(out, timedCommand{command: e.Command(), after: e.ID - 1, at: e.At})
 		}
 	}
 	for _, o := range alone {
@@ -85,7 +87,7 @@ func (t *Twin) orders() (out []order) {
 }
 
 // due reports whether the right-only command o is at or before the current position.
-func (t *Twin) due(o *order) bool {
+func (t *Twin) due(o *timedCommand) bool {
 	now := t.left.Now()
 	return o.at < now || o.at == now && o.after <= t.left.Pos()
 }
@@ -95,20 +97,20 @@ func (t *Twin) after(n int) uint64 {
 	if n == 0 {
 		return 0
 	}
-	return t.given[n-1].to
+	return t.issued[n-1].to
 }
 
 // rollBack removes the right side's commands from index n onward.
-func (t *Twin) takeBack(n int) error {
-	if err := t.right.Seek(t.given[n].from); err != nil {
+func (t *Twin) rollBack(n int) error {
+	if err := t.right.Seek(t.issued[n].from); err != nil {
 		return err
 	}
-	t.given = t.given[:n]
-	return t.forget()
+	t.issued = t.issued[:n]
+	return t.discardFuture()
 }
 
 // discardFuture drops the right side's history after its current position, which would otherwise be kept as a branch.
-func (t *Twin) forget() error {
+func (t *Twin) discardFuture() error {
 	if t.right.Pos() == t.right.End() {
 		return nil
 	}
@@ -122,30 +124,30 @@ func (t *Twin) forget() error {
 }
 
 // issue runs a command on the right side at the same point as on the left.
-func (t *Twin) give(o order) error {
+func (t *Twin) issue(o timedCommand) error {
 	after := o.after
 	if o.last != nil && t.left.Event(after) != o.last { // the event belongs to another branch
 		after = 0
 	}
-	if err := t.goTo(after, o.at, t.after(len(t.given))); err != nil {
+	if err := t.goTo(after, o.at, t.after(len(t.issued))); err != nil {
 		return err
 	}
-	if err := t.forget(); err != nil {
+	if err := t.discardFuture(); err != nil {
 		return err
 	}
-	g := given{order: o, from: t.right.Pos()}
+	g := issuedCommand{timedCommand: o, from: t.right.Pos()}
 	c := *o.command
-	if !o.alone {
+	if !o.rightOnly {
 		c = t.fit(c)
 	}
 	var why *errdefs.CommandError
 	if err := t.right.Do(c); errors.As(err, &why) {
-		g.refused = why
+		g.err = why
 	} else if err != nil {
 		return err
 	}
 	g.to = t.right.Pos()
-	t.given = append(t.given, g)
+	t.issued = append(t.issued, g)
 	return nil
 }
 

@@ -24,7 +24,7 @@ func Parse(t *Twin, s *session.Session, line string) (*command.Call, error) {
 	if err := t.Follow(); err != nil {
 		return nil, err
 	}
-	forRight := t.Takes(line)
+	forRight := t.Handles(line)
 	if forRight {
 		v = t.right.View()
 	}
@@ -37,35 +37,35 @@ func Parse(t *Twin, s *session.Session, line string) (*command.Call, error) {
 
 // Handles reports whether line is for the twin rather than its session: the twin command, or undo after a right-only
 // command. t may be nil.
-func (t *Twin) Takes(line string) bool {
+func (t *Twin) Handles(line string) bool {
 	name := command.SpecOf(line).Name
-	return name == "twin" || name == undo && t != nil && t.newest() >= 0
+	return name == "twin" || name == undo && t != nil && t.latestRightOnly() >= 0
 }
 
 // AddRightCommand schedules c for the right side only, at the current position and before any right-only commands at
 // later positions. Follow executes it.
-func (t *Twin) GiveRight(c control.Command) {
+func (t *Twin) AddRightCommand(c control.Command) {
 	(&command.Call{Command: &c}).Resolve(t.left.Config().Timing.Tick)
 	pos := t.left.Pos()
-	o := order{command: &c, after: pos, at: t.left.Now(), last: t.left.Event(pos), alone: true}
-	i := slices.IndexFunc(t.alone, func(o order) bool { return !t.due(&o) })
+	o := timedCommand{command: &c, after: pos, at: t.left.Now(), last: t.left.Event(pos), rightOnly: true}
+	i := slices.IndexFunc(t.rightOnly, func(o timedCommand) bool { return !t.due(&o) })
 	if i < 0 {
-		i = len(t.alone)
+		i = len(t.rightOnly)
 	}
-	t.alone = slices.Insert(t.alone, i, o)
+	t.rightOnly = slices.Insert(t.rightOnly, i, o)
 }
 
 // rejected reports whether the right side rejected o, which then had no effect.
-func (t *Twin) refuses(o *order) bool {
-	return slices.ContainsFunc(t.given, func(g given) bool { return g.command == o.command && g.refused != nil })
+func (t *Twin) rejected(o *timedCommand) bool {
+	return slices.ContainsFunc(t.issued, func(g issuedCommand) bool { return g.command == o.command && g.err != nil })
 }
 
 // latestRightOnly returns the index of the latest right-only command that is in effect, or -1 if there is none or a
 // command for both sides followed it.
-func (t *Twin) newest() int {
+func (t *Twin) latestRightOnly() int {
 	both := t.left.CommandEvents()
-	for i := len(t.alone) - 1; i >= 0; i-- {
-		if o := &t.alone[i]; t.due(o) && !t.refuses(o) {
+	for i := len(t.rightOnly) - 1; i >= 0; i-- {
+		if o := &t.rightOnly[i]; t.due(o) && !t.rejected(o) {
 			if len(both) > 0 && o.before(both[len(both)-1]) {
 				return -1
 			}
@@ -78,12 +78,12 @@ func (t *Twin) newest() int {
 // undo removes the latest right-only command and, like any undo, seeks to just before it. If no difference remains, it
 // closes the twin and returns nil.
 func (t *Twin) undo() (*Twin, error) {
-	i := t.newest()
-	o := t.alone[i]
+	i := t.latestRightOnly()
+	o := t.rightOnly[i]
 	if err := t.backTo(&o); err != nil {
 		return t, err
 	}
-	t.alone = slices.Delete(t.alone, i, i+1)
+	t.rightOnly = slices.Delete(t.rightOnly, i, i+1)
 	if t.change.Kind == "" && len(t.Difference().Commands) == 0 {
 		return nil, t.Close()
 	}
@@ -91,7 +91,7 @@ func (t *Twin) undo() (*Twin, error) {
 }
 
 // backTo seeks the left side to the position of o.
-func (t *Twin) backTo(o *order) error {
+func (t *Twin) backTo(o *timedCommand) error {
 	if o.last != nil && o.last.At == o.at && t.left.Event(o.after) == o.last {
 		return t.left.Seek(o.after) // by event, because several may share the timestamp
 	}
@@ -107,8 +107,8 @@ type Difference struct {
 // Difference returns how the right side differs from the left.
 func (t *Twin) Difference() *Difference {
 	d := &Difference{Change: t.change}
-	for i := range t.alone {
-		if o := &t.alone[i]; !t.refuses(o) {
+	for i := range t.rightOnly {
+		if o := &t.rightOnly[i]; !t.rejected(o) {
 			d.Commands = append(d.Commands, o.command.Text)
 		}
 	}
@@ -117,7 +117,7 @@ func (t *Twin) Difference() *Difference {
 
 // CommandSummary lists the right-only commands on one line. If there are more than two, it gives only the first and the
 // last.
-func (d *Difference) Orders() string {
+func (d *Difference) CommandSummary() string {
 	if n := len(d.Commands); n > 2 {
 		return d.Commands[0] + " + … + " + d.Commands[n-1]
 	}

@@ -26,9 +26,9 @@ type Twin struct {
 	change      config.Change // configuration difference of the right side; may be empty
 	base        config.Config // configuration of the left side
 
-	alone []order // commands for the right side only, in time order
-	given []given // commands issued to the right side so far
-	seen  seen
+	rightOnly []timedCommand  // commands for the right side only, in time order
+	issued    []issuedCommand // commands issued to the right side so far
+	synced    syncPoint
 
 	milestones [2]explain.Milestones
 	readers    [2]explain.Reader
@@ -38,7 +38,7 @@ type Twin struct {
 func New(s *session.Session, d command.Difference) (*Twin, error) {
 	t := &Twin{left: s, change: d.Change}
 	if d.Command != nil {
-		t.GiveRight(*d.Command)
+		t.AddRightCommand(*d.Command)
 	}
 	if err := t.begin(); err != nil {
 		return nil, errors.Join(err, t.Close())
@@ -48,7 +48,7 @@ func New(s *session.Session, d command.Difference) (*Twin, error) {
 
 // Exec executes the twin command c for the session s and its current twin t, which may be nil. It returns the twin to
 // use from now on, or nil if there is none. If a new twin cannot be created, it returns t with the error.
-func Order(t *Twin, s *session.Session, c *command.Call) (*Twin, error) {
+func Exec(t *Twin, s *session.Session, c *command.Call) (*Twin, error) {
 	switch {
 	case c.Difference == nil && t == nil:
 		return nil, &errdefs.CommandError{Reason: errdefs.NoTwin}
@@ -57,7 +57,7 @@ func Order(t *Twin, s *session.Session, c *command.Call) (*Twin, error) {
 	case c.Difference == nil:
 		return nil, t.Close()
 	case c.Difference.Command != nil && t != nil:
-		t.GiveRight(*c.Difference.Command)
+		t.AddRightCommand(*c.Difference.Command)
 		return t, t.Follow()
 	}
 	next, err := New(s, *c.Difference)
@@ -88,7 +88,7 @@ func (t *Twin) begin() error {
 	if err != nil {
 		return err
 	}
-	t.base, t.right, t.given, t.seen = base, right, nil, seen{}
+	t.base, t.right, t.issued, t.synced = base, right, nil, syncPoint{}
 	return t.Follow()
 }
 
@@ -129,9 +129,9 @@ func (t *Twin) Right() *session.Session { return t.right }
 func (t *Twin) Config() *config.Config { return &t.base }
 
 // Rejected returns the latest command and its error if the right side rejected it, and otherwise nil, nil.
-func (t *Twin) Refused() (*control.Command, error) {
-	if n := len(t.given); n > 0 && t.given[n-1].refused != nil {
-		return t.given[n-1].command, t.given[n-1].refused
+func (t *Twin) Rejected() (*control.Command, error) {
+	if n := len(t.issued); n > 0 && t.issued[n-1].err != nil {
+		return t.issued[n-1].command, t.issued[n-1].err
 	}
 	return nil, nil
 }
@@ -143,10 +143,12 @@ func (t *Twin) Compare() (c explain.Comparison) {
 	for i, s := range t.sides() {
 		t.milestones[i].InitialMembers = s.Config().Nodes
 		t.milestones[i].Read(s.Event, s.Pos())
-		sc := explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true, Violation: t.Broke(i == 1)}
+		sc := explain.Instant{
+			View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event, Paused: true, Violation: t.Violation(i == 1),
+		}
 		c.Violated[i] = sc.Violation.Name
 		if c.Situations[i] = t.readers[i].Read(&sc); c.Situations[i].Kind == explain.Nothing {
-			c.Situations[i] = founding(sc.View)
+			c.Situations[i] = bootstrapSituation(sc.View)
 		}
 		lost[i], gone[i] = t.readers[i].Lost(&sc)
 	}
@@ -155,18 +157,19 @@ func (t *Twin) Compare() (c explain.Comparison) {
 		if c.InRight {
 			have, other = lost[1], t.left
 		}
-		if done(other.View(), have.Value) {
+		if acknowledged(other.View(), have.Value) {
 			c.Lost = have
 		}
 	}
 	timing := t.base.Timing
-	c.Divergence = explain.FindDivergence(&t.milestones[0], &t.milestones[1], t.left.Now(), clock.Time(timing.ElectionMin)*timing.Tick)
+	tolerance := clock.Time(timing.ElectionMin) * timing.Tick
+	c.Divergence = explain.FindDivergence(&t.milestones[0], &t.milestones[1], t.left.Now(), tolerance)
 	return c
 }
 
 // bootstrapSituation returns the situation before any member has applied the initial membership, which takes noticeable
 // time with etcd's default timing.
-func founding(v *state.View) explain.Situation {
+func bootstrapSituation(v *state.View) explain.Situation {
 	m := explain.Situation{Kind: explain.NoLeader, Voters: len(v.Members), Quorum: v.Config.Majority(len(v.Members))}
 	for _, member := range v.Members {
 		if member.Up {
@@ -180,7 +183,7 @@ func founding(v *state.View) explain.Situation {
 }
 
 // acknowledged reports whether a client has received a successful response for the write of value.
-func done(v *state.View, value explain.Value) bool {
+func acknowledged(v *state.View, value explain.Value) bool {
 	return slices.ContainsFunc(v.Ops, func(o *api.Op) bool {
 		return o.State == api.OpDone && explain.ValueOf(o) == value
 	})
@@ -188,7 +191,7 @@ func done(v *state.View, value explain.Value) bool {
 
 // Violation returns the first invariant violation on one side that a client could have noticed, or the zero Violation.
 // Durability violations follow trivially from disabling fsync, so they count only once a write has been lost.
-func (t *Twin) Broke(right bool) session.Violation {
+func (t *Twin) Violation(right bool) session.Violation {
 	s, side := t.left, 0
 	if right {
 		s, side = t.right, 1
@@ -213,7 +216,7 @@ func (t *Twin) Broke(right bool) session.Violation {
 
 // WithoutFsync returns the side on which the fsync rule is off, preferring the session s, or nil if there is none. t
 // may be nil.
-func (t *Twin) Forgetful(s *session.Session) *session.Session {
+func (t *Twin) WithoutFsync(s *session.Session) *session.Session {
 	switch {
 	case !s.View().Config.On(config.RuleFsync):
 		return s

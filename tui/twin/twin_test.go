@@ -21,7 +21,7 @@ import (
 )
 
 // fataler is the subset of methods shared by *testing.T and *rapid.T.
-type judge interface {
+type fataler interface {
 	Helper()
 	Fatal(...any)
 	Fatalf(string, ...any)
@@ -29,7 +29,7 @@ type judge interface {
 
 // pair is a session and its twin, driven by command lines.
 type pair struct {
-	t    judge
+	t    fataler
 	s    *session.Session
 	twin *Twin
 }
@@ -41,7 +41,7 @@ func begin(t testing.TB, c config.Config) *pair {
 	return p
 }
 
-func open(t judge, c config.Config, dir string) *pair {
+func open(t fataler, c config.Config, dir string) *pair {
 	t.Helper()
 	s, err := session.New(c, session.Options{Dir: dir})
 	if err != nil {
@@ -78,7 +78,7 @@ func (p *pair) line(line string) error {
 		return err
 	}
 	if call.Action == command.Twin {
-		p.twin, err = Order(p.twin, p.s, call)
+		p.twin, err = Exec(p.twin, p.s, call)
 		return err
 	}
 	if _, err := p.s.Run(call); err != nil {
@@ -116,20 +116,20 @@ func TestWithoutDifferenceBothAreTheSame(t *testing.T) {
 		p.do(line)
 		p.same(line)
 		if part := p.twin.Compare().Divergence; part.Kind != explain.Nothing {
-			t.Fatalf("%s: they part: %+v", line, part)
+			t.Fatalf("%s: runs diverged: %+v", line, part)
 		}
 	}
 }
 
 // TestBothStopRightAfterACommand steps forward to a command that is followed by more events with the same timestamp.
-func TestBothStopRightBehindACommand(t *testing.T) {
+func TestBothStopRightAfterACommand(t *testing.T) {
 	p := begin(t, config.Config{}).do("run 200ms").do(noDifference)
 	p.do("back; step 7; partition n1,n2; goto 250ms; tickback 5; step 7")
 	p.same("step 7")
 }
 
 // TestRightOnlyCommandSurvivesRewrite changes the history before a right-only command.
-func TestTheRightKeepsWhatItAloneWasGiven(t *testing.T) {
+func TestRightOnlyCommandSurvivesRewrite(t *testing.T) {
 	p := begin(t, config.Config{Seed: 11, Off: []string{"noop"}}).do("run 200ms; twin crash n4; back 30; crash n1")
 	p.do("goto 150ms; tick 3; step 7; run 100ms")
 	if left, right := p.s.View().Member(4), p.twin.Right().View().Member(4); !left.Up || right.Up {
@@ -159,7 +159,7 @@ func TestRandomCommandsKeepStep(t *testing.T) {
 }
 
 // TestFollowMatchesNewTwin compares a twin that followed every command with one that is created at the end.
-func TestATwinIsWhatANewOneWouldBe(t *testing.T) {
+func TestFollowMatchesNewTwin(t *testing.T) {
 	differences := []string{
 		"rule fsync off", "rule prevote off", "rule noop on", "nodes 4", "nodes 7", "seed 9", "profile etcd", "crash n4",
 	}
@@ -175,7 +175,7 @@ func TestATwinIsWhatANewOneWouldBe(t *testing.T) {
 			}
 			p.twin.Compare()
 		}
-		fresh := &Twin{left: p.s, change: p.twin.change, alone: p.twin.alone}
+		fresh := &Twin{left: p.s, change: p.twin.change, rightOnly: p.twin.rightOnly}
 		if err := fresh.begin(); err != nil {
 			r.Fatal(err)
 		}
@@ -185,7 +185,7 @@ func TestATwinIsWhatANewOneWouldBe(t *testing.T) {
 				p.s.Now(), old.Now(), old.Pos(), new.Now(), new.Pos())
 		}
 		if got, want := p.twin.Compare().Divergence, fresh.Compare().Divergence; got != want {
-			r.Errorf("they part by %+v, and for a new one by %+v", got, want)
+			r.Errorf("divergence = %+v, a new twin has %+v", got, want)
 		}
 		if err := fresh.Close(); err != nil {
 			r.Fatal(err)
@@ -194,7 +194,7 @@ func TestATwinIsWhatANewOneWouldBe(t *testing.T) {
 }
 
 // TestDivergenceIsPathIndependent reaches the same positions by jumping, by stepping and by seeking back.
-func TestEveryWayLeadsToTheSameDifference(t *testing.T) {
+func TestDivergenceIsPathIndependent(t *testing.T) {
 	const before, after = "run 300ms; twin rule fsync off; put a 1", "poweroff all; run 100ms; restart all"
 	ways := [3]*pair{}
 	for i := range ways {
@@ -219,7 +219,7 @@ func TestEveryWayLeadsToTheSameDifference(t *testing.T) {
 		want := jump.twin.Compare()
 		for _, p := range ways[1:] {
 			if got := p.twin.Compare(); got.Divergence != want.Divergence || got.Lost.Value != want.Lost.Value {
-				t.Fatalf("%d ms: %+v, and on another way %+v", at, got, want)
+				t.Fatalf("%d ms: %+v, but by jumping %+v", at, got, want)
 			}
 			if got := p.twin.Right().StateHash(); got != jump.twin.Right().StateHash() {
 				t.Fatalf("%d ms: the right side is in another state", at)
@@ -227,12 +227,12 @@ func TestEveryWayLeadsToTheSameDifference(t *testing.T) {
 		}
 	}
 	if jump.twin.Compare().Lost.Kind != explain.LostWrite {
-		t.Error("nothing is lost: the test shows less than it says")
+		t.Error("no write was lost, so the scenario no longer covers that case")
 	}
 }
 
 // TestCloseRemovesDirectories checks that the right side's files are removed, even after many restarts.
-func TestTheEndFreesTheOtherRun(t *testing.T) {
+func TestCloseRemovesDirectories(t *testing.T) {
 	dir := t.TempDir()
 	p := open(t, config.Config{Seed: 7}, dir)
 	defer p.close()
@@ -257,7 +257,7 @@ func TestTheEndFreesTheOtherRun(t *testing.T) {
 }
 
 // TestCatchUpCanBeAborted checks that the user can abort the creation of a twin and continue without one.
-func TestALongWayMayEnd(t *testing.T) {
+func TestCatchUpCanBeAborted(t *testing.T) {
 	waits := func(done, _ uint64) error {
 		if done > 0 {
 			return &errdefs.CommandError{Reason: errdefs.Aborted}
@@ -298,9 +298,9 @@ func TestRuns(t *testing.T) {
 					continue
 				}
 				compared, x := p.twin.Compare(), p.twin.Difference()
-				names := i18n.Sides(i18n.English, x.Change, x.Orders(), p.s.View().Config, p.twin.Right().View().Config)
+				names := i18n.Sides(i18n.English, x.Change, x.CommandSummary(), p.s.View().Config, p.twin.Right().View().Config)
 				fmt.Fprintf(&b, "%v\n%s\n", p.s.Now(), strings.Join(i18n.Comparison(i18n.English, names, &compared), "\n"))
-				if c, err := p.twin.Refused(); err != nil {
+				if c, err := p.twin.Rejected(); err != nil {
 					fmt.Fprintln(&b, i18n.RejectedOnSide(i18n.English, c.Text, true)+i18n.Error(i18n.English, err))
 				}
 			}

@@ -72,7 +72,7 @@ func (s *subject) show(lang i18n.Lang, to record.Writer) (err error) {
 	var speaker *present.Presenter
 	if s.Talk != nil {
 		o.Start = func(m *tui.App) (err error) {
-			speaker, err = present.Lead(m, present.Plan{Talks: []*talk.Talk{s.Talk}, Open: open})
+			speaker, err = present.Start(m, present.Plan{Talks: []*talk.Talk{s.Talk}, Open: open})
 			return err
 		}
 	}

@@ -50,18 +50,18 @@ func Run(m *Model, in io.Reader, out io.Writer, environ []string) error {
 }
 
 // pollInterval is how often the page is reread. It is short because the speaker looks right after pressing a key.
-const lookEvery = 200 * time.Millisecond
+const pollInterval = 200 * time.Millisecond
 
-type lookMsg time.Time
+type pollMsg time.Time
 
-func look() tea.Cmd {
-	return tea.Tick(lookEvery, func(at time.Time) tea.Msg { return lookMsg(at) })
+func poll() tea.Cmd {
+	return tea.Tick(pollInterval, func(at time.Time) tea.Msg { return pollMsg(at) })
 }
 
 // Init implements tea.Model.
 func (m *Model) Init() tea.Cmd {
 	m.read()
-	return look()
+	return poll()
 }
 
 // Update implements tea.Model. It handles polling, keys and resizes.
@@ -77,10 +77,10 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 			m.from = after(m.all, m.from)
 			m.read()
 		}
-	case lookMsg:
+	case pollMsg:
 		m.now = time.Time(msg)
 		m.read()
-		return m, look()
+		return m, poll()
 	}
 	return m, nil
 }

@@ -46,7 +46,7 @@ func Write(dir string, p Page) error {
 }
 
 // maxPageSize limits the number of bytes read from a page file.
-const mostBytes = 1 << 20
+const maxPageSize = 1 << 20
 
 // choose returns the page file to display, given all of them, newest first. It keeps the previous one while that
 // exists, and returns "" if there is none.
@@ -74,7 +74,7 @@ func read(path string) (p Page, err error) {
 	if err != nil {
 		return p, err
 	}
-	text, err := io.ReadAll(io.LimitReader(f, mostBytes))
+	text, err := io.ReadAll(io.LimitReader(f, maxPageSize))
 	if err = errors.Join(err, f.Close()); err == nil {
 		err = json.Unmarshal(text, &p)
 	}

@@ -108,7 +108,7 @@ func presenter(t *testing.T, m *tui.App, script string) *present.Presenter {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	p, err := present.Lead(m, present.Plan{Talks: []*talk.Talk{read}, Open: func(t *talk.Talk) (*session.Session, error) {
+	p, err := present.Start(m, present.Plan{Talks: []*talk.Talk{read}, Open: func(t *talk.Talk) (*session.Session, error) {
 		c, err := t.Config(config.Config{Seed: 14})
 		if err != nil {
 			return nil, err
@@ -152,7 +152,7 @@ func TestSamePictures(t *testing.T) {
 		}
 	}
 	if tapes[0].hash != tapes[1].hash || tapes[0].pictures < 100 {
-		t.Fatalf("%d pictures, then %d others", tapes[0].pictures, tapes[1].pictures)
+		t.Fatalf("recordings differ or are too short: %d and %d frames", tapes[0].pictures, tapes[1].pictures)
 	}
 }
 

@@ -92,7 +92,7 @@ func TestLessonPictures(t *testing.T) {
 			}
 			for _, f := range files {
 				if !known[f.Name()] {
-					t.Errorf("%s/%s shows nothing that is still there: remove it", of.dir, f.Name())
+					t.Errorf("%s/%s belongs to no lesson: remove it", of.dir, f.Name())
 				}
 			}
 		})
@@ -129,7 +129,7 @@ func same(t *testing.T, path string, got []byte) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(want, got) && (filepath.Ext(path) != ".png" || !bytes.Equal(pixels(t, want), pixels(t, got))) {
-		t.Errorf("%s is not what the program draws today: rerun with -rewrite, then look at it", path)
+		t.Errorf("%s is out of date: rerun with -rewrite and review the result", path)
 	}
 }
 

@@ -56,7 +56,8 @@ func (w *writer) addState(p *lessons.Player) {
 // since the previous note.
 func (w *writer) deviationNote(v *state.View) string {
 	before := w.deviation
-	if w.deviation = i18n.Deviation(w.Lang, explain.DeviationFromEtcd(v), len(v.Config.Off)); w.deviation == before || w.deviation == "" {
+	w.deviation = i18n.Deviation(w.Lang, explain.DeviationFromEtcd(v), len(v.Config.Off))
+	if w.deviation == before || w.deviation == "" {
 		return ""
 	}
 	return "*" + escape(w.deviation) + "*\n\n"

@@ -56,7 +56,8 @@ func (m *mp4) End(at time.Duration) (err error) {
 	}
 	pack := exec.Command(m.ffmpeg, slices.Concat([]string{"-i", from}, ffmpegArgs, []string{to})...)
 	var stderr bytes.Buffer
-	pack.Stdout, pack.Stderr = &progressParser{progress: func(done time.Duration) { m.progress(min(done, at), at) }}, &stderr
+	pack.Stdout = &progressParser{progress: func(done time.Duration) { m.progress(min(done, at), at) }}
+	pack.Stderr = &stderr
 	if err := pack.Run(); err != nil {
 		return fmt.Errorf("%s: %w: %s", m.ffmpeg, err, bytes.TrimSpace(stderr.Bytes()))
 	}

@@ -65,13 +65,15 @@ func TestRecordingReachesFFmpeg(t *testing.T) {
 	if err := play(record.NewVideoGIF(&want, record.Options{Scheme: record.Dark})); err != nil {
 		t.Fatal(err)
 	}
-	var heard []string
-	got, err := encodeWithProgress(t, "copy", func(done, of time.Duration) { heard = append(heard, fmt.Sprint(done, " of ", of)) })
+	var reports []string
+	got, err := encodeWithProgress(t, "copy", func(done, of time.Duration) {
+		reports = append(reports, fmt.Sprint(done, " of ", of))
+	})
 	if err != nil || !bytes.Equal(got, want.Bytes()) {
 		t.Fatalf("%v; %d bytes, want %d", err, len(got), want.Len())
 	}
-	if !slices.Equal(heard, []string{"1.5s of 2s"}) {
-		t.Errorf("how far it was: %q", heard)
+	if !slices.Equal(reports, []string{"1.5s of 2s"}) {
+		t.Errorf("progress reports = %q", reports)
 	}
 }
 

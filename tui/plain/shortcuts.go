@@ -26,13 +26,13 @@ func typedKeys() map[string]string {
 
 // shortcut executes a bare command name, filling in default arguments such as the selected member or the leader. It
 // reports whether line was a shortcut.
-func (t *talk) key(line string) bool {
+func (t *repl) shortcut(line string) bool {
 	switch line {
 	case "crash", "campaign", "pause":
-		t.toOne(line)
+		t.onTarget(line)
 	case "poweroff":
-		if t.selected != raft.None || t.twin.Forgetful(t.s) == nil {
-			t.toOne(line)
+		if t.selected != raft.None || t.twin.WithoutFsync(t.s) == nil {
+			t.onTarget(line)
 			break
 		}
 		// One member would recover a lost write from the others, so power off all of them.
@@ -40,7 +40,7 @@ func (t *talk) key(line string) bool {
 	case "restart":
 		t.restart()
 	case "cut", "partition":
-		t.cut()
+		t.partition()
 	case "put":
 		t.command(lessons.NextPut(t.lesson, t.s.View(), lessons.PutTarget(t.lesson, t.s.View(), t.selected)))
 	case "run":
@@ -60,7 +60,7 @@ func (t *talk) key(line string) bool {
 }
 
 // onTarget runs a command with the target member as its argument.
-func (t *talk) toOne(line string) {
+func (t *repl) onTarget(line string) {
 	if id := t.target(); id == raft.None {
 		t.fail("plain.nobody-leads", "line", line)
 	} else {
@@ -69,7 +69,7 @@ func (t *talk) toOne(line string) {
 }
 
 // target returns the selected member, or else the leader, or raft.None.
-func (t *talk) target() raft.ID {
+func (t *repl) target() raft.ID {
 	if t.selected != raft.None {
 		return t.selected
 	}
@@ -77,7 +77,7 @@ func (t *talk) target() raft.ID {
 }
 
 // choose selects a member.
-func (t *talk) choose(id raft.ID) {
+func (t *repl) choose(id raft.ID) {
 	switch {
 	case id == raft.None || int(id) > len(t.s.View().Members):
 		t.fail("plain.no-such-member")
@@ -88,7 +88,7 @@ func (t *talk) choose(id raft.ID) {
 }
 
 // restart starts every member that is down.
-func (t *talk) restart() {
+func (t *repl) restart() {
 	if down := down(t.s.View()); len(down) > 0 {
 		t.command("restart " + strings.Join(i18n.MemberNames(down), " "))
 		return
@@ -101,7 +101,7 @@ func (t *talk) restart() {
 }
 
 // repair resumes paused members, heals the network and restarts the members that are down.
-func (t *talk) mend() {
+func (t *repl) repair() {
 	var paused []string
 	for _, m := range t.s.View().Members {
 		if m.Up && m.Paused {
@@ -109,13 +109,13 @@ func (t *talk) mend() {
 		}
 	}
 	if len(paused) > 0 {
-		t.obey("resume " + strings.Join(paused, " "))
+		t.execute("resume " + strings.Join(paused, " "))
 	}
 	if len(down(t.s.View())) == 0 {
 		t.command("heal")
 		return
 	}
-	t.obey("heal")
+	t.execute("heal")
 	t.restart()
 }
 
@@ -130,7 +130,7 @@ func down(v *state.View) (ids []raft.ID) {
 }
 
 // partition isolates the leader in a minority.
-func (t *talk) cut() {
+func (t *repl) partition() {
 	g := explain.ConnectivityOf(t.s.View())
 	if len(g.View.Members) < 2 {
 		t.say("plain.one-member")

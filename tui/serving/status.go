@@ -21,19 +21,19 @@ import (
 )
 
 // Draw draws the pending requests, or else how to connect, at the bottom of r. It returns the remaining space above.
-func (d *Door) Draw(f *frame.Frame, r frame.Rect, th *theme.Theme, l i18n.Lang, flows bool) frame.Rect {
+func (d *Listeners) Draw(f *frame.Frame, r frame.Rect, th *theme.Theme, l i18n.Lang, running bool) frame.Rect {
 	if d == nil {
 		return r
 	}
 	rest, row := r.SplitBottom(1)
 	row = row.Inset(2, 0)
-	if d.offer.Public {
+	if d.config.Public {
 		x := f.Text(row.X, row.Y, th.Banner, " "+i18n.Text("serve.public")[l]+" ") + 1
 		_, row = row.SplitLeft(x - row.X)
 	}
-	text, st := d.news(l, flows), th.Strong
+	text, st := d.status(l, running), th.Strong
 	if text == "" {
-		text, st = d.wayIn(l), th.Faint
+		text, st = d.connectHint(l), th.Faint
 	}
 	f.TextIn(row, frame.Left, st, text)
 	if text = d.lostLease(l); text != "" {
@@ -44,36 +44,36 @@ func (d *Door) Draw(f *frame.Frame, r frame.Rect, th *theme.Theme, l i18n.Lang, 
 }
 
 // status describes the pending or recently stalled request, or returns "".
-func (d *Door) news(l i18n.Lang, flows bool) string {
+func (d *Listeners) status(l i18n.Lang, running bool) string {
 	past := d.s.Pos() < d.s.End()
-	hangs := d.hang.Event != 0 && d.waits(d.hang.RPC)
+	hangs := d.stall.Event != 0 && d.waits(d.stall.RPC)
 	switch {
 	case len(d.waiting) > 0 && past:
-		return d.whoWaits(l) + i18n.Text("serve.until-present")[l]
-	case len(d.waiting) > 0 && !flows:
-		return d.whoWaits(l) + i18n.Text("serve.until-running")[l]
+		return d.describePending(l) + i18n.Text("serve.until-present")[l]
+	case len(d.waiting) > 0 && !running:
+		return d.describePending(l) + i18n.Text("serve.until-running")[l]
 	case hangs:
-		return d.whoWaits(l) + i18n.Text("serve.ask-why")[l]
-	case d.hang.Event != 0 && !past:
-		return d.hang.Words(l) + i18n.Text("serve.ask-why")[l]
-	case d.left.ClientAction != nil:
-		return tell("serve.gave-up", d.left, l)
-	case len(d.waiting) > 0 && !d.hurried():
-		return d.whoWaits(l) + i18n.Text("serve.slowly")[l]
+		return d.describePending(l) + i18n.Text("serve.ask-why")[l]
+	case d.stall.Event != 0 && !past:
+		return d.stall.Describe(l) + i18n.Text("serve.ask-why")[l]
+	case d.abandoned.ClientAction != nil:
+		return describeCall("serve.gave-up", d.abandoned, l)
+	case len(d.waiting) > 0 && !d.needsRealTime():
+		return d.describePending(l) + i18n.Text("serve.slowly")[l]
 	}
 	return ""
 }
 
-func (d *Door) wayIn(l i18n.Lang) string {
+func (d *Listeners) connectHint(l i18n.Lang) string {
 	if !d.used {
 		return i18n.Text("serve.try").With(l, "command", d.example())
 	}
-	return i18n.Text("serve.ports").With(l, "ports", d.portList(), "n", d.ports.Connections())
+	return i18n.Text("serve.ports").With(l, "ports", d.portList(), "n", d.server.Connections())
 }
 
 // describePending describes the oldest pending request and counts the others.
-func (d *Door) whoWaits(l i18n.Lang) string {
-	text := tell("serve.waits", d.waiting[0], l)
+func (d *Listeners) describePending(l i18n.Lang) string {
+	text := describeCall("serve.waits", d.waiting[0], l)
 	if more := len(d.waiting) - 1; more > 0 {
 		text += i18n.Text("serve.more-wait").With(l, "n", more)
 	}
@@ -81,12 +81,13 @@ func (d *Door) whoWaits(l i18n.Lang) string {
 }
 
 // Describe says which client waited at which member, and for how long.
-func (h *Hang) Words(l i18n.Lang) string { return tell("serve.waited", h.PendingCall, l) }
+func (h *Stall) Describe(l i18n.Lang) string { return describeCall("serve.waited", h.PendingCall, l) }
 
 // Confirmation returns the question to ask before the command c rewrites history.
-func Question(l i18n.Lang, s *session.Session, c *command.Call, connected bool) (text string) {
+func Confirmation(l i18n.Lang, s *session.Session, c *command.Call, connected bool) (text string) {
 	if e := s.LastUserCommand(); c.Action == command.Undo && c.Command == nil && e != nil {
-		text = i18n.Text("serve.undoes").With(l, "line", frame.Truncate(frame.Safe(e.CommandLine()), 3*keyCells, "...")) + "\n"
+		line := frame.Truncate(frame.Safe(e.CommandLine()), 3*keyCells, "...")
+		text = i18n.Text("serve.undoes").With(l, "line", line) + "\n"
 	}
 	if connected {
 		return text + i18n.Text("serve.change-past")[l]
@@ -95,11 +96,11 @@ func Question(l i18n.Lang, s *session.Session, c *command.Call, connected bool) 
 }
 
 // lostLease lists the keys that were recently deleted by lease expiry, or returns "" if no lease expired.
-func (d *Door) lostLease(l i18n.Lang) string {
+func (d *Listeners) lostLease(l i18n.Lang) string {
 	var keys []string
 	ago := clock.Time(-1)
 	for _, x := range d.s.Expiries() {
-		if since := d.s.Now() - x.At; since < clock.Time(remembered.Microseconds()) {
+		if since := d.s.Now() - x.At; since < clock.Time(stallRetention.Microseconds()) {
 			ago, keys = since, append(keys, x.Keys[:min(len(x.Keys), keyCells)]...)
 		}
 	}
@@ -113,7 +114,7 @@ func (d *Door) lostLease(l i18n.Lang) string {
 // keyCells is the maximum displayed width of a key.
 const keyCells = 16
 
-func tell(key string, w control.PendingCall, l i18n.Lang) string {
+func describeCall(key string, w control.PendingCall, l i18n.Lang) string {
 	what := i18n.Text("serve.connecting")[l]
 	if w.Body != nil {
 		name := frame.Truncate(frame.Safe(string(api.TraitsOf(w.Body).Key)), keyCells, "...")
@@ -128,9 +129,9 @@ func capital(text string) string {
 	return string(unicode.ToUpper(first)) + text[size:]
 }
 
-func (d *Door) portList() string {
+func (d *Listeners) portList() string {
 	var parts []string
-	for i, endpoint := range d.ports.Endpoints() {
+	for i, endpoint := range d.server.Endpoints() {
 		if u, err := url.Parse(endpoint); err == nil && endpoint != "" {
 			parts = append(parts, i18n.Member(raft.ID(i+1))+":"+u.Port())
 		}
@@ -139,9 +140,9 @@ func (d *Door) portList() string {
 }
 
 // example returns a sample etcdctl command. It names only one endpoint, to stay short.
-func (d *Door) example() string {
-	all := known(d.ports.Endpoints())
-	return Example(all[:min(1, len(all))], d.offer.Flags)
+func (d *Listeners) example() string {
+	all := known(d.server.Endpoints())
+	return Example(all[:min(1, len(all))], d.config.Flags)
 }
 
 func known(endpoints []string) []string {
@@ -149,12 +150,12 @@ func known(endpoints []string) []string {
 }
 
 // defaultEndpoint is the endpoint that etcdctl uses by default.
-const usual = "http://127.0.0.1:2379"
+const defaultEndpoint = "http://127.0.0.1:2379"
 
 // Example returns a sample etcdctl command for the given endpoints and flags.
 func Example(endpoints []string, flags string) string {
 	words := []string{"etcdctl"}
-	if list := strings.Join(known(endpoints), ","); list != usual {
+	if list := strings.Join(known(endpoints), ","); list != defaultEndpoint {
 		words = append(words, "--endpoints", strings.ReplaceAll(list, "http://", ""))
 	}
 	if flags != "" {
@@ -164,7 +165,7 @@ func Example(endpoints []string, flags string) string {
 }
 
 // Welcome returns a message that lists the members' endpoints and a sample command.
-func Welcome(l i18n.Lang, endpoints []string, o *Offer) string {
+func Welcome(l i18n.Lang, endpoints []string, o *Config) string {
 	var b strings.Builder
 	b.WriteString(i18n.Text("serve.listening")[l] + "\n")
 	for i, endpoint := range endpoints {
@@ -178,4 +179,4 @@ func Welcome(l i18n.Lang, endpoints []string, o *Offer) string {
 }
 
 // Welcome is like the function [Welcome], for the endpoints of d.
-func (d *Door) Welcome(l i18n.Lang) string { return Welcome(l, d.ports.Endpoints(), d.offer) }
+func (d *Listeners) Welcome(l i18n.Lang) string { return Welcome(l, d.server.Endpoints(), d.config) }

@@ -11,13 +11,13 @@ import (
 
 // GlossaryEntry is a dialog that defines one term and links to related terms. g goes back one page, and esc closes the
 // whole glossary.
-type Meaning struct{ Concept *glossary.Concept }
+type GlossaryEntry struct{ Concept *glossary.Concept }
 
 // Pauses implements Dialog.
-func (d *Meaning) Stops() bool { return true }
+func (d *GlossaryEntry) Pauses() bool { return true }
 
 // Key implements Dialog. A digit opens a related term.
-func (d *Meaning) Key(st *Stack, key string) bool {
+func (d *GlossaryEntry) Key(st *Stack, key string) bool {
 	switch key {
 	case "esc", "q":
 		st.closeGlossary()
@@ -34,14 +34,14 @@ func (d *Meaning) Key(st *Stack, key string) bool {
 }
 
 // Click implements Dialog. It opens a related term.
-func (d *Meaning) Click(st *Stack, region string, n int) {
+func (d *GlossaryEntry) Click(st *Stack, region string, n int) {
 	if see := d.Concept.Related(); region == regionConcept && n >= 0 && n < len(see) {
-		st.Open(&Meaning{Concept: see[n]})
+		st.Open(&GlossaryEntry{Concept: see[n]})
 	}
 }
 
 // Draw implements Dialog.
-func (d *Meaning) Draw(s *Screen, r frame.Rect) {
+func (d *GlossaryEntry) Draw(s *Screen, r frame.Rect) {
 	l := s.Lang
 	e, title := d.Concept.In(l), d.Concept.In(l).Word
 	// add the English term, which documentation uses
@@ -77,11 +77,11 @@ func (d *Meaning) Draw(s *Screen, r frame.Rect) {
 		y++
 	}
 	d.drawRelated(s, see)
-	screentext.DrawKeys(s.Frame, foot, s.Theme.Key, s.word("dialog.meaning-keys"))
+	screentext.DrawKeys(s.Frame, foot, s.Theme.Key, s.text("dialog.meaning-keys"))
 }
 
 // ScreenText implements Dialog.
-func (d *Meaning) Says(st *Stack, s *Screen) screentext.Page {
+func (d *GlossaryEntry) ScreenText(st *Stack, s *Screen) screentext.Page {
 	e := d.Concept.In(s.Lang)
 	p := screentext.Page{Title: e.Word, Text: e.Definition}
 	p.Lines = append(p.Lines, screentext.Line{Text: e.Example})
@@ -89,12 +89,12 @@ func (d *Meaning) Says(st *Stack, s *Screen) screentext.Page {
 		opens := func() { d.Click(st, regionConcept, i) }
 		p.Choices = append(p.Choices, screentext.Choice{Text: c.In(s.Lang).Word, Do: opens})
 	}
-	p.Choices = append(p.Choices, screentext.Keys(s.word("dialog.meaning-keys"))...)
+	p.Choices = append(p.Choices, screentext.Keys(s.text("dialog.meaning-keys"))...)
 	return p
 }
 
 // drawRelated draws the related terms with their digit keys.
-func (d *Meaning) drawRelated(s *Screen, r frame.Rect) {
+func (d *GlossaryEntry) drawRelated(s *Screen, r frame.Rect) {
 	x, y := r.X, r.Y
 	for i, c := range d.Concept.Related() {
 		digit, word := strconv.Itoa(i+1), c.In(s.Lang).Word

@@ -10,24 +10,24 @@ import (
 
 // narrator records what has been narrated, so that each situation is reported only once.
 type narrator struct {
-	reader  explain.Reader
-	said    map[toldWrite]bool
-	stood   string            // latest printed description of the steady state
-	unheard explain.Situation // latest reported silent leader
-	split   bool              // whether the latest steady state was a split vote
-	spoke   bool              // whether anything was narrated for the current command
-	ends    bool              // whether that narration ends "next"; a campaign does not
-	warned  bool              // whether a violation was reported for the current command
-	sent    bool              // whether the user has already been told what to type next
-	broken  map[string]bool   // names of the invariants known to be violated
-	lost    explain.Situation // latest reported lost write
-	topic   topic
-	last    *event.Event // latest narrated event
+	reader       explain.Reader
+	said         map[writeOutcome]bool
+	lastState    string            // latest printed description of the steady state
+	silentLeader explain.Situation // latest reported silent leader
+	split        bool              // whether the latest steady state was a split vote
+	spoke        bool              // whether anything was narrated for the current command
+	ends         bool              // whether that narration ends "next"; a campaign does not
+	warned       bool              // whether a violation was reported for the current command
+	sent         bool              // whether the user has already been told what to type next
+	violated     map[string]bool   // names of the invariants known to be violated
+	lost         explain.Situation // latest reported lost write
+	topic        topic
+	last         *event.Event // latest narrated event
 }
 
 // writeOutcome identifies a narrated outcome of a write. Several members may report the same outcome in separate
 // events.
-type toldWrite struct {
+type writeOutcome struct {
 	kind  explain.Kind
 	value explain.Value
 	term  raft.Term
@@ -36,42 +36,42 @@ type toldWrite struct {
 
 // topic is the situation that "why" explains next.
 type topic struct {
-	moment explain.Situation
-	at     uint64        // event after which the situation holds
-	blamed *fault.Change // the relevant change in that event; nil for all
-	aside  bool          // whether to restate the situation, because another question intervened
+	situation explain.Situation
+	at        uint64        // event after which the situation holds
+	blamed    *fault.Change // the relevant change in that event; nil for all
+	aside     bool          // whether to restate the situation, because another question intervened
 }
 
 // resetNarration forgets what was narrated. It is called after the user seeks back or switches runs.
-func (t *talk) elsewhere() {
-	t.narrator = narrator{said: map[toldWrite]bool{}, broken: map[string]bool{}, last: t.s.Event(t.s.Pos())}
+func (t *repl) resetNarration() {
+	t.narrator = narrator{said: map[writeOutcome]bool{}, violated: map[string]bool{}, last: t.s.Event(t.s.Pos())}
 	for _, v := range t.s.Violations() {
-		t.broken[v.Name] = true
+		t.violated[v.Name] = true
 	}
 }
 
 // instant returns the current state for package explain.
-func (t *talk) scene() *explain.Instant {
+func (t *repl) instant() *explain.Instant {
 	v := t.s.View()
 	return &explain.Instant{View: v, Now: v.At, Pos: t.s.Pos(), Event: t.s.Event, Paused: true}
 }
 
 // narrate narrates the events after the event before.
-func (t *talk) narrate(before uint64) {
-	t.relive(before, t.happened)
+func (t *repl) narrate(before uint64) {
+	t.replayEvents(before, t.narrateEvent)
 	t.last = t.s.Event(t.s.Pos())
 }
 
 // replayEvents replays the events after the event before, and calls visit at each key event.
-func (t *talk) relive(before uint64, look func(*event.Event)) {
+func (t *repl) replayEvents(before uint64, visit func(*event.Event)) {
 	pos, before := t.s.Pos(), max(before, t.s.Oldest())
-	t.complain(t.s.WithReplay(before, func() error {
+	t.printError(t.s.WithReplay(before, func() error {
 		for id := before + 1; id <= pos; id++ {
 			if e := t.s.Event(id); e.Level >= event.LevelSummary || e.Milestone {
 				if _, err := t.s.RunToEvent(id, e.At, 0); err != nil {
 					return err
 				}
-				look(e)
+				visit(e)
 			}
 		}
 		return nil
@@ -79,61 +79,61 @@ func (t *talk) relive(before uint64, look func(*event.Event)) {
 }
 
 // narrateEvent narrates the effect of e and the resulting state.
-func (t *talk) happened(e *event.Event) {
-	sc := t.scene()
+func (t *repl) narrateEvent(e *event.Event) {
+	sc := t.instant()
 	if m := t.reader.Read(sc); m.Event == e.ID && m.Kind.Announcement() == explain.AnnounceOnEvent {
 		t.once(&m)
 		if m.Kind == explain.Partitioned {
 			t.sides()
 		}
 	}
-	t.answers() // print them now, so that they precede later events
+	t.printResponses() // print them now, so that they precede later events
 	if e.Lock != nil && e.Lock.Election {
 		t.spoke, t.ends = true, true
 		t.sentence(i18n.Aloud(t.names().LockTransition(t.lang(), e.Lock)))
 	}
 	t.warn(sc)
-	if quiet, ok := t.reader.Connectivity().SilentLeader(); ok && quiet != t.unheard {
-		t.unheard = quiet
-		t.utter(t.moment(&quiet), &quiet)
+	if quiet, ok := t.reader.Connectivity().SilentLeader(); ok && quiet != t.silentLeader {
+		t.silentLeader = quiet
+		t.announce(t.situationText(&quiet), &quiet)
 	}
 	switch m := t.reader.Steady(sc); {
 	case m.Kind == explain.SilentLeader: // already reported above
 	case m.Kind.Announcement() == explain.AnnounceOnChange:
-		t.stands(&m)
+		t.reportState(&m)
 	case m.Kind == explain.Leading: // the election has been reported
-		t.stood = t.moment(&m)
+		t.lastState = t.situationText(&m)
 	}
 }
 
 // once narrates m. Each outcome of a write is narrated only once.
-func (t *talk) once(m *explain.Situation) {
+func (t *repl) once(m *explain.Situation) {
 	if m.Index > 0 {
-		e := toldWrite{m.Kind, m.Value, m.Term, m.Index}
+		e := writeOutcome{m.Kind, m.Value, m.Term, m.Index}
 		if t.said[e] {
 			return
 		}
 		t.said[e] = true
 	}
-	t.utter(t.moment(m), m)
+	t.announce(t.situationText(m), m)
 }
 
 // reportState prints the steady state m if it differs from the one printed last.
-func (t *talk) stands(m *explain.Situation) {
-	text, again := t.moment(m), t.split && m.Kind == explain.NoLeader // the retry was already announced
-	if text != t.stood && !again {
-		t.utter(text, m)
+func (t *repl) reportState(m *explain.Situation) {
+	text, again := t.situationText(m), t.split && m.Kind == explain.NoLeader // the retry was already announced
+	if text != t.lastState && !again {
+		t.announce(text, m)
 	}
-	t.stood, t.split = text, m.Kind == explain.SplitVote
+	t.lastState, t.split = text, m.Kind == explain.SplitVote
 }
 
 // situationText returns the sentence that describes m.
-func (t *talk) moment(m *explain.Situation) string {
+func (t *repl) situationText(m *explain.Situation) string {
 	return i18n.Aloud(t.names().Situation(t.lang(), m).Text)
 }
 
 // names returns the lesson's names for its clients, or nil.
-func (t *talk) names() i18n.Names {
+func (t *repl) names() i18n.Names {
 	if t.lesson == nil {
 		return nil
 	}
@@ -141,17 +141,17 @@ func (t *talk) names() i18n.Names {
 }
 
 // announce prints text and makes m the topic of the next "why".
-func (t *talk) utter(text string, m *explain.Situation) {
+func (t *repl) announce(text string, m *explain.Situation) {
 	t.sentence(i18n.Aloud(text))
 	t.spoke, t.ends = true, t.ends || m.Kind != explain.Campaign
 	if !t.warned || m.Kind == explain.LostWrite || m.Kind == explain.InvariantViolated { // a violation takes precedence
-		t.topic = topic{moment: *m, at: t.s.Pos()}
+		t.topic = topic{situation: *m, at: t.s.Pos()}
 	}
 }
 
 // sides prints the members on each side of a partition, and which side has a quorum.
-func (t *talk) sides() {
-	cut := explain.Why(t.scene(), &explain.Situation{Kind: explain.Partitioned})
+func (t *repl) sides() {
+	cut := explain.Why(t.instant(), &explain.Situation{Kind: explain.Partitioned})
 	for i := range cut.Evidence {
 		if p := &cut.Evidence[i]; p.Statement == explain.Reached {
 			t.sentence(t.names().EvidenceAloud(t.lang(), p))
@@ -161,7 +161,7 @@ func (t *talk) sides() {
 
 // warn reports new invariant violations. It reports only the first per command, because the others usually follow from
 // it. A lost write takes precedence.
-func (t *talk) warn(sc *explain.Instant) {
+func (t *repl) warn(sc *explain.Instant) {
 	all := t.s.Violations()
 	if len(all) == 0 {
 		return
@@ -172,36 +172,36 @@ func (t *talk) warn(sc *explain.Instant) {
 	newly := m.Value != t.lost.Value || m.Who == raft.None && t.lost.Who != raft.None // now it is lost on all members
 	if m.Kind == explain.LostWrite && newly {
 		t.lost = m
-		t.breach(&m)
+		t.reportViolation(&m)
 	}
 	for i := range all {
-		if v := &all[i]; !t.broken[v.Name] {
-			t.broken[v.Name] = true
+		if v := &all[i]; !t.violated[v.Name] {
+			t.violated[v.Name] = true
 			if !t.warned {
-				t.breach(&explain.Situation{Kind: explain.InvariantViolated, Violation: *v, Event: v.Event})
+				t.reportViolation(&explain.Situation{Kind: explain.InvariantViolated, Violation: *v, Event: v.Event})
 			}
 		}
 	}
 }
 
 // reportViolation reports one invariant violation.
-func (t *talk) breach(m *explain.Situation) {
+func (t *repl) reportViolation(m *explain.Situation) {
 	t.warned = true
-	t.utter(t.pick("plain.promise-broken")+t.moment(m), m)
+	t.announce(t.text("plain.promise-broken")+t.situationText(m), m)
 }
 
 // protocol prints the events after the event before, at the current level of detail, with IDs and times that the user
 // can seek to.
-func (t *talk) protocol(before uint64) {
+func (t *repl) protocol(before uint64) {
 	for id := max(before, t.s.Oldest()) + 1; id <= t.s.Pos(); id++ {
 		if e := t.s.Event(id); e.Level >= t.detail {
 			t.sentence(t.event(e))
 		}
 	}
-	t.warn(t.scene())
+	t.warn(t.instant())
 }
 
 // event formats e with its ID and time.
-func (t *talk) event(e *event.Event) string {
-	return t.pick("plain.event", "event", e.ID, "at", e.At, "what", i18n.Event(t.lang(), e))
+func (t *repl) event(e *event.Event) string {
+	return t.text("plain.event", "event", e.ID, "at", e.At, "what", i18n.Event(t.lang(), e))
 }

@@ -10,15 +10,15 @@ import (
 )
 
 // messages lists the messages in flight with the IDs that drop, dup and hold take.
-func (t *talk) messages(string) {
+func (t *repl) messages(string) {
 	flights := t.s.View().InFlight
 	if len(flights) == 0 {
 		t.say("plain.no-message")
 	}
 	for _, f := range flights {
-		when := t.pick("plain.arrives", "when", f.DeliverAt-t.s.Now())
+		when := t.text("plain.arrives", "when", f.DeliverAt-t.s.Now())
 		if f.Held {
-			when = t.pick("plain.held")
+			when = t.text("plain.held")
 		}
 		t.say("plain.message",
 			"n", f.ID, "who", i18n.Member(f.To), "when", when, "message", i18n.Message(t.lang(), f.Message))
@@ -27,7 +27,7 @@ func (t *talk) messages(string) {
 
 // findMember returns the named member, defaulting to the target or n1. If there is no such member, it prints an error
 // and returns nil.
-func (t *talk) which(name string) *state.MemberView {
+func (t *repl) findMember(name string) *state.MemberView {
 	id := max(t.target(), 1)
 	if name != "" {
 		var n uint64
@@ -46,7 +46,7 @@ func (t *talk) which(name string) *state.MemberView {
 }
 
 // marks lists the session's marks.
-func (t *talk) marks(string) {
+func (t *repl) marks(string) {
 	list := t.s.Marks()
 	if len(list) == 0 {
 		t.say("plain.no-marks")

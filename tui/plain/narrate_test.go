@@ -16,7 +16,7 @@ import (
 
 // TestNarrationDoesNotChangeSession runs the same commands through the REPL and directly on a session. Replaying for
 // narration must not affect the position or the state.
-func TestTellingChangesNothing(t *testing.T) {
+func TestNarrationDoesNotChangeSession(t *testing.T) {
 	pieces := []string{
 		"run 200ms", "run 7ms", "step", "step 3", "back", "back 2", "tick", "tickback", "undo", "put x 1",
 		"get x", "crash n2", "restart n2", "partition n1 / n2,n3", "heal", "rule fsync off", "poweroff n1 n2 n3",
@@ -37,7 +37,7 @@ func TestTellingChangesNothing(t *testing.T) {
 		}
 		if told.Pos() != alone.Pos() || told.Now() != alone.Now() || told.End() != alone.End() ||
 			told.EventHash() != alone.EventHash() || told.StateHash() != alone.StateHash() {
-			r.Fatalf("told: event %d of %d at %v; alone: event %d of %d at %v",
+			r.Fatalf("narrated: event %d of %d at %v; direct: event %d of %d at %v",
 				told.Pos(), told.End(), told.Now(), alone.Pos(), alone.End(), alone.Now())
 		}
 	})
@@ -53,7 +53,7 @@ func begin(r *rapid.T, t *testing.T) *session.Session {
 
 // TestNarrationRetainsNoCopies compares the memory retained by a long run with and without narration. Replaying after
 // each command must not leave copies of the logs.
-func TestTellingKeepsNoMore(t *testing.T) {
+func TestNarrationRetainsNoCopies(t *testing.T) {
 	held := func(play func(s *session.Session, lines []string)) float64 {
 		s, err := session.New(config.Config{Seed: 7, Nodes: 3}, session.Options{Dir: t.TempDir(), NoCheck: true})
 		if err != nil {
@@ -81,7 +81,7 @@ func TestTellingKeepsNoMore(t *testing.T) {
 		}
 	})
 	if told > 2*alone {
-		t.Errorf("%.1f times as much is held when it is told", told/alone)
+		t.Errorf("narration retains %.1f times as much memory", told/alone)
 	}
 }
 

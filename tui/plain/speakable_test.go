@@ -15,7 +15,7 @@ import (
 
 // checkSpeakable reports characters other than letters, digits and ordinary punctuation. English output must also be
 // ASCII, for dumb terminals.
-func heard(t *testing.T, lang i18n.Lang, text string) {
+func checkSpeakable(t *testing.T, lang i18n.Lang, text string) {
 	t.Helper()
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(line, `{"header":`) { // the user asked etcdctl for JSON
@@ -24,7 +24,7 @@ func heard(t *testing.T, lang i18n.Lang, text string) {
 		for _, r := range line {
 			known := strings.ContainsRune(" \n.,:;?!'\"()[]<>|/=-+_#@%&*，。：；？！、（）", r)
 			if !known && !unicode.IsDigit(r) && !unicode.IsLetter(r) || lang == i18n.English && r > unicode.MaxASCII {
-				t.Errorf("%q cannot be heard in %q", r, line)
+				t.Errorf("%q is not speakable in %q", r, line)
 				break
 			}
 		}
@@ -32,11 +32,11 @@ func heard(t *testing.T, lang i18n.Lang, text string) {
 }
 
 // TestAllOutputIsSpeakable checks the output of all built-ins, commands and lessons.
-func TestEverythingCanBeHeard(t *testing.T) {
+func TestAllOutputIsSpeakable(t *testing.T) {
 	for _, lang := range i18n.Langs() {
 		o := Options{Lang: lang, Config: config.Config{Seed: 7, Nodes: 5}}
 		lines := []string{"play", "help", "help all", "lesson list"}
-		for _, w := range words() {
+		for _, w := range builtins() {
 			lines = append(lines, "help "+w.name)
 		}
 		for _, spec := range command.Specs() {
@@ -49,18 +49,18 @@ func TestEverythingCanBeHeard(t *testing.T) {
 					lines = append(lines, spec.Example, "run 50ms", "why", "why", "why not", "why @99")
 				}
 			}
-			for _, w := range words() {
+			for _, w := range builtins() {
 				if w.play {
 					lines = append(lines, w.name)
 				}
 			}
 			lines = append(lines, "reset")
 		}
-		heard(t, lang, converse(t, o, lines...))
+		checkSpeakable(t, lang, converse(t, o, lines...))
 		for _, chapter := range effort.Sample(lessons.Course(), 4) {
 			for _, l := range effort.Sample(chapter.Lessons, 9) {
 				lines := append([]string{"hint", "hint", "hint"}, typed(l)...)
-				heard(t, lang, converse(t, Options{Lang: lang, Lesson: l}, lines...))
+				checkSpeakable(t, lang, converse(t, Options{Lang: lang, Lesson: l}, lines...))
 			}
 		}
 	}

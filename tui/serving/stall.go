@@ -16,7 +16,7 @@ import (
 
 // Stall is an external request that waited unusually long. It is remembered because it has often ended by the time the
 // user looks at the screen.
-type Hang struct {
+type Stall struct {
 	control.PendingCall
 	Event uint64 // event at which the request was found stalled, or 0 if there is none
 
@@ -27,13 +27,13 @@ type Hang struct {
 }
 
 // stallRetention is how long after a stall the question "why?" still refers to it.
-const remembered = 30 * time.Second
+const stallRetention = 30 * time.Second
 
 // observe records the oldest pending request once it has waited longer than any would in a healthy cluster. Of several
 // consecutive stalls it keeps the first, which is closest to the cause.
-func (h *Hang) see(waiting []control.PendingCall, s *session.Session, now time.Time) {
-	if h.Event != 0 && (now.Sub(h.seen) > remembered || s.Event(h.Event) != h.at) {
-		*h = Hang{}
+func (h *Stall) observe(waiting []control.PendingCall, s *session.Session, now time.Time) {
+	if h.Event != 0 && (now.Sub(h.seen) > stallRetention || s.Event(h.Event) != h.at) {
+		*h = Stall{}
 	}
 	if len(waiting) == 0 || s.Pos() < s.End() {
 		return
@@ -52,32 +52,32 @@ func (h *Hang) see(waiting []control.PendingCall, s *session.Session, now time.T
 }
 
 // Stalled returns the stalled request that "why?" refers to, or nil. A stall that has ended is returned only once.
-func (d *Door) Hung() *Hang {
-	if d == nil || d.hang.Event == 0 || d.s.Pos() < d.s.End() {
+func (d *Listeners) Stalled() *Stall {
+	if d == nil || d.stall.Event == 0 || d.s.Pos() < d.s.End() {
 		return nil
 	}
-	h := d.hang
+	h := d.stall
 	if !d.waits(h.RPC) {
-		d.hang = Hang{}
+		d.stall = Stall{}
 	}
 	return &h
 }
 
-func (d *Door) waits(call api.RPC) bool { return len(d.waiting) > 0 && d.waiting[0].RPC == call }
+func (d *Listeners) waits(call api.RPC) bool { return len(d.waiting) > 0 && d.waiting[0].RPC == call }
 
-var hindrances, remedies = i18n.Texts("stall.*"), i18n.Texts("remedy.*")
+var stallReasons, remedies = i18n.Texts("stall.*"), i18n.Texts("remedy.*")
 
 // Explain returns what the request was waiting for in the state at, and what the client could do about it. why is empty
 // if no cause is found.
-func (h *Hang) Because(l i18n.Lang, at *explain.Instant) (why, remedy string) {
+func (h *Stall) Explain(l i18n.Lang, at *explain.Instant) (why, remedy string) {
 	s := explain.StallOf(at, h.Via, h.RPC)
-	why = hindrances[string(s.Why)].With(l, "via", i18n.Member(s.Via), "who", i18n.Member(s.Who))
+	why = stallReasons[string(s.Why)].With(l, "via", i18n.Member(s.Via), "who", i18n.Member(s.Who))
 	return why, cmp.Or(remedies[string(s.Why)][l], remedies["any"][l])
 }
 
 // Cause returns the event to explain next: the latest fault injected into the member that the request waited for, or
 // else h.Event.
-func (h *Hang) Cause(at *explain.Instant, s *session.Session) uint64 {
+func (h *Stall) Cause(at *explain.Instant, s *session.Session) uint64 {
 	stall := explain.StallOf(at, h.Via, h.RPC)
 	for _, e := range slices.Backward(s.CommandEvents()) {
 		if stall.Why != "" && e.ID <= h.Event && e.InjectsFault() && e.Member == cmp.Or(stall.Who, stall.Via) {
@@ -89,9 +89,9 @@ func (h *Hang) Cause(at *explain.Instant, s *session.Session) uint64 {
 
 // noteAbandonedWrite records a write that its client gave up on without a stall, which means that the simulation was
 // paused. The write is still in flight.
-func (d *Door) seeWhoLeft() {
+func (d *Listeners) noteAbandonedWrite() {
 	if len(d.waiting) > 0 {
-		d.left, d.last = control.PendingCall{}, d.waiting[0]
+		d.abandoned, d.last = control.PendingCall{}, d.waiting[0]
 		return
 	}
 	if d.last.ClientAction == nil {
@@ -104,8 +104,8 @@ func (d *Door) seeWhoLeft() {
 	if is(api.OpPending) { // the session learns of the cancellation slightly later than the server
 		return
 	}
-	if is(api.OpUnknown) && d.hang.Event == 0 {
-		d.left = d.last
+	if is(api.OpUnknown) && d.stall.Event == 0 {
+		d.abandoned = d.last
 	}
 	d.last = control.PendingCall{}
 }

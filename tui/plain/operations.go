@@ -9,7 +9,7 @@ import (
 )
 
 // reportOperations prints the conditions in progress: alarms, leadership transfers, membership changes and disk faults.
-func (t *talk) facts(v *state.View) {
+func (t *repl) reportOperations(v *state.View) {
 	if m := v.Leader(); m != nil {
 		t.leading(m)
 	}
@@ -19,14 +19,14 @@ func (t *talk) facts(v *state.View) {
 }
 
 // faults prints the disk faults of m.
-func (t *talk) faults(m *state.MemberView) {
+func (t *repl) faults(m *state.MemberView) {
 	for i := range m.Disk.Faults {
 		t.say("plain.disk", "who", i18n.Member(m.ID), "fault", &m.Disk.Faults[i])
 	}
 }
 
 // leading prints the operations in progress on the leader m.
-func (t *talk) leading(m *state.MemberView) {
+func (t *repl) leading(m *state.MemberView) {
 	r, who := &m.Raft, i18n.Member(m.ID)
 	for _, a := range m.Alarms {
 		t.say("plain.alarm", "who", i18n.Member(a.Member), "kind", a.Kind)
@@ -36,7 +36,7 @@ func (t *talk) leading(m *state.MemberView) {
 		for _, u := range m.Auth.Users {
 			users = append(users, u.Name)
 		}
-		t.say("plain.users", "list", strings.Join(users, t.pick("word.list-comma")))
+		t.say("plain.users", "list", strings.Join(users, t.text("word.list-comma")))
 	}
 	if r.Transferee != raft.None {
 		t.say("plain.hands-over", "who", who, "other", i18n.Member(r.Transferee))

@@ -10,15 +10,15 @@ import (
 func (p *Presenter) Next() bool {
 	at, asked, over := p.at, p.asked, p.over
 	p.next()
-	return p.plays || p.at != at || p.asked != asked || p.over != over
+	return p.playing || p.at != at || p.asked != asked || p.over != over
 }
 
 // Progress returns the index of the current slide and the number of slides.
-func (p *Presenter) Far() (done, of int) { return p.at, len(p.stops) }
+func (p *Presenter) Progress() (done, of int) { return p.at, len(p.slides) }
 
 // Current returns the current slide's mark and caption. If a question is displayed, it instead returns the question and
 // its answers, with asks set.
-func (p *Presenter) Stop() (mark string, says i18n.String, asks bool, answers []i18n.String) {
+func (p *Presenter) Current() (mark string, says i18n.String, asks bool, answers []i18n.String) {
 	s := p.scene()
 	switch {
 	case p.over:
@@ -26,5 +26,5 @@ func (p *Presenter) Stop() (mark string, says i18n.String, asks bool, answers []
 	case p.asked:
 		return "", s.Question.Text, true, s.Question.Answers
 	}
-	return s.Name, p.stops[p.at].caption(), false, nil
+	return s.Name, p.slides[p.at].caption(), false, nil
 }

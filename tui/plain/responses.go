@@ -16,19 +16,19 @@ import (
 )
 
 // trackRequests records the operations that the latest command started, if any.
-func (t *talk) noteAsked() {
-	if a := t.screen.Track(t.s.Event(t.s.Pos())); a != (api.OpRange{}) {
-		t.asked = append(t.asked, a)
+func (t *repl) trackRequests() {
+	if a := t.printer.Track(t.s.Event(t.s.Pos())); a != (api.OpRange{}) {
+		t.pending = append(t.pending, a)
 	}
 }
 
 // shell advances time until etcdctl would have exited, and prints its output.
-func (t *talk) shell() error {
+func (t *repl) shell() error {
 	var err error
-	for t.screen.Blocking(t.s.View()) && err == nil {
-		err = t.carryOut(&command.Call{Action: command.RunFor, Duration: t.s.Config().Timing.Tick})
+	for t.printer.Blocking(t.s.View()) && err == nil {
+		err = t.runAndReport(&command.Call{Action: command.RunFor, Duration: t.s.Config().Timing.Tick})
 	}
-	for _, out := range t.screen.Print(t.s.View()) {
+	for _, out := range t.printer.Print(t.s.View()) {
 		t.print(strings.TrimSuffix(out.Text, "\n"))
 		t.spoke = true
 	}
@@ -37,9 +37,9 @@ func (t *talk) shell() error {
 
 // printResponses prints the result of each request whose operations have all completed, either as etcdctl's table or,
 // if the narration has not covered it, as a sentence.
-func (t *talk) answers() {
-	waiting := t.asked[:0]
-	for _, a := range t.asked {
+func (t *repl) printResponses() {
+	waiting := t.pending[:0]
+	for _, a := range t.pending {
 		ops, all := t.s.View().OpsInRange(a)
 		if !all {
 			waiting = append(waiting, a)
@@ -51,21 +51,21 @@ func (t *talk) answers() {
 			t.spoke = true
 		}
 		for _, o := range ops {
-			if len(table) == 0 && !told(o) {
+			if len(table) == 0 && !narrated(o) {
 				t.reply(o)
 			}
 		}
 	}
-	t.asked = waiting
+	t.pending = waiting
 }
 
 // narrated reports whether the narration fully covers the result of o.
-func told(o *api.Op) bool {
+func narrated(o *api.Op) bool {
 	switch does := o.KVOp(); {
 	case does.Put != nil || does.Delete != nil:
 		return true
 	case does.Txn != nil:
-		return toldTxn(o)
+		return narratedTxn(o)
 	case o.Mode() == api.Streaming:
 		return o.Err == apierr.ErrCompacted
 	case does.Range != nil:
@@ -78,7 +78,7 @@ func told(o *api.Op) bool {
 
 // narratedTxn is narrated for a transaction. The narration covers its writes or its failed comparison, but not its
 // reads or its else branch.
-func toldTxn(o *api.Op) bool {
+func narratedTxn(o *api.Op) bool {
 	switch t := o.Txn; {
 	case t == nil:
 		return !explain.ValueOf(o).IsZero()
@@ -91,7 +91,7 @@ func toldTxn(o *api.Op) bool {
 }
 
 // reply prints the outcome of o.
-func (t *talk) reply(o *api.Op) {
+func (t *repl) reply(o *api.Op) {
 	client := t.names().Client(t.lang(), o.Client())
 	switch {
 	case o.State == api.OpDone:

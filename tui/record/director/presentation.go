@@ -12,9 +12,9 @@ import (
 func (d *Director) PlayPresentation(p *present.Presenter) error {
 	name := ""
 	for more := true; more && d.err == nil; more = p.Next() {
-		d.reportProgress(p.Far())
+		d.reportProgress(p.Progress())
 		d.playToEnd()
-		mark, words, asks, answers := p.Stop()
+		mark, words, asks, answers := p.Current()
 		says := i18n.String(words)
 		if says.Empty() {
 			d.capture() // the banner may change once the simulation is paused
