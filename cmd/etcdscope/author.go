@@ -18,10 +18,10 @@ import (
 	"etcdscope/tui/settings"
 )
 
-// onDisk reads any path, so that lesson files need not lie in one directory.
+// osFS is an fs.FS that accepts any OS path, so that lesson files need not share a directory.
 type onDisk struct{}
 
-// ReadFile implements fs.ReadFileFS: a file may be endless.
+// ReadFile implements fs.ReadFileFS. It limits the size, because a file such as /dev/zero never ends.
 func (onDisk) ReadFile(name string) ([]byte, error) {
 	text, err := readFile(name)
 	return []byte(text), errors.Unwrap(err)
@@ -34,9 +34,9 @@ func (a *app) lessonVerify() *cobra.Command {
 	watch := false
 	c := &cobra.Command{
 		Use:   "verify [FILES]",
-		Short: "Play lesson files without a terminal and check every promise in them",
-		Long: "Parse, lint and play lessons without a terminal. Without FILES the course that comes with the program.\n" +
-			"The exit code is 1 when a lesson has a problem.",
+		Short: "Validate lesson files and check their assertions",
+		Long: "Parse, lint and play lessons without a terminal. Without FILES, verify the built-in course.\n" +
+			"The exit code is 1 if a lesson has a problem.",
 		Example: "etcdscope lesson verify my-lesson.md\netcdscope lesson verify --watch my-lesson.md",
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return []string{"md"}, cobra.ShellCompDirectiveFilterFileExt
@@ -56,14 +56,14 @@ func (a *app) lessonVerify() *cobra.Command {
 			return err
 		},
 	}
-	c.Flags().BoolVar(&watch, "watch", false, "check again whenever a file is saved, until ctrl+c")
+	c.Flags().BoolVar(&watch, "watch", false, "verify again whenever a file changes, until interrupted")
 	return c
 }
 
-// saveInterval is how often --watch looks whether a file was saved.
+// watchInterval is how often --watch polls the files.
 const saveInterval = 300 * time.Millisecond
 
-// verifyAgain checks the files now and whenever one of them is saved.
+// watchAndVerify verifies the files now and again whenever one of them changes.
 func (a *app) verifyAgain(c *cobra.Command, names []string) error {
 	last := ""
 	for {
@@ -86,7 +86,7 @@ func (a *app) verifyAgain(c *cobra.Command, names []string) error {
 	}
 }
 
-// saved changes when one of the files does. A file that an editor is replacing counts as the one before.
+// fileStamps returns the modification times and sizes of the files. It skips files that cannot be examined.
 func saved(names []string) string {
 	var b strings.Builder
 	for _, name := range names {
@@ -100,8 +100,8 @@ func saved(names []string) string {
 func (a *app) lessonNew() *cobra.Command {
 	return &cobra.Command{
 		Use:     "new NAME",
-		Short:   "Write a lesson to begin your own with, in the language of the program",
-		Long:    "Write NAME.md, a whole lesson that works, to begin your own with. It speaks one language: --lang en or zh.",
+		Short:   "Create a lesson from a template",
+		Long:    "Create NAME.md, a complete working lesson to edit. Use --lang en or zh to choose its language.",
 		Example: "etcdscope lesson new my-lesson\netcdscope lesson my-lesson.md",
 		Args:    exactlyOne,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -110,11 +110,11 @@ func (a *app) lessonNew() *cobra.Command {
 				return &errdefs.CommandError{Reason: errdefs.BadLessonName, Text: id}
 			}
 			name := filepath.Join(filepath.Dir(args[0]), id+".md")
-			if l, taken := lessons.Find(id); taken { // they would share the progress of learners
+			if l, taken := lessons.Find(id); taken { // progress is stored by lesson ID
 				why := i18n.FormatAll(i18n.Text("fix.two-ids"), "id", id, "file", "lessons/course/"+l.File)
 				return lessons.Problems{{File: name, Msg: why}}
 			}
-			f, err := os.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o644) // what is there stays
+			f, err := os.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o644) // never overwrite
 			if err != nil {
 				return readError(name, err)
 			}
@@ -128,7 +128,7 @@ func (a *app) lessonNew() *cobra.Command {
 	}
 }
 
-// verify plays the named files, or the course.
+// verify verifies the named lesson files, or the built-in course if there are none.
 func verify(names []string) (lessons.Report, error) {
 	if len(names) == 0 {
 		return lessons.Verify(lessons.CourseFS(), lessons.CourseNames()), nil
@@ -144,7 +144,7 @@ func verify(names []string) (lessons.Report, error) {
 func (a *app) lessonTrace() *cobra.Command {
 	return &cobra.Command{
 		Use:               "trace ID",
-		Short:             "Play the solutions of a lesson and write down what happens",
+		Short:             "Play a lesson's solutions and print a transcript",
 		Args:              exactlyOne,
 		ValidArgsFunction: completeLessons,
 		RunE: func(c *cobra.Command, args []string) error {

@@ -29,17 +29,17 @@ import (
 	"etcdscope/tui/serving"
 )
 
-// certDays is how long certificates are good: a course and its exam.
+// certDays is the validity of generated certificates in days, long enough for a course and its exam.
 const certDays = 365
 
 func (a *app) certCommand() *cobra.Command {
 	var hosts []string
 	c := &cobra.Command{
 		Use:   "cert [DIR]",
-		Short: "Make the certificates with which serve speaks TLS",
-		Long: "Make a new folder, certs or DIR, with an authority, a certificate for the members and one for clients.\n" +
-			"The members' is good for this computer under all its addresses. The authority's key is not kept, so\n" +
-			"nobody can make more.",
+		Short: "Generate TLS certificates for serve",
+		Long: "Create the directory DIR (default certs) with a CA certificate, a server certificate and a\n" +
+			"client certificate. The server certificate is valid for all addresses of this machine. The CA's\n" +
+			"key is discarded, so no further certificates can be issued.",
 		Example: "etcdscope cert\netcdscope cert class --host lab.example.edu",
 		Args:    atMost(1),
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -55,15 +55,15 @@ func (a *app) certCommand() *cobra.Command {
 			return err
 		},
 	}
-	c.Flags().StringArrayVar(&hosts, "host", nil, "one more name or address of this computer; may be repeated")
+	c.Flags().StringArrayVar(&hosts, "host", nil, "additional host name or IP address (repeatable)")
 	completeFlag(c, "host", cobra.NoFileCompletions)
 	return c
 }
 
-// ownNames are those under which others may reach this computer, as far as it knows.
+// localHosts returns the known names and IP addresses of this machine.
 func ownNames() []string {
 	names := []string{"localhost", loopback, "::1"}
-	addresses, _ := net.InterfaceAddrs() // without them, --host helps
+	addresses, _ := net.InterfaceAddrs() // on error, the user can pass --host
 	for _, a := range addresses {
 		if n, ok := a.(*net.IPNet); ok && n.IP.IsGlobalUnicast() {
 			names = append(names, n.IP.String())
@@ -72,20 +72,20 @@ func ownNames() []string {
 	return names
 }
 
-// identity is a certificate with its key.
+// identity is a certificate and its private key.
 type identity struct {
 	cert *x509.Certificate
 	key  *ecdsa.PrivateKey
 }
 
-// issue lets an authority sign a certificate; without one, it signs itself.
+// issue creates a key and a certificate signed by issuer. If issuer is nil, the certificate is self-signed.
 func issue(name string, form *x509.Certificate, by *identity) (*identity, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
 	}
 	form.Subject = pkix.Name{CommonName: name}
-	form.NotBefore = time.Now().Add(-24 * time.Hour) // the clocks of a class differ
+	form.NotBefore = time.Now().Add(-24 * time.Hour) // tolerate clock skew
 	form.NotAfter = time.Now().AddDate(0, 0, certDays)
 	if by == nil {
 		by = &identity{form, key}
@@ -98,7 +98,7 @@ func issue(name string, form *x509.Certificate, by *identity) (*identity, error)
 	return &identity{cert, key}, err
 }
 
-// certificates are the files of a class, by name.
+// certificates generates a CA, a server and a client certificate, and returns the PEM blocks by file name.
 func certificates(hosts []string) (map[string]*pem.Block, error) {
 	ca, err := issue("etcdscope", &x509.Certificate{
 		IsCA: true, BasicConstraintsValid: true, MaxPathLenZero: true, KeyUsage: x509.KeyUsageCertSign,
@@ -132,7 +132,7 @@ func certificates(hosts []string) (map[string]*pem.Block, error) {
 	return files, nil
 }
 
-// writeCertificates fills a new folder: the keys of a class that runs must not be replaced.
+// writeCertificates writes new certificates to dir. It fails if dir exists, so that keys in use are never replaced.
 func writeCertificates(dir string, hosts []string) error {
 	files, err := certificates(hosts)
 	if err != nil {
@@ -151,7 +151,7 @@ func writeCertificates(dir string, hosts []string) error {
 	return nil
 }
 
-// loadCertificates lets in who shows a certificate of the folder's authority.
+// loadCertificates returns a server TLS configuration that requires client certificates signed by the CA in dir.
 func loadCertificates(dir string) (*tls.Config, error) {
 	own, err := tls.LoadX509KeyPair(filepath.Join(dir, "server.pem"), filepath.Join(dir, "server-key.pem"))
 	authority, unread := os.ReadFile(filepath.Join(dir, "ca.pem"))
@@ -171,7 +171,7 @@ func loadCertificates(dir string) (*tls.Config, error) {
 	}, nil
 }
 
-// clientFlags tell etcdctl of the certificates in a folder.
+// clientFlags returns the etcdctl flags for using the certificates in dir.
 func clientFlags(dir string) string {
 	file := func(name string) string { return shellwords.Quote(filepath.Join(dir, name)) }
 	return fmt.Sprintf("--cacert %s --cert %s --key %s", file("ca.pem"), file("client.pem"), file("client-key.pem"))

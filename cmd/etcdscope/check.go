@@ -17,7 +17,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// checking is one invocation of check.
+// checkCmd holds the flags of the check command.
 type checking struct {
 	app     *app
 	seeds   string
@@ -34,13 +34,12 @@ func (a *app) checkCommand() *cobra.Command {
 	k := &checking{app: a}
 	c := &cobra.Command{
 		Use:   "check",
-		Short: "Look for a broken promise in thousands of random runs",
-		Long: "Play many random runs, and print a story for each promise that breaks: a short\n" +
-			"script for etcdscope run or play that shows it. A promise is what must hold\n" +
-			"whatever fails, such as \"a write that was done is never lost\".\n\n" +
-			"Here --profile is how much may fail; for run and play it is the timing.\n" +
-			"Ctrl+C ends the check and keeps what it has found.",
-		Example: "etcdscope check --seeds 1-2000 --profile classroom\netcdscope check --rule vote-once=off --nodes 3",
+		Short: "Search randomized runs for invariant violations",
+		Long: "Simulate many randomized runs with injected faults. For each violated invariant, such as\n" +
+			"\"an acknowledged write is never lost\", print a minimized counterexample: a script for\n" +
+			"etcdscope run or etcdscope play.\n\n" +
+			"Ctrl+C stops the search and reports the results so far.",
+		Example: "etcdscope check --seeds 1-2000 --faults classroom\netcdscope check --rule vote-once=off --nodes 3",
 		Args:    noArgs,
 		RunE:    func(*cobra.Command, []string) error { return k.start() },
 	}
@@ -51,21 +50,23 @@ func (a *app) checkCommand() *cobra.Command {
 func (k *checking) flags(c *cobra.Command) {
 	f := c.Flags()
 	profiles := fuzz.ProfileNames()
-	f.StringVar(&k.seeds, "seeds", "1-1000", "one run for each of these seeds")
-	f.StringVar(&k.profile, "profile", profiles[len(profiles)-1], "faults: "+strings.Join(profiles, ", "))
-	f.StringArrayVar(&k.rules, "rule", nil, "NAME=off does without a rule; may be repeated")
-	f.IntVar(&k.Nodes, "nodes", 0, fmt.Sprintf("members, 1 to %d; 0: every run has its own number", config.MaxNodes))
-	f.BoolVar(&k.all, "all", false, "tell a story of every run that breaks a promise")
-	f.BoolVar(&k.counts, "counts", false, "say how often each command and each fault came")
-	f.BoolVar(&k.excuses, "excuses", false, "list the faults that may break a promise")
-	f.BoolVar(&k.missed, "rules", false, "show what every rule is good for")
-	completeFlag(c, "profile", complete(profiles))
+	f.StringVar(&k.seeds, "seeds", "1-1000", "seed or range of seeds, one run each")
+	f.StringVar(&k.profile, "faults", profiles[len(profiles)-1], "fault profile: "+strings.Join(profiles, ", "))
+	f.StringArrayVar(&k.rules, "rule", nil, "disable a rule with NAME=off (repeatable)")
+	f.IntVar(&k.Nodes, "nodes", 0, fmt.Sprintf("number of members, 1 to %d (default random)", config.MaxNodes))
+	f.BoolVar(&k.all, "all", false, "print a counterexample for every violating run")
+	f.BoolVar(&k.counts, "counts", false, "print how often each command and fault occurred")
+	f.BoolVar(&k.excuses, "exemptions", false, "list the faults outside the fault model")
+	f.BoolVar(&k.missed, "rules", false, "show the effect of disabling each rule")
+	aliasFlag(c, "profile", "faults")
+	aliasFlag(c, "excuses", "exemptions")
+	completeFlag(c, "faults", complete(profiles))
 	completeFlag(c, "rule", complete(ruleSettings()))
 	completeFlag(c, "seeds", cobra.NoFileCompletions)
 	completeFlag(c, "nodes", cobra.NoFileCompletions)
 }
 
-// start does what the flags ask for.
+// start runs the mode that the flags select.
 func (k *checking) start() error {
 	switch {
 	case k.missed:
@@ -77,7 +78,7 @@ func (k *checking) start() error {
 	return k.run()
 }
 
-// excuses is the table of what excuses what.
+// exemptionsText lists the faults outside the fault model and the invariants that each exempts.
 func excuses(l i18n.Lang) string {
 	text := i18n.Text("check.excuses").In(l) + "\n"
 	for _, x := range fuzz.Exemptions() {
@@ -88,7 +89,7 @@ func excuses(l i18n.Lang) string {
 	return text
 }
 
-// read takes over the flags, or says what is wrong with them.
+// parseFlags validates the flags and copies them into k.Search.
 func (k *checking) read() (err error) {
 	if k.First, k.Last, err = seedRange(k.seeds); err != nil {
 		return err
@@ -97,13 +98,13 @@ func (k *checking) read() (err error) {
 		return fmt.Errorf("--nodes: %w", config.SizeError(k.Nodes))
 	}
 	if k.Profile, err = fuzz.ParseProfile(k.profile); err != nil {
-		return fmt.Errorf("--profile: %w", errdefs.NoSuch(errdefs.Profile, k.profile, fuzz.ProfileNames()))
+		return fmt.Errorf("--faults: %w", errdefs.NoSuch(errdefs.Profile, k.profile, fuzz.ProfileNames()))
 	}
 	k.Off, err = rulesOff(nil, k.rules)
 	return err
 }
 
-// seedRange reads one seed, or the first and the last.
+// seedRange parses a seed ("7") or an inclusive range ("1-1000").
 func seedRange(text string) (from, to uint64, err error) {
 	first, last, more := strings.Cut(text, "-")
 	if !more {
@@ -123,7 +124,7 @@ func seedRange(text string) (from, to uint64, err error) {
 	return from, to, nil
 }
 
-// run judges the seeds until the user interrupts it.
+// run checks the seeds and prints the report. If it is interrupted, it reports what it has found so far.
 func (k *checking) run() error {
 	if err := k.read(); err != nil {
 		return err
@@ -133,7 +134,7 @@ func (k *checking) run() error {
 		return err
 	}
 	k.Dir = o.Dir
-	k.app.drawing.Store(true) // signals are a matter of this function
+	k.app.drawing.Store(true) // this function handles signals itself
 	defer k.app.drawing.Store(false)
 	ctx, release := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
 	defer release()
@@ -151,8 +152,8 @@ func (k *checking) run() error {
 	return err
 }
 
-// search judges the seeds and makes stories of what breaks. A story takes as long as many runs, so only a run that
-// breaks a promise sooner than those before may have a shorter one.
+// search checks the seeds and minimizes the counterexamples. Minimizing costs as much as many runs, so unless --all is
+// set it is done only for a run that violates an invariant in fewer lines than all earlier runs.
 func (k *checking) search(ctx context.Context, f *findings) error {
 	seeds := k.Last - k.First + 1
 	for v, err := range k.Results(ctx) {

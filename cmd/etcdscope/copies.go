@@ -9,10 +9,10 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// copiesDemo is the one demo that is not about etcd.
+// copiesDemo is the name of the naive replication demo, the only one that does not simulate etcd.
 const copiesDemo = "copies"
 
-// showCopies shows the model of replication without Raft, or prints what comes of a write in it.
+// showCopies runs the naive replication demo. Without a terminal it prints a table of outcomes.
 func (a *app) showCopies() error {
 	o, err := a.options()
 	if err != nil {

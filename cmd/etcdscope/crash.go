@@ -11,16 +11,16 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// crashes keeps what was done when the program itself fails: a user must not see a stack instead of the work.
+// crashReporter turns a panic into a report file and a short message, so that the user's session is not lost.
 type crashes struct {
-	shown *session.Session // what a panic outside of any session would lose
+	shown *session.Session // session to save if a panic occurs outside it
 	once  sync.Once
-	why   string      // the first panic says most; "": there was none
-	file  string      // with its report
-	kept  i18n.String // what that is good for
+	why   string      // message of the first panic, or ""
+	file  string      // path of the report, or ""
+	kept  i18n.String // message that describes the report
 }
 
-// caught turns a panic into an error.
+// catchPanic calls do and converts a panic into an error.
 func (c *crashes) caught(do func() error) (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -30,7 +30,7 @@ func (c *crashes) caught(do func() error) (err error) {
 	return do()
 }
 
-// keep writes a report into a new file here or, if that is not allowed, among temporary files.
+// saveReport writes the report of the first crash to the working directory or, failing that, the temporary directory.
 func (c *crashes) keep(crash *session.Crash) {
 	c.once.Do(func() {
 		const name = "etcdscope-report-%d.es"
@@ -47,7 +47,8 @@ func (c *crashes) keep(crash *session.Crash) {
 	})
 }
 
-// told keeps the report of an error that is a panic, and says so in the end. It returns what is no panic.
+// reportCrash saves a report if err is a crash, and prints a message if any crash has occurred. It returns err unless
+// err is a crash.
 func (c *crashes) told(to io.Writer, l i18n.Lang, err error) error {
 	var crash *session.Crash
 	if errors.As(err, &crash) {

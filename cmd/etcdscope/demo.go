@@ -16,9 +16,9 @@ func (a *app) demoCommand() *cobra.Command {
 	play := false
 	c := &cobra.Command{
 		Use:   "demo [NAME]",
-		Short: "A question, answered in half a minute; without NAME the list of questions",
-		Long: "A question that people ask, answered by a cluster that does what the answer says. Without NAME the list of\n" +
-			"questions. With --plain the answer is text, to paste it where somebody has asked.",
+		Short: "Play a short demo that answers a common question",
+		Long: "Answer a common question about etcd with a demo of about 30 seconds. Without NAME, list the\n" +
+			"demos. With --plain, print the answer as text.",
 		Example: "etcdscope demo two-leaders\netcdscope demo fig8 --plain",
 		Args:    atMost(1),
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
@@ -38,7 +38,7 @@ func (a *app) demoCommand() *cobra.Command {
 			return a.answer(l, play)
 		},
 	}
-	c.Flags().BoolVar(&play, "play", false, "leave the answer out, and play with the cluster as it is at its end")
+	c.Flags().BoolVar(&play, "play", false, "skip the narration and take over the cluster in its final state")
 	return c
 }
 
@@ -46,7 +46,7 @@ func completeDemos() []cobra.Completion {
 	return append(completeQuestions(), cobra.CompletionWithDesc(copiesDemo, i18n.Text("copies.title").In(i18n.English)))
 }
 
-// completeQuestions lists the demos that are lessons.
+// completeQuestions returns completions for the demos that are implemented as lessons.
 func completeQuestions() (out []cobra.Completion) {
 	for _, c := range lessons.Demos() {
 		for _, l := range c.Lessons {
@@ -56,7 +56,7 @@ func completeQuestions() (out []cobra.Completion) {
 	return out
 }
 
-// answer shows a demo, or prints what it says.
+// runDemo plays a demo. Without a terminal it prints the demo's text.
 func (a *app) answer(l *lessons.Lesson, play bool) error {
 	o, err := a.options()
 	if err != nil {
@@ -69,7 +69,7 @@ func (a *app) answer(l *lessons.Lesson, play bool) error {
 	return err
 }
 
-// listDemos prints the questions, and the name behind which each is answered.
+// listDemos prints the name and title of each demo.
 func (a *app) listDemos() error {
 	o, err := a.options()
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"etcdscope/tui/present"
 )
 
-// shown is a demo as a talk: its question, a scene for every shot of its story, and the answer.
+// demoToTalk converts a demo into a presentation: a slide for the question, one for each shot, and one for the answer.
 func shown(l *lessons.Lesson) (*talk.Talk, error) {
 	lines := []string{"mark question"}
 	for i, shot := range l.Steps[0].Segments {
@@ -37,13 +37,13 @@ func shown(l *lessons.Lesson) (*talk.Talk, error) {
 	return t, nil
 }
 
-// stages knows the world of each talk that it shows.
+// talkLoader creates the sessions for presentations, including those converted from demos.
 type stages struct {
 	setup
 	demos map[*talk.Talk]*lessons.Lesson
 }
 
-// add makes a talk of a demo.
+// add converts a demo into a presentation and remembers its origin.
 func (s *stages) add(l *lessons.Lesson) (*talk.Talk, error) {
 	t, err := shown(l)
 	if err != nil {
@@ -56,7 +56,7 @@ func (s *stages) add(l *lessons.Lesson) (*talk.Talk, error) {
 	return t, nil
 }
 
-// open is the world of a talk at its beginning.
+// open returns a session in the initial state of t.
 func (s *stages) open(t *talk.Talk) (*session.Session, error) {
 	l := s.demos[t]
 	if l == nil {
@@ -76,12 +76,12 @@ func (s *stages) names(t *talk.Talk) (names i18n.Names) {
 	return names
 }
 
-// scenes are the talks that come with the program, for the menu: at its end the menu opens again.
+// presentations returns the menu entries of the built-in presentations. Each returns to the menu when it ends.
 func (a *app) scenes() (all []tui.Presentation) {
 	for _, t := range talk.Scenes() {
 		all = append(all, tui.Presentation{Title: t.Title, Open: func(m *tui.App) error {
 			s := &stages{setup: setup{app: a}}
-			s.flags(&cobra.Command{}) // none was given
+			s.flags(&cobra.Command{}) // use the default flag values
 			leave := func() {
 				m.SetDriver(nil)
 				m.Report(m.Menu())

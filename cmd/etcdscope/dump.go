@@ -12,13 +12,13 @@ import (
 	"etcdscope/cmd/etcdscope/dump"
 )
 
-// dumpCommand prints the files of a member.
+// dumpCommand returns the dump command, which prints a member's files.
 func (a *app) dumpCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "dump",
-		Short: "Print a member's files: its log, its database",
-		Long: "dump prints what is in the files of a member, of etcdscope or of a real etcd, and changes nothing.\n" +
-			"A member may be running on them.",
+		Short: "Print a member's WAL or backend database",
+		Long: "Print the data files of a simulated or real etcd member. The files are not modified, and the\n" +
+			"member may be running.",
 		Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return &errdefs.CommandError{Reason: errdefs.Missing, Hint: "etcdscope dump wal|db DIR"}
@@ -33,11 +33,11 @@ func (a *app) dumpWALCommand() *cobra.Command {
 	var output string
 	c := &cobra.Command{
 		Use:   "wal DIR",
-		Short: "Print every record of a write-ahead log",
-		Long: "dump wal prints every record of a member's log: where it stands, its checksum, and what it says. Where\n" +
-			"a record is damaged it says why, and goes on with what can still be read; the exit code is 1 if a member\n" +
-			"would not start with the log. Requests are written as etcdctl takes them.\n\n" +
-			"DIR is a data directory (with member/wal in it) or the directory of the .wal files.",
+		Short: "Print the records of a write-ahead log",
+		Long: "Print each WAL record with its offset, checksum and contents. Requests are shown in etcdctl\n" +
+			"syntax. A corrupt record is diagnosed, and reading continues where possible. The exit code is 1\n" +
+			"if a member could not start from this WAL.\n\n" +
+			"DIR is a data directory (containing member/wal) or the directory of the .wal files.",
 		Example: "  etcdscope dump wal default.etcd\n" +
 			"  etcdscope dump wal default.etcd --start-index 1000 --limit 20\n" +
 			"  etcdscope dump wal default.etcd --type entry -o json",
@@ -54,9 +54,9 @@ func (a *app) dumpWALCommand() *cobra.Command {
 			return dumped(dump.WAL(a.out, args[0], o))
 		},
 	}
-	c.Flags().Uint64Var(&o.StartIndex, "start-index", 0, "leave out what is about entries before this one")
-	c.Flags().StringSliceVar(&o.Types, "type", nil, "only records of these types: crc, entry, metadata, snapshot, state")
-	c.Flags().IntVar(&o.Limit, "limit", 0, "at most so many records; 0 means all")
+	c.Flags().Uint64Var(&o.StartIndex, "start-index", 0, "skip records that precede this entry index")
+	c.Flags().StringSliceVar(&o.Types, "type", nil, "record types to print: crc, entry, metadata, snapshot, state")
+	c.Flags().IntVar(&o.Limit, "limit", 0, "maximum number of records (0 for no limit)")
 	dumpFlags(c, &o, &output)
 	completeFlag(c, "type", complete(dump.RecordTypes()))
 	return c
@@ -67,11 +67,11 @@ func (a *app) dumpDBCommand() *cobra.Command {
 	var output string
 	c := &cobra.Command{
 		Use:   "db DIR",
-		Short: "Print every row of a database",
-		Long: "dump db prints the buckets of a member's database and their rows: keys by revision with tombstones,\n" +
-			"leases, members, and how far the log is applied. It reads a copy, which is checked before it is opened;\n" +
-			"the exit code is 1 if the file or a row is damaged.\n\n" +
-			"DIR is a data directory (with member/snap/db in it), the file itself, or a snapshot of it.",
+		Short: "Print the contents of a backend database",
+		Long: "Print the buckets of a member's bbolt database: keys by revision, tombstones, leases, members\n" +
+			"and the consistent index. The file is copied and validated before it is opened. The exit code\n" +
+			"is 1 if the file or a row is corrupt.\n\n" +
+			"DIR is a data directory (containing member/snap/db), a database file or a snapshot file.",
 		Example: "  etcdscope dump db default.etcd\n" +
 			"  etcdscope dump db default.etcd --bucket key --limit 20\n" +
 			"  etcdscope dump db backup.snap --bucket meta,members -o json",
@@ -83,15 +83,15 @@ func (a *app) dumpDBCommand() *cobra.Command {
 			return dumped(dump.DB(a.out, args[0], o))
 		},
 	}
-	c.Flags().StringSliceVar(&o.Buckets, "bucket", nil, "only these buckets")
-	c.Flags().IntVar(&o.Limit, "limit", 0, "at most so many rows of each bucket; 0 means all")
+	c.Flags().StringSliceVar(&o.Buckets, "bucket", nil, "buckets to print (default all)")
+	c.Flags().IntVar(&o.Limit, "limit", 0, "maximum number of rows per bucket (0 for no limit)")
 	dumpFlags(c, &o, &output)
 	return c
 }
 
 func dumpFlags(c *cobra.Command, o *dump.Options, output *string) {
-	c.Flags().BoolVar(&o.Raw, "raw", false, "the bytes, too")
-	c.Flags().StringVarP(output, "output", "o", "text", "text, or json: one object a line")
+	c.Flags().BoolVar(&o.Raw, "raw", false, "also print the raw bytes")
+	c.Flags().StringVarP(output, "output", "o", "text", "output format: text, or json (one object per line)")
 	completeFlag(c, "output", complete(dumpOutputs))
 }
 
@@ -108,7 +108,7 @@ func dumpOutput(name string, o *dump.Options) error {
 	return nil
 }
 
-// dumped makes damage an outcome that is not what was asked for.
+// dumpError marks data corruption as a failure (exit code 1) rather than a usage error.
 func dumped(err error) error {
 	if damaged, ok := errors.AsType[dump.Damaged](err); ok {
 		return failed{damaged}

@@ -15,25 +15,25 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// findings are what a check has found so far.
+// findings accumulates and prints the results of the check command.
 type findings struct {
 	lang          i18n.Lang
 	out, progress io.Writer
 	judged        int
-	excused       int // runs in which a fault excused something
+	excused       int // number of runs with an exempted violation
 	broken        []*brokenPromise
 	fuzz.Coverage
 }
 
-// brokenPromise is what broke a promise.
+// violatedInvariant collects the violations of one invariant.
 type brokenPromise struct {
 	name    string
 	runs    int
-	soonest int // the fewest lines after which a run broke it
+	soonest int // fewest script lines that violated it
 	stories []fuzz.Failure
 }
 
-// aside is where to show how far something is: on a terminal, and beside what is printed.
+// progressWriter returns stderr if it is a terminal, and io.Discard otherwise.
 func (t terminal) aside() io.Writer {
 	if !isTerminal(t.err) {
 		return io.Discard
@@ -41,20 +41,20 @@ func (t terminal) aside() io.Writer {
 	return t.err
 }
 
-// note counts a run.
+// addRun counts a finished run.
 func (f *findings) note(v *fuzz.Result) {
 	f.judged++
 	f.Add(&v.Coverage)
 	f.excused += min(len(v.Exempted), 1)
 }
 
-// show says how far the check is, and what it does beside.
+// showProgress rewrites the progress line, appending suffix.
 func (f *findings) show(seeds uint64, beside string) {
 	at := i18n.Text("check.at").In(f.lang, "n", i18n.Number(f.judged), "of", i18n.Number(seeds))
-	_, _ = fmt.Fprintf(f.progress, "\r%s%s\x1b[K", at, beside) // progress may be lost
+	_, _ = fmt.Fprintf(f.progress, "\r%s%s\x1b[K", at, beside) // best effort
 }
 
-// promise finds what broke a promise so far.
+// invariant returns the entry for the named invariant, creating it if necessary.
 func (f *findings) promise(name string) *brokenPromise {
 	i := slices.IndexFunc(f.broken, func(p *brokenPromise) bool { return p.name == name })
 	if i < 0 {
@@ -64,7 +64,7 @@ func (f *findings) promise(name string) *brokenPromise {
 	return f.broken[i]
 }
 
-// breaks counts a run that broke the promise, and says whether it did so sooner than those before.
+// addFailure counts a violating run and reports whether it is shorter than all earlier ones.
 func (p *brokenPromise) breaks(b *fuzz.Failure) (sooner bool) {
 	p.runs++
 	lines := len(b.Counterexample.Lines)
@@ -74,15 +74,15 @@ func (p *brokenPromise) breaks(b *fuzz.Failure) (sooner bool) {
 	return sooner
 }
 
-// say prints a sentence, which begins with its line breaks.
+// printMessage prints a localized message after the prefix.
 func (f *findings) say(space string, words i18n.String, args ...string) {
 	_, _ = fmt.Fprintln(f.out, space+words.In(f.lang, args...))
 }
 
-// print prints lines as they are.
+// print prints lines verbatim.
 func (f *findings) print(lines []string) { _, _ = fmt.Fprintln(f.out, strings.Join(lines, "\n")) }
 
-// end says what is broken: first how much, then the stories.
+// report prints a summary and then the counterexamples. It returns a failure if any invariant was violated.
 func (f *findings) end(all bool) error {
 	_, _ = fmt.Fprint(f.progress, "\r\x1b[K")
 	runs := i18n.Runs(f.lang, f.judged)
@@ -102,13 +102,13 @@ func (f *findings) end(all bool) error {
 	return failed{&errdefs.CommandError{Reason: errdefs.InvariantsViolated, N: int64(len(f.broken))}}
 }
 
-// shorter compares stories by what there is to read.
+// shorter orders counterexamples by number of lines, then by cluster size.
 func shorter(a, b fuzz.Failure) int {
 	return cmp.Or(len(a.Counterexample.Lines)-len(b.Counterexample.Lines),
 		a.Counterexample.Config.Nodes-b.Counterexample.Config.Nodes)
 }
 
-// summary prints a line for each promise.
+// summary prints one line for each violated invariant.
 func (f *findings) summary() {
 	l := f.lang
 	table := [][]string{{i18n.Text("check.promise")[l], i18n.Text("check.runs")[l], i18n.Text("check.shortest")[l]}}
@@ -119,7 +119,7 @@ func (f *findings) summary() {
 	f.print(append([]string{""}, frame.Columns(table)...))
 }
 
-// tell prints the shortest story of a broken promise, or all of them.
+// printCounterexamples prints the shortest counterexample of an invariant, or all of them.
 func (f *findings) tell(p *brokenPromise, all bool) {
 	words := i18n.Text("check.first")
 	for i := range p.stories {
@@ -132,7 +132,7 @@ func (f *findings) tell(p *brokenPromise, all bool) {
 	}
 }
 
-// counts says what was tried.
+// counts prints how often each command and fault effect occurred.
 func (f *findings) counts() {
 	f.say("\n", i18n.Text("check.commands"))
 	w := tabwriter.NewWriter(f.out, 0, 0, 2, ' ', 0)
@@ -152,10 +152,10 @@ func (f *findings) counts() {
 	f.say("\n", i18n.Text("check.excused"), "n", i18n.Number(f.excused))
 }
 
-// everything is how many runs of chaos leave nothing untried.
+// fullCoverageRuns is the number of chaos runs after which every command and fault is expected to have occurred.
 const everything = 400
 
-// untried warns of what never happened: the check says nothing about it.
+// warnUncovered lists the commands and fault effects that never occurred and were therefore not tested.
 func (f *findings) untried() {
 	var never []string
 	for _, name := range fuzz.Commands() {

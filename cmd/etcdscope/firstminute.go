@@ -2,13 +2,13 @@ package main
 
 import "github.com/spf13/cobra"
 
-// firstCommand plays the first minute once more, or for a class.
+// firstCommand returns the command that replays the onboarding tour.
 func (a *app) firstCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "first",
-		Short: "The first minute: a leader falls, the network is cut, two writes meet",
-		Long: "The first minute, which everybody sees who starts etcdscope for the first time: kill a leader, bet on the\n" +
-			"next one, cut the network, and see which of two writes stays.",
+		Short: "Replay the introductory tour",
+		Long: "Replay the one-minute tour shown on first start: crash the leader, predict the next one,\n" +
+			"partition the network, and see which of two writes survives.",
 		Args: noArgs,
 		RunE: func(*cobra.Command, []string) error {
 			o, err := a.options()

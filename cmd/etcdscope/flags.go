@@ -13,7 +13,7 @@ import (
 	"etcdscope/tui/twin"
 )
 
-// setup is what the flags say about the cluster to build.
+// setup builds a session from the cluster flags and an optional script.
 type setup struct {
 	app     *app
 	nodes   int
@@ -22,35 +22,35 @@ type setup struct {
 	preset  string
 	rules   []string
 	cmd     *cobra.Command
-	files   *session.Files // of the file that was opened
-	twin    *twin.Twin     // that its lines put beside the session, or nil
-	shown   string         // what its lines wanted to be seen last
-	playsOn bool           // the user takes over at its end
-	fast    bool           // all members stand on one machine
+	files   *session.Files // file system of the opened script
+	twin    *twin.Twin     // twin created by the script, or nil
+	shown   string         // argument of the script's last show command
+	playsOn bool           // whether the user takes over after the script
+	fast    bool           // whether to use single-machine latencies
 }
 
-// setupFlags are the flags of the commands that build a cluster.
+// setupFlags names the flags that configure the cluster.
 var setupFlags = []string{"nodes", "seed", "profile", "rules", "rule"}
 
-// flags adds the flags to a command.
+// flags registers the cluster flags on c.
 func (w *setup) flags(c *cobra.Command) {
 	w.cmd = c
 	f := c.Flags()
-	f.IntVar(&w.nodes, "nodes", 5, fmt.Sprintf("members, 1 to %d", config.MaxNodes))
-	f.Uint64Var(&w.seed, "seed", defaultSeed, "where all chance comes from")
+	f.IntVar(&w.nodes, "nodes", 5, fmt.Sprintf("number of members, 1 to %d", config.MaxNodes))
+	f.Uint64Var(&w.seed, "seed", defaultSeed, "random seed")
 	profiles := config.ProfileNames()
-	f.StringVar(&w.profile, "profile", profiles[0], "timing: "+strings.Join(profiles, " or "))
+	f.StringVar(&w.profile, "profile", profiles[0], "timing profile: "+strings.Join(profiles, " or "))
 	presets := config.PresetNames()
-	f.StringVar(&w.preset, "rules", presets[0], "the rules to begin with: "+strings.Join(presets, " or "))
+	f.StringVar(&w.preset, "rules", presets[0], "initial rule set: "+strings.Join(presets, " or "))
 	completeFlag(c, "rules", complete(presets))
-	f.StringArrayVar(&w.rules, "rule", nil, "NAME=off switches a safety rule off, NAME=on on; may be repeated")
+	f.StringArrayVar(&w.rules, "rule", nil, "disable or enable a rule: NAME=off or NAME=on (repeatable)")
 	completeFlag(c, "profile", complete(profiles))
 	completeFlag(c, "rule", complete(ruleSettings()))
 	completeFlag(c, "nodes", cobra.NoFileCompletions)
 	completeFlag(c, "seed", cobra.NoFileCompletions)
 }
 
-// ruleSettings are what --rule may say.
+// ruleSettings returns the valid values of --rule.
 func ruleSettings() (all []string) {
 	for _, r := range config.Rules() {
 		all = append(all, r.Name+"=off", r.Name+"=on")
@@ -58,10 +58,10 @@ func ruleSettings() (all []string) {
 	return all
 }
 
-// rulesHelp says on help pages where the names for --rule stand.
-const rulesHelp = "etcdscope rules lists the safety rules that --rule switches off, with their sources."
+// rulesHelp is appended to the help of commands that accept --rule.
+const rulesHelp = "See etcdscope rules for the names that --rule accepts."
 
-// config is the configuration that the flags ask for, or what is wrong with them.
+// config validates the flags and returns the cluster configuration.
 func (w *setup) config() (config.Config, error) {
 	c := config.Config{Seed: w.seed, Nodes: w.nodes, Profile: w.profile}
 	if w.nodes < 1 || w.nodes > config.MaxNodes {
@@ -81,7 +81,7 @@ func (w *setup) config() (config.Config, error) {
 	return c, err
 }
 
-// rulesOff reads NAME=off and NAME=on; the last word about a rule counts. Those in off are off before.
+// rulesOff applies NAME=off and NAME=on settings to the list of disabled rules. The last setting of a rule wins.
 func rulesOff(off, settings []string) ([]string, error) {
 	var names []string
 	for _, r := range config.Rules() {
@@ -112,8 +112,8 @@ func rulesOff(off, settings []string) ([]string, error) {
 	return off, nil
 }
 
-// readLimit is the longest scenario, saved session or lesson in bytes.
+// readLimit is the maximum size in bytes of a scenario, saved session or lesson.
 const readLimit = 8 << 20
 
-// byteOrderMark is what some editors put before a text.
+// byteOrderMark is the BOM that some editors write at the start of a file.
 const byteOrderMark = "\ufeff"

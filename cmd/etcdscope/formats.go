@@ -12,7 +12,7 @@ import (
 	"etcdscope/tui/record"
 )
 
-// format is a kind of file that shows what was seen.
+// format is an output format of the record command.
 type format struct {
 	end  string
 	what string
@@ -20,17 +20,17 @@ type format struct {
 }
 
 var formats = []format{
-	{".gif", "a film for a README or a slide", record.NewGIF},
-	{".mp4", "a video of 1920 by 1080, if ffmpeg is installed; if not, its pictures", nil},
-	{".html", "a page that plays the film, with chapters and captions", record.NewHTML},
-	{".cast", "a film for terminal players (asciicast)", record.NewCast},
-	{".srt", "the captions of a film, one file for each language", record.NewCaptions},
-	{".png", "a picture", record.NewPNG},
-	{".svg", "a picture that stays sharp in any size", record.NewSVG},
-	{".txt", "a picture as text", record.NewText},
+	{".gif", "animation for a README or slide", record.NewGIF},
+	{".mp4", "1920x1080 video, or a directory of frames if ffmpeg is not installed", nil},
+	{".html", "web page with a player, chapters and captions", record.NewHTML},
+	{".cast", "asciicast recording", record.NewCast},
+	{".srt", "captions, one file per language", record.NewCaptions},
+	{".png", "still image", record.NewPNG},
+	{".svg", "still vector image", record.NewSVG},
+	{".txt", "still image as plain text", record.NewText},
 }
 
-// formatList explains the ends of names, a line each.
+// formatList returns the table of file extensions for the help text.
 func formatList() string {
 	var b strings.Builder
 	for _, f := range formats {
@@ -39,14 +39,14 @@ func formatList() string {
 	return b.String()
 }
 
-// file is one to be made.
+// outputFile is a file that the record command will write.
 type file struct {
 	format
 	name string
 	lang i18n.Lang // language of its captions
 }
 
-// files are those that --out names. Captions have one for each language.
+// files returns the output files named by --out. A caption file expands to one file per language.
 func (r *recording) files() (files []file, err error) {
 	var ends []string
 	for _, f := range formats {

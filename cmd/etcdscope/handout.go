@@ -15,23 +15,23 @@ func (a *app) handoutCommand() *cobra.Command {
 	answers, replace, file := false, false, ""
 	c := &cobra.Command{
 		Use:   "handout LESSON",
-		Short: "A lesson on paper: its questions with boxes to tick, as Markdown or HTML",
-		Long: "Write down a lesson for a class without computers: what happened, how the members stand, questions\n" +
-			"with boxes to tick and room for the reason. LESSON is one of `etcdscope lesson list`, or a lesson's file.\n" +
-			"HTML is one file with pictures, to print on A4; Markdown has tables for them.",
+		Short: "Export a lesson as a printable worksheet",
+		Long: "Export a lesson as a worksheet with the events, the members' state and the questions. LESSON is\n" +
+			"an ID from `etcdscope lesson list`, or a lesson file. HTML output is one file with figures, laid\n" +
+			"out for A4; Markdown output uses tables instead.",
 		Example: "etcdscope handout write -o write.html\netcdscope handout write --answers -o teacher.html\n" +
 			"etcdscope handout my-lesson.md --lang zh",
 		Args:              exactlyOne,
 		ValidArgsFunction: completeLessons,
 		RunE:              func(_ *cobra.Command, args []string) error { return a.handOut(args[0], answers, file, replace) },
 	}
-	c.Flags().BoolVar(&answers, "answers", false, "with the right answers and the reasons, for the teacher")
-	c.Flags().StringVarP(&file, "out", "o", "", "FILE.html or FILE.md; without it Markdown is printed")
-	c.Flags().BoolVar(&replace, "replace", false, "replace a file that is there")
+	c.Flags().BoolVar(&answers, "answers", false, "include the answers and explanations")
+	c.Flags().StringVarP(&file, "out", "o", "", "output FILE.html or FILE.md (default Markdown on stdout)")
+	c.Flags().BoolVar(&replace, "replace", false, "overwrite an existing file")
 	return c
 }
 
-// handOut prints a lesson, or writes it in the format that the name of the file asks for.
+// writeHandout writes the handout in the format given by the extension of file, or prints Markdown if file is "".
 func (a *app) handOut(name string, answers bool, file string, replace bool) error {
 	kind := strings.ToLower(filepath.Ext(file))
 	if file != "" && kind != ".html" && kind != ".md" {

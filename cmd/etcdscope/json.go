@@ -18,8 +18,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// eventJSON is one event for programs. Names are stable: fields are added, never renamed. Bytes that are not UTF-8
-// become U+FFFD.
+// eventJSON is an event in the output of --events json. The format is stable: fields may be added, but are never
+// renamed. Invalid UTF-8 is replaced with U+FFFD.
 type eventJSON struct {
 	Event       uint64        `json:"event"`
 	TimeUS      int64         `json:"timeUs"`
@@ -44,7 +44,7 @@ type eventJSON struct {
 	Turn        *turnJSON     `json:"turn,omitempty"`
 }
 
-// turnJSON is what an event means for a lock or an election.
+// lockJSON is a state transition of a lock or an election.
 type turnJSON struct {
 	Op    uint64 `json:"op"`
 	State string `json:"state"`
@@ -101,7 +101,7 @@ type commandJSON struct {
 	Tag    string `json:"tag,omitempty"`
 }
 
-// sumsJSON is the last line; its hashes are strings, because many readers of JSON keep no more than 53 bits.
+// summaryJSON is the last line of the output. The hashes are strings because many JSON parsers keep only 53 bits.
 type sumsJSON struct {
 	Events     uint64          `json:"events"`
 	EventHash  string          `json:"eventHash"`
@@ -115,7 +115,7 @@ type violationJSON struct {
 	Sentence string `json:"sentence"`
 }
 
-// printJSON prints every event of the history as one object per line, and the sums as the last one.
+// printJSON prints the history as JSON Lines, followed by a summary object.
 func printJSON(s *session.Session, out *bufio.Writer, l i18n.Lang) {
 	var text bytes.Buffer
 	enc := json.NewEncoder(&text)
@@ -123,7 +123,7 @@ func printJSON(s *session.Session, out *bufio.Writer, l i18n.Lang) {
 	line := func(v any) {
 		text.Reset()
 		if err := enc.Encode(v); err != nil {
-			panic(fmt.Sprintf("%T as JSON: %v", v, err)) // the structs above have nothing that JSON lacks
+			panic(fmt.Sprintf("%T as JSON: %v", v, err)) // these structs always encode
 		}
 		say(out, "%s\n", frame.SafeJSON(bytes.TrimSuffix(text.Bytes(), []byte("\n"))))
 	}
@@ -208,7 +208,7 @@ func makeCommand(c *control.Command) *commandJSON {
 			j.Value = valid(b.Value)
 		}
 	}
-	switch o := c.Action.(type) { // to a client: c1, where the tag alone says which
+	switch o := c.Action.(type) { // tagged commands always address c1
 	case *command.TagAction:
 		j.Client, j.Tag = 1, o.Tag
 	case *command.Proclaim:

@@ -17,9 +17,9 @@ import (
 func (a *app) lessonCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "lesson [ID]",
-		Short: "A guided lesson; without ID the next one that you have not done",
-		Long: "A guided lesson: read, predict, act, look. ID is one of `etcdscope lesson list`, or a lesson's file.\n" +
-			"ID/STEP begins at a step. Without ID the next lesson that you have not done.",
+		Short: "Start a guided lesson",
+		Long: "Start a guided lesson. ID is a name from `etcdscope lesson list`, or a lesson file; ID/STEP\n" +
+			"starts at a step. Without ID, start the first unfinished lesson.",
 		Example:           "etcdscope lesson election\netcdscope lesson list\netcdscope lesson verify my-lesson.md",
 		Args:              atMost(1),
 		ValidArgsFunction: completeLessons,
@@ -35,7 +35,7 @@ func (a *app) lessonCommand() *cobra.Command {
 	return c
 }
 
-// lessonFor finds the lesson that the arguments name, maybe with a step, or the next one of the course.
+// lessonFor returns the lesson and optional step named by args, or else the first unfinished lesson.
 func (a *app) lessonFor(args []string) (l *lessons.Lesson, step string, err error) {
 	if len(args) > 0 {
 		return findStep(args[0])
@@ -55,7 +55,7 @@ func (a *app) lessonFor(args []string) (l *lessons.Lesson, step string, err erro
 	return first, "", nil
 }
 
-// findStep takes what findLesson takes, or a step of the course, such as election/tie.
+// findStep is like findLesson, but also accepts a step of a built-in lesson, such as election/tie.
 func findStep(name string) (l *lessons.Lesson, step string, err error) {
 	if !strings.HasSuffix(name, ".md") {
 		name, step, _ = strings.Cut(strings.ToLower(name), "/")
@@ -73,7 +73,7 @@ func findStep(name string) (l *lessons.Lesson, step string, err error) {
 	return l, step, nil
 }
 
-// findLesson takes an ID of the course, or the path of a lesson's file.
+// findLesson returns the built-in lesson with the given ID, or parses the lesson file if id ends in .md.
 func findLesson(id string) (*lessons.Lesson, error) {
 	if l, ok := lessons.Find(id); ok && !strings.HasSuffix(id, ".md") {
 		return l, nil
@@ -88,7 +88,7 @@ func findLesson(id string) (*lessons.Lesson, error) {
 	return nil, errdefs.NoSuch(errdefs.Lesson, id, append(lessonIDs(), "list", "new", "verify", "trace"))
 }
 
-// completeLessons reads the course only when a shell asks.
+// completeLessons completes lesson IDs. It loads the course only when the shell requests completions.
 func completeLessons(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	return lessonIDs(), cobra.ShellCompDirectiveDefault
 }
@@ -103,7 +103,7 @@ func lessonIDs() []string {
 	return ids
 }
 
-// teach opens a lesson, on the screen or as text.
+// runLesson plays a lesson in the TUI or in plain mode.
 func (a *app) teach(l *lessons.Lesson, step string) error {
 	o, err := a.options()
 	if err != nil {
@@ -120,7 +120,7 @@ func (a *app) teach(l *lessons.Lesson, step string) error {
 func (a *app) lessonList() *cobra.Command {
 	return &cobra.Command{
 		Use:   "list",
-		Short: "List the lessons and which of them you have done",
+		Short: "List the lessons and your progress",
 		Args:  atMost(0),
 		RunE: func(c *cobra.Command, _ []string) error {
 			o, err := a.options()
@@ -133,7 +133,7 @@ func (a *app) lessonList() *cobra.Command {
 	}
 }
 
-// courseTable is the list of lessons, one line each.
+// courseTable formats the list of lessons, one per line.
 func courseTable(lang i18n.Lang, progress *lessons.Progress) string {
 	var b strings.Builder
 	l := lang

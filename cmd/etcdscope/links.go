@@ -9,13 +9,13 @@ import (
 	"etcdscope/tui/settings"
 )
 
-// published is the address of the pages that were made together with this file: cmd/release tells the linker.
+// published is the URL of the web site built with this binary. cmd/release sets it with -ldflags -X.
 var published string
 
-// noPage is what --page takes to forget an address.
+// noSiteURL is the value of --site-url that clears the saved URL.
 const noPage = "none"
 
-// rememberPage keeps the address that --page names for every later start.
+// saveSiteURL stores the value of --site-url in the settings.
 func (a *app) rememberPage() (err error) {
 	if a.page == "" {
 		return nil
@@ -25,14 +25,14 @@ func (a *app) rememberPage() (err error) {
 	if a.page == noPage {
 		a.page = ""
 	} else if a.page, err = link.SiteURL(a.page); err != nil {
-		return fmt.Errorf("--page: %w", err)
+		return fmt.Errorf("--site-url: %w", err)
 	}
 	kept.SiteURL = a.page
 	return settings.SaveSettings(path, kept)
 }
 
-// pages is where links lead, or "". What the user has opened counts last, and only for this start: a stranger's link
-// must not decide where one's own lead.
+// resolveSiteURL returns the base URL for share links, or "". The URL of an opened link has the lowest priority and is
+// never saved, so that an untrusted link cannot redirect the user's own links.
 func (a *app) pages(opened string) string {
 	if !strings.Contains(opened, "#") {
 		opened = ""

@@ -1,7 +1,7 @@
-// Command etcdscope runs an etcd cluster you can see through.
+// Command etcdscope is an interactive etcd cluster simulator.
 //
-// It only reads flags and wires packages together: what runs is cluster/session, what draws is tui, what teaches is
-// lessons. Start reading at root.go.
+// This package only parses flags and connects other packages: cluster/session runs the simulation, tui draws it, and
+// lessons contains the course. Start reading at root.go.
 package main
 
 import (
@@ -22,23 +22,23 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// Exit codes, as scripts rely on them.
+// Exit codes. Scripts depend on these values.
 const (
-	exitOK     = 0 // as asked
-	exitFailed = 1 // a broken promise, a failed check
-	exitUsage  = 2 // wrong usage or unreadable input
-	exitNever  = 3 // what a run waited for did not become true in time
+	exitOK     = 0 // success
+	exitFailed = 1 // an invariant was violated or a check failed
+	exitUsage  = 2 // invalid usage or unreadable input
+	exitNever  = 3 // an awaited or asserted condition did not hold
 
-	exitCaught = 128 // and the number of the signal that ended the program, as shells have it
+	exitCaught = 128 // plus the signal number, as in shells
 )
 
-// failed is an outcome that is not what was asked for, although the question was good.
+// failure wraps the error of a valid invocation that had a negative result, as opposed to a usage error.
 type failed struct{ error }
 
 func (f failed) Unwrap() error { return f.error }
 
 func main() {
-	cobra.MousetrapHelpText = "" // with it, a double click on Windows ends in a sentence about command lines
+	cobra.MousetrapHelpText = "" // allow starting by double click on Windows
 	t := terminal{in: os.Stdin, out: os.Stdout, err: os.Stderr, environ: os.Environ()}
 	code := run(os.Args[1:], t)
 	if code != exitOK && mousetrap.StartedByExplorer() {
@@ -47,14 +47,14 @@ func main() {
 	os.Exit(code)
 }
 
-// linger keeps the window open that a double click has opened: it would vanish with the reason on it.
+// waitForEnter keeps a console window opened by a double click from closing before the user has read the error.
 func (t terminal) linger() {
 	l := localeLang(t.env)
-	_, _ = fmt.Fprintln(t.err, "\n"+i18n.Text("program.window")[l]) // an error here cannot be reported
+	_, _ = fmt.Fprintln(t.err, "\n"+i18n.Text("program.window")[l]) // nowhere to report an error
 	_, _ = bufio.NewReader(t.in).ReadString('\n')
 }
 
-// terminal is what the program reads from and writes to; tests put files and buffers in its place.
+// terminal holds the standard streams and the environment. Tests substitute files and buffers.
 type terminal struct {
 	in      io.Reader
 	out     io.Writer
@@ -62,7 +62,7 @@ type terminal struct {
 	environ []string
 }
 
-// run carries out one command line and returns the exit code.
+// run executes a command line and returns the exit code.
 func run(args []string, t terminal) int {
 	a := &app{terminal: t}
 	root := newRoot(a)
@@ -80,7 +80,8 @@ func run(args []string, t terminal) int {
 	return exitCode(err)
 }
 
-// exitCode tells a script how it went. A broken promise weighs more than what did not become true: it may be why.
+// exitCode maps err to an exit code. An invariant violation takes precedence over an unmet condition, which it may have
+// caused.
 func exitCode(err error) int {
 	missed := errors.Is(err, errdefs.NeverTrue) || errors.Is(err, errdefs.ConditionTimeout) ||
 		errors.Is(err, errdefs.AssertionFailed)
@@ -95,8 +96,8 @@ func exitCode(err error) int {
 	return exitFailed
 }
 
-// execute lets fang draw help pages on a terminal that shows colours. Fang asks the terminal for its background,
-// which a pipe cannot answer and other commands must not wait for, so everything else is plain cobra.
+// execute runs the root command, using fang for styled help. Fang queries the terminal's background color, which fails
+// on a pipe and would delay other commands, so everything else uses plain cobra.
 func execute(root *cobra.Command, styled bool) error {
 	if styled {
 		quiet := func(io.Writer, fang.Styles, error) {}
@@ -108,20 +109,20 @@ func execute(root *cobra.Command, styled bool) error {
 	return root.ExecuteContext(context.Background())
 }
 
-// wantsHelp says whether a command line asks for a help page.
+// wantsHelp reports whether args request a help page.
 func wantsHelp(args []string) bool {
 	return len(args) > 0 && args[0] == "help" || slices.Contains(args, "-h") || slices.Contains(args, "--help")
 }
 
-// colours says whether both sides are a terminal that shows colours and whose user wants them.
+// useColor reports whether the terminal supports color and NO_COLOR is unset.
 func (t terminal) colours() bool { return t.addressable() && t.env("NO_COLOR") == "" }
 
-// addressable says whether both sides are a terminal that can address its cells.
+// addressable reports whether stdin and stdout are a terminal with cursor addressing.
 func (t terminal) addressable() bool {
 	return t.env("TERM") != "dumb" && isTerminal(t.in) && isTerminal(t.out)
 }
 
-// complain prints what went wrong as plain sentences: the text may be from outside, of any length, and stderr a file.
+// printError prints a message without styling. The text may be untrusted, so it is escaped and truncated.
 func complain(w io.Writer, text string) {
-	_, _ = fmt.Fprintf(w, "etcdscope: %.5000s\n", frame.SafeLines(text)) // an error here cannot be reported
+	_, _ = fmt.Fprintf(w, "etcdscope: %.5000s\n", frame.SafeLines(text)) // nowhere to report an error
 }

@@ -11,10 +11,10 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// missedWidth is that of the plainest terminal.
+// wrapWidth is the width in columns at which reports are wrapped.
 const missedWidth = 80
 
-// missRules prints for each rule what becomes of a story without it: first those that keep a promise.
+// printRuleEffects runs each rule's scenario with and without the rule and prints the difference, safety rules first.
 func (a *app) missRules() error {
 	o, err := a.sessions()
 	if err != nil {
@@ -46,7 +46,7 @@ func (a *app) missRules() error {
 	return nil
 }
 
-// missed says what the rule of a story saves, or else what goes wrong without it.
+// describeComparison describes the metric that a rule improves, or the violation that occurs without it.
 func missed(l i18n.Lang, m *fuzz.Comparison) (lines []string) {
 	if by := m.Config.Off; len(by) > 0 {
 		lines = append(lines, i18n.RuleCoveredBy(l, by[0]))
@@ -57,7 +57,7 @@ func missed(l i18n.Lang, m *fuzz.Comparison) (lines []string) {
 	return append(lines, i18n.RuleViolation(l, m.Rule, m.FirstViolation()))
 }
 
-// indented breaks lines where they are too long.
+// indented wraps and indents lines.
 func indented(lines []string) string {
 	const indent = "  "
 	var b strings.Builder

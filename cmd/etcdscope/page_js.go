@@ -13,23 +13,24 @@ import (
 	"etcdscope/tui/record"
 )
 
-// In a browser there is no terminal but a page. The worker around the program has three functions for it: listen takes
-// one that hears what the user does, tell says what the page has to show, and rest lets the browser do its work.
+// In a browser the program draws to a web page instead of a terminal. The Web Worker that hosts it provides three
+// functions: listen registers a callback for user input, tell sends output to the page, and rest yields to the
+// browser's event loop.
 
-// isTerminal says whether something is seen at once, as on a terminal: here everything is.
+// isTerminal always reports true: in a browser all output is interactive.
 func isTerminal(any) bool { return true }
 
-// lookEvery is how often bounded looks. Files are slow here, and writing them is, too.
+// memoryCheckInterval is the minimum time between memory checks. It is long because file operations are slow here.
 const lookEvery = time.Second
 
-// page is the front of the program.
+// page is the tui.Frontend for a web page.
 type page struct {
 	cells *record.CellEncoder
-	m     *tui.App // nil: the program is a small one
-	said  string   // what the page was told last
+	m     *tui.App // nil in the naive replication demo
+	said  string   // last screen text sent
 }
 
-// Show implements tui.Front.
+// Show implements tui.Frontend.
 func (p *page) Show(f *frame.Frame) {
 	if p.m != nil {
 		if text := jsonOf(p.m.ScreenText()); text != p.said {
@@ -45,20 +46,20 @@ func (p *page) Show(f *frame.Frame) {
 func jsonOf(v any) string {
 	text, err := json.Marshal(v)
 	if err != nil {
-		panic(err) // strings and numbers only
+		panic(err) // v contains only strings and numbers
 	}
 	return string(text)
 }
 
-// Copy implements tui.Front.
+// Copy implements tui.Frontend.
 func (*page) Copy(text string) { tell("copy", text) }
 
-// Yield implements tui.Front.
+// Yield implements tui.Frontend.
 func (*page) Yield() { rest() }
 
 func tell(what string, value any) { js.Global().Call("tell", what, value) }
 
-// listen takes what is done when the user does something. JavaScript calls it, so it must not wait.
+// listen registers the handler for user input. JavaScript calls the handler, so it must not block.
 func listen(hear func(what string, values []js.Value)) {
 	js.Global().Call("listen", js.FuncOf(func(_ js.Value, values []js.Value) any {
 		hear(values[0].String(), values[1:])
@@ -66,7 +67,7 @@ func listen(hear func(what string, values []js.Value)) {
 	}))
 }
 
-// rest waits until the browser has done what waited for the only thread.
+// rest yields the only thread to the browser until its pending tasks have run.
 func rest() {
 	done := make(chan struct{})
 	turned := js.FuncOf(func(js.Value, []js.Value) any {
@@ -78,7 +79,7 @@ func rest() {
 	<-done
 }
 
-// aside returns what work beside the program asks again and again, so that it does not keep the thread.
+// newYielder returns a function that background work must call regularly so as not to monopolize the thread.
 func aside() func() {
 	began := time.Now()
 	return func() {
@@ -89,7 +90,7 @@ func aside() func() {
 	}
 }
 
-// run shows the program until its user quits.
+// run runs the TUI until the user quits.
 func (terminal) run(o tui.Options) error {
 	o.SimpleWording, o.Buttons = true, true
 	m, err := tui.New(o)
@@ -119,7 +120,7 @@ func (terminal) run(o tui.Options) error {
 	return o.Loop.Run(m, &page{cells: record.NewCellEncoder(record.Dark), m: m})
 }
 
-// runCopies shows the model that is not etcd.
+// runCopies runs the naive replication demo.
 func (terminal) runCopies(m *copying.Model) error {
 	done, p := make(chan tea.Msg, 100), &page{cells: record.NewCellEncoder(record.Dark)}
 	listen(func(what string, v []js.Value) {
@@ -132,7 +133,7 @@ func (terminal) runCopies(m *copying.Model) error {
 		}
 		select {
 		case done <- msg:
-		default: // nobody means so many keys
+		default: // drop input if the queue is full
 		}
 	})
 	for msg := range done {

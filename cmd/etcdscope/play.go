@@ -15,9 +15,9 @@ func (a *app) playCommand() *cobra.Command {
 	w := &setup{app: a}
 	c := &cobra.Command{
 		Use:   "play [FILE]",
-		Short: "Free play, or open a saved session or a scenario",
-		Long: "Free play with a cluster of your own. FILE is a session that was saved with the command save, or a\n" +
-			"scenario: lines of the command language that are carried out before you take over.\n\n" + rulesHelp,
+		Short: "Start a sandbox, or open a saved session or scenario",
+		Long: "Start an interactive sandbox. FILE is a session written by the save command, or a scenario: a\n" +
+			"script of simulator commands that runs before you take over.\n\n" + rulesHelp,
 		Example: "etcdscope play --nodes 3 --seed 42\netcdscope play --profile etcd --rule prevote=off\n" +
 			"etcdscope play lost-write.txt",
 		Args: atMost(1),
@@ -34,7 +34,7 @@ func (a *app) playCommand() *cobra.Command {
 			if s == nil {
 				return err
 			}
-			if err != nil { // the session shows why
+			if err != nil { // still open the session: it shows the cause
 				o.Notice = i18n.Error(a.speech(), err)
 			}
 			if err != nil && !a.interactive() {
@@ -46,11 +46,11 @@ func (a *app) playCommand() *cobra.Command {
 		},
 	}
 	w.flags(c)
-	c.Flags().Lookup("seed").Usage += fmt.Sprintf("; without FILE it is %d", clearSeed)
+	c.Flags().Lookup("seed").Usage += fmt.Sprintf("; without FILE the default is %d", clearSeed)
 	return c
 }
 
-// sandbox starts free play with the cluster of the flags.
+// sandbox starts an interactive session with the cluster configured by the flags.
 func (a *app) sandbox(w *setup) error {
 	o, err := a.options()
 	if err != nil {
@@ -73,16 +73,17 @@ func (a *app) sandbox(w *setup) error {
 	return a.show(s, o, "sandbox")
 }
 
-// clearSeed is the seed of free play: after the first killed leader a newcomer sees one member stand for election, and
-// no split vote.
+// sandboxSeed is the default seed of the sandbox. It was chosen so that the first leader crash leads to an election
+// with one candidate and no split vote.
 const clearSeed = 187
 
-// openCommand needs no completion: codes are pasted.
+// openCommand returns the open command. It has no completion because share codes are pasted.
 func (a *app) openCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:               "open CODE",
-		Short:             "Open the moment that a share code or a link holds",
-		Long:              "Open the moment that a share code holds. The key y copies one, in a link once --page was given.",
+		Use:   "open CODE",
+		Short: "Open a share code or link",
+		Long: "Open the state stored in a share code or link. Press y in the simulator to copy a share code,\n" +
+			"or a link if --site-url is set.",
 		Example:           "etcdscope open es8-AAAA...\netcdscope open https://example.org/etcd/#es8-AAAA...",
 		ValidArgsFunction: cobra.NoFileCompletions,
 		Args: func(c *cobra.Command, args []string) error {
@@ -91,7 +92,7 @@ func (a *app) openCommand() *cobra.Command {
 			}
 			return nil
 		},
-		// Mail breaks long lines, so a code may come in several pieces.
+		// Mail clients wrap long lines, so a code may arrive as several arguments.
 		RunE: func(_ *cobra.Command, args []string) error {
 			o, err := a.options()
 			if err != nil {

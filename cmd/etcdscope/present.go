@@ -15,7 +15,7 @@ import (
 	"etcdscope/tui/present/speaker"
 )
 
-// presentation is one invocation of present.
+// presentCmd holds the flags of the present command.
 type presentation struct {
 	stages
 	notes bool
@@ -25,18 +25,19 @@ func (a *app) presentCommand() *cobra.Command {
 	p := &presentation{stages: stages{setup: setup{app: a}}}
 	c := &cobra.Command{
 		Use:   "present [NAME|FILE...]",
-		Short: "Show scripts and demos to an audience, from mark to mark, with a clicker",
-		Long: "Show scripts and demos to an audience. Every press of a clicker plays to the next mark, where the\n" +
-			"picture stands under its caption. Several names are one talk; without one, the talks that come with the\n" +
-			"program are listed.\n\n" +
-			"  PgDn, right, space, enter   on\n" +
-			"  PgUp, left                  back\n" +
-			"  b or .                      a black screen\n" +
-			"  a b c ...                   count the answers to a question; a capital letter takes one back\n" +
-			"  q q                         end\n\n" +
-			"Any other key is free play, to answer a \"what if\"; the next press of the clicker leads back to the plan.\n\n" +
-			"In a second terminal, etcdscope present --notes shows what only the speaker sees. With --plain the talk is\n" +
-			"printed: captions, notes and questions.",
+		Short: "Present scripts and demos as a slide show",
+		Long: "Present scripts and demos to an audience. Each press of a clicker plays to the next mark and\n" +
+			"pauses there with a caption. Several names are presented in sequence; without any, the built-in\n" +
+			"presentations are listed.\n\n" +
+			"  PgDn, right, space, enter   next\n" +
+			"  PgUp, left                  previous\n" +
+			"  b or .                      blank the screen\n" +
+			"  a b c ...                   count an answer in a poll; a capital letter subtracts one\n" +
+			"  q q                         quit\n\n" +
+			"Any other key controls the cluster, to explore a question; the next press of the clicker returns\n" +
+			"to the script.\n\n" +
+			"Run etcdscope present --notes in a second terminal to see the speaker notes. With --plain, the\n" +
+			"captions, notes and questions are printed.",
 		Example: "etcdscope present first-election two-leaders\netcdscope present mine.txt\netcdscope present --notes",
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return append(completeScenes(), completeQuestions()...), cobra.ShellCompDirectiveDefault
@@ -53,11 +54,11 @@ func (a *app) presentCommand() *cobra.Command {
 		},
 	}
 	p.flags(c)
-	c.Flags().BoolVar(&p.notes, "notes", false, "show the notes of the talk that runs in another terminal")
+	c.Flags().BoolVar(&p.notes, "notes", false, "show speaker notes for the presentation in another terminal")
 	return c
 }
 
-// start shows the talk. Whatever is wrong with it is said before anything is seen.
+// start runs the presentations. All errors are reported before the screen opens.
 func (p *presentation) start(names []string) error {
 	o, err := p.app.options()
 	if err != nil {
@@ -74,7 +75,7 @@ func (p *presentation) start(names []string) error {
 	plan.Open, plan.Names = p.open, p.names
 	plan.OnNotes = func(page speaker.Page) {
 		page.Began = began
-		_ = speaker.Write(p.app.dir.Path, page) // the talk goes on without notes
+		_ = speaker.Write(p.app.dir.Path, page) // speaker notes are best effort
 	}
 	o.Start = func(m *tui.App) error {
 		_, err := present.Start(m, plan)
@@ -83,7 +84,7 @@ func (p *presentation) start(names []string) error {
 	return p.app.screen(o)
 }
 
-// read reads the talks and carries each out once: whatever is wrong in any of them is told together.
+// load reads the presentations and dry-runs each one, so that all errors are reported together.
 func (p *presentation) read(names []string) (talks []*talk.Talk, err error) {
 	for _, name := range names {
 		if l, ok := p.demo(name); ok {
@@ -101,7 +102,7 @@ func (p *presentation) read(names []string) (talks []*talk.Talk, err error) {
 		default:
 			wrong = p.tryOut(s, t)
 		}
-		if p.app.interactive() && errors.As(wrong, new(failed)) { // the talk stops there, and shows why
+		if p.app.interactive() && errors.As(wrong, new(failed)) { // the presentation will stop there and show why
 			wrong = nil
 		}
 		talks, err = append(talks, t), errors.Join(err, wrong)
@@ -109,7 +110,7 @@ func (p *presentation) read(names []string) (talks []*talk.Talk, err error) {
 	return talks, err
 }
 
-// demo finds the question of this name, unless a file or a scene has it.
+// demo returns the named demo, unless a file or a built-in presentation has that name.
 func (p *presentation) demo(name string) (*lessons.Lesson, bool) {
 	if _, err := os.Stat(name); err == nil {
 		return nil, false
@@ -120,7 +121,7 @@ func (p *presentation) demo(name string) (*lessons.Lesson, bool) {
 	return lessons.Demo(name)
 }
 
-// showNotes shows what the talk in another terminal tells its speaker.
+// showNotes displays the speaker notes of the presentation running in another terminal.
 func (a *app) showNotes() error {
 	o, err := a.options()
 	if err != nil {

@@ -11,26 +11,26 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// soon is how long the user waits before a line says what for.
+// progressDelay is how long an operation runs before its progress is shown.
 const soon = 100 * time.Millisecond
 
-// progress says how far it is with opening something, if that takes long. A single event may take a second, so a clock
-// speaks and not the events.
+// progress reports the progress of slow loading and recording. Output is driven by a timer, because a single event may
+// take a second.
 type progress struct {
-	to      io.Writer // nil: no progress is shown
-	rewrite bool      // a terminal: one line that changes
+	to      io.Writer // nil disables the output
+	rewrite bool      // whether to redraw one line in place
 
 	lock     sync.Mutex
 	done, of uint64
 	next     time.Duration
-	timer    *time.Timer // nil: nothing is being opened
-	width    int         // of the line that stands there
-	since    time.Time   // when it began
-	films    bool        // a film is made; else something is opened
+	timer    *time.Timer // nil when idle
+	width    int         // width of the displayed line
+	since    time.Time   // start of the current phase
+	films    bool        // whether recording rather than loading
 	lang     i18n.Lang
 }
 
-// tell hears how many steps of something have been opened; when it has all of them, that is over.
+// setProgress records that done of total steps are complete. Reporting ends when done reaches total.
 func (p *progress) tell(done, of uint64) {
 	p.lock.Lock()
 	defer p.lock.Unlock()
@@ -39,13 +39,13 @@ func (p *progress) tell(done, of uint64) {
 		p.end()
 	case p.timer == nil && p.to != nil:
 		p.next, p.timer, p.since = soon, time.AfterFunc(soon, p.speak), time.Now()
-	case done < p.done: // the next part of the work
+	case done < p.done: // a new phase has begun
 		p.since = time.Now()
 	}
 	p.done, p.of = done, of
 }
 
-// speak writes the progress now and, where lines stay, ever more rarely.
+// printProgress prints the progress line. If lines cannot be redrawn in place, it doubles the interval each time.
 func (p *progress) speak() {
 	p.lock.Lock()
 	defer p.lock.Unlock()
@@ -59,11 +59,11 @@ func (p *progress) speak() {
 	} else {
 		p.next *= 2
 	}
-	_, _ = io.WriteString(p.to, line+end) // progress may be lost
+	_, _ = io.WriteString(p.to, line+end) // best effort
 	p.timer = time.AfterFunc(p.next, p.speak)
 }
 
-// line says what takes so long, and how long it will take.
+// line formats the progress, with the estimated remaining time for a recording.
 func (p *progress) line() string {
 	switch percent := p.done * 100 / max(1, p.of); {
 	case !p.films:
@@ -76,7 +76,7 @@ func (p *progress) line() string {
 	}
 }
 
-// end takes the line away.
+// end stops the timer and erases the line.
 func (p *progress) end() {
 	if p.timer == nil {
 		return
@@ -84,12 +84,12 @@ func (p *progress) end() {
 	p.timer.Stop()
 	p.timer = nil
 	if p.width > 0 {
-		_, _ = io.WriteString(p.to, "\r"+strings.Repeat(" ", p.width)+"\r") // as above
+		_, _ = io.WriteString(p.to, "\r"+strings.Repeat(" ", p.width)+"\r") // best effort
 	}
 	p.width = 0
 }
 
-// opening hears from a session how many of its events have been played. While the screen is up, that tells it.
+// onReplayProgress receives the progress of a session's replay. While the TUI is active, the TUI displays it.
 func (w *workspace) opening(done, of uint64) error {
 	if w.drawing.Load() {
 		return w.owner.Progress(done, of)

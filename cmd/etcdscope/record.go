@@ -23,7 +23,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// recording is one invocation of record.
+// recordCmd holds the flags and state of the record command.
 type recording struct {
 	setup
 	out     []string
@@ -31,17 +31,16 @@ type recording struct {
 	at      string
 	replace bool
 	w, h    int
-	talk    *present.Presenter // of a script
+	talk    *present.Presenter // nil unless recording a script
 }
 
 func (a *app) recordCommand() *cobra.Command {
 	r := &recording{setup: setup{app: a}}
 	c := &cobra.Command{
 		Use:   "record FILE|CODE|[lesson|demo] NAME",
-		Short: "Make a film, a page or a picture of a lesson, a demo or a run",
-		Long: "Make a film, a page or a picture of what the program shows: a lesson, a demo, a script, a saved\n" +
-			"session or a share code. It needs no terminal, and the same command makes the same file. The end of\n" +
-			"the name says what it is:\n\n" + formatList() + "\nA picture shows the last moment, or the one of a mark (--at).",
+		Short: "Record a lesson, demo or run as a video, web page or image",
+		Long: "Record a lesson, demo, script, saved session or share code. No terminal is needed, and the\n" +
+			"output is reproducible. The file extension selects the format:\n\n" + formatList() + "\nA still image shows the final state, or the mark given by --at.",
 		Example: "etcdscope record two-leaders -o two.gif\netcdscope record election -o vote.html,vote.srt --lang zh",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) == 0 {
@@ -56,16 +55,16 @@ func (a *app) recordCommand() *cobra.Command {
 	}
 	r.flags(c)
 	f := c.Flags()
-	f.StringSliceVarP(&r.out, "out", "o", nil, "the files to make, such as vote.gif,vote.srt")
-	f.StringVar(&r.size, "size", "120x40", "columns and rows of the picture")
-	f.StringVar(&r.at, "at", "", "the mark that a picture shows")
-	f.BoolVar(&r.replace, "replace", false, "replace files that are there")
+	f.StringSliceVarP(&r.out, "out", "o", nil, "output files, such as vote.gif,vote.srt")
+	f.StringVar(&r.size, "size", "120x40", "screen size as COLUMNSxROWS")
+	f.StringVar(&r.at, "at", "", "mark at which to take a still image")
+	f.BoolVar(&r.replace, "replace", false, "overwrite existing files")
 	completeFlag(c, "size", complete([]string{"80x24", "120x40", "200x60"}))
 	completeFlag(c, "at", cobra.NoFileCompletions)
 	return c
 }
 
-// start makes the files for what the arguments name.
+// start records the subject named by args to all output files.
 func (r *recording) start(args []string) error {
 	o, err := r.look()
 	if err != nil {
@@ -88,13 +87,13 @@ func (r *recording) start(args []string) error {
 	return errors.Join(r.film(files, nil, m, like), m.Close())
 }
 
-// The sizes of a picture.
+// Limits of --size, in columns and rows.
 const (
-	leastW, leastH = 60, 20 // the program needs them
+	leastW, leastH = 60, 20 // required by the TUI
 	mostW, mostH   = 400, 150
 )
 
-// measure reads the size.
+// parseSize parses and validates --size.
 func (r *recording) measure(files []file) error {
 	mostW, mostH := mostW, mostH
 	if slices.ContainsFunc(files, func(f file) bool { return f.end == ".mp4" }) {
@@ -108,10 +107,10 @@ func (r *recording) measure(files []file) error {
 	return nil
 }
 
-// look is how the program looks that is filmed: as the flags say, whatever the terminal here can do.
+// tuiOptions returns the options for the recorded TUI. They depend on the flags, not on the current terminal.
 func (r *recording) look() (tui.Options, error) {
 	o, err := r.app.options()
-	o.ProgressPath, o.SettingsPath, o.Notice = "", "", "" // a film shows no learner's progress, and changes none
+	o.ProgressPath, o.SettingsPath, o.Notice = "", "", "" // neither show nor change the user's progress
 	o.Lang = r.app.words()
 	if err == nil && o.Theme == nil {
 		var dark theme.Theme
@@ -121,7 +120,7 @@ func (r *recording) look() (tui.Options, error) {
 	return o, err
 }
 
-// find opens what is to be seen, and returns its title.
+// find configures o to show the subject named by args, and returns its title.
 func (r *recording) find(args []string, o *tui.Options) (title string, err error) {
 	what := args[len(args)-1]
 	l, err := taught(args)
@@ -148,7 +147,7 @@ func (r *recording) find(args []string, o *tui.Options) (title string, err error
 	return t.Title.In(o.Lang), nil
 }
 
-// ownScreen refuses to choose the screen of what says itself what is seen.
+// rejectShowFlag returns an error if --show is set, for subjects that choose their own views.
 func (r *recording) ownScreen(what string) error {
 	if r.app.view == "" {
 		return nil
@@ -158,7 +157,8 @@ func (r *recording) ownScreen(what string) error {
 	})
 }
 
-// taught finds a lesson or a demo, or nothing. Where both have the same name, the word lesson or demo stands before it.
+// findLessonOrDemo returns the lesson or demo named by args, or nil. If both have the same name, args must begin with
+// "lesson" or "demo".
 func taught(args []string) (*lessons.Lesson, error) {
 	name := args[len(args)-1]
 	demo, isDemo := lessons.Demo(name)
@@ -185,13 +185,13 @@ func taught(args []string) (*lessons.Lesson, error) {
 	return lesson, nil
 }
 
-// film opens one file after the other, and plays when all are open. A file comes to its place when it is whole, so a
-// film that is stopped leaves nothing half.
+// record recursively opens a writer for each remaining file, and plays the subject once all are open. Files are written
+// only when complete, so an interrupted recording leaves no partial file.
 func (r *recording) film(left []file, open record.MultiWriter, m *tui.App, o record.Options) error {
 	if len(left) == 0 {
 		d := director.New(m, o.Lang, open)
 		if r.app.films = true; !isTerminal(r.app.err) {
-			r.app.to = nil // a log file needs no progress
+			r.app.to = nil // keep progress out of log files
 		}
 		d.Progress = func(done, of int) { r.app.tell(uint64(done), uint64(of)) }
 		defer r.app.tell(1, 1)
@@ -216,7 +216,7 @@ func (r *recording) film(left []file, open record.MultiWriter, m *tui.App, o rec
 	return writeFile(f.name, r.replace, made.Bytes())
 }
 
-// known adds the known marks to the error about an unknown one.
+// suggestMarks adds the known marks to an error about an unknown mark.
 func known(err error) error {
 	var none record.MarkNotFoundError
 	if errors.As(err, &none) {
@@ -225,10 +225,10 @@ func known(err error) error {
 	return err
 }
 
-// disk is nil, which means files on the disk: see session.Files.
+// disk is a nil *session.Files, which accesses the real file system.
 var disk *session.Files
 
-// writeFile makes a file, whole or not at all. It replaces one only if it may.
+// writeFile writes a file atomically. It overwrites an existing file only if replace is set.
 func writeFile(name string, replace bool, data []byte) error {
 	return inTheWay(name, disk.Write(name, replace, func(to io.Writer) error {
 		_, err := to.Write(data)
@@ -236,7 +236,7 @@ func writeFile(name string, replace bool, data []byte) error {
 	}))
 }
 
-// inTheWay says what a command of the shell can do about a name that is taken.
+// suggestReplace converts a "file exists" error into one that mentions --replace.
 func inTheWay(name string, err error) error {
 	if errors.Is(err, errdefs.FileExists) {
 		return &errdefs.CommandError{Reason: errdefs.FileExistsNoReplace, Text: name}
@@ -244,16 +244,17 @@ func inTheWay(name string, err error) error {
 	return err
 }
 
-// souvenir makes a film of what the user at the screen has just seen, beside which it runs.
+// clipRecorder returns a function that saves a clip of the interactive session as a GIF. The function runs in the
+// background.
 func (a *app) souvenir(o session.Options) func(tui.Clip) (string, error) {
 	yield := aside()
 	o.Stop = func() error {
 		yield()
 		return a.bounded()
 	}
-	o.Progress = nil // the user does not wait for it
+	o.Progress = nil // the user is not waiting
 	return func(of tui.Clip) (file string, err error) {
-		defer func() { // it runs beside the program, which goes on
+		defer func() { // a panic here must not end the program
 			if cause := recover(); cause != nil {
 				err = &errdefs.CommandError{Reason: errdefs.RecordingFailed, Detail: session.NewCrash(nil, cause).Error()}
 			}
@@ -279,7 +280,7 @@ func (a *app) souvenir(o session.Options) func(tui.Clip) (string, error) {
 	}
 }
 
-// writeNext makes a file with the first free number.
+// writeNext writes data to the first unused file name produced by pattern, and returns that name.
 func writeNext(pattern string, data []byte) (string, error) {
 	for n := 1; ; n++ {
 		name := fmt.Sprintf(pattern, n)

@@ -8,23 +8,24 @@ import (
 	"etcdscope/tui"
 )
 
-// lastSession survives a reload. Each engine has its own: it could not read another's.
+// lastSession is the file that preserves the session across reloads. It is specific to the engine version, since
+// sessions are not portable between versions.
 const lastSession = "/home/last-" + session.EngineVersion + ".es"
 
-// place is how a page finds its way back to what is shown.
+// location is what the page needs to restore its state after a reload.
 type place struct {
-	Link string `json:"link,omitempty"` // what follows the # in an address
-	Own  string `json:"own,omitempty"`  // the file with a session of the user
+	Link string `json:"link,omitempty"` // URL fragment, without the #
+	Own  string `json:"own,omitempty"`  // path of the user's saved session
 }
 
-// last keeps what a reload shall find again.
+// autosaver saves the state to restore after a reload.
 type last struct {
 	told  place
-	saved *session.Session // that is in the file
-	lost  *session.Session // that is too long to be saved
+	saved *session.Session // session stored in lastSession
+	lost  *session.Session // session that could not be saved
 }
 
-// keep is asked after everything that the user does. What cannot be kept begins anew after a reload.
+// update is called after every user action. A session that cannot be saved restarts after a reload.
 func (l *last) keep(m *tui.App) {
 	s, now := m.UserSession(), place{}
 	if s != nil && s != l.lost && (s != l.saved || s.Unsaved()) {
@@ -43,7 +44,7 @@ func (l *last) keep(m *tui.App) {
 	}
 }
 
-// linkTo names a demo, or the step of a lesson. One from a file has no link.
+// linkTo returns the URL fragment of a demo or lesson step, or "" for a lesson loaded from a file.
 func linkTo(v *lessons.PlayerView) string {
 	switch {
 	case !lessons.IsBuiltIn(v.Kind, v.ID):

@@ -22,7 +22,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// looks are the flags that every way of showing something shares.
+// displayFlags holds the global flags that control the display.
 type looks struct {
 	theme   string
 	langTag string
@@ -35,7 +35,7 @@ type looks struct {
 	projector bool
 }
 
-// app is one invocation: where it reads and writes, and the flags that are common to all commands.
+// app is the state of one invocation, shared by all commands.
 type app struct {
 	terminal
 	looks
@@ -45,23 +45,24 @@ type app struct {
 func newRoot(a *app) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "etcdscope",
-		Short: "An etcd you can see through",
-		Long: "etcdscope runs a whole etcd cluster in one process and draws it live: step it event by event,\n" +
-			"go back, kill leaders, cut networks.",
+		Short: "An interactive etcd cluster simulator",
+		Long: "etcdscope simulates an etcd cluster in one process and draws it live. Step forward and back\n" +
+			"event by event, crash leaders and partition the network.",
 		Args: noArgs,
 		RunE: func(*cobra.Command, []string) error { return a.home() },
 
 		PersistentPreRunE: func(*cobra.Command, []string) error { return a.rememberPage() },
 	}
 	flags := root.PersistentFlags()
-	flags.StringVar(&a.theme, "theme", "", "colours: "+strings.Join(theme.Names(), ", ")+"; else what suits the terminal")
-	flags.StringVar(&a.langTag, "lang", "", "language: en or zh; else the one chosen last, or the locale's")
-	flags.StringVar(&a.page, "page", "", "address of the web pages, for the links that y copies; remembered until none")
-	flags.BoolVar(&a.plain, "plain", false, "text, one sentence per event: for screen readers and pipes")
-	flags.BoolVar(&a.ascii, "ascii", false, "ASCII glyphs only")
-	flags.BoolVar(&a.reduced, "reduced-motion", false, "no moving glyphs")
-	flags.StringVar(&a.view, "show", "", "first view: "+strings.Join(cue.Views(), ", "))
-	flags.BoolVar(&a.projector, "projector", false, "large headline and fewer details; the default of present")
+	flags.StringVar(&a.theme, "theme", "", "color theme: "+strings.Join(theme.Names(), ", ")+" (default auto-detected)")
+	flags.StringVar(&a.langTag, "lang", "", "language: en or zh (default the saved setting or the locale)")
+	flags.StringVar(&a.page, "site-url", "", "base URL for share links; saved until set to none")
+	aliasFlag(root, "page", "site-url")
+	flags.BoolVar(&a.plain, "plain", false, "plain text output, for screen readers and pipes")
+	flags.BoolVar(&a.ascii, "ascii", false, "use only ASCII characters")
+	flags.BoolVar(&a.reduced, "reduced-motion", false, "disable animations")
+	flags.StringVar(&a.view, "show", "", "initial view: "+strings.Join(cue.Views(), ", "))
+	flags.BoolVar(&a.projector, "projector", false, "large headline and less detail (default for present)")
 	completeFlag(root, "show", complete(cue.Screens()))
 	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error { return flagError(c, err) })
 	completeFlag(root, "theme", complete(theme.Names()))
@@ -74,7 +75,7 @@ func newRoot(a *app) *cobra.Command {
 	return root
 }
 
-// env reads one variable of the environment.
+// env returns the value of an environment variable, or "".
 func (t terminal) env(name string) string {
 	for i := len(t.environ) - 1; i >= 0; i-- {
 		if v, ok := strings.CutPrefix(t.environ[i], name+"="); ok {
@@ -84,10 +85,10 @@ func (t terminal) env(name string) string {
 	return ""
 }
 
-// interactive says whether the full screen can be used: a terminal on both sides that can address its cells.
+// interactive reports whether the full-screen TUI should be used.
 func (a *app) interactive() bool { return !a.plain && a.addressable() }
 
-// options are the screen options that the flags ask for.
+// options validates the global flags and returns the TUI options.
 func (a *app) options() (tui.Options, error) {
 	o := tui.Options{
 		ASCII: a.ascii, ReducedMotion: a.reduced || a.env("REDUCED_MOTION") != "", Env: a.env,
@@ -120,16 +121,16 @@ func (a *app) options() (tui.Options, error) {
 	return o, err
 }
 
-// waits lets the program show the progress of long openings.
+// enableProgress turns on progress output for slow loads.
 func (a *app) waits() {
 	a.progress.lang = a.speech()
 	a.to, a.rewrite = a.err, isTerminal(a.err) && !a.plain && a.env("TERM") != "dumb"
 }
 
-// defaultSeed is the seed of a run for which no flag names one. Users who name nothing at all see clearSeed.
+// defaultSeed is the default of --seed. The sandbox uses sandboxSeed instead.
 const defaultSeed = 7
 
-// home shows the menu beside a live cluster; a newcomer sees the first minute before it.
+// home shows the main menu beside a live cluster, preceded by the onboarding tour on first use.
 func (a *app) home() error {
 	o, err := a.options()
 	if err != nil {
@@ -144,7 +145,7 @@ func (a *app) home() error {
 	return a.screen(o)
 }
 
-// screen runs the full screen. A panic that it survived is a failure of the program, not of its input.
+// runTUI runs the full-screen TUI. A recovered panic is reported as a failure, not as a usage error.
 func (a *app) screen(o tui.Options) error {
 	a.drawing.Store(true)
 	err := a.run(o)
@@ -155,7 +156,7 @@ func (a *app) screen(o tui.Options) error {
 	return err
 }
 
-// show opens a session, on the screen or as text, and closes it.
+// show displays a session in the TUI or in plain mode, and then closes it.
 func (a *app) show(s *session.Session, o tui.Options, scene string) error {
 	if !a.interactive() {
 		return closing(s, a.plainSession(s, o))
@@ -164,13 +165,13 @@ func (a *app) show(s *session.Session, o tui.Options, scene string) error {
 	return a.screen(o)
 }
 
-// language is what the flag says, else what was chosen last, else what the locale says. Chinese that cannot be shown
-// gives way to English, and the line about it is for the user who asked for Chinese.
+// language returns the language from --lang, the settings or the locale, in that order. If the terminal cannot display
+// Chinese it returns English, with a notice if the user had chosen Chinese.
 func (a *app) language(chosen *i18n.Lang) (lang i18n.Lang, notice string) {
 	env, shown := a.env, isTerminal(a.out)
 	if !shown {
 		env = func(name string) string {
-			if name == "TERM" { // a file or a pipe is no terminal
+			if name == "TERM" { // TERM does not apply to files and pipes
 				return ""
 			}
 			return a.env(name)
@@ -191,13 +192,13 @@ func (a *app) language(chosen *i18n.Lang) (lang i18n.Lang, notice string) {
 	return *chosen, ""
 }
 
-// words is the language of what is printed for files and programs: that of the flag, whatever the locale says.
+// outputLang returns the language of output for files and pipes. It depends only on --lang, not on the locale.
 func (a *app) words() i18n.Lang {
 	l, _ := locale.Parse(a.langTag)
 	return l
 }
 
-// speech is the language of messages on the terminal: the one of everything else there.
+// uiLang returns the language of interactive messages.
 func (a *app) speech() i18n.Lang {
 	lang, _ := a.language(settings.LoadSettings(settings.SettingsPath()).Lang)
 	return lang
@@ -213,7 +214,7 @@ func localeLang(env func(string) string) i18n.Lang {
 	return l
 }
 
-// version is what the build knows about itself.
+// version returns the module version from the build information, or "devel".
 func version() string {
 	info, ok := debug.ReadBuildInfo()
 	if !ok || info.Main.Version == "" {

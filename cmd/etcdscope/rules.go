@@ -11,13 +11,14 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// rulesCommand lists the rules that --rule, the command rule and the key B switch.
+// rulesCommand returns the command that lists the rules that can be disabled.
 func (a *app) rulesCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "rules",
-		Short: "List the rules that can be switched off",
-		Long: "rules lists every rule of Raft that can be switched off, with its sentence and its source. Without one " +
-			"that is marked unsafe an acknowledged write may be lost; without any other the cluster is only slow or stuck.",
+		Short: "List the rules that can be disabled",
+		Long: "List the Raft rules that can be disabled, with a description and source for each. Disabling a\n" +
+			"rule marked unsafe can lose acknowledged writes; disabling any other only slows or stalls the\n" +
+			"cluster.",
 		Args: noArgs,
 		RunE: func(*cobra.Command, []string) error { return a.listRules() },
 	}

@@ -27,7 +27,7 @@ import (
 	"etcdscope/tui/view/sequence"
 )
 
-// headless is one invocation of run.
+// runCmd holds the flags and state of the run command.
 type headless struct {
 	setup
 	until  string
@@ -36,22 +36,20 @@ type headless struct {
 	export string
 	out    string
 
-	screen  etcdctl.Printer   // what the lines ask as for etcdctl
-	printed map[uint64]string // what it printed, by the event that brought it
+	screen  etcdctl.Printer   // pending etcdctl commands of the script
+	printed map[uint64]string // their output, by event ID
 }
 
 func (a *app) runCommand() *cobra.Command {
 	h := &headless{setup: setup{app: a}, printed: map[uint64]string{}}
 	c := &cobra.Command{
 		Use:   "run FILE|CODE",
-		Short: "Run a scenario without a terminal and print what happens",
-		Long: "Carry out the lines of FILE (commands of the prompt; # begins a comment), or open a saved session or a\n" +
-			"share code. Then run until --until holds or --max of virtual time has passed. The output ends with the number\n" +
-			"of events and two hashes: the same file, flags and version give the same hashes everywhere.\n" +
-			"What the lines write (save, snapshot save, export) belongs to the run: later lines find it, and --out DIR keeps\n" +
-			"it. They read what lies beside FILE, and nothing else.\n\n" +
-			exitHelp + "\n\n" +
-			tapeHelp + "\n\n" + rulesHelp,
+		Short: "Run a scenario without a terminal and print its events",
+		Long: "Execute the simulator commands in FILE (# starts a comment), or open a saved session or share\n" +
+			"code. Then run until the --until condition holds or virtual time reaches --max. The output ends\n" +
+			"with the event count and two hashes, which depend only on the file, the flags and the version.\n\n" +
+			"Files written by the script (save, snapshot save, export) are visible to later commands, and are\n" +
+			"discarded unless --out is set. The script can otherwise read only from the directory of FILE.\n\n" + exitHelp + "\n\n" + tapeHelp + "\n\n" + rulesHelp,
 		Example: "etcdscope run lost-write.txt --max 10s\n" +
 			"etcdscope run homework.es --until 'size(leaders()) == 1' --events none",
 		Args: exactlyOne,
@@ -61,35 +59,40 @@ func (a *app) runCommand() *cobra.Command {
 	}
 	h.flags(c)
 	f := c.Flags()
-	f.StringVar(&h.until, "until", "", "a predicate at which to stop, such as 'size(leaders()) == 1'")
+	f.StringVar(&h.until, "until", "", "stop when this predicate holds, such as 'size(leaders()) == 1'")
 	f.StringVar(&h.max, "max", "60s", "virtual time at which to stop: 500ms, 60s, 200ticks")
-	f.StringVar(&h.events, "events", "story", "what to print: "+strings.Join(eventFormats, ", "))
-	f.StringVar(&h.export, "export", "", "write the members' data directories here at the end: DIR/n1, DIR/n2 …")
-	f.StringVar(&h.out, "out", "", "a new or empty directory for the files that FILE writes")
+	f.StringVar(&h.events, "events", "summary", "output format: "+strings.Join(eventFormats, ", "))
+	f.StringVar(&h.export, "export", "", "export the members' final data directories to DIR/n1, DIR/n2 …")
+	f.StringVar(&h.out, "out", "", "new or empty directory for files written by the script")
 	completeFlag(c, "events", complete(eventFormats))
 	completeFlag(c, "max", cobra.NoFileCompletions)
 	completeFlag(c, "until", completePredicate)
 	return c
 }
 
-// exitHelp is for authors of scripts around run.
-const exitHelp = `Exit codes tell a script how it went:
-  0  --until holds; without it, the run came to its end
-  1  a promise is broken
-  2  FILE or a flag is wrong
-  3  --until, or what a line of FILE waits for or expects, did not become true
-130  somebody interrupted it`
+// exitHelp documents the exit codes of run.
+const exitHelp = `Exit codes:
+  0  the --until condition holds or, without one, the run completed
+  1  an invariant was violated
+  2  FILE or a flag is invalid
+  3  the --until condition, or a wait or assertion in FILE, was not met
+130  interrupted`
 
-// eventFormats are the ways to print events: sentences of the story, one fixed line per protocol event, or
-// everything for programs.
-var eventFormats = []string{"story", "tape", "json", "mermaid", "none"}
+// eventFormats lists the values of --events.
+var eventFormats = []string{"summary", "table", "json", "mermaid", "none"}
+
+// eventFormatAliases maps former values of --events, which are still accepted, to the current ones.
+var eventFormatAliases = map[string]string{"story": "summary", "tape": "table"}
 
 func completePredicate(_ *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	return command.Complete("run until "+typed, nil), cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 }
 
-// run carries out the file, goes on to the end and prints.
+// run executes the script, runs until the stop condition and prints the report.
 func (h *headless) run(name string, out *bufio.Writer) error {
+	if name, ok := eventFormatAliases[h.events]; ok {
+		h.events = name
+	}
 	if !slices.Contains(eventFormats, h.events) {
 		return fmt.Errorf("--events: %w", errdefs.NoSuch(errdefs.Value, h.events, eventFormats))
 	}
@@ -104,11 +107,11 @@ func (h *headless) run(name string, out *bufio.Writer) error {
 	if err := h.roomForFiles(); err != nil {
 		return err
 	}
-	if isTerminal(h.app.err) { // a log file needs no progress
+	if isTerminal(h.app.err) { // keep progress out of log files
 		h.app.waits()
 	}
 	s, err := h.open(name, func(s *session.Session, c *command.Call, answer string) { h.answer(out, s, c, answer) })
-	if s != nil && err != nil { // the story shows why
+	if s != nil && err != nil { // print the events: they show the cause
 		err = errors.Join(judged(s, err), h.report(s, out), h.reportTwin(out), h.endTwin())
 		return errors.Join(closing(s, err), out.Flush())
 	}
@@ -118,7 +121,7 @@ func (h *headless) run(name string, out *bufio.Writer) error {
 	limit.Resolve(s.Config().Timing.Tick)
 	missed, err := finish(s, until, limit.Duration)
 	h.shell(s)
-	if err != nil && len(s.Violations()) > 0 { // a panic of the program is one
+	if err != nil && len(s.Violations()) > 0 { // internal panics are recorded as violations
 		err = failed{err}
 	}
 	err = errors.Join(err, h.report(s, out), h.reportTwin(out))
@@ -134,7 +137,7 @@ func (h *headless) run(name string, out *bufio.Writer) error {
 	return errors.Join(closing(s, errors.Join(judged(s, err), h.endTwin())), out.Flush())
 }
 
-// judged adds to the outcome of a run that promises are broken.
+// withViolations adds a failure to err if the session violated an invariant, unless err is a usage error.
 func judged(s *session.Session, err error) error {
 	n := len(s.Violations())
 	if n == 0 || err != nil && !errors.As(err, new(failed)) {
@@ -143,7 +146,7 @@ func judged(s *session.Session, err error) error {
 	return errors.Join(failed{&errdefs.CommandError{Reason: errdefs.InvariantsViolated, N: int64(n)}}, err)
 }
 
-// reportTwin prints how the run is that the lines have put beside this one, and where the two parted.
+// reportTwin prints the state of the script's twin, if any, and where the two runs diverged.
 func (h *headless) reportTwin(out *bufio.Writer) error {
 	if h.twin == nil || h.events == "json" || h.events == "mermaid" {
 		return nil
@@ -153,7 +156,7 @@ func (h *headless) reportTwin(out *bufio.Writer) error {
 	return err
 }
 
-// roomForFiles refuses a directory for --out that holds something.
+// checkOutDir returns an error if the --out directory exists and is not empty.
 func (h *headless) roomForFiles() error {
 	if h.out == "" {
 		return nil
@@ -170,7 +173,7 @@ func (h *headless) roomForFiles() error {
 	return nil
 }
 
-// keepFiles puts on the disk what the lines have written, or says that it is not there.
+// keepFiles copies the files written by the script to --out, or warns that they are discarded.
 func (h *headless) keepFiles() error {
 	if h.out != "" {
 		if err := h.files.CopyTo(h.out); err != nil {
@@ -186,7 +189,7 @@ func (h *headless) keepFiles() error {
 	return err
 }
 
-// predicate compiles --until; nil means that there is none.
+// predicate compiles --until. It returns nil if the flag is not set.
 func (h *headless) predicate() (*predicate.Predicate, error) {
 	if h.until == "" {
 		return nil, nil
@@ -198,7 +201,7 @@ func (h *headless) predicate() (*predicate.Predicate, error) {
 	return p, nil
 }
 
-// answer prints what a line of the file said beyond the events: a share code, the branches, the way of a write.
+// printResult prints the result of a script command that is not an event, such as a share code or a write path.
 func (h *headless) answer(out *bufio.Writer, s *session.Session, c *command.Call, text string) {
 	h.shell(s)
 	switch c.Action {
@@ -222,13 +225,13 @@ func (h *headless) answer(out *bufio.Writer, s *session.Session, c *command.Call
 	default:
 		return
 	}
-	if h.events == "story" && text != "" {
+	if h.events == "summary" && text != "" {
 		say(out, "%s\n", frame.SafeLines(text))
 	}
 }
 
-// shell lets time pass until etcdctl would have ended, if the line before was one for it, and keeps what it prints. An
-// error comes up again when the run goes on.
+// awaitEtcdctl advances time until a pending etcdctl command has finished, and collects its output. It ignores
+// simulation errors, which recur when the run continues.
 func (h *headless) shell(s *session.Session) {
 	h.screen.Track(s.Event(s.Pos()))
 	for err := error(nil); err == nil && h.screen.Blocking(s.View()); {
@@ -239,7 +242,8 @@ func (h *headless) shell(s *session.Session) {
 	}
 }
 
-// finish runs to the end; missed says that a predicate was asked for and does not hold there.
+// finish runs until the predicate holds or the end time is reached. unmet reports whether there is a predicate and it
+// does not hold.
 func finish(s *session.Session, until *predicate.Predicate, end clock.Time) (missed bool, err error) {
 	switch {
 	case until == nil && s.Now() < end:
@@ -254,7 +258,7 @@ func finish(s *session.Session, until *predicate.Predicate, end clock.Time) (mis
 	return false, err
 }
 
-// report prints the events that led to the present, and the sums.
+// report prints the history in the selected format, followed by the hashes and violations.
 func (h *headless) report(s *session.Session, out *bufio.Writer) error {
 	switch h.events {
 	case "json":
@@ -264,9 +268,9 @@ func (h *headless) report(s *session.Session, out *bufio.Writer) error {
 		at := explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event}
 		say(out, "%s", sequence.Mermaid(at, s.Oldest(), h.app.words()))
 		return nil
-	case "story":
+	case "summary":
 		h.printStory(s, out)
-	case "tape":
+	case "table":
 		if err := printTape(s, out, h.app.words()); err != nil {
 			return err
 		}
@@ -281,10 +285,10 @@ func (h *headless) report(s *session.Session, out *bufio.Writer) error {
 	return nil
 }
 
-// say prints; a bufio.Writer keeps its first error for Flush.
+// printf ignores errors, because a bufio.Writer returns the first one from Flush.
 func say(out *bufio.Writer, format string, args ...any) { _, _ = fmt.Fprintf(out, format, args...) }
 
-// printStory prints a sentence for each event that a learner should not miss, and what etcdctl prints.
+// printSummary prints one sentence for each key event, interleaved with etcdctl's output.
 func (h *headless) printStory(s *session.Session, out *bufio.Writer) {
 	say(out, "%s", frame.SafeLines(h.printed[0]))
 	for id := uint64(1); id <= s.Pos(); id++ {

@@ -11,7 +11,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// completeScenes lists the talks that come with the program.
+// completePresentations returns completions for the built-in presentations.
 func completeScenes() []cobra.Completion {
 	var out []cobra.Completion
 	for _, t := range talk.Scenes() {
@@ -20,7 +20,7 @@ func completeScenes() []cobra.Completion {
 	return out
 }
 
-// listScenes prints the talks that come with the program, and the name behind which each is shown.
+// listPresentations prints the name and title of each built-in presentation.
 func (a *app) listScenes() error {
 	o, err := a.options()
 	if err != nil {

@@ -19,18 +19,18 @@ import (
 	"etcdscope/tui/serving"
 )
 
-// listening is what the flags say about the ports.
+// listenFlags holds the network flags of the serve command.
 type listening struct {
 	host string
 	port int
-	tls  string // the folder that cert has filled; "": none
+	tls  string // certificate directory, or "" for plaintext
 }
 
 const loopback = "127.0.0.1"
 
-// usualPorts are those of the command serve in a sandbox.
+// defaultPorts returns the listener configuration used when the user types "serve" in the sandbox.
 func usualPorts() *serving.Config {
-	o, _ := (&listening{host: loopback, port: grpcserver.EtcdPort}).offer() // only certificates can be wrong
+	o, _ := (&listening{host: loopback, port: grpcserver.EtcdPort}).offer() // fails only with TLS
 	return o
 }
 
@@ -42,11 +42,11 @@ func (a *app) serveCommand() *cobra.Command {
 	w, l, fast := &setup{app: a}, &listening{}, false
 	c := &cobra.Command{
 		Use:   "serve [FILE]",
-		Short: "Let etcdctl and your own programs talk to the cluster",
-		Long: "Free play with a cluster whose members speak etcd's gRPC API, each on a port of its own. Type etcdctl\n" +
-			"put seat ana in another terminal and see it travel; point your own program at it and kill the leader.\n" +
-			"FILE is a saved session or a scenario to begin with. Without a terminal it runs until it is interrupted.\n" +
-			"All data is in memory, so the quota is 64 MiB, and nothing is left at the end but what you save.",
+		Short: "Serve the etcd gRPC API",
+		Long: "Start a sandbox in which each member serves the etcd gRPC API on its own port. Connect etcdctl\n" +
+			"or your own client, watch its requests and inject faults. FILE is a saved session or scenario\n" +
+			"to start from. Without a terminal, serve runs until it is interrupted.\n\n" +
+			"All data is kept in memory, with a quota of 64 MiB, and is lost on exit unless you save it.",
 		Example: "etcdscope serve\netcdscope serve --nodes 5 --port 4000\netcdscope serve --fast --plain\n" +
 			"etcdscope serve --listen 0.0.0.0 --tls certs",
 		Args: atMost(1),
@@ -56,13 +56,13 @@ func (a *app) serveCommand() *cobra.Command {
 	f := c.Flags()
 	for name, value := range map[string]string{"nodes": "3", "profile": config.ProfileEtcd} {
 		flag := f.Lookup(name)
-		flag.DefValue, _ = value, flag.Value.Set(value) // these are values that it takes
+		flag.DefValue, _ = value, flag.Value.Set(value) // both values are valid
 	}
-	f.StringVar(&l.host, "listen", loopback, "the address to listen on; 0.0.0.0 lets other computers in")
+	f.StringVar(&l.host, "listen", loopback, "IP address to listen on; 0.0.0.0 allows remote clients")
 	f.IntVar(&l.port, "port", grpcserver.EtcdPort,
-		"of n1; the others take the next ones, or 22379 and 32379; 0: any that is free")
-	f.StringVar(&l.tls, "tls", "", "the folder that etcdscope cert has made: only who has its client.pem gets in")
-	f.BoolVar(&fast, "fast", false, "links and disks take microseconds, not milliseconds: for programs that ask much")
+		"port of n1; the others use the next ports, or 22379 and 32379 (0 for any free port)")
+	f.StringVar(&l.tls, "tls", "", "directory created by etcdscope cert; enables mutual TLS")
+	f.BoolVar(&fast, "fast", false, "use microsecond network and disk latencies, for high request rates")
 	completeFlag(c, "listen", cobra.NoFileCompletions)
 	completeFlag(c, "port", cobra.NoFileCompletions)
 	return c
@@ -90,10 +90,11 @@ func (a *app) serve(w *setup, l *listening, fast bool, args []string) error {
 	return a.show(s, o, "serve")
 }
 
-// servedQuota lets a program that never compacts meet etcd's alarm before the end of mostMemory.
+// servedQuota is the backend quota. It is small enough that a client that never compacts triggers the NOSPACE alarm
+// before memoryLimit is reached.
 const servedQuota = 64 << 20
 
-// served is the session of a file, or else of the flags.
+// serveSession opens the file in args, if any, or else creates a session from the flags.
 func (w *setup) served(args []string) (*session.Session, error) {
 	if len(args) > 0 {
 		s, err := w.open(args[0], nil)
@@ -117,7 +118,7 @@ func (w *setup) served(args []string) (*session.Session, error) {
 	return session.New(c, o)
 }
 
-// offer checks the flags.
+// offer validates the flags and returns the listener configuration.
 func (l *listening) offer() (*serving.Config, error) {
 	if most := 65535 - config.MaxNodes; l.port < 0 || l.port > most {
 		return nil, fmt.Errorf("--port: %w",
@@ -153,8 +154,8 @@ func (l *listening) offer() (*serving.Config, error) {
 	return o, nil
 }
 
-// lessonPorts are on loopback, whatever the flags say. Where a usual one is taken they are the same others in
-// every lesson, because learners call their last line back; only if those are taken, too, the system chooses.
+// lessonPorts returns the listener configuration for lessons, which always use loopback. If the default port is in use
+// it tries fixed alternatives before a random port, so that commands in the learner's shell history keep working.
 func lessonPorts(usual int) *serving.Config {
 	return &serving.Config{Lesson: true, Open: func(s *session.Session, first int, wake func()) (serving.Server, error) {
 		var err error
@@ -168,7 +169,7 @@ func lessonPorts(usual int) *serving.Config {
 	}}
 }
 
-// causeOf is the innermost of errors: the words of the system.
+// causeOf returns the innermost wrapped error, which holds the operating system's message.
 func causeOf(err error) error {
 	for errors.Unwrap(err) != nil {
 		err = errors.Unwrap(err)

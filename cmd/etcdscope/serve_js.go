@@ -6,7 +6,7 @@ import (
 	"etcdscope/tui/serving"
 )
 
-// A page in a browser has no ports.
+// A browser cannot listen on ports.
 
 func usualPorts() *serving.Config { return nil }
 

@@ -14,8 +14,8 @@ import (
 	"etcdscope/tui/serving"
 )
 
-// plainServe serves real programs and tells in sentences what they do. Lines are commands; when there are no more, it
-// goes on all the same.
+// plainServe serves external clients and narrates their requests in plain mode. It reads commands from stdin and keeps
+// serving after EOF.
 func (a *app) plainServe(s *session.Session, o tui.Options) error {
 	ports, err := o.Ports.Open(s, 0, nil)
 	if err != nil {
@@ -30,15 +30,15 @@ func (a *app) plainServe(s *session.Session, o tui.Options) error {
 	return plain.Run(p, l, a.out)
 }
 
-// live is the keyboard of a talk in which time passes by itself.
+// live implements plain.Live: it reads user input while the simulation runs in real time.
 type live struct {
 	*grpcserver.Server
 	s     *session.Session
 	typed chan []byte
-	next  []byte // what was typed and is not read yet
+	next  []byte // input received but not yet read
 }
 
-// listen hands on what is typed, until the program ends.
+// listen forwards input to l.typed until a read fails.
 func (l *live) listen(in io.Reader) {
 	for {
 		text := make([]byte, 4096)
@@ -47,13 +47,13 @@ func (l *live) listen(in io.Reader) {
 			l.typed <- text[:n]
 		}
 		if err != nil {
-			l.typed <- []byte("\n") // the last line may lack its end
+			l.typed <- []byte("\n") // terminate an incomplete last line
 			return
 		}
 	}
 }
 
-// Read waits for something to be typed.
+// Read blocks until input is available.
 func (l *live) Read(b []byte) (int, error) {
 	if len(l.next) == 0 {
 		l.next = <-l.typed
@@ -63,7 +63,7 @@ func (l *live) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-// tellEvery is how long time passes before the talk says what happened in it.
+// narrationInterval is how long the simulation runs between two batches of narration.
 const tellEvery = 200 * time.Millisecond
 
 // Pass implements plain.Live.

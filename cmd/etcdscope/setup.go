@@ -21,9 +21,9 @@ import (
 	"etcdscope/tui/twin"
 )
 
-// open makes a session from a share code or a file: a saved session, a share code in a file, or a scenario whose lines
-// are carried out. reply gets the answer to each line of a scenario, and may be nil. Where a line does not hold that
-// waits for something or expects it, the session comes with the error, as it is then.
+// open creates a session from a share code or from a file that contains a saved session, a share code or a scenario. If
+// reply is not nil, it receives the result of each scenario line. If a wait or an assertion fails, open returns both
+// the session at that point and the error.
 func (w *setup) open(name string, reply func(*session.Session, *command.Call, string)) (*session.Session, error) {
 	s, t, err := w.begin(name)
 	if t == nil || err != nil {
@@ -37,7 +37,7 @@ func (w *setup) open(name string, reply func(*session.Session, *command.Call, st
 	return s, err
 }
 
-// begin opens a saved session, or the cluster of a scenario, with what is going to happen in it.
+// begin opens a saved session or share code. For a scenario it returns the initial session and the script to execute.
 func (w *setup) begin(name string) (*session.Session, *talk.Talk, error) {
 	text, err := name, error(nil)
 	if session.IsShared(text) {
@@ -82,7 +82,8 @@ func (w *setup) begin(name string) (*session.Session, *talk.Talk, error) {
 	return s, t, err
 }
 
-// bringsOwn refuses flags about the cluster for what brings its own: without a word they would change nothing.
+// rejectClusterFlags returns an error if a cluster flag is set, for input that has its own configuration and would
+// silently ignore the flag.
 func (w *setup) bringsOwn(name string) error {
 	for _, flag := range setupFlags {
 		if w.cmd.Flags().Changed(flag) {
@@ -92,7 +93,7 @@ func (w *setup) bringsOwn(name string) error {
 	return nil
 }
 
-// sessions are the options for what is opened. A report or a film goes back to its beginning, however long it is.
+// sessions returns the session options. Reports and recordings need the whole history, so it is not trimmed for them.
 func (w *setup) sessions() (session.Options, error) {
 	o, err := w.app.sessions()
 	if !w.playsOn {
@@ -101,7 +102,7 @@ func (w *setup) sessions() (session.Options, error) {
 	return o, err
 }
 
-// cluster is that of a talk, at its beginning.
+// cluster returns a session in the initial state of t.
 func (w *setup) cluster(t *talk.Talk) (*session.Session, error) {
 	o, err := w.sessions()
 	if err != nil {
@@ -119,12 +120,12 @@ func (w *setup) cluster(t *talk.Talk) (*session.Session, error) {
 	return s, err
 }
 
-// tryOut carries out a talk once, before it is shown: errors name their line.
+// dryRun executes t and closes s, to find errors before t is shown.
 func (w *setup) tryOut(s *session.Session, t *talk.Talk) error {
 	return closing(s, errors.Join(w.carryOut(s, t, nil), w.endTwin()))
 }
 
-// configOf is the configuration of a scenario: its first lines say what no flag may say otherwise.
+// configOf combines the flags with the script's header. It is an error for both to set the same option.
 func (w *setup) configOf(t *talk.Talk) (config.Config, error) {
 	for _, flag := range setupFlags {
 		if w.cmd.Flags().Changed(flag) && (t.Configures(flag) || flag == "rule" && t.Configures("rules")) {
@@ -138,7 +139,7 @@ func (w *setup) configOf(t *talk.Talk) (config.Config, error) {
 	return t.Config(c)
 }
 
-// readScript reads a file, or one of the talks that come with the program.
+// readScript reads the named file or, if it does not exist, the built-in presentation of that name.
 func readScript(name string) (string, error) {
 	text, err := readFile(name)
 	if t, ok := talk.Find(name); ok && errors.Is(err, fs.ErrNotExist) {
@@ -147,7 +148,7 @@ func readScript(name string) (string, error) {
 	return text, err
 }
 
-// readFile reads a whole text.
+// readFile reads a text file of at most readLimit bytes and strips a byte order mark.
 func readFile(name string) (string, error) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -163,7 +164,7 @@ func readFile(name string) (string, error) {
 	return strings.TrimPrefix(string(text), byteOrderMark), nil
 }
 
-// readError names the file once, as "FILE: no such file or directory".
+// readError formats err with the file name once, as in "FILE: no such file or directory".
 func readError(name string, err error) error {
 	var at *os.PathError
 	if errors.As(err, &at) {
@@ -172,8 +173,8 @@ func readError(name string, err error) error {
 	return fmt.Errorf("%s: %w", name, err)
 }
 
-// carryOut carries out the lines of a scenario behind those that say which cluster it is. Errors begin with name:line;
-// what does not hold is an outcome, no wrong input.
+// execScript executes the lines of a scenario after its header. Errors begin with file:line. An unmet wait or assertion
+// is a failure, not a usage error.
 func (w *setup) carryOut(
 	s *session.Session, t *talk.Talk, reply func(*session.Session, *command.Call, string),
 ) error {
@@ -197,7 +198,7 @@ func (w *setup) carryOut(
 	return nil
 }
 
-// line carries out one line, or those that it repeats.
+// execLine parses and executes one line, expanding repeat.
 func (w *setup) line(s *session.Session, line string, reply func(*session.Session, *command.Call, string)) error {
 	call, err := twin.Parse(w.twin, s, line)
 	if err = cmp.Or(err, w.app.bounded()); err != nil || call == nil {
@@ -223,7 +224,7 @@ func (w *setup) line(s *session.Session, line string, reply func(*session.Sessio
 	return err
 }
 
-// give carries out one line of a scenario.
+// execCall executes a parsed command and returns its output.
 func (w *setup) give(s *session.Session, c *command.Call) (out string, err error) {
 	switch {
 	case c.Action != command.Twin:
@@ -238,7 +239,7 @@ func (w *setup) give(s *session.Session, c *command.Call) (out string, err error
 	return w.compare()
 }
 
-// compare says how the session and its twin are.
+// compare returns a comparison of the session and its twin.
 func (w *setup) compare() (string, error) {
 	if err := w.twin.Follow(); err != nil {
 		return "", err
@@ -255,5 +256,5 @@ func (w *setup) endTwin() error {
 	return err
 }
 
-// closing closes a session after an error, or at the end.
+// closeSession closes s and joins any error with err.
 func closing(s *session.Session, err error) error { return errors.Join(err, s.Close()) }

@@ -10,7 +10,7 @@ import (
 	"syscall"
 )
 
-// signalNumber is that of a signal, by which shells know it.
+// signalNumber returns the number of s, or 0 if it has none.
 func signalNumber(s os.Signal) int {
 	if n, ok := s.(syscall.Signal); ok {
 		return int(n)
@@ -18,8 +18,8 @@ func signalNumber(s os.Signal) int {
 	return 0
 }
 
-// abandon removes the directory when a signal ends the program. While the screen is up that is the screen's affair,
-// which puts the terminal right first; only of a terminal that is gone it hears nothing.
+// cleanUpOnSignal removes the workspace and exits when a signal arrives. While the TUI is active it handles SIGINT and
+// SIGTERM itself, to restore the terminal first; only SIGHUP is handled here.
 func (w *workspace) abandon() {
 	came := make(chan os.Signal, 1)
 	signal.Notify(came, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
@@ -28,7 +28,7 @@ func (w *workspace) abandon() {
 			if w.drawing.Load() && s != syscall.SIGHUP {
 				continue
 			}
-			w.tell(0, 0) // the line goes
+			w.tell(0, 0) // erase the progress line
 			if err := errors.Join(w.dropHalf(), w.close()); err != nil {
 				fmt.Fprintln(os.Stderr, "etcdscope:", err)
 			}

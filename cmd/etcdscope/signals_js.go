@@ -1,4 +1,4 @@
 package main
 
-// abandon has nothing to do in a browser: there are no signals, and files in memory go with the page.
+// cleanUpOnSignal does nothing in a browser, which has no signals and keeps all files in memory.
 func (*workspace) abandon() {}

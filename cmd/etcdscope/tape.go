@@ -12,12 +12,15 @@ import (
 	"etcdscope/tui/frame"
 )
 
-const tapeHelp = `--events story prints a sentence for every event of the story, tape one line in fixed columns for
-every event of the protocol, json one object for every event, mermaid a sequence diagram, none only the sums.
-In the tape, nodes has one character for each member: * leader, o follower, ? candidate, / cut off from the
-majority, z paused, x down.`
+const tapeHelp = `Formats for --events:
+  summary  one sentence per key event
+  table    one row per protocol event. The nodes column has one character per member:
+           * leader, o follower, ? candidate, / partitioned from the majority, z paused, x down
+  json     one JSON object per event
+  mermaid  a sequence diagram
+  none     only the event count, hashes and violations`
 
-// printTape replays the history and prints one line for every event of level protocol, with the state after it.
+// printTable replays the history and prints one row for each protocol-level event, with the state after the event.
 func printTape(s *session.Session, out *bufio.Writer, l i18n.Lang) error {
 	say(out, "%9s  n  ev  role  %-9s  term  vote  commit/applied  %-11s  synced/written  %5s  note\n",
 		"tick", "nodes", "first:last", "rev")
@@ -38,7 +41,7 @@ func printTape(s *session.Session, out *bufio.Writer, l i18n.Lang) error {
 	return s.Seek(last)
 }
 
-// tapeLine prints one event; what has no member has no numbers.
+// printRow prints one event. The member columns show "-" if the event has no member.
 func tapeLine(out *bufio.Writer, s *session.Session, e *event.Event, l i18n.Lang) {
 	v := s.View()
 	tenths := int64(e.At) * 10 / int64(s.Config().Timing.Tick)
@@ -78,7 +81,7 @@ func nodesColumn(v *state.View) string {
 	return string(text)
 }
 
-// nodeChar is one character for a member.
+// nodeChar returns the character that represents a member's state.
 func nodeChar(v *state.View, m *state.MemberView) byte {
 	switch {
 	case !m.Up:
@@ -95,7 +98,7 @@ func nodeChar(v *state.View, m *state.MemberView) byte {
 	return 'o'
 }
 
-// cutOff says whether a member cannot speak with a majority of the members, itself included.
+// inMinority reports whether a member is connected to fewer than a majority of the members, counting itself.
 func cutOff(v *state.View, id raft.ID) bool {
 	reached := 1
 	for _, other := range v.Members {
@@ -106,7 +109,7 @@ func cutOff(v *state.View, id raft.ID) bool {
 	return reached <= len(v.Members)/2
 }
 
-// tapeKinds is one character for each kind of event. They are part of the output format: never change one.
+// eventChars maps event kinds to characters. They are part of the output format and must not change.
 var tapeKinds = [...]byte{
 	event.Tick: '.', event.Deliver: '>', event.Handle: 'h', event.Lost: 'x', event.WALWrite: 'w',
 	event.FsyncStart: 'f', event.FsyncDone: 's', event.Apply: 'r', event.BatchStart: 'b',
@@ -114,7 +117,7 @@ var tapeKinds = [...]byte{
 	event.ClientTimeout: 't', event.WatchEvent: 'e', event.UserCommand: '!',
 }
 
-// tapeChar is the character of an event; what a member did counts more than what made it work.
+// eventChar returns the character for an event. A Raft state transition takes precedence over the event's kind.
 func tapeChar(e *event.Event) byte {
 	for i := range e.Trace {
 		switch f := &e.Trace[i]; {

@@ -13,20 +13,20 @@ import (
 	"etcdscope/tui/window"
 )
 
-// isTerminal says whether a reader or writer is a terminal.
+// isTerminal reports whether a reader or writer is a terminal.
 func isTerminal(side any) bool {
 	f, ok := side.(*os.File)
 	return ok && term.IsTerminal(f.Fd())
 }
 
-// lookEvery is how often bounded looks: so much cannot be written meanwhile.
+// memoryCheckInterval is the minimum time between memory checks, short enough that usage cannot grow much in between.
 const lookEvery = 50 * time.Millisecond
 
-// aside returns what work beside the program asks again and again. Here it has a thread of its own.
+// newYielder returns a function that background work must call regularly. It does nothing on platforms with threads.
 func aside() func() { return func() {} }
 
-// run shows the program until its user quits.
+// run runs the TUI until the user quits.
 func (t terminal) run(o tui.Options) error { return window.Run(o, t.in, t.out, t.environ) }
 
-// runCopies shows the model that is not etcd.
+// runCopies runs the naive replication demo.
 func (t terminal) runCopies(m *copying.Model) error { return copying.Run(m, t.in, t.out, t.environ) }

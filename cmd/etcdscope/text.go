@@ -10,17 +10,17 @@ import (
 	"etcdscope/tui/settings"
 )
 
-// plainHome is home without a screen.
+// plainHome runs the main menu in plain mode.
 func (a *app) plainHome(o tui.Options) error { return plain.Run(a.plainOptions(o), a.in, a.out) }
 
-// plainSession shows a session as text; the caller closes it.
+// plainSession runs a session in plain mode. The caller closes the session.
 func (a *app) plainSession(s *session.Session, o tui.Options) error {
 	p := a.plainOptions(o)
 	p.Session, p.Twin = s, o.Twin
 	return plain.Run(p, a.in, a.out)
 }
 
-// plainLesson plays a lesson as text.
+// plainLesson runs a lesson in plain mode.
 func (a *app) plainLesson(l *lessons.Lesson, o tui.Options) error {
 	p := a.plainOptions(o)
 	p.Lesson, p.Step = l, o.Step

@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// noArgs refuses what stands behind a command that takes nothing; at the root it is an unknown command.
+// noArgs rejects any argument as an unknown command.
 func noArgs(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
@@ -26,7 +26,7 @@ func noArgs(c *cobra.Command, args []string) error {
 	return errdefs.NoSuch(errdefs.Command, args[0], commandNames(c))
 }
 
-// atMost refuses more arguments than a command takes, and says how it is written.
+// atMost rejects more than n arguments, with the usage line as a hint.
 func atMost(n int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) <= n {
@@ -36,7 +36,7 @@ func atMost(n int) cobra.PositionalArgs {
 	}
 }
 
-// exactlyOne wants one argument that the usage names.
+// exactlyOne requires exactly one argument.
 func exactlyOne(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return &errdefs.CommandError{Reason: errdefs.Missing, Hint: c.UseLine()}
@@ -44,11 +44,11 @@ func exactlyOne(c *cobra.Command, args []string) error {
 	return atMost(1)(c, args)
 }
 
-// helpCommand is cobra's, except that a command that is not there is an error.
+// helpCommand replaces cobra's help command with one that fails for an unknown command.
 func helpCommand(root *cobra.Command) *cobra.Command {
 	return &cobra.Command{
 		Use:   "help [COMMAND]",
-		Short: "Explain a command",
+		Short: "Show help for a command",
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return commandNames(root), cobra.ShellCompDirectiveNoFileComp
 		},
@@ -73,7 +73,7 @@ func commandNames(c *cobra.Command) []string {
 	return names
 }
 
-// flagError says which flag was meant.
+// flagError converts a flag parsing error into a CommandError with suggestions.
 func flagError(c *cobra.Command, err error) error {
 	var missing interface {
 		error
@@ -95,14 +95,14 @@ func flagError(c *cobra.Command, err error) error {
 
 var invalidValue = regexp.MustCompile(`^invalid argument (".*") for "(?:-\w, )?--([\w-]+)" flag`)
 
-// badValue says what a flag wants instead of what it got.
+// badValue converts pflag's "invalid argument" error into one that describes the expected value.
 func badValue(c *cobra.Command, err error) error {
 	if found := invalidValue.FindStringSubmatch(err.Error()); found != nil {
 		if f := c.Flags().Lookup(found[2]); f != nil {
 			return fmt.Errorf("--%s: %w", f.Name, wrongValue(f.Value.Type(), found[1]))
 		}
 	}
-	return fmt.Errorf("%w: %s --help explains the flags", err, c.CommandPath())
+	return fmt.Errorf("%w: see %s --help", err, c.CommandPath())
 }
 
 func wrongValue(of, quoted string) error {
@@ -118,7 +118,7 @@ func wrongValue(of, quoted string) error {
 
 var flagInUsage = regexp.MustCompile(`(?m)^ *(?:-\w, )?(--[a-z-]+)`)
 
-// flagNames lists the flags that a command knows.
+// flagNames returns the visible flags of c.
 func flagNames(c *cobra.Command) []string {
 	var names []string
 	for _, found := range flagInUsage.FindAllStringSubmatch(c.Flags().FlagUsages(), -1) {
@@ -127,7 +127,19 @@ func flagNames(c *cobra.Command) []string {
 	return names
 }
 
-// complete makes a completion of a fixed list.
+// aliasFlag keeps old as a hidden alias of the flag name. It prints no deprecation warning, because cobra would write
+// that to stdout, where it could corrupt JSON output.
+func aliasFlag(c *cobra.Command, old, name string) {
+	flags := c.Flags()
+	if c.PersistentFlags().Lookup(name) != nil {
+		flags = c.PersistentFlags()
+	}
+	alias := *flags.Lookup(name)
+	alias.Name, alias.Hidden = old, true
+	flags.AddFlag(&alias)
+}
+
+// complete returns a completion function for a fixed list of words.
 func complete(words []string) cobra.CompletionFunc {
 	words = slices.Clone(words)
 	return func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
@@ -135,7 +147,7 @@ func complete(words []string) cobra.CompletionFunc {
 	}
 }
 
-// completeFlag gives a flag its completion; the flag must exist.
+// completeFlag registers a completion function. It panics if the flag does not exist.
 func completeFlag(c *cobra.Command, name string, f cobra.CompletionFunc) {
 	if err := c.RegisterFlagCompletionFunc(name, f); err != nil {
 		panic(fmt.Sprintf("completion of --%s: %v", name, err))

@@ -16,7 +16,7 @@ import (
 	"etcdscope/tui/record/video"
 )
 
-// videoFile is a video, or without ffmpeg a folder for its pictures: that has no make.
+// videoFile returns the output for an MP4 video. Without ffmpeg it is a directory of frames, and newWriter is nil.
 func (r *recording) videoFile(f format, name string) file {
 	if ffmpeg, err := exec.LookPath("ffmpeg"); err == nil {
 		f.make = video.New(ffmpeg, r.app.dir.Path, func(done, of time.Duration) { r.app.tell(uint64(done), uint64(of)+1) })
@@ -25,7 +25,7 @@ func (r *recording) videoFile(f format, name string) file {
 	return file{f, strings.TrimSuffix(name, filepath.Ext(name)) + "-pictures", r.app.words()}
 }
 
-// pictures fills a new folder with the pictures of a video, or leaves none: when a signal ends the program, too.
+// writeFrames writes the frames of a video to a new directory, which is removed on error or signal.
 func (r *recording) pictures(folder string, o record.Options, play func(record.Writer) error) error {
 	if err := r.vacate(folder); err != nil {
 		return err
@@ -47,7 +47,7 @@ func (r *recording) pictures(folder string, o record.Options, play func(record.W
 
 const pictureName = "%05d.png"
 
-// vacate makes room for a folder of pictures. One that holds nothing else is replaced when that is asked for.
+// removeOldFrames removes an existing directory if --replace is set and it contains only frames.
 func (r *recording) vacate(folder string) error {
 	there, err := os.ReadDir(folder)
 	if errors.Is(err, fs.ErrNotExist) {

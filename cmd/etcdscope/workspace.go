@@ -14,21 +14,21 @@ import (
 	"etcdscope/tui"
 )
 
-// workspace is the private directory in which the sessions of one invocation keep their files. Sessions clean up behind
-// themselves; the workspace is for the ways to end on which none of them gets to run.
+// workspace manages the temporary directory for the sessions of one invocation. Sessions remove their own files; the
+// workspace cleans up when the program exits without closing them.
 type workspace struct {
 	dir     *tempdir.Dir
-	drawing atomic.Bool  // the screen is up
-	looked  atomic.Int64 // when the memory was last measured
+	drawing atomic.Bool  // whether the TUI is active
+	looked  atomic.Int64 // last memory check, in Unix nanoseconds
 	progress
 	crashes
-	owner tui.EventLoop          // of the screen
-	half  atomic.Pointer[string] // a folder that is being filled, or nil
-	drops sync.Mutex             // held while that is removed: the program does not end before
+	owner tui.EventLoop
+	half  atomic.Pointer[string] // output directory being written, or nil
+	drops sync.Mutex             // delays exit until partialDir is removed
 }
 
-// sessions are the options for every session of this invocation; the first call makes the directory, and removes those
-// of programs that were killed.
+// sessions returns the options shared by all sessions. The first call creates the directory and removes directories
+// left by killed processes.
 func (w *workspace) sessions() (session.Options, error) {
 	if w.dir == nil {
 		tempdir.Sweep()
@@ -42,22 +42,23 @@ func (w *workspace) sessions() (session.Options, error) {
 	return session.Options{Dir: w.dir.Path, Stop: w.turn, Progress: w.opening, Crashed: w.crashes.keep}, nil
 }
 
-// files are those of a script that lies in a directory.
+// files returns a sandboxed file system for a script located in scriptDir.
 func (w *workspace) files(beside string) (*session.Files, error) {
 	own, err := os.MkdirTemp(w.dir.Path, "files-")
 	return session.NewFiles(own, beside), err
 }
 
-// mostMemory is what one invocation may hold, with the files in its workspace, which lie in memory too. More is an
-// error, so that a stranger's file cannot bring the machine to a standstill.
+// memoryLimit is the maximum in bytes of the live heap plus the workspace files, which may also be in memory. It keeps
+// an untrusted file from exhausting the machine.
 const mostMemory = 1 << 30
 
 var errMemory = &errdefs.CommandError{Reason: errdefs.OutOfMemory, N: mostMemory >> 20}
 
-// turn is asked before every event.
+// beforeEvent is called before every simulated event.
 func (w *workspace) turn() error { return cmp.Or(w.bounded(), w.owner.Yield()) }
 
-// bounded is asked before every event and every line of a scenario.
+// checkMemory returns errMemory if memoryLimit is exceeded. It is called before every event and scenario line, but
+// measures at most once per memoryCheckInterval.
 func (w *workspace) bounded() error {
 	now := time.Now().UnixNano()
 	if now-w.looked.Load() < int64(lookEvery) {
@@ -81,8 +82,8 @@ func (w *workspace) close() error {
 	return w.dir.Remove()
 }
 
-// dropHalf removes the folder that is being filled, if there is one. It goes by another name first: code that still
-// fills it finds it no more.
+// removePartialDir removes the output directory being written, if any. It renames the directory first, so that
+// concurrent writes fail.
 func (w *workspace) dropHalf() error {
 	w.drops.Lock()
 	defer w.drops.Unlock()
