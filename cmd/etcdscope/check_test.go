@@ -10,8 +10,8 @@ import (
 	"etcdscope/cluster/fuzz"
 )
 
-// TestStoryIsCopiedWhole saves all that check prints behind its table, as a reader would, and gives it to run and play
-// with the flags that stand in it: run names the promise that the story is about.
+// TestCounterexampleIsRunnable saves each counterexample printed by check and passes it to run and play with the
+// printed flags. run must report the same violation.
 func TestStoryIsCopiedWhole(t *testing.T) {
 	call := func(args ...string) string {
 		var out, errs bytes.Buffer
@@ -20,7 +20,7 @@ func TestStoryIsCopiedWhole(t *testing.T) {
 		}
 		return out.String()
 	}
-	const seeds = "37" // breaks two promises, and the second line of the table is the shorter story
+	const seeds = "37" // violates two invariants; the second has the shorter counterexample
 	found := call("check", "--seeds", seeds, "--profile", "classroom", "--nodes", "3", "--rule", "persist-vote=off")
 	stories := strings.Split(found, "\n\n")[2:]
 	if len(stories) != 2 {
@@ -42,7 +42,7 @@ func TestStoryIsCopiedWhole(t *testing.T) {
 	}
 }
 
-// TestUntriedIsSaid leaves one command and one fault out of a large check.
+// TestWarnUncovered checks that a command and a fault that never occurred are reported.
 func TestUntriedIsSaid(t *testing.T) {
 	var out bytes.Buffer
 	f := findings{out: &out, Coverage: fuzz.Coverage{Commands: map[string]int{}, Effects: map[string]int{}}}

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// fragile is a pipe that panics once so many bytes have gone through it, as a fault of the program would.
+// panickyPipe simulates an internal bug: it panics at the end of its input, or after a number of bytes are written.
 type fragile struct {
 	io.Reader
 	left int
@@ -30,8 +30,8 @@ func (f *fragile) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// TestAPanicLosesNothing: after a fault of the program there is no stack on the screen, but a file with all that was
-// done, and how to go on with it.
+// TestPanicSavesSession checks that a panic prints no stack trace, and saves the session to a file that can be
+// reopened.
 func TestAPanicLosesNothing(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("script", []byte("run 1s\nput x precious\nrun 1s\n"), 0o600); err != nil {

@@ -9,7 +9,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestEveryDemoIsATalk: the talk of a question shows what its demo shows, and in the end its answer is true.
+// TestDemoToTalk checks that the presentation made from a demo ends in a state that satisfies the demo's assertions.
 func TestEveryDemoIsATalk(t *testing.T) {
 	for _, name := range effort.Sample(lessons.DemoNames(), 6) {
 		l, _ := lessons.Demo(name)

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestEditorsDiffer runs one scenario as several editors save it: each is read as the same lines.
+// TestScenarioEncodings checks that byte order marks, line endings and tabs do not change the meaning of a scenario.
 func TestEditorsDiffer(t *testing.T) {
 	hash := regexp.MustCompile(`event hash .*`)
 	var want string

@@ -25,14 +25,14 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// learner plays a lesson with two terminals: the screen, and a real client that goes where the screen says.
+// learner simulates a user with two terminals: the TUI, and a real client that connects to the displayed endpoint.
 type learner struct {
 	*tui.EventLoop
 	t      *testing.T
 	ctx    context.Context
 	newest chan *frame.Frame
 	screen string
-	taken  string // the usual port, which somebody else has
+	taken  string // default address, occupied by another listener
 }
 
 func (l *learner) Show(f *frame.Frame) {
@@ -52,7 +52,7 @@ func learn(t *testing.T, lesson *lessons.Lesson) *learner {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, stop := context.WithTimeout(t.Context(), 3*time.Minute) // machines of a CI are busy
+	ctx, stop := context.WithTimeout(t.Context(), 3*time.Minute) // CI machines can be slow
 	l := &learner{EventLoop: &tui.EventLoop{}, t: t, ctx: ctx, newest: make(chan *frame.Frame, 1), taken: other.Addr().String()}
 	dark, err := theme.Named("dark")
 	l.must(err)
@@ -80,7 +80,7 @@ func (l *learner) must(err error) {
 	}
 }
 
-// sees waits for a picture that matches, and returns the groups.
+// expect waits for a frame that matches pattern, and returns the submatches.
 func (l *learner) sees(pattern string) []string {
 	l.t.Helper()
 	for re := regexp.MustCompile(pattern); ; {
@@ -96,7 +96,7 @@ func (l *learner) sees(pattern string) []string {
 	}
 }
 
-// told waits until a line stands alone in its row, and connects to its address.
+// connect waits until the lesson displays an etcdctl command, and connects to its endpoint.
 func (l *learner) told(line string) *clientv3.Client {
 	l.t.Helper()
 	address := l.sees(`(?m)^ +etcdctl --endpoints=(127\.0\.0\.1:\d+) ` + regexp.QuoteMeta(line) + `$`)[1]
@@ -109,7 +109,7 @@ func (l *learner) told(line string) *clientv3.Client {
 	return c
 }
 
-// types asks what a line asks, and leaves as etcdctl does.
+// etcdctl sends the request for a displayed command and then disconnects, as etcdctl does.
 func (l *learner) types(line string, ask func(c *clientv3.Client) error) {
 	l.t.Helper()
 	c := l.told(line)
@@ -161,7 +161,8 @@ func ofCourse(t *testing.T, id string) *lessons.Lesson {
 	return l
 }
 
-// TestLessonWithRealClient errs, tries undo, starts a step again, and asks while a bet is open and in the past.
+// TestLessonWithRealClient covers a wrong command, undo, restarting a step, and requests sent during a prediction and
+// while rewound.
 func TestLessonWithRealClient(t *testing.T) {
 	l := learn(t, ofCourse(t, "etcdctl"))
 	l.types("member list -w table", l.members)
@@ -238,7 +239,7 @@ func TestAlarmLessonWithRealClient(t *testing.T) {
 
 func only[T any](_ T, err error) error { return err }
 
-// TestStrangersLessonAsksForPorts: a file gets none before the learner has agreed.
+// TestUntrustedLessonAsksForPorts checks that a lesson file opens no ports without the user's consent.
 func TestStrangersLessonAsksForPorts(t *testing.T) {
 	for _, agrees := range []bool{false, true} {
 		t.Run(strconv.FormatBool(agrees), func(t *testing.T) {
@@ -250,7 +251,7 @@ func TestStrangersLessonAsksForPorts(t *testing.T) {
 				l.goesOn()
 				return
 			}
-			l.Key("q") // who wants to quit has not agreed
+			l.Key("q") // quitting is not consent
 			l.Key("esc")
 			l.sees(`(?m)^ +etcdctl member list -w table\n +Press : and type`)
 		})

@@ -23,7 +23,7 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"etcdscope": main})
 }
 
-// TestScripts runs the program as a shell would: testdata/script holds one file for each promise.
+// TestScripts runs the testscript files in testdata/script.
 func TestScripts(t *testing.T) {
 	repo, err := filepath.Abs("../..")
 	if err != nil {
@@ -53,7 +53,7 @@ func TestScripts(t *testing.T) {
 	})
 }
 
-// TestTheWindowWaits: what a double click on Windows opens stays until the user has read why it ends.
+// TestWaitForEnter checks the prompt that keeps a console window on Windows open after an error.
 func TestTheWindowWaits(t *testing.T) {
 	var says strings.Builder
 	in := strings.NewReader("\nmore")

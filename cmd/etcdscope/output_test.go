@@ -24,7 +24,7 @@ func output(t *testing.T, scenario string, flags ...string) string {
 	return out.String()
 }
 
-// decode reads a line that has nothing but the fields of v.
+// decode unmarshals a line of JSON, rejecting unknown fields.
 func decode(t *testing.T, line string, v any) {
 	t.Helper()
 	d := json.NewDecoder(strings.NewReader(line))
@@ -34,7 +34,7 @@ func decode(t *testing.T, line string, v any) {
 	}
 }
 
-// TestJSONIsForPrograms decodes every line and follows the causes: each lies before its effect.
+// TestJSONOutput decodes every line and checks that causes precede their effects.
 func TestJSONIsForPrograms(t *testing.T) {
 	text := output(t, "run 500ms\nput \"k\\xff\" <&>\ncrash leader\n", "--max", "2s", "--events", "json")
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
@@ -65,7 +65,7 @@ func TestJSONIsForPrograms(t *testing.T) {
 	}
 }
 
-// TestTapeColumnsLineUp wants every line of the tape to have its columns where the head has them.
+// TestTableColumnsAlign checks that every row of --events table is aligned with the header.
 func TestTapeColumnsLineUp(t *testing.T) {
 	text := output(t, "run 500ms\npartition n1,n2 / n3,n4,n5\npause n3\ncrash n5\nrun 1s\nput x 1\n",
 		"--max", "2s", "--events", "tape", "--seed", "9")
@@ -91,7 +91,7 @@ func TestTapeColumnsLineUp(t *testing.T) {
 	}
 }
 
-// TestJSONTellsOfLocks wants the turns of a lock: taken, given up.
+// TestJSONLockTransitions checks that acquiring and releasing a lock appear in the JSON output.
 func TestJSONTellsOfLocks(t *testing.T) {
 	text := output(t, "run 500ms\nlock l --tag a\nrun 200ms\nunlock a\nrun 200ms\n", "--events", "json")
 	var states []string

@@ -8,14 +8,14 @@ import (
 	"time"
 )
 
-// TestProgress opens something whose first step takes long: progress is shown within 0.3 s, and the line goes when it
-// is over. What opens at once says nothing.
+// TestProgress checks that a slow load shows progress within 0.3 s and erases it when done, and that a fast load prints
+// nothing.
 func TestProgress(t *testing.T) {
 	for _, terminal := range []bool{true, false} {
 		synctest.Test(t, func(t *testing.T) {
 			var out bytes.Buffer
 			p := progress{to: &out, rewrite: terminal}
-			said := func() string { // a timer writes, so reading takes its lock
+			said := func() string { // the timer writes concurrently
 				p.lock.Lock()
 				defer p.lock.Unlock()
 				return out.String()

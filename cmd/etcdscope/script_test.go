@@ -10,8 +10,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// exits runs a command line and wants an exit code: "exits 2 etcdscope plya". Its output is stdout and stderr, as
-// after exec.
+// exits is a script command like exec that requires a specific exit code: "exits 2 etcdscope plya".
 func exits(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 2 {
 		ts.Fatalf("usage: exits CODE PROGRAM [ARGS]")
@@ -30,10 +29,10 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
-// obeyed says whether a terminal would do something at a sign instead of showing it.
+// isControl reports whether r is a control or format character other than a newline.
 func obeyed(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf) && r != '\n' }
 
-// noEscape wants files without an escape code.
+// noEscape is a script command that fails if a file contains control characters.
 func noEscape(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) == 0 {
 		ts.Fatalf("usage: noescape stdout|stderr|FILE...")

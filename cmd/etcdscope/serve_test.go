@@ -19,13 +19,13 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 )
 
-// server is etcdscope serve without a terminal.
+// server is an etcdscope serve process without a terminal.
 type server struct {
 	t       *testing.T
 	cmd     *exec.Cmd
 	typed   io.WriteCloser
 	said    *bufio.Scanner
-	address string // of n1
+	address string // endpoint of n1
 }
 
 func startServer(t *testing.T, flags ...string) *server {
@@ -52,7 +52,7 @@ func startServer(t *testing.T, flags ...string) *server {
 	return s
 }
 
-// says waits for a line with a text.
+// expect waits for an output line that contains text, and returns it.
 func (s *server) says(text string) string {
 	s.t.Helper()
 	var before []string
@@ -99,7 +99,7 @@ func TestServeInSentences(t *testing.T) {
 	s.types("undo")
 	s.says("restored at revision 1000")
 	s.types("save " + file)
-	s.typed.Close() // it goes on
+	s.typed.Close() // serve keeps running after EOF
 	s.says("run.json")
 	if revision, err := s.put(insecure.NewCredentials(), false); revision != 1001 {
 		t.Errorf("revision %d: %v", revision, err)

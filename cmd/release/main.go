@@ -1,12 +1,11 @@
-// Command release makes what others get of etcdscope: web pages, and one file that runs for each system, with its
-// checksum.
+// Command release builds the etcdscope web site, and a binary with a checksum for each supported platform.
 //
-//	go run ./cmd/release          # into dist, which any web server can show; the files that run are in dist/download
-//	go run ./cmd/release -site    # the web pages alone
-//	go run ./cmd/release -show    # opens them to this computer; -listen :8021 to everybody in the room
+//	go run ./cmd/release          # write the site to dist and the binaries to dist/download
+//	go run ./cmd/release -site    # write only the site
+//	go run ./cmd/release -show    # serve the site locally; add -listen :8021 for remote access
 //
-// The same commit and version of Go give the same bytes, wherever they are built. The version is that of the commit.
-// docs/web.md says how the pages are published, and how old links stay good.
+// Builds are reproducible for a given commit and Go version, and are stamped with the commit's version. See docs/web.md
+// for how to publish the site and keep old links working.
 package main
 
 import (
@@ -26,7 +25,7 @@ import (
 	"etcdscope/tui/link"
 )
 
-// target is a system, and the name by which a student finds the file for it.
+// target is a platform and the file name of its binary.
 type target struct{ os, arch, file string }
 
 var targets = []target{
@@ -72,8 +71,8 @@ func main() {
 	}
 }
 
-// release builds a program for some systems into a directory, and says which file is ready. Its links lead to the
-// address, if there is one.
+// release builds program for each target into dir, reporting each file to out. If address is not empty, it becomes the
+// binaries' default site URL.
 func release(program, address, dir string, targets []target, out io.Writer) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
@@ -99,8 +98,8 @@ func release(program, address, dir string, targets []target, out io.Writer) erro
 	)
 }
 
-// build compiles without C, so that the file needs no other, and without the paths of this machine. What the
-// environment says about Go must not reach the bytes.
+// build compiles a binary without cgo or local paths. It overrides Go's environment variables to keep the output
+// reproducible.
 func (t *target) build(program, address, file string) error {
 	linker := "-ldflags=-s -w -X main.published=" + address
 	c := exec.Command("go", "build", "-trimpath", linker, stamp(), "-o", file, program)
@@ -114,7 +113,7 @@ func (t *target) build(program, address, file string) error {
 	return nil
 }
 
-// stamp gives the file the version of the commit, where git knows one: it trusts not every directory.
+// vcsFlag enables VCS stamping only if git works here; git rejects directories that it considers unsafe.
 func stamp() string {
 	return fmt.Sprintf("-buildvcs=%t", exec.Command("git", "rev-parse", "HEAD").Run() == nil)
 }

@@ -42,7 +42,7 @@ func TestRelease(t *testing.T) {
 	}
 }
 
-// TestStart: the instructions name every file.
+// TestStart checks that START.txt mentions every binary.
 func TestStart(t *testing.T) {
 	for _, x := range targets {
 		if name := strings.TrimSuffix(x.file, "-arm64"); !strings.Contains(string(start), name) {

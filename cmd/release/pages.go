@@ -17,10 +17,10 @@ import (
 	"etcdscope/cmd/release/site"
 )
 
-// downloads is the folder of the files that run, beside the pages.
+// downloads is the subdirectory of the site that contains the binaries.
 const downloads = "download"
 
-// pages are the web pages of a directory: they offer the downloads that lie there.
+// pages returns the site for dir, with links to the binaries that exist there.
 func pages(dir, address string) (site.Site, error) {
 	o := site.Options{Address: address, Start: string(start)}
 	for _, t := range targets {
@@ -31,8 +31,8 @@ func pages(dir, address string) (site.Site, error) {
 	return site.New(o)
 }
 
-// publish writes the pages with the program that they play, and says how large they are. Older engines in the
-// directory stay, as far as the host has room: so many bytes.
+// publish writes the site and the engine to dir and prints the size. It keeps older engines as long as the total is at
+// most maxBytes.
 func publish(dir, address string, room int64, out io.Writer) error {
 	s, err := pages(dir, address)
 	if err == nil {
@@ -59,7 +59,7 @@ func publish(dir, address string, room int64, out io.Writer) error {
 	return err
 }
 
-// web is the pages, and what lies beside them, for browsers. Who wants to play waits until build is through.
+// newHandler serves the site, the downloads and the engines. Requests for the current engine wait for build.
 func web(dir string, build func() error) (http.Handler, error) {
 	s, err := pages(dir, "")
 	mux, files := http.NewServeMux(), http.FileServer(http.Dir(dir))
@@ -81,7 +81,7 @@ func web(dir string, build func() error) (http.Handler, error) {
 	return mux, err
 }
 
-// serve shows them until somebody stops the program, and says where.
+// serve prints the site's URLs and serves it until the process is stopped.
 func serve(dir, listen string, out io.Writer) error {
 	build := sync.OnceValue(func() error { return engine.Build(dir, session.EngineVersion) })
 	handler, err := web(dir, build)
@@ -100,7 +100,7 @@ func serve(dir, listen string, out io.Writer) error {
 	return server.Serve(l)
 }
 
-// say prints addresses that people can type. Who listens to the whole room has several.
+// printURLs prints the URL of a listener, or one URL per IPv4 address if it listens on all interfaces.
 func say(out io.Writer, at net.Addr) error {
 	tcp, ok := at.(*net.TCPAddr)
 	if !ok || !tcp.IP.IsUnspecified() {

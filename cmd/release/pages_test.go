@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// TestWeb: pages offer the downloads that lie beside them, and tell whoever wants to play if there is nothing to play.
+// TestHandler checks that only existing downloads are offered, and that a failed engine build is reported.
 func TestWeb(t *testing.T) {
 	dir := t.TempDir()
 	get := func(path string, build error) (int, string) {
@@ -45,7 +45,7 @@ func TestWeb(t *testing.T) {
 	}
 }
 
-// TestSay: who opens the pages to a room hears addresses that others can type.
+// TestPrintURLs checks that a wildcard listener is printed as concrete addresses.
 func TestSay(t *testing.T) {
 	for at, want := range map[string]string{"127.0.0.1": "http://127.0.0.1:8021/\n", "::": "http://127.0.0.1:8021/\n"} {
 		var out strings.Builder

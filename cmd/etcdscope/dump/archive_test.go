@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// archives are data directories that real members wrote, and where they stand.
+// archives maps names to archived data directories written by real etcd members.
 var archives = map[string]string{
 	"datadir":     "../../../raft/wal/testdata/etcd-3.7.3-datadir.tgz",
 	"single":      "../../../raft/wal/testdata/single-v3.7.3.tar.gz",
@@ -20,7 +20,7 @@ var archives = map[string]string{
 	"v3.6":        "../../../raft/wal/testdata/single-v3.6.16.tar.gz",
 }
 
-// unpack puts a data directory on the disk, without the zeros in which its segments end, and returns its path.
+// unpack extracts an archive and returns the path of its data directory. Trailing zeros are written sparsely.
 func unpack(t testing.TB, name string) string {
 	t.Helper()
 	f, err := os.Open(archives[name])

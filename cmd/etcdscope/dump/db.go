@@ -15,10 +15,11 @@ import (
 	"etcdscope/mvcc"
 )
 
-// attempts is how often a file is copied that a running member writes to.
+// attempts is how many times to read a file that a running member may be modifying.
 const attempts = 3
 
-// DB prints the database below a directory, or a snapshot of one. The error is Damaged when it cannot be trusted.
+// DB prints the backend database at path, which is a data directory, a database file or a snapshot file. It returns a
+// CorruptError if the file or a row is corrupt.
 func DB(w io.Writer, path string, o Options) error {
 	file, err := findDB(path)
 	if err != nil {
@@ -53,9 +54,9 @@ func DB(w io.Writer, path string, o Options) error {
 type dbPrinter struct {
 	out     *bufio.Writer
 	o       Options
-	names   []string // buckets that there are
+	names   []string // buckets seen so far
 	printed bool
-	damage  error // the first row that cannot be decoded
+	damage  error // first row decoding error
 }
 
 func (p *dbPrinter) bucket(name string, rows iter.Seq2[[]byte, []byte]) error {
@@ -103,7 +104,7 @@ func (p *dbPrinter) heading(name string, rows int) {
 	fmt.Fprintf(p.out, "%s, %s%s\n", safe(name), count, flag(": "+bucketTexts[name], bucketTexts[name] != ""))
 }
 
-// bucketTexts say what a bucket is for.
+// bucketTexts describes each bucket.
 var bucketTexts = map[string]string{
 	"alarm":           "alarms that are raised",
 	"auth":            "whether clients must say who they are",
@@ -138,7 +139,7 @@ func (p *dbPrinter) row(bucket string, k, v []byte) error {
 	return nil
 }
 
-// unknown lists the buckets that were asked for and are not there.
+// unknown returns the requested buckets that do not exist.
 func (p *dbPrinter) unknown() []string {
 	return slices.DeleteFunc(slices.Clone(p.o.Buckets), func(name string) bool { return slices.Contains(p.names, name) })
 }

@@ -12,30 +12,30 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// Options say what is printed and how.
+// Options selects the content and format of the output.
 type Options struct {
-	JSON       bool     // one object a line
-	Raw        bool     // the bytes themselves, too
-	StartIndex uint64   // of the log: leave out what is about earlier entries
-	Types      []string // of records; none means all
-	Buckets    []string // of the database; none means all
-	Limit      int      // so many records, or rows of each bucket; 0 means all
+	JSON       bool     // print one JSON object per line
+	Raw        bool     // also print the raw bytes
+	StartIndex uint64   // skip WAL records that precede this entry index
+	Types      []string // WAL record types to print; empty means all
+	Buckets    []string // database buckets to print; empty means all
+	Limit      int      // maximum number of records, or of rows per bucket; 0 means no limit
 }
 
-// Damaged says that the files were printed, as far as they can be read, and cannot be trusted.
+// CorruptError reports that the files are corrupt. Whatever could be read has been printed.
 type Damaged struct{ error }
 
-// Unwrap returns the first damage.
+// Unwrap returns the first corruption found.
 func (d Damaged) Unwrap() error { return d.error }
 
-// walDirs and dbFiles are where a path may lead: to a data directory, a member's, or the place itself.
+// Locations to search, relative to the path given by the user.
 var (
 	walDirs  = []string{"", "member/wal", "wal"}
 	snapDirs = []string{"member/snap", "snap", "../snap"}
 	dbFiles  = []string{"", "member/snap/db", "snap/db", "db", "../db", "../snap/db"}
 )
 
-// findWAL returns the directory of the segments.
+// findWAL returns the directory that contains the WAL segments.
 func findWAL(path string) (string, error) {
 	if err := exists(path); err != nil {
 		return "", err
@@ -55,7 +55,7 @@ func findWAL(path string) (string, error) {
 	return "", fmt.Errorf("%s: no WAL there: %s", path, advice)
 }
 
-// findDB returns the file of the database.
+// findDB returns the path of the database file.
 func findDB(path string) (string, error) {
 	if err := exists(path); err != nil {
 		return "", err
@@ -78,7 +78,7 @@ func findDB(path string) (string, error) {
 	return "", fmt.Errorf("%s: no database there: %s", path, advice)
 }
 
-// exists turns what is wrong with a path into a sentence.
+// exists returns a readable error if path cannot be accessed.
 func exists(path string) error {
 	_, err := os.Stat(path)
 	switch {

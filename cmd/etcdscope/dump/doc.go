@@ -1,6 +1,6 @@
-// Package dump prints the files of a member as text to read: every record of the log, every row of the database. It
-// reads directories of etcdscope and of etcd, also while a member uses them, and changes nothing.
+// Package dump prints a member's WAL records and backend database as text or JSON. It reads the data directories of
+// both etcdscope and etcd, even while a member is running, and never modifies them.
 //
-// Start reading at directory.go (what is looked for), then wal.go and request.go (the log), db.go and row.go (the
-// database), line.go (columns, and how strange bytes are made harmless).
+// directory.go locates the files, wal.go and request.go print the WAL, db.go and row.go print the database, and line.go
+// quotes and escapes untrusted bytes.
 package dump

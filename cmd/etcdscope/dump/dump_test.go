@@ -14,8 +14,8 @@ import (
 	"github.com/cockroachdb/datadriven"
 )
 
-// TestText runs testdata/text: what is printed of real files. A command is "wal" or "db", an archive or a path below
-// the root of the project, and options.
+// TestText runs the golden files in testdata/text. A command is "wal" or "db", followed by an archive name or a path
+// relative to the repository root, and options.
 func TestText(t *testing.T) {
 	dirs, outer := map[string]string{}, t
 	datadriven.Walk(t, "testdata/text", func(t *testing.T, path string) {
@@ -33,7 +33,7 @@ func TestText(t *testing.T) {
 	})
 }
 
-// printed carries out one command.
+// printed runs one command and returns its output.
 func printed(t *testing.T, td *datadriven.TestData, dir string) string {
 	var o Options
 	for _, a := range td.CmdArgs[1:] {
@@ -67,7 +67,7 @@ func printed(t *testing.T, td *datadriven.TestData, dir string) string {
 	return out.String()
 }
 
-// TestDumpLogs: term, index and type of every entry are those that etcd-dump-logs prints of the same directory.
+// TestDumpLogs compares the term, index and type of every entry with the output of etcd-dump-logs.
 func TestDumpLogs(t *testing.T) {
 	golden, err := os.ReadFile("../../../raft/wal/testdata/dump/d-dump-logs.txt")
 	check(t, err)
@@ -93,8 +93,7 @@ func TestDumpLogs(t *testing.T) {
 	}
 }
 
-// TestDumpDB: every row of the bucket key is the one that etcd-dump-db prints of the same directory; it begins with the
-// newest.
+// TestDumpDB compares the key bucket with the output of etcd-dump-db, which prints the newest row first.
 func TestDumpDB(t *testing.T) {
 	golden, err := os.ReadFile("../../../mvcc/testdata/d-dumpdb-iter-key.txt")
 	check(t, err)
@@ -120,7 +119,7 @@ func TestDumpDB(t *testing.T) {
 	}
 }
 
-// TestNothingChanges: a dump leaves the directory as it was, also one that is damaged.
+// TestNothingChanges checks that dumping does not modify a directory, even a corrupt one.
 func TestNothingChanges(t *testing.T) {
 	dir := unpack(t, "snapcount50")
 	segment := filepath.Join(dir, "member/wal/0000000000000000-0000000000000000.wal")
@@ -145,7 +144,7 @@ func TestNothingChanges(t *testing.T) {
 	}
 }
 
-// listing says all about the files below a directory but their bytes, which a write would date.
+// listing returns the path, size, mode and modification time of every file under dir.
 func listing(t *testing.T, dir string) string {
 	var b strings.Builder
 	check(t, filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {

@@ -6,16 +6,16 @@ import (
 	"etcdscope/raft/raftpb"
 )
 
-// oldRequest is a request in the form of etcd 2. Up to 3.5 members write some at each start, to tell their names and
-// the cluster's version; none changes a key of etcd 3.
+// v2Request is an etcd v2 request. Up to etcd 3.5, members propose some at startup to publish their attributes and the
+// cluster version. They do not affect v3 keys.
 type oldRequest struct {
 	Method string `json:"method"`
 	Path   string `json:"path,omitempty"`
 	Val    string `json:"val,omitempty"`
 }
 
-// oldMethods are the methods by which such a request is known: in a newer one their place holds a message, and none
-// begins like them.
+// v2Methods identifies v2 requests. In a v3 request the same field holds a message, which never has one of these
+// encodings.
 var oldMethods = map[string]bool{"DELETE": true, "POST": true, "PUT": true, "QGET": true, "SYNC": true}
 
 func decodeOld(data []byte) (r oldRequest, ok bool) {
@@ -33,7 +33,7 @@ func decodeOld(data []byte) (r oldRequest, ok bool) {
 	return r, err == nil && oldMethods[r.Method]
 }
 
-// text says the request as etcd 2 named it.
+// text formats the request with its v2 method name.
 func (r oldRequest) text() string {
 	out := "etcd 2: " + r.Method
 	if r.Path != "" {

@@ -6,7 +6,7 @@ import (
 	"etcdscope/raft"
 )
 
-// TestOldSync: the leader of 3.5 still sends SYNC. Read as a newer request, it would put an empty key.
+// TestV2Sync checks that SYNC, which an etcd 3.5 leader still proposes, is not decoded as a put of an empty key.
 func TestOldSync(t *testing.T) {
 	data := append([]byte{8, 5, 18, 4}, "SYNC"...)
 	data = append(data, 26, 0, 34, 0, 40, 0, 120, 7)

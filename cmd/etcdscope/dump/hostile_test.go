@@ -18,11 +18,11 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// hostile is what a terminal must not get: escapes, control bytes in one byte and in two, a change of direction, bytes
-// that are not UTF-8, marks that stick to their neighbours.
+// hostile contains everything that must not reach a terminal: escape sequences, C0 and C1 controls, a bidi override,
+// invalid UTF-8, and combining and zero-width characters.
 const hostile = "a\x1b[2J\x07\r\n\u009b31m\u202egnp\xff\xfee\u0301\u200b"
 
-// harmless fails if a terminal would do anything but show the text.
+// checkSafe fails the test if text is not safe to print on a terminal.
 func harmless(t testing.TB, text string) {
 	t.Helper()
 	for _, line := range strings.Split(text, "\n") {
@@ -32,7 +32,7 @@ func harmless(t testing.TB, text string) {
 	}
 }
 
-// hostileDir is a data directory in which every string is hostile.
+// hostileDir creates a data directory in which every string is hostile.
 func hostileDir(t testing.TB) string {
 	dir := t.TempDir()
 	for _, sub := range []string{"wal", "snap"} {
@@ -77,7 +77,7 @@ func hostileDir(t testing.TB) string {
 	return dir
 }
 
-// hostileDB is a database with rows of every kind, decodable or not. The lock on it is held until the test ends.
+// hostileDB creates a database with valid and invalid rows of every kind, and keeps it locked until the test ends.
 func hostileDB(t testing.TB, path string) {
 	db, err := bolt.Open(path, 0o600, nil)
 	check(t, err)
@@ -97,8 +97,8 @@ func hostileDB(t testing.TB, path string) {
 	}))
 }
 
-// TestHostile: whatever strings the files hold, what is printed is harmless; and a database that a member has locked
-// can be read.
+// TestHostile checks that the output is safe to print whatever the files contain, and that a locked database can be
+// read.
 func TestHostile(t *testing.T) {
 	dir := hostileDir(t)
 	for _, o := range []Options{{}, {Raw: true}, {JSON: true}, {JSON: true, Raw: true}} {
@@ -114,7 +114,7 @@ func TestHostile(t *testing.T) {
 	}
 }
 
-// FuzzText: rows and entries of any bytes give text that is harmless, and never a panic.
+// FuzzText checks that arbitrary rows and entries produce safe text and never cause a panic.
 func FuzzText(f *testing.F) {
 	f.Add("lease", []byte("\x00\x00\x00\x00\x00\x00\x00\x01"), []byte("\x08\x01\x10\x3c"))
 	f.Add("key", []byte("\x00\x00\x00\x00\x00\x00\x00\x02_\x00\x00\x00\x00\x00\x00\x00\x00"), []byte(hostile))

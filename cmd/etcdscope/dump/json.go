@@ -12,8 +12,8 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 )
 
-// recordJSON is one record for programs. Names are stable: fields are added, never renamed. IDs are hexadecimal, bytes
-// base64. A line is harmless in any terminal.
+// recordJSON is a WAL record in the JSON output. The format is stable: fields may be added, but are never renamed. IDs
+// are hexadecimal and bytes are base64.
 type recordJSON struct {
 	File      string          `json:"file"`
 	Offset    int64           `json:"offset"`
@@ -31,7 +31,7 @@ type recordJSON struct {
 	Request   json.RawMessage `json:"request,omitempty"`
 	Text      string          `json:"text,omitempty"`
 	Data      []byte          `json:"data,omitempty"`
-	Replaced  bool            `json:"replaced,omitempty"` // by an entry further down
+	Replaced  bool            `json:"replaced,omitempty"` // overwritten by a later entry
 	Damage    string          `json:"damage,omitempty"`
 	Torn      bool            `json:"torn,omitempty"`
 }
@@ -88,7 +88,7 @@ var entryTypes = [...]string{
 	raft.EntryNormal: "normal", raft.EntryConfChange: "confChange", raft.EntryConfChangeV2: "confChangeV2",
 }
 
-// requestJSON is protobuf's JSON of the request, or nil. Protobuf varies its spaces on purpose; they are taken out.
+// requestJSON returns the entry's request as JSON, or nil. It removes the whitespace that protojson randomizes.
 func requestJSON(e *raft.Entry) json.RawMessage {
 	if e.Type != raft.EntryNormal || len(e.Data) == 0 {
 		return nil
@@ -116,7 +116,7 @@ func requestJSON(e *raft.Entry) json.RawMessage {
 	return out.Bytes()
 }
 
-// writeJSON writes a value as one line.
+// writeJSON writes v as one line that is safe to print on a terminal.
 func writeJSON(w io.Writer, v any) error {
 	line, err := json.Marshal(v)
 	if err != nil {

@@ -9,10 +9,10 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// shownMost is how many bytes of a key or a value are shown; --raw and JSON have all of them.
+// maxShownBytes is the length at which keys and values are truncated in text output.
 const shownMost = 64
 
-// quote shows bytes as a user would type them: as they are where that is unmistakable, else with quotes and escapes.
+// quote formats bytes as a shell argument, quoting and escaping them only if necessary.
 func quote(b []byte) string {
 	more := ""
 	if len(b) > shownMost {
@@ -34,10 +34,10 @@ func plain(b []byte) bool {
 	return len(b) > 0
 }
 
-// safe makes text harmless that may hold anything.
+// safe escapes untrusted text for a terminal.
 func safe(text string) string { return frame.Safe(text) }
 
-// hexLines shows bytes below a line.
+// hexLines returns an indented hex dump of b.
 func hexLines(b []byte) string {
 	var out strings.Builder
 	for _, line := range strings.Split(strings.TrimSuffix(hex.Dump(b), "\n"), "\n") {
@@ -46,7 +46,7 @@ func hexLines(b []byte) string {
 	return out.String()
 }
 
-// id writes a member or a lease as etcd does.
+// id formats a member or lease ID in hexadecimal, as etcd does.
 func id[T ~uint64 | ~int64](n T) string { return strconv.FormatUint(uint64(n), 16) }
 
 func ids[T ~uint64](all []T) string {
@@ -57,5 +57,5 @@ func ids[T ~uint64](all []T) string {
 	return strings.Join(out, " ")
 }
 
-// notBytes shows bytes that are not what should stand there.
+// undecodable describes bytes that could not be decoded as the expected type.
 func notBytes(what string, b []byte) string { return "not " + what + ": " + quote(b) }

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 )
 
-// otherText writes the requests that are seldom by the names of their fields.
+// otherText formats uncommon requests generically, by field name.
 func otherText(r *pb.InternalRaftRequest) string {
 	var out []string
 	for _, f := range setFields(r.ProtoReflect()) {
@@ -24,7 +24,7 @@ func otherText(r *pb.InternalRaftRequest) string {
 	return strings.Join(out, "; ")
 }
 
-// setFields lists the fields of a message that are not zero, by number.
+// setFields returns the populated fields of m, ordered by field number.
 func setFields(m protoreflect.Message) (all []protoreflect.FieldDescriptor) {
 	m.Range(func(f protoreflect.FieldDescriptor, _ protoreflect.Value) bool {
 		all = append(all, f)
@@ -34,7 +34,7 @@ func setFields(m protoreflect.Message) (all []protoreflect.FieldDescriptor) {
 	return all
 }
 
-// messageText writes the fields of a message: " name=u1 options={no_password=true}". Passwords stay hidden.
+// messageText formats the fields of m, as in " name=u1 options={no_password=true}". It hides passwords.
 func messageText(m protoreflect.Message) string {
 	var b strings.Builder
 	for _, f := range setFields(m) {
@@ -85,7 +85,7 @@ func valueText(f protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	return v.String()
 }
 
-// hidePasswords empties what messageText hides; Options.Raw shows it.
+// hidePasswords redacts passwords and tokens in r. They remain visible with Options.Raw.
 func hidePasswords(r *pb.InternalRaftRequest) {
 	const hidden = "(hidden)"
 	if a := r.AuthUserAdd; a != nil {

@@ -5,14 +5,14 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// place is where a record stands.
+// position is the location of a record.
 type place struct {
 	file   string
 	offset int64
 }
 
-// replaced finds the entries that a later record takes the place of. No record says that the log was cut: an entry
-// replaces the one at its index, and all that follow that (Raft figure 7).
+// replaced returns the positions of entries that a later record overwrites. The WAL has no truncation record: an entry
+// implicitly replaces the one at its index and all that follow (Raft paper, figure 7).
 func replaced(d wal.Disk) (map[place]bool, error) {
 	type entry struct {
 		index raft.Index

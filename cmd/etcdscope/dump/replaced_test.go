@@ -9,7 +9,7 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// TestReplaced: a new leader replaces entries that only this member had; the log still holds both.
+// TestReplaced checks that entries overwritten by a new leader are marked. The WAL contains both versions.
 func TestReplaced(t *testing.T) {
 	dir := t.TempDir()
 	d, err := wal.OpenDir(dir)

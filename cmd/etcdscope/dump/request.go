@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// entryText says what an entry asks for, where it can in the words of etcdctl.
+// entryText describes an entry, in etcdctl syntax where possible.
 func entryText(e *raft.Entry) string {
 	if e.Type != raft.EntryNormal {
 		return confText(e)
@@ -83,7 +83,7 @@ func deleteText(d *pb.DeleteRangeRequest) string {
 	return "del " + rangeText(d.Key, d.RangeEnd) + flag(" --prev-kv", d.PrevKv)
 }
 
-// rangeText writes a range of keys as etcdctl takes it.
+// rangeText formats a key range as etcdctl arguments.
 func rangeText(key, end []byte) string {
 	switch {
 	case len(end) == 0:
@@ -96,7 +96,7 @@ func rangeText(key, end []byte) string {
 	return quote(key) + " " + quote(end)
 }
 
-// prefixEnd is the first key behind all that begin with prefix.
+// prefixEnd returns the smallest key that is greater than all keys with the prefix.
 func prefixEnd(prefix []byte) []byte {
 	for i := len(prefix) - 1; i >= 0; i-- {
 		if prefix[i] < 0xff {
@@ -115,7 +115,7 @@ func flag(name string, set bool) string {
 	return ""
 }
 
-// txnText writes a transaction on one line: "txn if mod(a) = 3 then put a 1; put b 2 else get a".
+// txnText formats a transaction on one line: "txn if mod(a) = 3 then put a 1; put b 2 else get a".
 func txnText(t *pb.TxnRequest) string {
 	out := "txn"
 	if len(t.Compare) > 0 {

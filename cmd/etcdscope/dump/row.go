@@ -16,7 +16,8 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// rowJSON is one row for programs. Names are stable: fields are added, never renamed. Bytes are base64.
+// rowJSON is a database row in the JSON output. The format is stable: fields may be added, but are never renamed. Bytes
+// are base64.
 type rowJSON struct {
 	Bucket    string  `json:"bucket"`
 	Main      int64   `json:"main,omitempty"`
@@ -40,7 +41,7 @@ type kvJSON struct {
 	Lease          string `json:"lease,omitempty"`
 }
 
-// decodeRow says what a row means.
+// decodeRow decodes a row according to its bucket.
 func decodeRow(bucket string, k, v []byte) (rowJSON, error) {
 	if bucket == "key" {
 		return decodeChange(k, v)
@@ -62,7 +63,7 @@ func decodeRow(bucket string, k, v []byte) (rowJSON, error) {
 	return r, nil
 }
 
-// rowDecoders are how the rows of a bucket are read, as a name and a value.
+// rowDecoders maps bucket names to functions that decode a row into a name and a value.
 var rowDecoders = map[string]func(k, v []byte) (name, value string, err error){
 	"alarm": decodeAlarm, "auth": decodeAuth, "authRoles": decodeRole, "authUsers": decodeUser, "lease": decodeLease,
 	"members": decodeMember, "members_removed": decodeRemoved, "meta": decodeMeta,
@@ -70,7 +71,7 @@ var rowDecoders = map[string]func(k, v []byte) (name, value string, err error){
 
 func decodePlain(k, v []byte) (name, value string, err error) { return quote(k), quote(v), nil }
 
-// decodeChange reads a row of the bucket key.
+// decodeChange decodes a row of the key bucket.
 func decodeChange(k, v []byte) (rowJSON, error) {
 	r := rowJSON{Bucket: "key"}
 	rev, tombstone, err := mvcc.ParseRowKey(k)

@@ -10,8 +10,7 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// snapshots prints what the snapshot files say that lie beside the log. The file of a snapshot holds the list of
-// members; the keys are in the database.
+// snapshots prints the .snap files next to the WAL. They contain only the membership; the keys are in the database.
 func (p *walPrinter) snapshots(path string) {
 	for _, place := range append([]string{""}, snapDirs...) {
 		d, err := wal.OpenDir(filepath.Join(path, place))

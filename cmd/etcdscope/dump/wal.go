@@ -11,13 +11,14 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// RecordTypes are the names that Options.Types may hold.
+// RecordTypes returns the valid elements of Options.Types.
 func RecordTypes() []string { return []string{"crc", "entry", "metadata", "snapshot", "state"} }
 
-// errEnough ends a walk.
+// errLimit stops a walk when Options.Limit is reached.
 var errEnough = errors.New("enough")
 
-// WAL prints the log below a directory. The error is Damaged when a member would not start with it.
+// WAL prints the write-ahead log at path, which is a data directory or a WAL directory. It returns a CorruptError if a
+// member could not start from the log.
 func WAL(w io.Writer, path string, o Options) error {
 	dir, err := findWAL(path)
 	if err != nil {
@@ -42,7 +43,7 @@ func WAL(w io.Writer, path string, o Options) error {
 	return errors.Join(p.out.Flush(), verdict)
 }
 
-// walPrinter prints records and remembers what they amount to.
+// walPrinter prints records and accumulates the summary.
 type walPrinter struct {
 	out   *bufio.Writer
 	disk  wal.Disk
@@ -59,7 +60,7 @@ type walPrinter struct {
 	first raft.Index
 }
 
-// record prints one record, unless it was not asked for.
+// record prints r unless the options exclude it.
 func (p *walPrinter) record(r *wal.Record) error {
 	p.total++
 	p.remember(r)
@@ -99,7 +100,7 @@ func (p *walPrinter) remember(r *wal.Record) {
 	}
 }
 
-// wanted tells what was asked for; damage always is.
+// wanted reports whether the options select r. Corrupt records are always selected.
 func (p *walPrinter) wanted(r *wal.Record) bool {
 	if r.Damage != nil {
 		return true
@@ -141,7 +142,7 @@ func (p *walPrinter) row(r *wal.Record) {
 	}
 }
 
-// recordText says what a record holds.
+// recordText describes the contents of a record.
 func recordText(r *wal.Record) string {
 	switch {
 	case r.Metadata != nil:
@@ -177,7 +178,7 @@ func confStateText(c raft.ConfState) string {
 	return out
 }
 
-// damageText says what is wrong, and what it means for the member.
+// damageText describes the corruption of a record and its consequence.
 func damageText(r *wal.Record) string {
 	switch {
 	case r.Damage.Torn:
@@ -188,11 +189,11 @@ func damageText(r *wal.Record) string {
 	return "DAMAGED: " + r.Damage.Reason
 }
 
-// verdict sums up, and returns Damaged if a member would refuse the log.
+// summarize prints the summary, and returns a CorruptError if a member could not start from the log.
 func (p *walPrinter) verdict() error {
 	var err error
 	torn := false
-	for range attempts { // half a record of a running member is whole a moment later
+	for range attempts { // a running member may be in the middle of a write
 		_, err = wal.Verify(p.disk)
 		damage, ok := errors.AsType[*wal.Damage](err)
 		if torn = ok && damage.Torn; err == nil || torn {

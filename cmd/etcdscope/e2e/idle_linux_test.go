@@ -10,15 +10,14 @@ import (
 	"time"
 )
 
-// A program that moves takes a tick of 10 ms in nearly every window; one that is paused takes none. A machine under
-// load counts some time that is not the program's, and garbage of the start may still be collected, so one still
-// window among several is proof enough.
+// An animating program uses at least one 10 ms CPU tick in nearly every window, and a paused one uses none. Load on the
+// machine or a late garbage collection can add ticks, so one idle window out of several is sufficient.
 const (
 	idleFor     = 2 * time.Second
 	idleWindows = 6
 )
 
-// TestPausedUsesNoCPU measures the processor time of a program in which nothing moves, on the stage and in the panes.
+// TestPausedUsesNoCPU measures the CPU time of a paused program in two views.
 func TestPausedUsesNoCPU(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 120, 40, environment(t))
@@ -30,7 +29,7 @@ func TestPausedUsesNoCPU(t *testing.T) {
 	s.exits()
 }
 
-// idles wants a picture to cost nothing while it stands.
+// expectIdle checks that the current view uses no CPU time and writes no output.
 func (s *screen) idles(picture string) {
 	s.t.Helper()
 	s.quiet()
@@ -49,7 +48,7 @@ func (s *screen) idles(picture string) {
 	}
 }
 
-// lets lets real time pass: what is measured here is that nothing happens in it.
+// waitFor lets real time pass, in order to measure that nothing happens.
 func (s *screen) lets(d time.Duration) {
 	ctx, cancel := context.WithTimeout(s.t.Context(), d)
 	defer cancel()
@@ -70,7 +69,7 @@ func (s *screen) quiet() {
 	}
 }
 
-// cpuTicks is the user and system time of a process: fields 14 and 15 of its stat file.
+// cpuTicks returns the user plus system time of a process: fields 14 and 15 of /proc/PID/stat.
 func cpuTicks(t testing.TB, pid int) int {
 	t.Helper()
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
@@ -78,7 +77,7 @@ func cpuTicks(t testing.TB, pid int) int {
 		t.Fatal(err)
 	}
 	text := string(stat)
-	fields := strings.Fields(text[strings.LastIndexByte(text, ')')+1:]) // the name may hold blanks
+	fields := strings.Fields(text[strings.LastIndexByte(text, ')')+1:]) // the name may contain spaces
 	sum := 0
 	for _, field := range fields[11:13] {
 		n, err := strconv.Atoi(field)

@@ -11,7 +11,7 @@ import (
 
 var clipboard = regexp.MustCompile(`\x1b\]52;c;([A-Za-z0-9+/=]+)`)
 
-// copiedBy starts the program, presses y, and returns what the terminal is asked to copy.
+// copiedBy starts the program, presses y, and returns the text sent to the clipboard with OSC 52.
 func copiedBy(t *testing.T, env []string, args ...string) string {
 	t.Helper()
 	s := start(t, 80, 24, env, program, args...)
@@ -27,7 +27,8 @@ func copiedBy(t *testing.T, env []string, args ...string) string {
 	return string(text)
 }
 
-// TestLinks: y copies a link once the pages are known. Those that the user names are remembered, a stranger's are not.
+// TestLinks checks that y copies a link once a site URL is known, and that the URL is saved only if it came from
+// --site-url.
 func TestLinks(t *testing.T) {
 	t.Parallel()
 	env := environment(t)

@@ -1,9 +1,9 @@
 //go:build linux || darwin
 
-// Package e2e_test runs the real program on a real pseudo terminal, with a terminal emulator as its screen: what it
-// says of raw mode, resizing, suspending, colours and the state in which it leaves a terminal is what a user gets.
+// Package e2e_test runs the real binary on a pseudo-terminal, with a terminal emulator as its screen. It tests raw
+// mode, resizing, suspension, colors and the terminal's state after exit.
 //
-// Nothing waits for time: a test waits until something stands on the screen. Start reading at screen_test.go.
+// Tests wait for text to appear on the screen instead of sleeping. Start reading at screen_test.go.
 package e2e_test
 
 import (
@@ -14,11 +14,12 @@ import (
 	"sync"
 	"testing"
 
-	_ "etcdscope/tui" // and all below it
+	_ "etcdscope/tui" // invalidates the test cache when the TUI changes
 	_ "etcdscope/tui/plain"
 )
 
-// program is etcdscope, and panicking is the screen with a key that panics; both are built once.
+// program is the path of the etcdscope binary, and panicking that of a TUI with a key that panics. TestMain builds
+// both.
 var program, panicking string
 
 func TestMain(m *testing.M) {
@@ -42,8 +43,8 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// noteSources lets `go test` know that the outcome depends on the program: it may give a cached outcome otherwise.
-// What the program imports is imported here, and its own files are looked at.
+// noteSources stats the program's own files so that go test invalidates cached results when they change. Its
+// dependencies are covered by the blank imports above.
 var noteSources = sync.OnceFunc(func() {
 	for _, pattern := range []string{"../*.go", "testdata/panics/*.go", "../../../lessons/course/*"} {
 		files, err := filepath.Glob(pattern)

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// The modes of a terminal that a program must take back, by their number in DECSET.
+// DECSET numbers of the terminal modes that a program must restore.
 const (
 	cursorShown    = "25"
 	altScreen      = "1049"
@@ -19,7 +19,7 @@ const (
 
 var modeChange = regexp.MustCompile(`\x1b\[\?([\d;]+)([hl])`)
 
-// mode says whether a mode is on after everything that was written; usual is what a terminal begins with.
+// mode reports whether a mode is set after the output raw, given the mode's initial value.
 func mode(raw, number string, usual bool) bool {
 	on := usual
 	for _, change := range modeChange.FindAllStringSubmatch(raw, -1) {
@@ -32,7 +32,7 @@ func mode(raw, number string, usual bool) bool {
 	return on
 }
 
-// restored fails the test unless the terminal is as a shell wants it.
+// restored fails the test unless all terminal modes have been restored.
 func (s *screen) restored() {
 	s.t.Helper()
 	raw := s.output()
@@ -51,7 +51,7 @@ func (s *screen) restored() {
 
 var sgr = regexp.MustCompile(`\x1b\[([\d;:]*)m`)
 
-// coloured returns the first style that asks for a colour, or "".
+// firstColor returns the first SGR sequence that sets a color, or "".
 func coloured(raw string) string {
 	for _, style := range sgr.FindAllStringSubmatch(raw, -1) {
 		for part := range strings.FieldsFuncSeq(style[1], func(r rune) bool { return r == ';' || r == ':' }) {

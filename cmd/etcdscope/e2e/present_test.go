@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestPresent gives a talk with a clicker, answers a what-if, and looks at the notes on another terminal.
+// TestPresent steps through a presentation, leaves and rejoins the script, and checks the notes in a second terminal.
 func TestPresent(t *testing.T) {
 	t.Parallel()
 	const text = "# Begin\nrun until size(leaders()) == 1\nmark one \"It leads.\"\n" +
@@ -23,7 +23,7 @@ func TestPresent(t *testing.T) {
 	notes := start(t, 100, 30, env, program, "present", "--notes", "--ascii")
 	notes.sees("1/3")
 	const next, back = "\x1b[6~", "\x1b[5~"
-	talk.send(next) // what is prepared is not shown
+	talk.send(next) // setup commands are not shown
 	talk.sees("2/3", "It leads.")
 	notes.sees("Nobody else sees this sentence.")
 	talk.send("x")
@@ -32,7 +32,7 @@ func TestPresent(t *testing.T) {
 	talk.send(back)
 	talk.loses("WHAT IF?")
 	talk.sees("2/3", "It leads.")
-	talk.send(next) // it waits for ten minutes
+	talk.send(next) // plays ten minutes of virtual time
 	talk.loses("It leads.")
 	talk.send(next)
 	talk.sees("3/3", "It still leads.")

@@ -25,8 +25,8 @@ func TestFirstScreenHasAMenuAndALeader(t *testing.T) {
 	s.restored()
 }
 
-// TestFirstMinuteComesOnce starts the program twice as a newcomer. The menu of the second start is proof enough: the
-// first minute waits for a key and has none.
+// TestOnboardingRunsOnce starts the program twice as a new user. Seeing the menu on the second start is sufficient,
+// because the onboarding tour has no menu.
 func TestFirstMinuteComesOnce(t *testing.T) {
 	t.Parallel()
 	env := newcomer(t)
@@ -51,7 +51,7 @@ func TestFirstMinuteComesOnce(t *testing.T) {
 	s.exits()
 }
 
-// paused starts free play and stops time once there is a leader.
+// paused starts a sandbox and pauses it once there is a leader.
 func paused(t *testing.T, w, h int, env []string) *screen {
 	t.Helper()
 	s := start(t, w, h, env, program, "play", "--seed", "7")
@@ -84,7 +84,7 @@ func TestSandboxByKeys(t *testing.T) {
 	s.send(".")
 	s.send(",")
 	s.send(",")
-	s.send("c") // in the past: the future with the first put stays as branch A
+	s.send("c") // while rewound: the first put is kept on branch A
 	s.send("u")
 	s.send(":branches\r")
 	s.sees("branches", "B ")
@@ -111,9 +111,8 @@ func TestSandboxByKeys(t *testing.T) {
 	s.restored()
 }
 
-// TestLessonByKeys plays the lesson of docs/lessons.md in a real terminal.
-// TestALongLineEnds gives a line that would take minutes: the screen says how far it is, fits a new window, and the
-// user has it back with one key.
+// TestLongCommandCanBeInterrupted runs a command that would take minutes, and checks that the TUI shows progress,
+// handles a resize and stops on a key press.
 func TestALongLineEnds(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 100, 30, environment(t))
@@ -163,7 +162,7 @@ func TestLessonByKeys(t *testing.T) {
 	}
 }
 
-// TestResizeStorm resizes far faster than a user can drag a window; afterwards one clean picture stands there.
+// TestResizeStorm resizes far faster than a user could, and expects a clean frame afterwards.
 func TestResizeStorm(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 100, 30, environment(t))
@@ -181,7 +180,7 @@ func TestResizeStorm(t *testing.T) {
 	s.restored()
 }
 
-// storm resizes many times; now and then it stops at a usual size, where these have to stand.
+// storm resizes the terminal many times, periodically stopping at a normal size to expect the given texts.
 func (s *screen) storm(want ...string) {
 	s.t.Helper()
 	for i := range 400 {
@@ -193,7 +192,7 @@ func (s *screen) storm(want ...string) {
 	}
 }
 
-// TestAFileThatWasOnlyReadIsLeftUnasked opens a scenario and quits.
+// TestUnmodifiedFileQuitsWithoutPrompt opens a scenario and quits.
 func TestAFileThatWasOnlyReadIsLeftUnasked(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "x.txt")

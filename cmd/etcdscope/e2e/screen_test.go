@@ -22,36 +22,35 @@ import (
 	"etcdscope/tui/settings"
 )
 
-// patience is how long a test waits for something to stand on the screen: machines of a CI may be busy.
+// waitTimeout is how long a test waits for the screen. It is generous because CI machines can be slow.
 const patience = 30 * time.Second
 
-// screen is a program, the terminal that it runs on and what a user sees there.
+// screen is a process running on an emulated terminal.
 type screen struct {
 	t       testing.TB
 	cmd     *exec.Cmd
 	pty     *os.File
-	changed chan struct{} // something came since the last look
-	exited  chan struct{} // closed when the program is gone and its output is read
+	changed chan struct{} // signaled when output arrives
+	exited  chan struct{} // closed when the process has exited and its output is read
 
 	// The emulator is not safe for concurrent use: its cells are pointers into the live buffer.
 	mu       sync.Mutex
 	emulator *vt.Emulator
 	w, h     int
 	raw      []byte
-	err      error // how the program ended
+	err      error // result of cmd.Wait
 }
 
-// newcomer is the environment of a plain terminal, with a home of its own in which the program was never started; the
-// last value of a name counts.
+// newUserEnv returns an environment with an empty home directory. Variables in extra override the defaults.
 func newcomer(t testing.TB, extra ...string) []string {
 	home := t.TempDir()
 	return append([]string{
 		"TERM=xterm-256color", "LANG=C.UTF-8", "PATH=" + os.Getenv("PATH"), "HOME=" + home,
-		"XDG_CONFIG_HOME=" + filepath.Join(home, "Library", "Application Support"), // where macOS has it anyway
+		"XDG_CONFIG_HOME=" + filepath.Join(home, "Library", "Application Support"), // same path as on macOS
 	}, extra...)
 }
 
-// environment is that of a user who has seen the first minute.
+// environment returns the environment of a user who has completed the onboarding tour.
 func environment(t testing.TB, extra ...string) []string {
 	t.Helper()
 	env := newcomer(t, extra...)
@@ -61,7 +60,7 @@ func environment(t testing.TB, extra ...string) []string {
 	return env
 }
 
-// kept is the path of a file that the program keeps for its next start.
+// configFile returns the path of the named file in the program's configuration directory.
 func kept(env []string, name string) string {
 	for _, v := range env {
 		if dir, ok := strings.CutPrefix(v, "XDG_CONFIG_HOME="); ok {
@@ -85,7 +84,7 @@ func start(t testing.TB, w, h int, env []string, name string, args ...string) *s
 		t: t, cmd: cmd, pty: f, w: w, h: h, emulator: vt.NewEmulator(w, h),
 		changed: make(chan struct{}, 1), exited: make(chan struct{}),
 	}
-	// The emulator answers what the program asks of it; without a reader it would block.
+	// The emulator responds to the program's terminal queries, and blocks unless the responses are read.
 	answered := make(chan struct{})
 	go func() {
 		defer close(answered)
@@ -95,7 +94,7 @@ func start(t testing.TB, w, h int, env []string, name string, args ...string) *s
 	t.Cleanup(func() {
 		_ = cmd.Process.Kill()
 		<-s.exited
-		// Emulator.Close races with its Read; the end of what it answers is the end of Read too.
+		// Emulator.Close races with Read, so unblock Read by closing the pipe instead.
 		if answers, ok := s.emulator.InputPipe().(io.Closer); ok {
 			_ = answers.Close()
 		}
@@ -105,7 +104,7 @@ func start(t testing.TB, w, h int, env []string, name string, args ...string) *s
 	return s
 }
 
-// read feeds the emulator until the program is gone.
+// read copies output to the emulator until the process exits.
 func (s *screen) read() {
 	buf := make([]byte, 32<<10)
 	for {
@@ -133,7 +132,7 @@ func (s *screen) notify() {
 	}
 }
 
-// send types.
+// send types keys.
 func (s *screen) send(keys string) {
 	s.t.Helper()
 	if _, err := io.WriteString(s.pty, keys); err != nil {
@@ -141,7 +140,7 @@ func (s *screen) send(keys string) {
 	}
 }
 
-// resize gives the terminal another size.
+// resize changes the size of the terminal.
 func (s *screen) resize(w, h int) {
 	s.t.Helper()
 	s.mu.Lock()
@@ -153,7 +152,7 @@ func (s *screen) resize(w, h int) {
 	}
 }
 
-// text is what stands on the screen.
+// text returns the contents of the screen.
 func (s *screen) text() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -176,14 +175,14 @@ func (s *screen) text() string {
 	return b.String()
 }
 
-// output is every byte that came so far.
+// output returns all bytes received so far.
 func (s *screen) output() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return string(s.raw)
 }
 
-// until waits until a condition of the screen holds, looking again whenever something came.
+// until waits until the screen satisfies a condition, rechecking whenever output arrives.
 func (s *screen) until(what string, holds func(text string) bool) string {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.t.Context(), patience)
@@ -206,7 +205,7 @@ func (s *screen) until(what string, holds func(text string) bool) string {
 	}
 }
 
-// sees waits until all of these stand on the screen.
+// expect waits until the screen contains all the given texts.
 func (s *screen) sees(want ...string) string {
 	s.t.Helper()
 	return s.until("\""+strings.Join(want, "\", \"")+"\"", func(text string) bool {
@@ -219,13 +218,13 @@ func (s *screen) sees(want ...string) string {
 	})
 }
 
-// loses waits until something is gone from the screen.
+// expectGone waits until the screen no longer contains text.
 func (s *screen) loses(text string) {
 	s.t.Helper()
 	s.until("an end of "+text, func(now string) bool { return !strings.Contains(now, text) })
 }
 
-// exits waits for the end of the program and returns its exit code.
+// wait waits for the process to exit and returns its exit code.
 func (s *screen) exits() int {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.t.Context(), patience)
@@ -246,7 +245,7 @@ func (s *screen) exits() int {
 	return 0
 }
 
-// leftNothing wants the program's private directory to be gone.
+// expectNoTempDirs fails the test if the process left a temporary directory.
 func (s *screen) leftNothing() {
 	s.t.Helper()
 	if left := s.private(); len(left) > 0 {
@@ -254,7 +253,7 @@ func (s *screen) leftNothing() {
 	}
 }
 
-// private lists the program's private directories.
+// tempDirs lists the temporary directories of the process.
 func (s *screen) private() []string {
 	s.t.Helper()
 	var found []string
@@ -268,7 +267,7 @@ func (s *screen) private() []string {
 	return found
 }
 
-// fail ends the test with the screen, the last bytes and, if the program still runs, its goroutines.
+// fail fails the test, logging the screen, the latest output and, if the process is still running, its goroutines.
 func (s *screen) fail(format string, args ...any) {
 	s.t.Helper()
 	text := s.text()

@@ -15,7 +15,7 @@ import (
 	"github.com/creack/pty"
 )
 
-// TestSuspend uses a shell, because only a shell with job control makes ctrl+z and fg what they are.
+// TestSuspend runs the program in a shell, because Ctrl+Z and fg require job control.
 func TestSuspend(t *testing.T) {
 	t.Parallel()
 	s := start(t, 100, 30, environment(t, "PS1=ready: ", "ENV="), "sh", "-i")
@@ -55,7 +55,7 @@ func TestTerminationRestoresTheTerminal(t *testing.T) {
 	s.restored()
 }
 
-// TestLostTerminalLeavesNothing ends as if the window was closed.
+// TestHangupCleansUp simulates closing the terminal window.
 func TestLostTerminalLeavesNothing(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 80, 24, environment(t))
@@ -65,7 +65,7 @@ func TestLostTerminalLeavesNothing(t *testing.T) {
 	s.exits()
 }
 
-// TestInterruptedTextLeavesNothing presses ctrl+c where no screen is there to hear it.
+// TestPlainInterruptCleansUp presses Ctrl+C in plain mode, where no TUI handles the signal.
 func TestInterruptedTextLeavesNothing(t *testing.T) {
 	t.Parallel()
 	s := start(t, 80, 24, environment(t), program, "play", "--plain")
@@ -76,7 +76,7 @@ func TestInterruptedTextLeavesNothing(t *testing.T) {
 	}
 }
 
-// TestKilledProgram leaves its private directory behind, and the next program removes it.
+// TestKilledProgram checks that the next start removes the temporary directory of a killed process.
 func TestKilledProgram(t *testing.T) {
 	t.Parallel()
 	s := start(t, 80, 24, environment(t), program, "play", "--plain")
@@ -95,7 +95,8 @@ func TestKilledProgram(t *testing.T) {
 	next.exits()
 }
 
-// TestSlowCode opens a short code that costs seconds: the screen says that it takes long, and ctrl+c ends it.
+// TestSlowCode opens a short share code that takes seconds to replay, and checks that progress is shown and that Ctrl+C
+// works.
 func TestSlowCode(t *testing.T) {
 	t.Parallel()
 	const dear = "run 500ms\nflag bcrypt-cost 14\nuser add u1:pw\nuser add u2:pw\nuser add u3:pw\nrun 100ms\nshare\n"
@@ -166,7 +167,7 @@ func TestDumbTerminalGetsText(t *testing.T) {
 	}
 }
 
-// TestRedirectedOutputGetsText has a keyboard but no screen.
+// TestRedirectedOutputGetsText runs with a terminal on stdin but not on stdout.
 func TestRedirectedOutputGetsText(t *testing.T) {
 	t.Parallel()
 	keyboard, terminal, err := pty.Open()
@@ -188,7 +189,7 @@ func TestRedirectedOutputGetsText(t *testing.T) {
 	}
 }
 
-// TestHelpOnATerminal is drawn by fang, which asks the terminal for its background.
+// TestHelpOnATerminal covers the styled help from fang, which queries the terminal's background color.
 func TestHelpOnATerminal(t *testing.T) {
 	t.Parallel()
 	s := start(t, 100, 60, environment(t), program, "play", "--help")
@@ -200,7 +201,7 @@ func TestHelpOnATerminal(t *testing.T) {
 	}
 }
 
-// TestChineseThatCannotBeShown asks for it on the Linux console.
+// TestChineseUnsupported requests Chinese on the Linux console, which cannot display it.
 func TestChineseThatCannotBeShown(t *testing.T) {
 	t.Parallel()
 	s := start(t, 80, 24, environment(t, "TERM=linux"), program, "--lang", "zh")

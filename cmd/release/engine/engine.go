@@ -1,8 +1,9 @@
-// Package engine builds the program for browsers, with the page that plays it: static files for any web server, which
-// ask no other host for anything.
+// Package engine builds the WebAssembly version of etcdscope and the page that hosts it. The output is static files
+// that make no requests to other hosts.
 //
-// No code of others lies here. What libraries lack in a browser is in _missing, and libraries.go says where the rest of
-// them comes from. In page, play.js is where everything starts. kept.go is about the engines of old links.
+// No third-party code is vendored: _missing contains the js/wasm files that some libraries lack, and libraries.go
+// overlays them at build time. The page's entry point is page/play.js. kept.go retains old engine versions, so that old
+// links keep working.
 package engine
 
 import (
@@ -25,11 +26,11 @@ import (
 //go:embed page
 var page embed.FS
 
-// newest is the folder that pages, and links to demos and lessons, lead to.
+// newest is the directory of the current engine, to which the site and links to demos and lessons point.
 const newest = "play"
 
-// Build writes the folder play into a directory. It needs the source of the program around the present directory, and
-// the version of the engine in that source.
+// Build compiles the engine and writes it, with its page, to dir/play. The working directory must be inside the
+// etcdscope module, and version must be that module's engine version.
 func Build(dir, version string) error {
 	dir = filepath.Join(dir, newest)
 	if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(dir, 0o755)); err != nil {
@@ -45,7 +46,7 @@ func Build(dir, version string) error {
 		program(filepath.Join(dir, "engine.bin")))
 }
 
-// pageFiles are all but the program itself.
+// pageFiles returns all files of the page except the WebAssembly binary.
 func pageFiles() (map[string][]byte, error) {
 	goRoot, err := goCommand(".", "env", "GOROOT")
 	if err != nil {
@@ -70,7 +71,7 @@ func pageFiles() (map[string][]byte, error) {
 	return files, err
 }
 
-// words are the sentences of the page, by language.
+// messages returns the localized texts of the page, by language tag.
 func words() map[string]map[string]string {
 	all := map[string]map[string]string{}
 	for _, l := range i18n.Langs() {
@@ -84,7 +85,7 @@ func words() map[string]map[string]string {
 	return all
 }
 
-// program builds the program and packs it.
+// buildWasm compiles the program and writes it to file, compressed.
 func program(file string) (err error) {
 	root, err := goCommand(".", "list", "-m", "-f", "{{.Dir}}")
 	if err != nil {
@@ -100,7 +101,7 @@ func program(file string) (err error) {
 		return err
 	}
 	built := filepath.Join(dir, "engine.wasm")
-	// Without inlining it is a tenth smaller, and as fast.
+	// Disabling inlining makes the binary a tenth smaller and no slower.
 	c := exec.Command("go", "build", "-overlay="+seen, "-trimpath", "-gcflags=all=-l", "-ldflags=-s -w", "-o", built,
 		"./cmd/etcdscope")
 	c.Dir, c.Stderr = root, os.Stderr
@@ -111,7 +112,7 @@ func program(file string) (err error) {
 	return pack(file, built)
 }
 
-// pack compresses a file: some web servers do not.
+// compress gzips a file, because not every web server compresses responses.
 func pack(file, from string) (err error) {
 	in, err := os.Open(from)
 	if err != nil {

@@ -7,7 +7,8 @@ import (
 	"testing"
 )
 
-// TestWithoutGRPC: a quarter of what a browser has to load would be code that no page can use.
+// TestWithoutGRPC checks that the browser build excludes gRPC, which it cannot use and which would be a quarter of the
+// download.
 func TestWithoutGRPC(t *testing.T) {
 	root, err := goCommand(".", "list", "-m", "-f", "{{.Dir}}")
 	if err != nil {

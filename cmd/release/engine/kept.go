@@ -11,13 +11,12 @@ import (
 	"strings"
 )
 
-// A share code means the same only to the version of the engine that made it. So each version that was published stays
-// beside the newest, in a folder such as play-8 that needs no other file of the site, and page/alone.js sends a code
-// there.
+// A share code is valid only for the engine version that created it. Every published version is therefore kept in a
+// self-contained directory such as play-8, and page/alone.js redirects codes to it.
 
 func keptIn(dir, version string) string { return filepath.Join(dir, newest+"-"+version) }
 
-// Keep copies what Build has written into the folder of its version. Those of other versions stay as they are.
+// Keep copies the output of Build to the directory for version. It does not affect other versions.
 func Keep(dir, version string) error {
 	if err := os.RemoveAll(keptIn(dir, version)); err != nil {
 		return err
@@ -25,8 +24,8 @@ func Keep(dir, version string) error {
 	return os.CopyFS(keptIn(dir, version), os.DirFS(filepath.Join(dir, newest)))
 }
 
-// Fit removes the oldest engines until a directory has at most so many bytes, and returns their folders. If it is too
-// large even with the engine of this version alone, none is removed.
+// Prune removes the oldest engines until dir is at most maxBytes in size, and returns the removed directories. If
+// removing all engines other than version would not suffice, it removes none and returns an error.
 func Fit(dir, version string, room int64) (removed []string, err error) {
 	size, err := sizeOf(dir)
 	for _, folder := range others(dir, version) {
@@ -49,9 +48,9 @@ func Fit(dir, version string, room int64) (removed []string, err error) {
 	return removed, err
 }
 
-// others are the folders of all versions but one, the oldest first.
+// otherVersions returns the directories of all engines except version, oldest first.
 func others(dir, version string) (folders []string) {
-	entries, _ := os.ReadDir(dir) // what cannot be read has no size either, and that is said
+	entries, _ := os.ReadDir(dir) // sizeOf reports the same error
 	var versions []int
 	for _, e := range entries {
 		name, ok := strings.CutPrefix(e.Name(), newest+"-")

@@ -8,7 +8,7 @@ import (
 	"testing/fstest"
 )
 
-// published is a site with four engines of 100 bytes, and 100 bytes of others.
+// published creates a site with four engines and one unrelated file, each of 100 bytes.
 func published(t *testing.T) string {
 	t.Helper()
 	dir, files := t.TempDir(), fstest.MapFS{}
@@ -30,7 +30,7 @@ func listed(t *testing.T, dir string) string {
 	return strings.ReplaceAll(filepath.ToSlash(strings.Join(all, " ")), filepath.ToSlash(dir)+"/", "")
 }
 
-// TestKeep: a new build takes the place of its own version, and of no other.
+// TestKeep checks that a new build replaces only its own version.
 func TestKeep(t *testing.T) {
 	dir := published(t)
 	if err := Keep(dir, "11"); err != nil {
@@ -41,7 +41,7 @@ func TestKeep(t *testing.T) {
 	}
 }
 
-// TestFit: the oldest engines go first, and none goes in vain.
+// TestPrune checks that the oldest engines are removed first, and only if that meets the limit.
 func TestFit(t *testing.T) {
 	const all = "play/new play-10/old play-11/old play-9/old play-ground/notes"
 	for room, want := range map[int64]string{

@@ -10,11 +10,11 @@ import (
 	"strings"
 )
 
-// library is one that does not build for a browser, or brings too much there. Files of ours that take the place of what
-// is missing lie in _missing, below the path of the module.
+// library is a dependency that must be patched for js/wasm, because it does not build or is too large. Replacement
+// files are in _missing, under the module path.
 type library struct {
 	module  string
-	without []string // files and folders
+	without []string // files and directories to exclude
 }
 
 var libraries = []library{
@@ -23,11 +23,11 @@ var libraries = []library{
 	{"github.com/atotto/clipboard", nil},
 }
 
-// missing is the folder with what libraries lack, in the module etcdscope.
+// missing is the directory of the replacement files, relative to the module root.
 const missing = "cmd/release/engine/_missing"
 
-// overlay writes into dir what go build -overlay takes, and returns its name. To the build each library seems to lie in
-// missing, with its own files and ours: nothing is copied, and the same source gives the same bytes everywhere.
+// overlay writes a file for go build -overlay to dir and returns its path. The overlay merges each library with its
+// replacement files without copying anything, which keeps the build reproducible.
 func overlay(root, dir string) (string, error) {
 	seen, edit := map[string]string{}, []string{"mod", "edit", "-print"}
 	for _, l := range libraries {
@@ -52,7 +52,7 @@ func overlay(root, dir string) (string, error) {
 		os.WriteFile(file, text, 0o600))
 }
 
-// lay notes for each file of the library where it seems to lie.
+// addToOverlay maps each file of the library in the directory from to its virtual path under at.
 func (l *library) lay(seen map[string]string, from, at string) error {
 	drop := map[string]bool{}
 	for _, name := range l.without {
@@ -72,7 +72,7 @@ func (l *library) lay(seen map[string]string, from, at string) error {
 	})
 }
 
-// goCommand runs the go command in a directory, and returns what it prints.
+// goCommand runs the go command in dir and returns its trimmed output.
 func goCommand(dir string, args ...string) (string, error) {
 	c := exec.Command("go", args...)
 	c.Dir, c.Stderr = dir, os.Stderr

@@ -17,14 +17,14 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// The size of a film: the letters can be read in the column of a page. That of a demo is a picture without sentences,
-// with so few cells that its names can be read on a phone.
+// Recording sizes in cells, chosen to be legible in the page's text column. Demos are recorded without narration, and
+// are small enough to read on a phone.
 const (
 	filmW, filmH = 80, 24
 	demoW, demoH = 60, 22
 )
 
-// size is how many cells the film of a subject has.
+// size returns the size of the subject's recording in cells.
 func (s *subject) size() (w, h int) {
 	if s.Kind == "demo" {
 		return demoW, demoH
@@ -32,14 +32,13 @@ func (s *subject) size() (w, h int) {
 	return filmW, filmH
 }
 
-// Pixels is the size of its picture, which the page keeps free while it comes.
+// Pixels returns the size of the subject's image, so that the page can reserve space for it.
 func (s *subject) Pixels() image.Point {
 	w, h := s.size()
 	return image.Pt(w*8, h*16)
 }
 
-// parts are the files that are made of one showing: the film, and the picture that stands for it in the page and beside
-// links.
+// outputs lists the files made from one playback: the recording, the poster image and the link preview.
 var parts = []struct {
 	end  string
 	make func(io.Writer, record.Options) record.Writer
@@ -47,7 +46,7 @@ var parts = []struct {
 	{".json", record.NewJSON}, {".svg", record.NewSVG}, {".png", record.NewPreview},
 }
 
-// film shows a subject once, and returns its parts.
+// record plays the subject once and returns the contents of each of its outputs.
 func (s *subject) film(l i18n.Lang) ([][]byte, error) {
 	files, writers := make([]bytes.Buffer, len(parts)), record.MultiWriter{}
 	for i, part := range parts {
@@ -62,7 +61,7 @@ func (s *subject) film(l i18n.Lang) ([][]byte, error) {
 	return made, err
 }
 
-// show lets the program play a subject by itself.
+// play plays the subject in a headless TUI.
 func (s *subject) show(lang i18n.Lang, to record.Writer) (err error) {
 	dark, err := theme.Named("dark")
 	if err != nil {
@@ -81,7 +80,7 @@ func (s *subject) show(lang i18n.Lang, to record.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, m.Close()) }()
-	m.SetExternalText(s.Kind == "demo") // its captions have all the words, and a phone needs the room for the cluster
+	m.SetExternalText(s.Kind == "demo") // the captions carry the text, which leaves more space on phones
 	m.Resize(s.size())
 	d := director.New(m, lang, to)
 	if speaker != nil {
@@ -90,7 +89,7 @@ func (s *subject) show(lang i18n.Lang, to record.Writer) (err error) {
 	return d.Play()
 }
 
-// open is the cluster of a talk.
+// open returns a session in the initial state of a presentation.
 func open(t *talk.Talk) (*session.Session, error) {
 	c, err := t.Config(config.Config{})
 	if err != nil {

@@ -18,19 +18,19 @@ var pageFiles embed.FS
 
 var templates = template.Must(template.ParseFS(pageFiles, "pages/*.html"))
 
-// page is what the templates know.
+// page is the data passed to the templates.
 type page struct {
 	Options
 	Lang    i18n.Lang
-	Path    string // below the home of its language
+	Path    string // relative to the language's directory
 	Title   string
-	About   string // in a sentence
+	About   string // one-sentence description
 	Shelves []*shelf
-	Shelf   *shelf   // of a list
-	Subject *subject // of another page
+	Shelf   *shelf   // set on index pages
+	Subject *subject // set on subject pages
 }
 
-// list is the page of a shelf, and subject that of what stands there.
+// list returns the index page of a section.
 func (p page) list(s *shelf) *page {
 	p.Shelf, p.Path, p.Title, p.About = s, s.File, s.Title[p.Lang], s.About[p.Lang]
 	return &p
@@ -48,24 +48,24 @@ func (p page) download() *page {
 
 var languages = i18n.Langs()
 
-// Languages are those in which the page can be had.
+// Languages returns the languages in which the page is available.
 func (p *page) Languages() []i18n.Lang { return languages }
 
-// Other is the language that the page is not in.
+// Other returns the language of the page's translation.
 func (p *page) Other() i18n.Lang { return p.Lang.Next() }
 
-// Home is the way to the questions in the same language, and Root to the beginning of the whole site.
+// Home returns the relative URL of the directory of the page's language.
 func (p *page) Home() string { return strings.Repeat("../", strings.Count(p.Path, "/")) }
 
-// Root is the way to the files that all pages share.
+// Root returns the relative URL of the site root.
 func (p *page) Root() string {
 	return p.Home() + strings.Repeat("../", strings.Count(home(p.Lang), "/"))
 }
 
-// In is the way to the same page in a language.
+// In returns the URL of this page in language l.
 func (p *page) In(l i18n.Lang) string { return p.link(home(l) + p.Path) }
 
-// link is the way to a file of the site. Where the address is known it is whole, as search engines want it.
+// link returns the URL of a file. It is absolute, as search engines prefer, if the site's address is known.
 func (p *page) link(file string) string {
 	if p.Address != "" {
 		return p.Address + strings.TrimSuffix(file, "index.html")
@@ -73,7 +73,7 @@ func (p *page) link(file string) string {
 	return p.Root() + file
 }
 
-// home is the folder of a language.
+// home returns the directory of a language.
 func home(l i18n.Lang) string {
 	if l == i18n.English {
 		return ""
@@ -81,7 +81,7 @@ func home(l i18n.Lang) string {
 	return l.Tag() + "/"
 }
 
-// HowToStart is the part of Start in the language of the page: they follow each other, and all begin with the name.
+// HowToStart returns the part of Options.Start in the page's language. Each part begins with the program's name.
 func (p *page) HowToStart() string {
 	const name = "etcdscope"
 	parts := strings.Split("\n"+p.Start, "\n"+name)[1:]
@@ -91,7 +91,7 @@ func (p *page) HowToStart() string {
 	return name + strings.TrimRight(parts[0], "\n")
 }
 
-// Picture is what is seen beside a link to the page.
+// Preview returns the URL of the page's link preview image.
 func (p *page) Picture() string {
 	s := p.Subject
 	if s == nil {
@@ -100,16 +100,16 @@ func (p *page) Picture() string {
 	return p.link(home(p.Lang) + s.file() + ".png")
 }
 
-// Say is an entry of the book.
+// Message returns a catalog message in the page's language.
 func (p *page) Say(key string, args ...any) string { return i18n.Text(key).With(p.Lang, args...) }
 
-// Text is a text in the language of the page, and Rich has its code marked.
+// Text returns t in the page's language.
 func (p *page) Text(t i18n.String) string { return t.In(p.Lang) }
 
-// Rich is a text with its code marked.
+// Rich returns t in the page's language as HTML, with code spans marked up.
 func (p *page) Rich(t i18n.String) template.HTML { return p.Code(p.Text(t)) }
 
-// Code marks as code what stands between backquotes.
+// Code escapes text as HTML and converts spans in backquotes to code elements.
 func (p *page) Code(text string) template.HTML {
 	var b strings.Builder
 	for i, part := range strings.Split(text, "`") {
@@ -121,13 +121,13 @@ func (p *page) Code(text string) template.HTML {
 	return template.HTML(b.String())
 }
 
-// Player is what plays the film of the page.
+// Player returns the HTML of the recording player.
 func (p *page) Player() (template.HTML, error) {
 	player, err := record.NewPlayer(p.Title, p.Lang)
 	return player.Elements, err
 }
 
-// Shows is what the picture of a demo shows: the last shot of its story.
+// Caption returns the caption of a demo's image, which is the text of its last shot.
 func (p *page) Shows() template.HTML {
 	if p.Subject.Kind != "demo" {
 		return ""
@@ -136,7 +136,7 @@ func (p *page) Shows() template.HTML {
 	return p.Rich(story[len(story)-1])
 }
 
-// Note stands above the picture of a demo: what has to be known before the first look at it.
+// Note returns the introduction displayed above a demo's image.
 func (p *page) Note() string {
 	switch {
 	case p.Subject.Kind != "demo":
@@ -147,7 +147,7 @@ func (p *page) Note() string {
 	return p.Say("web.circle-is") + p.seat()
 }
 
-// seat says what the write in the picture means, if it is a booking.
+// seat explains the seat booking example, if the demo uses it.
 func (p *page) seat() string {
 	for _, t := range p.Subject.Lesson.Narration() {
 		for _, name := range lessons.Guests(p.Subject.Lesson.Clients) {
@@ -159,7 +159,7 @@ func (p *page) seat() string {
 	return ""
 }
 
-// Legend says how to read the picture of a demo. A pane has its own words.
+// Legend returns the legend for a demo's image, or "" if there is none.
 func (p *page) Legend() string {
 	switch focus := p.Subject.Lesson.View.Focus; {
 	case len(focus) == 0:
@@ -170,8 +170,8 @@ func (p *page) Legend() string {
 	return ""
 }
 
-// Words are those of the field in a question, its answer and its story, with what they mean. One counts only if the
-// translation has it, too: a client that learns something is no learner, and Chinese calls a ticket as it does a vote.
+// Terms returns the glossary entries for the terms that a demo mentions. To exclude words used in their everyday sense,
+// a term counts only if the translation mentions it too.
 func (p *page) Words() (all []*glossary.Entry) {
 	translation := *p
 	translation.Lang = p.Other()
@@ -192,7 +192,7 @@ func (p *page) mentioned() []*glossary.Concept {
 	return glossary.Mentioned(p.Lang, said)
 }
 
-// Leads is the lesson that a demo is the beginning of.
+// NextLesson returns the lesson that follows up on a demo, or nil.
 func (p *page) Leads() *subject {
 	for _, shelf := range p.Shelves {
 		for _, c := range shelf.Chapters {
@@ -206,7 +206,7 @@ func (p *page) Leads() *subject {
 	return nil
 }
 
-// fill fills in a template.
+// render executes the named template.
 func fill(name string, with any) ([]byte, error) {
 	var b bytes.Buffer
 	err := templates.ExecuteTemplate(&b, name+".html", with)

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// ServeHTTP shows the site without writing it: each file is made when a browser asks for it.
+// ServeHTTP serves the site from memory, generating each file on first request.
 func (s Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	name, status := strings.TrimPrefix(r.URL.Path, "/"), http.StatusOK
 	if name == "" || strings.HasSuffix(name, "/") {
@@ -23,5 +23,5 @@ func (s Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
 	w.WriteHeader(status)
-	_, _ = w.Write(data) // who has gone needs nothing more
+	_, _ = w.Write(data) // fails only if the client has disconnected
 }

@@ -6,34 +6,34 @@ import (
 	"etcdscope/lessons/talk"
 )
 
-// shelf is a page that lists others.
+// section is a top-level part of the site, with an index page.
 type shelf struct {
 	File               string
 	Name, Title, About i18n.String
 	Chapters           []*chapter
 }
 
-// chapter has subjects that belong together.
+// chapter is a group of related subjects.
 type chapter struct {
 	Title    i18n.String
 	Subjects []*subject
 }
 
-// subject is what a page is about, and its film.
+// subject is a demo, lesson or presentation that has a page and a recording.
 type subject struct {
-	Kind, ID string // as in the commands: demo two-leaders
+	Kind, ID string // as on the command line, such as "demo" and "two-leaders"
 	Title    i18n.String
-	Says     i18n.String // the answer, or what one learns
+	Says     i18n.String // a demo's answer or a lesson's goal
 	Lesson   *lessons.Lesson
-	Talk     *talk.Talk // of a scene, which has no Lesson
+	Talk     *talk.Talk // set instead of Lesson for a presentation
 	Chapter  *chapter
-	mark     string // the moment of the film that stands for all of it
+	mark     string // mark at which the poster image is taken
 }
 
-// file is where the page lies and what belongs to it, without an ending.
+// file returns the path of the subject's files, without an extension.
 func (s *subject) file() string { return s.Kind + "/" + s.ID }
 
-// shelves are all subjects.
+// sections returns the contents of the site.
 func shelves() []*shelf {
 	return []*shelf{
 		{
@@ -51,7 +51,7 @@ func shelves() []*shelf {
 	}
 }
 
-// taught lists demos, which answer, or lessons, which ask.
+// lessonChapters converts chapters of demos or lessons into subjects.
 func taught(kind string, all []lessons.Chapter) (chapters []*chapter) {
 	for _, from := range all {
 		c := &chapter{Title: from.Title}
@@ -69,7 +69,7 @@ func taught(kind string, all []lessons.Chapter) (chapters []*chapter) {
 	return chapters
 }
 
-// scenes lists the talks. What the last caption says is what a talk shows.
+// presentations returns a chapter of the built-in presentations. The last caption of each serves as its summary.
 func scenes() *chapter {
 	title := i18n.Text("menu.scenes")
 	c := &chapter{Title: i18n.String{i18n.English: title[i18n.English], i18n.Chinese: title[i18n.Chinese]}}

@@ -1,14 +1,14 @@
-// Package site makes the web pages of etcdscope: every question, lesson and scene has one with its film, in English and
-// in Chinese. They are static files that find each other in any folder, and ask no other host for anything.
+// Package site generates the etcdscope web site: a page with a recording for every demo, lesson and presentation, in
+// English and Chinese. The output is static files with relative links that make no requests to other hosts.
 //
-// It never says a second time what stands in lessons or lessons/talk, and it does not start the program in a page: what
-// does lies in the folder play.
+// The content comes from the packages lessons and lessons/talk. The interactive simulator is built separately, by
+// package engine.
 //
-// Start reading at New; shelf.go says what there is to show, pages/*.html how.
+// Start reading at New. section.go lists the content, and pages/*.html are the templates.
 package site
 
 import (
-	_ "embed" // what all pages share
+	_ "embed" // for the shared assets
 	"errors"
 	"maps"
 	"os"
@@ -36,14 +36,15 @@ var (
 	icon string
 )
 
-// Options are what the pages cannot know by themselves.
+// Options configures a site.
 type Options struct {
-	Address   string   // where the site will be, such as https://example.org/etcd/; empty: anywhere
-	Downloads []string // the files in the folder download; none: nobody can have them
-	Start     string   // how they are started, in English and then in Chinese
+	Address   string   // base URL, such as https://example.org/etcd/, or "" if unknown
+	Downloads []string // file names in the download directory; if empty, there is no download page
+	Start     string   // instructions for running the binaries, in English followed by Chinese
 }
 
-// Site is files by their paths. Each is made when somebody wants it, and then kept: a film takes a while.
+// Site maps file paths to functions that return their contents. Files are generated lazily and cached, because
+// recording is slow.
 type Site map[string]func() ([]byte, error)
 
 // New returns the files of a site.
@@ -52,7 +53,7 @@ func New(o Options) (Site, error) {
 	s := Site{
 		"site.css": text(player.Style + style), "site.js": text(player.Script + script), "icon.svg": text(icon),
 		"offline.js": text(offline),
-		".nojekyll":  text(""), // GitHub shall serve the files as they are
+		".nojekyll":  text(""), // disables Jekyll on GitHub Pages
 	}
 	shelves, lost := shelves(), []*page(nil)
 	for _, l := range languages {
@@ -77,14 +78,14 @@ func New(o Options) (Site, error) {
 	return s, err
 }
 
-// text is a file that is there already.
+// text returns a generator for a file with fixed contents.
 func text(s string) func() ([]byte, error) { return func() ([]byte, error) { return []byte(s), nil } }
 
 func (s Site) add(template string, p *page) {
 	s[home(p.Lang)+p.Path] = sync.OnceValues(func() ([]byte, error) { return fill(template, p) })
 }
 
-// addSubject adds a page with what is made of its film. All of that comes from one showing.
+// addSubject adds a subject's page and its recording outputs, which share one playback.
 func (s Site) addSubject(p *page) {
 	s.add(p.Subject.Kind, p)
 	film := sync.OnceValues(func() ([][]byte, error) { return p.Subject.film(p.Lang) })
@@ -96,7 +97,7 @@ func (s Site) addSubject(p *page) {
 	}
 }
 
-// addresses lists the pages for search engines.
+// sitemap returns the absolute URLs of all pages, one per line.
 func (s Site) addresses(root string) string {
 	var list strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(s)) {
@@ -107,7 +108,7 @@ func (s Site) addresses(root string) string {
 	return list.String()
 }
 
-// Write makes all files in a folder, and says how many bytes they have.
+// Write generates all files into dir and returns their total size in bytes.
 func (s Site) Write(dir string) (int64, error) {
 	var size atomic.Int64
 	var all errgroup.Group

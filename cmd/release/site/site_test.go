@@ -21,7 +21,7 @@ import (
 	"etcdscope/tui/record"
 )
 
-// whole returns a site that has everything.
+// fullSite returns a site with all optional pages.
 func whole(t *testing.T) Site {
 	t.Helper()
 	const start = "etcdscope: how to start it\n\netcdscope 怎么启动\n"
@@ -32,7 +32,7 @@ func whole(t *testing.T) Site {
 	return s
 }
 
-// read makes a page and reads it as a browser does.
+// read generates a page and parses it as HTML.
 func read(t *testing.T, s Site, name string) *html.Node {
 	t.Helper()
 	data, err := s[name]()
@@ -64,7 +64,7 @@ func attribute(n *html.Node, name string) string {
 	return ""
 }
 
-// TestPages shows what search engines read of a page, and people who hear it: its texts, each behind its element.
+// TestPages compares the text of pages, as search engines and screen readers see it, with a golden file.
 func TestPages(t *testing.T) {
 	s := whole(t)
 	datadriven.RunTest(t, "testdata/pages", func(t *testing.T, d *datadriven.TestData) string {
@@ -78,7 +78,7 @@ func TestPages(t *testing.T) {
 	})
 }
 
-// TestLinks: what pages name is there, for the other language, too, and an id names one element.
+// TestLinks checks that every link has a target and that element IDs are unique.
 func TestLinks(t *testing.T) {
 	s, largest := whole(t), 0
 	for _, name := range slices.Sorted(maps.Keys(s)) {
@@ -111,7 +111,7 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// TestHostile: a text stays text, whatever it looks like.
+// TestHostile checks that titles and summaries are escaped.
 func TestHostile(t *testing.T) {
 	const hostile = "</title></textarea><script>hit()</script><img src=x onerror=hit()>\"'`<b>`{{.}}"
 	both := i18n.String{i18n.English: hostile, i18n.Chinese: hostile}
@@ -138,7 +138,7 @@ func TestHostile(t *testing.T) {
 	}
 }
 
-// TestFilms shows one subject of each kind: what the page needs of it is there.
+// TestRecordings records one subject of each kind and checks its outputs.
 func TestFilms(t *testing.T) {
 	s := whole(t)
 	for _, name := range []string{"demo/odd", "zh/lesson/joint-consensus", "scene/split-vote"} {
@@ -166,7 +166,7 @@ func TestFilms(t *testing.T) {
 	}
 }
 
-// TestAddress: where the site will lie is known, search engines get whole addresses.
+// TestAddress checks that the sitemap and metadata use absolute URLs if the address is known.
 func TestAddress(t *testing.T) {
 	const root = "https://example.org/etcd/"
 	s, err := New(Options{Address: root})
@@ -195,7 +195,7 @@ func TestAddress(t *testing.T) {
 	}
 }
 
-// TestWrite writes files, in folders that are not there yet.
+// TestWrite checks that Write creates missing directories.
 func TestWrite(t *testing.T) {
 	s, dir := Site{"zh/a/b.txt": text("two"), "c.txt": text("one")}, t.TempDir()
 	if n, err := s.Write(dir); n != 6 || err != nil {
@@ -206,7 +206,7 @@ func TestWrite(t *testing.T) {
 	}
 }
 
-// TestServe: browsers are told what a file is, and what is not there.
+// TestServe checks status codes and content types.
 func TestServe(t *testing.T) {
 	s := whole(t)
 	for path, want := range map[string]string{

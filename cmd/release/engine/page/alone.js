@@ -1,5 +1,5 @@
-// The page on which the program is alone. The address says what to open, and in which language; it follows the user, so
-// that it can be copied, and loaded again.
+// The standalone simulator page. The URL selects what to open and the language. It is updated as the user navigates,
+// so that it can be copied or reloaded.
 import { version } from "./build.js";
 import { element } from "./element.js";
 import { language, play } from "./play.js";
@@ -8,8 +8,8 @@ import { words } from "./words.js";
 const stage = document.getElementById("stage"), lang = language(new URLSearchParams(location.search).get("lang"));
 const home = lang === "zh" ? "../zh/" : "../", [, wanted] = location.hash.match(/^#es(\d+)-/) ?? [];
 
-// elsewhere is the folder of the engine that the address is for, unless it is this one. A code names its engine; all
-// else is for the newest.
+// elsewhere returns the directory of the engine that the URL needs, unless it is this one. A share code contains its
+// engine version; everything else uses the newest.
 async function elsewhere() {
   if (!wanted) return /\/play-\d+\/[^/]*$/.test(location.pathname) && !history.state ? "../play/" : "";
   if (wanted === version) return "";
@@ -17,7 +17,7 @@ async function elsewhere() {
   return await fetch(folder).then(({ ok }) => ok, () => false) ? folder : "";
 }
 
-// fail says why there is no program, and where to go from here.
+// fail shows an error message and a link back to the site.
 function fail(why) {
   const place = element("div", "play-failed"), away = element("a", "", words[lang].questions);
   const gone = wanted && wanted !== version;
@@ -27,14 +27,14 @@ function fail(why) {
   stage.replaceChildren(place);
 }
 
-// follow writes the user's place into the address. A session of his own has no name: this entry of the browser's
-// history remembers it. A code stays, as the place where he began.
+// follow updates the URL. The user's own session has no URL, so it is stored in the history entry instead. A share
+// code stays in the URL as the starting point.
 function follow({ detail: { link, own } }) {
   const fragment = link ? `#${link}` : /^#(es\d|scene=)/.test(location.hash) ? location.hash : "";
   history.replaceState(own ? { own } : null, "", location.pathname + location.search + fragment);
 }
 
-// poster shows the answer to a question while the program loads.
+// poster shows a demo's image while the program loads.
 function poster() {
   const [, name] = location.hash.match(/^#demo=([a-z0-9-]+)$/) ?? [], picture = element("img", "play-poster");
   if (!name) return;
@@ -46,7 +46,7 @@ async function begin() {
   const folder = await elsewhere();
   if (folder) return location.replace(folder + location.search + location.hash);
   const again = history.state?.own;
-  history.replaceState(null, ""); // what cannot be opened is not tried a second time
+  history.replaceState(null, ""); // do not retry a session that fails to open
   return play(stage, { open: decodeURIComponent(location.hash.slice(1)), lang, again, loading: poster });
 }
 

@@ -1,8 +1,8 @@
-// The choices of the program as buttons, each where the program wants it: see screentext.Choice.
+// Renders the program's choices as buttons; see screentext.Choice.
 import { element, fill, rich } from "./element.js";
 
-// soon is how many milliseconds a button takes no tap at first. Nobody is so fast: the tap was meant for what stood
-// there before, or it was the second one of two.
+// soon is the time in milliseconds for which a new button ignores taps. An earlier tap was aimed at the previous
+// button, or is the second half of a double tap.
 const soon = 250;
 
 export class Buttons {
@@ -23,7 +23,7 @@ export class Buttons {
     this.#more.append(element("span", ""));
     this.#close.append(element("span", ""));
     Object.assign(this.#more, { hidden: true, ariaHasPopup: "dialog", onclick: () => this.#sheet.showModal() });
-    this.#sheet.onclick = () => this.#sheet.close(); // wherever, also beside it
+    this.#sheet.onclick = () => this.#sheet.close(); // a click anywhere closes it
     this.#sheet.onkeydown = event => this.#press(event);
     this.#sheet.append(this.#folded, this.#close);
     this.#bar.append(this.#main, this.#groups, this.#rest, this.#more);
@@ -45,13 +45,13 @@ export class Buttons {
     this.#close.firstChild.textContent = more.close;
   }
 
-  // put fills a list. A button that turns grey or comes back stays the same element: a new one would lose the tap.
+  // put fills a list. Disabling or enabling a button keeps its element, because replacing it would lose a tap.
   #put(list, choices) {
     fill(list, choices.map(({ off, ...lasting }) => lasting), this.#button);
-    for (const [at, { off }] of choices.entries()) list.children[at].ariaDisabled = off ?? null; // it still says why
+    for (const [at, { off }] of choices.entries()) list.children[at].ariaDisabled = off ?? null; // stays clickable
   }
 
-  // press lets the keys that are written on the folded buttons do their work. Escape only closes.
+  // press handles the shortcut keys of the buttons in the "more" sheet. Escape only closes the sheet.
   #press(event) {
     if (event.key === "Escape") event.stopPropagation();
     else if (/^\S$/.test(event.key)) this.#sheet.close();
@@ -68,7 +68,7 @@ export class Buttons {
   };
 }
 
-// heading makes a group that has no buttons yet.
+// heading creates an empty button group.
 function heading(name) {
   const made = element("div", "play-group"), title = element("p", "", name);
   Object.assign(made, { role: "group", ariaLabel: name });

@@ -1,4 +1,4 @@
-// element makes an element of the page. Whatever it says is text.
+// element creates an element. Its text is never parsed as HTML.
 export function element(name, of, text = "") {
   const made = document.createElement(name);
   made.className = of;
@@ -6,15 +6,15 @@ export function element(name, of, text = "") {
   return made;
 }
 
-// rich is a text in which backticks stand around code.
+// rich creates an element in which spans in backquotes become code elements.
 export function rich(name, text) {
   const made = element(name, "");
   made.append(...text.split("`").map((part, at) => at % 2 ? element("code", "", part) : part));
   return made;
 }
 
-// fill gives a list one element for each item, and says whether one is new. What stays keeps its element: a finger may
-// be on it.
+// fill gives a list one element per item, and reports whether any is new. Unchanged items keep their elements, because
+// the user may be touching one.
 export function fill(list, items, make) {
   const old = [...list.children];
   let news = false;

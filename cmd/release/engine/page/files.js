@@ -1,5 +1,5 @@
-// The files of the program, in memory. Go for js/wasm asks for them as Node has them, so globalThis.fs has the functions
-// of Node's fs that it calls, and answers as a Unix does.
+// An in-memory file system. Go's js/wasm port expects Node's API, so globalThis.fs implements the functions that it
+// calls, with Unix semantics.
 
 const DIRECTORY = 0o040000, REGULAR = 0o100000, DEVICE = 0o020000;
 const flag = {
@@ -8,7 +8,7 @@ const flag = {
 };
 
 let made = 0, folder = "/";
-// A file has zeros behind its size, and zeros where its bytes end before that.
+// A file's buffer is zero beyond its size. If the buffer is shorter than the size, the rest reads as zeros.
 const node = mode => ({
   mode, number: ++made, changed: Date.now(), size: 0, bytes: new Uint8Array(0),
   entries: mode & DIRECTORY ? new Map() : null,
@@ -17,16 +17,16 @@ const root = node(DIRECTORY | 0o755), terminal = node(DEVICE | 0o620);
 for (const name of ["files", "home", "tmp"]) root.entries.set(name, node(DIRECTORY | 0o755));
 const opened = new Map([0, 1, 2].map(number => [number, { node: terminal, at: 0, way: flag.O_RDWR }]));
 
-// hooks are what others want to know.
+// hooks notify other modules of changes.
 export const hooks = {
-  written(path) {},     // a file was written, or got this name
+  written(path) {},     // a file was written or renamed to path
   removed(path) {},
   printed(text) {},
 };
 
 const fail = code => { throw Object.assign(new Error(code), { code }); };
 
-// names are the folders that lead to a path, and its last name.
+// names splits a path into its components.
 function names(path) {
   const all = [];
   for (const name of (path.startsWith("/") ? path : `${folder}/${path}`).split("/")) {
@@ -47,7 +47,7 @@ function find(path) {
   return at;
 }
 
-// place is the folder in which a path is an entry, and its name there.
+// place returns the parent directory of a path, and the name of the entry in it.
 function place(path) {
   const all = names(path), name = all.pop() ?? fail("EBUSY"), { entries } = find("/" + all.join("/"));
   return [entries ?? fail("ENOTDIR"), name];
@@ -55,7 +55,7 @@ function place(path) {
 
 const handle = number => opened.get(number) ?? fail("EBADF");
 
-// resize cuts a file off or lengthens it. Zeros at its end need no room: logs are made long in advance.
+// resize truncates or extends a file. Trailing zeros use no memory, which matters for preallocated WAL segments.
 function resize(file, size) {
   if (file.entries) fail("EISDIR");
   file.bytes.fill(0, size);
@@ -89,7 +89,7 @@ function close(number) {
 
 function read(number, buffer, offset, length, position) {
   const from = handle(number), { node: file } = from;
-  if (file === terminal) return 0; // nobody types there
+  if (file === terminal) return 0; // stdin is always at EOF
   if (from.way === flag.O_WRONLY) fail("EBADF");
   if (file.entries) fail("EISDIR");
   const at = position ?? from.at, count = Math.max(0, Math.min(length, file.size - at));
@@ -130,7 +130,7 @@ function rename(from, to) {
   hooks.written(whole(to));
 }
 
-// remove takes an entry away: a folder only if it is empty, and only if a folder is meant.
+// remove deletes an entry. It deletes a directory only if it is empty and isFolder is set.
 function remove(path, isFolder) {
   const [entries, name] = place(path), file = entries.get(name) ?? fail("ENOENT");
   if (!file.entries && isFolder) fail("ENOTDIR");
@@ -165,7 +165,7 @@ const calls = {
   fchmod(number, mode) { const file = handle(number).node; file.mode = file.mode & ~0o777 | mode & 0o777; },
   utimes(path, _, changed) { find(path).changed = changed * 1000; },
   fsync: handle,
-  chown: find, lchown: find, fchown: handle, // there is one user
+  chown: find, lchown: find, fchown: handle, // there is only one user
   readlink: path => find(path) && fail("EINVAL"),
   link: () => fail("ENOSYS"),
   symlink: () => fail("ENOSYS"),
@@ -196,7 +196,7 @@ Object.assign(globalThis, {
   },
 });
 
-// put makes a file, with the folders that lead to it.
+// put creates a file and any missing parent directories.
 export function put(path, bytes) {
   let { entries } = root;
   const all = names(path), last = all.pop();
@@ -209,7 +209,7 @@ export function put(path, bytes) {
   entries.set(last, Object.assign(file, { bytes, size: bytes.length }));
 }
 
-// get lists what lies below a path: the path and the bytes of each file. A file is alone, and what is not there is none.
+// get returns the path and contents of every file at or under path, or nothing if path does not exist.
 export function get(path) {
   const all = names(path), file = all.reduce((at, name) => at?.entries?.get(name), root);
   if (!file) return [];

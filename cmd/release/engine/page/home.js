@@ -1,5 +1,5 @@
-// What survives a reload: the files below /home, which other tabs see, too. Without a database, as in some private
-// windows, the program works and forgets.
+// Persists the files under /home in IndexedDB, which is shared between tabs. If it is unavailable, as in some private
+// windows, the program runs without persistence.
 import { get, put } from "./files.js";
 
 const home = "/home/", tabs = new BroadcastChannel("etcdscope");
@@ -14,7 +14,7 @@ const database = new Promise((done, fail) => {
 
 const files = async way => (await database).transaction("files", way).objectStore("files");
 
-// recall brings the files back that were kept.
+// recall restores the persisted files.
 export async function recall() {
   try {
     const request = (await files("readonly")).openCursor();
@@ -32,14 +32,14 @@ export async function recall() {
   }
 }
 
-// keeps says whether a file survives. Those that begin with a full stop are on their way to another name.
+// keeps reports whether a file is persisted. Names that begin with a dot are temporary files awaiting a rename.
 const keeps = path => path.startsWith(home) && !path.includes("/.", path.lastIndexOf("/"));
 
 export function keep(path) {
   if (!keeps(path)) return;
   const [[, bytes]] = get(path);
   tabs.postMessage([path, bytes]);
-  files("readwrite").then(all => all.put(bytes, path), () => {}); // recall has said it
+  files("readwrite").then(all => all.put(bytes, path), () => {}); // recall reported the error
 }
 
 export function forget(path) {

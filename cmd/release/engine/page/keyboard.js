@@ -1,20 +1,20 @@
-// The keys of the program. They have the names that they have in a terminal.
+// Keyboard input. Keys have the same names as in a terminal.
 const names = {
   Enter: "enter", Escape: "esc", Tab: "tab", Backspace: "backspace", Delete: "delete", Home: "home", End: "end",
   PageUp: "pgup", PageDown: "pgdown", ArrowUp: "up", ArrowDown: "down", ArrowLeft: "left", ArrowRight: "right",
 };
 
-// ours says whether a key is for the program. With Control, Command and Alt they are the browser's; but people write
-// signs with AltGr, and with Option on a Mac.
+// ours reports whether a key event is for the program. Control, Command and Alt combinations belong to the browser,
+// except that AltGr, and Option on a Mac, are used to type characters.
 const ours = event => !event.isComposing && !event.metaKey &&
   (event.getModifierState("AltGraph") || !event.ctrlKey && !(event.altKey && /^\w/.test(event.key)));
 
-// Keyboard is a field that nobody sees. While a text is typed it takes what people write, also with an input method.
-// Else it only hears keys.
+// Keyboard is a hidden input field. During text entry it accepts text, including from an input method. Otherwise it
+// only receives key events.
 export class Keyboard {
   field = document.createElement("textarea");
   #tell;
-  #leaving = false; // the last key was Escape: Tab leads away
+  #leaving = false; // the last key was Escape, so Tab moves the focus out
 
   constructor(label, tell) {
     this.#tell = tell;
@@ -28,8 +28,8 @@ export class Keyboard {
 
   typing(on) { this.field.readOnly = !on; }
 
-  // press takes a key from anywhere in the program's place. On a button, those that move and press are the browser's;
-  // so is Tab wherever it leads to buttons that are seen.
+  // press handles a key anywhere in the program's element. The browser keeps the navigation and activation keys on
+  // buttons, and Tab if there are visible buttons to move to.
   press(event) {
     const { key, shiftKey, target } = event, here = target === this.field, writes = [...key].length === 1;
     const leaves = key === "Tab" && (shiftKey || this.#leaving || this.field.closest(".play-words"));

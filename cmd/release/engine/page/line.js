@@ -1,8 +1,8 @@
-// Line is what the user types, where the page writes the words: a field that is seen, for which a phone opens its
-// keyboard.
+// Line is the command input when the page renders the text. It is a visible field, so that phones open their
+// on-screen keyboard.
 import { element } from "./element.js";
 
-// The program does these; all other keys edit the field.
+// These keys go to the program; all others edit the field.
 const names = { Enter: "enter", Escape: "esc", Tab: "tab", ArrowUp: "up", ArrowDown: "down" };
 
 export class Line {
@@ -11,7 +11,7 @@ export class Line {
   #label = element("span", "");
   #field = element("input", "");
   #help = element("small", "");
-  #known = [""]; // the lines of the program from its last answer on: the last one is in the field
+  #known = [""]; // values sent since the program's last update; the last one is in the field
 
   constructor(tell) {
     this.#tell = tell;
@@ -26,7 +26,7 @@ export class Line {
 
   focus() { this.#field.focus(); }
 
-  // show takes the program's line; none ends typing. What was typed since the program wrote stays.
+  // show displays the program's input line, or ends text entry if there is none. It preserves newer typing.
   show(prompt) {
     const { label = "", value = "", help = "", bad = false } = prompt ?? {}, at = this.#known.indexOf(value);
     if (at >= 0) this.#known.splice(0, at);
@@ -41,7 +41,7 @@ export class Line {
     this.place.hidden = !prompt;
   }
 
-  // type tells what has changed at the end of the line.
+  // type sends the changes at the end of the line to the program.
   #type() {
     const before = [...this.#known.at(-1)], now = [...this.#field.value];
     let same = 0;

@@ -1,8 +1,8 @@
-// The picture of the program, as large as its box allows, and the mouse on it.
+// The canvas that displays the program, sized to its container, and its mouse input.
 import { Cells } from "./cells.js";
 
-// wordless says whether the page writes the words. The picture then has as few columns as the program needs, and else
-// as many columns and rows as a terminal.
+// wordless reports whether the page renders the text. If so, the canvas has the minimum number of columns; otherwise it
+// has the size of a terminal.
 const wordless = box => box.closest(".play-words") !== null;
 
 export class Picture {
@@ -11,7 +11,7 @@ export class Picture {
   #tell;
   #cells = new Cells(this.canvas);
   #size = {};    // in cells
-  #painting = 0; // the request for the next picture
+  #painting = 0; // ID of the pending animation frame request
   #observer = new ResizeObserver(() => this.#measure());
 
   constructor(box, tell) {
@@ -26,7 +26,7 @@ export class Picture {
 
   close() { this.#observer.disconnect(); }
 
-  // show takes what is new.
+  // show applies a frame update.
   show({ size, looks, shapes, runs }) {
     if (size) {
       this.#size = size;
@@ -41,7 +41,7 @@ export class Picture {
     });
   }
 
-  // measure finds the size of a cell, in whole pixels of the screen, and tells how many there are.
+  // measure computes the cell size in whole device pixels, and reports the grid size to the program.
   #measure() {
     const { clientWidth: width, clientHeight: height } = this.#box;
     if (!width || !height) return;
@@ -52,7 +52,7 @@ export class Picture {
     this.#tell("size", Math.floor(width / cell), Math.floor(height / cell / 2));
   }
 
-  // fit lets a pixel of the canvas be one of the screen.
+  // fit maps each canvas pixel to one device pixel.
   #fit() {
     this.canvas.style.width = `${this.canvas.width / devicePixelRatio}px`;
     this.canvas.style.height = `${this.canvas.height / devicePixelRatio}px`;
@@ -63,7 +63,7 @@ export class Picture {
     this.#tell("click", Math.floor(offsetX / clientWidth * width), Math.floor(offsetY / clientHeight * height));
   }
 
-  // wheel scrolls in the program while it is used, and else in the page.
+  // wheel scrolls the program while it is in use, and the page otherwise.
   #wheel(event) {
     if (!this.#box.contains(document.activeElement) || event.ctrlKey || wordless(this.#box)) return;
     event.preventDefault();

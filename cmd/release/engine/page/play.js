@@ -7,20 +7,20 @@ import { Picture } from "./picture.js";
 import { Says } from "./says.js";
 import { words } from "./words.js";
 
-// small are screens on which the page writes the words: letters of the picture would be too small, or there are no keys.
+// small matches screens on which the page renders the text, because the canvas is too small or there is no keyboard.
 const small = matchMedia("(width < 600px), (pointer: coarse)");
 
 const beside = name => new URL(name, import.meta.url);
 
-// language is one that the program speaks: the one that is asked for, or else the browser's.
+// language returns a supported language: the requested one, or else the browser's.
 export const language = asked => (asked || navigator.language).startsWith("zh") ? "zh" : "en";
 
-// play shows the program in an empty element, and is fulfilled when its first picture is there. open is the fragment of
-// a link, such as "demo=two-leaders"; without one the program begins as in a terminal. again is a saved session that
-// goes before it, if it is still there. loading is called once the element says that the program comes.
+// play runs the program in an empty element, and resolves when the first frame is drawn. open is a URL fragment such
+// as "demo=two-leaders"; without it the program starts as in a terminal. again is a saved session that takes
+// precedence if it still exists. loading is called once the element shows the loading message.
 //
-// The element hears "place" when the user is somewhere else: see reload_js.go. When he leaves the program, it is empty
-// again and hears "leave", with what went wrong as detail.
+// The element receives a "place" event when the user navigates; see reload_js.go. When the program exits, the element
+// is emptied and receives a "leave" event whose detail is the error, if any.
 export async function play(stage, { open = "", lang, again, loading } = {}) {
   await style();
   const program = new Program(stage, language(lang));
@@ -29,13 +29,13 @@ export async function play(stage, { open = "", lang, again, loading } = {}) {
   keepOffline();
 }
 
-// keepOffline asks the site to keep the program. Where it cannot, the program needs the network.
+// keepOffline asks the service worker to cache the program for offline use, if possible.
 function keepOffline() {
   navigator.serviceWorker?.register(beside("../offline.js")).then(() => navigator.serviceWorker.ready)
     .then(({ active }) => active.postMessage(files.map(name => beside(name).href)), () => {});
 }
 
-// command is the command line for the fragment of a link.
+// command returns the command line for a URL fragment.
 function command(open) {
   if (!open) return [];
   const [, what, name] = open.match(/^(demo|after|lesson|scene)=(.*)$/) ?? [];
@@ -48,7 +48,7 @@ function command(open) {
   }
 }
 
-// Program is one run of it, in a worker.
+// Program is one run of the program in a Web Worker.
 class Program {
   #stage;
   #lang;
@@ -75,7 +75,7 @@ class Program {
     this.#box.append(this.#keyboard.field);
     this.#box.onclick = () => this.#keyboard.focus();
     this.#says.place.addEventListener("click", ({ detail: byMouse, target }) => {
-      // Space and Enter stay the program's, and do not press the same button again.
+      // Space and Enter go to the program instead of pressing the same button again.
       if (byMouse && !small.matches && !target.closest("[aria-haspopup]")) this.#keyboard.focus();
     });
     this.#place.onkeydown = event => this.#keyboard.press(event);
@@ -88,16 +88,16 @@ class Program {
     stage.append(this.#place);
     this.#fit();
     small.addEventListener("change", this.#fit);
-    if (document.activeElement === document.body) this.#keyboard.focus(); // nobody else has the keys
+    if (document.activeElement === document.body) this.#keyboard.focus(); // nothing else has the focus
     document.addEventListener("visibilitychange", this.#seen);
   }
 
-  // run carries out a command line, and is fulfilled when it shows something. files are pairs of a name and bytes.
+  // run executes a command line, and resolves at the first frame. files is a list of [name, bytes] pairs.
   run(args, files = [], again = "") {
     return new Promise((shown, failed) => {
       this.#worker.onmessage = ({ data: [what, ...values] }) => {
         this.#hears[what](...values);
-        if (what === "ended" && values[0]) failed(new Error(this.#printed)); // means nothing after a picture
+        if (what === "ended" && values[0]) failed(new Error(this.#printed)); // no effect after the first frame
         if (what === "ended" || what === "picture") shown();
       };
       this.#worker.onerror = event => {
@@ -110,7 +110,7 @@ class Program {
     });
   }
 
-  // What the worker says.
+  // Handlers for messages from the worker.
   #hears = {
     loaded: bytes => {
       this.#loading.textContent = words[this.#lang].loaded.replace("{n}", (bytes / 1e6).toFixed(1));
@@ -131,14 +131,14 @@ class Program {
     },
   };
 
-  // fit leaves the words to the page on a small screen, and else to the picture.
+  // fit renders the text as HTML on small screens, and on the canvas otherwise.
   #fit = () => {
     const { classList } = this.#place;
     classList.toggle("play-words", small.matches);
     this.#tell("words", small.matches);
   };
 
-  // say shows what the program says. The keys never belong to something that is gone.
+  // say displays the program's text, and moves the focus if its element was removed.
   #say(said) {
     const { activeElement: held } = document, here = this.#place.contains(held), typing = Boolean(said.prompt);
     this.#line.show(said.prompt);
@@ -149,7 +149,7 @@ class Program {
     this.#typing = typing;
   }
 
-  // appear takes the place of what was said about loading.
+  // appear replaces the loading message with the program.
   #appear() {
     this.#place.querySelector(".play-poster")?.remove();
     this.#loading.remove();
@@ -164,17 +164,17 @@ class Program {
     this.#stage.replaceChildren();
   }
 
-  // open shows a file: a lesson, a saved session or a scenario.
+  // open opens a lesson, saved session or scenario file.
   async #open([file]) {
     if (!file) return;
     const bytes = new Uint8Array(await file.arrayBuffer());
     this.#end();
     const command = [file.name.endsWith(".md") ? "lesson" : "play", "--", file.name];
-    new Program(this.#stage, this.#lang).run(command, [[file.name, bytes]]).catch(() => {}); // "leave" says why
+    new Program(this.#stage, this.#lang).run(command, [[file.name, bytes]]).catch(() => {}); // reported by "leave"
   }
 }
 
-// copy puts a text into the clipboard. A page that came without encryption, as in a lecture room, only has the old way.
+// copy writes text to the clipboard. Pages served over plain HTTP, as in a classroom, must use the legacy API.
 async function copy(text) {
   try {
     await navigator.clipboard.writeText(text);
@@ -195,7 +195,7 @@ const environment = lang => ({
   REDUCED_MOTION: matchMedia("(prefers-reduced-motion: reduce)").matches ? "1" : "",
 });
 
-// style brings the style sheet, once.
+// style loads the style sheet once.
 function style() {
   const { href } = beside("play.css");
   if ([...document.styleSheets].some(sheet => sheet.href === href)) return undefined;
@@ -207,7 +207,7 @@ function style() {
   });
 }
 
-// download gives the user a file that the program has written.
+// download offers a file written by the program as a download.
 function download(name, bytes) {
   const href = URL.createObjectURL(new Blob([bytes]));
   Object.assign(document.createElement("a"), { href, download: name.replaceAll("/", "-") }).click();

@@ -1,4 +1,4 @@
-// What the program says, as text of the page with buttons. The text is for small screens, and for screen readers.
+// Renders the program's text and buttons as HTML, for small screens and screen readers.
 import { Buttons } from "./buttons.js";
 import { element, fill, rich } from "./element.js";
 
@@ -9,12 +9,12 @@ export class Says {
   #buttons = new Buttons(choice => this.#choose(choice));
   #file = element("input", "");
   #choices = [];
-  #chose = false; // what comes now is the answer to the user
+  #chose = false; // the next update responds to a user's choice
 
-  // open takes the files that the user has chosen.
+  // open receives the files that the user selects.
   constructor(tell, line, open) {
     this.#tell = tell;
-    this.#words.ariaLive = "polite"; // what is new is read out
+    this.#words.ariaLive = "polite"; // screen readers announce changes
     this.#words.onclick = ({ target }) => this.#choose(this.#choices.find(({ key }) => isKey(target, key)));
     Object.assign(this.#file, { type: "file", onchange: () => open(this.#file.files) });
     this.place.append(this.#words, line, ...this.#buttons.places);
@@ -29,7 +29,7 @@ export class Says {
     if (news && this.#chose) this.#begin();
   }
 
-  // begin lets the user read from the beginning.
+  // begin scrolls to the start of the text.
   #begin() {
     const { parentElement: all } = this.place;
     this.#chose = false;
@@ -37,7 +37,7 @@ export class Says {
     if (all.getBoundingClientRect().top < 0) all.scrollIntoView();
   }
 
-  // choose tells what the user wants, and where it stands now.
+  // choose sends a choice and its current position to the program.
   #choose(choice) {
     if (!choice) return;
     if (choice.file) return this.#file.click();
@@ -47,13 +47,13 @@ export class Says {
   }
 }
 
-// isKey says whether a sentence names a key there: it can be tapped, as if it were one.
+// isKey reports whether a code span names a key, which can then be tapped.
 const isKey = (place, key) => place.localName === "code" && place.key === key;
 
-// keyless are screens whose buttons do not show their keys.
+// keyless matches screens on which buttons do not show their shortcut keys.
 const keyless = matchMedia("not (pointer: fine)");
 
-// name marks a key in a sentence. Who sees no keys finds there the words of the button that always stands for it.
+// name marks up a key in a sentence. Without a keyboard, it shows the label of the equivalent button instead.
 function name(code, choices) {
   code.key ??= code.textContent;
   const choice = choices.find(({ key }) => isKey(code, key));

@@ -1,12 +1,12 @@
-// The program runs here, beside the page, which goes on answering while it works. The page says what to start, and then
-// what its user does, as a name and values; it hears what to show.
+// The Web Worker that runs the program, so that the page stays responsive. The page sends the command line and then
+// input events, each as a name and values. The worker sends back what to display.
 import { get, hooks, put } from "./files.js";
 import { forget, keep, recall } from "./home.js";
 import "./wasm_exec.js";
 
-const folder = "/files"; // where the program is, and where the user's files lie
+const folder = "/files"; // working directory, which holds the user's files
 
-// Out of sight the program stands still: what it waits for happens when the page is seen again.
+// The program is suspended while the page is hidden: its timers fire when the page is visible again.
 let hidden = false;
 const held = [];
 const whenSeen = happen => hidden ? held.push(happen) : happen();
@@ -15,7 +15,7 @@ globalThis.setTimeout = (happen, time) => wait(() => whenSeen(happen), time);
 
 const tell = (...what) => postMessage(what);
 
-// What the program calls. It rests to let the events of the page in: there is only one thread.
+// Functions called by the program. It calls rest to let page events through, since there is only one thread.
 const resting = [];
 turn.port1.onmessage = () => whenSeen(resting.shift());
 Object.assign(globalThis, {
@@ -24,7 +24,7 @@ Object.assign(globalThis, {
   listen(to) { hear = to; for (const what of early.splice(0)) hear(...what); },
 });
 
-const early = []; // what was done before the program listened
+const early = []; // input received before the program started listening
 let hear = (...what) => early.push(what);
 
 const orders = {
@@ -44,7 +44,7 @@ hooks.written = path => {
   if (name) for (const [path, bytes] of get(`${folder}/${name}`)) tell("file", path.slice(folder.length + 1), bytes);
 };
 
-// start runs a command line. A saved session that shall be played again goes before it.
+// start runs a command line, or resumes the saved session if there is one.
 async function start(args, env, files, again) {
   const [program] = await Promise.all([load(), recall()]);
   if (again && get(again).length) args = ["play", again];
@@ -57,8 +57,8 @@ async function start(args, env, files, again) {
   await go.run(await WebAssembly.instantiate(program, go.importObject));
 }
 
-// load fetches and compiles the program, and tells how much of it has come. It is packed, because not every server packs
-// such files.
+// load fetches and compiles the program, reporting progress. The file is gzipped, because not every server compresses
+// responses.
 async function load() {
   const response = await fetch(new URL("engine.bin", import.meta.url));
   if (!response.ok) throw new Error(`engine.bin: ${response.status}`);
@@ -68,7 +68,7 @@ async function load() {
       tell("loaded", loaded += part.length);
       to.enqueue(part);
     },
-    flush: () => tell("starts"), // a number that stands still looks as if nothing happened
+    flush: () => tell("starts"), // a stalled percentage would look like a hang
   });
   const unpacked = response.body.pipeThrough(counted).pipeThrough(new DecompressionStream("gzip"));
   return WebAssembly.compileStreaming(new Response(unpacked, { headers: { "Content-Type": "application/wasm" } }));

@@ -1,8 +1,8 @@
-// Keeps what a browser has seen of the site, for when there is no network. While there is one, the host is always asked
-// first: a link shall open the newest engine. Other sites of the same host keep their own files.
+// A service worker that caches visited files for offline use. It always tries the network first, so that links open
+// the newest engine. Sites on the same host have separate caches.
 const { scope } = registration, shelf = caches.open(scope);
 
-// nameOf is the same for all addresses of a file.
+// nameOf returns the cache key, which is the same for all URLs of a file.
 const nameOf = address => address.replace(/(index\.html)?([?#].*)?$/, "");
 const stamp = response => response?.headers.get("ETag") ?? response?.headers.get("Last-Modified");
 
@@ -10,14 +10,14 @@ async function keep(address, response) {
   const files = await shelf, name = nameOf(address);
   const known = stamp(response) && stamp(response) === stamp(await files.match(name));
   if (response.status !== 200 || known) return response.body?.cancel();
-  return files.put(name, new Response(response.body, response)); // a browser opens no copy that came by a redirect
+  return files.put(name, new Response(response.body, response)); // browsers reject cached redirected responses
 }
 
 const bring = addresses => Promise.allSettled(addresses.map(async address => {
   if (!await (await shelf).match(nameOf(address))) await keep(address, await fetch(address));
 }));
 
-// kept is what there is without a network. The program can answer a question whose page was never seen.
+// kept returns the offline response. If a demo's page is not cached, it falls back to the program.
 async function kept(address) {
   const files = await shelf, name = nameOf(address), file = await files.match(name);
   const [, zh, kind, id] = name.slice(scope.length).match(/^(zh\/)?(demo|lesson|scene)\/(.*)\.html$/) ?? [];
@@ -31,14 +31,14 @@ addEventListener("install", event => {
 });
 addEventListener("activate", event => event.waitUntil(clients.claim()));
 
-// A page names what it has loaded before this script ran. Engines of every version do, so this cannot change.
+// Pages report the files loaded before this script ran. Old engines use this protocol too, so it must not change.
 addEventListener("message", event => event.waitUntil(bring(event.data.filter(address => address.startsWith(scope)))));
 
 addEventListener("fetch", event => {
   const { request } = event, { url, method, mode } = request;
   if (method !== "GET" || !url.startsWith(scope) || url.startsWith(`${scope}download/`)) return;
   event.respondWith(fetch(request, mode === "navigate" ? {} : { cache: "no-cache" }).then(response => {
-    event.waitUntil(keep(url, response.clone()).catch(() => {})); // a full disk only costs the copy
+    event.waitUntil(keep(url, response.clone()).catch(() => {})); // caching is best effort
     return response;
   }, () => kept(url)));
 });

@@ -1,22 +1,22 @@
-// What the pages do beyond being read. Without this program they have all their texts.
+// Progressive enhancements. All text is readable without JavaScript.
 {
   const $ = id => document.getElementById(id);
   const root = new URL(".", document.currentScript.src);
 
-  // A link such as #demo=two-leaders, or one to a moment, opens the program.
+  // A fragment such as #demo=two-leaders, or a share code, opens the program.
   const follow = () => {
-    const lang = document.documentElement.lang === "zh" ? "?lang=zh" : ""; // else it is the reader's
+    const lang = document.documentElement.lang === "zh" ? "?lang=zh" : ""; // default: the browser's language
     if (/^#((demo|lesson|scene)=|es\d+-)/.test(location.hash)) location.replace(`${root}play/${lang}${location.hash}`);
   };
   addEventListener("hashchange", follow);
   follow();
 
-  // What was seen can be seen again without a network.
+  // Cache visited pages for offline use.
   addEventListener("load", () => self === top && navigator.serviceWorker?.register(new URL("offline.js", root))
     .then(() => navigator.serviceWorker.ready)
     .then(({ active }) => active.postMessage([location.href, ...[...document.images].map(i => i.src)]), () => {}));
 
-  // Whoever looks for a question sees those that have all the words, in their answers, too.
+  // Search shows the demos whose question or answer contains all the words.
   const find = $("find");
   if (find) {
     const chapters = [...document.querySelectorAll(".chapter")];
@@ -30,14 +30,14 @@
     };
   }
 
-  // In somebody else's page there is room for the question and its film.
+  // In an iframe, show only the question and its recording.
   if (self !== top) {
     document.documentElement.className = "framed";
     $("home").href = location.href;
     for (const link of document.links) link.target = "_blank";
   }
 
-  // offer shows a button, and does what it is for when it is pressed.
+  // offer shows a button and sets its click handler.
   const offer = (id, does) => {
     const button = $(id);
     if (!button) return;
@@ -50,7 +50,7 @@
     $("trouble").hidden = false;
   };
 
-  // The film comes when somebody wants to see it.
+  // Load the recording on demand.
   const watch = async button => {
     button.disabled = true;
     try {
@@ -61,7 +61,7 @@
       $("player").hidden = false;
       $("play").click();
       $("play").focus({ preventScroll: true });
-      if (self === top) $("begin").scrollIntoView({ block: "nearest" }); // with the captions, and what comes next
+      if (self === top) $("begin").scrollIntoView({ block: "nearest" }); // keep the captions and buttons visible
     } catch (problem) {
       complain(problem);
     }
@@ -70,7 +70,7 @@
   offer("watch", watch);
   if ($("poster")) $("poster").onclick = () => $("watch").click();
 
-  // The program takes the place of the film once it shows something. When it ends, the film is back.
+  // The program replaces the recording at its first frame. The recording returns when the program exits.
   const start = async button => {
     const stage = $("stage"), swap = live => {
       stage.hidden = !live;
@@ -85,9 +85,9 @@
     }, { once: true });
     try {
       const { play } = await import(new URL("play/play.js", root));
-      // The film has its own button: this one gives the cluster, as the picture shows it.
+      // This button opens the cluster in the state shown in the image, without replaying the demo.
       const open = button.dataset.open.replace(/^demo=/, "after=");
-      const loading = () => self === top && $("begin").scrollIntoView({ block: "nearest" }); // below what says so
+      const loading = () => self === top && $("begin").scrollIntoView({ block: "nearest" }); // show the loading message
       await play(stage, { open, lang: document.documentElement.lang, loading });
       if ($("play").textContent === $("play").dataset.pause) $("play").click();
       swap(true);
@@ -104,12 +104,12 @@
   offer("try", start);
   if (location.hash === "#play") $("try")?.click();
 
-  // What is copied says on the button that it is.
+  // Confirm a copy on the button itself.
   const copy = text => async button => {
     await navigator.clipboard.writeText(text);
     button.textContent = button.dataset.done;
   };
-  if (navigator.clipboard) { // a page that came without encryption has none
+  if (navigator.clipboard) { // unavailable over plain HTTP
     const address = location.href.replace(/#.*/, ""), frame = document.createElement("iframe");
     frame.src = address;
     frame.title = document.querySelector("h1").textContent;

@@ -1,5 +1,5 @@
-// Command panics is the screen of etcdscope with one key more, which panics: for the test that a terminal is usable
-// after that, and that nothing is lost.
+// Command panics is the etcdscope TUI with an extra key that panics. It is used to test that a panic restores the
+// terminal and preserves the session.
 package main
 
 import (

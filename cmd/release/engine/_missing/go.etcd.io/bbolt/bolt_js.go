@@ -9,14 +9,14 @@ import (
 	"go.etcd.io/bbolt/internal/common"
 )
 
-// A page is the only program that sees its files, and they lie in memory.
+// Locking is unnecessary, because files are in memory and private to the page.
 
 func flock(*DB, bool, time.Duration) error { return nil }
 func funlock(*DB) error                    { return nil }
 func mlock(*DB, int) error                 { return nil }
 func munlock(*DB, int) error               { return nil }
 
-// mmap takes a copy of the file. What is written goes to both.
+// mmap emulates a memory mapping with a copy of the file. Writes go to both.
 func mmap(db *DB, size int) error {
 	b := make([]byte, size)
 	if _, err := db.file.ReadAt(b, 0); err != nil && !errors.Is(err, io.EOF) {

@@ -1,6 +1,6 @@
 package common
 
-// MaxMapSize and MaxAllocSize are those of other systems with 32 bits.
+// MaxMapSize and MaxAllocSize have the same values as on other 32-bit platforms.
 const (
 	MaxMapSize   = 0x7FFFFFFF
 	MaxAllocSize = 0xFFFFFFF
