@@ -83,7 +83,7 @@ func (r *Run) Text() string {
 	for _, rule := range c.Off {
 		flags += " --rule " + rule + "=off"
 	}
-	text := "# etcdscope run story.txt " + flags + "\n"
+	text := "# etcdscope run repro.txt " + flags + "\n"
 	for _, line := range r.Lines {
 		text += withUnit(line) + "\n"
 	}

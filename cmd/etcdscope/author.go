@@ -19,16 +19,16 @@ import (
 )
 
 // osFS is an fs.FS that accepts any OS path, so that lesson files need not share a directory.
-type onDisk struct{}
+type osFS struct{}
 
 // ReadFile implements fs.ReadFileFS. It limits the size, because a file such as /dev/zero never ends.
-func (onDisk) ReadFile(name string) ([]byte, error) {
+func (osFS) ReadFile(name string) ([]byte, error) {
 	text, err := readFile(name)
 	return []byte(text), errors.Unwrap(err)
 }
 
 // Open implements fs.FS.
-func (onDisk) Open(name string) (fs.File, error) { return os.Open(name) }
+func (osFS) Open(name string) (fs.File, error) { return os.Open(name) }
 
 func (a *app) lessonVerify() *cobra.Command {
 	watch := false
@@ -43,15 +43,15 @@ func (a *app) lessonVerify() *cobra.Command {
 		},
 		RunE: func(c *cobra.Command, args []string) error {
 			if watch && len(args) > 0 {
-				return a.verifyAgain(c, args)
+				return a.watchAndVerify(c, args)
 			}
 			report, err := verify(args)
 			if err != nil {
 				return err
 			}
-			_, err = fmt.Fprint(c.OutOrStdout(), frame.SafeLines(report.In(a.words())))
+			_, err = fmt.Fprint(c.OutOrStdout(), frame.SafeLines(report.In(a.outputLang())))
 			if !report.OK() {
-				err = failed{errors.New(i18n.Problems(a.words(), len(report.Problems)))}
+				err = failure{errors.New(i18n.Problems(a.outputLang(), len(report.Problems)))}
 			}
 			return err
 		},
@@ -61,19 +61,19 @@ func (a *app) lessonVerify() *cobra.Command {
 }
 
 // watchInterval is how often --watch polls the files.
-const saveInterval = 300 * time.Millisecond
+const watchInterval = 300 * time.Millisecond
 
 // watchAndVerify verifies the files now and again whenever one of them changes.
-func (a *app) verifyAgain(c *cobra.Command, names []string) error {
+func (a *app) watchAndVerify(c *cobra.Command, names []string) error {
 	last := ""
 	for {
-		if now := saved(names); now != last {
+		if now := fileStamps(names); now != last {
 			last = now
 			report, err := verify(names)
 			if err != nil {
 				return err
 			}
-			text := frame.SafeLines(report.In(a.words())) + i18n.Problems(a.words(), len(report.Problems))
+			text := frame.SafeLines(report.In(a.outputLang())) + i18n.Problems(a.outputLang(), len(report.Problems))
 			if _, err := fmt.Fprintln(c.OutOrStdout(), text+"\n"); err != nil {
 				return err
 			}
@@ -81,13 +81,13 @@ func (a *app) verifyAgain(c *cobra.Command, names []string) error {
 		select {
 		case <-c.Context().Done():
 			return nil
-		case <-time.After(saveInterval):
+		case <-time.After(watchInterval):
 		}
 	}
 }
 
 // fileStamps returns the modification times and sizes of the files. It skips files that cannot be examined.
-func saved(names []string) string {
+func fileStamps(names []string) string {
 	var b strings.Builder
 	for _, name := range names {
 		if info, err := os.Stat(name); err == nil {
@@ -121,7 +121,7 @@ func (a *app) lessonNew() *cobra.Command {
 			lang, _ := a.language(settings.LoadSettings(settings.SettingsPath()).Lang)
 			_, err = f.WriteString(lessons.NewLesson(id, lang))
 			if err = errors.Join(err, f.Close()); err == nil {
-				_, err = fmt.Fprintln(c.OutOrStdout(), i18n.Text("lesson.written").In(a.words(), "file", name))
+				_, err = fmt.Fprintln(c.OutOrStdout(), i18n.Text("lesson.written").In(a.outputLang(), "file", name))
 			}
 			return err
 		},
@@ -138,7 +138,7 @@ func verify(names []string) (lessons.Report, error) {
 			return lessons.Report{}, readError(name, err)
 		}
 	}
-	return lessons.Verify(onDisk{}, names), nil
+	return lessons.Verify(osFS{}, names), nil
 }
 
 func (a *app) lessonTrace() *cobra.Command {

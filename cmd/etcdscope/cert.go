@@ -44,11 +44,11 @@ func (a *app) certCommand() *cobra.Command {
 		Args:    atMost(1),
 		RunE: func(_ *cobra.Command, args []string) error {
 			dir := append(args, "certs")[0]
-			names := slices.Concat(ownNames(), hosts)
+			names := slices.Concat(localHosts(), hosts)
 			if err := writeCertificates(dir, names); err != nil {
 				return err
 			}
-			_, err := fmt.Fprintln(a.out, frame.SafeLines(i18n.Text("serve.cert-made").With(a.speech(),
+			_, err := fmt.Fprintln(a.out, frame.SafeLines(i18n.Text("serve.cert-made").With(a.uiLang(),
 				"dir", dir, "days", certDays, "hosts", strings.Join(names, " "),
 				"serve", "etcdscope serve --tls "+shellwords.Quote(dir),
 				"command", serving.Example([]string{"https://127.0.0.1:2379"}, clientFlags(dir)))))
@@ -61,7 +61,7 @@ func (a *app) certCommand() *cobra.Command {
 }
 
 // localHosts returns the known names and IP addresses of this machine.
-func ownNames() []string {
+func localHosts() []string {
 	names := []string{"localhost", loopback, "::1"}
 	addresses, _ := net.InterfaceAddrs() // on error, the user can pass --host
 	for _, a := range addresses {
@@ -79,18 +79,18 @@ type identity struct {
 }
 
 // issue creates a key and a certificate signed by issuer. If issuer is nil, the certificate is self-signed.
-func issue(name string, form *x509.Certificate, by *identity) (*identity, error) {
+func issue(name string, template *x509.Certificate, issuer *identity) (*identity, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
 	}
-	form.Subject = pkix.Name{CommonName: name}
-	form.NotBefore = time.Now().Add(-24 * time.Hour) // tolerate clock skew
-	form.NotAfter = time.Now().AddDate(0, 0, certDays)
-	if by == nil {
-		by = &identity{form, key}
+	template.Subject = pkix.Name{CommonName: name}
+	template.NotBefore = time.Now().Add(-24 * time.Hour) // tolerate clock skew
+	template.NotAfter = time.Now().AddDate(0, 0, certDays)
+	if issuer == nil {
+		issuer = &identity{template, key}
 	}
-	der, err := x509.CreateCertificate(rand.Reader, form, by.cert, key.Public(), by.key)
+	der, err := x509.CreateCertificate(rand.Reader, template, issuer.cert, key.Public(), issuer.key)
 	if err != nil {
 		return nil, err
 	}
@@ -116,17 +116,17 @@ func certificates(hosts []string) (map[string]*pem.Block, error) {
 	}
 	files := map[string]*pem.Block{"ca.pem": {Type: "CERTIFICATE", Bytes: ca.cert.Raw}}
 	client := &x509.Certificate{ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}
-	for name, form := range map[string]*x509.Certificate{"server": server, "client": client} {
-		form.KeyUsage = x509.KeyUsageDigitalSignature
-		who, err := issue(name, form, ca)
+	for name, template := range map[string]*x509.Certificate{"server": server, "client": client} {
+		template.KeyUsage = x509.KeyUsageDigitalSignature
+		leaf, err := issue(name, template, ca)
 		if err != nil {
 			return nil, err
 		}
-		key, err := x509.MarshalPKCS8PrivateKey(who.key)
+		key, err := x509.MarshalPKCS8PrivateKey(leaf.key)
 		if err != nil {
 			return nil, err
 		}
-		files[name+".pem"] = &pem.Block{Type: "CERTIFICATE", Bytes: who.cert.Raw}
+		files[name+".pem"] = &pem.Block{Type: "CERTIFICATE", Bytes: leaf.cert.Raw}
 		files[name+"-key.pem"] = &pem.Block{Type: "PRIVATE KEY", Bytes: key}
 	}
 	return files, nil
@@ -154,13 +154,13 @@ func writeCertificates(dir string, hosts []string) error {
 // loadCertificates returns a server TLS configuration that requires client certificates signed by the CA in dir.
 func loadCertificates(dir string) (*tls.Config, error) {
 	own, err := tls.LoadX509KeyPair(filepath.Join(dir, "server.pem"), filepath.Join(dir, "server-key.pem"))
-	authority, unread := os.ReadFile(filepath.Join(dir, "ca.pem"))
+	authority, readErr := os.ReadFile(filepath.Join(dir, "ca.pem"))
 	trusted := x509.NewCertPool()
-	if err == nil && unread == nil && !trusted.AppendCertsFromPEM(authority) {
-		unread = errors.New("ca.pem: no certificate")
+	if err == nil && readErr == nil && !trusted.AppendCertsFromPEM(authority) {
+		readErr = errors.New("ca.pem: no certificate")
 	}
 	if err == nil {
-		err = unread
+		err = readErr
 	}
 	if err != nil {
 		return nil, &errdefs.CommandError{Reason: errdefs.NoCerts, Text: dir, Detail: err.Error()}

@@ -18,20 +18,20 @@ import (
 )
 
 // checkCmd holds the flags of the check command.
-type checking struct {
-	app     *app
-	seeds   string
-	profile string
-	rules   []string
-	all     bool
-	counts  bool
-	missed  bool
-	excuses bool
+type checkCmd struct {
+	app         *app
+	seeds       string
+	faults      string
+	rules       []string
+	all         bool
+	counts      bool
+	ruleEffects bool
+	exemptions  bool
 	search.Search
 }
 
 func (a *app) checkCommand() *cobra.Command {
-	k := &checking{app: a}
+	k := &checkCmd{app: a}
 	c := &cobra.Command{
 		Use:   "check",
 		Short: "Search randomized runs for invariant violations",
@@ -47,17 +47,17 @@ func (a *app) checkCommand() *cobra.Command {
 	return c
 }
 
-func (k *checking) flags(c *cobra.Command) {
+func (k *checkCmd) flags(c *cobra.Command) {
 	f := c.Flags()
 	profiles := fuzz.ProfileNames()
 	f.StringVar(&k.seeds, "seeds", "1-1000", "seed or range of seeds, one run each")
-	f.StringVar(&k.profile, "faults", profiles[len(profiles)-1], "fault profile: "+strings.Join(profiles, ", "))
+	f.StringVar(&k.faults, "faults", profiles[len(profiles)-1], "fault profile: "+strings.Join(profiles, ", "))
 	f.StringArrayVar(&k.rules, "rule", nil, "disable a rule with NAME=off (repeatable)")
 	f.IntVar(&k.Nodes, "nodes", 0, fmt.Sprintf("number of members, 1 to %d (default random)", config.MaxNodes))
 	f.BoolVar(&k.all, "all", false, "print a counterexample for every violating run")
 	f.BoolVar(&k.counts, "counts", false, "print how often each command and fault occurred")
-	f.BoolVar(&k.excuses, "exemptions", false, "list the faults outside the fault model")
-	f.BoolVar(&k.missed, "rules", false, "show the effect of disabling each rule")
+	f.BoolVar(&k.exemptions, "exemptions", false, "list the faults outside the fault model")
+	f.BoolVar(&k.ruleEffects, "rules", false, "show the effect of disabling each rule")
 	aliasFlag(c, "profile", "faults")
 	aliasFlag(c, "excuses", "exemptions")
 	completeFlag(c, "faults", complete(profiles))
@@ -67,38 +67,38 @@ func (k *checking) flags(c *cobra.Command) {
 }
 
 // start runs the mode that the flags select.
-func (k *checking) start() error {
+func (k *checkCmd) start() error {
 	switch {
-	case k.missed:
-		return k.app.missRules()
-	case k.excuses:
-		_, err := fmt.Fprint(k.app.out, excuses(k.app.words()))
+	case k.ruleEffects:
+		return k.app.printRuleEffects()
+	case k.exemptions:
+		_, err := fmt.Fprint(k.app.out, exemptionsText(k.app.outputLang()))
 		return err
 	}
 	return k.run()
 }
 
 // exemptionsText lists the faults outside the fault model and the invariants that each exempts.
-func excuses(l i18n.Lang) string {
+func exemptionsText(l i18n.Lang) string {
 	text := i18n.Text("check.excuses").In(l) + "\n"
 	for _, x := range fuzz.Exemptions() {
 		fault, why := i18n.Exemption(l, x.Code)
-		excused := i18n.Text("check.excused-promises").In(l, "promises", x.Invariants)
-		text += "\n" + fault + "\n" + indented([]string{why, excused})
+		exempt := i18n.Text("check.excused-promises").In(l, "promises", x.Invariants)
+		text += "\n" + fault + "\n" + indented([]string{why, exempt})
 	}
 	return text
 }
 
 // parseFlags validates the flags and copies them into k.Search.
-func (k *checking) read() (err error) {
+func (k *checkCmd) parseFlags() (err error) {
 	if k.First, k.Last, err = seedRange(k.seeds); err != nil {
 		return err
 	}
 	if k.Nodes < 0 || k.Nodes > config.MaxNodes {
 		return fmt.Errorf("--nodes: %w", config.SizeError(k.Nodes))
 	}
-	if k.Profile, err = fuzz.ParseProfile(k.profile); err != nil {
-		return fmt.Errorf("--faults: %w", errdefs.NoSuch(errdefs.Profile, k.profile, fuzz.ProfileNames()))
+	if k.Profile, err = fuzz.ParseProfile(k.faults); err != nil {
+		return fmt.Errorf("--faults: %w", errdefs.NoSuch(errdefs.Profile, k.faults, fuzz.ProfileNames()))
 	}
 	k.Off, err = rulesOff(nil, k.rules)
 	return err
@@ -110,23 +110,24 @@ func seedRange(text string) (from, to uint64, err error) {
 	if !more {
 		last = first
 	}
-	from, noFirst := strconv.ParseUint(first, 10, 64)
-	to, noLast := strconv.ParseUint(last, 10, 64)
+	from, firstErr := strconv.ParseUint(first, 10, 64)
+	to, lastErr := strconv.ParseUint(last, 10, 64)
 	switch {
-	case noFirst != nil || noLast != nil:
+	case firstErr != nil || lastErr != nil:
 		return 0, 0, fmt.Errorf("--seeds: %w", &errdefs.CommandError{
 			Reason: errdefs.InvalidArgument, Text: text, Hint: "7, 1-1000",
 		})
 	case from > to:
-		turned := fmt.Sprintf("%d-%d", to, from)
-		return 0, 0, fmt.Errorf("--seeds: %w", &errdefs.CommandError{Reason: errdefs.ReversedRange, Text: text, Hint: turned})
+		reversed := fmt.Sprintf("%d-%d", to, from)
+		return 0, 0, fmt.Errorf("--seeds: %w",
+			&errdefs.CommandError{Reason: errdefs.ReversedRange, Text: text, Hint: reversed})
 	}
 	return from, to, nil
 }
 
 // run checks the seeds and prints the report. If it is interrupted, it reports what it has found so far.
-func (k *checking) run() error {
-	if err := k.read(); err != nil {
+func (k *checkCmd) run() error {
+	if err := k.parseFlags(); err != nil {
 		return err
 	}
 	o, err := k.app.sessions()
@@ -134,41 +135,41 @@ func (k *checking) run() error {
 		return err
 	}
 	k.Dir = o.Dir
-	k.app.drawing.Store(true) // this function handles signals itself
-	defer k.app.drawing.Store(false)
+	k.app.tuiActive.Store(true) // this function handles signals itself
+	defer k.app.tuiActive.Store(false)
 	ctx, release := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
 	defer release()
-	f := findings{lang: k.app.words(), out: k.app.out, progress: k.app.aside()}
+	f := findings{lang: k.app.outputLang(), out: k.app.out, progress: k.app.progressWriter()}
 	if err := k.search(ctx, &f); err != nil {
 		return err
 	}
-	err = f.end(k.all)
+	err = f.report(k.all)
 	switch {
 	case k.counts:
 		f.counts()
-	case k.Profile == fuzz.Chaos && f.judged >= everything:
-		f.untried()
+	case k.Profile == fuzz.Chaos && f.runs >= fullCoverageRuns:
+		f.warnUncovered()
 	}
 	return err
 }
 
 // search checks the seeds and minimizes the counterexamples. Minimizing costs as much as many runs, so unless --all is
 // set it is done only for a run that violates an invariant in fewer lines than all earlier runs.
-func (k *checking) search(ctx context.Context, f *findings) error {
+func (k *checkCmd) search(ctx context.Context, f *findings) error {
 	seeds := k.Last - k.First + 1
 	for v, err := range k.Results(ctx) {
 		if err != nil {
 			return err
 		}
-		f.note(v)
+		f.addRun(v)
 		for i := range v.Failures {
 			b := &v.Failures[i]
-			if p := f.promise(b.Name); p.breaks(b) || k.all {
-				f.show(seeds, i18n.Text("check.shortens").In(f.lang, "promise", b.Name))
-				p.stories = append(p.stories, k.Shrink(ctx, b))
+			if p := f.invariant(b.Name); p.addFailure(b) || k.all {
+				f.showProgress(seeds, i18n.Text("check.shortens").In(f.lang, "promise", b.Name))
+				p.failures = append(p.failures, k.Shrink(ctx, b))
 			}
 		}
-		f.show(seeds, "")
+		f.showProgress(seeds, "")
 	}
 	return nil
 }

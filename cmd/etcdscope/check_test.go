@@ -12,7 +12,7 @@ import (
 
 // TestCounterexampleIsRunnable saves each counterexample printed by check and passes it to run and play with the
 // printed flags. run must report the same violation.
-func TestStoryIsCopiedWhole(t *testing.T) {
+func TestCounterexampleIsRunnable(t *testing.T) {
 	call := func(args ...string) string {
 		var out, errs bytes.Buffer
 		if run(args, terminal{in: strings.NewReader(""), out: &out, err: &errs}) == exitUsage {
@@ -21,29 +21,29 @@ func TestStoryIsCopiedWhole(t *testing.T) {
 		return out.String()
 	}
 	const seeds = "37" // violates two invariants; the second has the shorter counterexample
-	found := call("check", "--seeds", seeds, "--profile", "classroom", "--nodes", "3", "--rule", "persist-vote=off")
-	stories := strings.Split(found, "\n\n")[2:]
-	if len(stories) != 2 {
-		t.Fatalf("not two stories: %s", found)
+	found := call("check", "--seeds", seeds, "--faults", "classroom", "--nodes", "3", "--rule", "persist-vote=off")
+	scenarios := strings.Split(found, "\n\n")[2:]
+	if len(scenarios) != 2 {
+		t.Fatalf("want two counterexamples: %s", found)
 	}
-	for _, story := range stories {
-		file := filepath.Join(t.TempDir(), "story.txt")
-		if err := os.WriteFile(file, []byte(story), 0o600); err != nil {
+	for _, counterexample := range scenarios {
+		file := filepath.Join(t.TempDir(), "repro.txt")
+		if err := os.WriteFile(file, []byte(counterexample), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		_, rest, _ := strings.Cut(story, "# etcdscope run story.txt ")
+		_, rest, _ := strings.Cut(counterexample, "# etcdscope run repro.txt ")
 		line, _, _ := strings.Cut(rest, "\n")
 		flags := append([]string{file}, strings.Fields(line)...)
-		promise, _, _ := strings.Cut(strings.TrimPrefix(story, "# "), ":")
-		if out := call(append([]string{"run"}, flags...)...); !strings.Contains(out, "violation "+promise+" ") {
-			t.Errorf("run does not break %s: %s", promise, out)
+		invariant, _, _ := strings.Cut(strings.TrimPrefix(counterexample, "# "), ":")
+		if out := call(append([]string{"run"}, flags...)...); !strings.Contains(out, "violation "+invariant+" ") {
+			t.Errorf("run does not violate %s: %s", invariant, out)
 		}
 		call(append([]string{"play"}, flags...)...)
 	}
 }
 
 // TestWarnUncovered checks that a command and a fault that never occurred are reported.
-func TestUntriedIsSaid(t *testing.T) {
+func TestWarnUncovered(t *testing.T) {
 	var out bytes.Buffer
 	f := findings{out: &out, Coverage: fuzz.Coverage{Commands: map[string]int{}, Effects: map[string]int{}}}
 	for _, name := range fuzz.Commands() {
@@ -52,12 +52,12 @@ func TestUntriedIsSaid(t *testing.T) {
 	for _, name := range fuzz.FaultEffects() {
 		f.Effects[name] = 1
 	}
-	if f.untried(); out.Len() > 0 {
-		t.Errorf("everything happened, and yet: %s", &out)
+	if f.warnUncovered(); out.Len() > 0 {
+		t.Errorf("warning despite full coverage: %s", &out)
 	}
 	delete(f.Commands, "defrag")
 	delete(f.Effects, "fsync")
-	f.untried()
+	f.warnUncovered()
 	const want = "\nThis never happened, so nothing is known about it: defrag, an fsync went wrong.\n"
 	if out.String() != want {
 		t.Errorf("got %q, want %q", &out, want)

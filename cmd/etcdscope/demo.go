@@ -35,7 +35,7 @@ func (a *app) demoCommand() *cobra.Command {
 			if !ok {
 				return errdefs.NoSuch(errdefs.Demo, args[0], lessons.DemoNames())
 			}
-			return a.answer(l, play)
+			return a.runDemo(l, play)
 		},
 	}
 	c.Flags().BoolVar(&play, "play", false, "skip the narration and take over the cluster in its final state")
@@ -57,13 +57,13 @@ func completeQuestions() (out []cobra.Completion) {
 }
 
 // runDemo plays a demo. Without a terminal it prints the demo's text.
-func (a *app) answer(l *lessons.Lesson, play bool) error {
+func (a *app) runDemo(l *lessons.Lesson, play bool) error {
 	o, err := a.options()
 	if err != nil {
 		return err
 	}
 	if o.Lesson, o.TakeOver = l, play; a.interactive() {
-		return a.screen(o)
+		return a.runTUI(o)
 	}
 	_, err = fmt.Fprint(a.out, plain.DemoText(o.Lang, l))
 	return err

@@ -17,7 +17,7 @@ import (
 )
 
 // demoToTalk converts a demo into a presentation: a slide for the question, one for each shot, and one for the answer.
-func shown(l *lessons.Lesson) (*talk.Talk, error) {
+func demoToTalk(l *lessons.Lesson) (*talk.Talk, error) {
 	lines := []string{"mark question"}
 	for i, shot := range l.Steps[0].Segments {
 		for _, line := range shot.Commands {
@@ -31,21 +31,21 @@ func shown(l *lessons.Lesson) (*talk.Talk, error) {
 		return nil, err
 	}
 	t.Title = l.Title
-	for i, says := range slices.Concat([]i18n.String{l.Title}, l.Narration(), []i18n.String{l.Conclusion()}) {
-		t.Scenes[i].Caption, t.Scenes[i].Show = says, l.View.Screen()
+	for i, text := range slices.Concat([]i18n.String{l.Title}, l.Narration(), []i18n.String{l.Conclusion()}) {
+		t.Scenes[i].Caption, t.Scenes[i].Show = text, l.View.Screen()
 	}
 	return t, nil
 }
 
 // talkLoader creates the sessions for presentations, including those converted from demos.
-type stages struct {
+type talkLoader struct {
 	setup
 	demos map[*talk.Talk]*lessons.Lesson
 }
 
 // add converts a demo into a presentation and remembers its origin.
-func (s *stages) add(l *lessons.Lesson) (*talk.Talk, error) {
-	t, err := shown(l)
+func (s *talkLoader) add(l *lessons.Lesson) (*talk.Talk, error) {
+	t, err := demoToTalk(l)
 	if err != nil {
 		return nil, fmt.Errorf("demo %s: %w", l.ID, err)
 	}
@@ -57,7 +57,7 @@ func (s *stages) add(l *lessons.Lesson) (*talk.Talk, error) {
 }
 
 // open returns a session in the initial state of t.
-func (s *stages) open(t *talk.Talk) (*session.Session, error) {
+func (s *talkLoader) open(t *talk.Talk) (*session.Session, error) {
 	l := s.demos[t]
 	if l == nil {
 		return s.cluster(t)
@@ -69,7 +69,7 @@ func (s *stages) open(t *talk.Talk) (*session.Session, error) {
 	return l.Open(o)
 }
 
-func (s *stages) names(t *talk.Talk) (names i18n.Names) {
+func (s *talkLoader) names(t *talk.Talk) (names i18n.Names) {
 	if l := s.demos[t]; l != nil {
 		names = l.Clients
 	}
@@ -77,10 +77,10 @@ func (s *stages) names(t *talk.Talk) (names i18n.Names) {
 }
 
 // presentations returns the menu entries of the built-in presentations. Each returns to the menu when it ends.
-func (a *app) scenes() (all []tui.Presentation) {
+func (a *app) presentations() (all []tui.Presentation) {
 	for _, t := range talk.Scenes() {
 		all = append(all, tui.Presentation{Title: t.Title, Open: func(m *tui.App) error {
-			s := &stages{setup: setup{app: a}}
+			s := &talkLoader{setup: setup{app: a}}
 			s.flags(&cobra.Command{}) // use the default flag values
 			leave := func() {
 				m.SetDriver(nil)

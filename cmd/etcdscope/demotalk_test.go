@@ -10,10 +10,10 @@ import (
 )
 
 // TestDemoToTalk checks that the presentation made from a demo ends in a state that satisfies the demo's assertions.
-func TestEveryDemoIsATalk(t *testing.T) {
+func TestDemoToTalk(t *testing.T) {
 	for _, name := range effort.Sample(lessons.DemoNames(), 6) {
 		l, _ := lessons.Demo(name)
-		read, err := shown(l)
+		read, err := demoToTalk(l)
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 			continue
@@ -22,8 +22,8 @@ func TestEveryDemoIsATalk(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, scene := range read.Scenes {
-			for line := range scene.Play() {
+		for _, title := range read.Scenes {
+			for line := range title.Play() {
 				if _, err := s.Exec(line.Text); err != nil {
 					t.Errorf("%s: %s: %v", name, line.Text, err)
 				}

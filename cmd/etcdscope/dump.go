@@ -51,7 +51,7 @@ func (a *app) dumpWALCommand() *cobra.Command {
 			if err := dumpOutput(output, &o); err != nil {
 				return err
 			}
-			return dumped(dump.WAL(a.out, args[0], o))
+			return dumpError(dump.WAL(a.out, args[0], o))
 		},
 	}
 	c.Flags().Uint64Var(&o.StartIndex, "start-index", 0, "skip records that precede this entry index")
@@ -80,7 +80,7 @@ func (a *app) dumpDBCommand() *cobra.Command {
 			if err := dumpOutput(output, &o); err != nil {
 				return err
 			}
-			return dumped(dump.DB(a.out, args[0], o))
+			return dumpError(dump.DB(a.out, args[0], o))
 		},
 	}
 	c.Flags().StringSliceVar(&o.Buckets, "bucket", nil, "buckets to print (default all)")
@@ -109,9 +109,9 @@ func dumpOutput(name string, o *dump.Options) error {
 }
 
 // dumpError marks data corruption as a failure (exit code 1) rather than a usage error.
-func dumped(err error) error {
-	if damaged, ok := errors.AsType[dump.Damaged](err); ok {
-		return failed{damaged}
+func dumpError(err error) error {
+	if damaged, ok := errors.AsType[dump.CorruptError](err); ok {
+		return failure{damaged}
 	}
 	return err
 }

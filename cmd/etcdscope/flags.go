@@ -15,18 +15,18 @@ import (
 
 // setup builds a session from the cluster flags and an optional script.
 type setup struct {
-	app     *app
-	nodes   int
-	seed    uint64
-	profile string
-	preset  string
-	rules   []string
-	cmd     *cobra.Command
-	files   *session.Files // file system of the opened script
-	twin    *twin.Twin     // twin created by the script, or nil
-	shown   string         // argument of the script's last show command
-	playsOn bool           // whether the user takes over after the script
-	fast    bool           // whether to use single-machine latencies
+	app      *app
+	nodes    int
+	seed     uint64
+	profile  string
+	preset   string
+	rules    []string
+	cmd      *cobra.Command
+	files    *session.Files // file system of the opened script
+	twin     *twin.Twin     // twin created by the script, or nil
+	lastView string         // argument of the script's last show command
+	takeOver bool           // whether the user takes over after the script
+	fast     bool           // whether to use single-machine latencies
 }
 
 // setupFlags names the flags that configure the cluster.

@@ -14,9 +14,9 @@ import (
 
 // format is an output format of the record command.
 type format struct {
-	end  string
-	what string
-	make func(io.Writer, record.Options) record.Writer
+	ext         string
+	description string
+	newWriter   func(io.Writer, record.Options) record.Writer
 }
 
 var formats = []format{
@@ -34,23 +34,23 @@ var formats = []format{
 func formatList() string {
 	var b strings.Builder
 	for _, f := range formats {
-		fmt.Fprintf(&b, "  %-6s %s\n", f.end, f.what)
+		fmt.Fprintf(&b, "  %-6s %s\n", f.ext, f.description)
 	}
 	return b.String()
 }
 
 // outputFile is a file that the record command will write.
-type file struct {
+type outputFile struct {
 	format
 	name string
 	lang i18n.Lang // language of its captions
 }
 
 // files returns the output files named by --out. A caption file expands to one file per language.
-func (r *recording) files() (files []file, err error) {
+func (r *recordCmd) files() (files []outputFile, err error) {
 	var ends []string
 	for _, f := range formats {
-		ends = append(ends, f.end)
+		ends = append(ends, f.ext)
 	}
 	if len(r.out) == 0 {
 		return nil, &errdefs.CommandError{Reason: errdefs.Missing, Hint: "-o NAME" + strings.Join(ends, "|")}
@@ -66,10 +66,10 @@ func (r *recording) files() (files []file, err error) {
 		case ends[at] == ".srt":
 			stem := strings.TrimSuffix(name, end)
 			for _, l := range i18n.Langs() {
-				files = append(files, file{formats[at], stem + "." + l.Tag() + end, l})
+				files = append(files, outputFile{formats[at], stem + "." + l.Tag() + end, l})
 			}
 		default:
-			files = append(files, file{formats[at], name, r.app.words()})
+			files = append(files, outputFile{formats[at], name, r.app.outputLang()})
 		}
 	}
 	return files, nil

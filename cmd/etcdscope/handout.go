@@ -23,7 +23,9 @@ func (a *app) handoutCommand() *cobra.Command {
 			"etcdscope handout my-lesson.md --lang zh",
 		Args:              exactlyOne,
 		ValidArgsFunction: completeLessons,
-		RunE:              func(_ *cobra.Command, args []string) error { return a.handOut(args[0], answers, file, replace) },
+		RunE: func(_ *cobra.Command, args []string) error {
+			return a.writeHandout(args[0], answers, file, replace)
+		},
 	}
 	c.Flags().BoolVar(&answers, "answers", false, "include the answers and explanations")
 	c.Flags().StringVarP(&file, "out", "o", "", "output FILE.html or FILE.md (default Markdown on stdout)")
@@ -32,7 +34,7 @@ func (a *app) handoutCommand() *cobra.Command {
 }
 
 // writeHandout writes the handout in the format given by the extension of file, or prints Markdown if file is "".
-func (a *app) handOut(name string, answers bool, file string, replace bool) error {
+func (a *app) writeHandout(name string, answers bool, file string, replace bool) error {
 	kind := strings.ToLower(filepath.Ext(file))
 	if file != "" && kind != ".html" && kind != ".md" {
 		return fmt.Errorf("--out: %w", &errdefs.CommandError{

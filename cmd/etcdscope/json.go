@@ -36,16 +36,16 @@ type eventJSON struct {
 	Rule        string        `json:"rule"`
 	Message     *messageJSON  `json:"message,omitempty"`
 	Sent        []messageJSON `json:"sent,omitempty"`
-	Facts       []factJSON    `json:"facts,omitempty"`
+	Trace       []traceJSON   `json:"facts,omitempty"`
 	Command     *commandJSON  `json:"command,omitempty"`
 	Error       string        `json:"error,omitempty"`
 	Note        string        `json:"note,omitempty"`
 	Sentence    string        `json:"sentence"`
-	Turn        *turnJSON     `json:"turn,omitempty"`
+	Lock        *lockJSON     `json:"turn,omitempty"`
 }
 
 // lockJSON is a state transition of a lock or an election.
-type turnJSON struct {
+type lockJSON struct {
 	Op    uint64 `json:"op"`
 	State string `json:"state"`
 	Text  string `json:"text"`
@@ -78,7 +78,7 @@ type entryJSON struct {
 	Bytes int    `json:"bytes"`
 }
 
-type factJSON struct {
+type traceJSON struct {
 	Kind    string `json:"kind"`
 	PreVote bool   `json:"preVote,omitempty"`
 	Rule    string `json:"rule,omitempty"`
@@ -102,7 +102,7 @@ type commandJSON struct {
 }
 
 // summaryJSON is the last line of the output. The hashes are strings because many JSON parsers keep only 53 bits.
-type sumsJSON struct {
+type summaryJSON struct {
 	Events     uint64          `json:"events"`
 	EventHash  string          `json:"eventHash"`
 	StateHash  string          `json:"stateHash"`
@@ -125,17 +125,17 @@ func printJSON(s *session.Session, out *bufio.Writer, l i18n.Lang) {
 		if err := enc.Encode(v); err != nil {
 			panic(fmt.Sprintf("%T as JSON: %v", v, err)) // these structs always encode
 		}
-		say(out, "%s\n", frame.SafeJSON(bytes.TrimSuffix(text.Bytes(), []byte("\n"))))
+		printf(out, "%s\n", frame.SafeJSON(bytes.TrimSuffix(text.Bytes(), []byte("\n"))))
 	}
 	for id := uint64(1); id <= s.Pos(); id++ {
 		line(makeEvent(s.Event(id), l))
 	}
-	sums := sumsJSON{Events: s.Pos()}
-	sums.EventHash, sums.StateHash = fmt.Sprintf("0x%016x", s.EventHash()), fmt.Sprintf("0x%016x", s.StateHash())
+	summary := summaryJSON{Events: s.Pos()}
+	summary.EventHash, summary.StateHash = fmt.Sprintf("0x%016x", s.EventHash()), fmt.Sprintf("0x%016x", s.StateHash())
 	for _, v := range s.Violations() {
-		sums.Violations = append(sums.Violations, violationJSON{v.Name, v.Event, i18n.ViolationWithInvariant(l, &v)})
+		summary.Violations = append(summary.Violations, violationJSON{v.Name, v.Event, i18n.ViolationWithInvariant(l, &v)})
 	}
-	line(sums)
+	line(summary)
 }
 
 func makeEvent(e *event.Event, l i18n.Lang) *eventJSON {
@@ -147,7 +147,7 @@ func makeEvent(e *event.Event, l i18n.Lang) *eventJSON {
 	}
 	j.Rule, _ = e.Reason()
 	if e.Lock != nil {
-		j.Turn = &turnJSON{uint64(e.Lock.Op), e.Lock.State.String(), i18n.LockTransition(l, e.Lock)}
+		j.Lock = &lockJSON{uint64(e.Lock.Op), e.Lock.State.String(), i18n.LockTransition(l, e.Lock)}
 	}
 	for _, id := range e.Causes {
 		if id != 0 {
@@ -162,7 +162,7 @@ func makeEvent(e *event.Event, l i18n.Lang) *eventJSON {
 		j.Sent = append(j.Sent, makeMessage(m))
 	}
 	for i := range e.Trace {
-		j.Facts = append(j.Facts, makeFact(&e.Trace[i]))
+		j.Trace = append(j.Trace, makeTrace(&e.Trace[i]))
 	}
 	return j
 }
@@ -181,8 +181,8 @@ func makeMessage(m *transport.Message) messageJSON {
 	return j
 }
 
-func makeFact(f *raft.TraceEvent) factJSON {
-	j := factJSON{
+func makeTrace(f *raft.TraceEvent) traceJSON {
+	j := traceJSON{
 		Kind: f.Kind.String(), PreVote: f.PreVote, Peer: uint64(f.Peer), Term: uint64(f.Term), Index: uint64(f.Index),
 		Old: f.Old, N: f.N, Of: f.Of,
 	}
@@ -198,25 +198,25 @@ func makeCommand(c *control.Command) *commandJSON {
 	}
 	j := &commandJSON{Name: c.Kind.String(), Text: c.Text}
 	if c.ClientAction != nil {
-		asked := api.TraitsOf(c.ClientAction.Body)
+		traits := api.TraitsOf(c.ClientAction.Body)
 		j.Client, j.Via, j.Tag = c.ClientAction.ClientID(), uint64(c.ClientAction.Via), c.ClientAction.Tag
-		j.Key, j.End = valid(asked.Key), valid(asked.End)
+		j.Key, j.End = validUTF8(traits.Key), validUTF8(traits.End)
 		switch b := c.ClientAction.Body.(type) {
 		case *api.Put:
-			j.Value = valid(b.Value)
+			j.Value = validUTF8(b.Value)
 		case *api.Elect:
-			j.Value = valid(b.Value)
+			j.Value = validUTF8(b.Value)
 		}
 	}
 	switch o := c.Action.(type) { // tagged commands always address c1
 	case *command.TagAction:
 		j.Client, j.Tag = 1, o.Tag
 	case *command.Proclaim:
-		j.Client, j.Tag, j.Value = 1, o.Tag, valid(o.Value)
+		j.Client, j.Tag, j.Value = 1, o.Tag, validUTF8(o.Value)
 	case *command.PauseClient:
 		j.Client = o.Client
 	}
 	return j
 }
 
-func valid(b []byte) string { return strings.ToValidUTF8(string(b), "\uFFFD") }
+func validUTF8(b []byte) string { return strings.ToValidUTF8(string(b), "\uFFFD") }

@@ -28,7 +28,7 @@ func (a *app) lessonCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.teach(l, step)
+			return a.runLesson(l, step)
 		},
 	}
 	c.AddCommand(a.lessonList(), a.lessonNew(), a.lessonVerify(), a.lessonTrace())
@@ -104,7 +104,7 @@ func lessonIDs() []string {
 }
 
 // runLesson plays a lesson in the TUI or in plain mode.
-func (a *app) teach(l *lessons.Lesson, step string) error {
+func (a *app) runLesson(l *lessons.Lesson, step string) error {
 	o, err := a.options()
 	if err != nil {
 		return err
@@ -114,7 +114,7 @@ func (a *app) teach(l *lessons.Lesson, step string) error {
 		return a.plainLesson(l, o)
 	}
 	o.Lesson = l
-	return a.screen(o)
+	return a.runTUI(o)
 }
 
 func (a *app) lessonList() *cobra.Command {

@@ -81,7 +81,7 @@ func (l *learner) must(err error) {
 }
 
 // expect waits for a frame that matches pattern, and returns the submatches.
-func (l *learner) sees(pattern string) []string {
+func (l *learner) expect(pattern string) []string {
 	l.t.Helper()
 	for re := regexp.MustCompile(pattern); ; {
 		if found := re.FindStringSubmatch(l.screen); found != nil {
@@ -97,11 +97,11 @@ func (l *learner) sees(pattern string) []string {
 }
 
 // connect waits until the lesson displays an etcdctl command, and connects to its endpoint.
-func (l *learner) told(line string) *clientv3.Client {
+func (l *learner) connect(line string) *clientv3.Client {
 	l.t.Helper()
-	address := l.sees(`(?m)^ +etcdctl --endpoints=(127\.0\.0\.1:\d+) ` + regexp.QuoteMeta(line) + `$`)[1]
+	address := l.expect(`(?m)^ +etcdctl --endpoints=(127\.0\.0\.1:\d+) ` + regexp.QuoteMeta(line) + `$`)[1]
 	if address == l.taken {
-		l.t.Fatalf("the learner is sent to somebody else's port:\n%s", l.screen)
+		l.t.Fatalf("the lesson shows a port used by another listener:\n%s", l.screen)
 	}
 	c, err := clientv3.New(clientv3.Config{Endpoints: []string{address}, Logger: zap.NewNop()})
 	l.must(err)
@@ -110,21 +110,21 @@ func (l *learner) told(line string) *clientv3.Client {
 }
 
 // etcdctl sends the request for a displayed command and then disconnects, as etcdctl does.
-func (l *learner) types(line string, ask func(c *clientv3.Client) error) {
+func (l *learner) etcdctl(line string, ask func(c *clientv3.Client) error) {
 	l.t.Helper()
-	c := l.told(line)
+	c := l.connect(line)
 	l.must(errors.Join(ask(c), c.Close()))
 }
 
-func (l *learner) goesOn() {
+func (l *learner) next() {
 	l.t.Helper()
-	l.sees(`enter  go on`)
+	l.expect(`enter  go on`)
 	l.Key("enter")
 }
 
-func (l *learner) bets(option string) {
+func (l *learner) predict(option string) {
 	l.t.Helper()
-	l.Key(l.sees(`\b([a-d])  ` + option)[1])
+	l.Key(l.expect(`\b([a-d])  ` + option)[1])
 }
 
 func (l *learner) put(key, value string, revision int64) func(*clientv3.Client) error {
@@ -152,7 +152,7 @@ func (l *learner) members(c *clientv3.Client) error {
 	return err
 }
 
-func ofCourse(t *testing.T, id string) *lessons.Lesson {
+func mustFindLesson(t *testing.T, id string) *lessons.Lesson {
 	t.Helper()
 	l, err := findLesson(id)
 	if err != nil {
@@ -164,96 +164,100 @@ func ofCourse(t *testing.T, id string) *lessons.Lesson {
 // TestLessonWithRealClient covers a wrong command, undo, restarting a step, and requests sent during a prediction and
 // while rewound.
 func TestLessonWithRealClient(t *testing.T) {
-	l := learn(t, ofCourse(t, "etcdctl"))
-	l.types("member list -w table", l.members)
-	l.goesOn()
-	l.bets("revision 2")
-	l.types("put x 0", l.put("x", "7", 2))
-	l.sees(`Start this step`)
+	l := learn(t, mustFindLesson(t, "etcdctl"))
+	l.etcdctl("member list -w table", l.members)
+	l.next()
+	l.predict("revision 2")
+	l.etcdctl("put x 0", l.put("x", "7", 2))
+	l.expect(`Start this step`)
 	l.Key("u")
-	l.sees(`nothing to undo`)
-	stays := l.told("put x 0")
-	l.must(l.get("7", 0)(stays))
-	before := stays.ActiveConnection().GetState()
+	l.expect(`nothing to undo`)
+	conn := l.connect("put x 0")
+	l.must(l.get("7", 0)(conn))
+	before := conn.ActiveConnection().GetState()
 	l.Key("R")
-	if !stays.ActiveConnection().WaitForStateChange(l.ctx, before) {
-		t.Fatal("x=7 is gone, and the connection of who has read it stands")
+	if !conn.ActiveConnection().WaitForStateChange(l.ctx, before) {
+		t.Fatal("restarting the step did not disconnect a client that had read x=7")
 	}
-	l.must(stays.Close())
-	l.bets("revision 2")
-	l.types("put x 0", l.put("x", "0", 2))
-	early := l.told("get x -w json")
+	l.must(conn.Close())
+	l.predict("revision 2")
+	l.etcdctl("put x 0", l.put("x", "0", 2))
+	early := l.connect("get x -w json")
 	l.Key("left")
 	l.must(l.get("0", 0)(early))
-	l.goesOn()
-	l.sees(`a  x=0`)
+	l.next()
+	l.expect(`a  x=0`)
 	l.must(errors.Join(l.get("0", 0)(early), early.Close()))
-	l.bets("x=0")
-	l.types("put x 1", l.put("x", "1", 3))
-	l.types("get x", l.get("1", 0))
-	l.types("get x --rev=2", l.get("0", 2))
-	l.goesOn()
-	l.bets("one")
-	l.types("snapshot save lesson.db", func(c *clientv3.Client) error {
+	l.predict("x=0")
+	l.etcdctl("put x 1", l.put("x", "1", 3))
+	l.etcdctl("get x", l.get("1", 0))
+	l.etcdctl("get x --rev=2", l.get("0", 2))
+	l.next()
+	l.predict("one")
+	l.etcdctl("snapshot save lesson.db", func(c *clientv3.Client) error {
 		r, err := c.SnapshotWithVersion(l.ctx)
 		if err == nil {
 			_, err = io.Copy(io.Discard, r.Snapshot)
 		}
 		return err
 	})
-	l.goesOn()
-	l.sees(`End an alarm`)
+	l.next()
+	l.expect(`End an alarm`)
 }
 
 func TestAlarmLessonWithRealClient(t *testing.T) {
-	l := learn(t, ofCourse(t, "etcdctl-alarm"))
-	l.types("put seat ana", func(c *clientv3.Client) error {
+	l := learn(t, mustFindLesson(t, "etcdctl-alarm"))
+	l.etcdctl("put seat ana", func(c *clientv3.Client) error {
 		if _, err := c.Put(l.ctx, "seat", "ana"); err == nil || !strings.Contains(err.Error(), "space exceeded") {
-			t.Errorf("the full store says %v", err)
+			t.Errorf("put on a full store: err = %v, want space exceeded", err)
 		}
 		return nil
 	})
-	l.goesOn()
-	l.types("endpoint status -w table", func(c *clientv3.Client) error { return only(c.Status(l.ctx, c.Endpoints()[0])) })
-	l.types("alarm list", func(c *clientv3.Client) error { return only(c.AlarmList(l.ctx)) })
-	l.goesOn()
-	l.bets("as large")
-	l.types("compact 6", func(c *clientv3.Client) error { return only(c.Compact(l.ctx, 6)) })
-	l.goesOn()
-	l.bets("only")
-	l.types("defrag", func(c *clientv3.Client) error { return only(c.Defragment(l.ctx, c.Endpoints()[0])) })
-	l.goesOn()
-	l.types("defrag --cluster", func(c *clientv3.Client) error {
+	l.next()
+	l.etcdctl("endpoint status -w table", func(c *clientv3.Client) error {
+		return errOnly(c.Status(l.ctx, c.Endpoints()[0]))
+	})
+	l.etcdctl("alarm list", func(c *clientv3.Client) error { return errOnly(c.AlarmList(l.ctx)) })
+	l.next()
+	l.predict("as large")
+	l.etcdctl("compact 6", func(c *clientv3.Client) error { return errOnly(c.Compact(l.ctx, 6)) })
+	l.next()
+	l.predict("only")
+	l.etcdctl("defrag", func(c *clientv3.Client) error { return errOnly(c.Defragment(l.ctx, c.Endpoints()[0])) })
+	l.next()
+	l.etcdctl("defrag --cluster", func(c *clientv3.Client) error {
 		list, err := c.MemberList(l.ctx)
 		l.must(err)
 		for _, m := range list.Members {
-			err = errors.Join(err, only(c.Defragment(l.ctx, m.ClientURLs[0])))
+			err = errors.Join(err, errOnly(c.Defragment(l.ctx, m.ClientURLs[0])))
 		}
 		return err
 	})
-	l.types("alarm disarm", func(c *clientv3.Client) error { return only(c.AlarmDisarm(l.ctx, &clientv3.AlarmMember{})) })
-	l.types("put seat ana", l.put("seat", "ana", 7))
-	l.goesOn()
-	l.sees(`You have repaired`)
+	l.etcdctl("alarm disarm", func(c *clientv3.Client) error {
+		return errOnly(c.AlarmDisarm(l.ctx, &clientv3.AlarmMember{}))
+	})
+	l.etcdctl("put seat ana", l.put("seat", "ana", 7))
+	l.next()
+	l.expect(`You have repaired`)
 }
 
-func only[T any](_ T, err error) error { return err }
+func errOnly[T any](_ T, err error) error { return err }
 
 // TestUntrustedLessonAsksForPorts checks that a lesson file opens no ports without the user's consent.
-func TestStrangersLessonAsksForPorts(t *testing.T) {
+func TestUntrustedLessonAsksForPorts(t *testing.T) {
 	for _, agrees := range []bool{false, true} {
 		t.Run(strconv.FormatBool(agrees), func(t *testing.T) {
-			l := learn(t, ofCourse(t, "../../lessons/course/etcdctl.md"))
-			l.sees(`wants to open ports`)
+			l := learn(t, mustFindLesson(t, "../../lessons/course/etcdctl.md"))
+			l.expect(`wants to open ports`)
 			if agrees {
 				l.Key("y")
-				l.types("member list -w table", l.members)
-				l.goesOn()
+				l.etcdctl("member list -w table", l.members)
+				l.next()
 				return
 			}
 			l.Key("q") // quitting is not consent
 			l.Key("esc")
-			l.sees(`(?m)^ +etcdctl member list -w table\n +Press : and type`)
+			l.expect(`(?m)^ +etcdctl member list -w table\n +Press : and type`)
 		})
 	}
 }

@@ -13,33 +13,33 @@ import (
 var published string
 
 // noSiteURL is the value of --site-url that clears the saved URL.
-const noPage = "none"
+const noSiteURL = "none"
 
 // saveSiteURL stores the value of --site-url in the settings.
-func (a *app) rememberPage() (err error) {
-	if a.page == "" {
+func (a *app) saveSiteURL() (err error) {
+	if a.siteURL == "" {
 		return nil
 	}
 	path := settings.SettingsPath()
-	kept := settings.LoadSettings(path)
-	if a.page == noPage {
-		a.page = ""
-	} else if a.page, err = link.SiteURL(a.page); err != nil {
+	saved := settings.LoadSettings(path)
+	if a.siteURL == noSiteURL {
+		a.siteURL = ""
+	} else if a.siteURL, err = link.SiteURL(a.siteURL); err != nil {
 		return fmt.Errorf("--site-url: %w", err)
 	}
-	kept.SiteURL = a.page
-	return settings.SaveSettings(path, kept)
+	saved.SiteURL = a.siteURL
+	return settings.SaveSettings(path, saved)
 }
 
 // resolveSiteURL returns the base URL for share links, or "". The URL of an opened link has the lowest priority and is
 // never saved, so that an untrusted link cannot redirect the user's own links.
-func (a *app) pages(opened string) string {
+func (a *app) resolveSiteURL(opened string) string {
 	if !strings.Contains(opened, "#") {
 		opened = ""
 	}
 	opened, _, _ = strings.Cut(opened, "#")
 	for _, text := range []string{
-		cmp.Or(a.page, a.env("ETCDSCOPE_PAGE")), settings.LoadSettings(settings.SettingsPath()).SiteURL, published, opened,
+		cmp.Or(a.siteURL, a.env("ETCDSCOPE_PAGE")), settings.LoadSettings(settings.SettingsPath()).SiteURL, published, opened,
 	} {
 		if page, err := link.SiteURL(text); err == nil {
 			return page

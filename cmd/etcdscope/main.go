@@ -27,28 +27,28 @@ const (
 	exitOK     = 0 // success
 	exitFailed = 1 // an invariant was violated or a check failed
 	exitUsage  = 2 // invalid usage or unreadable input
-	exitNever  = 3 // an awaited or asserted condition did not hold
+	exitUnmet  = 3 // an awaited or asserted condition did not hold
 
-	exitCaught = 128 // plus the signal number, as in shells
+	exitSignal = 128 // plus the signal number, as in shells
 )
 
 // failure wraps the error of a valid invocation that had a negative result, as opposed to a usage error.
-type failed struct{ error }
+type failure struct{ error }
 
-func (f failed) Unwrap() error { return f.error }
+func (f failure) Unwrap() error { return f.error }
 
 func main() {
 	cobra.MousetrapHelpText = "" // allow starting by double click on Windows
 	t := terminal{in: os.Stdin, out: os.Stdout, err: os.Stderr, environ: os.Environ()}
 	code := run(os.Args[1:], t)
 	if code != exitOK && mousetrap.StartedByExplorer() {
-		t.linger()
+		t.waitForEnter()
 	}
 	os.Exit(code)
 }
 
 // waitForEnter keeps a console window opened by a double click from closing before the user has read the error.
-func (t terminal) linger() {
+func (t terminal) waitForEnter() {
 	l := localeLang(t.env)
 	_, _ = fmt.Fprintln(t.err, "\n"+i18n.Text("program.window")[l]) // nowhere to report an error
 	_, _ = bufio.NewReader(t.in).ReadString('\n')
@@ -70,11 +70,11 @@ func run(args []string, t terminal) int {
 	root.SetIn(t.in)
 	root.SetOut(t.out)
 	root.SetErr(t.err)
-	err := errors.Join(a.caught(func() error { return execute(root, t.colours() && wantsHelp(args)) }), a.close())
-	if err = a.told(t.err, a.speech(), err); err != nil {
-		complain(t.err, i18n.Error(a.speech(), err))
+	err := errors.Join(a.catchPanic(func() error { return execute(root, t.useColor() && wantsHelp(args)) }), a.close())
+	if err = a.reportCrash(t.err, a.uiLang(), err); err != nil {
+		printError(t.err, i18n.Error(a.uiLang(), err))
 	}
-	if a.why != "" {
+	if a.cause != "" {
 		return exitFailed
 	}
 	return exitCode(err)
@@ -83,15 +83,15 @@ func run(args []string, t terminal) int {
 // exitCode maps err to an exit code. An invariant violation takes precedence over an unmet condition, which it may have
 // caused.
 func exitCode(err error) int {
-	missed := errors.Is(err, errdefs.NeverTrue) || errors.Is(err, errdefs.ConditionTimeout) ||
+	unmet := errors.Is(err, errdefs.NeverTrue) || errors.Is(err, errdefs.ConditionTimeout) ||
 		errors.Is(err, errdefs.AssertionFailed)
 	switch {
 	case err == nil:
 		return exitOK
-	case !errors.As(err, new(failed)):
+	case !errors.As(err, new(failure)):
 		return exitUsage
-	case missed && !errors.Is(err, errdefs.InvariantsViolated):
-		return exitNever
+	case unmet && !errors.Is(err, errdefs.InvariantsViolated):
+		return exitUnmet
 	}
 	return exitFailed
 }
@@ -115,7 +115,7 @@ func wantsHelp(args []string) bool {
 }
 
 // useColor reports whether the terminal supports color and NO_COLOR is unset.
-func (t terminal) colours() bool { return t.addressable() && t.env("NO_COLOR") == "" }
+func (t terminal) useColor() bool { return t.addressable() && t.env("NO_COLOR") == "" }
 
 // addressable reports whether stdin and stdout are a terminal with cursor addressing.
 func (t terminal) addressable() bool {
@@ -123,6 +123,6 @@ func (t terminal) addressable() bool {
 }
 
 // printError prints a message without styling. The text may be untrusted, so it is escaped and truncated.
-func complain(w io.Writer, text string) {
+func printError(w io.Writer, text string) {
 	_, _ = fmt.Fprintf(w, "etcdscope: %.5000s\n", frame.SafeLines(text)) // nowhere to report an error
 }

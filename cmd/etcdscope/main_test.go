@@ -54,11 +54,11 @@ func TestScripts(t *testing.T) {
 }
 
 // TestWaitForEnter checks the prompt that keeps a console window on Windows open after an error.
-func TestTheWindowWaits(t *testing.T) {
-	var says strings.Builder
+func TestWaitForEnter(t *testing.T) {
+	var text strings.Builder
 	in := strings.NewReader("\nmore")
-	terminal{in: in, err: &says, environ: []string{"LANG=zh_CN.UTF-8"}}.linger()
-	if says.String() != "\n按回车键关闭窗口。\n" {
-		t.Errorf("it says %q", says.String())
+	terminal{in: in, err: &text, environ: []string{"LANG=zh_CN.UTF-8"}}.waitForEnter()
+	if text.String() != "\n按回车键关闭窗口。\n" {
+		t.Errorf("prompt = %q", text.String())
 	}
 }

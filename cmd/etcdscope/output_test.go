@@ -35,7 +35,7 @@ func decode(t *testing.T, line string, v any) {
 }
 
 // TestJSONOutput decodes every line and checks that causes precede their effects.
-func TestJSONIsForPrograms(t *testing.T) {
+func TestJSONOutput(t *testing.T) {
 	text := output(t, "run 500ms\nput \"k\\xff\" <&>\ncrash leader\n", "--max", "2s", "--events", "json")
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 	var n uint64
@@ -56,8 +56,8 @@ func TestJSONIsForPrograms(t *testing.T) {
 			key, value = e.Command.Key, e.Command.Value
 		}
 	}
-	var sums sumsJSON
-	if decode(t, lines[n], &sums); sums.Events != n || len(sums.EventHash) != 18 || len(sums.StateHash) != 18 {
+	var summary summaryJSON
+	if decode(t, lines[n], &summary); summary.Events != n || len(summary.EventHash) != 18 || len(summary.StateHash) != 18 {
 		t.Errorf("%d objects, then %q", n, lines[n])
 	}
 	if key != "k\uFFFD" || value != "<&>" {
@@ -66,9 +66,9 @@ func TestJSONIsForPrograms(t *testing.T) {
 }
 
 // TestTableColumnsAlign checks that every row of --events table is aligned with the header.
-func TestTapeColumnsLineUp(t *testing.T) {
+func TestTableColumnsAlign(t *testing.T) {
 	text := output(t, "run 500ms\npartition n1,n2 / n3,n4,n5\npause n3\ncrash n5\nrun 1s\nput x 1\n",
-		"--max", "2s", "--events", "tape", "--seed", "9")
+		"--max", "2s", "--events", "table", "--seed", "9")
 	head, rest, _ := strings.Cut(text, "\n")
 	note := strings.Index(head, "note")
 	seen := map[byte]bool{}
@@ -92,17 +92,17 @@ func TestTapeColumnsLineUp(t *testing.T) {
 }
 
 // TestJSONLockTransitions checks that acquiring and releasing a lock appear in the JSON output.
-func TestJSONTellsOfLocks(t *testing.T) {
+func TestJSONLockTransitions(t *testing.T) {
 	text := output(t, "run 500ms\nlock l --tag a\nrun 200ms\nunlock a\nrun 200ms\n", "--events", "json")
 	var states []string
 	for line := range strings.Lines(text) {
 		var e eventJSON
 		if strings.Contains(line, `"turn"`) {
 			decode(t, line, &e)
-			states = append(states, e.Turn.State)
+			states = append(states, e.Lock.State)
 		}
 	}
 	if got := strings.Join(states, " "); got != "held releasing released" {
-		t.Errorf("the turns of the lock are %q", got)
+		t.Errorf("lock transitions = %q", got)
 	}
 }

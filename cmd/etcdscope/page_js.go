@@ -21,25 +21,25 @@ import (
 func isTerminal(any) bool { return true }
 
 // memoryCheckInterval is the minimum time between memory checks. It is long because file operations are slow here.
-const lookEvery = time.Second
+const memoryCheckInterval = time.Second
 
 // page is the tui.Frontend for a web page.
 type page struct {
-	cells *record.CellEncoder
-	m     *tui.App // nil in the naive replication demo
-	said  string   // last screen text sent
+	cells    *record.CellEncoder
+	m        *tui.App // nil in the naive replication demo
+	lastText string   // last screen text sent
 }
 
 // Show implements tui.Frontend.
 func (p *page) Show(f *frame.Frame) {
 	if p.m != nil {
-		if text := jsonOf(p.m.ScreenText()); text != p.said {
-			p.said = text
+		if text := jsonOf(p.m.ScreenText()); text != p.lastText {
+			p.lastText = text
 			tell("says", text)
 		}
 	}
-	if news := p.cells.Encode(f); news != nil {
-		tell("picture", jsonOf(news))
+	if update := p.cells.Encode(f); update != nil {
+		tell("picture", jsonOf(update))
 	}
 }
 
@@ -60,9 +60,9 @@ func (*page) Yield() { rest() }
 func tell(what string, value any) { js.Global().Call("tell", what, value) }
 
 // listen registers the handler for user input. JavaScript calls the handler, so it must not block.
-func listen(hear func(what string, values []js.Value)) {
+func listen(handle func(what string, values []js.Value)) {
 	js.Global().Call("listen", js.FuncOf(func(_ js.Value, values []js.Value) any {
-		hear(values[0].String(), values[1:])
+		handle(values[0].String(), values[1:])
 		return nil
 	}))
 }
@@ -70,17 +70,17 @@ func listen(hear func(what string, values []js.Value)) {
 // rest yields the only thread to the browser until its pending tasks have run.
 func rest() {
 	done := make(chan struct{})
-	turned := js.FuncOf(func(js.Value, []js.Value) any {
+	reversed := js.FuncOf(func(js.Value, []js.Value) any {
 		close(done)
 		return nil
 	})
-	defer turned.Release()
-	js.Global().Call("rest", turned)
+	defer reversed.Release()
+	js.Global().Call("rest", reversed)
 	<-done
 }
 
 // newYielder returns a function that background work must call regularly so as not to monopolize the thread.
-func aside() func() {
+func newYielder() func() {
 	began := time.Now()
 	return func() {
 		if time.Since(began) > 8*time.Millisecond {
@@ -97,7 +97,7 @@ func (terminal) run(o tui.Options) error {
 	if err != nil {
 		return err
 	}
-	var last last
+	var saver autosaver
 	listen(func(what string, v []js.Value) {
 		switch what {
 		case "key":
@@ -115,7 +115,7 @@ func (terminal) run(o tui.Options) error {
 		case "wheel":
 			o.Loop.Wheel(v[0].Bool())
 		}
-		o.Loop.Do(last.keep)
+		o.Loop.Do(saver.update)
 	})
 	return o.Loop.Run(m, &page{cells: record.NewCellEncoder(record.Dark), m: m})
 }

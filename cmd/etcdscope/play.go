@@ -29,24 +29,24 @@ func (a *app) playCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			w.playsOn = true
+			w.takeOver = true
 			s, err := w.open(args[0], nil)
 			if s == nil {
 				return err
 			}
 			if err != nil { // still open the session: it shows the cause
-				o.Notice = i18n.Error(a.speech(), err)
+				o.Notice = i18n.Error(a.uiLang(), err)
 			}
 			if err != nil && !a.interactive() {
-				complain(a.err, o.Notice)
+				printError(a.err, o.Notice)
 			}
 			w.files.EndScript()
-			o.Twin, o.View = w.twin, cmp.Or(o.View, w.shown)
+			o.Twin, o.View = w.twin, cmp.Or(o.View, w.lastView)
 			return a.show(s, o, args[0])
 		},
 	}
 	w.flags(c)
-	c.Flags().Lookup("seed").Usage += fmt.Sprintf("; without FILE the default is %d", clearSeed)
+	c.Flags().Lookup("seed").Usage += fmt.Sprintf("; without FILE the default is %d", sandboxSeed)
 	return c
 }
 
@@ -60,11 +60,11 @@ func (a *app) sandbox(w *setup) error {
 		return err
 	}
 	if !w.cmd.Flags().Changed("seed") {
-		o.Config.Seed = clearSeed
+		o.Config.Seed = sandboxSeed
 	}
 	if a.interactive() {
 		o.Sandbox = true
-		return a.screen(o)
+		return a.runTUI(o)
 	}
 	s, err := session.New(o.Config, o.Sessions)
 	if err != nil {
@@ -75,7 +75,7 @@ func (a *app) sandbox(w *setup) error {
 
 // sandboxSeed is the default seed of the sandbox. It was chosen so that the first leader crash leads to an election
 // with one candidate and no split vote.
-const clearSeed = 187
+const sandboxSeed = 187
 
 // openCommand returns the open command. It has no completion because share codes are pasted.
 func (a *app) openCommand() *cobra.Command {
@@ -102,7 +102,7 @@ func (a *app) openCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			o.SiteURL = a.pages(args[0])
+			o.SiteURL = a.resolveSiteURL(args[0])
 			return a.show(s, o, "shared")
 		},
 	}

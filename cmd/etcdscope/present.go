@@ -16,13 +16,13 @@ import (
 )
 
 // presentCmd holds the flags of the present command.
-type presentation struct {
-	stages
+type presentCmd struct {
+	talkLoader
 	notes bool
 }
 
 func (a *app) presentCommand() *cobra.Command {
-	p := &presentation{stages: stages{setup: setup{app: a}}}
+	p := &presentCmd{talkLoader: talkLoader{setup: setup{app: a}}}
 	c := &cobra.Command{
 		Use:   "present [NAME|FILE...]",
 		Short: "Present scripts and demos as a slide show",
@@ -40,7 +40,7 @@ func (a *app) presentCommand() *cobra.Command {
 			"captions, notes and questions are printed.",
 		Example: "etcdscope present first-election two-leaders\netcdscope present mine.txt\netcdscope present --notes",
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
-			return append(completeScenes(), completeQuestions()...), cobra.ShellCompDirectiveDefault
+			return append(completePresentations(), completeQuestions()...), cobra.ShellCompDirectiveDefault
 		},
 		RunE: func(c *cobra.Command, args []string) error {
 			a.projector = a.projector || !c.Flags().Changed("projector")
@@ -48,7 +48,7 @@ func (a *app) presentCommand() *cobra.Command {
 				return a.showNotes()
 			}
 			if len(args) == 0 {
-				return a.listScenes()
+				return a.listPresentations()
 			}
 			return p.start(args)
 		},
@@ -59,13 +59,13 @@ func (a *app) presentCommand() *cobra.Command {
 }
 
 // start runs the presentations. All errors are reported before the screen opens.
-func (p *presentation) start(names []string) error {
+func (p *presentCmd) start(names []string) error {
 	o, err := p.app.options()
 	if err != nil {
 		return err
 	}
 	plan := present.Plan{}
-	if plan.Talks, err = p.read(names); err != nil {
+	if plan.Talks, err = p.load(names); err != nil {
 		return err
 	}
 	if !p.app.interactive() {
@@ -81,37 +81,37 @@ func (p *presentation) start(names []string) error {
 		_, err := present.Start(m, plan)
 		return err
 	}
-	return p.app.screen(o)
+	return p.app.runTUI(o)
 }
 
 // load reads the presentations and dry-runs each one, so that all errors are reported together.
-func (p *presentation) read(names []string) (talks []*talk.Talk, err error) {
+func (p *presentCmd) load(names []string) (talks []*talk.Talk, err error) {
 	for _, name := range names {
 		if l, ok := p.demo(name); ok {
-			t, wrong := p.add(l)
-			talks, err = append(talks, t), errors.Join(err, wrong, p.bringsOwn(name))
+			t, loadErr := p.add(l)
+			talks, err = append(talks, t), errors.Join(err, loadErr, p.rejectClusterFlags(name))
 			continue
 		}
-		s, t, wrong := p.begin(name)
+		s, t, loadErr := p.begin(name)
 		switch {
-		case wrong != nil:
+		case loadErr != nil:
 		case t == nil: // a saved session has no marks to stop at
-			wrong = closing(s, &errdefs.CommandError{
+			loadErr = closeSession(s, &errdefs.CommandError{
 				Reason: errdefs.InvalidArgument, Text: name, Hint: "present SCRIPT, play " + name,
 			})
 		default:
-			wrong = p.tryOut(s, t)
+			loadErr = p.dryRun(s, t)
 		}
-		if p.app.interactive() && errors.As(wrong, new(failed)) { // the presentation will stop there and show why
-			wrong = nil
+		if p.app.interactive() && errors.As(loadErr, new(failure)) { // the presentation will stop there and show why
+			loadErr = nil
 		}
-		talks, err = append(talks, t), errors.Join(err, wrong)
+		talks, err = append(talks, t), errors.Join(err, loadErr)
 	}
 	return talks, err
 }
 
 // demo returns the named demo, unless a file or a built-in presentation has that name.
-func (p *presentation) demo(name string) (*lessons.Lesson, bool) {
+func (p *presentCmd) demo(name string) (*lessons.Lesson, bool) {
 	if _, err := os.Stat(name); err == nil {
 		return nil, false
 	}

@@ -24,18 +24,18 @@ import (
 )
 
 // recordCmd holds the flags and state of the record command.
-type recording struct {
+type recordCmd struct {
 	setup
-	out     []string
-	size    string
-	at      string
-	replace bool
-	w, h    int
-	talk    *present.Presenter // nil unless recording a script
+	out       []string
+	size      string
+	at        string
+	replace   bool
+	w, h      int
+	presenter *present.Presenter // nil unless recording a script
 }
 
 func (a *app) recordCommand() *cobra.Command {
-	r := &recording{setup: setup{app: a}}
+	r := &recordCmd{setup: setup{app: a}}
 	c := &cobra.Command{
 		Use:   "record FILE|CODE|[lesson|demo] NAME",
 		Short: "Record a lesson, demo or run as a video, web page or image",
@@ -65,13 +65,13 @@ func (a *app) recordCommand() *cobra.Command {
 }
 
 // start records the subject named by args to all output files.
-func (r *recording) start(args []string) error {
-	o, err := r.look()
+func (r *recordCmd) start(args []string) error {
+	o, err := r.tuiOptions()
 	if err != nil {
 		return err
 	}
 	files, err := r.files()
-	if err = cmp.Or(err, r.measure(files)); err != nil {
+	if err = cmp.Or(err, r.parseSize(files)); err != nil {
 		return err
 	}
 	title, err := r.find(args, &o)
@@ -83,35 +83,35 @@ func (r *recording) start(args []string) error {
 		return err
 	}
 	m.Resize(r.w, r.h)
-	like := record.Options{Scheme: paper(o.Theme), Title: title, Lang: o.Lang, At: r.at}
-	return errors.Join(r.film(files, nil, m, like), m.Close())
+	options := record.Options{Scheme: paper(o.Theme), Title: title, Lang: o.Lang, At: r.at}
+	return errors.Join(r.record(files, nil, m, options), m.Close())
 }
 
 // Limits of --size, in columns and rows.
 const (
-	leastW, leastH = 60, 20 // required by the TUI
-	mostW, mostH   = 400, 150
+	minW, minH = 60, 20 // required by the TUI
+	maxW, maxH = 400, 150
 )
 
 // parseSize parses and validates --size.
-func (r *recording) measure(files []file) error {
-	mostW, mostH := mostW, mostH
-	if slices.ContainsFunc(files, func(f file) bool { return f.end == ".mp4" }) {
-		mostW, mostH = record.VideoColumns, record.VideoRows
+func (r *recordCmd) parseSize(files []outputFile) error {
+	maxW, maxH := maxW, maxH
+	if slices.ContainsFunc(files, func(f outputFile) bool { return f.ext == ".mp4" }) {
+		maxW, maxH = record.VideoColumns, record.VideoRows
 	}
 	_, err := fmt.Sscanf(r.size+".", "%dx%d.", &r.w, &r.h)
-	if err != nil || r.w < leastW || r.h < leastH || r.w > mostW || r.h > mostH {
-		write := fmt.Sprintf("%dx%d … %dx%d", leastW, leastH, mostW, mostH)
+	if err != nil || r.w < minW || r.h < minH || r.w > maxW || r.h > maxH {
+		write := fmt.Sprintf("%dx%d … %dx%d", minW, minH, maxW, maxH)
 		return fmt.Errorf("--size: %w", &errdefs.CommandError{Reason: errdefs.InvalidArgument, Text: r.size, Hint: write})
 	}
 	return nil
 }
 
 // tuiOptions returns the options for the recorded TUI. They depend on the flags, not on the current terminal.
-func (r *recording) look() (tui.Options, error) {
+func (r *recordCmd) tuiOptions() (tui.Options, error) {
 	o, err := r.app.options()
 	o.ProgressPath, o.SettingsPath, o.Notice = "", "", "" // neither show nor change the user's progress
-	o.Lang = r.app.words()
+	o.Lang = r.app.outputLang()
 	if err == nil && o.Theme == nil {
 		var dark theme.Theme
 		dark, err = theme.Named("dark")
@@ -121,15 +121,15 @@ func (r *recording) look() (tui.Options, error) {
 }
 
 // find configures o to show the subject named by args, and returns its title.
-func (r *recording) find(args []string, o *tui.Options) (title string, err error) {
+func (r *recordCmd) find(args []string, o *tui.Options) (title string, err error) {
 	what := args[len(args)-1]
-	l, err := taught(args)
+	l, err := findLessonOrDemo(args)
 	if err != nil {
 		return "", err
 	}
 	if l != nil {
 		o.Lesson = l
-		return l.Title.In(o.Lang), errors.Join(r.bringsOwn(what), r.ownScreen(what))
+		return l.Title.In(o.Lang), errors.Join(r.rejectClusterFlags(what), r.rejectShowFlag(what))
 	}
 	o.Title = filepath.Base(what)
 	s, t, err := r.begin(what)
@@ -137,18 +137,18 @@ func (r *recording) find(args []string, o *tui.Options) (title string, err error
 		o.Session = s
 		return o.Title, err
 	}
-	if err := errors.Join(r.tryOut(s, t), r.ownScreen(what)); err != nil {
+	if err := errors.Join(r.dryRun(s, t), r.rejectShowFlag(what)); err != nil {
 		return "", err
 	}
 	o.Start = func(m *tui.App) error {
-		r.talk, err = present.Start(m, present.Plan{Talks: []*talk.Talk{t}, Open: r.cluster})
+		r.presenter, err = present.Start(m, present.Plan{Talks: []*talk.Talk{t}, Open: r.cluster})
 		return err
 	}
 	return t.Title.In(o.Lang), nil
 }
 
 // rejectShowFlag returns an error if --show is set, for subjects that choose their own views.
-func (r *recording) ownScreen(what string) error {
+func (r *recordCmd) rejectShowFlag(what string) error {
 	if r.app.view == "" {
 		return nil
 	}
@@ -159,7 +159,7 @@ func (r *recording) ownScreen(what string) error {
 
 // findLessonOrDemo returns the lesson or demo named by args, or nil. If both have the same name, args must begin with
 // "lesson" or "demo".
-func taught(args []string) (*lessons.Lesson, error) {
+func findLessonOrDemo(args []string) (*lessons.Lesson, error) {
 	name := args[len(args)-1]
 	demo, isDemo := lessons.Demo(name)
 	lesson, isLesson := lessons.Find(name)
@@ -187,37 +187,37 @@ func taught(args []string) (*lessons.Lesson, error) {
 
 // record recursively opens a writer for each remaining file, and plays the subject once all are open. Files are written
 // only when complete, so an interrupted recording leaves no partial file.
-func (r *recording) film(left []file, open record.MultiWriter, m *tui.App, o record.Options) error {
+func (r *recordCmd) record(left []outputFile, open record.MultiWriter, m *tui.App, o record.Options) error {
 	if len(left) == 0 {
 		d := director.New(m, o.Lang, open)
-		if r.app.films = true; !isTerminal(r.app.err) {
-			r.app.to = nil // keep progress out of log files
+		if r.app.recording = true; !isTerminal(r.app.err) {
+			r.app.progressOut = nil // keep progress out of log files
 		}
-		d.Progress = func(done, of int) { r.app.tell(uint64(done), uint64(of)) }
-		defer r.app.tell(1, 1)
-		if r.talk != nil {
-			return known(d.PlayPresentation(r.talk))
+		d.Progress = func(done, of int) { r.app.setProgress(uint64(done), uint64(of)) }
+		defer r.app.setProgress(1, 1)
+		if r.presenter != nil {
+			return suggestMarks(d.PlayPresentation(r.presenter))
 		}
-		return known(d.Play())
+		return suggestMarks(d.Play())
 	}
 	f, of := left[0], o
 	of.Lang = f.lang
-	next := func(w record.Writer) error { return r.film(left[1:], append(open, w), m, o) }
-	if f.make == nil {
-		return r.pictures(f.name, of, next)
+	next := func(w record.Writer) error { return r.record(left[1:], append(open, w), m, o) }
+	if f.newWriter == nil {
+		return r.writeFrames(f.name, of, next)
 	}
 	var made bytes.Buffer
-	if err := inTheWay(f.name, disk.CheckWrite(f.name, r.replace)); err != nil {
+	if err := suggestReplace(f.name, disk.CheckWrite(f.name, r.replace)); err != nil {
 		return err
 	}
-	if err := next(f.make(&made, of)); err != nil {
+	if err := next(f.newWriter(&made, of)); err != nil {
 		return err
 	}
 	return writeFile(f.name, r.replace, made.Bytes())
 }
 
 // suggestMarks adds the known marks to an error about an unknown mark.
-func known(err error) error {
+func suggestMarks(err error) error {
 	var none record.MarkNotFoundError
 	if errors.As(err, &none) {
 		return fmt.Errorf("--at: %w", errdefs.NoSuch(errdefs.Mark, none.Name, none.Known))
@@ -230,14 +230,14 @@ var disk *session.Files
 
 // writeFile writes a file atomically. It overwrites an existing file only if replace is set.
 func writeFile(name string, replace bool, data []byte) error {
-	return inTheWay(name, disk.Write(name, replace, func(to io.Writer) error {
+	return suggestReplace(name, disk.Write(name, replace, func(to io.Writer) error {
 		_, err := to.Write(data)
 		return err
 	}))
 }
 
 // suggestReplace converts a "file exists" error into one that mentions --replace.
-func inTheWay(name string, err error) error {
+func suggestReplace(name string, err error) error {
 	if errors.Is(err, errdefs.FileExists) {
 		return &errdefs.CommandError{Reason: errdefs.FileExistsNoReplace, Text: name}
 	}
@@ -246,11 +246,11 @@ func inTheWay(name string, err error) error {
 
 // clipRecorder returns a function that saves a clip of the interactive session as a GIF. The function runs in the
 // background.
-func (a *app) souvenir(o session.Options) func(tui.Clip) (string, error) {
-	yield := aside()
+func (a *app) clipRecorder(o session.Options) func(tui.Clip) (string, error) {
+	yield := newYielder()
 	o.Stop = func() error {
 		yield()
-		return a.bounded()
+		return a.checkMemory()
 	}
 	o.Progress = nil // the user is not waiting
 	return func(of tui.Clip) (file string, err error) {
@@ -272,8 +272,8 @@ func (a *app) souvenir(o session.Options) func(tui.Clip) (string, error) {
 		}
 		m.Resize(of.W, of.H)
 		var made bytes.Buffer
-		film := record.NewGIF(&made, record.Options{Scheme: paper(&of.Theme), Lang: of.Lang})
-		if err := errors.Join(director.New(m, of.Lang, film).PlayFrom(of.From), m.Close()); err != nil {
+		gif := record.NewGIF(&made, record.Options{Scheme: paper(&of.Theme), Lang: of.Lang})
+		if err := errors.Join(director.New(m, of.Lang, gif).PlayFrom(of.From), m.Close()); err != nil {
 			return "", err
 		}
 		return writeNext("etcdscope-%d.gif", made.Bytes())

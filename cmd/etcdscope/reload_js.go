@@ -13,33 +13,33 @@ import (
 const lastSession = "/home/last-" + session.EngineVersion + ".es"
 
 // location is what the page needs to restore its state after a reload.
-type place struct {
+type location struct {
 	Link string `json:"link,omitempty"` // URL fragment, without the #
 	Own  string `json:"own,omitempty"`  // path of the user's saved session
 }
 
 // autosaver saves the state to restore after a reload.
-type last struct {
-	told  place
-	saved *session.Session // session stored in lastSession
-	lost  *session.Session // session that could not be saved
+type autosaver struct {
+	sent    location
+	saved   *session.Session // session stored in lastSession
+	unsaved *session.Session // session that could not be saved
 }
 
 // update is called after every user action. A session that cannot be saved restarts after a reload.
-func (l *last) keep(m *tui.App) {
-	s, now := m.UserSession(), place{}
-	if s != nil && s != l.lost && (s != l.saved || s.Unsaved()) {
+func (l *autosaver) update(m *tui.App) {
+	s, now := m.UserSession(), location{}
+	if s != nil && s != l.unsaved && (s != l.saved || s.Unsaved()) {
 		if l.saved = s; save(s) != nil {
-			l.lost = s
+			l.unsaved = s
 		}
 	}
 	if v, ok := m.Lesson(); ok {
 		now.Link = linkTo(&v)
-	} else if s != nil && s != l.lost {
+	} else if s != nil && s != l.unsaved {
 		now.Own = lastSession
 	}
-	if now != l.told {
-		l.told = now
+	if now != l.sent {
+		l.sent = now
 		tell("place", jsonOf(now))
 	}
 }
@@ -62,6 +62,6 @@ func save(s *session.Session) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close() //nolint:errcheck // in memory nothing comes later
+	defer f.Close() //nolint:errcheck // closing an in-memory file cannot lose data
 	return s.Save(f)
 }

@@ -23,10 +23,10 @@ import (
 )
 
 // displayFlags holds the global flags that control the display.
-type looks struct {
+type displayFlags struct {
 	theme   string
 	langTag string
-	page    string
+	siteURL string
 	plain   bool
 	ascii   bool
 	reduced bool
@@ -38,7 +38,7 @@ type looks struct {
 // app is the state of one invocation, shared by all commands.
 type app struct {
 	terminal
-	looks
+	displayFlags
 	workspace
 }
 
@@ -51,12 +51,12 @@ func newRoot(a *app) *cobra.Command {
 		Args: noArgs,
 		RunE: func(*cobra.Command, []string) error { return a.home() },
 
-		PersistentPreRunE: func(*cobra.Command, []string) error { return a.rememberPage() },
+		PersistentPreRunE: func(*cobra.Command, []string) error { return a.saveSiteURL() },
 	}
 	flags := root.PersistentFlags()
 	flags.StringVar(&a.theme, "theme", "", "color theme: "+strings.Join(theme.Names(), ", ")+" (default auto-detected)")
 	flags.StringVar(&a.langTag, "lang", "", "language: en or zh (default the saved setting or the locale)")
-	flags.StringVar(&a.page, "site-url", "", "base URL for share links; saved until set to none")
+	flags.StringVar(&a.siteURL, "site-url", "", "base URL for share links; saved until set to none")
 	aliasFlag(root, "page", "site-url")
 	flags.BoolVar(&a.plain, "plain", false, "plain text output, for screen readers and pipes")
 	flags.BoolVar(&a.ascii, "ascii", false, "use only ASCII characters")
@@ -93,7 +93,7 @@ func (a *app) options() (tui.Options, error) {
 	o := tui.Options{
 		ASCII: a.ascii, ReducedMotion: a.reduced || a.env("REDUCED_MOTION") != "", Env: a.env,
 		ProgressPath: settings.ProgressPath(), SettingsPath: settings.SettingsPath(),
-		Config: config.Config{Seed: clearSeed}, SiteURL: a.pages(""), View: a.view, Projector: a.projector,
+		Config: config.Config{Seed: sandboxSeed}, SiteURL: a.resolveSiteURL(""), View: a.view, Projector: a.projector,
 	}
 	if a.view != "" && !cue.IsScreen(a.view) {
 		return o, fmt.Errorf("--show: %w", errdefs.NoSuch(errdefs.Pane, a.view, cue.Screens()))
@@ -103,7 +103,7 @@ func (a *app) options() (tui.Options, error) {
 	}
 	o.Lang, o.Notice = a.language(settings.LoadSettings(o.SettingsPath).Lang)
 	if o.Notice != "" && !a.interactive() {
-		complain(a.err, o.Notice)
+		printError(a.err, o.Notice)
 	}
 	if a.theme != "" {
 		t, err := theme.Named(a.theme)
@@ -114,17 +114,17 @@ func (a *app) options() (tui.Options, error) {
 	}
 	var err error
 	o.Sessions, err = a.sessions()
-	o.Loop, o.Record = &a.owner, a.souvenir(o.Sessions)
+	o.Loop, o.Record = &a.loop, a.clipRecorder(o.Sessions)
 	o.Onboarding = func(m *tui.App) error { return onboarding.Start(m, o.Sessions) }
-	o.Presentations, o.Ports = a.scenes, usualPorts()
-	a.waits()
+	o.Presentations, o.Ports = a.presentations, defaultPorts()
+	a.enableProgress()
 	return o, err
 }
 
 // enableProgress turns on progress output for slow loads.
-func (a *app) waits() {
-	a.progress.lang = a.speech()
-	a.to, a.rewrite = a.err, isTerminal(a.err) && !a.plain && a.env("TERM") != "dumb"
+func (a *app) enableProgress() {
+	a.progress.lang = a.uiLang()
+	a.progressOut, a.rewrite = a.err, isTerminal(a.err) && !a.plain && a.env("TERM") != "dumb"
 }
 
 // defaultSeed is the default of --seed. The sandbox uses sandboxSeed instead.
@@ -142,27 +142,27 @@ func (a *app) home() error {
 	if o.SettingsPath != "" && !settings.LoadSettings(o.SettingsPath).OnboardingSeen {
 		o.Start = o.Onboarding
 	}
-	return a.screen(o)
+	return a.runTUI(o)
 }
 
 // runTUI runs the full-screen TUI. A recovered panic is reported as a failure, not as a usage error.
-func (a *app) screen(o tui.Options) error {
-	a.drawing.Store(true)
+func (a *app) runTUI(o tui.Options) error {
+	a.tuiActive.Store(true)
 	err := a.run(o)
-	a.drawing.Store(false)
+	a.tuiActive.Store(false)
 	if errors.Is(err, tea.ErrProgramKilled) {
-		return failed{err}
+		return failure{err}
 	}
 	return err
 }
 
 // show displays a session in the TUI or in plain mode, and then closes it.
-func (a *app) show(s *session.Session, o tui.Options, scene string) error {
+func (a *app) show(s *session.Session, o tui.Options, title string) error {
 	if !a.interactive() {
-		return closing(s, a.plainSession(s, o))
+		return closeSession(s, a.plainSession(s, o))
 	}
-	o.Session, o.Title, o.Config = s, scene, s.Config()
-	return a.screen(o)
+	o.Session, o.Title, o.Config = s, title, s.Config()
+	return a.runTUI(o)
 }
 
 // language returns the language from --lang, the settings or the locale, in that order. If the terminal cannot display
@@ -179,7 +179,7 @@ func (a *app) language(chosen *i18n.Lang) (lang i18n.Lang, notice string) {
 	}
 	why := theme.NoChinese(env, a.ascii)
 	if a.langTag != "" {
-		chosen = new(a.words())
+		chosen = new(a.outputLang())
 	}
 	switch {
 	case chosen == nil && why == "":
@@ -193,13 +193,13 @@ func (a *app) language(chosen *i18n.Lang) (lang i18n.Lang, notice string) {
 }
 
 // outputLang returns the language of output for files and pipes. It depends only on --lang, not on the locale.
-func (a *app) words() i18n.Lang {
+func (a *app) outputLang() i18n.Lang {
 	l, _ := locale.Parse(a.langTag)
 	return l
 }
 
 // uiLang returns the language of interactive messages.
-func (a *app) speech() i18n.Lang {
+func (a *app) uiLang() i18n.Lang {
 	lang, _ := a.language(settings.LoadSettings(settings.SettingsPath()).Lang)
 	return lang
 }

@@ -31,8 +31,8 @@ func (a *app) listRules() error {
 		if r.Safety {
 			without = i18n.Text("program.rule-safety")
 		}
-		meaning := fmt.Sprintf("%s (%s)", i18n.Rule(a.words(), r.Name), r.Source)
-		rows = append(rows, []string{r.Name, without.In(a.words()), meaning})
+		meaning := fmt.Sprintf("%s (%s)", i18n.Rule(a.outputLang(), r.Name), r.Source)
+		rows = append(rows, []string{r.Name, without.In(a.outputLang()), meaning})
 	}
 	_, err := fmt.Fprintln(a.out, strings.Join(frame.Columns(rows), "\n"))
 	return err

@@ -28,7 +28,7 @@ import (
 )
 
 // runCmd holds the flags and state of the run command.
-type headless struct {
+type runCmd struct {
 	setup
 	until  string
 	max    string
@@ -36,12 +36,12 @@ type headless struct {
 	export string
 	out    string
 
-	screen  etcdctl.Printer   // pending etcdctl commands of the script
+	printer etcdctl.Printer   // pending etcdctl commands of the script
 	printed map[uint64]string // their output, by event ID
 }
 
 func (a *app) runCommand() *cobra.Command {
-	h := &headless{setup: setup{app: a}, printed: map[uint64]string{}}
+	h := &runCmd{setup: setup{app: a}, printed: map[uint64]string{}}
 	c := &cobra.Command{
 		Use:   "run FILE|CODE",
 		Short: "Run a scenario without a terminal and print its events",
@@ -49,7 +49,8 @@ func (a *app) runCommand() *cobra.Command {
 			"code. Then run until the --until condition holds or virtual time reaches --max. The output ends\n" +
 			"with the event count and two hashes, which depend only on the file, the flags and the version.\n\n" +
 			"Files written by the script (save, snapshot save, export) are visible to later commands, and are\n" +
-			"discarded unless --out is set. The script can otherwise read only from the directory of FILE.\n\n" + exitHelp + "\n\n" + tapeHelp + "\n\n" + rulesHelp,
+			"discarded unless --out is set. The script can otherwise read only from the directory of FILE.\n\n" +
+			exitHelp + "\n\n" + eventsHelp + "\n\n" + rulesHelp,
 		Example: "etcdscope run lost-write.txt --max 10s\n" +
 			"etcdscope run homework.es --until 'size(leaders()) == 1' --events none",
 		Args: exactlyOne,
@@ -89,7 +90,7 @@ func completePredicate(_ *cobra.Command, _ []string, typed string) ([]cobra.Comp
 }
 
 // run executes the script, runs until the stop condition and prints the report.
-func (h *headless) run(name string, out *bufio.Writer) error {
+func (h *runCmd) run(name string, out *bufio.Writer) error {
 	if name, ok := eventFormatAliases[h.events]; ok {
 		h.events = name
 	}
@@ -104,25 +105,25 @@ func (h *headless) run(name string, out *bufio.Writer) error {
 	if err != nil || limit == nil || limit.Action != command.RunFor {
 		return fmt.Errorf("--max: %w", &errdefs.CommandError{Reason: errdefs.NotADuration, Text: h.max})
 	}
-	if err := h.roomForFiles(); err != nil {
+	if err := h.checkOutDir(); err != nil {
 		return err
 	}
 	if isTerminal(h.app.err) { // keep progress out of log files
-		h.app.waits()
+		h.app.enableProgress()
 	}
-	s, err := h.open(name, func(s *session.Session, c *command.Call, answer string) { h.answer(out, s, c, answer) })
+	s, err := h.open(name, func(s *session.Session, c *command.Call, answer string) { h.printResult(out, s, c, answer) })
 	if s != nil && err != nil { // print the events: they show the cause
-		err = errors.Join(judged(s, err), h.report(s, out), h.reportTwin(out), h.endTwin())
-		return errors.Join(closing(s, err), out.Flush())
+		err = errors.Join(withViolations(s, err), h.report(s, out), h.reportTwin(out), h.endTwin())
+		return errors.Join(closeSession(s, err), out.Flush())
 	}
 	if err != nil {
 		return errors.Join(err, out.Flush())
 	}
 	limit.Resolve(s.Config().Timing.Tick)
-	missed, err := finish(s, until, limit.Duration)
-	h.shell(s)
+	unmet, err := finish(s, until, limit.Duration)
+	h.awaitEtcdctl(s)
 	if err != nil && len(s.Violations()) > 0 { // internal panics are recorded as violations
-		err = failed{err}
+		err = failure{err}
 	}
 	err = errors.Join(err, h.report(s, out), h.reportTwin(out))
 	if err == nil && h.export != "" {
@@ -131,50 +132,50 @@ func (h *headless) run(name string, out *bufio.Writer) error {
 	if err == nil {
 		err = h.keepFiles()
 	}
-	if err == nil && missed {
-		err = failed{&errdefs.CommandError{Reason: errdefs.NeverTrue, Text: h.until}}
+	if err == nil && unmet {
+		err = failure{&errdefs.CommandError{Reason: errdefs.NeverTrue, Text: h.until}}
 	}
-	return errors.Join(closing(s, errors.Join(judged(s, err), h.endTwin())), out.Flush())
+	return errors.Join(closeSession(s, errors.Join(withViolations(s, err), h.endTwin())), out.Flush())
 }
 
 // withViolations adds a failure to err if the session violated an invariant, unless err is a usage error.
-func judged(s *session.Session, err error) error {
+func withViolations(s *session.Session, err error) error {
 	n := len(s.Violations())
-	if n == 0 || err != nil && !errors.As(err, new(failed)) {
+	if n == 0 || err != nil && !errors.As(err, new(failure)) {
 		return err
 	}
-	return errors.Join(failed{&errdefs.CommandError{Reason: errdefs.InvariantsViolated, N: int64(n)}}, err)
+	return errors.Join(failure{&errdefs.CommandError{Reason: errdefs.InvariantsViolated, N: int64(n)}}, err)
 }
 
 // reportTwin prints the state of the script's twin, if any, and where the two runs diverged.
-func (h *headless) reportTwin(out *bufio.Writer) error {
+func (h *runCmd) reportTwin(out *bufio.Writer) error {
 	if h.twin == nil || h.events == "json" || h.events == "mermaid" {
 		return nil
 	}
 	text, err := h.compare()
-	say(out, "%s\n", frame.SafeLines(text))
+	printf(out, "%s\n", frame.SafeLines(text))
 	return err
 }
 
 // checkOutDir returns an error if the --out directory exists and is not empty.
-func (h *headless) roomForFiles() error {
+func (h *runCmd) checkOutDir() error {
 	if h.out == "" {
 		return nil
 	}
-	there, err := os.ReadDir(h.out)
+	entries, err := os.ReadDir(h.out)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case err != nil:
 		return fmt.Errorf("--out %w", readError(h.out, err))
-	case len(there) > 0:
+	case len(entries) > 0:
 		return fmt.Errorf("--out: %w", &errdefs.CommandError{Reason: errdefs.NotEmpty, Text: h.out})
 	}
 	return nil
 }
 
 // keepFiles copies the files written by the script to --out, or warns that they are discarded.
-func (h *headless) keepFiles() error {
+func (h *runCmd) keepFiles() error {
 	if h.out != "" {
 		if err := h.files.CopyTo(h.out); err != nil {
 			return fmt.Errorf("--out %s: %w", h.out, err)
@@ -183,14 +184,14 @@ func (h *headless) keepFiles() error {
 	}
 	names, err := h.files.List()
 	if len(names) > 0 {
-		l := h.app.speech()
-		complain(h.app.err, i18n.Text("program.unkept").In(l, "files", i18n.List(l, names)))
+		l := h.app.uiLang()
+		printError(h.app.err, i18n.Text("program.unkept").In(l, "files", i18n.List(l, names)))
 	}
 	return err
 }
 
 // predicate compiles --until. It returns nil if the flag is not set.
-func (h *headless) predicate() (*predicate.Predicate, error) {
+func (h *runCmd) predicate() (*predicate.Predicate, error) {
 	if h.until == "" {
 		return nil, nil
 	}
@@ -202,49 +203,49 @@ func (h *headless) predicate() (*predicate.Predicate, error) {
 }
 
 // printResult prints the result of a script command that is not an event, such as a share code or a write path.
-func (h *headless) answer(out *bufio.Writer, s *session.Session, c *command.Call, text string) {
-	h.shell(s)
+func (h *runCmd) printResult(out *bufio.Writer, s *session.Session, c *command.Call, text string) {
+	h.awaitEtcdctl(s)
 	switch c.Action {
 	case command.Follow:
-		text = strings.Join(plain.RequestPath(h.app.words(), s, text), "\n")
+		text = strings.Join(plain.RequestPath(h.app.outputLang(), s, text), "\n")
 	case command.Requests:
-		text = strings.Join(plain.Requests(h.app.words(), s), "\n")
+		text = strings.Join(plain.Requests(h.app.outputLang(), s), "\n")
 	case command.Help:
-		text = manual.Explain(h.app.words(), c.Name)
+		text = manual.Explain(h.app.outputLang(), c.Name)
 	case command.Mark, command.Ask:
-		if words := c.Message.In(h.app.words()); words != "" {
+		if words := c.Message.In(h.app.outputLang()); words != "" {
 			h.printed[s.Pos()] += "— " + words + "\n"
 		}
 		return
 	case command.Share, command.Branches, command.SnapshotStatus, command.Twin:
 	case command.Glossary:
 		var err error
-		if text, err = glossary.Explain(h.app.words(), c.Name); err != nil {
-			text = i18n.Error(h.app.words(), err)
+		if text, err = glossary.Explain(h.app.outputLang(), c.Name); err != nil {
+			text = i18n.Error(h.app.outputLang(), err)
 		}
 	default:
 		return
 	}
 	if h.events == "summary" && text != "" {
-		say(out, "%s\n", frame.SafeLines(text))
+		printf(out, "%s\n", frame.SafeLines(text))
 	}
 }
 
 // awaitEtcdctl advances time until a pending etcdctl command has finished, and collects its output. It ignores
 // simulation errors, which recur when the run continues.
-func (h *headless) shell(s *session.Session) {
-	h.screen.Track(s.Event(s.Pos()))
-	for err := error(nil); err == nil && h.screen.Blocking(s.View()); {
+func (h *runCmd) awaitEtcdctl(s *session.Session) {
+	h.printer.Track(s.Event(s.Pos()))
+	for err := error(nil); err == nil && h.printer.Blocking(s.View()); {
 		_, err = s.RunTo(s.Now()+s.Config().Timing.Tick, 0)
 	}
-	for _, out := range h.screen.Print(s.View()) {
+	for _, out := range h.printer.Print(s.View()) {
 		h.printed[out.Event] += out.Text
 	}
 }
 
 // finish runs until the predicate holds or the end time is reached. unmet reports whether there is a predicate and it
 // does not hold.
-func finish(s *session.Session, until *predicate.Predicate, end clock.Time) (missed bool, err error) {
+func finish(s *session.Session, until *predicate.Predicate, end clock.Time) (unmet bool, err error) {
 	switch {
 	case until == nil && s.Now() < end:
 		_, err = s.RunTo(end, 0)
@@ -259,42 +260,42 @@ func finish(s *session.Session, until *predicate.Predicate, end clock.Time) (mis
 }
 
 // report prints the history in the selected format, followed by the hashes and violations.
-func (h *headless) report(s *session.Session, out *bufio.Writer) error {
+func (h *runCmd) report(s *session.Session, out *bufio.Writer) error {
 	switch h.events {
 	case "json":
-		printJSON(s, out, h.app.words())
+		printJSON(s, out, h.app.outputLang())
 		return nil
 	case "mermaid":
 		at := explain.Instant{View: s.View(), Now: s.Now(), Pos: s.Pos(), Event: s.Event}
-		say(out, "%s", sequence.Mermaid(at, s.Oldest(), h.app.words()))
+		printf(out, "%s", sequence.Mermaid(at, s.Oldest(), h.app.outputLang()))
 		return nil
 	case "summary":
-		h.printStory(s, out)
+		h.printSummary(s, out)
 	case "table":
-		if err := printTape(s, out, h.app.words()); err != nil {
+		if err := printTable(s, out, h.app.outputLang()); err != nil {
 			return err
 		}
 	}
-	l := h.app.words()
-	say(out, "%s", i18n.Text("program.sums").In(l, "n", i18n.Number(s.Pos()),
+	l := h.app.outputLang()
+	printf(out, "%s", i18n.Text("program.sums").In(l, "n", i18n.Number(s.Pos()),
 		"events", fmt.Sprintf("0x%016x", s.EventHash()), "state", fmt.Sprintf("0x%016x", s.StateHash())))
 	for _, v := range s.Violations() {
-		say(out, "%s", i18n.Text("program.broke").In(l, "name", v.Name, "n", i18n.Number(v.Event),
+		printf(out, "%s", i18n.Text("program.broke").In(l, "name", v.Name, "n", i18n.Number(v.Event),
 			"text", frame.Safe(i18n.ViolationWithInvariant(l, &v))))
 	}
 	return nil
 }
 
 // printf ignores errors, because a bufio.Writer returns the first one from Flush.
-func say(out *bufio.Writer, format string, args ...any) { _, _ = fmt.Fprintf(out, format, args...) }
+func printf(out *bufio.Writer, format string, args ...any) { _, _ = fmt.Fprintf(out, format, args...) }
 
 // printSummary prints one sentence for each key event, interleaved with etcdctl's output.
-func (h *headless) printStory(s *session.Session, out *bufio.Writer) {
-	say(out, "%s", frame.SafeLines(h.printed[0]))
+func (h *runCmd) printSummary(s *session.Session, out *bufio.Writer) {
+	printf(out, "%s", frame.SafeLines(h.printed[0]))
 	for id := uint64(1); id <= s.Pos(); id++ {
 		if e := s.Event(id); e.Level >= event.LevelSummary {
-			say(out, "%10v  %s\n", e.At, frame.Safe(i18n.Event(h.app.words(), e)))
+			printf(out, "%10v  %s\n", e.At, frame.Safe(i18n.Event(h.app.outputLang(), e)))
 		}
-		say(out, "%s", frame.SafeLines(h.printed[id]))
+		printf(out, "%s", frame.SafeLines(h.printed[id]))
 	}
 }

@@ -30,7 +30,7 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 }
 
 // isControl reports whether r is a control or format character other than a newline.
-func obeyed(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf) && r != '\n' }
+func isControl(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf) && r != '\n' }
 
 // noEscape is a script command that fails if a file contains control characters.
 func noEscape(ts *testscript.TestScript, neg bool, args []string) {
@@ -39,7 +39,7 @@ func noEscape(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	for _, name := range args {
 		text := ts.ReadFile(name)
-		if at := strings.IndexFunc(text, obeyed); at >= 0 {
+		if at := strings.IndexFunc(text, isControl); at >= 0 {
 			ts.Fatalf("%s has an escape code at byte %d: %.20q", name, at, text[at:])
 		}
 	}

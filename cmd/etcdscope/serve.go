@@ -20,7 +20,7 @@ import (
 )
 
 // listenFlags holds the network flags of the serve command.
-type listening struct {
+type listenFlags struct {
 	host string
 	port int
 	tls  string // certificate directory, or "" for plaintext
@@ -29,8 +29,8 @@ type listening struct {
 const loopback = "127.0.0.1"
 
 // defaultPorts returns the listener configuration used when the user types "serve" in the sandbox.
-func usualPorts() *serving.Config {
-	o, _ := (&listening{host: loopback, port: grpcserver.EtcdPort}).offer() // fails only with TLS
+func defaultPorts() *serving.Config {
+	o, _ := (&listenFlags{host: loopback, port: grpcserver.EtcdPort}).offer() // fails only with TLS
 	return o
 }
 
@@ -39,7 +39,7 @@ func (a *app) servingCommands() []*cobra.Command {
 }
 
 func (a *app) serveCommand() *cobra.Command {
-	w, l, fast := &setup{app: a}, &listening{}, false
+	w, l, fast := &setup{app: a}, &listenFlags{}, false
 	c := &cobra.Command{
 		Use:   "serve [FILE]",
 		Short: "Serve the etcd gRPC API",
@@ -68,7 +68,7 @@ func (a *app) serveCommand() *cobra.Command {
 	return c
 }
 
-func (a *app) serve(w *setup, l *listening, fast bool, args []string) error {
+func (a *app) serve(w *setup, l *listenFlags, fast bool, args []string) error {
 	o, err := a.options()
 	if err != nil {
 		return err
@@ -76,16 +76,16 @@ func (a *app) serve(w *setup, l *listening, fast bool, args []string) error {
 	if o.Ports, err = l.offer(); err != nil {
 		return err
 	}
-	w.playsOn, w.fast = true, fast
-	s, err := w.served(args)
+	w.takeOver, w.fast = true, fast
+	s, err := w.serveSession(args)
 	if err != nil {
 		return err
 	}
 	if err := s.AwaitLeader(10 * clock.Second); err != nil {
-		return closing(s, err)
+		return closeSession(s, err)
 	}
 	if o.Twin, o.Serve = w.twin, true; !a.interactive() {
-		return closing(s, a.plainServe(s, o))
+		return closeSession(s, a.plainServe(s, o))
 	}
 	return a.show(s, o, "serve")
 }
@@ -95,11 +95,11 @@ func (a *app) serve(w *setup, l *listening, fast bool, args []string) error {
 const servedQuota = 64 << 20
 
 // serveSession opens the file in args, if any, or else creates a session from the flags.
-func (w *setup) served(args []string) (*session.Session, error) {
+func (w *setup) serveSession(args []string) (*session.Session, error) {
 	if len(args) > 0 {
 		s, err := w.open(args[0], nil)
 		if err != nil && s != nil {
-			return nil, closing(s, errors.Join(err, w.endTwin()))
+			return nil, closeSession(s, errors.Join(err, w.endTwin()))
 		}
 		if err == nil {
 			w.files.EndScript()
@@ -119,10 +119,10 @@ func (w *setup) served(args []string) (*session.Session, error) {
 }
 
 // offer validates the flags and returns the listener configuration.
-func (l *listening) offer() (*serving.Config, error) {
-	if most := 65535 - config.MaxNodes; l.port < 0 || l.port > most {
+func (l *listenFlags) offer() (*serving.Config, error) {
+	if maxPort := 65535 - config.MaxNodes; l.port < 0 || l.port > maxPort {
 		return nil, fmt.Errorf("--port: %w",
-			&errdefs.CommandError{Reason: errdefs.BadNumber, Text: fmt.Sprint(l.port), Of: int64(most)})
+			&errdefs.CommandError{Reason: errdefs.BadNumber, Text: fmt.Sprint(l.port), Of: int64(maxPort)})
 	}
 	if l.host == "localhost" {
 		l.host = loopback

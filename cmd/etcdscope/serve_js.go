@@ -8,6 +8,6 @@ import (
 
 // A browser cannot listen on ports.
 
-func usualPorts() *serving.Config { return nil }
+func defaultPorts() *serving.Config { return nil }
 
 func (*app) servingCommands() []*cobra.Command { return nil }

@@ -23,8 +23,8 @@ import (
 type server struct {
 	t       *testing.T
 	cmd     *exec.Cmd
-	typed   io.WriteCloser
-	said    *bufio.Scanner
+	stdin   io.WriteCloser
+	stdout  *bufio.Scanner
 	address string // endpoint of n1
 }
 
@@ -35,7 +35,7 @@ func startServer(t *testing.T, flags ...string) *server {
 	for name, value := range configEnv(t.TempDir()) {
 		s.cmd.Env = append(s.cmd.Env, name+"="+value)
 	}
-	s.typed, _ = s.cmd.StdinPipe()
+	s.stdin, _ = s.cmd.StdinPipe()
 	out, _ := s.cmd.StdoutPipe()
 	if err := s.cmd.Start(); err != nil {
 		t.Fatal(err)
@@ -47,26 +47,26 @@ func startServer(t *testing.T, flags ...string) *server {
 		_ = s.cmd.Wait()
 		cancel()
 	})
-	s.said = bufio.NewScanner(out)
-	_, s.address, _ = strings.Cut(s.says("  n1  "), "://")
+	s.stdout = bufio.NewScanner(out)
+	_, s.address, _ = strings.Cut(s.expect("  n1  "), "://")
 	return s
 }
 
 // expect waits for an output line that contains text, and returns it.
-func (s *server) says(text string) string {
+func (s *server) expect(text string) string {
 	s.t.Helper()
 	var before []string
-	for s.said.Scan() {
-		if before = append(before, s.said.Text()); strings.Contains(s.said.Text(), text) {
-			return s.said.Text()
+	for s.stdout.Scan() {
+		if before = append(before, s.stdout.Text()); strings.Contains(s.stdout.Text(), text) {
+			return s.stdout.Text()
 		}
 	}
 	s.t.Fatalf("no %q in\n%s", text, strings.Join(before, "\n"))
 	return ""
 }
 
-func (s *server) types(line string) {
-	if _, err := io.WriteString(s.typed, line+"\n"); err != nil {
+func (s *server) send(line string) {
+	if _, err := io.WriteString(s.stdin, line+"\n"); err != nil {
 		s.t.Fatal(err)
 	}
 }
@@ -84,23 +84,23 @@ func (s *server) put(with credentials.TransportCredentials, stay bool) (int64, e
 	return r.GetHeader().GetRevision(), err
 }
 
-func TestServeInSentences(t *testing.T) {
+func TestServePlain(t *testing.T) {
 	s, file := startServer(t), filepath.Join(t.TempDir(), "run.json")
-	s.types("crash n3")
-	s.says("n3 has crashed")
+	s.send("crash n3")
+	s.expect("n3 has crashed")
 	if _, err := s.put(insecure.NewCredentials(), true); err != nil {
 		t.Fatal(err)
 	}
-	if line := s.says("seat=ana"); strings.Contains(line, "\x1b") {
+	if line := s.expect("seat=ana"); strings.Contains(line, "\x1b") {
 		t.Errorf("%q reaches the terminal", line)
 	}
-	s.types("undo")
-	s.says("Repeat the command")
-	s.types("undo")
-	s.says("restored at revision 1000")
-	s.types("save " + file)
-	s.typed.Close() // serve keeps running after EOF
-	s.says("run.json")
+	s.send("undo")
+	s.expect("Repeat the command")
+	s.send("undo")
+	s.expect("restored at revision 1000")
+	s.send("save " + file)
+	s.stdin.Close() // serve keeps running after EOF
+	s.expect("run.json")
 	if revision, err := s.put(insecure.NewCredentials(), false); revision != 1001 {
 		t.Errorf("revision %d: %v", revision, err)
 	}
@@ -115,16 +115,16 @@ func TestServeInSentences(t *testing.T) {
 	}
 }
 
-func TestOnlyTheClassGetsIn(t *testing.T) {
+func TestMutualTLS(t *testing.T) {
 	class, other := filepath.Join(t.TempDir(), "class"), filepath.Join(t.TempDir(), "other")
-	shows := func(dir, who string) credentials.TransportCredentials {
+	shows := func(dir, leaf string) credentials.TransportCredentials {
 		trust, err := loadCertificates(class)
 		if err != nil {
 			t.Fatal(err)
 		}
 		c := &tls.Config{RootCAs: trust.ClientCAs}
-		if who != "" {
-			own, err := tls.LoadX509KeyPair(filepath.Join(dir, who+".pem"), filepath.Join(dir, who+"-key.pem"))
+		if leaf != "" {
+			own, err := tls.LoadX509KeyPair(filepath.Join(dir, leaf+".pem"), filepath.Join(dir, leaf+"-key.pem"))
 			c.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &own, err }
 		}
 		return credentials.NewTLS(c)
@@ -140,7 +140,7 @@ func TestOnlyTheClassGetsIn(t *testing.T) {
 		"another class": shows(other, "client"), "the members' certificate": shows(class, "server"),
 	} {
 		if _, err := s.put(with, false); err == nil {
-			t.Errorf("%s gets in", name)
+			t.Errorf("%s: connection accepted, want rejected", name)
 		}
 	}
 	if revision, err := s.put(shows(class, "client"), false); revision != 2 {

@@ -64,27 +64,27 @@ func (l *live) Read(b []byte) (int, error) {
 }
 
 // narrationInterval is how long the simulation runs between two batches of narration.
-const tellEvery = 200 * time.Millisecond
+const narrationInterval = 200 * time.Millisecond
 
 // Pass implements plain.Live.
-func (l *live) Pass(complain func(error)) (typed bool, err error) {
+func (l *live) Pass(onError func(error)) (typed bool, err error) {
 	if len(l.next) > 0 || l.s.Pos() < l.s.End() {
 		return true, nil
 	}
-	ctx, stop := context.WithTimeout(context.Background(), tellEvery)
+	ctx, stop := context.WithTimeout(context.Background(), narrationInterval)
 	defer stop()
-	heard := make(chan []byte, 1)
+	received := make(chan []byte, 1)
 	go func() {
-		defer close(heard)
+		defer close(received)
 		select {
 		case text := <-l.typed:
-			heard <- text
+			received <- text
 			stop()
 		case <-ctx.Done():
 		}
 	}()
-	err = l.Run(ctx, complain)
+	err = l.Run(ctx, onError)
 	stop()
-	l.next = <-heard
+	l.next = <-received
 	return len(l.next) > 0, err
 }

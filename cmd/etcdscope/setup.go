@@ -29,9 +29,9 @@ func (w *setup) open(name string, reply func(*session.Session, *command.Call, st
 	if t == nil || err != nil {
 		return s, err
 	}
-	err = w.carryOut(s, t, reply)
-	if err != nil && !errors.As(err, new(failed)) {
-		return nil, closing(s, errors.Join(judged(s, err), w.endTwin()))
+	err = w.execScript(s, t, reply)
+	if err != nil && !errors.As(err, new(failure)) {
+		return nil, closeSession(s, errors.Join(withViolations(s, err), w.endTwin()))
 	}
 	s.MarkSaved()
 	return s, err
@@ -55,7 +55,7 @@ func (w *setup) begin(name string) (*session.Session, *talk.Talk, error) {
 	o.Files = w.files
 	shared := session.IsShared(text)
 	if shared || session.IsSaved(text) {
-		if err := w.bringsOwn(name); err != nil {
+		if err := w.rejectClusterFlags(name); err != nil {
 			return nil, nil, err
 		}
 		if shared {
@@ -78,13 +78,13 @@ func (w *setup) begin(name string) (*session.Session, *talk.Talk, error) {
 		return nil, nil, err
 	}
 	s, err := session.New(c, o)
-	w.app.shown = s
+	w.app.current = s
 	return s, t, err
 }
 
 // rejectClusterFlags returns an error if a cluster flag is set, for input that has its own configuration and would
 // silently ignore the flag.
-func (w *setup) bringsOwn(name string) error {
+func (w *setup) rejectClusterFlags(name string) error {
 	for _, flag := range setupFlags {
 		if w.cmd.Flags().Changed(flag) {
 			return &errdefs.CommandError{Reason: errdefs.ConfigConflict, Text: name, Hint: "--" + flag}
@@ -96,7 +96,7 @@ func (w *setup) bringsOwn(name string) error {
 // sessions returns the session options. Reports and recordings need the whole history, so it is not trimmed for them.
 func (w *setup) sessions() (session.Options, error) {
 	o, err := w.app.sessions()
-	if !w.playsOn {
+	if !w.takeOver {
 		o.Window = -1
 	}
 	return o, err
@@ -116,13 +116,13 @@ func (w *setup) cluster(t *talk.Talk) (*session.Session, error) {
 		return nil, err
 	}
 	s, err := session.New(c, o)
-	w.app.shown = s
+	w.app.current = s
 	return s, err
 }
 
 // dryRun executes t and closes s, to find errors before t is shown.
-func (w *setup) tryOut(s *session.Session, t *talk.Talk) error {
-	return closing(s, errors.Join(w.carryOut(s, t, nil), w.endTwin()))
+func (w *setup) dryRun(s *session.Session, t *talk.Talk) error {
+	return closeSession(s, errors.Join(w.execScript(s, t, nil), w.endTwin()))
 }
 
 // configOf combines the flags with the script's header. It is an error for both to set the same option.
@@ -175,22 +175,22 @@ func readError(name string, err error) error {
 
 // execScript executes the lines of a scenario after its header. Errors begin with file:line. An unmet wait or assertion
 // is a failure, not a usage error.
-func (w *setup) carryOut(
+func (w *setup) execScript(
 	s *session.Session, t *talk.Talk, reply func(*session.Session, *command.Call, string),
 ) error {
 	n, lines := 0, uint64(strings.Count(t.Text, "\n"))+1
-	defer w.app.tell(lines, lines)
+	defer w.app.setProgress(lines, lines)
 	for line := range strings.SplitSeq(t.Text, "\n") {
-		w.app.tell(uint64(n), lines)
+		w.app.setProgress(uint64(n), lines)
 		if n++; n < t.Body {
 			continue
 		}
-		err := w.line(s, strings.TrimSuffix(line, "\r"), reply)
+		err := w.execLine(s, strings.TrimSuffix(line, "\r"), reply)
 		switch {
 		case errors.Is(err, errdefs.ConditionTimeout):
-			return failed{fmt.Errorf("%s:%d: %w %w", t.File, n, err, &errdefs.CommandError{Reason: errdefs.OverrideHint})}
+			return failure{fmt.Errorf("%s:%d: %w %w", t.File, n, err, &errdefs.CommandError{Reason: errdefs.OverrideHint})}
 		case errors.Is(err, errdefs.AssertionFailed):
-			return failed{fmt.Errorf("%s:%d: %w", t.File, n, err)}
+			return failure{fmt.Errorf("%s:%d: %w", t.File, n, err)}
 		case err != nil:
 			return fmt.Errorf("%s:%d: %w", t.File, n, err)
 		}
@@ -199,15 +199,15 @@ func (w *setup) carryOut(
 }
 
 // execLine parses and executes one line, expanding repeat.
-func (w *setup) line(s *session.Session, line string, reply func(*session.Session, *command.Call, string)) error {
+func (w *setup) execLine(s *session.Session, line string, reply func(*session.Session, *command.Call, string)) error {
 	call, err := twin.Parse(w.twin, s, line)
-	if err = cmp.Or(err, w.app.bounded()); err != nil || call == nil {
+	if err = cmp.Or(err, w.app.checkMemory()); err != nil || call == nil {
 		return err
 	}
 	if call.Action == command.Repeat {
 		for range call.N {
 			for _, line := range call.Lines {
-				if err := w.line(s, line, reply); err != nil {
+				if err := w.execLine(s, line, reply); err != nil {
 					return err
 				}
 			}
@@ -215,9 +215,9 @@ func (w *setup) line(s *session.Session, line string, reply func(*session.Sessio
 		return nil
 	}
 	if call.Action == command.Show {
-		w.shown = call.Name
+		w.lastView = call.Name
 	}
-	out, err := w.give(s, call)
+	out, err := w.execCall(s, call)
 	if err == nil && reply != nil {
 		reply(s, call, out)
 	}
@@ -225,16 +225,16 @@ func (w *setup) line(s *session.Session, line string, reply func(*session.Sessio
 }
 
 // execCall executes a parsed command and returns its output.
-func (w *setup) give(s *session.Session, c *command.Call) (out string, err error) {
+func (w *setup) execCall(s *session.Session, c *command.Call) (out string, err error) {
 	switch {
 	case c.Action != command.Twin:
-		brought, err := s.Run(c)
-		return i18n.Result(w.app.words(), &brought), err
+		result, err := s.Run(c)
+		return i18n.Result(w.app.outputLang(), &result), err
 	case c.Difference != nil || c.Name != "":
 		w.twin, err = twin.Exec(w.twin, s, c)
 		return "", err
 	case w.twin == nil:
-		return manual.Explain(w.app.words(), c.Spec.Name), nil
+		return manual.Explain(w.app.outputLang(), c.Spec.Name), nil
 	}
 	return w.compare()
 }
@@ -244,7 +244,7 @@ func (w *setup) compare() (string, error) {
 	if err := w.twin.Follow(); err != nil {
 		return "", err
 	}
-	return strings.Join(plain.Compare(w.app.words(), w.twin), "\n"), nil
+	return strings.Join(plain.Compare(w.app.outputLang(), w.twin), "\n"), nil
 }
 
 func (w *setup) endTwin() error {
@@ -257,4 +257,4 @@ func (w *setup) endTwin() error {
 }
 
 // closeSession closes s and joins any error with err.
-func closing(s *session.Session, err error) error { return errors.Join(err, s.Close()) }
+func closeSession(s *session.Session, err error) error { return errors.Join(err, s.Close()) }

@@ -20,19 +20,19 @@ func signalNumber(s os.Signal) int {
 
 // cleanUpOnSignal removes the workspace and exits when a signal arrives. While the TUI is active it handles SIGINT and
 // SIGTERM itself, to restore the terminal first; only SIGHUP is handled here.
-func (w *workspace) abandon() {
-	came := make(chan os.Signal, 1)
-	signal.Notify(came, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+func (w *workspace) cleanUpOnSignal() {
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	go func() {
-		for s := range came {
-			if w.drawing.Load() && s != syscall.SIGHUP {
+		for s := range signals {
+			if w.tuiActive.Load() && s != syscall.SIGHUP {
 				continue
 			}
-			w.tell(0, 0) // erase the progress line
-			if err := errors.Join(w.dropHalf(), w.close()); err != nil {
+			w.setProgress(0, 0) // erase the progress line
+			if err := errors.Join(w.removePartialDir(), w.close()); err != nil {
 				fmt.Fprintln(os.Stderr, "etcdscope:", err)
 			}
-			os.Exit(exitCaught + signalNumber(s))
+			os.Exit(exitSignal + signalNumber(s))
 		}
 	}()
 }

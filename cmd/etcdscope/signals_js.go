@@ -1,4 +1,4 @@
 package main
 
 // cleanUpOnSignal does nothing in a browser, which has no signals and keeps all files in memory.
-func (*workspace) abandon() {}
+func (*workspace) cleanUpOnSignal() {}

@@ -20,10 +20,10 @@ func isTerminal(side any) bool {
 }
 
 // memoryCheckInterval is the minimum time between memory checks, short enough that usage cannot grow much in between.
-const lookEvery = 50 * time.Millisecond
+const memoryCheckInterval = 50 * time.Millisecond
 
 // newYielder returns a function that background work must call regularly. It does nothing on platforms with threads.
-func aside() func() { return func() {} }
+func newYielder() func() { return func() {} }
 
 // run runs the TUI until the user quits.
 func (t terminal) run(o tui.Options) error { return window.Run(o, t.in, t.out, t.environ) }

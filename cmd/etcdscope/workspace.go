@@ -17,14 +17,14 @@ import (
 // workspace manages the temporary directory for the sessions of one invocation. Sessions remove their own files; the
 // workspace cleans up when the program exits without closing them.
 type workspace struct {
-	dir     *tempdir.Dir
-	drawing atomic.Bool  // whether the TUI is active
-	looked  atomic.Int64 // last memory check, in Unix nanoseconds
+	dir       *tempdir.Dir
+	tuiActive atomic.Bool  // whether the TUI is active
+	lastCheck atomic.Int64 // last memory check, in Unix nanoseconds
 	progress
-	crashes
-	owner tui.EventLoop
-	half  atomic.Pointer[string] // output directory being written, or nil
-	drops sync.Mutex             // delays exit until partialDir is removed
+	crashReporter
+	loop       tui.EventLoop
+	partialDir atomic.Pointer[string] // output directory being written, or nil
+	removing   sync.Mutex             // delays exit until partialDir is removed
 }
 
 // sessions returns the options shared by all sessions. The first call creates the directory and removes directories
@@ -37,36 +37,38 @@ func (w *workspace) sessions() (session.Options, error) {
 			return session.Options{}, err
 		}
 		w.dir = dir
-		w.abandon()
+		w.cleanUpOnSignal()
 	}
-	return session.Options{Dir: w.dir.Path, Stop: w.turn, Progress: w.opening, Crashed: w.crashes.keep}, nil
+	return session.Options{
+		Dir: w.dir.Path, Stop: w.beforeEvent, Progress: w.onReplayProgress, Crashed: w.crashReporter.saveReport,
+	}, nil
 }
 
 // files returns a sandboxed file system for a script located in scriptDir.
-func (w *workspace) files(beside string) (*session.Files, error) {
+func (w *workspace) files(suffix string) (*session.Files, error) {
 	own, err := os.MkdirTemp(w.dir.Path, "files-")
-	return session.NewFiles(own, beside), err
+	return session.NewFiles(own, suffix), err
 }
 
 // memoryLimit is the maximum in bytes of the live heap plus the workspace files, which may also be in memory. It keeps
 // an untrusted file from exhausting the machine.
-const mostMemory = 1 << 30
+const memoryLimit = 1 << 30
 
-var errMemory = &errdefs.CommandError{Reason: errdefs.OutOfMemory, N: mostMemory >> 20}
+var errMemory = &errdefs.CommandError{Reason: errdefs.OutOfMemory, N: memoryLimit >> 20}
 
 // beforeEvent is called before every simulated event.
-func (w *workspace) turn() error { return cmp.Or(w.bounded(), w.owner.Yield()) }
+func (w *workspace) beforeEvent() error { return cmp.Or(w.checkMemory(), w.loop.Yield()) }
 
 // checkMemory returns errMemory if memoryLimit is exceeded. It is called before every event and scenario line, but
 // measures at most once per memoryCheckInterval.
-func (w *workspace) bounded() error {
+func (w *workspace) checkMemory() error {
 	now := time.Now().UnixNano()
-	if now-w.looked.Load() < int64(lookEvery) {
+	if now-w.lastCheck.Load() < int64(memoryCheckInterval) {
 		return nil
 	}
-	w.looked.Store(now)
+	w.lastCheck.Store(now)
 	held := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	if metrics.Read(held); int64(held[0].Value.Uint64())+w.dir.DiskUsage() > mostMemory {
+	if metrics.Read(held); int64(held[0].Value.Uint64())+w.dir.DiskUsage() > memoryLimit {
 		return errMemory
 	}
 	return nil
@@ -74,8 +76,8 @@ func (w *workspace) bounded() error {
 
 // close removes the directory.
 func (w *workspace) close() error {
-	w.drops.Lock()
-	defer w.drops.Unlock()
+	w.removing.Lock()
+	defer w.removing.Unlock()
 	if w.dir == nil {
 		return nil
 	}
@@ -84,15 +86,15 @@ func (w *workspace) close() error {
 
 // removePartialDir removes the output directory being written, if any. It renames the directory first, so that
 // concurrent writes fail.
-func (w *workspace) dropHalf() error {
-	w.drops.Lock()
-	defer w.drops.Unlock()
-	half := w.half.Swap(nil)
-	if half == nil {
+func (w *workspace) removePartialDir() error {
+	w.removing.Lock()
+	defer w.removing.Unlock()
+	dir := w.partialDir.Swap(nil)
+	if dir == nil {
 		return nil
 	}
-	gone := *half + ".gone"
-	if err := os.Rename(*half, gone); err != nil {
+	gone := *dir + ".gone"
+	if err := os.Rename(*dir, gone); err != nil {
 		return err
 	}
 	return os.RemoveAll(gone)

@@ -36,18 +36,19 @@ var targets = []target{
 	{"linux", "arm64", "etcdscope-linux-arm64"},
 }
 
-// start says how the files are started: a download may not run before the user allows it.
+// start explains how to run the binaries, which operating systems may block after a download.
 //
 //go:embed START.txt
 var start []byte
 
 func main() {
-	dir := flag.String("o", "dist", "the directory for the files")
-	address := flag.String("address", "", "where the web pages will be, such as https://example.org/etcd/")
-	pages := flag.Bool("site", false, "make the web pages alone")
-	show := flag.Bool("show", false, "show the web pages")
-	listen := flag.String("listen", "127.0.0.1:8021", "where to show them")
-	room := flag.Int64("room", 1000, "how many MB the host has: the oldest engines go first")
+	dir := flag.String("o", "dist", "output directory")
+	address := flag.String("address", "", "base URL of the published site, such as https://example.org/etcd/")
+	pages := flag.Bool("site", false, "build only the web site")
+	show := flag.Bool("show", false, "serve the web site instead of writing it")
+	listen := flag.String("listen", "127.0.0.1:8021", "listen address for -show")
+	maxMB := flag.Int64("max-size", 1000, "maximum size of the output in MB; the oldest engines are removed to fit")
+	flag.Int64Var(maxMB, "room", *maxMB, "deprecated name of -max-size")
 	flag.Parse()
 	var err error
 	if *address != "" {
@@ -63,7 +64,7 @@ func main() {
 	case *show:
 		err = serve(*dir, *listen, os.Stdout)
 	default:
-		err = publish(*dir, *address, *room*1e6, os.Stdout)
+		err = publish(*dir, *address, *maxMB*1e6, os.Stdout)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "release:", err)
@@ -102,7 +103,7 @@ func release(program, address, dir string, targets []target, out io.Writer) erro
 // reproducible.
 func (t *target) build(program, address, file string) error {
 	linker := "-ldflags=-s -w -X main.published=" + address
-	c := exec.Command("go", "build", "-trimpath", linker, stamp(), "-o", file, program)
+	c := exec.Command("go", "build", "-trimpath", linker, vcsFlag(), "-o", file, program)
 	c.Env = slices.Concat(os.Environ(), []string{
 		"GOOS=" + t.os, "GOARCH=" + t.arch, "CGO_ENABLED=0", "GOAMD64=v1", "GOARM64=v8.0", "GOFLAGS=", "GOEXPERIMENT=",
 	})
@@ -114,7 +115,7 @@ func (t *target) build(program, address, file string) error {
 }
 
 // vcsFlag enables VCS stamping only if git works here; git rejects directories that it considers unsafe.
-func stamp() string {
+func vcsFlag() string {
 	return fmt.Sprintf("-buildvcs=%t", exec.Command("git", "rev-parse", "HEAD").Run() == nil)
 }
 

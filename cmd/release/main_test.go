@@ -35,7 +35,7 @@ func TestRelease(t *testing.T) {
 		}
 	}
 	if !bytes.Equal(files[0], files[1]) {
-		t.Error("the same source gives other bytes")
+		t.Error("the build is not reproducible")
 	}
 	if wd, err := os.Getwd(); err != nil || bytes.Contains(files[0], []byte(wd)) {
 		t.Errorf("the file names the directory in which it was built (%v)", err)

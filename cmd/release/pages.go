@@ -33,7 +33,7 @@ func pages(dir, address string) (site.Site, error) {
 
 // publish writes the site and the engine to dir and prints the size. It keeps older engines as long as the total is at
 // most maxBytes.
-func publish(dir, address string, room int64, out io.Writer) error {
+func publish(dir, address string, maxBytes int64, out io.Writer) error {
 	s, err := pages(dir, address)
 	if err == nil {
 		err = engine.Build(dir, session.EngineVersion)
@@ -51,16 +51,16 @@ func publish(dir, address string, room int64, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	removed, err := engine.Fit(dir, session.EngineVersion, room)
-	for _, folder := range removed {
-		_, wrong := fmt.Fprintf(out, "%s  removed: the host has no room for it, and its links end here\n", folder)
-		err = errors.Join(err, wrong)
+	removed, err := engine.Prune(dir, session.EngineVersion, maxBytes)
+	for _, old := range removed {
+		_, printErr := fmt.Fprintf(out, "%s  removed to fit -max-size; links to this version no longer work\n", old)
+		err = errors.Join(err, printErr)
 	}
 	return err
 }
 
 // newHandler serves the site, the downloads and the engines. Requests for the current engine wait for build.
-func web(dir string, build func() error) (http.Handler, error) {
+func newHandler(dir string, build func() error) (http.Handler, error) {
 	s, err := pages(dir, "")
 	mux, files := http.NewServeMux(), http.FileServer(http.Dir(dir))
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
@@ -84,24 +84,24 @@ func web(dir string, build func() error) (http.Handler, error) {
 // serve prints the site's URLs and serves it until the process is stopped.
 func serve(dir, listen string, out io.Writer) error {
 	build := sync.OnceValue(func() error { return engine.Build(dir, session.EngineVersion) })
-	handler, err := web(dir, build)
+	handler, err := newHandler(dir, build)
 	if err != nil {
 		return err
 	}
 	l, err := net.Listen("tcp", listen)
 	if err != nil {
-		return fmt.Errorf("%w: -listen takes another address, such as 127.0.0.1:8022", err)
+		return fmt.Errorf("%w: use -listen to choose another address, such as 127.0.0.1:8022", err)
 	}
-	if err := say(out, l.Addr()); err != nil {
+	if err := printURLs(out, l.Addr()); err != nil {
 		return errors.Join(err, l.Close())
 	}
-	go build() //nolint:errcheck // it is said to whoever wants to play
+	go build() //nolint:errcheck // the handler reports the error
 	server := http.Server{Handler: handler, ReadHeaderTimeout: 10 * time.Second}
 	return server.Serve(l)
 }
 
 // printURLs prints the URL of a listener, or one URL per IPv4 address if it listens on all interfaces.
-func say(out io.Writer, at net.Addr) error {
+func printURLs(out io.Writer, at net.Addr) error {
 	tcp, ok := at.(*net.TCPAddr)
 	if !ok || !tcp.IP.IsUnspecified() {
 		_, err := fmt.Fprintf(out, "http://%s/\n", at)
@@ -110,8 +110,8 @@ func say(out io.Writer, at net.Addr) error {
 	all, err := net.InterfaceAddrs()
 	for _, a := range all {
 		if ip, ok := a.(*net.IPNet); ok && ip.IP.To4() != nil {
-			_, wrong := fmt.Fprintf(out, "http://%s:%d/\n", ip.IP, tcp.Port)
-			err = errors.Join(err, wrong)
+			_, printErr := fmt.Fprintf(out, "http://%s:%d/\n", ip.IP, tcp.Port)
+			err = errors.Join(err, printErr)
 		}
 	}
 	return err

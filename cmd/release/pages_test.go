@@ -12,10 +12,10 @@ import (
 )
 
 // TestHandler checks that only existing downloads are offered, and that a failed engine build is reported.
-func TestWeb(t *testing.T) {
+func TestHandler(t *testing.T) {
 	dir := t.TempDir()
 	get := func(path string, build error) (int, string) {
-		handler, err := web(dir, func() error { return build })
+		handler, err := newHandler(dir, func() error { return build })
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -46,10 +46,10 @@ func TestWeb(t *testing.T) {
 }
 
 // TestPrintURLs checks that a wildcard listener is printed as concrete addresses.
-func TestSay(t *testing.T) {
+func TestPrintURLs(t *testing.T) {
 	for at, want := range map[string]string{"127.0.0.1": "http://127.0.0.1:8021/\n", "::": "http://127.0.0.1:8021/\n"} {
 		var out strings.Builder
-		err := say(&out, &net.TCPAddr{IP: net.ParseIP(at), Port: 8021})
+		err := printURLs(&out, &net.TCPAddr{IP: net.ParseIP(at), Port: 8021})
 		if err != nil || !strings.Contains(out.String(), want) || strings.Contains(out.String(), "[::]") {
 			t.Errorf("%s is %q (%v)", at, out.String(), err)
 		}

@@ -39,13 +39,13 @@ func DB(w io.Writer, path string, o Options) error {
 	err = errors.Join(err, p.out.Flush(), copies.Remove())
 	switch {
 	case errors.Is(err, mvcc.ErrDamaged):
-		return Damaged{fmt.Errorf("%w (if a member is running on it, try again, or dump a snapshot of it)", err)}
+		return CorruptError{fmt.Errorf("%w (if a member is running on it, try again, or dump a snapshot of it)", err)}
 	case err != nil:
 		return err
 	case len(p.unknown()) > 0:
 		return p.noBucket(p.unknown()[0])
 	case p.damage != nil:
-		return Damaged{fmt.Errorf("%s: %w", file, p.damage)}
+		return CorruptError{fmt.Errorf("%s: %w", file, p.damage)}
 	}
 	return nil
 }
@@ -101,21 +101,21 @@ func (p *dbPrinter) heading(name string, rows int) {
 	case 1:
 		count = "1 row"
 	}
-	fmt.Fprintf(p.out, "%s, %s%s\n", safe(name), count, flag(": "+bucketTexts[name], bucketTexts[name] != ""))
+	fmt.Fprintf(p.out, "%s, %s%s\n", safe(name), count, textIf(": "+bucketTexts[name], bucketTexts[name] != ""))
 }
 
 // bucketTexts describes each bucket.
 var bucketTexts = map[string]string{
-	"alarm":           "alarms that are raised",
-	"auth":            "whether clients must say who they are",
-	"authRoles":       "what a role may do",
+	"alarm":           "active alarms",
+	"auth":            "authentication status",
+	"authRoles":       "roles and their permissions",
 	"authUsers":       "users and their roles",
-	"cluster":         "what the cluster agreed on",
-	"key":             "every change of a key, by revision, that was not compacted",
-	"lease":           "leases; which keys hang on one stands with the keys",
-	"members":         "who is in the cluster",
-	"members_removed": "who was, and never comes back under the same ID",
-	"meta":            "how far the log is applied, and what was compacted",
+	"cluster":         "cluster version and downgrade status",
+	"key":             "uncompacted key history, by revision",
+	"lease":           "leases; each key records its own lease ID",
+	"members":         "current members",
+	"members_removed": "removed members, whose IDs cannot be reused",
+	"meta":            "consistent index and compaction status",
 }
 
 func (p *dbPrinter) row(bucket string, k, v []byte) error {
@@ -132,7 +132,7 @@ func (p *dbPrinter) row(bucket string, k, v []byte) error {
 		}
 		return writeJSON(p.out, r)
 	}
-	fmt.Fprintf(p.out, "%s%s\n", indent, safe(r.Text+flag("DAMAGED: "+r.Damage, r.Damage != "")))
+	fmt.Fprintf(p.out, "%s%s\n", indent, safe(r.Text+textIf("DAMAGED: "+r.Damage, r.Damage != "")))
 	if p.o.Raw {
 		fmt.Fprint(p.out, hexLines(k), hexLines(v))
 	}
@@ -148,5 +148,5 @@ func (p *dbPrinter) noBucket(name string) error {
 	if near := suggest.Word(name, p.names); near != "" {
 		return fmt.Errorf("no bucket %q: did you mean %q?", name, near)
 	}
-	return fmt.Errorf("no bucket %q: there are %s", name, strings.Join(p.names, ", "))
+	return fmt.Errorf("no bucket %q: want one of %s", name, strings.Join(p.names, ", "))
 }

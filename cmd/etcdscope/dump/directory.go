@@ -23,10 +23,10 @@ type Options struct {
 }
 
 // CorruptError reports that the files are corrupt. Whatever could be read has been printed.
-type Damaged struct{ error }
+type CorruptError struct{ error }
 
 // Unwrap returns the first corruption found.
-func (d Damaged) Unwrap() error { return d.error }
+func (d CorruptError) Unwrap() error { return d.error }
 
 // Locations to search, relative to the path given by the user.
 var (
@@ -40,19 +40,19 @@ func findWAL(path string) (string, error) {
 	if err := exists(path); err != nil {
 		return "", err
 	}
-	for _, place := range walDirs {
-		dir := filepath.Join(path, place)
+	for _, sub := range walDirs {
+		dir := filepath.Join(path, sub)
 		if d, err := wal.OpenDir(dir); err == nil && wal.Exist(d) {
 			return dir, nil
 		}
 	}
-	advice := "write a data directory (one with member/wal in it) or the directory of the .wal files"
+	advice := "specify a data directory (one with member/wal in it) or the directory of the .wal files"
 	if info, err := os.Stat(path); err == nil && !info.IsDir() {
-		advice = "a log is a directory of .wal files; if this is a database, write etcdscope dump db"
+		advice = "a WAL is a directory of .wal files; if this is a database, use etcdscope dump db"
 	} else if _, err := findDB(path); err == nil {
-		advice = "there is a database, though: write etcdscope dump db"
+		advice = "for the database here, use etcdscope dump db"
 	}
-	return "", fmt.Errorf("%s: no WAL there: %s", path, advice)
+	return "", fmt.Errorf("%s: no WAL found: %s", path, advice)
 }
 
 // findDB returns the path of the database file.
@@ -62,20 +62,20 @@ func findDB(path string) (string, error) {
 	}
 	if d, err := wal.OpenDir(filepath.Dir(path)); err == nil && slices.Contains(snap.List(d), filepath.Base(path)) {
 		if _, err := snap.Read(d, filepath.Base(path)); err == nil {
-			return "", fmt.Errorf("%s: it says who was a member, and has no keys: write etcdscope dump wal", path)
+			return "", fmt.Errorf("%s: a .snap file contains the membership but no keys: use etcdscope dump wal", path)
 		}
 	}
-	for _, place := range dbFiles {
-		file := filepath.Join(path, place)
+	for _, sub := range dbFiles {
+		file := filepath.Join(path, sub)
 		if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() {
 			return file, nil
 		}
 	}
-	advice := "write a data directory (one with member/snap/db in it), the file itself, or a snapshot"
+	advice := "specify a data directory (one with member/snap/db in it), the file itself, or a snapshot"
 	if d, err := wal.OpenDir(path); err == nil && wal.Exist(d) {
-		advice = "there are .wal files, though: write etcdscope dump wal"
+		advice = "for the .wal files here, use etcdscope dump wal"
 	}
-	return "", fmt.Errorf("%s: no database there: %s", path, advice)
+	return "", fmt.Errorf("%s: no database found: %s", path, advice)
 }
 
 // exists returns a readable error if path cannot be accessed.

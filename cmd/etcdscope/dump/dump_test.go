@@ -133,7 +133,7 @@ func TestNothingChanges(t *testing.T) {
 		damage()
 		before := listing(t, dir)
 		var out bytes.Buffer
-		var damaged Damaged
+		var damaged CorruptError
 		if err := WAL(&out, dir, Options{}); err != nil && !errors.As(err, &damaged) {
 			t.Error(err)
 		}

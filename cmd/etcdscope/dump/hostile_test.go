@@ -23,7 +23,7 @@ import (
 const hostile = "a\x1b[2J\x07\r\n\u009b31m\u202egnp\xff\xfee\u0301\u200b"
 
 // checkSafe fails the test if text is not safe to print on a terminal.
-func harmless(t testing.TB, text string) {
+func checkSafe(t testing.TB, text string) {
 	t.Helper()
 	for _, line := range strings.Split(text, "\n") {
 		if frame.Safe(line) != line {
@@ -107,7 +107,7 @@ func TestHostile(t *testing.T) {
 		if err := DB(&out, dir, o); err == nil || strings.Contains(err.Error(), "try again") {
 			t.Errorf("a database with rows that cannot be decoded: %v", err)
 		}
-		harmless(t, out.String())
+		checkSafe(t, out.String())
 		if n := strings.Count(out.String(), "\n"); n < 40 {
 			t.Errorf("only %d lines:\n%s", n, out.String())
 		}

@@ -93,8 +93,8 @@ func requestJSON(e *raft.Entry) json.RawMessage {
 	if e.Type != raft.EntryNormal || len(e.Data) == 0 {
 		return nil
 	}
-	if old, ok := decodeOld(e.Data); ok {
-		text, err := json.Marshal(map[string]oldRequest{"etcd2": old})
+	if old, ok := decodeV2(e.Data); ok {
+		text, err := json.Marshal(map[string]v2Request{"etcd2": old})
 		if err != nil {
 			return nil
 		}

@@ -10,14 +10,14 @@ import (
 )
 
 // maxShownBytes is the length at which keys and values are truncated in text output.
-const shownMost = 64
+const maxShownBytes = 64
 
 // quote formats bytes as a shell argument, quoting and escaping them only if necessary.
 func quote(b []byte) string {
 	more := ""
-	if len(b) > shownMost {
+	if len(b) > maxShownBytes {
 		more = fmt.Sprintf("…(%d bytes)", len(b))
-		b = b[:shownMost]
+		b = b[:maxShownBytes]
 	}
 	if plain(b) {
 		return string(b) + more
@@ -58,4 +58,4 @@ func ids[T ~uint64](all []T) string {
 }
 
 // undecodable describes bytes that could not be decoded as the expected type.
-func notBytes(what string, b []byte) string { return "not " + what + ": " + quote(b) }
+func undecodable(what string, b []byte) string { return "not " + what + ": " + quote(b) }

@@ -19,7 +19,7 @@ func otherText(r *pb.InternalRaftRequest) string {
 		}
 	}
 	if len(out) == 0 {
-		return "a request that this version of etcd does not know"
+		return "unknown request type"
 	}
 	return strings.Join(out, "; ")
 }

@@ -34,7 +34,7 @@ func TestReplaced(t *testing.T) {
 	var got []string
 	for _, line := range strings.Split(out.String(), "\n") {
 		if f := strings.Fields(line); len(f) > 6 && f[3] == "entry" {
-			got = append(got, f[5]+"/"+f[4]+flag("-", strings.HasSuffix(line, "(replaced further down)")))
+			got = append(got, f[5]+"/"+f[4]+textIf("-", strings.HasSuffix(line, "(overwritten later)")))
 		}
 	}
 	if want := "1/1 2/1 3/1- 4/1- 3/2- 3/3 4/3 5/3"; strings.Join(got, " ") != want {

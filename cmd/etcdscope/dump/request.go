@@ -17,14 +17,14 @@ func entryText(e *raft.Entry) string {
 		return confText(e)
 	}
 	if len(e.Data) == 0 {
-		return "nothing: a leader's first entry"
+		return "no-op entry of a new leader"
 	}
-	if old, ok := decodeOld(e.Data); ok {
+	if old, ok := decodeV2(e.Data); ok {
 		return old.text()
 	}
 	r, ok := decodeRequest(e.Data)
 	if !ok {
-		return notBytes("a request", e.Data)
+		return undecodable("a request", e.Data)
 	}
 	return requestText(r)
 }
@@ -46,7 +46,7 @@ func requestText(r *pb.InternalRaftRequest) string {
 	case r.Txn != nil:
 		return txnText(r.Txn)
 	case r.Compaction != nil:
-		return fmt.Sprintf("compaction %d", r.Compaction.Revision) + flag(" --physical", r.Compaction.Physical)
+		return fmt.Sprintf("compaction %d", r.Compaction.Revision) + textIf(" --physical", r.Compaction.Physical)
 	case r.LeaseGrant != nil:
 		return fmt.Sprintf("lease grant %d, id %s", r.LeaseGrant.TTL, id(r.LeaseGrant.ID))
 	case r.LeaseRevoke != nil:
@@ -75,12 +75,12 @@ func putText(p *pb.PutRequest) string {
 	if p.Lease != 0 {
 		out += " --lease=" + id(p.Lease)
 	}
-	return out + flag(" --ignore-value", p.IgnoreValue) + flag(" --ignore-lease", p.IgnoreLease) +
-		flag(" --prev-kv", p.PrevKv)
+	return out + textIf(" --ignore-value", p.IgnoreValue) + textIf(" --ignore-lease", p.IgnoreLease) +
+		textIf(" --prev-kv", p.PrevKv)
 }
 
 func deleteText(d *pb.DeleteRangeRequest) string {
-	return "del " + rangeText(d.Key, d.RangeEnd) + flag(" --prev-kv", d.PrevKv)
+	return "del " + rangeText(d.Key, d.RangeEnd) + textIf(" --prev-kv", d.PrevKv)
 }
 
 // rangeText formats a key range as etcdctl arguments.
@@ -108,7 +108,7 @@ func prefixEnd(prefix []byte) []byte {
 	return []byte{0}
 }
 
-func flag(name string, set bool) string {
+func textIf(name string, set bool) string {
 	if set {
 		return name
 	}
@@ -121,10 +121,10 @@ func txnText(t *pb.TxnRequest) string {
 	if len(t.Compare) > 0 {
 		out += " if "
 		for i, c := range t.Compare {
-			out += flag(" and ", i > 0) + compareText(c)
+			out += textIf(" and ", i > 0) + compareText(c)
 		}
 	}
-	return out + " then " + opsText(t.Success) + flag(" else "+opsText(t.Failure), len(t.Failure) > 0)
+	return out + " then " + opsText(t.Success) + textIf(" else "+opsText(t.Failure), len(t.Failure) > 0)
 }
 
 func compareText(c *pb.Compare) string {
@@ -132,7 +132,7 @@ func compareText(c *pb.Compare) string {
 		pb.Compare_VERSION: "ver", pb.Compare_CREATE: "create", pb.Compare_MOD: "mod", pb.Compare_VALUE: "val",
 		pb.Compare_LEASE: "lease",
 	}
-	signs := map[pb.Compare_CompareResult]string{
+	operators := map[pb.Compare_CompareResult]string{
 		pb.Compare_EQUAL: "=", pb.Compare_GREATER: ">", pb.Compare_LESS: "<", pb.Compare_NOT_EQUAL: "!=",
 	}
 	var want string
@@ -150,7 +150,7 @@ func compareText(c *pb.Compare) string {
 	default:
 		want = "?"
 	}
-	return fmt.Sprintf("%s(%s) %s %s", names[c.Target], rangeText(c.Key, c.RangeEnd), signs[c.Result], want)
+	return fmt.Sprintf("%s(%s) %s %s", names[c.Target], rangeText(c.Key, c.RangeEnd), operators[c.Result], want)
 }
 
 func opsText(ops []*pb.RequestOp) string {
@@ -179,7 +179,7 @@ func opsText(ops []*pb.RequestOp) string {
 func confText(e *raft.Entry) string {
 	c, err := raft.DecodeConfChange(e.Type, e.Data)
 	if err != nil {
-		return notBytes("a configuration change", e.Data)
+		return undecodable("a configuration change", e.Data)
 	}
 	if len(c.Changes) == 0 {
 		return "leave the joint configuration"
@@ -194,7 +194,7 @@ func confText(e *raft.Entry) string {
 	}
 	text := strings.Join(out, ", ")
 	if len(c.Context) > 0 {
-		text += " " + string(c.Context[:min(len(c.Context), 4*shownMost)])
+		text += " " + string(c.Context[:min(len(c.Context), 4*maxShownBytes)])
 	}
 	return text
 }

@@ -115,7 +115,7 @@ func decodeLease(k, v []byte) (name, value string, err error) {
 		return nil
 	})
 	if err == nil && (len(k) != 8 || int64(binary.BigEndian.Uint64(k)) != lease) {
-		err = fmt.Errorf("the row of lease %s has another key", id(lease))
+		err = fmt.Errorf("row key does not match lease ID %s", id(lease))
 	}
 	value = fmt.Sprintf("%d s", ttl)
 	if left > 0 {
@@ -149,7 +149,7 @@ func number(v []byte) (string, error) {
 
 func validJSON(v []byte) error {
 	if !json.Valid(v) {
-		return errors.New("it is not JSON")
+		return errors.New("invalid JSON")
 	}
 	return nil
 }
@@ -163,7 +163,7 @@ func decodeMember(k, v []byte) (name, value string, err error) {
 	if len(m.ClientURLs) > 0 {
 		value += ", clients at " + strings.Join(m.ClientURLs, " ")
 	}
-	return string(k), value + flag(", learner", m.IsLearner), nil
+	return string(k), value + textIf(", learner", m.IsLearner), nil
 }
 
 func decodeRemoved(k, _ []byte) (name, value string, err error) { return quote(k), "removed", nil }
@@ -192,15 +192,15 @@ func decodeUser(_, v []byte) (name, value string, err error) {
 	if len(u.Roles) == 0 {
 		value = "no role"
 	}
-	return quote(u.Name), value + flag(", no password", u.Options.GetNoPassword()), err
+	return quote(u.Name), value + textIf(", no password", u.Options.GetNoPassword()), err
 }
 
 func decodeRole(_, v []byte) (name, value string, err error) {
 	var r authpb.Role
 	err = proto.Unmarshal(v, &r)
-	var may []string
+	var perms []string
 	for _, p := range r.KeyPermission {
-		may = append(may, strings.ToLower(p.PermType.String())+" "+rangeText(p.Key, p.RangeEnd))
+		perms = append(perms, strings.ToLower(p.PermType.String())+" "+rangeText(p.Key, p.RangeEnd))
 	}
-	return quote(r.Name), strings.Join(may, ", "), err
+	return quote(r.Name), strings.Join(perms, ", "), err
 }

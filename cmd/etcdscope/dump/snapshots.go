@@ -12,8 +12,8 @@ import (
 
 // snapshots prints the .snap files next to the WAL. They contain only the membership; the keys are in the database.
 func (p *walPrinter) snapshots(path string) {
-	for _, place := range append([]string{""}, snapDirs...) {
-		d, err := wal.OpenDir(filepath.Join(path, place))
+	for _, sub := range append([]string{""}, snapDirs...) {
+		d, err := wal.OpenDir(filepath.Join(path, sub))
 		if err != nil || len(snap.List(d)) == 0 {
 			continue
 		}
@@ -35,7 +35,7 @@ func snapshotText(d wal.Disk, name string) string {
 	text := fmt.Sprintf("index %d, term %d, %s", s.Meta.Index, s.Meta.Term, confStateText(s.Meta.Conf))
 	m, err := snap.DecodeMembership(s.Data)
 	if err != nil {
-		return text + ", " + notBytes("a list of members", s.Data)
+		return text + ", " + undecodable("a list of members", s.Data)
 	}
 	for _, one := range m.Members {
 		text += fmt.Sprintf("; %s %s at %s", id(one.ID), quote([]byte(one.Name)), strings.Join(one.PeerURLs, " "))

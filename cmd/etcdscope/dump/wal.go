@@ -15,7 +15,7 @@ import (
 func RecordTypes() []string { return []string{"crc", "entry", "metadata", "snapshot", "state"} }
 
 // errLimit stops a walk when Options.Limit is reached.
-var errEnough = errors.New("enough")
+var errLimit = errors.New("limit reached")
 
 // WAL prints the write-ahead log at path, which is a data directory or a WAL directory. It returns a CorruptError if a
 // member could not start from the log.
@@ -36,10 +36,10 @@ func WAL(w io.Writer, path string, o Options) error {
 	if !o.JSON {
 		p.snapshots(path)
 	}
-	if err := wal.Walk(d, p.record); err != nil && !errors.Is(err, errEnough) {
+	if err := wal.Walk(d, p.record); err != nil && !errors.Is(err, errLimit) {
 		return errors.Join(err, p.out.Flush())
 	}
-	verdict := p.verdict()
+	verdict := p.summarize()
 	return errors.Join(p.out.Flush(), verdict)
 }
 
@@ -52,7 +52,7 @@ type walPrinter struct {
 	shown int
 	total int
 
-	replaced map[place]bool
+	replaced map[position]bool
 
 	meta  wal.Metadata
 	state raft.HardState
@@ -68,7 +68,7 @@ func (p *walPrinter) record(r *wal.Record) error {
 		return nil
 	}
 	if p.o.Limit > 0 && p.shown == p.o.Limit {
-		return errEnough
+		return errLimit
 	}
 	p.shown++
 	if p.o.JSON {
@@ -123,7 +123,7 @@ func (p *walPrinter) heading(file string) {
 		fmt.Fprintf(p.out, ", %d bytes", size)
 	}
 	fmt.Fprintf(p.out, "\n%10s %7s  %-8s  %-8s %5s %8s  %s\n",
-		"offset", "length", "crc", "record", "term", "index", "what")
+		"offset", "length", "crc", "record", "term", "index", "contents")
 }
 
 func (p *walPrinter) row(r *wal.Record) {
@@ -136,7 +136,7 @@ func (p *walPrinter) row(r *wal.Record) {
 	}
 	fmt.Fprintf(p.out, "%10d %7d  %08x  %-8s %5s %8s  %s\n",
 		r.Offset, r.Length, r.CRC, r.Type, term, index,
-		safe(recordText(r))+flag("  (replaced further down)", p.replaced[place{r.File, r.Offset}]))
+		safe(recordText(r))+textIf("  (overwritten later)", p.replaced[position{r.File, r.Offset}]))
 	if p.o.Raw && len(r.Data) > 0 {
 		fmt.Fprint(p.out, hexLines(r.Data))
 	}
@@ -154,15 +154,15 @@ func recordText(r *wal.Record) string {
 	case r.State != nil:
 		return fmt.Sprintf("vote for %s, commit %d", id(r.State.Vote), r.State.Commit)
 	case r.Snapshot != nil && r.Snapshot.Index == 0:
-		return "none: the log begins with its first entry"
+		return "initial empty snapshot"
 	case r.Snapshot != nil && len(r.Snapshot.Conf.Voters) == 0:
-		return "of etcd 3.4 or older: only the snapshot file names the voters"
+		return "no ConfState (written by etcd 3.4 or older)"
 	case r.Snapshot != nil:
 		return confStateText(r.Snapshot.Conf)
 	case r.Type == wal.CRCType:
-		return "the checksum goes on from here"
+		return "running checksum"
 	}
-	return notBytes("known", r.Data)
+	return undecodable("known", r.Data)
 }
 
 func confStateText(c raft.ConfState) string {
@@ -182,15 +182,15 @@ func confStateText(c raft.ConfState) string {
 func damageText(r *wal.Record) string {
 	switch {
 	case r.Damage.Torn:
-		return "unfinished write: " + r.Damage.Reason + "; a restart cuts it off (a running member may be writing it)"
+		return "torn write: " + r.Damage.Reason + "; truncated on restart (or still being written)"
 	case r.Length == 0:
-		return "DAMAGED: " + r.Damage.Reason + "; what follows in this file cannot be made out"
+		return "DAMAGED: " + r.Damage.Reason + "; the rest of this file is unreadable"
 	}
 	return "DAMAGED: " + r.Damage.Reason
 }
 
 // summarize prints the summary, and returns a CorruptError if a member could not start from the log.
-func (p *walPrinter) verdict() error {
+func (p *walPrinter) summarize() error {
 	var err error
 	torn := false
 	for range attempts { // a running member may be in the middle of a write
@@ -201,7 +201,7 @@ func (p *walPrinter) verdict() error {
 		}
 	}
 	if p.o.JSON {
-		return damagedUnless(err == nil || torn, err)
+		return corruptUnless(err == nil || torn, err)
 	}
 	if p.total > 0 && p.o.Limit == 0 {
 		fmt.Fprintf(p.out, "\n%d records, %d shown: member %s of cluster %s, term %d, ", p.total, p.shown,
@@ -213,25 +213,25 @@ func (p *walPrinter) verdict() error {
 	}
 	switch {
 	case err == nil:
-		fmt.Fprintln(p.out, "A member starts with this log: nothing is damaged.")
+		fmt.Fprintln(p.out, "The WAL is intact: a member can start from it.")
 	case torn:
-		fmt.Fprintln(p.out, "A member starts with this log, and cuts the unfinished write off: nobody was told of it.")
+		fmt.Fprintln(p.out, "A member can start from this WAL. It truncates the torn write, which was never acknowledged.")
 	default:
-		fmt.Fprintln(p.out, "A member refuses to start with this log.")
+		fmt.Fprintln(p.out, "The WAL is corrupt: a member cannot start from it.")
 	}
-	return damagedUnless(err == nil || torn, err)
+	return corruptUnless(err == nil || torn, err)
 }
 
-func damagedUnless(good bool, err error) error {
+func corruptUnless(good bool, err error) error {
 	if good {
 		return nil
 	}
-	return Damaged{err}
+	return CorruptError{err}
 }
 
 // json prints a record as one line.
 func (p *walPrinter) json(r *wal.Record) error {
 	line := newRecordJSON(r, p.o.Raw)
-	line.Replaced = p.replaced[place{r.File, r.Offset}]
+	line.Replaced = p.replaced[position{r.File, r.Offset}]
 	return writeJSON(p.out, line)
 }

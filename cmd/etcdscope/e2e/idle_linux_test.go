@@ -21,35 +21,35 @@ const (
 func TestPausedUsesNoCPU(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 120, 40, environment(t))
-	s.idles("stage")
+	s.expectIdle("stage")
 	s.send("v")
-	s.sees("paused")
-	s.idles("panes")
+	s.expect("paused")
+	s.expectIdle("panes")
 	s.send("q")
-	s.exits()
+	s.wait()
 }
 
 // expectIdle checks that the current view uses no CPU time and writes no output.
-func (s *screen) idles(picture string) {
+func (s *screen) expectIdle(view string) {
 	s.t.Helper()
 	s.quiet()
 	before := len(s.output())
 	var used []int
 	for len(used) < idleWindows && (len(used) == 0 || used[len(used)-1] > 0) {
 		ticks := cpuTicks(s.t, s.cmd.Process.Pid)
-		s.lets(idleFor)
+		s.waitFor(idleFor)
 		used = append(used, cpuTicks(s.t, s.cmd.Process.Pid)-ticks)
 	}
 	if used[len(used)-1] > 0 {
-		s.t.Errorf("%s: ticks of processor time in windows of %v: %v", picture, idleFor, used)
+		s.t.Errorf("%s: ticks of processor time in windows of %v: %v", view, idleFor, used)
 	}
 	if wrote := len(s.output()) - before; wrote > 0 {
-		s.t.Errorf("%s: %d bytes written while nothing moves", picture, wrote)
+		s.t.Errorf("%s: %d bytes written while nothing moves", view, wrote)
 	}
 }
 
 // waitFor lets real time pass, in order to measure that nothing happens.
-func (s *screen) lets(d time.Duration) {
+func (s *screen) waitFor(d time.Duration) {
 	ctx, cancel := context.WithTimeout(s.t.Context(), d)
 	defer cancel()
 	<-ctx.Done()

@@ -15,11 +15,11 @@ var clipboard = regexp.MustCompile(`\x1b\]52;c;([A-Za-z0-9+/=]+)`)
 func copiedBy(t *testing.T, env []string, args ...string) string {
 	t.Helper()
 	s := start(t, 80, 24, env, program, args...)
-	s.sees("? help")
+	s.expect("? help")
 	s.send("y")
 	s.until("the clipboard", func(string) bool { return clipboard.MatchString(s.output()) })
 	s.send("\x03")
-	s.exits()
+	s.wait()
 	text, err := base64.StdEncoding.DecodeString(clipboard.FindStringSubmatch(s.output())[1])
 	if err != nil {
 		t.Fatal(err)
@@ -36,13 +36,13 @@ func TestLinks(t *testing.T) {
 	if !ok {
 		t.Fatalf("without an address y copies %s", code)
 	}
-	const mine, strange = "https://example.org/etcd/#", "https://example.net/#"
+	const mine, foreign = "https://example.org/etcd/#", "https://example.net/#"
 	for _, c := range [][]string{
-		{strange, strange + code},
+		{foreign, foreign + code},
 		{"etcdscope open ", code},
-		{mine, code, "--page", "https://example.org/etcd"},
-		{mine, strange + code},
-		{"etcdscope open ", code, "--page", "none"},
+		{mine, code, "--site-url", "https://example.org/etcd"},
+		{mine, foreign + code},
+		{"etcdscope open ", code, "--site-url", "none"},
 	} {
 		if got := copiedBy(t, env, append([]string{"open"}, c[1:]...)...); got != c[0]+code {
 			t.Errorf("after open %v, y copies %s", c[1:], got)

@@ -20,8 +20,8 @@ const (
 var modeChange = regexp.MustCompile(`\x1b\[\?([\d;]+)([hl])`)
 
 // mode reports whether a mode is set after the output raw, given the mode's initial value.
-func mode(raw, number string, usual bool) bool {
-	on := usual
+func mode(raw, number string, initial bool) bool {
+	on := initial
 	for _, change := range modeChange.FindAllStringSubmatch(raw, -1) {
 		for n := range strings.SplitSeq(change[1], ";") {
 			if n == number {
@@ -52,7 +52,7 @@ func (s *screen) restored() {
 var sgr = regexp.MustCompile(`\x1b\[([\d;:]*)m`)
 
 // firstColor returns the first SGR sequence that sets a color, or "".
-func coloured(raw string) string {
+func firstColor(raw string) string {
 	for _, style := range sgr.FindAllStringSubmatch(raw, -1) {
 		for part := range strings.FieldsFuncSeq(style[1], func(r rune) bool { return r == ';' || r == ':' }) {
 			n, err := strconv.Atoi(part)

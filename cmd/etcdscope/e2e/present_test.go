@@ -19,31 +19,31 @@ func TestPresent(t *testing.T) {
 	}
 	env := environment(t)
 	talk := start(t, 80, 24, env, program, "present", file)
-	talk.sees("1/3")
+	talk.expect("1/3")
 	notes := start(t, 100, 30, env, program, "present", "--notes", "--ascii")
-	notes.sees("1/3")
+	notes.expect("1/3")
 	const next, back = "\x1b[6~", "\x1b[5~"
 	talk.send(next) // setup commands are not shown
-	talk.sees("2/3", "It leads.")
-	notes.sees("Nobody else sees this sentence.")
+	talk.expect("2/3", "It leads.")
+	notes.expect("Nobody else sees this sentence.")
 	talk.send("x")
-	talk.sees("WHAT IF?")
-	notes.sees("PgDn")
+	talk.expect("WHAT IF?")
+	notes.expect("PgDn")
 	talk.send(back)
-	talk.loses("WHAT IF?")
-	talk.sees("2/3", "It leads.")
+	talk.expectGone("WHAT IF?")
+	talk.expect("2/3", "It leads.")
 	talk.send(next) // plays ten minutes of virtual time
-	talk.loses("It leads.")
+	talk.expectGone("It leads.")
 	talk.send(next)
-	talk.sees("3/3", "It still leads.")
-	notes.sees("It still leads.")
+	talk.expect("3/3", "It still leads.")
+	notes.expect("It still leads.")
 	talk.send("qq")
-	if code := talk.exits(); code != 0 {
+	if code := talk.wait(); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
 	talk.restored()
-	notes.loses("It still leads.")
+	notes.expectGone("It still leads.")
 	notes.send("q")
-	notes.exits()
+	notes.wait()
 	notes.restored()
 }

@@ -16,10 +16,10 @@ func TestFirstScreenHasAMenuAndALeader(t *testing.T) {
 	t.Parallel()
 	begun := time.Now()
 	s := start(t, 80, 24, environment(t), program)
-	s.sees("Begin", "Sandbox", "LEADER")
+	s.expect("Begin", "Sandbox", "LEADER")
 	t.Logf("menu and leader after %v", time.Since(begun).Round(time.Millisecond))
 	s.send("q")
-	if code := s.exits(); code != 0 {
+	if code := s.wait(); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
 	s.restored()
@@ -27,37 +27,37 @@ func TestFirstScreenHasAMenuAndALeader(t *testing.T) {
 
 // TestOnboardingRunsOnce starts the program twice as a new user. Seeing the menu on the second start is sufficient,
 // because the onboarding tour has no menu.
-func TestFirstMinuteComesOnce(t *testing.T) {
+func TestOnboardingRunsOnce(t *testing.T) {
 	t.Parallel()
-	env := newcomer(t)
+	env := newUserEnv(t)
 	s := start(t, 80, 24, env, program)
-	s.sees("Press  x  to kill it.")
+	s.expect("Press  x  to kill it.")
 	s.send("x")
-	s.sees("Who takes over?")
+	s.expect("Who takes over?")
 	s.send("4")
-	s.sees("The first member whose election timer runs out")
+	s.expect("The first member whose election timer runs out")
 	s.send("\x1b")
-	s.sees("? help")
+	s.expect("? help")
 	s.send("q")
-	s.sees("Quit?")
+	s.expect("Quit?")
 	s.send("y")
-	if code := s.exits(); code != 0 {
+	if code := s.wait(); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
 	s.restored()
 	s = start(t, 80, 24, env, program)
-	s.sees("Begin", "Introduction")
+	s.expect("Begin", "Introduction")
 	s.send("q")
-	s.exits()
+	s.wait()
 }
 
 // paused starts a sandbox and pauses it once there is a leader.
 func paused(t *testing.T, w, h int, env []string) *screen {
 	t.Helper()
 	s := start(t, w, h, env, program, "play", "--seed", "7")
-	s.sees("LEADER")
+	s.expect("LEADER")
 	s.send(" ")
-	s.sees("paused")
+	s.expect("paused")
 	return s
 }
 
@@ -65,47 +65,47 @@ func TestSandboxByKeys(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 120, 40, environment(t))
 	s.send("1x")
-	s.sees("✖ down")
+	s.expect("✖ down")
 	s.send("r")
-	s.loses("✖ down")
+	s.expectGone("✖ down")
 	s.send("P")
-	s.sees("0 heal")
+	s.expect("0 heal")
 	s.send("P")
-	s.sees("group 1", "group 2")
+	s.expect("group 1", "group 2")
 	s.send("3")
-	s.sees("1 of 5, quorum 3: cannot elect or commit")
+	s.expect("1 of 5, quorum 3: cannot elect or commit")
 	s.send("\r")
-	s.loses("group 2")
-	s.sees("0 heal")
+	s.expectGone("group 2")
+	s.expect("0 heal")
 	s.send("0")
-	s.loses("0 heal")
+	s.expectGone("0 heal")
 	s.send("c")
-	s.sees("put a=1")
+	s.expect("put a=1")
 	s.send(".")
 	s.send(",")
 	s.send(",")
 	s.send("c") // while rewound: the first put is kept on branch A
 	s.send("u")
 	s.send(":branches\r")
-	s.sees("branches", "B ")
+	s.expect("branches", "B ")
 	s.send("\x1b")
-	s.loses("esc close")
+	s.expectGone("esc close")
 	s.send("w")
-	s.sees("WHY")
+	s.expect("WHY")
 	s.send("\x1b")
-	s.loses("WHY")
+	s.expectGone("WHY")
 	s.send("?")
-	s.sees("Show the next view")
+	s.expect("Show the next view")
 	s.send("\x1b")
-	s.loses("Show the next view")
+	s.expectGone("Show the next view")
 	s.send(":crsh n1\r")
-	s.sees(`there is no command "crsh"`, `did you mean "crash"?`)
+	s.expect(`there is no command "crsh"`, `did you mean "crash"?`)
 	s.send("\x1b")
-	s.loses("did you mean")
+	s.expectGone("did you mean")
 	s.send("q")
-	s.sees("Quit?")
+	s.expect("Quit?")
 	s.send("y")
-	if code := s.exits(); code != 0 {
+	if code := s.wait(); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
 	s.restored()
@@ -113,19 +113,19 @@ func TestSandboxByKeys(t *testing.T) {
 
 // TestLongCommandCanBeInterrupted runs a command that would take minutes, and checks that the TUI shows progress,
 // handles a resize and stops on a key press.
-func TestALongLineEnds(t *testing.T) {
+func TestLongCommandCanBeInterrupted(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 100, 30, environment(t))
 	s.send(":run 1h\r")
-	s.sees("run 1h: ", "esc stops it.")
+	s.expect("run 1h: ", "esc stops it.")
 	s.resize(80, 24)
-	s.sees("run 1h: ", "esc stops it.")
+	s.expect("run 1h: ", "esc stops it.")
 	s.send("\x1b")
-	s.sees("stopped after")
+	s.expect("stopped after")
 	s.send(":run 1h\r")
-	s.sees("run 1h: ")
+	s.expect("run 1h: ")
 	s.send("\x03")
-	if code := s.exits(); code != 0 {
+	if code := s.wait(); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
 	s.restored()
@@ -139,24 +139,24 @@ func TestLessonByKeys(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := start(t, 80, 24, env, program, "lesson", file)
-	s.sees("How many may die?", "any key skips ahead")
+	s.expect("How many may die?", "any key skips ahead")
 	s.send(" ")
-	s.sees("What does she hear?", "a  nothing")
+	s.expect("What does she hear?", "a  nothing")
 	s.send("b")
-	s.sees("any key skips ahead")
+	s.expect("any key skips ahead")
 	s.send(" ")
-	s.sees("done. Two of three store it.", "enter  continue")
+	s.expect("done. Two of three store it.", "enter  continue")
 	s.send("\r")
-	s.sees("Take the majority away.")
+	s.expect("Take the majority away.")
 	s.send("a")
-	s.sees("One member alone cannot commit")
+	s.expect("One member alone cannot commit")
 	s.send("\r")
-	s.sees("Three members bear one failure.", "all lessons")
+	s.expect("Three members bear one failure.", "all lessons")
 	s.send("q")
-	if code := s.exits(); code != 0 {
+	if code := s.wait(); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
-	text, err := os.ReadFile(kept(env, "progress"))
+	text, err := os.ReadFile(configFile(env, "progress"))
 	if err != nil || !strings.Contains(string(text), "lesson dead-member done") {
 		t.Fatalf("progress: %v\n%s", err, text)
 	}
@@ -168,13 +168,13 @@ func TestResizeStorm(t *testing.T) {
 	s := paused(t, 100, 30, environment(t))
 	s.storm("Cluster", "LEADER", "space run")
 	s.resize(100, 30)
-	s.until("one clean picture", func(text string) bool {
+	s.until("one clean view", func(text string) bool {
 		lines := strings.Split(text, "\n")
 		return strings.Contains(lines[0], "etcdscope") && strings.Contains(lines[29], "space run") &&
 			strings.Count(text, "─ Cluster") == 1 && strings.Count(text, "Raft log") == 1 && strings.Count(text, "? help") == 1
 	})
 	s.send("q")
-	if code := s.exits(); code != 0 {
+	if code := s.wait(); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
 	s.restored()
@@ -187,22 +187,22 @@ func (s *screen) storm(want ...string) {
 		s.resize(20+(i*37)%160, 5+(i*13)%50)
 		if i%50 == 49 {
 			s.resize(90+i/50, 30)
-			s.sees(want...)
+			s.expect(want...)
 		}
 	}
 }
 
 // TestUnmodifiedFileQuitsWithoutPrompt opens a scenario and quits.
-func TestAFileThatWasOnlyReadIsLeftUnasked(t *testing.T) {
+func TestUnmodifiedFileQuitsWithoutPrompt(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "x.txt")
 	if err := os.WriteFile(file, []byte("run 300ms\nput x 1\nrun 100ms\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	s := start(t, 80, 24, environment(t), program, "play", file)
-	s.sees("w why?")
+	s.expect("w why?")
 	s.send("q")
-	if code := s.exits(); code != 0 {
+	if code := s.wait(); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
 }

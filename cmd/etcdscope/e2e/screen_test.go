@@ -23,7 +23,7 @@ import (
 )
 
 // waitTimeout is how long a test waits for the screen. It is generous because CI machines can be slow.
-const patience = 30 * time.Second
+const waitTimeout = 30 * time.Second
 
 // screen is a process running on an emulated terminal.
 type screen struct {
@@ -42,7 +42,7 @@ type screen struct {
 }
 
 // newUserEnv returns an environment with an empty home directory. Variables in extra override the defaults.
-func newcomer(t testing.TB, extra ...string) []string {
+func newUserEnv(t testing.TB, extra ...string) []string {
 	home := t.TempDir()
 	return append([]string{
 		"TERM=xterm-256color", "LANG=C.UTF-8", "PATH=" + os.Getenv("PATH"), "HOME=" + home,
@@ -53,15 +53,15 @@ func newcomer(t testing.TB, extra ...string) []string {
 // environment returns the environment of a user who has completed the onboarding tour.
 func environment(t testing.TB, extra ...string) []string {
 	t.Helper()
-	env := newcomer(t, extra...)
-	if err := settings.SaveSettings(kept(env, "settings"), settings.Settings{OnboardingSeen: true}); err != nil {
+	env := newUserEnv(t, extra...)
+	if err := settings.SaveSettings(configFile(env, "settings"), settings.Settings{OnboardingSeen: true}); err != nil {
 		t.Fatal(err)
 	}
 	return env
 }
 
 // configFile returns the path of the named file in the program's configuration directory.
-func kept(env []string, name string) string {
+func configFile(env []string, name string) string {
 	for _, v := range env {
 		if dir, ok := strings.CutPrefix(v, "XDG_CONFIG_HOME="); ok {
 			return filepath.Join(dir, "etcdscope", name)
@@ -185,7 +185,7 @@ func (s *screen) output() string {
 // until waits until the screen satisfies a condition, rechecking whenever output arrives.
 func (s *screen) until(what string, holds func(text string) bool) string {
 	s.t.Helper()
-	ctx, cancel := context.WithTimeout(s.t.Context(), patience)
+	ctx, cancel := context.WithTimeout(s.t.Context(), waitTimeout)
 	defer cancel()
 	for {
 		text := s.text()
@@ -206,7 +206,7 @@ func (s *screen) until(what string, holds func(text string) bool) string {
 }
 
 // expect waits until the screen contains all the given texts.
-func (s *screen) sees(want ...string) string {
+func (s *screen) expect(want ...string) string {
 	s.t.Helper()
 	return s.until("\""+strings.Join(want, "\", \"")+"\"", func(text string) bool {
 		for _, w := range want {
@@ -219,22 +219,22 @@ func (s *screen) sees(want ...string) string {
 }
 
 // expectGone waits until the screen no longer contains text.
-func (s *screen) loses(text string) {
+func (s *screen) expectGone(text string) {
 	s.t.Helper()
-	s.until("an end of "+text, func(now string) bool { return !strings.Contains(now, text) })
+	s.until("the absence of "+text, func(now string) bool { return !strings.Contains(now, text) })
 }
 
 // wait waits for the process to exit and returns its exit code.
-func (s *screen) exits() int {
+func (s *screen) wait() int {
 	s.t.Helper()
-	ctx, cancel := context.WithTimeout(s.t.Context(), patience)
+	ctx, cancel := context.WithTimeout(s.t.Context(), waitTimeout)
 	defer cancel()
 	select {
 	case <-s.exited:
 	case <-ctx.Done():
-		s.fail("the program does not end")
+		s.fail("the program did not exit")
 	}
-	s.leftNothing()
+	s.expectNoTempDirs()
 	var exit *exec.ExitError
 	if errors.As(s.err, &exit) {
 		return exit.ExitCode()
@@ -246,15 +246,15 @@ func (s *screen) exits() int {
 }
 
 // expectNoTempDirs fails the test if the process left a temporary directory.
-func (s *screen) leftNothing() {
+func (s *screen) expectNoTempDirs() {
 	s.t.Helper()
-	if left := s.private(); len(left) > 0 {
+	if left := s.tempDirs(); len(left) > 0 {
 		s.fail("the program left %v behind", left)
 	}
 }
 
 // tempDirs lists the temporary directories of the process.
-func (s *screen) private() []string {
+func (s *screen) tempDirs() []string {
 	s.t.Helper()
 	var found []string
 	for _, dir := range []string{"/dev/shm", os.TempDir()} {

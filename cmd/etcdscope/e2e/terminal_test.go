@@ -19,27 +19,27 @@ import (
 func TestSuspend(t *testing.T) {
 	t.Parallel()
 	s := start(t, 100, 30, environment(t, "PS1=ready: ", "ENV="), "sh", "-i")
-	s.sees("ready:")
+	s.expect("ready:")
 	s.send(program + " play --seed 7\n")
-	s.sees("? help")
-	s.sees("LEADER")
+	s.expect("? help")
+	s.expect("LEADER")
 	s.send(" ")
-	s.sees("paused")
+	s.expect("paused")
 	s.send("\x1a")
 	s.until("the shell again", func(text string) bool {
 		return strings.Contains(text, "Stopped") && strings.Contains(text, "ready:")
 	})
 	s.restored()
 	s.send("fg\n")
-	s.sees("Cluster", "LEADER", "paused")
+	s.expect("Cluster", "LEADER", "paused")
 	if raw := s.output(); !mode(raw, altScreen, false) || mode(raw, cursorShown, true) {
 		t.Fatal("fg did not bring the screen back")
 	}
 	s.send(".")
 	s.send("q")
-	s.loses("Cluster")
+	s.expectGone("Cluster")
 	s.send("exit\n")
-	if code := s.exits(); code != 0 {
+	if code := s.wait(); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
 	s.restored()
@@ -51,27 +51,27 @@ func TestTerminationRestoresTheTerminal(t *testing.T) {
 	if err := s.cmd.Process.Signal(syscall.SIGTERM); err != nil {
 		t.Fatal(err)
 	}
-	s.exits()
+	s.wait()
 	s.restored()
 }
 
 // TestHangupCleansUp simulates closing the terminal window.
-func TestLostTerminalLeavesNothing(t *testing.T) {
+func TestHangupCleansUp(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 80, 24, environment(t))
 	if err := s.cmd.Process.Signal(syscall.SIGHUP); err != nil {
 		t.Fatal(err)
 	}
-	s.exits()
+	s.wait()
 }
 
 // TestPlainInterruptCleansUp presses Ctrl+C in plain mode, where no TUI handles the signal.
-func TestInterruptedTextLeavesNothing(t *testing.T) {
+func TestPlainInterruptCleansUp(t *testing.T) {
 	t.Parallel()
 	s := start(t, 80, 24, environment(t), program, "play", "--plain")
-	s.sees("Type next.", "\n>")
+	s.expect("Type next.", "\n>")
 	s.send("\x03")
-	if code := s.exits(); code != 130 {
+	if code := s.wait(); code != 130 {
 		t.Fatalf("exit code %d, want 130", code)
 	}
 }
@@ -80,28 +80,28 @@ func TestInterruptedTextLeavesNothing(t *testing.T) {
 func TestKilledProgram(t *testing.T) {
 	t.Parallel()
 	s := start(t, 80, 24, environment(t), program, "play", "--plain")
-	s.sees("Type next.", "\n>")
-	if len(s.private()) != 1 {
-		t.Fatalf("it has the private directories %v", s.private())
+	s.expect("Type next.", "\n>")
+	if len(s.tempDirs()) != 1 {
+		t.Fatalf("temporary directories = %v, want one", s.tempDirs())
 	}
 	if err := s.cmd.Process.Kill(); err != nil {
 		t.Fatal(err)
 	}
 	<-s.exited
 	next := start(t, 80, 24, environment(t), program, "play", "--plain")
-	next.sees("Type next.", "\n>")
-	s.leftNothing()
+	next.expect("Type next.", "\n>")
+	s.expectNoTempDirs()
 	next.send("quit\n")
-	next.exits()
+	next.wait()
 }
 
 // TestSlowCode opens a short share code that takes seconds to replay, and checks that progress is shown and that Ctrl+C
 // works.
 func TestSlowCode(t *testing.T) {
 	t.Parallel()
-	const dear = "run 500ms\nflag bcrypt-cost 14\nuser add u1:pw\nuser add u2:pw\nuser add u3:pw\nrun 100ms\nshare\n"
-	file := filepath.Join(t.TempDir(), "dear")
-	if err := os.WriteFile(file, []byte(dear), 0o600); err != nil {
+	const slow = "run 500ms\nflag bcrypt-cost 14\nuser add u1:pw\nuser add u2:pw\nuser add u3:pw\nrun 100ms\nshare\n"
+	file := filepath.Join(t.TempDir(), "slow")
+	if err := os.WriteFile(file, []byte(slow), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	out, err := exec.Command(program, "run", file, "--max", "1ms").Output()
@@ -110,9 +110,9 @@ func TestSlowCode(t *testing.T) {
 		t.Fatalf("a code of %d characters, %v", len(code), err)
 	}
 	s := start(t, 80, 24, environment(t), program, "open", string(code))
-	s.sees("Loading: step ", "Press Ctrl+C to stop.")
+	s.expect("Loading: step ", "Press Ctrl+C to stop.")
 	s.send("\x03")
-	if code := s.exits(); code != 130 || strings.Contains(s.output(), "\x1b[?"+altScreen+"h") {
+	if code := s.wait(); code != 130 || strings.Contains(s.output(), "\x1b[?"+altScreen+"h") {
 		t.Fatalf("exit code %d after\n%s", code, s.output())
 	}
 }
@@ -120,14 +120,14 @@ func TestSlowCode(t *testing.T) {
 func TestPanicRestoresTheTerminal(t *testing.T) {
 	t.Parallel()
 	s := start(t, 80, 24, environment(t), panicking)
-	s.sees("? help")
+	s.expect("? help")
 	s.send("\x18")
-	if code := s.exits(); code != 1 {
+	if code := s.wait(); code != 1 {
 		t.Fatalf("exit code %d, want 1", code)
 	}
 	s.restored()
 	if !strings.Contains(s.output(), "panic: this key panics") || strings.Contains(s.output(), "goroutine") {
-		t.Fatalf("of the panic is left:\n%s", s.output())
+		t.Fatalf("unexpected output after the panic:\n%s", s.output())
 	}
 }
 
@@ -135,17 +135,17 @@ func TestNoColorWithAnyValue(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 100, 30, environment(t, "NO_COLOR=yes"))
 	s.send("?")
-	s.sees("Show the next view")
+	s.expect("Show the next view")
 	s.send("\x1b")
-	s.loses("Show the next view")
+	s.expectGone("Show the next view")
 	s.send("q")
-	s.exits()
-	if style := coloured(s.output()); style != "" {
+	s.wait()
+	if style := firstColor(s.output()); style != "" {
 		t.Fatalf("a colour: %q", style)
 	}
 	s = paused(t, 100, 30, environment(t))
-	if coloured(s.output()) == "" {
-		t.Fatal("no colour without NO_COLOR: this test sees none")
+	if firstColor(s.output()) == "" {
+		t.Fatal("no color without NO_COLOR, so this test cannot detect any")
 	}
 }
 
@@ -153,14 +153,14 @@ func TestDumbTerminalGetsText(t *testing.T) {
 	t.Parallel()
 	env := environment(t, "TERM=dumb")
 	s := start(t, 80, 24, env, program, "play", "--seed", "7")
-	s.sees("Type next.", "\n>")
+	s.expect("Type next.", "\n>")
 	s.send("run until size(leaders()) == 1\n")
-	s.sees("becomes the leader of term")
+	s.expect("becomes the leader of term")
 	s.send("quit\n")
 	help := start(t, 80, 24, env, program, "run", "--help")
 	wrong := start(t, 80, 24, env, program, "plya")
 	for _, s := range []*screen{s, help, wrong} {
-		s.exits()
+		s.wait()
 		if strings.Contains(s.output(), "\x1b") {
 			t.Fatalf("an escape code: %q", s.output())
 		}
@@ -193,7 +193,7 @@ func TestRedirectedOutputGetsText(t *testing.T) {
 func TestHelpOnATerminal(t *testing.T) {
 	t.Parallel()
 	s := start(t, 100, 60, environment(t), program, "play", "--help")
-	if code := s.exits(); code != 0 {
+	if code := s.wait(); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
 	if text := s.text(); !strings.Contains(text, "USAGE") || !strings.Contains(text, "--profile") {
@@ -202,11 +202,11 @@ func TestHelpOnATerminal(t *testing.T) {
 }
 
 // TestChineseUnsupported requests Chinese on the Linux console, which cannot display it.
-func TestChineseThatCannotBeShown(t *testing.T) {
+func TestChineseUnsupported(t *testing.T) {
 	t.Parallel()
 	s := start(t, 80, 24, environment(t, "TERM=linux"), program, "--lang", "zh")
-	s.sees("Begin", "This terminal cannot show Chinese: TERM is linux.")
+	s.expect("Begin", "This terminal cannot show Chinese: TERM is linux.")
 	s.send("q")
-	s.exits()
+	s.wait()
 	s.restored()
 }

@@ -99,8 +99,8 @@ func TestScript(t *testing.T) {
 	b.OriginalNodes = 5
 	const want = `# Invariant: No response is older than one that completed before its request.
 # Violation: Client 9's write got revision 2, which an earlier write has.
-# Seed 4, reduced from 5 members to 3. Save these lines as story.txt, then run:
-# etcdscope run story.txt --nodes 3 --seed 4 --profile paper --rule vote-once=off
+# Seed 4, reduced from 5 members to 3. Save these lines as repro.txt, then run:
+# etcdscope run repro.txt --nodes 3 --seed 4 --profile paper --rule vote-once=off
 put k3 8
 run 60 ticks
 put probe 1 --by c9 --via leader

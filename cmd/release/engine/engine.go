@@ -2,7 +2,7 @@
 // that make no requests to other hosts.
 //
 // No third-party code is vendored: _missing contains the js/wasm files that some libraries lack, and libraries.go
-// overlays them at build time. The page's entry point is page/play.js. kept.go retains old engine versions, so that old
+// overlays them at build time. The page's entry point is page/play.js. versions.go retains old engine versions, so that old
 // links keep working.
 package engine
 
@@ -40,10 +40,10 @@ func Build(dir, version string) error {
 	for name, text := range files {
 		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), text, 0o644))
 	}
-	names, wrong := json.Marshal(append(slices.Sorted(maps.Keys(files)), "build.js", "engine.bin"))
+	names, marshalErr := json.Marshal(append(slices.Sorted(maps.Keys(files)), "build.js", "engine.bin"))
 	about := fmt.Appendf(nil, "export const version = %q, files = %s;\n", version, names)
-	return errors.Join(err, wrong, os.WriteFile(filepath.Join(dir, "build.js"), about, 0o644),
-		program(filepath.Join(dir, "engine.bin")))
+	return errors.Join(err, marshalErr, os.WriteFile(filepath.Join(dir, "build.js"), about, 0o644),
+		buildWasm(filepath.Join(dir, "engine.bin")))
 }
 
 // pageFiles returns all files of the page except the WebAssembly binary.
@@ -56,23 +56,23 @@ func pageFiles() (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	words, err := json.Marshal(words())
+	texts, err := json.Marshal(messages())
 	files := map[string][]byte{
 		"wasm_exec.js": support,
 		"cells.js":     []byte(record.CellsScript + "export { Cells };\n"),
-		"words.js":     fmt.Appendf(nil, "export const words = %s;\n", words),
+		"words.js":     fmt.Appendf(nil, "export const words = %s;\n", texts),
 	}
-	entries, unread := page.ReadDir("page")
-	err = errors.Join(err, unread)
+	entries, readErr := page.ReadDir("page")
+	err = errors.Join(err, readErr)
 	for _, e := range entries {
-		files[e.Name()], unread = page.ReadFile("page/" + e.Name())
-		err = errors.Join(err, unread)
+		files[e.Name()], readErr = page.ReadFile("page/" + e.Name())
+		err = errors.Join(err, readErr)
 	}
 	return files, err
 }
 
 // messages returns the localized texts of the page, by language tag.
-func words() map[string]map[string]string {
+func messages() map[string]map[string]string {
 	all := map[string]map[string]string{}
 	for _, l := range i18n.Langs() {
 		all[l.Tag()] = map[string]string{
@@ -86,7 +86,7 @@ func words() map[string]map[string]string {
 }
 
 // buildWasm compiles the program and writes it to file, compressed.
-func program(file string) (err error) {
+func buildWasm(file string) (err error) {
 	root, err := goCommand(".", "list", "-m", "-f", "{{.Dir}}")
 	if err != nil {
 		return err
@@ -96,29 +96,29 @@ func program(file string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	seen, err := overlay(root, dir)
+	replacements, err := overlay(root, dir)
 	if err != nil {
 		return err
 	}
 	built := filepath.Join(dir, "engine.wasm")
 	// Disabling inlining makes the binary a tenth smaller and no slower.
-	c := exec.Command("go", "build", "-overlay="+seen, "-trimpath", "-gcflags=all=-l", "-ldflags=-s -w", "-o", built,
-		"./cmd/etcdscope")
+	c := exec.Command("go", "build", "-overlay="+replacements, "-trimpath", "-gcflags=all=-l", "-ldflags=-s -w",
+		"-o", built, "./cmd/etcdscope")
 	c.Dir, c.Stderr = root, os.Stderr
 	c.Env = slices.Concat(os.Environ(), []string{"GOOS=js", "GOARCH=wasm", "GOFLAGS=-buildvcs=false", "GOEXPERIMENT="})
 	if err := c.Run(); err != nil {
 		return fmt.Errorf("js/wasm: go build: %w", err)
 	}
-	return pack(file, built)
+	return compress(file, built)
 }
 
 // compress gzips a file, because not every web server compresses responses.
-func pack(file, from string) (err error) {
+func compress(file, from string) (err error) {
 	in, err := os.Open(from)
 	if err != nil {
 		return err
 	}
-	defer in.Close() //nolint:errcheck // nothing was written
+	defer in.Close() //nolint:errcheck // read-only
 	out, err := os.Create(file)
 	if err != nil {
 		return err

@@ -14,11 +14,11 @@ func TestWithoutGRPC(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	seen, err := overlay(root, t.TempDir())
+	replacements, err := overlay(root, t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := exec.Command("go", "list", "-overlay="+seen, "-deps", "./cmd/etcdscope")
+	c := exec.Command("go", "list", "-overlay="+replacements, "-deps", "./cmd/etcdscope")
 	c.Dir, c.Env = root, append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	out, err := c.CombinedOutput()
 	if err != nil {
@@ -26,7 +26,7 @@ func TestWithoutGRPC(t *testing.T) {
 	}
 	packages := strings.Fields(string(out))
 	if len(packages) < 100 {
-		t.Errorf("only %d packages: the list is no list of the program", len(packages))
+		t.Errorf("only %d packages: go list did not list the program", len(packages))
 	}
 	for _, p := range packages {
 		if strings.HasPrefix(p, "google.golang.org/grpc") {

@@ -14,7 +14,7 @@ import (
 // files are in _missing, under the module path.
 type library struct {
 	module  string
-	without []string // files and directories to exclude
+	exclude []string // files and directories to exclude
 }
 
 var libraries = []library{
@@ -29,14 +29,14 @@ const missing = "cmd/release/engine/_missing"
 // overlay writes a file for go build -overlay to dir and returns its path. The overlay merges each library with its
 // replacement files without copying anything, which keeps the build reproducible.
 func overlay(root, dir string) (string, error) {
-	seen, edit := map[string]string{}, []string{"mod", "edit", "-print"}
+	replacements, edit := map[string]string{}, []string{"mod", "edit", "-print"}
 	for _, l := range libraries {
 		at := filepath.Join(root, missing, filepath.FromSlash(l.module))
 		from, err := goCommand(root, "list", "-m", "-f", "{{.Dir}}", l.module)
 		if err != nil {
 			return "", err
 		}
-		if err := l.lay(seen, from, at); err != nil {
+		if err := l.addToOverlay(replacements, from, at); err != nil {
 			return "", err
 		}
 		edit = append(edit, "-replace="+l.module+"=./"+missing+"/"+l.module)
@@ -45,17 +45,17 @@ func overlay(root, dir string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	seen[filepath.Join(root, "go.mod")] = filepath.Join(dir, "go.mod")
-	text, err := json.Marshal(map[string]any{"Replace": seen})
+	replacements[filepath.Join(root, "go.mod")] = filepath.Join(dir, "go.mod")
+	text, err := json.Marshal(map[string]any{"Replace": replacements})
 	file := filepath.Join(dir, "overlay.json")
 	return file, errors.Join(err, os.WriteFile(filepath.Join(dir, "go.mod"), []byte(mod), 0o600),
 		os.WriteFile(file, text, 0o600))
 }
 
 // addToOverlay maps each file of the library in the directory from to its virtual path under at.
-func (l *library) lay(seen map[string]string, from, at string) error {
+func (l *library) addToOverlay(replacements map[string]string, from, at string) error {
 	drop := map[string]bool{}
-	for _, name := range l.without {
+	for _, name := range l.exclude {
 		drop[filepath.Join(from, filepath.FromSlash(name))] = true
 	}
 	return filepath.WalkDir(from, func(path string, e fs.DirEntry, err error) error {
@@ -67,7 +67,7 @@ func (l *library) lay(seen map[string]string, from, at string) error {
 		case drop[path], e.IsDir():
 			return nil
 		}
-		seen[at+strings.TrimPrefix(path, from)] = path
+		replacements[at+strings.TrimPrefix(path, from)] = path
 		return nil
 	})
 }

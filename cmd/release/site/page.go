@@ -21,23 +21,24 @@ var templates = template.Must(template.ParseFS(pageFiles, "pages/*.html"))
 // page is the data passed to the templates.
 type page struct {
 	Options
-	Lang    i18n.Lang
-	Path    string // relative to the language's directory
-	Title   string
-	About   string // one-sentence description
-	Shelves []*shelf
-	Shelf   *shelf   // set on index pages
-	Subject *subject // set on subject pages
+	Lang     i18n.Lang
+	Path     string // relative to the language's directory
+	Title    string
+	About    string // one-sentence description
+	Sections []*section
+	Section  *section // set on index pages
+	Subject  *subject // set on subject pages
 }
 
 // list returns the index page of a section.
-func (p page) list(s *shelf) *page {
-	p.Shelf, p.Path, p.Title, p.About = s, s.File, s.Title[p.Lang], s.About[p.Lang]
+func (p page) list(s *section) *page {
+	p.Section, p.Path, p.Title, p.About = s, s.File, s.Title[p.Lang], s.About[p.Lang]
 	return &p
 }
 
 func (p page) subject(s *subject) *page {
-	p.Subject, p.Path, p.Title, p.About = s, s.file()+".html", p.Text(s.Title), strings.ReplaceAll(p.Text(s.Says), "`", "")
+	p.Subject, p.Path, p.Title = s, s.file()+".html", p.Text(s.Title)
+	p.About = strings.ReplaceAll(p.Text(s.Summary), "`", "")
 	return &p
 }
 
@@ -92,15 +93,15 @@ func (p *page) HowToStart() string {
 }
 
 // Preview returns the URL of the page's link preview image.
-func (p *page) Picture() string {
+func (p *page) Preview() string {
 	s := p.Subject
 	if s == nil {
-		s = p.Shelves[0].Chapters[0].Subjects[0]
+		s = p.Sections[0].Chapters[0].Subjects[0]
 	}
 	return p.link(home(p.Lang) + s.file() + ".png")
 }
 
-// Message returns a catalog message in the page's language.
+// Say returns a catalog message in the page's language.
 func (p *page) Say(key string, args ...any) string { return i18n.Text(key).With(p.Lang, args...) }
 
 // Text returns t in the page's language.
@@ -128,7 +129,7 @@ func (p *page) Player() (template.HTML, error) {
 }
 
 // Caption returns the caption of a demo's image, which is the text of its last shot.
-func (p *page) Shows() template.HTML {
+func (p *page) Caption() template.HTML {
 	if p.Subject.Kind != "demo" {
 		return ""
 	}
@@ -172,7 +173,7 @@ func (p *page) Legend() string {
 
 // Terms returns the glossary entries for the terms that a demo mentions. To exclude words used in their everyday sense,
 // a term counts only if the translation mentions it too.
-func (p *page) Words() (all []*glossary.Entry) {
+func (p *page) Terms() (all []*glossary.Entry) {
 	translation := *p
 	translation.Lang = p.Other()
 	confirmed := translation.subject(p.Subject).mentioned()
@@ -185,17 +186,17 @@ func (p *page) Words() (all []*glossary.Entry) {
 }
 
 func (p *page) mentioned() []*glossary.Concept {
-	said := p.Title + " " + p.About + " " + p.Legend()
+	text := p.Title + " " + p.About + " " + p.Legend()
 	for _, t := range p.Subject.Lesson.Narration() {
-		said += " " + p.Text(t)
+		text += " " + p.Text(t)
 	}
-	return glossary.Mentioned(p.Lang, said)
+	return glossary.Mentioned(p.Lang, text)
 }
 
 // NextLesson returns the lesson that follows up on a demo, or nil.
-func (p *page) Leads() *subject {
-	for _, shelf := range p.Shelves {
-		for _, c := range shelf.Chapters {
+func (p *page) NextLesson() *subject {
+	for _, sec := range p.Sections {
+		for _, c := range sec.Chapters {
 			for _, s := range c.Subjects {
 				if s.Kind == "lesson" && s.ID == p.Subject.Lesson.NextLesson {
 					return s
@@ -207,7 +208,7 @@ func (p *page) Leads() *subject {
 }
 
 // render executes the named template.
-func fill(name string, with any) ([]byte, error) {
+func render(name string, with any) ([]byte, error) {
 	var b bytes.Buffer
 	err := templates.ExecuteTemplate(&b, name+".html", with)
 	return b.Bytes(), err

@@ -55,12 +55,12 @@ func New(o Options) (Site, error) {
 		"offline.js": text(offline),
 		".nojekyll":  text(""), // disables Jekyll on GitHub Pages
 	}
-	shelves, lost := shelves(), []*page(nil)
+	secs, notFound := sections(), []*page(nil)
 	for _, l := range languages {
-		p := page{Options: o, Lang: l, Shelves: shelves}
-		for _, shelf := range shelves {
-			s.add("shelf", p.list(shelf))
-			for _, c := range shelf.Chapters {
+		p := page{Options: o, Lang: l, Sections: secs}
+		for _, sec := range secs {
+			s.add("section", p.list(sec))
+			for _, c := range sec.Chapters {
 				for _, about := range c.Subjects {
 					s.addSubject(p.subject(about))
 				}
@@ -69,11 +69,11 @@ func New(o Options) (Site, error) {
 		if len(o.Downloads) > 0 {
 			s.add("download", p.download())
 		}
-		lost = append(lost, p.list(shelves[0]))
+		notFound = append(notFound, p.list(secs[0]))
 	}
-	s["404.html"] = func() ([]byte, error) { return fill("lost", lost) }
+	s["404.html"] = func() ([]byte, error) { return render("notfound", notFound) }
 	if o.Address != "" {
-		s["sitemap.txt"] = text(s.addresses(o.Address))
+		s["sitemap.txt"] = text(s.sitemap(o.Address))
 	}
 	return s, err
 }
@@ -82,23 +82,23 @@ func New(o Options) (Site, error) {
 func text(s string) func() ([]byte, error) { return func() ([]byte, error) { return []byte(s), nil } }
 
 func (s Site) add(template string, p *page) {
-	s[home(p.Lang)+p.Path] = sync.OnceValues(func() ([]byte, error) { return fill(template, p) })
+	s[home(p.Lang)+p.Path] = sync.OnceValues(func() ([]byte, error) { return render(template, p) })
 }
 
 // addSubject adds a subject's page and its recording outputs, which share one playback.
 func (s Site) addSubject(p *page) {
 	s.add(p.Subject.Kind, p)
-	film := sync.OnceValues(func() ([][]byte, error) { return p.Subject.film(p.Lang) })
-	for i, part := range parts {
+	recording := sync.OnceValues(func() ([][]byte, error) { return p.Subject.record(p.Lang) })
+	for i, part := range outputs {
 		s[home(p.Lang)+p.Subject.file()+part.end] = func() ([]byte, error) {
-			made, err := film()
+			made, err := recording()
 			return made[i], err
 		}
 	}
 }
 
 // sitemap returns the absolute URLs of all pages, one per line.
-func (s Site) addresses(root string) string {
+func (s Site) sitemap(root string) string {
 	var list strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(s)) {
 		if strings.HasSuffix(name, ".html") && name != "404.html" {

@@ -22,7 +22,7 @@ import (
 )
 
 // fullSite returns a site with all optional pages.
-func whole(t *testing.T) Site {
+func fullSite(t *testing.T) Site {
 	t.Helper()
 	const start = "etcdscope: how to start it\n\netcdscope 怎么启动\n"
 	s, err := New(Options{Downloads: []string{"etcdscope-linux"}, Start: start})
@@ -66,7 +66,7 @@ func attribute(n *html.Node, name string) string {
 
 // TestPages compares the text of pages, as search engines and screen readers see it, with a golden file.
 func TestPages(t *testing.T) {
-	s := whole(t)
+	s := fullSite(t)
 	datadriven.RunTest(t, "testdata/pages", func(t *testing.T, d *datadriven.TestData) string {
 		var out strings.Builder
 		for n := range read(t, s, d.Cmd).Descendants() {
@@ -80,7 +80,7 @@ func TestPages(t *testing.T) {
 
 // TestLinks checks that every link has a target and that element IDs are unique.
 func TestLinks(t *testing.T) {
-	s, largest := whole(t), 0
+	s, largest := fullSite(t), 0
 	for _, name := range slices.Sorted(maps.Keys(s)) {
 		if path.Ext(name) != ".html" {
 			continue
@@ -99,7 +99,7 @@ func TestLinks(t *testing.T) {
 				to = path.Join(path.Dir(name), to)
 				known := s[to] != nil || to == "play/index.html" || strings.HasPrefix(to, "download/")
 				if link != "" && !strings.HasPrefix(link, "https://") && !known {
-					t.Errorf("%s leads to %s, where nothing is", name, link)
+					t.Errorf("%s links to %s, which does not exist", name, link)
 				}
 			}
 		}
@@ -107,7 +107,7 @@ func TestLinks(t *testing.T) {
 	style, script := size(t, s, "site.css"), size(t, s, "site.js")
 	t.Logf("the largest page has %d bytes, its style %d, its script %d", largest, style, script)
 	if largest+style+script > 50_000 {
-		t.Error("that is much to wait for on a phone")
+		t.Error("page, style and script exceed 50 kB")
 	}
 }
 
@@ -115,11 +115,11 @@ func TestLinks(t *testing.T) {
 func TestHostile(t *testing.T) {
 	const hostile = "</title></textarea><script>hit()</script><img src=x onerror=hit()>\"'`<b>`{{.}}"
 	both := i18n.String{i18n.English: hostile, i18n.Chinese: hostile}
-	for _, shelf := range shelves() {
-		about := *shelf.Chapters[0].Subjects[0]
-		about.Title, about.Says = both, both
-		p := page{Shelves: shelves()}
-		data, err := fill(about.Kind, p.subject(&about))
+	for _, sec := range sections() {
+		about := *sec.Chapters[0].Subjects[0]
+		about.Title, about.Summary = both, both
+		p := page{Sections: sections()}
+		data, err := render(about.Kind, p.subject(&about))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -139,10 +139,10 @@ func TestHostile(t *testing.T) {
 }
 
 // TestRecordings records one subject of each kind and checks its outputs.
-func TestFilms(t *testing.T) {
-	s := whole(t)
+func TestRecordings(t *testing.T) {
+	s := fullSite(t)
 	for _, name := range []string{"demo/odd", "zh/lesson/joint-consensus", "scene/split-vote"} {
-		film, err := s[name+".json"]()
+		recording, err := s[name+".json"]()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -150,15 +150,15 @@ func TestFilms(t *testing.T) {
 			Width, Height, End int
 			Pictures           []any
 		}
-		err = json.Unmarshal(film, &has)
+		err = json.Unmarshal(recording, &has)
 		w, h := (&subject{Kind: path.Base(path.Dir(name))}).size()
 		if err != nil || has.Width != w || has.Height != h || len(has.Pictures) < 10 {
 			t.Errorf("%s has %d pictures of %dx%d (%v)", name, len(has.Pictures), has.Width, has.Height, err)
 		}
 		preview, err := s[name+".png"]()
-		size, wrong := png.DecodeConfig(bytes.NewReader(preview))
-		if err != nil || wrong != nil || size.Width != record.VideoWidth {
-			t.Errorf("%s has a preview of %d pixels (%v, %v)", name, size.Width, err, wrong)
+		size, decodeErr := png.DecodeConfig(bytes.NewReader(preview))
+		if err != nil || decodeErr != nil || size.Width != record.VideoWidth {
+			t.Errorf("%s has a preview of %d pixels (%v, %v)", name, size.Width, err, decodeErr)
 		}
 		if still, err := s[name+".svg"](); err != nil || !bytes.HasPrefix(still, []byte("<svg")) {
 			t.Errorf("%s has the picture %.20q (%v)", name, still, err)
@@ -208,7 +208,7 @@ func TestWrite(t *testing.T) {
 
 // TestServe checks status codes and content types.
 func TestServe(t *testing.T) {
-	s := whole(t)
+	s := fullSite(t)
 	for path, want := range map[string]string{
 		"/": "200 text/html; charset=utf-8", "/zh/": "200 text/html; charset=utf-8", "/icon.svg": "200 image/svg+xml",
 		"/site.js": "200 text/javascript; charset=utf-8", "/demo/none": "404 text/html; charset=utf-8",

@@ -19,7 +19,7 @@ func (a *app) firstCommand() *cobra.Command {
 				return a.plainHome(o)
 			}
 			o.Start = o.Onboarding
-			return a.screen(o)
+			return a.runTUI(o)
 		},
 	}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // TestScenarioEncodings checks that byte order marks, line endings and tabs do not change the meaning of a scenario.
-func TestEditorsDiffer(t *testing.T) {
+func TestScenarioEncodings(t *testing.T) {
 	hash := regexp.MustCompile(`event hash .*`)
 	var want string
 	for name, text := range map[string]string{

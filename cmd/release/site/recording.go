@@ -20,8 +20,8 @@ import (
 // Recording sizes in cells, chosen to be legible in the page's text column. Demos are recorded without narration, and
 // are small enough to read on a phone.
 const (
-	filmW, filmH = 80, 24
-	demoW, demoH = 60, 22
+	lessonW, lessonH = 80, 24
+	demoW, demoH     = 60, 22
 )
 
 // size returns the size of the subject's recording in cells.
@@ -29,7 +29,7 @@ func (s *subject) size() (w, h int) {
 	if s.Kind == "demo" {
 		return demoW, demoH
 	}
-	return filmW, filmH
+	return lessonW, lessonH
 }
 
 // Pixels returns the size of the subject's image, so that the page can reserve space for it.
@@ -39,7 +39,7 @@ func (s *subject) Pixels() image.Point {
 }
 
 // outputs lists the files made from one playback: the recording, the poster image and the link preview.
-var parts = []struct {
+var outputs = []struct {
 	end  string
 	make func(io.Writer, record.Options) record.Writer
 }{
@@ -47,13 +47,13 @@ var parts = []struct {
 }
 
 // record plays the subject once and returns the contents of each of its outputs.
-func (s *subject) film(l i18n.Lang) ([][]byte, error) {
-	files, writers := make([]bytes.Buffer, len(parts)), record.MultiWriter{}
-	for i, part := range parts {
+func (s *subject) record(l i18n.Lang) ([][]byte, error) {
+	files, writers := make([]bytes.Buffer, len(outputs)), record.MultiWriter{}
+	for i, part := range outputs {
 		o := record.Options{Scheme: record.Dark, Title: s.Title.In(l), Lang: l, At: s.mark}
 		writers = append(writers, part.make(&files[i], o))
 	}
-	err := s.show(l, writers)
+	err := s.play(l, writers)
 	var made [][]byte
 	for i := range files {
 		made = append(made, files[i].Bytes())
@@ -62,7 +62,7 @@ func (s *subject) film(l i18n.Lang) ([][]byte, error) {
 }
 
 // play plays the subject in a headless TUI.
-func (s *subject) show(lang i18n.Lang, to record.Writer) (err error) {
+func (s *subject) play(lang i18n.Lang, to record.Writer) (err error) {
 	dark, err := theme.Named("dark")
 	if err != nil {
 		return err

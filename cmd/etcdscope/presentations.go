@@ -12,7 +12,7 @@ import (
 )
 
 // completePresentations returns completions for the built-in presentations.
-func completeScenes() []cobra.Completion {
+func completePresentations() []cobra.Completion {
 	var out []cobra.Completion
 	for _, t := range talk.Scenes() {
 		out = append(out, cobra.CompletionWithDesc(t.Name(), t.Title[i18n.English]))
@@ -21,7 +21,7 @@ func completeScenes() []cobra.Completion {
 }
 
 // listPresentations prints the name and title of each built-in presentation.
-func (a *app) listScenes() error {
+func (a *app) listPresentations() error {
 	o, err := a.options()
 	if err != nil {
 		return err

@@ -7,7 +7,7 @@ import (
 )
 
 // section is a top-level part of the site, with an index page.
-type shelf struct {
+type section struct {
 	File               string
 	Name, Title, About i18n.String
 	Chapters           []*chapter
@@ -23,7 +23,7 @@ type chapter struct {
 type subject struct {
 	Kind, ID string // as on the command line, such as "demo" and "two-leaders"
 	Title    i18n.String
-	Says     i18n.String // a demo's answer or a lesson's goal
+	Summary  i18n.String // a demo's answer or a lesson's goal
 	Lesson   *lessons.Lesson
 	Talk     *talk.Talk // set instead of Lesson for a presentation
 	Chapter  *chapter
@@ -34,31 +34,31 @@ type subject struct {
 func (s *subject) file() string { return s.Kind + "/" + s.ID }
 
 // sections returns the contents of the site.
-func shelves() []*shelf {
-	return []*shelf{
+func sections() []*section {
+	return []*section{
 		{
 			"index.html", i18n.Text("menu.questions"), i18n.Text("web.questions"), i18n.Text("web.questions-are"),
-			taught("demo", lessons.Demos()),
+			lessonChapters("demo", lessons.Demos()),
 		},
 		{
 			"lessons.html", i18n.Text("menu.lessons"), i18n.Text("web.lessons"), i18n.Text("web.lessons-are"),
-			taught("lesson", lessons.Course()),
+			lessonChapters("lesson", lessons.Course()),
 		},
 		{
 			"scenes.html", i18n.Text("menu.scenes"), i18n.Text("web.scenes"), i18n.Text("web.scenes-are"),
-			[]*chapter{scenes()},
+			[]*chapter{presentations()},
 		},
 	}
 }
 
 // lessonChapters converts chapters of demos or lessons into subjects.
-func taught(kind string, all []lessons.Chapter) (chapters []*chapter) {
+func lessonChapters(kind string, all []lessons.Chapter) (chapters []*chapter) {
 	for _, from := range all {
 		c := &chapter{Title: from.Title}
 		for _, l := range from.Lessons {
-			s := &subject{Kind: kind, ID: l.ID, Title: l.Title, Says: l.Goal, Lesson: l, Chapter: c, mark: l.Steps[0].ID}
+			s := &subject{Kind: kind, ID: l.ID, Title: l.Title, Summary: l.Goal, Lesson: l, Chapter: c, mark: l.Steps[0].ID}
 			if l.Kind == lessons.KindDemo {
-				s.Says = l.Conclusion()
+				s.Summary = l.Conclusion()
 			} else {
 				s.mark += "?"
 			}
@@ -70,13 +70,14 @@ func taught(kind string, all []lessons.Chapter) (chapters []*chapter) {
 }
 
 // presentations returns a chapter of the built-in presentations. The last caption of each serves as its summary.
-func scenes() *chapter {
+func presentations() *chapter {
 	title := i18n.Text("menu.scenes")
 	c := &chapter{Title: i18n.String{i18n.English: title[i18n.English], i18n.Chinese: title[i18n.Chinese]}}
 	for _, t := range talk.Scenes() {
 		last := t.Scenes[len(t.Scenes)-1]
 		c.Subjects = append(c.Subjects, &subject{
-			Kind: "scene", ID: t.Name(), Title: i18n.String(t.Title), Says: last.Caption, Talk: t, Chapter: c, mark: last.Name,
+			Kind: "scene", ID: t.Name(), Title: i18n.String(t.Title), Summary: last.Caption,
+			Talk: t, Chapter: c, mark: last.Name,
 		})
 	}
 	return c

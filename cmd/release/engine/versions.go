@@ -14,42 +14,42 @@ import (
 // A share code is valid only for the engine version that created it. Every published version is therefore kept in a
 // self-contained directory such as play-8, and page/alone.js redirects codes to it.
 
-func keptIn(dir, version string) string { return filepath.Join(dir, newest+"-"+version) }
+func versionDir(dir, version string) string { return filepath.Join(dir, newest+"-"+version) }
 
 // Keep copies the output of Build to the directory for version. It does not affect other versions.
 func Keep(dir, version string) error {
-	if err := os.RemoveAll(keptIn(dir, version)); err != nil {
+	if err := os.RemoveAll(versionDir(dir, version)); err != nil {
 		return err
 	}
-	return os.CopyFS(keptIn(dir, version), os.DirFS(filepath.Join(dir, newest)))
+	return os.CopyFS(versionDir(dir, version), os.DirFS(filepath.Join(dir, newest)))
 }
 
 // Prune removes the oldest engines until dir is at most maxBytes in size, and returns the removed directories. If
 // removing all engines other than version would not suffice, it removes none and returns an error.
-func Fit(dir, version string, room int64) (removed []string, err error) {
+func Prune(dir, version string, maxBytes int64) (removed []string, err error) {
 	size, err := sizeOf(dir)
-	for _, folder := range others(dir, version) {
-		if size <= room {
+	for _, old := range otherVersions(dir, version) {
+		if size <= maxBytes {
 			break
 		}
-		its, unread := sizeOf(folder)
-		size, removed, err = size-its, append(removed, folder), errors.Join(err, unread)
+		oldSize, readErr := sizeOf(old)
+		size, removed, err = size-oldSize, append(removed, old), errors.Join(err, readErr)
 	}
 	switch {
 	case err != nil:
 		return nil, err
-	case size > room:
-		return nil, fmt.Errorf("%s needs %d MB without any older engine, and the host has %d: -room says how many",
-			dir, size/1e6+1, room/1e6)
+	case size > maxBytes:
+		return nil, fmt.Errorf("%s needs %d MB even without older engines, but -max-size is %d",
+			dir, size/1e6+1, maxBytes/1e6)
 	}
-	for _, folder := range removed {
-		err = errors.Join(err, os.RemoveAll(folder))
+	for _, old := range removed {
+		err = errors.Join(err, os.RemoveAll(old))
 	}
 	return removed, err
 }
 
 // otherVersions returns the directories of all engines except version, oldest first.
-func others(dir, version string) (folders []string) {
+func otherVersions(dir, version string) (dirs []string) {
 	entries, _ := os.ReadDir(dir) // sizeOf reports the same error
 	var versions []int
 	for _, e := range entries {
@@ -60,9 +60,9 @@ func others(dir, version string) (folders []string) {
 	}
 	slices.Sort(versions)
 	for _, n := range versions {
-		folders = append(folders, keptIn(dir, strconv.Itoa(n)))
+		dirs = append(dirs, versionDir(dir, strconv.Itoa(n)))
 	}
-	return folders
+	return dirs
 }
 
 func sizeOf(dir string) (size int64, err error) {

@@ -42,18 +42,18 @@ func TestKeep(t *testing.T) {
 }
 
 // TestPrune checks that the oldest engines are removed first, and only if that meets the limit.
-func TestFit(t *testing.T) {
+func TestPrune(t *testing.T) {
 	const all = "play/new play-10/old play-11/old play-9/old play-ground/notes"
-	for room, want := range map[int64]string{
+	for maxBytes, want := range map[int64]string{
 		500: all, 299: all,
 		499: "play/new play-10/old play-11/old play-ground/notes",
 		300: "play/new play-11/old play-ground/notes",
 	} {
 		dir := published(t)
-		removed, err := Fit(dir, "11", room)
+		removed, err := Prune(dir, "11", maxBytes)
 		got := listed(t, dir)
-		if got != want || (err != nil) != (room < 300) || len(removed)+len(strings.Fields(got)) != 5 {
-			t.Errorf("with %d bytes: %s without %v (%v)", room, got, removed, err)
+		if got != want || (err != nil) != (maxBytes < 300) || len(removed)+len(strings.Fields(got)) != 5 {
+			t.Errorf("with %d bytes: %s without %v (%v)", maxBytes, got, removed, err)
 		}
 	}
 }

@@ -8,7 +8,7 @@ import (
 
 // v2Request is an etcd v2 request. Up to etcd 3.5, members propose some at startup to publish their attributes and the
 // cluster version. They do not affect v3 keys.
-type oldRequest struct {
+type v2Request struct {
 	Method string `json:"method"`
 	Path   string `json:"path,omitempty"`
 	Val    string `json:"val,omitempty"`
@@ -16,9 +16,9 @@ type oldRequest struct {
 
 // v2Methods identifies v2 requests. In a v3 request the same field holds a message, which never has one of these
 // encodings.
-var oldMethods = map[string]bool{"DELETE": true, "POST": true, "PUT": true, "QGET": true, "SYNC": true}
+var v2Methods = map[string]bool{"DELETE": true, "POST": true, "PUT": true, "QGET": true, "SYNC": true}
 
-func decodeOld(data []byte) (r oldRequest, ok bool) {
+func decodeV2(data []byte) (r v2Request, ok bool) {
 	err := raftpb.EachField(data, func(num protowire.Number, _ uint64, p []byte) error {
 		switch num {
 		case 2:
@@ -30,11 +30,11 @@ func decodeOld(data []byte) (r oldRequest, ok bool) {
 		}
 		return nil
 	})
-	return r, err == nil && oldMethods[r.Method]
+	return r, err == nil && v2Methods[r.Method]
 }
 
 // text formats the request with its v2 method name.
-func (r oldRequest) text() string {
+func (r v2Request) text() string {
 	out := "etcd 2: " + r.Method
 	if r.Path != "" {
 		out += " " + quote([]byte(r.Path))

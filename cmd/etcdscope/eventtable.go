@@ -12,7 +12,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-const tapeHelp = `Formats for --events:
+const eventsHelp = `Formats for --events:
   summary  one sentence per key event
   table    one row per protocol event. The nodes column has one character per member:
            * leader, o follower, ? candidate, / partitioned from the majority, z paused, x down
@@ -21,8 +21,8 @@ const tapeHelp = `Formats for --events:
   none     only the event count, hashes and violations`
 
 // printTable replays the history and prints one row for each protocol-level event, with the state after the event.
-func printTape(s *session.Session, out *bufio.Writer, l i18n.Lang) error {
-	say(out, "%9s  n  ev  role  %-9s  term  vote  commit/applied  %-11s  synced/written  %5s  note\n",
+func printTable(s *session.Session, out *bufio.Writer, l i18n.Lang) error {
+	printf(out, "%9s  n  ev  role  %-9s  term  vote  commit/applied  %-11s  synced/written  %5s  note\n",
 		"tick", "nodes", "first:last", "rev")
 	last := s.Pos()
 	if err := s.Seek(0); err != nil {
@@ -36,29 +36,29 @@ func printTape(s *session.Session, out *bufio.Writer, l i18n.Lang) error {
 		if err := s.Seek(id); err != nil {
 			return err
 		}
-		tapeLine(out, s, e, l)
+		printRow(out, s, e, l)
 	}
 	return s.Seek(last)
 }
 
 // printRow prints one event. The member columns show "-" if the event has no member.
-func tapeLine(out *bufio.Writer, s *session.Session, e *event.Event, l i18n.Lang) {
+func printRow(out *bufio.Writer, s *session.Session, e *event.Event, l i18n.Lang) {
 	v := s.View()
 	tenths := int64(e.At) * 10 / int64(s.Config().Timing.Tick)
-	say(out, "%7d.%d  ", tenths/10, tenths%10)
+	printf(out, "%7d.%d  ", tenths/10, tenths%10)
 	note := frame.Safe(i18n.Event(l, e))
 	m := v.Member(uint64(e.Member))
 	if m == nil {
-		say(out, "-  %c   -     %-9s  %4s  %4s  %14s  %-11s  %14s  %5s  %s\n",
-			tapeChar(e), nodesColumn(v), "-", "-", "-", "-", "-", "-", note)
+		printf(out, "-  %c   -     %-9s  %4s  %4s  %14s  %-11s  %14s  %5s  %s\n",
+			eventChar(e), nodesColumn(v), "-", "-", "-", "-", "-", "-", note)
 		return
 	}
 	r, rev := &m.Raft, "-"
 	if m.Store != nil {
 		rev = fmt.Sprint(m.Store.Revision)
 	}
-	say(out, "%d  %c   %c     %-9s  %4d  %4s  %14s  %-11s  %14s  %5s  %s\n",
-		e.Member, tapeChar(e), nodeChar(v, m), nodesColumn(v), r.Term, voteColumn(r.Vote), pair(r.Commit, '/', r.Applied),
+	printf(out, "%d  %c   %c     %-9s  %4d  %4s  %14s  %-11s  %14s  %5s  %s\n",
+		e.Member, eventChar(e), nodeChar(v, m), nodesColumn(v), r.Term, voteColumn(r.Vote), pair(r.Commit, '/', r.Applied),
 		pair(r.First, ':', r.Last), pair(r.DurableIndex, '/', r.Last), rev, note)
 }
 
@@ -92,14 +92,14 @@ func nodeChar(v *state.View, m *state.MemberView) byte {
 		return '*'
 	case m.Raft.Role == raft.Candidate, m.Raft.Role == raft.PreCandidate:
 		return '?'
-	case cutOff(v, m.ID):
+	case inMinority(v, m.ID):
 		return '/'
 	}
 	return 'o'
 }
 
 // inMinority reports whether a member is connected to fewer than a majority of the members, counting itself.
-func cutOff(v *state.View, id raft.ID) bool {
+func inMinority(v *state.View, id raft.ID) bool {
 	reached := 1
 	for _, other := range v.Members {
 		if other.ID != id && !v.Links.At(id, other.ID).Cut && !v.Links.At(other.ID, id).Cut {
@@ -110,7 +110,7 @@ func cutOff(v *state.View, id raft.ID) bool {
 }
 
 // eventChars maps event kinds to characters. They are part of the output format and must not change.
-var tapeKinds = [...]byte{
+var eventChars = [...]byte{
 	event.Tick: '.', event.Deliver: '>', event.Handle: 'h', event.Lost: 'x', event.WALWrite: 'w',
 	event.FsyncStart: 'f', event.FsyncDone: 's', event.Apply: 'r', event.BatchStart: 'b',
 	event.BatchDone: 'B', event.WatchSync: 'y', event.ClientRequest: 'q', event.ClientResponse: 'p',
@@ -118,7 +118,7 @@ var tapeKinds = [...]byte{
 }
 
 // eventChar returns the character for an event. A Raft state transition takes precedence over the event's kind.
-func tapeChar(e *event.Event) byte {
+func eventChar(e *event.Event) byte {
 	for i := range e.Trace {
 		switch f := &e.Trace[i]; {
 		case f.Kind == raft.TraceElected:
@@ -133,8 +133,8 @@ func tapeChar(e *event.Event) byte {
 			return 'c'
 		}
 	}
-	if int(e.Kind) < len(tapeKinds) && tapeKinds[e.Kind] != 0 {
-		return tapeKinds[e.Kind]
+	if int(e.Kind) < len(eventChars) && eventChars[e.Kind] != 0 {
+		return eventChars[e.Kind]
 	}
 	return ' '
 }

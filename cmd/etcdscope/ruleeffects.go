@@ -12,32 +12,32 @@ import (
 )
 
 // wrapWidth is the width in columns at which reports are wrapped.
-const missedWidth = 80
+const wrapWidth = 80
 
 // printRuleEffects runs each rule's scenario with and without the rule and prints the difference, safety rules first.
-func (a *app) missRules() error {
+func (a *app) printRuleEffects() error {
 	o, err := a.sessions()
 	if err != nil {
 		return err
 	}
-	stories, err := fuzz.RuleScenarios()
+	scenarios, err := fuzz.RuleScenarios()
 	if err != nil {
 		return err
 	}
 	for _, safety := range []bool{true, false} {
-		if _, err := fmt.Fprintf(a.out, "%s\n\n", i18n.RuleKind(a.words(), safety)); err != nil {
+		if _, err := fmt.Fprintf(a.out, "%s\n\n", i18n.RuleKind(a.outputLang(), safety)); err != nil {
 			return err
 		}
 		for _, r := range config.Rules() {
 			if r.Safety != safety {
 				continue
 			}
-			m, err := stories[slices.IndexFunc(stories,
+			m, err := scenarios[slices.IndexFunc(scenarios,
 				func(s fuzz.RuleScenario) bool { return s.Rule == r.Name })].Compare(o.Dir)
 			if err != nil {
 				return err
 			}
-			lines := append([]string{i18n.Rule(a.words(), r.Name)}, missed(a.words(), m)...)
+			lines := append([]string{i18n.Rule(a.outputLang(), r.Name)}, describeComparison(a.outputLang(), m)...)
 			if _, err := fmt.Fprintf(a.out, "%s\n%s\n", r.Name, indented(lines)); err != nil {
 				return err
 			}
@@ -47,9 +47,9 @@ func (a *app) missRules() error {
 }
 
 // describeComparison describes the metric that a rule improves, or the violation that occurs without it.
-func missed(l i18n.Lang, m *fuzz.Comparison) (lines []string) {
-	if by := m.Config.Off; len(by) > 0 {
-		lines = append(lines, i18n.RuleCoveredBy(l, by[0]))
+func describeComparison(l i18n.Lang, m *fuzz.Comparison) (lines []string) {
+	if issuer := m.Config.Off; len(issuer) > 0 {
+		lines = append(lines, i18n.RuleCoveredBy(l, issuer[0]))
 	}
 	if m.With.Metric != "" {
 		return append(lines, i18n.RuleBenefit(l, m.With.Metric, m.With.Value, m.Without.Value))
@@ -62,7 +62,7 @@ func indented(lines []string) string {
 	const indent = "  "
 	var b strings.Builder
 	for _, line := range lines {
-		for _, part := range frame.Wrap(frame.Safe(line), missedWidth-len(indent)) {
+		for _, part := range frame.Wrap(frame.Safe(line), wrapWidth-len(indent)) {
 			b.WriteString(indent + part + "\n")
 		}
 	}
