@@ -17,16 +17,16 @@ import (
 	"etcdscope/cluster/opcode"
 )
 
-// apiCase is one request in our words and with etcd's client.
+// apiCase is one request, both as a simulator command and as a call of etcd's client.
 type apiCase struct {
 	line string
 	ask  func(ctx context.Context, cl *clientv3.Client) error
 }
 
-// leaseOf is the lease with a key that only root may write, for the case at hand.
+// leaseOf returns, for the current case, a lease attached to a key that only root may write.
 type leaseOf func() clientv3.LeaseID
 
-// apiCases are requests of every kind.
+// apiCases returns requests of every kind.
 func apiCases(endpoint string, lease leaseOf) []apiCase {
 	type ctx = context.Context
 	type client = *clientv3.Client
@@ -99,10 +99,10 @@ func apiCases(endpoint string, lease leaseOf) []apiCase {
 	}
 }
 
-// TestRequestsAgainstEtcd: whoever asks for whatever, a real etcd over the network and ours answer with the same error,
-// or with none. What is looked at where differs from request to request.
+// TestRequestsAgainstEtcd checks that for every user and request, a real etcd and the simulator return the same error,
+// or none. The order of the permission checks differs between request types.
 func TestRequestsAgainstEtcd(t *testing.T) {
-	t.Chdir(t.TempDir()) // where a snapshot would be saved
+	t.Chdir(t.TempDir()) // snapshot save writes here
 	e := startEtcdAt(t, filepath.Join(t.TempDir(), "etcd"), false)
 	first := logIn(t, e, "", "")
 	ctx := within(t)
@@ -126,7 +126,7 @@ func TestRequestsAgainstEtcd(t *testing.T) {
 		check(t, do())
 	}
 	r := begin(t, config.Config{Seed: 1, Nodes: 1})
-	r.lead()
+	r.awaitLeader()
 	r.do(
 		"lease grant 1000 --tag l",
 		"run 300ms",
@@ -148,9 +148,9 @@ func TestRequestsAgainstEtcd(t *testing.T) {
 		cl := logIn(t, e, who[0], who[1])
 		for _, c := range apiCases(e.Clients[0].Addr().String(), func() clientv3.LeaseID { return granted.ID }) {
 			want := c.ask(within(t), cl)
-			got := r.asks(c.line, who)
+			got := r.requestAs(c.line, who)
 			if text := clientText(want); got != text {
-				t.Errorf("%q asks %s: ours %q, etcd %q", who[0], c.line, got, text)
+				t.Errorf("%q sends %s: ours %q, etcd %q", who[0], c.line, got, text)
 			}
 			if want != nil {
 				refused++
@@ -159,12 +159,12 @@ func TestRequestsAgainstEtcd(t *testing.T) {
 	}
 	r.fine()
 	if refused < 40 {
-		t.Errorf("only %d requests were refused", refused)
+		t.Errorf("only %d requests were rejected", refused)
 	}
 }
 
-// asks lets somebody ask, and returns the error.
-func (r run) asks(line string, who [2]string) string {
+// requestAs sends a request as the given user, and returns the error text.
+func (r run) requestAs(line string, who [2]string) string {
 	r.t.Helper()
 	if who[0] != "" {
 		line += fmt.Sprintf(" --user %s:%s --by c%d", who[0], who[1], len(who[0]))
@@ -188,7 +188,7 @@ func (r run) asks(line string, who [2]string) string {
 	return ""
 }
 
-// clientText is an error as our clients read it: what the server said, without codes.
+// clientText returns the server's error message without the gRPC code, as simulated clients report it.
 func clientText(err error) string {
 	if err == nil {
 		return ""

@@ -20,8 +20,8 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestEtcdKnowsOurUsers lets a real etcd start on the files of a run with users: real clients log in with the passwords
-// that the run was told, may do what their roles say, and nothing else. The last changes stand in the WAL only.
+// TestEtcdKnowsOurUsers starts a real etcd on the files of a run with users. Real clients must be able to log in, and
+// have exactly the permissions of their roles. The last changes are only in the WAL.
 func TestEtcdKnowsOurUsers(t *testing.T) {
 	for _, profile := range config.ProfileNames() {
 		for _, nodes := range []int{1, 3} {
@@ -41,17 +41,17 @@ func TestEtcdKnowsOurUsers(t *testing.T) {
 				if want := []string{"alice", "robot", "root"}; !slices.Equal(users.Users, want) {
 					t.Errorf("etcd has the users %v", users.Users)
 				}
-				checkRights(t, e)
+				checkPermissions(t, e)
 			})
 		}
 	}
 }
 
-// withUsers is a run in which users and roles were made, changed and deleted, by passwords that later changed.
+// withUsers returns a run that created, changed and deleted users and roles, and changed passwords.
 func withUsers(t *testing.T, cfg config.Config) run {
 	t.Helper()
 	r := begin(t, cfg)
-	r.lead()
+	r.awaitLeader()
 	r.do(
 		`user add root:first`, `user grant-role root root`, `user add alice:a`, `user add robot --no-password`,
 		`user add gone:g`, `role add jobs`, `role add more`, `role grant-permission jobs readwrite job/ --prefix`,
@@ -65,8 +65,8 @@ func withUsers(t *testing.T, cfg config.Config) run {
 	return r
 }
 
-// checkRights logs in as everybody and tries what everybody may and may not do.
-func checkRights(t *testing.T, e *embed.Etcd) {
+// checkPermissions logs in as each user and tries both allowed and denied requests.
+func checkPermissions(t *testing.T, e *embed.Etcd) {
 	t.Helper()
 	ctx := within(t)
 	for _, who := range [][2]string{{"alice", "a"}, {"gone", "g"}, {"root", "first"}, {"nobody", "x"}} {
@@ -109,12 +109,12 @@ func clientConfig(e *embed.Etcd, user, password string) clientv3.Config {
 	}
 }
 
-// logIn is a real client over the network.
+// logIn returns an authenticated client connected over the network.
 func logIn(t *testing.T, e *embed.Etcd, user, password string) *clientv3.Client {
 	t.Helper()
 	cl, err := clientv3.New(clientConfig(e, user, password))
 	check(t, err)
-	t.Cleanup(func() { _ = cl.Close() }) // before the server goes
+	t.Cleanup(func() { _ = cl.Close() }) // before the server stops
 	return cl
 }
 
@@ -125,8 +125,8 @@ func sameClientError(t *testing.T, what string, err, want error) {
 	}
 }
 
-// TestOursKnowsEtcdsUsers restores a snapshot of a real etcd with users: they log in with the passwords that etcd
-// hashed, and may do the same.
+// TestOursKnowsEtcdsUsers restores a snapshot of a real etcd, and checks that its users keep their passwords and
+// permissions.
 func TestOursKnowsEtcdsUsers(t *testing.T) {
 	e := startEtcdAt(t, filepath.Join(t.TempDir(), "etcd"), false)
 	ctx, cl := within(t), logIn(t, e, "", "")
@@ -148,7 +148,7 @@ func TestOursKnowsEtcdsUsers(t *testing.T) {
 	save(t, logIn(t, e, "root", "r"), file)
 	r := begin(t, config.Config{Seed: 7, Nodes: 3})
 	r.do("snapshot restore "+strconv.Quote(file)+" --nodes 3", "run 5s")
-	r.lead()
+	r.awaitLeader()
 	r.do("put job/1 x --user alice:a --tag mine", "put other x --user alice --tag other", "run 2s")
 	r.do("put other x --user root:wrong --tag wrong --by c2", "auth status --user root:r --tag root --by c3", "run 2s")
 	r.fine()

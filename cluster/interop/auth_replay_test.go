@@ -20,9 +20,9 @@ import (
 	"etcdscope/mvcc"
 )
 
-// TestEtcdAllowsTheSame lets several users ask at random for what they may and may not do, while roles change under
-// them, and gives a real etcd the whole log with a database from before: it applies every entry itself, and must come
-// to the same keys at every revision and to the same users and roles, byte for byte.
+// TestEtcdAllowsTheSame runs random requests by several users while their roles change. A real etcd then replays the
+// whole log on an earlier database, and must arrive at the same keys at every revision and at byte-identical users and
+// roles.
 func TestEtcdAllowsTheSame(t *testing.T) {
 	for seed := range uint64(4 * scale()) {
 		nodes := 1 + int(seed%2)*2
@@ -31,14 +31,14 @@ func TestEtcdAllowsTheSame(t *testing.T) {
 				Seed:    seed,
 				Nodes:   nodes,
 				Profile: "etcd",
-			} // the whole log says who belongs to the cluster
+			} // the membership is rebuilt from the full log
 			s, err := session.New(cfg, session.Options{Dir: t.TempDir()})
 			check(t, err)
 			t.Cleanup(func() { check(t, s.Close()) })
 			r := run{s, t}
-			r.lead()
+			r.awaitLeader()
 			before := exported(r, 1)
-			asked := askAtRandom(r, seed)
+			asked := sendRandomRequests(r, seed)
 			after := exported(r, 1)
 			ours := authRows(t, dbOf(after))
 			data, err := os.ReadFile(filepath.Clean(dbOf(before)))
@@ -52,16 +52,17 @@ func TestEtcdAllowsTheSame(t *testing.T) {
 				sameText(t, name, fmt.Sprintf("%q", rowsOf(t, e, bucket)), fmt.Sprintf("%q", ours[name]))
 			}
 			if asked[api.OpDone] < 20 || asked[api.OpFailed] < 20 {
-				t.Errorf("%d requests were allowed and %d refused: the run shows little", asked[1], asked[2])
+				t.Errorf("%d requests were allowed and %d denied: too few for a meaningful test", asked[1], asked[2])
 			}
 		})
 	}
 }
 
-// askAtRandom makes users and lets them ask; it counts what became of the requests.
-func askAtRandom(r run, seed uint64) (states [4]int) {
+// sendRandomRequests creates users and sends random requests as them. It returns the number of requests in each final
+// state.
+func sendRandomRequests(r run, seed uint64) (states [4]int) {
 	drawn := uint64(0)
-	chance := func(n int) int {
+	intn := func(n int) int {
 		drawn++
 		return int(clock.Rand(seed, 77, 0, 0, drawn) % uint64(n))
 	}
@@ -72,7 +73,7 @@ func askAtRandom(r run, seed uint64) (states [4]int) {
 		"lease grant 3600 --tag l", "run 1s", "auth enable", "run 1s",
 	)
 	for i := range 150 {
-		r.do(request(chance, i), fmt.Sprintf("run %dms", 1+chance(40)))
+		r.do(request(intn, i), fmt.Sprintf("run %dms", 1+intn(40)))
 	}
 	r.do("run 4s")
 	r.fine()
@@ -82,12 +83,12 @@ func askAtRandom(r run, seed uint64) (states [4]int) {
 	return states
 }
 
-// request is what somebody asks for.
-func request(chance func(n int) int, i int) string {
-	pick := func(list ...string) string { return list[chance(len(list))] }
+// request returns a random request.
+func request(intn func(n int) int, i int) string {
+	pick := func(list ...string) string { return list[intn(len(list))] }
 	key := func() string { return pick("a", "b", "bb", "c", "d", "e") }
 	span := func() string { return pick(key(), key()+" "+key(), key()+" --prefix", key()+" --from-key") }
-	if chance(12) == 0 {
+	if intn(12) == 0 {
 		return pick(
 			"role grant-permission one "+pick(
 				"read",
@@ -136,7 +137,7 @@ func compareKeys(t *testing.T, e *embed.Etcd, ours *mvcc.View) {
 	}
 }
 
-// authRows are the rows about users and roles in a file, by bucket.
+// authRows returns the rows of the auth buckets in a file, by bucket.
 func authRows(t *testing.T, path string) map[string]map[string]string {
 	t.Helper()
 	out := map[string]map[string]string{}
@@ -152,7 +153,7 @@ func authRows(t *testing.T, path string) map[string]map[string]string {
 	return out
 }
 
-// rowsOf are the rows of a bucket of a running etcd.
+// rowsOf returns the rows of a bucket of a running etcd.
 func rowsOf(t *testing.T, e *embed.Etcd, b backend.Bucket) map[string]string {
 	t.Helper()
 	out := map[string]string{}

@@ -23,20 +23,20 @@ import (
 	"etcdscope/mvcc/auth"
 )
 
-// authPair is our users and roles beside etcd's, each with its file.
+// authPair holds our auth store and etcd's, each with its own file.
 type authPair struct {
 	ours    *auth.Store
 	rows    map[auth.Bucket]map[string]string
 	etcd    etcdauth.AuthStore
 	backend backend.Backend
-	index   uint64 // of the entry that is applied
+	index   uint64 // index of the entry being applied
 	tokens  []string
 
-	password string // of the next user
+	password string // password for the next user
 }
 
-// TestAuthAgainstEtcd lets both change users and roles at random: they refuse the same, in the same words, have the
-// same revisions, tokens and rows, and allow the same.
+// TestAuthAgainstEtcd applies random user and role changes to both stores, and compares errors, revisions, tokens, rows
+// and permissions.
 func TestAuthAgainstEtcd(t *testing.T) {
 	checks(t, 100)
 	root := t.TempDir()
@@ -48,7 +48,7 @@ func TestAuthAgainstEtcd(t *testing.T) {
 			"restart": p.restart,
 			"": func(t *rapid.T) {
 				p.compareRows(t)
-				p.compareRights(t)
+				p.comparePermissions(t)
 				p.compareTokens(t)
 			},
 		})
@@ -56,8 +56,8 @@ func TestAuthAgainstEtcd(t *testing.T) {
 	})
 }
 
-// TestRightsAgainstEtcd gives somebody permissions at random, and asks both about many ranges.
-func TestRightsAgainstEtcd(t *testing.T) {
+// TestPermissionsAgainstEtcd grants random permissions and compares access to many key ranges.
+func TestPermissionsAgainstEtcd(t *testing.T) {
 	checks(t, 200)
 	root := t.TempDir()
 	rapid.Check(t, func(t *rapid.T) {
@@ -81,7 +81,7 @@ func TestRightsAgainstEtcd(t *testing.T) {
 			p.both(t, "role grant-permission", "", role, true, &auth.Permission{Access: access, Key: key, End: end})
 		}
 		for range 30 {
-			p.compareRights(t)
+			p.comparePermissions(t)
 		}
 		check(t, errors.Join(p.etcd.Close(), p.backend.Close()))
 	})
@@ -94,7 +94,7 @@ func newAuthPair(t failer, path string) *authPair {
 	return p
 }
 
-// open starts etcd's store on its file. Simple tokens wait for no index.
+// open opens etcd's store on its file. Simple tokens do not wait for an index.
 func (p *authPair) open(t failer) {
 	applied := make(chan struct{})
 	close(applied)
@@ -126,10 +126,10 @@ func (p *authPair) restart(t *rapid.T) {
 		return nil
 	})
 	check(t, err)
-	p.tokens = nil // a store that runs in no server keeps its own: they are what a restart loses
+	p.tokens = nil // a server loses its tokens on restart, but a bare store does not
 }
 
-// sameAuthError is what a client reads of etcd's errors (server/etcdserver/api/v3rpc/util.go).
+// sameAuthError maps etcd's errors to those that clients see (server/etcdserver/api/v3rpc/util.go).
 var sameAuthError = map[error]error{
 	etcdauth.ErrRootUserNotExist:     rpctypes.ErrGRPCRootUserNotExist,
 	etcdauth.ErrRootRoleNotExist:     rpctypes.ErrGRPCRootRoleNotExist,
@@ -150,7 +150,7 @@ var sameAuthError = map[error]error{
 	etcdauth.ErrAuthOldRevision:      rpctypes.ErrGRPCAuthOldRevision,
 }
 
-// sameErrors ends the test unless both sides refuse, or neither does, in the same words.
+// sameErrors fails the test unless both errors are nil or have the same message.
 func sameErrors(t failer, what string, ours, etcd error) {
 	t.Helper()
 	text := func(err error) string {
@@ -173,7 +173,7 @@ var (
 	authKey  = rapid.StringMatching(`[a-c]{0,2}`)
 )
 
-// change does one thing on both sides.
+// change applies a random change to both stores.
 func (p *authPair) change(t *rapid.T) {
 	p.index++
 	user, role := authUser.Draw(t, "user"), authRole.Draw(t, "role")
@@ -211,7 +211,7 @@ func (p *authPair) change(t *rapid.T) {
 	p.both(t, what, user, role, noPassword, perm)
 }
 
-// both lets both sides make the same change, and keeps the rows of ours.
+// both applies one change to both stores and saves our rows.
 func (p *authPair) both(t failer, what, user, role string, noPassword bool, perm *auth.Permission) {
 	t.Helper()
 	hash := hashOf(t, p.password)
@@ -233,7 +233,7 @@ func hashOf(t failer, password string) []byte {
 	return hash
 }
 
-// someEnd draws the end of a range: none, everything behind, or a key.
+// someEnd draws a range end: none, open-ended, or a key.
 func someEnd(t *rapid.T) []byte {
 	switch rapid.IntRange(0, 3).Draw(t, "shape") {
 	case 0:
@@ -244,7 +244,7 @@ func someEnd(t *rapid.T) []byte {
 	return []byte(authKey.Draw(t, "end"))
 }
 
-// properRange draws a range with keys in it.
+// properRange draws a non-empty key range.
 func properRange(t *rapid.T) (key, end []byte) {
 	key, end = []byte(rapid.StringMatching(`[a-c]{1,2}`).Draw(t, "key")), someEnd(t)
 	if len(end) > 0 && end[0] != 0 && bytes.Compare(key, end) >= 0 {
@@ -317,7 +317,7 @@ func (p *authPair) changeEtcd(
 	return err
 }
 
-// login lets somebody log in on both sides, if both say that the password is right.
+// login logs a user in on both stores, if both accept the password.
 func (p *authPair) login(t *rapid.T) {
 	p.index++
 	user, password := authUser.Draw(t, "user"), rapid.SampledFrom([]string{"x", "y"}).Draw(t, "password")
@@ -341,18 +341,18 @@ func (p *authPair) login(t *rapid.T) {
 	}
 }
 
-// compareTokens asks both who shows each token that was ever given.
+// compareTokens compares the user that each store resolves for every token ever issued.
 func (p *authPair) compareTokens(t *rapid.T) {
 	for _, token := range p.tokens {
 		if !p.ours.Enabled() {
-			return // then etcd looks at no token
+			return // etcd ignores tokens in this state
 		}
 		ours, err := p.ours.AuthInfoFromToken(token, 0)
 		ctx := metadata.NewIncomingContext(t.Context(), metadata.Pairs(rpctypes.TokenFieldNameGRPC, token))
 		etcd, etcdErr := p.etcd.AuthInfoFromCtx(ctx)
 		sameErrors(t, token, err, etcdErr)
 		if err == nil && (etcd.Username != ours.User || etcd.Revision != ours.Revision) {
-			t.Fatalf("%s is %v, says etcd; %v, say we", token, etcd, ours)
+			t.Fatalf("%s: etcd has %v, we have %v", token, etcd, ours)
 		}
 	}
 }
@@ -374,7 +374,7 @@ func (p *authPair) compareRows(t *rapid.T) {
 			return nil
 		}))
 		if p.ours.Revision() == 1 {
-			delete(etcd, "authRevision") // our row comes with the first change
+			delete(etcd, "authRevision") // we write this row only with the first change
 		}
 		if got, want := fmt.Sprintf("%q", p.rows[name]), fmt.Sprintf("%q", etcd); got != want {
 			t.Fatalf("bucket %s: %s\netcd's %s", name, got, want)
@@ -382,9 +382,9 @@ func (p *authPair) compareRows(t *rapid.T) {
 	}
 }
 
-// compareRights asks both whether everybody may do everything with some range of keys. A range without keys is left
-// out: etcd's answer depends on the shape of its tree.
-func (p *authPair) compareRights(t *rapid.T) {
+// comparePermissions compares every user's access to a random key range. It skips empty ranges, for which etcd's result
+// depends on the shape of its interval tree.
+func (p *authPair) comparePermissions(t *rapid.T) {
 	key, end := properRange(t)
 	for _, user := range []string{"root", "alice", "bob"} {
 		rev := p.ours.Revision() - min(p.ours.Revision(), uint64(rapid.IntRange(0, 9).Draw(t, "age")/8))

@@ -32,7 +32,7 @@ func compareAll(t failer, ours *mvcc.Store, etcd *etcdStore) (read int) {
 		o := mvcc.RangeOptions{Rev: rev}
 		got, gotErr := ours.Range([]byte{}, []byte{}, o)
 		want, wantErr := rangeEtcd(etcd.kv, []byte{}, []byte{}, o)
-		if !sameAnswer(got, gotErr, want, wantErr) {
+		if !sameResult(got, gotErr, want, wantErr) {
 			t.Fatalf("revision %d:\nours %+v, %v\netcd %+v, %v", rev, got, gotErr, want, wantErr)
 		}
 		read += len(got.KVs)
@@ -43,7 +43,7 @@ func compareAll(t failer, ours *mvcc.Store, etcd *etcdStore) (read int) {
 	return read
 }
 
-// checkFile lets bbolt look for pages that are lost, used twice or out of order.
+// checkFile runs bbolt's check for leaked, doubly used and misordered pages.
 func checkFile(t failer, path string) {
 	t.Helper()
 	db, err := bolt.Open(path, 0o600, &bolt.Options{ReadOnly: true})
@@ -58,7 +58,7 @@ func checkFile(t failer, path string) {
 	check(t, db.Close())
 }
 
-// status is what etcdutl snapshot status says; the size depends on how pages were allocated.
+// status returns the result of etcdutl snapshot status. The size depends on page allocation.
 func status(t failer, path string) snapshot.Status {
 	t.Helper()
 	s, err := snapshot.NewV3(silent).Status(path)
@@ -67,7 +67,7 @@ func status(t failer, path string) snapshot.Status {
 	return s
 }
 
-// makeSchema makes etcd's buckets and the rows that a server keeps in its meta bucket.
+// makeSchema creates etcd's buckets and the rows that a server keeps in the meta bucket.
 func makeSchema(b backend.Backend, index, term uint64) {
 	tx := b.BatchTx()
 	tx.LockOutsideApply()
@@ -79,8 +79,8 @@ func makeSchema(b backend.Backend, index, term uint64) {
 	schema.UnsafeUpdateConsistentIndexForce(tx, index, term)
 }
 
-// TestBackendFile: a file of ours passes bbolt's check, etcd's schema code finds its rows, and etcdutl's and etcd's
-// hashes of the whole file are those of a file that etcd wrote with the same contents.
+// TestBackendFile checks that our database file passes bbolt's check, is readable by etcd's schema package, and has the
+// same whole-file hashes as one that etcd wrote with the same contents.
 func TestBackendFile(t *testing.T) {
 	dir := t.TempDir()
 	ours, etcd := newOurStore(t, dir), openEtcdStore(filepath.Join(dir, "etcd"))
@@ -128,7 +128,7 @@ func TestBackendFile(t *testing.T) {
 	check(t, errors.Join(a.Close(), b.Close(), ours.Backend().Close()))
 }
 
-// TestRealDataDirectories: data directories of real members, opened by both.
+// TestRealDataDirectories opens the data directories of real members with both implementations.
 func TestRealDataDirectories(t *testing.T) {
 	for _, a := range archives {
 		t.Run(a.file, func(t *testing.T) {
@@ -152,7 +152,7 @@ func TestRealDataDirectories(t *testing.T) {
 	}
 }
 
-// unpack extracts an archive, with holes where a file is zero.
+// unpack extracts an archive, writing runs of zeros sparsely.
 func unpack(t *testing.T, archive, dir string) {
 	t.Helper()
 	f, err := os.Open(filepath.Clean(archive))

@@ -1,8 +1,8 @@
-// Package interop puts our stack beside real etcd 3.7.3: the same inputs go into both, and what comes out must be the
-// same. It is a module of its own, and the only place that may import etcd's server module.
+// Package interop tests etcdscope against etcd 3.7.3 by giving both the same inputs and comparing the outputs. It is a
+// separate module, so that the main module does not depend on etcd's server.
 //
-// It holds nothing but tests, benchmarks, and the table of their figures (ratio); nothing imports it.
+// It contains only tests, benchmarks and the ratio command, which tabulates benchmark results.
 //
-// Start reading at wal_etcd_test.go and mvcc_etcd_test.go (how the other side is driven), then wal_test.go and
-// mvcc_test.go. README.md says how to run and read all of it.
+// wal_etcd_test.go and mvcc_etcd_test.go show how etcd's packages are driven; read those first, then wal_test.go and
+// mvcc_test.go. README.md explains how to run the tests.
 package interop

@@ -19,15 +19,15 @@ import (
 	"etcdscope/mvcc"
 )
 
-// dumpedDB is what etcd-dump-db must print of a db file, made of the rows that our reader finds.
+// dumpedDB is the expected output of etcd-dump-db, computed with our reader.
 type dumpedDB struct {
 	buckets []string
 	rows    map[string][]string // newest first, as the tool prints them
-	keys    int                 // bytes of the bucket key, with its page
-	hash    uint32              // of everything but the rows that members may disagree about
+	keys    int                 // size in bytes of the key bucket, including its page
+	hash    uint32              // excludes the rows that may differ between members
 }
 
-// elementBytes is what a page, and each row on it, takes beside the bytes of its rows.
+// elementBytes is the overhead in bytes of a bbolt page, and of each row on it.
 const elementBytes = 16
 
 func readDB(t *testing.T, path string) dumpedDB {
@@ -54,7 +54,7 @@ func readDB(t *testing.T, path string) dumpedDB {
 	return db
 }
 
-// dumpedRow is a line of etcd-dump-db iterate-bucket --decode.
+// dumpedRow returns a line of etcd-dump-db iterate-bucket --decode.
 func dumpedRow(t *testing.T, bucket string, k, v []byte) string {
 	t.Helper()
 	switch bucket {
@@ -83,7 +83,7 @@ func dumpedRow(t *testing.T, bucket string, k, v []byte) string {
 	return fmt.Sprintf("key=%q, value=%q", k, v)
 }
 
-// numberText is the value of a row that holds a number, a revision, a flag or a text.
+// numberText formats a row value that is a number, revision, flag or string.
 func numberText(bucket, key string, v []byte) string {
 	switch key {
 	case "consistent_index", "term", "authRevision":
@@ -97,7 +97,7 @@ func numberText(bucket, key string, v []byte) string {
 	return fmt.Sprintf("%q", v)
 }
 
-// authText is a role or a user. Ours have none; the directories of real members do.
+// authText formats a role or a user. These occur only in the directories of real members.
 func authText(t *testing.T, bucket string, v []byte) string {
 	t.Helper()
 	if bucket == "authRoles" {
@@ -118,7 +118,7 @@ func authText(t *testing.T, bucket string, v []byte) string {
 	return fmt.Sprintf("user=%q, roles=%q, option=%s", user.Name, user.Roles, option)
 }
 
-// checkDumpDB lets etcd-dump-db read a db file in all its ways.
+// checkDumpDB runs every subcommand of etcd-dump-db on a database file.
 func checkDumpDB(t *testing.T, path string) {
 	t.Helper()
 	db := readDB(t, path)
@@ -129,9 +129,9 @@ func checkDumpDB(t *testing.T, path string) {
 	}
 	sameText(t, "hash", dumpDB.run(t, "hash", path), fmt.Sprintf("db path: %s\nHash: %d\n", path, db.hash))
 	if db.keys+elementBytes <= os.Getpagesize()/4 {
-		return // a small bucket has no page of its own, and scan-keys looks at nothing else
+		return // small buckets are inlined, and scan-keys reads only pages
 	}
-	scanned := dumpDB.run(t, "scan-keys", path, "1") // also of pages that are free
+	scanned := dumpDB.run(t, "scan-keys", path, "1") // includes free pages
 	for _, row := range db.rows["key"] {
 		if !strings.Contains(scanned, row+"\n") {
 			t.Fatalf("scan-keys does not find %s", row)

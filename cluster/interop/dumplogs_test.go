@@ -18,7 +18,7 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// dumpedLog is what etcd-dump-logs must print of a data directory, made of what our readers find there.
+// dumpedLog returns the expected output of etcd-dump-logs, computed with our readers.
 func dumpedLog(t *testing.T, dir string) string {
 	t.Helper()
 	var b strings.Builder
@@ -45,7 +45,7 @@ func dumpedLog(t *testing.T, dir string) string {
 	return b.String()
 }
 
-// dumpedSnapshot writes what is said of the newest snapshot file, and returns its index.
+// dumpedSnapshot writes the description of the newest snapshot file, and returns its index.
 func dumpedSnapshot(t *testing.T, b *strings.Builder, dir string) raft.Index {
 	t.Helper()
 	d, err := wal.OpenDir(filepath.Join(dir, "member", "snap"))
@@ -81,7 +81,7 @@ func confJSON(t *testing.T, c raft.ConfState) []byte {
 	return out
 }
 
-// readLog replays the records of a log behind a snapshot, and changes nothing.
+// readLog reads the WAL records after a snapshot without modifying the WAL.
 func readLog(t *testing.T, d wal.Disk, from raft.Index) (l outcome) {
 	t.Helper()
 	check(t, wal.Walk(d, func(r *wal.Record) error {
@@ -102,7 +102,7 @@ func readLog(t *testing.T, d wal.Disk, from raft.Index) (l outcome) {
 	return l
 }
 
-// dumpedEntry is the line of an entry; configuration changes of several members have none.
+// dumpedEntry returns the line for an entry. The tool prints none for multi-member configuration changes.
 func dumpedEntry(t *testing.T, e *raft.Entry) string {
 	t.Helper()
 	switch e.Type {
@@ -121,7 +121,7 @@ func dumpedEntry(t *testing.T, e *raft.Entry) string {
 	return ""
 }
 
-// dumpedRecords is what etcd-dump-logs -raw must print.
+// dumpedRecords returns the expected output of etcd-dump-logs -raw.
 func dumpedRecords(t *testing.T, dir string) string {
 	t.Helper()
 	d, err := wal.OpenDir(walOf(dir))
@@ -151,7 +151,7 @@ func dumpedRecords(t *testing.T, dir string) string {
 	return b.String() + end
 }
 
-// decoded is a message in the text form of etcd 3.6's protobufs.
+// decoded returns a message in the protobuf text format of etcd 3.6.
 func decoded(t *testing.T, data []byte, m proto.Message) string {
 	t.Helper()
 	check(t, proto.Unmarshal(data, m))
@@ -180,7 +180,7 @@ func messageText(b *strings.Builder, m protoreflect.Message) {
 	}
 }
 
-// isZero says whether the field is left out although the file has it: etcd 3.6 has no presence there.
+// isZero reports whether a stored field is omitted, because etcd 3.6 does not track its presence.
 func isZero(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
 	return f.ContainingOneof() == nil && f.Message() == nil && f.Kind() != protoreflect.BytesKind &&
 		v.Equal(f.Default())
@@ -204,7 +204,7 @@ func fieldText(b *strings.Builder, f protoreflect.FieldDescriptor, v protoreflec
 	}
 }
 
-// quoted writes bytes as C does.
+// quoted formats bytes as a C string literal.
 func quoted(data []byte) string {
 	var b strings.Builder
 	b.WriteByte('"')
@@ -231,8 +231,7 @@ func quoted(data []byte) string {
 	return b.String()
 }
 
-// checkDumpLogs lets etcd-dump-logs read the log of a data directory, entry by entry and record by record, and returns
-// what it says of the entries.
+// checkDumpLogs runs etcd-dump-logs on a data directory in both entry and raw mode, and returns the entry output.
 func checkDumpLogs(t *testing.T, dir string) string {
 	t.Helper()
 	entries := dumpLogs.run(t, dir)
@@ -241,6 +240,6 @@ func checkDumpLogs(t *testing.T, dir string) string {
 	return entries
 }
 
-// walOf and dbOf are places in a data directory.
+// walOf and dbOf return paths within a data directory.
 func walOf(dir string) string { return filepath.Join(dir, "member", "wal") }
 func dbOf(dir string) string  { return filepath.Join(dir, "member", "snap", "db") }

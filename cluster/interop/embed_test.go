@@ -21,8 +21,8 @@ import (
 	"etcdscope/mvcc"
 )
 
-// TestEtcdStartsOnOurFiles lets a real etcd start on the data directory of a member that took snapshots, cut segments,
-// compacted, crashed and lost its power, and asks it for every key at every revision that is left.
+// TestEtcdStartsOnOurFiles starts a real etcd on the data directory of a member that went through snapshots, segment
+// cuts, compactions, crashes and power losses, and reads every key at every remaining revision.
 func TestEtcdStartsOnOurFiles(t *testing.T) {
 	for _, profile := range config.ProfileNames() {
 		for _, nodes := range []int{1, 3} {
@@ -36,9 +36,9 @@ func TestEtcdStartsOnOurFiles(t *testing.T) {
 	}
 }
 
-// TestEtcdStartsAfterPowerCut lets a real etcd start on what a power cut in the middle of a write left: it comes back
-// with what our member comes back with.
-func TestEtcdStartsAfterPowerCut(t *testing.T) {
+// TestEtcdStartsAfterPowerLoss checks that after a power loss during a write, a real etcd recovers the same state as
+// our member.
+func TestEtcdStartsAfterPowerLoss(t *testing.T) {
 	for _, profile := range config.ProfileNames() {
 		t.Run(profile, func(t *testing.T) {
 			dir, compared := "", false
@@ -47,30 +47,30 @@ func TestEtcdStartsAfterPowerCut(t *testing.T) {
 				case !m.Up && i >= 40:
 					dir = exported(r, 1)
 				case dir != "":
-					r.lead()
+					r.awaitLeader()
 					compareWithEtcd(t, r.View().Members[0], startEtcd(t, dir, false))
 					dir, compared = "", true
 				}
 			})
 			if !compared {
-				t.Error("the power was never cut")
+				t.Error("no power loss occurred")
 			}
 		})
 	}
 }
 
-// startEtcd starts a real etcd on a data directory. Alone says that of several members only this one is there.
+// startEtcd starts a real etcd on a data directory. Set alone if the cluster's other members are absent.
 func startEtcd(t *testing.T, dir string, alone bool) *etcdserver.EtcdServer {
 	t.Helper()
 	return startEtcdAt(t, dir, alone).Server
 }
 
-// startEtcdAt is startEtcd for who needs its address.
+// startEtcdAt is like startEtcd, but returns the embedded server, which has the address.
 func startEtcdAt(t *testing.T, dir string, alone bool) *embed.Etcd {
 	t.Helper()
 	cfg := embed.NewConfig()
 	cfg.Dir, cfg.Name, cfg.LogLevel = dir, "n1", "fatal"
-	cfg.InitialCluster = cfg.InitialClusterFromName(cfg.Name) // of an empty directory
+	cfg.InitialCluster = cfg.InitialClusterFromName(cfg.Name) // used only for an empty directory
 	cfg.ForceNewCluster = alone
 	cfg.UnsafeNoFsync = true
 	none, err := url.Parse("http://127.0.0.1:0")
@@ -91,7 +91,7 @@ func startEtcdAt(t *testing.T, dir string, alone bool) *embed.Etcd {
 	return e
 }
 
-// compareWithEtcd reads all keys at every revision from both, compares the hashes, and lets etcd go on.
+// compareWithEtcd compares all keys at every revision and the hashes, and checks that etcd can continue.
 func compareWithEtcd(t *testing.T, ours *state.MemberView, server *etcdserver.EtcdServer) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
@@ -113,11 +113,11 @@ func compareWithEtcd(t *testing.T, ours *state.MemberView, server *etcdserver.Et
 	put, err := etcd.Put(ctx, "goes", "on")
 	check(t, err)
 	if put.Header.Revision != last+1 {
-		t.Errorf("etcd goes on with revision %d behind %d", put.Header.Revision, last)
+		t.Errorf("etcd continues with revision %d after %d", put.Header.Revision, last)
 	}
 }
 
-// keysAt is every key of a view at a revision.
+// keysAt returns all keys of a view at a revision.
 func keysAt(v *mvcc.View, rev int64) (out []mvcc.KeyValue) {
 	for _, k := range v.Keys(1000) {
 		if kv, ok := v.Get(k.Key, rev); ok {

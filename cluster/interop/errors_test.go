@@ -18,9 +18,9 @@ import (
 	"etcdscope/cluster/apitext"
 )
 
-// answers are all errors that etcd's servers have for clients, behind "etcdserver: ", with their codes on the wire, and
-// why ours never say some of them.
-var answers = []struct {
+// clientErrors lists every error that etcd returns to clients, without the "etcdserver: " prefix, with its gRPC code
+// and, if the simulator never returns it, the reason.
+var clientErrors = []struct {
 	code         codes.Code
 	text, absent string
 }{
@@ -91,44 +91,44 @@ var answers = []struct {
 
 const byFront = "no member says it, but the front"
 
-// ofWatches are reasons why a watch is refused. They are in no table: TestWatchStream compares them.
-var ofWatches = regexp.MustCompile(`^mvcc: (watcher range is empty|duplicate watch ID .*)$`)
+// watchErrors matches the reasons for rejecting a watch. They are not in etcd's table; TestWatchStream compares them.
+var watchErrors = regexp.MustCompile(`^mvcc: (watcher range is empty|duplicate watch ID .*)$`)
 
-// inside are errors of our store that no client reads: the program has misused it, or the member ends.
-var inside = regexp.MustCompile(`^mvcc: (.* inside a transaction|revision not found|the (db file|backend) is .*)$`)
+// internalErrors matches store errors that never reach a client, because they indicate misuse or stop the member.
+var internalErrors = regexp.MustCompile(`^mvcc: (.* inside a transaction|revision not found|the (db file|backend) is .*)$`)
 
-// TestErrors compares what our servers say, word by word, with etcd's own table, and what etcdctl makes of it.
+// TestErrors compares our error messages, and how etcdctl prints them, with etcd's table.
 func TestErrors(t *testing.T) {
 	etcd := etcdsErrors(t)
 	ours := literals(t, "..", "../../mvcc")
-	for _, a := range answers {
+	for _, a := range clientErrors {
 		text := "etcdserver: " + a.text
 		if code, ok := etcd[text]; !ok || code != a.code.String() {
 			t.Errorf("etcd has %q for %q, not %v", code, text, a.code)
 		}
 		delete(etcd, text)
 		if ours[text] != (a.absent == "") {
-			t.Errorf("%q: said by ours: %v, reason why not: %q", text, ours[text], a.absent)
+			t.Errorf("%q: returned by us: %v, listed reason: %q", text, ours[text], a.absent)
 		}
 		delete(ours, text)
 		if a.absent != "" || strings.HasPrefix(a.text, "request timed out") {
-			continue // etcdctl gives up before a server does
+			continue // etcdctl times out before the server does
 		}
 		o := api.Op{Request: api.Request{Body: &api.Put{}}, State: api.OpFailed, Err: text}
 		if theirs := rpctypes.Error(rpcstatus.Error(a.code, text)).Error(); apitext.EtcdctlError(&o) != theirs {
-			t.Errorf("etcdctl prints %q, ours says %q", theirs, apitext.EtcdctlError(&o))
+			t.Errorf("etcdctl prints %q, we print %q", theirs, apitext.EtcdctlError(&o))
 		}
 	}
 	for text := range etcd {
 		t.Errorf("etcd's %q is not in the table", text)
 	}
 	for text := range ours {
-		t.Errorf("etcd never says %q", text)
+		t.Errorf("etcd never logged %q", text)
 	}
 }
 
-// etcdsErrors reads the sources of etcd: its errors for clients, with their codes. One that the server maps to an error
-// of the client library has lost its code on the way.
+// etcdsErrors extracts the client errors and their codes from etcd's source. An error that the server maps to one of
+// the client library's has no code.
 func etcdsErrors(t *testing.T) map[string]string {
 	t.Helper()
 	out, names := map[string]string{}, map[string]string{}
@@ -146,7 +146,7 @@ func etcdsErrors(t *testing.T) map[string]string {
 	return out
 }
 
-// source is a file of a package that this module uses.
+// source returns a source file of a dependency.
 func source(t *testing.T, pkg, file string) string {
 	t.Helper()
 	dir, err := exec.CommandContext(t.Context(), "go", "list", "-f", "{{.Dir}}", pkg).Output()
@@ -156,7 +156,7 @@ func source(t *testing.T, pkg, file string) string {
 	return string(text)
 }
 
-// literals are the errors that stand in our sources, in the words in which a client reads them.
+// literals returns the error messages in our source, as clients see them.
 func literals(t *testing.T, dirs ...string) map[string]bool {
 	t.Helper()
 	out, quoted := map[string]bool{}, regexp.MustCompile(`"((?:etcdserver|mvcc): [^"%]+)"`)
@@ -173,7 +173,7 @@ func literals(t *testing.T, dirs ...string) map[string]bool {
 			}
 			text, err := os.ReadFile(path)
 			for _, m := range quoted.FindAllStringSubmatch(string(text), -1) {
-				if !inside.MatchString(m[1]) && !ofWatches.MatchString(m[1]) {
+				if !internalErrors.MatchString(m[1]) && !watchErrors.MatchString(m[1]) {
 					out[apierr.Message(errors.New(m[1]))] = true
 				}
 			}

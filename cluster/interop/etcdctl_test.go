@@ -19,8 +19,8 @@ import (
 	"etcdscope/cluster/opcode"
 )
 
-// asked are requests of every kind whose answers etcdctl prints.
-var asked = []string{
+// printedRequests lists requests of every kind whose responses etcdctl prints.
+var printedRequests = []string{
 	"put x 0", "put x 1 --prev-kv --hex", `put "a b" "1\n2"`, "get x", "get x --rev 2", "get x --hex",
 	`get "" --prefix --limit 1`, "get none",
 	"txn if mod(x) = 3 then put x 2 --prev-kv; get x; del y else get x", "txn then (txn then put z 1); del z --prev-kv",
@@ -38,12 +38,12 @@ var asked = []string{
 	"flag quota-backend-bytes 1", "put full 1", "endpoint status", "alarm list", "alarm disarm",
 }
 
-// TestEtcdctlPrints gives the answers of a simulated cluster to etcdctl's own printer.
+// TestEtcdctlPrints compares our output with that of etcdctl's printer for the same responses.
 func TestEtcdctlPrints(t *testing.T) {
 	r := begin(t, config.Config{Seed: 1, Nodes: 3})
-	r.lead()
+	r.awaitLeader()
 	r.do("watch x --prev-kv --tag w")
-	for _, line := range asked {
+	for _, line := range printedRequests {
 		r.do(line, "run 300ms")
 	}
 	printed := map[string]int{}
@@ -56,7 +56,7 @@ func TestEtcdctlPrints(t *testing.T) {
 			by.WriteOut, op.Caller = form, &by
 			ours, _, _ := strings.Cut(etcdctl.Text([]*api.Op{&op}), "\nETCD_NAME") // printed by member add itself
 			if strings.HasSuffix(ours, "not supported as output format\n") {
-				continue // etcdctl's printer would end the test
+				continue // etcdctl's printer would exit the process
 			}
 			if theirs, ok := printedByEtcdctl(t, &op, form); ok {
 				sameText(t, form+" of "+o.Kind().Name(), ours, theirs)
@@ -66,12 +66,12 @@ func TestEtcdctlPrints(t *testing.T) {
 	}
 	for form, least := range map[string]int{"simple": 40, "json": 50, "fields": 40, "table": 6} {
 		if printed[form] < least {
-			t.Errorf("%d answers were printed as %s, want %d", printed[form], form, least)
+			t.Errorf("%d responses were printed as %s, want %d", printed[form], form, least)
 		}
 	}
 }
 
-// methods are the names under which etcdctl's printer knows the answers.
+// methods maps response types to the methods of etcdctl's printer.
 var methods = map[reflect.Type]string{
 	reflect.TypeFor[*pb.PutResponse](): "Put", reflect.TypeFor[*pb.RangeResponse](): "Get",
 	reflect.TypeFor[*pb.DeleteRangeResponse](): "Del", reflect.TypeFor[*pb.TxnResponse](): "Txn",
@@ -83,7 +83,7 @@ var methods = map[reflect.Type]string{
 	reflect.TypeFor[*pb.AuthUserChangePasswordResponse](): "UserChangePassword",
 }
 
-// method is that name; the others are called as their messages are.
+// method returns the printer method for a response. Unlisted ones are named after the message.
 func method(r any) string {
 	if name := methods[reflect.TypeOf(r)]; name != "" {
 		return name
@@ -92,7 +92,7 @@ func method(r any) string {
 	return strings.TrimPrefix(strings.Replace(name, "AuthStatus", "AuthAuthStatus", 1), "Auth")
 }
 
-// printedByEtcdctl is what etcdctl itself prints of an answer; false where its commands do so without its printer.
+// printedByEtcdctl returns etcdctl's output for a response, or false if the command does not use the printer.
 func printedByEtcdctl(t *testing.T, o *api.Op, form string) (string, bool) {
 	t.Helper()
 	switch o.Kind() {
@@ -105,7 +105,7 @@ func printedByEtcdctl(t *testing.T, o *api.Op, form string) (string, bool) {
 	os.Stdout = write
 	defer func() { os.Stdout = old }()
 	r := etcdctl.Response(o)
-	name := "EndpointHealth" // which no server answers with a message of its own
+	name := "EndpointHealth" // has no response message of its own
 	if o.Kind() != opcode.ClientEndpointHealth {
 		name = method(r)
 	}
@@ -124,10 +124,10 @@ func printedByEtcdctl(t *testing.T, o *api.Op, form string) (string, bool) {
 	return spaced.Replace(<-text), true
 }
 
-// spaced undoes what the protobuf library does on purpose: from one build to the next it writes one blank or two.
+// spaced normalizes the whitespace that the protobuf library randomizes between builds.
 var spaced = strings.NewReplacer("  alarm:", " alarm:")
 
-// arguments are what a method of the printer wants: the answer in the type of etcd's client, and what was asked.
+// arguments returns the arguments of a printer method: the response as a client type, and the request's parameters.
 func arguments(call reflect.Type, o *api.Op, r any) []reflect.Value {
 	var words []string
 	if a, ok := o.Body.(*api.Auth); ok {
@@ -160,14 +160,14 @@ func arguments(call reflect.Type, o *api.Op, r any) []reflect.Value {
 			}
 			out[i] = reflect.Append(reflect.Zero(in), one)
 		default:
-			out[i] = reflect.ValueOf(ofClient(r)).Convert(in)
+			out[i] = reflect.ValueOf(toClientType(r)).Convert(in)
 		}
 	}
 	return out
 }
 
-// ofClient is an answer as the client library hands it out, where that is a type of its own.
-func ofClient(r any) any {
+// toClientType converts a response to the client library's type, if it has a separate one.
+func toClientType(r any) any {
 	switch r := r.(type) {
 	case *pb.WatchResponse:
 		w := &clientv3.WatchResponse{Header: r.GetHeader()}

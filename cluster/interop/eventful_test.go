@@ -15,7 +15,7 @@ type run struct {
 	t *testing.T
 }
 
-// do gives commands; one that is refused fails the test.
+// do executes commands and fails the test if one is rejected.
 func (r run) do(commands ...string) {
 	r.t.Helper()
 	for _, line := range commands {
@@ -25,8 +25,8 @@ func (r run) do(commands ...string) {
 	}
 }
 
-// lead waits for a leader.
-func (r run) lead() { r.do("run until size(leaders()) == 1 max 20s", "run 500ms") }
+// awaitLeader runs until there is a leader.
+func (r run) awaitLeader() { r.do("run until size(leaders()) == 1 max 20s", "run 500ms") }
 
 func (r run) fine() {
 	r.t.Helper()
@@ -35,7 +35,7 @@ func (r run) fine() {
 	}
 }
 
-// begin makes a session whose members take snapshots often and have small segments.
+// begin creates a session with frequent snapshots and small WAL segments.
 func begin(t *testing.T, cfg config.Config) run {
 	t.Helper()
 	cfg.Flags = config.Flags{SnapshotCount: 10, SnapshotCatchUpEntries: 4, WALSegmentBytes: 3000}
@@ -45,7 +45,7 @@ func begin(t *testing.T, cfg config.Config) run {
 	return run{s, t}
 }
 
-// incidents are what happens to any cluster, by the number of the write before it.
+// incidents lists commands for clusters of any size, by the number of the preceding write.
 var incidents = map[int][]string{
 	5:  {"lease grant 2 --tag short", "run 300ms", "put leased/short 1 --lease short", "run 100ms"}, // expires
 	14: {"lease keep-alive l --once", "run 100ms"},
@@ -64,7 +64,7 @@ var incidents = map[int][]string{
 	55: {"compact 30 --physical", "run 300ms"},
 }
 
-// incidentsOfMany happen to clusters of three members only.
+// incidentsOfMany apply only to three-member clusters.
 var incidentsOfMany = map[int][]string{
 	8:  {"partition n1,n2 / n3"},
 	12: {"heal"},
@@ -73,15 +73,15 @@ var incidentsOfMany = map[int][]string{
 	23: {"member add n4 --learner", "run 300ms", "start n4", "run 2s", "member promote n4", "run 300ms"},
 	33: {"disk tear n2 2", "poweroff n2", "restart n2", "disk repair n2"},
 	37: {"isolate n2"},
-	47: {"heal"}, // with a snapshot for n2, which is far behind
+	47: {"heal"}, // n2 lags enough to need a snapshot
 	51: {"member remove n3", "run 500ms"},
 }
 
-// eventful is a run after which a member's files have everything in them. Between the incidents, moment may look at it.
+// eventful returns a run that leaves every kind of record in the members' files. It calls moment between incidents.
 func eventful(t *testing.T, cfg config.Config, moment func(run, int)) run {
 	t.Helper()
 	r := begin(t, cfg)
-	r.lead()
+	r.awaitLeader()
 	r.do("lease grant 3600 --tag l", "run 300ms")
 	for i := range 64 {
 		switch {
@@ -112,7 +112,7 @@ func eventful(t *testing.T, cfg config.Config, moment func(run, int)) run {
 		}
 		switch i {
 		case 12, 17, 21, 41, 47, 48, 51:
-			r.lead()
+			r.awaitLeader()
 		}
 	}
 	r.do("run 3s")

@@ -22,15 +22,15 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// replayed is a data directory that was opened by both sides, with every committed entry applied to both stores.
+// replayed is a data directory opened by both implementations, with all committed entries applied.
 type replayed struct {
 	outcome
 	ours *mvcc.Store
 	etcd *etcdStore
 }
 
-// replay opens a member's data directory as the member does: WAL, database, and the entries between consistent index
-// and commit index. Each side has a directory of its own, since opening a log may repair it.
+// replay recovers a data directory as a member does: it opens the WAL and the database, and applies the entries from
+// the consistent index to the commit index. Each implementation gets its own copy, because opening a WAL may repair it.
 func replay(t *testing.T, c *cluster.Cluster, member raft.ID, what string) replayed {
 	t.Helper()
 	mine, dir := filepath.Join(t.TempDir(), "ours"), filepath.Join(t.TempDir(), "etcd")
@@ -41,7 +41,7 @@ func replay(t *testing.T, c *cluster.Cluster, member raft.ID, what string) repla
 	_, ours := openOurs(t, d, wal.Options{})
 	check(t, d.Close())
 	w, etcd := openEtcd(walOf(dir))
-	if _, err := judge(ours, etcd); err != nil || w == nil {
+	if _, err := compareOutcomes(ours, etcd); err != nil || w == nil {
 		t.Fatalf("%s: WAL: %v, ours %v\netcd %v", what, err, ours, etcd)
 	}
 	check(t, w.Close())
@@ -60,7 +60,7 @@ func replay(t *testing.T, c *cluster.Cluster, member raft.ID, what string) repla
 	return r
 }
 
-// apply carries out one entry on both stores.
+// apply applies an entry to both stores.
 func (r *replayed) apply(t *testing.T, e *raft.Entry) {
 	t.Helper()
 	var req etcdserverpb.InternalRaftRequest
@@ -93,7 +93,7 @@ func (r *replayed) close(t *testing.T) {
 	check(t, r.ours.Backend().Close())
 }
 
-// compareView reads from etcd's store what a member of the run shows, every key at every revision that both have.
+// compareView compares a member's view with etcd's store, for every key at every revision that both have.
 func (r *replayed) compareView(t *testing.T, v *mvcc.View, what string) (read int) {
 	t.Helper()
 	keys := v.Keys(1 << 20)
@@ -111,20 +111,20 @@ func (r *replayed) compareView(t *testing.T, v *mvcc.View, what string) (read in
 	return read
 }
 
-// world is a cluster that a client keeps busy.
-type world struct {
+// workload is a cluster under continuous client writes.
+type workload struct {
 	*cluster.Cluster
 	rounds int
 }
 
-func (w *world) do(t *testing.T, cmd control.Command) {
+func (w *workload) do(t *testing.T, cmd control.Command) {
 	t.Helper()
 	var e event.Event
 	check(t, w.Do(cmd, &e))
 }
 
-// steps makes n events, with a write for every tenth.
-func (w *world) steps(t *testing.T, n int) {
+// steps runs n events, with one write every ten.
+func (w *workload) steps(t *testing.T, n int) {
 	t.Helper()
 	var e event.Event
 	for i := range n {
@@ -144,14 +144,14 @@ func (w *world) steps(t *testing.T, n int) {
 	}
 }
 
-// TestExport: the data directory of every member of a run with crashes and power cuts, taken at any event, is read by
-// etcd: its log, its file, and after the committed entries every key at every revision.
+// TestExport exports the data directories at arbitrary events of a run with crashes and power losses. etcd must read
+// each WAL and database and, after replay, have the same keys at every revision.
 func TestExport(t *testing.T) {
 	c, err := cluster.New(config.Config{
 		Seed: 7, Nodes: 3, Flags: config.Flags{WALSegmentBytes: 20_000},
 	}, t.TempDir())
 	check(t, err)
-	w := &world{Cluster: c}
+	w := &workload{Cluster: c}
 	read, repaired := 0, 0
 	for round := range 12 * min(scale(), 10) {
 		w.steps(t, 257)

@@ -14,9 +14,9 @@ import (
 
 var etcdServer = newProgram(".", "server")
 
-// mistakes are flags that do not fit, and what etcd says; docs/flags.md teaches both. PEER and CLIENT are its
-// addresses, OTHER is that of a member that runs.
-var mistakes = []struct{ flags, says string }{
+// mistakes lists the invalid flag combinations described in docs/flags.md, with etcd's messages. PEER and CLIENT are
+// the member's addresses, and OTHER is that of a running member.
+var mistakes = []struct{ flags, want string }{
 	{"--name a --initial-cluster b=http://PEER", `couldn't find local name \"a\" in the initial cluster configuration`},
 	{"--listen-client-urls http://OTHER --advertise-client-urls http://CLIENT", "bind: address already in use"},
 	{"--listen-client-urls http://example.com:1 --advertise-client-urls http://CLIENT", "expected IP in URL for binding"},
@@ -38,24 +38,24 @@ var mistakes = []struct{ flags, says string }{
 	},
 }
 
-// TestFlagMessages starts etcd with each mistake and waits for the sentence that docs/flags.md says.
+// TestFlagMessages starts etcd with each mistake and waits for the message quoted in docs/flags.md.
 func TestFlagMessages(t *testing.T) {
 	page, err := os.ReadFile("../../docs/flags.md")
 	check(t, err)
-	other := free(t)
+	other := freeAddr(t)
 	defer serveEtcd(t, "--name x --initial-cluster x=http://PEER", other, "ready to serve client requests")()
 	for _, m := range mistakes {
-		t.Run(m.says, func(t *testing.T) {
-			if !strings.Contains(string(page), strings.ReplaceAll(m.says, `\"`, `"`)) {
-				t.Errorf("docs/flags.md does not say: %s", m.says)
+		t.Run(m.want, func(t *testing.T) {
+			if !strings.Contains(string(page), strings.ReplaceAll(m.want, `\"`, `"`)) {
+				t.Errorf("docs/flags.md does not contain: %s", m.want)
 			}
-			serveEtcd(t, strings.ReplaceAll(m.flags, "OTHER", other), free(t), m.says)()
+			serveEtcd(t, strings.ReplaceAll(m.flags, "OTHER", other), freeAddr(t), m.want)()
 		})
 	}
 }
 
-// serveEtcd starts etcd with flags and what it needs besides, waits until it says something, and returns what stops it.
-func serveEtcd(t *testing.T, flags, peer, says string) (stop func()) {
+// serveEtcd starts etcd with flags, waits until it logs the given text, and returns a function that stops it.
+func serveEtcd(t *testing.T, flags, peer, want string) (stop func()) {
 	t.Helper()
 	path, err := etcdServer.path()
 	check(t, err)
@@ -64,7 +64,7 @@ func serveEtcd(t *testing.T, flags, peer, says string) (stop func()) {
 	if !strings.Contains(flags, "--listen-client-urls") {
 		usual += "--listen-client-urls http://CLIENT --advertise-client-urls http://CLIENT "
 	}
-	line := strings.NewReplacer("PEER", peer, "CLIENT", free(t)).Replace(usual + flags)
+	line := strings.NewReplacer("PEER", peer, "CLIENT", freeAddr(t)).Replace(usual + flags)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	cmd := exec.CommandContext(ctx, path, append(strings.Fields(line), "--data-dir", t.TempDir())...)
 	out, err := cmd.StderrPipe()
@@ -73,18 +73,18 @@ func serveEtcd(t *testing.T, flags, peer, says string) (stop func()) {
 	var log strings.Builder
 	for lines := bufio.NewScanner(out); lines.Scan(); {
 		log.WriteString(lines.Text() + "\n")
-		if strings.Contains(lines.Text(), says) {
+		if strings.Contains(lines.Text(), want) {
 			go func() { _, _ = io.Copy(io.Discard, out) }()
 			return func() { cancel(); _ = cmd.Wait() }
 		}
 	}
 	cancel()
-	t.Fatalf("etcd %s never says %q:\n%s", line, says, log.String())
+	t.Fatalf("etcd %s never logged %q:\n%s", line, want, log.String())
 	return nil
 }
 
-// free is an address at which nobody listens.
-func free(t *testing.T) string {
+// freeAddr returns an unused local address.
+func freeAddr(t *testing.T) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	check(t, err)

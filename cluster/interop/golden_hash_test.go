@@ -18,15 +18,15 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// follower applies a log to a store of ours, as a member of etcd's cluster would.
+// follower applies a real member's log to our store.
 type follower struct {
 	t      *testing.T
 	store  *mvcc.Store
 	leases map[int64]bool
 }
 
-// apply carries out one entry. What is refused was refused there too, and what is about users changes no key: of all
-// writes in the log that name a user, none was denied.
+// apply applies one entry. Errors are expected, since etcd rejected the same requests. Auth entries are skipped,
+// because no write in this log was denied.
 func (f *follower) apply(e *raft.Entry) {
 	f.t.Helper()
 	var r pb.InternalRaftRequest
@@ -46,7 +46,7 @@ func (f *follower) apply(e *raft.Entry) {
 	case r.LeaseRevoke != nil:
 		f.revoke(r.LeaseRevoke.ID)
 	case r.Compaction != nil:
-		_ = f.store.Compact(r.Compaction.Revision) // the log asks for one revision twice, and for one of the future
+		_ = f.store.Compact(r.Compaction.Revision) // the log has a repeated and a future revision
 		for f.store.Compacting() {
 			_, err := f.store.CompactStep(0)
 			check(f.t, err)
@@ -54,7 +54,7 @@ func (f *follower) apply(e *raft.Entry) {
 	}
 }
 
-// one does a single operation as a transaction of its own.
+// one applies a single operation as a transaction.
 func (f *follower) one(op *pb.RequestOp) { f.txn(&pb.TxnRequest{Success: []*pb.RequestOp{op}}) }
 
 func (f *follower) txn(r *pb.TxnRequest) {
@@ -76,8 +76,8 @@ func (f *follower) revoke(id int64) {
 	w.End()
 }
 
-// TestGoldenHashes applies the log of a real member to an empty store of ours, entry by entry. At the moments at which
-// etcd's tools printed a hash, ours has the same.
+// TestGoldenHashes applies the log of a real member to an empty store, and compares the hashes with those that etcd's
+// tools printed at the same points.
 func TestGoldenHashes(t *testing.T) {
 	d, err := wal.OpenDir(walOf(archived(t, "single-v3.7.3.tar.gz", "single")))
 	check(t, err)
@@ -90,11 +90,11 @@ func TestGoldenHashes(t *testing.T) {
 			f.apply(&l.entries[index])
 		}
 	}
-	upTo(9) // nobody has written
+	upTo(9) // before any write
 	f.sameHash("s-endpoint-hashkv-fresh-json.txt")
 	upTo(68) // before the first compaction
 	f.sameHash("s-endpoint-hashkv-json.txt", "s-endpoint-hashkv-rev.txt")
-	upTo(72) // behind the second
+	upTo(72) // after the second
 	f.sameHash("s-utl-hashkv-json.txt")
 	upTo(len(l.entries))
 	got, err := f.store.HashByRev(0)
@@ -112,7 +112,7 @@ type printedHash struct {
 	Compact  int64  `json:"compact_revision"`
 }
 
-// sameHash compares with outputs that were kept.
+// sameHash compares the store's hash with those in golden files.
 func (f *follower) sameHash(files ...string) {
 	f.t.Helper()
 	for _, file := range files {
@@ -127,8 +127,8 @@ func (f *follower) sameHash(files ...string) {
 
 func readHash(t *testing.T, file string) (h printedHash) {
 	t.Helper()
-	text := kept(t, file)
-	if strings.HasPrefix(text, "[") { // of endpoints
+	text := goldenOutput(t, file)
+	if strings.HasPrefix(text, "[") { // output of endpoint hashkv
 		var all []struct{ HashKV printedHash }
 		check(t, json.Unmarshal([]byte(text), &all))
 		return all[0].HashKV
@@ -142,12 +142,12 @@ func readHash(t *testing.T, file string) (h printedHash) {
 	return printedHash{utl.Hash, utl.HashRevision, utl.CompactRevision}
 }
 
-// TestGoldenSnapshots: of snapshot files that real members saved, ours says what etcdutl said.
+// TestGoldenSnapshots compares our status of real snapshot files with etcdutl's.
 func TestGoldenSnapshots(t *testing.T) {
 	readCopies(t, filepath.Join("..", "..", "mvcc", "testdata", "etcd-3.7.3-snapshot.db"))
 	single := filepath.Join(filepath.Dir(archived(t, "single-v3.7.3.tar.gz", "single")), "single.snap")
 	bare := withoutSum(t, single)
-	sameText(t, "single.snap", statusText(t, bare), kept(t, "s-utl-snapshot-status-json.txt"))
+	sameText(t, "single.snap", statusText(t, bare), goldenOutput(t, "s-utl-snapshot-status-json.txt"))
 	want := readHash(t, "s-utl-hashkv-json.txt")
 	store := openOurStore(t, t.TempDir(), bare)
 	got, err := store.HashByRev(0)
@@ -159,8 +159,8 @@ func TestGoldenSnapshots(t *testing.T) {
 	readCopies(t, bare)
 }
 
-// withoutSum is a snapshot file without the checksum behind it: etcdutl hashkv has written to this one, so that the
-// checksum is wrong, and both sides refuse to restore it.
+// withoutSum returns a copy of a snapshot file without its trailing checksum. etcdutl hashkv modified this file, so the
+// checksum is invalid and both implementations would reject it.
 func withoutSum(t *testing.T, path string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Clean(path))
@@ -180,7 +180,7 @@ func withoutSum(t *testing.T, path string) string {
 	return bare
 }
 
-// readCopies lets every tool read a db or snapshot file. Some write to what they read, and its checksum is wrong then.
+// readCopies runs every tool on a copy of a database or snapshot file, because some tools modify their input.
 func readCopies(t *testing.T, path string) {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Clean(path))

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// archives are data directories that real members wrote, and the folder inside.
+// archives lists the archived data directories of real members, and their paths in the archives.
 var archives = []struct{ file, root string }{
 	{"etcd-3.7.3-datadir.tgz", "data"},
 	{"single-v3.7.3.tar.gz", "single"},
@@ -15,7 +15,7 @@ var archives = []struct{ file, root string }{
 	{"single-v3.6.16.tar.gz", "s36"},
 }
 
-// archived unpacks one of them and returns its data directory.
+// archived unpacks an archive and returns its data directory.
 func archived(t *testing.T, file, root string) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -23,8 +23,8 @@ func archived(t *testing.T, file, root string) string {
 	return filepath.Join(dir, root)
 }
 
-// TestGoldenTools: of every real data directory the dump tools say what we read there; of the one whose outputs were
-// kept, they say just that.
+// TestGoldenTools checks that etcd's dump tools agree with our readers on every real data directory, and with the
+// golden files where they exist.
 func TestGoldenTools(t *testing.T) {
 	for _, a := range archives {
 		t.Run(a.file, func(t *testing.T) {
@@ -32,14 +32,14 @@ func TestGoldenTools(t *testing.T) {
 			checkDumpLogs(t, dir)
 			checkDumpDB(t, dbOf(dir))
 			if a.file == "single-v3.7.3.tar.gz" {
-				keptOutputs(t, dir)
+				checkGoldenOutputs(t, dir)
 			}
 		})
 	}
 }
 
-// keptOutputs compares with what the tools printed on the machine that wrote the directory.
-func keptOutputs(t *testing.T, dir string) {
+// checkGoldenOutputs compares the tools' output with that recorded when the directory was written.
+func checkGoldenOutputs(t *testing.T, dir string) {
 	t.Helper()
 	for _, c := range []struct {
 		file string
@@ -54,12 +54,12 @@ func keptOutputs(t *testing.T, dir string) {
 		{"d-utl-hashkv.txt", etcdutl.run(t, "hashkv", dbOf(dir))},
 		{"d-bbolt-check.txt", bbolt.run(t, "check", dbOf(dir))},
 	} {
-		sameText(t, c.file, c.out, kept(t, c.file))
+		sameText(t, c.file, c.out, goldenOutput(t, c.file))
 	}
 }
 
-// kept is the standard output that a file of testdata/golden holds.
-func kept(t *testing.T, file string) string {
+// goldenOutput returns the standard output recorded in a file in testdata/golden.
+func goldenOutput(t *testing.T, file string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join("testdata", "golden", file))
 	check(t, err)

@@ -10,17 +10,17 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// bareLessor is what no lessor can do without: the rows that etcd's format asks for, and bbolt's transactions. It has
-// no index and no leases in memory, answers no reads, and believes that IDs count from 1 and have a key each.
+// bareLessor is a lower bound for lease performance: it only writes etcd's rows in bbolt transactions. It has no index,
+// keeps no leases in memory, and assumes that IDs start at 1 and have one key each.
 type bareLessor struct {
 	tb   failer
 	db   *bolt.DB
 	keys [][]byte // by ID
 	rev  int64
-	rows []bareRow // wait for the commit
+	rows []bareRow // uncommitted
 }
 
-type bareRow struct{ bucket, key, value []byte } // without a value it is to be deleted
+type bareRow struct{ bucket, key, value []byte } // a nil value deletes the row
 
 var bareKeys, bareLeases = []byte("key"), []byte("lease")
 
@@ -46,7 +46,7 @@ func (b *bareLessor) add(bucket, key []byte, m proto.Message) {
 	b.rows = append(b.rows, bareRow{bucket, key, value})
 }
 
-// change adds a row of the next revision; mark is that of a tombstone.
+// change adds a row at the next revision. mark is the tombstone suffix, or "".
 func (b *bareLessor) change(kv *mvccpb.KeyValue, mark string) {
 	b.rev++
 	row := binary.BigEndian.AppendUint64(nil, uint64(b.rev))
@@ -75,7 +75,7 @@ func (b *bareLessor) revoke(id int64) error {
 func (b *bareLessor) commit() error {
 	defer func() { b.rows = b.rows[:0] }()
 	return b.db.Update(func(tx *bolt.Tx) error {
-		tx.Bucket(bareKeys).FillPercent = 0.9 // as both sides have it
+		tx.Bucket(bareKeys).FillPercent = 0.9 // as in both implementations
 		for _, r := range b.rows {
 			if bucket := tx.Bucket(r.bucket); r.value == nil {
 				check(b.tb, bucket.Delete(r.key))

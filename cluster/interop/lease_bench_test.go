@@ -22,12 +22,11 @@ const (
 	leaseTTL    = 60 // seconds: too short for checkpoints on either side
 )
 
-// benchLessor is a member's leases over its store, as a leader has them: it counts time, and grants and revokes reach
-// the file with the next commit.
+// benchLessor is a leader's lessor and store. Grants and revocations reach the file with the next commit.
 type benchLessor interface {
 	revoker
 	renew(id int64) error
-	expired(limit int) (found, sum int64) // how many leases were found at once, and the sum of their IDs
+	expired(limit int) (found, sum int64) // number of expired leases and the sum of their IDs
 }
 
 // revoker is the part that BenchmarkLeaseRevoke needs. put attaches a key.
@@ -58,8 +57,8 @@ func newRevoker(tb failer, impl, dir string) revoker {
 	return newBenchLessor(tb, impl, dir)
 }
 
-// oursLessor does what a member does beside the lessor: rows go into the store's buffer, keys follow their puts. Its
-// time is virtual and goes on by a second with every round that looks for expired leases.
+// oursLessor wraps our lessor as a member does, buffering rows in the store and attaching keys on put. Its virtual
+// clock advances one second per expiry scan.
 type oursLessor struct {
 	r   *lease.Lessor
 	s   *mvcc.Store
@@ -113,8 +112,8 @@ func (o *oursLessor) expired(limit int) (found, sum int64) {
 func (o *oursLessor) commit() error   { return o.s.Commit() }
 func (o *oursLessor) close(tb failer) { tb.Helper(); check(tb, o.s.Backend().Close()) }
 
-// etcdLessor is etcd's lessor over its store. Its loop is stopped, as the benchmark does what the loop would: a lease
-// that was found expired may be found again at once.
+// etcdLessor is etcd's lessor and store. Its loop is stopped and the benchmark scans instead, so an expired lease may
+// be found again immediately.
 type etcdLessor struct {
 	lessor etcdlease.Lessor
 	b      backend.Backend
@@ -135,7 +134,7 @@ func newEtcdLessor(path string) *etcdLessor {
 	return e
 }
 
-// cluster37 is a cluster that has been updated whole.
+// cluster37 is a cluster fully upgraded to version 3.7.
 type cluster37 struct{}
 
 func (cluster37) Version() *semver.Version { return semver.New("3.7.0") }
@@ -167,12 +166,12 @@ func (e *etcdLessor) close(tb failer) {
 	check(tb, e.b.Close())
 }
 
-// findExpiredLeases is what etcd's loop calls every 500 ms; nothing that is exported comes near it.
+// findExpiredLeases is called by etcd's loop every 500 ms. It has no exported equivalent.
 //
 //go:linkname findExpiredLeases go.etcd.io/etcd/server/v3/lease.(*lessor).findExpiredLeases
 func findExpiredLeases(lessor unsafe.Pointer, limit int) []*etcdlease.Lease
 
-// BenchmarkLeaseGrant is a lease granted by the leader, its row in the buffer, and a thousandth of a commit.
+// BenchmarkLeaseGrant measures a grant on the leader, with one commit per 1,000 grants.
 func BenchmarkLeaseGrant(b *testing.B) {
 	for _, impl := range impls {
 		b.Run("impl="+impl, func(b *testing.B) {
@@ -198,7 +197,7 @@ func BenchmarkLeaseGrant(b *testing.B) {
 	}
 }
 
-// BenchmarkLeaseRenew is a keep-alive at the leader, of one lease after the other.
+// BenchmarkLeaseRenew measures a keep-alive on the leader, cycling through the leases.
 func BenchmarkLeaseRenew(b *testing.B) {
 	for _, impl := range impls {
 		b.Run("impl="+impl, func(b *testing.B) {
@@ -218,8 +217,8 @@ func BenchmarkLeaseRenew(b *testing.B) {
 	}
 }
 
-// BenchmarkLeaseExpiry finds 10,000 leases that have run out, 500 at once as etcd does; each is to be looked at again
-// later. etcd sleeps 500 ms between two rounds, which is not measured.
+// BenchmarkLeaseExpiry finds and reschedules 10,000 expired leases in batches of 500, as etcd does. It excludes etcd's
+// 500 ms sleep between batches.
 func BenchmarkLeaseExpiry(b *testing.B) {
 	const round = lease.RevokeBatch
 	for _, impl := range impls {
@@ -231,7 +230,7 @@ func BenchmarkLeaseExpiry(b *testing.B) {
 			clock := measure(b)
 			for b.Loop() {
 				if o, ours := l.(*oursLessor); ours {
-					o.now += 4_000_000 // past the three seconds until a lease is found again
+					o.now += 4_000_000 // skip the 3 s retry interval
 				}
 				found, sum := int64(0), int64(0)
 				for range benchLeases / round {
@@ -248,9 +247,8 @@ func BenchmarkLeaseExpiry(b *testing.B) {
 	}
 }
 
-// BenchmarkLeaseRevoke revokes a lease with one key. The store of etcd commits the file with each, since its buffer can
-// hold no deletes of rows. Ours can; commit=1 does as etcd does, and commit=1000 commits a thousand at once. "bbolt" is
-// the transactions alone.
+// BenchmarkLeaseRevoke revokes a lease with one key. etcd commits after each revocation, because its buffer cannot hold
+// deletes. Ours can, so it runs with commit=1 and commit=1000. "bbolt" measures the transactions alone.
 func BenchmarkLeaseRevoke(b *testing.B) {
 	for _, every := range []int64{1, commitEvery} {
 		for _, impl := range append(impls, "bbolt") {

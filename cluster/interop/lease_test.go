@@ -10,8 +10,8 @@ import (
 	"etcdscope/mvcc/lease"
 )
 
-// TestLeases: leases are granted, kept alive and revoked, and keys move between them or are deleted. etcd's lessor and
-// ours accept the same and delete the same keys, in the same revisions.
+// TestLeases grants, renews and revokes leases while keys are moved between them or deleted. Both lessors must accept
+// the same operations and delete the same keys at the same revisions.
 func TestLeases(t *testing.T) {
 	checks(t, 100)
 	dir, revoked := t.TempDir(), 0
@@ -28,7 +28,7 @@ func TestLeases(t *testing.T) {
 				err, wantErr = ours.grant(id, leaseTTL), etcd.grant(id, leaseTTL)
 			case "put":
 				if etcd.lessor.Lookup(etcdlease.LeaseID(id)) == nil {
-					id = 0 // the server has refused it by then
+					id = 0 // the server would have rejected it earlier
 				}
 				ours.put(key, id)
 				etcd.put(key, id)

@@ -23,12 +23,12 @@ import (
 	"etcdscope/cluster/state"
 )
 
-// record is what one client asks for, in order. Keep-alives are left out, which etcd's client sends beside everything
-// else, and so are the ends of watches.
+// record is the sequence of one client's requests. It omits keep-alives, which are sent concurrently, and watch
+// cancellations.
 type record struct {
 	mu    sync.Mutex
 	list  []string
-	lease int64 // of its session
+	lease int64 // the session's lease
 	more  chan struct{}
 }
 
@@ -38,16 +38,16 @@ func (r *record) note(m proto.Message) {
 	r.list = append(r.list, wireText(m))
 	select {
 	case r.more <- struct{}{}:
-	default: // nobody has looked since the last one
+	default: // a notification is already pending
 	}
 }
 
-// wireText is a message on one line; how it is spaced differs from build to build on purpose.
+// wireText formats a message on one line, normalizing protobuf's randomized whitespace.
 func wireText(m proto.Message) string {
 	return fmt.Sprintf("%s %s", m.ProtoReflect().Descriptor().Name(), strings.Join(strings.Fields(fmt.Sprint(m)), " "))
 }
 
-// text lists the requests, with all clients' leases under names that both sides share.
+// text lists the requests, replacing lease IDs with names common to both implementations.
 func (r *record) text(leases ...int64) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -59,8 +59,8 @@ func (r *record) text(leases ...int64) string {
 	return out + "\n"
 }
 
-// has waits until the client has asked for a thing so many times.
-func (r *record) has(t *testing.T, times int, what string) {
+// await waits until the client has sent a matching request the given number of times.
+func (r *record) await(t *testing.T, times int, what string) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()
@@ -142,7 +142,7 @@ func (r recordingStream) Send(in *pb.WatchRequest) error {
 	return r.Watch_WatchClient.Send(in)
 }
 
-// plainContext hides what a context holds from those who print it.
+// plainContext is a context whose String method does not print its values.
 type plainContext struct{ context.Context }
 
 func (plainContext) String() string { return "context" }
@@ -153,7 +153,7 @@ func (w plainWatcher) Watch(ctx context.Context, key string, opts ...clientv3.Op
 	return w.Watcher.Watch(plainContext{ctx}, key, opts...)
 }
 
-// recordedClient is etcd's client in the process of a server, as v3client makes it.
+// recordedClient returns an in-process client, like v3client.New, that records its requests.
 func recordedClient(t *testing.T, s *etcdserver.EtcdServer) (*clientv3.Client, *record) {
 	r := &record{more: make(chan struct{}, 1)}
 	c := clientv3.NewCtxClient(t.Context(), clientv3.WithZapLogger(silent))
@@ -167,7 +167,7 @@ func recordedClient(t *testing.T, s *etcdserver.EtcdServer) (*clientv3.Client, *
 	return c, r
 }
 
-// contender is one client of etcd's with its session.
+// contender is an etcd client and its session.
 type contender struct {
 	*clientv3.Client
 	*record
@@ -181,8 +181,7 @@ func newContender(t *testing.T, s *etcdserver.EtcdServer, ttl int) *contender {
 	return &contender{c, r, se}
 }
 
-// ourRequests is what a client of ours asked for: what became an entry as the log has it, the rest as it
-// was asked.
+// ourRequests lists the requests of a simulated client. Those that were proposed are read from the Raft log.
 func ourRequests(r run, client int) string {
 	out := &record{}
 	v := r.View()
@@ -200,7 +199,7 @@ func ourRequests(r run, client int) string {
 	return out.text(leases...)
 }
 
-// wireOf is one request; nil for those that are left out.
+// wireOf returns the gRPC message of a request, or nil if it is not compared.
 func wireOf(r run, v *state.View, o *api.Op) proto.Message {
 	switch b := o.Body.(type) {
 	case *api.Get:
@@ -219,7 +218,7 @@ func wireOf(r run, v *state.View, o *api.Op) proto.Message {
 	check(r.t, proto.Unmarshal(entry.Data, &req))
 	switch {
 	case req.LeaseGrant != nil:
-		req.LeaseGrant.ID = 0 // the server draws it
+		req.LeaseGrant.ID = 0 // chosen by the server
 		return req.LeaseGrant
 	case req.LeaseRevoke != nil:
 		return req.LeaseRevoke
@@ -234,13 +233,13 @@ func lockRun(t *testing.T) run {
 	check(t, err)
 	t.Cleanup(func() { check(t, s.Close()) })
 	r := run{s, t}
-	r.lead()
+	r.awaitLeader()
 	return r
 }
 
-// TestLockAsksForTheSame lets clients of etcd's and ours take a lock, wait for it, write under it and leave the queue:
-// they ask for the same, word by word.
-func TestLockAsksForTheSame(t *testing.T) {
+// TestLockRequests checks that etcd's clients and ours send identical requests to acquire a lock, wait for it, write
+// under it and stop waiting.
+func TestLockRequests(t *testing.T) {
 	server := startEtcd(t, t.TempDir(), false)
 	var clients []*contender
 	var locks []*concurrency.Mutex
@@ -255,7 +254,7 @@ func TestLockAsksForTheSame(t *testing.T) {
 		if i == 0 {
 			check(t, <-done[0])
 		} else {
-			c.has(t, 1, "WatchCreateRequest")
+			c.await(t, 1, "WatchCreateRequest")
 		}
 	}
 	defer cancels[0]()
@@ -267,7 +266,7 @@ func TestLockAsksForTheSame(t *testing.T) {
 		t.Fatal("a lock that was given up is held")
 	}
 	check(t, clients[1].session.Close())
-	clients[2].has(t, 2, "WatchCreateRequest")
+	clients[2].await(t, 2, "WatchCreateRequest")
 	for _, i := range []int{0, 2} {
 		if i == 2 {
 			check(t, <-done[2])
@@ -290,8 +289,8 @@ func TestLockAsksForTheSame(t *testing.T) {
 	}
 }
 
-// TestElectionAsksForTheSame does so for candidates, one that proclaims, and one that only listens.
-func TestElectionAsksForTheSame(t *testing.T) {
+// TestElectionRequests is like TestLockRequests for campaign, proclaim and observe.
+func TestElectionRequests(t *testing.T) {
 	server := startEtcd(t, t.TempDir(), false)
 	ctx := t.Context()
 	listener, heard := recordedClient(t, server)
@@ -299,9 +298,9 @@ func TestElectionAsksForTheSame(t *testing.T) {
 	defer stop()
 	quiet, err := concurrency.NewSession(listener, concurrency.WithTTL(60))
 	check(t, err)
-	heard.list = nil // the session of who only listens has no use
+	heard.list = nil // an observer does not use its session
 	values := concurrency.NewElection(quiet, "e").Observe(watching)
-	heard.has(t, 1, "WatchCreateRequest")
+	heard.await(t, 1, "WatchCreateRequest")
 	hears := func(want string) {
 		t.Helper()
 		if got := <-values; string(got.Kvs[0].Value) != want {
@@ -312,20 +311,20 @@ func TestElectionAsksForTheSame(t *testing.T) {
 	one, two := concurrency.NewElection(first.session, "e"), concurrency.NewElection(second.session, "e")
 	check(t, one.Campaign(ctx, "one"))
 	hears("one")
-	heard.has(t, 2, "WatchCreateRequest")
+	heard.await(t, 2, "WatchCreateRequest")
 	won := make(chan error, 1)
 	go func() { won <- two.Campaign(ctx, "two") }()
-	second.has(t, 1, "WatchCreateRequest")
+	second.await(t, 1, "WatchCreateRequest")
 	check(t, one.Proclaim(ctx, "uno"))
 	hears("uno")
 	check(t, one.Resign(ctx))
 	check(t, first.session.Close())
 	check(t, <-won)
 	hears("two")
-	heard.has(t, 3, "WatchCreateRequest")
+	heard.await(t, 3, "WatchCreateRequest")
 	check(t, two.Resign(ctx))
 	check(t, second.session.Close())
-	heard.has(t, 4, "WatchCreateRequest")
+	heard.await(t, 4, "WatchCreateRequest")
 
 	r := lockRun(t)
 	r.do(

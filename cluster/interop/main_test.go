@@ -16,7 +16,7 @@ import (
 // scale returns the factor by which the effort setting multiplies the number of runs.
 func scale() int { return effort.Pick(1, 1, 20) }
 
-// silent is the logger of everything that is etcd's.
+// silent is the logger for all etcd components.
 var silent = zap.NewNop()
 
 func TestMain(m *testing.M) {
@@ -28,9 +28,9 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// configure reads the environment. Failing inputs of rapid are printed with their seed, and not kept as files.
+// configure applies the environment settings. rapid prints the seeds of failing inputs instead of saving files.
 func configure() error {
-	const memory = "/dev/shm" // thousands of small files, each synced by etcd
+	const memory = "/dev/shm" // etcd syncs thousands of small files
 	if info, err := os.Stat(memory); err == nil && info.IsDir() && os.Getenv("TMPDIR") == "" {
 		if err := os.Setenv("TMPDIR", memory); err != nil {
 			return err
@@ -43,10 +43,10 @@ func configure() error {
 	return setChecks(300)
 }
 
-// checksGiven says that the command line decides how many runs rapid makes.
+// checksGiven is set if the number of rapid checks was given on the command line.
 var checksGiven bool
 
-// setChecks lets rapid make n runs, times the effort.
+// setChecks sets the number of rapid checks to n, scaled by the effort.
 func setChecks(n int) error {
 	if checksGiven {
 		return nil
@@ -54,8 +54,8 @@ func setChecks(n int) error {
 	return flag.Set("rapid.checks", strconv.Itoa(n*scale()))
 }
 
-// checks is setChecks until the test ends. Such a test collects garbage less often: etcd's stores begin with large maps
-// and channels that soon are some. Benchmarks are left alone.
+// checks is like setChecks, but lasts until the test ends. It also makes garbage collection less frequent, because
+// etcd's stores allocate large, short-lived maps and channels. Benchmarks are not affected.
 func checks(t *testing.T, n int) {
 	before, percent := flag.Lookup("rapid.checks").Value.String(), debug.SetGCPercent(400)
 	check(t, setChecks(n))
@@ -65,14 +65,15 @@ func checks(t *testing.T, n int) {
 	})
 }
 
-// failer is what a test and a run of rapid have in common.
+// failer is the common subset of testing.TB and *rapid.T.
 type failer interface {
 	Helper()
 	Fatal(args ...any)
 	Fatalf(format string, args ...any)
 }
 
-// check ends a test with an error. Helper is called only then: it looks at the stack, which a benchmark would measure.
+// check fails the test if err is not nil. It calls Helper only on failure, because walking the stack would skew
+// benchmarks.
 func check(tb failer, err error) {
 	if err != nil {
 		tb.Helper()
@@ -80,8 +81,8 @@ func check(tb failer, err error) {
 	}
 }
 
-// runDir makes a directory for one run of a property. A run that fails leaves locked files behind, for which the next
-// would wait forever in the same place.
+// runDir creates a directory for one run of a property. Runs cannot share one, because a failed run leaves locked
+// files.
 func runDir(t failer, root string) string {
 	t.Helper()
 	dir, err := os.MkdirTemp(root, "")

@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// masks replace what no two clusters have in common: IDs of clusters and leases, sizes and times. Revisions, versions,
-// terms and hashes of keys stay.
+// masks replace values that differ between any two clusters: cluster and lease IDs, sizes and times. Revisions,
+// versions, terms and key hashes are kept.
 var masks = compileMasks(
 	`("cluster_id":|"ClusterID" : |(?:in|to|from) cluster +)"?\w+"?`, `$1<cluster>`,
 	`("ID":|"id":|"lease":|"ID" : |"Lease" : )\d{10,}`, `$1<lease>`,
@@ -24,12 +24,12 @@ var masks = compileMasks(
 	`(?m)("hash":|"Hash" : |^|│ +)\w+(,"revision":\d+,"totalKey"|\n"Revision" : \d+\n"Keys"|`+
 		`(?:,| │) +\d+(?:,| │) +\d+(?:,| │) +<size>)`,
 	`$1<hash with IDs>$2`,
-	// Tables are as wide as what they hold, and protobuf writes one blank or two on purpose.
+	// Table widths depend on the contents, and protobuf randomizes whitespace.
 	`(?m)^[┌├└].*\n`, ``,
 	` +`, ` `,
 )
 
-// elections mask what depends on how often several members have voted, which is luck: terms, and the length of the log.
+// elections masks the values that depend on the number of elections: terms and the length of the log.
 var elections = compileMasks(
 	`("raft_term":|"RaftTerm" : )\d+`, `$1<term>`,
 	`((?:true|false) │ )\d+ │ \d+ │ \d+ │`, `$1<term> │ <index> │ <index> │`,
@@ -48,37 +48,37 @@ func compileMasks(pairs ...string) (all []mask) {
 }
 
 var (
-	// Our members have small IDs, so these are found by what stands before and behind them.
+	// Our member IDs are small numbers, so they are matched by context.
 	decimalID = regexp.MustCompile(`("member_id":|"leader":|"ID":|"MemberID" : |"Leader" : |"ID" : )(\d+)()`)
 	hexIDs    = []*regexp.Regexp{
 		regexp.MustCompile(`("member_id":"|"ID":"|Member +|transferred from +)(\w+)()`),
 		regexp.MustCompile(`(<n\d> to +)(\w+)()`),
 		regexp.MustCompile(`()(\w+)((?:,| │) +(?:started|unstarted|3\.7\.\d))`),
 	}
-	// In a status, the last index of the log and the applied one.
+	// The last index and the applied index in a status.
 	indexes = []*regexp.Regexp{
 		regexp.MustCompile(`([rR]aft(?:Applied)?Index" ?: ?)(\d+)()`),
 		regexp.MustCompile(`(false(?:,| │) +\d+(?:,| │) +)(\d+)()`),
 		regexp.MustCompile(`(<first\+\d+>(?:,| │) +)(\d+)()`),
 	}
-	encodedKey = regexp.MustCompile(`"key":"([\w+/=]{20,})"`)
-	logged     = regexp.MustCompile(`(?m)^! (\{"level".*|\d{4}-\d\d-\d\dT.*)\n`)
-	founders   = regexp.MustCompile(`(n\d=<peer\d>,?)+`)
-	rows       = regexp.MustCompile(`(?m)(^(│ )?<(n|client)\d>.*\n)+`)
+	encodedKey     = regexp.MustCompile(`"key":"([\w+/=]{20,})"`)
+	logged         = regexp.MustCompile(`(?m)^! (\{"level".*|\d{4}-\d\d-\d\dT.*)\n`)
+	initialMembers = regexp.MustCompile(`(n\d=<peer\d>,?)+`)
+	rows           = regexp.MustCompile(`(?m)(^(│ )?<(n|client)\d>.*\n)+`)
 )
 
-// mask leaves of an output what must be the same for all clusters. Members keep their identity, as <n1> and so on.
+// mask removes the cluster-specific parts of an output. Member IDs become <n1> and so on.
 func (sh *shell) mask(out string) string {
 	out = logged.ReplaceAllStringFunc(out, failedCall)
-	for i, p := range sh.places {
+	for i, p := range sh.addrs {
 		out = strings.NewReplacer(p.client, fmt.Sprintf("<client%d>", i+1), p.peer, fmt.Sprintf("<peer%d>", i+1)).Replace(out)
 	}
 	member := func(id uint64) string { return sh.names[id] }
 	out = replaceNumbers(replaceNumbers(out, 10, member, decimalID), 16, member, hexIDs...)
-	if len(sh.names) == 1 { // a log of etcd begins with more entries than ours, and then must grow in the same way
+	if len(sh.names) == 1 { // etcd's log starts with more entries, so compare its growth
 		out = replaceNumbers(out, 10, func(i uint64) string { return fmt.Sprint("first+", i-sh.first) }, indexes...)
 	}
-	out = encodedKey.ReplaceAllStringFunc(out, func(key string) string { // that of a lock ends in a lease
+	out = encodedKey.ReplaceAllStringFunc(out, func(key string) string { // a lock's key ends in a lease ID
 		plain, _ := base64.StdEncoding.DecodeString(encodedKey.FindStringSubmatch(key)[1])
 		return fmt.Sprintf(`"key":base64(%q)`, plain)
 	})
@@ -90,8 +90,8 @@ func (sh *shell) mask(out string) string {
 			out = m.what.ReplaceAllString(out, m.with)
 		}
 	}
-	// Endpoints answer in any order, and who joins a real cluster gets an ID by chance.
-	out = founders.ReplaceAllStringFunc(out, func(all string) string {
+	// Endpoints respond in any order, and etcd gives a new member a random ID.
+	out = initialMembers.ReplaceAllStringFunc(out, func(all string) string {
 		return strings.Join(slices.Sorted(strings.SplitSeq(all, ",")), ",")
 	})
 	return rows.ReplaceAllStringFunc(out, func(all string) string {
@@ -99,7 +99,7 @@ func (sh *shell) mask(out string) string {
 	})
 }
 
-// replaceNumbers replaces the second of three groups in each pattern, where name knows a name for it.
+// replaceNumbers replaces the second of each pattern's three groups with the name of its number, if it has one.
 func replaceNumbers(out string, base int, name func(uint64) string, patterns ...*regexp.Regexp) string {
 	for _, where := range patterns {
 		out = where.ReplaceAllStringFunc(out, func(found string) string {
@@ -113,7 +113,7 @@ func replaceNumbers(out string, base int, name func(uint64) string, patterns ...
 	return out
 }
 
-// failedCall is, of a line of a log, the gRPC code and text with which a member has refused a call.
+// failedCall extracts the gRPC code and message of a rejected call from a log line.
 func failedCall(line string) string {
 	var entry struct{ Method, Error string }
 	if json.Unmarshal([]byte(line[2:]), &entry) != nil || entry.Method == "" ||

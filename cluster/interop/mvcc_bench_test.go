@@ -17,21 +17,21 @@ import (
 
 const (
 	benchKeys   = 10_000
-	commitEvery = 1000    // puts between two commits of the backend; nothing is synced
-	storeBound  = 200_000 // puts into one store; then it begins anew outside the measurement
+	commitEvery = 1000    // puts per backend commit; nothing is synced
+	storeBound  = 200_000 // puts before the store is recreated, untimed
 )
 
-// benchStore is one key space as a benchmark uses it.
+// benchStore is the store interface used by the benchmarks.
 type benchStore interface {
 	put(key, value []byte)
 	txn(keys [][]byte, value []byte) // one transaction
 	commit() error
-	compact(rev int64) error            // until all is gone
-	count(key, end []byte) (int, error) // reads the range and says how many keys it got
+	compact(rev int64) error            // waits for completion
+	count(key, end []byte) (int, error) // returns the number of keys read
 	close(tb failer)
 }
 
-// oursBench is our store. Beside index and file it keeps the history that pictures are drawn from.
+// oursBench is our store, which also maintains the history needed for visualization.
 type oursBench struct{ s *mvcc.Store }
 
 func (o oursBench) put(key, value []byte) { o.txn([][]byte{key}, value) }
@@ -61,7 +61,7 @@ func (o oursBench) compact(rev int64) error {
 
 func (o oursBench) close(tb failer) { tb.Helper(); check(tb, o.s.Backend().Close()) }
 
-// etcdBench is etcd's store; it reads as a server does, in a concurrent read transaction.
+// etcdBench is etcd's store. Like a server, it uses concurrent read transactions.
 type etcdBench struct{ *etcdStore }
 
 func (e etcdBench) put(key, value []byte) { e.txn([][]byte{key}, value) }
@@ -113,7 +113,7 @@ func fill(tb failer, s benchStore, n int) {
 	check(tb, s.commit())
 }
 
-// BenchmarkMVCCPut is one put of 64 bytes in a transaction of its own, and a thousandth of a commit.
+// BenchmarkMVCCPut measures a single 64-byte put, with one commit per 1,000 puts.
 func BenchmarkMVCCPut(b *testing.B) {
 	keys := make([][]byte, benchKeys)
 	for i := range keys {
@@ -143,7 +143,7 @@ func BenchmarkMVCCPut(b *testing.B) {
 	}
 }
 
-// BenchmarkMVCCTxn is a transaction of 100 puts, and a tenth of a commit.
+// BenchmarkMVCCTxn measures a transaction of 100 puts, with one commit per 10 transactions.
 func BenchmarkMVCCTxn(b *testing.B) {
 	const size = 100
 	keys := make([][]byte, benchKeys)
@@ -174,8 +174,8 @@ func BenchmarkMVCCTxn(b *testing.B) {
 	}
 }
 
-// BenchmarkMVCCRange reads keys that are all in the file, out of 10,000. They were put in their own order, so that
-// their rows stand side by side, or in a mixed one.
+// BenchmarkMVCCRange reads a range from 10,000 committed keys. They were written either in key order, so that their
+// rows are adjacent, or shuffled.
 func BenchmarkMVCCRange(b *testing.B) {
 	for _, test := range []struct {
 		n      int
@@ -206,8 +206,8 @@ func BenchmarkMVCCRange(b *testing.B) {
 	}
 }
 
-// BenchmarkMVCCCompact drops all but the newest of 100 versions of 1,000 keys, in batches of 1,000 rows and with a
-// commit for each. etcd sleeps 10 ms after each batch; "etcd-awake" is etcd without that.
+// BenchmarkMVCCCompact compacts 100 versions of 1,000 keys to one, committing after each batch of 1,000 rows. etcd
+// sleeps 10 ms after each batch; "etcd-awake" omits the sleep.
 func BenchmarkMVCCCompact(b *testing.B) {
 	const keys, versions = 1000, 100
 	for _, impl := range append(impls, "etcd-awake") {
@@ -231,8 +231,7 @@ func BenchmarkMVCCCompact(b *testing.B) {
 	}
 }
 
-// BenchmarkMVCCRestore builds the index of 100,000 keys out of a file that is open already, as a member does when it
-// starts.
+// BenchmarkMVCCRestore rebuilds the index of 100,000 keys from an open file, as a member does at startup.
 func BenchmarkMVCCRestore(b *testing.B) {
 	const keys = 100_000
 	dir := b.TempDir()
@@ -274,8 +273,8 @@ func restoreEtcd(tb failer, b backend.Backend) int64 {
 	return s.Rev()
 }
 
-// BenchmarkWatchNotify is a put that all watchers wait for, until each has taken its event. With etcd every watcher
-// has a stream, as clients have; the put itself is in both figures, as etcd notifies inside the transaction's end.
+// BenchmarkWatchNotify measures a put until every watcher has received its event. Each etcd watcher has its own stream.
+// Both results include the put, because etcd notifies while ending the transaction.
 func BenchmarkWatchNotify(b *testing.B) {
 	for _, watchers := range []int{1, 100, 1000} {
 		for _, impl := range impls {

@@ -16,18 +16,17 @@ import (
 	"etcdscope/mvcc"
 )
 
-// etcdStore is etcd's key space over a real backend that commits only when it is told to.
+// etcdStore is etcd's MVCC store on a real backend that commits only on request.
 type etcdStore struct {
 	path    string
 	backend backend.Backend
 	kv      etcdmvcc.KV
 }
 
-// noLeases lets keys name leases that nobody has granted, as our store does: leases are not its business.
+// noLeases allows keys to refer to leases that were never granted, as our store does.
 var noLeases = &lease.FakeLessor{LeaseSet: map[lease.LeaseID]struct{}{}}
 
-// openEtcdStore opens or makes the file at path. Nothing is synced: the tests do not cut the power. Compactions do not
-// sleep.
+// openEtcdStore opens or creates the file at path, with fsync and compaction sleeps disabled.
 func openEtcdStore(path string) *etcdStore {
 	return openEtcdStoreWith(path, etcdmvcc.StoreConfig{CompactionSleepInterval: time.Nanosecond})
 }
@@ -43,14 +42,14 @@ func openEtcdBackend(path string) backend.Backend {
 	return backend.New(c)
 }
 
-// close commits what is pending, as a server that is stopped does.
+// close commits pending writes and closes the store, as in a clean shutdown.
 func (s *etcdStore) close(tb failer) {
 	tb.Helper()
 	check(tb, s.kv.Close())
 	check(tb, s.backend.Close())
 }
 
-// crash opens the file as it stands, without what is pending.
+// crash reopens the file, losing uncommitted writes.
 func (s *etcdStore) crash(tb failer, path string) *etcdStore {
 	tb.Helper()
 	data, err := os.ReadFile(s.path)
@@ -60,7 +59,7 @@ func (s *etcdStore) crash(tb failer, path string) *etcdStore {
 	return openEtcdStore(path)
 }
 
-// restart closes and opens.
+// restart closes and reopens the store.
 func (s *etcdStore) restart(tb failer) *etcdStore {
 	tb.Helper()
 	s.close(tb)
@@ -70,7 +69,7 @@ func (s *etcdStore) restart(tb failer) *etcdStore {
 // write begins a transaction.
 func (s *etcdStore) write() etcdmvcc.TxnWrite { return s.kv.Write(traceutil.TODO()) }
 
-// compact drops what is superseded at rev, and waits until it is gone.
+// compact compacts at rev and waits for completion.
 func (s *etcdStore) compact(rev int64) error {
 	done, err := s.kv.Compact(traceutil.TODO(), rev)
 	if err == nil {
@@ -79,13 +78,13 @@ func (s *etcdStore) compact(rev int64) error {
 	return err
 }
 
-// ranger is a store or a transaction of etcd's.
+// ranger is an etcd store or transaction.
 type ranger interface {
 	Range(ctx context.Context, key, end []byte, ro etcdmvcc.RangeOptions) (*etcdmvcc.RangeResult, error)
 }
 
-// rangeEtcd answers as our Range does. etcd computes More above its store (server/etcdserver/txn), out of the same
-// numbers.
+// rangeEtcd returns etcd's result in the form of our Range. It derives More from the counts, as server/etcdserver/txn
+// does.
 func rangeEtcd(r ranger, key, end []byte, o mvcc.RangeOptions) (mvcc.RangeResult, error) {
 	res, err := r.Range(context.Background(), key, end, etcdmvcc.RangeOptions{
 		Rev: o.Rev, Limit: o.Limit, CountOnly: o.CountOnly, FastKeysOnly: o.KeysOnly, WithTotalCount: true,
@@ -101,7 +100,7 @@ func rangeEtcd(r ranger, key, end []byte, o mvcc.RangeOptions) (mvcc.RangeResult
 	return out, nil
 }
 
-// sameError is our name of etcd's errors.
+// sameError maps etcd's errors to ours.
 var sameError = map[error]error{
 	etcdmvcc.ErrCompacted: mvcc.ErrCompacted,
 	etcdmvcc.ErrFutureRev: mvcc.ErrFutureRev,
@@ -114,7 +113,7 @@ func fromKeyValue(kv *mvccpb.KeyValue) mvcc.KeyValue {
 	}
 }
 
-// saveOurs writes the file of a store of ours, as of its last commit.
+// saveOurs writes our store's file as of its last commit.
 func saveOurs(tb failer, s *mvcc.Store, path string) {
 	tb.Helper()
 	f, err := os.Create(filepath.Clean(path))
@@ -123,7 +122,7 @@ func saveOurs(tb failer, s *mvcc.Store, path string) {
 	check(tb, errors.Join(err, f.Close()))
 }
 
-// openOurStore opens a copy of a file; the copy lives in dir.
+// openOurStore copies a file to dir and opens the copy.
 func openOurStore(tb failer, dir, path string) *mvcc.Store {
 	tb.Helper()
 	data, err := os.ReadFile(filepath.Clean(path))
@@ -135,7 +134,7 @@ func openOurStore(tb failer, dir, path string) *mvcc.Store {
 	return s
 }
 
-// newOurStore makes an empty store whose file lives in dir.
+// newOurStore creates an empty store in dir.
 func newOurStore(tb failer, dir string) *mvcc.Store {
 	tb.Helper()
 	b, err := mvcc.NewBackend(dir)

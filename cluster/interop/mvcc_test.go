@@ -17,7 +17,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// stores are the two key spaces that are told the same, with their files in a directory of their own.
+// stores holds our store and etcd's, which receive the same operations.
 type stores struct {
 	dir   string
 	ours  *mvcc.Store
@@ -33,7 +33,7 @@ func newStores(tb failer, dir string) *stores {
 	return s
 }
 
-// fresh is a path that no file has had.
+// fresh returns an unused file path.
 func (s *stores) fresh() string {
 	s.files++
 	return filepath.Join(s.dir, fmt.Sprint("db", s.files))
@@ -63,15 +63,15 @@ func sameKV(a, b mvcc.KeyValue) bool {
 		a.ModRevision == b.ModRevision && a.Version == b.Version && a.Lease == b.Lease
 }
 
-// sameAnswer compares two answers, or two errors.
-func sameAnswer(a mvcc.RangeResult, aErr error, b mvcc.RangeResult, bErr error) bool {
+// sameResult reports whether two range results, or their errors, are equal.
+func sameResult(a mvcc.RangeResult, aErr error, b mvcc.RangeResult, bErr error) bool {
 	if aErr != nil || bErr != nil {
 		return aErr != nil && errors.Is(bErr, aErr)
 	}
 	return slices.EqualFunc(a.KVs, b.KVs, sameKV) && a.Count == b.Count && a.More == b.More && a.Rev == b.Rev
 }
 
-// readBoth asks both for a range, at any revision up to one too many.
+// read compares a random range at a random revision, which may be one past the current one.
 func (s *stores) read(t *rapid.T) {
 	key, end := drawKey.Draw(t, "key"), drawEnd.Draw(t, "end")
 	o := mvcc.RangeOptions{
@@ -82,12 +82,12 @@ func (s *stores) read(t *rapid.T) {
 	}
 	got, gotErr := s.ours.Range(key, end, o)
 	want, wantErr := rangeEtcd(s.etcd.kv, key, end, o)
-	if !sameAnswer(got, gotErr, want, wantErr) {
+	if !sameResult(got, gotErr, want, wantErr) {
 		t.Fatalf("range %q %q %+v:\nours %+v, %v\netcd %+v, %v", key, end, o, got, gotErr, want, wantErr)
 	}
 }
 
-// hash asks both for the hash up to a revision.
+// hash compares the hashes up to a random revision.
 func (s *stores) hash(t *rapid.T) {
 	rev := rapid.Int64Range(0, s.ours.Revision()+1).Draw(t, "rev")
 	compareHash(t, s.ours, s.etcd, rev)
@@ -97,13 +97,13 @@ func compareHash(t failer, ours *mvcc.Store, etcd *etcdStore, rev int64) {
 	t.Helper()
 	got, err := ours.HashByRev(rev)
 	want, _, wantErr := etcd.kv.HashStorage().HashByRev(rev)
-	if !sameRefusal(err, wantErr) || err == nil && got != mvcc.RevisionHash(want) {
+	if !sameRejection(err, wantErr) || err == nil && got != mvcc.RevisionHash(want) {
 		t.Fatalf("hash at %d: ours %+v, %v, etcd %+v, %v", rev, got, err, want, wantErr)
 	}
 }
 
-// write makes one transaction of puts, deletes and reads. What it deletes it does not put again: no request can ask for
-// that, and a compaction at its revision ends otherwise (docs/DIVERGENCE.md; TestHashOfKeyBack).
+// write runs a random transaction of puts, deletes and reads. It never puts a key that it deleted: no request can do
+// that, and compaction at that revision diverges (docs/DIVERGENCE.md; TestHashOfKeyBack).
 func (s *stores) write(t *rapid.T) {
 	ours, etcd := s.ours.Write(), s.etcd.write()
 	deleted := map[string]bool{}
@@ -123,7 +123,7 @@ func (s *stores) write(t *rapid.T) {
 			o.Rev = rapid.Int64Range(0, s.ours.Revision()+2).Draw(t, "rev")
 			got, gotErr := ours.Range(key, end, o)
 			want, wantErr := rangeEtcd(etcd, key, end, o)
-			if !sameAnswer(got, gotErr, want, wantErr) {
+			if !sameResult(got, gotErr, want, wantErr) {
 				t.Fatalf(
 					"in a transaction, %q %q %+v:\nours %+v, %v\netcd %+v, %v",
 					key,
@@ -145,7 +145,7 @@ func (s *stores) write(t *rapid.T) {
 	}
 	for i, kv := range changes {
 		want := mvcc.Event{KV: fromKeyValue(kv)}
-		if kv.CreateRevision == 0 { // etcd's way to say deleted; watchers are given the revision
+		if kv.CreateRevision == 0 { // etcd's marker for a deletion; watchers get the revision
 			want.Delete, want.KV.ModRevision = true, s.ours.Revision()
 		}
 		if events[i].Delete != want.Delete || !sameKV(events[i].KV, want.KV) {
@@ -154,7 +154,7 @@ func (s *stores) write(t *rapid.T) {
 	}
 }
 
-// before is what a write replaces; etcd's store does not say, its transaction layer reads it first.
+// before returns the values that a write replaces. As in etcd's txn package, they must be read beforehand.
 func before(t failer, etcd etcdmvcc.TxnWrite, key, end []byte) []mvcc.KeyValue {
 	t.Helper()
 	res, err := rangeEtcd(etcd, key, end, mvcc.RangeOptions{})
@@ -193,7 +193,7 @@ func (s *stores) commit(t failer) {
 	s.etcd.kv.Commit()
 }
 
-// crash loses what is pending on both sides.
+// crash discards uncommitted writes in both stores.
 func (s *stores) crash(t failer) {
 	t.Helper()
 	again, err := mvcc.Open(s.ours.Backend())
@@ -212,7 +212,7 @@ func (s *stores) restart(t failer) {
 	s.ours = again
 }
 
-// swap lets each side go on with the file of the other.
+// swap reopens each store on the other's file.
 func (s *stores) swap(t failer) {
 	t.Helper()
 	s.commit(t)
@@ -222,7 +222,7 @@ func (s *stores) swap(t failer) {
 	s.etcd = openEtcdStore(path)
 }
 
-// adopt closes etcd's store, and ours goes on with its file.
+// adopt closes etcd's store and reopens ours on its file.
 func (s *stores) adopt(t failer) {
 	t.Helper()
 	s.etcd.close(t)
@@ -230,13 +230,13 @@ func (s *stores) adopt(t failer) {
 	s.ours = openOurStore(t, s.dir, s.etcd.path)
 }
 
-// interrupt begins a compaction on both sides, does some of it on ours, and crashes before it is finished: the restart
-// has to resume it.
+// interrupt starts a compaction in both stores, runs part of it in ours, and crashes, so that the restart must resume
+// it.
 func (s *stores) interrupt(t *rapid.T) {
 	rev := rapid.Int64Range(1, s.ours.Revision()).Draw(t, "rev")
 	_, wantErr := s.etcd.kv.Compact(traceutil.TODO(), rev)
 	err := s.ours.Compact(rev)
-	if !sameRefusal(err, wantErr) {
+	if !sameRejection(err, wantErr) {
 		t.Fatalf("compact %d: ours %v, etcd %v", rev, err, wantErr)
 	}
 	for range rapid.IntRange(0, 3).Draw(t, "batches") {
@@ -249,14 +249,15 @@ func (s *stores) interrupt(t *rapid.T) {
 	}
 }
 
-// finish ends what a restart has to resume of a compaction. etcd's runs beside, and says in its buffer that it is over.
+// finish completes a compaction resumed after a restart. etcd's runs in the background and buffers its completion
+// marker.
 func (s *stores) finish(t failer) {
 	t.Helper()
 	for s.ours.Compacting() {
 		_, err := s.ours.CompactStep(3)
 		check(t, err)
 	}
-	done, err := s.etcd.kv.Compact(traceutil.TODO(), -1) // refused, but behind all that runs
+	done, err := s.etcd.kv.Compact(traceutil.TODO(), -1) // rejected, but only after running compactions
 	if done == nil {
 		t.Fatal(err)
 	}
@@ -264,7 +265,7 @@ func (s *stores) finish(t failer) {
 	s.commit(t)
 }
 
-// step does one thing to both.
+// step applies one operation to both stores.
 func (s *stores) step(t *rapid.T, what string) {
 	switch what {
 	case "write":
@@ -283,7 +284,7 @@ func (s *stores) step(t *rapid.T, what string) {
 		s.swap(t)
 	case "compact":
 		s.compactBoth(t)
-		s.commit(t) // ours has
+		s.commit(t) // ours has already committed
 	case "interrupt":
 		s.interrupt(t)
 	}
@@ -292,9 +293,9 @@ func (s *stores) step(t *rapid.T, what string) {
 	}
 }
 
-// TestMVCC: the same random operations on both stores give the same answers, errors, revisions and hashes, whenever
-// they are committed, crash, are restarted, compacted or go on with each other's file. There is a run of 200 operations
-// for each point and each thing that may come between them.
+// TestMVCC checks that random operations give the same results, errors, revisions and hashes in both stores across
+// commits, crashes, restarts, compactions and swapped files. Each kind of interruption is tried at each point of a run
+// of 200 operations.
 func TestMVCC(t *testing.T) {
 	const operations = 200
 	dir := t.TempDir()
@@ -311,7 +312,7 @@ func TestMVCC(t *testing.T) {
 					s := newStores(
 						t,
 						dir,
-					) // not closed by a failing run: it may be inside a transaction, which close would wait for
+					) // not closed on failure: close would block on an open transaction
 					for i := range operations {
 						if i == point {
 							s.step(t, thing)
@@ -327,8 +328,8 @@ func TestMVCC(t *testing.T) {
 	}
 }
 
-// TestHashOfKeyBack: a bug of ours. Keys deleted and put again in one main revision count for a compaction but not
-// for etcd's hash, which then has nothing to keep and leaves no row out.
+// TestHashOfKeyBack is a regression test. A key deleted and put again in one main revision counts for compaction but
+// not for etcd's hash, which then has nothing to keep and omits no row.
 func TestHashOfKeyBack(t *testing.T) {
 	s := newStores(t, t.TempDir())
 	defer s.close(t)

@@ -11,8 +11,8 @@ import (
 	"etcdscope/cmd/etcdscope/dump"
 )
 
-// TestLogOfEtcd34: etcd-dump-logs and ours find the same requests in etcd 2's form in the log of a member that ran as
-// 3.4, and neither calls it damaged.
+// TestLogOfEtcd34 checks that etcd-dump-logs and our dump find the same v2 requests, and no corruption, in a WAL
+// written by etcd 3.4.
 func TestLogOfEtcd34(t *testing.T) {
 	root := t.TempDir()
 	unpack(t, "../../raft/wal/testdata/member-v3.4.tar.gz", root)
@@ -23,7 +23,7 @@ func TestLogOfEtcd34(t *testing.T) {
 		theirs[m[1]] = m[2] + " " + m[3]
 	}
 	var out bytes.Buffer
-	behind := dump.Options{JSON: true, Types: []string{"entry"}, StartIndex: 8211} // the snapshot, as etcd's tool
+	behind := dump.Options{JSON: true, Types: []string{"entry"}, StartIndex: 8211} // start at the snapshot
 	check(t, dump.WAL(&out, dir, behind))
 	found := 0
 	for d := json.NewDecoder(&out); d.More(); {

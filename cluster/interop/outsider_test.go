@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// TestScopetestFromOutside does what README tells somebody with a module of their own, and runs the test that
-// docs/programs.md shows.
+// TestScopetestFromOutside follows the README's instructions for an external module, and runs the test in
+// docs/programs.md.
 func TestScopetestFromOutside(t *testing.T) {
 	checkout, err := filepath.Abs("../..")
 	check(t, err)

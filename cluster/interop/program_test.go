@@ -8,9 +8,8 @@ import (
 	"testing"
 )
 
-// program is one of etcd's own programs. The go command builds it out of the module in dir, once, and keeps it in its
-// cache. The dump tools are those of 3.6.8, the newest that the module proxy has; they read directories of 3.7.3
-// (TestGoldenTools).
+// program is one of etcd's tools, built and cached by the go command from the module in dir. The dump tools are from
+// 3.6.8, the newest version on the module proxy; TestGoldenTools checks that they can read 3.7.3 directories.
 type program struct {
 	name string
 	path func() (string, error)
@@ -32,7 +31,7 @@ var (
 	bbolt    = newProgram(".", "bbolt")
 )
 
-// run returns what the program prints; one that does not end with 0 fails the test.
+// run returns the program's output. It fails the test if the exit code is not 0.
 func (p program) run(t *testing.T, args ...string) string {
 	t.Helper()
 	path, err := p.path()
@@ -47,7 +46,7 @@ func (p program) run(t *testing.T, args ...string) string {
 	return string(out)
 }
 
-// sameText fails with the first line that differs.
+// sameText fails the test at the first line that differs.
 func sameText(t *testing.T, what, got, want string) {
 	t.Helper()
 	if got == want {

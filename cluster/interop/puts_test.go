@@ -29,8 +29,8 @@ import (
 
 var figures = flag.Bool("figures", false, "compare puts per second with etcd's; that needs the machine for itself")
 
-// glassCluster is three members behind ports that the system chooses, with the judge on.
-func glassCluster(tb testing.TB, lines ...string) *grpcserver.Server {
+// simCluster serves a simulated three-member cluster on free ports, with invariant checking enabled.
+func simCluster(tb testing.TB, lines ...string) *grpcserver.Server {
 	s, err := session.New(config.Localhost(3, 1), session.Options{})
 	check(tb, err)
 	for _, line := range lines {
@@ -55,21 +55,21 @@ func glassCluster(tb testing.TB, lines ...string) *grpcserver.Server {
 	return f
 }
 
-// embeddedCluster is three members of etcd in this process, with their files in memory as ours are.
+// embeddedCluster starts three etcd members in this process. Like ours, their files are in memory.
 func embeddedCluster(t *testing.T) (endpoints []string) {
-	at := func() []url.URL { return []url.URL{{Scheme: "http", Host: free(t)}} }
+	at := func() []url.URL { return []url.URL{{Scheme: "http", Host: freeAddr(t)}} }
 	var all []*embed.Config
-	var founders []string
+	var initialMembers []string
 	for i := range 3 {
 		c := embed.NewConfig()
 		c.Name, c.Dir, c.LogLevel = fmt.Sprint("n", i+1), t.TempDir(), "fatal"
 		c.ListenClientUrls, c.ListenPeerUrls = at(), at()
 		c.AdvertiseClientUrls, c.AdvertisePeerUrls = c.ListenClientUrls, c.ListenPeerUrls
-		all, founders = append(all, c), append(founders, c.Name+"="+c.ListenPeerUrls[0].String())
+		all, initialMembers = append(all, c), append(initialMembers, c.Name+"="+c.ListenPeerUrls[0].String())
 		endpoints = append(endpoints, c.ListenClientUrls[0].String())
 	}
 	for _, c := range all {
-		c.InitialCluster = strings.Join(founders, ",")
+		c.InitialCluster = strings.Join(initialMembers, ",")
 		e, err := embed.StartEtcd(c)
 		check(t, err)
 		t.Cleanup(e.Close)
@@ -77,7 +77,7 @@ func embeddedCluster(t *testing.T) (endpoints []string) {
 	return endpoints
 }
 
-// writers are clients with a connection each, spread over the members.
+// writers returns n clients with separate connections, spread over the endpoints.
 func writers(tb testing.TB, endpoints []string, n int) (all []*clientv3.Client) {
 	for i := range n {
 		c, err := clientv3.New(clientv3.Config{Endpoints: []string{endpoints[i%len(endpoints)]}, Logger: silent})
@@ -88,8 +88,8 @@ func writers(tb testing.TB, endpoints []string, n int) (all []*clientv3.Client) 
 	return all
 }
 
-// putTogether lets clients make so many puts of 256 bytes to a thousand keys, and returns how many that are a second.
-func putTogether(tb testing.TB, clients []*clientv3.Client, puts int) float64 {
+// putConcurrently sends 256-byte puts to 1,000 keys from all clients, and returns the puts per second.
+func putConcurrently(tb testing.TB, clients []*clientv3.Client, puts int) float64 {
 	ctx, cancel := context.WithTimeout(tb.Context(), 5*time.Minute)
 	defer cancel()
 	var made atomic.Int64
@@ -109,9 +109,9 @@ func putTogether(tb testing.TB, clients []*clientv3.Client, puts int) float64 {
 	return float64(puts) / time.Since(began).Seconds()
 }
 
-// TestPutsBesideEtcd lets both take turns. With -figures the middle one of the ratios must be high enough.
+// TestPutsBesideEtcd measures both clusters alternately. With -figures, it enforces a minimum for the median ratio.
 func TestPutsBesideEtcd(t *testing.T) {
-	ours, theirs := glassCluster(t).Endpoints(), embeddedCluster(t)
+	ours, theirs := simCluster(t).Endpoints(), embeddedCluster(t)
 	rounds := 1
 	if *figures {
 		rounds = 7
@@ -121,30 +121,30 @@ func TestPutsBesideEtcd(t *testing.T) {
 		least         float64
 	}{{1, 600, 0.5}, {10, 2000, 0.5}, {100, 4000, 0.35}} {
 		a, b := writers(t, ours, c.clients), writers(t, theirs, c.clients)
-		putTogether(t, slices.Concat(a, b), 4*c.clients)
+		putConcurrently(t, slices.Concat(a, b), 4*c.clients)
 		var own, etcd, ratios []float64
 		for i := range rounds {
-			own, etcd = append(own, putTogether(t, a, c.puts)), append(etcd, putTogether(t, b, c.puts))
+			own, etcd = append(own, putConcurrently(t, a, c.puts)), append(etcd, putConcurrently(t, b, c.puts))
 			ratios = append(ratios, own[i]/etcd[i])
 		}
-		t.Logf("%3d clients: %.0f puts a second, etcd %.0f, ratio %.2f", c.clients, middle(own), middle(etcd), middle(ratios))
-		if *figures && middle(ratios) < c.least {
+		t.Logf("%3d clients: %.0f puts a second, etcd %.0f, ratio %.2f", c.clients, median(own), median(etcd), median(ratios))
+		if *figures && median(ratios) < c.least {
 			t.Errorf("want a ratio of at least %.2f: %.2f", c.least, ratios)
 		}
 	}
 	t.Log("a put of one of 100 clients costs:", costs(t, writers(t, ours, 100), 2000*rounds))
 }
 
-func middle(all []float64) float64 { return slices.Sorted(slices.Values(all))[len(all)/2] }
+func median(all []float64) float64 { return slices.Sorted(slices.Values(all))[len(all)/2] }
 
-// TestMemoryIsBounded: once the window of history is full, memory grows no more, if somebody compacts as with etcd.
+// TestMemoryIsBounded checks that memory stops growing once the history window is full, given regular compaction.
 func TestMemoryIsBounded(t *testing.T) {
 	const part = 5000
-	f := glassCluster(t)
+	f := simCluster(t)
 	clients := writers(t, f.Endpoints(), 100)
 	var held []uint64 // MB
 	for made := 0; made < effort.Pick(15_000, 15_000, 200_000) && !t.Failed(); made += part {
-		putTogether(t, clients, part)
+		putConcurrently(t, clients, part)
 		_, err := clients[0].Compact(t.Context(), int64(made+part))
 		check(t, err)
 		var m runtime.MemStats
@@ -158,7 +158,7 @@ func TestMemoryIsBounded(t *testing.T) {
 	}
 }
 
-// fileBytes is how large the open files of this process are, where the system tells.
+// fileBytes returns the total size of this process's open files, on systems that expose it.
 func fileBytes() (sum uint64) {
 	open, _ := os.ReadDir("/proc/self/fd")
 	for _, fd := range open {
@@ -169,7 +169,7 @@ func fileBytes() (sum uint64) {
 	return sum
 }
 
-// layers say whose a sample of the processor is: of the first one that has a function on its stack.
+// layers attributes each CPU profile sample to the first layer that has a function on its stack.
 var layers = [][2]string{
 	{"garbage collector", "runtime.gc"},
 	{"judge", "session.check"},
@@ -185,11 +185,11 @@ var layers = [][2]string{
 	{"gRPC on both sides, and the test", ""},
 }
 
-// costs says what a put costs the processor in each layer.
+// costs returns the CPU time per put in each layer.
 func costs(t *testing.T, clients []*clientv3.Client, puts int) (text string) {
 	var raw bytes.Buffer
 	check(t, pprof.StartCPUProfile(&raw))
-	putTogether(t, clients, puts)
+	putConcurrently(t, clients, puts)
 	pprof.StopCPUProfile()
 	p, err := profile.Parse(&raw)
 	check(t, err)

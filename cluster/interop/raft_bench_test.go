@@ -11,9 +11,9 @@ import (
 	"etcdscope/raft"
 )
 
-// raftLoop is a cluster of one implementation whose disks and links take no time. Both do the same: every node with
-// a Ready appends its entries and hard state to memory, hands out its messages and applies what is committed; then all
-// messages are delivered by reference, and so on until nothing is left to do. Member 1 is nodes[0].
+// raftLoop is a cluster of one Raft implementation with instant disks and links. Each node with a Ready stores its
+// entries and hard state in memory, queues its messages and applies committed entries; then the messages are delivered
+// by reference. This repeats until the cluster is idle. Member 1 is nodes[0].
 type raftLoop interface {
 	propose(node int, data []byte) error
 	campaign(node int) error
@@ -23,8 +23,8 @@ type raftLoop interface {
 	leader() int // -1 for none
 }
 
-// The settings of both are those of an etcd server. An election without a pause needs voters that do not hold on to
-// their leader, so there CheckQuorum is off.
+// Both use an etcd server's settings. The election benchmark disables CheckQuorum, whose leader lease would block
+// votes.
 const (
 	electionTicks   = 10
 	heartbeatTicks  = 1
@@ -32,10 +32,10 @@ const (
 	bytesPerMessage = 512 << 10
 )
 
-// oursLoop drives etcdscope's raft. Facts are taken, as a driver must, and dropped.
+// oursLoop drives etcdscope's Raft. It drains trace events, as every driver must, and discards them.
 type oursLoop struct {
 	nodes             []*raft.Node
-	disks             [][][]raft.Entry // of each node, as handed out
+	disks             [][][]raft.Entry // per node, the entry slices from each Ready
 	states            []raft.HardState
 	network           []raft.Message
 	applied, messages int
@@ -104,8 +104,8 @@ func (l *oursLoop) run() error {
 	return nil
 }
 
-// persist is what etcd's MemoryStorage does: cut first, then append. Neither copies an entry: etcd's keeps a pointer to
-// each, this one the slices that were handed out.
+// persist truncates and appends, like etcd's MemoryStorage. Neither copies entries: etcd keeps pointers, and this keeps
+// the slices from Ready.
 func (l *oursLoop) persist(i int, rd *raft.Ready) {
 	if rd.HardState != nil {
 		l.states[i] = *rd.HardState
@@ -124,8 +124,8 @@ func (l *oursLoop) persist(i int, rd *raft.Ready) {
 	l.disks[i] = append(disk, rd.Entries)
 }
 
-// etcdLoop drives go.etcd.io/raft's RawNode over its MemoryStorage, synchronously, as etcd does. Its log lines are
-// dropped before they are formatted.
+// etcdLoop drives a go.etcd.io/raft RawNode with MemoryStorage synchronously, as etcd does. Log messages are discarded
+// unformatted.
 type etcdLoop struct {
 	nodes             []*etcdraft.RawNode
 	disks             []*etcdraft.MemoryStorage
@@ -204,7 +204,7 @@ func (l *etcdLoop) run() error {
 	return nil
 }
 
-// noLog is a logger for etcd's raft that says nothing.
+// noLog is an etcd Raft logger that discards its output.
 type noLog struct{}
 
 func (noLog) Debug(...any)              {}
@@ -220,7 +220,7 @@ func (noLog) Fatalf(f string, v ...any) { panic(fmt.Sprintf(f, v...)) }
 func (noLog) Panic(v ...any)            { panic(fmt.Sprint(v...)) }
 func (noLog) Panicf(f string, v ...any) { panic(fmt.Sprintf(f, v...)) }
 
-// raftImpls are in the order in which they run.
+// raftImpls lists the implementations in the order in which they run.
 var raftImpls = []struct {
 	name string
 	make func(nodes int, checkQuorum bool) (raftLoop, error)
@@ -229,8 +229,8 @@ var raftImpls = []struct {
 	{"etcd", newEtcdLoop},
 }
 
-// led returns a loop in which member 1 leads and all is quiet.
-func led(tb failer, make func(int, bool) (raftLoop, error), nodes int, checkQuorum bool) raftLoop {
+// withLeader returns an idle cluster in which member 1 is the leader.
+func withLeader(tb failer, make func(int, bool) (raftLoop, error), nodes int, checkQuorum bool) raftLoop {
 	tb.Helper()
 	l, err := make(nodes, checkQuorum)
 	check(tb, err)
@@ -242,17 +242,17 @@ func led(tb failer, make func(int, bool) (raftLoop, error), nodes int, checkQuor
 	return l
 }
 
-// reportMessages says how many messages an operation took, so that a reader sees that both do the same work.
+// reportMessages reports the messages per operation, to show that both implementations do the same work.
 func reportMessages(b *testing.B, messages int) {
 	b.Helper()
 	b.ReportMetric(float64(messages)/float64(b.N), "msgs/op")
 }
 
-// logBound is how many entries a log may hold before the loop begins anew outside the measurement: a faster side
-// must not be measured on a longer log.
+// logBound is the log length at which the cluster is recreated, untimed, so that the faster implementation is not
+// measured on a longer log.
 const logBound = 200_000
 
-// BenchmarkRaftPropose is batch proposals at the leader, until every member has applied all of them.
+// BenchmarkRaftPropose measures a batch of proposals until every member has applied them.
 func BenchmarkRaftPropose(b *testing.B) {
 	for _, nodes := range []int{1, 3, 5} {
 		for _, payload := range []int{16, 256} {
@@ -261,7 +261,7 @@ func BenchmarkRaftPropose(b *testing.B) {
 					name := fmt.Sprintf("nodes=%d/payload=%d/batch=%d/impl=%s", nodes, payload, batch, impl.name)
 					b.Run(name, func(b *testing.B) {
 						data := bytes.Repeat([]byte{'x'}, payload)
-						benchPropose(b, func() raftLoop { return led(b, impl.make, nodes, true) }, data, nodes, batch)
+						benchPropose(b, func() raftLoop { return withLeader(b, impl.make, nodes, true) }, data, nodes, batch)
 					})
 				}
 			}
@@ -296,8 +296,8 @@ func benchPropose(b *testing.B, fresh func() raftLoop, data []byte, nodes, batch
 	reportMessages(b, sent+m-messages)
 }
 
-// TestRaftAllocations holds how often a proposal allocates until it is applied everywhere. Messages and logs grow in
-// steps, so that a part of an allocation is left over; etcd's figures are there to compare.
+// TestRaftAllocations limits the allocations per proposal until it is applied everywhere. The counts are fractional
+// because buffers grow in steps. etcd's are given for comparison.
 func TestRaftAllocations(t *testing.T) {
 	const proposals = 2000
 	for _, test := range []struct {
@@ -306,7 +306,7 @@ func TestRaftAllocations(t *testing.T) {
 	}{{1, 1}, {3, 4}, {5, 6}} {
 		got := make([]float64, len(raftImpls))
 		for i, impl := range raftImpls {
-			l, data := led(t, impl.make, test.nodes, true), make([]byte, 16)
+			l, data := withLeader(t, impl.make, test.nodes, true), make([]byte, 16)
 			got[i] = testing.AllocsPerRun(proposals, func() {
 				check(t, l.propose(0, data))
 				check(t, l.run())
@@ -319,13 +319,13 @@ func TestRaftAllocations(t *testing.T) {
 	}
 }
 
-// BenchmarkRaftElection is one election with a pre-vote, from the timeout of a follower until its empty entry is
-// applied by all members and the old leader follows.
+// BenchmarkRaftElection measures an election with pre-vote, from a follower's timeout until all members have applied
+// its no-op entry and the old leader has stepped down.
 func BenchmarkRaftElection(b *testing.B) {
 	for _, nodes := range []int{3, 5} {
 		for _, impl := range raftImpls {
 			b.Run(fmt.Sprintf("nodes=%d/impl=%s", nodes, impl.name), func(b *testing.B) {
-				l := led(b, impl.make, nodes, false)
+				l := withLeader(b, impl.make, nodes, false)
 				start, messages := l.counts()
 				next := 0
 				clock := measure(b)
@@ -345,12 +345,12 @@ func BenchmarkRaftElection(b *testing.B) {
 	}
 }
 
-// BenchmarkRaftHeartbeat is one tick of the leader with the heartbeats to all and their answers.
+// BenchmarkRaftHeartbeat measures one leader tick, including the heartbeats and their responses.
 func BenchmarkRaftHeartbeat(b *testing.B) {
 	for _, nodes := range []int{1, 3, 5} {
 		for _, impl := range raftImpls {
 			b.Run(fmt.Sprintf("nodes=%d/impl=%s", nodes, impl.name), func(b *testing.B) {
-				l := led(b, impl.make, nodes, true)
+				l := withLeader(b, impl.make, nodes, true)
 				_, messages := l.counts()
 				clock := measure(b)
 				for b.Loop() {

@@ -10,8 +10,8 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestRestore: out of a snapshot file of ours, etcdutl and we make the data directory of another cluster. They hold the
-// same keys at the same revisions with the same hash, and a real etcd starts on both and goes on.
+// TestRestore restores one of our snapshots with etcdutl and with etcdscope. The results must have the same keys,
+// revisions and hash, and a real etcd must start on both.
 func TestRestore(t *testing.T) {
 	for nodes, profile := range map[int]string{1: "paper", 3: "etcd"} {
 		for _, bump := range []int{0, 1000} {
@@ -38,7 +38,7 @@ func TestRestore(t *testing.T) {
 	}
 }
 
-// TestRestoreOfEtcd: a running cluster goes on as the one that real members wrote, with the keys that etcdutl finds.
+// TestRestoreOfEtcd restores a running simulation from real etcd data, and compares its keys with etcdutl's.
 func TestRestoreOfEtcd(t *testing.T) {
 	for _, a := range archives {
 		t.Run(a.file, func(t *testing.T) {
@@ -53,7 +53,7 @@ func TestRestoreOfEtcd(t *testing.T) {
 	}
 }
 
-// saved is a snapshot of n1 that every tool has read.
+// saved saves a snapshot of n1, checks it with every tool and returns its path.
 func saved(t *testing.T, r run) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "backup.db")
@@ -62,7 +62,7 @@ func saved(t *testing.T, r run) string {
 	return file
 }
 
-// bumped are the flags of a restore.
+// bumped returns the restore flags for a revision bump of n.
 func bumped(n int) []string {
 	if n == 0 {
 		return nil
@@ -85,7 +85,7 @@ func restoredByUs(t *testing.T, r run, file string, nodes int, flags ...string) 
 	t.Helper()
 	command := fmt.Sprintf("snapshot restore %s --nodes %d ", strconv.Quote(file), nodes)
 	r.do(command + strings.Join(flags, " "))
-	r.lead()
+	r.awaitLeader()
 	r.do("run 2s")
 	r.fine()
 	return exported(r, 1)

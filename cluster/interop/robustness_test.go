@@ -19,15 +19,15 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// troubles are what somebody does while clients work. Each lasts until they have made some requests.
-var troubles = []string{
+// faults are injected while the clients run. Each lasts for a number of requests.
+var faults = []string{
 	"crash leader", "restart all", "back 300", "isolate leader", "heal", "pause leader", "resume all",
 	"poweroff leader", "back 100", "restart all", "cut n1 n2", "tickback 5", "heal", "poweroff all", "restart all",
 }
 
-// TestRobustness lets the validator of etcd's robustness tests judge what clients were told, beside our WAL files.
+// TestRobustness checks the client histories and our WAL files with the validator of etcd's robustness tests.
 func TestRobustness(t *testing.T) {
-	result := underTrouble(t)
+	result := runWithFaults(t)
 	for name, r := range map[string]validate.Result{
 		"linearization": result.Linearization.Result, "watch": result.Watch, "serializable": result.Serializable,
 	} {
@@ -37,9 +37,9 @@ func TestRobustness(t *testing.T) {
 	}
 }
 
-// underTrouble has two clients at each member, and a watcher.
-func underTrouble(t *testing.T) validate.RobustnessResult {
-	f := glassCluster(t, "flag snapshot-count 1000000") // the validator reads the whole log
+// runWithFaults runs two clients per member and a watcher, and validates the result.
+func runWithFaults(t *testing.T) validate.RobustnessResult {
+	f := simCluster(t, "flag snapshot-count 1000000") // the validator reads the whole log
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	ids, began, done := identity.NewIDProvider(), time.Now(), make(chan error)
@@ -49,7 +49,7 @@ func underTrouble(t *testing.T) validate.RobustnessResult {
 		c, err := client.NewRecordingClient(f.Endpoints()[i%3:i%3+1], ids, began)
 		check(t, err)
 		if clients = append(clients, c); i == 0 {
-			_, err = c.Get(ctx, "k0") // it wants to see that the store begins empty
+			_, err = c.Get(ctx, "k0") // the validator needs proof that the store starts empty
 			check(t, err)
 		}
 		if i < 3 {
@@ -62,7 +62,7 @@ func underTrouble(t *testing.T) validate.RobustnessResult {
 		}
 	}
 	answered := 0
-	for _, line := range troubles {
+	for _, line := range faults {
 		for good, bad := 0, 0; good < 300 && bad < 45; {
 			if err := <-done; err == nil {
 				good, answered = good+1, answered+1
@@ -70,7 +70,7 @@ func underTrouble(t *testing.T) validate.RobustnessResult {
 				bad++
 			}
 		}
-		makeTrouble(t, f, line)
+		injectFault(t, f, line)
 	}
 	for good := 0; good < 300; {
 		if <-done == nil {
@@ -83,8 +83,8 @@ func underTrouble(t *testing.T) validate.RobustnessResult {
 	return validated(t, f, clients)
 }
 
-// makeTrouble gives a line in the present, once there is a leader if the line needs one.
-func makeTrouble(t *testing.T, f *grpcserver.Server, line string) {
+// injectFault executes a command, first waiting for a leader if the command needs one.
+func injectFault(t *testing.T, f *grpcserver.Server, line string) {
 	for end := time.Now().Add(time.Minute); ; {
 		err := f.Do(func(s *session.Session) error {
 			if s.Pos() < s.End() {
@@ -102,7 +102,7 @@ func makeTrouble(t *testing.T, f *grpcserver.Server, line string) {
 	}
 }
 
-// work makes one request after the other, and says how each went.
+// work sends requests sequentially and reports each result to done.
 func work(ctx context.Context, c *client.RecordingClient, done chan<- error) {
 	var revision int64
 	for i := uint64(0); ctx.Err() == nil; i++ {

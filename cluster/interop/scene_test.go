@@ -7,7 +7,8 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestToolsReadScene: the files that a scene begins with are etcd's, too, before and after somebody leads.
+// TestToolsReadScene checks that etcd's tools can read the files of a preset initial state, before and after an
+// election.
 func TestToolsReadScene(t *testing.T) {
 	for _, profile := range config.ProfileNames() {
 		t.Run(profile, func(t *testing.T) {
@@ -18,7 +19,7 @@ func TestToolsReadScene(t *testing.T) {
 				for _, m := range r.View().Members {
 					said := checkFiles(t, exported(r, m.ID), m)
 					if !strings.Contains(said, `put:<key:"y" value:"5"`) {
-						t.Errorf("%s: etcd-dump-logs says of n%d: %s", moment, m.ID, said)
+						t.Errorf("%s: etcd-dump-logs output for n%d: %s", moment, m.ID, said)
 					}
 				}
 			}

@@ -25,55 +25,56 @@ import (
 	"etcdscope/raft"
 )
 
-// served is a cluster with ports: real etcd, or ours. Its members are n1, n2 and so on.
+// served is a real or simulated cluster that listens on ports. Its members are n1, n2 and so on.
 type served interface {
 	join(n int) error // starts a member that was added
 	kill(n int) error
-	watchers() (int, error) // of n1
+	watchers() (int, error) // number of watchers on n1
 	close()
 }
 
-// starter starts a cluster at the first of some places.
-type starter func(t *testing.T, places []place, size int) served
+// starter starts a cluster on the first size addresses.
+type starter func(t *testing.T, addrs []memberAddrs, size int) served
 
-// place is where a member listens.
-type place struct{ client, peer string }
+// memberAddrs holds the addresses on which a member listens.
+type memberAddrs struct{ client, peer string }
 
-func newPlaces(t *testing.T, n int) (places []place) {
+func newMemberAddrs(t *testing.T, n int) (addrs []memberAddrs) {
 	var urls []string
 	for len(urls) < 2*n {
-		if u := "http://" + free(t); !slices.Contains(urls, u) {
+		if u := "http://" + freeAddr(t); !slices.Contains(urls, u) {
 			urls = append(urls, u)
 		}
 	}
 	slices.Sort(urls)
 	for i := range n {
-		places = append(places, place{urls[i], urls[n+i]})
+		addrs = append(addrs, memberAddrs{urls[i], urls[n+i]})
 	}
-	return places
+	return addrs
 }
 
-// realCluster is processes of etcd.
+// realCluster is a cluster of etcd processes.
 type realCluster struct {
 	t         *testing.T
-	places    []place
+	addrs     []memberAddrs
 	token     string
 	processes []*exec.Cmd
 }
 
-func startReal(t *testing.T, places []place, size int) served {
-	c := &realCluster{t: t, places: places, token: tokenForOrder(t, places[:size])}
+func startReal(t *testing.T, addrs []memberAddrs, size int) served {
+	c := &realCluster{t: t, addrs: addrs, token: tokenForOrder(t, addrs[:size])}
 	for n := 1; n <= size; n++ {
 		check(t, c.start(n, size, "new"))
 	}
 	return c
 }
 
-// tokenForOrder is a cluster token with which the founders' IDs rise as ours do: etcd lists members by ID.
-func tokenForOrder(t *testing.T, founders []place) string {
+// tokenForOrder finds a cluster token that gives the initial members ascending IDs, like ours, because etcd lists
+// members by ID.
+func tokenForOrder(t *testing.T, initialMembers []memberAddrs) string {
 	for i := 0; ; i++ {
 		var ids []uint64
-		for _, p := range founders {
+		for _, p := range initialMembers {
 			peer, err := url.Parse(p.peer)
 			check(t, err)
 			ids = append(ids, uint64(membership.NewMember("", []url.URL{*peer}, strconv.Itoa(i), nil).ID))
@@ -86,14 +87,14 @@ func tokenForOrder(t *testing.T, founders []place) string {
 
 func (c *realCluster) start(n, of int, state string) error {
 	var all []string
-	for i, p := range c.places[:of] {
+	for i, p := range c.addrs[:of] {
 		all = append(all, fmt.Sprintf("n%d=%s", i+1, p.peer))
 	}
 	path, err := etcdServer.path()
 	if err != nil {
 		return err
 	}
-	p := c.places[n-1]
+	p := c.addrs[n-1]
 	cmd := exec.CommandContext(c.t.Context(), path, "--name", fmt.Sprint("n", n),
 		"--data-dir", filepath.Join(c.t.TempDir(), "etcd"), "--unsafe-no-fsync", "--bcrypt-cost", "4",
 		"--listen-client-urls", p.client, "--advertise-client-urls", p.client,
@@ -116,7 +117,7 @@ func (c *realCluster) kill(n int) error {
 var watcherTotal = regexp.MustCompile(`(?m)^etcd_debugging_mvcc_watcher_total (\d+)`)
 
 func (c *realCluster) watchers() (int, error) {
-	r, err := (&http.Client{Timeout: patience}).Get(c.places[0].client + "/metrics")
+	r, err := (&http.Client{Timeout: lineTimeout}).Get(c.addrs[0].client + "/metrics")
 	if err != nil {
 		return 0, err
 	}
@@ -130,26 +131,26 @@ func (c *realCluster) watchers() (int, error) {
 
 func (c *realCluster) close() {
 	for i := range c.processes {
-		c.kill(i + 1) //nolint:errcheck // some have ended before
+		c.kill(i + 1) //nolint:errcheck // some have already exited
 	}
 }
 
-// ourCluster is a session behind its front.
+// ourCluster is a session served over gRPC.
 type ourCluster struct {
 	*grpcserver.Server
 	end func()
 }
 
-func startOurs(t *testing.T, places []place, size int) served {
+func startOurs(t *testing.T, addrs []memberAddrs, size int) served {
 	s, err := session.New(config.Localhost(size, 1), session.Options{})
 	check(t, err)
 	f, err := grpcserver.New(s, grpcserver.Options{
 		Listen: func(id raft.ID) (net.Listener, error) {
-			return net.Listen("tcp", strings.TrimPrefix(places[id-1].client, "http://"))
+			return net.Listen("tcp", strings.TrimPrefix(addrs[id-1].client, "http://"))
 		},
 		Member: func(m *pb.Member) {
 			if m.ID <= uint64(size) {
-				m.PeerURLs = []string{places[m.ID-1].peer}
+				m.PeerURLs = []string{addrs[m.ID-1].peer}
 			}
 		},
 	})

@@ -21,38 +21,39 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// patience is how long one line of a transcript may take.
-const patience = 40 * time.Second
+// lineTimeout is the time limit for one line of a transcript.
+const lineTimeout = 40 * time.Second
 
-// prelude is what sh knows before a line. Members want to have known each other for 5 s before they take another in.
+// prelude defines shell functions for every line. Retries are needed because etcd rejects member add until the members
+// have been connected for 5 s.
 const prelude = `patiently() { until "$@" >.out 2>&1; do sleep 0.2; done; cat .out; }
 `
 
 var realEtcdctl = newProgram(".", "etcdctl")
 
-// shell is where the lines of a transcript are typed. Most go to sh; do lists the others.
+// shell executes the lines of a transcript. Most are passed to sh; see do for the exceptions.
 type shell struct {
 	t       *testing.T
 	cluster served
-	places  []place
+	addrs   []memberAddrs
 	dir     string
 	env     []string
-	names   map[uint64]string // of the members
-	first   uint64            // the last index of the log before the first line
-	jobs    []*job            // that run beside us, oldest first
-	last    string            // what the last command has printed
+	names   map[uint64]string // member names by ID
+	first   uint64            // last log index before the first line
+	jobs    []*job            // background jobs, oldest first
+	last    string            // output of the last command
 }
 
 func newShell(t *testing.T, start starter, size int) *shell {
-	sh := &shell{t: t, dir: t.TempDir(), places: newPlaces(t, size+1), names: map[uint64]string{}}
+	sh := &shell{t: t, dir: t.TempDir(), addrs: newMemberAddrs(t, size+1), names: map[uint64]string{}}
 	for _, p := range []program{realEtcdctl, etcdutl} {
 		path, err := p.path()
 		check(t, err)
 		check(t, os.Symlink(path, filepath.Join(sh.dir, p.name)))
 	}
-	sh.cluster = start(t, sh.places, size)
+	sh.cluster = start(t, sh.addrs, size)
 	var all []string
-	for i, p := range sh.places {
+	for i, p := range sh.addrs {
 		sh.env = append(sh.env, fmt.Sprintf("CLIENT%d=%s", i+1, p.client), fmt.Sprintf("PEER%d=%s", i+1, p.peer))
 		all = append(all, p.client)
 	}
@@ -61,8 +62,9 @@ func newShell(t *testing.T, start starter, size int) *shell {
 	return sh
 }
 
-// meet waits until all founders serve and know the version of their files, and notes their IDs as $N1 and so on.
-func (sh *shell) meet() error {
+// awaitMembers waits until all initial members are serving and have a storage version, and stores their IDs in $N1 and
+// so on.
+func (sh *shell) awaitMembers() error {
 	_, err := sh.do(`ETCDCTL_ENDPOINTS=$ALL patiently etcdctl endpoint health
 		for e in $(echo $ALL | tr , ' '); do
 			ETCDCTL_ENDPOINTS=$e patiently sh -c 'etcdctl endpoint status -w json | grep storageVersion...3.7'
@@ -72,13 +74,13 @@ func (sh *shell) meet() error {
 	}
 	sh.run("etcdctl member list")
 	for _, m := range regexp.MustCompile(`(\w+), started, (n\d)`).FindAllStringSubmatch(sh.last, -1) {
-		sh.keep(strings.ToUpper(m[2]), m[1])
+		sh.setVar(strings.ToUpper(m[2]), m[1])
 	}
 	return err
 }
 
-// keep gives a value a name. N1 and the like are IDs of members.
-func (sh *shell) keep(name, value string) {
+// setVar sets a shell variable. N1, N2 and so on hold member IDs.
+func (sh *shell) setVar(name, value string) {
 	sh.env = append(sh.env, name+"="+value)
 	if id, err := strconv.ParseUint(value, 16, 64); err == nil && name[0] == 'N' {
 		sh.names[id] = strings.ToLower(name)
@@ -93,7 +95,7 @@ func (sh *shell) close() {
 	sh.cluster.close()
 }
 
-// do does a line, and returns what it prints.
+// do executes a line and returns its output.
 func (sh *shell) do(line string) (output string, err error) {
 	verb, rest, _ := strings.Cut(line, " ")
 	_, pattern, _ := strings.Cut(rest, " ")
@@ -102,7 +104,7 @@ func (sh *shell) do(line string) (output string, err error) {
 		return "", sh.member(verb, rest)
 	case verb == "keep":
 		if m := regexp.MustCompile(pattern).FindStringSubmatch(sh.last); m != nil {
-			sh.keep(strings.Fields(rest)[0], m[1])
+			sh.setVar(strings.Fields(rest)[0], m[1])
 			return "", nil
 		}
 		return "", errors.New("nothing to keep")
@@ -121,7 +123,7 @@ func (sh *shell) do(line string) (output string, err error) {
 		sh.jobs, err = sh.jobs[1:], j.cmd.Process.Signal(os.Interrupt)
 		return j.result(), err
 	case strings.HasSuffix(line, " &"):
-		sh.jobs = append(sh.jobs, sh.begin("exec "+strings.TrimSuffix(line, " &"), 3*patience))
+		sh.jobs = append(sh.jobs, sh.begin("exec "+strings.TrimSuffix(line, " &"), 3*lineTimeout))
 		return "", nil
 	case strings.Contains(line, "$FORM"):
 		for _, form := range []string{"simple", "json", "fields", "table", "protobuf"} {
@@ -147,9 +149,9 @@ func (sh *shell) member(verb, name string) error {
 	return err
 }
 
-// watchers waits until the first member has so many: etcdctl prints nothing when its watch begins.
+// watchers waits until n1 has the given number of watchers, since etcdctl prints nothing when a watch starts.
 func (sh *shell) watchers(want string) error {
-	for begun := time.Now(); time.Since(begun) < patience; {
+	for begun := time.Now(); time.Since(begun) < lineTimeout; {
 		if n, err := sh.cluster.watchers(); err != nil || strconv.Itoa(n) == want {
 			return err
 		}
@@ -158,12 +160,12 @@ func (sh *shell) watchers(want string) error {
 }
 
 func (sh *shell) run(line string) string {
-	j := sh.begin(line, patience)
+	j := sh.begin(line, lineTimeout)
 	sh.last = j.result()
 	return sh.last
 }
 
-// job is a running line.
+// job is a running command line.
 type job struct {
 	line   string
 	cmd    *exec.Cmd
@@ -177,7 +179,7 @@ type job struct {
 	grown  chan struct{}
 }
 
-// begin starts a line. When its time is over, it is killed with all that it has started.
+// begin starts a line. When the limit expires, the job and its children are killed.
 func (sh *shell) begin(line string, limit time.Duration) *job {
 	ctx, cancel := context.WithTimeout(sh.t.Context(), limit)
 	j := &job{line: line, cancel: cancel, ended: make(chan struct{}), grown: make(chan struct{}, 1)}
@@ -191,7 +193,7 @@ func (sh *shell) begin(line string, limit time.Duration) *job {
 	go func() {
 		defer close(j.ended)
 		defer cancel()
-		j.cmd.Wait() //nolint:errcheck // result tells how it has ended
+		j.cmd.Wait() //nolint:errcheck // result reports the exit status
 	}()
 	return j
 }
@@ -207,9 +209,9 @@ func (j *job) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// await waits until what the job has printed matches a pattern.
+// await waits until the job's output matches a pattern.
 func (j *job) await(pattern string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), lineTimeout)
 	defer cancel()
 	for want := regexp.MustCompile("(?s)" + pattern); ; {
 		j.mu.Lock()
@@ -226,7 +228,7 @@ func (j *job) await(pattern string) error {
 	}
 }
 
-// result waits for the end. It is the output, the errors, and how the job has ended unless that was well.
+// result waits for the job and returns its stdout, its stderr and, if it failed, its exit status.
 func (j *job) result() string {
 	<-j.ended
 	out := string(j.stdout)
@@ -242,7 +244,7 @@ func (j *job) result() string {
 	return out
 }
 
-// asJSON is an output in protobuf as JSON. Of leases etcdctl prints only the header.
+// asJSON converts protobuf output to JSON. For leases, etcdctl prints only the header.
 func asJSON(line string, data []byte) string {
 	m := map[string]proto.Message{
 		"put": &pb.PutResponse{}, "get": &pb.RangeResponse{}, "del": &pb.DeleteRangeResponse{},

@@ -23,7 +23,7 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// TestSnapFiles: the same snapshots give the same files, byte for byte, and both sides read both the same.
+// TestSnapFiles checks that both implementations write byte-identical snapshot files and read them identically.
 func TestSnapFiles(t *testing.T) {
 	root := t.TempDir()
 	rapid.Check(t, func(t *rapid.T) {
@@ -58,7 +58,7 @@ func TestSnapFiles(t *testing.T) {
 	})
 }
 
-// sameNewest wants the same snapshot from both, or none.
+// sameNewest checks that both implementations load the same snapshot, or none.
 func sameNewest(t failer, d wal.Disk, theirs *etcdsnap.Snapshotter, records []raft.SnapshotMeta) {
 	t.Helper()
 	var entries []*walpb.Snapshot
@@ -83,7 +83,8 @@ func toRaftSnapshot(s *raft.Snapshot) *raftpb.Snapshot {
 	}
 }
 
-// TestSnapDamage: a snapshot file, cut at every byte and with every bit flipped, is broken for both or for none.
+// TestSnapDamage truncates a snapshot file at every byte and flips every bit. Both implementations must agree on
+// whether it is corrupt.
 func TestSnapDamage(t *testing.T) {
 	dir := t.TempDir()
 	data := snap.Encode(&raft.Snapshot{
@@ -114,8 +115,8 @@ func compareSnap(t *testing.T, dir, what string, data []byte) {
 	}
 }
 
-// TestSnapMembership: what a snapshot of etcd says about the members is what ours says, byte for byte where etcd does
-// not take them in the order of a map.
+// TestSnapMembership compares the membership in snapshots with etcd's, byte for byte where etcd's order is
+// deterministic.
 func TestSnapMembership(t *testing.T) {
 	for members := 1; members <= 3; members++ {
 		var ours snap.Membership
@@ -149,7 +150,7 @@ func TestSnapMembership(t *testing.T) {
 		got, err := snap.DecodeMembership(etcd)
 		check(t, err)
 		if fmt.Sprint(got) != fmt.Sprint(ours) {
-			t.Errorf("etcd's says %+v, want %+v", got, ours)
+			t.Errorf("etcd has %+v, want %+v", got, ours)
 		}
 		data, err := ours.Encode()
 		check(t, err)

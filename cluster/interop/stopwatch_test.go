@@ -6,15 +6,15 @@ import (
 	"time"
 )
 
-// stopwatch counts the processor time of a benchmark beside testing's wall clock: where others use the machine as well,
-// that is what two rounds have in common. All threads count, those that collect garbage among them.
+// stopwatch measures a benchmark's CPU time, which is more stable than wall time on a shared machine. It includes all
+// threads, and so garbage collection.
 type stopwatch struct {
 	b    *testing.B
 	used time.Duration
 	from time.Duration
 }
 
-// measure is called right before the loop.
+// measure starts a stopwatch. Call it just before the benchmark loop.
 func measure(b *testing.B) *stopwatch {
 	b.Helper()
 	b.ReportAllocs()
@@ -31,13 +31,13 @@ func (s *stopwatch) resume() {
 	s.b.StartTimer()
 }
 
-// report is called right behind the loop.
+// report reports the CPU time. Call it just after the benchmark loop.
 func (s *stopwatch) report() {
 	s.used += cpuTime(s.b) - s.from
 	s.b.ReportMetric(float64(s.used.Nanoseconds())/float64(s.b.N), "cpu-ns/op")
 }
 
-// cpuTime is what the process has used so far.
+// cpuTime returns the CPU time used by the process.
 func cpuTime(b *testing.B) time.Duration {
 	var use syscall.Rusage
 	check(b, syscall.Getrusage(syscall.RUSAGE_SELF, &use))

@@ -17,9 +17,9 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// What etcdctl and clientv3 hide is compared here: the messages on a stream, and the services that they do not use.
+// These tests compare what etcdctl and clientv3 hide: individual stream messages, and services that they do not use.
 
-// dialogue is what a server has answered.
+// dialogue records a server's responses.
 type dialogue struct {
 	t    *testing.T
 	ctx  context.Context
@@ -32,7 +32,7 @@ var (
 	longValue  = regexp.MustCompile(`v{100,}`)
 )
 
-// note keeps an answer.
+// note records a response or an error.
 func (d *dialogue) note(m proto.Message, err error) {
 	if err != nil {
 		fmt.Fprintln(&d.said, err)
@@ -47,11 +47,11 @@ func (d *dialogue) put(key, value string) {
 	check(d.t, err)
 }
 
-// sameAsEtcd has the same talk with a new etcd and with a new member of ours.
+// sameAsEtcd runs the same requests against a new etcd and a new simulated member, and compares the responses.
 func sameAsEtcd(t *testing.T, talk func(d *dialogue)) {
 	var said []string
 	for _, address := range []string{
-		strings.TrimPrefix(glassCluster(t, "nodes 1").Endpoints()[0], "http://"),
+		strings.TrimPrefix(simCluster(t, "nodes 1").Endpoints()[0], "http://"),
 		startEtcdAt(t, t.TempDir(), false).Clients[0].Addr().String(),
 	} {
 		conn, err := grpc.NewClient(address, grpc.WithTransportCredentials(insecure.NewCredentials()),
@@ -136,7 +136,7 @@ func TestRangeStream(t *testing.T) {
 func TestDowngradeValidate(t *testing.T) {
 	sameAsEtcd(t, func(d *dialogue) {
 		downgrade := pb.NewMaintenanceClient(d.conn).Downgrade
-		for d.ctx.Err() == nil { // a new etcd takes a moment to find the version of its cluster
+		for d.ctx.Err() == nil { // a new etcd has no cluster version at first
 			if _, err := downgrade(d.ctx, &pb.DowngradeRequest{Version: "3.6"}); err == nil {
 				break
 			}
@@ -156,7 +156,7 @@ func TestBadPeerURLs(t *testing.T) {
 	})
 }
 
-// awaitRevision returns when the store has come so far.
+// awaitRevision waits until the store reaches a revision.
 func (d *dialogue) awaitRevision(revision int64) {
 	for {
 		r, err := pb.NewKVClient(d.conn).Range(d.ctx, &pb.RangeRequest{Key: []byte("none")})
@@ -173,8 +173,8 @@ func (d *dialogue) leases(ids ...int64) {
 	}
 }
 
-// aside begins a call that waits, and returns what notes its answer.
-func aside[M proto.Message](d *dialogue, call func() (M, error)) (note func()) {
+// async starts a blocking call, and returns a function that waits for and records its response.
+func async[M proto.Message](d *dialogue, call func() (M, error)) (note func()) {
 	done := make(chan func(), 1)
 	go func() {
 		m, err := call()
@@ -187,7 +187,7 @@ func TestLockService(t *testing.T) {
 	sameAsEtcd(t, func(d *dialogue) {
 		locks := v3lockpb.NewLockClient(d.conn)
 		lock := func(ctx context.Context, lease int64) func() {
-			return aside(d, func() (*v3lockpb.LockResponse, error) {
+			return async(d, func() (*v3lockpb.LockResponse, error) {
 				return locks.Lock(ctx, &v3lockpb.LockRequest{Name: []byte("seat"), Lease: lease})
 			})
 		}
@@ -202,7 +202,7 @@ func TestLockService(t *testing.T) {
 		d.awaitRevision(4)
 		giveUp()
 		third()
-		d.awaitRevision(5) // its key is gone
+		d.awaitRevision(5) // its key was deleted
 		expires := lock(d.ctx, 13)
 		d.awaitRevision(6)
 		d.note(pb.NewLeaseClient(d.conn).LeaseRevoke(d.ctx, &pb.LeaseRevokeRequest{ID: 13}))
@@ -218,7 +218,7 @@ func TestElectionService(t *testing.T) {
 	sameAsEtcd(t, func(d *dialogue) {
 		elections, name := v3electionpb.NewElectionClient(d.conn), &v3electionpb.LeaderRequest{Name: []byte("boss")}
 		campaign := func(text string) func() {
-			return aside(d, func() (*v3electionpb.CampaignResponse, error) {
+			return async(d, func() (*v3electionpb.CampaignResponse, error) {
 				return elections.Campaign(d.ctx, parsed(t, &v3electionpb.CampaignRequest{}, `name: "boss" `+text))
 			})
 		}

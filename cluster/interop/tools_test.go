@@ -16,14 +16,14 @@ import (
 	"etcdscope/raft"
 )
 
-// TestRealTools: etcd's own programs read the files of runs with faults, transactions, leases, compactions,
-// defragmentations, snapshots and membership changes, taken between the incidents and at the end, and say of them what
-// we know.
+// TestRealTools runs etcd's tools on the files of runs with faults, transactions, leases, compactions,
+// defragmentations, snapshots and membership changes, at several points, and compares their output with the simulator's
+// state.
 func TestRealTools(t *testing.T) {
 	for _, profile := range config.ProfileNames() {
 		for _, nodes := range []int{1, 3} {
 			t.Run(fmt.Sprintf("%s/nodes=%d", profile, nodes), func(t *testing.T) {
-				moments := []int{0, 23, 26, 30, 51} // by the number of the write before
+				moments := []int{0, 23, 26, 30, 51} // number of the preceding write
 				var said strings.Builder
 				r := eventful(t, config.Config{Seed: 11, Nodes: nodes, Profile: profile}, func(r run, i int) {
 					if slices.Contains(moments, i) || !r.View().Members[0].Up {
@@ -43,14 +43,14 @@ func TestRealTools(t *testing.T) {
 	}
 }
 
-// exported is the data directory of a member as it is now.
+// exported exports a member's current data directory and returns its path.
 func exported(r run, id raft.ID) string {
 	dir := filepath.Join(r.t.TempDir(), "n")
 	r.do(fmt.Sprintf("export n%d %s", id, strconv.Quote(dir)))
 	return dir
 }
 
-// checkHistory fails when the incidents did not leave what they are for.
+// checkHistory fails the test if the incidents did not have their intended effects.
 func checkHistory(t *testing.T, v *state.View, nodes int, said string) {
 	t.Helper()
 	kinds := []string{
@@ -88,8 +88,8 @@ func checkHistory(t *testing.T, v *state.View, nodes int, said string) {
 	}
 }
 
-// checkFiles lets every tool read a data directory, and returns what one said of the log. The member, if it is given,
-// has committed all that it applied.
+// checkFiles runs every tool on a data directory and returns the WAL dump. If m is not nil, it must have committed
+// everything that it applied.
 func checkFiles(t *testing.T, dir string, m *state.MemberView) (said string) {
 	t.Helper()
 	said = checkDumpLogs(t, dir)
@@ -106,8 +106,8 @@ func checkFiles(t *testing.T, dir string, m *state.MemberView) (said string) {
 	return said
 }
 
-// checkDB lets bbolt and etcdutl read a db or snapshot file: its pages, its status, its hash at the newest, the oldest
-// and a revision between.
+// checkDB checks a database or snapshot file with bbolt and etcdutl: its pages, its status, and its hash at the newest,
+// the oldest and an intermediate revision.
 func checkDB(t *testing.T, path string) {
 	t.Helper()
 	sameText(t, "bbolt check", bbolt.run(t, "check", path), "OK\n")
@@ -126,7 +126,7 @@ func checkDB(t *testing.T, path string) {
 	check(t, store.Backend().Close())
 }
 
-// statusText is what etcdutl snapshot status -w json must print.
+// statusText returns the expected output of etcdutl snapshot status -w json.
 func statusText(t *testing.T, path string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Clean(path))
@@ -144,8 +144,7 @@ func statusText(t *testing.T, path string) string {
 	return string(out) + "\n"
 }
 
-// sameHashes asks the members of a run for their hashes, as etcdctl endpoint hashkv does; etcdutl must compute the same
-// from their files.
+// sameHashes compares the members' HashKV responses with the hashes that etcdutl computes from their files.
 func sameHashes(t *testing.T, r run, dir string) {
 	t.Helper()
 	r.do("endpoint hashkv", "run 1s")
@@ -158,11 +157,11 @@ func sameHashes(t *testing.T, r run, dir string) {
 		}
 	}
 	if want := len(r.View().Members[0].Members); compared != want {
-		t.Errorf("%d of %d members have told their hash", compared, want)
+		t.Errorf("%d of %d members reported their hash", compared, want)
 	}
 }
 
-// defragged lets etcdutl rewrite a file of ours: the same rows come out, and ours opens it again.
+// defragged defragments our file with etcdutl, and checks that it has the same rows and that we can open it.
 func defragged(t *testing.T, dir string) {
 	t.Helper()
 	before := readDB(t, dbOf(dir))

@@ -16,16 +16,16 @@ var rewrite = flag.Bool("rewrite", false, "write into testdata/transcripts what 
 
 const noDowngrade = "there are no cluster versions: of a downgrade only validate exists"
 
-// notAsEtcd are the commands whose output must differ.
+// notAsEtcd lists the commands whose output is expected to differ.
 var notAsEtcd = map[string]string{
 	"etcdctl downgrade cancel":       noDowngrade,
 	"etcdctl downgrade enable 3.6.0": noDowngrade,
 }
 
-// TestTranscripts types the commands of a transcript against real etcd and against our cluster, with real etcdctl.
-// Both must print what stands there, up to IDs, sizes and times (mask_test.go).
+// TestTranscripts runs each transcript with the real etcdctl against both etcd and the simulator. Both must produce the
+// recorded output, except for IDs, sizes and times (mask_test.go).
 func TestTranscripts(t *testing.T) {
-	if signal.Ignored(os.Interrupt) { // as behind & in a script; etcdctl would inherit that, and never be interrupted
+	if signal.Ignored(os.Interrupt) { // as in a background job; etcdctl would inherit this
 		signal.Notify(make(chan os.Signal, 1), os.Interrupt)
 	}
 	for name, size := range map[string]int{"one": 1, "three": 3, "users": 1} {
@@ -34,13 +34,13 @@ func TestTranscripts(t *testing.T) {
 			if *rewrite {
 				writeTranscript(t, path, play(t, readTranscript(t, path), startReal, size))
 			}
-			playsAsWritten(t, readTranscript(t, path), startReal, size, nil)
+			checkTranscript(t, readTranscript(t, path), startReal, size, nil)
 		})
-		t.Run(name+"/ours", func(t *testing.T) { playsAsWritten(t, readTranscript(t, path), startOurs, size, notAsEtcd) })
+		t.Run(name+"/ours", func(t *testing.T) { checkTranscript(t, readTranscript(t, path), startOurs, size, notAsEtcd) })
 	}
 }
 
-// typed is a command of a transcript, with the comments before it and what it prints.
+// typed is a command of a transcript, with its preceding comments and its output.
 type typed struct{ comments, line, output string }
 
 func readTranscript(t *testing.T, path string) (all []typed) {
@@ -68,8 +68,8 @@ func writeTranscript(t *testing.T, path string, all []typed) {
 	check(t, os.WriteFile(path, []byte(text.String()), 0o600))
 }
 
-// playsAsWritten has three tries: on a busy machine etcdctl gives up, or members elect a leader in between.
-func playsAsWritten(t *testing.T, want []typed, start starter, size int, exceptions map[string]string) {
+// checkTranscript makes up to three attempts, because a busy machine causes timeouts and extra elections.
+func checkTranscript(t *testing.T, want []typed, start starter, size int, exceptions map[string]string) {
 	for try := 1; ; try++ {
 		var wrong []string
 		for i, got := range play(t, want, start, size) {
@@ -91,13 +91,13 @@ func playsAsWritten(t *testing.T, want []typed, start starter, size int, excepti
 	}
 }
 
-// play types the commands against a new cluster. It ends early when it has waited for something in vain.
+// play runs the commands against a new cluster. It stops early if a wait times out.
 func play(t *testing.T, commands []typed, start starter, size int) (played []typed) {
 	sh := newShell(t, start, size)
 	defer sh.close()
-	ctx, cancel := context.WithTimeout(t.Context(), 3*patience)
+	ctx, cancel := context.WithTimeout(t.Context(), 3*lineTimeout)
 	defer cancel()
-	err := sh.meet()
+	err := sh.awaitMembers()
 	for _, c := range commands {
 		if err == nil {
 			c.output, err = sh.do(c.line)
@@ -109,7 +109,7 @@ func play(t *testing.T, commands []typed, start starter, size int) (played []typ
 			break
 		}
 	}
-	for i := range played { // only now all IDs are known
+	for i := range played { // all IDs are known now
 		played[i].output = sh.mask(played[i].output)
 	}
 	return played

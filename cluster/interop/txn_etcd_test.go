@@ -13,13 +13,13 @@ import (
 	"etcdscope/mvcc"
 )
 
-// twoLeases are all leases that a put may name. Neither store is told of one: they only ask whether it exists.
+// twoLeases holds the leases that a put may refer to. The stores only check that they exist.
 var twoLeases = &lease.FakeLessor{LeaseSet: map[lease.LeaseID]struct{}{1: {}, 2: {}}}
 
 func leaseExists(id int64) bool { return twoLeases.Lookup(lease.LeaseID(id)) != nil }
 
-// sameRefusal says whether ours is our name of etcd's error, or both are nil.
-func sameRefusal(ours, etcd error) bool {
+// sameRejection reports whether our error corresponds to etcd's, or both are nil.
+func sameRejection(ours, etcd error) bool {
 	switch {
 	case ours == nil || etcd == nil:
 		return ours == nil && etcd == nil
@@ -32,8 +32,8 @@ func sameRefusal(ours, etcd error) bool {
 	return known && errors.Is(ours, same)
 }
 
-// apply does one random transaction on both sides and says how it ended. What etcd's server refuses to propose never
-// reaches its store, and is not done.
+// apply applies a random transaction to both stores and returns its outcome. It skips transactions that etcd's server
+// would reject before proposing them.
 func (s *stores) apply(t *rapid.T) string {
 	r := txnDrawer{t, s.ours.Revision()}.txn(2)
 	if r.Validate(0) != nil {
@@ -41,13 +41,13 @@ func (s *stores) apply(t *rapid.T) string {
 	}
 	want, _, wantErr := etcdtxn.Txn(context.Background(), silent, toTxn(r), true, s.etcd.kv, twoLeases, false)
 	got, _, err := s.ours.Apply(r, leaseExists)
-	if !sameRefusal(err, wantErr) {
+	if !sameRejection(err, wantErr) {
 		t.Fatalf("%v: ours %v, etcd %v", toTxn(r), err, wantErr)
 	}
 	if err != nil {
 		return "transaction refused: " + err.Error()
 	}
-	var ours, etcd answer
+	var ours, etcd responseText
 	ours.ours(&got)
 	etcd.etcd(want)
 	if ours.String() != etcd.String() || got.Rev != want.Header.Revision {
@@ -56,12 +56,13 @@ func (s *stores) apply(t *rapid.T) string {
 	return "transaction done"
 }
 
-// compactBoth compacts both stores, ours in small steps, and compares the hashes that this and earlier ones left.
+// compactBoth compacts both stores, ours in small steps, and compares the hashes stored by this and earlier
+// compactions.
 func (s *stores) compactBoth(t *rapid.T) string {
 	rev := rapid.Int64Range(0, s.ours.Revision()+1).Draw(t, "rev")
 	wantErr := s.etcd.compact(rev)
 	err := s.ours.Compact(rev)
-	if !sameRefusal(err, wantErr) {
+	if !sameRejection(err, wantErr) {
 		t.Fatalf("compact %d: ours %v, etcd %v", rev, err, wantErr)
 	}
 	for s.ours.Compacting() {
@@ -83,8 +84,8 @@ func (s *stores) compactBoth(t *rapid.T) string {
 	return "compaction done"
 }
 
-// hashByRev asks both what they answer to a member that looks for corruption: a hash that a compaction left differs
-// from one that is computed afterwards, and so does the revision it began at.
+// hashByRev compares the responses to a corruption check. A hash stored by a compaction differs from one computed
+// later, as does its starting revision.
 func (s *stores) hashByRev(t *rapid.T) string {
 	rev := rapid.Int64Range(max(0, s.ours.Revision()-10), s.ours.Revision()+1).Draw(t, "rev")
 	compareHash(t, s.ours, s.etcd, rev)
@@ -94,9 +95,9 @@ func (s *stores) hashByRev(t *rapid.T) string {
 	return "hash equal"
 }
 
-// TestTxn: the same random transactions, nested and with all options of Range, end alike in etcd's txn package over
-// its store and in our Apply: answers, refusals, revisions, and the hashes that compactions leave, whenever the stores
-// are committed, restarted, compacted or go on with each other's file.
+// TestTxn checks that random nested transactions, with all Range options, have the same responses, errors, revisions
+// and compaction hashes in etcd's txn package and in our Apply, across commits, restarts, compactions and swapped
+// files.
 func TestTxn(t *testing.T) {
 	const transactions = 200
 	checks(t, 1000)
@@ -107,7 +108,7 @@ func TestTxn(t *testing.T) {
 	}
 	seen := map[string]int{}
 	rapid.Check(t, func(t *rapid.T) {
-		s := newStores(t, dir) // not closed by a failing run, as in TestMVCC
+		s := newStores(t, dir) // not closed on failure, as in TestMVCC
 		for range transactions {
 			seen[s.apply(t)]++
 			switch step := rapid.SampledFrom(between).Draw(t, "between"); step {

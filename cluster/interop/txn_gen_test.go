@@ -8,14 +8,14 @@ import (
 	"etcdscope/mvcc"
 )
 
-// txnDrawer draws transactions for a store at a revision. It stays close to what the store holds: few keys, and
-// numbers that some version has, so that conditions and bounds cut through the keys instead of missing them all.
+// txnDrawer generates transactions for a store at a revision. It uses few keys and realistic numbers, so that
+// comparisons and filters match some keys but not all.
 type txnDrawer struct {
 	t   *rapid.T
 	rev int64
 }
 
-// oneIn is true about once in n times; a failing run shrinks to where it is false.
+// oneIn returns true with a probability of about 1/n. It shrinks to false.
 func (d txnDrawer) oneIn(n int, label string) bool {
 	return rapid.IntRange(1, n).Draw(d.t, label) == n
 }
@@ -24,7 +24,7 @@ func (d txnDrawer) key() []byte {
 	return []byte{rapid.SampledFrom([]byte("abcd")).Draw(d.t, "key")}
 }
 
-// end is that of one key, of all keys from one on, or of a range, which may be empty.
+// end draws a range end: a single key, open-ended, or a possibly empty range.
 func (d txnDrawer) end() []byte {
 	switch rapid.SampledFrom([]string{"one", "all", "range"}).Draw(d.t, "end") {
 	case "all":
@@ -35,7 +35,7 @@ func (d txnDrawer) end() []byte {
 	return nil
 }
 
-// number is a version, a lease, or a revision of long ago or of just now, up to one that is still to come.
+// number draws a version, lease ID or revision, which may be old, recent or in the future.
 func (d txnDrawer) number(label string) int64 {
 	if rapid.Bool().Draw(d.t, "recent") {
 		return rapid.Int64Range(max(0, d.rev-8), d.rev+1).Draw(d.t, label)
@@ -43,7 +43,7 @@ func (d txnDrawer) number(label string) int64 {
 	return rapid.Int64Range(0, 5).Draw(d.t, label)
 }
 
-// txn draws a transaction whose nested ones go depth deep.
+// txn draws a transaction nested up to depth levels.
 func (d txnDrawer) txn(depth int) *mvcc.TxnRequest {
 	r := &mvcc.TxnRequest{}
 	for range rapid.IntRange(0, 2).Draw(d.t, "conditions") {
@@ -71,13 +71,12 @@ func (d txnDrawer) compare() mvcc.Compare {
 	return c
 }
 
-// value is one of a few, so that some are equal and the order of others is not that of their numbers.
+// value draws from a small set, so that some values are equal and their byte order differs from their numeric order.
 func (d txnDrawer) value() []byte {
 	return strconv.AppendInt(nil, int64(rapid.IntRange(0, 20).Draw(d.t, "value")), 10)
 }
 
-// ops draws the operations of one branch, often none: a transaction that writes on one path only must still count as
-// one that writes.
+// ops draws the operations of one branch. It often draws none, to cover transactions that write in only one branch.
 func (d txnDrawer) ops(depth int) (ops []mvcc.Op) {
 	kinds := []string{"put", "put", "put", "put", "range", "range", "delete", "txn"}
 	if depth == 0 {
@@ -100,8 +99,8 @@ func (d txnDrawer) ops(depth int) (ops []mvcc.Op) {
 	return ops
 }
 
-// put now and then names a lease that does not exist, or takes over from a key that may not live: both are refused
-// by the check before anything is written.
+// put occasionally uses an unknown lease, or keeps the value or lease of a key that may not exist. Both must be
+// rejected before anything is written.
 func (d txnDrawer) put() *mvcc.PutOp {
 	p := &mvcc.PutOp{
 		Key: d.key(), PrevKV: rapid.Bool().Draw(d.t, "previous"),
@@ -119,8 +118,8 @@ func (d txnDrawer) put() *mvcc.PutOp {
 	return p
 }
 
-// options draws what a Range may ask for. Equal versions, values and revisions are sorted as well: etcd's sort keeps
-// the order of so few keys. A negative revision is refused as compacted inside of transactions, from -2 on.
+// options draws Range options. Ties in sorting are safe, because etcd's sort is stable for so few keys. In a
+// transaction, a revision of -2 or less is rejected as compacted.
 func (d txnDrawer) options() mvcc.RangeOptions {
 	o := mvcc.RangeOptions{
 		CountOnly: d.oneIn(6, "count"), KeysOnly: d.oneIn(3, "keys"),

@@ -6,7 +6,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// fromTxn is toTxn the other way round.
+// fromTxn is the inverse of toTxn.
 func fromTxn(r *pb.TxnRequest) *mvcc.TxnRequest {
 	out := &mvcc.TxnRequest{Success: fromOps(r.Success), Failure: fromOps(r.Failure)}
 	for _, c := range r.Compare {
@@ -30,7 +30,7 @@ func fromCompare(c *pb.Compare) mvcc.Compare {
 		Key: c.Key, End: fromEnd(c.RangeEnd), Value: c.GetValue(),
 		Target: mvcc.CompareTarget(c.Target), Result: mvcc.CompareResult(c.Result),
 	}
-	out.Number = c.GetVersion() + c.GetCreateRevision() + c.GetModRevision() + c.GetLease() // one of them is there
+	out.Number = c.GetVersion() + c.GetCreateRevision() + c.GetModRevision() + c.GetLease() // at most one is set
 	return out
 }
 

@@ -10,7 +10,7 @@ import (
 	"etcdscope/mvcc"
 )
 
-// toTxn is the request as a client of etcd's sends it.
+// toTxn converts a request to etcd's protobuf form.
 func toTxn(r *mvcc.TxnRequest) *pb.TxnRequest {
 	out := &pb.TxnRequest{Success: toOps(r.Success), Failure: toOps(r.Failure)}
 	for i := range r.Compare {
@@ -19,7 +19,7 @@ func toTxn(r *mvcc.TxnRequest) *pb.TxnRequest {
 	return out
 }
 
-// toEnd writes the end of all keys from one on as the byte 0: on the wire, an empty end is none.
+// toEnd encodes an open-ended range as a zero byte, because an empty end means a single key on the wire.
 func toEnd(end []byte) []byte {
 	if end != nil && len(end) == 0 {
 		return []byte{0}
@@ -83,18 +83,18 @@ func toRange(r *mvcc.RangeOp) *pb.RangeRequest {
 	}
 }
 
-// answer is an answer to a transaction as text, a line for each operation. Both sides are written by the same
-// methods, so that two texts differ only where the answers do.
-type answer struct {
+// responseText formats a transaction response with one line per operation. Both implementations share the formatting,
+// so the texts differ only if the responses do.
+type responseText struct {
 	strings.Builder
 	indent string
 }
 
-func (a *answer) line(format string, args ...any) {
+func (a *responseText) line(format string, args ...any) {
 	a.WriteString(a.indent + fmt.Sprintf(format, args...) + "\n")
 }
 
-// versions leaves out whether a list or a value without bytes is nil: the wire does not say it either.
+// versions formats key-values without distinguishing nil from empty, as on the wire.
 func versions(kvs []mvcc.KeyValue) string {
 	var out strings.Builder
 	for _, kv := range kvs {
@@ -104,18 +104,20 @@ func versions(kvs []mvcc.KeyValue) string {
 	return out.String()
 }
 
-func (a *answer) ranged(kvs []mvcc.KeyValue, count int64, more bool, rev int64) {
+func (a *responseText) ranged(kvs []mvcc.KeyValue, count int64, more bool, rev int64) {
 	a.line("range count %d more %t at %d:%s", count, more, rev, versions(kvs))
 }
 
-func (a *answer) put(prev []mvcc.KeyValue, rev int64) { a.line("put at %d:%s", rev, versions(prev)) }
+func (a *responseText) put(prev []mvcc.KeyValue, rev int64) {
+	a.line("put at %d:%s", rev, versions(prev))
+}
 
-func (a *answer) deleted(n int64, prev []mvcc.KeyValue, rev int64) {
+func (a *responseText) deleted(n int64, prev []mvcc.KeyValue, rev int64) {
 	a.line("delete %d at %d:%s", n, rev, versions(prev))
 }
 
-// nested writes what is inside one level deeper.
-func (a *answer) nested(succeeded bool, inside func()) {
+// nested indents the output of inside by one level.
+func (a *responseText) nested(succeeded bool, inside func()) {
 	a.line("txn succeeded %t", succeeded)
 	outer := a.indent
 	a.indent += "  "
@@ -123,8 +125,8 @@ func (a *answer) nested(succeeded bool, inside func()) {
 	a.indent = outer
 }
 
-// ours is our store's answer as text.
-func (a *answer) ours(r *mvcc.TxnResult) {
+// ours formats our store's response.
+func (a *responseText) ours(r *mvcc.TxnResult) {
 	a.nested(r.Succeeded, func() {
 		for _, op := range r.Results {
 			switch {
@@ -145,8 +147,8 @@ func (a *answer) ours(r *mvcc.TxnResult) {
 	})
 }
 
-// etcd is etcd's answer as text.
-func (a *answer) etcd(r *pb.TxnResponse) {
+// etcd formats etcd's response.
+func (a *responseText) etcd(r *pb.TxnResponse) {
 	a.nested(r.Succeeded, func() {
 		for _, op := range r.Responses {
 			switch o := op.Response.(type) {

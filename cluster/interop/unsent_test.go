@@ -9,15 +9,14 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestAddresses gives new members addresses of all kinds: our clients refuse those that etcd's client refuses, in its
-// words.
+// TestAddresses checks that our client rejects the same peer URLs as etcd's, with the same messages.
 func TestAddresses(t *testing.T) {
 	for _, address := range []string{
 		"n4", "n4:2380", "http://n4", "http://n4:2380/", "http://n4:2380/x", "http://n4:2380", "https://[::1]:2380",
 		"https://::1:2380", "unix://n4", "unixs:x", "ftp://n4:2380", "http://%zz", "http://a:1,http://b", ":",
 	} {
 		r := begin(t, config.Config{Seed: 1, Nodes: 3})
-		r.lead()
+		r.awaitLeader()
 		r.do("member add n4 --peer-urls "+address, "run 300ms")
 		want := ""
 		if _, err := types.NewURLs(api.PeerURLs(address, 4)); err != nil {
@@ -25,7 +24,7 @@ func TestAddresses(t *testing.T) {
 		}
 		ops := r.View().Ops
 		if got := ops[len(ops)-1].Err; got != want {
-			t.Errorf("%s: %q, and etcd's client says %q", address, got, want)
+			t.Errorf("%s: got %q, etcd's client returns %q", address, got, want)
 		}
 	}
 }

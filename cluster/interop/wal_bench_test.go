@@ -16,11 +16,11 @@ import (
 // payload256 is the data of an entry.
 var payload256 = bytes.Repeat([]byte{'x'}, 256)
 
-// walSaveBound keeps a WAL in its first segment: no cut is measured. A record of 256 bytes takes about 320.
+// walSaveBound keeps the WAL within one segment, so that no cut is measured. A 256-byte entry takes about 320 bytes.
 const walSaveBound = 150_000
 
-// newWALBench makes a WAL in a new directory and returns how to save one entry with its hard state, and how to close.
-// Both write into a preallocated file with one system call and do not sync.
+// newWALBench creates a WAL and returns functions that save one entry with a hard state, and close it. Both
+// implementations write to a preallocated file with one system call, without fsync.
 var newWALBench = map[string]func(b *testing.B, dir string) (save func(raft.Index), closeWAL func()){
 	"etcdscope": func(b *testing.B, dir string) (func(raft.Index), func()) {
 		check(b, os.MkdirAll(dir, 0o700))
@@ -47,11 +47,11 @@ var newWALBench = map[string]func(b *testing.B, dir string) (save func(raft.Inde
 	},
 }
 
-// impls are in the order in which they run.
+// impls lists the implementations in the order in which they run.
 var impls = []string{"etcdscope", "etcd"}
 
-// BenchmarkWALSave is one entry of 256 bytes and a hard state, as a member saves them for each proposal. Both
-// are handed the same values again, changed in place.
+// BenchmarkWALSave saves a 256-byte entry and a hard state, as a member does for each proposal. The arguments are
+// reused between calls.
 func BenchmarkWALSave(b *testing.B) {
 	for _, impl := range impls {
 		b.Run("impl="+impl, func(b *testing.B) {
@@ -77,8 +77,8 @@ func BenchmarkWALSave(b *testing.B) {
 	}
 }
 
-// BenchmarkWALRead reads 100,000 entries from one segment, the same file for both. Ours also makes the log ready to
-// append to; etcd only reads it.
+// BenchmarkWALRead reads 100,000 entries from the same segment file. Ours also prepares the WAL for appending; etcd
+// only reads it.
 func BenchmarkWALRead(b *testing.B) {
 	const entries = 100_000
 	dir := filepath.Join(b.TempDir(), "wal")
@@ -100,7 +100,7 @@ func BenchmarkWALRead(b *testing.B) {
 			check(b, err)
 			_, _, out, err := w.ReadAll()
 			check(b, err)
-			_ = w.Close() // ReadAll has closed the files, and of a log that was read Close says that it is invalid
+			_ = w.Close() // ReadAll has closed the files, so Close returns an error
 			return len(out)
 		},
 	}

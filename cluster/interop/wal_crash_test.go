@@ -14,10 +14,10 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// TestWALCrashImages: a power cut leaves of the sectors that were being written any it likes. Whichever it leaves of
-// our files, etcd starts with what is left and so do we, with the same log.
+// TestWALCrashImages checks that etcd and etcdscope recover the same log, whichever of the unsynced sectors survive a
+// power loss.
 func TestWALCrashImages(t *testing.T) {
-	const images = 4 // of each of 300 logs
+	const images = 4 // per log, for 300 logs
 	segmentSize(t, 8<<10)
 	dir := filepath.Join(t.TempDir(), "wal")
 	seen := map[string]int{}
@@ -47,8 +47,8 @@ func TestWALCrashImages(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if _, ours := openOurs(t, f.disk(t), wal.Options{}); ours.class == refused {
-				t.Fatalf("we refuse what a power cut left: %v", ours)
+			if _, ours := openOurs(t, f.disk(t), wal.Options{}); ours.class == rejected {
+				t.Fatalf("we reject the WAL after a power loss: %v", ours)
 			}
 			seen[difference]++
 		}
@@ -56,8 +56,7 @@ func TestWALCrashImages(t *testing.T) {
 	report(t, seen)
 }
 
-// TestWALFullDisk: a write finds room for a part of its bytes only. When there is room again etcd starts with what is
-// left and so do we, with the same log.
+// TestWALFullDisk checks that etcd and etcdscope recover the same log after a partial write to a full disk.
 func TestWALFullDisk(t *testing.T) {
 	segmentSize(t, 8<<10)
 	dir := filepath.Join(t.TempDir(), "wal")
@@ -83,16 +82,16 @@ func TestWALFullDisk(t *testing.T) {
 		if err != nil {
 			t.Fatalf("room for %d bytes: %v", room, err)
 		}
-		if _, ours := openOurs(t, f.disk(t), wal.Options{}); ours.class == refused {
-			t.Fatalf("room for %d bytes: we refuse what is left: %v", room, ours)
+		if _, ours := openOurs(t, f.disk(t), wal.Options{}); ours.class == rejected {
+			t.Fatalf("%d bytes free: we reject the WAL: %v", room, ours)
 		}
 		seen[difference]++
 	}
 	report(t, seen)
 }
 
-// TestWALTermGoesBack: a raft that does not write its term, as in a lesson, leaves hard states whose term goes back.
-// Both readers take them as they are.
+// TestWALTermGoesBack checks that both readers accept hard states with a decreasing term, which occur if the rule that
+// persists the term is disabled.
 func TestWALTermGoesBack(t *testing.T) {
 	segmentSize(t, 8<<10)
 	d := disk.New()

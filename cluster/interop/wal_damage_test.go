@@ -15,94 +15,94 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// metadataOffset is where the second record of every segment stands.
+// metadataOffset is the offset of the second record in every segment.
 const metadataOffset = 16
 
-// verdict is how the two sides end.
+// verdict is the pair of outcomes of the two implementations.
 type verdict struct{ ours, etcd class }
 
-// differences lists every way in which we judge damage otherwise than etcd. Ours never accepts what etcd refuses, and
-// never loses an entry that etcd keeps without refusing; where etcd reads on or cuts entries off, we may refuse.
+// differences lists every way in which we handle corruption differently from etcd. We never accept a WAL that etcd
+// rejects, and never silently lose an entry that etcd keeps. We may reject a WAL that etcd reads or truncates.
 var differences = []struct {
 	verdict
-	reason string // of ours, a part of it
+	reason string // substring of our error
 	why    string
-	head   bool // only in the crc or metadata record that a segment begins with
+	head   bool // only in a segment's initial crc or metadata record
 }{
 	{
-		verdict: verdict{refused, whole}, reason: "length and padding",
+		verdict: verdict{rejected, intact}, reason: "length and padding",
 		why: "the bits between the padding flag and the padding are etcd's to ignore, but no writer sets them",
 	},
 	{
-		verdict: verdict{refused, torn}, reason: "length and padding",
+		verdict: verdict{rejected, torn}, reason: "length and padding",
 		why: "etcd takes a length that no writer wrote, runs into zeros or out of the file, and cuts off what follows",
 	},
 	{
-		verdict: verdict{refused, torn}, reason: "the length of the frame is damaged",
+		verdict: verdict{rejected, torn}, reason: "the length of the frame is damaged",
 		why: "etcd cuts off a record whose length points behind the end of the file, though whole records follow it",
 	},
 	{
-		verdict: verdict{refused, torn}, reason: "not valid protobuf",
+		verdict: verdict{rejected, torn}, reason: "not valid protobuf",
 		why: "a damaged length that reaches into the zeros behind the records looks like a sector never written",
 	},
 	{
-		verdict: verdict{refused, torn}, reason: "field that etcd does not write",
+		verdict: verdict{rejected, torn}, reason: "field that etcd does not write",
 		why: "the same, where what follows the record happens to be protobuf",
 	},
 	{
-		verdict: verdict{refused, whole}, reason: "the length of the frame is zero",
+		verdict: verdict{rejected, intact}, reason: "the length of the frame is zero",
 		why: "etcd takes a lost length for the end of the log and forgets the records behind it",
 	},
 	{
-		verdict: verdict{torn, whole}, reason: "bytes follow the end",
+		verdict: verdict{torn, intact}, reason: "bytes follow the end",
 		why: "etcd takes the lost sector for the end of the log, too, but keeps no copy of what it zeroes",
 	},
 	{
-		verdict: verdict{refused, whole}, reason: "misplaced record",
+		verdict: verdict{rejected, intact}, reason: "misplaced record",
 		why: "no checksum covers the type of a record, and etcd does not ask where a segment's head is",
 	},
 	{
-		verdict: verdict{refused, whole}, reason: "configuration change without data",
+		verdict: verdict{rejected, intact}, reason: "configuration change without data",
 		why: "a hard state whose type was damaged reads as an entry; no checksum covers the type",
 	},
 	{
-		verdict: verdict{refused, whole}, reason: "hard state has no term",
+		verdict: verdict{rejected, intact}, reason: "hard state has no term",
 		why: "an entry whose type was damaged reads as a hard state; no checksum covers the type",
 	},
 	{
-		verdict: verdict{refused, whole}, reason: "field that etcd does not write",
+		verdict: verdict{rejected, intact}, reason: "field that etcd does not write",
 		why: "protobuf skips unknown fields, and no checksum covers a field's tag",
 	},
 	{
-		verdict: verdict{refused, whole}, reason: "the record's type is not known",
+		verdict: verdict{rejected, intact}, reason: "the record's type is not known",
 		why: "etcd goes through the segments before the snapshot's for snapshots only, and skips what it does not know",
 	},
 	{
-		verdict: verdict{refused, whole}, reason: "the segment ends before its metadata", head: true,
+		verdict: verdict{rejected, intact}, reason: "the segment ends before its metadata", head: true,
 		why: "a segment gets its name when its head is durable, so a head that is missing was not torn",
 	},
 	{
-		verdict: verdict{refused, whole}, reason: "bytes follow the end", head: true,
+		verdict: verdict{rejected, intact}, reason: "bytes follow the end", head: true,
 		why: "a head that is zero ends the log for etcd, which forgets the records behind it; it was not torn",
 	},
 	{
-		verdict: verdict{refused, torn}, reason: "the file ends in the middle of", head: true,
+		verdict: verdict{rejected, torn}, reason: "the file ends in the middle of", head: true,
 		why: "a head that is missing was not torn, also where a part of the head is left",
 	},
 	{
-		verdict: verdict{refused, torn}, reason: "a sector of the record was never written", head: true,
+		verdict: verdict{rejected, torn}, reason: "a sector of the record was never written", head: true,
 		why: "the same, where the head reaches into a sector of zeros",
 	},
 	{
-		verdict: verdict{whole, torn}, reason: "",
+		verdict: verdict{intact, torn}, reason: "",
 		why: "less than a length field of zeros behind the records: etcd cuts them off, which changes nothing",
 	},
 }
 
-// judge returns an error unless both sides end alike or in a listed difference, which it names.
-func judge(ours, etcd outcome) (difference string, err error) {
+// compareOutcomes returns an error unless the outcomes are equal or match a listed difference, whose name it returns.
+func compareOutcomes(ours, etcd outcome) (difference string, err error) {
 	v := verdict{ours.class, etcd.class}
-	kept := ours.class != refused && etcd.class != refused
+	kept := ours.class != rejected && etcd.class != rejected
 	if kept && !ours.sameContent(etcd) {
 		return "", fmt.Errorf("both go on, with different contents:\nours %v\netcd %v", ours, etcd)
 	}
@@ -117,7 +117,7 @@ func judge(ours, etcd outcome) (difference string, err error) {
 	return "", fmt.Errorf("not a listed difference:\nours %v\netcd %v", ours, etcd)
 }
 
-// damageSamples are WALs with every type of record: small records in one segment, two segments, and large records over
+// damageSamples returns WALs with every record type: small records in one segment, two segments, and records that span
 // many sectors.
 func damageSamples(t *testing.T) map[string]files {
 	out := map[string]files{}
@@ -150,7 +150,7 @@ func damageSamples(t *testing.T) map[string]files {
 	return out
 }
 
-// compare opens the same files with both sides.
+// compare opens the same files with both implementations.
 func compare(t failer, dir string, f files) (difference string, err error) {
 	t.Helper()
 	f.write(t, dir)
@@ -159,10 +159,10 @@ func compare(t failer, dir string, f files) (difference string, err error) {
 	if w != nil {
 		check(t, w.Close())
 	}
-	return judge(ours, etcd)
+	return compareOutcomes(ours, etcd)
 }
 
-// TestWALDamage: the segments of a log, cut at every byte, with every bit flipped, and with each sector zeroed.
+// TestWALDamage truncates each segment at every byte, flips every bit, and zeroes every sector.
 func TestWALDamage(t *testing.T) {
 	segmentSize(t, 16<<10)
 	dir := filepath.Join(t.TempDir(), "wal")
@@ -183,7 +183,7 @@ func TestWALDamage(t *testing.T) {
 	report(t, seen)
 }
 
-// damageSegment calls try with the files in which one segment is damaged.
+// damageSegment calls try for each corruption of one segment.
 func damageSegment(t *testing.T, f files, segment string, try func(what string, damaged files)) {
 	t.Helper()
 	data := f[segment]
@@ -210,7 +210,7 @@ func report(t *testing.T, seen map[string]int) {
 	}
 }
 
-// TestWALRandomDamage: random logs with random damage: a few sectors zeroed, bytes overwritten, the end cut off.
+// TestWALRandomDamage corrupts random WALs by zeroing sectors, overwriting bytes and truncating.
 func TestWALRandomDamage(t *testing.T) {
 	segmentSize(t, 8<<10)
 	dir := filepath.Join(t.TempDir(), "wal")

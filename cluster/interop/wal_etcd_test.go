@@ -25,8 +25,8 @@ import (
 // walMember is the metadata of every WAL that a test writes.
 var walMember = wal.Metadata{NodeID: 7, ClusterID: 9}
 
-// toEntries writes entries as etcd's raft hands them to its WAL: the type only where it is not normal, and no data
-// where there is none. A configuration change always has data there, as it is a marshaled message.
+// toEntries converts entries as etcd's Raft passes them to the WAL, leaving a normal type and empty data unset. A
+// configuration change always has data, because it is a marshaled message.
 func toEntries(entries []raft.Entry) []*raftpb.Entry {
 	var out []*raftpb.Entry
 	for _, e := range entries {
@@ -58,7 +58,7 @@ func fromEntries(entries []*raftpb.Entry) []raft.Entry {
 	return out
 }
 
-// toState is empty for nil, which is how a Ready says "unchanged".
+// toState converts nil to an empty HardState, which means "unchanged" in a Ready.
 func toState(s *raft.HardState) *raftpb.HardState {
 	if s == nil {
 		return &raftpb.HardState{}
@@ -94,24 +94,24 @@ func fromSnapshot(p *walpb.Snapshot) raft.SnapshotMeta {
 	return s
 }
 
-// class is how opening a WAL ends.
+// class is the kind of result of opening a WAL.
 type class string
 
 const (
-	whole   class = "whole"   // read to the end of the records
-	torn    class = "torn"    // an unfinished write was cut off, the rest is there
-	refused class = "refused" // the member does not start
+	intact   class = "intact"   // all records were read
+	torn     class = "torn"     // a torn write was truncated
+	rejected class = "rejected" // the member does not start
 )
 
-// outcome is what a member has after it opened its WAL.
+// outcome is the state recovered from a WAL.
 type outcome struct {
 	class    class
 	metadata wal.Metadata
 	state    raft.HardState
 	snapshot raft.SnapshotMeta
 	entries  []raft.Entry
-	reason   string // of class refused and torn
-	offset   int64  // of the damaged record in its segment; ours only
+	reason   string // set if rejected or torn
+	offset   int64  // segment offset of the corrupt record; ours only
 }
 
 func sameEntry(a, b raft.Entry) bool {
@@ -124,14 +124,14 @@ func sameConf(a, b raft.ConfState) bool {
 		a.AutoLeave == b.AutoLeave
 }
 
-// sameContent leaves the class out.
+// sameContent compares two outcomes, ignoring the class.
 func (o outcome) sameContent(p outcome) bool {
 	return o.metadata == p.metadata && o.state == p.state && o.snapshot.Index == p.snapshot.Index &&
 		o.snapshot.Term == p.snapshot.Term && sameConf(o.snapshot.Conf, p.snapshot.Conf) &&
 		slices.EqualFunc(o.entries, p.entries, sameEntry)
 }
 
-// String is short enough for a failing test: of the entries it shows the last ones.
+// String returns a short description that shows only the last entries.
 func (o outcome) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s %q state %+v snapshot %d/t%d %d entries", o.class, o.reason, o.state,
@@ -142,16 +142,16 @@ func (o outcome) String() string {
 	return b.String()
 }
 
-// openOurs opens a WAL as our members do. The class is refused for damage only; other errors fail the test.
+// openOurs opens a WAL as our members do. Corruption gives the class rejected; any other error fails the test.
 func openOurs(tb failer, d wal.Disk, o wal.Options) (*wal.WAL, outcome) {
 	tb.Helper()
 	w, r, err := wal.Open(d, o)
 	if damage, ok := errors.AsType[*wal.Damage](err); ok {
-		return nil, outcome{class: refused, reason: damage.Reason, offset: damage.Offset}
+		return nil, outcome{class: rejected, reason: damage.Reason, offset: damage.Offset}
 	}
 	check(tb, err)
 	out := outcome{
-		class: whole, metadata: r.Metadata, state: r.HardState, snapshot: r.Snapshot, entries: r.Entries,
+		class: intact, metadata: r.Metadata, state: r.HardState, snapshot: r.Snapshot, entries: r.Entries,
 	}
 	if r.Repaired != nil {
 		out.class, out.reason, out.offset = torn, r.Repaired.Reason, r.Repaired.Offset
@@ -159,24 +159,24 @@ func openOurs(tb failer, d wal.Disk, o wal.Options) (*wal.WAL, outcome) {
 	return w, out
 }
 
-// openEtcd opens a WAL as an etcd server does (etcdserver/bootstrap.go): at the newest valid snapshot record, with one
-// repair where the end of the log is torn. Everything at which the server would exit or panic is class refused.
+// openEtcd opens a WAL as an etcd server does (etcdserver/bootstrap.go): at the newest valid snapshot record, repairing
+// a torn tail once. If the server would exit or panic, the class is rejected.
 func openEtcd(dir string) (w *etcdwal.WAL, out outcome) {
 	defer func() {
 		if r := recover(); r != nil {
-			w, out = nil, outcome{class: refused, reason: fmt.Sprint("panic: ", r)}
+			w, out = nil, outcome{class: rejected, reason: fmt.Sprint("panic: ", r)}
 		}
 	}()
 	snaps, err := etcdwal.ValidSnapshotEntries(silent, dir)
 	if err != nil {
-		return nil, outcome{class: refused, reason: err.Error()}
+		return nil, outcome{class: rejected, reason: err.Error()}
 	}
 	if len(snaps) == 0 {
-		return nil, outcome{class: refused, reason: "no snapshot record"}
+		return nil, outcome{class: rejected, reason: "no snapshot record"}
 	}
 	snap := snaps[len(snaps)-1]
-	if out, err = readEtcd(dir, snap); err != nil { // write mode forgets this error, see etcd-io/etcd ReadAll
-		return nil, outcome{class: refused, reason: err.Error()}
+	if out, err = readEtcd(dir, snap); err != nil { // in write mode, ReadAll drops this error
+		return nil, outcome{class: rejected, reason: err.Error()}
 	}
 	w, out, err = appendEtcd(dir, snap)
 	if !errors.Is(err, io.ErrUnexpectedEOF) {
@@ -184,7 +184,7 @@ func openEtcd(dir string) (w *etcdwal.WAL, out outcome) {
 	}
 	reason := err.Error()
 	if !etcdwal.Repair(silent, dir) {
-		return nil, outcome{class: refused, reason: "repair failed: " + reason}
+		return nil, outcome{class: rejected, reason: "repair failed: " + reason}
 	}
 	if w, out, err = appendEtcd(dir, snap); err == nil {
 		out.class, out.reason = torn, reason
@@ -206,26 +206,26 @@ func readEtcd(dir string, snap *walpb.Snapshot) (outcome, error) {
 	return content(meta, state, snap, entries)
 }
 
-// appendEtcd opens a WAL for writing; the caller closes it when the class is not refused.
+// appendEtcd opens a WAL for writing. The caller must close it unless the class is rejected.
 func appendEtcd(dir string, snap *walpb.Snapshot) (*etcdwal.WAL, outcome, error) {
 	w, err := etcdwal.Open(silent, dir, snap)
 	if err != nil {
-		return nil, outcome{class: refused, reason: err.Error()}, err
+		return nil, outcome{class: rejected, reason: err.Error()}, err
 	}
 	w.SetUnsafeNoFsync()
 	ready := false
 	defer func() {
 		if !ready {
-			_ = w.Close() // what it could not read it cannot have changed
+			_ = w.Close() // nothing was written
 		}
 	}()
 	meta, state, entries, err := w.ReadAll()
 	if err != nil {
-		return nil, outcome{class: refused, reason: err.Error()}, err
+		return nil, outcome{class: rejected, reason: err.Error()}, err
 	}
 	out, err := content(meta, state, snap, entries)
 	if err != nil {
-		return nil, outcome{class: refused, reason: err.Error()}, err
+		return nil, outcome{class: rejected, reason: err.Error()}, err
 	}
 	ready = true
 	return w, out, nil
@@ -237,7 +237,7 @@ func content(meta []byte, state *raftpb.HardState, snap *walpb.Snapshot, entries
 		return outcome{}, err
 	}
 	return outcome{
-		class: whole, metadata: wal.Metadata{NodeID: m.GetNodeID(), ClusterID: m.GetClusterID()},
+		class: intact, metadata: wal.Metadata{NodeID: m.GetNodeID(), ClusterID: m.GetClusterID()},
 		state: fromState(state), snapshot: fromSnapshot(snap), entries: fromEntries(entries),
 	}, nil
 }
@@ -254,14 +254,14 @@ func createEtcd(tb failer, dir string) *etcdwal.WAL {
 	return w
 }
 
-// segmentSize makes etcd cut its segments at n bytes until the test ends.
+// segmentSize sets etcd's segment size to n bytes until the test ends.
 func segmentSize(tb testing.TB, n int64) {
 	before := etcdwal.SegmentSizeBytes
 	etcdwal.SegmentSizeBytes = n
 	tb.Cleanup(func() { etcdwal.SegmentSizeBytes = before })
 }
 
-// files are the segments of a WAL by name, with the preallocated zeros.
+// files maps segment names to their contents, including preallocated zeros.
 type files map[string][]byte
 
 // filesOf reads the segments from a disk.
@@ -281,13 +281,13 @@ func filesOf(tb failer, d wal.Disk) files {
 	return out
 }
 
-// last is the name of the segment that is written to.
+// last returns the name of the active segment.
 func (f files) last() string {
 	names := sortedNames(f)
 	return names[len(names)-1]
 }
 
-// with returns the files with another content of one of them.
+// with returns a copy of f with the contents of one segment replaced.
 func (f files) with(segment string, data []byte) files {
 	out := files{}
 	for name, old := range f {
@@ -297,7 +297,7 @@ func (f files) with(segment string, data []byte) files {
 	return out
 }
 
-// write puts the files into a new directory.
+// write writes the files to a new directory.
 func (f files) write(tb failer, dir string) {
 	tb.Helper()
 	check(tb, os.RemoveAll(dir))
@@ -322,7 +322,7 @@ func (f files) disk(tb failer) *disk.Disk {
 	return d
 }
 
-// difference says where two WALs differ, or "".
+// difference describes where two WALs differ, or returns "".
 func (f files) difference(g files) string {
 	for name, data := range f {
 		other, ok := g[name]

@@ -16,8 +16,8 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// TestWALRelease: after a snapshot at any index, and after a restart from any snapshot, the same segments may be purged
-// as in etcd, where that is those whose lock nobody holds; and what a restart may begin with is listed alike.
+// TestWALRelease checks that after a snapshot at any index, or a restart from any snapshot, we may purge exactly the
+// segments that etcd has unlocked, and that both list the same valid snapshots.
 func TestWALRelease(t *testing.T) {
 	root := t.TempDir()
 	segmentSize(t, 0)
@@ -48,7 +48,7 @@ func TestWALRelease(t *testing.T) {
 	})
 }
 
-// restartReleased opens both logs at one of the snapshots that both may start from.
+// restartReleased reopens both WALs at one of their valid snapshots.
 func restartReleased(t *rapid.T, dir string, d *disk.Disk, size int64) {
 	o := wal.Options{SegmentSize: size, Rules: asEtcd}
 	snaps, err := wal.ValidSnapshotEntries(d, o)
@@ -74,7 +74,7 @@ func restartReleased(t *rapid.T, dir string, d *disk.Disk, size int64) {
 	check(t, theirs.Close())
 }
 
-// sameReleased purges a copy of our log, and wants just the segments gone that etcd could lock.
+// sameReleased purges a copy of our WAL, and checks that it removes exactly the segments that etcd does not lock.
 func sameReleased(t *rapid.T, dir string, d *disk.Disk, ours *wal.WAL) {
 	removed, err := ours.Clone(d.Clone()).Purge(0)
 	check(t, err)

@@ -15,7 +15,7 @@ import (
 	"etcdscope/raft/wal"
 )
 
-// logWriter is one implementation, open for writing.
+// logWriter is a WAL of either implementation, open for writing.
 type logWriter interface {
 	save(tb failer, st *raft.HardState, entries []raft.Entry)
 	snapshot(tb failer, s raft.SnapshotMeta)
@@ -51,20 +51,20 @@ func (e etcdWriter) snapshot(tb failer, s raft.SnapshotMeta) {
 
 func (e etcdWriter) sync(tb failer) { tb.Helper(); check(tb, e.w.Sync()) }
 
-// asEtcd lets ours write the commit index where etcd does, behind all entries that are saved with it.
+// asEtcd makes our WAL write the commit index where etcd does: after all entries saved with it.
 var asEtcd = wal.Rules{LateCommit: true}
 
-// memberLog is what a raft member knows while it writes; the same calls go to every writer.
+// memberLog models the state of a Raft member, and sends the same calls to every writer.
 type memberLog struct {
 	writers []logWriter
 	outcome
-	straight bool // no entry is ever written twice
-	replaced bool // entries were dropped, which etcd's reader does not see once a snapshot covers what dropped them
+	straight bool // never overwrite an entry
+	replaced bool // entries were truncated; etcd's reader misses this once a snapshot covers the cause
 }
 
 func (m *memberLog) last() raft.Index { return m.outcome.snapshot.Index + raft.Index(len(m.entries)) }
 
-// step makes one random thing that a member could do.
+// step performs a random action of a member.
 func (m *memberLog) step(t *rapid.T) {
 	switch rapid.IntRange(0, 9).Draw(t, "step") {
 	case 0:
@@ -75,7 +75,7 @@ func (m *memberLog) step(t *rapid.T) {
 		for _, w := range m.writers {
 			w.sync(t)
 		}
-	case 3, 4: // a commit index that is not synced: it counts for no cut until it is
+	case 3, 4: // an unsynced commit index, which does not count toward a cut yet
 		st := m.state
 		st.Commit = min(st.Commit+1, m.last())
 		m.write(t, st, nil)
@@ -84,7 +84,7 @@ func (m *memberLog) step(t *rapid.T) {
 	}
 }
 
-// append saves entries, sometimes in place of some that were not committed, and a hard state.
+// append saves entries, sometimes overwriting uncommitted ones, and a hard state.
 func (m *memberLog) append(t *rapid.T) {
 	st := m.state
 	st.Term += raft.Term(rapid.IntRange(0, 2).Draw(t, "term"))
@@ -115,7 +115,7 @@ func (m *memberLog) append(t *rapid.T) {
 	m.write(t, st, entries)
 }
 
-// write saves as a Ready does: an unchanged hard state is left out.
+// write saves as for a Ready, omitting an unchanged hard state.
 func (m *memberLog) write(tb failer, st raft.HardState, entries []raft.Entry) {
 	changed := &st
 	if st == m.state {
@@ -127,7 +127,7 @@ func (m *memberLog) write(tb failer, st raft.HardState, entries []raft.Entry) {
 	}
 }
 
-// conf is some configuration, joint at odd indexes.
+// conf returns an arbitrary configuration, which is joint at odd indexes.
 func conf(i raft.Index) raft.ConfState {
 	c := raft.ConfState{Voters: []raft.ID{1, 2, 300}, Learners: []raft.ID{4}}
 	if i%2 == 1 {
@@ -136,7 +136,7 @@ func conf(i raft.Index) raft.ConfState {
 	return c
 }
 
-// takeSnapshot records a snapshot of what was applied; the log behind it stays.
+// takeSnapshot records a snapshot at the applied index and keeps the entries after it.
 func (m *memberLog) takeSnapshot(tb failer) {
 	i := m.state.Commit
 	if i <= m.outcome.snapshot.Index {
@@ -147,8 +147,8 @@ func (m *memberLog) takeSnapshot(tb failer) {
 	m.install(tb, s, m.entries[at:])
 }
 
-// receiveSnapshot installs what a leader sent: beyond the own log, or in its midst where it is another leader's. Raft
-// then drops the whole log; etcd's reader goes on to see entries behind the snapshot.
+// receiveSnapshot installs a leader's snapshot, either beyond the log or at a conflicting entry. Raft then discards the
+// whole log, but etcd's reader still returns the entries after the snapshot.
 func (m *memberLog) receiveSnapshot(t *rapid.T) {
 	i := m.state.Commit + raft.Index(rapid.IntRange(1, 5).Draw(t, "ahead"))
 	s := raft.SnapshotMeta{Index: i, Term: m.state.Term + 1, Conf: conf(i)}
@@ -164,7 +164,8 @@ func (m *memberLog) install(tb failer, s raft.SnapshotMeta, rest []raft.Entry) {
 	m.outcome.snapshot, m.entries = s, rest
 }
 
-// TestWALSameBytes: the same calls give the same files, byte for byte, and both sides read both the same.
+// TestWALSameBytes checks that the same calls produce byte-identical files, which both implementations read
+// identically.
 func TestWALSameBytes(t *testing.T) {
 	root := t.TempDir()
 	resurrected := 0
@@ -178,7 +179,7 @@ func TestWALSameBytes(t *testing.T) {
 		ours, err := wal.Create(d, walMember, wal.Options{SegmentSize: size, Rules: asEtcd})
 		check(t, err)
 		m := &memberLog{writers: []logWriter{oursWriter{ours}, etcdWriter{theirs}}}
-		m.class, m.metadata = whole, walMember
+		m.class, m.metadata = intact, walMember
 		for range rapid.IntRange(1, 30).Draw(t, "steps") {
 			m.step(t)
 		}
@@ -189,7 +190,7 @@ func TestWALSameBytes(t *testing.T) {
 		if diff := filesOf(t, d).difference(filesOf(t, real)); diff != "" {
 			t.Fatal(diff)
 		}
-		if _, got := openOurs(t, real, wal.Options{}); got.class != whole || !got.sameContent(m.outcome) {
+		if _, got := openOurs(t, real, wal.Options{}); got.class != intact || !got.sameContent(m.outcome) {
 			t.Fatalf("ours read %v\nwritten %v", got, m.outcome)
 		}
 		mirror := filepath.Join(root, "ours")
@@ -199,7 +200,7 @@ func TestWALSameBytes(t *testing.T) {
 			t.Fatalf("etcd refuses: %v", got)
 		}
 		check(t, w.Close())
-		if m.judge(t, got) {
+		if m.verify(t, got) {
 			resurrected++
 		}
 		check(t, os.RemoveAll(root))
@@ -207,21 +208,21 @@ func TestWALSameBytes(t *testing.T) {
 	t.Logf("in %d runs etcd read entries again that raft had dropped under a snapshot", resurrected)
 }
 
-// judge compares what etcd read with what was written, and says whether etcd brought dropped entries back: it skips
-// entries at or below the snapshot, and so does not see that they cut the log, and a snapshot record cuts nothing.
-func (m *memberLog) judge(t failer, got outcome) (resurrected bool) {
+// verify compares what etcd read with what was written, and reports whether etcd resurrected truncated entries. It can,
+// because it skips entries at or below the snapshot and so misses truncations that they caused, and a snapshot record
+// truncates nothing.
+func (m *memberLog) verify(t failer, got outcome) (resurrected bool) {
 	t.Helper()
-	if got.class == whole && got.sameContent(m.outcome) {
+	if got.class == intact && got.sameContent(m.outcome) {
 		return false
 	}
-	if got.class != whole || !m.replaced || !extends(got, m.outcome) {
+	if got.class != intact || !m.replaced || !extends(got, m.outcome) {
 		t.Fatalf("etcd read %v\nwritten   %v", got, m.outcome)
 	}
 	return true
 }
 
-// TestWALHandover: one directory, written in turns by both sides, as by a member that is restarted with the other
-// program. Each finds what was written before it.
+// TestWALHandover has both implementations write to one directory in turn. Each must recover what the other wrote.
 func TestWALHandover(t *testing.T) {
 	segmentSize(t, 0)
 	root := t.TempDir()
@@ -232,32 +233,33 @@ func TestWALHandover(t *testing.T) {
 		dir := filepath.Join(root, "wal")
 		theirs := createEtcd(t, dir)
 		m := &memberLog{writers: []logWriter{etcdWriter{theirs}}}
-		m.class, m.metadata = whole, walMember
+		m.class, m.metadata = intact, walMember
 		for range rapid.IntRange(1, 2).Draw(t, "turns") {
 			m.steps(t)
 			check(t, theirs.Close())
 			real, err := wal.OpenDir(dir)
 			check(t, err)
 			ours, got := openOurs(t, real, wal.Options{SegmentSize: size, Rules: asEtcd})
-			if got.class != whole || !got.sameContent(m.outcome) {
+			if got.class != intact || !got.sameContent(m.outcome) {
 				t.Fatalf("ours read %v\nwritten %v", got, m.outcome)
 			}
 			m.writers = []logWriter{oursWriter{ours}}
 			m.steps(t)
 			check(t, real.Close())
 			theirs, got = openEtcd(dir)
-			m.judge(t, got)
+			m.verify(t, got)
 			m.writers = []logWriter{etcdWriter{theirs}}
-			m.goOn(t)
+			m.ensureEntry(t)
 		}
 		check(t, theirs.Close())
 		check(t, os.RemoveAll(root))
 	})
 }
 
-// goOn writes an entry if the log is empty behind a leader's snapshot. An etcd that starts there and cuts a segment
-// before it has written an entry names it by the last entry of before, and then does not find the snapshot's record.
-func (m *memberLog) goOn(t *rapid.T) {
+// ensureEntry writes an entry if the log is empty after a leader's snapshot. Otherwise, if etcd starts there and cuts a
+// segment before writing an entry, it names the segment after the previous last entry and then cannot find the snapshot
+// record.
+func (m *memberLog) ensureEntry(t *rapid.T) {
 	if s := m.outcome.snapshot; s.Index > 0 && len(m.entries) == 0 {
 		m.entries = []raft.Entry{{Term: m.state.Term, Index: s.Index + 1}}
 		m.write(t, m.state, m.entries)
@@ -270,7 +272,7 @@ func (m *memberLog) steps(t *rapid.T) {
 	}
 }
 
-// TestWALFullSize: a segment of etcd's real size, filled and cut.
+// TestWALFullSize fills and cuts a segment of etcd's real size.
 func TestWALFullSize(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "wal")
 	theirs, d := createEtcd(t, dir), disk.New()
@@ -290,7 +292,7 @@ func TestWALFullSize(t *testing.T) {
 	}
 }
 
-// extends says that a holds all of b and entries behind it.
+// extends reports whether a contains all of b, followed by more entries.
 func extends(a, b outcome) bool {
 	if len(a.entries) <= len(b.entries) {
 		return false
@@ -299,8 +301,8 @@ func extends(a, b outcome) bool {
 	return a.sameContent(b)
 }
 
-// TestWALLargeSaves: etcd's writer holds 128 KiB back, and what a larger Save writes beyond that counts when it decides
-// where to cut; so do thousands of commit indexes that nobody syncs. Segments end at the same records all the same.
+// TestWALLargeSaves checks that segments are cut at the same records despite etcd's 128 KiB write buffer. Data that
+// overflows the buffer, from a large Save or from many unsynced commit indexes, counts toward the cut.
 func TestWALLargeSaves(t *testing.T) {
 	const size = 400_000
 	segmentSize(t, size)
@@ -321,7 +323,7 @@ func TestWALLargeSaves(t *testing.T) {
 	for i := range raft.Index(12) {
 		save(2*i, 100_000, 100_000, 100_000)
 	}
-	for i := range 60 { // around the size of the buffer, and around whole pages
+	for i := range 60 { // sizes around the buffer size and page boundaries
 		save(24, 128<<10-100+8*i, 4096, 5*i)
 		save(25, 4096*(i%5)+7*i, 33, 300_000)
 	}
@@ -337,8 +339,8 @@ func TestWALLargeSaves(t *testing.T) {
 	}
 }
 
-// TestWALVerify: etcd's own check of a log, and ours, find nothing wrong with what the other wrote, and etcd's says
-// the hard state.
+// TestWALVerify checks that each implementation's Verify accepts the other's WAL, and that etcd's returns the hard
+// state.
 func TestWALVerify(t *testing.T) {
 	segmentSize(t, 700)
 	dir := filepath.Join(t.TempDir(), "wal")

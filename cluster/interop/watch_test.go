@@ -18,13 +18,13 @@ import (
 	"etcdscope/watch"
 )
 
-// seen is what one watcher was given, in order.
+// seen is the sequence of events that a watcher received.
 type seen struct {
 	events    []mvcc.Event
-	compacted int64 // not 0: cancelled, with the oldest revision that is left
+	compacted int64 // compact revision if the watch was canceled, or 0
 }
 
-// take adds one response; no revision may be in two of them.
+// take adds a response. A revision must not span two responses.
 func (s *seen) take(t failer, events []mvcc.Event, compacted int64) {
 	t.Helper()
 	if n := len(s.events); n > 0 && len(events) > 0 && events[0].KV.ModRevision <= s.events[n-1].KV.ModRevision {
@@ -34,7 +34,7 @@ func (s *seen) take(t failer, events []mvcc.Event, compacted int64) {
 	s.compacted = max(s.compacted, compacted)
 }
 
-// pairedWatch is one watcher on both sides; with etcd it has a stream of its own, as a client has.
+// pairedWatch is the same watcher in both implementations. The etcd watcher has its own stream.
 type pairedWatch struct {
 	what       string
 	id         watch.ID
@@ -42,7 +42,7 @@ type pairedWatch struct {
 	ours, etcd seen
 }
 
-// watchPair is a store with watchers on both sides.
+// watchPair holds both watchable stores.
 type watchPair struct {
 	store    *mvcc.Store
 	hub      *watch.Hub
@@ -51,7 +51,7 @@ type watchPair struct {
 	watchers []*pairedWatch
 }
 
-// newWatchPair begins with some history, of which a part may be compacted. Ours goes on with a copy of etcd's file.
+// newWatchPair creates stores with some history, which may be partly compacted. Ours starts from a copy of etcd's file.
 func newWatchPair(t *rapid.T, dir string) *watchPair {
 	dir = runDir(t, dir)
 	first := openEtcdStore(filepath.Join(dir, "db"))
@@ -80,11 +80,11 @@ func (p *watchPair) close(t failer) {
 	check(t, p.store.Backend().Close())
 }
 
-// watch begins a watcher in the past, now or in the future.
+// watch creates a watcher at a past, current or future revision.
 func (p *watchPair) watch(t *rapid.T) {
 	key, end := drawKey.Draw(t, "key"), drawEnd.Draw(t, "end")
 	if len(end) > 0 && string(key) >= string(end) {
-		return // etcd refuses an empty range before it comes to its store
+		return // etcd's server rejects empty ranges earlier
 	}
 	from := rapid.Int64Range(0, p.store.Revision()+3).Draw(t, "from")
 	w := &pairedWatch{what: fmt.Sprintf("%q %q from %d at %d", key, end, from, p.store.Revision())}
@@ -95,7 +95,7 @@ func (p *watchPair) watch(t *rapid.T) {
 	p.watchers = append(p.watchers, w)
 }
 
-// write changes both stores and tells both sides' watchers.
+// write modifies both stores and notifies their watchers.
 func (p *watchPair) write(t *rapid.T) {
 	ours, etcd := p.store.Write(), p.kv.Write(traceutil.TODO())
 	for range rapid.IntRange(1, 3).Draw(t, "operations") {
@@ -124,8 +124,8 @@ func (p *watchPair) takeOurs(t failer, w *pairedWatch) {
 	}
 }
 
-// finish lets both sides catch up and compares what every watcher was given. etcd's loops run on their own; a watcher
-// of it is done when it has as much as ours, and then it must have no more.
+// finish waits for both implementations to catch up and compares each watcher's events. etcd's loops are asynchronous,
+// so its watchers are read until they have as many events as ours, and must then have no more.
 func (p *watchPair) finish(ctx context.Context, t failer) {
 	t.Helper()
 	for round := true; round; round = p.hub.NeedsSync() {
@@ -175,8 +175,8 @@ func fromEvents(events []*mvccpb.Event) []mvcc.Event {
 	return out
 }
 
-// TestWatch: whatever watchers begin and whenever they are served, each is given the same events by both sides, in
-// the same order, once. How events are put into responses depends on when etcd's loops run, and is not compared.
+// TestWatch checks that every watcher receives the same events from both implementations, in order and exactly once.
+// The grouping into responses depends on etcd's scheduling and is not compared.
 func TestWatch(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Duration(scale())*time.Minute)
 	defer cancel()

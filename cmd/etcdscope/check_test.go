@@ -58,7 +58,7 @@ func TestWarnUncovered(t *testing.T) {
 	delete(f.Commands, "defrag")
 	delete(f.Effects, "fsync")
 	f.warnUncovered()
-	const want = "\nThis never happened, so nothing is known about it: defrag, an fsync went wrong.\n"
+	const want = "\nNever occurred, and therefore untested: defrag, an fsync failed.\n"
 	if out.String() != want {
 		t.Errorf("got %q, want %q", &out, want)
 	}

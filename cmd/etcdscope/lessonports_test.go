@@ -118,7 +118,7 @@ func (l *learner) etcdctl(line string, ask func(c *clientv3.Client) error) {
 
 func (l *learner) next() {
 	l.t.Helper()
-	l.expect(`enter  go on`)
+	l.expect(`enter  continue`)
 	l.Key("enter")
 }
 

@@ -1,10 +1,9 @@
-// Ratio reads what go test -bench printed, of any number of rounds, and prints how much longer etcd takes than
-// etcdscope for the same work:
+// Ratio reads the output of go test -bench and prints the ratio of etcd's time to etcdscope's:
 //
 //	go run ./ratio <bench.txt
 //
-// Both stand in one table row if their names differ in impl= alone. All figures are medians of the rounds. Processor
-// time is good on a busy machine, too, but knows nothing of sleep.
+// Benchmarks whose names differ only in impl= share a row. All values are medians over the rounds. CPU time is reliable
+// on a busy machine, but excludes sleeps.
 package main
 
 import (
@@ -20,7 +19,7 @@ import (
 	"time"
 )
 
-// ours is the implementation that all others are compared with.
+// ours is the baseline implementation.
 const ours = "etcdscope"
 
 func main() {
@@ -38,21 +37,21 @@ func run(in io.Reader, out io.Writer) error {
 	return t.print(out)
 }
 
-// rounds are the figures of one implementation in one benchmark.
+// rounds holds the results of one implementation in one benchmark.
 type rounds struct {
-	ns     []float64 // per operation, in each round
-	cpu    []float64 // the same of processor time, if it was reported
-	allocs string    // per operation, in the last round; empty: not reported
+	ns     []float64 // wall time per operation in each round
+	cpu    []float64 // CPU time per operation, if reported
+	allocs string    // allocations per operation in the last round, or ""
 }
 
-// table holds rounds by benchmark and implementation, with the benchmarks in the order of their first line.
+// table holds rounds by benchmark and implementation, in order of first appearance.
 type table struct {
 	names []string
 	impls map[string][]string
 	cells map[[2]string]*rounds
 }
 
-// line is a result: name, implementation, iterations, nanoseconds, and perhaps more.
+// line matches a result line: name, implementation, iterations, nanoseconds and optional further metrics.
 var line = regexp.MustCompile(`^Benchmark(\S*)/impl=([^/\s]+?)(?:-\d+)?\s+\d+\s+([\d.]+) ns/op(.*)`)
 
 var (
@@ -75,7 +74,7 @@ func read(in io.Reader) (*table, error) {
 	return t, lines.Err()
 }
 
-// add notes a round: its time, and what else the line says.
+// add records a round's time and further metrics.
 func (r *rounds) add(text, more string) error {
 	ns, err := strconv.ParseFloat(text, 64)
 	if err != nil {
@@ -135,7 +134,7 @@ func (t *table) print(out io.Writer) error {
 	return err
 }
 
-// none stands for what was not reported.
+// none is printed for missing values.
 const none = "–"
 
 func ratio(own, other []float64) string {
@@ -150,7 +149,7 @@ func median(ns []float64) float64 {
 	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
 }
 
-// short writes the median with two or three digits.
+// short formats the median with two or three digits.
 func short(times []float64) string {
 	if len(times) == 0 {
 		return none

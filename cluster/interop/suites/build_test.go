@@ -8,14 +8,14 @@ import (
 	"testing"
 )
 
-// change is all that we do to a suite: in one file, some texts are replaced, each of which stands there once.
+// change is a patch to one file of a suite. Each replaced text must occur exactly once.
 type change struct {
 	module, file string
 	replace      [][2]string
 }
 
-// build compiles the tests of a package with the change. Go allows no overlay over its module cache, so a copy of the
-// module takes the change, and a copy of our go.mod points there. It returns the program and the copy.
+// build compiles a package's tests with the change applied. Overlays cannot modify the module cache, so it patches a
+// copy of the module. It returns the paths of the test binary and of the copy.
 func (c change) build(t *testing.T, pkg string, flags ...string) (program, module string) {
 	t.Helper()
 	dir := t.TempDir()
@@ -41,7 +41,7 @@ func (c change) build(t *testing.T, pkg string, flags ...string) (program, modul
 	return program, module
 }
 
-// goCommand returns what the go command prints.
+// goCommand runs the go command and returns its output.
 func goCommand(t *testing.T, args ...string) string {
 	t.Helper()
 	var complaints strings.Builder

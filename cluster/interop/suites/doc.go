@@ -1,3 +1,3 @@
-// Package suites runs other people's tests against our cluster: etcd's end-to-end suite, and the storage tests of the
-// Kubernetes API server. README.md says how.
+// Package suites runs third-party tests against the simulator: etcd's end-to-end suite and the storage tests of the
+// Kubernetes API server. See README.md.
 package suites

@@ -17,7 +17,7 @@ import (
 
 const noJWT = "tokens are etcd's simple ones: the stand-in refuses --auth-token=jwt"
 
-// exceptions must fail. The suite's tests of downgrade skip themselves.
+// exceptions lists the tests that are expected to fail. The downgrade tests skip themselves.
 var exceptions = map[string]string{
 	"TestAuthJWTExpire":            noJWT,
 	"TestAuthJWTOnly":              noJWT,
@@ -28,13 +28,13 @@ var exceptions = map[string]string{
 	"TestAuthTxn/JWT":              noJWT,
 }
 
-// ownPorts lets tests run side by side. Most of their time they wait.
+// ownPorts gives each test its own ports, so that the tests, which mostly wait, can run in parallel.
 var ownPorts = change{"go.etcd.io/etcd/tests/v3", "framework/e2e/cluster.go", [][2]string{
 	{"const EtcdProcessBasePort = 20000", `var EtcdProcessBasePort, _ = strconv.Atoi(os.Getenv("E2E_BASE_PORT"))`},
 	{"import (", "import (\n\t\"os\"\n\t\"strconv\""},
 }}
 
-// TestEtcd runs etcd's end-to-end suite. It starts a program named etcd for each member, and asks with etcdctl.
+// TestEtcd runs etcd's end-to-end suite, which starts an etcd binary for each member and uses etcdctl.
 func TestEtcd(t *testing.T) {
 	program, module := ownPorts.build(t, "common", "-tags", "e2e")
 	ours, real := t.TempDir(), t.TempDir()
@@ -49,11 +49,11 @@ func TestEtcd(t *testing.T) {
 		longest: []string{"TestMemberRemove", "TestMemberAdd", "TestAuthority"},
 	}
 	s.real = func(t *testing.T, test string) (outcomes, string) {
-		dir, env := room(t, module)
+		dir, env := workDir(t, module)
 		return s.try(t, test, dir, env, "-bin-dir", real)
 	}
 	s.ours = func(t *testing.T, test string) (outcomes, string) {
-		dir, env := room(t, module)
+		dir, env := workDir(t, module)
 		defer startHost(t, filepath.Join(ours, "etcd"), dir, env)()
 		return s.try(t, test, dir, env, "-bin-dir", ours)
 	}
@@ -63,9 +63,9 @@ func TestEtcd(t *testing.T) {
 	s.run(t, 4)
 }
 
-// room gives one try a directory, with the suite's certificates beside it, and ports. Its name is short, as that of a
-// socket must be.
-func room(t *testing.T, module string) (dir string, env []string) {
+// workDir allocates ports and a directory next to the suite's certificates for one attempt. The path is short enough
+// for Unix sockets.
+func workDir(t *testing.T, module string) (dir string, env []string) {
 	root, err := os.MkdirTemp("", "e2e")
 	check(t, err)
 	t.Cleanup(func() { os.RemoveAll(root) })
@@ -77,10 +77,10 @@ func room(t *testing.T, module string) (dir string, env []string) {
 	}
 }
 
-// blocks counts the blocks of ports that were given out.
+// blocks counts the allocated port blocks.
 var blocks atomic.Int32
 
-// freePorts is the first of some ports in a row, below those that the system gives to clients.
+// freePorts returns the first of a block of consecutive ports below the ephemeral range.
 func freePorts(t *testing.T) int {
 	const row = 20 // five for each member
 	for range 100 {
@@ -100,8 +100,8 @@ func freePorts(t *testing.T) int {
 	return 0
 }
 
-// startHost starts the process in which our members live. It ends with its input, so with us at the latest, and the
-// members' processes end with it. What the judge has found there, no further try makes good.
+// startHost starts the host process. It exits when its stdin is closed, and the member processes exit with it. An
+// invariant violation in the host fails the test without retry.
 func startHost(t *testing.T, program, dir string, env []string) (stop func()) {
 	ctx, cancel := context.WithTimeout(t.Context(), timeLimit+2*time.Minute)
 	var complaints strings.Builder

@@ -5,13 +5,13 @@ import (
 	"testing"
 )
 
-// ourMember lets the tests start one of our members where they would start an etcd.
+// ourMember patches the tests to start a simulated member instead of etcd.
 var ourMember = change{"k8s.io/apiserver", "pkg/storage/etcd3/testserver/test_server.go", [][2]string{
 	{"embed.StartEtcd(cfg)", "standin.Embed(t, cfg.WatchProgressNotifyInterval)"},
 	{"import (", "import (\n\t\"etcdscope/cluster/interop/suites/standin\""},
 }}
 
-// TestKubernetes runs the tests of the package by which the Kubernetes API server keeps everything in etcd.
+// TestKubernetes runs the tests of the Kubernetes API server's etcd storage package.
 func TestKubernetes(t *testing.T) {
 	const pkg = "pkg/storage/etcd3"
 	program, module := ourMember.build(t, pkg)

@@ -14,22 +14,22 @@ import (
 )
 
 const (
-	tries     = 3               // the suites count seconds, and the machine may be busy
-	timeLimit = 6 * time.Minute // of one try of one test; the longest takes two
+	tries     = 3               // the suites are timing-sensitive
+	timeLimit = 6 * time.Minute // per attempt; the slowest test takes 2 minutes
 )
 
-// suite is somebody else's tests. Each runs in a process of its own.
+// suite is a third-party test suite. Each test runs in its own process.
 type suite struct {
 	program    string
-	exceptions map[string]string // what must fail, and why
-	longest    []string          // these begin first
-	size       int               // so many tests and subtests run, without the exceptions
+	exceptions map[string]string // expected failures and their reasons
+	longest    []string          // started first
+	size       int               // number of tests and subtests, excluding exceptions
 
-	// ours runs a test against our cluster. real, if there is one, runs it against etcd.
+	// ours runs a test against the simulator. real, if not nil, runs it against etcd.
 	ours, real func(t *testing.T, test string) (outcomes, string)
 }
 
-// run runs the tests, so many at a time.
+// run runs the tests, atOnce at a time.
 func (s *suite) run(t *testing.T, atOnce int) {
 	list, err := exec.CommandContext(t.Context(), s.program, "-test.list", "^Test").Output()
 	check(t, err)
@@ -43,7 +43,7 @@ func (s *suite) run(t *testing.T, atOnce int) {
 		running.Go(func() {
 			defer func() { <-places }()
 			t.Run(test, func(t *testing.T) {
-				o := s.judge(t, test)
+				o := s.runWithRetries(t, test)
 				mu.Lock()
 				defer mu.Unlock()
 				all.better(o)
@@ -51,11 +51,11 @@ func (s *suite) run(t *testing.T, atOnce int) {
 		})
 	}
 	running.Wait()
-	s.sumUp(t, all)
+	s.summarize(t, all)
 }
 
-// judge gives a test its tries. What fails in all of them must be an exception, or fail against etcd, too.
-func (s *suite) judge(t *testing.T, test string) outcomes {
+// runWithRetries runs a test, retrying on failure. A persistent failure must be an exception or also fail against etcd.
+func (s *suite) runWithRetries(t *testing.T, test string) outcomes {
 	best := outcomes{}
 	var wrong []string
 	var log string
@@ -75,7 +75,7 @@ func (s *suite) judge(t *testing.T, test string) outcomes {
 	for _, name := range wrong {
 		if real[name] == failed {
 			t.Logf("EXCUSED: %s fails against etcd, too", name)
-			best[name] = excused
+			best[name] = failsOnEtcd
 		} else {
 			t.Errorf("%s has failed %d times", name, tries)
 		}
@@ -86,9 +86,9 @@ func (s *suite) judge(t *testing.T, test string) outcomes {
 	return best
 }
 
-// sumUp prints the figures. It wants that every exception has failed and, of a whole run, that nothing has got lost.
-func (s *suite) sumUp(t *testing.T, all outcomes) {
-	good, both := len(all.with(passed)), len(all.with(excused))
+// summarize prints the totals. It checks that every exception failed and, in a full run, that no test is missing.
+func (s *suite) summarize(t *testing.T, all outcomes) {
+	good, both := len(all.with(passed)), len(all.with(failsOnEtcd))
 	t.Logf("SUM of tests and subtests: %d passed, %d skip themselves, %d failed (%d must), %d fail against etcd, too",
 		good, len(all.with(skipped)), len(all.with(failed)), len(s.exceptions), both)
 	whole := !strings.Contains(flag.Lookup("test.run").Value.String(), "/")
@@ -97,12 +97,12 @@ func (s *suite) sumUp(t *testing.T, all outcomes) {
 			t.Errorf("%s does not fail: take it out of the exceptions", name)
 		}
 	}
-	if n := good + both + len(all.with(above)); whole && (n < s.size || both > n/10) {
+	if n := good + both + len(all.with(subtestFailed)); whole && (n < s.size || both > n/10) {
 		t.Errorf("%d tests and subtests have passed, want about %d", good, s.size)
 	}
 }
 
-// try runs one test once, in dir. Its temporary files go to tmp.
+// try runs one test once, in dir.
 func (s *suite) try(t *testing.T, test, dir string, env []string, args ...string) (outcomes, string) {
 	ctx, cancel := context.WithTimeout(t.Context(), timeLimit+time.Minute)
 	defer cancel()
@@ -114,13 +114,13 @@ func (s *suite) try(t *testing.T, test, dir string, env []string, args ...string
 	if err != nil {
 		log += "\n" + err.Error()
 	}
-	return parseOutcomes(test, log, lastWord.Match(out)), log
+	return parseOutcomes(test, log, finalLine.Match(out)), log
 }
 
-// lastWord is the line that a test program prints when it has come to its end.
-var lastWord = regexp.MustCompile(`(?m)^(PASS|FAIL)$`)
+// finalLine matches the line that a test binary prints when it completes.
+var finalLine = regexp.MustCompile(`(?m)^(PASS|FAIL)$`)
 
-// excerpt is the part of a log that says what went wrong: from shortly before the first complaint on, and the end.
+// excerpt returns the parts of a log around the first error and at the end.
 func excerpt(log string) string {
 	lines := slices.DeleteFunc(strings.Split(log, "\n"), chatter.MatchString)
 	first := max(0, slices.IndexFunc(lines, complaint.MatchString)-10)

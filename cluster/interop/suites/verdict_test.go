@@ -8,18 +8,18 @@ import (
 	"testing"
 )
 
-// outcome is how a test or subtest has ended; a greater one is better.
+// outcome is the result of a test or subtest. Greater is better.
 type outcome int
 
 const (
-	failed  outcome = iota + 1
-	above           // it has failed because a subtest of it has
-	excused         // it fails against etcd, too
+	failed        outcome = iota + 1
+	subtestFailed         // failed because a subtest failed
+	failsOnEtcd           // also fails against etcd
 	skipped
 	passed
 )
 
-// outcomes are those of a foreign test and its subtests, by their full names.
+// outcomes maps the full names of a test and its subtests to their results.
 type outcomes map[string]outcome
 
 var (
@@ -28,8 +28,8 @@ var (
 	words  = map[string]outcome{"PASS": passed, "FAIL": failed, "SKIP": skipped}
 )
 
-// parseOutcomes reads what a program printed with -test.v of one test. What has begun and not ended has failed. If the
-// program broke off, the test itself has, whatever its subtests did: some of them may never have begun.
+// parseOutcomes parses the -test.v output of one test. A test that started but did not finish has failed. If the binary
+// exited early, the top-level test has failed, because some subtests may not have started.
 func parseOutcomes(test, log string, whole bool) outcomes {
 	o := outcomes{test: failed}
 	for _, m := range begins.FindAllStringSubmatch(log, -1) {
@@ -41,7 +41,7 @@ func parseOutcomes(test, log string, whole bool) outcomes {
 	for _, name := range o.with(failed) {
 		for i := range name {
 			if name[i] == '/' && o[name[:i]] == failed {
-				o[name[:i]] = above
+				o[name[:i]] = subtestFailed
 			}
 		}
 	}
@@ -51,12 +51,12 @@ func parseOutcomes(test, log string, whole bool) outcomes {
 	return o
 }
 
-// with lists the names that have ended so.
+// with returns the names of the tests with the given outcome.
 func (o outcomes) with(end outcome) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(o)), func(name string) bool { return o[name] != end })
 }
 
-// better keeps the better of two tries for each name.
+// better merges another attempt, keeping the better outcome for each name.
 func (o outcomes) better(try outcomes) {
 	for name, end := range try {
 		o[name] = max(o[name], end)
@@ -79,7 +79,7 @@ func TestOutcomes(t *testing.T) {
 		whole bool
 		want  outcomes
 	}{
-		{log, true, outcomes{"TestA": above, "TestA/one": passed, "TestA/two/deep": failed, "TestA/three": skipped}},
+		{log, true, outcomes{"TestA": subtestFailed, "TestA/one": passed, "TestA/two/deep": failed, "TestA/three": skipped}},
 		{hung, false, outcomes{"TestA": failed, "TestA/one": failed}},
 		{"--- PASS: TestA (0.00s)\n", false, outcomes{"TestA": failed}},
 		{"", true, outcomes{"TestA": failed}},

@@ -18,19 +18,19 @@ import (
 	"etcdscope/cluster/interop/suites/standin"
 )
 
-// flags are what a process was started with.
+// flags holds the command-line flags of a member process.
 type flags struct {
 	name, dir, peerURL string
-	founders           string // NAME=URL,...
+	initialMembers     string // NAME=URL,...
 	clientURL          *url.URL
 	store              config.Flags
-	off                []string // rules
+	off                []string // disabled rules
 	cwd                string
 	certificate        transport.TLSInfo
 	autoTLS            bool
 }
 
-// parse refuses a flag that it does not know: a test must not pass because its flag had no effect.
+// parse rejects unknown flags, so that no test passes because its flag was ignored.
 func parse(p process) (*flags, error) {
 	f := &flags{cwd: p.Dir}
 	set := flag.NewFlagSet("etcd", flag.ContinueOnError)
@@ -38,7 +38,7 @@ func parse(p process) (*flags, error) {
 	set.StringVar(&f.name, "name", "", "")
 	set.StringVar(&f.dir, "data-dir", "", "")
 	set.StringVar(&f.peerURL, "initial-advertise-peer-urls", "", "")
-	set.StringVar(&f.founders, "initial-cluster", "", "")
+	set.StringVar(&f.initialMembers, "initial-cluster", "", "")
 	set.Func("listen-client-urls", "", func(v string) (err error) {
 		f.clientURL, err = url.Parse(v)
 		return err
@@ -56,7 +56,7 @@ func parse(p process) (*flags, error) {
 			return err
 		})
 	}
-	// Our members speak to each other in the simulated network, and the tests advertise where they listen.
+	// Peer traffic uses the simulated network, and the tests advertise their listen addresses.
 	set.Bool("peer-auto-tls", false, "")
 	for _, name := range []string{
 		"listen-peer-urls", "peer-cert-file", "peer-key-file", "peer-trusted-ca-file", "initial-cluster-token",
@@ -76,7 +76,7 @@ func parse(p process) (*flags, error) {
 	return f, nil
 }
 
-// only is a flag of which one value exists here.
+// only returns a flag parser that accepts a single value.
 func only(value string) func(string) error {
 	return func(v string) error {
 		if v != value {
@@ -86,10 +86,10 @@ func only(value string) func(string) error {
 	}
 }
 
-// size is the number of founders.
-func (f *flags) size() int { return strings.Count(f.founders, ",") + 1 }
+// size returns the number of initial members.
+func (f *flags) size() int { return strings.Count(f.initialMembers, ",") + 1 }
 
-// secure is the TLS of the client port, made as etcd makes it; nil is none.
+// secure returns the client port's TLS configuration, built as in etcd, or nil for plaintext.
 func (f *flags) secure() (*tls.Config, error) {
 	if f.autoTLS {
 		made, err := transport.SelfCert(zap.NewNop(), filepath.Join(f.dir, "fixtures"), []string{f.clientURL.Host}, 1)
@@ -104,13 +104,13 @@ func (f *flags) secure() (*tls.Config, error) {
 	return f.certificate.ServerConfig()
 }
 
-// member is how the test knows this member. The host of a URL unix://localhost:2379 is the name of a file.
+// member returns the member's name and address. In a URL such as unix://localhost:2379, the host is a file name.
 func (f *flags) member() standin.Member {
 	listen := func() (net.Listener, error) {
 		if !strings.HasPrefix(f.clientURL.Scheme, "unix") {
 			return net.Listen("tcp", f.clientURL.Host)
 		}
-		if err := os.Chdir(f.cwd); err != nil { // the whole path may be too long for a socket
+		if err := os.Chdir(f.cwd); err != nil { // the absolute path may be too long for a socket
 			return nil, err
 		}
 		return net.Listen("unix", f.clientURL.Host)

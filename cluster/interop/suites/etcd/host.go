@@ -17,24 +17,24 @@ import (
 	"etcdscope/raft"
 )
 
-// host holds one cluster at a time, as a test does.
+// host runs one cluster at a time.
 type host struct {
-	mu       sync.Mutex
-	founding *founding
-	problems []error // of the clusters that have ended
+	mu        sync.Mutex
+	bootstrap *bootstrap
+	problems  []error // errors from closed clusters
 
-	logs sync.Map // from a running member's port to where its log goes
+	logs sync.Map // maps a running member's port to its log writer
 }
 
-// founding is a cluster and the processes that found it. It starts when all of them are there.
-type founding struct {
-	founders []*flags
-	started  chan struct{}
-	cluster  *standin.Cluster
-	err      error
+// bootstrap is a cluster and its initial member processes. The cluster starts once all have connected.
+type bootstrap struct {
+	initialMembers []*flags
+	started        chan struct{}
+	cluster        *standin.Cluster
+	err            error
 }
 
-// runHost serves members until the standard input ends. It fails if the judge has found something in any cluster.
+// runHost serves members until stdin is closed. It returns an error if any cluster violated an invariant.
 func runHost(socket string) error {
 	l, err := net.Listen("unix", socket)
 	if err != nil {
@@ -46,20 +46,20 @@ func runHost(socket string) error {
 		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
 			go func() {
 				if err := h.serve(conn); err != nil {
-					fmt.Fprintln(conn, err) //nolint:errcheck // a process that is gone needs no reason
+					fmt.Fprintln(conn, err) //nolint:errcheck // the process may have exited
 				}
-				conn.Close() //nolint:errcheck // the same
+				conn.Close() //nolint:errcheck // as above
 			}()
 		}
 	}()
 	fmt.Println("ready")
 	_, err = io.Copy(io.Discard, os.Stdin)
-	h.mu.Lock() // for good
+	h.mu.Lock() // never unlocked
 	h.end()
 	return errors.Join(append(h.problems, err, l.Close())...)
 }
 
-// serve keeps a member up for as long as its process lives.
+// serve keeps a member running for as long as its process is connected.
 func (h *host) serve(conn net.Conn) error {
 	var p process
 	if err := json.NewDecoder(conn).Decode(&p); err != nil {
@@ -72,7 +72,7 @@ func (h *host) serve(conn net.Conn) error {
 	lives, ends := context.WithCancel(context.Background())
 	go func() {
 		defer ends()
-		io.Copy(io.Discard, conn) //nolint:errcheck // whatever the reason, the process is gone
+		io.Copy(io.Discard, conn) //nolint:errcheck // any error means that the process exited
 	}()
 	h.logs.Store(f.clientURL.Port(), conn)
 	defer h.logs.Delete(f.clientURL.Port())
@@ -95,49 +95,49 @@ func (h *host) serve(conn net.Conn) error {
 	return errors.Join(err, c.cluster.Exec(fmt.Sprint("crash n", id)))
 }
 
-// join finds a process its member. Who comes with a data directory that has been here starts again; any other is a
-// founder, of the next cluster if this one is complete.
-func (h *host) join(f *flags) (c *founding, id raft.ID, again bool) {
+// join assigns a member to a process. A known data directory means a restart. Otherwise the process is an initial
+// member of the current cluster or, if that is complete, of the next.
+func (h *host) join(f *flags) (c *bootstrap, id raft.ID, again bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if c = h.founding; c != nil {
-		if i := slices.IndexFunc(c.founders, func(old *flags) bool { return old.dir == f.dir }); i >= 0 {
+	if c = h.bootstrap; c != nil {
+		if i := slices.IndexFunc(c.initialMembers, func(old *flags) bool { return old.dir == f.dir }); i >= 0 {
 			return c, raft.ID(i + 1), true
 		}
 	}
-	if c == nil || c.founders[0].founders != f.founders || len(c.founders) == f.size() {
+	if c == nil || c.initialMembers[0].initialMembers != f.initialMembers || len(c.initialMembers) == f.size() {
 		h.end()
-		c = &founding{started: make(chan struct{})}
-		h.founding = c
+		c = &bootstrap{started: make(chan struct{})}
+		h.bootstrap = c
 	}
-	if c.founders = append(c.founders, f); len(c.founders) == f.size() {
-		c.cluster, c.err = found(c.founders)
+	if c.initialMembers = append(c.initialMembers, f); len(c.initialMembers) == f.size() {
+		c.cluster, c.err = startCluster(c.initialMembers)
 		close(c.started)
 	}
-	return c, raft.ID(len(c.founders)), false
+	return c, raft.ID(len(c.initialMembers)), false
 }
 
-// found starts a cluster. The tests give all its members the same flags.
-func found(founders []*flags) (*standin.Cluster, error) {
-	secure, err := founders[0].secure()
+// startCluster starts a cluster. The tests give all its members the same flags.
+func startCluster(initialMembers []*flags) (*standin.Cluster, error) {
+	secure, err := initialMembers[0].secure()
 	if err != nil {
 		return nil, err
 	}
 	var members []standin.Member
-	for _, f := range founders {
+	for _, f := range initialMembers {
 		members = append(members, f.member())
 	}
-	return standin.Start(founders[0].store, founders[0].off, secure, members...)
+	return standin.Start(initialMembers[0].store, initialMembers[0].off, secure, members...)
 }
 
 func (h *host) end() {
-	if c := h.founding; c != nil && c.cluster != nil {
+	if c := h.bootstrap; c != nil && c.cluster != nil {
 		h.problems = append(h.problems, c.cluster.Close())
 	}
 }
 
-// Write takes what the HTTP/2 library logs with GODEBUG=http2debug=2. TestAuthority looks in each member's log for the
-// authority that a client has sent. There is one log for all here, so a member gets the lines that name its port.
+// Write receives the HTTP/2 log enabled by GODEBUG=http2debug=2, in which TestAuthority looks for the authority sent by
+// a client. The log is shared, so each member gets the lines that mention its port.
 func (h *host) Write(line []byte) (int, error) {
 	if _, authority, ok := strings.Cut(string(line), `":authority" = `); ok {
 		_, port, _ := strings.Cut(strings.Trim(authority, "\"\n"), ":")

@@ -1,11 +1,11 @@
-// Command etcd stands in for etcd's program in etcd's own end-to-end tests, which start one process for each member.
-// Our members live together in one process, the host. So a process of this program only holds a member's place: it
-// hands its flags to the host, prints what the host says, and when it ends, its member crashes.
+// Command etcd replaces the etcd binary in etcd's end-to-end tests, which start one process per member. Simulated
+// members all run in one host process, so a member process is only a proxy: it sends its flags to the host and prints
+// the host's output, and its member crashes when it exits.
 //
-//	etcd --host            is the host, until its standard input ends
-//	etcd --name=a ...      is a member
+//	etcd --host            run the host until stdin is closed
+//	etcd --name=a ...      run a member
 //
-// Both find each other at the socket that ETCD_STANDIN names.
+// They communicate over the socket named by ETCD_STANDIN.
 package main
 
 import (
@@ -30,7 +30,7 @@ func main() {
 	case slices.Equal(args, []string{"--host"}):
 		err = runHost(socket)
 	default:
-		err = holdPlace(socket, args)
+		err = runMember(socket, args)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -38,15 +38,15 @@ func main() {
 	}
 }
 
-// process is what a member's process tells the host.
+// process is the message that a member process sends to the host.
 type process struct {
 	Dir  string
 	Args []string
 }
 
-// holdPlace is the life of a member's process. Asked to end, it waits until the host has closed the member's port: the
-// next test wants it.
-func holdPlace(socket string, args []string) error {
+// runMember runs a member process. On termination it waits until the host has closed the member's port, which the next
+// test needs.
+func runMember(socket string, args []string) error {
 	stop := make(chan os.Signal, 1)
 	signal.Notify(stop, syscall.SIGTERM, os.Interrupt)
 	conn, err := net.DialUnix("unix", nil, &net.UnixAddr{Name: socket})

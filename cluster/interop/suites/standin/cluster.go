@@ -1,5 +1,5 @@
-// Package standin is our cluster where somebody else's test expects an etcd: under the names and at the addresses that
-// the test has chosen.
+// Package standin substitutes a simulated cluster for etcd in third-party tests, using the member names and addresses
+// that the test chooses.
 package standin
 
 import (
@@ -19,13 +19,13 @@ import (
 	"etcdscope/raft"
 )
 
-// Member is how a test knows a founder.
+// Member is the name and address of an initial member.
 type Member struct {
 	Name, PeerURL, ClientURL string
 	Listen                   func() (net.Listener, error)
 }
 
-// Cluster is a running cluster. Its members are numbered from 1, in the order in which Start got them.
+// Cluster is a running cluster. Members are numbered from 1 in the order passed to Start.
 type Cluster struct {
 	session *session.Session
 	front   *grpcserver.Server
@@ -33,7 +33,7 @@ type Cluster struct {
 	ended   chan error
 }
 
-// Start starts the members with flags, and without the rules that are off. With a nil secure there is no TLS.
+// Start starts a cluster with the given flags and with the rules in off disabled. If secure is nil, TLS is not used.
 func Start(flags config.Flags, off []string, secure *tls.Config, members ...Member) (*Cluster, error) {
 	c := config.Localhost(len(members), 1)
 	c.Flags, c.Off = flags, off
@@ -65,7 +65,7 @@ func Start(flags config.Flags, off []string, secure *tls.Config, members ...Memb
 	return cluster, nil
 }
 
-// Exec gives the cluster a command, such as "crash n1".
+// Exec executes a simulator command, such as "crash n1".
 func (c *Cluster) Exec(line string) error {
 	return c.front.Do(func(s *session.Session) error {
 		_, err := s.Exec(line)
@@ -73,7 +73,7 @@ func (c *Cluster) Exec(line string) error {
 	})
 }
 
-// Serving waits until a member answers clients.
+// Serving waits until a member is serving clients.
 func (c *Cluster) Serving(ctx context.Context, id raft.ID) error {
 	look := time.NewTicker(5 * time.Millisecond)
 	defer look.Stop()
@@ -93,7 +93,7 @@ func (c *Cluster) Serving(ctx context.Context, id raft.ID) error {
 	}
 }
 
-// Close ends the cluster. Its error holds what the judge has found meanwhile.
+// Close stops the cluster. The error includes any invariant violations.
 func (c *Cluster) Close() error {
 	c.cancel()
 	problems := []error{<-c.ended}

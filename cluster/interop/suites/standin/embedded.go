@@ -10,10 +10,9 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// Embedded is one member inside a test's own process. It has as much of etcd's embed.Etcd as the tests of Kubernetes
-// use, under the same names.
+// Embedded is a single in-process member. It mimics the parts of embed.Etcd that the Kubernetes tests use.
 type Embedded struct {
-	Server *Embedded // itself
+	Server *Embedded // points to the Embedded itself
 
 	tb      testing.TB
 	cluster *Cluster
@@ -41,22 +40,22 @@ func Embed(tb testing.TB, progress time.Duration) (*Embedded, error) {
 	return e, e.cluster.Serving(ctx, 1)
 }
 
-// ReadyNotify is closed: Embed has waited.
+// ReadyNotify returns a closed channel, since Embed waits for readiness.
 func (e *Embedded) ReadyNotify() <-chan struct{} { return e.ready }
 
-// Stop is for a member that never got ready, which Embed does not return.
+// Stop does nothing. Callers use it only for a member that never became ready, which Embed does not return.
 func (e *Embedded) Stop() {}
 
-// Cluster leads to ClientURLs.
+// Cluster returns e, so that e.Server.Cluster().ClientURLs() works as in etcd.
 func (e *Embedded) Cluster() *Embedded { return e }
 
-// ClientURLs is where the member listens.
+// ClientURLs returns the member's client URL.
 func (e *Embedded) ClientURLs() []string { return []string{e.url} }
 
-// Err is closed with the member. What went wrong, Close tells the test itself, before that ends.
+// Err returns a channel that is closed when the member stops. Close reports errors directly to the test.
 func (e *Embedded) Err() <-chan error { return e.closed }
 
-// Close ends the member, and fails the test if the judge has found something.
+// Close stops the member, and fails the test if an invariant was violated.
 func (e *Embedded) Close() {
 	if err := e.cluster.Close(); err != nil {
 		e.tb.Error(err)

@@ -14,13 +14,13 @@ import (
 	"etcdscope/tui/window"
 )
 
-func lead(m *tui.Model) error {
+func start(m *tui.App) error {
 	s, err := session.New(config.Config{Seed: 7}, session.Options{})
 	if err != nil {
 		return err
 	}
 	m.Open(s, "sandbox")
-	m.GuidedBy(&tui.Guide{Key: func(key string) bool {
+	m.SetDriver(&tui.Driver{Key: func(key string) bool {
 		if key == "ctrl+x" {
 			panic("this key panics")
 		}
@@ -30,7 +30,7 @@ func lead(m *tui.Model) error {
 }
 
 func main() {
-	err := window.Run(tui.Options{Lang: i18n.English, Lead: lead}, os.Stdin, os.Stdout, os.Environ())
+	err := window.Run(tui.Options{Lang: i18n.English, Start: start}, os.Stdin, os.Stdout, os.Environ())
 	var crash *session.Crash
 	if errors.As(err, &crash) && session.IsSaved(crash.Report) {
 		fmt.Fprintln(os.Stderr, crash)
