@@ -21,10 +21,10 @@ const (
 func TestPausedUsesNoCPU(t *testing.T) {
 	t.Parallel()
 	s := paused(t, 120, 40, environment(t))
-	s.expectIdle("stage")
-	s.send("v")
+	s.expectIdle("first view")
+	s.send("\t")
 	s.expect("paused")
-	s.expectIdle("panes")
+	s.expectIdle("second view")
 	s.send("q")
 	s.wait()
 }
