@@ -95,7 +95,8 @@ const byFront = "no member says it, but the front"
 var watchErrors = regexp.MustCompile(`^mvcc: (watcher range is empty|duplicate watch ID .*)$`)
 
 // internalErrors matches store errors that never reach a client, because they indicate misuse or stop the member.
-var internalErrors = regexp.MustCompile(`^mvcc: (.* inside a transaction|revision not found|the (db file|backend) is .*)$`)
+var internalErrors = regexp.MustCompile(
+	`^mvcc: (.* inside a transaction|revision not found|the (db file|backend) is .*)$`)
 
 // TestErrors compares our error messages, and how etcdctl prints them, with etcd's table.
 func TestErrors(t *testing.T) {

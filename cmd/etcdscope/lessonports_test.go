@@ -53,7 +53,9 @@ func learn(t *testing.T, lesson *lessons.Lesson) *learner {
 		t.Fatal(err)
 	}
 	ctx, stop := context.WithTimeout(t.Context(), 3*time.Minute) // CI machines can be slow
-	l := &learner{EventLoop: &tui.EventLoop{}, t: t, ctx: ctx, newest: make(chan *frame.Frame, 1), taken: other.Addr().String()}
+	l := &learner{
+		EventLoop: &tui.EventLoop{}, t: t, ctx: ctx, newest: make(chan *frame.Frame, 1), taken: other.Addr().String(),
+	}
 	dark, err := theme.Named("dark")
 	l.must(err)
 	m, err := tui.New(tui.Options{

@@ -40,7 +40,8 @@ func (a *app) recordCommand() *cobra.Command {
 		Use:   "record FILE|CODE|[lesson|demo] NAME",
 		Short: "Record a lesson, demo or run as a video, web page or image",
 		Long: "Record a lesson, demo, script, saved session or share code. No terminal is needed, and the\n" +
-			"output is reproducible. The file extension selects the format:\n\n" + formatList() + "\nA still image shows the final state, or the mark given by --at.",
+			"output is reproducible. The file extension selects the format:\n\n" + formatList() +
+			"\nA still image shows the final state, or the mark given by --at.",
 		Example: "etcdscope record two-leaders -o two.gif\netcdscope record election -o vote.html,vote.srt --lang zh",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) == 0 {

@@ -2,8 +2,8 @@
 // that make no requests to other hosts.
 //
 // No third-party code is vendored: _missing contains the js/wasm files that some libraries lack, and libraries.go
-// overlays them at build time. The page's entry point is page/play.js. versions.go retains old engine versions, so that old
-// links keep working.
+// overlays them at build time. The page's entry point is page/play.js. versions.go retains old engine versions, so that
+// old links keep working.
 package engine
 
 import (
