@@ -16,7 +16,7 @@ import (
 	"etcdscope/tui/present"
 )
 
-// demoToTalk converts a demo into a presentation: a slide for the question, one for each shot, and one for the answer.
+// demoToTalk converts a demo into a presentation: a slide for the question, one for each segment, and one for the answer.
 func demoToTalk(l *lessons.Lesson) (*talk.Talk, error) {
 	lines := []string{"mark question"}
 	for i, shot := range l.Steps[0].Segments {

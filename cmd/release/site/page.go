@@ -128,13 +128,13 @@ func (p *page) Player() (template.HTML, error) {
 	return player.Elements, err
 }
 
-// Caption returns the caption of a demo's image, which is the text of its last shot.
+// Caption returns the caption of a demo's image, which is the text of its last segment.
 func (p *page) Caption() template.HTML {
 	if p.Subject.Kind != "demo" {
 		return ""
 	}
-	story := p.Subject.Lesson.Narration()
-	return p.Rich(story[len(story)-1])
+	captions := p.Subject.Lesson.Narration()
+	return p.Rich(captions[len(captions)-1])
 }
 
 // Note returns the introduction displayed above a demo's image.
