@@ -15,11 +15,11 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// user drives a model without a terminal and without a clock: time passes when the test says so.
+// user drives an App without a terminal. Time passes only when the test says so.
 type user struct {
 	t testing.TB
 	m *App
-	// at is the wall time that the frames of the test claim.
+	// at is the simulated wall time.
 	at time.Time
 }
 
@@ -62,7 +62,7 @@ func sandbox(t testing.TB, w, h int) *user {
 
 func (s *user) size(w, h int) { s.m.Resize(w, h) }
 
-// press gives keys one after the other, in Bubble Tea's spelling.
+// press sends keys, in Bubble Tea's spelling.
 func (s *user) press(keys ...string) *user {
 	for _, k := range keys {
 		s.m.Key(k)
@@ -92,7 +92,7 @@ func (s *user) pass(d time.Duration) *user {
 	return s
 }
 
-// text is what is on the screen, without colours.
+// text returns the screen without colors.
 func (s *user) text() string {
 	s.m.dirty = true
 	return s.m.Frame().Trimmed()
@@ -119,7 +119,7 @@ func TestSpeedScalesTime(t *testing.T) {
 	}
 }
 
-// TestPausedNeedsNoTicks holds the promise that a paused program uses no CPU: no frame asks for another.
+// TestPausedNeedsNoTicks checks that a paused program schedules no work, and so uses no CPU.
 func TestPausedNeedsNoTicks(t *testing.T) {
 	s := sandbox(t, 80, 24).press("space")
 	s.pass(200 * time.Millisecond)

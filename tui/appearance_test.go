@@ -7,8 +7,8 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// TestAvoidSigns looks for signs on the screen of a terminal that draws them too wide.
-func TestAvoidSigns(t *testing.T) {
+// TestUseASCII checks that no symbols remain on a terminal that draws them too wide.
+func TestUseASCII(t *testing.T) {
 	for _, lang := range langs {
 		s := open(t, Options{Lesson: courseLesson(t, "example"), Lang: lang.name}, 80, 24)
 		s.m.UseASCII()

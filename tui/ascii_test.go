@@ -12,12 +12,12 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestASCIIReachesEverything walks through all screens in English with --ascii: each view, every page of
-// every lesson, and whatever random keys open. No sign stands there that such a terminal does not have.
+// TestASCIIReachesEverything checks that --ascii draws only ASCII in English: in each view, on every page of every
+// lesson, and in whatever random keys open.
 func TestASCIIReachesEverything(t *testing.T) {
-	t.Chdir(t.TempDir()) // some of the keys make files
+	t.Chdir(t.TempDir()) // some keys create files
 	t.Run("views", func(t *testing.T) {
-		s := busy(plainSigns(sandbox(t, 200, 60)))
+		s := busy(useASCII(sandbox(t, 200, 60)))
 		for _, name := range cue.Screens() {
 			s.write("show " + name).ascii(t)
 			s.press("z").ascii(t)
@@ -41,7 +41,7 @@ func TestASCIIReachesEverything(t *testing.T) {
 		}
 	}
 	places := []*user{
-		plainSigns(sandbox(t, 100, 30)), plainSigns(sandbox(t, 160, 40)),
+		useASCII(sandbox(t, 100, 30)), useASCII(sandbox(t, 160, 40)),
 		open(t, Options{ASCII: true}, 80, 24),
 	}
 	for i, s := range places {
@@ -58,14 +58,14 @@ func TestASCIIReachesEverything(t *testing.T) {
 	}
 }
 
-// plainSigns is a screen on a terminal that has nothing but ASCII.
-func plainSigns(s *user) *user {
+// useASCII switches to an ASCII terminal.
+func useASCII(s *user) *user {
 	s.m.opt.ASCII, s.m.look.ascii = true, true
 	s.m.look.setTheme(s.m.look.theme)
 	return s
 }
 
-// ascii fails where a sign of the screen is no ASCII.
+// ascii fails if the screen has a character that is not ASCII.
 func (s *user) ascii(t *testing.T) {
 	t.Helper()
 	for line := range strings.Lines(s.text()) {

@@ -36,7 +36,7 @@ func benchmarkScreen(b *testing.B, name string) {
 	}
 }
 
-// BenchmarkFirstScreen is the work between the start of the program and its first picture.
+// BenchmarkFirstScreen measures the time from the start to the first frame.
 func BenchmarkFirstScreen(b *testing.B) {
 	for range b.N {
 		s := open(b, Options{}, 120, 40)
@@ -44,8 +44,8 @@ func BenchmarkFirstScreen(b *testing.B) {
 	}
 }
 
-// TestADemoIsDrawnInTime holds that a frame reads no files: a film that cannot keep its pace takes three times as long.
-func TestADemoIsDrawnInTime(t *testing.T) {
+// TestDemoFrameIsCheap checks that drawing a frame parses no lessons, which would slow playback to a third.
+func TestDemoFrameIsCheap(t *testing.T) {
 	demo := lessons.Demos()[0].Lessons[0]
 	s := open(t, Options{Lesson: demo}, 80, 24).pass(time.Second)
 	if n := testing.AllocsPerRun(20, s.m.draw); n > 1000 {

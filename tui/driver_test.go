@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// TestLedIsLive films a lesson, and plays it beside that as a terminal does: every picture is the same.
-func TestLedIsLive(t *testing.T) {
+// TestDriverMatchesTerminal plays a lesson through Advance, as a recording does, and through ticks, as a terminal does.
+// Every frame must be the same.
+func TestDriverMatchesTerminal(t *testing.T) {
 	o := Options{Lesson: courseLesson(t, "write")}
 	led, live := open(t, o, 100, 34), open(t, o, 100, 34)
 	led.m.SetDriver(&Driver{})
@@ -15,22 +16,22 @@ func TestLedIsLive(t *testing.T) {
 		live.m.clock.tick(live.at)
 		live.m.Frame()
 	}
-	pictures := 0
+	frames := 0
 	for _, key := range []string{"s", "enter", "s", "enter", "s"} {
-		show() // the first picture starts the clock
+		show() // the first tick starts the clock
 		led.m.Frame()
-		for moves := true; moves; pictures++ {
+		for moves := true; moves; frames++ {
 			moves = led.m.Advance(time.Second / 30)
 			live.at = live.at.Add(time.Second / 30)
 			show()
 			if !led.m.Frame().Equal(live.m.frame) {
-				t.Fatalf("picture %d, led:\n%s\nlive:\n%s", pictures, led.m.Frame().Trimmed(), live.m.frame.Trimmed())
+				t.Fatalf("frame %d, led:\n%s\nlive:\n%s", frames, led.m.Frame().Trimmed(), live.m.frame.Trimmed())
 			}
 		}
 		led.press(key)
 		live.press(key)
 	}
-	if pictures < 300 {
-		t.Fatalf("only %d pictures", pictures)
+	if frames < 300 {
+		t.Fatalf("only %d frames", frames)
 	}
 }

@@ -15,16 +15,16 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// viewer is a front that looks at the newest picture.
+// viewer is a Frontend that keeps the latest frame.
 type viewer struct {
 	*EventLoop
 	t      testing.TB
 	newest chan *frame.Frame
-	seen   atomic.Int64 // pictures so far
+	seen   atomic.Int64 // number of frames shown
 	ended  chan error
 }
 
-// Show keeps the picture instead of the one before, if nobody has looked at that.
+// Show replaces the previous frame if that has not been read.
 func (v *viewer) Show(f *frame.Frame) {
 	select {
 	case <-v.newest:
@@ -37,8 +37,8 @@ func (v *viewer) Show(f *frame.Frame) {
 func (*viewer) Copy(string) {}
 func (*viewer) Yield()      {}
 
-// owned runs a sandbox, in which time stands still, on a goroutine of its own.
-func owned(t testing.TB, front func(v *viewer) Frontend) *viewer {
+// startLoop runs a paused sandbox in an EventLoop.
+func startLoop(t testing.TB, front func(v *viewer) Frontend) *viewer {
 	t.Helper()
 	v := &viewer{EventLoop: &EventLoop{}, t: t, newest: make(chan *frame.Frame, 1), ended: make(chan error, 1)}
 	dark, err := theme.Named("dark")
@@ -59,7 +59,7 @@ func owned(t testing.TB, front func(v *viewer) Frontend) *viewer {
 	return v
 }
 
-// itself is a front without anything special.
+// itself uses the viewer as the frontend.
 func itself(v *viewer) Frontend { return v }
 
 // quit ends the program from outside.
@@ -71,7 +71,7 @@ func (v *viewer) quit() {
 	}
 }
 
-// types gives a line as a user does.
+// types enters a command line.
 func (v *viewer) types(line string) {
 	v.Key(":")
 	for _, r := range line {
@@ -80,10 +80,10 @@ func (v *viewer) types(line string) {
 	v.Key("enter")
 }
 
-// sees waits for a picture with a text.
+// sees waits for a frame that contains text.
 func (v *viewer) sees(text string) *frame.Frame {
 	v.t.Helper()
-	late := time.After(3 * time.Minute) // machines of a CI are busy
+	late := time.After(time.Minute) // CI machines can be slow
 	for last := ""; ; {
 		select {
 		case f := <-v.newest:
@@ -96,20 +96,20 @@ func (v *viewer) sees(text string) *frame.Frame {
 	}
 }
 
-// asks lets the owner look something up.
-func (v *viewer) asks(what func(m *App)) {
+// asks calls f on the loop's goroutine and waits for it.
+func (v *viewer) asks(f func(m *App)) {
 	done := make(chan struct{})
 	v.Do(func(m *App) {
-		what(m)
+		f(m)
 		close(done)
 	})
 	<-done
 }
 
-// TestLongWork lets a line take long: the picture says how far it is and which keys wait, fits a new window, and esc
-// ends it. Where that was changes nothing: the same events happen without an owner.
-func TestLongWork(t *testing.T) {
-	v := owned(t, itself)
+// TestLongCommand checks that a long command shows its progress and the queued keys, follows a resize and is
+// interrupted by esc. The events must be the same as without an EventLoop.
+func TestLongCommand(t *testing.T) {
+	v := startLoop(t, itself)
 	defer v.quit()
 	v.types("run 1h")
 	v.sees("run 1h: ")
@@ -128,16 +128,16 @@ func TestLongWork(t *testing.T) {
 		t.Fatal(err)
 	}
 	if _, err := alone.RunToEvent(pos, 1<<62, 0); err != nil || alone.EventHash() != history {
-		t.Errorf("event %d: history is %x, without an owner %x: %v", pos, history, alone.EventHash(), err)
+		t.Errorf("event %d: history is %x, without a loop %x: %v", pos, history, alone.EventHash(), err)
 	}
 	if err := alone.Close(); err != nil {
 		t.Error(err)
 	}
 }
 
-// TestOpeningEnds opens a long session, and gives up: what was there before is there still.
-func TestOpeningEnds(t *testing.T) {
-	v := owned(t, itself)
+// TestLoadIsInterruptible interrupts the loading of a long session and checks that the previous one remains.
+func TestLoadIsInterruptible(t *testing.T) {
+	v := startLoop(t, itself)
 	defer v.quit()
 	file := filepath.Join(t.TempDir(), "long")
 	v.types("run 600s")
@@ -155,36 +155,36 @@ func TestOpeningEnds(t *testing.T) {
 	})
 }
 
-// TestQuitInTheMiddle ends the program while it works.
+// TestQuitInTheMiddle quits during a command.
 func TestQuitInTheMiddle(t *testing.T) {
-	v := owned(t, itself)
+	v := startLoop(t, itself)
 	v.types("run 1h")
 	v.sees("run 1h: ")
 	v.quit()
 }
 
-// TestOwnerRests counts the pictures of a program: thirty a second while it runs, none while it is paused, or while
-// nobody looks. That no goroutine is left in the end, synctest sees to.
-func TestOwnerRests(t *testing.T) {
+// TestFrameRate checks for thirty frames a second while running, and none while paused or hidden. synctest also checks
+// that no goroutine is left.
+func TestFrameRate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		v := owned(t, itself)
-		pictures := func(d time.Duration) int64 {
+		v := startLoop(t, itself)
+		frames := func(d time.Duration) int64 {
 			synctest.Wait()
 			before := v.seen.Load()
 			<-time.After(d)
 			synctest.Wait()
 			return v.seen.Load() - before
 		}
-		if n := pictures(time.Hour); n > 0 {
-			t.Errorf("%d pictures while time stands still", n)
+		if n := frames(time.Hour); n > 0 {
+			t.Errorf("%d frames while time stands still", n)
 		}
 		v.Key("space")
-		if n := pictures(10 * time.Second); n < 100 || n > 301 {
-			t.Errorf("%d pictures in ten seconds", n)
+		if n := frames(10 * time.Second); n < 100 || n > 301 {
+			t.Errorf("%d frames in ten seconds", n)
 		}
 		v.Resize(0, 0)
-		if n := pictures(time.Hour); n > 0 {
-			t.Errorf("%d pictures that nobody sees", n)
+		if n := frames(time.Hour); n > 0 {
+			t.Errorf("%d frames that nobody sees", n)
 		}
 		v.Resize(80, 24)
 		v.Key("space")
@@ -195,11 +195,11 @@ func TestOwnerRests(t *testing.T) {
 	})
 }
 
-// TestHeldKeyLeavesNoBacklog holds a key for two seconds whose work takes longer than its repeats.
+// TestHeldKeyLeavesNoBacklog holds a key for two seconds. Each press takes longer than the repeat interval.
 func TestHeldKeyLeavesNoBacklog(t *testing.T) {
 	const every, work = 33 * time.Millisecond, 100 * time.Millisecond
 	synctest.Test(t, func(t *testing.T) {
-		v, carried := owned(t, itself), make(chan time.Time, 100)
+		v, carried := startLoop(t, itself), make(chan time.Time, 100)
 		v.Do(func(m *App) {
 			m.SetDriver(&Driver{Key: func(string) bool {
 				<-time.After(work)
@@ -223,7 +223,7 @@ func TestHeldKeyLeavesNoBacklog(t *testing.T) {
 		if steps < 15 {
 			t.Errorf("only %d of 20 possible steps were made", steps)
 		}
-		for _, key := range []string{"n", "n", "x", "x"} { // as fast as nobody types, but each is meant
+		for _, key := range []string{"n", "n", "x", "x"} { // all queued at once, but none is stale
 			v.Key(key)
 		}
 		<-time.After(time.Minute)

@@ -158,7 +158,7 @@ func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine)
 func (e *explanation) decorate(in *screen.Input) {
 	text, lines := e.narrate(in.Lang)
 	reason := text.Because
-	if !e.rewound {
+	if text.Because = ""; !e.rewound {
 		text.Text, reason = reason, ""
 	}
 	in.Instant, in.Causes = e.instant, e.causes

@@ -16,7 +16,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// asked leads a cluster to a moment that raises questions.
+// asked opens a cluster with a leader after the given commands.
 func asked(t *testing.T, lang i18n.Lang, w, h int, lines ...string) *user {
 	t.Helper()
 	o := Options{Config: config.Config{Seed: 7}, Lang: lang, Sessions: session.Options{Dir: t.TempDir()}}
@@ -44,9 +44,8 @@ var (
 	oldLog = []string{"crash n1", "put a 1", "run 100ms", "restart n1", "crash n2", "run 150ms"}
 )
 
-// TestAnswers draws the answers to "why is this not committed?", "why is there no leader?" and "may this value be
-// old?".
-func TestAnswers(t *testing.T) {
+// TestExplanations asks why a write is not committed, why a read may return an old value, and why there is no leader.
+func TestExplanations(t *testing.T) {
 	for _, test := range []struct {
 		lines []string
 		kind  explain.Kind
@@ -103,9 +102,9 @@ func TestWhyExplainsTheSelection(t *testing.T) {
 	s.m.display.selection.Index = 1
 	s.press("w").want("Entry 1 is committed.").press("esc")
 
-	s.write("run until count(elected) > 1").write("put a 2 --via n4").write("run 100ms")
+	s.write("run until count(elected) > 1").write("put a 2 --via leader").write("run 300ms")
 	s.m.display.selection.Index = 2 // the majority has committed another entry there
-	s.press("w").want("Entry 2 is not committed.", "does not have this entry").press("esc")
+	s.press("w").want("Entry 2 is not committed.", "does not have this").press("esc")
 
 	done := s.view().Ops[1]
 	s.m.display.selection = requestSelection(done)
@@ -127,7 +126,7 @@ func TestWhyExplainsTheSelection(t *testing.T) {
 	s.press("w").want("vote for").readsExplanation()
 }
 
-// TestWhyGoesBackAndReturns follows the causes to the root, where time and place of the learner have not changed.
+// TestWhyGoesBackAndReturns follows the causes to the root and checks that the session has not moved.
 func TestWhyGoesBackAndReturns(t *testing.T) {
 	s := asked(t, i18n.English, 80, 24, oldLog...)
 	pos, at, before := s.m.session.Pos(), s.m.session.Now(), s.text()
@@ -151,8 +150,9 @@ func TestWhyGoesBackAndReturns(t *testing.T) {
 	shows("last heartbeat: n2")
 }
 
-// TestAnswerMakesWay closes the answer when another key is pressed, and opens the events on request.
-func TestAnswerMakesWay(t *testing.T) {
+// TestExplanationKeys checks that an explanation survives a change of view, leads to its causal chain, and closes on
+// other keys.
+func TestExplanationKeys(t *testing.T) {
 	s := asked(t, i18n.English, 80, 24, wrongSide...).press("w")
 	if _, ok := s.m.dialogs.Top().(*explanation); !ok {
 		t.Fatal("there is no answer")

@@ -26,7 +26,7 @@ func TestGlossary(t *testing.T) {
 	}
 }
 
-// opened is the word that is explained, or "".
+// opened returns the term that is being explained, or "".
 func (s *user) opened() string {
 	if d, ok := s.m.dialogs.Top().(*dialog.GlossaryEntry); ok {
 		return d.Concept.In(i18n.English).Word
@@ -34,21 +34,21 @@ func (s *user) opened() string {
 	return ""
 }
 
-// TestLessonGlossary begins with the words of the step.
+// TestLessonGlossary checks that the step's terms come first.
 func TestLessonGlossary(t *testing.T) {
 	s := open(t, Options{Lesson: courseLesson(t, "example")}, 80, 24).press("space", "g", "enter")
-	if got := s.opened(); got != "down" {
+	if got := s.opened(); got != "crash" {
 		t.Errorf("the lesson speaks of a member that is down, and %q is explained", got)
 	}
 }
 
-// TestGlossaryEverywhere opens it over whatever lies on the screen, and comes back to that.
+// TestGlossaryEverywhere opens the glossary over every kind of screen and returns to it.
 func TestGlossaryEverywhere(t *testing.T) {
 	for _, way := range [][]string{
 		{}, {"w"}, {"v"}, {"v", "W"}, {"?"}, {"B"}, {"V"}, {"P", "P"}, {"esc"}, {"tab", "tab"}, {"z"}, {"m", "enter"},
 	} {
 		s := asked(t, i18n.English, 120, 40, wrongSide...).press(way...)
-		s.m.notices.clear() // it ends with the next key
+		s.m.notices.clear() // the next key would clear it
 		before := s.text()
 		s.press("g")
 		if _, ok := s.m.dialogs.Top().(*dialog.Glossary); !ok {
@@ -67,7 +67,7 @@ func TestGlossaryEverywhere(t *testing.T) {
 	}
 }
 
-// TestGlossaryClick explains the word under the mouse, but leaves members to be chosen.
+// TestGlossaryClick checks that a click explains a term but still selects a member.
 func TestGlossaryClick(t *testing.T) {
 	s := asked(t, i18n.English, 120, 40)
 	if s.click("heartbeats"); s.opened() != "heartbeat" {

@@ -13,7 +13,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// rewriting says whether golden files and generated pages are written anew; the flag is datadriven's.
+// rewriting reports whether datadriven's -rewrite flag is set.
 func rewriting() bool { return flag.Lookup("rewrite").Value.String() == "true" }
 
 // golden compares a screen with testdata/NAME.txt.
@@ -29,7 +29,7 @@ func compare(t *testing.T, path, got string) {
 	}
 }
 
-// kept is what a file holds, or holds from now on.
+// kept returns the contents of a golden file, after replacing them if -rewrite is set.
 func kept(t *testing.T, path, got string) string {
 	t.Helper()
 	if rewriting() {
@@ -54,7 +54,7 @@ func TestScreens(t *testing.T) {
 	golden(t, "lesson_zh", open(t, Options{Lesson: exampleLesson(t), Lang: i18n.Chinese}, 80, 24).press("space").text())
 }
 
-// busy leads a sandbox to a moment at which much can be seen: a put on its way, one member down, a fork behind.
+// busy runs a sandbox to a point with much to show: a put in flight, a watcher and a member that is down.
 func busy(s *user) *user {
 	s.write("run until has_quorum() and count(elected) > 0")
 	s.write("run 100ms").write("put x 1").write("run 80ms").write("watch x --tag w").write("put x 2").write("run 90ms")

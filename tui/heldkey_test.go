@@ -8,7 +8,7 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestHeldKeysKeepUp holds keys for half a minute: the work of their repeats takes less time than they take to come.
+// TestHeldKeysKeepUp holds keys for half a minute and checks that they are handled faster than they repeat.
 func TestHeldKeysKeepUp(t *testing.T) {
 	const repeats, every = 900, time.Second / 30
 	for _, key := range []string{"c", "M"} {
@@ -42,7 +42,7 @@ func TestLongLineIsCheap(t *testing.T) {
 	}
 }
 
-// TestHeldStepNeedsLittleMemory steps through half an hour of a quiet cluster, and back to the moments before.
+// TestHeldStepNeedsLittleMemory steps far through an idle cluster, and then back.
 func TestHeldStepNeedsLittleMemory(t *testing.T) {
 	s := sandbox(t, 80, 24)
 	s.write("run until size(leaders()) == 1").write("run 11s")

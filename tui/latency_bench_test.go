@@ -9,12 +9,12 @@ import (
 	"etcdscope/cluster/api"
 )
 
-// BenchmarkAnswer is how long a user waits for the picture that answers a key, nine times of ten, and how long the
-// owner works in one go: while a hundred clients write as fast as they can, and while a line takes long.
-func BenchmarkAnswer(b *testing.B) {
+// BenchmarkKeyLatency reports the 90th percentile of the time from a key to its frame, and the length of the time
+// slices, while a hundred clients write and while a long command runs.
+func BenchmarkKeyLatency(b *testing.B) {
 	b.Run("busy", func(b *testing.B) {
 		m := &meter{b: b}
-		m.viewer = owned(b, m.front)
+		m.viewer = startLoop(b, m.front)
 		defer m.quit()
 		m.types("run until size(leaders()) == 1")
 		for _, key := range []string{"space", "+", "+", "+", "+", "+", "+"} {
@@ -32,7 +32,7 @@ func BenchmarkAnswer(b *testing.B) {
 	b.Run("working", func(b *testing.B) {
 		m := &meter{b: b}
 		for b.Loop() {
-			m.viewer = owned(b, m.front)
+			m.viewer = startLoop(b, m.front)
 			m.types("run 1h")
 			m.sees("run 1h: ")
 			m.presses("?", "Then: ?")
@@ -43,7 +43,7 @@ func BenchmarkAnswer(b *testing.B) {
 	})
 }
 
-// meter is a viewer with a watch.
+// meter is a viewer that measures time.
 type meter struct {
 	*viewer
 	b               *testing.B
@@ -55,10 +55,10 @@ func (m *meter) front(v *viewer) Frontend {
 	return m
 }
 
-// Yield notes how long the slice was.
+// Yield records the length of the time slice.
 func (m *meter) Yield() { m.slices = append(m.slices, time.Since(m.sliceStart)) }
 
-// presses gives a key, and waits for the picture that shows what it did.
+// presses sends a key and waits for the frame that shows its effect.
 func (m *meter) presses(key, shows string) {
 	began := time.Now()
 	m.Key(key)
@@ -66,7 +66,7 @@ func (m *meter) presses(key, shows string) {
 	m.answers = append(m.answers, time.Since(began))
 }
 
-// write is a client that writes again when it has an answer.
+// write keeps a hundred puts pending.
 func (m *meter) write(p *App) {
 	waiting := 0
 	for _, o := range p.session.View().Ops {

@@ -23,7 +23,7 @@ var langs = []struct {
 	goesOn string
 }{{i18n.English, "go on"}, {i18n.Chinese, "继续"}}
 
-// exampleLesson is the one that docs/lessons.md explains: two steps, one to bet on and one to choose in.
+// exampleLesson returns the lesson of docs/lessons.md, with one prediction and one choice.
 func exampleLesson(t testing.TB) *lessons.Lesson {
 	t.Helper()
 	l, err := lessons.Parse("example.md", []byte(lessons.Example()))
@@ -38,7 +38,7 @@ func courseLesson(t testing.TB, id string) *lessons.Lesson {
 	switch id {
 	case "example":
 		return exampleLesson(t)
-	case "typed": // its first question wants an answer that is typed
+	case "typed": // the first question asks for a typed answer
 		l := exampleLesson(t)
 		l.Steps[0].Question.Options, l.Steps[0].Question.Answer = nil, i18n.String{i18n.English: "3", i18n.Chinese: "3"}
 		return l
@@ -62,16 +62,16 @@ func (s *user) want(words ...string) *user {
 	return s
 }
 
-// TestLessonByKeys plays the example as a newcomer does: a film, a wrong bet, a wrong choice, the end.
+// TestLessonByKeys plays the example with a wrong prediction and a wrong choice.
 func TestLessonByKeys(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "progress")
 	s := open(t, Options{Lesson: exampleLesson(t), ProgressPath: path}, 80, 24)
 	s.want("Ana asks for a seat.", "any key skips ahead")
 	if strings.Contains(s.text(), "What does she hear?") {
-		t.Fatalf("the question disturbs the film:\n%s", s.text())
+		t.Fatalf("the question disturbs the playback:\n%s", s.text())
 	}
 	s.press("space").want("What does she hear?", "a  nothing", "b  done")
-	s.press("space").pass(time.Second).want("first answer the question")
+	s.press("space").pass(time.Second).want("answer the question first")
 	s.press("a").want("►  your prediction: nothing").press("space")
 	s.want("✗  nothing. Two of three are a majority.", "✓  done. Two of three store it.", "enter  continue")
 	s.press("enter").want("Take the majority away.", "a  stop n2", "Moves: 0. It can be done with 1.")
@@ -93,17 +93,17 @@ func TestLessonByKeys(t *testing.T) {
 	}
 }
 
-// TestLessonGoesOnWhereItStopped comes back to the second step.
-func TestLessonGoesOnWhereItStopped(t *testing.T) {
+// TestLessonResumes reopens a lesson at its second step.
+func TestLessonResumes(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "progress")
 	open(t, Options{Lesson: exampleLesson(t), ProgressPath: path}, 80, 24).press("space", "b", "space", "enter")
 	open(t, Options{Lesson: exampleLesson(t), ProgressPath: path}, 80, 24).want("Take the majority away.", "■□")
 }
 
-// TestDetourIsLedBack goes a way on which nothing more can come, and is told so when time has shown it.
-func TestDetourIsLedBack(t *testing.T) {
+// TestDetourIsReported makes a move that cannot reach the goal and checks that the lesson says so after a while.
+func TestDetourIsReported(t *testing.T) {
 	l := exampleLesson(t)
-	l.Steps[1].Solution = l.Steps[1].Mistakes[0].Commands // the lesson knows no way
+	l.Steps[1].Solution = l.Steps[1].Mistakes[0].Commands // the lesson then knows no solution
 	s := open(t, Options{Lesson: l}, 80, 24).press("space", "b", "space", "enter", "b")
 	for range 400 {
 		s.pass(100 * time.Millisecond)
@@ -111,7 +111,7 @@ func TestDetourIsLedBack(t *testing.T) {
 	s.want("This does not lead to the goal: u undoes it.")
 }
 
-// TestLessonSaysWhy holds that no key of a lesson does nothing in silence.
+// TestLessonSaysWhy checks that every disabled lesson key says why.
 func TestLessonSaysWhy(t *testing.T) {
 	s := open(t, Options{Lesson: exampleLesson(t)}, 80, 24).press("space")
 	s.press("pgup").want("this is the first step")
@@ -127,8 +127,7 @@ func TestLessonSaysWhy(t *testing.T) {
 	s.press("h").want("no more hints")
 }
 
-// TestTheCourseCanBePlayed lets a robot play every lesson and demo, once with every mistake first, and holds that
-// whatever there is to say finds its room.
+// TestTheCourseCanBePlayed plays every lesson, once with every mistake first, and checks that all of its text fits.
 func TestTheCourseCanBePlayed(t *testing.T) {
 	sizes := [][2]int{{80, 24}, {120, 40}}
 	if testing.Short() || effort.Quick() {
@@ -156,8 +155,8 @@ func TestTheCourseCanBePlayed(t *testing.T) {
 type robot struct {
 	*user
 	lesson  *lessons.Lesson
-	errs    bool // it goes every wrong way first
-	patient bool // it watches every film to its end
+	errs    bool // whether it makes every mistake first
+	patient bool // whether it watches every playback to its end
 	where   string
 }
 
@@ -192,7 +191,7 @@ func (r robot) play() {
 		if !r.m.lesson().player.View().Met {
 			r.t.Fatalf("%s: the solution of %s does not reach its goal:\n%s", r.where, step.ID, r.text())
 		}
-		if r.m.lesson().hasPorts() && len(r.m.notices.lines) > 0 { // etcdctl's answer closes first
+		if r.m.lesson().hasPorts() && len(r.m.notices.lines) > 0 { // the first enter closes etcdctl's output
 			r.press("enter").want("enter  ")
 		}
 		r.press("enter")
@@ -205,52 +204,52 @@ func (r robot) play() {
 
 func (r robot) skip() {
 	if r.patient {
-		r.watch(longestFilm)
+		r.watch(maxPlayback)
 	}
 	if r.m.clock.scripted() {
 		r.press("space")
 	}
 }
 
-// longestFilm is how long the film of a lesson may be, and longestAnswer that of a demo that answers a question.
+// The maximum durations of a lesson's playback and of a demo.
 const (
-	longestFilm   = 20 * time.Second
-	longestAnswer = 35 * time.Second
+	maxPlayback = 20 * time.Second
+	maxDemo     = 35 * time.Second
 )
 
-// watch lets a film play, and fails when it is too long.
+// watch lets a playback finish, and fails if it takes too long.
 func (r robot) watch(longest time.Duration) {
 	r.t.Helper()
-	const look = 100 * time.Millisecond // the pace depends on what is told
+	const look = 100 * time.Millisecond // the pace depends on what was drawn
 	for seen := time.Duration(0); r.m.clock.scripted(); seen += look {
 		if seen > longest {
-			r.t.Errorf("%s: a film takes longer than %v:\n%s", r.where, longest, r.text())
+			r.t.Errorf("%s: a playback takes longer than %v:\n%s", r.where, longest, r.text())
 			return
 		}
 		r.pass(look).text()
 	}
 }
 
-// TestDemosAnswerSoon holds that the film of every demo is short.
-func TestDemosAnswerSoon(t *testing.T) {
+// TestDemosAreShort limits the duration of every demo.
+func TestDemosAreShort(t *testing.T) {
 	for _, group := range lessons.Demos() {
 		for _, l := range effort.Sample(group.Lessons, 9) {
 			for _, lang := range langs {
-				robot{user: open(t, Options{Lesson: l, Lang: lang.name}, 80, 24), where: l.ID}.watch(longestAnswer)
+				robot{user: open(t, Options{Lesson: l, Lang: lang.name}, 80, 24), where: l.ID}.watch(maxDemo)
 			}
 		}
 	}
 }
 
-// TestStoryInStills: who wants no motion is told the whole story all the same, with one picture for each sentence.
-func TestStoryInStills(t *testing.T) {
+// TestDemoWithReducedMotion checks that every shot is shown as one still frame.
+func TestDemoWithReducedMotion(t *testing.T) {
 	l, _ := lessons.Demo("power")
 	m := open(t, Options{Lesson: l, ReducedMotion: true}, 80, 24).m
 	shown := map[int]uint64{}
 	begin := time.Unix(1, 0)
 	for now := begin; m.clock.scripted(); now = now.Add(m.clock.frameTime()) {
-		if m.clock.tick(now); now.Sub(begin) > longestAnswer {
-			t.Fatal("the stills take longer than a film")
+		if m.clock.tick(now); now.Sub(begin) > maxDemo {
+			t.Fatal("the stills take longer than a playback")
 		}
 		shot, _ := m.Shot()
 		if shot == 0 || !m.clock.player.Holding() {
@@ -305,7 +304,7 @@ func (r robot) answer(q *lessons.Question) {
 	r.press("enter")
 }
 
-// follow does what a solution or a mistake says, where there is something to do.
+// follow enters the commands of a solution or a mistake.
 func (r robot) follow(step *lessons.Step, lines []lessons.Line) {
 	if step.WatchOnly() {
 		return
@@ -313,7 +312,7 @@ func (r robot) follow(step *lessons.Step, lines []lessons.Line) {
 	for _, l := range lines {
 		r.skip()
 		if r.m.lesson().player.View().Met {
-			return // time that runs on by itself got there
+			return // time ran on and met the goal
 		}
 		if option, picks := strings.CutPrefix(l.Text, "pick "); picks {
 			r.press(option)
@@ -331,7 +330,7 @@ func (s *user) column() (r frame.Rect) {
 	return r
 }
 
-// look fails if the lesson has more to say than its column holds.
+// look fails if the lesson's text does not fit its column.
 func (r robot) look(step *lessons.Step, when string) {
 	r.t.Helper()
 	r.text()
@@ -346,8 +345,7 @@ func (r robot) look(step *lessons.Step, when string) {
 	}
 }
 
-// TestTypedAnswerBeforeAChoice: a step may want a typed answer and then offer a choice. Until it is answered, letters
-// choose nothing.
+// TestTypedAnswerBeforeAChoice checks that letters choose nothing until a typed answer has been given.
 func TestTypedAnswerBeforeAChoice(t *testing.T) {
 	l := courseLesson(t, "typed")
 	l.Steps[0].Choices = l.Steps[1].Choices

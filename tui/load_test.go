@@ -7,7 +7,7 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestLoadOfASmallerCluster holds that a selection does not outlive its member: a load may bring fewer of them.
+// TestLoadOfASmallerCluster checks that a load clears the selection, whose member may no longer exist.
 func TestLoadOfASmallerCluster(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "one")
 	small := sandbox(t, 80, 24)

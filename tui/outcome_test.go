@@ -9,8 +9,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// TestTheRowBelowThePictureIsWhole: what it says of a booking has one row, also at 80 columns.
-func TestTheRowBelowThePictureIsWhole(t *testing.T) {
+// TestOutcomeFitsOneRow checks every outcome of a booking at 80 columns.
+func TestOutcomeFitsOneRow(t *testing.T) {
 	const room = 80 - 2
 	m := explain.Situation{Client: 3, Who: 1, N: 2, Quorum: 3, Value: explain.Value{Key: "seat12", Value: "carl"}}
 	for _, l := range []i18n.Lang{i18n.English, i18n.Chinese} {

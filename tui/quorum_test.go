@@ -7,9 +7,9 @@ import (
 	"etcdscope/cluster/config"
 )
 
-// TestHalfDecides holds that keys and dialogs count as the members do while the rule of the majority is off: two of
-// five can agree.
-func TestHalfDecides(t *testing.T) {
+// TestQuorumFollowsTheRule checks that keys and dialogs count as the members do: with the majority rule off, two of
+// five are a quorum.
+func TestQuorumFollowsTheRule(t *testing.T) {
 	for _, test := range []struct {
 		off      []string
 		few, cut string
@@ -30,8 +30,8 @@ func TestHalfDecides(t *testing.T) {
 	}
 }
 
-// TestLearnersDecideNothing holds that the dialog for partitions counts voters only.
-func TestLearnersDecideNothing(t *testing.T) {
+// TestLearnersDoNotCount checks that the partition dialog counts only voters.
+func TestLearnersDoNotCount(t *testing.T) {
 	s := paused(t, config.Config{Seed: 3, Nodes: 3}, 120, 40)
 	s.write("run 1s")
 	s.write("member add n4 --learner")

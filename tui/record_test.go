@@ -11,9 +11,8 @@ import (
 	"etcdscope/cluster/session"
 )
 
-// TestSouvenir kills the leader, watches, and keeps a film: it begins before the leader falls, and holds all that was
-// seen.
-func TestSouvenir(t *testing.T) {
+// TestClip checks that a clip starts before the leader crashes and holds everything that was seen, in the same view.
+func TestClip(t *testing.T) {
 	s := sandbox(t, 120, 40)
 	s.write("run until count(elected) > 0").write("run 90ms").write("crash leader").write("run 300ms")
 	s.m.opt.Record = func(Clip) (string, error) { return "", nil }
@@ -35,7 +34,7 @@ func TestSouvenir(t *testing.T) {
 		}
 	}()
 	if seen.StateHash() != s.m.session.StateHash() {
-		t.Error("the film ends elsewhere")
+		t.Error("the clip ends elsewhere")
 	}
 	if err := seen.Seek(got.From); err != nil {
 		t.Fatal(err)

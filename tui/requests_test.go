@@ -11,7 +11,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// opened is the screen after opening a file in which a write was slow and a read brought an old value.
+// opened opens a run with a slow write and a stale read.
 func opened(t *testing.T, w, h int) *user {
 	t.Helper()
 	s, err := session.New(config.Config{Seed: 7, Nodes: 3}, session.Options{Dir: t.TempDir()})
@@ -30,8 +30,8 @@ func opened(t *testing.T, w, h int) *user {
 	return out
 }
 
-// TestTheKeysThatAnswerAreOffered looks for them in the key bar, even a narrow one.
-func TestTheKeysThatAnswerAreOffered(t *testing.T) {
+// TestRequestKeysAreOffered checks that the key bar offers f and C, even at 80 columns.
+func TestRequestKeysAreOffered(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
 		if text := opened(t, size[0], size[1]).text(); !strings.Contains(text, "f path  C requests") {
 			t.Errorf("%v: a write was slow and a value old, and no key is offered:\n%s", size, text)

@@ -8,7 +8,7 @@ import (
 	"etcdscope/lessons"
 )
 
-// TestReviewBringsQuestionsBack meets the question of a lesson that was done long ago, and not again on the same day.
+// TestReviewBringsQuestionsBack checks that an old lesson's question is due, and only once a day.
 func TestReviewBringsQuestionsBack(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "progress")
 	known := "etcdscope progress 1\nlesson dead-member done\ncard dead-member review-1 1 2026-01-01\n"

@@ -9,9 +9,9 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// TestFirstRulesBreakWhatTheySay switches each rule of the short list off with its digit, presses what it then says,
-// and sees that go wrong.
-func TestFirstRulesBreakWhatTheySay(t *testing.T) {
+// TestStarterRulesFailAsDescribed disables each rule of the short list, presses the keys that it suggests, and checks
+// for the failure.
+func TestStarterRulesFailAsDescribed(t *testing.T) {
 	leaders := func(s *user) (n int) {
 		for _, m := range s.m.session.View().Members {
 			if m.IsLeader() {
@@ -31,7 +31,7 @@ func TestFirstRulesBreakWhatTheySay(t *testing.T) {
 		}
 	}
 	plays := map[string]struct {
-		keys []string // a blank runs for a while
+		keys []string // a space runs for a while
 		ends func(s *user) bool
 	}{
 		"fsync":       {[]string{"c", " ", "X", "0", " "}, broken("durability")},

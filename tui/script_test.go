@@ -22,22 +22,19 @@ import (
 	"etcdscope/tui/view"
 )
 
-// TestScripts plays the files of testdata/play. Each begins with a sentence about what it holds.
+// TestScripts runs the files in testdata/play, which have these commands:
 //
-//	open [nodes=5] [seed=7] [profile=paper] [w=120] [h=40]    a fresh sandbox, paused
+//	open [nodes=5] [seed=7] [profile=paper] [w=120] [h=40]    starts a paused sandbox
 //	open files                                                the same, with a private directory for files
-//	open home|lesson=ID|demo=ID [lang=zh]                     what begins with the menu, or a lesson
-//	open … buttons                                            as in a web page
-//	do                         lines `key K...`, `type LINE`, `paste TEXT`, `pass DURATION`, `size W H`, `tap CHOICE`,
-//	                           `click TEXT`, `member NAME`; each is answered
-//	                           with the time on screen, the line of the notice and whether something asks for an answer
-//	story seconds=N            lets them pass, and lists what the banner says, and how far the last request is
-//	rows from=N to=N           rows of the screen, without colours
-//	grep                       what the regular expressions of the input, one per line, match on the screen
-//	dialog                     the text of the top dialog
-//	find text=WORD             the figures behind that word on the screen
-//	words                      what the screen says as text, and what can be chosen: a star answers what is asked,
-//	                           a minus does nothing now
+//	open home|lesson=ID|demo=ID [lang=zh]                     starts at the menu, or in a lesson
+//	open ... buttons                                          the same, as on the web page
+//	do                  runs the lines "key K...", "type LINE", "paste TEXT", "pass DURATION", "size W H", "tap CHOICE",
+//	                    "click TEXT" and "member NAME", and prints a summary of the state after each
+//	story seconds=N     lets time pass and prints the banner's sentences and the outcome of the last request
+//	rows from=N to=N    prints rows of the screen
+//	grep                prints what the regular expressions of the input, one per line, match on the screen
+//	dialog              prints the text of the dialogs
+//	words               prints ScreenText; a star marks a main choice, and a minus a disabled one
 func TestScripts(t *testing.T) {
 	datadriven.Walk(t, "testdata/play", func(t *testing.T, path string) {
 		var s *user
@@ -59,10 +56,6 @@ func TestScripts(t *testing.T) {
 				var seconds int
 				d.ScanArgs(t, "seconds", &seconds)
 				return s.story(seconds)
-			case "find":
-				var text string
-				d.ScanArgs(t, "text", &text)
-				return fmt.Sprintln(regexp.MustCompile(text+` \d+`).FindAllString(s.text(), -1))
 			case "grep":
 				return s.grep(d.Input)
 			case "dialog":
@@ -110,10 +103,10 @@ func openScript(t *testing.T, d *datadriven.TestData) *user {
 	return s
 }
 
-// paused opens a sandbox of a configuration in which time stands still.
+// paused opens a paused sandbox with the given configuration.
 func paused(t testing.TB, cfg config.Config, w, h int) *user { return sandboxWith(t, cfg, nil, w, h) }
 
-// sandboxWith is paused, where commands name files.
+// sandboxWith is like paused, with a directory for the files that commands name.
 func sandboxWith(t testing.TB, cfg config.Config, files *session.Files, w, h int) *user {
 	o := Options{Config: cfg, Title: "sandbox", Sessions: session.Options{Dir: t.TempDir(), Files: files}}
 	var err error
@@ -147,7 +140,7 @@ func (s *user) dialogText() string {
 	return b.String()
 }
 
-// do carries out one line of a script.
+// do executes one line of a script.
 func (s *user) do(line string) {
 	s.t.Helper()
 	verb, rest, _ := strings.Cut(line, " ")
@@ -212,7 +205,7 @@ func (s *user) clickMember(name string) {
 	s.t.Fatalf("%s is not on the screen:\n%s", name, s.text())
 }
 
-// story lets time pass, and writes each sentence of the banner with the second in which it comes.
+// story lets time pass and lists each sentence of the banner with the second in which it appears.
 func (s *user) story(seconds int) string {
 	var b strings.Builder
 	last := ""
@@ -230,7 +223,7 @@ func (s *user) story(seconds int) string {
 	return b.String()
 }
 
-// words writes what the screen says as text.
+// words formats ScreenText.
 func words(m *App) string {
 	p := m.ScreenText()
 	var b strings.Builder
@@ -272,7 +265,7 @@ func words(m *App) string {
 	return b.String()
 }
 
-// says is the text for the user: the time, the line of the notice, and what asks for an answer.
+// says summarizes the state: the time, the open dialog, the view and the notice.
 func (s *user) says() string {
 	s.text()
 	m := s.m

@@ -28,7 +28,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// served is a screen of 80×24 with three members that programs reach in memory. n2 leads.
+// served is an 80x24 screen with three members that serve in memory. n2 is the leader.
 type served struct {
 	*viewer
 	ports sync.Map
@@ -63,7 +63,7 @@ func (v *served) open(s *session.Session, _ int, wake func()) (serving.Server, e
 	}})
 }
 
-// program is connected to a member. It returns what makes a put as etcdctl does, and says how long that took.
+// program connects to a member and returns a function that puts as etcdctl does and measures the latency.
 func (v *served) program(member string) func() (revision int64, took time.Duration, err error) {
 	conn, err := grpc.NewClient("passthrough:///"+member, grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithContextDialer(func(ctx context.Context, name string) (net.Conn, error) {
@@ -90,7 +90,7 @@ func whileServing(t *testing.T, test func(t *testing.T, v *served)) {
 	})
 }
 
-// reads wants a sentence on the screen, wherever its lines break.
+// reads fails unless the screen or its text contains a sentence.
 func (v *served) reads(want string) {
 	v.t.Helper()
 	synctest.Wait()
@@ -107,7 +107,7 @@ func (v *served) reads(want string) {
 	}
 }
 
-func TestOnePutIsShownAndMoreAreNot(t *testing.T) {
+func TestOnlyTheFirstPutIsSlowed(t *testing.T) {
 	for _, keys := range effort.Sample([]string{"", "v", "?", "w", "- - -", "+ + + + + +"}, 5) {
 		whileServing(t, func(t *testing.T, v *served) {
 			v.sees("In another terminal: etcdctl --endpoints")
@@ -139,12 +139,12 @@ func TestOnePutIsShownAndMoreAreNot(t *testing.T) {
 	}
 }
 
-func TestPausedClusterHolds(t *testing.T) {
+func TestPauseHoldsRequests(t *testing.T) {
 	whileServing(t, func(t *testing.T, v *served) {
 		v.Key("space")
 		done, put := make(chan error), v.program("n3")
 		go func() { _, _, err := put(); done <- err }()
-		v.sees("Client 2 waits at n3: put seat, 1.0 s. Space lets time run.")
+		v.sees("n3: put seat, 1.0 s. Press space to resume.")
 		v.types("run 1m")
 		v.sees("cannot skip ahead")
 		if err := <-done; err != nil {
@@ -153,7 +153,7 @@ func TestPausedClusterHolds(t *testing.T) {
 		if _, _, err := put(); err == nil {
 			t.Error("a put is answered while time stands still")
 		}
-		v.sees("put seat. It may be done or not.")
+		v.sees("put seat. The outcome is unknown.")
 		v.Key("N")
 		go func() { _, _, err := put(); done <- err }()
 		v.sees("Press esc to return")
@@ -173,7 +173,7 @@ func TestWhyDidItHang(t *testing.T) {
 		"isolate n1; run 5s":                  "n1 has no leader, and reaches too few members",
 		"slow-disk n2 3s":                     "The disk of n2 is slow",
 		"drop n1->n2 99%":                     "n1 forwarded it, but it reached no leader.",
-		"move-leader n1; run 1s; crash n2 n3": "The leader n1 reaches too few members.",
+		"move-leader n1; run 1s; crash n2 n3": "The leader n1 cannot reach a quorum",
 	} {
 		whileServing(t, func(t *testing.T, v *served) {
 			for line := range strings.SplitSeq(lines, "; ") {
@@ -185,7 +185,7 @@ func TestWhyDidItHang(t *testing.T) {
 			}
 			v.sees("Press w to see why.")
 			v.Key("w")
-			time.Sleep(3 * time.Second) // time goes on, and the answer stays
+			time.Sleep(3 * time.Second) // time runs on, and the explanation stays open
 			v.reads(want)
 			v.reads("Client 2 waited")
 			if v.Key("w"); lines == "crash n2" {
@@ -204,7 +204,7 @@ func TestLostLeaseStaysInSight(t *testing.T) {
 	})
 }
 
-func TestProgramsErrorIsTold(t *testing.T) {
+func TestClientErrorIsShown(t *testing.T) {
 	whileServing(t, func(t *testing.T, v *served) {
 		for _, line := range []string{"crash n2", "put seat ana --via n1 --outside 99", "run 7002ms"} {
 			v.types(line)
@@ -231,19 +231,19 @@ func TestUndoAsksFirst(t *testing.T) {
 		v.Key("u")
 		v.Key("y")
 		v.sees("restored at revision 1000")
-		synctest.Wait() // until the program knows that its connection is broken
+		synctest.Wait() // until the client has noticed the broken connection
 		revisions(1001)
 		v.types("crash n3")
 		synctest.Wait()
 		var answered sync.WaitGroup
-		v.asks(func(m *App) { // a request comes in among the commands of one key
+		v.asks(func(m *App) { // a request arrives between the commands of one key
 			answered.Go(func() { _, _, _ = put() })
 			synctest.Wait()
 			m.Key("0")
 		})
 		answered.Wait()
 		revisions(1003)
-		for _, takes := range []string{"restart n3", "crash n3"} { // not the restore, and all that the key did
+		for _, takes := range []string{"restart n3", "crash n3"} { // undo skips the restore and reverts all commands of a key
 			v.Key("u")
 			v.reads("This undoes: " + takes)
 			v.Key("y")
@@ -256,8 +256,7 @@ func TestUndoAsksFirst(t *testing.T) {
 	})
 }
 
-// TestKeysInACrowd lets 100 clients write, in real time, while the user looks at everything, and history is forgotten
-// under what is open.
+// TestKeysInACrowd visits every view while 100 clients write in real time and old history is discarded.
 func TestKeysInACrowd(t *testing.T) {
 	v := serve(t, config.Localhost(3, 7), 20_000)
 	ctx, stop := context.WithCancel(t.Context())
@@ -283,7 +282,7 @@ func TestKeysInACrowd(t *testing.T) {
 		puts += between
 		pressed, shown := time.Now(), make(chan struct{})
 		v.Key(key)
-		v.input(func(*App) { close(shown) }) // behind the picture for the key
+		v.input(func(*App) { close(shown) }) // runs after the frame for the key
 		<-shown
 		took = append(took, time.Since(pressed))
 	}

@@ -8,7 +8,7 @@ import (
 	"etcdscope/tui/settings"
 )
 
-// TestLanguageIsRemembered chooses Chinese by key and finds it in the file of the next start.
+// TestLanguageIsRemembered checks that the choice of a language is saved.
 func TestLanguageIsRemembered(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "none", "settings")
 	if got := settings.LoadSettings(path); got != (settings.Settings{}) {
@@ -24,7 +24,7 @@ func TestLanguageIsRemembered(t *testing.T) {
 	}
 }
 
-// TestChineseOnlyWhereItShows holds that the key for languages says why there is no other one.
+// TestChineseOnlyWhereItShows checks that L says why a terminal cannot show Chinese.
 func TestChineseOnlyWhereItShows(t *testing.T) {
 	console := func(name string) string { return map[string]string{"TERM": "linux"}[name] }
 	s := open(t, Options{Env: console}, 80, 24).press("L")

@@ -11,7 +11,7 @@ import (
 	"etcdscope/tui/dialog"
 )
 
-// stormKeys are what a cat on the keyboard would press: every key that means something, and then some.
+// stormKeys are all bound keys, and some that are not.
 var stormKeys = sync.OnceValue(func() []string {
 	keys := []string{
 		"j", "k", "up", "down", "home", "end", "backspace", "delete", "ctrl+u", "ctrl+w", "ctrl+k", "ctrl+a", "f1", "é", "中",
@@ -26,11 +26,11 @@ var stormKeys = sync.OnceValue(func() []string {
 // stormHeap is how much memory a program may hold after its storm.
 const stormHeap = 64 << 20
 
-// TestStorm presses random keys, resizes at random and lets time pass, wherever the program can be. Nothing panics,
-// every picture is as large as the window, esc leads home, and memory stays bounded.
+// TestStorm presses random keys, resizes and lets time pass in every mode. Nothing may panic, every frame must have the
+// window's size, esc must close everything, and memory must stay bounded.
 func TestStorm(t *testing.T) {
 	lesson := exampleLesson(t)
-	t.Chdir(t.TempDir()) // some of the keys make files
+	t.Chdir(t.TempDir()) // some keys create files
 	places := []struct {
 		name  string
 		open  func(testing.TB) *user
@@ -50,7 +50,7 @@ func TestStorm(t *testing.T) {
 		{"lesson", func(t testing.TB) *user { return open(t, Options{Lesson: lesson}, 100, 30) }, nil},
 		{"home", func(t testing.TB) *user { return open(t, Options{}, 100, 30) }, nil},
 	}
-	rounds := effort.Pick(1, 4, 4) // each round begins anew, as the keys may have led to the menu
+	rounds := effort.Pick(1, 4, 4) // each round starts over, because the keys may have opened the menu
 	steps := effort.Pick(1400, 30_000, 100_000)
 	for i, place := range places {
 		t.Run(place.name, func(t *testing.T) {
@@ -65,7 +65,7 @@ func TestStorm(t *testing.T) {
 	}
 }
 
-// heap is how much memory is in use.
+// heap returns the number of bytes in use.
 func heap() int64 {
 	var m runtime.MemStats
 	runtime.GC()
@@ -103,10 +103,10 @@ func storm(t *testing.T, s *user, seed uint64, steps int, lines []string) {
 	}
 }
 
-// goHome presses esc until nothing is open, or the menu alone.
+// goHome presses esc until nothing but the menu is open.
 func (s *user) goHome(t *testing.T, step uint64) {
 	t.Helper()
-	s.size(100, 30) // where a picture has no room, keys do nothing
+	s.size(100, 30) // keys do nothing in a window that is too small
 	for range 6 {
 		if s.calm() {
 			return

@@ -7,7 +7,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// losing leads two runs, one of them without fsync, through a power cut: only the other keeps what it answered.
+// losing takes two runs through a power loss. The one without fsync loses an acknowledged write.
 var losing = []string{
 	"run 300ms", "twin rule fsync off", "put a 1", "run 360ms", "poweroff all", "run 100ms", "restart all", "run 500ms",
 }

@@ -9,7 +9,7 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// lostWrite is a run in which a power cut breaks several promises, because the disks lie.
+// lostWrite is a run without fsync in which a power loss violates several invariants.
 var lostWrite = []string{
 	"run until has_quorum() and count(elected) > 0", "run 200ms", "rule fsync off", "slow-disk n1 n2 n3 500ms",
 	"put a 1 --tag w", "run until resp(w).ok max 1s", "poweroff n1 n2 n3", "restart n1 n2 n3", "slow-disk n1 n2 n3 0ms",
@@ -47,8 +47,8 @@ func TestViolationIsExplained(t *testing.T) {
 	}
 }
 
-// TestBannerStays holds that the banner is there exactly while a promise is broken at the present moment.
-func TestBannerStays(t *testing.T) {
+// TestViolationFooter checks that the footer is shown exactly while an invariant is violated.
+func TestViolationFooter(t *testing.T) {
 	s := lostRun(t, i18n.English, 80, 24)
 	banner := func() bool { return strings.Contains(s.text(), "Invariant violated:") }
 	before := s.text()
@@ -56,7 +56,7 @@ func TestBannerStays(t *testing.T) {
 		t.Errorf("the way back from the stories leads elsewhere:\n%s", s.text())
 	}
 	if s.write("goto 300ms"); banner() {
-		t.Errorf("a promise is said to be broken before it was:\n%s", s.text())
+		t.Errorf("a violation is shown before it happened:\n%s", s.text())
 	}
 	if s.press("!"); !strings.Contains(s.text(), "No invariant is violated.") {
 		t.Errorf("! says nothing where there is nothing to say:\n%s", s.text())
@@ -66,18 +66,18 @@ func TestBannerStays(t *testing.T) {
 	}
 }
 
-// TestEveryStoryOfBrokenPromises goes round all promises that are broken.
-func TestEveryStoryOfBrokenPromises(t *testing.T) {
+// TestEveryViolationIsExplained cycles through all violations.
+func TestEveryViolationIsExplained(t *testing.T) {
 	s := lostRun(t, i18n.English, 80, 24)
 	all, told := len(s.m.explainer.violations()), map[string]bool{}
 	if all < 2 {
-		t.Fatalf("%d promises are broken", all)
+		t.Fatalf("%d invariants are violated", all)
 	}
 	for range all {
 		s.press("!")
 		told[s.m.dialogs.Top().(*explanation).why.Situation.Violation.Name] = true
 	}
 	if len(told) != all {
-		t.Errorf("%d promises are broken, and %d are told of", all, len(told))
+		t.Errorf("%d invariants are violated, and %d are explained", all, len(told))
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// TestTapsAreKeys holds that who has only buttons plays the same run as who has keys.
+// TestTapsAreKeys checks that buttons and keys produce the same run.
 func TestTapsAreKeys(t *testing.T) {
 	play := func(take func(s *user, c screentext.Choice, i int)) (given int, hash uint64) {
 		s := open(t, Options{Lesson: courseLesson(t, "election")}, 60, 30)
@@ -34,7 +34,7 @@ func TestTapsAreKeys(t *testing.T) {
 	}
 }
 
-// TestButtonsStay: in free play no button moves under a finger, and one of them reads what was written.
+// TestButtonsStay checks that the buttons of free play keep their places, and that one reads the last write.
 func TestButtonsStay(t *testing.T) {
 	s := open(t, Options{Sandbox: true, SimpleWording: true}, 60, 30)
 	keys := func() (all []string) {
