@@ -293,8 +293,8 @@ func (a *App) StopPlayback() error {
 	return err
 }
 
-// Shot returns the number, from 1, and the caption of the demo shot that is playing. The number is 0 if none is.
-func (a *App) Shot() (int, i18n.String) {
-	n, shot := a.clock.player.Shot()
-	return n, shot.Text
+// Segment returns the number, from 1, and the caption of the demo segment that is playing. The number is 0 if none is.
+func (a *App) Segment() (int, i18n.String) {
+	n, segment := a.clock.player.Segment()
+	return n, segment.Text
 }

@@ -88,12 +88,12 @@ func (l *lessonMode) enterStep() {
 func (l *lessonMode) showEffects() {
 	c := &l.app.clock
 	c.sync()
-	shots := l.player.View().Segments
-	if from, ok := l.player.TakePlayback(); ok && (!l.app.opt.ReducedMotion || len(shots) > 0) {
+	segments := l.player.View().Segments
+	if from, ok := l.player.TakePlayback(); ok && (!l.app.opt.ReducedMotion || len(segments) > 0) {
 		c.playFrom(from)
 	}
-	if len(shots) > 0 && c.player.Playing() {
-		c.player.Narrate(shots)
+	if len(segments) > 0 && c.player.Playing() {
+		c.player.Narrate(segments)
 	}
 }
 

@@ -241,7 +241,7 @@ func TestDemosAreShort(t *testing.T) {
 	}
 }
 
-// TestDemoWithReducedMotion checks that every shot is shown as one still frame.
+// TestDemoWithReducedMotion checks that every segment is shown as one still frame.
 func TestDemoWithReducedMotion(t *testing.T) {
 	l, _ := lessons.Demo("power")
 	m := open(t, Options{Lesson: l, ReducedMotion: true}, 80, 24).m
@@ -251,20 +251,20 @@ func TestDemoWithReducedMotion(t *testing.T) {
 		if m.clock.tick(now); now.Sub(begin) > maxDemo {
 			t.Fatal("the stills take longer than a playback")
 		}
-		shot, _ := m.Shot()
-		if shot == 0 || !m.clock.player.Holding() {
+		segment, _ := m.Segment()
+		if segment == 0 || !m.clock.player.Holding() {
 			continue
 		}
-		if before, ok := shown[shot]; ok && before != m.clock.player.Session().Pos() {
-			t.Fatalf("shot %d moves", shot)
+		if before, ok := shown[segment]; ok && before != m.clock.player.Session().Pos() {
+			t.Fatalf("segment %d moves", segment)
 		}
-		_, seen := m.clock.player.Shot()
-		if shown[shot] = m.clock.player.Session().Pos(); shown[shot] != seen.To {
-			t.Fatalf("shot %d does not show what it tells", shot)
+		_, seen := m.clock.player.Segment()
+		if shown[segment] = m.clock.player.Session().Pos(); shown[segment] != seen.To {
+			t.Fatalf("segment %d does not show what it tells", segment)
 		}
 	}
 	if len(shown) != len(l.Narration()) {
-		t.Errorf("%d of %d shots were seen", len(shown), len(l.Narration()))
+		t.Errorf("%d of %d segments were seen", len(shown), len(l.Narration()))
 	}
 }
 

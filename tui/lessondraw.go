@@ -29,7 +29,7 @@ func (l *lessonMode) decorate(in *screen.Input) {
 		in.Cue = &screen.Cue{Words: i18n.Narration{Headline: headline, Text: text}, Plain: true}
 	}
 	player := &a.clock.player
-	switch n, shot := player.Shot(); {
+	switch n, shot := player.Segment(); {
 	case n > 0: // while the shot's last frame is held, the headline is its conclusion
 		in.Cue = &screen.Cue{Words: i18n.Narration{Text: shot.Text.In(in.Lang)}}
 		in.Since, in.Finished, in.Paused = shot.From, player.Holding(), player.Holding()

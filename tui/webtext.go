@@ -61,7 +61,7 @@ func (w *webController) page() (p screentext.Page) {
 		p.Choices = a.driver.Choices()
 	case a.clock.scripted():
 		p.Choices = []screentext.Choice{{Key: "enter", Text: a.look.t("screen.skip-playback")}}
-		if n, _ := a.Shot(); n > 0 {
+		if n, _ := a.Segment(); n > 0 {
 			p.Title = a.lesson().player.Lesson().Title.In(a.look.lang)
 		}
 	default:

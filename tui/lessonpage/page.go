@@ -24,7 +24,7 @@ type Style struct {
 	Detached      bool   // whether the page is rendered outside the frame, as on the web
 	Shell         Shell
 
-	Shot i18n.String // caption of the current demo shot, if the banner does not show it
+	Segment i18n.String // caption of the current demo segment, if the banner does not show it
 }
 
 // text returns the catalog message key, formatted with args.
@@ -54,7 +54,7 @@ func New(v *lessons.PlayerView, s Style) *Page {
 		n.end(v)
 	case s.Playing:
 		n.add(rankEssential, screentext.Plain, v.Text.In(s.Lang))
-		n.add(rankEssential, screentext.Strong, s.Shot.In(s.Lang))
+		n.add(rankEssential, screentext.Strong, s.Segment.In(s.Lang))
 		n.addAnswer(v.Question)
 		if !v.Choice.Empty() {
 			n.mark(rankEssential, screentext.Strong, string(n.Theme.Glyph.HeadRight), v.Choice.In(s.Lang))

@@ -66,7 +66,7 @@ func (p *Player) Leap(clone *session.Session, end clock.Time) {
 
 // Advance lets wall time pass and reports whether the playback is over, in which case the caller must call Stop.
 func (p *Player) Advance(v *Viewer, wall time.Duration) (done bool, err error) {
-	if len(p.demo.shots) > 0 {
+	if len(p.demo.segments) > 0 {
 		return p.advanceDemo(v, wall)
 	}
 	return p.move(v, wall), nil
@@ -105,8 +105,8 @@ func (p *Player) readableRate(v *Viewer, idle clock.Time, wall time.Duration) fl
 	if overdue := p.pacer.shown - p.pacer.reading; overdue > 0 { // the sentence has been read
 		rate *= 1 + 2*overdue.Seconds()
 	}
-	if n, shot := p.Shot(); n > 0 {
-		rate = max(rate, shotRate(state, v.Situation, shot.From, idle))
+	if n, segment := p.Segment(); n > 0 {
+		rate = max(rate, segmentRate(state, v.Situation, segment.From, idle))
 	}
 	p.elapsed += wall
 	return rate * max(1, p.elapsed.Seconds()/hurrySeconds)

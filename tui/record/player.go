@@ -1,7 +1,7 @@
 package record
 
 import (
-	_ "embed" // what plays a film
+	_ "embed" // for the player files
 	"html/template"
 	"io"
 	"strings"

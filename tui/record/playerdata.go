@@ -25,7 +25,7 @@ type playerData struct {
 type playerMark struct {
 	At      int64    `json:"at"`
 	Name    string   `json:"name,omitempty"`
-	Shot    int      `json:"shot,omitempty"`
+	Segment int      `json:"shot,omitempty"`
 	Text    string   `json:"says,omitempty"`
 	Answers []string `json:"answers,omitempty"`
 }
@@ -55,8 +55,8 @@ func (r *playerData) recording(m *batch) playerRecording {
 func (r *playerData) add(m *batch) {
 	at := m.at.Milliseconds()
 	for _, mark := range m.marks {
-		says := playerMark{At: at, Name: r.chapter(mark.Name), Shot: mark.Shot, Text: mark.Text.In(r.lang)}
-		r.chapters = max(r.chapters, mark.Shot)
+		says := playerMark{At: at, Name: r.chapter(mark.Name), Segment: mark.Segment, Text: mark.Text.In(r.lang)}
+		r.chapters = max(r.chapters, mark.Segment)
 		for _, answer := range mark.Answers {
 			says.Answers = append(says.Answers, answer.In(r.lang))
 		}

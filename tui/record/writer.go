@@ -23,7 +23,7 @@ type Writer interface {
 // Text clears the previous one.
 type Caption struct {
 	Name    string
-	Shot    int // number of the demo shot, or 0; the player can seek to a shot but does not pause there
+	Segment int // number of the demo segment, or 0; the player can seek to a segment but does not pause there
 	Text    i18n.String
 	Answers []i18n.String // answers to a question; the HTML player offers them as buttons
 }

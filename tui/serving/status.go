@@ -80,7 +80,7 @@ func (d *Listeners) describePending(l i18n.Lang) string {
 	return text
 }
 
-// Describe says which client waited at which member, and for how long.
+// Describe reports which client waited at which member, and for how long.
 func (h *Stall) Describe(l i18n.Lang) string { return describeCall("serve.waited", h.PendingCall, l) }
 
 // Confirmation returns the question to ask before the command c rewrites history.

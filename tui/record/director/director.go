@@ -124,18 +124,18 @@ func (d *Director) caption(name string, t i18n.String, answers ...i18n.String) {
 
 // updateCaption makes the banner's sentence the caption, once the previous caption has been shown long enough.
 func (d *Director) updateCaption() {
-	if !d.shot() && d.now() >= d.captionUntil {
+	if !d.segment() && d.now() >= d.captionUntil {
 		d.caption("", d.sentence())
 		d.captionUntil = min(d.captionUntil, d.now()+minCaptionTime)
 	}
 }
 
-// shot makes the narration of the current demo shot the caption, and reports whether a shot is playing.
-func (d *Director) shot() bool {
-	n, t := d.m.Shot()
+// segment makes the narration of the current demo segment the caption, and reports whether a segment is playing.
+func (d *Director) segment() bool {
+	n, t := d.m.Segment()
 	if n > 0 && t != d.lastCaption && d.err == nil {
 		d.lastCaption = t
-		d.err = d.to.Mark(d.now(), record.Caption{Shot: n, Text: t})
+		d.err = d.to.Mark(d.now(), record.Caption{Segment: n, Text: t})
 	}
 	return n > 0
 }

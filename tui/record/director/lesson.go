@@ -19,7 +19,7 @@ func (d *Director) lesson() {
 			d.hold(finalHold)
 			return
 		}
-		if !d.shot() {
+		if !d.segment() {
 			d.caption("", v.Text)
 			d.since[v.Text.In(d.lang)] = d.n
 		}

@@ -101,7 +101,7 @@ function playFilm(place, film) {
     if (over()) seek(0);
     const stop = chapters.find(c => c.name && c.at > now)?.at ?? end;
     const next = Math.min(pictures[seen]?.[0] ?? end, marks.find(m => m.at > now)?.at ?? end);
-    const from = chapters[chapter()]?.shot ? now : next; // demo shots keep their reading time
+    const from = chapters[chapter()]?.shot ? now : next; // demo segments keep their reading time
     let start;
     const go = clock => {
       start ??= clock;
