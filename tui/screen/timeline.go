@@ -43,7 +43,7 @@ func (t *timeline) draw(f *frame.Frame, r frame.Rect, in *Input) {
 	now := t.column(in.Now)
 	f.HLine(t.rail.X, r.Y, t.rail.W, c.Line, '─')
 	f.HLine(t.rail.X, r.Y, now-t.rail.X, c.Line, '━')
-	t.drawMarks(f, in, now)
+	t.drawMarks(f, in, now, r.Right()-frame.Width(label))
 	for _, b := range in.Branches {
 		if x := t.column(b.ForkTime); b.Parent != "" && b.ForkAt <= in.End && f.Cell(x, r.Y).FG == c.Line.FG {
 			f.Rune(x, r.Y, c.Follower.Text, '┬')
@@ -64,9 +64,9 @@ func drawBranch(f *frame.Frame, r frame.Rect, in *Input) int {
 	return f.Text(r.X, r.Y, in.Colors().Follower.Text, text) - r.X + 1
 }
 
-// drawMarks draws the newest mark of each column, with its label where the space beside it is free. Newer marks choose
-// first.
-func (t *timeline) drawMarks(f *frame.Frame, in *Input, now int) {
+// drawMarks draws the newest mark of each column, with its label to the right of it. The cells from the column limit on
+// are taken.
+func (t *timeline) drawMarks(f *frame.Frame, in *Input, now, limit int) {
 	t.marks = map[int]uint64{}
 	var shown []*session.Mark
 	for marks := in.Marks; len(marks) > 0 && marks[len(marks)-1].At >= t.begin; {
@@ -75,24 +75,39 @@ func (t *timeline) drawMarks(f *frame.Frame, in *Input, now int) {
 		shown, t.marks[x] = append(shown, m), m.Event
 		marks = marks[:sort.Search(len(marks)-1, func(i int) bool { return t.column(marks[i].At) >= x })]
 	}
-	limit := t.rail.Right() // the cells from here on are taken
-	for i, m := range shown {
+	for _, m := range shown {
 		symbol, label, style := describeMark(m, in)
-		x, width, older := t.column(m.At), frame.Width(label)+2, t.rail.X-1
-		if i+1 < len(shown) {
-			older = t.column(shown[i+1].At)
-		}
-		free := func(from int) bool { return from > older && from+width <= limit && (now < from || now >= from+width) }
+		x := t.column(m.At)
 		f.Rune(x, t.rail.Y, style, symbol)
+		from, to := x+1, limit
 		switch {
-		case free(x + 1):
-			f.Text(x+1, t.rail.Y, style, " "+label+" ")
-		case free(x - width):
-			f.Text(x-width, t.rail.Y, style, " "+label+" ")
-			x -= width
+		case now < from || now >= to:
+		case now-from >= min(frame.Width(label)+1, to-now):
+			to = now
+		default:
+			from = now + 1 // the label follows the cursor, which is in its way
 		}
+		f.Text(from, t.rail.Y, style, fitLabel(m, label, to-from))
 		limit = x
 	}
+}
+
+// fitLabel returns the label of a mark in at most width cells. The symbol tells the kind of a mark, so the member or
+// the term is kept longest.
+func fitLabel(m *session.Mark, label string, width int) string {
+	short := frame.Truncate(label, max(width-1, 4), "…")
+	switch m.Kind {
+	case "election":
+		short = "t" + strings.TrimPrefix(m.Name, "E")
+	case "crash":
+		short, _, _ = strings.Cut(label, " ")
+	}
+	for _, text := range [...]string{" " + label + " ", " " + label, " " + short + " ", " " + short, short} {
+		if frame.Width(text) <= width {
+			return text
+		}
+	}
+	return ""
 }
 
 func describeMark(m *session.Mark, in *Input) (symbol rune, label string, style frame.Style) {

@@ -52,10 +52,13 @@ type canvas struct {
 	area  frame.Rect
 	cells []dotCell
 	taken []frame.Rect
+
+	spareWalls bool // whether labels must stay off the walls
 }
 
 type dotCell struct {
 	dots  uint8
+	wall bool // whether a partition runs through the cell
 	style frame.Style
 }
 
@@ -83,24 +86,51 @@ func (c *canvas) stroke(s segment, style frame.Style, step int) {
 	}
 }
 
-// flush copies the lines to f and erases them. If ch is not 0, it is drawn in place of the dots.
-func (c *canvas) flush(f *frame.Frame, ch rune) {
-	const blankBraille = 0x2800
+// flush copies the lines to f, with the rune that glyph returns for the dots of each cell, and erases them.
+func (c *canvas) flush(f *frame.Frame, glyph func(dots uint8) rune, wall bool) {
 	for i := range c.cells {
 		if cell := &c.cells[i]; cell.dots != 0 {
-			r := ch
-			if r == 0 {
-				r = blankBraille + rune(cell.dots)
-			}
-			f.Rune(c.area.X+i%c.area.W, c.area.Y+i/c.area.W, cell.style, r)
-			*cell = dotCell{}
+			f.Rune(c.area.X+i%c.area.W, c.area.Y+i/c.area.W, cell.style, glyph(cell.dots))
+			*cell = dotCell{wall: wall}
 		}
 	}
 }
 
+func braille(dots uint8) rune { return 0x2800 + rune(dots) }
+
+// halfBlock returns the block that covers the dots.
+func halfBlock(dots uint8) rune {
+	const upper = 0x1b
+	switch {
+	case dots&upper == 0:
+		return '▄'
+	case dots&^upper == 0:
+		return '▀'
+	}
+	return '█'
+}
+
+// sparingWalls calls draw with the walls reserved and, if it finds no space, again without.
+func (c *canvas) sparingWalls(draw func() bool) bool {
+	c.spareWalls = true
+	ok := draw()
+	c.spareWalls = false
+	return ok || draw()
+}
+
+func (c *canvas) coversWall(r frame.Rect) bool {
+	for y := r.Y; y < r.Bottom(); y++ {
+		row := c.cells[(y-c.area.Y)*c.area.W+r.X-c.area.X:][:r.W]
+		if slices.ContainsFunc(row, func(cell dotCell) bool { return cell.wall }) {
+			return true
+		}
+	}
+	return false
+}
+
 // claim reserves r for a label, if it is inside the area and does not touch another label sideways.
 func (c *canvas) claim(r frame.Rect) bool {
-	if r.Intersect(c.area) != r {
+	if r.Intersect(c.area) != r || c.spareWalls && c.coversWall(r) {
 		return false
 	}
 	for _, t := range c.taken {
@@ -112,10 +142,10 @@ func (c *canvas) claim(r frame.Rect) bool {
 	return true
 }
 
-// claimOn reserves a row of w cells on s, as close as possible to the fraction t.
-func (c *canvas) claimOn(s segment, t float64, w int) (frame.Rect, bool) {
+// claimOn reserves a row of w cells on s, as close as possible to the fraction t and not beyond the fraction end.
+func (c *canvas) claimOn(s segment, t, end float64, w int) (frame.Rect, bool) {
 	for _, dt := range [...]float64{0, -0.06, 0.06, -0.12, 0.12, -0.2, 0.2, -0.3, 0.3} {
-		if t+dt < 0.1 || t+dt > 0.9 {
+		if t+dt < 0.1 || t+dt > min(end, 0.9) {
 			continue
 		}
 		r := s.at(t+dt).rect(w, 1)

@@ -57,6 +57,21 @@ func (p *painter) outcome(o *api.Op, width int) (symbol string, text span) {
 	return "✓", span{p.in.T("view.cluster.client.keys", "n", number(o.Count)), good}
 }
 
+// fate says what became of the entry of a request whose client still waits, if another entry took its index.
+func (p *painter) fate(o *api.Op) string {
+	v := p.in.View
+	if o.State != api.OpPending || o.Index == 0 || o.Index > p.logs.committed ||
+		v.Committed(&raft.Entry{Term: o.Term, Index: o.Index}) {
+		return ""
+	}
+	for _, m := range v.Members {
+		if e, ok := m.Raft.Entry(o.Index); ok && e.Term == o.Term && hasLog(m) {
+			return p.in.T("view.cluster.client.doomed", "index", index(o.Index))
+		}
+	}
+	return p.in.T("view.cluster.client.truncated", "index", index(o.Index))
+}
+
 // shownRequests returns the requests that are drawn beside the members.
 func (p *painter) shownRequests() (ops []*api.Op) {
 	for _, o := range p.latest {
@@ -88,7 +103,8 @@ func (p *painter) endpoint(o *api.Op) raft.ID {
 
 func (w *network) drawClients(ops []*api.Op) {
 	for i, o := range ops {
-		if via := w.endpoint(o); via == raft.None || i >= maxChips || !w.drawClient(o, w.cards[via-1]) {
+		via := w.endpoint(o)
+		if via == raft.None || i >= maxChips || !w.sparingWalls(func() bool { return w.drawClient(o, w.cards[via-1]) }) {
 			w.omitted++
 		}
 	}
@@ -117,7 +133,13 @@ func (w *network) clientLabels(o *api.Op, width int) [][][]span {
 		{{who, outcome}},
 		{{who, {symbol, outcome.style}}},
 	}
-	if w.area.H < 12 {
+	if fate := (span{w.fate(o), w.c.Fault.Text}); fate.text != "" && w.in.Shows(view.Log) {
+		labels = slices.Insert(labels, 1, [][]span{{who, outcome}, {fate}})
+		if w.area.H >= 12 && !w.in.Projector {
+			return slices.Insert(labels, 0, [][]span{labels[0][0], {outcome}, {fate}})
+		}
+	}
+	if w.area.H < 12 || w.in.Projector {
 		return labels[1:]
 	}
 	return labels

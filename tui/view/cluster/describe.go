@@ -33,7 +33,7 @@ func (v *View) Describe(in *view.Input) (lines []string) {
 	for _, o := range p.shownRequests() {
 		_, outcome := p.outcome(o, describedWidth)
 		request := view.RequestLabel(&o.Request, describedWidth)
-		lines = append(lines, in.ClientName(o.Client())+" "+request+": "+outcome.text)
+		lines = append(lines, strings.TrimSpace(in.ClientName(o.Client())+" "+request+": "+outcome.text+" "+p.fate(o)))
 	}
 	return slices.Concat(lines, p.describeMessages(), p.describeStory())
 }

@@ -21,6 +21,7 @@ type logSummary struct {
 	diverges  raft.Index // first index at which two logs differ or an entry was truncated; 0 if there is none
 
 	conflict  [config.MaxNodes]raft.Index // first entry of each log that differs from the leader's, or 0
+	tails [config.MaxNodes]walTail
 	truncated []explain.DroppedEntry
 	unsettled bool // whether logs differ and the next leader, or the current one, is about to repair them
 }
@@ -32,6 +33,7 @@ func summarizeLogs(in *view.Input, reader *explain.Reader) logSummary {
 		if !hasLog(m) {
 			continue
 		}
+		s.tails[i] = inspectTail(in, m)
 		s.last, s.committed = max(s.last, m.Raft.Last), max(s.committed, commitOf(v, m))
 		for _, o := range v.Members[:i] {
 			if at := firstConflict(m, o); at > 0 && hasLog(o) {

@@ -70,7 +70,7 @@ func (p *painter) drawCampaigns(r frame.Rect) {
 }
 
 func (p *painter) votesOf(c *campaign) *tally {
-	return &tally{Tally: c.votes, hue: p.c.Candidate, coming: p.c.Candidate, brackets: "()"}
+	return &tally{Tally: c.votes, hue: p.c.Candidate, coming: p.c.Candidate}
 }
 
 // caption says whose votes a tally counts, and explains the seats of those that have not arrived.

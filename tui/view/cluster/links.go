@@ -95,7 +95,7 @@ func (w *network) drawLinks() {
 		}
 		w.stroke(w.link(min(f.from, f.to), max(f.from, f.to)), style, 3)
 	}
-	w.flush(w.f, 0)
+	w.flush(w.f, braille, false)
 }
 
 // inUse reports whether a sends to b now or regularly.
@@ -132,7 +132,7 @@ func (w *network) labelLinks() {
 			labels = []string{text + " " + f.ends(), text + " " + s.arrow()}
 		}
 		for _, label := range labels {
-			if r, ok := w.claimOn(s, 0.5, frame.Width(label)); ok {
+			if r, ok := w.claimOn(s, 0.5, 1, frame.Width(label)); ok {
 				w.pill(r, style, label)
 				break
 			}

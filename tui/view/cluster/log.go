@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"etcdscope/cluster/state"
+	"etcdscope/raft"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
 )
@@ -26,11 +27,20 @@ func (t *table) drawLogs() {
 	}
 	t.f.PopClip()
 
+	t.drawLogTitle(columns)
+	if faults := t.faults(); t.listsFaults && len(faults) > 0 {
+		t.drawFaultLine(t.box.Row(t.box.H-1).Inset(1, 0), faults)
+	} else {
+		t.drawLogLegend(used)
+	}
+}
+
+// drawLogTitle draws the commit index, and counts the entries on either side of the columns.
+func (t *table) drawLogTitle(columns []logColumn) {
 	title := []span{{" " + t.in.T("view.cluster.log.title") + " ", bold(t.c.Follower.Text)}}
+	var older raft.Index
 	if len(columns) > 0 {
-		if older := columns[0].index - 1; older > 0 {
-			t.line(indent(t.names.Row(0), 1), span{"+" + number(older), t.c.Dim})
-		}
+		older = columns[0].index - 1
 		if newer := t.logs.last - columns[len(columns)-1].index; newer > 0 {
 			title = append(title, span{"+" + number(newer) + " → ", t.c.Strong})
 		}
@@ -39,14 +49,15 @@ func (t *table) drawLogs() {
 		text := fitting(t.log.W-spansWidth(title)-2, t.in.T("view.cluster.log.committed", "index", i), "commit "+i, "✓"+i)
 		title = append(title, span{"· ", t.c.Dim}, span{text + " ", t.c.Committed.Text})
 	}
+	if text := "· " + t.in.T("view.cluster.log.older", "n", number(older)) + " "; older > 0 {
+		if spansWidth(title)+frame.Width(text) <= t.log.W {
+			title = append(title, span{text, t.c.Dim})
+		}
+		t.line(t.names.Row(0), span{fitting(t.names.W, " ←"+number(older)+" ", "←"+number(older)), t.c.Dim})
+	}
 	at := titleRow(t.log)
 	at.X--
 	t.line(at, title...)
-	if faults := t.faults(); t.listsFaults && len(faults) > 0 {
-		t.drawFaultLine(t.box.Row(t.box.H-1).Inset(1, 0), faults)
-	} else {
-		t.drawLogLegend(used)
-	}
 }
 
 func (t *table) drawIndexes(r frame.Rect, columns []logColumn) {
@@ -100,22 +111,15 @@ func (t *table) drawLog(r frame.Rect, m *state.MemberView, columns []logColumn) 
 func (t *table) drawIndex(r frame.Rect, m *state.MemberView, c *logColumn) (used uint8) {
 	tiles, n := t.tiles(m, c.index)
 	for k := range n {
-		at, inLog := r.Row(0), tiles[k].state < truncated
-		switch {
-		case c.label <= 0 && n == 2 && !inLog:
-			at = r.Row(1)
-		case c.label > 0 && n == 2:
-			at.X, at.W = r.X+k*(c.tile+1), c.tile
-			t.f.Rune(r.X+c.tile, r.Y+(t.tileHeight()-1)/2, t.c.Strong, '→')
-		}
-		if c.label > 0 {
+		at := r.Row(k)
+		if c.label > 0 && n == 1 {
 			at.H = min(t.tileHeight(), r.H)
 		}
 		if at.Empty() {
 			continue
 		}
 		t.drawTile(at, &tiles[k], c.label)
-		if used |= 1 << tiles[k].state; inLog {
+		if used |= 1 << tiles[k].state; tiles[k].state != truncated {
 			t.selectable(at, view.Selection{Kind: view.Entry, Member: m.ID, Index: c.index})
 		}
 	}
@@ -144,10 +148,13 @@ func (t *table) drawProgress(r frame.Rect, lead *state.MemberView) {
 func (t *table) drawLogLegend(used uint8) {
 	r := indent(t.box.Row(t.box.H-1), min(t.log.X-t.box.X, t.box.W/16))
 	r.W--
-	for s := inMemory; s <= replacement; s++ {
+	for s := inMemory; s <= truncated; s++ {
 		style, left, right := t.look(s)
 		style.A &^= frame.Strike
 		text := string(left) + t.stateWord(s) + string(right)
+		if s == committed && t.box.W >= 110 {
+			text = " " + t.in.T("view.cluster.legend.knows") + " "
+		}
 		if (s <= committed || used&(1<<s) != 0) && frame.Width(text) <= r.W {
 			r = indent(r, t.line(r, span{text, style})+1-r.X)
 		}

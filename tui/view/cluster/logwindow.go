@@ -18,37 +18,31 @@ const (
 type logColumn struct {
 	index raft.Index
 	label int // width of the longest label, termOnly or digitOnly
-	tile  int // width of a tile
-	width int // two tiles and an arrow wide if replacements are shown side by side
+	width int
 }
 
-// measure returns the column of an index, with labels of at most label cells. Without labels, a replacement is drawn
-// under the entry instead of beside it.
+// measure returns the column of an index, with labels of at most label cells.
 func (t *table) measure(i raft.Index, label int) logColumn {
-	c, pair := logColumn{index: i, label: label, tile: len(number(i))}, false
+	c := logColumn{index: i, label: label, width: len(number(i))}
 	for _, m := range t.in.View.Members {
 		tiles, n := t.tiles(m, i)
-		pair = pair || n == 2
 		for k := range n {
 			switch term := len(shortTerm(tiles[k].Term)); {
 			case label == digitOnly:
-				c.tile = max(c.tile, term-1)
+				c.width = max(c.width, term-1)
 			case label == termOnly:
-				c.tile = max(c.tile, term+2)
-			case t.pitch >= bigPitch:
-				c.tile = max(c.tile, max(bigWidth(number(tiles[k].Term)), min(label, t.labelWidth(&tiles[k].Entry)))+2)
-			case t.stacked():
-				c.tile = max(c.tile, max(term, min(label, t.labelWidth(&tiles[k].Entry)))+2)
+				c.width = max(c.width, term+2)
+			case t.pitch >= bigPitch && n == 1:
+				c.width = max(c.width, max(bigWidth(number(tiles[k].Term)), min(label, t.labelWidth(&tiles[k].Entry)))+2)
+			case t.stacked() && n == 1:
+				c.width = max(c.width, max(term, min(label, t.labelWidth(&tiles[k].Entry)))+2)
 			default:
-				c.tile = max(c.tile, term+min(label, t.labelWidth(&tiles[k].Entry))+3)
+				c.width = max(c.width, term+min(label, t.labelWidth(&tiles[k].Entry))+3)
 			}
 		}
 	}
 	if label != digitOnly {
-		c.tile = max(c.tile, len(index(i)), len("snap"))
-	}
-	if c.width = c.tile; pair && label > 0 {
-		c.width = 2*c.tile + 1
+		c.width = max(c.width, len(index(i)), len("snap"))
 	}
 	return c
 }
@@ -94,16 +88,14 @@ func (t *table) fitColumns(first, last raft.Index, width int) (columns []logColu
 	return columns
 }
 
-// widen gives some of the unused part of width to the tiles.
+// widen gives some of the unused part of width to the columns.
 func widen(columns []logColumn, width int) {
 	const most = 4
-	tiles := 0
 	for _, c := range columns {
-		width, tiles = width-c.width-1, tiles+c.width/c.tile
+		width -= c.width + 1
 	}
 	for i := range columns {
-		c, more := &columns[i], max(0, min(most, width/tiles))&^1
-		c.tile, c.width = c.tile+more, c.width+c.width/c.tile*more
+		columns[i].width += max(0, min(most, width/len(columns))) &^ 1
 	}
 }
 

@@ -83,12 +83,13 @@ func (w *network) drawMessages() {
 			if roomy && b.Type == raft.MsgHeartbeat && int(b.To-1) == (int(b.From-1)+w.n/2)%w.n {
 				labels = []string{b.short + " " + b.long} // one label explains the other hearts
 			}
+		case spelled && b.rank == minor:
 		case spelled && !roomy:
 			labels = []string{b.short}
 		default:
 			labels = []string{b.long, b.short}
 		}
-		if !w.drawMessage(b, labels) {
+		if !w.sparingWalls(func() bool { return w.drawMessage(b, labels) }) {
 			w.omitted += 1 + b.more
 		}
 	}
@@ -106,9 +107,11 @@ func (w *network) drawMessage(b *bundle, labels []string) bool {
 		if dot = (span{mark, style}); b.more > 0 {
 			count = " ×" + number(b.more+1)
 		}
-	case end < 1 && progress >= end:
-		mark, style = "✕", bold(w.c.Fault.Soft)
+	case end < 1 && (progress >= end || b.Lost && b.rank != idle):
+		mark, style, w.losing = "✕", bold(w.c.Fault.Soft), true
 		dot = span{" ✕ ", style}
+	case b.Type == raft.MsgHeartbeat && b.rank == idle && w.in.Projector:
+		dot = span{" " + b.short + " ", w.c.Leader.Solid}
 	case b.Type == raft.MsgHeartbeat && b.rank == idle:
 		dot = span{b.short, w.c.Leader.Text}
 	case b.rank != major:
@@ -121,7 +124,7 @@ func (w *network) drawMessage(b *bundle, labels []string) bool {
 	for _, look := range append(looks, dot) {
 		width := frame.Width(look.text)
 		margin := w.clearance(s, width)
-		if r, ok := w.claimOn(s, min(margin+progress*(1-2*margin), end), width); ok {
+		if r, ok := w.claimOn(s, min(margin+progress*(1-2*margin), end), end, width); ok {
 			w.pill(r, look.style, look.text)
 			w.selectable(r, messageSelection(b.Message))
 			return true

@@ -10,6 +10,7 @@ type network struct {
 	*canvas
 	ring
 	walls   []segment
+	losing bool // whether a message is marked as lost
 	omitted int // messages and clients for which there was no space
 }
 
@@ -32,6 +33,9 @@ func (p *painter) drawNetwork(l *layout, c *canvas) {
 	}
 	c.reset(area)
 	w := network{painter: p, canvas: c, ring: placeCards(cards, len(p.in.View.Members), sizes)}
+	if narrower := placeCards(indent(cards, countWidth), w.n, sizes); !w.round && !boxed && narrower.fits(cards, 0) {
+		w.ring = narrower // leaves space to count what is omitted
+	}
 	c.taken = append(c.taken, w.cards[:w.n]...)
 
 	p.f.PushClip(area)
@@ -49,15 +53,44 @@ func (p *painter) drawNetwork(l *layout, c *canvas) {
 		w.labelLinks()
 		w.drawMessages()
 		w.drawClients(w.ringWatches())
+	} else {
+		w.omitAll()
 	}
 	p.f.PopClip()
 
 	p.drawFaultLine(footer, faults)
 	if boxed {
 		w.drawLegend(indent(r.Row(0), 14).Inset(2, 0))
-	} else if text := "+" + number(w.omitted); w.omitted > 0 {
-		if at := (frame.Rect{X: area.Right() - len(text), Y: area.Y, W: len(text), H: 1}); c.claim(at) {
-			p.line(at, span{text, p.c.Dim})
+	} else if w.omitted > 0 {
+		w.drawOmitted()
+	}
+}
+
+// countWidth is the width of "+99" and a space.
+const countWidth = 4
+
+// omitAll counts the clients and messages, except heartbeats, when the cards leave no space between them.
+func (w *network) omitAll() {
+	for _, b := range w.bundles() {
+		if b.rank != idle {
+			w.omitted += 1 + b.more
+		}
+	}
+	w.omitted += len(w.shownRequests()) + len(w.ringWatches())
+}
+
+// drawOmitted draws the count of what is omitted at the edge of a network that has no border.
+func (w *network) drawOmitted() {
+	n := number(w.omitted)
+	for _, text := range [...]string{w.in.T("view.cluster.omitted", "n", n), "+" + n} {
+		width := frame.Width(text)
+		for y := w.area.Y; y < w.area.Bottom(); y++ {
+			for _, x := range [...]int{w.area.Right() - width, w.area.X} {
+				if at := (frame.Rect{X: x, Y: y, W: width, H: 1}); w.claim(at) {
+					w.pill(at, w.c.Dim, text)
+					return
+				}
+			}
 		}
 	}
 }
@@ -67,6 +100,9 @@ func (w *network) drawLegend(r frame.Rect) {
 	text := w.in.T("view.cluster.legend.heartbeat")
 	if w.cards[0].H == 3 && !w.in.HideTimers {
 		text = fitting(r.W-2, text+"  "+w.in.T("view.cluster.legend.timer"), w.in.T("view.cluster.legend.timer"))
+	}
+	if doomed := w.in.T("view.cluster.legend.doomed"); w.losing {
+		text = fitting(r.W-2, doomed+"  "+text, doomed)
 	}
 	if w.omitted > 0 {
 		text = w.in.T("view.cluster.omitted", "n", number(w.omitted))

@@ -85,11 +85,11 @@ func (w *network) drawWalls() {
 		w.stroke(s, w.c.Fault.Text, 1)
 		w.stroke(segment{point{s.from.x + dx, s.from.y + dy}, point{s.to.x + dx, s.to.y + dy}}, w.c.Fault.Text, 1)
 	}
-	var ch rune
-	if w.in.Theme.Glyph.ASCII {
-		ch = '#' // dots would look like a link
+	glyph := braille
+	if w.in.Theme.Glyph.ASCII || w.in.Projector { // dots would look like a link
+		glyph = halfBlock
 	}
-	w.flush(w.f, ch)
+	w.flush(w.f, glyph, true)
 }
 
 // wallAt returns the fraction of a link at which it first meets a wall.

@@ -151,7 +151,9 @@ func (p *painter) drawSteps(r frame.Rect, steps []step, seatHeight int) {
 				left = 2
 			}
 			p.drawTally(indent(below(r, 1), left), t, seatHeight)
-			rows += t.rows(seatHeight)
+			if rows += t.rows(seatHeight); pitch > 1 {
+				p.drawSeatLegend(indent(r.Row(rows-1), left), t)
+			}
 		}
 		if i+1 < len(steps) {
 			pipe := p.c.Line

@@ -7,48 +7,11 @@ import (
 	"unicode/utf8"
 
 	"etcdscope/cluster/state"
-	"etcdscope/raft"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
 )
 
-// durable returns the last index of a member's log that is on its disk. With fsync disabled that is lower than the
-// member believes.
-func (p *painter) durable(m *state.MemberView) raft.Index {
-	if !hasLog(m) {
-		return 0
-	}
-	const lookBack = 64 // more than the WAL records that the state describes
-	last := min(m.Raft.Last, m.Raft.DurableIndex)
-	for i := last; i > 0 && last-i < lookBack; i-- {
-		if p.in.Connectivity.OnDisk(m, i) {
-			return i
-		}
-	}
-	return 0
-}
 
-// drawWALs draws up to which index each log is on disk, and what still waits for an fsync.
-func (t *table) drawWALs(r frame.Rect) {
-	t.line(r, span{fitting(r.W, t.in.T("view.cluster.wal.head"), t.in.T("view.cluster.legend.disk")), t.c.Dim})
-	for i, m := range t.in.View.Members {
-		cell, durable := t.cell(r, i), t.durable(m)
-		text := span{index(durable) + " ", bold(t.c.WAL.Text)}
-		if durable == 0 {
-			text = span{"– ", t.c.Dim}
-		}
-		rest := indent(cell, t.line(cell, text)-cell.X)
-		if !hasLog(m) || m.Raft.Last <= durable {
-			continue
-		}
-		pending := span{t.in.T("view.cluster.wal.syncing"), t.c.Strong}
-		if !m.Up || !t.in.Connectivity.FsyncEnabled() {
-			pending = span{t.in.T("view.cluster.wal.unsynced"), t.c.Fault.Text}
-		}
-		t.line(rest, span{fitting(rest.W, "("+index(m.Raft.Last)+")", "…"), pending.style})
-		t.line(rest.Row(1), span{fitting(rest.W, pending.text, ""), frame.Style{FG: pending.style.FG}})
-	}
-}
 
 // keyColumn is the place of one key's values.
 type keyColumn struct {
@@ -74,7 +37,7 @@ func (p *painter) keyWidth(key string) int {
 
 // storeWidth returns the width in which the MVCC column would not shorten any value.
 func (p *painter) storeWidth() int {
-	width := len("| rev stale")
+	width := len("| rev *stale")
 	for _, key := range p.keys[:min(len(p.keys), leastKeys)] {
 		width += p.keyWidth(key) + 2
 	}
@@ -139,9 +102,9 @@ func (t *table) drawStores(r frame.Rect) {
 		revWidth = max(revWidth, len(number(t.newest.Revision))+1)
 	}
 	revs, values := r.SplitLeft(revWidth)
-	columns := t.keyColumns(values.W)
+	columns := t.keyColumns(values.W - len(staleMark))
 	t.line(revs, span{"rev", t.c.Dim})
-	t.drawStoreTitle(indent(titleRow(r), len("MVCC ")), len(columns))
+	unexplained := false
 	head := values.Row(0)
 	if len(columns) == 0 {
 		t.line(head, span{fitting(head.W, t.in.T("view.cluster.mvcc.no-keys"), ""), t.c.Dim})
@@ -162,21 +125,30 @@ func (t *table) drawStores(r frame.Rect) {
 		}
 		rev := t.cell(revs, i).Row(0)
 		t.line(rev, span{number(m.Store.Revision), style})
-		t.drawValues(t.cell(values, i), m, columns)
+		unexplained = !t.drawValues(t.cell(values, i), m, columns) || unexplained
 	}
+	t.drawStoreTitle(indent(titleRow(r), len("MVCC ")), len(columns), unexplained)
 }
 
-func (t *table) drawStoreTitle(r frame.Rect, shown int) {
+func (t *table) drawStoreTitle(r frame.Rect, shown int, explainStale bool) {
 	more := ""
 	if t.newest != nil && t.newest.Len() > shown {
 		more = "+" + number(t.newest.Len()-shown) + " "
+	}
+	if explainStale {
+		note := staleMark + t.in.T("view.cluster.mvcc.stale") + " "
+		t.line(r, span{more, t.c.Dim}, span{fitting(r.W-len(more), note, ""), t.c.Candidate.Text})
+		return
 	}
 	note := "· " + t.in.T("view.cluster.mvcc.title") + " "
 	t.line(r, span{fitting(r.W, note+more, more), t.c.Dim})
 }
 
-// drawValues draws a member's values. One that another member has already replaced is marked as stale.
-func (t *table) drawValues(r frame.Rect, m *state.MemberView, columns []keyColumn) {
+// staleMark follows a value that another member has already replaced.
+const staleMark = "*"
+
+// drawValues draws a member's values. It returns false if one is stale and there was no space to explain the mark.
+func (t *table) drawValues(r frame.Rect, m *state.MemberView, columns []keyColumn) bool {
 	rest, stale := r.Row(0), false
 	for _, c := range columns {
 		cell, _ := rest.SplitLeft(c.width)
@@ -190,16 +162,23 @@ func (t *table) drawValues(r frame.Rect, m *state.MemberView, columns []keyColum
 			text.text = `""`
 		}
 		if ok != exists || !bytes.Equal(kv.Value, newest.Value) {
-			text.style, stale = t.c.Candidate.Text.With(frame.Italic), true
+			text.style, stale = t.c.Candidate.Text, true
+			t.line(indent(rest, min(c.width, frame.Width(text.text))), span{staleMark, text.style})
 		}
 		t.line(cell, text)
 		t.selectable(cell, view.Selection{Kind: view.Key, Member: m.ID, Key: c.key})
 		rest = indent(rest, c.width+1)
 	}
-	if word := t.in.T("view.cluster.mvcc.stale"); stale {
-		if frame.Width(word) > rest.W {
-			rest = r.Row(1)
-		}
-		t.line(rest, span{word, t.c.Candidate.Text})
+	if !stale {
+		return true
 	}
+	word := staleMark + t.in.T("view.cluster.mvcc.stale")
+	if frame.Width(word) > rest.W {
+		rest = r.Row(1)
+	}
+	if rest.Empty() || frame.Width(word) > rest.W {
+		return false
+	}
+	t.line(rest, span{word, t.c.Candidate.Text})
+	return true
 }

@@ -12,8 +12,6 @@ type tally struct {
 	explain.Tally
 	hue    theme.Hue // of the seats that count, until they are a quorum
 	coming theme.Hue // of the seats whose response is in flight
-
-	brackets string // two characters around the names in those seats
 }
 
 // emptyTally returns the seats of the voters before anything is counted, or nil during a joint configuration.
@@ -66,7 +64,7 @@ func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int
 		put(hue.Solid, name(id))
 	}
 	for _, id := range row.InFlight.All() {
-		put(t.coming.Soft, t.brackets[:1]+name(id)+t.brackets[1:], "…")
+		put(t.coming.Soft, name(id)+"…", "…")
 	}
 	for range row.Voters - row.Yes.Len() - row.InFlight.Len() {
 		put(p.c.Neutral.Soft, "··")
@@ -81,6 +79,26 @@ func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int
 		return
 	}
 	p.drawBracket(r.Row(height), width, p.quorumText(row), hue)
+}
+
+// drawSeatLegend explains the seats of a tally while some responses are in flight.
+func (p *painter) drawSeatLegend(r frame.Rect, t *tally) {
+	row, hue := &t.Rows[0], t.hue
+	if row.InFlight.Len() == 0 || row.Yes.Len() == 0 {
+		return
+	}
+	if row.Yes.Len() >= row.Quorum {
+		hue = p.c.Committed
+	}
+	legend := []span{
+		{name(row.Yes.All()[0]), hue.Solid},
+		{" " + p.in.T("view.cluster.legend.counted") + "  ", p.c.Dim},
+		{name(row.InFlight.All()[0]) + "…", t.coming.Soft},
+		{" " + p.in.T("view.cluster.legend.in-flight"), p.c.Dim},
+	}
+	if spansWidth(legend) <= r.W {
+		p.line(r, legend...)
+	}
 }
 
 // drawSeat draws a seat. A tall one gives up half a row at either end, which sets it off from the text around it.

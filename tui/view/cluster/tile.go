@@ -10,14 +10,15 @@ import (
 // entryState is how far an entry has come in one member's log.
 type entryState uint8
 
+// Green always means that the member knows of the commit, and parentheses that the entry is not on its disk.
 const (
 	inMemory entryState = iota
 	onDisk
-	committed   // the member knows that it is committed
-	unsynced    // the member went down before the entry was known to be on disk
-	overwritten // the leader has another entry at its index
-	truncated   // the member has just removed it
-	replacement // the leader's entry that will take the place of an overwritten one
+	committed      // the member knows that it is committed, or knew when it went down
+	committedEarly // like committed, but a quorum was faster than the member's own disk
+	lost           // it did not survive the member's crash or power loss
+	overwritten    // the leader has another entry at its index
+	truncated      // the member has just removed it
 )
 
 // tile is an entry as it is drawn.
@@ -26,38 +27,37 @@ type tile struct {
 	state entryState
 }
 
-// tiles returns what a member's row shows at an index: its entry and, if the logs are enlarged, the entry that it has
-// replaced or will be replaced by. The older entry is first.
+// tiles returns what a member's row shows at an index: its entry and then, if the logs are enlarged, the entry that it
+// has just truncated there.
 func (t *table) tiles(m *state.MemberView, i raft.Index) (list [2]tile, n int) {
 	if !hasLog(m) {
 		return list, 0
 	}
 	e, ok := m.Raft.Entry(i)
-	if old, was := t.logs.truncatedAt(m.ID, i); was && t.enlarged && old.Term != e.Term {
-		list[0], n = tile{old, truncated}, 1
+	if ok {
+		list[0], n = tile{e, t.stateOf(m, i)}, 1
 	}
-	if !ok {
-		return list, n
-	}
-	list[n] = tile{Entry: e, state: t.stateOf(m, i)}
-	if n++; n == 1 && list[0].state == overwritten && t.enlarged {
-		if next, ok := t.in.Connectivity.Leader.Raft.Entry(i); ok {
-			list[1], n = tile{next, replacement}, 2
-		}
+	if old, was := t.logs.truncatedAt(m.ID, i); was && t.enlarged && old.Term != e.Term && n < t.pitch {
+		list[n] = tile{old, truncated}
+		n++
 	}
 	return list, n
 }
 
 func (p *painter) stateOf(m *state.MemberView, i raft.Index) entryState {
+	tail := &p.logs.tails[m.ID-1]
+	stored := i <= tail.durable || tail.survived > 0 && i >= tail.survived
 	switch conflict := p.logs.conflict[m.ID-1]; {
+	case tail.lost > 0 && i >= tail.lost:
+		return lost
 	case conflict > 0 && i >= conflict:
 		return overwritten
-	case m.Up && i <= m.Raft.Commit:
+	case i <= m.Raft.Commit && stored:
 		return committed
-	case i <= p.durable(m):
+	case i <= m.Raft.Commit:
+		return committedEarly
+	case stored:
 		return onDisk
-	case !m.Up:
-		return unsynced
 	}
 	return inMemory
 }
@@ -78,22 +78,24 @@ func (t *table) stacked() bool { return t.enlarged && t.pitch > 2 }
 
 // look returns the style of a state, and the brackets that tell it apart without color.
 func (p *painter) look(s entryState) (style frame.Style, left, right rune) {
+	green, violet, red := p.c.Committed.Soft, p.c.WAL.Soft, p.c.Fault.Soft
+	if p.in.Projector { // a projector washes out the tints
+		green, violet, red = p.c.Committed.Solid, p.c.WAL.Solid, p.c.Fault.Solid
+	}
 	switch s {
 	case committed:
-		return p.c.Committed.Soft, ' ', ' '
-	case onDisk:
-		return p.c.WAL.Soft, '[', ']'
-	case unsynced:
-		return p.c.Fault.Text, '(', ')'
-	case overwritten:
-		return p.c.Fault.Soft.With(frame.Strike), '✗', ' '
-	case truncated:
-		return p.c.Fault.Text.With(frame.Strike), '✗', ' '
-	case replacement:
-		if p.c.Leader.Soft.BG == 0 {
-			return p.c.Leader.Soft, '+', ' '
+		return green, ' ', ' '
+	case committedEarly:
+		if green.BG == 0 {
+			return green, '(', '✓'
 		}
-		return p.c.Leader.Soft, ' ', ' '
+		return green, '(', ')'
+	case onDisk:
+		return violet, '[', ']'
+	case overwritten:
+		return red.With(frame.Strike), '✗', ' '
+	case lost, truncated:
+		return p.c.Fault.Text.With(frame.Strike), '✗', ' '
 	}
 	return p.c.Neutral.Soft, '(', ')'
 }
@@ -109,7 +111,7 @@ func (t *table) drawTile(r frame.Rect, e *tile, label int) {
 	t.f.Rune(r.X, r.Y, edge, left)
 	t.f.Rune(r.Right()-1, r.Y, edge, right)
 	text := style
-	if o := t.story.request; o != nil && o.Index == e.Index && o.Term == e.Term && e.state <= committed {
+	if o := t.story.request; o != nil && o.Index == e.Index && o.Term == e.Term && e.state < lost && !t.in.Projector {
 		text = t.c.Strong.Over(style)
 	}
 	if t.enlarged {
@@ -127,7 +129,7 @@ func (t *table) drawTile(r frame.Rect, e *tile, label int) {
 		return
 	}
 	end := t.line(inside, span{shortTerm(e.Term), style})
-	if t.stacked() {
+	if r.H > 1 {
 		inside = inside.Row(1)
 	} else {
 		inside = indent(inside, end+1-inside.X)
@@ -143,12 +145,12 @@ func (p *painter) stateWord(s entryState) string {
 		return p.in.T("view.cluster.legend.committed")
 	case overwritten:
 		return p.in.T("view.cluster.legend.overwritten")
-	case unsynced:
-		return p.in.T("view.cluster.legend.unsynced")
+	case committedEarly:
+		return p.in.T("view.cluster.legend.committed-early")
+	case lost:
+		return p.in.T("view.cluster.legend.lost")
 	case truncated:
 		return p.in.T("view.cluster.legend.truncated")
-	case replacement:
-		return p.in.T("view.cluster.legend.replacement")
 	}
 	return p.in.T("view.cluster.legend.memory")
 }

@@ -21,8 +21,16 @@ func (t *table) drawWatchers(r frame.Rect) {
 		return
 	}
 	t.line(r, span{fitting(r.W, t.in.T("view.cluster.watch.head"), t.in.T("view.cluster.watch.head-short")), t.c.Dim})
+	lagging := false
 	for i, m := range t.in.View.Members {
 		cell, ops := t.cell(r, i), t.watches[i]
+		for _, o := range ops {
+			lagging = lagging || watcherState(m, o) != watch.Synced
+		}
+		if len(ops) == 1 && cell.H > 1 && cell.W >= 14 {
+			t.drawTallWatcher(cell, m, ops[0])
+			continue
+		}
 		if len(ops) > cell.H {
 			cell = frame.Rect{X: cell.X, Y: cell.Y, W: cell.W, H: t.pitch}.Intersect(r) // the divider makes way
 		}
@@ -37,17 +45,55 @@ func (t *table) drawWatchers(r frame.Rect) {
 			}
 			t.drawWatcher(row, m, o)
 		}
-		if len(ops) == 1 && cell.H > 1 {
-			t.line(indent(cell.Row(1), 3), t.watcherDetail(m, ops[0], cell.W-3))
-		}
+	}
+	if title := indent(titleRow(r), len("Watch ")); lagging {
+		text := fitting(title.W, "△ "+t.in.T("view.cluster.watch.behind")+" ", "")
+		t.line(title, span{text, t.c.Candidate.Text})
 	}
 }
 
-func (t *table) drawWatcher(r frame.Rect, m *state.MemberView, o *api.Op) {
-	who := span{view.Clip(t.in.ClientName(o.Client()), r.W/2) + " ", bold(t.c.Watch.Text)}
+// watcherName returns the name of a watcher's client, with a mark if the watcher is not synced.
+func (p *painter) watcherName(m *state.MemberView, o *api.Op, width int) span {
+	who := view.Clip(p.in.ClientName(o.Client()), width)
 	if watcherState(m, o) != watch.Synced {
-		who.style = bold(t.c.Candidate.Text)
+		return span{who + "△ ", bold(p.c.Candidate.Text)}
 	}
+	return span{who + " ", bold(p.c.Watch.Text)}
+}
+
+// watchedKey returns the key of a watch, with an ellipsis if it watches a range.
+func watchedKey(o *api.Op, width int) string {
+	if o.End() != nil {
+		return view.Shorten(string(o.Key()), width-1) + "…"
+	}
+	return view.Shorten(string(o.Key()), width)
+}
+
+// drawTallWatcher draws what a client watches, and below it the last event that it has received.
+func (t *table) drawTallWatcher(r frame.Rect, m *state.MemberView, o *api.Op) {
+	who, verb := t.watcherName(m, o, r.W/2), t.in.T("view.cluster.watch.watches")+" "
+	space := r.W - frame.Width(who.text)
+	if frame.Width(verb+watchedKey(o, space)) > space {
+		verb = t.in.T("view.cluster.watch.on") + " "
+	}
+	t.line(r, who, span{verb, t.c.Dim}, span{watchedKey(o, space-frame.Width(verb)), t.c.Text})
+	seen := []span{t.lastSeen(o, r.W)}
+	if n := len(o.Received); n > 0 {
+		saw, rev := t.in.T("view.cluster.watch.saw")+" ", " rev "+number(lastRevision(o))
+		space = r.W - frame.Width(saw)
+		event := t.lastSeen(o, space)
+		if e := &o.Received[n-1]; o.End() == nil && !e.Delete {
+			event.text = elide(e.KV.Value, space)
+		}
+		seen = []span{{saw, t.c.Dim}, event, {fitting(space-frame.Width(event.text), ","+rev, rev, ""), t.c.Dim}}
+	}
+	t.line(r.Row(1), seen...)
+	r.H = 2
+	t.selectable(r, view.Selection{Kind: view.Watcher, Member: m.ID, Op: o.ID})
+}
+
+func (t *table) drawWatcher(r frame.Rect, m *state.MemberView, o *api.Op) {
+	who := t.watcherName(m, o, r.W/2)
 	t.line(r, who, t.lastSeen(o, r.W-frame.Width(who.text)))
 	t.selectable(r, view.Selection{Kind: view.Watcher, Member: m.ID, Op: o.ID})
 }

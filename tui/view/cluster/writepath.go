@@ -96,7 +96,7 @@ func (p *painter) commitStep(w *write) step {
 	s.text = p.in.T("view.cluster.path.needs-quorum")
 	acks := &p.story.acks
 	if acks.N > 0 {
-		s.tally = &tally{Tally: *acks, hue: p.c.Motion, coming: p.c.WAL, brackets: "[]"}
+		s.tally = &tally{Tally: *acks, hue: p.c.Motion, coming: p.c.WAL}
 		s.text = p.in.T("view.cluster.path.acks", "n", number(len(counted(acks))))
 		if coming := acks.Rows[0].InFlight.Len(); coming > 0 && acks.N == 1 {
 			s.text = p.in.T("view.cluster.path.acks-coming", "n", number(len(counted(acks))), "coming", number(coming))
