@@ -61,6 +61,16 @@ func (s Size) Fits(text string, width int) bool {
 	return true
 }
 
+// Width returns the number of cells that Draw fills for text, without the gap after the last character.
+func (s Size) Width(text string) (width int) {
+	for _, r := range text {
+		if g, ok := s.glyph(r); ok {
+			width += g.width + int(s)
+		}
+	}
+	return max(0, width-int(s))
+}
+
 // Draw draws text with its upper left corner at (x, y), leaving out characters that the font lacks. It returns the
 // column after the text.
 func (s Size) Draw(f *frame.Frame, x, y int, st frame.Style, text string) int {

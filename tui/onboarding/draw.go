@@ -40,6 +40,7 @@ func (t *tour) decorate(in *screen.Input) {
 		Words: text, Situation: step.about(in.View), Band: step.band && (t.elapsed < bandTime || step.predicts),
 		Blink: t.blink > 0 && t.blink/(150*time.Millisecond)%2 == 0,
 	}
+	in.Cue.Keys, in.Cue.Action = t.offers(in.Lang)
 	in.Hidden = view.AllLayers
 	for i := range t.current + 1 {
 		in.Hidden &^= steps[i].reveals
@@ -47,7 +48,7 @@ func (t *tour) decorate(in *screen.Input) {
 	if t.current <= lastPredictionStep {
 		in.Prediction = t.prediction
 	}
-	in.HideTimers, in.Choosing = t.current == 0 || step.predicts, step.predicts
+	in.Novice, in.HideTimers, in.Choosing = in.Hidden == view.AllLayers, step.predicts, step.predicts
 	in.Now, in.Paused, in.Selection, in.Bare = t.app.Session().Now(), t.atEnd(), view.Selection{}, !t.atEnd()
 }
 

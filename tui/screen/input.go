@@ -42,4 +42,7 @@ type Cue struct {
 	Band      bool               // the banner is a solid band, as at a decisive moment
 	Plain     bool               // the banner is neutral, so that its color gives nothing away
 	Blink     bool               // the keys that the sentence names stand out
+
+	Keys   []string // the keys that a novice should press now
+	Action string   // what they do
 }

@@ -16,6 +16,8 @@ const (
 	twoViewsWidth = 190 // two views fit side by side
 	narrowWidth   = 76  // below this the side column goes under the view
 	sideWidth     = 43  // lessons are written to fit this
+	noviceHeight  = 22  // the picture of projector mode fits
+	roomyHeight   = 34  // projector mode has rows to spare for the tabs and the timeline
 	airyHeight    = 45  // there are rows to spare around the banner
 )
 
@@ -101,7 +103,13 @@ func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
 	f.PushClip(r)
 	defer f.PopClip()
 	airy := r.H >= airyHeight
-	if !in.Bare {
+	in.Projector = in.Projector || in.Novice && !in.Wordless && r.W >= narrowWidth && r.H >= noviceHeight
+	if in.Novice && !in.Wordless && r.H >= roomyHeight && r.W >= 110 {
+		var bottom frame.Rect
+		r, bottom = r.SplitBottom(promptRows)
+		drawPrompt(f, bottom, in)
+	}
+	if !in.Bare && (!in.Projector || r.H >= roomyHeight) {
 		var top, bottom frame.Rect
 		top, r = r.SplitTop(1)
 		r, bottom = r.SplitBottom(1)

@@ -59,6 +59,9 @@ func TestBannerIsNeverCut(t *testing.T) {
 		f := draw(t, s, in, w, h+4)
 		above := textIn(f, frame.Rect{W: w, H: probes[0].rect.Y})
 		tick := fmt.Sprintf("tick %d", v.Now/v.View.Config.Timing.Tick)
+		if in.Projector && h+4 < roomyHeight {
+			tick = "" // the status bar gives way to the picture
+		}
 		if text := s.Words(in).Text; !strings.Contains(squeezed(above), squeezed(text)) || !strings.Contains(above, tick) {
 			t.Errorf("want %q and %q in\n%s", text, tick, above)
 		}

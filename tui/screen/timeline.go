@@ -82,7 +82,7 @@ func (t *timeline) drawMarks(f *frame.Frame, in *Input, now, limit int) {
 		from, to := x+1, limit
 		switch {
 		case now < from || now >= to:
-		case now-from >= min(frame.Width(label)+1, to-now):
+		case now-from >= min(len(" n1 "), to-now):
 			to = now
 		default:
 			from = now + 1 // the label follows the cursor, which is in its way

@@ -42,6 +42,7 @@ type Input struct {
 	ReducedMotion bool       // whether things in flight stand still, halfway
 	Projector     bool       // whether to show fewer, larger things, for a lecture hall
 
+	Novice     bool    // whether the viewer has not heard of terms and quorums yet; the screen then draws as large as it can
 	HideTimers bool    // whether to hide the election timers, which would give away the answer to a prediction
 	Choosing   bool    // whether the learner is asked to pick a member by its digit
 	Prediction raft.ID // the member that the learner picked, or raft.None

@@ -58,7 +58,7 @@ type canvas struct {
 
 type dotCell struct {
 	dots  uint8
-	wall bool // whether a partition runs through the cell
+	wall  bool // whether a partition runs through the cell
 	style frame.Style
 }
 

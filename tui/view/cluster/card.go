@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"etcdscope/cluster/state"
+	"etcdscope/lessons/explain"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/theme"
@@ -86,6 +87,8 @@ func (p *painter) badge(m *state.MemberView, faults []problem) span {
 	g := p.in.Connectivity
 	switch {
 	case !m.Up || g.Conf == nil:
+	case p.in.Situation.Kind == explain.CheckQuorumFailed && p.in.Situation.Who == m.ID && !m.IsLeader():
+		return span{p.in.T("view.cluster.card.stepped-down"), p.c.Motion.Solid}
 	case m.Installing || len(m.Receiving) > 0:
 		return span{p.in.T("view.cluster.card.installing"), bold(p.c.WAL.Text)}
 	case m.Defrag.Total > 0:
@@ -157,7 +160,7 @@ func (p *painter) drawCard(r frame.Rect, m *state.MemberView, faults []problem) 
 
 // drawTerm draws a member's term at the right end of r.
 func (p *painter) drawTerm(r frame.Rect, m *state.MemberView, style frame.Style) {
-	if m.Raft.Term > 0 || m.Up {
+	if (m.Raft.Term > 0 || m.Up) && !p.in.Novice {
 		long := " " + p.in.T("view.cluster.term", "term", number(m.Raft.Term)) + " "
 		p.f.TextIn(r, frame.Right, style, fitting(r.W, long, " "+shortTerm(m.Raft.Term)+" ", shortTerm(m.Raft.Term)))
 	}
@@ -194,7 +197,7 @@ func (p *painter) drawBar(r frame.Rect, left, total int, hue theme.Hue) {
 // drawSolidCard draws a card without a border, for a projector or where there are few rows.
 func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
 	style := c.hue.Soft
-	if c.fill == c.hue.Solid || p.in.Projector && m.Up && !m.IsLeader() && !m.Paused {
+	if c.fill == c.hue.Solid || p.in.Projector && m.Up && !m.IsLeader() && !m.Paused && !p.in.Novice {
 		style = c.hue.Solid
 	}
 	p.f.Clear(r, style)
@@ -207,11 +210,8 @@ func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
 		p.drawTerm(indent(r, end-r.X), m, style)
 		return
 	}
-	if r.H >= bigRows+2 && usesBig(p.in) {
-		text := indent(r.Inset(0, 1), p.drawBig(r.X+2, r.Y+1, style, name(m.ID))-r.X)
-		p.pill(text.Row(0), label, c.title(text.W))
-		p.pill(text.Row(1), style, p.in.T("view.cluster.term", "term", number(m.Raft.Term)))
-		p.drawSolidFooter(text.Row(2), m, c, style)
+	if r.H > bigRows && usesBig(p.in) {
+		p.drawLargeCard(r, m, c, style)
 		return
 	}
 	who := " " + name(m.ID)
@@ -236,7 +236,7 @@ func (p *painter) drawSolidFooter(r frame.Rect, m *state.MemberView, c *card, st
 		p.pill(r, p.c.Motion.Solid, c.badge.text)
 	case c.detail.text != "":
 		p.pill(r, c.detail.style.Over(style), c.detail.text)
-	case runs && !p.in.HideTimers && m.Raft.Timeout > 0:
+	case runs && !p.in.HideTimers && !p.in.Novice && m.Raft.Timeout > 0:
 		p.f.HLine(r.X+1, r.Y, r.W-2, style, '╌')
 		p.f.HLine(r.X+1, r.Y, (left*(r.W-2)+m.Raft.Timeout-1)/m.Raft.Timeout, style, '━')
 	}

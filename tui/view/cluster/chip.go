@@ -97,13 +97,17 @@ func (p *painter) voteChip(m *transport.Message) chip {
 	if m.Type == raft.MsgPreVote || m.Type == raft.MsgPreVoteResp {
 		vote, role = p.in.T("view.cluster.msg.pre-vote"), raft.PreCandidate
 	}
-	c, hue := chip{long: p.in.T("view.cluster.msg.granted", "vote", vote), short: "✓"}, p.c.Committed
+	c := chip{long: p.in.T("view.cluster.msg.granted", "vote", vote), short: p.in.T("view.cluster.msg.yes")}
+	hue := p.c.Committed
 	switch {
 	case !view.IsResponse(m.Type):
 		c.long, c.short = view.MessageName(m.Type)+" "+shortTerm(m.Term), vote+"?"
 		hue, candidate = p.c.Candidate, m.From
 	case m.Reject:
 		c.long, c.short, hue = p.in.T("view.cluster.msg.rejected", "vote", vote), "✗", p.c.Fault
+	}
+	if p.in.Projector { // one name for all, however short their links are
+		c.long = c.short
 	}
 	c.style = hue.Solid
 	if who := p.in.View.Member(uint64(candidate)); who == nil || who.Raft.Role != role {

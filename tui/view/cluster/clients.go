@@ -102,9 +102,11 @@ func (p *painter) endpoint(o *api.Op) raft.ID {
 }
 
 func (w *network) drawClients(ops []*api.Op) {
+	w.spareWalls = true
+	defer func() { w.spareWalls = false }()
 	for i, o := range ops {
 		via := w.endpoint(o)
-		if via == raft.None || i >= maxChips || !w.sparingWalls(func() bool { return w.drawClient(o, w.cards[via-1]) }) {
+		if via == raft.None || i >= maxChips || !w.drawClient(o, w.cards[via-1]) {
 			w.omitted++
 		}
 	}

@@ -21,7 +21,7 @@ type logSummary struct {
 	diverges  raft.Index // first index at which two logs differ or an entry was truncated; 0 if there is none
 
 	conflict  [config.MaxNodes]raft.Index // first entry of each log that differs from the leader's, or 0
-	tails [config.MaxNodes]walTail
+	tails     [config.MaxNodes]walTail
 	truncated []explain.DroppedEntry
 	unsettled bool // whether logs differ and the next leader, or the current one, is about to repair them
 }

@@ -6,13 +6,12 @@ import (
 )
 
 const (
-	minSideBySide  = 76          // columns from which the panel is beside the network
-	minPanelBox    = 7           // rows from which the panel has a border
-	tableChrome    = 3           // rows of the table besides the members: title, column heads and legend
-	maxBareRows    = 29          // rows that the network and the panel fill if there is no table
-	bigPitch       = bigRows + 2 // rows per member from which a projector shows the terms in large digits
-	maxBareColumns = 84          // columns that the network fills if it is alone
-	minNetwork     = 3           // rows that one line of cards needs
+	minSideBySide = 76          // columns from which the panel is beside the network
+	minPanelBox   = 7           // rows from which the panel has a border
+	tableChrome   = 3           // rows of the table besides the members: title, column heads and legend
+	maxBareRows   = 29          // rows that the network and the panel fill if there is no table
+	bigPitch      = bigRows + 2 // rows per member from which a projector shows the terms in large digits
+	minNetwork    = 3           // rows that one line of cards needs
 )
 
 // layout holds the rectangles of the parts. A part that does not fit has an empty one.
@@ -32,9 +31,8 @@ func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
 	switch {
 	case enlarged:
 		l.pitch = enlargedPitch(r, n, usesBig(in))
-	case in.Hidden == view.AllLayers && in.HideTimers: // the first screen: the panel would have nothing to say yet
-		l.network = r.Center(maxBareColumns, maxBareRows)
-		return l
+	case in.Projector && r.H >= 24:
+		r = r.Inset(0, 1)
 	case in.Projector:
 	case in.Hidden == view.AllLayers:
 		r = r.Center(r.W, maxBareRows)
@@ -75,7 +73,11 @@ func enlargedPitch(r frame.Rect, members int, big bool) int {
 func (l *layout) splitTop(r frame.Rect, projector bool) {
 	switch {
 	case r.W >= minSideBySide && r.H >= 7:
-		l.network, l.panel = r.SplitLeft(r.W - min(max(r.W*38/100, 34), 64))
+		share := 38 // percent
+		if projector {
+			share = 34
+		}
+		l.network, l.panel = r.SplitLeft(r.W - min(max(r.W*share/100, 34), 64))
 		l.boxed = r.H >= 11 && !projector
 	case r.H >= 21 && !projector:
 		l.network, l.panel = r.SplitBottom(max(minPanelBox, min(r.H-16, 12)))

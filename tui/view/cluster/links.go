@@ -81,13 +81,6 @@ func (w *network) drawLinks() {
 			}
 		}
 	}
-	for _, a := range v.Members {
-		for _, b := range v.Members {
-			if s := w.link(a.ID, b.ID); w.partition.separates(a.ID, b.ID) && w.addresses(a, b) {
-				w.stroke(segment{s.from, s.at(w.wallAt(s))}, w.c.Line, 3)
-			}
-		}
-	}
 	for _, f := range w.linkFaults() {
 		style := w.c.Candidate.Text
 		if f.cut {
@@ -108,7 +101,7 @@ func (w *network) inUse(a, b *state.MemberView) bool {
 		return true
 	}
 	return slices.ContainsFunc(w.in.View.InFlight, func(f transport.InFlight) bool {
-		return f.From == a.ID && f.To == b.ID
+		return f.From == a.ID && f.To == b.ID && !w.hides(&f)
 	})
 }
 

@@ -65,6 +65,9 @@ func (t *table) drawIndexes(r frame.Rect, columns []logColumn) {
 		style, mark := t.c.Dim, ""
 		if c.index <= t.logs.committed {
 			style, mark = t.c.Committed.Text, " ✓"
+			if term := t.winningTerm(c.index); term != "" {
+				mark = fitting(c.width-len(index(c.index))-1, " ✓ "+t.in.T("view.cluster.log.in-term", "term", term), " ✓"+term)
+			}
 		}
 		var head frame.Rect
 		head, r = r.SplitLeft(c.width + 1)
@@ -77,6 +80,22 @@ func (t *table) drawIndexes(r frame.Rect, columns []logColumn) {
 		}
 		t.line(head, span{text, style})
 	}
+}
+
+// winningTerm returns the term of the committed entry at an index if some member has another one there, or else "".
+func (t *table) winningTerm(i raft.Index) (term string) {
+	disputed := false
+	for _, m := range t.in.View.Members {
+		if e, ok := m.Raft.Entry(i); ok && t.in.View.Committed(&e) {
+			term = shortTerm(e.Term)
+		} else if ok && hasLog(m) {
+			disputed = true
+		}
+	}
+	if !disputed {
+		return ""
+	}
+	return term
 }
 
 // drawLog draws a member's entries and returns a bit for each state that they are in.
@@ -112,7 +131,7 @@ func (t *table) drawIndex(r frame.Rect, m *state.MemberView, c *logColumn) (used
 	tiles, n := t.tiles(m, c.index)
 	for k := range n {
 		at := r.Row(k)
-		if c.label > 0 && n == 1 {
+		if n == 1 && (c.label > 0 || t.in.Projector) {
 			at.H = min(t.tileHeight(), r.H)
 		}
 		if at.Empty() {
@@ -149,7 +168,7 @@ func (t *table) drawLogLegend(used uint8) {
 	r := indent(t.box.Row(t.box.H-1), min(t.log.X-t.box.X, t.box.W/16))
 	r.W--
 	for s := inMemory; s <= truncated; s++ {
-		style, left, right := t.look(s)
+		style, left, right := t.look(s, 0)
 		style.A &^= frame.Strike
 		text := string(left) + t.stateWord(s) + string(right)
 		if s == committed && t.box.W >= 110 {

@@ -38,12 +38,20 @@ func recentLosses(in *view.Input) (lost []transport.InFlight) {
 	return lost
 }
 
+// hides reports whether a projector leaves out a message: the response to a heartbeat, which would be an anonymous dot,
+// or a heartbeat from or to a member that is down, which suggests that it still runs.
+func (w *network) hides(f *transport.InFlight) bool {
+	members := w.in.View.Members
+	return w.in.Projector && !f.Held && w.chipOf(f.Message).rank == idle &&
+		(f.Type == raft.MsgHeartbeatResp || !members[f.From-1].Up || !members[f.To-1].Up)
+}
+
 // bundles returns the messages to draw, the most important first, so that they get the space.
 func (w *network) bundles() (list []bundle) {
 	flights := slices.Concat(w.in.View.InFlight, w.lost)
 	for i := range flights {
 		f := &flights[i]
-		if int(max(f.From, f.To)) > w.n || f.From == f.To {
+		if int(max(f.From, f.To)) > w.n || f.From == f.To || w.hides(f) {
 			continue
 		}
 		at := slices.IndexFunc(list, func(b bundle) bool {

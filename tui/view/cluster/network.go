@@ -10,8 +10,8 @@ type network struct {
 	*canvas
 	ring
 	walls   []segment
-	losing bool // whether a message is marked as lost
-	omitted int // messages and clients for which there was no space
+	losing  bool // whether a message is marked as lost
+	omitted int  // messages and clients for which there was no space
 }
 
 func (p *painter) drawNetwork(l *layout, c *canvas) {
@@ -58,7 +58,9 @@ func (p *painter) drawNetwork(l *layout, c *canvas) {
 	}
 	p.f.PopClip()
 
-	p.drawFaultLine(footer, faults)
+	if !p.in.Projector || len(faults) > 1 || !p.drawVerdicts(footer) {
+		p.drawFaultLine(footer, faults)
+	}
 	if boxed {
 		w.drawLegend(indent(r.Row(0), 14).Inset(2, 0))
 	} else if w.omitted > 0 {

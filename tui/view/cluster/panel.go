@@ -10,6 +10,9 @@ import (
 func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 	title, hue := p.panelTitle(min(r.W-8, 40))
 	switch {
+	case p.in.Novice && p.in.Projector && r.H > len(p.in.View.Members):
+		p.drawNovicePanel(r.Inset(2, 0))
+		return
 	case boxed:
 		r = p.in.Box(p.f, r, title, hue).Inset(1, 0)
 		if r.H >= 18 {
@@ -28,12 +31,16 @@ func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 	}
 	p.f.PushClip(r)
 	defer p.f.PopClip()
+	if p.in.Projector {
+		p.drawProjectorPanel(r)
+		return
+	}
 	if p.story.request == nil {
 		p.drawElection(r)
 		return
 	}
 	const pathRows = 21 // of the longest path, at full size
-	if r.H > pathRows+len(p.in.View.Members) && !p.in.Projector {
+	if r.H > pathRows+len(p.in.View.Members) {
 		p.drawVoters(below(r, pathRows))
 		r.H = pathRows - 1
 	}

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"math"
+	"slices"
 
 	"etcdscope/cluster/config"
 	"etcdscope/lessons/explain"
@@ -141,13 +142,15 @@ func (w *network) labelWalls() {
 // isOuter reports whether a piece of a wall runs to the edge of the area.
 func (w *network) isOuter(s segment) bool { return !w.area.Contains(int(s.to.x), int(s.to.y)) }
 
+func (p *painter) sideHasQuorum(side int) bool {
+	return slices.ContainsFunc(p.partition.sides[side], func(id raft.ID) bool { return hasQuorum(p.in, id) })
+}
+
 // sideVerdict says which members a side has and whether they can commit.
 func (p *painter) sideVerdict(side int) span {
-	ids := p.partition.sides[side]
-	for _, id := range ids {
-		if hasQuorum(p.in, id) {
-			return span{p.in.T("view.cluster.side.quorum", "members", names(ids)), p.c.Committed.Text}
-		}
+	members := names(p.partition.sides[side])
+	if p.sideHasQuorum(side) {
+		return span{p.in.T("view.cluster.side.quorum", "members", members), p.c.Committed.Text}
 	}
-	return span{p.in.T("view.cluster.side.no-quorum", "members", names(ids)), p.c.Fault.Text}
+	return span{p.in.T("view.cluster.side.no-quorum", "members", members), p.c.Fault.Text}
 }

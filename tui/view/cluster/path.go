@@ -107,6 +107,9 @@ func (p *painter) drawPath(r frame.Rect, steps []step) {
 	switch {
 	case p.in.Projector && r.H > 3:
 		r, steps[at].tally = p.drawBigTally(r, t, steps[at].text), nil
+		if r.H < 3 || p.in.Shows(view.Log) && isProposal(p.story.request) { // the logs tell the rest
+			return
+		}
 		steps = around(steps, current, r.H)
 	case r.H <= t.N && current == at:
 		p.drawTally(r, t, 0)

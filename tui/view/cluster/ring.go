@@ -16,7 +16,9 @@ var (
 	cardSizes = []cardSize{
 		{20, 4, 2}, {18, 4, 2}, {16, 4, 2}, {14, 3, 1}, {12, 3, 0}, {12, 2, 1}, {10, 2, 0}, {8, 1, 0},
 	}
-	projectorSizes = []cardSize{{24, 5, 2}, {16, 3, 3}, {13, 3, 1}, {12, 2, 1}, {10, 2, 0}, {8, 1, 0}}
+	projectorSizes = []cardSize{
+		{25, 5, 2}, {14, 4, 1}, {13, 3, 1}, {12, 2, 1}, {10, 2, 0}, {8, 1, 0},
+	}
 )
 
 // ring holds the places of the cards, clockwise from the top.

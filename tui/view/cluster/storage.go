@@ -11,8 +11,6 @@ import (
 	"etcdscope/tui/view"
 )
 
-
-
 // keyColumn is the place of one key's values.
 type keyColumn struct {
 	key   string

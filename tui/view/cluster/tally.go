@@ -12,6 +12,8 @@ type tally struct {
 	explain.Tally
 	hue    theme.Hue // of the seats that count, until they are a quorum
 	coming theme.Hue // of the seats whose response is in flight
+
+	countShown bool // whether the count is already drawn in large digits
 }
 
 // emptyTally returns the seats of the voters before anything is counted, or nil during a joint configuration.
@@ -47,7 +49,11 @@ func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int
 		hue = p.c.Committed
 	}
 	count := number(row.Yes.Len()) + "/" + number(row.Voters)
-	pitch := min((r.W-len(count)-1)/max(1, row.Voters), [...]int{5, 5, 7, 7}[height])
+	space := r.W - len(count) - 1
+	if t.countShown {
+		space = r.W + 1
+	}
+	pitch := min(space/max(1, row.Voters), [...]int{5, 5, 7, 7}[height])
 	if pitch%2 == 0 {
 		pitch-- // a name is centered only in an even width
 	}
@@ -69,7 +75,9 @@ func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int
 	for range row.Voters - row.Yes.Len() - row.InFlight.Len() {
 		put(p.c.Neutral.Soft, "··")
 	}
-	p.f.Text(seat.X, r.Y+(seat.H-1)/2, bold(hue.Text), count)
+	if !t.countShown {
+		p.f.Text(seat.X, r.Y+(seat.H-1)/2, bold(hue.Text), count)
+	}
 
 	width := row.Quorum*pitch - 1
 	if height == 0 {
@@ -111,6 +119,9 @@ func (p *painter) drawSeat(r frame.Rect, style frame.Style, text string) {
 }
 
 func (p *painter) quorumText(row *explain.Row) string {
+	if p.in.Novice {
+		return p.in.T("view.cluster.novice.majority")
+	}
 	return p.in.T("view.cluster.quorum", "n", number(row.Quorum))
 }
 
@@ -135,7 +146,8 @@ func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rec
 	if row.Yes.Len() >= row.Quorum {
 		hue = p.c.Committed
 	}
-	if t.N == 1 && r.H >= bigRows+4 && usesBig(p.in) {
+	if t.N == 1 && r.H >= bigRows+2 && usesBig(p.in) {
+		t.countShown = true
 		end := p.drawBig(r.X, r.Y, hue.Text, number(row.Yes.Len())+"/"+number(row.Voters))
 		p.f.TextWrap(frame.Rect{X: end + 1, Y: r.Y, W: r.Right() - end - 1, H: bigRows}, p.c.Strong, caption)
 		r = below(r, bigRows)

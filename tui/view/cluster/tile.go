@@ -4,6 +4,7 @@ import (
 	"etcdscope/cluster/state"
 	"etcdscope/raft"
 	"etcdscope/tui/frame"
+	"etcdscope/tui/theme"
 	"etcdscope/tui/view"
 )
 
@@ -77,23 +78,29 @@ func (t *table) tileHeight() int {
 func (t *table) stacked() bool { return t.enlarged && t.pitch > 2 }
 
 // look returns the style of a state, and the brackets that tell it apart without color.
-func (p *painter) look(s entryState) (style frame.Style, left, right rune) {
-	green, violet, red := p.c.Committed.Soft, p.c.WAL.Soft, p.c.Fault.Soft
-	if p.in.Projector { // a projector washes out the tints
-		green, violet, red = p.c.Committed.Solid, p.c.WAL.Solid, p.c.Fault.Solid
+// On a projector the hue tells the term, as in the Raft paper's figures, and committed entries are solid. The legend
+// passes the term 0.
+func (p *painter) look(s entryState, term raft.Term) (style frame.Style, left, right rune) {
+	known, stored, red := p.c.Committed.Soft, p.c.WAL.Soft, p.c.Fault.Soft.With(frame.Strike)
+	if p.in.Projector {
+		hue := [...]theme.Hue{p.c.Follower, p.c.MVCC, p.c.WAL}[term%3]
+		if term == 0 {
+			hue = p.c.Neutral
+		}
+		known, stored, red = hue.Solid, bold(hue.Soft), p.c.Fault.Solid
 	}
 	switch s {
 	case committed:
-		return green, ' ', ' '
+		return known, ' ', ' '
 	case committedEarly:
-		if green.BG == 0 {
-			return green, '(', '✓'
+		if known.BG == 0 {
+			return known, '(', '✓'
 		}
-		return green, '(', ')'
+		return known, '(', ')'
 	case onDisk:
-		return violet, '[', ']'
+		return stored, '[', ']'
 	case overwritten:
-		return red.With(frame.Strike), '✗', ' '
+		return red, '✗', ' '
 	case lost, truncated:
 		return p.c.Fault.Text.With(frame.Strike), '✗', ' '
 	}
@@ -101,7 +108,7 @@ func (p *painter) look(s entryState) (style frame.Style, left, right rune) {
 }
 
 func (t *table) drawTile(r frame.Rect, e *tile, label int) {
-	style, left, right := t.look(e.state)
+	style, left, right := t.look(e.state, e.Term)
 	edge := frame.Style{FG: style.FG, BG: style.BG}
 	t.f.Clear(r, edge)
 	if label == digitOnly {

@@ -9,11 +9,13 @@ import (
 	"testing"
 
 	"etcdscope/cluster/api"
+	"etcdscope/cluster/clock"
 	"etcdscope/cluster/config"
 	"etcdscope/cluster/event"
 	"etcdscope/cluster/state"
 	"etcdscope/cluster/transport"
 	"etcdscope/raft"
+	"etcdscope/raft/wal"
 	"etcdscope/scopetest/effort"
 	"etcdscope/tui/frame"
 	"etcdscope/tui/view"
@@ -34,7 +36,10 @@ func TestPictureMatchesState(t *testing.T) {
 			t.Log("\n" + p.f.Trimmed())
 		}
 	})
-	for _, what := range []string{"card", "entry", "WAL", "revision", "value", "watcher", "message", "votes", "acks"} {
+	for _, what := range []string{
+		"card", "entry", "WAL", "revision", "value", "watcher", "message", "votes", "acks",
+		"timer bar", "timer",
+	} {
 		if checked[what] == 0 {
 			t.Errorf("no %s was checked", what)
 		}
@@ -143,6 +148,7 @@ func (p *picture) check() {
 		p.Errorf("%d rows show entries up to %d; the newest is %d", rows, shown, newest)
 	}
 	p.checkTallies(top)
+	p.checkTimers(top)
 }
 
 func (p *picture) checkCard(r frame.Rect, m *state.MemberView) {
@@ -158,6 +164,14 @@ func (p *picture) checkCard(r frame.Rect, m *state.MemberView) {
 	if leads := m.IsLeader() && !m.Paused; strings.Contains(text, "★") != leads {
 		p.Errorf("card %q of a member that leads: %v", text, leads)
 	}
+	if bar := barPattern.FindString(text); bar != "" && m.Up && p.in.Selection.Member != m.ID {
+		p.checked["timer bar"]++
+		left, _ := m.ElectionTimer()
+		full, width := strings.Count(bar, "━"), frame.Width(bar)
+		if full*m.Raft.Timeout < min(left, m.Raft.Timeout)*width || (full-1)*m.Raft.Timeout >= left*width {
+			p.Errorf("card %q, want a timer at %d of %d", text, left, m.Raft.Timeout)
+		}
+	}
 	if _, commit, ok := strings.Cut(text, "commit #"); ok && numbers(commit)[0] != uint64(m.Raft.Commit) {
 		p.Errorf("card %q, want commit %d", text, m.Raft.Commit)
 	}
@@ -171,7 +185,7 @@ func (p *picture) checkEntry(target *view.Target, m *state.MemberView, head int)
 	if got := numbers(text); !ok || len(got) == 0 || got[0] != uint64(e.Term) {
 		p.Fatalf("%+v is drawn as %q, want term %d", target, text, e.Term)
 	}
-	heads := numbers(p.text(frame.Rect{X: 0, Y: head, W: r.Right(), H: 1}))
+	heads := numbers(termPattern.ReplaceAllString(p.text(frame.Rect{X: 0, Y: head, W: r.Right(), H: 1}), ""))
 	if heads[len(heads)-1] != uint64(e.Index) {
 		p.Errorf("entry %d is under the index %d", e.Index, heads[len(heads)-1])
 	}
@@ -181,10 +195,17 @@ func (p *picture) checkEntry(target *view.Target, m *state.MemberView, head int)
 			p.Errorf("entry %q, want %q", text, view.EntryLabel(&e, 80))
 		}
 	}
-	committed, onDisk := m.Up && e.Index <= m.Raft.Commit, p.in.Connectivity.OnDisk(m, e.Index)
-	switch p.f.Cell(r.X, r.Y).BG {
+	committed, onDisk := e.Index <= m.Raft.Commit, p.in.Connectivity.OnDisk(m, e.Index)
+	written := !m.Up && isInWAL(m, &e)
+	edge := p.f.Cell(r.X, r.Y)
+	if written && m.DownReason == state.DownPowerOff && edge.R != '✗' { // lost if an earlier record is damaged
+		onDisk = true
+	}
+	switch edge.BG {
 	case c.Committed.Soft.BG:
-		ok = committed
+		ok = committed && (r.W <= 3 || onDisk == (edge.R == ' '))
+	case 0:
+		ok = !m.Up && !onDisk && (!written || m.DownReason == state.DownPowerOff)
 	case c.WAL.Soft.BG:
 		ok = !committed && onDisk
 	case c.Fault.Soft.BG:
@@ -195,6 +216,29 @@ func (p *picture) checkEntry(target *view.Target, m *state.MemberView, head int)
 	}
 	if !ok {
 		p.Errorf("%+v has the wrong color; committed: %v, on disk: %v", target, committed, onDisk)
+	}
+}
+
+// isInWAL reports whether a member's disk has an intact record of an entry.
+func isInWAL(m *state.MemberView, e *raft.Entry) bool {
+	return slices.ContainsFunc(m.Disk.Records, func(r wal.RecordInfo) bool {
+		if r.Type != wal.EntryType || r.Index != e.Index || r.Term != e.Term {
+			return false
+		}
+		f, ok := m.Disk.Frame(&r)
+		return ok && f.State == wal.Intact
+	})
+}
+
+// checkTimers checks the election timers in the panel, which ends at the row bottom.
+func (p *picture) checkTimers(bottom int) {
+	w, _ := p.f.Size()
+	for _, match := range timerPattern.FindAllStringSubmatch(p.text(frame.Rect{W: w, H: bottom}), -1) {
+		p.checked["timer"]++
+		left, _ := p.in.View.Member(numbers(match[1])[0]).ElectionTimer()
+		if want := p.in.View.Config.Timing.Ticks(left) / clock.Millisecond; numbers(match[2])[0] != uint64(want) {
+			p.Errorf("timer %q, want %d ms", match[0], want)
+		}
 	}
 }
 
@@ -229,15 +273,43 @@ func (p *picture) checkValue(target *view.Target, m *state.MemberView, head int)
 		want = string(kv.Value)
 	}
 	key, value := p.text(frame.Rect{X: r.X, Y: head, W: r.W, H: 1}), p.text(r)
+	value = strings.TrimSuffix(strings.TrimSpace(value), "*")
+	if stale := strings.Contains(p.text(frame.Rect{X: r.X, Y: r.Y, W: r.W + 1, H: 1}), "*"); stale != p.isStale(m, target.Key) {
+		p.Errorf("n%d's value of %q is marked as stale: %v", m.ID, target.Key, stale)
+	}
 	if !abbreviates(key, target.Key) || !abbreviates(value, want) {
 		p.Errorf("n%d shows %q = %q, want %q = %q", m.ID, key, value, target.Key, want)
 	}
 }
 
+// isStale reports whether the member with the highest revision has another value of a key.
+func (p *picture) isStale(m *state.MemberView, key string) bool {
+	newest := m.Store
+	for _, o := range p.in.View.Members {
+		if o.Store != nil && o.Store.Revision > newest.Revision {
+			newest = o.Store
+		}
+	}
+	a, hasA := m.Store.Get(key, 0)
+	b, hasB := newest.Get(key, 0)
+	return hasA != hasB || string(a.Value) != string(b.Value)
+}
+
 func (p *picture) checkWatcher(target *view.Target) {
 	o := p.in.View.Ops[slices.IndexFunc(p.in.View.Ops, func(o *api.Op) bool { return o.ID == target.Op })]
 	client, seen, _ := strings.Cut(p.text(target.Rect), " ")
-	if client != p.in.ClientName(o.Client()) || o.Via != target.Member {
+	if first, second, tall := strings.Cut(seen, "\n"); tall {
+		if _, key, _ := strings.Cut(first, " "); !abbreviates(key, string(o.Key())) {
+			p.Errorf("%s watches %q, not %q", client, o.Key(), key)
+		}
+		_, seen, _ = strings.Cut(second, " ")
+		if event, rev, ok := strings.Cut(seen, " rev "); ok {
+			if seen = strings.TrimSuffix(event, ","); numbers(rev)[0] != uint64(o.Received[len(o.Received)-1].KV.ModRevision) {
+				p.Errorf("%s has not seen revision %s", client, rev)
+			}
+		}
+	}
+	if strings.TrimSuffix(client, "△") != p.in.ClientName(o.Client()) || o.Via != target.Member {
 		p.Errorf("watcher of %s at n%d, want c%d at n%d", client, target.Member, o.Client(), o.Via)
 	}
 	if len(o.Received) == 0 {
@@ -287,6 +359,9 @@ func (p *picture) checkMessage(target *view.Target) {
 
 var (
 	countPattern  = regexp.MustCompile(` (\d)/(\d)\b`)
+	barPattern    = regexp.MustCompile(`[━╌]+`)
+	timerPattern  = regexp.MustCompile(`n(\d) [━╌]+ +(\d+) ms`)
+	termPattern   = regexp.MustCompile(`t\d+`)
 	memberPattern = regexp.MustCompile(`\bn(\d)\b`)
 )
 

@@ -1,6 +1,7 @@
 package cluster_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -37,6 +38,10 @@ const (
 		run 120ms
 		put seat dee --via leader --by c2
 		run 75ms
+		`
+	unsynced = steady + `slow-disk n1 1s
+		put a 1 --via n2
+		run 60ms
 		`
 	figure7 = `scene logs n1=1,1,1,4,4,5,5,6,6,6 n2=1,1,1,4,4,5,5,6,6 n3=1,1,1,4 n4=1,1,1,4,4,4,4 n5=1,1,1,2,2,2,3,3,3,3,3
 		`
@@ -87,8 +92,15 @@ func TestSituationsAreVisible(t *testing.T) {
 		{"no quorum", steady + "crash n1\ncrash n3\ncrash n4\nput a 1 --via n2\nrun 8s", []string{
 			"No leader", "fewer can reach",
 		}},
-		{"before repair", twoLeaders + "heal", []string{"✗t1      → t2", "not here yet"}},
-		{"after repair", twoLeaders + "heal\nrun until last(n2) == 5", []string{"✗t1      → t2", "truncated"}},
+		{"before repair", twoLeaders + "heal", []string{"✗t1 ", "to be overwritten", "#4 ✓t2", "#4 cannot commit"}},
+		{"after repair", twoLeaders + "heal\nrun until last(n2) == 5", []string{"✗t1 seat=cy", "(t2 no-op", "truncated"}},
+		{"truncated write", twoLeaders + "heal\nrun 300ms", []string{"waiting…", "#4 was truncated"}},
+		{"watched key", steady, []string{"c3 watches seat", "saw ana, rev 2"}},
+		{"committed before the fsync", steady + "slow-disk n1 1s\nput a 1 --via n2\nrun 150ms", []string{
+			"(t1 a=1)", "#4 in fsync", "(committed, not on disk)",
+		}},
+		{"lost in a power loss", unsynced + "poweroff n1", []string{"✗t1 a=1", "#4 lost"}},
+		{"in the page cache after a crash", unsynced + "crash n1", []string{"(t1 a=1)", "#4 in cache"}},
 		{"figure 7", figure7, []string{"[t2] [t2] [t2] [t3] [t3] [t3] [t3] [t3]"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -114,14 +126,14 @@ func TestOptions(t *testing.T) {
 		}, []string{"LEADER"}, []string{"Raft log", "WAL", "MVCC", "c3"}},
 		{"no WAL", func(in *view.Input) { in.Hidden = view.WAL }, []string{"Raft log", "MVCC", "c3"}, []string{"WAL"}},
 		{"no timers", func(in *view.Input) { in.HideTimers = true }, []string{"follower"}, []string{"━"}},
-		{"first screen", func(in *view.Input) {
-			in.Hidden, in.HideTimers = view.AllLayers, true
-		}, []string{"LEADER"}, []string{"quorum", "timeout"}},
+		{"novice", func(in *view.Input) {
+			in.Hidden, in.Novice, in.Projector = view.AllLayers, true, true
+		}, []string{"LEADER", "asks for votes"}, []string{"quorum", "term"}},
 		{"prediction", func(in *view.Input) {
 			in.Choosing, in.Prediction = true, 3
 		}, []string{"press 1", "your pick"}, []string{"press 3"}},
 		{"names", func(in *view.Input) { in.Names = []string{"Ana"} }, []string{"Ana put seat=ben"}, []string{"c1"}},
-		{"projector", func(in *view.Input) { in.Projector = true }, []string{"█", "quorum 3"}, []string{"Raft log"}},
+		{"projector", func(in *view.Input) { in.Projector = true }, []string{"█", "quorum 3", "[t1 seat=ben]"}, []string{"WAL"}},
 		{"projector in ASCII", func(in *view.Input) {
 			in.Projector, in.Theme.Glyph = true, theme.ASCII()
 		}, []string{"n2", "1/5"}, []string{"█", "▄"}},
@@ -134,6 +146,23 @@ func TestOptions(t *testing.T) {
 			if strings.Contains(text, s) != slices.Contains(c.want, s) {
 				t.Errorf("%s: %q is wrongly shown or missing:\n%s", c.name, s, text)
 			}
+		}
+	}
+}
+
+func TestSmallNetworkCountsWhatItOmits(t *testing.T) {
+	in := start(t, writing).Input()
+	in.Hidden = view.Watch
+	want := 1 // the client
+	for _, f := range in.View.InFlight {
+		if f.Type == raft.MsgApp || f.Type == raft.MsgAppResp {
+			want++
+		}
+	}
+	for _, w := range []int{44, 80} {
+		text := viewtest.Draw(t, cluster.New(), in, w, 12).Trimmed()
+		if top, _, _ := strings.Cut(text, "Raft log"); !strings.Contains(top, fmt.Sprint("+", want)) {
+			t.Errorf("%d clients and messages are not counted:\n%s", want, text)
 		}
 	}
 }
@@ -155,7 +184,7 @@ func TestAnySize(t *testing.T) {
 	viewtest.Random(t, effort.Pick(2, 9, 50), func(t *testing.T, in *view.Input, w, h int) {
 		bits := int(in.Pos * 2654435761 >> 4 & 0xffffff)
 		in.Projector, in.LargeLogs, in.Choosing = bits%3 == 0, bits%5 == 0, bits%7 == 0
-		if bits%4 == 0 {
+		if in.Novice = bits%11 == 0; bits%4 == 0 {
 			in.Hidden = view.Layers(bits>>4) & view.AllLayers
 		}
 		keys := []string{"up", "left", "home", "o", "K", "e", "pgup"}

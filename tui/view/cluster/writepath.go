@@ -97,10 +97,7 @@ func (p *painter) commitStep(w *write) step {
 	acks := &p.story.acks
 	if acks.N > 0 {
 		s.tally = &tally{Tally: *acks, hue: p.c.Motion, coming: p.c.WAL}
-		s.text = p.in.T("view.cluster.path.acks", "n", number(len(counted(acks))))
-		if coming := acks.Rows[0].InFlight.Len(); coming > 0 && acks.N == 1 {
-			s.text = p.in.T("view.cluster.path.acks-coming", "n", number(len(counted(acks))), "coming", number(coming))
-		}
+		s.text = p.acksText(acks)
 	} else if w.Index == 0 {
 		s.tally = p.emptyTally() // keeps the steps in their places
 	}
@@ -113,6 +110,18 @@ func (p *painter) commitStep(w *write) step {
 		s.text = p.in.T("view.cluster.path.old-term")
 	}
 	return s
+}
+
+// acksText says how many copies the leader knows of, which can be fewer than there are.
+func (p *painter) acksText(acks *explain.Tally) string {
+	ids, coming := counted(acks), acks.Rows[0].InFlight.Len()
+	switch {
+	case coming == 0 || acks.N > 1:
+		return p.in.T("view.cluster.path.acks", "n", number(len(ids)))
+	case len(ids) == 1 && p.in.View.Members[ids[0]-1].IsLeader():
+		return p.in.T("view.cluster.path.leader-only", "coming", number(coming))
+	}
+	return p.in.T("view.cluster.path.acks-coming", "n", number(len(ids)), "coming", number(coming))
 }
 
 func (p *painter) applyStep(w *write) step {

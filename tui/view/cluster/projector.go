@@ -1,0 +1,92 @@
+package cluster
+
+import (
+	"etcdscope/cluster/state"
+	"etcdscope/tui/bigtext"
+	"etcdscope/tui/frame"
+	"etcdscope/tui/view"
+)
+
+// drawProjectorPanel draws one large count above the members' logs or, while those are hidden, above their timers.
+func (p *painter) drawProjectorPanel(r frame.Rect) {
+	n := len(p.in.View.Members)
+	const countRows = bigRows + 2
+	if p.in.Shows(view.Log) && r.H >= countRows+n+2 {
+		pitch := max(1, min(3, (r.H-countRows-4)/n))
+		var logs frame.Rect
+		r, logs = r.SplitBottom(n*pitch + 2)
+		p.drawPanelLogs(below(logs, 1), pitch)
+	}
+	if p.story.request == nil {
+		p.drawElection(r)
+	} else {
+		p.drawPath(r, p.path())
+	}
+}
+
+// drawPanelLogs draws the ends of the logs, aligned by index. Only the newest entry has a label.
+func (p *painter) drawPanelLogs(r frame.Rect, pitch int) {
+	const labelWidth = 9
+	t := &table{painter: p, pitch: pitch, enlarged: pitch > 2}
+	t.names, t.log = r.SplitLeft(len("n1* "))
+	var columns []logColumn
+	if last := p.logs.last; last > 0 {
+		columns = t.extend([]logColumn{t.measure(last, labelWidth)}, last, termOnly, t.log.W)
+	}
+	p.f.PushClip(r)
+	defer p.f.PopClip()
+	p.line(t.names, span{p.in.T("view.cluster.log.short"), p.c.Dim})
+	t.drawIndexes(t.log.Row(0), columns)
+	for i, m := range p.in.View.Members {
+		c := p.describeRole(m)
+		p.line(t.cell(t.names, i), span{name(m.ID) + c.symbol, bold(c.hue.Text)})
+		t.drawLog(t.cell(t.log, i), m, columns)
+	}
+}
+
+// drawVerdicts says which sides of a partition have a quorum. It reports whether that fits into r.
+func (p *painter) drawVerdicts(r frame.Rect) bool {
+	var spans []span
+	for side := range p.partition.sides {
+		verdict, style := p.sideVerdict(side), p.c.Fault.Solid
+		if p.sideHasQuorum(side) {
+			style = p.c.Committed.Solid
+		}
+		spans = append(spans, span{" ", p.c.Dim}, span{" " + verdict.text + " ", style})
+	}
+	if len(p.partition.sides) < 2 || spansWidth(spans) > r.W {
+		return false
+	}
+	p.line(r, spans...)
+	return true
+}
+
+// drawLargeCard draws a card with the member's name in large letters, and its role and term beside or below them.
+func (p *painter) drawLargeCard(r frame.Rect, m *state.MemberView, c *card, style frame.Style) {
+	plain := frame.Style{FG: style.FG, BG: style.BG}
+	if r.H > bigRows+1 {
+		text := indent(r.Inset(0, 1), bigtext.Large.Draw(p.f, r.X+2, r.Y+1, plain, name(m.ID))-r.X)
+		role := text.Row(1)
+		if !p.in.Novice {
+			p.pill(role, style, p.in.T("view.cluster.term", "term", number(m.Raft.Term)))
+			role = text.Row(0)
+		}
+		p.pill(role, bold(style), c.title(text.W))
+		p.drawSolidFooter(text.Row(2).Inset(1, 0), m, c, style)
+		return
+	}
+	side := indent(r, bigtext.Large.Draw(p.f, r.X+1, r.Y, plain, name(m.ID))-r.X)
+	if !p.in.Novice {
+		p.pill(side.Row(1), bold(style), shortTerm(m.Raft.Term))
+	}
+	switch last := r.Row(bigRows); {
+	case c.badge.text != "":
+		p.pill(last, p.c.Motion.Solid, c.badge.text)
+		p.pill(side.Row(2), bold(style), c.symbol)
+	case c.detail.style == bold(p.c.Fault.Text) && c.detail.text != "":
+		p.pill(last, p.c.Fault.Solid, c.symbol+" "+c.detail.text)
+	default:
+		p.pill(last, bold(style), c.title(r.W))
+		p.drawSolidFooter(side.Row(2), m, &card{}, style)
+	}
+}
