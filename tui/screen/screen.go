@@ -31,6 +31,7 @@ type Screen struct {
 	reader     explain.Reader
 	banner     banner
 	timeline   timeline
+	recorded   uint64 // Input.End in the last frame
 }
 
 // New returns a screen with the given views as its tabs. The first is the default; there must be at least one.
@@ -99,6 +100,7 @@ func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
 		return
 	}
 	s.Look(in)
+	s.prefetch(in)
 	in.Targets = in.Targets[:0]
 	f.PushClip(r)
 	defer f.PopClip()
@@ -128,6 +130,21 @@ func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
 	}
 	if s.inspecting {
 		s.inspector.Draw(f, panel, &in.Input)
+	}
+}
+
+// catchUp is the number of old events that a hidden view may read per frame, after the history was replaced.
+const catchUp = 4096
+
+// prefetch lets the views index the events that were recorded since the last frame. That takes a small fraction of the
+// time that it took to simulate them.
+func (s *Screen) prefetch(in *Input) {
+	n := in.End - min(in.End, s.recorded) + catchUp
+	s.recorded = in.End
+	for _, v := range s.views {
+		if p, ok := v.(view.Prefetcher); ok {
+			p.Prefetch(&in.Input, n)
+		}
 	}
 }
 

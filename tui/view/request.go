@@ -38,9 +38,9 @@ func Duration(t clock.Time) string {
 	}
 }
 
-// Timestamp formats a point in simulated time as seconds with three decimals.
+// Timestamp formats a point in simulated time in the timeline's unit, without the fraction: "1226ms".
 func Timestamp(t clock.Time) string {
-	return strconv.FormatFloat(float64(t/clock.Millisecond)/1000, 'f', 3, 64)
+	return strconv.FormatInt(int64(t/clock.Millisecond), 10) + "ms"
 }
 
 // EmptyState draws text, wrapped, in the middle of r. It says what would make something appear there.

@@ -36,6 +36,13 @@ type PartDescriber interface {
 	DescribePart(part string, in *Input) (lines []string, ok bool)
 }
 
+// Prefetcher is implemented by a view that indexes the whole history. The screen calls it for every frame, also while
+// the view is hidden, so that opening the view does not have to read a long history at once.
+type Prefetcher interface {
+	// Prefetch reads at most n events that the view has not indexed yet. It does not change what the view shows.
+	Prefetch(in *Input, n uint64)
+}
+
 // Action is what a view asks of the program in response to a key. Zero fields ask for nothing.
 type Action struct {
 	Handled bool       // whether the view consumed the key

@@ -51,16 +51,17 @@ const (
 
 // ChartBuilder builds successive charts incrementally. The zero value is ready to use.
 type ChartBuilder struct {
-	ops    []*api.Op // operations from which bars was computed
-	bars   []Bar
-	faults []Fault
-	next   uint64       // ID of the next event to scan for faults
-	last   *event.Event // last event scanned
+	ops     []*api.Op // operations from which bars was computed
+	bars    []Bar
+	faults  []Fault
+	scanned uint64         // ID up to which events were scanned for faults
+	last    *event.Event   // last event scanned
+	marks   []*event.Event // every markInterval-th event before it
 }
 
 // Chart returns the requests in r.View and the faults from shortly before the first request up to the event pos.
 func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
-	c.read(r, pos)
+	c.Scan(r, pos, pos)
 	if !slices.Equal(c.ops, r.View.Ops) { // classifying takes quadratic time
 		c.ops, c.bars = slices.Clone(r.View.Ops), nil
 		for _, o := range c.ops {
@@ -76,7 +77,7 @@ func (c *ChartBuilder) Chart(r *Run, pos uint64) Chart {
 		return out
 	}
 	first := out.Bars[0].Op.Called
-	past := c.faults[:sort.Search(len(c.faults), func(i int) bool { return c.faults[i].Event > pos })]
+	past := c.faultsUpTo(pos)
 	for i := range past {
 		if past[i].At >= first-settles { // include faults just before the first request
 			out.Faults = past[i:]
@@ -91,22 +92,37 @@ func Charted(o *api.Op) bool {
 	return o.KVOp() != (mvcc.Op{}) && o.Parent == 0 && !o.Login
 }
 
-// read scans the new events for faults. It starts over if the history has changed.
-func (c *ChartBuilder) read(r *Run, pos uint64) {
-	if c.next == 0 || c.last != nil && r.Event(c.last.ID) != c.last {
-		*c = ChartBuilder{next: 1, faults: c.faults[:0:0]}
+// markInterval is the number of events between the points from which scanning can resume.
+const markInterval = 4096
+
+// Scan looks for faults in at most n new events up to pos, so that a later call of Chart has less to do. If the history
+// has changed, it resumes from the last mark that is still part of it.
+func (c *ChartBuilder) Scan(r *Run, pos, n uint64) {
+	for c.last != nil && r.Event(c.last.ID) != c.last {
+		c.last, c.scanned = nil, 0
+		if i := len(c.marks) - 1; i >= 0 {
+			c.last, c.scanned, c.marks = c.marks[i], c.marks[i].ID, c.marks[:i]
+		}
+		c.faults = slices.Clip(c.faultsUpTo(c.scanned))
 	}
-	for ; c.next <= pos; c.next++ {
-		e := r.Event(c.next)
+	for ; c.scanned < pos && n > 0; c.scanned++ {
+		e := r.Event(c.scanned + 1)
 		if e == nil { // no longer in the history
 			continue
 		}
-		c.last = e
+		if c.last != nil && c.last.ID%markInterval == 0 {
+			c.marks = append(slices.DeleteFunc(c.marks, func(m *event.Event) bool { return r.Event(m.ID) == nil }), c.last)
+		}
+		c.last, n = e, n-1
 		i := slices.IndexFunc(e.Changes, func(x fault.Change) bool { return x.Kind.AffectsRequests() })
 		if i >= 0 { // one fault per command is enough
 			c.faults = append(c.faults, Fault{e.At, e.ID, e.Changes[i].Kind, e.Command().Text})
 		}
 	}
+}
+
+func (c *ChartBuilder) faultsUpTo(pos uint64) []Fault {
+	return c.faults[:sort.Search(len(c.faults), func(i int) bool { return c.faults[i].Event > pos })]
 }
 
 // Classify returns the verdict on one request.

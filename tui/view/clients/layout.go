@@ -38,7 +38,7 @@ func (v *View) layout(r frame.Rect, in *view.Input) (boxes [numPanels]frame.Rect
 	switch {
 	case v.zoomed:
 		boxes[v.selectedPanel(in)] = r
-	case r.W >= 96 && r.H >= 26:
+	case r.W >= 96 && r.H >= 26 && !in.Projector:
 		// The bottom row grows for leases and locks only while the requests leave space.
 		leases, locks := max(2*len(v.leases.list), 2)+border, max(len(v.contenders)+1, 2)+border
 		free := r.H - max(2*len(v.chart.Bars)+8, r.H/3)
@@ -81,7 +81,7 @@ func (v *View) stack(h int, in *view.Input) (heights [numPanels]int) {
 	for _, p := range []panel{selected, requestsPanel, locksPanel, leasesPanel} {
 		grant(p, wanted[p])
 	}
-	if h >= wanted[pathPanel] { // a path that nobody asked for is shown whole or not at all
+	if h >= wanted[pathPanel] && !in.Projector { // a path that nobody asked for is shown whole or not at all
 		grant(pathPanel, wanted[pathPanel])
 	}
 	if heights[requestsPanel] > 0 || h > border {

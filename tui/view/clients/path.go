@@ -157,7 +157,7 @@ func (v *View) drawPath(f *frame.Frame, box frame.Rect, in *view.Input) {
 		_, rest = rest.SplitTop(1)
 	}
 	_, rest = rest.SplitTop(f.TextWrap(rest, c.Text, summary) + 1)
-	if v.path.write != nil && rest.H > int(trace.NumStages) {
+	if v.path.write != nil && rest.H > int(trace.NumStages) && !in.Projector {
 		drawStages(f, rest, in, v.path.write)
 	}
 	footer(f, box, in, "", first, len(steps)-first-n)

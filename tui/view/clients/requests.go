@@ -60,7 +60,11 @@ func (v *View) drawRequests(f *frame.Frame, box frame.Rect, in *view.Input) {
 	}
 	_, hue := outcome(in, &all[focus])
 	f.TextWrap(explanation, hue.Text, verdictText(in, &all[focus]))
-	footer(f, box, in, in.T("view.clients.requests.legend"), first, len(all)-first-n)
+	legend := in.T("view.clients.requests.legend")
+	if in.Projector {
+		legend, _, _ = strings.Cut(legend, "   ")
+	}
+	footer(f, box, in, legend, first, len(all)-first-n)
 }
 
 func newGantt(f *frame.Frame, r frame.Rect, in *view.Input, bars []trace.Bar) *gantt {
@@ -69,12 +73,15 @@ func newGantt(f *frame.Frame, r frame.Rect, in *view.Input, bars []trace.Bar) *g
 		g.pitch = 2
 		_, r = r.SplitTop(1)
 	}
-	labels := 0
+	labels, outcomeWidth := 0, 26
+	if in.Projector {
+		outcomeWidth = 14
+	}
 	for i := range bars {
 		labels = max(labels, frame.Width(requestLabel(in, bars[i].Op, r.W)))
 	}
 	g.labels, g.plot = r.SplitLeft(min(labels+len("> ")+len(" n1 "), max(r.W/3, min(r.W/2, 17))))
-	g.plot, g.outcomes = g.plot.SplitLeft(g.plot.W - min(r.W/4, 26))
+	g.plot, g.outcomes = g.plot.SplitLeft(g.plot.W - min(r.W/4, outcomeWidth))
 	return g
 }
 
@@ -210,7 +217,7 @@ func (g *gantt) drawBar(i int, focused bool) {
 		f.Rune(x, y, st, '◆')
 	}
 	r := g.outcomes.Row(i * g.pitch)
-	if latency := view.Duration(end(in, o) - o.Called); frame.Width(text)+len(latency) < r.W {
+	if latency := view.Duration(end(in, o) - o.Called); frame.Width(text)+len(latency) < r.W && !in.Projector {
 		f.TextIn(r, frame.Right, c.Dim, latency)
 	}
 	f.TextIn(r, frame.Left, hue.Text, text)

@@ -32,6 +32,13 @@ func New() *View { return &View{effects: effects{}} }
 // Name implements [view.View].
 func (*View) Name() string { return "clients" }
 
+// Prefetch implements [view.Prefetcher].
+func (v *View) Prefetch(in *view.Input, n uint64) {
+	if in.Event != nil {
+		v.builder.Scan(&trace.Run{View: in.View, End: in.End, Event: in.Event}, in.End, n)
+	}
+}
+
 func (v *View) sync(in *view.Input) {
 	pos := in.Pos
 	if in.Event == nil {

@@ -91,9 +91,8 @@ func (s *sheet) protoFields(m protoreflect.Message, depth int) {
 
 func (s *sheet) protoValue(field protoreflect.FieldDescriptor, v protoreflect.Value, depth int) {
 	name := strings.Repeat(" ", min(depth, 8)) + string(field.Name())
-	lower := strings.ToLower(name)
 	switch {
-	case strings.Contains(lower, "password"), strings.Contains(lower, "token"):
+	case isSecret(field):
 		s.styled(name, s.c.Dim, s.in.T("inspector.entry.secret"), "")
 	case field.Kind() == protoreflect.MessageKind:
 		s.lines = append(s.lines, line{{0, s.c.Text, name + ":"}})

@@ -142,6 +142,22 @@ func TestPasswordsAreHidden(t *testing.T) {
 	}
 }
 
+func TestDumpMasksPasswords(t *testing.T) {
+	password := strings.Repeat("hunter2", 10)
+	for _, end := range []string{"run 500ms", "run until last(n1) > stable(n1)\nrun 1ms\npoweroff n1"} {
+		for seed := range uint64(6) {
+			in := viewtest.Start(t, config.Config{Nodes: 1, Seed: seed},
+				"run 1s\nrule "+config.RulePasswordHashed+" off\nuser add root:"+password+"\n"+end).Input()
+			_, in.Selection = lastEntryRecord(t, in.View.Members[0])
+			text := strings.Join(Describe(in), "\n")
+			if !strings.Contains(text, "** hides") || strings.Contains(text, fmt.Sprintf("% x", "unte")) ||
+				strings.Contains(text, "hunter2") {
+				t.Errorf("got\n%s", text)
+			}
+		}
+	}
+}
+
 func TestScrollReachesTheEnd(t *testing.T) {
 	in, p := viewtest.Start(t, config.Config{}, "run 1s").Input(), panel{Inspector: &Inspector{}}
 	first := viewtest.Draw(t, p, in, 40, 10).Trimmed()

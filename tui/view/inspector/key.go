@@ -80,7 +80,7 @@ func (s *sheet) row(m *state.MemberView, row *mvcc.Row) {
 		s.styled("'t'", s.c.Fault.Text, "tombstone", "")
 	}
 	style := func(int) frame.Style { return s.c.MVCC.Soft }
-	s.dump(key, 0, style)
+	s.dump(key, len(key), 0, style)
 	s.heading(in.T("inspector.row.value"))
 	s.field("key", quoted(row.KV.Key), "")
 	if !row.Delete {
@@ -90,7 +90,7 @@ func (s *sheet) row(m *state.MemberView, row *mvcc.Row) {
 		s.field("version", row.KV.Version, "")
 		s.field("lease", fmt.Sprintf("%x", row.KV.Lease), "")
 	}
-	s.dump(value, 0, style)
+	s.dump(value, len(value), 0, style)
 }
 
 func (s *sheet) generations(all []mvcc.Generation) {

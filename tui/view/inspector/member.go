@@ -2,6 +2,7 @@ package inspector
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"etcdscope/cluster/apitext"
@@ -41,11 +42,37 @@ func (s *sheet) member(m *state.MemberView) {
 		s.heading(in.T("inspector.member.to-win"))
 		s.conditions(i18n.Conditions(in.Lang, raft.WhyNotLeader(r)))
 	}
+	s.roles(m)
 	s.configuration(&r.Conf)
 	if m.Store != nil {
 		s.server(m)
 		s.auth(m)
 	}
+}
+
+// roles draws the state diagram of Figure 4 of the Raft paper, with etcd's pre-candidate, and marks the current role.
+func (s *sheet) roles(m *state.MemberView) {
+	in := s.in
+	if !m.Up || slices.Contains(m.Raft.Conf.Learners, m.ID) {
+		return
+	}
+	s.heading(in.T("inspector.roles"))
+	for _, node := range []struct {
+		role       raft.Role
+		name, next string
+	}{
+		{raft.Follower, in.T("view.role.follower"), "↓ " + in.T("inspector.roles.follower")},
+		{raft.PreCandidate, in.T("view.role.pre-candidate"), "↓ " + in.T("inspector.roles.pre-candidate")},
+		{raft.Candidate, in.T("view.role.candidate"), "↓ " + in.T("inspector.roles.candidate")},
+		{raft.Leader, in.T("view.role.leader"), "↑ " + in.T("inspector.roles.leader")},
+	} {
+		if node.role == m.Raft.Role {
+			s.styled("▸ "+node.name, s.hue.Text, node.next, "")
+		} else {
+			s.styled("  "+node.name, s.c.Dim, node.next, "")
+		}
+	}
+	s.text(s.c.Dim, in.T("inspector.roles.higher-term"))
 }
 
 func (s *sheet) progress(r *raft.View) {
@@ -92,7 +119,8 @@ func (s *sheet) server(m *state.MemberView) {
 	in := s.in
 	s.heading(in.T("inspector.member.server"))
 	s.field("revision", m.Store.Revision, in.T("inspector.member.in-bbolt", "n", i18n.Number(m.Store.CommittedRevision)))
-	s.field("consistent index", m.Store.ConsistentIndex, "")
+	s.field("consistent index", m.Store.ConsistentIndex,
+		in.T("inspector.member.on-disk", "n", i18n.Number(m.DB.ConsistentIndex)))
 	if m.Store.CompactRevision > 0 {
 		s.field("compact revision", m.Store.CompactRevision, "")
 	}

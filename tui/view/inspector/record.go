@@ -82,7 +82,12 @@ func (s *sheet) recordBytes(r *wal.RecordInfo, fr *wal.Frame) {
 	}
 	parts = append(parts, part{len(fr.Bytes), s.c.Dim, in.T("inspector.record.padding")})
 	s.heading(in.T("inspector.bytes"))
-	s.dump(fr.Bytes, r.Offset, func(i int) frame.Style {
+	public := len(fr.Bytes)
+	if mayHoldSecret(in.View, fr) {
+		public = max(lengthField, fr.DataOffset)
+		s.text(s.c.Dim, in.T("inspector.record.masked"))
+	}
+	s.dump(fr.Bytes, public, r.Offset, func(i int) frame.Style {
 		if fr.State == wal.Missing || slices.Contains(fr.ZeroSectors, (r.Offset+int64(i))/sectorSize*sectorSize) {
 			return s.c.Fault.Solid
 		}

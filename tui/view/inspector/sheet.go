@@ -122,7 +122,9 @@ func (s *sheet) conditions(list []i18n.Condition) {
 }
 
 // dump adds a hex dump of data, which begins at the given offset of its file.
-func (s *sheet) dump(data []byte, offset int64, style func(i int) frame.Style) {
+//
+// Bytes after the first public ones are masked, except zeros, which show where a write was torn.
+func (s *sheet) dump(data []byte, public int, offset int64, style func(i int) frame.Style) {
 	const addressWidth = 8
 	perLine := 8
 	if s.width >= addressWidth+3*16 {
@@ -132,6 +134,9 @@ func (s *sheet) dump(data []byte, offset int64, style func(i int) frame.Style) {
 		l := line{{0, s.c.Dim, fmt.Sprintf("%06x", offset+int64(start))}}
 		for i := start; i < min(len(data), start+perLine); i++ {
 			l = append(l, span{addressWidth + 3*(i-start), style(i), fmt.Sprintf("%02x", data[i])})
+			if i >= public && data[i] != 0 {
+				l[len(l)-1].text = "**"
+			}
 		}
 		s.lines = append(s.lines, l)
 	}

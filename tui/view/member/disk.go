@@ -42,12 +42,9 @@ func (p *painter) outside(set *recordSet) (n int64) {
 }
 
 func (p *painter) drawWAL() {
-	set, note := &p.wal.stored, ""
-	if n := len(p.wal.records); n > 0 {
-		at := slices.IndexFunc(p.m.Disk.Files, func(f disk.File) bool { return f.Name == p.wal.records[n-1].File })
-		note = disk.ShortName(p.m.Disk.Files[at].Name) + " " + apitext.Bytes(p.m.Disk.Files[at].Synced)
-	}
-	r := p.box(boxWAL, "WAL", p.in.T("view.member.file"), note, "")
+	set := &p.wal.stored
+	r := p.box(boxWAL, "WAL", p.in.T("view.member.file"), "", "")
+	p.drawSegment()
 	lines := p.cellLines(boxWAL)
 	p.drawRecords(r, boxWAL, set, lines)
 	row := lines
@@ -58,6 +55,19 @@ func (p *painter) drawWAL() {
 	p.drawHardState(r, row, set.hardState)
 	if !p.in.Projector && row+1 < r.H {
 		p.drawSequence(p.row(r, row+1+min(1, r.H-row-2)))
+	}
+}
+
+// drawSegment writes the name and the synced size of the newest segment on the bottom border of the WAL file.
+func (p *painter) drawSegment() {
+	n, box := len(p.wal.records), p.boxes[boxWAL]
+	if n == 0 || p.flat || p.in.Projector {
+		return
+	}
+	at := slices.IndexFunc(p.m.Disk.Files, func(f disk.File) bool { return f.Name == p.wal.records[n-1].File })
+	text := " " + disk.ShortName(p.m.Disk.Files[at].Name) + " " + apitext.Bytes(p.m.Disk.Files[at].Synced) + " "
+	if x, y := box.Right()-2-len(text), box.Bottom()-1; x > box.X && p.f.Cell(x-1, y).R == '─' {
+		p.f.Text(x, y, p.c.Dim, text)
 	}
 }
 
@@ -101,7 +111,7 @@ func (p *painter) entryOf(r *record) *raft.Entry {
 }
 
 func (p *painter) drawHardState(r frame.Rect, row int, rec *record) {
-	if rec == nil || row >= r.H {
+	if rec == nil || row >= r.H || p.in.Projector && p.route.index != 0 {
 		return
 	}
 	name, value, vote := p.c.WAL.Text, p.c.Text, "-"
@@ -213,6 +223,9 @@ func (p *painter) drawSnap() {
 	slices.SortStableFunc(files, func(a, b *disk.File) int { // a received database last, because it is the rarest
 		return strings.Count(a.Name, ".db") - strings.Count(b.Name, ".db")
 	})
+	if len(files) == 0 && p.collapse(boxSnap, "snap") {
+		return
+	}
 	hidden := max(0, len(files)-p.inside(boxSnap).H)
 	r := p.box(boxSnap, "", "snap", "", plus(int64(hidden)))
 	for i, f := range files[hidden:] {

@@ -5,6 +5,12 @@ import "etcdscope/tui/frame"
 // listRows is the height of the list of steps: a title and the longest route.
 const listRows = 15
 
+// minWidth is the width below which only the header is drawn.
+const minWidth = 30
+
+// middleBoxes are the boxes between the two columns. Narrow layouts leave them out.
+var middleBoxes = [...]part{boxApply, boxLessor, boxSnap}
+
 // layout is where the parts of the diagram are. It depends only on the size, so nothing moves as the member changes.
 // A part for which there is no room has an empty rectangle.
 type layout struct {
@@ -42,7 +48,7 @@ func bands(width, height int) (h heights, flat bool) {
 	if width < 76 {
 		lane = &none
 	}
-	if width >= 110 {
+	if width >= 160 {
 		wrap = &none
 	}
 	order := []*int{
@@ -106,9 +112,10 @@ func newLayout(r frame.Rect) layout {
 	if mid > 0 {
 		l.placeMiddle(mid)
 	}
-	if top := l.boxes[boxRaft].Bottom(); l.left >= 20 && y-top >= listRows-1 {
-		top = min(top+l.gapY-1, y-listRows)
-		l.list = frame.Rect{X: r.X, Y: top, W: l.left - 1, H: y - top}
+	if top := l.boxes[boxRaft].Bottom(); l.left >= 20 && r.Bottom()-top >= listRows {
+		top = min(top+l.gapY-1, r.Bottom()-listRows)
+		l.list = frame.Rect{X: r.X, Y: top, W: l.left - 1, H: r.Bottom() - top}
+		_, l.caption = l.caption.SplitLeft(l.left + 1)
 	}
 	return l
 }

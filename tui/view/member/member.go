@@ -67,7 +67,7 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 		layout: &v.layout, f: f, in: in, m: m, c: in.Colors(), route: v.follow(in, m), wal: &v.wal, leases: &v.leases,
 	}
 	p.drawHeader()
-	if r.W < 30 || r.H < 10 {
+	if r.W < minWidth || r.H < 10 {
 		return
 	}
 	p.window = p.newWindow()

@@ -205,3 +205,30 @@ func BenchmarkDraw(b *testing.B) {
 		}
 	}
 }
+
+func TestOmittedBoxesAreCounted(t *testing.T) {
+	in := viewtest.Start(t, config.Config{Nodes: 3}, "run 1s").Input()
+	for _, width := range []int{38, 59, 60} {
+		text := viewtest.Draw(t, New(), in, width, 26).Plain()
+		if strings.Contains(text, "+3 boxes") == strings.Contains(text, "lessor") {
+			t.Errorf("at width %d:\n%s", width, text)
+		}
+	}
+}
+
+func TestHeartbeatsYieldToTheRoute(t *testing.T) {
+	r := viewtest.Start(t, config.Config{Nodes: 3}, "campaign n1\nrun 1s\nslow-disk n2 300ms\nslow-disk n3 300ms")
+	beats := func() (n int) {
+		for range 20 {
+			r.Script("run 5ms")
+			n += strings.Count(viewtest.Draw(t, New(), r.Input(), 120, 35).Plain(), "♥")
+		}
+		return n
+	}
+	if beats() == 0 {
+		t.Error("an idle leader shows no heartbeats")
+	}
+	if r.Script("put a 1 --via n1"); beats() > 0 {
+		t.Error("heartbeats are shown during a put")
+	}
+}

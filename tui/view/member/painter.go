@@ -139,8 +139,8 @@ func (p *painter) box(of part, layer, name, note, count string) frame.Rect {
 	p.f.Box(outline, border, frame.Rounded, "", border)
 	p.f.PopClip()
 	end := r.Right() - 1
-	if count != "" && len(count)+2 < r.W {
-		end -= len(count) + 1
+	if count != "" && frame.Width(count)+2 < r.W {
+		end -= frame.Width(count) + 1
 		p.f.Text(end, r.Y, p.c.Dim, " "+count)
 	}
 	title := &pen{p.f, r.X + 1, r.Y, end}
@@ -154,6 +154,26 @@ func (p *painter) box(of part, layer, name, note, count string) frame.Rect {
 	}
 	p.boxStep(of)
 	return p.inside(of)
+}
+
+// collapse draws an empty box as one dim line, unless the route passes through it, and reports whether it did. The line
+// is where the box's pipe ends. A projector shows nothing.
+func (p *painter) collapse(of part, name string) bool {
+	r := p.boxes[of]
+	if p.route.at(of) != nil || r.W < 6 || r.H < 2 {
+		return false
+	}
+	if p.in.Projector {
+		return true
+	}
+	y := r.Y
+	if of == boxWatch {
+		y = r.Bottom() - 1
+	}
+	p.f.HLine(r.X, y, r.W, p.c.Line, '╌')
+	text := fitting(r.W-1, " "+p.in.T("view.member.vacant", "name", name)+" ", " "+name+" ")
+	p.f.Text(r.X+1, y, p.c.Dim, text)
+	return true
 }
 
 // boxStep writes the step that takes place within a box on its bottom border.

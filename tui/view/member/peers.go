@@ -53,10 +53,26 @@ func (p *painter) drawPeers(r frame.Rect, ids []raft.ID) {
 		}
 		if i > 0 {
 			p.drawPeerPipe(id, w.y)
-		} else if s := p.route.at(pipePeers); s != nil {
-			aboveFirstPipe := w.y + min(len(ids)-1, 1)*(pitch-1)
-			p.stepLabel(&pen{p.f, p.bounds.X + p.peerIndent(), aboveFirstPipe, p.bounds.X + p.left}, s, false)
+		} else {
+			p.drawPeerSteps(w.y + min(len(ids)-1, 1)*(pitch-1))
 		}
+	}
+}
+
+// drawPeerSteps labels the steps that use the pipes to the peers, from the row y upward. If they do not all fit, it
+// labels the one that the pipes show.
+func (p *painter) drawPeerSteps(y int) {
+	var steps []*step
+	for i := range p.route.steps {
+		if s := &p.route.steps[i]; s.pipe == pipePeers {
+			steps = append(steps, s)
+		}
+	}
+	if len(steps) > y-p.boxes[boxRaft].Y+1 {
+		steps = []*step{p.route.at(pipePeers)}
+	}
+	for i, s := range steps {
+		p.stepLabel(&pen{p.f, p.bounds.X + p.peerIndent(), y - (len(steps) - 1 - i), p.bounds.X + p.left}, s, false)
 	}
 }
 
@@ -98,7 +114,8 @@ func (p *painter) drawBar(w *pen, name string, index raft.Index, style frame.Sty
 	p.f.HLine(from, w.y, reach-from, style, '━')
 }
 
-// drawPeerPipe draws the link to a peer, with the newest message on it.
+// drawPeerPipe draws the link to a peer, with the newest message on it. Idle heartbeats are left out while a step of
+// the route is under way, because they would draw the eye from it.
 func (p *painter) drawPeerPipe(id raft.ID, y int) {
 	far, near := point{p.bounds.X + p.peerIndent(), y}, point{p.boxes[boxRaft].X - 1, y}
 	style := p.c.Dim
@@ -116,7 +133,7 @@ func (p *painter) drawPeerPipe(id raft.ID, y int) {
 		return
 	}
 	msg := p.newestMessage(id)
-	if msg == nil {
+	if msg == nil || idle(msg.Message) && (p.route.current() != nil || p.in.Projector) {
 		return
 	}
 	from, to, head := near, far, '◀'
@@ -125,7 +142,9 @@ func (p *painter) drawPeerPipe(id raft.ID, y int) {
 	}
 	p.f.Rune(to.x, y, st, head)
 	chip, text := p.c.Follower.Soft, messageText(msg.Message)
-	if status == active && text != "♥" {
+	if idle(msg.Message) {
+		chip = p.c.Dim
+	} else if status == active {
 		chip = p.c.Motion.Solid
 	}
 	r := p.chip(from, to, p.fraction(msg.SentAt, msg.DeliverAt), chip, text)

@@ -66,6 +66,9 @@ func (p *painter) pipe(of part, s status, head rune, points ...point) {
 	p.f.Rune(end.x, end.y, st, head)
 }
 
+// unlit reports whether a pipe is left out because a projector shows only those on the route.
+func (p *painter) unlit(of part) bool { return p.in.Projector && p.route.at(of) == nil }
+
 // pipeLabel writes the step at a pipe, or else its name, so that it ends before column end and begins after begin.
 func (p *painter) pipeLabel(of part, name string, begin, end, y int) {
 	s := p.route.at(of)
@@ -83,7 +86,7 @@ func (p *painter) pipeLabel(of part, name string, begin, end, y int) {
 
 // vertical draws the pipe between a box and the one below it, from row top to row bottom.
 func (p *painter) vertical(of part, name string, box frame.Rect, top, bottom int, up bool) {
-	if bottom < top || !p.in.Shows(of.layer()) {
+	if bottom < top || !p.in.Shows(of.layer()) || p.unlit(of) {
 		return
 	}
 	x := box.Right() - 3 - box.W/8
@@ -186,11 +189,13 @@ func (p *painter) drawResult() {
 	if s == unused && p.route.at(pipeApply) != nil && p.route.at(pipeRespond) != nil {
 		s = min(p.route.statusAt(pipeRespond), done)
 	}
-	p.pipe(pipeResult, s, '◀', point{x, apply.Y - 1}, point{x, y}, point{p.boxes[boxAPI].Right(), y})
-	if y < apply.Y-1 {
+	if s != unused || !p.in.Projector {
+		p.pipe(pipeResult, s, '◀', point{x, apply.Y - 1}, point{x, y}, point{p.boxes[boxAPI].Right(), y})
+	}
+	if y < apply.Y-1 && !p.unlit(pipeResult) {
 		p.pipeLabel(pipeResult, p.in.T("view.member.result"), p.boxes[boxAPI].Right(), x, apply.Y-1)
 	}
-	if lessor := p.boxes[boxLessor]; lessor.Y > apply.Bottom() && lessor.H >= 2 {
+	if lessor := p.boxes[boxLessor]; lessor.Y > apply.Bottom() && lessor.H >= 2 && !p.unlit(pipeLease) {
 		p.pipe(pipeLease, p.route.statusAt(pipeLease), '▼', point{x + 2, apply.Bottom()})
 		p.pipeLabel(pipeLease, "", apply.X-p.gapX, x+2, apply.Bottom())
 	}
@@ -200,7 +205,8 @@ func (p *painter) drawResult() {
 func (p *painter) drawRange() {
 	api, index := p.boxes[boxAPI], p.boxes[boxIndex]
 	x, y, end := index.X-2, api.Y+1, index.Y+1
-	if cramped := p.inside(boxAPI).H < 2 || p.boxes[boxApply].Empty(); cramped && p.route.at(pipeRange) == nil {
+	if cramped := p.inside(boxAPI).H < 2 || p.boxes[boxApply].Empty(); (cramped || p.in.Projector) &&
+		p.route.at(pipeRange) == nil {
 		return
 	}
 	if p.inside(boxAPI).H < 2 {

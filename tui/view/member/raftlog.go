@@ -146,6 +146,9 @@ func stageOf(log *raft.View, i raft.Index) stage {
 func (p *painter) drawRaft() {
 	log, w := p.log(), &p.window
 	count := plus(int64(w.first) - int64(log.First))
+	if count != "" && p.boxes[boxRaft].W >= 44 && log.Last <= w.last {
+		count = p.in.T("view.member.earlier", "n", count) + " "
+	}
 	if later := int64(log.Last) - int64(w.last); later > 0 {
 		count = strings.TrimSpace(count + " >" + plus(later))
 	}
@@ -153,7 +156,7 @@ func (p *painter) drawRaft() {
 	lines, stages, bars := p.raftRows(len(peers))
 	layer, name, note := "Raft", p.in.T("view.member.log"), ""
 	if shown, all := i18n.Number(bars), i18n.Number(len(peers)); bars < len(peers) {
-		room := p.boxes[boxRaft].W - len(count) - len("| Raft log  --  |")
+		room := p.boxes[boxRaft].W - frame.Width(count) - len("| Raft log  --  |")
 		if note = fitting(room, p.in.T("view.member.some-members", "n", shown, "all", all)); note == "" {
 			layer, name, note = "", "Raft", shown+"/"+all
 		}

@@ -61,6 +61,9 @@ func (p *painter) drawAdmission(w *pen) {
 			w.put(p.c.Fault.Solid, " "+kind.String()+" ").gap(1)
 		}
 	}
+	if p.in.Projector && p.route.err == "" {
+		return
+	}
 	if m.Quota >= 0 {
 		p.field(w, "quota", p.c.Text, apitext.Bytes(m.DB.Size)+" / "+apitext.Bytes(m.Quota))
 	}
@@ -111,6 +114,9 @@ func scroll(total, n, focus int) int { return max(0, min(focus-n+1, total-n)) }
 // drawLessor lists the leases that expire first. Only the leader counts their time.
 func (p *painter) drawLessor() {
 	leases, n := p.leases.leases, p.inside(boxLessor).H
+	if len(leases) == 0 && p.collapse(boxLessor, "lessor") {
+		return
+	}
 	first := scroll(len(leases), n, slices.IndexFunc(leases, func(l lease.Lease) bool {
 		return p.in.Selection.Kind == view.Lease && int64(l.ID) == p.in.Selection.Lease
 	}))
@@ -160,6 +166,9 @@ func (p *painter) drawWatchers() {
 		return w.Request == uint64(focus)
 	}))
 	name := fitting(p.boxes[boxWatch].W-8, "watchableStore", "watchers", "watch")
+	if len(watchers) == 0 && p.collapse(boxWatch, name) {
+		return
+	}
 	r := p.box(boxWatch, "", name, "", plus(int64(len(watchers)-n)))
 	for i := 0; i < r.H && first+i < len(watchers); i++ {
 		x, w := &watchers[first+i], p.row(r, i)

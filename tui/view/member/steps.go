@@ -96,6 +96,11 @@ func (p *painter) stepLabel(w *pen, s *step, onBorder bool) {
 func (p *painter) drawHeader() {
 	role, hue := p.in.Role(p.m)
 	w := p.row(p.header, 0)
+	if p.boxes[boxApply].Empty() && p.header.W >= minWidth {
+		omitted := p.in.T("view.member.omitted", "n", i18n.Number(len(middleBoxes)))
+		w.end -= frame.Width(omitted) + 1
+		p.f.Text(w.end+1, w.y, p.c.Dim, omitted)
+	}
 	w.put(hue.Solid, " "+api.MemberName(p.m.ID)+" ")
 	name := frame.Rect{X: p.header.X, Y: w.y, W: w.x - p.header.X, H: 1}
 	p.in.Selectable(p.f, name, view.Selection{Kind: view.Member, Member: p.m.ID})

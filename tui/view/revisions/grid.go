@@ -37,6 +37,9 @@ func (v *View) newGrid(f *frame.Frame, r frame.Rect, in *view.Input) *grid {
 	_, g.side = g.side.SplitLeft(1)
 	oldest := min(firstRevision, store.Revision)
 	narrowest := max(len(i18n.Number(store.Revision))+2, min(g.plot.W/12, 7), 4)
+	if in.Projector {
+		narrowest = max(narrowest, g.plot.W/7)
+	}
 	g.tail = min(g.plot.W/10, 8)
 	g.pitch = max(narrowest, min((g.plot.W-g.tail)/int(min(store.Revision-oldest+1, 1000)), 16))
 	n := int64(max(1, (g.plot.W-g.tail)/g.pitch))

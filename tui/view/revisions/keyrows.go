@@ -45,7 +45,11 @@ func (g *grid) drawKey(y int, key string, detailed bool) {
 				view.Selection{Kind: view.Key, Member: g.member.ID, Key: key, Revision: row.Revision.Main})
 		}
 		if detailed {
-			free = g.drawDetail(frame.Rect{X: r.X, Y: y + 1, W: r.W - 1, H: 1}, row, free)
+			r.Y, r.W = y+1, r.W-1
+			if i+1 < len(rows) && rows[i+1].Delete && !row.Delete { // leave room for the tombstone's word
+				r.W = min(r.W, until(i+2)-r.X-frame.Width(in.T("view.revisions.tombstone"))-2)
+			}
+			free = g.drawDetail(r, row, free)
 		}
 	}
 	g.drawValues(y, key)
@@ -88,14 +92,20 @@ func (g *grid) drawVersion(r frame.Rect, symbol rune, kv *mvcc.KeyValue, newest 
 // drawDetail describes a change in r. A tombstone's word may begin further left, at the column free. It returns the
 // next free column.
 func (g *grid) drawDetail(r frame.Rect, row *mvcc.Row, free int) int {
-	text, st := g.detail(row)
+	c := g.in.Colors()
+	text, st := g.in.T("view.revisions.tombstone"), c.Fault.Text
 	switch x := r.Right() - frame.Width(text); {
-	case x >= r.X:
+	case removed(row):
+		return free
 	case !row.Delete:
-		text = "v" + i18n.Number(row.KV.Version)
+		text, st = g.versionLabel(row, r.W), c.Dim
+	case x >= r.X:
 	case x >= free:
 		r.X, r.W = x, r.Right()-x
 	default:
+		return free
+	}
+	if text == "" {
 		return free
 	}
 	end := g.f.TextIn(r, frame.Left, st, text)
@@ -103,24 +113,37 @@ func (g *grid) drawDetail(r frame.Rect, row *mvcc.Row, free int) int {
 	return end + 1
 }
 
-// detail says what is special about a change.
-func (g *grid) detail(row *mvcc.Row) (string, frame.Style) {
-	c, version := g.in.Colors(), "v"+i18n.Number(row.KV.Version)
-	switch {
-	case removed(row):
-		return "", c.Dim
-	case row.Delete:
-		return g.in.T("view.revisions.tombstone"), c.Fault.Text
-	case row.Revision.Main < g.store.CompactRevision:
-		return version + " " + g.in.T("view.revisions.kept"), c.Dim
-	case row.KV.Lease != 0:
-		return version + " " + g.in.T("view.revisions.leased"), c.Dim
-	case row.KV.Version == 1:
-		if h, _ := g.store.Key(string(row.KV.Key)); len(h.Generations) > 0 && h.Generations[0].Created != row.Revision {
-			return version + " " + g.in.T("view.revisions.generation"), c.Dim
+// versionLabel returns the version of a put and what is special about it, as far as width cells allow. It never
+// abbreviates to "v2", which looks like a value.
+func (g *grid) versionLabel(row *mvcc.Row, width int) string {
+	n, remark := i18n.Number(row.KV.Version), g.remark(row)
+	labels := []string{"version " + n, "ver " + n}
+	if g.in.Projector {
+		labels = []string{remark}
+	} else if remark != "" {
+		labels = append([]string{"version " + n + " · " + remark, "ver " + n + " · " + remark}, labels...)
+	}
+	for _, label := range labels {
+		if frame.Width(label) <= width {
+			return label
 		}
 	}
-	return version, c.Dim
+	return ""
+}
+
+// remark says what is special about a put, or returns "".
+func (g *grid) remark(row *mvcc.Row) string {
+	switch {
+	case row.Revision.Main < g.store.CompactRevision:
+		return g.in.T("view.revisions.kept")
+	case row.KV.Lease != 0:
+		return g.in.T("view.revisions.leased")
+	case row.KV.Version == 1:
+		if h, _ := g.store.Key(string(row.KV.Key)); len(h.Generations) > 0 && h.Generations[0].Created != row.Revision {
+			return g.in.T("view.revisions.generation")
+		}
+	}
+	return ""
 }
 
 // valueColumns returns the places of the values at the selected revision, which may be empty, and of the current ones.

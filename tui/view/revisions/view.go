@@ -67,7 +67,11 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 		in.EmptyState(f, r, text)
 		return
 	}
-	r, legend := r.Inset(1, 0).SplitBottom(min(1, r.H/12))
+	legendRows := min(1, r.H/12)
+	if in.Projector {
+		legendRows = 0
+	}
+	r, legend := r.Inset(1, 0).SplitBottom(legendRows)
 	g, c := v.newGrid(f, r, in), in.Colors()
 	list := watchers(in, g.member)
 	keys, _ := g.keys(selectedKey(in), r.H)

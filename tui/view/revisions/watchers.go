@@ -14,20 +14,29 @@ import (
 	"etcdscope/watch"
 )
 
-// watchers returns a member's watchers, followed by the recent ones that a compaction cancelled.
+// maxEnded is the number of watchers that stay on display after their client has ended them.
+const maxEnded = 2
+
+// watchers returns a member's watchers, followed by the recent ones that a compaction cancelled and by the last few
+// that ended otherwise.
 func watchers(in *view.Input, m *state.MemberView) []watch.Watcher {
 	if !in.Shows(view.Watch) {
 		return nil
 	}
 	list := slices.Clip(m.Watchers)
+	var ended []watch.Watcher
 	for _, w := range m.Cancelled {
-		if w.CompactRevision != 0 {
-			w.State = watch.Cancelled
+		if w.State = watch.Cancelled; w.CompactRevision != 0 {
 			list = append(list, w)
+		} else {
+			ended = append(ended, w)
 		}
 	}
-	return list
+	return append(list, ended[max(0, len(ended)-maxEnded):]...)
 }
+
+// hasEnded reports whether a watcher was cancelled for a reason other than a compaction.
+func hasEnded(w *watch.Watcher) bool { return w.State == watch.Cancelled && w.CompactRevision == 0 }
 
 func watcherSelection(m *state.MemberView, w *watch.Watcher) view.Selection {
 	return view.Selection{Kind: view.Watcher, Member: m.ID, Op: api.OpID(w.Request)}
@@ -66,6 +75,8 @@ func watcherLabel(in *view.Input, w *watch.Watcher, width int) string {
 // watcherStatus returns the hue of a watcher's state, and what the state means for it.
 func watcherStatus(in *view.Input, w *watch.Watcher, revision int64) (*theme.Hue, string) {
 	switch c := in.Colors(); {
+	case hasEnded(w):
+		return &c.Neutral, in.T("view.revisions.ended", "rev", i18n.Number(w.Sent))
 	case w.State == watch.Cancelled:
 		return &c.Fault, in.T("view.revisions.must-list")
 	case w.State == watch.Victim:
@@ -112,8 +123,11 @@ func (g *grid) drawWatcher(y int, w *watch.Watcher, detailed bool) {
 		st = c.Motion.Solid
 	}
 	f.TextIn(label, frame.Left, st, watcherLabel(in, w, label.W))
-	o := request(in, w)
-	for rev := max(g.first, w.StartRev); rev <= g.last; rev++ {
+	o, last := request(in, w), g.last
+	if hasEnded(w) {
+		last = min(last, w.Sent)
+	}
+	for rev := max(g.first, w.StartRev); rev <= last; rev++ {
 		line, symbol := '━', '●'
 		switch {
 		case rev > w.Position:
@@ -121,7 +135,7 @@ func (g *grid) drawWatcher(y int, w *watch.Watcher, detailed bool) {
 		case rev > w.Sent:
 			symbol = '◐'
 		}
-		if w.State == watch.Cancelled && rev >= w.CompactRevision {
+		if w.CompactRevision != 0 && rev >= w.CompactRevision {
 			if rev == w.CompactRevision {
 				g.mark(g.x(rev), y, hue.Text.With(frame.Bold), '✕')
 			}
@@ -134,21 +148,25 @@ func (g *grid) drawWatcher(y int, w *watch.Watcher, detailed bool) {
 			f.Text(g.x(rev), y, g.over(g.x(rev)+1, y, hue.Text.With(frame.Bold)), " "+string(symbol)+" ")
 		}
 	}
-	g.drawCursor(y, min(w.Position, g.store.Revision)+1, hue)
+	if hasEnded(w) {
+		g.drawCursor(y, min(w.Sent, g.store.Revision)+1, " ✕ ", hue)
+	} else {
+		g.drawCursor(y, min(w.Position, g.store.Revision)+1, " ▶ ", hue)
+	}
 	g.drawWatcherState(y, w.State.String(), status, hue, detailed)
 }
 
 // drawCursor draws a watcher's cursor before the revision next, or points to it if that is outside the range.
-func (g *grid) drawCursor(y int, next int64, hue *theme.Hue) {
+func (g *grid) drawCursor(y int, next int64, cursor string, hue *theme.Hue) {
 	switch {
 	case next < g.first:
 		g.f.Text(g.plot.X-2, y, hue.Solid, " ◂ ")
 	case next > g.last+1:
 		g.f.Text(g.end(), y, hue.Text, "━▸")
 	case next > g.last:
-		g.f.Text(g.end(), y, hue.Solid, " ▶ ")
+		g.f.Text(g.end(), y, hue.Solid, cursor)
 	default:
-		g.f.Text(g.x(next)-2, y, hue.Solid, " ▶ ")
+		g.f.Text(g.x(next)-2, y, hue.Solid, cursor)
 	}
 }
 

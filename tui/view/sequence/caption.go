@@ -105,11 +105,13 @@ func (c *caption) request(in *view.Input, m *transport.Message) {
 	}
 }
 
-// received describes a message at its arrival, with what the receiver concluded.
+// arrival describes a message at its arrival, with what the receiver concluded.
 func (c *caption) arrival(in *view.Input) {
 	colors, m := in.Colors(), c.e.Msg
 	switch m.Type {
-	case raft.MsgVoteResp, raft.MsgPreVoteResp:
+	case raft.MsgPreVoteResp:
+		c.label, c.hue = in.T("view.sequence.pre-granted"), &colors.Candidate
+	case raft.MsgVoteResp:
 		c.label, c.hue = in.T("view.sequence.granted", "term", num(m.Term)), &colors.Candidate
 	case raft.MsgAppResp:
 		c.label, c.hue = in.T("view.sequence.success", "index", num(m.Index)), &colors.Committed
@@ -123,6 +125,9 @@ func (c *caption) arrival(in *view.Input) {
 	// A member answers a deposed leader with an AppendEntries response that carries only its term.
 	if m.Reject || m.Type == raft.MsgAppResp && m.Index == 0 && step(c.e, raft.TraceTerm) != nil {
 		c.label, c.hue = in.T("view.sequence.rejected", "term", num(m.Term)), &colors.Fault
+		if m.Type == raft.MsgPreVoteResp {
+			c.label = in.T("view.sequence.pre-rejected")
+		}
 	}
 	if f := step(c.e, raft.TraceVoteCounted); f != nil {
 		c.votes, c.voters, c.noteHue = f.N, f.Of, &colors.Candidate

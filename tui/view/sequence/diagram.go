@@ -2,6 +2,7 @@ package sequence
 
 import (
 	"maps"
+	"math"
 	"slices"
 	"sort"
 
@@ -44,9 +45,12 @@ func eventAt(in *view.Input, id uint64) *event.Event {
 }
 
 // sync brings the rows up to date with the history.
-func (d *diagram) sync(in *view.Input) {
+func (d *diagram) sync(in *view.Input) { d.advance(in, math.MaxUint64) }
+
+// advance reads at most n more events.
+func (d *diagram) advance(in *view.Input, n uint64) {
 	d.discard(in.Oldest)
-	for id := d.resume(in); ; id++ {
+	for id := d.resume(in); n > 0; id, n = id+1, n-1 {
 		e := eventAt(in, id)
 		if e == nil {
 			break

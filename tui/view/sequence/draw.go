@@ -13,26 +13,31 @@ import (
 	"etcdscope/tui/view"
 )
 
-// columns is the horizontal layout: timestamps, lifelines and notes. Narrow screens have only the lifelines.
+// columns is the horizontal layout: timestamps, lifelines and notes. Narrow screens have only the lifelines,
+// and a projector has no timestamps.
 type columns struct {
 	times, lanes, notes frame.Rect
 	members             int
 	left, pitch         int // column of the first lifeline, and distance to the next
 }
 
-func newColumns(r frame.Rect, members int) columns {
+func newColumns(r frame.Rect, members int, in *view.Input) columns {
 	c := columns{members: members}
 	timeWidth, noteWidth := 1, 0
-	if r.W >= 56 {
-		timeWidth = len("> 00.000 ")
+	if r.W >= 56 && !in.Projector {
+		latest := in.Now
+		if e := eventAt(in, in.End); e != nil {
+			latest = max(latest, e.At)
+		}
+		timeWidth = max(len("> 0000ms "), len(view.Timestamp(latest))+len("> "))
 	}
 	if r.W >= 72 {
-		noteWidth = min(max(r.W/4-2, 20), 44)
+		noteWidth = min(max(r.W/4-5, 20), 44)
 	}
 	c.times, c.lanes = r.SplitLeft(timeWidth)
 	c.lanes, c.notes = c.lanes.SplitLeft(c.lanes.W - noteWidth)
 	_, c.notes = c.notes.SplitLeft(1)
-	c.pitch = max(1, min(c.lanes.W*4/(4*members+3), 32))
+	c.pitch = max(1, min(c.lanes.W*4/(4*members+2), 32))
 	c.left = c.lanes.Right() - 1 - max(c.pitch*3/8, (c.lanes.W-c.pitch*members)/2-1) - members*c.pitch
 	return c
 }
@@ -80,7 +85,7 @@ func (p *painter) center(x, y int, st frame.Style, text string) frame.Rect {
 	return p.put(x-(frame.Width(text)+1)/2, y, st, text)
 }
 
-// header names the lifelines with the roles that they have at the top of the window.
+// header names the lifelines with the roles that they have at the present.
 func (p painter) header(y int, roles event.Roles) {
 	p.lanes.W += p.notes.W // the last name may reach into the margin
 	name := p.in.T("view.sequence.clients")
@@ -94,8 +99,8 @@ func (p painter) header(y int, roles event.Roles) {
 		if roles.Of(id) == event.RoleLeader {
 			st = hue.Solid
 		}
-		if frame.Width(role)+len(" n1  ") < p.pitch {
-			name += " " + role
+		if room := p.pitch - len(" n1   "); room >= min(frame.Width(role), len("follower")) {
+			name += " " + view.Clip(role, room)
 		}
 		r := frame.Rect{X: p.x(id), Y: y, W: len(name), H: 1}
 		if p.pitch > len(" n1 ") {
@@ -329,6 +334,8 @@ func (p *painter) note(y int, c *caption) {
 	st, text := p.in.Colors().Dim, c.note
 	if c.noteHue != nil {
 		st = c.noteHue.Text
+	} else if p.in.Projector {
+		return
 	}
 	if dots := strings.Repeat("●", c.votes) + strings.Repeat("○", max(0, c.voters-c.votes)); c.voters > 0 &&
 		frame.Width(dots)+1+frame.Width(text) <= p.notes.W {

@@ -29,6 +29,9 @@ func New() *View { return &View{} }
 // Name implements [view.View].
 func (*View) Name() string { return "sequence" }
 
+// Prefetch implements [view.Prefetcher].
+func (v *View) Prefetch(in *view.Input, n uint64) { v.diagram.advance(in, n) }
+
 // selection returns what a row selects. Of a broadcast it is the nth message.
 func (r *row) selection(n int) view.Selection {
 	switch r.kind {

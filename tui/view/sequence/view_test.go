@@ -57,7 +57,7 @@ func TestPictureMatchesHistory(t *testing.T) {
 		}
 		viewtest.Draw(t, v, in, 38+w%11, 1+h%26)
 		f := viewtest.Draw(t, v, in, w, h)
-		cols := newColumns(f.Bounds(), max(len(in.View.Members), v.diagram.members))
+		cols := newColumns(f.Bounds(), max(len(in.View.Members), v.diagram.members), in)
 		checkWindow(t, f, v, in)
 		for _, target := range in.Targets {
 			if target.Kind == view.Message {

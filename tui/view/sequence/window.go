@@ -75,9 +75,13 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	f.PushClip(r)
 	defer f.PopClip()
 	v.diagram.sync(in)
-	p := painter{f: f, in: in, columns: newColumns(r, max(len(in.View.Members), v.diagram.members))}
+	p := painter{f: f, in: in, columns: newColumns(r, max(len(in.View.Members), v.diagram.members), in)}
 	head, body := r.SplitTop(1)
-	body, foot := body.SplitBottom(min(2, r.H/8))
+	footRows := min(2, r.H/8)
+	if in.Projector {
+		footRows = min(1, footRows)
+	}
+	body, foot := body.SplitBottom(footRows)
 	w := v.layout(&p, body.H)
 	above := &row{}
 	for _, m := range in.View.Members { // before the first row
@@ -89,8 +93,11 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 		v.top = w.lines[0].index
 		above = &v.diagram.rows[max(0, v.top-1)]
 	}
-	p.header(head.Y, above.roles)
-	cursor, y := v.cursor(in), body.Y
+	cursor, y, roles := v.cursor(in), body.Y, above.roles
+	if cursor >= 0 {
+		roles = v.diagram.rows[v.diagram.present(in.Pos)].roles
+	}
+	p.header(head.Y, roles)
 	for i := range w.lines {
 		l := &w.lines[i]
 		_, cause := slices.BinarySearch(w.causes, l.index)
@@ -157,16 +164,18 @@ func (v *View) footer(f *frame.Frame, r frame.Rect, in *view.Input, w *window) {
 	}
 	count, legend := "", in.T("view.sequence.legend")
 	if n := w.lines[0].index; n > 0 {
-		count = "↑ " + num(n)
+		count = in.T("view.sequence.earlier", "n", num(n))
 	}
 	if n := len(rows) - 1 - w.lines[len(w.lines)-1].index; n > 0 {
-		count += "  ↓ " + num(n)
+		count += "  " + in.T("view.sequence.later", "n", num(n))
 	}
 	switch shown := len(w.lines); {
 	case w.folded:
 		legend = in.T("view.sequence.chain-only", "shown", num(shown), "n", num(len(w.causes)))
 	case len(w.causes) > 0:
 		legend = in.T("view.sequence.chain")
+	case in.Projector:
+		legend = ""
 	}
 	left, right := r.Row(r.H - 1).SplitLeft(r.W - frame.Width(count) - 1)
 	f.TextIn(left, frame.Left, c.Dim, view.Legend(legend, left.W))
