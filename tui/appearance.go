@@ -48,12 +48,14 @@ func (l *appearance) translate(s i18n.String, args ...any) string {
 // Appearance returns the current theme and language.
 func (a *App) Appearance() (*theme.Theme, i18n.Lang) { return &a.look.theme, a.look.lang }
 
-// SetProfile adapts the theme to the terminal's color profile, unless the user has chosen a theme.
+// SetProfile adapts the theme to the terminal's color profile. A theme that the user has chosen is only reduced to the
+// available colors.
 func (a *App) SetProfile(p colorprofile.Profile) {
-	if !a.look.chosen {
-		a.look.setTheme(theme.Choose(a.opt.Env, p, a.look.theme.Dark))
-		a.dirty = true
+	if a.dirty = true; a.look.chosen {
+		a.look.setTheme(a.opt.Theme.For(p, a.opt.Theme.Dark))
+		return
 	}
+	a.look.setTheme(theme.Choose(a.opt.Env, p, a.look.theme.Dark))
 }
 
 // SetBackground adapts the theme to a dark or light background, unless the user has chosen a theme.

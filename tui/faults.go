@@ -240,7 +240,8 @@ func (f faults) noQuorum() string {
 }
 
 func (f faults) restoring() string {
-	if slices.ContainsFunc(f.view().Members, func(m *state.MemberView) bool { return m.DownReason == state.DownRestoring }) {
+	restoring := func(m *state.MemberView) bool { return m.DownReason == state.DownRestoring }
+	if slices.ContainsFunc(f.view().Members, restoring) {
 		return f.app.look.t("notice.restoring")
 	}
 	return ""

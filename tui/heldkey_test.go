@@ -8,9 +8,10 @@ import (
 	"etcdscope/scopetest/effort"
 )
 
-// TestHeldKeysKeepUp holds keys for half a minute and checks that they are handled faster than they repeat.
+// TestHeldKeysKeepUp holds keys for up to half a minute and checks that they are handled faster than they repeat.
 func TestHeldKeysKeepUp(t *testing.T) {
-	const repeats, every = 900, time.Second / 30
+	const every = time.Second / 30
+	repeats := effort.Pick(200, 900, 900)
 	for _, key := range []string{"c", "M"} {
 		s := sandbox(t, 160, 50)
 		s.write("run until size(leaders()) == 1").press("space")
@@ -20,7 +21,7 @@ func TestHeldKeysKeepUp(t *testing.T) {
 			s.m.Frame()
 			s.pass(every)
 		}
-		if took := time.Since(start); took > repeats*every {
+		if took := time.Since(start); took > time.Duration(repeats)*every {
 			t.Errorf("%d times %s took %v", repeats, key, took)
 		}
 		if n := len(s.view().Ops) + len(s.m.session.Marks()) - before; n < 100 {

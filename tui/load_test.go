@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"etcdscope/cluster/config"
+	"etcdscope/tui/view"
 )
 
 // TestLoadOfASmallerCluster checks that a load clears the selection, whose member may no longer exist.
@@ -17,8 +18,8 @@ func TestLoadOfASmallerCluster(t *testing.T) {
 	}
 	big := paused(t, config.Config{Seed: 3, Nodes: 9}, 80, 24)
 	big.write("run 400ms").press("9", "c", "m").write("load " + file).press("y")
-	if n := len(big.view().Members); n != 5 || big.m.display.selection.Member != 0 || big.m.display.selection.Message != 0 {
-		t.Fatalf("%d members, n%d and message %d selected", n, big.m.display.selection.Member, big.m.display.selection.Message)
+	if n := len(big.view().Members); n != 5 || big.m.display.selection != (view.Selection{}) {
+		t.Fatalf("%d members, and %+v is selected", n, big.m.display.selection)
 	}
 	big.press("x", "p", "r", "w", "esc", "v", "4")
 	big.text()

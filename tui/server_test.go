@@ -35,7 +35,9 @@ type served struct {
 }
 
 func serve(t *testing.T, c config.Config, window int) *served {
-	v := &served{viewer: &viewer{EventLoop: &EventLoop{}, t: t, newest: make(chan *frame.Frame, 1), ended: make(chan error, 1)}}
+	v := &served{viewer: &viewer{
+		EventLoop: &EventLoop{}, t: t, newest: make(chan *frame.Frame, 1), ended: make(chan error, 1),
+	}}
 	dark, _ := theme.Named("dark")
 	o := Options{Theme: &dark, Lang: i18n.English, Loop: v.EventLoop, Serve: true, Ports: &serving.Config{Open: v.open}}
 	s, err := session.New(c, session.Options{Dir: t.TempDir(), Stop: v.EventLoop.Yield, Window: window})
@@ -189,7 +191,7 @@ func TestWhyDidItHang(t *testing.T) {
 			v.reads(want)
 			v.reads("Client 2 waited")
 			if v.Key("w"); lines == "crash n2" {
-				v.reads("n2 is down")
+				v.reads("n2 has crashed")
 			}
 		})
 	}

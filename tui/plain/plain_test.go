@@ -166,7 +166,8 @@ func TestCurtainsHideViews(t *testing.T) {
 	covered.Steps[0].Hidden = []string{"lanes"}
 	text := converse(t, Options{Lesson: &covered}, "look lanes", "b", "look lanes")
 	before, behind, _ := strings.Cut(text, "Incorrect: ")
-	if strings.Contains(before, "Raft log:") || !strings.Contains(before, "answer the question first") || !strings.Contains(behind, "Raft log:") {
+	if strings.Contains(before, "Raft log:") || !strings.Contains(before, "answer the question first") ||
+		!strings.Contains(behind, "Raft log:") {
 		t.Errorf("before the answer:\n%s\nafter it:\n%s", before, behind)
 	}
 }

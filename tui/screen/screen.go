@@ -58,12 +58,6 @@ func (s *Screen) Show(name string) bool {
 	return i >= 0
 }
 
-// Next shows the view of the next tab.
-func (s *Screen) Next() { s.show((s.current + 1) % len(s.views)) }
-
-// Previous shows the view of the previous tab.
-func (s *Screen) Previous() { s.show((s.current + len(s.views) - 1) % len(s.views)) }
-
 func (s *Screen) show(i int) {
 	if s.current = i; i > 0 {
 		s.second = i
@@ -90,9 +84,6 @@ func (s *Screen) Look(in *Input) explain.Situation {
 
 // Situation returns what the last frame, or the last call of Look, was about.
 func (s *Screen) Situation() explain.Situation { return s.banner.subject }
-
-// Connectivity returns which members reached each other in the last frame.
-func (s *Screen) Connectivity() *explain.Connectivity { return s.reader.Connectivity() }
 
 // Draw draws the screen into r.
 func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {

@@ -42,16 +42,16 @@ func buttons(browser context.Context, t *testing.T, dir string) {
 			p.click("#try")
 			p.aim("pause")
 			before := p.text(places)
-			for _, text := range []string{"pause", "book a seat", "cut the network", "heal all"} {
+			for _, text := range []string{"pause", "book a seat", "partition", "heal all"} {
 				if p.clicks(text); p.text(places) != before {
 					t.Errorf("after %q things are at\n%s\nand before at\n%s", text, p.text(places), before)
 				}
 			}
 			p.clicks("more …", "look inside")
-			if p.aim("back to the picture"); size[0] > 600 && p.text(misfits) != "" {
+			if p.aim("back to the cluster"); size[0] > 600 && p.text(misfits) != "" {
 				t.Error("inside these do not fit:", p.text(misfits))
 			}
-			p.clicks("back to the picture")
+			p.clicks("back to the cluster")
 			p.until(`!document.querySelector(".play-back button")`)
 			if wrong := p.text(misfits); wrong != "" {
 				t.Error("these do not fit:", wrong)

@@ -26,8 +26,8 @@ func TestPlay(t *testing.T) {
 
 	t.Run("the first minute by keys", func(t *testing.T) {
 		p := watch(browser, t, hosted(t, dir), alone)
-		p.plays("kill n5", "x", "Who takes over?", "3", "why n4?", "w", "cut the network", "P", "write a=1", "c",
-			"mend the network", "0", "play it backwards")
+		p.plays("kill n5", "x", "Who takes over?", "3", "why n4?", "w", "partition the network", "P", "put a=1", "c",
+			"heal the network", "0", "rewind")
 	})
 
 	t.Run("buttons", func(t *testing.T) { buttons(browser, t, dir) })
@@ -103,7 +103,7 @@ func offline(browser context.Context, t *testing.T, dir string) {
 // besideBrowser: the program leaves the browser its keys, lets Tab lead away, hears the mouse, and rests out of sight.
 func besideBrowser(browser context.Context, t *testing.T, dir string) {
 	p := watch(browser, t, hosted(t, dir), alone)
-	p.plays("esc free play", kb.Escape, "g words")
+	p.plays("esc free play", kb.Escape, "? help")
 	const taken = `[{ key: "F5" }, { key: "f", ctrlKey: true }, { key: "l", metaKey: true }, { key: "=" },
 		{ key: "ArrowLeft", altKey: true }].filter(how => !document.activeElement.dispatchEvent(
 		new KeyboardEvent("keydown", { ...how, bubbles: true, cancelable: true }))).map(({ key }) => key).join()`

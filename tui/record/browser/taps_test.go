@@ -90,12 +90,12 @@ const tooSmall = `[...document.querySelectorAll(".play-says *")].filter(e => e.c
 func byTaps(browser context.Context, t *testing.T, dir string) {
 	t.Run("the first minute", func(t *testing.T) {
 		p := phone(browser, t, dir, alone)
-		p.taps("kill n5", "n3", "why n4?", "cut the network", "write a=1 to n4", "mend the network", "play it backwards")
+		p.taps("kill n5", "n3", "why n4?", "partition the network", "put a=1 at n4", "heal the network", "rewind")
 	})
 
 	// A lesson by taps is the run that the keys of a terminal lead to.
 	t.Run("a lesson", func(t *testing.T) {
-		const on = "go on"
+		const on = "continue"
 		p := phone(browser, t, dir, "/empty")
 		p.withoutFilms()
 		p.goes(p.text("location.origin") + alone + "#lesson=election")

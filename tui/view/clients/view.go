@@ -155,8 +155,8 @@ func (v *View) describeLeases(in *view.Input) (lines []string) {
 	}
 	for i := range v.leases.list {
 		l := &v.leases.list[i]
-		lines = append(lines,
-			strings.Join([]string{apitext.LeaseID(l.ID), countdown(in, l), keyList(l.Keys, describeWidth), renewals(in, l)}, "  "))
+		columns := []string{apitext.LeaseID(l.ID), countdown(in, l), keyList(l.Keys, describeWidth), renewals(in, l)}
+		lines = append(lines, strings.Join(columns, "  "))
 	}
 	return lines
 }
