@@ -1,6 +1,7 @@
 package inspector
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,18 +29,30 @@ func (s *sheet) key(m *state.MemberView, key string, rev int64) bool {
 	}
 	history, indexed := store.Key(key)
 	row, found := rowAt(store, &history, key, rev)
-	if !indexed && !found {
-		return false
-	}
 	s.title = s.in.T("inspector.key.title", "key", view.Shorten(key, s.width/2), "who", memberName(m.ID))
 	s.hue = s.c.MVCC
 	if found {
 		s.row(m, &row)
+	} else {
+		s.missingKey(m, key, cmp.Or(rev, store.Revision))
 	}
 	if indexed && m.Up {
 		s.generations(history.Generations)
 	}
 	return true
+}
+
+// missingKey says that a member has no row for a key as of a revision, and which members have the key now.
+func (s *sheet) missingKey(m *state.MemberView, key string, rev int64) {
+	s.text(s.c.Text, s.in.T("inspector.key.missing", "who", memberName(m.ID), "rev", i18n.Number(rev)))
+	for _, other := range s.in.View.Members {
+		if other.Store == nil {
+			continue
+		}
+		if kv, ok := other.Store.Get(key, 0); ok {
+			s.field(memberName(other.ID), quoted(kv.Value), "mod_revision "+i18n.Number(kv.ModRevision))
+		}
+	}
 }
 
 func rowAt(store *mvcc.View, history *mvcc.KeyHistory, key string, rev int64) (mvcc.Row, bool) {

@@ -118,8 +118,11 @@ func findMessage(in *view.Input, sel view.Selection) (*transport.Message, *trans
 			return f.Message, f
 		}
 	}
-	if m := messageIn(in, sel.Event, sel.Message); m != nil {
-		return m, nil
+	// The event that made a duplicate does not list it, so it is found where it arrives, which may be in the future.
+	for id := sel.Event; id != 0 && id <= max(in.End, in.Pos) && id-sel.Event < searchedEvents; id++ {
+		if m := messageIn(in, id, sel.Message); m != nil {
+			return m, nil
+		}
 	}
 	for id := in.Pos; id > in.Oldest && in.Pos-id < searchedEvents; id-- {
 		if m := messageIn(in, id, sel.Message); m != nil {
