@@ -12,8 +12,8 @@ import (
 	"etcdscope/tui/settings"
 )
 
-// App is the interactive program. It must be used by one goroutine only: that of its EventLoop, or of a caller that
-// drives it without one.
+// App is the interactive program. It is not safe for concurrent use: only its EventLoop, or a caller that drives it
+// without one, may call its methods.
 type App struct {
 	opt     Options
 	session *session.Session
@@ -40,18 +40,18 @@ type App struct {
 	w, h  int
 	dirty bool // whether frame is out of date
 
-	escClosed bool // whether the previous key was an esc that closed something
+	escClosed bool // whether the previous key was an esc that closed a dialog or overlay
 	effects   effects
 }
 
-// effects are the requests of an App to its EventLoop.
+// effects holds the side effects that an App asks its EventLoop to perform.
 type effects struct {
 	quit      bool
 	clipboard string // text to copy, or ""
 	clip      *Clip  // clip to record, or nil
 }
 
-// New returns an App that shows what the options ask for. It fails if the first session cannot be opened.
+// New returns an App configured by o. It returns an error if the first session cannot be opened.
 func New(o Options) (*App, error) {
 	if o.Env == nil {
 		o.Env = func(string) string { return "" }
@@ -135,7 +135,7 @@ func (a *App) Quit() { a.effects.quit = true }
 // Done reports whether the user has quit.
 func (a *App) Done() bool { return a.effects.quit }
 
-// confirmQuit quits, after a question if unsaved commands would be lost.
+// confirmQuit quits, asking for confirmation first if unsaved commands would be lost.
 func (a *App) confirmQuit() {
 	if _, asking := a.dialogs.Top().(*dialog.Confirm); asking || !a.mode.unsaved() {
 		a.Quit()
@@ -145,7 +145,8 @@ func (a *App) confirmQuit() {
 	a.dialogs.Open(&dialog.Confirm{Text: a.look.t("notice.quit-unsaved"), Yes: a.Quit})
 }
 
-// confirmLeave calls leave, which abandons the session, after a question if unsaved commands would be lost.
+// confirmLeave calls leave, which abandons the session, asking for confirmation first if unsaved commands would be
+// lost.
 func (a *App) confirmLeave(leave func()) {
 	if !a.mode.unsaved() {
 		leave()
@@ -174,7 +175,7 @@ func (a *App) UserSession() *session.Session {
 	return a.session
 }
 
-// Report shows err to the user, unless it is nil.
+// Report shows err to the user. A nil error is ignored.
 func (a *App) Report(err error) {
 	a.notices.report(err)
 	a.dirty = true

@@ -9,12 +9,12 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// appearance is the theme and the language.
+// appearance holds the current theme and language.
 type appearance struct {
 	theme  theme.Theme
 	lang   i18n.Lang
 	ascii  bool // whether every theme gets ASCII glyphs
-	chosen bool // whether the user named the theme, so that it does not follow the terminal
+	chosen bool // whether the user chose the theme, which disables terminal detection
 }
 
 func newAppearance(o *Options) appearance {
@@ -37,7 +37,7 @@ func (l *appearance) setTheme(t theme.Theme) {
 // t returns the catalog message with the given key. The arguments are pairs of a placeholder name and its value.
 func (l *appearance) t(key string, args ...any) string { return l.translate(i18n.Text(key), args...) }
 
-// translate returns s in the current language. English text is reduced to ASCII if the theme is.
+// translate returns s in the current language. English text is converted to ASCII if the theme is ASCII-only.
 func (l *appearance) translate(s i18n.String, args ...any) string {
 	if l.theme.Glyph.ASCII && (l.lang == i18n.English || s[i18n.English] == s[i18n.Chinese]) {
 		s[l.lang] = i18n.ASCII(s[l.lang])
@@ -66,7 +66,7 @@ func (a *App) SetBackground(dark bool) {
 	}
 }
 
-// UseASCII switches to ASCII glyphs and tells the user why. It is for terminals that draw symbols two cells wide.
+// UseASCII switches to ASCII glyphs and shows a warning. It is meant for terminals that draw symbols two cells wide.
 func (a *App) UseASCII() {
 	a.look.ascii, a.dirty = true, true
 	a.look.setTheme(a.look.theme)

@@ -6,7 +6,7 @@ var digits = []string{"1", "2", "3", "4", "5", "6", "7", "8", "9"}
 
 func keys(names ...string) []string { return names }
 
-// globalBindings returns the keys that work in every mode, in the order of the help.
+// globalBindings returns the key bindings that work in every mode, in the order in which the help lists them.
 func globalBindings(a *App) []binding {
 	return slices.Concat(
 		viewBindings(&a.display), timeBindings(a), faultBindings(faults{a}), messageBindings(messages{a}),
@@ -103,7 +103,8 @@ func historyBindings(h history) []binding {
 	)
 }
 
-// programBindings includes keys that App.Key handles itself, so that the help lists them.
+// programBindings returns the general key bindings. It includes keys that App.Key handles directly, so that the help
+// lists them.
 func programBindings(a *App) []binding {
 	return inGroup(programKeys,
 		binding{name: "prompt", keys: keys(":"), doKey: a.Key},

@@ -12,11 +12,11 @@ import (
 	"etcdscope/tui/playback"
 )
 
-// maxFrameGap limits the wall time that one frame accounts for, so that a stall does not make the run jump.
+// maxFrameGap limits the wall time that one frame accounts for, so that virtual time does not jump after a stall.
 const maxFrameGap = 100 * time.Millisecond
 
-// playClock makes virtual time follow wall time. Either the session itself runs, or a player shows a stretch of its
-// history while the session waits at the end.
+// playClock advances virtual time as wall time passes. It either runs the session, or plays back a range of the
+// session's history while the session stays at the end of that range.
 type playClock struct {
 	app    *App
 	player playback.Player
@@ -24,18 +24,18 @@ type playClock struct {
 
 	running    bool
 	speed      playback.Speed
-	breakpoint *predicate.Predicate // stops the run when it holds; may be nil
+	breakpoint *predicate.Predicate // pauses the session when true; may be nil
 
 	shown     clock.Time // displayed time, at or after that of the session's last event
-	fraction  float64    // fraction of a microsecond that is not yet in shown
+	fraction  float64    // fraction of a microsecond not yet added to shown
 	lastFrame time.Time  // wall time of the previous frame; zero after a pause
 
-	violations    int    // number of violations after the previous move
+	violations    int    // violation count at the previous position
 	pausedAt      uint64 // ID of the event at which a violation paused the run
-	interruptible bool   // whether any key may interrupt the current work, which resumes in the next frame
+	interruptible bool   // whether a key press may suspend the current work until the next frame
 }
 
-// reset pauses at the current position of a new session.
+// reset pauses the clock at the current position of a new session.
 func (c *playClock) reset() {
 	s := c.app.session
 	*c = playClock{app: c.app, shown: s.Now(), violations: len(s.Violations())}
@@ -68,7 +68,8 @@ func (c *playClock) animating() bool {
 	return c.player.Playing() || c.flowing() || c.app.driver.busy()
 }
 
-// flowing reports whether the session's time runs. Dialogs stop it, unless an external client is connected.
+// advancing reports whether the session's virtual time is advancing. An open dialog pauses the session unless an
+// external client is connected.
 func (c *playClock) flowing() bool {
 	door, top := c.app.server.door, c.app.dialogs.Top()
 	return door.MustRun() || c.running && (top == nil || !top.Pauses() || door.Connected())
@@ -81,7 +82,8 @@ func (c *playClock) frameTime() time.Duration {
 	return time.Second / 30
 }
 
-// nextTick returns when tick must be called, for a frame or for external clients. Nothing is due while paused.
+// nextTick returns the wall time of the next call to tick, which draws a frame or serves external clients. due is false
+// if no call is needed.
 func (c *playClock) nextTick() (at time.Time, due bool) {
 	if due = c.animating(); due {
 		at = c.lastFrame.Add(c.frameTime())
@@ -94,7 +96,7 @@ func (c *playClock) nextTick() (at time.Time, due bool) {
 	return at, due
 }
 
-// tick advances by the wall time since the previous frame. The first call after a pause only notes the time.
+// tick advances the clock by the wall time since the previous frame. The first call after a pause only records now.
 func (c *playClock) tick(now time.Time) {
 	server := &c.app.server
 	if !c.animating() {
@@ -112,7 +114,7 @@ func (c *playClock) tick(now time.Time) {
 	}
 }
 
-// advance lets wall time pass for the player or the session, and for the driver.
+// advance advances the playback or the session, and the driver, by the given wall time.
 func (c *playClock) advance(wall time.Duration) {
 	a := c.app
 	switch {
@@ -127,7 +129,7 @@ func (c *playClock) advance(wall time.Duration) {
 	a.driver.advance(wall)
 }
 
-// flow runs the session for the virtual time that corresponds to wall.
+// runSession runs the session for the virtual time that corresponds to the given wall time.
 func (c *playClock) flow(wall time.Duration) {
 	a := c.app
 	micros := wall.Seconds()*c.rate(wall) + c.fraction
@@ -166,7 +168,7 @@ func (c *playClock) rate(wall time.Duration) float64 {
 	return readable() * c.speed.Factor()
 }
 
-// runInterruptibly calls run, which a waiting key may interrupt without an error.
+// runInterruptibly calls run and allows a queued key press to interrupt it. An interruption is not an error.
 func (c *playClock) runInterruptibly(run func() (bool, error)) (reached bool, err error) {
 	c.interruptible = true
 	reached, err = run()
@@ -193,20 +195,22 @@ func (c *playClock) runToBreakpoint(target clock.Time) clock.Time {
 	return a.session.Now()
 }
 
-// sync shows the session's exact time after a step or a jump.
+// sync sets the displayed time to the session's time after a step or a jump.
 func (c *playClock) sync() {
 	c.shown, c.fraction = c.app.session.Now(), 0
 	c.app.explainer.close()
 	c.afterMove()
 }
 
-// afterMove reacts to the session's new position.
+// afterMove updates the selection, the violation count and the controllers after the session's position changes.
 func (c *playClock) afterMove() {
 	a := c.app
-	if a.dirty = true; !a.server.active() { // for external clients, time runs on behind an explanation
+	// While external clients are served, time keeps advancing, so an open explanation must survive moves.
+	if a.dirty = true; !a.server.active() {
 		a.explainer.close()
 	}
-	if int(a.display.selection.Member) > len(a.session.View().Members) { // the member joins later
+	// The selected member has not joined yet at this position.
+	if int(a.display.selection.Member) > len(a.session.View().Members) {
 		a.display.deselect()
 	}
 	all := a.session.Violations()
@@ -243,10 +247,10 @@ func (c *playClock) playFrom(id uint64) {
 	c.player.Play(clone, a.session.Now())
 }
 
-// scripted reports whether a lesson or a driver is playing something back.
+// scripted reports whether a playback started by a lesson or a driver is in progress.
 func (c *playClock) scripted() bool { return c.player.Playing() && c.app.UserSession() == nil }
 
-// endPlayback skips to the session's position.
+// endPlayback stops the playback, if any, so that the session's current position is displayed.
 func (c *playClock) endPlayback() {
 	if c.player.Playing() {
 		c.app.notices.report(c.player.Stop())
@@ -254,8 +258,8 @@ func (c *playClock) endPlayback() {
 	}
 }
 
-// Advance lets wall time pass, for callers without an EventLoop, and reports whether the frame still changes. The rate
-// depends on the frame that was drawn last.
+// Advance advances the App by the given wall time and reports whether it is still animating. It is meant for callers
+// without an EventLoop. The rate of virtual time depends on the most recently drawn frame.
 func (a *App) Advance(wall time.Duration) bool {
 	if a.clock.animating() {
 		a.clock.advance(wall)
@@ -264,10 +268,10 @@ func (a *App) Advance(wall time.Duration) bool {
 	return a.clock.animating()
 }
 
-// Run lets time run from the session's position.
+// Run resumes the simulation from the session's current position.
 func (a *App) Run() { a.clock.running, a.clock.shown = true, a.session.Now() }
 
-// Replay goes back to the event with the given ID and lets time run.
+// Replay seeks to the event with the given ID and resumes the simulation.
 func (a *App) Replay(id uint64) error {
 	err := a.session.Seek(id)
 	a.clock.sync()
@@ -293,7 +297,8 @@ func (a *App) StopPlayback() error {
 	return err
 }
 
-// Segment returns the number, from 1, and the caption of the demo segment that is playing. The number is 0 if none is.
+// Segment returns the 1-based number and the caption of the current demo segment. The number is 0 if no demo is
+// playing.
 func (a *App) Segment() (int, i18n.String) {
 	n, segment := a.clock.player.Segment()
 	return n, segment.Text

@@ -15,7 +15,7 @@ import (
 // controller is the behavior of one mode. The App calls the hooks of all controllers in the order of App.controllers.
 // A controller embeds noHooks and overrides the hooks that it needs.
 type controller interface {
-	// beforeCommand sees a parsed command before it runs, and reports whether it has handled it.
+	// beforeCommand is called before a parsed command runs. It reports whether the controller handled the command.
 	beforeCommand(line string, call *command.Call) bool
 
 	// afterCommand is called after a command that no controller handled.
@@ -24,7 +24,7 @@ type controller interface {
 	// afterMove is called whenever the session's position has changed.
 	afterMove()
 
-	// decorate adjusts the input of the screen before it is drawn.
+	// decorate modifies the screen's input before the screen is drawn.
 	decorate(in *screen.Input)
 
 	// drawFooter draws into the last rows of r and returns the remaining space.
@@ -40,8 +40,8 @@ func (noHooks) afterMove()                               {}
 func (noHooks) decorate(*screen.Input)                   {}
 func (noHooks) drawFooter(r frame.Rect) frame.Rect       { return r }
 
-// mode is the controller that owns the session: free play, the home screen or a lesson. All commands and all passing
-// of time go through it.
+// mode is the controller that owns the session: free play, the home screen or a lesson. The App runs commands and
+// advances time only through the current mode.
 type mode interface {
 	controller
 
@@ -56,28 +56,28 @@ type mode interface {
 	// bindings returns the mode's own keys, which take precedence over the global ones.
 	bindings() []binding
 
-	// interceptKey sees a key before the view does, and reports whether it has handled it.
+	// interceptKey receives a key before the view does, and reports whether the mode handled the key.
 	interceptKey(key string) bool
 
 	// keyBar returns the names of the bindings that the key bar may offer now, in display order.
 	keyBar() []string
 
-	// locked returns why the cluster must not be changed or explained now, or "".
+	// locked returns the reason why keys that change or explain the cluster are disabled, or "" if they are enabled.
 	locked() string
 
-	// hidesView reports whether the named view would give away an answer.
+	// hidesView reports whether the named view is hidden because it would reveal the answer to a question.
 	hidesView(name string) bool
 
 	// clientNames returns the display names of the clients, or nil for the default names.
 	clientNames() i18n.Names
 
-	// nextPut returns the command of the put key and the member that it goes to, given the selected member.
+	// nextPut returns the command line for the put key and the member that will receive the request.
 	nextPut(selected raft.ID) (line string, via raft.ID)
 
 	// featured returns the violation that the banner reports, or the zero value.
 	featured(all []session.Violation) session.Violation
 
-	// pausesFor reports whether time stops for the violations that were just added to the earlier ones.
+	// pausesFor reports whether the simulation should pause for the added violations, given the earlier ones.
 	pausesFor(earlier, added []session.Violation) bool
 }
 

@@ -16,7 +16,7 @@ import (
 	"etcdscope/tui/view/views"
 )
 
-// panel is a screen together with the input that it drew last. A twin run has a second one.
+// panel pairs a screen with the input of its most recent frame. A twin run uses a second panel.
 type panel struct {
 	*screen.Screen
 	in screen.Input
@@ -24,7 +24,7 @@ type panel struct {
 
 func newPanel() panel { return panel{Screen: screen.New(views.All()...)} }
 
-// display decides which view is shown and what is selected, and builds the input of the screen.
+// display tracks the current view and selection, and builds the screen's input.
 type display struct {
 	app  *App
 	main panel
@@ -37,7 +37,7 @@ type display struct {
 	returnTo  string // view that esc returns to after a jump to another view, or ""
 }
 
-// reset prepares for a new session. Projector mode stays as it is.
+// reset resets the display for a new session, except for projector mode.
 func (d *display) reset() {
 	d.main = newPanel()
 	d.largeLogs, d.returnTo = false, ""
@@ -83,7 +83,7 @@ func (d *display) toggleInspector() {
 	p.Inspect(!p.Inspecting())
 }
 
-// onCluster reports whether the default view is shown.
+// onCluster reports whether the cluster view is shown.
 func (d *display) onCluster() bool { return d.main.Current() == cue.Cluster }
 
 // toggleMember switches between the cluster view and the member view.
@@ -95,7 +95,7 @@ func (d *display) toggleMember() {
 	}
 }
 
-// openList lets the user choose a view from a list.
+// openList opens a dialog that lists the views.
 func (d *display) openList() {
 	look := &d.app.look
 	list := &dialog.List{Title: look.t("notice.views"), Reopen: d.openList}
@@ -126,7 +126,7 @@ func (d *display) back() bool {
 	return true
 }
 
-// member returns the selected member, or raft.None if the run in front has no such member.
+// member returns the selected member, or raft.None if the focused run has no such member.
 func (d *display) member() raft.ID {
 	if int(d.selection.Member) > len(d.app.twin.front().View().Members) {
 		return raft.None
@@ -147,7 +147,7 @@ func (d *display) message() *transport.InFlight {
 	return nil
 }
 
-// perform carries out what a view has asked for.
+// perform performs an action requested by a view.
 func (d *display) perform(action view.Action) {
 	a := d.app
 	if action.Select != nil {
@@ -166,7 +166,7 @@ func (d *display) perform(action view.Action) {
 	}
 }
 
-// fill resets the input of p to show the session s at the time now.
+// fill rebuilds the input of p from session s at time now.
 func (d *display) fill(p *panel, s *session.Session, now clock.Time) *screen.Input {
 	a, v := d.app, s.View()
 	p.in = screen.Input{

@@ -1,16 +1,16 @@
-// Package tui is the interactive program: it draws a session and turns keys into commands.
+// Package tui implements the interactive program, which draws a session and translates key presses into commands.
 //
-// An [App] routes input and assembles frames. The work is done by its components, each in a file of its own: the
-// display (which view is shown and what is selected), the clock (how virtual time follows wall time), the executor
-// (the command language), the key map, the prompt, the notices and the explainer ("why?").
+// An [App] routes input and assembles frames. It delegates to components, each in its own file: the display (current
+// view and selection), the clock (maps wall time to virtual time), the executor (runs commands), the key map, the
+// prompt, the notices and the explainer (the "why?" key).
 //
-// Behavior that depends on the mode is in controllers; see controller.go. Exactly one of free play, the home screen
-// and a lesson owns the session. A twin run, the gRPC server, a [Driver] (presentations, recordings, the onboarding)
-// and the web page are controllers that add to it.
+// Mode-specific behavior is implemented by controllers; see controller.go. The session is owned by exactly one mode:
+// free play, the home screen or a lesson. Additional controllers implement twin runs, the gRPC server, the web page and
+// the [Driver] (used by presentations, recordings and the onboarding).
 //
-// The package holds no cluster state. Every action becomes a line of the command language, everything drawn is a
-// read-only value of the session, and the position of anything that moves is computed from virtual time.
+// The package holds no cluster state. Every action is executed as a command line, drawing uses only read-only session
+// state, and animation positions are computed from virtual time.
 //
-// An App is not safe for concurrent use. An [EventLoop] runs it on one goroutine and hands the frames to a [Frontend].
+// An App is not safe for concurrent use. An [EventLoop] runs it on one goroutine and passes the frames to a [Frontend].
 // To add a view, implement view.View and list it in package views.
 package tui

@@ -10,7 +10,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// The smallest usable window, in cells. It is that of a phone.
+// MinWidth and MinHeight are the minimum window size in cells, chosen to fit a phone screen.
 const (
 	MinWidth  = 40
 	MinHeight = 20
@@ -33,7 +33,7 @@ func (a *App) Frame() *frame.Frame {
 	return a.frame
 }
 
-// canvas returns what dialogs draw on.
+// canvas returns the drawing context for dialogs.
 func (a *App) canvas() *dialog.Screen {
 	return &dialog.Screen{Frame: a.frame, Theme: &a.look.theme, Lang: a.look.lang}
 }
@@ -66,7 +66,7 @@ func (a *App) draw() {
 	dialogs.Draw(a.canvas(), dialogArea(body))
 }
 
-// drawScreen draws the controllers' footers and the screen above them, and returns the space of the screen.
+// drawScreen draws the controllers' footers and the screen above them, and returns the screen's area.
 func (a *App) drawScreen(r frame.Rect) frame.Rect {
 	for _, c := range a.controllers() {
 		r = c.drawFooter(r)
@@ -94,10 +94,11 @@ func (a *App) drawLastRow(body, screenArea, row frame.Rect) {
 		return
 	}
 	title := a.look.t("screen.response")
-	if l := a.lesson(); l != nil && l.hasPorts() { // the box may cover the lesson's text
+	// The response box may cover the lesson text, so its title explains how to close it.
+	if l := a.lesson(); l != nil && l.hasPorts() {
 		title = a.look.t("lesson-page.answer-closes")
 	}
-	if a.opt.Buttons { // the last row is free
+	if a.opt.Buttons { // there is no key bar, so notices may use the last row
 		screenArea.H = row.Bottom() - screenArea.Y
 	}
 	if a.notices.bad || hasKeys && !a.clock.player.Playing() {
@@ -111,7 +112,7 @@ func (a *App) drawLastRow(body, screenArea, row frame.Rect) {
 	}
 }
 
-// dialogArea returns the space for dialogs. It leaves the tabs and the banner visible if enough remains.
+// dialogArea returns the area for dialogs, which excludes the tabs and the banner if the window is tall enough.
 func dialogArea(body frame.Rect) frame.Rect {
 	const bannerRows, minRows = 3, 13
 	if _, rest := body.SplitTop(bannerRows); rest.H >= minRows {
@@ -120,8 +121,8 @@ func dialogArea(body frame.Rect) frame.Rect {
 	return body
 }
 
-// deviation returns a sentence about the settings that make the run differ from etcd, or "" if there are none. It
-// names as many disabled rules as fit into width cells. For twin runs it names only the rules that both have disabled.
+// deviation returns a sentence that describes the settings in which the run differs from etcd, or "" if there are none.
+// The sentence lists as many disabled rules as fit in width cells. For twin runs it lists only rules disabled in both.
 func (a *App) deviation(width int) string {
 	s := a.twin.front()
 	if a.clock.player.Playing() {
@@ -140,7 +141,7 @@ func (a *App) deviation(width int) string {
 	return i18n.Deviation(a.look.lang, d, 1)
 }
 
-// drawDeviation draws the deviation into the last rows of r and returns the remaining space.
+// drawDeviation draws the warning about non-etcd settings in the last rows of r and returns the remaining area.
 func (a *App) drawDeviation(r frame.Rect) frame.Rect {
 	text := a.deviation(r.W - 2)
 	if text == "" {
@@ -150,7 +151,7 @@ func (a *App) drawDeviation(r frame.Rect) frame.Rect {
 	return rest
 }
 
-// drawStrip wraps text into the last rows of r and returns the remaining space and those rows.
+// drawStrip draws wrapped text in the last rows of r. It returns the remaining area and the rows that it used.
 func drawStrip(f *frame.Frame, r frame.Rect, style frame.Style, text string) (rest, rows frame.Rect) {
 	lines := frame.Wrap(text, r.W-2)
 	rest, rows = r.SplitBottom(len(lines))

@@ -9,27 +9,27 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// Driver customizes an App for a presentation, a recording or the onboarding. All fields are optional, and their owner
-// may change them at any time.
+// Driver customizes an App for a presentation, a recording or the onboarding. All fields are optional and may be
+// changed between calls to the App.
 type Driver struct {
 	Caption  string                             // replaces the banner's sentence
 	Side     func(f *frame.Frame, r frame.Rect) // draws the side column
-	Decorate func(in *screen.Input)             // adjusts the input of the screen
+	Decorate func(in *screen.Input)             // modifies the screen's input
 	Blank    bool                               // whether the screen is black
 
-	// KeyBar draws into the last row and returns the space that it leaves for the App's own key bar.
+	// KeyBar draws in the last row and returns the area that remains for the App's key bar.
 	KeyBar func(f *frame.Frame, r frame.Rect) frame.Rect
 
 	Choices func() []screentext.Choice // replaces the choices of ScreenText
-	Key     func(key string) bool      // sees every key first and reports whether it has handled it
-	Escape  func()                     // is called for esc in place of opening the menu
+	Key     func(key string) bool      // receives every key first; reports whether it handled the key
+	Escape  func()                     // called on esc instead of opening the menu
 
-	Advance func(wall time.Duration) // is called as wall time passes
+	Advance func(wall time.Duration) // called with the elapsed wall time
 	Busy    bool                     // whether Advance must be called even though the session is paused
 	Speed   float64                  // speed factor for playbacks; 0 means 1
 }
 
-// SetDriver puts the App under the control of d. A nil d returns it to the user.
+// SetDriver puts the App under the control of d. A nil d returns control to the user.
 func (a *App) SetDriver(d *Driver) { a.driver.Driver, a.dirty = d, true }
 
 // driverController applies the Driver, if there is one.
@@ -55,7 +55,7 @@ func (c *driverController) interceptKey(key string) bool {
 	return c.active() && c.Key != nil && c.Key(key)
 }
 
-// escape reports whether the driver has handled esc.
+// escape calls Driver.Escape, if it is set, and reports whether it was called.
 func (c *driverController) escape() bool {
 	if !c.active() || c.Escape == nil {
 		return false
@@ -70,7 +70,7 @@ func (c *driverController) advance(wall time.Duration) {
 	}
 }
 
-// scale applies the driver's speed to an interval of a playback.
+// scale multiplies a wall-time interval by the driver's playback speed.
 func (c *driverController) scale(wall time.Duration) time.Duration {
 	if !c.active() || c.Speed == 0 {
 		return wall
@@ -94,8 +94,8 @@ func (c *driverController) decorate(in *screen.Input) {
 	}
 }
 
-// drawKeyBar lets the driver draw into the last row. It returns the space for the App's own keys and reports whether
-// they are shown. The prompt and dialogs get the whole row if the driver leaves none of it.
+// drawKeyBar calls Driver.KeyBar. It returns the area for the App's key bar and reports whether that bar is shown. If
+// the driver uses the whole row, the App's bar is shown only while the prompt or a dialog is open.
 func (c *driverController) drawKeyBar(row frame.Rect) (rest frame.Rect, shown bool) {
 	if !c.active() || c.KeyBar == nil {
 		return row, true

@@ -10,8 +10,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// Frontend displays the program in a terminal or a web page. Only the EventLoop calls it, possibly in the middle of a
-// command, so a frontend that needs the App must use EventLoop.Do.
+// Frontend displays the program in a terminal or a web page. The EventLoop may call its methods in the middle of a
+// command, so they must access the App only through EventLoop.Do.
 type Frontend interface {
 	// Show displays a frame, which will not be modified afterward. It must not block.
 	Show(f *frame.Frame)
@@ -19,13 +19,13 @@ type Frontend interface {
 	// Copy puts text on the clipboard.
 	Copy(text string)
 
-	// Yield is called after every time slice. With a single thread, it waits until the others have had their turn.
+	// Yield is called after every time slice. A single-threaded frontend uses it to let other tasks run.
 	Yield()
 }
 
-// EventLoop runs an App on one goroutine. The frontend queues input and displays the latest frame; neither side waits
-// for the other. Work is done in short time slices, between which the loop looks at its queue. Where a slice ends has
-// no effect on the simulation.
+// EventLoop runs an App on one goroutine. The frontend queues input and displays the latest frame; neither side blocks
+// the other. The loop works in short time slices and checks its queue between them. Slice boundaries do not affect the
+// simulation.
 //
 // The zero value is ready to use. Set session.Options.Stop to Yield and session.Options.Progress to Progress for every
 // session that the App shows. The other methods, except Run, may be called from any goroutine.
@@ -44,11 +44,10 @@ type EventLoop struct {
 	job        job
 }
 
-// timeSlice is the longest that the loop works without looking at its queue. A single event may take a millisecond
-// longer.
+// timeSlice is the maximum time between two checks of the queue. A single event may exceed it by about a millisecond.
 const timeSlice = 6 * time.Millisecond
 
-// Key queues a key in Bubble Tea's spelling, such as "a", "enter", "space" or "ctrl+c".
+// Key queues a key press. Keys are named as in Bubble Tea, for example "a", "enter", "space" or "ctrl+c".
 func (l *EventLoop) Key(key string) {
 	l.inbox.put(task{key: key, received: time.Now(), run: func(a *App) { a.Key(key) }})
 }
@@ -73,13 +72,13 @@ func (l *EventLoop) Choose(i int, text string) { l.input(func(a *App) { a.Choose
 // SetExternalText queues a call of App.SetExternalText.
 func (l *EventLoop) SetExternalText(on bool) { l.input(func(a *App) { a.SetExternalText(on) }) }
 
-// Resize queues a new window size in cells. Time stands still while the size is zero.
+// Resize queues a new window size in cells. The simulation is paused while the size is zero.
 func (l *EventLoop) Resize(w, h int) {
 	l.inbox.setSize(w, h)
 	l.input(func(a *App) { a.Resize(w, h) })
 }
 
-// input queues something that the user has done, and for which a frame is due at once.
+// input queues f as user input, which triggers an immediate redraw.
 func (l *EventLoop) input(f func(a *App)) {
 	l.inbox.put(task{received: time.Now(), run: func(a *App) {
 		f(a)
@@ -87,7 +86,7 @@ func (l *EventLoop) input(f func(a *App)) {
 	}})
 }
 
-// Do queues f, which runs when no input of the user is waiting.
+// Do queues f. It runs after all pending user input.
 func (l *EventLoop) Do(f func(a *App)) { l.inbox.put(task{run: f}) }
 
 func (l *EventLoop) wake() { l.Do(func(*App) {}) }
@@ -105,7 +104,7 @@ func (l *EventLoop) Run(a *App, f Frontend) (err error) {
 		l.app = nil
 		if cause := recover(); cause != nil {
 			err = session.NewCrash(a.session, cause)
-			defer func() { _ = recover() }() // a broken App may panic again
+			defer func() { _ = recover() }() // Close may panic again on inconsistent state
 			_ = a.Close()
 			return
 		}
@@ -113,7 +112,8 @@ func (l *EventLoop) Run(a *App, f Frontend) (err error) {
 	}()
 	ready := l.inbox.open()
 	l.app, l.frontend, l.sliceStart = a, f, time.Now()
-	if a.exec.eventBudget = 0; a.session != nil { // the user can interrupt long commands
+	// No event budget is needed, because the user can interrupt long commands.
+	if a.exec.eventBudget = 0; a.session != nil {
 		a.session.SetEventBudget(0)
 	}
 	for {
@@ -177,8 +177,8 @@ func (l *EventLoop) staleRepeat(t task) bool {
 	return repeat && !l.app.prompt.Open && time.Since(t.received) > maxRepeatDelay
 }
 
-// render shows the frame if it, or the text beside it, may have changed. Changes that the user did not cause are
-// limited to the frame rate while there is other work.
+// render sends the frame to the frontend if the frame or its ScreenText may have changed. While the loop is busy,
+// updates that were not caused by user input are limited to the frame rate.
 func (l *EventLoop) render() {
 	a, now := l.app, time.Now()
 	recent := now.Sub(l.shownAt) < a.clock.frameTime()
@@ -221,7 +221,7 @@ func (l *EventLoop) wait(ready <-chan struct{}) {
 	l.sliceStart = time.Now()
 }
 
-// endSlice yields to the frontend if the time slice is used up, and reports whether it was.
+// endSlice yields to the frontend if the time slice has expired, and reports whether it yielded.
 func (l *EventLoop) endSlice() bool {
 	if time.Since(l.sliceStart) < timeSlice {
 		return false

@@ -65,8 +65,8 @@ func commitChecklist(v *state.View, id raft.ID, index raft.Index) checklist {
 	}
 }
 
-// commitConditions lists what the commitment of an entry depends on. A follower may know that an entry is committed
-// while a new leader does not know it yet.
+// commitConditions lists the conditions for committing an entry and reports whether the entry is committed. A follower
+// may know that an entry is committed before a new leader does.
 func commitConditions(l i18n.Lang, v *state.View, entry *raft.Entry) (conditions []i18n.Condition, committed bool) {
 	holds := func(m *state.MemberView) bool {
 		own, ok := m.Raft.Entry(entry.Index)
@@ -99,7 +99,7 @@ func commitConditions(l i18n.Lang, v *state.View, entry *raft.Entry) (conditions
 // markWidth is the width of the column for check marks, including the space after it.
 const markWidth = 4
 
-// drawEvidence draws a reason, which may be empty, and below it the evidence, in a box.
+// drawEvidence draws a box that contains an optional reason followed by the evidence lines.
 func drawEvidence(f *frame.Frame, r frame.Rect, in *view.Input, reason string, lines []i18n.EvidenceLine) {
 	colors := in.Colors()
 	r = in.Box(f, r, in.T("screen.why"), colors.Motion).Inset(1, 0)

@@ -23,7 +23,7 @@ const defaultEventBudget = 300_000
 type executor struct {
 	app         *App
 	eventBudget int    // maximum number of events per command; 0 for no limit
-	current     string // the running line if esc may interrupt it, or ""
+	current     string // the running command line if it is interruptible, or ""
 	fromKey     bool   // whether a key or a click issued the command
 
 	responses responses
@@ -32,28 +32,28 @@ type executor struct {
 
 func (x *executor) reset() { x.responses, x.batch = responses{}, nil }
 
-// byKey calls f, whose commands count as issued by a key rather than typed.
+// byKey calls f and marks the commands that f runs as issued by a key rather than typed.
 func (x *executor) byKey(f func()) {
 	defer func(before bool) { x.fromKey = before }(x.fromKey)
 	x.fromKey = true
 	f()
 }
 
-// run executes a line that the user may interrupt.
+// run executes a command line, allowing the user to interrupt it.
 func (x *executor) run(line string) {
 	x.current = line
 	x.dispatch(line)
 	x.current = ""
 }
 
-// dispatch parses a line and passes it to whatever handles it.
+// dispatch parses a command line and passes it to a controller or to the current mode.
 func (x *executor) dispatch(line string) {
 	a := x.app
 	call, err := twin.Parse(a.twin.run, a.session, line)
 	switch {
 	case err != nil:
 		x.reject(line, err)
-	case call == nil: // a comment
+	case call == nil: // the line is a comment
 		a.notices.say(":" + line)
 	case call.Action == command.Help && call.Spec.Name != "help": // "rule" without arguments
 		faults{a}.openRules()
@@ -82,8 +82,8 @@ func (x *executor) execute(line string, call *command.Call) {
 	switch call.Action {
 	case command.Step, command.Back, command.TickForward, command.TickBack, command.Next, command.Previous, command.Goto,
 		command.RunFor, command.RunUntil, command.SwitchBranch:
-		a.clock.running = false // the user wants to look at this point in time
-	case command.Recreate, command.Load: // it is a different cluster now
+		a.clock.running = false // pause so that the user can inspect the new position
+	case command.Recreate, command.Load: // the cluster was replaced
 		x.reset()
 		a.display.deselect()
 		a.clock.breakpoint = nil
@@ -108,13 +108,14 @@ func (x *executor) execute(line string, call *command.Call) {
 	}
 }
 
-// printResult shows the result of a command. unsynced are the members of the run without fsync before the command.
+// printResult shows the result of a command. unsynced holds the member states from before the command if fsync is
+// disabled, and is nil otherwise.
 func (x *executor) printResult(line string, result *reply.Result, unsynced []*state.MemberView) {
 	a := x.app
 	x.print(line, i18n.Result(a.look.lang, result))
 	e := a.session.Event(a.session.Pos())
 	if e != nil && e.HasChange(fault.PowerLost) {
-		// A disk may flush data that was never synced. The user must not take that for the rule.
+		// A disk may flush data that was never synced. Point out that this is not guaranteed.
 		if lucky := explain.UnsyncedSurvivors(unsynced, faults{a}.unsyncedMembers()); len(lucky) > 0 {
 			a.notices.say(a.look.t("result-more.lucky-disk", "members", i18n.Members(a.look.lang, lucky)))
 		}
@@ -127,7 +128,7 @@ func (x *executor) printResult(line string, result *reply.Result, unsynced []*st
 
 func (x *executor) showResponses() { x.responses.show(x.app.session.View(), &x.app.notices, x.app.w) }
 
-// reject says why a line failed, and in which run if the user is looking at the other one.
+// reject shows the error for a failed line. If the right twin is focused, the message says that the left run failed.
 func (x *executor) reject(line string, err error) {
 	a := x.app
 	a.notices.report(err)
@@ -136,8 +137,8 @@ func (x *executor) reject(line string, err error) {
 	}
 }
 
-// follow shows the path of a request in the clients view. It asks the run in front, because the other one may not know
-// the request.
+// follow shows the path of a request in the clients view. It queries the focused run, because the request may not exist
+// in the other twin.
 func (x *executor) follow(call *command.Call) {
 	a := x.app
 	s := a.twin.front()
@@ -163,7 +164,8 @@ func (x *executor) print(line, output string) {
 	output = strings.TrimRight(output, "\n")
 	multiline := strings.Contains(output, "\n")
 	switch {
-	case a.notices.text != "" && !multiline: // what the command brought about matters more
+	// Keep a notice that the command triggered; it is more important than one line of output.
+	case a.notices.text != "" && !multiline:
 		return
 	case output == "":
 		a.notices.say(":" + line)
@@ -187,7 +189,7 @@ func (a *App) Do(line string) error {
 	return a.notices.lastErr
 }
 
-// Play is like Do, and then plays back the time that the line made pass. Twin runs have no playback.
+// Play is like Do, but then plays back the virtual time that elapsed during the command, except in a twin run.
 func (a *App) Play(line string) error {
 	from := a.session.Pos()
 	err := a.Do(line)

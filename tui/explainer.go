@@ -14,10 +14,10 @@ import (
 	"etcdscope/tui/view"
 )
 
-// explainer decides what "why?" is about and opens the explanation.
+// explainer chooses the subject of the "why?" key and opens the explanation.
 type explainer struct{ app *App }
 
-// current returns the open explanation, even if the glossary covers it, or nil.
+// current returns the open explanation, or nil. An explanation covered by the glossary counts as open.
 func (x *explainer) current() *explanation {
 	for _, d := range slices.Backward(x.app.dialogs) {
 		if e, ok := d.(*explanation); ok || !dialog.IsGlossary(d) {
@@ -63,14 +63,14 @@ func (x *explainer) why() {
 	case selected.Kind == view.Entry:
 		e.checklist = commitChecklist(instant.View, selected.Member, selected.Index)
 	case selected.Member != raft.None && subject.Event == 0 && (!a.opt.Buttons || subject.Kind == explain.Leading):
-		// What has just happened comes first. With buttons a member is selected in order to act on it, so the banner
-		// comes first, too.
+		// A recent event takes precedence over the selected member. With buttons, members are selected in order to act on
+		// them, so any situation other than a stable leader takes precedence as well.
 		subject = explain.OfMember(instant.View, selected.Member)
 	}
 	x.open(e, instant, subject)
 }
 
-// pastEvent returns the ID of the event that the question is about, or 0 if it is about the current state.
+// pastEvent returns the ID of the past event to explain, or 0 to explain the current state.
 func (x *explainer) pastEvent(now *explain.Instant, banner *explain.Situation) uint64 {
 	a := x.app
 	switch s := a.display.selection; {
@@ -89,7 +89,7 @@ func (x *explainer) pastEvent(now *explain.Instant, banner *explain.Situation) u
 	return 0
 }
 
-// isLatestNews reports whether the banner only describes a steady state and the user has done nothing since the event
+// isLatestChange reports whether the banner describes a steady state and the user has issued no command since the event
 // with the given ID.
 func (x *explainer) isLatestNews(id uint64, banner *explain.Situation) bool {
 	if banner.Kind != explain.Partitioned && banner.Kind != explain.Leading {
@@ -109,7 +109,7 @@ func (x *explainer) open(e *explanation, at explain.Instant, subject explain.Sit
 	x.app.dialogs.Open(e)
 }
 
-// openAt explains the past event with the given ID. It returns nil if that fails.
+// openAt opens and returns an explanation of the past event with the given ID. It returns nil on failure.
 func (x *explainer) openAt(id uint64) *explanation {
 	e := &explanation{app: x.app, why: explain.Explanation{Cause: id}}
 	if x.app.notices.report(e.followCause()); !e.rewound {
@@ -119,7 +119,8 @@ func (x *explainer) openAt(id uint64) *explanation {
 	return e
 }
 
-// defaultEvent returns the ID of the selected event, or else of the last notable one of the selected message or member.
+// defaultEvent returns the ID of the selected event or, if there is none, of the last notable event of the selected
+// message or member.
 func (x *explainer) defaultEvent() uint64 {
 	s, selected := x.app.twin.front(), x.app.display.selection
 	if selected.Event != 0 {
@@ -155,7 +156,7 @@ func causalChain(s *session.Session, id uint64) []uint64 {
 	return ids
 }
 
-// violations returns the violations of the run that questions are about.
+// violations returns the first violation of each invariant in the run that "why?" refers to.
 func (x *explainer) violations() []session.Violation { return firstViolations(x.app.twin.questioned()) }
 
 // firstViolations returns the first violation of each invariant.
@@ -176,7 +177,7 @@ func (x *explainer) featuredIndex(all []session.Violation) int {
 
 func (x *explainer) explainFeatured() { x.explainViolation(x.featuredIndex(x.violations())) }
 
-// explainViolation explains how the i-th violation came about. The index wraps around.
+// explainViolation opens an explanation of the i-th violation. The index wraps around.
 func (x *explainer) explainViolation(i int) {
 	a, all := x.app, x.violations()
 	i %= len(all)
@@ -217,7 +218,7 @@ func (x *explainer) follow() {
 	x.app.exec.run("follow")
 }
 
-// slowWrite reports whether the newest write is pending, or whether it or one near it was slow.
+// slowWrite reports whether the latest write is pending or slow, or a nearby write was slow.
 func (x *explainer) slowWrite() bool {
 	v := x.app.twin.front().View()
 	op := v.FindWrite("")
@@ -238,7 +239,7 @@ func (x *explainer) lastStaleRead() *api.Op {
 
 func (x *explainer) staleRead() bool { return x.lastStaleRead() != nil }
 
-// notableRequest selects a recent stale read, or else the newest request.
+// notableRequest returns a selection of a recent stale read or, if there is none, of the latest request.
 func (x *explainer) notableRequest() view.Selection {
 	op := x.lastStaleRead()
 	if ops := x.app.twin.front().View().Ops; op == nil && len(ops) > 0 {

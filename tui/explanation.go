@@ -17,9 +17,9 @@ import (
 	"etcdscope/tui/serving"
 )
 
-// explanation is the answer to "why?". It is a dialog, so time stops, but it is drawn as part of the screen: the reason
-// goes into the banner and the evidence into the side column. Asking again moves on to the cause, and the view then
-// shows the cluster as it was at that time.
+// explanation is the dialog opened by the "why?" key. It pauses the simulation like other dialogs, but is drawn as part
+// of the screen: the reason in the banner and the evidence in the side column. Pressing the key again explains the
+// cause, and the view then shows the cluster at the time of that cause.
 type explanation struct {
 	dialog.NoClick
 	app     *App
@@ -27,9 +27,9 @@ type explanation struct {
 	why     explain.Explanation
 	causes  []uint64 // causal chain of the explained event, in ascending order
 
-	rewound   bool           // whether the subject is not what the banner showed, so that it must be stated first
-	right     bool           // whether it is about the right side of a twin run
-	violation int            // number of the explained violation, from 1, or 0
+	rewound   bool           // whether the subject differs from the banner's and must be stated first
+	right     bool           // whether the subject is in the right-hand twin
+	violation int            // 1-based number of the explained violation, or 0
 	hang      *serving.Stall // the stalled external request that is explained, or nil
 	checklist checklist      // conditions that replace the evidence, or nil
 }
@@ -41,14 +41,14 @@ func (e *explanation) session() *session.Session {
 	return e.app.session
 }
 
-// explain sets the subject.
+// explain sets the subject and computes its explanation and causal chain.
 func (e *explanation) explain(at explain.Instant, subject explain.Situation) {
 	e.instant = at
 	e.why = explain.Why(&e.instant, &subject)
 	e.causes = causalChain(e.session(), e.event())
 }
 
-// event returns the ID of the event whose causal chain belongs to the explanation.
+// event returns the ID of the event whose causal chain is highlighted.
 func (e *explanation) event() uint64 {
 	if id := cmp.Or(e.why.Situation.Event, e.why.Cause); id != 0 {
 		return id
@@ -56,7 +56,8 @@ func (e *explanation) event() uint64 {
 	return e.app.explainer.defaultEvent()
 }
 
-// followCause explains the cause of the current subject. It rewinds a clone, so the session stays where it is.
+// followCause makes the cause of the current subject the new subject. It rewinds a clone, leaving the session
+// unchanged.
 func (e *explanation) followCause() error {
 	if e.why.Cause == 0 {
 		return nil
@@ -114,7 +115,7 @@ func (e *explanation) Key(stack *dialog.Stack, key string) bool {
 	return true
 }
 
-// inFront reports whether the explanation is about the run that the keys act on.
+// isFocused reports whether the explanation refers to the focused run.
 func (e *explanation) inFront() bool { return e.session() == e.app.twin.front() }
 
 // write returns the write that the explanation is about, or nil.
@@ -149,12 +150,13 @@ func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine)
 	text, lines := names.ExplainSimply(l, &e.why)
 	pos := a.session.Pos()
 	if earlier := e.instant.Pos < pos || e.violation > 0 && e.instant.Violation.Event < pos; earlier && !e.right {
-		text.Text = i18n.Text("play.earlier")[l] + text.Text // or a member that was restarted since would seem down
+		// Mark the text as describing the past; otherwise a member that has since restarted would seem to be down.
+		text.Text = i18n.Text("play.earlier")[l] + text.Text
 	}
 	return text, lines
 }
 
-// decorate puts the explanation on the screen.
+// decorate adds the explanation to the screen's input.
 func (e *explanation) decorate(in *screen.Input) {
 	text, lines := e.narrate(in.Lang)
 	reason := text.Because
@@ -191,7 +193,7 @@ func (e *explanation) ScreenText(_ *dialog.Stack, s *dialog.Screen) (p screentex
 	return p
 }
 
-// offers returns the keys for the key bar.
+// offers returns the key hints for the key bar.
 func (e *explanation) offers() (offers []screentext.KeyHint) {
 	look := &e.app.look
 	add := func(key, text string) { offers = append(offers, screentext.KeyHint{Key: key, Label: key, Text: text}) }

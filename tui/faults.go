@@ -14,8 +14,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// faults implements the keys that write and inject faults. They act on the target: the selected member, or else the
-// leader. The methods that return a string give the reason why a key is disabled, or "".
+// faults implements the put key and the fault injection keys. They act on the selected member or, if there is none, on
+// the leader. The methods used as binding.disabled return the reason why a key is disabled, or "".
 type faults struct{ app *App }
 
 func (f faults) view() *state.View { return f.app.twin.front().View() }
@@ -68,7 +68,7 @@ func (f faults) selectDigit(key string) {
 	}
 }
 
-// announceSelection says what the selection of a member means for the other keys.
+// announceSelection shows a notice that explains which member the other keys now act on.
 func (f faults) announceSelection() {
 	a := f.app
 	switch id := a.display.member(); {
@@ -85,8 +85,8 @@ func (f faults) selectLeader() { f.app.display.selectMember(f.view().Leader().ID
 
 func (f faults) digitRange() string { return "1-" + strconv.Itoa(len(f.view().Members)) }
 
-// endpoint returns the selected member if requests should go to it. On the web page, a member that is down is selected
-// only in order to restart it.
+// endpoint returns the selected member as the endpoint for requests, or raft.None. On the web page a member that is
+// down is never the endpoint, because users select it only to restart it.
 func (f faults) endpoint() raft.ID {
 	if id := f.app.display.member(); id != raft.None && (!f.app.opt.Buttons || f.view().Members[id-1].Up) {
 		return id
@@ -99,7 +99,7 @@ func (f faults) put() {
 	f.app.exec.run(line)
 }
 
-// putLabel returns the label of the put key. It names the member if that makes a difference.
+// putLabel returns the label of the put key. The label names the endpoint only when the choice of endpoint matters.
 func (f faults) putLabel() string {
 	a := f.app
 	_, via := a.mode.nextPut(f.endpoint())
@@ -186,13 +186,13 @@ func (f faults) openRules() {
 	(&dialog.RuleMenu{Host: a.dialogHost(), On: on, Command: a.exec.run}).Show()
 }
 
-// partitioned reports whether the network is split, so that it matters which member a client asks.
+// partitioned reports whether the network is partitioned.
 func (f faults) partitioned() bool {
 	c := f.app.display.main.in.Connectivity
 	return c != nil && c.Groups > 1
 }
 
-// healthy reports whether all members run and are connected.
+// healthy reports whether all members are running and connected.
 func (f faults) healthy() bool {
 	v := f.view()
 	return v.Links.Healthy() && !slices.ContainsFunc(v.Members, func(m *state.MemberView) bool {
@@ -200,7 +200,7 @@ func (f faults) healthy() bool {
 	})
 }
 
-// fsyncOn reports whether every run syncs its WAL. Otherwise a power loss is the instructive fault, not a crash.
+// fsyncOn reports whether every run syncs its WAL. If not, the key bar offers a power loss instead of a crash.
 func (f faults) fsyncOn() bool { return f.app.twin.run.WithoutFsync(f.app.session) == nil }
 
 // unsyncedMembers returns the members of the run without fsync, or nil.
@@ -211,8 +211,8 @@ func (f faults) unsyncedMembers() []*state.MemberView {
 	return nil
 }
 
-// powerTargets returns the arguments of the poweroff key. A single member would get its lost entries back from the
-// others, so without fsync it names all members.
+// powerTargets returns the arguments of the poweroff key. Without fsync the default is all members, because a single
+// member would recover its lost entries from its peers.
 func (f faults) powerTargets() string {
 	if f.app.display.member() != raft.None || f.fsyncOn() {
 		return memberName(f.target())
@@ -253,7 +253,7 @@ func (f faults) noTarget() string {
 		return ""
 	case f.noQuorum() != "":
 		return f.noQuorum()
-	case f.app.opt.Buttons: // there may be no keyboard
+	case f.app.opt.Buttons: // the device may have no keyboard
 		return f.app.look.t("notice.nobody-leads-tap")
 	}
 	return f.app.look.t("notice.nobody-leads", "n", len(f.view().Members))
@@ -272,7 +272,8 @@ func (f faults) targetDown() string {
 	return ""
 }
 
-// noVictim stops repeated presses of the crash key once the quorum is lost, because nothing more would happen.
+// noCrashTarget returns the reason why the crash key is disabled, or "". Unless a member is selected, the key is
+// disabled once the quorum is lost, because further crashes would change nothing.
 func (f faults) noVictim() string {
 	if f.app.display.member() == raft.None && f.noQuorum() != "" {
 		return f.noQuorum()

@@ -17,13 +17,13 @@ import (
 	"etcdscope/tui/screentext"
 )
 
-// freePlay is the mode in which the user may do anything.
+// freePlay is the sandbox mode, in which all commands are allowed.
 type freePlay struct {
 	noHooks
 	app *App
 
-	// These are set if the user took over the cluster of a demo.
-	names     i18n.Names // names of the clients, who then book seats as in the demo
+	// These fields are set if the user took over the cluster of a demo.
+	names     i18n.Names // client names; if set, the put key books seats as in the demo
 	invariant string     // name of the invariant that the demo was about
 }
 
@@ -41,7 +41,7 @@ func startSandbox(a *App) error {
 // resumeFreePlay starts free play with Options.Session.
 func resumeFreePlay(a *App) error {
 	o, p := &a.opt, &freePlay{app: a}
-	if o.Buttons && slices.ContainsFunc(o.Session.View().Ops, lessons.IsSeat) { // sessions do not store names
+	if o.Buttons && slices.ContainsFunc(o.Session.View().Ops, lessons.IsSeat) { // client names are not saved in sessions
 		p.names = lessons.Guests(nil)
 	}
 	a.attach(o.Session, o.Title, p)
@@ -54,7 +54,7 @@ func resumeFreePlay(a *App) error {
 	return nil
 }
 
-// Open closes the current session and shows s, paused, in the cluster view. The App closes s in turn.
+// Open closes the current session and shows s, paused, in the cluster view. The App takes ownership of s.
 func (a *App) Open(s *session.Session, title string) {
 	a.attach(s, title, &freePlay{app: a})
 	a.prompt.Open = false
@@ -88,7 +88,7 @@ func (p *freePlay) nextPut(selected raft.ID) (string, raft.ID) {
 	return lessons.NextPut(nil, v, via), via
 }
 
-// featured prefers the invariant that the demo was about to the first violation.
+// featured returns the violation of the demo's invariant if there is one, and otherwise the first violation.
 func (p *freePlay) featured(all []session.Violation) session.Violation {
 	if len(all) == 0 {
 		return session.Violation{}
@@ -96,14 +96,14 @@ func (p *freePlay) featured(all []session.Violation) session.Violation {
 	return all[max(0, slices.IndexFunc(all, func(v session.Violation) bool { return v.Name == p.invariant }))]
 }
 
-// pausesFor stops for the first violation, and once more when an acknowledged write is lost. After that time runs on,
-// so that a user who disabled a rule sees the consequences.
+// pausesFor pauses at the first violation and at the first lost acknowledged write. Later violations do not pause the
+// simulation, so that a user who disabled a rule can watch the consequences.
 func (p *freePlay) pausesFor(earlier, added []session.Violation) bool {
 	lost := func(v session.Violation) bool { return v.Kind == invariant.AckedWriteLost }
 	return len(earlier) == 0 || slices.ContainsFunc(added, lost) && !slices.ContainsFunc(earlier, lost)
 }
 
-// drawFooter names the violated invariant, even after the banner has moved on to later events.
+// drawFooter shows the violated invariant, which stays visible when the banner reports later events.
 func (p *freePlay) drawFooter(r frame.Rect) frame.Rect {
 	a := p.app
 	all := a.session.Violations()

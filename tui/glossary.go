@@ -11,7 +11,7 @@ import (
 // glossaryLookup opens the glossary for the terms on the screen.
 type glossaryLookup struct{ app *App }
 
-// open lists the terms on the screen, those of the lesson and the banner first.
+// open lists the glossary terms that are on the screen, starting with those in the lesson and the banner.
 func (g glossaryLookup) open() {
 	a := g.app
 	a.draw() // the last frame may be out of date
@@ -20,9 +20,10 @@ func (g glossaryLookup) open() {
 		parts = l.texts()
 	}
 	p := a.twin.frontPanel()
-	banner := p.Words(&p.in) // a large headline is not text in the frame
+	// A headline in large type cannot be read back from the frame's cells.
+	banner := p.Words(&p.in)
 	parts = append(parts, banner.Headline, banner.Text)
-	_, below := a.frame.Bounds().SplitTop(1) // the tabs name the same terms on every screen
+	_, below := a.frame.Bounds().SplitTop(1) // skip the tabs, which are the same on every screen
 	for y := range below.H {
 		parts = append(parts, a.frame.PlainIn(below.Row(y)))
 	}
@@ -41,7 +42,8 @@ func (g glossaryLookup) define(term string) {
 	}
 }
 
-// click explains the term in the cell (x, y), or all terms of the banner, and reports whether it did.
+// click opens the glossary for the term at (x, y) or, after a click on the banner, for all visible terms. It reports
+// whether the glossary was opened.
 func (g glossaryLookup) click(x, y int, region string) bool {
 	if dialog.IsChoiceRegion(region) {
 		return false

@@ -24,7 +24,7 @@ type issued struct {
 	command *control.Command
 }
 
-// issuedSince returns the user's commands after the event with the given ID, without those of external clients.
+// issuedSince returns the user's commands after the event with the given ID, excluding those of external clients.
 func issuedSince(s *session.Session, id uint64) (batch []issued) {
 	for id++; id <= s.Pos(); id++ {
 		if e := s.Event(id); e != nil && e.Command() != nil && !e.Command().External() {
@@ -41,7 +41,8 @@ func (h history) undo() {
 		return
 	}
 	batch := a.exec.batch
-	replaced := slices.ContainsFunc(batch, func(c issued) bool { // by another branch
+	// The recorded batch is stale if another branch has replaced its events.
+	replaced := slices.ContainsFunc(batch, func(c issued) bool {
 		e := a.session.Event(c.id)
 		return e == nil || e.Command() != c.command
 	})
@@ -93,7 +94,7 @@ func (h history) cycleBranch(step int) {
 	h.app.exec.run("branch " + all[(current+step+len(all))%len(all)].Name)
 }
 
-// share shows and copies a link to the current position, or its share code if there is no site.
+// share shows and copies a link to the current position, or a share code if Options.SiteURL is empty.
 func (h history) share() {
 	a := h.app
 	code, err := a.session.ShareCode()
@@ -116,14 +117,14 @@ func (h history) export() {
 	h.app.prompt.Set(faults(h).expand("export {member}") + " ")
 }
 
-// Clip describes what the user has just seen, so that it can be recorded.
+// Clip describes a recent part of a session and how it was displayed, for recording.
 type Clip struct {
 	Saved []byte // the session, as written by Session.Save
 	From  uint64 // ID of the event at which the recording starts
 	W, H  int    // size in cells
 	Theme theme.Theme
 
-	// These fields are as in Options.
+	// These fields have the same meaning as in Options.
 	Lang      i18n.Lang
 	View      string
 	Member    uint64
@@ -154,8 +155,8 @@ func (h history) recorded(file string, err error) {
 	h.app.Report(err)
 }
 
-// clipStart returns the ID of the event one tick before the user's last command, or the oldest event. A command from
-// the last tick does not count, because its effects have not been seen yet.
+// clipStart returns the ID of the event one tick before the user's last command, or the oldest event. Commands from the
+// last tick are ignored, because their effects are not visible yet.
 func clipStart(s *session.Session) uint64 {
 	tick := s.Config().Timing.Tick
 	for id := s.Pos(); id > s.Oldest()+1; id-- {

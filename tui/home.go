@@ -12,7 +12,7 @@ import (
 	"etcdscope/tui/screen"
 )
 
-// homeMode is the home screen: the menu beside a cluster that writes by itself.
+// homeMode is the home screen, which shows the menu next to a cluster that receives periodic writes.
 type homeMode struct {
 	freePlay
 	nextWrite clock.Time
@@ -44,7 +44,7 @@ func (a *App) atHome() bool {
 	return ok
 }
 
-// leaveHome hands the cluster of the home screen to the user. It does nothing in other modes.
+// leaveHome switches from the home screen to free play with the same cluster. It does nothing in other modes.
 func (a *App) leaveHome() {
 	if a.atHome() {
 		a.setMode(&freePlay{app: a})

@@ -10,8 +10,8 @@ import (
 type task struct {
 	run      func(a *App)
 	key      string    // the key that was pressed, or ""
-	received time.Time // when the user caused it; zero if no user is waiting for it
-	drag     bool      // whether it is a mouse drag, which a later one supersedes
+	received time.Time // arrival time of user input; zero for other tasks
+	drag     bool      // whether the task is a mouse drag; consecutive drags are merged
 }
 
 func (t *task) fromUser() bool { return !t.received.IsZero() }
@@ -19,7 +19,7 @@ func (t *task) fromUser() bool { return !t.received.IsZero() }
 // inbox is the EventLoop's queue. Any goroutine may add to it without blocking. The zero value is ready to use.
 type inbox struct {
 	mu    sync.Mutex
-	tasks []task // the user's tasks before all others, each oldest first
+	tasks []task // user input first, then other tasks; each group in FIFO order
 	ready chan struct{}
 	w, h  int // latest window size, which the App may not have seen yet
 }
@@ -97,8 +97,8 @@ func (b *inbox) keys() (keys []string) {
 	return keys
 }
 
-// dropTypeAhead drops the keys up to the one that interrupted a command, as a shell does. It keeps ctrl+c, which also
-// quits.
+// dropTypeAhead discards queued keys up to and including the one that interrupted a command, as a shell does. It keeps
+// ctrl+c, which also quits the program.
 func (b *inbox) dropTypeAhead() {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -8,8 +8,8 @@ import (
 	"etcdscope/tui/fullwidth"
 )
 
-// Key handles one key in Bubble Tea's spelling. It is offered to the driver, the prompt, the top dialog, the mode, the
-// screen and the key map, in that order.
+// Key handles a key press, named as in Bubble Tea. The key is offered to the driver, the prompt, the top dialog, the
+// mode, the screen and the key map, in that order.
 func (a *App) Key(key string) {
 	a.dirty = true
 	typed := key
@@ -18,7 +18,7 @@ func (a *App) Key(key string) {
 	case key == "ctrl+c", key == "q" && a.tooSmall():
 		a.confirmQuit()
 		return
-	case key == "ctrl+z": // the frontend takes this key if it can suspend
+	case key == "ctrl+z": // a frontend that can suspend intercepts this key
 		a.notices.say(a.look.t("notice.no-shell"))
 		return
 	case a.tooSmall(), a.driver.interceptKey(key):
@@ -63,7 +63,7 @@ func (a *App) dialogKey(d dialog.Dialog, key string) {
 	}
 }
 
-// skipPlaybackFor ends the playback of a lesson or presentation and reports whether that consumed the key.
+// skipPlaybackFor ends the playback of a lesson or presentation and reports whether the key was consumed.
 func (a *App) skipPlaybackFor(key string) bool {
 	if !a.clock.scripted() || key == "L" || key == "q" || key == "tab" || key == "shift+tab" {
 		return false
@@ -77,7 +77,7 @@ func (a *App) screenKey(key string) {
 	boxed := len(a.notices.lines) > 0
 	a.notices.clear()
 	if l := a.lesson(); boxed && (key == "esc" || key == "enter" && l != nil && l.hasPorts()) {
-		return // the key closes the box, which may cover the lesson's text
+		return // the key only dismisses the notice box, which may cover the lesson text
 	}
 	if a.mode.interceptKey(key) || key != "esc" && a.viewKey(key) {
 		return
@@ -89,7 +89,7 @@ func (a *App) screenKey(key string) {
 	a.notices.warn(a.look.t("notice.no-such-key", "key", key))
 }
 
-// viewKey offers a key to the view in front and reports whether it was handled.
+// viewKey offers a key to the focused view and reports whether the view handled it.
 func (a *App) viewKey(key string) bool {
 	in := a.display.input()
 	if a.twin.rightInFront {
@@ -100,7 +100,7 @@ func (a *App) viewKey(key string) bool {
 	return action.Handled
 }
 
-// press runs a binding, or says why it is disabled.
+// press runs a binding or, if the binding is disabled, shows the reason.
 func (a *App) press(b *binding, key string) {
 	if reason := a.disabled(b); reason != "" {
 		a.notices.warn(reason)
@@ -121,7 +121,7 @@ func (a *App) press(b *binding, key string) {
 	})
 }
 
-// disabled returns why b does nothing now, or "".
+// disabled returns the reason why b is disabled, or "".
 func (a *App) disabled(b *binding) string {
 	if b.lockable {
 		if reason := a.mode.locked(); reason != "" {
@@ -131,8 +131,8 @@ func (a *App) disabled(b *binding) string {
 	return b.reason()
 }
 
-// escape goes one step back: it closes the inspector, clears the selection, returns from the past, ends a twin run,
-// and finally opens the menu.
+// escape handles esc. It does the first of the following that applies: close the inspector, clear the selection, return
+// to the end of the history, end a twin run, or open the menu.
 func (a *App) escape() {
 	switch {
 	case a.display.back():
@@ -140,8 +140,9 @@ func (a *App) escape() {
 	case a.driver.escape():
 	case a.inPast():
 		a.exec.run(fmt.Sprintf("goto @%d", a.session.End()))
-		a.clock.running = a.server.door.Connected() // external clients have been waiting
-	case a.escClosed && a.twin.active(): // this esc was probably meant for what the previous one closed
+		a.clock.running = a.server.door.Connected() // resume for connected external clients
+		// Ignore a second esc right after one that closed something; it is probably accidental.
+	case a.escClosed && a.twin.active():
 		a.escClosed = false
 		a.notices.say(a.look.t("notice.esc-ends-twin"))
 	case a.escClosed:
@@ -154,7 +155,7 @@ func (a *App) escape() {
 	}
 }
 
-// inPast reports whether time was moved back and esc returns to the end of the history.
+// inPast reports whether the session has been rewound, so that esc returns to the end of the history.
 func (a *App) inPast() bool {
 	return a.session.Pos() < a.session.End() && a.UserSession() != nil && (!a.twin.active() || a.server.active())
 }

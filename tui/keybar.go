@@ -13,7 +13,7 @@ import (
 // keyBar presents the bindings to the user, in the last row and in the help.
 type keyBar struct{ app *App }
 
-// viewHints stands for the hints of the current view in a list of binding names.
+// viewHints is the placeholder for the current view's hints in a list of binding names.
 const viewHints = "hints"
 
 // freePlayBar is the key bar of free play, in display order.
@@ -22,8 +22,8 @@ var freePlayBar = []string{
 	"requests", viewHints, "next-view", "run", "next", "previous", "tick", "glossary", "prompt", "help",
 }
 
-// These lists say which entries give way when the row is too short, the first one first. The tick step, the prompt and
-// the help are in neither, so they always stay.
+// These lists give the order in which entries are dropped when the key bar is too narrow. The tick, prompt and help
+// keys are not listed and are never dropped.
 var (
 	optionalKeys = []string{"glossary", "previous", "select"}
 	commonKeys   = []string{
@@ -51,8 +51,8 @@ func (k keyBar) draw(r frame.Rect) {
 	}
 }
 
-// fit drops entries until the rest fit into width cells. On the cluster view the fault keys matter more than the view's
-// hints. The other views are operated by their hints, so the first two of those outlast the fault keys.
+// fit drops entries until the rest fit in width cells. In the cluster view, the view's hints are dropped before the
+// fault keys. In other views, the first two hints are essential and are dropped after the fault keys.
 func (k keyBar) fit(offers []screentext.KeyHint, width int) []screentext.KeyHint {
 	var hints []string
 	for _, o := range slices.Backward(offers) {
@@ -65,7 +65,7 @@ func (k keyBar) fit(offers []screentext.KeyHint, width int) []screentext.KeyHint
 		minor = max(0, minor-2)
 	}
 	order := slices.Concat(optionalKeys, hints[:minor], commonKeys, hints[minor:], essentialKeys)
-	if !k.app.clock.running { // a paused user must see how to go on
+	if !k.app.clock.running { // while paused, keep the run key longer
 		i := slices.Index(order, "run")
 		order = slices.Delete(order, i, i+1)
 		order = slices.Insert(order, slices.Index(order, "put")+1, "run")
@@ -73,7 +73,7 @@ func (k keyBar) fit(offers []screentext.KeyHint, width int) []screentext.KeyHint
 	return screentext.FitKeyHints(offers, width, order...)
 }
 
-// offers returns the keys that are worth offering now.
+// offers returns the key hints that currently apply.
 func (k keyBar) offers() (offers []screentext.KeyHint) {
 	a := k.app
 	for _, name := range a.mode.keyBar() {
@@ -111,7 +111,7 @@ func (k keyBar) offer(b *binding) screentext.KeyHint {
 		Text: faults{a}.expand(a.look.translate(b.barText())),
 	}
 	switch {
-	case b.label != nil: // a range of keys, so a click presses none
+	case b.label != nil: // the label is a range of keys, so the hint is not clickable
 		o.Key, o.Label = "", b.label()
 	case b.name == "run" && a.clock.running:
 		o.Text = a.look.t("screen.pause")
@@ -119,7 +119,7 @@ func (k keyBar) offer(b *binding) screentext.KeyHint {
 	return o
 }
 
-// openHelp lists the keys by group, with those of the current view after the lesson's.
+// openHelp opens the help, which lists the keys by group. The current view's keys precede the global ones.
 func (k keyBar) openHelp() {
 	a := k.app
 	a.Frame() // the hints depend on what was drawn

@@ -26,20 +26,20 @@ const (
 // texts are the messages "key.NAME" (help), "key.NAME.sign" (the key as displayed) and "key.NAME.bar" (key bar).
 type binding struct {
 	name  string
-	keys  []string // in Bubble Tea's spelling
+	keys  []string // key names, as in Bubble Tea
 	group keyGroup
 
-	// The action is the first of these that is set.
+	// The first non-zero field of the following three is the action.
 	doKey   func(key string)
 	do      func()
 	command string // a command line with the placeholders of faults.expand; also shown in the help
 
-	lockable bool // whether it is refused while the mode is locked
-	animated bool // whether it plays its change of time, and so does not end a playback beforehand
+	lockable bool // whether the binding is disabled while the mode is locked
+	animated bool // whether the action is animated; if not, any playback is ended first
 
-	active   func() bool   // whether the binding exists now; nil for always
-	disabled func() string // returns why it does nothing now, or ""; may be nil
-	offered  func() bool   // whether it deserves a place in the key bar now; nil for always
+	active   func() bool   // reports whether the binding exists now; nil means always
+	disabled func() string // returns the reason why the binding is disabled, or ""; may be nil
+	offered  func() bool   // reports whether the key bar shows the binding; nil means always
 	label    func() string // replaces the displayed key in the key bar; may be nil
 }
 
@@ -69,8 +69,8 @@ type keyMap struct{ bindings []binding }
 
 func (m *keyMap) bind(lists ...[]binding) { m.bindings = slices.Concat(lists...) }
 
-// find returns the binding for a key, or nil. A disabled lesson binding yields to a later one for the same key. If
-// there is none it is returned, so that its reason can be shown.
+// find returns the binding for a key, or nil. A disabled lesson binding is returned only if no later binding has the
+// same key, so that the caller can show why it is disabled.
 func (m *keyMap) find(key string) *binding {
 	var fallback *binding
 	for i := range m.bindings {

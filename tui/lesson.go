@@ -26,11 +26,12 @@ type lessonMode struct {
 
 	goalMet  bool       // whether the step's goal was met after the previous move
 	counted  bool       // whether the running command counts as a move of the learner
-	runEnd   clock.Time // time at which the run that follows a move stops; 0 if there is none
+	runEnd   clock.Time // virtual time at which to pause after the learner's move, or 0
 	answered string     // key that has just answered a question, so that a second press is ignored
 }
 
-// startLesson closes the current session and opens a lesson at a step, or if that is empty where the learner stopped.
+// startLesson closes the current session and opens a lesson at the given step. An empty step resumes from the saved
+// progress.
 func startLesson(a *App, lesson *lessons.Lesson, step string) (*lessonMode, error) {
 	p, err := lessons.New(lesson, a.opt.Sessions)
 	if err != nil {
@@ -48,7 +49,7 @@ func startLesson(a *App, lesson *lessons.Lesson, step string) (*lessonMode, erro
 	return l, nil
 }
 
-// lesson returns the mode if it is a lesson, or nil.
+// lesson returns the current mode if it is a lesson, and nil otherwise.
 func (a *App) lesson() *lessonMode {
 	l, _ := a.mode.(*lessonMode)
 	return l
@@ -62,10 +63,10 @@ func (a *App) Lesson() (v lessons.PlayerView, ok bool) {
 	return v, false
 }
 
-// hasPorts reports whether the lesson is played with etcdctl from another terminal.
+// usesGRPC reports whether the lesson serves the gRPC API for etcdctl in another terminal.
 func (l *lessonMode) hasPorts() bool { return l.player.Lesson().Ports }
 
-// enterStep shows the current step, which may have a new session, another view and a playback.
+// enterStep shows the current step. It switches to the step's session and view and starts its playback, if any.
 func (l *lessonMode) enterStep() {
 	a := l.app
 	if s := l.player.Session(); s != a.session {
@@ -81,10 +82,10 @@ func (l *lessonMode) enterStep() {
 		a.display.show(name)
 	}
 	l.showEffects()
-	a.server.serve(time.Now()) // the ports move to the new session
+	a.server.serve(time.Now()) // attach the gRPC server to the new session
 }
 
-// showEffects plays back what the lesson has just made happen.
+// showEffects plays back the events that the lesson's last action produced.
 func (l *lessonMode) showEffects() {
 	c := &l.app.clock
 	c.sync()
@@ -103,7 +104,7 @@ func (l *lessonMode) reading() bool {
 	return v.Waiting || v.Met || v.Finished || len(v.Choices) > 0
 }
 
-// runAfterMove lets time run for one request timeout, so that the learner sees what comes of a move.
+// runAfterMove runs the simulation for one request timeout, so that the learner sees the effect of a move.
 func (l *lessonMode) runAfterMove() {
 	if v := l.player.View(); !v.Met && !v.Waiting && !v.Failure.Failed() && !v.Pause {
 		s := l.app.session
@@ -111,7 +112,7 @@ func (l *lessonMode) runAfterMove() {
 	}
 }
 
-// saveProgress records what the learner has done. Demos do not count.
+// saveProgress saves the learner's progress, except in demos.
 func (l *lessonMode) saveProgress() {
 	if l.player.Lesson().Kind != lessons.KindDemo {
 		l.app.menu.progress.Record(l.player, time.Now())
@@ -123,7 +124,7 @@ func (l *lessonMode) beforeCommand(line string, call *command.Call) bool {
 	if call.Action != command.Twin {
 		return false
 	}
-	l.app.exec.execute(line, call) // the player rejects it
+	l.app.exec.execute(line, call) // lessons reject the twin command; this shows the error
 	return true
 }
 
@@ -141,7 +142,7 @@ func (l *lessonMode) afterCommand() {
 	}
 }
 
-// afterMove checks the goal, and stops time when it is met or when nothing more can come of the learner's move.
+// afterMove checks the step's goal. It pauses the simulation when the goal is met or runEnd has passed.
 func (l *lessonMode) afterMove() {
 	a := l.app
 	a.notices.report(l.player.Check())
@@ -178,7 +179,7 @@ func (l *lessonMode) locked() string {
 	return ""
 }
 
-// hidesView never hides the cluster view; decorate leaves out its covered layers instead.
+// hidesView implements mode. The cluster view is never hidden; decorate hides individual layers instead.
 func (l *lessonMode) hidesView(name string) bool {
 	return name != cue.Cluster && slices.ContainsFunc(l.player.View().Hidden, func(covered string) bool {
 		return cue.ViewOf(covered) == name
@@ -191,8 +192,8 @@ func (l *lessonMode) nextPut(selected raft.ID) (string, raft.ID) {
 	return lessons.NextPut(l.player, v, via), via
 }
 
-// featured returns the violation that the step is about, unless it occurred in the playback and the learner's choice
-// has put it right since.
+// featured returns the violation that the step demonstrates. It ignores a violation from the step's playback once the
+// learner's choice has met the goal.
 func (l *lessonMode) featured(all []session.Violation) session.Violation {
 	if len(all) == 0 {
 		return session.Violation{}
@@ -218,7 +219,7 @@ func (l *lessonMode) takeOver() {
 		a.notices.report(err)
 		return
 	}
-	s.MarkSaved() // the user has done nothing yet that could be lost
+	s.MarkSaved() // the clone contains no unsaved work of the user
 	step := l.player.View()
 	mode := &freePlay{app: a, names: lessons.Guests(l.clientNames()), invariant: step.Violates}
 	a.attach(s, a.look.t("menu.sandbox-title"), mode)
@@ -234,7 +235,7 @@ func (l *lessonMode) takeOver() {
 	}
 }
 
-// takeBack undoes the learner's last choice with all its effects, and reports whether there was one.
+// undoChoice reverts the learner's last choice and its effects, and reports whether there was a choice to revert.
 func (l *lessonMode) takeBack() bool {
 	undone, err := l.player.UndoChoice()
 	if l.app.notices.report(err); undone {

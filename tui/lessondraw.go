@@ -11,12 +11,12 @@ import (
 	"etcdscope/tui/view"
 )
 
-// coveredLayers are the layers of the cluster view that a curtain hides, by the name that the lesson uses.
+// coveredLayers maps the names in a lesson's curtain block to the layers of the cluster view that they hide.
 var coveredLayers = map[string]view.Layers{
 	"logs": view.Log, "disk": view.WAL, "keys": view.MVCC | view.Watch, "revisions": view.MVCC | view.Watch,
 }
 
-// decorate puts the lesson into the side column, and replaces the banner where it would give away an answer.
+// decorate puts the lesson in the side column, and replaces the banner if the banner would reveal an answer.
 func (l *lessonMode) decorate(in *screen.Input) {
 	a, v := l.app, l.player.View()
 	in.Side, in.NoHints, in.Single = l.drawPage, true, true
@@ -30,7 +30,8 @@ func (l *lessonMode) decorate(in *screen.Input) {
 	}
 	player := &a.clock.player
 	switch n, shot := player.Segment(); {
-	case n > 0: // while the shot's last frame is held, the headline is its conclusion
+	// While a segment's last frame is held, the headline states the segment's outcome.
+	case n > 0:
 		in.Cue = &screen.Cue{Words: i18n.Narration{Text: shot.Text.In(in.Lang)}}
 		in.Since, in.Finished, in.Paused = shot.From, player.Holding(), player.Holding()
 	case player.Playing() && slices.Contains(v.Hidden, lessons.Headline):
@@ -60,7 +61,7 @@ func (l *lessonMode) style() lessonpage.Style {
 	return style
 }
 
-// layoutPage returns the lines of the title, the page fitted below them into r, and the space of the page.
+// layoutPage lays out the lesson in r. It returns the wrapped title, the page, and the page's area below the title.
 func (l *lessonMode) layoutPage(r frame.Rect) (title []string, page *lessonpage.Page, body frame.Rect) {
 	v, style := l.player.View(), l.style()
 	title, page = frame.Wrap(lessonpage.Title(&v, style), r.W), lessonpage.New(&v, style)
@@ -77,7 +78,8 @@ func (l *lessonMode) drawPage(f *frame.Frame, r frame.Rect) {
 	page.Draw(f, body)
 }
 
-// drawFooter shows the command line that a lesson with ports asks for, or else the state of the ports.
+// drawFooter shows the etcdctl command that the learner must run, or else the gRPC server's status. It draws nothing
+// unless the lesson uses gRPC.
 func (l *lessonMode) drawFooter(r frame.Rect) frame.Rect {
 	a := l.app
 	if !l.hasPorts() || a.web.externalText {
@@ -90,7 +92,7 @@ func (l *lessonMode) drawFooter(r frame.Rect) frame.Rect {
 	return lessonpage.DrawShell(a.frame, r, style)
 }
 
-// texts returns what the step says, for the glossary.
+// texts returns the texts of the current step, in which the glossary looks for terms.
 func (l *lessonMode) texts() []string {
 	v, lang := l.player.View(), l.app.look.lang
 	texts := []string{v.Text.In(lang)}

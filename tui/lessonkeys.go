@@ -7,7 +7,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// lessonActions implements the keys of a lesson. The methods that return a string give the reason why a key is
+// lessonActions implements the keys of a lesson. The methods used as binding.disabled return the reason why a key is
 // disabled, or "".
 type lessonActions struct{ *lessonMode }
 
@@ -27,8 +27,8 @@ func (l *lessonMode) bindings() []binding {
 	)
 }
 
-// interceptKey gives the lesson's enabled keys precedence over those of the view. It also keeps the letters of options
-// from injecting faults while the learner reads.
+// interceptKey gives the lesson's enabled keys precedence over the view's. While the learner is reading, it also
+// prevents the option letters a to d from triggering their global bindings.
 func (l *lessonMode) interceptKey(key string) bool {
 	a := l.app
 	repeated := key == l.answered && len(l.player.View().Choices) == 0
@@ -66,8 +66,8 @@ func (l *lessonMode) keyBar() []string {
 	return append(names, freePlayBar...)
 }
 
-// blocksTime returns why the next key is disabled while the learner reads, or "". A jump in time would take a choice
-// away, because a waiting client would time out.
+// blocksTime returns the reason why the "next" key is disabled while the learner is reading, or "". Advancing time
+// could invalidate a choice, because a pending request would time out.
 func (l *lessonMode) blocksTime() string {
 	switch v := l.player.View(); {
 	case !l.reading() || v.Waiting:
@@ -107,7 +107,7 @@ func (k lessonActions) previousStep() {
 	k.app.notices.report(err)
 }
 
-// showExplained shows the explanations of the steps so far, for a learner who went on too early.
+// showExplained shows the explanations of all previous steps again.
 func (k lessonActions) showExplained() {
 	a := k.app
 	var paragraphs []string
@@ -131,7 +131,7 @@ func (k lessonActions) choose(letter string) {
 	}
 	before := k.app.session.Now()
 	k.apply(k.player.Choose(letter))
-	if k.app.session.Now() == before { // the choice itself took no time
+	if k.app.session.Now() == before { // the choice did not advance virtual time
 		k.runAfterMove()
 	}
 }
@@ -145,7 +145,7 @@ func (k lessonActions) answer(text string) { k.apply(k.player.Answer(text)) }
 
 func (k lessonActions) showSolution() { k.apply(k.player.ShowMe()) }
 
-// apply shows the outcome of an action of the player.
+// apply saves the progress, plays back the effects of a lesson action and reports its error, if any.
 func (k lessonActions) apply(err error) {
 	k.saveProgress()
 	k.showEffects()
@@ -181,10 +181,11 @@ func (k lessonActions) hasHint() bool {
 	return k.stepDone() == "" && !k.predictionFirst() && k.player.View().MoreHints > 0
 }
 
-// predictionFirst reports whether the step's hints are about the command that follows its open question.
+// predictionFirst reports whether hints are withheld until the question is answered. In gRPC lessons, the hints refer
+// to the command that follows the question.
 func (k lessonActions) predictionFirst() bool { return k.hasPorts() && k.player.View().Waiting }
 
-// needsReplay reports whether the step can only succeed by starting over. Undo cannot revert what etcdctl did.
+// needsReplay reports whether the step must be restarted to succeed. Undo cannot revert requests from etcdctl.
 func (k lessonActions) needsReplay() bool {
 	v := k.player.View()
 	return v.Failure.Failed() || v.ShellLine != "" && v.Used > 0
@@ -216,7 +217,7 @@ func (k lessonActions) noTypedQuestion() string {
 	return ""
 }
 
-// messageSelected leaves the hint key to the binding that holds the selected message.
+// messageSelected disables the hint key while a message is selected, so that h holds the message instead.
 func (k lessonActions) messageSelected() string {
 	if k.app.display.message() != nil {
 		return k.app.look.t("lesson-page.message-chosen")

@@ -12,7 +12,7 @@ import (
 // menu builds the main menu and its lists from the course and the learner's progress.
 type menu struct {
 	app      *App
-	course   func() []lessons.Chapter // lazy, because parsing the lessons takes a moment
+	course   func() []lessons.Chapter // evaluated lazily, because parsing the lessons is slow
 	progress *lessons.Progress
 }
 
@@ -124,8 +124,8 @@ func (m *menu) openLessons() {
 	a.dialogs.Open(list)
 }
 
-// nextLesson returns the first unfinished lesson after current, which may be nil, or else the first one of the course.
-// It returns nil if all are done. After a demo it returns the lesson that the demo leads to.
+// nextLesson returns the first unfinished lesson after current, which may be nil, wrapping around to the start of the
+// course. It returns nil if all lessons are finished. If current is a demo, it returns the demo's follow-up lesson.
 func (m *menu) nextLesson(current *lessons.Lesson) *lessons.Lesson {
 	var first *lessons.Lesson
 	passed, demo := current == nil, current != nil && current.Kind == lessons.KindDemo

@@ -9,11 +9,11 @@ import (
 	"etcdscope/tui/view"
 )
 
-// messages implements the keys that act on messages in flight. The methods that return a string give the reason why a
-// key is disabled, or "".
+// messages implements the keys that act on messages in flight. The methods used as binding.disabled return the reason
+// why a key is disabled, or "".
 type messages struct{ app *App }
 
-// selectNext selects the next message in flight and names it.
+// selectNext selects the next message in flight and describes it in a notice.
 func (m messages) selectNext() {
 	a := m.app
 	flights := a.session.View().InFlight
@@ -24,7 +24,7 @@ func (m messages) selectNext() {
 	a.notices.say(fmt.Sprintf("#%d %s %c %s", f.ID, summary, a.look.theme.Glyph.Request, i18n.Member(f.To)))
 }
 
-// release releases the selected message if it is held, and otherwise everything that is held.
+// release releases the selected message if it is held, and otherwise all held messages and links.
 func (m messages) release() {
 	if f := m.app.display.message(); f != nil && f.Held {
 		m.app.exec.run(fmt.Sprintf("release #%d", f.ID))

@@ -30,8 +30,7 @@ func (a *App) Click(x, y int) {
 	}
 }
 
-// clickScreen passes a click to the screen under it and reports whether it hit a tab, the timeline or a selectable
-// thing.
+// clickScreen passes a click to the screen and reports whether it hit a tab, the timeline or a selectable item.
 func (a *App) clickScreen(x, y int, region string) bool {
 	d, p := &a.display, a.twin.panelAt(x)
 	before, shown := d.selection, p.Current()
@@ -47,7 +46,7 @@ func (a *App) clickScreen(x, y int, region string) bool {
 	d.dragging = region == screen.RegionTimeline
 	d.perform(action)
 	if action.Select != nil && action.Select.Kind == view.Member {
-		if before == d.selection && a.opt.Buttons { // there is no other way to deselect
+		if before == d.selection && a.opt.Buttons { // without a keyboard, a second click deselects
 			p.Inspect(false)
 			d.deselect()
 		}
@@ -56,7 +55,7 @@ func (a *App) clickScreen(x, y int, region string) bool {
 	return true
 }
 
-// Drag handles a move of the mouse to the column x with its button held. A drag that began on the timeline moves time.
+// Drag handles a mouse drag to column x. A drag that started on the timeline seeks to the corresponding time.
 func (a *App) Drag(x int) {
 	if d := &a.display; d.dragging && a.dialogs.Top() == nil {
 		p := a.twin.frontPanel()

@@ -11,9 +11,9 @@ import (
 // notice is the result of the last action. It is shown above the key bar until the next key.
 type notice struct {
 	text  string
-	lines []string // output of several lines, shown in a box
+	lines []string // multi-line output, shown in a box
 	bad   bool     // whether the action failed
-	echo  bool     // whether it only repeats what the view shows, in which case it is not drawn
+	echo  bool     // whether the notice is hidden because the view shows the same information
 }
 
 // notices holds and draws the current notice.
@@ -30,7 +30,7 @@ func (n *notices) clear()           { n.notice = notice{} }
 // visible reports whether there is a notice to draw.
 func (n *notices) visible() bool { return n.text != "" && !n.echo }
 
-// report shows err as a warning, unless it is nil.
+// report shows err as a warning. A nil error is ignored.
 func (n *notices) report(err error) {
 	if err == nil {
 		return

@@ -20,7 +20,7 @@ type Options struct {
 	TakeOver bool   // whether to start free play at the end of Lesson, which must be a demo
 
 	Session *session.Session // closed by the App
-	Twin    *twin.Twin       // second run beside Session, or nil; closed by the App
+	Twin    *twin.Twin       // second run shown next to Session, or nil; closed by the App
 	Title   string           // name of Session in the status bar
 	Serve   bool             // whether to serve the gRPC API of Session from the start
 
@@ -37,18 +37,18 @@ type Options struct {
 	Lang          i18n.Lang
 	ReducedMotion bool
 	ASCII         bool
-	SimpleWording bool // whether to narrate for visitors who have had no lesson, as on the web page
+	SimpleWording bool // whether to use simplified narration for beginners, as on the web page
 	Buttons       bool // whether the frontend shows ScreenText's choices as buttons, in place of the key bar
 
 	Sessions     session.Options // options for every session that the App creates
-	Loop         *EventLoop      // the loop that runs the App; nil if the caller drives it
+	Loop         *EventLoop      // the loop that runs the App; nil if the caller drives the App directly
 	ProgressPath string          // file for the learner's progress; empty to keep it in memory
 	SettingsPath string          // file for the settings; empty to save none
 	SiteURL      string          // base URL for share links; empty to share codes instead
 
 	Onboarding    func(a *App) error    // starts the onboarding when it is chosen in the menu
 	Presentations func() []Presentation // lists the presentations for the menu; may be nil
-	Ports         *serving.Config       // opens ports for external clients; nil if that is impossible
+	Ports         *serving.Config       // gRPC server settings; nil if the platform cannot listen on ports
 
 	// Record renders a clip and returns the name of the file. It is called on its own goroutine and may be nil.
 	Record func(Clip) (file string, err error)

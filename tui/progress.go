@@ -14,7 +14,7 @@ type job struct {
 	start       time.Time // zero if no task is running
 	done, total uint64    // progress of loading a session
 	interrupted bool
-	queuedKeys  []string // the keys that the progress row has listed
+	queuedKeys  []string // queued keys listed in the progress row
 }
 
 const (
@@ -47,7 +47,7 @@ func (l *EventLoop) showProgress() {
 	a.dirty = true // the next frame must replace the row
 }
 
-// describe says what is running, how far it is and how to interrupt it.
+// describe returns the text of the progress row: the running command, its progress and how to interrupt it.
 func (j *job) describe(a *App) string {
 	text := a.look.t("screen.one-moment")
 	if line := a.exec.current; line != "" {

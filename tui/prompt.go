@@ -38,7 +38,7 @@ func (p *prompt) key(key string) {
 	switch {
 	case key == "enter":
 		p.submit()
-	case key == ":" && p.Rejected(): // the user starts over
+	case key == ":" && p.Rejected(): // a colon clears a rejected line
 		p.Set("")
 	default:
 		p.Key(p.app.look.lang, p.app.session.View(), key)
@@ -59,7 +59,7 @@ func (p *prompt) paste(text string) {
 	}
 }
 
-// submit acts on the line. An invalid line stays in the prompt with its error.
+// submit executes the entered line. An invalid line stays in the prompt with its error.
 func (p *prompt) submit() {
 	line := strings.TrimSpace(p.Value())
 	if p.Label == "" {
@@ -108,7 +108,7 @@ func (p *prompt) submitCommand(line string) {
 	p.run(line)
 }
 
-// addVia directs a client request to the selected member, as the keys do, unless the line names a member itself.
+// addVia appends a --via flag for the selected member to a client request, unless the line already has one.
 func addVia(line string, c *command.Call, selected raft.ID) string {
 	if selected == raft.None || c == nil || c.Spec.Name == "txn" || strings.Contains(line, "--via") ||
 		!slices.ContainsFunc(c.Spec.Flags, func(f command.Flag) bool { return f.Name == "via" }) {
@@ -117,8 +117,8 @@ func addVia(line string, c *command.Call, selected raft.ID) string {
 	return line + " --via " + i18n.Member(selected)
 }
 
-// run executes a typed line. Open questions are dropped. The other dialogs close if the line moves the session, in
-// which case the cluster of the home screen becomes the user's.
+// run executes a typed line and dismisses confirmation dialogs. If the line moves the session, it also closes the other
+// dialogs and switches from the home screen to free play.
 func (p *prompt) run(line string) {
 	a := p.app
 	s, pos, mode, open := a.session, a.session.Pos(), a.mode, slices.DeleteFunc(a.dialogs, dialog.IsConfirm)
@@ -133,7 +133,7 @@ func (p *prompt) run(line string) {
 	}
 }
 
-// rejectCommand reports whether an answer looks like a command, and if so says where commands go.
+// rejectCommand reports whether an answer looks like a command, and if so explains how to enter commands.
 func (p *prompt) rejectCommand(line string) bool {
 	isCommand := strings.HasPrefix(line, ":") || strings.Contains(line, " ") && dialog.TypedSpec(line).Name != ""
 	if isCommand {

@@ -18,7 +18,7 @@ import (
 // responses tracks the user's client requests and shows each response when it arrives.
 type responses struct {
 	pending []pendingRequest
-	etcdctl etcdctl.Printer // requests that were typed in etcdctl's syntax
+	etcdctl etcdctl.Printer // prints responses to requests typed in etcdctl syntax
 }
 
 type pendingRequest struct {

@@ -17,13 +17,13 @@ type serverController struct {
 	app  *App
 	door *serving.Listeners // nil while the ports are closed
 
-	confirmed bool // whether the user has agreed that the running command contradicts what clients were told
-	serveNext bool // whether to serve after the running command
+	confirmed bool // whether the user confirmed a command that invalidates earlier responses
+	serveNext bool // whether to serve queued requests after the running command
 }
 
 func (c *serverController) active() bool { return c.door != nil }
 
-// lesson returns the lesson if it is played through the ports, or nil.
+// lesson returns the current lesson if it uses gRPC, and nil otherwise.
 func (c *serverController) lesson() *lessonMode {
 	if l := c.app.lesson(); l != nil && l.hasPorts() {
 		return l
@@ -31,7 +31,7 @@ func (c *serverController) lesson() *lessonMode {
 	return nil
 }
 
-// open opens the ports, starting with n1 at the given one. Port 0 means the default.
+// open starts listening. port is the port of member n1; 0 selects the default.
 func (c *serverController) open(port int) (err error) {
 	a := c.app
 	if a.opt.Ports == nil || a.opt.Loop == nil {
@@ -49,8 +49,8 @@ func (c *serverController) open(port int) (err error) {
 	return err
 }
 
-// openForLesson opens the ports if that is possible; otherwise the learner uses the prompt. A lesson from an untrusted
-// file needs the user's consent.
+// openForLesson starts listening if the platform allows it; otherwise the learner uses the prompt. A lesson from an
+// untrusted file requires the user's consent.
 func (c *serverController) openForLesson(l *lessonMode) {
 	a := c.app
 	if a.opt.Ports == nil || a.opt.Loop == nil {
@@ -70,7 +70,7 @@ func (c *serverController) close() {
 	c.door = nil
 }
 
-// beforeCommand handles the serve command, and holds back commands that need the user's confirmation.
+// beforeCommand handles the serve command, and defers commands that need the user's confirmation.
 func (c *serverController) beforeCommand(line string, call *command.Call) bool {
 	switch {
 	case call.Action == command.Serve:
@@ -109,8 +109,8 @@ func (c *serverController) serveCommand(call *command.Call) {
 	a.showText(a.look.t("serve.title"), c.door.Welcome(a.look.lang))
 }
 
-// confirm asks before a call that contradicts what clients were told, and reports whether it has asked. It calls do if
-// the user agrees. One key may issue several such calls; they share one question and one restore.
+// confirm asks for confirmation if call would invalidate responses already sent to external clients, and reports
+// whether it asked. It calls do if the user agrees. Several calls issued by one key share one dialog and one restore.
 func (c *serverController) confirm(call *command.Call, do func()) bool {
 	a := c.app
 	if c.confirmed || !c.door.WouldDisconnect(call) {
@@ -151,7 +151,8 @@ func (c *serverController) serve(now time.Time) {
 	}
 }
 
-// serveLesson treats a request as a move of the learner, which first returns to the end of the history.
+// serveLesson serves external requests during a lesson. A request counts as the learner's move, so a rewound session
+// first seeks to the end of its history.
 func (c *serverController) serveLesson(l *lessonMode, now time.Time) {
 	a := c.app
 	if c.door.HasLessonRequest() {
@@ -167,8 +168,8 @@ func (c *serverController) serveLesson(l *lessonMode, now time.Time) {
 	a.notices.report(err)
 }
 
-// serveWithin advances the clock by most of wall, then serves, and returns the remainder. A request can then be
-// answered in the same tick, which matters because no operating system sleeps for microseconds.
+// serveWithin advances the clock by most of wall, serves queued requests and returns the remaining wall time. The
+// remainder allows a response within the same tick, since operating system timers are too coarse to wait for it.
 func (c *serverController) serveWithin(wall time.Duration, now time.Time) time.Duration {
 	const reserve = 2 * time.Millisecond
 	if c.active() && wall > reserve {
@@ -179,7 +180,8 @@ func (c *serverController) serveWithin(wall time.Duration, now time.Time) time.D
 	return wall
 }
 
-// drawFooter shows which clients are waiting, or else how to connect. A lesson with ports draws that itself.
+// drawFooter shows the waiting clients or, if there are none, how to connect. During a gRPC lesson,
+// lessonMode.drawFooter draws the footer instead.
 func (c *serverController) drawFooter(r frame.Rect) frame.Rect {
 	a := c.app
 	if c.lesson() != nil && !a.web.externalText {

@@ -11,7 +11,7 @@ import (
 	"etcdscope/raft"
 )
 
-// stepper moves time to the next or previous thing that is worth seeing.
+// stepper implements the keys that move to the next or previous key event.
 type stepper struct{ app *App }
 
 func (s stepper) next() {
@@ -27,7 +27,7 @@ func (s stepper) next() {
 
 func (s stepper) previous() { s.animate(func() { s.skipRepeats("prev") }) }
 
-// blocked returns why the next key is disabled, or "".
+// blocked returns the reason why the "next" key is disabled, or "".
 func (s stepper) blocked() string {
 	if l := s.app.lesson(); l != nil {
 		return l.blocksTime()
@@ -35,7 +35,8 @@ func (s stepper) blocked() string {
 	return ""
 }
 
-// animate calls move, which changes the session's time, and plays the way there. A second press ends the playback.
+// animate calls move, which changes the session's position, and animates the transition. If a playback is in progress,
+// animate ends it instead.
 func (s stepper) animate(move func()) {
 	a := s.app
 	if a.Playing() {
@@ -57,10 +58,11 @@ func (s stepper) animate(move func()) {
 	a.clock.player.Leap(clone, a.session.Now())
 }
 
-// maxRepeats is how many stops with the same headline one press passes over.
+// maxRepeats is the maximum number of events with the same headline that one key press skips.
 const maxRepeats = 5
 
-// skipRepeats runs line until the headline changes. In a lesson it runs once, because commands are counted.
+// skipRepeats repeats a command until the headline changes. In a lesson the command runs once, because moves are
+// counted.
 func (s stepper) skipRepeats(line string) {
 	a := s.app
 	before := s.headline()
@@ -86,8 +88,8 @@ func (s stepper) headline() headline {
 	return headline{now.Kind, now.Who, now.Value}
 }
 
-// finishBackgroundWork is the fallback when no key event is ahead. The client may have its response while followers
-// still apply entries and bbolt has an open batch, so it advances to where that work is done.
+// finishBackgroundWork advances to the end of pending applies or, if there are none, of the next backend commits. It is
+// the fallback when no key event is ahead: such work can continue after the client has received its response.
 func (s stepper) finishBackgroundWork() {
 	a := s.app
 	applied, flushed, err := backgroundWork(a.session)
@@ -108,7 +110,7 @@ func (s stepper) finishBackgroundWork() {
 // backgroundWork looks ahead in a clone of s. It returns the last times at which a member applies an entry and at which
 // a backend commit ends, or 0 if that does not happen soon.
 func backgroundWork(s *session.Session) (applied, flushed clock.Time, err error) {
-	const horizon = 2 * clock.Second // many heartbeats and batch intervals in every profile
+	const horizon = 2 * clock.Second // covers many heartbeat and batch intervals in every profile
 	ahead, err := s.Clone()
 	if err != nil {
 		return 0, 0, err
@@ -136,7 +138,7 @@ func backgroundWork(s *session.Session) (applied, flushed clock.Time, err error)
 	return applied, flushed, errors.Join(err, ahead.Close())
 }
 
-// cycleDetail switches to the next level of the events that the step keys stop at.
+// cycleDetail switches to the next event level for the step keys.
 func (s stepper) cycleDetail() {
 	a := s.app
 	next := a.session.Detail() + 1

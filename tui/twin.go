@@ -17,11 +17,11 @@ import (
 	"etcdscope/tui/twin"
 )
 
-// twinWidth is the window width from which both runs are shown side by side.
+// twinWidth is the minimum window width, in cells, for showing both runs side by side.
 const twinWidth = 120
 
-// twinController shows a second run, with one difference, to the right of the session. In a narrow window only one of
-// the two is in front. Without a twin, the run in front is the session.
+// twinController shows a twin run, which differs from the session in one respect, to the right of the session. One of
+// the two runs is focused; a narrow window shows only that run. Without a twin, the session is the focused run.
 type twinController struct {
 	noHooks
 	app *App
@@ -31,7 +31,7 @@ type twinController struct {
 	rightInFront bool
 	pacer        playback.Pacer
 	comparison   explain.Comparison
-	rejected     *control.Command // the last command whose rejection by the right side was reported
+	rejected     *control.Command // last command reported as rejected by the right run
 }
 
 func (t *twinController) active() bool { return t.run != nil }
@@ -69,7 +69,7 @@ func (t *twinController) beforeCommand(_ string, call *command.Call) bool {
 	return true
 }
 
-// set shows run beside the session. A nil run means that the previous one has ended.
+// set shows run next to the session. A nil run means that the twin run has ended.
 func (t *twinController) set(run *twin.Twin) {
 	a := t.app
 	if run == nil {
@@ -101,7 +101,7 @@ func (t *twinController) end() {
 	t.app.notices.report(err)
 }
 
-// afterMove brings the twin to the session's time. When only one run has lost a write, time stops with it in front.
+// afterMove advances the twin to the session's time. If only one run loses a write, afterMove pauses and focuses it.
 func (t *twinController) afterMove() {
 	a := t.app
 	if !t.active() {
@@ -123,7 +123,7 @@ func (t *twinController) afterMove() {
 	}
 }
 
-// front returns the run that selections and view keys refer to.
+// focused returns the run that selections and view keys refer to.
 func (t *twinController) front() *session.Session {
 	if t.rightInFront {
 		return t.run.Right()
@@ -138,7 +138,7 @@ func (t *twinController) frontPanel() *panel {
 	return &t.app.display.main
 }
 
-// panelAt returns the panel that is drawn in column x, and brings it to the front.
+// panelAt focuses and returns the panel that is drawn in column x.
 func (t *twinController) panelAt(x int) *panel {
 	if t.active() && !t.narrow() {
 		t.rightInFront = x >= t.app.w/2
@@ -146,18 +146,18 @@ func (t *twinController) panelAt(x int) *panel {
 	return t.frontPanel()
 }
 
-// violated reports for each side whether it has a violation that a client can notice.
+// violated reports, for each side, whether the run has a client-visible violation.
 func (t *twinController) violated() [2]bool {
 	return [2]bool{t.run.Violation(false).Name != "", t.run.Violation(true).Name != ""}
 }
 
-// questionsRight reports whether "why?" is about the right run: it is in front, or both are visible and only it has a
-// violation.
+// explainsRight reports whether "why?" refers to the right run. This is the case if the right run is focused, or if
+// both runs are visible and only the right one has a violation.
 func (t *twinController) questionsRight() bool {
 	return t.rightInFront || t.active() && !t.narrow() && t.violated() == [2]bool{false, true}
 }
 
-// questioned returns the run that "why?" is about.
+// explainedRun returns the run that "why?" refers to.
 func (t *twinController) questioned() *session.Session {
 	if t.questionsRight() {
 		return t.run.Right()
@@ -165,8 +165,8 @@ func (t *twinController) questioned() *session.Session {
 	return t.app.session
 }
 
-// seekCommand returns the command that moves to an event of the run in front. Commands go to the left run, where an
-// event of the right one is only a point in time.
+// seekCommand returns the command that seeks to an event of the focused run. Commands execute in the left run, so an
+// event of the right run is addressed by its time rather than its ID.
 func (t *twinController) seekCommand(id uint64) string {
 	if !t.rightInFront {
 		return fmt.Sprintf("goto @%d", id)
@@ -177,7 +177,7 @@ func (t *twinController) seekCommand(id uint64) string {
 	return "goto start"
 }
 
-// limitRate lowers a rate of virtual time to one at which the right run can be followed, too.
+// limitRate lowers a rate of virtual time so that the right run is also slow enough to follow.
 func (t *twinController) limitRate(rate float64, wall time.Duration) float64 {
 	if !t.active() {
 		return rate

@@ -9,13 +9,13 @@ import (
 	"etcdscope/tui/screen"
 )
 
-// draw draws how the two runs differ, their names, and below them both runs or the one in front.
+// draw draws the comparison of the two runs, their names, and then both runs or only the focused one.
 func (t *twinController) draw(r frame.Rect) {
 	a := t.app
 	panels := [2]*panel{&a.display.main, &t.right}
 	inputs := [2]*screen.Input{a.display.input(), t.rightInput()}
 	if e := a.explainer.current(); a.driver.captioned() && (e == nil || e.right) {
-		inputs[0].Cue = nil // the caption is about both runs
+		inputs[0].Cue = nil // drawComparison shows the caption above both runs
 	}
 	front := 0
 	if t.rightInFront {
@@ -43,7 +43,7 @@ func (t *twinController) draw(r frame.Rect) {
 	}
 }
 
-// drawComparison says where the runs diverge and what one of them has lost, and returns the space below.
+// drawComparison describes where the runs diverge and any lost write, and returns the area below the text.
 func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 	a, c := t.app, &t.comparison
 	colors := &a.look.theme.Colors
@@ -64,7 +64,7 @@ func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 	return r
 }
 
-// drawName draws what sets one side apart, followed by its headline if that is not visible elsewhere.
+// drawName draws the name of one side, which states how that run differs, followed by an optional headline.
 func (t *twinController) drawName(r frame.Rect, side int, inFront bool, headline string) {
 	a, d := t.app, t.run.Difference()
 	names := i18n.Sides(a.look.lang, d.Change, d.CommandSummary(), a.session.View().Config, t.run.Right().View().Config)

@@ -43,8 +43,8 @@ func (w *webController) booking() bool {
 	return w.app.lesson() == nil && w.app.mode.clientNames() != nil
 }
 
-// trackRequest follows the request that a button has just issued, and reports whether it does. Its outcome is then
-// told in a sentence, because such a user has never seen a command.
+// trackRequest starts tracking the request that a button has just issued, and reports whether it is tracked. The
+// outcome of a tracked request is shown as a sentence, because button users do not know the command syntax.
 func (w *webController) trackRequest() bool {
 	a := w.app
 	if !a.opt.Buttons || a.UserSession() == nil || a.twin.active() {
@@ -54,20 +54,21 @@ func (w *webController) trackRequest() bool {
 	return true
 }
 
-// trackedRequest returns the last read or write of a button, or nil.
+// trackedRequest returns the last read or write issued by a button, or nil.
 func (w *webController) trackedRequest() *api.Op {
 	if w.request == 0 {
 		return nil
 	}
 	for _, op := range slices.Backward(w.app.session.View().Ops) {
-		if op.CallEvent == w.request && (op.IsGet() || op.Kind() == opcode.ClientPut) { // the history may have changed
+		// Check the kind too, because the event ID may have been reused after a rewind.
+		if op.CallEvent == w.request && (op.IsGet() || op.Kind() == opcode.ClientPut) {
 			return op
 		}
 	}
 	return nil
 }
 
-// outcome returns a sentence about the tracked request, or "" if there is something else to read.
+// outcome returns a sentence about the tracked request, or "" while a notice, dialog or playback is shown.
 func (w *webController) outcome() string {
 	a, op := w.app, w.trackedRequest()
 	if op == nil || a.notices.visible() || a.dialogs.Top() != nil || a.Playing() {
@@ -76,14 +77,14 @@ func (w *webController) outcome() string {
 	o, names := explain.OutcomeOf(a.session.View(), op), a.mode.clientNames()
 	own := o.Result != explain.ReadFound || strings.EqualFold(o.Value.Value, names.Client(i18n.English, o.Client))
 	text := frame.Safe(names.Outcome(a.look.lang, &o, w.booking() && lessons.IsSeat(op) && own))
-	paused := text + a.look.t("play.paused") // or the user would wait in vain
+	paused := text + a.look.t("play.paused") // a pending request cannot complete while paused
 	if op.State == api.OpPending && !a.clock.animating() && (w.externalText || fitsRow(paused, a.w)) {
 		return paused
 	}
 	return text
 }
 
-// buttonState returns what the buttons depend on.
+// buttonState returns the state from which the buttons are built.
 func (w *webController) buttonState() *buttons.State {
 	a := w.app
 	f, selected := faults{a}, a.display.member()
@@ -94,7 +95,7 @@ func (w *webController) buttonState() *buttons.State {
 		Write: f.putLabel(), Read: w.read, PowerOff: w.powerOff, DemoAction: w.demoAction(),
 		Key: func(name string) screentext.KeyHint { return keyBar{a}.offer(a.keys.named(name)) },
 	}
-	if !a.driver.active() { // esc would first clear the selection
+	if !a.driver.active() { // open the menu directly, since esc would first clear the selection
 		b.Menu = a.menu.open
 	}
 	if b.FreePlay {
@@ -108,7 +109,7 @@ func (w *webController) buttonState() *buttons.State {
 	return b
 }
 
-// read reads the key that was written last.
+// read issues a get for the most recently written key.
 func (w *webController) read() {
 	a := w.app
 	if len(a.session.View().Writes()) == 0 && !w.booking() {
@@ -118,7 +119,7 @@ func (w *webController) read() {
 	a.exec.run(lessons.NextRead(a.session.View(), faults{a}.endpoint()))
 }
 
-// powerOff cuts the power of all members. Nothing moves afterward, so it says how to go on.
+// powerOff powers off all members and shows a notice that explains how to restart them.
 func (w *webController) powerOff() {
 	a := w.app
 	if a.exec.run("poweroff all"); !a.notices.bad {
@@ -126,7 +127,7 @@ func (w *webController) powerOff() {
 	}
 }
 
-// demoAction returns a button for what the demo did besides booking seats, or nil.
+// demoAction returns the button for the demo's additional action (an unlock or a serializable read), or nil.
 func (w *webController) demoAction() *screentext.Choice {
 	a := w.app
 	if !w.booking() {

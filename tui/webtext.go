@@ -34,7 +34,7 @@ func (a *App) ScreenText() (p screentext.Page) {
 	return p
 }
 
-// Choose takes the i-th choice of ScreenText. It does nothing if that choice no longer has the given text.
+// Choose activates the i-th choice of ScreenText. It does nothing if that choice no longer has the given text.
 func (a *App) Choose(i int, text string) {
 	all := a.ScreenText().Choices
 	if i < 0 || i >= len(all) || all[i].Text != text || all[i].File {
@@ -48,7 +48,7 @@ func (a *App) Choose(i int, text string) {
 	a.exec.byKey(all[i].Do)
 }
 
-// page returns the text and the choices of whatever has the keys.
+// page returns the text and choices of the component that has the keyboard focus.
 func (w *webController) page() (p screentext.Page) {
 	a := w.app
 	switch top := a.dialogs.Top(); {
@@ -78,7 +78,8 @@ func (w *webController) playPage() (p screentext.Page) {
 		v, style := l.player.View(), l.style()
 		p.Title = lessonpage.Title(&v, style)
 		p.Lines, p.Choices = lessonpage.New(&v, style).ScreenText()
-	} else if (!a.display.onCluster() || front.Inspecting()) && !a.clock.animating() { // moving text is unreadable
+		// Describe the view only while paused, because constantly changing text is unreadable.
+	} else if (!a.display.onCluster() || front.Inspecting()) && !a.clock.animating() {
 		p.Title = a.look.t("view." + front.Current() + ".tab")
 		lines := front.Describe(front.Current(), &front.in)
 		if front.Inspecting() {
@@ -88,7 +89,7 @@ func (w *webController) playPage() (p screentext.Page) {
 			p.Lines = append(p.Lines, screentext.Line{Text: line})
 		}
 	}
-	if text := a.deviation(math.MaxInt16); text != "" { // a small frame abbreviates it
+	if text := a.deviation(math.MaxInt16); text != "" { // the frame may show only an abbreviation
 		p.Lines = append(p.Lines, screentext.Line{Kind: screentext.Warning, Text: text})
 	}
 	w.buttonState().AddTo(&p)

@@ -23,7 +23,7 @@ type demo struct {
 	holdEnd  time.Duration // value of elapsed at which the next segment starts; 0 while still playing
 }
 
-// minHold is the minimum time for which the last frame of a segment is held, since the viewer was reading until then.
+// minHold is the extra time for which a segment's last frame stays visible after the caption's reading time.
 const minHold = 1200 * time.Millisecond
 
 // Narrate divides the playback that has just started into segments, of which there must be at least one.
@@ -33,13 +33,14 @@ func (p *Player) startSegment(segments []lessons.SegmentView, i int) {
 	p.demo, p.end, p.elapsed = demo{segments: segments, current: i}, segments[i].EndTime, 0
 }
 
-// advanceDemo is Advance for a demo. With reduced motion it shows only the last frame of each segment.
+// advanceDemo implements Advance for a demo. With reduced motion it shows only the last frame of each segment.
 func (p *Player) advanceDemo(v *Viewer, wall time.Duration) (done bool, err error) {
 	d := &p.demo
 	d.elapsed += wall
 	switch segment := &d.segments[d.current]; {
 	case d.holdEnd == 0 && (v.ReducedMotion || p.move(v, wall)):
-		err = p.clone.Seek(segment.To) // by event, because the next segment starts at the same virtual time
+		// Seek by event ID, because the next segment starts at the same virtual time.
+		err = p.clone.Seek(segment.To)
 		p.now, d.holdEnd = p.end, max(d.elapsed, i18n.ReadingTime(segment.Text.In(v.Lang)))+minHold
 	case d.holdEnd == 0 || d.elapsed < d.holdEnd:
 	case d.current+1 < len(d.segments):
@@ -50,7 +51,7 @@ func (p *Player) advanceDemo(v *Viewer, wall time.Duration) (done bool, err erro
 	return done, err
 }
 
-// Segment returns the current segment and its number, from 1. The number is 0 if the playback has no segments.
+// Segment returns the 1-based number of the current segment and the segment. The number is 0 if there are no segments.
 func (p *Player) Segment() (int, lessons.SegmentView) {
 	if d := &p.demo; len(d.segments) > 0 {
 		return d.current + 1, d.segments[d.current]
@@ -61,8 +62,9 @@ func (p *Player) Segment() (int, lessons.SegmentView) {
 // Holding reports whether the last frame of a segment is being held.
 func (p *Player) Holding() bool { return p.demo.holdEnd > 0 }
 
-// segmentRate returns the minimum rate for a segment that started after the event since, given the time until the next
-// key event. The caption is visible from the start, so the view must catch up soon, unless it is waiting for a timer.
+// segmentRate returns the minimum rate for a segment. since is the ID of the event before the segment, and idle is the
+// virtual time until the next key event. The caption is visible from the start, so the simulation must reach the
+// described events quickly, except during a timer countdown.
 func segmentRate(v *state.View, s explain.Situation, since uint64, idle clock.Time) float64 {
 	hop := float64(v.Config.Timing.LinkMax)
 	switch {
@@ -74,7 +76,7 @@ func segmentRate(v *state.View, s explain.Situation, since uint64, idle clock.Ti
 	return max(8*hop, 4*float64(idle)) // nothing has happened since the previous segment
 }
 
-// busy reports whether anything but heartbeats is in flight.
+// busy reports whether a message other than a heartbeat is in flight or a recent request is pending.
 func busy(v *state.View) bool {
 	return slices.ContainsFunc(v.InFlight, func(f transport.InFlight) bool {
 		return !f.Held && f.Type != raft.MsgHeartbeat && f.Type != raft.MsgHeartbeatResp

@@ -11,27 +11,28 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// Pacer chooses a rate at which the current situation can be followed. The zero value is ready to use.
+// Pacer chooses a rate of virtual time that is slow enough to follow the current situation. The zero value is ready to
+// use.
 type Pacer struct {
 	situation    explain.Situation
 	shown        time.Duration // how long the situation has been shown
-	reading      time.Duration // how long its sentence takes to read
+	reading      time.Duration // reading time of the situation's banner text
 	waited       time.Duration // how long a request has been pending during situations of this kind
 	electionRate float64       // rate of the current countdown to an election, or 0
 }
 
 // Durations in seconds of wall time.
 const (
-	countdownSeconds = 4.0 // of a countdown, such as an election timeout
-	heartbeatSeconds = 1.6 // between two heartbeats
-	doublingSeconds  = 0.4 // until Hurry doubles the rate
-	brakingSeconds   = 0.4 // that Hurry leaves for the rest of a client's timeout
+	countdownSeconds = 4.0 // duration of a countdown, such as an election timeout
+	heartbeatSeconds = 1.6 // interval between two heartbeats
+	doublingSeconds  = 0.4 // interval after which Hurry doubles the rate
+	brakingSeconds   = 0.4 // minimum duration of the rest of a client's timeout under Hurry
 )
 
 // Rate returns the rate for the situation s. wall is the time since the previous call.
 func (p *Pacer) Rate(v *state.View, s explain.Situation, lang i18n.Lang, wall time.Duration) float64 {
 	p.reading = i18n.ReadingTime(i18n.Situation(lang, &s).Text)
-	s.N = 0 // a changing tally is still the same situation
+	s.N = 0 // a change in the count alone is not a new situation
 	if s.Kind != p.situation.Kind {
 		p.waited = 0
 	}
@@ -41,7 +42,8 @@ func (p *Pacer) Rate(v *state.View, s explain.Situation, lang i18n.Lang, wall ti
 	p.shown += wall
 	hop := float64(v.Config.Timing.LinkMax)
 	if s.Event != 0 {
-		return 2 * hop / p.reading.Seconds() // package explain reports an event for two network hops
+		// Package explain reports an event as current for the duration of two network hops.
+		return 2 * hop / p.reading.Seconds()
 	}
 	heartbeat := float64(v.Config.Timing.Tick) * float64(v.Config.Timing.Heartbeat) / heartbeatSeconds
 	switch s.Kind {
@@ -71,8 +73,8 @@ func (p *Pacer) Rate(v *state.View, s explain.Situation, lang i18n.Lang, wall ti
 	return max(heartbeat, float64(wait)/countdownSeconds)
 }
 
-// Hurry raises a rate while the user waits for a response. Once the sentence has been read, the rate grows
-// exponentially. It falls again before the client times out, so that this is seen.
+// Hurry returns an increased rate while the user waits for a response. After the banner's reading time, the rate grows
+// exponentially. It drops again just before the request times out, so that the timeout is visible.
 func (p *Pacer) Hurry(v *state.View, rate float64, wall time.Duration) float64 {
 	left, pending := timeToDeadline(v)
 	if p.waited += wall; !pending || p.situation.Event != 0 {

@@ -1,8 +1,8 @@
-// Package playback decides how fast virtual time passes for a viewer. A [Pacer] gives every situation as long as its
-// sentence takes to read and shortens waiting. A [Player] shows a stretch of history in a clone of the session, so the
-// session itself never moves.
+// Package playback controls the rate at which virtual time is displayed. A [Pacer] shows each situation long enough to
+// read its banner text and speeds through idle periods. A [Player] replays a range of history in a clone of the
+// session, leaving the session unchanged.
 //
-// The package draws nothing and reads no clock; the caller says how much wall time has passed. All rates are in
+// The package draws nothing and reads no clock; the caller supplies the elapsed wall time. All rates are in
 // microseconds of virtual time per second of wall time.
 package playback
 
@@ -17,10 +17,10 @@ import (
 	"etcdscope/lessons/i18n"
 )
 
-// MaxEventsPerFrame bounds the work for one frame. The remainder is done in the next one.
+// MaxEventsPerFrame is the maximum number of events simulated per frame. Remaining events run in the next frame.
 const MaxEventsPerFrame = 20_000
 
-// Player plays back a stretch of history. The zero value is not playing.
+// Player plays back a range of history. The zero value is a stopped Player.
 type Player struct {
 	clone   *session.Session // nil unless playing
 	pacer   Pacer
@@ -33,12 +33,12 @@ type Player struct {
 
 // Viewer is the context of one frame of a playback.
 type Viewer struct {
-	Session       *session.Session  // the original, which is at the end of the playback
-	Situation     explain.Situation // what the banner is about
+	Session       *session.Session  // the original session, positioned at the end of the playback
+	Situation     explain.Situation // the situation shown in the banner
 	Lang          i18n.Lang
 	ReducedMotion bool
 
-	// Interruptibly calls run, which may be stopped early so that a key is answered in time.
+	// Interruptibly calls run and may stop it early to handle a key press promptly.
 	Interruptibly func(run func() (bool, error)) (reached bool, err error)
 }
 
@@ -64,7 +64,7 @@ func (p *Player) Leap(clone *session.Session, end clock.Time) {
 	p.rate = float64(end-p.now) / leapDuration.Seconds()
 }
 
-// Advance lets wall time pass and reports whether the playback is over, in which case the caller must call Stop.
+// Advance advances the playback by the given wall time. If done is true, the caller must call Stop.
 func (p *Player) Advance(v *Viewer, wall time.Duration) (done bool, err error) {
 	if len(p.demo.segments) > 0 {
 		return p.advanceDemo(v, wall)
@@ -84,7 +84,7 @@ func (p *Player) move(v *Viewer, wall time.Duration) (done bool) {
 	rate, limit := p.rate, clock.Time(math.MaxInt64)
 	if rate == 0 {
 		idle := p.idleTime(v.Session)
-		rate, limit = p.readableRate(v, idle, wall), max(idle, clock.Microsecond) // no frame skips a key event
+		rate, limit = p.readableRate(v, idle, wall), max(idle, clock.Microsecond) // never skip a key event
 	}
 	p.now += min(limit, clock.Time(rate*wall.Seconds()))
 	if p.rate >= 0 && p.now >= p.end || p.rate < 0 && p.now <= p.end {
@@ -95,14 +95,14 @@ func (p *Player) move(v *Viewer, wall time.Duration) (done bool) {
 }
 
 const (
-	maxIdleSeconds = 3.0 // longest that a stretch without key events takes
-	hurrySeconds   = 4.0 // a playback that takes longer speeds up
+	maxIdleSeconds = 3.0 // maximum wall time for a period without key events
+	hurrySeconds   = 4.0 // wall time after which a playback accelerates
 )
 
 func (p *Player) readableRate(v *Viewer, idle clock.Time, wall time.Duration) float64 {
 	state := p.clone.View()
 	rate := max(p.pacer.Rate(state, v.Situation, v.Lang, wall), float64(idle)/maxIdleSeconds)
-	if overdue := p.pacer.shown - p.pacer.reading; overdue > 0 { // the sentence has been read
+	if overdue := p.pacer.shown - p.pacer.reading; overdue > 0 { // the banner's reading time has passed
 		rate *= 1 + 2*overdue.Seconds()
 	}
 	if n, segment := p.Segment(); n > 0 {

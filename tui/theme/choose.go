@@ -6,14 +6,12 @@ import (
 	"github.com/charmbracelet/colorprofile"
 )
 
-// Choose returns the theme that suits a terminal when the user has asked for none. It reads the environment
-// through env, which returns "" for a variable that is not set; profile is what the terminal's colours were
-// found to be.
+// Choose returns the default theme for a terminal. env looks up an environment variable and returns "" if it is unset;
+// profile is the terminal's detected color profile.
 //
-// NO_COLOR with any value but the empty one means mono (colorprofile itself understands only "1" and "true",
-// against no-color.org). TERM=dumb means mono and ASCII. A terminal of 16 colours gets the palette made for it
-// by hand, one of 256 gets the nearest of them. The Linux console and a locale with another charset than UTF-8
-// get ASCII glyphs.
+// A non-empty NO_COLOR selects the mono theme, as no-color.org specifies (package colorprofile accepts only "1" and
+// "true"). TERM=dumb selects mono with ASCII glyphs. Terminals with 16 or 256 colors get dedicated palettes. The Linux
+// console and non-UTF-8 locales get ASCII glyphs.
 func Choose(env func(string) string, profile colorprofile.Profile, darkBackground bool) Theme {
 	if env("NO_COLOR") != "" || env("TERM") == "dumb" {
 		profile = colorprofile.ASCII
@@ -26,7 +24,8 @@ func Choose(env func(string) string, profile colorprofile.Profile, darkBackgroun
 	return th
 }
 
-// NoChinese says why Chinese cannot be shown, in English of course, or "". ascii is the wish for nothing but ASCII.
+// NoChinese returns an English message that explains why Chinese cannot be displayed, or "" if it can. ascii is the
+// value of the --ascii flag.
 func NoChinese(env func(string) string, ascii bool) string {
 	switch term := env("TERM"); {
 	case ascii:
@@ -39,8 +38,8 @@ func NoChinese(env func(string) string, ascii bool) string {
 	return ""
 }
 
-// unicodeLocale reports whether the locale allows UTF-8. One that names no charset, such as C, is taken to:
-// containers seldom set any, and their terminals know UTF-8.
+// unicodeLocale reports whether the locale allows UTF-8. A locale without a charset, such as C, is assumed to allow it,
+// because containers rarely set a locale although their terminals support UTF-8.
 func unicodeLocale(env func(string) string) bool {
 	for _, name := range []string{"LC_ALL", "LC_CTYPE", "LANG"} {
 		if locale := env(name); locale != "" {

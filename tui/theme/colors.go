@@ -14,7 +14,7 @@ import (
 // because the mono theme has no colors.
 type Colors struct {
 	Text   frame.Style // ordinary text
-	Strong frame.Style // text that the banner is about
+	Strong frame.Style // emphasized text, such as the subject of the banner
 	Dim    frame.Style // secondary text; still readable, with a contrast of at least 4.5:1
 	Line   frame.Style // borders and idle links; never the only carrier of information
 
@@ -26,18 +26,18 @@ type Colors struct {
 	WAL       Hue // violet
 	MVCC      Hue // teal
 	Watch     Hue // cyan
-	Motion    Hue // white (black on a light background): what is happening now, and the selection
+	Motion    Hue // white (black on a light background): current activity and the selection
 	Neutral   Hue // gray: entries that are only in memory, empty slots
 }
 
 // Hue is one color in three strengths.
 type Hue struct {
 	Text  frame.Style // colored text on the terminal's background
-	Soft  frame.Style // text on a tinted background, for settled state
-	Solid frame.Style // bold text on the full color, for the one thing that matters now
+	Soft  frame.Style // text on a tinted background, for stable state
+	Solid frame.Style // bold text on the full color, for the current focus of attention
 }
 
-// hueSpec holds the colors of a Hue as parseColor reads them. An empty soft leaves Hue.Soft without a background.
+// hueSpec holds the colors of a Hue in parseColor's syntax. An empty soft leaves Hue.Soft without a background.
 type hueSpec struct{ text, soft, solid string }
 
 // colorSpec holds the colors of a palette. The hues are in the order of the fields of Colors.
@@ -73,9 +73,9 @@ var (
 		{"#454B61", "#ECEEF4", "#C4C9D9"},
 	}}
 
-	// Terminals choose these 16 colors themselves. Blue is unreadable on black, and yellow, green and cyan are
-	// unreadable on white, so several meanings share a color.
-	// The 256 colors are chosen by hand. Rounding would turn pale hues gray and muted tints into saturated blocks.
+	// The 256-color palettes are chosen by hand, because rounding would turn pale hues gray and muted tints into saturated
+	// blocks. In the 16-color palettes several hues share a color: the terminal defines the actual values, blue is
+	// unreadable on black, and yellow, green and cyan are unreadable on white.
 	indexedDarkColors = colorSpec{"252", "231", "246", "240", "16", "16", [10]hueSpec{
 		{"221", "236", "221"},
 		{"215", "236", "215"},

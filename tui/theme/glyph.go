@@ -13,7 +13,7 @@ type Glyphs struct {
 
 	Border, BorderFocus, BorderDialog frame.Border
 
-	ASCII bool // whether the terminal has only ASCII
+	ASCII bool // whether the terminal supports only ASCII
 }
 
 // Unicode returns the glyphs for terminals with a Unicode font. None is an emoji or needs a variation selector.

@@ -13,7 +13,7 @@ import (
 // Theme is a palette, the styles derived from it, and a set of glyphs. It is not modified after its creation.
 type Theme struct {
 	Name string // one of Names
-	Dark bool   // whether it is made for a dark background
+	Dark bool   // whether the theme is for a dark background
 	Styles
 	Colors Colors
 	Glyph  Glyphs
@@ -22,8 +22,8 @@ type Theme struct {
 // Names returns the names of all themes.
 func Names() []string { return []string{"dark", "light", "ansi16", "mono", "contrast"} }
 
-// Named returns a theme with Unicode glyphs, made for a dark background unless it is light. The error for an
-// unknown name says which name is nearest.
+// Named returns the named theme with Unicode glyphs. All themes except "light" assume a dark background. For an unknown
+// name, the error suggests the closest valid name.
 func Named(name string) (Theme, error) {
 	if slices.Contains(Names(), name) {
 		return build(name, name != "light", colorprofile.TrueColor), nil
@@ -47,9 +47,9 @@ func (t Theme) WithASCII() Theme {
 	return t
 }
 
-// For returns the theme as a terminal with these colours and this background can show it, glyphs kept: reduced
-// to ansi16 or mono where colours lack, and with the nearest of 256 colours where those are all there are. The
-// background chooses the form of ansi16 and contrast; dark and light stay what the user asked for.
+// For adapts the theme to a terminal's color profile and background, keeping its glyphs. It falls back to the 256-color
+// palette, ansi16 or mono if the terminal has too few colors. darkBackground selects the variant of ansi16 and
+// contrast; it does not affect the dark and light themes.
 func (t Theme) For(profile colorprofile.Profile, darkBackground bool) Theme {
 	name, dark := t.Name, darkBackground
 	if name == "dark" || name == "light" {
@@ -66,7 +66,7 @@ func (t Theme) For(profile colorprofile.Profile, darkBackground bool) Theme {
 	return out
 }
 
-// byBackground returns the name of the usual theme for a background.
+// byBackground returns the name of the default theme for a background.
 func byBackground(dark bool) string {
 	if dark {
 		return "dark"

@@ -18,7 +18,7 @@ func makeTwins() map[rune]rune {
 	return twins
 }
 
-// drawing lists the symbols by the ASCII character that replaces them.
+// drawing maps each ASCII character to the symbols that it replaces.
 var drawing = map[rune]string{
 	'!':  "†△┃",
 	'"':  "“”",
