@@ -160,7 +160,7 @@ func (a *App) showText(title, body string) { a.dialogs.Open(&dialog.Text{Title: 
 // dialogHost returns the callbacks for dialogs that open further dialogs.
 func (a *App) dialogHost() dialog.Host {
 	return dialog.Host{
-		Open: a.dialogs.Open, Close: a.dialogs.Close, Notify: a.notices.say, Message: a.look.t, Appearance: a.Appearance,
+		Open: a.dialogs.Open, Close: a.dialogs.Close, Notify: a.notices.info, Message: a.look.t, Appearance: a.Appearance,
 	}
 }
 

@@ -83,7 +83,7 @@ func (a *App) Monochrome() bool { return a.look.theme.Name == "mono" }
 func (a *App) toggleLanguage() {
 	next := i18n.English
 	if a.look.lang == i18n.English {
-		if reason := theme.NoChinese(a.opt.Env, a.opt.ASCII); reason != "" {
+		if reason := theme.ChineseUnavailable(a.opt.Env, a.opt.ASCII); reason != "" {
 			a.notices.warn(reason)
 			return
 		}

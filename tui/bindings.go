@@ -49,12 +49,12 @@ func timeBindings(a *App) []binding {
 func faultBindings(f faults) []binding {
 	list := inGroup(faultKeys,
 		binding{name: "put", keys: keys("c"), do: f.put},
-		binding{name: "crash", keys: keys("x"), command: "crash {member}", disabled: f.noVictim, offered: f.fsyncOn},
+		binding{name: "crash", keys: keys("x"), command: "crash {member}", disabled: f.noCrashTarget, offered: f.fsyncOn},
 		binding{
 			name: "poweroff", keys: keys("X"), command: "poweroff {powered}", disabled: f.noPowerTarget,
 			offered: func() bool { return !f.fsyncOn() },
 		},
-		binding{name: "restart", keys: keys("r"), do: f.restart, disabled: f.nobodyDown},
+		binding{name: "restart", keys: keys("r"), do: f.restart, disabled: f.noneDown},
 		binding{name: "pause-member", keys: keys("p"), do: f.togglePause, disabled: f.targetDown},
 		binding{name: "partition", keys: keys("P"), do: f.partition, disabled: f.singleMember, offered: f.healthy},
 		binding{name: "heal", keys: keys("0"), do: f.healAll, offered: func() bool { return !f.healthy() }},

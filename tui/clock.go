@@ -49,7 +49,7 @@ func (c *playClock) toggle() {
 
 func (c *playClock) setSpeed(s playback.Speed) {
 	c.speed = s.Clamp()
-	c.app.notices.say(c.app.look.t("notice.speed") + c.speed.String())
+	c.app.notices.info(c.app.look.t("notice.speed") + c.speed.String())
 }
 
 // shownSession returns the session that is on the screen and its displayed time.
@@ -62,17 +62,17 @@ func (c *playClock) shownSession() (*session.Session, clock.Time) {
 
 // animating reports whether the frame changes without input.
 func (c *playClock) animating() bool {
-	if c.app.tooSmall() && !c.app.server.door.Connected() {
+	if c.app.tooSmall() && !c.app.server.listeners.Connected() {
 		return false
 	}
-	return c.player.Playing() || c.flowing() || c.app.driver.busy()
+	return c.player.Playing() || c.advancing() || c.app.driver.busy()
 }
 
 // advancing reports whether the session's virtual time is advancing. An open dialog pauses the session unless an
 // external client is connected.
-func (c *playClock) flowing() bool {
-	door, top := c.app.server.door, c.app.dialogs.Top()
-	return door.MustRun() || c.running && (top == nil || !top.Pauses() || door.Connected())
+func (c *playClock) advancing() bool {
+	listeners, top := c.app.server.listeners, c.app.dialogs.Top()
+	return listeners.MustRun() || c.running && (top == nil || !top.Pauses() || listeners.Connected())
 }
 
 func (c *playClock) frameTime() time.Duration {
@@ -90,7 +90,7 @@ func (c *playClock) nextTick() (at time.Time, due bool) {
 	} else {
 		c.lastFrame = time.Time{}
 	}
-	if serveAt, ok := c.app.server.door.Due(c.flowing(), c.shown); ok && (!due || serveAt.Before(at)) {
+	if serveAt, ok := c.app.server.listeners.Due(c.advancing(), c.shown); ok && (!due || serveAt.Before(at)) {
 		return serveAt, true
 	}
 	return at, due
@@ -119,18 +119,18 @@ func (c *playClock) advance(wall time.Duration) {
 	a := c.app
 	switch {
 	case c.player.Playing():
-		done, err := c.player.Advance(c.viewer(), a.driver.scale(wall))
+		done, err := c.player.Advance(c.frameContext(), a.driver.scale(wall))
 		if a.notices.report(err); done {
 			c.endPlayback()
 		}
-	case c.flowing():
-		c.flow(wall)
+	case c.advancing():
+		c.runSession(wall)
 	}
 	a.driver.advance(wall)
 }
 
 // runSession runs the session for the virtual time that corresponds to the given wall time.
-func (c *playClock) flow(wall time.Duration) {
+func (c *playClock) runSession(wall time.Duration) {
 	a := c.app
 	micros := wall.Seconds()*c.rate(wall) + c.fraction
 	step := clock.Time(micros)
@@ -158,12 +158,12 @@ func (c *playClock) rate(wall time.Duration) float64 {
 		v := a.session.View()
 		rate := c.pacer.Rate(v, a.display.main.Situation(), a.look.lang, wall)
 		if a.UserSession() != nil && !a.server.active() {
-			rate = c.pacer.Hurry(v, rate, wall)
+			rate = c.pacer.Accelerate(v, rate, wall)
 		}
 		return a.twin.limitRate(rate, wall)
 	}
 	if a.server.active() {
-		return a.server.door.Rate(readable, c.speed.Factor())
+		return a.server.listeners.Rate(readable, c.speed.Factor())
 	}
 	return readable() * c.speed.Factor()
 }
@@ -188,7 +188,7 @@ func (c *playClock) runToBreakpoint(target clock.Time) clock.Time {
 	}
 	if hit {
 		a.session.SetMark("", "break")
-		a.notices.say(a.look.t("notice.broke-at") + c.breakpoint.Source)
+		a.notices.info(a.look.t("notice.broke-at") + c.breakpoint.Source)
 		c.breakpoint = nil
 	}
 	a.notices.report(err)
@@ -223,9 +223,9 @@ func (c *playClock) afterMove() {
 	}
 }
 
-func (c *playClock) viewer() *playback.Viewer {
+func (c *playClock) frameContext() *playback.FrameContext {
 	a := c.app
-	return &playback.Viewer{
+	return &playback.FrameContext{
 		Session: a.session, Situation: a.display.main.Situation(), Lang: a.look.lang,
 		ReducedMotion: a.opt.ReducedMotion, Interruptibly: c.runInterruptibly,
 	}

@@ -79,7 +79,7 @@ func (d *display) cycle(step int) {
 }
 
 func (d *display) toggleInspector() {
-	p := d.app.twin.frontPanel()
+	p := d.app.twin.focusedPanel()
 	p.Inspect(!p.Inspecting())
 }
 
@@ -112,7 +112,7 @@ func (d *display) openList() {
 
 // back undoes the most recent step of navigation and reports whether there was one.
 func (d *display) back() bool {
-	switch p := d.app.twin.frontPanel(); {
+	switch p := d.app.twin.focusedPanel(); {
 	case p.Inspecting():
 		p.Inspect(false)
 	case d.returnTo != "":
@@ -128,7 +128,7 @@ func (d *display) back() bool {
 
 // member returns the selected member, or raft.None if the focused run has no such member.
 func (d *display) member() raft.ID {
-	if int(d.selection.Member) > len(d.app.twin.front().View().Members) {
+	if int(d.selection.Member) > len(d.app.twin.focused().View().Members) {
 		return raft.None
 	}
 	return d.selection.Member
@@ -155,7 +155,7 @@ func (d *display) perform(action view.Action) {
 	}
 	if action.Copy != "" {
 		a.effects.clipboard = action.Copy
-		a.notices.say(a.look.t("notice.copied"))
+		a.notices.info(a.look.t("notice.copied"))
 	}
 	if action.Seek != 0 {
 		a.clock.endPlayback()

@@ -102,7 +102,7 @@ func TestNextFinishesBackgroundWork(t *testing.T) {
 		s.m.opt.ReducedMotion = true
 		s.write("run until size(leaders()) == 1").write("run 3s").write("put a 1")
 		for range 30 {
-			if s.press("n"); s.m.notices.bad {
+			if s.press("n"); s.m.notices.failed {
 				break
 			}
 		}

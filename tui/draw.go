@@ -26,7 +26,7 @@ func (a *App) Frame() *frame.Frame {
 	if a.dirty {
 		a.draw()
 		if a.ASCII() {
-			a.frame.Replace(theme.Twins())
+			a.frame.Replace(theme.ASCIIFallbacks())
 		}
 		a.dirty = false
 	}
@@ -71,7 +71,7 @@ func (a *App) drawScreen(r frame.Rect) frame.Rect {
 	for _, c := range a.controllers() {
 		r = c.drawFooter(r)
 	}
-	if l := a.lesson(); l == nil || !l.hasPorts() {
+	if l := a.lesson(); l == nil || !l.usesGRPC() {
 		r = a.drawDeviation(r)
 	}
 	if a.twin.active() {
@@ -95,13 +95,13 @@ func (a *App) drawLastRow(body, screenArea, row frame.Rect) {
 	}
 	title := a.look.t("screen.response")
 	// The response box may cover the lesson text, so its title explains how to close it.
-	if l := a.lesson(); l != nil && l.hasPorts() {
+	if l := a.lesson(); l != nil && l.usesGRPC() {
 		title = a.look.t("lesson-page.answer-closes")
 	}
 	if a.opt.Buttons { // there is no key bar, so notices may use the last row
 		screenArea.H = row.Bottom() - screenArea.Y
 	}
-	if a.notices.bad || hasKeys && !a.clock.player.Playing() {
+	if a.notices.failed || hasKeys && !a.clock.player.Playing() {
 		a.notices.draw(a.frame, screenArea, title)
 	}
 	switch {
@@ -124,7 +124,7 @@ func dialogArea(body frame.Rect) frame.Rect {
 // deviation returns a sentence that describes the settings in which the run differs from etcd, or "" if there are none.
 // The sentence lists as many disabled rules as fit in width cells. For twin runs it lists only rules disabled in both.
 func (a *App) deviation(width int) string {
-	s := a.twin.front()
+	s := a.twin.focused()
 	if a.clock.player.Playing() {
 		s = a.clock.player.Session()
 	}

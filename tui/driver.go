@@ -82,9 +82,9 @@ func (c *driverController) decorate(in *screen.Input) {
 	if !c.active() {
 		return
 	}
-	in.Single = true
+	in.SingleView = true
 	if c.Caption != "" {
-		in.Cue = &screen.Cue{Words: i18n.Narration{Text: c.Caption}}
+		in.Cue = &screen.Cue{Narration: i18n.Narration{Text: c.Caption}}
 	}
 	if c.Side != nil {
 		in.Side, in.NoHints = c.Side, true

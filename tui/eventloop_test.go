@@ -38,7 +38,7 @@ func (*viewer) Copy(string) {}
 func (*viewer) Yield()      {}
 
 // startLoop runs a paused sandbox in an EventLoop.
-func startLoop(t testing.TB, front func(v *viewer) Frontend) *viewer {
+func startLoop(t testing.TB, focused func(v *viewer) Frontend) *viewer {
 	t.Helper()
 	v := &viewer{EventLoop: &EventLoop{}, t: t, newest: make(chan *frame.Frame, 1), ended: make(chan error, 1)}
 	dark, err := theme.Named("dark")
@@ -55,7 +55,7 @@ func startLoop(t testing.TB, front func(v *viewer) Frontend) *viewer {
 		t.Fatal(err)
 	}
 	v.Resize(80, 24)
-	go func() { v.ended <- v.Run(m, front(v)) }()
+	go func() { v.ended <- v.Run(m, focused(v)) }()
 	return v
 }
 

@@ -54,7 +54,7 @@ func (x *executor) dispatch(line string) {
 	case err != nil:
 		x.reject(line, err)
 	case call == nil: // the line is a comment
-		a.notices.say(":" + line)
+		a.notices.info(":" + line)
 	case call.Action == command.Help && call.Spec.Name != "help": // "rule" without arguments
 		faults{a}.openRules()
 	case call.Action == command.Share && a.opt.SiteURL != "":
@@ -116,8 +116,8 @@ func (x *executor) printResult(line string, result *reply.Result, unsynced []*st
 	e := a.session.Event(a.session.Pos())
 	if e != nil && e.HasChange(fault.PowerLost) {
 		// A disk may flush data that was never synced. Point out that this is not guaranteed.
-		if lucky := explain.UnsyncedSurvivors(unsynced, faults{a}.unsyncedMembers()); len(lucky) > 0 {
-			a.notices.say(a.look.t("result-more.lucky-disk", "members", i18n.Members(a.look.lang, lucky)))
+		if survivors := explain.UnsyncedSurvivors(unsynced, faults{a}.unsyncedMembers()); len(survivors) > 0 {
+			a.notices.info(a.look.t("result-more.lucky-disk", "members", i18n.Members(a.look.lang, survivors)))
 		}
 	}
 	if asked := x.responses.etcdctl.Track(e); asked != (api.OpRange{}) && !(x.fromKey && a.web.trackRequest()) {
@@ -132,7 +132,7 @@ func (x *executor) showResponses() { x.responses.show(x.app.session.View(), &x.a
 func (x *executor) reject(line string, err error) {
 	a := x.app
 	a.notices.report(err)
-	if x.fromKey && a.twin.front() != a.session {
+	if x.fromKey && a.twin.focused() != a.session {
 		a.notices.warn(i18n.RejectedOnSide(a.look.lang, line, false) + a.notices.text)
 	}
 }
@@ -141,7 +141,7 @@ func (x *executor) reject(line string, err error) {
 // in the other twin.
 func (x *executor) follow(call *command.Call) {
 	a := x.app
-	s := a.twin.front()
+	s := a.twin.focused()
 	result, err := s.Run(call)
 	a.notices.clear()
 	if err != nil {
@@ -168,12 +168,12 @@ func (x *executor) print(line, output string) {
 	case a.notices.text != "" && !multiline:
 		return
 	case output == "":
-		a.notices.say(":" + line)
+		a.notices.info(":" + line)
 	case multiline, !fitsRow(output, a.w):
 		a.showText(line, output)
 		return
 	default:
-		a.notices.say(output)
+		a.notices.info(output)
 	}
 	a.notices.echo = x.fromKey
 }

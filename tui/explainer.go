@@ -38,20 +38,20 @@ func (x *explainer) close() {
 func (x *explainer) why() {
 	a := x.app
 	a.clock.endPlayback()
-	if a.twin.questionsRight() {
+	if a.twin.explainsRight() {
 		in := a.twin.rightInput()
-		a.twin.right.Look(in)
+		a.twin.right.Update(in)
 		x.open(&explanation{right: true}, in.Instant, in.Situation)
 		return
 	}
-	if hang := a.server.door.Stalled(); hang != nil {
-		if e := x.openAt(hang.Event); e != nil {
-			e.hang, e.why.Cause = hang, hang.Event
+	if stall := a.server.listeners.Stalled(); stall != nil {
+		if e := x.openAt(stall.Event); e != nil {
+			e.stall, e.why.Cause = stall, stall.Event
 			return
 		}
 	}
 	in := a.display.input()
-	a.display.main.Look(in)
+	a.display.main.Update(in)
 	instant, subject := in.Instant, in.Situation
 	if id := x.pastEvent(&instant, &subject); id != 0 && x.openAt(id) != nil {
 		return
@@ -82,7 +82,7 @@ func (x *explainer) pastEvent(now *explain.Instant, banner *explain.Situation) u
 		}
 	}
 	if op := a.web.trackedRequest(); op != nil {
-		if id := explain.DecidingEvent(now, op); x.isLatestNews(id, banner) {
+		if id := explain.DecidingEvent(now, op); x.isLatestChange(id, banner) {
 			return id
 		}
 	}
@@ -91,7 +91,7 @@ func (x *explainer) pastEvent(now *explain.Instant, banner *explain.Situation) u
 
 // isLatestChange reports whether the banner describes a steady state and the user has issued no command since the event
 // with the given ID.
-func (x *explainer) isLatestNews(id uint64, banner *explain.Situation) bool {
+func (x *explainer) isLatestChange(id uint64, banner *explain.Situation) bool {
 	if banner.Kind != explain.Partitioned && banner.Kind != explain.Leading {
 		return false
 	}
@@ -122,7 +122,7 @@ func (x *explainer) openAt(id uint64) *explanation {
 // defaultEvent returns the ID of the selected event or, if there is none, of the last notable event of the selected
 // message or member.
 func (x *explainer) defaultEvent() uint64 {
-	s, selected := x.app.twin.front(), x.app.display.selection
+	s, selected := x.app.twin.focused(), x.app.display.selection
 	if selected.Event != 0 {
 		return selected.Event
 	}
@@ -133,7 +133,7 @@ func (x *explainer) defaultEvent() uint64 {
 // showCauses shows the sequence view with an event selected and its causal chain highlighted.
 func (x *explainer) showCauses(id uint64) {
 	a := x.app
-	causes := causalChain(a.twin.front(), id)
+	causes := causalChain(a.twin.focused(), id)
 	if causes == nil {
 		a.notices.warn(a.look.t("notice.no-event"))
 		return
@@ -157,7 +157,9 @@ func causalChain(s *session.Session, id uint64) []uint64 {
 }
 
 // violations returns the first violation of each invariant in the run that "why?" refers to.
-func (x *explainer) violations() []session.Violation { return firstViolations(x.app.twin.questioned()) }
+func (x *explainer) violations() []session.Violation {
+	return firstViolations(x.app.twin.explainedRun())
+}
 
 // firstViolations returns the first violation of each invariant.
 func firstViolations(s *session.Session) (first []session.Violation) {
@@ -181,7 +183,7 @@ func (x *explainer) explainFeatured() { x.explainViolation(x.featuredIndex(x.vio
 func (x *explainer) explainViolation(i int) {
 	a, all := x.app, x.violations()
 	i %= len(all)
-	instant, right := a.display.input().Instant, a.twin.questionsRight()
+	instant, right := a.display.input().Instant, a.twin.explainsRight()
 	if right {
 		instant = a.twin.rightInput().Instant
 	}
@@ -191,7 +193,7 @@ func (x *explainer) explainViolation(i int) {
 }
 
 func (x *explainer) noViolation() string {
-	if len(x.app.twin.questioned().Violations()) == 0 {
+	if len(x.app.twin.explainedRun().Violations()) == 0 {
 		return x.app.look.t("screen.no-violation")
 	}
 	return ""
@@ -200,7 +202,7 @@ func (x *explainer) noViolation() string {
 // selectedRequest returns the selected client request, or nil.
 func (x *explainer) selectedRequest() *api.Op {
 	if s := x.app.display.selection; s.Kind == view.Request {
-		for _, op := range slices.Backward(x.app.twin.front().View().Ops) {
+		for _, op := range slices.Backward(x.app.twin.focused().View().Ops) {
 			if op.ID == s.Op {
 				return op
 			}
@@ -220,7 +222,7 @@ func (x *explainer) follow() {
 
 // slowWrite reports whether the latest write is pending or slow, or a nearby write was slow.
 func (x *explainer) slowWrite() bool {
-	v := x.app.twin.front().View()
+	v := x.app.twin.focused().View()
 	op := v.FindWrite("")
 	return op != nil && (op.State == api.OpPending || v.IsSlow(op) || v.SlowOutlier(op) != nil)
 }
@@ -228,7 +230,7 @@ func (x *explainer) slowWrite() bool {
 // lastStaleRead returns the newest of the recent reads that returned an old value, or nil.
 func (x *explainer) lastStaleRead() *api.Op {
 	const recent = 16
-	v := x.app.twin.front().View()
+	v := x.app.twin.focused().View()
 	for _, op := range slices.Backward(v.Ops[max(0, len(v.Ops)-recent):]) {
 		if trace.Classify(v, op) >= trace.StaleSerializable {
 			return op
@@ -242,7 +244,7 @@ func (x *explainer) staleRead() bool { return x.lastStaleRead() != nil }
 // notableRequest returns a selection of a recent stale read or, if there is none, of the latest request.
 func (x *explainer) notableRequest() view.Selection {
 	op := x.lastStaleRead()
-	if ops := x.app.twin.front().View().Ops; op == nil && len(ops) > 0 {
+	if ops := x.app.twin.focused().View().Ops; op == nil && len(ops) > 0 {
 		op = ops[len(ops)-1]
 	}
 	return requestSelection(op)

@@ -30,7 +30,7 @@ type explanation struct {
 	rewound   bool           // whether the subject differs from the banner's and must be stated first
 	right     bool           // whether the subject is in the right-hand twin
 	violation int            // 1-based number of the explained violation, or 0
-	hang      *serving.Stall // the stalled external request that is explained, or nil
+	stall     *serving.Stall // the stalled external request that is explained, or nil
 	checklist checklist      // conditions that replace the evidence, or nil
 }
 
@@ -63,8 +63,8 @@ func (e *explanation) followCause() error {
 		return nil
 	}
 	s := e.session()
-	if e.hang != nil {
-		e.why.Cause = e.hang.Cause(&e.instant, s)
+	if e.stall != nil {
+		e.why.Cause = e.stall.Cause(&e.instant, s)
 	}
 	clone, err := s.Clone()
 	if err != nil {
@@ -74,7 +74,7 @@ func (e *explanation) followCause() error {
 		v := clone.View()
 		at := explain.Instant{View: v, Now: v.At, Pos: clone.Pos(), Event: s.Event, Paused: true, Change: e.why.Blamed}
 		e.explain(at, explain.AfterEvent(&at))
-		e.rewound, e.hang, e.checklist = true, nil, nil
+		e.rewound, e.stall, e.checklist = true, nil, nil
 	}
 	return errors.Join(err, clone.Close())
 }
@@ -103,7 +103,7 @@ func (e *explanation) Key(stack *dialog.Stack, key string) bool {
 	case key == "esc", key == "enter":
 	case key == "space":
 		a.clock.running = true
-	case key == "W" && e.inFront():
+	case key == "W" && e.isFocused():
 		a.explainer.showCauses(e.event())
 	case key == "f" && e.write() != nil:
 		a.exec.run("follow " + e.write().Label())
@@ -116,11 +116,11 @@ func (e *explanation) Key(stack *dialog.Stack, key string) bool {
 }
 
 // isFocused reports whether the explanation refers to the focused run.
-func (e *explanation) inFront() bool { return e.session() == e.app.twin.front() }
+func (e *explanation) isFocused() bool { return e.session() == e.app.twin.focused() }
 
 // write returns the write that the explanation is about, or nil.
 func (e *explanation) write() *api.Op {
-	if e.why.Situation.Value.IsZero() || !e.inFront() {
+	if e.why.Situation.Value.IsZero() || !e.isFocused() {
 		return nil
 	}
 	for _, op := range slices.Backward(e.session().View().Writes()) {
@@ -136,10 +136,10 @@ func (e *explanation) narrate(l i18n.Lang) (i18n.Narration, []i18n.EvidenceLine)
 	a := e.app
 	names := a.mode.clientNames()
 	switch {
-	case e.hang != nil:
+	case e.stall != nil:
 		text, _ := i18n.Explain(l, &e.why)
-		reason, remedy := e.hang.Explain(l, &e.instant)
-		text.Text, text.Because = e.hang.Describe(l), cmp.Or(reason, text.Text)
+		reason, remedy := e.stall.Explain(l, &e.instant)
+		text.Text, text.Because = e.stall.Describe(l), cmp.Or(reason, text.Text)
 		return text, []i18n.EvidenceLine{{Text: remedy}}
 	case e.checklist != nil:
 		verdict, lines := e.checklist(l)
@@ -164,7 +164,7 @@ func (e *explanation) decorate(in *screen.Input) {
 		text.Text, reason = reason, ""
 	}
 	in.Instant, in.Causes = e.instant, e.causes
-	in.Cue, in.Side = &screen.Cue{Words: text, Situation: &e.why.Situation, Plain: true}, nil
+	in.Cue, in.Side = &screen.Cue{Narration: text, Situation: &e.why.Situation, Neutral: true}, nil
 	if len(lines) > 0 || e.rewound {
 		in.NoHints = true
 		in.Side = func(f *frame.Frame, r frame.Rect) { drawEvidence(f, r, &in.Input, reason, lines) }
@@ -205,7 +205,7 @@ func (e *explanation) offers() (offers []screentext.KeyHint) {
 	if e.violation > 0 && len(e.app.explainer.violations()) > 1 {
 		add("!", look.t("screen.next-violation"))
 	}
-	if e.inFront() {
+	if e.isFocused() {
 		add("W", look.t("screen.causal-chain"))
 	}
 	add("g", look.t("screen.glossary"))

@@ -70,7 +70,7 @@ func (s *user) readsExplanation() *user {
 		s.reads(text.Because)
 	}
 	s.text()
-	in := s.m.twin.frontPanel().in
+	in := s.m.twin.focusedPanel().in
 	side := frame.New(80, 40)
 	in.Side(side, side.Bounds())
 	for _, line := range lines {

@@ -18,7 +18,7 @@ import (
 // the leader. The methods used as binding.disabled return the reason why a key is disabled, or "".
 type faults struct{ app *App }
 
-func (f faults) view() *state.View { return f.app.twin.front().View() }
+func (f faults) view() *state.View { return f.app.twin.focused().View() }
 
 // target returns the selected member, or else the leader with the highest term, or else raft.None.
 func (f faults) target() raft.ID {
@@ -73,11 +73,11 @@ func (f faults) announceSelection() {
 	a := f.app
 	switch id := a.display.member(); {
 	case id == raft.None:
-		a.notices.say(a.look.t("notice.nobody-chosen"))
+		a.notices.info(a.look.t("notice.nobody-chosen"))
 	case f.view().Members[id-1].Up:
-		a.notices.say(a.look.t("notice.chosen", "who", memberName(id)))
+		a.notices.info(a.look.t("notice.chosen", "who", memberName(id)))
 	default:
-		a.notices.say(a.look.t("notice.chosen-down", "who", memberName(id)))
+		a.notices.info(a.look.t("notice.chosen-down", "who", memberName(id)))
 	}
 }
 
@@ -274,7 +274,7 @@ func (f faults) targetDown() string {
 
 // noCrashTarget returns the reason why the crash key is disabled, or "". Unless a member is selected, the key is
 // disabled once the quorum is lost, because further crashes would change nothing.
-func (f faults) noVictim() string {
+func (f faults) noCrashTarget() string {
 	if f.app.display.member() == raft.None && f.noQuorum() != "" {
 		return f.noQuorum()
 	}
@@ -285,7 +285,7 @@ func (f faults) noPowerTarget() string {
 	if f.app.display.member() == raft.None && !f.fsyncOn() && f.powerTargets() != "" {
 		return ""
 	}
-	return f.noVictim()
+	return f.noCrashTarget()
 }
 
 func (f faults) cannotCampaign() string {
@@ -298,7 +298,7 @@ func (f faults) cannotCampaign() string {
 	return ""
 }
 
-func (f faults) nobodyDown() string {
+func (f faults) noneDown() string {
 	if len(f.restartTargets()) == 0 {
 		return cmp.Or(f.restoring(), f.app.look.t("notice.nobody-down"))
 	}

@@ -81,7 +81,7 @@ func (p *freePlay) hidesView(string) bool    { return false }
 func (p *freePlay) clientNames() i18n.Names  { return p.names }
 
 func (p *freePlay) nextPut(selected raft.ID) (string, raft.ID) {
-	v, via := p.app.session.View(), lessons.PutTarget(nil, p.app.twin.front().View(), selected)
+	v, via := p.app.session.View(), lessons.PutTarget(nil, p.app.twin.focused().View(), selected)
 	if p.names != nil {
 		return lessons.NextBooking(p.names, v, via), via
 	}

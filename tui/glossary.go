@@ -19,9 +19,9 @@ func (g glossaryLookup) open() {
 	if l := a.lesson(); l != nil {
 		parts = l.texts()
 	}
-	p := a.twin.frontPanel()
+	p := a.twin.focusedPanel()
 	// A headline in large type cannot be read back from the frame's cells.
-	banner := p.Words(&p.in)
+	banner := p.BannerText(&p.in)
 	parts = append(parts, banner.Headline, banner.Text)
 	_, below := a.frame.Bounds().SplitTop(1) // skip the tabs, which are the same on every screen
 	for y := range below.H {

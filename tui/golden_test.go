@@ -84,7 +84,7 @@ func TestKeysPage(t *testing.T) {
 		if k.command != "" {
 			command = "`" + k.command + "`"
 		}
-		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", k.sign(), k.help()[i18n.English], command)
+		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", k.displayKey(), k.help()[i18n.English], command)
 	}
 	b.WriteString("\n## Keys of the views\n\nA view's keys take precedence over the global ones, such as `→`.\n\n")
 	s := busy(sandbox(t, 120, 40))
@@ -109,7 +109,7 @@ func TestBindingsAreComplete(t *testing.T) {
 			t.Errorf("the name %q is used twice", b.name)
 		}
 		byName[b.name] = b
-		if b.sign() == "" || b.help()[i18n.English] == "" || b.help()[i18n.Chinese] == "" {
+		if b.displayKey() == "" || b.help()[i18n.English] == "" || b.help()[i18n.Chinese] == "" {
 			t.Errorf("%s: a text or its translation is missing", b.name)
 		}
 		if b.do == nil && b.doKey == nil && b.command == "" {

@@ -37,7 +37,7 @@ func issuedSince(s *session.Session, id uint64) (batch []issued) {
 // undo reverts the user's last action, which may consist of several commands.
 func (h history) undo() {
 	a := h.app
-	if l := a.lesson(); l != nil && l.takeBack() || a.server.confirm(&command.Call{Action: command.Undo}, h.undo) {
+	if l := a.lesson(); l != nil && l.undoChoice() || a.server.confirm(&command.Call{Action: command.Undo}, h.undo) {
 		return
 	}
 	batch := a.exec.batch
@@ -47,16 +47,16 @@ func (h history) undo() {
 		return e == nil || e.Command() != c.command
 	})
 	a.exec.run("undo")
-	if len(batch) < 2 || replaced || a.notices.bad || a.session.Pos()+1 != batch[len(batch)-1].id {
+	if len(batch) < 2 || replaced || a.notices.failed || a.session.Pos()+1 != batch[len(batch)-1].id {
 		return
 	}
 	a.exec.batch = nil
 	for range len(batch) - 1 {
 		a.exec.run("undo")
 	}
-	if !a.notices.bad {
+	if !a.notices.failed {
 		branches, current := h.branches()
-		a.notices.say(i18n.Result(a.look.lang, &reply.Result{
+		a.notices.info(i18n.Result(a.look.lang, &reply.Result{
 			Code: reply.UndoneAll, N: int64(len(batch)), Branch: branches[current].Name,
 			Event: a.session.Pos(), At: a.session.Now(),
 		}))
@@ -146,12 +146,12 @@ func (h history) record() {
 		Saved: saved.Bytes(), From: clipStart(a.session), W: a.w, H: a.h, Theme: a.look.theme, Lang: a.look.lang,
 		View: a.display.main.Current(), Member: uint64(a.display.member()), Projector: a.display.projector,
 	}
-	a.notices.say(a.look.t("notice.recording"))
+	a.notices.info(a.look.t("notice.recording"))
 }
 
 // recorded shows the result of a recording.
 func (h history) recorded(file string, err error) {
-	h.app.notices.say(h.app.look.t("notice.recorded", "file", file))
+	h.app.notices.info(h.app.look.t("notice.recorded", "file", file))
 	h.app.Report(err)
 }
 

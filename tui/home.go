@@ -68,7 +68,7 @@ func (h *homeMode) runTo(t clock.Time) (bool, error) {
 // decorate puts the menu, which is the bottom dialog, into the side column.
 func (h *homeMode) decorate(in *screen.Input) {
 	a := h.app
-	in.Single, in.NoHints = true, true
+	in.SingleView, in.NoHints = true, true
 	in.Side = func(_ *frame.Frame, r frame.Rect) {
 		if len(a.dialogs) > 0 {
 			if list, ok := a.dialogs[0].(*dialog.List); ok {

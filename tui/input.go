@@ -19,7 +19,7 @@ func (a *App) Key(key string) {
 		a.confirmQuit()
 		return
 	case key == "ctrl+z": // a frontend that can suspend intercepts this key
-		a.notices.say(a.look.t("notice.no-shell"))
+		a.notices.info(a.look.t("notice.no-shell"))
 		return
 	case a.tooSmall(), a.driver.interceptKey(key):
 		return
@@ -76,7 +76,7 @@ func (a *App) skipPlaybackFor(key string) bool {
 func (a *App) screenKey(key string) {
 	boxed := len(a.notices.lines) > 0
 	a.notices.clear()
-	if l := a.lesson(); boxed && (key == "esc" || key == "enter" && l != nil && l.hasPorts()) {
+	if l := a.lesson(); boxed && (key == "esc" || key == "enter" && l != nil && l.usesGRPC()) {
 		return // the key only dismisses the notice box, which may cover the lesson text
 	}
 	if a.mode.interceptKey(key) || key != "esc" && a.viewKey(key) {
@@ -92,10 +92,10 @@ func (a *App) screenKey(key string) {
 // viewKey offers a key to the focused view and reports whether the view handled it.
 func (a *App) viewKey(key string) bool {
 	in := a.display.input()
-	if a.twin.rightInFront {
+	if a.twin.rightFocused {
 		in = a.twin.rightInput()
 	}
-	action := a.twin.frontPanel().Key(key, in)
+	action := a.twin.focusedPanel().Key(key, in)
 	a.display.perform(action)
 	return action.Handled
 }
@@ -140,14 +140,14 @@ func (a *App) escape() {
 	case a.driver.escape():
 	case a.inPast():
 		a.exec.run(fmt.Sprintf("goto @%d", a.session.End()))
-		a.clock.running = a.server.door.Connected() // resume for connected external clients
+		a.clock.running = a.server.listeners.Connected() // resume for connected external clients
 		// Ignore a second esc right after one that closed something; it is probably accidental.
 	case a.escClosed && a.twin.active():
 		a.escClosed = false
-		a.notices.say(a.look.t("notice.esc-ends-twin"))
+		a.notices.info(a.look.t("notice.esc-ends-twin"))
 	case a.escClosed:
 		a.escClosed = false
-		a.notices.say(a.look.t("notice.esc-opens-menu"))
+		a.notices.info(a.look.t("notice.esc-opens-menu"))
 	case a.twin.active():
 		a.twin.end()
 	default:

@@ -61,7 +61,7 @@ func (k keyBar) fit(offers []screentext.KeyHint, width int) []screentext.KeyHint
 		}
 	}
 	minor := len(hints)
-	if !k.app.display.onCluster() || k.app.twin.frontPanel().Inspecting() {
+	if !k.app.display.onCluster() || k.app.twin.focusedPanel().Inspecting() {
 		minor = max(0, minor-2)
 	}
 	order := slices.Concat(optionalKeys, hints[:minor], commonKeys, hints[minor:], essentialKeys)
@@ -90,7 +90,7 @@ func (k keyBar) offers() (offers []screentext.KeyHint) {
 
 // hints returns the keys of the current view and of the inspector.
 func (k keyBar) hints() (offers []screentext.KeyHint) {
-	p := k.app.twin.frontPanel()
+	p := k.app.twin.focusedPanel()
 	for _, h := range p.Hints(&p.in) {
 		offers = append(offers, screentext.KeyHint{Key: h.Key, Label: cmp.Or(h.Label, h.Key), Text: h.Text})
 	}
@@ -107,7 +107,7 @@ func (k keyBar) hints() (offers []screentext.KeyHint) {
 func (k keyBar) offer(b *binding) screentext.KeyHint {
 	a := k.app
 	o := screentext.KeyHint{
-		Name: b.name, Key: b.keys[0], Label: b.sign(), Disabled: a.disabled(b) != "",
+		Name: b.name, Key: b.keys[0], Label: b.displayKey(), Disabled: a.disabled(b) != "",
 		Text: faults{a}.expand(a.look.translate(b.barText())),
 	}
 	switch {
@@ -139,7 +139,7 @@ func (k keyBar) openHelp() {
 		if b.command != "" {
 			text += "  :" + faults{a}.expand(b.command)
 		}
-		help.Add(a.look.t("key-group."+string(b.group)), b.sign(), text)
+		help.Add(a.look.t("key-group."+string(b.group)), b.displayKey(), text)
 	}
 	help.Add(a.look.t("key-group."+string(programKeys)), a.look.t("notice.the-mouse"), a.look.t("notice.mouse"))
 	a.dialogs.Open(help)

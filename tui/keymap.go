@@ -52,7 +52,7 @@ func (b *binding) reason() string {
 	return b.disabled()
 }
 
-func (b *binding) sign() string         { return i18n.Text("key." + b.name + ".sign")[i18n.English] }
+func (b *binding) displayKey() string   { return i18n.Text("key." + b.name + ".sign")[i18n.English] }
 func (b *binding) help() i18n.String    { return i18n.Text("key." + b.name) }
 func (b *binding) barText() i18n.String { return i18n.Text("key." + b.name + ".bar") }
 

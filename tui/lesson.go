@@ -43,7 +43,7 @@ func startLesson(a *App, lesson *lessons.Lesson, step string) (*lessonMode, erro
 	l := &lessonMode{app: a, player: p, next: a.menu.nextLesson(lesson)}
 	a.attach(p.Session(), lesson.Title.In(a.look.lang), l)
 	l.enterStep()
-	if l.hasPorts() {
+	if l.usesGRPC() {
 		a.server.openForLesson(l)
 	}
 	return l, nil
@@ -64,7 +64,7 @@ func (a *App) Lesson() (v lessons.PlayerView, ok bool) {
 }
 
 // usesGRPC reports whether the lesson serves the gRPC API for etcdctl in another terminal.
-func (l *lessonMode) hasPorts() bool { return l.player.Lesson().Ports }
+func (l *lessonMode) usesGRPC() bool { return l.player.Lesson().Ports }
 
 // enterStep shows the current step. It switches to the step's session and view and starts its playback, if any.
 func (l *lessonMode) enterStep() {
@@ -153,9 +153,9 @@ func (l *lessonMode) afterMove() {
 	l.goalMet = v.Met
 	if a.clock.running && l.runEnd > 0 && a.session.Now() > l.runEnd {
 		a.clock.running, l.runEnd = false, 0
-		astray, err := l.player.DeadEnd()
-		if a.notices.report(err); astray {
-			a.notices.say(a.look.t("lesson-page.wrong-way"))
+		deadEnd, err := l.player.DeadEnd()
+		if a.notices.report(err); deadEnd {
+			a.notices.info(a.look.t("lesson-page.wrong-way"))
 		}
 	}
 }
@@ -227,16 +227,16 @@ func (l *lessonMode) takeOver() {
 	a.clock.running = true
 	switch holder, _ := lessons.HeldLock(s.View()); {
 	case !faults{a}.healthy():
-		a.notices.say(a.look.t("notice.broken-is-yours"))
+		a.notices.info(a.look.t("notice.broken-is-yours"))
 	case holder != nil && a.opt.Buttons:
-		a.notices.say(a.look.t("play.locks-are-yours"))
+		a.notices.info(a.look.t("play.locks-are-yours"))
 	default:
-		a.notices.say(a.look.t("notice.cluster-is-yours"))
+		a.notices.info(a.look.t("notice.cluster-is-yours"))
 	}
 }
 
 // undoChoice reverts the learner's last choice and its effects, and reports whether there was a choice to revert.
-func (l *lessonMode) takeBack() bool {
+func (l *lessonMode) undoChoice() bool {
 	undone, err := l.player.UndoChoice()
 	if l.app.notices.report(err); undone {
 		l.app.clock.running = false

@@ -191,7 +191,7 @@ func (r robot) play() {
 		if !r.m.lesson().player.View().Met {
 			r.t.Fatalf("%s: the solution of %s does not reach its goal:\n%s", r.where, step.ID, r.text())
 		}
-		if r.m.lesson().hasPorts() && len(r.m.notices.lines) > 0 { // the first enter closes etcdctl's output
+		if r.m.lesson().usesGRPC() && len(r.m.notices.lines) > 0 { // the first enter closes etcdctl's output
 			r.press("enter").want("enter  ")
 		}
 		r.press("enter")

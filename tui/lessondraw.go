@@ -19,21 +19,21 @@ var coveredLayers = map[string]view.Layers{
 // decorate puts the lesson in the side column, and replaces the banner if the banner would reveal an answer.
 func (l *lessonMode) decorate(in *screen.Input) {
 	a, v := l.app, l.player.View()
-	in.Side, in.NoHints, in.Single = l.drawPage, true, true
+	in.Side, in.NoHints, in.SingleView = l.drawPage, true, true
 	in.Finished, in.Since, in.Brief = (v.Met || v.Finished) && in.Paused, v.Since, len(v.Segments) > 0
 	in.Simple = in.Brief
 	for _, name := range v.Hidden {
 		in.Hidden |= coveredLayers[name]
 	}
 	prompt := func(headline, text string) {
-		in.Cue = &screen.Cue{Words: i18n.Narration{Headline: headline, Text: text}, Plain: true}
+		in.Cue = &screen.Cue{Narration: i18n.Narration{Headline: headline, Text: text}, Neutral: true}
 	}
 	player := &a.clock.player
-	switch n, shot := player.Segment(); {
+	switch n, segment := player.Segment(); {
 	// While a segment's last frame is held, the headline states the segment's outcome.
 	case n > 0:
-		in.Cue = &screen.Cue{Words: i18n.Narration{Text: shot.Text.In(in.Lang)}}
-		in.Since, in.Finished, in.Paused = shot.From, player.Holding(), player.Holding()
+		in.Cue = &screen.Cue{Narration: i18n.Narration{Text: segment.Text.In(in.Lang)}}
+		in.Since, in.Finished, in.Paused = segment.From, player.Holding(), player.Holding()
 	case player.Playing() && slices.Contains(v.Hidden, lessons.Headline):
 		prompt(a.look.t("screen.look"), a.look.t("screen.look-then-bet"))
 	case player.Playing():
@@ -53,7 +53,7 @@ func (l *lessonMode) style() lessonpage.Style {
 		Detached: a.web.externalText,
 	}
 	if line := l.player.View().ShellLine; line != "" && !a.Playing() {
-		style.Shell.Line, style.Shell.Ports = a.server.door.AddEndpoint(line)
+		style.Shell.Line, style.Shell.Ports = a.server.listeners.AddEndpoint(line)
 	}
 	if l.next != nil {
 		style.Next = l.next.Title.In(a.look.lang)
@@ -82,12 +82,12 @@ func (l *lessonMode) drawPage(f *frame.Frame, r frame.Rect) {
 // unless the lesson uses gRPC.
 func (l *lessonMode) drawFooter(r frame.Rect) frame.Rect {
 	a := l.app
-	if !l.hasPorts() || a.web.externalText {
+	if !l.usesGRPC() || a.web.externalText {
 		return r
 	}
 	style := l.style()
 	if style.Shell.Line == "" {
-		a.server.door.Draw(a.frame, r, &a.look.theme, a.look.lang, true)
+		a.server.listeners.Draw(a.frame, r, &a.look.theme, a.look.lang, true)
 	}
 	return lessonpage.DrawShell(a.frame, r, style)
 }

@@ -34,11 +34,11 @@ func (l *lessonMode) interceptKey(key string) bool {
 	repeated := key == l.answered && len(l.player.View().Choices) == 0
 	l.answered = ""
 	if repeated {
-		a.notices.say(a.look.t("notice.answered", "key", key))
+		a.notices.info(a.look.t("notice.answered", "key", key))
 		return true
 	}
 	if reason := (lessonActions{l}).noOptions(); reason != "" && l.reading() && len(key) == 1 && key >= "a" && key <= "d" {
-		a.notices.say(reason)
+		a.notices.info(reason)
 		return true
 	}
 	b := a.keys.find(key)
@@ -60,7 +60,7 @@ func (l *lessonMode) keyBar() []string {
 	if !l.reading() {
 		names = append(names, "replay-step")
 	}
-	if l.reading() || l.hasPorts() {
+	if l.reading() || l.usesGRPC() {
 		return append(names, "why", "follow", "next-view", "tick", "glossary", "prompt", "help")
 	}
 	return append(names, freePlayBar...)
@@ -102,7 +102,7 @@ func (k lessonActions) previousStep() {
 	if moved {
 		k.enterStep()
 	} else {
-		k.app.notices.say(k.app.look.t("lesson-page.first-step"))
+		k.app.notices.info(k.app.look.t("lesson-page.first-step"))
 	}
 	k.app.notices.report(err)
 }
@@ -115,7 +115,7 @@ func (k lessonActions) showExplained() {
 		paragraphs = append(paragraphs, text.In(a.look.lang))
 	}
 	if len(paragraphs) == 0 {
-		a.notices.say(a.look.t("lesson-page.nothing-explained"))
+		a.notices.info(a.look.t("lesson-page.nothing-explained"))
 		return
 	}
 	a.showText(k.player.Lesson().Title.In(a.look.lang), strings.Join(paragraphs, "\n\n"))
@@ -154,9 +154,9 @@ func (k lessonActions) apply(err error) {
 
 func (k lessonActions) hint() {
 	if reason := k.stepDone(); reason != "" {
-		k.app.notices.say(reason)
+		k.app.notices.info(reason)
 	} else if k.predictionFirst() || !k.player.Hint() {
-		k.app.notices.say(k.app.look.t("lesson-page.no-more-hints"))
+		k.app.notices.info(k.app.look.t("lesson-page.no-more-hints"))
 	}
 }
 
@@ -183,7 +183,7 @@ func (k lessonActions) hasHint() bool {
 
 // predictionFirst reports whether hints are withheld until the question is answered. In gRPC lessons, the hints refer
 // to the command that follows the question.
-func (k lessonActions) predictionFirst() bool { return k.hasPorts() && k.player.View().Waiting }
+func (k lessonActions) predictionFirst() bool { return k.usesGRPC() && k.player.View().Waiting }
 
 // needsReplay reports whether the step must be restarted to succeed. Undo cannot revert requests from etcdctl.
 func (k lessonActions) needsReplay() bool {

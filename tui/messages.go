@@ -21,7 +21,7 @@ func (m messages) selectNext() {
 	f := &flights[max(next, 0)]
 	a.display.selection = view.Selection{Kind: view.Message, Message: f.ID, Event: f.SentBy}
 	summary := i18n.Message(a.look.lang, f.Message)
-	a.notices.say(fmt.Sprintf("#%d %s %c %s", f.ID, summary, a.look.theme.Glyph.Request, i18n.Member(f.To)))
+	a.notices.info(fmt.Sprintf("#%d %s %c %s", f.ID, summary, a.look.theme.Glyph.Request, i18n.Member(f.To)))
 }
 
 // release releases the selected message if it is held, and otherwise all held messages and links.

@@ -58,7 +58,7 @@ func (a *App) clickScreen(x, y int, region string) bool {
 // Drag handles a mouse drag to column x. A drag that started on the timeline seeks to the corresponding time.
 func (a *App) Drag(x int) {
 	if d := &a.display; d.dragging && a.dialogs.Top() == nil {
-		p := a.twin.frontPanel()
+		p := a.twin.focusedPanel()
 		d.perform(p.Drag(x, &p.in))
 		a.dirty = true
 	}

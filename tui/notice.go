@@ -10,10 +10,10 @@ import (
 
 // notice is the result of the last action. It is shown above the key bar until the next key.
 type notice struct {
-	text  string
-	lines []string // multi-line output, shown in a box
-	bad   bool     // whether the action failed
-	echo  bool     // whether the notice is hidden because the view shows the same information
+	text   string
+	lines  []string // multi-line output, shown in a box
+	failed bool     // whether the action failed
+	echo   bool     // whether the notice is hidden because the view shows the same information
 }
 
 // notices holds and draws the current notice.
@@ -23,8 +23,8 @@ type notices struct {
 	lastErr error // the error that was reported last
 }
 
-func (n *notices) say(text string)  { n.notice = notice{text: text} }
-func (n *notices) warn(text string) { n.notice = notice{text: text, bad: true} }
+func (n *notices) info(text string) { n.notice = notice{text: text} }
+func (n *notices) warn(text string) { n.notice = notice{text: text, failed: true} }
 func (n *notices) clear()           { n.notice = notice{} }
 
 // visible reports whether there is a notice to draw.
@@ -57,7 +57,7 @@ func (n *notices) draw(f *frame.Frame, r frame.Rect, title string) {
 	}
 	if len(lines) == 0 {
 		style := th.Colors.Strong
-		if n.bad {
+		if n.failed {
 			style = th.Colors.Candidate.Text
 		}
 		_, row := r.SplitBottom(1)

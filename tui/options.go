@@ -48,7 +48,7 @@ type Options struct {
 
 	Onboarding    func(a *App) error    // starts the onboarding when it is chosen in the menu
 	Presentations func() []Presentation // lists the presentations for the menu; may be nil
-	Ports         *serving.Config       // gRPC server settings; nil if the platform cannot listen on ports
+	ServerConfig  *serving.Config       // gRPC server settings; nil if the platform cannot listen on ports
 
 	// Record renders a clip and returns the name of the file. It is called on its own goroutine and may be nil.
 	Record func(Clip) (file string, err error)

@@ -65,7 +65,7 @@ func (p *prompt) submit() {
 	if p.Label == "" {
 		v := p.app.session.View()
 		line = strings.TrimLeft(line, ":： ") // lessons print a colon before commands
-		line = fullwidth.Line(p.app.server.door.StripEndpoint(line), len(v.Members), v.LeaderID())
+		line = fullwidth.Line(p.app.server.listeners.StripEndpoint(line), len(v.Members), v.LeaderID())
 	}
 	if line == "" {
 		p.Open = false
@@ -151,5 +151,5 @@ func (p *prompt) submitBreakpoint(source string) {
 	}
 	p.Open = false
 	a.clock.breakpoint, a.clock.running = pred, true
-	a.notices.say(a.look.t("notice.break-when") + source)
+	a.notices.info(a.look.t("notice.break-when") + source)
 }

@@ -34,7 +34,7 @@ func (r *responses) await(ops api.OpRange, fromKey bool) {
 // history are dropped.
 func (r *responses) show(v *state.View, n *notices, width int) {
 	for _, out := range r.etcdctl.Print(v) {
-		n.say("$ " + out.Command)
+		n.info("$ " + out.Command)
 		printed := frame.Fold(strings.Split(strings.TrimSuffix(out.Text, "\n"), "\n"), width-4)
 		n.lines = append([]string{n.text}, printed...)
 	}
@@ -44,13 +44,13 @@ func (r *responses) show(v *state.View, n *notices, width int) {
 			return complete
 		}
 		if table := apitext.Table(ops); table != nil {
-			n.say(requestName(n.look, ops[0]))
+			n.info(requestName(n.look, ops[0]))
 			n.lines = frame.Columns(table)
 			return true
 		}
 		op := ops[len(ops)-1]
-		n.say(responseLine(n.look, op))
-		n.bad = op.State != api.OpDone
+		n.info(responseLine(n.look, op))
+		n.failed = op.State != api.OpDone
 		n.echo = p.fromKey && op.Kind() == opcode.ClientPut
 		return true
 	})

@@ -256,8 +256,8 @@ func words(m *App) string {
 		}
 		say(mark, strings.TrimSpace(fmt.Sprintf("[%s] %s  %s", c.Key, c.Text, c.Note)))
 	}
-	if p.More != nil {
-		say("  "+p.More.Open+" ", strings.Join(folded, ", "))
+	if p.FoldLabels != nil {
+		say("  "+p.FoldLabels.Open+" ", strings.Join(folded, ", "))
 	}
 	if q := p.Prompt; q != nil {
 		say("> ", q.Label+q.Value+"  "+q.Help)
@@ -295,7 +295,7 @@ func (s *user) says() string {
 	if name := m.display.main.Current(); name != cue.Cluster {
 		out += " | " + name + " view"
 	}
-	if m.twin.frontPanel().Inspecting() {
+	if m.twin.focusedPanel().Inspecting() {
 		out += " | inspector"
 	}
 	if m.prompt.Open {

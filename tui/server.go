@@ -14,18 +14,18 @@ import (
 // serverController serves the etcd gRPC API of the session to external clients such as etcdctl.
 type serverController struct {
 	noHooks
-	app  *App
-	door *serving.Listeners // nil while the ports are closed
+	app       *App
+	listeners *serving.Listeners // nil while the ports are closed
 
 	confirmed bool // whether the user confirmed a command that invalidates earlier responses
 	serveNext bool // whether to serve queued requests after the running command
 }
 
-func (c *serverController) active() bool { return c.door != nil }
+func (c *serverController) active() bool { return c.listeners != nil }
 
 // lesson returns the current lesson if it uses gRPC, and nil otherwise.
 func (c *serverController) lesson() *lessonMode {
-	if l := c.app.lesson(); l != nil && l.hasPorts() {
+	if l := c.app.lesson(); l != nil && l.usesGRPC() {
 		return l
 	}
 	return nil
@@ -34,18 +34,18 @@ func (c *serverController) lesson() *lessonMode {
 // open starts listening. port is the port of member n1; 0 selects the default.
 func (c *serverController) open(port int) (err error) {
 	a := c.app
-	if a.opt.Ports == nil || a.opt.Loop == nil {
+	if a.opt.ServerConfig == nil || a.opt.Loop == nil {
 		return &errdefs.CommandError{Reason: errdefs.NotServing}
 	}
 	if c.active() && port == 0 {
 		return nil
 	}
 	c.close()
-	offer := a.opt.Ports
+	offer := a.opt.ServerConfig
 	if c.lesson() != nil {
 		offer = offer.ForLessons
 	}
-	c.door, err = serving.Open(offer, a.session, port, a.opt.Loop.wake)
+	c.listeners, err = serving.Open(offer, a.session, port, a.opt.Loop.wake)
 	return err
 }
 
@@ -53,10 +53,10 @@ func (c *serverController) open(port int) (err error) {
 // untrusted file requires the user's consent.
 func (c *serverController) openForLesson(l *lessonMode) {
 	a := c.app
-	if a.opt.Ports == nil || a.opt.Loop == nil {
+	if a.opt.ServerConfig == nil || a.opt.Loop == nil {
 		return
 	}
-	l.player.BeforeJump(func(s *session.Session) { c.door.Disconnect(s) })
+	l.player.BeforeJump(func(s *session.Session) { c.listeners.Disconnect(s) })
 	open := func() { a.notices.report(c.open(0)) }
 	if l.player.Lesson().BuiltIn {
 		open()
@@ -66,8 +66,8 @@ func (c *serverController) openForLesson(l *lessonMode) {
 }
 
 func (c *serverController) close() {
-	c.door.Close()
-	c.door = nil
+	c.listeners.Close()
+	c.listeners = nil
 }
 
 // beforeCommand handles the serve command, and defers commands that need the user's confirmation.
@@ -80,7 +80,7 @@ func (c *serverController) beforeCommand(line string, call *command.Call) bool {
 	case c.confirm(call, func() { c.app.exec.run(line) }):
 		return true
 	case !c.confirmed || call.Command != nil:
-		c.app.notices.report(c.door.BeforeCommand(call))
+		c.app.notices.report(c.listeners.BeforeCommand(call))
 		c.serveNext = true
 	}
 	return false
@@ -97,7 +97,7 @@ func (c *serverController) serveCommand(call *command.Call) {
 	a := c.app
 	if call.Name == "off" {
 		c.close()
-		a.notices.say(a.look.t("serve.closed"))
+		a.notices.info(a.look.t("serve.closed"))
 		return
 	}
 	if err := c.open(call.N); err != nil {
@@ -106,14 +106,14 @@ func (c *serverController) serveCommand(call *command.Call) {
 	}
 	a.leaveHome()
 	a.clock.running = true
-	a.showText(a.look.t("serve.title"), c.door.Welcome(a.look.lang))
+	a.showText(a.look.t("serve.title"), c.listeners.Welcome(a.look.lang))
 }
 
 // confirm asks for confirmation if call would invalidate responses already sent to external clients, and reports
 // whether it asked. It calls do if the user agrees. Several calls issued by one key share one dialog and one restore.
 func (c *serverController) confirm(call *command.Call, do func()) bool {
 	a := c.app
-	if c.confirmed || !c.door.WouldDisconnect(call) {
+	if c.confirmed || !c.listeners.WouldDisconnect(call) {
 		return false
 	}
 	earlier := func() {}
@@ -121,7 +121,7 @@ func (c *serverController) confirm(call *command.Call, do func()) bool {
 		earlier = ask.Yes
 		a.dialogs.Close()
 	}
-	text := serving.Confirmation(a.look.lang, a.session, call, c.door.Connected())
+	text := serving.Confirmation(a.look.lang, a.session, call, c.listeners.Connected())
 	a.dialogs.Open(&dialog.Confirm{GrantsAccess: true, Text: text, Yes: func() {
 		earlier()
 		c.confirmed = true
@@ -143,11 +143,11 @@ func (c *serverController) serve(now time.Time) {
 		c.serveLesson(l, now)
 		return
 	}
-	restored, err := c.door.Serve(a.session, now)
+	restored, err := c.listeners.Serve(a.session, now)
 	if a.notices.report(err); restored != 0 {
 		a.clock.sync()
 		a.exec.responses.pending, a.clock.running = nil, true
-		a.notices.say(a.look.t("serve.restored", "n", restored))
+		a.notices.info(a.look.t("serve.restored", "n", restored))
 	}
 }
 
@@ -155,7 +155,7 @@ func (c *serverController) serve(now time.Time) {
 // first seeks to the end of its history.
 func (c *serverController) serveLesson(l *lessonMode, now time.Time) {
 	a := c.app
-	if c.door.HasLessonRequest() {
+	if c.listeners.HasLessonRequest() {
 		a.clock.endPlayback()
 		if a.session.Pos() < a.session.End() {
 			a.notices.report(a.session.Seek(a.session.End()))
@@ -164,7 +164,7 @@ func (c *serverController) serveLesson(l *lessonMode, now time.Time) {
 		a.notices.clear()
 		defer l.runAfterMove()
 	}
-	_, err := c.door.Serve(a.session, now)
+	_, err := c.listeners.Serve(a.session, now)
 	a.notices.report(err)
 }
 
@@ -187,5 +187,5 @@ func (c *serverController) drawFooter(r frame.Rect) frame.Rect {
 	if c.lesson() != nil && !a.web.externalText {
 		return r
 	}
-	return c.door.Draw(a.frame, r, &a.look.theme, a.look.lang, a.clock.flowing())
+	return c.listeners.Draw(a.frame, r, &a.look.theme, a.look.lang, a.clock.advancing())
 }

@@ -39,7 +39,9 @@ func serve(t *testing.T, c config.Config, window int) *served {
 		EventLoop: &EventLoop{}, t: t, newest: make(chan *frame.Frame, 1), ended: make(chan error, 1),
 	}}
 	dark, _ := theme.Named("dark")
-	o := Options{Theme: &dark, Lang: i18n.English, Loop: v.EventLoop, Serve: true, Ports: &serving.Config{Open: v.open}}
+	o := Options{
+		Theme: &dark, Lang: i18n.English, Loop: v.EventLoop, Serve: true, ServerConfig: &serving.Config{Open: v.open},
+	}
 	s, err := session.New(c, session.Options{Dir: t.TempDir(), Stop: v.EventLoop.Yield, Window: window})
 	if err == nil {
 		o.Session, err = s, s.AwaitLeader(10*clock.Second)
@@ -294,7 +296,7 @@ func TestKeysInACrowd(t *testing.T) {
 	t.Logf("%.0f puts a second; keys are answered within %v, nine of ten within %v, all within %v",
 		float64(puts+len(answered))/time.Since(began).Seconds(), took[len(took)/2], took[len(took)*9/10], took[len(took)-1])
 	v.asks(func(m *App) {
-		if m.session.Oldest() == 0 || len(m.session.Violations()) > 0 || m.notices.bad {
+		if m.session.Oldest() == 0 || len(m.session.Violations()) > 0 || m.notices.failed {
 			t.Errorf("history begins at %d; %v; %s", m.session.Oldest(), m.session.Violations(), m.notices.text)
 		}
 	})

@@ -51,11 +51,11 @@ func (s stepper) animate(move func()) {
 	if move(); err != nil {
 		return
 	}
-	if a.session.Now() == clone.Now() || a.notices.bad {
+	if a.session.Now() == clone.Now() || a.notices.failed {
 		a.notices.report(clone.Close())
 		return
 	}
-	a.clock.player.Leap(clone, a.session.Now())
+	a.clock.player.Transition(clone, a.session.Now())
 }
 
 // maxRepeats is the maximum number of events with the same headline that one key press skips.
@@ -68,7 +68,7 @@ func (s stepper) skipRepeats(line string) {
 	before := s.headline()
 	a.exec.run(line)
 	for range maxRepeats {
-		if a.lesson() != nil || s.headline() != before || a.notices.bad || a.session.Pos() == 0 {
+		if a.lesson() != nil || s.headline() != before || a.notices.failed || a.session.Pos() == 0 {
 			return
 		}
 		a.exec.run(line)
@@ -102,7 +102,7 @@ func (s stepper) finishBackgroundWork() {
 		return
 	}
 	_, err = a.mode.runTo(target)
-	a.notices.say(text)
+	a.notices.info(text)
 	a.clock.sync()
 	a.notices.report(err)
 }
@@ -146,5 +146,5 @@ func (s stepper) cycleDetail() {
 		next = event.LevelBytes
 	}
 	a.session.SetDetail(next)
-	a.notices.say(a.look.t("notice.detail") + a.look.t("detail."+next.String()))
+	a.notices.info(a.look.t("notice.detail") + a.look.t("detail."+next.String()))
 }

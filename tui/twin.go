@@ -28,7 +28,7 @@ type twinController struct {
 	run *twin.Twin // nil if there is no twin
 
 	right        panel
-	rightInFront bool
+	rightFocused bool
 	pacer        playback.Pacer
 	comparison   explain.Comparison
 	rejected     *control.Command // last command reported as rejected by the right run
@@ -39,7 +39,7 @@ func (t *twinController) active() bool { return t.run != nil }
 func (t *twinController) narrow() bool { return t.app.w < twinWidth }
 
 func (t *twinController) bindings() []binding {
-	swap := func() { t.rightInFront = !t.rightInFront }
+	swap := func() { t.rightFocused = !t.rightFocused }
 	return inGroup(twinKeys,
 		binding{name: "swap-twin", keys: keys("S"), do: swap, active: t.active},
 		binding{
@@ -74,7 +74,7 @@ func (t *twinController) set(run *twin.Twin) {
 	a := t.app
 	if run == nil {
 		*t = twinController{app: a}
-		a.notices.say(a.look.t("notice.one-run"))
+		a.notices.info(a.look.t("notice.one-run"))
 		return
 	}
 	if t.run != run {
@@ -119,20 +119,20 @@ func (t *twinController) afterMove() {
 	}
 	lostBefore := t.comparison.Lost.Kind != explain.Nothing
 	if t.comparison = t.run.Compare(); t.comparison.Lost.Kind != explain.Nothing && !lostBefore {
-		a.clock.running, t.rightInFront = false, t.comparison.InRight
+		a.clock.running, t.rightFocused = false, t.comparison.InRight
 	}
 }
 
 // focused returns the run that selections and view keys refer to.
-func (t *twinController) front() *session.Session {
-	if t.rightInFront {
+func (t *twinController) focused() *session.Session {
+	if t.rightFocused {
 		return t.run.Right()
 	}
 	return t.app.session
 }
 
-func (t *twinController) frontPanel() *panel {
-	if t.rightInFront {
+func (t *twinController) focusedPanel() *panel {
+	if t.rightFocused {
 		return &t.right
 	}
 	return &t.app.display.main
@@ -141,9 +141,9 @@ func (t *twinController) frontPanel() *panel {
 // panelAt focuses and returns the panel that is drawn in column x.
 func (t *twinController) panelAt(x int) *panel {
 	if t.active() && !t.narrow() {
-		t.rightInFront = x >= t.app.w/2
+		t.rightFocused = x >= t.app.w/2
 	}
-	return t.frontPanel()
+	return t.focusedPanel()
 }
 
 // violated reports, for each side, whether the run has a client-visible violation.
@@ -153,13 +153,13 @@ func (t *twinController) violated() [2]bool {
 
 // explainsRight reports whether "why?" refers to the right run. This is the case if the right run is focused, or if
 // both runs are visible and only the right one has a violation.
-func (t *twinController) questionsRight() bool {
-	return t.rightInFront || t.active() && !t.narrow() && t.violated() == [2]bool{false, true}
+func (t *twinController) explainsRight() bool {
+	return t.rightFocused || t.active() && !t.narrow() && t.violated() == [2]bool{false, true}
 }
 
 // explainedRun returns the run that "why?" refers to.
-func (t *twinController) questioned() *session.Session {
-	if t.questionsRight() {
+func (t *twinController) explainedRun() *session.Session {
+	if t.explainsRight() {
 		return t.run.Right()
 	}
 	return t.app.session
@@ -168,7 +168,7 @@ func (t *twinController) questioned() *session.Session {
 // seekCommand returns the command that seeks to an event of the focused run. Commands execute in the left run, so an
 // event of the right run is addressed by its time rather than its ID.
 func (t *twinController) seekCommand(id uint64) string {
-	if !t.rightInFront {
+	if !t.rightFocused {
 		return fmt.Sprintf("goto @%d", id)
 	}
 	if e := t.run.Right().Event(id); e != nil {
@@ -187,7 +187,7 @@ func (t *twinController) limitRate(rate float64, wall time.Duration) float64 {
 
 func (t *twinController) decorate(in *screen.Input) {
 	if t.active() {
-		in.Violation, in.Single, in.Status.Title = t.run.Violation(false), true, ""
+		in.Violation, in.SingleView, in.Status.Title = t.run.Violation(false), true, ""
 	}
 }
 
@@ -198,7 +198,7 @@ func (t *twinController) rightInput() *screen.Input {
 		t.right.Show(name)
 	}
 	in := a.display.fill(&t.right, t.run.Right(), a.clock.shown)
-	in.Violation, in.Single, in.Status.Title = t.run.Violation(true), true, ""
+	in.Violation, in.SingleView, in.Status.Title = t.run.Violation(true), true, ""
 	a.web.decorate(in)
 	if e := a.explainer.current(); e != nil && e.right {
 		e.decorate(in)

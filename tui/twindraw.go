@@ -17,24 +17,24 @@ func (t *twinController) draw(r frame.Rect) {
 	if e := a.explainer.current(); a.driver.captioned() && (e == nil || e.right) {
 		inputs[0].Cue = nil // drawComparison shows the caption above both runs
 	}
-	front := 0
-	if t.rightInFront {
-		front = 1
+	focused := 0
+	if t.rightFocused {
+		focused = 1
 	}
-	inputs[1-front].Causes = nil // event IDs differ between the runs
+	inputs[1-focused].Causes = nil // event IDs differ between the runs
 	names, body := t.drawComparison(r).SplitTop(1)
 	nameRects, halves := names.Columns(2, 1), body.Columns(2, 1)
 	for side, p := range panels {
 		switch {
 		case !t.narrow():
 			p.Draw(a.frame, halves[side], inputs[side])
-			t.drawName(nameRects[side], side, side == front, "")
-		case side == front:
+			t.drawName(nameRects[side], side, side == focused, "")
+		case side == focused:
 			p.Draw(a.frame, body, inputs[side])
 			t.drawName(nameRects[side], side, true, "")
 		default:
-			p.Look(inputs[side])
-			banner := p.Words(inputs[side])
+			p.Update(inputs[side])
+			banner := p.BannerText(inputs[side])
 			t.drawName(nameRects[side], side, false, strings.TrimSpace(banner.Name+" "+banner.Headline))
 		}
 	}
@@ -65,7 +65,7 @@ func (t *twinController) drawComparison(r frame.Rect) frame.Rect {
 }
 
 // drawName draws the name of one side, which states how that run differs, followed by an optional headline.
-func (t *twinController) drawName(r frame.Rect, side int, inFront bool, headline string) {
+func (t *twinController) drawName(r frame.Rect, side int, focused bool, headline string) {
 	a, d := t.app, t.run.Difference()
 	names := i18n.Sides(a.look.lang, d.Change, d.CommandSummary(), a.session.View().Config, t.run.Right().View().Config)
 	hue, text := a.look.theme.Colors.Neutral, names[side]
@@ -73,7 +73,7 @@ func (t *twinController) drawName(r frame.Rect, side int, inFront bool, headline
 		hue, text = a.look.theme.Colors.Fault, string(a.look.theme.Glyph.No)+" "+text
 	}
 	style := hue.Soft
-	if inFront {
+	if focused {
 		style = hue.Solid
 	}
 	a.frame.Fill(r, style, ' ')

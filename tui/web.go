@@ -34,7 +34,7 @@ func (a *App) HasButtons() bool { return a.opt.Buttons }
 func (a *App) SetExternalText(on bool) { a.web.externalText, a.dirty = on, true }
 
 func (w *webController) decorate(in *screen.Input) {
-	in.Wordless = w.externalText
+	in.ExternalText = w.externalText
 	in.Simple = in.Simple || w.app.opt.SimpleWording && w.app.lesson() == nil && !w.app.driver.active()
 }
 
@@ -122,8 +122,8 @@ func (w *webController) read() {
 // powerOff powers off all members and shows a notice that explains how to restart them.
 func (w *webController) powerOff() {
 	a := w.app
-	if a.exec.run("poweroff all"); !a.notices.bad {
-		a.notices.say(a.look.t("notice.power-is-off"))
+	if a.exec.run("poweroff all"); !a.notices.failed {
+		a.notices.info(a.look.t("notice.power-is-off"))
 	}
 }
 
@@ -139,7 +139,7 @@ func (w *webController) demoAction() *screentext.Choice {
 		text := a.look.t("buttons.unlock", "key", frame.Safe(holder.LockName()))
 		return &screentext.Choice{Text: text, Do: func() { w.unlock(holder) }}
 	case hasLocks:
-		explainWhy := func() { a.notices.say(a.look.t("play.nobody-holds")) }
+		explainWhy := func() { a.notices.info(a.look.t("play.nobody-holds")) }
 		return &screentext.Choice{Text: a.look.t("buttons.no-lock"), Disabled: true, Do: explainWhy}
 	}
 	i := slices.IndexFunc(v.Ops, func(op *api.Op) bool { return op.IsGet() && op.Mode() == api.Local })
@@ -155,9 +155,9 @@ func (w *webController) demoAction() *screentext.Choice {
 
 func (w *webController) unlock(lock *api.Op) {
 	a := w.app
-	if a.exec.run("unlock " + lock.Caller.Tag); !a.notices.bad {
+	if a.exec.run("unlock " + lock.Caller.Tag); !a.notices.failed {
 		w.request = 0
 		client := a.mode.clientNames().Client(a.look.lang, lock.Client())
-		a.notices.say(a.look.t("play.given-back", "client", client, "key", frame.Safe(lock.LockName())))
+		a.notices.info(a.look.t("play.given-back", "client", client, "key", frame.Safe(lock.LockName())))
 	}
 }

@@ -19,15 +19,16 @@ func (a *App) ScreenText() (p screentext.Page) {
 	}
 	p = a.web.page()
 	if p.Text == "" && (a.atHome() || a.dialogs.Top() == nil || a.explainer.current() != nil) {
-		front := a.twin.frontPanel()
-		banner := front.Words(&front.in)
+		focused := a.twin.focusedPanel()
+		banner := focused.BannerText(&focused.in)
 		p.Headline, p.Text = strings.TrimSpace(banner.Name+" "+banner.Headline), banner.Text
 	}
 	if p.Text == "" {
 		p.Text = a.driver.caption()
 	}
 	if a.prompt.Open {
-		p.Prompt, p.Choices, p.More = a.prompt.ScreenText(a.canvas()), screentext.Keys(a.look.t("dialog.prompt-keys")), nil
+		p.Prompt, p.FoldLabels = a.prompt.ScreenText(a.canvas()), nil
+		p.Choices = screentext.Keys(a.look.t("dialog.prompt-keys"))
 		p.PlaceAsOverlay()
 	}
 	p.Lines = append(p.Lines, a.web.noticeLines()...)
@@ -73,17 +74,17 @@ func (w *webController) page() (p screentext.Page) {
 // playPage returns the page of a lesson or of free play.
 func (w *webController) playPage() (p screentext.Page) {
 	a := w.app
-	front := a.twin.frontPanel()
+	focused := a.twin.focusedPanel()
 	if l := a.lesson(); l != nil {
 		v, style := l.player.View(), l.style()
 		p.Title = lessonpage.Title(&v, style)
 		p.Lines, p.Choices = lessonpage.New(&v, style).ScreenText()
+	} else if (!a.display.onCluster() || focused.Inspecting()) && !a.clock.animating() {
 		// Describe the view only while paused, because constantly changing text is unreadable.
-	} else if (!a.display.onCluster() || front.Inspecting()) && !a.clock.animating() {
-		p.Title = a.look.t("view." + front.Current() + ".tab")
-		lines := front.Describe(front.Current(), &front.in)
-		if front.Inspecting() {
-			lines = inspector.Describe(&front.in.Input)
+		p.Title = a.look.t("view." + focused.Current() + ".tab")
+		lines := focused.Describe(focused.Current(), &focused.in)
+		if focused.Inspecting() {
+			lines = inspector.Describe(&focused.in.Input)
 		}
 		for _, line := range lines {
 			p.Lines = append(p.Lines, screentext.Line{Text: line})
@@ -101,7 +102,7 @@ func (w *webController) noticeLines() (lines []screentext.Line) {
 	a := w.app
 	if a.notices.visible() {
 		line := screentext.Line{Text: a.notices.text}
-		if a.notices.bad {
+		if a.notices.failed {
 			line.Kind = screentext.Warning
 		}
 		lines = append(lines, line)

@@ -116,7 +116,7 @@ func (a *app) options() (tui.Options, error) {
 	o.Sessions, err = a.sessions()
 	o.Loop, o.Record = &a.loop, a.clipRecorder(o.Sessions)
 	o.Onboarding = func(m *tui.App) error { return onboarding.Start(m, o.Sessions) }
-	o.Presentations, o.Ports = a.presentations, defaultPorts()
+	o.Presentations, o.ServerConfig = a.presentations, defaultPorts()
 	a.enableProgress()
 	return o, err
 }
@@ -177,7 +177,7 @@ func (a *app) language(chosen *i18n.Lang) (lang i18n.Lang, notice string) {
 			return a.env(name)
 		}
 	}
-	why := theme.NoChinese(env, a.ascii)
+	why := theme.ChineseUnavailable(env, a.ascii)
 	if a.langTag != "" {
 		chosen = new(a.outputLang())
 	}

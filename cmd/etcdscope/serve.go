@@ -73,7 +73,7 @@ func (a *app) serve(w *setup, l *listenFlags, fast bool, args []string) error {
 	if err != nil {
 		return err
 	}
-	if o.Ports, err = l.offer(); err != nil {
+	if o.ServerConfig, err = l.offer(); err != nil {
 		return err
 	}
 	w.takeOver, w.fast = true, fast

@@ -17,7 +17,7 @@ import (
 // plainServe serves external clients and narrates their requests in plain mode. It reads commands from stdin and keeps
 // serving after EOF.
 func (a *app) plainServe(s *session.Session, o tui.Options) error {
-	ports, err := o.Ports.Open(s, 0, nil)
+	ports, err := o.ServerConfig.Open(s, 0, nil)
 	if err != nil {
 		return err
 	}
@@ -26,7 +26,7 @@ func (a *app) plainServe(s *session.Session, o tui.Options) error {
 	go l.listen(a.in)
 	p := a.plainOptions(o)
 	p.Session, p.Twin, p.Live = s, o.Twin, l
-	p.Welcome = serving.Welcome(o.Lang, ports.Endpoints(), o.Ports)
+	p.Welcome = serving.Welcome(o.Lang, ports.Endpoints(), o.ServerConfig)
 	return plain.Run(p, l, a.out)
 }
 

@@ -124,7 +124,7 @@ var folded = []string{
 
 // fold adds the buttons behind More. In a lesson, undo and any key that the text mentions stay visible.
 func (s *State) fold(p *screentext.Page) {
-	p.More = &screentext.More{Open: s.text("buttons.more"), Close: s.text("buttons.close")}
+	p.FoldLabels = &screentext.FoldLabels{Open: s.text("buttons.more"), Close: s.text("buttons.close")}
 	for _, name := range folded {
 		offered := slices.ContainsFunc(s.KeyHints, func(o screentext.KeyHint) bool { return o.Name == name && !o.Disabled })
 		if s.Lesson && !offered && slices.Contains([]string{"undo", "share", "rules", "view", "follow"}, name) ||

@@ -128,7 +128,7 @@ func (m *Model) configure(key string) {
 func (m *Model) Frame() *frame.Frame {
 	m.Draw(m.f)
 	if m.th.Glyph.ASCII {
-		m.f.Replace(theme.Twins())
+		m.f.Replace(theme.ASCIIFallbacks())
 	}
 	return m.f
 }

@@ -247,7 +247,7 @@ func (p *Prompt) Draw(s *Screen, r frame.Rect) {
 	cursor := x
 	line = append(line, ' ')
 	text(string(line[at]))
-	s.Tint(frame.Rect{X: cursor, Y: r.Y, W: max(x-cursor, 1), H: 1}, frame.Style{A: frame.Reverse})
+	s.Tint(frame.Rect{X: cursor, Y: r.Y, W: max(x-cursor, 1), H: 1}, frame.Style{Attrs: frame.Reverse})
 	text(string(line[at+1 : min(len(line), at+1+r.W)]))
 }
 

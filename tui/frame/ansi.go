@@ -31,9 +31,9 @@ func (f *Frame) AppendANSI(dst []byte) []byte {
 
 // appendCell appends the cell's rune, preceded by a style change if the change would be visible.
 func appendCell(dst []byte, pen *Style, c *Cell) []byte {
-	if c.FG != pen.FG || c.BG != pen.BG || c.A != pen.A {
+	if c.FG != pen.FG || c.BG != pen.BG || c.A != pen.Attrs {
 		// A plain space shows only its background.
-		if c.R != ' ' || c.A != 0 || c.BG != pen.BG || pen.A&visibleOnSpace != 0 {
+		if c.R != ' ' || c.A != 0 || c.BG != pen.BG || pen.Attrs&visibleOnSpace != 0 {
 			dst = appendPen(dst, pen, c.style())
 		}
 	}
@@ -67,7 +67,7 @@ func appendPen(dst []byte, pen *Style, to Style) []byte {
 		return append(dst, "\x1b[m"...)
 	}
 	dst = append(dst, "\x1b["...)
-	dst = appendAttrs(dst, from.A, to.A)
+	dst = appendAttrs(dst, from.Attrs, to.Attrs)
 	if from.FG != to.FG {
 		dst = appendColor(dst, to.FG, 0)
 	}

@@ -20,8 +20,8 @@ func cluster() []member {
 
 // drawScreen draws a typical busy screen: titled boxes, bars, a log grid, English and Chinese text, and a key bar.
 func drawScreen(f *Frame, members []member, tick int) {
-	sky, grey, bold := Style{FG: RGB(0x56B4E9)}, Style{FG: RGB(0x8A8A8A)}, Style{A: Bold}
-	key := Style{FG: RGB(0xE69F00), A: Bold}
+	sky, grey, bold := Style{FG: RGB(0x56B4E9)}, Style{FG: RGB(0x8A8A8A)}, Style{Attrs: Bold}
+	key := Style{FG: RGB(0xE69F00), Attrs: Bold}
 	top, rest := f.Bounds().SplitTop(9)
 	lanes := f.Box(top, grey, Rounded, "CLUSTER  term 3 · leader n2 · commit 6 · rev 12", bold)
 	for i, m := range members {

@@ -43,12 +43,12 @@ const (
 // Style is a foreground colour, a background colour and attributes. The zero value is the terminal's default style.
 type Style struct {
 	FG, BG Color
-	A      Attr
+	Attrs  Attr
 }
 
 // With returns s with the attributes a added.
 func (s Style) With(a Attr) Style {
-	s.A |= a
+	s.Attrs |= a
 	return s
 }
 
@@ -66,7 +66,7 @@ func (s Style) Over(base Style) Style {
 	if s.BG == 0 {
 		s.BG = base.BG
 	}
-	s.A |= base.A
+	s.Attrs |= base.Attrs
 	return s
 }
 
@@ -81,13 +81,13 @@ type Cell struct {
 // blank is an empty cell.
 var blank = Cell{R: ' ', W: 1}
 
-func (c Cell) style() Style { return Style{FG: c.FG, BG: c.BG, A: c.A} }
+func (c Cell) style() Style { return Style{FG: c.FG, BG: c.BG, Attrs: c.A} }
 
 // newCell returns a cell in canonical form, so that cells that look the same compare equal: a plain space has no
 // foreground and no attributes.
 func newCell(r rune, st Style, width int) Cell {
-	c := Cell{R: r, FG: st.FG, BG: st.BG, A: st.A, W: uint8(width)}
-	if r == ' ' && st.A&visibleOnSpace == 0 {
+	c := Cell{R: r, FG: st.FG, BG: st.BG, A: st.Attrs, W: uint8(width)}
+	if r == ' ' && st.Attrs&visibleOnSpace == 0 {
 		c.FG, c.A = 0, 0
 	}
 	return c

@@ -74,7 +74,7 @@ func (f *Frame) exec(words []string) error {
 	case "bar":
 		f.Bar(n[0], n[1], n[2], Style{}, int64(n[3]), int64(n[4]), text[0])
 	case "tint":
-		f.Tint(r, Style{A: Bold, BG: RGB(0x010203)})
+		f.Tint(r, Style{Attrs: Bold, BG: RGB(0x010203)})
 	case "clip":
 		f.PushClip(r)
 	case "unclip":
@@ -162,7 +162,7 @@ func TestAnySizeIsSafe(t *testing.T) {
 		f.PushClip(Rect{-5, -5, 100, 100})
 		f.Box(f.Bounds(), Style{}, Heavy, "title", Style{})
 		f.Text(-1, 0, Style{}, "中文 text")
-		f.Tint(Rect{-1, -1, 9, 9}, Style{A: Reverse})
+		f.Tint(Rect{-1, -1, 9, 9}, Style{Attrs: Reverse})
 		checkRows(t, f)
 		if w, h := f.Size(); len(f.Row(0)) != w && h > 0 || f.Row(h) != nil || f.Cell(w, h) != blank {
 			t.Errorf("%dx%d: Row or Cell outside the frame is not blank", w, h)

@@ -95,9 +95,9 @@ func (s *screen) sgr(args []int) int {
 	case n == 0:
 		s.pen = Style{}
 	case on[n] != 0:
-		s.pen.A |= on[n]
+		s.pen.Attrs |= on[n]
 	case off[n] != 0:
-		s.pen.A &^= off[n]
+		s.pen.Attrs &^= off[n]
 	case n >= 40 && n <= 49:
 		color, took := s.color(n-10, args)
 		s.pen.BG = color
@@ -132,9 +132,9 @@ func (s *screen) color(n int, args []int) (Color, int) {
 var styleGen = rapid.Custom(func(t *rapid.T) Style {
 	colors := []Color{0, Index(1), Index(9), Index(16), Index(200), RGB(0x56B4E9), RGB(0)}
 	return Style{
-		FG: rapid.SampledFrom(colors).Draw(t, "fg"),
-		BG: rapid.SampledFrom(colors).Draw(t, "bg"),
-		A:  Attr(rapid.IntRange(0, 63).Draw(t, "attr")),
+		FG:    rapid.SampledFrom(colors).Draw(t, "fg"),
+		BG:    rapid.SampledFrom(colors).Draw(t, "bg"),
+		Attrs: Attr(rapid.IntRange(0, 63).Draw(t, "attr")),
 	}
 })
 

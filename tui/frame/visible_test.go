@@ -86,7 +86,7 @@ func TestPayloadsAreEscaped(t *testing.T) {
 func drawEverywhere(t *testing.T, s string) {
 	t.Helper()
 	f := New(40, 12)
-	red := Style{FG: Index(1), A: Bold}
+	red := Style{FG: Index(1), Attrs: Bold}
 	inner := f.Box(Rect{0, 0, 40, 6}, Style{}, Rounded, s, red)
 	f.BoxFooter(Rect{0, 0, 40, 6}, red, s)
 	f.TextWrap(inner, red, s)

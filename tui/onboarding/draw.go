@@ -37,8 +37,8 @@ func (t *tour) decorate(in *screen.Input) {
 	step := t.step()
 	text, _ := t.narrate(in.Lang)
 	in.Cue = &screen.Cue{
-		Words: text, Situation: step.about(in.View), Band: step.band && (t.elapsed < bandTime || step.predicts),
-		Blink: t.blink > 0 && t.blink/(150*time.Millisecond)%2 == 0,
+		Narration: text, Situation: step.about(in.View), Solid: step.band && (t.elapsed < bandTime || step.predicts),
+		HighlightKeys: t.blink > 0 && t.blink/(150*time.Millisecond)%2 == 0,
 	}
 	in.Cue.Keys, in.Cue.Action = t.offers(in.Lang)
 	in.Hidden = view.AllLayers
@@ -49,7 +49,7 @@ func (t *tour) decorate(in *screen.Input) {
 		in.Prediction = t.prediction
 	}
 	in.Novice, in.HideTimers, in.Choosing = in.Hidden == view.AllLayers, step.predicts, step.predicts
-	in.Now, in.Paused, in.Selection, in.Bare = t.app.Session().Now(), t.atEnd(), view.Selection{}, !t.atEnd()
+	in.Now, in.Paused, in.Selection, in.HideBars = t.app.Session().Now(), t.atEnd(), view.Selection{}, !t.atEnd()
 }
 
 // offers returns the keys that the step waits for, and their label.

@@ -92,7 +92,7 @@ var describeTheme = theme.Theme{Glyph: theme.Unicode()}
 // stripSymbols removes the symbols that mean nothing when read aloud.
 func stripSymbols(line string) string {
 	return strings.Join(strings.Fields(strings.Map(func(r rune) rune {
-		if r > unicode.MaxLatin1 && (unicode.IsSymbol(r) || theme.Twins()[r] != 0 && r != '…') {
+		if r > unicode.MaxLatin1 && (unicode.IsSymbol(r) || theme.ASCIIFallbacks()[r] != 0 && r != '…') {
 			return ' '
 		}
 		return r

@@ -34,7 +34,7 @@ func (p *Player) startSegment(segments []lessons.SegmentView, i int) {
 }
 
 // advanceDemo implements Advance for a demo. With reduced motion it shows only the last frame of each segment.
-func (p *Player) advanceDemo(v *Viewer, wall time.Duration) (done bool, err error) {
+func (p *Player) advanceDemo(v *FrameContext, wall time.Duration) (done bool, err error) {
 	d := &p.demo
 	d.elapsed += wall
 	switch segment := &d.segments[d.current]; {

@@ -25,8 +25,8 @@ type Pacer struct {
 const (
 	countdownSeconds = 4.0 // duration of a countdown, such as an election timeout
 	heartbeatSeconds = 1.6 // interval between two heartbeats
-	doublingSeconds  = 0.4 // interval after which Hurry doubles the rate
-	brakingSeconds   = 0.4 // minimum duration of the rest of a client's timeout under Hurry
+	doublingSeconds  = 0.4 // interval after which Accelerate doubles the rate
+	brakingSeconds   = 0.4 // minimum duration of the rest of a client's timeout under Accelerate
 )
 
 // Rate returns the rate for the situation s. wall is the time since the previous call.
@@ -73,9 +73,9 @@ func (p *Pacer) Rate(v *state.View, s explain.Situation, lang i18n.Lang, wall ti
 	return max(heartbeat, float64(wait)/countdownSeconds)
 }
 
-// Hurry returns an increased rate while the user waits for a response. After the banner's reading time, the rate grows
-// exponentially. It drops again just before the request times out, so that the timeout is visible.
-func (p *Pacer) Hurry(v *state.View, rate float64, wall time.Duration) float64 {
+// Accelerate returns an increased rate while the user waits for a response. After the banner's reading time, the rate
+// grows exponentially. It drops again just before the request times out, so that the timeout is visible.
+func (p *Pacer) Accelerate(v *state.View, rate float64, wall time.Duration) float64 {
 	left, pending := timeToDeadline(v)
 	if p.waited += wall; !pending || p.situation.Event != 0 {
 		p.waited = 0

@@ -31,8 +31,8 @@ type Player struct {
 	demo    demo
 }
 
-// Viewer is the context of one frame of a playback.
-type Viewer struct {
+// FrameContext is the context of one frame of a playback.
+type FrameContext struct {
 	Session       *session.Session  // the original session, positioned at the end of the playback
 	Situation     explain.Situation // the situation shown in the banner
 	Lang          i18n.Lang
@@ -56,16 +56,16 @@ func (p *Player) Play(clone *session.Session, end clock.Time) {
 	*p = Player{clone: clone, pacer: p.pacer, now: clone.Now(), end: end}
 }
 
-const leapDuration = 1100 * time.Millisecond
+const transitionDuration = 1100 * time.Millisecond
 
-// Leap is like Play, but goes forward or backward at a constant rate and takes the same time for any distance.
-func (p *Player) Leap(clone *session.Session, end clock.Time) {
+// Transition is like Play, but goes forward or backward at a constant rate and takes the same time for any distance.
+func (p *Player) Transition(clone *session.Session, end clock.Time) {
 	p.Play(clone, end)
-	p.rate = float64(end-p.now) / leapDuration.Seconds()
+	p.rate = float64(end-p.now) / transitionDuration.Seconds()
 }
 
 // Advance advances the playback by the given wall time. If done is true, the caller must call Stop.
-func (p *Player) Advance(v *Viewer, wall time.Duration) (done bool, err error) {
+func (p *Player) Advance(v *FrameContext, wall time.Duration) (done bool, err error) {
 	if len(p.demo.segments) > 0 {
 		return p.advanceDemo(v, wall)
 	}
@@ -80,7 +80,7 @@ func (p *Player) Stop() error {
 }
 
 // move advances the displayed time and reports whether it has reached the end.
-func (p *Player) move(v *Viewer, wall time.Duration) (done bool) {
+func (p *Player) move(v *FrameContext, wall time.Duration) (done bool) {
 	rate, limit := p.rate, clock.Time(math.MaxInt64)
 	if rate == 0 {
 		idle := p.idleTime(v.Session)
@@ -99,7 +99,7 @@ const (
 	hurrySeconds   = 4.0 // wall time after which a playback accelerates
 )
 
-func (p *Player) readableRate(v *Viewer, idle clock.Time, wall time.Duration) float64 {
+func (p *Player) readableRate(v *FrameContext, idle clock.Time, wall time.Duration) float64 {
 	state := p.clone.View()
 	rate := max(p.pacer.Rate(state, v.Situation, v.Lang, wall), float64(idle)/maxIdleSeconds)
 	if overdue := p.pacer.shown - p.pacer.reading; overdue > 0 { // the banner's reading time has passed

@@ -61,7 +61,7 @@ func scribble(t *rapid.T, f *frame.Frame) {
 	colors := rapid.SampledFrom([]frame.Color{0, frame.Index(1), frame.Index(12), frame.Index(208), frame.RGB(0x56b4e9)})
 	for range rapid.IntRange(0, 4).Draw(t, "strokes") {
 		style := frame.Style{FG: colors.Draw(t, "fg"), BG: colors.Draw(t, "bg")}
-		style.A = frame.Attr(rapid.Uint8Max(63).Draw(t, "attributes"))
+		style.Attrs = frame.Attr(rapid.Uint8Max(63).Draw(t, "attributes"))
 		text := rapid.StringMatching(`[ ab█中─<"\\]{0,8}`).Draw(t, "text")
 		f.Text(rapid.IntRange(-2, w).Draw(t, "x"), rapid.IntRange(0, h-1).Draw(t, "y"), style, text)
 	}

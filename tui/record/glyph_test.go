@@ -14,7 +14,7 @@ import (
 func TestLetters(t *testing.T) {
 	datadriven.RunTest(t, "testdata/letters", func(_ *testing.T, d *datadriven.TestData) string {
 		f := frame.New(frame.Width(d.Input), 1)
-		f.Text(0, 0, frame.Style{A: looks[d.Cmd].A}, d.Input)
+		f.Text(0, 0, frame.Style{Attrs: looks[d.Cmd].Attrs}, d.Input)
 		var out strings.Builder
 		for y := 0; y < pixelCell.h; y += 2 {
 			var row strings.Builder
@@ -47,7 +47,7 @@ func TestCustomGlyphsFit(t *testing.T) {
 
 // Every rune that the views may draw has an ASCII replacement, so the table of those lists what recordings need.
 func TestRunesOfTheViewsHaveGlyphs(t *testing.T) {
-	for r := range theme.Twins() { // order: each rune is checked by itself
+	for r := range theme.ASCIIFallbacks() { // order: each rune is checked by itself
 		if strings.ContainsRune("░▒▓", r) {
 			continue // shades are drawn as a blend of the two colors
 		}

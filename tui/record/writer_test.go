@@ -15,8 +15,9 @@ import (
 
 // looks maps the style names used in test scripts to styles.
 var looks = map[string]frame.Style{
-	"plain": {}, "bold": {FG: frame.RGB(0xffd75f), A: frame.Bold}, "on": {FG: frame.Index(0), BG: frame.Index(208)},
-	"reverse": {A: frame.Reverse}, "faint": {A: frame.Faint | frame.Italic}, "lines": {A: frame.Underline | frame.Strike},
+	"plain": {}, "bold": {FG: frame.RGB(0xffd75f), Attrs: frame.Bold}, "on": {FG: frame.Index(0), BG: frame.Index(208)},
+	"reverse": {Attrs: frame.Reverse}, "faint": {Attrs: frame.Faint | frame.Italic},
+	"lines": {Attrs: frame.Underline | frame.Strike},
 }
 
 // TestWriters prints the output of each Writer for a short script. Each input line is a time and a call:

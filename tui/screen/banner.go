@@ -11,22 +11,22 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// banner tells the current situation with a headline and a sentence.
+// banner describes the current situation with a headline and a sentence.
 type banner struct {
 	wording wording
-	words   i18n.Narration    // formatted from wording
-	subject explain.Situation // the situation, or the one that a cue put in its place
+	words   i18n.Narration    // text formatted from wording
+	subject explain.Situation // the current situation, or Cue.Situation if that is set
 }
 
-// draw draws the banner at the top of r and returns the rest. Its height is constant, so that the view below does not
-// jump, unless a sentence needs more lines: a sentence is never cut.
-func (b *banner) draw(f *frame.Frame, r frame.Rect, in *Input, airy bool) frame.Rect {
-	words := b.cued(in.Cue)
+// draw draws the banner at the top of r and returns the remaining area. The height is constant, so that the view below
+// does not move, except that the banner grows rather than truncating a long sentence.
+func (b *banner) draw(f *frame.Frame, r frame.Rect, in *Input, padded bool) frame.Rect {
+	words := b.withCue(in.Cue)
 	headline := strings.TrimSpace(words.Name + " " + words.Headline)
-	if in.Wordless {
+	if in.ExternalText {
 		words.Text, words.Because = "", ""
 	}
-	if airy {
+	if padded {
 		_, r = r.SplitTop(1)
 	}
 	rest := r
@@ -36,19 +36,19 @@ func (b *banner) draw(f *frame.Frame, r frame.Rect, in *Input, airy bool) frame.
 		rest = b.drawSmall(f, r, in, headline, words.Text, words.Because)
 	}
 	f.Region(RegionBanner, frame.Rect{X: r.X, Y: r.Y, W: r.W, H: rest.Y - r.Y})
-	if airy {
+	if padded {
 		_, rest = rest.SplitTop(1)
 	}
 	return rest
 }
 
-// drawSmall draws the headline as a chip with the sentence beside it, or below it if that needs no more lines. The
-// reason follows the sentence if both fit.
+// drawSmall draws the headline as a label with the sentence next to it, or below it if that takes fewer lines. The
+// reason is appended to the sentence if both fit.
 func (b *banner) drawSmall(f *frame.Frame, r frame.Rect, in *Input, headline, sentence, reason string) frame.Rect {
-	hue, band := b.look(in)
+	hue, band := b.colors(in)
 	rows := 2
 	switch {
-	case in.Wordless:
+	case in.ExternalText:
 		rows = 1
 	case r.W < narrowWidth:
 		rows = 4
@@ -73,7 +73,7 @@ func (b *banner) drawSmall(f *frame.Frame, r frame.Rect, in *Input, headline, se
 	}
 	area, rest := r.SplitTop(max(rows, text.Bottom()-r.Y))
 	style := in.Colors().Strong.On(hue.Soft.BG)
-	style.A = 0
+	style.Attrs = 0
 	if band {
 		style = hue.Solid
 	}
@@ -87,7 +87,7 @@ func (b *banner) drawSmall(f *frame.Frame, r frame.Rect, in *Input, headline, se
 
 // drawLarge draws the headline of projector mode, as large as it fits, with the sentence below it.
 func (b *banner) drawLarge(f *frame.Frame, r frame.Rect, in *Input, words *i18n.Narration) frame.Rect {
-	hue, band := b.look(in)
+	hue, band := b.colors(in)
 	size := bigtext.Large
 	if r.W >= 110 && r.H >= 34 {
 		size = bigtext.Huge
@@ -99,7 +99,7 @@ func (b *banner) drawLarge(f *frame.Frame, r frame.Rect, in *Input, words *i18n.
 		f.Clear(head, style)
 	}
 	drawHeadline(f, head.Inset(2, 0), in.Theme, style, size, words)
-	if in.Wordless {
+	if in.ExternalText {
 		return r
 	}
 	lines := wrap(words.Text, r.W-4)
@@ -108,7 +108,8 @@ func (b *banner) drawLarge(f *frame.Frame, r frame.Rect, in *Input, words *i18n.
 	return rest
 }
 
-// drawHeadline prefers the whole headline in large letters, then its verb alone with the subject in ordinary text.
+// drawHeadline draws the whole headline in large type if it fits, or else only the verb, with the subject in normal
+// text.
 func drawHeadline(f *frame.Frame, r frame.Rect, th *theme.Theme, st frame.Style, most bigtext.Size, w *i18n.Narration) {
 	whole, middle := strings.TrimSpace(w.Name+" "+w.Headline), r.Y+(r.H-1)/2
 	for size := most; size >= bigtext.Large && !th.Glyph.ASCII; size-- {
@@ -129,10 +130,10 @@ func drawHeadline(f *frame.Frame, r frame.Rect, th *theme.Theme, st frame.Style,
 	f.TextIn(frame.Rect{X: r.X, Y: middle, W: r.W, H: 1}, frame.Left, st, whole)
 }
 
-// keyEdge takes the place of keyMark while a sentence is wrapped: it is one cell wide, like the padding of a key cap.
+// keyEdge replaces keyMark during wrapping. It is one cell wide, like the padding around a highlighted key name.
 const keyEdge = "▏"
 
-// wrap gives each of two sentences its own line if both fit, and otherwise fills the lines.
+// wrap wraps text to the given width. Two sentences get one line each if both fit.
 func wrap(sentence string, width int) []string {
 	if sentence == "" {
 		return nil
@@ -170,20 +171,21 @@ func keyCap(in *Input, band bool) frame.Style {
 	switch c := in.Colors(); {
 	case band:
 		return c.Motion.Soft.With(frame.Bold)
-	case in.Cue != nil && in.Cue.Blink:
+	case in.Cue != nil && in.Cue.HighlightKeys:
 		return c.Leader.Solid
 	default:
 		return c.Motion.Solid
 	}
 }
 
-// look returns the banner's hue, and whether it is a solid band, which marks a decisive event as opposed to a state.
-func (b *banner) look(in *Input) (hue theme.Hue, band bool) {
+// colors returns the banner's hue and whether the banner is a solid band. A band marks a decisive event rather than a
+// continuing state.
+func (b *banner) colors(in *Input) (hue theme.Hue, band bool) {
 	c, cue := in.Colors(), in.Cue
-	if cue != nil && cue.Plain {
+	if cue != nil && cue.Neutral {
 		return c.Neutral, false
 	}
-	return hueOf(c, b.subject.Kind), cue != nil && cue.Band || b.subject.Kind.Decisive() && b.subject.Event != 0
+	return hueOf(c, b.subject.Kind), cue != nil && cue.Solid || b.subject.Kind.Decisive() && b.subject.Event != 0
 }
 
 func hueOf(c *theme.Colors, kind explain.Kind) theme.Hue {

@@ -8,41 +8,41 @@ import (
 	"etcdscope/tui/view"
 )
 
-// Input is everything that the screen draws. The caller refills it for every frame. The screen itself sets the fields
+// Input holds all data that the screen draws. The caller reuses it for every frame. The screen itself sets the fields
 // Situation, Tally, Connectivity and Targets.
 type Input struct {
 	view.Input
 	Status   Status
-	Marks    []session.Mark // of the current branch, in order
+	Marks    []session.Mark // marks of the current branch, in order
 	Branches []session.Branch
 
-	Cue  *Cue                               // changes to the banner, or nil
+	Cue  *Cue                               // overrides for the banner, or nil
 	Side func(f *frame.Frame, r frame.Rect) // draws a column of text beside the view, such as a lesson; may be nil
 
-	Wordless bool // the frontend displays the banner's sentence and the side column itself, as a web page does
-	Simple   bool // the banner uses its wording for visitors who have had no lesson
-	NoHints  bool // the banner suggests no keys, because the side column does
-	Bare     bool // no tabs, status or timeline
-	Single   bool // one view, however wide the screen is
+	ExternalText bool // whether the frontend renders the banner's sentence and the side column itself
+	Simple       bool // whether the banner uses simplified wording for beginners
+	NoHints      bool // whether the banner omits key hints
+	HideBars     bool // whether to omit the tabs, the status bar and the timeline
+	SingleView   bool // whether to show only one view even in a wide window
 }
 
-// Status is what the status bar shows besides the tick.
+// Status holds the values for the status bar, other than the current tick.
 type Status struct {
 	Title      string // name of the run or lesson
-	Speed      string // playback speed while time runs, such as "2x"; may be empty
-	Breakpoint string // the predicate at which time will stop, if any
+	Speed      string // playback speed while running, such as "2x"; may be empty
+	Breakpoint string // source of the breakpoint predicate, or ""
 	Invariants int    // number of invariants that are checked
 	Violations int    // number of invariants that are violated
 }
 
-// Cue is how a lesson or a presentation overrides the banner.
+// Cue overrides the banner for a lesson or a presentation.
 type Cue struct {
-	Words     i18n.Narration     // replaces the situation's words; a Text alone keeps its headline
-	Situation *explain.Situation // what the colors and the tally are about; nil for the current situation
-	Band      bool               // the banner is a solid band, as at a decisive moment
-	Plain     bool               // the banner is neutral, so that its color gives nothing away
-	Blink     bool               // the keys that the sentence names stand out
+	Narration     i18n.Narration     // replaces the banner's text; if only Text is set, the headline is kept
+	Situation     *explain.Situation // situation that determines the colors and the tally; nil for the current one
+	Solid         bool               // whether to draw a solid band, as for a decisive event
+	Neutral       bool               // whether to use a neutral color that does not reveal a quiz answer
+	HighlightKeys bool               // whether to emphasize the key names in the sentence
 
-	Keys   []string // the keys that a novice should press now
-	Action string   // what they do
+	Keys   []string // keys that the onboarding asks the user to press
+	Action string   // description of what Keys do
 }

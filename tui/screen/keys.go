@@ -9,24 +9,24 @@ import (
 const (
 	RegionBanner   = "banner"
 	RegionTimeline = "timeline"
-	regionTab      = "tab"  // numbered by view
-	RegionView     = "view" // numbered by view
+	regionTab      = "tab"  // the region number is the view's index
+	RegionView     = "view" // the region number is the view's index
 )
 
-// Key gives a key to the inspector, if it is open, and then to the current view. The arrow keys therefore move the
-// selection while the inspector follows it.
+// Key passes a key to the inspector, if it is open, and then to the current view. The arrow keys therefore still move
+// the selection while the inspector is open.
 func (s *Screen) Key(key string, in *Input) view.Action {
 	if s.inspecting && s.inspector.Scroll(key) {
 		return view.Action{Handled: true}
 	}
-	s.Look(in)
+	s.Update(in)
 	return s.views[s.current].Key(key, &in.Input)
 }
 
 // Hints returns the keys of the current view.
 func (s *Screen) Hints(in *Input) []view.Hint { return s.views[s.current].Hints(&in.Input) }
 
-// Click handles a click on the cell (x, y) of the frame that was drawn last from in. A click on what is already selected
+// Click handles a click on cell (x, y) of f, which must be the last frame drawn from in. A click on the selected object
 // opens the inspector.
 func (s *Screen) Click(f *frame.Frame, x, y int, in *Input) view.Action {
 	if target, ok := in.TargetAt(f, x, y); ok {
@@ -43,7 +43,7 @@ func (s *Screen) Click(f *frame.Frame, x, y int, in *Input) view.Action {
 	return view.Action{}
 }
 
-// Drag returns the action for the mouse at column x, after it was pressed in RegionTimeline.
+// Drag returns the seek action for a drag to column x that started in RegionTimeline.
 func (s *Screen) Drag(x int, in *Input) view.Action {
 	return view.Action{Handled: true, Seek: s.timeline.eventAt(x, in)}
 }

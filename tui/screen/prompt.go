@@ -9,7 +9,7 @@ import (
 // promptRows is the height of the prompt: a line of large letters and a margin.
 const promptRows = 5
 
-// drawPrompt draws the keys that a novice should press, and what they do, in large letters in the middle of r.
+// drawPrompt draws Cue.Keys and Cue.Action in large type in the center of r.
 func drawPrompt(f *frame.Frame, r frame.Rect, in *Input) {
 	if in.Cue == nil || len(in.Cue.Keys) == 0 || in.Theme.Glyph.ASCII {
 		return
@@ -24,7 +24,7 @@ func drawPrompt(f *frame.Frame, r frame.Rect, in *Input) {
 	x := r.X + (r.W-caps-width)/2
 	for _, key := range cue.Keys {
 		at, style := frame.Rect{X: x, Y: r.Y, W: capWidth, H: size.Rows()}, keyCap(in, false)
-		style.A &^= frame.Bold
+		style.Attrs &^= frame.Bold
 		f.Clear(at, style)
 		size.Draw(f, x+(capWidth-size.Width(key)+1)/2, r.Y, style, key)
 		screentext.AddKeyRegion(f, at, key)

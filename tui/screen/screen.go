@@ -1,5 +1,6 @@
-// Package screen arranges the views and what surrounds them: tabs and status bar, the banner that tells the current
-// situation, a side column, the inspector and the timeline. Like the views, it draws plain data and knows no modes.
+// Package screen lays out the views and the elements around them: the tabs and status bar, the banner that describes
+// the current situation, a side column, the inspector and the timeline. Like the views, it draws plain data and is
+// independent of modes.
 package screen
 
 import (
@@ -13,12 +14,12 @@ import (
 
 // Sizes, in cells, at which the layout changes.
 const (
-	twoViewsWidth = 190 // two views fit side by side
-	narrowWidth   = 76  // below this the side column goes under the view
-	sideWidth     = 43  // lessons are written to fit this
-	noviceHeight  = 22  // the picture of projector mode fits
-	roomyHeight   = 34  // projector mode has rows to spare for the tabs and the timeline
-	airyHeight    = 45  // there are rows to spare around the banner
+	twoViewsWidth = 190 // minimum width for two views side by side
+	narrowWidth   = 76  // below this width the side column is placed under the view
+	sideWidth     = 43  // width of the side column, for which lesson texts are written
+	noviceHeight  = 22  // minimum height for the onboarding to use projector mode
+	roomyHeight   = 34  // minimum height for projector mode to show the tabs and the timeline
+	paddedHeight  = 45  // minimum height for padding around the banner
 )
 
 // Screen is a set of views of which one is current.
@@ -49,7 +50,7 @@ func (s *Screen) Names() []string {
 // Current returns the name of the view that receives the keys.
 func (s *Screen) Current() string { return s.views[s.current].Name() }
 
-// Show makes the named view current, and reports whether there is one.
+// Show switches to the named view and reports whether it exists.
 func (s *Screen) Show(name string) bool {
 	i := slices.Index(s.Names(), name)
 	if i >= 0 {
@@ -67,11 +68,11 @@ func (s *Screen) show(i int) {
 // Inspecting reports whether the inspector is open.
 func (s *Screen) Inspecting() bool { return s.inspecting }
 
-// Inspect opens or closes the inspector. It shows the selection, or without one the leader.
+// Inspect opens or closes the inspector, which shows the selection or, if there is none, the leader.
 func (s *Screen) Inspect(open bool) { s.inspecting = open }
 
-// Look reads the situation without drawing it, and returns it.
-func (s *Screen) Look(in *Input) explain.Situation {
+// Update computes and returns the current situation without drawing a frame.
+func (s *Screen) Update(in *Input) explain.Situation {
 	in.Read(&s.reader)
 	s.banner.update(in, &s.reader)
 	if in.Cue != nil && in.Cue.Situation != nil {
@@ -82,7 +83,7 @@ func (s *Screen) Look(in *Input) explain.Situation {
 	return in.Situation
 }
 
-// Situation returns what the last frame, or the last call of Look, was about.
+// Situation returns the situation computed by the last call to Draw or Update.
 func (s *Screen) Situation() explain.Situation { return s.banner.subject }
 
 // Draw draws the screen into r.
@@ -90,26 +91,26 @@ func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
 	if in.View == nil || r.Empty() {
 		return
 	}
-	s.Look(in)
+	s.Update(in)
 	s.prefetch(in)
 	in.Targets = in.Targets[:0]
 	f.PushClip(r)
 	defer f.PopClip()
-	airy := r.H >= airyHeight
-	in.Projector = in.Projector || in.Novice && !in.Wordless && r.W >= narrowWidth && r.H >= noviceHeight
-	if in.Novice && !in.Wordless && r.H >= roomyHeight && r.W >= 110 {
+	padded := r.H >= paddedHeight
+	in.Projector = in.Projector || in.Novice && !in.ExternalText && r.W >= narrowWidth && r.H >= noviceHeight
+	if in.Novice && !in.ExternalText && r.H >= roomyHeight && r.W >= 110 {
 		var bottom frame.Rect
 		r, bottom = r.SplitBottom(promptRows)
 		drawPrompt(f, bottom, in)
 	}
-	if !in.Bare && (!in.Projector || r.H >= roomyHeight) {
+	if !in.HideBars && (!in.Projector || r.H >= roomyHeight) {
 		var top, bottom frame.Rect
 		top, r = r.SplitTop(1)
 		r, bottom = r.SplitBottom(1)
 		s.drawTabs(f, top, in)
 		s.timeline.draw(f, bottom, in)
 	}
-	r = s.banner.draw(f, r, in, airy)
+	r = s.banner.draw(f, r, in, padded)
 	r, side := splitSide(r, in)
 	panel := r
 	if s.inspecting && r.W >= 2*inspector.Width {
@@ -124,11 +125,10 @@ func (s *Screen) Draw(f *frame.Frame, r frame.Rect, in *Input) {
 	}
 }
 
-// catchUp is the number of old events that a hidden view may read per frame, after the history was replaced.
+// catchUp is the number of older events that a view may index per frame after the history was replaced.
 const catchUp = 4096
 
-// prefetch lets the views index the events that were recorded since the last frame. That takes a small fraction of the
-// time that it took to simulate them.
+// prefetch has the views index the events recorded since the last frame. Indexing is much cheaper than simulating.
 func (s *Screen) prefetch(in *Input) {
 	n := in.End - min(in.End, s.recorded) + catchUp
 	s.recorded = in.End
@@ -142,7 +142,7 @@ func (s *Screen) prefetch(in *Input) {
 // splitSide divides the body between the views and the side column.
 func splitSide(r frame.Rect, in *Input) (views, side frame.Rect) {
 	switch {
-	case in.Side == nil || in.Wordless:
+	case in.Side == nil || in.ExternalText:
 		return r, frame.Rect{}
 	case r.W < narrowWidth:
 		views, side = r.SplitTop(r.H / 2)
@@ -172,7 +172,7 @@ func (s *Screen) drawViews(f *frame.Frame, r frame.Rect, in *Input) {
 }
 
 func (s *Screen) showsTwo(width int, in *Input) bool {
-	return width >= twoViewsWidth && len(s.views) > 1 && in.Side == nil && !in.Single && !in.Projector && !s.inspecting
+	return width >= twoViewsWidth && len(s.views) > 1 && in.Side == nil && !in.SingleView && !in.Projector && !s.inspecting
 }
 
 // Describe returns the named view as lines of text, or nil if there is no such view.
@@ -181,6 +181,6 @@ func (s *Screen) Describe(name string, in *Input) []string {
 	if i < 0 {
 		return nil
 	}
-	s.Look(in)
+	s.Update(in)
 	return s.views[i].Describe(&in.Input)
 }

@@ -62,7 +62,8 @@ func TestBannerIsNeverCut(t *testing.T) {
 		if in.Projector && h+4 < roomyHeight {
 			tick = "" // the status bar gives way to the picture
 		}
-		if text := s.Words(in).Text; !strings.Contains(squeezed(above), squeezed(text)) || !strings.Contains(above, tick) {
+		if text := s.BannerText(in).Text; !strings.Contains(squeezed(above), squeezed(text)) ||
+			!strings.Contains(above, tick) {
 			t.Errorf("want %q and %q in\n%s", text, tick, above)
 		}
 	})

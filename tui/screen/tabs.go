@@ -9,7 +9,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// item is a part of the status bar. When space is short, those with the lowest rank are left out.
+// item is an element of the status bar. Items with the lowest rank are dropped first when space is short.
 type item struct {
 	text  string
 	style frame.Style
@@ -73,7 +73,8 @@ func statusItems(in *Input, short bool) []item {
 	}
 }
 
-// fit removes items until the rest, with two cells between them, fits the width. It returns them and their width.
+// fit drops items until the remaining ones, separated by two cells, fit in width. It returns them and their total
+// width.
 func fit(items []item, width int) ([]item, int) {
 	items = slices.DeleteFunc(items, func(it item) bool { return it.text == "" })
 	for {

@@ -31,7 +31,7 @@ func (t *timeline) draw(f *frame.Frame, r frame.Rect, in *Input) {
 	if in.Pos < in.End {
 		label, style = in.T("view.timeline.past", "now", label, "end", t.end.String()), c.Candidate.Text
 	}
-	// The label's width is fixed, or the rail would stretch under the mouse while it is dragged into the past.
+	// The label has a fixed width, so that the rail does not change length during a drag.
 	t.rail, r = t.rail.SplitLeft(t.rail.W - min(t.rail.W/3, 2*len(t.end.String())+5))
 	if t.rail.Empty() {
 		return
@@ -53,7 +53,7 @@ func (t *timeline) draw(f *frame.Frame, r frame.Rect, in *Input) {
 	f.Region(RegionTimeline, t.rail)
 }
 
-// drawBranch names the current branch if there are several, and returns the width that it used.
+// drawBranch draws the current branch's name if there are several branches, and returns the width used.
 func drawBranch(f *frame.Frame, r frame.Rect, in *Input) int {
 	i := slices.IndexFunc(in.Branches, func(b session.Branch) bool { return b.Current })
 	if len(in.Branches) < 2 || i < 0 {
@@ -64,8 +64,7 @@ func drawBranch(f *frame.Frame, r frame.Rect, in *Input) int {
 	return f.Text(r.X, r.Y, in.Colors().Follower.Text, text) - r.X + 1
 }
 
-// drawMarks draws the newest mark of each column, with its label to the right of it. The cells from the column limit on
-// are taken.
+// drawMarks draws the latest mark in each column, followed by its label. Labels end before column limit.
 func (t *timeline) drawMarks(f *frame.Frame, in *Input, now, limit int) {
 	t.marks = map[int]uint64{}
 	var shown []*session.Mark
@@ -85,15 +84,15 @@ func (t *timeline) drawMarks(f *frame.Frame, in *Input, now, limit int) {
 		case now-from >= min(len(" n1 "), to-now):
 			to = now
 		default:
-			from = now + 1 // the label follows the cursor, which is in its way
+			from = now + 1 // start the label after the cursor
 		}
 		f.Text(from, t.rail.Y, style, fitLabel(m, label, to-from))
 		limit = x
 	}
 }
 
-// fitLabel returns the label of a mark in at most width cells. The symbol tells the kind of a mark, so the member or
-// the term is kept longest.
+// fitLabel returns the label of a mark in at most width cells. A shortened label keeps only the member or the term,
+// because the symbol already shows the mark's kind.
 func fitLabel(m *session.Mark, label string, width int) string {
 	short := frame.Truncate(label, max(width-1, 4), "…")
 	switch m.Kind {
@@ -112,7 +111,8 @@ func fitLabel(m *session.Mark, label string, width int) string {
 
 func describeMark(m *session.Mark, in *Input) (symbol rune, label string, style frame.Style) {
 	c := in.Colors()
-	// The session names its own marks by a letter and numbers: "E3" is the election of term 3, "x1,2" a crash of two.
+	// Automatic marks are named with a letter and numbers: "E3" is the election of term 3, and "x1,2" is a crash of
+	// members 1 and 2.
 	numbers := strings.TrimLeft(m.Name, "ExX")
 	members := "n" + strings.ReplaceAll(numbers, ",", ",n")
 	switch {

@@ -12,20 +12,20 @@ import (
 // keyMark surrounds the name of a key in a sentence. The banner draws it as a key cap.
 const keyMark = "`"
 
-// wording is everything that the banner's words depend on, so that they are formatted only when it changes.
+// wording is the cache key for the banner's text, which is reformatted only when the key changes.
 type wording struct {
 	situation explain.Situation
-	waiting   explain.Situation // a write that has no leader to go to, while the situation is about something else
+	waiting   explain.Situation // a write that is waiting for a leader, if it is not the main situation
 	lang      i18n.Lang
 	simple    bool
 	hints     bool
-	buttons   bool // hints name buttons instead of keys
+	buttons   bool // whether hints name buttons instead of keys
 }
 
 func (b *banner) update(in *Input, reader *explain.Reader) {
 	w := wording{
 		situation: in.Situation, lang: in.Lang, simple: in.Simple, hints: !in.NoHints,
-		buttons: in.Simple && !in.Wordless,
+		buttons: in.Simple && !in.ExternalText,
 	}
 	if w.hints && in.Cue == nil && in.Situation.Value.IsZero() {
 		if waiting, ok := reader.LeaderlessWrite(&in.Instant); ok {
@@ -54,7 +54,8 @@ func (w *wording) format(names i18n.Names) i18n.Narration {
 	if w.hints {
 		words.Text += words.Hint
 	}
-	// The reason is the second sentence unless there already is one, or it presumes a rule that is off or a single quorum.
+	// Omit the reason if the text already has a second sentence, or if the reason may be wrong because a rule is disabled
+	// or the configuration is joint.
 	second := w.waiting.Kind != explain.Nothing || w.hints && words.Hint != "" || strings.Contains(words.Text, words.Because)
 	if second || w.simple || situation.Uncertain || situation.Joint && situation.Kind != explain.JointConsensus {
 		words.Because = ""
@@ -62,19 +63,19 @@ func (w *wording) format(names i18n.Names) i18n.Narration {
 	return words
 }
 
-// Words returns the banner's headline and sentence as of the last frame, with the input's cue applied.
-func (s *Screen) Words(in *Input) i18n.Narration { return s.banner.cued(in.Cue) }
+// BannerText returns the banner's headline and sentence as of the last frame, with the input's cue applied.
+func (s *Screen) BannerText(in *Input) i18n.Narration { return s.banner.withCue(in.Cue) }
 
-func (b *banner) cued(cue *Cue) i18n.Narration {
+func (b *banner) withCue(cue *Cue) i18n.Narration {
 	switch {
-	case cue == nil || cue.Words == i18n.Narration{}:
+	case cue == nil || cue.Narration == i18n.Narration{}:
 		return b.words
-	case cue.Words.Name == "" && cue.Words.Headline == "":
+	case cue.Narration.Name == "" && cue.Narration.Headline == "":
 		words := b.words
-		words.Text, words.Because = cue.Words.Text, ""
+		words.Text, words.Because = cue.Narration.Text, ""
 		return words
 	}
-	return cue.Words
+	return cue.Narration
 }
 
 // Sentence returns the sentence for the situation of the last frame in any language, without cue or hints.
@@ -83,22 +84,23 @@ func (s *Screen) Sentence(l i18n.Lang, names i18n.Names) string {
 	return names.Situation(l, &situation).Text
 }
 
-// maxQuoted is the number of characters of a key or value that a sentence can use.
+// maxQuoted is the maximum number of characters of a key or value that a sentence quotes.
 const maxQuoted = 24
 
-// sanitized escapes what clients wrote before the sentence shortens it, so that escapes cannot make it too long.
+// sanitized returns s with user-supplied keys and values shortened and escaped. Escaping comes before the sentence's
+// own truncation, so that escape sequences cannot make the sentence too long.
 func sanitized(s explain.Situation) explain.Situation {
 	command := clean(s.Value.Key)
 	for _, v := range []*explain.Value{&s.Value, &s.Instead} {
 		v.Key, v.Value = clean(i18n.ElideMiddle(v.Key, maxQuoted)), clean(v.Value)
 	}
-	if s.Kind == explain.UserCommand { // the key is a command, whose beginning matters most
+	if s.Kind == explain.UserCommand { // Key holds a command line, so keep its beginning
 		s.Value.Key = command
 	}
 	return s
 }
 
-// clean returns the beginning of a client's text without anything that a terminal or the banner would interpret.
+// clean truncates user text to maxQuoted characters, and escapes terminal control characters and keyMark.
 func clean(s string) string {
 	n := 0
 	for i := range s {

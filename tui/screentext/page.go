@@ -10,13 +10,13 @@ import (
 
 // Page is the textual content of the screen.
 type Page struct {
-	Title    string   `json:"title,omitempty"` // for example, the lesson's title
-	Headline string   `json:"head,omitempty"`  // headline of the current situation
-	Text     string   `json:"text,omitempty"`  // one sentence about the current situation
-	Lines    []Line   `json:"lines,omitempty"`
-	Choices  []Choice `json:"choices,omitempty"` // all available actions
-	Prompt   *Prompt  `json:"prompt,omitempty"`  // nil if no prompt is open
-	More     *More    `json:"more,omitempty"`    // nil if no choice is Folded
+	Title      string      `json:"title,omitempty"` // for example, the lesson's title
+	Headline   string      `json:"head,omitempty"`  // headline of the current situation
+	Text       string      `json:"text,omitempty"`  // one sentence about the current situation
+	Lines      []Line      `json:"lines,omitempty"`
+	Choices    []Choice    `json:"choices,omitempty"` // all available actions
+	Prompt     *Prompt     `json:"prompt,omitempty"`  // nil if no prompt is open
+	FoldLabels *FoldLabels `json:"more,omitempty"`    // nil if no choice is Folded
 }
 
 // Line is a paragraph with an optional leading mark. Backticks in Text delimit code.
@@ -51,8 +51,8 @@ const (
 	Drawn  Place = "drawn"  // in a list that the frame also draws, unless the frontend renders the text
 )
 
-// More holds the labels of the buttons that show and hide the Folded choices.
-type More struct {
+// FoldLabels holds the labels of the buttons that show and hide the Folded choices.
+type FoldLabels struct {
 	Open  string `json:"open"`
 	Close string `json:"close"`
 }

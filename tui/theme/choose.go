@@ -24,9 +24,9 @@ func Choose(env func(string) string, profile colorprofile.Profile, darkBackgroun
 	return th
 }
 
-// NoChinese returns an English message that explains why Chinese cannot be displayed, or "" if it can. ascii is the
-// value of the --ascii flag.
-func NoChinese(env func(string) string, ascii bool) string {
+// ChineseUnavailable returns an English message that explains why Chinese cannot be displayed, or "" if it can. ascii
+// is the value of the --ascii flag.
+func ChineseUnavailable(env func(string) string, ascii bool) string {
 	switch term := env("TERM"); {
 	case ascii:
 		return "--ascii cannot show Chinese."

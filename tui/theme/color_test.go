@@ -163,7 +163,7 @@ func TestMonoHasNoColor(t *testing.T) {
 		}
 	}
 	for _, s := range []frame.Style{th.Selected, th.Error, th.Banner} {
-		if s.A&frame.Reverse == 0 {
+		if s.Attrs&frame.Reverse == 0 {
 			t.Errorf("%+v must stand out without colour", s)
 		}
 	}

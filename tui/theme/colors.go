@@ -169,7 +169,7 @@ func colorsOf(name string, dark bool, profile colorprofile.Profile) Colors {
 func (s *colorSpec) compile(profile colorprofile.Profile) Colors {
 	color := func(spec string) frame.Color { return parseColor(spec, profile) }
 	c := Colors{
-		Text: frame.Style{FG: color(s.text)}, Strong: frame.Style{FG: color(s.strong), A: frame.Bold},
+		Text: frame.Style{FG: color(s.text)}, Strong: frame.Style{FG: color(s.strong), Attrs: frame.Bold},
 		Dim: frame.Style{FG: color(s.dim)}, Line: frame.Style{FG: color(s.line)},
 	}
 	for i, hue := range c.Hues() {
@@ -177,7 +177,7 @@ func (s *colorSpec) compile(profile colorprofile.Profile) Colors {
 		*hue = Hue{
 			Text:  frame.Style{FG: color(h.text)},
 			Soft:  frame.Style{FG: color(h.text), BG: color(h.soft)},
-			Solid: frame.Style{FG: color(s.onSolid), BG: color(h.solid), A: frame.Bold},
+			Solid: frame.Style{FG: color(s.onSolid), BG: color(h.solid), Attrs: frame.Bold},
 		}
 	}
 	c.Motion.Solid.FG = color(s.onMotion)
@@ -185,9 +185,9 @@ func (s *colorSpec) compile(profile colorprofile.Profile) Colors {
 }
 
 func monoColors() Colors {
-	c := Colors{Strong: frame.Style{A: frame.Bold}, Line: frame.Style{A: frame.Faint}}
+	c := Colors{Strong: frame.Style{Attrs: frame.Bold}, Line: frame.Style{Attrs: frame.Faint}}
 	for _, hue := range c.Hues() {
-		hue.Solid.A = frame.Bold | frame.Reverse
+		hue.Solid.Attrs = frame.Bold | frame.Reverse
 	}
 	return c
 }

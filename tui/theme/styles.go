@@ -24,16 +24,16 @@ func stylesOf(c *Colors) Styles {
 	s := Styles{
 		Text: c.Text, Faint: c.Dim, Strong: c.Strong,
 		Border: c.Line, BorderFocus: accent, TitleFocus: c.Strong,
-		Selected: frame.Style{BG: c.Neutral.Soft.BG, A: frame.Bold},
+		Selected: frame.Style{BG: c.Neutral.Soft.BG, Attrs: frame.Bold},
 		Key:      accent.With(frame.Bold), KeyName: c.Text, KeyOff: c.Dim.With(frame.Strike),
 		Prompt: accent.With(frame.Bold), Hint: c.Dim, Question: c.Strong, Code: accent,
 		Ok: c.Committed.Text, Warn: c.Candidate.Text, Banner: c.Candidate.Solid, Error: c.Fault.Solid,
 	}
 	if s.Selected.BG == 0 { // the palette has no tints
-		s.Selected.A |= frame.Reverse
+		s.Selected.Attrs |= frame.Reverse
 	}
 	if s.Warn.FG == 0 { // the palette has no colors
-		s.Warn.A |= frame.Underline
+		s.Warn.Attrs |= frame.Underline
 	}
 	return s
 }

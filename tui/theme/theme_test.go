@@ -91,8 +91,8 @@ func TestForKeepsWhatTheUserAskedFor(t *testing.T) {
 	}
 }
 
-// TestNoChinese wants a reason where Chinese letters would be garbage, and none where they show.
-func TestNoChinese(t *testing.T) {
+// TestChineseUnavailable checks that a reason is returned exactly for terminals that cannot display Chinese.
+func TestChineseUnavailable(t *testing.T) {
 	for _, c := range []struct {
 		term, lang string
 		ascii      bool
@@ -106,7 +106,7 @@ func TestNoChinese(t *testing.T) {
 		{"xterm", "zh_CN.GB18030", false, "locale"},
 	} {
 		env := func(name string) string { return map[string]string{"TERM": c.term, "LANG": c.lang}[name] }
-		if why := NoChinese(env, c.ascii); (why == "") != (c.why == "") || !strings.Contains(why, c.why) {
+		if why := ChineseUnavailable(env, c.ascii); (why == "") != (c.why == "") || !strings.Contains(why, c.why) {
 			t.Errorf("%+v: %q", c, why)
 		}
 	}

@@ -8,7 +8,8 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Layers is a set of layers of the stack. Lessons and the onboarding hide those that they have not introduced yet.
+// Layers is a set of etcd's storage and watch layers. Lessons and the onboarding hide layers that they have not
+// introduced yet.
 type Layers uint8
 
 // The layers, in the order in which a write passes through them.
@@ -21,34 +22,34 @@ const (
 	AllLayers = Log | WAL | MVCC | Watch
 )
 
-// Input is everything that a view may draw. The caller refills it for every frame, so views must not retain it.
+// Input holds all data that a view may draw. The caller reuses it for every frame, so views must not retain it.
 type Input struct {
 	explain.Instant // the cluster's state, the displayed time and the history
 
-	End    uint64 // ID of the last recorded event on this branch; greater than Pos when time was moved back
+	End    uint64 // ID of the last recorded event on this branch; greater than Pos after a rewind
 	Oldest uint64 // events up to this ID have been discarded
 
-	Situation    explain.Situation     // what the banner is about; views highlight what it mentions
-	Tally        explain.Tally         // the votes or replicas that the situation counts
-	Connectivity *explain.Connectivity // which members reach each other
-	Causes       []uint64              // IDs of the events in the causal chain that "why" found, ascending
+	Situation    explain.Situation     // the situation shown in the banner, which views highlight
+	Tally        explain.Tally         // vote or replica count for Situation
+	Connectivity *explain.Connectivity // which members can reach each other
+	Causes       []uint64              // event IDs of the highlighted causal chain, ascending
 
 	Selection Selection
-	Hidden    Layers // layers to leave out; the other boxes keep their places
+	Hidden    Layers // layers to omit; the layout of the others does not change
 
 	Theme         *theme.Theme
 	Lang          i18n.Lang
 	Names         i18n.Names // display names of the clients
-	ReducedMotion bool       // whether things in flight stand still, halfway
-	Projector     bool       // whether to show fewer, larger things, for a lecture hall
+	ReducedMotion bool       // whether in-flight messages are drawn at the midpoint instead of moving
+	Projector     bool       // whether to draw fewer, larger elements for a projector
 
-	Novice     bool    // whether the viewer has not heard of terms and quorums yet; the screen then draws as large as it can
-	HideTimers bool    // whether to hide the election timers, which would give away the answer to a prediction
+	Novice     bool    // whether to avoid Raft terminology and draw as large as possible, for the onboarding
+	HideTimers bool    // whether to hide the election timers, which would reveal a quiz answer
 	Choosing   bool    // whether the learner is asked to pick a member by its digit
 	Prediction raft.ID // the member that the learner picked, or raft.None
 	LargeLogs  bool    // whether a lesson asks for the enlarged Raft logs
 
-	Targets []Target // what was made selectable in this frame; the caller truncates it before drawing
+	Targets []Target // selectable areas drawn in this frame; the caller truncates the slice before Draw
 }
 
 // T returns the catalog message with the given key in the input's language. The arguments are pairs of a placeholder
@@ -61,7 +62,7 @@ func (in *Input) Colors() *theme.Colors { return &in.Theme.Colors }
 // Shows reports whether the layer l is drawn.
 func (in *Input) Shows(l Layers) bool { return in.Hidden&l == 0 }
 
-// Member returns the member of the selection. Without one it returns the leader, or else the first member.
+// Member returns the selected member, or else the leader, or else the first member.
 func (in *Input) Member() *state.MemberView {
 	if m := in.View.Member(uint64(in.Selection.Member)); m != nil {
 		return m

@@ -13,8 +13,8 @@ import (
 
 const ellipsis = "…"
 
-// Shorten returns a key, escaped, in at most width cells. It drops the beginning, because keys tend to share a prefix:
-// "/services/web/1" becomes "…/web/1". Its cost does not depend on the length of the key.
+// Shorten escapes a key and truncates it to at most width cells. It removes the beginning, because keys tend to share a
+// prefix: "/services/web/1" becomes "…/web/1". The running time does not depend on the key's length.
 func Shorten(key string, width int) string {
 	if width <= 0 {
 		return ""
@@ -33,8 +33,8 @@ func Shorten(key string, width int) string {
 	return ellipsis + frame.Safe(key[start:])
 }
 
-// Clip returns a value, escaped, in at most width cells. It drops the end. Its cost does not depend on the length of
-// the value.
+// Clip escapes a value and truncates it at the end to at most width cells. The running time does not depend on the
+// value's length.
 func Clip[S ~string | ~[]byte](value S, width int) string {
 	if width <= 0 {
 		return ""
@@ -42,7 +42,7 @@ func Clip[S ~string | ~[]byte](value S, width int) string {
 	return frame.Truncate(string(value[:min(len(value), utf8.UTFMax*(width+1))]), width, ellipsis)
 }
 
-// KeyValue returns "key=value" in at most width cells. If both are too long, each gets half.
+// KeyValue returns "key=value" in at most width cells. If both parts are too long, each gets half of the width.
 func KeyValue(key, value []byte, width int) string {
 	k, v := Shorten(string(key), width), Clip(value, width)
 	room := width - len("=")
@@ -56,8 +56,8 @@ func KeyValue(key, value []byte, width int) string {
 	return k + "=" + Clip(value, room-frame.Width(k))
 }
 
-// EntryLabel returns what a log entry does in at most width cells, such as "seat=ana", "del seat" or "no-op". The words
-// are etcdctl's and are not translated.
+// EntryLabel describes a log entry in at most width cells, for example "seat=ana", "del seat" or "no-op". Labels use
+// etcdctl's command names and are not translated.
 func EntryLabel(e *raft.Entry, width int) string {
 	info := logentry.Decode(e)
 	text := entryNames[info.Kind]
@@ -143,7 +143,7 @@ func MessageName(t raft.MessageType) string {
 // IsResponse reports whether messages of type t respond to another message.
 func IsResponse(t raft.MessageType) bool { return strings.HasSuffix(t.String(), "Resp") }
 
-// ClientName returns a client's short name: the one that a lesson gave it, or "c1", "c2" and so on.
+// ClientName returns a client's short name as defined by the lesson, or by default "c1", "c2" and so on.
 func (in *Input) ClientName(id int) string {
 	if id < 1 || id > len(in.Names) {
 		return "c" + strconv.Itoa(id)

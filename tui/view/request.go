@@ -9,8 +9,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// RequestLabel returns what a client requests in at most width cells, such as "put seat=ana" or "get /app..". The words
-// are etcdctl's and are not translated.
+// RequestLabel describes a client request in at most width cells, for example "put seat=ana" or "get /app..". Labels
+// use etcdctl's command names and are not translated.
 func RequestLabel(r *api.Request, width int) string {
 	name, suffix := api.RequestName(r.Body), ""
 	if r.End() != nil {
@@ -43,7 +43,7 @@ func Timestamp(t clock.Time) string {
 	return strconv.FormatInt(int64(t/clock.Millisecond), 10) + "ms"
 }
 
-// EmptyState draws text, wrapped, in the middle of r. It says what would make something appear there.
+// EmptyState draws wrapped placeholder text in the center of r. The text should explain how to make content appear.
 func (in *Input) EmptyState(f *frame.Frame, r frame.Rect, text string) {
 	const maxWidth = 72
 	lines := frame.Wrap(text, min(r.W-2, maxWidth))
@@ -58,7 +58,7 @@ func (in *Input) EmptyState(f *frame.Frame, r frame.Rect, text string) {
 	}
 }
 
-// Legend returns the items of a legend that fit in width cells. Three spaces separate them.
+// Legend drops trailing items from a legend until it fits in width cells. Items are separated by three spaces.
 func Legend(items string, width int) string {
 	const gap = "   "
 	for frame.Width(items) > width && strings.Contains(items, gap) {

@@ -8,7 +8,7 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// Role returns the word for a member's Raft role, or for why it has none, and the hue that goes with it.
+// Role returns the label and hue for a member's Raft role, or for its status if it is down or paused.
 func (in *Input) Role(m *state.MemberView) (string, theme.Hue) {
 	c := in.Colors()
 	switch {

@@ -6,10 +6,10 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// Kind is the kind of thing that is selected.
+// Kind is the kind of a selected object.
 type Kind uint8
 
-// The kinds of selection, each with the fields of Selection that identify it.
+// The kinds of selection. The comments list the fields of Selection that identify an object of each kind.
 const (
 	Nothing   Kind = iota
 	Member         // Member
@@ -24,11 +24,11 @@ const (
 	Event          // Event
 )
 
-// Selection is the one selected thing that all views share. The inspector shows its details. The zero value selects
-// nothing. A selection may outlive the thing that it names.
+// Selection identifies the selected object, which all views share and the inspector describes. The zero value selects
+// nothing. The object may no longer exist.
 type Selection struct {
 	Kind     Kind
-	Member   raft.ID // the member that holds the thing, or raft.None; fault keys act on it
+	Member   raft.ID // the member that holds the object, or raft.None; the target of fault keys
 	Index    raft.Index
 	Message  uint64 // message ID
 	File     string // name of a WAL segment
@@ -40,10 +40,10 @@ type Selection struct {
 	Event    uint64 // event ID
 }
 
-// targetRegion names the frame regions whose number is an index into Input.Targets.
+// targetRegion is the ID of the frame regions whose number is an index into Input.Targets.
 const targetRegion = "target"
 
-// Target is a selectable thing and the cells in which it was drawn.
+// Target is a selectable object and the area in which it was drawn.
 type Target struct {
 	Selection
 	Rect frame.Rect
@@ -56,7 +56,7 @@ func (in *Input) Selectable(f *frame.Frame, r frame.Rect, s Selection) bool {
 	return in.Selection == s
 }
 
-// TargetAt returns the selectable thing that was drawn last at the cell (x, y).
+// TargetAt returns the topmost selectable object at cell (x, y) and reports whether there is one.
 func (in *Input) TargetAt(f *frame.Frame, x, y int) (Selection, bool) {
 	hit, ok := f.HitAt(x, y)
 	if !ok || hit.ID != targetRegion || hit.N >= len(in.Targets) {

@@ -1,26 +1,26 @@
 // Package view defines what the five views (cluster, member, sequence, revisions and clients) have in common: the
 // [View] interface, the [Input] that they draw, the [Selection] that they share, and helpers for labels and boxes.
 //
-// A view draws plain data. It never calls a session and knows nothing about modes such as lessons or presentations;
-// it asks for changes by returning an [Action]. Each view is a subpackage.
+// A view draws plain data. It never calls a session and is independent of modes such as lessons or presentations; it
+// requests changes by returning an [Action]. Each view is a subpackage.
 //
-// Views may use any rune that [theme.Twins] maps to ASCII. The caller replaces them on terminals that need it.
+// Views may use any rune that [theme.Twins] maps to ASCII. The caller replaces such runes on ASCII-only terminals.
 package view
 
 import (
 	"etcdscope/tui/frame"
 )
 
-// View is one way to look at a run. It may keep scroll positions and caches, but otherwise the same Input must produce
-// the same picture, however the run got there: time also moves backward and to other branches.
+// View is one visualization of a run. A view may keep scroll positions and caches, but otherwise the same Input must
+// produce the same frame regardless of earlier inputs, because the user can rewind and switch branches.
 type View interface {
 	// Name returns the view's name in commands and flags, such as "cluster". Its tab is the message "view.NAME.tab".
 	Name() string
 
-	// Draw draws the view into r, which is blank. Any size is legal; from 38x14 cells on the view must be useful.
+	// Draw draws the view into r, which is blank. It must accept any size and be usable at 38x14 cells or more.
 	Draw(f *frame.Frame, r frame.Rect, in *Input)
 
-	// Key handles a key in Bubble Tea's spelling, such as "left". It returns the zero Action for any other key.
+	// Key handles a key, named as in Bubble Tea (such as "left"). It returns the zero Action for unhandled keys.
 	Key(key string, in *Input) Action
 
 	// Hints returns the keys that Key handles now, most useful first.
@@ -36,25 +36,25 @@ type PartDescriber interface {
 	DescribePart(part string, in *Input) (lines []string, ok bool)
 }
 
-// Prefetcher is implemented by a view that indexes the whole history. The screen calls it for every frame, also while
-// the view is hidden, so that opening the view does not have to read a long history at once.
+// Prefetcher is implemented by a view that indexes the whole history. The screen calls Prefetch for every frame, even
+// while the view is hidden, so that opening the view does not require reading a long history at once.
 type Prefetcher interface {
 	// Prefetch reads at most n events that the view has not indexed yet. It does not change what the view shows.
 	Prefetch(in *Input, n uint64)
 }
 
-// Action is what a view asks of the program in response to a key. Zero fields ask for nothing.
+// Action is a view's response to a key, which the caller performs. Fields with zero values have no effect.
 type Action struct {
 	Handled bool       // whether the view consumed the key
 	Select  *Selection // the new selection
-	Seek    uint64     // ID of the event to move time to
+	Seek    uint64     // ID of the event to seek to
 	Command string     // a line of the command language, such as "get /config --rev 5"
 	Copy    string     // text for the clipboard, such as a Mermaid diagram
 }
 
 // Hint describes a key for the key bar and the help.
 type Hint struct {
-	Key   string // in Bubble Tea's spelling; pressed when the hint is clicked
+	Key   string // key name as in Bubble Tea; sent when the hint is clicked
 	Label string // the key as displayed, such as "←→"; empty if it is Key
 	Text  string // what the key does, in the language of the Input
 }

@@ -101,7 +101,7 @@ func (m *Model) read() {
 func (m *Model) View() tea.View {
 	m.draw()
 	if m.th.Glyph.ASCII {
-		m.f.Replace(theme.Twins())
+		m.f.Replace(theme.ASCIIFallbacks())
 	}
 	v := tea.NewView(string(m.f.AppendANSI(nil)))
 	v.AltScreen, v.WindowTitle = true, "etcdscope"

@@ -88,7 +88,7 @@ func film(t *testing.T, first int) (path string) {
 func draw(f *frame.Frame, n int) {
 	f.Reset(f.Size())
 	f.Clear(frame.Rect{W: 1, H: 1}, frame.Style{BG: frame.RGB(uint32(n) * 0x101010)})
-	look := frame.Style{FG: frame.Index(uint8(9 + n%6)), A: frame.Attr(1 << (n % 6))}
+	look := frame.Style{FG: frame.Index(uint8(9 + n%6)), Attrs: frame.Attr(1 << (n % 6))}
 	f.Text(n, n%3+1, look, "jÅ@▼● 中文 █▞─┼░⣿★ <b>")
 }
 

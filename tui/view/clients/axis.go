@@ -8,12 +8,12 @@ import (
 	"etcdscope/tui/view"
 )
 
-// axis maps time to columns. Linearizability is about order, so every given time gets its own column if there are
-// enough, and long stretches in which nothing begins or ends are shortened.
+// axis maps times to columns. The scale is not linear, because linearizability depends only on order: each given time
+// gets its own column if the width allows, and long idle intervals are compressed.
 type axis struct {
 	times   []clock.Time // ascending and distinct
 	columns []int
-	longest clock.Time // intervals are shortened to this length
+	longest clock.Time // maximum displayed length of an interval
 }
 
 func newAxis(times []clock.Time, x, width int) axis {
@@ -47,7 +47,7 @@ func (a *axis) column(t clock.Time) int {
 	return a.columns[min(i, len(a.columns)-1)]
 }
 
-// draw draws the axis into the row r, with as many timestamps as fit and a mark on each shortened stretch.
+// draw draws the axis in row r, with as many timestamps as fit and a mark on each compressed interval.
 func (a *axis) draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	c := in.Colors()
 	f.HLine(r.X, r.Y, r.W, c.Line, '─')

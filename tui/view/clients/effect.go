@@ -7,11 +7,11 @@ import (
 	"etcdscope/tui/view"
 )
 
-// effects remembers the events in which writes were committed. A nil value means that the event was discarded.
+// effects caches the event in which each write was committed. A nil value means that the event was discarded.
 type effects map[*api.Op]*event.Event
 
-// of returns the event in which a request took effect, or nil if it has not: for a write, the leader's commit of its
-// entry, which may follow a timeout; for a read, the member's lookup.
+// of returns the event in which a request took effect, or nil if it has not. For a write this is the leader's commit of
+// its entry, which may follow a client timeout. For a read it is the member's key lookup.
 func (cache effects) of(in *view.Input, o *api.Op) *event.Event {
 	if in.Event == nil || o.State == api.OpFailed {
 		return nil

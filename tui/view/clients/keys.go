@@ -9,7 +9,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// items lists what the cursor can select, from top to bottom.
+// items returns the selectable items, from top to bottom.
 func (v *View) items(in *view.Input) []view.Selection {
 	var items []view.Selection
 	for _, b := range v.chart.Bars {
@@ -62,7 +62,7 @@ func (v *View) Key(key string, in *view.Input) view.Action {
 	return view.Action{}
 }
 
-// nextPanel returns the index of the first item in the panel after that of the item at.
+// nextPanel returns the index of the first item in the panel that follows the panel of item at.
 func (v *View) nextPanel(at int) int {
 	leases := len(v.chart.Bars)
 	locks := leases + len(v.leases.list)
@@ -99,7 +99,7 @@ func (v *View) requestKey(key string, in *view.Input, o *api.Op) view.Action {
 	return a
 }
 
-// query returns the command that asks the cluster about the selected lease or lock, or "".
+// query returns the command that queries the selected lease or lock, or "".
 func (v *View) query(in *view.Input) string {
 	if i := v.leases.selected(in); i >= 0 {
 		return "lease timetolive " + apitext.LeaseID(v.leases.list[i].ID) + " --keys --via " + api.MemberName(in.Member().ID)

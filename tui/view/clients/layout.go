@@ -17,10 +17,10 @@ const (
 
 const (
 	minWidth = 16 // narrower panels are not drawn
-	border   = 2  // rows that a box takes
+	border   = 2  // rows used by a box's border
 )
 
-// selectedPanel returns the panel that shows the selection. For a request that is its critical path.
+// selectedPanel returns the panel that shows the selection. A selected request is shown in the critical path panel.
 func (v *View) selectedPanel(in *view.Input) panel {
 	switch {
 	case v.leases.selected(in) >= 0:
@@ -33,13 +33,13 @@ func (v *View) selectedPanel(in *view.Input) panel {
 	return requestsPanel
 }
 
-// layout returns the box of each panel. With enough space every panel has a fixed place.
+// layout returns the rectangle of each panel. If r is large enough, every panel has a fixed position.
 func (v *View) layout(r frame.Rect, in *view.Input) (boxes [numPanels]frame.Rect) {
 	switch {
 	case v.zoomed:
 		boxes[v.selectedPanel(in)] = r
 	case r.W >= 96 && r.H >= 26 && !in.Projector:
-		// The bottom row grows for leases and locks only while the requests leave space.
+		// The bottom row grows to fit leases and locks only into rows that the requests do not need.
 		leases, locks := max(2*len(v.leases.list), 2)+border, max(len(v.contenders)+1, 2)+border
 		free := r.H - max(2*len(v.chart.Bars)+8, r.H/3)
 		var bottom frame.Rect
@@ -55,8 +55,8 @@ func (v *View) layout(r frame.Rect, in *view.Input) (boxes [numPanels]frame.Rect
 	return boxes
 }
 
-// stack divides a height among the panels that have something to show, beginning with that of the selection. The
-// requests get what is left.
+// stack divides the height h among the non-empty panels, starting with the selected one. The requests panel gets the
+// remaining rows.
 func (v *View) stack(h int, in *view.Input) (heights [numPanels]int) {
 	const chartChrome = 5 // rows for the faults, the axis and the explanation
 	var wanted [numPanels]int
@@ -81,7 +81,7 @@ func (v *View) stack(h int, in *view.Input) (heights [numPanels]int) {
 	for _, p := range []panel{selected, requestsPanel, locksPanel, leasesPanel} {
 		grant(p, wanted[p])
 	}
-	if h >= wanted[pathPanel] && !in.Projector { // a path that nobody asked for is shown whole or not at all
+	if h >= wanted[pathPanel] && !in.Projector { // an unselected path is shown only if it fits completely
 		grant(pathPanel, wanted[pathPanel])
 	}
 	if heights[requestsPanel] > 0 || h > border {

@@ -38,7 +38,7 @@ func leaseSelection(in *view.Input, l *lease.Lease) view.Selection {
 	return view.Selection{Kind: view.Lease, Member: in.Member().ID, Lease: int64(l.ID)}
 }
 
-// remaining returns the time that a lease has left by the member's clock. Only the leader counts down.
+// remaining returns a lease's remaining time according to the member's clock. Leases count down only on the leader.
 func remaining(m *state.MemberView, l *lease.Lease, now clock.Time) clock.Time {
 	if l.Expiry == lease.Forever {
 		return clock.Time(l.TTL) * clock.Second
@@ -71,7 +71,7 @@ func noLeases(in *view.Input) string {
 	return in.T("view.clients.leases.empty")
 }
 
-// leaseClock says if the leases do not count down, or not in real time.
+// leaseClock returns a note if the member's leases are not counting down or its clock rate is skewed, or else "".
 func leaseClock(in *view.Input) string {
 	switch m := in.Member(); {
 	case !m.Leases.Primary && in.View.Leader() == nil:
@@ -123,7 +123,7 @@ func countdown(in *view.Input, l *lease.Lease) string {
 	return strconv.FormatFloat(float64(left/tenth)/10, 'f', 1, 64) + "/" + i18n.Number(l.TTL) + " s"
 }
 
-// keyList returns as many keys as fit in width cells, and counts the others.
+// keyList returns as many keys as fit in width cells, followed by the number of omitted keys.
 func keyList(keys []string, width int) string {
 	text := ""
 	for i, key := range keys {
@@ -140,7 +140,7 @@ func keyList(keys []string, width int) string {
 	return text[:max(0, len(text)-1)]
 }
 
-// renewals says who keeps a lease alive, and what a new leader would restart its countdown from.
+// renewals describes which client keeps a lease alive, and the checkpointed TTL from which a new leader would resume.
 func renewals(in *view.Input, l *lease.Lease) string {
 	text := in.T("view.clients.leases.unrenewed")
 	for _, o := range slices.Backward(in.View.Ops) {

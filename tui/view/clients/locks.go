@@ -13,17 +13,17 @@ import (
 	"etcdscope/tui/view"
 )
 
-// contender is a client that takes part in a lock or an election, with the true place of its key in the queue.
+// contender is a client that takes part in a lock or an election, with the actual position of its key in the queue.
 type contender struct {
 	*api.Op
-	place int // 1 is the head of the queue; 0 if it has no key yet or no member is up; -1 if its key is gone
+	position int // 1-based; 0 if there is no key yet or no member is up; -1 if the key was deleted
 }
 
-// mistaken reports whether the client believes that it holds a lock that it does not hold.
-func (c *contender) mistaken() bool { return c.HoldsLock() && c.place != 0 && c.place != 1 }
+// staleHolder reports whether the client wrongly believes that it holds the lock.
+func (c *contender) staleHolder() bool { return c.HoldsLock() && c.position != 0 && c.position != 1 }
 
-// contenders lists the contenders by name, then by the create revision of their keys. It compares what the clients
-// believe with the store that has the highest revision.
+// contenders returns the contenders sorted by lock name and then by the create revision of their keys. Queue positions
+// are taken from the store with the highest revision.
 func contenders(v *state.View) []contender {
 	var list []contender
 	for _, o := range v.Contenders() {
@@ -31,7 +31,8 @@ func contenders(v *state.View) []contender {
 			list = append(list, contender{Op: o})
 		}
 	}
-	slices.SortStableFunc(list, func(a, b contender) int { // the conversion puts those without a key last
+	// A zero token wraps around, which sorts contenders without a key last.
+	slices.SortStableFunc(list, func(a, b contender) int {
 		return cmp.Or(cmp.Compare(a.LockName(), b.LockName()),
 			cmp.Compare(uint64(a.Contender.Token-1), uint64(b.Contender.Token-1)))
 	})
@@ -52,23 +53,23 @@ func contenders(v *state.View) []contender {
 		}
 		if kv, ok := store.Get(c.Contender.Key, 0); ok && kv.CreateRevision == c.Contender.Token {
 			place++
-			c.place = place
+			c.position = place
 		} else if store.Revision >= c.Contender.Token {
-			c.place = -1
+			c.position = -1
 		}
 	}
 	return list
 }
 
-// status returns the symbol, the words and the hue for a contender.
+// status returns the symbol, status text and hue for a contender.
 func (c *contender) status(in *view.Input) (rune, string, *theme.Hue) {
 	colors := in.Colors()
 	symbol, text, hue := '○', in.T("view.clients.lock."+c.Contender.State.String()), &colors.Follower
 	_, elects := c.Body.(*api.Elect)
 	switch {
-	case c.mistaken() && elects:
+	case c.staleHolder() && elects:
 		symbol, text, hue = '✕', in.T("view.clients.lock-stale-leader"), &colors.Fault
-	case c.mistaken():
+	case c.staleHolder():
 		symbol, text, hue = '✕', in.T("view.clients.lock-stale-holder"), &colors.Fault
 	case c.HoldsLock():
 		if symbol, hue = '★', &colors.Leader; elects {
@@ -134,7 +135,7 @@ func (c *contender) draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	f.TextIn(name, frame.Left, chip, " "+string(symbol)+" "+in.ClientName(c.Client())+" ")
 	token, rest := rest.SplitLeft(max(len(" rev 10 "), len(c.token())+2))
 	st := colors.Dim
-	if c.place < 0 {
+	if c.position < 0 {
 		st = st.With(frame.Strike)
 	}
 	f.TextIn(token.Inset(1, 0), frame.Left, st, c.token())
@@ -152,7 +153,7 @@ func (c *contender) token() string {
 	return "rev " + i18n.Number(c.Contender.Token)
 }
 
-// drawConditions lists what a contender still needs to get the lock.
+// drawConditions lists the conditions for acquiring the lock that a contender does not meet yet.
 func drawConditions(f *frame.Frame, r frame.Rect, in *view.Input, o *api.Op) {
 	for _, condition := range i18n.LockConditions(in.Lang, in.View.LockChecks(o)) {
 		if !condition.Holds {

@@ -20,18 +20,19 @@ import (
 // path is the critical path of a request: the steps that its response had to wait for.
 type path struct {
 	op    *api.Op
-	last  *event.Event // the last event that was read for it
+	last  *event.Event // last event read to compute the path
 	write *trace.WritePath
 	read  *trace.ReadPath
 }
 
 // Limits on reading the history for a path.
 const (
-	pathEvents  = 50_000 // events after the call
-	pathRefresh = 256    // while time runs, events after which the path of a finished request is read again
+	pathEvents  = 50_000 // maximum number of events read after the call
+	pathRefresh = 256    // interval, in events, at which a finished request's path is recomputed while running
 )
 
-// follow updates the path. It reads beyond the present, so that the user can step through it in both directions.
+// follow updates the path for o. It also reads events after the current position, so that the user can step forward as
+// well as backward along the path.
 func (p *path) follow(in *view.Input, o *api.Op) {
 	last := min(in.End, o.CallEvent+pathEvents)
 	if o.State != api.OpPending && !in.Paused {
@@ -54,7 +55,7 @@ type step struct {
 	label    string
 	hue      *theme.Hue
 	from, to clock.Time
-	event    uint64 // the event that ended it; 0 if it did not end
+	event    uint64 // ID of the event that ended the step; 0 if it has not ended
 }
 
 func (p *path) steps(in *view.Input) []step {
@@ -113,7 +114,7 @@ func stageHue(c *theme.Colors, s trace.Stage) *theme.Hue {
 	return &c.Neutral
 }
 
-// summary says what a write waited for, and what became of it if its client does not know.
+// summary describes a write's bottleneck and, if the client got no response, its actual outcome.
 func (p *path) summary(in *view.Input) string {
 	if p.write == nil {
 		return ""
@@ -194,7 +195,8 @@ func drawStep(f *frame.Frame, r frame.Rect, in *view.Input, s *step, longest boo
 	}
 }
 
-// drawStages draws when each member finished each stage of a write, also those that the response did not wait for.
+// drawStages draws the time at which each member finished each stage of a write, including stages that are not on the
+// critical path.
 func drawStages(f *frame.Frame, r frame.Rect, in *view.Input, w *trace.WritePath) {
 	c := in.Colors()
 	labels, table := r.SplitLeft(min(r.W/3, 27))

@@ -23,7 +23,7 @@ type gantt struct {
 	labels, plot, outcomes frame.Rect
 	axis                   axis
 	bars                   []trace.Bar
-	effects                []*event.Event // of each bar
+	effects                []*event.Event // for each bar, the event in which the request took effect, or nil
 	pitch                  int            // rows per bar
 }
 
@@ -85,7 +85,7 @@ func newGantt(f *frame.Frame, r frame.Rect, in *view.Input, bars []trace.Bar) *g
 	return g
 }
 
-// end returns where a request's bar ends.
+// end returns the time at which a request's bar ends.
 func end(in *view.Input, o *api.Op) clock.Time {
 	if o.State == api.OpPending {
 		return max(in.Now, o.Called)
@@ -112,10 +112,10 @@ var repairs = []fault.Kind{
 	fault.Started, fault.Resumed, fault.Healed, fault.Released, fault.DiskRepaired, fault.Cleared,
 }
 
-// maxFaults is the number of faults on the axis. Earlier ones are counted.
+// maxFaults is the maximum number of faults on the axis. Earlier faults are shown only as a count.
 const maxFaults = 6
 
-// faultsSince returns the faults and repairs from shortly before t on, and the earlier faults that are still in force.
+// faultsSince returns the faults and repairs since one second before t, plus earlier faults that are still active.
 func faultsSince(in *view.Input, all []trace.Fault, t clock.Time) []trace.Fault {
 	first, _ := slices.BinarySearchFunc(all, t-clock.Second, func(x trace.Fault, t clock.Time) int {
 		return cmp.Compare(x.At, t)
@@ -130,7 +130,7 @@ func faultsSince(in *view.Input, all []trace.Fault, t clock.Time) []trace.Fault 
 	return slices.CompactFunc(faults, func(a, b trace.Fault) bool { return a.Event == b.Event })
 }
 
-// drawFaults draws a line for each fault, and labels it in the rows of head, the newest first.
+// drawFaults draws a vertical line for each fault and a label in head. Newer faults get labels first.
 func (g *gantt) drawFaults(head frame.Rect, faults []trace.Fault) {
 	c := g.in.Colors()
 	taken, unlabeled := [2]int{head.Right() + 1, head.Right() + 1}, max(0, len(faults)-maxFaults)
@@ -162,7 +162,7 @@ func (g *gantt) drawFaults(head frame.Rect, faults []trace.Fault) {
 	}
 }
 
-// drawStaleRead joins a stale read to the end of the request that it should have seen.
+// drawStaleRead connects a stale read to the end of the request whose result the read should have reflected.
 func (g *gantt) drawStaleRead(b *trace.Bar) {
 	row := func(o *api.Op) int { return slices.IndexFunc(g.bars, func(b trace.Bar) bool { return b.Op == o }) }
 	from, to := row(b.Newer), row(b.Op)
@@ -181,7 +181,7 @@ func (g *gantt) drawStaleRead(b *trace.Bar) {
 
 func stale(b *trace.Bar) bool { return b.Verdict >= trace.StaleSerializable }
 
-// endRunes repeat the outcome of a request with a shape.
+// endRunes are the symbols at the end of a bar, which show the request's state without relying on color.
 var endRunes = [...]rune{api.OpPending: '▶', api.OpDone: '┫', api.OpFailed: '✕', api.OpUnknown: '?'}
 
 func (g *gantt) drawBar(i int, focused bool) {
@@ -234,7 +234,7 @@ func requestLabel(in *view.Input, o *api.Op, width int) string {
 	return view.Clip(name+view.RequestLabel(&o.Request, min(width-frame.Width(name), 48)), width)
 }
 
-// outcome returns what the client was told, and its hue.
+// outcome returns the text and hue for the result that the client received.
 func outcome(in *view.Input, b *trace.Bar) (string, *theme.Hue) {
 	c, o := in.Colors(), b.Op
 	switch {

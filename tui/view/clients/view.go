@@ -23,7 +23,7 @@ type View struct {
 	path       path
 	leases     leases
 	contenders []contender
-	zoomed     bool // whether the panel of the selection fills the view
+	zoomed     bool // whether the selected panel fills the view
 }
 
 // New returns a clients view.
@@ -55,8 +55,8 @@ func (v *View) sync(in *view.Input) {
 // recentRequests is how many of the newest requests are searched for a stale read to explain.
 const recentRequests = 4
 
-// focus returns the index of the request that is explained: the selected one, or else a recent stale read, or else the
-// newest. There must be a request.
+// focus returns the index of the request to explain: the selected request, or else a recent stale read, or else the
+// latest request. The chart must not be empty.
 func (v *View) focus(in *view.Input) int {
 	bars := v.chart.Bars
 	if i := v.selectedRequest(in); i >= 0 {
@@ -90,13 +90,13 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	}
 }
 
-// window returns which of n rows are shown in h lines: the last h, or earlier ones if that would hide the row focus.
+// window returns the range of n rows to show in h lines: the last h rows, or earlier ones if needed to show row focus.
 func window(n, focus, h int) (first, count int) {
 	count = max(0, min(n, h))
 	return max(0, min(n-count, focus-count/2)), count
 }
 
-// footer writes a legend into the bottom border of a box, and counts the rows above and below the window.
+// footer draws a legend and the numbers of hidden rows above and below in the bottom border of a box.
 func footer(f *frame.Frame, box frame.Rect, in *view.Input, legend string, above, below int) {
 	count := ""
 	if above > 0 {

@@ -5,7 +5,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// bigRows is the height of the digits that a lecture hall can read.
+// bigRows is the height in rows of the large digits used in projector mode.
 const bigRows = 3
 
 var bigGlyphs = map[rune][bigRows]string{

@@ -40,20 +40,20 @@ func (s segment) crossing(o segment) (t float64, ok bool) {
 	return t, t >= 0 && t <= 1 && u >= -slack && u <= 1+slack
 }
 
-// arrow returns the one of eight arrows that points along s. A cell is twice as high as it is wide.
+// arrow returns the arrow symbol closest to the direction of s, given that a cell is twice as high as it is wide.
 func (s segment) arrow() string {
 	arrows := [...]string{"←", "↖", "↑", "↗", "→", "↘", "↓", "↙", "←"}
 	angle := math.Atan2(2*(s.to.y-s.from.y), s.to.x-s.from.x)
 	return arrows[int(math.Round(angle/(math.Pi/4)))+4]
 }
 
-// canvas draws slanted lines with braille dots, and keeps labels from covering each other.
+// canvas draws diagonal lines with braille dots and prevents labels from overlapping.
 type canvas struct {
 	area  frame.Rect
 	cells []dotCell
 	taken []frame.Rect
 
-	spareWalls bool // whether labels must stay off the walls
+	avoidWalls bool // whether labels must not cover partition walls
 }
 
 type dotCell struct {
@@ -68,7 +68,7 @@ func (c *canvas) reset(area frame.Rect) {
 	clear(c.cells)
 }
 
-// stroke draws s, leaving out all but every step-th dot. A line in another style replaces what a cell held.
+// stroke draws every step-th dot of s. Dots of a different style that are already in a cell are replaced.
 func (c *canvas) stroke(s segment, style frame.Style, step int) {
 	bits := [4][2]uint8{{0x01, 0x08}, {0x02, 0x10}, {0x04, 0x20}, {0x40, 0x80}}
 	n := int(max(2*math.Abs(s.to.x-s.from.x), 4*math.Abs(s.to.y-s.from.y))) + 1
@@ -110,11 +110,12 @@ func halfBlock(dots uint8) rune {
 	return '█'
 }
 
-// sparingWalls calls draw with the walls reserved and, if it finds no space, again without.
-func (c *canvas) sparingWalls(draw func() bool) bool {
-	c.spareWalls = true
+// avoidingWalls calls draw with labels kept off the partition walls. If draw fails, it retries without that
+// restriction.
+func (c *canvas) avoidingWalls(draw func() bool) bool {
+	c.avoidWalls = true
 	ok := draw()
-	c.spareWalls = false
+	c.avoidWalls = false
 	return ok || draw()
 }
 
@@ -128,9 +129,10 @@ func (c *canvas) coversWall(r frame.Rect) bool {
 	return false
 }
 
-// claim reserves r for a label, if it is inside the area and does not touch another label sideways.
+// claim reserves r for a label and reports whether it succeeded. r must be inside the area, and must not overlap or be
+// horizontally adjacent to another label.
 func (c *canvas) claim(r frame.Rect) bool {
-	if r.Intersect(c.area) != r || c.spareWalls && c.coversWall(r) {
+	if r.Intersect(c.area) != r || c.avoidWalls && c.coversWall(r) {
 		return false
 	}
 	for _, t := range c.taken {

@@ -15,11 +15,11 @@ import (
 // card is the text of a member's card.
 type card struct {
 	hue    theme.Hue
-	fill   frame.Style // of the inside
-	symbol string      // of the role
+	fill   frame.Style // style of the card's interior
+	symbol string      // symbol for the role
 	role   string
-	short  string // an abbreviation of the role, if it is long
-	detail span   // the second line; empty if it is the election timer
+	short  string // abbreviated role, or ""
+	detail span   // second line; if empty, the election timer is drawn instead
 	badge  span   // a prompt, a fault or a membership note, for the bottom border
 }
 
@@ -112,7 +112,7 @@ func jointHalves(conf *raft.ConfState, id raft.ID) string {
 	return "C-old,new"
 }
 
-// title returns the role with its symbol, if that fits.
+// title returns the role, preceded by its symbol if the width allows.
 func (c *card) title(width int) string {
 	if c.symbol == "" {
 		return c.role
@@ -166,7 +166,7 @@ func (p *painter) drawTerm(r frame.Rect, m *state.MemberView, style frame.Style)
 	}
 }
 
-// drawTimer draws how much of a member's election timeout is left.
+// drawTimer draws the remaining part of a member's election timeout.
 func (p *painter) drawTimer(r frame.Rect, m *state.MemberView, hue theme.Hue, labeled bool) {
 	left, runs := m.ElectionTimer()
 	if !runs || p.in.HideTimers && !p.in.Choosing {
@@ -194,7 +194,7 @@ func (p *painter) drawBar(r frame.Rect, left, total int, hue theme.Hue) {
 	p.f.HLine(r.X, r.Y, min(r.W, (left*r.W+total-1)/total), hue.Text, '━')
 }
 
-// drawSolidCard draws a card without a border, for a projector or where there are few rows.
+// drawSolidCard draws a borderless card, used in projector mode and when few rows are available.
 func (p *painter) drawSolidCard(r frame.Rect, m *state.MemberView, c *card) {
 	style := c.hue.Soft
 	if c.fill == c.hue.Solid || p.in.Projector && m.Up && !m.IsLeader() && !m.Paused && !p.in.Novice {

@@ -7,13 +7,13 @@ import (
 	"etcdscope/tui/view"
 )
 
-// rank is how much a message matters.
+// rank is the display priority of a message. Lower values are more important.
 type rank uint8
 
 const (
-	major rank = iota // it carries entries, votes or a read
-	minor             // it only spreads a commit index, or acknowledges what is already committed
-	idle              // it is a heartbeat, or the response to one
+	major rank = iota // carries entries, votes or a ReadIndex round
+	minor             // only propagates the commit index or acknowledges committed entries
+	idle              // a heartbeat or heartbeat response
 )
 
 // chip is the label of a message in flight.
@@ -53,7 +53,7 @@ func (p *painter) chipOf(m *transport.Message) chip {
 	return chip{kind, kind, p.c.Motion.Solid, major}
 }
 
-// appendChip labels AppendEntries with its indexes or, for somebody who has not seen a log yet, with its contents.
+// appendChip labels an AppendEntries message with its indexes or, if the log layer is hidden, with its last entry.
 func (p *painter) appendChip(m *transport.Message) chip {
 	const labelWidth = 14
 	n := len(m.Entries)
@@ -82,7 +82,7 @@ func (p *painter) ackChip(m *transport.Message) chip {
 	switch {
 	case m.Reject:
 		return chip{p.in.T("view.cluster.msg.reject") + which, "✗" + which, p.c.Fault.Solid, major}
-	case m.Index == 0: // the response to a leader of an older term
+	case m.Index == 0: // the response to a stale leader
 		term := p.in.T("view.cluster.term", "term", number(m.Term))
 		return chip{term + "!", shortTerm(m.Term), p.c.Candidate.Soft, major}
 	case m.Index <= p.logs.committed:
@@ -91,7 +91,7 @@ func (p *painter) ackChip(m *transport.Message) chip {
 	return chip{ack + which, ack, p.c.WAL.Solid, major}
 }
 
-// voteChip labels a request for a vote or pre-vote, or the response. It is minor once its campaign is over.
+// voteChip labels a vote or pre-vote request or response. The rank is minor once the campaign has ended.
 func (p *painter) voteChip(m *transport.Message) chip {
 	vote, role, candidate := p.in.T("view.cluster.msg.vote"), raft.Candidate, m.To
 	if m.Type == raft.MsgPreVote || m.Type == raft.MsgPreVoteResp {
@@ -106,7 +106,7 @@ func (p *painter) voteChip(m *transport.Message) chip {
 	case m.Reject:
 		c.long, c.short, hue = p.in.T("view.cluster.msg.rejected", "vote", vote), "✗", p.c.Fault
 	}
-	if p.in.Projector { // one name for all, however short their links are
+	if p.in.Projector { // use the same label on all links, regardless of their length
 		c.long = c.short
 	}
 	c.style = hue.Solid

@@ -15,10 +15,10 @@ import (
 	"etcdscope/tui/view"
 )
 
-// outcomeLinger is how long a client's outcome stays beside its member, in message latencies.
+// outcomeLinger is how long a request's outcome stays visible, in multiples of the network latency.
 const outcomeLinger = 25
 
-// isOpen reports whether a client waits for o, or holds it as a lock.
+// isOpen reports whether o is pending or is an active lock or election request.
 func isOpen(o *api.Op) bool {
 	return o.State == api.OpPending || o.Contender != nil && o.Contender.Active()
 }
@@ -27,7 +27,7 @@ func isRecent(o *api.Op, v *state.View, now clock.Time) bool {
 	return now-o.Returned <= outcomeLinger*latency(v)
 }
 
-// outcome says what a client knows of its request, and returns a symbol for it.
+// outcome returns a symbol and a text for the state of a request as its client sees it.
 func (p *painter) outcome(o *api.Op, width int) (symbol string, text span) {
 	good, bad := bold(p.c.Committed.Text), bold(p.c.Fault.Text)
 	switch {
@@ -57,8 +57,8 @@ func (p *painter) outcome(o *api.Op, width int) (symbol string, text span) {
 	return "✓", span{p.in.T("view.cluster.client.keys", "n", number(o.Count)), good}
 }
 
-// fate says what became of the entry of a request whose client still waits, if another entry took its index.
-func (p *painter) fate(o *api.Op) string {
+// overwriteNote returns a note for a pending request whose log index was committed with a different entry, or "".
+func (p *painter) overwriteNote(o *api.Op) string {
 	v := p.in.View
 	if o.State != api.OpPending || o.Index == 0 || o.Index > p.logs.committed ||
 		v.Committed(&raft.Entry{Term: o.Term, Index: o.Index}) {
@@ -75,7 +75,7 @@ func (p *painter) fate(o *api.Op) string {
 // shownRequests returns the requests that are drawn beside the members.
 func (p *painter) shownRequests() (ops []*api.Op) {
 	for _, o := range p.latest {
-		followed := p.story.request != nil && o.ID == p.story.request.ID
+		followed := p.subject.request != nil && o.ID == p.subject.request.ID
 		if followed || isOpen(o) || isRecent(o, p.in.View, p.in.Now) || p.isPaused(o.Client()) {
 			ops = append(ops, o)
 		}
@@ -102,8 +102,8 @@ func (p *painter) endpoint(o *api.Op) raft.ID {
 }
 
 func (w *network) drawClients(ops []*api.Op) {
-	w.spareWalls = true
-	defer func() { w.spareWalls = false }()
+	w.avoidWalls = true
+	defer func() { w.avoidWalls = false }()
 	for i, o := range ops {
 		via := w.endpoint(o)
 		if via == raft.None || i >= maxChips || !w.drawClient(o, w.cards[via-1]) {
@@ -112,7 +112,7 @@ func (w *network) drawClients(ops []*api.Op) {
 	}
 }
 
-// ringWatches returns the watches that are drawn beside the members because the table has no column for them.
+// ringWatches returns the watches to draw next to the members. It returns nil if the table has a Watch column.
 func (w *network) ringWatches() []*api.Op {
 	if w.watchColumn || !w.in.Shows(view.Watch) || w.in.Projector && w.in.Situation.Kind != explain.WatchEvent {
 		return nil
@@ -120,7 +120,7 @@ func (w *network) ringWatches() []*api.Op {
 	return slices.Concat(w.watches[:]...)
 }
 
-// clientLabels returns the ways to write a request and its outcome, longest first.
+// clientLabels returns alternative labels for a request and its outcome, longest first.
 func (w *network) clientLabels(o *api.Op, width int) [][][]span {
 	who := span{w.in.ClientName(o.Client()) + " ", bold(w.c.Text)}
 	if w.isPaused(o.Client()) {
@@ -135,10 +135,10 @@ func (w *network) clientLabels(o *api.Op, width int) [][][]span {
 		{{who, outcome}},
 		{{who, {symbol, outcome.style}}},
 	}
-	if fate := (span{w.fate(o), w.c.Fault.Text}); fate.text != "" && w.in.Shows(view.Log) {
-		labels = slices.Insert(labels, 1, [][]span{{who, outcome}, {fate}})
+	if note := (span{w.overwriteNote(o), w.c.Fault.Text}); note.text != "" && w.in.Shows(view.Log) {
+		labels = slices.Insert(labels, 1, [][]span{{who, outcome}, {note}})
 		if w.area.H >= 12 && !w.in.Projector {
-			return slices.Insert(labels, 0, [][]span{labels[0][0], {outcome}, {fate}})
+			return slices.Insert(labels, 0, [][]span{labels[0][0], {outcome}, {note}})
 		}
 	}
 	if w.area.H < 12 || w.in.Projector {
@@ -183,7 +183,8 @@ func spansWidth(spans []span) (width int) {
 	return width
 }
 
-// claimBeside reserves a place next to a card, as far from the links as possible, and returns a pointer to the card.
+// claimBeside reserves an area next to a card, as far from the links as possible. It returns the area, an arrow that
+// points to the card, and whether it found space.
 func (w *network) claimBeside(card frame.Rect, width, height int) (frame.Rect, string, bool) {
 	type place struct {
 		frame.Rect
@@ -191,11 +192,11 @@ func (w *network) claimBeside(card frame.Rect, width, height int) (frame.Rect, s
 	}
 	x, y, hub := card.X+1, card.Y+(card.H-height)/2, w.hub()
 	if centerOf(card).x > hub.x {
-		x = max(x, card.Right()-width) // away from the links
+		x = max(x, card.Right()-width) // align with the card's outer edge, away from the links
 	}
 	x = max(w.area.X, min(x, w.area.Right()-width))
 	var places []place
-	for _, row := range [...]int{0, height} { // a second client stacks on the first
+	for _, row := range [...]int{0, height} { // the second round stacks a client on an earlier one
 		next := []place{
 			{frame.Rect{X: x, Y: card.Y - height - row, W: width, H: height}, "▼"},
 			{frame.Rect{X: x, Y: card.Bottom() + row, W: width, H: height}, "▲"},

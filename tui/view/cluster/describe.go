@@ -12,8 +12,8 @@ import (
 // describedWidth is the width to which Describe shortens a request, an entry or a value.
 const describedWidth = 48
 
-// Describe returns the members with their layers, then the faults, clients and messages, and last the current request
-// or election.
+// Describe implements [view.View]. It lists the members and their layers, the faults, the clients, the messages, and
+// finally the current request or election.
 func (v *View) Describe(in *view.Input) (lines []string) {
 	if isEmpty(in) {
 		return nil
@@ -24,7 +24,7 @@ func (v *View) Describe(in *view.Input) (lines []string) {
 	}
 	for side := range p.partition.sides {
 		if len(p.partition.sides) > 1 {
-			lines = append(lines, p.sideVerdict(side).text)
+			lines = append(lines, p.sideStatus(side).text)
 		}
 	}
 	for _, f := range p.faults() {
@@ -33,9 +33,10 @@ func (v *View) Describe(in *view.Input) (lines []string) {
 	for _, o := range p.shownRequests() {
 		_, outcome := p.outcome(o, describedWidth)
 		request := view.RequestLabel(&o.Request, describedWidth)
-		lines = append(lines, strings.TrimSpace(in.ClientName(o.Client())+" "+request+": "+outcome.text+" "+p.fate(o)))
+		line := in.ClientName(o.Client()) + " " + request + ": " + outcome.text + " " + p.overwriteNote(o)
+		lines = append(lines, strings.TrimSpace(line))
 	}
-	return slices.Concat(lines, p.describeMessages(), p.describeStory())
+	return slices.Concat(lines, p.describeMessages(), p.describePanel())
 }
 
 func (p *painter) describeMember(m *state.MemberView) []string {
@@ -111,16 +112,16 @@ func (p *painter) describeMessages() (lines []string) {
 	return lines
 }
 
-func (p *painter) describeStory() []string {
+func (p *painter) describePanel() []string {
 	title, _ := p.panelTitle(describedWidth)
 	lines := []string{title}
-	if p.story.request != nil {
+	if p.subject.request != nil {
 		for _, s := range p.path() {
 			lines = append(lines, "  "+bullets[s.state]+" "+s.label+": "+s.text)
 		}
 	}
-	for i := range p.story.campaigns {
-		c := &p.story.campaigns[i]
+	for i := range p.subject.campaigns {
+		c := &p.subject.campaigns[i]
 		for _, row := range c.votes.Rows[:c.votes.N] {
 			count := number(row.Yes.Len()) + "/" + number(row.Voters)
 			lines = append(lines, "  "+p.campaignText(c)+": "+names(row.Yes.All())+", "+count+", "+p.quorumText(&row))

@@ -11,19 +11,19 @@ import (
 	"etcdscope/tui/view"
 )
 
-// truncationLinger is how long a truncated entry stays beside its replacement, in message latencies.
+// truncationLinger is how long a truncated entry stays visible, in multiples of the network latency.
 const truncationLinger = 6
 
 // logSummary compares the members' Raft logs.
 type logSummary struct {
 	last      raft.Index // highest index in any log
-	committed raft.Index // highest index that is committed, whichever members know it
+	committed raft.Index // highest committed index, even if not all members know it
 	diverges  raft.Index // first index at which two logs differ or an entry was truncated; 0 if there is none
 
 	conflict  [config.MaxNodes]raft.Index // first entry of each log that differs from the leader's, or 0
 	tails     [config.MaxNodes]walTail
 	truncated []explain.DroppedEntry
-	unsettled bool // whether logs differ and the next leader, or the current one, is about to repair them
+	unsettled bool // whether logs diverge and the current or next leader is about to repair them
 }
 
 func summarizeLogs(in *view.Input, reader *explain.Reader) logSummary {
@@ -62,8 +62,8 @@ func (s *logSummary) divergesAt(i raft.Index) {
 // hasLog reports whether a member has a log. One that is down keeps its last state even if its disk was wiped.
 func hasLog(m *state.MemberView) bool { return m.Up || len(m.Disk.Files) > 0 }
 
-// commitOf returns the last committed entry of a member's log. It is above the member's commit index if the member has
-// not heard of the commit, or has forgotten it in a restart.
+// commitOf returns the index of the last committed entry in a member's log. This exceeds the member's commit index if
+// the member has not learned of the commit or lost its commit index in a restart.
 func commitOf(v *state.View, m *state.MemberView) raft.Index {
 	return searchIndex(m.Raft.Commit+1, m.Raft.Last, func(i raft.Index) bool {
 		e, ok := m.Raft.Entry(i)
@@ -86,7 +86,7 @@ func firstConflict(a, b *state.MemberView) raft.Index {
 	return at
 }
 
-// searchIndex returns the first index in [first, last] from which on ok holds, or one past the range.
+// searchIndex returns the first index in [first, last] for which ok is true, or last+1. ok must be monotonic.
 func searchIndex(first, last raft.Index, ok func(raft.Index) bool) raft.Index {
 	for end := last + 1; first < end; {
 		if mid := first + (end-first)/2; ok(mid) {
@@ -98,7 +98,7 @@ func searchIndex(first, last raft.Index, ok func(raft.Index) bool) raft.Index {
 	return first
 }
 
-// recentTruncations returns the entries that were just truncated. A lesson about logs keeps them for longer.
+// recentTruncations returns the recently truncated entries. With Input.LargeLogs it also returns older ones.
 func recentTruncations(in *view.Input, reader *explain.Reader) []explain.DroppedEntry {
 	if in.Event == nil {
 		return nil
@@ -124,7 +124,7 @@ func (s *logSummary) truncatedAt(id raft.ID, i raft.Index) (raft.Entry, bool) {
 	return s.truncated[at].Entry, true
 }
 
-// repairing reports whether the logs are what the situation is about: log repair, or Figures 7 and 8 of the Raft paper.
+// repairing reports whether the situation involves log repair, as in Figures 7 and 8 of the Raft paper.
 func (s *summary) repairing(in *view.Input) bool {
 	switch in.Situation.Kind {
 	case explain.LogTruncated, explain.EntryReplaced, explain.PriorTermEntry:

@@ -10,12 +10,12 @@ import (
 // drawElection draws the votes of the candidates, or those that elected the leader, and below them each member's
 // election timer and vote.
 func (p *painter) drawElection(r frame.Rect) {
-	n, campaigns := len(p.in.View.Members), p.story.campaigns
+	n, campaigns := len(p.in.View.Members), p.subject.campaigns
 	if p.in.Projector && len(campaigns) > 0 && r.H > 3 {
 		p.drawVoters(p.drawBigTally(r, p.votesOf(&campaigns[0]), p.caption(&campaigns[0])))
 		return
 	}
-	// The votes always get the same rows, so that the timers keep their places.
+	// The votes get a fixed number of rows, so that the timers below them do not move.
 	votes, rest := r, frame.Rect{}
 	for _, rows := range [...]int{8, 4, 2} {
 		if voters := n + 1; r.H >= rows+voters && (rows < 8 || r.H >= rows+2*n || r.H < 4+2*n) {
@@ -28,7 +28,7 @@ func (p *painter) drawElection(r frame.Rect) {
 }
 
 func (p *painter) drawCampaigns(r frame.Rect) {
-	campaigns := p.story.campaigns
+	campaigns := p.subject.campaigns
 	if len(campaigns) == 0 {
 		rest := below(r, p.f.TextWrap(r, p.c.Text, p.leaderlessText()))
 		if t := p.emptyTally(); t != nil && rest.H >= 2 {
@@ -59,7 +59,7 @@ func (p *painter) drawCampaigns(r frame.Rect) {
 			caption = append(caption, span{" +" + number(len(campaigns)-i-1), p.c.Dim})
 		}
 		p.line(r.Row(0), caption...)
-		if len(campaigns[i].member.Raft.Votes) > 0 { // a leader of a prepared initial state has none
+		if len(campaigns[i].member.Raft.Votes) > 0 { // a leader from a preset initial state has no votes
 			p.drawTally(below(r, 1), t, height)
 		}
 		if last {
@@ -73,7 +73,7 @@ func (p *painter) votesOf(c *campaign) *tally {
 	return &tally{Tally: c.votes, hue: p.c.Candidate, coming: p.c.Candidate}
 }
 
-// caption says whose votes a tally counts, and explains the seats of those that have not arrived.
+// caption returns a tally's caption, which names the candidate and counts the votes still in flight.
 func (p *painter) caption(c *campaign) string {
 	if n := c.votes.Rows[0].InFlight.Len(); n > 0 && c.votes.N == 1 {
 		return p.in.T("view.cluster.election.coming", "votes", p.campaignText(c), "n", number(n))
@@ -105,7 +105,7 @@ func (p *painter) leaderlessText() string {
 	return p.in.T("view.cluster.election.race")
 }
 
-// drawVoters lists each member's election timer and vote, if r has a row for everybody and the timers may be seen.
+// drawVoters lists each member's election timer and vote, unless r is too short or the timers are hidden.
 func (p *painter) drawVoters(r frame.Rect) {
 	const voteWidth, timeWidth = 10, len(" 1000 ms  ")
 	members := p.in.View.Members
@@ -138,7 +138,7 @@ func (p *painter) voteOf(m *state.MemberView) []span {
 		return []span{{"–", p.c.Dim}}
 	}
 	style := p.c.Dim
-	if c := p.story.campaigns; len(c) > 0 && c[0].term == m.Raft.Term {
+	if c := p.subject.campaigns; len(c) > 0 && c[0].term == m.Raft.Term {
 		style = p.c.Text
 	}
 	return []span{{name(m.Raft.Vote), style}, {" (" + shortTerm(m.Raft.Term) + ")", p.c.Dim}}

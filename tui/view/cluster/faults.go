@@ -9,9 +9,9 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// problem is something that is wrong and that a member's role does not show.
+// problem is a fault or alarm that is not visible from a member's role.
 type problem struct {
-	member raft.ID // raft.None if it concerns links or the whole cluster
+	member raft.ID // raft.None for a fault of links or of the whole cluster
 	text   string
 }
 
@@ -22,7 +22,7 @@ func (f problem) String() string {
 	return name(f.member) + " " + f.text
 }
 
-// faults lists the faults, those first that nothing else in the picture shows.
+// faults returns the active faults, starting with those that are not visible elsewhere in the view.
 func (p *painter) faults() (list []problem) {
 	v := p.in.View
 	for _, rule := range v.Config.DisabledEtcdRules() {
@@ -59,7 +59,7 @@ func (p *painter) faults() (list []problem) {
 	return append(list, p.groupLinkFaults(p.linkFaults())...)
 }
 
-// faultText names an injected fault. It returns "" for those that roles, links and clients show.
+// faultText returns the label of an injected fault, or "" if the fault is already shown on a card, link or client.
 func (p *painter) faultText(a *fault.Active) string {
 	switch a.Type {
 	case fault.Crash, fault.PowerOff, fault.Pause, fault.Cut, fault.Delay, fault.Loss, fault.Hold, fault.ClientPause:
@@ -87,7 +87,7 @@ func (p *painter) faultText(a *fault.Active) string {
 	return text
 }
 
-// groupLinkFaults joins the links that have the same fault: "+50 ms n1–n2 n1→n3".
+// groupLinkFaults groups links that have the same fault into one item, such as "+50 ms n1–n2 n1→n3".
 func (p *painter) groupLinkFaults(links []linkFault) (list []problem) {
 	n := len(p.in.View.Members)
 	differs := func(l linkFault) bool { return l.oneWay || l.text != links[0].text }
@@ -105,7 +105,7 @@ func (p *painter) groupLinkFaults(links []linkFault) (list []problem) {
 	return list
 }
 
-// drawFaultLine lists as many faults as fit into r, and counts the rest.
+// drawFaultLine lists as many faults as fit in r, followed by the number of omitted faults.
 func (p *painter) drawFaultLine(r frame.Rect, faults []problem) {
 	if len(faults) == 0 || r.Empty() {
 		return

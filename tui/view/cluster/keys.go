@@ -11,8 +11,8 @@ import (
 // pageEntries is the number of entries by which pgup and pgdown move.
 const pageEntries = 10
 
-// Key moves the selection. Up and down choose a member; left, right, home, end, pgup and pgdown an entry of its log;
-// K the next key; and o the next message, request or watcher. The key e enlarges or shrinks the logs.
+// Key implements [view.View]. Up and down select a member. Left, right, home, end, pgup and pgdown select an entry of
+// its log. "K" selects the next key, "o" selects the next message, request or watcher, and "e" toggles enlarged logs.
 func (v *View) Key(key string, in *view.Input) view.Action {
 	if isEmpty(in) {
 		return view.Action{}
@@ -97,7 +97,7 @@ func (p *painter) nextKey() view.Selection {
 	return view.Selection{Kind: view.Key, Member: p.in.Member().ID, Key: keys[max(at, 0)].Key}
 }
 
-// nextObject cycles through the messages, requests and watchers, including those for which there was no space.
+// nextObject cycles through the messages, requests and watchers, including those that were not drawn.
 func (p *painter) nextObject() view.Selection {
 	var all []view.Selection
 	for _, f := range p.in.View.InFlight {

@@ -6,15 +6,15 @@ import (
 )
 
 const (
-	minSideBySide = 76          // columns from which the panel is beside the network
-	minPanelBox   = 7           // rows from which the panel has a border
-	tableChrome   = 3           // rows of the table besides the members: title, column heads and legend
-	maxBareRows   = 29          // rows that the network and the panel fill if there is no table
-	bigPitch      = bigRows + 2 // rows per member from which a projector shows the terms in large digits
-	minNetwork    = 3           // rows that one line of cards needs
+	minSideBySide = 76          // minimum width for placing the panel next to the network
+	minPanelBox   = 7           // minimum height for the panel to have a border
+	tableChrome   = 3           // table rows other than members: title, column headers and legend
+	maxBareRows   = 29          // maximum height of the network and the panel when there is no table
+	bigPitch      = bigRows + 2 // minimum rows per member for large term digits in projector mode
+	minNetwork    = 3           // height of one row of cards
 )
 
-// layout holds the rectangles of the parts. A part that does not fit has an empty one.
+// layout holds the rectangles of the view's parts. A part that does not fit has an empty rectangle.
 type layout struct {
 	network, panel, table frame.Rect
 
@@ -23,8 +23,8 @@ type layout struct {
 	pitch    int  // rows per member in the table
 }
 
-// arrange divides r. The result depends on the number of members but not on their state, so nothing moves during a
-// run unless the logs are enlarged.
+// arrange computes the layout for r. The result depends on the number of members but not on their state, so the parts
+// move only when the logs are enlarged.
 func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
 	n := len(in.View.Members)
 	l := layout{enlarged: enlarged}
@@ -58,7 +58,8 @@ func arrange(r frame.Rect, in *view.Input, enlarged bool) layout {
 // networkHasFooter reports whether the last row of the network lists the faults.
 func (l *layout) networkHasFooter() bool { return l.boxed || l.network.H >= 12 }
 
-// enlargedPitch returns the rows per member of the enlarged logs: two for an entry and one between, if they fit.
+// enlargedPitch returns the number of table rows per member when the logs are enlarged. The default is three (a two-row
+// entry and a blank row), more on tall screens or with large digits, and fewer if r is too short.
 func enlargedPitch(r frame.Rect, members int, big bool) int {
 	most := 3
 	if big {

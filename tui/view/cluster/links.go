@@ -11,10 +11,10 @@ import (
 	"etcdscope/tui/view"
 )
 
-// maxLinkLabels is the number of faulty links up to which each gets a label. The list of faults has them all.
+// maxLinkLabels is the maximum number of faulty links that are labeled. With more, only the fault list names them.
 const maxLinkLabels = 5
 
-// linkFault is what is wrong with a link, in one direction or in both.
+// linkFault describes a fault on a link, in one direction or both.
 type linkFault struct {
 	from, to raft.ID
 	oneWay   bool
@@ -22,7 +22,7 @@ type linkFault struct {
 	text     string
 }
 
-// linkFaults lists the faulty links, except those that the partition's wall explains.
+// linkFaults returns the faulty links, excluding those that cross a partition wall.
 func (p *painter) linkFaults() (faults []linkFault) {
 	v, g := p.in.View, p.in.Connectivity
 	if v.Links == nil || v.Links.Healthy() {
@@ -63,7 +63,7 @@ func (p *painter) linkText(l transport.Link) string {
 	return strings.Join(parts, " ")
 }
 
-// ends names the link: "n1→n2" or "n1–n2".
+// ends returns the link's endpoints, such as "n1→n2" (one way) or "n1–n2" (both ways).
 func (f *linkFault) ends() string {
 	if f.oneWay {
 		return name(f.from) + "→" + name(f.to)
@@ -71,7 +71,7 @@ func (f *linkFault) ends() string {
 	return name(f.from) + "–" + name(f.to)
 }
 
-// drawLinks draws the links that are in use or faulty. Drawing all of them would hide who talks to whom.
+// drawLinks draws only the links that are in use or faulty, so that the communication pattern is visible.
 func (w *network) drawLinks() {
 	v := w.in.View
 	for i, a := range v.Members {
@@ -91,7 +91,7 @@ func (w *network) drawLinks() {
 	w.flush(w.f, braille, false)
 }
 
-// inUse reports whether a sends to b now or regularly.
+// inUse reports whether a has a message in flight to b or sends to b regularly.
 func (w *network) inUse(a, b *state.MemberView) bool {
 	g := w.in.Connectivity
 	if w.partition.separates(a.ID, b.ID) || w.linkText(g.Link(a.ID, b.ID))+w.linkText(g.Link(b.ID, a.ID)) != "" {
@@ -105,7 +105,7 @@ func (w *network) inUse(a, b *state.MemberView) bool {
 	})
 }
 
-// addresses reports whether a, as a leader or a candidate, keeps sending to b.
+// addresses reports whether a is a leader or candidate that regularly sends messages to b.
 func (w *network) addresses(a, b *state.MemberView) bool {
 	return a.Up && a.Raft.Role != raft.Follower && w.in.Connectivity.IsMember(b.ID)
 }

@@ -35,7 +35,7 @@ func (t *table) drawLogs() {
 	}
 }
 
-// drawLogTitle draws the commit index, and counts the entries on either side of the columns.
+// drawLogTitle draws the commit index and the numbers of hidden older and newer entries.
 func (t *table) drawLogTitle(columns []logColumn) {
 	title := []span{{" " + t.in.T("view.cluster.log.title") + " ", bold(t.c.Follower.Text)}}
 	var older raft.Index
@@ -82,7 +82,8 @@ func (t *table) drawIndexes(r frame.Rect, columns []logColumn) {
 	}
 }
 
-// winningTerm returns the term of the committed entry at an index if some member has another one there, or else "".
+// winningTerm returns the term of the committed entry at index i if some member has a conflicting entry there, or else
+// "".
 func (t *table) winningTerm(i raft.Index) (term string) {
 	disputed := false
 	for _, m := range t.in.View.Members {
@@ -98,7 +99,7 @@ func (t *table) winningTerm(i raft.Index) (term string) {
 	return term
 }
 
-// drawLog draws a member's entries and returns a bit for each state that they are in.
+// drawLog draws a member's entries and returns the set of entry states that it drew, as a bit mask.
 func (t *table) drawLog(r frame.Rect, m *state.MemberView, columns []logColumn) (used uint8) {
 	switch {
 	case r.Empty():
@@ -126,7 +127,7 @@ func (t *table) drawLog(r frame.Rect, m *state.MemberView, columns []logColumn) 
 	return used
 }
 
-// drawIndex draws what a member has at one index, and returns a bit for each state that it has drawn.
+// drawIndex draws a member's tiles at one index and returns the set of entry states that it drew, as a bit mask.
 func (t *table) drawIndex(r frame.Rect, m *state.MemberView, c *logColumn) (used uint8) {
 	tiles, n := t.tiles(m, c.index)
 	for k := range n {
@@ -163,13 +164,13 @@ func (t *table) drawProgress(r frame.Rect, lead *state.MemberView) {
 	}
 }
 
-// drawLogLegend explains the tiles in the bottom border. The rare states are explained only while they are used.
+// drawLogLegend draws the legend of entry states in the bottom border. Rare states are listed only while in use.
 func (t *table) drawLogLegend(used uint8) {
 	r := indent(t.box.Row(t.box.H-1), min(t.log.X-t.box.X, t.box.W/16))
 	r.W--
 	for s := inMemory; s <= truncated; s++ {
-		style, left, right := t.look(s, 0)
-		style.A &^= frame.Strike
+		style, left, right := t.tileStyle(s, 0)
+		style.Attrs &^= frame.Strike
 		text := string(left) + t.stateWord(s) + string(right)
 		if s == committed && t.box.W >= 110 {
 			text = " " + t.in.T("view.cluster.legend.knows") + " "

@@ -8,13 +8,13 @@ import (
 	"etcdscope/tui/view"
 )
 
-// Widths of labels that leave only the term of an entry.
+// Special label widths that show only the term of an entry.
 const (
 	termOnly  = 0  // " t4 "
 	digitOnly = -1 // "4", as in Figure 7 of the Raft paper
 )
 
-// logColumn is the place of one index in all logs.
+// logColumn is the column for one index across all logs.
 type logColumn struct {
 	index raft.Index
 	label int // width of the longest label, termOnly or digitOnly
@@ -52,7 +52,7 @@ const maxLabel = 30
 
 func (t *table) labelWidth(e *raft.Entry) int { return frame.Width(t.labels.get(e, maxLabel)) }
 
-// extend prepends to columns, which end at last, as many more as fit into width cells.
+// extend prepends columns for earlier indexes while they fit in width cells. The given columns end at index last.
 func (t *table) extend(columns []logColumn, last raft.Index, label, width int) []logColumn {
 	for _, c := range columns {
 		width -= c.width + 1
@@ -67,8 +67,8 @@ func (t *table) extend(columns []logColumn, last raft.Index, label, width int) [
 	return columns
 }
 
-// fitColumns returns the columns that fit into width cells and end at last. To reach back to first it shortens the
-// labels, and then leaves only the terms of the older entries, or of all.
+// fitColumns returns the columns that fit in width cells and end at index last. In order to include index first, it
+// shortens the labels, then shows only terms for older entries, and finally shows only terms for all entries.
 func (t *table) fitColumns(first, last raft.Index, width int) (columns []logColumn) {
 	reaches := func() bool { return len(columns) > 0 && columns[0].index <= first }
 	for _, label := range [...]int{maxLabel, 20, 16, 14, 11, 8} {
@@ -76,7 +76,7 @@ func (t *table) fitColumns(first, last raft.Index, width int) (columns []logColu
 			return columns
 		}
 		if !t.enlarged && label <= 16 && label >= 14 && len(columns) == 2 && width >= 38 {
-			break // two entries that can be read are worth more than three that cannot
+			break // prefer two readable entries to three truncated ones
 		}
 	}
 	columns = t.extend(columns, last, termOnly, width)
@@ -88,7 +88,7 @@ func (t *table) fitColumns(first, last raft.Index, width int) (columns []logColu
 	return columns
 }
 
-// widen gives some of the unused part of width to the columns.
+// widen distributes some of the unused width among the columns.
 func widen(columns []logColumn, width int) {
 	const most = 4
 	for _, c := range columns {

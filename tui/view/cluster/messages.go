@@ -14,15 +14,15 @@ import (
 // maxChips bounds the work for a frame when a held or slow link has collected hundreds of messages.
 const maxChips = 32
 
-// bundle is a message and the number of later ones of its type that are held on the same link.
+// bundle is a message together with the number of later messages of the same type held on the same link.
 type bundle struct {
 	*transport.InFlight
 	chip
 	more int
 }
 
-// recentLosses returns the messages that were lost within the last half latency, so that they can be seen to die even
-// if time stops just after the loss.
+// recentLosses returns the messages lost within the last half network latency, so that a loss is still visible if the
+// simulation pauses just after it.
 func recentLosses(in *view.Input) (lost []transport.InFlight) {
 	const lookBack = 200 // events
 	since := in.View.At - latency(in.View)/2
@@ -38,15 +38,15 @@ func recentLosses(in *view.Input) (lost []transport.InFlight) {
 	return lost
 }
 
-// hides reports whether a projector leaves out a message: the response to a heartbeat, which would be an anonymous dot,
-// or a heartbeat from or to a member that is down, which suggests that it still runs.
+// hides reports whether projector mode omits a message. It omits heartbeat responses, which would be unlabeled dots,
+// and heartbeats from or to a member that is down, which would suggest that the member is still running.
 func (w *network) hides(f *transport.InFlight) bool {
 	members := w.in.View.Members
 	return w.in.Projector && !f.Held && w.chipOf(f.Message).rank == idle &&
 		(f.Type == raft.MsgHeartbeatResp || !members[f.From-1].Up || !members[f.To-1].Up)
 }
 
-// bundles returns the messages to draw, the most important first, so that they get the space.
+// bundles returns the messages to draw, sorted by rank so that important messages are placed first.
 func (w *network) bundles() (list []bundle) {
 	flights := slices.Concat(w.in.View.InFlight, w.lost)
 	for i := range flights {
@@ -71,7 +71,7 @@ func (w *network) bundles() (list []bundle) {
 		case f.Held || w.in.Selection == messageSelection(f.Message):
 			b.rank = major
 		case at >= 0:
-			b.rank = minor // it repeats an acknowledgement
+			b.rank = minor // a duplicate acknowledgment
 		}
 		list = append(list, b)
 	}
@@ -79,7 +79,7 @@ func (w *network) bundles() (list []bundle) {
 	return list
 }
 
-// drawMessages labels only the most important kind of message in flight. The others are dots.
+// drawMessages draws the in-flight messages. Only those of the most important rank get labels; the others are dots.
 func (w *network) drawMessages() {
 	list, roomy := w.bundles(), w.area.H >= 14 && w.area.W >= 56
 	for i := range list {
@@ -89,7 +89,7 @@ func (w *network) drawMessages() {
 		case b.rank > list[0].rank:
 		case b.rank == idle:
 			if roomy && b.Type == raft.MsgHeartbeat && int(b.To-1) == (int(b.From-1)+w.n/2)%w.n {
-				labels = []string{b.short + " " + b.long} // one label explains the other hearts
+				labels = []string{b.short + " " + b.long} // label one heartbeat to explain the symbol
 			}
 		case spelled && b.rank == minor:
 		case spelled && !roomy:
@@ -97,7 +97,7 @@ func (w *network) drawMessages() {
 		default:
 			labels = []string{b.long, b.short}
 		}
-		if !w.sparingWalls(func() bool { return w.drawMessage(b, labels) }) {
+		if !w.avoidingWalls(func() bool { return w.drawMessage(b, labels) }) {
 			w.omitted += 1 + b.more
 		}
 	}
@@ -145,7 +145,7 @@ func messageSelection(m *transport.Message) view.Selection {
 	return view.Selection{Kind: view.Message, Message: m.ID, Event: m.SentBy}
 }
 
-// withMark puts an arrow at the end of a label that faces the receiver, and any other mark first.
+// withMark adds mark to a label. An arrow goes on the side that faces the receiver; any other mark goes in front.
 func withMark(label, mark string, s segment) string {
 	if mark == s.arrow() && s.to.x >= s.from.x {
 		return " " + label + " " + mark + " "
@@ -153,7 +153,7 @@ func withMark(label, mark string, s segment) string {
 	return " " + mark + " " + label + " "
 }
 
-// progress returns the fraction of its flight that a message has covered.
+// progress returns the progress of an in-flight message, from 0 to 1.
 func (w *network) progress(f *transport.InFlight) float64 {
 	switch {
 	case f.Held:

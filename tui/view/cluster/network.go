@@ -4,14 +4,14 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// network draws the members and what is between them.
+// network draws the members' cards and the links, messages and clients around them.
 type network struct {
 	*painter
 	*canvas
 	ring
 	walls   []segment
-	losing  bool // whether a message is marked as lost
-	omitted int  // messages and clients for which there was no space
+	losing  bool // whether any message is drawn as lost
+	omitted int  // number of messages and clients that did not fit
 }
 
 func (p *painter) drawNetwork(l *layout, c *canvas) {
@@ -34,7 +34,7 @@ func (p *painter) drawNetwork(l *layout, c *canvas) {
 	c.reset(area)
 	w := network{painter: p, canvas: c, ring: placeCards(cards, len(p.in.View.Members), sizes)}
 	if narrower := placeCards(indent(cards, countWidth), w.n, sizes); !w.round && !boxed && narrower.fits(cards, 0) {
-		w.ring = narrower // leaves space to count what is omitted
+		w.ring = narrower // leave space for the count of omitted items
 	}
 	c.taken = append(c.taken, w.cards[:w.n]...)
 
@@ -58,7 +58,7 @@ func (p *painter) drawNetwork(l *layout, c *canvas) {
 	}
 	p.f.PopClip()
 
-	if !p.in.Projector || len(faults) > 1 || !p.drawVerdicts(footer) {
+	if !p.in.Projector || len(faults) > 1 || !p.drawSideStatuses(footer) {
 		p.drawFaultLine(footer, faults)
 	}
 	if boxed {
@@ -71,7 +71,7 @@ func (p *painter) drawNetwork(l *layout, c *canvas) {
 // countWidth is the width of "+99" and a space.
 const countWidth = 4
 
-// omitAll counts the clients and messages, except heartbeats, when the cards leave no space between them.
+// omitAll counts all clients and non-heartbeat messages as omitted. It is used when the cards are not on a ring.
 func (w *network) omitAll() {
 	for _, b := range w.bundles() {
 		if b.rank != idle {
@@ -81,7 +81,7 @@ func (w *network) omitAll() {
 	w.omitted += len(w.shownRequests()) + len(w.ringWatches())
 }
 
-// drawOmitted draws the count of what is omitted at the edge of a network that has no border.
+// drawOmitted draws the number of omitted items at the edge of a borderless network.
 func (w *network) drawOmitted() {
 	n := number(w.omitted)
 	for _, text := range [...]string{w.in.T("view.cluster.omitted", "n", n), "+" + n} {

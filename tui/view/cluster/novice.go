@@ -8,7 +8,8 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// drawNovicePanel draws the race of the election timers and, during an election, the votes. It needs no Raft terms.
+// drawNovicePanel draws the onboarding's panel: the election timers and, during an election, the votes. It avoids Raft
+// terminology.
 func (p *painter) drawNovicePanel(r frame.Rect) {
 	const voteRows = bigRows + 4
 	members := p.in.View.Members
@@ -24,10 +25,10 @@ func (p *painter) drawNovicePanel(r frame.Rect) {
 	if kind == explain.Leading {
 		p.f.TextWrap(r, p.c.Dim, p.in.T("view.cluster.novice.refill"))
 	}
-	if len(p.story.campaigns) == 0 || kind != explain.Campaign && kind != explain.Elected {
+	if len(p.subject.campaigns) == 0 || kind != explain.Campaign && kind != explain.Elected {
 		return
 	}
-	c := &p.story.campaigns[0]
+	c := &p.subject.campaigns[0]
 	caption := p.in.T("view.cluster.novice.votes", "who", name(c.member.ID))
 	if n := c.votes.Rows[0].InFlight.Len(); n > 0 {
 		caption = p.in.T("view.cluster.novice.coming", "votes", caption, "n", number(n))
@@ -51,7 +52,7 @@ func (p *painter) drawNoviceTimer(r frame.Rect, m *state.MemberView, thin bool) 
 		bar, time := r.SplitLeft(r.W - len(" 1000 ms"))
 		total := max(timing.ElectionMax, m.Raft.Timeout, 1)
 		block := '█'
-		if thin { // whole blocks would merge with the next bar
+		if thin { // full blocks would merge with the adjacent bar
 			block = '■'
 		}
 		p.f.HLine(bar.X, bar.Y, bar.W, p.c.Line, '·')

@@ -47,7 +47,7 @@ func (p *painter) pill(r frame.Rect, style frame.Style, text string) {
 func (p *painter) selectable(r frame.Rect, s view.Selection) {
 	if p.in.Selectable(p.f, r, s) {
 		style := p.c.Motion.Solid
-		style.A |= frame.Underline
+		style.Attrs |= frame.Underline
 		p.f.Tint(r, style)
 	}
 }
@@ -80,7 +80,7 @@ func number[T ~int | ~int64 | ~uint64](n T) string { return strconv.FormatInt(in
 
 func name(id raft.ID) string { return "n" + number(id) }
 
-// index writes a log index so that it cannot be mistaken for a member, a term or a revision.
+// index formats a log index with a "#" prefix, which distinguishes it from a member ID, term or revision.
 func index(i raft.Index) string { return "#" + number(i) }
 
 func shortTerm(t raft.Term) string { return "t" + number(t) }
@@ -103,6 +103,6 @@ func membersWhere(v *state.View, ok func(*state.MemberView) bool) (ids []raft.ID
 	return ids
 }
 
-// latency returns the longest regular one-way delay between members. How long something stays on the screen is a
-// multiple of it, so that it looks the same in every timing profile.
+// latency returns the maximum normal one-way delay between members. Display durations are multiples of this delay, so
+// that they scale with the timing profile.
 func latency(v *state.View) clock.Time { return max(v.Config.Timing.LinkMax, clock.Microsecond) }

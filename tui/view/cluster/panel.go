@@ -6,7 +6,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// drawPanel draws the current request or election. With one or two rows it is a single line about the quorum.
+// drawPanel draws the current request or election. If r has only one or two rows, it draws just the quorum count.
 func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 	title, hue := p.panelTitle(min(r.W-8, 40))
 	switch {
@@ -35,11 +35,11 @@ func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 		p.drawProjectorPanel(r)
 		return
 	}
-	if p.story.request == nil {
+	if p.subject.request == nil {
 		p.drawElection(r)
 		return
 	}
-	const pathRows = 21 // of the longest path, at full size
+	const pathRows = 21 // height of the longest path at full size
 	if r.H > pathRows+len(p.in.View.Members) {
 		p.drawVoters(below(r, pathRows))
 		r.H = pathRows - 1
@@ -48,13 +48,13 @@ func (p *painter) drawPanel(r frame.Rect, boxed bool) {
 }
 
 func (p *painter) panelTitle(width int) (string, theme.Hue) {
-	if o := p.story.request; o != nil {
+	if o := p.subject.request; o != nil {
 		return view.RequestLabel(&o.Request, width), p.c.Motion
 	}
-	if len(p.story.campaigns) == 0 || p.lacksQuorum() {
+	if len(p.subject.campaigns) == 0 || p.lacksQuorum() {
 		return p.in.T("view.cluster.election.none"), p.c.Candidate
 	}
-	c := &p.story.campaigns[0]
+	c := &p.subject.campaigns[0]
 	if c.member.IsLeader() {
 		return p.in.T("view.cluster.election.leads", "who", name(c.member.ID), "term", number(c.term)), p.c.Leader
 	}

@@ -20,7 +20,7 @@ type partition struct {
 func findPartition(g *explain.Connectivity) partition {
 	var p partition
 	var seen [config.MaxNodes]bool
-	// A member outside the configuration joins a side, but does not connect two.
+	// A member outside the configuration belongs to a side but does not connect two sides.
 	for _, outsiders := range []bool{false, true} {
 		for i, first := range g.View.Members {
 			if seen[i] || !outsiders && !g.IsMember(first.ID) {
@@ -59,7 +59,7 @@ func (p *partition) largest() (side int) {
 	return side
 }
 
-// buildWalls fences in each run of neighbors on the ring, except those of the largest side, which keeps the middle.
+// buildWalls builds a partition wall around each group of adjacent cards on the same side, except for the largest side.
 func (w *network) buildWalls() {
 	if len(w.partition.sides) < 2 {
 		return
@@ -79,7 +79,7 @@ func (w *network) buildWalls() {
 
 func (w *network) drawWalls() {
 	for _, s := range w.walls {
-		dx, dy := 0.5, 0.0 // a second line, one dot away, makes the wall heavier than a link
+		dx, dy := 0.5, 0.0 // a second line, offset by one dot, makes the wall thicker than a link
 		if math.Abs(s.to.x-s.from.x) > 2*math.Abs(s.to.y-s.from.y) {
 			dx, dy = 0, 0.25
 		}
@@ -107,8 +107,8 @@ func (w *network) wallAt(link segment) float64 {
 	return max(0.15, min(first, 0.8))
 }
 
-// fence returns the wall around the cards first to last. It passes halfway between them and their outer neighbors.
-// The ring is convex, so the wall crosses exactly the links that leave the run.
+// fence returns the wall around the cards first to last, which passes halfway between them and their outer neighbors.
+// Because the ring is convex, the wall crosses exactly the links that leave this group of cards.
 func (w *network) fence(first, last int) []segment {
 	const far = 4 // far enough to leave the area
 	hub := w.hub()
@@ -120,12 +120,12 @@ func (w *network) fence(first, last int) []segment {
 	if first < last && len(w.partition.sides) == 2 && len(w.partition.sides[w.partition.side[first]]) == last-first+1 {
 		return []segment{{a, b.toward(a, far)}, {a, b}, {b, a.toward(b, far)}}
 	}
-	// A straight wall would touch a single card, so it bends around it.
+	// A straight wall would touch a single card, so bend the wall around the card.
 	apex := a.toward(b, 0.5).toward(before.toward(after, 0.5), 0.7)
 	return []segment{{a, hub.toward(a, far)}, {a, apex}, {apex, b}, {b, hub.toward(b, far)}}
 }
 
-// labelWalls names the partition once, as near to the edge as possible.
+// labelWalls draws one "partition" label on a wall, as near to the edge of the area as possible.
 func (w *network) labelWalls() {
 	text := " " + w.in.T("view.cluster.partition") + " "
 	const steps = 24
@@ -146,8 +146,8 @@ func (p *painter) sideHasQuorum(side int) bool {
 	return slices.ContainsFunc(p.partition.sides[side], func(id raft.ID) bool { return hasQuorum(p.in, id) })
 }
 
-// sideVerdict says which members a side has and whether they can commit.
-func (p *painter) sideVerdict(side int) span {
+// sideStatus returns a text that lists the members on one side of a partition and states whether they have a quorum.
+func (p *painter) sideStatus(side int) span {
 	members := names(p.partition.sides[side])
 	if p.sideHasQuorum(side) {
 		return span{p.in.T("view.cluster.side.quorum", "members", members), p.c.Committed.Text}

@@ -11,7 +11,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// progress is how far a request is with a step.
+// progress is the state of one step of a request.
 type progress uint8
 
 const (
@@ -41,9 +41,9 @@ func doneIf(ok bool) progress {
 	return ahead
 }
 
-// path returns the steps of the story's request, with the one that it waits for marked as active.
+// path returns the steps of the tracked request. The step that the request is waiting for is marked active.
 func (p *painter) path() []step {
-	o := p.story.request
+	o := p.subject.request
 	steps := []step{p.clientStep(o)}
 	if isProposal(o) {
 		steps = append(steps, p.writeSteps(o)...)
@@ -107,7 +107,7 @@ func (p *painter) drawPath(r frame.Rect, steps []step) {
 	switch {
 	case p.in.Projector && r.H > 3:
 		r, steps[at].tally = p.drawBigTally(r, t, steps[at].text), nil
-		if r.H < 3 || p.in.Shows(view.Log) && isProposal(p.story.request) { // the logs tell the rest
+		if r.H < 3 || p.in.Shows(view.Log) && isProposal(p.subject.request) { // the logs show the remaining steps
 			return
 		}
 		steps = around(steps, current, r.H)
@@ -135,7 +135,7 @@ func around(steps []step, current, n int) []step {
 	return steps[first : first+n]
 }
 
-// drawSteps draws steps joined by a line, and the tally under its step with seats of the given height.
+// drawSteps draws the steps connected by a line. A step's tally is drawn below it, with seats of the given height.
 func (p *painter) drawSteps(r frame.Rect, steps []step, seatHeight int) {
 	pitch, spare := 1, r.H-len(steps)
 	for i := range steps {
@@ -169,7 +169,7 @@ func (p *painter) drawSteps(r frame.Rect, steps []step, seatHeight int) {
 	}
 }
 
-// drawStep draws a step's bullet, label and text, and returns the place of the text.
+// drawStep draws a step's bullet, label and text, and returns the area of the text.
 func (p *painter) drawStep(r frame.Rect, s *step) frame.Rect {
 	labelWidth := 11
 	if r.W >= 40 {

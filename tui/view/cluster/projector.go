@@ -17,14 +17,14 @@ func (p *painter) drawProjectorPanel(r frame.Rect) {
 		r, logs = r.SplitBottom(n*pitch + 2)
 		p.drawPanelLogs(below(logs, 1), pitch)
 	}
-	if p.story.request == nil {
+	if p.subject.request == nil {
 		p.drawElection(r)
 	} else {
 		p.drawPath(r, p.path())
 	}
 }
 
-// drawPanelLogs draws the ends of the logs, aligned by index. Only the newest entry has a label.
+// drawPanelLogs draws the tails of the logs, aligned by index. Only the latest entry has a label.
 func (p *painter) drawPanelLogs(r frame.Rect, pitch int) {
 	const labelWidth = 9
 	t := &table{painter: p, pitch: pitch, enlarged: pitch > 2}
@@ -44,11 +44,12 @@ func (p *painter) drawPanelLogs(r frame.Rect, pitch int) {
 	}
 }
 
-// drawVerdicts says which sides of a partition have a quorum. It reports whether that fits into r.
-func (p *painter) drawVerdicts(r frame.Rect) bool {
+// drawSideStatuses draws which sides of a partition have a quorum. It returns false, drawing nothing, if there is no
+// partition or the text does not fit in r.
+func (p *painter) drawSideStatuses(r frame.Rect) bool {
 	var spans []span
 	for side := range p.partition.sides {
-		verdict, style := p.sideVerdict(side), p.c.Fault.Solid
+		verdict, style := p.sideStatus(side), p.c.Fault.Solid
 		if p.sideHasQuorum(side) {
 			style = p.c.Committed.Solid
 		}

@@ -26,7 +26,7 @@ func (p *painter) readSteps(o *api.Op) []step {
 	if via := p.in.View.Member(uint64(o.Via)); via != nil && via.Raft.Lead == raft.None && o.State == api.OpPending {
 		request.text = p.in.T("view.cluster.path.no-leader", "who", who)
 	}
-	for _, h := range p.story.hops {
+	for _, h := range p.subject.hops {
 		switch over := h.Event != 0; h.Step {
 		case trace.ConfirmLeadership:
 			request.state, quorum.state = done, doneIf(over)
@@ -39,8 +39,8 @@ func (p *painter) readSteps(o *api.Op) []step {
 			apply.state, apply.text = doneIf(over), p.in.T("view.cluster.read.applies", "who", who, "index", index(h.Index))
 		}
 	}
-	if p.story.acks.N > 0 {
-		quorum.tally = &tally{Tally: p.story.acks, hue: p.c.Motion}
+	if p.subject.acks.N > 0 {
+		quorum.tally = &tally{Tally: p.subject.acks, hue: p.c.Motion}
 	}
 	steps := []step{request, quorum, apply, store, p.responseStep(o)}
 	for i := range steps[:3] {

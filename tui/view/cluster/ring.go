@@ -8,7 +8,7 @@ import (
 	"etcdscope/tui/frame"
 )
 
-// cardSize is the size of a member's card, and the number of empty rows that it wants between itself and the next.
+// cardSize is the size of a member's card and the minimum number of empty rows between cards.
 type cardSize struct{ w, h, gap int }
 
 // The sizes of cards, largest first.
@@ -21,7 +21,7 @@ var (
 	}
 )
 
-// ring holds the places of the cards, clockwise from the top.
+// ring holds the positions of the cards, clockwise from the top.
 type ring struct {
 	n     int
 	cards [config.MaxNodes]frame.Rect
@@ -47,7 +47,7 @@ func placeCards(r frame.Rect, n int, sizes []cardSize) ring {
 	return g
 }
 
-// onEllipse spreads the cards over an ellipse that is pushed toward the corners of r, because cards are wide.
+// onEllipse places the cards on an ellipse, stretched toward the corners of r to make space for wide cards.
 func onEllipse(r frame.Rect, n int, size cardSize) ring {
 	var unit [config.MaxNodes]point
 	lo, hi := point{}, point{}

@@ -11,16 +11,16 @@ import (
 	"etcdscope/tui/view"
 )
 
-// keyColumn is the place of one key's values.
+// keyColumn is the table column for one key's values.
 type keyColumn struct {
 	key   string
 	width int
 }
 
-// leastKeys is the number of keys for which the MVCC column grows or shortens the values.
+// leastKeys is the number of keys that the MVCC column tries to show, by growing or by shortening values.
 const leastKeys = 3
 
-// keyWidth returns the width that the end of a key and its values at all members need.
+// keyWidth returns the width needed for a key's shortened name and its values on all members.
 func (p *painter) keyWidth(key string) int {
 	const widestKey, widestValue = 8, 24
 	width := frame.Width(view.Shorten(key, widestKey))
@@ -33,7 +33,7 @@ func (p *painter) keyWidth(key string) int {
 	return width
 }
 
-// storeWidth returns the width in which the MVCC column would not shorten any value.
+// storeWidth returns the width that the MVCC column needs to show values without shortening them.
 func (p *painter) storeWidth() int {
 	width := len("| rev *stale")
 	for _, key := range p.keys[:min(len(p.keys), leastKeys)] {
@@ -42,8 +42,8 @@ func (p *painter) storeWidth() int {
 	return width
 }
 
-// elide returns a value in at most width cells. It drops the middle, because values such as addresses differ at their
-// ends, and a stale one must look different.
+// elide shortens a value to at most width cells by removing its middle. Values such as addresses often differ only at
+// the end, which must stay visible so that a stale value can be recognized.
 func elide(value []byte, width int) string {
 	whole := view.Clip(value, width+2)
 	if frame.Width(whole) <= width {
@@ -93,7 +93,7 @@ func (t *table) keyColumns(width int) (columns []keyColumn) {
 	return columns
 }
 
-// drawStores draws each member's revision and the values that a serializable read of it returns.
+// drawStores draws each member's revision and the values that a serializable read from that member would return.
 func (t *table) drawStores(r frame.Rect) {
 	revWidth := len("rev ")
 	if t.newest != nil {
@@ -142,7 +142,7 @@ func (t *table) drawStoreTitle(r frame.Rect, shown int, explainStale bool) {
 	t.line(r, span{fitting(r.W, note+more, more), t.c.Dim})
 }
 
-// staleMark follows a value that another member has already replaced.
+// staleMark follows a value that is outdated compared with another member's store.
 const staleMark = "*"
 
 // drawValues draws a member's values. It returns false if one is stale and there was no space to explain the mark.

@@ -16,8 +16,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// summary is what the view derives from the cluster's state. Most frames only move messages, so it is computed once
-// per state.
+// summary caches data derived from the cluster's state. It is computed once per state, because most frames differ only
+// in the positions of messages.
 type summary struct {
 	key    summaryKey
 	reader explain.Reader
@@ -25,16 +25,16 @@ type summary struct {
 
 	logs      logSummary
 	partition partition
-	story     story
-	lost      []transport.InFlight // messages that have just been lost
+	subject   panelSubject
+	lost      []transport.InFlight // recently lost messages
 
 	newest  *mvcc.View                 // the store with the highest revision, or nil if all members are down
-	keys    []string                   // the keys that changed last, newest first
+	keys    []string                   // most recently changed keys, newest first
 	watches [config.MaxNodes][]*api.Op // by member
 	latest  []*api.Op                  // each client's current request, newest first
 }
 
-// summaryKey is everything that a summary depends on.
+// summaryKey is the cache key of a summary.
 type summaryKey struct {
 	state     *state.View
 	last      *event.Event
@@ -53,13 +53,13 @@ func (s *summary) update(in *view.Input) {
 		return
 	}
 	s.key = key
-	s.reader.Steady(&explain.Instant{View: in.View, Now: in.Now}) // shows the reader the state, without the history
+	s.reader.Steady(&explain.Instant{View: in.View, Now: in.Now}) // update the reader's state without reading the history
 	s.logs = summarizeLogs(in, &s.reader)
 	s.partition = findPartition(in.Connectivity)
 	s.lost = recentLosses(in)
 	s.findKeys(in)
 	s.findRequests(in)
-	s.story = s.chooseStory(in)
+	s.subject = s.chooseSubject(in)
 }
 
 // findKeys picks the keys whose values the table shows.
@@ -96,7 +96,7 @@ func (s *summary) findRequests(in *view.Input) {
 	s.watches, s.latest = [config.MaxNodes][]*api.Op{}, s.latest[:0]
 	for _, o := range slices.Backward(in.View.Ops) {
 		if o.Parent != 0 {
-			continue // a step of a lock or an election, which is shown as a whole
+			continue // part of a lock or election request, which is shown instead
 		}
 		if o.Kind() == opcode.ClientWatch && o.State == api.OpPending {
 			if in.View.Member(uint64(o.Via)) != nil {

@@ -7,13 +7,13 @@ import (
 	"etcdscope/tui/view"
 )
 
-// table draws one row per member. Each of its columns includes the head row.
+// table draws one row per member. Each column rectangle includes the header row.
 type table struct {
 	*painter
 	pitch    int
 	enlarged bool
 
-	listsFaults bool // whether the faults take the place of the legend, because the network has no row for them
+	listsFaults bool // whether the fault list replaces the legend because the network has no footer
 
 	box                          frame.Rect
 	names, log, wal, mvcc, watch frame.Rect
@@ -22,15 +22,15 @@ type table struct {
 // newTable divides the table into columns. A hidden layer leaves its column empty, unless all after it are hidden too.
 func (p *painter) newTable(l *layout) *table {
 	t := &table{painter: p, pitch: l.pitch, enlarged: l.enlarged, box: l.table, listsFaults: !l.networkHasFooter()}
-	if l.table.W < 60 { // a phone cannot spare the side borders
+	if l.table.W < 60 { // omit the side borders on narrow screens
 		t.box.X, t.box.W = t.box.X-1, t.box.W+2
 	}
 	rest := t.box.Inset(1, 1)
 	nameWidth := 5
 	if l.network.Empty() || l.enlarged {
-		nameWidth = 9 // with the term
+		nameWidth = 9 // include the term
 		if l.pitch > 2 && l.table.W >= 60 {
-			nameWidth = 11 // and the role
+			nameWidth = 11 // include the role too
 		}
 	}
 	t.names, rest = rest.SplitLeft(nameWidth)
@@ -49,7 +49,7 @@ func (p *painter) newTable(l *layout) *table {
 	for _, c := range []struct {
 		rect   *frame.Rect
 		width  int
-		layers view.Layers // its own and those after it
+		layers view.Layers // this column's layer and those to its right
 	}{{&t.watch, watch, view.Watch}, {&t.mvcc, mvcc, view.MVCC | view.Watch}, {&t.wal, wal, view.AllLayers &^ view.Log}} {
 		if p.in.Hidden&c.layers != c.layers {
 			rest, *c.rect = rest.SplitLeft(rest.W - c.width)
@@ -116,7 +116,8 @@ func titleRow(column frame.Rect) frame.Rect {
 	return frame.Rect{X: column.X, Y: column.Y - 1, W: column.W, H: 1}
 }
 
-// cell returns the rows of the i-th member in a column. The last of several rows is left to the divider of a partition.
+// cell returns the i-th member's area in a column. In multi-row cells, the last row is reserved for a partition
+// divider.
 func (t *table) cell(column frame.Rect, i int) frame.Rect {
 	rows := t.pitch
 	if rows > 1 && (rows > 2 || t.dividesAfter(i)) {
@@ -154,7 +155,7 @@ func (t *table) drawName(r frame.Rect, m *state.MemberView) {
 	t.in.Selectable(t.f, r.Row(0), view.Selection{Kind: view.Member, Member: m.ID})
 }
 
-// drawDividers continues the partition through the table, and says which sides have a quorum.
+// drawDividers draws the partition boundaries across the table, labeled with whether each side has a quorum.
 func (t *table) drawDividers() {
 	for i := range t.in.View.Members {
 		r := t.box.Inset(1, 1).Row((i + 1) * t.pitch)
@@ -164,7 +165,7 @@ func (t *table) drawDividers() {
 		if len(t.watches[i]) >= t.pitch && t.watchColumn {
 			r.W = t.watch.X - r.X
 		}
-		above, under := t.sideVerdict(t.partition.side[i]), t.sideVerdict(t.partition.side[i+1])
+		above, under := t.sideStatus(t.partition.side[i]), t.sideStatus(t.partition.side[i+1])
 		above.text, under.text = " ▲ "+above.text+"  ", " ▼ "+under.text+" "
 		t.f.HLine(r.X, r.Y, r.W, t.c.Fault.Text, '╌')
 		t.line(indent(r, t.names.W-1), above, under)

@@ -7,16 +7,17 @@ import (
 	"etcdscope/tui/theme"
 )
 
-// tally is a count toward a quorum. In a joint configuration it has two rows.
+// tally counts votes or acknowledgments toward a quorum, drawn as one box ("seat") per voter. In a joint configuration
+// it has two rows.
 type tally struct {
 	explain.Tally
-	hue    theme.Hue // of the seats that count, until they are a quorum
-	coming theme.Hue // of the seats whose response is in flight
+	hue    theme.Hue // hue of counted seats until they form a quorum
+	coming theme.Hue // hue of seats whose response is in flight
 
 	countShown bool // whether the count is already drawn in large digits
 }
 
-// emptyTally returns the seats of the voters before anything is counted, or nil during a joint configuration.
+// emptyTally returns a tally with no votes, or nil if the configuration is unknown or joint.
 func (p *painter) emptyTally() *tally {
 	g := p.in.Connectivity
 	if g.Conf == nil || len(g.Conf.VotersOutgoing) > 0 {
@@ -28,7 +29,8 @@ func (p *painter) emptyTally() *tally {
 // rows returns the height of the tally with seats of the given height. Height 0 is one line without a bracket.
 func (t *tally) rows(seatHeight int) int { return t.N * (seatHeight + 1) }
 
-// drawTally draws one seat per voter, filled from the left, and a bracket under as many seats as make a quorum.
+// drawTally draws one seat per voter, filled from the left, and a bracket under the number of seats needed for a
+// quorum.
 func (p *painter) drawTally(r frame.Rect, t *tally, seatHeight int) {
 	for i := range t.N {
 		var area frame.Rect
@@ -55,7 +57,7 @@ func (p *painter) drawSeats(r frame.Rect, t *tally, row *explain.Row, height int
 	}
 	pitch := min(space/max(1, row.Voters), [...]int{5, 5, 7, 7}[height])
 	if pitch%2 == 0 {
-		pitch-- // a name is centered only in an even width
+		pitch-- // a seat needs an even width to center a member name
 	}
 	if pitch < 3 {
 		p.line(r, span{count + " ", bold(hue.Text)}, span{p.quorumText(row), p.c.Text})
@@ -109,7 +111,7 @@ func (p *painter) drawSeatLegend(r frame.Rect, t *tally) {
 	}
 }
 
-// drawSeat draws a seat. A tall one gives up half a row at either end, which sets it off from the text around it.
+// drawSeat draws one seat. A tall seat is inset by half a row at the top and bottom to separate it from adjacent text.
 func (p *painter) drawSeat(r frame.Rect, style frame.Style, text string) {
 	p.pill(r, style, text)
 	if r.H >= 3 && style.BG != 0 && !p.in.Theme.Glyph.ASCII {
@@ -160,7 +162,7 @@ func (p *painter) drawBigTally(r frame.Rect, t *tally, caption string) frame.Rec
 	return below(r, t.rows(height)+1)
 }
 
-// counted returns how many different members count in a tally.
+// counted returns the distinct members that are counted in a tally.
 func counted(t *explain.Tally) (ids []raft.ID) {
 	ids = append(ids, t.Rows[0].Yes.All()...)
 	for _, id := range t.Rows[1].Yes.All() {

@@ -8,28 +8,29 @@ import (
 	"etcdscope/tui/view"
 )
 
-// entryState is how far an entry has come in one member's log.
+// entryState is the durability and commit state of an entry in one member's log.
 type entryState uint8
 
-// Green always means that the member knows of the commit, and parentheses that the entry is not on its disk.
+// Entry states. Green always means that the member knows the entry is committed, and parentheses mean that the entry is
+// not on the member's disk.
 const (
 	inMemory entryState = iota
 	onDisk
-	committed      // the member knows that it is committed, or knew when it went down
-	committedEarly // like committed, but a quorum was faster than the member's own disk
-	lost           // it did not survive the member's crash or power loss
-	overwritten    // the leader has another entry at its index
-	truncated      // the member has just removed it
+	committed      // the member knows, or knew before it stopped, that the entry is committed
+	committedEarly // committed by a quorum before this member's own fsync completed
+	lost           // lost in the member's crash or power loss
+	overwritten    // the leader has a different entry at this index
+	truncated      // recently truncated by the member
 )
 
-// tile is an entry as it is drawn.
+// tile is a log entry together with its display state.
 type tile struct {
 	raft.Entry
 	state entryState
 }
 
-// tiles returns what a member's row shows at an index: its entry and then, if the logs are enlarged, the entry that it
-// has just truncated there.
+// tiles returns the tiles of a member at index i: the current entry and, if the logs are enlarged, the entry that was
+// recently truncated at that index.
 func (t *table) tiles(m *state.MemberView, i raft.Index) (list [2]tile, n int) {
 	if !hasLog(m) {
 		return list, 0
@@ -77,10 +78,10 @@ func (t *table) tileHeight() int {
 // stacked reports whether a tile has its term above its label, rather than before it.
 func (t *table) stacked() bool { return t.enlarged && t.pitch > 2 }
 
-// look returns the style of a state, and the brackets that tell it apart without color.
-// On a projector the hue tells the term, as in the Raft paper's figures, and committed entries are solid. The legend
-// passes the term 0.
-func (p *painter) look(s entryState, term raft.Term) (style frame.Style, left, right rune) {
+// tileStyle returns the style for an entry state and the brackets that identify the state without color. In projector
+// mode the hue indicates the term, as in the Raft paper's figures, and committed entries are solid. Term 0 selects the
+// neutral hue for the legend.
+func (p *painter) tileStyle(s entryState, term raft.Term) (style frame.Style, left, right rune) {
 	known, stored, red := p.c.Committed.Soft, p.c.WAL.Soft, p.c.Fault.Soft.With(frame.Strike)
 	if p.in.Projector {
 		hue := [...]theme.Hue{p.c.Follower, p.c.MVCC, p.c.WAL}[term%3]
@@ -108,7 +109,7 @@ func (p *painter) look(s entryState, term raft.Term) (style frame.Style, left, r
 }
 
 func (t *table) drawTile(r frame.Rect, e *tile, label int) {
-	style, left, right := t.look(e.state, e.Term)
+	style, left, right := t.tileStyle(e.state, e.Term)
 	edge := frame.Style{FG: style.FG, BG: style.BG}
 	t.f.Clear(r, edge)
 	if label == digitOnly {
@@ -118,7 +119,7 @@ func (t *table) drawTile(r frame.Rect, e *tile, label int) {
 	t.f.Rune(r.X, r.Y, edge, left)
 	t.f.Rune(r.Right()-1, r.Y, edge, right)
 	text := style
-	if o := t.story.request; o != nil && o.Index == e.Index && o.Term == e.Term && e.state < lost && !t.in.Projector {
+	if o := t.subject.request; o != nil && o.Index == e.Index && o.Term == e.Term && e.state < lost && !t.in.Projector {
 		text = t.c.Strong.Over(style)
 	}
 	if t.enlarged {
@@ -162,8 +163,8 @@ func (p *painter) stateWord(s entryState) string {
 	return p.in.T("view.cluster.legend.memory")
 }
 
-// labelCache holds the labels of entries, which every member shows in every frame. An entry's data never changes, so
-// its address identifies it.
+// labelCache caches entry labels, which are drawn for every member in every frame. An entry's data is immutable, so its
+// address serves as the key.
 type labelCache map[labelKey]string
 
 type labelKey struct {

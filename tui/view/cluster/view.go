@@ -1,9 +1,9 @@
 // Package cluster draws the cluster view, the default screen.
 //
 // The view has three parts. The network shows the members as cards on a ring, with their clients, the messages in
-// flight and the faults (network.go). The panel beside it follows the current election or request (panel.go). The table
-// below has one row per member, read from left to right as a write travels: Raft log, WAL, MVCC store and watchers
-// (table.go). The file layout.go decides which parts fit.
+// flight and the faults (network.go). The panel next to it tracks the current election or request (panel.go). The table
+// below has one row per member, with columns in the order of the write path: Raft log, WAL, MVCC store and watchers
+// (table.go). layout.go decides which parts fit.
 package cluster
 
 import (
@@ -17,7 +17,7 @@ type View struct {
 	canvas  canvas
 
 	keepLarge bool // whether the user has enlarged the logs
-	keepSmall bool // whether the user has shrunk them; it lasts until they would shrink by themselves
+	keepSmall bool // whether the user has overridden automatic enlargement; reset when that ends
 }
 
 // New returns a cluster view.

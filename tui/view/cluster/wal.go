@@ -10,11 +10,11 @@ import (
 	"etcdscope/tui/view"
 )
 
-// walTail says how much of a member's log is on its disk, and what became of the rest if the member is down.
+// walTail describes how much of a member's log is on disk and, if the member is down, which unsynced entries survived.
 type walTail struct {
-	durable  raft.Index // last synced entry; with fsync disabled it is lower than the member believes
+	durable  raft.Index // last synced entry; below Raft's stable index if fsync is disabled
 	survived raft.Index // first unsynced entry that reached the disk before a power loss, or 0
-	lost     raft.Index // first entry that a restart will not find, or 0
+	lost     raft.Index // first entry that will be missing after a restart, or 0
 }
 
 func inspectTail(in *view.Input, m *state.MemberView) walTail {
@@ -22,7 +22,7 @@ func inspectTail(in *view.Input, m *state.MemberView) walTail {
 	if m.Up || t.durable == m.Raft.Last {
 		return t
 	}
-	synced := 0 // records up to the last durable entry
+	synced := 0 // number of records up to and including the last durable entry
 	for i, r := range slices.Backward(m.Disk.Records) {
 		if r.Type == wal.EntryType && r.Index <= t.durable {
 			synced = i + 1
@@ -53,7 +53,7 @@ func inspectTail(in *view.Input, m *state.MemberView) walTail {
 }
 
 func lastDurable(in *view.Input, m *state.MemberView) raft.Index {
-	const lookBack = 64 // more than the WAL records that the state describes
+	const lookBack = 64 // exceeds the number of WAL records kept in the member's view
 	last := min(m.Raft.Last, m.Raft.DurableIndex)
 	for i := last; i > 0 && last-i < lookBack; i-- {
 		if in.Connectivity.OnDisk(m, i) {
@@ -66,7 +66,7 @@ func lastDurable(in *view.Input, m *state.MemberView) raft.Index {
 // durable returns the last index of a member's log that is synced to its disk.
 func (s *summary) durable(m *state.MemberView) raft.Index { return s.logs.tails[m.ID-1].durable }
 
-// drawWALs draws up to which index each log is on disk, and the state of the entries after it.
+// drawWALs draws each member's last synced index and the state of the entries after it.
 func (t *table) drawWALs(r frame.Rect) {
 	t.line(r, span{fitting(r.W, t.in.T("view.cluster.wal.head"), t.in.T("view.cluster.legend.disk")), t.c.Dim})
 	for i, m := range t.in.View.Members {

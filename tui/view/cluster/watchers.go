@@ -14,7 +14,7 @@ func (s *summary) hasWatchers() bool {
 	return slices.ContainsFunc(s.watches[:], func(ops []*api.Op) bool { return len(ops) > 0 })
 }
 
-// drawWatchers draws, in the row of the member that serves it, the last event that each watcher has received.
+// drawWatchers draws the last event that each watcher has received, in the row of the member that serves the watcher.
 func (t *table) drawWatchers(r frame.Rect) {
 	if !t.hasWatchers() {
 		t.line(r, span{t.in.T("view.cluster.watch.none"), t.c.Dim})
@@ -32,7 +32,7 @@ func (t *table) drawWatchers(r frame.Rect) {
 			continue
 		}
 		if len(ops) > cell.H {
-			cell = frame.Rect{X: cell.X, Y: cell.Y, W: cell.W, H: t.pitch}.Intersect(r) // the divider makes way
+			cell = frame.Rect{X: cell.X, Y: cell.Y, W: cell.W, H: t.pitch}.Intersect(r) // also use the partition divider's row
 		}
 		selected := slices.IndexFunc(ops, func(o *api.Op) bool { return o.ID == t.in.Selection.Op })
 		first := max(0, selected+1-cell.H)
@@ -69,7 +69,7 @@ func watchedKey(o *api.Op, width int) string {
 	return view.Shorten(string(o.Key()), width)
 }
 
-// drawTallWatcher draws what a client watches, and below it the last event that it has received.
+// drawTallWatcher draws a watcher in two rows: the watched key and the last event received.
 func (t *table) drawTallWatcher(r frame.Rect, m *state.MemberView, o *api.Op) {
 	who, verb := t.watcherName(m, o, r.W/2), t.in.T("view.cluster.watch.watches")+" "
 	space := r.W - frame.Width(who.text)
@@ -114,7 +114,7 @@ func (p *painter) lastSeen(o *api.Op, width int) span {
 	return span{text, p.c.Watch.Text}
 }
 
-// watcherDetail returns a watcher's state if it is not synced, and otherwise the revision or key that it is at.
+// watcherDetail returns a watcher's state if it is not synced, or else its last revision, or else the watched key.
 func (p *painter) watcherDetail(m *state.MemberView, o *api.Op, width int) span {
 	switch state := watcherState(m, o); {
 	case state != watch.Synced:

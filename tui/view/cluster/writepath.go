@@ -13,12 +13,12 @@ import (
 	"etcdscope/tui/view"
 )
 
-// write is what the cluster's state says about a proposal.
+// write is the progress of a proposal, derived from the cluster's state.
 type write struct {
 	*api.Op
 	committed, overwritten bool
 	onDisk, applied        []raft.ID
-	revision               int64 // 0 if it is not known, or the request changes no key
+	revision               int64 // 0 if unknown or if the request changes no key
 }
 
 func (p *painter) inspectWrite(o *api.Op) write {
@@ -63,7 +63,7 @@ func (p *painter) writeSteps(o *api.Op) []step {
 	return append(steps, p.watchStep(&w), p.backendStep(&w))
 }
 
-// memberList names members, in short if they are all.
+// memberList returns the members' names, or only their number if the list is long.
 func (p *painter) memberList(ids []raft.ID) string {
 	if len(ids) > 3 && len(ids) == len(p.in.View.Members) {
 		return p.in.T("view.cluster.path.all", "n", number(len(ids)))
@@ -94,12 +94,12 @@ func (p *painter) raftStep(w *write) step {
 func (p *painter) commitStep(w *write) step {
 	s := step{label: p.in.T("view.cluster.step.commit"), hue: p.c.Committed}
 	s.text = p.in.T("view.cluster.path.needs-quorum")
-	acks := &p.story.acks
+	acks := &p.subject.acks
 	if acks.N > 0 {
 		s.tally = &tally{Tally: *acks, hue: p.c.Motion, coming: p.c.WAL}
 		s.text = p.acksText(acks)
 	} else if w.Index == 0 {
-		s.tally = p.emptyTally() // keeps the steps in their places
+		s.tally = p.emptyTally() // reserve the space so that later steps do not move
 	}
 	switch {
 	case w.committed:
@@ -112,7 +112,7 @@ func (p *painter) commitStep(w *write) step {
 	return s
 }
 
-// acksText says how many copies the leader knows of, which can be fewer than there are.
+// acksText describes the acknowledgments that the leader has received. More members may already have the entry.
 func (p *painter) acksText(acks *explain.Tally) string {
 	ids, coming := counted(acks), acks.Rows[0].InFlight.Len()
 	switch {
@@ -140,7 +140,7 @@ func (p *painter) applyStep(w *write) step {
 func (p *painter) watchStep(w *write) step {
 	s := step{label: "Watch", hue: p.c.Watch, layer: view.Watch}
 	key := explain.ValueOf(w.Op).Key
-	var told, waiting []string
+	var notified, waiting []string
 	for _, o := range slices.Concat(p.watches[:]...) {
 		_, seen := slices.BinarySearchFunc(o.Received, w.revision, func(e mvcc.Event, rev int64) int {
 			return cmp.Compare(e.KV.ModRevision, rev)
@@ -148,7 +148,7 @@ func (p *painter) watchStep(w *write) step {
 		switch {
 		case key == "" || !covers(o, key):
 		case seen:
-			told = append(told, p.in.ClientName(o.Client()))
+			notified = append(notified, p.in.ClientName(o.Client()))
 		case o.ID < w.ID && (w.revision == 0 || lastRevision(o) < w.revision):
 			waiting = append(waiting, p.in.ClientName(o.Client()))
 		}
@@ -156,8 +156,8 @@ func (p *painter) watchStep(w *write) step {
 	switch {
 	case len(waiting) > 0:
 		s.text = p.in.T("view.cluster.path.watch-waits", "clients", strings.Join(waiting, " "))
-	case len(told) > 0:
-		s.text, s.state = p.in.T("view.cluster.path.watch-sent", "clients", strings.Join(told, " ")), done
+	case len(notified) > 0:
+		s.text, s.state = p.in.T("view.cluster.path.watch-sent", "clients", strings.Join(notified, " ")), done
 	default:
 		s.text, s.state = p.in.T("view.cluster.path.no-watcher"), skipped
 	}

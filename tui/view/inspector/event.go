@@ -6,7 +6,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// event shows what happened in an event, the rule behind it, and its causes and effects.
+// event describes an event, the protocol rule that it followed, its causes and the messages that it sent.
 func (s *sheet) event(id uint64) bool {
 	in, e := s.in, recorded(s.in, id)
 	if e == nil {

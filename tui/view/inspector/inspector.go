@@ -1,6 +1,6 @@
-// Package inspector shows every field of the selected thing: a member, a message, a log entry, a WAL record, a key or
-// bbolt row, a watcher, a lease, a request or an event. Fields have the names of the Raft paper's Figure 2, with etcd's
-// beside them.
+// Package inspector shows every field of the selected object: a member, a message, a log entry, a WAL record, a key or
+// bbolt row, a watcher, a lease, a request or an event. Fields are named as in Figure 2 of the Raft paper, with etcd's
+// names next to them.
 package inspector
 
 import (
@@ -11,10 +11,10 @@ import (
 	"etcdscope/tui/view"
 )
 
-// Width is the width of the panel where there is space for it. It fits 16 bytes of a hex dump.
+// Width is the preferred width of the panel in cells. It fits 16 bytes per line of a hex dump.
 const Width = 60
 
-// Inspector is a panel beside a view, or over it where space is short. The zero value is ready to use.
+// Inspector is a panel drawn next to a view, or over the view in a narrow window. The zero value is ready to use.
 type Inspector struct {
 	of    subject
 	sheet *sheet
@@ -22,7 +22,7 @@ type Inspector struct {
 	page  int // number of visible lines
 }
 
-// subject is what a sheet depends on.
+// subject is the cache key of a sheet.
 type subject struct {
 	state     *state.View
 	selection view.Selection
@@ -67,7 +67,7 @@ func build(in *view.Input, width int) *sheet {
 	return s
 }
 
-// Draw draws the panel into r, on the side away from where the view has drawn the selection.
+// Draw draws the panel into r, on the side opposite the selected object.
 func (p *Inspector) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	panel := frame.Rect{X: r.X, Y: r.Y, W: min(r.W, Width)}
 	if panel.W < 12 || r.H < 3 {

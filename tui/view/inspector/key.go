@@ -13,7 +13,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// storeOf returns a member's store, or for a member that is down the one it had last. It may be nil.
+// storeOf returns a member's store or, if the member is down, its last store. The result may be nil.
 func storeOf(m *state.MemberView) *mvcc.View {
 	if m.Store == nil && m.Stopped != nil {
 		return m.Stopped.Store

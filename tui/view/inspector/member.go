@@ -12,7 +12,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// member lists a member's state as in Figure 2 of the Raft paper, then what etcd adds to it.
+// member lists a member's state as in Figure 2 of the Raft paper, followed by etcd's additional state.
 func (s *sheet) member(m *state.MemberView) {
 	in, r := s.in, &m.Raft
 	role, hue := in.Role(m)

@@ -103,7 +103,7 @@ func (s *sheet) entries(entries []raft.Entry) {
 	for i := range shown {
 		e := &shown[i]
 		position := ""
-		if e.Index != 0 { // a proposal gets its position from the leader
+		if e.Index != 0 { // a forwarded proposal has no index or term yet
 			position = s.in.T("inspector.entry.position", "index", i18n.Number(e.Index), "term", i18n.Number(e.Term)) + "  "
 		}
 		s.indented(2, s.c.Text, position+view.EntryLabel(e, 80))
@@ -111,7 +111,7 @@ func (s *sheet) entries(entries []raft.Entry) {
 	countRest()
 }
 
-// findMessage returns the selected message, and its flight if it has not arrived.
+// findMessage returns the selected message and, if it has not arrived yet, its in-flight state.
 func findMessage(in *view.Input, sel view.Selection) (*transport.Message, *transport.InFlight) {
 	for i := range in.View.InFlight {
 		if f := &in.View.InFlight[i]; f.ID == sel.Message {

@@ -16,7 +16,7 @@ const (
 	sectorSize  = 512
 )
 
-// record shows a WAL record as the disk has it now.
+// record shows a WAL record as currently stored on disk.
 func (s *sheet) record(m *state.MemberView, file string, offset int64) bool {
 	in := s.in
 	i := slices.IndexFunc(m.Disk.Records, func(r wal.RecordInfo) bool { return r.File == file && r.Offset == offset })
@@ -66,7 +66,7 @@ func (s *sheet) recordState(m *state.MemberView, r *wal.RecordInfo, fr *wal.Fram
 	}
 }
 
-// recordBytes adds the hex dump and says which bytes are which part of the frame.
+// recordBytes adds a hex dump of the WAL frame and a legend of its parts.
 func (s *sheet) recordBytes(r *wal.RecordInfo, fr *wal.Frame) {
 	in, end := s.in, len(fr.Bytes)-fr.Padding
 	type part struct {

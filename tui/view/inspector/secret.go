@@ -30,8 +30,8 @@ func hasSecret(m protoreflect.Message) (found bool) {
 	return found
 }
 
-// mayHoldSecret reports whether the bytes of a WAL record must be masked. What a damaged record held is not known, so
-// it is masked if the run has users or requests about them.
+// mayHoldSecret reports whether the bytes of a WAL record must be masked. The content of a damaged record is unknown,
+// so it is masked if the run has any users or user-management requests.
 func mayHoldSecret(v *state.View, fr *wal.Frame) bool {
 	if fr.State != wal.Intact {
 		return slices.ContainsFunc(v.Members, func(m *state.MemberView) bool { return m.AuthDigest() != 0 }) ||

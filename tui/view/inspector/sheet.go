@@ -11,7 +11,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// Bounds on what a sheet holds, because values and transactions can be megabytes long. The rest is counted.
+// Size limits for a sheet, because values and transactions can be megabytes long. Omitted data is shown as a count.
 const (
 	maxValueCells = 400
 	maxItems      = 64
@@ -21,7 +21,7 @@ const (
 // nameWidth is the width of the column of field names.
 const nameWidth = 17
 
-// span is text at a column of a line.
+// span is styled text that starts at column x of a line.
 type span struct {
 	x     int
 	style frame.Style
@@ -67,7 +67,7 @@ func (s *sheet) indented(x int, style frame.Style, text string) {
 	}
 }
 
-// field adds a name and its value, followed by a note where there is one.
+// field adds a name, its value and an optional note.
 func (s *sheet) field(name string, value any, note string) { s.styled(name, s.c.Strong, value, note) }
 
 func (s *sheet) styled(name string, style frame.Style, value any, note string) {
@@ -91,7 +91,7 @@ func (s *sheet) styled(name string, style frame.Style, value any, note string) {
 	s.indented(x, s.c.Dim, note)
 }
 
-// quoted returns a key or value in a form that shows its spaces and its length.
+// quoted returns a key or value in quotes, followed by its size if it is long.
 func quoted[S ~string | ~[]byte](value S) string {
 	text := view.Clip(value, maxValueCells)
 	if len(value) > 64 {
@@ -100,7 +100,7 @@ func quoted[S ~string | ~[]byte](value S) string {
 	return `"` + text + `"`
 }
 
-// limited returns the first maxItems items, and a function that counts the rest on the sheet.
+// limited returns the first maxItems items, and a function that adds the number of omitted items to the sheet.
 func limited[T any](s *sheet, items []T) (shown []T, countRest func()) {
 	return items[:min(len(items), maxItems)], func() {
 		if len(items) > maxItems {
@@ -121,9 +121,8 @@ func (s *sheet) conditions(list []i18n.Condition) {
 	}
 }
 
-// dump adds a hex dump of data, which begins at the given offset of its file.
-//
-// Bytes after the first public ones are masked, except zeros, which show where a write was torn.
+// dump adds a hex dump of data, which begins at the given offset of its file. Bytes from index public on are masked,
+// except zeros, which show where a write was torn.
 func (s *sheet) dump(data []byte, public int, offset int64, style func(i int) frame.Style) {
 	const addressWidth = 8
 	perLine := 8
@@ -147,7 +146,7 @@ func (s *sheet) dump(data []byte, public int, offset int64, style func(i int) fr
 
 func (s *sheet) members(ids []raft.ID) string { return i18n.Members(s.in.Lang, ids) }
 
-// memberName is empty for raft.None.
+// memberName returns the name of a member, or "" for raft.None.
 func memberName(id raft.ID) string {
 	if id == raft.None {
 		return ""

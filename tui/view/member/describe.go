@@ -12,7 +12,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// described is how many keys and watchers Describe lists.
+// described is the maximum number of keys, and of watchers, that Describe lists.
 const described = 20
 
 // Describe returns the member's route and the content of each layer as text.
@@ -28,7 +28,7 @@ func (v *View) Describe(in *view.Input) []string {
 		ahead: in.T("view.member.ahead"), done: in.T("view.member.done"),
 		active: in.T("view.member.active"), failed: in.T("view.member.failed"),
 	}
-	if r.inventory {
+	if r.lossReport {
 		marks[done], marks[failed] = in.T("view.member.kept"), in.T("view.member.lost")
 	}
 	for i := range r.steps {

@@ -15,7 +15,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// drawCache draws the WAL records that are written but not synced. After a power loss, it draws those that were lost.
+// drawCache draws the WAL records that are written but not synced. After a power loss, it draws the lost records.
 func (p *painter) drawCache() {
 	set, note := &p.wal.cached, ""
 	if slices.ContainsFunc(set.entries, isLost) {
@@ -97,8 +97,8 @@ func (p *painter) drawRecords(r frame.Rect, box part, set *recordSet, lines int)
 	}
 }
 
-// entryOf returns the entry in a record, from the log if that still has it. It returns nil if it is too large to be
-// decoded for every frame, or damaged.
+// entryOf returns the entry in a record, taking it from the Raft log if possible. It returns nil if the record is
+// damaged or too large to decode in every frame.
 func (p *painter) entryOf(r *record) *raft.Entry {
 	if e, ok := p.m.Raft.Entry(r.Index); ok && e.Term == r.Term {
 		return &e
@@ -132,8 +132,8 @@ func (p *painter) drawHardState(r frame.Rect, row int, rec *record) {
 	p.selectable(frame.Rect{X: r.X, Y: r.Y + row, W: w.x - r.X, H: 1}, rec.selection())
 }
 
-// drawSequence draws the newest records in the order of the file, which also keeps overwritten entries.
-func (p *painter) drawSequence(w *pen) {
+// drawSequence draws the latest synced records in file order, including entries that were later overwritten.
+func (p *painter) drawSequence(w *rowWriter) {
 	records := p.wal.records
 	for len(records) > 0 && !records[len(records)-1].synced {
 		records = records[:len(records)-1]
@@ -160,7 +160,7 @@ func (p *painter) drawSequence(w *pen) {
 	w.put(p.c.Dim, plus(int64(len(records)-end)))
 }
 
-// sequenceRange returns the records that fit: the newest, or those from the selected one on.
+// sequenceRange returns the range of records that fits: the latest records, or a range that starts at the selected one.
 func (p *painter) sequenceRange(records []record, room int) (first, end int) {
 	selected := len(records)
 	if i := p.wal.find(&p.in.Selection); i >= 0 {
@@ -192,7 +192,7 @@ func recordText(r *record) string {
 	return r.Type.String()
 }
 
-// drawReplayMark joins bbolt's consistent index to its place in the WAL: a restart applies the entries after it again.
+// drawReplayMark connects bbolt's consistent index to that index in the WAL. Later entries are reapplied on restart.
 func (p *painter) drawReplayMark(r frame.Rect, lines int) {
 	index, w := raft.Index(p.m.DB.ConsistentIndex), &p.window
 	if index == 0 || index > w.last || !p.in.Shows(view.MVCC) {
@@ -220,7 +220,8 @@ func (p *painter) drawSnap() {
 			files = append(files, f)
 		}
 	}
-	slices.SortStableFunc(files, func(a, b *disk.File) int { // a received database last, because it is the rarest
+	// Sort received databases last, so that they stay visible when the list is truncated.
+	slices.SortStableFunc(files, func(a, b *disk.File) int {
 		return strings.Count(a.Name, ".db") - strings.Count(b.Name, ".db")
 	})
 	if len(files) == 0 && p.collapse(boxSnap, "snap") {
@@ -237,7 +238,7 @@ func (p *painter) drawSnap() {
 	}
 }
 
-// downText says what became of the disk of a member that is down. It is empty while the member is up.
+// downText describes why a member is down and what happened to its disk. It returns "" if the member is up.
 func downText(in *view.Input, m *state.MemberView, w *walState) string {
 	lost := slices.IndexFunc(w.cached.entries, isLost)
 	switch {

@@ -9,7 +9,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// journalSpan is how many events back a route may have begun. It bounds the cost of a frame.
+// journalSpan is the number of recent events searched for the start of a route. It bounds the cost of a frame.
 const journalSpan = 4096
 
 // journal holds the recent events of one member since its last start, without idle ticks and heartbeats.
@@ -47,7 +47,7 @@ func (j *journal) update(in *view.Input, member raft.ID) {
 	j.last = in.Event(in.Pos)
 }
 
-// routine reports whether no route needs e.
+// routine reports whether e is irrelevant to routes, such as an idle tick or a heartbeat.
 func routine(e *event.Event) bool {
 	switch e.Kind {
 	case event.Tick, event.Handle:
@@ -68,7 +68,7 @@ func (j *journal) newest(match func(*event.Event) bool) *event.Event {
 	return nil
 }
 
-// since returns the first event that matches among from and those after it. It returns nil if from is nil.
+// since returns the first matching event at or after from. It returns nil if there is none or from is nil.
 func (j *journal) since(from *event.Event, match func(*event.Event) bool) *event.Event {
 	if from == nil {
 		return nil

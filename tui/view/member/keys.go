@@ -11,7 +11,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// group is a list of selectable things.
+// group identifies a list of selectable objects of one kind.
 type group uint8
 
 const (
@@ -24,7 +24,7 @@ const (
 	noGroup
 )
 
-// neighbors gives, for each direction, the groups to try when the selection leaves a group that way.
+// neighbors lists, for each direction and group, the groups to try when the selection moves out of that group.
 var neighbors = map[string][noGroup][]group{
 	"up":    {records: {entries}, keys: {watchers}, rows: {keys, watchers}},
 	"down":  {entries: {records}, watchers: {keys, rows}, keys: {rows}},
@@ -50,11 +50,11 @@ func groupOf(s *view.Selection) group {
 	return noGroup
 }
 
-// reach is how many items on either side of the selection a key can reach in a list of unbounded length.
+// reach is the number of items listed on each side of the selection when a list has unbounded length.
 const reach = 10
 
-// Key moves the selection with the arrow keys, explains the next step with a, follows an earlier request with o, and
-// sends requests to the member.
+// Key implements [view.View]. The arrow keys move the selection, "a" explains the next step, "o" selects an earlier
+// request, and several other keys send requests to the member.
 func (v *View) Key(key string, in *view.Input) view.Action {
 	m := in.Member()
 	if m == nil {
@@ -124,8 +124,8 @@ func olderRequest(in *view.Input, m *state.MemberView, r *route) view.Selection 
 	return view.Selection{Kind: view.Member}
 }
 
-// move returns the selection after a navigation key. Along a list it moves to the next item, and otherwise to the
-// neighboring box.
+// move returns the selection after a navigation key: the adjacent item in the same list, or an item in a neighboring
+// box.
 func (v *View) move(key string, in *view.Input, m *state.MemberView) view.Selection {
 	current := in.Selection
 	current.Member = raft.None
@@ -150,7 +150,7 @@ func (v *View) move(key string, in *view.Input, m *state.MemberView) view.Select
 	return v.enter(in, m, neighbors[key][g], key)
 }
 
-// enter selects an item in the first of the groups that has any: the newest, or the first key or watcher.
+// enter selects an item in the first non-empty group: the first item for keys, leases and watchers, or else the latest.
 func (v *View) enter(in *view.Input, m *state.MemberView, groups []group, key string) view.Selection {
 	for _, g := range groups {
 		items := v.items(g, m, &view.Selection{}, "")
@@ -166,7 +166,8 @@ func (v *View) enter(in *view.Input, m *state.MemberView, groups []group, key st
 	return in.Selection
 }
 
-// items lists a group. Of the unbounded ones it lists the items around current, and those at the end that key jumps to.
+// items returns the items of a group. For groups of unbounded size it returns only the items near current and those
+// that key can jump to.
 func (v *View) items(g group, m *state.MemberView, current *view.Selection, key string) (items []view.Selection) {
 	switch g {
 	case entries:

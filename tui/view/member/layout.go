@@ -11,12 +11,12 @@ const minWidth = 30
 // middleBoxes are the boxes between the two columns. Narrow layouts leave them out.
 var middleBoxes = [...]part{boxApply, boxLessor, boxSnap}
 
-// layout is where the parts of the diagram are. It depends only on the size, so nothing moves as the member changes.
-// A part for which there is no room has an empty rectangle.
+// layout holds the positions of the diagram's parts. It depends only on the view's size, so parts do not move when the
+// member's state changes. A part that does not fit has an empty rectangle.
 type layout struct {
 	bounds  frame.Rect
 	header  frame.Rect
-	strip   frame.Rect // the steps in one row, if there is no list and the header is too short for them
+	strip   frame.Rect // one-row step summary, used if neither the list nor the header can show the steps
 	list    frame.Rect
 	caption frame.Rect
 	boxes   [boxBolt + 1]frame.Rect
@@ -26,7 +26,7 @@ type layout struct {
 	gapY    int  // rows between two boxes
 	lane    int  // row of the pipe to the watching client, or -1
 	divider int  // row of the line between memory and disk
-	flat    bool // whether boxes do without their bottom border
+	flat    bool // whether boxes are drawn without a bottom border
 }
 
 // heights holds the number of rows of each band, from top to bottom.
@@ -37,7 +37,7 @@ func (h *heights) total() int {
 	return header + h.strip + h.lane + h.api + 2*h.gap + h.raft + h.cache + divider + h.file + h.caption
 }
 
-// bands divides the height. Each further row goes to the band that needs it most.
+// bands divides the height among the bands. Rows beyond the minimum are assigned in a fixed order of priority.
 func bands(width, height int) (h heights, flat bool) {
 	h = heights{api: 3, gap: 1, raft: 5, cache: 3, file: 3}
 	if width < 76 {
@@ -132,7 +132,7 @@ func (l *layout) placeMiddle(width int) {
 	l.boxes[boxSnap] = frame.Rect{X: x, Y: wal.Y, W: width, H: min(wal.H, max(3, 1+l.cellLines(boxWAL)))}
 }
 
-// inside returns the space for the content of a box.
+// inside returns the content area of a box.
 func (l *layout) inside(p part) frame.Rect {
 	r := l.boxes[p]
 	pad := 1
@@ -158,12 +158,12 @@ func (l *layout) cellLines(p part) int {
 	return 1
 }
 
-// columns returns how many entries fit side by side, and the width of each without the gap after it. If there is
-// room, long keys and values get fewer and wider columns.
+// columns returns the number of entries that fit side by side, and the width of each excluding the gap. If long is set
+// and the width allows, it uses fewer and wider columns.
 func (l *layout) columns(long bool) (n, width int) {
 	room := l.inside(boxRaft).W
 	if l.boxes[boxRaft].W-room > 2 {
-		room++ // the padding can hold the last gap
+		room++ // the last gap may overlap the padding
 	}
 	want := 10
 	if long && room >= 60 {

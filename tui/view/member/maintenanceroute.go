@@ -60,7 +60,8 @@ func (r *router) sendSnapshot(peer raft.ID, index raft.Index) bool {
 	return true
 }
 
-// installSnapshot builds the route of the leader's snapshot at index. flying is its message while that is in flight.
+// installSnapshot builds the route of the leader's snapshot at index. flying is the MsgSnap while it is in flight, and
+// nil afterward.
 func (r *router) installSnapshot(index raft.Index, flying *transport.Message) bool {
 	m := r.m
 	r.title, r.index, r.peer = r.in.T("view.member.route.install"), index, m.Raft.Lead
@@ -131,7 +132,7 @@ func (r *router) recovery() bool {
 	return true
 }
 
-// vote builds the route of a vote, which must be durable before anybody hears of it.
+// vote builds the route of a vote, which must be persisted before it is sent.
 func (r *router) vote(e *event.Event, t *raft.TraceEvent) bool {
 	r.title, r.start = r.in.T("view.member.route.vote", "n", i18n.Number(t.Term)), e.At
 	first, last, message := "grant-vote", "send-vote", raft.MsgVoteResp
@@ -152,9 +153,9 @@ func (r *router) vote(e *event.Event, t *raft.TraceEvent) bool {
 	return true
 }
 
-// stopped lists what a member that is down has lost, and what its disk still has.
+// stopped lists the state that a stopped member lost and the state that remains on its disk.
 func (r *router) stopped() {
-	r.title, r.inventory = i18n.DownReason(r.in.Lang, r.m.DownReason), true
+	r.title, r.lossReport = i18n.DownReason(r.in.Lang, r.m.DownReason), true
 	switch r.m.DownReason {
 	case state.DownPowerOff:
 		r.title = r.in.T("view.member.route.power")

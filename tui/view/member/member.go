@@ -1,10 +1,11 @@
-// Package member draws the inside of one server: etcd's architecture diagram, with the member's data in it.
+// Package member draws the internals of one server as etcd's architecture diagram, filled with the member's data.
 //
-// A write goes down the left (API, Raft, WAL), across (apply) and down the right (treeIndex, buffer, bbolt). A double
-// line separates memory from disk. The boxes always show the member's state. On top of them, one route is lit: the path
-// of the selected or newest request, entry or maintenance task, as lettered steps that are ahead, active or done.
+// A write moves down the left column (API, Raft, WAL), across (apply) and down the right column (treeIndex, buffer,
+// bbolt). A double line separates memory from disk. The boxes always show the member's current state; the arrows
+// between them are called pipes. One route is highlighted: the path of the selected or latest request, entry or
+// maintenance task, drawn as lettered steps that are pending, active or done.
 //
-// Start reading at route.go and subject.go for what is shown, and at layout.go for where.
+// route.go and subject.go determine the content, and layout.go determines the positions.
 package member
 
 import (
@@ -23,12 +24,12 @@ type View struct {
 	tour    tour
 }
 
-// tour is the step that the user has asked to have explained. It lasts until time moves or another route is shown.
+// tour records the step that the user chose to have explained. It is valid until the time or the selection changes.
 type tour struct {
 	now       clock.Time
 	pos       uint64
 	selection view.Selection
-	step      int // from 1; 0 if there is none
+	step      int // 1-based; 0 if no step is chosen
 }
 
 func newTour(in *view.Input, step int) tour { return tour{in.Now, in.Pos, in.Selection, step} }
@@ -46,13 +47,13 @@ func (v *View) follow(in *view.Input, m *state.MemberView) *route {
 	v.leases.update(m, in.Now)
 	r := router{in: in, m: m, journal: &v.journal, wal: &v.wal}
 	r.build()
-	if i := v.tour.step; v.tour == newTour(in, i) && i > 0 && i <= len(r.steps) && !r.inventory {
+	if i := v.tour.step; v.tour == newTour(in, i) && i > 0 && i <= len(r.steps) && !r.lossReport {
 		r.chosen = &r.steps[i-1]
 	}
 	return &r.route
 }
 
-// Draw draws the member of the selection, or else the leader.
+// Draw draws the selected member, or else the leader.
 func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	m := in.Member()
 	if m == nil || r.Empty() {
@@ -80,7 +81,7 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	p.drawDelivery()
 }
 
-// drawBoxes draws the boxes of the visible layers. What a member that is down had in memory is gray.
+// drawBoxes draws the boxes of the visible layers. The in-memory state of a member that is down is drawn in gray.
 func (p *painter) drawBoxes() {
 	colors, memory := p.c, p.c
 	if !p.m.Up {

@@ -15,14 +15,14 @@ type painter struct {
 	f      *frame.Frame
 	in     *view.Input
 	m      *state.MemberView
-	c      *theme.Colors // gray while the memory of a member that is down is drawn
+	c      *theme.Colors // palette; gray while drawing the in-memory state of a member that is down
 	route  *route
 	wal    *walState
 	leases *leaseList
 	window window
 }
 
-// gray returns a palette in which nothing stands out except faults.
+// gray returns a copy of c in which all hues except Fault and Motion are gray.
 func gray(c *theme.Colors) *theme.Colors {
 	g := *c
 	g.Text, g.Strong = c.Dim, c.Dim
@@ -34,7 +34,7 @@ func gray(c *theme.Colors) *theme.Colors {
 	return &g
 }
 
-// storeOf returns the store of m, or the last that it had; nil if there is neither.
+// storeOf returns the store of m or, if m is down, its last store. The result may be nil.
 func storeOf(m *state.MemberView) *mvcc.View {
 	if m.Stopped != nil {
 		return m.Stopped.Store
@@ -42,24 +42,24 @@ func storeOf(m *state.MemberView) *mvcc.View {
 	return m.Store
 }
 
-// pen writes pieces of text from left to right. It never cuts a piece, because half a number is another number: the
-// first piece that does not fit ends the row.
-type pen struct {
+// rowWriter writes pieces of text from left to right. The first piece that does not fit ends the row. Pieces are never
+// truncated, because a truncated number would be misleading.
+type rowWriter struct {
 	f         *frame.Frame
 	x, y, end int
 }
 
-// row returns a pen for row i of r. Outside r it writes nothing.
-func (p *painter) row(r frame.Rect, i int) *pen {
+// row returns a writer for row i of r. If i is out of range, the writer discards its input.
+func (p *painter) row(r frame.Rect, i int) *rowWriter {
 	if i < 0 || i >= r.H {
-		return &pen{f: p.f}
+		return &rowWriter{f: p.f}
 	}
-	return &pen{p.f, r.X, r.Y + i, r.Right()}
+	return &rowWriter{p.f, r.X, r.Y + i, r.Right()}
 }
 
-func (p *pen) room() int { return p.end - p.x }
+func (p *rowWriter) room() int { return p.end - p.x }
 
-func (p *pen) put(st frame.Style, text string) *pen {
+func (p *rowWriter) put(st frame.Style, text string) *rowWriter {
 	if frame.Width(text) > p.room() {
 		p.end = p.x
 	} else {
@@ -68,14 +68,14 @@ func (p *pen) put(st frame.Style, text string) *pen {
 	return p
 }
 
-// gap leaves n cells as they are.
-func (p *pen) gap(n int) *pen {
+// gap skips n cells.
+func (p *rowWriter) gap(n int) *rowWriter {
 	p.x = min(p.x+n, p.end)
 	return p
 }
 
-// field writes a name and its value, both or neither, and a gap.
-func (p *painter) field(w *pen, name string, st frame.Style, value string) {
+// field writes a name, its value and a gap. It writes nothing unless both the name and the value fit.
+func (p *painter) field(w *rowWriter, name string, st frame.Style, value string) {
 	if frame.Width(name)+1+frame.Width(value) > w.room() {
 		w.end = w.x
 		return
@@ -117,8 +117,8 @@ func (p *painter) hue(of part) theme.Hue {
 	return p.c.Neutral
 }
 
-// box draws the border of a box and returns the space inside it. The title is the name of the layer and of the
-// component, the note goes to the right of it; count is what the box has no room for, and is always shown.
+// box draws the border of a box and returns its content area. The title consists of layer and name, with note to its
+// right if it fits. count is the number of omitted items and is always shown.
 func (p *painter) box(of part, layer, name, note, count string) frame.Rect {
 	r, hue := p.boxes[of], p.hue(of)
 	if r.W < 6 || r.H < 2 {
@@ -143,7 +143,7 @@ func (p *painter) box(of part, layer, name, note, count string) frame.Rect {
 		end -= frame.Width(count) + 1
 		p.f.Text(end, r.Y, p.c.Dim, " "+count)
 	}
-	title := &pen{p.f, r.X + 1, r.Y, end}
+	title := &rowWriter{p.f, r.X + 1, r.Y, end}
 	if full := " " + layer + " "; layer != "" && frame.Width(full+name)+1 <= title.room() {
 		title.put(hue.Text.With(frame.Bold), full).put(p.c.Text, name+" ")
 	} else {
@@ -156,8 +156,8 @@ func (p *painter) box(of part, layer, name, note, count string) frame.Rect {
 	return p.inside(of)
 }
 
-// collapse draws an empty box as one dim line, unless the route passes through it, and reports whether it did. The line
-// is where the box's pipe ends. A projector shows nothing.
+// collapse draws an empty box as a single dim line at the end of its pipe, or omits it in projector mode. It reports
+// whether the box was collapsed; boxes on the route never are.
 func (p *painter) collapse(of part, name string) bool {
 	r := p.boxes[of]
 	if p.route.at(of) != nil || r.W < 6 || r.H < 2 {
@@ -176,7 +176,7 @@ func (p *painter) collapse(of part, name string) bool {
 	return true
 }
 
-// boxStep writes the step that takes place within a box on its bottom border.
+// boxStep labels the bottom border of a box with the step that takes place in that box.
 func (p *painter) boxStep(of part) {
 	var shown *step
 	for i := range p.route.steps {
@@ -190,11 +190,11 @@ func (p *painter) boxStep(of part) {
 		if of == boxRaft {
 			end = min(end, r.X+r.W/2) // the commit index is written on the same border
 		}
-		p.stepLabel(&pen{p.f, r.X + 1, r.Bottom() - 1, end}, shown, true)
+		p.stepLabel(&rowWriter{p.f, r.X + 1, r.Bottom() - 1, end}, shown, true)
 	}
 }
 
-// selectable registers r for s, which belongs to the member, and marks it if it is selected.
+// selectable registers r as the area of s on the current member, and highlights r if s is selected.
 func (p *painter) selectable(r frame.Rect, s view.Selection) {
 	s.Member = p.m.ID
 	if !r.Empty() && p.in.Selectable(p.f, r, s) {
@@ -202,8 +202,8 @@ func (p *painter) selectable(r frame.Rect, s view.Selection) {
 	}
 }
 
-// emphasis returns the style of something in a box: solid if it is what the route is about, and white while the route
-// is at that box.
+// emphasis returns the style of an item in a box. The item that the route tracks is solid once the route reaches the
+// box, and uses the Motion hue while that step is active.
 func (p *painter) emphasis(hue theme.Hue, box part, onRoute bool) frame.Style {
 	if !onRoute || p.route.statusAt(box) < done {
 		return hue.Soft

@@ -12,7 +12,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// peers returns the member itself, and then the others of its configuration.
+// peers returns the member's own ID followed by the IDs of the other members in its configuration.
 func (p *painter) peers() []raft.ID {
 	conf := &p.log().Conf
 	ids := slices.Concat(conf.Voters, conf.VotersOutgoing, conf.Learners)
@@ -27,8 +27,8 @@ func (p *painter) peers() []raft.ID {
 // barText returns the width of the text before a bar, such as "n2 match 12".
 func barText(log *raft.View) int { return len("n1 stable ") + len(i18n.Number(log.Last)) }
 
-// drawPeers draws a row for each member: a bar up to the index that it is known to have, and the pipe to it. If
-// not all fit, the route's peer or else the leader is among those that do.
+// drawPeers draws a row for each member, with a bar up to its match index and a pipe to it. If not all rows fit, the
+// route's peer or else the leader is always included.
 func (p *painter) drawPeers(r frame.Rect, ids []raft.ID) {
 	if r.Empty() {
 		return
@@ -59,8 +59,8 @@ func (p *painter) drawPeers(r frame.Rect, ids []raft.ID) {
 	}
 }
 
-// drawPeerSteps labels the steps that use the pipes to the peers, from the row y upward. If they do not all fit, it
-// labels the one that the pipes show.
+// drawPeerSteps labels the steps that use the peer pipes, from row y upward. If not all labels fit, it labels only the
+// step that determines the style of the pipes.
 func (p *painter) drawPeerSteps(y int) {
 	var steps []*step
 	for i := range p.route.steps {
@@ -72,7 +72,7 @@ func (p *painter) drawPeerSteps(y int) {
 		steps = []*step{p.route.at(pipePeers)}
 	}
 	for i, s := range steps {
-		p.stepLabel(&pen{p.f, p.bounds.X + p.peerIndent(), y - (len(steps) - 1 - i), p.bounds.X + p.left}, s, false)
+		p.stepLabel(&rowWriter{p.f, p.bounds.X + p.peerIndent(), y - (len(steps) - 1 - i), p.bounds.X + p.left}, s, false)
 	}
 }
 
@@ -83,12 +83,12 @@ func (p *painter) peerIndent() int {
 	return 3
 }
 
-func (p *painter) drawPeer(w *pen, id raft.ID) {
+func (p *painter) drawPeer(w *rowWriter, id raft.ID) {
 	log := p.log()
 	at := slices.IndexFunc(log.Progress, func(x raft.Progress) bool { return x.ID == id })
 	vote := slices.IndexFunc(log.Votes, func(v raft.Vote) bool { return v.ID == id })
 	if p.left > 0 && id != p.m.ID && at < 0 && id != log.Lead && (vote < 0 || log.Role == raft.Follower) {
-		return // it knows nothing about this peer, whose name is at the pipe
+		return // no state to show; the pipe already names this peer
 	}
 	w.put(p.c.Text, api.MemberName(id)).gap(1)
 	switch {
@@ -106,7 +106,7 @@ func (p *painter) drawPeer(w *pen, id raft.ID) {
 }
 
 // drawBar writes an index and extends a bar to its column.
-func (p *painter) drawBar(w *pen, name string, index raft.Index, style frame.Style) {
+func (p *painter) drawBar(w *rowWriter, name string, index raft.Index, style frame.Style) {
 	from := w.x - len("n1 ") + barText(p.log()) + 1
 	p.field(w, name, p.c.Text, i18n.Number(index))
 	reach, end := min(p.window.edge(index), w.end), min(p.window.edge(p.log().Last), w.end)
@@ -114,8 +114,8 @@ func (p *painter) drawBar(w *pen, name string, index raft.Index, style frame.Sty
 	p.f.HLine(from, w.y, reach-from, style, '━')
 }
 
-// drawPeerPipe draws the link to a peer, with the newest message on it. Idle heartbeats are left out while a step of
-// the route is under way, because they would draw the eye from it.
+// drawPeerPipe draws the link to a peer and its latest message. Idle heartbeats are omitted while a step of the route
+// is active, because they would be distracting.
 func (p *painter) drawPeerPipe(id raft.ID, y int) {
 	far, near := point{p.bounds.X + p.peerIndent(), y}, point{p.boxes[boxRaft].X - 1, y}
 	style := p.c.Dim
@@ -151,7 +151,8 @@ func (p *painter) drawPeerPipe(id raft.ID, y int) {
 	p.selectable(r, view.Selection{Kind: view.Message, Message: msg.ID, Event: msg.SentBy})
 }
 
-// peerStatus returns the status of the pipe to one peer. A leader replicates to all; other steps concern one.
+// peerStatus returns the status of the pipe to one peer. The replicate step applies to all peers; other steps apply
+// only to the route's peer, if it has one.
 func (p *painter) peerStatus(id raft.ID) status {
 	s, only := p.route.at(pipePeers), p.route.peer
 	if !p.m.IsLeader() {
@@ -163,7 +164,7 @@ func (p *painter) peerStatus(id raft.ID) status {
 	return s.status
 }
 
-// newestMessage returns the newest message between the member and a peer, preferably not a routine heartbeat.
+// newestMessage returns the latest in-flight message between the member and a peer, preferring non-heartbeat messages.
 func (p *painter) newestMessage(peer raft.ID) (found *transport.InFlight) {
 	for i := range p.in.View.InFlight {
 		f := &p.in.View.InFlight[i]
@@ -175,12 +176,12 @@ func (p *painter) newestMessage(peer raft.ID) (found *transport.InFlight) {
 	return found
 }
 
-// idle reports whether m is a heartbeat, or the response to one, that confirms no read.
+// idle reports whether m is a heartbeat or heartbeat response without a ReadIndex context.
 func idle(m *transport.Message) bool {
 	return (m.Type == raft.MsgHeartbeat || m.Type == raft.MsgHeartbeatResp) && m.Context == 0
 }
 
-// messageText returns a few cells about a message. Field names are not translated.
+// messageText returns a short label for a message. Labels use Raft field names and are not translated.
 func messageText(m *transport.Message) string {
 	switch {
 	case idle(m):

@@ -17,7 +17,7 @@ var dashed = frame.Border{
 	Horizontal: '╌', Vertical: '╎', TopLeft: '╭', TopRight: '╮', BottomLeft: '╰', BottomRight: '╯',
 }
 
-// stroke returns how a pipe looks: thin if it is not on the route, dashed ahead, heavy once it is reached.
+// stroke returns the style of a pipe: thin if it is not on the route, dashed if it is pending, and heavy once reached.
 func (p *painter) stroke(of part, s status) (frame.Style, frame.Border) {
 	switch s {
 	case ahead:
@@ -66,10 +66,10 @@ func (p *painter) pipe(of part, s status, head rune, points ...point) {
 	p.f.Rune(end.x, end.y, st, head)
 }
 
-// unlit reports whether a pipe is left out because a projector shows only those on the route.
+// unlit reports whether a pipe is omitted. Projector mode shows only the pipes on the route.
 func (p *painter) unlit(of part) bool { return p.in.Projector && p.route.at(of) == nil }
 
-// pipeLabel writes the step at a pipe, or else its name, so that it ends before column end and begins after begin.
+// pipeLabel labels a pipe with its step, or else with name, right-aligned between the columns begin and end.
 func (p *painter) pipeLabel(of part, name string, begin, end, y int) {
 	s := p.route.at(of)
 	if s == nil {
@@ -80,7 +80,7 @@ func (p *painter) pipeLabel(of part, name string, begin, end, y int) {
 	}
 	width := 3 + frame.Width(fitting(end-begin-3, " "+stepName(p.in, s)+" "))
 	if width <= end-begin {
-		p.stepLabel(&pen{p.f, end - width, y, end}, s, true)
+		p.stepLabel(&rowWriter{p.f, end - width, y, end}, s, true)
 	}
 }
 
@@ -162,7 +162,7 @@ func (p *painter) drawCrossings() {
 	}
 }
 
-// reached returns of if the route has reached it, or else noPart.
+// reached returns the given part if the route has reached it, and noPart otherwise.
 func (p *painter) reached(of part) part {
 	if p.route.statusAt(of) > ahead {
 		return of
@@ -170,14 +170,14 @@ func (p *painter) reached(of part) part {
 	return noPart
 }
 
-// horizontal draws a short pipe to the right, with its letter below it.
+// horizontal draws a short left-to-right pipe with its step letter below it.
 func (p *painter) horizontal(of part, from, to, y int) {
 	if !p.in.Shows(of.layer()) {
 		return
 	}
 	p.pipe(of, p.route.statusAt(of), '▶', point{from, y}, point{to, y})
 	if s := p.route.at(of); s != nil && y+1 < p.boxes[boxRaft].Bottom() {
-		p.badge(&pen{p.f, from + (to-from-2)/2, y + 1, to + 1}, s, true)
+		p.badge(&rowWriter{p.f, from + (to-from-2)/2, y + 1, to + 1}, s, true)
 	}
 }
 
@@ -260,7 +260,7 @@ func (p *painter) clientPipe(of part, from, to point, labelRow int) {
 	}
 	p.pipe(of, p.route.statusAt(of), head, from, to)
 	if s := p.route.at(of); s != nil {
-		p.stepLabel(&pen{p.f, min(from.x, to.x), labelRow, max(from.x, to.x) + 1}, s, false)
+		p.stepLabel(&rowWriter{p.f, min(from.x, to.x), labelRow, max(from.x, to.x) + 1}, s, false)
 	}
 	switch c := clientMessage(p.in.View, p.m.ID, p.route.op, of == pipeRespond); {
 	case p.route.statusAt(of) == ahead:
@@ -296,7 +296,7 @@ func (p *painter) drawDelivery() {
 		return
 	}
 	op, box := p.route.watch, p.boxes[boxWatch]
-	w := &pen{p.f, p.bounds.X + min(p.left/7, 3), p.lane, p.bounds.X + p.left}
+	w := &rowWriter{p.f, p.bounds.X + min(p.left/7, 3), p.lane, p.bounds.X + p.left}
 	w.put(p.c.Watch.Text.With(frame.Bold), view.Clip(p.in.ClientName(op.Client()), 6)).gap(1)
 	from, to := point{box.X - 2, p.lane}, point{w.x, p.lane}
 	corner := point{box.Right() - 3, p.lane}
@@ -312,7 +312,7 @@ func (p *painter) drawDelivery() {
 	case s == nil || s.status == ahead:
 	case c != nil:
 		p.chip(from, to, p.fraction(c.SentAt, c.ArriveAt), p.c.Motion.Solid, text)
-	case p.route.revision == 0 || op.Rev < p.route.revision: // it is still queued
+	case p.route.revision == 0 || op.Rev < p.route.revision: // the watch event is still queued
 	case s.status == active:
 		p.chip(from, to, s.phase, p.c.Motion.Solid, text)
 	default:
@@ -320,7 +320,7 @@ func (p *painter) drawDelivery() {
 	}
 }
 
-// fraction returns how much of its way a message has covered, from 0 to 1.
+// fraction returns the progress of an in-flight message, from 0 to 1.
 func (p *painter) fraction(sent, arrives clock.Time) float64 {
 	if p.in.ReducedMotion || arrives <= sent {
 		return 0.5
@@ -328,7 +328,7 @@ func (p *painter) fraction(sent, arrives clock.Time) float64 {
 	return min(max(float64(p.in.Now-sent)/float64(arrives-sent), 0), 1)
 }
 
-// chip draws a message on the horizontal pipe between from and to, and returns its cells.
+// chip draws a message label on the horizontal pipe between from and to, and returns the label's area.
 func (p *painter) chip(from, to point, fraction float64, st frame.Style, text string) frame.Rect {
 	left, room := min(from.x, to.x)+1, max(from.x, to.x)-min(from.x, to.x)-1
 	text = fitting(room, " "+text+" ", text, "●")

@@ -13,8 +13,8 @@ import (
 // window is the range of log indexes on display. An index has the same column in the log, the page cache and the file.
 type window struct {
 	first, last raft.Index
-	newest      raft.Index // the last index that any of the three has
-	x, width    int        // of the first column, without the gap after it
+	newest      raft.Index // highest index in the log, the page cache or the file
+	x, width    int        // position and width of the first column, excluding the gap
 	long        bool       // whether keys and values need a line each
 }
 
@@ -44,7 +44,7 @@ func hasLongEntries(log *raft.View, narrow int) bool {
 	return false
 }
 
-// log returns the member's Raft state. One that is down and has lost its files has none that is worth showing.
+// log returns the member's Raft state, or an empty log if the member is down and has no saved state.
 func (p *painter) log() *raft.View {
 	if !p.m.Up && p.m.Stopped == nil {
 		return &raft.View{First: 1}
@@ -65,7 +65,7 @@ func (p *painter) selectedIndex() raft.Index {
 	return 0
 }
 
-// cell returns the place of index i in the rows from y on.
+// cell returns the rectangle for index i, starting at row y.
 func (w *window) cell(i raft.Index, y, lines int) frame.Rect {
 	return frame.Rect{X: w.x + int(i-w.first)*(w.width+1), Y: y, W: w.width, H: lines}
 }
@@ -75,7 +75,7 @@ func (w *window) edge(i raft.Index) int {
 	return w.x + int(min(max(i+1, w.first), w.last+1)-w.first)*(w.width+1) - 1
 }
 
-// drawCell draws an entry: its index, its term and what it does. e is nil if its content is not known.
+// drawCell draws an entry's index, term and label. e is nil if the entry's content is unknown.
 func (p *painter) drawCell(r frame.Rect, st frame.Style, index raft.Index, term raft.Term, e *raft.Entry) {
 	p.f.Clear(r, st)
 	if r.W >= 9 {
@@ -88,7 +88,7 @@ func (p *painter) drawCell(r frame.Rect, st frame.Style, index raft.Index, term 
 		}
 		return
 	}
-	head.gap(1).put(frame.Style{FG: st.FG, BG: st.BG, A: st.A &^ frame.Bold}, "t"+i18n.Number(term))
+	head.gap(1).put(frame.Style{FG: st.FG, BG: st.BG, Attrs: st.Attrs &^ frame.Bold}, "t"+i18n.Number(term))
 	if e != nil {
 		for i, text := range cellLabel(e, r.W, r.H-1) {
 			p.row(r, 1+i).put(st, text)
@@ -96,7 +96,7 @@ func (p *painter) drawCell(r frame.Rect, st frame.Style, index raft.Index, term 
 	}
 }
 
-// cellLabel describes an entry in one or two lines. Of a put that does not fit on one, it prefers the key.
+// cellLabel describes an entry in one or two lines. If a put does not fit on a single line, the value is omitted.
 func cellLabel(e *raft.Entry, width, lines int) []string {
 	const long = 64
 	label := view.EntryLabel(e, long)
@@ -121,7 +121,7 @@ func cellLabel(e *raft.Entry, width, lines int) []string {
 	return []string{view.EntryLabel(e, width)}
 }
 
-// stage is how far an entry of the log has got.
+// stage is the progress of a log entry from unstable to applied.
 type stage uint8
 
 const (
@@ -269,10 +269,10 @@ func (p *painter) drawCommit(r frame.Rect) {
 	begin := box.X + 1
 	for i := begin; i < box.X+box.W/2; i++ {
 		if c := p.f.Cell(i, y).R; c != '─' && c != '┴' {
-			begin = i + 1 // after the label of a step
+			begin = i + 1 // start after any step label
 		}
 	}
-	at := &pen{p.f, x - width, y, box.Right() - 1}
+	at := &rowWriter{p.f, x - width, y, box.Right() - 1}
 	if at.x < begin {
 		at.x = max(min(x+1, at.end-width), begin)
 	}

@@ -12,7 +12,7 @@ import (
 	"etcdscope/watch"
 )
 
-// titleWidth is the most that a route's title takes.
+// titleWidth is the maximum width of a route's title in cells.
 const titleWidth = 44
 
 // request builds the route of a request that was sent to this member.
@@ -67,8 +67,8 @@ func (r *router) responded() bool {
 	return r.op.State != api.OpPending || clientMessage(r.in.View, r.m.ID, r.op, true) != nil
 }
 
-// rejection is the route of a request that does not get past the API layer. One that exceeds the quota raises an alarm
-// first, which goes through the log.
+// rejection builds the route of a request that the API layer rejects. A request that exceeds the quota first raises a
+// NOSPACE alarm, which is replicated through the log.
 func (r *router) rejection(arrival *event.Event) {
 	r.addInstant("check", noPart, boxAPI, true, arrival)
 	r.fail("denied", arrival.Err)
@@ -79,7 +79,7 @@ func (r *router) rejection(arrival *event.Event) {
 	r.respond()
 }
 
-// leaderRequest is the route of a request that only the leader can answer, such as the renewal of a lease.
+// leaderRequest builds the route of a request that only the leader can serve, such as a lease renewal.
 func (r *router) leaderRequest(arrived bool, arrival *event.Event) {
 	if r.m.IsLeader() {
 		r.addInstant("lessor", noPart, boxLessor, arrived, arrival)
@@ -90,9 +90,9 @@ func (r *router) leaderRequest(arrived bool, arrival *event.Event) {
 	r.respond()
 }
 
-// read is the route of a request that needs no log entry.
+// read builds the route of a request that needs no log entry.
 func (r *router) read(arrived bool, arrival *event.Event) {
-	var served *event.Event // only its time is used
+	var served *event.Event // only the At field is used
 	last := &r.m.LastRead
 	if last.Op == r.op.ID && arrived {
 		served = &event.Event{At: last.At}
@@ -135,7 +135,7 @@ func (r *router) readIndex(arrived, isServed bool, arrival, served *event.Event)
 	switch {
 	case !m.IsLeader():
 		name, r.peer = "ask-index", m.Raft.Lead
-	case r.alone():
+	case r.singleVoter():
 		name, pipe = "alone", noPart
 	case r.op.LeaseRead || r.in.View.Config.Flags.ReadOnly() == raft.ReadOnlyLeaseBased:
 		name, pipe = "lease-read", noPart
@@ -144,7 +144,7 @@ func (r *router) readIndex(arrived, isServed bool, arrival, served *event.Event)
 	r.add("wait", pipeResult, boxApply, progress(confirmed, isServed)).when(served).instant = true
 }
 
-// lookup adds the steps that find the value. Before the read is served, they show where the value is now.
+// lookup adds the steps that look up the value. Until the read is served, they reflect the value's current location.
 func (r *router) lookup(get *api.Get, isServed bool, served *event.Event) {
 	r.addInstant("range", pipeRange, boxIndex, isServed, served)
 	if get == nil || get.Options.CountOnly || get.Options.KeysOnly {
@@ -175,7 +175,7 @@ func (r *router) lookup(get *api.Get, isServed bool, served *event.Event) {
 	r.addInstant("fetch", pipeBatch, boxBolt, isServed, served)
 }
 
-// watchRequest is the route of a watch: it is registered, catches up if it starts in the past, and then follows.
+// watchRequest builds the route of a watch: registration, catch-up if it starts at a past revision, and event delivery.
 func (r *router) watchRequest(arrived bool, arrival *event.Event) {
 	r.watch = r.op
 	r.addInstant("register", noPart, boxWatch, arrived, arrival)
@@ -200,7 +200,7 @@ func (r *router) watchRequest(arrived bool, arrival *event.Event) {
 	}
 }
 
-// defragment is the route of a defragmentation.
+// defragment builds the route of a defragmentation.
 func (r *router) defragment(arrival *event.Event) {
 	end := r.journal.since(arrival, func(e *event.Event) bool {
 		return e.Note.Code == event.DefragDone || e.Note.Code == event.DefragNoSpace

@@ -32,7 +32,7 @@ const (
 	pipePeers   // Raft to and from the other members
 	pipeWrite   // Raft to page cache
 	pipeFsync   // page cache to WAL file
-	pipeLoad    // WAL file to Raft, in the place of the previous two
+	pipeLoad    // WAL file to Raft; replaces pipeWrite and pipeFsync during recovery
 	pipeCommit  // the line that marks the commit index
 	pipeApply   // Raft to apply
 	pipeResult  // apply to API
@@ -47,7 +47,7 @@ const (
 	numParts
 )
 
-// layer returns the layer that a lesson may hide to hide p, or 0.
+// layer returns the layer that p belongs to, or 0 if p is always visible.
 func (p part) layer() view.Layers {
 	switch p {
 	case boxRaft, pipePropose, pipePeers, pipeCommit, pipeApply:
@@ -62,7 +62,7 @@ func (p part) layer() view.Layers {
 	return 0
 }
 
-// status is how far a step is. Greater values take precedence where several steps share a part.
+// status is the progress of a step. If several steps share a part, the greatest status determines its style.
 type status uint8
 
 const (
@@ -86,14 +86,14 @@ func progress(begun, finished bool) status {
 
 // step is one stage of a route.
 type step struct {
-	name      string // the messages "view.member.step.NAME" and "view.member.about.NAME" describe it
-	pipe, box part   // what it lights up; its letter is drawn at the pipe, or at the box if it has none
+	name      string // suffix of the catalog keys "view.member.step.NAME" and "view.member.about.NAME"
+	pipe, box part   // highlighted parts; the letter is drawn at pipe, or at box if pipe is noPart
 	status    status
-	at        clock.Time // when it finished; 0 if it has not, or if that is not known
-	event     uint64     // ID of the event that finished it, or 0
-	instant   bool       // whether the engine performs it within one event, together with other steps
-	number    int64      // the {n} of its message
-	phase     float64    // how much of its beat has been played, from 0 to 1
+	at        clock.Time // completion time; 0 if unfinished or unknown
+	event     uint64     // ID of the event that completed the step, or 0
+	instant   bool       // whether the step takes no virtual time
+	number    int64      // value of the {n} placeholder in the step's messages
+	phase     float64    // progress of the highlight animation, from 0 to 1
 	letter    rune
 }
 
@@ -107,14 +107,14 @@ func (s *step) when(e *event.Event) *step {
 
 // route is the path that one request, entry or maintenance task takes through a member.
 type route struct {
-	title     string
-	steps     []step
-	chosen    *step      // the step that the user has asked to have explained, or nil
-	start     clock.Time // times are shown relative to it; 0 if it is not known
-	idle      bool       // whether it only outlines the write path
-	inventory bool       // whether it lists what a stopped member lost (failed) and kept (done)
+	title      string
+	steps      []step
+	chosen     *step      // the step that the user chose to have explained, or nil
+	start      clock.Time // origin of the displayed times; 0 if unknown
+	idle       bool       // whether the route is only the outline of the write path
+	lossReport bool       // whether the steps list state that a stopped member lost (failed) or kept (done)
 
-	// What travels along it, for highlights and messages. All are optional.
+	// Optional details of the request or entry, used for highlights and messages.
 	op       *api.Op
 	index    raft.Index
 	revision int64
@@ -130,20 +130,20 @@ func (r *route) add(name string, pipe, box part, s status) *step {
 	return &r.steps[len(r.steps)-1]
 }
 
-// addInstant appends a step that has either happened, in the event e if that is known, or not.
+// addInstant appends a step that takes no virtual time. e is the event in which the step happened, or nil.
 func (r *route) addInstant(name string, pipe, box part, happened bool, e *event.Event) *step {
 	s := r.add(name, pipe, box, progress(false, happened)).when(e)
 	s.instant = true
 	return s
 }
 
-// fail marks the last step as failed and gives it the name that explains why.
+// fail marks the last step as failed, renames it and records the error.
 func (r *route) fail(name, err string) {
 	s := &r.steps[len(r.steps)-1]
 	s.name, s.status, r.err = name, failed, err
 }
 
-// finish removes the steps in hidden layers, assigns the letters and plays the beats.
+// finish removes the steps in hidden layers, assigns the letters and animates the instant steps.
 func (r *route) finish(in *view.Input) {
 	r.steps = slices.DeleteFunc(r.steps, func(s step) bool { return !in.Shows(s.pipe.layer() | s.box.layer()) })
 	for i := range r.steps {
@@ -152,11 +152,11 @@ func (r *route) finish(in *view.Input) {
 	if in.ReducedMotion || in.Paused {
 		r.showLatest(in)
 	} else {
-		r.playBeats(in.Now, beatLength(in))
+		r.animateSteps(in.Now, highlightDuration(in))
 	}
 }
 
-// showLatest makes the instant steps of the event that has just happened active together. A still frame never lags.
+// showLatest marks all instant steps of the current event as active. It replaces the animation in still frames.
 func (r *route) showLatest(in *view.Input) {
 	for i := range r.steps {
 		s := &r.steps[i]
@@ -166,18 +166,20 @@ func (r *route) showLatest(in *view.Input) {
 	}
 }
 
-// beatLength returns the shortest time for which an instant step is shown as active: a tenth of a message's flight.
-func beatLength(in *view.Input) clock.Time { return max(in.View.Config.Timing.LinkMax/10, 1) }
+// highlightDuration returns the minimum virtual time for which an instant step is shown as active, which is a tenth of
+// the maximum network latency.
+func highlightDuration(in *view.Input) clock.Time { return max(in.View.Config.Timing.LinkMax/10, 1) }
 
-// playBeats shows steps that happened at the same time one after the other. Only the highlight lags; boxes always
-// show the present state.
-func (r *route) playBeats(now, short clock.Time) {
+// animateSteps highlights simultaneous steps one after another. Only the highlight is delayed; the boxes always show
+// the current state.
+func (r *route) animateSteps(now, short clock.Time) {
 	var busyUntil clock.Time
 	fsync := slices.IndexFunc(r.steps, func(s step) bool { return s.pipe == pipeFsync })
 	for i := range r.steps {
 		s, beat := &r.steps[i], 2*short
 		if i < fsync {
-			beat = short // so that the entry is still in the page cache when the highlight gets there
+			// Early steps are shorter, so that the highlight reaches the page cache before the fsync completes.
+			beat = short
 		}
 		begin := busyUntil
 		if s.status == done && s.at != 0 && (s.instant || s.at < busyUntil) {
@@ -207,7 +209,7 @@ func (r *route) current() *step {
 	return found
 }
 
-// at returns the step that determines how p looks, or nil if p is not on the route.
+// at returns the step that determines the style of p, or nil if p is not on the route.
 func (r *route) at(p part) *step {
 	var found *step
 	for i := range r.steps {
@@ -224,7 +226,7 @@ func (r *route) at(p part) *step {
 
 // statusAt returns the status of the step at p.
 func (r *route) statusAt(p part) status {
-	if s := r.at(p); s != nil && !r.inventory {
+	if s := r.at(p); s != nil && !r.lossReport {
 		return s.status
 	}
 	return unused

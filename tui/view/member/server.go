@@ -15,7 +15,7 @@ import (
 	"etcdscope/watch"
 )
 
-// drawAPI draws the gRPC layer: the request on the route, and what the layer checks and waits for.
+// drawAPI draws the gRPC layer: the route's request, the admission checks and what the request is waiting for.
 func (p *painter) drawAPI() {
 	m, note := p.m, ""
 	if m.PendingRequests > 0 {
@@ -48,13 +48,13 @@ func (p *painter) drawAPI() {
 	}
 }
 
-// shortError drops the names of the packages that an error has passed through.
+// shortError removes the "etcdserver: " and "mvcc: " prefixes from an error message.
 func shortError(err string) string {
 	return strings.TrimPrefix(strings.TrimPrefix(err, "etcdserver: "), "mvcc: ")
 }
 
-// drawAdmission writes what may reject a request: alarms, the quota and authentication.
-func (p *painter) drawAdmission(w *pen) {
+// drawAdmission draws the state of the admission checks: alarms, the quota and authentication.
+func (p *painter) drawAdmission(w *rowWriter) {
 	m := p.m
 	for _, kind := range []api.AlarmKind{api.AlarmNoSpace, api.AlarmCorrupt} {
 		if m.HasAlarm(kind) {
@@ -74,7 +74,7 @@ func (p *painter) drawAdmission(w *pen) {
 	p.field(w, "auth", p.c.Text, auth)
 }
 
-// drawApply draws the apply loop: the entry that it applies or has applied last, and how many wait.
+// drawApply draws the apply loop: the current or last applied entry, and the number of pending entries.
 func (p *painter) drawApply() {
 	r, log := p.box(boxApply, "", "apply", "", ""), p.log()
 	if r.Empty() || !p.m.Up {
@@ -108,10 +108,10 @@ func (l *leaseList) update(m *state.MemberView, now clock.Time) {
 	}
 }
 
-// scroll returns the first of the n items to show among total, so that the item at focus is one of them.
+// scroll returns the index of the first of n visible items out of total, such that item focus is visible.
 func scroll(total, n, focus int) int { return max(0, min(focus-n+1, total-n)) }
 
-// drawLessor lists the leases that expire first. Only the leader counts their time.
+// drawLessor lists the leases in order of expiry. Leases count down only on the leader.
 func (p *painter) drawLessor() {
 	leases, n := p.leases.leases, p.inside(boxLessor).H
 	if len(leases) == 0 && p.collapse(boxLessor, "lessor") {
@@ -142,7 +142,8 @@ func (p *painter) drawLessor() {
 	}
 }
 
-// watchersOf returns the watchers of m, or the last that it had, followed by those that a compaction cancelled.
+// watchersOf returns the watchers of m, followed by those canceled by a compaction. If m is down, it returns the
+// watchers that m had when it stopped.
 func watchersOf(m *state.MemberView) []watch.Watcher {
 	if m.Stopped != nil {
 		return m.Stopped.Watchers

@@ -19,7 +19,7 @@ func stepName(in *view.Input, s *step) string {
 // explanation returns a sentence about s, or about the route as a whole if s is nil.
 func explanation(in *view.Input, r *route, s *step) string {
 	switch {
-	case r.inventory:
+	case r.lossReport:
 		return ""
 	case r.idle && s == nil:
 		return in.T("view.member.idle")
@@ -34,7 +34,7 @@ func explanation(in *view.Input, r *route, s *step) string {
 	if r.peer != raft.None {
 		peer = api.MemberName(r.peer)
 	}
-	index, revision := "N", "R" // while they are not assigned yet
+	index, revision := "N", "R" // placeholders until the values are assigned
 	if r.index != 0 {
 		index = i18n.Number(r.index)
 	}
@@ -45,8 +45,8 @@ func explanation(in *view.Input, r *route, s *step) string {
 		"peer", peer, "n", i18n.Number(s.number), "err", view.Clip(r.err, 200))
 }
 
-// badge writes the letter of a step. Letters cannot be mistaken for indexes or revisions.
-func (p *painter) badge(w *pen, s *step, padded bool) {
+// badge draws the letter of a step. Steps use letters to avoid confusion with indexes and revisions.
+func (p *painter) badge(w *rowWriter, s *step, padded bool) {
 	style := frame.Style{FG: p.c.Dim.FG, BG: p.c.Neutral.Soft.BG}
 	switch s.status {
 	case done:
@@ -83,7 +83,7 @@ func (p *painter) nameStyle(s *step) frame.Style {
 }
 
 // stepLabel writes the badge of a step and, if it fits, its name. On a border the name needs a space after it.
-func (p *painter) stepLabel(w *pen, s *step, onBorder bool) {
+func (p *painter) stepLabel(w *rowWriter, s *step, onBorder bool) {
 	name := " " + stepName(p.in, s)
 	if onBorder {
 		name += " "
@@ -92,7 +92,8 @@ func (p *painter) stepLabel(w *pen, s *step, onBorder bool) {
 	w.put(p.nameStyle(s), name)
 }
 
-// drawHeader names the member and its role. Without a list of steps, it also has the route.
+// drawHeader draws the member's name and role and the route's title. If there is no room for the step list, it also
+// draws a one-row summary of the steps.
 func (p *painter) drawHeader() {
 	role, hue := p.in.Role(p.m)
 	w := p.row(p.header, 0)
@@ -117,7 +118,7 @@ func (p *painter) drawHeader() {
 	case !p.strip.Empty():
 		p.drawTitle(w, w.room())
 		p.drawStrip(p.row(p.strip, 0))
-	case p.route.inventory:
+	case p.route.lossReport:
 		p.drawTitle(w, w.room())
 	default:
 		p.drawTitle(w, max(12, w.room()-2*len(p.route.steps)-18))
@@ -125,8 +126,8 @@ func (p *painter) drawHeader() {
 	}
 }
 
-// drawTitle writes what the route is about, in at most width cells.
-func (p *painter) drawTitle(w *pen, width int) {
+// drawTitle draws the route's title in at most width cells.
+func (p *painter) drawTitle(w *rowWriter, width int) {
 	r, style, x := p.route, p.c.Strong, w.x
 	width = min(width, w.room())
 	title := view.Clip(r.title, width)
@@ -135,7 +136,7 @@ func (p *painter) drawTitle(w *pen, width int) {
 	}
 	if r.idle {
 		style = p.c.Dim
-	} else if r.inventory {
+	} else if r.lossReport {
 		style = p.c.Fault.Text
 	}
 	w.put(style, title)
@@ -145,8 +146,8 @@ func (p *painter) drawTitle(w *pen, width int) {
 }
 
 // drawStrip writes the letters of all steps in a row, and the name of the current one.
-func (p *painter) drawStrip(w *pen) {
-	if p.route.inventory {
+func (p *painter) drawStrip(w *rowWriter) {
+	if p.route.lossReport {
 		return
 	}
 	current, name := p.route.current(), ""
@@ -178,8 +179,8 @@ func (p *painter) drawList() {
 	if p.list.Empty() {
 		return
 	}
-	if r.inventory {
-		p.drawInventory()
+	if r.lossReport {
+		p.drawLossReport()
 		return
 	}
 	p.row(p.list, 0).put(p.c.Text.With(frame.Bold), p.in.T("view.member.steps"))
@@ -215,8 +216,8 @@ func milliseconds(t clock.Time) string {
 	return strconv.FormatFloat(float64(t)/float64(clock.Millisecond), 'f', decimals, 64)
 }
 
-// drawInventory lists what a stopped member has lost and kept.
-func (p *painter) drawInventory() {
+// drawLossReport lists the state that a stopped member lost and kept.
+func (p *painter) drawLossReport() {
 	y, last := 0, unused
 	for i := range p.route.steps {
 		s := &p.route.steps[i]
@@ -240,7 +241,7 @@ func (p *painter) drawCaption() {
 		return
 	}
 	r, s, style := p.caption, p.route.current(), p.c.Dim
-	if p.route.inventory {
+	if p.route.lossReport {
 		style = p.c.Text
 	} else if s != nil {
 		p.row(r, 0).put(p.nameStyle(s), string(s.letter)+":")

@@ -11,7 +11,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// visibleKeys returns up to n keys of the index: the first ones, unless those do not include focus.
+// visibleKeys returns up to n keys of the index: the first n, or the keys around focus if it is not among them.
 func visibleKeys(store *mvcc.View, focus string, n int) []mvcc.KeyHistory {
 	keys := store.Keys(n)
 	if len(keys) == 0 || focus <= keys[len(keys)-1].Key {
@@ -68,7 +68,7 @@ type chipText struct {
 	tombstone bool
 }
 
-// newestRevisions returns the newest revisions of a key that fit into room cells, and the number of the others.
+// newestRevisions returns the latest revisions of a key that fit in the given width, and the number of omitted ones.
 func newestRevisions(k *mvcc.KeyHistory, room int) (chips []chipText, hidden int) {
 	for _, g := range k.Generations {
 		hidden += len(g.Revisions)
@@ -88,7 +88,7 @@ func newestRevisions(k *mvcc.KeyHistory, room int) (chips []chipText, hidden int
 	return chips, 0
 }
 
-func (p *painter) drawKey(w *pen, k *mvcc.KeyHistory, width int) {
+func (p *painter) drawKey(w *rowWriter, k *mvcc.KeyHistory, width int) {
 	x, style, onRoute := w.x, p.c.Text, k.Key == p.route.key
 	if onRoute {
 		style = p.c.Strong
@@ -116,7 +116,7 @@ func (p *painter) focus() (int64, string) {
 	return p.route.revision, p.route.key
 }
 
-// visibleRows returns n of the rows with the revisions first to last: the newest, unless the row in focus is older.
+// visibleRows returns up to n rows with revisions from first to last: the latest ones, or those around the focused row.
 func (p *painter) visibleRows(store *mvcc.View, first, last int64, n int) []mvcc.Row {
 	rev, key := p.focus()
 	inFocus := func(r mvcc.Row) bool { return r.Revision.Main == rev && string(r.KV.Key) == key }
@@ -136,7 +136,7 @@ func (p *painter) visibleRows(store *mvcc.View, first, last int64, n int) []mvcc
 	return around[:min(n, len(around))]
 }
 
-// drawBuffer draws the rows that wait for the next batch commit. For a member that is down, those that it lost.
+// drawBuffer draws the rows that await the next batch commit or, if the member is down, the buffered rows that it lost.
 func (p *painter) drawBuffer() {
 	var rows []mvcc.Row
 	var hidden int64
@@ -177,7 +177,7 @@ func (p *painter) drawBolt() {
 	}
 }
 
-// storedRows returns up to n rows of the file. While a compaction runs, they include those that it has yet to delete.
+// storedRows returns up to n rows of the bbolt file. During a compaction, they include rows that are pending deletion.
 func (p *painter) storedRows(store *mvcc.View, n int) []mvcc.Row {
 	rows := p.visibleRows(store, 0, p.m.DB.Revision, n)
 	if rev, _ := p.focus(); store.Compacting == 0 || rev != 0 {
@@ -197,7 +197,7 @@ func (p *painter) storedRows(store *mvcc.View, n int) []mvcc.Row {
 	return rows[max(0, end-n):end]
 }
 
-func (p *painter) drawFileSize(w *pen) {
+func (p *painter) drawFileSize(w *rowWriter) {
 	if d := p.m.Defrag; d.Total > 0 {
 		p.field(w, "defrag", p.c.Strong, i18n.Number(d.Rows)+"/"+i18n.Number(d.Total))
 		return
@@ -209,7 +209,7 @@ func (p *painter) drawFileSize(w *pen) {
 	}
 }
 
-// drawRow draws a row of the key bucket: the revision, which is its key in bbolt, and the key and value in it.
+// drawRow draws a row of the key bucket: the revision (the bbolt key), followed by the user's key and value.
 func (p *painter) drawRow(r frame.Rect, i int, box part, row *mvcc.Row) {
 	if i >= r.H {
 		return

@@ -11,8 +11,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// router works out the route to show. The status of a step comes from the member's state; the journal says what began
-// last, and when the steps finished.
+// router builds the route to show. It derives each step's status from the member's state, and uses the journal to find
+// the most recent activity and the steps' completion times.
 type router struct {
 	route
 	in      *view.Input
@@ -21,8 +21,8 @@ type router struct {
 	wal     *walState
 }
 
-// build chooses the route: that of the selection, or else a task that occupies the whole member, or else whatever began
-// last.
+// build builds the route of the selection, or else of a task that blocks the whole member, or else of the most recent
+// activity.
 func (r *router) build() {
 	if !r.m.Up {
 		r.stopped()
@@ -50,7 +50,8 @@ func (r *router) selected() bool {
 
 func (r *router) occupied() bool {
 	m := r.m
-	if rec := m.Recovery; rec != nil && (m.Raft.Applied < rec.HardState.Commit || r.in.Now-rec.At < 6*beatLength(r.in)) {
+	if rec := m.Recovery; rec != nil && (m.Raft.Applied < rec.HardState.Commit ||
+		r.in.Now-rec.At < 6*highlightDuration(r.in)) {
 		return r.recovery()
 	}
 	if m.Defrag.Total > 0 {
@@ -60,7 +61,7 @@ func (r *router) occupied() bool {
 	return r.snapshotInTransit()
 }
 
-// arriving follows the newest request that is on its way to the member.
+// arriving builds the route of the latest request in flight to the member, and reports whether there is one.
 func (r *router) arriving() bool {
 	for _, c := range slices.Backward(r.in.View.ClientMessages) {
 		if c.Member == r.m.ID && !c.IsResponse && r.automatic(findOp(r.in.View, c.Op)) {
@@ -70,7 +71,7 @@ func (r *router) arriving() bool {
 	return false
 }
 
-// automatic follows op unless it is background traffic.
+// automatic builds the route of op and reports whether it did. It skips streaming requests and other members' requests.
 func (r *router) automatic(op *api.Op) bool {
 	return op != nil && !op.IsStreaming() && op.Via == r.m.ID && r.request(op)
 }
@@ -112,17 +113,17 @@ func (r *router) beganIn(e *event.Event) bool {
 	return false
 }
 
-// settled reports whether the entry at i is a new leader's no-op that has been applied, and so is of no more interest.
+// settled reports whether the entry at i is a new leader's no-op that was applied long enough ago to stop showing it.
 func (r *router) settled(i raft.Index) bool {
 	e, ok := r.m.Raft.Entry(i)
 	if !ok || len(e.Data) > 0 || e.Type != raft.EntryNormal || i > r.m.Raft.Applied {
 		return false
 	}
 	applied := r.journal.newest(ofKind(event.Apply))
-	return applied == nil || r.in.Now > applied.At+20*beatLength(r.in)
+	return applied == nil || r.in.Now > applied.At+20*highlightDuration(r.in)
 }
 
-// outline shows the write path with every step ahead, while there is nothing to follow.
+// outline builds the route shown while the member is idle: the write path with all steps pending.
 func (r *router) outline() bool {
 	r.title, r.idle = r.in.T("view.member.route.outline"), true
 	r.add("request", pipeRequest, noPart, ahead)
@@ -149,10 +150,10 @@ func findOp(v *state.View, id api.OpID) *api.Op {
 	return v.Ops[i]
 }
 
-// opsSearched bounds the search for the request that an entry carries.
+// opsSearched is the number of recent operations that opOf searches.
 const opsSearched = 256
 
-// opOf returns the recent operation that e carries, or nil.
+// opOf returns the recent operation that was proposed as entry e, or nil.
 func opOf(v *state.View, e *raft.Entry) *api.Op {
 	for _, op := range slices.Backward(v.Ops[max(0, len(v.Ops)-opsSearched):]) {
 		if op.Index == e.Index && op.Term == e.Term {

@@ -9,23 +9,23 @@ import (
 	"etcdscope/tui/view"
 )
 
-// verifiedBytes is the size up to which the records of a running member are verified for every new state.
+// verifiedBytes is the maximum size of a running member's WAL record that is verified on every state change.
 const verifiedBytes = 4 << 10
 
-// record is a WAL record and what has become of it.
+// record is a WAL record and its durability state.
 type record struct {
 	*wal.RecordInfo
 	synced bool
-	lost   bool // whether a power loss destroyed it or an earlier record, so that a restart will not read it
+	lost   bool // whether a power loss destroyed this or an earlier record, making it unreadable
 	state  wal.FrameState
 }
 
-// damaged reports whether a restart would not get the record's content.
+// damaged reports whether the record would be unreadable after a restart.
 func (r *record) damaged() bool { return r.lost || r.state != wal.Intact }
 
 func isLost(r *record) bool { return r.lost }
 
-// recordSet is what a sequence of records amounts to.
+// recordSet is the result of replaying a sequence of WAL records.
 type recordSet struct {
 	entries   []*record // ascending; an entry replaces those at and after its index, as in a replay
 	hardState *record
@@ -63,15 +63,15 @@ func (s *recordSet) last() raft.Index {
 	return s.entries[len(s.entries)-1].Index
 }
 
-// walState sorts the newest WAL records of a member into the file and the page cache.
+// walState classifies a member's latest WAL records as synced to the file or only in the page cache.
 type walState struct {
 	member  *state.MemberView
 	records []record  // in the order in which they were written
 	stored  recordSet // on stable storage
-	cached  recordSet // only in the page cache, or lost with it
+	cached  recordSet // only in the page cache, or lost in a power loss
 }
 
-// update sorts the records of m, unless it has done so before.
+// update classifies the records of m, unless the result is already cached.
 func (w *walState) update(m *state.MemberView) {
 	if w.member == m {
 		return

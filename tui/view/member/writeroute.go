@@ -14,7 +14,7 @@ import (
 	"etcdscope/watch"
 )
 
-// entry builds the route of the log entry at index i, from where it entered this member.
+// entry builds the route of the log entry at index i, starting at its arrival at this member.
 func (r *router) entry(i raft.Index) bool {
 	e, ok := r.m.Raft.Entry(i)
 	if !ok {
@@ -84,14 +84,14 @@ func (r *router) write(arrived bool) {
 	r.application(info)
 }
 
-// entryKinds predicts the entry of a request that has none yet.
+// entryKinds maps a request to the kind of log entry that it will produce.
 var entryKinds = map[opcode.Code]logentry.Kind{
 	opcode.ClientPut: logentry.Put, opcode.ClientDelete: logentry.Delete, opcode.ClientTxn: logentry.Txn,
 	opcode.ClientCompact: logentry.Compact, opcode.ClientLeaseGrant: logentry.LeaseGrant,
 	opcode.ClientLeaseRevoke: logentry.LeaseRevoke,
 }
 
-// proposal adds the steps that take a request into the log: directly, or by way of the leader.
+// proposal adds the steps that append a request to the log, directly or by forwarding it to the leader.
 func (r *router) proposal(leads, arrived bool, appended *event.Event) {
 	proposed := r.op != nil && r.op.Index != 0
 	switch {
@@ -117,8 +117,8 @@ func (r *router) received(happened bool, appended *event.Event) {
 	r.addInstant("append", pipePeers, boxRaft, happened, appended)
 }
 
-// alone reports whether the member is the only voter.
-func (r *router) alone() bool {
+// singleVoter reports whether the member is the only voter.
+func (r *router) singleVoter() bool {
 	conf := &r.m.Raft.Conf
 	return len(conf.Voters) == 1 && len(conf.VotersOutgoing) == 0
 }
@@ -144,7 +144,7 @@ func (r *router) replication(leads bool, appended *event.Event) {
 		return t != nil && t.Index >= i
 	})
 	if leads {
-		if !r.alone() {
+		if !r.singleVoter() {
 			r.add("replicate", pipePeers, noPart, progress(inLog, committed)).when(commit)
 		}
 		r.addInstant("commit", pipeCommit, noPart, committed, commit)
@@ -162,7 +162,7 @@ func (r *router) sending(t raft.MessageType) bool {
 	})
 }
 
-// application adds the steps from the commit on.
+// application adds the steps that follow the commit.
 func (r *router) application(info logentry.Info) {
 	log, i := &r.m.Raft, r.index
 	applied := i != 0 && i <= log.Applied
@@ -192,7 +192,8 @@ func (r *router) application(info logentry.Info) {
 	}
 }
 
-// effects adds what applying the entry does to leases, keys and watchers, and reports whether it writes to the backend.
+// effects adds the steps for an entry's effects on leases, keys and watchers, and reports whether the entry writes to
+// the backend.
 func (r *router) effects(info *logentry.Info, applied bool, e *event.Event) bool {
 	switch info.Kind {
 	case logentry.Compact:
@@ -259,7 +260,7 @@ func covers(w *watch.Watcher, key []byte) bool {
 	return bytes.Compare(key, w.Key) >= 0 && (len(w.End) == 0 || bytes.Compare(key, w.End) < 0)
 }
 
-// leaseExpiry builds the route of an expired lease, whose revocation is the entry at index i; 0 if it has none yet.
+// leaseExpiry builds the route of an expired lease. i is the index of the revoke entry, or 0 if it is not proposed yet.
 func (r *router) leaseExpiry(i raft.Index) bool {
 	r.title, r.index = r.in.T("view.member.route.expiry"), i
 	var proposed *event.Event

@@ -51,7 +51,7 @@ func (v *View) newGrid(f *frame.Frame, r frame.Rect, in *view.Input) *grid {
 	return g
 }
 
-// labelWidth returns the width that the names of keys and watchers need, judging by a sample of the keys.
+// labelWidth returns the width needed for the names of keys and watchers, estimated from a sample.
 func labelWidth(in *view.Input) int {
 	const sample, least, most = 8, 14, 44
 	m, width := in.Member(), least
@@ -84,7 +84,7 @@ func (g *grid) width(rev int64) int {
 	return g.pitch
 }
 
-// mark draws a rune over the background that the cell has.
+// mark draws a rune, keeping the cell's background.
 func (g *grid) mark(x, y int, st frame.Style, r rune) {
 	g.f.Rune(x, y, g.over(x, y, st), r)
 }
@@ -148,7 +148,7 @@ func (g *grid) line(x, top, bottom int, st frame.Style) {
 	}
 }
 
-// drawCompaction draws the line before the oldest revision that can be read. Its label ends before the column right.
+// drawCompaction draws a line before the oldest readable revision. The line's label ends before column right.
 func (g *grid) drawCompaction(top, bottom, right int) {
 	rev, c := g.store.CompactRevision, g.in.Colors()
 	if rev <= 0 {
@@ -185,16 +185,16 @@ func (g *grid) drawRule(y int, title string, st frame.Style, note string) {
 	}
 }
 
-// place is where the rows of a revision are.
-type place uint8
+// location is where the rows of a revision are stored.
+type location uint8
 
 const (
-	nowhere place = iota
+	nowhere location = iota
 	inFile
 	inBuffer
 )
 
-func (g *grid) placeOf(rev int64) place {
+func (g *grid) locationOf(rev int64) location {
 	p := nowhere
 	for i := range g.columns[rev-g.first] {
 		switch g.columns[rev-g.first][i].State {
@@ -215,8 +215,8 @@ func (g *grid) drawStorage(y int) {
 	g.f.TextIn(frame.Rect{X: g.labels.X, Y: y, W: g.labels.W - 1, H: 1}, frame.Left, c.Dim,
 		g.in.T("view.revisions.stored"))
 	for rev := g.first; rev <= g.last; {
-		from, p := rev, g.placeOf(rev)
-		for rev <= g.last && g.placeOf(rev) == p {
+		from, p := rev, g.locationOf(rev)
+		for rev <= g.last && g.locationOf(rev) == p {
 			rev++
 		}
 		r := frame.Rect{X: g.x(from) + 1, Y: y, W: g.x(rev-1) + g.width(rev-1) - g.x(from) - 1, H: 1}

@@ -27,7 +27,7 @@ func (g *grid) drawKey(y int, key string, detailed bool) {
 			rows = append(rows, row)
 		}
 	}
-	until := func(i int) int { // where the version before rows[i] ends
+	until := func(i int) int { // until(i) is the column where the version before rows[i] ends
 		if i < len(rows) {
 			return g.x(rows[i].Revision.Main) + 1
 		}
@@ -46,7 +46,7 @@ func (g *grid) drawKey(y int, key string, detailed bool) {
 		}
 		if detailed {
 			r.Y, r.W = y+1, r.W-1
-			if i+1 < len(rows) && rows[i+1].Delete && !row.Delete { // leave room for the tombstone's word
+			if i+1 < len(rows) && rows[i+1].Delete && !row.Delete { // leave space for the tombstone's label
 				r.W = min(r.W, until(i+2)-r.X-frame.Width(in.T("view.revisions.tombstone"))-2)
 			}
 			free = g.drawDetail(r, row, free)
@@ -71,7 +71,7 @@ func (g *grid) drawRow(r frame.Rect, row *mvcc.Row) {
 	}
 }
 
-// drawVersion draws a value on the band r, for as long as it is the key's value.
+// drawVersion draws a value on the band r, which spans the revisions during which the value is current.
 func (g *grid) drawVersion(r frame.Rect, symbol rune, kv *mvcc.KeyValue, newest bool) {
 	hue := g.in.Colors().MVCC
 	st := hue.Soft.With(frame.Bold)
@@ -89,7 +89,7 @@ func (g *grid) drawVersion(r frame.Rect, symbol rune, kv *mvcc.KeyValue, newest 
 	g.f.Text(r.X, r.Y, st, text)
 }
 
-// drawDetail describes a change in r. A tombstone's word may begin further left, at the column free. It returns the
+// drawDetail describes a change in r. A tombstone's label may extend left as far as column free. drawDetail returns the
 // next free column.
 func (g *grid) drawDetail(r frame.Rect, row *mvcc.Row, free int) int {
 	c := g.in.Colors()
@@ -113,8 +113,8 @@ func (g *grid) drawDetail(r frame.Rect, row *mvcc.Row, free int) int {
 	return end + 1
 }
 
-// versionLabel returns the version of a put and what is special about it, as far as width cells allow. It never
-// abbreviates to "v2", which looks like a value.
+// versionLabel returns the version of a put and its remark in at most width cells. It never abbreviates to "v2", which
+// looks like a value.
 func (g *grid) versionLabel(row *mvcc.Row, width int) string {
 	n, remark := i18n.Number(row.KV.Version), g.remark(row)
 	labels := []string{"version " + n, "ver " + n}
@@ -131,7 +131,7 @@ func (g *grid) versionLabel(row *mvcc.Row, width int) string {
 	return ""
 }
 
-// remark says what is special about a put, or returns "".
+// remark returns a note if a put was kept by a compaction, has a lease or starts a new generation, or else "".
 func (g *grid) remark(row *mvcc.Row) string {
 	switch {
 	case row.Revision.Main < g.store.CompactRevision:
@@ -146,7 +146,8 @@ func (g *grid) remark(row *mvcc.Row) string {
 	return ""
 }
 
-// valueColumns returns the places of the values at the selected revision, which may be empty, and of the current ones.
+// valueColumns returns the areas for the value at the selected revision (empty if none is selected) and the latest
+// value.
 func (g *grid) valueColumns(y int) (then, now frame.Rect) {
 	r := frame.Rect{X: g.side.X, Y: y, W: g.side.W, H: 1}
 	if g.selected == 0 {

@@ -9,8 +9,10 @@ import (
 	"etcdscope/tui/view"
 )
 
-// The cursor is a key, a revision or both. Both together are a Selection of kind Key if the key has a row at that
-// revision, and otherwise one of kind Revision that also names the key.
+// selectedKey returns the key at the cursor, or "".
+//
+// The cursor consists of a key, a revision or both. A cursor with both is stored as a Selection of kind Key if the key
+// changed at that revision, and otherwise as a Selection of kind Revision with the Key field set.
 
 func selectedKey(in *view.Input) string {
 	if s := &in.Selection; s.Kind == view.Key || s.Kind == view.Revision {
@@ -19,7 +21,7 @@ func selectedKey(in *view.Input) string {
 	return ""
 }
 
-// selectedRevision returns the revision of the cursor, or 0 if it has none that the member has reached.
+// selectedRevision returns the revision at the cursor, or 0 if there is none or the member has not reached it.
 func selectedRevision(in *view.Input) int64 {
 	if s := &in.Selection; (s.Kind == view.Key || s.Kind == view.Revision) && s.Revision <= in.Member().Store.Revision {
 		return s.Revision
@@ -83,7 +85,7 @@ func (v *View) Key(key string, in *view.Input) view.Action {
 	return view.Action{}
 }
 
-// move moves the cursor by n rows, through the keys and then through the watchers. Above the first key it selects all.
+// move moves the cursor by n rows, through the keys and then the watchers. Moving above the first key selects all keys.
 func move(in *view.Input, n int) view.Action {
 	m, key, rev := in.Member(), selectedKey(in), selectedRevision(in)
 	list := watchers(in, m)
@@ -114,8 +116,8 @@ func move(in *view.Input, n int) view.Action {
 // lastKeyBound is greater than any key that does not itself begin with it.
 const lastKeyBound = "\xff\xff\xff\xff\xff\xff\xff\xff"
 
-// command returns the command that a key runs on the selected key, or on all keys, at the selected revision. To compact
-// needs a selected revision, because it cannot be taken back in a real cluster.
+// command returns the command line for a key press. The command applies to the selected key, or to all keys, at the
+// selected revision. Compaction requires a selected revision, because it is irreversible in a real cluster.
 func command(key string, in *view.Input) string {
 	rev, via := selectedRevision(in), " --via "+api.MemberName(in.Member().ID)
 	target := `"" --prefix`

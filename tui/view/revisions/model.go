@@ -8,11 +8,12 @@ import (
 	"etcdscope/mvcc"
 )
 
-// model is what the store holds for a range of revisions. It is cached by the identity of the immutable store.
+// model holds the store's rows for a range of revisions. It is rebuilt only when the immutable store or the range
+// changes.
 type model struct {
 	store       *mvcc.View
 	first, last int64
-	columns     [][]mvcc.Row // for each revision its rows, sorted by key, including those that compaction removed
+	columns     [][]mvcc.Row // rows of each revision, sorted by key, including rows removed by compaction
 }
 
 func (m *model) sync(store *mvcc.View, first, last int64) {
@@ -57,8 +58,8 @@ func (m *model) before(key string) (mvcc.KeyValue, bool) {
 	return kv, ok && kv.ModRevision < m.first
 }
 
-// keys returns at most n keys in order, and how many keys of the index that leaves out. With a selected key they are
-// its neighbors. Otherwise those that changed last come first.
+// keys returns at most n keys in sorted order, and the number of indexed keys omitted. It prefers the neighbors of the
+// selected key or, if no key is selected, the most recently changed keys.
 func (m *model) keys(selected string, n int) (keys []string, omitted int) {
 	inIndex := 0
 	add := func(key string, indexed bool) bool {

@@ -1,5 +1,5 @@
-// Package revisions draws one member's MVCC store as keys by revisions: generations and tombstones, the compaction
-// line, which rows are in the write buffer and which in bbolt, and the watchers as cursors on the same axis.
+// Package revisions draws one member's MVCC store as a grid of keys and revisions. It shows generations and tombstones,
+// the compaction revision, which rows are in the write buffer or in bbolt, and the watchers' positions.
 package revisions
 
 import (
@@ -23,7 +23,7 @@ func New() *View { return &View{} }
 // Name implements [view.View].
 func (*View) Name() string { return "revisions" }
 
-// unavailable says why there is nothing to draw, or returns "".
+// unavailable returns the reason why there is nothing to draw, or "".
 func unavailable(in *view.Input) string {
 	m := in.Member()
 	switch name := api.MemberName(m.ID); {
@@ -39,12 +39,12 @@ func unavailable(in *view.Input) string {
 
 // rows is the vertical layout.
 type rows struct {
-	keys, watchers         int // how many are shown
-	keyPitch, watcherPitch int // lines for each
+	keys, watchers         int // number of keys and watchers shown
+	keyPitch, watcherPitch int // lines per key and per watcher
 }
 
-// newRows divides h lines between keys and watchers. Each gets a second line for details, and then a blank one, only if
-// all of them fit.
+// newRows divides h lines between keys and watchers. If all items fit, each gets a second line for details and, space
+// permitting, a blank line.
 func newRows(h, keys, watchers int) rows {
 	for _, pitch := range [][2]int{{3, 3}, {3, 2}, {2, 2}, {1, 2}} {
 		if keys*pitch[0]+pitch[0]/3+watchers*pitch[1]+pitch[1]/3 <= h {
@@ -62,7 +62,7 @@ func newRows(h, keys, watchers int) rows {
 func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	f.PushClip(r)
 	defer f.PopClip()
-	const minWidth, chrome = 24, 5 // the axis, two rules and the storage
+	const minWidth, chrome = 24, 5 // chrome: rows for the axis, two headings and the storage line
 	if text := unavailable(in); text != "" || r.W < minWidth || r.H <= chrome {
 		in.EmptyState(f, r, text)
 		return
@@ -110,7 +110,7 @@ func (g *grid) drawWatchers(r frame.Rect, space rows) {
 	}
 }
 
-// count returns the message key for n things, or "" for none.
+// count returns the catalog message key with the count n, or "" if n is 0.
 func count(in *view.Input, key string, n int) string {
 	if n == 0 {
 		return ""

@@ -14,7 +14,7 @@ import (
 	"etcdscope/watch"
 )
 
-// maxEnded is the number of watchers that stay on display after their client has ended them.
+// maxEnded is the number of watchers that remain visible after their clients have canceled them.
 const maxEnded = 2
 
 // watchers returns a member's watchers, followed by the recent ones that a compaction cancelled and by the last few
@@ -72,7 +72,7 @@ func watcherLabel(in *view.Input, w *watch.Watcher, width int) string {
 	return view.Clip(name+view.Shorten(string(w.Key), width-frame.Width(name)-len(suffix))+suffix, width)
 }
 
-// watcherStatus returns the hue of a watcher's state, and what the state means for it.
+// watcherStatus returns the hue and a short explanation of a watcher's state.
 func watcherStatus(in *view.Input, w *watch.Watcher, revision int64) (*theme.Hue, string) {
 	switch c := in.Colors(); {
 	case hasEnded(w):
@@ -92,7 +92,7 @@ func watcherStatus(in *view.Input, w *watch.Watcher, revision int64) (*theme.Hue
 	}
 }
 
-// concerns reports whether a revision has an event for the watcher, whose request is o if that is known.
+// concerns reports whether a revision contains an event for the watcher. o is the watch request, or nil if unknown.
 func (g *grid) concerns(w *watch.Watcher, o *api.Op, rev int64) bool {
 	var filter api.Watch
 	if o != nil {
@@ -113,7 +113,7 @@ func (g *grid) concerns(w *watch.Watcher, o *api.Op, rev int64) bool {
 	return false
 }
 
-// drawWatcher draws a watcher as a cursor after the last revision that it has been given.
+// drawWatcher draws a watcher as a cursor after the last revision that it has processed.
 func (g *grid) drawWatcher(y int, w *watch.Watcher, detailed bool) {
 	f, in, c := g.f, g.in, g.in.Colors()
 	hue, status := watcherStatus(in, w, g.store.Revision)
@@ -156,7 +156,7 @@ func (g *grid) drawWatcher(y int, w *watch.Watcher, detailed bool) {
 	g.drawWatcherState(y, w.State.String(), status, hue, detailed)
 }
 
-// drawCursor draws a watcher's cursor before the revision next, or points to it if that is outside the range.
+// drawCursor draws a watcher's cursor before revision next, or an arrow if that revision is outside the visible range.
 func (g *grid) drawCursor(y int, next int64, cursor string, hue *theme.Hue) {
 	switch {
 	case next < g.first:
@@ -185,7 +185,7 @@ func (g *grid) drawWatcherState(y int, name, status string, hue *theme.Hue, deta
 	g.f.TextIn(r, frame.Left, g.in.Colors().Dim, status)
 }
 
-// elsewhere names the other members that have watchers.
+// elsewhere returns a note that lists the other members that have watchers, or "".
 func elsewhere(in *view.Input) string {
 	var names []string
 	for _, m := range in.View.Members {

@@ -10,7 +10,7 @@ import (
 	"etcdscope/tui/view"
 )
 
-// clients is the lifeline that all clients share. The others have the IDs of their members.
+// clients is the ID of the lifeline shared by all clients. Member lifelines use the member's ID.
 const clients = raft.None
 
 type delivery uint8
@@ -25,13 +25,13 @@ const (
 type arrow struct {
 	to       raft.ID
 	delivery delivery
-	progress float64      // of an arrow in flight, from 0 to 1
-	loss     *event.Event // the event in which it was lost; nil if a command dropped it
+	progress float64      // progress of an in-flight message, from 0 to 1
+	loss     *event.Event // event in which the message was lost; nil if a command dropped it
 	message  *transport.Message
 }
 
-// arrows returns the lifeline on which a row starts and its arrows. Rows up to the present show what is known at the
-// present; later rows show what is known at the end of the history.
+// arrows returns a row's source lifeline and its arrows. Delivery states are as of the current position for rows up to
+// that position, and as of the end of the history for later rows.
 func (d *diagram) arrows(in *view.Input, r *row) (raft.ID, []arrow) {
 	e := in.Event(r.id)
 	switch r.kind {
@@ -102,7 +102,7 @@ func (d *diagram) requested(in *view.Input, e *event.Event) []arrow {
 	return nil
 }
 
-// afterFsync reports whether the message of a row had to wait for an fsync before it left.
+// afterFsync reports whether a row's message was sent only after an fsync completed.
 func afterFsync(in *view.Input, arrows []arrow) bool {
 	if len(arrows) == 0 || arrows[0].message == nil {
 		return false

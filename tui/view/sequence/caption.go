@@ -16,19 +16,19 @@ import (
 	"etcdscope/tui/view"
 )
 
-// caption is a row in words. The picture, the plain text and the Mermaid export are all made from it.
+// caption holds the texts of a row. The drawn diagram, the plain-text description and the Mermaid export all use it.
 type caption struct {
 	*row
 	e       *event.Event
 	from    raft.ID
 	arrows  []arrow
-	label   string // on the arrow, or on the lifeline of a row without one
+	label   string // drawn on the arrow, or on the lifeline if the row has no arrow
 	payload string // the entries that an AppendEntries carries
-	note    string // in the margin
-	votes   int    // with voters, a tally before the note
+	note    string // drawn in the right margin
+	votes   int    // votes out of voters are drawn as a tally before the note
 	voters  int
 	hue     *theme.Hue
-	noteHue *theme.Hue // nil for a note of no particular importance
+	noteHue *theme.Hue // nil for the default dim style
 }
 
 // Limits for user text, in cells.
@@ -105,7 +105,7 @@ func (c *caption) request(in *view.Input, m *transport.Message) {
 	}
 }
 
-// arrival describes a message at its arrival, with what the receiver concluded.
+// arrival describes a received message and its effect on the receiver.
 func (c *caption) arrival(in *view.Input) {
 	colors, m := in.Colors(), c.e.Msg
 	switch m.Type {
@@ -122,7 +122,7 @@ func (c *caption) arrival(in *view.Input) {
 	default:
 		c.request(in, m)
 	}
-	// A member answers a deposed leader with an AppendEntries response that carries only its term.
+	// A member responds to a stale leader with a MsgAppResp that carries only the newer term.
 	if m.Reject || m.Type == raft.MsgAppResp && m.Index == 0 && step(c.e, raft.TraceTerm) != nil {
 		c.label, c.hue = in.T("view.sequence.rejected", "term", num(m.Term)), &colors.Fault
 		if m.Type == raft.MsgPreVoteResp {
@@ -146,7 +146,7 @@ func (c *caption) arrival(in *view.Input) {
 	c.commit(in)
 }
 
-// commit notes that a leader advanced its commit index.
+// commit sets the note if a leader advanced its commit index.
 func (c *caption) commit(in *view.Input) {
 	if f := step(c.e, raft.TraceCommit); f != nil && f.Of > 0 {
 		c.votes, c.voters, c.noteHue = f.N, f.Of, &in.Colors().Committed
@@ -253,7 +253,7 @@ func (d *diagram) clientRequest(in *view.Input, e *event.Event) string {
 
 // clientResult describes a response, a batch of watch events or a timeout.
 func (d *diagram) clientResult(in *view.Input, c *caption) {
-	e, told, colors := c.e, c.e.ClientResult(), in.Colors()
+	e, result, colors := c.e, c.e.ClientResult(), in.Colors()
 	c.label, c.hue = "OK", &colors.Committed
 	switch {
 	case e.Kind == event.ClientTimeout:
@@ -261,17 +261,17 @@ func (d *diagram) clientResult(in *view.Input, c *caption) {
 	case e.Err != "":
 		c.label, c.hue = view.Clip(strings.TrimPrefix(e.Err, "etcdserver: "), textWidth), &colors.Fault
 	case e.Kind == event.WatchEvent:
-		c.label, c.hue = view.Clip(cmp.Or(told.Text, "rev "+num(told.Rev)), textWidth), &colors.Watch
-	case told.Text != "":
-		c.label = view.Clip(told.Text, textWidth)
-	case told.Rev != 0:
-		c.label = "OK rev " + num(told.Rev)
+		c.label, c.hue = view.Clip(cmp.Or(result.Text, "rev "+num(result.Rev)), textWidth), &colors.Watch
+	case result.Text != "":
+		c.label = view.Clip(result.Text, textWidth)
+	case result.Rev != 0:
+		c.label = "OK rev " + num(result.Rev)
 	}
 	r := d.request(in, e.Op)
 	switch command := d.command(in, e.Op); {
 	case r.Body == nil:
 	case e.Kind == event.WatchEvent:
-		c.note = in.T("view.sequence.watch-event", "client", in.ClientName(r.Client()), "rev", num(told.Rev))
+		c.note = in.T("view.sequence.watch-event", "client", in.ClientName(r.Client()), "rev", num(result.Rev))
 	case command != nil && !r.IsStreaming():
 		c.note = in.T("view.sequence.latency", "client", in.ClientName(r.Client()), "time", view.Duration(e.At-command.At))
 	default:
@@ -304,7 +304,7 @@ func sentence(in *view.Input, e *event.Event) string {
 	return i18n.Event(in.Lang, e)
 }
 
-// entriesLabel names the last of some entries and counts the others.
+// entriesLabel returns the label of the last entry, followed by the number of other entries.
 func entriesLabel(entries []raft.Entry) string {
 	if len(entries) == 0 {
 		return ""

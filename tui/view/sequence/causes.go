@@ -17,7 +17,7 @@ func (d *diagram) causeRows(in *view.Input) []int {
 			continue
 		}
 		for i := d.search(id); i < len(d.rows) && d.rows[i].id == id; i++ {
-			// What an event sent is a cause only if the chain goes on with its arrival.
+			// A row of sent messages is part of the chain only through a later arrival, which is handled below.
 			if kind := d.rows[i].kind; kind != idleRow && (kind != sendRow || n == len(in.Causes)-1) {
 				rows = append(rows, i)
 			}
@@ -35,10 +35,10 @@ func (d *diagram) causeRows(in *view.Input) []int {
 	return slices.Compact(rows)
 }
 
-// messageSearch limits how many rows after its sending a message is looked for.
+// messageSearch is the maximum number of rows that messageRow searches.
 const messageSearch = 256
 
-// messageRow returns the index of the row that shows a message, which the event sentBy sent.
+// messageRow returns the index of the row that shows the message with the given ID, which was sent in event sentBy.
 func (d *diagram) messageRow(id, sentBy uint64) (int, bool) {
 	first := d.search(sentBy)
 	for i := first; i < min(len(d.rows), first+messageSearch); i++ {

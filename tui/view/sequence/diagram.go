@@ -12,7 +12,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// checkpointInterval is the number of events between checkpoints. At most so many are read again after a branch switch.
+// checkpointInterval is the number of events between checkpoints. It bounds how many events before the fork point are
+// reread after a branch switch.
 const checkpointInterval = 4096
 
 // diagram holds the rows for the whole recorded history, and reads new events incrementally.
@@ -90,12 +91,12 @@ func (d *diagram) resume(in *view.Input) uint64 {
 	return in.Oldest + 1
 }
 
-// discard forgets the events up to oldest.
+// discard drops the rows and checkpoints for events up to oldest.
 func (d *diagram) discard(oldest uint64) {
 	if oldest == d.oldest {
 		return
 	}
-	if oldest < d.oldest { // another run
+	if oldest < d.oldest { // the input belongs to a different run
 		d.checkpoints = nil
 	}
 	d.oldest = oldest
@@ -117,8 +118,8 @@ func (d *diagram) search(id uint64) int {
 	return sort.Search(len(d.rows), func(i int) bool { return d.rows[i].id >= id })
 }
 
-// present returns the index of the last row that has begun at the event pos, or -1.
-func (d *diagram) present(pos uint64) int {
+// currentRow returns the index of the last row that starts at or before event pos, or -1.
+func (d *diagram) currentRow(pos uint64) int {
 	next := d.search(pos + 1)
 	if next < len(d.rows) && d.rows[next].kind == idleRow && d.rows[next].idle.after < pos {
 		return next
@@ -139,10 +140,10 @@ func (b *builder) end(in *view.Input, m *transport.Message) *event.Event {
 	return e
 }
 
-// command returns the command that started an operation, or nil if a client started it by itself.
+// command returns the command that started an operation, or nil if a client started the operation on its own.
 func (b *builder) command(in *view.Input, op api.OpID) *event.Event {
 	e := eventAt(in, b.commands[uint64(op)])
-	if asked := e.StartedOps(); op == 0 || op < asked.First || op > asked.Last {
+	if started := e.StartedOps(); op == 0 || op < started.First || op > started.Last {
 		return nil
 	}
 	return e

@@ -61,7 +61,7 @@ func (p *painter) tone(st frame.Style) frame.Style {
 	return st
 }
 
-// stroke draws a rune of a line over the background that the cell has.
+// stroke draws one rune of a line, keeping the cell's background.
 func (p *painter) stroke(x, y int, st frame.Style, r rune) {
 	if p.muted {
 		st = p.in.Colors().Line
@@ -69,7 +69,7 @@ func (p *painter) stroke(x, y int, st frame.Style, r rune) {
 	p.f.Rune(x, y, st.On(p.f.Cell(x, y).BG), r)
 }
 
-// put draws text with a space on each side, as near to x as the lifelines' area allows.
+// put draws text padded with spaces at column x, shifted if necessary to stay within the lifeline area.
 func (p *painter) put(x, y int, st frame.Style, text string) frame.Rect {
 	text = " " + frame.Truncate(text, p.lanes.W-2, "…") + " "
 	w := frame.Width(text)
@@ -85,7 +85,7 @@ func (p *painter) center(x, y int, st frame.Style, text string) frame.Rect {
 	return p.put(x-(frame.Width(text)+1)/2, y, st, text)
 }
 
-// header names the lifelines with the roles that they have at the present.
+// header labels the lifelines with the members' names and current roles.
 func (p painter) header(y int, roles event.Roles) {
 	p.lanes.W += p.notes.W // the last name may reach into the margin
 	name := p.in.T("view.sequence.clients")
@@ -109,12 +109,12 @@ func (p painter) header(y int, roles event.Roles) {
 			p.f.Text(r.X, y, st, name)
 		}
 		if p.in.Selectable(p.f, r, view.Selection{Kind: view.Member, Member: id}) {
-			p.f.Tint(r, frame.Style{A: frame.Underline})
+			p.f.Tint(r, frame.Style{Attrs: frame.Underline})
 		}
 	}
 }
 
-// lifelineRunes repeat the color of a role with a shape.
+// lifelineRunes gives each role its own line style, so that roles are distinguishable without color.
 var lifelineRunes = [...]rune{
 	event.RoleNone: ' ', event.RoleDown: '┊', event.RolePaused: '╎', event.RoleLearner: '│', event.RoleFollower: '│',
 	event.RolePreCandidate: '║', event.RoleCandidate: '║', event.RoleLeader: '┃',
@@ -149,8 +149,8 @@ func (p *painter) tip(c *caption, a *arrow) int {
 	return p.x(a.to) - step
 }
 
-// slot returns where text of the given width fits on the arrows of a row without hiding one of their ends. It prefers
-// the middle of the stretch that is nearest to the sender.
+// slot returns a column at which text of the given width fits on a row's arrows without covering an arrowhead. It
+// prefers the middle of the segment nearest to the sender.
 func (p *painter) slot(c *caption, width int) (x int, ok bool) {
 	from := p.x(c.from)
 	marks := append(make([]int, 0, maxMembers+1), from)
@@ -181,7 +181,7 @@ func (p *painter) labelSlot(c *caption) (x int, ok bool) {
 	}
 	before, after := left-1-(width+2), right+2
 	fitsBefore, fitsAfter := before >= p.lanes.X, after+width+2 <= p.lanes.Right()
-	if len(c.arrows) > 1 { // the far end of a broadcast is too far from its sender
+	if len(c.arrows) > 1 { // a broadcast's label must be next to the sender
 		fitsBefore, fitsAfter = fitsBefore && left == from, fitsAfter && right == from
 	}
 	if fitsBefore && (left == from || !fitsAfter) {
@@ -238,7 +238,7 @@ func (p *painter) row(r frame.Rect, c *caption, above *row) {
 
 func (p *painter) drawArrows(y int, c *caption) {
 	colors, from := p.in.Colors(), p.x(c.from)
-	for _, dashed := range []bool{true, false} { // solid stretches cover dashed ones
+	for _, dashed := range []bool{true, false} { // draw dashed segments first, so that solid ones cover them
 		for i := range c.arrows {
 			a, tip := &c.arrows[i], p.tip(c, &c.arrows[i])
 			step, line := cmp.Compare(tip, from), '╌'

@@ -51,8 +51,8 @@ func group(groups [][]raft.ID, id raft.ID) int {
 	return slices.IndexFunc(groups, func(g []raft.ID) bool { return slices.Contains(g, id) })
 }
 
-// walls returns the gaps between lifelines that no message can cross: bit i is the gap after member i. A partition of
-// another shape has no wall; its lost messages show it.
+// walls returns a bit set of the gaps between lifelines that no message can cross; bit i is the gap after member i.
+// Partitions that do not separate adjacent ranges of members are visible only through their lost messages.
 func (c *cuts) walls(roles event.Roles) uint16 {
 	var walls uint16
 	n := raft.ID(roles.Len())

@@ -19,7 +19,7 @@ const (
 	receiveRow                 // a member handles a response, or a request whose sending is not shown
 	requestRow                 // a client sends a request
 	responseRow                // a client receives a response or watch events
-	timeoutRow                 // a client gives up
+	timeoutRow                 // a client's request times out
 	roleRow                    // members change their role, start or stop
 	commitRow                  // a leader commits without a message, after its own fsync
 	truncateRow                // a member truncates its log
@@ -30,31 +30,32 @@ const (
 	idleRow                    // heartbeats or silence
 )
 
-// row is one happening. An event may have several: a response arrives, its receiver becomes leader and sends entries.
-// It does not point to the event, which would keep the session from packing old history.
+// row is one entry of the diagram. An event may produce several rows, for example when a response arrives and its
+// receiver becomes leader and sends entries. A row stores the event's ID rather than a pointer, so that the session can
+// still compress old history.
 type row struct {
-	id       uint64 // ID of its event; of an idleRow, the last one that it covers
+	id       uint64 // event ID; for an idleRow, the last event covered
 	at       clock.Time
-	received *transport.Message   // of a receiveRow
-	messages []*transport.Message // of a sendRow
-	idle     idle                 // of an idleRow
-	roles    event.Roles          // the lifelines from this row on
-	changed  uint16               // of a roleRow: bit i is set if member i changed
+	received *transport.Message   // set for a receiveRow
+	messages []*transport.Message // set for a sendRow
+	idle     idle                 // set for an idleRow
+	roles    event.Roles          // members' roles from this row on
+	changed  uint16               // for a roleRow, bit i is set if the role of member i changed
 	walls    uint16               // bit i is set if members 1 to i are partitioned from the rest
 	kind     rowKind
 }
 
 // idle summarizes the events since the last row.
 type idle struct {
-	after       uint64 // ID of the event of that row
+	after       uint64 // event ID of the last row
 	since       clock.Time
 	beats, lost int32 // heartbeat messages sent and lost
 }
 
-// minIdle is the shortest time without rows that gets a row of its own.
+// minIdle is the minimum length of an idle period that is shown as an idleRow.
 const minIdle = 100 * clock.Millisecond
 
-// progress is what the builder carries from one event to the next.
+// progress is the builder's state between events.
 type progress struct {
 	previous *event.Event
 	idle     idle
@@ -65,8 +66,8 @@ type progress struct {
 	applied  raft.Index // highest index that any member has applied
 }
 
-// builder turns events into rows. A request appears where it left and a response where it arrived, so that a cause is
-// always above its effect.
+// builder converts events into rows. A request is placed at its send event and a response at its arrival, so that a
+// cause is always above its effect.
 type builder struct {
 	progress
 	all                      bool // whether to show heartbeats, fsyncs and every member's applies
@@ -94,7 +95,7 @@ func (b *builder) read(in *view.Input, e *event.Event) {
 	b.previous = e
 }
 
-// readInput adds the row for what triggered an event.
+// readInput adds the row for an event's trigger, such as a message, a command or a client request.
 func (b *builder) readInput(in *view.Input, e *event.Event) {
 	switch e.EffectiveKind() {
 	case event.Deliver, event.Lost:
@@ -164,8 +165,8 @@ func (b *builder) showsArrival(e *event.Event) bool {
 }
 
 func (b *builder) readCommand(e *event.Event) {
-	if asked := e.StartedOps(); asked.First != 0 {
-		for op := asked.First; op <= asked.Last; op++ {
+	if started := e.StartedOps(); started.First != 0 {
+		for op := started.First; op <= started.Last; op++ {
 			b.commands[uint64(op)] = e.ID
 		}
 	}
@@ -206,7 +207,7 @@ func (b *builder) readRoles(e *event.Event, firstRow int) {
 	b.add(e, row{kind: roleRow, changed: changed})
 }
 
-// needsText reports whether an event without a row matters enough to be shown as a sentence.
+// needsText reports whether an event that has no other row is important enough for a textRow.
 func (b *builder) needsText(e *event.Event) bool {
 	switch e.Kind {
 	case event.Deliver, event.Lost, event.Handle, event.ClientRequest, event.Tick:
@@ -217,7 +218,7 @@ func (b *builder) needsText(e *event.Event) bool {
 	return e.Level == event.LevelSummary || b.all && e.Level == event.LevelProtocol
 }
 
-// textSteps are the steps of Raft that no arrow or role shows.
+// textSteps are the Raft trace events that are not visible as an arrow or a role change.
 var textSteps = []raft.TraceKind{
 	raft.TraceDropped, raft.TraceViolation, raft.TraceConfig, raft.TraceConfRejected, raft.TraceTransfer,
 	raft.TraceSnapshotInstalled,
@@ -270,7 +271,7 @@ func (b *builder) idleRow() row {
 	return row{id: b.previous.ID, at: b.previous.At, kind: idleRow, idle: b.idle, roles: b.roles, walls: b.walls}
 }
 
-// step returns the last step of the given kind that Raft took in e, or nil.
+// step returns the last Raft trace event of the given kind in e, or nil.
 func step(e *event.Event, kind raft.TraceKind) *raft.TraceEvent {
 	for i := len(e.Trace) - 1; i >= 0; i-- {
 		if e.Trace[i].Kind == kind {

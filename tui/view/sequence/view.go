@@ -1,8 +1,9 @@
 // Package sequence draws the history of a run as a space-time diagram: one lifeline for each member and one for the
 // clients, with the messages between them.
 //
-// A row is one happening, not a unit of time. A broadcast is one row, and idle heartbeats fold into one. Moving the
-// cursor moves time; the rows after the present stay visible, dimmed. [Mermaid] exports the diagram.
+// Rows represent events rather than units of time. A broadcast takes one row, and consecutive idle heartbeats are
+// folded into one. Moving the cursor seeks the session; rows after the current position stay visible but dimmed.
+// [Mermaid] exports the diagram.
 package sequence
 
 import (
@@ -32,7 +33,7 @@ func (*View) Name() string { return "sequence" }
 // Prefetch implements [view.Prefetcher].
 func (v *View) Prefetch(in *view.Input, n uint64) { v.diagram.advance(in, n) }
 
-// selection returns what a row selects. Of a broadcast it is the nth message.
+// selection returns the selection for a row. For a broadcast it selects the nth message.
 func (r *row) selection(n int) view.Selection {
 	switch r.kind {
 	case sendRow:
@@ -43,7 +44,7 @@ func (r *row) selection(n int) view.Selection {
 	return view.Selection{Kind: view.Event, Event: r.id}
 }
 
-// selected returns which of the row's messages s selects, 0 if it selects a row without messages, or else -1.
+// selected returns the index of the row's message that s selects, or 0 if s selects the row's event, or else -1.
 func (r *row) selected(s view.Selection) int {
 	for n := range max(1, len(r.messages)) {
 		if r.selection(n) == s {
@@ -53,9 +54,10 @@ func (r *row) selected(s view.Selection) int {
 	return -1
 }
 
-// cursor returns the index of the row at the present, or -1. Among the rows of one event it prefers the selected one.
+// cursor returns the index of the row at the current position, or -1. If the event has several rows, it prefers the
+// selected one.
 func (v *View) cursor(in *view.Input) int {
-	rows, now := v.diagram.rows, v.diagram.present(in.Pos)
+	rows, now := v.diagram.rows, v.diagram.currentRow(in.Pos)
 	for i := now; i >= 0 && rows[i].id == in.Pos; i-- {
 		if rows[i].selected(in.Selection) >= 0 {
 			return i
@@ -110,8 +112,8 @@ func (v *View) Key(key string, in *view.Input) view.Action {
 	return view.Action{}
 }
 
-// move moves the cursor by n rows, along the causal chain if there is one. It skips rows that would
-// select the same as the current one.
+// move moves the cursor by n rows, along the causal chain if there is one. It skips rows that have the same selection
+// as the current row.
 func (v *View) move(in *view.Input, n int) view.Action {
 	rows, from := v.diagram.rows, v.cursor(in)
 	if causes := v.diagram.causeRows(in); len(causes) > 0 {
@@ -169,7 +171,7 @@ func (v *View) Hints(in *view.Input) []view.Hint {
 // describedRows is the number of rows that are described or exported if none are on the screen.
 const describedRows = 30
 
-// recent returns the indexes of the rows on the screen, or else of those that lead up to the present.
+// recent returns the indexes of the visible rows or, if there are none, of the last rows up to the current position.
 func (v *View) recent(in *view.Input) []int {
 	if n := len(v.shown); n > 0 && v.shown[n-1] < len(v.diagram.rows) {
 		return v.shown
@@ -177,10 +179,10 @@ func (v *View) recent(in *view.Input) []int {
 	return v.diagram.upTo(in.Pos, describedRows)
 }
 
-// upTo returns the indexes of the last n rows that have begun at the event pos.
+// upTo returns the indexes of the last n rows that start at or before event pos.
 func (d *diagram) upTo(pos uint64, n int) []int {
 	var rows []int
-	for now, i := d.present(pos), 0; i < n && i <= now; i++ {
+	for now, i := d.currentRow(pos), 0; i < n && i <= now; i++ {
 		rows = append(rows, now-i)
 	}
 	slices.Reverse(rows)

@@ -67,7 +67,7 @@ func TestPictureMatchesHistory(t *testing.T) {
 				t.Errorf("the name of n%d is not above its lifeline:\n%s", target.Member, f.Trimmed())
 			}
 		}
-		if now := v.diagram.present(in.Pos); now >= 0 {
+		if now := v.diagram.currentRow(in.Pos); now >= 0 {
 			for _, m := range in.View.Members {
 				if got := v.diagram.rows[now].roles.Of(m.ID); got != roleOf(m) {
 					t.Errorf("the lifeline of n%d has role %d, want %d", m.ID, got, roleOf(m))
@@ -113,7 +113,7 @@ func roleOf(m *state.MemberView) event.MemberRole {
 // checkWindow checks that the present is visible and that the other rows are counted.
 func checkWindow(t *testing.T, f *frame.Frame, v *View, in *view.Input) {
 	t.Helper()
-	if now := v.diagram.present(in.Pos); now >= 0 && !slices.Contains(v.shown, now) {
+	if now := v.diagram.currentRow(in.Pos); now >= 0 && !slices.Contains(v.shown, now) {
 		t.Errorf("row %d is not among %v", now, v.shown)
 	}
 	total := len(v.shown)

@@ -12,7 +12,7 @@ import (
 type window struct {
 	lines  []line
 	causes []int // indexes of the rows in the causal chain
-	folded bool  // whether the rows between those of the chain are left out
+	folded bool  // whether rows outside the causal chain are omitted
 }
 
 // line is a row of the window.
@@ -46,8 +46,8 @@ func (v *View) layout(p *painter, h int) window {
 	return w
 }
 
-// fill returns consecutive rows of at most h lines in all. They include the cursor, and if possible the rows down to
-// bottom and up to top. Space that is left goes to later rows, up to last, and then to earlier ones.
+// fill returns consecutive rows with a total height of at most h lines. They include the cursor row and, if possible,
+// the rows down to bottom and up to top. Remaining lines go to later rows, up to last, and then to earlier rows.
 func fill(at func(int) line, top, bottom, cursor, last, h int) []line {
 	if last < 0 {
 		return nil
@@ -84,7 +84,7 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	body, foot := body.SplitBottom(footRows)
 	w := v.layout(&p, body.H)
 	above := &row{}
-	for _, m := range in.View.Members { // before the first row
+	for _, m := range in.View.Members { // initial roles, used above the first row
 		if m.Up {
 			above.roles = above.roles.With(m.ID, event.RoleFollower)
 		}
@@ -95,13 +95,13 @@ func (v *View) Draw(f *frame.Frame, r frame.Rect, in *view.Input) {
 	}
 	cursor, y, roles := v.cursor(in), body.Y, above.roles
 	if cursor >= 0 {
-		roles = v.diagram.rows[v.diagram.present(in.Pos)].roles
+		roles = v.diagram.rows[v.diagram.currentRow(in.Pos)].roles
 	}
 	p.header(head.Y, roles)
 	for i := range w.lines {
 		l := &w.lines[i]
 		_, cause := slices.BinarySearch(w.causes, l.index)
-		p.muted = !cause && (len(w.causes) > 0 || l.index > v.diagram.present(in.Pos))
+		p.muted = !cause && (len(w.causes) > 0 || l.index > v.diagram.currentRow(in.Pos))
 		rect := frame.Rect{X: r.X, Y: y, W: r.W, H: l.height}
 		selected := p.selectable(rect, l)
 		if selected || l.index == cursor && in.Paused {
@@ -133,7 +133,7 @@ func (p *painter) selectable(r frame.Rect, l *line) bool {
 	return selected
 }
 
-// gutter draws the time of a row, unless the row above has the same, and marks the cursor and the causes.
+// gutter draws a row's timestamp, unless it equals that of the previous row, and marks the cursor and the causes.
 func (p *painter) gutter(y int, l *line, above *row, first, cause, cursor bool) {
 	c, x := p.in.Colors(), p.times.X
 	st := c.Dim.On(p.f.Cell(x, y).BG)

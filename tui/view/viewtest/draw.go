@@ -16,8 +16,8 @@ import (
 // unfilled matches a placeholder of the catalog that got no argument.
 var unfilled = regexp.MustCompile(`\{[a-z]+(\|[^}]*)?\}`)
 
-// Draw draws v into a new frame and checks what holds for every view: no text is drawn over letters or digits (clear
-// the cells first where that is meant), no placeholder is left unfilled, and every symbol has an ASCII replacement.
+// Draw draws v into a new frame and checks the rules common to all views: no text overwrites letters or digits (a view
+// must clear cells before reusing them), no placeholder is left unfilled, and every symbol has an ASCII replacement.
 func Draw(t testing.TB, v view.View, in *view.Input, w, h int) *frame.Frame {
 	t.Helper()
 	f := frame.New(w, h)
@@ -27,7 +27,7 @@ func Draw(t testing.TB, v view.View, in *view.Input, w, h int) *frame.Frame {
 	in.Targets = in.Targets[:0]
 	v.Draw(f, f.Bounds(), in)
 	f.OnOverlap = nil
-	text, twins := f.Trimmed(), theme.Twins()
+	text, twins := f.Trimmed(), theme.ASCIIFallbacks()
 	if placeholder := unfilled.FindString(text); placeholder != "" {
 		t.Errorf("%s has no argument:\n%s", placeholder, text)
 	}

@@ -1,4 +1,4 @@
-// Package viewtest helps to test views against the state of real runs.
+// Package viewtest provides helpers for testing views against the state of real runs.
 package viewtest
 
 import (
@@ -77,8 +77,8 @@ func (r *Run) Input() *view.Input {
 	return in
 }
 
-// awkward are the keys that replace the fuzzer's in every other run, quoted for the command language. They keep its
-// prefix, so that range requests find them.
+// awkward lists unusual keys, quoted for the command language, that replace the fuzzer's keys in every second run. They
+// keep the fuzzer's prefix "k", so that range requests find them.
 var awkward = []string{
 	"k/registry/services/endpoints/kube-system/kube-dns", "k/配置/数据库/主节点", `k\x00\x1b[2J\xff`,
 	"k/services/web/1", "'k with spaces'", "k/services/web/2",
@@ -89,9 +89,9 @@ var (
 	fuzzValue = regexp.MustCompile(`\bv\d*7\b`)
 )
 
-// Random plays the fuzzer's runs for the seeds 1 to runs, with 1 to 9 members, faults of every kind, and long, binary
-// and Chinese keys. At many points, also in the past, it calls check with the input in one of the languages and the
-// space that a view has in a terminal of 80x24 to 200x60 cells. Each run is a subtest named after its seed.
+// Random executes the fuzzer's runs for seeds 1 to runs. The runs have 1 to 9 members, faults of every kind, and long,
+// binary and Chinese keys. At many positions, including rewound ones, Random calls check with an input in a random
+// language and the view size for a terminal of 80x24 to 200x60 cells. Each run is a subtest named after its seed.
 func Random(t *testing.T, runs int, check func(t *testing.T, in *view.Input, w, h int)) {
 	t.Helper()
 	for seed := 1; seed <= runs; seed++ {
@@ -106,10 +106,10 @@ func Random(t *testing.T, runs int, check func(t *testing.T, in *view.Input, w, 
 	}
 }
 
-// play executes a generated line. Those that make no sense at this point are rejected, as in the fuzzer.
+// play executes a generated command line. As in the fuzzer, commands that are invalid in the current state are ignored.
 func (r *Run) play(line string, awkwardKeys bool) {
 	if strings.HasPrefix(line, "snapshot") || strings.HasPrefix(line, "export") {
-		return // they name files
+		return // these commands would write files
 	}
 	if flights := r.View().InFlight; len(flights) > 0 {
 		line = strings.ReplaceAll(line, "#?", fmt.Sprint("#", flights[len(flights)-1].ID))
@@ -121,7 +121,7 @@ func (r *Run) play(line string, awkwardKeys bool) {
 	_, _ = r.Exec(line)
 }
 
-// sample checks the current position and, now and then, one shortly before it.
+// sample calls check at the current position or, occasionally, at a slightly earlier one.
 func (r *Run) sample(t *testing.T, seed uint64, check func(t *testing.T, in *view.Input, w, h int)) {
 	bits := (seed + 1) * 0x9e3779b97f4a7c15 >> 16
 	pick := func(n int) int {

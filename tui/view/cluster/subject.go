@@ -12,8 +12,8 @@ import (
 	"etcdscope/tui/view"
 )
 
-// story is what the panel follows: a request, or else the election.
-type story struct {
+// panelSubject is the subject of the panel: a request or, if request is nil, the election.
+type panelSubject struct {
 	request *api.Op
 	acks    explain.Tally // the members that have acknowledged the request's entry or read round
 	hops    []trace.Hop   // the steps of a read so far
@@ -21,20 +21,20 @@ type story struct {
 	campaigns []campaign
 }
 
-// campaign is a member's votes, as a candidate or as the leader that they elected.
+// campaign holds the votes for a candidate, or the votes that elected the current leader.
 type campaign struct {
 	member *state.MemberView
-	term   raft.Term // that it wants to lead
+	term   raft.Term // the term that the member campaigns for
 	votes  explain.Tally
 }
 
-func (s *summary) chooseStory(in *view.Input) story {
+func (s *summary) chooseSubject(in *view.Input) panelSubject {
 	o := currentRequest(in)
 	if o == nil {
-		return story{campaigns: s.findCampaigns(in)}
+		return panelSubject{campaigns: s.findCampaigns(in)}
 	}
 	o = withEntry(in, o)
-	st := story{request: o}
+	st := panelSubject{request: o}
 	switch {
 	case o.Index > 0:
 		st.acks = s.reader.Tally(&in.Instant, &explain.Situation{Kind: explain.Replicating, Term: o.Term, Index: o.Index})
@@ -50,7 +50,8 @@ func (s *summary) chooseStory(in *view.Input) story {
 	return st
 }
 
-// withEntry returns o with the term and index of its entry. A client does not learn those of a membership change.
+// withEntry returns o with the term and index of its log entry set. They are looked up in the history for membership
+// changes, whose api.Op does not record them.
 func withEntry(in *view.Input, o *api.Op) *api.Op {
 	const lookAhead = 2000 // events
 	if o.Index > 0 || o.Mode() != api.ConfChange || in.Event == nil {
@@ -69,8 +70,8 @@ func withEntry(in *view.Input, o *api.Op) *api.Op {
 	return o
 }
 
-// currentRequest returns the request that is selected, that the banner is about, or that was made last. It returns nil
-// if the election matters more.
+// currentRequest returns the selected request, or else the banner's request, or else the latest request. It returns nil
+// if the panel should show the election instead.
 func currentRequest(in *view.Input) *api.Op {
 	find := func(ok func(*api.Op) bool) *api.Op {
 		for _, o := range slices.Backward(in.View.Ops) {
@@ -129,7 +130,7 @@ func (s *summary) findCampaigns(in *view.Input) (list []campaign) {
 	}
 	weight := func(c campaign) int {
 		if c.member.IsLeader() && in.Connectivity.CanCommit {
-			return math.MaxInt32 // a member that is cut off keeps campaigning, to no effect
+			return math.MaxInt32 // rank a working leader above a partitioned candidate with a higher term
 		}
 		return int(c.term)<<2 + int(c.member.Raft.Role)
 	}
@@ -137,6 +138,6 @@ func (s *summary) findCampaigns(in *view.Input) (list []campaign) {
 	if len(list) == 0 {
 		return nil
 	}
-	first := list[0].member // the votes of a leader that is being replaced are history
+	first := list[0].member // drop a leader that a higher-ranked campaign is replacing
 	return slices.DeleteFunc(list, func(c campaign) bool { return c.member.IsLeader() && c.member != first })
 }

@@ -1,11 +1,11 @@
 package theme
 
-// Twins maps every non-ASCII symbol that the program may draw to the ASCII character that replaces it.
-func Twins() map[rune]rune { return twins }
+// ASCIIFallbacks maps every non-ASCII symbol that the program may draw to the ASCII character that replaces it.
+func ASCIIFallbacks() map[rune]rune { return fallbacks }
 
-var twins = makeTwins()
+var fallbacks = makeFallbacks()
 
-func makeTwins() map[rune]rune {
+func makeFallbacks() map[rune]rune {
 	twins := map[rune]rune{}
 	for ascii, runes := range drawing { // order: no rune is listed twice
 		for _, r := range runes {
