@@ -31,9 +31,9 @@ func (f *Frame) AppendANSI(dst []byte) []byte {
 
 // appendCell appends the cell's rune, preceded by a style change if the change would be visible.
 func appendCell(dst []byte, pen *Style, c *Cell) []byte {
-	if c.FG != pen.FG || c.BG != pen.BG || c.A != pen.Attrs {
+	if c.FG != pen.FG || c.BG != pen.BG || c.Attrs != pen.Attrs {
 		// A plain space shows only its background.
-		if c.R != ' ' || c.A != 0 || c.BG != pen.BG || pen.Attrs&visibleOnSpace != 0 {
+		if c.R != ' ' || c.Attrs != 0 || c.BG != pen.BG || pen.Attrs&visibleOnSpace != 0 {
 			dst = appendPen(dst, pen, c.style())
 		}
 	}

@@ -74,21 +74,21 @@ func (s Style) Over(base Style) Style {
 type Cell struct {
 	R      rune
 	FG, BG Color
-	A      Attr
+	Attrs  Attr
 	W      uint8 // width of R in cells, 1 or 2; 0 marks the right half of a wide rune
 }
 
 // blank is an empty cell.
 var blank = Cell{R: ' ', W: 1}
 
-func (c Cell) style() Style { return Style{FG: c.FG, BG: c.BG, Attrs: c.A} }
+func (c Cell) style() Style { return Style{FG: c.FG, BG: c.BG, Attrs: c.Attrs} }
 
 // newCell returns a cell in canonical form, so that cells that look the same compare equal: a plain space has no
 // foreground and no attributes.
 func newCell(r rune, st Style, width int) Cell {
-	c := Cell{R: r, FG: st.FG, BG: st.BG, A: st.Attrs, W: uint8(width)}
+	c := Cell{R: r, FG: st.FG, BG: st.BG, Attrs: st.Attrs, W: uint8(width)}
 	if r == ' ' && st.Attrs&visibleOnSpace == 0 {
-		c.FG, c.A = 0, 0
+		c.FG, c.Attrs = 0, 0
 	}
 	return c
 }

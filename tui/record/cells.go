@@ -99,18 +99,18 @@ func (c *CellEncoder) run(n *Delta, row, before []frame.Cell, x int) (style int,
 // styleIndex returns the index of the cell's style, adding the style to n if it is new.
 func (c *CellEncoder) styleIndex(n *Delta, of *frame.Cell) int {
 	fg, bg := c.scheme.colors(of)
-	key := styleKey{fg, bg, of.A, of.W}
+	key := styleKey{fg, bg, of.Attrs, of.W}
 	number, known := c.styles[key]
 	if known {
 		return number
 	}
 	number = len(c.styles)
 	c.styles[key] = number
-	l := cellStyle{FG: fg.String(), BG: bg.String(), Wide: of.W == 2, Lines: path(cell.ruled(of.A), int(of.W))}
-	if of.A&frame.Bold != 0 {
+	l := cellStyle{FG: fg.String(), BG: bg.String(), Wide: of.W == 2, Lines: path(cell.ruled(of.Attrs), int(of.W))}
+	if of.Attrs&frame.Bold != 0 {
 		l.Font = "bold"
 	}
-	if of.A&frame.Italic != 0 {
+	if of.Attrs&frame.Italic != 0 {
 		l.Font += " italic"
 	}
 	n.Styles = append(n.Styles, l)

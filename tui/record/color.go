@@ -48,10 +48,10 @@ var (
 // because a dot pattern would flicker when the image is scaled down.
 func (p ColorScheme) colors(c *frame.Cell) (fg, bg rgb) {
 	fg, bg = resolve(c.FG, p.fg), resolve(c.BG, p.bg)
-	if c.A&frame.Reverse != 0 {
+	if c.Attrs&frame.Reverse != 0 {
 		fg, bg = bg, fg
 	}
-	if c.A&frame.Faint != 0 {
+	if c.Attrs&frame.Faint != 0 {
 		fg = fg.blend(bg, 2)
 	}
 	if shade := c.R - '░'; shade >= 0 && shade < 3 {

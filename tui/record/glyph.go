@@ -24,11 +24,11 @@ func (g grid) glyph(c *frame.Cell) glyph {
 		m = g.dots(c.R)
 	case usesFont(c):
 		out = g.fontGlyph(c.R, int(c.W))
-		if c.A&frame.Bold != 0 {
+		if c.Attrs&frame.Bold != 0 {
 			out = out.bold()
 		}
 	}
-	lines := g.ruled(c.A)
+	lines := g.ruled(c.Attrs)
 	for y := range out {
 		out[y] |= uint16(m[y]|lines[y]) | uint16(lines[y])<<(g.w*int(c.W-1))
 	}

@@ -69,7 +69,7 @@ func (r *raster) cellRect(x, y, cells int) image.Rectangle {
 // paint draws one cell, or the two cells of a wide character.
 func (r *raster) paint(rect image.Rectangle, c *frame.Cell) {
 	fg, bg := r.scheme.colors(c)
-	key := frame.Cell{R: c.R, A: c.A, W: c.W}
+	key := frame.Cell{R: c.R, Attrs: c.Attrs, W: c.W}
 	glyph, known := r.glyphs[key]
 	if !known {
 		glyph = r.cell.glyph(c)

@@ -97,7 +97,7 @@ func (s *svgBuilder) paint(x, y int, c *frame.Cell) {
 	if m, ok := shapeOf(c); ok {
 		s.canvas.draw(x, y, m, fg)
 	}
-	s.canvas.draw(x, y, cell.ruled(c.A), fg)
+	s.canvas.draw(x, y, cell.ruled(c.Attrs), fg)
 	if !braille(c.R) || boldDots(c) {
 		return
 	}
@@ -116,7 +116,7 @@ func braille(r rune) bool { return r >= 0x2800 && r <= 0x28FF }
 
 // boldDots reports whether c is bold braille, whose dots are drawn touching because they form the strokes of a large
 // Chinese character.
-func boldDots(c *frame.Cell) bool { return braille(c.R) && c.A&frame.Bold != 0 }
+func boldDots(c *frame.Cell) bool { return braille(c.R) && c.Attrs&frame.Bold != 0 }
 
 // shapeOf returns the bitmap of c if it is drawn as filled rectangles.
 func shapeOf(c *frame.Cell) (m mask, ok bool) {
@@ -176,10 +176,10 @@ func (s *svgBuilder) run(row []frame.Cell, style string) int {
 func (s *svgBuilder) textAttrs(c *frame.Cell) string {
 	fg, _ := s.scheme.colors(c)
 	out := fmt.Sprintf(`fill="%v"`, fg)
-	if c.A&frame.Bold != 0 {
+	if c.Attrs&frame.Bold != 0 {
 		out += ` font-weight="bold"`
 	}
-	if c.A&frame.Italic != 0 {
+	if c.Attrs&frame.Italic != 0 {
 		out += ` font-style="italic"`
 	}
 	return out

@@ -6,16 +6,16 @@ func ASCIIFallbacks() map[rune]rune { return fallbacks }
 var fallbacks = makeFallbacks()
 
 func makeFallbacks() map[rune]rune {
-	twins := map[rune]rune{}
-	for ascii, runes := range drawing { // order: no rune is listed twice
+	table := map[rune]rune{}
+	for ascii, runes := range drawing { // order: irrelevant, because no rune is listed twice
 		for _, r := range runes {
-			twins[r] = ascii
+			table[r] = ascii
 		}
 	}
 	for r := rune(0x2801); r <= 0x28ff; r++ { // braille, with which the views draw slanted lines
-		twins[r] = '.'
+		table[r] = '.'
 	}
-	return twins
+	return table
 }
 
 // drawing maps each ASCII character to the symbols that it replaces.

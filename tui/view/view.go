@@ -4,7 +4,8 @@
 // A view draws plain data. It never calls a session and is independent of modes such as lessons or presentations; it
 // requests changes by returning an [Action]. Each view is a subpackage.
 //
-// Views may use any rune that [theme.Twins] maps to ASCII. The caller replaces such runes on ASCII-only terminals.
+// Views may use any rune that [theme.ASCIIFallbacks] maps to ASCII. The caller replaces such runes on ASCII-only
+// terminals.
 package view
 
 import (
