@@ -68,8 +68,8 @@ func TestEveryGlyphIsOneVisibleCell(t *testing.T) {
 	}
 }
 
-// TestTwins checks that every symbol is one cell wide and has exactly one replacement, which is printable ASCII.
-func TestTwins(t *testing.T) {
+// TestASCIIFallbacks checks that every symbol is one cell wide and has exactly one replacement, which is printable ASCII.
+func TestASCIIFallbacks(t *testing.T) {
 	seen := map[rune]bool{}
 	for ascii, symbols := range drawing {
 		for _, r := range symbols {

@@ -42,7 +42,7 @@ func (s *sheet) key(m *state.MemberView, key string, rev int64) bool {
 	return true
 }
 
-// missingKey says that a member has no row for a key as of a revision, and which members have the key now.
+// missingKey adds a note that a member has no row for a key at a revision, and lists the members that have the key.
 func (s *sheet) missingKey(m *state.MemberView, key string, rev int64) {
 	s.text(s.c.Text, s.in.T("inspector.key.missing", "who", memberName(m.ID), "rev", i18n.Number(rev)))
 	for _, other := range s.in.View.Members {
