@@ -121,7 +121,8 @@ func (p *path) summary(in *view.Input) string {
 	}
 	var text string
 	for _, s := range []string{
-		requesttext.Bottleneck(in.Lang, p.write), requesttext.DiskWait(in.Lang, p.write), requesttext.Outcome(in.Lang, p.write),
+		requesttext.Bottleneck(in.Lang, p.write), requesttext.DiskWait(in.Lang, p.write),
+		requesttext.Outcome(in.Lang, p.write),
 	} {
 		if s != "" {
 			text += frame.Safe(s) + in.Lang.Space()

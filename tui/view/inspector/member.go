@@ -27,7 +27,8 @@ func (s *sheet) member(m *state.MemberView) {
 	if r.Last >= r.First {
 		log = fmt.Sprintf("%d..%d", r.First, r.Last)
 	}
-	s.field("log[]", log, in.T("inspector.member.log", "term", i18n.Number(r.LastTerm()), "n", i18n.Number(m.Disk.Durable)))
+	s.field("log[]", log,
+		in.T("inspector.member.log", "term", i18n.Number(r.LastTerm()), "n", i18n.Number(m.Disk.Durable)))
 	s.heading(in.T("inspector.member.volatile"))
 	s.field("commitIndex", r.Commit, "")
 	s.field("lastApplied", r.Applied, "")
@@ -77,7 +78,9 @@ func (s *sheet) roles(m *state.MemberView) {
 
 func (s *sheet) progress(r *raft.View) {
 	s.heading(s.in.T("inspector.member.on-leaders"))
-	s.lines = append(s.lines, line{{4, s.c.Dim, "nextIndex"}, {15, s.c.Dim, "matchIndex"}, {27, s.c.Dim, "Progress.State"}})
+	s.lines = append(s.lines, line{
+		{4, s.c.Dim, "nextIndex"}, {15, s.c.Dim, "matchIndex"}, {27, s.c.Dim, "Progress.State"},
+	})
 	for _, p := range r.Progress {
 		if p.ID == r.ID {
 			continue
